@@ -8,6 +8,7 @@ var accountSection = section{
 	},
 	tab:           settingsMenu,
 	otherTabs:     map[string]string{"/sample": noTab},
+	forNonMembers: []string{"/homes"},
 	needsComputer: []string{"/homes", "/sample"},
 }
 

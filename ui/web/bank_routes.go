@@ -24,9 +24,10 @@ var bankSection = section{
 		{bankPath + "/{id}/{entry}", showBankEntry, actions{"assign": assignBankEntry, "discard": discardBankEntry}},
 		{topUpPath, showTopUp, actions{"look": reviewPayout, "payout": requestPayout}},
 	},
-	tab:       manageTab,
-	otherTabs: map[string]string{topUpPath: moneyMenu},
-	subjects:  map[string]subject{"bank": {path: "/books/bank/"}},
+	tab:        manageTab,
+	otherTabs:  map[string]string{topUpPath: moneyMenu},
+	forHelpers: []string{topUpPath},
+	subjects:   map[string]subject{"bank": {path: "/books/bank/"}},
 	errorFields: errorFields{
 		"amount": {"balance"}, "bank/amount": {"amount", "balance"}, "bank/bic": {"bic"},
 		"bank/cash-has-no-iban": {"iban*", "bic*", "number*"}, "bank/counter-account": {"other"},

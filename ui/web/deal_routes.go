@@ -17,9 +17,10 @@ var dealSection = section{
 		{"/people/{id}/reviews", listReviews, nil},
 		{"/searches", listSearches, actions{"save": saveSearch, "delete": deleteSearch}},
 	},
-	tab:       offersMenu,
-	otherTabs: map[string]string{"/people": peopleMenu},
-	subjects:  map[string]subject{"deal": {"/deals/", "handshake"}},
+	tab:        offersMenu,
+	otherTabs:  map[string]string{"/people": peopleMenu},
+	forHelpers: []string{"/offers/{id}/request", "/deals", "/deals/{id}"},
+	subjects:   map[string]subject{"deal": {"/deals/", "handshake"}},
 	errorFields: errorFields{
 		"booking": {"from"}, "deal/count": {"count"}, "deal/day": {"day"},
 		"deal/moment": {"from", "from-time", "until", "until-time"}, "deal/no-price": {"amount"},

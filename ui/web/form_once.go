@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
-	"strings"
 	"sync"
 	"time"
 
@@ -108,20 +107,20 @@ func (s *sentForms) find(matches func(sentForm) bool) (sentForm, bool) {
 }
 
 // digest hashes the address and the fields of the posted form, except those that identify the form itself.
-func (v *visit) digest() formDigest {
+func (v *visit) digest(p page) formDigest {
 	content := maps.Clone(v.PostForm)
 	delete(content, tokenField)
 	delete(content, reviewedField)
-	if strings.HasSuffix(v.URL.Path, secretBallotSuffix) { // its marks could be guessed from the hash
-		maps.DeleteFunc(content, func(name string, _ []string) bool { return name != "replaces" })
+	if public, ok := declared.secretForms[p.path]; ok { // the other fields could be guessed from the hash
+		maps.DeleteFunc(content, func(name string, _ []string) bool { return name != public })
 	}
 	return sha256.Sum256([]byte(v.URL.RequestURI() + " " + content.Encode()))
 }
 
 // runOnce runs an action unless the posted form was already sent, and returns the page to go to. Forms without a
 // token always run.
-func (v *visit) runOnce(action func(*visit) (string, error)) (next string, err error) {
-	token, digest := v.PostFormValue(tokenField), v.digest()
+func (v *visit) runOnce(p page, action func(*visit) (string, error)) (next string, err error) {
+	token, digest := v.PostFormValue(tokenField), v.digest(p)
 	if token == "" {
 		return action(v)
 	}

@@ -13,7 +13,7 @@ import (
 	"coop/ui/words"
 )
 
-// A helper chooses the account that the pages in [accountPages] show, and a cookie keeps the choice. A form names the
+// A helper chooses the account that the pages in forHelpers show, and a cookie keeps the choice. A form names the
 // account for which it was shown, so that a switch in another tab cannot change who pays.
 
 // actingField holds the ID of an account's owner: in a query to switch to it, and in a form to act on it.
@@ -21,13 +21,6 @@ const actingField = "acting"
 
 // maxSwitchAccounts is how many accounts the switch offers. Beyond that it links to a list with a search.
 const maxSwitchAccounts = 30
-
-// accountPages are the routes that follow the chosen account. All others always belong to the user.
-var accountPages = []string{
-	"/", "/money", "/money/{unit}", sendPaymentPath, requestPaymentPath, "/money/statement", "/money/unpaid",
-	"/payments/{id}", qrCodePath, topUpPath, "/orders", "/orders/{id}", owedPath, "/shop", "/shop/bookings/{id}",
-	"/offers/{id}/request", "/deals", "/deals/{id}", "/shifts", "/shifts/{id}",
-}
 
 // accountSwitch is the data of the control that shows and changes the account in use. It is zero on other pages.
 type accountSwitch struct {
@@ -50,7 +43,7 @@ func (s *Server) actingCookie() string { return s.cookieName() + "-acting" }
 // switchAccount handles a request to switch, and reports whether it was one.
 func (v *visit) switchAccount(p page) bool {
 	q := v.URL.Query()
-	if v.Method != http.MethodGet || !q.Has(actingField) || !slices.Contains(accountPages, p.path) {
+	if v.Method != http.MethodGet || !q.Has(actingField) || !slices.Contains(declared.forHelpers, p.path) {
 		return false
 	}
 	http.SetCookie(v.w, v.s.newCookie(v.s.actingCookie(), q.Get(actingField)))
@@ -87,7 +80,7 @@ func (v *visit) chosenAccount(own *api.View) string {
 
 // useAccount returns the view and the status with which to build a page, and prepares the switch.
 func (v *visit) useAccount(p page, own *api.View, status api.Status) (*api.View, api.Status) {
-	if !status.Joined || status.Me == nil || !slices.Contains(accountPages, p.path) {
+	if !status.Joined || status.Me == nil || !slices.Contains(declared.forHelpers, p.path) {
 		return own, status
 	}
 	owners := own.State.People.HelpedBy(own.Me)

@@ -6,6 +6,7 @@ var homeSection = section{
 		{"/", showHome, homeActions},
 		{"/news", showNews, actions{"seen": markNewsRead, "hear": setFollowing}},
 	},
-	tab:       "/",
-	otherTabs: map[string]string{"/news": noTab},
+	tab:        "/",
+	otherTabs:  map[string]string{"/news": noTab},
+	forHelpers: []string{"/"},
 }

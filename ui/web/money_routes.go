@@ -21,7 +21,11 @@ var moneySection = section{
 		{"/treasury", showTreasury, actions{"stay": reloadPage}},
 		{"/treasury/pay", showInstalmentForm, actions{"sign": payInstalment}},
 	},
-	tab:      moneyMenu,
+	tab: moneyMenu,
+	forHelpers: []string{
+		"/money", "/money/{unit}", sendPaymentPath, requestPaymentPath, "/money/statement", "/money/unpaid",
+		"/payments/{id}",
+	},
 	subjects: map[string]subject{"payment": {"/payments/", "wallet"}},
 	errorFields: errorFields{
 		"about": {"for"}, "account": {"amount"}, "amount": {"amount", "max", "value"}, "budget": {"line"},

@@ -7,8 +7,9 @@ var basketSection = section{
 			"browse": redisplay, "save": saveBasket, "repeat": repeatBasket, "release": releaseBasket,
 		}},
 	},
-	tab:      offersMenu,
-	subjects: map[string]subject{"order": {"/orders/", "shopping-basket"}},
+	tab:        offersMenu,
+	forHelpers: []string{"/orders/{id}"},
+	subjects:   map[string]subject{"order": {"/orders/", "shopping-basket"}},
 	errorFields: errorFields{
 		"amount": {"max", "m:*"}, "order/limit-low": {"m:*"}, "order/standing-orders": {"orders"},
 		"order/standing-max": {"max"},

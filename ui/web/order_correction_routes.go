@@ -26,8 +26,9 @@ var correctionSection = section{
 		{owedPath, showOwed,
 			actions{"accept": acceptDebt, "dispute": disputeDebt, "waive": waiveDebt, "renew": renewDebt}},
 	},
-	tab:       offersMenu,
-	otherTabs: map[string]string{owedPath: moneyMenu},
+	tab:        offersMenu,
+	otherTabs:  map[string]string{owedPath: moneyMenu},
+	forHelpers: []string{owedPath},
 	errorFields: errorFields{
 		"amount": {"net", "deposit", "each", "amount", "r:*", "x:*"}, "order/article-in-use": {"step"},
 		"order/article-similar": articleFields, "order/case-step": {"case"}, "order/cases-number": {"c:*", "cases"},

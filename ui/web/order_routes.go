@@ -15,7 +15,8 @@ var orderSection = section{
 			actions{"edit": editOrder, "reopen": reopenOrder, "next": openNextOrder, "stop": stopRepeating}},
 		{"/orders/{id}/lists", showOrderLists, nil},
 	},
-	tab: offersMenu,
+	tab:        offersMenu,
+	forHelpers: []string{"/orders"},
 	errorFields: errorFields{
 		"amount": {"minimum", "p:*"}, "order/article-similar": {"article"}, "order/closes": {"closes", "until"},
 		"order/closes-past": {"closes", "until"}, "order/empty-field": {namedField}, "order/fund": {"fund"},

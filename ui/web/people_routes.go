@@ -18,9 +18,10 @@ var peopleSection = section{
 		{"/trouble", showProblems, nil},
 		{"/trouble/{id}", showProblem, nil},
 	},
-	tab:       peopleMenu,
-	otherTabs: map[string]string{"/wait": noTab, "/trouble": noTab},
-	subjects:  map[string]subject{"member": {"/people/", "users"}},
+	tab:           peopleMenu,
+	otherTabs:     map[string]string{"/wait": noTab, "/trouble": noTab},
+	forNonMembers: []string{"/wait"},
+	subjects:      map[string]subject{"member": {"/people/", "users"}},
 	errorFields: errorFields{
 		"card": {"card"}, "invite/uses": {"uses"}, "member/name": {"as", "name"}, "member/none": {"to", "who", "with"},
 		"member/several": {"to", "who", "with"},

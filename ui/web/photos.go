@@ -80,8 +80,7 @@ func (v *visit) addPhoto(part *multipart.Part) (string, error) {
 	if err != nil {
 		return "", api.UnreadableRequest(err)
 	}
-	if v.backend == nil || v.URL.Path == qrSyncPath || v.URL.Path == qrCodePath || v.URL.Path == connectPath ||
-		v.URL.Path == storefrontEditPath {
+	if v.backend == nil || slices.Contains(declared.rawPictures, v.URL.Path) {
 		v.picture = b
 		return "", nil
 	}

@@ -27,9 +27,10 @@ var saleSection = section{
 			"accept": acceptCustomer, "decline": declineCustomer, "forget": forgetCustomer,
 		}},
 	},
-	tab:       offersMenu,
-	otherTabs: map[string]string{storefrontPath: manageTab},
-	subjects:  map[string]subject{"sale": {"/sales/", "store"}, "request": {"/requests/", "store"}},
+	tab:         offersMenu,
+	otherTabs:   map[string]string{storefrontPath: manageTab},
+	rawPictures: []string{storefrontEditPath},
+	subjects:    map[string]subject{"sale": {"/sales/", "store"}, "request": {"/requests/", "store"}},
 	errorFields: errorFields{
 		"amount": {"total"}, "booking": {"from:*"}, "deal/moment": {"from:*", "until:*"}, "deal/period": {"until:*"},
 		"sale/lines": {"listing"}, "sale/no-price": {"total"}, "sale/nothing-due": {"amount"},

@@ -12,9 +12,9 @@ import (
 const (
 	secrecyPath = "/secret-ballots"
 
-	// secretBallotSuffix ends the path of a secret poll's ballot. [visit.digest] and sent.js keep no marks that are
+	// secretBallotPath is the page of a secret poll's ballot. [visit.digest] and sent.js keep no marks that are
 	// posted there. The query parameter "for" has the ID of a proxy's grantor.
-	secretBallotSuffix = "/secret-ballot"
+	secretBallotPath = "/decisions/{id}/secret-ballot"
 )
 
 func showSecrecy(v *api.View, _ *visit) (pageResult, error) {

@@ -31,6 +31,18 @@ type section struct {
 	// its form, because the action streams the files and holds none in memory.
 	streamedFields map[string]string
 
+	// rawPictures lists the pages whose actions read an uploaded picture themselves. All others store it as a photo.
+	rawPictures []string
+
+	// secretForms maps the path of a page whose form is secret to the one field that [sentForms] may remember.
+	secretForms map[string]string
+
+	// forHelpers lists the pages that follow the account that a helper has chosen. All others belong to the user.
+	forHelpers []string
+
+	// forNonMembers lists the pages that someone who is not in the co-op may open.
+	forNonMembers []string
+
 	// needsComputer lists what a phone lacks: a page as its path, and an action as its path, a space and its name.
 	needsComputer []string
 
@@ -68,6 +80,10 @@ type declarations struct {
 	subjects       map[string]subject
 	errorFields    errorFields
 	streamedFields map[string]string
+	rawPictures    []string
+	secretForms    map[string]string
+	forHelpers     []string
+	forNonMembers  []string
 	needsComputer  []string
 	parts          map[string]menu.Part
 }
@@ -77,7 +93,7 @@ var declared = mergeSections(allSections())
 func mergeSections(all []section) declarations {
 	d := declarations{
 		tabs: map[string]string{}, subjects: map[string]subject{}, errorFields: errorFields{},
-		streamedFields: map[string]string{}, parts: map[string]menu.Part{},
+		streamedFields: map[string]string{}, secretForms: map[string]string{}, parts: map[string]menu.Part{},
 	}
 	for _, s := range all {
 		for _, p := range s.routes {
@@ -89,6 +105,10 @@ func mergeSections(all []section) declarations {
 		maps.Copy(d.parts, s.parts)
 		maps.Copy(d.subjects, s.subjects)
 		maps.Copy(d.streamedFields, s.streamedFields)
+		maps.Copy(d.secretForms, s.secretForms)
+		d.rawPictures = append(d.rawPictures, s.rawPictures...)
+		d.forHelpers = append(d.forHelpers, s.forHelpers...)
+		d.forNonMembers = append(d.forNonMembers, s.forNonMembers...)
 		d.needsComputer = append(d.needsComputer, s.needsComputer...)
 	}
 	return d

@@ -28,7 +28,10 @@ func TestSectionsDeclareTheirPages(t *testing.T) {
 				t.Errorf("%s declares the tab %q, and is shown under %q", p.path, tab, tabOf(p.path))
 			}
 		}
-		named := slices.Clone(s.needsComputer)
+		named := slices.Concat(s.needsComputer, s.rawPictures, s.forHelpers, s.forNonMembers)
+		for path := range s.secretForms {
+			named = append(named, path)
+		}
 		for _, subject := range s.subjects {
 			named = append(named, subject.path+"{id}")
 		}

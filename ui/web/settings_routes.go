@@ -35,7 +35,9 @@ var settingsSection = section{
 			"replace": replaceTellers, "look": reviewReplacement, "sign": signReplacement, "keep": redisplay,
 		}},
 	},
-	tab: settingsMenu,
+	tab:           settingsMenu,
+	forNonMembers: []string{"/words", "/words/check", "/remove", drivePath, connectPath},
+	rawPictures:   []string{qrSyncPath, connectPath},
 	errorFields: errorFields{
 		"address": {"peer"}, "bundle": {"bundle"}, "device/name": {"as"}, "evidence": {"evidence"},
 		"keys/other-passphrase": {"before"}, "keys/two-passphrases": {"again"}, "leave/name": {"coop"},

@@ -14,8 +14,9 @@ var shiftSection = section{
 		{"/shifts/{id}", showShift, shiftActions},
 		{"/shifts/{id}/edit", showShiftEdit, actions{"save": editShift, "move": moveShiftDate}},
 	},
-	tab:      offersMenu,
-	subjects: map[string]subject{"shift": {"/shifts/", "calendar"}},
+	tab:        offersMenu,
+	forHelpers: []string{"/shifts", "/shifts/{id}"},
+	subjects:   map[string]subject{"shift": {"/shifts/", "calendar"}},
 	errorFields: errorFields{
 		"shift/attendees": {"who"}, "shift/end": {"end"}, "shift/own-attendance": {"who"}, "shift/places": {"places"},
 		"shift/points": {"points"}, "shift/slots": {"dates", "add"}, "shift/start": {"day", "start"},

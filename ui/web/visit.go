@@ -25,7 +25,7 @@ type visit struct {
 	w       http.ResponseWriter
 	s       *Server
 	backend *backend
-	picture []byte     // an uploaded picture of a QR code
+	picture []byte     // an uploaded picture of a QR code or a logo
 	files   uploads    // large files that are still being uploaded
 	result  any        // the result of an action that shows its page again
 	err     *api.Error // why the posted form was rejected, or nil
@@ -85,9 +85,9 @@ func (v *visit) show(p page) {
 }
 
 // mayOpen reports whether the user may see the page with a route's path. Someone who is not in the co-op sees only
-// the pages in [pagesForNonMembers], and a former member also their final statement.
+// the pages that sections declare for them, and a former member also their final statement.
 func mayOpen(status api.Status, path string) bool {
-	return status.Joined || slices.Contains(pagesForNonMembers, path) ||
+	return status.Joined || slices.Contains(declared.forNonMembers, path) ||
 		status.Former != nil && path == "/money/statement"
 }
 
@@ -171,7 +171,7 @@ func (v *visit) handleForm(p page) {
 		return
 	}
 	v.bindFormAccount(p)
-	next, err := v.runOnce(do)
+	next, err := v.runOnce(p, do)
 	if err != nil {
 		if v.err = v.localizeError(err); v.err.Code == codeLocked {
 			p.show = showUnlock

@@ -29,9 +29,6 @@ type page struct {
 	actions actions
 }
 
-// pagesForNonMembers lists the pages that someone who is not in the co-op may open.
-var pagesForNonMembers = []string{"/wait", "/words", "/words/check", "/homes", "/remove", drivePath, connectPath}
-
 // pageBuilder builds a page. The view is nil while no node is attached.
 type pageBuilder func(*api.View, *visit) (pageResult, error)
 
