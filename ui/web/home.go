@@ -61,10 +61,7 @@ func showHome(v *api.View, r *visit) (out pageResult, err error) {
 		all, _ := api.UpcomingR.Answer(v, api.Nothing{}) // it cannot fail
 		d.Dates = all.Dates
 	})
-	v.Section(func() {
-		all, _ := waitingRequests(v) // without them, Home shows their plain tasks
-		d.Requests = all[:min(len(all), maxRequestCards)]
-	})
+	v.Section(func() { d.Requests = firstRequests(v) })
 	_, d.AwaitsLink = v.State.People.Claims(v.Me)
 	d.Words = v.Words && !v.AddedItself()
 	v.Section(func() { d.NewsA, err = latestNews(v) })

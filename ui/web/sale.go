@@ -21,23 +21,12 @@ func showSales(v *api.View, r *visit) (out pageResult, err error) {
 	d.SalesA, err = api.SalesR.Answer(v, api.SalesQ{
 		Open: d.Show == "open", Unpaid: d.Show == "unpaid", Page: api.Page{After: r.URL.Query().Get("after")},
 	})
-	if err == nil {
-		err = d.addCustomers(v)
+	if err != nil {
+		return out, err
 	}
+	waiting, err := api.RequestsR.Answer(v, api.Nothing{})
+	d.Requests, d.Names = waiting.Requests, customerNames(v)
 	return pageResult{file: "sales", title: "Customer orders", data: d, live: "requests sales"}, err
-}
-
-func (d *salesPage) addCustomers(v *api.View) (err error) {
-	d.Names = map[record.ID]string{}
-	for _, x := range d.Sales {
-		if r, err := customerOf(v, x); err != nil {
-			return err
-		} else if r != nil {
-			d.Names[x.ID] = r.Customer.Name
-		}
-	}
-	d.Requests, err = waitingRequests(v)
-	return err
 }
 
 // salePage shows a sale, and its customer if this device knows them.

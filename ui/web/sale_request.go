@@ -4,16 +4,35 @@ import (
 	"context"
 
 	"coop/crdt/reason"
+	"coop/crdt/record"
 	"coop/ui/api"
 )
 
 // maxRequestCards is how many customers' requests Home shows.
 const maxRequestCards = 5
 
-// waitingRequests returns the customers' requests that the user can answer.
-func waitingRequests(v *api.View) ([]api.CustomerRequest, error) {
-	out, err := api.RequestsR.Answer(v, api.Nothing{})
-	return out.Requests, err
+// firstRequests returns the oldest requests that the user can answer, for Home. It prices only those.
+func firstRequests(v *api.View) (first []api.CustomerRequest) {
+	for _, r := range v.Requests {
+		if len(first) == maxRequestCards || !v.Awaits(r) {
+			continue
+		}
+		if priced, err := api.RequestR.Answer(v, api.IDQ{ID: r.ID.String()}); err == nil {
+			first = append(first, priced)
+		}
+	}
+	return first
+}
+
+// customerNames returns the names of the customers that this device knows, by the ID of their sale.
+func customerNames(v *api.View) map[record.ID]string {
+	names := map[record.ID]string{}
+	for _, r := range v.Requests {
+		if x, sold := v.State.Sales.BySource(r.ID); sold {
+			names[x.ID] = r.Customer.Name
+		}
+	}
+	return names
 }
 
 // customerOf returns the request behind a sale, or nil if this device does not have it.
