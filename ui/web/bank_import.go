@@ -137,18 +137,18 @@ func packStatement(data []byte) string {
 // made without the assignments, so that the user can correct them.
 func (v *visit) previewBankImport(q api.BankImportQ) error {
 	q.DryRun = true
-	preview, err := api.Ask(v.Context(), v.backend.client, api.BankImportR, q)
+	preview, err := ask(v, api.BankImportR, q)
 	failed := err
 	if failed != nil && q.Assign != nil {
 		q.Assign = nil
-		preview, failed = api.Ask(v.Context(), v.backend.client, api.BankImportR, q)
+		preview, failed = ask(v, api.BankImportR, q)
 	}
 	upload := statementUpload{Choices: readingChoices(q)}
 	if failed == nil {
 		upload.Preview = &preview
 	} else {
 		q.Inspect = true
-		preview, failed = api.Ask(v.Context(), v.backend.client, api.BankImportR, q)
+		preview, failed = ask(v, api.BankImportR, q)
 	}
 	if failed == nil {
 		upload.Packed, upload.Format, upload.BankReading = packStatement(q.File), preview.Format, preview.Reading

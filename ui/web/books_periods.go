@@ -66,11 +66,8 @@ func closePeriod(v *visit) (string, error) {
 }
 
 func signPeriod(v *visit) (string, error) {
-	_, err := v.do(wish.SignPeriod{Period: v.PathValue("id"), Digest: v.typed("digest"), Note: v.typed("note")})
-	if err == nil {
-		v.setConfirmation(v.say("You have signed the books."))
-	}
-	return "", err
+	return v.signAndConfirm(wish.SignPeriod{Period: v.PathValue("id"), Digest: v.typed("digest"), Note: v.typed("note")},
+		v.say("You have signed the books."), "")
 }
 
 // Day formats the first or last day of a period.

@@ -41,7 +41,7 @@ func unhideContent(v *visit) (string, error) {
 
 func hideLocally(v *visit) (string, error) {
 	q := api.HideQ{ID: v.typed("id"), Show: v.typed("do") == "show-here"}
-	_, err := api.Ask(v.Context(), v.backend.client, api.HideR, q)
+	_, err := ask(v, api.HideR, q)
 	return "", err
 }
 

@@ -57,14 +57,11 @@ func listSearches(v *api.View, _ *visit) (out pageResult, err error) {
 
 func saveSearch(v *visit) (string, error) {
 	q := api.SavedSearch{Words: v.typed("words"), Kind: v.typed("kind")}
-	_, err := api.Ask(v.Context(), v.backend.client, api.SaveSearchR, q)
-	if err == nil {
-		v.setConfirmation(v.say("Search saved. You’ll be notified of new listings that match it."))
-	}
-	return "", err
+	return askAndConfirm(v, api.SaveSearchR, q,
+		v.say("Search saved. You’ll be notified of new listings that match it."), "")
 }
 
 func deleteSearch(v *visit) (string, error) {
-	_, err := api.Ask(v.Context(), v.backend.client, api.DeleteSearchR, api.SavedSearch{Words: v.typed("search")})
+	_, err := ask(v, api.DeleteSearchR, api.SavedSearch{Words: v.typed("search")})
 	return "", err
 }

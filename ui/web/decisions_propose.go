@@ -257,7 +257,7 @@ func openDecision(v *visit) (string, error) {
 // openAsPreviewed opens a proposal, unless its draft differs from the version in the posted field "seen".
 func (v *visit) openAsPreviewed(w wish.OpenProposal) (string, error) {
 	if w.Draft != "" {
-		now, err := api.Ask(v.Context(), v.backend.client, api.DraftR, api.IDQ{ID: w.Draft})
+		now, err := ask(v, api.DraftR, api.IDQ{ID: w.Draft})
 		if err != nil || formatVersion(now.Version) != v.typed("seen") {
 			return showAgain, err
 		}

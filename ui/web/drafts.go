@@ -63,7 +63,7 @@ func saveDraft(v *visit) (string, error) {
 	if err = ignoreUnchanged(err); err != nil {
 		return "", err
 	}
-	now, err := api.Ask(v.Context(), v.backend.client, api.DraftR, api.IDQ{ID: id})
+	now, err := ask(v, api.DraftR, api.IDQ{ID: id})
 	if err == nil && now.Text != typed {
 		return showAgain, nil
 	}

@@ -64,6 +64,20 @@ func (v *visit) signAndConfirm(w wish.Wish, done template.HTML, next string) (st
 	return next, err
 }
 
+// ask calls an endpoint of the node's API.
+func ask[Q, A any](v *visit, r api.Route[Q, A], q Q) (A, error) {
+	return api.Ask(v.Context(), v.backend.client, r, q)
+}
+
+// askAndConfirm is like [visit.signAndConfirm] for an endpoint that signs nothing.
+func askAndConfirm[Q, A any](v *visit, r api.Route[Q, A], q Q, done template.HTML, next string) (string, error) {
+	_, err := ask(v, r, q)
+	if err == nil {
+		v.setConfirmation(done)
+	}
+	return next, err
+}
+
 // signAndOpen executes a command, and leads to what it made: the address is prefix followed by the record's ID.
 func (v *visit) signAndOpen(prefix string, w wish.Wish) (string, error) {
 	made, err := v.do(w)

@@ -157,7 +157,10 @@ func countersign(v *visit) (string, error) {
 }
 
 func changeMember(v *visit) (string, error) {
-	w, _ := decodeForm[wish.ChangeMember](v, "who") // it has no number that could be wrong
+	w, err := decodeForm[wish.ChangeMember](v, "who")
+	if err != nil {
+		return "", err
+	}
 	return v.signAndConfirm(w, v.say("You have signed the change."), "")
 }
 

@@ -227,7 +227,7 @@ func restoreVersion(v *visit) (string, error) {
 	if err = ignoreUnchanged(err); err != nil {
 		return "", err
 	}
-	now, err := api.Ask(v.Context(), v.backend.client, api.TextR, api.TextQ{ID: id, Since: edit})
+	now, err := ask(v, api.TextR, api.TextQ{ID: id, Since: edit})
 	if err == nil && len(now.Changes) > 0 {
 		return showAgain, nil
 	}

@@ -89,7 +89,7 @@ func acceptListed(v *visit) (string, error) {
 	if _, err := v.do(wish.Accept{Payment: id}); err != nil {
 		return "", err
 	}
-	p, err := api.Ask(v.Context(), v.backend.client, api.PaymentR, api.IDQ{ID: id})
+	p, err := ask(v, api.PaymentR, api.IDQ{ID: id})
 	if err == nil {
 		speaker, amount := v.s.withLatestNouns(v.translator), api.Amount{Amount: p.Amount, Unit: p.Unit}
 		if p.Asked {
@@ -103,9 +103,5 @@ func acceptListed(v *visit) (string, error) {
 
 // declineListed declines a payment or a request from a list.
 func declineListed(v *visit) (string, error) {
-	_, err := v.do(wish.Decline{Payment: v.typed("id")})
-	if err == nil {
-		v.setConfirmation(v.say("Declined. No money was moved."))
-	}
-	return "", err
+	return v.signAndConfirm(wish.Decline{Payment: v.typed("id")}, v.say("Declined. No money was moved."), "")
 }

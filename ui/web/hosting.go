@@ -30,7 +30,7 @@ func showHost(v *api.View, r *visit) (out pageResult, err error) {
 }
 
 func connectHost(v *visit) (string, error) {
-	found, err := api.Ask(v.Context(), v.backend.client, api.ConnectHostR, api.ConnectHostQ{Name: v.typed("domain")})
+	found, err := ask(v, api.ConnectHostR, api.ConnectHostQ{Name: v.typed("domain")})
 	if err != nil {
 		return "", err
 	}

@@ -77,7 +77,7 @@ func (v *visit) describeApproval(request api.Newcomer) template.HTML {
 
 // refuseRequest refuses a join or recovery request on this computer.
 func refuseRequest(v *visit) (string, error) {
-	refused, err := api.Ask(v.Context(), v.backend.client, api.RefuseR, api.RefuseQ{Who: v.typed("id")})
+	refused, err := ask(v, api.RefuseR, api.RefuseQ{Who: v.typed("id")})
 	if err == nil {
 		v.setConfirmation(v.say("You refused the request from {0}.", isolated(refused.Name)) + " " +
 			v.say("If an invitation has reached the wrong person, it can be revoked under People › Invitations."))

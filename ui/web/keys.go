@@ -27,7 +27,7 @@ func (v *visit) unlock() error {
 		return nil
 	}
 	delete(v.PostForm, unlockField)
-	_, err := api.Ask(v.Context(), v.backend.client, api.UnlockR, api.UnlockQ{Passphrase: said[0]})
+	_, err := ask(v, api.UnlockR, api.UnlockQ{Passphrase: said[0]})
 	return err
 }
 
@@ -53,15 +53,11 @@ func saveProtection(v *visit) (string, error) {
 	if q.Passphrase != v.PostFormValue("again") {
 		return "", reason.New("keys/two-passphrases")
 	}
-	_, err := api.Ask(v.Context(), v.backend.client, api.ProtectR, q)
-	if err == nil {
-		v.setConfirmation(v.say("Your settings have been saved."))
-	}
-	return "", err
+	return askAndConfirm(v, api.ProtectR, q, v.say("Your settings have been saved."), "")
 }
 
 func lockKeys(v *visit) (string, error) {
-	_, err := api.Ask(v.Context(), v.backend.client, api.LockR, api.Nothing{})
+	_, err := ask(v, api.LockR, api.Nothing{})
 	return "", err
 }
 

@@ -67,7 +67,7 @@ func (v *visit) planImport(p importPage) error {
 		return nil
 	}
 	q := api.ImportQ{Import: importOf(v, p.Upload), Look: true}
-	plan, err := api.Ask(v.Context(), v.backend.client, api.ImportR, q)
+	plan, err := ask(v, api.ImportR, q)
 	if err == nil {
 		p.Plan = &plan
 		v.result = p

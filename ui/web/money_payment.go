@@ -95,8 +95,8 @@ func refundPayment(v *visit) (string, error) {
 	if v.needsHoursEcho() {
 		return showAgain, nil
 	}
-	made, err := v.do(wish.Reverse{Payment: v.PathValue("id"), Amount: v.typed("amount"), Note: v.typed("why")})
-	return "/payments/" + made.ID.String(), err
+	w := wish.Reverse{Payment: v.PathValue("id"), Amount: v.typed("amount"), Note: v.typed("why")}
+	return v.signAndOpen("/payments/", w)
 }
 
 // paymentHelpers has the template helpers for payments and balances.

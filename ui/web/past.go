@@ -61,7 +61,7 @@ func showImportedHistory(_ *api.View, r *visit) (pageResult, error) {
 // readPast verifies and loads an imported history. It is an action because pages are built in the node's event loop,
 // and checking every signature would block that for too long.
 func readPast(v *visit) (string, error) {
-	p, err := api.Ask(v.Context(), v.backend.client, api.PastR, api.IDQ{ID: v.typed("id")})
+	p, err := ask(v, api.PastR, api.IDQ{ID: v.typed("id")})
 	if err != nil {
 		return "", err
 	}
@@ -93,6 +93,6 @@ func importPast(v *visit) (string, error) {
 }
 
 func removePast(v *visit) (string, error) {
-	_, err := api.Ask(v.Context(), v.backend.client, api.RemovePastR, api.IDQ{ID: v.typed("id")})
+	_, err := ask(v, api.RemovePastR, api.IDQ{ID: v.typed("id")})
 	return "", err
 }

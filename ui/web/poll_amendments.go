@@ -72,7 +72,7 @@ func (decisionPage) ChangedSentences(a api.Amendment) []excerpt {
 
 // acceptAmendment accepts the version that the page showed, and no other.
 func acceptAmendment(v *visit) (string, error) {
-	a, err := api.Ask(v.Context(), v.backend.client, api.AmendmentR, api.IDQ{ID: v.PathValue("amendment")})
+	a, err := ask(v, api.AmendmentR, api.IDQ{ID: v.PathValue("amendment")})
 	if err != nil {
 		return "", err
 	}
@@ -88,6 +88,6 @@ func refuseAmendment(v *visit) (string, error) {
 }
 
 func promoteAmendment(v *visit) (string, error) {
-	made, err := v.do(wish.PromoteAmendment{Amendment: v.PathValue("amendment"), Title: v.typed("title")})
-	return "/decisions/" + made.ID.String(), err
+	w := wish.PromoteAmendment{Amendment: v.PathValue("amendment"), Title: v.typed("title")}
+	return v.signAndOpen("/decisions/", w)
 }

@@ -45,11 +45,7 @@ func showReminders(v *api.View, r *visit) (pageResult, error) {
 }
 
 func (v *visit) setReminders(q api.SetRemindersQ) (string, error) {
-	_, err := api.Ask(v.Context(), v.backend.client, api.SetRemindersR, q)
-	if err == nil {
-		v.setConfirmation(v.say("Reminder settings saved."))
-	}
-	return "", err
+	return askAndConfirm(v, api.SetRemindersR, q, v.say("Reminder settings saved."), "")
 }
 
 func saveReminderTopics(v *visit) (string, error) {

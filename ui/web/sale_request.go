@@ -60,7 +60,7 @@ func acceptCustomer(v *visit) (string, error) {
 }
 
 func declineCustomer(v *visit) (string, error) {
-	_, err := api.Ask(v.Context(), v.backend.client, api.DeclineRequestR, api.IDQ{ID: v.PathValue("id")})
+	_, err := ask(v, api.DeclineRequestR, api.IDQ{ID: v.PathValue("id")})
 	return "", err
 }
 
@@ -77,9 +77,6 @@ func (v *visit) setCustomer(sale string) error {
 func saveCustomer(v *visit) (string, error) { return "", v.setCustomer(v.PathValue("id")) }
 
 func forgetCustomer(v *visit) (string, error) {
-	_, err := api.Ask(v.Context(), v.backend.client, api.ForgetCustomerR, api.IDQ{ID: v.typed("request")})
-	if err == nil {
-		v.setConfirmation(v.say("The customer’s details are deleted from this device."))
-	}
-	return salesPath, err
+	return askAndConfirm(v, api.ForgetCustomerR, api.IDQ{ID: v.typed("request")},
+		v.say("The customer’s details are deleted from this device."), salesPath)
 }

@@ -37,7 +37,7 @@ func scanPaymentCode(v *visit) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	c, err := api.Ask(v.Context(), v.backend.client, api.ReadCodeR, api.ReadCodeQ{Text: text})
+	c, err := ask(v, api.ReadCodeR, api.ReadCodeQ{Text: text})
 	switch {
 	case err != nil:
 		return "", err

@@ -117,7 +117,7 @@ func (f syncHelpers) Route(addr string) template.HTML {
 
 // syncNow asks one peer, or all of them, for their changes. It claims success only if a peer is connected.
 func syncNow(v *visit) (string, error) {
-	synced, err := api.Ask(v.Context(), v.backend.client, api.SyncR, api.SyncQ{Peer: v.typed("peer")})
+	synced, err := ask(v, api.SyncR, api.SyncQ{Peer: v.typed("peer")})
 	if err == nil && synced.Peers > 0 {
 		v.setConfirmation(v.say("Sync started. New changes will appear automatically."))
 	} else if err == nil {
@@ -127,17 +127,14 @@ func syncNow(v *visit) (string, error) {
 }
 
 func switchRelay(v *visit) (string, error) {
-	_, err := api.Ask(v.Context(), v.backend.client, api.RelayR, api.RelayQ{On: v.typed("on") != ""})
+	_, err := ask(v, api.RelayR, api.RelayQ{On: v.typed("on") != ""})
 	return "#relay", err
 }
 
 // allowDelayed accepts a member's rate-limited changes now.
 func allowDelayed(v *visit) (string, error) {
-	_, err := api.Ask(v.Context(), v.backend.client, api.AllowR, api.AllowQ{Who: v.typed("who")})
-	if err == nil {
-		v.setConfirmation(v.say("Their changes will now be accepted. If they came in a sync file, import it again."))
-	}
-	return "", err
+	return askAndConfirm(v, api.AllowR, api.AllowQ{Who: v.typed("who")},
+		v.say("Their changes will now be accepted. If they came in a sync file, import it again."), "")
 }
 
 // syncHelpers has the template helpers for peers and problems.

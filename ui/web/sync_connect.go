@@ -28,9 +28,5 @@ func connectByCode(v *visit) (string, error) {
 	if _, err := member.ParseInvite(code); err != nil { // an empty code would sync with the known peers instead
 		return "", err
 	}
-	_, err := api.Ask(v.Context(), v.backend.client, api.SyncR, api.SyncQ{Code: code})
-	if err == nil {
-		v.setConfirmation(v.say("Connected to your co-op."))
-	}
-	return "/", err
+	return askAndConfirm(v, api.SyncR, api.SyncQ{Code: code}, v.say("Connected to your co-op."), "/")
 }

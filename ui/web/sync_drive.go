@@ -38,7 +38,7 @@ func showDrive(_ *api.View, r *visit) (pageResult, error) {
 // downloadSyncFile streams a sync file to the browser. The file has all records, because a page cannot inspect the
 // drive to see what its readers already have.
 func downloadSyncFile(v *visit) (string, error) {
-	have, err := api.Ask(v.Context(), v.backend.client, api.HaveR, api.Nothing{})
+	have, err := ask(v, api.HaveR, api.Nothing{})
 	if err != nil {
 		return "", err
 	}

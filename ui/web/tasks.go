@@ -134,7 +134,7 @@ func subjectPath(task api.Task) string {
 }
 
 func dismissTask(v *visit) (string, error) {
-	_, err := api.Ask(v.Context(), v.backend.client, api.DismissTaskR, api.DismissQ{Key: v.typed("key")})
+	_, err := ask(v, api.DismissTaskR, api.DismissQ{Key: v.typed("key")})
 	return "", err
 }
 

@@ -34,18 +34,10 @@ func showYear(v *api.View, r *visit) (out pageResult, err error) {
 }
 
 func signYear(v *visit) (string, error) {
-	_, err := v.do(wish.SignYear{
+	return v.signAndConfirm(wish.SignYear{
 		Year: v.PathValue("id"), Digest: v.typed("digest"), Note: v.typed("note"),
 		Incomplete: v.typed("incomplete") != "",
-	})
-	if err == nil {
-		v.setConfirmation(v.say("You have signed the books."))
-	}
-	return "", err
-}
-
-func withdrawYearSignature(v *visit) (string, error) {
-	return v.sign(wish.WithdrawYearSignature{Year: v.PathValue("id"), Note: v.typed("note")})
+	}, v.say("You have signed the books."), "")
 }
 
 // ReportPath returns the path of the year's report in a unit.

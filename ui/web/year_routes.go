@@ -4,6 +4,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/menu"
 	"coop/node/desk"
+	"coop/node/wish"
 )
 
 const yearsPath = "/books/year"
@@ -12,7 +13,9 @@ const yearsPath = "/books/year"
 var yearSection = section{
 	routes: []page{
 		{yearsPath, showYear, nil},
-		{yearsPath + "/{id}", showYear, actions{"sign": signYear, "withdraw": withdrawYearSignature}},
+		{yearsPath + "/{id}", showYear, actions{
+			"sign": signYear, "withdraw": signForm[wish.WithdrawYearSignature]("year"),
+		}},
 	},
 	tab:      manageTab,
 	subjects: map[string]subject{"year": {path: yearsPath + "/"}},
