@@ -78,7 +78,11 @@ func showMeetingElection(v *api.View, r *visit) (pageResult, error) {
 }
 
 func addMeetingElection(v *visit) (string, error) {
-	w, err := decodeForm[wish.OpenProposal](v, "meeting")
+	seats, err := v.optionalNumber("seats")
+	w := wish.OpenProposal{
+		Meeting: v.PathValue("id"), Title: v.typed("title"), Type: v.typed("type"), Role: v.typed("role"),
+		Seats: seats, Until: v.typed("until"),
+	}
 	for _, id := range v.PostForm["candidate"] {
 		w.Options = append(w.Options, wish.PollOption{Person: id})
 	}
