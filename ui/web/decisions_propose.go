@@ -155,8 +155,8 @@ func (p *proposePage) fillPreview(v *api.View, r *visit) error {
 	}
 	opening, err := v.Opening(w)
 	p.Opening, p.DraftChanged, p.TitleSuggested = &opening, r.typed("do") == "open", r.result == titleSuggested
-	p.Typed = slices.DeleteFunc(r.postedFields(), func(f field) bool {
-		return slices.Contains([]string{"do", "once", "seen"}, f.Name) || p.TitleSuggested && f.Name == "title"
+	p.Typed = slices.DeleteFunc(r.inputFields(), func(f field) bool {
+		return f.Name == "seen" || p.TitleSuggested && f.Name == "title"
 	})
 	return err
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"html/template"
 	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -148,3 +149,40 @@ func (f frame) WasIn(do, field, before string) string {
 
 // Reviews reports whether the page is the review of a posted form.
 func (f frame) Reviews() bool { return f.form.Get("do") == "look" }
+
+// filledFields returns the posted fields whose names have a prefix and that are not empty, without that prefix.
+func (v *visit) filledFields(prefix string) (all []field) {
+	for _, f := range v.postedFields() {
+		if name, ok := strings.CutPrefix(f.Name, prefix); ok && strings.TrimSpace(f.Value) != "" {
+			all = append(all, field{name, strings.TrimSpace(f.Value)})
+		}
+	}
+	return all
+}
+
+// edited returns a posted field if it differs from the value that its form started with, which the form sends as
+// "was-" and the field's name. A form that was open for long thus keeps what someone changed meanwhile.
+func (v *visit) edited(field string) *string {
+	if !v.PostForm.Has(field) || v.PostForm.Has("was-"+field) && v.typed(field) == v.typed("was-"+field) {
+		return nil
+	}
+	return new(v.typed(field))
+}
+
+// editedText is like [visit.edited], and returns "" for a field that was not edited.
+func (v *visit) editedText(field string) string { return *cmp.Or(v.edited(field), new("")) }
+
+// typedLines returns the lines of a posted field that are not blank, without surrounding space.
+func (v *visit) typedLines(field string) (lines []string) {
+	for line := range strings.Lines(v.typed(field)) {
+		if line = strings.TrimSpace(line); line != "" {
+			lines = append(lines, line)
+		}
+	}
+	return lines
+}
+
+// inputFields is like [visit.postedFields] without the action and the token, for a review that has its own.
+func (v *visit) inputFields() []field {
+	return slices.DeleteFunc(v.postedFields(), func(f field) bool { return f.Name == "do" || f.Name == tokenField })
+}

@@ -6,7 +6,6 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
-	"strings"
 
 	"coop/crdt/fund"
 	"coop/crdt/ledger"
@@ -145,10 +144,8 @@ func batchCommand(v *visit) (wish.Wish, error) {
 		Note: v.typed("note"), Unit: v.typed("unit"), To: v.typed("to"), Amount: v.typed("amount"), BatchFile: file,
 		Everyone: v.typed("amount") != "",
 	}
-	for _, field := range slices.Sorted(maps.Keys(v.PostForm)) {
-		if who, ok := strings.CutPrefix(field, "owes-"); ok && v.typed(field) != "" {
-			w.Lines = append(w.Lines, wish.BillLine{Who: who, Amount: v.typed(field)})
-		}
+	for _, f := range v.filledFields("owes-") {
+		w.Lines = append(w.Lines, wish.BillLine{Who: f.Name, Amount: f.Value})
 	}
 	return w, nil
 }

@@ -3,7 +3,6 @@ package web
 import (
 	"html/template"
 	"slices"
-	"strings"
 
 	"coop/crdt/amount"
 	"coop/crdt/ledger"
@@ -181,12 +180,7 @@ func showDevicelessForm(v *api.View, _ *visit) (pageResult, error) {
 }
 
 func proposeDeviceless(v *visit) (_ string, err error) {
-	w := wish.ProposeWithoutDevice{Helpers: []string{v.typed("helper")}}
-	for line := range strings.Lines(v.typed("names")) {
-		if name := strings.TrimSpace(line); name != "" {
-			w.Names = append(w.Names, name)
-		}
-	}
+	w := wish.ProposeWithoutDevice{Names: v.typedLines("names"), Helpers: []string{v.typed("helper")}}
 	if w.Powers, err = v.postedPowers(); err != nil {
 		return "", err
 	}

@@ -124,9 +124,7 @@ func showInvoiceCorrection(v *api.View, r *visit) (out pageResult, err error) {
 func (f *invoiceForm) fill(v *api.View, r *visit, supplier record.ID) error {
 	if r.reviewing && r.typed("do") == "look" {
 		review, err := api.InvoicePreviewR.Answer(v, r.typedInvoice())
-		f.Review = &review
-		notInput := func(p field) bool { return p.Name == "do" || p.Name == tokenField }
-		f.Posted = slices.DeleteFunc(r.postedFields(), notInput)
+		f.Review, f.Posted = &review, r.inputFields()
 		return err
 	}
 	f.Photos = photosForForm(v, r, f.Before.Photos)

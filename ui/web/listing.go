@@ -118,10 +118,7 @@ func showEditListing(v *api.View, r *visit) (pageResult, error) {
 // parseListingForm returns the listing that the submitted form describes.
 func parseListingForm(v *visit) (l wish.Listing, err error) {
 	price := v.s.withLatestNouns(v.translator).storedPrice(v.typed("price"))
-	field := func(name string) *string {
-		typed := v.typed(name)
-		return &typed
-	}
+	field := func(name string) *string { return new(v.typed(name)) }
 	ends := int64(0)
 	if typed := v.typed("expires"); typed != "" {
 		last, ok := listing.ParseDay(typed, time.Local)

@@ -157,10 +157,7 @@ func cancelListed(v *visit) (string, error) {
 func enableAutoAccept(v *visit) (string, error) {
 	w := wish.AcceptAlways{Max: v.typed("max"), Unit: v.typed("unit")}
 	err := v.readView(func(view *api.View) error {
-		for line := range strings.Lines(v.typed("from")) {
-			if line = strings.TrimSpace(line); line == "" {
-				continue
-			}
+		for _, line := range v.typedLines("from") {
 			who, err := findAccount(view, line)
 			if err != nil {
 				return err

@@ -21,16 +21,6 @@ func correctedOrder(v *api.View, r *visit, statuses ...order.Status) (api.OrderA
 	return managedOrder(v, r, statuses...)
 }
 
-// filledFields returns the posted fields whose names have a prefix and that are not empty, without that prefix.
-func (v *visit) filledFields(prefix string) (all []field) {
-	for _, f := range v.postedFields() {
-		if name, ok := strings.CutPrefix(f.Name, prefix); ok && strings.TrimSpace(f.Value) != "" {
-			all = append(all, field{name, strings.TrimSpace(f.Value)})
-		}
-	}
-	return all
-}
-
 // casesPage is the form for the number of cases.
 type casesPage struct {
 	api.OrderA

@@ -64,9 +64,7 @@ func showAdjustment(v *api.View, r *visit) (out pageResult, err error) {
 		if err != nil {
 			return out, err
 		}
-		d.Preview, d.Posted = &preview, slices.DeleteFunc(r.postedFields(), func(f field) bool {
-			return f.Value == "" || f.Name == "do" || f.Name == "once"
-		})
+		d.Preview, d.Posted = &preview, slices.DeleteFunc(r.inputFields(), func(f field) bool { return f.Value == "" })
 	} else if r.typed("do") == "fill" {
 		if d.Filled, err = amountsByArticle(v, r); err != nil {
 			r.err = r.localizeError(v.Error(err))

@@ -54,10 +54,8 @@ func (v *visit) postedCatalogue() (w wish.ImportCatalogue, err error) {
 	// A preview's form already has the remembered choices, and the user may have cleared some.
 	w.Pricing = pricelist.Pricing{Basis: v.typed("basis"), Prices: v.typed("prices"), TaxRate: v.typed("tax_rate"),
 		HiddenRows: v.typed("hidden_rows") != "", Forget: v.typed("shown") != "", TaxCodes: map[string]string{}}
-	for field := range v.PostForm {
-		if code, ok := strings.CutPrefix(field, "rate:"); ok && v.typed(field) != "" {
-			w.TaxCodes[code] = v.typed(field)
-		}
+	for _, f := range v.filledFields("rate:") {
+		w.TaxCodes[f.Name] = f.Value
 	}
 	if w.Sheet == v.typed("shown-sheet") { // another sheet has another header, and another header other columns
 		if w.HeaderRow, err = v.optionalNumber("header"); v.typed("header") == v.typed("shown-header") {

@@ -81,8 +81,8 @@ func attachChange(v *visit) (string, error) {
 
 // pollFields returns the posted fields that describe the poll, for the next step to carry along.
 func (v *visit) pollFields() []field {
-	return slices.DeleteFunc(v.postedFields(), func(f field) bool {
-		return slices.Contains([]string{"do", tokenField, "seen", targetField, kindField}, f.Name) ||
+	return slices.DeleteFunc(v.inputFields(), func(f field) bool {
+		return slices.Contains([]string{"seen", targetField, kindField}, f.Name) ||
 			strings.HasPrefix(f.Name, effectPrefix)
 	})
 }

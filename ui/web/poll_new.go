@@ -142,10 +142,8 @@ func (v *visit) checkSlotsHaveDays() error {
 
 // pollOptions returns the options, times or candidates of the posted form.
 func (v *visit) pollOptions() (all []wish.PollOption) {
-	for line := range strings.Lines(v.typed("options")) {
-		if line = strings.TrimSpace(line); line != "" {
-			all = append(all, wish.PollOption{Text: line})
-		}
+	for _, line := range v.typedLines("options") {
+		all = append(all, wish.PollOption{Text: line})
 	}
 	for _, slot := range v.timeSlots() {
 		when := strings.TrimSuffix(slot.Day+" "+slot.Start+"-"+slot.End, "-")

@@ -51,10 +51,8 @@ func showRoll(v *api.View, r *visit) (pageResult, error) {
 
 // postedPairs returns NAME=VALUE for each filled field whose name is prefix and NAME.
 func (v *visit) postedPairs(prefix string) (all []string) {
-	for _, f := range v.postedFields() {
-		if name, ok := strings.CutPrefix(f.Name, prefix); ok && v.typed(f.Name) != "" {
-			all = append(all, name+"="+v.typed(f.Name))
-		}
+	for _, f := range v.filledFields(prefix) {
+		all = append(all, f.Name+"="+f.Value)
 	}
 	return all
 }

@@ -117,9 +117,6 @@ func saveShelfItem(v *visit) (string, error) {
 	return v.stockShelf(item)
 }
 
-// editedText is like [visit.edited], and returns "" for a field that was not edited.
-func (v *visit) editedText(field string) string { return *cmp.Or(v.edited(field), new("")) }
-
 func removeShelfItem(v *visit) (string, error) {
 	return v.stockShelf(wish.ShelfItem{Code: v.typed("code"), Remove: true})
 }

@@ -33,15 +33,6 @@ func showShiftEdit(v *api.View, r *visit) (pageResult, error) {
 	return pageResult{file: "shift-edit", title: "Edit shift", data: d}, err
 }
 
-// edited returns a posted field if it differs from the value that its form started with, which the form sends as
-// "was-" and the field's name. A form that was open for long thus keeps what someone changed meanwhile.
-func (v *visit) edited(field string) *string {
-	if !v.PostForm.Has(field) || v.PostForm.Has("was-"+field) && v.typed(field) == v.typed("was-"+field) {
-		return nil
-	}
-	return new(v.typed(field))
-}
-
 func editShift(v *visit) (string, error) {
 	w := wish.EditShift{Title: v.edited("title"), Note: v.edited("note")}
 	numbers := map[string]*uint32{}

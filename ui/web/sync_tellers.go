@@ -3,7 +3,6 @@ package web
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"coop/node/wish"
 	"coop/ui/api"
@@ -67,7 +66,7 @@ func hasOnlyPhones(m api.Member) bool {
 
 // replacementText returns the pasted replacement, with the line endings that it had before the browser changed them.
 func (v *visit) replacementText() string {
-	return strings.ReplaceAll(v.PostFormValue("text"), "\r\n", "\n")
+	return normalizeNewlines(v.PostFormValue("text"))
 }
 
 func replaceTellers(v *visit) (string, error) {
