@@ -1,7 +1,6 @@
 package web
 
 import (
-	"bytes"
 	"cmp"
 	"compress/flate"
 	"context"
@@ -125,14 +124,6 @@ func readStatement(r io.Reader) ([]byte, error) {
 	return data, nil
 }
 
-func packStatement(data []byte) string {
-	var packed bytes.Buffer
-	w, _ := flate.NewWriter(&packed, flate.BestSpeed) // the level is valid, and a buffer cannot fail
-	_, _ = w.Write(data)
-	_ = w.Close()
-	return base64.RawURLEncoding.EncodeToString(packed.Bytes())
-}
-
 // previewBankImport keeps the file and its preview for the page. If only an assignment is wrong, the preview is
 // made without the assignments, so that the user can correct them.
 func (v *visit) previewBankImport(q api.BankImportQ) error {
@@ -151,7 +142,7 @@ func (v *visit) previewBankImport(q api.BankImportQ) error {
 		preview, failed = ask(v, api.BankImportR, q)
 	}
 	if failed == nil {
-		upload.Packed, upload.Format, upload.BankReading = packStatement(q.File), preview.Format, preview.Reading
+		upload.Packed, upload.Format, upload.BankReading = packFile(q.File), preview.Format, preview.Reading
 	}
 	v.result = upload
 	return err

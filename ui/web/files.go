@@ -1,6 +1,9 @@
 package web
 
 import (
+	"bytes"
+	"compress/flate"
+	"encoding/base64"
 	"mime/multipart"
 	"net/http"
 )
@@ -44,4 +47,13 @@ func (d *download) finish(err error) (string, error) {
 		panic(http.ErrAbortHandler) // otherwise the browser would take a partial file for a complete one
 	}
 	return responseWritten, err
+}
+
+// packFile compresses a file for a hidden field, which carries it to the next step of an import.
+func packFile(data []byte) string {
+	var packed bytes.Buffer
+	w, _ := flate.NewWriter(&packed, flate.BestSpeed) // the level is valid, and a buffer cannot fail
+	_, _ = w.Write(data)
+	_ = w.Close()
+	return base64.RawURLEncoding.EncodeToString(packed.Bytes())
 }

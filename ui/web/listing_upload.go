@@ -80,6 +80,13 @@ func (v *visit) priceList() (u priceListUpload, err error) {
 	if u.List.Format == "" && o.Encoding == "" {
 		return u, u.List.Bad[0].Why
 	}
+	u.setOptions(o)
+	u.Reviewed = v.typed("shown") == u.Choices() && u.List.Check() == nil
+	return u, nil
+}
+
+// setOptions sets the choices that the preview shows: o, completed with what was detected in u.List.
+func (u *priceListUpload) setOptions(o pricelist.Options) {
 	o.Sheet, o.HeaderRow, o.Roles = u.List.Sheet, u.List.HeaderRow, nil
 	if len(u.List.Sheets) == 0 {
 		o.Encoding = cmp.Or(o.Encoding, u.List.Encoding)
@@ -88,8 +95,6 @@ func (v *visit) priceList() (u priceListUpload, err error) {
 		o.Roles = append(o.Roles, c.Field)
 	}
 	u.Options, u.Fields = o, listing.FieldNames()
-	u.Reviewed = v.typed("shown") == u.Choices() && u.List.Check() == nil
-	return u, nil
 }
 
 // Choices returns a text that changes with every choice of the user.

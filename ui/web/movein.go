@@ -31,7 +31,7 @@ func showMoveIn(v *api.View, r *visit) (out pageResult, err error) {
 			r.err = cmp.Or(r.err, r.localizeError(v.Error(err)))
 		}
 		if err == nil || len(preview.Rows) > 0 {
-			d.Preview, d.Packed, d.Names = &preview, packStatement(w.File), []string{member.Treasury}
+			d.Preview, d.Packed, d.Names = &preview, packFile(w.File), []string{member.Treasury}
 		}
 		for _, m := range v.State.People.Members.All() {
 			if !m.Gone() {

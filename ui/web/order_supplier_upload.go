@@ -1,7 +1,6 @@
 package web
 
 import (
-	"bytes"
 	"cmp"
 	"compress/flate"
 	"encoding/base64"
@@ -9,7 +8,6 @@ import (
 	"io"
 	"strings"
 
-	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/node/desk"
 	"coop/node/pricelist"
@@ -85,30 +83,15 @@ func reviewCatalogue(v *api.View, w wish.ImportCatalogue) (api.StockedA, *catalo
 		}
 		return out, nil, err
 	}
-	o := f.Options
-	o.Sheet, o.HeaderRow, o.Roles = f.Sheet, f.HeaderRow, nil
-	if len(f.Sheets) == 0 {
-		o.Encoding = cmp.Or(o.Encoding, f.Encoding)
-	}
-	for _, c := range f.Columns {
-		o.Roles = append(o.Roles, c.Field)
-	}
 	u := &catalogueUpload{Supplier: w.Supplier, Keep: w.Keep, Pricing: f.Pricing, TaxCodes: f.TaxCodes,
-		carried: compressForForm(w.File),
+		carried: compressedMark + packFile(w.File),
 	}
-	u.Options, u.List, u.Units, u.Fields = o, f.List, desk.Units(v.State), listing.FieldNames()
+	u.List, u.Units = f.List, desk.Units(v.State)
+	u.setOptions(f.Options)
 	if len(u.carried) > maxFormBytes-1<<16 {
 		return out, nil, reason.New("table/large", maxFormBytes>>20*3/4-1)
 	}
 	return out, u, err
-}
-
-func compressForForm(file []byte) string {
-	var packed bytes.Buffer
-	w, _ := flate.NewWriter(&packed, flate.BestSpeed) // the level is valid, and a buffer cannot fail
-	_, _ = w.Write(file)
-	_ = w.Close()
-	return compressedMark + base64.RawURLEncoding.EncodeToString(packed.Bytes())
 }
 
 // Carried returns the file as the value of a hidden field.
