@@ -9,7 +9,6 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/ui/api"
-	"coop/ui/words"
 )
 
 // peoplePage is the data of the directory. Join requests, roles and tellers are filled only without a filter.
@@ -229,13 +228,11 @@ func (f frame) People() peopleHelpers { return peopleHelpers{f} }
 
 // fullMembers returns the people who can vote and stand for election, sorted by name.
 func fullMembers(v *api.View) (all []api.Who, err error) {
-	people, err := api.MembersR.Answer(v, api.MembersQ{})
+	people, err := api.MembersR.Whole(v, api.MembersQ{})
 	for _, m := range people.Members {
 		if m.Standing == member.StatusMember.String() {
 			all = append(all, api.Who{ID: m.ID, Name: m.Name})
 		}
 	}
-	byName := words.Order()
-	slices.SortStableFunc(all, func(a, b api.Who) int { return byName(a.Name, b.Name) })
 	return all, err
 }

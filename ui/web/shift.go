@@ -56,7 +56,7 @@ func showShift(v *api.View, r *visit) (pageResult, error) {
 	}
 	s, _ := v.State.Shifts.Shifts.Get(all.Dates[0].Shift)
 	d := shiftPage{ShiftsA: all, Points: int(s.Points), Mine: s.MayOrganise(v.State.People, v.Me)}
-	people, err := api.MembersR.Answer(v, api.MembersQ{})
+	people, err := api.MembersR.Whole(v, api.MembersQ{})
 	for _, m := range people.Members {
 		if m.ID != v.Me.ID {
 			d.People = append(d.People, api.Who{ID: m.ID, Name: m.Name})
