@@ -22,7 +22,7 @@ var allowanceSection = section{
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
 		style := taskStyle{
 			tab: manageTab, heading: f.say("Buyers’ costs"), action: f.say("Review costs"),
-			path: func(api.Task) string { return costsPath },
+			path: fixedPath(costsPath),
 		}
 		return map[desk.TaskKind]taskStyle{desk.TaskApproveCost: style, desk.TaskReviewCosts: style}
 	},
@@ -38,7 +38,7 @@ type costsPage struct {
 
 func showCosts(v *api.View, r *visit) (pageResult, error) {
 	open, err := api.CostsR.Whole(v, api.CostsQ{Open: true})
-	all, laterErr := api.CostsR.Answer(v, api.CostsQ{Page: api.Page{After: r.URL.Query().Get("after")}})
+	all, laterErr := api.CostsR.Answer(v, api.CostsQ{Page: api.Page{After: r.query("after")}})
 	d := costsPage{Allowances: open.Allowances, Next: all.Next}
 	for _, c := range open.Costs {
 		if c.Status == "waiting" {

@@ -72,9 +72,6 @@ func (bankBase) Date(day string) time.Time {
 // EntryDay is [bankBase.Date] for the lists of entries on other pages.
 func (frame) EntryDay(day string) time.Time { return bankBase{}.Date(day) }
 
-// today returns the latest day that an entry can have, as YYYY-MM-DD.
-func (v *visit) today() string { return v.now.Local().Format(time.DateOnly) }
-
 func bankAccountPath(id string) string { return bankPath + "/" + url.PathEscape(id) }
 
 // Other names the counter-account of an entry.
@@ -136,7 +133,7 @@ func newBankAccountPage(v *api.View, r *visit, page api.Page) (d bankAccountPage
 }
 
 func showBankAccount(v *api.View, r *visit) (pageResult, error) {
-	d, err := newBankAccountPage(v, r, api.Page{After: r.URL.Query().Get("after"), Limit: maxBankRows})
+	d, err := newBankAccountPage(v, r, api.Page{After: r.query("after"), Limit: maxBankRows})
 	return pageResult{file: "bank-account", title: "Bank and cash", data: d, style: "bank"}, err
 }
 

@@ -3,7 +3,6 @@ package web
 import (
 	"coop/crdt/menu"
 	"coop/node/desk"
-	"coop/ui/api"
 )
 
 // Paths of the pages for bank and cash accounts.
@@ -44,7 +43,7 @@ var bankSection = section{
 	},
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
 		due := taskStyle{tab: manageTab, heading: f.say("Transfers to make"), action: f.say("View details"),
-			path: func(api.Task) string { return bankPath + "#due" }}
+			path: fixedPath(bankPath + "#due")}
 		return map[desk.TaskKind]taskStyle{
 			desk.TaskConfirmBank: {tab: manageTab, heading: f.say("Bank and cash"), action: f.say("Check entries")},
 			desk.TaskAssignBank:  {tab: manageTab, heading: f.say("Suspense"), action: f.say("Check entries")},

@@ -28,11 +28,11 @@ func showTopUp(v *api.View, r *visit) (out pageResult, err error) {
 	if err != nil || len(all.Accounts) == 0 {
 		return out, err
 	}
-	q := api.TopUpQ{Account: r.URL.Query().Get("account")}
+	q := api.TopUpQ{Account: r.query("account")}
 	if d.TopUpA, err = api.TopUpR.Answer(v, q); err != nil {
 		return out, err
 	}
-	q.Amount = r.URL.Query().Get("sum")
+	q.Amount = r.query("sum")
 	if withAmount, err := api.TopUpR.Answer(v, q); err == nil {
 		d.TopUpA = withAmount
 	} else {

@@ -44,7 +44,7 @@ func showBoards(v *api.View, r *visit) (pageResult, error) {
 		if only != "" && only != b.ID.String() {
 			continue
 		}
-		page := api.Page{After: r.URL.Query().Get("after"), Limit: boardDecisionsShown}
+		page := api.Page{After: r.query("after"), Limit: boardDecisionsShown}
 		decisions, err := api.BoardDecisionsR.Answer(v, api.BoardDecisionsQ{Board: b.Name, Page: page})
 		if err != nil {
 			return out, err

@@ -3,7 +3,6 @@ package web
 import (
 	"coop/crdt/member"
 	"coop/node/desk"
-	"coop/ui/api"
 )
 
 // boardSection declares the pages for boards and committees.
@@ -25,7 +24,7 @@ var boardSection = section{
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
 		style := taskStyle{
 			tab: peopleMenu, heading: f.say("Boards"), action: f.say("View details"),
-			path: func(api.Task) string { return "/boards" },
+			path: fixedPath("/boards"),
 		}
 		return map[desk.TaskKind]taskStyle{desk.TaskElectBoard: style, desk.TaskRenewBoard: style}
 	},

@@ -50,6 +50,6 @@ func showDividends(v *api.View, _ *visit) (pageResult, error) {
 }
 
 func showDividend(v *api.View, r *visit) (pageResult, error) {
-	d, err := api.DividendR.Answer(v, api.DividendQ{ID: r.PathValue("id"), Who: r.URL.Query().Get("who")})
+	d, err := api.DividendR.Answer(v, api.DividendQ{ID: r.PathValue("id"), Who: r.query("who")})
 	return pageResult{file: "dividend", title: "Dividend", data: d, style: "books"}, err
 }

@@ -27,12 +27,12 @@ type bookEntriesPage struct {
 
 func showBookEntries(v *api.View, r *visit) (_ pageResult, err error) {
 	d := bookEntriesPage{
-		Search: r.URL.Query().Get("q"), Today: r.today(), Chart: v.Categories(), Units: desk.Units(v.State),
+		Search: r.query("q"), Today: r.today(), Chart: v.Categories(), Units: desk.Units(v.State),
 	}
 	if accounts := desk.BankAccounts(v.State); len(accounts) > 0 {
 		d.Unit = accounts[0].Unit
 	}
-	q := api.BookEntriesQ{Search: d.Search, Page: api.Page{After: r.URL.Query().Get("after")}}
+	q := api.BookEntriesQ{Search: d.Search, Page: api.Page{After: r.query("after")}}
 	d.BookEntriesA, err = api.BookEntriesR.Answer(v, q)
 	return pageResult{file: "category-entries", title: "Entries and corrections", data: d}, err
 }

@@ -204,9 +204,9 @@ func (p proposePage) Link(pairs ...string) string {
 func (v *visit) proposalCommand() (w wish.OpenProposal, err error) {
 	w = wish.OpenProposal{
 		Title: v.typed("title"), Text: v.typed("text"), Draft: v.typed("draft"), Type: v.typed("type"),
-		Meeting: v.URL.Query().Get("meeting"), Board: v.typed("board"), Secret: v.typed("secret") != "",
+		Meeting: v.query("meeting"), Board: v.typed("board"), Secret: v.typed("secret") != "",
 	}
-	if kind := v.URL.Query().Get("what"); kind != pollKind {
+	if kind := v.query("what"); kind != pollKind {
 		w.Changes = []wish.Change{wish.ChangeFromForm(kind, wish.Values(v.PostForm))}
 	}
 	w.Closes = v.typed("closes")
@@ -231,7 +231,7 @@ func previewProposal(v *visit) (string, error) {
 	return showAgain, v.backend.client.Try(v.Context(), w)
 }
 
-// titleSuggested is the value of visit.made after a title was generated.
+// titleSuggested is the value of visit.result after a title was generated.
 const titleSuggested = "title suggested"
 
 // automaticTitle returns a title that says what w changes, or "" for a poll.

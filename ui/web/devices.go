@@ -77,7 +77,7 @@ func showLostDevice(v *api.View, r *visit) (out pageResult, err error) {
 	rows := slices.DeleteFunc(d.Devices.Rows, func(row deviceRow) bool { return row.Here })
 	for i, row := range rows {
 		rows[i].CanTakeOver = false
-		rows[i].Selected = len(rows) == 1 || row.Key.String() == r.URL.Query().Get("device")
+		rows[i].Selected = len(rows) == 1 || row.Key.String() == r.query("device")
 	}
 	d.Devices.Rows = rows
 	keys, err := api.KeysR.Answer(v, api.Nothing{})

@@ -14,11 +14,5 @@ func (s *Server) EmbeddedHandler() http.Handler {
 	headers := maps.Clone(securityHeaders)
 	headers[policy] = strings.Replace(headers[policy], "frame-ancestors 'none'", "frame-ancestors 'self'", 1)
 	headers["X-Frame-Options"] = "SAMEORIGIN"
-	pages := s.routes()
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		for name, value := range headers {
-			w.Header().Set(name, value)
-		}
-		pages.ServeHTTP(w, r)
-	})
+	return withHeaders(headers, s.routes())
 }

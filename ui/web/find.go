@@ -30,7 +30,7 @@ type searchPage struct {
 const maxResultsPerKind = 12
 
 func showSearch(v *api.View, r *visit) (out pageResult, err error) {
-	p := searchPage{Search: strings.TrimSpace(r.URL.Query().Get("q"))}
+	p := searchPage{Search: strings.TrimSpace(r.query("q"))}
 	out = pageResult{file: "find", title: "Search", live: "sought found"}
 	if p.Search != "" {
 		out = pageResult{file: out.file, title: "Results for {0}", titleArg: p.Search, live: out.live}

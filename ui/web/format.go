@@ -83,8 +83,7 @@ func (v translator) when(now time.Time, at any) template.HTML {
 		return ""
 	}
 	t = t.Local()
-	text := v.relativeTime(now.Local(), t)
-	return template.HTML(`<time datetime="` + t.Format(time.RFC3339) + `">` + text + `</time>`)
+	return timeElement(t, v.relativeTime(now.Local(), t))
 }
 
 // relativeTime formats t with less detail the further it is from now.
@@ -114,9 +113,7 @@ func (v translator) inputUnlessZero(n string) string {
 }
 
 // Date formats a date in full, so that it stays correct on paper.
-func (f frame) Date(at time.Time) template.HTML {
-	return template.HTML(`<time datetime="` + at.Format(time.RFC3339) + `">` + f.day(at) + `</time>`)
-}
+func (f frame) Date(at time.Time) template.HTML { return timeElement(at, f.day(at)) }
 
 // Amounts formats a list of amounts, such as "3 h and €1.50". It returns "" for an empty list.
 func (f frame) Amounts(all []api.Amount) (list template.HTML) {
@@ -140,4 +137,22 @@ func (f frame) Hex(b []byte) string { return hex.EncodeToString(b) }
 func toFloat(amount string) float64 {
 	n, _ := strconv.ParseFloat(amount, 64)
 	return n
+}
+
+// today returns the day on this computer as YYYY-MM-DD. It is the latest day that commands accept.
+func (v *visit) today() string { return v.now.Local().Format(time.DateOnly) }
+
+func (v translator) writesDecimalComma() bool { return strings.Contains(v.language.Number("0.5"), ",") }
+
+// trimDecimals removes the zeros at the end of a decimal fraction.
+func trimDecimals(decimal string) string {
+	if !strings.Contains(decimal, ".") {
+		return decimal
+	}
+	return strings.TrimSuffix(strings.TrimRight(decimal, "0"), ".")
+}
+
+// timeElement marks up text, which must be safe HTML, as the time at.
+func timeElement(at time.Time, text string) template.HTML {
+	return template.HTML(`<time datetime="` + at.Format(time.RFC3339) + `">` + text + `</time>`)
 }

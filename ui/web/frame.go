@@ -142,8 +142,7 @@ func (f frame) Today() template.HTML {
 
 // Now formats the current date and time, for printed pages.
 func (f frame) Now() template.HTML {
-	return template.HTML(`<time datetime="` + f.now.Format(time.RFC3339) + `">` +
-		f.date("2 January 2006, 15:04", f.now) + `</time>`)
+	return timeElement(f.now, f.date("2 January 2006, 15:04", f.now))
 }
 
 // IsGuest reports whether the user is a guest.

@@ -20,10 +20,10 @@ func showBills(v *api.View, r *visit) (out pageResult, err error) {
 		Bills   api.BillsA
 		Entries api.JournalEntriesA
 	}
-	if d.Bills, err = api.BillsR.Answer(v, api.Page{After: r.URL.Query().Get("after")}); err != nil {
+	if d.Bills, err = api.BillsR.Answer(v, api.Page{After: r.query("after")}); err != nil {
 		return out, err
 	}
-	d.Entries, err = api.JournalEntriesR.Answer(v, api.Page{After: r.URL.Query().Get("entries")})
+	d.Entries, err = api.JournalEntriesR.Answer(v, api.Page{After: r.query("entries")})
 	return pageResult{file: "bills", title: "Bills", style: "funds", data: d}, err
 }
 

@@ -17,7 +17,7 @@ type expenseClaimsPage struct {
 }
 
 func showExpenseClaims(v *api.View, r *visit) (out pageResult, err error) {
-	page := api.Page{After: r.URL.Query().Get("after")}
+	page := api.Page{After: r.query("after")}
 	all, err := api.ExpensesR.Answer(v, api.ExpensesQ{Page: page})
 	isOpen := func(e api.ExpenseClaim) bool { return e.Status == string(fund.Open) }
 	d := expenseClaimsPage{Earlier: slices.DeleteFunc(all.Expenses, isOpen), Next: all.Next}
@@ -41,8 +41,8 @@ type expenseForm struct {
 
 func showExpenseForm(v *api.View, r *visit) (out pageResult, err error) {
 	d := expenseForm{
-		Unit: likeliestCurrency(desk.Units(v.State)), Fund: r.URL.Query().Get("fund"),
-		Photos: photosForForm(v, r, nil), MaxPhotos: fund.MaxReceipts, Today: localDay(v),
+		Unit: likeliestCurrency(desk.Units(v.State)), Fund: r.query("fund"),
+		Photos: photosForForm(v, r, nil), MaxPhotos: fund.MaxReceipts, Today: r.today(),
 		Categories: v.Categories(),
 		Payees:     append(tradingPeople(v, false), ownersOfKind(v, ledger.OwnerSupplier)...),
 	}

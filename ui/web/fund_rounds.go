@@ -6,7 +6,7 @@ import (
 )
 
 func showBudgetRounds(v *api.View, r *visit) (pageResult, error) {
-	d, err := api.RoundsR.Answer(v, api.Page{After: r.URL.Query().Get("after")})
+	d, err := api.RoundsR.Answer(v, api.Page{After: r.query("after")})
 	return pageResult{file: "rounds", title: "Budget rounds", style: "funds", data: d}, err
 }
 

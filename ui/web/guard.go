@@ -39,16 +39,23 @@ var securityHeaders = map[string]string{
 	"Cache-Control":                "no-store",
 }
 
+// withHeaders adds headers to every response of next.
+func withHeaders(headers map[string]string, next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		for name, value := range headers {
+			w.Header().Set(name, value)
+		}
+		next.ServeHTTP(w, r)
+	})
+}
+
 // guard admits only browsers on this computer that have redeemed a ticket.
 func (s *Server) guard(pages http.Handler) http.Handler {
 	// A form from another origin is refused even if it carries the cookie.
 	sameOrigin := http.NewCrossOriginProtection()
 	sameOrigin.SetDenyHandler(http.HandlerFunc(s.refuseForeignForm))
 	within := sameOrigin.Handler(pages)
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		for name, value := range securityHeaders {
-			w.Header().Set(name, value)
-		}
+	return withHeaders(securityHeaders, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
 		case !isLocalHost(r):
 			http.Error(w, "Coop does not answer at this address. Open it from your applications menu.",
@@ -60,7 +67,7 @@ func (s *Server) guard(pages http.Handler) http.Handler {
 		default:
 			within.ServeHTTP(w, r)
 		}
-	})
+	}))
 }
 
 // isLocalHost reports whether the Host header names this computer and port. It defeats DNS rebinding, in which

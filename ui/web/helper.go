@@ -75,7 +75,7 @@ type helpersPage struct {
 }
 
 func showHelpers(v *api.View, r *visit) (out pageResult, err error) {
-	d := helpersPage{Search: r.URL.Query().Get("name")}
+	d := helpersPage{Search: r.query("name")}
 	if d.HelpersA, err = api.HelpersR.Answer(v, api.WhoQ{Who: r.PathValue("id")}); err != nil {
 		return out, err
 	}

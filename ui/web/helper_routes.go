@@ -53,7 +53,7 @@ func helperTaskStyles(f frame) map[desk.TaskKind]taskStyle {
 			return helperStatementsPath + "?month=" + startOfMonth(f.now.Local()).AddDate(0, -1, 0).Format(monthValue)
 		}},
 		desk.TaskPrintNotice: {
-			heading: helping, action: f.say("Print notices"), path: func(api.Task) string { return helperNoticesPath },
+			heading: helping, action: f.say("Print notices"), path: fixedPath(helperNoticesPath),
 		},
 		desk.TaskCountersign: overseeing, desk.TaskRenewHelper: overseeing, desk.TaskConfirmChange: overseeing,
 	}

@@ -10,7 +10,6 @@ import (
 
 	"coop/node/desk"
 	"coop/ui/api"
-	"coop/ui/words"
 )
 
 // A helper chooses the account that the pages in forHelpers show, and a cookie keeps the choice. A form names the
@@ -98,12 +97,6 @@ func (v *visit) useAccount(p page, own *api.View, status api.Status) (*api.View,
 		status.Me, status.Standing, status.Offices = &v.account.InUse.Owner, view.Me.Status.String(), nil
 	}
 	return view, status
-}
-
-func sortedByName(people []api.Who) []api.Who {
-	byName := words.Order()
-	slices.SortStableFunc(people, func(a, b api.Who) int { return byName(a.Name, b.Name) })
-	return people
 }
 
 // Acting returns the data of the switch.

@@ -171,7 +171,7 @@ type versionPage struct {
 }
 
 func showVersion(v *api.View, r *visit) (out pageResult, err error) {
-	id, edit, with := r.PathValue("id"), r.PathValue("edit"), r.URL.Query().Get("with")
+	id, edit, with := r.PathValue("id"), r.PathValue("edit"), r.query("with")
 	var d versionPage
 	if d.editedDocument, err = findEditedDocument(v, r); err != nil {
 		return out, err

@@ -18,7 +18,7 @@ var hostingSection = section{
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
 		return map[desk.TaskKind]taskStyle{desk.TaskCheckApp: {
 			heading: f.say("Check the phone app"), action: f.say("See what to do"),
-			path: func(api.Task) string { return hostPath },
+			path: fixedPath(hostPath),
 		}, desk.TaskExpelHost: {
 			heading: f.say("Always-on node"), action: f.say("Propose ending its access"),
 			path: func(t api.Task) string { return "/decisions/new?what=expel&who=" + t.People[0].ID.String() },

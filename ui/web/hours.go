@@ -31,7 +31,7 @@ type shiftHours struct {
 
 func showHours(v *api.View, r *visit) (out pageResult, err error) {
 	query := r.URL.Query()
-	d := hoursPage{Today: localDay(v), MayAdd: v.Me.Full(), Query: api.HoursQ{
+	d := hoursPage{Today: r.today(), MayAdd: v.Me.Full(), Query: api.HoursQ{
 		Who: query.Get("who"), Search: query.Get("q"), Page: api.Page{After: query.Get("after")},
 	}}
 	if d.HoursA, err = api.HoursR.Answer(v, d.Query); err != nil {

@@ -3,7 +3,6 @@ package web
 import (
 	"coop/crdt/menu"
 	"coop/node/desk"
-	"coop/ui/api"
 )
 
 const hoursPath = "/hours"
@@ -28,7 +27,7 @@ var hoursSection = section{
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
 		return map[desk.TaskKind]taskStyle{desk.TaskConfirmHours: {
 			tab: hoursPath, heading: f.say("Hours worked"), action: f.say("Review hours"),
-			path: func(api.Task) string { return hoursPath },
+			path: fixedPath(hoursPath),
 		}}
 	},
 }

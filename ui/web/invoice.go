@@ -25,9 +25,6 @@ const (
 	maxOtherOrders = 12
 )
 
-// localDay returns today on this computer, which is the latest day that commands accept.
-func localDay(v *api.View) string { return v.Now.Local().Format(time.DateOnly) }
-
 // InvoiceInput formats an amount for a field, which is empty for zero.
 func (f frame) InvoiceInput(n string) string { return f.inputUnlessZero(n) }
 
@@ -92,7 +89,7 @@ func showOrderInvoices(v *api.View, r *visit) (out pageResult, err error) {
 	}
 	summary := v.InvoiceSummary(o.ID)
 	d := invoiceForm{Summary: &summary, Before: api.Invoice{
-		Day: localDay(v), Unit: o.Unit, Orders: []api.InvoicePart{{Order: o.ID}},
+		Day: r.today(), Unit: o.Unit, Orders: []api.InvoicePart{{Order: o.ID}},
 		DeliverySharing: string(invoice.ByValue), DiscountSharing: string(invoice.ByValue),
 	}}
 	all, err := api.InvoicesR.Whole(v, api.InvoicesQ{Order: o.ID.String()})

@@ -31,7 +31,7 @@ func checkInvoiceAuthor(v *api.View, issued bool) error {
 
 func showNewInvoice(v *api.View, r *visit) (pageResult, error) {
 	return showDirectInvoiceForm(v, r, api.Invoice{
-		Issued: r.URL.Path == issuedInvoicePath, Day: localDay(v), Unit: likeliestCurrency(desk.Units(v.State)),
+		Issued: r.URL.Path == issuedInvoicePath, Day: r.today(), Unit: likeliestCurrency(desk.Units(v.State)),
 		Fund: &api.Who{ID: v.State.People.Coop},
 	})
 }

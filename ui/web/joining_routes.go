@@ -24,7 +24,7 @@ var joiningSection = section{
 		}
 	},
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
-		heading, joining := f.say("Your membership"), func(api.Task) string { return "/agreement" }
+		heading, joining := f.say("Your membership"), fixedPath("/agreement")
 		return map[desk.TaskKind]taskStyle{
 			desk.TaskHearing: {tab: decisionsMenu, heading: heading, action: f.say("Read and respond")},
 			desk.TaskSuspended: {tab: peopleMenu, heading: heading, action: f.say("View details"),

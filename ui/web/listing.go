@@ -65,7 +65,7 @@ func showListing(v *api.View, r *visit) (pageResult, error) {
 		d.Deals = &deals
 	}
 	listings, err := findPaymentListings(v, nil, d.Activity.ToPay...)
-	if n, _ := strconv.Atoi(r.URL.Query().Get("photo")); 1 < n && n <= len(l.Photos) {
+	if n, _ := strconv.Atoi(r.query("photo")); 1 < n && n <= len(l.Photos) {
 		d.Photo = n - 1
 	}
 	if len(l.Photos) > 0 && r.backend != nil {

@@ -36,11 +36,11 @@ type browsePage struct {
 func browseListings(v *api.View, r *visit) (pageResult, error) {
 	p := browsePage{filters: url.Values{}}
 	for _, name := range browseFilters {
-		if value := strings.TrimSpace(r.URL.Query().Get(name)); value != "" {
+		if value := strings.TrimSpace(r.query(name)); value != "" {
 			p.filters.Set(name, value)
 		}
 	}
-	q := p.query(r.URL.Query().Get("after"))
+	q := p.query(r.query("after"))
 	var err error
 	p.Corrected, err = searchOrCorrect(v, q.Search, false, func(words string) (found bool, err error) {
 		q.Search = words

@@ -21,7 +21,7 @@ type meetingsPage struct {
 }
 
 func showMeetings(v *api.View, r *visit) (pageResult, error) {
-	all, err := api.MeetingsR.Answer(v, api.MeetingsQ{Page: api.Page{After: r.URL.Query().Get("after")}})
+	all, err := api.MeetingsR.Answer(v, api.MeetingsQ{Page: api.Page{After: r.query("after")}})
 	d := meetingsPage{Next: all.Next}
 	for _, m := range all.Meetings {
 		if m.Status == "upcoming" {
@@ -68,21 +68,17 @@ func (p meetingPage) Open() bool { return p.Status == "upcoming" || p.Status == 
 
 func newMeetingPage(v *api.View, m api.Meeting) (meetingPage, error) {
 	d := meetingPage{Meeting: m}
-	for q := (api.MembersQ{Page: api.Page{Limit: api.PageMost}}); ; {
-		people, err := api.MembersR.Answer(v, q)
-		for _, p := range people.Members {
-			if p.Standing == member.StatusMember.String() && !v.State.People.WithoutDevice(p.ID) {
-				d.Officers = append(d.Officers, displayName(p))
-			}
-			if !d.IsPresent(displayName(p)) && p.Standing != member.StatusArchive.String() {
-				d.Everyone = append(d.Everyone, displayName(p))
-			}
+	people, err := api.MembersR.Whole(v, api.MembersQ{})
+	for _, p := range people.Members {
+		if p.Standing == member.StatusMember.String() && !v.State.People.WithoutDevice(p.ID) {
+			d.Officers = append(d.Officers, displayName(p))
 		}
-		if q.After = people.Next; err != nil || people.Next == "" {
-			d.Everyone = slices.Concat(m.Present, d.Everyone)
-			return d, err
+		if !d.IsPresent(displayName(p)) && p.Standing != member.StatusArchive.String() {
+			d.Everyone = append(d.Everyone, displayName(p))
 		}
 	}
+	d.Everyone = slices.Concat(m.Present, d.Everyone)
+	return d, err
 }
 
 func showMeetingForm(v *api.View, _ *visit) (pageResult, error) {
@@ -135,7 +131,7 @@ func showMinutes(v *api.View, r *visit) (pageResult, error) {
 	if err != nil {
 		return pageResult{}, err
 	}
-	if r.URL.Query().Get("format") == "markdown" {
+	if r.query("format") == "markdown" {
 		return pageResult{attachment: &attachment{"minutes-" + m.Meeting.ID.Short() + ".md", []byte(m.Markdown)}}, nil
 	}
 	code, err := drawCode(m.SHA256, r.say("QR code"))
@@ -144,7 +140,7 @@ func showMinutes(v *api.View, r *visit) (pageResult, error) {
 }
 
 func downloadMeetingProof(v *api.View, r *visit) (pageResult, error) {
-	typed := r.URL.Query().Get("records")
+	typed := r.query("records")
 	n, err := strconv.Atoi(cmp.Or(typed, "0"))
 	if err != nil {
 		return pageResult{}, reason.New("request/number", "records", typed)

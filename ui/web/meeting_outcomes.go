@@ -13,7 +13,7 @@ import (
 )
 
 func showOutcomes(v *api.View, r *visit) (pageResult, error) {
-	all, err := api.OutcomesR.Answer(v, api.OutcomesQ{Page: api.Page{After: r.URL.Query().Get("after")}})
+	all, err := api.OutcomesR.Answer(v, api.OutcomesQ{Page: api.Page{After: r.query("after")}})
 	return pageResult{file: "outcomes", title: "Outcomes", data: all, live: "outcomes"}, err
 }
 

@@ -135,12 +135,12 @@ type unpaidPage struct {
 }
 
 func showUnpaid(v *api.View, r *visit) (out pageResult, err error) {
-	d, status := unpaidPage{Cancelled: r.URL.Query().Get("which") == "cancelled"}, "declined"
+	d, status := unpaidPage{Cancelled: r.query("which") == "cancelled"}, "declined"
 	if d.Cancelled {
 		status = "cancelled"
 	}
 	d.PaymentsA, err = api.PaymentsR.Answer(v, api.PaymentsQ{Who: v.Me.ID.String(), Status: status,
-		Page: api.Page{After: r.URL.Query().Get("after"), Limit: paymentsPerPage}})
+		Page: api.Page{After: r.query("after"), Limit: paymentsPerPage}})
 	if d.Next != "" {
 		d.OlderURL = "/money/unpaid?which=" + status + "&after=" + d.Next
 	}

@@ -15,7 +15,7 @@ import (
 // where the decimal separator is a comma.
 func (v translator) statementCSV(s api.StatementA) []byte {
 	var out bytes.Buffer
-	_ = sheet.WriteCSV(&out, s.Rows(), strings.Contains(v.language.Number("0.5"), ",")) // a buffer cannot fail
+	_ = sheet.WriteCSV(&out, s.Rows(), v.writesDecimalComma()) // a buffer cannot fail
 	return out.Bytes()
 }
 

@@ -30,12 +30,12 @@ type treasuryPage struct {
 }
 
 func showTreasury(v *api.View, r *visit) (out pageResult, err error) {
-	if save := r.URL.Query().Get("save"); save != "" {
+	if save := r.query("save"); save != "" {
 		books, err := api.EvidenceR.Answer(v, api.EvidenceQ{Ledger: save == "books"})
 		return pageResult{attachment: &attachment{"coop.books", books.Evidence}}, err
 	}
 	d := treasuryPage{IsTreasurer: v.Me.Holds(member.Treasurer)}
-	d.StatementA, err = api.StatementR.Answer(v, api.StatementQ{Who: member.Treasury, Unit: r.URL.Query().Get("unit"),
+	d.StatementA, err = api.StatementR.Answer(v, api.StatementQ{Who: member.Treasury, Unit: r.query("unit"),
 		Latest: true, Limit: maxTreasuryRows})
 	if err != nil {
 		return out, err

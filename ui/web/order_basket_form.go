@@ -94,7 +94,7 @@ func (v *visit) applyStep(at *api.View, o order.Order, touched touchedLines) str
 	n = max(0, (n/a.Step+steps)*a.Step)
 	quantity := strconv.FormatInt(n, 10)
 	if a.Weighed() {
-		quantity = strings.TrimSuffix(strings.TrimRight(ledger.FormatAmount(n, member.Unit{Scale: 3}), "0"), ".")
+		quantity = trimDecimals(ledger.FormatAmount(n, member.Unit{Scale: 3}))
 	}
 	if l.Want = v.inputUnlessZero(quantity); n == 0 {
 		l.Extra = ""

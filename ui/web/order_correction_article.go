@@ -32,7 +32,7 @@ func showOrderArticles(v *api.View, r *visit) (out pageResult, err error) {
 		return pageResult{redirect: to}, err
 	}
 	d := amendPage{OrderA: o, Search: r.FormValue("q")}
-	if code := r.URL.Query().Get("article"); code != "" {
+	if code := r.query("article"); code != "" {
 		a, err := v.ArticleToCorrect(o.ID, code)
 		if err != nil {
 			return out, err
@@ -86,12 +86,12 @@ func addToDelivery(v *visit, c wish.ArticleCorrection) (string, error) {
 
 func correctOrderArticle(v *visit) (string, error) {
 	c := postedArticle(v)
-	c.Code = v.URL.Query().Get("article")
+	c.Code = v.query("article")
 	return v.signAndConfirm(amendmentOf(v, c), v.say("The article is corrected in this order."),
 		v.orderPath()+"/articles")
 }
 
 func withdrawOrderArticle(v *visit) (string, error) {
-	w := wish.AmendOrder{Order: v.PathValue("id"), Withdraw: []string{v.URL.Query().Get("article")}}
+	w := wish.AmendOrder{Order: v.PathValue("id"), Withdraw: []string{v.query("article")}}
 	return v.signAndConfirm(w, v.say("The article is withdrawn."), v.orderPath()+"/articles")
 }

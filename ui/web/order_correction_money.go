@@ -110,7 +110,7 @@ func showOwed(v *api.View, r *visit) (pageResult, error) {
 	buyer := v.State.People.MayBuy(v.Me)
 	unpaid, err := api.DebtsR.Whole(v, api.DebtsQ{Everyone: buyer})
 	all, laterErr := api.DebtsR.Answer(v,
-		api.DebtsQ{Everyone: buyer, Ended: true, Page: api.Page{After: r.URL.Query().Get("after")}})
+		api.DebtsQ{Everyone: buyer, Ended: true, Page: api.Page{After: r.query("after")}})
 	d := owedPage{Next: all.Next}
 	for _, debt := range slices.Backward(unpaid.Debts) {
 		if debt.MayAnswer {

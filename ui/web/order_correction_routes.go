@@ -4,7 +4,6 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/menu"
 	"coop/node/desk"
-	"coop/ui/api"
 )
 
 const owedPath = "/owed"
@@ -48,7 +47,7 @@ var correctionSection = section{
 	},
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
 		owed := taskStyle{tab: moneyMenu, heading: f.say("Owed amounts"), action: f.say("Accept or dispute"),
-			path: func(api.Task) string { return owedPath }}
+			path: fixedPath(owedPath)}
 		disputed := owed
 		disputed.action = f.say("Waive or ask again")
 		return map[desk.TaskKind]taskStyle{desk.TaskAnswerDebt: owed, desk.TaskResolveDebt: disputed}

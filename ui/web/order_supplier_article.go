@@ -26,7 +26,7 @@ func showCatalogueArticle(v *api.View, r *visit) (out pageResult, err error) {
 		return out, err
 	}
 	out = pageResult{file: "supplier-article", title: "Add an article", style: orderStyle}
-	if code := r.URL.Query().Get("article"); code != "" {
+	if code := r.query("article"); code != "" {
 		a, err := wish.FindInCatalogue(v.State, d.Supplier, code)
 		if err != nil {
 			return out, err
@@ -40,7 +40,7 @@ func showCatalogueArticle(v *api.View, r *visit) (out pageResult, err error) {
 
 // saveCatalogueArticle saves only the fields that the user has changed, so that an old form undoes no newer edit.
 func saveCatalogueArticle(v *visit) (string, error) {
-	supplier, article := v.PathValue("id"), v.URL.Query().Get("article")
+	supplier, article := v.PathValue("id"), v.query("article")
 	changed := func(field string) *string {
 		if article != "" && v.typed(field) == v.typed("was-"+field) {
 			return nil
@@ -62,6 +62,6 @@ func saveCatalogueArticle(v *visit) (string, error) {
 }
 
 func removeCatalogueArticle(v *visit) (string, error) {
-	w := wish.RemoveCatalogueArticles{Supplier: v.PathValue("id"), Articles: []string{v.URL.Query().Get("article")}}
+	w := wish.RemoveCatalogueArticles{Supplier: v.PathValue("id"), Articles: []string{v.query("article")}}
 	return v.signAndConfirm(w, v.say("The article is removed."), "/suppliers/"+url.PathEscape(w.Supplier))
 }

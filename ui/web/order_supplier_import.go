@@ -26,7 +26,7 @@ func showCatalogueImport(v *api.View, r *visit) (out pageResult, err error) {
 	if err := order.CheckBuyer(v.State.People, v.Me); err != nil {
 		return out, err
 	}
-	d := catalogueImportPage{Supplier: cmp.Or(r.typed("supplier"), r.URL.Query().Get("supplier"))}
+	d := catalogueImportPage{Supplier: cmp.Or(r.typed("supplier"), r.query("supplier"))}
 	if w, ok := r.result.(wish.ImportCatalogue); ok {
 		plan, upload, err := reviewCatalogue(v, w)
 		if d.Upload = upload; err == nil {

@@ -2,7 +2,6 @@ package web
 
 import (
 	"html/template"
-	"strings"
 	"time"
 
 	"coop/crdt/member"
@@ -119,16 +118,13 @@ func showPickup(v *api.View, r *visit) (out pageResult, err error) {
 	return pageResult{file: "order-pickup", title: "Packing list for the day", data: d, style: orderStyle}, err
 }
 
-func (v *visit) writesDecimalComma() bool { return strings.Contains(v.language.Number("0.5"), ",") }
-
 // Moment formats a deadline or a pickup time, with its weekday.
 func (f orderHelpers) Moment(at time.Time) template.HTML {
 	day := f.date("Monday 2 January", at)
 	if at.Local().Year() != f.now.Local().Year() {
 		day = f.date("Monday 2 January 2006", at)
 	}
-	return template.HTML(`<time datetime="` + at.Local().Format(time.RFC3339) + `">` +
-		template.HTMLEscapeString(day+", "+f.date("15:04", at)) + `</time>`)
+	return timeElement(at.Local(), template.HTMLEscapeString(day+", "+f.date("15:04", at)))
 }
 
 // PickupPath returns the address of the packing list for the day of a pickup.

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/ui/api"
+	"coop/ui/words"
 )
 
 // peoplePage is the data of the directory. Join requests, roles and tellers are filled only without a filter.
@@ -235,4 +236,10 @@ func fullMembers(v *api.View) (all []api.Who, err error) {
 		}
 	}
 	return all, err
+}
+
+func sortedByName(people []api.Who) []api.Who {
+	byName := words.Order()
+	slices.SortStableFunc(people, func(a, b api.Who) int { return byName(a.Name, b.Name) })
+	return people
 }

@@ -50,10 +50,5 @@ func (p PhoneSetup) Handler(log *slog.Logger) http.Handler {
 		f := frame{Title: v.language.Say("Set up your phone"), translator: v, D: setupPage{p, picture}}
 		s.writePage(w, http.StatusOK, "phone-setup", f)
 	})
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		for name, value := range securityHeaders {
-			w.Header().Set(name, value)
-		}
-		mux.ServeHTTP(w, r)
-	})
+	return withHeaders(securityHeaders, mux)
 }

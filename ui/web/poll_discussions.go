@@ -10,7 +10,7 @@ func showDiscussions(v *api.View, r *visit) (pageResult, error) {
 	if err := v.State.People.Need(member.ManagedPolls); err != nil {
 		return pageResult{}, err
 	}
-	page := api.Page{After: r.URL.Query().Get("after"), Limit: proposalsPerPage}
+	page := api.Page{After: r.query("after"), Limit: proposalsPerPage}
 	all, err := api.DiscussionsR.Answer(v, api.DiscussionsQ{Page: page})
 	return pageResult{file: "poll-discussions", title: "Discussions", data: all, live: "discussions"}, err
 }

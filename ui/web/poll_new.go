@@ -76,7 +76,7 @@ func (p *newPollPage) fillForm(v *api.View, r *visit) (err error) {
 		p.Members, err = fullMembers(v)
 	}
 	roles, rolesErr := api.RolesR.Answer(v, api.Nothing{})
-	p.Role.Name = r.URL.Query().Get("role")
+	p.Role.Name = r.query("role")
 	if i := slices.IndexFunc(roles.Roles, func(role api.Role) bool { return role.Name == p.Role.Name }); i >= 0 {
 		p.Role = roles.Roles[i]
 	}
@@ -157,7 +157,7 @@ func (v *visit) pollOptions() (all []wish.PollOption) {
 
 // pollCommand returns the command that the posted form describes.
 func (v *visit) pollCommand() (w wish.OpenProposal, err error) {
-	purpose := v.findPurpose(v.URL.Query().Get("for"))
+	purpose := v.findPurpose(v.query("for"))
 	if purpose == nil {
 		return w, reason.New("request/field", "for")
 	}

@@ -23,8 +23,8 @@ type proxiesPage struct {
 const proposalScope, meetingScope = "proposal:", "meeting:"
 
 func showProxies(v *api.View, r *visit) (pageResult, error) {
-	d := proxiesPage{Scope: proposalScope + r.URL.Query().Get("proposal")}
-	if id := r.URL.Query().Get("meeting"); id != "" {
+	d := proxiesPage{Scope: proposalScope + r.query("proposal")}
+	if id := r.query("meeting"); id != "" {
 		d.Scope = meetingScope + id
 	}
 	var meetingsErr error

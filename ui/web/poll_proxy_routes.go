@@ -3,7 +3,6 @@ package web
 import (
 	"coop/node/desk"
 	"coop/node/wish"
-	"coop/ui/api"
 )
 
 // proxySection has the pages for proxies and elected roles.
@@ -24,7 +23,7 @@ var proxySection = section{
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
 		style := taskStyle{
 			tab: peopleMenu, heading: f.say("Elections"), action: f.say("View roles"),
-			path: func(api.Task) string { return "/roles" },
+			path: fixedPath("/roles"),
 		}
 		return map[desk.TaskKind]taskStyle{desk.TaskOpenElection: style, desk.TaskEndOfTerm: style}
 	},

@@ -229,14 +229,6 @@ func (d decisionPage) Stages(f frame) (stages []electionStage) {
 	return stages
 }
 
-// trimDecimals removes the zeros at the end of a decimal fraction.
-func trimDecimals(decimal string) string {
-	if !strings.Contains(decimal, ".") {
-		return decimal
-	}
-	return strings.TrimSuffix(strings.TrimRight(decimal, "0"), ".")
-}
-
 // ChangesByOption returns the options that change something if they win.
 func (d decisionPage) ChangesByOption() []api.PollOption {
 	if d.Poll == nil || d.Status == "passed" {

@@ -3,7 +3,6 @@ package web
 import (
 	"coop/node/desk"
 	"coop/node/wish"
-	"coop/ui/api"
 )
 
 // pollSection has the pages for polls and amendments. A poll itself is shown by [showDecision].
@@ -51,7 +50,7 @@ var pollSection = section{
 		}, desk.TaskSecondChange: {
 			tab: decisionsMenu, heading: f.say("Changes to votes"), action: f.say("Review request"), suffix: "#managed",
 		}, desk.TaskSupport: secret, desk.TaskSecretProxy: secret, desk.TaskSecretCount: secret, desk.TaskSecretKeys: {
-			tab: decisionsMenu, heading: secret.heading, path: func(api.Task) string { return secrecyPath },
+			tab: decisionsMenu, heading: secret.heading, path: fixedPath(secrecyPath),
 		}}
 	},
 }

@@ -11,17 +11,9 @@ type registerPage struct {
 
 // showRegister shows the whole register on one page, because it is meant to be printed.
 func showRegister(v *api.View, r *visit) (out pageResult, err error) {
-	d := registerPage{AsOf: r.URL.Query().Get("of")}
-	for q := (api.RegisterQ{AsOf: d.AsOf, Page: api.Page{Limit: api.PageMost}}); ; {
-		a, err := api.RegisterR.Answer(v, q)
-		if err != nil {
-			return out, err
-		}
-		a.People = append(d.People, a.People...)
-		if d.RegisterA = a; a.Next == "" {
-			break
-		}
-		q.After = a.Next
+	d := registerPage{AsOf: r.query("of")}
+	if d.RegisterA, err = api.RegisterR.Whole(v, api.RegisterQ{AsOf: d.AsOf}); err != nil {
+		return out, err
 	}
 	passed, err := api.ProposalsR.Answer(v, api.ProposalsQ{Status: "passed"})
 	d.Decisions = passed.Proposals

@@ -32,7 +32,7 @@ func newAnnualPage(v *api.View, scope api.ReportScope, report any) annualPage {
 }
 
 func (v *visit) yearReportQuery() api.YearReportQ {
-	return api.YearReportQ{Year: v.URL.Query().Get("year"), Unit: v.URL.Query().Get("unit")}
+	return api.YearReportQ{Year: v.query("year"), Unit: v.query("unit")}
 }
 
 func showAnnualAccounts(v *api.View, r *visit) (pageResult, error) {
@@ -42,8 +42,8 @@ func showAnnualAccounts(v *api.View, r *visit) (pageResult, error) {
 }
 
 func showReportEntries(v *api.View, r *visit) (pageResult, error) {
-	q := api.ReportEntriesQ{YearReportQ: r.yearReportQuery(), Figure: r.URL.Query().Get("figure")}
-	q.After = r.URL.Query().Get("after")
+	q := api.ReportEntriesQ{YearReportQ: r.yearReportQuery(), Figure: r.query("figure")}
+	q.After = r.query("after")
 	a, err := api.ReportEntriesR.Answer(v, q)
 	d := annualPage{ReportScope: a.ReportScope, Report: a}
 	return pageResult{file: "report-entries", title: "Entries behind a figure", data: d, style: "report"}, err
@@ -56,7 +56,7 @@ func showTaxSales(v *api.View, r *visit) (pageResult, error) {
 }
 
 func showUnusualPayments(v *api.View, r *visit) (pageResult, error) {
-	q := api.UnusualQ{YearReportQ: r.yearReportQuery(), Page: api.Page{After: r.URL.Query().Get("after")}}
+	q := api.UnusualQ{YearReportQ: r.yearReportQuery(), Page: api.Page{After: r.query("after")}}
 	a, err := api.UnusualR.Answer(v, q)
 	d := newAnnualPage(v, a.ReportScope, a)
 	return pageResult{file: "report-unusual", title: "Unusual payments", data: d, style: "report"}, err

@@ -17,9 +17,9 @@ type salesPage struct {
 }
 
 func showSales(v *api.View, r *visit) (out pageResult, err error) {
-	d := salesPage{Show: r.URL.Query().Get("show")}
+	d := salesPage{Show: r.query("show")}
 	d.SalesA, err = api.SalesR.Answer(v, api.SalesQ{
-		Open: d.Show == "open", Unpaid: d.Show == "unpaid", Page: api.Page{After: r.URL.Query().Get("after")},
+		Open: d.Show == "open", Unpaid: d.Show == "unpaid", Page: api.Page{After: r.query("after")},
 	})
 	if err != nil {
 		return out, err
@@ -40,7 +40,7 @@ type salePage struct {
 }
 
 func showSale(v *api.View, r *visit) (out pageResult, err error) {
-	d := salePage{Today: localDay(v)}
+	d := salePage{Today: r.today()}
 	if d.SaleA, err = api.SaleR.Answer(v, api.IDQ{ID: r.PathValue("id")}); err != nil {
 		return out, err
 	}

@@ -33,7 +33,7 @@ func showSecretBallot(v *api.View, r *visit) (pageResult, error) {
 	if err != nil {
 		return pageResult{}, err
 	}
-	d, voter := secretBallotPage{decisionPage: decisionPage{Proposal: p}}, r.URL.Query().Get("for")
+	d, voter := secretBallotPage{decisionPage: decisionPage{Proposal: p}}, r.query("for")
 	if p.Secret != nil {
 		wanted := func(b api.SecretBallot) bool { return b.Voter.ID.String() == cmp.Or(voter, v.Me.ID.String()) }
 		if i := slices.IndexFunc(p.Secret.Ballots, wanted); i >= 0 {
@@ -53,7 +53,7 @@ func castSecretBallot(v *visit) (string, error) {
 		return "", err
 	}
 	var w wish.Wish = wish.CastBallot{Proposal: id, Choices: choices}
-	if grantor := v.URL.Query().Get("for"); grantor != "" {
+	if grantor := v.query("for"); grantor != "" {
 		w = wish.VoteByProxy{Proposal: id, Grantor: grantor, Choices: choices}
 	}
 	_, err = v.do(w)

@@ -149,6 +149,9 @@ type taskStyle struct {
 	more    string                // the page that lists the tasks for which there is no room, if any
 }
 
+// fixedPath is the path of a [taskStyle] whose tasks all lead to one page.
+func fixedPath(path string) func(api.Task) string { return func(api.Task) string { return path } }
+
 // taskStyles returns the styles of all sections.
 func (f frame) taskStyles() map[desk.TaskKind]taskStyle {
 	all := map[desk.TaskKind]taskStyle{}

@@ -42,11 +42,11 @@ func loadShelf(v *api.View, r *visit) (shopPage, error) {
 // searchShelf returns the items that match the search in the address, or the one that it names.
 func searchShelf(v *api.View, r *visit) (d shopPage, err error) {
 	d.ShelfA, err = api.ShelfR.Answer(v, api.Nothing{})
-	code := r.URL.Query().Get("item")
+	code := r.query("item")
 	if i := slices.IndexFunc(d.Items, func(item api.ShelfItem) bool { return item.Code == code }); i >= 0 {
 		d.Item, d.Items = &d.Items[i], d.Items[i:i+1]
 	}
-	if d.Search = r.URL.Query().Get("q"); d.Search != "" {
+	if d.Search = r.query("q"); d.Search != "" {
 		d.Items = slices.DeleteFunc(slices.Clone(d.Items), func(item api.ShelfItem) bool {
 			return !strings.Contains(text.Fold(item.Name+" "+item.Code), text.Fold(text.Line(d.Search)))
 		})
@@ -131,7 +131,7 @@ const maxLabels = 12
 
 func showShelfLabels(v *api.View, r *visit) (pageResult, error) {
 	d, err := searchShelf(v, r)
-	after := slices.IndexFunc(d.Items, func(item api.ShelfItem) bool { return item.Code == r.URL.Query().Get("after") })
+	after := slices.IndexFunc(d.Items, func(item api.ShelfItem) bool { return item.Code == r.query("after") })
 	d.Items = d.Items[after+1:]
 	d.Items, d.More = d.Items[:min(len(d.Items), maxLabels)], len(d.Items) > maxLabels
 	for _, item := range d.Items {

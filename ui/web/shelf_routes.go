@@ -4,7 +4,6 @@ import (
 	"coop/crdt/menu"
 	"coop/node/desk"
 	"coop/node/wish"
-	"coop/ui/api"
 )
 
 // shelfSection has the pages for the shop shelf and for QR codes.
@@ -40,7 +39,7 @@ var shelfSection = section{
 			desk.TaskPayBooking: {tab: offersMenu, heading: f.say("Shop"), action: f.say("Review and pay")},
 			desk.TaskRecount: {
 				tab: offersMenu, heading: f.say("Shop"), action: f.say("Manage stock"),
-				path: func(api.Task) string { return "/shop/stock" },
+				path: fixedPath("/shop/stock"),
 			},
 		}
 	},

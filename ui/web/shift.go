@@ -25,7 +25,7 @@ func (p shiftsPage) DayBefore() string {
 
 func showShifts(v *api.View, r *visit) (pageResult, error) {
 	all, err := api.ShiftsR.Answer(v, api.Nothing{})
-	points, pointsErr := api.ParticipationR.Answer(v, api.ParticipationQ{Day: r.URL.Query().Get("day")})
+	points, pointsErr := api.ParticipationR.Answer(v, api.ParticipationQ{Day: r.query("day")})
 	return pageResult{file: "shifts", title: "Shifts", data: shiftsPage{all, points}, live: "shifts"},
 		cmp.Or(err, pointsErr)
 }

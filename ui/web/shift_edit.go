@@ -23,7 +23,7 @@ func showShiftEdit(v *api.View, r *visit) (pageResult, error) {
 	}
 	all, err := api.ShiftR.Answer(v, api.IDQ{ID: s.ID.String()})
 	d := shiftEditPage{Shift: all.Dates[0], Places: strconv.Itoa(int(s.Places)), Points: strconv.Itoa(int(s.Points))}
-	if typed := r.URL.Query().Get("date"); typed != "" {
+	if typed := r.query("date"); typed != "" {
 		n, _ := strconv.Atoi(typed)
 		if n < 1 || n > len(all.Dates) {
 			return pageResult{}, reason.New("shift/no-slot", n, len(all.Dates))

@@ -48,7 +48,7 @@ type foundPage struct {
 func (d foundPage) Unit() string { return cmp.Or(d.Chosen.Unit, "hour") }
 
 func showFoundForm(_ *api.View, r *visit) (pageResult, error) {
-	chosen, _ := start.FindTemplate(r.URL.Query().Get("template")) // an unknown name selects none
+	chosen, _ := start.FindTemplate(r.query("template")) // an unknown name selects none
 	return pageResult{file: "found", title: "Create a co-op", data: foundPage{nounClauses, start.Templates(), chosen}},
 		nil
 }
@@ -99,7 +99,7 @@ func showJoinForm(_ *api.View, r *visit) (pageResult, error) {
 
 // offeredCode returns the invitation code that was posted or opened as a link. An invalid one becomes the page's error.
 func (v *visit) offeredCode() joinPage {
-	d := joinPage{Code: v.pastedCode(), Back: v.URL.Query().Get("back") != ""}
+	d := joinPage{Code: v.pastedCode(), Back: v.query("back") != ""}
 	if link := v.s.invite.Swap(nil); link != nil && d.Code == "" { // a code from a link is offered only once
 		d.Code = *link
 	}

@@ -18,7 +18,7 @@ type storefrontPage struct {
 func showStorefront(v *api.View, r *visit) (pageResult, error) {
 	front, err := api.StorefrontR.Answer(v, api.Nothing{})
 	mine, listErr := api.ListingsR.Answer(v, api.ListingsQ{
-		Mine: true, Kind: "offer", Page: api.Page{Limit: sale.MaxPublished, After: r.URL.Query().Get("after")},
+		Mine: true, Kind: "offer", Page: api.Page{Limit: sale.MaxPublished, After: r.query("after")},
 	})
 	d := storefrontPage{StorefrontA: front, Next: mine.Next}
 	for _, l := range mine.Listings {

@@ -202,6 +202,9 @@ func (v *visit) typed(field string) string {
 	return strings.TrimSpace(normalizeNewlines(v.PostForm.Get(field)))
 }
 
+// query returns a parameter of the request's address, or "" if it is absent.
+func (v *visit) query(name string) string { return v.URL.Query().Get(name) }
+
 // postedFields returns all posted fields sorted by name, for a form that passes them on.
 func (v *visit) postedFields() (all []field) {
 	for _, name := range slices.Sorted(maps.Keys(v.PostForm)) {

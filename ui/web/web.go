@@ -142,7 +142,7 @@ func (s *Server) routes() http.Handler {
 	mux.HandleFunc("GET "+staticPath, serveStatic)
 	mux.HandleFunc("GET /photos/{id}", s.photo)
 	mux.HandleFunc("GET /attachments/{id}/{number}", s.attachedFile)
-	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) { s.notFound(w, r) })
+	mux.HandleFunc("/", s.notFound)
 	return mux
 }
 

@@ -20,7 +20,7 @@ type yearPage struct {
 
 func showYear(v *api.View, r *visit) (out pageResult, err error) {
 	var d yearPage
-	d.YearA, err = api.YearR.Answer(v, api.YearQ{Year: cmp.Or(r.PathValue("id"), r.URL.Query().Get("year"))})
+	d.YearA, err = api.YearR.Answer(v, api.YearQ{Year: cmp.Or(r.PathValue("id"), r.query("year"))})
 	if err != nil {
 		return out, err
 	}
@@ -42,7 +42,7 @@ func signYear(v *visit) (string, error) {
 
 // ReportPath returns the path of the year's report in a unit.
 func (d yearPage) ReportPath(unit string) string {
-	return "/books/report?" + url.Values{"year": {d.Name}, "unit": {unit}}.Encode()
+	return annualPath + "?" + url.Values{"year": {d.Name}, "unit": {unit}}.Encode()
 }
 
 // GapPath returns the path of the page on which something that a year lacks can be put right.
