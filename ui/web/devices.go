@@ -101,3 +101,10 @@ func moveTellerRole(v *visit) (string, error) {
 	_, err := v.do(wish.PassSeat{To: v.typed("device"), Words: v.typed("words")})
 	return "#devices", err
 }
+
+func wordLostDeviceTask(f frame, c *taskCard) {
+	c.Title = f.say("{0} can still act in your name", f.quote(c.Device.Name))
+	c.Text = f.say("If this device was lost or stolen, remove it so that no one can use it to pay or vote as you.")
+	c.Path = "/computer/lost?device=" + c.Device.Key.String()
+	c.Action, c.DismissLabel = f.say("Remove device…"), f.say("I still have it")
+}

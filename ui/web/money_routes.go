@@ -35,7 +35,7 @@ var moneySection = section{
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
 		return map[desk.TaskKind]taskStyle{
 			desk.TaskConfirm:    {tab: moneyMenu, heading: f.say("Payments"), id: "to-answer", more: moneyMenu},
-			desk.TaskPayExpense: {tab: moneyMenu, heading: f.say("To pay"), more: "/treasury"},
+			desk.TaskPayExpense: {tab: moneyMenu, heading: f.say("To pay"), more: "/treasury", word: wordInstalmentTask},
 		}
 	},
 }

@@ -167,3 +167,10 @@ func payInstalment(v *visit) (string, error) {
 	}
 	return "/payments/" + made.Payment.ID.String(), nil
 }
+
+func wordInstalmentTask(f frame, c *taskCard) {
+	c.Title = f.say("Pay {0} to {1}", c.Amounts[0], c.People[0])
+	c.Text = f.say("Approved expense: {0}", f.quote(c.Budget.Purpose))
+	c.Path = fmt.Sprintf("/treasury/pay?of=%s&line=%d", c.Budget.Proposal, c.Budget.Line)
+	c.Action = f.say("Review and pay")
+}

@@ -31,8 +31,8 @@ var peopleSection = section{
 			desk.TaskAdmit: {
 				tab: peopleMenu, heading: f.say("Join requests"), id: "at-the-door", more: peopleMenu,
 			},
-			desk.TaskFinalBalance:   {heading: f.say("Former members"), more: peopleMenu},
-			desk.TaskProposeMembers: {heading: f.say("New guests")},
+			desk.TaskFinalBalance:   {heading: f.say("Former members"), more: peopleMenu, word: wordFinalBalanceTask},
+			desk.TaskProposeMembers: {heading: f.say("New guests"), word: wordNewGuestsTask},
 		}
 	},
 }

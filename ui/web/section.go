@@ -147,6 +147,8 @@ type taskStyle struct {
 	suffix  string                // is appended to the page of its subject
 	id      string                // the HTML id of the heading, if other pages link to it
 	more    string                // the page that lists the tasks for which there is no room, if any
+
+	word func(frame, *taskCard) // if set, gives the card its own title, text and button
 }
 
 // fixedPath is the path of a [taskStyle] whose tasks all lead to one page.

@@ -53,7 +53,7 @@ var settingsSection = section{
 	},
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
 		return map[desk.TaskKind]taskStyle{
-			desk.TaskRemoveDevice: {heading: f.say("Lost a device?"), more: "/computer/lost"},
+			desk.TaskRemoveDevice: {heading: f.say("Lost a device?"), more: "/computer/lost", word: wordLostDeviceTask},
 		}
 	},
 }
