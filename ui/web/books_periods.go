@@ -66,8 +66,8 @@ func closePeriod(v *visit) (string, error) {
 }
 
 func signPeriod(v *visit) (string, error) {
-	return v.signAndConfirm(wish.SignPeriod{Period: v.PathValue("id"), Digest: v.typed("digest"), Note: v.typed("note")},
-		v.say("You have signed the books."), "")
+	w := wish.SignPeriod{Period: v.PathValue("id"), Digest: v.typed("digest"), Note: v.typed("note")}
+	return v.signAndConfirm(w, v.say("You have signed the books."), "")
 }
 
 // Day formats the first or last day of a period.

@@ -12,8 +12,8 @@ import (
 	"coop/ui/api"
 )
 
-// A helper chooses the account that the pages in forHelpers show, and a cookie keeps the choice. A form names the
-// account for which it was shown, so that a switch in another tab cannot change who pays.
+// A helper chooses the account that certain pages show (see [section]), and a cookie keeps the choice. A form names
+// the account for which it was shown, so that a switch in another tab cannot change who pays.
 
 // actingField holds the ID of an account's owner: in a query to switch to it, and in a form to act on it.
 const actingField = "acting"

@@ -34,8 +34,10 @@ var moneySection = section{
 	},
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
 		return map[desk.TaskKind]taskStyle{
-			desk.TaskConfirm:    {tab: moneyMenu, heading: f.say("Payments"), id: "to-answer", more: moneyMenu},
-			desk.TaskPayExpense: {tab: moneyMenu, heading: f.say("To pay"), more: "/treasury", word: wordInstalmentTask},
+			desk.TaskConfirm: {tab: moneyMenu, heading: f.say("Payments"), id: "to-answer", more: moneyMenu},
+			desk.TaskPayExpense: {
+				tab: moneyMenu, heading: f.say("To pay"), more: "/treasury", word: wordInstalmentTask,
+			},
 		}
 	},
 }
