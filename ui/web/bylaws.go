@@ -7,6 +7,7 @@ import (
 
 	"coop/crdt/member"
 	"coop/ui/api"
+	"coop/ui/words"
 )
 
 // bylawsPage shows the co-op's rules, grouped by subject.
@@ -58,7 +59,7 @@ func (v translator) groupClauses(clauses []api.Clause) []clauseGroup {
 		{Title: v.say("Joining"), Clauses: joining}, {Title: v.say("Custom names"), Clauses: nouns},
 	}
 	for _, c := range added {
-		title := template.HTML(template.HTMLEscapeString(capitalized(c.Described.Group.Text)))
+		title := template.HTML(template.HTMLEscapeString(words.Capitalize(c.Described.Group.Text)))
 		i := slices.IndexFunc(groups, func(g clauseGroup) bool { return g.Title == title })
 		if i < 0 {
 			i, groups = len(groups), append(groups, clauseGroup{Title: title, Folded: true})
@@ -82,7 +83,7 @@ func quorum(v *api.View) string {
 // clauseLabel returns the label of a clause of the bylaws.
 func (v translator) clauseLabel(name string) template.HTML {
 	if c, _ := member.FindClause(name); c.Added != nil {
-		return isolated(capitalized(v.speaker().Text(*c.Added.Label)))
+		return isolated(words.Capitalize(v.speaker().Text(*c.Added.Label)))
 	}
 	name, unit, _ := strings.Cut(name, "/") // the labels of limits omit the unit, which their values show
 	switch name {
@@ -122,7 +123,7 @@ func (v translator) clauseValue(name, value string) template.HTML {
 	case c.Kind == member.ClauseChoice:
 		for _, choice := range c.Added.Choices {
 			if choice.Value == value {
-				return isolated(capitalized(v.speaker().Text(*choice.Label)))
+				return isolated(words.Capitalize(v.speaker().Text(*choice.Label)))
 			}
 		}
 	case (name == member.AppAddress || name == member.HostName) && (value == "" || value == "0"):

@@ -6,8 +6,9 @@ import (
 	"math"
 	"strings"
 	"time"
-	"unicode"
 	"unicode/utf8"
+
+	"coop/ui/words"
 )
 
 // syncStatus is the indicator in the header of every page.
@@ -110,15 +111,7 @@ func (f frame) Typed(do, field string, value any) bool {
 }
 
 // Heading capitalizes a message. Messages start in lower case, so that they can be part of a sentence.
-func (f frame) Heading(text string) string { return capitalized(text) }
-
-func capitalized(text string) string {
-	first, size := utf8.DecodeRuneInString(text)
-	if size == 0 {
-		return ""
-	}
-	return string(unicode.ToUpper(first)) + text[size:]
-}
+func (f frame) Heading(text string) string { return words.Capitalize(text) }
 
 // Sentence capitalizes a message and ends it with a full stop, unless it has its own final punctuation.
 func (f frame) Sentence(text string) string {
