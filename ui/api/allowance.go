@@ -69,9 +69,7 @@ type (
 
 func (v *View) costs(q CostsQ) (out CostsA, err error) {
 	newestFirst := func(a, b allowance.Cost) int { return cmp.Compare(b.Rank, a.Rank) }
-	page, err := newPager(q.Page, newestFirst, func(typed string) (allowance.Cost, error) {
-		return desk.FindCost(v.State, typed)
-	})
+	page, err := newPager(q.Page, newestFirst, findIn(v, desk.FindCost))
 	if err := cmp.Or(v.State.People.Need(member.Allowances), err); err != nil {
 		return out, err
 	}
@@ -79,11 +77,7 @@ func (v *View) costs(q CostsQ) (out CostsA, err error) {
 	if q.Open {
 		all = v.State.Allowances.Unreviewed()
 	}
-	for c := range all {
-		if page.offer(c); page.isComplete() {
-			break
-		}
-	}
+	page.offerSorted(all)
 	reviewers := allowance.ReviewersOf(v.State.People)
 	out.Costs, out.Next = convertPage(page, func(c allowance.Cost) Cost { return costRow(v, reviewers, c) },
 		func(row Cost) record.ID { return row.ID })

@@ -91,10 +91,7 @@ func (b Board) PowerKinds() (kinds []string) {
 }
 
 func listBoards(v *View, _ Nothing) (BoardsA, error) {
-	out := BoardsA{Boards: []Board{}}
-	for _, b := range v.Boards() {
-		out.Boards = append(out.Boards, v.Board(b))
-	}
+	out := BoardsA{Boards: convertAll(v.Boards(), v.Board)}
 	return out, v.State.People.Need(member.Boards)
 }
 

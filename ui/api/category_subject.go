@@ -5,7 +5,6 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/coop"
-	"coop/crdt/record"
 )
 
 func categorySubject() subject {
@@ -57,10 +56,7 @@ func (c Category) cells() []cell {
 
 func (v *View) categoryEntryRows(p *rowPage) error {
 	rank := func(e bank.Entry) int64 { return int64(e.Day) }
-	return eachInPage(p, v.State.Bank.Entries, rank, func(_ record.ID, e bank.Entry) error {
-		p.add(v.entryBetweenCategories(e))
-		return nil
-	})
+	return addRows(p, v.State.Bank.Entries, rank, v.entryBetweenCategories)
 }
 
 func (e BookEntry) cells() []cell {
@@ -78,10 +74,7 @@ func (e BookEntry) cells() []cell {
 
 func (v *View) entryCorrectionRows(p *rowPage) error {
 	rank := func(c bank.Correction) int64 { return v.sortableTime(c.Time) }
-	return eachInPage(p, v.State.Bank.Corrections, rank, func(_ record.ID, c bank.Correction) error {
-		p.add(v.entryCorrection(c))
-		return nil
-	})
+	return addRows(p, v.State.Bank.Corrections, rank, v.entryCorrection)
 }
 
 func (c EntryCorrection) cells() []cell {

@@ -84,7 +84,7 @@ func (d Deal) Allows(action string) bool { return slices.Contains(d.Can, action)
 
 func listDeals(v *View, q DealsQ) (out DealsA, err error) {
 	page, err := newPager(q.Page, func(a, b deal.Deal) int { return int(b.Number - a.Number) },
-		func(typed string) (deal.Deal, error) { return desk.FindDeal(v.State, typed) })
+		findIn(v, desk.FindDeal))
 	if err != nil {
 		return out, err
 	}
@@ -102,14 +102,8 @@ func listDeals(v *View, q DealsQ) (out DealsA, err error) {
 	} else if q.Open {
 		all = deals.OpenOf(who, before)
 	}
-	for d := range all {
-		if (q.Listing == "" || d.Listing == on) && (!q.Open || d.Open()) {
-			page.offer(d)
-		}
-		if page.isComplete() {
-			break
-		}
-	}
+	fits := func(d deal.Deal) bool { return (q.Listing == "" || d.Listing == on) && (!q.Open || d.Open()) }
+	page.offerSorted(filter(all, fits))
 	out.Deals, out.Next = convertPage(page, v.deal, func(row Deal) record.ID { return row.ID })
 	return out, nil
 }
@@ -153,9 +147,7 @@ func getDeal(v *View, q IDQ) (Deal, error) {
 		}
 		out.Steps = append(out.Steps, step)
 	}
-	for _, why := range v.DealWarnings(d) {
-		out.Warnings = append(out.Warnings, v.localize(why))
-	}
+	out.Warnings = appendEach(out.Warnings, v.DealWarnings(d), v.localize)
 	for _, c := range d.Reviews {
 		out.Reviews = append(out.Reviews, describeReview(v, v.ReviewOf(d, c)))
 	}

@@ -46,9 +46,7 @@ func getMatches(v *View, q MatchesQ) (MatchesA, error) {
 	out := MatchesA{Matches: []Match{}}
 	for _, m := range v.Matches(only) {
 		match := Match{Listing: v.listing(m.Mine)}
-		for _, l := range m.Others {
-			match.With = append(match.With, v.listing(l))
-		}
+		match.With = appendEach(match.With, m.Others, v.listing)
 		out.Matches = append(out.Matches, match)
 	}
 	return out, nil

@@ -279,8 +279,7 @@ func (v *View) proposalsByText() map[record.ID]proposal.Proposal {
 // listDrafts returns a page of the texts that have not been proposed.
 func listDrafts(v *View, q DraftsQ) (out DraftsA, err error) {
 	byID := func(a, b proposal.Text) int { return a.ID.Compare(b.ID) }
-	find := func(typed string) (proposal.Text, error) { return desk.FindText(v.State, typed) }
-	page, err := newPager(q.Page, byID, find)
+	page, err := newPager(q.Page, byID, findIn(v, desk.FindText))
 	if err != nil {
 		return out, err
 	}

@@ -92,12 +92,9 @@ type (
 
 func listBills(v *View, q Page) (BillsA, error) {
 	rows, next, err := pageByRank(v, q, v.State.Funds.AllBills(), desk.FindBill,
-		func(b fund.Bill) (int64, record.ID) { return b.Rank, b.ID })
-	out := BillsA{Bills: []Bill{}, Next: next}
-	for _, b := range rows {
-		out.Bills = append(out.Bills, billTotals(v, b, billRequests(v, b)))
-	}
-	return out, err
+		func(b fund.Bill) (int64, record.ID) { return b.Rank, b.ID },
+		func(b fund.Bill) Bill { return billTotals(v, b, billRequests(v, b)) })
+	return BillsA{Bills: rows, Next: next}, err
 }
 
 func billRequests(v *View, b fund.Bill) (all []ledger.Payment) {
@@ -163,13 +160,11 @@ func billWithLines(v *View, b fund.Bill, requests []ledger.Payment) Bill {
 }
 
 func listJournalEntries(v *View, q Page) (JournalEntriesA, error) {
+	signers := bank.SignersOf(v.State.People)
 	rows, next, err := pageByRank(v, q, v.State.Funds.AllJournals(), desk.FindJournal,
-		func(j fund.Journal) (int64, record.ID) { return j.Rank, j.ID })
-	out, signers := JournalEntriesA{Entries: []JournalEntry{}, Next: next}, bank.SignersOf(v.State.People)
-	for _, j := range rows {
-		out.Entries = append(out.Entries, describeJournalEntry(v, j, signers))
-	}
-	return out, err
+		func(j fund.Journal) (int64, record.ID) { return j.Rank, j.ID },
+		func(j fund.Journal) JournalEntry { return describeJournalEntry(v, j, signers) })
+	return JournalEntriesA{Entries: rows, Next: next}, err
 }
 
 func getJournalEntry(v *View, q IDQ) (JournalEntry, error) {

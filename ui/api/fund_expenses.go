@@ -155,22 +155,14 @@ func listExpenses(v *View, q ExpensesQ) (out ExpensesA, err error) {
 	if q.Status == string(fund.Open) {
 		all = v.State.Funds.OpenClaims()
 	}
-	matching := func(yield func(fund.Claim) bool) {
-		for c := range all {
-			fits := (q.Status == "" || q.Status == string(c.Status)) && (q.Fund == "" || c.Fund == from) &&
-				(q.Who == "" || c.By == who || c.Payee == who)
-			if fits && !yield(c) {
-				return
-			}
-		}
-	}
-	rows, next, err := pageByRank(v, q.Page, matching, desk.FindExpense,
-		func(c fund.Claim) (int64, record.ID) { return c.Rank, c.ID })
-	out = ExpensesA{Expenses: []ExpenseClaim{}, Next: next}
+	matching := filter(all, func(c fund.Claim) bool {
+		return (q.Status == "" || q.Status == string(c.Status)) && (q.Fund == "" || c.Fund == from) &&
+			(q.Who == "" || c.By == who || c.Payee == who)
+	})
 	approvers := v.State.FundsEnv().Approvers()
-	for _, c := range rows {
-		out.Expenses = append(out.Expenses, describeExpenseClaim(v, c, approvers))
-	}
+	out.Expenses, out.Next, err = pageByRank(v, q.Page, matching, desk.FindExpense,
+		func(c fund.Claim) (int64, record.ID) { return c.Rank, c.ID },
+		func(c fund.Claim) ExpenseClaim { return describeExpenseClaim(v, c, approvers) })
 	return out, err
 }
 

@@ -56,12 +56,9 @@ type (
 
 func listRounds(v *View, q Page) (RoundsA, error) {
 	rows, next, err := pageByRank(v, q, v.State.Funds.AllRounds(), desk.FindRound,
-		func(r fund.Round) (int64, record.ID) { return r.Rank, r.ID })
-	out := RoundsA{Rounds: []BudgetRound{}, Next: next}
-	for _, r := range rows {
-		out.Rounds = append(out.Rounds, describeBudgetRound(v, r))
-	}
-	return out, err
+		func(r fund.Round) (int64, record.ID) { return r.Rank, r.ID },
+		func(r fund.Round) BudgetRound { return describeBudgetRound(v, r) })
+	return RoundsA{Rounds: rows, Next: next}, err
 }
 
 func describeBudgetRound(v *View, r fund.Round) BudgetRound {

@@ -76,9 +76,7 @@ func listHelpers(v *View, q WhoQ) (out HelpersA, err error) {
 	}
 	byName := words.Order()
 	slices.SortStableFunc(out.Accounts, func(a, b Authorization) int { return byName(a.Owner.Name, b.Owner.Name) })
-	for _, p := range v.ToCountersign(m.ID) {
-		out.ToCountersign = append(out.ToCountersign, v.payment(p))
-	}
+	out.ToCountersign = appendEach(out.ToCountersign, v.ToCountersign(m.ID), v.payment)
 	return out, nil
 }
 

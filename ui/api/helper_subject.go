@@ -24,8 +24,7 @@ func helperSubject() subject {
 }
 
 func (v *View) helperRows(p *rowPage) error {
-	unranked := func(member.Helped) int64 { return 0 }
-	return eachInPage(p, v.State.People.Helped, unranked, func(owner record.ID, h member.Helped) error {
+	return eachInPage(p, v.State.People.Helped, nil, func(owner record.ID, h member.Helped) error {
 		for _, a := range h.Authorizations {
 			p.add(v.Authorization(owner, a))
 		}

@@ -69,11 +69,8 @@ func (v *View) hostAway() *reason.Reason {
 	return reason.New("host/unreachable", v.State.People.Bylaws.Text(member.HostName))
 }
 
-func (v *View) hostPowers(effects []proposal.Effect) (all []*Said) {
-	for _, power := range v.HostPowers(effects) {
-		all = append(all, v.localize(power))
-	}
-	return all
+func (v *View) hostPowers(effects []proposal.Effect) []*Said {
+	return appendEach(nil, v.HostPowers(effects), v.localize)
 }
 
 func (s *Server) connectHost(ctx context.Context, q ConnectHostQ) (out ConnectHostA, err error) {

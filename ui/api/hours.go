@@ -106,19 +106,11 @@ func listHours(v *View, q HoursQ) (out HoursA, err error) {
 	if q.ToConfirm {
 		all = slices.Values(v.HoursToConfirm())
 	}
-	matching := func(yield func(hours.Entry) bool) {
-		for e := range all {
-			if (q.Who == "" || e.Worker == who.ID) && strings.Contains(text.Fold(e.Note), search) && !yield(e) {
-				return
-			}
-		}
-	}
-	rows, next, err := pageByRank(v, q.Page, matching, desk.FindHours,
-		func(e hours.Entry) (int64, record.ID) { return e.Rank, e.ID })
-	out = HoursA{Entries: []HoursEntry{}, Next: next}
-	for _, e := range rows {
-		out.Entries = append(out.Entries, v.hoursEntry(e))
-	}
+	matching := filter(all, func(e hours.Entry) bool {
+		return (q.Who == "" || e.Worker == who.ID) && strings.Contains(text.Fold(e.Note), search)
+	})
+	out.Entries, out.Next, err = pageByRank(v, q.Page, matching, desk.FindHours,
+		func(e hours.Entry) (int64, record.ID) { return e.Rank, e.ID }, v.hoursEntry)
 	return out, err
 }
 

@@ -2,7 +2,6 @@ package api
 
 import (
 	"coop/crdt/hours"
-	"coop/crdt/record"
 )
 
 func hoursSubject() subject {
@@ -17,10 +16,7 @@ func hoursSubject() subject {
 
 func (v *View) hoursRows(p *rowPage) error {
 	rank := func(e hours.Entry) int64 { return e.Rank }
-	return eachInPage(p, v.State.Hours.Entries, rank, func(_ record.ID, e hours.Entry) error {
-		p.add(v.hoursEntry(e))
-		return nil
-	})
+	return addRows(p, v.State.Hours.Entries, rank, v.hoursEntry)
 }
 
 func (e HoursEntry) cells() []cell {

@@ -59,9 +59,7 @@ type (
 
 func listInvites(v *View, q InvitesQ) (out InvitesA, err error) {
 	byKey := func(a, b member.Invitation) int { return a.Key.Compare(b.Key) }
-	page, err := newPager(q.Page, byKey, func(typed string) (member.Invitation, error) {
-		return desk.FindInvite(v.State, typed)
-	})
+	page, err := newPager(q.Page, byKey, findIn(v, desk.FindInvite))
 	if err != nil {
 		return out, err
 	}

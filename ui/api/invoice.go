@@ -166,19 +166,11 @@ func listInvoices(v *View, q InvoicesQ) (out InvoicesA, err error) {
 		all = v.State.Invoices.Of(o.ID)
 	}
 	words := strings.Fields(q.Search)
-	matching := func(yield func(invoice.Invoice) bool) {
-		for in := range all {
-			if (q.Supplier == "" || in.Supplier == supplier) && v.invoiceHas(in, words) && !yield(in) {
-				return
-			}
-		}
-	}
-	rows, next, err := pageByRank(v, q.Page, matching, desk.FindInvoice,
-		func(in invoice.Invoice) (int64, record.ID) { return in.Rank, in.ID })
-	out.Invoices, out.Next = []Invoice{}, next
-	for _, in := range rows {
-		out.Invoices = append(out.Invoices, v.invoice(in))
-	}
+	matching := filter(all, func(in invoice.Invoice) bool {
+		return (q.Supplier == "" || in.Supplier == supplier) && v.invoiceHas(in, words)
+	})
+	out.Invoices, out.Next, err = pageByRank(v, q.Page, matching, desk.FindInvoice,
+		func(in invoice.Invoice) (int64, record.ID) { return in.Rank, in.ID }, v.invoice)
 	return out, err
 }
 

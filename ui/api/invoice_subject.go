@@ -2,7 +2,6 @@ package api
 
 import (
 	"coop/crdt/invoice"
-	"coop/crdt/record"
 )
 
 func invoiceSubject() subject {
@@ -17,10 +16,7 @@ func invoiceSubject() subject {
 
 func (v *View) invoiceRows(p *rowPage) error {
 	rank := func(in invoice.Invoice) int64 { return in.Rank }
-	return eachInPage(p, v.State.Invoices.Invoices, rank, func(_ record.ID, in invoice.Invoice) error {
-		p.add(v.invoice(in))
-		return nil
-	})
+	return addRows(p, v.State.Invoices.Invoices, rank, v.invoice)
 }
 
 func (in Invoice) cells() []cell {

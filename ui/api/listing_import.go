@@ -88,11 +88,8 @@ func describeImport(v *View, i wish.Imported, ids []record.ID) ImportA {
 		Decimals: i.Table.Marks.String(), Shown: v.speaker.Text(i.Table.Shown), Unused: i.Table.Unused,
 		ShutOut: v.localize(v.ShutOut), Sheet: i.Sheet, Columns: i.Table.Columns, Changes: i.Changes,
 	}
-	sayEach := func(reasons []*reason.Reason) (all []*Said) {
-		for _, r := range reasons {
-			all = append(all, v.localize(r))
-		}
-		return all
+	sayEach := func(reasons []*reason.Reason) []*Said {
+		return appendEach(nil, reasons, v.localize)
 	}
 	out.Sums, out.Twice = sayEach(i.Table.Sums), sayEach(i.Twice)
 	out.Notes, out.Reused = sayEach(i.Table.Notes), sayEach(i.Reused)

@@ -66,10 +66,7 @@ type (
 
 func listRecords(v *View, q LogQ) (LogA, error) {
 	most := pageSize(q.Limit)
-	out := LogA{Entries: []LogEntry{}}
-	for _, e := range v.Log(q.After, most) {
-		out.Entries = append(out.Entries, v.logEntry(e))
-	}
+	out := LogA{Entries: convertAll(v.Log(q.After, most), v.logEntry)}
 	if n := len(out.Entries); n == most && out.Entries[n-1].Place < v.Coop.History().Len() {
 		out.Next = out.Entries[n-1].Place
 	}
@@ -100,9 +97,7 @@ func getRecord(v *View, q IDQ) (RecordA, error) {
 		HeldBy: v.whos(reach.Held), Unknown: v.whos(reach.Unknown), Tellers: []Who{},
 		Archives: v.whos(reach.Archives),
 	}
-	for _, f := range coop.Fields(signed.Record) {
-		out.Fields = append(out.Fields, v.field(f))
-	}
+	out.Fields = appendEach(out.Fields, coop.Fields(signed.Record), v.field)
 	for _, seat := range v.seats(reach.Tellers) {
 		out.Tellers = append(out.Tellers, seat.Member)
 	}

@@ -92,8 +92,7 @@ type (
 
 func listMeetings(v *View, q MeetingsQ) (out MeetingsA, err error) {
 	latest := func(a, b meeting.Meeting) int { return cmp.Or(cmp.Compare(b.Start, a.Start), a.ID.Compare(b.ID)) }
-	find := func(typed string) (meeting.Meeting, error) { return desk.FindMeeting(v.State, typed) }
-	page, err := newPager(q.Page, latest, find)
+	page, err := newPager(q.Page, latest, findIn(v, desk.FindMeeting))
 	if err != nil {
 		return out, err
 	}

@@ -87,9 +87,7 @@ func (v *View) accounts(q AccountQ) (out AccountsA, err error) {
 		}
 		return out, err
 	}
-	page, err := newPager(q.Page, v.compareAccounts, func(typed string) (record.ID, error) {
-		return desk.FindAccount(v.State, typed)
-	})
+	page, err := newPager(q.Page, v.compareAccounts, findIn(v, desk.FindAccount))
 	if err != nil {
 		return out, err
 	}

@@ -137,8 +137,6 @@ func describeMoveIn(v *View, m wish.Move, ids []record.ID) MoveInA {
 		out.Counts[string(wish.MoveNew)] += len(c.Added) + len(c.Changed)
 		out.Counts[string(wish.MoveKnown)] += c.Same
 	}
-	for _, why := range m.LeftOut {
-		out.LeftOut = append(out.LeftOut, v.localize(why))
-	}
+	out.LeftOut = appendEach(out.LeftOut, m.LeftOut, v.localize)
 	return out
 }

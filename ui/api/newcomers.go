@@ -45,20 +45,14 @@ type (
 
 func listNewcomers(v *View, _ Nothing) (NewcomersA, error) {
 	cards, hidden := desk.Shown(v.AtDoor())
-	out := NewcomersA{Newcomers: []Newcomer{}, Hidden: hidden}
-	for _, c := range cards {
-		out.Newcomers = append(out.Newcomers, v.joinRequest(c))
-	}
+	out := NewcomersA{Newcomers: convertAll(cards, v.joinRequest), Hidden: hidden}
 	out.Carried = v.forwardedRequests()
 	return out, nil
 }
 
 // forwardedRequests returns the join requests that other members forwarded. See [desk.Desk.Forwarded].
-func (v *View) forwardedRequests() (all []Newcomer) {
-	for _, w := range v.Forwarded() {
-		all = append(all, v.forwardedRequest(w))
-	}
-	return all
+func (v *View) forwardedRequests() []Newcomer {
+	return appendEach(nil, v.Forwarded(), v.forwardedRequest)
 }
 
 func (v *View) forwardedRequest(w member.Carried) Newcomer {
@@ -68,9 +62,7 @@ func (v *View) forwardedRequest(w member.Carried) Newcomer {
 		Seen: time.UnixMilli(v.recordTime(w.Record)).UTC(),
 		Asks: v.localize(v.Wants(card)), By: &by,
 	}
-	for _, why := range desk.Doubts(v.State, w.Card) {
-		out.Doubts = append(out.Doubts, v.localize(why))
-	}
+	out.Doubts = appendEach(out.Doubts, desk.Doubts(v.State, w.Card), v.localize)
 	return out
 }
 
@@ -84,9 +76,7 @@ func (v *View) joinRequest(c desk.Card) Newcomer {
 		out.Of = &of
 		return out
 	}
-	for _, why := range desk.Doubts(v.State, c.Card) {
-		out.Doubts = append(out.Doubts, v.localize(why))
-	}
+	out.Doubts = appendEach(out.Doubts, desk.Doubts(v.State, c.Card), v.localize)
 	return out
 }
 

@@ -237,9 +237,7 @@ func (v *View) order(o order.Order) Order {
 
 func listOrders(v *View, q OrdersQ) (out OrdersA, err error) {
 	newestFirst := func(a, b order.Order) int { return cmp.Compare(b.Number, a.Number) }
-	page, err := newPager(q.Page, newestFirst, func(typed string) (order.Order, error) {
-		return desk.FindOrder(v.State, typed)
-	})
+	page, err := newPager(q.Page, newestFirst, findIn(v, desk.FindOrder))
 	if err != nil {
 		return out, err
 	}
@@ -247,11 +245,7 @@ func listOrders(v *View, q OrdersQ) (out OrdersA, err error) {
 	if q.Active {
 		all = v.State.Orders.Active()
 	}
-	for o := range all {
-		if page.offer(o); page.isComplete() {
-			break
-		}
-	}
+	page.offerSorted(all)
 	out.Orders, out.Next = convertPage(page, v.order, func(row Order) record.ID { return row.ID })
 	return out, nil
 }

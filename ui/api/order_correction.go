@@ -120,9 +120,7 @@ func (v *View) OpenDebts() (all []OrderDebt) {
 
 func listDebts(v *View, q DebtsQ) (out DebtsA, err error) {
 	newestFirst := func(a, b order.Debt) int { return cmp.Compare(b.Rank, a.Rank) }
-	page, err := newPager(q.Page, newestFirst, func(typed string) (order.Debt, error) {
-		return desk.FindDebt(v.State, typed)
-	})
+	page, err := newPager(q.Page, newestFirst, findIn(v, desk.FindDebt))
 	var o order.Order
 	if err == nil && q.Order != "" {
 		o, err = desk.FindOrder(v.State, q.Order)

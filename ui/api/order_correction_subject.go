@@ -21,10 +21,7 @@ func correctionSubject() subject {
 
 func (v *View) debtRows(p *rowPage) error {
 	rank := func(d order.Debt) int64 { return d.Rank }
-	return eachInPage(p, v.State.Orders.Debts, rank, func(_ record.ID, d order.Debt) error {
-		p.add(v.debt(d))
-		return nil
-	})
+	return addRows(p, v.State.Orders.Debts, rank, v.debt)
 }
 
 func (d OrderDebt) cells() []cell {

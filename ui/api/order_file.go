@@ -44,10 +44,7 @@ func getOrderFile(v *View, q OrderFileQ) (out OrderFileA, err error) {
 	if err != nil {
 		return out, err
 	}
-	var tabs []sheet.Tab
-	for _, name := range lists {
-		tabs = append(tabs, o.Tab(name))
-	}
+	tabs := convertAll(lists, o.Tab)
 	name := "order-" + o.Opened.Local().Format(time.DateOnly) + "-" + o.ID.Short()
 	if q.List != "" {
 		name += "-" + q.List

@@ -175,9 +175,7 @@ func describeCatalogueImport(v *View, plan wish.Stocking, ids []record.ID) Stock
 		}
 		out.Catalogues = append(out.Catalogues, change)
 	}
-	for _, note := range plan.Notes {
-		out.Notes = append(out.Notes, v.localize(note))
-	}
+	out.Notes = appendEach(out.Notes, plan.Notes, v.localize)
 	return out
 }
 

@@ -59,6 +59,11 @@ func newPager[T any](q Page, order func(a, b T) int, find func(typed string) (T,
 	return p, err
 }
 
+// findIn binds a lookup to the state of a view, for [newPager].
+func findIn[T any](v *View, find func(*coop.State, string) (T, error)) func(string) (T, error) {
+	return func(typed string) (T, error) { return find(v.State, typed) }
+}
+
 func (p *pager[T]) offer(row T) {
 	if p.after != nil && p.cmp(row, *p.after) <= 0 {
 		return
@@ -71,8 +76,14 @@ func (p *pager[T]) offer(row T) {
 	}
 }
 
-// isComplete reports whether the page is complete, provided that rows are offered in order.
-func (p *pager[T]) isComplete() bool { return len(p.rows) > p.size }
+// offerSorted offers rows that come in order, until the page is complete.
+func (p *pager[T]) offerSorted(rows iter.Seq[T]) {
+	for row := range rows {
+		if p.offer(row); len(p.rows) > p.size {
+			break
+		}
+	}
+}
 
 // trim sorts the rows and keeps one more than the page holds, to show that there is a next page.
 func (p *pager[T]) trim() {
@@ -90,37 +101,31 @@ func (p *pager[T]) result() (rows []T, more bool) {
 // convertPage converts the rows of a page, and returns the cursor of the next page or "".
 func convertPage[T, A any](p *pager[T], show func(T) A, id func(A) record.ID) (all []A, next string) {
 	rows, more := p.result()
-	all = make([]A, len(rows))
-	for i, row := range rows {
-		all[i] = show(row)
-	}
+	all = convertAll(rows, show)
 	if more {
 		next = id(all[len(all)-1]).String()
 	}
 	return all, next
 }
 
-// pageByRank returns one page of rows that come newest first, and the cursor of the next page or "".
-func pageByRank[T any](
+// pageByRank converts one page of rows that come newest first, and returns the cursor of the next page or "".
+func pageByRank[T, A any](
 	v *View, q Page, all iter.Seq[T], find func(*coop.State, string) (T, error), key func(T) (int64, record.ID),
-) (rows []T, next string, err error) {
+	show func(T) A,
+) (shown []A, next string, err error) {
 	page, err := newPager(q, func(a, b T) int {
 		rankA, idA := key(a)
 		rankB, idB := key(b)
 		return cmp.Or(cmp.Compare(rankB, rankA), idB.Compare(idA))
-	}, func(typed string) (T, error) { return find(v.State, typed) })
+	}, findIn(v, find))
 	if err != nil {
-		return nil, "", err
+		return []A{}, "", err
 	}
-	for row := range all {
-		if page.offer(row); page.isComplete() {
-			break
-		}
-	}
+	page.offerSorted(all)
 	rows, more := page.result()
 	if more {
 		_, last := key(rows[len(rows)-1])
 		next = last.String()
 	}
-	return rows, next, nil
+	return convertAll(rows, show), next, nil
 }

@@ -82,9 +82,7 @@ func listPayments(v *View, q PaymentsQ) (out PaymentsA, err error) {
 	if err != nil {
 		return out, err
 	}
-	page, err := newPager(q.Page, newestPaymentFirst, func(typed string) (ledger.Payment, error) {
-		return desk.FindPayment(v.State, typed)
-	})
+	page, err := newPager(q.Page, newestPaymentFirst, findIn(v, desk.FindPayment))
 	if err != nil {
 		return out, err
 	}
@@ -98,14 +96,7 @@ func listPayments(v *View, q PaymentsQ) (out PaymentsA, err error) {
 		slices.Reverse(waits)
 		all = slices.Values(waits)
 	}
-	for p := range all {
-		if fits(p) {
-			page.offer(p)
-		}
-		if page.isComplete() {
-			break
-		}
-	}
+	page.offerSorted(filter(all, fits))
 	out.Payments, out.Next = convertPage(page, v.payment, func(row Payment) record.ID { return row.ID })
 	return out, nil
 }

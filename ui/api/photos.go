@@ -32,11 +32,8 @@ type (
 	}
 )
 
-func (v *View) photos(all []listing.Photo) (out []Photo) {
-	for _, p := range all {
-		out = append(out, v.Photo(p))
-	}
-	return out
+func (v *View) photos(all []listing.Photo) []Photo {
+	return appendEach(nil, all, v.Photo)
 }
 
 // Photo converts a photo for a response.

@@ -182,9 +182,7 @@ func describePoll(v *View, p proposal.Proposal, poll proposal.Poll) *Poll {
 		if c.Person != (record.ID{}) {
 			o.Person = new(v.who(c.Person))
 		}
-		for _, e := range c.Effects {
-			o.Effects = append(o.Effects, v.effect(e))
-		}
+		o.Effects = appendEach(o.Effects, c.Effects, v.effect)
 		out.Options = append(out.Options, o)
 	}
 	for _, c := range poll.Lot {

@@ -43,7 +43,7 @@ func listDiscussions(v *View, q DiscussionsQ) (out DiscussionsA, err error) {
 		return ref
 	}
 	page, err := newPager(q.Page, func(a, b listing.Comment) int { return v.causalOrder(refOf(b), refOf(a)) },
-		func(typed string) (listing.Comment, error) { return desk.FindDiscussion(v.State, typed) })
+		findIn(v, desk.FindDiscussion))
 	if err != nil {
 		return out, err
 	}

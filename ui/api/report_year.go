@@ -147,11 +147,7 @@ func (w yearWriter) annual() YearReportA {
 }
 
 func (w yearWriter) section(sum report.Figure) ReportSection {
-	out := ReportSection{w.figure(sum), []ReportFigure{}}
-	for _, f := range sum.Parts {
-		out.Lines = append(out.Lines, w.figure(f))
-	}
-	return out
+	return ReportSection{w.figure(sum), convertAll(sum.Parts, w.figure)}
 }
 
 func (w yearWriter) figure(f report.Figure) ReportFigure {

@@ -103,9 +103,7 @@ func (v *View) sale(x sale.Sale) Sale {
 		Amount: v.amount(x.Amount, x.Unit), Paid: v.amount(x.Paid, x.Unit), Due: v.amount(x.Due(), x.Unit),
 		Closed: timeOf(x.Closed), Minuted: committed.Status == x.Status,
 	}
-	for _, l := range x.Lines {
-		out.Lines = append(out.Lines, v.saleLine(l))
-	}
+	out.Lines = appendEach(out.Lines, x.Lines, v.saleLine)
 	return out
 }
 
@@ -129,20 +127,11 @@ func listSales(v *View, q SalesQ) (out SalesA, err error) {
 	if q.Unpaid || q.Open {
 		all = v.State.Sales.Unfinished()
 	}
-	matching := func(yield func(sale.Sale) bool) {
-		for x := range all {
-			skip := q.Unpaid && x.Due() == 0 || q.Open && x.Status != sale.Open || q.Mine && x.By != v.Me.ID
-			if !skip && !yield(x) {
-				return
-			}
-		}
-	}
-	rows, next, err := pageByRank(v, q.Page, matching, desk.FindSale,
-		func(x sale.Sale) (int64, record.ID) { return x.Number, x.ID })
-	out = SalesA{Sales: []Sale{}, Next: next}
-	for _, x := range rows {
-		out.Sales = append(out.Sales, v.sale(x))
-	}
+	matching := filter(all, func(x sale.Sale) bool {
+		return (!q.Unpaid || x.Due() != 0) && (!q.Open || x.Status == sale.Open) && (!q.Mine || x.By == v.Me.ID)
+	})
+	out.Sales, out.Next, err = pageByRank(v, q.Page, matching, desk.FindSale,
+		func(x sale.Sale) (int64, record.ID) { return x.Number, x.ID }, v.sale)
 	return out, err
 }
 
@@ -161,9 +150,7 @@ func getSale(v *View, q IDQ) (out SaleA, err error) {
 			s.Bank.PaymentOf(k), k.Day.String(), v.amount(k.Amount, x.Unit), v.who(k.Account), !s.Bank.Posted.Has(k),
 		})
 	}
-	for _, why := range v.SaleWarnings(x) {
-		out.Warnings = append(out.Warnings, v.localize(why))
-	}
+	out.Warnings = appendEach(out.Warnings, v.SaleWarnings(x), v.localize)
 	return out, nil
 }
 

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"coop/crdt/proposal"
-	"coop/crdt/record"
 	"coop/crdt/sale"
 )
 
@@ -45,10 +44,7 @@ func (f StorefrontA) cells() []cell {
 
 func (v *View) saleRows(p *rowPage) error {
 	rank := func(x sale.Sale) int64 { return x.Number }
-	return eachInPage(p, v.State.Sales.Sales, rank, func(_ record.ID, x sale.Sale) error {
-		p.add(v.sale(x))
-		return nil
-	})
+	return addRows(p, v.State.Sales.Sales, rank, v.sale)
 }
 
 func (x Sale) cells() []cell {

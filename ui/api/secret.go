@@ -57,9 +57,7 @@ func getTrustees(v *View, _ Nothing) (TrusteesA, error) {
 		Trustees: []Seat{}, ReadyKeys: s.ReadyKeys(), Awaited: v.deviceOwners(s.AwaitedTrustees()),
 		Blamed: v.deviceOwners(v.BlamedTrustees()), Warning: v.localize(v.KeyWarning()),
 	}
-	for _, device := range s.Trustees().Devices {
-		out.Trustees = append(out.Trustees, v.seat(device))
-	}
+	out.Trustees = appendEach(out.Trustees, s.Trustees().Devices, v.seat)
 	return out, nil
 }
 

@@ -1,7 +1,6 @@
 package api
 
 import (
-	"coop/crdt/record"
 	"coop/crdt/shelf"
 )
 
@@ -35,10 +34,7 @@ func (i ShelfItem) cells() []cell {
 
 func (v *View) shelfPurchaseRows(p *rowPage) error {
 	made := func(b shelf.Booking) int64 { return b.Time }
-	return eachInPage(p, v.State.Shop.Bookings, made, func(_ record.ID, b shelf.Booking) error {
-		p.add(v.ShelfBooking(b))
-		return nil
-	})
+	return addRows(p, v.State.Shop.Bookings, made, v.ShelfBooking)
 }
 
 func (b ShelfBooking) cells() []cell {

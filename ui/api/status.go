@@ -151,9 +151,7 @@ func getStatus(v *View, q StatusQ) (Status, error) {
 	if v.State != nil && v.Known {
 		v.fillStatus(&out, q)
 	}
-	for _, why := range v.Bugs {
-		out.Bugs = append(out.Bugs, v.localize(why))
-	}
+	out.Bugs = appendEach(out.Bugs, v.Bugs, v.localize)
 	return out, nil
 }
 
@@ -209,9 +207,7 @@ func (v *View) fillSync(out *Status) {
 }
 
 func (v *View) fillLimits(out *Status) {
-	for _, why := range v.Limits() {
-		out.Limits = append(out.Limits, v.localize(why))
-	}
+	out.Limits = appendEach(out.Limits, v.Limits(), v.localize)
 	for _, d := range v.Delays[:min(len(v.Delays), maxPerKind)] {
 		out.Delayed = append(out.Delayed, Delayed{v.who(d.Person), v.localize(d.Why())})
 	}
@@ -223,10 +219,7 @@ const maxPerKind = 10
 
 // convertFirst converts the first maxPerKind items and returns how many are left.
 func convertFirst[T, A any](all []T, show func(T) A) (shown []A, more int) {
-	shown = []A{}
-	for _, one := range all[:min(len(all), maxPerKind)] {
-		shown = append(shown, show(one))
-	}
+	shown = convertAll(all[:min(len(all), maxPerKind)], show)
 	return shown, len(all) - len(shown)
 }
 

@@ -101,3 +101,11 @@ func eachInPage[V any](
 	}
 	return nil
 }
+
+// addRows is like [eachInPage] for items that have one row each.
+func addRows[V any, R row](p *rowPage, t table.Table[record.ID, V], rank func(V) int64, show func(V) R) error {
+	return eachInPage(p, t, rank, func(_ record.ID, item V) error {
+		p.add(show(item))
+		return nil
+	})
+}

@@ -84,11 +84,7 @@ func (v *View) seat(key record.Key) Seat {
 }
 
 func (v *View) seats(keys []record.Key) []Seat {
-	out := []Seat{}
-	for _, key := range keys {
-		out = append(out, v.seat(key))
-	}
-	return out
+	return convertAll(keys, v.seat)
 }
 
 func (s *Server) replaceTellers(ctx context.Context, q wish.ReplaceTellers) (ReseatA, error) {

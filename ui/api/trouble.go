@@ -73,9 +73,7 @@ func listTroubles(v *View, _ Nothing) (TroublesA, error) {
 	found, of := v.Troubles()
 	out := TroublesA{Troubles: []Trouble{}, Total: of, Costly: countCostly(found), Peers: []Event{}}
 	out.Attention = of - countHarmless(found)
-	for _, t := range found {
-		out.Troubles = append(out.Troubles, v.trouble(t))
-	}
+	out.Troubles = appendEach(out.Troubles, found, v.trouble)
 	for _, e := range v.Events {
 		if e.Trouble {
 			out.Peers = append(out.Peers, Event{e.Time.UTC(), v.localize(e.What), true})
@@ -117,9 +115,7 @@ func getTrouble(v *View, q IDQ) (Trouble, error) {
 		}
 		out.Evidence = append(out.Evidence, e)
 	}
-	for _, s := range v.Signed(t.Others) {
-		out.Others = append(out.Others, v.signedRecord(s))
-	}
+	out.Others = appendEach(out.Others, v.Signed(t.Others), v.signedRecord)
 	for _, f := range t.Fields {
 		out.Fields = append(out.Fields, Mismatch{f.Field, f.Here, f.There})
 	}

@@ -157,11 +157,7 @@ func (v *View) who(id record.ID) Who {
 }
 
 func (v *View) whos(ids []record.ID) []Who {
-	out := []Who{}
-	for _, id := range ids {
-		out = append(out, v.who(id))
-	}
-	return out
+	return convertAll(ids, v.who)
 }
 
 // Amount is a decimal amount in a unit.
@@ -215,14 +211,6 @@ func timeOf(ms int64) *time.Time {
 	}
 	t := time.UnixMilli(ms).UTC()
 	return &t
-}
-
-// nonNil replaces a nil slice with an empty one, so that JSON has [] and not null.
-func nonNil[T any](l []T) []T {
-	if l == nil {
-		return []T{}
-	}
-	return l
 }
 
 func idOf(id record.ID) *record.ID {

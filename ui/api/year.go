@@ -112,9 +112,7 @@ func (v *View) yearSignatures(signatures []year.Signature) []YearSignature {
 }
 
 func listYears(v *View, _ Nothing) (out YearsA, err error) {
-	for _, y := range v.State.YearEnv().UpTo(v.Today()) {
-		out.Years = append(out.Years, v.financialYear(y))
-	}
+	out.Years = appendEach(out.Years, v.State.YearEnv().UpTo(v.Today()), v.financialYear)
 	return out, nil
 }
 
