@@ -99,9 +99,7 @@ func costRow(v *View, reviewers allowance.Reviewers, c allowance.Cost) Cost {
 	if c.To == (record.ID{}) { // the customer of a sale has no name
 		out.To = Who{}
 	}
-	if c.Reviewer != (record.ID{}) {
-		out.Reviewer = new(v.who(c.Reviewer))
-	}
+	out.Reviewer = v.optionalWho(c.Reviewer)
 	return out
 }
 

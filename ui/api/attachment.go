@@ -108,8 +108,8 @@ func (v *View) Attached(doc record.ID) *Attached {
 	return out
 }
 
-// PreviewAttached returns what a command would make of the document was, or nil if that is nothing.
-func (v *View) PreviewAttached(w wish.Attached, was record.ID) *Attached {
+// previewAttached returns what a command would make of the document was, or nil if that is nothing.
+func (v *View) previewAttached(w wish.Attached, was record.ID) *Attached {
 	before, _ := v.State.Attached.Get(was)
 	set, _ := w.Apply(before) // the command reports the error
 	if set.Description == "" && len(set.Files) == 0 {

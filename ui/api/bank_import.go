@@ -194,14 +194,12 @@ func (s *Server) importStatement(ctx context.Context, q BankImportQ) (out BankIm
 		return out, err
 	}
 	if q.DryRun {
-		unread := s.node.Read(ctx, func(d *desk.Desk) {
-			v := s.viewOf(d)
-			if err = v.NotIn; v.State != nil && v.Known {
-				w.Plan, err = reconcile.Make(d, w.Input)
-				out = describeBankImport(v, w, reading)
-			}
+		err = s.readKnown(ctx, func(d *desk.Desk) (err error) {
+			w.Plan, err = reconcile.Make(d, w.Input)
+			out = describeBankImport(s.viewOf(d), w, reading)
+			return err
 		})
-		return out, cmp.Or(unread, err)
+		return out, err
 	}
 	_, err = s.node.Do(ctx, w, func(d *desk.Desk, ids []record.ID, refused error) {
 		if refused == nil {
@@ -247,15 +245,9 @@ func describeBankImport(v *View, w *wish.ImportStatement, reading BankReading) B
 }
 
 func describeStatementLine(v *View, number int, l reconcile.Line, unit string) BankLine {
-	whoIfSet := func(id record.ID) *Who {
-		if id == (record.ID{}) {
-			return nil
-		}
-		return new(v.who(id))
-	}
 	line := BankLine{Line: number, Day: l.Day.Format(time.DateOnly), Amount: l.Amount.String(), Name: l.Name,
-		IBAN: l.Account, Text: cmp.Or(l.Text, l.Reference), Status: string(l.Status), Other: whoIfSet(l.Other),
-		Match: string(l.Evidence), Theirs: whoIfSet(l.Theirs), Guess: l.Guess, Resembles: l.Resembles,
+		IBAN: l.Account, Text: cmp.Or(l.Text, l.Reference), Status: string(l.Status), Other: v.optionalWho(l.Other),
+		Match: string(l.Evidence), Theirs: v.optionalWho(l.Theirs), Guess: l.Guess, Resembles: l.Resembles,
 		Purpose: new(v.entryPurpose(l.Purpose(), unit))}
 	line.Description = cmp.Or(l.Description, line.Purpose.Attached.Text())
 	if l.Payout != (record.ID{}) {

@@ -167,10 +167,6 @@ func getPeriod(v *View, q IDQ) (out PeriodA, err error) {
 	return out, nil
 }
 
-func compareNames(a, b Who) int {
-	return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name))
-}
-
 func describePeriodAccount(v *View, p books.Period, k ledger.AccountKey, f books.Figures) PeriodAccount {
 	amount := func(n int64) string { return v.amount(n, k.Unit) }
 	levies := int64(0)

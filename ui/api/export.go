@@ -24,19 +24,15 @@ const ledgerDocument = "ledger"
 func (s *Server) document(ctx context.Context, q IDQ) (out DocumentA, err error) {
 	var steps document.Steps
 	var page document.Page
-	asked := s.node.Read(ctx, func(d *desk.Desk) {
-		switch {
-		case d.State == nil || !d.Known:
-			err = d.NotIn
-		case q.ID == ledgerDocument:
+	err = s.readKnown(ctx, func(d *desk.Desk) (err error) {
+		if q.ID == ledgerDocument {
 			page = d.State.Page()
-		default:
+		} else {
 			steps, err = stepsOf(d, q.ID)
 		}
+		return err
 	})
 	switch {
-	case asked != nil:
-		return out, asked
 	case err != nil:
 		return out, err
 	case page != nil:

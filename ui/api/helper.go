@@ -88,9 +88,7 @@ func (v *View) Authorization(owner record.ID, a member.Authorization) Authorizat
 		Key: t.Key(), Owner: v.who(owner), Role: t.Role, Name: v.localize(t.Who()).Text, May: t.May.Names(),
 		Unlimited: t.Unlimited, Totals: []HelperTotal{}, Actions: []string{}, Minuted: committed.Act == a.Act,
 	}
-	if t.Helper != (record.ID{}) {
-		out.Helper = new(v.who(t.Helper))
-	}
+	out.Helper = v.optionalWho(t.Helper)
 	for i, total := range t.Totals {
 		limit, left := v.amount(total.Amount, total.Unit), v.amount(total.Amount-a.Spent[i], total.Unit)
 		out.Totals = append(out.Totals, HelperTotal{total.Unit, limit, left})

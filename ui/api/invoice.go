@@ -233,7 +233,7 @@ func previewInvoice(v *View, w wish.EnterInvoice) (InvoiceA, error) {
 	}
 	out := v.wholeInvoice(trial, cmp.Or(b.Invoice, id))
 	out.ID, out.Version, out.Time = b.Invoice, b.Replaces, v.Now.UTC()
-	out.Attached = v.PreviewAttached(w.Attached, b.Document)
+	out.Attached = v.previewAttached(w.Attached, b.Document)
 	return out, nil
 }
 

@@ -69,9 +69,7 @@ func (v *View) invoiceSummary(trial *coop.Trial, id record.ID) InvoiceSummary {
 		Difference: v.amount(s.Members-s.Supplier, o.Unit), Causes: v.differenceCauses(s, o.Unit),
 		MayEnter: buyer && acts.People.Has(member.Invoices) && invoice.CheckOrder(o) == nil,
 	}
-	if o.Supplier != (record.ID{}) {
-		out.Supplier = new(v.who(o.Supplier))
-	}
+	out.Supplier = v.optionalWho(o.Supplier)
 	if o.Status == order.Delivered && out.MayEnter {
 		settlement := record.MarshalFields(acts.Orders.Allocate(o).Settlement(o))
 		if trial.Apply(trial.NextID(), order.KindSettle, settlement) != nil {

@@ -120,12 +120,6 @@ func (v *View) Nearest(search string, all bool) string {
 	return near.Words()
 }
 
-// isOwnedBy reports whether an owner ID from the history belongs to the member who.
-func (v *View) isOwnedBy(owner, who record.ID) bool {
-	m, ok := v.State.People.Person(owner)
-	return ok && m.ID == who
-}
-
 func getListing(v *View, q IDQ) (Listing, error) {
 	l, err := desk.FindListing(v.State, q.ID)
 	if err != nil {

@@ -88,11 +88,8 @@ func describeImport(v *View, i wish.Imported, ids []record.ID) ImportA {
 		Decimals: i.Table.Marks.String(), Shown: v.speaker.Text(i.Table.Shown), Unused: i.Table.Unused,
 		ShutOut: v.localize(v.ShutOut), Sheet: i.Sheet, Columns: i.Table.Columns, Changes: i.Changes,
 	}
-	sayEach := func(reasons []*reason.Reason) []*Said {
-		return appendEach(nil, reasons, v.localize)
-	}
-	out.Sums, out.Twice = sayEach(i.Table.Sums), sayEach(i.Twice)
-	out.Notes, out.Reused = sayEach(i.Table.Notes), sayEach(i.Reused)
+	out.Sums, out.Twice = appendEach(nil, i.Table.Sums, v.localize), appendEach(nil, i.Twice, v.localize)
+	out.Notes, out.Reused = appendEach(nil, i.Table.Notes, v.localize), appendEach(nil, i.Reused, v.localize)
 	if i.Doubt != nil {
 		doubt := reason.Of(i.Doubt).Args[0].Reason()
 		out.Doubt = v.localize(&doubt)

@@ -221,12 +221,6 @@ func fillAttendance(v *View, out *Meeting, m meeting.Meeting) {
 	}
 }
 
-func (v *View) whosByName(ids []record.ID) []Who {
-	all := v.whos(ids)
-	slices.SortFunc(all, func(a, b Who) int { return cmp.Compare(a.Name, b.Name) })
-	return all
-}
-
 func meetingActions(v *View, m meeting.Meeting) []string {
 	actions := []string{}
 	if !m.Open() || v.Me.ID == (record.ID{}) || v.Me.MayWrite(meeting.KindAttend) != nil {

@@ -219,9 +219,7 @@ func (v *View) order(o order.Order) Order {
 		Fund: v.who(o.Fund), Series: o.Series, Minimum: v.amount(o.Minimum, o.Unit), Markup: percentOf(o.Markup),
 		Opened: time.UnixMilli(o.Time).UTC(), Closes: timeOf(o.ClosesAt), Baskets: int(o.Baskets),
 		Minuted: committed.Status == o.Status}
-	if o.Supplier != (record.ID{}) {
-		out.Supplier = new(v.who(o.Supplier))
-	}
+	out.Supplier = v.optionalWho(o.Supplier)
 	plan := v.State.Orders.PlanOf(o.ID)
 	out.Pickup, out.Catalogue, out.Categories = timeOf(plan.Pickup), plan.Catalogue, optionalList(plan.Categories)
 	v.addRepetition(&out, o)

@@ -13,8 +13,8 @@ import (
 	"coop/ui/words"
 )
 
-// ArticlesPerPage keeps a page of articles small enough for a phone.
-const ArticlesPerPage = 40
+// articlesPerPage keeps a page of articles small enough for a phone.
+const articlesPerPage = 40
 
 // The values of [ArticlesQ.Only].
 const (
@@ -103,11 +103,11 @@ func (v *View) SelectArticles(out *OrderA, q ArticlesQ) error {
 	}
 	delete(categories, "")
 	found.Categories = nonNil(slices.SortedFunc(maps.Keys(categories), words.Order()))
-	found.Pages = max(1, (found.Total+ArticlesPerPage-1)/ArticlesPerPage)
+	found.Pages = max(1, (found.Total+articlesPerPage-1)/articlesPerPage)
 	found.Page = min(max(q.Page, 1), found.Pages)
 
 	out.Found, out.Articles = found, []OrderArticle{}
-	for _, a := range pageOfGroups(groups, (found.Page-1)*ArticlesPerPage) {
+	for _, a := range pageOfGroups(groups, (found.Page-1)*articlesPerPage) {
 		row, ok := listed[a.Code]
 		if !ok {
 			row = r.describeLot(order.Lot{Article: *a, Price: a.Price(o.Markup), ListNet: a.Net})
@@ -138,7 +138,7 @@ func pageOfGroups(groups map[articleGroup][]*order.Article, skip int) (page []*o
 			skip -= len(articles)
 			continue
 		}
-		first := pager[*order.Article]{size: skip + ArticlesPerPage - len(page), cmp: func(a, b *order.Article) int {
+		first := pager[*order.Article]{size: skip + articlesPerPage - len(page), cmp: func(a, b *order.Article) int {
 			if n := byName(a.Name, b.Name); n != 0 {
 				return n
 			}
@@ -148,7 +148,7 @@ func pageOfGroups(groups map[articleGroup][]*order.Article, skip int) (page []*o
 			first.offer(a)
 		}
 		rows, _ := first.result()
-		if page, skip = append(page, rows[skip:]...), 0; len(page) == ArticlesPerPage {
+		if page, skip = append(page, rows[skip:]...), 0; len(page) == articlesPerPage {
 			break
 		}
 	}

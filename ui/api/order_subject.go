@@ -160,9 +160,7 @@ func (v *View) standingRows(p *rowPage) error {
 		}
 		if terms := v.State.Orders.TermsOf(key); len(terms.Packs) == len(s.Lines) {
 			r.MaxTotal, r.OrdersLeft = v.amount(terms.MaxTotal, s.Unit), &terms.Orders
-			if terms.Supplier != (record.ID{}) {
-				r.Supplier = new(v.who(terms.Supplier))
-			}
+			r.Supplier = v.optionalWho(terms.Supplier)
 			for i, pack := range terms.Packs {
 				r.Lines[i].Measure = pack.Measure
 			}

@@ -179,9 +179,7 @@ func describePoll(v *View, p proposal.Proposal, poll proposal.Poll) *Poll {
 			o.Day, o.From, o.Until = day.Format(time.DateOnly), new(desk.LocalDay(day).UTC()), nil
 		}
 		o.Past = o.From != nil && o.From.Local().Format(time.DateOnly) < v.Now.Local().Format(time.DateOnly)
-		if c.Person != (record.ID{}) {
-			o.Person = new(v.who(c.Person))
-		}
+		o.Person = v.optionalWho(c.Person)
 		o.Effects = appendEach(o.Effects, c.Effects, v.effect)
 		out.Options = append(out.Options, o)
 	}

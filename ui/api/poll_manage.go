@@ -51,9 +51,7 @@ func fillManagement(v *View, out *Poll, p proposal.Proposal) {
 	}
 	if date, ok := v.ChosenDate(p); ok {
 		out.Date = &ChosenDate{Start: date.Start.UTC(), WholeDay: date.WholeDay, Meeting: v.thing(date.Meeting)}
-		if date.Secretary != (record.ID{}) {
-			out.Date.Secretary = new(v.who(date.Secretary))
-		}
+		out.Date.Secretary = v.optionalWho(date.Secretary)
 	}
 }
 

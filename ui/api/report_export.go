@@ -82,15 +82,3 @@ func (v *View) purposeOr(otherwise func(ledger.Payment) string) func(ledger.Paym
 func (s *Server) detachedView(d *desk.Desk) *View {
 	return s.viewOf(&desk.Desk{State: d.State, Me: d.Me, Device: d.Device, Now: d.Now})
 }
-
-// readKnown calls read on the event loop, provided that the user belongs to a co-op.
-func (s *Server) readKnown(ctx context.Context, read func(*desk.Desk) error) (err error) {
-	asked := s.node.Read(ctx, func(d *desk.Desk) {
-		if d.State == nil || !d.Known {
-			err = d.NotIn
-		} else {
-			err = read(d)
-		}
-	})
-	return cmp.Or(asked, err)
-}

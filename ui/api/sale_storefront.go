@@ -91,9 +91,7 @@ func getStorefront(v *View, _ Nothing) (StorefrontA, error) {
 		Legal: d.Legal, Privacy: d.Privacy, Logo: d.Logo,
 		MayEdit: open && sale.MayEdit(people, v.Me), MaySell: open && sale.MaySell(people, v.Me),
 	}
-	if f.Host != (record.ID{}) {
-		out.Host = new(v.who(f.Host))
-	}
+	out.Host = v.optionalWho(f.Host)
 	for _, id := range f.Decisions {
 		if p, ok := v.State.Proposals.Proposals.Get(id); ok {
 			out.Decisions = append(out.Decisions, Thing{Kind: "proposal", ID: id, Title: p.Title})

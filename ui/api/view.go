@@ -1,6 +1,10 @@
 package api
 
 import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
 	"time"
 
 	"coop/crdt/coop"
@@ -156,8 +160,26 @@ func (v *View) who(id record.ID) Who {
 	return Who{id, v.name(id)}
 }
 
+// optionalWho returns nil for a zero ID.
+func (v *View) optionalWho(id record.ID) *Who {
+	if id == (record.ID{}) {
+		return nil
+	}
+	return new(v.who(id))
+}
+
 func (v *View) whos(ids []record.ID) []Who {
 	return convertAll(ids, v.who)
+}
+
+func (v *View) whosByName(ids []record.ID) []Who {
+	all := v.whos(ids)
+	slices.SortFunc(all, func(a, b Who) int { return cmp.Compare(a.Name, b.Name) })
+	return all
+}
+
+func compareNames(a, b Who) int {
+	return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name))
 }
 
 // Amount is a decimal amount in a unit.
@@ -179,9 +201,12 @@ func (v *View) sum(n int64, unit string) string {
 func (v *View) amountOf(n int64, unit string) Amount { return Amount{v.amount(n, unit), unit} }
 
 // isMine reports whether an owner ID from the history is the user's.
-func (v *View) isMine(owner record.ID) bool {
+func (v *View) isMine(owner record.ID) bool { return v.isOwnedBy(owner, v.Me.ID) }
+
+// isOwnedBy reports whether an owner ID from the history belongs to the member who.
+func (v *View) isOwnedBy(owner, who record.ID) bool {
 	m, ok := v.State.People.Person(owner)
-	return ok && m.ID == v.Me.ID
+	return ok && m.ID == who
 }
 
 // membershipStatus returns the membership status of an account's owner, or "" for the treasury and awaited people.
@@ -218,4 +243,16 @@ func idOf(id record.ID) *record.ID {
 		return nil
 	}
 	return &id
+}
+
+// readKnown calls read on the event loop, provided that the user belongs to a co-op.
+func (s *Server) readKnown(ctx context.Context, read func(*desk.Desk) error) (err error) {
+	asked := s.node.Read(ctx, func(d *desk.Desk) {
+		if d.State == nil || !d.Known {
+			err = d.NotIn
+		} else {
+			err = read(d)
+		}
+	})
+	return cmp.Or(asked, err)
 }
