@@ -3,6 +3,7 @@ package api
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"time"
 
 	"coop/crdt/listing"
@@ -183,4 +184,26 @@ func getParticipation(v *View, q ParticipationQ) (out ParticipationA, err error)
 		return cmp.Or(cmp.Compare(b.Points, a.Points), cmp.Compare(a.Who.Name, b.Who.Name))
 	})
 	return out, nil
+}
+
+// shifts writes the dates of shifts that the user organizes or has a place on. An edit raises their sequence
+// number, so that calendar programs replace what they imported before.
+func (w *iCalWriter) shifts(v *View) {
+	for slot := range v.State.Shifts.Schedule(v.Now.AddDate(0, 0, -maxICalPastAge).UnixMilli()) {
+		s, _, _ := v.State.Shifts.Find(slot.Key.Shift, slot.Key.Number)
+		placed, _ := slot.Split(s.Places)
+		if s.Organizer != v.Me.ID && !slices.Contains(slot.SignUps, v.Me.ID) {
+			continue
+		}
+		details, _ := v.State.Shifts.Details.Get(s.ID)
+		status, sequence := "CONFIRMED", int(details.Edits)
+		if slot.Cancelled {
+			status, sequence = "CANCELLED", sequence+1
+		} else if s.Organizer != v.Me.ID && !slices.Contains(placed, v.Me.ID) {
+			status = "TENTATIVE" // on the waiting list
+		}
+		w.event("shift-"+strconv.Itoa(int(slot.Key.Number)), s.ID, iCalMoment("DTSTART", slot.From), s.Title,
+			iCalMoment("DTEND", slot.Until), "DESCRIPTION:"+iCalText(details.Note), "STATUS:"+status,
+			"SEQUENCE:"+strconv.Itoa(sequence))
+	}
 }

@@ -46,15 +46,14 @@ func getICal(v *View, _ Nothing) (ICalA, error) {
 		if m.Cancelled {
 			more, changes = append(more, "STATUS:CANCELLED"), changes+1
 		}
-		end := time.UnixMilli(v.MeetingEnd(m)).UTC()
-		more = append(more, "SEQUENCE:"+strconv.Itoa(changes), "DTEND:"+end.Format(iCalTime))
+		more = append(more, "SEQUENCE:"+strconv.Itoa(changes), iCalMoment("DTEND", v.MeetingEnd(m)))
 		w.event("meeting", m.ID, "DTSTART:"+start.Format(iCalTime), m.Title, more...)
 	}
 	for id, p := range v.State.Proposals.Proposals.All() {
 		switch p.Status {
 		case proposal.StatusOpen:
 			summary := v.label(reason.New("meeting/voting-ends")) + ": " + p.Title
-			w.event("deadline", id, "DTSTART:"+time.UnixMilli(p.ClosesAt).UTC().Format(iCalTime), summary)
+			w.event("deadline", id, iCalMoment("DTSTART", p.ClosesAt), summary)
 		case proposal.StatusPassed:
 			if o := v.OutcomeOf(p); o.Current().Review != "" && slices.Contains(o.Owners, v.Me.ID) {
 				day := strings.ReplaceAll(o.Current().Review, "-", "")
@@ -117,3 +116,8 @@ var iCalEscapes = strings.NewReplacer(`\`, `\\`, ";", `\;`, ",", `\,`, "\n", `\n
 
 // iCalText encodes a TEXT value, without control characters or others that are invisible. The result is valid UTF-8.
 func iCalText(s string) string { return iCalEscapes.Replace(text.Lines(s)) }
+
+// iCalMoment returns a property whose value is a time in Unix milliseconds.
+func iCalMoment(property string, at int64) string {
+	return property + ":" + time.UnixMilli(at).UTC().Format(iCalTime)
+}
