@@ -9,7 +9,7 @@ func allowanceSubject() subject {
 	return subject{
 		kinds: []string{"allowance/"},
 		tables: []subjectTable{
-			{name: "books/costs", title: "Costs of orders and refunds", like: Cost{}, read: (*View).costRows,
+			{name: "books/costs", title: "Costs of orders and refunds", like: Cost{}, read: costRows,
 				successor: func(p Predecessor) leftItems {
 					return countItems(p.Allowances.Costs.All(), func(c allowance.Cost) bool { return c.Status.Open() })
 				}},
@@ -17,7 +17,7 @@ func allowanceSubject() subject {
 	}
 }
 
-func (v *View) costRows(p *rowPage) error {
+func costRows(v *View, p *rowPage) error {
 	rank, reviewers := func(c allowance.Cost) int64 { return c.Rank }, allowance.ReviewersOf(v.State.People)
 	return eachInPage(p, v.State.Allowances.Costs, rank, func(_ record.ID, c allowance.Cost) error {
 		p.add(costRow(v, reviewers, c))

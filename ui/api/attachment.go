@@ -102,7 +102,7 @@ func (v *View) Attached(doc record.ID) *Attached {
 		return nil
 	}
 	set, held := v.State.Attached.Get(doc)
-	out := v.attachedSet(set)
+	out := attachedSet(v, set)
 	out.ID, out.Erased = doc, v.State.Erased.Has(doc)
 	out.Missing = !held && !out.Erased
 	return out
@@ -115,10 +115,10 @@ func (v *View) previewAttached(w wish.Attached, was record.ID) *Attached {
 	if set.Description == "" && len(set.Files) == 0 {
 		return nil
 	}
-	return v.attachedSet(set)
+	return attachedSet(v, set)
 }
 
-func (v *View) attachedSet(set attachment.Set) *Attached {
+func attachedSet(v *View, set attachment.Set) *Attached {
 	out := &Attached{Description: set.Description, Files: []AttachedFile{}}
 	for _, f := range set.Files {
 		out.Files = append(out.Files, attachedFile(f, v.HasAttachment != nil && v.HasAttachment(f)))
@@ -164,7 +164,7 @@ func getAttachment(v *View, q IDQ) (Attachment, error) {
 }
 
 func listAttachments(v *View, q AttachmentsQ) (out AttachmentsA, err error) {
-	matches, err := v.attachmentFilter(q)
+	matches, err := attachmentFilter(v, q)
 	if err != nil {
 		return out, err
 	}
@@ -187,7 +187,7 @@ func listAttachments(v *View, q AttachmentsQ) (out AttachmentsA, err error) {
 	return out, nil
 }
 
-func (v *View) attachmentFilter(q AttachmentsQ) (matches func(doc record.ID) bool, err error) {
+func attachmentFilter(v *View, q AttachmentsQ) (matches func(doc record.ID) bool, err error) {
 	var of desk.Thing
 	if q.Of != "" {
 		of, err = desk.FindAttachable(v.State, q.Of)

@@ -10,13 +10,13 @@ func attachmentSubject() subject {
 		kinds:   []string{attachment.KindAdd},
 		schemas: []string{attachment.SchemaName},
 		tables: []subjectTable{
-			{name: "attachments", title: "Attachments", like: Attachment{}, read: (*View).attachmentRows,
+			{name: "attachments", title: "Attachments", like: Attachment{}, read: attachmentRows,
 				successor: func(p Predecessor) leftItems { return leftItems{count: p.Attached.Len()} }},
 		},
 	}
 }
 
-func (v *View) attachmentRows(p *rowPage) error {
+func attachmentRows(v *View, p *rowPage) error {
 	return eachInPage(p, v.State.Attached, nil, func(id record.ID, _ attachment.Set) error {
 		p.add(v.attachment(id))
 		return nil

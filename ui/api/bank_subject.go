@@ -14,15 +14,15 @@ func bankSubject() subject {
 		effects: []string{proposal.EffectOutside},
 		tables: []subjectTable{
 			{name: "books/bank-accounts", title: "Bank accounts and cash boxes", like: bankAccountRow{},
-				read:      (*View).bankAccountRows,
+				read:      bankAccountRows,
 				successor: func(p Predecessor) leftItems { return allInForce(p.Bank.Accounts.Len()) }},
 			{name: "books/bank-entries", title: "Bank and cash entries", like: bankEntryRow{},
-				read: (*View).bankEntryRows,
+				read: bankEntryRows,
 				successor: func(p Predecessor) leftItems {
 					waiting := p.Bank.Waiting.Len() + p.Bank.Reassigning.Len()
 					return leftItems{p.Bank.Posted.Len() + waiting, waiting}
 				}},
-			{name: "books/payouts", title: "Requested payouts", like: Payout{}, read: (*View).payoutRows,
+			{name: "books/payouts", title: "Requested payouts", like: Payout{}, read: payoutRows,
 				successor: func(p Predecessor) leftItems { return allInForce(p.Bank.Payouts.Len()) }},
 		},
 	}
@@ -34,7 +34,7 @@ type bankAccountRow struct {
 	BIC    string `json:"bic,omitempty"`
 }
 
-func (v *View) bankAccountRows(p *rowPage) error {
+func bankAccountRows(v *View, p *rowPage) error {
 	for _, a := range desk.BankAccounts(v.State) {
 		details := v.BankDetails(a.Details)
 		p.add(bankAccountRow{describeBankAccount(v, a), details.Holder, details.BIC})
@@ -57,7 +57,7 @@ type bankEntryRow struct {
 	BankEntry
 }
 
-func (v *View) bankEntryRows(p *rowPage) error {
+func bankEntryRows(v *View, p *rowPage) error {
 	return eachInPage(p.limitSize(1), v.State.Bank.Accounts, nil, func(id record.ID, _ bank.Account) error {
 		all, err := Whole(BankEntriesQ{Account: id.String()}, v.bankEntries)
 		for _, e := range all.Waiting {
@@ -79,7 +79,7 @@ func (e bankEntryRow) cells() []cell {
 	}
 }
 
-func (v *View) payoutRows(p *rowPage) error {
+func payoutRows(v *View, p *rowPage) error {
 	out, err := getBank(v, Nothing{})
 	return addPage(p, out.Payouts, "", err)
 }

@@ -8,12 +8,12 @@ func boardSubject() subject {
 			proposal.EffectBoard, proposal.EffectBoardLimit, proposal.EffectBoardRenew, proposal.EffectBoardRecall,
 			proposal.EffectBoardEnd, proposal.EffectByBoard,
 		},
-		tables: []subjectTable{{name: "boards", title: "Boards and committees", like: Board{}, read: (*View).boardRows,
+		tables: []subjectTable{{name: "boards", title: "Boards and committees", like: Board{}, read: boardRows,
 			successor: func(p Predecessor) leftItems { return allInForce(p.People.Boards.Len()) }}},
 	}
 }
 
-func (v *View) boardRows(p *rowPage) error {
+func boardRows(v *View, p *rowPage) error {
 	for _, b := range v.Boards() {
 		p.add(v.Board(b))
 	}

@@ -134,14 +134,14 @@ func shareNotices(v *View, c books.ShareClass, who record.ID) []ShareNotice {
 func shareMovements(v *View, c books.ShareClass, who record.ID) []ShareMovement {
 	all := []ShareMovement{}
 	for m := range v.State.Books.MovementsOf(books.HoldingKey{Code: c.Code, Holder: who}) {
-		if all = append(all, v.shareMovement(m)); len(all) == maxShareMovements {
+		if all = append(all, shareMovement(v, m)); len(all) == maxShareMovements {
 			break
 		}
 	}
 	return all
 }
 
-func (v *View) shareMovement(m books.Movement) ShareMovement {
+func shareMovement(v *View, m books.Movement) ShareMovement {
 	out := ShareMovement{Kind: m.Kind, Change: m.Change, Count: m.Count, Act: m.Act, Time: time.UnixMilli(m.Time).UTC()}
 	if m.Kind == books.MovementTransfer {
 		out.Other = new(v.who(m.Other))

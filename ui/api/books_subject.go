@@ -10,9 +10,9 @@ func booksSubject() subject {
 			proposal.EffectEstate, proposal.EffectBalances,
 		},
 		tables: []subjectTable{
-			{name: "books/levies", title: "Dues and levies", like: Levy{}, read: (*View).levyRows,
+			{name: "books/levies", title: "Dues and levies", like: Levy{}, read: levyRows,
 				successor: func(p Predecessor) leftItems { return allInForce(p.Ledger.Levies.Len()) }},
-			{name: "books/periods", title: "Accounting periods", like: PeriodA{}, read: (*View).periodRows,
+			{name: "books/periods", title: "Accounting periods", like: PeriodA{}, read: periodRows,
 				successor: func(p Predecessor) leftItems {
 					l := leftItems{count: p.Books.Periods.Len()}
 					if _, open := p.Books.Open(p.People); open {
@@ -20,9 +20,9 @@ func booksSubject() subject {
 					}
 					return l
 				}},
-			{name: "books/shares", title: "Classes of shares", like: ShareClass{}, read: (*View).shareClassRows,
+			{name: "books/shares", title: "Classes of shares", like: ShareClass{}, read: shareClassRows,
 				successor: func(p Predecessor) leftItems { return allInForce(p.Books.Classes.Len()) }},
-			{name: "books/shareholdings", title: "Share register", like: holdingRow{}, read: (*View).holdingRows,
+			{name: "books/shareholdings", title: "Share register", like: holdingRow{}, read: holdingRows,
 				successor: func(p Predecessor) (l leftItems) {
 					for _, h := range p.Books.Holdings.All() {
 						if h.Count > 0 {
@@ -32,8 +32,8 @@ func booksSubject() subject {
 					return l
 				}},
 			{name: "books/share-movements", title: "Changes of shareholdings", like: shareMovementRow{},
-				read: (*View).shareMovementRows, successor: countedWithParent},
-			{name: "books/dividends", title: "Dividends", like: dividendRow{}, read: (*View).dividendRows,
+				read: shareMovementRows, successor: countedWithParent},
+			{name: "books/dividends", title: "Dividends", like: dividendRow{}, read: dividendRows,
 				successor: func(p Predecessor) leftItems { return leftItems{count: p.Books.Dividends.Len()} }},
 		},
 	}
@@ -41,7 +41,7 @@ func booksSubject() subject {
 
 var shareClassColumn = column{name: "class", title: "Class of shares"}
 
-func (v *View) levyRows(p *rowPage) error {
+func levyRows(v *View, p *rowPage) error {
 	for _, l := range v.State.Ledger.Levies.All() {
 		p.add(describeLevy(v, l))
 	}
@@ -56,7 +56,7 @@ func (l Levy) cells() []cell {
 	}
 }
 
-func (v *View) periodRows(p *rowPage) error {
+func periodRows(v *View, p *rowPage) error {
 	all, err := listPeriods(v, Nothing{})
 	for i := 0; i < len(all.Periods) && err == nil; i++ {
 		var period PeriodA
@@ -78,7 +78,7 @@ func (p PeriodA) cells() []cell {
 	}
 }
 
-func (v *View) shareClassRows(p *rowPage) error {
+func shareClassRows(v *View, p *rowPage) error {
 	out, err := getShares(v, WhoQ{})
 	return addPage(p, out.Classes, "", err)
 }
@@ -95,7 +95,7 @@ type holdingRow struct {
 	Notices []ShareNotice `json:"notices"`
 }
 
-func (v *View) holdingRows(p *rowPage) error {
+func holdingRows(v *View, p *rowPage) error {
 	for _, c := range v.State.Books.Classes.All() {
 		for _, h := range shareRegister(v, c) {
 			p.add(holdingRow{h, shareNotices(v, c, h.Who.ID)})
@@ -118,9 +118,9 @@ type shareMovementRow struct {
 	ShareMovement
 }
 
-func (v *View) shareMovementRows(p *rowPage) error {
+func shareMovementRows(v *View, p *rowPage) error {
 	for key, m := range v.State.Books.Movements.All() {
-		p.add(shareMovementRow{v.who(key.Holding.Holder), string(key.Holding.Code), v.shareMovement(m)})
+		p.add(shareMovementRow{v.who(key.Holding.Holder), string(key.Holding.Code), shareMovement(v, m)})
 	}
 	return nil
 }
@@ -139,7 +139,7 @@ type dividendRow struct {
 	Portions []Portion `json:"portions"`
 }
 
-func (v *View) dividendRows(p *rowPage) error {
+func dividendRows(v *View, p *rowPage) error {
 	for _, d := range v.State.Books.Dividends.All() {
 		r := dividendRow{describeDividend(v, distribution{Dividend: d}, v.Me.ID), []Portion{}}
 		for portion := range v.State.Books.PortionsOf(d.ID) {

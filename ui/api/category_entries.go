@@ -100,7 +100,7 @@ func getBookEntry(v *View, q IDQ) (out BookEntryA, err error) {
 	if isPayment && (p.Asked || p.Status != ledger.StatusAccepted) {
 		return out, reason.New("entry/none", q.ID)
 	}
-	out = BookEntryA{BookEntry: v.bookEntry(id), Corrections: []EntryCorrection{}}
+	out = BookEntryA{BookEntry: bookEntry(v, id), Corrections: []EntryCorrection{}}
 	for c := range s.Bank.CorrectionsOf(id) {
 		if out.Corrections = append(out.Corrections, v.entryCorrection(c)); len(out.Corrections) == defaultPageSize {
 			break
@@ -115,7 +115,7 @@ func getBookEntry(v *View, q IDQ) (out BookEntryA, err error) {
 }
 
 // bookEntry describes an entry between categories, or a payment.
-func (v *View) bookEntry(id record.ID) BookEntry {
+func bookEntry(v *View, id record.ID) BookEntry {
 	s := v.State
 	if e, ok := s.Bank.Entries.Get(id); ok {
 		return v.entryBetweenCategories(e)
@@ -124,9 +124,9 @@ func (v *View) bookEntry(id record.ID) BookEntry {
 	booked, _ := s.Bank.Bookings.Get(id)
 	out := BookEntry{
 		ID: id, Kind: "payment", Status: string(bank.StatusBooked), Day: s.YearEnv().DateOf(p).Day.String(),
-		Unit: p.Unit, By: v.signedBy(p.By), Final: s.YearEnv().IsFinal(id),
+		Unit: p.Unit, By: signedBy(v, p.By), Final: s.YearEnv().IsFinal(id),
 	}
-	account, other, amount := v.sidesOf(p)
+	account, other, amount := sidesOf(v, p)
 	purpose := bank.Purpose{Split: booked.Split, Document: booked.Document}
 	if k := booked.Line; k.Day != 0 {
 		if out.Kind, amount = "line", k.Amount; k.N == 0 {
@@ -135,7 +135,7 @@ func (v *View) bookEntry(id record.ID) BookEntry {
 	}
 	if l, ok := s.Bank.LineOf(id); ok {
 		other, purpose = l.Versions[0].Other, s.Bank.PurposeOf(l.Key)
-		out.PayoutTo, out.By = payoutRecipient(v, l.Versions[0].Payout), v.signedBy(l.Versions[0].By, l.Versions[1].By)
+		out.PayoutTo, out.By = payoutRecipient(v, l.Versions[0].Payout), signedBy(v, l.Versions[0].By, l.Versions[1].By)
 	} else if booked.Cancelled() {
 		out.Status = string(bank.StatusReversed)
 	}
@@ -146,7 +146,7 @@ func (v *View) bookEntry(id record.ID) BookEntry {
 
 // sidesOf returns the co-op's account in a payment, the other one, and what the first received. The ledger has a
 // bank account with the opposite sign.
-func (v *View) sidesOf(p ledger.Payment) (account, other record.ID, received int64) {
+func sidesOf(v *View, p ledger.Payment) (account, other record.ID, received int64) {
 	switch s := v.State; {
 	case s.Bank.Accounts.Has(p.From):
 		return p.From, p.To, p.Amount
@@ -162,13 +162,13 @@ func (v *View) entryBetweenCategories(e bank.Entry) BookEntry {
 	return BookEntry{
 		ID: e.ID, Kind: "journal", Status: string(e.Status), Day: e.Day.String(), Amount: v.amount(e.Amount, e.Unit),
 		Unit: e.Unit, From: new(v.category(e.Credit)), To: new(v.category(e.Debit)),
-		EntryPurpose: EntryPurpose{Attached: v.Attached(e.Document)}, By: v.signedBy(e.By, e.Second),
+		EntryPurpose: EntryPurpose{Attached: v.Attached(e.Document)}, By: signedBy(v, e.By, e.Second),
 		Final: e.Counts != 0 && e.Counts <= v.State.Years.FinalThrough(), Confirmable: v.MayConfirmEntry(e),
 	}
 }
 
 // signedBy names the signers that are not zero.
-func (v *View) signedBy(ids ...record.ID) []Who {
+func signedBy(v *View, ids ...record.ID) []Who {
 	all := []Who{}
 	for _, id := range ids {
 		if id != (record.ID{}) {
@@ -188,7 +188,7 @@ func (v *View) entryCorrection(c bank.Correction) EntryCorrection {
 	sum, to := desk.CorrectedAmount(v.State, c), c.Change
 	out := EntryCorrection{
 		ID: c.ID, Entry: to.Target, Status: string(c.Status), Amount: v.amount(sum.N, sum.Unit), Unit: sum.Unit,
-		Reverse: to.Reverse, By: v.signedBy(c.By, c.Second), Time: time.UnixMilli(v.sortableTime(c.Time)).UTC(),
+		Reverse: to.Reverse, By: signedBy(v, c.By, c.Second), Time: time.UnixMilli(v.sortableTime(c.Time)).UTC(),
 		Before: EntrySide{optional(c.WasOther), nil, v.entryPurpose(c.Was, sum.Unit)},
 		After:  EntrySide{optional(to.Other), payoutRecipient(v, to.Payout), v.entryPurpose(to.Purpose, sum.Unit)},
 		Debtor: optional(c.Debtor), Confirmable: v.MayConfirmCorrection(c),
@@ -208,7 +208,7 @@ func listBookEntries(v *View, q BookEntriesQ) (out BookEntriesA, err error) {
 	}
 	out = BookEntriesA{Entries: []BookEntry{}, Corrections: []EntryCorrection{}, MayEnter: v.Me.Holds(member.Treasurer)}
 	s, words := &v.State.Bank, strings.Fields(text.Fold(q.Search))
-	matches := v.entryMatcher(words)
+	matches := entryMatcher(v, words)
 	offer := func(id record.ID, day bank.Day) { page.offer(rankedID{int64(bank.MaxDay - day), id}) }
 	for id, e := range s.Entries.All() {
 		both := category.Split{{Category: e.Debit}, {Category: e.Credit}}
@@ -217,13 +217,13 @@ func listBookEntries(v *View, q BookEntriesQ) (out BookEntriesA, err error) {
 		}
 	}
 	if len(words) > 0 {
-		v.searchBookings(matches, offer)
+		searchBookings(v, matches, offer)
 	} else if q.After == "" {
-		out.Corrections = v.recentCorrections()
+		out.Corrections = recentCorrections(v)
 	}
 	chosen, more := page.result()
 	for _, at := range chosen {
-		out.Entries = append(out.Entries, v.bookEntry(at.id))
+		out.Entries = append(out.Entries, bookEntry(v, at.id))
 	}
 	if more {
 		out.Next = chosen[len(chosen)-1].String()
@@ -233,7 +233,7 @@ func listBookEntries(v *View, q BookEntriesQ) (out BookEntriesA, err error) {
 
 // recentCorrections returns the open corrections and the latest booked ones, through which reversed entries can
 // still be found.
-func (v *View) recentCorrections() []EntryCorrection {
+func recentCorrections(v *View) []EntryCorrection {
 	var booked []bank.Correction
 	for _, c := range v.State.Bank.Corrections.All() {
 		if c.Status == bank.StatusBooked {
@@ -249,7 +249,7 @@ func (v *View) recentCorrections() []EntryCorrection {
 }
 
 // searchBookings offers each payment that matches, and each such line once.
-func (v *View) searchBookings(matches func(record.ID, category.Split) bool, offer func(record.ID, bank.Day)) {
+func searchBookings(v *View, matches func(record.ID, category.Split) bool, offer func(record.ID, bank.Day)) {
 	offered := map[record.ID]bool{}
 	for id, b := range v.State.Bank.Bookings.All() {
 		if b.Cancelled() || !matches(b.Document, b.Split) {
@@ -266,7 +266,7 @@ func (v *View) searchBookings(matches func(record.ID, category.Split) bool, offe
 }
 
 // entryMatcher returns a test for whether a description, its receipts' names and categories have all folded words.
-func (v *View) entryMatcher(words []string) func(doc record.ID, split category.Split) bool {
+func entryMatcher(v *View, words []string) func(doc record.ID, split category.Split) bool {
 	titles := map[category.Code]string{}
 	for _, c := range v.Categories() {
 		titles[category.Code(c.Code)] = text.Fold(c.Title.Text + " " + c.Number)

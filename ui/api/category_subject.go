@@ -11,15 +11,15 @@ func categorySubject() subject {
 	return subject{
 		kinds: []string{"category/", "entry/"},
 		tables: []subjectTable{
-			{name: "books/categories", title: "Categories", like: Category{}, read: (*View).categoryRows,
+			{name: "books/categories", title: "Categories", like: Category{}, read: categoryRows,
 				successor: categoriesLeft},
 			{name: "books/category-entries", title: "Entries between categories", like: BookEntry{},
-				read: (*View).categoryEntryRows,
+				read: categoryEntryRows,
 				successor: func(p Predecessor) leftItems {
 					return leftItems{p.Bank.Entries.Len(), len(slices.Collect(p.Bank.OpenEntries()))}
 				}},
 			{name: "books/entry-corrections", title: "Corrections to entries", like: EntryCorrection{},
-				read: (*View).entryCorrectionRows,
+				read: entryCorrectionRows,
 				successor: func(p Predecessor) leftItems {
 					return leftItems{p.Bank.Corrections.Len(), len(slices.Collect(p.Bank.OpenCorrections()))}
 				}},
@@ -39,7 +39,7 @@ func categoriesLeft(p Predecessor) leftItems {
 	return leftItems{len(p.Categories.All()), p.Categories.Changed()}
 }
 
-func (v *View) categoryRows(p *rowPage) error {
+func categoryRows(v *View, p *rowPage) error {
 	if !usesCategories(v.State) {
 		return nil
 	}
@@ -54,7 +54,7 @@ func (c Category) cells() []cell {
 	}
 }
 
-func (v *View) categoryEntryRows(p *rowPage) error {
+func categoryEntryRows(v *View, p *rowPage) error {
 	rank := func(e bank.Entry) int64 { return int64(e.Day) }
 	return addRows(p, v.State.Bank.Entries, rank, v.entryBetweenCategories)
 }
@@ -72,7 +72,7 @@ func (e BookEntry) cells() []cell {
 	}
 }
 
-func (v *View) entryCorrectionRows(p *rowPage) error {
+func entryCorrectionRows(v *View, p *rowPage) error {
 	rank := func(c bank.Correction) int64 { return v.sortableTime(c.Time) }
 	return addRows(p, v.State.Bank.Corrections, rank, v.entryCorrection)
 }

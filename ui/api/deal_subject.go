@@ -12,11 +12,11 @@ func dealSubject() subject {
 		schemas: []string{deal.ReviewSchemaName},
 		effects: []string{proposal.EffectSettle},
 		tables: []subjectTable{
-			{name: "deals", title: "Deals", like: Deal{}, read: (*View).dealRows,
+			{name: "deals", title: "Deals", like: Deal{}, read: dealRows,
 				successor: func(p Predecessor) leftItems { return countItems(p.Deals.Deals.All(), deal.Deal.Open) }},
-			{name: "reviews", title: "Reviews", like: Review{}, read: (*View).reviewRows,
+			{name: "reviews", title: "Reviews", like: Review{}, read: reviewRows,
 				successor: func(p Predecessor) leftItems { return leftItems{count: p.Deals.Commitments()} }},
-			{name: "stock", title: "Stock of listings", like: stockRow{}, read: (*View).stockRows,
+			{name: "stock", title: "Stock of listings", like: stockRow{}, read: stockRows,
 				successor: func(p Predecessor) (l leftItems) {
 					for id := range p.Deals.Stocks.All() {
 						if x, ok := p.Listings.Get(id); ok {
@@ -31,7 +31,7 @@ func dealSubject() subject {
 
 func dealNumber(d deal.Deal) int64 { return d.Number }
 
-func (v *View) dealRows(p *rowPage) error {
+func dealRows(v *View, p *rowPage) error {
 	return eachInPage(p, v.State.Deals.Deals, dealNumber, func(id record.ID, _ deal.Deal) error {
 		d, err := getDeal(v, IDQ{ID: id.String()})
 		p.add(d)
@@ -49,7 +49,7 @@ func (d Deal) cells() []cell {
 	}
 }
 
-func (v *View) reviewRows(p *rowPage) error {
+func reviewRows(v *View, p *rowPage) error {
 	return eachInPage(p, v.State.Deals.Deals, dealNumber, func(_ record.ID, d deal.Deal) error {
 		for _, c := range d.Reviews {
 			p.add(describeReview(v, v.ReviewOf(d, c)))
@@ -72,7 +72,7 @@ type stockRow struct {
 	Title string `json:"title"` // of the listing
 }
 
-func (v *View) stockRows(p *rowPage) error {
+func stockRows(v *View, p *rowPage) error {
 	return eachInPage(p, v.State.Deals.Stocks, nil, func(id record.ID, _ deal.Stock) error {
 		l, ok := v.State.Listings.Get(id)
 		if !ok {

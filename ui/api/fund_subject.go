@@ -14,19 +14,19 @@ func fundSubject() subject {
 		kinds:   []string{"expense/", "round/", "journal/", fund.KindBill, fund.KindJournal},
 		effects: []string{proposal.EffectFund, proposal.EffectRound},
 		tables: []subjectTable{
-			{name: "books/funds", title: "Funds", like: Fund{}, read: (*View).fundRows,
+			{name: "books/funds", title: "Funds", like: Fund{}, read: fundRows,
 				successor: func(p Predecessor) leftItems { return allInForce(p.Funds.Funds.Len()) }},
-			{name: "books/expenses", title: "Expense claims", like: ExpenseClaim{}, read: (*View).expenseRows,
+			{name: "books/expenses", title: "Expense claims", like: ExpenseClaim{}, read: expenseRows,
 				successor: func(p Predecessor) leftItems {
 					return countItems(p.Funds.Claims.All(), func(c fund.Claim) bool { return c.Status == fund.Open })
 				}},
-			{name: "books/rounds", title: "Budget rounds", like: BudgetRound{}, read: (*View).roundRows,
+			{name: "books/rounds", title: "Budget rounds", like: BudgetRound{}, read: roundRows,
 				successor: func(p Predecessor) leftItems {
 					return countItems(p.Funds.Rounds.All(), func(r fund.Round) bool { return !r.Closed })
 				}},
-			{name: "books/bills", title: "Bills", like: Bill{}, read: (*View).billRows, successor: billsLeft},
+			{name: "books/bills", title: "Bills", like: Bill{}, read: billRows, successor: billsLeft},
 			{name: "books/journal-entries", title: "Combined payments", like: JournalEntry{},
-				read: (*View).journalEntryRows,
+				read: journalEntryRows,
 				successor: func(p Predecessor) leftItems {
 					open := func(j fund.Journal) bool { return j.Status == fund.Open }
 					return countItems(p.Funds.Journals.All(), open)
@@ -35,7 +35,7 @@ func fundSubject() subject {
 	}
 }
 
-func (v *View) fundRows(p *rowPage) error {
+func fundRows(v *View, p *rowPage) error {
 	out, err := listFunds(v, Nothing{})
 	return addPage(p, slices.DeleteFunc(out.Funds, func(f Fund) bool { return f.Treasury }), "", err)
 }
@@ -51,7 +51,7 @@ func (f Fund) cells() []cell {
 	}
 }
 
-func (v *View) expenseRows(p *rowPage) error {
+func expenseRows(v *View, p *rowPage) error {
 	out, err := listExpenses(v, ExpensesQ{Page: p.Page})
 	return addPage(p, out.Expenses, out.Next, err)
 }
@@ -71,7 +71,7 @@ func (c ExpenseClaim) cells() []cell {
 
 func (c ExpenseClaim) attachments() Attachments { return Attachments{Photos: photoIDs(c.Receipts)} }
 
-func (v *View) roundRows(p *rowPage) error {
+func roundRows(v *View, p *rowPage) error {
 	rank := func(r fund.Round) int64 { return r.Rank }
 	return eachInPage(p.limitSize(maxLongItems), v.State.Funds.Rounds, rank, func(id record.ID, _ fund.Round) error {
 		r, err := getRound(v, IDQ{ID: id.String()})
@@ -101,7 +101,7 @@ func billsLeft(p Predecessor) leftItems {
 	})
 }
 
-func (v *View) billRows(p *rowPage) error {
+func billRows(v *View, p *rowPage) error {
 	rank := func(b fund.Bill) int64 { return b.Rank }
 	return eachInPage(p.limitSize(maxLongItems), v.State.Funds.Bills, rank, func(_ record.ID, b fund.Bill) error {
 		p.add(billWithLines(v, b, billRequests(v, b)))
@@ -121,7 +121,7 @@ func (b Bill) cells() []cell {
 	}
 }
 
-func (v *View) journalEntryRows(p *rowPage) error {
+func journalEntryRows(v *View, p *rowPage) error {
 	out, err := listJournalEntries(v, p.Page)
 	return addPage(p, out.Entries, out.Next, err)
 }

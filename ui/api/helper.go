@@ -65,7 +65,7 @@ func listHelpers(v *View, q WhoQ) (out HelpersA, err error) {
 	if err != nil {
 		return out, err
 	}
-	out = HelpersA{Who: v.who(m.ID), WithoutDevice: m.WithoutDevice(), Change: v.waitingChange(m),
+	out = HelpersA{Who: v.who(m.ID), WithoutDevice: m.WithoutDevice(), Change: waitingChange(v, m),
 		Helpers: []Authorization{}, Accounts: []Authorization{}, ToCountersign: []Payment{}}
 	for _, a := range people.Authorizations(m.ID) {
 		out.Helpers = append(out.Helpers, v.Authorization(m.ID, a))
@@ -103,7 +103,7 @@ func (v *View) Authorization(owner record.ID, a member.Authorization) Authorizat
 	return out
 }
 
-func (v *View) waitingChange(m member.Member) *WaitingChange {
+func waitingChange(v *View, m member.Member) *WaitingChange {
 	for _, h := range v.WaitingChanges() {
 		if c := h.Change; c.Member == m.ID {
 			out := &WaitingChange{What: c.What, By: v.who(h.ChangeBy), Says: v.localize(desk.DescribeChange(c))}

@@ -12,7 +12,7 @@ func helperSubject() subject {
 	return subject{
 		kinds: []string{"helper/"}, effects: []string{proposal.EffectDeviceless},
 		tables: []subjectTable{
-			{name: "helpers", title: "Helpers", like: Authorization{}, read: (*View).helperRows,
+			{name: "helpers", title: "Helpers", like: Authorization{}, read: helperRows,
 				successor: func(p Predecessor) (l leftItems) {
 					for _, h := range p.People.Helped.All() {
 						l.count += len(h.Authorizations)
@@ -23,7 +23,7 @@ func helperSubject() subject {
 	}
 }
 
-func (v *View) helperRows(p *rowPage) error {
+func helperRows(v *View, p *rowPage) error {
 	return eachInPage(p, v.State.People.Helped, nil, func(owner record.ID, h member.Helped) error {
 		for _, a := range h.Authorizations {
 			p.add(v.Authorization(owner, a))

@@ -48,7 +48,7 @@ func getHost(v *View, _ Nothing) (HostA, error) {
 		out.Node, out.Teller = new(v.who(m.ID)), people.IsTeller(m.ID)
 		out.Connected = v.hostAway() == nil
 	}
-	out.Powers = nonNil(v.hostPowers([]proposal.Effect{
+	out.Powers = nonNil(hostPowers(v, []proposal.Effect{
 		{Kind: proposal.EffectBylaw, Name: member.HostName, Text: out.Name},
 		{Kind: proposal.EffectTellers, Keys: people.Tellers},
 	}))
@@ -69,7 +69,7 @@ func (v *View) hostAway() *reason.Reason {
 	return reason.New("host/unreachable", v.State.People.Bylaws.Text(member.HostName))
 }
 
-func (v *View) hostPowers(effects []proposal.Effect) []*Said {
+func hostPowers(v *View, effects []proposal.Effect) []*Said {
 	return appendEach(nil, v.HostPowers(effects), v.localize)
 }
 

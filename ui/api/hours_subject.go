@@ -8,13 +8,13 @@ func hoursSubject() subject {
 	return subject{
 		kinds: []string{"hours/"},
 		tables: []subjectTable{
-			{name: "books/hours", title: "Hours worked", like: HoursEntry{}, read: (*View).hoursRows,
+			{name: "books/hours", title: "Hours worked", like: HoursEntry{}, read: hoursRows,
 				successor: func(p Predecessor) leftItems { return leftItems{count: p.Hours.Entries.Len()} }},
 		},
 	}
 }
 
-func (v *View) hoursRows(p *rowPage) error {
+func hoursRows(v *View, p *rowPage) error {
 	rank := func(e hours.Entry) int64 { return e.Rank }
 	return addRows(p, v.State.Hours.Entries, rank, v.hoursEntry)
 }

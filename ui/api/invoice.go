@@ -104,7 +104,7 @@ type (
 	}
 )
 
-func (v *View) invoiceAmounts(a invoice.Amounts, unit string) InvoiceAmounts {
+func invoiceAmounts(v *View, a invoice.Amounts, unit string) InvoiceAmounts {
 	return InvoiceAmounts{
 		Total: v.amount(a.Total, unit), Goods: v.amount(a.Goods(), unit), Deposits: v.amount(a.Deposits, unit),
 		Returned: v.amount(a.Returned, unit), Shelf: v.amount(a.Shelf, unit), Delivery: v.amount(a.Delivery, unit),
@@ -116,7 +116,7 @@ func (v *View) invoice(in invoice.Invoice) Invoice {
 	_, committed := v.State.Minuted.Invoices.Version(in.ID, in.Record)
 	out := Invoice{
 		ID: in.ID, Supplier: v.who(in.Supplier), Number: in.Number, Day: in.Day.String(), Unit: in.Unit,
-		InvoiceAmounts:  v.invoiceAmounts(in.Sum(), in.Unit),
+		InvoiceAmounts:  invoiceAmounts(v, in.Sum(), in.Unit),
 		DeliverySharing: cmp.Or(string(in.DeliverySharing), wish.SharingFund),
 		DiscountSharing: cmp.Or(string(in.DiscountSharing), wish.SharingFund),
 		Note:            in.Note, Photos: v.photos(in.Photos), Status: "entered", Version: in.Record, By: v.who(in.By),
@@ -137,7 +137,7 @@ func (v *View) invoice(in invoice.Invoice) Invoice {
 	numbers := map[record.ID]int64{}
 	for _, p := range in.Parts {
 		o, _ := v.State.Orders.Orders.Get(p.Order)
-		out.Orders = append(out.Orders, InvoicePart{o.ID, o.Title, v.invoiceAmounts(p.Amounts, in.Unit)})
+		out.Orders = append(out.Orders, InvoicePart{o.ID, o.Title, invoiceAmounts(v, p.Amounts, in.Unit)})
 		numbers[o.ID] = o.Number
 	}
 	slices.SortFunc(out.Orders, func(a, b InvoicePart) int { return cmp.Compare(numbers[a.Order], numbers[b.Order]) })
@@ -154,9 +154,9 @@ func listInvoices(v *View, q InvoicesQ) (out InvoicesA, err error) {
 		if !ok {
 			return out, reason.New("supplier/none", q.Supplier)
 		}
-		supplier, out.Owed = s.ID, new(v.partyBalance(s.ID, s.Unit).Amount)
+		supplier, out.Owed = s.ID, new(partyBalance(v, s.ID, s.Unit).Amount)
 	}
-	out.Unpaid = v.unpaidParties(supplier)
+	out.Unpaid = unpaidParties(v, supplier)
 	all := v.State.Invoices.From(supplier)
 	if q.Order != "" {
 		o, err := desk.FindOrder(v.State, q.Order)
@@ -167,24 +167,24 @@ func listInvoices(v *View, q InvoicesQ) (out InvoicesA, err error) {
 	}
 	words := strings.Fields(q.Search)
 	matching := filter(all, func(in invoice.Invoice) bool {
-		return (q.Supplier == "" || in.Supplier == supplier) && v.invoiceHas(in, words)
+		return (q.Supplier == "" || in.Supplier == supplier) && invoiceHas(v, in, words)
 	})
 	out.Invoices, out.Next, err = pageByRank(v, q.Page, matching, desk.FindInvoice,
 		func(in invoice.Invoice) (int64, record.ID) { return in.Rank, in.ID }, v.invoice)
 	return out, err
 }
 
-func (v *View) partyBalance(party record.ID, unit string) PartyBalance {
+func partyBalance(v *View, party record.ID, unit string) PartyBalance {
 	owed := v.State.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: party}).Balance
 	return PartyBalance{v.who(party), v.amountOf(owed, unit)}
 }
 
 // unpaidParties returns the balances that are not zero: that of one party or, for the zero ID, those of all.
-func (v *View) unpaidParties(only record.ID) (all []PartyBalance) {
+func unpaidParties(v *View, only record.ID) (all []PartyBalance) {
 	for id, o := range v.State.Ledger.Owners.All() {
 		selected := o.Kind == ledger.OwnerSupplier && cmp.Or(only, id) == id
 		if selected && v.State.Ledger.Account(ledger.AccountKey{Unit: o.Unit, Owner: id}).Balance != 0 {
-			all = append(all, v.partyBalance(id, o.Unit))
+			all = append(all, partyBalance(v, id, o.Unit))
 		}
 	}
 	slices.SortStableFunc(all, func(a, b PartyBalance) int { return compareNames(a.Who, b.Who) })
@@ -192,7 +192,7 @@ func (v *View) unpaidParties(only record.ID) (all []PartyBalance) {
 }
 
 // invoiceHas reports whether all words occur in an invoice. Separators in numbers make no difference.
-func (v *View) invoiceHas(in invoice.Invoice, words []string) bool {
+func invoiceHas(v *View, in invoice.Invoice, words []string) bool {
 	if len(words) == 0 {
 		return true
 	}
@@ -218,7 +218,7 @@ func getInvoice(v *View, q IDQ) (InvoiceA, error) {
 	if err != nil {
 		return InvoiceA{}, err
 	}
-	return v.wholeInvoice(v.Coop.Trial(v.Device), in.ID), nil
+	return wholeInvoice(v, v.Coop.Trial(v.Device), in.ID), nil
 }
 
 func previewInvoice(v *View, w wish.EnterInvoice) (InvoiceA, error) {
@@ -231,19 +231,19 @@ func previewInvoice(v *View, w wish.EnterInvoice) (InvoiceA, error) {
 	if err := trial.Apply(id, invoice.KindEnter, record.MarshalFields(b)); err != nil {
 		return InvoiceA{}, err
 	}
-	out := v.wholeInvoice(trial, cmp.Or(b.Invoice, id))
+	out := wholeInvoice(v, trial, cmp.Or(b.Invoice, id))
 	out.ID, out.Version, out.Time = b.Invoice, b.Replaces, v.Now.UTC()
 	out.Attached = v.previewAttached(w.Attached, b.Document)
 	return out, nil
 }
 
 // wholeInvoice describes an invoice in the state of a trial, which it uses up.
-func (v *View) wholeInvoice(trial *coop.Trial, id record.ID) InvoiceA {
+func wholeInvoice(v *View, trial *coop.Trial, id record.ID) InvoiceA {
 	in, _ := trial.Acts().Invoices.Invoices.Get(id)
 	out := InvoiceA{Invoice: v.invoice(in), Earlier: []Invoice{}}
 	out.MayChange = !in.Withdrawn && invoice.CheckAuthor(v.State.People, v.Me, in.Direct) == nil
 	if in.IsDirect() {
-		out.Summaries, out.Balance = []InvoiceSummary{}, new(v.partyBalance(in.Supplier, in.Unit))
+		out.Summaries, out.Balance = []InvoiceSummary{}, new(partyBalance(v, in.Supplier, in.Unit))
 		out.Held = v.localize(desk.HeldBack(trial.Acts(), in.ID, in.Supplier, in.Unit))
 	}
 	for version := range trial.Acts().Invoices.Versions(in) {
@@ -255,7 +255,7 @@ func (v *View) wholeInvoice(trial *coop.Trial, id record.ID) InvoiceA {
 		}
 	}
 	for _, p := range out.Orders {
-		out.Summaries = append(out.Summaries, v.invoiceSummary(trial, p.Order))
+		out.Summaries = append(out.Summaries, invoiceSummary(v, trial, p.Order))
 	}
 	return out
 }

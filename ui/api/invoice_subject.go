@@ -8,13 +8,13 @@ func invoiceSubject() subject {
 	return subject{
 		kinds: []string{"invoice/"},
 		tables: []subjectTable{
-			{name: "books/invoices", title: "Invoices", like: Invoice{}, read: (*View).invoiceRows,
+			{name: "books/invoices", title: "Invoices", like: Invoice{}, read: invoiceRows,
 				successor: func(p Predecessor) leftItems { return leftItems{count: p.Invoices.Invoices.Len()} }},
 		},
 	}
 }
 
-func (v *View) invoiceRows(p *rowPage) error {
+func invoiceRows(v *View, p *rowPage) error {
 	rank := func(in invoice.Invoice) int64 { return in.Rank }
 	return addRows(p, v.State.Invoices.Invoices, rank, v.invoice)
 }

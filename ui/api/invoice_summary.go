@@ -53,12 +53,12 @@ func getInvoiceSummary(v *View, q IDQ) (InvoiceSummary, error) {
 //
 //	{{template "invoice-summary" ($.With .Summary)}}
 func (v *View) InvoiceSummary(id record.ID) InvoiceSummary {
-	return v.invoiceSummary(v.Coop.Trial(v.Device), id)
+	return invoiceSummary(v, v.Coop.Trial(v.Device), id)
 }
 
 // invoiceSummary summarizes an order in the state of a trial. It may then settle the order in that trial, to see
 // what would be held back.
-func (v *View) invoiceSummary(trial *coop.Trial, id record.ID) InvoiceSummary {
+func invoiceSummary(v *View, trial *coop.Trial, id record.ID) InvoiceSummary {
 	acts, buyer := trial.Acts(), v.State.People.MayBuy(v.Me)
 	o, _ := acts.Orders.Orders.Get(id)
 	s := desk.SummarizeOrder(acts, o)
@@ -66,7 +66,7 @@ func (v *View) invoiceSummary(trial *coop.Trial, id record.ID) InvoiceSummary {
 		Order: id, Title: o.Title, Status: o.Status.String(), Unit: o.Unit, Fund: v.who(o.Fund),
 		MembersPay: v.amount(s.Members, o.Unit), SupplierGets: v.amount(s.Supplier, o.Unit),
 		Estimate: v.amount(s.Estimate, o.Unit), Invoiced: s.Invoiced,
-		Difference: v.amount(s.Members-s.Supplier, o.Unit), Causes: v.differenceCauses(s, o.Unit),
+		Difference: v.amount(s.Members-s.Supplier, o.Unit), Causes: differenceCauses(v, s, o.Unit),
 		MayEnter: buyer && acts.People.Has(member.Invoices) && invoice.CheckOrder(o) == nil,
 	}
 	out.Supplier = v.optionalWho(o.Supplier)
@@ -80,7 +80,7 @@ func (v *View) invoiceSummary(trial *coop.Trial, id record.ID) InvoiceSummary {
 	return out
 }
 
-func (v *View) differenceCauses(s desk.OrderSummary, unit string) []DifferenceCause {
+func differenceCauses(v *View, s desk.OrderSummary, unit string) []DifferenceCause {
 	all := []DifferenceCause{}
 	for _, c := range []struct {
 		cause  string

@@ -15,18 +15,18 @@ func joiningSubject() subject {
 			proposal.EffectAgreement, proposal.EffectSuspend, proposal.EffectReinstate, proposal.EffectInterim,
 		},
 		tables: []subjectTable{
-			{name: "profiles", title: "Profiles", like: Profile{}, read: (*View).profileRows,
+			{name: "profiles", title: "Profiles", like: Profile{}, read: profileRows,
 				successor: personalDocumentsLeft(member.ProfileSchemaName)},
 			{name: "applications", title: "Answers to the questions for joining", like: applicationRow{},
-				read: (*View).applicationRows, successor: personalDocumentsLeft(member.ApplicationSchemaName)},
-			{name: "agreements", title: "Membership agreements", like: agreementRow{}, read: (*View).agreementRows,
+				read: applicationRows, successor: personalDocumentsLeft(member.ApplicationSchemaName)},
+			{name: "agreements", title: "Membership agreements", like: agreementRow{}, read: agreementRows,
 				successor: func(p Predecessor) leftItems {
 					return leftItems{p.People.Agreements.Len(), min(p.People.Agreements.Len(), 1)}
 				}},
 			{name: "endorsements", title: "Endorsements of guests", like: endorsementRow{},
-				read:      (*View).endorsementRows,
+				read:      endorsementRows,
 				successor: func(p Predecessor) leftItems { return allInForce(p.People.Endorsements.Len()) }},
-			{name: "suspensions", title: "Suspended members", like: suspensionRow{}, read: (*View).suspensionRows,
+			{name: "suspensions", title: "Suspended members", like: suspensionRow{}, read: suspensionRows,
 				successor: func(p Predecessor) leftItems { return allInForce(p.People.Suspensions.Len()) }},
 		},
 	}
@@ -45,7 +45,7 @@ func personalDocumentsLeft(schema string) fate {
 	}
 }
 
-func (v *View) profileRows(p *rowPage) error {
+func profileRows(v *View, p *rowPage) error {
 	return eachInPage(p, v.State.People.Members, nil, func(id record.ID, _ member.Member) error {
 		if profile := describeProfile(v, id); profile != nil {
 			p.add(*profile)
@@ -67,7 +67,7 @@ type applicationRow struct {
 	Who Who `json:"who"`
 }
 
-func (v *View) applicationRows(p *rowPage) error {
+func applicationRows(v *View, p *rowPage) error {
 	return eachInPage(p, v.State.People.Members, nil, func(id record.ID, _ member.Member) error {
 		if answers := describeApplication(v, id); answers != nil {
 			p.add(applicationRow{*answers, v.who(id)})
@@ -87,7 +87,7 @@ type agreementRow struct {
 	Accepted []Who     `json:"accepted"` // the people for whom it is the last one that they accepted
 }
 
-func (v *View) agreementRows(p *rowPage) error {
+func agreementRows(v *View, p *rowPage) error {
 	accepted := map[record.ID][]record.ID{}
 	for person, agreement := range v.State.People.Accepted.All() {
 		accepted[agreement] = append(accepted[agreement], person)
@@ -112,7 +112,7 @@ type endorsementRow struct {
 	Endorsers []Who `json:"endorsers"`
 }
 
-func (v *View) endorsementRows(p *rowPage) error {
+func endorsementRows(v *View, p *rowPage) error {
 	for guest, endorsers := range v.State.People.Endorsements.All() {
 		p.add(endorsementRow{v.who(guest), v.whos(endorsers)})
 	}
@@ -128,7 +128,7 @@ type suspensionRow struct {
 	Suspension
 }
 
-func (v *View) suspensionRows(p *rowPage) error {
+func suspensionRows(v *View, p *rowPage) error {
 	for person := range v.State.People.Suspensions.All() {
 		p.add(suspensionRow{v.who(person), *describeSuspension(v, person)})
 	}

@@ -15,9 +15,9 @@ func ledgerSubject() subject {
 		},
 		effects: []string{proposal.EffectCreditLimit, proposal.EffectBudget, proposal.EffectBudgetEnd},
 		tables: []subjectTable{
-			{name: "balances", title: "Balances", like: Balance{}, read: (*View).balanceRows, hasSection: true,
+			{name: "balances", title: "Balances", like: Balance{}, read: balanceRows, hasSection: true,
 				successor: carriedOver},
-			{name: "payments", title: "Payments", like: Payment{}, read: (*View).paymentRows, hasSection: true,
+			{name: "payments", title: "Payments", like: Payment{}, read: paymentRows, hasSection: true,
 				successor: func(p Predecessor) (l leftItems) {
 					for _, x := range p.Ledger.Payments.All() {
 						if !p.Carries.Payment(x) {
@@ -26,7 +26,7 @@ func ledgerSubject() subject {
 					}
 					return l
 				}},
-			{name: "budgets", title: "Approved expenses", like: Budget{}, read: (*View).budgetRows, hasSection: true,
+			{name: "budgets", title: "Approved expenses", like: Budget{}, read: budgetRows, hasSection: true,
 				successor: func(p Predecessor) (l leftItems) {
 					for _, b := range p.Ledger.Budgets.All() {
 						if !p.Carries.Budget(b) {
@@ -35,7 +35,7 @@ func ledgerSubject() subject {
 					}
 					return l
 				}},
-			{name: "auto-accept", title: "Auto-accept", like: autoAcceptRow{}, read: (*View).autoAcceptRows,
+			{name: "auto-accept", title: "Auto-accept", like: autoAcceptRow{}, read: autoAcceptRows,
 				successor: carriedOver},
 		},
 	}
@@ -43,7 +43,7 @@ func ledgerSubject() subject {
 
 var accountColumn = column{name: "account", title: "Account"}
 
-func (v *View) balanceRows(p *rowPage) error {
+func balanceRows(v *View, p *rowPage) error {
 	out, err := v.accounts(AccountQ{Page: p.Page})
 	return addPage(p, out.Balances, out.Next, err)
 }
@@ -55,7 +55,7 @@ func (b Balance) cells() []cell {
 	}
 }
 
-func (v *View) paymentRows(p *rowPage) error {
+func paymentRows(v *View, p *rowPage) error {
 	out, err := listPayments(v, PaymentsQ{Page: p.Page})
 	return addPage(p, out.Payments, out.Next, err)
 }
@@ -73,7 +73,7 @@ func (p Payment) cells() []cell {
 	}
 }
 
-func (v *View) budgetRows(p *rowPage) error {
+func budgetRows(v *View, p *rowPage) error {
 	out, err := v.budgets(BudgetsQ{Page: p.Page})
 	return addPage(p, out.Budgets, out.Next, err)
 }
@@ -91,7 +91,7 @@ type autoAcceptRow struct {
 	Rule
 }
 
-func (v *View) autoAcceptRows(p *rowPage) error {
+func autoAcceptRows(v *View, p *rowPage) error {
 	for person, clauses := range v.State.Ledger.Rules.All() {
 		for _, c := range clauses {
 			p.add(autoAcceptRow{v.who(person), Rule{v.amount(c.Max, c.Unit), c.Unit, v.whos(c.From)}})

@@ -15,7 +15,7 @@ func listingSubject() subject {
 		schemas: []string{listing.SchemaName, listing.CommentSchemaName, meeting.ReplySchema, meeting.ReactionSchema},
 		effects: []string{proposal.EffectErase},
 		tables: []subjectTable{
-			{name: "listings", title: "Listings", like: Listing{}, read: (*View).listingRows, hasSection: true,
+			{name: "listings", title: "Listings", like: Listing{}, read: listingRows, hasSection: true,
 				successor: func(p Predecessor) (l leftItems) {
 					for _, x := range p.Listings.All() {
 						owner, _ := p.People.Person(x.Owner)
@@ -25,7 +25,7 @@ func listingSubject() subject {
 					}
 					return l
 				}},
-			{name: "comments", title: "Comments", like: commentRow{}, read: (*View).commentRows,
+			{name: "comments", title: "Comments", like: commentRow{}, read: commentRows,
 				successor: func(p Predecessor) (l leftItems) {
 					for _, c := range p.Comments.All() {
 						if _, _, ok := discussedItem(p.State, c); ok {
@@ -38,7 +38,7 @@ func listingSubject() subject {
 	}
 }
 
-func (v *View) listingRows(p *rowPage) error {
+func listingRows(v *View, p *rowPage) error {
 	out, err := v.listings(ListingsQ{All: true, Hidden: true, Page: p.Page})
 	return addPage(p, out.Listings, out.Next, err)
 }
@@ -81,7 +81,7 @@ func discussedItem(s *coop.State, c listing.Comment) (id record.ID, name string,
 	return id, thing.Title, ok
 }
 
-func (v *View) commentRows(p *rowPage) error {
+func commentRows(v *View, p *rowPage) error {
 	h, proposed := v.Coop.History(), v.proposalsByText()
 	causalOrder := func(c listing.Comment) int64 {
 		ref, _ := h.Find(c.ID)

@@ -12,11 +12,11 @@ func meetingSubject() subject {
 		schemas: []string{meeting.OutcomeSchema},
 		effects: []string{proposal.EffectTask},
 		tables: []subjectTable{
-			{name: "meetings", title: "Meetings", like: Meeting{}, read: (*View).meetingRows,
+			{name: "meetings", title: "Meetings", like: Meeting{}, read: meetingRows,
 				successor: func(p Predecessor) leftItems {
 					return countItems(p.Meetings.Meetings.All(), meeting.Meeting.Open)
 				}},
-			{name: "outcomes", title: "Progress reports", like: Outcome{}, read: (*View).outcomeRows,
+			{name: "outcomes", title: "Progress reports", like: Outcome{}, read: outcomeRows,
 				successor: countedWithParent},
 		},
 	}
@@ -24,7 +24,7 @@ func meetingSubject() subject {
 
 var attendanceColumn = column{name: "attended", title: "Attendance"}
 
-func (v *View) meetingRows(p *rowPage) error {
+func meetingRows(v *View, p *rowPage) error {
 	start := func(m meeting.Meeting) int64 { return m.Start }
 	return eachInPage(p.limitSize(maxLongItems), v.State.Meetings.Meetings, start,
 		func(id record.ID, _ meeting.Meeting) error {
@@ -59,7 +59,7 @@ func (m Meeting) attachments() Attachments {
 	return a
 }
 
-func (v *View) outcomeRows(p *rowPage) error {
+func outcomeRows(v *View, p *rowPage) error {
 	out, err := listOutcomes(v, OutcomesQ{Page: p.Page})
 	return addPage(p, out.Outcomes, out.Next, err)
 }

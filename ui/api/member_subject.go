@@ -19,7 +19,7 @@ func memberSubject() subject {
 			proposal.EffectBylaw, proposal.EffectRules,
 		},
 		tables: []subjectTable{
-			{name: "people", title: "People", like: Member{}, read: (*View).peopleRows, hasSection: true,
+			{name: "people", title: "People", like: Member{}, read: peopleRows, hasSection: true,
 				successor: func(p Predecessor) (l leftItems) {
 					for id, m := range p.People.Members.All() {
 						if !p.Carries.Person(id) && !p.People.Linked(id) && (m.Gone() || !m.WithoutDevice()) {
@@ -28,20 +28,20 @@ func memberSubject() subject {
 					}
 					return l
 				}},
-			{name: "register", title: "Changes of membership", like: registerRow{}, read: (*View).registerRows,
+			{name: "register", title: "Changes of membership", like: registerRow{}, read: registerRows,
 				successor: func(p Predecessor) leftItems { return leftItems{count: p.People.Register.Len()} }},
-			{name: "invitations", title: "Invitations", like: Invite{}, read: (*View).invitationRows,
+			{name: "invitations", title: "Invitations", like: Invite{}, read: invitationRows,
 				successor: func(p Predecessor) leftItems {
 					return countItems(p.People.Invites.All(), func(i member.Invitation) bool {
 						return !i.Revoked && i.Used < i.Uses && (i.Expires == 0 || i.Expires >= p.Now.UnixMilli())
 					})
 				}},
-			{name: "bylaws", title: "Bylaws", like: Clause{}, read: (*View).bylawRows, successor: carriedOver},
+			{name: "bylaws", title: "Bylaws", like: Clause{}, read: bylawRows, successor: carriedOver},
 		},
 	}
 }
 
-func (v *View) peopleRows(p *rowPage) error {
+func peopleRows(v *View, p *rowPage) error {
 	out, err := v.members(MembersQ{Gone: true, Page: p.Page})
 	return addPage(p, out.Members, out.Next, err)
 }
@@ -62,7 +62,7 @@ type registerRow struct {
 	Decision *Decision `json:"decision,omitempty"`
 }
 
-func (v *View) registerRows(p *rowPage) error {
+func registerRows(v *View, p *rowPage) error {
 	for _, c := range v.State.People.Register.All() {
 		at := time.UnixMilli(v.recordTime(c.Act)).UTC()
 		p.add(registerRow{v.who(c.Member), c.Status.String(), at, c.Act, v.decision(c.Decision)})
@@ -77,7 +77,7 @@ func (r registerRow) cells() []cell {
 	}
 }
 
-func (v *View) invitationRows(p *rowPage) error {
+func invitationRows(v *View, p *rowPage) error {
 	out, err := listInvites(v, InvitesQ{Page: p.Page})
 	return addPage(p, out.Invites, out.Next, err)
 }
@@ -89,7 +89,7 @@ func (i Invite) cells() []cell {
 	}
 }
 
-func (v *View) bylawRows(p *rowPage) error {
+func bylawRows(v *View, p *rowPage) error {
 	out, err := getBylaws(v, Nothing{})
 	return addPage(p, out.Clauses, "", err)
 }

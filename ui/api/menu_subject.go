@@ -6,12 +6,12 @@ func menuSubject() subject {
 	return subject{
 		kinds: []string{menu.KindSet},
 		tables: []subjectTable{
-			{name: "parts", title: "Parts in use", like: Part{}, read: (*View).partRows, successor: carriedOver},
+			{name: "parts", title: "Parts in use", like: Part{}, read: partRows, successor: carriedOver},
 		},
 	}
 }
 
-func (v *View) partRows(p *rowPage) error {
+func partRows(v *View, p *rowPage) error {
 	all, err := listParts(v, Nothing{})
 	for _, part := range all.Parts {
 		if part.Used {

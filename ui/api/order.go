@@ -222,7 +222,7 @@ func (v *View) order(o order.Order) Order {
 	out.Supplier = v.optionalWho(o.Supplier)
 	plan := v.State.Orders.PlanOf(o.ID)
 	out.Pickup, out.Catalogue, out.Categories = timeOf(plan.Pickup), plan.Catalogue, optionalList(plan.Categories)
-	v.addRepetition(&out, o)
+	addRepetition(v, &out, o)
 	out.BelowMinimum, out.Overdue = o.BelowMinimum(), v.State.Orders.Overdue(v.State.People, o)
 	if b, ok := v.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: v.Me.ID}); ok {
 		out.Reserved = v.amount(b.Reserved, o.Unit)

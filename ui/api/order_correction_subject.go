@@ -9,17 +9,17 @@ import (
 func correctionSubject() subject {
 	return subject{
 		tables: []subjectTable{
-			{name: "order-debts", title: "Owed amounts", like: OrderDebt{}, read: (*View).debtRows,
+			{name: "order-debts", title: "Owed amounts", like: OrderDebt{}, read: debtRows,
 				successor: func(p Predecessor) leftItems {
 					return countItems(p.Orders.Debts.All(), func(d order.Debt) bool { return d.Status.Unpaid() })
 				}},
 			{name: "order-adjustments", title: "Later refunds and charges", like: Adjustment{},
-				read: (*View).adjustmentRows, successor: countedWithParent},
+				read: adjustmentRows, successor: countedWithParent},
 		},
 	}
 }
 
-func (v *View) debtRows(p *rowPage) error {
+func debtRows(v *View, p *rowPage) error {
 	rank := func(d order.Debt) int64 { return d.Rank }
 	return addRows(p, v.State.Orders.Debts, rank, v.debt)
 }
@@ -33,7 +33,7 @@ func (d OrderDebt) cells() []cell {
 	}
 }
 
-func (v *View) adjustmentRows(p *rowPage) error {
+func adjustmentRows(v *View, p *rowPage) error {
 	number := func(o order.Order) int64 { return o.Number }
 	return eachInPage(p.limitSize(maxLongItems), v.State.Orders.Orders, number, func(_ record.ID, o order.Order) error {
 		for _, a := range v.adjustments(o) {

@@ -9,22 +9,22 @@ func orderSubject() subject {
 	return subject{
 		kinds: []string{"order/", "supplier/"},
 		tables: []subjectTable{
-			{name: "suppliers", title: "Suppliers", like: Supplier{}, read: (*View).supplierRows,
+			{name: "suppliers", title: "Suppliers", like: Supplier{}, read: supplierRows,
 				successor: func(p Predecessor) leftItems { return leftItems{count: p.Orders.Suppliers.Len()} }},
-			{name: "catalogues", title: "Articles in catalogues", like: catalogueRow{}, read: (*View).catalogueRows,
+			{name: "catalogues", title: "Articles in catalogues", like: catalogueRow{}, read: catalogueRows,
 				successor: func(p Predecessor) (l leftItems) {
 					for _, s := range p.Orders.Suppliers.All() {
 						l.count += int(s.Articles)
 					}
 					return l
 				}},
-			{name: "orders", title: "Orders", like: OrderA{}, read: (*View).orderRows,
+			{name: "orders", title: "Orders", like: OrderA{}, read: orderRows,
 				successor: func(p Predecessor) leftItems {
 					return countItems(p.Orders.Orders.All(), func(o order.Order) bool { return !o.Status.Final() })
 				}},
-			{name: "baskets", title: "Baskets", like: basketRow{}, read: (*View).basketRows,
+			{name: "baskets", title: "Baskets", like: basketRow{}, read: basketRows,
 				successor: countedWithParent},
-			{name: "standing-orders", title: "Standing orders", like: standingRow{}, read: (*View).standingRows,
+			{name: "standing-orders", title: "Standing orders", like: standingRow{}, read: standingRows,
 				successor: func(p Predecessor) leftItems { return allInForce(p.Orders.Standing.Len()) }},
 		},
 	}
@@ -38,7 +38,7 @@ var (
 	maxPriceColumn  = column{name: "max_price", kind: ColumnNumber}
 )
 
-func (v *View) supplierRows(p *rowPage) error {
+func supplierRows(v *View, p *rowPage) error {
 	out, err := listSuppliers(v, Nothing{})
 	return addPage(p, out.Suppliers, "", err)
 }
@@ -56,7 +56,7 @@ type catalogueRow struct {
 	Unit string `json:"unit"`
 }
 
-func (v *View) catalogueRows(p *rowPage) error {
+func catalogueRows(v *View, p *rowPage) error {
 	p.limitSize(maxLongItems)
 	return eachInPage(p, v.State.Orders.Suppliers, nil, func(id record.ID, s order.Supplier) error {
 		for a := range v.State.Orders.Catalogue(id) {
@@ -77,7 +77,7 @@ func (a catalogueRow) cells() []cell {
 }
 
 // eachOrder calls add for one page of orders, latest first.
-func (v *View) eachOrder(p *rowPage, withBaskets bool, add func(OrderA)) error {
+func eachOrder(v *View, p *rowPage, withBaskets bool, add func(OrderA)) error {
 	number := func(o order.Order) int64 { return o.Number }
 	p.limitSize(maxLongItems)
 	return eachInPage(p, v.State.Orders.Orders, number, func(id record.ID, _ order.Order) error {
@@ -87,7 +87,7 @@ func (v *View) eachOrder(p *rowPage, withBaskets bool, add func(OrderA)) error {
 	})
 }
 
-func (v *View) orderRows(p *rowPage) error { return v.eachOrder(p, false, func(o OrderA) { p.add(o) }) }
+func orderRows(v *View, p *rowPage) error { return eachOrder(v, p, false, func(o OrderA) { p.add(o) }) }
 
 func (o OrderA) cells() []cell {
 	return []cell{
@@ -109,8 +109,8 @@ type basketRow struct {
 	Unit string `json:"unit"`
 }
 
-func (v *View) basketRows(p *rowPage) error {
-	return v.eachOrder(p, true, func(o OrderA) {
+func basketRows(v *View, p *rowPage) error {
+	return eachOrder(v, p, true, func(o OrderA) {
 		for _, m := range o.Members {
 			for _, s := range m.Shares {
 				p.add(basketRow{o.ID, o.Title, s, o.Unit})
@@ -152,7 +152,7 @@ type standingLine struct {
 	Measure   string `json:"measure,omitempty"` // what one piece must be, such as "500 ml"
 }
 
-func (v *View) standingRows(p *rowPage) error {
+func standingRows(v *View, p *rowPage) error {
 	for key, s := range v.State.Orders.Standing.All() {
 		r := standingRow{Who: v.who(key.Of), Series: s.Series, Unit: s.Unit}
 		for _, l := range s.Lines {

@@ -50,7 +50,7 @@ func (v *View) RepeatingOrders() (all []Order) {
 }
 
 // addRepetition says how an order continues an earlier one, and how it is continued.
-func (v *View) addRepetition(out *Order, o order.Order) {
+func addRepetition(v *View, out *Order, o order.Order) {
 	plan := v.State.Orders.PlanOf(o.ID)
 	if plan.Follows != (record.ID{}) {
 		out.Follows = &plan.Follows

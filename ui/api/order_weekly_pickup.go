@@ -54,7 +54,7 @@ type (
 )
 
 // pickupDays returns the orders by their local pickup day.
-func (v *View) pickupDays() map[string][]order.Order {
+func pickupDays(v *View) map[string][]order.Order {
 	days := map[string][]order.Order{}
 	for o := range v.State.Orders.Latest() {
 		if at, ok := v.PickupOf(o); ok {
@@ -69,7 +69,7 @@ func getPickup(v *View, q PickupQ) (out PickupA, err error) {
 	if err := v.State.People.Need(member.WeeklyOrders); err != nil {
 		return out, err
 	}
-	byDay := v.pickupDays()
+	byDay := pickupDays(v)
 	days := slices.Sorted(maps.Keys(byDay))
 	if out.Day = strings.TrimSpace(q.Day); out.Day == "" {
 		if len(days) == 0 {

@@ -13,7 +13,7 @@ func pollSubject() subject {
 		schemas: []string{proposal.TextSchemaName, proposal.AmendmentSchemaName, proposal.TemplateSchemaName},
 		effects: []string{proposal.EffectFill, proposal.EffectMandate, proposal.EffectTrustees},
 		tables: []subjectTable{
-			{name: "proposals", title: "Proposals", like: Proposal{}, read: (*View).proposalRows, hasSection: true,
+			{name: "proposals", title: "Proposals", like: Proposal{}, read: proposalRows, hasSection: true,
 				successor: func(p Predecessor) (l leftItems) {
 					for _, x := range p.Proposals.Proposals.All() {
 						if !p.Carries.Proposal(x) && !desk.PartOfFounding(p.State, x) {
@@ -22,11 +22,11 @@ func pollSubject() subject {
 					}
 					return l
 				}},
-			{name: "votes", title: "Votes", like: voteRow{}, read: (*View).voteRows, hasSection: true,
+			{name: "votes", title: "Votes", like: voteRow{}, read: voteRows, hasSection: true,
 				successor: countedWithParent},
-			{name: "polls", title: "Results of polls", like: pollRow{}, read: (*View).pollRows,
+			{name: "polls", title: "Results of polls", like: pollRow{}, read: pollRows,
 				successor: countedWithParent},
-			{name: "amendments", title: "Amendments", like: Amendment{}, read: (*View).amendmentRows,
+			{name: "amendments", title: "Amendments", like: Amendment{}, read: amendmentRows,
 				successor: func(p Predecessor) (l leftItems) {
 					for _, doc := range p.Documents.All() {
 						if doc.Schema == proposal.AmendmentSchemaName {
@@ -35,16 +35,16 @@ func pollSubject() subject {
 					}
 					return l
 				}},
-			{name: "poll-templates", title: "Poll templates", like: PollTemplate{}, read: (*View).templateRows,
+			{name: "poll-templates", title: "Poll templates", like: PollTemplate{}, read: templateRows,
 				successor: func(p Predecessor) (l leftItems) {
 					for range p.DocumentsAbout(proposal.TemplateSchemaName, record.ID{}) {
 						l.add(false)
 					}
 					return l
 				}},
-			{name: "drafts", title: "Drafts", like: Draft{}, read: (*View).draftRows, hasSection: true,
+			{name: "drafts", title: "Drafts", like: Draft{}, read: draftRows, hasSection: true,
 				successor: carriedOver},
-			{name: "proxies", title: "Proxies", like: Proxy{}, read: (*View).proxyRows,
+			{name: "proxies", title: "Proxies", like: Proxy{}, read: proxyRows,
 				successor: func(p Predecessor) (l leftItems) {
 					for _, g := range p.Proposals.Grants.All() {
 						if !p.Proposals.Lapsed(g) {
@@ -53,13 +53,13 @@ func pollSubject() subject {
 					}
 					return l
 				}},
-			{name: "roles", title: "Roles", like: Role{}, read: (*View).roleRows, successor: carriedOver},
+			{name: "roles", title: "Roles", like: Role{}, read: roleRows, successor: carriedOver},
 		},
 	}
 }
 
 // eachProposal calls add for one page of proposals, latest first.
-func (v *View) eachProposal(p *rowPage, add func(proposal.Proposal) error) error {
+func eachProposal(v *View, p *rowPage, add func(proposal.Proposal) error) error {
 	const maxProposals = 100 // each may have a ballot from every member
 	opened := func(x proposal.Proposal) int64 { return v.sortableTime(x.Opened) }
 	return eachInPage(p.limitSize(maxProposals), v.State.Proposals.Proposals, opened,
@@ -71,8 +71,8 @@ func (v *View) eachProposal(p *rowPage, add func(proposal.Proposal) error) error
 		})
 }
 
-func (v *View) proposalRows(p *rowPage) error {
-	return v.eachProposal(p, func(x proposal.Proposal) error {
+func proposalRows(v *View, p *rowPage) error {
+	return eachProposal(v, p, func(x proposal.Proposal) error {
 		whole, err := getProposal(v, IDQ{ID: x.ID.String()})
 		p.add(whole)
 		return err
@@ -104,8 +104,8 @@ type voteRow struct {
 	Proposal Decision `json:"proposal"`
 }
 
-func (v *View) voteRows(p *rowPage) error {
-	return v.eachProposal(p, func(x proposal.Proposal) error {
+func voteRows(v *View, p *rowPage) error {
+	return eachProposal(v, p, func(x proposal.Proposal) error {
 		for _, vote := range v.fullProposal(x).Votes {
 			p.add(voteRow{vote, Decision{ID: x.ID, Title: x.Title}})
 		}
@@ -133,8 +133,8 @@ type pollRow struct {
 	Result   Result   `json:"result"`
 }
 
-func (v *View) pollRows(p *rowPage) error {
-	return v.eachProposal(p, func(x proposal.Proposal) error {
+func pollRows(v *View, p *rowPage) error {
+	return eachProposal(v, p, func(x proposal.Proposal) error {
 		if poll := v.proposal(x); poll.Poll != nil && poll.Type != string(tally.TypeSimple) {
 			p.add(pollRow{Decision{ID: x.ID, Title: x.Title}, poll.Type, poll.Status, poll.Result})
 		}
@@ -156,8 +156,8 @@ func (r pollRow) cells() []cell {
 	}
 }
 
-func (v *View) amendmentRows(p *rowPage) error {
-	return v.eachProposal(p, func(x proposal.Proposal) error {
+func amendmentRows(v *View, p *rowPage) error {
+	return eachProposal(v, p, func(x proposal.Proposal) error {
 		for doc := range v.State.DocumentsAbout(proposal.AmendmentSchemaName, x.ID) {
 			if a, _, err := v.FindAmendment(doc.ID.String()); err == nil { // it fails for a hidden one
 				p.add(describeAmendment(v, x, a, false))
@@ -175,7 +175,7 @@ func (a Amendment) cells() []cell {
 	}
 }
 
-func (v *View) draftRows(p *rowPage) error {
+func draftRows(v *View, p *rowPage) error {
 	out, err := listDrafts(v, DraftsQ{Page: p.Page})
 	for i := 0; i < len(out.Drafts) && err == nil; i++ {
 		out.Drafts[i], err = getDraft(v, IDQ{ID: out.Drafts[i].ID.String()})
@@ -189,7 +189,7 @@ func (d Draft) cells() []cell {
 
 func (d Draft) attachments() Attachments { return Attachments{Documents: []record.ID{d.ID}} }
 
-func (v *View) templateRows(p *rowPage) error {
+func templateRows(v *View, p *rowPage) error {
 	out, err := listPollTemplates(v, Nothing{})
 	return addPage(p, out.Templates, "", err)
 }
@@ -202,7 +202,7 @@ func (t PollTemplate) cells() []cell {
 	}
 }
 
-func (v *View) proxyRows(p *rowPage) error {
+func proxyRows(v *View, p *rowPage) error {
 	out, err := listProxies(v, Nothing{})
 	return addPage(p, out.Proxies, "", err)
 }
@@ -214,7 +214,7 @@ func (p Proxy) cells() []cell {
 	}
 }
 
-func (v *View) roleRows(p *rowPage) error {
+func roleRows(v *View, p *rowPage) error {
 	out, err := listElectedRoles(v, Nothing{})
 	return addPage(p, out.Roles, "", err)
 }

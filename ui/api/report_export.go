@@ -64,12 +64,12 @@ func (s *Server) exportOf(d *desk.Desk) report.Export {
 	return report.Export{
 		State: d.State, Founded: now.recordTime(d.State.People.Coop), Zone: time.Local, Hidden: hidden,
 		Name:    func(owner record.ID) string { return desk.NameOf(v.State, owner) },
-		Purpose: v.purposeOr(func(p ledger.Payment) string { return budgets[p.ID] }),
+		Purpose: purposeOr(v, func(p ledger.Payment) string { return budgets[p.ID] }),
 	}
 }
 
 // purposeOr returns a function that says why the rules made a payment, and asks otherwise about any other payment.
-func (v *View) purposeOr(otherwise func(ledger.Payment) string) func(ledger.Payment) string {
+func purposeOr(v *View, otherwise func(ledger.Payment) string) func(ledger.Payment) string {
 	return func(p ledger.Payment) string {
 		if _, what := v.PaymentCause(p); what != nil {
 			return v.speaker.Text(*what)

@@ -97,7 +97,7 @@ func newYearWriter(v *View, q YearReportQ) (yearWriter, error) {
 		Unconfirmed: unconfirmedPayments(v, unit.Code), Heard: v.localize(v.HeardOf()),
 	}
 	return yearWriter{reportWriter{v, unit.Code}, y, report.BooksOf(v.State.Minuted, unit.Code), scope,
-		report.Export{State: v.State, Purpose: v.purposeOr(v.PaymentPurpose)}.Describe}, nil
+		report.Export{State: v.State, Purpose: purposeOr(v, v.PaymentPurpose)}.Describe}, nil
 }
 
 // accountingUnit returns the unit of a bank account or cash box, or else the first one in use.

@@ -20,7 +20,7 @@ type SaleBooking struct {
 // saleBookings returns the customers' bookings of a listing that overlap a period, in order of their starts. The zero
 // ID selects the user's listings.
 func (v *View) saleBookings(on record.ID, from, until int64) (all []SaleBooking) {
-	for _, x := range v.salesBooking(on, from) {
+	for _, x := range salesBooking(v, on, from) {
 		for _, l := range x.Lines {
 			g := l.Goods
 			if x.Status != sale.Cancelled && g.From != 0 && g.From < until && g.Until > from &&
@@ -33,7 +33,7 @@ func (v *View) saleBookings(on record.ID, from, until int64) (all []SaleBooking)
 	return all
 }
 
-func (v *View) salesBooking(on record.ID, after int64) (all []sale.Sale) {
+func salesBooking(v *View, on record.ID, after int64) (all []sale.Sale) {
 	if on == (record.ID{}) {
 		return v.BookedSales()
 	}

@@ -13,9 +13,9 @@ func saleSubject() subject {
 		kinds:   []string{"sale/", sale.KindEdit, sale.KindPublish},
 		effects: []string{proposal.EffectStorefront},
 		tables: []subjectTable{
-			{name: "storefront", title: "Storefront", like: StorefrontA{}, read: (*View).storefrontRows,
+			{name: "storefront", title: "Storefront", like: StorefrontA{}, read: storefrontRows,
 				successor: storefrontLeft},
-			{name: "sales", title: "Sales", like: Sale{}, read: (*View).saleRows, successor: salesLeft},
+			{name: "sales", title: "Sales", like: Sale{}, read: saleRows, successor: salesLeft},
 		},
 	}
 }
@@ -31,7 +31,7 @@ func salesLeft(p Predecessor) leftItems {
 	return leftItems{count: p.Sales.Sales.Len(), open: len(slices.Collect(p.Sales.Unfinished()))}
 }
 
-func (v *View) storefrontRows(p *rowPage) error {
+func storefrontRows(v *View, p *rowPage) error {
 	if f, err := getStorefront(v, Nothing{}); err == nil && f.Open { // older rules have none
 		p.add(f)
 	}
@@ -42,7 +42,7 @@ func (f StorefrontA) cells() []cell {
 	return []cell{nameColumn.with(f.Name), forPrograms("address", f.Address), textColumn.with(f.Legal)}
 }
 
-func (v *View) saleRows(p *rowPage) error {
+func saleRows(v *View, p *rowPage) error {
 	rank := func(x sale.Sale) int64 { return x.Number }
 	return addRows(p, v.State.Sales.Sales, rank, v.sale)
 }

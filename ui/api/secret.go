@@ -54,14 +54,14 @@ type (
 func getTrustees(v *View, _ Nothing) (TrusteesA, error) {
 	s := v.State.Proposals
 	out := TrusteesA{
-		Trustees: []Seat{}, ReadyKeys: s.ReadyKeys(), Awaited: v.deviceOwners(s.AwaitedTrustees()),
-		Blamed: v.deviceOwners(v.BlamedTrustees()), Warning: v.localize(v.KeyWarning()),
+		Trustees: []Seat{}, ReadyKeys: s.ReadyKeys(), Awaited: deviceOwners(v, s.AwaitedTrustees()),
+		Blamed: deviceOwners(v, v.BlamedTrustees()), Warning: v.localize(v.KeyWarning()),
 	}
 	out.Trustees = appendEach(out.Trustees, s.Trustees().Devices, v.seat)
 	return out, nil
 }
 
-func (v *View) deviceOwners(devices []record.Key) (all []Who) {
+func deviceOwners(v *View, devices []record.Key) (all []Who) {
 	for _, device := range devices {
 		all = append(all, v.seat(device).Member)
 	}
@@ -86,11 +86,11 @@ func methodOf(p proposal.Proposal, poll proposal.Poll) tally.Method {
 func (v *View) fillSecrecy(out *Proposal, p proposal.Proposal, poll proposal.Poll) {
 	s := v.State.Proposals
 	x := s.SecrecyOf(p.ID)
-	stage, progress := v.secretStage(p, poll)
+	stage, progress := secretStage(v, p, poll)
 	out.Secret = &SecretPoll{Stage: stage, Progress: v.localize(progress)}
-	out.Secret.Awaited, out.Over = v.deviceOwners(s.AwaitedShares(p.ID)), out.Over && s.Unclosed(p.ID)
+	out.Secret.Awaited, out.Over = deviceOwners(v, s.AwaitedShares(p.ID)), out.Over && s.Unclosed(p.ID)
 	if stage == "preparing" && idOf(x.Key) == nil {
-		out.Secret.Awaited = v.deviceOwners(s.AwaitedTrustees())
+		out.Secret.Awaited = deviceOwners(v, s.AwaitedTrustees())
 	}
 	if len(x.False) > 0 {
 		out.Secret.Warning = v.localize(reason.New("secret/false-share", x.False))
@@ -114,7 +114,7 @@ func (v *View) fillSecrecy(out *Proposal, p proposal.Proposal, poll proposal.Pol
 }
 
 // secretStage returns the [SecretPoll.Stage] of an encrypted poll, and its wording.
-func (v *View) secretStage(p proposal.Proposal, poll proposal.Poll) (stage string, progress *reason.Reason) {
+func secretStage(v *View, p proposal.Proposal, poll proposal.Poll) (stage string, progress *reason.Reason) {
 	s := v.State.Proposals
 	x := s.SecrecyOf(p.ID)
 	key, hasKey := s.Ceremonies.Get(x.Key)
@@ -173,15 +173,15 @@ func (v *View) fillOwnSecrecy(out *SecretPoll, p proposal.Proposal) {
 	if !voted {
 		own, _ = s.ProxyBallot(poll, me, holder)
 	}
-	out.Ballots = []SecretBallot{v.secretBallot(p, me, own.ID)}
+	out.Ballots = []SecretBallot{secretBallot(v, p, me, own.ID)}
 	for _, grantor := range grantors {
 		vote, _ := s.ProxyBallot(poll, grantor, me)
-		out.Ballots = append(out.Ballots, v.secretBallot(p, grantor, vote.ID))
+		out.Ballots = append(out.Ballots, secretBallot(v, p, grantor, vote.ID))
 	}
 }
 
 // secretBallot describes the ballot with an ID, which is zero if the voter has none.
-func (v *View) secretBallot(p proposal.Proposal, voter, id record.ID) SecretBallot {
+func secretBallot(v *View, p proposal.Proposal, voter, id record.ID) SecretBallot {
 	s := v.State.Proposals
 	out := SecretBallot{Voter: v.who(voter), MayCast: v.CheckSecretBallot(p, voter) == nil}
 	b, cast := s.SealedBallots.Get(id)

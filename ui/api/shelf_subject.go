@@ -8,9 +8,9 @@ func shelfSubject() subject {
 	return subject{
 		kinds: []string{"shelf/"},
 		tables: []subjectTable{
-			{name: "shelf", title: "Items in the shop", like: ShelfItem{}, read: (*View).shelfRows,
+			{name: "shelf", title: "Items in the shop", like: ShelfItem{}, read: shelfRows,
 				successor: func(p Predecessor) leftItems { return leftItems{count: p.Shop.Items.Len()} }},
-			{name: "shelf-purchases", title: "Shop purchases", like: ShelfBooking{}, read: (*View).shelfPurchaseRows,
+			{name: "shelf-purchases", title: "Shop purchases", like: ShelfBooking{}, read: shelfPurchaseRows,
 				successor: func(p Predecessor) leftItems {
 					unpaid := func(b shelf.Booking) bool { return b.Status == shelf.Unpaid }
 					return countItems(p.Shop.Bookings.All(), unpaid)
@@ -19,7 +19,7 @@ func shelfSubject() subject {
 	}
 }
 
-func (v *View) shelfRows(p *rowPage) error {
+func shelfRows(v *View, p *rowPage) error {
 	out, err := listShelf(v, Nothing{})
 	return addPage(p, out.Items, "", err)
 }
@@ -32,7 +32,7 @@ func (i ShelfItem) cells() []cell {
 	}
 }
 
-func (v *View) shelfPurchaseRows(p *rowPage) error {
+func shelfPurchaseRows(v *View, p *rowPage) error {
 	made := func(b shelf.Booking) int64 { return b.Time }
 	return addRows(p, v.State.Shop.Bookings, made, v.ShelfBooking)
 }

@@ -9,13 +9,13 @@ func shiftSubject() subject {
 	return subject{
 		kinds: []string{"shift/"},
 		tables: []subjectTable{
-			{name: "shifts", title: "Shifts", like: ShiftDate{}, read: (*View).shiftRows,
+			{name: "shifts", title: "Shifts", like: ShiftDate{}, read: shiftRows,
 				successor: func(p Predecessor) leftItems { return countItems(p.Shifts.Slots.All(), shift.Slot.Open) }},
 		},
 	}
 }
 
-func (v *View) shiftRows(p *rowPage) error {
+func shiftRows(v *View, p *rowPage) error {
 	firstDate := func(s shift.Shift) int64 {
 		_, slot, _ := v.State.Shifts.Find(s.ID, 1)
 		return slot.From

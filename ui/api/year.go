@@ -126,7 +126,7 @@ func getYear(v *View, q YearQ) (out YearA, err error) {
 	}
 	e, signed := v.State.YearEnv(), v.State.Years.HasSigned(v.Me.ID, y)
 	out = YearA{
-		FinancialYear: v.financialYear(y), Missing: []YearGap{}, Totals: v.yearTotals(y), Digest: e.Digest(y),
+		FinancialYear: v.financialYear(y), Missing: []YearGap{}, Totals: yearTotals(v, y), Digest: e.Digest(y),
 		Needs: v.State.People.Bylaws.Number(member.Auditors), Cancelled: v.yearSignatures(v.State.Years.CancelledOf(y)),
 		Proposal: v.decision(v.AdoptionProposal(y)), MaySign: !signed && v.MaySignYear(y) == nil,
 		MayWithdraw: signed && e.Status(y) != year.Final,
@@ -138,7 +138,7 @@ func getYear(v *View, q YearQ) (out YearA, err error) {
 	return out, nil
 }
 
-func (v *View) yearTotals(y year.Year) []YearTotals {
+func yearTotals(v *View, y year.Year) []YearTotals {
 	all := []YearTotals{}
 	for _, unit := range desk.Units(v.State) {
 		r := report.BooksOf(&v.State.Acts, unit).Annual(y)

@@ -6,13 +6,13 @@ func yearSubject() subject {
 	return subject{
 		kinds: []string{"year/"}, effects: []string{proposal.EffectAccounts},
 		tables: []subjectTable{{
-			name: "books/years", title: "Financial years", like: FinancialYear{}, read: (*View).yearRows,
+			name: "books/years", title: "Financial years", like: FinancialYear{}, read: yearRows,
 			successor: func(p Predecessor) leftItems { return leftItems{count: len(p.Years.Signed())} },
 		}},
 	}
 }
 
-func (v *View) yearRows(p *rowPage) error {
+func yearRows(v *View, p *rowPage) error {
 	for _, y := range v.State.Years.Signed() {
 		p.add(v.financialYear(y))
 	}
