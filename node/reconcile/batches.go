@@ -1,6 +1,7 @@
 package reconcile
 
 import (
+	"iter"
 	"slices"
 	"strings"
 
@@ -50,15 +51,15 @@ func (p *planner) absentBatches() map[batch][]bank.Key {
 		inFile[l.Key], days[l.Key.Day] = true, true
 	}
 	all := map[batch][]bank.Key{}
-	add := func(l bank.Line) bool {
-		if l.N != 0 && days[l.Day] && !inFile[l.Key] {
-			b := batch{l.Day, l.Amount < 0, p.notes[l.Key].Batch}
-			all[b] = append(all[b], l.Key)
+	books, account := &p.State.Bank, p.Account.ID
+	for _, lines := range []iter.Seq[bank.Line]{books.PostedLines(account), books.WaitingLines(account)} {
+		for l := range lines {
+			if l.N != 0 && days[l.Day] && !inFile[l.Key] {
+				b := batch{l.Day, l.Amount < 0, p.notes[l.Key].Batch}
+				all[b] = append(all[b], l.Key)
+			}
 		}
-		return true
 	}
-	p.State.Bank.PostedLines(p.Account.ID)(add)
-	p.State.Bank.WaitingLines(p.Account.ID)(add)
 	return all
 }
 
