@@ -9,7 +9,9 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"coop/cmd/coop/locale"
 	"coop/cmd/internal/host"
+	"coop/crdt/member"
 )
 
 // TestLanguage checks that a terminal follows the locale, with and without a running
@@ -92,6 +94,18 @@ func TestHelpIsTranslated(t *testing.T) {
 		for i, text := range texts(tag) {
 			if text == english[i] && text != "" && !strings.HasPrefix(strings.TrimSpace(text), "coop ") {
 				t.Errorf("not translated into %s: %q", tag, text)
+			}
+		}
+	}
+}
+
+// TestHelpNamesEveryRole compares the help for OFFICE with the built-in roles, in each language.
+func TestHelpNamesEveryRole(t *testing.T) {
+	for _, tag := range locale.Tags {
+		help := locale.Translate(tag, placeholderHelp)
+		for _, role := range member.OfficesIn(member.Rules) {
+			if !strings.Contains(help, " "+role) {
+				t.Errorf("the help in %s lacks the role %s", tag, role)
 			}
 		}
 	}

@@ -96,7 +96,8 @@ Values for --effect:`
 
 // placeholderHelp explains the placeholders in [effectsHelp] that are not obvious.
 const placeholderHelp = `NAME         a member; a teller may also be given as NAME/COMPUTER
-OFFICE       sponsor (membership admin), treasurer or moderator; -OFFICE removes the role
+OFFICE       sponsor (membership admin), treasurer, moderator, buyer, auditor, scrutineer,
+             or a role of your own; -OFFICE removes the role
 CARD         the verification code with hyphens, or an ID from coop member waiting
 FOR          the purpose, which may contain commas
 PARTS,DAYS   pay in PARTS instalments, DAYS apart, instead of as needed
