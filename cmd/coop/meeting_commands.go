@@ -94,6 +94,10 @@ func meetingSignCmd(t *terminal) *cobra.Command {
 				w.Version = append(w.Version, id)
 			}
 			w.Meeting = a[0]
+			// If the meeting cannot be read, signing gives the reason.
+			if m, err := callRoute(t, c.Context(), api.MeetingR, api.IDQ{ID: w.Meeting}); err == nil {
+				warnOfWaitingCounts(t, m)
+			}
 			return t.sign(c.Context(), w, "minutes signed")
 		},
 	}

@@ -53,6 +53,15 @@ func printItemProgress(t *terminal, i *api.AgendaItem) {
 	}
 }
 
+// warnOfWaitingCounts names the proposals with a count that final minutes would discard.
+func warnOfWaitingCounts(t *terminal, m api.Meeting) {
+	for _, p := range m.Polls {
+		if p.Item != nil && len(p.Item.CountsWaiting) > 0 {
+			t.note("! a count of %q needs a second signature before the minutes are final", p.Title)
+		}
+	}
+}
+
 // printRoom prints a meeting's quorum, and the attendance lists that need a second signature.
 func printRoom(t *terminal, m api.Meeting) {
 	if m.Quorum != nil && m.Status != "upcoming" {
