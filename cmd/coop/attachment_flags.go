@@ -40,9 +40,7 @@ func (f *attachmentFlags) addFiles(c *cobra.Command) {
 
 // read stores the new files on the node and returns what the flags change. was is what is being corrected, or nil.
 func (f *attachmentFlags) read(t *terminal, c *cobra.Command, was *api.Attached) (w wish.Attached, err error) {
-	if c.Flags().Changed("description") {
-		w.Description = f.description
-	}
+	w.Description = ifGiven(c, "description", f.description)
 	if len(f.attach)+len(f.detach) == 0 {
 		return w, nil
 	}

@@ -28,28 +28,15 @@ func addCategoryCommands(t *terminal, root *cobra.Command) {
 }
 
 func categoryEditCmd(t *terminal) *cobra.Command {
-	c := &cobra.Command{
-		Use: "edit CATEGORY", Short: "Rename, number or hide a category", Args: args(cobra.ExactArgs(1)),
+	return signCmd(t, &cobra.Command{
+		Use: "edit CATEGORY", Short: "Rename, number or hide a category",
 		Example: `coop category edit rent --name "Hall rent" --number 4210`,
-	}
-	name := c.Flags().String("name", "", "its new name")
-	number := c.Flags().String("number", "", "the number that your accountant uses")
-	hidden := c.Flags().Bool("hidden", false, "stop offering it in the app; --hidden=false offers it again")
-	c.RunE = func(c *cobra.Command, a []string) error {
-		return t.sign(c.Context(), wish.EditCategory{
-			Category: a[0], Name: flagIfSet(c, "name", name), Number: flagIfSet(c, "number", number),
-			Hidden: flagIfSet(c, "hidden", hidden),
-		}, "category saved")
-	}
-	return c
-}
-
-// flagIfSet returns the value of a flag, or nil if the user did not give it.
-func flagIfSet[T any](c *cobra.Command, flag string, value *T) *T {
-	if !c.Flags().Changed(flag) {
-		return nil
-	}
-	return value
+	}, func(w *wish.EditCategory, in *inputs) {
+		in.arg(&w.Category)
+		flagOrNil(in, in.String, &w.Name, "name", "its new name")
+		flagOrNil(in, in.String, &w.Number, "number", "the number that your accountant uses")
+		flagOrNil(in, in.Bool, &w.Hidden, "hidden", "stop offering it in the app; --hidden=false offers it again")
+	}, "category saved")
 }
 
 func printBookCategories(t *terminal, out api.CategoriesA) {
@@ -104,7 +91,7 @@ func (f *purposeFlags) add(c *cobra.Command) {
 // read returns what the flags change. was is the description that the entry has, or nil.
 func (f *purposeFlags) read(t *terminal, c *cobra.Command, was *api.Attached) (w wish.EntryPurpose, err error) {
 	w = f.purpose
-	w.Categories = flagIfSet(c, "category", &f.categories)
+	w.Categories = ifGiven(c, "category", &f.categories)
 	w.Attached, err = f.attached.read(t, c, was)
 	return w, err
 }

@@ -64,6 +64,18 @@ func (in *inputs) oneOf(flag string, values ...string) {
 	})
 }
 
+// flagOrNil binds a flag to a field that stays nil unless the flag is given. It returns the result of define, which is
+// a method such as in.String.
+func flagOrNil[T any](in *inputs, define func(string, T, string) *T, field **T, name, help string) *T {
+	var zero T
+	value := define(name, zero, help)
+	in.checks = append(in.checks, func(*terminal) error {
+		*field = ifGiven(in.cmd, name, value)
+		return nil
+	})
+	return value
+}
+
 // declare completes c as a command that fills a request and passes it to run. If bind is nil, the command takes no
 // arguments and the request is the zero value.
 func declare[R any](

@@ -62,11 +62,7 @@ func hoursCorrectCmd(t *terminal) *cobra.Command {
 		in.arg(&w.Entry)
 		in.optional(&w.Hours)
 		in.StringVar(&w.Day, "day", "", "the day of the work, as YYYY-MM-DD")
-		note := in.String("note", "", "what the work was")
-		in.checks = append(in.checks, func(*terminal) error {
-			w.Note = ifGiven(c, "note", note)
-			return nil
-		})
+		flagOrNil(in, in.String, &w.Note, "note", "what the work was")
 	}, "hours corrected")
 }
 

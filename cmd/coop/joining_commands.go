@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"fmt"
 
 	"github.com/spf13/cobra"
@@ -69,22 +70,19 @@ func memberApplyCmd(t *terminal) *cobra.Command {
 }
 
 func profileSetCmd(t *terminal) *cobra.Command {
-	c := &cobra.Command{
-		Use: "set", Short: "Change your profile, which everyone in the co-op can read", Args: args(cobra.NoArgs),
+	return declare(t, &cobra.Command{
+		Use: "set", Short: "Change your profile, which everyone in the co-op can read",
 		Example: `coop profile set --skills "Bike repair, Spanish" --contact "Flat 3"`,
-		RunE: func(c *cobra.Command, _ []string) error {
-			given := func(flag string) *string { return ifGiven(c, flag, new(c.Flag(flag).Value.String())) }
-			w := wish.SaveProfile{Bio: given("bio"), Skills: given("skills"), Contact: given("contact")}
-			if w == (wish.SaveProfile{}) {
-				return usage("give --bio, --skills or --contact")
-			}
-			return t.sign(c.Context(), w, "profile saved")
-		},
-	}
-	c.Flags().String("bio", "", "a few words about you")
-	c.Flags().String("skills", "", "what you can help with")
-	c.Flags().String("contact", "", "how people can reach you")
-	return c
+	}, func(w *wish.SaveProfile, in *inputs) {
+		flagOrNil(in, in.String, &w.Bio, "bio", "a few words about you")
+		flagOrNil(in, in.String, &w.Skills, "skills", "what you can help with")
+		flagOrNil(in, in.String, &w.Contact, "contact", "how people can reach you")
+	}, func(ctx context.Context, w wish.SaveProfile) error {
+		if w == (wish.SaveProfile{}) {
+			return usage("give --bio, --skills or --contact")
+		}
+		return t.sign(ctx, w, "profile saved")
+	})
 }
 
 func printProfiles(t *terminal, out api.ProfilesA) {

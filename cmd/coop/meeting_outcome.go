@@ -57,20 +57,14 @@ func printOutcome(t *terminal, o api.Outcome) {
 }
 
 func outcomeReportCmd(t *terminal) *cobra.Command {
-	var w wish.ReportOutcome
-	var progress int
-	var review string
-	c := &cobra.Command{
-		Use: "report ID", Short: "Report progress on a decision", Args: args(cobra.ExactArgs(1)),
+	return signCmd(t, &cobra.Command{
+		Use: "report ID", Short: "Report progress on a decision",
 		Example: `coop outcome report k3fabcde --progress 40 --review 2027-05-01 --text "Two quotes are in"`,
-		RunE: func(c *cobra.Command, a []string) error {
-			w.Proposal, w.Progress, w.Review = a[0], ifGiven(c, "progress", &progress), ifGiven(c, "review", &review)
-			return t.sign(c.Context(), w, "report posted")
-		},
-	}
-	c.Flags().StringVar(&w.Text, "text", "", "what has happened")
-	c.Flags().StringVar(&w.State, "state", "", "planned, started, done or dropped")
-	c.Flags().IntVar(&progress, "progress", 0, "how much is done, in percent")
-	c.Flags().StringVar(&review, "review", "", "the day of the next review")
-	return c
+	}, func(w *wish.ReportOutcome, in *inputs) {
+		in.arg(&w.Proposal)
+		in.StringVar(&w.Text, "text", "", "what has happened")
+		in.StringVar(&w.State, "state", "", "planned, started, done or dropped")
+		flagOrNil(in, in.Int, &w.Progress, "progress", "how much is done, in percent")
+		flagOrNil(in, in.String, &w.Review, "review", "the day of the next review")
+	}, "report posted")
 }

@@ -27,38 +27,29 @@ func orderCorrectionCmds(t *terminal) []*cobra.Command {
 }
 
 func orderArticleCmd(t *terminal) *cobra.Command {
-	var a wish.ArticleCorrection
-	c := &cobra.Command{
-		Use: "article ID CODE", Short: "Add or correct an article of an order", Args: args(cobra.ExactArgs(2)),
+	return signCmd(t, &cobra.Command{
+		Use: "article ID CODE", Short: "Add or correct an article of an order",
 		Long: `Corrects an article, adds one from the supplier's catalogue, or offers a withdrawn one again.
 An article that the supplier's list lacks needs --new, --name and --net. The catalogue does
 not change. In a delivered order, --arrived adds goods that came instead of others.`,
 		Example: `coop order article k3fabcde rye --new --name "Rye flour" --net 1.80 --tax 7 --case 6`,
-	}
-	fs := c.Flags()
-	texts := map[string]**string{"name": &a.Name, "measure": &a.Measure, "category": &a.Category, "note": &a.Note,
-		"net": &a.Net, "deposit": &a.Deposit, "tax": &a.Tax, "case": &a.Case, "step": &a.Step}
-	a.Name = fs.String("name", "", "name of the article")
-	a.Measure = fs.String("measure", "", `what one piece is, such as "500 ml"`)
-	a.Category = fs.String("category", "", "category of the article")
-	a.Note = fs.String("note", "", "note about the article, such as its origin")
-	a.Net = fs.String("net", "", "net price of a piece or a kilogram")
-	a.Deposit = fs.String("deposit", "", "net deposit for a piece")
-	a.Tax = fs.String("tax", "", "tax rate in percent")
-	a.Case = fs.String("case", "", "pieces or kilograms in a case")
-	a.Step = fs.String("step", "", "members order multiples of this quantity")
-	a.Weighed = fs.Bool("weighed", false, "sell it by weight, at a price for one kilogram")
-	fs.BoolVar(&a.New, "new", false, "add an article that is not in the supplier's catalogue")
-	fs.StringVar(&a.Arrived, "arrived", "", "quantity to add to the delivery")
-	c.RunE = func(c *cobra.Command, typed []string) error {
-		for flag, field := range texts {
-			*field = ifGiven(c, flag, *field)
-		}
-		a.Code, a.Weighed = typed[1], ifGiven(c, "weighed", a.Weighed)
-		return t.sign(c.Context(), wish.AmendOrder{Order: typed[0], Articles: []wish.ArticleCorrection{a}},
-			"article saved")
-	}
-	return c
+	}, func(w *wish.AmendOrder, in *inputs) {
+		w.Articles = make([]wish.ArticleCorrection, 1)
+		a := &w.Articles[0]
+		in.arg(&w.Order, &a.Code)
+		flagOrNil(in, in.String, &a.Name, "name", "name of the article")
+		flagOrNil(in, in.String, &a.Measure, "measure", `what one piece is, such as "500 ml"`)
+		flagOrNil(in, in.String, &a.Category, "category", "category of the article")
+		flagOrNil(in, in.String, &a.Note, "note", "note about the article, such as its origin")
+		flagOrNil(in, in.String, &a.Net, "net", "net price of a piece or a kilogram")
+		flagOrNil(in, in.String, &a.Deposit, "deposit", "net deposit for a piece")
+		flagOrNil(in, in.String, &a.Tax, "tax", "tax rate in percent")
+		flagOrNil(in, in.String, &a.Case, "case", "pieces or kilograms in a case")
+		flagOrNil(in, in.String, &a.Step, "step", "members order multiples of this quantity")
+		flagOrNil(in, in.Bool, &a.Weighed, "weighed", "sell it by weight, at a price for one kilogram")
+		in.BoolVar(&a.New, "new", false, "add an article that is not in the supplier's catalogue")
+		in.StringVar(&a.Arrived, "arrived", "", "quantity to add to the delivery")
+	}, "article saved")
 }
 
 // parseAssignments splits arguments such as "flour=2", and makes an item of each.

@@ -22,7 +22,7 @@ func catalogueArticleCmd(t *terminal) *cobra.Command {
 			Example: "coop supplier article edit Mill oats --price 2.75",
 		}, func(w *wish.EditCatalogueArticle, in *inputs) {
 			in.arg(&w.Supplier, &w.Article)
-			in.String("name", "", "new name of the article")
+			flagOrNil(in, in.String, &w.Name, "name", "new name of the article")
 			bindCatalogueFields(&w.CatalogueFields, in)
 		}, "article changed in the catalogue"),
 		signCmd(t, &cobra.Command{
@@ -36,28 +36,14 @@ func catalogueArticleCmd(t *terminal) *cobra.Command {
 }
 
 func bindCatalogueFields(f *wish.CatalogueFields, in *inputs) {
-	in.String("code", "", "the supplier's code for the article")
-	in.String("price", "", "price of one piece or kilogram, without tax")
-	in.String("tax", "", "tax rate in percent")
-	in.String("deposit", "", "deposit for one piece, without tax")
-	in.String("measure", "", "contents of one piece, such as 500 g")
-	in.String("case", "", "pieces or kilograms in a case")
-	in.String("step", "", "members order multiples of this quantity")
-	in.String("category", "", "category in the catalogue")
-	in.String("note", "", "details such as the brand or the origin")
-	weighed := in.Bool("weighed", false, "sell by weight; --weighed=false sells by the piece")
-	in.checks = append(in.checks, func(*terminal) error { // a field stays nil unless its flag is given
-		for name, field := range map[string]**string{
-			"name": &f.Name, "code": &f.Code, "price": &f.Price, "tax": &f.Tax, "deposit": &f.Deposit,
-			"measure": &f.Measure, "case": &f.Case, "step": &f.Step, "category": &f.Category, "note": &f.Note,
-		} {
-			if in.Changed(name) {
-				*field = new(in.Lookup(name).Value.String())
-			}
-		}
-		if in.Changed("weighed") {
-			f.Weighed = weighed
-		}
-		return nil
-	})
+	flagOrNil(in, in.String, &f.Code, "code", "the supplier's code for the article")
+	flagOrNil(in, in.String, &f.Price, "price", "price of one piece or kilogram, without tax")
+	flagOrNil(in, in.String, &f.Tax, "tax", "tax rate in percent")
+	flagOrNil(in, in.String, &f.Deposit, "deposit", "deposit for one piece, without tax")
+	flagOrNil(in, in.String, &f.Measure, "measure", "contents of one piece, such as 500 g")
+	flagOrNil(in, in.String, &f.Case, "case", "pieces or kilograms in a case")
+	flagOrNil(in, in.String, &f.Step, "step", "members order multiples of this quantity")
+	flagOrNil(in, in.String, &f.Category, "category", "category in the catalogue")
+	flagOrNil(in, in.String, &f.Note, "note", "details such as the brand or the origin")
+	flagOrNil(in, in.Bool, &f.Weighed, "weighed", "sell by weight; --weighed=false sells by the piece")
 }

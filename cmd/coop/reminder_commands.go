@@ -55,9 +55,7 @@ func remindersSetCmd(t *terminal) *cobra.Command {
 		if list := given("topics", topics); list != nil {
 			q.Topics = new(strings.Fields(strings.ReplaceAll(*list, ",", " ")))
 		}
-		if flags.Changed("desktop") {
-			q.Desktop = &desktop
-		}
+		q.Desktop = ifGiven(c, "desktop", &desktop)
 		return callAndPrint(t, c.Context(), api.SetRemindersR, q, func(out api.RemindersA) { printReminders(t, out) })
 	}
 	return c

@@ -37,14 +37,7 @@ func storefrontSettingCommands(t *terminal) []*cobra.Command {
 }
 
 func bindStorefrontDetails(w *wish.EditStorefront, in *inputs) {
-	text := func(field **string, flag, usage string) {
-		typed := in.String(flag, "", usage)
-		in.orStdin(typed)
-		in.checks = append(in.checks, func(*terminal) error {
-			*field = ifGiven(in.cmd, flag, typed)
-			return nil
-		})
-	}
+	text := func(field **string, flag, help string) { in.orStdin(flagOrNil(in, in.String, field, flag, help)) }
 	text(&w.Name, "name", msg("the name that customers see"))
 	text(&w.Tagline, "tagline", msg("one line below the name"))
 	text(&w.Colour, "colour", msg("a colour, such as #2f6b3c"))

@@ -57,19 +57,15 @@ func shiftEditCmd(t *terminal) *cobra.Command {
 coop shift edit ID --date 2 --start "2027-01-13 17:00" --end 19:00 --later`,
 	}, func(w *wish.EditShift, in *inputs) {
 		bindShiftDate(in, &w.Shift, &w.Date)
-		title := in.String("title", "", "what needs to be done")
-		note := in.String("note", "", "a note, such as where to meet")
-		places, points := in.Uint32("places", 0, "people needed"), in.Uint32("points", 0, "points for attending")
+		flagOrNil(in, in.String, &w.Title, "title", "what needs to be done")
+		flagOrNil(in, in.String, &w.Note, "note", "a note, such as where to meet")
+		flagOrNil(in, in.Uint32, &w.Places, "places", "people needed")
+		flagOrNil(in, in.Uint32, &w.Points, "points", "points for attending")
 		in.StringVar(&w.Start, "start", "", "new start time, with or without a date")
 		in.StringVar(&w.End, "end", "", "end time")
 		in.BoolVar(&w.Later, "later", false, "change the later dates in the same way")
 		in.Uint32Var(&w.Add, "add", 0, "number of dates to add")
 		in.Uint32Var(&w.Every, "every", 7, "days between dates")
-		in.checks = append(in.checks, func(*terminal) error {
-			w.Title, w.Note = ifGiven(in.cmd, "title", title), ifGiven(in.cmd, "note", note)
-			w.Places, w.Points = ifGiven(in.cmd, "places", places), ifGiven(in.cmd, "points", points)
-			return nil
-		})
 	}, "shift saved")
 }
 

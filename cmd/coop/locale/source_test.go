@@ -48,6 +48,8 @@ func translatedArgs(call *ast.CallExpr) (out []ast.Expr) {
 		return a[2:]
 	case ".signAndDescribe", "signCmd":
 		return a[3:]
+	case "flagOrNil":
+		return a[4:]
 	case ".printTable":
 		if headings, ok := a[0].(*ast.CompositeLit); ok {
 			return headings.Elts
