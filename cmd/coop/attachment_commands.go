@@ -133,7 +133,7 @@ func printAttachments(t *terminal, out api.AttachmentsA) {
 // printPapers prints the attachments of a proposal or a meeting.
 func printPapers(t *terminal, all []api.Attachment) {
 	for _, a := range all {
-		what := strings.TrimPrefix(a.Description+": "+t.describeAttached(&a.Attached), ": ")
+		what := strings.TrimPrefix(a.Description+": "+describeAttached(t, &a.Attached), ": ")
 		t.printFields(t.tr("attachments"), line(what))
 	}
 }

@@ -52,7 +52,7 @@ func (f *attachmentFlags) read(t *terminal, c *cobra.Command, was *api.Attached)
 		return w, reason.New("attachment/many-files", attachment.MaxFiles)
 	}
 	for _, path := range f.attach {
-		file, err := t.addAttachment(c.Context(), path)
+		file, err := addAttachment(t, c.Context(), path)
 		if err != nil {
 			return w, err
 		}
@@ -82,7 +82,7 @@ func (f *attachmentFlags) kept(was *api.Attached) ([]string, error) {
 	return references, nil
 }
 
-func (t *terminal) addAttachment(ctx context.Context, path string) (file api.AttachedFile, err error) {
+func addAttachment(t *terminal, ctx context.Context, path string) (file api.AttachedFile, err error) {
 	data, err := t.readInput(path, node.MaxPictureBytes)
 	if err != nil {
 		return file, err
@@ -96,7 +96,7 @@ func (t *terminal) addAttachment(ctx context.Context, path string) (file api.Att
 }
 
 // describeAttached names the files of a in one line, with the command that saves them. a may be nil.
-func (t *terminal) describeAttached(a *api.Attached) string {
+func describeAttached(t *terminal, a *api.Attached) string {
 	switch {
 	case a == nil:
 		return ""

@@ -23,13 +23,13 @@ func backupCmd(t *terminal) *cobra.Command {
 Only your recovery phrase opens it, and it contains no keys. The command asks no questions,
 so you can run it on a schedule. Keep the file on another disk.`,
 		Example: "coop backup create /media/usb/willow.backup",
-		RunE:    func(c *cobra.Command, a []string) error { return t.createBackup(c.Context(), a[0]) },
+		RunE:    func(c *cobra.Command, a []string) error { return createBackup(t, c.Context(), a[0]) },
 	}
 	c.AddCommand(create, verifyBackupCmd(t), restoreBackupCmd(t))
 	return c
 }
 
-func (t *terminal) createBackup(ctx context.Context, file string) error {
+func createBackup(t *terminal, ctx context.Context, file string) error {
 	path, err := filepath.Abs(file) // the node may have a different working directory
 	if err != nil {
 		return err
@@ -39,13 +39,13 @@ func (t *terminal) createBackup(ctx context.Context, file string) error {
 		return err
 	}
 	return t.printResult(out, func() {
-		t.note("✓ backup saved to %s: %s", file, t.describeBackup(out))
+		t.note("✓ backup saved to %s: %s", file, describeBackup(t, out))
 		t.note("  you need your recovery phrase to restore it")
 	})
 }
 
 // describeBackup counts the records and photos in a backup.
-func (t *terminal) describeBackup(b api.BackupA) string {
+func describeBackup(t *terminal, b api.BackupA) string {
 	return t.countRecords(b.Records) + ", " + t.countPhotos(b.Photos)
 }
 
@@ -56,8 +56,8 @@ func verifyBackupCmd(t *terminal) *cobra.Command {
 		Long: `Reads the whole backup and shows its owner, date and contents. Nothing is changed.
 Asks for your recovery phrase if it is not stored on this computer.`,
 		RunE: func(c *cobra.Command, a []string) error {
-			return t.openBackup(a[0], func(f *os.File) error {
-				phrase, here, err := t.backupPhrase(c.Context(), words)
+			return openBackup(t, a[0], func(f *os.File) error {
+				phrase, here, err := backupPhrase(t, c.Context(), words)
 				if err != nil {
 					return err
 				}
@@ -70,7 +70,7 @@ Asks for your recovery phrase if it is not stored on this computer.`,
 					return err
 				}
 				out := api.BackupOf(held)
-				return t.printResult(out, func() { t.printBackup(out) })
+				return t.printResult(out, func() { printBackup(t, out) })
 			})
 		},
 	}
@@ -79,7 +79,7 @@ Asks for your recovery phrase if it is not stored on this computer.`,
 }
 
 // openBackup calls read with the open file. A file that cannot be opened is a usage error.
-func (t *terminal) openBackup(path string, read func(*os.File) error) error {
+func openBackup(t *terminal, path string, read func(*os.File) error) error {
 	f, err := os.Open(path)
 	if err != nil {
 		return usage("%v", err)
@@ -90,7 +90,7 @@ func (t *terminal) openBackup(path string, read func(*os.File) error) error {
 
 // backupPhrase returns the recovery phrase for opening a backup. Without a file it uses the phrase in the data folder,
 // which it reports in here, and prompts only if there is none.
-func (t *terminal) backupPhrase(ctx context.Context, file string) (phrase keys.Phrase, here bool, err error) {
+func backupPhrase(t *terminal, ctx context.Context, file string) (phrase keys.Phrase, here bool, err error) {
 	if file == "" {
 		if out, err := callRoute(t, ctx, api.WordsR, api.Nothing{}); err == nil {
 			phrase, err = keys.ParsePhrase(out.Words)
@@ -109,9 +109,9 @@ func (t *terminal) backupPhrase(ctx context.Context, file string) (phrase keys.P
 }
 
 // printBackup prints a backup's owner, date and contents.
-func (t *terminal) printBackup(b api.BackupA) {
+func printBackup(t *terminal, b api.BackupA) {
 	fmt.Fprintln(t.out, line(b.Name))
-	t.printFields("owner", b.Person, "created", t.when(b.Time), "device", b.Computer, "contents", t.describeBackup(b),
+	t.printFields("owner", b.Person, "created", t.when(b.Time), "device", b.Computer, "contents", describeBackup(t, b),
 		"co-op", b.ID.String())
 }
 
@@ -124,7 +124,9 @@ becomes a new device of yours and gets newer changes when it next syncs. The ori
 device keeps working. If it is lost, remove it with "coop device revoke".`,
 		Example: "coop backup restore /media/usb/willow.backup",
 		RunE: func(c *cobra.Command, a []string) error {
-			return t.openBackup(a[0], func(f *os.File) error { return t.restoreBackup(c.Context(), f, words, device) })
+			return openBackup(t, a[0], func(f *os.File) error {
+				return restoreBackup(t, c.Context(), f, words, device)
+			})
 		},
 	}
 	phraseFlag(c, &words)
@@ -132,8 +134,8 @@ device keeps working. If it is lost, remove it with "coop device revoke".`,
 	return c
 }
 
-func (t *terminal) restoreBackup(ctx context.Context, f *os.File, words, device string) error {
-	held, err := t.restoreIntoHome(ctx, f, words, device)
+func restoreBackup(t *terminal, ctx context.Context, f *os.File, words, device string) error {
+	held, err := restoreIntoHome(t, ctx, f, words, device)
 	if err != nil {
 		return err
 	}
@@ -152,20 +154,20 @@ func (t *terminal) restoreBackup(ctx context.Context, f *os.File, words, device 
 	}
 	out := api.BackupOf(held)
 	return t.printResult(out, func() {
-		t.note("✓ restored %s (backed up %s): %s", out.Name, t.when(out.Time), t.describeBackup(out))
+		t.note("✓ restored %s (backed up %s): %s", out.Name, t.when(out.Time), describeBackup(t, out))
 		t.note("  next: %s", "coop up")
 		if len(people.Members) == 1 { // no one else could make this computer a teller
 			t.note("  next: if your device %s is lost, continue in a new co-op: coop found --from %s",
 				out.Computer, dir)
 			return
 		}
-		t.offerDeviceRemoval(status)
+		offerDeviceRemoval(t, status)
 	})
 }
 
 // restoreIntoHome restores a backup into the data folder, which must be empty.
-func (t *terminal) restoreIntoHome(
-	ctx context.Context, f *os.File, words, device string,
+func restoreIntoHome(
+	t *terminal, ctx context.Context, f *os.File, words, device string,
 ) (held backup.Held, err error) {
 	dir, err := t.homeDir()
 	if err != nil {

@@ -45,7 +45,7 @@ To join without a network, run "coop join - --as NAME --wait 0s" first.`,
 		Example: "coop bundle sync /media/usb",
 		RunE: func(c *cobra.Command, a []string) error {
 			return t.withClient(c.Context(), func(ctx context.Context, client *api.Client) error {
-				return t.syncFolder(ctx, client, a[0], photos)
+				return syncFolder(t, ctx, client, a[0], photos)
 			})
 		},
 	}
@@ -60,7 +60,7 @@ func passphraseFlag(c *cobra.Command, asked *bool) {
 		"use a passphrase instead of device keys (prompts, or reads a line of standard input)")
 }
 
-func (t *terminal) readPassphrase(asked bool) (string, error) {
+func readPassphrase(t *terminal, asked bool) (string, error) {
 	if !asked {
 		return "", nil
 	}
@@ -83,10 +83,10 @@ passphrase. It contains every record unless you use --for, --have or --since.
 ` + newFileHelp,
 		Example: "coop bundle write changes.bundle --for Bo",
 		RunE: func(c *cobra.Command, a []string) (err error) {
-			if q.Passphrase, err = t.readPassphrase(passphrase); err != nil {
+			if q.Passphrase, err = readPassphrase(t, passphrase); err != nil {
 				return err
 			}
-			return t.writeBundle(c.Context(), q, a[0])
+			return writeBundle(t, c.Context(), q, a[0])
 		},
 	}
 	fs := c.Flags()
@@ -99,7 +99,7 @@ passphrase. It contains every record unless you use --for, --have or --since.
 	return c
 }
 
-func (t *terminal) writeBundle(ctx context.Context, q api.BundleQ, path string) error {
+func writeBundle(t *terminal, ctx context.Context, q api.BundleQ, path string) error {
 	var records int
 	p := t.newProgress(0)
 	write := func(to io.Writer) error {
@@ -136,11 +136,11 @@ damaged, the part before the damage is imported, and an intact copy adds the res
 		RunE: func(c *cobra.Command, a []string) error {
 			q := api.ReadBundleQ{Look: look}
 			var err error
-			if q.Passphrase, err = t.readPassphrase(passphrase); err != nil {
+			if q.Passphrase, err = readPassphrase(t, passphrase); err != nil {
 				return err
 			}
 			return t.withClient(c.Context(), func(ctx context.Context, client *api.Client) error {
-				return t.readBundles(ctx, client, q, a)
+				return readBundles(t, ctx, client, q, a)
 			})
 		},
 	}
@@ -156,12 +156,12 @@ type importedBundle struct {
 	Error *api.Error `json:"error,omitempty"` // set if nothing could be imported
 }
 
-func (t *terminal) readBundles(ctx context.Context, c *api.Client, q api.ReadBundleQ, paths []string) error {
-	all := t.importBundles(ctx, c, q, paths)
+func readBundles(t *terminal, ctx context.Context, c *api.Client, q api.ReadBundleQ, paths []string) error {
+	all := importBundles(t, ctx, c, q, paths)
 	var first *api.Error // the error to return; later ones are printed as warnings
 	err := t.printResult(map[string][]importedBundle{"bundles": all}, func() {
 		for _, f := range all {
-			t.reportBundle(f, q.Look)
+			reportBundle(t, f, q.Look)
 		}
 	})
 	for _, f := range all {
@@ -189,12 +189,12 @@ func (f importedBundle) failure() *api.Error {
 
 // importBundles imports sync files in any order. It retries a file with missing dependencies until no retry adds a
 // record.
-func (t *terminal) importBundles(
-	ctx context.Context, c *api.Client, q api.ReadBundleQ, paths []string,
+func importBundles(
+	t *terminal, ctx context.Context, c *api.Client, q api.ReadBundleQ, paths []string,
 ) []importedBundle {
 	all := make([]importedBundle, len(paths))
 	for i, path := range paths {
-		all[i] = t.importBundle(ctx, c, q, path)
+		all[i] = importBundle(t, ctx, c, q, path)
 	}
 	for again := !q.Look; again; {
 		again = false
@@ -202,7 +202,7 @@ func (t *terminal) importBundles(
 			if !f.Premature {
 				continue
 			}
-			next := t.importBundle(ctx, c, q, f.File)
+			next := importBundle(t, ctx, c, q, f.File)
 			again = again || next.Records > 0
 			next.Records += f.Records
 			all[i] = next
@@ -211,8 +211,8 @@ func (t *terminal) importBundles(
 	return all
 }
 
-func (t *terminal) importBundle(
-	ctx context.Context, c *api.Client, q api.ReadBundleQ, path string,
+func importBundle(
+	t *terminal, ctx context.Context, c *api.Client, q api.ReadBundleQ, path string,
 ) (out importedBundle) {
 	out.File = path
 	f, err := os.Open(path)
@@ -233,7 +233,7 @@ func (t *terminal) importBundle(
 }
 
 // reportBundle reports what was imported from one file, or what would be if look is set.
-func (t *terminal) reportBundle(f importedBundle, look bool) {
+func reportBundle(t *terminal, f importedBundle, look bool) {
 	if f.Error != nil {
 		return
 	}

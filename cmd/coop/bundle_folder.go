@@ -24,7 +24,7 @@ type syncedFolder struct {
 	Wrote writtenBundle    `json:"wrote"`
 }
 
-func (t *terminal) syncFolder(ctx context.Context, c *api.Client, dir string, photos bool) error {
+func syncFolder(t *terminal, ctx context.Context, c *api.Client, dir string, photos bool) error {
 	before, err := api.Ask(ctx, c, api.HaveR, api.Nothing{})
 	if err != nil {
 		return err
@@ -34,7 +34,7 @@ func (t *terminal) syncFolder(ctx context.Context, c *api.Client, dir string, ph
 	if err != nil {
 		return err
 	}
-	out := syncedFolder{Read: t.importBundles(ctx, c, api.ReadBundleQ{}, others)}
+	out := syncedFolder{Read: importBundles(t, ctx, c, api.ReadBundleQ{}, others)}
 	now, err := api.Ask(ctx, c, api.HaveR, api.Nothing{}) // the import may have added devices
 	if err != nil {
 		return err
@@ -46,7 +46,7 @@ func (t *terminal) syncFolder(ctx context.Context, c *api.Client, dir string, ph
 			q.Have = append(q.Have, f.Holds) // empty for an unreadable file, so its device gets everything
 		}
 	}
-	if out.Wrote, err = t.writeOwnBundle(ctx, c, q, own); err != nil {
+	if out.Wrote, err = writeOwnBundle(t, ctx, c, q, own); err != nil {
 		return err
 	}
 	status, err := api.Ask(ctx, c, api.StatusR, api.StatusQ{})
@@ -54,16 +54,16 @@ func (t *terminal) syncFolder(ctx context.Context, c *api.Client, dir string, ph
 		return err
 	}
 	return t.printResult(out, func() {
-		t.reportFolderSync(before, now, out)
+		reportFolderSync(t, before, now, out)
 		t.warn(status.Damage)
 		t.warn(status.Broken) // a teller that signs nothing holds up everyone
 	})
 }
 
 // reportFolderSync reports what was imported, who has joined and what was saved for others.
-func (t *terminal) reportFolderSync(before, now api.HaveA, out syncedFolder) {
+func reportFolderSync(t *terminal, before, now api.HaveA, out syncedFolder) {
 	for _, f := range out.Read {
-		t.reportBundle(f, false)
+		reportBundle(t, f, false)
 		if why := f.failure(); why != nil {
 			t.note("! %s: %s", f.File, formatMessage(&why.Said))
 		}
@@ -119,8 +119,8 @@ func mayBeBundleOf(coop record.ID, name string) bool {
 var coopInName = regexp.MustCompile(`coop-([a-z2-7]{8})-`)
 
 // writeOwnBundle replaces this device's sync file.
-func (t *terminal) writeOwnBundle(
-	ctx context.Context, c *api.Client, q api.BundleQ, path string,
+func writeOwnBundle(
+	t *terminal, ctx context.Context, c *api.Client, q api.BundleQ, path string,
 ) (out writtenBundle, err error) {
 	p := t.newProgress(0)
 	out.File = path

@@ -24,7 +24,7 @@ func describePendingCarryOver(items []carry.Item) []pendingCarryOver {
 	return all
 }
 
-func (t *terminal) printPendingCarryOver(all []pendingCarryOver) {
+func printPendingCarryOver(t *terminal, all []pendingCarryOver) {
 	for _, u := range all {
 		switch why := formatMessage(&t.localize(u.cause).Said); {
 		case u.Kind == carry.KindBalance || u.Kind == carry.KindCoop:
@@ -38,6 +38,6 @@ func (t *terminal) printPendingCarryOver(all []pendingCarryOver) {
 }
 
 // carryOffline carries over what needs no other member. No node may run on dir.
-func (t *terminal) carryOffline(ctx context.Context, dir string) ([]carry.Item, error) {
+func carryOffline(t *terminal, ctx context.Context, dir string) ([]carry.Item, error) {
 	return t.host().CarryOffline(ctx, dir, t.unlocker)
 }

@@ -154,11 +154,11 @@ func printBookEntry(t *terminal, e api.BookEntryA) {
 	}
 	t.printFields("id", e.ID.Short(), "status", entryWord(t, e.Status), "date", formatBankDay(t, e.Day),
 		"amount", t.amount(e.Amount, e.Unit), "account", account, "booked to", describeBooking(t, e.BookEntry),
-		"description", line(e.Attached.Text()), "attachments", t.describeAttached(e.Attached),
+		"description", line(e.Attached.Text()), "attachments", describeAttached(t, e.Attached),
 		"signed by", joinNames(e.By))
 	for _, c := range e.Corrections {
 		t.printFields("correction", joinStated(c.ID.Short(), entryWord(t, c.Status), describeEntryCorrection(t, c),
-			line(c.After.Attached.Text()), t.describeAttached(c.After.Attached))+" ("+joinNames(c.By)+")")
+			line(c.After.Attached.Text()), describeAttached(t, c.After.Attached))+" ("+joinNames(c.By)+")")
 		if !c.Until.IsZero() {
 			t.note("  unless %s objects, it is booked on or after %s", line(c.Debtor.Name), t.date(c.Until))
 		}

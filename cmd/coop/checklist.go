@@ -86,11 +86,11 @@ var checklistSteps = map[string]struct{ title, why, command string }{
 }
 
 // printChecklist prints the first steps in a new co-op. A step that can be done now comes with its command.
-func (t *terminal) printChecklist(list *api.Checklist, setup api.Setup) {
+func printChecklist(t *terminal, list *api.Checklist, setup api.Setup) {
 	if list == nil {
 		return
 	}
-	fmt.Fprintf(t.out, "\n%s (%s)\n", t.tr("Getting started"), t.dismissHint(list.Dismiss))
+	fmt.Fprintf(t.out, "\n%s (%s)\n", t.tr("Getting started"), dismissHint(t, list.Dismiss))
 	for _, step := range list.Steps {
 		text, known := checklistSteps[step.Name]
 		if step.Name == desk.StepMembers && setup.Endorses {

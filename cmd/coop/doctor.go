@@ -21,20 +21,20 @@ a day. The first check can take a while.`,
 		RunE: func(c *cobra.Command, _ []string) error {
 			var out api.DoctorA
 			err := t.withClient(c.Context(), func(ctx context.Context, c *api.Client) (err error) {
-				defer reportPeriodically(ctx, func(ctx context.Context) { t.noteCheckProgress(ctx, c) })()
+				defer reportPeriodically(ctx, func(ctx context.Context) { noteCheckProgress(t, ctx, c) })()
 				out, err = api.Ask(ctx, c, api.DoctorR, api.Nothing{})
 				return err
 			})
 			if err != nil {
 				return err
 			}
-			return t.printResult(out, func() { t.printChecks(out) })
+			return t.printResult(out, func() { printChecks(t, out) })
 		},
 	}
 }
 
 // noteCheckProgress says how far the health checks have come.
-func (t *terminal) noteCheckProgress(ctx context.Context, c *api.Client) {
+func noteCheckProgress(t *terminal, ctx context.Context, c *api.Client) {
 	switch p, err := api.Ask(ctx, c, api.DoctorProgressR, api.Nothing{}); {
 	case ctx.Err() != nil:
 	case err == nil && p.Records > 0:
@@ -44,7 +44,7 @@ func (t *terminal) noteCheckProgress(ctx context.Context, c *api.Client) {
 	}
 }
 
-func (t *terminal) printChecks(out api.DoctorA) {
+func printChecks(t *terminal, out api.DoctorA) {
 	marks := map[string]string{api.CheckWell: "✓", api.CheckIll: "✗", api.CheckUnknown: "?"}
 	for _, c := range out.Checks {
 		fmt.Fprintf(t.out, "%s %s: %s\n", marks[c.State], t.cell(c.Name), line(c.Says.Text))

@@ -39,24 +39,24 @@ all confirmed accounts and payments; that file is identical on all synced device
 the changes with "coop listing import". The last column, "apart", shows conflicting edits.
 
 ` + newFileHelp,
-		RunE: func(c *cobra.Command, a []string) error { return t.exportListings(c.Context(), a[0]) },
+		RunE: func(c *cobra.Command, a []string) error { return exportListings(t, c.Context(), a[0]) },
 	}, &cobra.Command{
 		Use: "decision ID FILE", Short: "Export an audit file for a decision", Args: args(cobra.ExactArgs(2)),
 		Long: auditFileHelp, ValidArgsFunction: t.completeWith(completeProposals),
 		RunE: func(c *cobra.Command, a []string) error {
-			return t.exportEvidence(c.Context(), api.EvidenceQ{Decision: a[0]}, a[1])
+			return exportEvidence(t, c.Context(), api.EvidenceQ{Decision: a[0]}, a[1])
 		},
 	}, &cobra.Command{
 		Use: "record ID FILE", Short: "Export an audit file for a record", Args: args(cobra.ExactArgs(2)),
 		Long: auditFileHelp,
 		RunE: func(c *cobra.Command, a []string) error {
-			return t.exportEvidence(c.Context(), api.EvidenceQ{Record: a[0]}, a[1])
+			return exportEvidence(t, c.Context(), api.EvidenceQ{Record: a[0]}, a[1])
 		},
 	}, &cobra.Command{
 		Use: "ledger FILE", Short: "Export an audit file for all balances", Args: args(cobra.ExactArgs(1)),
 		Long: auditFileHelp,
 		RunE: func(c *cobra.Command, a []string) error {
-			return t.exportEvidence(c.Context(), api.EvidenceQ{Ledger: true}, a[0])
+			return exportEvidence(t, c.Context(), api.EvidenceQ{Ledger: true}, a[0])
 		},
 	}, exportPhotoCmd(t), exportAllCmd(t))
 	return c
@@ -75,7 +75,7 @@ It leaves out profiles, applications, comments and listings, unless one is its s
 ` + privateFileHelp
 )
 
-func (t *terminal) exportEvidence(ctx context.Context, q api.EvidenceQ, path string) error {
+func exportEvidence(t *terminal, ctx context.Context, q api.EvidenceQ, path string) error {
 	e, err := callRoute(t, ctx, api.EvidenceR, q)
 	if err != nil {
 		return err
@@ -83,7 +83,7 @@ func (t *terminal) exportEvidence(ctx context.Context, q api.EvidenceQ, path str
 	return t.export(path, e.Evidence)
 }
 
-func (t *terminal) exportListings(ctx context.Context, path string) error {
+func exportListings(t *terminal, ctx context.Context, path string) error {
 	mine, err := callAllPages(t, ctx, api.ListingsR, api.ListingsQ{Mine: true, All: true, Hidden: true})
 	if err != nil {
 		return err

@@ -50,13 +50,13 @@ reports.
 				}
 				e := exporter{ctx: ctx, client: c, Folder: a[0], Lacks: []string{}, seen: map[string]bool{}}
 				e.progress = &exportProgress{}
-				stop := reportPeriodically(ctx, func(context.Context) { t.noteExportProgress(e.progress) })
+				stop := reportPeriodically(ctx, func(context.Context) { noteExportProgress(t, e.progress) })
 				e.writeAll()
 				if stop(); e.err != nil {
 					_ = os.RemoveAll(a[0]) // a partial export must not be mistaken for a complete one
 					return e.err
 				}
-				return t.printResult(e, func() { t.reportExport(e) })
+				return t.printResult(e, func() { reportExport(t, e) })
 			})
 		},
 	}
@@ -65,7 +65,7 @@ reports.
 // exportProgress counts the listings of a full export, which take most of its time.
 type exportProgress struct{ done, total atomic.Int64 }
 
-func (t *terminal) noteExportProgress(p *exportProgress) {
+func noteExportProgress(t *terminal, p *exportProgress) {
 	if done, total := p.done.Load(), p.total.Load(); done < total {
 		t.note("  exported %d of %d listings", done, total)
 	} else {
@@ -73,7 +73,7 @@ func (t *terminal) noteExportProgress(p *exportProgress) {
 	}
 }
 
-func (t *terminal) reportExport(e exporter) {
+func reportExport(t *terminal, e exporter) {
 	t.note("✓ saved to %s. The export is not encrypted, so share it with care", e.Folder)
 	t.note("  to check it: coop verify %s", filepath.Join(e.Folder, evidenceFile))
 	if !document.HasAutomerge {

@@ -42,7 +42,7 @@ coop create --from OLD-FOLDER --yes`,
 				if err := t.selectFreeDir(); err != nil {
 					return err
 				}
-				return t.foundSuccessor(c.Context(), in, from, yes)
+				return foundSuccessor(t, c.Context(), in, from, yes)
 			case yes:
 				return usage("--yes can only be used with --from")
 			case in.Name == "" || in.As == "":
@@ -121,7 +121,7 @@ func (t *terminal) initHome(
 			return
 		}
 		fmt.Fprintln(t.err, t.colourMark("✓ "+line(did)))
-		t.printNewPhrase(words)
+		printNewPhrase(t, words)
 		t.printNextSteps(strings.NewReplacer(), next)
 	})
 }

@@ -115,7 +115,7 @@ func printExpenseClaim(t *terminal, e api.ExpenseClaim) {
 		t.tr("status"), t.withPending(claimProgress(t, e), e.Minuted),
 		t.tr("receipts"), describePhotos(t, api.Listing{Photos: e.Receipts}),
 		t.tr("spent on"), e.Day, t.tr("description"), e.Attached.Text(),
-		t.tr("attachments"), t.describeAttached(e.Attached),
+		t.tr("attachments"), describeAttached(t, e.Attached),
 	)
 	for _, p := range e.Categories {
 		t.printFields(t.tr("category"), p.Category.Title.Text+": "+t.sum(p.Amount, e.Unit))

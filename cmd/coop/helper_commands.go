@@ -113,7 +113,7 @@ func memberLinkCmd(t *terminal) *cobra.Command {
 		w.What = member.ChangeLink
 		in.arg(&w.Who)
 		in.optional(&w.Guest)
-	}, t.changeMember)
+	}, func(ctx context.Context, w wish.ChangeMember) error { return changeMember(t, ctx, w) })
 }
 
 func memberRecordCmd(t *terminal) *cobra.Command {
@@ -124,11 +124,11 @@ func memberRecordCmd(t *terminal) *cobra.Command {
 	}, func(w *wish.ChangeMember, in *inputs) {
 		in.arg(&w.Who, &w.What)
 		in.optional(&w.Name)
-	}, t.changeMember)
+	}, func(ctx context.Context, w wish.ChangeMember) error { return changeMember(t, ctx, w) })
 }
 
 // changeMember signs a change, and says if it still needs a second officer.
-func (t *terminal) changeMember(ctx context.Context, w wish.ChangeMember) error {
+func changeMember(t *terminal, ctx context.Context, w wish.ChangeMember) error {
 	if err := t.sign(ctx, w, "change signed"); err != nil || t.json || w.What == member.ChangeName {
 		return err
 	}
@@ -167,7 +167,7 @@ func printHelpers(t *terminal, out api.HelpersA) {
 }
 
 // withActed adds both names to the note of something that a helper did, unless a program reads the output.
-func (t *terminal) withActed(note string, a *api.Acted) string {
+func withActed(t *terminal, note string, a *api.Acted) string {
 	if a == nil || !t.forPerson() {
 		return note
 	}

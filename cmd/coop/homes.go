@@ -24,13 +24,13 @@ func homeCmd(t *terminal) *cobra.Command {
 and the others keep what you wrote. To get access again, you need another of your
 computers, or your recovery phrase and a recovery invitation from any member. If you want
 to leave the co-op, run coop member leave first.`,
-		RunE: func(c *cobra.Command, _ []string) error { return t.removeHome(c.Context(), q) },
+		RunE: func(c *cobra.Command, _ []string) error { return removeHome(t, c.Context(), q) },
 	}
 	remove.Flags().StringVar(&q.Coop, "yes", "", "The name of the co-op, to confirm")
 	remove.Flags().BoolVar(&q.Sure, "lose", false, "Remove it even if data exists only on this computer")
 	c.AddCommand(&cobra.Command{
 		Use: "list", Short: "List the co-ops and their data folders", Args: args(cobra.NoArgs),
-		RunE: func(*cobra.Command, []string) error { return t.listHomes() },
+		RunE: func(*cobra.Command, []string) error { return listHomes(t) },
 	}, remove)
 	return c
 }
@@ -69,7 +69,7 @@ type listedHome struct {
 	NeedsUpgrade bool   `json:"needs_upgrade,omitempty"`
 }
 
-func (t *terminal) listHomes() error {
+func listHomes(t *terminal) error {
 	homes := []listedHome{}
 	var rows [][]string
 	for _, n := range t.host().List() {
@@ -96,7 +96,7 @@ func (t *terminal) listHomes() error {
 }
 
 // removeHome deletes the data folder, and waits until it is gone.
-func (t *terminal) removeHome(ctx context.Context, q api.RemoveQ) error {
+func removeHome(t *terminal, ctx context.Context, q api.RemoveQ) error {
 	dir, err := t.homeDir()
 	if err != nil {
 		return err
@@ -104,7 +104,7 @@ func (t *terminal) removeHome(ctx context.Context, q api.RemoveQ) error {
 	if _, err := callRoute(t, ctx, api.RemoveR, q); err != nil {
 		return err
 	}
-	if err := t.awaitDown(ctx); err != nil {
+	if err := awaitDown(t, ctx); err != nil {
 		return err
 	}
 	if keys.Taken(dir) {

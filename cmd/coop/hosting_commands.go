@@ -48,7 +48,7 @@ func hostAddCmd(t *terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "add NAME", Short: "Connect to a new always-on node and propose it to the members",
 		Example: "coop host add coop.example.org --teller", Args: args(cobra.ExactArgs(1)),
-		RunE: func(c *cobra.Command, a []string) error { return t.addHost(c.Context(), a[0], w, yes) },
+		RunE: func(c *cobra.Command, a []string) error { return addHost(t, c.Context(), a[0], w, yes) },
 	}
 	c.Flags().BoolVar(&w.Teller, "teller", false, "also make it a teller")
 	c.Flags().BoolVar(&w.App, "app", false, "also make it the address of the phone app")
@@ -56,7 +56,7 @@ func hostAddCmd(t *terminal) *cobra.Command {
 	return c
 }
 
-func (t *terminal) addHost(ctx context.Context, name string, w wish.AddHost, yes bool) error {
+func addHost(t *terminal, ctx context.Context, name string, w wish.AddHost, yes bool) error {
 	found, err := callRoute(t, ctx, api.ConnectHostR, api.ConnectHostQ{Name: name})
 	if err != nil {
 		return err

@@ -52,9 +52,9 @@ func hostCmd(t *terminal) *cobra.Command {
 				return err
 			}
 			if f.noService || f.setUpOnly {
-				return t.runHost(c.Context(), f)
+				return runHost(t, c.Context(), f)
 			}
-			return t.installHost(c.Context(), f, c.Flags())
+			return installHost(t, c.Context(), f, c.Flags())
 		},
 	}
 	fs := c.Flags()
@@ -108,7 +108,7 @@ func (f *hostFlags) resolve(name string) (err error) {
 }
 
 // installHost repeats the command with --no-start as the service's user, and then installs the service.
-func (t *terminal) installHost(ctx context.Context, f hostFlags, flags *pflag.FlagSet) error {
+func installHost(t *terminal, ctx context.Context, f hostFlags, flags *pflag.FlagSet) error {
 	program, errProgram := os.Executable()
 	dir, errDir := filepath.Abs(cmp.Or(t.home, t.getenv("COOP_HOME"), hosting.ServiceDir))
 	service := hosting.Service{User: f.user, Program: program, Dir: dir}
@@ -149,12 +149,12 @@ type hostSetUp struct {
 }
 
 // runHost sets up the data folder, and runs it unless the flags say not to.
-func (t *terminal) runHost(ctx context.Context, f hostFlags) error {
+func runHost(t *terminal, ctx context.Context, f hostFlags) error {
 	dir, err := t.homeDir()
 	if err != nil {
 		return err
 	}
-	code, err := t.joinAsHost(ctx, dir, f)
+	code, err := joinAsHost(t, ctx, dir, f)
 	if err != nil {
 		return err
 	}
@@ -167,7 +167,7 @@ func (t *terminal) runHost(ctx context.Context, f hostFlags) error {
 	}
 	// A restart in the foreground must work without the internet. Damaged settings are replaced.
 	if saved, _ := hosting.Load(dir); saved != f.Settings || f.setUpOnly {
-		if err := t.trySettings(ctx, dir, f.Settings); err != nil {
+		if err := trySettings(t, ctx, dir, f.Settings); err != nil {
 			return err
 		}
 	}
@@ -183,21 +183,21 @@ func (t *terminal) runHost(ctx context.Context, f hostFlags) error {
 }
 
 // joinAsHost makes sure that the folder has a join request, and returns its verification code.
-func (t *terminal) joinAsHost(ctx context.Context, dir string, f hostFlags) (code string, err error) {
+func joinAsHost(t *terminal, ctx context.Context, dir string, f hostFlags) (code string, err error) {
 	home, err := t.openKeys(ctx, dir)
 	if err != nil {
 		return "", err
 	}
 	defer home.Close()
 	if home.Empty() || f.again {
-		err = t.readHostInvitation(home, f)
+		err = readHostInvitation(t, home, f)
 	}
 	return desk.WordsOf(home.Secrets().Card), err
 }
 
 // readHostInvitation reads an invitation and prepares the join request. It does not show the recovery phrase, because
 // the node has nothing to recover.
-func (t *terminal) readHostInvitation(home *keys.Home, f hostFlags) (err error) {
+func readHostInvitation(t *terminal, home *keys.Home, f hostFlags) (err error) {
 	t.note("  this computer needs an invitation from your co-op")
 	in := start.JoinAs{As: f.Domain()}
 	if in.Code, err = t.readInviteCode("-"); err != nil {
@@ -216,7 +216,7 @@ func (t *terminal) readHostInvitation(home *keys.Home, f hostFlags) (err error) 
 }
 
 // trySettings checks the ports and the name and gets a certificate. If all that works, it saves the settings.
-func (t *terminal) trySettings(ctx context.Context, dir string, s hosting.Settings) error {
+func trySettings(t *terminal, ctx context.Context, dir string, s hosting.Settings) error {
 	if why := p2p.Taken([]string{fmt.Sprint("127.0.0.1:", s.Port)}); why != nil {
 		return reason.New("host/listen", fmt.Sprint(s.Port), why)
 	}

@@ -71,7 +71,7 @@ func printInvoice(t *terminal, in api.InvoiceA) {
 		t.tr("deposits"), sum(in.Deposits, ""), t.tr("credited"), sum(in.Returned, ""),
 		t.tr("shelf"), sum(in.Shelf, ""), t.tr("note"), in.Note,
 		t.tr("photos"), describePhotos(t, api.Listing{Photos: in.Photos}),
-		t.tr("description"), in.Attached.Text(), t.tr("attachments"), t.describeAttached(in.Attached),
+		t.tr("description"), in.Attached.Text(), t.tr("attachments"), describeAttached(t, in.Attached),
 	)
 	if in.Category != nil {
 		t.printFields(t.tr("category"), in.Category.Title.Text)

@@ -77,15 +77,15 @@ func (t *terminal) join(ctx context.Context, j joinFlags, code []string) error {
 	}
 	var old *start.Old
 	if j.from != "" {
-		if old, err = t.readPredecessor(ctx, j.from); err != nil {
+		if old, err = readPredecessor(t, ctx, j.from); err != nil {
 			return err
 		}
 	}
 	if len(code) == 1 {
-		if err := t.readJoinSecrets(&j, code[0]); err != nil {
+		if err := readJoinSecrets(t, &j, code[0]); err != nil {
 			return err
 		}
-		if err := t.prepareJoin(ctx, j.in, old); err != nil {
+		if err := prepareJoin(t, ctx, j.in, old); err != nil {
 			return err
 		}
 	}
@@ -94,20 +94,20 @@ func (t *terminal) join(ctx context.Context, j joinFlags, code []string) error {
 			"your join request is ready but has not been sent")
 	}
 	return t.serve(ctx, dir, j.networkFlags, func(s *runningNode) error {
-		err := t.awaitAdmission(s, j.wait)
+		err := awaitAdmission(t, s, j.wait)
 		switch {
 		case err == nil && old != nil:
-			err = t.finishSuccessorJoin(s, old, j.from)
+			err = finishSuccessorJoin(t, s, old, j.from)
 		case err == nil && j.in.Spare != "":
 			t.note("  your old phrase, devices and invitations stop working once this is confirmed: coop status")
 			t.note("  next: check `coop ledger`, then create a new spare recovery phrase and a new backup")
 		case err == nil && j.in.Kept != "":
-			err = t.warnIfNotCarriedOver(s)
+			err = warnIfNotCarriedOver(t, s)
 		case err == nil:
 			// This does not depend on --words, because an interrupted join continues without that flag.
 			var status api.Status
 			if status, err = s.status(); err == nil {
-				t.offerDeviceRemoval(status)
+				offerDeviceRemoval(t, status)
 			}
 		}
 		return err
@@ -116,7 +116,7 @@ func (t *terminal) join(ctx context.Context, j joinFlags, code []string) error {
 
 // readJoinSecrets reads the invitation code and then any recovery phrase, in the order in which they arrive on standard
 // input.
-func (t *terminal) readJoinSecrets(j *joinFlags, code string) (err error) {
+func readJoinSecrets(t *terminal, j *joinFlags, code string) (err error) {
 	if j.in.Code, err = t.readInviteCode(code); err != nil {
 		return err
 	}
@@ -175,7 +175,7 @@ func (t *terminal) readInviteCode(arg string) (string, error) {
 const newCodeHint = "if you get a new invitation code, continue with: coop join -"
 
 // verificationCode explains the verification code of this computer's join request. It returns "" if there is none.
-func (t *terminal) verificationCode(code string) string {
+func verificationCode(t *terminal, code string) string {
 	if code == "" {
 		return ""
 	}
@@ -183,7 +183,7 @@ func (t *terminal) verificationCode(code string) string {
 }
 
 // awaitAdmission reports progress until the device has joined. It gives up after wait, unless that is 0.
-func (t *terminal) awaitAdmission(s *runningNode, wait time.Duration) error {
+func awaitAdmission(t *terminal, s *runningNode, wait time.Duration) error {
 	var over <-chan time.Time
 	if wait > 0 {
 		over = time.After(wait)
@@ -201,13 +201,13 @@ func (t *terminal) awaitAdmission(s *runningNode, wait time.Duration) error {
 			t.note("  next: %s", "coop up")
 			return nil
 		}
-		waits, hint := t.describeJoinState(status)
+		waits, hint := describeJoinState(t, status)
 		if waits != told {
 			t.note("  %s", waits)
 		}
 		if told = waits; status.Waits != nil && !compared && status.CardWords != "" {
 			compared = true
-			t.note("  verification code: %s", t.verificationCode(status.CardWords))
+			t.note("  verification code: %s", verificationCode(t, status.CardWords))
 		}
 		select {
 		case <-tick.C:
@@ -220,7 +220,7 @@ func (t *terminal) awaitAdmission(s *runningNode, wait time.Duration) error {
 }
 
 // describeDownload describes how many records are still to arrive. It returns "" if none are.
-func (t *terminal) describeDownload(s api.Status) string {
+func describeDownload(t *terminal, s api.Status) string {
 	for _, p := range s.Peers {
 		if p.Receiving > 0 {
 			return t.tr("syncing, records left: %d", p.Receiving)
@@ -231,8 +231,8 @@ func (t *terminal) describeDownload(s api.Status) string {
 
 // describeJoinState describes the state of a join request, preferring the node's latest event. It returns a hint if the
 // request was refused.
-func (t *terminal) describeJoinState(s api.Status) (waits, hint string) {
-	waits = cmp.Or(t.describeDownload(s), formatMessage(s.Waits),
+func describeJoinState(t *terminal, s api.Status) (waits, hint string) {
+	waits = cmp.Or(describeDownload(t, s), formatMessage(s.Waits),
 		t.tr("no member's computer can be reached. They may be off, or behind a router. You can leave this running"))
 	if n := len(s.Events); n > 0 {
 		last := s.Events[n-1].What
@@ -245,10 +245,10 @@ func (t *terminal) describeJoinState(s api.Status) (waits, hint string) {
 
 // prepareJoin creates the keys and the join request in an empty data folder, or gives an existing folder a new code. If
 // old is not nil, the user keeps the name and recovery phrase from that predecessor.
-func (t *terminal) prepareJoin(ctx context.Context, in start.JoinAs, old *start.Old) (err error) {
+func prepareJoin(t *terminal, ctx context.Context, in start.JoinAs, old *start.Old) (err error) {
 	if old != nil {
 		in.As = cmp.Or(in.As, old.Me.Name)
-		if in.Kept, err = t.predecessorPhrase(old); err != nil {
+		if in.Kept, err = predecessorPhrase(t, old); err != nil {
 			return err
 		}
 	}

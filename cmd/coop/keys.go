@@ -32,12 +32,12 @@ or the keyring.`
 
 func keysCmd(t *terminal) *cobra.Command {
 	c := &cobra.Command{Use: "keys", Short: "Protect your keys on this computer", GroupID: "people"}
-	c.AddCommand(queryCmd(t, api.KeysR, (*terminal).printKeys, &cobra.Command{
+	c.AddCommand(queryCmd(t, api.KeysR, printKeys, &cobra.Command{
 		Use: "show", Short: "Show how your keys are protected",
 	}, nil), &cobra.Command{
 		Use: "protect keyring|passphrase|none", Short: "Encrypt your keys on this disk", Long: protectLong,
 		Args: args(cobra.ExactArgs(1)), ValidArgs: []string{keys.GuardKeyring, keys.GuardPassphrase, keys.GuardNone},
-		RunE: func(c *cobra.Command, a []string) error { return t.protect(c.Context(), a[0]) },
+		RunE: func(c *cobra.Command, a []string) error { return protectKeys(t, c.Context(), a[0]) },
 	}, &cobra.Command{
 		Use: "lock", Short: "Lock your keys until you enter the passphrase", Args: args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -63,7 +63,7 @@ func keysCmd(t *terminal) *cobra.Command {
 	return c
 }
 
-func (t *terminal) printKeys(out api.KeysA) {
+func printKeys(t *terminal, out api.KeysA) {
 	state, spare := "", t.tr("no spare recovery phrase; create one with `coop words spare`")
 	if out.Locked {
 		state = t.tr("locked")
@@ -74,7 +74,7 @@ func (t *terminal) printKeys(out api.KeysA) {
 	t.printFields("protection", t.label(protections[out.Guard]), "status", state, "spare", spare)
 }
 
-func (t *terminal) protect(ctx context.Context, guard string) error {
+func protectKeys(t *terminal, ctx context.Context, guard string) error {
 	if protections[guard] == "" {
 		return usage("the protection must be keyring, passphrase or none, not %q", guard)
 	}
@@ -85,7 +85,7 @@ func (t *terminal) protect(ctx context.Context, guard string) error {
 		}
 		q := api.ProtectQ{Guard: guard, Before: t.knownPassphrase}
 		if err == nil && guard == keys.GuardPassphrase {
-			q.Passphrase, err = t.newPassphrase()
+			q.Passphrase, err = newPassphrase(t)
 		}
 		if err == nil {
 			_, err = api.Ask(ctx, c, api.ProtectR, q)
@@ -106,7 +106,7 @@ func (t *terminal) protect(ctx context.Context, guard string) error {
 }
 
 // newPassphrase asks the user twice, or reads one line from a pipe.
-func (t *terminal) newPassphrase() (string, error) {
+func newPassphrase(t *terminal) (string, error) {
 	first, err := t.readSecret("New passphrase: ")
 	if err != nil || !t.canPrompt() {
 		return first, err

@@ -45,7 +45,7 @@ func paymentsCmd(t *terminal) *cobra.Command {
 				return err
 			}
 			if *asCSV {
-				return t.printCSV(paymentRows(out.Payments))
+				return printCSV(t, paymentRows(out.Payments))
 			}
 			return t.printResult(out, func() { printPayments(t, out.Payments) })
 		},
@@ -81,7 +81,7 @@ of the person who completed it. Pending payments are listed separately.`,
 				return err
 			}
 			if *asCSV {
-				return t.printCSV(out.Rows())
+				return printCSV(t, out.Rows())
 			}
 			return t.printResult(out, func() { printStatement(t, out, q.From) })
 		},
@@ -113,7 +113,7 @@ func printStatement(t *terminal, s api.StatementA, from string) {
 				m.Note = c.What.Text
 			}
 		}
-		m.Note = t.withActed(m.Note, m.Acted)
+		m.Note = withActed(t, m.Note, m.Acted)
 		when := t.when(m.Time)
 		if m.Day != "" && t.forPerson() {
 			when = m.Day
@@ -223,7 +223,7 @@ func printPayments(t *terminal, all []api.Payment) {
 	for _, p := range all {
 		rows = append(rows, []string{
 			t.id(p.ID.String()), t.accountName(p.From), t.accountName(p.To), t.amount(p.Amount, p.Unit),
-			paymentStatus(t, p), t.when(p.Time), line(t.withActed(p.Note, p.Acted)), waits.cell(p.Waits),
+			paymentStatus(t, p), t.when(p.Time), line(withActed(t, p.Note, p.Acted)), waits.cell(p.Waits),
 			localDay(p.Time), p.Amount, p.Unit, line(p.Acted.HelperName()),
 		})
 	}

@@ -16,7 +16,7 @@ func csvFlag(c *cobra.Command) *bool {
 }
 
 // printCSV prints rows with the separators that spreadsheets expect in the user's language.
-func (t *terminal) printCSV(rows [][]sheet.Cell) error {
+func printCSV(t *terminal, rows [][]sheet.Cell) error {
 	return sheet.WriteCSV(withoutIsolates(t.out), rows, strings.Contains(t.language().Number("0.5"), ","))
 }
 

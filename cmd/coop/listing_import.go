@@ -60,7 +60,7 @@ already copied are skipped.`,
 		Example: "coop listing import mill.csv --unit euro --dry-run",
 		RunE: func(c *cobra.Command, a []string) error {
 			if from != "" && len(a) == 0 {
-				return t.importFrom(c.Context(), from)
+				return importFrom(t, c.Context(), from)
 			}
 			if from != "" || len(a) == 0 {
 				return withHint(usage("give either a file or a previous data folder with --from"),

@@ -46,16 +46,16 @@ func peersCmd(t *terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return t.printResult(out, func() { t.printPeers(out) })
+			return t.printResult(out, func() { printPeers(t, out) })
 		},
 	}
 }
 
-func (t *terminal) printPeers(out api.PeersA) {
+func printPeers(t *terminal, out api.PeersA) {
 	t.warn(out.OtherVersion)
 	var rows [][]string
 	for _, p := range out.Peers {
-		rows = append(rows, []string{nameOf(p.Member), line(p.Device), t.peerState(p), t.when(p.Heard), p.Addr})
+		rows = append(rows, []string{nameOf(p.Member), line(p.Device), peerState(t, p), t.when(p.Heard), p.Addr})
 	}
 	t.printTable([]string{"NAME", "DEVICE", "STATUS", "LAST SEEN", "ADDRESS"}, rows)
 	for _, b := range out.Behind {
@@ -76,7 +76,7 @@ func (t *terminal) printPeers(out api.PeersA) {
 	}
 }
 
-func (t *terminal) peerState(p api.Peer) string {
+func peerState(t *terminal, p api.Peer) string {
 	switch {
 	case !p.Live:
 		return t.pipedOr("at the door", t.tr("not admitted"))
@@ -101,7 +101,7 @@ keeps showing new ones, and shows a pending record again when it is confirmed.`,
 				return usage("--after must be a position in the log, not %d", after)
 			}
 			if follow {
-				return t.followLog(c.Context(), after)
+				return followLog(t, c.Context(), after)
 			}
 			out, err := callAllPages(t, c.Context(), api.LogR, api.LogQ{After: after})
 			if err != nil {
@@ -110,7 +110,7 @@ keeps showing new ones, and shows a pending record again when it is confirmed.`,
 			return t.printResult(out, func() {
 				var rows [][]string
 				for _, e := range out.Entries {
-					rows = append(rows, t.logRow(e))
+					rows = append(rows, logRow(t, e))
 				}
 				t.printTable([]string{"ID", "TIME", "NAME", "DEVICE", "KIND", "", ""}, rows)
 			})
@@ -129,14 +129,14 @@ amounts in minor units. Empty fields appear only with --json.`,
 			if err != nil {
 				return err
 			}
-			return t.printResult(out, func() { t.printRecord(out) })
+			return t.printResult(out, func() { printRecord(t, out) })
 		},
 	})
 	return c
 }
 
 // printRecord prints a record and how far it has spread.
-func (t *terminal) printRecord(r api.RecordA) {
+func printRecord(t *terminal, r api.RecordA) {
 	printSignedRecord(t, r.Signed)
 	held := len(r.HeldBy)
 	t.printFields("held by", t.tr("%d of %d people: %s", held, held+len(r.Unknown), joinNames(r.HeldBy)),
@@ -160,7 +160,7 @@ func (t *terminal) printRecord(r api.RecordA) {
 	}
 }
 
-func (t *terminal) logRow(e api.LogEntry) []string {
+func logRow(t *terminal, e api.LogEntry) []string {
 	state := t.pipedOr("not in the minutes yet", t.tr("pending"))
 	if e.Minuted {
 		state = t.pipedOr("in the minutes", "") // nearly all are, and the table needs the room
@@ -171,13 +171,13 @@ func (t *terminal) logRow(e api.LogEntry) []string {
 	}
 }
 
-func (t *terminal) followLog(ctx context.Context, after int) error {
+func followLog(t *terminal, ctx context.Context, after int) error {
 	if !t.isRunning() {
 		return errNotRunning()
 	}
 	return t.withClient(ctx, func(ctx context.Context, c *api.Client) error {
 		return api.Follow(ctx, c, api.FollowR, api.FollowQ{After: after}, func(e api.LogEntry) error {
-			return t.printResult(e, func() { fmt.Fprintln(t.out, t.pipedRow(t.logRow(e))) })
+			return t.printResult(e, func() { fmt.Fprintln(t.out, t.pipedRow(logRow(t, e))) })
 		})
 	})
 }
@@ -211,11 +211,11 @@ With -, it asks for an invitation code of your co-op and connects to the address
 				}
 				q = api.SyncQ{Code: code}
 			}
-			out, err := t.syncOnce(c.Context(), q, wait, timeout)
+			out, err := syncOnce(t, c.Context(), q, wait, timeout)
 			if err != nil {
 				return err
 			}
-			return t.printResult(out, func() { t.printSyncResult(out) })
+			return t.printResult(out, func() { printSyncResult(t, out) })
 		},
 	}
 	c.Flags().BoolVar(&wait, "wait", false, "Wait until at least one computer is connected and all are up to date")
@@ -223,7 +223,7 @@ With -, it asks for an invitation code of your co-op and connects to the address
 	return c
 }
 
-func (t *terminal) printSyncResult(out api.SyncA) {
+func printSyncResult(t *terminal, out api.SyncA) {
 	t.warn(out.OtherVersion)
 	if out.Peers == 0 && out.OtherVersion != nil {
 		return
@@ -237,7 +237,7 @@ func (t *terminal) printSyncResult(out api.SyncA) {
 }
 
 // syncOnce asks peers for changes. With wait, it repeats until all have the same records.
-func (t *terminal) syncOnce(ctx context.Context, q api.SyncQ, wait bool, timeout time.Duration) (api.SyncA, error) {
+func syncOnce(t *terminal, ctx context.Context, q api.SyncQ, wait bool, timeout time.Duration) (api.SyncA, error) {
 	end := t.now().Add(timeout)
 	for {
 		out, err := callRoute(t, ctx, api.SyncR, q)
@@ -266,7 +266,7 @@ func downCmd(t *terminal) *cobra.Command {
 			}
 			err := t.withClient(c.Context(), func(ctx context.Context, c *api.Client) error { return c.Stop(ctx) })
 			if err == nil {
-				err = t.awaitDown(c.Context())
+				err = awaitDown(t, c.Context())
 			}
 			if err != nil {
 				return err
@@ -280,7 +280,7 @@ func downCmd(t *terminal) *cobra.Command {
 const maxDownWait = 2 * time.Minute
 
 // awaitDown waits until a node that was asked to stop has released its data folder.
-func (t *terminal) awaitDown(ctx context.Context) error {
+func awaitDown(t *terminal, ctx context.Context) error {
 	dir, err := t.namedDir() // not homeDir, which refuses a folder that needs an upgrade
 	end := time.Now().Add(maxDownWait)
 	for dir = start.CurrentDir(dir); err == nil && keys.Busy(dir); {

@@ -32,7 +32,7 @@ it, or "normal" for the default. These settings stay private on this computer.`,
 					return err
 				}
 			}
-			return t.printResult(out, func() { t.printNotifications(out, all) })
+			return t.printResult(out, func() { printNotifications(t, out, all) })
 		},
 	}
 	c.Flags().BoolVar(&seen, "seen", false, "mark all notifications as read")
@@ -48,7 +48,7 @@ func noneOrTwo(c *cobra.Command, a []string) error {
 	return cobra.ExactArgs(2)(c, a)
 }
 
-func (t *terminal) printNotifications(out api.NewsA, all bool) {
+func printNotifications(t *terminal, out api.NewsA, all bool) {
 	var rows [][]string
 	for _, n := range out.News {
 		if !n.New && !all && n.Why != "due" {

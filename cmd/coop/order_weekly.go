@@ -46,8 +46,8 @@ order repeats, later orders follow the new terms.`,
 		}
 		return changeOrder(t, c.Context(), w, w.Order, func(o api.OrderA) string {
 			if o.Repeat != nil {
-				return t.tr("order updated. The next one opens %s and closes %s", t.moment(o.Repeat.Opens),
-					t.moment(o.Repeat.Closes))
+				return t.tr("order updated. The next one opens %s and closes %s", orderTime(t, o.Repeat.Opens),
+					orderTime(t, o.Repeat.Closes))
 			}
 			return t.tr("order updated")
 		})
@@ -55,8 +55,8 @@ order repeats, later orders follow the new terms.`,
 	return c
 }
 
-// moment formats a deadline or a pickup time with its hour. A pipe gets RFC 3339.
-func (t *terminal) moment(at time.Time) string {
+// orderTime formats a deadline or a pickup time with its hour. A pipe gets RFC 3339.
+func orderTime(t *terminal, at time.Time) string {
 	if !t.tty {
 		return t.when(at)
 	}
@@ -76,7 +76,7 @@ new one, it stays open until you close it. Later orders of a repeating one keep 
 			if o.Closes == nil {
 				return t.tr("order reopened until you close it")
 			}
-			return t.tr("order reopened until %s", t.moment(*o.Closes))
+			return t.tr("order reopened until %s", orderTime(t, *o.Closes))
 		})
 	})
 }
@@ -100,7 +100,7 @@ func printOrderDates(t *terminal, out api.OrderDatesA) {
 		if t.tty {
 			what = t.tr(map[string]string{"closes": msg("closes"), "pickup": msg("pickup")}[what])
 		}
-		rows = append(rows, []string{t.id(d.Order.String()), t.moment(d.At), what, line(d.Title)})
+		rows = append(rows, []string{t.id(d.Order.String()), orderTime(t, d.At), what, line(d.Title)})
 	}
 	t.printTable([]string{"ID", "TIME", "WHAT", "TITLE"}, rows)
 }

@@ -23,10 +23,10 @@ func pastCmd(t *terminal) *cobra.Command {
 		Long: `Verifies and imports a folder from "coop export all" or a file from "coop export ledger".
 Imported history is read-only and does not affect balances or votes. It is not synced to
 other members or included in backups, so keep the original export.`,
-		RunE: func(c *cobra.Command, a []string) error { return t.importPast(c.Context(), a[0]) },
+		RunE: func(c *cobra.Command, a []string) error { return importPast(t, c.Context(), a[0]) },
 	}, &cobra.Command{
 		Use: "list", Short: "List imported histories", Args: args(cobra.NoArgs),
-		RunE: func(c *cobra.Command, _ []string) error { return t.listPasts(c.Context()) },
+		RunE: func(c *cobra.Command, _ []string) error { return listPasts(t, c.Context()) },
 	}, &cobra.Command{
 		Use: "show NAME|ID", Short: "Show an imported history", Args: args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
@@ -34,7 +34,7 @@ other members or included in backups, so keep the original export.`,
 			if err != nil {
 				return err
 			}
-			return t.printResult(out, func() { t.printImportedHistory(out) })
+			return t.printResult(out, func() { printImportedHistory(t, out) })
 		},
 	}, &cobra.Command{
 		Use: "remove NAME|ID", Short: "Remove an imported history", Args: args(cobra.ExactArgs(1)),
@@ -49,7 +49,7 @@ other members or included in backups, so keep the original export.`,
 	return c
 }
 
-func (t *terminal) importPast(ctx context.Context, path string) error {
+func importPast(t *terminal, ctx context.Context, path string) error {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
 		path = filepath.Join(path, evidenceFile)
 	}
@@ -70,7 +70,7 @@ func (t *terminal) importPast(ctx context.Context, path string) error {
 	})
 }
 
-func (t *terminal) listPasts(ctx context.Context) error {
+func listPasts(t *terminal, ctx context.Context) error {
 	out, err := callRoute(t, ctx, api.PastsR, api.Nothing{})
 	if err != nil {
 		return err
@@ -82,8 +82,8 @@ func (t *terminal) listPasts(ctx context.Context) error {
 	return t.printResult(out, func() { t.printTable([]string{"ID", "CO-OP", "RECORDS", "UNTIL"}, rows) })
 }
 
-func (t *terminal) printImportedHistory(p api.PastA) {
-	t.printAudit(p.Books)
+func printImportedHistory(t *terminal, p api.PastA) {
+	printAudit(t, p.Books)
 	var rows [][]string
 	for _, m := range p.People {
 		rows = append(rows, []string{line(m.Name), t.cell(m.Standing), t.optionalTime(m.Since)})
@@ -110,7 +110,7 @@ func (t *terminal) printImportedHistory(p api.PastA) {
 	}
 	for _, table := range p.Tables {
 		if !t.quiet {
-			t.printPastTable(table)
+			printPastTable(t, table)
 		}
 	}
 	t.warn(p.Books.Incomplete)
@@ -118,14 +118,14 @@ func (t *terminal) printImportedHistory(p api.PastA) {
 
 // printPastTable prints a table under its title. If it has long texts or is wider than the terminal, each row is
 // printed as a block, so that nothing is cut.
-func (t *terminal) printPastTable(table api.PastTable) {
+func printPastTable(t *terminal, table api.PastTable) {
 	fmt.Fprintf(t.out, "\n%s\n", t.term(table.Title))
 	head, rows, width := make([]string, len(table.Columns)), make([][]string, len(table.Rows)), 0
 	for j, c := range table.Columns {
 		head[j] = strings.ToUpper(t.term(c.Title))
 		widest := layout.Width(head[j])
 		for i, row := range table.Rows {
-			rows[i] = append(rows[i], t.pastCell(c, row[j]))
+			rows[i] = append(rows[i], pastCell(t, c, row[j]))
 			widest = max(widest, layout.Width(rows[i][j]))
 		}
 		width += widest + len("  ")
@@ -136,11 +136,11 @@ func (t *terminal) printPastTable(table api.PastTable) {
 		return
 	}
 	for _, row := range table.Rows {
-		t.printPastBlock(table.Columns, row)
+		printPastBlock(t, table.Columns, row)
 	}
 }
 
-func (t *terminal) printPastBlock(columns []api.Column, row []string) {
+func printPastBlock(t *terminal, columns []api.Column, row []string) {
 	fmt.Fprintln(t.out)
 	for i, c := range columns {
 		switch {
@@ -151,13 +151,13 @@ func (t *terminal) printPastBlock(columns []api.Column, row []string) {
 				fmt.Fprintln(t.out, "    "+line(strings.TrimSuffix(l, "\n")))
 			}
 		default:
-			fmt.Fprintf(t.out, "  %s: %s\n", t.term(c.Title), t.pastCell(c, row[i]))
+			fmt.Fprintf(t.out, "  %s: %s\n", t.term(c.Title), pastCell(t, c, row[i]))
 		}
 	}
 }
 
 // pastCell formats a cell for a person. A pipe gets its value.
-func (t *terminal) pastCell(c api.Column, value string) string {
+func pastCell(t *terminal, c api.Column, value string) string {
 	if value == "" || !t.tty {
 		return line(value)
 	}

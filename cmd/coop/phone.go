@@ -44,7 +44,7 @@ their data under the address from which they installed the app, so choose it onc
 			if remove && len(a) > 0 || len(a) > 0 && address == "" {
 				return usage("give either an address or --remove")
 			}
-			current, err := t.appAddress(c.Context())
+			current, err := appAddress(t, c.Context())
 			switch {
 			case err != nil:
 				return err
@@ -69,7 +69,7 @@ their data under the address from which they installed the app, so choose it onc
 }
 
 // appAddress returns the bylaw with the app's address.
-func (t *terminal) appAddress(ctx context.Context) (api.Clause, error) {
+func appAddress(t *terminal, ctx context.Context) (api.Clause, error) {
 	all, err := callRoute(t, ctx, api.BylawsR, api.Nothing{})
 	if err != nil {
 		return api.Clause{}, err
@@ -100,7 +100,7 @@ a fixed address, because phones keep their data under it.
 
 Whoever controls this computer could ship an update that takes members' keys.`,
 		Example: "coop phone serve --host 192.168.1.10",
-		RunE:    func(c *cobra.Command, _ []string) error { return t.servePhoneApp(c.Context(), f) },
+		RunE:    func(c *cobra.Command, _ []string) error { return servePhoneApp(t, c.Context(), f) },
 	}
 	fs := c.Flags()
 	fs.StringVar(&f.host, "host", "", "this computer's address or name on the local network (default: detected)")
@@ -141,7 +141,7 @@ type phoneAppServed struct {
 	Certificates string `json:"certificates"` // the file that keeps them
 }
 
-func (t *terminal) servePhoneApp(ctx context.Context, f phoneServeFlags) (err error) {
+func servePhoneApp(t *terminal, ctx context.Context, f phoneServeFlags) (err error) {
 	if f, err = f.withDefaults(); err != nil {
 		return err
 	}

@@ -20,7 +20,7 @@ import (
 	"coop/ui/api"
 )
 
-func (t *terminal) printNewPhrase(words string) {
+func printNewPhrase(t *terminal, words string) {
 	if words == "" {
 		return
 	}
@@ -89,7 +89,7 @@ func forgetPhraseCmd(t *terminal) *cobra.Command {
 		RunE: func(c *cobra.Command, _ []string) (err error) {
 			var q api.ForgetWordsQ
 			if !yes {
-				if q.Paper, err = t.askPhraseWords(c.Context()); err != nil {
+				if q.Paper, err = askPhraseWords(t, c.Context()); err != nil {
 					return err
 				}
 			}
@@ -105,7 +105,7 @@ func forgetPhraseCmd(t *terminal) *cobra.Command {
 }
 
 // askPhraseWords asks the user for some words of the written recovery phrase, and returns them for the node to check.
-func (t *terminal) askPhraseWords(ctx context.Context) (paper string, err error) {
+func askPhraseWords(t *terminal, ctx context.Context) (paper string, err error) {
 	words, err := callRoute(t, ctx, api.WordsR, api.Nothing{})
 	if err != nil {
 		return "", err

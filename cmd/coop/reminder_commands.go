@@ -101,17 +101,17 @@ The account is saved once it has sent a test email to its own address.`,
 		if remove {
 			err = folder.RemoveAccount()
 		} else if account != (mail.Account{}) {
-			err = t.setMailAccount(c.Context(), dir, account)
+			err = setMailAccount(t, c.Context(), dir, account)
 		}
 		if err != nil {
 			return err
 		}
-		return t.printMailAccount(folder)
+		return printMailAccount(t, folder)
 	}
 	return c
 }
 
-func (t *terminal) setMailAccount(ctx context.Context, dir string, account mail.Account) error {
+func setMailAccount(t *terminal, ctx context.Context, dir string, account mail.Account) error {
 	settings, err := hosting.Load(dir)
 	if err := cmp.Or(account.Check(), err); err != nil {
 		return err
@@ -131,7 +131,7 @@ func (t *terminal) setMailAccount(ctx context.Context, dir string, account mail.
 	return nil
 }
 
-func (t *terminal) printMailAccount(folder remind.Folder) error {
+func printMailAccount(t *terminal, folder remind.Folder) error {
 	account, err := folder.Account()
 	if err != nil {
 		return err

@@ -45,7 +45,7 @@ func showReportEntries(t *terminal, ctx context.Context, q api.ReportEntriesQ) e
 		for _, e := range r.Entries {
 			for _, attached := range e.Attached {
 				if len(attached.Files) > 0 {
-					t.note("%s", e.ID.Short()+": "+t.describeAttached(&attached))
+					t.note("%s", e.ID.Short()+": "+describeAttached(t, &attached))
 				}
 			}
 		}

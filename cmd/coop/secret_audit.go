@@ -33,7 +33,7 @@ to vote, use "coop export decision" and "coop verify".
 }
 
 // printSecretAudit prints what "coop verify" adds for a secret poll. It does nothing if a is nil.
-func (t *terminal) printSecretAudit(a *api.SecretAudit) {
+func printSecretAudit(t *terminal, a *api.SecretAudit) {
 	if a == nil {
 		return
 	}

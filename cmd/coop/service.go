@@ -16,13 +16,13 @@ func serviceCmd(t *terminal) *cobra.Command {
 	c.AddCommand(&cobra.Command{
 		Use: "install [-- FLAGS-OF-UP]", Short: "Start Coop at login (on Linux, also right now)",
 		Example: "coop service install -- --relay", Args: args(cobra.ArbitraryArgs),
-		RunE: func(c *cobra.Command, a []string) error { return t.installService(c, *all, a) },
+		RunE: func(c *cobra.Command, a []string) error { return installService(t, c, *all, a) },
 	}, &cobra.Command{
 		Use: "remove", Short: "Stop starting Coop at login (your data is kept)", Args: args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
 			s, err := t.service(*all)
 			if err == nil && !s.Installed() {
-				err = t.checkNoRival(s) // which would keep the folder running
+				err = checkNoRival(t, s) // which would keep the folder running
 			}
 			if err == nil {
 				err = s.Remove(c.Context(), true)
@@ -36,7 +36,7 @@ func serviceCmd(t *terminal) *cobra.Command {
 	return c
 }
 
-func (t *terminal) installService(c *cobra.Command, all bool, flags []string) error {
+func installService(t *terminal, c *cobra.Command, all bool, flags []string) error {
 	up := upCmd(t)
 	if up.ParseFlags(flags) != nil || up.Flags().NArg() > 0 {
 		return withHint(usage("`coop up` does not accept %q", strings.Join(flags, " ")), "see: coop up --help")
@@ -46,7 +46,7 @@ func (t *terminal) installService(c *cobra.Command, all bool, flags []string) er
 		err = t.checkFlagsForAll(up)
 	}
 	if err == nil {
-		err = t.checkNoRival(s)
+		err = checkNoRival(t, s)
 	}
 	if err != nil {
 		return err
@@ -91,7 +91,7 @@ func (t *terminal) service(all bool) (s desktop.Service, err error) {
 
 // checkNoRival refuses a second service for a data folder, because the two would
 // race for its lock at every login.
-func (t *terminal) checkNoRival(s desktop.Service) error {
+func checkNoRival(t *terminal, s desktop.Service) error {
 	rival, dir := t.session().Rival(s, t.host().Dirs())
 	if dir == "" {
 		return nil

@@ -104,7 +104,7 @@ func printShifts(t *terminal, out api.ShiftsA) {
 		}
 		names := joinNames(people)
 		for _, acted := range d.Acted {
-			names = t.withActed(names, &acted)
+			names = withActed(t, names, &acted)
 		}
 		rows = append(rows, []string{
 			t.id(d.Shift.String()), strconv.Itoa(d.Date), when, line(d.Title), t.cell(d.Status),

@@ -25,7 +25,7 @@ func statusCmd(t *terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return t.printResult(s, func() { t.printStatus(s) })
+			return t.printResult(s, func() { printStatus(t, s) })
 		},
 	}
 	c.Flags().BoolVar(&q.Full, "full", false, "include technical details, for comparing devices")
@@ -49,7 +49,7 @@ func printLimited[T any](t *terminal, kind string, all []T, besides int, others 
 	}
 }
 
-func (t *terminal) printStatus(s api.Status) {
+func printStatus(t *terminal, s api.Status) {
 	for _, wrong := range append([]*api.Said{s.Clock, s.Damage, s.Broken}, s.Bugs...) {
 		if wrong != nil {
 			fmt.Fprintf(t.out, "! %s\n", line(wrong.Text))
@@ -58,7 +58,7 @@ func (t *terminal) printStatus(s api.Status) {
 	}
 	t.warn(s.OtherVersion)
 	if !s.Joined {
-		t.printOutsiderStatus(s)
+		printOutsiderStatus(t, s)
 		return
 	}
 	fmt.Fprintln(t.out, line(s.Coop.Name))
@@ -66,32 +66,32 @@ func (t *terminal) printStatus(s api.Status) {
 	for _, role := range s.Offices {
 		you = append(you, t.word(role))
 	}
-	t.printFields("you", strings.Join(you, ", "), "sync", t.describeSync(s))
+	t.printFields("you", strings.Join(you, ", "), "sync", describeSync(t, s))
 	if s.HostAway != nil && t.isRunning() {
 		t.printFields("warning", s.HostAway.Text+"   coop doctor")
 	}
 	if s.ShownStanding() == "resting" {
 		t.printFields("inactive", t.tr("you do not count as a voter until you next vote, pay or open a proposal"))
 	}
-	t.printOwnBalances(s)
-	t.printPending(s)
+	printOwnBalances(t, s)
+	printPending(t, s)
 	for _, limit := range s.Limits {
 		t.printFields("limit", formatMessage(limit))
 	}
 	for _, d := range s.Delayed {
 		t.printFields("delayed", formatMessage(d.Why))
 	}
-	t.printTasks(s)
+	printTasks(t, s)
 	printLimited(t, msg("debt"), s.Gone, s.More.Gone, "coop ledger", func(d api.Debt) {
 		t.printFields("debt", t.tr("%s owes %s", d.Who.Name, t.sums(d.Owes)))
 	})
-	t.printReminders(s)
-	t.printStatusDetails(s)
-	t.printChecklist(s.Checklist, s.Setup)
+	printStatusNotices(t, s)
+	printStatusDetails(t, s)
+	printChecklist(t, s.Checklist, s.Setup)
 }
 
 // printOwnBalances prints the user's balance in each currency, with the confirmed balance if that differs.
-func (t *terminal) printOwnBalances(s api.Status) {
+func printOwnBalances(t *terminal, s api.Status) {
 	for _, b := range s.Balances {
 		available := t.sum(b.Available, b.Unit)
 		if b.Minuted == b.Balance {
@@ -106,8 +106,8 @@ func (t *terminal) printOwnBalances(s api.Status) {
 	}
 }
 
-// printReminders prints what needs attention but is not a task.
-func (t *terminal) printReminders(s api.Status) {
+// printStatusNotices prints what needs attention but is not a task.
+func printStatusNotices(t *terminal, s api.Status) {
 	if s.News > 0 {
 		t.printFields("unread", t.tr(pluralize(s.News, "%d notification", "%d notifications"),
 			s.News)+"   coop notifications")
@@ -132,7 +132,7 @@ func (t *terminal) printReminders(s api.Status) {
 }
 
 // printOutsiderStatus prints the status of a device that has not joined yet or is no longer in the co-op.
-func (t *terminal) printOutsiderStatus(s api.Status) {
+func printOutsiderStatus(t *terminal, s api.Status) {
 	if s.DeviceName != "" {
 		fmt.Fprintln(t.out, line(s.Coop.Name))
 		t.printFields("device", s.DeviceName, "you",
@@ -144,7 +144,7 @@ func (t *terminal) printOutsiderStatus(s api.Status) {
 		}
 		return
 	}
-	if left := t.describeDownload(s); left != "" && s.Broken == nil {
+	if left := describeDownload(t, s); left != "" && s.Broken == nil {
 		fmt.Fprintln(t.out, t.tr("joining (%s). No action is needed", left))
 		return
 	}
@@ -155,14 +155,14 @@ func (t *terminal) printOutsiderStatus(s api.Status) {
 			waits = t.tr("no one in the co-op can be reached. Leave `coop up` running, or run `coop join` again")
 		}
 	}
-	t.printFields("waiting", waits, "refused", formatMessage(s.ShutOut), "code", t.verificationCode(s.CardWords))
+	t.printFields("waiting", waits, "refused", formatMessage(s.ShutOut), "code", verificationCode(t, s.CardWords))
 	if s.ShutOut != nil {
 		t.note("  %s", t.tr(newCodeHint))
 	}
 }
 
 // printPending prints how many changes await confirmation, and what the oldest is waiting for.
-func (t *terminal) printPending(s api.Status) {
+func printPending(t *terminal, s api.Status) {
 	if s.Provisional == 0 {
 		return
 	}
@@ -177,7 +177,7 @@ func (t *terminal) printPending(s api.Status) {
 }
 
 // printStatusDetails prints the technical details, if the status includes them.
-func (t *terminal) printStatusDetails(s api.Status) {
+func printStatusDetails(t *terminal, s api.Status) {
 	if s.Full == nil {
 		return
 	}
@@ -199,7 +199,7 @@ func (t *terminal) printStatusDetails(s api.Status) {
 }
 
 // describeSync summarizes the node's connections and sync progress.
-func (t *terminal) describeSync(s api.Status) string {
+func describeSync(t *terminal, s api.Status) string {
 	live, equal, left := 0, 0, uint64(0)
 	for _, p := range s.Peers {
 		if p.Live {

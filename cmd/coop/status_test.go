@@ -17,7 +17,7 @@ func TestManyCards(t *testing.T) {
 		s.Tasks = append(s.Tasks, api.Task{Kind: "admit", What: what, Newcomer: &api.Newcomer{}})
 	}
 	var out bytes.Buffer
-	(&terminal{out: &out, err: &out, home: t.TempDir()}).printStatus(s)
+	printStatus(&terminal{out: &out, err: &out, home: t.TempDir()}, s)
 	if n := strings.Count(out.String(), "\n  approve "); n != maxStatusEntries+1 || !strings.Contains(out.String(), "196 more   coop member waiting\n") {
 		t.Errorf("%d lines about cards:\n%s", n, &out)
 	}
@@ -28,7 +28,7 @@ func TestWhatIsFinal(t *testing.T) {
 	apart := api.Balance{Who: api.Who{Name: "Bo"}, Unit: "hour", Sum: "-3.00 hours", Balance: "-3.00", Minuted: "-1.00", Available: "47.00"}
 	var out bytes.Buffer
 	bo := &terminal{out: &out, err: &out, home: t.TempDir()}
-	bo.printStatus(api.Status{Joined: true, Me: &apart.Who, Balances: []api.Balance{apart}})
+	printStatus(bo, api.Status{Joined: true, Me: &apart.Who, Balances: []api.Balance{apart}})
 	if !strings.Contains(out.String(), "balance    -3.00 hours (available: 47.00 hours; confirmed: -1.00 hour)\n") {
 		t.Errorf("the status says\n%s", &out)
 	}
@@ -42,7 +42,7 @@ func TestWhatIsFinal(t *testing.T) {
 func TestJoining(t *testing.T) {
 	var out bytes.Buffer
 	bo := &terminal{out: &out, err: &out, home: t.TempDir()}
-	bo.printStatus(api.Status{CardWords: "a b c d", Peers: []api.Peer{{Live: true, Receiving: 45203}}})
+	printStatus(bo, api.Status{CardWords: "a b c d", Peers: []api.Peer{{Live: true, Receiving: 45203}}})
 	if want := "joining (syncing, records left: 45203). No action is needed\n"; out.String() != want {
 		t.Errorf("the status says\n%s", &out)
 	}
@@ -53,7 +53,7 @@ func TestUnknownTaskKind(t *testing.T) {
 	bo := api.Who{Name: "Bo"}
 	task := api.Task{Kind: "new-kind", What: &api.Said{Text: "call Bo"}, People: []api.Who{bo}}
 	var out bytes.Buffer
-	(&terminal{out: &out, err: &out, home: t.TempDir()}).printTasks(api.Status{Tasks: []api.Task{task}})
+	printTasks(&terminal{out: &out, err: &out, home: t.TempDir()}, api.Status{Tasks: []api.Task{task}})
 	if want := "  to do      call Bo   coop member show " + bo.ID.Short() + "\n"; out.String() != want {
 		t.Errorf("got %q, want %q", &out, want)
 	}

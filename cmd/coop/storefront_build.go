@@ -23,13 +23,13 @@ func storefrontBuildCmd(t *terminal) *cobra.Command {
 		Use: "build DIR", Short: "Write the website into a folder, for any web server", Args: args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
 			return t.withClient(c.Context(), func(ctx context.Context, client *api.Client) error {
-				return t.buildStorefront(ctx, client, a[0])
+				return buildStorefront(t, ctx, client, a[0])
 			})
 		},
 	}
 }
 
-func (t *terminal) buildStorefront(ctx context.Context, client *api.Client, dir string) error {
+func buildStorefront(t *terminal, ctx context.Context, client *api.Client, dir string) error {
 	content, err := api.Ask(ctx, client, api.PublicSiteR, api.Nothing{})
 	if err != nil {
 		return err

@@ -30,7 +30,7 @@ func fromFlag(c *cobra.Command, from *string) {
 }
 
 // readPredecessor reads a predecessor co-op from its data folder. No node may be running on that folder.
-func (t *terminal) readPredecessor(ctx context.Context, dir string) (*start.Old, error) {
+func readPredecessor(t *terminal, ctx context.Context, dir string) (*start.Old, error) {
 	if format0.IsFolder(dir) {
 		return start.ReadFormat0(dir)
 	}
@@ -63,7 +63,7 @@ func (t *terminal) readPredecessor(ctx context.Context, dir string) (*start.Old,
 
 // predecessorPhrase returns the recovery phrase that the user keeps in the successor. It prompts for the phrase if the
 // predecessor's data folder no longer has it.
-func (t *terminal) predecessorPhrase(old *start.Old) (words string, err error) {
+func predecessorPhrase(t *terminal, old *start.Old) (words string, err error) {
 	if !old.HasWords() {
 		if words, err = t.readRecoveryPhrase("-"); err != nil {
 			return "", err
@@ -77,11 +77,11 @@ func (t *terminal) predecessorPhrase(old *start.Old) (words string, err error) {
 
 // foundSuccessor creates the successor of the co-op in the data folder from. Unless yes is set, it only prints a
 // preview.
-func (t *terminal) foundSuccessor(ctx context.Context, in start.FoundAs, from string, yes bool) error {
+func foundSuccessor(t *terminal, ctx context.Context, in start.FoundAs, from string, yes bool) error {
 	if len(in.Units) > 0 {
 		return usage("--unit cannot be used with --from, because the new co-op keeps the previous currencies")
 	}
-	old, err := t.readPredecessor(ctx, from)
+	old, err := readPredecessor(t, ctx, from)
 	if err != nil {
 		return err
 	}
@@ -89,9 +89,9 @@ func (t *terminal) foundSuccessor(ctx context.Context, in start.FoundAs, from st
 		t.note("! the name changes from %s to %s. Tell the other members", was, in.Name)
 	}
 	if !yes {
-		return t.printSuccessionPreview(old, in.Name)
+		return printSuccessionPreview(t, old, in.Name)
 	}
-	words, err := t.predecessorPhrase(old)
+	words, err := predecessorPhrase(t, old)
 	if err != nil {
 		return err
 	}
@@ -107,26 +107,26 @@ func (t *terminal) foundSuccessor(ctx context.Context, in start.FoundAs, from st
 	if err != nil {
 		return err
 	}
-	if err := t.copyListingsOrExplain(ctx, old, from); err != nil {
+	if err := copyListingsOrExplain(t, ctx, old, from); err != nil {
 		return err
 	}
 	dir, err := t.homeDir()
 	if err != nil {
 		return err
 	}
-	left, err := t.carryOffline(ctx, dir)
-	t.printPendingCarryOver(describePendingCarryOver(left))
-	t.printLeftBehind(t.leftBehind(old))
+	left, err := carryOffline(t, ctx, dir)
+	printPendingCarryOver(t, describePendingCarryOver(left))
+	printLeftBehind(t, leftBehind(t, old))
 	t.note("  next: %s", "coop --home "+dir+" up")
 	t.note("  next: invite the others with `coop --home %s invite`. They run: coop join - --from OLD-FOLDER", dir)
 	return err
 }
 
 // copyListings copies the user's open listings from a predecessor.
-func (t *terminal) copyListings(ctx context.Context, old *start.Old) (api.Made, error) {
+func copyListings(t *terminal, ctx context.Context, old *start.Old) (api.Made, error) {
 	w := wish.BringListings{Listings: []wish.Listing{}}
 	for _, d := range old.Drafts(t.now()) {
-		photos, err := t.copyPhotos(ctx, old, d.Photos)
+		photos, err := copyPhotos(t, ctx, old, d.Photos)
 		if err != nil {
 			return api.Made{}, err
 		}
@@ -139,8 +139,8 @@ func (t *terminal) copyListings(ctx context.Context, old *start.Old) (api.Made, 
 
 // copyPhotos copies photos from a predecessor and returns their new names. It skips those that were never
 // downloaded.
-func (t *terminal) copyPhotos(
-	ctx context.Context, old *start.Old, photos []listing.Photo,
+func copyPhotos(
+	t *terminal, ctx context.Context, old *start.Old, photos []listing.Photo,
 ) (names []string, err error) {
 	for _, p := range photos {
 		b := old.Album.Read(p.Large)
@@ -156,22 +156,22 @@ func (t *terminal) copyPhotos(
 	return names, nil
 }
 
-func (t *terminal) importFrom(ctx context.Context, from string) error {
-	old, err := t.readPredecessor(ctx, from)
+func importFrom(t *terminal, ctx context.Context, from string) error {
+	old, err := readPredecessor(t, ctx, from)
 	if err != nil {
 		return err
 	}
-	out, err := t.copyListings(ctx, old)
+	out, err := copyListings(t, ctx, old)
 	if err != nil {
 		return err
 	}
 	return reportCopiedListings(t, out)
 }
 
-// copyListingsOrExplain runs [terminal.copyListings] as the last step of founding or joining. Its error says how to
+// copyListingsOrExplain runs [copyListings] as the last step of founding or joining. Its error says how to
 // retry.
-func (t *terminal) copyListingsOrExplain(ctx context.Context, old *start.Old, from string) error {
-	out, err := t.copyListings(ctx, old)
+func copyListingsOrExplain(t *terminal, ctx context.Context, old *start.Old, from string) error {
+	out, err := copyListings(t, ctx, old)
 	if err != nil {
 		e := t.localize(err)
 		return withHint(failure(e.Status, "", "this computer is set up, but your listings could not be copied: %s",
@@ -197,7 +197,7 @@ func (s *runningNode) founding() (f founding, err error) {
 
 // finishSuccessorJoin reports where the founding record differs from the user's own copy of the
 // predecessor, and carries over the user's data.
-func (t *terminal) finishSuccessorJoin(s *runningNode, old *start.Old, from string) error {
+func finishSuccessorJoin(t *terminal, s *runningNode, old *start.Old, from string) error {
 	f, err := s.founding()
 	if err != nil {
 		return err
@@ -217,20 +217,20 @@ func (t *terminal) finishSuccessorJoin(s *runningNode, old *start.Old, from stri
 	default:
 		t.note("! you and the founder have different records, which may explain these differences")
 	}
-	if err := t.copyListingsOrExplain(s.Context(), old, from); err != nil {
+	if err := copyListingsOrExplain(t, s.Context(), old, from); err != nil {
 		return err
 	}
 	left, err := s.CarryOnline()
-	t.printPendingCarryOver(describePendingCarryOver(slices.DeleteFunc(left, func(item carry.Item) bool {
+	printPendingCarryOver(t, describePendingCarryOver(slices.DeleteFunc(left, func(item carry.Item) bool {
 		return item.Kind == carry.KindBalance || item.Kind == carry.KindCoop // reported above
 	})))
-	t.printLeftBehind(t.leftBehind(old))
+	printLeftBehind(t, leftBehind(t, old))
 	return err
 }
 
 // warnIfNotCarriedOver warns if the user's previous recovery phrase matches no one in a successor's founding record.
 // That record is available only after joining.
-func (t *terminal) warnIfNotCarriedOver(s *runningNode) error {
+func warnIfNotCarriedOver(t *terminal, s *runningNode) error {
 	f, err := s.founding()
 	if err != nil || f.Succeeds.Coop == (record.ID{}) {
 		return err

@@ -48,13 +48,13 @@ type leftOut struct {
 
 // printSuccessionPreview prints the preview of a successor and returns a usage error that asks for --yes. An empty name
 // keeps the predecessor's.
-func (t *terminal) printSuccessionPreview(old *start.Old, name string) error {
+func printSuccessionPreview(t *terminal, old *start.Old, name string) error {
 	p, err := previewSuccession(old, name)
 	if err != nil {
 		return err
 	}
-	p.LeftBehind = t.leftBehind(old)
-	if err := t.printResult(p, func() { t.printSuccession(p) }); err != nil {
+	p.LeftBehind = leftBehind(t, old)
+	if err := t.printResult(p, func() { printSuccession(t, p) }); err != nil {
 		return err
 	}
 	return withHint(usage("this is a preview. The co-op has not been created"),
@@ -149,7 +149,7 @@ func formatAmounts(units []member.Unit, balances []int64) []api.Amount {
 	return out
 }
 
-func (t *terminal) printSuccession(p succession) {
+func printSuccession(t *terminal, p succession) {
 	head, rows := []string{msg("NAME"), msg("STATUS")}, [][]string{}
 	for _, s := range append(p.People, p.Treasury) {
 		row := []string{t.accountName(api.Who{Name: s.Name}), t.cell(s.Standing)}
@@ -181,15 +181,15 @@ func (t *terminal) printSuccession(p succession) {
 	add(p.LeftOut.Limits, msg("%d personal credit limit"), msg("%d personal credit limits"))
 	add(p.LeftOut.Offices, msg("%d role"), msg("%d roles"))
 	t.note("  carried over as people join: %s", strings.Join(append(later, t.tr("listings and drafts")), ", "))
-	t.printLeftBehind(p.LeftBehind)
+	printLeftBehind(t, p.LeftBehind)
 }
 
 // leftBehind counts what a successor does not get from old.
-func (t *terminal) leftBehind(old *start.Old) []api.LeftBehind {
+func leftBehind(t *terminal, old *start.Old) []api.LeftBehind {
 	return api.Predecessor{State: old.State, Now: t.now(), Carries: carry.ScopeOf(old.State)}.LeftBehind()
 }
 
-func (t *terminal) printLeftBehind(all []api.LeftBehind) {
+func printLeftBehind(t *terminal, all []api.LeftBehind) {
 	t.note("  not carried over:")
 	for _, l := range all {
 		if l.Open > 0 {

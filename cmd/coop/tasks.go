@@ -19,11 +19,11 @@ type taskFormat struct {
 }
 
 var taskFormats = map[desk.TaskKind]taskFormat{
-	desk.TaskVote:    {label: msg("vote"), listAll: "coop proposal list", print: (*terminal).printVoteTask},
-	desk.TaskConfirm: {label: msg("accept"), listAll: "coop ledger", print: (*terminal).printConfirmTask},
-	desk.TaskAdmit:   {label: msg("approve"), listAll: "coop member waiting", print: (*terminal).printAdmitTask},
+	desk.TaskVote:    {label: msg("vote"), listAll: "coop proposal list", print: printVoteTask},
+	desk.TaskConfirm: {label: msg("accept"), listAll: "coop ledger", print: printConfirmTask},
+	desk.TaskAdmit:   {label: msg("approve"), listAll: "coop member waiting", print: printAdmitTask},
 	desk.TaskSettle: {
-		label: msg("conflict"), listAll: "coop listing list --mine", print: (*terminal).printSettleTask,
+		label: msg("conflict"), listAll: "coop listing list --mine", print: printSettleTask,
 	},
 
 	desk.TaskHelp:            {command: helperTaskCommand},
@@ -70,7 +70,7 @@ func removeDeviceCommand(s api.Status, task api.Task) string {
 }
 
 // offerDeviceRemoval ends a recovery by naming the user's earlier devices, each with the command that removes it.
-func (t *terminal) offerDeviceRemoval(s api.Status) {
+func offerDeviceRemoval(t *terminal, s api.Status) {
 	for _, task := range s.Tasks {
 		if task.Kind == string(desk.TaskRemoveDevice) {
 			t.note("! %s", task.What.Text)
@@ -80,7 +80,7 @@ func (t *terminal) offerDeviceRemoval(s api.Status) {
 }
 
 // printTasks prints the user's tasks, each with the command that does it.
-func (t *terminal) printTasks(s api.Status) {
+func printTasks(t *terminal, s api.Status) {
 	for _, group := range s.TaskGroups() {
 		format := taskFormats[group.Kind]
 		if format.label == "" {
@@ -96,14 +96,14 @@ func (t *terminal) printTasks(s api.Status) {
 			}
 			text := task.What.Text + "   " + format.command(s, task)
 			if task.Dismiss != nil {
-				text += "   (" + t.dismissHint(*task.Dismiss) + ")"
+				text += "   (" + dismissHint(t, *task.Dismiss) + ")"
 			}
 			t.printFields(format.label, strings.TrimSpace(text))
 		})
 	}
 }
 
-func (t *terminal) dismissHint(key record.ID) string {
+func dismissHint(t *terminal, key record.ID) string {
 	return t.tr("to dismiss: coop status --dismiss %s", key.Short())
 }
 
@@ -126,7 +126,7 @@ func showSubjectCommand(_ api.Status, task api.Task) string {
 	return ""
 }
 
-func (t *terminal) printVoteTask(task api.Task) {
+func printVoteTask(t *terminal, task api.Task) {
 	p, id := *task.Proposal, task.Proposal.ID.Short()
 	if p.Over {
 		t.printFields("vote", fmt.Sprintf("%s  %s   %s", id, displayTitle(p), t.tr(deadlinePassed)))
@@ -141,7 +141,7 @@ func (t *terminal) printVoteTask(task api.Task) {
 }
 
 // printConfirmTask words a request differently from a payment, because accepting a request spends money.
-func (t *terminal) printConfirmTask(task api.Task) {
+func printConfirmTask(t *terminal, task api.Task) {
 	p, id := task.Payment, task.Payment.ID.Short()
 	if p.Asked {
 		t.printFields("to pay", t.tr("%s requests %s", p.To.Name, p.Sum)+noteSuffix(p.Note)+"   "+
@@ -152,7 +152,7 @@ func (t *terminal) printConfirmTask(task api.Task) {
 }
 
 // printAdmitTask adds the verification code to a recovery request, because nothing else identifies its sender.
-func (t *terminal) printAdmitTask(task api.Task) {
+func printAdmitTask(t *terminal, task api.Task) {
 	text := task.What.Text
 	if task.Newcomer.Of != nil {
 		text += fmt.Sprintf(": %q", task.Newcomer.Words)
@@ -160,7 +160,7 @@ func (t *terminal) printAdmitTask(task api.Task) {
 	t.printFields("approve", strings.TrimSpace(text+"   "+task.What.Hint))
 }
 
-func (t *terminal) printSettleTask(task api.Task) {
+func printSettleTask(t *terminal, task api.Task) {
 	l := task.Listing
 	t.printFields("conflict", t.tr("%q has conflicting edits", l.Title)+"   coop listing show "+l.ID.Short())
 }

@@ -147,7 +147,7 @@ func (t *terminal) sign(ctx context.Context, w wish.Wish, did string, next ...st
 	return t.signAndDescribe(ctx, w, func(api.Made) string { return did }, next...)
 }
 
-// signAndDescribe is like make, with a confirmation that depends on the result.
+// signAndDescribe is like [terminal.sign], with a confirmation that depends on the result.
 func (t *terminal) signAndDescribe(
 	ctx context.Context, w wish.Wish, did func(api.Made) string, next ...string,
 ) error {

@@ -64,7 +64,7 @@ func upgradeCmd(t *terminal) *cobra.Command {
 					return err
 				}
 			}
-			return t.upgrade(c.Context(), u, code)
+			return runUpgrade(t, c.Context(), u, code)
 		},
 	}
 	u.bind(t, c)
@@ -75,14 +75,14 @@ func upgradeCmd(t *terminal) *cobra.Command {
 	return c
 }
 
-func (t *terminal) upgrade(ctx context.Context, u upgradeFlags, code string) error {
+func runUpgrade(t *terminal, ctx context.Context, u upgradeFlags, code string) error {
 	dir, err := t.namedDir()
 	if err != nil {
 		return err
 	}
 	out := upgradeOutput{Home: start.CurrentDir(dir)}
 	if out.Home == dir && format0.IsFolder(dir) {
-		if err := t.createUpgradedDir(dir, u, code); err != nil {
+		if err := createUpgradedDir(t, dir, u, code); err != nil {
 			return err
 		}
 		out.Home, out.Founded, code = start.CurrentDir(dir), code == "", ""
@@ -90,17 +90,17 @@ func (t *terminal) upgrade(ctx context.Context, u upgradeFlags, code string) err
 	if out.Upgraded = out.Home != dir; out.Upgraded {
 		out.OldHome = dir
 	}
-	left, err := t.continueUpgrade(ctx, out.Home, u, code)
+	left, err := continueUpgrade(t, ctx, out.Home, u, code)
 	if err != nil {
 		return err
 	}
 	out.Waiting = describePendingCarryOver(left)
-	return t.printResult(out, func() { t.printUpgraded(out) })
+	return t.printResult(out, func() { printUpgraded(t, out) })
 }
 
 // createUpgradedDir creates the upgraded folder. It asks for the recovery phrase only
 // when nothing else stands in the way.
-func (t *terminal) createUpgradedDir(dir string, u upgradeFlags, code string) error {
+func createUpgradedDir(t *terminal, dir string, u upgradeFlags, code string) error {
 	old, err := host.ReadForUpgrade(dir)
 	if err != nil {
 		return err
@@ -123,7 +123,7 @@ func (t *terminal) createUpgradedDir(dir string, u upgradeFlags, code string) er
 
 // continueUpgrade joins the successor if that is still to do, and carries over
 // what it can. A code replaces the one with which the folder has tried to join.
-func (t *terminal) continueUpgrade(ctx context.Context, dir string, u upgradeFlags, code string) ([]carry.Item, error) {
+func continueUpgrade(t *terminal, ctx context.Context, dir string, u upgradeFlags, code string) ([]carry.Item, error) {
 	if !keys.Taken(dir) {
 		return nil, reason.New(host.NoCoop, dir)
 	}
@@ -132,7 +132,7 @@ func (t *terminal) continueUpgrade(ctx context.Context, dir string, u upgradeFla
 		return nil, err
 	}
 	if code != "" {
-		if err := t.useAnotherCode(ctx, dir, status, code); err != nil {
+		if err := useAnotherCode(t, ctx, dir, status, code); err != nil {
 			return nil, err
 		}
 	}
@@ -140,11 +140,11 @@ func (t *terminal) continueUpgrade(ctx context.Context, dir string, u upgradeFla
 	case host.IsRunning(dir):
 		return carry.Remaining(past.ShelfIn(dir))
 	case status.Joined:
-		return t.carryOffline(ctx, dir)
+		return carryOffline(t, ctx, dir)
 	}
 	var left []carry.Item
 	err = t.serve(ctx, dir, u.networkFlags, func(s *runningNode) (err error) {
-		if err = t.awaitAdmission(s, u.wait); err == nil {
+		if err = awaitAdmission(t, s, u.wait); err == nil {
 			left, err = s.CarryOnline()
 		}
 		return err
@@ -152,7 +152,7 @@ func (t *terminal) continueUpgrade(ctx context.Context, dir string, u upgradeFla
 	return left, err
 }
 
-func (t *terminal) useAnotherCode(ctx context.Context, dir string, status api.Status, code string) error {
+func useAnotherCode(t *terminal, ctx context.Context, dir string, status api.Status, code string) error {
 	if status.Joined {
 		invite, err := member.ParseInvite(code)
 		if err == nil && invite.Coop != status.Coop.ID {
@@ -172,7 +172,7 @@ func (t *terminal) useAnotherCode(ctx context.Context, dir string, status api.St
 	return err
 }
 
-func (t *terminal) printUpgraded(out upgradeOutput) {
+func printUpgraded(t *terminal, out upgradeOutput) {
 	if t.quiet {
 		fmt.Fprintln(t.out, out.Home)
 	}
@@ -184,7 +184,7 @@ func (t *terminal) printUpgraded(out upgradeOutput) {
 	}
 	if len(out.Waiting) > 0 {
 		t.note("  not carried over yet; Coop continues with these while it runs:")
-		t.printPendingCarryOver(out.Waiting)
+		printPendingCarryOver(t, out.Waiting)
 	}
 	if out.Founded {
 		t.printNextSteps(strings.NewReplacer(), []string{

@@ -41,7 +41,7 @@ signed by more dishonest tellers than the report allows for.`,
 				return failure(words.Refused, "", "this file could not be verified: %s",
 					formatMessage(&t.localize(err).Said))
 			}
-			return cmp.Or(t.printResult(out, func() { t.printVerification(out) }), out.Failure())
+			return cmp.Or(t.printResult(out, func() { printVerification(t, out) }), out.Failure())
 		},
 	}
 }
@@ -102,7 +102,7 @@ func (t *terminal) forkedDevices(all []api.Seat) string {
 	return strings.Join(out, ", ")
 }
 
-func (t *terminal) printAudit(a api.Audited) {
+func printAudit(t *terminal, a api.Audited) {
 	fmt.Fprintf(t.out, "%s\n", line(a.Name))
 	t.printFields("co-op", a.Coop.String(),
 		"records", t.tr("%d with valid signatures, %d confirmed", a.Records, a.Minuted),
@@ -121,7 +121,7 @@ func (t *terminal) printAudit(a api.Audited) {
 	case a.Proposal != nil:
 		printProposal(t, *a.Proposal)
 		t.printFields("entitled", joinNames(a.Entitled))
-		t.printSecretAudit(a.Secret)
+		printSecretAudit(t, a.Secret)
 	case a.Minutes != nil:
 		printMinutes(t, *a.Minutes)
 	case a.Record != nil:
@@ -132,8 +132,8 @@ func (t *terminal) printAudit(a api.Audited) {
 	}
 }
 
-func (t *terminal) printVerification(a api.Audited) {
-	if t.printAudit(a); a.Incomplete != nil {
+func printVerification(t *terminal, a api.Audited) {
+	if printAudit(t, a); a.Incomplete != nil {
 		return
 	}
 	if a.Format0 {
