@@ -34,11 +34,7 @@ func createBackup(t *terminal, ctx context.Context, file string) error {
 	if err != nil {
 		return err
 	}
-	out, err := callRoute(t, ctx, api.BackupR, api.BackupQ{File: path})
-	if err != nil {
-		return err
-	}
-	return t.printResult(out, func() {
+	return callAndPrint(t, ctx, api.BackupR, api.BackupQ{File: path}, func(out api.BackupA) {
 		t.note("✓ backup saved to %s: %s", file, describeBackup(t, out))
 		t.note("  you need your recovery phrase to restore it")
 	})

@@ -34,11 +34,9 @@ Names, account numbers and text from the statement stay on this computer.`,
 			if err != nil {
 				return err
 			}
-			out, err := callRoute(t, c.Context(), api.BankImportR, q)
-			if err != nil {
-				return err
-			}
-			return t.printResult(out, func() { reportBankImport(t, out, q.DryRun) })
+			return callAndPrint(t, c.Context(), api.BankImportR, q, func(out api.BankImportA) {
+				reportBankImport(t, out, q.DryRun)
+			})
 		},
 	}
 	bankAccountFlag(c, &q.Account)

@@ -17,20 +17,16 @@ import (
 
 func bundleCmd(t *terminal) *cobra.Command {
 	c := &cobra.Command{Use: "bundle", Short: "Sync offline using a file", GroupID: "node"}
-	c.AddCommand(bundleSyncCmd(t), bundleWriteCmd(t), bundleReadCmd(t), &cobra.Command{
-		Use: "have", Short: "Print a sync note that describes what this computer has", Args: args(cobra.NoArgs),
+	c.AddCommand(bundleSyncCmd(t), bundleWriteCmd(t), bundleReadCmd(t))
+	c.AddCommand(queryCmd(t, api.HaveR, printSyncNote, &cobra.Command{
+		Use: "have", Short: "Print a sync note that describes what this computer has",
 		Long: `Prints a one-line sync note. Send it to another member by any means. They can then create
 a sync file with only the changes you are missing: coop bundle write FILE --have NOTE`,
-		RunE: func(c *cobra.Command, _ []string) error {
-			out, err := callRoute(t, c.Context(), api.HaveR, api.Nothing{})
-			if err != nil {
-				return err
-			}
-			return t.printResult(out, func() { fmt.Fprintln(t.out, out.Note) })
-		},
-	})
+	}, nil))
 	return c
 }
+
+func printSyncNote(t *terminal, out api.HaveA) { fmt.Fprintln(t.out, out.Note) }
 
 func bundleSyncCmd(t *terminal) *cobra.Command {
 	var photos bool

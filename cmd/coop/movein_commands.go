@@ -43,11 +43,9 @@ Nothing is imported twice, and nothing at all if a row has an error.`,
 					return err
 				}
 			}
-			out, err := callRoute(t, c.Context(), api.MoveInR, q)
-			if err != nil {
-				return err
-			}
-			return t.printResult(out, func() { reportMoveIn(t, out, q.DryRun) })
+			return callAndPrint(t, c.Context(), api.MoveInR, q, func(out api.MoveInA) {
+				reportMoveIn(t, out, q.DryRun)
+			})
 		},
 	}
 	fs := c.Flags()

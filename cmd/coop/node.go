@@ -42,11 +42,7 @@ func peersCmd(t *terminal) *cobra.Command {
 			if !t.isRunning() {
 				return errNotRunning()
 			}
-			out, err := callRoute(t, c.Context(), api.PeersR, api.Nothing{})
-			if err != nil {
-				return err
-			}
-			return t.printResult(out, func() { printPeers(t, out) })
+			return callAndPrint(t, c.Context(), api.PeersR, api.Nothing{}, func(out api.PeersA) { printPeers(t, out) })
 		},
 	}
 }
@@ -103,11 +99,7 @@ keeps showing new ones, and shows a pending record again when it is confirmed.`,
 			if follow {
 				return followLog(t, c.Context(), after)
 			}
-			out, err := callAllPages(t, c.Context(), api.LogR, api.LogQ{After: after})
-			if err != nil {
-				return err
-			}
-			return t.printResult(out, func() {
+			return printAllPages(t, c.Context(), api.LogR, api.LogQ{After: after}, func(out api.LogA) {
 				var rows [][]string
 				for _, e := range out.Entries {
 					rows = append(rows, logRow(t, e))
@@ -118,20 +110,13 @@ keeps showing new ones, and shows a pending record again when it is confirmed.`,
 	}
 	c.Flags().BoolVarP(&follow, "follow", "f", false, "Keep showing new records until interrupted")
 	c.Flags().IntVar(&after, "after", 0, "Show only records after this position, which --json gives for each record")
-	c.AddCommand(&cobra.Command{
-		Use: "show ID", Short: "Show a record and who is known to have it", Args: args(cobra.ExactArgs(1)),
+	c.AddCommand(queryCmd(t, api.RecordR, printRecord, &cobra.Command{
+		Use: "show ID", Short: "Show a record and who is known to have it",
 		Long: `Shows a record as it was signed, and who is known to have it. Someone is known to have a
 record if they wrote a later one that depends on it, or if their computer has reported it.
 Others may have it too. The signed fields come last, with their protocol names and with
 amounts in minor units. Empty fields appear only with --json.`,
-		RunE: func(c *cobra.Command, a []string) error {
-			out, err := callRoute(t, c.Context(), api.RecordR, api.IDQ{ID: a[0]})
-			if err != nil {
-				return err
-			}
-			return t.printResult(out, func() { printRecord(t, out) })
-		},
-	})
+	}, bindID))
 	return c
 }
 

@@ -118,14 +118,11 @@ func printOrderSteps(t *terminal, o api.OrderA) {
 }
 
 func orderReleaseCmd(t *terminal) *cobra.Command {
-	return &cobra.Command{
-		Use: "release ID", Short: "Release your reservation in an overdue order", Args: args(cobra.ExactArgs(1)),
+	return signCmd(t, &cobra.Command{
+		Use: "release ID", Short: "Release your reservation in an overdue order",
 		Long: `Frees the money that your basket has reserved, once a closed order has waited too long for its
 delivery. If your goods still arrive, you are asked before you pay for them.`,
-		RunE: func(c *cobra.Command, a []string) error {
-			return t.sign(c.Context(), wish.ReleaseBasket{Order: a[0]}, "reservation released")
-		},
-	}
+	}, func(w *wish.ReleaseBasket, in *inputs) { in.arg(&w.Order) }, "reservation released")
 }
 
 func orderStandingCmd(t *terminal) *cobra.Command {

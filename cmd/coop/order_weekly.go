@@ -18,41 +18,29 @@ func orderWeeklyCmds(t *terminal) []*cobra.Command {
 }
 
 func orderEditCmd(t *terminal) *cobra.Command {
-	c := &cobra.Command{
-		Use: "edit ID", Short: "Change an order's deadline, pickup time or other terms", Args: args(cobra.ExactArgs(1)),
+	return declare(t, &cobra.Command{
+		Use: "edit ID", Short: "Change an order's deadline, pickup time or other terms",
 		Long: `Changes only the terms that you name. An empty value removes the note, the closing time, the
 pickup time or the minimum. Members are told of a new closing time or pickup time. If the
 order repeats, later orders follow the new terms.`,
 		Example: `coop order edit k3fabcde --closes "2030-05-14 18:00"`,
-	}
-	fs := c.Flags()
-	fs.String("title", "", "new title")
-	fs.String("note", "", "note for the members, such as when to collect the goods")
-	fs.String("closes", "", `when the order closes by itself, such as "2030-05-14 18:00"`)
-	fs.String("pickup", "", `when members collect the goods, such as "2030-05-17 16:00"`)
-	fs.String("minimum", "", "least net value; below it, the closed order waits for a buyer")
-	repeat := fs.Bool("repeat", false, "repeat the order every week (--repeat=false stops that)")
-	given := func(name string) *string {
-		if !fs.Changed(name) {
-			return nil
-		}
-		return new(fs.Lookup(name).Value.String())
-	}
-	c.RunE = func(c *cobra.Command, a []string) error {
-		w := wish.EditOrder{Order: a[0], Title: given("title"), Note: given("note"), Closes: given("closes"),
-			Pickup: given("pickup"), Minimum: given("minimum")}
-		if fs.Changed("repeat") {
-			w.Repeat = repeat
-		}
-		return changeOrder(t, c.Context(), w, w.Order, func(o api.OrderA) string {
+	}, func(w *wish.EditOrder, in *inputs) {
+		in.arg(&w.Order)
+		flagOrNil(in, in.String, &w.Title, "title", "new title")
+		flagOrNil(in, in.String, &w.Note, "note", "note for the members, such as when to collect the goods")
+		flagOrNil(in, in.String, &w.Closes, "closes", `when the order closes by itself, such as "2030-05-14 18:00"`)
+		flagOrNil(in, in.String, &w.Pickup, "pickup", `when members collect the goods, such as "2030-05-17 16:00"`)
+		flagOrNil(in, in.String, &w.Minimum, "minimum", "least net value; below it, the closed order waits for a buyer")
+		flagOrNil(in, in.Bool, &w.Repeat, "repeat", "repeat the order every week (--repeat=false stops that)")
+	}, func(ctx context.Context, w wish.EditOrder) error {
+		return changeOrder(t, ctx, w, w.Order, func(o api.OrderA) string {
 			if o.Repeat != nil {
 				return t.tr("order updated. The next one opens %s and closes %s", orderTime(t, o.Repeat.Opens),
 					orderTime(t, o.Repeat.Closes))
 			}
 			return t.tr("order updated")
 		})
-	}
-	return c
+	})
 }
 
 // orderTime formats a deadline or a pickup time with its hour. A pipe gets RFC 3339.

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/layout"
+	"coop/node/past"
 	"coop/ui/api"
 )
 
@@ -24,28 +25,13 @@ func pastCmd(t *terminal) *cobra.Command {
 Imported history is read-only and does not affect balances or votes. It is not synced to
 other members or included in backups, so keep the original export.`,
 		RunE: func(c *cobra.Command, a []string) error { return importPast(t, c.Context(), a[0]) },
-	}, &cobra.Command{
-		Use: "list", Short: "List imported histories", Args: args(cobra.NoArgs),
-		RunE: func(c *cobra.Command, _ []string) error { return listPasts(t, c.Context()) },
-	}, &cobra.Command{
-		Use: "show NAME|ID", Short: "Show an imported history", Args: args(cobra.ExactArgs(1)),
-		RunE: func(c *cobra.Command, a []string) error {
-			out, err := callRoute(t, c.Context(), api.PastR, api.IDQ{ID: a[0]})
-			if err != nil {
-				return err
-			}
-			return t.printResult(out, func() { printImportedHistory(t, out) })
-		},
-	}, &cobra.Command{
-		Use: "remove NAME|ID", Short: "Remove an imported history", Args: args(cobra.ExactArgs(1)),
-		RunE: func(c *cobra.Command, a []string) error {
-			out, err := callRoute(t, c.Context(), api.RemovePastR, api.IDQ{ID: a[0]})
-			if err != nil {
-				return err
-			}
-			return t.printResult(out, func() { t.note("✓ removed the imported history of %s", line(out.Name)) })
-		},
-	})
+	}, queryCmd(t, api.PastsR, printPasts, &cobra.Command{
+		Use: "list", Short: "List imported histories",
+	}, nil), queryCmd(t, api.PastR, printImportedHistory, &cobra.Command{
+		Use: "show NAME|ID", Short: "Show an imported history",
+	}, bindID), queryCmd(t, api.RemovePastR, printRemovedPast, &cobra.Command{
+		Use: "remove NAME|ID", Short: "Remove an imported history",
+	}, bindID))
 	return c
 }
 
@@ -70,16 +56,16 @@ func importPast(t *terminal, ctx context.Context, path string) error {
 	})
 }
 
-func listPasts(t *terminal, ctx context.Context) error {
-	out, err := callRoute(t, ctx, api.PastsR, api.Nothing{})
-	if err != nil {
-		return err
-	}
+func printPasts(t *terminal, out api.PastsA) {
 	var rows [][]string
 	for _, l := range out.Coops {
 		rows = append(rows, []string{t.id(l.ID.String()), line(l.Name), fmt.Sprint(l.Records), t.when(l.Latest)})
 	}
-	return t.printResult(out, func() { t.printTable([]string{"ID", "CO-OP", "RECORDS", "UNTIL"}, rows) })
+	t.printTable([]string{"ID", "CO-OP", "RECORDS", "UNTIL"}, rows)
+}
+
+func printRemovedPast(t *terminal, out past.Label) {
+	t.note("✓ removed the imported history of %s", line(out.Name))
 }
 
 func printImportedHistory(t *terminal, p api.PastA) {

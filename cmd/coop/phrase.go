@@ -35,18 +35,13 @@ func phraseCmd(t *terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "words", Short: "Manage your recovery phrase", GroupID: "people", Aliases: []string{"phrase"},
 	}
-	c.AddCommand(&cobra.Command{
-		Use: "show", Short: "Show your recovery phrase", Args: args(cobra.NoArgs),
-		RunE: func(c *cobra.Command, _ []string) error {
-			out, err := callRoute(t, c.Context(), api.WordsR, api.Nothing{})
-			if err != nil {
-				return err
-			}
-			return t.printResult(out, func() { fmt.Fprintln(t.out, out.Words) })
-		},
-	}, forgetPhraseCmd(t), sparePhraseCmd(t))
+	c.AddCommand(queryCmd(t, api.WordsR, printPhrase, &cobra.Command{
+		Use: "show", Short: "Show your recovery phrase",
+	}, nil), forgetPhraseCmd(t), sparePhraseCmd(t))
 	return c
 }
+
+func printPhrase(t *terminal, out api.WordsA) { fmt.Fprintln(t.out, out.Words) }
 
 func sparePhraseCmd(t *terminal) *cobra.Command {
 	var paper, words string

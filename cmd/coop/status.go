@@ -21,11 +21,7 @@ func statusCmd(t *terminal) *cobra.Command {
 					return err
 				}
 			}
-			s, err := callRoute(t, c.Context(), api.StatusR, q)
-			if err != nil {
-				return err
-			}
-			return t.printResult(s, func() { printStatus(t, s) })
+			return callAndPrint(t, c.Context(), api.StatusR, q, func(s api.Status) { printStatus(t, s) })
 		},
 	}
 	c.Flags().BoolVar(&q.Full, "full", false, "include technical details, for comparing devices")
