@@ -88,22 +88,3 @@ func replaceAtomically(path string, write func(io.Writer) error) error {
 	_ = files.SyncDir(filepath.Dir(path)) // unsupported on some drives, which may then keep the old version
 	return err
 }
-
-// readPriceList reads a price list from a file, or from standard input if name is "-". It stops one byte past the size
-// limit, so that the node rejects an oversized file instead of importing part of it.
-func (t *terminal) readPriceList(name string) ([]byte, error) {
-	in := t.in
-	if name != "-" {
-		f, err := os.Open(name)
-		if err != nil {
-			return nil, usage("%v", err)
-		}
-		defer f.Close()
-		in = f
-	}
-	b, err := io.ReadAll(io.LimitReader(in, listing.MaxFileLen+1))
-	if err != nil {
-		return nil, usage("%v", err)
-	}
-	return b, nil
-}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"coop/crdt/listing"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -48,7 +49,7 @@ func (b *batchFlags) read(t *terminal, file *wish.BatchFile) (err error) {
 	if b.path == "" {
 		return nil
 	}
-	if file.Table, err = t.readPriceList(b.path); err == nil && len(file.Table) == 0 {
+	if file.Table, err = t.readInput(b.path, listing.MaxFileLen); err == nil && len(file.Table) == 0 {
 		return usage("%s is empty", b.path)
 	}
 	return err

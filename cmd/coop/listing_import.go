@@ -68,7 +68,7 @@ already copied are skipped.`,
 			}
 			err := f.parseColumns()
 			if err == nil {
-				f.File, err = t.readPriceList(a[0])
+				f.File, err = t.readInput(a[0], listing.MaxFileLen)
 			}
 			if err != nil {
 				return err
