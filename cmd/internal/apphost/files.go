@@ -59,9 +59,9 @@ func CheckFiles(dir string) error {
 	return nil
 }
 
-// serveFiles serves the files directly in dir. It opens the folder for each request, so that the folder can be
+// Files serves the files directly in dir. It opens the folder for each request, so that the folder can be
 // replaced by a new version.
-func serveFiles(dir string) http.Handler {
+func Files(dir string) http.Handler {
 	mux := http.NewServeMux()
 	serve := func(w http.ResponseWriter, r *http.Request) {
 		name := cmp.Or(r.PathValue("name"), "index.html")

@@ -68,7 +68,7 @@ func (s *Server) Close() error { return errors.Join(s.app.Close(), s.setup.Close
 
 // Serve serves the files in dir and the set-up page until ctx ends or a socket fails. It then closes the sockets.
 func (s *Server) Serve(ctx context.Context, dir string, c *Certificates, setupPage http.Handler) error {
-	app, setup := newHTTPServer(serveFiles(dir)), newHTTPServer(setupPage)
+	app, setup := newHTTPServer(Files(dir)), newHTTPServer(setupPage)
 	app.TLSConfig = &tls.Config{
 		GetCertificate: func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return c.at(time.Now()), nil },
 	}
