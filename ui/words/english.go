@@ -39,7 +39,11 @@ var English = &Language{Tag: "en", Name: "English", Says: mergeTables(
 
 // mergeTables returns a new table with the entries of all tables. For a repeated code, the last entry wins.
 func mergeTables(tables ...Table) Table {
-	all := Table{}
+	size := 0
+	for _, t := range tables {
+		size += len(t)
+	}
+	all := make(Table, size) // growing it would slow every start
 	for _, t := range tables {
 		maps.Copy(all, t)
 	}

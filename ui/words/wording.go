@@ -21,10 +21,11 @@ var subjects = mergeWordings(
 )
 
 func mergeWordings(wordings ...wording) wording {
-	all := wording{Table{}, map[string]string{}}
+	var tables []Table
+	hints := map[string]string{}
 	for _, w := range wordings {
-		maps.Copy(all.messages, w.messages)
-		maps.Copy(all.pageHints, w.pageHints)
+		tables = append(tables, w.messages)
+		maps.Copy(hints, w.pageHints)
 	}
-	return all
+	return wording{mergeTables(tables...), hints}
 }
