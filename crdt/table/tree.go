@@ -140,7 +140,7 @@ const up, down = 1, -1
 //
 //go:noinline
 func (t *tree) walk(from any, way int, visit func(item) bool) {
-	at, goOn := 0, true
+	at, more := 0, true
 	if from != nil {
 		var found bool
 		if at, found = t.search(from); way == down && !found {
@@ -150,15 +150,15 @@ func (t *tree) walk(from any, way int, visit func(item) bool) {
 	before := func(a, b item) bool {
 		return way == up && changes(t).Less(a, b) || way == down && changes(t).Less(b, a)
 	}
-	left := func() bool { return goOn && at >= 0 && at < t.cached.len() }
+	left := func() bool { return more && at >= 0 && at < t.cached.len() }
 	merge := func(i item) bool {
 		for ; left() && !before(i, t.cached.item(at)); at += way {
 			if k := t.cached.item(at); before(k, i) {
-				goOn = visit(k)
+				more = visit(k)
 			}
 		}
-		goOn = goOn && (i.row == nil || visit(i))
-		return goOn
+		more = more && (i.row == nil || visit(i))
+		return more
 	}
 	switch {
 	case from == nil:
@@ -169,6 +169,6 @@ func (t *tree) walk(from any, way int, visit func(item) bool) {
 		changes(t).Descend(item{key: from}, merge)
 	}
 	for ; left(); at += way {
-		goOn = visit(t.cached.item(at))
+		more = visit(t.cached.item(at))
 	}
 }
