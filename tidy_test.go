@@ -4,8 +4,10 @@ package coop_test
 
 import (
 	"go/ast"
+	"go/constant"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -13,17 +15,19 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 	"unicode/utf8"
 )
 
 // layers lists the packages of this module that each package may import. An
-// entry that ends in a slash allows everything below it.
+// entry that ends in a slash allows everything below it. All may import crdt/lazy.
 var layers = map[string][]string{
 	"crdt/record":     {},
 	"crdt/reason":     {"crdt/record"},
 	"crdt/table":      {"crdt/record"},
 	"crdt/column":     {},
+	"crdt/lazy":       {},
 	"crdt/history":    {"crdt/column", "crdt/reason", "crdt/record"},
 	"crdt/minutes":    {"crdt/column", "crdt/history", "crdt/reason", "crdt/record"},
 	"crdt/document":   {"crdt/history", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
@@ -213,8 +217,15 @@ type file struct {
 
 func parseAll(t *testing.T) []file {
 	t.Helper()
-	var files []file
-	err := filepath.WalkDir(".", func(path string, d fs.DirEntry, err error) error {
+	files, err := parseOnce()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return files
+}
+
+var parseOnce = sync.OnceValues(func() (files []file, err error) {
+	err = filepath.WalkDir(".", func(path string, d fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}
@@ -232,11 +243,8 @@ func parseAll(t *testing.T) []file {
 		files = append(files, file{path, filepath.ToSlash(filepath.Dir(path)), strings.HasSuffix(name, "_test.go"), parsed})
 		return nil
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return files
-}
+	return files, err
+})
 
 func imports(f file) []string {
 	var paths []string
@@ -262,7 +270,7 @@ func TestArrows(t *testing.T) {
 		}
 		for _, path := range imports(f) {
 			own, ours := strings.CutPrefix(path, "coop/")
-			if ours && !f.test && !names(allowed, own) {
+			if ours && !f.test && own != "crdt/lazy" && !names(allowed, own) {
 				t.Errorf("%s imports %s, which layers does not allow", f.path, path)
 			}
 		}
@@ -311,9 +319,37 @@ func TestPurity(t *testing.T) {
 }
 
 // excepted reports whether a pure file may have an impure import. Automerge and tables manage
-// memory that the garbage collector cannot see, and readers of a table share decoded rows.
+// memory that the garbage collector cannot see, and readers share decoded rows and lazy values.
 func excepted(f file, path string) bool {
-	return slices.Contains(map[string][]string{"crdt/document/automerge.go": {"runtime"}, "crdt/table/cache.go": {"runtime", "sync/atomic"}}[filepath.ToSlash(f.path)], path)
+	return slices.Contains(map[string][]string{
+		"crdt/document/automerge.go": {"runtime"},
+		"crdt/lazy/lazy.go":          {"sync"},
+		"crdt/table/cache.go":        {"runtime", "sync/atomic"},
+	}[filepath.ToSlash(f.path)], path)
+}
+
+// TestLazyPatternsCompile finds a wrong pattern that the program would otherwise notice only on its first use.
+func TestLazyPatternsCompile(t *testing.T) {
+	found := 0
+	for _, f := range parseAll(t) {
+		for n := range ast.Preorder(f.ast) {
+			call, ok := n.(*ast.CallExpr)
+			if !ok || types.ExprString(call.Fun) != "lazy.Regexp" {
+				continue
+			}
+			found++
+			pattern, err := types.Eval(token.NewFileSet(), nil, token.NoPos, types.ExprString(call.Args[0]))
+			if err == nil {
+				_, err = regexp.Compile(constant.StringVal(pattern.Value))
+			}
+			if err != nil {
+				t.Errorf("%s: %v", f.path, err)
+			}
+		}
+	}
+	if found == 0 {
+		t.Error("found no pattern")
+	}
 }
 
 func TestNoPackageState(t *testing.T) {

@@ -15,12 +15,12 @@ package amount
 
 import (
 	"errors"
-	"regexp"
 	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 )
 
@@ -91,11 +91,11 @@ func read(text string, by Marks) (number string, shows Marks, err error) {
 	if len(s) > maxLen {
 		return "", Unknown, reason.New("amount/too-long", utf8.RuneCountInString(s))
 	}
-	if strings.HasPrefix(s, "-") || strings.HasSuffix(s, "-") && !dashForm.MatchString(s) {
+	if strings.HasPrefix(s, "-") || strings.HasSuffix(s, "-") && !dashForm().MatchString(s) {
 		return "", Unknown, reason.New("amount/below-zero", text)
 	}
 	s = strings.TrimPrefix(s, "+")
-	if exponentForm.MatchString(s) {
+	if exponentForm().MatchString(s) {
 		return "", Unknown, reason.New("amount/shortened", text)
 	}
 	whole, decimals, shows, ok := splitNumber(s, by)
@@ -129,14 +129,14 @@ func read(text string, by Marks) (number string, shows Marks, err error) {
 }
 
 var (
-	dashForm     = regexp.MustCompile(`^[0-9][0-9.,' ]*[.,]--?$`) // 4,-
-	exponentForm = regexp.MustCompile(`^[0-9.,]+[eE][-+]?[0-9]+$`)
-	groupForm    = regexp.MustCompile(`^[0-9]{1,3}(?:([ '])[0-9]{3})(?:[ '][0-9]{3})*([.,][0-9]+)?$`)
+	dashForm     = lazy.Regexp(`^[0-9][0-9.,' ]*[.,]--?$`) // 4,-
+	exponentForm = lazy.Regexp(`^[0-9.,]+[eE][-+]?[0-9]+$`)
+	groupForm    = lazy.Regexp(`^[0-9]{1,3}(?:([ '])[0-9]{3})(?:[ '][0-9]{3})*([.,][0-9]+)?$`)
 	// thousandForm matches the ambiguous case: a thousands separator or three decimals.
-	thousandForm = regexp.MustCompile(`^[1-9][0-9]{0,2}[.,][0-9]{3}$`)
+	thousandForm = lazy.Regexp(`^[1-9][0-9]{0,2}[.,][0-9]{3}$`)
 	// The second alternative is Indian grouping, as in 12,34,567.
-	commaGroups = regexp.MustCompile(`^[0-9]{1,3}(,[0-9]{3})+$|^[0-9]{1,2}(,[0-9]{2})+,[0-9]{3}$`)
-	pointGroups = regexp.MustCompile(`^[0-9]{1,3}(\.[0-9]{3})+$`)
+	commaGroups = lazy.Regexp(`^[0-9]{1,3}(,[0-9]{3})+$|^[0-9]{1,2}(,[0-9]{2})+,[0-9]{3}$`)
+	pointGroups = lazy.Regexp(`^[0-9]{1,3}(\.[0-9]{3})+$`)
 )
 
 // normalizePunctuation maps all kinds of spaces, apostrophes and dashes to their ASCII forms.
@@ -157,13 +157,13 @@ func normalizePunctuation(s string) string {
 // splitNumber splits s into its whole and decimal digits. If the separator is ambiguous, shows is
 // Unknown and s is split as if it were a decimal separator.
 func splitNumber(s string, by Marks) (whole, decimals string, shows Marks, ok bool) {
-	if dashForm.MatchString(s) { // a dash stands for zero decimals
+	if dashForm().MatchString(s) { // a dash stands for zero decimals
 		mark := strings.TrimRight(s, "-")
 		sign := mark[len(mark)-1]
 		whole, decimals, shows, ok = splitNumber(mark[:len(mark)-1]+string(sign)+"00", by)
 		return whole, "", shows, ok && decimals == "00"
 	}
-	if m := groupForm.FindStringSubmatch(s); m != nil {
+	if m := groupForm().FindStringSubmatch(s); m != nil {
 		if strings.Contains(s, " ") && strings.Contains(s, "'") {
 			return "", "", Unknown, false
 		}
@@ -179,9 +179,9 @@ func splitNumber(s string, by Marks) (whole, decimals string, shows Marks, ok bo
 		return "", "", Unknown, false
 	case point < 0 && comma < 0:
 		return s, "", Unknown, true
-	case commaGroups.MatchString(s) && strings.Count(s, ",") > 1:
+	case commaGroups().MatchString(s) && strings.Count(s, ",") > 1:
 		return strings.ReplaceAll(s, ",", ""), "", Point, true
-	case pointGroups.MatchString(s) && strings.Count(s, ".") > 1:
+	case pointGroups().MatchString(s) && strings.Count(s, ".") > 1:
 		return strings.ReplaceAll(s, ".", ""), "", Comma, true
 	}
 	at := max(point, comma)
@@ -191,11 +191,11 @@ func splitNumber(s string, by Marks) (whole, decimals string, shows Marks, ok bo
 	case decimals == "":
 		return "", "", Unknown, false
 	case isDigits(whole) || whole == "":
-		if thousandForm.MatchString(s) {
+		if thousandForm().MatchString(s) {
 			shows = Unknown
 		}
 		return whole, decimals, shows, true
-	case shows == Point && commaGroups.MatchString(whole), shows == Comma && pointGroups.MatchString(whole):
+	case shows == Point && commaGroups().MatchString(whole), shows == Comma && pointGroups().MatchString(whole):
 		return strings.NewReplacer(".", "", ",", "").Replace(whole), decimals, shows, true
 	}
 	return "", "", Unknown, false
@@ -211,7 +211,7 @@ func within(s string, first, last rune) bool {
 // Plain returns an unambiguous spelling of a number from [Read]. Where three decimals could be
 // mistaken for thousands, it removes or appends a zero.
 func Plain(number string) string {
-	if !thousandForm.MatchString(number) {
+	if !thousandForm().MatchString(number) {
 		return number
 	}
 	if less, ok := strings.CutSuffix(number, "0"); ok {

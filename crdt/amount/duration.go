@@ -1,11 +1,11 @@
 package amount
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 )
 
@@ -16,10 +16,10 @@ var minuteWords = []string{"min", "mins", "minute", "minutes", "minuten", "minut
 func isMinute(word string) bool { return slices.Contains(minuteWords, strings.ToLower(word)) }
 
 var (
-	minutesForm = regexp.MustCompile(`^([0-9]{1,6}) ?(\p{L}+)\.?$`)
-	colonForm   = regexp.MustCompile(`^([0-9]{1,4}):([0-5][0-9])(?: ?(\p{L}+)\.?)?$`)
+	minutesForm = lazy.Regexp(`^([0-9]{1,6}) ?(\p{L}+)\.?$`)
+	colonForm   = lazy.Regexp(`^([0-9]{1,4}):([0-5][0-9])(?: ?(\p{L}+)\.?)?$`)
 	// hours, hour word, optional conjunction, minutes, optional minute word
-	hoursMinutesForm = regexp.MustCompile(
+	hoursMinutesForm = lazy.Regexp(
 		`^([0-9]{1,4}) ?(\p{L}+)\.?,? ?(?:(?:and|und|y) )?([0-5]?[0-9])(?: ?(\p{L}+)\.?)?$`)
 )
 
@@ -39,13 +39,13 @@ func readDuration(text string) (d duration, ok bool) {
 		m, _ := strconv.Atoi(minutes)
 		return 60*h + m
 	}
-	if m := minutesForm.FindStringSubmatch(s); m != nil {
+	if m := minutesForm().FindStringSubmatch(s); m != nil {
 		return duration{minutes: total("0", m[1])}, isMinute(m[2])
 	}
-	if m := colonForm.FindStringSubmatch(s); m != nil {
+	if m := colonForm().FindStringSubmatch(s); m != nil {
 		return duration{minutes: total(m[1], m[2]), hasHours: true, bare: m[3] == ""}, m[3] == "" || IsHour(m[3])
 	}
-	if m := hoursMinutesForm.FindStringSubmatch(s); m != nil {
+	if m := hoursMinutesForm().FindStringSubmatch(s); m != nil {
 		clear := isMinute(m[4]) || m[4] == "m" || m[4] == "" && len(m[3]) == 2
 		return duration{minutes: total(m[1], m[3]), hasHours: true}, clear && IsHour(m[2])
 	}

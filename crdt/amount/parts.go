@@ -2,11 +2,11 @@ package amount
 
 import (
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
 	"unicode"
 
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 )
 
@@ -25,16 +25,16 @@ func (p Parts) Decimal() bool { return !p.Clock && !p.Part }
 
 var (
 	// [unit] amount [- [unit] amount] rest
-	partsForm = regexp.MustCompile(`^(?:(\p{Sc}|[A-Z]{0,2}\p{Sc}|\p{L}{1,8}\.?) ?)?` + `([-+−–(]? ?[.,]?[0-9].*)$`)
-	number    = regexp.MustCompile(`^[-+−–(]? ?(?:[0-9]{1,3}(?:[ '’‘´` + "`" +
+	partsForm = lazy.Regexp(`^(?:(\p{Sc}|[A-Z]{0,2}\p{Sc}|\p{L}{1,8}\.?) ?)?` + `([-+−–(]? ?[.,]?[0-9].*)$`)
+	number    = lazy.Regexp(`^[-+−–(]? ?(?:[0-9]{1,3}(?:[ '’‘´` + "`" +
 		`][0-9]{3})+\b(?:[.,][0-9]+)*|[.,]?[0-9]+(?:[.,][0-9]+)*(?:[eE][-+]?[0-9]+\b)?)` +
 		`(?:[.,][-–—−]{1,2}|-$|[.,]$|[.,] )?\)?`)
-	toForm   = regexp.MustCompile(`^ ?[-–—−] ?(\p{Sc} ?)?([.,]?[0-9].*)$`)
-	signForm = regexp.MustCompile(`^ ?((?:[A-Z]{0,2}\p{Sc}))(?:([0-9]{2})\b)?`)
-	wordForm = regexp.MustCompile(`^ ?(\p{L}[\p{L}\p{M}0-9-]*)`)
+	toForm   = lazy.Regexp(`^ ?[-–—−] ?(\p{Sc} ?)?([.,]?[0-9].*)$`)
+	signForm = lazy.Regexp(`^ ?((?:[A-Z]{0,2}\p{Sc}))(?:([0-9]{2})\b)?`)
+	wordForm = lazy.Regexp(`^ ?(\p{L}[\p{L}\p{M}0-9-]*)`)
 
-	fractionForm = regexp.MustCompile(`^(?:([0-9]{1,4}) )?([0-9]{1,2})/([0-9]{1,2})\b(.*)$`)
-	clockForm    = regexp.MustCompile(`^([0-9]{1,4})(?::| ?h ?)([0-5][0-9])(?: ?min\.?)?\b(.*)$`)
+	fractionForm = lazy.Regexp(`^(?:([0-9]{1,4}) )?([0-9]{1,2})/([0-9]{1,2})\b(.*)$`)
+	clockForm    = lazy.Regexp(`^([0-9]{1,4})(?::| ?h ?)([0-5][0-9])(?: ?min\.?)?\b(.*)$`)
 )
 
 // expandFractions spells out single-character fractions such as ½.
@@ -66,33 +66,33 @@ func takeCanonical(text string) (p Parts, ok bool) {
 func take(text string, known func(string) bool) (p Parts, ok bool, err error) {
 	text = strings.Join(strings.FieldsFunc(text, unicode.IsSpace), " ")
 	begins := strings.TrimSpace(expandFractions.Replace(text))
-	m := partsForm.FindStringSubmatch(begins)
+	m := partsForm().FindStringSubmatch(begins)
 	if m == nil || m[1] != "" && !IsSign(m[1]) && !known(m[1]) {
 		return p, false, nil
 	}
 	p.Unit = m[1]
 	rest := m[2]
-	if f := fractionForm.FindStringSubmatch(rest); f != nil {
+	if f := fractionForm().FindStringSubmatch(rest); f != nil {
 		return takeFraction(p, f, known)
 	}
-	if c := clockForm.FindStringSubmatch(rest); c != nil {
+	if c := clockForm().FindStringSubmatch(rest); c != nil {
 		return takeClock(p, c)
 	}
-	from := number.FindString(rest)
+	from := number().FindString(rest)
 	p.From, rest = strings.TrimSpace(from), rest[len(from):]
-	if s := signForm.FindStringSubmatch(rest); s != nil && p.Unit == "" {
+	if s := signForm().FindStringSubmatch(rest); s != nil && p.Unit == "" {
 		p.Unit = s[1]
 		if rest = rest[len(s[0]):]; s[2] != "" { // 4€50
 			p.From += "," + s[2]
 		}
 	}
-	if t := toForm.FindStringSubmatch(rest); t != nil {
-		p.To = strings.TrimSpace(number.FindString(t[2]))
-		rest = t[2][len(number.FindString(t[2])):]
+	if t := toForm().FindStringSubmatch(rest); t != nil {
+		p.To = strings.TrimSpace(number().FindString(t[2]))
+		rest = t[2][len(number().FindString(t[2])):]
 		if p.Unit == "" {
 			p.Unit = strings.TrimSpace(t[1])
 		}
-		if s := signForm.FindStringSubmatch(rest); s != nil {
+		if s := signForm().FindStringSubmatch(rest); s != nil {
 			p.Unit, rest = s[1], rest[len(s[0]):]
 		}
 	}
@@ -103,7 +103,7 @@ func take(text string, known func(string) bool) (p Parts, ok bool, err error) {
 // cutUnit takes the unit from the start of rest, unless unit is already set. It returns the unit
 // and the remaining text.
 func cutUnit(unit, rest string) (string, string) {
-	if w := wordForm.FindStringSubmatch(rest); w != nil && unit == "" && !isPer(w[1]) {
+	if w := wordForm().FindStringSubmatch(rest); w != nil && unit == "" && !isPer(w[1]) {
 		unit, rest = w[1], rest[len(w[0]):]
 	}
 	return unit, strings.TrimSpace(rest)

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"path"
-	"regexp"
 	"strconv"
 	"strings"
 
 	"coop/crdt/blob"
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
@@ -67,20 +67,20 @@ func ParseFile(reference string) (File, error) {
 }
 
 var (
-	unsafeCharacter = regexp.MustCompile(`[<>:"|?*]`)
-	knownExtension  = regexp.MustCompile(`(?i)\.(pdf|xml|jpe?g|png|gif|webp)$`)
-	windowsDevice   = regexp.MustCompile(`(?i)^(con|conin\$|conout\$|prn|aux|nul|(com|lpt)[0-9¹²³]) *(\.|$)`)
+	unsafeCharacter = lazy.Regexp(`[<>:"|?*]`)
+	knownExtension  = lazy.Regexp(`(?i)\.(pdf|xml|jpe?g|png|gif|webp)$`)
+	windowsDevice   = lazy.Regexp(`(?i)^(con|conin\$|conout\$|prn|aux|nul|(com|lpt)[0-9¹²³]) *(\.|$)`)
 )
 
 // FileName turns the name that a user chose into one that is safe to save on any system. It has no directory and no
 // invisible characters, and its extension is fileType.
 func FileName(chosen, fileType string) string {
 	stem := chosen[strings.LastIndexAny(chosen, `/\`)+1:]
-	stem = unsafeCharacter.ReplaceAllString(knownExtension.ReplaceAllString(stem, ""), "_")
+	stem = unsafeCharacter().ReplaceAllString(knownExtension().ReplaceAllString(stem, ""), "_")
 	for before := ""; stem != before; { // each step can uncover work for another
 		before = stem
 		stem = strings.Trim(text.Line(strings.ToValidUTF8(stem[:min(len(stem), maxStemBytes)], "")), ". -")
-		if windowsDevice.MatchString(stem) {
+		if windowsDevice().MatchString(stem) {
 			stem = "_" + stem
 		}
 	}

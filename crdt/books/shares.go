@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"iter"
 	"math"
-	"regexp"
 	"strings"
 
+	"coop/crdt/lazy"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/reason"
@@ -22,7 +22,7 @@ type ShareCode string
 // Compare orders codes.
 func (c ShareCode) Compare(o ShareCode) int { return strings.Compare(string(c), string(o)) }
 
-var shareCodePattern = regexp.MustCompile(`^[a-z][a-z0-9-]{0,11}$`)
+var shareCodePattern = lazy.Regexp(`^[a-z][a-z0-9-]{0,11}$`)
 
 // ShareClass is a kind of member share. Shares are issued and redeemed at one price, and carry no votes.
 type ShareClass struct {
@@ -116,7 +116,7 @@ type TransferBody struct {
 
 // Check validates b without any state.
 func (b CapitalBody) Check() error {
-	if !shareCodePattern.MatchString(string(b.Code)) {
+	if !shareCodePattern().MatchString(string(b.Code)) {
 		return reason.New("share/code", string(b.Code))
 	}
 	return checkRange(b.Price, 1, ledger.MaxAmount)

@@ -7,10 +7,10 @@ package category
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
+	"coop/crdt/lazy"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -37,7 +37,7 @@ type Code string
 func (c Code) Compare(o Code) int { return strings.Compare(string(c), string(o)) }
 
 // Valid reports whether c has the form of a code.
-func (c Code) Valid() bool { return len(c) <= MaxCodeLen && codePattern.MatchString(string(c)) }
+func (c Code) Valid() bool { return len(c) <= MaxCodeLen && codePattern().MatchString(string(c)) }
 
 // Kind says where a category appears in the reports.
 type Kind string
@@ -53,8 +53,8 @@ const (
 
 var (
 	kinds         = []Kind{Income, Spending, Asset, Liability, Equity}
-	codePattern   = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
-	numberPattern = regexp.MustCompile(`^([A-Za-z0-9][A-Za-z0-9./-]*)?$`)
+	codePattern   = lazy.Regexp(`^[a-z][a-z0-9-]*$`)
+	numberPattern = lazy.Regexp(`^([A-Za-z0-9][A-Za-z0-9./-]*)?$`)
 )
 
 // Category is one line of the chart.
@@ -161,7 +161,7 @@ func (c Category) check() error {
 		return reason.New("category/name", MaxNameLen)
 	case !c.Code.Valid():
 		return reason.New("category/code", MaxCodeLen)
-	case len(c.Number) > MaxNumberLen || !numberPattern.MatchString(c.Number):
+	case len(c.Number) > MaxNumberLen || !numberPattern().MatchString(c.Number):
 		return reason.New("category/number", MaxNumberLen)
 	}
 	return text.CheckName(c.Name)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 	"coop/crdt/text"
 )
@@ -89,7 +90,7 @@ var columnNames = [][]string{
 }
 
 // fieldOf maps a heading, normalized by [plainName], to its field.
-var fieldOf = func() map[string]string {
+var fieldOf = lazy.Value(func() map[string]string {
 	of := map[string]string{}
 	for _, names := range columnNames {
 		for _, name := range names {
@@ -97,10 +98,10 @@ var fieldOf = func() map[string]string {
 		}
 	}
 	return of
-}()
+})
 
 // ranks maps a heading, normalized by [plainName], to its position among its field's headings.
-var ranks = func() map[string]int {
+var ranks = lazy.Value(func() map[string]int {
 	of := map[string]int{}
 	for _, names := range columnNames {
 		for i, name := range names {
@@ -108,7 +109,7 @@ var ranks = func() map[string]int {
 		}
 	}
 	return of
-}()
+})
 
 // joinHeaderRows merges a two-row header. A cell of the upper row may span several columns, such as
 // "Preis" above "netto" and "brutto".
@@ -290,9 +291,9 @@ const (
 
 func priceClass(c column) int {
 	switch {
-	case c.rank >= ranks["amount"]:
+	case c.rank >= ranks()["amount"]:
 		return saysAmount
-	case c.rank >= ranks["cost"]:
+	case c.rank >= ranks()["cost"]:
 		return saysCost
 	}
 	return saysPrice

@@ -7,7 +7,6 @@ import (
 	"io"
 	"iter"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -17,6 +16,7 @@ import (
 	"golang.org/x/text/width"
 
 	"coop/crdt/amount"
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 )
 
@@ -360,9 +360,9 @@ func (t *Table) detectMarks(lines []line, o TableOptions) (ok bool) {
 
 var (
 	// formulaError matches the value of a failed spreadsheet formula, in any language.
-	formulaError = regexp.MustCompile(`^(#[\p{Lu}/0]+[!?]|#N/?[AVD]|Err:[0-9]+)$`)
+	formulaError = lazy.Regexp(`^(#[\p{Lu}/0]+[!?]|#N/?[AVD]|Err:[0-9]+)$`)
 	// tooNarrow matches what a spreadsheet shows for a number that does not fit its column.
-	tooNarrow = regexp.MustCompile(`^#{2,}$`)
+	tooNarrow = lazy.Regexp(`^#{2,}$`)
 )
 
 // addRow parses l and appends it to t.Rows, or its errors to t.Bad.
@@ -374,9 +374,9 @@ func (t *Table) addRow(l line, cols columns, o TableOptions) {
 	for _, field := range slices.Sorted(maps.Keys(l.cells)) {
 		switch cell := clean(l.cells[field]); {
 		case !strings.ContainsAny(cell, "#:") || cols.has("kind"):
-		case formulaError.MatchString(cell):
+		case formulaError().MatchString(cell):
 			bad = []fieldError{{field, reason.New("import/formula", cell)}}
-		case tooNarrow.MatchString(cell):
+		case tooNarrow().MatchString(cell):
 			bad = []fieldError{{field, reason.New("import/hidden-number", cell)}}
 		}
 	}
@@ -551,18 +551,18 @@ func statusOf(cell string) Status {
 // semicolons, tabs and line breaks: a spreadsheet that assumes another separator misreads the
 // quoting and may start a cell there.
 var (
-	formula = regexp.MustCompile(`(^|[;\t\r\n])([ "]*)('*[=+\-@＝＋－＠])`)
-	guarded = regexp.MustCompile(`(^|[;\t\r\n])([ "]*)'('*[=+\-@＝＋－＠])`)
+	formula = lazy.Regexp(`(^|[;\t\r\n])([ "]*)('*[=+\-@＝＋－＠])`)
+	guarded = lazy.Regexp(`(^|[;\t\r\n])([ "]*)'('*[=+\-@＝＋－＠])`)
 )
 
 // Guard escapes user text so that a spreadsheet does not evaluate it as a formula.
-func Guard(cell string) string { return formula.ReplaceAllString(cell, "$1$2'$3") }
+func Guard(cell string) string { return formula().ReplaceAllString(cell, "$1$2'$3") }
 
 func unguard(cell string) string {
 	if !strings.Contains(cell, "'") {
 		return cell // the regular expression would copy it
 	}
-	return guarded.ReplaceAllString(cell, "$1$2$3")
+	return guarded().ReplaceAllString(cell, "$1$2$3")
 }
 
 // WriteCSV writes listings as UTF-8 CSV without a byte order mark, IDs or owners. Cells are escaped

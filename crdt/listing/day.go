@@ -2,11 +2,11 @@ package listing
 
 import (
 	"cmp"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 )
 
@@ -16,7 +16,7 @@ var dayLayouts = []string{time.DateOnly, "2006/1/2", "2.1.2006", "2.1.06", "2. 1
 	"20060102", "2 Jan 2006", "2 January 2006", "2-Jan-2006", "2-Jan-06", "Jan 2, 2006", "January 2, 2006"}
 
 // slashedDay matches a date in which either the day or the month may come first.
-var slashedDay = regexp.MustCompile(`^([0-9]{1,2})[/-]([0-9]{1,2})[/-]([0-9]{4}|[0-9]{2})$`)
+var slashedDay = lazy.Regexp(`^([0-9]{1,2})[/-]([0-9]{1,2})[/-]([0-9]{4}|[0-9]{2})$`)
 
 // ParseDay parses a date and returns the start of that day in the location at. It accepts a date
 // such as 31/01/2099 only if it can be read in one way.
@@ -41,7 +41,7 @@ func startOfDay(y int, m time.Month, d int, at *time.Location) time.Time {
 }
 
 func (o TableOptions) parseDay(typed string) (time.Time, bool) {
-	if m := slashedDay.FindStringSubmatch(typed); m != nil {
+	if m := slashedDay().FindStringSubmatch(typed); m != nil {
 		o.noteDateOrder(typed)
 		first, second := twoNumbers(m)
 		switch {
@@ -62,7 +62,7 @@ func (o TableOptions) parseDay(typed string) (time.Time, bool) {
 
 // noteDateOrder records whether a date shows that the day or the month comes first.
 func (o *TableOptions) noteDateOrder(cell string) {
-	if m := slashedDay.FindStringSubmatch(cell); m != nil {
+	if m := slashedDay().FindStringSubmatch(cell); m != nil {
 		first, second := twoNumbers(m)
 		o.dayFirst, o.monthFirst = o.dayFirst || first > 12, o.monthFirst || second > 12
 	}
@@ -76,7 +76,7 @@ func twoNumbers(m []string) (first, second int) {
 }
 
 // midnight matches the time that spreadsheets append to a date.
-var midnight = regexp.MustCompile(`[ T](0?0:00(:00)?|12:00(:00)? AM)$`)
+var midnight = lazy.Regexp(`[ T](0?0:00(:00)?|12:00(:00)? AM)$`)
 
 // parseTime parses a time or a date to Unix milliseconds. A date means the end of that day, and ""
 // means 0.
@@ -84,7 +84,7 @@ func (o TableOptions) parseTime(s string) (int64, error) {
 	if s == "" {
 		return 0, nil
 	}
-	if day, ok := o.parseDay(midnight.ReplaceAllString(s, "")); ok {
+	if day, ok := o.parseDay(midnight().ReplaceAllString(s, "")); ok {
 		return EndOfDay(day).UnixMilli(), nil
 	}
 	for _, layout := range []string{time.RFC3339, time.DateTime, "2006-01-02 15:04"} {

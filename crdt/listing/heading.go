@@ -1,11 +1,11 @@
 package listing
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"coop/crdt/amount"
+	"coop/crdt/lazy"
 )
 
 // column describes one column of an imported file.
@@ -23,10 +23,10 @@ type column struct {
 }
 
 var (
-	bracketForm = regexp.MustCompile(`^(.*?) ?[(\[](.*)$`)
+	bracketForm = lazy.Regexp(`^(.*?) ?[(\[](.*)$`)
 	// headingWord matches the words and signs of a heading, and keeps "0,5" and "7%" whole.
-	headingWord = regexp.MustCompile(`\d+(?:[.,]\d+)*%?|[\pL\pM]+|\p{Sc}|/`)
-	yearOrDate  = regexp.MustCompile(`^(20\d\d|\d+\.\d+\.\d+)$`)
+	headingWord = lazy.Regexp(`\d+(?:[.,]\d+)*%?|[\pL\pM]+|\p{Sc}|/`)
+	yearOrDate  = lazy.Regexp(`^(20\d\d|\d+\.\d+\.\d+)$`)
 )
 
 // Words that qualify a price heading.
@@ -44,13 +44,13 @@ var (
 // compoundHeadings are price headings that include their quantity.
 var compoundHeadings = map[string]string{"kilopreis": "kg", "kg preis": "kg", "literpreis": "l", "kiloprijs": "kg"}
 
-var dottedTaxWord = regexp.MustCompile(`\b(v\.a\.t|[ti]\.v\.a|b\.t\.w|t\.t\.c|h\.t|mw[-. ]+st)\b`)
+var dottedTaxWord = lazy.Regexp(`\b(v\.a\.t|[ti]\.v\.a|b\.t\.w|t\.t\.c|h\.t|mw[-. ]+st)\b`)
 
 // JoinTaxWords removes the dots within abbreviations such as "h.t." in a lowercase heading. Their letters would
 // otherwise be read as hours or tonnes.
 func JoinTaxWords(heading string) string {
-	return dottedTaxWord.ReplaceAllStringFunc(heading, func(word string) string {
-		return strings.Join(headingWord.FindAllString(word, -1), "")
+	return dottedTaxWord().ReplaceAllStringFunc(heading, func(word string) string {
+		return strings.Join(headingWord().FindAllString(word, -1), "")
 	})
 }
 
@@ -62,24 +62,24 @@ func parseHeaderCell(cell string) (field string, c column) {
 		return "", c
 	}
 	name, bracket := JoinTaxWords(c.name), ""
-	if m := bracketForm.FindStringSubmatch(name); m != nil && fieldOf[plainName(name)] == "" {
+	if m := bracketForm().FindStringSubmatch(name); m != nil && fieldOf()[plainName(name)] == "" {
 		name, bracket = m[1], m[2]
 	}
 	plain := plainName(name)
 	if per, ok := compoundHeadings[plain]; ok {
 		c.per, plain = per, "price"
 	}
-	if field, c.rank = fieldOf[plain], ranks[plain]; field != "" {
+	if field, c.rank = fieldOf()[plain], ranks()[plain]; field != "" {
 		if field == "price" || field == "measure" {
 			c.qualify(bracket)
 		}
 		return field, c
 	}
 	// Look for the longest known beginning, as in "Preis netto €/kg". There is none in "€/kg".
-	words := headingWord.FindAllString(name, -1)
+	words := headingWord().FindAllString(name, -1)
 	for n := len(words); n >= 0; n-- {
 		begin, col := strings.Join(words[:n], " "), c
-		col.rank, field = ranks[begin], fieldOf[begin]
+		col.rank, field = ranks()[begin], fieldOf()[begin]
 		if field == "" && (n > 0 || !slices.ContainsFunc(words[:min(len(words), 2)], amount.IsMoney)) {
 			continue
 		}
@@ -101,13 +101,13 @@ func parseHeaderCell(cell string) (field string, c column) {
 func (c *column) qualify(rest string) {
 	var per, unknown []string
 	afterPer := false
-	words := headingWord.FindAllString(JoinTaxWords(rest), -1)
+	words := headingWord().FindAllString(JoinTaxWords(rest), -1)
 	for i, word := range words {
 		switch {
 		case slices.Contains(perWords, word):
 			afterPer = true
 		case slices.Contains(fillerWords, word), strings.HasSuffix(word, "%"):
-		case !afterPer && yearOrDate.MatchString(word):
+		case !afterPer && yearOrDate().MatchString(word):
 		case slices.Contains(centWords, word):
 			c.cents = true
 		case amount.IsMoney(word) && !(afterPer && amount.IsHour(word)):

@@ -2,12 +2,12 @@ package listing
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
 	"coop/crdt/amount"
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 )
 
@@ -27,9 +27,9 @@ func isPhysical(word string) bool {
 
 func isMeasure(word string) bool { return isPhysical(word) || slices.Contains(pieceWords, word) }
 
-var bareNumber = regexp.MustCompile(`^[0-9]+([.,][0-9]+)*$`)
+var bareNumber = lazy.Regexp(`^[0-9]+([.,][0-9]+)*$`)
 
-func isBareNumber(cell string) bool { return bareNumber.MatchString(cell) }
+func isBareNumber(cell string) bool { return bareNumber().MatchString(cell) }
 
 // priceOf parses a row's price. The unit comes from the cell, the currency column or the heading,
 // in that order. The quantity priced comes from the cell, or else is per.

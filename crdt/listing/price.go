@@ -2,11 +2,11 @@ package listing
 
 import (
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 
 	"coop/crdt/amount"
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 )
 
@@ -44,7 +44,7 @@ type Price struct {
 }
 
 // perForm matches "/" or a word for "per", and captures the quantity after it.
-var perForm = regexp.MustCompile(`^(?:/ ?|(?i:(?:per|pro|je|par|por|le|la|al|el) ))(.*)$`)
+var perForm = lazy.Regexp(`^(?:/ ?|(?i:(?:per|pro|je|par|por|le|la|al|el) ))(.*)$`)
 
 // Reader holds the options for parsing prices.
 type Reader struct {
@@ -113,11 +113,11 @@ func (r Reader) price(text string, parts amount.Parts) (p Price, err error) {
 			return Price{}, reason.New("price/no-range", parts.From, parts.To)
 		}
 	}
-	if per := perForm.FindStringSubmatch(parts.Rest); per != nil {
+	if per := perForm().FindStringSubmatch(parts.Rest); per != nil {
 		p.Per = strings.TrimSpace(per[1])
 	}
 	switch {
-	case parts.Rest == "/", parts.Rest != "" && p.Per == "" && perForm.MatchString(parts.Rest):
+	case parts.Rest == "/", parts.Rest != "" && p.Per == "" && perForm().MatchString(parts.Rest):
 		return Price{}, reason.New("price/per-nothing", r.exampleUnit())
 	case parts.Rest != "" && p.Per == "":
 		return Price{}, reason.New("price/goes-on", text, r.exampleUnit())

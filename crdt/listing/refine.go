@@ -2,13 +2,13 @@ package listing
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode"
 
 	"coop/crdt/amount"
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 	"coop/crdt/text"
 )
@@ -71,18 +71,18 @@ func (c *columns) dropRowCounter(rows []SourceRow) {
 	}
 }
 
-var looksLikeMoney = regexp.MustCompile(`\p{Sc}|^[0-9]+[.,][0-9]{2}$`)
+var looksLikeMoney = lazy.Regexp(`\p{Sc}|^[0-9]+[.,][0-9]{2}$`)
 
 // checkAmountIsPrice asks which column has the prices if "Amount" holds whole numbers, and a column
 // with an unknown heading holds money.
 func (c *columns) checkAmountIsPrice(rows []SourceRow) {
 	price := c.of["price"]
 	if price.chosen || priceClass(price) != saysAmount || price.money != "" ||
-		slices.ContainsFunc(values(rows, price.at), looksLikeMoney.MatchString) {
+		slices.ContainsFunc(values(rows, price.at), looksLikeMoney().MatchString) {
 		return
 	}
 	for at := range c.header {
-		if c.fieldAt(at) == "" && slices.ContainsFunc(values(rows, at), looksLikeMoney.MatchString) {
+		if c.fieldAt(at) == "" && slices.ContainsFunc(values(rows, at), looksLikeMoney().MatchString) {
 			c.note(price.name, reason.New("column/either", price.name, c.name(at), "price"))
 			return
 		}
@@ -103,7 +103,7 @@ func (c *columns) findMeasure(rows []SourceRow) {
 	}
 	for _, at := range candidates {
 		field := c.fieldAt(at)
-		stock := field == "quantity" && c.of[field].rank >= ranks["stock"]
+		stock := field == "quantity" && c.of[field].rank >= ranks()["stock"]
 		if at < 0 || stock || c.of[field].chosen || !slices.Contains([]string{"", "quantity", "case"}, field) {
 			continue
 		}
@@ -178,11 +178,11 @@ func (c columns) isSection(row SourceRow) bool {
 		return false
 	}
 	return indexFilled(row.Cells[at+1:]) < 0 && strings.ContainsFunc(row.Cells[at], unicode.IsLetter) &&
-		!strayPrice.MatchString(row.Cells[at])
+		!strayPrice().MatchString(row.Cells[at])
 }
 
 // strayPrice matches the end of a row that was written with another separator than the rest.
-var strayPrice = regexp.MustCompile(`[;|\t] *[0-9]|,[0-9]+\.[0-9]`)
+var strayPrice = lazy.Regexp(`[;|\t] *[0-9]|,[0-9]+\.[0-9]`)
 
 // cell returns a row's cell for a field, or "" if no column has that field.
 func (c columns) cell(row SourceRow, field string) string {
@@ -193,13 +193,13 @@ func (c columns) cell(row SourceRow, field string) string {
 }
 
 // roundedCode matches a long code that a spreadsheet has turned into a rounded number.
-var roundedCode = regexp.MustCompile(`^[0-9]([.,][0-9]+)?[eE]\+[0-9]+$`)
+var roundedCode = lazy.Regexp(`^[0-9]([.,][0-9]+)?[eE]\+[0-9]+$`)
 
 // dropRoundedCodes removes codes such as 4,01235E+12, which many products share.
 func (t *Table) dropRoundedCodes(lines []line) {
 	noted := false
 	for _, l := range lines {
-		if code := clean(l.cells["code"]); roundedCode.MatchString(code) {
+		if code := clean(l.cells["code"]); roundedCode().MatchString(code) {
 			if delete(l.cells, "code"); !noted {
 				t.Notes, noted = append(t.Notes, reason.New("import/rounded-codes", code, l.row)), true
 			}

@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"coop/crdt/lazy"
 	"coop/crdt/record"
 )
 
@@ -41,22 +42,22 @@ const latinEnd = 0x180
 type latinForm struct{ folded, spelled string }
 
 // latinForms spares a search of European text the cost of normalizing it.
-var latinForms = func() []latinForm {
+var latinForms = lazy.Value(func() []latinForm {
 	all := make([]latinForm, latinEnd)
 	for r := range rune(latinEnd) {
 		all[r] = latinForm{string(appendDecomposed(nil, string(r))), spellOut(string(r))}
 	}
 	return all
-}()
+})
 
 // appendSpelledOut appends the result of [spellOut].
 func appendSpelledOut(b []byte, s string) []byte {
-	start := len(b)
+	start, forms := len(b), latinForms()
 	for _, r := range s {
 		if r >= latinEnd {
 			return append(b[:start], spellOut(s)...)
 		}
-		b = append(b, latinForms[r].spelled...)
+		b = append(b, forms[r].spelled...)
 	}
 	return b
 }
@@ -188,7 +189,7 @@ func appendLatin(b []byte, s string) []byte {
 		case r < utf8.RuneSelf:
 			b = append(b, lower[r])
 		case r < latinEnd:
-			b = append(b, latinForms[r].folded...)
+			b = append(b, latinForms()[r].folded...)
 		default:
 			return appendDecomposed(b, s[i:])
 		}

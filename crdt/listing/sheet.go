@@ -5,7 +5,6 @@ import (
 	"encoding/csv"
 	"errors"
 	"io"
-	"regexp"
 	"strings"
 	"unicode/utf8"
 
@@ -13,6 +12,7 @@ import (
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 )
 
@@ -33,7 +33,7 @@ func ReadTable(r io.Reader, o TableOptions) Table {
 		return Table{Bad: []RowError{{Why: err}}, Encoding: encoding}
 	}
 	best, skipped, known := ',', 0, 0
-	if m := sepForm.FindSubmatch(data); m != nil {
+	if m := sepForm().FindSubmatch(data); m != nil {
 		best, skipped, data = []rune(string(m[1]))[0], 1, data[len(m[0]):]
 	} else {
 		for _, sep := range separators {
@@ -142,7 +142,7 @@ func newSheet(data []byte, comma rune) *sheet {
 }
 
 // sepForm matches the "sep=" line with which a spreadsheet declares its separator.
-var sepForm = regexp.MustCompile(`^(?i:"?sep=([^"\r\n])"?)\r?\n`)
+var sepForm = lazy.Regexp(`^(?i:"?sep=([^"\r\n])"?)\r?\n`)
 
 // separators are the cell separators to try, with their names for [Table].Separator.
 var separators = []struct {

@@ -1,10 +1,10 @@
 package member
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 )
 
@@ -20,7 +20,7 @@ var hostingClauses = []Clause{{Name: HostName, Kind: ClauseText, Max: maxHostNam
 }}}
 
 // hostName matches a domain name and captures its port. The last label starts with a letter, unlike an IP address.
-var hostName = regexp.MustCompile(`^(?:localhost|(?:[a-z0-9][a-z0-9-]*\.)+[a-z][a-z0-9-]*)(?::([1-9][0-9]*))?$`)
+var hostName = lazy.Regexp(`^(?:localhost|(?:[a-z0-9][a-z0-9-]*\.)+[a-z][a-z0-9-]*)(?::([1-9][0-9]*))?$`)
 
 // checkHostName validates a value of [HostName].
 func checkHostName(name string) error {
@@ -30,7 +30,7 @@ func checkHostName(name string) error {
 	if len(name) > maxHostNameLen {
 		return reason.New("host/name-long", maxHostNameLen)
 	}
-	parts := hostName.FindStringSubmatch(name)
+	parts := hostName().FindStringSubmatch(name)
 	if parts == nil {
 		return reason.New("host/name", name)
 	}

@@ -1,10 +1,10 @@
 package member
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 )
 
@@ -22,7 +22,7 @@ var phoneClauses = []Clause{{Name: AppAddress, Kind: ClauseText, Max: maxAppAddr
 
 // appAddress matches an HTTPS origin followed by a slash, and captures the port and whatever follows. It admits no
 // user name and only ASCII, so an address cannot look like another site's.
-var appAddress = regexp.MustCompile(
+var appAddress = lazy.Regexp(
 	`^https://(?:[a-z0-9][a-z0-9-]*(?:\.[a-z0-9][a-z0-9-]*)*|\[[0-9a-f:]+\])(?::([1-9][0-9]*))?/(.*)$`)
 
 // checkAppAddress validates a value of [AppAddress].
@@ -30,7 +30,7 @@ func checkAppAddress(address string) error {
 	if address == "" {
 		return nil
 	}
-	parts := appAddress.FindStringSubmatch(address)
+	parts := appAddress().FindStringSubmatch(address)
 	if parts == nil {
 		return reason.New("app/address", address)
 	}

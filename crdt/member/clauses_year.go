@@ -1,8 +1,7 @@
 package member
 
 import (
-	"regexp"
-
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 )
 
@@ -24,11 +23,11 @@ func yearClause(label *reason.Reason) *Addition {
 	return &Addition{Since: FinancialYears.Since(), Group: reason.New("bylaw/group-periods"), Label: label}
 }
 
-var zonePattern = regexp.MustCompile(`^(|UTC|[A-Z][A-Za-z]*(/[A-Z][A-Za-z0-9_+-]*){1,2})$`)
+var zonePattern = lazy.Regexp(`^(|UTC|[A-Z][A-Za-z]*(/[A-Z][A-Za-z0-9_+-]*){1,2})$`)
 
 // checkTimeZone checks only the spelling, because computers have different lists of time zones.
 func checkTimeZone(name string) error {
-	if !zonePattern.MatchString(name) {
+	if !zonePattern().MatchString(name) {
 		return reason.New("year/time-zone", name)
 	}
 	return nil

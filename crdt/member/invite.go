@@ -7,9 +7,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"regexp"
 	"strings"
 
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
@@ -29,7 +29,7 @@ const (
 )
 
 // laterInvite matches a code with the prefix of a later protocol version.
-var laterInvite = regexp.MustCompile(`^coop[2-9][a-z2-7]{20,}`)
+var laterInvite = lazy.Regexp(`^coop[2-9][a-z2-7]{20,}`)
 
 var inviteText = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567").WithPadding(base32.NoPadding)
 
@@ -130,7 +130,7 @@ func ParseInvite(s string) (Invite, error) {
 	if code == "" {
 		return Invite{}, reason.New("code/empty", invitePrefix)
 	}
-	if laterInvite.MatchString(code) {
+	if laterInvite().MatchString(code) {
 		return Invite{}, reason.New("code/other-version")
 	}
 	code, ok := strings.CutPrefix(code, invitePrefix)

@@ -1,12 +1,12 @@
 package member
 
 import (
-	"regexp"
 	"strings"
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 	"coop/crdt/text"
 )
@@ -71,13 +71,13 @@ func keepInName(r rune) rune {
 
 var (
 	// surnameFirst matches "Smith, Jo". The given name must not start in lower case, as in "Chi, the 2nd".
-	surnameFirst = regexp.MustCompile(`^([^,]+), ?([\p{Lu}\p{Lo}][\p{L}\p{M} .'’-]*)$`)
-	nameSuffix   = regexp.MustCompile(`^(?:[JS]r\.?|II|III|IV)$`)
+	surnameFirst = lazy.Regexp(`^([^,]+), ?([\p{Lu}\p{Lo}][\p{L}\p{M} .'’-]*)$`)
+	nameSuffix   = lazy.Regexp(`^(?:[JS]r\.?|II|III|IV)$`)
 )
 
 // replaceSeparators rewrites name without the punctuation that is reserved in names of people.
 func replaceSeparators(name string) string {
-	if m := surnameFirst.FindStringSubmatch(name); m != nil && !nameSuffix.MatchString(m[2]) {
+	if m := surnameFirst().FindStringSubmatch(name); m != nil && !nameSuffix().MatchString(m[2]) {
 		name = m[2] + " " + m[1]
 	}
 	return strings.Map(func(r rune) rune {

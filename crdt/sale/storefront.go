@@ -3,8 +3,8 @@ package sale
 import (
 	"bytes"
 	"cmp"
-	"regexp"
 
+	"coop/crdt/lazy"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -23,9 +23,9 @@ const (
 const maxChosen = 100
 
 var (
-	addressForm  = regexp.MustCompile(`^(https?://[a-z0-9][a-z0-9.-]*(:[1-9][0-9]{0,4})?(/[\w~-][\w.~-]*)*)?$`)
-	colourForm   = regexp.MustCompile(`^(#[0-9a-f]{6})?$`)
-	languageForm = regexp.MustCompile(`^([a-z]{2,3})?$`)
+	addressForm  = lazy.Regexp(`^(https?://[a-z0-9][a-z0-9.-]*(:[1-9][0-9]{0,4})?(/[\w~-][\w.~-]*)*)?$`)
+	colourForm   = lazy.Regexp(`^(#[0-9a-f]{6})?$`)
+	languageForm = lazy.Regexp(`^([a-z]{2,3})?$`)
 )
 
 // Storefront is the members' decision on what the public sees. It is the body of the effect.
@@ -60,7 +60,7 @@ type Details struct {
 // Check validates f without any state.
 func (f Storefront) Check() error {
 	switch {
-	case len(f.Address) > maxLineLen || !addressForm.MatchString(f.Address):
+	case len(f.Address) > maxLineLen || !addressForm().MatchString(f.Address):
 		return reason.New("storefront/address")
 	case len(f.Suppliers) > maxChosen || len(f.Decisions) > maxChosen:
 		return reason.New("storefront/many", maxChosen)
@@ -70,9 +70,9 @@ func (f Storefront) Check() error {
 
 func (d Details) check() error {
 	switch {
-	case !colourForm.MatchString(d.Colour):
+	case !colourForm().MatchString(d.Colour):
 		return reason.New("storefront/colour")
-	case !languageForm.MatchString(d.Language):
+	case !languageForm().MatchString(d.Language):
 		return reason.New("storefront/language")
 	case len(d.Logo) > MaxLogoLen || len(d.Logo) > 0 && !bytes.HasPrefix(d.Logo, []byte("\x89PNG\r\n\x1a\n")):
 		return reason.New("storefront/logo")

@@ -3,10 +3,11 @@ package charset
 import (
 	"bytes"
 	"math"
-	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"coop/crdt/lazy"
 )
 
 // maxEvidence is the number of bytes, in words with a byte outside ASCII, on which a guess is based.
@@ -67,15 +68,15 @@ const (
 // The bytes for í, ñ and ó on a Macintosh are an apostrophe and dashes on Windows. These join letters only in an
 // elision, a contraction, a range, or between whole words.
 var (
-	joined    = regexp.MustCompile(`\pL[’–—]\pL`)
-	usualJoin = regexp.MustCompile(`(^\PL*\pL|qu|ll|un)’|’(s|t|d|m|n|ll|re|ve|S)\b|[–—]\p{Lu}|\pL{3}[–—]\pL{3}`)
+	joined    = lazy.Regexp(`\pL[’–—]\pL`)
+	usualJoin = lazy.Regexp(`(^\PL*\pL|qu|ll|un)’|’(s|t|d|m|n|ll|re|ve|S)\b|[–—]\p{Lu}|\pL{3}[–—]\pL{3}`)
 )
 
 // countOddities counts the places where text looks like a wrong guess: a symbol or a capital inside a word, two
 // scripts in one word, or a run of accented letters.
 func countOddities(text string) (n int) {
 	for word := range strings.FieldsSeq(text) {
-		if joined.MatchString(word) && !usualJoin.MatchString(word) {
+		if joined().MatchString(word) && !usualJoin().MatchString(word) {
 			n++
 		}
 	}

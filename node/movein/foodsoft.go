@@ -5,9 +5,9 @@ import (
 	"cmp"
 	"encoding/csv"
 	"math/big"
-	"regexp"
 	"strings"
 
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 	"coop/node/sheet"
 )
@@ -115,7 +115,7 @@ func (t *table) readPlainSize(row sheet.Row) (articleSize, error) {
 	return articleSize{unit: cell(row, 6), perCase: perCase, step: one, price: one, deposit: one}, err
 }
 
-var unitRatio = regexp.MustCompile(`^(\d{0,9}\.?\d{1,9}) (.+)$`)
+var unitRatio = lazy.Regexp(`^(\d{0,9}\.?\d{1,9}) (.+)$`)
 
 // readRatioSize reads the layout with unit ratios. A cell such as "20 Jar, 500 gram" says that the supplier's unit
 // holds 20 jars of 500 g each. The price is that of the price unit, and the deposit that of the supplier's unit.
@@ -131,7 +131,7 @@ func (t *table) readRatioSize(row sheet.Row) (s articleSize, err error) {
 		if part == "" {
 			continue
 		}
-		m := unitRatio.FindStringSubmatch(part)
+		m := unitRatio().FindStringSubmatch(part)
 		if m == nil || strings.Trim(m[1], "0.") == "" {
 			return s, t.badCell(row, ratios)
 		}

@@ -3,11 +3,11 @@ package movein
 import (
 	"crypto/sha256"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"coop/crdt/lazy"
 	"coop/crdt/text"
 )
 
@@ -27,7 +27,7 @@ type Document struct {
 // maxDocumentLen is the most bytes in a [Document], which must fit in one record.
 const maxDocumentLen = 48 << 10
 
-var markPattern = regexp.MustCompile("`([0-9a-f]{12})`")
+var markPattern = lazy.Regexp("`([0-9a-f]{12})`")
 
 func markOf(key string) string {
 	sum := sha256.Sum256([]byte(key))
@@ -40,7 +40,7 @@ func Documents(source Source, entries []Entry, stored []Document) (all []Documen
 	known, titles := map[string]int{}, map[string]bool{}
 	for _, d := range stored {
 		titles[d.Title] = true
-		for _, m := range markPattern.FindAllStringSubmatch(d.Text, -1) {
+		for _, m := range markPattern().FindAllStringSubmatch(d.Text, -1) {
 			known[m[1]]++
 		}
 	}

@@ -3,10 +3,10 @@ package movein
 import (
 	"fmt"
 	"math/big"
-	"regexp"
 	"strconv"
 	"strings"
 
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 	"coop/node/sheet"
 )
@@ -36,12 +36,12 @@ func (t *table) readTimeOverflow() error {
 	return nil
 }
 
-var clockTime = regexp.MustCompile(`^(-?)(\d{1,6}):([0-5]\d)(?::00)?$`)
+var clockTime = lazy.Regexp(`^(-?)(\d{1,6}):([0-5]\d)(?::00)?$`)
 
 // seconds parses a duration. The report of members has seconds, and that of transfers has h:mm.
 func (t *table) seconds(row sheet.Row, column int) (int64, error) {
 	typed := strings.Replace(cell(row, column), "−", "-", 1)
-	if m := clockTime.FindStringSubmatch(typed); m != nil {
+	if m := clockTime().FindStringSubmatch(typed); m != nil {
 		hours, _ := strconv.ParseInt(m[1]+m[2], 10, 64)
 		minutes, _ := strconv.ParseInt(m[1]+m[3], 10, 64)
 		return hours*3600 + minutes*60, nil
@@ -74,7 +74,7 @@ func (t *table) readTimeTransfer(row sheet.Row) error {
 	return nil
 }
 
-var nameWithNumber = regexp.MustCompile(`^(.+) \((\d*)\)$`)
+var nameWithNumber = lazy.Regexp(`^(.+) \((\d*)\)$`)
 
 // readPosts reads offers or requests. A row with nothing but a title starts a category.
 func (t *table) readPosts(request bool) {
@@ -88,7 +88,7 @@ func (t *table) readPosts(request bool) {
 		if p.ID, err = t.key(row, 0); err != nil {
 			return err
 		}
-		owner := nameWithNumber.FindStringSubmatch(cell(row, 3))
+		owner := nameWithNumber().FindStringSubmatch(cell(row, 3))
 		if owner == nil {
 			return t.badCell(row, 3)
 		}

@@ -1,11 +1,11 @@
 package pricelist
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"coop/crdt/amount"
+	"coop/crdt/lazy"
 	"coop/crdt/listing"
 )
 
@@ -52,9 +52,9 @@ var (
 )
 
 var (
-	headingWord = regexp.MustCompile(`\d+(?:[.,]\d+)* ?%?|[\pL\pM]+|[\p{Sc}+]`)
+	headingWord = lazy.Regexp(`\d+(?:[.,]\d+)* ?%?|[\pL\pM]+|[\p{Sc}+]`)
 	// compoundWord matches a word that German and Dutch join to the one before it, as in "Kistenpreis".
-	compoundWord = regexp.MustCompile(`^(\pL+?)(preis|prijs|menge|satz|betrag|schlüssel)$`)
+	compoundWord = lazy.Regexp(`^(\pL+?)(preis|prijs|menge|satz|betrag|schlüssel)$`)
 )
 
 // heading is what all the words of a column's heading say.
@@ -94,8 +94,8 @@ func parseHeading(cell string) heading {
 
 // splitHeading returns the words of a heading in lowercase.
 func splitHeading(cell string) (words []string) {
-	for _, word := range headingWord.FindAllString(listing.JoinTaxWords(strings.ToLower(cell)), -1) {
-		m := compoundWord.FindStringSubmatch(strings.TrimSpace(word))
+	for _, word := range headingWord().FindAllString(listing.JoinTaxWords(strings.ToLower(cell)), -1) {
+		m := compoundWord().FindStringSubmatch(strings.TrimSpace(word))
 		switch {
 		case m == nil:
 			words = append(words, strings.TrimSpace(word))

@@ -3,12 +3,12 @@ package pricelist
 import (
 	"cmp"
 	"math/big"
-	"regexp"
 	"strconv"
 	"strings"
 
 	"coop/crdt/amount"
 	"coop/crdt/arith"
+	"coop/crdt/lazy"
 	"coop/crdt/ledger"
 	"coop/crdt/order"
 	"coop/crdt/reason"
@@ -98,13 +98,13 @@ func rateOfAmount(tax, net *big.Rat) (rate int64, ok bool) {
 }
 
 var (
-	packForm   = regexp.MustCompile(`^(\d+(?:[.,]\d+)?) ?[xX×*] ?(\S.*)$`)
-	weightForm = regexp.MustCompile(`^(?:(?i:ca\.?|approx\.?) ?)?(\d+(?:[.,]\d+)?) ?(\pL+)\.?$`)
+	packForm   = lazy.Regexp(`^(\d+(?:[.,]\d+)?) ?[xX×*] ?(\S.*)$`)
+	weightForm = lazy.Regexp(`^(?:(?i:ca\.?|approx\.?) ?)?(\d+(?:[.,]\d+)?) ?(\pL+)\.?$`)
 )
 
 // splitPack splits a text such as "6 x 500 g".
 func splitPack(text string) (count, each string, ok bool) {
-	if m := packForm.FindStringSubmatch(text); m != nil {
+	if m := packForm().FindStringSubmatch(text); m != nil {
 		return m[1], m[2], true
 	}
 	return "", "", false
@@ -112,7 +112,7 @@ func splitPack(text string) (count, each string, ok bool) {
 
 // gramsIn returns the weight that a text such as "1,5 kg" states, or 0.
 func gramsIn(text string) (grams int64) {
-	switch m := weightForm.FindStringSubmatch(text); {
+	switch m := weightForm().FindStringSubmatch(text); {
 	case m == nil:
 	case kilogramWords.has(m[2]):
 		grams, _ = amount.Parse(m[1], "kg", 3, order.MaxQuantity)

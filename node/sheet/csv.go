@@ -1,10 +1,10 @@
 package sheet
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 	"coop/node/charset"
 )
@@ -14,18 +14,18 @@ const Separators = "\t;|,"
 
 var (
 	// sepLine matches the line with which a spreadsheet declares its separator.
-	sepLine = regexp.MustCompile(`^(?i:"?sep=([^"\n])"?)\n`)
+	sepLine = lazy.Regexp(`^(?i:"?sep=([^"\n])"?)\n`)
 	// textFormula matches ="0012", which exporters write to keep leading zeros.
-	textFormula = regexp.MustCompile(`^="([^"]*)"$`)
+	textFormula = lazy.Regexp(`^="([^"]*)"$`)
 
-	decimalComma = regexp.MustCompile(`\d,\d`)
+	decimalComma = lazy.Regexp(`\d,\d`)
 	lineEndings  = strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n")
 )
 
 // readCSV splits text into rows. It detects the separator if that is 0.
 func readCSV(text charset.Decoded, separator rune) (File, error) {
 	s := scanner{rest: lineEndings.Replace(text.Text), line: 1}
-	if m := sepLine.FindStringSubmatch(s.rest); m != nil {
+	if m := sepLine().FindStringSubmatch(s.rest); m != nil {
 		s.rest, s.row, s.line = s.rest[len(m[0]):], 1, 2
 		if separator == 0 {
 			separator = []rune(m[1])[0]
@@ -65,7 +65,7 @@ func detectSeparator(text string) rune {
 			}
 			line := before[:len(before)-len(s.rest)]
 			if row.Width < 2 || separator == ',' && most > 1 && strings.ContainsRune(line, best) &&
-				!strings.Contains(decimalComma.ReplaceAllString(line, ""), ",") {
+				!strings.Contains(decimalComma().ReplaceAllString(line, ""), ",") {
 				continue
 			}
 			rowsOfWidth[row.Width]++
@@ -102,7 +102,7 @@ func (s *scanner) next() (Row, error) {
 				return Row{}, tooWide(s.row, row.Width+s.countSeparators())
 			}
 			if text[0] == '=' {
-				text = textFormula.ReplaceAllString(text, "$1")
+				text = textFormula().ReplaceAllString(text, "$1")
 			}
 			for len(row.Cells) < row.Width-1 {
 				row.Cells = append(row.Cells, Cell{})

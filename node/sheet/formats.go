@@ -5,11 +5,12 @@ package sheet
 import (
 	"fmt"
 	"math"
-	"regexp"
 	"strconv"
 	"strings"
 
 	"github.com/xuri/excelize/v2"
+
+	"coop/crdt/lazy"
 )
 
 // numberFormat is the meaning that an Excel number format gives a number.
@@ -66,13 +67,13 @@ func (f *formats) of(style int) numberFormat {
 
 // formatToken matches one piece of a format code: quoted text, an escaped character, a currency, another bracket,
 // padding, or any other character.
-var formatToken = regexp.MustCompile(`"([^"]*)"|\\(.)|\[\$([^\]-]*)[^\]]*\]|(\p{Sc})|\[[^\]]*\]|[_*].|(?i:general)|(.)`)
+var formatToken = lazy.Regexp(`"([^"]*)"|\\(.)|\[\$([^\]-]*)[^\]]*\]|(\p{Sc})|\[[^\]]*\]|[_*].|(?i:general)|(.)`)
 
 // parseFormat interprets the section of a format code that applies to positive numbers.
 func parseFormat(code string) (f numberFormat) {
 	const maxCodeLen = 255 // as in Excel
 	var signs string
-	for _, m := range formatToken.FindAllStringSubmatch(code[:min(len(code), maxCodeLen)], -1) {
+	for _, m := range formatToken().FindAllStringSubmatch(code[:min(len(code), maxCodeLen)], -1) {
 		if m[5] == ";" {
 			break
 		}

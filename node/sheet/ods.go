@@ -2,11 +2,12 @@ package sheet
 
 import (
 	"encoding/xml"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"coop/crdt/lazy"
 )
 
 // odsReader collects the cells of an OpenDocument spreadsheet from the tokens of its content.xml.
@@ -127,9 +128,9 @@ func count(e xml.StartElement, name string) int {
 }
 
 var (
-	shownNumber = regexp.MustCompile(`\d([\d.,'’\x{a0}\x{202f} ]*\d)?(E[+-]\d+)?`)
-	notDigit    = regexp.MustCompile(`\D`)
-	zeroPadded  = regexp.MustCompile(`^0\d+$`)
+	shownNumber = lazy.Regexp(`\d([\d.,'’\x{a0}\x{202f} ]*\d)?(E[+-]\d+)?`)
+	notDigit    = lazy.Regexp(`\D`)
+	zeroPadded  = lazy.Regexp(`^0\d+$`)
 )
 
 // odsCell converts a cell, given its element and the text that it shows.
@@ -138,12 +139,12 @@ func odsCell(e xml.StartElement, shown string) Cell {
 	case "percentage":
 		return numberCell(attribute(e, "value"), 100, "%")
 	case "float", "currency":
-		if zeroPadded.MatchString(shown) {
+		if zeroPadded().MatchString(shown) {
 			break
 		}
 		// The first number is the value. Another belongs to the unit, as in "2.49 €/100 g".
 		unit := strings.Trim(shown, "-−() ")
-		number := shownNumber.FindString(unit)
+		number := shownNumber().FindString(unit)
 		cell := numberCell(attribute(e, "value"), 1, strings.Trim(strings.Replace(unit, number, "", 1), "-− \u00a0"))
 		// The last separator is the decimal one if rounding there gives the digits shown.
 		rounded := cell.rounded(len(number) - 1 - strings.LastIndexAny(number, ".,"))
@@ -161,7 +162,7 @@ func odsCell(e xml.StartElement, shown string) Cell {
 	return Cell{Text: shown}
 }
 
-func digits(s string) string { return notDigit.ReplaceAllString(s, "") }
+func digits(s string) string { return notDigit().ReplaceAllString(s, "") }
 
 // dateCell returns the cell for a date, with the time of day unless that is midnight.
 func dateCell(t time.Time) Cell {

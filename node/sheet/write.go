@@ -3,11 +3,11 @@ package sheet
 import (
 	"encoding/csv"
 	"io"
-	"regexp"
 	"strings"
 	"time"
 	"unicode"
 
+	"coop/crdt/lazy"
 	"coop/crdt/listing"
 )
 
@@ -29,9 +29,9 @@ func Texts(texts ...string) []Cell {
 	return cells
 }
 
-var decimalForm = regexp.MustCompile(`^-?\d+(\.\d+)?$`)
+var decimalForm = lazy.Regexp(`^-?\d+(\.\d+)?$`)
 
-func (c Cell) isNumber() bool { return c.Kind == KindNumber && decimalForm.MatchString(c.Text) }
+func (c Cell) isNumber() bool { return c.Kind == KindNumber && decimalForm().MatchString(c.Text) }
 
 // WriteCSV writes rows for a spreadsheet: as UTF-8 with a byte order mark, and with text escaped by [Guard]. With
 // decimalComma, numbers have a comma and cells are separated by semicolons, as spreadsheets in such languages expect.

@@ -4,7 +4,6 @@ package sheet
 
 import (
 	"io"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,6 +12,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/xuri/excelize/v2"
+
+	"coop/crdt/lazy"
 )
 
 // WriteXLSX writes an Excel workbook. Numbers and dates are typed, and text is never a formula. A number with more
@@ -40,11 +41,11 @@ func WriteXLSX(w io.Writer, tabs ...Tab) error {
 	return book.Write(w)
 }
 
-var notInSheetNames = regexp.MustCompile(`[:\\/?*\[\]'\pC]`)
+var notInSheetNames = lazy.Regexp(`[:\\/?*\[\]'\pC]`)
 
 // sheetName returns a valid sheet name that is not among taken, which are in lower case.
 func sheetName(name string, taken []string) string {
-	name = strings.TrimSpace(notInSheetNames.ReplaceAllString(name, " "))
+	name = strings.TrimSpace(notInSheetNames().ReplaceAllString(name, " "))
 	for n := 1; ; n++ {
 		letters, suffix := []rune(name), ""
 		if n > 1 || name == "" {

@@ -1,7 +1,6 @@
 package statement
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,14 +10,15 @@ import (
 	"golang.org/x/text/currency"
 
 	"coop/crdt/amount"
+	"coop/crdt/lazy"
 )
 
 var (
 	// A time of day may follow a date.
-	yearFirst = regexp.MustCompile(`^(\d{4})(?:[-./] ?(\d\d?)[-./] ?(\d\d?)|(\d\d)(\d\d))\.?(?:[ T,].*)?$`)
-	yearLast  = regexp.MustCompile(`^(\d\d?)([-./]) ?(\d\d?)[-./] ?(\d{4}|\d\d)\.?(?:[ T,].*)?$`)
-	dayMonth  = regexp.MustCompile(`^(\d\d?)[-. ]*(?:de )?(\pL{3,})[-., ]*(?:de )?(\d{4}|\d\d)(?:[ T,].*)?$`)
-	monthDay  = regexp.MustCompile(`^(\pL{3,})\.? (\d\d?),? (\d{4})(?:[ T,].*)?$`)
+	yearFirst = lazy.Regexp(`^(\d{4})(?:[-./] ?(\d\d?)[-./] ?(\d\d?)|(\d\d)(\d\d))\.?(?:[ T,].*)?$`)
+	yearLast  = lazy.Regexp(`^(\d\d?)([-./]) ?(\d\d?)[-./] ?(\d{4}|\d\d)\.?(?:[ T,].*)?$`)
+	dayMonth  = lazy.Regexp(`^(\d\d?)[-. ]*(?:de )?(\pL{3,})[-., ]*(?:de )?(\d{4}|\d\d)(?:[ T,].*)?$`)
+	monthDay  = lazy.Regexp(`^(\pL{3,})\.? (\d\d?),? (\d{4})(?:[ T,].*)?$`)
 )
 
 // monthNames holds the first three letters of each month in English, German, Spanish and Dutch.
@@ -27,10 +27,10 @@ var monthNames = []string{"jan ene", "feb", "mar mrz mrt maa", "apr abr", "may m
 
 // parseDay parses a date. The order, as in [Layout.Dates], applies to dates such as 01/02/26.
 func parseDay(text string, order string) (time.Time, bool) {
-	if m := yearFirst.FindStringSubmatch(text); m != nil {
+	if m := yearFirst().FindStringSubmatch(text); m != nil {
 		return makeDay(m[1], m[2]+m[4], m[3]+m[5])
 	}
-	if m := yearLast.FindStringSubmatch(text); m != nil {
+	if m := yearLast().FindStringSubmatch(text); m != nil {
 		switch order {
 		case "ymd":
 			return makeDay(m[1], m[3], m[4])
@@ -39,10 +39,10 @@ func parseDay(text string, order string) (time.Time, bool) {
 		}
 		return makeDay(m[4], m[3], m[1])
 	}
-	if m := dayMonth.FindStringSubmatch(text); m != nil {
+	if m := dayMonth().FindStringSubmatch(text); m != nil {
 		return makeDay(m[3], monthNumber(m[2]), m[1])
 	}
-	if m := monthDay.FindStringSubmatch(text); m != nil {
+	if m := monthDay().FindStringSubmatch(text); m != nil {
 		return makeDay(m[3], monthNumber(m[1]), m[2])
 	}
 	return time.Time{}, false

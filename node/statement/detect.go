@@ -34,7 +34,7 @@ func readAny(data []byte, layout Layout) (File, error) {
 // An unsure guess of the encoding is accepted, because dates, amounts and references are ASCII.
 func readMessages(data []byte, layout Layout) (f File, known bool, err error) {
 	// Banks frame MT940 messages with control characters, which a text file does not have.
-	swift := mtStart.Match(data)
+	swift := mtStart().Match(data)
 	if swift {
 		data = bytes.Clone(data)
 		for i, b := range data {
@@ -50,13 +50,13 @@ func readMessages(data []byte, layout Layout) (f File, known bool, err error) {
 	switch text := strings.TrimSpace(decoded.Text); {
 	case err != nil:
 		return f, false, nil
-	case ofxStart.MatchString(text[:min(len(text), maxOFXHeader)]):
+	case ofxStart().MatchString(text[:min(len(text), maxOFXHeader)]):
 		f, err = readOFX(text, layout)
-	case qifStart.MatchString(text):
+	case qifStart().MatchString(text):
 		f, err = readQIF(text, layout)
 	case strings.HasPrefix(text, "<"):
 		f, err = readCamt(text)
-	case mtStart.MatchString(text):
+	case mtStart().MatchString(text):
 		f, err = readMT940(decoded.Text)
 	default:
 		return f, false, nil

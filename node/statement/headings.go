@@ -1,8 +1,9 @@
 package statement
 
 import (
-	"regexp"
 	"strings"
+
+	"coop/crdt/lazy"
 )
 
 // This file has the vocabulary of banks' tables. Every word is written as [foldHeading] returns it.
@@ -69,11 +70,11 @@ var (
 		"availableon availableonutc transferdateutc automaticpayouteffectiveat automaticpayouteffectiveatutc")
 	partHeadings = wordSet("betragdetail betrageinzelzahlung einzelbetrag individualamount sousmontant importosingolo")
 
-	typeHeading    = regexp.MustCompile(`typ|tipo|art$|^sens|direction|richtung|indicator|kennzeichen`)
-	cardHeading    = regexp.MustCompile(`^card|creditcard|karte|carte|carta$|kaart|tarjeta`)
-	cardTitle      = regexp.MustCompile(`creditcard|kreditkarte|tarjeta|cartedecredit|cartadicredito|mastercard`)
-	foreignHeading = regexp.MustCompile(`origin|foreign|local|fremd|estero|rate$|kurs|koers|cours|cambio|currency`)
-	accountHeading = regexp.MustCompile(`^(account|konto|compte|cuenta|conto)(name)?$`)
+	typeHeading    = lazy.Regexp(`typ|tipo|art$|^sens|direction|richtung|indicator|kennzeichen`)
+	cardHeading    = lazy.Regexp(`^card|creditcard|karte|carte|carta$|kaart|tarjeta`)
+	cardTitle      = lazy.Regexp(`creditcard|kreditkarte|tarjeta|cartedecredit|cartadicredito|mastercard`)
+	foreignHeading = lazy.Regexp(`origin|foreign|local|fremd|estero|rate$|kurs|koers|cours|cambio|currency`)
+	accountHeading = lazy.Regexp(`^(account|konto|compte|cuenta|conto)(name)?$`)
 )
 
 // Words in the columns of the direction and the status.

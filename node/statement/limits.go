@@ -40,7 +40,7 @@ func errTooLarge(data []byte) error {
 	isWorkbook := bytes.Contains(head, []byte("[Content_Types].xml")) || bytes.Contains(head, []byte("mimetype")) ||
 		bytes.Contains(head, []byte("xl/"))
 	isXML := bytes.HasPrefix(bytes.TrimLeft(head, "\ufeff\xff\xfe \t\r\n"), []byte("<"))
-	if isArchive && !isWorkbook || !isArchive && (isXML || ofxStart.Match(head) || mtStart.Match(head)) {
+	if isArchive && !isWorkbook || !isArchive && (isXML || ofxStart().Match(head) || mtStart().Match(head)) {
 		return reason.New("statement/too-large", MaxBytes>>20)
 	}
 	return tableLimits().TooLarge

@@ -1,20 +1,20 @@
 package statement
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 )
 
 var (
-	mtTag     = regexp.MustCompile(`^:(\d\d[A-Z]?|NS):`)
-	mtStart   = regexp.MustCompile(`(?m)(?:^|\r)\W*:(60[FM]|61|25):`)
-	mtBalance = regexp.MustCompile(`^([CD]) ?(\d{6}) ?([A-Z]{3})? ?(\d+(?:[,.]\d*)?)\s*(?:-\}?)?$`)
+	mtTag     = lazy.Regexp(`^:(\d\d[A-Z]?|NS):`)
+	mtStart   = lazy.Regexp(`(?m)(?:^|\r)\W*:(60[FM]|61|25):`)
+	mtBalance = lazy.Regexp(`^([CD]) ?(\d{6}) ?([A-Z]{3})? ?(\d+(?:[,.]\d*)?)\s*(?:-\}?)?$`)
 	// An entry has a value date, an optional booking date, a mark, an optional funds code and an amount.
-	mtEntry = regexp.MustCompile(`^(\d{6})(\d{4}| {4})?(R?[CD]|E[CD])[A-Z]? ?(\d+(?:[,.]\d*)?)(?:[A-Z /]|$)`)
+	mtEntry = lazy.Regexp(`^(\d{6})(\d{4}| {4})?(R?[CD]|E[CD])[A-Z]? ?(\d+(?:[,.]\d*)?)(?:[A-Z /]|$)`)
 )
 
 // mtField is a tag with its value, whose continuation lines follow after "\n".
@@ -37,7 +37,7 @@ func mtFields(text string) (fields []mtField, err error) {
 			line, open = rest, false
 		}
 		trimmed := strings.TrimSpace(line)
-		switch m := mtTag.FindStringSubmatch(trimmed); {
+		switch m := mtTag().FindStringSubmatch(trimmed); {
 		case m != nil && (len(fields) == 0 || fields[len(fields)-1].tag != "86" || isMTTag(m[1])):
 			value := strings.TrimLeft(line, " \t")[strings.Index(strings.TrimLeft(line, " \t"), m[0])+len(m[0]):]
 			fields, open = append(fields, mtField{tag: m[1], lines: []string{value}, at: i + 1}), true
@@ -134,7 +134,7 @@ func mtAccount(value string) string {
 }
 
 func parseMTBalance(value string) (b Balance, currency string, ok bool) {
-	m := mtBalance.FindStringSubmatch(value)
+	m := mtBalance().FindStringSubmatch(value)
 	if m == nil {
 		return b, "", false
 	}
@@ -148,7 +148,7 @@ func parseMTBalance(value string) (b Balance, currency string, ok bool) {
 
 // parseMTEntry parses the first line of field 61. booked is false for an expected entry.
 func parseMTEntry(value string) (l Line, booked, ok bool) {
-	m := mtEntry.FindStringSubmatch(value)
+	m := mtEntry().FindStringSubmatch(value)
 	if m == nil {
 		return l, false, false
 	}

@@ -1,28 +1,29 @@
 package statement
 
 import (
-	"regexp"
 	"strings"
+
+	"coop/crdt/lazy"
 )
 
 var (
-	mtNumbered = regexp.MustCompile(`^\d{3,4}([?>~<])\d\d`)
-	mtKeyword  = regexp.MustCompile(
+	mtNumbered = lazy.Regexp(`^\d{3,4}([?>~<])\d\d`)
+	mtKeyword  = lazy.Regexp(
 		`/(NAME|REMI|IBAN|BIC|CNTP|EREF|MARF|CSID|ISDT|ORDP|BENM|ADDR|TRTP|PURP|RTRN|ULTC|ULTD|ID)/`)
-	ibanInText = regexp.MustCompile(`\b[A-Z]{2}\d\d[A-Z0-9]{11,30}\b`)
+	ibanInText = lazy.Regexp(`\b[A-Z]{2}\d\d[A-Z0-9]{11,30}\b`)
 )
 
 // describeMT fills in a line's name, account and text from field 86, whose layout varies by country.
 func (l *Line) describeMT(lines []string) {
 	supplement, unwrapped := l.Text, strings.TrimSpace(strings.Join(lines, ""))
-	if m := mtNumbered.FindStringSubmatch(unwrapped); m != nil {
+	if m := mtNumbered().FindStringSubmatch(unwrapped); m != nil {
 		l.readNumbered(strings.Split(unwrapped, m[1])[1:])
-	} else if at := mtKeyword.FindStringIndex(unwrapped); at != nil && at[0] == 0 {
+	} else if at := mtKeyword().FindStringIndex(unwrapped); at != nil && at[0] == 0 {
 		l.readKeywords(unwrapped)
 	} else {
 		l.Text = joinText(append(lines, supplement)...)
 	}
-	if iban := ibanInText.FindString(supplement); l.Account == "" && ValidIBAN(iban) {
+	if iban := ibanInText().FindString(supplement); l.Account == "" && ValidIBAN(iban) {
 		l.Account = iban
 	}
 }
@@ -52,8 +53,8 @@ func (l *Line) readNumbered(subfields []string) {
 // readKeywords reads the subfields that Dutch banks use, such as "/NAME/…/REMI/…".
 func (l *Line) readKeywords(text string) {
 	l.Text = joinText(text)
-	keys := mtKeyword.FindAllStringSubmatch(text, -1)
-	for i, value := range mtKeyword.Split(text, -1)[1:] {
+	keys := mtKeyword().FindAllStringSubmatch(text, -1)
+	for i, value := range mtKeyword().Split(text, -1)[1:] {
 		switch keys[i][1] {
 		case "NAME":
 			l.Name = joinText(value)

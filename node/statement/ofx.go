@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"html"
 	"iter"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 )
 
@@ -16,7 +16,7 @@ import (
 const maxOFXHeader = 4096
 
 var (
-	ofxStart = regexp.MustCompile(`(?is)^(OFXHEADER\s*:|((<|DATA:).*)?<OFX[\s>])`)
+	ofxStart = lazy.Regexp(`(?is)^(OFXHEADER\s*:|((<|DATA:).*)?<OFX[\s>])`)
 
 	// ofxGroups are the aggregates whose elements are kept apart from those of the statement or transaction.
 	ofxGroups = wordSet("BANKACCTTO CCACCTTO LEDGERBAL AVAILBAL CURRENCY ORIGCURRENCY")

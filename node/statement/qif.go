@@ -1,19 +1,19 @@
 package statement
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 	"coop/node/sheet"
 )
 
 var (
-	qifStart = regexp.MustCompile(`(?i)^!(type:|account|option:|clear:)`)
-	qifMoney = regexp.MustCompile(`(?i)^!type: *(bank|cash|ccard|oth [al])$`)
+	qifStart = lazy.Regexp(`(?i)^!(type:|account|option:|clear:)`)
+	qifMoney = lazy.Regexp(`(?i)^!type: *(bank|cash|ccard|oth [al])$`)
 	// Quicken writes 2 January 2006 as "1/ 2' 6".
-	qifYear  = regexp.MustCompile(`' ?(\d)$`)
+	qifYear  = lazy.Regexp(`' ?(\d)$`)
 	lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n")
 )
 
@@ -44,7 +44,7 @@ func qifRows(text string) (rows []sheet.Row, err error) {
 			section = line
 		case strings.EqualFold(section, "!Account") && line[0] == 'N':
 			account = line[1:]
-		case !qifMoney.MatchString(section):
+		case !qifMoney().MatchString(section):
 		case (line[0] == 'D' || line[0] == 'T') && fields[line[0]] != "": // two records have run together
 			return nil, reason.New("statement/line", number)
 		case line[0] != '^':
@@ -54,7 +54,7 @@ func qifRows(text string) (rows []sheet.Row, err error) {
 		case len(rows) == sheet.MaxRows:
 			return nil, tableLimits().TooManyRows
 		case start != 0:
-			day := strings.ReplaceAll(qifYear.ReplaceAllString(fields['D'], "/0$1"), "'", "/")
+			day := strings.ReplaceAll(qifYear().ReplaceAllString(fields['D'], "/0$1"), "'", "/")
 			rows = append(rows, sheet.Row{Number: start, Cells: sheet.Texts(day, first(fields['T'], fields['U']),
 				fields['P'], joinText(fields['M'], fields['N']), account)})
 			fields, start = map[byte]string{}, 0

@@ -2,14 +2,15 @@ package statement
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
+
+	"coop/crdt/lazy"
 )
 
-var ibanForm = regexp.MustCompile(`^[A-Z]{2}\d\d[A-Z0-9]{11,30}$`)
+var ibanForm = lazy.Regexp(`^[A-Z]{2}\d\d[A-Z0-9]{11,30}$`)
 
-var nationalForm = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9 ./-]{4,33}$`)
+var nationalForm = lazy.Regexp(`^[A-Za-z0-9][A-Za-z0-9 ./-]{4,33}$`)
 
 // NormalizeAccount returns an account number or a reference in capitals and without spaces.
 func NormalizeAccount(text string) string {
@@ -17,12 +18,14 @@ func NormalizeAccount(text string) string {
 }
 
 // ValidIBAN reports whether a normalized account number is an IBAN with correct check digits.
-func ValidIBAN(iban string) bool { return ibanForm.MatchString(iban) && mod97(iban[4:]+iban[:4]) == 1 }
+func ValidIBAN(iban string) bool {
+	return ibanForm().MatchString(iban) && mod97(iban[4:]+iban[:4]) == 1
+}
 
 // ValidNationalNumber reports whether text can be an account number with its bank's code, such as
 // "20-00-00 55779911". It cannot begin like an IBAN, so that a mistyped one is not accepted.
 func ValidNationalNumber(text string) bool {
-	return nationalForm.MatchString(text) && !ibanForm.MatchString(NormalizeAccount(text)) &&
+	return nationalForm().MatchString(text) && !ibanForm().MatchString(NormalizeAccount(text)) &&
 		strings.ContainsAny(text, "0123456789")
 }
 

@@ -186,7 +186,7 @@ func (t *table) findDateOrder() error {
 	unclear, firsts, lasts := "", map[string]bool{}, map[string]bool{}
 	for _, row := range t.dated {
 		text := t.cell(row.Texts(), "day")
-		m := yearLast.FindStringSubmatch(text)
+		m := yearLast().FindStringSubmatch(text)
 		if m == nil {
 			continue
 		}

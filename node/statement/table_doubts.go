@@ -2,10 +2,10 @@ package statement
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 	"coop/node/sheet"
 )
@@ -14,8 +14,8 @@ import (
 const maxUnknown = 20
 
 var (
-	amountHeading = regexp.MustCompile(`amount|betrag|bedrag|import[eo]|montant|^net|^fee|^charge|^debit|^credit`)
-	codeOrWord    = regexp.MustCompile(`^(\D+|-?\d)$`)
+	amountHeading = lazy.Regexp(`amount|betrag|bedrag|import[eo]|montant|^net|^fee|^charge|^debit|^credit`)
+	codeOrWord    = lazy.Regexp(`^(\D+|-?\d)$`)
 )
 
 // meaning returns what the user said that a word means, or "".
@@ -105,8 +105,8 @@ func (t *table) doubtAmount() error {
 	}
 	for _, i := range t.spare {
 		heading, values := t.heading(i), t.values(i)
-		known := foreignHeading.MatchString(heading) || partHeadings[heading]
-		isMoney := amountHeading.MatchString(heading) || slices.ContainsFunc(values, hasDecimals)
+		known := foreignHeading().MatchString(heading) || partHeadings[heading]
+		isMoney := amountHeading().MatchString(heading) || slices.ContainsFunc(values, hasDecimals)
 		if !known && isMoney && every(values, isAmount) && t.differs(i, "amount") {
 			return reason.New("statement/which-amount", t.title(t.columns["amount"][0]), t.title(i))
 		}
@@ -131,7 +131,7 @@ func (t *table) doubtDirection() error {
 	}
 	for _, i := range slices.Concat(t.spare, t.columns["text"]) {
 		values := t.values(i)
-		sortsRows := slices.Contains(t.spare, i) && every(values, codeOrWord.MatchString) &&
+		sortsRows := slices.Contains(t.spare, i) && every(values, codeOrWord().MatchString) &&
 			(len(values) == 2 || len(values) > 2 && negative == 0 && !every(values, isAmount))
 		if sortsRows || negative == 0 && slices.ContainsFunc(values, isDebit) {
 			return reason.New("statement/direction", t.title(i))
@@ -142,8 +142,8 @@ func (t *table) doubtDirection() error {
 
 // doubtCard asks about the statement of a card with mostly positive amounts, which are usually purchases.
 func (t *table) doubtCard() error {
-	namesCard := func(row sheet.Row) bool { return cardTitle.MatchString(foldHeading(joinText(row.Texts()...))) }
-	isCard := slices.ContainsFunc(t.headings, cardHeading.MatchString) || slices.ContainsFunc(t.preamble, namesCard)
+	namesCard := func(row sheet.Row) bool { return cardTitle().MatchString(foldHeading(joinText(row.Texts()...))) }
+	isCard := slices.ContainsFunc(t.headings, cardHeading().MatchString) || slices.ContainsFunc(t.preamble, namesCard)
 	if !isCard || !t.trustsSigns() || t.has("fee") || t.isNet {
 		return nil
 	}
@@ -167,7 +167,7 @@ func (t *table) doubtRefunds() error {
 // doubtAccount asks about a column that may divide the rows among several of the co-op's accounts.
 func (t *table) doubtAccount() error {
 	for _, i := range t.spare {
-		if t.lacks("account") && accountHeading.MatchString(t.heading(i)) && len(t.values(i)) > 1 {
+		if t.lacks("account") && accountHeading().MatchString(t.heading(i)) && len(t.values(i)) > 1 {
 			return reason.New("statement/accounts", t.title(i))
 		}
 	}

@@ -14,7 +14,7 @@ func (t *table) inferRoles() {
 	for _, i := range t.spare {
 		values := t.values(i)
 		switch {
-		case t.lacks("sign") && t.has("amount") && typeHeading.MatchString(t.heading(i)) && areDirections(values):
+		case t.lacks("sign") && t.has("amount") && typeHeading().MatchString(t.heading(i)) && areDirections(values):
 			if positive, negative := t.countSigns("amount"); negative == 0 || positive == 0 && len(values) > 1 {
 				t.columns["sign"] = []int{i}
 			}

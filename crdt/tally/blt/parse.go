@@ -1,11 +1,11 @@
 package blt
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 	"unicode"
 
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 	"coop/crdt/tally"
 )
@@ -69,13 +69,13 @@ func (p *parser) nextLine() (line string) {
 func isSeparator(r rune) bool { return r == ',' || r == ';' || unicode.IsSpace(r) }
 
 // ballotID matches the ID that may precede a ballot.
-var ballotID = regexp.MustCompile(`^\([^()]*\)[\s,;]*(\d)`)
+var ballotID = lazy.Regexp(`^\([^()]*\)[\s,;]*(\d)`)
 
 // nextFields returns the fields of the next line that has any outside a comment, or nil at the end of the file.
 func (p *parser) nextFields() []string {
 	for line := p.nextLine(); line != ""; line = p.nextLine() {
 		if line[0] == '(' {
-			line = ballotID.ReplaceAllString(line, "$1")
+			line = ballotID().ReplaceAllString(line, "$1")
 		}
 		line, _, _ = strings.Cut(line, "#")
 		fields := strings.Fields(line)
@@ -146,13 +146,13 @@ func (p *parser) readWithdrawn(fields []string) error {
 }
 
 // wholeWeight matches a whole number with decimals. Three zeros are left out, because they may mean thousands.
-var wholeWeight = regexp.MustCompile(`^(\d+)[.,](?:0{1,2}|0{4,})$`)
+var wholeWeight = lazy.Regexp(`^(\d+)[.,](?:0{1,2}|0{4,})$`)
 
 func (p *parser) readBallot(fields []string) error {
 	if len(fields) > 1 && strings.HasPrefix(fields[0], "(") && strings.HasSuffix(fields[0], ")") {
 		fields = fields[1:] // an ID that has brackets of its own
 	}
-	b := Ballot{Line: p.line, Copies: number(wholeWeight.ReplaceAllString(fields[0], "$1"))}
+	b := Ballot{Line: p.line, Copies: number(wholeWeight().ReplaceAllString(fields[0], "$1"))}
 	switch {
 	case b.Copies < 1:
 		return reason.New("blt/weight", excerpt(fields[0]))
@@ -227,7 +227,7 @@ func excerpt(field string) string {
 }
 
 // prefLibName matches the comment in which files from PrefLib name a candidate.
-var prefLibName = regexp.MustCompile(`^# ALTERNATIVE NAME \d+: *(.*)`)
+var prefLibName = lazy.Regexp(`^# ALTERNATIVE NAME \d+: *(.*)`)
 
 // readNames reads the candidates' names and the title. If there is one line for each, further strings on a line give
 // details such as the party. Otherwise every string is a name. A source and a comment may follow the title, if all
@@ -238,7 +238,7 @@ func (p *parser) readNames() error {
 	maxNotes := 2
 	for line := p.nextLine(); line != ""; line = p.nextLine() {
 		parts := []string{line}
-		switch match := prefLibName.FindStringSubmatch(line); {
+		switch match := prefLibName().FindStringSubmatch(line); {
 		case match != nil:
 			parts = match[1:]
 		case line[0] == '#':
@@ -275,12 +275,12 @@ func (p *parser) readNames() error {
 }
 
 // quoted matches a string in double quotes, in which a quote is doubled, and the space after it.
-var quoted = regexp.MustCompile(`^"((?:[^"]|"")*)"\s*`)
+var quoted = lazy.Regexp(`^"((?:[^"]|"")*)"\s*`)
 
 // unquote splits a line into quoted strings, which a comment may follow. It returns nil if there is other text.
 func unquote(line string) (parts []string) {
 	for line != "" && line[0] != '#' {
-		match := quoted.FindStringSubmatch(line)
+		match := quoted().FindStringSubmatch(line)
 		if match == nil {
 			return nil
 		}

@@ -3,18 +3,18 @@ package blt
 import (
 	"crypto/sha256"
 	"encoding/hex"
-	"regexp"
 
+	"coop/crdt/lazy"
 	"coop/crdt/reason"
 	"coop/crdt/tally"
 )
 
 // seedComment matches the line in which [Write] gives the seed of a poll's lots.
-var seedComment = regexp.MustCompile(`(?i)^#\s*coop\s+seed:\s*(.*)`)
+var seedComment = lazy.Regexp(`(?i)^#\s*coop\s+seed:\s*(.*)`)
 
 // readSeed notes the seed if a line gives one.
 func (p *parser) readSeed(line string) error {
-	match := seedComment.FindStringSubmatch(line)
+	match := seedComment().FindStringSubmatch(line)
 	if match == nil {
 		return nil
 	}

@@ -1,0 +1,17 @@
+// Package lazy computes package-level values on first use. Every command starts a new process, and few commands need
+// the patterns and tables of the parsers.
+package lazy
+
+import (
+	"regexp"
+	"sync"
+)
+
+// Value is [sync.OnceValue] for the deterministic packages, which do not import sync. The result of compute must
+// depend only on constants.
+func Value[T any](compute func() T) func() T { return sync.OnceValue(compute) }
+
+// Regexp returns a function that compiles a pattern once. The pattern must be a literal, so that a test can compile it.
+func Regexp(pattern string) func() *regexp.Regexp {
+	return Value(func() *regexp.Regexp { return regexp.MustCompile(pattern) })
+}
