@@ -86,14 +86,21 @@ func declare[R any](
 	if bind != nil {
 		bind(&request, in)
 	}
-	c.Args = args(in.count)
-	c.RunE = func(c *cobra.Command, a []string) error {
+	in.runFilled(t, func(ctx context.Context) error { return run(ctx, request) })
+	return c
+}
+
+// runFilled makes the command fill its fields and then call run. Inlined, it would be compiled for every command.
+//
+//go:noinline
+func (in *inputs) runFilled(t *terminal, run func(context.Context) error) {
+	in.cmd.Args = args(in.count)
+	in.cmd.RunE = func(c *cobra.Command, a []string) error {
 		if err := in.fill(t, a); err != nil {
 			return err
 		}
-		return run(c.Context(), request)
+		return run(c.Context())
 	}
-	return c
 }
 
 func (in *inputs) fill(t *terminal, a []string) error {

@@ -159,16 +159,20 @@ func (w *pipeResponse) Write(b []byte) (int, error) {
 
 // Ask calls a route and returns its response.
 func Ask[Q, A any](ctx context.Context, c *Client, r Route[Q, A], q Q) (out A, err error) {
-	if !r.Acts {
-		err = c.call(ctx, http.MethodGet, Base+r.Path+"?"+encodeQuery(q), nil, &out)
-		return out, err
+	err = c.callRoute(ctx, r.method(), r.Path, q, &out)
+	return out, err
+}
+
+// callRoute is the part of [Ask] that is the same for every route.
+func (c *Client) callRoute(ctx context.Context, method, path string, q, out any) error {
+	if method == http.MethodGet {
+		return c.call(ctx, method, Base+path+"?"+encodeQuery(q), nil, out)
 	}
 	b, err := json.Marshal(q)
 	if err != nil {
-		return out, err
+		return err
 	}
-	err = c.call(ctx, http.MethodPost, Base+r.Path, bytes.NewReader(b), &out)
-	return out, err
+	return c.call(ctx, method, Base+path, bytes.NewReader(b), out)
 }
 
 // Fetch downloads a file into to, and returns the number of records in it. After

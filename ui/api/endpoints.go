@@ -17,7 +17,9 @@ var (
 // query declares a route that only reads a [View].
 func query[Q, A any](read func(*View, Q) (A, error), r Route[Q, A]) Route[Q, A] {
 	r.read = read
-	nodeEndpoints = append(nodeEndpoints, func(s *Server) handlerEntry { return serveQuery(s, r) })
+	nodeEndpoints = append(nodeEndpoints, serveQuery(untyped(r), func(v *View, q any) (any, error) {
+		return r.Answer(v, *q.(*Q))
+	}))
 	return r
 }
 
@@ -34,9 +36,7 @@ func processCall[Q, A any](f func(*Server, context.Context, Q) (A, error), r Rou
 }
 
 func bindCall[Q, A any](f func(*Server, context.Context, Q) (A, error), r Route[Q, A]) func(*Server) handlerEntry {
-	return func(s *Server) handlerEntry {
-		return serveCall(s, r, func(ctx context.Context, q Q) (A, error) { return f(s, ctx, q) })
-	}
+	return serveCall(untyped(r), func(s *Server, ctx context.Context, q any) (any, error) { return f(s, ctx, *q.(*Q)) })
 }
 
 // stream declares an endpoint whose response has no end. See [serveStream].

@@ -5,25 +5,35 @@ import "reflect"
 // Whole requests all pages of a list and merges them into one response. Q must have the fields After and Limit, and A
 // the field Next.
 func Whole[Q, A any](q Q, ask func(Q) (A, error)) (all A, err error) {
-	asked, out := reflect.ValueOf(&q).Elem(), reflect.ValueOf(&all).Elem()
+	err = mergePages(&q, &all, func() (any, error) { return ask(q) })
+	return all, err
+}
+
+// mergePages implements [Whole]. It is not generic, because the compiler would generate it for every route in every
+// package that uses the route. q and all are pointers, and ask requests the page that q then selects.
+func mergePages(q, all any, ask func() (any, error)) error {
+	asked, out := reflect.ValueOf(q).Elem(), reflect.ValueOf(all).Elem()
 	asked.FieldByName("Limit").SetInt(PageMost)
 	for {
-		page, err := ask(q)
+		page, err := ask()
 		if err != nil {
-			return all, err
+			return err
 		}
 		appendLists(out, reflect.ValueOf(page))
 		next := reflect.ValueOf(page).FieldByName("Next")
 		if next.IsZero() {
-			return all, nil
+			return nil
 		}
 		asked.FieldByName("After").Set(next)
 	}
 }
 
 // Whole returns all pages of a list from a view. See [Whole].
-func (r Route[Q, A]) Whole(v *View, q Q) (A, error) {
-	return Whole(q, func(q Q) (A, error) { return r.Answer(v, q) })
+//
+//go:noinline
+func (r Route[Q, A]) Whole(v *View, q Q) (all A, err error) {
+	err = mergePages(&q, &all, func() (any, error) { return r.Answer(v, q) })
+	return all, err
 }
 
 // appendLists appends the slices of a page to those of to, and overwrites its other fields. An empty slice does not

@@ -15,6 +15,7 @@ import (
 	"errors"
 	"io"
 	"net/http"
+	"reflect"
 	"strconv"
 	"strings"
 
@@ -122,14 +123,27 @@ type handlerEntry struct {
 	handler               http.Handler
 }
 
+// untypedRoute is a [Route] without its type parameters, so that the code that serves it is compiled only once.
+type untypedRoute struct {
+	method, path, does string
+	guarded            bool
+	question, answer   reflect.Type
+}
+
+func untyped[Q, A any](r Route[Q, A]) untypedRoute {
+	return untypedRoute{r.method(), r.Path, r.Does, r.Guarded, reflect.TypeFor[Q](), reflect.TypeFor[A]()}
+}
+
 // serveQuery serves a query from one consistent view, in a single pass through the
 // node's event loop.
-func serveQuery[Q, A any](s *Server, r Route[Q, A]) handlerEntry {
-	return serveCall(s, r, func(ctx context.Context, q Q) (out A, err error) {
+//
+//go:noinline
+func serveQuery(r untypedRoute, read func(v *View, q any) (any, error)) func(*Server) handlerEntry {
+	return serveCall(r, func(s *Server, ctx context.Context, q any) (out any, err error) {
 		asked := s.node.Read(ctx, func(d *desk.Desk) {
 			var v *View
 			if v, err = s.viewOf(d).ViewFor(node.Behalf(ctx)); err == nil {
-				out, err = r.Answer(v, q)
+				out, err = read(v, q)
 			}
 			if err != nil {
 				err = v.Error(err)
@@ -139,25 +153,28 @@ func serveQuery[Q, A any](s *Server, r Route[Q, A]) handlerEntry {
 	})
 }
 
-// serveCall serves a route with f. A guarded route is refused while the keys are
-// locked.
-func serveCall[Q, A any](s *Server, r Route[Q, A], f func(context.Context, Q) (A, error)) handlerEntry {
-	var question Q
-	var answer A
-	return handlerEntry{r.method(), r.Path, r.Does, question, answer, false, false,
-		http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
-			var q Q
-			err := s.decodeRequest(w, req, r.Acts, &q)
-			if err == nil {
-				err = s.checkUnlocked(r.Guarded)
-			}
-			if err != nil {
-				s.respond(w, nil, err)
-				return
-			}
-			out, err := f(req.Context(), q)
-			s.respond(w, out, err)
-		})}
+// serveCall serves a route with f, which receives a pointer to the request. A guarded route is refused while the keys
+// are locked.
+//
+//go:noinline
+func serveCall(r untypedRoute, f func(*Server, context.Context, any) (any, error)) func(*Server) handlerEntry {
+	return func(s *Server) handlerEntry {
+		question, answer := reflect.Zero(r.question).Interface(), reflect.Zero(r.answer).Interface()
+		return handlerEntry{r.method, r.path, r.does, question, answer, false, false,
+			http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
+				q := reflect.New(r.question).Interface()
+				err := s.decodeRequest(w, req, r.method == http.MethodPost, q)
+				if err == nil {
+					err = s.checkUnlocked(r.guarded)
+				}
+				if err != nil {
+					s.respond(w, nil, err)
+					return
+				}
+				out, err := f(s, req.Context(), q)
+				s.respond(w, out, err)
+			})}
+	}
 }
 
 // serveStream serves a query whose response has no end. f sends rows as they become
