@@ -53,10 +53,10 @@ func (v *visit) switchAccount(p page) bool {
 	return true
 }
 
-// bindFormAccount makes the commands of a posted form act on the account that it names. Of the forms on Home, only the
-// answers to payments concern an account.
+// bindFormAccount makes the commands of a posted form act on the account that it names, unless the form is for one of
+// the user's own duties.
 func (v *visit) bindFormAccount(p page) {
-	if do := v.PostFormValue("do"); p.path != "/" || do == "accept" || do == "decline" {
+	if only, partly := declared.partlyForHelpers[p.path]; !partly || slices.Contains(only, v.PostFormValue("do")) {
 		v.Request = v.WithContext(api.OnBehalfOf(v.Context(), v.PostFormValue(actingField)))
 	}
 }
@@ -93,7 +93,7 @@ func (v *visit) useAccount(p page, own *api.View, status api.Status) (*api.View,
 	}
 	a, _ := own.State.People.AuthorizationOf(own.Me, view.Me.ID)
 	v.account.InUse, status = new(own.Authorization(view.Me.ID, a)), view.WithAccount(status)
-	if p.path != "/" { // Home also has the user's own duties
+	if _, partly := declared.partlyForHelpers[p.path]; !partly {
 		status.Me, status.Standing, status.Offices = &v.account.InUse.Owner, view.Me.Status.String(), nil
 	}
 	return view, status

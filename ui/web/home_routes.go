@@ -6,7 +6,8 @@ var homeSection = section{
 		{"/", showHome, homeActions},
 		{"/news", showNews, actions{"seen": markNewsRead, "hear": setFollowing}},
 	},
-	tab:        "/",
-	otherTabs:  map[string]string{"/news": noTab},
-	forHelpers: []string{"/"},
+	tab:              "/",
+	otherTabs:        map[string]string{"/news": noTab},
+	forHelpers:       []string{"/"},
+	partlyForHelpers: map[string][]string{"/": {"accept", "decline"}}, // the answers to payments
 }

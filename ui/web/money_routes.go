@@ -26,7 +26,8 @@ var moneySection = section{
 		"/money", "/money/{unit}", sendPaymentPath, requestPaymentPath, "/money/statement", "/money/unpaid",
 		"/payments/{id}",
 	},
-	subjects: map[string]subject{"payment": {"/payments/", "wallet"}},
+	forFormerMembers: []string{"/money/statement"},
+	subjects:         map[string]subject{"payment": {"/payments/", "wallet"}},
 	errorFields: errorFields{
 		"about": {"for"}, "account": {"amount"}, "amount": {"amount", "max", "value"}, "budget": {"line"},
 		"ledger/short": {"amount"}, "member/none": {"from"}, "member/several": {"from"}, "note": {"note", "why"},

@@ -16,6 +16,11 @@ import (
 // needsComputer reports whether a phone lacks a page or an action. See [section] for their form.
 func needsComputer(what string) bool { return slices.Contains(declared.needsComputer, what) }
 
+// listsAction reports whether a list of a [section] has an action, or its whole page.
+func listsAction(list []string, path, action string) bool {
+	return slices.Contains(list, path) || slices.Contains(list, path+" "+action)
+}
+
 // forDevice returns p as this server offers it. On a phone, what needs a computer is replaced by an explanation.
 func (s *Server) forDevice(p page) page {
 	if !s.Phone || p.actions == nil && !needsComputer(p.path) {
@@ -27,9 +32,9 @@ func (s *Server) forDevice(p page) page {
 		adapted.show = func(*api.View, *visit) (pageResult, error) { return pageResult{}, refusal }
 	}
 	for name, action := range p.actions {
-		if needsComputer(p.path) || needsComputer(p.path+" "+name) {
+		if listsAction(declared.needsComputer, p.path, name) {
 			action = func(*visit) (string, error) { return "", refusal }
-		} else if name != "scan" && p.path != connectPath {
+		} else if !listsAction(declared.skipsStartCheck, p.path, name) {
 			action = afterStartCheck(action)
 		}
 		adapted.actions[name] = action

@@ -40,11 +40,19 @@ type section struct {
 	// forHelpers lists the pages that follow the account that a helper has chosen. All others belong to the user.
 	forHelpers []string
 
-	// forNonMembers lists the pages that someone who is not in the co-op may open.
-	forNonMembers []string
+	// partlyForHelpers has those of forHelpers that also show the user's own duties. It maps each to the only actions
+	// that concern the chosen account.
+	partlyForHelpers map[string][]string
+
+	// forNonMembers lists the pages that someone who is not in the co-op may open. A former member may also open those
+	// in forFormerMembers.
+	forNonMembers, forFormerMembers []string
 
 	// needsComputer lists what a phone lacks: a page as its path, and an action as its path, a space and its name.
 	needsComputer []string
+
+	// skipsStartCheck lists, in the same form, the actions that a phone runs without waiting for its [startCheck].
+	skipsStartCheck []string
 
 	// parts has the part that a menu entry belongs to, by its path. Every co-op has the other entries.
 	parts map[string]menu.Part
@@ -76,16 +84,19 @@ var sections = []section{
 // declarations holds what all sections declare. Code that a section refers to must not use [declared], because that
 // would be an initialization cycle.
 type declarations struct {
-	tabs           map[string]string // by the first segment of a path
-	subjects       map[string]subject
-	errorFields    errorFields
-	streamedFields map[string]string
-	rawPictures    []string
-	secretForms    map[string]string
-	forHelpers     []string
-	forNonMembers  []string
-	needsComputer  []string
-	parts          map[string]menu.Part
+	tabs             map[string]string // by the first segment of a path
+	subjects         map[string]subject
+	errorFields      errorFields
+	streamedFields   map[string]string
+	rawPictures      []string
+	secretForms      map[string]string
+	forHelpers       []string
+	partlyForHelpers map[string][]string
+	forNonMembers    []string
+	forFormerMembers []string
+	needsComputer    []string
+	skipsStartCheck  []string
+	parts            map[string]menu.Part
 }
 
 var declared = mergeSections(allSections())
@@ -94,6 +105,7 @@ func mergeSections(all []section) declarations {
 	d := declarations{
 		tabs: map[string]string{}, subjects: map[string]subject{}, errorFields: errorFields{},
 		streamedFields: map[string]string{}, secretForms: map[string]string{}, parts: map[string]menu.Part{},
+		partlyForHelpers: map[string][]string{},
 	}
 	for _, s := range all {
 		for _, p := range s.routes {
@@ -106,10 +118,13 @@ func mergeSections(all []section) declarations {
 		maps.Copy(d.subjects, s.subjects)
 		maps.Copy(d.streamedFields, s.streamedFields)
 		maps.Copy(d.secretForms, s.secretForms)
+		maps.Copy(d.partlyForHelpers, s.partlyForHelpers)
 		d.rawPictures = append(d.rawPictures, s.rawPictures...)
 		d.forHelpers = append(d.forHelpers, s.forHelpers...)
 		d.forNonMembers = append(d.forNonMembers, s.forNonMembers...)
+		d.forFormerMembers = append(d.forFormerMembers, s.forFormerMembers...)
 		d.needsComputer = append(d.needsComputer, s.needsComputer...)
+		d.skipsStartCheck = append(d.skipsStartCheck, s.skipsStartCheck...)
 	}
 	return d
 }

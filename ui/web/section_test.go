@@ -28,7 +28,14 @@ func TestSectionsDeclareTheirPages(t *testing.T) {
 				t.Errorf("%s declares the tab %q, and is shown under %q", p.path, tab, tabOf(p.path))
 			}
 		}
-		named := slices.Concat(s.needsComputer, s.rawPictures, s.forHelpers, s.forNonMembers)
+		named := slices.Concat(
+			s.needsComputer, s.skipsStartCheck, s.rawPictures, s.forHelpers, s.forNonMembers, s.forFormerMembers,
+		)
+		for path, names := range s.partlyForHelpers {
+			for _, name := range names {
+				named = append(named, path+" "+name)
+			}
+		}
 		for path := range s.secretForms {
 			named = append(named, path)
 		}

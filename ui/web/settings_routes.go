@@ -51,6 +51,7 @@ var settingsSection = section{
 		"/settings backup", "/settings stop", "/settings habits",
 		"/computer backup", "/computer stop", "/computer habits",
 	},
+	skipsStartCheck: []string{connectPath, qrSyncPath + " scan"},
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
 		return map[desk.TaskKind]taskStyle{
 			desk.TaskRemoveDevice: {heading: f.say("Lost a device?"), more: "/computer/lost", word: wordLostDeviceTask},

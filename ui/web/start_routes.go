@@ -13,8 +13,9 @@ var startSection = section{
 		"backup": {"backup"}, "code": {"code"}, "coop/name": {"name"}, "join/no-name": {"as"},
 		"nouns": {"several", "own"}, "unit": {"own", "unit"},
 	},
-	streamedFields: map[string]string{"/restore": "backup"},
-	needsComputer:  []string{"/found", "/restore"},
+	streamedFields:  map[string]string{"/restore": "backup"},
+	needsComputer:   []string{"/found", "/restore"},
+	skipsStartCheck: []string{"/join scan"},
 }
 
 // startRoutes lists the pages of a data folder that has no co-op yet.

@@ -85,10 +85,10 @@ func (v *visit) show(p page) {
 }
 
 // mayOpen reports whether the user may see the page with a route's path. Someone who is not in the co-op sees only
-// the pages that sections declare for them, and a former member also their final statement.
+// the pages that sections declare for them.
 func mayOpen(status api.Status, path string) bool {
 	return status.Joined || slices.Contains(declared.forNonMembers, path) ||
-		status.Former != nil && path == "/money/statement"
+		status.Former != nil && slices.Contains(declared.forFormerMembers, path)
 }
 
 // sendAttachment sends a file as a download.
