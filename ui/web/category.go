@@ -23,7 +23,7 @@ type categoryGroup struct {
 }
 
 // CategoryGroups groups categories that are sorted by kind.
-func (f frame) CategoryGroups(all []api.Category) (groups []categoryGroup) {
+func (f booksHelpers) CategoryGroups(all []api.Category) (groups []categoryGroup) {
 	labels := map[category.Kind]template.HTML{
 		category.Income: f.say("Income"), category.Spending: f.say("Spending"), category.Asset: f.say("Assets"),
 		category.Liability: f.say("Liabilities"), category.Equity: f.say("Equity"),
@@ -45,7 +45,7 @@ type categoryChoice struct {
 }
 
 // CategoryChoice returns the options of a field, with the posted category selected, or else the one before.
-func (f frame) CategoryChoice(all []api.Category, field, before string) categoryChoice {
+func (f booksHelpers) CategoryChoice(all []api.Category, field, before string) categoryChoice {
 	chosen, _ := f.Was(field, before).(string)
 	offered := slices.DeleteFunc(slices.Clone(all), func(c api.Category) bool { return c.Hidden && c.Code != chosen })
 	return categoryChoice{field, chosen, f.CategoryGroups(offered)}
@@ -64,7 +64,7 @@ type splitRow struct {
 }
 
 // SplitForm returns the fields as they were posted, or else with the parts before.
-func (f frame) SplitForm(all []api.Category, before []api.CategoryPart) (form splitForm) {
+func (f booksHelpers) SplitForm(all []api.Category, before []api.CategoryPart) (form splitForm) {
 	main := ""
 	positive := func(p api.CategoryPart) bool { return !strings.HasPrefix(p.Amount, "-") }
 	if i := slices.IndexFunc(before, positive); i >= 0 {

@@ -99,7 +99,7 @@ func showHelpers(v *api.View, r *visit) (out pageResult, err error) {
 func (helperChoices) Scopes() []string { return member.AllScopes.Names() }
 
 // ScopeLabel words one of [helperChoices.Scopes].
-func (f frame) ScopeLabel(scope string) template.HTML {
+func (f peopleHelpers) ScopeLabel(scope string) template.HTML {
 	return map[string]template.HTML{
 		"order": f.say("Orders and shop"), "pay": f.say("Payments"), "trade": f.say("Deals"), "shifts": f.say("Shifts"),
 	}[scope]

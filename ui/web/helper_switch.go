@@ -103,7 +103,7 @@ func (v *visit) useAccount(p page, own *api.View, status api.Status) (*api.View,
 func (f frame) Acting() accountSwitch { return f.token.account }
 
 // BalanceTitle returns the heading for the balance of the account in use.
-func (f frame) BalanceTitle() template.HTML {
+func (f paymentHelpers) BalanceTitle() template.HTML {
 	if f.Acting().InUse != nil {
 		return f.say("Balance")
 	}

@@ -79,7 +79,7 @@ func showHome(v *api.View, r *visit) (out pageResult, err error) {
 type calendarLeaf struct{ Weekday, Day string }
 
 // Leaf returns the calendar leaf of a time.
-func (f frame) Leaf(at time.Time) calendarLeaf {
+func (f homeHelpers) Leaf(at time.Time) calendarLeaf {
 	return calendarLeaf{fmt.Sprintf("%.2s", f.language.Sentence(at.Local().Weekday().String())), at.Local().Format("2")}
 }
 
@@ -105,3 +105,9 @@ func acceptListed(v *visit) (string, error) {
 func declineListed(v *visit) (string, error) {
 	return v.signAndConfirm(wish.Decline{Payment: v.typed("id")}, v.say("Declined. No money was moved."), "")
 }
+
+// homeHelpers has the template helpers for Home and the notifications.
+type homeHelpers struct{ frame }
+
+// Home returns the template helpers for Home and the notifications.
+func (f frame) Home() homeHelpers { return homeHelpers{f} }

@@ -26,7 +26,7 @@ type checklistStep struct {
 }
 
 // Checklist returns the user's first steps, or nil if they are done or dismissed.
-func (f frame) Checklist() *checklist {
+func (f homeHelpers) Checklist() *checklist {
 	if f.Status.Checklist == nil {
 		return nil
 	}
@@ -117,7 +117,7 @@ func (v translator) describeJobStep(step api.Step) checklistStep {
 
 // TellerAdvice returns the advice about the tellers, unless the checklist already asks for more of them. In the
 // sample co-op, other tellers would never be online.
-func (f frame) TellerAdvice() *api.Said {
+func (f homeHelpers) TellerAdvice() *api.Said {
 	advice, list := f.Status.Advice, f.Status.Checklist
 	if f.Sample || advice != nil && advice.Code == "tellers/few" && list != nil &&
 		slices.Contains(list.Steps, api.Step{Name: desk.StepTellers}) {

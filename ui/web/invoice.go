@@ -25,9 +25,6 @@ const (
 	maxOtherOrders = 12
 )
 
-// InvoiceInput formats an amount for a field, which is empty for zero.
-func (f frame) InvoiceInput(n string) string { return f.inputUnlessZero(n) }
-
 // invoicesPage lists invoices.
 type invoicesPage struct {
 	api.InvoicesA

@@ -35,7 +35,7 @@ type paymentListing struct {
 type paymentListings map[record.ID]paymentListing
 
 // ListingOf returns the listing of a payment on this page. It is zero if there is none.
-func (f frame) ListingOf(payment record.ID) paymentListing { return f.listings[payment] }
+func (f paymentHelpers) ListingOf(payment record.ID) paymentListing { return f.listings[payment] }
 
 // ownPaymentsWithSubject returns the user's open requests and payments that are for a listing or a proposal, newest
 // first. It leaves out refunds, and payments that were declined, cancelled or refunded in full.

@@ -60,7 +60,7 @@ func showNews(v *api.View, r *visit) (pageResult, error) {
 }
 
 // NewsTo returns the address of a notification's subject.
-func (f frame) NewsTo(n api.News) string {
+func (f homeHelpers) NewsTo(n api.News) string {
 	if n.About == (record.ID{}) { // a rejected record may name nothing
 		return "/news"
 	}
@@ -72,7 +72,7 @@ func (f frame) NewsTo(n api.News) string {
 }
 
 // NewsIcon returns the icon for a notification's kind of subject.
-func (f frame) NewsIcon(n api.News) template.HTML {
+func (f homeHelpers) NewsIcon(n api.News) template.HTML {
 	if n.What.Code == "news/said" {
 		return icon("message-circle")
 	}

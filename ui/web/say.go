@@ -27,8 +27,9 @@ func (v translator) funcs() template.FuncMap {
 	funcs := template.FuncMap{
 		"say": v.say, "count": v.count, "term": v.term, "unit": v.unit, "language": v.pageLanguage,
 		"amount": v.amount, "signedAmount": v.signedAmount, "amountText": v.amountText, "number": v.number,
-		"input": v.input, "price": v.displayPrice, "priceInput": v.priceInput, "out": isNegative, "some": isNonzero,
-		"date": v.date, "day": v.day, "shortDay": v.shortDay, "add": add, "sub": sub,
+		"input": v.input, "inputUnlessZero": v.inputUnlessZero, "price": v.displayPrice, "priceInput": v.priceInput,
+		"date": v.date, "day": v.day, "shortDay": v.shortDay,
+		"add": add, "sub": sub, "out": isNegative, "some": isNonzero,
 		"name": v.name, "names": v.names, "plain": plainName, "mono": monogram, "office": v.roleName,
 		"quote": v.quote, "isolated": isolated, "brief": shortenForCard, "prose": markdown.Render,
 		"icon": icon, "command": command, "asset": assetPath, "link": link,
