@@ -112,12 +112,14 @@ func TestSecretMotion(t *testing.T) {
 		}
 	}
 	wantListedUnder("waiting")
+	wantText(t, c.ana.get("/find?q=Van"), "Not started")
 	wantText(t, c.bo.get("/"), "support the secret ballot")
 	c.lacks(c.bo.get("/"), "Read and vote")
 	c.lacks(c.ana.get(ballot), "Submit secret vote", "Support holding")
 	c.bo.post(at, "do", "support")
 	c.sync()
 	c.awaitKeys()
+	wantText(t, c.ana.get("/find?q=Van"), "Open for voting")
 	wantText(t, c.ana.get("/news"), "Bo supported your secret ballot")
 	wantText(t, c.bo.get("/"), "Read and vote", "on behalf of Chi")
 	othersVote([]*testUser{c.ana, c.bo, c.dee, c.eli}, ballot, "option=yes")
