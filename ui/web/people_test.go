@@ -16,6 +16,8 @@ import (
 	"github.com/chromedp/chromedp"
 	go_qr "github.com/piglig/go-qr"
 
+	"coop/crdt/member"
+	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/node/nodetest"
@@ -463,4 +465,24 @@ func TestRefuseOtherRequests(t *testing.T) {
 	refuseText(t, page, "Chiara wants to join")
 	refuseText(t, a.post("/invites", "do", "refuse", "id", impostor.See().Device.String()), "Join requests")
 	a.postExpecting("/people", http.StatusNotFound, "do", "refuse", "id", forwarded)
+}
+
+// TestFormsOfferEveryone checks that forms also offer the people beyond the first 100, which are one page of the API.
+func TestFormsOfferEveryone(t *testing.T) {
+	const last = "Zoe Zimmer"
+	names := []string{last}
+	for i := range 100 {
+		names = append(names, "Neighbour "+strconv.Itoa(i))
+	}
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
+	shift := dailyShift(ana)
+	ana.Votes(ana.Does(wish.ProposeWithoutDevice{Names: names, Helpers: []string{"Ana"}}), proposal.Yes)
+	ana.Await("the new members", func(d *desk.Desk) bool {
+		return d.State.People.Members.Has(member.DevicelessID(d.State.People.Coop, last))
+	})
+	a := openAsMember(t, ana)
+	wantText(t, a.get("/decisions/ask?for=elect"), last)
+	if !strings.Contains(a.get("/shifts/"+shift), `<option value="`+last+`">`) {
+		t.Errorf("the shift does not offer %s as an attendee", last)
+	}
 }

@@ -172,3 +172,17 @@ func TestRoomRequestStopsVoting(t *testing.T) {
 	checkPageTexts(t, dee, "/decisions/"+c.motion, "Carried: 2 for", "This result is provisional", "!Submit vote")
 	dee.Refuses(wish.Vote{Proposal: c.motion, Option: "no"}, "room/concluded")
 }
+
+// TestElectionIgnoresOtherFields checks that a request cannot set what the form of a meeting's election does not offer.
+func TestElectionIgnoresOtherFields(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	nodetest.Decide([]string{"bylaw:meeting-decides=votes-cast"}, ana, others[0])
+	a := openAsMember(t, ana)
+	page := a.post("/meetings/"+meetingBegun(ana)+"/election",
+		"title", "Baker", "role", "baker", "type", "approve", "seats", "1", "candidate", ana.See().Me.ID.String(),
+		"rule", "constitutional", "text", "Not on the form")
+	p := workerCoop{t: t, ana: a}.proposal(pagePath(page))
+	if p.Title != "Baker" || p.Rule == "constitutional" || p.Text != "" {
+		t.Errorf("got the title %q, the rule %q and the text %q", p.Title, p.Rule, p.Text)
+	}
+}
