@@ -10,6 +10,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
+	"coop/node/reminder"
 )
 
 // The kinds of tasks about boards.
@@ -110,6 +111,8 @@ func (boardTopic) identify(s *coop.State, id record.ID) Thing {
 	}
 	return Thing{}
 }
+
+func (boardTopic) kinds() []thingKind { return []thingKind{{"board", "", reminder.Other}} }
 
 func (boardTopic) searchable(d *Desk) (ids []record.ID) {
 	for id := range d.State.People.Boards.All() {

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
+	"coop/node/reminder"
 )
 
 // classTopic is the [topic] of classes of member.
@@ -40,6 +41,8 @@ func (classTopic) identify(s *coop.State, id record.ID) Thing {
 	}
 	return Thing{}
 }
+
+func (classTopic) kinds() []thingKind { return []thingKind{{"class", "", reminder.Other}} }
 
 func (classTopic) searchable(d *Desk) (ids []record.ID) {
 	for id := range d.State.People.Classes.All() {

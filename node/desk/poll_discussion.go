@@ -11,6 +11,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
+	"coop/node/reminder"
 )
 
 // OpensDiscussion reports whether c starts a discussion of its own. Such a comment is about the co-op itself, and its
@@ -44,6 +45,8 @@ func (pollTopic) identify(s *coop.State, id record.ID) Thing {
 	}
 	return Thing{}
 }
+
+func (pollTopic) kinds() []thingKind { return []thingKind{{"discussion", "", reminder.Other}} }
 
 func (pollTopic) searchable(d *Desk) (ids []record.ID) {
 	for id, c := range d.State.Comments.All() {

@@ -16,6 +16,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/sale"
+	"coop/node/reminder"
 	"coop/node/statement"
 )
 
@@ -115,6 +116,8 @@ func (saleTopic) identify(s *coop.State, id record.ID) Thing {
 	}
 	return Thing{Kind: "sale", ID: id, Title: excerpt(SaleReference(x.Source) + ": " + strings.Join(names, ", "))}
 }
+
+func (saleTopic) kinds() []thingKind { return []thingKind{{"sale", "", reminder.Other}} }
 
 func (saleTopic) searchable(d *Desk) (ids []record.ID) {
 	for _, x := range latestSales(d.State.Sales.Of(record.ID{})) {

@@ -25,8 +25,7 @@ type topic interface {
 	// identify returns the thing that has an ID.
 	identify(s *coop.State, id record.ID) Thing
 
-	// kinds says where the things that it identifies belong. A kind that it leaves out is in no part of the menu, and
-	// its reminders go under [reminder.Other].
+	// kinds says where the things that it identifies belong. A test fails if it leaves one out.
 	kinds() []thingKind
 
 	// searchable returns the IDs of the things that a search finds by their titles, the most relevant first.
