@@ -1,6 +1,8 @@
 package desk
 
 import (
+	"slices"
+
 	"coop/crdt/bank"
 	"coop/crdt/coop"
 	"coop/crdt/history"
@@ -132,6 +134,15 @@ func (bankTopic) identify(s *coop.State, id record.ID) Thing {
 }
 
 func (bankTopic) kinds() []thingKind { return []thingKind{{"bank", menu.Bank, reminder.Money}} }
+
+func (bankTopic) hasHistoryIn(d *Desk, p menu.Part) bool {
+	return p == menu.Bank && slices.ContainsFunc(d.TopUpUnits(), d.hasEntries)
+}
+
+// hasEntries reports whether the user's statement in a unit has an entry.
+func (d *Desk) hasEntries(unit string) bool {
+	return d.State.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: d.Me.ID}).Entries > 0
+}
 
 func (bankTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {

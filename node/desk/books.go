@@ -101,6 +101,23 @@ func (booksTopic) kinds() []thingKind {
 	return []thingKind{{"period", "", reminder.Money}, {"dividend", menu.Dividends, reminder.Money}}
 }
 
+func (booksTopic) hasHistoryIn(d *Desk, p menu.Part) bool {
+	s, me := d.State, d.Me.ID
+	switch p {
+	case menu.Dues:
+		return s.Ledger.Levies.Len() > 0
+	case menu.Shares:
+		return mayHave(s.Books.Classes.All(), func(code books.ShareCode, _ books.ShareClass) bool {
+			return s.Books.Holdings.Has(books.HoldingKey{Code: code, Holder: me})
+		})
+	case menu.Dividends:
+		return mayHave(s.Books.Dividends.All(), func(_ ledger.Number, x books.Dividend) bool {
+			return s.Books.Portions.Has(books.PortionKey{Dividend: x.ID, Member: me})
+		})
+	}
+	return false
+}
+
 // FindPeriod returns the closed or open period with a number or an ID prefix.
 func FindPeriod(s *coop.State, typed string) (books.Period, error) {
 	typed = strings.TrimSpace(typed)

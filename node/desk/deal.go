@@ -1,9 +1,12 @@
 package desk
 
 import (
+	"math"
+
 	"coop/crdt/coop"
 	"coop/crdt/deal"
 	"coop/crdt/ledger"
+	"coop/crdt/listing"
 	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -21,6 +24,23 @@ func (dealTopic) identify(s *coop.State, id record.ID) Thing {
 }
 
 func (dealTopic) kinds() []thingKind { return []thingKind{{"deal", menu.Offers, reminder.Deals}} }
+
+func (dealTopic) comingDates(d *Desk) (all []UpcomingDate) {
+	for x := range d.State.Deals.OpenOf(d.Me.ID, d.State.Deals.Next()) {
+		if x.Status == deal.Accepted && x.Until > d.Now.UnixMilli() {
+			all = append(all, dateOf("booking", x.From, Thing{"deal", x.ID, x.Title}))
+		}
+	}
+	return all
+}
+
+func (dealTopic) hasHistoryIn(d *Desk, p menu.Part) bool {
+	return p == menu.Offers && (notEmpty(d.State.Deals.OfParty(d.Me.ID, math.MaxInt64)) || d.hasListing())
+}
+
+func (d *Desk) hasListing() bool {
+	return mayHave(d.State.Listings.All(), func(_ record.ID, l listing.Listing) bool { return l.Owner == d.Me.ID })
+}
 
 func (dealTopic) describePayment(_ *Desk, p ledger.Payment, label string) *reason.Reason {
 	if label != deal.PaymentLabel {

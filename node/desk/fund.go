@@ -48,6 +48,26 @@ func (fundTopic) kinds() []thingKind {
 	}
 }
 
+func (fundTopic) hasHistoryIn(d *Desk, p menu.Part) bool {
+	s, me := d.State, d.Me.ID
+	switch p {
+	case menu.Rounds:
+		return mayHave(s.Funds.Rounds.All(), func(id record.ID, _ fund.Round) bool {
+			return s.Funds.Allowances.Has(fund.PersonKey{Of: id, Person: me})
+		})
+	case menu.Expenses:
+		return mayHave(s.Funds.Claims.All(), func(_ record.ID, c fund.Claim) bool {
+			return c.By == me || c.Payee == me
+		})
+	case menu.Bills:
+		return mayHave(s.Funds.BillOf.All(), func(request, _ record.ID) bool {
+			p, _ := s.Ledger.Payments.Get(request)
+			return p.By == me || p.From == me
+		})
+	}
+	return false
+}
+
 // FindFund returns the ID of the fund with a name or an ID prefix. The treasury counts as one, and is the default.
 func FindFund(s *coop.State, typed string) (record.ID, error) {
 	typed = strings.TrimSpace(typed)

@@ -67,6 +67,10 @@ func (hoursTopic) identify(s *coop.State, id record.ID) Thing {
 
 func (hoursTopic) kinds() []thingKind { return []thingKind{{"hours", menu.Hours, reminder.Shifts}} }
 
+func (hoursTopic) hasHistoryIn(d *Desk, p menu.Part) bool {
+	return p == menu.Hours && (notEmpty(d.State.Hours.Of(d.Me.ID)) || len(d.HoursToConfirm()) > 0)
+}
+
 func (hoursTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case hours.KindAdd:

@@ -71,6 +71,21 @@ func (meetingTopic) kinds() []thingKind {
 	return []thingKind{{"meeting", menu.Meetings, reminder.Decisions}, {"draft", "", reminder.Decisions}}
 }
 
+func (meetingTopic) comingDates(d *Desk) (all []UpcomingDate) {
+	for m := range d.State.Meetings.AllOpen() {
+		if m.Start > d.Now.UnixMilli()-meeting.UsualLength {
+			all = append(all, dateOf("meeting", m.Start, Thing{"meeting", m.ID, m.Title}))
+		}
+	}
+	return all
+}
+
+func (meetingTopic) hasHistoryIn(d *Desk, p menu.Part) bool {
+	return p == menu.Meetings && mayHave(d.State.Meetings.Meetings.All(), func(id record.ID, m meeting.Meeting) bool {
+		return m.Caller == d.Me.ID || d.State.Meetings.Attends(id, d.Me.ID)
+	})
+}
+
 func (meetingTopic) taskSources() []taskSource {
 	return []taskSource{
 		{TaskMeetingAttend, meetingTasks(TaskMeetingAttend, (*Desk).askToAttend)},

@@ -2,17 +2,10 @@ package desk
 
 import (
 	"iter"
-	"math"
 	"slices"
 
-	"coop/crdt/books"
-	"coop/crdt/fund"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
-	"coop/crdt/listing"
-	"coop/crdt/meeting"
 	"coop/crdt/menu"
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 )
@@ -43,68 +36,9 @@ func (d *Desk) HiddenParts(taskKinds []string) []menu.Part {
 	choice := d.State.Menus.Choice()
 	return slices.DeleteFunc(menu.Parts(), func(p menu.Part) bool {
 		hasTask := slices.ContainsFunc(taskKinds, func(kind string) bool { return thingKinds[kind].part == p })
-		return choice.Uses(p) || hasTask || d.hasHistoryIn(p)
+		hasHistory := func(t topic) bool { return t.hasHistoryIn(d, p) }
+		return choice.Uses(p) || hasTask || slices.ContainsFunc(topics, hasHistory)
 	})
-}
-
-func (d *Desk) hasHistoryIn(p menu.Part) bool {
-	s, me := d.State, d.Me.ID
-	switch p {
-	case menu.Orders:
-		return d.hasEverOrdered() || notEmpty(s.Orders.UnpaidDebts(me)) || notEmpty(s.Orders.StandingOf(me))
-	case menu.Shop:
-		return notEmpty(s.Shop.BookingsOf(me))
-	case menu.Shifts:
-		return notEmpty(s.Shifts.SignUpsOf(me)) || notEmpty(s.Shifts.AttendedBy(me, 0)) ||
-			notEmpty(s.Shifts.OrganisedBy(me))
-	case menu.Offers:
-		return notEmpty(s.Deals.OfParty(me, math.MaxInt64)) || d.hasListing()
-	case menu.Hours:
-		return notEmpty(s.Hours.Of(me)) || len(d.HoursToConfirm()) > 0
-	case menu.Meetings:
-		return mayHave(s.Meetings.Meetings.All(), func(id record.ID, m meeting.Meeting) bool {
-			return m.Caller == me || s.Meetings.Attends(id, me)
-		})
-	case menu.Rounds:
-		return mayHave(s.Funds.Rounds.All(), func(id record.ID, _ fund.Round) bool {
-			return s.Funds.Allowances.Has(fund.PersonKey{Of: id, Person: me})
-		})
-	case menu.Bank:
-		return slices.ContainsFunc(d.TopUpUnits(), d.hasEntries)
-	case menu.Expenses:
-		return mayHave(s.Funds.Claims.All(), func(_ record.ID, c fund.Claim) bool {
-			return c.By == me || c.Payee == me
-		})
-	case menu.Bills:
-		return mayHave(s.Funds.BillOf.All(), func(request, _ record.ID) bool {
-			p, _ := s.Ledger.Payments.Get(request)
-			return p.By == me || p.From == me
-		})
-	case menu.Dues:
-		return s.Ledger.Levies.Len() > 0
-	case menu.Shares:
-		return mayHave(s.Books.Classes.All(), func(code books.ShareCode, _ books.ShareClass) bool {
-			return s.Books.Holdings.Has(books.HoldingKey{Code: code, Holder: me})
-		})
-	case menu.Dividends:
-		return mayHave(s.Books.Dividends.All(), func(_ ledger.Number, x books.Dividend) bool {
-			return s.Books.Portions.Has(books.PortionKey{Dividend: x.ID, Member: me})
-		})
-	}
-	return false
-}
-
-func (d *Desk) hasEverOrdered() bool {
-	return mayHave(d.State.Orders.Orders.All(), func(_ record.ID, o order.Order) bool { return d.takesPart(o) })
-}
-
-func (d *Desk) hasListing() bool {
-	return mayHave(d.State.Listings.All(), func(_ record.ID, l listing.Listing) bool { return l.Owner == d.Me.ID })
-}
-
-// hasEntries reports whether the user's statement in a unit has an entry.
-func (d *Desk) hasEntries(unit string) bool {
-	return d.State.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: d.Me.ID}).Entries > 0
 }
 
 // maxRowsSearched bounds the work of [mayHave], which runs for every page.

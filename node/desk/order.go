@@ -57,6 +57,27 @@ func (orderTopic) kinds() []thingKind {
 	return []thingKind{{"order", menu.Orders, reminder.Orders}, {"supplier", menu.Orders, reminder.Orders}}
 }
 
+func (orderTopic) comingDates(d *Desk) (all []UpcomingDate) {
+	for _, date := range d.OrderDates() {
+		what := "closes"
+		if date.Pickup {
+			what = "pickup"
+		}
+		all = append(all, dateOf(what, date.At.UnixMilli(), Thing{"order", date.Order.ID, date.Order.Title}))
+	}
+	return all
+}
+
+func (orderTopic) hasHistoryIn(d *Desk, p menu.Part) bool {
+	s, me := d.State, d.Me.ID
+	return p == menu.Orders &&
+		(d.hasEverOrdered() || notEmpty(s.Orders.UnpaidDebts(me)) || notEmpty(s.Orders.StandingOf(me)))
+}
+
+func (d *Desk) hasEverOrdered() bool {
+	return mayHave(d.State.Orders.Orders.All(), func(_ record.ID, o order.Order) bool { return d.takesPart(o) })
+}
+
 func (orderTopic) taskSources() []taskSource {
 	return []taskSource{
 		{TaskCheckBasket, orderTasks((*Desk).checkBasketTask)},

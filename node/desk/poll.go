@@ -31,6 +31,15 @@ func (pollTopic) taskSources() []taskSource {
 	}
 }
 
+func (pollTopic) comingDates(d *Desk) (all []UpcomingDate) {
+	for _, p := range d.awaitingVote() {
+		if p.ClosesAt > d.Now.UnixMilli() {
+			all = append(all, dateOf("vote", p.ClosesAt, Thing{"proposal", p.ID, p.Title}))
+		}
+	}
+	return all
+}
+
 func (pollTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case proposal.KindPoll:

@@ -119,6 +119,17 @@ func (saleTopic) identify(s *coop.State, id record.ID) Thing {
 
 func (saleTopic) kinds() []thingKind { return []thingKind{{"sale", "", reminder.Other}} }
 
+func (saleTopic) comingDates(d *Desk) (all []UpcomingDate) {
+	for _, x := range d.BookedSales() {
+		for _, l := range x.Lines {
+			if x.Status == sale.Open && l.Goods.Until > d.Now.UnixMilli() {
+				all = append(all, dateOf("booking", l.Goods.From, Thing{"sale", x.ID, SaleLineTitle(d.State, l)}))
+			}
+		}
+	}
+	return all
+}
+
 func (saleTopic) searchable(d *Desk) (ids []record.ID) {
 	for _, x := range latestSales(d.State.Sales.Of(record.ID{})) {
 		ids = append(ids, x.ID)

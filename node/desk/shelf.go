@@ -79,6 +79,10 @@ func (shelfTopic) identify(s *coop.State, id record.ID) Thing {
 
 func (shelfTopic) kinds() []thingKind { return []thingKind{{"booking", menu.Shop, reminder.Orders}} }
 
+func (shelfTopic) hasHistoryIn(d *Desk, p menu.Part) bool {
+	return p == menu.Shop && notEmpty(d.State.Shop.BookingsOf(d.Me.ID))
+}
+
 func (shelfTopic) taskSources() []taskSource {
 	return []taskSource{{TaskPayBooking, (*Desk).payBookingTasks}, {TaskRecount, (*Desk).recountTasks}}
 }

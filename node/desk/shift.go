@@ -61,6 +61,23 @@ func (shiftTopic) identify(s *coop.State, id record.ID) Thing {
 
 func (shiftTopic) kinds() []thingKind { return []thingKind{{"shift", menu.Shifts, reminder.Shifts}} }
 
+func (shiftTopic) comingDates(d *Desk) (all []UpcomingDate) {
+	now := d.Now.UnixMilli()
+	for slot := range d.State.Shifts.SignUpsOf(d.Me.ID) {
+		s, _, _ := d.State.Shifts.Find(slot.Key.Shift, slot.Key.Number)
+		if placed, _ := slot.Split(s.Places); slot.Until > now && slices.Contains(placed, d.Me.ID) {
+			all = append(all, dateOf("shift", slot.From, Thing{"shift", s.ID, s.Title}))
+		}
+	}
+	return all
+}
+
+func (shiftTopic) hasHistoryIn(d *Desk, p menu.Part) bool {
+	s, me := d.State, d.Me.ID
+	return p == menu.Shifts && (notEmpty(s.Shifts.SignUpsOf(me)) || notEmpty(s.Shifts.AttendedBy(me, 0)) ||
+		notEmpty(s.Shifts.OrganisedBy(me)))
+}
+
 func (shiftTopic) taskSources() []taskSource {
 	return []taskSource{{TaskShiftSoon, (*Desk).shiftSoonTasks}, {TaskShiftAttendance, (*Desk).shiftAttendanceTasks}}
 }

@@ -28,6 +28,12 @@ type topic interface {
 	// kinds says where the things that it identifies belong. A test fails if it leaves one out.
 	kinds() []thingKind
 
+	// hasHistoryIn reports whether the user has money or history in one of its parts of the menu.
+	hasHistoryIn(d *Desk, p menu.Part) bool
+
+	// comingDates returns the user's deadlines and appointments. See [Desk.Upcoming].
+	comingDates(d *Desk) []UpcomingDate
+
 	// searchable returns the IDs of the things that a search finds by their titles, the most relevant first.
 	searchable(d *Desk) []record.ID
 
@@ -76,6 +82,8 @@ type noTopic struct{}
 
 func (noTopic) taskSources() []taskSource                                    { return nil }
 func (noTopic) kinds() []thingKind                                           { return nil }
+func (noTopic) hasHistoryIn(*Desk, menu.Part) bool                           { return false }
+func (noTopic) comingDates(*Desk) []UpcomingDate                             { return nil }
 func (noTopic) searchable(*Desk) []record.ID                                 { return nil }
 func (noTopic) identify(*coop.State, record.ID) Thing                        { return Thing{} }
 func (noTopic) describeRecord(*Desk, *record.Record) *reason.Reason          { return nil }
