@@ -9,7 +9,7 @@ import (
 
 // bookings writes the user's accepted deals that have dates. A booking of whole days is an all-day event.
 func (w *iCalWriter) bookings(v *View) {
-	oldest := v.Now.AddDate(0, 0, -maxICalPastAge).UnixMilli()
+	oldest := w.oldest().UnixMilli()
 	for d := range v.State.Deals.OfParty(v.Me.ID, v.State.Deals.Next()) {
 		if _, accepted := d.Step(deal.Event(deal.Accepted)); !accepted || d.From == 0 || d.Until < oldest {
 			continue

@@ -7,7 +7,8 @@ import (
 
 func orderSubject() subject {
 	return subject{
-		kinds: []string{"order/", "supplier/"},
+		kinds:  []string{"order/", "supplier/"},
+		events: []eventSource{{7, (*iCalWriter).orderEvents}},
 		tables: []subjectTable{
 			{name: "suppliers", title: "Suppliers", like: Supplier{}, read: supplierRows,
 				successor: func(p Predecessor) leftItems { return leftItems{count: p.Orders.Suppliers.Len()} }},

@@ -85,7 +85,7 @@ func (w *iCalWriter) orderEvents(v *View) {
 			more = append(more, "STATUS:CANCELLED", "SEQUENCE:1")
 		}
 		add := func(kind string, millis int64, label *reason.Reason) {
-			if at := time.UnixMilli(millis).UTC(); at.After(v.Now.AddDate(0, 0, -maxICalPastAge)) {
+			if at := time.UnixMilli(millis).UTC(); at.After(w.oldest()) {
 				w.event(kind, o.ID, "DTSTART:"+at.Format(iCalTime), v.label(label)+": "+o.Title, more...)
 			}
 		}

@@ -51,7 +51,7 @@ func salesBooking(v *View, on record.ID, after int64) (all []sale.Sale) {
 
 // sales writes the periods that customers have booked with the user.
 func (w *iCalWriter) sales(v *View) {
-	oldest := v.Now.AddDate(0, 0, -maxICalPastAge).UnixMilli()
+	oldest := w.oldest().UnixMilli()
 	for _, x := range v.BookedSales() {
 		for i, l := range x.Lines {
 			more := []string{iCalMoment("DTEND", l.Goods.Until), "DESCRIPTION:" + desk.SaleReference(x.Source)}

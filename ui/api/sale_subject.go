@@ -12,6 +12,7 @@ func saleSubject() subject {
 	return subject{
 		kinds:   []string{"sale/", sale.KindEdit, sale.KindPublish},
 		effects: []string{proposal.EffectStorefront},
+		events:  []eventSource{{4, (*iCalWriter).sales}},
 		tables: []subjectTable{
 			{name: "storefront", title: "Storefront", like: StorefrontA{}, read: storefrontRows,
 				successor: storefrontLeft},

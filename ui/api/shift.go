@@ -189,7 +189,7 @@ func getParticipation(v *View, q ParticipationQ) (out ParticipationA, err error)
 // shifts writes the dates of shifts that the user organizes or has a place on. An edit raises their sequence
 // number, so that calendar programs replace what they imported before.
 func (w *iCalWriter) shifts(v *View) {
-	for slot := range v.State.Shifts.Schedule(v.Now.AddDate(0, 0, -maxICalPastAge).UnixMilli()) {
+	for slot := range v.State.Shifts.Schedule(w.oldest().UnixMilli()) {
 		s, _, _ := v.State.Shifts.Find(slot.Key.Shift, slot.Key.Number)
 		placed, _ := slot.Split(s.Places)
 		if s.Organizer != v.Me.ID && !slices.Contains(slot.SignUps, v.Me.ID) {

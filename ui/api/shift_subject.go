@@ -7,7 +7,8 @@ import (
 
 func shiftSubject() subject {
 	return subject{
-		kinds: []string{"shift/"},
+		kinds:  []string{"shift/"},
+		events: []eventSource{{2, (*iCalWriter).shifts}},
 		tables: []subjectTable{
 			{name: "shifts", title: "Shifts", like: ShiftDate{}, read: shiftRows,
 				successor: func(p Predecessor) leftItems { return countItems(p.Shifts.Slots.All(), shift.Slot.Open) }},

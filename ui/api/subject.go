@@ -9,12 +9,14 @@ import (
 	"coop/crdt/record"
 )
 
-// A subject declares one part of a co-op for the operations that cover all of it: the full export, imported history
-// and succession. A test fails if a kind of record, a document schema or an effect belongs to no subject.
+// A subject declares one part of a co-op for the operations that cover all of it: the full export, imported history,
+// succession and the calendar file. A test fails if a kind of record, a document schema or an effect belongs to no
+// subject.
 type subject struct {
 	kinds   []string // its kinds of record, or their prefixes such as "order/"
 	schemas []string // its document schemas
 	effects []string // its kinds of proposal effect
+	events  []eventSource
 	tables  []subjectTable
 }
 
