@@ -6,6 +6,7 @@ import (
 
 	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/node/desk"
 	"coop/node/reminder"
 )
 
@@ -94,8 +95,8 @@ func (s *Server) reminders(ctx context.Context, _ Nothing) (RemindersA, error) {
 }
 
 func (s *Server) storedReminders(ctx context.Context) (out RemindersA, err error) {
-	err = s.withView(ctx, func(v *View) error {
-		out = v.ReminderSettings(s.node.Reminders.Settings())
+	err = s.readKnown(ctx, func(d *desk.Desk) error {
+		out = s.viewOf(d).ReminderSettings(s.node.Reminders.Settings())
 		return nil
 	})
 	return out, err

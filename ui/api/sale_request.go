@@ -125,17 +125,9 @@ func (out *CustomerRequest) fillQuote(v *View, r desk.Request) {
 	}
 }
 
-// withView calls read with a view of the co-op.
+// withView calls read with a view of the co-op, even if ctx is cancelled, so that a recorded sale gets its reply.
 func (s *Server) withView(ctx context.Context, read func(*View) error) error {
-	var failed error
-	if err := s.node.Read(context.WithoutCancel(ctx), func(d *desk.Desk) {
-		if failed = d.NotIn; d.State != nil && d.Known {
-			failed = read(s.viewOf(d))
-		}
-	}); err != nil {
-		return err
-	}
-	return failed
+	return s.readKnown(context.WithoutCancel(ctx), func(d *desk.Desk) error { return read(s.viewOf(d)) })
 }
 
 // findRequest returns a request, and whether it has a sale.
