@@ -27,6 +27,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/node/desk"
 )
 
 // Source is the predecessor as one data folder has it.
@@ -152,27 +153,13 @@ func (p planner) addBudgets() {
 		payee := p.person(p.ids[b.Line.Payee])
 		e := proposal.Effect{
 			Kind: proposal.EffectBudget, Member: payee.ID, Unit: b.Line.Unit, Amount: b.Left(),
-			Days: b.Line.PeriodDays, Text: budgetPurpose(decision, key.Line),
+			Days: b.Line.PeriodDays, Text: desk.LinePurpose(decision, key.Line),
 		}
 		if b.Line.Instalments > 0 {
 			e.Parts = uint32(min(int64(b.Line.Instalments)-b.Part()+1, e.Amount))
 		}
 		payee.Grants = append(payee.Grants, e)
 	}
-}
-
-// budgetPurpose returns what a line of a decision is for. Effects that failed made no line.
-func budgetPurpose(decision proposal.Proposal, line uint32) string {
-	for i, e := range decision.Effects {
-		if e.Kind != proposal.EffectBudget || i < len(decision.Failed) && !decision.Failed[i].Zero() {
-			continue
-		}
-		if line == 0 && e.Text != "" {
-			return e.Text
-		}
-		line--
-	}
-	return decision.Title
 }
 
 func (p planner) addRule() {

@@ -13,12 +13,17 @@ import (
 // its proposal.
 func (d *Desk) BudgetPurpose(key ledger.BudgetKey) string {
 	p, _ := d.State.Proposals.Proposals.Get(key.Proposal)
+	return LinePurpose(p, key.Line)
+}
+
+// LinePurpose is like [Desk.BudgetPurpose] for the budget line n of a proposal.
+func LinePurpose(p proposal.Proposal, n uint32) string {
 	line := uint32(0)
 	for i, e := range p.Effects {
 		if e.Kind != proposal.EffectBudget || i < len(p.Failed) && !p.Failed[i].Zero() {
 			continue // only an effect that succeeded has a line
 		}
-		if line == key.Line {
+		if line == n {
 			return cmp.Or(e.Text, p.Title)
 		}
 		line++
