@@ -2,7 +2,6 @@ package api
 
 import (
 	"coop/crdt/allowance"
-	"coop/crdt/record"
 )
 
 func allowanceSubject() subject {
@@ -19,16 +18,13 @@ func allowanceSubject() subject {
 
 func costRows(v *View, p *rowPage) error {
 	rank, reviewers := func(c allowance.Cost) int64 { return c.Rank }, allowance.ReviewersOf(v.State.People)
-	return eachInPage(p, v.State.Allowances.Costs, rank, func(_ record.ID, c allowance.Cost) error {
-		p.add(costRow(v, reviewers, c))
-		return nil
-	})
+	return addRows(p, v.State.Allowances.Costs, rank, func(c allowance.Cost) Cost { return costRow(v, reviewers, c) })
 }
 
 func (c Cost) cells() []cell {
 	return []cell{
 		byColumn.with(c.By), timeColumn.with(c.Time), forPrograms("what", c.What), fundColumn.with(c.Fund),
-		column{name: "to", title: "Recipient"}.with(c.To), amountColumn.with(c.Amount), unitColumn.with(c.Unit),
+		recipientColumn.with(c.To), amountColumn.with(c.Amount), unitColumn.with(c.Unit),
 		statusColumn.with(c.Status), column{name: "reviewer", title: "Reviewed by"}.with(c.Reviewer),
 		idColumn.with(c.ID),
 	}

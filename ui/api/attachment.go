@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"slices"
@@ -177,13 +178,7 @@ func listAttachments(v *View, q AttachmentsQ) (out AttachmentsA, err error) {
 			page.offer(rankedID{doc.Created, doc.ID})
 		}
 	}
-	chosen, more := page.result()
-	out.Attachments = []Attachment{}
-	for _, at := range chosen {
-		if out.Attachments = append(out.Attachments, v.attachment(at.id)); more {
-			out.Next = at.String()
-		}
-	}
+	out.Attachments, out.Next = convertRanked(page, v.attachment)
 	return out, nil
 }
 
@@ -232,9 +227,7 @@ func (s *Server) addAttachment(_ context.Context, q AddAttachmentQ, from io.Read
 func (s *Server) writeAttachedFile(ctx context.Context, q AttachedFileQ, to io.Writer, begin func(int)) (err error) {
 	var f attachment.File
 	stopped := s.node.Read(ctx, func(d *desk.Desk) { f, err = s.viewOf(d).FindAttachedFile(q) })
-	if stopped != nil {
-		return stopped
-	} else if err != nil {
+	if err := cmp.Or(stopped, err); err != nil {
 		return err
 	}
 	data, err := s.node.ReadAttachment(f)

@@ -72,9 +72,9 @@ func bankEntryRows(v *View, p *rowPage) error {
 
 func (e bankEntryRow) cells() []cell {
 	return []cell{
-		accountColumn.with(e.Account), column{name: "day", title: "Date"}.with(e.Day), amountColumn.with(e.Amount),
+		accountColumn.with(e.Account), dayColumn.with(e.Day), amountColumn.with(e.Amount),
 		unitColumn.with(e.Unit), column{name: "other", title: "Booked to"}.with(e.Other), statusColumn.with(e.Status),
-		column{name: "signed_by", title: "Signed by"}.with(e.By), forPrograms("payment_id", e.Payment),
+		signersColumn.with(e.By), forPrograms("payment_id", e.Payment),
 		column{name: "categories", title: "Categories"}.with(e.categoryTexts()), noteColumn.with(e.Attached.Text()),
 	}
 }

@@ -14,10 +14,7 @@ func boardSubject() subject {
 }
 
 func boardRows(v *View, p *rowPage) error {
-	for _, b := range v.Boards() {
-		p.add(v.Board(b))
-	}
-	return nil
+	return addPage(p, convertAll(v.Boards(), v.Board), "", nil)
 }
 
 func (b Board) cells() []cell {

@@ -52,7 +52,7 @@ func (l Levy) cells() []cell {
 	return []cell{
 		nameColumn.with(l.Name), forPrograms("kind", l.Kind), amountColumn.with(l.Amount), unitColumn.with(l.Unit),
 		column{name: "percent", title: "Percent", kind: ColumnNumber}.with(l.Percent), forPrograms("terms", l.Terms),
-		column{name: "to", title: "Recipient"}.with(l.To), decisionColumn.with(l.Decision),
+		recipientColumn.with(l.To), decisionColumn.with(l.Decision),
 	}
 }
 
@@ -74,7 +74,7 @@ func (p PeriodA) cells() []cell {
 	return []cell{
 		column{name: "from", title: "Start date"}.with(p.From), column{name: "to", title: "End date"}.with(p.To),
 		forPrograms("number", p.Number), statusColumn.with(p.Status),
-		column{name: "signed_by", title: "Signed by"}.with(auditors), forPrograms("digest", p.Digest),
+		signersColumn.with(auditors), forPrograms("digest", p.Digest),
 	}
 }
 

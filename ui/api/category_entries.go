@@ -179,19 +179,13 @@ func signedBy(v *View, ids ...record.ID) []Who {
 }
 
 func (v *View) entryCorrection(c bank.Correction) EntryCorrection {
-	optional := func(id record.ID) *Who {
-		if id == (record.ID{}) {
-			return nil
-		}
-		return new(v.who(id))
-	}
 	sum, to := desk.CorrectedAmount(v.State, c), c.Change
 	out := EntryCorrection{
 		ID: c.ID, Entry: to.Target, Status: string(c.Status), Amount: v.amount(sum.N, sum.Unit), Unit: sum.Unit,
 		Reverse: to.Reverse, By: signedBy(v, c.By, c.Second), Time: time.UnixMilli(v.sortableTime(c.Time)).UTC(),
-		Before: EntrySide{optional(c.WasOther), nil, v.entryPurpose(c.Was, sum.Unit)},
-		After:  EntrySide{optional(to.Other), payoutRecipient(v, to.Payout), v.entryPurpose(to.Purpose, sum.Unit)},
-		Debtor: optional(c.Debtor), Confirmable: v.MayConfirmCorrection(c),
+		Before: EntrySide{v.optionalWho(c.WasOther), nil, v.entryPurpose(c.Was, sum.Unit)},
+		After:  EntrySide{v.optionalWho(to.Other), payoutRecipient(v, to.Payout), v.entryPurpose(to.Purpose, sum.Unit)},
+		Debtor: v.optionalWho(c.Debtor), Confirmable: v.MayConfirmCorrection(c),
 		MayDiscard: c.Open() && v.Me.Holds(member.Treasurer),
 		MayAccept:  c.Open() && c.Status != bank.StatusWaiting && c.Debtor == v.Me.ID,
 	}
@@ -206,7 +200,7 @@ func listBookEntries(v *View, q BookEntriesQ) (out BookEntriesA, err error) {
 	if err := cmp.Or(v.State.People.Need(member.Categories), err); err != nil {
 		return out, err
 	}
-	out = BookEntriesA{Entries: []BookEntry{}, Corrections: []EntryCorrection{}, MayEnter: v.Me.Holds(member.Treasurer)}
+	out = BookEntriesA{Corrections: []EntryCorrection{}, MayEnter: v.Me.Holds(member.Treasurer)}
 	s, words := &v.State.Bank, strings.Fields(text.Fold(q.Search))
 	matches := entryMatcher(v, words)
 	offer := func(id record.ID, day bank.Day) { page.offer(rankedID{int64(bank.MaxDay - day), id}) }
@@ -221,13 +215,7 @@ func listBookEntries(v *View, q BookEntriesQ) (out BookEntriesA, err error) {
 	} else if q.After == "" {
 		out.Corrections = recentCorrections(v)
 	}
-	chosen, more := page.result()
-	for _, at := range chosen {
-		out.Entries = append(out.Entries, bookEntry(v, at.id))
-	}
-	if more {
-		out.Next = chosen[len(chosen)-1].String()
-	}
+	out.Entries, out.Next = convertRanked(page, func(id record.ID) BookEntry { return bookEntry(v, id) })
 	return out, nil
 }
 
@@ -241,11 +229,8 @@ func recentCorrections(v *View) []EntryCorrection {
 		}
 	}
 	slices.SortStableFunc(booked, func(a, b bank.Correction) int { return cmp.Compare(b.Time, a.Time) })
-	open, all := slices.Collect(v.State.Bank.OpenCorrections()), []EntryCorrection{}
-	for _, c := range append(open, booked[:min(len(booked), defaultPageSize)]...) {
-		all = append(all, v.entryCorrection(c))
-	}
-	return all
+	open := slices.Collect(v.State.Bank.OpenCorrections())
+	return convertAll(append(open, booked[:min(len(booked), defaultPageSize)]...), v.entryCorrection)
 }
 
 // searchBookings offers each payment that matches, and each such line once.

@@ -65,7 +65,7 @@ func (e BookEntry) cells() []cell {
 		from, to = *e.From, *e.To
 	}
 	return []cell{
-		column{name: "day", title: "Date"}.with(e.Day), amountColumn.with(e.Amount), unitColumn.with(e.Unit),
+		dayColumn.with(e.Day), amountColumn.with(e.Amount), unitColumn.with(e.Unit),
 		column{name: "from", title: "From category"}.with(from.Name),
 		column{name: "to", title: "To category"}.with(to.Name), noteColumn.with(e.Attached.Text()),
 		statusColumn.with(e.Status), byColumn.with(e.By), idColumn.with(e.ID),

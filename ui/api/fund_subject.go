@@ -115,7 +115,7 @@ func (b Bill) cells() []cell {
 		lines = append(lines, l.Who.Name+": "+l.Amount)
 	}
 	return []cell{
-		noteColumn.with(b.Note), timeColumn.with(b.Time), column{name: "to", title: "Recipient"}.with(b.To),
+		noteColumn.with(b.Note), timeColumn.with(b.Time), recipientColumn.with(b.To),
 		amountColumn.with(b.Total), column{name: "paid", title: "Paid", kind: ColumnNumber}.with(b.Paid),
 		unitColumn.with(b.Unit), itemsColumn.with(lines), idColumn.with(b.ID),
 	}

@@ -21,7 +21,7 @@ func hoursRows(v *View, p *rowPage) error {
 
 func (e HoursEntry) cells() []cell {
 	return []cell{
-		personColumn.with(e.Who), column{name: "day", title: "Date"}.with(e.Day),
+		personColumn.with(e.Who), dayColumn.with(e.Day),
 		column{name: "hours", title: "Hours worked"}.with(e.Hours), forPrograms("minutes", e.Minutes),
 		noteColumn.with(e.Note), statusColumn.with(e.Status), forPrograms("by", e.By), idColumn.with(e.ID),
 	}

@@ -46,7 +46,7 @@ func (m Meeting) cells() []cell {
 		titleColumn.with(m.Title), timeColumn.with(m.Start), column{name: "place", title: "Location"}.with(m.Place),
 		statusColumn.with(m.Status), column{name: "chair", title: "Chair"}.with(m.Chair),
 		column{name: "secretary", title: "Secretary"}.with(m.Secretary), attendanceColumn.with(m.Present),
-		column{name: "signed_by", title: "Signed by"}.with(signers),
+		signersColumn.with(signers),
 		column{name: "agenda", title: "Agenda", kind: ColumnProse}.with(m.Agenda),
 		column{name: "minutes", title: "Meeting minutes", kind: ColumnProse}.with(m.Text), idColumn.with(m.ID),
 	}

@@ -27,6 +27,6 @@ func (p Part) cells() []cell {
 		title = p.Label.Text
 	}
 	return []cell{
-		forPrograms("part", p.Name), column{name: "name", title: "Name"}.with(title), forPrograms("main", p.Main),
+		forPrograms("part", p.Name), nameColumn.with(title), forPrograms("main", p.Main),
 	}
 }

@@ -52,12 +52,7 @@ func (v *View) RepeatingOrders() (all []Order) {
 // addRepetition says how an order continues an earlier one, and how it is continued.
 func addRepetition(v *View, out *Order, o order.Order) {
 	plan := v.State.Orders.PlanOf(o.ID)
-	if plan.Follows != (record.ID{}) {
-		out.Follows = &plan.Follows
-	}
-	if plan.Next != (record.ID{}) {
-		out.FollowedBy = &plan.Next
-	}
+	out.Follows, out.FollowedBy = idOf(plan.Follows), idOf(plan.Next)
 	if next, ok := v.State.NextOrder(o, v.Now.Local()); ok {
 		out.Repeat = &OrderRepeat{next.Body.Title, next.Opens.UTC(), *timeOf(next.Body.ClosesAt),
 			timeOf(next.Body.Pickup)}

@@ -197,7 +197,7 @@ func templateRows(v *View, p *rowPage) error {
 
 func (t PollTemplate) cells() []cell {
 	return []cell{
-		column{name: "name", title: "Name"}.with(t.Name), titleColumn.with(t.Title), byColumn.with(t.Author),
+		nameColumn.with(t.Name), titleColumn.with(t.Title), byColumn.with(t.Author),
 		forPrograms("type", t.Type), textColumn.with(t.Text), forPrograms("options", t.Options),
 		forPrograms("seats", t.Seats), forPrograms("top", t.Top), forPrograms("days", t.Days), idColumn.with(t.ID),
 	}

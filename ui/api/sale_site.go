@@ -108,11 +108,7 @@ func getPublicSite(v *View, _ Nothing) (out PublicSiteA, err error) {
 	}
 	v = ViewOf(v.Desk, words.Speaker{Language: out.Words()})
 	out.Language = v.language.Tag
-	products := desk.PublicProducts(v.State, v.Now)
-	out.Products = make([]PublicProduct, 0, len(products))
-	for _, p := range products {
-		out.Products = append(out.Products, v.publicProduct(p))
-	}
+	out.Products = convertAll(desk.PublicProducts(v.State, v.Now), v.publicProduct)
 	if front.About {
 		out.About, err = v.publicAbout(front)
 	}

@@ -85,7 +85,7 @@ func getStorefront(v *View, _ Nothing) (StorefrontA, error) {
 	f, open := v.State.Sales.Storefront()
 	d, people := f.Details, v.State.People
 	out := StorefrontA{
-		Open: open, Address: f.Address, Shelf: f.Shelf, Suppliers: nonNil(v.whosByName(f.Suppliers)), About: f.About,
+		Open: open, Address: f.Address, Shelf: f.Shelf, Suppliers: v.whosByName(f.Suppliers), About: f.About,
 		Bylaws: f.Bylaws, Totals: f.Totals, Decisions: []Thing{}, Licence: f.Licence,
 		Name: d.Name, Tagline: d.Tagline, Colour: d.Colour, Language: d.Language, Contact: d.Contact, Pickup: d.Pickup,
 		Legal: d.Legal, Privacy: d.Privacy, Logo: d.Logo,
@@ -121,9 +121,9 @@ func listProducts(v *View, q ProductsQ) (out ProductsA, err error) {
 			page.offer(i)
 		}
 	}
-	out.Products, out.Next = convertPage(page, func(i int) Product { return v.product(all[i], v.Sells(all[i])) },
-		func(Product) record.ID { return record.ID{} })
-	if out.Next != "" { // a product has a key in place of an ID
+	chosen, more := page.result()
+	out.Products = convertAll(chosen, func(i int) Product { return v.product(all[i], v.Sells(all[i])) })
+	if more { // a product has a key in place of an ID
 		out.Next = out.Products[len(out.Products)-1].Key
 	}
 	return out, nil

@@ -53,12 +53,10 @@ type (
 
 func getTrustees(v *View, _ Nothing) (TrusteesA, error) {
 	s := v.State.Proposals
-	out := TrusteesA{
-		Trustees: []Seat{}, ReadyKeys: s.ReadyKeys(), Awaited: deviceOwners(v, s.AwaitedTrustees()),
-		Blamed: deviceOwners(v, v.BlamedTrustees()), Warning: v.localize(v.KeyWarning()),
-	}
-	out.Trustees = appendEach(out.Trustees, s.Trustees().Devices, v.seat)
-	return out, nil
+	return TrusteesA{
+		Trustees: v.seats(s.Trustees().Devices), ReadyKeys: s.ReadyKeys(), Warning: v.localize(v.KeyWarning()),
+		Awaited: deviceOwners(v, s.AwaitedTrustees()), Blamed: deviceOwners(v, v.BlamedTrustees()),
+	}, nil
 }
 
 func deviceOwners(v *View, devices []record.Key) (all []Who) {

@@ -42,17 +42,11 @@ func (v *View) auditSecret(poll record.ID) *SecretAudit {
 		return nil
 	}
 	out := &SecretAudit{
-		Threshold: key.Threshold(), Totals: x.Totals,
-		DecryptedBy: []Who{}, FalseShares: []Who{}, Ballots: []TrackedBallot{},
-	}
-	for _, device := range key.Trustees {
-		out.Trustees = append(out.Trustees, v.seat(device).Member)
+		Trustees: deviceOwners(v, key.Trustees), Threshold: key.Threshold(), Totals: x.Totals,
+		DecryptedBy: []Who{}, FalseShares: nonNil(deviceOwners(v, x.False)), Ballots: []TrackedBallot{},
 	}
 	for _, share := range x.Shares {
 		out.DecryptedBy = append(out.DecryptedBy, v.seat(share.Device).Member)
-	}
-	for _, device := range x.False {
-		out.FalseShares = append(out.FalseShares, v.seat(device).Member)
 	}
 	for _, id := range x.Counted {
 		b, _ := s.SealedBallots.Get(id)

@@ -7,12 +7,12 @@ import (
 
 func shiftSubject() subject {
 	return subject{
-		kinds:  []string{"shift/"},
-		events: []eventSource{{2, (*iCalWriter).shifts}},
+		kinds: []string{"shift/"},
 		tables: []subjectTable{
 			{name: "shifts", title: "Shifts", like: ShiftDate{}, read: shiftRows,
 				successor: func(p Predecessor) leftItems { return countItems(p.Shifts.Slots.All(), shift.Slot.Open) }},
 		},
+		events: []eventSource{{2, (*iCalWriter).shifts}},
 	}
 }
 

@@ -36,27 +36,30 @@ type cell struct {
 
 // The columns that several subjects have.
 var (
-	idColumn       = column{name: "id"}
-	titleColumn    = column{name: "title", title: "Title"}
-	nameColumn     = column{name: "name", title: "Name"}
-	personColumn   = column{name: "person", title: "Person"}
-	byColumn       = column{name: "by", title: "Created by"}
-	fundColumn     = column{name: "fund", title: "Fund"}
-	codeColumn     = column{name: "code", title: "Product code"}
-	itemsColumn    = column{name: "items", title: "Details"}
-	noteColumn     = column{name: "note", title: "Note"}
-	decisionColumn = column{name: "decision", title: "Decision"}
-	textColumn     = column{name: "text", title: "Text", kind: ColumnProse}
-	timeColumn     = column{name: "time", title: "Date", kind: ColumnTime}
-	startColumn    = column{name: "start", title: "Start date", kind: ColumnTime}
-	untilColumn    = column{name: "until", title: "End date", kind: ColumnTime}
-	statusColumn   = column{name: "status", title: "Status", kind: ColumnKeyword}
-	kindColumn     = column{name: "kind", title: "Type", kind: ColumnKeyword}
-	amountColumn   = column{name: "amount", title: "Amount", kind: ColumnNumber}
-	priceColumn    = column{name: "price", title: "Price", kind: ColumnNumber}
-	quantityColumn = column{name: "quantity", title: "Quantity", kind: ColumnNumber}
-	balanceColumn  = column{name: "balance", title: "Balance", kind: ColumnNumber}
-	unitColumn     = column{name: "unit", title: "Currency", kind: ColumnUnit}
+	idColumn        = column{name: "id"}
+	titleColumn     = column{name: "title", title: "Title"}
+	nameColumn      = column{name: "name", title: "Name"}
+	personColumn    = column{name: "person", title: "Person"}
+	byColumn        = column{name: "by", title: "Created by"}
+	fundColumn      = column{name: "fund", title: "Fund"}
+	codeColumn      = column{name: "code", title: "Product code"}
+	itemsColumn     = column{name: "items", title: "Details"}
+	noteColumn      = column{name: "note", title: "Note"}
+	decisionColumn  = column{name: "decision", title: "Decision"}
+	recipientColumn = column{name: "to", title: "Recipient"}
+	signersColumn   = column{name: "signed_by", title: "Signed by"}
+	dayColumn       = column{name: "day", title: "Date"}
+	textColumn      = column{name: "text", title: "Text", kind: ColumnProse}
+	timeColumn      = column{name: "time", title: "Date", kind: ColumnTime}
+	startColumn     = column{name: "start", title: "Start date", kind: ColumnTime}
+	untilColumn     = column{name: "until", title: "End date", kind: ColumnTime}
+	statusColumn    = column{name: "status", title: "Status", kind: ColumnKeyword}
+	kindColumn      = column{name: "kind", title: "Type", kind: ColumnKeyword}
+	amountColumn    = column{name: "amount", title: "Amount", kind: ColumnNumber}
+	priceColumn     = column{name: "price", title: "Price", kind: ColumnNumber}
+	quantityColumn  = column{name: "quantity", title: "Quantity", kind: ColumnNumber}
+	balanceColumn   = column{name: "balance", title: "Balance", kind: ColumnNumber}
+	unitColumn      = column{name: "unit", title: "Currency", kind: ColumnUnit}
 )
 
 // with returns the cell that holds value.

@@ -73,6 +73,15 @@ func parseRankedID(cursor string) (rankedID, error) {
 	return rankedID{rank, id}, nil
 }
 
+// convertRanked is like [convertPage] for a page whose cursor is a [rankedID].
+func convertRanked[A any](page *pager[rankedID], show func(record.ID) A) (all []A, next string) {
+	chosen, more := page.result()
+	if more {
+		next = chosen[len(chosen)-1].String()
+	}
+	return convertAll(chosen, func(at rankedID) A { return show(at.id) }), next
+}
+
 // eachInPage calls add for one page of the items in t, highest rank first. A nil rank sorts by ID alone. The cursor
 // holds a position, so it stays valid if its item is removed between pages.
 func eachInPage[V any](

@@ -14,10 +14,7 @@ func yearSubject() subject {
 }
 
 func yearRows(v *View, p *rowPage) error {
-	for _, y := range v.State.Years.Signed() {
-		p.add(v.financialYear(y))
-	}
-	return nil
+	return addPage(p, convertAll(v.State.Years.Signed(), v.financialYear), "", nil)
 }
 
 func (y FinancialYear) cells() []cell {
@@ -28,6 +25,6 @@ func (y FinancialYear) cells() []cell {
 	return []cell{
 		nameColumn.with(y.Name), column{name: "from", title: "Start date"}.with(y.First),
 		column{name: "to", title: "End date"}.with(y.Last), forPrograms("status", y.Status),
-		column{name: "signed_by", title: "Signed by"}.with(auditors), decisionColumn.with(y.Decision),
+		signersColumn.with(auditors), decisionColumn.with(y.Decision),
 	}
 }
