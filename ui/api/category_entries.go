@@ -203,7 +203,7 @@ func listBookEntries(v *View, q BookEntriesQ) (out BookEntriesA, err error) {
 	out = BookEntriesA{Corrections: []EntryCorrection{}, MayEnter: v.Me.Holds(member.Treasurer)}
 	s, words := &v.State.Bank, strings.Fields(text.Fold(q.Search))
 	matches := entryMatcher(v, words)
-	offer := func(id record.ID, day bank.Day) { page.offer(rankedID{int64(bank.MaxDay - day), id}) }
+	offer := func(id record.ID, day bank.Day) { page.offer(rankedID{int64(day), id}) }
 	for id, e := range s.Entries.All() {
 		both := category.Split{{Category: e.Debit}, {Category: e.Credit}}
 		if e.Status != bank.StatusDiscarded && matches(e.Document, both) {
