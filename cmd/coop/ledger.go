@@ -71,8 +71,9 @@ func statementCmd(t *terminal) *cobra.Command {
 		Use: "statement [WHO]", Short: "Show an account statement", ValidArgsFunction: t.completeWith(completePeople),
 		Args: args(cobra.MaximumNArgs(1)),
 		Long: `Shows the transactions of an account in one currency, with the balance after each. WHO is
-a name or "treasury" (default: you). A payment is dated when it was completed, by the clock
-of the person who completed it. Pending payments are listed separately.`,
+a name or "treasury" (default: you). A payment is dated by its accounting day, such as the
+day on a bank statement or receipt, or else by when it was completed. Pending payments are
+listed separately.`,
 		Example: "coop ledger statement treasury --unit euro --from 2027-01-01 --to 2027-12-31 --csv > 2027.csv",
 		RunE: func(c *cobra.Command, a []string) error {
 			q.Who = strings.Join(a, "")
