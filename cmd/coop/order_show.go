@@ -248,24 +248,19 @@ is free of members' names.`,
 			if err != nil {
 				return err
 			}
-			return saveOrderFile(t, out, strings.Join(a[1:], ""))
+			if len(a) == 1 {
+				return t.printResult(out, func() { _, _ = t.out.Write(out.File) })
+			}
+			if err := writeNew(a[1], out.File); err != nil {
+				return err
+			}
+			return t.printResult(api.Nothing{}, func() { t.note("✓ list saved to %s", a[1]) })
 		},
 	}
 	orderListFlag(c, &q.List)
 	c.Flags().StringVar(&q.Format, "format", "", "csv or xlsx (default: from the file's name)")
 	c.Flags().BoolVar(&q.DecimalComma, "decimal-comma", false, "write CSV with decimal commas and semicolons")
 	return c
-}
-
-// saveOrderFile writes a list to a new file, or to standard output if path is empty.
-func saveOrderFile(t *terminal, out api.OrderFileA, path string) error {
-	if path == "" {
-		return t.printResult(out, func() { _, _ = t.out.Write(out.File) })
-	}
-	if err := writeNew(path, out.File); err != nil {
-		return err
-	}
-	return t.printResult(api.Nothing{}, func() { t.note("✓ list saved to %s", path) })
 }
 
 // orderStatus words the status of an order. A pipe gets the value unchanged.

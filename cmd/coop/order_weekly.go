@@ -129,7 +129,13 @@ func savePickup(t *terminal, ctx context.Context, q api.PickupFileQ, path string
 	if err != nil {
 		return err
 	}
-	return saveOrderFile(t, out, path)
+	if path == "" {
+		return t.printResult(out, func() { _, _ = t.out.Write(out.File) })
+	}
+	if err := writeNew(path, out.File); err != nil {
+		return err
+	}
+	return t.printResult(api.Nothing{}, func() { t.note("✓ list saved to %s", path) })
 }
 
 func printPickup(t *terminal, p api.PickupA) {
