@@ -156,7 +156,7 @@ func (c *Catalogue) readBNN(file []byte, units []string, ctx Context) {
 	case !known:
 		c.List = c.refuse(reason.New("order/unit", Clip(r.unit, 20)))
 		return
-	case c.Pricing.Basis != "" && c.Pricing.Basis != PerPiece, c.Pricing.Prices == Gross:
+	case c.Pricing.Basis != "" && c.Pricing.Basis != perPiece, c.Pricing.Prices == grossPrices:
 		c.List = c.refuse(reason.New("supplier/bnn-prices"))
 		return
 	}

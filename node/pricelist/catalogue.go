@@ -16,15 +16,15 @@ const MaxCatalogueBytes = 12 << 20
 
 // The bases of a price.
 const (
-	PerPiece    = "piece" // or per kilogram, in a row with that unit
-	PerCase     = "case"
-	PerKilogram = "kg"
+	perPiece    = "piece" // or per kilogram, in a row with that unit
+	perCase     = "case"
+	perKilogram = "kg"
 )
 
 // Whether prices include tax.
 const (
-	Net   = "net"
-	Gross = "gross"
+	netPrices   = "net"
+	grossPrices = "gross"
 )
 
 // Pricing says what the prices in a supplier's file mean. The zero value takes everything from the file, and from the
@@ -78,7 +78,7 @@ type Catalogue struct {
 	Withdrawn []string // the codes of articles that a BNN file marks as unavailable
 	TaxCodes  []string // the codes that stand for tax rates
 
-	Questions []*reason.Reason // what the user must state in [Pricing] before anything is imported
+	questions []*reason.Reason // what the user must state in [Pricing] before anything is imported
 	Notices   []*reason.Reason // what was assumed, rounded or left out
 	Skipped   []*reason.Reason // one for each row without a usable price
 
@@ -112,7 +112,7 @@ func ReadCatalogue(file []byte, o Options, p Pricing, ctx Context) (c Catalogue,
 // Check returns an error if the catalogue must not be imported as it is.
 func (c Catalogue) Check() error {
 	var questions []error
-	for _, q := range c.Questions {
+	for _, q := range c.questions {
 		questions = append(questions, q)
 	}
 	if len(c.Bad) > 0 && c.Bad[0].Row == c.HeaderRow && c.HeaderRow > 0 {
@@ -131,9 +131,9 @@ func reasonsIn(err error) (all []*reason.Reason) {
 
 func (p Pricing) check() error {
 	switch {
-	case !slices.Contains([]string{"", PerPiece, PerCase, PerKilogram}, p.Basis):
+	case !slices.Contains([]string{"", perPiece, perCase, perKilogram}, p.Basis):
 		return reason.New("supplier/basis", p.Basis)
-	case !slices.Contains([]string{"", Net, Gross}, p.Prices):
+	case !slices.Contains([]string{"", netPrices, grossPrices}, p.Prices):
 		return reason.New("supplier/prices", p.Prices)
 	}
 	_, err := ReadRate(p.TaxRate)

@@ -110,7 +110,7 @@ func (h header) chooseColumns(chosen map[string]string) (columns map[string]stri
 	}
 	// A crate's deposit is on the invoice. Members do not pay it.
 	columns["deposit"] = ""
-	deposits := h.matching(func(c heading) bool { return c.field == "deposit" && c.basis != PerCase })
+	deposits := h.matching(func(c heading) bool { return c.field == "deposit" && c.basis != perCase })
 	choose("deposit", deposits[:min(len(deposits), 1)])
 	maps.Copy(columns, chosen)
 	return columns, bad
@@ -125,8 +125,8 @@ func (h header) priceColumns() []heading {
 	}
 	all = prefer(all, func(c heading) bool { return c.price || c.prices() != "" })
 	all = prefer(all, func(c heading) bool { return !c.retail })
-	all = prefer(all, func(c heading) bool { return c.basis == PerCase })
-	return prefer(all, func(c heading) bool { return c.prices() == Net })
+	all = prefer(all, func(c heading) bool { return c.basis == perCase })
+	return prefer(all, func(c heading) bool { return c.prices() == netPrices })
 }
 
 // texts returns the headings that are not blank.

@@ -124,12 +124,12 @@ func (h *heading) note(word string) (known bool) {
 	}
 	switch {
 	case kilogramWords[word]:
-		h.basis = PerKilogram
+		h.basis = perKilogram
 	case caseWords[word]:
-		h.basis = PerCase
+		h.basis = perCase
 	case pieceWords[word], unitWords[word]:
 		if h.basis == "" { // "unit price per case"
-			h.basis = PerPiece
+			h.basis = perPiece
 		}
 	case strings.HasSuffix(word, "%"):
 		h.rate = word
@@ -141,15 +141,15 @@ func (h *heading) note(word string) (known bool) {
 	return true
 }
 
-// prices returns [Net] or [Gross], or "" if the heading says neither or both.
+// prices returns [netPrices] or [grossPrices], or "" if the heading says neither or both.
 func (h heading) prices() string {
 	switch {
 	case h.net == h.gross:
 		return ""
 	case h.net:
-		return Net
+		return netPrices
 	}
-	return Gross
+	return grossPrices
 }
 
 // isPrice reports whether the column certainly holds prices, as under "Case price" or "ex VAT per case".
@@ -171,7 +171,7 @@ func (h heading) isTaxAmount() bool {
 // isCaseSize reports whether the column counts the pieces in a case, as under "Units per case".
 func (h heading) isCaseSize() bool {
 	countsPieces := h.count || slices.ContainsFunc(splitHeading(h.text), pieceWords.has)
-	return h.basis == PerCase && countsPieces && !h.price && !h.tax && h.unknown == nil
+	return h.basis == perCase && countsPieces && !h.price && !h.tax && h.unknown == nil
 }
 
 // is reports whether the heading consists of one of the given phrases.

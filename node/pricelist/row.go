@@ -83,16 +83,16 @@ func (r *rowReader) ask() {
 		r.Notices = append(r.Notices, reason.New("supplier/assumed", r.price.text))
 	default:
 		if r.unclearBasis != "" {
-			r.Questions = append(r.Questions, reason.New("supplier/ask-basis", r.price.text, r.unclearBasis))
+			r.questions = append(r.questions, reason.New("supplier/ask-basis", r.price.text, r.unclearBasis))
 		}
 		if unclearTax {
-			r.Questions = append(r.Questions, reason.New("supplier/ask-prices", r.price.text))
+			r.questions = append(r.questions, reason.New("supplier/ask-prices", r.price.text))
 		}
 	}
-	if r.basis == PerCase && !r.hasCases && r.hasContents {
-		r.Questions = append(r.Questions, reason.New("supplier/ask-case-size", r.price.text))
+	if r.basis == perCase && !r.hasCases && r.hasContents {
+		r.questions = append(r.questions, reason.New("supplier/ask-case-size", r.price.text))
 	}
-	if r.prices == Net && r.tax.text == "" && !r.taxed && r.Pricing.TaxRate == "" {
+	if r.prices == netPrices && r.tax.text == "" && !r.taxed && r.Pricing.TaxRate == "" {
 		r.Notices = append(r.Notices, reason.New("supplier/no-tax", r.price.text))
 	}
 }
@@ -129,7 +129,7 @@ func (r *rowReader) readRow(row listing.Row, price listing.Price) error {
 	} else if per != "" {
 		contents = per
 	}
-	if basis == PerKilogram || kilogramWords.has(contents) {
+	if basis == perKilogram || kilogramWords.has(contents) {
 		a.Per = order.Kilogram
 	} else if !pieceWords.has(contents) {
 		a.Measure = contents
@@ -146,9 +146,9 @@ func (r *rowReader) readRow(row listing.Row, price listing.Price) error {
 	}
 	each := listed
 	switch {
-	case basis == PerCase && size > 0:
+	case basis == perCase && size > 0:
 		each = times(listed, a.Per, size)
-	case basis == PerCase && a.Weighed():
+	case basis == perCase && a.Weighed():
 		r.Skipped = append(r.Skipped, reason.New("supplier/skipped-case", row.Row, a.Name))
 		return nil
 	}
@@ -158,10 +158,10 @@ func (r *rowReader) readRow(row listing.Row, price listing.Price) error {
 	if err := cmp.Or(errs[:]...); err != nil {
 		return err
 	}
-	if r.taxed = r.taxed || a.Tax > 0; r.prices == Gross {
+	if r.taxed = r.taxed || a.Tax > 0; r.prices == grossPrices {
 		a.Deposit = round(withoutTax(big.NewRat(a.Deposit, 1), a.Tax))
 	}
-	rounded := setPrice(a, each, r.prices == Gross)
+	rounded := setPrice(a, each, r.prices == grossPrices)
 	if a.Net == 0 {
 		r.skip(row.Row, a.Name, text.Line(row.Cells["price"]))
 		return nil
@@ -186,13 +186,13 @@ func (r *rowReader) basisOf(row listing.Row, price listing.Price) (basis, per st
 	case per == "":
 		return r.basis, ""
 	case kilogramWords.has(per):
-		return PerKilogram, ""
+		return perKilogram, ""
 	case pieceWords.has(per):
-		return PerPiece, ""
+		return perPiece, ""
 	case caseWords.has(per) && text.Line(row.Cells["case"]+row.Cells["case_kg"]) != "":
-		return PerCase, ""
+		return perCase, ""
 	}
-	return PerPiece, per
+	return perPiece, per
 }
 
 // contents returns what one piece is. If a cell describes the whole case, it leaves the number of pieces in the row's
@@ -207,7 +207,7 @@ func (r *rowReader) contents(row listing.Row, basis string) (contents string, wa
 	switch {
 	case err != nil && startsWithDigit(measure):
 		contents = measure
-	case err != nil, unit == "", number == "1" && basis != PerCase:
+	case err != nil, unit == "", number == "1" && basis != perCase:
 		contents = unit
 	default:
 		contents = amount.Plain(number) + " " + unit
@@ -217,7 +217,7 @@ func (r *rowReader) contents(row listing.Row, basis string) (contents string, wa
 		return each, true
 	}
 	count, each, ok := splitPack(contents)
-	if ok && (basis == PerCase && (inCase == "" || inCase == count) || r.packsInMeasure && inCase == "") {
+	if ok && (basis == perCase && (inCase == "" || inCase == count) || r.packsInMeasure && inCase == "") {
 		row.Cells["case"] = count
 		return each, true
 	}

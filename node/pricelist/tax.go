@@ -51,7 +51,7 @@ func (c *Catalogue) askTaxCodes(column string, defined func(code string) bool) {
 		return given || defined(code)
 	})
 	if len(missing) > 0 {
-		c.Questions = append(c.Questions, reason.New("supplier/ask-tax-codes", column, missing))
+		c.questions = append(c.questions, reason.New("supplier/ask-tax-codes", column, missing))
 	}
 }
 
@@ -71,8 +71,8 @@ func (r *rowReader) readTax(row listing.Row, scale int, listed, piece, wholeCase
 		return 0, err
 	case r.tax.isTaxAmount() && rest != "%":
 		tax := exact(number, scale)
-		net := cmp.Or(map[string]*big.Rat{PerPiece: piece, PerCase: wholeCase}[r.tax.basis], listed)
-		if r.prices == Gross {
+		net := cmp.Or(map[string]*big.Rat{perPiece: piece, perCase: wholeCase}[r.tax.basis], listed)
+		if r.prices == grossPrices {
 			net = new(big.Rat).Sub(net, tax)
 		}
 		if rate, ok := rateOfAmount(tax, net); ok {

@@ -105,7 +105,7 @@ func (g group) take(l *Line, candidates []bank.Key) []bank.Key {
 		differs := noted && n.Format == g.format && n.Text != text
 		separate := l.typed.Separate && (!noted || n.Text != text || g.continues)
 		if sale := saleOf(&g.State.Bank, k); sale != (record.ID{}) && sale != l.Purpose().Sale {
-			differs, separate = true, separate || l.Evidence == BySale
+			differs, separate = true, separate || l.Evidence == bySale
 		}
 		if g.taken[k.N] || separate || differs && (g.continues || otherName(n.Name, name)) {
 			continue

@@ -26,7 +26,7 @@ const (
 	Unmatched   Status = "unmatched"   // like New, but it goes to suspense
 	Confirming  Status = "confirming"  // the import gives its second signature
 	Known       Status = "known"       // it is posted, or the user has signed it already
-	Waiting     Status = "waiting"     // someone else signed it, and the user has to check their choice
+	toCheck     Status = "waiting"     // someone else signed it, and the user has to check their choice
 	Conflicting Status = "conflicting" // someone else gave it a different counter-account
 	Closed      Status = "closed"      // it is not booked, and its day can no longer change
 )
@@ -225,11 +225,11 @@ func (p *planner) compare(l *Line) {
 	case mine >= 0 && !signed && !p.revises(l, known.Versions[mine]):
 		p.adopt(l, Known, known, mine)
 	case exists && mine < 0 && (l.Guess || p.awaitsOpening(l.Key)):
-		p.adopt(l, Waiting, known, 0)
+		p.adopt(l, toCheck, known, 0)
 	case slices.ContainsFunc(known.Versions, confirms):
 		l.Status, l.Sign = Confirming, true
 	case differs >= 0 && mine < 0 && !l.contradicts(known.Versions[differs]):
-		p.adopt(l, Waiting, known, differs)
+		p.adopt(l, toCheck, known, differs)
 	case differs >= 0:
 		l.Status, l.Theirs, l.Sign = Conflicting, known.Versions[differs].Other, !signed
 	case signed:

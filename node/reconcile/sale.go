@@ -11,13 +11,13 @@ import (
 	"coop/node/statement"
 )
 
-// BySale is the evidence of a line that has the reference of a sale.
-const BySale Evidence = "sale"
+// bySale is the evidence of a line that has the reference of a sale.
+const bySale Evidence = "sale"
 
 // assignSale gives a line to the sale whose reference the user typed or, without a choice, the line has. It reports
 // whether there is one. A refund that the rules would reject is left to the user, so that it cannot fail the import.
 func (p *planner) assignSale(l *Line, chosen string) bool {
-	named, by := l.Line, BySale
+	named, by := l.Line, bySale
 	if chosen != "" {
 		named, by = statement.Line{Reference: chosen}, ByChoice
 	}
@@ -26,7 +26,7 @@ func (p *planner) assignSale(l *Line, chosen string) bool {
 		return false
 	}
 	l.reference = desk.SaleReference(x.Source)
-	if by == BySale && (x.Unit != p.Account.Unit || !p.takeRefund(x, l.Key)) {
+	if by == bySale && (x.Unit != p.Account.Unit || !p.takeRefund(x, l.Key)) {
 		return false
 	}
 	l.Version, l.Evidence, l.purpose = bank.Version{Other: x.Payee}, by, new(desk.SalePurpose(x, l.Key.Magnitude()))

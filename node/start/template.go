@@ -15,7 +15,7 @@ type Template struct {
 	Label  *reason.Reason   // its name for people; the hint summarizes Bylaws
 	Unit   string           // the currency, unless the founder chooses others
 	Bylaws []member.Setting // the clauses that differ from the defaults. Those per unit apply to Unit only
-	Parts  menu.Choice      // the parts that the menus show
+	parts  menu.Choice      // the parts that the menus show
 
 	meetingQuorum int64 // in percent; it is halved for an item that is called again
 }

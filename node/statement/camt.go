@@ -235,6 +235,6 @@ func (d camtDetails) line(day time.Time, amount Amount, info string) Line {
 		Day: day, Amount: amount, Name: first(party.Name, party.PartyName), Account: account.number(),
 		Reference: joinText(slices.Concat(d.References, d.ReferencesV1)...),
 		Text:      first(joinText(d.Text...), remarks, d.Info, info),
-		Extra:     joinText(d.EndToEnd, remarks, d.Info, info),
+		extra:     joinText(d.EndToEnd, remarks, d.Info, info),
 	}
 }

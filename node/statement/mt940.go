@@ -105,7 +105,7 @@ func readMT940(text string) (File, error) {
 			case !booked:
 				f.Pending++
 			default:
-				l.Text, l.Extra = joinText(field.lines[1:]...), joinText(field.lines...)
+				l.Text, l.extra = joinText(field.lines[1:]...), joinText(field.lines...)
 				s.Lines, details = append(s.Lines, l), []string{""}
 			}
 		case "86", "NS":

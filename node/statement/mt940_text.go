@@ -61,7 +61,7 @@ func (l *Line) readKeywords(text string) {
 		case "IBAN":
 			l.Account = NormalizeAccount(value)
 		case "EREF":
-			l.Extra = joinText(l.Extra, value)
+			l.extra = joinText(l.extra, value)
 		case "REMI":
 			l.Text = first(strings.Trim(strings.TrimPrefix(value, "USTD"), "/"), l.Text)
 		case "CNTP": // account, BIC, name, town

@@ -134,7 +134,7 @@ func (r *ofxReader) endEntry() error {
 	}
 	r.statement.Lines = append(r.statement.Lines, Line{
 		Day: day, Amount: amount, Name: first(e["EXTDNAME"], e["NAME"]), Text: e["MEMO"],
-		Account: NormalizeAccount(e["BANKACCTTO.ACCTID"]), Extra: joinText(e["REFNUM"], e["CHECKNUM"]),
+		Account: NormalizeAccount(e["BANKACCTTO.ACCTID"]), extra: joinText(e["REFNUM"], e["CHECKNUM"]),
 	})
 	return r.statement.setCurrency(e["CURRENCY.CURSYM"])
 }

@@ -35,7 +35,7 @@ func CreditorReference(payload string) string {
 }
 
 // Searchable returns all the fields of a line that may hold a reference.
-func (l Line) Searchable() string { return joinText(l.Reference, l.Text, l.Name, l.Extra) }
+func (l Line) Searchable() string { return joinText(l.Reference, l.Text, l.Name, l.extra) }
 
 // References returns the payloads of the valid creditor references of a given payload length in a
 // line. It searches the structured reference, then the other fields, ignoring case, spaces and punctuation.

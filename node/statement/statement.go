@@ -65,7 +65,7 @@ type Line struct {
 	Account   string    // the IBAN or account number of the sender or payee
 	Reference string    // the structured creditor reference
 	Text      string
-	Extra     string // other fields, in which a bank may have put a reference
+	extra     string // other fields, in which a bank may have put a reference
 	Batch     Amount // the total of the batch booking that the line is a part of, or 0
 }
 

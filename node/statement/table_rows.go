@@ -184,7 +184,7 @@ func (a *account) setClosing(b Balance) {
 func (t *table) describe(row sheet.Row) Line {
 	cells := row.Texts()
 	return Line{Name: t.cell(cells, "name"), Account: NormalizeAccount(t.cell(cells, "iban")),
-		Text: t.cell(cells, "text"), Extra: joinCells(cells, t.spare)}
+		Text: t.cell(cells, "text"), extra: joinCells(cells, t.spare)}
 }
 
 // amountOf returns a row's signed amount, less its fee. given is false if its cells are empty.

@@ -40,7 +40,7 @@ const (
 	InputCard        Input = "card"         // one recovery request; each note is a verification code
 	InputAmount      Input = "amount"       // an amount, with its unit in the field "unit"
 	InputLine        Input = "line"         // a line of text
-	InputText        Input = "text"         // several lines of text
+	inputText        Input = "text"         // several lines of text
 	InputNumber      Input = "number"       // a whole number
 	InputHidden      Input = "hidden"       // a value that the link to the form supplies
 	InputClause      Input = "clause"       // a clause of the bylaws

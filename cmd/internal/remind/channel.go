@@ -103,7 +103,7 @@ func (c channel) mayAlert(now time.Time, choices reminder.Choices) bool {
 }
 
 // alert passes what is new in a list to send, if the time and the limits allow.
-func (c *channel) alert(now time.Time, list List, choices reminder.Choices, send func(Alert) bool) {
+func (c *channel) alert(now time.Time, list List, choices reminder.Choices, send func(alert) bool) {
 	fresh := c.untold(list.Items, choices)
 	urgent := slices.ContainsFunc(fresh, func(item reminder.Item) bool { return item.Kind == reminder.Deadline })
 	if fresh != nil && c.mayAlert(now, choices) && (urgent || c.sentToday(now) < maxAlerts-deadlineAlerts) {

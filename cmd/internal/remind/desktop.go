@@ -50,7 +50,7 @@ func (d *Desktop) showDue(ctx context.Context) {
 	if !s.Desktop {
 		*d.shown = channel{}
 	} else if list, err := d.List(ctx, writerFor(s.Choices.Language).language); err == nil {
-		d.shown.alert(now, list, s.Choices, func(a Alert) bool {
+		d.shown.alert(now, list, s.Choices, func(a alert) bool {
 			err := d.Show(ctx, a.Title, a.Body)
 			d.warn(err)
 			return err == nil

@@ -84,7 +84,7 @@ func (s *Service) serve(ctx context.Context, id record.ID, account mail.Account)
 		return err
 	}
 	if pushes {
-		m.Pushes.alert(now, list, m.Choices, func(a Alert) bool { return s.push(ctx, m, a, now) })
+		m.Pushes.alert(now, list, m.Choices, func(a alert) bool { return s.push(ctx, m, a, now) })
 		s.note(id, func(current *subscriber) { current.Pushes = m.Pushes })
 	}
 	if asks {
@@ -103,7 +103,7 @@ func (m *subscriber) mayDigest(now time.Time) bool {
 }
 
 // push sends an alert to each of a member's phones, and reports whether any service took it.
-func (s *Service) push(ctx context.Context, m subscriber, a Alert, now time.Time) (sent bool) {
+func (s *Service) push(ctx context.Context, m subscriber, a alert, now time.Time) (sent bool) {
 	lifetime := min(pushLifetime, m.Choices.Quiet.NextStart(now))
 	for _, d := range m.Devices {
 		if !d.takesPushes() {

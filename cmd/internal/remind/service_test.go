@@ -199,7 +199,7 @@ func TestAlertText(t *testing.T) {
 		{Kind: reminder.Event, About: bo, General: true, Text: "Ana proposed it"},
 		{Kind: reminder.Event, About: bo, Text: "Chi commented"},
 	}
-	if got := writerFor("").alert("Willow", items); got != (Alert{"Willow", "Vote on it\nChi commented", "en"}) {
+	if got := writerFor("").alert("Willow", items); got != (alert{"Willow", "Vote on it\nChi commented", "en"}) {
 		t.Errorf("got %q", got)
 	}
 	long := strings.Repeat("<", 5000)
@@ -220,7 +220,7 @@ func TestDesktop(t *testing.T) {
 			Folder: w.service.cfg.Folder, Settings: w.devices[laptop].Settings, Now: w.service.cfg.Now, Log: w.service.cfg.Log,
 			List: func(context.Context, *words.Language) (List, error) { return List{Items: w.items}, nil },
 			Show: func(_ context.Context, _, body string) error {
-				w.pushed = append(w.pushed, Alert{Body: body})
+				w.pushed = append(w.pushed, alert{Body: body})
 				return nil
 			},
 		}).showDue(t.Context())

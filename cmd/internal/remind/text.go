@@ -21,8 +21,8 @@ const (
 	maxDigestRunes = 400
 )
 
-// Alert is the text of a push message or a desktop notification. The phone app's service worker reads its JSON.
-type Alert struct {
+// alert is the text of a push message or a desktop notification. The phone app's service worker reads its JSON.
+type alert struct {
 	Title    string `json:"title"`
 	Body     string `json:"body"`
 	Language string `json:"lang"`
@@ -71,9 +71,9 @@ func (w writer) lines(items []reminder.Item, maxLines, maxRunes int) (lines []st
 	return lines
 }
 
-func (w writer) alert(coop string, items []reminder.Item) Alert {
+func (w writer) alert(coop string, items []reminder.Item) alert {
 	body := strings.Join(w.lines(items, maxAlertLines, maxAlertRunes), "\n")
-	return Alert{oneLine(coop, maxTitleRunes), body, w.language.Tag}
+	return alert{oneLine(coop, maxTitleRunes), body, w.language.Tag}
 }
 
 // digest returns the email with what is new, and with the tasks that an earlier one has already named.

@@ -39,7 +39,7 @@ type world struct {
 	items      []reminder.Item
 	sourceErr  error
 
-	pushed   []Alert
+	pushed   []alert
 	lifetime time.Duration // of the last push
 	pushErr  error
 }
@@ -81,7 +81,7 @@ func (w *world) List(context.Context, record.Key, []record.ID, *words.Language) 
 func (*world) PublicKey() string { return "key" }
 
 func (w *world) Send(_ context.Context, _ push.Subscription, payload []byte, lifetime time.Duration) error {
-	var a Alert
+	var a alert
 	w.equal("the payload", json.Unmarshal(payload, &a), nil)
 	w.pushed, w.lifetime = append(w.pushed, a), lifetime
 	return w.pushErr
