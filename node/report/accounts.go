@@ -35,7 +35,7 @@ func (x Accounts) Entries() iter.Seq[Entry] {
 		b, running := x.books(), runningBalances{}
 		entries, opened := b.entries(x.During), x.During.FirstDay()
 		if x.During == AllYears() {
-			opened = bank.Day(x.dayOf(x.Founded))
+			opened = x.dayOf(x.Founded)
 			for first := range entries {
 				opened = min(opened, first.Counts)
 				break
@@ -157,9 +157,9 @@ func (x Accounts) WriteHledger(w io.Writer) error {
 		}
 		return all
 	}
-	var last day
+	var last bank.Day
 	for e := range x.Entries() {
-		last = day(e.Counts)
+		last = e.Counts
 		t := transaction{day: last, confirmed: true, id: e.ID, payee: x.Describe(e), postings: convert(e.Postings)}
 		if e.Late() {
 			t.tags = [][2]string{{"belongs-to", e.Day.String()}}

@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"coop/crdt/bank"
 	"coop/crdt/member"
 )
 
@@ -66,7 +67,7 @@ func (d beancount) transaction(t transaction) {
 }
 
 // assert sets the tolerance to 0, because beancount would otherwise accept a difference in the last digit.
-func (d beancount) assert(on day, balances []posting) {
+func (d beancount) assert(on bank.Day, balances []posting) {
 	fmt.Fprintln(d.w)
 	for _, p := range balances {
 		fmt.Fprintf(d.w, "%s balance %s  %s ~ 0 %s\n", on, p.account, p.decimal(), d.commodity(p.unit))

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode"
 
+	"coop/crdt/bank"
 	"coop/crdt/member"
 )
 
@@ -69,7 +70,7 @@ func (d hledger) transaction(t transaction) {
 	}
 }
 
-func (d hledger) assert(on day, balances []posting) {
+func (d hledger) assert(on bank.Day, balances []posting) {
 	fmt.Fprintf(d.w, "\n%s * balances\n", on)
 	for _, p := range balances {
 		fmt.Fprintf(d.w, "    %s  0 %[2]s = %[3]s %[2]s\n", p.account, d.commodity(p.unit), p.decimal())

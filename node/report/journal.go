@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
+	"coop/crdt/bank"
 	"coop/crdt/books"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
@@ -23,26 +23,15 @@ type dialect interface {
 	begin(h header)
 	transaction(t transaction)
 	// assert states the balances at the start of a day.
-	assert(on day, balances []posting)
+	assert(on bank.Day, balances []posting)
 }
-
-// day is a calendar date, as days since 1970.
-type day int32
-
-const secondsPerDay = 24 * 60 * 60
-
-func dayOf(t time.Time) day {
-	return day(time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.UTC).Unix() / secondsPerDay)
-}
-
-func (d day) String() string { return time.Unix(int64(d)*secondsPerDay, 0).UTC().Format(time.DateOnly) }
 
 // header holds the declarations of a journal. All of its text is on one line.
 type header struct {
 	coop     string
 	id       record.ID
 	zone     string
-	opened   day
+	opened   bank.Day
 	units    []member.Unit
 	accounts []declared
 }
@@ -52,7 +41,7 @@ type declared struct{ account, owner string }
 
 // transaction is a payment, or the opening balances. All of its text is on one line.
 type transaction struct {
-	day         day
+	day         bank.Day
 	confirmed   bool
 	id          record.ID
 	payee, note string
@@ -81,7 +70,7 @@ func (p posting) decimal() string { return ledger.FormatAmount(p.amount, p.unit)
 // booking says where a payment goes in the journal.
 type booking struct {
 	payment   record.ID
-	day       day
+	day       bank.Day
 	period    books.PeriodNumber
 	confirmed bool
 }
@@ -111,7 +100,7 @@ func (e Export) writeJournal(to dialect) {
 	}
 	j.begin(first)
 	for _, p := range e.State.Books.Periods.All() {
-		after := dayOf(p.Until.Start())
+		after := bank.DayOf(p.Until.Start())
 		if after <= first || after > last {
 			continue
 		}
@@ -129,7 +118,7 @@ func (e Export) writeJournal(to dialect) {
 	j.assert(last + 1)
 }
 
-func (e Export) dayOf(ms int64) day { return dayOf(timeOf(ms).In(e.Zone)) }
+func (e Export) dayOf(ms int64) bank.Day { return bank.DayOf(timeOf(ms).In(e.Zone)) }
 
 // bookings returns the payments that moved money, by date and then in ledger order.
 func (e Export) bookings() []booking {
@@ -162,7 +151,7 @@ func (e Export) bookings() []booking {
 }
 
 // begin writes the declarations and the balances with which the co-op was founded.
-func (j *journal) begin(on day) {
+func (j *journal) begin(on bank.Day) {
 	people := j.State.People
 	h := header{coop: text.Line(people.Name), id: people.Coop, zone: j.zoneName(), opened: on, units: people.Units}
 	opening := transaction{day: on, confirmed: true, id: people.Coop, payee: h.coop, note: "opening balances",
@@ -226,7 +215,7 @@ func (j *journal) book(b booking) {
 	j.to.transaction(t)
 }
 
-func (j *journal) assert(on day) {
+func (j *journal) assert(on bank.Day) {
 	var all []posting
 	for _, k := range j.keys {
 		if balance, used := j.balances[k]; used {
