@@ -27,6 +27,11 @@ func parseDecimal(text string) (Amount, bool) {
 	return Amount(n), err == nil && n <= maxAmount
 }
 
+// parseCommaDecimal is like [parseDecimal], and also accepts a decimal comma.
+func parseCommaDecimal(text string) (Amount, bool) {
+	return parseDecimal(strings.Replace(text, ",", ".", 1))
+}
+
 // FromMinor is the inverse of [Amount.Minor].
 func FromMinor(n int64, scale int) Amount {
 	for range decimals - scale {

@@ -39,7 +39,7 @@ func mtFields(text string) (fields []mtField, err error) {
 		trimmed := strings.TrimSpace(line)
 		switch m := mtTag().FindStringSubmatch(trimmed); {
 		case m != nil && (len(fields) == 0 || fields[len(fields)-1].tag != "86" || isMTTag(m[1])):
-			value := strings.TrimLeft(line, " \t")[strings.Index(strings.TrimLeft(line, " \t"), m[0])+len(m[0]):]
+			_, value, _ := strings.Cut(line, m[0])
 			fields, open = append(fields, mtField{tag: m[1], lines: []string{value}, at: i + 1}), true
 		case trimmed == "-" || strings.HasPrefix(trimmed, "-}"):
 			open = false
@@ -139,7 +139,7 @@ func parseMTBalance(value string) (b Balance, currency string, ok bool) {
 		return b, "", false
 	}
 	day, dated := parseMTDay(m[2])
-	amount, ok := parseDecimal(strings.Replace(m[4], ",", ".", 1))
+	amount, ok := parseCommaDecimal(m[4])
 	if m[1] == "D" {
 		amount = -amount
 	}
@@ -159,7 +159,7 @@ func parseMTEntry(value string) (l Line, booked, ok bool) {
 		year := day.Year() + (int(day.Month())-month)/7
 		day, dated = parseMTDay(strconv.Itoa(year)[2:] + booking)
 	}
-	amount, ok := parseDecimal(strings.Replace(m[4], ",", ".", 1))
+	amount, ok := parseCommaDecimal(m[4])
 	if m[3] == "D" || m[3] == "RC" { // the reversal of a credit is a debit
 		amount = -amount
 	}

@@ -175,7 +175,7 @@ func parseOFXDay(text string) (time.Time, bool) {
 // comma that looks like one is refused.
 func parseOFXAmount(text string) (Amount, bool) {
 	text, negative := strings.CutPrefix(strings.TrimPrefix(text, "+"), "-")
-	a, ok := parseDecimal(strings.Replace(text, ",", ".", 1))
+	a, ok := parseCommaDecimal(text)
 	if negative {
 		a = -a
 	}
