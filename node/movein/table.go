@@ -62,9 +62,6 @@ func (e *Export) readTable(data []byte, o Options) error {
 
 // cell returns the text of a cell on one line. It returns "" for the column -1.
 func cell(row sheet.Row, column int) string {
-	if column < 0 {
-		return ""
-	}
 	return text.Line(row.Cell(column).Text)
 }
 
