@@ -87,3 +87,6 @@ func signRefund[Q, A any](
 		return t.printSigned(made, t.tr("refund recorded"))
 	})
 }
+
+// allowanceWords are the [screenWords] for buyers' costs.
+var allowanceWords = wordTable{"spent": msg("within allowance"), "replaced": msg("replaced")}

@@ -137,3 +137,6 @@ func printPapers(t *terminal, all []api.Attachment) {
 		t.printFields(t.tr("attachments"), line(what))
 	}
 }
+
+// attachmentWords are the [screenWords] for attached files.
+var attachmentWords = wordTable{"stored": msg("stored"), "not-stored": msg("not stored")}

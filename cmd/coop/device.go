@@ -114,3 +114,11 @@ Unless you run the command on the teller itself, this requires your recovery phr
 func deviceNameFlag(c *cobra.Command, name *string) {
 	c.Flags().StringVar(name, "device", "", "name for this device (default: its host name)")
 }
+
+// deviceWords are the [screenWords] for devices.
+var deviceWords = wordTable{
+	"keeps the minutes": msg("teller"),
+	"in use":            msg("in use"),
+	"revoked":           msg("removed"),
+	"forked":            msg("blocked"),
+}

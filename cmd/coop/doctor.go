@@ -65,3 +65,15 @@ func automergeCmd() *cobra.Command {
 		RunE: func(*cobra.Command, []string) error { return oracle.Main() },
 	}
 }
+
+// doctorWords are the [screenWords] for the health checks.
+var doctorWords = wordTable{
+	"documents": msg("documents"),
+	"home":      msg("data folder"),
+	"network":   msg("network"),
+	"store":     msg("database"),
+	"host":      msg("always-on node"),
+	"app":       msg("phone app"),
+	"others":    msg("other devices"),
+	"clock":     msg("clock"),
+}

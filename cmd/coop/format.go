@@ -14,80 +14,34 @@ import (
 	"coop/ui/api"
 )
 
-// screenWords maps values of the API and of piped tables, which are released formats, to the words that people read.
-var screenWords = map[string]string{
-	// Buyers' costs.
-	"spent":    msg("within allowance"),
-	"approved": msg("approved"), "corrected": msg("corrected"), "issued": msg("issued"), "replaced": msg("replaced"),
-	"waiting":  msg("waiting"),
-	"declined": msg("declined"),
+// A wordTable maps values of the API and of piped tables, which are released formats, to the words that people read.
+type wordTable map[string]string
 
-	// Sales.
-	"completed": msg("completed"),
+// screenWords lists the subjects' tables. A value has the same word everywhere, so only one table may have it.
+var screenWords = []wordTable{
+	commonWords, allowanceWords, attachmentWords, deviceWords, doctorWords, inviteWords, invoiceWords, ledgerWords,
+	listingWords, memberWords, menuWords, notificationWords, tellerWords,
+}
 
-	// Parts, and what is coming up.
-	"main": msg("main job"), "shown": msg("shown"), "closes": msg("closes"),
-	"pickup": msg("pickup"), "shift": msg("shift"), "booking": msg("booking"), "meeting": msg("meeting"),
-	"vote": msg("vote"),
-
-	// Attachments.
-	"stored": msg("stored"), "not-stored": msg("not stored"),
-
-	// People and devices.
-	"associate":         msg("guest"),
-	"resting":           msg("inactive"),
-	api.Suspended:       msg("suspended"),
-	"awaited":           msg("not joined yet"),
-	"founder":           msg("founder"),
-	"sponsor":           msg("membership admin"),
-	"teller":            msg("teller"),
-	"keeps the minutes": msg("teller"),
-	"in use":            msg("in use"),
-	"revoked":           msg("removed"),
-	"forked":            msg("blocked"),
-
-	// Tellers.
-	"here now":                  msg("online"),
-	"reached through others":    msg("reachable through others"),
-	"nothing of theirs is here": msg("no activity yet"),
-
-	// Invitations, listings and money.
-	"used up":                msg("used up"),
-	"taken back":             msg("revoked"),
-	"ended":                  msg("ended"),
-	"need":                   msg("request"),
-	"over":                   msg("expired"),
-	"hidden":                 msg("hidden"),
-	"apart":                  msg("conflicting edits"),
-	"to be erased":           msg("erasure pending"),
-	"comma":                  msg("comma"),
-	"point":                  msg("point"),
-	"balance before":         msg("opening balance"),
-	"not in the minutes yet": msg("pending"),
-
-	// Checks of "doctor".
-	"documents": msg("documents"),
-	"home":      msg("data folder"),
-	"network":   msg("network"),
-	"store":     msg("database"),
-	"host":      msg("always-on node"),
-	"app":       msg("phone app"),
-	"others":    msg("other devices"),
-	"clock":     msg("clock"),
-
-	// Reasons for a notification.
-	"due":       msg("action needed"),
-	"account":   msg("your account"),
-	"yours":     msg("your post"),
-	"commented": msg("you commented"),
-	"followed":  msg("following"),
-	"everybody": msg("general"),
+// commonWords are the statuses that belong to no single subject.
+var commonWords = wordTable{
+	"approved":     msg("approved"),
+	"corrected":    msg("corrected"),
+	"waiting":      msg("waiting"),
+	"declined":     msg("declined"),
+	"completed":    msg("completed"),
+	"ended":        msg("ended"),
+	"over":         msg("expired"),
+	"hidden":       msg("hidden"),
+	"to be erased": msg("erasure pending"),
 }
 
 // word returns the on-screen word for a value of the API, for use in prose.
 func (t *terminal) word(value string) string {
-	if shown, ok := screenWords[value]; ok {
-		return t.tr(shown)
+	for _, table := range screenWords {
+		if shown, ok := table[value]; ok {
+			return t.tr(shown)
+		}
 	}
 	return t.term(value)
 }

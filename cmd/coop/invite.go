@@ -113,3 +113,6 @@ func inviteRevokeCmd(t *terminal) *cobra.Command {
 already joined with it are not affected.`,
 	}, func(w *wish.TakeBackInvite, in *inputs) { in.arg(&w.Invite) }, "invitation revoked")
 }
+
+// inviteWords are the [screenWords] for invitations.
+var inviteWords = wordTable{"used up": msg("used up"), "taken back": msg("revoked")}

@@ -115,3 +115,6 @@ func describeCause(t *terminal, cause string) string {
 		"cancelled": t.tr("invoiced, although the order was cancelled"), "unexplained": t.tr("unexplained"),
 	}[cause]
 }
+
+// invoiceWords are the [screenWords] for invoices.
+var invoiceWords = wordTable{"issued": msg("issued")}

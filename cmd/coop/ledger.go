@@ -294,3 +294,10 @@ func instalmentCmd(t *terminal) *cobra.Command {
 	noteFlag(c, &w.Note)
 	return c
 }
+
+// ledgerWords are the [screenWords] for accounts and statements.
+var ledgerWords = wordTable{
+	"awaited":                msg("not joined yet"),
+	"balance before":         msg("opening balance"),
+	"not in the minutes yet": msg("pending"),
+}

@@ -251,3 +251,11 @@ func describeConflict(t *terminal, a api.Apart) string {
 	}
 	return t.label(a.Field) + ": " + t.list(values)
 }
+
+// listingWords are the [screenWords] for listings and their import.
+var listingWords = wordTable{
+	"need":  msg("request"),
+	"apart": msg("conflicting edits"),
+	"comma": msg("comma"),
+	"point": msg("point"),
+}

@@ -237,3 +237,13 @@ func finalBalance(t *terminal, balances []api.Balance) string {
 	}
 	return t.tr("Your balance is %s. You cannot spend it after leaving.", t.list(all))
 }
+
+// memberWords are the [screenWords] for people and their roles.
+var memberWords = wordTable{
+	"associate":   msg("guest"),
+	"resting":     msg("inactive"),
+	api.Suspended: msg("suspended"),
+	"founder":     msg("founder"),
+	"sponsor":     msg("membership admin"),
+	"teller":      msg("teller"),
+}

@@ -51,3 +51,15 @@ func printUpcoming(t *terminal, out api.UpcomingA) {
 	}
 	t.printTable([]string{"ID", "WHEN", "WHAT", "TITLE"}, rows)
 }
+
+// menuWords are the [screenWords] for the parts of the app, and what is coming up.
+var menuWords = wordTable{
+	"main":    msg("main job"),
+	"shown":   msg("shown"),
+	"closes":  msg("closes"),
+	"pickup":  msg("pickup"),
+	"shift":   msg("shift"),
+	"booking": msg("booking"),
+	"meeting": msg("meeting"),
+	"vote":    msg("vote"),
+}

@@ -73,3 +73,13 @@ func printNotifications(t *terminal, out api.NewsA, all bool) {
 		t.note("no new notifications")
 	}
 }
+
+// notificationWords are the [screenWords] for the reasons for a notification.
+var notificationWords = wordTable{
+	"due":       msg("action needed"),
+	"account":   msg("your account"),
+	"yours":     msg("your post"),
+	"commented": msg("you commented"),
+	"followed":  msg("following"),
+	"everybody": msg("general"),
+}

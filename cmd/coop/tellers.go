@@ -194,3 +194,10 @@ func reportSignatures(t *terminal, path string, out api.ReseatA) {
 	t.note("  next: pass %s to someone who has not signed (%s). They run: coop tellers sign %[1]s",
 		path, joinNames(out.Missing))
 }
+
+// tellerWords are the [screenWords] for whether a teller can be reached.
+var tellerWords = wordTable{
+	"here now":                  msg("online"),
+	"reached through others":    msg("reachable through others"),
+	"nothing of theirs is here": msg("no activity yet"),
+}
