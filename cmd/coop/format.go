@@ -20,11 +20,13 @@ type wordTable map[string]string
 // screenWords lists the subjects' tables. A value has the same word everywhere, so only one table may have it.
 var screenWords = []wordTable{
 	commonWords, allowanceWords, attachmentWords, deviceWords, doctorWords, inviteWords, invoiceWords, ledgerWords,
-	listingWords, memberWords, menuWords, notificationWords, tellerWords,
+	listingWords, memberWords, menuWords, notificationWords, shelfWords, shiftWords, tellerWords,
 }
 
 // commonWords are the statuses that belong to no single subject.
 var commonWords = wordTable{
+	"upcoming":     msg("upcoming"),
+	"confirmed":    msg("confirmed"),
 	"approved":     msg("approved"),
 	"corrected":    msg("corrected"),
 	"waiting":      msg("waiting"),

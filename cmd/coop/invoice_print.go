@@ -117,4 +117,7 @@ func describeCause(t *terminal, cause string) string {
 }
 
 // invoiceWords are the [screenWords] for invoices.
-var invoiceWords = wordTable{"issued": msg("issued")}
+var invoiceWords = wordTable{
+	"issued":  msg("issued"),
+	"entered": msg("recorded"), // the translation of "entered" is about a draw
+}

@@ -163,3 +163,6 @@ func printPaymentCode(t *terminal, c api.Code) {
 	}
 	t.printFields("recipient", t.accountName(*c.To), "next", next)
 }
+
+// shelfWords are the [screenWords] for goods taken from the shelf.
+var shelfWords = wordTable{"unpaid": msg("unpaid"), "paid": msg("paid"), "reversed": msg("reversed")}

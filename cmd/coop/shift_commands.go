@@ -133,3 +133,6 @@ func printParticipation(t *terminal, out api.ParticipationA) {
 	last := out.Until.AddDate(0, 0, -1)
 	t.note("period: %s to %s", out.From.Format(time.DateOnly), last.Format(time.DateOnly))
 }
+
+// shiftWords are the [screenWords] for shifts.
+var shiftWords = wordTable{"running": msg("running")}
