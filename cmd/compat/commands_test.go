@@ -44,11 +44,14 @@ func listCommands(l *lab) map[string]map[string]string {
 }
 
 func TestCommandsAndFlagsRemain(t *testing.T) {
+	current := map[string]map[string]string{}
 	forEachFixture(t, func(t *testing.T, l *lab, m manifest) {
 		for command, released := range m.Commands {
-			current := listFlags(l, command)
+			if current[command] == nil {
+				current[command] = listFlags(l, command)
+			}
 			for name, was := range released {
-				if is, ok := current[name]; !ok {
+				if is, ok := current[command][name]; !ok {
 					t.Errorf("coop %s: --%s is gone", command, name)
 				} else if is != was {
 					t.Errorf("coop %s: --%s was %q and is now %q", command, name, was, is)

@@ -154,7 +154,7 @@ func (l *lab) try(home string, args ...string) call {
 	defer cancel()
 	var stdout, stderr bytes.Buffer
 	c := l.command(ctx, home, args...)
-	c.Stdout, c.Stderr = &stdout, &stderr
+	c.Stdout, c.Stderr, c.Env = &stdout, &stderr, append(c.Env, machine.ShortLived()...)
 	if err := c.Run(); c.ProcessState == nil {
 		l.t.Fatal(err)
 	}

@@ -9,7 +9,6 @@ import (
 	"net/http/cookiejar"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
 	_ "unsafe" // for go:linkname
@@ -61,12 +60,7 @@ func TestPlantedBugs(t *testing.T) {
 	t.Parallel()
 	testscript.Run(t, testscript.Params{
 		Dir: "testdata/bugs", WorkdirRoot: shortDir(t),
-		Setup: func(e *testscript.Env) error {
-			e.Setenv("COOP_HOME", filepath.Join(e.WorkDir, "ana"))
-			e.Setenv("XDG_RUNTIME_DIR", os.Getenv("XDG_RUNTIME_DIR"))
-			e.Setenv("COOP_MUTANT", os.Getenv("COOP_MUTANT"))
-			return nil
-		},
+		Setup: setUpScript,
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"exits": exitStatuses, "until": until, "field": field, "save": save, "up": up, "willow": startTwoMembers, "page": printPages,
 		},

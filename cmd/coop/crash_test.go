@@ -77,7 +77,7 @@ func (h testDir) tryCommand(home string, args ...string) (out, errs string, stat
 	h.t.Helper()
 	c := exec.Command(h.program, append([]string{"--home", h.home(home)}, args...)...)
 	var o, e bytes.Buffer
-	c.Stdout, c.Stderr = &o, &e
+	c.Stdout, c.Stderr, c.Env = &o, &e, append(os.Environ(), machine.ShortLived()...)
 	c.Run()
 	return strings.TrimSpace(o.String()), strings.TrimSpace(e.String()), c.ProcessState.ExitCode()
 }

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	coop "coop/cmd/coop"
+	"coop/node/nodetest/machine"
 )
 
 func readTextFile(t *testing.T, path string) string {
@@ -70,6 +71,7 @@ func (s *docRunner) run(who string, lines ...string) string {
 	ctx, cancel := context.WithTimeout(context.Background(), maxScriptTime)
 	defer cancel()
 	c := s.command(ctx, who, "sh", "-c", script)
+	c.Env = append(c.Env, machine.ShortLived()...)
 	c.WaitDelay = time.Second // do not wait for background processes
 	var errs bytes.Buffer
 	c.Stderr = &errs

@@ -23,6 +23,7 @@ import (
 
 	coop "coop/cmd/coop"
 	"coop/node/nodetest"
+	"coop/node/nodetest/machine"
 )
 
 // maxSyncWait limits every wait for nodes to sync.
@@ -73,21 +74,14 @@ func (m inRunDir) Run() int {
 //	                               two of the ids in the last output share
 //
 // COOP_HOME is the home of ana, --home bo that of Bo; LONG is too long for a name
-// or a title.
+// or a title. A script that runs a node with "exec" clears GOMAXPROCS; see [machine.ShortLived].
 func TestScripts(t *testing.T) {
+	t.Parallel()
 	testscript.Run(t, testscript.Params{
 		Dir:         "testdata/script",
 		WorkdirRoot: shortDir(t),
 		Deadline:    time.Now().Add(12 * time.Minute), // a hung command then fails with a trace of its script
-		Setup: func(e *testscript.Env) error {
-			e.Setenv("COOP_HOME", filepath.Join(e.WorkDir, "ana"))
-			e.Setenv("XDG_RUNTIME_DIR", os.Getenv("XDG_RUNTIME_DIR"))
-			e.Setenv("COOP_MUTANT", os.Getenv("COOP_MUTANT")) // the rule that `make mutate` breaks
-			now := time.Now().UTC()
-			e.Setenv("LAST_MONTH", now.AddDate(0, 0, -now.Day()).Format("200601"))
-			e.Setenv("LONG", strings.Repeat("x", 201))
-			return nil
-		},
+		Setup:       setUpScript,
 		Condition: func(cond string) (bool, error) {
 			switch cond {
 			case "cgo": // whether the program includes Automerge
@@ -102,6 +96,17 @@ func TestScripts(t *testing.T) {
 			"picture": picture,
 		},
 	})
+}
+
+func setUpScript(e *testscript.Env) error {
+	e.Setenv("COOP_HOME", filepath.Join(e.WorkDir, "ana"))
+	e.Setenv("XDG_RUNTIME_DIR", os.Getenv("XDG_RUNTIME_DIR"))
+	e.Setenv("COOP_MUTANT", os.Getenv("COOP_MUTANT")) // the rule that `make mutate` breaks
+	now := time.Now().UTC()
+	e.Setenv("LAST_MONTH", now.AddDate(0, 0, -now.Day()).Format("200601"))
+	e.Setenv("LONG", strings.Repeat("x", 201))
+	e.Vars = append(e.Vars, machine.ShortLived()...)
+	return nil
 }
 
 func picture(ts *testscript.TestScript, neg bool, args []string) {
