@@ -2,24 +2,18 @@ package web
 
 import (
 	"bytes"
-	"embed"
 	"html/template"
-	"io/fs"
 	"net/http"
 	"net/url"
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"coop/crdt/text"
 	"coop/ui/api"
 	"coop/ui/words"
 )
-
-//go:embed pages
-var pages embed.FS
 
 // frame is the data of every template.
 type frame struct {
@@ -67,43 +61,6 @@ func (f frame) Has(field, value string, before any) bool {
 
 // When formats a time relative to now: "10:24", "yesterday 17:20", "Friday 09:00" or "16 November".
 func (f frame) When(at any) template.HTML { return f.when(f.now, at) }
-
-// templateSets caches a *templateSet for each language.
-var templateSets sync.Map
-
-// templateSet holds the templates of one language. Parsing all pages would delay the first response, so each is parsed
-// on first use.
-type templateSet struct {
-	shared func() *template.Template // parses the shared templates once
-	pages  sync.Map                  // by file name, a function that parses the page once
-}
-
-// template returns the parsed templates of a page, including the shared ones.
-func (v translator) template(file string) *template.Template {
-	all, _ := templateSets.LoadOrStore(v.language, &templateSet{shared: sync.OnceValue(func() *template.Template {
-		return parseTemplates(template.New("").Funcs(v.funcs()), "pages/shared/*.html")
-	})})
-	in := all.(*templateSet)
-	page, _ := in.pages.LoadOrStore(file, sync.OnceValue(func() *template.Template {
-		return parseTemplates(template.Must(in.shared().Clone()), "pages/"+file+".html")
-	}))
-	return page.(func() *template.Template)()
-}
-
-// parseTemplates adds the files that match pattern to t. It strips their indentation, which would otherwise be sent
-// with every page. Line breaks stay, so that errors name the right line.
-func parseTemplates(t *template.Template, pattern string) *template.Template {
-	names, _ := fs.Glob(pages, pattern)
-	for _, name := range names {
-		source, _ := pages.ReadFile(name) // embedded, so reading cannot fail
-		var stripped strings.Builder
-		for line := range strings.Lines(string(source)) {
-			stripped.WriteString(strings.TrimLeft(line, " \t"))
-		}
-		template.Must(t.New(name).Parse(stripped.String()))
-	}
-	return t
-}
 
 // render writes a page.
 func (v *visit) render(status api.Status, out pageResult) {
