@@ -12,6 +12,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -317,15 +318,16 @@ func (h *House) describe() string {
 }
 
 func same(houses []*House) bool {
-	first := houses[0].See()
+	var views []*desk.Desk
 	for _, h := range houses {
 		v := h.See()
-		if v.State == nil || first.State == nil || v.State.Digest() != first.State.Digest() ||
-			len(v.State.Pending) > 0 {
+		if v.State == nil || len(v.State.Pending) > 0 {
 			return false
 		}
+		views = append(views, v)
 	}
-	return true
+	first := views[0].State.Digest() // last, because it encodes the whole state
+	return !slices.ContainsFunc(views[1:], func(v *desk.Desk) bool { return v.State.Digest() != first })
 }
 
 // RunDir gives the test process its own runtime directory for marker witnesses.

@@ -48,6 +48,7 @@ func (c pollCoop) sayYes(at string, voters ...int) {
 
 // TestBoardOnPages creates a board, elects it, has it decide, and recalls it.
 func TestBoardOnPages(t *testing.T) {
+	t.Parallel()
 	c := newEuroCoop(t, "Bo", "Chi", "Dee")
 	ana, bo, dee := c.people[0], c.people[1], c.people[3]
 	c.sayYes(c.proposeFromLink(t, "/boards", "Propose a new board", "name", "Board", "seats", "3", "unit", "euro", "total", "520"), 0, 1, 2)

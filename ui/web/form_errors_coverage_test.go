@@ -80,6 +80,7 @@ var actionsWithoutInput = []string{
 // TestRejectedForms sends each form that signs no record with a wrong value, and checks which field is marked.
 // [TestSweepEveryFormSignsOnce] checks the others. It fails if the route tables have an action that neither covers.
 func TestRejectedForms(t *testing.T) {
+	t.Parallel()
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	ana.Does(wish.ProposeBankAccount{Name: "Bank", Unit: "euro", Title: "Bank"})
 	passOpen("Bank", ana, others[0])

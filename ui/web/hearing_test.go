@@ -8,6 +8,7 @@ import (
 
 // TestHearingOnPages follows an expulsion through an interim suspension, and then changes the response.
 func TestHearingOnPages(t *testing.T) {
+	t.Parallel()
 	c := newPollCoop(t, "Bo", "Chi", "Dee")
 	ana, dee := c.people[0], c.houses[3]
 	c.houses[0].Refuses(wish.OpenProposal{Title: "Out", Effects: []string{"expel:Dee"}, Days: 2}, "proposal/patience")

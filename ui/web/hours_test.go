@@ -46,6 +46,7 @@ func hoursForms(t *testing.T, covered map[string]bool) {
 func TestHoursForms(t *testing.T) { hoursForms(t, map[string]bool{}) }
 
 func TestDividendByHours(t *testing.T) {
+	t.Parallel()
 	anas, bos, _ := bakery(t)
 	c, ana, bo := booksCoop{ana: anas, bo: bos, chi: bos}, openAsMember(t, anas), openAsMember(t, bos)
 	now := time.Now()

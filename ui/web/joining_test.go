@@ -93,6 +93,7 @@ func TestJoiningOnPages(t *testing.T) {
 
 // TestSuspensionOnPages lets the teller's clock end a hearing and then the suspension.
 func TestSuspensionOnPages(t *testing.T) {
+	t.Parallel()
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara", "Dee")
 	all, dee := append(others, ana), others[2]
 	id := ana.Does(wish.OpenProposal{Title: "A pause", Days: 14, Effects: []string{"suspend:Dee,10"}}).String()

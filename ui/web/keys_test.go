@@ -27,6 +27,7 @@ func unlockFields(page string) (fields []string) {
 // TestLocked checks that the keys lock when idle, that unlocking keeps the form, and that no page echoes the
 // passphrase.
 func TestLocked(t *testing.T) {
+	t.Parallel()
 	const right = "plum ladder frost violin"
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	a := openAsMember(t, ana)

@@ -93,6 +93,7 @@ func checkDragging(t *testing.T, ctx context.Context, url string) {
 
 // TestTimePollBecomesAMeeting adds a date, lets the poll close by itself, and calls the meeting.
 func TestTimePollBecomesAMeeting(t *testing.T) {
+	t.Parallel()
 	c := newPollCoop(t, "Bo")
 	ana, bo := c.people[0], c.people[1]
 	at := c.open("time", "title", "Party", "day", "2031-07-04", "day", "2031-07-05")
@@ -113,6 +114,7 @@ func TestTimePollBecomesAMeeting(t *testing.T) {
 
 // TestVoidVotesAreExplained has a voter leave, without whom an election and a yes/no vote have other results.
 func TestVoidVotesAreExplained(t *testing.T) {
+	t.Parallel()
 	c := newPollCoop(t, "Bo", "Chiara", "Dilnoza")
 	ana, bo := c.people[0], c.people[1]
 	election := "/decisions/" + ana.Does(wish.OpenProposal{Title: "Supplier", Type: "elect", Days: 7,

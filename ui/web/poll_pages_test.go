@@ -50,6 +50,7 @@ func TestEffectFormsHaveDistinctFields(t *testing.T) {
 
 // TestMandateOnPages follows the election of a treasurer from the list of roles.
 func TestMandateOnPages(t *testing.T) {
+	t.Parallel()
 	c := newPollCoop(t, "Bo")
 	ana, bo := c.people[0], c.people[1]
 	link := regexp.MustCompile(`href="([^"]*mandate[^"]*treasurer)"`).FindStringSubmatch(ana.get("/roles"))
@@ -80,6 +81,7 @@ func TestMandateOnPages(t *testing.T) {
 
 // TestRunOffOnPages checks that a tie leads to a run-off among the tied options, and that each links to the other.
 func TestRunOffOnPages(t *testing.T) {
+	t.Parallel()
 	c := newPollCoop(t, "Bo")
 	ana, bo := c.people[0], c.people[1]
 	nodetest.Decide([]string{"bylaw:approve-tie=again", "bylaw:all-voted=wait"}, c.houses...)
@@ -109,6 +111,7 @@ func TestRunOffOnPages(t *testing.T) {
 
 // TestLateVoteOnPages checks that a vote from someone who was offline is shown, with the result that it would give.
 func TestLateVoteOnPages(t *testing.T) {
+	t.Parallel()
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	bo, chiara := others[0], others[1]
 	a, b := openAsMember(t, ana), openAsMember(t, bo)
@@ -133,6 +136,7 @@ func TestLateVoteOnPages(t *testing.T) {
 
 // TestElectionInMinutes checks that the minutes say what happened at each stage.
 func TestElectionInMinutes(t *testing.T) {
+	t.Parallel()
 	c := newPollCoop(t, "Bo", "Chiara")
 	meeting := meetingBegun(c.houses[0])
 	id := c.houses[0].Does(wish.OpenProposal{Title: "Suppliers", Type: "elect", Seats: 2, Meeting: meeting,
@@ -162,6 +166,7 @@ func TestElectionInMinutes(t *testing.T) {
 
 // TestOptionChangesOnPages gives two options a change each, edits the poll, and lets one of them win.
 func TestOptionChangesOnPages(t *testing.T) {
+	t.Parallel()
 	c := newPollCoop(t, "Bo")
 	ana, at := c.people[0], "/decisions/ask?for=approve"
 	step := func(page, do string, fields ...string) string { return ana.proceed(t, at, page, do, fields...) }

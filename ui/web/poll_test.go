@@ -92,6 +92,7 @@ func pairs(query string) []string {
 
 // TestBallotsOnPages takes each type of poll from its form to its result.
 func TestBallotsOnPages(t *testing.T) {
+	t.Parallel()
 	c := newPollCoop(t, "Bo")
 	ana, bo := c.people[0], c.people[1]
 	colours := []string{"options", "Red\r\n\r\n<b>Green\r\nBlue"}
@@ -179,6 +180,7 @@ func TestPollFormsKeepInput(t *testing.T) {
 
 // TestChangeByConsent checks that a proposal with an effect can be decided by another type of motion.
 func TestChangeByConsent(t *testing.T) {
+	t.Parallel()
 	c := newPollCoop(t, "Bo")
 	a := formTrial{c.people[0], t, map[string]bool{}}
 	at := a.send("/decisions/new?what=bylaw&clause=proxy-max", "open", "value", "2", "type", "consent", "days", "7")
@@ -191,6 +193,7 @@ func TestChangeByConsent(t *testing.T) {
 
 // TestAmendmentsOnPages refuses, promotes and accepts amendments to a yes/no vote.
 func TestAmendmentsOnPages(t *testing.T) {
+	t.Parallel()
 	c := newPollCoop(t, "Bo", "Chiara")
 	ana, bo := c.people[0], c.people[1]
 	at := c.open("simple", "title", "Shed", "text", "Build a large shed.")
@@ -223,6 +226,7 @@ func TestAmendmentsOnPages(t *testing.T) {
 
 // TestProxiesOnPages checks that a proxy can be given, revoked and limited, and that it shows in the result.
 func TestProxiesOnPages(t *testing.T) {
+	t.Parallel()
 	c := newPollCoop(t, "Bo")
 	ana, bo := c.people[0], c.people[1]
 	wantText(t, bo.get("/proxy"), "The bylaws do not allow proxies.")

@@ -101,6 +101,7 @@ func createInvitationOnPage(t *testing.T, p *testUser) (string, *go_qr.QrCode) {
 // TestPhotoOfAnInvite: an invitation is read from a picture, and a code of its size from photographs of varying
 // quality. That code is fixed, because the decoder misses a few random ones in the worst photograph.
 func TestPhotoOfAnInvite(t *testing.T) {
+	t.Parallel()
 	ana := openAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	code, drawn := createInvitationOnPage(t, ana)
 	bo := openAsNewcomer(t)

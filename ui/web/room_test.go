@@ -108,6 +108,7 @@ func roomForms(t *testing.T, covered map[string]bool) {
 
 // TestRoomResultIsChallenged follows a wrong count through a demand to the vote in the app.
 func TestRoomResultIsChallenged(t *testing.T) {
+	t.Parallel()
 	c := newRoomCoop(t)
 	bo, chi, dee := c.people[1], c.people[2], c.people[3]
 	c.ana.Refuses(wish.SignCount{Proposal: c.motion, Totals: []string{"yes=3"}}, "room/no-roll")

@@ -100,6 +100,7 @@ func TestSecretForms(t *testing.T) { secretForms(t, map[string]bool{}) }
 
 // TestSecretMotion follows a motion with a proxy, an offline voter, a late ballot and absent trustees.
 func TestSecretMotion(t *testing.T) {
+	t.Parallel()
 	c := newSecretCoop(t)
 	c.chi.Does(wish.SetProxy{Holder: "Bo"})
 	at := c.open("simple", "title", "Van", "secret", "yes")
@@ -153,6 +154,7 @@ func TestSecretMotion(t *testing.T) {
 }
 
 func TestSecretPollsWithoutResult(t *testing.T) {
+	t.Parallel()
 	c := newSecretCoop(t)
 	c.street.Part(c.eli.House)
 	c.houses = c.houses[:4]
@@ -174,6 +176,7 @@ func TestSecretPollsWithoutResult(t *testing.T) {
 }
 
 func TestSecretAtMeeting(t *testing.T) {
+	t.Parallel()
 	c := newSecretCoop(t)
 	meeting := meetingBegun(c.ana.House)
 	at, moved := c.start("simple", "title", "Van", "meeting", meeting), c.start("simple", "title", "Bike", "meeting", meeting)

@@ -37,7 +37,7 @@ func openAsMember(t testing.TB, h *nodetest.House, speaks ...*words.Language) *t
 	return p
 }
 
-// openAsNewcomer is like sit, for a server that has no node yet.
+// openAsNewcomer is like openAsMember, for a server that has no node yet.
 func openAsNewcomer(t testing.TB, speaks ...*words.Language) *testUser {
 	t.Helper()
 	p := &testUser{t: t, server: web.New([32]byte{1}, slog.New(slog.DiscardHandler))}

@@ -116,6 +116,7 @@ func TestYearInSearchAndCalendar(t *testing.T) {
 }
 
 func TestYearFromAuditToAdoption(t *testing.T) {
+	t.Parallel()
 	const path = "/books/year?year=2020"
 	c := newYearCoop(t, 0)
 	ana, bo := openAsMember(t, c.ana), openAsMember(t, c.bo)
@@ -150,6 +151,7 @@ func TestYearFromAuditToAdoption(t *testing.T) {
 
 // TestYearKeepsFiguresSignedUnderRules2 books a period's last rent after it has closed.
 func TestYearKeepsFiguresSignedUnderRules2(t *testing.T) {
+	t.Parallel()
 	c := newYearCoop(t, 2)
 	bo, yesterday := openAsMember(t, c.bo), time.Now().UTC().AddDate(0, 0, -1)
 	day := yesterday.Format(time.DateOnly)
