@@ -99,7 +99,7 @@ func showInvitations(v *api.View, r *visit) (out pageResult, err error) {
 		return out, err
 	}
 	d.Admins = displayNames(admins.Members)
-	everyone, err := api.MembersR.Answer(v, api.MembersQ{Page: api.Page{Limit: api.PageMost}})
+	everyone, err := api.MembersR.Whole(v, api.MembersQ{})
 	for _, m := range everyone.Members {
 		if m.ID != v.Me.ID && m.Standing != "awaited" && !isFormer(m) && !m.WithoutDevice {
 			d.Others = append(d.Others, displayName(m))

@@ -45,7 +45,7 @@ func showSync(v *api.View, r *visit) (out pageResult, err error) {
 	if d.TellersA, err = api.TellersR.Answer(v, api.Nothing{}); err != nil {
 		return out, err
 	}
-	all, err := api.MembersR.Answer(v, api.MembersQ{Page: api.Page{Limit: api.PageMost}})
+	all, err := api.MembersR.Whole(v, api.MembersQ{})
 	for _, m := range all.Members {
 		if m.Standing != "awaited" && (m.Heard == nil || v.Now.Sub(*m.Heard) > silentAfter) {
 			d.Silent = append(d.Silent, m)

@@ -49,7 +49,7 @@ func showReplacement(v *api.View, r *visit) (out pageResult, err error) {
 			d.Anew = c.Folder()
 		}
 	}
-	members, err := api.MembersR.Answer(v, api.MembersQ{Standing: "member", Page: api.Page{Limit: api.PageMost}})
+	members, err := api.MembersR.Whole(v, api.MembersQ{Standing: "member"})
 	d.People = slices.DeleteFunc(members.Members, hasOnlyPhones)
 	return pageResult{file: "reseat", title: "Replace the tellers", data: d}, err
 }
