@@ -186,3 +186,11 @@ func helperTaskCommand(_ api.Status, task api.Task) string {
 	}
 	return "coop helper list " + task.People[0].ID.Short()
 }
+
+var helperTasks = taskFormats{
+	desk.TaskHelp:            {command: helperTaskCommand},
+	desk.TaskPrintStatements: {command: helperTaskCommand},
+	desk.TaskCountersign:     {command: helperTaskCommand},
+	desk.TaskRenewHelper:     {command: helperTaskCommand},
+	desk.TaskConfirmChange:   {command: helperTaskCommand},
+}

@@ -2,12 +2,14 @@ package main
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -159,4 +161,14 @@ func scoreCounts(t *terminal, p api.Proposal, o api.OptionTotal) (notes []string
 		}
 	}
 	return notes
+}
+
+var secretTasks = taskFormats{
+	desk.TaskSecretKeys: {command: func(api.Status, api.Task) string { return "coop proposal trustees" }},
+	desk.TaskSupport: {command: func(_ api.Status, task api.Task) string {
+		return "coop proposal support " + task.Proposal.ID.Short()
+	}},
+	desk.TaskSecretProxy: {command: func(_ api.Status, task api.Task) string {
+		return fmt.Sprintf("coop meeting vote-for %s %s -", task.Proposal.ID.Short(), task.People[0].ID.Short())
+	}},
 }

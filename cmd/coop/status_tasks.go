@@ -18,27 +18,26 @@ type taskFormat struct {
 	print   func(*terminal, api.Task)         // replaces the default line
 }
 
-var taskFormats = map[desk.TaskKind]taskFormat{
+// taskFormats holds the formats of one subject's tasks.
+type taskFormats map[desk.TaskKind]taskFormat
+
+// findTaskFormat returns the format of a kind of task, or the zero format.
+func findTaskFormat(kind desk.TaskKind) taskFormat {
+	for _, formats := range []taskFormats{basicTasks, helperTasks, secretTasks} {
+		if format, ok := formats[kind]; ok {
+			return format
+		}
+	}
+	return taskFormat{}
+}
+
+var basicTasks = taskFormats{
 	desk.TaskVote:    {label: msg("vote"), listAll: "coop proposal list", print: printVoteTask},
 	desk.TaskConfirm: {label: msg("accept"), listAll: "coop ledger", print: printConfirmTask},
 	desk.TaskAdmit:   {label: msg("approve"), listAll: "coop member waiting", print: printAdmitTask},
 	desk.TaskSettle: {
 		label: msg("conflict"), listAll: "coop listing list --mine", print: printSettleTask,
 	},
-
-	desk.TaskHelp:            {command: helperTaskCommand},
-	desk.TaskPrintStatements: {command: helperTaskCommand},
-	desk.TaskCountersign:     {command: helperTaskCommand},
-	desk.TaskRenewHelper:     {command: helperTaskCommand},
-	desk.TaskConfirmChange:   {command: helperTaskCommand},
-
-	desk.TaskSecretKeys: {command: func(api.Status, api.Task) string { return "coop proposal trustees" }},
-	desk.TaskSupport: {command: func(_ api.Status, task api.Task) string {
-		return "coop proposal support " + task.Proposal.ID.Short()
-	}},
-	desk.TaskSecretProxy: {command: func(_ api.Status, task api.Task) string {
-		return fmt.Sprintf("coop meeting vote-for %s %s -", task.Proposal.ID.Short(), task.People[0].ID.Short())
-	}},
 
 	desk.TaskRemoveDevice: {label: msg("device"), listAll: "coop device list", command: removeDeviceCommand},
 	desk.TaskPayExpense: {label: msg("to pay"), command: func(_ api.Status, task api.Task) string {
@@ -82,7 +81,7 @@ func offerDeviceRemoval(t *terminal, s api.Status) {
 // printTasks prints the user's tasks, each with the command that does it.
 func printTasks(t *terminal, s api.Status) {
 	for _, group := range s.TaskGroups() {
-		format := taskFormats[group.Kind]
+		format := findTaskFormat(group.Kind)
 		if format.label == "" {
 			format.label = msg("to do")
 		}

@@ -1,0 +1,15 @@
+package api
+
+import (
+	"testing"
+
+	"coop/crdt/menu"
+)
+
+func TestEveryPartHasALabel(t *testing.T) {
+	for _, p := range menu.Parts() {
+		if partLabels[p] == nil {
+			t.Errorf("the part %q has no label", p)
+		}
+	}
+}
