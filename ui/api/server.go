@@ -83,14 +83,25 @@ func New(n *node.Node, language *words.Language, process Process) http.Handler {
 
 // handler serves all routes and commands.
 func (s *Server) handler() http.Handler {
-	m := http.NewServeMux()
+	// All paths are fixed. Registering hundreds of them with a ServeMux would slow every start.
+	type endpoint struct{ method, path string }
+	handlers := map[endpoint]http.Handler{}
 	for _, r := range s.routes() {
-		m.Handle(r.method+" "+Base+r.path, r.handler)
+		handlers[endpoint{r.method, Base + r.path}] = r.handler
 	}
 	for _, w := range Wanted {
-		m.Handle(http.MethodPost+" "+Base+"do/"+w.Name, s.commandHandler(w))
+		handlers[endpoint{http.MethodPost, Base + "do/" + w.Name}] = s.commandHandler(w)
 	}
+	m := http.NewServeMux() // cleans paths
 	m.HandleFunc(Base, func(w http.ResponseWriter, r *http.Request) {
+		asked := endpoint{r.Method, r.URL.Path}
+		if r.Method == http.MethodHead {
+			asked.method = http.MethodGet
+		}
+		if h := handlers[asked]; h != nil {
+			h.ServeHTTP(w, r)
+			return
+		}
 		s.respond(w, nil, reason.New("request/route", r.Method, r.URL.Path))
 	})
 	return s.surviveFaults(s.withBehalf(s.withIdempotencyKey(m)))

@@ -1,0 +1,41 @@
+package api
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+
+	"coop/node/nodetest"
+	"coop/ui/words"
+)
+
+// TestEndpointsAreDistinct checks that no endpoint hides another.
+func TestEndpointsAreDistinct(t *testing.T) {
+	all := new(Server).routes()
+	for _, w := range Wanted {
+		all = append(all, handlerEntry{method: http.MethodPost, path: "do/" + w.Name})
+	}
+	seen := map[string]bool{}
+	for _, r := range all {
+		name := r.method + " " + r.path
+		if seen[name] {
+			t.Errorf("%s is declared twice", name)
+		}
+		seen[name] = true
+	}
+}
+
+func TestEndpointsMatchMethodAndPath(t *testing.T) {
+	handler := New(nodetest.Found(t, nodetest.NewStreet(), "Ana").Node, words.English, Process{})
+	for request, want := range map[string]bool{
+		"GET status": true, "HEAD status": true, "POST status": false, "GET status/": false, "GET do/pay": false,
+	} {
+		method, path, _ := strings.Cut(request, " ")
+		w := httptest.NewRecorder()
+		handler.ServeHTTP(w, httptest.NewRequest(method, Base+path, nil))
+		if (w.Code == http.StatusOK) != want || strings.Contains(w.Body.String(), "request/route") == want {
+			t.Errorf("%s: got %d, %s", request, w.Code, w.Body)
+		}
+	}
+}
