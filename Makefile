@@ -26,18 +26,23 @@ VULNDB  ?= https://vuln.go.dev
 TEST = $(GO) test -vet=off -ldflags='-s -w' -parallel 4 -timeout 60m
 
 # The slowest packages start first.
-PACKAGES = -p 4 ./cmd/coop ./cmd/compat ./ui/web ./sync/p2p ./...
+PACKAGES = -p 4 ./cmd/coop ./ui/web ./sync/p2p ./node ./ui/api ./cmd/compat ./...
 
 # Long tests, which "make sweep" runs instead of "make test". Name new ones TestSweep….
 LONG = Sweep.* Pages .*InBrowser Story HostileRecords .*Anything.* FloodsCanBeRead AnotherLanguage Seeds Repeats PlantedBug \
 	WithoutC Costs Harm DamagedHomes DemoJSON MixedVersions OlderAmongNewer WayBack TwoHalves Mesh ProgramBesieged \
-	ManyUnbuilt GoesOnFromCaches Mixed MixedUpgrade
-SWEEPS = $(call tests,$(LONG))
+	ManyUnbuilt GoesOnFromCaches Mixed MixedUpgrade SameAnswers.* CommandsAndFlagsRemain GoAPIRemains APIV1 FiveNodes \
+	Demo StickPulledOut MonthByStick PlantedBugs BehindRouters Filtered ClosedDoor NoEnglish Damage RandomActivity
+
+# The long scripts of cmd/coop. They derive keys from passphrases, or recover devices and tellers.
+LONG_SCRIPTS = keys bundle restore recover back trust spare reseat refound tellers-hidden
+SWEEPS = $(call tests,$(LONG))|^TestScripts$$/^$(call either,$(LONG_SCRIPTS))$$
 
 # The sweeps that "make check" leaves out. It runs others of each kind: docs/internals/testing.md lists which.
 REST = OlderAmongNewer SweepMixedVersions SweepNewerFiles SweepKilledUpgrade WithoutC SweepTrading \
 	SweepCostsOfAddedKinds SweepPhoneShell SweepPhoneStorage SweepPhoneCamera SweepPhoneReconnects \
-	SweepStoryByKeyboard SweepTimeBankInBrowser SweepWorkerCoop SweepTreasurersYear SweepTwentyTabs SweepPhoneFromRelease
+	SweepStoryByKeyboard SweepTimeBankInBrowser SweepWorkerCoop SweepTreasurersYear SweepTwentyTabs SweepPhoneFromRelease \
+	SweepPhoneWebKit SweepMemberAtHome SweepPhoneSecretElection SweepBadYear SweepEveryoneTakesPart SweepFirstHour
 REST_TESTS = $(call tests,$(REST))|^TestDamagedHomes$$/./^(member|second_computer)$$
 
 # The arguments of "go test" for each PART of the sweeps.
@@ -53,8 +58,12 @@ packages = $$(grep -rlE '^func Test$(either)\(' --include='*_test.go' ui cmd syn
 # The packages with benchmarks for stated targets.
 TARGETS = $(sort $(dir $(shell grep -rl '^func BenchmarkTarget' --include='*_test.go' ./cmd ./crdt ./node ./ui)))
 
-# The packages that run goroutines side by side.
-RACY = ./sync/p2p ./sync/pipe ./node ./ui/api ./crdt/table ./node/album ./node/photos
+# The packages that run goroutines side by side. "make check" leaves the second list to "make sweep".
+RACY      = ./sync/p2p ./sync/pipe ./node ./crdt/table ./node/album
+RACY_REST = ./ui/api ./node/photos
+
+# The race detector has every library compiled again, which is faster without inlining.
+RACE = $(TEST) -race -short '-gcflags=all=-dwarf=false -l' -gcflags=std=-dwarf=false
 
 # Under the race detector, these would watch a single goroutine for minutes.
 SEQUENTIAL = Sweep|Anything|Floods|Language|ManyTroubles
@@ -103,11 +112,12 @@ uninstall: ## remove what install added; your co-op's data stays
 test: ## run the tests, except for the long sweeps
 	$(TEST) -skip '$(SWEEPS)' $(PACKAGES)
 
-# The rest includes the live pages under the race detector, for which they and the browser's driver are compiled again.
+# The rest includes the API and the live pages under the race detector, for which they are compiled again.
 sweep: ## run the long tests; PART=check runs those that "make check" does, and PART=rest the others
 	$(if $(PART_$(PART)),,$(error PART must be all, check or rest))
 	@status=0; set -x; $(TEST) -p 3 $(PART_$(PART)) || status=1; \
-		$(if $(filter check,$(PART)),,$(TEST) -race -short -run 'Live|Notices|Stick' ./ui/web || status=1;) exit $$status
+		$(if $(filter check,$(PART)),,$(MAKE) race RACY= || status=1; \
+		$(RACE) -run 'Live|Notices|Stick' ./ui/web || status=1;) exit $$status
 
 quick: ## format, vet and the fast tests; run this before each commit
 	@! gofmt -l . | grep . || { echo "run gofmt -w on the files above"; exit 1; }
@@ -123,7 +133,7 @@ foreground:
 	$(STEP) $(MAKE) build
 	$(STEP) $(MAKE) test
 	$(STEP) $(MAKE) sweep PART=check
-	$(STEP) $(MAKE) race
+	$(STEP) $(MAKE) race RACY_REST=
 	$(MAKE) small
 
 # The tests often wait, so work that only computes runs beside them at the lowest priority.
@@ -138,7 +148,7 @@ lint: ## check the formatting, and run go vet and staticcheck for this system an
 	GO='$(GO)' $(STEP) tools/lint-browser.sh
 
 race: ## test the concurrent packages under the race detector
-	$(TEST) -race -short -skip '$(SEQUENTIAL)' -p 3 $(RACY)
+	$(RACE) -skip '$(SEQUENTIAL)' -p 3 $(RACY) $(RACY_REST)
 
 small: ## run every other target once, on a small workload
 	$(STEP) timeout 10 $(MAKE) help
