@@ -111,7 +111,6 @@ func TestMistakesOfPeers(t *testing.T) {
 // TestMistakesComeFirst checks that the errors of a rejected form get the focus, even with a fragment in the address
 // and without scripts.
 func TestMistakesComeFirst(t *testing.T) {
-	t.Parallel()
 	ctx := chromium(t)
 	a := openAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	run(t, ctx, chromedp.Navigate(a.baseURL+a.server.Ticket()))

@@ -203,7 +203,6 @@ func TestHostileRecords(t *testing.T) {
 
 // TestOneWideCharacter checks that a long sequence of joined emoji, which a browser cannot wrap, does not widen a page.
 func TestOneWideCharacter(t *testing.T) {
-	t.Parallel()
 	ctx := slowBrowser(t)
 	wide := strings.Repeat("👩\u200d", 30) + "👩"
 	_, ana, others := nodetest.Willow(t, true, "Bo")
