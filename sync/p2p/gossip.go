@@ -22,6 +22,10 @@ import (
 	"coop/sync/wire"
 )
 
+// maxQueuedGossip limits the messages that wait for the handler, to 24 MB at most. Further ones are dropped, and the
+// last records of a burst then arrive only after the sender's next hint.
+const maxQueuedGossip = 128
+
 // startGossip joins the co-op's topic. Its name is an HMAC under the network secret, and only
 // welcomed peers see even that.
 func (n *Net) startGossip() error {
@@ -38,6 +42,7 @@ func (n *Net) startGossip() error {
 			maxSubscriptions)),
 		pubsub.WithFloodPublish(true), // see marks
 		pubsub.WithPeerOutboundQueueSize(1024),
+		pubsub.WithValidateQueueSize(maxQueuedGossip),
 	)
 	if err != nil {
 		return fmt.Errorf("gossip: %w", err)

@@ -850,6 +850,26 @@ func TestOldAddresses(t *testing.T) {
 	}
 }
 
+// TestGossipWaitsForBusyNode checks that a burst is not dropped while the receiver is busy.
+func TestGossipWaitsForBusyNode(t *testing.T) {
+	t.Parallel()
+	const burst = 100
+	ana, bo := start(t, "Ana"), start(t, "Bo")
+	ana.dial(bo)
+	until(t, "gossip reaches Bo", func() bool {
+		ana.write(coop.KindAck, nil)
+		return bo.gossipCount.Load() > 0
+	})
+	before := bo.gossipCount.Load()
+	bo.do(func() {
+		for range burst {
+			ana.write(coop.KindAck, nil)
+		}
+		time.Sleep(200 * time.Millisecond) // for the messages to arrive
+	})
+	until(t, "Bo gets the whole burst by gossip", func() bool { return bo.gossipCount.Load() >= before+burst })
+}
+
 // TestGossipIsPassedOn checks that gossip is forwarded only if a peer is not connected to its
 // author.
 func TestGossipIsPassedOn(t *testing.T) {
