@@ -25,14 +25,15 @@ VULNDB  ?= https://vuln.go.dev
 # Linking without debug information is much faster, and stack traces do not need it.
 TEST = $(GO) test -vet=off -ldflags='-s -w' -parallel 4 -timeout 60m
 
-# The slowest packages start first.
-PACKAGES = -p 4 ./cmd/coop ./ui/web ./sync/p2p ./node ./ui/api ./cmd/compat ./...
+# The slowest packages start first. Most of them wait, so two more keep the cores busy.
+PACKAGES = -p 6 ./cmd/coop ./ui/web ./sync/p2p ./node ./ui/api ./cmd/compat ./...
 
 # Long tests, which "make sweep" runs instead of "make test". Name new ones TestSweep….
 LONG = Sweep.* Pages .*InBrowser Story HostileRecords .*Anything.* FloodsCanBeRead AnotherLanguage Seeds Repeats PlantedBug \
 	WithoutC Costs Harm DamagedHomes DemoJSON MixedVersions OlderAmongNewer WayBack TwoHalves Mesh ProgramBesieged \
 	ManyUnbuilt GoesOnFromCaches Mixed MixedUpgrade SameAnswers.* CommandsAndFlagsRemain GoAPIRemains APIV1 FiveNodes \
-	Demo StickPulledOut MonthByStick PlantedBugs BehindRouters Filtered ClosedDoor NoEnglish Damage RandomActivity
+	Demo StickPulledOut MonthByStick PlantedBugs BehindRouters Filtered ClosedDoor NoEnglish Damage RandomActivity \
+	Typo Locked Sealed CoopGoesOn GuideSteps
 
 # The long scripts of cmd/coop. They derive keys from passphrases, or recover devices and tellers.
 LONG_SCRIPTS = keys bundle restore recover back trust spare reseat refound tellers-hidden
