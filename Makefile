@@ -33,10 +33,12 @@ LONG = Sweep.* Pages .*InBrowser Story HostileRecords .*Anything.* FloodsCanBeRe
 	WithoutC Costs Harm DamagedHomes DemoJSON MixedVersions OlderAmongNewer WayBack TwoHalves Mesh ProgramBesieged \
 	ManyUnbuilt GoesOnFromCaches Mixed MixedUpgrade SameAnswers.* CommandsAndFlagsRemain GoAPIRemains APIV1 FiveNodes \
 	Demo StickPulledOut MonthByStick PlantedBugs BehindRouters Filtered ClosedDoor NoEnglish Damage RandomActivity \
-	Typo Locked Sealed CoopGoesOn GuideSteps
+	Typo Locked Sealed CoopGoesOn GuideSteps PagesRemain CommandsExist EffectsTable FoodCoopGuide AnnouncedElsewhere \
+	NoViewsDisagree TooManyLiars OldCaches StepsEnd
 
-# The long scripts of cmd/coop. They derive keys from passphrases, or recover devices and tellers.
-LONG_SCRIPTS = keys bundle restore recover back trust spare reseat refound tellers-hidden
+# The long scripts of cmd/coop. "make test" keeps those of everyday work.
+LONG_SCRIPTS = keys bundle restore recover back trust spare reseat refound tellers-hidden join trouble archive \
+	import export-all export-subjects books year report-year order-correction poll-manage helper hide history
 SWEEPS = $(call tests,$(LONG))|^TestScripts$$/^$(call either,$(LONG_SCRIPTS))$$
 
 # The sweeps that "make check" leaves out. It runs others of each kind: docs/internals/testing.md lists which.
