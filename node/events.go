@@ -38,13 +38,13 @@ func (n *Node) handleEvent(e replica.Event) {
 		n.events.accuse(reason.New("peer/gap", who, why))
 	case replica.EventWelcome:
 		n.setHandshakeStatus(handshakeStatus{})
-		n.places.Remember(e.Session)
+		n.places.Welcomed(e.Session)
 	case replica.EventPulled:
 		n.noteSync(false)
 		if n.replica.Joined() {
 			n.vigil.Pulled()
 		}
-		n.places.Remember(e.Session) // the peer has sent all its addresses by now
+		n.places.Remember(e.Session)
 	default:
 		n.cfg.Log.Debug("replica", "event", e.Kind, "why", why)
 	}

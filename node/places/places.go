@@ -28,6 +28,10 @@ const (
 	// saveInterval is the minimum time between two writes of peers' addresses. Peers resend
 	// whatever a crash loses.
 	saveInterval = 10 * time.Second
+
+	// lateChecks is the number of checks after a welcome that also save the addresses of connected
+	// peers. They outlast the five seconds that libp2p gives a peer to report them.
+	lateChecks = 5
 )
 
 // Network is the part of the transport that [Places] uses.
@@ -53,6 +57,7 @@ type Places struct {
 	forgotAt  uint64    // the state's change counter when removed devices were last forgotten
 	savedAt   time.Time // when peers' addresses were last saved
 	dirty     bool      // whether peers' addresses have changed since then
+	lateLeft  int       // how many of the lateChecks remain
 }
 
 // Attach sets the network and loads the saved address lists into the replica.
@@ -84,8 +89,12 @@ func (p *Places) SeeTo(now time.Time) (left time.Duration, waits bool) {
 			p.checkedAt = now.Add(retryInterval - checkInterval)
 		}
 		p.publish(now, all)
+		p.rememberLate()
 		p.forgetRemoved()
 		p.updateAlwaysOn()
+		if p.lateLeft > 0 {
+			left = checkInterval
+		}
 	}
 	if p.dirty {
 		keep := pauseLeft(p.savedAt, now, saveInterval)
@@ -170,15 +179,36 @@ func (p *Places) Keep() {
 	}
 }
 
+// Welcomed is like [Places.Remember] for a new session. A peer reports its addresses on another
+// stream, which can be slower than the first pull, so the next checks save them again.
+func (p *Places) Welcomed(id replica.SessionID) {
+	p.Remember(id)
+	p.lateLeft = lateChecks
+}
+
+// rememberLate saves the addresses of all live peers in one write, if a session began recently.
+func (p *Places) rememberLate() {
+	if p.lateLeft > 0 {
+		p.lateLeft--
+		p.remember(p.Replica.Peers()...)
+	}
+}
+
 // Remember saves the addresses of a live session's peer. Once this node has joined and has such an
 // address, it no longer needs its invite code, and deletes it.
-func (p *Places) Remember(id replica.SessionID) {
-	peer := p.peer(id)
-	if p.network == nil || !peer.Live {
-		return
+func (p *Places) Remember(id replica.SessionID) { p.remember(p.peer(id)) }
+
+func (p *Places) remember(peers ...replica.Peer) {
+	var addrs []keys.Met
+	for _, peer := range peers {
+		if p.network == nil || !peer.Live {
+			continue
+		}
+		for _, a := range p.network.PeerAddrs(peer.Session) {
+			addrs = append(addrs, keys.Met{Addr: a, Device: peer.Device})
+		}
 	}
-	addrs := p.network.PeerAddrs(id)
-	err := p.Home.RememberPeer(peer.Device, addrs)
+	err := p.Home.RememberPeers(addrs)
 	if err == nil && len(addrs) > 0 && p.Home.Secrets().Kept.Joined {
 		err = p.Home.DropCode()
 	}
