@@ -7,8 +7,11 @@ import (
 	"testing"
 	"time"
 
+	"coop/crdt/coop"
 	"coop/crdt/record"
+	"coop/node/keys"
 	"coop/node/nodetest"
+	"coop/node/places"
 	"coop/sync/replica"
 	"coop/sync/wire"
 )
@@ -48,5 +51,26 @@ func TestLateAddressIsRemembered(t *testing.T) {
 			t.Fatalf("Ana remembers %q, want Bo's address", ana.KnownAddrs())
 		}
 		time.Sleep(20 * time.Millisecond)
+	}
+}
+
+// TestLateChecksWakeTheNode checks that an idle node looks for late addresses for a while, and then sleeps.
+func TestLateChecksWakeTheNode(t *testing.T) {
+	t.Parallel()
+	home, err := keys.Open(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer home.Close()
+	p := places.Places{Home: home, Replica: replica.New(replica.Config{Coop: coop.New(nil)})}
+	start := time.Now()
+	p.Attach(&gate{}, start)
+	p.Welcomed(hand)
+	var awake time.Duration
+	for left, waits := p.SeeTo(start); waits && awake < time.Minute; left, waits = p.SeeTo(start.Add(awake)) {
+		awake += left
+	}
+	if awake != 8*time.Second {
+		t.Errorf("the last check is after %v, want 8s", awake)
 	}
 }
