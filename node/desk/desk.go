@@ -39,6 +39,7 @@ type Desk struct {
 	Panics   func(do func()) bool             // calls do and reports whether it panicked; see [Desk.Section]
 
 	open     []*proposal.Proposal // the cache of [Desk.Open]
+	awaited  *awaitedVotes        // the cache of [Desk.awaitingVote]
 	helped   *[]member.Member     // the cache of [Desk.HelpedWithoutDevice]
 	products []Product            // the cache of [Desk.Quote]
 	own      *Desk                // the user's own view, if this one is from [Desk.OnBehalfOf]

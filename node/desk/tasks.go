@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"slices"
 	"strings"
+	"time"
 
 	"coop/crdt/ledger"
 	"coop/crdt/listing"
@@ -163,13 +164,24 @@ func Interleave[T any](items []T, person func(T) record.ID) []T {
 	return slices.Concat(rounds...)
 }
 
+// awaitedVotes is a result of [Desk.awaitingVote]. It names its voter and time, because callers change both on a desk.
+type awaitedVotes struct {
+	voter record.ID
+	at    time.Time
+	open  []*proposal.Proposal
+}
+
 // awaitingVote returns the open proposals on which the user may vote and has not, or not since an amendment.
 func (d *Desk) awaitingVote() (open []*proposal.Proposal) {
+	if a := d.awaited; a != nil && a.voter == d.Me.ID && a.at.Equal(d.Now) {
+		return slices.Clone(a.open)
+	}
 	for _, p := range d.Open() {
 		if d.AwaitsVote(*p) && !d.VotingStopped(*p) {
 			open = append(open, p)
 		}
 	}
+	d.awaited = &awaitedVotes{d.Me.ID, d.Now, slices.Clone(open)}
 	return open
 }
 

@@ -1,0 +1,31 @@
+package node_test
+
+import (
+	"slices"
+	"testing"
+
+	"coop/crdt/proposal"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+// TestAwaitedVotesFollowTheUser checks that a copy of a desk for someone else does not reuse the cached votes.
+func TestAwaitedVotesFollowTheUser(t *testing.T) {
+	t.Parallel()
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	ana.Votes(ana.Does(wish.OpenProposal{Title: "Fridge"}), proposal.Yes)
+	bo := others[0].See().Me
+	hasToVote := func(d *desk.Desk) bool {
+		return slices.ContainsFunc(d.Tasks(), func(l desk.TaskList) bool { return l.Kind == desk.TaskVote })
+	}
+	got := nodetest.Ask(ana, func(d *desk.Desk) []bool {
+		own := hasToVote(d)
+		his := *d
+		his.Me = bo
+		return []bool{own, hasToVote(&his), hasToVote(&his), hasToVote(d)}
+	})
+	if want := []bool{false, true, true, false}; !slices.Equal(got, want) {
+		t.Errorf("Ana, Bo, Bo and Ana have to vote: %v, want %v", got, want)
+	}
+}
