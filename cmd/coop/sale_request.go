@@ -7,8 +7,15 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/crdt/text"
+	"coop/node/desk"
 	"coop/ui/api"
 )
+
+var saleTasks = taskFormats{
+	desk.TaskRequest: {command: func(_ api.Status, task api.Task) string {
+		return "coop sale customer " + task.About.ID.Short()
+	}},
+}
 
 // customerCommands returns the commands for customers' requests and details, which only the seller's device has.
 func customerCommands(t *terminal) []*cobra.Command {

@@ -23,7 +23,7 @@ type taskFormats map[desk.TaskKind]taskFormat
 
 // findTaskFormat returns the format of a kind of task, or the zero format.
 func findTaskFormat(kind desk.TaskKind) taskFormat {
-	for _, formats := range []taskFormats{basicTasks, helperTasks, secretTasks} {
+	for _, formats := range []taskFormats{basicTasks, helperTasks, saleTasks, secretTasks} {
 		if format, ok := formats[kind]; ok {
 			return format
 		}
@@ -111,8 +111,6 @@ func showSubjectCommand(_ api.Status, task api.Task) string {
 	switch {
 	case task.What.Hint != "":
 		return task.What.Hint
-	case task.About != nil && task.Kind == string(desk.TaskRequest): // "coop request" is for payments
-		return "coop sale customer " + task.About.ID.Short()
 	case task.About != nil:
 		return "coop " + task.About.Kind + " show " + task.About.ID.Short()
 	case task.Proposal != nil:

@@ -58,3 +58,13 @@ func TestUnknownTaskKind(t *testing.T) {
 		t.Errorf("got %q, want %q", &out, want)
 	}
 }
+
+// TestCustomerTask checks that a customer's request does not lead to "coop request", which is for payments.
+func TestCustomerTask(t *testing.T) {
+	task := api.Task{Kind: "answer-request", What: &api.Said{Text: "answer"}, About: &api.Thing{Kind: "request"}}
+	var out bytes.Buffer
+	printTasks(&terminal{out: &out, err: &out, home: t.TempDir()}, api.Status{Tasks: []api.Task{task}})
+	if want := "  to do      answer   coop sale customer " + task.About.ID.Short() + "\n"; out.String() != want {
+		t.Errorf("got %q, want %q", &out, want)
+	}
+}
