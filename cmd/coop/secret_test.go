@@ -41,6 +41,7 @@ func TestSecretCommands(t *testing.T) {
 	}
 	run("", "status", "coop proposal support "+poll.Short())
 	run("Red=1", "vote ID -", "voting begins when a second member")
+	run("", "proposal show ID", "not started")
 	run("", "proposal support ID", "support recorded")
 	run("", "proposal trustees", "Bo (", "7")
 	run("", "status", "coop vote "+poll.Short()+" -", "coop meeting vote-for")

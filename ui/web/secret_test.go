@@ -113,7 +113,10 @@ func TestSecretMotion(t *testing.T) {
 		}
 	}
 	wantListedUnder("waiting")
-	wantText(t, c.ana.get("/find?q=Van"), "Not started")
+	for _, path := range []string{"/find?q=Van", "/decisions", at} {
+		wantText(t, c.ana.get(path), "Not started")
+		c.lacks(c.ana.get(path), "Open until")
+	}
 	wantText(t, c.bo.get("/"), "support the secret ballot")
 	c.lacks(c.bo.get("/"), "Read and vote")
 	c.lacks(c.ana.get(ballot), "Submit secret vote", "Support holding")
@@ -121,6 +124,7 @@ func TestSecretMotion(t *testing.T) {
 	c.sync()
 	c.awaitKeys()
 	wantText(t, c.ana.get("/find?q=Van"), "Open for voting")
+	wantText(t, c.ana.get(at), "Open until")
 	wantText(t, c.ana.get("/news"), "Bo supported your secret ballot")
 	wantText(t, c.bo.get("/"), "Read and vote", "on behalf of Chi")
 	othersVote([]*testUser{c.ana, c.bo, c.dee, c.eli}, ballot, "option=yes")
