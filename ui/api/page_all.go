@@ -28,7 +28,8 @@ func mergePages(q, all any, ask func() (any, error)) error {
 	}
 }
 
-// Whole returns all pages of a list from a view. See [Whole].
+// Whole returns all pages of a list from a view. See [Whole], which it does not call, because that would be
+// compiled again for every route.
 //
 //go:noinline
 func (r Route[Q, A]) Whole(v *View, q Q) (all A, err error) {
