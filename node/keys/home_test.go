@@ -375,7 +375,7 @@ func TestMain(m *testing.M) {
 	os.Exit(code)
 }
 
-func TestLocked(t *testing.T) {
+func TestSecondOpenIsRefused(t *testing.T) {
 	exe, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)

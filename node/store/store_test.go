@@ -203,7 +203,7 @@ func TestCache(t *testing.T) {
 	}
 }
 
-func TestLocked(t *testing.T) {
+func TestSecondOpenIsRefused(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
 	appendAll(t, s, numberedUpTo(3), 3)

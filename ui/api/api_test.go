@@ -443,8 +443,8 @@ func TestMinutedBalance(t *testing.T) {
 	}
 }
 
-// TestPages checks that paging returns each row once in every order, even if the cursor's row has moved.
-func TestPages(t *testing.T) {
+// TestPagingRoutes checks that paging returns each row once in every order, even if the cursor's row has moved.
+func TestPagingRoutes(t *testing.T) {
 	ana := serve(t, nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour"))
 	offer := "offer"
 	for i := range 25 {

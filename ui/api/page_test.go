@@ -12,8 +12,8 @@ import (
 	"coop/node/nodetest"
 )
 
-// TestPages checks that paging yields every row once and in order, however the rows are offered.
-func TestPages(t *testing.T) {
+// TestPagingRows checks that paging yields every row once and in order, however the rows are offered.
+func TestPagingRows(t *testing.T) {
 	find := func(string) (last int, _ error) { return last, nil }
 	for _, n := range []int{0, 1, 9, 10, 11, 21, 22, 23, 1000} {
 		all, got := rand.New(rand.NewPCG(uint64(n), 1)).Perm(n), []int{}

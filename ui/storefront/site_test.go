@@ -57,7 +57,7 @@ func call(t *testing.T, h http.Handler, method, path, body string, status int, p
 	return got
 }
 
-func TestPages(t *testing.T) {
+func TestSitePages(t *testing.T) {
 	content := bakery()
 	for i := range productsPerPage {
 		content.Products = append(content.Products, api.PublicProduct{Key: fmt.Sprint(i), Title: "Bun", Step: 1})
