@@ -77,9 +77,11 @@ STEP = tools/step.sh
 # The compiler and the tests are faster with a larger heap.
 bin/coop lint race test sweep check: export GOGC = 400
 
-# Compiling is faster without debug information. GOFLAGS also reaches the builds that tests and linters start, so
-# that all share one cache. For a debugger, build with the Go tool directly.
-export GOFLAGS := $(filter-out -gcflags=all=-dwarf=false,$(shell $(GO) env GOFLAGS)) -gcflags=all=-dwarf=false
+# Compiling is faster without debug information, and without inlining above crdt, where releases have none either.
+# GOFLAGS also reaches the builds that tests and linters start, so that all share one cache. For a debugger, build
+# with the Go tool directly.
+COMPILE = -gcflags=all=-dwarf=false $(foreach layer,sync node ui cmd,'-gcflags=coop/$(layer)/...=-dwarf=false -l')
+export GOFLAGS := $(filter-out $(COMPILE),$(shell $(GO) env GOFLAGS)) $(COMPILE)
 
 .PHONY: help build run demo install uninstall test sweep quick check foreground background lint race small vuln pin sim \
 	fuzz mutate bench assets screenshots axe phone release clean
@@ -204,6 +206,8 @@ fuzz: ## run each fuzz test in the folder BELOW for the duration FUZZ
 mutate: ## break each rule that matches RULES and check that a test fails; writes bin/mutations.md
 	$(GO) run ./cmd/mutate -rules '$(RULES)'
 
+# Measurements keep inlining, so that they agree with those of "go run ./cmd/bench".
+bench: GOFLAGS += $(if $(findstring small,$(BENCH)),,-gcflags=all=-dwarf=false)
 bench: ## run the benchmarks and draw bin/growth.svg; BENCH=-small is a smoke test
 	mkdir -p bin
 	$(GO) run ./cmd/bench -plot bin/growth.svg $(BENCH)
