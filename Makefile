@@ -45,8 +45,9 @@ SWEEPS = $(call tests,$(LONG))|^TestScripts$$/^$(call either,$(LONG_SCRIPTS))$$
 REST = OlderAmongNewer SweepMixedVersions SweepNewerFiles SweepKilledUpgrade WithoutC SweepTrading \
 	SweepCostsOfAddedKinds SweepPhoneShell SweepPhoneStorage SweepPhoneCamera SweepPhoneReconnects \
 	SweepStoryByKeyboard SweepTimeBankInBrowser SweepWorkerCoop SweepTreasurersYear SweepTwentyTabs SweepPhoneFromRelease \
-	SweepPhoneWebKit SweepMemberAtHome SweepPhoneSecretElection SweepBadYear SweepEveryoneTakesPart SweepFirstHour
-REST_TESTS = $(call tests,$(REST))|^TestDamagedHomes$$/./^(member|second_computer)$$
+	SweepPhoneWebKit SweepMemberAtHome SweepPhoneSecretElection SweepBadYear SweepEveryoneTakesPart SweepFirstHour \
+	SweepStorefront
+REST_TESTS = $(call tests,$(REST))|^TestDamagedHomes$$/./^(founder|member|second_computer)$$
 
 # The arguments of "go test" for each PART of the sweeps.
 PART_all   = -run '$(SWEEPS)' $(call packages,$(LONG))
