@@ -20,7 +20,7 @@ func pollStatus(t *terminal, p api.Proposal) string {
 		return t.tr("no result")
 	case p.Secret != nil && p.Secret.Stage == "counting":
 		return t.tr("voting closed")
-	case p.Secret != nil && (p.Secret.Stage == "unsupported" || p.Secret.Stage == "preparing"):
+	case p.Secret.NotStarted():
 		return t.tr("not started")
 	case p.Poll == nil || p.Poll.Motion || p.Status == "open" || p.Status == "withdrawn":
 		return t.word(p.Status)

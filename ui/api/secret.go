@@ -111,6 +111,11 @@ func (v *View) fillSecrecy(out *Proposal, p proposal.Proposal, poll proposal.Pol
 	}
 }
 
+// NotStarted reports whether the poll has yet to take votes. It is false for nil, which an ordinary poll has.
+func (s *SecretPoll) NotStarted() bool {
+	return s != nil && (s.Stage == "unsupported" || s.Stage == "preparing")
+}
+
 // secretStage returns the [SecretPoll.Stage] of an encrypted poll, and its wording.
 func secretStage(v *View, p proposal.Proposal, poll proposal.Poll) (stage string, progress *reason.Reason) {
 	s := v.State.Proposals
