@@ -33,7 +33,7 @@ func (s *slowReports) PeerAddrs(replica.SessionID) []string {
 	return []string{lateAddr}
 }
 
-// TestLateAddressIsRemembered has a peer report its address after the first pull, when nothing else wakes the node.
+// TestLateAddressIsRemembered has a peer report its address after the first pull.
 func TestLateAddressIsRemembered(t *testing.T) {
 	t.Parallel()
 	street := nodetest.NewStreet()

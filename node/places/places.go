@@ -208,8 +208,11 @@ func (p *Places) remember(peers ...replica.Peer) {
 			addrs = append(addrs, keys.Met{Addr: a, Device: peer.Device})
 		}
 	}
+	if len(addrs) == 0 {
+		return
+	}
 	err := p.Home.RememberPeers(addrs)
-	if err == nil && len(addrs) > 0 && p.Home.Secrets().Kept.Joined {
+	if err == nil && p.Home.Secrets().Kept.Joined {
 		err = p.Home.DropCode()
 	}
 	if err != nil {
