@@ -135,7 +135,8 @@ var layers = map[string][]string{
 		"node/keys", "node/oracle", "node/start", "node/store", "node/wish", "sync/p2p", "crdt/",
 	},
 	"cmd/internal/hosting":   {"crdt/reason", "node/files"},
-	"node/nodetest/internet": {"node/nodetest/machine"},
+	"node/nodetest/internet": {"internal/netlab", "node/nodetest/machine"},
+	"internal/netlab":        {"node/nodetest/machine"},
 	"cmd/internal/release":   {},
 	"cmd/internal/apphost":   {"crdt/reason"},
 	"cmd/phone":              {"node/files", "cmd/phone/site", "node", "node/keys", "node/kvfs", "node/start", "node/store", "sync/p2p", "ui/api", "ui/web", "ui/words"},
@@ -388,7 +389,7 @@ func TestPackageComments(t *testing.T) {
 func TestWordsStandAbove(t *testing.T) {
 	typed := regexp.MustCompile(`\bcoop [a-z]| coop"$|--[a-z]`) // "update coop" too
 	for _, f := range parseAll(t) {
-		if f.test || f.dir == "ui/words" || f.dir == "node/nodetest/internet" || strings.HasPrefix(f.dir, "cmd/") {
+		if f.test || f.dir == "ui/words" || f.dir == "node/nodetest/internet" || f.dir == "internal/netlab" || strings.HasPrefix(f.dir, "cmd/") {
 			continue
 		}
 		ast.Inspect(f.ast, func(n ast.Node) bool {

@@ -39,12 +39,8 @@ type Internet struct {
 // New returns an internet that lasts until the test ends.
 func New(t testing.TB) *Internet {
 	t.Helper()
-	if os.Geteuid() != 0 {
-		machine.Lacks(t, "making network namespaces takes root")
-	}
 	for program, debian := range map[string]string{
-		"ip": "iproute2", "nsenter": "util-linux", "nft": "nftables", "pebble": "pebble", "dnsmasq": "dnsmasq-base",
-		"miniupnpd": "miniupnpd-nftables",
+		"nft": "nftables", "pebble": "pebble", "dnsmasq": "dnsmasq-base", "miniupnpd": "miniupnpd-nftables",
 	} {
 		if _, err := exec.LookPath(program); err != nil {
 			machine.Lacks(t, "there is no %s: install %s", program, debian)

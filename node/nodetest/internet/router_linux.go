@@ -61,7 +61,7 @@ func (in *Internet) Router(traits ...Trait) *Router {
 	}
 	if has(UPnP) || has(NATPMP) {
 		word := map[bool]string{true: "yes", false: "no"}
-		config := in.write("miniupnpd"+r.pid, fmt.Sprintf(miniupnpdConfig, word[has(UPnP)], word[has(NATPMP)]))
+		config := in.write("miniupnpd"+r.host.PID, fmt.Sprintf(miniupnpdConfig, word[has(UPnP)], word[has(NATPMP)]))
 		r.Start(r.Command("miniupnpd", "-d", "-f", config, "-P", config+".pid"))
 		r.Shell(`timeout 60 sh -c "until ss -uln | grep -Eq ':(1900|5351) '; do sleep 0.05; done"`)
 	}
