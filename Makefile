@@ -36,11 +36,7 @@ LONG = Sweep.* Pages .*InBrowser Story HostileRecords .*Anything.* FloodsCanBeRe
 	Typo Locked Sealed CoopGoesOn GuideSteps PagesRemain CommandsExist EffectsTable FoodCoopGuide AnnouncedElsewhere \
 	NoViewsDisagree TooManyLiars OldCaches StepsEnd OfflineGuide LANAndArchiveGuides MovingInGuide
 
-# The long scripts of cmd/coop. "make test" keeps those of everyday work.
-LONG_SCRIPTS = keys bundle restore recover back trust spare reseat refound tellers-hidden join trouble archive \
-	import export-all export-subjects books year report-year order-correction poll-manage helper hide history \
-	ledger device tellers sale export expense board seat invoice up shelf
-SWEEPS = $(call tests,$(LONG))|^TestScripts$$/^$(call either,$(LONG_SCRIPTS))$$
+SWEEPS = $(call tests,$(LONG) ScriptsLong)
 
 # The sweeps that "make check" leaves out. It runs others of each kind: docs/internals/testing.md lists which.
 REST = OlderAmongNewer SweepMixedVersions SweepNewerFiles SweepKilledUpgrade WithoutC SweepTrading \

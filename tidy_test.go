@@ -160,6 +160,8 @@ var layers = map[string][]string{
 
 	"crdt/internal/elgamal": {"crdt/record"},
 
+	"internal/tier": {},
+
 	// The rules of format 0 are frozen, so they must not use the live rules.
 	"node/format0/internal/member":   {"crdt/history", "crdt/record", "crdt/table"},
 	"node/format0/internal/minutes":  {"crdt/history", "crdt/record"},

@@ -12,6 +12,7 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/courier"
 	"coop/node/desk"
 	"coop/node/nodetest"
@@ -156,6 +157,7 @@ func TestBrokenWhileSyncing(t *testing.T) {
 // TestGoesOnFromCaches checks that a node that has received many records caches
 // them when idle, frees them from the heap, and keeps the same state.
 func TestGoesOnFromCaches(t *testing.T) {
+	tier.Long(t)
 	if testing.Short() {
 		t.Skip("it signs 20,000 records")
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"coop/internal/tier"
 	"coop/ui/words"
 )
 
@@ -44,6 +45,7 @@ func listCommands(l *lab) map[string]map[string]string {
 }
 
 func TestCommandsAndFlagsRemain(t *testing.T) {
+	tier.Long(t)
 	current := map[string]map[string]string{}
 	forEachFixture(t, func(t *testing.T, l *lab, m manifest) {
 		for command, released := range m.Commands {

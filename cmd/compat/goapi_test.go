@@ -10,6 +10,7 @@ import (
 	"golang.org/x/exp/apidiff"
 
 	"coop/cmd/internal/release"
+	"coop/internal/tier"
 )
 
 func releasedSource(t *testing.T, commit string) string {
@@ -20,6 +21,7 @@ func releasedSource(t *testing.T, commit string) string {
 
 // TestGoAPIRemains compares the exported Go names with those of each release.
 func TestGoAPIRemains(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newTypeChecker()
 	current := importable(c.check(t, "../..", "./..."))

@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"coop/internal/tier"
 )
 
 // Splitting the data folders like this makes each program admit, vote with, pay
@@ -33,12 +35,14 @@ func latestRules(t *testing.T, program string) int {
 // TestMixedVersions runs a co-op that the latest release founded, in which half
 // of the computers run the current program.
 func TestMixedVersions(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	runMixed(t, latestRelease(t), currentProgram(t))
 }
 
 // TestSweepMixedVersions swaps the two halves, for every pinned release and every version of the rules that it knows.
 func TestSweepMixedVersions(t *testing.T) {
+	tier.Repetition(t)
 	t.Parallel()
 	for _, commit := range pinnedReleases(t) {
 		released := releasedProgram(t, commit)
@@ -97,6 +101,7 @@ func sameRows(a, b string, loose []int) bool {
 // TestSweepMixedSubjects runs the second story with the latest release on half of the computers, and then on the other
 // half. Each program thus writes the kinds of rules version 2 for the other to apply.
 func TestSweepMixedSubjects(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	released, current := latestRelease(t), currentProgram(t)
 	for name, program := range map[string]func(string) string{

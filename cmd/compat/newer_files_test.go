@@ -6,11 +6,13 @@ import (
 	"testing"
 
 	"coop/crdt/member"
+	"coop/internal/tier"
 )
 
 // TestSweepNewerFiles gives each release the exports of co-ops under every version of the rules, whether they began
 // with it or adopted it. A release must refuse those whose rules it does not know, and never show other balances.
 func TestSweepNewerFiles(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	l := newLab(t, only(currentProgram(t)))
 	rulesOf := map[string]int{} // by file

@@ -6,10 +6,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"coop/internal/tier"
 )
 
 // TestSameAnswers asks every recorded question again.
 func TestSameAnswers(t *testing.T) {
+	tier.Long(t)
 	forEachFixture(t, func(t *testing.T, l *lab, m manifest) {
 		for _, was := range m.Calls {
 			compareCall(t, was, l.try(was.Home, was.Args...))
@@ -20,6 +23,7 @@ func TestSameAnswers(t *testing.T) {
 // TestSameAnswersWithoutCaches makes the program rebuild its state from the
 // signed records. A cache would hide a change in how they are read.
 func TestSameAnswersWithoutCaches(t *testing.T) {
+	tier.Long(t)
 	forEachFixture(t, func(t *testing.T, l *lab, m manifest) {
 		check(t, os.RemoveAll(l.path("ana/store/cache")))
 		for _, was := range m.Calls {
@@ -33,6 +37,7 @@ func TestSameAnswersWithoutCaches(t *testing.T) {
 // TestSweepReplay has the current program and the latest release each rebuild every recorded co-op from its signed
 // records. Both must reach the state digest that the fixture's own release had.
 func TestSweepReplay(t *testing.T) {
+	tier.Long(t)
 	forEachFixture(t, func(t *testing.T, l *lab, m manifest) {
 		replayed := 0
 		for _, was := range m.Calls {
@@ -164,6 +169,7 @@ func useSecondFiles(l *lab) {
 
 // TestCoopGoesOn starts the nodes of each fixture, and posts, pays and decides.
 func TestCoopGoesOn(t *testing.T) {
+	tier.Long(t)
 	forEachFixture(t, func(t *testing.T, l *lab, _ manifest) {
 		s := &story{lab: l}
 		for _, home := range []string{"ana", "bo", "cleo", "dee3"} {

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"coop/internal/tier"
 )
 
 // A thirdStory makes a co-op of rules version 2 that has an order, a poll and a period open. The co-op adopts version
@@ -230,6 +232,7 @@ func (s *thirdStory) correctEntries(backdated string) {
 // TestSweepAdoptRules3 has release 0.3 make a co-op, in which Max runs the current program from the start. It also
 // checks that the next release can be pinned: this story has every kind of record that the fixtures lack.
 func TestSweepAdoptRules3(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	released, current := releasedProgram(t, "056cc02"), currentProgram(t)
 	s := tellThird(newLab(t, func(home string) string {

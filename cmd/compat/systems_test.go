@@ -1,9 +1,14 @@
 package compat
 
-import "testing"
+import (
+	"testing"
+
+	"coop/internal/tier"
+)
 
 // TestSweepOtherSystems type-checks the program for the systems that it is released for without C.
 func TestSweepOtherSystems(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	for _, system := range []string{"windows", "darwin"} {
 		t.Run(system, func(t *testing.T) {

@@ -15,6 +15,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"coop/internal/tier"
 )
 
 // A visit is what one running node served.
@@ -30,6 +32,7 @@ type response struct {
 }
 
 func TestPagesRemain(t *testing.T) {
+	tier.Long(t)
 	forEachFixture(t, func(t *testing.T, l *lab, m manifest) {
 		released := map[string]map[string]int{"ana": m.Pages}
 		for home, v := range m.Visits {

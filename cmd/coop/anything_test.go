@@ -14,6 +14,7 @@ import (
 	coop "coop/cmd/coop"
 	coopstate "coop/crdt/coop"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -23,6 +24,7 @@ import (
 // TestAnythingIsShown fills a co-op with random admissible records, and checks that every show command
 // works and every exported file is valid.
 func TestAnythingIsShown(t *testing.T) {
+	tier.Long(t)
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro")
 	records := ana.Anything(7, 250)
 	state := ana.See().State

@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"coop/cmd/internal/release"
+	"coop/internal/tier"
 	"coop/node/keys"
 	"coop/ui/api"
 	"coop/ui/apiv1"
@@ -64,6 +65,7 @@ func readV1Recording(t *testing.T, play string) (all []v1Exchange) {
 
 // TestAPIV1 replays the story and compares every response with the recorded one.
 func TestAPIV1(t *testing.T) {
+	tier.Long(t)
 	for play, requests := range v1Plays {
 		t.Run(play, func(t *testing.T) {
 			t.Parallel()

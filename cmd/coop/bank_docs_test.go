@@ -7,10 +7,13 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"coop/internal/tier"
 )
 
 // TestSweepBankGuide runs the commands of docs/organizers/bank.md on two computers.
 func TestSweepBankGuide(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)
 	up := func(who string) { s.runBlock(who, block{lines: []string{"$ coop up"}}) }

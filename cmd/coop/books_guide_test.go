@@ -5,11 +5,14 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"coop/internal/tier"
 )
 
 // TestSweepPeriodsGuide runs the commands of docs/organizers/periods.md. Both members vote for each proposal, and Bo
 // has bought something from Ana before the period closes.
 func TestSweepPeriodsGuide(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)
 	await := func(who, command, pattern string) {

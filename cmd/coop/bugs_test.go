@@ -17,6 +17,7 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/keys"
 	"coop/ui/api"
@@ -57,6 +58,7 @@ func init() {
 //
 //	page HOME PATH…   run the node of a home just long enough to print these pages
 func TestPlantedBugs(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	testscript.Run(t, testscript.Params{
 		Dir: "testdata/bugs", WorkdirRoot: shortDir(t),

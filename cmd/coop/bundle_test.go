@@ -12,6 +12,8 @@ import (
 	"time"
 
 	coop "coop/cmd/coop"
+
+	"coop/internal/tier"
 )
 
 // offlineCoop are computers without a common network, which sync through a USB drive.
@@ -79,6 +81,7 @@ func (v *offlineCoop) file(who string) string {
 // TestMonthByStick has two people trade and decide for a month without a network. Each has the drive
 // every other day.
 func TestMonthByStick(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	v := newOfflineCoop(t)
 	v.run("ana", "vote", v.run("ana", "member", "propose", "Bo"), "yes")
@@ -147,6 +150,7 @@ const truncationPoints = 50
 // TestStickPulledOut checks that a truncated sync file yields everything before the cut, that the next
 // whole file brings the rest, and that half-written files do no harm.
 func TestStickPulledOut(t *testing.T) {
+	tier.Long(t)
 	if testing.Short() {
 		t.Skip("it starts the program a hundred times")
 	}

@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/tier"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -63,6 +64,7 @@ func (k *ackedIDs) writeBoth(c *api.Client, whom string, enough context.Context)
 // TestFiveNodes kills and restarts nodes at random while all write. Nothing acknowledged is lost, all
 // converge, and no device equivocates.
 func TestFiveNodes(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	h := newClusterDir(t)
 	seed := uint64(time.Now().UnixNano())
@@ -163,6 +165,7 @@ func newerProgram(t *testing.T) string {
 // TestOlderAmongNewer runs a newer program for Ana than for Bo and Chi. Theirs ask for an update, keep
 // working and lose nothing. After the update they have everything.
 func TestOlderAmongNewer(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	h := newClusterDir(t)
 	newer := h
@@ -258,6 +261,7 @@ func testOutdatedProgram(t *testing.T, program string) {
 // TestMesh checks that nodes that know one neighbour each become fully connected, so the co-op
 // survives the loss of that neighbour, also across restarts. An unlisted node is not found.
 func TestMesh(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	h := newClusterDir(t)
 	h.createCoop("Ana", 0)

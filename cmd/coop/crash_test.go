@@ -23,6 +23,7 @@ import (
 	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node"
 	"coop/node/desk"
 	"coop/node/keys"
@@ -44,6 +45,7 @@ type testDir struct {
 // TestHarm kills a node at arbitrary moments, damages its files, fills its disk, changes its clock and
 // copies its data folder.
 func TestHarm(t *testing.T) {
+	tier.Long(t)
 	if testing.Short() {
 		t.Skip("short")
 	}

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/tier"
 	"coop/node/keys"
 	"coop/node/nodetest/machine"
 )
@@ -47,6 +48,7 @@ var damages = map[string]func(h damageCase, sees string){
 // TestDamagedHomes applies each damage in the table in docs/admin/operations.md to each kind of data folder. It
 // expects the documented message, and no loss after the documented recovery.
 func TestDamagedHomes(t *testing.T) {
+	tier.Long(t)
 	if testing.Short() {
 		t.Skip("short")
 	}
@@ -69,6 +71,9 @@ func TestDamagedHomes(t *testing.T) {
 				{caseName: "second computer", home: "s", device: "s-pc", owner: "b"}, {caseName: "teller", home: "c", device: "c-pc", owner: "c"},
 			} {
 				t.Run(h.caseName, func(t *testing.T) {
+					if h.caseName != "teller" {
+						tier.Repetition(t)
+					}
 					h.testDir, h.damageFixture, h.recoverySteps = base, all, &[]string{}
 					h.testDir.t = t
 					h.applyDamage(func() { do(h, sees) })

@@ -3,11 +3,14 @@ package main_test
 import (
 	"strings"
 	"testing"
+
+	"coop/internal/tier"
 )
 
 // TestSweepTimeBankGuide runs the commands of docs/organizers/time-bank.md, each block on the computer that the text
 // names.
 func TestSweepTimeBankGuide(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)
 	for i, b := range blocks(readTextFile(t, "docs/organizers/time-bank.md")) {

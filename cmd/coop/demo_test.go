@@ -14,6 +14,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"coop/internal/tier"
 )
 
 // program returns the path of the program under test.
@@ -49,6 +51,7 @@ func wantNothingLeft(t *testing.T, dir string) {
 }
 
 func TestDemo(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	dir := shortDir(t)
 	out, err := demoIn(t, dir).CombinedOutput()
@@ -70,6 +73,7 @@ func TestDemo(t *testing.T) {
 }
 
 func TestDemoJSON(t *testing.T) {
+	tier.Long(t)
 	if testing.Short() {
 		t.Skip("TestDemo tells the same story")
 	}

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	coop "coop/cmd/coop"
+	"coop/internal/tier"
 	"coop/node/nodetest/machine"
 )
 
@@ -219,6 +220,7 @@ func TestReadme(t *testing.T) {
 
 // TestOfflineGuide runs the commands of docs/admin/offline.md, with a folder as the USB drive.
 func TestOfflineGuide(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)
 	stick := filepath.Join(s.dir, "stick")
@@ -246,6 +248,7 @@ func TestOfflineGuide(t *testing.T) {
 
 // TestLANAndArchiveGuides runs the commands of docs/admin/lan.md and then those of docs/admin/archive.md.
 func TestLANAndArchiveGuides(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)
 	for _, b := range blocks(readTextFile(t, "docs/admin/lan.md") + readTextFile(t, "docs/admin/archive.md")) {
@@ -286,6 +289,7 @@ func TestThreeHomes(t *testing.T) {
 
 // TestCommandsExist checks that every command named in the docs, inline or in a code block, has a help page.
 func TestCommandsExist(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	home := t.TempDir()
 	named := regexp.MustCompile("(?m)(?:`|^\\$ |^ {4,})coop ([a-z][a-z-]*(?: [a-z][a-z-]*)?)")
@@ -375,6 +379,7 @@ func effectSyntaxes(effects string) (all []string) {
 
 // TestEffectsTable compares the effects in docs/scripting/cli.md with the help, and opens a proposal with each.
 func TestEffectsTable(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	documented := strings.Join(blocks(section(t, readTextFile(t, "docs/scripting/cli.md"), "Effects of proposals"))[0].lines, "\n")
 	s := newDocRunner(t)

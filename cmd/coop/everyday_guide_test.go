@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"coop/internal/tier"
 	"coop/node/nodetest"
 )
 
@@ -23,6 +24,7 @@ type everyday struct {
 // TestSweepEverydaySteps follows the numbered steps of docs/members/everyday.md without JavaScript, and checks that it
 // has used each of their labels.
 func TestSweepEverydaySteps(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	page, e := readTextFile(t, "docs/members/everyday.md"), newEveryday(t)
 	for _, part := range []struct {

@@ -7,11 +7,13 @@ import (
 	"strings"
 	"testing"
 
+	"coop/internal/tier"
 	"coop/node/nodetest"
 )
 
 // TestSweepExpensesGuide runs docs/organizers/expenses.md on two connected computers.
 func TestSweepExpensesGuide(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)
 	if err := os.WriteFile(filepath.Join(s.dir, "receipt.png"), nodetest.Picture(color.White), 0o600); err != nil {

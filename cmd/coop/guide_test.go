@@ -18,6 +18,7 @@ import (
 
 	"golang.org/x/net/html"
 
+	"coop/internal/tier"
 	"coop/node/nodetest"
 )
 
@@ -91,6 +92,7 @@ type guideUsers struct {
 // TestGuideSteps follows every numbered step of the member's guide, in order. Three people each run
 // the real program and use it without JavaScript.
 func TestGuideSteps(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	p := &guideUsers{guide: newGuide(t)}
 	for _, section := range []func(){

@@ -20,6 +20,7 @@ import (
 
 	coop "coop/cmd/coop"
 	"coop/crdt/member"
+	"coop/internal/tier"
 	"coop/node/keys"
 	"coop/node/nodetest/machine"
 	"coop/node/store"
@@ -176,6 +177,7 @@ func (l *testLAN) wantNoCoopData(home string, secrets ...string) {
 // the network secret, and the other has a used invitation. Neither receives anything, and the capture
 // reveals nothing, even of the members who do sync.
 func TestClosedDoor(t *testing.T) {
+	tier.Long(t)
 	if testing.Short() {
 		t.Skip("short")
 	}

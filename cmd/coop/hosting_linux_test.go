@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"coop/crdt/member"
+	"coop/internal/tier"
 	"coop/node/keys"
 	"coop/node/nodetest/internet"
 	"coop/ui/api"
@@ -146,6 +147,7 @@ func (c *onlineComputer) addHostOnPage() (id string) {
 // TestSweepAlwaysOn follows an always-on node from its set-up to its removal. Ana and Bo share the shop's router, and
 // Cy's lets only HTTPS through.
 func TestSweepAlwaysOn(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	in := internet.New(t)
 	shop := in.Router()
@@ -245,6 +247,7 @@ func TestSweepAlwaysOn(t *testing.T) {
 // TestSweepHostService sets up a node behind a router as a service. A script stands in for systemctl, the units are in
 // a temporary folder, and the test runs the unit's command itself.
 func TestSweepHostService(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	in := internet.New(t)
 	router, dir := in.Router(internet.NATPMP), in.TempDir()

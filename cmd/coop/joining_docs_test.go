@@ -4,10 +4,13 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"coop/internal/tier"
 )
 
 // TestSweepMembershipGuide runs docs/organizers/membership.md on two connected computers.
 func TestSweepMembershipGuide(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	s, joined := newDocRunner(t), false
 	start := func(who string) {

@@ -19,6 +19,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/sync/wire"
 )
 
@@ -107,6 +108,7 @@ func processUsage(t *testing.T, pid int) (rss, ticks int) {
 // address that counts connections, and behind a router, which must not be dialled. A newcomer can
 // still join.
 func TestAnnouncedElsewhere(t *testing.T) {
+	tier.Long(t)
 	if testing.Short() {
 		t.Skip("short")
 	}
@@ -150,6 +152,7 @@ func TestAnnouncedElsewhere(t *testing.T) {
 // TestFiltered blocks multicast and changes every address, so the computers stay apart. One typed
 // address each reconnects them, and the doctor names the fault at each step.
 func TestFiltered(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	const hosts = 4
 	l := newLAN(t, hosts, "v4")

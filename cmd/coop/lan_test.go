@@ -18,6 +18,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/tier"
 	"coop/node/keys"
 	"coop/node/nodetest/machine"
 	"coop/ui/api"
@@ -291,6 +292,7 @@ func TestLocalNetwork(t *testing.T) {
 // TestWayBack checks how quickly computers reconnect over IPv4, IPv6 and both: after an unplugged
 // cable, after an outage that ended every connection, and at a new address.
 func TestWayBack(t *testing.T) {
+	tier.Long(t)
 	if testing.Short() {
 		t.Skip("short")
 	}
@@ -366,6 +368,7 @@ func TestWayBack(t *testing.T) {
 // TestTwoHalves partitions eight computers that vote and pay. Both halves continue, and converge when
 // they are reconnected.
 func TestTwoHalves(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	const hosts = 8
 	l := newLAN(t, hosts, "v4")

@@ -8,10 +8,13 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"coop/internal/tier"
 )
 
 // TestSweepMeetingGuide runs the commands of docs/organizers/meetings.md on two computers.
 func TestSweepMeetingGuide(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)
 	s.run("Ana", `coop found --name "Willow Street" --as Ana --device laptop --unit euro`)

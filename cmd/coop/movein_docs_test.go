@@ -6,11 +6,14 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"coop/internal/tier"
 )
 
 // TestMovingInGuide runs the commands of docs/organizers/moving-in.md twice, and checks that they have their effect
 // once.
 func TestMovingInGuide(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	s, files := newDocRunner(t), []string{"members.csv", "articles.csv", "group.json"}
 	var commands []string

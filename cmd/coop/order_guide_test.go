@@ -5,11 +5,14 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"coop/internal/tier"
 )
 
 // TestFoodCoopGuide runs the commands of docs/organizers/food-coop.md on its price list, and checks the amounts that it
 // states.
 func TestFoodCoopGuide(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	s, guide := newDocRunner(t), readTextFile(t, "docs/organizers/food-coop.md")
 	script := []string{`coop found --name "Willow Street" --as Ana --unit euro > words`}

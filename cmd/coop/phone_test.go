@@ -3,11 +3,14 @@ package main_test
 import (
 	"strings"
 	"testing"
+
+	"coop/internal/tier"
 )
 
 // TestSweepPhoneGuide sets the app's address as docs/admin/phone-hosting.md describes. A computer then joins by the
 // link, and uses it again to connect.
 func TestSweepPhoneGuide(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)
 	s.run("Ana", `coop found --name "Willow Street" --as Ana`)

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"coop/internal/tier"
 	"coop/ui/api"
 )
 
@@ -23,6 +24,7 @@ func wantQuoted(t *testing.T, example, out string) {
 
 // TestSweepDecidingGuide runs the polls in docs/organizers/deciding.md on three computers.
 func TestSweepDecidingGuide(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)
 	await := func(who, command, pattern string) {

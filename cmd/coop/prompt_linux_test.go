@@ -18,6 +18,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	coop "coop/cmd/coop"
+	"coop/internal/tier"
 	"coop/node/nodetest/machine"
 )
 
@@ -178,6 +179,7 @@ func TestPaper(t *testing.T) {
 
 // TestTypo checks that a mistyped passphrase is asked for again.
 func TestTypo(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	h := testDir{t, shortDir(t), program(t)}
 	h.mustRun("a", "found", "--name", "Willow Street", "--as", "Ana")

@@ -22,6 +22,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	coop "coop/cmd/coop"
+	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/nodetest/machine"
 )
@@ -76,9 +77,19 @@ func (m inRunDir) Run() int {
 // COOP_HOME is the home of ana, --home bo that of Bo; LONG is too long for a name
 // or a title. A script that runs a node with "exec" clears GOMAXPROCS; see [machine.ShortLived].
 func TestScripts(t *testing.T) {
+	runScripts(t, "testdata/script")
+}
+
+// TestScriptsLong is [TestScripts] for the scripts that take more than a few seconds.
+func TestScriptsLong(t *testing.T) {
+	tier.Long(t)
+	runScripts(t, "testdata/script/long")
+}
+
+func runScripts(t *testing.T, dir string) {
 	t.Parallel()
 	testscript.Run(t, testscript.Params{
-		Dir:         "testdata/script",
+		Dir:         dir,
 		WorkdirRoot: shortDir(t),
 		Deadline:    time.Now().Add(12 * time.Minute), // a hung command then fails with a trace of its script
 		Setup:       setUpScript,

@@ -15,6 +15,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"coop/internal/tier"
 	"coop/node/nodetest/machine"
 )
 
@@ -246,11 +247,17 @@ func (s *browserTab) textOf(css string) string {
 
 // TestStory plays a day in a co-op without JavaScript. Three people each use a real browser and their
 // own node, and never a terminal. It also limits the number of clicks for the most common tasks.
-func TestStory(t *testing.T) { playStory(t, inputMode{plain: true}) }
+func TestStory(t *testing.T) {
+	tier.Long(t)
+	playStory(t, inputMode{plain: true})
+}
 
 // TestSweepStoryByKeyboard plays the same day with JavaScript and only the keyboard. Each person sees
 // the others' changes without reloading.
-func TestSweepStoryByKeyboard(t *testing.T) { playStory(t, inputMode{keys: true}) }
+func TestSweepStoryByKeyboard(t *testing.T) {
+	tier.Long(t)
+	playStory(t, inputMode{keys: true})
+}
 
 // startBrowser starts a browser that can resolve only the loopback address.
 func startBrowser(t *testing.T) context.Context {

@@ -5,11 +5,13 @@ import (
 	"regexp"
 	"testing"
 
+	"coop/internal/tier"
 	"coop/node/nodetest/machine"
 )
 
 // TestSweepTreasurersGuide runs the commands of docs/organizers/treasurer.md in a co-op with one closed period.
 func TestSweepTreasurersGuide(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	for _, tool := range []string{"hledger", "bean-check"} {
 		if _, err := exec.LookPath(tool); err != nil {

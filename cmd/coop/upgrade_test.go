@@ -17,6 +17,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/tier"
 	"coop/node/files"
 	"coop/node/keys"
 	"coop/ui/api"
@@ -337,6 +338,7 @@ func TestOldExportsVerify(t *testing.T) {
 // TestSweepKilledUpgrade kills the upgrade at seeded random times. The old folder
 // never changes, and another attempt gives the same result as an undisturbed one.
 func TestSweepKilledUpgrade(t *testing.T) {
+	tier.Long(t)
 	h := unpackFormat0(t)
 	before := h.fingerprint("ana")
 	result := func() []string {

@@ -11,6 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 	go_qr "github.com/piglig/go-qr"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -36,6 +37,7 @@ func showToCamera(t *testing.T, video, text string) {
 
 // TestSweepPhoneCamera adds a phone as Ana's second device by camera, and then scans a shelf label and posts a photo.
 func TestSweepPhoneCamera(t *testing.T) {
+	tier.Long(t)
 	s, host, video := newShop(t), newAppHost(t), filepath.Join(t.TempDir(), "camera.y4m")
 	proposal := s.do(wish.OpenProposal{Title: "The app", Effects: []string{"bylaw:app-address=" + host.url}})
 	s.do(wish.Vote{Proposal: proposal.ID.String(), Option: "yes"})

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/tier"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -41,6 +42,7 @@ func (p *phone) returnToApp(after time.Duration) {
 
 // TestSweepPhoneReconnects returns to the app in several states, and after the shop's computer has moved.
 func TestSweepPhoneReconnects(t *testing.T) {
+	tier.Long(t)
 	shop, bo := newShop(t), newPhone(t, newAppHost(t))
 	bo.join(shop, "Bo")
 	bo.setInternet(false)

@@ -9,6 +9,7 @@ import (
 
 	"coop/cmd/internal/release"
 	"coop/cmd/phone/site"
+	"coop/internal/tier"
 	"coop/node/nodetest/machine"
 )
 
@@ -18,6 +19,7 @@ const releaseOnlyModule = "github.com/mtibben/confusables@v0.0.0-20210201002637-
 // TestSweepPhoneFromRelease installs the app of release 0.3, and lets it update itself while it holds the only copy of
 // a listing.
 func TestSweepPhoneFromRelease(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	ana, host := newShopWithRules(t, 2), newAppHost(t)
 	old, current := releasedApp(t, "056cc02"), appFiles(t)

@@ -20,6 +20,7 @@ import (
 	"github.com/chromedp/cdproto/serviceworker"
 	"github.com/chromedp/chromedp"
 
+	"coop/internal/tier"
 	"coop/node/keys"
 	"coop/node/mail/mailtest"
 	"coop/node/nodetest/internet"
@@ -38,6 +39,7 @@ const (
 // TestSweepMemberAtHome follows Bo, whose router drops UDP, from the poster to a reminder and a basket. Ana's laptop is
 // behind another router, and is off while he orders. Then the always-on node gets another address.
 func TestSweepMemberAtHome(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	needNetwork(t)
 	in := internet.New(t)

@@ -18,6 +18,7 @@ import (
 
 	"coop/cmd/internal/host"
 	"coop/crdt/proposal"
+	"coop/internal/tier"
 	"coop/node/keys"
 	"coop/node/start"
 	"coop/node/store"
@@ -151,6 +152,7 @@ func commandHash(w wish.CastBallot) []byte {
 // TestSweepPhoneSecretElection has seven members elect a board through the pages. Bo votes on a phone without a
 // network, Cy changes her vote, and the trustee Di is away for the count.
 func TestSweepPhoneSecretElection(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	e := newElectorate(t, "Cy", "Di", "Ed", "Flo", "Gus")
 	bo, desktop := e.bo, newPhoneAt(t, &radio{t: t, pid: os.Getpid()}, "")

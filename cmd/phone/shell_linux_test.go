@@ -24,6 +24,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"coop/cmd/phone/site"
+	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -32,6 +33,7 @@ import (
 // TestSweepPhoneShell checks what the shell and the service worker add to the node. Installing and joining take long,
 // so the subtests share one phone. Each leaves the app running in the first tab.
 func TestSweepPhoneShell(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	ana := newShop(t)
 	bo := newPhone(t, newAppHost(t))

@@ -18,6 +18,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -27,6 +28,7 @@ var kills = flag.Int("kills", 2, "how often to kill the browser while it writes"
 
 // The parts share one installation, which costs more than any of them.
 func TestSweepPhoneStorage(t *testing.T) {
+	tier.Long(t)
 	host := newAppHost(t)
 	host.appendTo("node-worker.js", databaseFaults)
 	s := &storageTest{t: t, shop: newShop(t), phone: newPhone(t, host), acknowledged: map[record.ID]bool{}}

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/tier"
 	"coop/node/keys"
 	"coop/node/mail/mailtest"
 	"coop/node/nodetest/internet"
@@ -42,6 +43,7 @@ type storefrontStory struct {
 
 // TestSweepStorefront follows a customer's order from the site to the annual accounts.
 func TestSweepStorefront(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	needNetwork(t)
 	in := internet.New(t)

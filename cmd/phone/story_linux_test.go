@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"coop/internal/tier"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -17,6 +18,7 @@ Mill Farm,juice,Apple juice,1.00,1 l
 // TestSweepPhoneStory follows Bo from the poster to a vote, a basket and a payment. The phone has internet only while
 // it installs the app, and Bo votes with no network at all.
 func TestSweepPhoneStory(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	tellStory(t, newShop(t), newPhone(t, newAppHost(t)))
 }
@@ -24,6 +26,7 @@ func TestSweepPhoneStory(t *testing.T) {
 // TestSweepPhoneWebKit is [TestSweepPhoneStory] in the engine of iPhones. WebKitGTK has no WebRTC, so the phone reaches
 // the shop through a WebSocket.
 func TestSweepPhoneWebKit(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	shop, host := newShop(t), newAppHost(t)
 	shop.acceptSockets(host.server.TLS.Certificates[0])

@@ -13,6 +13,7 @@ import (
 	"coop/crdt/document"
 	"coop/crdt/history"
 	"coop/crdt/record"
+	"coop/internal/tier"
 )
 
 func listingOps() []document.Op {
@@ -219,6 +220,7 @@ func (r *replica) open(cache []byte) {
 // TestCosts bounds the cost of a 100,000-character text with eight authors. It counts operations,
 // because timings vary.
 func TestCosts(t *testing.T) {
+	tier.Long(t)
 	if testing.Short() {
 		t.Skip("it signs 50,000 records")
 	}

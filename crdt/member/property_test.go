@@ -10,6 +10,7 @@ import (
 
 	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/internal/tier"
 )
 
 var everybody = []string{"Ana", "Bo", "Chi", "Dee", "Eli", "Fay"}
@@ -142,6 +143,7 @@ func (c chaos) check() {
 }
 
 func TestAnythingGoes(t *testing.T) {
+	tier.Long(t)
 	rapid.Check(t, func(rt *rapid.T) {
 		c := chaos{found(t, "Ana", "Bo", "Chi"), rt}
 		for range 40 {

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"testing"
+
+	"coop/internal/tier"
 )
 
 // views returns subsets of a world that nodes might hold: a nearly minimal proof
@@ -65,6 +67,7 @@ func seatsWorld(seed uint64) *world {
 
 // Under the real rules, no two views of a world disagree.
 func TestNoViewsDisagree(t *testing.T) {
+	tier.Long(t)
 	for name, of := range map[string]func(uint64) *world{"any": anyWorld, "few": fewWorld, "four": fourWorld, "seats": seatsWorld} {
 		for seed := range uint64(250) {
 			if of(seed).disagree(rules{}, 10) {

@@ -10,6 +10,7 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/minutes"
 	"coop/crdt/record"
+	"coop/internal/tier"
 )
 
 // tellerMachine is a minimal state machine whose only state is the list of tellers.
@@ -234,6 +235,7 @@ func TestViewsContinueEachOther(t *testing.T) {
 // With any number of faulty tellers, the log is a function of the records and the
 // stored anchors, whatever their order of arrival.
 func TestTooManyLiars(t *testing.T) {
+	tier.Long(t)
 	takenBack, pinned := 0, 0
 	for seed := range uint64(250) {
 		w := newWorld(planOf(seed, true), seed)

@@ -15,6 +15,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/history"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/cacher"
 	"coop/node/desk"
 	"coop/node/keys"
@@ -143,6 +144,7 @@ func TestStartGoesOn(t *testing.T) {
 // TestStepsEnd checks that steps cache nothing that contradicts the data
 // directory, and that the start then completes without them.
 func TestStepsEnd(t *testing.T) {
+	tier.Long(t)
 	for name, change := range map[string]func(*testing.T, past, *cacher.Cacher, string){
 		"an anchor that was not stored": func(t *testing.T, _ past, c *cacher.Cacher, _ string) {
 			check(t, c.Home.Keep(func(k *keys.Kept) { k.Anchors = nil }))
@@ -214,6 +216,7 @@ func TestStream(t *testing.T) {
 // TestOldCaches checks that a replaced cache stays mapped exactly as long as a
 // state refers to it.
 func TestOldCaches(t *testing.T) {
+	tier.Long(t)
 	if runtime.GOOS != "linux" {
 		t.Skip("it reads /proc")
 	}

@@ -15,6 +15,7 @@ import (
 	"coop/crdt/document"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/oracle"
@@ -142,6 +143,7 @@ func TestLook(t *testing.T) {
 // TestManyUnbuilt checks that documents that crash the child do not stop the
 // comparison of others.
 func TestManyUnbuilt(t *testing.T) {
+	tier.Long(t)
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Automerge = child(t, "planted")
 	ana.Reopen()

@@ -13,6 +13,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/record"
 	"coop/crdt/year"
+	"coop/internal/tier"
 	"coop/node/report"
 )
 
@@ -96,6 +97,7 @@ func TestAccountsInHledger(t *testing.T) {
 // TestSweepAccounts has the real hledger compute the reports of random co-ops, from the export of all years and from
 // that of one year.
 func TestSweepAccounts(t *testing.T) {
+	tier.Long(t)
 	for seed := range *histories {
 		s, compared := randomCoop(seed), 0
 		years := yearsOf(s.Minuted)

@@ -16,6 +16,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/report"
 	"coop/sync/flood"
 )
@@ -89,6 +90,7 @@ func checkJournals(t *testing.T, e report.Export) (journal, beans string) {
 
 // TestSweepJournals checks the journals of random co-ops with the real hledger and beancount.
 func TestSweepJournals(t *testing.T) {
+	tier.Long(t)
 	for seed := range *histories {
 		s := randomCoop(seed)
 		journal, _ := checkJournals(t, exportOf(s))
@@ -135,6 +137,7 @@ func TestAssertionsAreExact(t *testing.T) {
 // TestSweepJournalText checks that awkward names, notes, units and clocks yield valid journals in which text stays
 // text.
 func TestSweepJournalText(t *testing.T) {
+	tier.Long(t)
 	texts := map[string][2]string{ // what hledger and beancount read, if it differs
 		`say "hi" \`: {}, "李 Жанна": {},
 		"Émile:  (x) [y] = 5 @ 2": {"Émile: (x) [y] = 5 @ 2", "Émile: (x) [y] = 5 @ 2"},

@@ -10,12 +10,15 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"coop/internal/tier"
 )
 
 // TestDamage truncates, modifies and removes each file of a store, both after a
 // kill and after a clean close. The store must either report damage or hold
 // every acknowledged record, and must delete nothing that was readable.
 func TestDamage(t *testing.T) {
+	tier.Long(t)
 	const n = 150
 	killed, closed := t.TempDir(), t.TempDir()
 	s := open(t, closed)

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/store"
 )
 
@@ -80,6 +81,7 @@ func (d *volatileDisk) cutPower() string {
 // TestSweepJournalSurvivesPowerCuts discards unsynced data around the syncs of a
 // store that appends, compacts, scrubs and restarts.
 func TestSweepJournalSurvivesPowerCuts(t *testing.T) {
+	tier.Long(t)
 	disk := &volatileDisk{t: t, dir: t.TempDir(), random: rand.New(rand.NewPCG(1, 2))}
 	acknowledged, cutting, cuts, undone := 0, true, 0, 0
 	cut := func(when string) {

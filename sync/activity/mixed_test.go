@@ -12,6 +12,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
+	"coop/internal/tier"
 	"coop/sync/activity"
 )
 
@@ -29,6 +30,7 @@ const (
 // TestMixed runs random co-ops that use all subjects at once, under each version of the rules since they have those
 // subjects. It checks the invariants, and that every kind of record and every effect was both accepted and rejected.
 func TestMixed(t *testing.T) {
+	tier.Long(t)
 	for rules := member.Trading.Since(); rules <= member.Rules; rules++ {
 		t.Run(fmt.Sprint("rules ", rules), func(t *testing.T) {
 			t.Parallel()
@@ -48,6 +50,7 @@ func TestMixed(t *testing.T) {
 // TestMixedUpgrade is like [TestMixed] for co-ops that adopt the next version of the rules halfway, with business of
 // every kind in progress.
 func TestMixedUpgrade(t *testing.T) {
+	tier.Long(t)
 	for rules := int64(1); rules < member.Rules; rules++ {
 		t.Run(fmt.Sprint("from rules ", rules), func(t *testing.T) {
 			t.Parallel()

@@ -13,6 +13,7 @@ import (
 	"coop/crdt/blob"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/sync/bundle"
 	"coop/sync/wire"
 )
@@ -32,6 +33,7 @@ func sealed(t *testing.T, to io.WriteCloser, err error, text string) {
 
 // TestSealed checks that a sync file opens for its recipients and for nobody else.
 func TestSealed(t *testing.T) {
+	tier.Long(t)
 	var forTwo, forFriends bytes.Buffer
 	to, err := bundle.Seal(&forTwo, []record.Key{key("ada").Public(), key("bo").Public()})
 	sealed(t, to, err, "news")

@@ -11,6 +11,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/sync/activity"
 	"coop/sync/flood"
 )
@@ -24,6 +25,7 @@ func memory() (m runtime.MemStats) {
 // TestCosts bounds the cost of each flood to a node that accepts all of it, using machine-independent counters.
 // Allocations reveal the work that no counter covers.
 func TestCosts(t *testing.T) {
+	tier.Long(t)
 	const rounds = 24
 	for _, f := range flood.Floods {
 		t.Run(f.Name, func(t *testing.T) {
@@ -65,6 +67,7 @@ func checkCosts(t *testing.T, v *flood.Village, f flood.Flood, records int, byte
 // TestSweepCostsOfAddedKinds floods a busy co-op with each kind of record of rules version 2. Each such act saves a
 // copy of the state so that it can be rolled back, and so allocates more than one of version 1.
 func TestSweepCostsOfAddedKinds(t *testing.T) {
+	tier.Long(t)
 	for _, kind := range activity.Kinds() {
 		t.Run(kind, func(t *testing.T) {
 			v := flood.NewVillage(6, 4)
@@ -80,6 +83,7 @@ var histories = flag.Uint64("histories", 13, "how many random co-ops TestRandomA
 
 // TestRandomActivity checks the money after every act of random co-ops, and that every added kind occurs in them.
 func TestRandomActivity(t *testing.T) {
+	tier.Long(t)
 	accepted := map[string]int{}
 	for seed := range *histories {
 		v := flood.NewVillage(6, 0)

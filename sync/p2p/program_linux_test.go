@@ -17,6 +17,7 @@ import (
 	"github.com/libp2p/go-libp2p/core/transport"
 
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/sync/wire"
 )
 
@@ -69,6 +70,7 @@ func throw(t *testing.T, c transport.CapableConn, protocol string, times int, sa
 // TestProgramBesieged floods the real program with streams, subscriptions, compression bombs and
 // idle connections. Its open files and memory stay bounded, and a newcomer can still join.
 func TestProgramBesieged(t *testing.T) {
+	tier.Long(t)
 	if testing.Short() {
 		t.Skip("it builds the program")
 	}

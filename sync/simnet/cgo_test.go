@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"testing"
 
+	"coop/internal/tier"
 	"coop/sync/simnet"
 )
 
@@ -15,6 +16,7 @@ var digest = flag.String("digest", "", "digest that TestWithoutC must reach (def
 // TestWithoutC checks that without cgo the document tests pass and a simulated co-op reaches the same state.
 // TestOtherSystems checks that the rest of the program builds without cgo.
 func TestWithoutC(t *testing.T) {
+	tier.Long(t)
 	if testing.Short() {
 		t.Skip("it builds packages anew")
 	}

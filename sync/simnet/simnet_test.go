@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/tier"
 	"coop/sync/simnet"
 )
 
@@ -54,6 +55,7 @@ var traders = flag.Int("traders", 10, "how many simulated co-ops TestSweepTradin
 // TestSweepTrading runs co-ops that adopt rules version 2, with partitions. One in three has a dishonest teller, and
 // one in three has dishonest members.
 func TestSweepTrading(t *testing.T) {
+	tier.Repetition(t)
 	total := make(chan simnet.Stats, *traders)
 	t.Run("seed", func(t *testing.T) {
 		for seed := *first; seed < *first+uint64(*traders); seed++ {
@@ -92,6 +94,7 @@ func TestSweepTrading(t *testing.T) {
 
 // TestSeeds runs co-ops of 5 to 8 nodes. With a single seed and -v, it prints a trace.
 func TestSeeds(t *testing.T) {
+	tier.Long(t)
 	total := make(chan simnet.Stats, *seeds)
 	t.Run("seed", func(t *testing.T) {
 		for seed := *first; seed < *first+uint64(*seeds); seed++ {
@@ -135,6 +138,7 @@ func TestSeeds(t *testing.T) {
 // TestPlantedBug checks that the simulator detects each injected fault by a fitting rule. To save time, it starts
 // with a seed that is known to detect it.
 func TestPlantedBug(t *testing.T) {
+	tier.Long(t)
 	for fault, found := range map[simnet.Fault]struct {
 		seed uint64
 		by   []simnet.Rule
@@ -175,6 +179,7 @@ func TestPlantedBug(t *testing.T) {
 
 // TestRepeats checks that a seed always gives the same run, so that failures can be reproduced.
 func TestRepeats(t *testing.T) {
+	tier.Long(t)
 	for seed := uint64(1); seed <= 3; seed++ {
 		runs := [2]simnet.Stats{}
 		for i := range runs {

@@ -12,6 +12,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/start"
 	"coop/ui/api"
@@ -20,6 +21,7 @@ import (
 
 // TestAnythingCanBeRead checks that every query returns portable JSON, whatever records members have written.
 func TestAnythingCanBeRead(t *testing.T) {
+	tier.Long(t)
 	reads, acted, done := readOnlyQueries(t), map[string]bool{}, map[string]bool{}
 	for i, seed := range []uint64{2, 4, 2} {
 		t.Run(strconv.Itoa(i), func(t *testing.T) {
@@ -71,6 +73,7 @@ func TestAnythingCanBeRead(t *testing.T) {
 
 // TestFloodsCanBeRead checks the same after a member with every role has written many records of each kind.
 func TestFloodsCanBeRead(t *testing.T) {
+	tier.Long(t)
 	const many = 60
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro")
 	var some []record.ID
@@ -90,6 +93,7 @@ func TestFloodsCanBeRead(t *testing.T) {
 
 // TestSweepAddedKindsCanBeRead does the same for the records of rules version 2.
 func TestSweepAddedKindsCanBeRead(t *testing.T) {
+	tier.Long(t)
 	var ana *nodetest.House
 	var some []record.ID
 	added, acted := len(coop.Kinds())-len(nodetest.FirstKinds()), map[string]int{}

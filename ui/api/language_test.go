@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"coop/crdt/reason"
+	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/ui/api"
 	"coop/ui/words"
@@ -31,6 +32,7 @@ func fakeLanguage() *words.Language {
 
 // TestAnotherLanguage checks that no response contains English when another language is chosen.
 func TestAnotherLanguage(t *testing.T) {
+	tier.Long(t)
 	ana := nodetest.FoundSeeded(t, 1, "Ana", "hour", "euro")
 	ids := ana.Anything(4, 300)
 	handler := api.New(ana.Node, fakeLanguage(), api.Process{})

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -325,6 +326,7 @@ func TestPayThroughThirdNode(t *testing.T) {
 
 // TestSweepNewsAfterImport checks that an import larger than the notification window leaves older notifications.
 func TestSweepNewsAfterImport(t *testing.T) {
+	tier.Long(t)
 	ana, bo := startPair(t)
 	ana.do(t, wish.Pay{Who: "Bo", Amount: "1"})
 	nodetest.AwaitSame(ana.House, bo.House)

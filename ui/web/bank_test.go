@@ -11,6 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"coop/crdt/bank"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/reconcile"
@@ -116,4 +117,7 @@ func bankForms(t *testing.T, covered map[string]bool) {
 	a.send(link[1], "assign", "other", "Bo")
 }
 
-func TestSweepBankForms(t *testing.T) { bankForms(t, map[string]bool{}) }
+func TestSweepBankForms(t *testing.T) {
+	tier.Long(t)
+	bankForms(t, map[string]bool{})
+}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -93,4 +94,7 @@ func entryForms(t *testing.T, covered map[string]bool) {
 	wantText(t, a.get(wear), "Discarded")
 }
 
-func TestSweepEntryForms(t *testing.T) { entryForms(t, map[string]bool{}) }
+func TestSweepEntryForms(t *testing.T) {
+	tier.Long(t)
+	entryForms(t, map[string]bool{})
+}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -149,6 +150,7 @@ func TestDealPagesGuardTheAmount(t *testing.T) {
 // TestSweepTimeBankInBrowser tells the story of one exchange through the pages: Ana posts a need, Bo offers help and
 // logs an hour and a half, Ana confirms, and both write reviews.
 func TestSweepTimeBankInBrowser(t *testing.T) {
+	tier.Long(t)
 	ctx, tr := chromium(t), newTraders(t)
 	people := map[*nodetest.House]*testUser{tr.ana: openAsMember(t, tr.ana), tr.bo: openAsMember(t, tr.bo)}
 	turnOf := func(h *nodetest.House) moneyTab {

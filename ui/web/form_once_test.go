@@ -16,6 +16,7 @@ import (
 	"golang.org/x/net/html"
 
 	"coop/crdt/coop"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/start"
@@ -189,6 +190,7 @@ var moreForms []func(t *testing.T, covered map[string]bool)
 // TestSweepEveryFormSignsOnce sends each form that signs again by reload, Back and a second tab, and once with a
 // wrong value in each of its fields. It fails if the route table has a signing action that it does not try.
 func TestSweepEveryFormSignsOnce(t *testing.T) {
+	tier.Long(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara", "Dilnoza")
 	bo, all := others[0], append(others, ana)
 	covered := map[string]bool{}

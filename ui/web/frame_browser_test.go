@@ -15,6 +15,7 @@ import (
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/ui/words"
@@ -22,6 +23,7 @@ import (
 
 // TestFrameInBrowser checks what all pages share, and the tasks on Home, in a real browser.
 func TestFrameInBrowser(t *testing.T) {
+	tier.Long(t)
 	ctx := slowBrowser(t)
 	for _, test := range []struct {
 		name string
@@ -267,6 +269,7 @@ func testTaskCards(t *testing.T, ctx context.Context) {
 // TestSweepTwentyTabs checks that twenty tabs with notifications on share two streams, so that a click still gets one
 // of the browser's six connections, and that hidden tabs drop the stream of live updates.
 func TestSweepTwentyTabs(t *testing.T) {
+	tier.Long(t)
 	ctx := wholeChromium(t)
 	var events, notices atomic.Int32
 	server := serveThrough(t, ctx, openAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana")),

@@ -18,6 +18,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/start"
@@ -157,6 +158,7 @@ var kindsWithoutText = []string{coop.KindErase,
 
 // TestSweepHostileTrading checks that any text in a record of rules version 2 stays text on every page.
 func TestSweepHostileTrading(t *testing.T) {
+	tier.Long(t)
 	ana := nodetest.FoundSeeded(t, 1, "Ana", "hour", "euro")
 	ana.Busy(2, 500, invalidTexts...)
 	if pages := walk(t, openAsMember(t, ana), 4, checkHarmless); len(pages) < 60 {
@@ -166,6 +168,7 @@ func TestSweepHostileTrading(t *testing.T) {
 
 // TestHostileRecords checks that any text in any field of any record stays text on every page and fits a phone.
 func TestHostileRecords(t *testing.T) {
+	tier.Long(t)
 	ana := nodetest.FoundSeededWith(t, 1, start.FoundAs{
 		Name: `"><script>alert(1)</script>`, As: "שרה <img src=x>", Device: "' onclick='alert(1)", Purpose: hostile[0], Units: []string{"hour", "euro"},
 	})

@@ -15,6 +15,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -128,6 +129,7 @@ type everyone struct {
 // TestSweepEveryoneTakesPart moves a co-op in with 100 members, books hours for two who have no device, gives one of
 // them a phone, and has a couple fill one basket.
 func TestSweepEveryoneTakesPart(t *testing.T) {
+	tier.Long(t)
 	ctx := chromium(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	y := everyone{&treasurersYear{

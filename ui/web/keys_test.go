@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/tier"
 	"coop/node/keys"
 	"coop/node/nodetest"
 	"coop/node/start"
@@ -27,6 +28,7 @@ func unlockFields(page string) (fields []string) {
 // TestLocked checks that the keys lock when idle, that unlocking keeps the form, and that no page echoes the
 // passphrase.
 func TestLocked(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	const right = "plum ladder frost violin"
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")

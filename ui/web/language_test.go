@@ -21,6 +21,7 @@ import (
 	"golang.org/x/net/html"
 
 	"coop/crdt/listing"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -309,6 +310,7 @@ func bracketed(t *testing.T) *words.Language {
 
 // TestNoEnglish visits all pages in the pseudo-translation, where only user text may appear outside brackets.
 func TestNoEnglish(t *testing.T) {
+	tier.Long(t)
 	brackets := bracketed(t)
 	ana := nodetest.FoundSeeded(t, 1, "Ana", "hour", "euro")
 	ana.Anything(4, 300)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/start"
 	"coop/node/wish"
@@ -25,6 +26,7 @@ func importPriceList(h *nodetest.House, n int) {
 
 // TestOffersInBrowser checks the listings and the ballot in a real browser.
 func TestOffersInBrowser(t *testing.T) {
+	tier.Long(t)
 	ctx := chromium(t)
 	for _, test := range []struct {
 		name string

@@ -8,6 +8,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"coop/internal/tier"
 	"coop/node/nodetest"
 )
 
@@ -74,6 +75,7 @@ func (u newUser) voteYes() {
 
 // TestSweepFirstHour follows the checklist of each kind of co-op to its first order, decision or exchange.
 func TestSweepFirstHour(t *testing.T) {
+	tier.Long(t)
 	ctx := chromium(t)
 	run(t, ctx, chromedp.EmulateViewport(375, 667), preferTheme("light"))
 	for template, story := range map[string]func(context.Context, templateCoop, newUser){

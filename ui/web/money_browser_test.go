@@ -8,6 +8,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -63,6 +64,7 @@ func (m moneyTab) wantText(want ...string) {
 }
 
 func TestSweepMoneyInBrowser(t *testing.T) {
+	tier.Long(t)
 	ctx := chromium(t)
 	for _, test := range []struct {
 		name string

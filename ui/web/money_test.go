@@ -15,6 +15,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/nodetest/machine"
@@ -314,6 +315,7 @@ func TestTreasury(t *testing.T) {
 
 // TestMoneyOfAnything opens every money page of a co-op that holds random records.
 func TestMoneyOfAnything(t *testing.T) {
+	tier.Long(t)
 	ana := nodetest.FoundSeeded(t, 1, "Ana", "hour", "euro")
 	ana.Anything(2, 1500)
 	a := openAsMember(t, ana)

@@ -8,6 +8,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"coop/crdt/order"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -141,6 +142,7 @@ const articlesInView = `[...document.querySelectorAll('.shop-rows > li')].filter
 	row.getBoundingClientRect().bottom <= document.querySelector(bar).getBoundingClientRect().top)).length`
 
 func TestOrderingPageInBrowser(t *testing.T) {
+	tier.Long(t)
 	ctx := chromium(t)
 	house := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
 	at := "/orders/" + openMillOrder(longList(50), house)

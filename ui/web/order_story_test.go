@@ -10,6 +10,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -25,6 +26,7 @@ Mill Farm,waxy,Waxy potatoes,Vegetables,3.00,bag,
 // TestSweepBadWeekInBrowser plays a week in which everything goes wrong, and compares the balances with sums made by
 // hand. Ana is the buyer and the only teller.
 func TestSweepBadWeekInBrowser(t *testing.T) {
+	tier.Long(t)
 	ctx := chromium(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dee")
 	bo, chi, dee := others[0], others[1], others[2]

@@ -15,6 +15,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"coop/crdt/order"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -208,6 +209,7 @@ const saveButtonInReach = `(() => {
 
 // TestSweepFoodCoopInBrowser runs a food co-op's week through the pages of four nodes.
 func TestSweepFoodCoopInBrowser(t *testing.T) {
+	tier.Long(t)
 	ctx := chromium(t)
 	street, house, others := nodetest.Willow(t, true, "Bo", "Chi", "Dan")
 	all := append([]*nodetest.House{house}, others...)

@@ -25,6 +25,7 @@ import (
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 
+	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web"
@@ -58,6 +59,7 @@ var checked = struct{ paths, files map[string]bool }{map[string]bool{}, map[stri
 
 // TestPages checks every route and every template for accessibility, width and size.
 func TestPages(t *testing.T) {
+	tier.Long(t)
 	ctx := slowBrowser(t)
 	ended := 0
 	for _, s := range pageGroups {

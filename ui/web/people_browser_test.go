@@ -13,6 +13,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/nodetest"
@@ -23,6 +24,7 @@ import (
 
 // TestPeopleInBrowser follows members through joining, recovering and leaving.
 func TestPeopleInBrowser(t *testing.T) {
+	tier.Long(t)
 	ctx := chromium(t)
 	for _, test := range []struct {
 		name string

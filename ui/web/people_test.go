@@ -19,6 +19,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -352,6 +353,7 @@ func checkIDs(t testing.TB, page string) {
 
 // TestAnything: the pages render whatever records members may sign.
 func TestAnything(t *testing.T) {
+	tier.Long(t)
 	h := nodetest.FoundSeeded(t, 1, "Ana")
 	signed := h.Anything(4, 300)
 	h.Sleep(-2 * time.Hour)

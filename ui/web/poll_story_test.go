@@ -11,6 +11,7 @@ import (
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/ui/api"
@@ -71,6 +72,7 @@ func othersVote(people []*testUser, at, ballot string) {
 
 // TestSweepWorkerCoop follows a worker co-op from a shared draft to the signed minutes of its annual meeting.
 func TestSweepWorkerCoop(t *testing.T) {
+	tier.Long(t)
 	ctx := slowBrowser(t)
 	c := newPollCoop(t, "Bo", "Chiara", "Dilnoza", "Emeka", "Farah", "Goran", "Hana", "Ivo")
 	w := workerCoop{c, t, ctx, c.people[0], c.people[1]}

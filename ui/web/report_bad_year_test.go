@@ -8,6 +8,7 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/reconcile"
@@ -102,6 +103,7 @@ func (y badYear) review(want ...string) {
 // TestSweepBadYear makes and corrects a year's mistakes through the pages, and compares the adopted accounts with a
 // calculation by hand.
 func TestSweepBadYear(t *testing.T) {
+	tier.Long(t)
 	y := badYear{newTreasurersYear(t), time.Now().UTC().Year() + 1}
 	y.sleepUntil(time.April, 2)
 	y.mistypeOpeningBalance()

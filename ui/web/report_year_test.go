@@ -11,6 +11,7 @@ import (
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/reconcile"
@@ -167,6 +168,7 @@ func (y *treasurersYear) writeOffDee() {
 
 // TestSweepTreasurersYear keeps a year's books through the pages, and compares them with the bank's statement.
 func TestSweepTreasurersYear(t *testing.T) {
+	tier.Long(t)
 	y := newTreasurersYear(t)
 	ctx := y.ana.ctx
 	y.setUpDues()

@@ -9,6 +9,7 @@ import (
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -25,6 +26,7 @@ type generalMeeting struct {
 
 // TestSweepGeneralMeeting follows a general meeting in the browser, from its notice to the new board's first budget.
 func TestSweepGeneralMeeting(t *testing.T) {
+	tier.Long(t)
 	ctx := slowBrowser(t)
 	c := newEuroCoop(t, "Bo", "Chiara", "Dilnoza", "Emeka", "Farah", "Goran")
 	p := c.people

@@ -7,6 +7,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/start"
@@ -15,6 +16,7 @@ import (
 
 // TestSettingsInBrowser follows the paths that members take to their settings.
 func TestSettingsInBrowser(t *testing.T) {
+	tier.Long(t)
 	ctx := chromium(t)
 	t.Run("every section is reachable from Home on a phone", func(t *testing.T) { reachSections(t, ctx) })
 	t.Run("recovery offers to remove the lost device", func(t *testing.T) { removeLostDevice(t, ctx) })
