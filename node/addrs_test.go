@@ -13,10 +13,10 @@ import (
 	"coop/node/wish"
 )
 
-// TestPassedOn checks that a node with a single peer learns the addresses of all
+// TestAddressesAreLearnedThroughOnePeer checks that a node with a single peer learns the addresses of all
 // nodes, recovers them after a restart with a damaged file, and forgets those of
 // a member who has left.
-func TestPassedOn(t *testing.T) {
+func TestAddressesAreLearnedThroughOnePeer(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana", "hour")
 	var others []*nodetest.House
@@ -112,9 +112,9 @@ func TestExpelledIsForgotten(t *testing.T) {
 	others[0].Await("its network forgets who knocks", func(*desk.Desk) bool { return len(others[0].Forgot()) > 0 })
 }
 
-// TestWaitingIsNotRemembered checks that a joining node's address is not
+// TestJoiningNodesAddressIsNotRemembered checks that a joining node's address is not
 // remembered merely because it welcomes any peer that accepts it.
-func TestWaitingIsNotRemembered(t *testing.T) {
+func TestJoiningNodesAddressIsNotRemembered(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana", "hour")
 	code := must[node.Invited](t)(ana.Invite(t.Context(), 1, 0, true)).Code

@@ -9,9 +9,9 @@ import (
 	"coop/node/wish"
 )
 
-// TestReceipts checks that archives acknowledge members' records at long
+// TestArchivesAcknowledgeSparingly checks that archives acknowledge members' records at long
 // intervals, and do not acknowledge each other's receipts.
-func TestReceipts(t *testing.T) {
+func TestArchivesAcknowledgeSparingly(t *testing.T) {
 	_, ana, rest := nodetest.Willow(t, false, "Shop", "Attic")
 	shop, attic := rest[0], rest[1]
 	nodetest.Decide([]string{"archive:Shop", "archive:Attic"}, ana)

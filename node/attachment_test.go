@@ -99,7 +99,7 @@ func TestAttachmentsSurviveTheTreasurersComputer(t *testing.T) {
 	checkFile(t, bo, receipt, data)
 }
 
-func TestAttachmentRefused(t *testing.T) {
+func TestInvalidAttachmentsAreRefused(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	for code, data := range map[string][]byte{
 		"attachment/large": nodetest.PDF(attachment.MaxFileBytes + 1), "attachment/type": nil,
@@ -123,9 +123,9 @@ func TestAttachmentRefused(t *testing.T) {
 	}
 }
 
-// TestAttachmentCache checks that one member cannot fill another's cache, and that a file is erased with the last
-// document that has it.
-func TestAttachmentCache(t *testing.T) {
+// TestOneMemberCannotFillAttachmentCache checks that one member cannot fill another's cache, and that a file is erased
+// with the last document that has it.
+func TestOneMemberCannotFillAttachmentCache(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	bo.PhotosMost = 16 * blob.MaxLen // one blob for each member
@@ -150,7 +150,7 @@ func TestAttachmentCache(t *testing.T) {
 	awaitFileErased(bo, large)
 }
 
-func TestAttachmentInSyncFile(t *testing.T) {
+func TestSyncFileCarriesAttachments(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo, data := others[0], nodetest.PDF(2*blob.MaxLen+7)
 	street.Part(bo)

@@ -50,9 +50,9 @@ func TestPanicFailsOneCall(t *testing.T) {
 	}
 }
 
-// TestPanicWhileWriting checks that a panic outside the rules stops the node from writing until
+// TestPanicWhileWritingStopsWrites checks that a panic outside the rules stops the node from writing until
 // it is restarted, and leaves backups working.
-func TestPanicWhileWriting(t *testing.T) {
+func TestPanicWhileWritingStopsWrites(t *testing.T) {
 	ana, ctx := nodetest.Found(t, nodetest.NewStreet(), "Ana"), t.Context()
 	ana.OnBug = func(string) {}
 	pay := wish.Pay{Who: "treasury", Amount: "1"}

@@ -39,9 +39,9 @@ func until(ends time.Time) wish.AddListing {
 	return l
 }
 
-// TestClock checks that a teller with a suspect clock closes no vote and sets no
+// TestSuspectClockClosesNoVote checks that a teller with a suspect clock closes no vote and sets no
 // expiry, until the clocks agree or the user confirms it.
-func TestClock(t *testing.T) {
+func TestSuspectClockClosesNoVote(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora")
 	poll := ana.Does(wish.OpenProposal{Title: "Apples or pears", Days: 20})
 	status := func() proposal.Status {
@@ -99,9 +99,9 @@ func TestClock(t *testing.T) {
 	ana.Refuses(until(ana.Now().Add(-time.Hour)), "listing/ended")
 }
 
-// TestOneLiarsClock checks that one person's clock blocks nobody, and causes a
+// TestOneWrongClockBlocksNobody checks that one person's clock blocks nobody, and causes a
 // warning only if just one or two peers are connected.
-func TestOneLiarsClock(t *testing.T) {
+func TestOneWrongClockBlocksNobody(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora")
 	bo := others[0]
 	for _, h := range others {
@@ -118,9 +118,9 @@ func TestOneLiarsClock(t *testing.T) {
 	awaitClockDoubt(t, bo, "clock/others-differ")
 }
 
-// TestClocksOfAssociates checks that guests' clocks cannot block a member, since
+// TestGuestsClocksBlockNoMember checks that guests' clocks cannot block a member, since
 // a sponsor can admit any number of guests.
-func TestClocksOfAssociates(t *testing.T) {
+func TestGuestsClocksBlockNoMember(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, false, "Bo", "Chi", "Dora")
 	for _, h := range others {
 		street.Part(h)
@@ -136,8 +136,8 @@ func TestClocksOfAssociates(t *testing.T) {
 	ana.Code(0)
 }
 
-// TestClockBeforeAll checks that a clock that was never set is reported.
-func TestClockBeforeAll(t *testing.T) {
+// TestUnsetClockIsReported checks that a clock that was never set is reported.
+func TestUnsetClockIsReported(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Close()
 	ana.Sleep(time.Until(time.Unix(1000, 0)))
@@ -150,9 +150,9 @@ func TestClockBeforeAll(t *testing.T) {
 	awaitClockDoubt(t, ana, "")
 }
 
-// TestClockIsKeptAtTimes checks that small changes in the peers' offset do not
+// TestSmallClockDriftIsNotSaved checks that small changes in the peers' offset do not
 // cause a write each time.
-func TestClockIsKeptAtTimes(t *testing.T) {
+func TestSmallClockDriftIsNotSaved(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora")
 	nodetest.AwaitSame(append(others, ana)...)
 	kept := func() string {
@@ -173,9 +173,9 @@ func TestClockIsKeptAtTimes(t *testing.T) {
 	}
 }
 
-// TestClockOfANewcomer checks that a joining node, which knows no members, warns
+// TestJoiningNodeWarnsOfClockOffset checks that a joining node, which knows no members, warns
 // when its clock differs from its peer's.
-func TestClockOfANewcomer(t *testing.T) {
+func TestJoiningNodeWarnsOfClockOffset(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
 	code := ana.Code(time.Hour)
@@ -199,9 +199,9 @@ func (w warnings) Handle(_ context.Context, r slog.Record) error {
 	return nil
 }
 
-// TestClockOnAFullDisk checks that on an unwritable disk the clock is still
+// TestClockIsCheckedOnFullDisk checks that on an unwritable disk the clock is still
 // checked, its state is not saved, and reads keep working.
-func TestClockOnAFullDisk(t *testing.T) {
+func TestClockIsCheckedOnFullDisk(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Close()
 	home := must[*keys.Home](t)(keys.Open(filepath.Dir(ana.Home.StoreDir())))

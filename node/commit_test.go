@@ -57,10 +57,10 @@ func stream(t *testing.T, listings int) (bo *nodetest.House, all []wire.Records)
 	return bo, all
 }
 
-// TestFoldsWhileSyncing checks that the next records of a pull are applied while
+// TestRecordsAreAppliedDuringDiskWrites checks that the next records of a pull are applied while
 // the previous ones are written. A query sees both, and returns when both are
 // durable.
-func TestFoldsWhileSyncing(t *testing.T) {
+func TestRecordsAreAppliedDuringDiskWrites(t *testing.T) {
 	bo, all := stream(t, 2)
 	disk, stored := slow(bo), bo.Store.Count()
 	bo.Message(hand, all[0])
@@ -97,9 +97,9 @@ func TestFoldsWhileSyncing(t *testing.T) {
 	calls.Wait()
 }
 
-// TestHandsOnWhatIsStored checks that neither a bundle nor a rejection depends
+// TestOnlyDurableRecordsLeaveTheNode checks that neither a bundle nor a rejection depends
 // on a record of this device that a crash could take back.
-func TestHandsOnWhatIsStored(t *testing.T) {
+func TestOnlyDurableRecordsLeaveTheNode(t *testing.T) {
 	bo, all := stream(t, 1)
 	disk := slow(bo)
 	bo.Message(hand, all[0])
@@ -127,9 +127,9 @@ func TestHandsOnWhatIsStored(t *testing.T) {
 	calls.Wait()
 }
 
-// TestBrokenWhileSyncing checks that a failed write in the background stops the
+// TestFailedBackgroundWriteStopsWrites checks that a failed write in the background stops the
 // node from writing, like any other.
-func TestBrokenWhileSyncing(t *testing.T) {
+func TestFailedBackgroundWriteStopsWrites(t *testing.T) {
 	bo, all := stream(t, 1)
 	if err := bo.Store.Close(); err != nil {
 		t.Fatal(err)
@@ -154,9 +154,9 @@ func TestBrokenWhileSyncing(t *testing.T) {
 	bo.Home.Close()
 }
 
-// TestGoesOnFromCaches checks that a node that has received many records caches
+// TestIdleNodeMovesRecordsToCaches checks that a node that has received many records caches
 // them when idle, frees them from the heap, and keeps the same state.
-func TestGoesOnFromCaches(t *testing.T) {
+func TestIdleNodeMovesRecordsToCaches(t *testing.T) {
 	tier.Long(t)
 	if testing.Short() {
 		t.Skip("it signs 20,000 records")

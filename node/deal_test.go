@@ -53,7 +53,7 @@ func wantTaskAndNews(t *testing.T, h *nodetest.House, task, notification string)
 	}
 }
 
-func TestDealForTheLastItemWhileApart(t *testing.T) {
+func TestConcurrentRequestsForLastItemClash(t *testing.T) {
 	t.Parallel()
 	street, ana, rest := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := rest[0], rest[1]
@@ -96,7 +96,7 @@ func TestDealCountsTowardsTheOfflineLimit(t *testing.T) {
 	bo.Does(wish.RequestDeal{Listing: cheese})
 }
 
-func TestDealRefusals(t *testing.T) {
+func TestInvalidDealsAreRefused(t *testing.T) {
 	t.Parallel()
 	_, ana, rest := nodetest.Willow(t, false, "Bo")
 	bo := rest[0]
@@ -208,7 +208,7 @@ func TestLoneReviewAppearsAfterTwoWeeks(t *testing.T) {
 	}
 }
 
-func TestOverdueLoan(t *testing.T) {
+func TestOverdueLoanGivesBothSidesATask(t *testing.T) {
 	t.Parallel()
 	_, ana, rest := nodetest.Willow(t, true, "Bo")
 	bo := rest[0]
@@ -229,7 +229,7 @@ func TestOverdueLoan(t *testing.T) {
 	wantTaskAndNews(t, ana, "task/loan-out", "")
 }
 
-func TestMatchesAndSavedSearches(t *testing.T) {
+func TestMatchesAndSavedSearchesFindListings(t *testing.T) {
 	t.Parallel()
 	street, ana, rest := nodetest.Willow(t, true, "Bo")
 	bo, ctx := rest[0], context.Background()

@@ -25,9 +25,9 @@ func awaitErased(t *testing.T, h *nodetest.House) {
 	}
 }
 
-// TestErase checks that erased content remains in no file: not on the author's
+// TestErasedContentRemainsInNoFile checks that erased content remains in no file: not on the author's
 // node, on a node that was offline, or on one restored from a later backup.
-func TestErase(t *testing.T) {
+func TestErasedContentRemainsInNoFile(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo, white := others[0], nodetest.Picture(color.White)
 	id, photos := ana.Offers(marker, red, blue, white)
@@ -58,9 +58,9 @@ func TestErase(t *testing.T) {
 	ana.AwaitPhotos(true, photos[2].Small, photos[2].Large)
 }
 
-// TestEditBesideHollow checks that an edit names its base version while a body
+// TestEditNamesBaseWhileBodyIsMissing checks that an edit names its base version while a body
 // by the same author may still arrive.
-func TestEditBesideHollow(t *testing.T) {
+func TestEditNamesBaseWhileBodyIsMissing(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true)
 	gone, _ := ana.Offers("Bread")
 	id, _ := ana.Offers("Eggs")
@@ -76,9 +76,9 @@ func TestEditBesideHollow(t *testing.T) {
 	}
 }
 
-// TestListingIsNoText checks that a proposal that refers to an erasable document
+// TestListingCannotBeProposalText checks that a proposal that refers to an erasable document
 // has no text.
-func TestListingIsNoText(t *testing.T) {
+func TestListingCannotBeProposalText(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true)
 	id, _ := ana.Offers("Bread")
 	nodetest.Refuse(t, nodetest.Ask(ana, func(d *desk.Desk) error {
@@ -87,10 +87,10 @@ func TestListingIsNoText(t *testing.T) {
 	}), "document/unknown")
 }
 
-// TestEraseOthersPhoto checks that a member cannot delete another's photo by
+// TestErasingSparesOthersPhotos checks that a member cannot delete another's photo by
 // referring to it in a listing and erasing that, even if only an earlier version
 // uses the photo.
-func TestEraseOthersPhoto(t *testing.T) {
+func TestErasingSparesOthersPhotos(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	id, photos := ana.Offers("Bread", red)

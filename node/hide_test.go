@@ -8,9 +8,9 @@ import (
 	"coop/node/nodetest"
 )
 
-// TestHide checks that hidden items stay hidden after a restart, and that their
+// TestHiddenItemsPersistAndAreBounded checks that hidden items stay hidden after a restart, and that their
 // number is limited.
-func TestHide(t *testing.T) {
+func TestHiddenItemsPersistAndAreBounded(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	pills, eggs := ana.Does(offers("Pills")), ana.Does(offers("Eggs"))
 	hide := func(id record.ID, hide bool) error { return ana.Hide(t.Context(), id.String(), hide) }

@@ -42,9 +42,9 @@ func simulateReboot(t *testing.T) {
 	}
 }
 
-// TestStoreLost checks that a lost store is refilled from peers, even the
+// TestLostStoreIsRefilledFromPeers checks that a lost store is refilled from peers, even the
 // founder's. A node with saved anchors waits for them and signs nothing before.
-func TestStoreLost(t *testing.T) {
+func TestLostStoreIsRefilledFromPeers(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
 	nodetest.Decide([]string{"tellers:Ana,Bo"}, ana, bo) // two of three pass it: a third vote could come too late
@@ -81,9 +81,9 @@ func TestStoreLost(t *testing.T) {
 	}
 }
 
-// TestRolledBack checks that a rollback of the whole disk is detected at once
+// TestDiskRollbackIsDetected checks that a rollback of the whole disk is detected at once
 // without a reboot, and after a reboot when a peer has been asked.
-func TestRolledBack(t *testing.T) {
+func TestDiskRollbackIsDetected(t *testing.T) {
 	for _, anew := range []bool{false, true} {
 		street, ana, others := nodetest.Willow(t, false, "Bo")
 		bo := others[0]
@@ -113,9 +113,9 @@ func TestRolledBack(t *testing.T) {
 	}
 }
 
-// TestAloneAfterStart checks that after a reboot a device signs once a peer has
+// TestRebootedDeviceSeeksPeerBeforeSigning checks that after a reboot a device signs once a peer has
 // been asked or none can be reached, and remembers that at its next start.
-func TestAloneAfterStart(t *testing.T) {
+func TestRebootedDeviceSeeksPeerBeforeSigning(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, false, "Bo")
 	bo := others[0]
 	bo.Close()
@@ -142,9 +142,9 @@ func TestAloneAfterStart(t *testing.T) {
 	}
 }
 
-// TestSignsNotYet checks that a device that cannot write its marker retries at
+// TestUnwritableMarkerIsRetriedAtIntervals checks that a device that cannot write its marker retries at
 // intervals, without a busy loop.
-func TestSignsNotYet(t *testing.T) {
+func TestUnwritableMarkerIsRetriedAtIntervals(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Close()
 	simulateReboot(t)
@@ -182,10 +182,10 @@ func TestSignsNotYet(t *testing.T) {
 	}
 }
 
-// TestMoved checks that only the user, and not a peer with nothing newer, can
+// TestOnlyUserCanTrustCopiedDirectory checks that only the user, and not a peer with nothing newer, can
 // make a copied data directory trusted. Of two copies in use, the one that
 // learns of the other stops signing.
-func TestMoved(t *testing.T) {
+func TestOnlyUserCanTrustCopiedDirectory(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, false, "Bo")
 	bo := others[0]
 	bo.Close()
@@ -219,9 +219,9 @@ func TestMoved(t *testing.T) {
 	}
 }
 
-// TestTwoHomes checks that of two copies on one machine, the one that did not
+// TestStaleCopyOnSameMachineIsDistrusted checks that of two copies on one machine, the one that did not
 // sign last is distrusted.
-func TestTwoHomes(t *testing.T) {
+func TestStaleCopyOnSameMachineIsDistrusted(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Close()
 	copied := filepath.Join(t.TempDir(), "copy")
@@ -237,8 +237,8 @@ func TestTwoHomes(t *testing.T) {
 	ana.Refuses(offers("Pears"), "home/moved") // no peer can clear that
 }
 
-// TestTwoCoops checks that secrets and records of different co-ops are reported.
-func TestTwoCoops(t *testing.T) {
+// TestStoreOfAnotherCoopIsRefused checks that secrets and records of different co-ops are reported.
+func TestStoreOfAnotherCoopIsRefused(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana, bo := nodetest.Found(t, street, "Ana"), nodetest.Found(t, street, "Bo")
 	ana.Close()

@@ -14,9 +14,9 @@ import (
 	"coop/sync/replica"
 )
 
-// TestSeat checks that a teller's seat moves from one device to another, which
+// TestSeatMovesToAnotherDevice checks that a teller's seat moves from one device to another, which
 // then keeps the minutes.
-func TestSeat(t *testing.T) {
+func TestSeatMovesToAnotherDevice(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
 	phone := nodetest.Join(t, street, ana.DeviceCode(0), "phone")
@@ -56,10 +56,10 @@ func TestSeat(t *testing.T) {
 	}
 }
 
-// TestReseatByWords checks that a member who returned after the minutes stalled
+// TestReturnedMemberNeedsPhraseToReplaceTellers checks that a member who returned after the minutes stalled
 // needs the recovery phrase to sign a forced change of tellers, and that nobody
 // signs two conflicting changes.
-func TestReseatByWords(t *testing.T) {
+func TestReturnedMemberNeedsPhraseToReplaceTellers(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora")
 	bo, chi, dora := others[0], others[1], others[2]
 	ana.Close()
@@ -105,10 +105,10 @@ func TestReseatByWords(t *testing.T) {
 	bo.Await("the minutes go on", func(d *desk.Desk) bool { return len(d.State.Pending) == 0 && d.State.Reseated == r.ID })
 }
 
-// TestRecoveryCards checks that only a few recovery requests per member are
+// TestRecoveryRequestsAreBounded checks that only a few recovery requests per member are
 // shown, and that they end with their sessions. The genuine one, which came
 // last, is found by its unique verification code.
-func TestRecoveryCards(t *testing.T) {
+func TestRecoveryRequestsAreBounded(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, false, "Bo")
 	others[0].Close()
 	code := ana.RecoveryCode("Bo")
@@ -149,9 +149,9 @@ func TestRecoveryCards(t *testing.T) {
 	ana.Refuses(open, "card/no-such-words", last.Card())
 }
 
-// TestRecover checks that a member who has lost everything creates new keys, and
+// TestVoteRecoversLostAccount checks that a member who has lost everything creates new keys, and
 // is accepted once the members have voted for them.
-func TestRecover(t *testing.T) {
+func TestVoteRecoversLostAccount(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
 	bo.Close()

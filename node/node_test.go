@@ -36,7 +36,7 @@ func offers(title string) wish.AddListing {
 	return wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: &title}}
 }
 
-func TestJoin(t *testing.T) {
+func TestInvitationForOneAdmitsOne(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
 	code := must[node.Invited](t)(ana.Invite(t.Context(), 1, time.Hour, false))
@@ -77,9 +77,9 @@ func TestJoin(t *testing.T) {
 	nodetest.AwaitSame(ana, bo)
 }
 
-// TestWords checks that a node without the recovery phrase cannot add a device,
+// TestAddingDeviceNeedsRecoveryPhrase checks that a node without the recovery phrase cannot add a device,
 // and that the phrase is never stored again.
-func TestWords(t *testing.T) {
+func TestAddingDeviceNeedsRecoveryPhrase(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	if words := must[keys.Phrase](t)(ana.Latch.Words()); words.String() != ana.Phrase() || !ana.See().Words {
 		t.Error("the words are not there")
@@ -96,9 +96,9 @@ func TestWords(t *testing.T) {
 	}
 }
 
-// TestDo checks that a command with several records writes all or none, and that
+// TestCommandWritesAllRecordsOrNone checks that a command with several records writes all or none, and that
 // Try writes none.
-func TestDo(t *testing.T) {
+func TestCommandWritesAllRecordsOrNone(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	open := wish.OpenProposal{Title: "A roof", Text: "It rains."}
 	bad := open
@@ -126,9 +126,9 @@ func TestDo(t *testing.T) {
 	}
 }
 
-// TestJoinFromManyBridges checks that an invitation from a node with too many
+// TestInvitationWorksWithTooManyAddresses checks that an invitation from a node with too many
 // addresses holds the first ones, and works.
-func TestJoinFromManyBridges(t *testing.T) {
+func TestInvitationWorksWithTooManyAddresses(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
 	for i := range member.MaxAddrs {
@@ -146,9 +146,9 @@ func TestJoinFromManyBridges(t *testing.T) {
 	bo.Await("joined", nodetest.Joined)
 }
 
-// TestJoinOfAnotherPast checks that an admitted node does not join if the
+// TestJoinNeedsThePinnedHistory checks that an admitted node does not join if the
 // history it receives differs from the one that its invitation pins.
-func TestJoinOfAnotherPast(t *testing.T) {
+func TestJoinNeedsThePinnedHistory(t *testing.T) {
 	for name, change := range map[string]func(*member.Invite){
 		"other anchors":  func(i *member.Invite) { i.Anchors[0] ^= 1 },
 		"another leader": func(i *member.Invite) { i.Leader[0] ^= 1 },
@@ -175,9 +175,9 @@ func TestJoinOfAnotherPast(t *testing.T) {
 // isWaitingToJoin reports whether a joining node has been told what it is waiting for.
 func isWaitingToJoin(d *desk.Desk) bool { return d.Waits != nil }
 
-// TestTwoDoors checks that a request pending at one peer is not reported as
+// TestOnePeersRejectionKeepsRequestPending checks that a request pending at one peer is not reported as
 // rejected because another peer does not know the invitation yet.
-func TestTwoDoors(t *testing.T) {
+func TestOnePeersRejectionKeepsRequestPending(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, false, "Chi")
 	street.Part(others[0])
 	bo := nodetest.Join(t, street, ana.Code(time.Hour), "Bo")
@@ -191,7 +191,7 @@ func TestTwoDoors(t *testing.T) {
 	}
 }
 
-func TestFurtherDevice(t *testing.T) {
+func TestDeviceInvitationWorksOnceAndExpires(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
 	code := ana.DeviceCode(0)
@@ -226,9 +226,9 @@ func TestFurtherDevice(t *testing.T) {
 	phone.Refuses(offers("Pears"), "device/out", "revoked")
 }
 
-// TestRestart checks that the state is the same after a restart, with or without
+// TestRestartKeepsState checks that the state is the same after a restart, with or without
 // the caches.
-func TestRestart(t *testing.T) {
+func TestRestartKeepsState(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	ana.Does(wish.Pay{Who: "Bo", Amount: "1"})
 	ana.Does(offers("Apples"))
@@ -328,8 +328,8 @@ func held(h *nodetest.House, id record.ID) bool {
 	return false
 }
 
-// TestDurable checks that a record is on the disk before anyone learns of it.
-func TestDurable(t *testing.T) {
+// TestRecordIsDurableBeforePublished checks that a record is on the disk before anyone learns of it.
+func TestRecordIsDurableBeforePublished(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	s := &spy{t: t, h: ana, received: make(chan record.ID, 100)}
 	if err := ana.Attach(s); err != nil {
@@ -349,9 +349,9 @@ func TestDurable(t *testing.T) {
 	}
 }
 
-// TestBroken checks that a record that cannot be stored is neither acknowledged
+// TestUnstoredRecordIsNotPublished checks that a record that cannot be stored is neither acknowledged
 // nor published, and that the node then stops writing but still answers queries.
-func TestBroken(t *testing.T) {
+func TestUnstoredRecordIsNotPublished(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	s := &spy{t: t, h: ana, received: make(chan record.ID, 100)}
 	if err := ana.Attach(s); err != nil {
@@ -382,9 +382,9 @@ func TestBroken(t *testing.T) {
 	ana.Home.Close()
 }
 
-// TestClosed checks that a closed node returns an error, and that a cancelled
+// TestClosedNodeFailsCalls checks that a closed node returns an error, and that a cancelled
 // call returns.
-func TestClosed(t *testing.T) {
+func TestClosedNodeFailsCalls(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
@@ -402,8 +402,8 @@ func TestClosed(t *testing.T) {
 	}
 }
 
-// TestLog checks that a follower is signalled for received and written records.
-func TestLog(t *testing.T) {
+// TestLogSignalsFollowers checks that a follower is signalled for received and written records.
+func TestLogSignalsFollowers(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
@@ -434,8 +434,8 @@ func TestLog(t *testing.T) {
 	}
 }
 
-// TestSync checks that Sync pulls from the requested peers only.
-func TestSync(t *testing.T) {
+// TestSyncPullsOnlyFromRequestedPeers checks that Sync pulls from the requested peers only.
+func TestSyncPullsOnlyFromRequestedPeers(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, false, "Bo")
 	bo := others[0]
 	street.Part(bo)

@@ -94,7 +94,7 @@ func TestPhoneStoresThatItDelivered(t *testing.T) {
 	}
 }
 
-func TestSyncByCode(t *testing.T) {
+func TestPhoneSyncsByCodeThatNamesComputer(t *testing.T) {
 	street, ana, _ := nodetest.Willow(t, true)
 	poster := ana.Code(0)
 	phone := joinByPhone(t, street, ana, poster, "Bo")

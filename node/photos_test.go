@@ -22,9 +22,9 @@ var (
 	blue = nodetest.Picture(color.RGBA{0, 0, 200, 255})
 )
 
-// TestPhotos checks that thumbnails are fetched automatically and large
+// TestPhotosAreFetchedFromAnyPeer checks that thumbnails are fetched automatically and large
 // renditions when viewed, from any peer that has them.
-func TestPhotos(t *testing.T) {
+func TestPhotosAreFetchedFromAnyPeer(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	bo, chiara := others[0], others[1]
 	street.Part(chiara)
@@ -51,9 +51,9 @@ func TestPhotos(t *testing.T) {
 	chiara.AwaitPhotos(true, photos[0].Large, photos[1].Small)
 }
 
-// TestPhotosNobodyNames checks that unreferenced photos are deleted, except the
+// TestUnreferencedPhotosAreDeleted checks that unreferenced photos are deleted, except the
 // user's own.
-func TestPhotosNobodyNames(t *testing.T) {
+func TestUnreferencedPhotosAreDeleted(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	id, photos := ana.Offers("Bread", red, blue)
@@ -80,9 +80,9 @@ func TestPhotosNobodyNames(t *testing.T) {
 	ana.AwaitPhotos(true, photos[0].Small, photos[0].Large)
 }
 
-// TestPhotosQuota checks that other members' photos stay within the quota, and
+// TestPhotosStayWithinQuota checks that other members' photos stay within the quota, and
 // that the oldest large renditions are evicted first.
-func TestPhotosQuota(t *testing.T) {
+func TestPhotosStayWithinQuota(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	_, photos := ana.Offers("Bread", red, blue)
@@ -106,9 +106,9 @@ func TestPhotosQuota(t *testing.T) {
 	bo.AwaitPhotos(true, photos[0].Small, photos[1].Small, photos[1].Large, own[0].Small, own[0].Large)
 }
 
-// TestNoPhotos checks that a blob that is not a bare photo is never shown, and
+// TestInvalidPhotoIsNeverShown checks that a blob that is not a bare photo is never shown, and
 // is requested only once.
-func TestNoPhotos(t *testing.T) {
+func TestInvalidPhotoIsNeverShown(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	_, good := ana.Offers("Bread", red)
@@ -138,9 +138,9 @@ func TestNoPhotos(t *testing.T) {
 	bo.AwaitPhotos(false, ids...)
 }
 
-// TestUnknownPhoto checks that a listing cannot refer to a photo that its
+// TestListingCannotNameUnknownPhoto checks that a listing cannot refer to a photo that its
 // author's device lacks, since nobody could fetch it.
-func TestUnknownPhoto(t *testing.T) {
+func TestListingCannotNameUnknownPhoto(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	offer, title := "offer", "Bread"
 	p := listing.Photo{Small: record.ID{1}, Large: record.ID{2}, Width: 4, Height: 3}
@@ -152,9 +152,9 @@ func TestUnknownPhoto(t *testing.T) {
 		"field/wrong", "photo/not-added")
 }
 
-// TestPhotosOnAnotherComputer checks that a member's other devices fetch all of
+// TestPhotosReachOwnersOtherDevices checks that a member's other devices fetch all of
 // that member's photos, including the large renditions.
-func TestPhotosOnAnotherComputer(t *testing.T) {
+func TestPhotosReachOwnersOtherDevices(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
 	_, photos := ana.Offers("Bread", red)

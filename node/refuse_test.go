@@ -27,9 +27,9 @@ func isRefused(d *desk.Desk) bool { return nodetest.Within(d.ShutOut, replica.Do
 
 func isAlone(d *desk.Desk) bool { return len(d.Peers) == 0 }
 
-// TestRefuse checks that a refused request is dropped, that the applicant is told,
+// TestRefusedRequestStaysAway checks that a refused request is dropped, that the applicant is told,
 // that it stays away after a restart, and that a new invitation still works.
-func TestRefuse(t *testing.T) {
+func TestRefusedRequestStaysAway(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
 	code := askingCode(t, ana)
@@ -68,9 +68,9 @@ func TestRefuse(t *testing.T) {
 	bo.Await("joined", nodetest.Joined)
 }
 
-// TestRefuseOneOfTwo checks that refusing an impostor leaves the request with the
+// TestRefusingImpostorSparesNamesake checks that refusing an impostor leaves the request with the
 // same name and invitation alone.
-func TestRefuseOneOfTwo(t *testing.T) {
+func TestRefusingImpostorSparesNamesake(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
 	code := askingCode(t, ana)
@@ -88,8 +88,8 @@ func TestRefuseOneOfTwo(t *testing.T) {
 	bo.Await("joined", nodetest.Joined)
 }
 
-// TestRefuseRecovery checks that a request for a member's account can be refused.
-func TestRefuseRecovery(t *testing.T) {
+// TestRecoveryRequestCanBeRefused checks that a request for a member's account can be refused.
+func TestRecoveryRequestCanBeRefused(t *testing.T) {
 	street, ana, _ := nodetest.Willow(t, false, "Bo")
 	impostor := nodetest.Join(t, street, ana.RecoveryCode("Bo"), "desk")
 	street.Meet(ana, impostor)
@@ -101,9 +101,9 @@ func TestRefuseRecovery(t *testing.T) {
 	ana.Await("no request", requests(0))
 }
 
-// TestRefuseForwarded checks that a request that another member forwarded can be
+// TestForwardedRequestCanBeRefused checks that a request that another member forwarded can be
 // refused, and that the refusal applies only where it was made.
-func TestRefuseForwarded(t *testing.T) {
+func TestForwardedRequestCanBeRefused(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo, code := others[0], askingCode(t, ana)
 	nodetest.AwaitSame(ana, bo)

@@ -130,9 +130,9 @@ func TestDamageIsRepairedByFile(t *testing.T) {
 	wantIntact(t, ana)
 }
 
-// TestDamagedCache damages a mapped cache under a running node. The node must end
+// TestDamagedCacheIsRebuiltFromRecords damages a mapped cache under a running node. The node must end
 // up with the state that the records give.
-func TestDamagedCache(t *testing.T) {
+func TestDamagedCacheIsRebuiltFromRecords(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	postMany(ana, "Bread", 130, 9000) // enough for the cache to be mapped
 	for what, harm := range map[string]func(){
@@ -201,9 +201,9 @@ func offline(t *testing.T, h *nodetest.House, do func(*node.Node)) {
 	do(n)
 }
 
-// TestSigningOfflineAfterReboot checks that only a device whose last sync was by
+// TestOnlyFileSyncerSignsAtOnceAfterReboot checks that only a device whose last sync was by
 // file signs after a reboot without looking for a peer.
-func TestSigningOfflineAfterReboot(t *testing.T) {
+func TestOnlyFileSyncerSignsAtOnceAfterReboot(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
 	bo := others[0]
 	bo.Close()

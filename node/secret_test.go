@@ -47,9 +47,9 @@ func trusteeSecrets(t *testing.T, h *nodetest.House) map[record.ID]proposal.Trus
 	return all
 }
 
-// TestSecretElectionByFiles makes the keys, votes and counts with no two nodes ever connected. One trustee restarts
-// between all steps, and another is away for the count.
-func TestSecretElectionByFiles(t *testing.T) {
+// TestSecretElectionWorksByFilesAlone makes the keys, votes and counts with no two nodes ever connected. One trustee
+// restarts between all steps, and another is away for the count.
+func TestSecretElectionWorksByFilesAlone(t *testing.T) {
 	street, ana, rest := nodetest.Willow(t, true, "Bo", "Cy", "Di", "Ed", "Flo", "Gus")
 	bo, cy, di, all := rest[0], rest[1], rest[2], append([]*nodetest.House{ana}, rest...)
 	for _, h := range all {
@@ -131,9 +131,9 @@ func TestSecretElectionByFiles(t *testing.T) {
 	}
 }
 
-// TestTrusteeStorage checks that a trustee signs nothing while it cannot store its secrets, that it starts afresh
-// after damage, and that the keys go when a trustee does.
-func TestTrusteeStorage(t *testing.T) {
+// TestTrusteeSignsOnlyWithStoredSecrets checks that a trustee signs nothing while it cannot store its secrets, that it
+// starts afresh after damage, and that the keys go when a trustee does.
+func TestTrusteeSignsOnlyWithStoredSecrets(t *testing.T) {
 	street, ana, rest := nodetest.Willow(t, true, "Bo", "Cy")
 	bo, cy := rest[0], rest[1]
 	file := filepath.Join(bo.Home.Dir(), "trustee")

@@ -48,9 +48,9 @@ func markSeen(t *testing.T, all ...*nodetest.House) {
 	}
 }
 
-// TestNews checks that each user is notified once of others' actions, with the
+// TestEachUserIsNotifiedOnce checks that each user is notified once of others' actions, with the
 // reason that applies to them.
-func TestNews(t *testing.T) {
+func TestEachUserIsNotifiedOnce(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
 	all := []*nodetest.House{ana, bo, chi}
@@ -107,9 +107,9 @@ func TestNews(t *testing.T) {
 	wantNotifications(t, ana, "everybody news/offers", "everybody news/offers", "everybody news/offers +2")
 }
 
-// TestNewsOfWhatWasDecidedElsewhere checks that a decision is notified even if
+// TestDecisionIsNotifiedDespiteEarlierOrder checks that a decision is notified even if
 // its last vote is ordered before records that were already seen.
-func TestNewsOfWhatWasDecidedElsewhere(t *testing.T) {
+func TestDecisionIsNotifiedDespiteEarlierOrder(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
 	nodetest.Decide([]string{"tellers:Ana,Bo,Chi"}, ana, bo, chi)
@@ -136,10 +136,10 @@ func TestNewsOfWhatWasDecidedElsewhere(t *testing.T) {
 	wantNotifications(t, ana, "everybody news/passed")
 }
 
-// TestToldToSettle checks that an author who made conflicting edits on two
+// TestAuthorIsNotifiedOfOwnConflict checks that an author who made conflicting edits on two
 // partitioned devices is notified after they sync, until the conflict is
 // resolved.
-func TestToldToSettle(t *testing.T) {
+func TestAuthorIsNotifiedOfOwnConflict(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	phone := nodetest.Join(t, street, ana.DeviceCode(0), "phone")
 	street.Meet(ana, phone)
@@ -177,9 +177,9 @@ func TestToldToSettle(t *testing.T) {
 	}
 }
 
-// TestReminders checks that a pending task causes one reminder when it becomes
+// TestUrgentTaskCausesOneReminder checks that a pending task causes one reminder when it becomes
 // urgent.
-func TestReminders(t *testing.T) {
+func TestUrgentTaskCausesOneReminder(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	ends := ana.Now().Add(5 * 24 * time.Hour).UnixMilli()

@@ -62,10 +62,10 @@ func (g *gate) Probe()                               {}
 func (g *gate) PassedOn([]wire.AddrTerms)            {}
 func (g *gate) Forget([]string)                      {}
 
-// TestToldWhenDurable checks that an applicant does not learn of an admission
+// TestApplicantLearnsOnlyOfDurableAdmission checks that an applicant does not learn of an admission
 // whose record cannot be stored, even if its session asks for messages before
 // the write has failed.
-func TestToldWhenDurable(t *testing.T) {
+func TestApplicantLearnsOnlyOfDurableAdmission(t *testing.T) {
 	for _, works := range []bool{true, false} {
 		street := nodetest.NewStreet()
 		ana := nodetest.Found(t, street, "Ana")
@@ -137,10 +137,10 @@ func queued() {
 	}
 }
 
-// TestJoinedWhenItStands checks that an accepted node that holds everything its
+// TestJoinWaitsForDeviceAuthorization checks that an accepted node that holds everything its
 // invitation pins has still not joined until it holds the record that authorizes
 // its device.
-func TestJoinedWhenItStands(t *testing.T) {
+func TestJoinWaitsForDeviceAuthorization(t *testing.T) {
 	for _, admitted := range []bool{true, false} {
 		street := nodetest.NewStreet()
 		ana := nodetest.Found(t, street, "Ana")
@@ -163,9 +163,9 @@ func TestJoinedWhenItStands(t *testing.T) {
 	}
 }
 
-// TestMarkerOfATeller checks that a teller whose signing is suspended writes no
+// TestSuspendedTellerWritesNoAcks checks that a teller whose signing is suspended writes no
 // acknowledgements either.
-func TestMarkerOfATeller(t *testing.T) {
+func TestSuspendedTellerWritesNoAcks(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	dir, backup := filepath.Dir(ana.Home.StoreDir()), filepath.Join(t.TempDir(), "backup")

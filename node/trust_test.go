@@ -13,9 +13,9 @@ import (
 	"coop/node/nodetest"
 )
 
-// TestWrongInvite checks that a node does not join if its invitation pins
+// TestInvitationOfAnotherHistoryNeverJoins checks that a node does not join if its invitation pins
 // another history, although it was admitted and holds all records.
-func TestWrongInvite(t *testing.T) {
+func TestInvitationOfAnotherHistoryNeverJoins(t *testing.T) {
 	for name, change := range map[string]func(*member.Invite){
 		"another leader":  func(i *member.Invite) { i.Leader = record.ID{1} },
 		"other anchors":   func(i *member.Invite) { i.Anchors = [32]byte{1} },
@@ -49,9 +49,9 @@ func TestWrongInvite(t *testing.T) {
 	}
 }
 
-// TestStaysJoined checks that a node stays joined even if the entries that its
+// TestStaysJoinedWhenPinnedEntriesGo checks that a node stays joined even if the entries that its
 // invitation pins leave the minutes.
-func TestStaysJoined(t *testing.T) {
+func TestStaysJoinedWhenPinnedEntriesGo(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
 	code := ana.Code(0)
@@ -110,10 +110,10 @@ func signsBehind(t *testing.T, street *nodetest.Street, h, other *nodetest.House
 	h.Close()
 }
 
-// TestMarker checks that a restored store signs nothing until a peer has
+// TestRestoredStoreSignsNothingUntilCaughtUp checks that a restored store signs nothing until a peer has
 // returned the device's later records. A restored data directory whose marker is
 // also behind needs the user's confirmation.
-func TestMarker(t *testing.T) {
+func TestRestoredStoreSignsNothingUntilCaughtUp(t *testing.T) {
 	for _, whole := range []bool{false, true} {
 		street, ana, others := nodetest.Willow(t, false, "Bo")
 		bo := others[0]
@@ -157,9 +157,9 @@ func TestMarker(t *testing.T) {
 	}
 }
 
-// TestMarkerLags checks that a marker that lags after a power failure catches up
+// TestLaggingMarkerCatchesUpAtStart checks that a marker that lags after a power failure catches up
 // at the next start, so that a later rollback of the store is detected.
-func TestMarkerLags(t *testing.T) {
+func TestLaggingMarkerCatchesUpAtStart(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	path := filepath.Join(filepath.Dir(ana.Home.StoreDir()), "marker")
 	if err := pears(t, ana); err != nil {
@@ -180,8 +180,8 @@ func TestMarkerLags(t *testing.T) {
 	}
 }
 
-// TestAnchors checks that an epoch's anchor is saved with its first batch.
-func TestAnchors(t *testing.T) {
+// TestAnchorIsSavedWithFirstBatch checks that an epoch's anchor is saved with its first batch.
+func TestAnchorIsSavedWithFirstBatch(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	nodetest.Decide([]string{"tellers:Ana,Bo"}, ana, others[0])
 	ana.Code(0) // gives the new tellers something to commit
@@ -192,9 +192,9 @@ func TestAnchors(t *testing.T) {
 	}
 }
 
-// TestGossipOfAStranger checks that gossip from a peer that has not been
+// TestGossipOfAStrangerIsIgnored checks that gossip from a peer that has not been
 // accepted is ignored, whoever wrote the records.
-func TestGossipOfAStranger(t *testing.T) {
+func TestGossipOfAStrangerIsIgnored(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, false, "Bo")
 	bo := others[0]
 	street.Part(bo)
@@ -209,10 +209,10 @@ func TestGossipOfAStranger(t *testing.T) {
 	}
 }
 
-// TestForkShown checks that a copy used beside another learns from a rejection
+// TestProofOfOwnEquivocationStopsSigning checks that a copy used beside another learns from a rejection
 // that its device equivocated, reports that, stops signing, and remembers it
 // after a restart.
-func TestForkShown(t *testing.T) {
+func TestProofOfOwnEquivocationStopsSigning(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, false, "Bo")
 	bo := others[0]
 	dir, backups := filepath.Dir(bo.Home.StoreDir()), t.TempDir()
@@ -286,9 +286,9 @@ func broken(code string) func(*desk.Desk) bool {
 	return func(d *desk.Desk) bool { return d.Broken != nil && d.Broken.Code == code }
 }
 
-// TestCodeKept checks that a device invitation is not used up while signing is
+// TestDeviceInvitationOutlastsSuspension checks that a device invitation is not used up while signing is
 // suspended, and works once the data directory is trusted.
-func TestCodeKept(t *testing.T) {
+func TestDeviceInvitationOutlastsSuspension(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
 	code := ana.DeviceCode(0)

@@ -10,10 +10,10 @@ import (
 	"coop/sync/wire"
 )
 
-// TestVouchBesideTheLoop checks that certificates are verified on the network's
+// TestCertificatesAreVerifiedOutsideTheLoop checks that certificates are verified on the network's
 // goroutine and not in the loop, so that a stranger who sends many delays
 // nobody.
-func TestVouchBesideTheLoop(t *testing.T) {
+func TestCertificatesAreVerifiedOutsideTheLoop(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	var vouch wire.Vouch
 	for i := range wire.MaxVouch {

@@ -78,9 +78,9 @@ func inOne(t *testing.T) (w *world, ana, bo, chi, dora *node, links []*link) {
 	return w, w.nodes[0], w.nodes[1], w.nodes[2], w.nodes[3], links
 }
 
-// TestAddrsPassedOn checks that addresses and their changes spread through one central node, and
+// TestAddrsSpreadThroughOneNode checks that addresses and their changes spread through one central node, and
 // that a list is sent only when it is new.
-func TestAddrsPassedOn(t *testing.T) {
+func TestAddrsSpreadThroughOneNode(t *testing.T) {
 	w, _, bo, chi, dora, links := inOne(t)
 	for _, n := range w.nodes {
 		for i, o := range w.nodes {
@@ -120,9 +120,9 @@ func TestAddrsPassedOn(t *testing.T) {
 	dora.wantAddrs("news of the day", bo, "/ip4/10.0.0.7/tcp/1")
 }
 
-// TestAddrsNotReplayed checks that an old list never replaces a newer one, and that a restored data
+// TestOldAddrsNeverReplaceNewer checks that an old list never replaces a newer one, and that a restored data
 // directory can still publish its addresses.
-func TestAddrsNotReplayed(t *testing.T) {
+func TestOldAddrsNeverReplaceNewer(t *testing.T) {
 	w, ana, bo, chi, dora, links := inOne(t)
 	old := w.list(dora.key, "transport Dora", 1, "/ip4/10.0.0.3/tcp/1")
 	dora.moves("/ip4/10.0.0.8/tcp/1")
@@ -156,9 +156,9 @@ func TestAddrsNotReplayed(t *testing.T) {
 	ana.wantAddrs("a home that was put back by one", chi, "/ip4/10.0.0.7/tcp/1")
 }
 
-// TestAddrsOfCopies checks that two data directories with one key do not correct each other
+// TestAddrsOfCopiesSettle checks that two data directories with one key do not correct each other
 // forever.
-func TestAddrsOfCopies(t *testing.T) {
+func TestAddrsOfCopiesSettle(t *testing.T) {
 	w, _, bo, _, dora, links := inOne(t)
 	links[0].close()
 	links[2].close()
@@ -182,9 +182,9 @@ func TestAddrsOfCopies(t *testing.T) {
 	}
 }
 
-// TestAddrsWithoutStore checks that a node that lost its store keeps all addresses, so that it can
+// TestAddrsSurviveLostStore checks that a node that lost its store keeps all addresses, so that it can
 // reconnect to any peer.
-func TestAddrsWithoutStore(t *testing.T) {
+func TestAddrsSurviveLostStore(t *testing.T) {
 	w := newWorld(t, "Ana")
 	lost := w.newNode("Bo")
 	lost.start()
@@ -264,9 +264,9 @@ func TestAddrsAreForMembers(t *testing.T) {
 	ana.wantAddrs("put out, brought by another", bo, "")
 }
 
-// TestAddrsFlood checks that a member with many devices and ever-changing addresses displaces
+// TestAddrsFloodDisplacesNobody checks that a member with many devices and ever-changing addresses displaces
 // nobody, and that forwarded and held-back lists are bounded.
-func TestAddrsFlood(t *testing.T) {
+func TestAddrsFloodDisplacesNobody(t *testing.T) {
 	w, ana, bo, _, dora, links := inOne(t)
 	var phones []*record.Private
 	for i := range 20 {

@@ -61,7 +61,7 @@ func (n *node) wantListings(least, most int) {
 	}
 }
 
-func TestAllowance(t *testing.T) {
+func TestQuotaDelaysRecordsWithoutResending(t *testing.T) {
 	w, ana, _, _, eve, _ := partitionedCoop(t, smallBurst<<10)
 	eve.lists(300)
 	l := w.dial(ana, eve)
@@ -86,7 +86,7 @@ func TestAllowance(t *testing.T) {
 	}
 }
 
-func TestAllowanceOfGossip(t *testing.T) {
+func TestQuotaAppliesToGossip(t *testing.T) {
 	w, ana, _, _, eve, _ := partitionedCoop(t, smallBurst<<10)
 	w.gossip = true
 	w.dial(ana, eve)
@@ -98,7 +98,7 @@ func TestAllowanceOfGossip(t *testing.T) {
 
 // A node that acknowledges a flooder's records is not delayed with them. But one person cannot
 // vouch without limit, since they may be the flooder.
-func TestVouching(t *testing.T) {
+func TestVouchingForFloodIsBounded(t *testing.T) {
 	w, ana, bo, chi, eve, fay := partitionedCoop(t, smallBurst<<10)
 	vouches := func(n, from *node) {
 		n.r.Allow(eve.member())
@@ -137,7 +137,7 @@ func TestOnlyTellerIsNotDelayed(t *testing.T) {
 	wantSame(t, ana, bo)
 }
 
-func TestPriceListPasses(t *testing.T) {
+func TestLargePriceListFitsQuota(t *testing.T) {
 	w, ana, _, _, eve, _ := partitionedCoop(t, 0)
 	for range 10_000 {
 		must(eve.r.Write(eve.now(), document.KindCreate, bytes.Repeat([]byte{1}, 2<<10)))
@@ -168,7 +168,7 @@ func (n *node) floods(name string, count int) []*record.Record {
 }
 
 // A record that causes extra work costs more than its size.
-func TestWeights(t *testing.T) {
+func TestCostlyRecordsUseMoreQuota(t *testing.T) {
 	for name, most := range map[string]int{"ghosts": 200, "own cards": 16, "used invite": 64, "re-seatings": 1} {
 		_, _, _, _, eve, fay := partitionedCoop(t, 1<<20)
 		had := len(fay.disk)
@@ -182,7 +182,7 @@ func TestWeights(t *testing.T) {
 }
 
 // Two nodes get different branches, as many as each accepts. They acknowledge them and converge.
-func TestBranches(t *testing.T) {
+func TestNodesWithDifferentBranchesConverge(t *testing.T) {
 	w, ana, bo, _, eve, fay := partitionedCoop(t, 0)
 	rs := eve.floods("forks", 22)
 	ana.importRecords(rs[:2])
@@ -203,7 +203,7 @@ func TestBranches(t *testing.T) {
 }
 
 // An acknowledgement by a fork's own author does not cover it.
-func TestForkIsCoveredByAnother(t *testing.T) {
+func TestEquivocationNeedsAnothersAck(t *testing.T) {
 	w, ana, bo, _, eve, _ := partitionedCoop(t, 0)
 	rs := eve.floods("forks", 4)
 	ana.importRecords(rs[:2])
@@ -214,7 +214,7 @@ func TestForkIsCoveredByAnother(t *testing.T) {
 	}
 }
 
-func TestForksBringNoRoomInDocuments(t *testing.T) {
+func TestEquivocationGainsNoRoomInDocuments(t *testing.T) {
 	_, _, _, _, eve, fay := partitionedCoop(t, 0)
 	rs := eve.floods("forks", 2) // adds a tablet
 	pen := flood.Pen{Key: eve.key, Last: rs[0]}
@@ -237,7 +237,7 @@ func TestForksBringNoRoomInDocuments(t *testing.T) {
 	}
 }
 
-func TestDelayOfFileEnds(t *testing.T) {
+func TestDelayOfImportedRecordsEnds(t *testing.T) {
 	w, ana, _, _, eve, _ := partitionedCoop(t, smallBurst<<10)
 	eve.lists(110)
 	ana.importRecords(eve.disk)
@@ -266,7 +266,7 @@ func (w *world) hangUp() {
 
 // A thief shows one branch to a device's owner and more to everyone else. They still accept the
 // owner's records.
-func TestForkCutsNoOwnerOff(t *testing.T) {
+func TestEquivocationCutsNoOwnerOff(t *testing.T) {
 	w, ana, bo, chi, eve, fay := partitionedCoop(t, 0)
 	stolen := keyOf("stolen")
 	card := must(member.SignDeviceCard(member.DeviceTerms{Coop: w.coop, Name: "t"}, bo.root, stolen))
@@ -287,7 +287,7 @@ func TestForkCutsNoOwnerOff(t *testing.T) {
 }
 
 // A newcomer does the same with her whole quota, and her sponsor is not delayed by it.
-func TestForkCutsNoSponsorOff(t *testing.T) {
+func TestEquivocationCutsNoSponsorOff(t *testing.T) {
 	w := newWorld(t, "Ana", "Bo")
 	ana, bo := w.nodes[0], w.nodes[1]
 	eve := w.join(ana, "Eve")
@@ -311,7 +311,7 @@ func TestForkCutsNoSponsorOff(t *testing.T) {
 
 // Bo has Chi's former recovery phrase. A card signed with it does not make his device hers, so he
 // does not count as two members.
-func TestOldWordsVouchForNothing(t *testing.T) {
+func TestOldRecoveryPhraseVouchesForNothing(t *testing.T) {
 	w, ana, bo, chi, _, _ := partitionedCoop(t, 1<<20)
 	spare, both := keyOf("spare"), keyOf("both")
 	chi.write(member.KindSpare, member.NewSpare(w.coop, chi.root, spare.Public()))
@@ -335,7 +335,7 @@ func TestOldWordsVouchForNothing(t *testing.T) {
 
 // A person named in a delay can be granted more quota, even if they are no longer authorized and
 // someone else pays.
-func TestAllowWhoDoesNotStand(t *testing.T) {
+func TestUnauthorizedPersonCanBeGrantedQuota(t *testing.T) {
 	w, ana, _, _, eve, fay := partitionedCoop(t, smallBurst<<10)
 	eve.lists(1000)
 	eve.write(member.KindLeave, nil)

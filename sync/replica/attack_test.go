@@ -73,9 +73,9 @@ func TestNamesAreForMembers(t *testing.T) {
 	}
 }
 
-// TestVouchBombAtTheDoor sends a useless certificate chain of maximum length from a peer that knows
+// TestUselessCertificateChainCostsLittle sends a useless certificate chain of maximum length from a peer that knows
 // only the network secret. An unsolicited vouch must not be processed.
-func TestVouchBombAtTheDoor(t *testing.T) {
+func TestUselessCertificateChainCostsLittle(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	start := keyOf("Mallory 0")
@@ -124,10 +124,10 @@ func (w *world) cards(of *node, name string, n int, last *record.Record) (rs []*
 	return rs
 }
 
-// TestCardsOfOne has one person send a thousand device cards while nothing is committed. Only the
-// allowed number is accepted, and the cost of applying them is proportional to each message, not to
-// everything pending.
-func TestCardsOfOne(t *testing.T) {
+// TestOnePersonsDeviceRequestsAreBounded has one person send a thousand device cards while nothing is committed. Only
+// the allowed number is accepted, and the cost of applying them is proportional to each message, not to everything
+// pending.
+func TestOnePersonsDeviceRequestsAreBounded(t *testing.T) {
 	w := newWorld(t, "Ana", "Ben", "Cleo")
 	ana := w.nodes[0]
 	eve := w.join(ana, "Eve")
@@ -148,11 +148,11 @@ func TestCardsOfOne(t *testing.T) {
 	}
 }
 
-// TestCardsOfOneMeet checks that two nodes converge after each has accepted a different maximal set
+// TestDifferentDeviceRequestSetsConverge checks that two nodes converge after each has accepted a different maximal set
 // of one person's cards. Neither is a teller, whose acks would spread the cards anyway, and her
 // accomplices acknowledge the unauthorized ones. So it depends on the rule that all cards of such a
 // root are covered.
-func TestCardsOfOneMeet(t *testing.T) {
+func TestDifferentDeviceRequestSetsConverge(t *testing.T) {
 	v := newVillage(t, 3)
 	eve := v.others[0]
 	for i, n := range []*node{v.bo, v.cy} {
@@ -173,8 +173,8 @@ func TestCardsOfOneMeet(t *testing.T) {
 	wantSame(t, v.bo, v.cy)
 }
 
-// TestRepeatsGiveNoTime checks that repeated records keep neither a pull nor its staging area open.
-func TestRepeatsGiveNoTime(t *testing.T) {
+// TestRepeatedRecordsDoNotExtendPull checks that repeated records keep neither a pull nor its staging area open.
+func TestRepeatedRecordsDoNotExtendPull(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	p := w.call(ana, "Eve", true).enter(ana.key)
@@ -192,9 +192,9 @@ func TestRepeatsGiveNoTime(t *testing.T) {
 // garbage returns an unacceptable record of the given total size.
 func garbage(c *chain, size int) *record.Record { return c.next("note", make([]byte, size-200)) }
 
-// TestStagingOfOnePerson checks that one person's devices share a staging limit, and that a flood
+// TestOnePersonsDevicesShareStagingLimit checks that one person's devices share a staging limit, and that a flood
 // from one of them pauses all.
-func TestStagingOfOnePerson(t *testing.T) {
+func TestOnePersonsDevicesShareStagingLimit(t *testing.T) {
 	s, a := newAreaStage(t, 0)
 	phones := []*peer{s.p}
 	for i, r := range s.cards(s.chi, "phone ", 3, s.ana.disk[len(s.ana.disk)-1]) {
@@ -249,9 +249,9 @@ func TestStagingOfOnePerson(t *testing.T) {
 	}
 }
 
-// TestDrip checks that one new record a minute does not keep a pull open, while a steady slow link
-// does.
-func TestDrip(t *testing.T) {
+// TestTrickleDoesNotKeepPullOpen checks that one new record a minute does not keep a pull open, while a steady slow
+// link does.
+func TestTrickleDoesNotKeepPullOpen(t *testing.T) {
 	for name, c := range map[string]struct {
 		size int
 		held bool
@@ -275,8 +275,8 @@ func TestDrip(t *testing.T) {
 	}
 }
 
-// TestOneSession checks that a device has one session per node, and so one staging area.
-func TestOneSession(t *testing.T) {
+// TestDeviceHasOneSession checks that a device has one session per node, and so one staging area.
+func TestDeviceHasOneSession(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo := w.join(ana, "Bo")

@@ -84,8 +84,8 @@ func (l *link) asked(by int) (blobs, messages int) {
 	return blobs, messages
 }
 
-// TestBlobs checks that sought blobs arrive in pieces from any peer that has them.
-func TestBlobs(t *testing.T) {
+// TestBlobsArriveInPieces checks that sought blobs arrive in pieces from any peer that has them.
+func TestBlobsArriveInPieces(t *testing.T) {
 	w := newWorld(t, "ana", "bo")
 	ana, bo := w.nodes[0], w.nodes[1]
 	all := [][]byte{bytesOf("a", 1), bytesOf("b", blob.PieceLen), bytesOf("c", blob.MaxLen), bytesOf("d", 70_000)}
@@ -97,9 +97,9 @@ func TestBlobs(t *testing.T) {
 	}
 }
 
-// TestPeerGoesInTheMiddle checks that another peer sends only the missing pieces of an interrupted
+// TestInterruptedBlobResumesFromAnotherPeer checks that another peer sends only the missing pieces of an interrupted
 // blob.
-func TestPeerGoesInTheMiddle(t *testing.T) {
+func TestInterruptedBlobResumesFromAnotherPeer(t *testing.T) {
 	w := newWorld(t, "ana", "bo", "chiara")
 	ana, bo, chiara := w.nodes[0], w.nodes[1], w.nodes[2]
 	large := bytesOf("large", blob.MaxLen)
@@ -125,8 +125,8 @@ func TestPeerGoesInTheMiddle(t *testing.T) {
 	}
 }
 
-// TestSilentPeer checks that other peers are asked when one does not respond.
-func TestSilentPeer(t *testing.T) {
+// TestSilentPeerIsPassedOverForBlobs checks that other peers are asked when one does not respond.
+func TestSilentPeerIsPassedOverForBlobs(t *testing.T) {
 	w := newWorld(t, "ana", "bo", "chiara")
 	ana, bo, chiara := w.nodes[0], w.nodes[1], w.nodes[2]
 	b := bytesOf("b", 100)
@@ -143,9 +143,9 @@ func TestSilentPeer(t *testing.T) {
 	holds(t, bo, b)
 }
 
-// TestLacking checks that a peer with few blobs is asked for all of them in a few messages, and is
-// asked again later.
-func TestLacking(t *testing.T) {
+// TestPeerWithFewBlobsIsAskedInBatches checks that a peer with few blobs is asked for all of them in a few messages,
+// and is asked again later.
+func TestPeerWithFewBlobsIsAskedInBatches(t *testing.T) {
 	w := newWorld(t, "ana", "bo", "chiara")
 	ana, bo, chiara := w.nodes[0], w.nodes[1], w.nodes[2]
 	var all [][]byte
@@ -174,9 +174,9 @@ func TestLacking(t *testing.T) {
 	}
 }
 
-// TestSoughtWhileAsked changes the sought blobs while a request is outstanding. No request may list
+// TestRequestNeverListsBlobTwice changes the sought blobs while a request is outstanding. No request may list
 // a blob twice, which would end the session.
-func TestSoughtWhileAsked(t *testing.T) {
+func TestRequestNeverListsBlobTwice(t *testing.T) {
 	var all [][]byte
 	for i := range 4 {
 		all = append(all, bytesOf(fmt.Sprint(i), 10))
@@ -203,8 +203,8 @@ func TestSoughtWhileAsked(t *testing.T) {
 	}
 }
 
-// TestUnhad checks the backoff for a blob that no peer has.
-func TestUnhad(t *testing.T) {
+// TestUnavailableBlobIsRetriedWithBackoff checks the backoff for a blob that no peer has.
+func TestUnavailableBlobIsRetriedWithBackoff(t *testing.T) {
 	w := newWorld(t, "ana", "bo")
 	l := w.dial(w.nodes[0], w.nodes[1])
 	w.nodes[1].seek([]replica.Sought{{ID: record.ID{1}, Pieces: 1}})
@@ -214,8 +214,8 @@ func TestUnhad(t *testing.T) {
 	}
 }
 
-// TestUnaskedPiece checks that an unrequested piece is not kept, even if its blob is sought.
-func TestUnaskedPiece(t *testing.T) {
+// TestUnrequestedPieceIsDropped checks that an unrequested piece is not kept, even if its blob is sought.
+func TestUnrequestedPieceIsDropped(t *testing.T) {
 	w := newWorld(t, "ana", "bo")
 	ana, bo := w.nodes[0], w.nodes[1]
 	one, other, third := bytesOf("one", 100), bytesOf("other", 100), bytesOf("third", 2*blob.PieceLen)
@@ -246,8 +246,8 @@ func TestUnaskedPiece(t *testing.T) {
 	}
 }
 
-// TestLongBlob checks that a blob with too many pieces is abandoned after the first.
-func TestLongBlob(t *testing.T) {
+// TestOversizedBlobIsAbandoned checks that a blob with too many pieces is abandoned after the first.
+func TestOversizedBlobIsAbandoned(t *testing.T) {
 	w := newWorld(t, "ana", "bo")
 	ana, bo := w.nodes[0], w.nodes[1]
 	bo.slow = true
@@ -260,8 +260,8 @@ func TestLongBlob(t *testing.T) {
 	}
 }
 
-// TestSlowDisk checks that fetching waits for the driver.
-func TestSlowDisk(t *testing.T) {
+// TestBlobFetchingWaitsForDisk checks that fetching waits for the driver.
+func TestBlobFetchingWaitsForDisk(t *testing.T) {
 	w := newWorld(t, "ana", "bo")
 	ana, bo := w.nodes[0], w.nodes[1]
 	var all [][]byte
@@ -280,9 +280,9 @@ func TestSlowDisk(t *testing.T) {
 	holds(t, bo, all...)
 }
 
-// TestBegunBlobs checks that many unfinished blobs from one peer use little memory, and that other
+// TestUnfinishedBlobsUseLittleMemory checks that many unfinished blobs from one peer use little memory, and that other
 // peers still deliver them.
-func TestBegunBlobs(t *testing.T) {
+func TestUnfinishedBlobsUseLittleMemory(t *testing.T) {
 	w := newWorld(t, "ana", "bo", "chiara")
 	ana, bo, chiara := w.nodes[0], w.nodes[1], w.nodes[2]
 	var all [][]byte
@@ -333,8 +333,8 @@ func TestBlobsAreForMembers(t *testing.T) {
 	}
 }
 
-// TestRecordsFirst checks that records are sent before photos.
-func TestRecordsFirst(t *testing.T) {
+// TestRecordsAreSentBeforePhotos checks that records are sent before photos.
+func TestRecordsAreSentBeforePhotos(t *testing.T) {
 	w := newWorld(t, "ana", "bo")
 	ana, bo := w.nodes[0], w.nodes[1]
 	for range 20 {

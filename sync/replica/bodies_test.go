@@ -37,8 +37,8 @@ func TestBodiesAreAskedFor(t *testing.T) {
 	}
 }
 
-// TestBodiesByStick checks that the reply to a sync file has the bodies that its writer lacks.
-func TestBodiesByStick(t *testing.T) {
+// TestSyncFileReplyHasMissingBodies checks that the reply to a sync file has the bodies that its writer lacks.
+func TestSyncFileReplyHasMissingBodies(t *testing.T) {
 	_, ada, bo := cheated(t)
 	carry := func(from, to *node, held ...[]record.ID) []record.ID {
 		e := from.r.Export(held...)
@@ -98,7 +98,7 @@ func TestBodiesCostLittle(t *testing.T) {
 
 // The bodies in a sync file cause one re-evaluation of their document, however many messages they
 // take. Where space is short, a file lists few missing bodies.
-func TestBodiesInBundles(t *testing.T) {
+func TestImportedBodiesRebuildDocumentOnce(t *testing.T) {
 	s := newStage(t)
 	c := s.chi.chain()
 	var whole []*record.Record

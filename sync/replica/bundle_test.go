@@ -7,8 +7,8 @@ import (
 	"coop/sync/wire"
 )
 
-// TestImportIsOver checks that an import accepts nothing after an error or after its end.
-func TestImportIsOver(t *testing.T) {
+// TestEndedImportAcceptsNothing checks that an import accepts nothing after an error or after its end.
+func TestEndedImportAcceptsNothing(t *testing.T) {
 	w := newWorld(t, "ada", "bo")
 	ada, bo := w.nodes[0], w.nodes[1]
 	first := ada.writeAny("future/thing", nil)

@@ -53,7 +53,7 @@ func wantCloses(t *testing.T, n *node, when string, want int) {
 	}
 }
 
-func TestTellerCatchesUp(t *testing.T) {
+func TestTellerCatchesUpBeforeClosingVotes(t *testing.T) {
 	for name, restart := range map[string]bool{"after a start": true, "after a sleep": false} {
 		t.Run(name, func(t *testing.T) {
 			w, ana, bo, chi, _, passed := missedDeadline(t, false, restart)

@@ -5,9 +5,9 @@ import (
 	"time"
 )
 
-// TestClock checks that peers know their clock offset from the start, and notice a correction
+// TestPeersTrackClockOffset checks that peers know their clock offset from the start, and notice a correction
 // within minutes.
-func TestClock(t *testing.T) {
+func TestPeersTrackClockOffset(t *testing.T) {
 	w := newWorld(t, "Ana", "Bo")
 	ana, bo := w.nodes[0], w.nodes[1]
 	bo.skew = 3 * time.Hour

@@ -10,9 +10,9 @@ import (
 	"coop/sync/replica"
 )
 
-// TestCopied has a peer deliver a record that a copy of this device's key signed. The node then
-// signs nothing, not even acks, reports that once, and still accepts others' records.
-func TestCopied(t *testing.T) {
+// TestRecordFromCopiedKeyStopsSigning has a peer deliver a record that a copy of this device's key signed. The node
+// then signs nothing, not even acks, reports that once, and still accepts others' records.
+func TestRecordFromCopiedKeyStopsSigning(t *testing.T) {
 	w := newWorld(t, "Ana", "Bo")
 	ana, bo := w.nodes[0], w.nodes[1]
 	copied := ana.chain().next(document.KindCreate, offer())

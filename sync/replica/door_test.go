@@ -19,9 +19,9 @@ import (
 	"coop/sync/wire"
 )
 
-// TestStranger checks that a peer without the network secret is disconnected before it learns
+// TestStrangerLearnsNothing checks that a peer without the network secret is disconnected before it learns
 // anything about the co-op.
-func TestStranger(t *testing.T) {
+func TestStrangerLearnsNothing(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo := w.newcomer("Bo", ana.invite("code", 1, 0))
@@ -44,8 +44,8 @@ func TestStranger(t *testing.T) {
 	}
 }
 
-// TestDoorCodes checks that PROTOCOL.md lists every reason code of the handshake.
-func TestDoorCodes(t *testing.T) {
+// TestProtocolListsHandshakeCodes checks that PROTOCOL.md lists every reason code of the handshake.
+func TestProtocolListsHandshakeCodes(t *testing.T) {
 	source, protocol := must(os.ReadFile("door.go")), must(os.ReadFile("../../PROTOCOL.md"))
 	codes := regexp.MustCompile(`"((?:door|wait)/[a-z-]+)"`).FindAllSubmatch(source, -1)
 	if len(codes) < 20 {
@@ -58,9 +58,9 @@ func TestDoorCodes(t *testing.T) {
 	}
 }
 
-// TestProof checks that a proof of the network secret is valid for one connection and one direction
-// only.
-func TestProof(t *testing.T) {
+// TestProofIsBoundToConnectionAndDirection checks that a proof of the network secret is valid for one connection and
+// one direction only.
+func TestProofIsBoundToConnectionAndDirection(t *testing.T) {
 	other := seedOf("other")
 	for _, c := range []struct {
 		name  string
@@ -108,7 +108,7 @@ func TestProof(t *testing.T) {
 	}
 }
 
-func TestHelloOfAnotherVersion(t *testing.T) {
+func TestHelloOfAnotherVersionEndsSession(t *testing.T) {
 	w := newWorld(t, "Ana")
 	p := w.call(w.nodes[0], "Bo", true)
 	p.say(wire.Hello{Version: wire.Version + 1, Nonce: p.nonce})
@@ -118,8 +118,9 @@ func TestHelloOfAnotherVersion(t *testing.T) {
 	}
 }
 
-// TestShow tries peers that know the network secret but are not in the co-op, or cannot prove it.
-func TestShow(t *testing.T) {
+// TestNetworkSecretAloneAdmitsNobody tries peers that know the network secret but are not in the co-op, or cannot prove
+// it.
+func TestNetworkSecretAloneAdmitsNobody(t *testing.T) {
 	ana := keyOf("device Ana")
 	for _, c := range []struct {
 		name string
@@ -198,9 +199,9 @@ func (w *world) vouchOf(n *node) []record.Certificate {
 	return nil
 }
 
-// TestVouch connects a device that the node does not know, whose sponsor is unknown too, with a
-// certificate chain that ends at a known device.
-func TestVouch(t *testing.T) {
+// TestCertificateChainAdmitsUnknownDevice connects a device that the node does not know, whose sponsor is unknown too,
+// with a certificate chain that ends at a known device.
+func TestCertificateChainAdmitsUnknownDevice(t *testing.T) {
 	setUp := func(t *testing.T) (w *world, ana, bo *node, phone *node) {
 		w = newWorld(t, "Ana")
 		ana = w.nodes[0]
@@ -267,8 +268,8 @@ func TestVouch(t *testing.T) {
 	})
 }
 
-// TestOnlyLink joins two sides of a partition through two newcomers that do not know each other.
-func TestOnlyLink(t *testing.T) {
+// TestTwoNewcomersBridgePartition joins two sides of a partition through two newcomers that do not know each other.
+func TestTwoNewcomersBridgePartition(t *testing.T) {
 	w := newWorld(t, "Ana", "Ben")
 	ana, ben := w.nodes[0], w.nodes[1]
 	bo, chi := w.join(ana, "Bo"), w.join(ben, "Chi")
@@ -277,9 +278,9 @@ func TestOnlyLink(t *testing.T) {
 	wantSame(t, ana, ben, bo, chi)
 }
 
-// TestCardAndCertificates admits a newcomer elsewhere while its card is in flight. Its certificates
+// TestCertificatesMayFollowWelcome admits a newcomer elsewhere while its card is in flight. Its certificates
 // then reach a node that has already welcomed it.
-func TestCardAndCertificates(t *testing.T) {
+func TestCertificatesMayFollowWelcome(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	i := ana.invite("code", 2, 0)
@@ -300,8 +301,8 @@ func TestCardAndCertificates(t *testing.T) {
 	}
 }
 
-// TestVouchByRemoved has a removed member certify a stranger.
-func TestVouchByRemoved(t *testing.T) {
+// TestRemovedMemberCannotVouch has a removed member certify a stranger.
+func TestRemovedMemberCannotVouch(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo := w.join(ana, "Bo")
@@ -330,8 +331,8 @@ var removals = []struct {
 	}},
 }
 
-// TestRemoved connects a device whose removal is committed.
-func TestRemoved(t *testing.T) {
+// TestRemovedDeviceIsDisconnected connects a device whose removal is committed.
+func TestRemovedDeviceIsDisconnected(t *testing.T) {
 	for _, c := range removals {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorld(t, "Ana")
@@ -363,9 +364,9 @@ func TestRemoved(t *testing.T) {
 	}
 }
 
-// TestRemovedWhileAsked has a node learn of its own removal between its show and the peer's ask.
+// TestNodeHandlesOwnRemovalDuringHandshake has a node learn of its own removal between its show and the peer's ask.
 // Its show had no code that the peer could be expected to know.
-func TestRemovedWhileAsked(t *testing.T) {
+func TestNodeHandlesOwnRemovalDuringHandshake(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo := w.join(ana, "Bo")
@@ -383,8 +384,8 @@ func TestRemovedWhileAsked(t *testing.T) {
 	}
 }
 
-// TestRemovedNotMinuted checks that an uncommitted removal does not affect the handshake.
-func TestRemovedNotMinuted(t *testing.T) {
+// TestUncommittedRemovalAllowsHandshake checks that an uncommitted removal does not affect the handshake.
+func TestUncommittedRemovalAllowsHandshake(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo, chi := w.join(ana, "Bo"), w.join(ana, "Chi")
@@ -407,8 +408,8 @@ func TestRemovedNotMinuted(t *testing.T) {
 	}
 }
 
-// TestForked checks that a device that equivocated is sent both records.
-func TestForked(t *testing.T) {
+// TestEquivocatorIsSentBothRecords checks that a device that equivocated is sent both records.
+func TestEquivocatorIsSentBothRecords(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo := w.join(ana, "Bo")
@@ -450,9 +451,9 @@ func TestForked(t *testing.T) {
 	}
 }
 
-// TestAccused checks that a node stops signing on proof that its device equivocated, and on nothing
-// less.
-func TestAccused(t *testing.T) {
+// TestOnlyProofOfEquivocationStopsSigning checks that a node stops signing on proof that its device equivocated, and on
+// nothing less.
+func TestOnlyProofOfEquivocationStopsSigning(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo := w.join(ana, "Bo")
@@ -496,9 +497,9 @@ func TestAccused(t *testing.T) {
 	}
 }
 
-// TestPutOutWhilePulling checks that a device removed during a pull still gets the response. So
+// TestDeviceRemovedDuringPullGetsResponse checks that a device removed during a pull still gets the response. So
 // both copies of a data directory get both records and can see who signed what.
-func TestPutOutWhilePulling(t *testing.T) {
+func TestDeviceRemovedDuringPullGetsResponse(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo := w.join(ana, "Bo")
@@ -520,8 +521,8 @@ func TestPutOutWhilePulling(t *testing.T) {
 	}
 }
 
-// TestByeEndsAnswer checks that a peer's bye stops the response to its pull.
-func TestByeEndsAnswer(t *testing.T) {
+// TestByeStopsPullResponse checks that a peer's bye stops the response to its pull.
+func TestByeStopsPullResponse(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo := w.join(ana, "Bo")
@@ -532,8 +533,8 @@ func TestByeEndsAnswer(t *testing.T) {
 	}
 }
 
-// TestAdmitted has a newcomer join at the node of the member who invited it.
-func TestAdmitted(t *testing.T) {
+// TestInvitersNodeAdmitsNewcomer has a newcomer join at the node of the member who invited it.
+func TestInvitersNodeAdmitsNewcomer(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo := w.newcomer("Bo", ana.invite("code", 1, 0))
@@ -556,8 +557,8 @@ func TestAdmitted(t *testing.T) {
 	}
 }
 
-// TestInvites tries invites that are invalid, or that this node may not admit.
-func TestInvites(t *testing.T) {
+// TestUnusableInvitesAdmitNobody tries invites that are invalid, or that this node may not admit.
+func TestUnusableInvitesAdmitNobody(t *testing.T) {
 	for _, c := range []struct {
 		name    string
 		prepare func(w *world, ana *node) member.Invite
@@ -628,9 +629,9 @@ func TestInvites(t *testing.T) {
 	}
 }
 
-// TestNamesakeWaits checks that a newcomer needs approval, and is told so, if its name equals or
+// TestNamesakeWaitsForApproval checks that a newcomer needs approval, and is told so, if its name equals or
 // resembles that of a current or former member, or if it is a former member.
-func TestNamesakeWaits(t *testing.T) {
+func TestNamesakeWaitsForApproval(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo := w.join(ana, "Bo")
@@ -666,8 +667,8 @@ func TestNamesakeWaits(t *testing.T) {
 	}
 }
 
-// TestCardOfAnother presents a card that another device signed.
-func TestCardOfAnother(t *testing.T) {
+// TestAnotherDevicesJoinRequestIsRejected presents a card that another device signed.
+func TestAnotherDevicesJoinRequestIsRejected(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo := w.newcomer("Bo", ana.invite("code", 1, 0))
@@ -679,8 +680,8 @@ func TestCardOfAnother(t *testing.T) {
 	}
 }
 
-// TestInviteAsks checks that an invite that requires approval does so at its issuer's node too.
-func TestInviteAsks(t *testing.T) {
+// TestInviteCanRequireApprovalAtIssuer checks that an invite that requires approval does so at its issuer's node too.
+func TestInviteCanRequireApprovalAtIssuer(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	code := member.Invite{Coop: w.coop, Seed: seedOf("code"), Secret: w.secret}
@@ -699,8 +700,9 @@ func TestInviteAsks(t *testing.T) {
 	}
 }
 
-// TestWaiting has a newcomer wait at a node that did not invite it, until it is admitted elsewhere.
-func TestWaiting(t *testing.T) {
+// TestNewcomerWaitsUntilAdmittedElsewhere has a newcomer wait at a node that did not invite it, until it is admitted
+// elsewhere.
+func TestNewcomerWaitsUntilAdmittedElsewhere(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo := w.join(ana, "Bo")
@@ -735,9 +737,9 @@ func TestWaiting(t *testing.T) {
 	wantSame(t, ana, bo, chi)
 }
 
-// TestNewcomerKeepsApart interrupts a newcomer's first pull. Until it has everything that its
+// TestIncompleteNewcomerServesAndWritesNothing interrupts a newcomer's first pull. Until it has everything that its
 // invite names, it serves, displays and writes nothing.
-func TestNewcomerKeepsApart(t *testing.T) {
+func TestIncompleteNewcomerServesAndWritesNothing(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo := w.join(ana, "Bo")
@@ -811,8 +813,8 @@ func TestNewcomerKeepsApart(t *testing.T) {
 	})
 }
 
-// TestJoinedAfterRestart checks that a node is still joined after a restart without peers.
-func TestJoinedAfterRestart(t *testing.T) {
+// TestNodeStaysJoinedAfterRestart checks that a node is still joined after a restart without peers.
+func TestNodeStaysJoinedAfterRestart(t *testing.T) {
 	w := newWorld(t, "Ana")
 	bo := w.join(w.nodes[0], "Bo")
 	w.links[0].close()
@@ -822,8 +824,8 @@ func TestJoinedAfterRestart(t *testing.T) {
 	bo.write("doc/create", offer())
 }
 
-// TestWrongPast checks that a newcomer never joins through nodes that lack what its invite names.
-func TestWrongPast(t *testing.T) {
+// TestNewcomerNeverJoinsWrongHistory checks that a newcomer never joins through nodes that lack what its invite names.
+func TestNewcomerNeverJoinsWrongHistory(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	i := ana.invite("code", 1, 0)
@@ -839,8 +841,8 @@ func TestWrongPast(t *testing.T) {
 	}
 }
 
-// TestWrongCoop has a node that knows the network secret send a newcomer another co-op.
-func TestWrongCoop(t *testing.T) {
+// TestNewcomerRejectsAnotherCoop has a node that knows the network secret send a newcomer another co-op.
+func TestNewcomerRejectsAnotherCoop(t *testing.T) {
 	w := newWorld(t, "Ana")
 	bo := w.newcomer("Bo", w.nodes[0].invite("code", 1, 0))
 	p := w.call(bo, "Mallory", true).enter(keyOf("device Mallory"))
@@ -853,8 +855,8 @@ func TestWrongCoop(t *testing.T) {
 	}
 }
 
-// TestDeviceRequest connects a member's additional device.
-func TestDeviceRequest(t *testing.T) {
+// TestAdditionalDeviceWaitsUntilAdded connects a member's additional device.
+func TestAdditionalDeviceWaitsUntilAdded(t *testing.T) {
 	setUp := func(t *testing.T) (w *world, ana, phone *node, i member.Invite) {
 		w = newWorld(t, "Ana")
 		ana = w.nodes[0]
@@ -889,8 +891,8 @@ func TestDeviceRequest(t *testing.T) {
 	})
 }
 
-// TestAdmitWhenUnlocked has a newcomer arrive while the issuer's node is locked.
-func TestAdmitWhenUnlocked(t *testing.T) {
+// TestNewcomerIsAdmittedAfterUnlock has a newcomer arrive while the issuer's node is locked.
+func TestNewcomerIsAdmittedAfterUnlock(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	i := ana.invite("code", 1, 0)

@@ -47,9 +47,9 @@ func uncovered(t *testing.T) (w *world, ana, chi, dan *node, last *record.Record
 	return w, ana, chi, dan, last
 }
 
-// TestCover has two nodes hold records that are no longer acceptable by themselves. One of them
-// covers the records, and the other then need not.
-func TestCover(t *testing.T) {
+// TestOneAckOfUnauthorizedRecordsIsEnough has two nodes hold records that are no longer acceptable by themselves. One
+// of them covers the records, and the other then need not.
+func TestOneAckOfUnauthorizedRecordsIsEnough(t *testing.T) {
 	w, ana, chi, dan, last := uncovered(t)
 	w.gossip = true
 	began := w.now
@@ -79,8 +79,8 @@ func TestCover(t *testing.T) {
 	wantSame(t, ana, chi, dan)
 }
 
-// TestCoverAlone checks that a single node covers within the maximum delay.
-func TestCoverAlone(t *testing.T) {
+// TestLoneNodeAcksWithinMaxDelay checks that a single node covers within the maximum delay.
+func TestLoneNodeAcksWithinMaxDelay(t *testing.T) {
 	w, ana, chi, _, last := uncovered(t)
 	l := w.dial(ana, chi)
 	if !l.up {
@@ -96,8 +96,8 @@ func TestCoverAlone(t *testing.T) {
 	}
 }
 
-// TestCoverWhenUnlocked checks that a locked node covers once it is unlocked.
-func TestCoverWhenUnlocked(t *testing.T) {
+// TestLockedNodeAcksAfterUnlock checks that a locked node covers once it is unlocked.
+func TestLockedNodeAcksAfterUnlock(t *testing.T) {
 	w, ana, chi, _, last := uncovered(t)
 	chi.startWith(func(cfg *replica.Config) { cfg.Key = nil })
 	w.dial(ana, chi)
@@ -140,9 +140,9 @@ func TestPingIsAnsweredOnceAMinute(t *testing.T) {
 	}
 }
 
-// TestAckOnlyForActs checks that a teller acknowledges ordered operations, but not document edits
+// TestTellerAcksOnlyOrderedOperations checks that a teller acknowledges ordered operations, but not document edits
 // or acks.
-func TestAckOnlyForActs(t *testing.T) {
+func TestTellerAcksOnlyOrderedOperations(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo := w.join(ana, "Bo")
@@ -181,9 +181,9 @@ func (w *world) mesh(nodes ...*node) {
 	}
 }
 
-// TestPauses has seven tellers, of whom the first are offline. The others wait for each of them in
-// turn, eight times as long in each wave.
-func TestPauses(t *testing.T) {
+// TestTellersWaitForAbsentLeadersInTurn has seven tellers, of whom the first are offline. The others wait for each of
+// them in turn, eight times as long in each wave.
+func TestTellersWaitForAbsentLeadersInTurn(t *testing.T) {
 	const first = 40 * time.Millisecond
 	// With two tellers offline, all others are needed. The author's operation was a block of the
 	// first wave. It can write another, and starts its timeout, once the others have written theirs.
@@ -230,8 +230,8 @@ func TestPauses(t *testing.T) {
 	}
 }
 
-// TestStandstill checks that without a quorum each online teller writes once and then stays silent.
-func TestStandstill(t *testing.T) {
+// TestTellersFallSilentWithoutQuorum checks that without a quorum each online teller writes once and then stays silent.
+func TestTellersFallSilentWithoutQuorum(t *testing.T) {
 	w := newWorld(t, "Ana", "Bo", "Chi")
 	w.gossip = true
 	ana, bo := w.nodes[0], w.nodes[1]
@@ -247,8 +247,9 @@ func TestStandstill(t *testing.T) {
 	}
 }
 
-// TestClosePolls checks that tellers close a proposal when its deadline passes on their own clocks.
-func TestClosePolls(t *testing.T) {
+// TestTellersCloseProposalsAtDeadline checks that tellers close a proposal when its deadline passes on their own
+// clocks.
+func TestTellersCloseProposalsAtDeadline(t *testing.T) {
 	w := newWorld(t, "Ana", "Bo", "Chi")
 	w.gossip = true
 	ana, bo, chi := w.nodes[0], w.nodes[1], w.nodes[2]
@@ -289,9 +290,9 @@ func TestClosePolls(t *testing.T) {
 	wantSame(t, ana, bo, chi, dan)
 }
 
-// TestShortestTime checks that tellers leave a proposal open for a day after they received it,
+// TestProposalStaysOpenAtLeastADay checks that tellers leave a proposal open for a day after they received it,
 // whatever its author says. Each then closes all expired proposals in one record.
-func TestShortestTime(t *testing.T) {
+func TestProposalStaysOpenAtLeastADay(t *testing.T) {
 	w := newWorld(t, "Ana", "Bo", "Chi")
 	w.gossip = true
 	ana, bo, chi := w.nodes[0], w.nodes[1], w.nodes[2]
@@ -329,8 +330,8 @@ func TestShortestTime(t *testing.T) {
 	wantSame(t, ana, bo, chi)
 }
 
-// TestClosePause checks that staggered deadlines cost each teller one record per ten minutes.
-func TestClosePause(t *testing.T) {
+// TestStaggeredClosesAreBatched checks that staggered deadlines cost each teller one record per ten minutes.
+func TestStaggeredClosesAreBatched(t *testing.T) {
 	w := newWorld(t, "Ana", "Bo", "Chi")
 	w.gossip = true
 	ana, bo, chi := w.nodes[0], w.nodes[1], w.nodes[2]
@@ -352,9 +353,9 @@ func TestClosePause(t *testing.T) {
 	wantSame(t, ana, bo, chi)
 }
 
-// TestClosePauseBySetClock checks that correcting a clock that was ahead does not delay the next
+// TestClockCorrectionDoesNotDelayClosing checks that correcting a clock that was ahead does not delay the next
 // closing by the size of the error.
-func TestClosePauseBySetClock(t *testing.T) {
+func TestClockCorrectionDoesNotDelayClosing(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	b := proposal.OpenBody{Version: []record.ID{}, Title: "Let us", Rule: proposal.Ordinary, Effects: []proposal.Effect{}}
@@ -369,9 +370,9 @@ func TestClosePauseBySetClock(t *testing.T) {
 	}
 }
 
-// TestDutyIsNews checks that automatic records are announced to peers even if gossip does not
+// TestAutomaticRecordsAreAnnounced checks that automatic records are announced to peers even if gossip does not
 // deliver them.
-func TestDutyIsNews(t *testing.T) {
+func TestAutomaticRecordsAreAnnounced(t *testing.T) {
 	for seed := range 12 {
 		w, ana, chi, _, last := uncovered(t)
 		chi.startWith(func(cfg *replica.Config) { cfg.Random = rand.New(rand.NewPCG(uint64(seed), 0)) })

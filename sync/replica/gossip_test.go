@@ -21,9 +21,9 @@ func (s *stage) deliverGossip(rs ...*record.Record) (pass bool, err error) {
 	return pass, err
 }
 
-// TestGossipJudged checks which gossip is forwarded, ignored or rejected. A rejection counts
+// TestGossipIsForwardedOnlyIfAccepted checks which gossip is forwarded, ignored or rejected. A rejection counts
 // against the sender in pubsub.
-func TestGossipJudged(t *testing.T) {
+func TestGossipIsForwardedOnlyIfAccepted(t *testing.T) {
 	for _, c := range []struct {
 		name    string
 		gossip  func(s *stage) *record.Record
@@ -81,9 +81,9 @@ func TestGossipJudged(t *testing.T) {
 	}
 }
 
-// TestGossipBadSignature checks that one bad signature rejects the whole message, and that the
+// TestBadSignatureRejectsWholeGossip checks that one bad signature rejects the whole message, and that the
 // record's id is not remembered as bad.
-func TestGossipBadSignature(t *testing.T) {
+func TestBadSignatureRejectsWholeGossip(t *testing.T) {
 	s := newStage(t)
 	good := s.chi.chain().next("note", nil, s.head())
 	bad := *good
@@ -100,9 +100,9 @@ func TestGossipBadSignature(t *testing.T) {
 	}
 }
 
-// TestGossipTooEarly delivers a chain of records in every order. A record waits for its ancestors
+// TestGossipWaitsForAncestors delivers a chain of records in every order. A record waits for its ancestors
 // and is accepted with them.
-func TestGossipTooEarly(t *testing.T) {
+func TestGossipWaitsForAncestors(t *testing.T) {
 	for seed := range uint64(20) {
 		s := newStage(t)
 		chi := s.chi.chain()
@@ -128,9 +128,9 @@ func TestGossipTooEarly(t *testing.T) {
 	}
 }
 
-// TestGossipAsksForPast checks that a gossiped record with missing ancestors causes a pull from the
+// TestGossipPullsMissingAncestors checks that a gossiped record with missing ancestors causes a pull from the
 // sender, unless they arrive by gossip within a moment.
-func TestGossipAsksForPast(t *testing.T) {
+func TestGossipPullsMissingAncestors(t *testing.T) {
 	s := newStage(t)
 	s.p.say(wire.End{Digest: s.ana.coop.History().Digest()}) // no pull is in progress
 	chi := s.chi.chain()
@@ -173,8 +173,8 @@ func TestGossipWaitsAndIsJudgedAgain(t *testing.T) {
 	}
 }
 
-// TestGossipOfStrangers checks from which peers the driver may accept gossip.
-func TestGossipOfStrangers(t *testing.T) {
+// TestGossipIsAcceptedOnlyAfterWelcome checks from which peers the driver may accept gossip.
+func TestGossipIsAcceptedOnlyAfterWelcome(t *testing.T) {
 	w := newWorld(t, "Bo", "Ana")
 	bo := w.nodes[0]
 	welcome := func(p *peer, want bool, when string) {
@@ -205,8 +205,8 @@ func TestGossipOfStrangers(t *testing.T) {
 	welcome(&peer{id: 999}, false, "nobody")
 }
 
-// TestGossipSpreads checks that a record reaches three nodes in a line without a pull.
-func TestGossipSpreads(t *testing.T) {
+// TestGossipSpreadsWithoutPull checks that a record reaches three nodes in a line without a pull.
+func TestGossipSpreadsWithoutPull(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo := w.join(ana, "Bo")
@@ -227,8 +227,8 @@ func TestGossipSpreads(t *testing.T) {
 	}
 }
 
-// TestOwnRecordsPublished checks that a node's own record is stored first and then published once.
-func TestOwnRecordsPublished(t *testing.T) {
+// TestOwnRecordIsStoredThenPublishedOnce checks that a node's own record is stored first and then published once.
+func TestOwnRecordIsStoredThenPublishedOnce(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	if _, err := ana.r.Write(ana.now(), member.KindInvite, member.NewInvite(keyOf("code").Public(), 1, 0, false)); err != nil {

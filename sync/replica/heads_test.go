@@ -65,10 +65,10 @@ func (n *node) receiveRecords(rs ...*record.Record) {
 	n.commit()
 }
 
-// TestAnswersInPast votes on a node with more heads than a record can name, all deeper than the
+// TestVoteFollowsProposalDespiteManyHeads votes on a node with more heads than a record can name, all deeper than the
 // proposal. Every held record becomes an ancestor of the vote, so the proposal precedes it on all
 // nodes.
-func TestAnswersInPast(t *testing.T) {
+func TestVoteFollowsProposalDespiteManyHeads(t *testing.T) {
 	v := newVillage(t, 3*record.MaxParents)
 	b := proposal.OpenBody{Version: []record.ID{}, Title: "Let us", Effects: []proposal.Effect{}, ClosesAt: v.now.UnixMilli()}
 	b.Rule = proposal.RuleFor(b.Effects)
@@ -99,8 +99,8 @@ func TestAnswersInPast(t *testing.T) {
 	}
 }
 
-// TestDeepestHeads checks that with too many heads, the first record names the deepest.
-func TestDeepestHeads(t *testing.T) {
+// TestFirstRecordNamesDeepestHeads checks that with too many heads, the first record names the deepest.
+func TestFirstRecordNamesDeepestHeads(t *testing.T) {
 	v := newVillage(t, record.MaxParents+3)
 	rs := v.speak(2)
 	v.bo.receiveRecords(rs...)
@@ -125,9 +125,9 @@ func TestDeepestHeads(t *testing.T) {
 	}
 }
 
-// TestDeepestTips checks that a pull lists the deepest tips first. For a person with thousands of
+// TestPullListsDeepestTipsFirst checks that a pull lists the deepest tips first. For a person with thousands of
 // devices, the latest record that others wrote on top is enough.
-func TestDeepestTips(t *testing.T) {
+func TestPullListsDeepestTipsFirst(t *testing.T) {
 	v := newVillage(t, 20)
 	v.bo.receiveRecords(v.speak(1)...)
 	v.bo.writeAny("note", nil)
@@ -151,9 +151,9 @@ func TestDeepestTips(t *testing.T) {
 	t.Fatal("Bo did not pull")
 }
 
-// TestFirstRecordAmongHeads checks that a newly admitted device can write despite many deeper
+// TestNewDeviceWritesDespiteManyHeads checks that a newly admitted device can write despite many deeper
 // concurrent heads.
-func TestFirstRecordAmongHeads(t *testing.T) {
+func TestNewDeviceWritesDespiteManyHeads(t *testing.T) {
 	v := newVillage(t, record.MaxParents+3)
 	dan := v.join(v.ana, "Dan")
 	dan.receiveRecords(v.speak(9)...)
@@ -163,9 +163,9 @@ func TestFirstRecordAmongHeads(t *testing.T) {
 	}
 }
 
-// TestAddsItselfAmongHeads checks that a device with its own card adds itself in its first record,
+// TestDeviceAddsItselfDespiteManyHeads checks that a device with its own card adds itself in its first record,
 // however many heads there are. It cannot write an ack before that.
-func TestAddsItselfAmongHeads(t *testing.T) {
+func TestDeviceAddsItselfDespiteManyHeads(t *testing.T) {
 	v := newVillage(t, record.MaxParents+3)
 	v.bo.receiveRecords(v.speak(2)...)
 	phone := v.returning(v.cy, "phone")
@@ -179,9 +179,9 @@ func TestAddsItselfAmongHeads(t *testing.T) {
 	}
 }
 
-// TestAddsItselfAmongStrangers checks the same when none of the deepest heads descends from the
+// TestDeviceAddsItselfDespiteUnrelatedHeads checks the same when none of the deepest heads descends from the
 // person's admission. Many concurrent devices must not lock anyone out.
-func TestAddsItselfAmongStrangers(t *testing.T) {
+func TestDeviceAddsItselfDespiteUnrelatedHeads(t *testing.T) {
 	v := newVillage(t, record.MaxParents+3)
 	dan := v.join(v.ana, "Dan")
 	v.dial(v.ana, v.bo)
@@ -198,9 +198,9 @@ func TestAddsItselfAmongStrangers(t *testing.T) {
 	}
 }
 
-// TestHeldSince checks that a record's holding time comes from the node's own chain and not from
+// TestHoldingTimeComesFromOwnChain checks that a record's holding time comes from the node's own chain and not from
 // its author.
-func TestHeldSince(t *testing.T) {
+func TestHoldingTimeComesFromOwnChain(t *testing.T) {
 	v := newVillage(t, 1)
 	said := v.bo.writeAny("note", nil)
 	v.now = v.now.Add(time.Hour)

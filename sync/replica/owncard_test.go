@@ -21,9 +21,9 @@ func (w *world) returning(who *node, name string) *node {
 	return n
 }
 
-// TestOwnCard checks that a device with its own card is welcomed, adds itself once, and is welcomed
-// by nodes that have not heard of it.
-func TestOwnCard(t *testing.T) {
+// TestSelfCertifiedDeviceAddsItselfOnce checks that a device with its own card is welcomed, adds itself once, and is
+// welcomed by nodes that have not heard of it.
+func TestSelfCertifiedDeviceAddsItselfOnce(t *testing.T) {
 	w := newWorld(t, "Ana", "Bo", "Chi")
 	ana, bo, chi := w.nodes[0], w.nodes[1], w.nodes[2]
 	ana.invite("code", 1, 0)
@@ -50,9 +50,9 @@ func TestOwnCard(t *testing.T) {
 	}
 }
 
-// TestOwnCardRefused checks that the handshake fails whenever the card's record would not be
+// TestInvalidSelfCertifiedDeviceIsRejected checks that the handshake fails whenever the card's record would not be
 // accepted.
-func TestOwnCardRefused(t *testing.T) {
+func TestInvalidSelfCertifiedDeviceIsRejected(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo := w.join(ana, "Bo")
@@ -103,9 +103,9 @@ func (w *world) recovery(of *node, device string) member.Card {
 	return must(member.NewRecoveryCard(terms, keyOf(device+" root of "+of.name), keyOf(device+" device of "+of.name)))
 }
 
-// TestRecoveryCard checks that a recovery request waits and is told why, and that one for a
+// TestRecoveryRequestWaitsUnlessMemberLeft checks that a recovery request waits and is told why, and that one for a
 // departed member is rejected.
-func TestRecoveryCard(t *testing.T) {
+func TestRecoveryRequestWaitsUnlessMemberLeft(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo, chi := w.join(ana, "Bo"), w.join(ana, "Chi")

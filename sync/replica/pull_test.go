@@ -31,7 +31,7 @@ func (l *link) sent(side int) (count int) {
 	return count
 }
 
-func TestPullOfNothing(t *testing.T) {
+func TestEmptyPullTakesOneRoundTrip(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo := w.join(ana, "Bo")
@@ -48,8 +48,8 @@ func TestPullOfNothing(t *testing.T) {
 	}
 }
 
-// TestQuietPulls checks that two nodes with equal records pull only every ten minutes.
-func TestQuietPulls(t *testing.T) {
+// TestIdleNodesPullEveryTenMinutes checks that two nodes with equal records pull only every ten minutes.
+func TestIdleNodesPullEveryTenMinutes(t *testing.T) {
 	w := newWorld(t, "Ana")
 	w.join(w.nodes[0], "Bo")
 	w.pass(3 * time.Second)
@@ -65,8 +65,8 @@ func TestQuietPulls(t *testing.T) {
 	}
 }
 
-// TestPull connects two nodes that share a history and each have more.
-func TestPull(t *testing.T) {
+// TestPullSendsLittleMoreThanIsMissing connects two nodes that share a history and each have more.
+func TestPullSendsLittleMoreThanIsMissing(t *testing.T) {
 	// After a probe a sender may send twice what is missing, and a few more.
 	most := func(missing int) int { return min(2*missing, missing+700) + min(missing, 2) }
 	for _, c := range []struct {
@@ -119,8 +119,8 @@ func TestPull(t *testing.T) {
 	}
 }
 
-// TestFirstPull checks that the round trips of an initial sync do not grow with the history.
-func TestFirstPull(t *testing.T) {
+// TestFirstPullHasBoundedRoundTrips checks that the round trips of an initial sync do not grow with the history.
+func TestFirstPullHasBoundedRoundTrips(t *testing.T) {
 	for _, n := range []int{10, 1000} {
 		t.Run(fmt.Sprint(n), func(t *testing.T) {
 			w := newWorld(t, "Ana")
@@ -181,7 +181,7 @@ func (s *stage) count(kind replica.EventKind) (count int) {
 	return count
 }
 
-func TestDuplicates(t *testing.T) {
+func TestDuplicatesAreAcceptedOnce(t *testing.T) {
 	s := newStage(t)
 	chi := s.chi.chain()
 	a := chi.next("note", nil, s.head())
@@ -197,8 +197,8 @@ func TestDuplicates(t *testing.T) {
 	}
 }
 
-// TestBrokenStreams answers a pull in ways that no honest peer does.
-func TestBrokenStreams(t *testing.T) {
+// TestInvalidPullResponsesAddNoRecords answers a pull in ways that no honest peer does.
+func TestInvalidPullResponsesAddNoRecords(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		stream func(s *stage) []*record.Record
@@ -256,8 +256,8 @@ func TestBrokenStreams(t *testing.T) {
 	}
 }
 
-// TestHollow checks that an ordered operation without its body ends the session.
-func TestHollow(t *testing.T) {
+// TestOperationWithoutBodyEndsSession checks that an ordered operation without its body ends the session.
+func TestOperationWithoutBodyEndsSession(t *testing.T) {
 	s := newStage(t)
 	a := s.chi.chain().next("note", []byte("body"), s.head())
 	s.p.say(records(a.Erase()))
@@ -266,8 +266,8 @@ func TestHollow(t *testing.T) {
 	}
 }
 
-// TestLongReason checks that a reason too long for a bye is truncated.
-func TestLongReason(t *testing.T) {
+// TestLongReasonIsTruncated checks that a reason too long for a bye is truncated.
+func TestLongReasonIsTruncated(t *testing.T) {
 	s := newStage(t)
 	s.ana.r.Garbage(s.p.id, errors.New(strings.Repeat("é", wire.MaxReasonLen)))
 	heard := s.p.listen()
@@ -277,7 +277,7 @@ func TestLongReason(t *testing.T) {
 	}
 }
 
-func TestTooNew(t *testing.T) {
+func TestTooNewRecordEndsSessionWithCode(t *testing.T) {
 	s := newStage(t)
 	s.ana.r.Garbage(s.p.id, fmt.Errorf("record: %w", record.ErrTooNew))
 	s.p.listen()
@@ -294,8 +294,8 @@ func TestTooNew(t *testing.T) {
 	}
 }
 
-// TestStaged has a member's node forward records that someone wrote after leaving.
-func TestStaged(t *testing.T) {
+// TestStagedRecordsNeedMembersAck has a member's node forward records that someone wrote after leaving.
+func TestStagedRecordsNeedMembersAck(t *testing.T) {
 	t.Run("nobody answers for it", func(t *testing.T) {
 		s := newStage(t)
 		held := len(s.ana.disk)
@@ -361,9 +361,9 @@ func TestStaged(t *testing.T) {
 	})
 }
 
-// TestJudgedAgain checks that a newcomer's records stay staged while the admission has no effect,
-// and are accepted in the same pull once the invite arrives.
-func TestJudgedAgain(t *testing.T) {
+// TestStagedRecordsAreAcceptedOnceInviteArrives checks that a newcomer's records stay staged while the admission has no
+// effect, and are accepted in the same pull once the invite arrives.
+func TestStagedRecordsAreAcceptedOnceInviteArrives(t *testing.T) {
 	w := newWorld(t, "Ana", "Bo", "Cleo")
 	ana, bo, cleo := w.nodes[0], &chain{w: w, key: keyOf("device Bo")}, &chain{w: w, key: keyOf("device Cleo")}
 	dan := w.newNode("Dan")
@@ -385,9 +385,9 @@ func TestJudgedAgain(t *testing.T) {
 	}
 }
 
-// TestStagedUntilAdmitted sends a newcomer's records before they are acceptable. The sponsor who
+// TestNewcomersRecordsAreStagedUntilAdmission sends a newcomer's records before they are acceptable. The sponsor who
 // admitted the newcomer becomes known in the same pull.
-func TestStagedUntilAdmitted(t *testing.T) {
+func TestNewcomersRecordsAreStagedUntilAdmission(t *testing.T) {
 	s := newStage(t)
 	dan := s.newNode("Dan")
 	dan.card = cardOf(dan, member.Invite{Coop: s.coop, Seed: seedOf("made up")}).Encode()
@@ -405,8 +405,8 @@ func TestStagedUntilAdmitted(t *testing.T) {
 	}
 }
 
-// TestUnexpected sends every message at every stage of a session. An invalid one ends the session.
-func TestUnexpected(t *testing.T) {
+// TestUnexpectedMessageEndsSession sends every message at every stage of a session. An invalid one ends the session.
+func TestUnexpectedMessageEndsSession(t *testing.T) {
 	messages := map[string]func(p *peer) wire.Message{
 		"hello":   func(p *peer) wire.Message { return wire.Hello{Version: wire.Version, Nonce: p.nonce} },
 		"proof":   func(p *peer) wire.Message { return wire.Proof{MAC: p.mac()} },
@@ -478,8 +478,8 @@ func TestUnexpected(t *testing.T) {
 	}
 }
 
-// TestHaveMore has a peer claim records that were not probed.
-func TestHaveMore(t *testing.T) {
+// TestClaimOfUnprobedRecordsEndsSession has a peer claim records that were not probed.
+func TestClaimOfUnprobedRecordsEndsSession(t *testing.T) {
 	w := newWorld(t, "Bo", "Ana")
 	p := w.call(w.nodes[0], "x", true).enter(keyOf("device Ana"))
 	p.say(wire.Pull{Digest: [32]byte{1}, Tips: []record.ID{{1}}})
@@ -489,8 +489,8 @@ func TestHaveMore(t *testing.T) {
 	}
 }
 
-// TestLateHello has a peer stall during the handshake.
-func TestLateHello(t *testing.T) {
+// TestStalledHandshakeTimesOut has a peer stall during the handshake.
+func TestStalledHandshakeTimesOut(t *testing.T) {
 	const helloMax = 10 * time.Second
 	for _, c := range []struct {
 		name string
@@ -528,8 +528,8 @@ func TestLateHello(t *testing.T) {
 	}
 }
 
-// TestLateAnswer has a peer stall before or during a pull response.
-func TestLateAnswer(t *testing.T) {
+// TestStalledPullResponseTimesOut has a peer stall before or during a pull response.
+func TestStalledPullResponseTimesOut(t *testing.T) {
 	const answerMax = time.Minute
 	for _, c := range []struct {
 		name string
@@ -572,9 +572,9 @@ func TestLateAnswer(t *testing.T) {
 	})
 }
 
-// TestNewsWhileAnswering checks that records that arrive during a pull response are not part of it,
+// TestRecordsArrivingDuringPullAreAnnounced checks that records that arrive during a pull response are not part of it,
 // and that the peer hears of them before its next periodic pull.
-func TestNewsWhileAnswering(t *testing.T) {
+func TestRecordsArrivingDuringPullAreAnnounced(t *testing.T) {
 	w := newWorld(t, "Ana", "Bo")
 	ana, bo := w.nodes[0], w.nodes[1]
 	l := w.dial(ana, bo)
@@ -591,9 +591,9 @@ func TestNewsWhileAnswering(t *testing.T) {
 	}
 }
 
-// TestPullsEnd gives two locked nodes records that the other may not accept. Each pull shows a
-// difference, but they must not pull forever. Once unlocked, they cover the records.
-func TestPullsEnd(t *testing.T) {
+// TestPullsEndDespiteUnacceptableRecords gives two locked nodes records that the other may not accept. Each pull shows
+// a difference, but they must not pull forever. Once unlocked, they cover the records.
+func TestPullsEndDespiteUnacceptableRecords(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo, chi := w.join(ana, "Bo"), w.join(ana, "Chi")
@@ -630,10 +630,10 @@ func TestPullsEnd(t *testing.T) {
 	wantSame(t, ana, bo)
 }
 
-// TestNewcomerHearsPull delivers the records that an invite names to the newcomer's peer during the
+// TestNewcomerReactsToPeersPull delivers the records that an invite names to the newcomer's peer during the
 // first pull. The peer's own pull reveals them, and the newcomer reacts even though it may not
 // serve that pull.
-func TestNewcomerHearsPull(t *testing.T) {
+func TestNewcomerReactsToPeersPull(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo, chi := w.join(ana, "Bo"), w.join(ana, "Chi")
@@ -666,8 +666,8 @@ func TestNewcomerHearsPull(t *testing.T) {
 	wantSame(t, ana, bo, phone)
 }
 
-// TestNewcomersPullInVain checks that two waiting newcomers do not pull from each other forever.
-func TestNewcomersPullInVain(t *testing.T) {
+// TestWaitingNewcomersStopPulling checks that two waiting newcomers do not pull from each other forever.
+func TestWaitingNewcomersStopPulling(t *testing.T) {
 	w := newWorld(t, "Ana", "Chi")
 	ana, chi := w.nodes[0], w.nodes[1]
 	w.mesh(ana, chi)
@@ -684,9 +684,9 @@ func TestNewcomersPullInVain(t *testing.T) {
 	}
 }
 
-// TestJoinsWithoutEnd checks that a newcomer joins once it has what its invite names, even without
+// TestNewcomerJoinsWithoutEndMessage checks that a newcomer joins once it has what its invite names, even without
 // an end message.
-func TestJoinsWithoutEnd(t *testing.T) {
+func TestNewcomerJoinsWithoutEndMessage(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo := w.newcomer("Bo", ana.invite("code", 1, 0))

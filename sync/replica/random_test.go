@@ -18,8 +18,8 @@ import (
 )
 
 var (
-	randomSeeds = flag.Int("seeds", 30, "how many random worlds TestRandomWorlds makes")
-	randomFirst = flag.Uint64("first", 1, "the first seed of TestRandomWorlds")
+	randomSeeds = flag.Int("seeds", 30, "how many random worlds TestRandomWorldsConverge makes")
+	randomFirst = flag.Uint64("first", 1, "the first seed of TestRandomWorldsConverge")
 )
 
 // random is a co-op in which people randomly connect, disconnect, write, leave, expel each other,
@@ -33,9 +33,9 @@ type random struct {
 	counts map[string]int
 }
 
-// TestRandomWorlds checks the purpose of the rules for accepting and covering: connected nodes
+// TestRandomWorldsConverge checks the purpose of the rules for accepting and covering: connected nodes
 // always converge, and nothing more is accepted from removed people.
-func TestRandomWorlds(t *testing.T) {
+func TestRandomWorldsConverge(t *testing.T) {
 	did := map[string]int{}
 	for seed := *randomFirst; seed < *randomFirst+uint64(*randomSeeds); seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

@@ -8,9 +8,9 @@ import (
 	"coop/sync/wire"
 )
 
-// TestRefuse checks that a refused caller is told so, and that its request
+// TestRefusedRequestDoesNotReturn checks that a refused caller is told so, and that its request
 // comes back neither over the network nor in a sync file.
-func TestRefuse(t *testing.T) {
+func TestRefusedRequestDoesNotReturn(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	refused := false

@@ -100,9 +100,9 @@ func (s *stage) asked(after time.Duration) bool {
 	return strings.Contains(kinds(s.p.received[before:]), "pull")
 }
 
-// TestFlood has a member's node exceed the staging limit repeatedly. Each time it is disconnected,
-// the pause grows, and its limit doubles up to the configured maximum.
-func TestFlood(t *testing.T) {
+// TestFloodingPeerIsPausedLongerEachTime has a member's node exceed the staging limit repeatedly. Each time it is
+// disconnected, the pause grows, and its limit doubles up to the configured maximum.
+func TestFloodingPeerIsPausedLongerEachTime(t *testing.T) {
 	const most = 80 << 20
 	s, a := newAreaStage(t, most)
 	held := len(s.ana.disk)
@@ -141,10 +141,10 @@ func TestFlood(t *testing.T) {
 	}
 }
 
-// TestSmallFlood checks that records within the limit are dropped without telling the peer. A few
+// TestSmallFloodIsDroppedSilently checks that records within the limit are dropped without telling the peer. A few
 // cause no pause and many do, even if the response breaks off. Pauses are bounded, and reset after
 // a day without a flood.
-func TestSmallFlood(t *testing.T) {
+func TestSmallFloodIsDroppedSilently(t *testing.T) {
 	s, a := newAreaStage(t, 0)
 	s.floods(floodMin - 200_000)
 	if s.ana.r.Pull(s.p.id); s.p.closed || s.count(replica.EventDropped) == 0 || !s.asked(0) {
@@ -179,10 +179,10 @@ func TestSmallFlood(t *testing.T) {
 	}
 }
 
-// TestHonestFlood has an honest node hold many records that it accepted before it learned of their
+// TestHonestFloodArrivesInTheEnd has an honest node hold many records that it accepted before it learned of their
 // author's removal. Ana's node, which made the removal, gets them all in the end because Chi's node
 // covers them.
-func TestHonestFlood(t *testing.T) {
+func TestHonestFloodArrivesInTheEnd(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo, chi := w.join(ana, "Bo"), w.join(ana, "Chi")
@@ -206,8 +206,8 @@ func TestHonestFlood(t *testing.T) {
 	wantSame(t, ana, chi)
 }
 
-// TestStagedAfterTaken checks that accepted records no longer count against the staging limit.
-func TestStagedAfterTaken(t *testing.T) {
+// TestAcceptedRecordsFreeStaging checks that accepted records no longer count against the staging limit.
+func TestAcceptedRecordsFreeStaging(t *testing.T) {
 	s, a := newAreaStage(t, 1<<20)
 	chi := s.chi.chain()
 	chi.next(coop.KindAck, nil, s.head())
@@ -228,9 +228,9 @@ func TestStagedAfterTaken(t *testing.T) {
 	}
 }
 
-// TestStagingWithoutRoom checks that on a full disk, records that must wait are dropped with their
+// TestFullDiskDropsOnlyStagedRecords checks that on a full disk, records that must wait are dropped with their
 // descendants, and the rest is accepted.
-func TestStagingWithoutRoom(t *testing.T) {
+func TestFullDiskDropsOnlyStagedRecords(t *testing.T) {
 	s, a := newAreaStage(t, 0)
 	a.full = errors.New("disk is full")
 	chi := s.chi.chain()
@@ -256,9 +256,9 @@ func TestStagingWithoutRoom(t *testing.T) {
 	}
 }
 
-// TestStagedCardThenPerson sends a device's card and records before its owner is known. Both are
+// TestStagedDeviceIsAcceptedWithItsOwner sends a device's card and records before its owner is known. Both are
 // accepted once the owner is.
-func TestStagedCardThenPerson(t *testing.T) {
+func TestStagedDeviceIsAcceptedWithItsOwner(t *testing.T) {
 	s, _ := newAreaStage(t, 0)
 	dan := s.newNode("Dan")
 	invite := s.ana.invite("code for Dan", 1, 0)
@@ -280,9 +280,9 @@ func TestStagedCardThenPerson(t *testing.T) {
 	}
 }
 
-// TestWorkOfFlood mixes many unacceptable device cards with a few good records. Re-evaluating the
-// cards must take bounded work and must not reread them.
-func TestWorkOfFlood(t *testing.T) {
+// TestDeviceRequestFloodTakesBoundedWork mixes many unacceptable device cards with a few good records. Re-evaluating
+// the cards must take bounded work and must not reread them.
+func TestDeviceRequestFloodTakesBoundedWork(t *testing.T) {
 	s, a := newAreaStage(t, 0)
 	const messages, each = 40, 50
 	root, chi := keyOf("root of nobody"), s.chi.chain()

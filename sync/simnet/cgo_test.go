@@ -11,11 +11,11 @@ import (
 	"coop/sync/simnet"
 )
 
-var digest = flag.String("digest", "", "digest that TestWithoutC must reach (default: from a run without cgo)")
+var digest = flag.String("digest", "", "digest that TestStateIsTheSameWithoutCgo must reach (default: from a run without cgo)")
 
-// TestWithoutC checks that without cgo the document tests pass and a simulated co-op reaches the same state.
-// TestOtherSystems checks that the rest of the program builds without cgo.
-func TestWithoutC(t *testing.T) {
+// TestStateIsTheSameWithoutCgo checks that without cgo the document tests pass and a simulated co-op reaches the same
+// state. TestOtherSystems checks that the rest of the program builds without cgo.
+func TestStateIsTheSameWithoutCgo(t *testing.T) {
 	tier.Long(t)
 	if testing.Short() {
 		t.Skip("it builds packages anew")
@@ -33,7 +33,7 @@ func TestWithoutC(t *testing.T) {
 	}
 	for _, args := range [][]string{
 		{"test", "-vet=off", "-short", "coop/crdt/document"},
-		{"test", "-vet=off", "coop/sync/simnet", "-run", "TestWithoutC$", "-count", "1", "-digest", got},
+		{"test", "-vet=off", "coop/sync/simnet", "-run", "TestStateIsTheSameWithoutCgo$", "-count", "1", "-digest", got},
 	} {
 		cmd := exec.Command("go", args...)
 		cmd.Env = append(os.Environ(), "CGO_ENABLED=0")

@@ -16,8 +16,8 @@ import (
 	"coop/sync/simnet"
 )
 
-var seeds = flag.Int("seeds", 75, "how many simulated co-ops TestSeeds runs")
-var first = flag.Uint64("first", 1, "the first seed of TestSeeds")
+var seeds = flag.Int("seeds", 75, "how many simulated co-ops TestSeedsKeepInvariants runs")
+var first = flag.Uint64("first", 1, "the first seed of TestSeedsKeepInvariants")
 var days = flag.Int("days", 5, "how long people meet now and then")
 var fault = flag.String("fault", "", "a bug to plant, see fault.go")
 var minimise = flag.Int("minimise", 0, "shrink seed -first in this many runs and save it in testdata/regress")
@@ -50,11 +50,11 @@ func config(seed uint64) simnet.Config {
 	return c
 }
 
-var traders = flag.Int("traders", 10, "how many simulated co-ops TestSweepTrading runs")
+var traders = flag.Int("traders", 10, "how many simulated co-ops TestTradingKeepsInvariants runs")
 
-// TestSweepTrading runs co-ops that adopt rules version 2, with partitions. One in three has a dishonest teller, and
-// one in three has dishonest members.
-func TestSweepTrading(t *testing.T) {
+// TestTradingKeepsInvariants runs co-ops that adopt rules version 2, with partitions. One in three has a dishonest
+// teller, and one in three has dishonest members.
+func TestTradingKeepsInvariants(t *testing.T) {
 	tier.Repetition(t)
 	total := make(chan simnet.Stats, *traders)
 	t.Run("seed", func(t *testing.T) {
@@ -92,8 +92,8 @@ func TestSweepTrading(t *testing.T) {
 	}
 }
 
-// TestSeeds runs co-ops of 5 to 8 nodes. With a single seed and -v, it prints a trace.
-func TestSeeds(t *testing.T) {
+// TestSeedsKeepInvariants runs co-ops of 5 to 8 nodes. With a single seed and -v, it prints a trace.
+func TestSeedsKeepInvariants(t *testing.T) {
 	tier.Long(t)
 	total := make(chan simnet.Stats, *seeds)
 	t.Run("seed", func(t *testing.T) {
@@ -135,9 +135,9 @@ func TestSeeds(t *testing.T) {
 	}
 }
 
-// TestPlantedBug checks that the simulator detects each injected fault by a fitting rule. To save time, it starts
-// with a seed that is known to detect it.
-func TestPlantedBug(t *testing.T) {
+// TestPlantedBugIsDetected checks that the simulator detects each injected fault by a fitting rule. To save time, it
+// starts with a seed that is known to detect it.
+func TestPlantedBugIsDetected(t *testing.T) {
 	tier.Long(t)
 	for fault, found := range map[simnet.Fault]struct {
 		seed uint64
@@ -177,8 +177,8 @@ func TestPlantedBug(t *testing.T) {
 	}
 }
 
-// TestRepeats checks that a seed always gives the same run, so that failures can be reproduced.
-func TestRepeats(t *testing.T) {
+// TestSameSeedGivesSameRun checks that a seed always gives the same run, so that failures can be reproduced.
+func TestSameSeedGivesSameRun(t *testing.T) {
 	tier.Long(t)
 	for seed := uint64(1); seed <= 3; seed++ {
 		runs := [2]simnet.Stats{}
@@ -203,8 +203,8 @@ type kept struct {
 
 const regress = "testdata/regress"
 
-// TestMinimise shrinks a failing run.
-func TestMinimise(t *testing.T) {
+// TestMinimiseShrinksFailingRun shrinks a failing run.
+func TestMinimiseShrinksFailingRun(t *testing.T) {
 	cfg, runs := config(*first), *minimise
 	if runs == 0 { // by default, demonstrate it on an injected fault
 		cfg, runs = simnet.Config{Seed: 1, Nodes: 5, Active: time.Minute, Days: 1, Fault: simnet.SkipSync}, 30
@@ -233,8 +233,8 @@ func TestMinimise(t *testing.T) {
 	t.Logf("kept as %s", name)
 }
 
-// TestRegress replays the saved runs.
-func TestRegress(t *testing.T) {
+// TestSavedRunsKeepTheirOutcome replays the saved runs.
+func TestSavedRunsKeepTheirOutcome(t *testing.T) {
 	names, err := filepath.Glob(regress + "/*.json")
 	if err != nil || len(names) == 0 {
 		t.Fatalf("nothing is kept: %v", err)
