@@ -21,8 +21,8 @@ var tooNew = map[string]*regexp.Regexp{
 	".html": regexp.MustCompile(`<search\b|\s(popover|popovertarget|commandfor)[\s=>]`),
 }
 
-// TestOldestBrowsers reads the sources, because the browsers that run in tests are recent ones.
-func TestOldestBrowsers(t *testing.T) {
+// TestSourcesSuitOldestBrowsers reads the sources, because the browsers that run in tests are recent ones.
+func TestSourcesSuitOldestBrowsers(t *testing.T) {
 	for _, dir := range []string{"ui/web/pages", "ui/web/static", "ui/web/styles", "cmd/phone/site", "sync/pipe"} {
 		err := filepath.WalkDir(dir, func(path string, _ fs.DirEntry, err error) error {
 			pattern := tooNew[filepath.Ext(path)]

@@ -24,8 +24,8 @@ func TestIndexListsEveryPage(t *testing.T) {
 	}
 }
 
-// TestDocsWording checks the rules of CONTRIBUTING.md for docs that a pattern can find.
-func TestDocsWording(t *testing.T) {
+// TestDocsFollowWordingRules checks the rules of CONTRIBUTING.md for docs that a pattern can find.
+func TestDocsFollowWordingRules(t *testing.T) {
 	for _, rule := range []struct{ folder, pattern, advice string }{
 		{"docs/members/", "`|(?m)^ {4,}coop ", "pages for members have no commands"},
 		{"docs/", `\$ .*bin/coop`, "write coop"},

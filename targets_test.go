@@ -29,9 +29,9 @@ func makefile(t *testing.T) (needs, runs map[string][]string) {
 	return needs, runs
 }
 
-// TestTargetsRun checks that "make check" runs every target, at least on a small
+// TestCheckRunsEveryTarget checks that "make check" runs every target, at least on a small
 // workload, and that every target that the docs name exists.
-func TestTargetsRun(t *testing.T) {
+func TestCheckRunsEveryTarget(t *testing.T) {
 	needs, runs := makefile(t)
 	ran := []string{"clean", "check"} // clean would delete the build
 	for todo := []string{"check"}; len(todo) > 0; todo = todo[1:] {

@@ -265,7 +265,7 @@ func names(patterns []string, path string) bool {
 	})
 }
 
-func TestArrows(t *testing.T) {
+func TestImportsFollowLayers(t *testing.T) {
 	for _, f := range parseAll(t) {
 		allowed, known := layers[f.dir]
 		if !known && f.dir != "." {
@@ -280,7 +280,7 @@ func TestArrows(t *testing.T) {
 	}
 }
 
-func TestOwners(t *testing.T) {
+func TestLargeLibrariesHaveOneImporter(t *testing.T) {
 	for _, f := range parseAll(t) {
 		for _, path := range imports(f) {
 			for library, owner := range owners {
@@ -295,7 +295,7 @@ func TestOwners(t *testing.T) {
 	}
 }
 
-func TestPurity(t *testing.T) {
+func TestDeterministicPackagesDoNoIO(t *testing.T) {
 	for _, f := range parseAll(t) {
 		pure := strings.HasPrefix(f.dir, "crdt/")
 		if f.test || !pure && f.dir != "sync/replica" && f.dir != "sync/wire" {
@@ -355,7 +355,7 @@ func TestLazyPatternsCompile(t *testing.T) {
 	}
 }
 
-func TestNoPackageState(t *testing.T) {
+func TestNoPackageHasInitFunction(t *testing.T) {
 	for _, f := range parseAll(t) {
 		for _, decl := range f.ast.Decls {
 			if fn, ok := decl.(*ast.FuncDecl); ok && !f.test && fn.Recv == nil && fn.Name.Name == "init" {
@@ -365,7 +365,7 @@ func TestNoPackageState(t *testing.T) {
 	}
 }
 
-func TestPackageComments(t *testing.T) {
+func TestEveryPackageHasComment(t *testing.T) {
 	commented := map[string]bool{}
 	for _, f := range parseAll(t) {
 		if !f.test {
@@ -386,9 +386,9 @@ func TestPackageComments(t *testing.T) {
 	}
 }
 
-// TestWordsStandAbove checks that no package below the CLI names a command or a flag, because it
+// TestLowerLayersNameNoCommands checks that no package below the CLI names a command or a flag, because it
 // cannot know which interface the user has. Such packages return codes, which ui/words translates.
-func TestWordsStandAbove(t *testing.T) {
+func TestLowerLayersNameNoCommands(t *testing.T) {
 	typed := regexp.MustCompile(`\bcoop [a-z]| coop"$|--[a-z]`) // "update coop" too
 	for _, f := range parseAll(t) {
 		if f.test || f.dir == "ui/words" || f.dir == "node/nodetest/internet" || f.dir == "internal/netlab" || strings.HasPrefix(f.dir, "cmd/") {

@@ -35,8 +35,9 @@ func showToCamera(t *testing.T, video, text string) {
 	check(t, os.WriteFile(video, append(header, frame...), 0o600))
 }
 
-// TestSweepPhoneCamera adds a phone as Ana's second device by camera, and then scans a shelf label and posts a photo.
-func TestSweepPhoneCamera(t *testing.T) {
+// TestPhoneScansCodesAndPostsPhoto adds a phone as Ana's second device by camera, and then scans a shelf label and
+// posts a photo.
+func TestPhoneScansCodesAndPostsPhoto(t *testing.T) {
 	tier.Long(t)
 	s, host, video := newShop(t), newAppHost(t), filepath.Join(t.TempDir(), "camera.y4m")
 	proposal := s.do(wish.OpenProposal{Title: "The app", Effects: []string{"bylaw:app-address=" + host.url}})

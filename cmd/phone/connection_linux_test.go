@@ -40,8 +40,8 @@ func (p *phone) returnToApp(after time.Duration) {
 	})()`, after.Milliseconds()))
 }
 
-// TestSweepPhoneReconnects returns to the app in several states, and after the shop's computer has moved.
-func TestSweepPhoneReconnects(t *testing.T) {
+// TestPhoneReconnects returns to the app in several states, and after the shop's computer has moved.
+func TestPhoneReconnects(t *testing.T) {
 	tier.Long(t)
 	shop, bo := newShop(t), newPhone(t, newAppHost(t))
 	bo.join(shop, "Bo")

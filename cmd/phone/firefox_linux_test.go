@@ -23,11 +23,11 @@ import (
 	"coop/ui/api"
 )
 
-var firefoxPath = flag.String("firefox", "", "run TestFirefox with this `program`, such as firefox-esr")
+var firefoxPath = flag.String("firefox", "", "run TestAppWorksInFirefox with this `program`, such as firefox-esr")
 
-// TestFirefox runs the app in a second engine. After installing it, the phone has no internet. It joins, posts a
-// listing, follows a live update, and starts again.
-func TestFirefox(t *testing.T) {
+// TestAppWorksInFirefox runs the app in a second engine. After installing it, the phone has no internet. It joins,
+// posts a listing, follows a live update, and starts again.
+func TestAppWorksInFirefox(t *testing.T) {
 	if *firefoxPath == "" {
 		t.Skip("needs the flag -firefox")
 	}

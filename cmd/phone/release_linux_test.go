@@ -16,9 +16,9 @@ import (
 // releaseOnlyModule is the one dependency of release 0.3 that go.mod no longer has.
 const releaseOnlyModule = "github.com/mtibben/confusables@v0.0.0-20210201002637-9d1b0723b659"
 
-// TestSweepPhoneFromRelease installs the app of release 0.3, and lets it update itself while it holds the only copy of
-// a listing.
-func TestSweepPhoneFromRelease(t *testing.T) {
+// TestPhoneUpdateFromReleaseKeepsData installs the app of release 0.3, and lets it update itself while it holds the
+// only copy of a listing.
+func TestPhoneUpdateFromReleaseKeepsData(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	ana, host := newShopWithRules(t, 2), newAppHost(t)

@@ -36,9 +36,9 @@ const (
 	remindersPage = "/settings/reminders"
 )
 
-// TestSweepMemberAtHome follows Bo, whose router drops UDP, from the poster to a reminder and a basket. Ana's laptop is
-// behind another router, and is off while he orders. Then the always-on node gets another address.
-func TestSweepMemberAtHome(t *testing.T) {
+// TestMemberOrdersFromHome follows Bo, whose router drops UDP, from the poster to a reminder and a basket. Ana's laptop
+// is behind another router, and is off while he orders. Then the always-on node gets another address.
+func TestMemberOrdersFromHome(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	needNetwork(t)

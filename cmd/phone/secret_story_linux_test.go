@@ -149,9 +149,9 @@ func commandHash(w wish.CastBallot) []byte {
 	return hash[:]
 }
 
-// TestSweepPhoneSecretElection has seven members elect a board through the pages. Bo votes on a phone without a
+// TestPhoneVotesInSecretElection has seven members elect a board through the pages. Bo votes on a phone without a
 // network, Cy changes her vote, and the trustee Di is away for the count.
-func TestSweepPhoneSecretElection(t *testing.T) {
+func TestPhoneVotesInSecretElection(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	e := newElectorate(t, "Cy", "Di", "Ed", "Flo", "Gus")

@@ -30,9 +30,9 @@ import (
 	"coop/ui/api"
 )
 
-// TestSweepPhoneShell checks what the shell and the service worker add to the node. Installing and joining take long,
-// so the subtests share one phone. Each leaves the app running in the first tab.
-func TestSweepPhoneShell(t *testing.T) {
+// TestPhoneShellKeepsAppUsable checks what the shell and the service worker add to the node. Installing and joining
+// take long, so the subtests share one phone. Each leaves the app running in the first tab.
+func TestPhoneShellKeepsAppUsable(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	ana := newShop(t)

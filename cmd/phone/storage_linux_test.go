@@ -27,7 +27,7 @@ import (
 var kills = flag.Int("kills", 2, "how often to kill the browser while it writes")
 
 // The parts share one installation, which costs more than any of them.
-func TestSweepPhoneStorage(t *testing.T) {
+func TestPhoneStorageSurvivesKills(t *testing.T) {
 	tier.Long(t)
 	host := newAppHost(t)
 	host.appendTo("node-worker.js", databaseFaults)

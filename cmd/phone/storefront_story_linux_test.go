@@ -41,8 +41,8 @@ type storefrontStory struct {
 	cake             string // the ID of a listing of which one item is left
 }
 
-// TestSweepStorefront follows a customer's order from the site to the annual accounts.
-func TestSweepStorefront(t *testing.T) {
+// TestCustomerOrderReachesAccounts follows a customer's order from the site to the annual accounts.
+func TestCustomerOrderReachesAccounts(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	needNetwork(t)

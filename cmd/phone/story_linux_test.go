@@ -15,17 +15,17 @@ Mill Farm,flour,Wheat flour,1.50,1 kg
 Mill Farm,juice,Apple juice,1.00,1 l
 `
 
-// TestSweepPhoneStory follows Bo from the poster to a vote, a basket and a payment. The phone has internet only while
-// it installs the app, and Bo votes with no network at all.
-func TestSweepPhoneStory(t *testing.T) {
+// TestPhoneJoinsVotesAndPays follows Bo from the poster to a vote, a basket and a payment. The phone has internet only
+// while it installs the app, and Bo votes with no network at all.
+func TestPhoneJoinsVotesAndPays(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	tellStory(t, newShop(t), newPhone(t, newAppHost(t)))
 }
 
-// TestSweepPhoneWebKit is [TestSweepPhoneStory] in the engine of iPhones. WebKitGTK has no WebRTC, so the phone reaches
-// the shop through a WebSocket.
-func TestSweepPhoneWebKit(t *testing.T) {
+// TestAppWorksInWebKit is [TestPhoneJoinsVotesAndPays] in the engine of iPhones. WebKitGTK has no WebRTC, so the phone
+// reaches the shop through a WebSocket.
+func TestAppWorksInWebKit(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	shop, host := newShop(t), newAppHost(t)

@@ -7,7 +7,7 @@ import (
 	"coop/crdt/amount"
 )
 
-func TestRead(t *testing.T) {
+func TestReadNormalizesNumbers(t *testing.T) {
 	for _, tt := range []struct {
 		text, want string
 		shows      amount.Marks
@@ -47,7 +47,7 @@ func TestRead(t *testing.T) {
 	}
 }
 
-func TestReadErrors(t *testing.T) {
+func TestReadRefusesUnclearNumbers(t *testing.T) {
 	for _, tt := range []struct{ text, want string }{
 		{"1.250", "amount/unclear(1.250, 1250, 1.250, 1.25)"},
 		{"1,255", "amount/unclear(1,255, 1255, 1.255, 1.2550)"},
@@ -66,8 +66,8 @@ func TestReadErrors(t *testing.T) {
 	}
 }
 
-// TestReadByMarks checks that a known decimal separator resolves every ambiguity.
-func TestReadByMarks(t *testing.T) {
+// TestKnownSeparatorResolvesAmbiguity checks that a known decimal separator resolves every ambiguity.
+func TestKnownSeparatorResolvesAmbiguity(t *testing.T) {
 	for _, tt := range []struct {
 		text string
 		by   amount.Marks
@@ -88,7 +88,7 @@ func TestReadByMarks(t *testing.T) {
 	}
 }
 
-func TestPlain(t *testing.T) {
+func TestPlainReadsBackUnchanged(t *testing.T) {
 	for number, want := range map[string]string{"4.50": "4.50", "1.250": "1.25", "1.255": "1.2550", "0.125": "0.125", "1234.567": "1234.567", "12": "12"} {
 		got := amount.Plain(number)
 		again, _, err := amount.Read(got, amount.Unknown)
@@ -98,7 +98,7 @@ func TestPlain(t *testing.T) {
 	}
 }
 
-func TestTake(t *testing.T) {
+func TestTakeSplitsAmountFromText(t *testing.T) {
 	known := func(word string) bool { return amount.IsMoney(word) || word == "apple" }
 	for _, tt := range []struct {
 		text string
@@ -155,7 +155,7 @@ func TestTake(t *testing.T) {
 	}
 }
 
-func TestMinor(t *testing.T) {
+func TestMinorConvertsExactlyOrFails(t *testing.T) {
 	for _, tt := range []struct {
 		number string
 		scale  int
@@ -174,7 +174,7 @@ func TestMinor(t *testing.T) {
 	}
 }
 
-func TestAmong(t *testing.T) {
+func TestAmongFindsUnitByAlias(t *testing.T) {
 	for _, tt := range []struct {
 		word  string
 		units []string

@@ -10,7 +10,7 @@ import (
 
 const limit = 1_000_000_000_000
 
-func TestParseDurations(t *testing.T) {
+func TestDurationSpellingsAgree(t *testing.T) {
 	for _, text := range []string{
 		"90 min", "90min", "90 Min.", "90 minutes", "90 Minuten", "90 minutos", "90\u00a0min", "1 h 30 min", "1h30",
 		"1h30m", "1 h 30", "1:30", "01:30", "1:30 h", "1:30 Std.", "1 hour 30 minutes", "1 hour and 30 minutes",
@@ -22,7 +22,7 @@ func TestParseDurations(t *testing.T) {
 	}
 }
 
-func TestParse(t *testing.T) {
+func TestParseIsExactOrFails(t *testing.T) {
 	for _, tt := range []struct {
 		text, unit string
 		scale      int
@@ -86,7 +86,7 @@ func TestSuggestionsWork(t *testing.T) {
 	}
 }
 
-func TestDurationUnit(t *testing.T) {
+func TestDurationUnitMustBeUnambiguous(t *testing.T) {
 	for _, tt := range []struct {
 		text  string
 		units []string

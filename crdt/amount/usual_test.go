@@ -19,7 +19,7 @@ func checkFastPaths(t *testing.T, text string) (usuals int) {
 	return usuals
 }
 
-func TestUsual(t *testing.T) {
+func TestFastPathsAgreeWithParser(t *testing.T) {
 	usuals := 0
 	for _, number := range []string{"", "0", "4", "04", "250", "1250", "4.50", "0.25", "00.25", ".25", "4.", "4.5", "1.250",
 		"1.25.00", "4,50", "1e3", "-4", "1234567890123456789012345678901234567890123456789012345678901234567890"} {

@@ -11,7 +11,7 @@ import (
 	"coop/crdt/record"
 )
 
-func TestMulDiv(t *testing.T) {
+func TestMulDivRoundsExactly(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
 	number := func() int64 { return random.Int64() >> random.IntN(63) }
 	for range 20_000 {
@@ -31,7 +31,7 @@ func TestMulDiv(t *testing.T) {
 	}
 }
 
-func TestSplit(t *testing.T) {
+func TestSplitAddsUpInAnyOrder(t *testing.T) {
 	random := rand.New(rand.NewPCG(2, 2))
 	for range 20_000 {
 		parties, room := make([]arith.Party, 1+random.IntN(8)), int64(0)
@@ -60,7 +60,7 @@ func TestSplit(t *testing.T) {
 	}
 }
 
-func TestSplitRemainders(t *testing.T) {
+func TestSplitRemaindersAreFair(t *testing.T) {
 	parties := func(weights ...int64) (all []arith.Party) {
 		for i, w := range weights {
 			all = append(all, arith.Party{ID: record.ID{byte(i)}, Weight: w, Cap: arith.NoCap})

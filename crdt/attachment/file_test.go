@@ -16,7 +16,7 @@ var names = map[string]string{
 	"two\nlines\u202e": "two lines.pdf", "x" + strings.Repeat("ü", 200): "x" + strings.Repeat("ü", 59) + ".pdf",
 }
 
-func TestFileName(t *testing.T) {
+func TestFileNameIsMadeSafe(t *testing.T) {
 	for chosen, want := range names {
 		if got := attachment.FileName(chosen, attachment.PDF); got != want {
 			t.Errorf("%q becomes %q, want %q", chosen, got, want)
@@ -28,7 +28,7 @@ func reference(name string, size, blobs int) string {
 	return attachment.File{Name: name, Size: size, Blobs: make([]record.ID, blobs)}.String()
 }
 
-func TestParseFile(t *testing.T) {
+func TestParseFileRefusesBadReferences(t *testing.T) {
 	longest := reference(attachment.FileName(strings.Repeat("x", 999), attachment.XML), attachment.MaxFileBytes, 40)
 	if limit := attachment.Schema().Fields[1].MaxLen; len(longest) > limit {
 		t.Errorf("a reference can have %d characters, but the schema allows %d", len(longest), limit)

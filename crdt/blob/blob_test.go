@@ -16,8 +16,8 @@ func some(n int) []byte {
 	return b
 }
 
-// TestPieces checks that a blob's pieces are valid, carry its name and reassemble to it.
-func TestPieces(t *testing.T) {
+// TestPiecesReassembleToBlob checks that a blob's pieces are valid, carry its name and reassemble to it.
+func TestPiecesReassembleToBlob(t *testing.T) {
 	for _, n := range []int{1, blob.PieceLen, blob.PieceLen + 1, blob.MaxLen} {
 		b, whole := some(n), []byte{}
 		for at := uint64(0); ; at++ {
@@ -36,8 +36,8 @@ func TestPieces(t *testing.T) {
 	}
 }
 
-// TestBadPieces checks that any modification invalidates a piece.
-func TestBadPieces(t *testing.T) {
+// TestModifiedPiecesAreInvalid checks that any modification invalidates a piece.
+func TestModifiedPiecesAreInvalid(t *testing.T) {
 	b := some(2*blob.PieceLen + 10)
 	for what, change := range map[string]func(*blob.Piece){
 		"another blob":        func(p *blob.Piece) { p.Blob = record.ID{1} },

@@ -8,7 +8,7 @@ import (
 	"coop/crdt/member"
 )
 
-func TestDuesOfClasses(t *testing.T) {
+func TestDuesDependOnClass(t *testing.T) {
 	w := newWorld(t)
 	w.must(w.People.SetClass(member.Class{Name: "Users"}))
 	w.must(w.People.SetClass(member.Class{Name: "Workers", Unit: "euro", OwnDues: true, Dues: 700}))

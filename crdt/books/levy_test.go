@@ -9,7 +9,7 @@ import (
 	"coop/crdt/member"
 )
 
-func TestTradeLevy(t *testing.T) {
+func TestTradeLevyIsReservedWithPayment(t *testing.T) {
 	w := newWorld(t)
 	w.levy(books.LevyBody{Name: "Fee", Kind: ledger.LevyTrade, Rate: 25_000, Fund: roof})
 	w.refused(w.send(ana, bo, 4900), ledger.Short) // 50.22 with the levy
@@ -40,7 +40,7 @@ func TestTradeLevy(t *testing.T) {
 	w.balance(ana, -100)
 }
 
-func TestLevyForms(t *testing.T) {
+func TestInvalidLeviesAreRefused(t *testing.T) {
 	w := newWorld(t)
 	for code, b := range map[string]books.LevyBody{
 		"levy/name":         {Name: "two\nlines"},
@@ -63,7 +63,7 @@ func TestLevyForms(t *testing.T) {
 	w.must(w.SetLevy(dues))
 }
 
-func TestMaxBalance(t *testing.T) {
+func TestMaxBalanceRefusesFurtherPayments(t *testing.T) {
 	w := newWorld(t)
 	earlier := w.pay(bo, ana, 500)
 	w.set(member.MaxBalance+"/euro", 10)
@@ -77,7 +77,7 @@ func TestMaxBalance(t *testing.T) {
 	w.pay(ana, treasury, 2000)
 }
 
-func TestLimitGrowth(t *testing.T) {
+func TestCreditLimitGrowsWithTrade(t *testing.T) {
 	w := newWorld(t)
 	w.set(member.LimitGrowth, 50)
 	w.set(member.LimitCap+"/euro", 70)

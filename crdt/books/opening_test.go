@@ -12,7 +12,7 @@ import (
 	"coop/crdt/record"
 )
 
-func TestCarryOver(t *testing.T) {
+func TestOpeningBalancesAreValidated(t *testing.T) {
 	w := newWorld(t)
 	body := func(balances ...books.OpeningBalance) books.BalancesBody {
 		return books.BalancesBody{Source: "Foodsoft", Unit: "euro", Balances: balances}

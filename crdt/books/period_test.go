@@ -38,7 +38,7 @@ func TestMajorityOfTellersCloses(t *testing.T) {
 	w.refused(w.actFrom(tellers[0], ana, books.KindEnd, books.EndBody{Period: 2}), "period/unset")
 }
 
-func TestFiguresAndDigest(t *testing.T) {
+func TestClosedPeriodHasFiguresAndDigest(t *testing.T) {
 	w := newWorld(t)
 	w.Ledger.Accounts.Put(euro(ana), ledger.Account{Balance: 700}) // opening balances of a successor
 	w.Ledger.Accounts.Put(euro(treasury), ledger.Account{Balance: -700})
@@ -62,7 +62,7 @@ func TestFiguresAndDigest(t *testing.T) {
 	equal(t, "digest", p.Digest, sha256.Sum256(append([]byte("coop/1 books\x00"), record.Marshal([]any{treasury, 2, rows})...)))
 }
 
-func TestAudit(t *testing.T) {
+func TestAuditNeedsTwoSignatures(t *testing.T) {
 	w := newWorld(t)
 	w.set(member.Auditors, 2)
 	w.refused(w.act(bo, books.KindSign, books.SignBody{Period: 1}), "period/not-closed")
@@ -82,7 +82,7 @@ func TestAudit(t *testing.T) {
 	equal(t, "audited", w.Books.Audited(), 2)
 }
 
-func TestAdjust(t *testing.T) {
+func TestAdjustmentKeepsClosedPeriod(t *testing.T) {
 	w := newWorld(t)
 	wrong := w.pay(ana, bo, 1000)
 	w.close()

@@ -27,7 +27,7 @@ func (w *world) holds(who record.ID, count, returning int64) {
 	equal(w.t, "shares held and under notice", [2]int64{h.Count, h.Returning}, [2]int64{count, returning})
 }
 
-func TestBuyAndTransferShares(t *testing.T) {
+func TestMembersBuyAndTransferShares(t *testing.T) {
 	w, capital := withShares(t)
 	w.refused(w.buy(dan, 1), "share/not-member")
 	w.refused(w.buy(ana, 51), ledger.Short)
@@ -88,7 +88,7 @@ func TestNoticesAreLimited(t *testing.T) {
 	w.holds(ana, 20, 20)
 }
 
-func TestLeaverDebt(t *testing.T) {
+func TestLeaverDebtIsSettled(t *testing.T) {
 	w, _ := withShares(t)
 	w.set(member.ShareNotice, 0)
 	w.set(member.ShareOut, 100)
@@ -129,7 +129,7 @@ func TestLeaverDebtNeedsRules2(t *testing.T) {
 	w.refused(w.send(bo, ana, 100), "member/gone")
 }
 
-func TestDividendConditions(t *testing.T) {
+func TestDividendIsPaidOnlyIfFunded(t *testing.T) {
 	w, capital := withShares(t)
 	b := books.DividendBody{Unit: "euro", Amount: 1000, From: 1, To: 1, Cash: 50, Shares: "share"}
 	w.refused(w.next().PayDividend(b), "period/not-closed")

@@ -124,7 +124,7 @@ func TestRefundsCountTowardsTheAllowance(t *testing.T) {
 	equal(t, "both are paid", [2]int64{m.euros(m.cy.id()), m.euros(m.dee.id())}, [2]int64{-800, 0})
 }
 
-func TestWhoReviewsACost(t *testing.T) {
+func TestCostNeedsIndependentReviewer(t *testing.T) {
 	m := newMill(t, member.Rules)
 	guest := m.ana.join("Gus")
 	m.settle()

@@ -10,9 +10,9 @@ import (
 	"coop/crdt/record"
 )
 
-// TestArchive checks that a guest who is made an archive stays authorized, but can
+// TestArchiveCanOnlyLeave checks that a guest who is made an archive stays authorized, but can
 // do nothing except leave.
-func TestArchive(t *testing.T) {
+func TestArchiveCanOnlyLeave(t *testing.T) {
 	_, desks := found(t, "Ana")
 	ana := desks[0]
 	pi, rich := ana.join("Shop"), ana.join("Rich")
@@ -47,9 +47,9 @@ func errorText(err error) string {
 	return err.Error()
 }
 
-// TestNewerRules checks that no act takes effect, and nobody is blamed, after the
+// TestNewerRulesStopOperationsWithoutBlame checks that no act takes effect, and nobody is blamed, after the
 // co-op adopts rules that this program lacks.
-func TestNewerRules(t *testing.T) {
+func TestNewerRulesStopOperationsWithoutBlame(t *testing.T) {
 	w, desks := found(t, "Ana")
 	ana := desks[0]
 	rules := func(n int64) proposal.Effect { return proposal.Effect{Kind: proposal.EffectRules, Amount: n} }
@@ -65,9 +65,9 @@ func TestNewerRules(t *testing.T) {
 	equal(t, "troubles", troubles, 0)
 }
 
-// TestSpare checks that Ana regains her account and her seat with her spare
+// TestSparePhraseRegainsAccountAndSeat checks that Ana regains her account and her seat with her spare
 // recovery phrase, after a thief took her computer and her main phrase.
-func TestSpare(t *testing.T) {
+func TestSparePhraseRegainsAccountAndSeat(t *testing.T) {
 	w, ana, ben, _, _, _ := village(t)
 	names := func(root, next string) []byte { return member.NewSpare(w.id, rootOf(root), rootOf(next).Public()) }
 	card := func(root, device string) []byte {

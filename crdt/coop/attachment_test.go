@@ -27,7 +27,7 @@ func (d *testDevice) attach(to, doc record.ID) record.ID {
 	return doc
 }
 
-func TestAttachToProposal(t *testing.T) {
+func TestProposalAttachmentIsErasedByDecision(t *testing.T) {
 	_, all := foundUpgraded(t, "Ana", "Ben", "Cleo")
 	ana, ben := all[0], all[1]
 	id := ana.open()
@@ -58,7 +58,7 @@ func TestAttachToProposal(t *testing.T) {
 	same(ana, ana.restart(), ben.pull(ana))
 }
 
-func TestAttachToMeeting(t *testing.T) {
+func TestSignedMinutesFixMeetingAttachments(t *testing.T) {
 	_, all := foundUpgraded(t, "Ana", "Ben", "Cleo")
 	ana, ben, cleo := all[0], all[1], all[2]
 	id := ana.meetingAct(meeting.KindCall, meetingCall(ana, ben))

@@ -14,7 +14,7 @@ import (
 
 var noRule = record.Marshal(ledger.RuleBody{})
 
-func TestBacklog(t *testing.T) {
+func TestBacklogIsDeferredUntilCommit(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben", "Cleo")
 	ana, ben, phone := ds[0], ds[1].addDevice("tablet"), ds[1].addDevice("phone")
 	commitAll(ds...)
@@ -38,7 +38,7 @@ func TestBacklog(t *testing.T) {
 }
 
 // Uncommitted newcomers share one backlog limit, separate from their sponsor's.
-func TestBacklogOfNewcomers(t *testing.T) {
+func TestNewcomersShareOneBacklogLimit(t *testing.T) {
 	_, ds := found(t, "Ana", "Ben", "Cleo")
 	ana := ds[0]
 	eve, fay := ana.join("Eve"), ana.join("Fay")
@@ -52,7 +52,7 @@ func TestBacklogOfNewcomers(t *testing.T) {
 
 // The state equals that of applying everything at once, for any order of arrival
 // and any checkpoint.
-func TestBacklogInAnyOrder(t *testing.T) {
+func TestBacklogConvergesInAnyOrder(t *testing.T) {
 	for seed := range uint64(6) {
 		dice := rand.New(rand.NewPCG(seed, 0))
 		w, ds := found(t, "Ana", "Ben", "Cleo")
@@ -86,7 +86,7 @@ func TestBacklogInAnyOrder(t *testing.T) {
 
 // A record that sorts near the end replays few acts, and a record that is not an
 // act replays none.
-func TestCheckpoints(t *testing.T) {
+func TestCheckpointsLimitReplay(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben", "Cleo")
 	ana, ben, cleo := ds[0], ds[1].addDevice("phone"), ds[2]
 	for i := range 500 {
@@ -106,7 +106,7 @@ func TestCheckpoints(t *testing.T) {
 	}
 }
 
-func TestDeferredFork(t *testing.T) {
+func TestDeferredEquivocationIsReportedAlike(t *testing.T) {
 	_, ana, ben, _, _, eve := village(t)
 	eve.write("long", make([]byte, record.MaxBodyLen))
 	rs := []*record.Record{eve.sign(coop.KindAck, nil), eve.sign(coop.KindAck, nil), eve.sign(coop.KindAck, nil)}

@@ -120,7 +120,7 @@ func TestBankLinesNeedTwoPeople(t *testing.T) {
 	b.has(b.treasury, -500_000)
 }
 
-func TestBankImportsWhileApartPostOnce(t *testing.T) {
+func TestConcurrentBankImportsPostOnce(t *testing.T) {
 	b := newBankWorld(t)
 	twin := bankLine(100, 50, b.chi.id())
 	twin.N = 2
@@ -136,7 +136,7 @@ func TestBankImportsWhileApartPostOnce(t *testing.T) {
 	equal(t, "problems", problems(b.ana.c.State()), "")
 }
 
-func TestBankCounterAccounts(t *testing.T) {
+func TestBankLinesNeedValidCounterAccounts(t *testing.T) {
 	b := newBankWorld(t)
 	b.book(b.ana, "bank/debits-person", bankLine(100, -1, b.chi.id()))
 	b.book(b.ana, "bank/counter-account", bankLine(100, 1, b.account))
@@ -148,8 +148,9 @@ func TestBankCounterAccounts(t *testing.T) {
 	equal(t, "last day", bank.Day(bank.MaxDay).String(), "2199-12-31")
 }
 
-// TestBankReconciliation has the rules that close reconciled days. See also [TestEntryStatementsInAnyOrder].
-func TestBankReconciliation(t *testing.T) {
+// TestBankReconciliationClosesDays has the rules that close reconciled days. See also
+// [TestStatementsReconcileInAnyOrder].
+func TestBankReconciliationClosesDays(t *testing.T) {
 	b := newBankWorldIn(t, 2)
 	b.post(bank.LineBody{Day: 99, Amount: 500, Other: b.treasury}, bankLine(100, 50, b.suspense),
 		bankLine(120, 7, b.suspense))
@@ -170,7 +171,7 @@ func TestBankReconciliation(t *testing.T) {
 	b.book(b.ana, "", bankLine(110, 1, b.treasury))
 }
 
-func TestBankPayouts(t *testing.T) {
+func TestBankPayoutMustMatchRequest(t *testing.T) {
 	b := newBankWorld(t)
 	b.post(bankLine(100, 50, b.ana.id()))
 	b.try(b.ana, "bank/payout-short", bank.KindPayout, bank.PayoutBody{Unit: "euro", Amount: 51})

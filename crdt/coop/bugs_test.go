@@ -56,9 +56,9 @@ func restoredSurvivor(t *testing.T, s coop.Stored) *coop.Coop {
 	return c
 }
 
-// TestFreeze checks that a committed act that panics stops the state before its batch, on every
-// node alike, and that a fixed program continues.
-func TestFreeze(t *testing.T) {
+// TestCommittedPanicFreezesAllNodesAlike checks that a committed act that panics stops the state before its batch, on
+// every node alike, and that a fixed program continues.
+func TestCommittedPanicFreezesAllNodesAlike(t *testing.T) {
 	for name, bug := range plantedBugs {
 		for _, opens := range []bool{false, true} {
 			t.Run(fmt.Sprint(name, ", opens an epoch: ", opens), func(t *testing.T) {
@@ -110,9 +110,9 @@ func TestFreeze(t *testing.T) {
 	}
 }
 
-// TestPendingPanic checks that a provisional act that panics is left out, without being rejected
+// TestPendingPanicBlocksNoOtherOperation checks that a provisional act that panics is left out, without being rejected
 // or holding up the others.
-func TestPendingPanic(t *testing.T) {
+func TestPendingPanicBlocksNoOtherOperation(t *testing.T) {
 	for name, bug := range plantedBugs {
 		t.Run(name, func(t *testing.T) {
 			w, ana, ben, _, _, _ := village(t)
@@ -147,9 +147,9 @@ func TestPendingPanic(t *testing.T) {
 	}
 }
 
-// TestTrialPanic checks that the trial of an act reports a bug, and that only a co-op that was
+// TestTrialPanicIsReportedAsBug checks that the trial of an act reports a bug, and that only a co-op that was
 // told to contains it.
-func TestTrialPanic(t *testing.T) {
+func TestTrialPanicIsReportedAsBug(t *testing.T) {
 	w, ana, _, _, _, _ := village(t)
 	d := w.survivor(ana.held, false)
 	want := d.c.State().Digest()
@@ -165,8 +165,8 @@ func TestTrialPanic(t *testing.T) {
 	_ = ana.c.Try(ana.device(), ledger.KindTransfer, transfer(w.id, 1))
 }
 
-// TestDiagnosticsPanic checks that the state machine goes on when it cannot classify a vote.
-func TestDiagnosticsPanic(t *testing.T) {
+// TestDiagnosticsPanicDoesNotStopStateMachine checks that the state machine goes on when it cannot classify a vote.
+func TestDiagnosticsPanicDoesNotStopStateMachine(t *testing.T) {
 	w, ana, ben, _, _, _ := village(t)
 	id := ana.open()
 	cast := ben.pull(ana).vote(id, proposal.Yes)
@@ -180,9 +180,9 @@ func TestDiagnosticsPanic(t *testing.T) {
 	equal(t, "cacheable", d.c.Cacheable(), false)
 }
 
-// TestDocumentPanic checks that a panic leaves out one document, rejects none of its records, and
+// TestDocumentPanicAffectsOneDocument checks that a panic leaves out one document, rejects none of its records, and
 // does not keep it from being erased.
-func TestDocumentPanic(t *testing.T) {
+func TestDocumentPanicAffectsOneDocument(t *testing.T) {
 	_, ana, _, _, _, _ := village(t)
 	eggs, milk := ana.offer("Eggs"), ana.offer("Milk")
 	fatal := ana.act(document.KindEdit, typing(eggs, 0, "fresh"))
@@ -220,8 +220,8 @@ func TestDocumentPanic(t *testing.T) {
 	}
 }
 
-// TestFreezeWithReseating checks which branches of the log freeze the co-op.
-func TestFreezeWithReseating(t *testing.T) {
+// TestOnlyDecisiveBranchesFreezeTheCoop checks which branches of the log freeze the co-op.
+func TestOnlyDecisiveBranchesFreezeTheCoop(t *testing.T) {
 	w, ds := street(t)
 	ana, ben, cleo, dora := ds[0], ds[1], ds[2], ds[3]
 	start := ana.c.State()
@@ -260,9 +260,9 @@ func TestFreezeWithReseating(t *testing.T) {
 	equal(t, "the state", bytes.Equal(bytesOf(&d.c.State().Acts), bytesOf(start.Minuted)), true)
 }
 
-// TestFrozenRejectsNoReseating checks that a frozen co-op has no verdict on a re-seating that
+// TestFrozenCoopRejectsNoTellerChange checks that a frozen co-op has no verdict on a re-seating that
 // continues from a later leader.
-func TestFrozenRejectsNoReseating(t *testing.T) {
+func TestFrozenCoopRejectsNoTellerChange(t *testing.T) {
 	w, ana, ben, _, _, _ := village(t)
 	fatal := ana.pay(w.id, 1)
 	ben.pull(ana).act(member.KindReseat, w.signedBy(ben.plan(ben), "Ana", "Ben", "Cleo").Encode())

@@ -96,7 +96,7 @@ func spentOn(code category.Code, amount int64) bank.Purpose {
 	return bank.Purpose{Split: category.Whole(code, amount)}
 }
 
-func TestCategoryChart(t *testing.T) {
+func TestInvalidCategoriesAreRefused(t *testing.T) {
 	b := newBookkeepers(t, member.Rules)
 	hall := category.Category{Code: category.Rent, Kind: category.Spending, Name: "Hall", Number: "4210"}
 	b.refused(b.bo, "category/not-treasurer", category.KindPut, hall)
@@ -115,7 +115,7 @@ func TestCategoryChart(t *testing.T) {
 	}
 }
 
-func TestCategoryOfLines(t *testing.T) {
+func TestBankLinesCountInTheirCategory(t *testing.T) {
 	b := newBookkeepers(t, member.Rules)
 	k, rent := b.key(1, -300, 1), spentOn(category.Rent, 300)
 	b.refused(b.ana, "category/sum", bank.KindBook, lineBody(k, b.id, spentOn(category.Rent, 299)))
@@ -143,7 +143,7 @@ func TestCategoryOfLines(t *testing.T) {
 	b.spent(category.Rent, 300)
 }
 
-func TestCategoryEntries(t *testing.T) {
+func TestCategoryEntriesNeedTwoSignatures(t *testing.T) {
 	b := newBookkeepers(t, member.Rules)
 	wear := bank.EntryBody{Day: 20_000, Unit: "euro", Debit: category.Depreciation, Credit: category.Equipment, Amount: 9}
 	posted := func() int { return len(slices.Collect(b.bank().PostedEntries())) }
@@ -273,7 +273,7 @@ func TestEntryBuysShares(t *testing.T) {
 	b.refused(b.dee, "share/not-held", bank.KindConsent, agreeTo(id))
 }
 
-func TestEntryInFinalYear(t *testing.T) {
+func TestEntryInFinalYearCountsInOpenYear(t *testing.T) {
 	b, none := newBookkeepers(t, member.Rules), bank.Purpose{}
 	b.appoint(b.dee, member.Auditor)
 	b.post(b.key(0, 700, 0), b.id, none)
@@ -296,7 +296,7 @@ func TestEntryInFinalYear(t *testing.T) {
 	equal(t, "the day on which a late entry counts", late.Counts, y.LastDay()+1)
 }
 
-func TestEntryStatementsInAnyOrder(t *testing.T) {
+func TestStatementsReconcileInAnyOrder(t *testing.T) {
 	b, none := newBookkeepers(t, member.Rules), bank.Purpose{}
 	reconciled := func() bank.Day {
 		a, _ := b.bank().Accounts.Get(b.account)

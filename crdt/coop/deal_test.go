@@ -68,8 +68,8 @@ func TestDealNamesTheListingsOwner(t *testing.T) {
 	refuse(t, rejected(bo.pull(ana), deal.KindRequest, requestOf(ana, bread, 100)), "deal/no-listing")
 }
 
-// TestDealLastItemInTwoPartitions lets eight nodes in two partitions take the last bag and book one van.
-func TestDealLastItemInTwoPartitions(t *testing.T) {
+// TestLastItemIsSoldOnceAcrossPartitions lets eight nodes in two partitions take the last bag and book one van.
+func TestLastItemIsSoldOnceAcrossPartitions(t *testing.T) {
 	_, ds := foundUpgraded(t, "Ana")
 	ana := ds[0]
 	var buyers []*testDevice
@@ -115,7 +115,7 @@ func TestDealLastItemInTwoPartitions(t *testing.T) {
 	equal(t, "digest from the cache", restored.State().Digest(), s.Digest())
 }
 
-func TestDealOfAnExpelledPayer(t *testing.T) {
+func TestDealOfAnExpelledPayerIsSettledByDecision(t *testing.T) {
 	_, ds := foundUpgraded(t, "Ana", "Chi", "Dee")
 	ana, others, bo := ds[0], ds[1:], ds[0].join("Bo")
 	ana.decide(others, proposal.Effect{Kind: proposal.EffectMembers, Members: []record.ID{bo.id()}})

@@ -10,9 +10,9 @@ import (
 	"coop/crdt/record"
 )
 
-// TestDue checks that a teller owes one close for all proposals that have ended,
+// TestTellerOwesOneCloseForEndedProposals checks that a teller owes one close for all proposals that have ended,
 // from their deadline until it has written that close.
-func TestDue(t *testing.T) {
+func TestTellerOwesOneCloseForEndedProposals(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben", "Cleo")
 	ana, ben := ds[0], ds[1]
 	first, second := ana.open(), ana.open()

@@ -25,8 +25,8 @@ func village(t *testing.T) (w *world, ana, ben, cleo, dora, eve *testDevice) {
 	return w, ana, ben, cleo, dora, eve
 }
 
-// TestEffects checks that each effect applies exactly where its proposal passes.
-func TestEffects(t *testing.T) {
+// TestEffectsApplyWhereProposalPasses checks that each effect applies exactly where its proposal passes.
+func TestEffectsApplyWhereProposalPasses(t *testing.T) {
 	base, _, _, _, _, _ := village(t)
 	type desks struct{ ana, ben, cleo, dora, eve *testDevice }
 	tests := []struct {
@@ -243,9 +243,9 @@ func closing(ids ...record.ID) []byte {
 
 func withdrawal(id record.ID) []byte { return record.Marshal(proposal.NameBody{Proposal: id}) }
 
-// TestRestEffect checks that a silent member becomes inactive only when the
+// TestSilentMemberBecomesInactiveAtClose checks that a silent member becomes inactive only when the
 // tellers close the poll, and can vote again from their next act.
-func TestRestEffect(t *testing.T) {
+func TestSilentMemberBecomesInactiveAtClose(t *testing.T) {
 	_, ana, ben, cleo, dora, _ := village(t)
 	id := ana.decide([]*testDevice{ben, cleo}, proposal.Effect{Kind: proposal.EffectRest, Member: dora.id()})
 	equal(t, "status before the close", ana.proposal(id).Status, proposal.StatusOpen)
@@ -265,9 +265,9 @@ func TestRestEffect(t *testing.T) {
 	equal(t, "electorate with Dora", len(dora.proposal(dora.open()).Voters), 4)
 }
 
-// TestRestOnlyTheSilent checks that a minority cannot mark members inactive who
+// TestOnlySilentMembersBecomeInactive checks that a minority cannot mark members inactive who
 // have since voted or acted, and so cannot be left to decide alone.
-func TestRestOnlyTheSilent(t *testing.T) {
+func TestOnlySilentMembersBecomeInactive(t *testing.T) {
 	_, ds := found(t, "Ana", "Ben", "Cleo", "Dora", "Eve", "Finn", "Gus")
 	ds[5].act(ledger.KindRule, record.Marshal(ledger.RuleBody{Accepts: []ledger.Accept{}})) // before: that is no reason
 	sync(ds...)
@@ -295,9 +295,9 @@ func TestRestOnlyTheSilent(t *testing.T) {
 	ds[0].everywhere()
 }
 
-// TestTellersEffect checks that new tellers take over where the decision passed in
+// TestNewTellersTakeOverWhereDecided checks that new tellers take over where the decision passed in
 // the log, and that their closes count from there.
-func TestTellersEffect(t *testing.T) {
+func TestNewTellersTakeOverWhereDecided(t *testing.T) {
 	w, ana, ben, cleo, dora, _ := village(t)
 	tellers := func(ds ...*testDevice) proposal.Effect {
 		e := proposal.Effect{Kind: proposal.EffectTellers}
@@ -346,9 +346,9 @@ func TestTellersEffect(t *testing.T) {
 	same(ana, &testDevice{w: w, name: "a refold", c: replay(t, shuffled(ana.held, 1))})
 }
 
-// TestEffectFails checks that a failed effect records its reason and does not stop
+// TestFailedEffectDoesNotStopOthers checks that a failed effect records its reason and does not stop
 // the others.
-func TestEffectFails(t *testing.T) {
+func TestFailedEffectDoesNotStopOthers(t *testing.T) {
 	_, ana, ben, cleo, _, eve := village(t)
 	first := ana.open(proposal.Effect{Kind: proposal.EffectMembers, Members: []record.ID{eve.id()}})
 	second := ana.open(
@@ -376,8 +376,8 @@ func TestEffectFails(t *testing.T) {
 	equal(t, "Ana", ben.member(ana).Status, member.StatusMember)
 }
 
-// TestLeave checks that leaving settles the member's pending votes and payments.
-func TestLeave(t *testing.T) {
+// TestLeavingSettlesVotesAndPayments checks that leaving settles the member's pending votes and payments.
+func TestLeavingSettlesVotesAndPayments(t *testing.T) {
 	_, ana, ben, cleo, dora, _ := village(t)
 	gift := ana.pay(dora.id(), 300)
 	poll := ana.decide([]*testDevice{ben}, []proposal.Effect{}...)
@@ -409,9 +409,9 @@ func (d *testDevice) rejoin(who, computer string) *testDevice {
 	return d.w.desk(who, computer, d.held)
 }
 
-// TestComeBack checks that a member who left with a debt returns to it, with only
+// TestReturningMemberKeepsDebt checks that a member who left with a debt returns to it, with only
 // the new device and no former privileges, and that all nodes agree.
-func TestComeBack(t *testing.T) {
+func TestReturningMemberKeepsDebt(t *testing.T) {
 	w, ana, ben, cleo, dora, _ := village(t)
 	ana.decide([]*testDevice{ben, cleo}, proposal.Effect{Kind: proposal.EffectCreditLimit, Member: dora.id(), Unit: "hour", Amount: 20000})
 	offer := dora.pull(ana, ben, cleo).offer("bread")
@@ -446,9 +446,9 @@ func TestComeBack(t *testing.T) {
 	same(ana, ben, w.desk("Ana", "one who folds it all anew", ana.held))
 }
 
-// TestReadmit checks that an expelled member can return after a decision and a new
+// TestExpelledMemberCanBeReadmitted checks that an expelled member can return after a decision and a new
 // admission.
-func TestReadmit(t *testing.T) {
+func TestExpelledMemberCanBeReadmitted(t *testing.T) {
 	_, ana, ben, cleo, dora, _ := village(t)
 	readmit := proposal.Effect{Kind: proposal.EffectReadmit, Member: dora.id()}
 	body, err := proposal.Open(ana.c.People(), ana.id(), proposal.OpenBody{Title: "Back", Rule: proposal.Governance, ClosesAt: 1, Effects: []proposal.Effect{readmit}})
@@ -483,9 +483,9 @@ func peopleOf(s *coop.State) []byte {
 	return b.Bytes()
 }
 
-// TestSeatPass checks that the act which seats new tellers also closes a poll that
+// TestSeatPassCountsNewTellersCloses checks that the act which seats new tellers also closes a poll that
 // they had already closed.
-func TestSeatPass(t *testing.T) {
+func TestSeatPassCountsNewTellersCloses(t *testing.T) {
 	_, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]
 	phone := ben.addDevice("Ben's phone")

@@ -34,9 +34,9 @@ func (d *testDevice) has(word string) bool {
 	return bytes.Contains(append(cache, d.c.Evidence("ledger")...), []byte(word))
 }
 
-// TestErase checks that a committed erasure removes everything written to a
+// TestErasureRemovesAllEdits checks that a committed erasure removes everything written to a
 // listing, including rejected and late edits.
-func TestErase(t *testing.T) {
+func TestErasureRemovesAllEdits(t *testing.T) {
 	_, ana, ben, _, dora, _ := village(t)
 	phone := dora.addDevice("phone")
 	id := dora.offer("secret title")
@@ -66,9 +66,9 @@ func TestErase(t *testing.T) {
 	equal(t, "there after a crash", bytes.Contains(crashed.Evidence("ledger"), []byte("secret")), false)
 }
 
-// TestTextsLast checks that a proposal's text cannot be erased, sent header-only,
+// TestProposalTextsCannotBeErased checks that a proposal's text cannot be erased, sent header-only,
 // or written with erasable records.
-func TestTextsLast(t *testing.T) {
+func TestProposalTextsCannotBeErased(t *testing.T) {
 	_, ana, ben, cleo, _, _ := village(t)
 	body := document.Create{Schema: proposal.TextSchemaName, Ops: proposal.NewText("Rules", "Be kind.")}.Encode()
 	id := ana.act(document.KindCreateText, body)
@@ -84,9 +84,9 @@ func TestTextsLast(t *testing.T) {
 	refuse(t, fmt.Sprint(err), "A1")
 }
 
-// TestEraseWithOtherKeys checks that a decision can erase anyone's document, and
+// TestDecisionOrRecoveredOwnerCanErase checks that a decision can erase anyone's document, and
 // that a recovered member can erase what their old device wrote.
-func TestEraseWithOtherKeys(t *testing.T) {
+func TestDecisionOrRecoveredOwnerCanErase(t *testing.T) {
 	w, ana, ben, cleo, dora, _ := village(t)
 	spam, old := dora.offer("Pills"), dora.offer("Bread")
 	card, err := member.NewRecoveryCard(member.CardTerms{Coop: w.id, Recovers: dora.id(), Name: "Dora",
@@ -105,10 +105,10 @@ func TestEraseWithOtherKeys(t *testing.T) {
 	equal(t, "what her old device wrote", ana.has("Bread"), false)
 }
 
-// TestEraseOutlastsReseating checks that a document stays erased when the act is
+// TestErasureOutlastsForcedTellerChange checks that a document stays erased when the act is
 // reverted and fails in the new order, even on a node that receives the body
 // later.
-func TestEraseOutlastsReseating(t *testing.T) {
+func TestErasureOutlastsForcedTellerChange(t *testing.T) {
 	w, ds := street(t)
 	ana, dora, eve, finn := ds[0], ds[3], ds[4], ds[5]
 	id := dora.offer("secret")
@@ -125,9 +125,9 @@ func TestEraseOutlastsReseating(t *testing.T) {
 	dora.everywhere()
 }
 
-// TestFill checks that late bodies, in any order, give the same state as timely
+// TestLateBodiesGiveSameState checks that late bodies, in any order, give the same state as timely
 // ones, and that nobody is blamed meanwhile.
-func TestFill(t *testing.T) {
+func TestLateBodiesGiveSameState(t *testing.T) {
 	w, ana, _, _, _, _ := village(t)
 	before := len(ana.held)
 	id := ana.offer("Eggs")
@@ -156,7 +156,7 @@ func TestFill(t *testing.T) {
 }
 
 // An undecodable edit names no document, whether its body arrives at once or late.
-func TestUnreadableEditOfErased(t *testing.T) {
+func TestUndecodableEditNamesNoDocument(t *testing.T) {
 	_, ana, ben, _, _, eve := village(t)
 	id := eve.offer("x")
 	eve.act(coop.KindErase, erasing(id))
@@ -169,7 +169,7 @@ func TestUnreadableEditOfErased(t *testing.T) {
 	same(ana, ben)
 }
 
-func TestTroubleGoesWithErased(t *testing.T) {
+func TestReportGoesWithErasedDocument(t *testing.T) {
 	_, ana, _, _, _, eve := village(t)
 	id := ana.offer("x")
 	eve.pull(ana).write(document.KindCreate, nil)
@@ -182,7 +182,7 @@ func TestTroubleGoesWithErased(t *testing.T) {
 
 // The cost of a late body includes the bytes of its document, not only the number
 // of records.
-func TestFillCountsBytes(t *testing.T) {
+func TestLateBodyCostCountsBytes(t *testing.T) {
 	_, ana, _, _, dora, _ := village(t)
 	id := dora.offer("Eggs")
 	dora.act(document.KindEdit, typing(id, 0, strings.Repeat("a", 9<<10)))

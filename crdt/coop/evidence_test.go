@@ -10,9 +10,9 @@ import (
 	"coop/crdt/ledger"
 )
 
-// TestAudit checks that an auditor reaches the same state from the records alone,
+// TestAuditorReachesSameState checks that an auditor reaches the same state from the records alone,
 // and rejects a modified file.
-func TestAudit(t *testing.T) {
+func TestAuditorReachesSameState(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]
 	paid := ana.pay(ben.id(), 1200)

@@ -18,9 +18,9 @@ func fieldsOf(kind string, body []byte) (all []string) {
 	return all
 }
 
-// TestFields checks that every field of a body is listed under its protocol name,
+// TestFieldsAreListedByProtocolName checks that every field of a body is listed under its protocol name,
 // including list elements.
-func TestFields(t *testing.T) {
+func TestFieldsAreListedByProtocolName(t *testing.T) {
 	bo := record.ID{1}
 	rule := ledger.RuleBody{Accepts: []ledger.Accept{{From: []record.ID{bo}, Unit: "hour", Max: 500}, {Unit: "euro", Max: 7}}}
 	want := fmt.Sprintf("accepts/1/from/1=%s accepts/1/unit=hour accepts/1/max=500 "+

@@ -83,7 +83,7 @@ func noLongerTreasurer(d *testDevice) proposal.Effect {
 	return proposal.Effect{Kind: proposal.EffectOffice, Member: d.id(), Name: member.Treasurer}
 }
 
-func TestExpenseApprovals(t *testing.T) {
+func TestExpenseIsPaidOnceApproved(t *testing.T) {
 	c := newFundCoop(t)
 	b := claimOf(1200)
 	b.Payee = c.bo.id()
@@ -112,7 +112,7 @@ func TestExpenseApprovals(t *testing.T) {
 	c.fails(c.bo, "expense/cancelled", fund.KindClaimAnswer, yesTo(withdrawn))
 }
 
-func TestExpenseApprovers(t *testing.T) {
+func TestExpenseNeedsEligibleApprovers(t *testing.T) {
 	c := newFundCoop(t)
 	id := c.mustApply(c.ana, fund.KindClaim, claimOf(100))
 	c.mustApply(c.dee, fund.KindClaimAnswer, yesTo(id))
@@ -137,7 +137,7 @@ func TestExpenseApprovers(t *testing.T) {
 	}
 }
 
-func TestExpenseApprovedInTwoPartitions(t *testing.T) {
+func TestExpenseApprovedInTwoPartitionsIsPaidOnce(t *testing.T) {
 	c := newFundCoop(t)
 	id := c.mustApply(c.ana, fund.KindClaim, claimOf(700))
 	c.mustApply(c.bo, fund.KindClaimAnswer, yesTo(id))
@@ -150,7 +150,7 @@ func TestExpenseApprovedInTwoPartitions(t *testing.T) {
 	c.balances(map[record.ID]int64{c.w.id: -700, c.ana.id(): 700})
 }
 
-func TestExpenseLimits(t *testing.T) {
+func TestExpenseClaimsAreLimited(t *testing.T) {
 	c := newFundCoop(t)
 	c.decide(grant("Garden", 300), grant("garden", 200))
 	garden := ledger.FundID("Garden")
@@ -192,7 +192,7 @@ func TestExpenseLimits(t *testing.T) {
 	equal(t, "a leaver's claim", c.claimStatus(id), fund.Cancelled)
 }
 
-func TestBudgetRound(t *testing.T) {
+func TestBudgetRoundFundsPledgedProjects(t *testing.T) {
 	c := newFundCoop(t)
 	end, pot := time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC), ledger.FundID("Projects")
 	open := proposal.NewEffect(proposal.EffectRound,
@@ -256,7 +256,7 @@ func TestBudgetRound(t *testing.T) {
 	c.mustApply(c.ana, fund.KindClaim, b)
 }
 
-func TestBill(t *testing.T) {
+func TestBillMakesAllRequestsOrNone(t *testing.T) {
 	c := newFundCoop(t)
 	c.decide(noLongerTreasurer(c.dee))
 	b := fund.BillBody{Unit: "hour", Note: "Party", To: c.w.id, Source: record.ID{9}, Lines: []fund.BillLine{
@@ -287,7 +287,7 @@ func legOf(from, to record.ID, amount int64) fund.Leg {
 	return fund.Leg{From: from, To: to, Unit: "hour", Amount: amount}
 }
 
-func TestJournalEntry(t *testing.T) {
+func TestJournalEntryNeedsConsent(t *testing.T) {
 	c := newFundCoop(t)
 	ana, bo, chi, dee := c.ana.id(), c.bo.id(), c.chi.id(), c.dee.id()
 	c.fails(c.ana, "journal/from-fund", fund.KindJournal, journalOf(legOf(c.w.id, ana, 1)))
@@ -325,7 +325,7 @@ func TestJournalEntry(t *testing.T) {
 	c.fails(c.bo, "journal/ended", fund.KindJournalAnswer, yesTo(abandoned))
 }
 
-func TestJournalEntryFromSuspense(t *testing.T) {
+func TestJournalEntryMovesMoneyFromSuspense(t *testing.T) {
 	c := newFundCoop(t)
 	c.decide(noLongerTreasurer(c.dee), proposal.NewEffect(proposal.EffectOutside,
 		bank.AccountBody{Name: "Till", Unit: "hour", Kind: ledger.OwnerCash, Currency: "EUR"}))
@@ -341,9 +341,9 @@ func TestJournalEntryFromSuspense(t *testing.T) {
 	c.fails(c.bo, ledger.Short, fund.KindJournalAnswer, yesTo(id))
 }
 
-// TestFundActsAtRandom lets members write sensible and senseless acts while apart. They must converge, and no
-// account may exceed its limit.
-func TestFundActsAtRandom(t *testing.T) {
+// TestRandomFundOperationsKeepLimits lets members write sensible and senseless acts while apart. They must converge,
+// and no account may exceed its limit.
+func TestRandomFundOperationsKeepLimits(t *testing.T) {
 	c, random := newFundCoop(t), rand.New(rand.NewPCG(28, 3))
 	pot := ledger.FundID("Pot")
 	c.decide(grant("Pot", 6000), proposal.NewEffect(proposal.EffectRound,

@@ -9,9 +9,9 @@ import (
 	"coop/crdt/record"
 )
 
-// TestHarmlessTroubles checks which acts that lose a race need attention. In each
+// TestHarmlessRacesNeedNoAttention checks which acts that lose a race need attention. In each
 // case the only teller, Ana, confirms another act before she sees the one by Ben.
-func TestHarmlessTroubles(t *testing.T) {
+func TestHarmlessRacesNeedNoAttention(t *testing.T) {
 	answering := func(earlier, later string) func(ana, ben, cleo, dora *testDevice) {
 		return func(ana, ben, _, _ *testDevice) {
 			id := ana.pay(ben.id(), 100)

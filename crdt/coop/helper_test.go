@@ -48,7 +48,7 @@ func (m helpedMill) spends(want int64, kind string, body any) record.ID {
 	return id
 }
 
-func TestHelperPays(t *testing.T) {
+func TestHelperPaysWithinTotal(t *testing.T) {
 	m := newHelpedMill(t)
 	refused := func(by *testDevice, code, kind string, body any) {
 		t.Helper()
@@ -95,7 +95,7 @@ func TestHelperPromisesCount(t *testing.T) {
 	m.spends(950, shelf.KindPay, shelf.BookingBody{Booking: unpaid})
 }
 
-func TestFirstDevice(t *testing.T) {
+func TestFirstDeviceTakesOverDevicelessAccount(t *testing.T) {
 	m := newHelpedMill(t)
 	m.appoint(m.cy, member.Treasurer)
 	phone := m.ana.join("Mrs Lind")

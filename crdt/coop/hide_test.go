@@ -10,9 +10,9 @@ import (
 	"coop/crdt/record"
 )
 
-// TestHide checks that only a current moderator can hide a document or show it
+// TestOnlyModeratorsHideDocuments checks that only a current moderator can hide a document or show it
 // again, and that nothing is deleted.
-func TestHide(t *testing.T) {
+func TestOnlyModeratorsHideDocuments(t *testing.T) {
 	_, ana, ben, cleo, dora, _ := village(t)
 	moderates := func(d *testDevice, on bool) {
 		office := proposal.Effect{Kind: proposal.EffectOffice, Member: d.id(), Name: member.Moderator, On: on}

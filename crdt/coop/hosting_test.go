@@ -11,8 +11,8 @@ import (
 	"coop/crdt/record"
 )
 
-// TestSeatedArchive has an archive and one of two other tellers confirm a payment and close a vote.
-func TestSeatedArchive(t *testing.T) {
+// TestArchiveCanServeAsTeller has an archive and one of two other tellers confirm a payment and close a vote.
+func TestArchiveCanServeAsTeller(t *testing.T) {
 	for _, rules := range []int64{2, member.Rules} {
 		m := newMill(t, rules)
 		pi := m.ana.join("Pi")

@@ -53,7 +53,7 @@ func TestHoursNeedASecondPerson(t *testing.T) {
 	equal(t, "digest from the caches", restored.State().Digest(), m.ana.c.State().Digest())
 }
 
-func TestHoursLimits(t *testing.T) {
+func TestHoursEntriesAreLimited(t *testing.T) {
 	m := newMill(t, member.Rules)
 	m.refused(m.bo, "hours/range", hours.KindAdd, work(m.bo, 1, -5))
 	m.refused(m.bo, "hours/day", hours.KindAdd, work(m.bo, 0, 5))

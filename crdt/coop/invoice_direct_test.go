@@ -67,7 +67,7 @@ func TestSupplierKeepsTheUnitOfItsInvoices(t *testing.T) {
 	m.do(m.ana, order.KindSupplier, order.SupplierBody{Name: "Landlord", Unit: "euro"})
 }
 
-func TestDirectInvoiceCorrections(t *testing.T) {
+func TestDirectInvoiceCorrectionsCountTowardsAllowance(t *testing.T) {
 	m := newMill(t, member.Rules)
 	b := m.rentInvoice(400_000)
 	id := m.do(m.ana, invoice.KindEnter, b)
@@ -111,7 +111,7 @@ func TestIssuedInvoiceIsNotForgivenAlone(t *testing.T) {
 	m.spentOn(nil)
 }
 
-func TestDirectInvoiceRefusals(t *testing.T) {
+func TestInvalidDirectInvoicesAreRefused(t *testing.T) {
 	m := newMill(t, member.Rules)
 	m.refused(m.cy, "invoice/not-officer", invoice.KindEnter, m.rentInvoice(100))
 	id := m.do(m.ana, invoice.KindEnter, m.rentInvoice(100))

@@ -82,7 +82,7 @@ func TestInvoiceReplacesTheEstimate(t *testing.T) {
 	equal(t, "digest from the caches", restored.State().Digest(), m.ana.c.State().Digest())
 }
 
-func TestInvoiceOfSeveralOrders(t *testing.T) {
+func TestInvoiceCanCoverSeveralOrders(t *testing.T) {
 	m := newMill(t, member.Rules)
 	settled, open := m.settledPins(10), m.delivered(20, 20).Order
 	b := m.farmInvoice("1", settled, invoice.Amounts{Total: 900})
@@ -101,7 +101,7 @@ func TestInvoiceOfSeveralOrders(t *testing.T) {
 	equal(t, "the allowance used", m.usedBy(m.bo), 0)
 }
 
-func TestCorrectingAnInvoiceWhoseCostWaits(t *testing.T) {
+func TestInvoiceCanBeCorrectedWhileCostWaits(t *testing.T) {
 	m := newMill(t, member.Rules)
 	pins := m.settledPins(10)
 	id := m.do(m.bo, invoice.KindEnter, m.farmInvoice("1", pins, invoice.Amounts{Total: 500_000}))
@@ -166,7 +166,7 @@ func TestInvoiceChargesAreShared(t *testing.T) {
 	equal(t, "what the member paid later covers a part of it", m.usedBy(m.bo), 300+100)
 }
 
-func TestInvoiceBelowZero(t *testing.T) {
+func TestInvoiceCanBeNegative(t *testing.T) {
 	m := newMill(t, member.Rules)
 	pins := m.delivered(10, 10).Order
 	m.do(m.bo, invoice.KindEnter, m.farmInvoice("1", pins, invoice.Amounts{Total: -500, Returned: 1500}))
@@ -174,7 +174,7 @@ func TestInvoiceBelowZero(t *testing.T) {
 	m.books("after more crates were returned than goods bought", -500, 1500)
 }
 
-func TestInvoiceOfACancelledOrder(t *testing.T) {
+func TestInvoiceOfACancelledOrderCanBeWithdrawn(t *testing.T) {
 	m := newMill(t, member.Rules)
 	pins := m.delivered(10, 10).Order
 	id := m.do(m.bo, invoice.KindEnter, m.farmInvoice("1", pins, invoice.Amounts{Total: 1000}))
@@ -185,7 +185,7 @@ func TestInvoiceOfACancelledOrder(t *testing.T) {
 	m.books("after the withdrawal", 0, 0)
 }
 
-func TestInvoiceOfAnOrderSettledUnderRules2(t *testing.T) {
+func TestInvoiceAppliesToOrderSettledUnderRules2(t *testing.T) {
 	m := newMill(t, 2)
 	pins := m.settledPins(10)
 	b := m.farmInvoice("1", pins, invoice.Amounts{Total: 1045})

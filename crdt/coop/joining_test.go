@@ -55,7 +55,7 @@ func (d *testDevice) effectFails(code string, e proposal.Effect) {
 	}
 }
 
-func TestJoiningAgreement(t *testing.T) {
+func TestJoiningNeedsCurrentAgreement(t *testing.T) {
 	_, all := foundUpgraded(t, "Ana")
 	ana := all[0]
 	gil := ana.join("Gil").pull(ana)
@@ -79,7 +79,7 @@ func TestJoiningAgreement(t *testing.T) {
 	equal(t, "must agree again after leaving", ana.pull(gil).c.People().MustAgree(gil.id()), true)
 }
 
-func TestJoiningEndorsements(t *testing.T) {
+func TestJoiningNeedsEnoughEndorsements(t *testing.T) {
 	_, all := foundUpgraded(t, "Ana", "Ben", "Cleo")
 	ana, ben, cleo := all[0], all[1], all[2]
 	gil, hal := ana.join("Gil"), ana.join("Hal")
@@ -130,7 +130,7 @@ func suspendDee(t *testing.T) (tellers []*testDevice, dee *testDevice, decision,
 	return tellers, dee, decision, other
 }
 
-func TestJoiningSuspension(t *testing.T) {
+func TestSuspensionEndsWithRolesRestored(t *testing.T) {
 	tellers, dee, decision, other := suspendDee(t)
 	ana, ben := tellers[0], tellers[1]
 	dee.refusedWith("member/suspended", proposal.KindCast, vote(other, proposal.Yes))
@@ -162,7 +162,7 @@ func TestJoiningSuspension(t *testing.T) {
 	equalSlices(t, "Dee's roles at the end", ben.member(dee).Offices, []string{member.Moderator, member.Sponsor})
 }
 
-func TestJoiningReinstatement(t *testing.T) {
+func TestSuspendedMemberCanBeReinstated(t *testing.T) {
 	tellers, dee, _, _ := suspendDee(t)
 	ana, end := tellers[0], proposal.Effect{Kind: proposal.EffectReinstate, Member: dee.id()}
 	passes(tellers, end)
@@ -178,8 +178,8 @@ func TestJoiningReinstatement(t *testing.T) {
 	}
 }
 
-// TestJoiningLeavingWhileSuspended checks that leaving neither ends a suspension nor is undone by its end.
-func TestJoiningLeavingWhileSuspended(t *testing.T) {
+// TestLeavingDoesNotEndSuspension checks that leaving neither ends a suspension nor is undone by its end.
+func TestLeavingDoesNotEndSuspension(t *testing.T) {
 	tellers, dee, decision, _ := suspendDee(t)
 	ana, ben := tellers[0], tellers[1]
 	dee.act(member.KindLeave, nil)

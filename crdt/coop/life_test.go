@@ -384,9 +384,9 @@ func shuffled(rs []*record.Record, seed uint64) []*record.Record {
 // randomRuns is the number of random runs per property.
 const randomRuns = 16
 
-// TestConverge checks that the same records give the same state, regardless of
+// TestSameRecordsGiveSameState checks that the same records give the same state, regardless of
 // order, duplicates and intermediate reads.
-func TestConverge(t *testing.T) {
+func TestSameRecordsGiveSameState(t *testing.T) {
 	var passed, failed, wrong, forks, epochs, minuted, reseated, took int
 	for seed := range uint64(randomRuns) {
 		l, all := live(t, seed, 160)
@@ -467,9 +467,9 @@ func cachedTables(t testing.TB, c *coop.Coop) []byte {
 	}
 }
 
-// TestRestore checks that restoring from any snapshot, a damaged one or none gives
+// TestAnySnapshotRestoresSameState checks that restoring from any snapshot, a damaged one or none gives
 // the same state as never stopping.
-func TestRestore(t *testing.T) {
+func TestAnySnapshotRestoresSameState(t *testing.T) {
 	for seed := range uint64(randomRuns / 4) {
 		_, all := live(t, 100+seed, 120)
 		random := rand.New(rand.NewPCG(seed, 3))
@@ -521,9 +521,9 @@ func TestRestore(t *testing.T) {
 	}
 }
 
-// TestRestoreOthers checks that a snapshot of another co-op, or of other records,
+// TestForeignSnapshotIsDiscarded checks that a snapshot of another co-op, or of other records,
 // is discarded.
-func TestRestoreOthers(t *testing.T) {
+func TestForeignSnapshotIsDiscarded(t *testing.T) {
 	_, all := live(t, 7, 80)
 	want := replay(t, all).State().Digest()
 	_, others := live(t, 8, 60)
@@ -547,10 +547,10 @@ func TestRestoreOthers(t *testing.T) {
 	}
 }
 
-// TestRestoreBeforeAnchor checks that a snapshot older than a stored anchor is
+// TestSnapshotBeforeAnchorIsDiscarded checks that a snapshot older than a stored anchor is
 // discarded. Otherwise the old tellers' keys could decide the log before that
 // anchor again.
-func TestRestoreBeforeAnchor(t *testing.T) {
+func TestSnapshotBeforeAnchorIsDiscarded(t *testing.T) {
 	_, ds := street(t)
 	ana := ds[0]
 	early, covers := cached(ana.c), len(ana.held)
@@ -582,9 +582,9 @@ func TestRestoreReadsLittle(t *testing.T) {
 	}
 }
 
-// TestCatalog checks that the catalog holds exactly the current listings, in
+// TestCatalogHoldsCurrentListings checks that the catalog holds exactly the current listings, in
 // order, after edits and erasures.
-func TestCatalog(t *testing.T) {
+func TestCatalogHoldsCurrentListings(t *testing.T) {
 	_, ds := found(t, "Ana")
 	ana, ids := ds[0], map[string]record.ID{}
 	for _, title := range []string{"Zucchini", "Brot 10", "Äpfel", "brot 9", "Birnen", "Eggs"} {

@@ -10,9 +10,9 @@ import (
 	"coop/crdt/record"
 )
 
-// TestOldProposalsDoNotRule checks that a proposal opened by a sole founder does
+// TestSoleFoundersProposalCannotBindLaterMembers checks that a proposal opened by a sole founder does
 // not pass with one vote once there are other members.
-func TestOldProposalsDoNotRule(t *testing.T) {
+func TestSoleFoundersProposalCannotBindLaterMembers(t *testing.T) {
 	w, ds := found(t, "Ana")
 	ana := ds[0]
 	old := map[string]record.ID{
@@ -66,9 +66,9 @@ func TestOldProposalsDoNotRule(t *testing.T) {
 	ana.everywhere()
 }
 
-// TestOldExpulsion checks that two members who could have expelled a guest cannot
+// TestGuestExpulsionFailsAfterPromotion checks that two members who could have expelled a guest cannot
 // expel that person after they became a member, however many members remain.
-func TestOldExpulsion(t *testing.T) {
+func TestGuestExpulsionFailsAfterPromotion(t *testing.T) {
 	for _, more := range []int{1, 5} {
 		t.Run(fmt.Sprint(more, " more members"), func(t *testing.T) {
 			w, ds := found(t, "Ana", "Ben")
@@ -134,9 +134,9 @@ func TestDecisionIsJudgedOnce(t *testing.T) {
 	cleo.everywhere()
 }
 
-// TestRestingIsJudged checks that an open proposal passes when a member becomes
+// TestInactivityCanPassOpenProposal checks that an open proposal passes when a member becomes
 // inactive, if enough of the others voted yes.
-func TestRestingIsJudged(t *testing.T) {
+func TestInactivityCanPassOpenProposal(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben", "Cleo", "Dora")
 	ana, ben, cleo, dora := ds[0], ds[1], ds[2], ds[3]
 	ana.decide(ds[1:], proposal.Effect{Kind: proposal.EffectTellers, Keys: []record.Key{ana.device()}})
@@ -165,9 +165,9 @@ func TestRestingIsJudged(t *testing.T) {
 	ana.everywhere()
 }
 
-// TestWhoRestsVotes checks that an inactive member's vote reactivates them and
+// TestVoteReactivatesInactiveMember checks that an inactive member's vote reactivates them and
 // counts, even as their first act.
-func TestWhoRestsVotes(t *testing.T) {
+func TestVoteReactivatesInactiveMember(t *testing.T) {
 	_, ana, ben, cleo, dora, _ := village(t)
 	asked := ana.open()
 	rest := ana.decide([]*testDevice{ben, cleo}, proposal.Effect{Kind: proposal.EffectRest, Member: dora.id()})
@@ -182,9 +182,9 @@ func TestWhoRestsVotes(t *testing.T) {
 	equal(t, "Dora after the vote", dora.member(dora).Status, member.StatusMember)
 }
 
-// TestSeatOfAnother checks that passing one seat back and forth does not
+// TestSeatPassKeepsOtherSignaturesValid checks that passing one seat back and forth does not
 // invalidate another member's signature for theirs.
-func TestSeatOfAnother(t *testing.T) {
+func TestSeatPassKeepsOtherSignaturesValid(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben", "Cleo", "Dora")
 	ana, ben, cleo, dora := ds[0], ds[1], ds[2], ds[3]
 	tablet, phone := ana.addDevice("Ana's tablet"), dora.addDevice("Dora's phone")

@@ -41,7 +41,7 @@ func (d *testDevice) meeting(id record.ID) meeting.Meeting {
 	return m
 }
 
-func TestMeetingCall(t *testing.T) {
+func TestMeetingCanBeCalledAndCancelled(t *testing.T) {
 	_, all := foundUpgraded(t, "Ana", "Ben")
 	ana, ben := all[0], all[1]
 	guest := ana.join("Gus")
@@ -73,8 +73,9 @@ func TestMeetingCall(t *testing.T) {
 	ana.meetingAct(meeting.KindCall, meetingCall(ana, ben))
 }
 
-// TestMeetingMinutes checks that attendance merges after a partition, and that only identical signatures are final.
-func TestMeetingMinutes(t *testing.T) {
+// TestMeetingMinutesNeedIdenticalSignatures checks that attendance merges after a partition, and that only identical
+// signatures are final.
+func TestMeetingMinutesNeedIdenticalSignatures(t *testing.T) {
 	_, all := foundUpgraded(t, "Ana", "Ben", "Cleo", "Dee")
 	ana, ben, cleo, dee := all[0], all[1], all[2], all[3]
 	ana.decide(all[1:], proposal.Effect{Kind: proposal.EffectBylaw, Name: member.ProxyMax, Amount: 2})
@@ -116,7 +117,7 @@ func TestMeetingMinutes(t *testing.T) {
 	refuse(t, ben.meetingProblem(meeting.KindSign, meetingMinutes(id, 3, ben)), "meeting/final")
 }
 
-func TestMeetingOfficerReplaced(t *testing.T) {
+func TestReplacedOfficersSignatureLapses(t *testing.T) {
 	_, all := foundUpgraded(t, "Ana", "Ben", "Cleo")
 	ana, ben, cleo := all[0], all[1], all[2]
 	id := ana.meetingAct(meeting.KindCall, meetingCall(ana, ben))

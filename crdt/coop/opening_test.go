@@ -11,9 +11,9 @@ import (
 	"coop/crdt/record"
 )
 
-// TestOpening checks a successor co-op: only a person with their old root key gets
+// TestSuccessorAccountNeedsOldRootKey checks a successor co-op: only a person with their old root key gets
 // their account, and nothing else touches it.
-func TestOpening(t *testing.T) {
+func TestSuccessorAccountNeedsOldRootKey(t *testing.T) {
 	w, ds := foundFrom(t, map[string]int64{"Ana": 700, "Bo": -2000, "Eve": 300}, "Ana")
 	ana := ds[0]
 	bo := member.MemberID(w.id, rootOf("Bo").Public())

@@ -14,10 +14,10 @@ import (
 	"coop/crdt/record"
 )
 
-// TestProvisional checks that an act by one of two tellers is shown but
+// TestOperationIsProvisionalUntilTellersSync checks that an act by one of two tellers is shown but
 // uncommitted, is committed after both sync, and is then unaffected by provisional
 // acts.
-func TestProvisional(t *testing.T) {
+func TestOperationIsProvisionalUntilTellersSync(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]
 	ana.pay(w.id, 100)
@@ -56,9 +56,9 @@ func TestProvisional(t *testing.T) {
 	equal(t, "problems", s.Acts.Problems.Len(), 1)
 }
 
-// TestStateStays checks that a returned state does not change as the co-op
+// TestReturnedStateNeverChanges checks that a returned state does not change as the co-op
 // advances.
-func TestStateStays(t *testing.T) {
+func TestReturnedStateNeverChanges(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]
 	ana.pay(w.id, 100)
@@ -75,9 +75,9 @@ func TestStateStays(t *testing.T) {
 	}
 }
 
-// TestOverspend checks that spending the whole limit on two partitioned devices
+// TestDoubleSpendPaysOnce checks that spending the whole limit on two partitioned devices
 // pays only once.
-func TestOverspend(t *testing.T) {
+func TestDoubleSpendPaysOnce(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]
 	phone := ben.addDevice("Ben's phone")
@@ -136,8 +136,8 @@ func TestOverspend(t *testing.T) {
 	equal(t, "in the minutes", len(ana.c.State().Pending), 0)
 }
 
-// TestTry checks that Try agrees with the state machine and changes nothing.
-func TestTry(t *testing.T) {
+// TestTryAgreesWithStateMachine checks that Try agrees with the state machine and changes nothing.
+func TestTryAgreesWithStateMachine(t *testing.T) {
 	w, ana, ben, cleo, _, eve := village(t)
 	poll := ana.open()
 	gift := ana.pay(ben.id(), 100)
@@ -192,9 +192,9 @@ func TestTry(t *testing.T) {
 	}
 }
 
-// TestTakenBack checks that nodes agree again once they hold the forks of more
+// TestNodesAgreeAfterTellersEquivocate checks that nodes agree again once they hold the forks of more
 // than f tellers, and that earlier epochs stay committed.
-func TestTakenBack(t *testing.T) {
+func TestNodesAgreeAfterTellersEquivocate(t *testing.T) {
 	first := func(t *testing.T) (w *world, ana, ben, cleo *testDevice) {
 		w, ds := found(t, "Ana", "Ben")
 		cleo = ds[0].join("Cleo")
@@ -263,9 +263,9 @@ func (d *testDevice) restart() *testDevice {
 	return again
 }
 
-// TestContents checks that documents by any admitted member appear on arrival,
+// TestDocumentsAppearWithoutCommit checks that documents by any admitted member appear on arrival,
 // without being committed.
-func TestContents(t *testing.T) {
+func TestDocumentsAppearWithoutCommit(t *testing.T) {
 	_, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]
 	apples := ana.offer("Apples")
@@ -301,9 +301,9 @@ func TestContents(t *testing.T) {
 	equal(t, "text written together", both.Text, "a1b2")
 }
 
-// TestPrecedes checks that Precedes follows the order of application rather than
+// TestPrecedesFollowsOrderOfApplication checks that Precedes follows the order of application rather than
 // depth in the graph.
-func TestPrecedes(t *testing.T) {
+func TestPrecedesFollowsOrderOfApplication(t *testing.T) {
 	w, ana, ben, _, _, _ := village(t)
 	ben.pull(ana)
 	ben.pay(w.id, 1) // reaches Ana, the teller, last
@@ -325,8 +325,8 @@ func TestPrecedes(t *testing.T) {
 	equal(t, "payments", paid.Len(), 5)
 }
 
-// TestDigest checks that every part of the state affects the digest.
-func TestDigest(t *testing.T) {
+// TestDigestCoversWholeState checks that every part of the state affects the digest.
+func TestDigestCoversWholeState(t *testing.T) {
 	_, ana, _, _, _, _ := village(t)
 	ana.offer("Apples")
 	want := ana.c.State().Digest()

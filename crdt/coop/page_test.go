@@ -23,9 +23,9 @@ func op(p document.Page, payment, field string) (found document.Op) {
 	return found
 }
 
-// TestPage checks that the ledger page depends only on the committed log, and that
+// TestLedgerPageDependsOnlyOnCommittedLog checks that the ledger page depends only on the committed log, and that
 // a newer page starts like an older one.
-func TestPage(t *testing.T) {
+func TestLedgerPageDependsOnlyOnCommittedLog(t *testing.T) {
 	_, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]
 	paid := ana.act(ledger.KindTransfer, transfer(ben.id(), 150))

@@ -96,8 +96,8 @@ func TestTellerClosesAtMostSixteenPollsAtOnce(t *testing.T) {
 	}
 }
 
-// TestPollPartitions has Ana and Ben write on one side of a partition, and Cleo, the author, on the other.
-func TestPollPartitions(t *testing.T) {
+// TestPollsConvergeAfterPartition has Ana and Ben write on one side of a partition, and Cleo, the author, on the other.
+func TestPollsConvergeAfterPartition(t *testing.T) {
 	base, ds := foundUpgraded(t, "Ana", "Ben", "Cleo")
 	ds[0].decide(ds[1:], proposal.Effect{Kind: proposal.EffectBylaw, Name: "proxy-max", Amount: 1})
 	sync(ds...)

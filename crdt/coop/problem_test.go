@@ -16,9 +16,9 @@ import (
 	"coop/crdt/table"
 )
 
-// TestNonsense checks that the state machine survives any body, and gives a reason
+// TestStateMachineSurvivesAnyBody checks that the state machine survives any body, and gives a reason
 // for each rejected record.
-func TestNonsense(t *testing.T) {
+func TestStateMachineSurvivesAnyBody(t *testing.T) {
 	_, ana, ben, cleo, dora, eve := village(t)
 	gift, poll := ana.pay(ben.id(), 100), ana.open()
 	for _, d := range []*testDevice{ben, cleo, dora, eve} {
@@ -110,9 +110,9 @@ func agreed(t *testing.T, s *coop.State) {
 	}
 }
 
-// TestUnknownKinds checks that a record from a later version is a harmless Problem
+// TestUnknownKindsAreHarmless checks that a record from a later version is a harmless Problem
 // whose reason suggests updating.
-func TestUnknownKinds(t *testing.T) {
+func TestUnknownKindsAreHarmless(t *testing.T) {
 	_, ana, _, _, _, _ := village(t)
 	people := peopleOf(ana.c.State())
 	for _, kind := range []string{"ledger/new", "member/new", "vote/new", "proposal/new", "device/new", "seat/new", "new/thing", "new", "ack/new", "coop/found"} {
@@ -128,8 +128,8 @@ func TestUnknownKinds(t *testing.T) {
 	equal(t, "an ack has none", ana.problem(ana.ack()), "")
 }
 
-// TestRefused checks that a record that is not admitted leaves no trace.
-func TestRefused(t *testing.T) {
+// TestRefusedRecordLeavesNoTrace checks that a record that is not admitted leaves no trace.
+func TestRefusedRecordLeavesNoTrace(t *testing.T) {
 	w, ana, _, _, _, _ := village(t)
 	digest := ana.c.State().Digest()
 	stranger := &testDevice{w: w, key: key("stranger"), c: ana.c}

@@ -84,9 +84,9 @@ func (d *testDevice) everywhere() {
 	equal(t, "what an auditor finds", report.Coop.State().Digest(), want.Digest())
 }
 
-// TestReseat checks that four of six members can replace the tellers when two of
+// TestForcedChangeReplacesLostTellers checks that four of six members can replace the tellers when two of
 // three are gone, and that every node then commits the waiting acts.
-func TestReseat(t *testing.T) {
+func TestForcedChangeReplacesLostTellers(t *testing.T) {
 	w, ds := street(t)
 	ana, dora, eve, finn := ds[0], ds[3], ds[4], ds[5]
 	paid := dora.pay(ana.id(), 700)
@@ -214,9 +214,9 @@ func (d *testDevice) placed() {
 	equal(d.w.t, "batch of the last leader", d.c.Place(d.c.Minutes().Last()), d.c.Minutes().Batches())
 }
 
-// TestReseatTakesBack checks that when a leader unknown to a re-seating appears,
+// TestForcedChangeReordersUnseenCommits checks that when a leader unknown to a re-seating appears,
 // the acts that it committed are ordered again and reported.
-func TestReseatTakesBack(t *testing.T) {
+func TestForcedChangeReordersUnseenCommits(t *testing.T) {
 	w, ds := street(t)
 	ana, ben, dora, eve, finn := ds[0], ds[1], ds[3], ds[4], ds[5]
 	paid := ana.pay(w.id, 900)
@@ -250,9 +250,9 @@ func TestReseatTakesBack(t *testing.T) {
 	dora.everywhere()
 }
 
-// TestReseatConcurrent checks that the smaller ID wins between two re-seatings,
+// TestConcurrentForcedChangesConverge checks that the smaller ID wins between two re-seatings,
 // and that one which replaces the winner overrides both, in any order of arrival.
-func TestReseatConcurrent(t *testing.T) {
+func TestConcurrentForcedChangesConverge(t *testing.T) {
 	w, ds := street(t)
 	ana, ben, cleo, dora, eve, finn := ds[0], ds[1], ds[2], ds[3], ds[4], ds[5]
 	r := eve.plan(dora, eve, finn)
@@ -301,9 +301,9 @@ func TestReseatConcurrent(t *testing.T) {
 	ana.everywhere()
 }
 
-// TestReseatVoid checks that a re-seating is invalid when any one requirement is
+// TestForcedChangeNeedsEveryRequirement checks that a re-seating is invalid when any one requirement is
 // missing.
-func TestReseatVoid(t *testing.T) {
+func TestForcedChangeNeedsEveryRequirement(t *testing.T) {
 	enough := []string{"Ana", "Dora", "Eve", "Finn"}
 	for _, test := range []struct {
 		name string
@@ -412,10 +412,10 @@ func TestReseatVoid(t *testing.T) {
 	}
 }
 
-// TestReseatStays checks that a re-seating stays valid when the co-op later grows
+// TestForcedChangeStaysValid checks that a re-seating stays valid when the co-op later grows
 // or a signer leaves, even if the old tellers commit those acts on their branch
 // too.
-func TestReseatStays(t *testing.T) {
+func TestForcedChangeStaysValid(t *testing.T) {
 	w, ds := street(t)
 	ana, eve, finn := ds[0], ds[4], ds[5]
 	id := eve.act(member.KindReseat, w.signedBy(eve.plan(ds[3], eve), "Ana", "Dora", "Eve", "Finn").Encode())
@@ -444,9 +444,9 @@ func TestReseatStays(t *testing.T) {
 	same(ana, ana.restart())
 }
 
-// TestReseatResting checks that inactive members count neither as voters nor as
+// TestForcedChangeIgnoresInactiveMembers checks that inactive members count neither as voters nor as
 // signers.
-func TestReseatResting(t *testing.T) {
+func TestForcedChangeIgnoresInactiveMembers(t *testing.T) {
 	w, ds := street(t)
 	poll := ds[0].open(proposal.Effect{Kind: proposal.EffectRest, Member: ds[5].id()})
 	ds[0].vote(poll, proposal.Yes)
@@ -467,10 +467,10 @@ func TestReseatResting(t *testing.T) {
 	ds[4].everywhere()
 }
 
-// TestReseatOfTheFirstDay checks that the founders cannot take over the co-op
+// TestFoundersCannotTakeOverLater checks that the founders cannot take over the co-op
 // later, neither with a forgotten device that has seen nothing since, nor after
 // leaving.
-func TestReseatOfTheFirstDay(t *testing.T) {
+func TestFoundersCannotTakeOverLater(t *testing.T) {
 	w, ds := found(t, "Ana")
 	ana := ds[0]
 	ana.addDevice("Ana's old phone")
@@ -504,9 +504,9 @@ func TestReseatOfTheFirstDay(t *testing.T) {
 	}
 }
 
-// TestReseatOfTheExpelled checks that a member or device removed after the branch
+// TestRemovedMembersCannotSignForcedChange checks that a member or device removed after the branch
 // point cannot sign a re-seating.
-func TestReseatOfTheExpelled(t *testing.T) {
+func TestRemovedMembersCannotSignForcedChange(t *testing.T) {
 	w, ds := street(t)
 	ana, eve, finn := ds[0], ds[4], ds[5]
 	phone := eve.addDevice("Eve's phone")
@@ -531,9 +531,9 @@ func TestReseatOfTheExpelled(t *testing.T) {
 	eve.everywhere()
 }
 
-// TestReseatOfNewcomers checks that members added after the branch point count at
+// TestNewcomersDoNotCountAtBranchPoint checks that members added after the branch point count at
 // the end of the log, but not at the branch point.
-func TestReseatOfNewcomers(t *testing.T) {
+func TestNewcomersDoNotCountAtBranchPoint(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben", "Cleo")
 	ana := ds[0]
 	ana.pay(w.id, 1)
@@ -550,9 +550,9 @@ func TestReseatOfNewcomers(t *testing.T) {
 	gus.everywhere()
 }
 
-// TestReseatNeedsThoseOfThen checks that two thirds of the current members are not
+// TestForcedChangeNeedsMembersAtBranchPoint checks that two thirds of the current members are not
 // enough without enough of those at the branch point.
-func TestReseatNeedsThoseOfThen(t *testing.T) {
+func TestForcedChangeNeedsMembersAtBranchPoint(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben", "Cleo")
 	ana := ds[0]
 	ana.pay(w.id, 1)
@@ -570,9 +570,9 @@ func TestReseatNeedsThoseOfThen(t *testing.T) {
 	ana.everywhere()
 }
 
-// TestReseatOfCaptured checks that a node that stored a re-seating keeps it when
+// TestForcedChangeOutlastsStolenTellerKeys checks that a node that stored a re-seating keeps it when
 // the old tellers' stolen keys fork the log, even after a full replay.
-func TestReseatOfCaptured(t *testing.T) {
+func TestForcedChangeOutlastsStolenTellerKeys(t *testing.T) {
 	w, ds := street(t)
 	_, thieves := w.clone(t)
 	ana, eve := ds[0], ds[4]
@@ -605,9 +605,9 @@ func TestReseatOfCaptured(t *testing.T) {
 	}
 }
 
-// TestReseatUnseen checks that a re-seating cannot replace one that its author has
+// TestForcedChangeCannotReplaceUnseenOne checks that a re-seating cannot replace one that its author has
 // not seen.
-func TestReseatUnseen(t *testing.T) {
+func TestForcedChangeCannotReplaceUnseenOne(t *testing.T) {
 	w, ds := street(t)
 	ana, eve := ds[0], ds[4]
 	first := w.signedBy(eve.plan(eve), "Cleo", "Dora", "Eve", "Finn")
@@ -622,9 +622,9 @@ func TestReseatUnseen(t *testing.T) {
 	ana.everywhere()
 }
 
-// TestReseatReviews checks that a re-seating decides a poll that most of its
+// TestForcedChangeDecidesClosedPoll checks that a re-seating decides a poll that most of its
 // tellers had already closed.
-func TestReseatReviews(t *testing.T) {
+func TestForcedChangeDecidesClosedPoll(t *testing.T) {
 	w, ds := street(t)
 	ana, eve := ds[0], ds[4]
 	poll := ana.open()
@@ -641,9 +641,9 @@ func TestReseatReviews(t *testing.T) {
 	eve.everywhere()
 }
 
-// TestReseatInRegister checks that decisions triggered by a re-seating are
+// TestRegisterAttributesDecisionsToForcedChange checks that decisions triggered by a re-seating are
 // attributed to it, after a full replay and after a restore.
-func TestReseatInRegister(t *testing.T) {
+func TestRegisterAttributesDecisionsToForcedChange(t *testing.T) {
 	w, ds := street(t)
 	ana, eve, finn := ds[0], ds[4], ds[5]
 	rest := ana.open(proposal.Effect{Kind: proposal.EffectRest, Member: finn.id()})
@@ -677,7 +677,7 @@ func TestReseatInRegister(t *testing.T) {
 }
 
 // Republishing a re-seating's signatures under a smaller ID reverts nothing.
-func TestReseatCopied(t *testing.T) {
+func TestCopiedForcedChangeRevertsNothing(t *testing.T) {
 	w, ds := street(t)
 	eve, liar := ds[4], ds[5]
 	body := w.signedBy(eve.plan(eve), ds[0].who, ds[1].who, eve.who, liar.who).Encode()
@@ -696,7 +696,7 @@ func TestReseatCopied(t *testing.T) {
 	refuse(t, eve.problem(again.ID), "reseat/copy")
 }
 
-func TestReseatsOfOneChain(t *testing.T) {
+func TestForcedChangesOfOneChainAreLimited(t *testing.T) {
 	w, ds := street(t)
 	eve := ds[4]
 	for range coop.MaxReseats {

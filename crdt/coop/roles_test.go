@@ -29,7 +29,7 @@ func (m *mill) holdsNoPurse(who *testDevice) {
 	equal(m.t, "the treasury", m.euros(m.id), 0)
 }
 
-func TestRoleMember(t *testing.T) {
+func TestRoleMemberStaysWithinLimits(t *testing.T) {
 	m := newMill(t, member.Rules)
 	m.holdsNoPurse(m.bo)
 	m.bo.pay(m.id, 5000)
@@ -42,7 +42,7 @@ func TestRoleMember(t *testing.T) {
 	m.refused(m.bo, "shelf/many-unpaid", shelf.KindTake, shelf.TakeBody{Lines: []shelf.TakeLine{{Code: "oil", Quantity: 1, Price: 9000}}})
 }
 
-func TestRoleGuest(t *testing.T) {
+func TestRoleGuestHasNoCredit(t *testing.T) {
 	m := newMill(t, member.Rules)
 	guest := m.ana.join("Gus")
 	m.all = append(m.all, guest)
@@ -50,7 +50,7 @@ func TestRoleGuest(t *testing.T) {
 	m.hole(true, guest, ledger.Short, ledger.KindTransfer, transfer(m.id, 1))
 }
 
-func TestRoleBuyer(t *testing.T) {
+func TestRoleBuyerCannotChargeBeyondConsent(t *testing.T) {
 	m := newMill(t, member.Rules)
 	var last allowance.Cost
 	for range 4 {
@@ -114,7 +114,7 @@ func TestRoleGuestOverdrawsByTheMargin(t *testing.T) {
 	equal(t, "the guest", m.euros(guest.id()), -200)
 }
 
-func TestRoleTreasurer(t *testing.T) {
+func TestRoleTreasurerCannotExceedBudget(t *testing.T) {
 	m := newMill(t, member.Rules)
 	line := m.cash(bank.LineBody{Day: 20_800, Amount: 50_000, N: 1, Other: m.ana.id()})
 	phone := m.ana.addDevice("Ana's phone")
@@ -136,7 +136,7 @@ func TestRoleTreasurer(t *testing.T) {
 	equal(t, "the budget's payee", m.euros(m.bo.id()), 3000)
 }
 
-func TestRoleAuditor(t *testing.T) {
+func TestRoleAuditorSignsOnlyTrueDigest(t *testing.T) {
 	m := newMill(t, member.Rules)
 	m.appoint(m.bo, member.Auditor)
 	m.holdsNoPurse(m.bo)
@@ -149,7 +149,7 @@ func TestRoleAuditor(t *testing.T) {
 	equal(t, "audited", m.ana.c.State().Books.Audited(), 1)
 }
 
-func TestRoleMembershipAdmin(t *testing.T) {
+func TestRoleMembershipAdminGainsNothingFromPuppets(t *testing.T) {
 	m := newMill(t, member.Rules)
 	m.appoint(m.bo, member.Sponsor)
 	m.holdsNoPurse(m.bo)
@@ -163,7 +163,7 @@ func TestRoleMembershipAdmin(t *testing.T) {
 	m.refused(puppet, "bank/not-second-signer", bank.KindBook, line)
 }
 
-func TestRoleModerator(t *testing.T) {
+func TestRoleModeratorCannotErase(t *testing.T) {
 	m := newMill(t, member.Rules)
 	m.appoint(m.bo, member.Moderator)
 	m.holdsNoPurse(m.bo)
@@ -173,7 +173,7 @@ func TestRoleModerator(t *testing.T) {
 	equal(t, "the listing is kept", m.ana.c.State().Listings.Has(doc), true)
 }
 
-func TestRoleSoleTeller(t *testing.T) {
+func TestRoleSoleTellerPassesNothingByClosingEarly(t *testing.T) {
 	m := newMill(t, member.Rules)
 	m.startPeriods()
 	for n := range books.PeriodNumber(12) {
@@ -191,7 +191,7 @@ func TestRoleSoleTeller(t *testing.T) {
 	}
 }
 
-func TestRoleOneOfSeveralTellers(t *testing.T) {
+func TestRoleOneOfSeveralTellersConfirmsNothingAlone(t *testing.T) {
 	_, desks := foundUpgraded(t, "Ana", "Bo", "Cy")
 	ana := desks[0]
 	ana.decide(desks[1:], proposal.Effect{Kind: proposal.EffectBylaw, Name: member.PeriodFirst, Amount: 202701})

@@ -437,8 +437,9 @@ func TestPreviousShelfPriceLapses(t *testing.T) {
 	}
 }
 
-// TestLaterTablesStayApart adopts rules on one of two copies of a state, which share the later tables until then.
-func TestLaterTablesStayApart(t *testing.T) {
+// TestLaterTablesOfCopiesAreIndependent adopts rules on one of two copies of a state, which share the later tables
+// until then.
+func TestLaterTablesOfCopiesAreIndependent(t *testing.T) {
 	m := newMill(t, 2)
 	m.stock(shelf.StockLine{Price: 890, Change: 10})
 	booking := m.take(m.bo, 1, 890)

@@ -72,7 +72,7 @@ func (s *stall) cancel(who *testDevice, id record.ID) {
 
 func oilFor(n int64) sale.Goods { return sale.Goods{Code: "oil", Per: 1, Quantity: n} }
 
-func TestStorefrontRules(t *testing.T) {
+func TestSalesFollowStorefrontSettings(t *testing.T) {
 	t.Parallel()
 	s := newStall(t)
 	s.refused(s.cy, "sale/not-owner", sale.KindPublish, s.publishing(false))
@@ -137,7 +137,7 @@ func TestSaleSharesStock(t *testing.T) {
 	s.refused(s.bo, "booking/taken", sale.KindOpen, s.request(1, s.bread))
 }
 
-func TestSaleAllowance(t *testing.T) {
+func TestUnpaidSaleCountsTowardsAllowance(t *testing.T) {
 	t.Parallel()
 	s := newStall(t)
 	used := func(want int64) {
@@ -174,7 +174,7 @@ func TestSaleAllowance(t *testing.T) {
 	used(0)
 }
 
-func TestSaleOfAMember(t *testing.T) {
+func TestMembersSaleCreditsSellerAndTreasury(t *testing.T) {
 	t.Parallel()
 	s := newStall(t)
 	s.decide(proposal.NewEffect(proposal.EffectLevy, books.LevyBody{Name: "Fee", Unit: "euro", Kind: ledger.LevyTrade, Rate: 100_000}))
@@ -208,7 +208,7 @@ func TestSaleOfAMember(t *testing.T) {
 	equal(t, "digest from the caches", restored.State().Digest(), s.ana.c.State().Digest())
 }
 
-func TestSaleFromAnOrder(t *testing.T) {
+func TestSaleCanShareInAnOrder(t *testing.T) {
 	t.Parallel()
 	s := newStall(t)
 	s.do(s.ana, order.KindSupplier, order.SupplierBody{Name: "Farm", Unit: "euro"})

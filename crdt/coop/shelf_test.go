@@ -31,8 +31,9 @@ func (d *testDevice) booking(id record.ID) shelf.Booking {
 	return b
 }
 
-// TestShelfOfflineBooking checks that a booking survives one price change, and waits for consent after two.
-func TestShelfOfflineBooking(t *testing.T) {
+// TestShelfBookingSurvivesOnePriceChange checks that a booking survives one price change, and waits for consent after
+// two.
+func TestShelfBookingSurvivesOnePriceChange(t *testing.T) {
 	w, all := foundUpgraded(t, "Ana", "Ben")
 	ana, ben := all[0], all[1]
 	ana.act(shelf.KindStock, riceAt(250, 1000, false))
@@ -57,8 +58,9 @@ func TestShelfOfflineBooking(t *testing.T) {
 	equal(t, "the stock after the refund", ana.rice().Quantity, 1602)
 }
 
-// TestShelfUnpaid checks that goods that a member cannot pay for are still booked, and never refunded.
-func TestShelfUnpaid(t *testing.T) {
+// TestUnpaidShelfGoodsAreStillBooked checks that goods that a member cannot pay for are still booked, and never
+// refunded.
+func TestUnpaidShelfGoodsAreStillBooked(t *testing.T) {
 	_, all := foundUpgraded(t, "Ana")
 	ana := all[0]
 	guest := ana.join("Gil")
@@ -83,8 +85,9 @@ func TestShelfUnpaid(t *testing.T) {
 	refuse(t, ana.problem(ana.write(shelf.KindStock, surplus)), "shelf/surplus-added")
 }
 
-// TestShelfEdit checks that a purchase that was signed before an edit costs what its author saw, or nothing.
-func TestShelfEdit(t *testing.T) {
+// TestShelfEditNeverRaisesSignedPrice checks that a purchase that was signed before an edit costs what its author saw,
+// or nothing.
+func TestShelfEditNeverRaisesSignedPrice(t *testing.T) {
 	_, all := foundUpgraded(t, "Ana", "Ben")
 	ana, ben := all[0], all[1]
 	stock := func(l shelf.StockLine) []byte {

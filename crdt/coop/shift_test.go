@@ -33,8 +33,9 @@ func (d *testDevice) slot(id record.ID, n uint32) shift.Slot {
 	return slot
 }
 
-// TestShiftLastPlace checks that people who take the last place while apart end up in one order, and move up in it.
-func TestShiftLastPlace(t *testing.T) {
+// TestConcurrentShiftSignUpsFormOneQueue checks that people who take the last place while apart end up in one order,
+// and move up in it.
+func TestConcurrentShiftSignUpsFormOneQueue(t *testing.T) {
 	_, all := foundUpgraded(t, "Ana", "Ben", "Cleo", "Dee")
 	ana := all[0]
 	id := openShift(ana, 1)
@@ -63,7 +64,7 @@ func TestShiftLastPlace(t *testing.T) {
 	equal(t, "sign-ups after cancelling", len(slices.Collect(ana.c.State().Shifts.SignUpsOf(waiting[0]))), 0)
 }
 
-func TestShiftAttendance(t *testing.T) {
+func TestShiftAttendanceEarnsPoints(t *testing.T) {
 	_, all := foundUpgraded(t, "Ana", "Ben", "Cleo")
 	ana, ben, cleo := all[0], all[1], all[2]
 	id := openShift(ana, 2)
@@ -82,7 +83,7 @@ func TestShiftAttendance(t *testing.T) {
 	equal(t, "Ben's points after the first", points(ben, 101, 300), 3)
 }
 
-func TestShiftDeparture(t *testing.T) {
+func TestLeavingCancelsShiftSignUps(t *testing.T) {
 	_, all := foundUpgraded(t, "Ana")
 	ana := all[0]
 	guest := ana.join("Gil")
@@ -95,8 +96,9 @@ func TestShiftDeparture(t *testing.T) {
 	refuse(t, ana.problem(ana.write(shift.KindConfirm, attendance(id, 2, guest))), "member/unknown")
 }
 
-// TestShiftEdit checks that an edit keeps sign-ups and earned points, and stays within the limits of a new shift.
-func TestShiftEdit(t *testing.T) {
+// TestShiftEditKeepsSignUpsAndPoints checks that an edit keeps sign-ups and earned points, and stays within the limits
+// of a new shift.
+func TestShiftEditKeepsSignUpsAndPoints(t *testing.T) {
 	_, all := foundUpgraded(t, "Ana", "Ben", "Cleo")
 	ana, ben, cleo := all[0], all[1], all[2]
 	id := openShift(ana, 1)

@@ -18,9 +18,9 @@ func (d *testDevice) standing(device record.Key) authorization {
 	return authorization{d.c.Introduced(device), d.c.Stands(device), d.c.StandsByMinutes(device)}
 }
 
-// TestStands checks that a device is authorized from its provisional admission
+// TestDeviceIsAuthorizedUntilRemovalCommits checks that a device is authorized from its provisional admission
 // until its removal is committed.
-func TestStands(t *testing.T) {
+func TestDeviceIsAuthorizedUntilRemovalCommits(t *testing.T) {
 	_, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]
 	card := ana.invited("Cleo")
@@ -55,9 +55,9 @@ func TestStands(t *testing.T) {
 	refuse(t, fmt.Sprint(ana.c.WhyNot(cleo.device())), "member/left(")
 }
 
-// TestLenient checks that an uncommitted removal does not affect the people whom
+// TestUncommittedRemovalSparesIntroducedPeople checks that an uncommitted removal does not affect the people whom
 // the removed device introduced.
-func TestLenient(t *testing.T) {
+func TestUncommittedRemovalSparesIntroducedPeople(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]
 	phone := ben.addDevice("Ben's phone")
@@ -89,8 +89,8 @@ func admissionOf(t *testing.T, d, of *testDevice) record.ID {
 	return d.c.History().ID(ref)
 }
 
-// TestTakeable checks which records a node accepts from a peer in their own right.
-func TestTakeable(t *testing.T) {
+// TestOnlyAuthorizedRecordsAreAcceptable checks which records a node accepts from a peer in their own right.
+func TestOnlyAuthorizedRecordsAreAcceptable(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]
 	gone, cleo := ana.join("Gone"), ana.join("Cleo")
@@ -173,9 +173,9 @@ func TestTakeable(t *testing.T) {
 	equal(t, "one device too many", ana.c.Takeable(card("Ben", "Ben's last device")), false)
 }
 
-// TestRecoveredCards checks that the old root key's cards stop counting when a
+// TestRecoveryReplacesRootForDeviceRequests checks that the old root key's cards stop counting when a
 // recovery is committed, and the new key's count as soon as it is known.
-func TestRecoveredCards(t *testing.T) {
+func TestRecoveryReplacesRootForDeviceRequests(t *testing.T) {
 	w, ana, ben, cleo, _, _ := village(t)
 	card, err := member.NewRecoveryCard(member.CardTerms{Coop: w.id, Recovers: cleo.id(), Name: "Cleo", DeviceName: "new"}, rootOf("Cleo again"), key("Cleo again"))
 	if err != nil {
@@ -199,9 +199,9 @@ func TestRecoveredCards(t *testing.T) {
 	equal(t, "Cleo's devices", len(ana.member(cleo).Devices), 2)
 }
 
-// TestUncovered checks that an unauthorized device's records are uncovered until a
+// TestUnauthorizedRecordsAwaitAcknowledgement checks that an unauthorized device's records are uncovered until a
 // committed, authorized device acknowledges them.
-func TestUncovered(t *testing.T) {
+func TestUnauthorizedRecordsAwaitAcknowledgement(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]
 	cleo := ana.join("Cleo")
@@ -255,10 +255,10 @@ func TestUncovered(t *testing.T) {
 	}
 }
 
-// TestFork checks that the first of two records with one sequence number takes
+// TestEquivocationExcludesDevice checks that the first of two records with one sequence number takes
 // effect, both are kept as proof, the device is excluded, and its owner can use
 // another.
-func TestFork(t *testing.T) {
+func TestEquivocationExcludesDevice(t *testing.T) {
 	w, ana, ben, cleo, _, _ := village(t)
 	phone := ben.addDevice("Ben's phone")
 	commitAll(ana.pull(ben))
@@ -303,9 +303,9 @@ func TestFork(t *testing.T) {
 	equal(t, "what the treasury has in the minutes", ana.c.State().Minuted.Ledger.Account(ledger.AccountKey{Unit: "hour", Owner: w.id}).Balance, won+1)
 }
 
-// TestForkAcrossMinutes checks that the committed side of a fork wins, even if the
+// TestCommittedSideOfEquivocationWins checks that the committed side of a fork wins, even if the
 // other has less depth.
-func TestForkAcrossMinutes(t *testing.T) {
+func TestCommittedSideOfEquivocationWins(t *testing.T) {
 	w, ana, ben, _, _, _ := village(t)
 	twin := w.desk("Ben", "Ben", ben.held)
 	for range 5 {
@@ -323,9 +323,9 @@ func TestForkAcrossMinutes(t *testing.T) {
 	equal(t, "what the treasury has", ana.balance(w.id), 100)
 }
 
-// TestTellerForks checks that a forked teller keeps its seat until its root key
+// TestEquivocatingTellerKeepsSeatUntilPassed checks that a forked teller keeps its seat until its root key
 // passes it on.
-func TestTellerForks(t *testing.T) {
+func TestEquivocatingTellerKeepsSeatUntilPassed(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben", "Cleo")
 	ana, ben, cleo := ds[0], ds[1], ds[2]
 	phone := ben.addDevice("Ben's phone")

@@ -8,9 +8,9 @@ import (
 	"coop/crdt/shelf"
 )
 
-// TestOverspendingAfterADerivedPayment checks the report on a rejected payment from an account that was last debited
-// by a payment without a record of its own.
-func TestOverspendingAfterADerivedPayment(t *testing.T) {
+// TestOverspendingAfterADerivedPaymentIsReported checks the report on a rejected payment from an account that was last
+// debited by a payment without a record of its own.
+func TestOverspendingAfterADerivedPaymentIsReported(t *testing.T) {
 	_, all := foundUpgraded(t, "Ana", "Ben")
 	ana, ben := all[0], all[1]
 	ana.act(shelf.KindStock, riceAt(250, 1000, false))

@@ -44,7 +44,7 @@ func wantTrouble(t *testing.T, want []trouble, desks ...*testDevice) {
 	}
 }
 
-func TestTroubleFree(t *testing.T) {
+func TestHonestUseCausesNoReport(t *testing.T) {
 	w, ana, ben, _, _, _ := village(t)
 	ana.pay(ben.id(), 100)
 	ben.pull(ana).offer("Eggs")
@@ -58,9 +58,9 @@ func TestTroubleFree(t *testing.T) {
 	}
 }
 
-// TestTroubleOfForks checks that all nodes report the same two records, and the
+// TestEquivocationIsReportedAlikeEverywhere checks that all nodes report the same two records, and the
 // same one as effective.
-func TestTroubleOfForks(t *testing.T) {
+func TestEquivocationIsReportedAlikeEverywhere(t *testing.T) {
 	w, ana, ben, cleo, _, _ := village(t)
 	twin, third := w.desk("Ben", "Ben", ben.held), w.desk("Ben", "Ben", ben.held)
 	slot := []record.ID{ben.ack(), twin.pay(w.id, 200), third.pay(w.id, 300)}
@@ -79,9 +79,9 @@ func TestTroubleOfForks(t *testing.T) {
 	wantTrouble(t, []trouble{{kind: coop.TroubleFork, device: ben.device(), id: d.Second, evidence: []record.ID{first, d.Second}, more: more}}, ana, cleo)
 }
 
-// TestTroubleOfTellers checks that more than f equivocating tellers are reported
+// TestTooManyEquivocatingTellersAreReportedFirst checks that more than f equivocating tellers are reported
 // first.
-func TestTroubleOfTellers(t *testing.T) {
+func TestTooManyEquivocatingTellersAreReportedFirst(t *testing.T) {
 	for _, c := range []struct {
 		tellers []string
 		forked  int
@@ -107,9 +107,9 @@ func TestTroubleOfTellers(t *testing.T) {
 	}
 }
 
-// TestTroubleOfMoney checks that a double spend is reported with the concurrent
+// TestDoubleSpendIsReported checks that a double spend is reported with the concurrent
 // payment, and a payment that was simply too large is not.
-func TestTroubleOfMoney(t *testing.T) {
+func TestDoubleSpendIsReported(t *testing.T) {
 	w, ana, ben, cleo, _, _ := village(t)
 	phone := ben.addDevice("Ben's phone")
 	ana.pull(ben)
@@ -130,9 +130,9 @@ func TestTroubleOfMoney(t *testing.T) {
 	equal(t, "the small one", ana.problem(small), "")
 }
 
-// TestTroubleOfInvites checks that an admission by a used-up invitation is
+// TestOverusedInvitationIsReported checks that an admission by a used-up invitation is
 // reported with the one that used it.
-func TestTroubleOfInvites(t *testing.T) {
+func TestOverusedInvitationIsReported(t *testing.T) {
 	w, ana, ben, cleo, _, _ := village(t)
 	ana.decide([]*testDevice{ben, cleo}, proposal.Effect{Kind: proposal.EffectOffice, Member: ben.id(), Name: member.Sponsor, On: true})
 	finn := ana.invited("Finn")
@@ -157,9 +157,9 @@ func TestTroubleOfInvites(t *testing.T) {
 	wantTrouble(t, []trouble{{kind: coop.TroubleInvite, device: device, id: void, evidence: []record.ID{counts, void}}}, ana, ben)
 }
 
-// TestTroubleOfVotes checks that one member's contradictory concurrent votes are
+// TestContradictoryVotesAreReported checks that one member's contradictory concurrent votes are
 // reported.
-func TestTroubleOfVotes(t *testing.T) {
+func TestContradictoryVotesAreReported(t *testing.T) {
 	_, ana, ben, cleo, dora, _ := village(t)
 	phone := ben.addDevice("Ben's phone")
 	ana.pull(ben)
@@ -179,9 +179,9 @@ func TestTroubleOfVotes(t *testing.T) {
 	wantTrouble(t, want, ana, cleo)
 }
 
-// TestTroubleOfLateVotes checks that a late vote is reported unless its author had
+// TestUnknowinglyLateVoteIsReported checks that a late vote is reported unless its author had
 // seen everything that decided the proposal.
-func TestTroubleOfLateVotes(t *testing.T) {
+func TestUnknowinglyLateVoteIsReported(t *testing.T) {
 	for _, c := range []struct {
 		name        string
 		first, last bool // which of the deciding votes the late voter holds
@@ -212,9 +212,9 @@ func TestTroubleOfLateVotes(t *testing.T) {
 	}
 }
 
-// TestTroubleOfTimeOver checks that a vote cast after the deadline by its author's
+// TestVoteAfterOwnDeadlineIsNotReported checks that a vote cast after the deadline by its author's
 // own clock is not reported.
-func TestTroubleOfTimeOver(t *testing.T) {
+func TestVoteAfterOwnDeadlineIsNotReported(t *testing.T) {
 	w, ana, _, _, dora, _ := village(t)
 	poll := ana.open()
 	dora.pull(ana)
@@ -233,9 +233,9 @@ func TestTroubleOfTimeOver(t *testing.T) {
 	equal(t, "shown as late", ana.proposal(poll).Count.Yes, 0)
 }
 
-// TestTroubleOfTheGone checks that all records of a removed device form one
+// TestRemovedDevicesRecordsFormOneReport checks that all records of a removed device form one
 // trouble.
-func TestTroubleOfTheGone(t *testing.T) {
+func TestRemovedDevicesRecordsFormOneReport(t *testing.T) {
 	w, ana, ben, _, _, _ := village(t)
 	twin := w.desk("Ben", "Ben's phone", ben.pull(ben).held)
 	ben.act(member.KindDeviceAdd, w.deviceCard("Ben", "Ben's phone"))
@@ -251,9 +251,9 @@ func TestTroubleOfTheGone(t *testing.T) {
 	wantTrouble(t, []trouble{{kind: coop.TroubleGone, device: twin.device(), id: last, evidence: []record.ID{last}, more: 2}}, ana)
 }
 
-// TestTroubleOfContents checks that an edit of another member's listing is
+// TestEditOfAnothersListingIsReported checks that an edit of another member's listing is
 // reported.
-func TestTroubleOfContents(t *testing.T) {
+func TestEditOfAnothersListingIsReported(t *testing.T) {
 	_, ana, ben, _, _, _ := village(t)
 	eggs := ana.offer("Eggs")
 	ops, err := listing.Draft{Kind: listing.Offer, Title: "Rotten eggs"}.Create()
@@ -267,9 +267,9 @@ func TestTroubleOfContents(t *testing.T) {
 	}
 }
 
-// TestTroublesAreBounded checks that a flood of invalid records forms one trouble,
+// TestInvalidRecordFloodFormsOneReport checks that a flood of invalid records forms one trouble,
 // with the latest record, a count and a sample.
-func TestTroublesAreBounded(t *testing.T) {
+func TestInvalidRecordFloodFormsOneReport(t *testing.T) {
 	w, ana, ben, cleo, _, _ := village(t)
 	phone := ben.addDevice("Ben's phone")
 	for range 20 {
@@ -298,9 +298,9 @@ func TestTroublesAreBounded(t *testing.T) {
 	}
 }
 
-// TestTroubleOfNobody checks that all forked devices without an owner form one
+// TestOwnerlessEquivocatorsFormOneReport checks that all forked devices without an owner form one
 // trouble, which is the same on every node.
-func TestTroubleOfNobody(t *testing.T) {
+func TestOwnerlessEquivocatorsFormOneReport(t *testing.T) {
 	w, ana, ben, cleo, _, _ := village(t)
 	i := member.Invite{Coop: w.id, Seed: [32]byte{9}} // an invitation that nobody issued
 	for n := range 12 {

@@ -34,9 +34,9 @@ func appendRecord(file, encoded []byte) []byte {
 	return append(binary.BigEndian.AppendUint32(slices.Clone(file), uint32(len(encoded))), encoded...)
 }
 
-// TestAuditUnreadable checks that a confirmed record which this version cannot
+// TestAuditReportsUnreadableRecord checks that a confirmed record which this version cannot
 // interpret is reported, and that the rest of the export stays usable.
-func TestAuditUnreadable(t *testing.T) {
+func TestAuditReportsUnreadableRecord(t *testing.T) {
 	open := func(rule proposal.Rule, effects ...proposal.Effect) []byte {
 		return record.Marshal(proposal.OpenBody{Title: "Plan", Rule: rule, Effects: effects, ClosesAt: 1})
 	}
@@ -70,9 +70,9 @@ func TestAuditUnreadable(t *testing.T) {
 	}
 }
 
-// TestAuditComplete checks that neither a record that breaks a rule nor an
+// TestAuditIsCompleteDespiteRejectedRecords checks that neither a record that breaks a rule nor an
 // unconfirmed one makes an audit incomplete.
-func TestAuditComplete(t *testing.T) {
+func TestAuditIsCompleteDespiteRejectedRecords(t *testing.T) {
 	w, ds := found(t, "Ana")
 	ana := ds[0]
 	ben := ana.join("Ben")
@@ -83,8 +83,8 @@ func TestAuditComplete(t *testing.T) {
 	refuse(t, errorText(examine(t, ana).Incomplete), "evidence/unreadable")
 }
 
-// TestAuditNewerRules checks an export of a co-op that has adopted later rules.
-func TestAuditNewerRules(t *testing.T) {
+// TestAuditOfNewerRulesIsIncomplete checks an export of a co-op that has adopted later rules.
+func TestAuditOfNewerRulesIsIncomplete(t *testing.T) {
 	w, ds := found(t, "Ana")
 	ana := ds[0]
 	ana.decide(nil, proposal.Effect{Kind: proposal.EffectRules, Amount: member.Rules + 1})
@@ -95,9 +95,9 @@ func TestAuditNewerRules(t *testing.T) {
 	equal(t, "skipped records", len(report.Unreadable), 1)
 }
 
-// TestAuditOtherVersion checks the errors for records that cannot be decoded or
+// TestAuditExplainsUndecodableRecords checks the errors for records that cannot be decoded or
 // admitted.
-func TestAuditOtherVersion(t *testing.T) {
+func TestAuditExplainsUndecodableRecords(t *testing.T) {
 	w, ds := found(t, "Ana")
 	ana := ds[0]
 	failure := func(encoded []byte) string {

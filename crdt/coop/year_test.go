@@ -121,7 +121,7 @@ func TestYearDatesPayments(t *testing.T) {
 	})
 }
 
-func TestYearDeliveryRecordedAfterPickup(t *testing.T) {
+func TestLateRecordedDeliveryCountsOnPickupDay(t *testing.T) {
 	m := newMill(t, member.Rules)
 	m.setDay("2028-01-04")
 	pins := m.delivered(2, 2)
@@ -131,7 +131,7 @@ func TestYearDeliveryRecordedAfterPickup(t *testing.T) {
 	m.countsOn(ledger.DerivedID(pins.Order, order.LabelCharge, m.cy.id()), "2027-12-29")
 }
 
-func TestYearSigners(t *testing.T) {
+func TestYearIsSignedOnlyByAuditors(t *testing.T) {
 	m, _ := auditedMill(t)
 	b, withdrawal := m.signing(year2027), year.SignBody{First: year2027.First, Until: year2027.Until}
 	m.refused(m.bo, "period/not-auditor", year.KindSign, b)
@@ -248,7 +248,7 @@ func TestYearTimeZoneEndsPeriods(t *testing.T) {
 	}
 }
 
-func TestYearOfNoticeForShares(t *testing.T) {
+func TestShareNoticeDefaultsToAYear(t *testing.T) {
 	eachRules(t, func(t *testing.T, m *mill, inMonths bool) {
 		for months, want := range map[int64]books.PeriodNumber{1: 12, 5: 3, 12: 1} {
 			if m.decide(proposal.Effect{Kind: proposal.EffectBylaw, Name: member.PeriodMonths, Amount: months}); !inMonths {

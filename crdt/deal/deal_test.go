@@ -11,7 +11,7 @@ import (
 	"coop/crdt/record"
 )
 
-func TestActualAmount(t *testing.T) {
+func TestDealPaysActualAmount(t *testing.T) {
 	for _, actual := range []int64{0, 50, 100, 150, 5000} {
 		w := newWorld(t)
 		id := w.accepted(request(1, 100))
@@ -48,7 +48,7 @@ func TestOwnerOfANeedPays(t *testing.T) {
 	w.wantAccount(dan, 150, 0)
 }
 
-func TestGiftAndGuest(t *testing.T) {
+func TestGiftToGuestLeavesLedgerAlone(t *testing.T) {
 	w := newWorld(t)
 	w.must(ana, deal.KindStock, deal.StockBody{Listing: bread, Count: 1})
 	paid := w.must(dan, deal.KindRequest, request(1, 1))
@@ -65,7 +65,7 @@ func TestGiftAndGuest(t *testing.T) {
 	}
 }
 
-func TestMalformedRequests(t *testing.T) {
+func TestMalformedRequestsAreRefused(t *testing.T) {
 	w := newWorld(t)
 	for code, spoil := range map[string][]func(*deal.RequestBody){
 		"deal/title": {
@@ -108,7 +108,7 @@ func TestOpenDealsAreLimited(t *testing.T) {
 	w.must(bo, deal.KindRequest, request(1, 1))
 }
 
-// moves are the acts of TestEveryPairOfActs, in which Ana lends to Bo for an estimate of 100.
+// moves are the acts of TestAnyPairOfOperationsKeepsDealConsistent, in which Ana lends to Bo for an estimate of 100.
 var moves = map[string]func(id record.ID) (by record.ID, kind string, body any){
 	"accept":     answer(ana, deal.KindAccept),
 	"decline":    answer(ana, deal.KindDecline),
@@ -146,8 +146,8 @@ var transitions = map[deal.Status]map[string]deal.Status{
 	deal.Settled:   {"return": deal.Returned},
 }
 
-// TestEveryPairOfActs applies every pair of acts, in both orders, at every stage of a deal.
-func TestEveryPairOfActs(t *testing.T) {
+// TestAnyPairOfOperationsKeepsDealConsistent applies every pair of acts, in both orders, at every stage of a deal.
+func TestAnyPairOfOperationsKeepsDealConsistent(t *testing.T) {
 	for _, stage := range [][]string{
 		{}, {"accept"}, {"accept", "deliver"}, {"accept", "receive"}, {"accept", "dispute"},
 		{"accept", "dispute", "Ana settle"},
@@ -204,7 +204,7 @@ func TestSettlementNeedsEqualAmounts(t *testing.T) {
 	w.wantAccount(bo, -80, 0)
 }
 
-func TestDeparture(t *testing.T) {
+func TestDepartureLetsNobodySettleAlone(t *testing.T) {
 	w := newWorld(t)
 	waiting, underway := w.must(bo, deal.KindRequest, request(1, 10)), w.accepted(request(1, 100))
 	w.people.Members.Put(ana, member.Member{ID: ana, Status: member.StatusLeft})
@@ -218,7 +218,7 @@ func TestDeparture(t *testing.T) {
 	w.wantStatus(deal.Disputed, underway) // Bo cannot keep the money alone
 }
 
-func TestCommitmentToAReview(t *testing.T) {
+func TestReviewHashCoversEveryField(t *testing.T) {
 	w := newWorld(t)
 	id := w.accepted(request(1, 100))
 	w.refuses(bo, deal.KindReview, deal.ReviewBody{Deal: id}, "review/too-early")
@@ -288,7 +288,7 @@ func TestTradeLevyIsFixedAtAcceptance(t *testing.T) {
 	}
 }
 
-func TestMaximumBalance(t *testing.T) {
+func TestDealsRespectMaximumBalance(t *testing.T) {
 	w := newWorld(t)
 	w.people.Bylaws = w.people.Bylaws.With(member.Setting{Name: member.MaxBalance + "/hour", Number: 2})
 	w.refuses(ana, deal.KindAccept, deal.AnswerBody{Deal: w.must(bo, deal.KindRequest, request(1, 201))}, "ledger/max-balance")

@@ -23,7 +23,7 @@ func booking(count, from, until int64) deal.RequestBody {
 	return b
 }
 
-func TestQueue(t *testing.T) {
+func TestQueueIsServedAsStockArrives(t *testing.T) {
 	w := newWorld(t)
 	w.must(ana, deal.KindStock, firstCome(2, 100))
 	w.refuses(dan, deal.KindRequest, request(1, 100), ledger.Short)
@@ -77,7 +77,7 @@ func TestQueueIsLimitedAndEndsWithItsMode(t *testing.T) {
 	w.refuses(ana, deal.KindStock, deal.StockBody{Listing: bread, Mode: deal.Unlimited + 1}, "stock/mode")
 }
 
-func TestBookings(t *testing.T) {
+func TestBookingsNeverExceedStock(t *testing.T) {
 	w := newWorld(t)
 	w.must(ana, deal.KindStock, deal.StockBody{Listing: bread, Count: 2, Mode: deal.Bookable})
 	w.refuses(bo, deal.KindRequest, request(1, 0), "booking/no-dates")

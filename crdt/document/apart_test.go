@@ -36,9 +36,9 @@ func shownNow(t *testing.T, r *replica, w *world, field string) string {
 	return out.String()
 }
 
-// TestApart checks the display of concurrent edits. Changes to the same words appear side by side,
-// changes to different words merge, and identical changes appear once.
-func TestApart(t *testing.T) {
+// TestConflictingEditsAppearSideBySide checks the display of concurrent edits. Changes to the same words appear side by
+// side, changes to different words merge, and identical changes appear once.
+func TestConflictingEditsAppearSideBySide(t *testing.T) {
 	for _, test := range []struct{ name, base, ana, bo, want string }{
 		{"a fee", "The fee is 12 euro. Trial members pay 100 euro.", "The fee is 15 euro. Trial members pay 150 euro.",
 			"The fee is 18 euro. Trial members pay 120 euro.", "The fee is [15|18] euro. Trial members pay [120|150] euro."},
@@ -147,9 +147,9 @@ func TestNumbersStayWhole(t *testing.T) {
 	}
 }
 
-// TestRewrite checks that typing into the latest or an older version changes only the affected
+// TestRewriteChangesOnlyAffectedWords checks that typing into the latest or an older version changes only the affected
 // words, and resolves the conflicts that it touches.
-func TestRewrite(t *testing.T) {
+func TestRewriteChangesOnlyAffectedWords(t *testing.T) {
 	w := newWorld(t, 3)
 	const begins = "The fee is 12 euro. Pay on Monday. Bring a bag."
 	doc := w.create(0, document.Diff("notes", "", begins)...)
@@ -207,8 +207,8 @@ func TestRewrite(t *testing.T) {
 	}
 }
 
-// TestTypedIsRead checks that a text displays exactly as typed, whatever conflicts it had.
-func TestTypedIsRead(t *testing.T) {
+// TestTextDisplaysAsTyped checks that a text displays exactly as typed, whatever conflicts it had.
+func TestTextDisplaysAsTyped(t *testing.T) {
 	words := strings.Fields("one two, 3 4.50 five. six: 7/8 nine; ten\n- twelve 13 euro")
 	for seed := range uint64(200) {
 		rng := rand.New(rand.NewPCG(seed, 8))
@@ -258,9 +258,9 @@ func TestTypedIsRead(t *testing.T) {
 	}
 }
 
-// TestApartIsBounded checks that a line crafted to exceed the work budget is shown as each author's
+// TestConflictDisplayTakesBoundedWork checks that a line crafted to exceed the work budget is shown as each author's
 // version, without affecting other lines.
-func TestApartIsBounded(t *testing.T) {
+func TestConflictDisplayTakesBoundedWork(t *testing.T) {
 	w := newWorld(t, 3)
 	const length, fee, kind = 8_000, "The fee is 12 euro.\n", "\nBe kind.\n"
 	doc := w.create(0, document.Splice("notes", 0, 0, fee+strings.Repeat("x y ", length/4)+kind+fee))
@@ -286,9 +286,9 @@ func TestApartIsBounded(t *testing.T) {
 	}
 }
 
-// TestTyped checks that submitting a text unchanged, with a change to another field, resolves no
-// conflict.
-func TestTyped(t *testing.T) {
+// TestUnchangedTextResolvesNoConflict checks that submitting a text unchanged, with a change to another field, resolves
+// no conflict.
+func TestUnchangedTextResolvesNoConflict(t *testing.T) {
 	w := newWorld(t, 3)
 	doc := w.create(0, document.Diff("notes", "", "The fee is 12 euro.")...)
 	w.sync()
@@ -308,10 +308,10 @@ func TestTyped(t *testing.T) {
 	}
 }
 
-// TestManyPlaces checks that replacing a name throughout a long text makes separate splices over
-// several records. Concurrent edits between them do not conflict, and only the replaced characters
-// count toward the limit.
-func TestManyPlaces(t *testing.T) {
+// TestScatteredChangesMakeSeparateSplices checks that replacing a name throughout a long text makes separate splices
+// over several records. Concurrent edits between them do not conflict, and only the replaced characters count toward
+// the limit.
+func TestScatteredChangesMakeSeparateSplices(t *testing.T) {
 	w := newWorld(t, 2)
 	const places = 700
 	lines := strings.Repeat("Ask Willow about the keys, the bins and the garden.\n", places)
@@ -341,8 +341,8 @@ func TestManyPlaces(t *testing.T) {
 	}
 }
 
-// TestParts checks that a text too long for one record is written in several.
-func TestParts(t *testing.T) {
+// TestLongTextSpansRecords checks that a text too long for one record is written in several.
+func TestLongTextSpansRecords(t *testing.T) {
 	w := newWorld(t, 1)
 	doc := w.create(0, document.Splice("notes", 0, 0, "Begins. Ends."))
 	long := strings.Repeat("語", 50_000)
@@ -398,9 +398,9 @@ func (w *world) reads(n int, doc record.ID, version []record.ID) string {
 	return document.Flat(passages)
 }
 
-// TestNumberOfNobody covers one edit joining two numbers while a concurrent edit deletes one of
+// TestJoinAndDeleteInventNoNumber covers one edit joining two numbers while a concurrent edit deletes one of
 // them.
-func TestNumberOfNobody(t *testing.T) {
+func TestJoinAndDeleteInventNoNumber(t *testing.T) {
 	w := newWorld(t, 2)
 	doc := w.create(0, document.Splice("notes", 0, 0, "pay 12 or 34 euro"))
 	w.sync()
@@ -412,11 +412,11 @@ func TestNumberOfNobody(t *testing.T) {
 	}
 }
 
-var typists = flag.Uint64("typists", 1000, "how many stories TestTypedNumbers plays")
+var typists = flag.Uint64("typists", 1000, "how many stories TestOnlyTypedNumbersAreShown plays")
 
-// TestTypedNumbers has three people edit the displayed text and sync occasionally, without
+// TestOnlyTypedNumbersAreShown has three people edit the displayed text and sync occasionally, without
 // resolving conflicts. No one may ever see a number that nobody typed.
-func TestTypedNumbers(t *testing.T) {
+func TestOnlyTypedNumbersAreShown(t *testing.T) {
 	const first = "pay 1,200 or 3.50 now"
 	seeds := []uint64{6324, 7842, 10955} // seeds that once failed
 	for seed := range *typists {
@@ -468,9 +468,9 @@ func TestTypedNumbers(t *testing.T) {
 	}
 }
 
-// TestWordOfSeveral covers programs that edit parts of words: "sled" and "leds" must not display as
+// TestPartialEditsInventNoWord covers programs that edit parts of words: "sled" and "leds" must not display as
 // "sleds".
-func TestWordOfSeveral(t *testing.T) {
+func TestPartialEditsInventNoWord(t *testing.T) {
 	w := newWorld(t, 2)
 	doc := w.create(0, document.Splice("notes", 0, 0, "buy led now"))
 	w.sync()

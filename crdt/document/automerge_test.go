@@ -87,9 +87,9 @@ func sorted(m map[string]any) []any {
 
 var compare = flag.Int("compare", 5_000, "compare so many values and lengths with Automerge")
 
-// TestAutomerge builds the documents of random worlds with both the replay and Automerge, and
+// TestReplayAgreesWithAutomerge builds the documents of random worlds with both the replay and Automerge, and
 // compares every version that was edited. Run it with -compare 1000000 before a release.
-func TestAutomerge(t *testing.T) {
+func TestReplayAgreesWithAutomerge(t *testing.T) {
 	compared, edits := 0, 0
 	for seed := uint64(0); compared < *compare; seed++ {
 		w, docs := randomWorld(t, rand.New(rand.NewPCG(seed, 4)))
@@ -105,8 +105,8 @@ func TestAutomerge(t *testing.T) {
 	t.Logf("%d values and lengths of %d edits are the same", compared, edits)
 }
 
-// TestMismatches checks that a disagreement with Automerge is reported with both values.
-func TestMismatches(t *testing.T) {
+// TestMismatchesShowBothValues checks that a disagreement with Automerge is reported with both values.
+func TestMismatchesShowBothValues(t *testing.T) {
 	w := newWorld(t, 1)
 	doc := w.create(0, document.PutInt("price", 1))
 	steps, err := w.nodes[0].lib.Steps(doc)
@@ -146,9 +146,9 @@ func pageOf(n int) (p document.Page) {
 	return append(p, document.Line{Names: record.ID{byte(n)}, Actor: [16]byte{byte(n)}, Puts: status})
 }
 
-// TestPage checks that a page builds to a deterministic Automerge file, and that merging an older
-// page into it leaves the newer values.
-func TestPage(t *testing.T) {
+// TestPageBuildsDeterministically checks that a page builds to a deterministic Automerge file, and that merging an
+// older page into it leaves the newer values.
+func TestPageBuildsDeterministically(t *testing.T) {
 	var files [][]byte
 	for _, n := range []int{2, 5, 5} {
 		file, err := pageOf(n).Build()

@@ -217,9 +217,9 @@ func (r *replica) open(cache []byte) {
 	}
 }
 
-// TestCosts bounds the cost of a 100,000-character text with eight authors. It counts operations,
+// TestLongTextTakesBoundedWork bounds the cost of a 100,000-character text with eight authors. It counts operations,
 // because timings vary.
-func TestCosts(t *testing.T) {
+func TestLongTextTakesBoundedWork(t *testing.T) {
 	tier.Long(t)
 	if testing.Short() {
 		t.Skip("it signs 50,000 records")

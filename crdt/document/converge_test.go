@@ -8,9 +8,9 @@ import (
 	"coop/crdt/record"
 )
 
-// TestConverge has several devices edit at random and sync occasionally. Every arrival order, with
+// TestEditsConvergeInAnyOrder has several devices edit at random and sync occasionally. Every arrival order, with
 // or without dropped caches, must give byte-identical documents that match Automerge.
-func TestConverge(t *testing.T) {
+func TestEditsConvergeInAnyOrder(t *testing.T) {
 	worlds := 40
 	if testing.Short() {
 		worlds = 10
@@ -127,9 +127,9 @@ func versions(t *testing.T, w *world, doc record.ID) {
 	}
 }
 
-// TestLineIsNotReplayed checks that documents without concurrent edits are read without a replay,
+// TestLinearHistoryIsNotReplayed checks that documents without concurrent edits are read without a replay,
 // and that a replay gives the same values.
-func TestLineIsNotReplayed(t *testing.T) {
+func TestLinearHistoryIsNotReplayed(t *testing.T) {
 	for seed := range uint64(30) {
 		rng := rand.New(rand.NewPCG(seed, 2))
 		w := newWorld(t, 2)
@@ -152,9 +152,9 @@ func TestLineIsNotReplayed(t *testing.T) {
 	}
 }
 
-// TestForkedDevice checks that the two branches of an equivocating device merge like edits of two
+// TestEquivocatedBranchesMerge checks that the two branches of an equivocating device merge like edits of two
 // devices, since others may have built on either.
-func TestForkedDevice(t *testing.T) {
+func TestEquivocatedBranchesMerge(t *testing.T) {
 	w := newWorld(t, 3)
 	doc := w.create(0, document.Splice("text", 0, 0, "ab"))
 	w.sync()

@@ -22,7 +22,7 @@ func applied(t *testing.T, text string, ops []document.Op) string {
 	return string(runes)
 }
 
-func TestDiff(t *testing.T) {
+func TestDiffMakesFewSplices(t *testing.T) {
 	long := strings.Repeat("The quick brown fox jumps over the lazy dog. ", 300) // one line
 	for _, c := range []struct {
 		name, from, to string
@@ -54,7 +54,7 @@ func TestDiff(t *testing.T) {
 	}
 }
 
-func TestDiffRandom(t *testing.T) {
+func TestDiffTurnsAnyTextIntoAnother(t *testing.T) {
 	for seed := range uint64(2000) {
 		rng := rand.New(rand.NewPCG(seed, 3))
 		from := randomText(rng, rng.IntN(40))
@@ -93,7 +93,7 @@ func TestDiffIsBounded(t *testing.T) {
 	}
 }
 
-func TestDiffInManyPlaces(t *testing.T) {
+func TestDiffKeepsScatteredChangesSeparate(t *testing.T) {
 	var from, to strings.Builder
 	for i := range 300 {
 		fmt.Fprintf(&from, "Article %d costs four euro a kilo.\n", i)

@@ -14,7 +14,7 @@ import (
 	"coop/crdt/record"
 )
 
-func TestOps(t *testing.T) {
+func TestOpsChangeFieldsAsSpecified(t *testing.T) {
 	base := []document.Op{document.Put("title", "Äpfel"), document.Splice("text", 0, 0, "añ😀b"), document.ListInsert("tags", 0, "x"), document.ListInsert("tags", 1, "z")}
 	for _, c := range []struct {
 		name string
@@ -45,7 +45,7 @@ func TestOps(t *testing.T) {
 	}
 }
 
-func TestGetters(t *testing.T) {
+func TestGettersRespectFieldTypes(t *testing.T) {
 	w := newWorld(t, 2)
 	v := w.value(0, w.create(0, document.Put("title", ""), document.PutInt("price", 7)))
 	if !v.Has("title") || !v.Has("price") || v.Has("open") || v.Has("text") || v.Has("no such") {
@@ -62,8 +62,8 @@ func TestGetters(t *testing.T) {
 	}
 }
 
-// TestValuesStay checks that a returned Value never changes.
-func TestValuesStay(t *testing.T) {
+// TestReturnedValuesNeverChange checks that a returned Value never changes.
+func TestReturnedValuesNeverChange(t *testing.T) {
 	w := newWorld(t, 2)
 	doc := w.create(0, document.PutInt("price", 1), document.ListInsert("tags", 0, "b"), document.ListInsert("tags", 1, "c"))
 	var values []document.Value
@@ -83,8 +83,8 @@ func TestValuesStay(t *testing.T) {
 	}
 }
 
-// TestVoid checks which ops are invalid, and that one invalid op rejects the whole record.
-func TestVoid(t *testing.T) {
+// TestInvalidOpRejectsWholeRecord checks which ops are invalid, and that one invalid op rejects the whole record.
+func TestInvalidOpRejectsWholeRecord(t *testing.T) {
 	long := strings.Repeat("é", 21)
 	good := document.PutInt("price", 9)
 	for _, c := range []struct {
@@ -163,7 +163,7 @@ func TestOwnerHasSeveralDevices(t *testing.T) {
 	}
 }
 
-func TestTooManyItems(t *testing.T) {
+func TestListLimitYieldsOnlyToConcurrentEdits(t *testing.T) {
 	w := newWorld(t, 3)
 	doc := w.create(0)
 	for i := range 5 {
@@ -187,7 +187,7 @@ func TestTooManyItems(t *testing.T) {
 	w.mustEdit(0, doc, document.ListDelete("tags", 0))
 }
 
-func TestBodies(t *testing.T) {
+func TestMalformedBodiesAreRejected(t *testing.T) {
 	w := newWorld(t, 2)
 	doc := w.create(0)
 	good := document.Edit{Doc: doc, Ops: []document.Op{document.PutInt("price", 1)}}
@@ -220,9 +220,9 @@ func TestBodies(t *testing.T) {
 	}
 }
 
-// TestNotInPast checks that an edit is validated against its ancestors, not against whatever the
+// TestEditIsValidatedAgainstAncestors checks that an edit is validated against its ancestors, not against whatever the
 // node holds.
-func TestNotInPast(t *testing.T) {
+func TestEditIsValidatedAgainstAncestors(t *testing.T) {
 	w := newWorld(t, 2)
 	first := w.create(0)
 	w.sync()
@@ -240,9 +240,9 @@ func TestNotInPast(t *testing.T) {
 	}
 }
 
-// TestBaseInPast checks that an edit's base must be among its ancestors, even on a node that holds
+// TestBaseMustBeAnAncestor checks that an edit's base must be among its ancestors, even on a node that holds
 // more.
-func TestBaseInPast(t *testing.T) {
+func TestBaseMustBeAnAncestor(t *testing.T) {
 	w := newWorld(t, 3)
 	doc := w.create(0, document.Splice("text", 0, 0, "abc"))
 	other := w.create(0)
@@ -266,7 +266,7 @@ func TestBaseInPast(t *testing.T) {
 	}
 }
 
-func TestVoidCreate(t *testing.T) {
+func TestRejectedCreateMakesNoDocument(t *testing.T) {
 	w := newWorld(t, 2)
 	rec := w.sign(0, document.KindCreate, document.Create{Schema: "page", Ops: []document.Op{document.Put("nothing", "")}}.Encode())
 	if doc, err := w.nodes[0].add(rec); err == nil || doc != rec.ID {
@@ -286,7 +286,7 @@ func TestVoidCreate(t *testing.T) {
 	}
 }
 
-func TestHollow(t *testing.T) {
+func TestHeaderOnlyEditChangesNothing(t *testing.T) {
 	w := newWorld(t, 2)
 	doc := w.create(0)
 	rec := w.sign(0, document.KindEdit, document.Edit{Doc: doc, Ops: []document.Op{document.PutInt("price", 1)}}.Encode())
@@ -299,9 +299,9 @@ func TestHollow(t *testing.T) {
 	}
 }
 
-// TestMaxEdits checks that a device's edit limit is independent of what others write and of what it
+// TestEditsAreLimitedPerDevice checks that a device's edit limit is independent of what others write and of what it
 // has seen.
-func TestMaxEdits(t *testing.T) {
+func TestEditsAreLimitedPerDevice(t *testing.T) {
 	w := newWorld(t, 3)
 	doc := w.create(0)
 	w.sync()
@@ -322,9 +322,9 @@ func TestMaxEdits(t *testing.T) {
 	}
 }
 
-// TestForksShareALimit checks that an equivocating device is charged for all its earlier edits, in
+// TestEquivocatedBranchesShareALimit checks that an equivocating device is charged for all its earlier edits, in
 // whatever order its branches arrive.
-func TestForksShareALimit(t *testing.T) {
+func TestEquivocatedBranchesShareALimit(t *testing.T) {
 	w := newWorld(t, 2)
 	doc := w.create(0)
 	long := strings.Repeat("x", 1<<15)
@@ -357,7 +357,7 @@ func TestForksShareALimit(t *testing.T) {
 	}
 }
 
-func TestMaxBytes(t *testing.T) {
+func TestBytesAreLimitedPerDevice(t *testing.T) {
 	w := newWorld(t, 2)
 	doc := w.create(0)
 	w.sync()
@@ -376,7 +376,7 @@ func TestMaxBytes(t *testing.T) {
 	w.mustEdit(0, doc, document.PutInt("price", 1))
 }
 
-func TestMaxChars(t *testing.T) {
+func TestCharactersAreLimitedPerDevice(t *testing.T) {
 	w := newWorld(t, 2)
 	doc := w.create(0)
 	w.sync()
@@ -393,7 +393,7 @@ func TestMaxChars(t *testing.T) {
 	w.mustEdit(1, doc, document.Splice("notes", 0, 0, "x"))
 }
 
-func TestValueAt(t *testing.T) {
+func TestValueAtReturnsEarlierVersions(t *testing.T) {
 	w := newWorld(t, 2)
 	doc := w.create(0, document.Splice("text", 0, 0, "one"))
 	other := w.create(0)
@@ -445,7 +445,7 @@ func TestValueAt(t *testing.T) {
 	}
 }
 
-func TestConflicts(t *testing.T) {
+func TestConflictsLastUntilResolved(t *testing.T) {
 	w := newWorld(t, 3)
 	doc := w.create(0, document.PutInt("price", 1), document.Put("place", "here"))
 	w.sync()
@@ -487,8 +487,8 @@ func TestConflicts(t *testing.T) {
 	}
 }
 
-// TestManyApart has more devices write concurrently than there are cursors.
-func TestManyApart(t *testing.T) {
+// TestManyConcurrentWritersLoseNoEdit has more devices write concurrently than there are cursors.
+func TestManyConcurrentWritersLoseNoEdit(t *testing.T) {
 	w := newWorld(t, 36)
 	doc := w.create(0, document.Splice("text", 0, 0, "-"))
 	w.sync()
@@ -507,9 +507,9 @@ func TestManyApart(t *testing.T) {
 	sameAsAutomerge(t, w.nodes[0], doc)
 }
 
-// TestBounded checks that the replay cache stays within its count and size limits, whatever is
+// TestReplayCacheIsBounded checks that the replay cache stays within its count and size limits, whatever is
 // read.
-func TestBounded(t *testing.T) {
+func TestReplayCacheIsBounded(t *testing.T) {
 	w := newWorld(t, 1)
 	lib := w.nodes[0].lib
 	look := func(text string) {
@@ -550,9 +550,9 @@ func TestValuesAreCounted(t *testing.T) {
 	}
 }
 
-// TestOpen checks that the cache holds the value and passages of a document with many edits, so no
-// edit is reread until a new one arrives.
-func TestOpen(t *testing.T) {
+// TestCachedDocumentRereadsNoEdit checks that the cache holds the value and passages of a document with many edits, so
+// no edit is reread until a new one arrives.
+func TestCachedDocumentRereadsNoEdit(t *testing.T) {
 	w := newWorld(t, 3)
 	doc := w.create(0, document.Splice("notes", 0, 0, "The fee is 12 euro."), document.ListInsert("tags", 0, "fees"))
 	w.sync()
@@ -586,9 +586,9 @@ func TestOpen(t *testing.T) {
 	}
 }
 
-// TestReadAgain checks that cached text is refreshed after every edit, including one that only
+// TestEveryEditRefreshesCachedText checks that cached text is refreshed after every edit, including one that only
 // deletes another's insertion.
-func TestReadAgain(t *testing.T) {
+func TestEveryEditRefreshesCachedText(t *testing.T) {
 	w := newWorld(t, 2)
 	doc := w.create(0, document.Splice("text", 0, 0, "ad"))
 	w.sync()
@@ -608,7 +608,7 @@ func TestReadAgain(t *testing.T) {
 	}
 }
 
-func TestSnapshot(t *testing.T) {
+func TestSnapshotRestoresSameDocuments(t *testing.T) {
 	w := newWorld(t, 3)
 	doc, plain := w.create(0, document.Splice("text", 0, 0, "abc")), w.create(0)
 	w.sync()

@@ -10,8 +10,8 @@ import (
 	"coop/crdt/document"
 )
 
-// TestMerge checks that a three-way merge contains both sides' changes.
-func TestMerge(t *testing.T) {
+// TestMergeKeepsBothSidesChanges checks that a three-way merge contains both sides' changes.
+func TestMergeKeepsBothSidesChanges(t *testing.T) {
 	for _, test := range []struct{ name, base, mine, theirs, want string }{
 		{"nobody", "One two.", "One two.", "One two.", "One two."},
 		{"apart", "One two three.", "One TWO three.", "One two three four.", "One TWO three four."},
@@ -73,8 +73,8 @@ func TestMergeLosesNothing(t *testing.T) {
 	}
 }
 
-// TestBetween checks that differences are reported with their context.
-func TestBetween(t *testing.T) {
+// TestBetweenReportsDifferencesInContext checks that differences are reported with their context.
+func TestBetweenReportsDifferencesInContext(t *testing.T) {
 	got := document.Between("The light is on.\nI think.", "The light is always on.\nI know.")
 	want := []document.Difference{
 		{Field: "text", Is: "always ", Before: "The light is ", After: "on.\nI think."},

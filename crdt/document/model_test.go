@@ -100,8 +100,8 @@ func vectorOf(t *testing.T, r *replica, doc record.ID) (out vectorDoc) {
 	return out
 }
 
-// TestVectors checks that documents.json matches what the library builds.
-func TestVectors(t *testing.T) {
+// TestVectorsMatchLibrary checks that documents.json matches what the library builds.
+func TestVectorsMatchLibrary(t *testing.T) {
 	made := vectors{About: about, Texts: []string{"text", "notes"}, Lists: []string{"tags"}}
 	for seed := range uint64(4) {
 		w, docs := randomWorld(t, rand.New(rand.NewPCG(seed, 6)))
@@ -125,9 +125,9 @@ func TestVectors(t *testing.T) {
 	}
 }
 
-// TestModel checks that the model reproduces documents.json in any arrival order, and agrees with
+// TestModelAgreesWithLibrary checks that the model reproduces documents.json in any arrival order, and agrees with
 // the library on many random worlds.
-func TestModel(t *testing.T) {
+func TestModelAgreesWithLibrary(t *testing.T) {
 	b, err := os.ReadFile(vectorsPath)
 	var all vectors
 	if err == nil {

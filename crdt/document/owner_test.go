@@ -36,8 +36,8 @@ func importsAutomerge(f *ast.File) bool {
 	})
 }
 
-// TestOnlyThisPackage checks that no other package imports Automerge, even in tests.
-func TestOnlyThisPackage(t *testing.T) {
+// TestOnlyThisPackageImportsAutomerge checks that no other package imports Automerge, even in tests.
+func TestOnlyThisPackageImportsAutomerge(t *testing.T) {
 	root, files := moduleRoot(t), 0
 	err := filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
 		if err != nil {

@@ -9,9 +9,9 @@ import (
 	"coop/crdt/record"
 )
 
-// TestRevisions checks that each edit is shown relative to what its author saw, even with
+// TestRevisionsAreRelativeToWhatAuthorSaw checks that each edit is shown relative to what its author saw, even with
 // concurrent edits.
-func TestRevisions(t *testing.T) {
+func TestRevisionsAreRelativeToWhatAuthorSaw(t *testing.T) {
 	type diff = document.Difference
 	w := newWorld(t, 3)
 	const begins = "Baked on Friday.\nBring a bag, or ask for one."
@@ -66,9 +66,9 @@ func TestRevisions(t *testing.T) {
 	}
 }
 
-// TestRevisionsOfTwoApart checks that listing two long concurrent branches does not reread all
+// TestConcurrentRevisionsAreListedCheaply checks that listing two long concurrent branches does not reread all
 // earlier edits for each one.
-func TestRevisionsOfTwoApart(t *testing.T) {
+func TestConcurrentRevisionsAreListedCheaply(t *testing.T) {
 	const edits = 100 // of each
 	w := newWorld(t, 2)
 	doc := w.create(0)
@@ -88,8 +88,8 @@ func TestRevisionsOfTwoApart(t *testing.T) {
 	}
 }
 
-// TestCompare checks that both texts can be reconstructed from their diff.
-func TestCompare(t *testing.T) {
+// TestComparePreservesBothTexts checks that both texts can be reconstructed from their diff.
+func TestComparePreservesBothTexts(t *testing.T) {
 	for _, test := range []struct {
 		before, after string
 		want          []document.Piece
@@ -107,8 +107,8 @@ func TestCompare(t *testing.T) {
 	}
 }
 
-// TestSince checks that changes outside the text are reported by field and by list item.
-func TestSince(t *testing.T) {
+// TestSinceReportsChangedFields checks that changes outside the text are reported by field and by list item.
+func TestSinceReportsChangedFields(t *testing.T) {
 	w := newWorld(t, 1)
 	doc := w.create(0, document.Put("title", "Bread"), document.ListInsert("tags", 0, "dark"), document.PutInt("price", 3))
 	first := w.value(0, doc)

@@ -58,7 +58,7 @@ func card(member, dev, root int) intro {
 	return intro{Member: memberOf(member), Device: device(dev), SignedBy: rootOf(root)}
 }
 
-func TestAdmit(t *testing.T) {
+func TestAdmitEnforcesEveryRule(t *testing.T) {
 	tests := []struct {
 		name string
 		make func(v *village) *record.Record
@@ -273,8 +273,8 @@ func checkAdmit(t *testing.T, v *village, r *record.Record, want, says string) {
 	mustAdmit(t, v.h, v.act(keyOf(0), v.a3, list(v.b2))) // valid records are still admitted
 }
 
-// TestAdmitFirst checks the admission of a history's first record.
-func TestAdmitFirst(t *testing.T) {
+// TestFirstRecordMustFoundTheCoop checks the admission of a history's first record.
+func TestFirstRecordMustFoundTheCoop(t *testing.T) {
 	v := newVillage(t)
 	var w writer
 	tests := []struct {
@@ -328,7 +328,7 @@ func TestAdmitFirst(t *testing.T) {
 	}
 }
 
-func TestAdmitAgain(t *testing.T) {
+func TestAdmitAgainChangesNothing(t *testing.T) {
 	v := newVillage(t)
 	for _, r := range list(v.first, v.a3, v.b2) {
 		was, want := fingerprint(v.h), mustFind(t, v.h, r)
@@ -345,7 +345,7 @@ func TestAdmitAgain(t *testing.T) {
 }
 
 // A copy with a bad signature must not block the valid record.
-func TestBadSignatureFirst(t *testing.T) {
+func TestBadCopyDoesNotBlockValidRecord(t *testing.T) {
 	v := newVillage(t)
 	good := v.next()
 	bad := decoded(good)
@@ -356,7 +356,7 @@ func TestBadSignatureFirst(t *testing.T) {
 	mustAdmit(t, v.h, decoded(good))
 }
 
-func TestMissing(t *testing.T) {
+func TestMissingAncestorsAreNamed(t *testing.T) {
 	v := newVillage(t)
 	other := v.act(keyOf(1), v.b2, nil)
 	r := v.act(keyOf(0), v.absent, list(other, v.b1))
@@ -372,8 +372,8 @@ func TestMissing(t *testing.T) {
 	}
 }
 
-// TestOwner checks which member a device is assigned to.
-func TestOwner(t *testing.T) {
+// TestDeviceBelongsToEarliestClaim checks which member a device is assigned to.
+func TestDeviceBelongsToEarliestClaim(t *testing.T) {
 	v := newVillage(t)
 	// Device 6 is claimed twice at one depth. The smaller ID wins where both
 	// claims are ancestors, and a deeper claim loses.
@@ -415,9 +415,9 @@ func TestOwner(t *testing.T) {
 	}
 }
 
-// TestIntroductionThatDoesNotCount checks that a card signed by a root key unknown
+// TestUnknownRootIntroducesNobody checks that a card signed by a root key unknown
 // to its record introduces nobody, whatever is admitted later.
-func TestIntroductionThatDoesNotCount(t *testing.T) {
+func TestUnknownRootIntroducesNobody(t *testing.T) {
 	tests := []struct {
 		name string
 		card intro
@@ -445,14 +445,14 @@ func TestIntroductionThatDoesNotCount(t *testing.T) {
 	}
 }
 
-func TestFind(t *testing.T) {
+func TestFindMissesAbsentRecord(t *testing.T) {
 	v := newVillage(t)
 	if ref, ok := v.h.Find(v.absent.ID); ok || ref != history.None {
 		t.Errorf("got %d, %v for a record that is not there", ref, ok)
 	}
 }
 
-func TestErrors(t *testing.T) {
+func TestErrorsNameRuleOrMissingRecord(t *testing.T) {
 	refused := &history.Refused{Rule: "A7", Why: errors.New("depth is 3, not 4")}
 	if got, want := refused.Error(), "record/refused(A7, other(depth is 3, not 4))"; got != want {
 		t.Errorf("got %q, want %q", got, want)

@@ -64,9 +64,9 @@ func admitAll(b testing.TB, h *history.History, rs []*record.Record) {
 	}
 }
 
-// TestCost checks that admission and ancestry queries do not slow down as the
+// TestCostDoesNotGrowWithHistory checks that admission and ancestry queries do not slow down as the
 // history grows. Walking the graph would cost 100 times as much.
-func TestCost(t *testing.T) {
+func TestCostDoesNotGrowWithHistory(t *testing.T) {
 	w := &writer{}
 	first := w.found(keyOf(0), intro{Member: memberOf(0), Device: device(0)}, intro{Member: memberOf(1), Device: device(1)})
 	unseen := w.unsigned(device(1), w.header(content, nil, first))
@@ -113,10 +113,10 @@ func TestCost(t *testing.T) {
 	}
 }
 
-// TestManyChains checks that the cost of another device does not depend on the
+// TestCostDoesNotGrowWithDevices checks that the cost of another device does not depend on the
 // number of devices. A guest can invent any number, each writing one record that
 // names all the others.
-func TestManyChains(t *testing.T) {
+func TestCostDoesNotGrowWithDevices(t *testing.T) {
 	const devices, most = 4_000, 2_000 // bytes of memory a device; whole clocks would take 16,000
 	w := &writer{}
 	rs := list(w.found(keyOf(0), intro{Member: memberOf(0), Device: device(0)}))

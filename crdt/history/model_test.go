@@ -377,9 +377,9 @@ func (g *grower) broken(h record.Header, key *record.Private, intros []intro) *r
 	return g.sign(key, h, intros...)
 }
 
-// TestModel compares the history with the model on random worlds, in the order of
+// TestHistoryAgreesWithModel compares the history with the model on random worlds, in the order of
 // creation and in other orders.
-func TestModel(t *testing.T) {
+func TestHistoryAgreesWithModel(t *testing.T) {
 	seed := newSeed(t)
 	for i, s := range shapes {
 		t.Run(s.name, func(t *testing.T) {
@@ -397,9 +397,9 @@ func TestModel(t *testing.T) {
 	}
 }
 
-// TestSeesManyAtOnce checks a record whose clock delta exceeds maxDeltaEntries,
+// TestLargeClockDeltaKeepsAncestry checks a record whose clock delta exceeds maxDeltaEntries,
 // which random worlds do not always contain.
-func TestSeesManyAtOnce(t *testing.T) {
+func TestLargeClockDeltaKeepsAncestry(t *testing.T) {
 	const others = 24
 	var intros []intro
 	for i := 1; i <= others; i++ {
@@ -416,9 +416,9 @@ func TestSeesManyAtOnce(t *testing.T) {
 	checkModel(t, shuffled(t, g), g)
 }
 
-// TestForksAtFullClocks forks a device just before, at and after records with full
+// TestForksAtFullClocksKeepAncestry forks a device just before, at and after records with full
 // clocks, forks the forks, and merges them.
-func TestForksAtFullClocks(t *testing.T) {
+func TestForksAtFullClocksKeepAncestry(t *testing.T) {
 	other := intro{Member: memberOf(1), Device: keyOf(1).Public()}
 	g := begin(shape{name: "forks", devices: 2}, newSeed(t), other)
 	a, b := keyOf(0), keyOf(1)

@@ -42,7 +42,7 @@ func wantReady(t *testing.T, w *history.Orphans, id record.ID, want ...int) {
 	}
 }
 
-func TestOrphans(t *testing.T) {
+func TestOrphansWaitForMissingRecord(t *testing.T) {
 	w := history.NewOrphans()
 	wantReady(t, w, missingID(0))
 	for n := range 6 {
@@ -66,9 +66,9 @@ func TestOrphans(t *testing.T) {
 	}
 }
 
-// TestOrphansFull fills the buffer by count and by size, and checks that only the
+// TestFullOrphanBufferDropsOldest fills the buffer by count and by size, and checks that only the
 // oldest entries are dropped.
-func TestOrphansFull(t *testing.T) {
+func TestFullOrphanBufferDropsOldest(t *testing.T) {
 	tests := []struct {
 		name  string
 		size  int // of a record, bytes
@@ -105,9 +105,9 @@ func TestOrphansFull(t *testing.T) {
 	}
 }
 
-// TestOrphansOrder checks that an ID that is awaited again after arriving counts
+// TestOrphanAwaitedAgainCountsAsNew checks that an ID that is awaited again after arriving counts
 // as new.
-func TestOrphansOrder(t *testing.T) {
+func TestOrphanAwaitedAgainCountsAsNew(t *testing.T) {
 	w := history.NewOrphans()
 	w.Put(fake(0, 100), missingID(0))
 	w.Put(fake(1, 100), missingID(1))
@@ -120,9 +120,9 @@ func TestOrphansOrder(t *testing.T) {
 	wantReady(t, w, missingID(0), 0)
 }
 
-// TestOrphansFlood checks that under a flood, for many IDs and for one, the buffer
+// TestOrphanFloodStaysWithinLimits checks that under a flood, for many IDs and for one, the buffer
 // stays within its limits, keeps working and retains no memory.
-func TestOrphansFlood(t *testing.T) {
+func TestOrphanFloodStaysWithinLimits(t *testing.T) {
 	tests := []struct {
 		name    string
 		missing func(n int) int
@@ -152,8 +152,8 @@ func TestOrphansFlood(t *testing.T) {
 	}
 }
 
-// TestOrphansLeak checks that nothing remains after records are added and removed.
-func TestOrphansLeak(t *testing.T) {
+// TestOrphansLeakNoMemory checks that nothing remains after records are added and removed.
+func TestOrphansLeakNoMemory(t *testing.T) {
 	w := history.NewOrphans()
 	before := heap()
 	for n := range 100_000 {

@@ -15,7 +15,7 @@ var (
 	euro3 = member.Unit{Code: "euro", Scale: 3}
 )
 
-func TestParseAmount(t *testing.T) {
+func TestParseAmountGivesMinorUnits(t *testing.T) {
 	tests := []struct {
 		text string
 		unit member.Unit
@@ -60,7 +60,7 @@ func TestParseAmount(t *testing.T) {
 	}
 }
 
-func TestParseAmountErrors(t *testing.T) {
+func TestParseAmountRefusesInexactInput(t *testing.T) {
 	tests := []struct {
 		text string
 		unit member.Unit
@@ -109,7 +109,7 @@ func TestParseAmountErrors(t *testing.T) {
 	}
 }
 
-func TestFormatAmount(t *testing.T) {
+func TestFormatAmountKeepsEveryDigit(t *testing.T) {
 	tests := []struct {
 		n    int64
 		unit member.Unit

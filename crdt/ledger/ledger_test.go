@@ -16,7 +16,7 @@ import (
 	"coop/crdt/record"
 )
 
-func TestTransfer(t *testing.T) {
+func TestTransferMovesMoneyWhenAccepted(t *testing.T) {
 	w := newWorld()
 	id := w.must(t, bo, ledger.KindTransfer, ledger.TransferBody{To: ana, Unit: "euro", Amount: 1250, Note: "bread", For: idOf("listing")})
 	w.account(t, bo, 0, 1250)
@@ -35,7 +35,7 @@ func TestTransfer(t *testing.T) {
 	}
 }
 
-func TestAnswers(t *testing.T) {
+func TestPaymentIsAnsweredOnce(t *testing.T) {
 	tests := []struct {
 		name string
 		by   record.ID
@@ -77,7 +77,7 @@ func TestAnswers(t *testing.T) {
 	w.problem(t, bo, ledger.KindAccept, ledger.AnswerBody{ID: idOf("nothing")}, formatReason("payment/unknown", idOf("nothing")))
 }
 
-func TestTransferProblems(t *testing.T) {
+func TestInvalidTransfersAreRejected(t *testing.T) {
 	tests := []struct {
 		name string
 		by   record.ID
@@ -114,11 +114,11 @@ func TestTransferProblems(t *testing.T) {
 	}
 }
 
-func TestUnknownKind(t *testing.T) {
+func TestUnknownKindIsRejected(t *testing.T) {
 	newWorld().problem(t, bo, "ledger/mint", cents(bo, 1), "act/unknown(ledger/mint)")
 }
 
-func TestCreditLimit(t *testing.T) {
+func TestCreditLimitHoldsPerUnit(t *testing.T) {
 	w := newWorld()
 	w.problem(t, bo, ledger.KindTransfer, cents(ana, 5001), short(bo, 5001, 5000, 0, 0, 5000))
 	first := w.must(t, bo, ledger.KindTransfer, cents(ana, 3000))
@@ -133,7 +133,7 @@ func TestCreditLimit(t *testing.T) {
 		"ledger/short(1 bread, 0 bread")
 }
 
-func TestLimitOf(t *testing.T) {
+func TestLimitFollowsStatusAndDecisions(t *testing.T) {
 	w := newWorld()
 	k := func(who record.ID) ledger.AccountKey { return ledger.AccountKey{Unit: "euro", Owner: who} }
 	check := func(name string, who record.ID, want int64) {
@@ -166,7 +166,7 @@ func TestLimitOf(t *testing.T) {
 	check("left with a limit of their own", bo, 0)
 }
 
-func TestSetLimitErrors(t *testing.T) {
+func TestInvalidLimitChangesNothing(t *testing.T) {
 	tests := []struct {
 		name  string
 		who   record.ID
@@ -202,7 +202,7 @@ func TestSetLimitErrors(t *testing.T) {
 
 // Lowering a limit below the credit in use reverses nothing and blocks new
 // payments.
-func TestLimitLowered(t *testing.T) {
+func TestLoweredLimitReversesNothing(t *testing.T) {
 	w := newWorld()
 	w.accepted(t, bo, ana, 3000)
 	pending := w.must(t, bo, ledger.KindTransfer, cents(ana, 1000))
@@ -222,7 +222,7 @@ func TestLimitLowered(t *testing.T) {
 
 // Bo spends his whole limit on two partitioned devices. In either order, the first
 // payment takes effect and the second is rejected.
-func TestOverLimitAcrossPartition(t *testing.T) {
+func TestSecondOfDoubleSpendIsRejected(t *testing.T) {
 	sides := []ledger.TransferBody{cents(ana, 5000), cents(chi, 5000)}
 	for first := range sides {
 		w := newWorld()
@@ -241,7 +241,7 @@ func TestOverLimitAcrossPartition(t *testing.T) {
 
 // If a payment is accepted and declined concurrently, the first answer in the
 // order wins.
-func TestAnswersAcrossPartition(t *testing.T) {
+func TestFirstConcurrentAnswerWins(t *testing.T) {
 	kinds := []string{ledger.KindAccept, ledger.KindDecline}
 	for first := range kinds {
 		w := newWorld()
@@ -252,7 +252,7 @@ func TestAnswersAcrossPartition(t *testing.T) {
 	}
 }
 
-func TestRequest(t *testing.T) {
+func TestPaidRequestIsAcceptedAtOnce(t *testing.T) {
 	w := newWorld()
 	ask := ledger.RequestBody{From: bo, Unit: "euro", Amount: 700, Note: "eggs", For: idOf("listing")}
 	q := w.must(t, ana, ledger.KindRequest, ask)
@@ -306,7 +306,7 @@ func TestRequest(t *testing.T) {
 	w.problem(t, bo, ledger.KindTransfer, pays, formatReason("payment/no-request", paid))
 }
 
-func TestRequestRefused(t *testing.T) {
+func TestEndedRequestCannotBePaid(t *testing.T) {
 	tests := []struct {
 		name string
 		by   record.ID
@@ -329,7 +329,7 @@ func TestRequestRefused(t *testing.T) {
 	}
 }
 
-func TestRequestProblems(t *testing.T) {
+func TestInvalidRequestsAreRejected(t *testing.T) {
 	w := newWorld()
 	for _, tt := range []struct {
 		name string
@@ -348,7 +348,7 @@ func TestRequestProblems(t *testing.T) {
 	}
 }
 
-func TestStandingRule(t *testing.T) {
+func TestAutoAcceptNeedsOneMatchingClause(t *testing.T) {
 	tests := []struct {
 		name    string
 		accepts []ledger.Accept
@@ -377,7 +377,7 @@ func sorted(ids ...record.ID) []record.ID { return record.SortIDs(ids) }
 
 // An auto-accept rule applies only to payments made while it is in force. It is
 // the payee's rule, and it does not raise the payer's limit.
-func TestStandingRuleStands(t *testing.T) {
+func TestAutoAcceptAppliesOnlyWhileInForce(t *testing.T) {
 	w := newWorld()
 	anyone := ledger.RuleBody{Accepts: []ledger.Accept{{Unit: "euro", Max: ledger.MaxAmount}}}
 	before := w.must(t, bo, ledger.KindTransfer, cents(ana, 1))
@@ -394,7 +394,7 @@ func TestStandingRuleStands(t *testing.T) {
 	w.status(t, after, ledger.StatusPending)
 }
 
-func TestRuleProblems(t *testing.T) {
+func TestInvalidAutoAcceptIsRejected(t *testing.T) {
 	many := make([]ledger.Accept, ledger.MaxAccepts+1)
 	for i := range many {
 		many[i] = ledger.Accept{Unit: "euro", Max: 1}
@@ -425,7 +425,7 @@ func TestRuleProblems(t *testing.T) {
 	w.must(t, bo, ledger.KindRule, ledger.RuleBody{Accepts: []ledger.Accept{{From: crowd[1:], Unit: "euro", Max: ledger.MaxAmount}}})
 }
 
-func TestReversal(t *testing.T) {
+func TestReversalCannotExceedPayment(t *testing.T) {
 	w := newWorld()
 	paid := w.accepted(t, bo, ana, 1000)
 	was, _ := w.Payments.Get(paid)
@@ -468,7 +468,7 @@ func TestReversal(t *testing.T) {
 	w.account(t, bo, -400, 0)
 }
 
-func TestReversalOfWhatWasNotPaid(t *testing.T) {
+func TestOnlyAcceptedPaymentsCanBeReversed(t *testing.T) {
 	w := newWorld()
 	id := w.must(t, bo, ledger.KindTransfer, cents(ana, 10))
 	back := cents(bo, 10)
@@ -495,7 +495,7 @@ func TestReversalIsAPayment(t *testing.T) {
 	w.problem(t, dan, ledger.KindTransfer, back, formatReason("member/gone", ana))
 }
 
-func TestDepart(t *testing.T) {
+func TestDepartureEndsPendingPaymentsAndRules(t *testing.T) {
 	w := newWorld()
 	to := w.must(t, bo, ledger.KindTransfer, cents(ana, 100))
 	from := w.must(t, ana, ledger.KindTransfer, cents(bo, 200))
@@ -535,7 +535,7 @@ func TestDepart(t *testing.T) {
 }
 
 // A node tries an act before signing it, when it has no ID yet.
-func TestTryWithoutID(t *testing.T) {
+func TestTrialWorksWithoutID(t *testing.T) {
 	w := newWorld()
 	m, _ := w.people.Members.Get(bo)
 	for _, b := range []ledger.TransferBody{cents(coop, 100), cents(ana, 100)} {
@@ -551,7 +551,7 @@ func TestTryWithoutID(t *testing.T) {
 	}
 }
 
-func TestPending(t *testing.T) {
+func TestPendingListsPaymentsForBothParties(t *testing.T) {
 	w := newWorld()
 	var want []record.ID
 	for range 5 {
@@ -573,7 +573,7 @@ func TestPending(t *testing.T) {
 	}
 }
 
-func TestMaxWaiting(t *testing.T) {
+func TestPendingPaymentsAreLimited(t *testing.T) {
 	w := newWorld()
 	var last record.ID
 	for i := range ledger.MaxWaiting {
@@ -612,7 +612,7 @@ func (w *world) budget(t testing.TB, l ledger.BudgetLine) record.ID {
 	return idOf("proposal")
 }
 
-func TestInstalment(t *testing.T) {
+func TestInstalmentStaysWithinBudgetLine(t *testing.T) {
 	w := newWorld()
 	p := w.budget(t, ledger.BudgetLine{Payee: bo, Unit: "euro", Total: 10000})
 	pay := func(number uint32, amount int64) ledger.InstalmentBody {
@@ -654,7 +654,7 @@ func TestInstalment(t *testing.T) {
 
 // If two treasurers pay the same instalment concurrently, the second is rejected
 // even though the line has room.
-func TestTreasuryPaidTwice(t *testing.T) {
+func TestConcurrentInstalmentIsPaidOnce(t *testing.T) {
 	w := newWorld()
 	w.join(chi, "Chi", member.StatusMember, member.Treasurer)
 	p := w.budget(t, ledger.BudgetLine{Payee: bo, Unit: "euro", Total: 10000})
@@ -665,7 +665,7 @@ func TestTreasuryPaidTwice(t *testing.T) {
 	w.account(t, bo, 2500, 0)
 }
 
-func TestInstalmentsByPlan(t *testing.T) {
+func TestInstalmentsFollowPlan(t *testing.T) {
 	w := newWorld()
 	p := w.budget(t, ledger.BudgetLine{Payee: bo, Unit: "euro", Total: 100, Instalments: 3, PeriodDays: 30})
 	pay := func(number uint32, amount int64) ledger.InstalmentBody {
@@ -688,7 +688,7 @@ func TestInstalmentsByPlan(t *testing.T) {
 
 // A line can be paid in full by payments of any size, but no payment may exceed
 // one part.
-func TestInstalmentsAlwaysGoOn(t *testing.T) {
+func TestAnyInstalmentsCanCompleteLine(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		total := rapid.Int64Range(1, ledger.MaxAmount).Draw(t, "total")
 		n := rapid.Int64Range(1, min(total, ledger.MaxInstalments)).Draw(t, "parts")
@@ -709,7 +709,7 @@ func TestInstalmentsAlwaysGoOn(t *testing.T) {
 	})
 }
 
-func TestInstalmentToWhoIsGone(t *testing.T) {
+func TestInstalmentToFormerMemberIsRejected(t *testing.T) {
 	w := newWorld()
 	p := w.budget(t, ledger.BudgetLine{Payee: bo, Unit: "euro", Total: 100})
 	w.become(bo, member.StatusExpelled)
@@ -717,9 +717,9 @@ func TestInstalmentToWhoIsGone(t *testing.T) {
 		formatReason("member/gone", bo))
 }
 
-// TestBudgetEnds checks that a decision ends a line once, even for a former
+// TestEndedBudgetPaysNothing checks that a decision ends a line once, even for a former
 // member, and that nothing more is paid from it.
-func TestBudgetEnds(t *testing.T) {
+func TestEndedBudgetPaysNothing(t *testing.T) {
 	w := newWorld()
 	p := w.budget(t, ledger.BudgetLine{Payee: bo, Unit: "euro", Total: 100, Instalments: 4})
 	w.budget(t, ledger.BudgetLine{Payee: bo, Unit: "euro", Total: 100})
@@ -750,7 +750,7 @@ func TestBudgetEnds(t *testing.T) {
 	refused(ledger.BudgetKey{Proposal: p, Line: 1}, formatReason("budget/paid-out", p, 1))
 }
 
-func TestAddBudget(t *testing.T) {
+func TestAddBudgetRefusesInvalidLines(t *testing.T) {
 	w := newWorld()
 	for _, tt := range []struct {
 		name string
@@ -792,7 +792,7 @@ func TestAddBudget(t *testing.T) {
 	}
 }
 
-func TestStatement(t *testing.T) {
+func TestStatementListsAcceptedPayments(t *testing.T) {
 	w := newWorld()
 	w.accepted(t, ana, bo, 500)
 	w.must(t, bo, ledger.KindTransfer, cents(chi, 50)) // pending: not in the statement
@@ -831,7 +831,7 @@ func TestStatement(t *testing.T) {
 	}
 }
 
-func TestOffline(t *testing.T) {
+func TestOfflineLimitCountsUnconfirmedPayments(t *testing.T) {
 	w := newWorld()
 	for _, tt := range []struct {
 		name                string
@@ -858,7 +858,7 @@ func TestOffline(t *testing.T) {
 	}
 }
 
-func TestProvisional(t *testing.T) {
+func TestProvisionalSumsUncommittedSpending(t *testing.T) {
 	w := newWorld()
 	w.must(t, bo, ledger.KindTransfer, cents(coop, 1))
 	pending := w.must(t, bo, ledger.KindTransfer, cents(ana, 10))
@@ -893,7 +893,7 @@ func (w *world) full(k, other ledger.AccountKey, balance int64) {
 }
 
 // No known sequence of acts reaches this state. If one did, it would be rejected.
-func TestOverflow(t *testing.T) {
+func TestOverflowIsRejected(t *testing.T) {
 	const most = 1 << 62
 	key := func(who record.ID) ledger.AccountKey { return ledger.AccountKey{Unit: "euro", Owner: who} }
 	w := newWorld()
@@ -916,7 +916,7 @@ func TestOverflow(t *testing.T) {
 	w.must(t, ana, ledger.KindInstalment, ledger.InstalmentBody{Proposal: p, Number: 1, Amount: 9})
 }
 
-func TestCheckZero(t *testing.T) {
+func TestCheckZeroDetectsImbalance(t *testing.T) {
 	put := func(s *ledger.State, unit string, who record.ID, balance, reserved int64) {
 		s.Accounts.Put(ledger.AccountKey{Unit: unit, Owner: who}, ledger.Account{Balance: balance, Reserved: reserved})
 	}
@@ -956,7 +956,7 @@ func TestCheckZero(t *testing.T) {
 	}
 }
 
-func TestReadErrors(t *testing.T) {
+func TestReadRefusesTruncatedState(t *testing.T) {
 	w := newWorld()
 	w.accepted(t, bo, ana, 500)
 	b := bytesOf(w.State)
@@ -981,7 +981,7 @@ func (s *shortWriter) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-func TestWriteToErrors(t *testing.T) {
+func TestWriteToReportsFullDisk(t *testing.T) {
 	w := newWorld()
 	w.accepted(t, bo, ana, 500)
 	for n := range shortWriter(8) {
@@ -991,7 +991,7 @@ func TestWriteToErrors(t *testing.T) {
 	}
 }
 
-func TestStatusString(t *testing.T) {
+func TestEveryStatusHasName(t *testing.T) {
 	for s, want := range []string{"unknown", "pending", "accepted", "declined", "cancelled", "unknown"} {
 		if got := ledger.Status(s).String(); got != want {
 			t.Errorf("status %d: got %q, want %q", s, got, want)

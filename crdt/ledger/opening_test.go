@@ -8,9 +8,9 @@ import (
 	"coop/crdt/record"
 )
 
-// TestFound checks the opening balances, and that the treasury makes each unit sum
+// TestOpeningBalancesSumToZero checks the opening balances, and that the treasury makes each unit sum
 // to zero even by going negative.
-func TestFound(t *testing.T) {
+func TestOpeningBalancesSumToZero(t *testing.T) {
 	rootOf := func(name string) record.Key { return record.NewPrivate(idOf(name)).Public() }
 	idOf := func(name string) record.ID { return member.MemberID(coop, rootOf(name)) }
 	f := member.Founding{Units: []member.Unit{euro, bread}, Opening: []member.Opening{

@@ -38,9 +38,9 @@ func (w *world) posting(p ledger.Posting) func() error {
 	return func() error { return w.Post(w.people, p) }
 }
 
-// TestReserve checks that reservations share the credit limit with payments, and
+// TestReservationsShareCreditLimit checks that reservations share the credit limit with payments, and
 // that only a reserved amount can be released.
-func TestReserve(t *testing.T) {
+func TestReservationsShareCreditLimit(t *testing.T) {
 	w := newWorld()
 	w.Release(euros(bo), 0)
 	if w.Accounts.Len() != 0 {
@@ -66,8 +66,8 @@ func TestReserve(t *testing.T) {
 	w.account(t, ana, 0, 2500)
 }
 
-// TestPostReserved posts less and more than was reserved, out of a limit of 5000.
-func TestPostReserved(t *testing.T) {
+// TestPostReleasesItsReservation posts less and more than was reserved, out of a limit of 5000.
+func TestPostReleasesItsReservation(t *testing.T) {
 	for _, c := range []struct {
 		amount, limit int64
 		code          string
@@ -84,9 +84,9 @@ func TestPostReserved(t *testing.T) {
 	}
 }
 
-// TestPostRejects checks each invariant of Post, and that new payments are
+// TestPostRejectsBrokenInvariants checks each invariant of Post, and that new payments are
 // numbered after the existing ones.
-func TestPostRejects(t *testing.T) {
+func TestPostRejectsBrokenInvariants(t *testing.T) {
 	w := newWorld()
 	w.accepted(t, bo, chi, 1)
 	large := anaPaysBo("levy", 9000)

@@ -314,7 +314,7 @@ func (c *crowd) checkBudgets(t *rapid.T) {
 	}
 }
 
-func TestRandomPeople(t *testing.T) {
+func TestRandomPaymentsKeepInvariants(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		c := &crowd{world: newWorld(), final: map[record.ID]ledger.Payment{}, lines: map[string]int64{}}
 		c.grant(idOf("p"), ledger.BudgetLine{Payee: bo, Unit: "euro", Total: 500, Instalments: 3})

@@ -41,10 +41,10 @@ func readCSV(r io.Reader, unit string) (drafts []listing.Draft, bad []listing.Ro
 	return drafts, t.Bad
 }
 
-// TestReadTableWholePriceList reads cmd/coop/demo/price-list.csv, the price list of a small food
+// TestWholePriceListIsRead reads cmd/coop/demo/price-list.csv, the price list of a small food
 // co-op. Its facts come from Foodsoft's sample data (foodcoops/foodsoft,
 // db/seeds/small.en.seeds.rb), with the original spelling and prices.
-func TestReadTableWholePriceList(t *testing.T) {
+func TestWholePriceListIsRead(t *testing.T) {
 	f, err := os.Open("../../cmd/coop/demo/price-list.csv")
 	if err != nil {
 		t.Fatal(err)
@@ -86,7 +86,7 @@ func TestTextHasNamesOfTheHeader(t *testing.T) {
 	}
 }
 
-func TestReadTablePriceListCells(t *testing.T) {
+func TestPriceListCellsBecomeFields(t *testing.T) {
 	tests := []struct {
 		name, row string
 		want      listing.Draft
@@ -116,7 +116,7 @@ func TestReadTablePriceListCells(t *testing.T) {
 	}
 }
 
-func TestReadTableOwnCells(t *testing.T) {
+func TestExportedCellsBecomeFields(t *testing.T) {
 	tests := []struct {
 		name, row string
 		want      listing.Draft
@@ -146,8 +146,8 @@ func TestReadTableOwnCells(t *testing.T) {
 	}
 }
 
-// TestReadTableShapes reads the same two listings in the various forms that spreadsheets write.
-func TestReadTableShapes(t *testing.T) {
+// TestTableLayoutsReadAlike reads the same two listings in the various forms that spreadsheets write.
+func TestTableLayoutsReadAlike(t *testing.T) {
 	const plain = "name,price,unit\nRye,2.20,kg\nOats,1.10,kg\n"
 	tests := []struct{ name, file string }{
 		{"plain", plain},
@@ -173,7 +173,7 @@ func TestReadTableShapes(t *testing.T) {
 	}
 }
 
-func TestReadTableErrors(t *testing.T) {
+func TestTableErrorsNameTheirPlace(t *testing.T) {
 	tests := []struct {
 		name, file string
 		drafts     int
@@ -272,8 +272,8 @@ func TestReadTableErrors(t *testing.T) {
 	}
 }
 
-// TestTableErr checks that the error code for an unreadable file indicates the remedy.
-func TestTableErr(t *testing.T) {
+// TestTableErrorCodeIndicatesRemedy checks that the error code for an unreadable file indicates the remedy.
+func TestTableErrorCodeIndicatesRemedy(t *testing.T) {
 	point, unknown := amount.Point, amount.Unknown
 	for _, tt := range []struct {
 		name, file string
@@ -308,8 +308,8 @@ func TestTableErr(t *testing.T) {
 	}
 }
 
-// TestReadTableDays checks the date formats of several countries.
-func TestReadTableDays(t *testing.T) {
+// TestDateFormatsReadAlike checks the date formats of several countries.
+func TestDateFormatsReadAlike(t *testing.T) {
 	want := time.Date(2027, 1, 6, 0, 0, 0, 0, time.UTC).UnixMilli() - 1
 	for _, day := range []string{"2027-01-05", "05.01.2027", "5.1.2027", "5.1.27", "2027/01/05"} {
 		drafts, bad := parse("name,price,unit,expires\nRye,1,kg," + day + "\n")
@@ -330,7 +330,7 @@ func numbers(n int) string {
 	return b.String()
 }
 
-func TestReadTableRowLimit(t *testing.T) {
+func TestTableRowsAreLimited(t *testing.T) {
 	file := "title,kind\n" + strings.Repeat("a,need\n\n", listing.MaxFileRows)
 	if drafts, bad := parse(file); len(drafts) != listing.MaxFileRows || len(bad) != 0 {
 		t.Fatalf("at the limit: got %d drafts and %v", len(drafts), bad)
@@ -342,7 +342,7 @@ func TestReadTableRowLimit(t *testing.T) {
 	}
 }
 
-func TestReadTableSizeLimit(t *testing.T) {
+func TestTableSizeIsLimited(t *testing.T) {
 	row := "a,need," + strings.Repeat("x", 9000) + "\n"
 	file := "title,kind,text\n" + strings.Repeat(row, (listing.MaxFileLen-16)/len(row))
 	file += strings.Repeat("\n", listing.MaxFileLen-len(file))
@@ -354,7 +354,7 @@ func TestReadTableSizeLimit(t *testing.T) {
 	}
 }
 
-func TestReadTableWithoutDefaultUnit(t *testing.T) {
+func TestTablePriceNeedsUnit(t *testing.T) {
 	_, bad := readCSV(strings.NewReader("name,price,unit\nRye,2.20,kg\n"), "")
 	want := "import/cell(2, price, price/no-unit(2.20, 2.20, euro))"
 	if len(bad) != 1 || bad[0].Error() != want {
@@ -362,14 +362,14 @@ func TestReadTableWithoutDefaultUnit(t *testing.T) {
 	}
 }
 
-func TestReadTableUnreadable(t *testing.T) {
+func TestReadTableReportsReadError(t *testing.T) {
 	drafts, bad := readCSV(iotest.ErrReader(errors.New("the stick was pulled out")), "")
 	if len(drafts) != 0 || len(bad) != 1 || bad[0].Error() != "other(the stick was pulled out)" {
 		t.Errorf("got %v, %v", drafts, bad)
 	}
 }
 
-func TestWriteCSV(t *testing.T) {
+func TestWriteCSVQuotesAndEscapesCells(t *testing.T) {
 	var all []listing.Draft
 	for _, l := range []listing.Listing{
 		{Kind: listing.Offer, Status: listing.Open, Title: "Rye; \"fresh\"", Text: "# Bread\n- rye\n- oats", Category: "Bread, & Bakery", Tags: []string{"a", "b"},
@@ -482,8 +482,8 @@ func genDraft() *rapid.Generator[listing.Draft] {
 	})
 }
 
-// TestCSVRoundTrip checks that exported listings import unchanged, and that no cell is a formula.
-func TestCSVRoundTrip(t *testing.T) {
+// TestExportedListingsImportUnchanged checks that exported listings import unchanged, and that no cell is a formula.
+func TestExportedListingsImportUnchanged(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		drafts := rapid.SliceOfN(genDraft(), 0, 5).Draw(t, "drafts")
 		file := export(t, drafts)

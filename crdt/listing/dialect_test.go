@@ -13,10 +13,10 @@ import (
 	"coop/crdt/listing"
 )
 
-// TestDialects reads invented files in the formats of spreadsheets, shops, food co-ops and banks.
+// TestDialectsGiveExpectedRows reads invented files in the formats of spreadsheets, shops, food co-ops and banks.
 // Each expected row gives the code, the title, the price in hundredths (both bounds for a range),
 // the unit and the quantity priced.
-func TestDialects(t *testing.T) {
+func TestDialectsGiveExpectedRows(t *testing.T) {
 	for _, tt := range []struct {
 		file, encoding, separator string
 		marks                     amount.Marks

@@ -35,7 +35,7 @@ func TestCreateShowsDraft(t *testing.T) {
 	}
 }
 
-func TestCreateOps(t *testing.T) {
+func TestCreateNormalizesFields(t *testing.T) {
 	tests := []struct {
 		name  string
 		draft listing.Draft
@@ -60,7 +60,7 @@ func TestCreateOps(t *testing.T) {
 	}
 }
 
-func TestCreateErrors(t *testing.T) {
+func TestCreateRefusesInvalidFields(t *testing.T) {
 	tests := []struct {
 		name   string
 		change func(*listing.Draft)
@@ -113,9 +113,9 @@ func TestCreateErrors(t *testing.T) {
 	}
 }
 
-// TestLimits checks that creating or changing the largest possible listing fits in a record, and
+// TestLargestListingFitsRecord checks that creating or changing the largest possible listing fits in a record, and
 // that the schema enforces each field's limit exactly.
-func TestLimits(t *testing.T) {
+func TestLargestListingFitsRecord(t *testing.T) {
 	draft := func(r string) listing.Draft {
 		d := listing.Draft{
 			Kind: listing.Offer, Status: listing.Closed, Expires: listing.MaxExpires,
@@ -188,7 +188,7 @@ func TestOnlyOwnersDevicesWrite(t *testing.T) {
 	}
 }
 
-func TestEditOps(t *testing.T) {
+func TestEditWritesOnlyChanges(t *testing.T) {
 	tests := []struct {
 		name   string
 		change func(*listing.Draft)
@@ -229,7 +229,7 @@ func TestEditOps(t *testing.T) {
 	}
 }
 
-func TestEditErrors(t *testing.T) {
+func TestEditNamesEveryInvalidField(t *testing.T) {
 	w := newWorld(t)
 	v := w.value(w.newListing(rye()))
 	d := rye()
@@ -241,9 +241,9 @@ func TestEditErrors(t *testing.T) {
 	}
 }
 
-// TestOddDocuments checks that any document can be displayed, and that an untouched invalid field
+// TestOddDocumentsCanBeShownAndEdited checks that any document can be displayed, and that an untouched invalid field
 // does not block edits to the others.
-func TestOddDocuments(t *testing.T) {
+func TestOddDocumentsCanBeShownAndEdited(t *testing.T) {
 	text := func(s string) listing.Price { return listing.Price{Kind: listing.PriceText, Text: s} }
 	tests := []struct {
 		name string
@@ -294,8 +294,8 @@ func TestOddDocuments(t *testing.T) {
 	}
 }
 
-// TestEditsAtTheSameTime checks that concurrent edits by a member's two devices both survive.
-func TestEditsAtTheSameTime(t *testing.T) {
+// TestConcurrentEditsBothSurvive checks that concurrent edits by a member's two devices both survive.
+func TestConcurrentEditsBothSurvive(t *testing.T) {
 	w := newWorld(t)
 	id := w.newListing(rye())
 	v := w.value(id)
@@ -361,7 +361,7 @@ func TestEditReachesDraft(t *testing.T) {
 	})
 }
 
-func TestCloseReopen(t *testing.T) {
+func TestReopenUndoesClose(t *testing.T) {
 	w := newWorld(t)
 	id := w.newListing(rye())
 	fails := func(want string) func([]document.Op, error) {
@@ -390,7 +390,7 @@ func TestCloseReopen(t *testing.T) {
 	}
 }
 
-func TestOver(t *testing.T) {
+func TestListingIsOverWhenClosedOrExpired(t *testing.T) {
 	for _, tt := range []struct {
 		status       listing.Status
 		expires, now int64
@@ -405,7 +405,7 @@ func TestOver(t *testing.T) {
 	}
 }
 
-func TestComments(t *testing.T) {
+func TestCommentsReadBackAsWritten(t *testing.T) {
 	w := newWorld(t)
 	about := w.newListing(rye())
 	ops, err := listing.NewComment(about, "How *much*?\r\n")
@@ -452,8 +452,8 @@ func TestComments(t *testing.T) {
 	}
 }
 
-// TestEncoding checks that listings and comments have a canonical encoding, as table rows must.
-func TestEncoding(t *testing.T) {
+// TestEncodingIsCanonical checks that listings and comments have a canonical encoding, as table rows must.
+func TestEncodingIsCanonical(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := newWorld(t)
 		l := w.show(w.newListing(genDraft().Draw(t, "draft")))

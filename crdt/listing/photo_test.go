@@ -26,9 +26,9 @@ func photos(numbers string) (all []listing.Photo) {
 	return all
 }
 
-// TestPhotoNames checks that a photo reference has one spelling, and that malformed ones are not
+// TestPhotoReferenceHasOneSpelling checks that a photo reference has one spelling, and that malformed ones are not
 // shown.
-func TestPhotoNames(t *testing.T) {
+func TestPhotoReferenceHasOneSpelling(t *testing.T) {
 	p := photo(1, "")
 	name := p.String()
 	if got, err := listing.ParsePhoto(name); err != nil || got != p {
@@ -53,8 +53,8 @@ func TestPhotoNames(t *testing.T) {
 	}
 }
 
-// TestPhotoEdits adds, removes and reorders photos, starting from arbitrary stored lists.
-func TestPhotoEdits(t *testing.T) {
+// TestPhotoEditsReachWantedList adds, removes and reorders photos, starting from arbitrary stored lists.
+func TestPhotoEditsReachWantedList(t *testing.T) {
 	some := rapid.Custom(func(t *rapid.T) string {
 		all := []rune("abcdefgh")
 		return string(rapid.Permutation(all).Draw(t, "order")[:rapid.IntRange(0, len(all)).Draw(t, "how many")])
@@ -76,9 +76,9 @@ func TestPhotoEdits(t *testing.T) {
 	})
 }
 
-// TestPhotosThatStay checks that unchanged photos are not rewritten, so two devices can each add
+// TestUnchangedPhotosAreNotRewritten checks that unchanged photos are not rewritten, so two devices can each add
 // one concurrently.
-func TestPhotosThatStay(t *testing.T) {
+func TestUnchangedPhotosAreNotRewritten(t *testing.T) {
 	w, d := newWorld(t), rye()
 	d.Photos = photos("abc")
 	id := w.newListing(d)

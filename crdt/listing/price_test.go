@@ -7,7 +7,7 @@ import (
 	"coop/crdt/listing"
 )
 
-func TestParsePrice(t *testing.T) {
+func TestParsePriceReadsEveryForm(t *testing.T) {
 	amount := func(from, unit, per string) listing.Price {
 		return listing.Price{Kind: listing.PriceAmount, From: from, Unit: unit, Per: per}
 	}
@@ -68,7 +68,7 @@ func TestParsePrice(t *testing.T) {
 	}
 }
 
-func TestParsePriceErrors(t *testing.T) {
+func TestParsePriceRefusesUnclearPrices(t *testing.T) {
 	tests := []struct{ text, want string }{
 		{"4.50", "price/no-unit(4.50, 4.50, euro)"},
 		{"4.50/kg", "price/no-unit(4.50, 4.50, euro)"},
@@ -113,7 +113,7 @@ func TestParsePriceErrors(t *testing.T) {
 	}
 }
 
-func TestParsePriceDefaultUnit(t *testing.T) {
+func TestParsePriceAddsDefaultUnit(t *testing.T) {
 	tests := []struct{ text, want string }{
 		{"4.50", "4.50 euro"},
 		{"4.50/kg", "4.50 euro/kg"},

@@ -8,7 +8,7 @@ import (
 	"coop/crdt/listing"
 )
 
-func TestQueryMatch(t *testing.T) {
+func TestQueryIgnoresCaseAndAccents(t *testing.T) {
 	bread := listing.Listing{
 		Title: "Crème-brûlée Vollkornbrot", Text: "Baked on **Friday**.\nSupplier: Łódź Straße & Søn", Category: "Bread & Bakery",
 		Tags: []string{"organic", "Weizen-Mehl"}, Place: "Willow Street 5", Quantity: "invisible", Price: listing.Price{Kind: listing.PriceGift},
@@ -54,7 +54,7 @@ func TestQueryMatch(t *testing.T) {
 	}
 }
 
-func TestFold(t *testing.T) {
+func TestFoldRemovesCaseAndAccents(t *testing.T) {
 	tests := []struct{ s, want string }{
 		{"", ""},
 		{"ABC z 9", "abc z 9"},

@@ -23,8 +23,8 @@ func TestSearchFindsOtherSpellings(t *testing.T) {
 	}
 }
 
-// TestDaysAroundDaylightSaving uses zones in which some days have no midnight, or two.
-func TestDaysAroundDaylightSaving(t *testing.T) {
+// TestDayBoundsSurviveDaylightSaving uses zones in which some days have no midnight, or two.
+func TestDayBoundsSurviveDaylightSaving(t *testing.T) {
 	for _, zone := range []string{"America/Santiago", "America/Havana", "Asia/Beirut", "Europe/Berlin"} {
 		at, err := time.LoadLocation(zone)
 		if err != nil {

@@ -7,7 +7,7 @@ import (
 	"coop/crdt/listing"
 )
 
-func TestParseTypedPrice(t *testing.T) {
+func TestTypedPriceReadsBackAsStored(t *testing.T) {
 	for _, tt := range []struct{ text, units, want string }{
 		{"1,50", "euro", "1.50 euro"},
 		{"2-3/kg", "peso", "2-3 peso/kg"},

@@ -10,8 +10,8 @@ import (
 	"coop/crdt/listing"
 )
 
-// TestVectors checks blob names and photo references against the test vectors.
-func TestVectors(t *testing.T) {
+// TestPhotosMatchVectors checks blob names and photo references against the test vectors.
+func TestPhotosMatchVectors(t *testing.T) {
 	b, err := os.ReadFile("../../testdata/vectors/blobs.json")
 	if err != nil {
 		t.Fatal(err)

@@ -6,8 +6,8 @@ import (
 	"coop/crdt/lookalike"
 )
 
-// TestKeptKeys checks that looking up a name again is cheap.
-func TestKeptKeys(t *testing.T) {
+// TestRepeatedLookupAllocatesNothing checks that looking up a name again is cheap.
+func TestRepeatedLookupAllocatesNothing(t *testing.T) {
 	n := lookalike.Names[int]{}
 	n.Add("Marianne", 1)
 	if got := testing.AllocsPerRun(100, func() { n.Like("Somebody else") }); got > 0 {
@@ -15,7 +15,7 @@ func TestKeptKeys(t *testing.T) {
 	}
 }
 
-func TestAlike(t *testing.T) {
+func TestConfusableNamesAreAlike(t *testing.T) {
 	for _, c := range []struct {
 		a, b  string
 		alike bool

@@ -13,7 +13,7 @@ func invite(name string, uses uint32) []byte {
 	return member.NewInvite(key(name).Public(), uses, 0, false)
 }
 
-func TestInvite(t *testing.T) {
+func TestInviteIsIssuedOnce(t *testing.T) {
 	w := found(t, "Ana")
 	w.join("Chi")
 	ana := deviceOf("Ana")
@@ -45,7 +45,7 @@ func TestOnlySponsorsWhoAreMembersInvite(t *testing.T) {
 	refuse(t, w.act(deviceOf("Chi"), member.KindInvite, invite("j", 1)), "member/no-sponsor")
 }
 
-func TestUninvite(t *testing.T) {
+func TestRevokedInviteAdmitsNobody(t *testing.T) {
 	w := found(t, "Ana", "Bo", "Chi")
 	w.join("Dee")
 	body := func(name string) []byte { return member.NewUninvite(key(name).Public()) }
@@ -68,7 +68,7 @@ func TestUninvite(t *testing.T) {
 	refuse(t, w.admit("Chi", w.card("Eli", "i")), "invite/revoked", "Eli")
 }
 
-func TestAdmit(t *testing.T) {
+func TestAdmissionNeedsSponsorAndInvite(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	w.must(w.act(deviceOf("Ana"), member.KindInvite, invite("i", 2)))
 	chi := w.card("Chi", "i")
@@ -94,7 +94,7 @@ func TestAdmit(t *testing.T) {
 	refuse(t, w.act(deviceOf("Ana"), member.KindAdmit, nil), "act/unreadable")
 }
 
-func TestAdmitRefusesCards(t *testing.T) {
+func TestAdmitRefusesInvalidRequests(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	w.must(w.act(deviceOf("Ana"), member.KindInvite, invite("i", 9)))
 	type terms = *member.CardTerms
@@ -158,7 +158,7 @@ func TestInviteLivesWithItsIssuer(t *testing.T) {
 	}
 }
 
-func TestManyCarried(t *testing.T) {
+func TestForwardedRequestsAreLimitedPerMember(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	w.must(w.act(deviceOf("Bo"), member.KindIntroduce, w.card("Dee", "i").Encode()))
 	for i := range member.MaxCarried + 1 {
@@ -169,7 +169,7 @@ func TestManyCarried(t *testing.T) {
 	}
 }
 
-func TestIntroduce(t *testing.T) {
+func TestForwardingAdmitsNobody(t *testing.T) {
 	w := found(t, "Ana")
 	w.join("Chi")
 	before := w.Members.Len()
@@ -197,7 +197,7 @@ func TestIntroduce(t *testing.T) {
 	refuse(t, w.act(deviceOf("Chi"), member.KindIntroduce, []byte{1}), "act/unreadable")
 }
 
-func TestDeviceAdd(t *testing.T) {
+func TestDeviceAddNeedsValidRequest(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	tablet := w.deviceCard("Ana", "tablet").Encode()
 	refuse(t, w.act(deviceOf("Bo"), member.KindDeviceAdd, tablet), "device/by-another", w.id("Bo"), w.id("Ana"))
@@ -221,8 +221,8 @@ func TestDeviceAdd(t *testing.T) {
 	refuse(t, w.add(key("phone"), other), "card/other-coop", "phone")
 }
 
-// TestAStrangerCarriesNoCard checks that an unknown device may submit only its own card.
-func TestAStrangerCarriesNoCard(t *testing.T) {
+// TestStrangerSubmitsOnlyOwnRequest checks that an unknown device may submit only its own card.
+func TestStrangerSubmitsOnlyOwnRequest(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	refuse(t, w.add(key("thief"), w.deviceCard("Ana", "tablet")), "device/unknown", key("thief"))
 	refuse(t, w.act(key("thief"), member.KindLeave, nil), "device/unknown", key("thief"))
@@ -236,7 +236,7 @@ func TestDevicesAreLimited(t *testing.T) {
 	refuse(t, w.add(deviceOf("Ana"), w.deviceCard("Ana", "one more")), "device/too-many", w.id("Ana"), member.MaxDevices)
 }
 
-func TestRevoke(t *testing.T) {
+func TestRevokedDeviceCannotAct(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	w.addDevice("Ana", "tablet")
 	revoke := func(by, k *record.Private) error { return w.act(by, member.KindRevoke, member.NewRevoke(k.Public())) }
@@ -261,8 +261,8 @@ func TestRevoke(t *testing.T) {
 	w.must(w.act(key("chi's tablet"), member.KindLeave, nil))
 }
 
-// TestConsents checks that only a person's root and authorized devices may sign for them.
-func TestConsents(t *testing.T) {
+// TestOnlyOwnKeysConsent checks that only a person's root and authorized devices may sign for them.
+func TestOnlyOwnKeysConsent(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	w.addDevice("Ana", "tablet")
 	w.must(w.act(deviceOf("Ana"), member.KindRevoke, member.NewRevoke(key("tablet").Public())))
@@ -275,7 +275,7 @@ func TestConsents(t *testing.T) {
 	}
 }
 
-func TestLeave(t *testing.T) {
+func TestLeavingEndsRolesAndVote(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	w.join("Chi")
 	refuse(t, w.act(deviceOf("Bo"), member.KindLeave, nil), "member/teller", w.id("Bo"))
@@ -304,9 +304,9 @@ func (w *world) admission(root *record.Private, name, device, invite string) []b
 	return member.Admit(c, deviceOf("Ana"))
 }
 
-// TestComeBack checks that someone who left can rejoin with an invite and the same root key. They
+// TestFormerMemberRejoinsAsGuest checks that someone who left can rejoin with an invite and the same root key. They
 // return as a guest to the same account, and their old devices stay revoked.
-func TestComeBack(t *testing.T) {
+func TestFormerMemberRejoinsAsGuest(t *testing.T) {
 	w := found(t, "Ana", "Bo", "Chi", "Dee")
 	w.must(w.SetTellers([]record.Key{deviceOf("Ana").Public()}))
 	w.must(w.Expel(w.id("Dee"), member.MinRemain))
@@ -353,9 +353,9 @@ func TestComeBack(t *testing.T) {
 	refuse(t, w.act(deviceOf("Dee"), member.KindLeave, nil), "device/revoked", deviceOf("Dee"))
 }
 
-// TestComeBackAfterRecovery checks that a recovered person rejoins with their new root, not the
+// TestRecoveredPersonRejoinsWithNewRoot checks that a recovered person rejoins with their new root, not the
 // lost one.
-func TestComeBackAfterRecovery(t *testing.T) {
+func TestRecoveredPersonRejoinsWithNewRoot(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	w.must(w.SetTellers([]record.Key{deviceOf("Ana").Public()}))
 	c, err := member.NewRecoveryCard(recoveryTerms(w, "Bo"), key("new root"), key("new laptop"))
@@ -371,9 +371,9 @@ func TestComeBackAfterRecovery(t *testing.T) {
 	}
 }
 
-// TestComeBackLenient checks that in a lenient state, where nobody leaves, a readmission adds a
+// TestLenientReadmissionRemovesNothing checks that in a lenient state, where nobody leaves, a readmission adds a
 // device and removes nothing.
-func TestComeBackLenient(t *testing.T) {
+func TestLenientReadmissionRemovesNothing(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	w.Lenient = true
 	w.must(w.act(deviceOf("Bo"), member.KindInvite, invite("i", 1)))
@@ -385,7 +385,7 @@ func TestComeBackLenient(t *testing.T) {
 	}
 }
 
-func TestSeatPass(t *testing.T) {
+func TestSeatPassNeedsDeviceOrRoot(t *testing.T) {
 	tellers := func(w *world) []record.Key { return w.Tellers }
 	setUp := func(t *testing.T) *world {
 		w := found(t, "Ana", "Bo", "Chi")
@@ -541,7 +541,7 @@ func replace(b, from, to []byte) []byte {
 	return s
 }
 
-func TestSeatPassOfAnotherCoop(t *testing.T) {
+func TestSeatPassOfAnotherCoopIsRejected(t *testing.T) {
 	a, b := found(t, "Ana", "Bo"), found(t, "Bo", "Ana")
 	for _, w := range []*world{a, b} {
 		w.addDevice("Bo", "tablet")
@@ -552,7 +552,7 @@ func TestSeatPassOfAnotherCoop(t *testing.T) {
 	w.must(a.act(key("tablet"), member.KindSeatPass, body))
 }
 
-func TestGarbageBodies(t *testing.T) {
+func TestGarbageBodiesAreRejected(t *testing.T) {
 	w := found(t, "Ana")
 	for _, kind := range []string{member.KindInvite, member.KindUninvite, member.KindIntroduce, member.KindAdmit,
 		member.KindLeave, member.KindRename, member.KindDeviceAdd, member.KindRevoke, member.KindSeatPass} {
@@ -560,9 +560,9 @@ func TestGarbageBodies(t *testing.T) {
 	}
 }
 
-// TestApplyAsksWhoIsThere checks that Apply looks the author up in the state instead of trusting
+// TestApplyLooksUpAuthor checks that Apply looks the author up in the state instead of trusting
 // its argument.
-func TestApplyAsksWhoIsThere(t *testing.T) {
+func TestApplyLooksUpAuthor(t *testing.T) {
 	w := found(t, "Ana")
 	w.join("Bo", "Chi")
 	gone, associate := w.get("Chi"), w.get("Bo")
@@ -573,14 +573,14 @@ func TestApplyAsksWhoIsThere(t *testing.T) {
 	refuse(t, w.Apply(associate, invites), "member/no-sponsor", w.id("Bo"))
 }
 
-func TestUnknownKind(t *testing.T) {
+func TestUnknownKindIsRejected(t *testing.T) {
 	w := found(t, "Ana")
 	for _, kind := range []string{member.KindFound, "member/clone", "ack"} {
 		refuse(t, w.act(deviceOf("Ana"), kind, foundingRecord(t, "Ana").Body), "act/unknown", kind)
 	}
 }
 
-func TestAdvance(t *testing.T) {
+func TestAdvanceDetectsEquivocation(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	ana, bo := deviceOf("Ana").Public(), deviceOf("Bo").Public()
 	w.must(w.Advance(record.ID{1}, ana, 2)) // the founding record was her first
@@ -626,7 +626,7 @@ func TestAdvanceCountsStrangers(t *testing.T) {
 	refuse(t, w.add(deviceOf("Ana"), fork), "device/forked", deviceOf("Dee"))
 }
 
-func TestLenient(t *testing.T) {
+func TestLenientStateRemovesNobody(t *testing.T) {
 	w := found(t, "Ana", "Bo", "Chi", "Dee")
 	w.addDevice("Ana", "tablet")
 	w.must(w.SetTellers([]record.Key{deviceOf("Ana").Public()}))

@@ -7,7 +7,7 @@ import (
 	"coop/crdt/record"
 )
 
-func TestCardEveryByte(t *testing.T) {
+func TestAnyChangedByteInvalidatesJoinRequest(t *testing.T) {
 	w := found(t, "Ana")
 	recovery, err := member.NewRecoveryCard(recoveryTerms(w, "Ana"), key("r"), key("d"))
 	w.must(err)
@@ -23,7 +23,7 @@ func TestCardEveryByte(t *testing.T) {
 	}
 }
 
-func TestCardIsChecked(t *testing.T) {
+func TestJoinRequestNeedsAllSignatures(t *testing.T) {
 	w := found(t, "Ana")
 	good := w.card("Chi", "i")
 	recovery, err := member.NewRecoveryCard(recoveryTerms(w, "Ana"), key("r"), key("d"))
@@ -57,7 +57,7 @@ func TestCardIsChecked(t *testing.T) {
 	}
 }
 
-func TestCardTermsAreChecked(t *testing.T) {
+func TestJoinRequestTermsAreChecked(t *testing.T) {
 	w := found(t, "Ana")
 	i, r, d := key("i"), key("r"), key("d")
 	join := func(t member.CardTerms, i, r, d *record.Private) error {
@@ -134,8 +134,8 @@ func TestDeviceCardIsChecked(t *testing.T) {
 	}
 }
 
-// TestCardsAreOfOneKind checks that a signature for one purpose is not valid for another.
-func TestCardsAreOfOneKind(t *testing.T) {
+// TestRequestsAreValidForOnePurpose checks that a signature for one purpose is not valid for another.
+func TestRequestsAreValidForOnePurpose(t *testing.T) {
 	w := found(t, "Ana")
 	join, device := w.card("Chi", "i").Encode(), w.deviceCard("Ana", "tablet").Encode()
 	_, err1 := member.ParseCard(device)
@@ -144,7 +144,7 @@ func TestCardsAreOfOneKind(t *testing.T) {
 	mustFail(t, "a card read as another", err1, err2, err3)
 }
 
-func TestDeviceRequest(t *testing.T) {
+func TestDeviceRequestIsGrantedOnlyIntact(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	i := member.Invite{Coop: w.Coop, CoopName: "Willow Street", Seed: key("code").Seed(), Member: w.id("Ana"), Root: rootOf("Ana").Public()}
 	made, err := member.NewDeviceRequest(i, "tablet", key("tablet"))

@@ -9,7 +9,7 @@ import (
 	"coop/crdt/reason"
 )
 
-func TestTidyAppAddress(t *testing.T) {
+func TestAppAddressIsNormalizedOrRefused(t *testing.T) {
 	for typed, want := range map[string]string{
 		"": "", " App.Example.org ": "https://app.example.org/", "https://192.168.1.10:8443": "https://192.168.1.10:8443/",
 		"HTTPS://[fd00::1]:65535/": "https://[fd00::1]:65535/",

@@ -28,7 +28,7 @@ func devices(names ...string) []record.Key {
 	return keys
 }
 
-func TestMakeMember(t *testing.T) {
+func TestMakeMemberAddsVoters(t *testing.T) {
 	w := found(t, "Ana")
 	w.join("Bo", "Chi", "Dee")
 	w.must(w.act(deviceOf("Chi"), member.KindLeave, nil))
@@ -50,7 +50,7 @@ func TestMakeMember(t *testing.T) {
 	refuse(t, w.MakeMember(w.ids("Bo")), "member/already", w.id("Bo"))
 }
 
-func TestMemberID(t *testing.T) {
+func TestMemberIDHashesCoopAndRoot(t *testing.T) {
 	coop, root := record.ID{1}, record.Key{2}
 	want := sha256.Sum256(slices.Concat([]byte("coop/1 member\x00"), coop[:], root[:]))
 	if got := member.MemberID(coop, root); got != want {
@@ -58,9 +58,9 @@ func TestMemberID(t *testing.T) {
 	}
 }
 
-// TestStateBytes checks that every difference between two states shows in their encoding, except
+// TestEncodingCoversWholeState checks that every difference between two states shows in their encoding, except
 // Lenient, which is not replicated.
-func TestStateBytes(t *testing.T) {
+func TestEncodingCoversWholeState(t *testing.T) {
 	w := found(t, "Ana")
 	for name, change := range map[string]func(s *member.State){
 		"coop":      func(s *member.State) { s.Coop[0]++ },
@@ -98,7 +98,7 @@ func TestStateBytes(t *testing.T) {
 	}
 }
 
-func TestRoll(t *testing.T) {
+func TestRollHashesVoters(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	a, b := w.id("Ana"), w.id("Bo")
 	want := record.DomainRoll.Hash(a[:], b[:])
@@ -107,7 +107,7 @@ func TestRoll(t *testing.T) {
 	}
 }
 
-func TestExpel(t *testing.T) {
+func TestExpulsionMustLeaveEnoughVoters(t *testing.T) {
 	w := found(t, "Ana", "Bo", "Chi")
 	w.join("Dee", "Eli")
 	w.must(w.SetTellers(devices("Ana")))
@@ -132,9 +132,9 @@ func TestExpel(t *testing.T) {
 	refuse(t, w.Rest(w.id("Bo"), w.Acts), "member/expelled", w.id("Bo"))
 }
 
-// TestExpelWhoBecameMember checks that an electorate large enough to expel a guest can be too small
+// TestExpellingPromotedGuestNeedsMoreVoters checks that an electorate large enough to expel a guest can be too small
 // once the guest has become a member.
-func TestExpelWhoBecameMember(t *testing.T) {
+func TestExpellingPromotedGuestNeedsMoreVoters(t *testing.T) {
 	w := found(t, "Ana", "Bo", "Chi", "Dee")
 	w.join("Eli")
 	w.must(w.SetTellers(devices("Ana")))
@@ -144,9 +144,9 @@ func TestExpelWhoBecameMember(t *testing.T) {
 	w.must(w.Expel(w.id("Eli"), 3))
 }
 
-// TestTurnover checks that changes to the electorate are counted, since they make open proposals be
-// re-evaluated, and that guests' operations are not.
-func TestTurnover(t *testing.T) {
+// TestTurnoverCountsElectorateChanges checks that changes to the electorate are counted, since they make open proposals
+// be re-evaluated, and that guests' operations are not.
+func TestTurnoverCountsElectorateChanges(t *testing.T) {
 	w := found(t, "Ana", "Bo", "Chi", "Dee")
 	w.join("Eli", "Finn")
 	for _, step := range []struct {
@@ -171,7 +171,7 @@ func TestTurnover(t *testing.T) {
 	}
 }
 
-func TestSetOffice(t *testing.T) {
+func TestRolesAreGivenAndTakenSingly(t *testing.T) {
 	w := found(t, "Ana")
 	w.join("Bo")
 	refuse(t, w.SetOffice(w.id("Bo"), member.Sponsor, true), "member/associate", w.id("Bo"))
@@ -191,7 +191,7 @@ func TestSetOffice(t *testing.T) {
 	}
 }
 
-func TestClauses(t *testing.T) {
+func TestClausesRefuseInvalidValues(t *testing.T) {
 	w := found(t, "Ana")
 	tests := map[string]struct {
 		name   string
@@ -311,7 +311,7 @@ func TestDefaultsAreSane(t *testing.T) {
 	}
 }
 
-func TestSetTellers(t *testing.T) {
+func TestSetTellersNeedsMembersDevices(t *testing.T) {
 	names := []string{"Hal", "Ida", "Jo", "Kit"}
 	w := found(t, sevenNames...)
 	w.join(names...)
@@ -348,7 +348,7 @@ func TestSetTellers(t *testing.T) {
 	w.must(w.SetTellers(devices("Bo", "Ana")))
 }
 
-func TestRecover(t *testing.T) {
+func TestRecoveryReplacesRootAndDevices(t *testing.T) {
 	w := found(t, "Ana", "Bo", "Chi")
 	w.join("Dee")
 	w.addDevice("Bo", "tablet")
@@ -430,9 +430,9 @@ func TestRecover(t *testing.T) {
 	refuse(t, w.Recover(w.id("Zoe"), good), "member/unknown", w.id("Zoe"))
 }
 
-// TestRecoverAfterTooManyDevices checks that a thief cannot block recovery by using up the device
+// TestDeviceLimitCannotBlockRecovery checks that a thief cannot block recovery by using up the device
 // limit.
-func TestRecoverAfterTooManyDevices(t *testing.T) {
+func TestDeviceLimitCannotBlockRecovery(t *testing.T) {
 	w := found(t, "Ana")
 	w.join("Bo")
 	for i := 1; i < member.MaxDevices; i++ {
@@ -449,7 +449,7 @@ func TestRecoverAfterTooManyDevices(t *testing.T) {
 	}
 }
 
-func TestRestAndWake(t *testing.T) {
+func TestInactiveMemberWakesByActing(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	w.join("Chi")
 	refuse(t, w.Rest(w.id("Chi"), w.Acts), "rest/no-voter", w.id("Chi"))

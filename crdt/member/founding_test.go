@@ -11,7 +11,7 @@ import (
 
 var sevenNames = []string{"Ana", "Bo", "Chi", "Dee", "Eli", "Fay", "Gus"}
 
-func TestFound(t *testing.T) {
+func TestFoundingSetsMembersTellersAndBylaws(t *testing.T) {
 	for _, names := range [][]string{{"Ana"}, {"Ana", "Bo", "Chi"}, sevenNames} {
 		w := found(t, names...)
 		if len(w.Tellers) != len(names) || w.Members.Len() != len(names) || len(w.Voters()) != len(names) {
@@ -130,7 +130,7 @@ func TestFoundersAllSign(t *testing.T) {
 	}
 }
 
-func TestFoundingEveryByte(t *testing.T) {
+func TestAnyChangedByteInvalidatesFounding(t *testing.T) {
 	for _, f := range []member.Founding{terms("Ana", "Bo"), succeeding()} {
 		flipped(foundingOf(t, f).Body, func(at int, b []byte) {
 			if _, err := member.ParseFounding(b); err == nil {
@@ -140,7 +140,7 @@ func TestFoundingEveryByte(t *testing.T) {
 	}
 }
 
-func TestFoundRefuses(t *testing.T) {
+func TestFoundRefusesInvalidRecords(t *testing.T) {
 	f := terms("Ana")
 	body, err := member.NewFounding(f, sigsOf(f))
 	if err != nil {
@@ -163,7 +163,7 @@ func TestFoundRefuses(t *testing.T) {
 	}
 }
 
-func TestIntroduces(t *testing.T) {
+func TestOnlyValidRecordsIntroduceDevices(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	card, deviceCard := w.card("Chi", "i"), w.deviceCard("Ana", "tablet")
 	foreign := card
@@ -211,7 +211,7 @@ func TestIntroduces(t *testing.T) {
 	})
 }
 
-func TestCardIntroduces(t *testing.T) {
+func TestOnlyValidRecoveryRequestIntroduces(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	c, err := member.NewRecoveryCard(recoveryTerms(w, "Bo"), key("new root"), key("new device"))
 	w.must(err)
@@ -233,8 +233,8 @@ func TestCardIntroduces(t *testing.T) {
 	})
 }
 
-// TestHistoryTakesDevices runs the introductions through package history's real admission rules.
-func TestHistoryTakesDevices(t *testing.T) {
+// TestHistoryAdmitsIntroducedDevices runs the introductions through package history's real admission rules.
+func TestHistoryAdmitsIntroducedDevices(t *testing.T) {
 	w := found(t, "Ana")
 	h := history.New(history.Rules{
 		Introduces: func(r *record.Record) []history.Introduction {

@@ -58,7 +58,7 @@ func (w helpedWorld) expect(what string, holds bool) {
 	}
 }
 
-func TestWhoAuthorizes(t *testing.T) {
+func TestOnlyEntitledPeopleAuthorizeHelpers(t *testing.T) {
 	w := newHelpedWorld(t)
 	role := member.HelperTerms{Role: member.Sponsor, May: member.ScopePay}
 	refuse(t, w.authorize("Ana", w.id("Cy"), w.terms("Dee")), "helper/of-another")
@@ -83,7 +83,7 @@ func TestWhoAuthorizes(t *testing.T) {
 	}
 }
 
-func TestHelperTotal(t *testing.T) {
+func TestHelperTotalLimitsSpending(t *testing.T) {
 	w := newHelpedWorld(t)
 	spend := func(thing byte, n int64, unit string) error {
 		return w.CountSpending(w.get("Ana"), w.lind, record.ID{thing}, reason.Amount{N: n, Unit: unit})
@@ -123,7 +123,7 @@ func TestAuthorizationsEnd(t *testing.T) {
 	}
 }
 
-func TestHouseholdInvitation(t *testing.T) {
+func TestHouseholdInvitationAdmitsOneHelper(t *testing.T) {
 	w := newHelpedWorld(t)
 	invite := func(name string) member.HelperTerms {
 		return member.HelperTerms{Invite: key(name).Public(), May: member.AllScopes, Unlimited: true}
@@ -140,7 +140,7 @@ func TestHouseholdInvitation(t *testing.T) {
 	refuse(t, w.admit("Ana", w.card("Sam", "lost")), "invite/revoked")
 }
 
-func TestDevicelessStanding(t *testing.T) {
+func TestDevicelessMemberSignsNothing(t *testing.T) {
 	w := newHelpedWorld(t)
 	lind, _ := w.Person(w.lind)
 	for range 2 {
@@ -152,7 +152,7 @@ func TestDevicelessStanding(t *testing.T) {
 	refuse(t, w.Rest(w.lind, 0), "deviceless/cannot")
 }
 
-func TestDevicelessChanges(t *testing.T) {
+func TestDevicelessChangesNeedTwoOfficers(t *testing.T) {
 	w := newHelpedWorld(t)
 	isMember := func() bool { return slices.Contains(w.RoomVoters(), w.lind) }
 	refuse(t, w.change("Cy", member.ChangeDied, ""), "helper/no-officer")

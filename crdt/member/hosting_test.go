@@ -10,7 +10,7 @@ import (
 	"coop/crdt/record"
 )
 
-func TestHostName(t *testing.T) {
+func TestHostNameIsNormalizedOrRefused(t *testing.T) {
 	w := found(t, "Ana")
 	w.Rules = 2
 	refuse(t, w.CheckClause(member.HostName, 0, "coop.test"), "clause/unknown", member.HostName)
@@ -45,7 +45,7 @@ func FuzzTidyHostName(f *testing.F) {
 	})
 }
 
-func TestWhoMayBeTeller(t *testing.T) {
+func TestGuestMayBeTellerOnlyAsArchive(t *testing.T) {
 	w := found(t, "Ana")
 	w.join("Pi")
 	pi := []record.Key{deviceOf("Pi").Public()}

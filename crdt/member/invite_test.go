@@ -26,7 +26,7 @@ func equal(a, b member.Invite) bool {
 	return a.String() == b.String() && slices.Equal(a.Addrs, b.Addrs)
 }
 
-func TestInviteCode(t *testing.T) {
+func TestInviteCodeRoundTrips(t *testing.T) {
 	device := code()
 	device.Member, device.Root = record.ID{6}, rootOf("Ana").Public()
 	recovery := code()
@@ -52,8 +52,8 @@ func TestInviteCode(t *testing.T) {
 	}
 }
 
-// TestInviteTypos replaces, omits, doubles and transposes each character of a code.
-func TestInviteTypos(t *testing.T) {
+// TestInviteTyposAreDetected replaces, omits, doubles and transposes each character of a code.
+func TestInviteTyposAreDetected(t *testing.T) {
 	s := code().String()
 	typo := func(name, s string) {
 		t.Helper()
@@ -83,7 +83,7 @@ func TestInviteTypos(t *testing.T) {
 	refuse(t, err, "code/character", 21, "é")
 }
 
-func TestWrongInvites(t *testing.T) {
+func TestMalformedInvitesAreRefused(t *testing.T) {
 	// sealed encodes bytes as a code with a valid checksum.
 	sealed := func(b []byte) string {
 		var packed bytes.Buffer
@@ -146,8 +146,8 @@ func TestLongestInviteFits(t *testing.T) {
 	}
 }
 
-// TestDomains checks that this package's signatures and hashes are not valid for other purposes.
-func TestDomains(t *testing.T) {
+// TestDomainsSeparatePurposes checks that this package's signatures and hashes are not valid for other purposes.
+func TestDomainsSeparatePurposes(t *testing.T) {
 	all := append(record.Domains(), "coop/1 invite\x00", "coop/1 seat\x00")
 	slices.Sort(all)
 	for i, d := range slices.Compact(all) {
@@ -159,9 +159,9 @@ func TestDomains(t *testing.T) {
 	}
 }
 
-// TestInviteBomb checks that a short code that inflates to a megabyte is cut off before using that
+// TestInviteInflatesInBoundedMemory checks that a short code that inflates to a megabyte is cut off before using that
 // memory.
-func TestInviteBomb(t *testing.T) {
+func TestInviteInflatesInBoundedMemory(t *testing.T) {
 	var packed bytes.Buffer
 	w, err := flate.NewWriter(&packed, flate.BestCompression)
 	if err != nil {

@@ -9,8 +9,8 @@ import (
 	"coop/crdt/member"
 )
 
-// TestNameVectors tries to join under each name in the test vectors.
-func TestNameVectors(t *testing.T) {
+// TestNamesMatchVectors tries to join under each name in the test vectors.
+func TestNamesMatchVectors(t *testing.T) {
 	var v struct {
 		Names []struct{ Name, Wrong string }
 	}

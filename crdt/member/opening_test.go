@@ -60,8 +60,8 @@ func TestOpeningIsChecked(t *testing.T) {
 	}
 }
 
-// TestNamesake checks that an awaited person is identified by their keys, not just their name.
-func TestNamesake(t *testing.T) {
+// TestAwaitedPersonIsIdentifiedByKeys checks that an awaited person is identified by their keys, not just their name.
+func TestAwaitedPersonIsIdentifiedByKeys(t *testing.T) {
 	w := worldOf(t, succeeding())
 	for _, tt := range []struct {
 		root, name string
@@ -77,8 +77,8 @@ func TestNamesake(t *testing.T) {
 	}
 }
 
-// TestOpeningOfMany carries over as many people as PROTOCOL.md says will fit, and then too many.
-func TestOpeningOfMany(t *testing.T) {
+// TestOpeningHoldsAsManyAsSpecified carries over as many people as PROTOCOL.md says will fit, and then too many.
+func TestOpeningHoldsAsManyAsSpecified(t *testing.T) {
 	f := succeeding()
 	f.Opening = nil
 	for i := range 1200 {
@@ -96,9 +96,9 @@ func TestOpeningOfMany(t *testing.T) {
 	}
 }
 
-// TestAwaited checks who is awaited in a successor co-op, and that only the holder of the root can
-// claim the account.
-func TestAwaited(t *testing.T) {
+// TestOnlyRootHolderClaimsAwaitedAccount checks who is awaited in a successor co-op, and that only the holder of the
+// root can claim the account.
+func TestOnlyRootHolderClaimsAwaitedAccount(t *testing.T) {
 	w := worldOf(t, succeeding())
 	if w.Members.Len() != 1 || w.Awaited.Len() != 2 || len(w.Voters()) != 1 || w.Succeeds.Coop != (record.ID{3}) {
 		t.Fatalf("%d members, %d awaited, %d voters", w.Members.Len(), w.Awaited.Len(), len(w.Voters()))
@@ -128,7 +128,7 @@ func TestAwaited(t *testing.T) {
 	}
 }
 
-func TestRecoverWithAwaitedRoot(t *testing.T) {
+func TestRecoveryCannotUseAwaitedRoot(t *testing.T) {
 	w := worldOf(t, succeeding())
 	w.join("Dee")
 	terms := recoveryTerms(w, "Dee")

@@ -142,7 +142,7 @@ func (c chaos) check() {
 	}
 }
 
-func TestAnythingGoes(t *testing.T) {
+func TestRandomOperationsKeepInvariants(t *testing.T) {
 	tier.Long(t)
 	rapid.Check(t, func(rt *rapid.T) {
 		c := chaos{found(t, "Ana", "Bo", "Chi"), rt}
@@ -159,9 +159,9 @@ func TestAnythingGoes(t *testing.T) {
 	})
 }
 
-// TestAssociatesMakeNoMember checks that guests alone cannot create a member, sponsor, teller or
+// TestGuestsMakeNoMember checks that guests alone cannot create a member, sponsor, teller or
 // invite.
-func TestAssociatesMakeNoMember(t *testing.T) {
+func TestGuestsMakeNoMember(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := found(t, "Ana")
 		w.join("Bo", "Chi", "Dee")
@@ -185,7 +185,7 @@ func TestAssociatesMakeNoMember(t *testing.T) {
 	})
 }
 
-func TestCloneIsApart(t *testing.T) {
+func TestCloneIsIndependent(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		c := chaos{found(t, "Ana", "Bo", "Chi"), rt}
 		for range rapid.IntRange(0, 20).Draw(rt, "before") {
@@ -211,7 +211,7 @@ func TestCloneIsApart(t *testing.T) {
 	})
 }
 
-func TestReadDamaged(t *testing.T) {
+func TestReadRefusesTruncatedState(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	b := w.bytes()
 	for n := range len(b) {

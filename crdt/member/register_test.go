@@ -8,9 +8,9 @@ import (
 	"coop/crdt/record"
 )
 
-// TestRegister checks that the register has exactly one row for each change of status, with the
+// TestRegisterHasOneRowPerStatusChange checks that the register has exactly one row for each change of status, with the
 // operation and decision that caused it.
-func TestRegister(t *testing.T) {
+func TestRegisterHasOneRowPerStatusChange(t *testing.T) {
 	w := found(t, "Ana", "Bo", "Chi", "Dee")
 	var want []member.Change
 	was := func(who string, to member.Status, act, decision record.ID) {
@@ -60,9 +60,9 @@ func TestRegister(t *testing.T) {
 	}
 }
 
-// TestAmended checks that an amended clause records the latest decision that set it, and a founding
-// clause records none.
-func TestAmended(t *testing.T) {
+// TestAmendedClauseNamesItsDecision checks that an amended clause records the latest decision that set it, and a
+// founding clause records none.
+func TestAmendedClauseNamesItsDecision(t *testing.T) {
 	w := found(t, "Ana")
 	for _, decision := range []record.ID{{1}, {2}} {
 		w.Decides(decision)

@@ -13,8 +13,8 @@ func (w *world) rename(who, name string) error {
 	return w.act(deviceOf(who), member.KindRename, member.NewRename(name))
 }
 
-// TestRename checks that a person has their latest name and keeps their former ones.
-func TestRename(t *testing.T) {
+// TestRenameKeepsFormerNames checks that a person has their latest name and keeps their former ones.
+func TestRenameKeepsFormerNames(t *testing.T) {
 	w := worldOf(t, succeeding())
 	w.join("Bo")
 	w.must(w.rename("Bo", "Robin"))

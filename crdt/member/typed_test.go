@@ -8,7 +8,7 @@ import (
 	"coop/crdt/record"
 )
 
-func TestTidyName(t *testing.T) {
+func TestTidyNameNormalizesOrSuggests(t *testing.T) {
 	for typed, want := range map[string]string{
 		"Jo Smith":           "Jo Smith",
 		"Jo O’Brien":         "Jo O’Brien",
@@ -36,7 +36,7 @@ func TestTidyName(t *testing.T) {
 }
 
 // Co-ops and devices may have the punctuation that is reserved in names of people.
-func TestTidyOtherNames(t *testing.T) {
+func TestCoopAndDeviceNamesAllowPunctuation(t *testing.T) {
 	for code, tidy := range map[string]func(string) (string, error){
 		"coop/name": member.TidyCoopName, "device/name": member.TidyDeviceName,
 	} {
@@ -79,7 +79,7 @@ func FuzzTidyName(f *testing.F) {
 	})
 }
 
-func TestInviteOfLaterVersion(t *testing.T) {
+func TestInviteOfLaterVersionIsReported(t *testing.T) {
 	for code, want := range map[string]string{
 		"coop2abcdefghijklmnopqrstuvwxyz": "code/other-version", "coop:COOP9abcdefghij klmnopqrst": "code/other-version",
 		"coop2go": "code/no-code",

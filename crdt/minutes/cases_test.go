@@ -81,7 +81,7 @@ func (s *story) formatBatches(batches []batch) string {
 // four is one wave of four fully connected tellers, led by a.
 const four = "a1 b1:a1 c1:a1 d1:a1 a2:b1,c1,d1 b2:a1,c1,d1 c2:a1,b1,d1 "
 
-func TestCases(t *testing.T) {
+func TestExampleGraphsGiveExpectedBatches(t *testing.T) {
 	for _, c := range []struct {
 		name, tellers, story, want string
 	}{
@@ -150,7 +150,7 @@ func (s *story) greaterFirst(t *testing.T, a, b string) (records []*record.Recor
 
 // A sole teller that forks exceeds f. The smaller ID wins and the other batch is
 // reverted.
-func TestTakenBack(t *testing.T) {
+func TestEquivocatingSoleTellerRevertsBatch(t *testing.T) {
 	s := parseStory("a", "a1 a2 a3<a1")
 	records, first, second := s.greaterFirst(t, "a2", "a3")
 	f := newTellerMachine(t, s.w.tellers)
@@ -192,7 +192,7 @@ func (f *tellerMachine) leaders() []int {
 
 // An epoch can be reverted until it delivers a batch. Its anchor is then stored
 // and permanent.
-func TestStoredAnchor(t *testing.T) {
+func TestStoredAnchorIsPermanent(t *testing.T) {
 	for _, stored := range []bool{false, true} {
 		s := parseStory("a", "a1 a2=b a3<a1=b b1:a2 b2<-:a3")
 		records, first, second := s.greaterFirst(t, "a2", "a3")
@@ -223,7 +223,7 @@ func TestStoredAnchor(t *testing.T) {
 
 // An anchor known in advance overrides finality, and nothing is committed until it
 // arrives.
-func TestKnownAnchor(t *testing.T) {
+func TestKnownAnchorOverridesFinality(t *testing.T) {
 	s := parseStory("a", "a1 a2=b a3<a1 a4 a5 b1:a2")
 	records := s.w.sign(t)
 	known := []record.ID{records[s.index["a2"]].ID, {9}}
@@ -298,7 +298,7 @@ func TestPauseGrows(t *testing.T) {
 	}
 }
 
-func TestSeatsRefused(t *testing.T) {
+func TestInvalidTellerSetsPanic(t *testing.T) {
 	h := newHistory()
 	for name, seats := range map[string][]int{"none": nil, "one twice": {1, 2, 1}, "eleven": {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10}} {
 		func() {
@@ -312,7 +312,7 @@ func TestSeatsRefused(t *testing.T) {
 	}
 }
 
-func TestStatusOfCases(t *testing.T) {
+func TestStatusMatchesExampleGraphs(t *testing.T) {
 	s := parseStory("abc", "d1 a1:d1 b1:a1")
 	f := newTellerMachine(t, s.w.tellers)
 	for i, r := range s.w.sign(t)[:3] {

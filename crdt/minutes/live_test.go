@@ -204,7 +204,7 @@ func (n *network) until(id record.ID) (took time.Duration, ok bool) {
 
 // On a local network, an act is committed everywhere within a few hops, at about
 // three small records per teller. Then writing stops.
-func TestMinutedWithinHops(t *testing.T) {
+func TestCommitTakesFewHops(t *testing.T) {
 	for m := 1; m <= minutes.MaxTellers; m++ {
 		const hop = 10 * time.Millisecond
 		n := newNetwork(t, m, m+2, hop, uint64(m))
@@ -232,7 +232,7 @@ func TestMinutedWithinHops(t *testing.T) {
 
 // With as many tellers offline as the quorum allows, acts are still committed,
 // after a delay.
-func TestMinutedWithTellersAway(t *testing.T) {
+func TestQuorumCommitsWithTellersAway(t *testing.T) {
 	for seed := range uint64(60) {
 		m := 2 + int(seed)%(minutes.MaxTellers-1)
 		n := newNetwork(t, m, m+1, 5*time.Millisecond, seed)
@@ -261,7 +261,7 @@ func TestMinutedWithTellersAway(t *testing.T) {
 }
 
 // With fewer than q tellers, nothing is committed and they stop writing.
-func TestSilentWithoutQuorum(t *testing.T) {
+func TestTellersFallSilentWithoutQuorum(t *testing.T) {
 	for m := 2; m <= minutes.MaxTellers; m++ {
 		n := newNetwork(t, m, m+1, 5*time.Millisecond, 1)
 		q := (m+faults(m))/2 + 1
@@ -291,7 +291,7 @@ func (n *network) give(from, to *computer) {
 
 // Tellers that only meet in pairs, or exchange sync files, eventually commit in
 // any pattern of meetings.
-func TestMinutedByMeetings(t *testing.T) {
+func TestPairwiseMeetingsEventuallyCommit(t *testing.T) {
 	var worst time.Duration
 	for seed := range uint64(90) {
 		m := 3 + int(seed)%5

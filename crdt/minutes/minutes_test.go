@@ -234,7 +234,7 @@ func TestViewsContinueEachOther(t *testing.T) {
 
 // With any number of faulty tellers, the log is a function of the records and the
 // stored anchors, whatever their order of arrival.
-func TestTooManyLiars(t *testing.T) {
+func TestLogIgnoresArrivalOrderDespiteFaultyTellers(t *testing.T) {
 	tier.Long(t)
 	takenBack, pinned := 0, 0
 	for seed := range uint64(250) {
@@ -307,7 +307,7 @@ func observed(h *history.History, m *minutes.Minutes) string {
 
 // A node that repeatedly restarts from its cache behaves as if it had never
 // stopped.
-func TestRestore(t *testing.T) {
+func TestRestartFromCacheChangesNothing(t *testing.T) {
 	takenBack := 0
 	for seed := range uint64(240) {
 		w := newWorld(planOf(seed, seed%2 == 0), seed)
@@ -335,7 +335,7 @@ func TestRestore(t *testing.T) {
 }
 
 // Open adds the records that arrived after the cache was written.
-func TestRestoreLate(t *testing.T) {
+func TestOpenAddsRecordsNewerThanCache(t *testing.T) {
 	for seed := range uint64(60) {
 		w := newWorld(planOf(seed, seed%2 == 0), seed)
 		signed, rng := w.sign(t), rand.New(rand.NewPCG(seed, 9))
@@ -361,7 +361,7 @@ func TestRestoreLate(t *testing.T) {
 }
 
 // The cost of Open does not depend on the number of blocks.
-func TestRestoreCosts(t *testing.T) {
+func TestOpenCostDoesNotGrowWithBlocks(t *testing.T) {
 	w := newWorld(plan{tellers: 1, devices: 2, records: 150}, 1)
 	f := newTellerMachine(t, w.tellers)
 	for i, r := range w.sign(t) {
@@ -374,7 +374,7 @@ func TestRestoreCosts(t *testing.T) {
 	}
 }
 
-func TestRestoreRefuses(t *testing.T) {
+func TestOpenRefusesUnusableCache(t *testing.T) {
 	w := newWorld(plan{tellers: 1, devices: 2, records: 30}, 1)
 	f := newTellerMachine(t, w.tellers)
 	for i, r := range w.sign(t) {

@@ -115,7 +115,7 @@ func (f *tellerMachine) checkSince(w *world, view bitset, r reseat, want []batch
 
 // The log after a re-seating matches the specification, whether records arrive
 // before or after it, and after a restart.
-func TestReseatFollowsTheSpecification(t *testing.T) {
+func TestForcedChangeFollowsTheSpecification(t *testing.T) {
 	tried, epochs, batches := 0, 0, 0
 	for seed := range uint64(200) {
 		w := anyWorld(seed)
@@ -167,7 +167,7 @@ func TestReseatFollowsTheSpecification(t *testing.T) {
 
 // Old tellers that fork without seeing a re-seating cannot revert the log of a
 // node that pins its branch point.
-func TestHold(t *testing.T) {
+func TestPinnedBranchPointCannotBeReverted(t *testing.T) {
 	s := parseStory("a", "a1 a2 a3<a1 b1:a2")
 	records, first, second := s.greaterFirst(t, "a2", "a3")
 	add := func(f *tellerMachine, is ...int) {

@@ -162,7 +162,7 @@ func TestPriceAboveALimitDropsALineUntilDelivery(t *testing.T) {
 	equal(t, "the order's value", w.order(id).Net, 0)
 }
 
-func TestRoundingUpACase(t *testing.T) {
+func TestFundBuysSurplusOfRoundedUpCase(t *testing.T) {
 	w := newWorld3(t)
 	id := w.openAtMill(piece("a", 100, 6))
 	w.save(bo, id, w.want(id, "a", 3))
@@ -258,7 +258,7 @@ func TestHandOutsMovePieces(t *testing.T) {
 	equal(t, "Ana had no basket, and owes", w.owes(ana), []int64{100})
 }
 
-func TestArticleThatCameInstead(t *testing.T) {
+func TestSubstituteArticleCanBeHandedOut(t *testing.T) {
 	w := newWorld3(t)
 	id := w.openAtMill(piece("a", 100, 1), piece("dear", 300, 1))
 	w.save(bo, id, w.want(id, "a", 4))

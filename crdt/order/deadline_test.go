@@ -83,7 +83,7 @@ func TestReopeningRemembersTheUsualDeadline(t *testing.T) {
 	}
 }
 
-func TestWhenADeliveryIsOverdue(t *testing.T) {
+func TestOverdueDateFollowsPickup(t *testing.T) {
 	for pickup, due := range map[int64]int64{0: 17, 9: 17, 11: 18, 86: 93, 400: 93} {
 		w, id := timed(t)
 		w.now = 3 * day

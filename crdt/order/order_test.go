@@ -45,7 +45,7 @@ func TestToleranceIsSharedInProportion(t *testing.T) {
 	}
 }
 
-func TestOrderFromOpeningToRefund(t *testing.T) {
+func TestOrderBalancesFromOpeningToRefund(t *testing.T) {
 	w := newWorld(t)
 	w.do(ana, order.KindSupplier, order.SupplierBody{Name: "Mill", Unit: "euro"})
 	if order.SupplierID(coopID, "MILL") != mill {
@@ -252,7 +252,7 @@ func TestDepartureLeavesClosedOrders(t *testing.T) {
 	}
 }
 
-func TestCatalogueChanges(t *testing.T) {
+func TestCatalogueCanBeChangedWithinLimit(t *testing.T) {
 	w := newWorld(t)
 	w.do(ana, order.KindSupplier, order.SupplierBody{Name: "Mill", Unit: "euro"})
 	w.refuse(ana, order.KindSupplier, order.SupplierBody{Name: "mill", Unit: "hour"}, "supplier/exists")

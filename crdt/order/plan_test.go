@@ -111,7 +111,7 @@ func TestRepeatingOrderHasOneSuccessor(t *testing.T) {
 	w.refuse(ana, order.KindOpen, b, "order/too-many")
 }
 
-func TestLargeCatalogue(t *testing.T) {
+func TestLargeCatalogueStaysWithinLimits(t *testing.T) {
 	w := newWorld3(t)
 	var many []order.Article
 	for i := range order.MaxLargeCatalogue {
@@ -129,9 +129,9 @@ func TestLargeCatalogue(t *testing.T) {
 	w.refuse(ana, order.KindAmend, order.AmendBody{Order: id, Put: extra}, "order/article-count")
 }
 
-// TestOrdersInProgressAtAdoption begins the same order under rules version 2, and adopts version 3 at each stage. Bo
-// reserves 0.99 for a line that is dropped, 2.10 for two pieces and 1.05 for cheese. He gets goods for 5.00.
-func TestOrdersInProgressAtAdoption(t *testing.T) {
+// TestOrdersInProgressSurviveAdoption begins the same order under rules version 2, and adopts version 3 at each stage.
+// Bo reserves 0.99 for a line that is dropped, 2.10 for two pieces and 1.05 for cheese. He gets goods for 5.00.
+func TestOrdersInProgressSurviveAdoption(t *testing.T) {
 	for stage, want := range map[order.Status]struct{ paid, owed int64 }{
 		order.Incomplete: {414, 86}, order.Open: {414, 86},
 		order.Closed: {315, 185}, order.Delivered: {315, 185}, // closing released the dropped line

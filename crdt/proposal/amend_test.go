@@ -51,7 +51,7 @@ func TestAmendingKeepsOnlyOpposition(t *testing.T) {
 	w.is(id, hasPassed)
 }
 
-func TestAmendingASimpleProposal(t *testing.T) {
+func TestSimpleProposalCanBeAmended(t *testing.T) {
 	w := newPollWorld(t, 5, 1)
 	id := w.open(0, proposal.Governance)
 	w.votes(id, "yyn")
@@ -67,7 +67,7 @@ func TestAmendingASimpleProposal(t *testing.T) {
 	w.is(id, hasPassed)
 }
 
-func TestAmendmentIsRefused(t *testing.T) {
+func TestInvalidAmendmentIsRefused(t *testing.T) {
 	w := newPollWorld(t, 5, 3)
 	id, ranked := w.poll(pollTerms(tally.TypeConsent)), w.poll(pollTerms(tally.TypeRank, "A", "B"))
 	wants(t, w.amend(1, id, 1), "amend/of-another")

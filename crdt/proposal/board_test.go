@@ -117,7 +117,7 @@ func TestBoardNeedsMajorityOfSeats(t *testing.T) {
 	wants(t, w.carry(id, 0, 1, 2), "board/too-few")
 }
 
-func TestBoardRecusal(t *testing.T) {
+func TestConcernedBoardMembersCannotVote(t *testing.T) {
 	w := newBoardWorld(t)
 	helps := member.Authorization{Terms: member.HelperTerms{Helper: who(3)}}
 	w.people.Helped.Put(who(7), member.Helped{Authorizations: []member.Authorization{helps}})
@@ -128,7 +128,7 @@ func TestBoardRecusal(t *testing.T) {
 	wants(t, w.carry(w.poll(concealed), 0, 1, 2), "board/undeclared")
 }
 
-func TestBoardCeilingAndTotal(t *testing.T) {
+func TestBoardStaysWithinCeilingAndTotal(t *testing.T) {
 	w := newBoardWorld(t)
 	wants(t, w.resolve(budgetFor(7, 101)), "board/ceiling")
 	wants(t, w.resolve(budgetFor(7, 60), budgetFor(6, 41)), "board/ceiling")
@@ -176,7 +176,7 @@ func TestBoardCountsEveryGrant(t *testing.T) {
 	}
 }
 
-func TestBoardPowers(t *testing.T) {
+func TestBoardPowersCanOnlyNarrow(t *testing.T) {
 	w := newBoardWorld(t)
 	w.refuses(w.toBoard(giveRole(0, member.Treasurer)), "board/no-power")
 	w.refuses(w.toBoard(namedEffect(proposal.EffectBoardRenew, "Board")), "board/no-power")
@@ -197,7 +197,7 @@ func TestBoardPowers(t *testing.T) {
 	wants(t, narrow(50, 60, proposal.EffectBudget), "board/wider")
 }
 
-func TestCharter(t *testing.T) {
+func TestInvalidCharterIsRefused(t *testing.T) {
 	w := newBoardWorld(t)
 	for code, change := range map[string]func(*member.Charter){
 		"board/power":               func(c *member.Charter) { c.Powers = []string{proposal.EffectOffice} },
@@ -221,7 +221,7 @@ func TestCharter(t *testing.T) {
 	w.refuses(w.toBoard(), "board/unknown")
 }
 
-func TestBoardRecall(t *testing.T) {
+func TestRecalledBoardDecidesNothing(t *testing.T) {
 	w := newBoardWorld(t)
 	id := w.poll(w.toBoard(budgetFor(7, 10)))
 	w.must(w.people.Suspend(who(3), 1, 7, 0))
@@ -246,7 +246,7 @@ func (w boardWorld) election(role string, seats int) proposal.Terms {
 	return t
 }
 
-func TestBoardElection(t *testing.T) {
+func TestBoardElectionFillsOnlyItsSeats(t *testing.T) {
 	w := newBoardWorld(t)
 	w.must(w.apply(giveRole(4, "board")))
 	wants(t, w.apply(giveRole(5, "board")), "board/overfull")

@@ -67,7 +67,7 @@ func TestClassTakesVoteOnlyWithConsent(t *testing.T) {
 	w.hasVote(8, true)
 }
 
-func TestClassDemotion(t *testing.T) {
+func TestClassDemotionNeedsHearing(t *testing.T) {
 	w := newClassWorld(t)
 	wants(t, w.apply(proposal.Effect{Kind: proposal.EffectClassDemote, Name: "Investors", Member: who(0)}), "member/teller")
 	id := w.poll(motionFor(proposal.Effect{Kind: proposal.EffectClassDemote, Name: "Investors", Member: who(7)}))
@@ -76,7 +76,7 @@ func TestClassDemotion(t *testing.T) {
 	w.hasVote(7, false)
 }
 
-func TestClassSeats(t *testing.T) {
+func TestClassSeatsAreElectedByTheirClass(t *testing.T) {
 	w := newClassWorld(t)
 	seatFor := func(class string) proposal.Effect {
 		return charter(func(c *member.Charter) {
@@ -98,7 +98,7 @@ func TestClassSeats(t *testing.T) {
 	w.holders("staff", 7)
 }
 
-func TestClassLimitAndRemoval(t *testing.T) {
+func TestClassSetsLimitAndIsRemovedOnlyEmpty(t *testing.T) {
 	w := newClassWorld(t)
 	w.must(w.move(7, "Workers"))
 	for unit, want := range map[string]int64{"hour": 7, "euro": w.people.CreditLimit("euro")} {

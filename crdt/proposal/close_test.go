@@ -32,7 +32,7 @@ func TestCloseTakesMoreThanHalfOfTellers(t *testing.T) {
 	}
 }
 
-func TestCloseRefused(t *testing.T) {
+func TestInvalidCloseIsRefused(t *testing.T) {
 	w := newWorld(t, 5, 3)
 	poll, governance := w.open(0, proposal.Ordinary), w.open(0, proposal.Governance)
 	wants(t, w.close(3, poll), "proposal/not-teller")
@@ -50,9 +50,9 @@ func TestCloseRefused(t *testing.T) {
 	wants(t, w.close(0, many[1:]...), "") // governance is among them
 }
 
-// TestCloseNamesMany checks that a close still counts if it also names proposals that
+// TestCloseSkipsUnclosableProposals checks that a close still counts if it also names proposals that
 // cannot be closed, as happens when the teller saw a different order.
-func TestCloseNamesMany(t *testing.T) {
+func TestCloseSkipsUnclosableProposals(t *testing.T) {
 	w := newWorld(t, 5, 3)
 	a, b, c := w.open(0, proposal.Ordinary), w.open(0, proposal.Governance), w.open(0, proposal.Constitutional, bylaw)
 	w.votes(a, "yy")
@@ -84,7 +84,7 @@ func TestCloseCountsThoseWhoAreTellersNow(t *testing.T) {
 	}
 }
 
-func TestMayClose(t *testing.T) {
+func TestMayCloseOnlyAfterHoldingLongEnough(t *testing.T) {
 	const day = 24 * 60 * 60 * 1000
 	for _, test := range []struct {
 		name      string
@@ -128,7 +128,7 @@ func TestMayClose(t *testing.T) {
 	wants(t, w.get(id).MayClose(w.people, device(0), 0, closesAt), "proposal/closed-before")
 }
 
-func TestRestWaitsForTheClose(t *testing.T) {
+func TestInactivityWaitsForTheClose(t *testing.T) {
 	w := newWorld(t, 5, 1)
 	id := w.open(0, proposal.Ordinary, rest)
 	w.votes(id, "yyyyy")
@@ -143,7 +143,7 @@ func TestRestWaitsForTheClose(t *testing.T) {
 	w.is(id, proposal.StatusRejected)
 }
 
-func TestWithdraw(t *testing.T) {
+func TestAuthorWithdrawsOnlyBeforeOthersVote(t *testing.T) {
 	for _, test := range []struct {
 		name  string
 		by    int
@@ -187,7 +187,7 @@ func TestWithdraw(t *testing.T) {
 	w.is(id, proposal.StatusWithdrawn)
 }
 
-func TestWhoIsGoneKeepsTheirPlace(t *testing.T) {
+func TestDepartedVotersStayInElectorate(t *testing.T) {
 	for _, test := range []struct {
 		name  string
 		rule  proposal.Rule
@@ -251,7 +251,7 @@ func TestReviewChangesNothingWithoutCause(t *testing.T) {
 	wants(t, w.vote(4, ids[0], proposal.Yes), "") // inactive members may vote
 }
 
-func TestEffectFailed(t *testing.T) {
+func TestFailedEffectIsRecorded(t *testing.T) {
 	w := newWorld(t, 1, 1)
 	id := w.open(0, proposal.Governance, proposal.Effect{Kind: proposal.EffectMembers, Members: []record.ID{who(1)}},
 		proposal.Effect{Kind: proposal.EffectOffice, Member: who(0), Name: member.Sponsor})
@@ -274,7 +274,7 @@ func TestEffectFailed(t *testing.T) {
 	w.s.EffectFailed(open, 0, why)
 }
 
-func TestCloneIsApart(t *testing.T) {
+func TestCloneIsIndependent(t *testing.T) {
 	w := newWorld(t, 5, 3)
 	id, poll := w.open(0, proposal.Governance), w.open(0, proposal.Ordinary)
 	w.vote(0, id, proposal.Yes)
@@ -292,7 +292,7 @@ func TestCloneIsApart(t *testing.T) {
 	}
 }
 
-func TestReadWhatWasWritten(t *testing.T) {
+func TestStateRoundTrips(t *testing.T) {
 	w := newWorld(t, 5, 3)
 	id := w.open(0, proposal.Governance, office, makeMember, budget)
 	w.votes(id, "yynyn")
@@ -315,7 +315,7 @@ func TestReadWhatWasWritten(t *testing.T) {
 	}
 }
 
-func TestUnknownKind(t *testing.T) {
+func TestUnknownKindIsRejected(t *testing.T) {
 	_, err := newWorld(t, 1, 1).act(0, "vote/sell", nil)
 	wants(t, err, "act/unknown(vote/sell)")
 }

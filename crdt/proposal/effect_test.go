@@ -10,8 +10,8 @@ import (
 	"coop/crdt/record"
 )
 
-// TestSays: each kind of effect says what it does.
-func TestSays(t *testing.T) {
+// TestEveryEffectDescribesItself: each kind of effect says what it does.
+func TestEveryEffectDescribesItself(t *testing.T) {
 	hours := func(n int64) reason.Amount { return reason.Amount{N: n, Unit: "hour"} }
 	l := ledger.New()
 	l.Budgets.Put(ledger.BudgetKey{Proposal: who(8)}, ledger.Budget{Line: ledger.BudgetLine{Payee: who(1), Unit: "hour", Total: 9}, Paid: 4})

@@ -9,9 +9,9 @@ import (
 	"coop/crdt/record"
 )
 
-// TestBothEnds checks that a proposal must pass both counts. In each case some of five
+// TestProposalMustPassBothCounts checks that a proposal must pass both counts. In each case some of five
 // members vote, the membership changes, and then others vote.
-func TestBothEnds(t *testing.T) {
+func TestProposalMustPassBothCounts(t *testing.T) {
 	const (
 		g = proposal.Governance
 		c = proposal.Constitutional
@@ -72,10 +72,10 @@ func TestBothEnds(t *testing.T) {
 	}
 }
 
-// TestWhatLaterMembersMake checks that a newcomer raises the second threshold without
+// TestNewcomersRaiseSecondThreshold checks that a newcomer raises the second threshold without
 // having a vote, until they leave. A member who becomes active again counts again, with
 // their vote.
-func TestWhatLaterMembersMake(t *testing.T) {
+func TestNewcomersRaiseSecondThreshold(t *testing.T) {
 	w := newWorld(t, 3, 1)
 	id := w.open(0, proposal.Governance)
 	w.votes(id, "y")
@@ -102,9 +102,9 @@ func TestWhatLaterMembersMake(t *testing.T) {
 	}
 }
 
-// TestExpelledCountsAtNoEnd checks that the target of an expulsion is in neither count,
+// TestExpulsionTargetIsInNeitherCount checks that the target of an expulsion is in neither count,
 // even if they became a member after it was opened.
-func TestExpelledCountsAtNoEnd(t *testing.T) {
+func TestExpulsionTargetIsInNeitherCount(t *testing.T) {
 	w := newWorld(t, 5, 1)
 	id := w.open(0, proposal.Governance, proposal.Effect{Kind: proposal.EffectExpel, Member: who(5)})
 	w.votes(id, "yy")
@@ -116,9 +116,9 @@ func TestExpelledCountsAtNoEnd(t *testing.T) {
 	}
 }
 
-// TestWhoCameBack checks that a voter who left without voting cannot vote after
+// TestRejoinedVoterMayOnlyChangeVote checks that a voter who left without voting cannot vote after
 // rejoining, whereas one who had voted may change the vote.
-func TestWhoCameBack(t *testing.T) {
+func TestRejoinedVoterMayOnlyChangeVote(t *testing.T) {
 	w := newWorld(t, 5, 1)
 	id := w.open(0, proposal.Governance)
 	wants(t, w.vote(2, id, proposal.Yes), "")

@@ -39,7 +39,7 @@ func TestExpulsionNeedsHearing(t *testing.T) {
 	w.must(w.carry(earlier, 0, 1, 2, 3))
 }
 
-func TestExpulsionOfPromotedGuest(t *testing.T) {
+func TestExpulsionOfPromotedGuestNeedsHearing(t *testing.T) {
 	w := newBoardWorld(t)
 	id := w.expel(8)
 	w.must(w.people.MakeMember([]record.ID{who(8)}))

@@ -35,7 +35,7 @@ func recoveryCard(who, coop record.ID) []byte {
 	return c.Encode()
 }
 
-func TestRuleOfEffects(t *testing.T) {
+func TestEffectsDetermineVotingRule(t *testing.T) {
 	const none, o, g, c = "", "o", "g", "c"
 	for _, test := range []struct {
 		name    string
@@ -78,7 +78,7 @@ func TestRuleOfEffects(t *testing.T) {
 	}
 }
 
-func TestOpenForm(t *testing.T) {
+func TestMalformedProposalsAreRefused(t *testing.T) {
 	good := func(rule proposal.Rule) *proposal.OpenBody { b := body(rule); return &b }
 	with := func(e proposal.Effect, change func(*proposal.Effect)) *proposal.OpenBody {
 		change(&e)
@@ -167,7 +167,7 @@ func TestOpenForm(t *testing.T) {
 	}
 }
 
-func TestOpenWhoMay(t *testing.T) {
+func TestOpeningNeedsEligibleAuthorAndVoters(t *testing.T) {
 	for _, test := range []struct {
 		name    string
 		members int
@@ -236,7 +236,7 @@ func TestExpelledDoesNotDecide(t *testing.T) {
 	w.is(id, proposal.StatusPassed)
 }
 
-func TestOpenLimit(t *testing.T) {
+func TestOpenProposalsAreLimitedPerAuthor(t *testing.T) {
 	w := newWorld(t, 2, 1)
 	w.s.Open.Put(who(0), proposal.MaxOpen-1)
 	id := w.open(0, proposal.Governance)
@@ -249,7 +249,7 @@ func TestOpenLimit(t *testing.T) {
 	w.open(0, proposal.Governance)
 }
 
-func TestOpenBodyForAuthor(t *testing.T) {
+func TestOpenBuildsBodyWithoutChangingState(t *testing.T) {
 	w := newWorld(t, 5, 1)
 	w.setStatus(0, member.StatusResting)
 	raw, err := proposal.Open(w.people, who(0), body(proposal.Governance))
@@ -270,7 +270,7 @@ func TestOpenBodyForAuthor(t *testing.T) {
 	wants(t, err, "UTF-8")
 }
 
-func TestIntroducesWhoIsToBeRecovered(t *testing.T) {
+func TestRecoveryProposalIntroducesDevice(t *testing.T) {
 	b := body(proposal.Governance, office, recover_)
 	r := &record.Record{Header: record.Header{Coop: coop, Kind: proposal.KindOpen}, Body: record.Marshal(b)}
 	got := proposal.Introduces(r)

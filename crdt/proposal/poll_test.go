@@ -108,7 +108,7 @@ func TestProposalFromBeforeTheUpgradeKeepsItsCounting(t *testing.T) {
 	}
 }
 
-func TestPollIsRefused(t *testing.T) {
+func TestInvalidPollIsRefused(t *testing.T) {
 	expel := proposal.Effect{Kind: proposal.EffectExpel, Member: who(4)}
 	for want, change := range map[string]func(*proposal.Terms){
 		"tally/type":         func(p *proposal.Terms) { p.Type = "borda" },
@@ -149,7 +149,7 @@ func TestPollIsRefused(t *testing.T) {
 	}
 }
 
-func TestBallotIsRefused(t *testing.T) {
+func TestInvalidBallotIsRefused(t *testing.T) {
 	w := newPollWorld(t, 3, 1)
 	motion, ranked := w.poll(pollTerms(tally.TypeConsent)), w.poll(pollTerms(tally.TypeElect, "A", "B"))
 	wants(t, w.fields(1, proposal.KindBallot, proposal.BallotBody{Poll: motion, Revision: 1, Marks: []uint16{0}, Reason: " "}), "vote/needs-reason")
@@ -245,7 +245,7 @@ func TestLotNeedsEveryClosersNonce(t *testing.T) {
 	w.ends(id, hasPassed, "", map[bool]int{false: 1}[lot(0) < lot(1)])
 }
 
-func TestTieWithoutALot(t *testing.T) {
+func TestTieWithoutALotGetsOneRunOff(t *testing.T) {
 	w := newPollWorld(t, 4, 1, "approve-tie=again", "dot-tie=none")
 	terms := pollTerms(tally.TypeDot, "A", "B")
 	terms.Top = 1

@@ -11,7 +11,7 @@ import (
 	"coop/crdt/tally"
 )
 
-func TestRoomMove(t *testing.T) {
+func TestMeetingCanMoveUntilHeld(t *testing.T) {
 	w := newRoomWorld(t)
 	id := w.poll(w.motion())
 	w.closesOn(id, 114)
@@ -35,7 +35,7 @@ func TestRoomMove(t *testing.T) {
 	w.try(0, meeting.KindCancel, meeting.CancelBody{Meeting: w.meeting}, "room/held")
 }
 
-func TestRoomRequestToClose(t *testing.T) {
+func TestRoomCloseNeedsBothOfficersAndNotice(t *testing.T) {
 	w := newRoomWorld(t, "hearing-days=30")
 	id := w.poll(w.motion())
 	w.votes(id, "yyyynn")
@@ -61,7 +61,7 @@ func TestRoomRequestToClose(t *testing.T) {
 	wants(t, w.withdraw(0, id), "room/concluded")
 }
 
-func TestRoomThresholds(t *testing.T) {
+func TestRoomThresholdsDependOnBylawsAndEffect(t *testing.T) {
 	listed := setClause("credit-limit/hour", 5)
 	for name, c := range map[string]struct {
 		bylaw, votes string
@@ -91,7 +91,7 @@ func TestRoomThresholds(t *testing.T) {
 	}
 }
 
-func TestRoomLapseAndSecondCall(t *testing.T) {
+func TestSecondCallLowersQuorumOfLapsedItem(t *testing.T) {
 	w := newRoomWorld(t)
 	ignored, first := w.poll(w.motion()), w.poll(w.motion())
 	w.votes(ignored, "yyyyyyyy")
@@ -119,7 +119,7 @@ func TestRoomLapseAndSecondCall(t *testing.T) {
 	needs(6, copied)
 }
 
-func TestRoomAgendaLimit(t *testing.T) {
+func TestRoomAgendaIsLimitedPerMember(t *testing.T) {
 	w := newRoomWorld(t)
 	for i := range 11 {
 		w.poll(w.motion())
@@ -129,7 +129,7 @@ func TestRoomAgendaLimit(t *testing.T) {
 	}
 }
 
-func TestRoomAmendment(t *testing.T) {
+func TestRoomAmendmentKeepsOnlyOpposition(t *testing.T) {
 	w := newRoomWorld(t)
 	id := w.poll(w.motion(proposal.Effect{Kind: proposal.EffectBudget, Member: who(9), Unit: "hour", Amount: 500}))
 	w.votes(id, "yyn")
@@ -151,7 +151,7 @@ func TestRoomAmendment(t *testing.T) {
 	amend(0, 300, "room/concluded")
 }
 
-func TestRoomProxyBallots(t *testing.T) {
+func TestRoomProxyBallotsNeedAProxy(t *testing.T) {
 	w := newRoomWorld(t)
 	id := w.poll(w.motion())
 	for _, grantor := range []int{10, 11} {
@@ -168,7 +168,7 @@ func TestRoomProxyBallots(t *testing.T) {
 	}
 }
 
-func TestRoomRoll(t *testing.T) {
+func TestRoomCountMustFitRoll(t *testing.T) {
 	w := newRoomWorld(t)
 	by := func(holder int, absent ...int) (all []proposal.WrittenProxy) {
 		for _, i := range absent {
@@ -195,7 +195,7 @@ func TestRoomRoll(t *testing.T) {
 	w.try(2, proposal.KindCount, w.count(id, 0, 6, 0), "")
 }
 
-func TestRoomCount(t *testing.T) {
+func TestRoomCountCanBeCorrectedUntilFinal(t *testing.T) {
 	w := newRoomWorld(t)
 	w.roll(8)
 	w.try(2, proposal.KindCount, w.count(w.poll(w.motion(giveRole(0, member.Sponsor))), 0, 8, 0), "room/needs-signed")
@@ -222,7 +222,7 @@ func TestRoomCount(t *testing.T) {
 	w.closesAs(id, proposal.StatusPassed, "")
 }
 
-func TestRoomDemand(t *testing.T) {
+func TestRoomDemandReplacesCountWithBallots(t *testing.T) {
 	for votes, want := range map[string]proposal.Status{"": proposal.StatusRejected, "yyn": proposal.StatusPassed} {
 		w := newRoomWorld(t)
 		id := w.poll(w.motion())
@@ -244,7 +244,7 @@ func TestRoomDemand(t *testing.T) {
 	}
 }
 
-func TestRoomElection(t *testing.T) {
+func TestRoomElectionFillsSeatsFromPaperCount(t *testing.T) {
 	w := newRoomWorld(t)
 	labelled := w.election(tally.TypeElect, 2, 4, 5)
 	labelled.Choices[0].Text = "unreliable"
@@ -272,7 +272,7 @@ func TestRoomElection(t *testing.T) {
 	w.holders("cook", 6, 7)
 }
 
-func TestRoomRunOff(t *testing.T) {
+func TestRoomRunOffBreaksTie(t *testing.T) {
 	w := newRoomWorld(t)
 	id := w.poll(w.election(tally.TypeApprove, 2, 5, 6, 7))
 	w.roll(8)

@@ -112,7 +112,7 @@ func (w *world) decrypts(id record.ID, want string) {
 	}
 }
 
-func TestSecretTypes(t *testing.T) {
+func TestSecretPollsOfEachTypeAreCounted(t *testing.T) {
 	score, slots, role := secretTerms(tally.TypeScore, "A", "B"), secretTerms(tally.TypeTime), secretTerms(tally.TypeSimple)
 	score.Top, slots.Choices = 3, []proposal.Choice{{From: 1}, {From: 2}}
 	role.Rule, role.Effects = proposal.Governance, []proposal.Effect{giveRole(3, "cook")}
@@ -142,7 +142,7 @@ func TestSecretTypes(t *testing.T) {
 	}
 }
 
-func TestSecretOpening(t *testing.T) {
+func TestSecretPollNeedsSupportAndKey(t *testing.T) {
 	w := newSecretWorld(t, 2, "secret-people=1")
 	refuses := func(w *world, terms proposal.Terms, code string) {
 		t.Helper()
@@ -193,7 +193,7 @@ func TestSecretOpening(t *testing.T) {
 	}
 }
 
-func TestSecretBallots(t *testing.T) {
+func TestSecretPollNeedsEnoughTimelyBallots(t *testing.T) {
 	w := newSecretWorld(t, 4, "proxy-max=3")
 	id, other := w.supported(secretTerms(tally.TypeSimple)), w.supported(secretTerms(tally.TypeSimple))
 	wants(t, w.vote(0, id, proposal.Yes), "secret/open-ballot")
@@ -229,7 +229,7 @@ func TestSecretBallots(t *testing.T) {
 	wants(t, w.fields(0, proposal.KindShare, proposal.ShareBody{Poll: other}), "secret/no-share-due")
 }
 
-func TestSecretCredentialReuse(t *testing.T) {
+func TestSecretCredentialCannotBeReused(t *testing.T) {
 	w := newSecretWorld(t, 3)
 	id := w.supported(secretTerms(tally.TypeSimple))
 	b := w.encrypt(0, id, 1)
@@ -243,7 +243,7 @@ func TestSecretCredentialReuse(t *testing.T) {
 	}
 }
 
-func TestSecretMandate(t *testing.T) {
+func TestMandateOutlastsElectionWithoutKey(t *testing.T) {
 	w := newSecretWorld(t, 0, "secret-people=1")
 	mandate := proposal.NewEffect(proposal.EffectMandate,
 		proposal.MandateBody{Role: member.Treasurer, Convener: who(0), Type: tally.TypeElect, Seats: 1})
@@ -261,7 +261,7 @@ func TestSecretMandate(t *testing.T) {
 	}
 }
 
-func TestSecretQuorum(t *testing.T) {
+func TestSecretPollWithoutQuorumIsNotDecrypted(t *testing.T) {
 	w := newSecretWorld(t, 3, "check-quorum=100", "check-extend=2")
 	id := w.supported(secretTerms(tally.TypeCheck))
 	w.sealed(id, "1 1 1 1 1")
@@ -273,7 +273,7 @@ func TestSecretQuorum(t *testing.T) {
 	}
 }
 
-func TestSecretShares(t *testing.T) {
+func TestTrusteeDecryptsOneSumPerKey(t *testing.T) {
 	w := newSecretWorld(t, 3)
 	id := w.supported(secretTerms(tally.TypeSimple))
 	w.sealed(id, "1 1 1 1 1")
@@ -308,7 +308,7 @@ func TestSecretShares(t *testing.T) {
 	w.is(id, proposal.StatusPassed)
 }
 
-func TestSecretTies(t *testing.T) {
+func TestSecretRunOffUsesNewKey(t *testing.T) {
 	w := newSecretWorld(t, 3, "approve-tie=again")
 	id := w.supported(secretTerms(tally.TypeApprove, "A", "B", "C"))
 	w.sealed(id, "0 0 1 1 2")
@@ -329,7 +329,7 @@ func TestSecretTies(t *testing.T) {
 	}
 }
 
-func TestSecretCeremonies(t *testing.T) {
+func TestSecretCeremoniesBlameCheatingTrustee(t *testing.T) {
 	w := newSecretWorld(t, 0)
 	wants(t, w.nameTrustees(0, 1, 1), "trustees/twice")
 	wants(t, w.nameTrustees(0, 1, 7), "trustees/not-member")
@@ -379,7 +379,7 @@ func TestSecretCeremonies(t *testing.T) {
 	w.decrypts(id, "[2 3 0]")
 }
 
-func TestSecretMeeting(t *testing.T) {
+func TestSecretElectionWorksInMeeting(t *testing.T) {
 	w := newRoomWorld(t)
 	w.must(w.nameTrustees(0, 1, 2))
 	w.makeKeys(3)

@@ -103,7 +103,7 @@ func TestTextIsWrittenTogether(t *testing.T) {
 	}
 }
 
-func TestTextLimits(t *testing.T) {
+func TestTextLengthIsLimited(t *testing.T) {
 	create := func(p *testHistory, title, text string) error {
 		_, err := p.write(0, document.KindCreateText, document.Create{Schema: proposal.TextSchemaName, Ops: proposal.NewText(title, text)}.Encode())
 		return err

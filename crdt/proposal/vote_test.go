@@ -11,7 +11,7 @@ import (
 	"coop/crdt/record"
 )
 
-func TestNeeded(t *testing.T) {
+func TestNeededVotesDependOnRule(t *testing.T) {
 	want := []struct{ n, governance, constitutional int }{
 		{1, 1, 1}, {2, 2, 2}, {3, 2, 2}, {4, 3, 3}, {5, 3, 4}, {6, 4, 4}, {7, 4, 5}, {8, 5, 6}, {9, 5, 6}, {10, 6, 7},
 	}
@@ -28,7 +28,7 @@ func TestNeeded(t *testing.T) {
 	}
 }
 
-func TestTurnout(t *testing.T) {
+func TestTurnoutRoundsUp(t *testing.T) {
 	want := map[int64][]int{ // for n = 1 … 10
 		0:   {0, 0, 0, 0, 0, 0, 0, 0, 0, 0},
 		1:   {1, 1, 1, 1, 1, 1, 1, 1, 1, 1},
@@ -56,7 +56,7 @@ func needed(rule proposal.Rule, n int) int {
 	panic("no such number")
 }
 
-func TestPassesAndFallsAtOnce(t *testing.T) {
+func TestDecidingVoteEndsProposalAtOnce(t *testing.T) {
 	for _, rule := range []proposal.Rule{proposal.Governance, proposal.Constitutional} {
 		for n := 1; n <= 10; n++ {
 			need := needed(rule, n)
@@ -114,7 +114,7 @@ func sequences(letters string, n int) []string {
 	return all
 }
 
-func TestPoll(t *testing.T) {
+func TestOrdinaryPollCountsEveryVoteSequence(t *testing.T) {
 	for _, quorum := range []int64{0, 30, 50, 67, 100} {
 		for n := 1; n <= 5; n++ {
 			base := newWorld(t, n, 1)
@@ -176,7 +176,7 @@ func fill(votes, letters string) string {
 	return b.String()
 }
 
-func TestQuorumIsOfBothEnds(t *testing.T) {
+func TestQuorumAppliesAtOpeningAndPassing(t *testing.T) {
 	w := newWorld(t, 10, 1)
 	quorum := func(n int64) {
 		if err := w.people.SetClause(member.Quorum, n, ""); err != nil {
@@ -203,7 +203,7 @@ func TestQuorumIsOfBothEnds(t *testing.T) {
 	}
 }
 
-func TestVoteRefused(t *testing.T) {
+func TestInvalidVoteIsRefused(t *testing.T) {
 	w := newWorld(t, 5, 1)
 	id := w.open(0, proposal.Governance)
 	withdrawn := w.open(0, proposal.Governance)
@@ -262,7 +262,7 @@ func TestVotesOfOnePersonAreLimited(t *testing.T) {
 	wants(t, w.vote(2, id, proposal.Yes), "")
 }
 
-func TestLateVotes(t *testing.T) {
+func TestLateVotesShowWhetherTheyMattered(t *testing.T) {
 	for _, test := range []struct {
 		name  string
 		rule  proposal.Rule

@@ -38,7 +38,7 @@ func sampleItems() [][]byte {
 	}
 }
 
-func TestUnmarshal(t *testing.T) {
+func TestUnmarshalReadsCanonicalCBOR(t *testing.T) {
 	want := sample{
 		ID: idOf(7), N: -5, U: 200, On: true, Text: "é", Bytes: []byte{1, 2}, IDs: []record.ID{idOf(7)},
 		Inner: inner{Name: "a", N: 1}, List: []inner{{Name: "b", N: 2}},
@@ -53,7 +53,7 @@ func TestUnmarshal(t *testing.T) {
 	}
 }
 
-func TestUnmarshalStrict(t *testing.T) {
+func TestUnmarshalRefusesNonCanonicalCBOR(t *testing.T) {
 	const (
 		id = iota
 		n
@@ -167,7 +167,7 @@ func drawSample(t *rapid.T) sample {
 	}
 }
 
-func TestMarshal(t *testing.T) {
+func TestMarshalRoundTrips(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		in := drawSample(t)
 		b := record.Marshal(in)
@@ -190,7 +190,7 @@ func TestMarshal(t *testing.T) {
 	})
 }
 
-func TestMarshalEmpty(t *testing.T) {
+func TestNilListsEncodeAsEmpty(t *testing.T) {
 	full := sample{Bytes: []byte{}, IDs: []record.ID{}, List: []inner{}}
 	if got, want := record.Marshal(sample{}), record.Marshal(full); !bytes.Equal(got, want) {
 		t.Errorf("absent lists: got %x, want them as empty ones: %x", got, want)
@@ -201,7 +201,7 @@ func TestMarshalEmpty(t *testing.T) {
 	}
 }
 
-func TestUnmarshalFirst(t *testing.T) {
+func TestUnmarshalFirstRefusesTruncatedInput(t *testing.T) {
 	var n uint64
 	for _, b := range [][]byte{nil, {0x18}, {0x61}, {0x81}} {
 		if _, err := record.UnmarshalFirst(b, &n); err == nil {
@@ -210,7 +210,7 @@ func TestUnmarshalFirst(t *testing.T) {
 	}
 }
 
-func TestMarshalPanics(t *testing.T) {
+func TestMarshalPanicsOnUnencodableValue(t *testing.T) {
 	defer func() {
 		if recover() == nil {
 			t.Error("a function was encoded")

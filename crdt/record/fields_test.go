@@ -23,7 +23,7 @@ type listedBody struct {
 	Later bool         `field:"7,since=3"`
 }
 
-func TestFieldList(t *testing.T) {
+func TestFieldIsAcceptedFromItsRulesVersion(t *testing.T) {
 	body := listedBody{Title: "a", Lines: []listedLine{{Count: 2}, {}}, Marks: []int64{}}
 	b := record.MarshalFields(body)
 	if got, want := hex.EncodeToString(b), "82"+"82016161"+"8204"+"82"+"81820202"+"80"; got != want {

@@ -51,7 +51,7 @@ func point(t testing.TB, b []byte) *edwards25519.Point {
 	return p
 }
 
-func TestSmallOrderList(t *testing.T) {
+func TestSmallOrderListIsComplete(t *testing.T) {
 	points := map[string]bool{}
 	for _, k := range smallOrder {
 		p := point(t, mustHex(t, k.key))
@@ -113,7 +113,7 @@ func keyVectors(t testing.TB) []keyVector {
 	return out
 }
 
-func TestCheck(t *testing.T) {
+func TestCheckRefusesInvalidKeys(t *testing.T) {
 	for i := range 50 {
 		seed := sha256.Sum256([]byte{byte(i)})
 		if err := record.NewPrivate(seed).Public().Check(); err != nil {
@@ -239,9 +239,9 @@ func signatureVectors(t testing.TB) []signatureVector {
 	return out
 }
 
-// TestVerifyAll checks that batch and single verification agree, both on ordinary signatures and on
-// edge cases.
-func TestVerifyAll(t *testing.T) {
+// TestBatchAndSingleVerificationAgree checks that batch and single verification agree, both on ordinary signatures and
+// on edge cases.
+func TestBatchAndSingleVerificationAgree(t *testing.T) {
 	vs := signatureVectors(t)
 	encoded := make([][]byte, len(vs))
 	good := make([]bool, len(vs))
@@ -303,9 +303,9 @@ func checkBatch(t *testing.T, name string, rng *rand.Rand, encoded [][]byte, goo
 	}
 }
 
-// TestVerifyAllTwice checks that a record that occurs twice in a batch does not pass its verdict on
+// TestRepeatedRecordDoesNotShiftVerdicts checks that a record that occurs twice in a batch does not pass its verdict on
 // to the next one.
-func TestVerifyAllTwice(t *testing.T) {
+func TestRepeatedRecordDoesNotShiftVerdicts(t *testing.T) {
 	good := mustNew(t, founding(), nil, keyOf(1)).Encode()
 	bad := bytes.Clone(good)
 	bad[len(bad)-2] ^= 1
@@ -318,7 +318,7 @@ func TestVerifyAllTwice(t *testing.T) {
 	}
 }
 
-func TestVerifyAllOfNone(t *testing.T) {
+func TestVerifyAllAcceptsEmptyBatch(t *testing.T) {
 	if got := record.VerifyAll(nil); got != nil {
 		t.Errorf("got %v, want nil", got)
 	}
@@ -328,7 +328,7 @@ func TestVerifyAllOfNone(t *testing.T) {
 	}
 }
 
-func TestSign(t *testing.T) {
+func TestSignMatchesStandardLibrary(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		seed := [32]byte(rapid.SliceOfN(rapid.Byte(), 32, 32).Draw(t, "seed"))
 		m := rapid.SliceOf(rapid.Byte()).Draw(t, "message")
@@ -350,8 +350,8 @@ func TestSign(t *testing.T) {
 	})
 }
 
-// TestVerifyAgain checks that a cached valid signature does not validate any other.
-func TestVerifyAgain(t *testing.T) {
+// TestCachedSignatureValidatesNoOther checks that a cached valid signature does not validate any other.
+func TestCachedSignatureValidatesNoOther(t *testing.T) {
 	d, key, m := record.DomainCard, keyOf(1), []byte("a message")
 	sig := key.Sign(d, m)
 	bad := sig
@@ -373,7 +373,7 @@ func TestVerifyAgain(t *testing.T) {
 	}
 }
 
-func TestDomains(t *testing.T) {
+func TestDomainsSeparatePurposes(t *testing.T) {
 	src, err := os.ReadFile("key.go")
 	if err != nil {
 		t.Fatal(err)
@@ -402,7 +402,7 @@ func TestDomains(t *testing.T) {
 	}
 }
 
-func TestHash(t *testing.T) {
+func TestHashIsPrefixedWithDomain(t *testing.T) {
 	want := sha256.Sum256([]byte("coop/1 roll\x00abc"))
 	for _, parts := range [][][]byte{{[]byte("abc")}, {[]byte("a"), []byte("bc")}, {nil, []byte("abc"), {}}} {
 		if got := record.DomainRoll.Hash(parts...); got != want {
@@ -414,7 +414,7 @@ func TestHash(t *testing.T) {
 	}
 }
 
-func TestText(t *testing.T) {
+func TestIDsAndKeysRoundTripAsText(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		b := [32]byte(rapid.SliceOfN(rapid.Byte(), 32, 32).Draw(t, "bytes"))
 		id, key := record.ID(b), record.Key(b)
@@ -443,7 +443,7 @@ func TestText(t *testing.T) {
 	})
 }
 
-func TestTextRefused(t *testing.T) {
+func TestMalformedIDTextIsRefused(t *testing.T) {
 	good := idOf(0x5a).String()
 	tests := []struct{ name, text string }{
 		{"empty", ""},
@@ -476,7 +476,7 @@ func TestTextRefused(t *testing.T) {
 	}
 }
 
-func TestCompare(t *testing.T) {
+func TestCompareOrdersByBytes(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		small := rapid.SliceOfN(rapid.ByteRange(0, 1), 2, 2)
 		var a, b record.ID
@@ -499,7 +499,7 @@ func TestCompare(t *testing.T) {
 	})
 }
 
-func TestSortIDs(t *testing.T) {
+func TestSortIDsSortsAndDeduplicates(t *testing.T) {
 	a, b, c := idOf(1), idOf(2), idOf(3)
 	got := record.SortIDs([]record.ID{c, a, b, a, c})
 	if want := []record.ID{a, b, c}; fmt.Sprint(got) != fmt.Sprint(want) {

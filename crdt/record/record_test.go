@@ -20,9 +20,9 @@ func accepted(b []byte) bool {
 	return err == nil && r.Verify() == nil
 }
 
-// TestChanged tries every value for every byte of a small record, and flips every bit of larger
+// TestChangedRecordIsRefused tries every value for every byte of a small record, and flips every bit of larger
 // ones.
-func TestChanged(t *testing.T) {
+func TestChangedRecordIsRefused(t *testing.T) {
 	bit := func(b []byte, i int) (out []byte) {
 		for k := range 8 {
 			out = append(out, b[i]^1<<k)
@@ -69,8 +69,8 @@ func TestChanged(t *testing.T) {
 	}
 }
 
-// TestCut deletes bytes, inserts bytes and truncates a record at every position.
-func TestCut(t *testing.T) {
+// TestTruncatedOrShiftedRecordIsRefused deletes bytes, inserts bytes and truncates a record at every position.
+func TestTruncatedOrShiftedRecordIsRefused(t *testing.T) {
 	whole := mustNew(t, second(), []byte("hello"), keyOf(1)).Encode()
 	for i := range whole {
 		if accepted(whole[:i]) {
@@ -130,9 +130,9 @@ func headerGen(t *rapid.T) record.Header {
 	return h
 }
 
-// TestNew checks that New signs exactly what Decode accepts, and matches the independent test
+// TestNewSignsWhatDecodeAccepts checks that New signs exactly what Decode accepts, and matches the independent test
 // encoder.
-func TestNew(t *testing.T) {
+func TestNewSignsWhatDecodeAccepts(t *testing.T) {
 	var signed, refused int
 	rapid.Check(t, func(t *rapid.T) {
 		h := headerGen(t)
@@ -209,7 +209,7 @@ func TestTimeIsClamped(t *testing.T) {
 	}
 }
 
-func TestErase(t *testing.T) {
+func TestEraseReturnsHeaderOnlyCopy(t *testing.T) {
 	r := mustNew(t, second(), []byte("hello"), keyOf(1))
 	if h := r.Erase(); !h.Hollow || h.Body != nil || h.BodyLen != 5 {
 		t.Errorf("got %+v", h)
@@ -219,7 +219,7 @@ func TestErase(t *testing.T) {
 	}
 }
 
-func TestTrusted(t *testing.T) {
+func TestTrustedStillRefusesDamagedHeader(t *testing.T) {
 	r := mustNew(t, second(), []byte("hello"), keyOf(1))
 	got, err := record.Trusted(r.Raw, record.Sig{}, nil, false)
 	if err != nil {
@@ -235,7 +235,7 @@ func TestTrusted(t *testing.T) {
 	}
 }
 
-func TestVerify(t *testing.T) {
+func TestVerifyRefusesAnotherDevicesSignature(t *testing.T) {
 	good := mustNew(t, second(), nil, keyOf(1)).Encode()
 	other := mustNew(t, second(), nil, keyOf(2))
 	forged := mustDecode(t, good)
@@ -253,8 +253,8 @@ func TestVerify(t *testing.T) {
 	}
 }
 
-// TestBounded checks that input that declares a large size costs no more than its actual size.
-func TestBounded(t *testing.T) {
+// TestDeclaredSizesCostNoMemory checks that input that declares a large size costs no more than its actual size.
+func TestDeclaredSizesCostNoMemory(t *testing.T) {
 	huge := []byte{0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff}
 	head := func(major byte) []byte { return append([]byte{major<<5 | 27}, huge...) }
 	raw := cborArray(fields(complete(second(), nil, keyOf(1)))...)
@@ -296,7 +296,7 @@ func TestBounded(t *testing.T) {
 	}
 }
 
-func TestTooNew(t *testing.T) {
+func TestLaterVersionIsTooNew(t *testing.T) {
 	key := keyOf(1)
 	h := complete(second(), nil, key)
 	h.Version = 2

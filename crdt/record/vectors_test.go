@@ -362,7 +362,7 @@ func addEnvelopes(add adder) {
 	add("record of more than 67680 bytes", limited, "record is", forge(raw, bytes.Repeat([]byte{0}, record.MaxLen), key))
 }
 
-func TestVectors(t *testing.T) {
+func TestVectorsAreUpToDate(t *testing.T) {
 	got, err := json.MarshalIndent(buildVectors(t), "", "  ")
 	if err != nil {
 		t.Fatal(err)
@@ -399,7 +399,7 @@ func readVectors(t testing.TB) (v vectors) {
 	return v
 }
 
-func TestVectorRecords(t *testing.T) {
+func TestRecordsMatchVectors(t *testing.T) {
 	for _, v := range readVectors(t).Records {
 		t.Run(v.Name, func(t *testing.T) {
 			key := record.NewPrivate([32]byte(bytesOf(t, v.Seed)))
@@ -467,7 +467,7 @@ func checkDecoded(t *testing.T, v recordVector, body []byte) {
 	}
 }
 
-func TestVectorInvalid(t *testing.T) {
+func TestInvalidVectorsAreRefused(t *testing.T) {
 	made := invalidVectors()
 	for i, v := range readVectors(t).Invalid {
 		t.Run(v.Name, func(t *testing.T) {
@@ -485,7 +485,7 @@ func TestVectorInvalid(t *testing.T) {
 	}
 }
 
-func TestVectorKeys(t *testing.T) {
+func TestKeysMatchVectors(t *testing.T) {
 	for _, v := range readVectors(t).Keys {
 		err := record.Key(bytesOf(t, v.Key)).Check()
 		if (err == nil) != v.Valid {
@@ -494,7 +494,7 @@ func TestVectorKeys(t *testing.T) {
 	}
 }
 
-func TestVectorSignatures(t *testing.T) {
+func TestSignaturesMatchVectors(t *testing.T) {
 	for _, v := range readVectors(t).Signatures {
 		key := record.Key(bytesOf(t, v.Key))
 		got := key.Verify(record.DomainRecord, bytesOf(t, v.Header), record.Sig(bytesOf(t, v.Signature)))

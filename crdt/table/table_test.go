@@ -70,8 +70,8 @@ func check(t fataler, got tableOf, want mapOf) {
 	}
 }
 
-// TestModel compares a table and its clones with Go maps under random operations.
-func TestModel(t *testing.T) {
+// TestTableAgreesWithMap compares a table and its clones with Go maps under random operations.
+func TestTableAgreesWithMap(t *testing.T) {
 	const keys = 300
 	rapid.Check(t, func(t *rapid.T) {
 		tables, models := []tableOf{newTable()}, []mapOf{{}}
@@ -203,8 +203,8 @@ func fill(n int) (tableOf, mapOf) {
 	return tb, m
 }
 
-// TestWriteTo checks the exact encoding, and that it depends only on a table's content.
-func TestWriteTo(t *testing.T) {
+// TestEncodingDependsOnlyOnContent checks the exact encoding, and that it depends only on a table's content.
+func TestEncodingDependsOnlyOnContent(t *testing.T) {
 	tb, _ := fill(500)
 	want := write(t, tb)
 	seed := rand.Int63()
@@ -253,7 +253,7 @@ func (f *full) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-func TestWriteToFull(t *testing.T) {
+func TestWriteToReportsShortWrite(t *testing.T) {
 	tb, _ := fill(50)
 	size := len(write(t, tb))
 	for room := range size {
@@ -275,7 +275,7 @@ func (o *once) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-func TestWriteToStops(t *testing.T) {
+func TestWriteToStopsAtFirstError(t *testing.T) {
 	tb, _ := fill(50)
 	w := &once{}
 	if n, err := tb.WriteTo(w); !errors.Is(err, io.ErrClosedPipe) || n != 2 || w.writes != 2 {
@@ -283,7 +283,7 @@ func TestWriteToStops(t *testing.T) {
 	}
 }
 
-func TestReadDamaged(t *testing.T) {
+func TestReadRefusesDamage(t *testing.T) {
 	tb, want := fill(20)
 	good := write(t, tb)
 	for i := range good {
@@ -358,9 +358,9 @@ func FuzzRead(f *testing.F) {
 	f.Fuzz(func(t *testing.T, b []byte) { readOrRefuse(t, b) })
 }
 
-// TestCloneConcurrent reads clones while the original is written. Each reader must see the content
+// TestClonesCanBeReadDuringWrites reads clones while the original is written. Each reader must see the content
 // at the time of cloning.
-func TestCloneConcurrent(t *testing.T) {
+func TestClonesCanBeReadDuringWrites(t *testing.T) {
 	tb, model := fill(400)
 	type snapshot struct {
 		table tableOf
@@ -407,8 +407,8 @@ type errorer struct{ t *testing.T }
 func (e errorer) Helper()                        { e.t.Helper() }
 func (e errorer) Fatalf(format string, a ...any) { e.t.Errorf(format, a...) }
 
-// TestCloneCost checks that the cost of a clone is independent of the table's size.
-func TestCloneCost(t *testing.T) {
+// TestCloneCostIsConstant checks that the cost of a clone is independent of the table's size.
+func TestCloneCostIsConstant(t *testing.T) {
 	small, _ := fill(10)
 	large, _ := fill(20_000)
 	a := testing.AllocsPerRun(100, func() { small.Clone() })
@@ -418,8 +418,8 @@ func TestCloneCost(t *testing.T) {
 	}
 }
 
-// TestCacheCost checks that loading a cache and finding a row decodes few rows.
-func TestCacheCost(t *testing.T) {
+// TestCacheDecodesFewRows checks that loading a cache and finding a row decodes few rows.
+func TestCacheDecodesFewRows(t *testing.T) {
 	tb, _ := fill(20_000)
 	var b bytes.Buffer
 	tb.WriteTo(table.Cache{Writer: &b})
@@ -450,9 +450,9 @@ var decoded int
 func (counted) MarshalCBOR() ([]byte, error) { return []byte{0}, nil }
 func (*counted) UnmarshalCBOR([]byte) error  { decoded++; return nil }
 
-// TestLargeCache checks that every key of a large table is found, and that inserting rows decodes
+// TestLargeCacheFindsEveryKey checks that every key of a large table is found, and that inserting rows decodes
 // no existing ones.
-func TestLargeCache(t *testing.T) {
+func TestLargeCacheFindsEveryKey(t *testing.T) {
 	const rows = 5003
 	key := func(n int) record.ID { return record.ID{byte(n >> 8), byte(n)} }
 	tb, again := table.New[record.ID, counted](), table.New[record.ID, counted]()

@@ -6,7 +6,7 @@ import (
 	"coop/crdt/tally"
 )
 
-func TestBar(t *testing.T) {
+func TestThresholdDecidesMotion(t *testing.T) {
 	half, most := tally.Bar{Num: 1, Den: 2}, tally.Bar{Num: 3, Den: 4}
 	for _, c := range []struct {
 		bar                           tally.Bar

@@ -44,7 +44,7 @@ func describe(err error) string {
 	return err.Error()
 }
 
-func TestCheckBallot(t *testing.T) {
+func TestCheckBallotRefusesInvalidMarks(t *testing.T) {
 	for _, test := range []struct {
 		pollType tally.Type
 		marks    []int
@@ -83,7 +83,7 @@ func TestCheckBallot(t *testing.T) {
 	}
 }
 
-func TestCheckContest(t *testing.T) {
+func TestCheckContestRefusesInvalidTerms(t *testing.T) {
 	options := func(n int) []tally.Candidate { return make([]tally.Candidate, n) }
 	for _, test := range []struct {
 		contest tally.Contest
@@ -114,8 +114,8 @@ func TestCheckContest(t *testing.T) {
 	}
 }
 
-// TestTypes checks the defaults and the opposing marks of every type against the specification.
-func TestTypes(t *testing.T) {
+// TestTypesMatchSpecification checks the defaults and the opposing marks of every type against the specification.
+func TestTypesMatchSpecification(t *testing.T) {
 	var got []string
 	for _, pollType := range tally.Types() {
 		c := pollType.Defaults()
@@ -136,7 +136,7 @@ func TestTypes(t *testing.T) {
 	}
 }
 
-func TestExplain(t *testing.T) {
+func TestExplainSaysWhyWinnerWon(t *testing.T) {
 	type change = func(*tally.Contest)
 	twoSeats := func(c *tally.Contest) { c.Seats = 2 }
 	seeded := func(c *tally.Contest) { c.Seed = &tally.Seed{} }
@@ -197,8 +197,8 @@ func TestExplain(t *testing.T) {
 	}
 }
 
-// TestExplainUnnamedOptions checks that options without text are named by their person or their time.
-func TestExplainUnnamedOptions(t *testing.T) {
+// TestExplainNamesOptionsWithoutText checks that options without text are named by their person or their time.
+func TestExplainNamesOptionsWithoutText(t *testing.T) {
 	c := contest(tally.TypeApprove)
 	c.Options = []tally.Candidate{{Person: person(1)}, {Person: person(2)}, {From: 7}}
 	for votes, want := range map[string]string{
@@ -211,7 +211,7 @@ func TestExplainUnnamedOptions(t *testing.T) {
 	}
 }
 
-func TestSeed(t *testing.T) {
+func TestSeedHashesPollAndNonces(t *testing.T) {
 	poll := record.ID{7}
 	want := sha256.Sum256([]byte("coop/1 seed\x00" + string(poll[:]) + "firstsecond"))
 	if got := tally.NewSeed(poll, []byte("first"), []byte("second")); got != want {

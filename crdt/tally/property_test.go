@@ -118,8 +118,8 @@ func regroup(r *rand.Rand, t tally.Type, votes []tally.Vote) (groups []tally.Vot
 	return groups
 }
 
-// TestRandomElections compares every type with its model, and checks the properties that hold for any poll.
-func TestRandomElections(t *testing.T) {
+// TestRandomElectionsMatchModels compares every type with its model, and checks the properties that hold for any poll.
+func TestRandomElectionsMatchModels(t *testing.T) {
 	for i, pollType := range tally.Types() {
 		t.Run(string(pollType), func(t *testing.T) {
 			r, carried, lots := rand.New(rand.NewPCG(1, uint64(i))), 0, 0
@@ -185,8 +185,8 @@ func checkOutcome(r *rand.Rand, c tally.Contest, majority string, votes []tally.
 	return ""
 }
 
-// TestFairLots checks that each of k equals wins one in k lots, within three standard deviations.
-func TestFairLots(t *testing.T) {
+// TestLotsAreFair checks that each of k equals wins one in k lots, within three standard deviations.
+func TestLotsAreFair(t *testing.T) {
 	const seeds = 10_000
 	for pollType, k := range map[tally.Type]int{tally.TypeApprove: 2, tally.TypeElect: 3, tally.TypeDraw: 5} {
 		c, wins := tally.Contest{Type: pollType, Clauses: pollType.Defaults()}, make([]int, k)

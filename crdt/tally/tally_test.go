@@ -26,10 +26,10 @@ func splits(n int, f func(yes, no, abstain int)) {
 	}
 }
 
-// TestAgainstDefinition compares each method with its definition in every state
+// TestMethodsMatchDefinitions compares each method with its definition in every state
 // of a small poll. It finds Certain and Possible by trying every way in which
 // the outstanding voters could vote.
-func TestAgainstDefinition(t *testing.T) {
+func TestMethodsMatchDefinitions(t *testing.T) {
 	const quorum = 40
 	for _, c := range []struct {
 		method  tally.Method
@@ -62,8 +62,8 @@ func TestAgainstDefinition(t *testing.T) {
 	}
 }
 
-// TestResult checks every field of one result, and that malformed ballots are ignored.
-func TestResult(t *testing.T) {
+// TestResultIgnoresMalformedBallots checks every field of one result, and that malformed ballots are ignored.
+func TestResultIgnoresMalformedBallots(t *testing.T) {
 	cast := append(ballots(2, 1, 1), tally.Ballot{Voters: 1}, tally.Ballot{Marks: []int{3}, Voters: 1},
 		tally.Ballot{Marks: []int{-1}, Voters: 1}, tally.Ballot{Marks: []int{0, 1}, Voters: 1})
 	got := tally.AbsoluteMajority().Count(tally.Poll{Electorate: 9, Outstanding: 3, Ballots: cast})

@@ -6,9 +6,9 @@ import (
 	"coop/crdt/text"
 )
 
-// TestBrief checks that long text is cut at a word boundary, and never within a user-perceived
+// TestBriefCutsAtWordBoundary checks that long text is cut at a word boundary, and never within a user-perceived
 // character.
-func TestBrief(t *testing.T) {
+func TestBriefCutsAtWordBoundary(t *testing.T) {
 	const family, flag = "👩\u200d👩\u200d👧", "🇩🇪"
 	for _, test := range []struct {
 		s          string

@@ -10,8 +10,8 @@ import (
 	"coop/crdt/text"
 )
 
-// TestVectors checks the rules that apply to every kind of name.
-func TestVectors(t *testing.T) {
+// TestNamesMatchVectors checks the rules that apply to every kind of name.
+func TestNamesMatchVectors(t *testing.T) {
 	var v struct {
 		Names     []struct{ Name, Wrong string }
 		Same      [][2]string
@@ -48,8 +48,8 @@ func TestVectors(t *testing.T) {
 	}
 }
 
-// TestTables checks that validation uses the tables correctly.
-func TestTables(t *testing.T) {
+// TestValidationFollowsTables checks that validation uses the tables correctly.
+func TestValidationFollowsTables(t *testing.T) {
 	if unicode.Version != text.UnicodeVersion {
 		t.Skipf("this Go has Unicode %s", unicode.Version)
 	}
@@ -92,7 +92,7 @@ func TestNormalFormIsFrozen(t *testing.T) {
 	}
 }
 
-func TestLine(t *testing.T) {
+func TestLineRemovesBreaksAndControls(t *testing.T) {
 	for typed, line := range map[string]string{
 		" two\r\n lines\t ":        "two lines",
 		"pay \u202ereversed\u202c": "pay reversed",

@@ -8,7 +8,7 @@ import (
 	"coop/crdt/text"
 )
 
-func TestWords(t *testing.T) {
+func TestWordsKeepNumbersAndEmojiWhole(t *testing.T) {
 	for _, want := range []string{
 		"The· ·fee· ·is· ·12·.", "It· ·is· ·1,250.00· ·euro·,· ·not· ·-5·.", "on· ·2024-05-01· ·at· ·10:30·;· ·12/2024",
 		"10–12· ·Uhr", "don’t· ·e-mail· ·ana@example.org·!", "see· ·(·https://example.org/a?b=c·)", "*·*·bold·*·*· ·_·word·_",

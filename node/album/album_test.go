@@ -21,9 +21,9 @@ func open(t *testing.T, dir string) *album.Album {
 	return a
 }
 
-// TestKept checks that added and received photos survive a restart, are stored
+// TestPhotosSurviveRestart checks that added and received photos survive a restart, are stored
 // once, and can be deleted.
-func TestKept(t *testing.T) {
+func TestPhotosSurviveRestart(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "photos")
 	a := open(t, dir)
 	own, came, both := []byte("own"), []byte("came"), bytes.Repeat([]byte("both"), 30_000)
@@ -55,9 +55,9 @@ func TestKept(t *testing.T) {
 	}
 }
 
-// TestDamaged checks that a half-written file is ignored and a modified one is
+// TestDamagedPhotoIsNeverReturned checks that a half-written file is ignored and a modified one is
 // never returned.
-func TestDamaged(t *testing.T) {
+func TestDamagedPhotoIsNeverReturned(t *testing.T) {
 	dir := t.TempDir()
 	a := open(t, dir)
 	id, err := a.Add([]byte("a loaf"))
@@ -85,9 +85,9 @@ func TestDamaged(t *testing.T) {
 	}
 }
 
-// TestReadWhileAdded checks that a received photo stays readable while the user
+// TestPhotoStaysReadableWhileAdded checks that a received photo stays readable while the user
 // adds the same one.
-func TestReadWhileAdded(t *testing.T) {
+func TestPhotoStaysReadableWhileAdded(t *testing.T) {
 	a := open(t, t.TempDir())
 	for n := range 200 {
 		b := []byte{byte(n)}

@@ -28,8 +28,8 @@ func read(b []byte, root *record.Private) (backup.Held, error) {
 	return backup.Read(bytes.NewReader(b), root, backup.Into{})
 }
 
-// TestDamaged checks that changing or omitting any byte of a backup is detected.
-func TestDamaged(t *testing.T) {
+// TestAnyDamageIsDetected checks that changing or omitting any byte of a backup is detected.
+func TestAnyDamageIsDetected(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Offers("Soup")
 	whole, root := ana.Backup(), rootOf(t, ana)
@@ -53,9 +53,9 @@ func TestDamaged(t *testing.T) {
 	}
 }
 
-// TestForeign checks that a backup must be signed by one of the user's devices,
+// TestBackupMustBeSignedByOwnDevice checks that a backup must be signed by one of the user's devices,
 // since every member can encrypt to the user's root key.
-func TestForeign(t *testing.T) {
+func TestBackupMustBeSignedByOwnDevice(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	root := rootOf(t, ana)
 	as := func(*backup.Home) {}
@@ -85,9 +85,9 @@ func TestForeign(t *testing.T) {
 	nodetest.Refuse(t, err, backup.OtherVersion)
 }
 
-// TestFile checks that a backup file appears complete or not at all, and never
+// TestFileAppearsWholeAndOverwritesNothing checks that a backup file appears complete or not at all, and never
 // overwrites another.
-func TestFile(t *testing.T) {
+func TestFileAppearsWholeAndOverwritesNothing(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	dir := t.TempDir()
 	path := filepath.Join(dir, "willow")
@@ -116,7 +116,7 @@ func TestFile(t *testing.T) {
 	nodetest.Refuse(t, err, "node/closed")
 }
 
-func TestReminderSettings(t *testing.T) {
+func TestBackupRestoresReminderChoices(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	change := reminder.Change{Quiet: new("22:00-06:00"), Desktop: new(true), Email: new("ana@example.org")}
 	if err := ana.Reminders.Change(t.Context(), change); err != nil {

@@ -93,9 +93,9 @@ func check(t *testing.T, err error) {
 	}
 }
 
-// TestStartInSteps checks that a start without caches keeps at most one step in
+// TestStartKeepsOneStepInHeap checks that a start without caches keeps at most one step in
 // the heap, and reaches the same state.
-func TestStartInSteps(t *testing.T) {
+func TestStartKeepsOneStepInHeap(t *testing.T) {
 	p := newHistory(t, "")
 	c, _ := p.cacher(t, len(p.records))
 	ahead, told := 0, 0
@@ -115,9 +115,9 @@ func TestStartInSteps(t *testing.T) {
 	}
 }
 
-// TestStartGoesOn checks that a start resumes from the steps of an interrupted
+// TestInterruptedStartResumes checks that a start resumes from the steps of an interrupted
 // one.
-func TestStartGoesOn(t *testing.T) {
+func TestInterruptedStartResumes(t *testing.T) {
 	p := newHistory(t, "")
 	c, _ := p.cacher(t, len(p.records))
 	c.Load = func(ref history.Ref) *record.Record {
@@ -141,9 +141,9 @@ func TestStartGoesOn(t *testing.T) {
 	}
 }
 
-// TestStepsEnd checks that steps cache nothing that contradicts the data
+// TestStepsCacheNothingContradictory checks that steps cache nothing that contradicts the data
 // directory, and that the start then completes without them.
-func TestStepsEnd(t *testing.T) {
+func TestStepsCacheNothingContradictory(t *testing.T) {
 	tier.Long(t)
 	for name, change := range map[string]func(*testing.T, past, *cacher.Cacher, string){
 		"an anchor that was not stored": func(t *testing.T, _ past, c *cacher.Cacher, _ string) {
@@ -199,10 +199,10 @@ func (p past) stream(t *testing.T, c *cacher.Cacher) (states []*coop.State) {
 	return states
 }
 
-// TestStream checks that a node that is never idle still frees each step. Its
+// TestBusyNodeStillFreesEachStep checks that a node that is never idle still frees each step. Its
 // data directory knows an anchor that arrives late, as after the loss of the
 // store.
-func TestStream(t *testing.T) {
+func TestBusyNodeStillFreesEachStep(t *testing.T) {
 	p := newHistory(t, "")
 	c, _ := p.cacher(t, 0)
 	if got, want := len(p.stream(t, c)), len(p.records)/cacher.Step; got != want {
@@ -213,9 +213,9 @@ func TestStream(t *testing.T) {
 	}
 }
 
-// TestOldCaches checks that a replaced cache stays mapped exactly as long as a
+// TestReplacedCacheStaysMappedWhileUsed checks that a replaced cache stays mapped exactly as long as a
 // state refers to it.
-func TestOldCaches(t *testing.T) {
+func TestReplacedCacheStaysMappedWhileUsed(t *testing.T) {
 	tier.Long(t)
 	if runtime.GOOS != "linux" {
 		t.Skip("it reads /proc")

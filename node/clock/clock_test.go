@@ -10,9 +10,9 @@ import (
 	"coop/sync/replica"
 )
 
-// TestStrangersClock checks that a joining node considers the clocks of peers
+// TestStrangersClockIsIgnored checks that a joining node considers the clocks of peers
 // that have identified their device, and not of those that only sent a hello.
-func TestStrangersClock(t *testing.T) {
+func TestStrangersClockIsIgnored(t *testing.T) {
 	newcomer := coop.New(func(history.Ref) *record.Record { return nil })
 	stranger := replica.Peer{Timed: true, Ahead: 3 * 3_600_000}
 	if got := clock.Others([]replica.Peer{stranger}, newcomer); len(got) > 0 {

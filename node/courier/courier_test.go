@@ -47,9 +47,9 @@ func offers(h *nodetest.House, title string) record.ID {
 	return h.Does(wish.AddListing{Listing: wish.Listing{Kind: &offer, Title: &title}})
 }
 
-// TestWhoReads checks that a sync file opens for its recipients, and not for anyone removed before
+// TestOnlyRecipientsOpenSyncFile checks that a sync file opens for its recipients, and not for anyone removed before
 // it was written.
-func TestWhoReads(t *testing.T) {
+func TestOnlyRecipientsOpenSyncFile(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dee")
 	bo, chi, dee := others[0], others[1], others[2]
 	street.Part(dee)
@@ -76,9 +76,9 @@ func TestWhoReads(t *testing.T) {
 	}
 }
 
-// TestManyReaders checks that with too many recipients, extra devices displace nobody else, and new
+// TestExtraRecipientsDisplaceNobody checks that with too many recipients, extra devices displace nobody else, and new
 // guests displace neither members nor earlier guests.
-func TestManyReaders(t *testing.T) {
+func TestExtraRecipientsDisplaceNobody(t *testing.T) {
 	const many = 1100
 	var keys []*record.Private
 	for i := range many {
@@ -121,9 +121,9 @@ func TestManyReaders(t *testing.T) {
 	}
 }
 
-// TestWhatIsLeftOut checks that a file omits what its reader is known to hold, and includes what
+// TestFileOmitsWhatAllReadersHold checks that a file omits what its reader is known to hold, and includes what
 // any of several readers lacks.
-func TestWhatIsLeftOut(t *testing.T) {
+func TestFileOmitsWhatAllReadersHold(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
 	nodetest.AwaitSame(ana, bo, chi)
@@ -158,9 +158,9 @@ func TestWhatIsLeftOut(t *testing.T) {
 	}
 }
 
-// TestSince checks that records from before a date are omitted, unless they have a later ancestor,
+// TestSinceOmitsOlderRecords checks that records from before a date are omitted, unless they have a later ancestor,
 // which shows that their author's clock is behind.
-func TestSince(t *testing.T) {
+func TestSinceOmitsOlderRecords(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	bo.Sleep(-72 * time.Hour)
@@ -174,9 +174,9 @@ func TestSince(t *testing.T) {
 	}
 }
 
-// TestPhotosCarried checks that photos are included on request, in both sizes, and only for new
+// TestPhotosAreIncludedOnRequest checks that photos are included on request, in both sizes, and only for new
 // listings.
-func TestPhotosCarried(t *testing.T) {
+func TestPhotosAreIncludedOnRequest(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	ana.Offers("Old bread", nodetest.Picture(color.Black))
@@ -197,8 +197,8 @@ func TestPhotosCarried(t *testing.T) {
 	}
 }
 
-// TestLook checks that a preview imports nothing.
-func TestLook(t *testing.T) {
+// TestPreviewImportsNothing checks that a preview imports nothing.
+func TestPreviewImportsNothing(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	nodetest.AwaitSame(ana, bo)
@@ -213,8 +213,8 @@ func TestLook(t *testing.T) {
 	}
 }
 
-// TestReaderLeaves checks that a cancelled import leaves nothing open.
-func TestReaderLeaves(t *testing.T) {
+// TestCancelledImportLeavesNothingOpen checks that a cancelled import leaves nothing open.
+func TestCancelledImportLeavesNothingOpen(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	file, _ := writes(t, ana, courier.Order{})
 	c := others[0].Courier()
@@ -236,8 +236,8 @@ func TestReaderLeaves(t *testing.T) {
 	}
 }
 
-// TestNoRoom checks that a node with a full disk can still write a sync file.
-func TestNoRoom(t *testing.T) {
+// TestFullDiskStillAllowsExport checks that a node with a full disk can still write a sync file.
+func TestFullDiskStillAllowsExport(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	offer, title := "offer", "Bread"
 	if err := ana.Store.Close(); err != nil {

@@ -9,8 +9,8 @@ import (
 	"coop/node/nodetest"
 )
 
-// TestLaterVersions checks that notes and parcels of a later format are reported as such.
-func TestLaterVersions(t *testing.T) {
+// TestLaterVersionsAreReported checks that notes and parcels of a later format are reported as such.
+func TestLaterVersionsAreReported(t *testing.T) {
 	c := nodetest.Found(t, nodetest.NewStreet(), "Ana").Courier()
 	note := c.Note(nil)
 	for text, want := range map[string]string{

@@ -49,8 +49,8 @@ func typed(h *nodetest.House, advice *reason.Reason, code string, list int) (sea
 	return seats
 }
 
-// TestAdvice checks that three members with one teller get advice, and that following it works.
-func TestAdvice(t *testing.T) {
+// TestAdviceToAddTellersWorks checks that three members with one teller get advice, and that following it works.
+func TestAdviceToAddTellersWorks(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora Ann")
 	bo, chi, dora := others[0], others[1], others[2]
 	told := advice(bo)
@@ -120,9 +120,9 @@ func TestAdvice(t *testing.T) {
 	}
 }
 
-// TestNoProposalThatWaits checks that no change of tellers is advised while the only teller is away, even just after a
-// start. The proposal would wait too, and could pass when it is no longer wanted.
-func TestNoProposalThatWaits(t *testing.T) {
+// TestNoProposalIsAdvisedWhileTellerIsAway checks that no change of tellers is advised while the only teller is away,
+// even just after a start. The proposal would wait too, and could pass when it is no longer wanted.
+func TestNoProposalIsAdvisedWhileTellerIsAway(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo := others[0]
 	ana.Close()
@@ -155,8 +155,8 @@ func payAndCommit(h *nodetest.House, who string) {
 	h.Await("in the minutes", func(d *desk.Desk) bool { return d.State.InMinutes(paid) })
 }
 
-// TestStandstill checks the advice for a forced change of tellers, and that following it works.
-func TestStandstill(t *testing.T) {
+// TestAdviceToForceTellerChangeWorks checks the advice for a forced change of tellers, and that following it works.
+func TestAdviceToForceTellerChangeWorks(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
 	nodetest.Decide([]string{"tellers:Ana,Bo"}, ana, bo)
@@ -185,8 +185,9 @@ func TestStandstill(t *testing.T) {
 	}
 }
 
-// TestSuggested checks that reachable devices are suggested first, lost ones never, and as many as the advice says.
-func TestSuggested(t *testing.T) {
+// TestReachableDevicesAreSuggestedFirst checks that reachable devices are suggested first, lost ones never, and as many
+// as the advice says.
+func TestReachableDevicesAreSuggestedFirst(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora", "Eli")
 	bo, chi, dora, eli := others[0], others[1], others[2], others[3]
 	nodetest.Decide([]string{"tellers:Ana,Bo"}, append([]*nodetest.House{ana}, others...)...)
@@ -222,9 +223,9 @@ func TestSuggested(t *testing.T) {
 	suggested("tellers/few", "Ana Bo|Ana Bo Dora")
 }
 
-// TestSuggestedThroughOthers checks that every node prefers an indirectly reachable device to one that only wrote
-// later.
-func TestSuggestedThroughOthers(t *testing.T) {
+// TestIndirectlyReachableDeviceIsPreferred checks that every node prefers an indirectly reachable device to one that
+// only wrote later.
+func TestIndirectlyReachableDeviceIsPreferred(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora", "Eli")
 	bo, chi := others[0], others[1]
 	for _, h := range others[2:] {
@@ -249,8 +250,9 @@ func TestSuggestedThroughOthers(t *testing.T) {
 	}
 }
 
-// TestStuck checks that advice about unreachable tellers is available at once and is shown unasked after a day.
-func TestStuck(t *testing.T) {
+// TestUnreachableTellersAreReportedAfterADay checks that advice about unreachable tellers is available at once and is
+// shown unasked after a day.
+func TestUnreachableTellersAreReportedAfterADay(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora", "Eli", "Fay")
 	bo, chi, houses := others[0], others[1], append([]*nodetest.House{ana}, others...)
 	nodetest.Decide([]string{"tellers:Ana,Bo,Chi"}, houses[:4]...)
@@ -299,9 +301,9 @@ func TestStuck(t *testing.T) {
 	silent("Chi is there")
 }
 
-// TestOwnComputerLost checks that someone who lost the only teller device is told so, and not told to contact
+// TestOwnerOfLostTellerIsTold checks that someone who lost the only teller device is told so, and not told to contact
 // themselves.
-func TestOwnComputerLost(t *testing.T) {
+func TestOwnerOfLostTellerIsTold(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	table := nodetest.Return(t, street, others[0].RecoveryCode("Ana"), ana.Phrase(), "desk")
 	laptop := ana.See().Device
@@ -326,9 +328,9 @@ func keys(a reason.Arg) (all []record.Key) {
 	return all
 }
 
-// TestRecoverWhoAloneKeepsTheMinutes checks that no recovery proposal is advised if only the lost device could commit
-// it.
-func TestRecoverWhoAloneKeepsTheMinutes(t *testing.T) {
+// TestRecoveryIsNotAdvisedForSoleTeller checks that no recovery proposal is advised if only the lost device could
+// commit it.
+func TestRecoveryIsNotAdvisedForSoleTeller(t *testing.T) {
 	for _, tt := range []struct {
 		others []string
 		want   string
@@ -350,9 +352,9 @@ func TestRecoverWhoAloneKeepsTheMinutes(t *testing.T) {
 	}
 }
 
-// TestReseatNotInTheMinutes checks that a device whose addition is not committed is neither suggested nor accepted as
-// a teller.
-func TestReseatNotInTheMinutes(t *testing.T) {
+// TestUncommittedDeviceCannotBecomeTeller checks that a device whose addition is not committed is neither suggested nor
+// accepted as a teller.
+func TestUncommittedDeviceCannotBecomeTeller(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora")
 	bo, chi := others[0], others[1]
 	ana.Close()
@@ -373,8 +375,9 @@ func TestReseatNotInTheMinutes(t *testing.T) {
 	}
 }
 
-// TestUnseats checks that only a proposal which predates a forced change of tellers is flagged for undoing it.
-func TestUnseats(t *testing.T) {
+// TestProposalUndoingForcedChangeIsFlagged checks that only a proposal which predates a forced change of tellers is
+// flagged for undoing it.
+func TestProposalUndoingForcedChangeIsFlagged(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
 	older := wish.OpenProposal{Title: "Older", Effects: []string{"tellers:Ana"}}

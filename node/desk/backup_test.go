@@ -8,8 +8,9 @@ import (
 	"coop/node/nodetest"
 )
 
-// TestBackupDue checks that a backup is advised only for records that could be lost and have had time to sync.
-func TestBackupDue(t *testing.T) {
+// TestBackupIsDueOnlyForRecordsAtRisk checks that a backup is advised only for records that could be lost and have had
+// time to sync.
+func TestBackupIsDueOnlyForRecordsAtRisk(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	due := func(h *nodetest.House, want string) {

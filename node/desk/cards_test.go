@@ -10,9 +10,9 @@ import (
 	"coop/sync/replica"
 )
 
-// TestDropCards checks that a public invitation cannot crowd out other requests, and that admitted devices are dropped
-// first.
-func TestDropCards(t *testing.T) {
+// TestPublicInvitationCrowdsOutNoRequests checks that a public invitation cannot crowd out other requests, and that
+// admitted devices are dropped first.
+func TestPublicInvitationCrowdsOutNoRequests(t *testing.T) {
 	key := func(kind, n int) record.Key { return record.Key{byte(kind), byte(n)} }
 	wall, own, in := key(1, 1), key(1, 2), key(2, 3)
 	cards, peers := map[record.Key]desk.Card{}, []replica.Peer(nil)

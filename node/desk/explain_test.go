@@ -19,8 +19,8 @@ type pass struct {
 	RootSig  record.Sig
 }
 
-// TestSays checks that the description of a record names its subject and not only its kind.
-func TestSays(t *testing.T) {
+// TestRecordDescriptionNamesSubject checks that the description of a record names its subject and not only its kind.
+func TestRecordDescriptionNamesSubject(t *testing.T) {
 	a, b, ana := record.NewPrivate([32]byte{1}).Public(), record.NewPrivate([32]byte{2}).Public(), record.ID{1}
 	end := time.UnixMilli(1_800_000_000_000)
 	rule := func(all ...ledger.Accept) []byte {

@@ -6,8 +6,8 @@ import (
 	"coop/node/desk"
 )
 
-// TestNear checks that only the closest words are suggested for a search.
-func TestNear(t *testing.T) {
+// TestOnlyClosestWordsAreSuggested checks that only the closest words are suggested for a search.
+func TestOnlyClosestWordsAreSuggested(t *testing.T) {
 	for search, want := range map[string]string{
 		"bred":           "Bread",
 		"BREAT":          "Bread",

@@ -9,7 +9,7 @@ import (
 
 var mentionNames = map[record.ID]string{{1}: "Bo", {2}: "Bo Berg", {3}: "Zoë", {4}: "Al", {5}: "AL"}
 
-func TestStoreMentions(t *testing.T) {
+func TestMentionsAreStoredAsIDs(t *testing.T) {
 	ids := strings.NewReplacer("<1>", record.ID{1}.String(), "<2>", record.ID{2}.String(), "<3>", record.ID{3}.String())
 	for typed, want := range map[string]string{
 		"@Bo": "@<1>", "ask @bo, (@Zoë)": "ask @<1>, (@<3>)", "@Bo Berg!": "@<2>!", "@Bo Bergman": "@<1> Bergman",

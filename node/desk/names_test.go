@@ -24,8 +24,9 @@ func stateOf(people ...member.Member) *coop.State {
 	return s
 }
 
-// TestFindMember checks that ambiguous input, such as a name that is also an ID prefix, matches nobody.
-func TestFindMember(t *testing.T) {
+// TestAmbiguousInputFindsNoMember checks that ambiguous input, such as a name that is also an ID prefix, matches
+// nobody.
+func TestAmbiguousInputFindsNoMember(t *testing.T) {
 	id := func(text string) record.ID {
 		id, err := record.ParseID(text + strings.Repeat("a", 52-len(text)))
 		if err != nil {
@@ -71,8 +72,9 @@ func TestFindMember(t *testing.T) {
 	}
 }
 
-// TestTyped checks that a name in any script is used as an argument only if a shell reads it as one word.
-func TestTyped(t *testing.T) {
+// TestNameArgumentIsOneShellWord checks that a name in any script is used as an argument only if a shell reads it as
+// one word.
+func TestNameArgumentIsOneShellWord(t *testing.T) {
 	for name, byName := range map[string]bool{
 		"Ana": true, "\u0939\u093f\u0928\u094d\u0926\u0940": true, "Ana Maria": false, "O'Hara": false,
 	} {
@@ -83,8 +85,8 @@ func TestTyped(t *testing.T) {
 	}
 }
 
-// TestLabels checks that lookalike names and former members are marked.
-func TestLabels(t *testing.T) {
+// TestLabelsMarkLookalikesAndFormerMembers checks that lookalike names and former members are marked.
+func TestLabelsMarkLookalikesAndFormerMembers(t *testing.T) {
 	people := []member.Member{
 		{ID: record.ID{1}, Name: "Ana", Status: member.StatusMember},
 		{ID: record.ID{2}, Name: "\u0410na", Status: member.StatusMember}, // Cyrillic

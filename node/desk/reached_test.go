@@ -23,8 +23,9 @@ func offers(title string) wish.AddListing {
 	return wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: &title}}
 }
 
-// TestReached checks when a teller counts as reachable, and that the amount shown as payable follows it.
-func TestReached(t *testing.T) {
+// TestPayableAmountFollowsTellerReach checks when a teller counts as reachable, and that the amount shown as payable
+// follows it.
+func TestPayableAmountFollowsTellerReach(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
 	pay := func(amount string) wish.Pay { return wish.Pay{Who: "Bo", Amount: amount} }
@@ -96,9 +97,9 @@ func TestReached(t *testing.T) {
 	sees("after a while", false, 1000)
 }
 
-// TestHeard checks that a member was last heard now if connected, and otherwise at their latest record or
-// disconnection.
-func TestHeard(t *testing.T) {
+// TestLastHeardIsLatestContactOrRecord checks that a member was last heard now if connected, and otherwise at their
+// latest record or disconnection.
+func TestLastHeardIsLatestContactOrRecord(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo := others[0]
 	heard := func(of *nodetest.House) time.Duration {
@@ -157,8 +158,9 @@ func TestHeard(t *testing.T) {
 	says(0, 2)
 }
 
-// TestReachOf checks that a record counts as held by devices that built on it or report the same records.
-func TestReachOf(t *testing.T) {
+// TestRecordIsHeldByDevicesThatBuiltOnIt checks that a record counts as held by devices that built on it or report the
+// same records.
+func TestRecordIsHeldByDevicesThatBuiltOnIt(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
 	reach := func(id record.ID) string {

@@ -38,8 +38,8 @@ func registered(t *testing.T, h *nodetest.House, typed string) string {
 	})
 }
 
-// TestRegisterAsOf checks the register as of an operation, and whether it is reported as final.
-func TestRegisterAsOf(t *testing.T) {
+// TestRegisterCanBeReadAsOfOperation checks the register as of an operation, and whether it is reported as final.
+func TestRegisterCanBeReadAsOfOperation(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
 	state := ana.See().State

@@ -6,8 +6,9 @@ import (
 	"coop/crdt/reason"
 )
 
-// TestWaitsFor checks that the message counts the other tellers that are needed, not all tellers.
-func TestWaitsFor(t *testing.T) {
+// TestWaitMessageCountsOnlyNeededTellers checks that the message counts the other tellers that are needed, not all
+// tellers.
+func TestWaitMessageCountsOnlyNeededTellers(t *testing.T) {
 	others := func(n int) (all []*reason.Reason) {
 		for range n {
 			all = append(all, reason.New("teller/silent"))

@@ -10,9 +10,9 @@ import (
 	"coop/node/keys"
 )
 
-// TestCardWords checks verification codes against vectors that were computed
+// TestVerificationCodesMatchVectors checks verification codes against vectors that were computed
 // independently with Python's hashlib.
-func TestCardWords(t *testing.T) {
+func TestVerificationCodesMatchVectors(t *testing.T) {
 	var v struct {
 		Cards []struct{ Root, Device, Words string }
 	}
@@ -43,7 +43,7 @@ func TestCardWords(t *testing.T) {
 	}
 }
 
-func TestParseCardWords(t *testing.T) {
+func TestVerificationCodeHasFourListedWords(t *testing.T) {
 	for typed, want := range map[string]string{
 		"able about above absent":      "able about above absent",
 		"Able-ABOUT-above, absent":     "able about above absent",

@@ -51,7 +51,7 @@ func filled(t *testing.T) (dir string) {
 	return dir
 }
 
-func TestSecrets(t *testing.T) {
+func TestSecretsAreStoredOnceAndPrivately(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "deep", "home")
 	t.Setenv("TMPDIR", t.TempDir())
 	h := open(t, dir)
@@ -102,10 +102,10 @@ func TestSecrets(t *testing.T) {
 	}
 }
 
-// TestRefilled checks that the restore flag is removed from a complete
+// TestCompleteDirectoryLosesRestoreFlag checks that the restore flag is removed from a complete
 // directory, even after a crash. Otherwise losing the secrets later would get
 // its records deleted.
-func TestRefilled(t *testing.T) {
+func TestCompleteDirectoryLosesRestoreFlag(t *testing.T) {
 	dir := filled(t)
 	begun := filepath.Join(dir, "restoring")
 	if err := os.WriteFile(begun, nil, 0o600); err != nil {
@@ -117,9 +117,9 @@ func TestRefilled(t *testing.T) {
 	}
 }
 
-// TestWordsFromPaper checks that the recovery phrase is removed only if the
+// TestPhraseIsRemovedOnlyAfterConfirmation checks that the recovery phrase is removed only if the
 // three requested words are right, and that four letters of each suffice.
-func TestWordsFromPaper(t *testing.T) {
+func TestPhraseIsRemovedOnlyAfterConfirmation(t *testing.T) {
 	h := open(t, t.TempDir())
 	phrase, err := keys.ParsePhrase(fixedPhrase)
 	if err := errors.Join(err, h.Create(secrets())); err != nil {
@@ -145,9 +145,9 @@ func TestWordsFromPaper(t *testing.T) {
 	}
 }
 
-// TestChangedAtOnce checks that no concurrent update of the secrets is lost. The
+// TestConcurrentUpdatesAreNotLost checks that no concurrent update of the secrets is lost. The
 // port is chosen while the node's loop may already be saving state.
-func TestChangedAtOnce(t *testing.T) {
+func TestConcurrentUpdatesAreNotLost(t *testing.T) {
 	h := open(t, t.TempDir())
 	if err := h.Create(secrets()); err != nil {
 		t.Fatal(err)
@@ -169,9 +169,9 @@ func TestChangedAtOnce(t *testing.T) {
 	}
 }
 
-// TestNotCreated checks that a failed Create leaves the directory empty and
+// TestFailedCreateLeavesDirectoryEmpty checks that a failed Create leaves the directory empty and
 // usable.
-func TestNotCreated(t *testing.T) {
+func TestFailedCreateLeavesDirectoryEmpty(t *testing.T) {
 	dir := t.TempDir()
 	h := open(t, dir)
 	if err := os.Mkdir(filepath.Join(dir, "marker"), 0o700); err != nil { // makes the marker unwritable
@@ -197,7 +197,7 @@ func TestSecretsAreNotPrinted(t *testing.T) {
 	}
 }
 
-func TestDamagedSecrets(t *testing.T) {
+func TestDamagedSecretsAreReportedAndUntouched(t *testing.T) {
 	dir := filled(t)
 	path := filepath.Join(dir, "secrets")
 	whole, _ := os.ReadFile(path)
@@ -229,9 +229,9 @@ func TestDamagedSecrets(t *testing.T) {
 	}
 }
 
-// TestOtherVersion checks that secrets of a later version are neither reported
+// TestLaterSecretsVersionIsNotDamage checks that secrets of a later version are neither reported
 // as damaged nor read in part.
-func TestOtherVersion(t *testing.T) {
+func TestLaterSecretsVersionIsNotDamage(t *testing.T) {
 	dir := filled(t)
 	path := filepath.Join(dir, "secrets")
 	whole, _ := os.ReadFile(path)
@@ -249,9 +249,9 @@ func TestOtherVersion(t *testing.T) {
 // sealed appends the checksum line to b.
 func sealed(b []byte) []byte { return fmt.Appendf(bytes.Clone(b), "sha256 %x\n", sha256.Sum256(b)) }
 
-// TestMissingSecrets checks that a directory that lost its secrets is not
+// TestMissingSecretsAreNotAnEmptyDirectory checks that a directory that lost its secrets is not
 // mistaken for an empty one.
-func TestMissingSecrets(t *testing.T) {
+func TestMissingSecretsAreNotAnEmptyDirectory(t *testing.T) {
 	dir := filled(t)
 	path := filepath.Join(dir, "secrets")
 	whole, err := os.ReadFile(path)
@@ -277,9 +277,9 @@ func TestMissingSecrets(t *testing.T) {
 	}
 }
 
-// TestForeign checks that files that another user may have planted are neither
+// TestPlantedFilesAreNotUsed checks that files that another user may have planted are neither
 // read nor written.
-func TestForeign(t *testing.T) {
+func TestPlantedFilesAreNotUsed(t *testing.T) {
 	victim := filepath.Join(t.TempDir(), "victim.txt")
 	for name, prepare := range map[string]func(path string) error{
 		"a link":       func(path string) error { return os.Symlink(victim, path) },
@@ -313,9 +313,9 @@ func TestForeign(t *testing.T) {
 	}
 }
 
-// TestFolder checks that Open restricts the directory to its owner, and refuses
+// TestDirectoryIsRestrictedToOwner checks that Open restricts the directory to its owner, and refuses
 // another user's directory.
-func TestFolder(t *testing.T) {
+func TestDirectoryIsRestrictedToOwner(t *testing.T) {
 	dir := t.TempDir()
 	for _, mode := range []os.FileMode{0o777, 0o770, 0o755, 0o710} {
 		if err := os.Chmod(dir, mode); err != nil {
@@ -339,7 +339,7 @@ func TestFolder(t *testing.T) {
 	}
 }
 
-func TestExposed(t *testing.T) {
+func TestExposedSecretsAreRefused(t *testing.T) {
 	dir := filled(t)
 	path := filepath.Join(dir, "secrets")
 	for _, mode := range []os.FileMode{0o604, 0o640, 0o602, 0o660, 0o666} {
@@ -403,7 +403,7 @@ func TestSecondOpenIsRefused(t *testing.T) {
 	open(t, dir)
 }
 
-func TestPeers(t *testing.T) {
+func TestNewestPeerAddressesAreKept(t *testing.T) {
 	bo, chi := record.NewPrivate([32]byte{1}).Public(), record.NewPrivate([32]byte{2}).Public()
 	dir := t.TempDir()
 	h := open(t, dir)
@@ -441,9 +441,9 @@ func TestPeers(t *testing.T) {
 	}
 }
 
-// TestPeersMetAgain checks that seeing the same peers again does not rewrite the
+// TestKnownPeersDoNotRewriteFile checks that seeing the same peers again does not rewrite the
 // file.
-func TestPeersMetAgain(t *testing.T) {
+func TestKnownPeersDoNotRewriteFile(t *testing.T) {
 	h, err := keys.Open(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
@@ -459,9 +459,9 @@ func TestPeersMetAgain(t *testing.T) {
 	}
 }
 
-// TestGuardStays checks that changing the guard needs the old passphrase. The
+// TestChangingGuardNeedsOldPassphrase checks that changing the guard needs the old passphrase. The
 // CLI asks for it first, but another client of the node might not.
-func TestGuardStays(t *testing.T) {
+func TestChangingGuardNeedsOldPassphrase(t *testing.T) {
 	h := open(t, filled(t))
 	defer h.Close()
 	latch := keys.NewLatch(h, time.Now)

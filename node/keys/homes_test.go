@@ -8,9 +8,9 @@ import (
 	"coop/node/keys"
 )
 
-// TestHomesBesideEachOther checks that data directories can be listed without
+// TestDataDirectoriesAreListedUnopened checks that data directories can be listed without
 // opening them, and that a new one gets its own path.
-func TestHomesBesideEachOther(t *testing.T) {
+func TestDataDirectoriesAreListedUnopened(t *testing.T) {
 	folder := keys.Homes(t.TempDir())
 	if all := folder.All(); len(all) != 0 {
 		t.Fatalf("an empty folder has %v", all)
@@ -41,9 +41,9 @@ func TestHomesBesideEachOther(t *testing.T) {
 	}
 }
 
-// TestRemoveOnClose checks that removal deletes the keys and no unrelated files,
+// TestRemoveOnCloseSparesUnrelatedFiles checks that removal deletes the keys and no unrelated files,
 // and needs the directory to be open.
-func TestRemoveOnClose(t *testing.T) {
+func TestRemoveOnCloseSparesUnrelatedFiles(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "home")
 	h := open(t, dir)
 	if err := h.Create(secrets()); err != nil {

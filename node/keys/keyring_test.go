@@ -7,7 +7,7 @@ import (
 	"coop/crdt/reason"
 )
 
-func TestKeyringThatNeverAnswers(t *testing.T) {
+func TestSilentKeyringTimesOut(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		prompt := make(chan struct{})
 		defer close(prompt)

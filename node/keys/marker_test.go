@@ -43,7 +43,7 @@ func markedAt(t *testing.T, seq int) (dir string) {
 	return dir
 }
 
-func TestMarker(t *testing.T) {
+func TestMarkerDetectsStoreThatIsBehind(t *testing.T) {
 	dir := t.TempDir()
 	h := open(t, dir)
 	wantVerdict(t, h, 0, keys.MarkerOK)
@@ -75,9 +75,9 @@ func TestMarker(t *testing.T) {
 	wantVerdict(t, h, 9, keys.MarkerBehind)
 }
 
-// TestCopiedHome copies a whole data directory, including the marker, as a file
+// TestCopiedDirectoryIsDetected copies a whole data directory, including the marker, as a file
 // backup does.
-func TestCopiedHome(t *testing.T) {
+func TestCopiedDirectoryIsDetected(t *testing.T) {
 	dir, copied := markedAt(t, 9), t.TempDir()
 	for _, name := range []string{"secrets", "marker"} {
 		b, err := os.ReadFile(filepath.Join(dir, name))
@@ -107,9 +107,9 @@ func TestCopiedHome(t *testing.T) {
 	wantVerdict(t, open(t, dir), 9, keys.MarkerMoved) // the copy has since signed on this machine
 }
 
-// TestRolledBack restores an old marker in place, as a rollback of the disk
+// TestRolledBackMarkerIsDetected restores an old marker in place, as a rollback of the disk
 // does.
-func TestRolledBack(t *testing.T) {
+func TestRolledBackMarkerIsDetected(t *testing.T) {
 	dir := markedAt(t, 8)
 	path := filepath.Join(dir, "marker")
 	before, err := os.ReadFile(path)
@@ -148,9 +148,9 @@ func TestRolledBack(t *testing.T) {
 	os.RemoveAll(run)
 }
 
-// TestPutBack restores a data directory at its old path, where the new marker
+// TestDirectoryRestoredInPlaceIsDetected restores a data directory at its old path, where the new marker
 // may reuse the old one's inode.
-func TestPutBack(t *testing.T) {
+func TestDirectoryRestoredInPlaceIsDetected(t *testing.T) {
 	dir := markedAt(t, 9)
 	for range 20 { // the first attempt usually succeeds
 		path := filepath.Join(dir, "marker")
@@ -167,7 +167,7 @@ func TestPutBack(t *testing.T) {
 	}
 }
 
-func TestDamagedMarker(t *testing.T) {
+func TestDamagedMarkerIsDistrusted(t *testing.T) {
 	dir := markedAt(t, 9)
 	path := filepath.Join(dir, "marker")
 	whole, _ := os.ReadFile(path)

@@ -8,7 +8,7 @@ import (
 	"coop/node/keys"
 )
 
-func TestPhraseInNumberedColumns(t *testing.T) {
+func TestPhraseInNumberedColumnsIsRead(t *testing.T) {
 	want := keys.NewPhrase().String()
 	words := strings.Fields(want)
 	for _, columns := range []int{1, 2, 3, 4} {

@@ -12,11 +12,11 @@ import (
 	"coop/node/keys"
 )
 
-// TestVectors runs the vectors of BIP-39's reference implementation
+// TestPhrasesMatchVectors runs the vectors of BIP-39's reference implementation
 // (github.com/trezor/python-mnemonic, MIT licence; taken from the tests of
 // github.com/tyler-smith/go-bip39 v1.1.0): entropy, words, and the seed with
 // the passphrase TREZOR.
-func TestVectors(t *testing.T) {
+func TestPhrasesMatchVectors(t *testing.T) {
 	b, err := os.ReadFile("testdata/bip39.json")
 	if err != nil {
 		t.Fatal(err)
@@ -39,8 +39,8 @@ func TestVectors(t *testing.T) {
 	}
 }
 
-// TestWordList checks that the word list is exactly that of BIP-39.
-func TestWordList(t *testing.T) {
+// TestWordListIsBIP39 checks that the word list is exactly that of BIP-39.
+func TestWordListIsBIP39(t *testing.T) {
 	b, err := os.ReadFile("words.txt")
 	if err != nil {
 		t.Fatal(err)
@@ -55,7 +55,7 @@ func TestWordList(t *testing.T) {
 const fixedPhrase = "meadow surge vanish primary odor grocery rubber mass shine dinner notable tag " +
 	"venue water purchase clarify book magic ribbon daughter menu eye ritual orchard"
 
-func TestRoot(t *testing.T) {
+func TestRootKeyOfPhraseIsStable(t *testing.T) {
 	p, err := keys.ParsePhrase(fixedPhrase)
 	if err != nil {
 		t.Fatal(err)
@@ -66,7 +66,7 @@ func TestRoot(t *testing.T) {
 	}
 }
 
-func TestNewPhrase(t *testing.T) {
+func TestNewPhrasesDiffer(t *testing.T) {
 	one, other := keys.NewPhrase(), keys.NewPhrase()
 	if one.String() == other.String() {
 		t.Fatal("two new phrases are equal")
@@ -80,7 +80,7 @@ func TestNewPhrase(t *testing.T) {
 	}
 }
 
-func TestParsePhrase(t *testing.T) {
+func TestParsePhraseToleratesLayoutAndNamesTypos(t *testing.T) {
 	words := strings.Fields(fixedPhrase)
 	with := func(i int, w string) string {
 		c := slices.Clone(words)

@@ -71,7 +71,7 @@ func writeAt(f *kvfs.FS, name string, flags int, text string, offset int64) erro
 }
 
 // Random operations have the same outcome as on the system's own files, also after reopening.
-func TestLikeTheSystem(t *testing.T) {
+func TestFilesBehaveLikeTheSystems(t *testing.T) {
 	host, root, random := &kv.Memory{}, t.TempDir(), rand.New(rand.NewPCG(1, 2))
 	f := open(t, host)
 	pick := func() (name string) {
@@ -134,7 +134,7 @@ func TestLikeTheSystem(t *testing.T) {
 	}
 }
 
-func TestOpenFiles(t *testing.T) {
+func TestRemovedFileStaysReadableWhileOpen(t *testing.T) {
 	host := &kv.Memory{}
 	f := open(t, host)
 	file, err := f.OpenFile("/new", os.O_RDWR|os.O_CREATE)

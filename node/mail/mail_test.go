@@ -18,7 +18,7 @@ import (
 	"coop/node/mail/mailtest"
 )
 
-func TestSend(t *testing.T) {
+func TestSendDeliversOrSaysWhyNot(t *testing.T) {
 	certified := httptest.NewTLSServer(nil) // for its certificate, which names example.com
 	certified.Close()
 	config, roots := &tls.Config{Certificates: certified.TLS.Certificates}, x509.NewCertPool()
@@ -59,7 +59,7 @@ func TestSend(t *testing.T) {
 	}
 }
 
-func TestOnlyBareAddresses(t *testing.T) {
+func TestOnlyBareAddressesAreAccepted(t *testing.T) {
 	for _, to := range []string{
 		"", "bo", "Bo <bo@example.org>", "bo@example.org, chi@example.org", "bo@example.org\r\nBcc: chi@example.org",
 		`"b o"@example.org`, "bö@example.org", strings.Repeat("b", 250) + "@example.org",

@@ -110,7 +110,7 @@ var samples = []struct {
 	{Loomio, accounts, "error not-loomio"},
 }
 
-func TestRead(t *testing.T) {
+func TestSamplesGiveExpectedEntries(t *testing.T) {
 	for _, c := range samples {
 		if got := summarize(Read([]byte(c.file), Options{Source: c.source, Scale: 2})); got != c.want {
 			t.Errorf("%s %q:\n got %q\nwant %q", c.source, c.file, got, c.want)

@@ -10,9 +10,9 @@ import (
 	"coop/node/store"
 )
 
-// TestRewind checks that a command that succeeded on its second attempt is
+// TestRetriedCommandIsRecognizedWhenRepeated checks that a command that succeeded on its second attempt is
 // recognized on the first attempt of its repeat.
-func TestRewind(t *testing.T) {
+func TestRetriedCommandIsRecognizedWhenRepeated(t *testing.T) {
 	s, err := store.OpenMemory()
 	if err != nil {
 		t.Fatal(err)

@@ -96,10 +96,10 @@ func rename(h *nodetest.House, id record.ID, title string) {
 	h.Does(wish.EditListing{ID: id.String(), Listing: wish.Listing{Title: &title}})
 }
 
-// TestLook checks that a mismatch is reported with the document and both values,
+// TestCheckReportsMismatchAndSurvivesCrash checks that a mismatch is reported with the document and both values,
 // that a crash of the child is harmless, and that a check compares only what
 // changed.
-func TestLook(t *testing.T) {
+func TestCheckReportsMismatchAndSurvivesCrash(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Automerge = child(t, "planted")
 	ana.Reopen()
@@ -140,9 +140,9 @@ func TestLook(t *testing.T) {
 	runCheck(t, ana, 0)
 }
 
-// TestManyUnbuilt checks that documents that crash the child do not stop the
+// TestCrashingDocumentsDoNotStopOthers checks that documents that crash the child do not stop the
 // comparison of others.
-func TestManyUnbuilt(t *testing.T) {
+func TestCrashingDocumentsDoNotStopOthers(t *testing.T) {
 	tier.Long(t)
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Automerge = child(t, "planted")
@@ -158,9 +158,9 @@ func TestManyUnbuilt(t *testing.T) {
 	}
 }
 
-// TestDaily checks that documents are compared once a day, however the clock
+// TestDocumentsAreComparedOnceADay checks that documents are compared once a day, however the clock
 // jumps.
-func TestDaily(t *testing.T) {
+func TestDocumentsAreComparedOnceADay(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	starts := 0
 	honest := ana.Automerge
@@ -182,9 +182,9 @@ func TestDaily(t *testing.T) {
 	}
 }
 
-// TestNoProcess checks that a failure to start the child is reported, and that
+// TestFailedChildStartSkipsNoDocument checks that a failure to start the child is reported, and that
 // no document is skipped afterwards.
-func TestNoProcess(t *testing.T) {
+func TestFailedChildStartSkipsNoDocument(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	honest := ana.Automerge
 	apples, _ := ana.Offers("Apples")
@@ -215,9 +215,9 @@ func TestNoProcess(t *testing.T) {
 	runCheck(t, ana, 1)
 }
 
-// TestExport checks that no file is exported that is incomplete or differs from
+// TestExportIsCompleteAndMatchesDisplay checks that no file is exported that is incomplete or differs from
 // what users see.
-func TestExport(t *testing.T) {
+func TestExportIsCompleteAndMatchesDisplay(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Automerge = child(t, "planted")
 	ana.Reopen()

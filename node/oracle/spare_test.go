@@ -41,8 +41,8 @@ func TestExportsShareOneProcess(t *testing.T) {
 	}
 }
 
-// TestProgress reads the progress at the moment when a check starts its process.
-func TestProgress(t *testing.T) {
+// TestProgressCountsRecordsLeft reads the progress at the moment when a check starts its process.
+func TestProgressCountsRecordsLeft(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	var left []int
 	note := func() {

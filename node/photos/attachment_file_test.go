@@ -18,7 +18,7 @@ var fileTypes = map[string]string{
 	"": "", "date;amount <a>": "", "PK\x03\x04": "", "<!DOCTYPE html><HTML>": "", "<?xml version='1.0'?><svg/>": "",
 }
 
-func TestAttachmentTypes(t *testing.T) {
+func TestAttachmentTypeFollowsContent(t *testing.T) {
 	for content, want := range fileTypes {
 		if got := fileType([]byte(content)); got != want {
 			t.Errorf("%q has the type %q, want %q", content, got, want)
@@ -38,8 +38,8 @@ func FuzzFileType(f *testing.F) {
 	})
 }
 
-// TestAttachmentMislabelled checks references that lie about their content.
-func TestAttachmentMislabelled(t *testing.T) {
+// TestMislabelledAttachmentIsNotServed checks references that lie about their content.
+func TestMislabelledAttachmentIsNotServed(t *testing.T) {
 	p, err := Open(t.TempDir(), 0)
 	if err != nil {
 		t.Fatal(err)

@@ -12,9 +12,9 @@ import (
 	"coop/sync/replica"
 )
 
-// TestPhotosOfOne checks that only some of one member's thousands of photos are
+// TestOneMembersPhotosCrowdOutNobody checks that only some of one member's thousands of photos are
 // fetched, and that everyone else's first photos come before most of them.
-func TestPhotosOfOne(t *testing.T) {
+func TestOneMembersPhotosCrowdOutNobody(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo", "Chiara")
 	state := ana.See().State
 	owner := func(name string) record.ID {
@@ -55,9 +55,9 @@ func TestPhotosOfOne(t *testing.T) {
 	}
 }
 
-// TestNamedAsSmall checks that a member cannot block another's large rendition
+// TestFalseThumbnailBlocksNoPhoto checks that a member cannot block another's large rendition
 // by referring to it as a thumbnail before the real listing arrives.
-func TestNamedAsSmall(t *testing.T) {
+func TestFalseThumbnailBlocksNoPhoto(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo", "Mallory")
 	state := ana.See().State
 	large := record.DomainBlob.Hash([]byte("large"))

@@ -43,8 +43,8 @@ func greyJPEG(w, h int, progressive bool) []byte {
 		make([]byte, (w+15)/16*((h+15)/16)*6/4+1), []byte{0xff, 0xd9})
 }
 
-// TestPhoneSizes checks that the full sizes of phone cameras are read in bounded memory.
-func TestPhoneSizes(t *testing.T) {
+// TestPhonePhotosAreReadInBoundedMemory checks that the full sizes of phone cameras are read in bounded memory.
+func TestPhonePhotosAreReadInBoundedMemory(t *testing.T) {
 	for _, c := range []struct {
 		w, h        int
 		progressive bool
@@ -113,8 +113,8 @@ func checkColor(t *testing.T, what string, file []byte, want ...int) {
 	}
 }
 
-// TestColorProfiles uses the Display P3 values of sRGB's pure red.
-func TestColorProfiles(t *testing.T) {
+// TestColorProfilesAreConvertedToSRGB uses the Display P3 values of sRGB's pure red.
+func TestColorProfilesAreConvertedToSRGB(t *testing.T) {
 	red := image.NewRGBA(image.Rect(0, 0, 16, 16))
 	draw.Draw(red, red.Rect, image.NewUniform(color.RGBA{234, 51, 35, 255}), image.Point{}, draw.Src)
 	file, profile := asJPEG(t, red), displayP3(sRGBCurve)
@@ -143,8 +143,9 @@ func whiteWebP(t *testing.T) []byte {
 
 func TestLossyWebPKeepsWhite(t *testing.T) { checkColor(t, "WebP", whiteWebP(t), 255, 255, 255) }
 
-// TestOrientationSpellings checks an orientation of 16 and of 32 bits, and in WebP with and without its label.
-func TestOrientationSpellings(t *testing.T) {
+// TestOrientationSpellingsAreAllRead checks an orientation of 16 and of 32 bits, and in WebP with and without its
+// label.
+func TestOrientationSpellingsAreAllRead(t *testing.T) {
 	le := binary.LittleEndian
 	for _, kind := range []string{"\x03", "\x04"} {
 		exif := "II*\x00\x08\x00\x00\x00\x01\x00\x12\x01" + kind + "\x00\x01\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00"

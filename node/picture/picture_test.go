@@ -124,9 +124,9 @@ func at(t *testing.T, b []byte, x, y int) string {
 	return "blue"
 }
 
-// TestNothingGoesAlong checks that a photo contains none of the image's
+// TestPhotoKeepsNoMetadata checks that a photo contains none of the image's
 // metadata.
-func TestNothingGoesAlong(t *testing.T) {
+func TestPhotoKeepsNoMetadata(t *testing.T) {
 	b := withExif(asJPEG(t, drawn(2000, 1500)), 1)
 	if got := tags(t, b); !slices.Contains(got, "GPSLatitude") {
 		t.Fatalf("the picture does not say where it was taken: %v", got)
@@ -145,8 +145,8 @@ func TestNothingGoesAlong(t *testing.T) {
 	}
 }
 
-// TestUpright checks that a photo is upright for every Exif orientation.
-func TestUpright(t *testing.T) {
+// TestPhotoIsUprightInEveryOrientation checks that a photo is upright for every Exif orientation.
+func TestPhotoIsUprightInEveryOrientation(t *testing.T) {
 	corner := map[uint16][2]int{1: {1, 1}, 2: {9, 1}, 3: {9, 9}, 4: {1, 9}, 5: {1, 1}, 6: {9, 1}, 7: {9, 9}, 8: {1, 9}}
 	for as, c := range corner {
 		p := made(t, withExif(asJPEG(t, drawn(400, 200)), as))
@@ -159,9 +159,9 @@ func TestUpright(t *testing.T) {
 	}
 }
 
-// TestFormats checks that common formats are converted, and that unsupported
+// TestFormatsAreConvertedOrNamed checks that common formats are converted, and that unsupported
 // ones get a specific error.
-func TestFormats(t *testing.T) {
+func TestFormatsAreConvertedOrNamed(t *testing.T) {
 	clear := image.NewNRGBA(image.Rect(0, 0, 20, 4000)) // fully transparent
 	for what, b := range map[string][]byte{
 		"png": encoded(t, func(b *bytes.Buffer) error { return png.Encode(b, drawn(300, 200)) }),
@@ -186,17 +186,17 @@ func TestFormats(t *testing.T) {
 	}
 }
 
-// TestNoise checks that an incompressible image still fits the size limit.
-func TestNoise(t *testing.T) {
+// TestNoiseFitsSizeLimit checks that an incompressible image still fits the size limit.
+func TestNoiseFitsSizeLimit(t *testing.T) {
 	noise := image.NewRGBA(image.Rect(0, 0, 1280, 1280))
 	rand.NewChaCha8([32]byte{}).Read(noise.Pix)
 	p := made(t, encoded(t, func(b *bytes.Buffer) error { return png.Encode(b, noise) }))
 	t.Logf("noise takes %d and %d bytes", len(p.Small), len(p.Large))
 }
 
-// TestBombs checks that a tiny file that declares huge dimensions is rejected
+// TestHugeDimensionsAreRejectedEarly checks that a tiny file that declares huge dimensions is rejected
 // before memory is allocated.
-func TestBombs(t *testing.T) {
+func TestHugeDimensionsAreRejectedEarly(t *testing.T) {
 	big := drawn(8, 8)
 	p := encoded(t, func(b *bytes.Buffer) error { return png.Encode(b, big) })
 	binary.BigEndian.PutUint32(p[16:], 60_000)
@@ -218,9 +218,9 @@ func TestBombs(t *testing.T) {
 	}
 }
 
-// TestCheck checks that a received photo is accepted only if it contains nothing
+// TestCheckAcceptsOnlyBareImages checks that a received photo is accepted only if it contains nothing
 // but an image.
-func TestCheck(t *testing.T) {
+func TestCheckAcceptsOnlyBareImages(t *testing.T) {
 	good := made(t, asJPEG(t, drawn(600, 400))).Large
 	comment := []byte{0xff, 0xfe, 0, 6, 'h', 'i', 'd', 'e'}
 	scan := bytes.Index(good, []byte{0xff, 0xda})
@@ -259,9 +259,9 @@ func FuzzMake(f *testing.F) {
 	})
 }
 
-// TestHugePicture checks that the largest allowed image can be read in each
+// TestLargestAllowedImageIsRead checks that the largest allowed image can be read in each
 // encoding.
-func TestHugePicture(t *testing.T) {
+func TestLargestAllowedImageIsRead(t *testing.T) {
 	huge := image.NewPaletted(image.Rect(0, 0, 10_000, 5_000), color.Palette{color.White, color.Black})
 	if p := made(t, encoded(t, func(b *bytes.Buffer) error { return png.Encode(b, huge) })); p.Width != 1280 || p.Height != 640 {
 		t.Errorf("it is %d x %d", p.Width, p.Height)

@@ -28,7 +28,7 @@ func bnnFile(charset, scope string, lines ...string) string {
 		strings.Join(lines, "") + ";;99\r\n"
 }
 
-func TestBNNArticle(t *testing.T) {
+func TestBNNArticleReadsAlikeInEachEncoding(t *testing.T) {
 	line := bnnLine("0071", `"Müsli; "fein""`, map[int]string{7: "ungesüßt", 10: "VAL", 12: "DE", 13: "DD", 16: "0612"})
 	dos, _ := charmap.CodePage850.NewEncoder().String(bnnFile("0", "V", line))
 	windows, _ := charmap.Windows1252.NewEncoder().String(bnnFile("1", "V", line))
@@ -43,7 +43,7 @@ func TestBNNArticle(t *testing.T) {
 	}
 }
 
-func TestBNNRecords(t *testing.T) {
+func TestBNNRecordsGiveArticlesOrWarnings(t *testing.T) {
 	one := func(other map[int]string) string { return bnnFile("0", "V", bnnLine("1", "Oats", other)) }
 	whole := one(nil)
 	supplier{}.expect(t, map[string]string{

@@ -84,7 +84,7 @@ func TestTheWholeHeadingSaysWhatAPriceMeans(t *testing.T) {
 	supplier{}.expect(t, cases)
 }
 
-func TestCasesAndTaxes(t *testing.T) {
+func TestCasesAndTaxesGiveNetPiecePrices(t *testing.T) {
 	supplier{}.expect(t, map[string]string{
 		"name,case,tax,price\nRice,6,7,2.60":               "Rice 6× 260+0 7%",
 		"name,price incl. 7% VAT\nRice,2.14":               "Rice 1× 200+0 7%",
@@ -162,7 +162,7 @@ func TestRowsWithoutAPriceAreListed(t *testing.T) {
 	})
 }
 
-func TestTaxHeadingsWithDots(t *testing.T) {
+func TestTaxHeadingsWithDotsAreRecognized(t *testing.T) {
 	cases := map[string]string{"name;Prix T.T.C.;T.V.A.\nTea;1,07;7": "Tea 1× 100+0 7%"}
 	for _, headings := range []string{"net price;V.A.T.", "Prix H.T.;T.V.A.", "Precio sin I.V.A.;% I.V.A.",
 		"Nettopreis;Mw.St.", "Nettopreis;Mw St"} {

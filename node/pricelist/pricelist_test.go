@@ -80,7 +80,7 @@ func TestHeadingsSayWhatAPriceBuys(t *testing.T) {
 	expect(t, pricelist.Options{}, cases)
 }
 
-func TestMeasuresInColumns(t *testing.T) {
+func TestMeasuresInColumnsJoinThePrice(t *testing.T) {
 	expect(t, pricelist.Options{}, map[string]string{
 		"Artikel;Menge;Einheit;Preis\nHonig;500;g;6,90\nMehl;2,5;kg;3\nBrot;1;Stück;4": "Honig 6.90 euro/500 g; " +
 			"Mehl 3 euro/2.5 kg; Brot 4 euro/Stück",
@@ -102,7 +102,7 @@ func TestMeasuresInColumns(t *testing.T) {
 	})
 }
 
-func TestCorrections(t *testing.T) {
+func TestOptionsOverrideGuesses(t *testing.T) {
 	const file = "Artikel;Menge;Einheit;Preis\nMehl;5;kg;6,90"
 	for want, o := range map[string]pricelist.Options{
 		"Mehl 6.90 euro/5 kg": {Columns: map[string]string{"measure": "menge"}},
@@ -119,7 +119,7 @@ func TestCorrections(t *testing.T) {
 	expect(t, pricelist.Options{Encoding: "cp1250"}, map[string]string{polish: "Mąka żytnia 4.50 euro"})
 }
 
-func TestRowsThatAreNotProducts(t *testing.T) {
+func TestRowsThatAreNotProductsAreSkipped(t *testing.T) {
 	expect(t, pricelist.Options{}, map[string]string{
 		"Artikel;Preis;Einheit\nGemüse;;\nMöhren;2,10;kg\nArtikel;Preis;Einheit\nSumme;2,10;\nAlle Preise inkl. MwSt.": "" +
 			"Möhren 2.10 euro/kg; import/sum(5, Summe); import/section(2, Gemüse); import/header-again(4); " +
@@ -163,7 +163,7 @@ func workbook(t *testing.T, tabs ...sheet.Tab) string {
 	return file.String()
 }
 
-func TestWorkbooks(t *testing.T) {
+func TestWorkbooksAreReadByChosenSheet(t *testing.T) {
 	header := []string{"name", "price", "unit"}
 	notes := sheet.Tab{Name: "Notes", Rows: [][]sheet.Cell{sheet.Texts("Dear customers")}}
 	may := sheet.Tab{Name: "May", Header: header, Rows: [][]sheet.Cell{
@@ -179,7 +179,7 @@ func TestWorkbooks(t *testing.T) {
 	expect(t, pricelist.Options{Sheet: "July"}, map[string]string{both: "!table/no-such-sheet"})
 }
 
-func TestCatalogueColumns(t *testing.T) {
+func TestCatalogueColumnsGiveValuesOrErrors(t *testing.T) {
 	l, _ := pricelist.Read([]byte("Name;Preis;MwSt;Pfand (€);Gebinde\nSaft;1,95;19 %;0,15;six"), units,
 		pricelist.Options{Unit: "euro"})
 	got := ""

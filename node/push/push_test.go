@@ -109,7 +109,7 @@ func TestBrowserReadsMessage(t *testing.T) {
 	}
 }
 
-func TestFailures(t *testing.T) {
+func TestFailuresAreClassifiedWithoutRetry(t *testing.T) {
 	for status, gone := range map[int]bool{404: true, 410: true, 307: false, 429: false, 500: false} {
 		s := newService(t, status, "11.0.0.1")
 		err := s.sender.Send(t.Context(), s.to, nil, time.Hour)
@@ -135,7 +135,7 @@ func TestDialsOnlyPublicAddresses(t *testing.T) {
 	}
 }
 
-func TestIsPublic(t *testing.T) {
+func TestIsPublicExcludesReservedRanges(t *testing.T) {
 	for want, list := range map[bool]string{
 		true: "11.0.0.1 100.128.0.1 172.32.0.1 ::ffff:11.0.0.1 2a00::1",
 		false: "0.0.0.0 0.1.2.3 10.0.0.1 100.64.0.1 127.0.0.2 169.254.1.1 172.16.0.1 192.168.1.1 198.18.0.1 224.0.0.1 " +
@@ -150,7 +150,7 @@ func TestIsPublic(t *testing.T) {
 	}
 }
 
-func TestValid(t *testing.T) {
+func TestMalformedSubscriptionsAreInvalid(t *testing.T) {
 	good := newService(t, http.StatusCreated).to
 	bad := []Subscription{{good.Endpoint, good.Auth, good.Auth}, {good.Endpoint, good.Key, "short"}}
 	for _, endpoint := range []string{

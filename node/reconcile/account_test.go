@@ -11,7 +11,7 @@ import (
 	"coop/node/wish"
 )
 
-func TestPickAccount(t *testing.T) {
+func TestAccountIsPickedByNameOrNumber(t *testing.T) {
 	b := newBankers(t)
 	b.addAccount(wish.ProposeBankAccount{Name: "Savings", IBAN: "GB29NWBK60161331926819"})
 	b.addAccount(wish.ProposeBankAccount{Name: "Till", Cash: true, Unit: "euro"})

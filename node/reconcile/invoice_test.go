@@ -8,7 +8,7 @@ import (
 	"coop/node/wish"
 )
 
-func TestMatchSeveralInvoices(t *testing.T) {
+func TestLineCanMatchSeveralInvoices(t *testing.T) {
 	b := newBankers(t)
 	var list wish.SupplierFile
 	list.File, list.Unit = []byte("supplier,code,name,price\nDairy,milk,Milk,1.00\n"), "euro"

@@ -10,7 +10,7 @@ import (
 	"coop/node/wish"
 )
 
-func TestMatchByReferenceAndSender(t *testing.T) {
+func TestLinesMatchByReferenceOrSender(t *testing.T) {
 	b := newBankers(t)
 	ana, bo := reference(b.ana), reference(b.bo)
 	from := func(l statement.Line) statement.Line {
@@ -27,7 +27,7 @@ func TestMatchByReferenceAndSender(t *testing.T) {
 	b.expect(b.ana, in, b.match, "Bo by reference, -, Bo by reference, -, Bo by sender, Ana by reference, -")
 }
 
-func TestMatchPayouts(t *testing.T) {
+func TestPayoutMatchesOneLaterLine(t *testing.T) {
 	b := newBankers(t)
 	topUp := linesOf(line(2, 50, reference(b.bo)))
 	b.sign(b.ana, topUp)
@@ -43,7 +43,7 @@ func TestMatchPayouts(t *testing.T) {
 	b.expect(b.ana, choosing(linesOf(today(-30, "")), 1, "Bo"), b.match, "choice")
 }
 
-func TestMatchSuppliers(t *testing.T) {
+func TestSuppliersMatchByInvoice(t *testing.T) {
 	b := newBankers(t)
 	for _, name := range []string{"North Mill", "Dairy"} {
 		b.do(b.ana, wish.AddSupplier{Name: name, Unit: "euro"})
@@ -80,7 +80,7 @@ func TestWrongLinesAreRefused(t *testing.T) {
 	}
 }
 
-func TestReferencesThatAreCutOff(t *testing.T) {
+func TestTruncatedReferencesStillMatch(t *testing.T) {
 	b := newBankers(t)
 	bo := reference(b.bo)
 	b.expect(b.ana, linesOf(

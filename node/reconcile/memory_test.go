@@ -19,7 +19,7 @@ func matched(account string, amount int64, owner byte, by reconcile.Evidence) re
 	}
 }
 
-func TestLearnSenders(t *testing.T) {
+func TestMemoryLearnsSenders(t *testing.T) {
 	named := matched("000", 1, 6, reconcile.ByChoice) // some banks write zeros for an unknown account
 	named.Name = "BO"
 	var m reconcile.Memory

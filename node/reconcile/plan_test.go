@@ -39,7 +39,7 @@ func TestEqualLinesGetTheSameKeys(t *testing.T) {
 	b.expect(b.bo, linesOf(last, last), number, "1, 2")
 }
 
-func TestStatusOfLines(t *testing.T) {
+func TestLineStatusFollowsSignatures(t *testing.T) {
 	b := newBankers(t)
 	in := linesOf(line(2, 10, reference(b.bo)), line(3, 11, ""))
 	b.expect(b.bo, in, status, "new, unmatched") // only a treasurer signs first
@@ -59,7 +59,7 @@ func TestStatusOfLines(t *testing.T) {
 	}
 }
 
-func TestOpeningAndClosingBalances(t *testing.T) {
+func TestOpeningAndClosingBalancesAreReconciled(t *testing.T) {
 	b := newBankersUnder(t, member.Bookkeeping.Since())
 	s := statement.Statement{
 		Opening: balance(5, 100), Lines: []statement.Line{line(5, 10, "")}, Closing: balance(9, 113),
@@ -115,7 +115,7 @@ func TestEarlierStatementsReplaceTheOpeningBalance(t *testing.T) {
 	}
 }
 
-func TestEqualPaymentInTheNextFile(t *testing.T) {
+func TestEqualPaymentInTheNextFileIsNoDuplicate(t *testing.T) {
 	b := newBankers(t)
 	gift := func(name string) reconcile.Input { return linesOf(named(name, line(2, 10, "gift"))) }
 	first := gift("Cy Ng")

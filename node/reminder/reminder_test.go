@@ -10,7 +10,7 @@ import (
 	"coop/crdt/record"
 )
 
-func TestQuietHours(t *testing.T) {
+func TestQuietHoursContainTheRightTimes(t *testing.T) {
 	for _, c := range []struct {
 		hours, at string
 		quiet     bool
@@ -41,7 +41,7 @@ func TestInvalidChangeStoresNothing(t *testing.T) {
 	}
 }
 
-func TestExchange(t *testing.T) {
+func TestExchangeHandsOverEachChangeOnce(t *testing.T) {
 	var saved []byte
 	save := func(b []byte) error { saved = b; return nil }
 	d := OpenDevice(nil, save)

@@ -87,16 +87,16 @@ func compareWithHledger(t *testing.T, x report.Accounts, years ...year.Year) (co
 	return compared
 }
 
-func TestAccountsInHledger(t *testing.T) {
+func TestAccountsAgreeWithHledger(t *testing.T) {
 	h := threeYears(t)
 	for _, during := range []year.Year{report.AllYears(), year2026} {
 		compareWithHledger(t, accountsOf(h.State, "hour", during), year2026)
 	}
 }
 
-// TestSweepAccounts has the real hledger compute the reports of random co-ops, from the export of all years and from
-// that of one year.
-func TestSweepAccounts(t *testing.T) {
+// TestRandomAccountsAgreeWithHledger has the real hledger compute the reports of random co-ops, from the export of all
+// years and from that of one year.
+func TestRandomAccountsAgreeWithHledger(t *testing.T) {
 	tier.Long(t)
 	for seed := range *histories {
 		s, compared := randomCoop(seed), 0
@@ -112,8 +112,9 @@ func TestSweepAccounts(t *testing.T) {
 	}
 }
 
-// TestAccountsText gives all accounts the same awkward name. They must stay apart, and the text must set no tag.
-func TestAccountsText(t *testing.T) {
+// TestAwkwardAccountNamesStayDistinct gives all accounts the same awkward name. They must stay apart, and the text must
+// set no tag.
+func TestAwkwardAccountNamesStayDistinct(t *testing.T) {
 	const awkward = "(a)  ; type:X, date:2001-01-01 [2002-02-02]\n    assets  5 hour\ninclude x"
 	x := accountsOf(threeYears(t).State, "hour", report.AllYears())
 	x.Title = func(report.Account) (string, string) { return "", awkward }

@@ -108,7 +108,7 @@ func threeYears(t *testing.T) handBooks {
 	return h
 }
 
-func TestAnnualAccounts(t *testing.T) {
+func TestAnnualAccountsMatchWorkedExample(t *testing.T) {
 	h := threeYears(t)
 	r := report.BooksOf(&h.Acts, "hour").Annual(year2026)
 	var got strings.Builder
@@ -190,9 +190,9 @@ func checkAnnual(t *testing.T, a *coop.Acts, unit string, y year.Year) (entries 
 	return entries
 }
 
-// TestLateStatement books December's rent after the period has closed. That changes the period's report, unless
-// auditors sign periods, or had signed this one before the upgrade.
-func TestLateStatement(t *testing.T) {
+// TestLateStatementChangesOnlyUnauditedPeriods books December's rent after the period has closed. That changes the
+// period's report, unless auditors sign periods, or had signed this one before the upgrade.
+func TestLateStatementChangesOnlyUnauditedPeriods(t *testing.T) {
 	for _, c := range []struct{ upgraded, signed, changes bool }{{true, false, true}, {true, true, false}, {}} {
 		h, first := newHandBooks(t, c.upgraded), report.Span{First: 1, Last: 1}
 		h.post("2027-01-02", "levy/dues", anaID, h.People.Coop, 5)
@@ -214,7 +214,7 @@ func TestLateStatement(t *testing.T) {
 	}
 }
 
-func TestUnusual(t *testing.T) {
+func TestUnusualEntriesAreFlagged(t *testing.T) {
 	h := newHandBooks(t, true)
 	treasury := h.People.Coop
 	for i, amount := range []int64{10, 10, 10, 10, 49, 50} {

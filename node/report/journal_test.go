@@ -88,8 +88,8 @@ func checkJournals(t *testing.T, e report.Export) (journal, beans string) {
 	return journal, beans
 }
 
-// TestSweepJournals checks the journals of random co-ops with the real hledger and beancount.
-func TestSweepJournals(t *testing.T) {
+// TestRandomJournalsPassHledgerAndBeancount checks the journals of random co-ops with the real hledger and beancount.
+func TestRandomJournalsPassHledgerAndBeancount(t *testing.T) {
 	tier.Long(t)
 	for seed := range *histories {
 		s := randomCoop(seed)
@@ -134,9 +134,9 @@ func TestAssertionsAreExact(t *testing.T) {
 	}
 }
 
-// TestSweepJournalText checks that awkward names, notes, units and clocks yield valid journals in which text stays
-// text.
-func TestSweepJournalText(t *testing.T) {
+// TestAwkwardTextGivesValidJournals checks that awkward names, notes, units and clocks yield valid journals in which
+// text stays text.
+func TestAwkwardTextGivesValidJournals(t *testing.T) {
 	tier.Long(t)
 	texts := map[string][2]string{ // what hledger and beancount read, if it differs
 		`say "hi" \`: {}, "李 Жанна": {},

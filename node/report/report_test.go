@@ -60,8 +60,8 @@ func checkIdentities(t *testing.T, r report.Report) {
 	}
 }
 
-// TestCategories posts one payment of each kind, and checks where the report shows it.
-func TestCategories(t *testing.T) {
+// TestEachPaymentKindHasItsCategory posts one payment of each kind, and checks where the report shows it.
+func TestEachPaymentKindHasItsCategory(t *testing.T) {
 	a := &flood.NewVillage(5, 0).State().Acts
 	treasury, ana, bo, garden, mill, bank := a.People.Coop, record.ID{1}, record.ID{2}, record.ID{3}, record.ID{4},
 		record.ID{5}
@@ -123,8 +123,9 @@ treasury=484 fund=38 |
 	}
 }
 
-// TestValueFlows checks that every reference resolves, and that each account's events add up to its balance.
-func TestValueFlows(t *testing.T) {
+// TestValueFlowsResolveAndAddUp checks that every reference resolves, and that each account's events add up to its
+// balance.
+func TestValueFlowsResolveAndAddUp(t *testing.T) {
 	for seed := range *histories {
 		s := randomCoop(seed)
 		e := exportOf(s)

@@ -69,7 +69,7 @@ func xlsx(rows, shared string) []byte {
 		"xl/worksheets/sheet1.xml", `<worksheet><sheetData>`+rows+`</sheetData></worksheet>`)
 }
 
-func TestCSVAsPeopleSaveIt(t *testing.T) {
+func TestCSVIsReadAsPeopleSaveIt(t *testing.T) {
 	for file, want := range map[string]string{
 		"a,b\n\n,,\nTyre 28\" x 1.5,2,,\n":                `1|a|b / 4|Tyre 28" x 1.5|2`,
 		"a;b\r\"Gala\" apples;1,5\r":                      `1|a|b / 2|"Gala" apples|1,5`,
@@ -150,7 +150,7 @@ func TestExcelFormatsKeepTheirMeaning(t *testing.T) {
 	}
 }
 
-func TestOpenDocumentCells(t *testing.T) {
+func TestOpenDocumentCellsKeepTheirMeaning(t *testing.T) {
 	got := show(ods(`<table-row number-rows-repeated="2"><table-cell number-columns-repeated="16384"/></table-row>
 		<table-row><table-cell><annotation><p>ask Bo</p></annotation><p>Rye<s/><span>bread</span></p><p>new</p></table-cell>
 		<covered-table-cell/><table-cell value-type="currency" value="1234.5"><p>1.234,50 €/100 g</p></table-cell>

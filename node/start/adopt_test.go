@@ -30,8 +30,9 @@ func offersUpgrade(h *nodetest.House) bool {
 	})
 }
 
-// TestUpgradeOfRules checks that an existing co-op is offered the upgrade once its teller has announced the version.
-func TestUpgradeOfRules(t *testing.T) {
+// TestUpgradeIsOfferedOnceTellerAnnouncesIt checks that an existing co-op is offered the upgrade once its teller has
+// announced the version.
+func TestUpgradeIsOfferedOnceTellerAnnouncesIt(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.FoundWith(t, street, start.FoundAs{Name: "Willow Street", As: "Ana", Rules: 1})
 	d := ana.See()

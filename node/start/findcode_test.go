@@ -12,8 +12,8 @@ import (
 
 var sampleCode = member.Invite{Coop: record.ID{1}, CoopName: "Willow Street", Seed: [32]byte{2}}.String()
 
-// TestFindCode checks that a code is found in the forms in which people pass it on.
-func TestFindCode(t *testing.T) {
+// TestCodeIsFoundInPastedText checks that a code is found in the forms in which people pass it on.
+func TestCodeIsFoundInPastedText(t *testing.T) {
 	head, tail := sampleCode[:30], sampleCode[30:]
 	for name, pasted := range map[string]string{
 		"alone":           sampleCode,

@@ -10,7 +10,7 @@ import (
 	"coop/node/start"
 )
 
-func TestFound(t *testing.T) {
+func TestFoundCreatesMemberAndUnits(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro:3")
 	d := ana.See()
 	people := d.State.People
@@ -22,8 +22,8 @@ func TestFound(t *testing.T) {
 	}
 }
 
-// TestBadUnits checks that malformed unit codes and decimals are rejected.
-func TestBadUnits(t *testing.T) {
+// TestBadUnitsAreRefused checks that malformed unit codes and decimals are rejected.
+func TestBadUnitsAreRefused(t *testing.T) {
 	home := must[*keys.Home](t)(keys.Open(t.TempDir()))
 	defer home.Close()
 	for typed, code := range map[string]string{

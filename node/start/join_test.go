@@ -19,9 +19,9 @@ func timeOf(year int) time.Time { return time.Date(year, 1, 1, 0, 0, 0, 0, time.
 // knowsWaitReason reports whether a peer has told the newcomer why admission is pending.
 func knowsWaitReason(d *desk.Desk) bool { return d.Waits != nil }
 
-// TestJoinLate checks that no node admits automatically with an expired code, and that a
+// TestExpiredCodeAdmitsNobody checks that no node admits automatically with an expired code, and that a
 // newcomer whose clock shows the expiry does not try it.
-func TestJoinLate(t *testing.T) {
+func TestExpiredCodeAdmitsNobody(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
 	code := ana.Code(time.Hour)
@@ -42,9 +42,9 @@ func TestJoinLate(t *testing.T) {
 	nodetest.Refuse(t, err, "join/no-name")
 }
 
-// TestJoinAgain checks that a newcomer keeps their keys, recovery phrase and name with a second
+// TestSecondCodeKeepsNewcomersKeys checks that a newcomer keeps their keys, recovery phrase and name with a second
 // code, so that only one person joins even if the first code works too.
-func TestJoinAgain(t *testing.T) {
+func TestSecondCodeKeepsNewcomersKeys(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
 	first := ana.Code(time.Hour)
@@ -85,8 +85,8 @@ func TestJoinAgain(t *testing.T) {
 	nodetest.Refuse(t, ana.JoinAgain(invited.Code), keys.HasCoop)
 }
 
-// TestJoinAgainAsAnother checks that a folder's keys cannot be reused for another person or co-op.
-func TestJoinAgainAsAnother(t *testing.T) {
+// TestKeysCannotJoinAsAnotherPerson checks that a folder's keys cannot be reused for another person or co-op.
+func TestKeysCannotJoinAsAnotherPerson(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, false, "Bo", "Chi")
 	bo, chi := others[0], others[1]
 	for _, codes := range [][2]string{
@@ -103,9 +103,9 @@ func TestJoinAgainAsAnother(t *testing.T) {
 	}
 }
 
-// TestJoinAgainBeforeASponsor checks that manual approval uses the second code, even if the first
+// TestManualApprovalUsesSecondCode checks that manual approval uses the second code, even if the first
 // join request was already seen or forwarded.
-func TestJoinAgainBeforeASponsor(t *testing.T) {
+func TestManualApprovalUsesSecondCode(t *testing.T) {
 	for _, carried := range []bool{false, true} {
 		street, ana, others := nodetest.Willow(t, false, "Chi")
 		chi := others[0]
@@ -143,8 +143,9 @@ func TestJoinAgainBeforeASponsor(t *testing.T) {
 	}
 }
 
-// TestReturn checks that a member with only their recovery phrase can add a fully working computer.
-func TestReturn(t *testing.T) {
+// TestRecoveryPhraseAloneAddsComputer checks that a member with only their recovery phrase can add a fully working
+// computer.
+func TestRecoveryPhraseAloneAddsComputer(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
 	words := bo.Phrase()
@@ -181,9 +182,9 @@ func TestReturn(t *testing.T) {
 	stranger.Await("a closed door", func(d *desk.Desk) bool { return nodetest.Says(d.ShutOut, replica.DoorUnknownCode) })
 }
 
-// TestComeBack checks that someone who left in debt returns to the same account once a membership
+// TestDebtorReturnsToSameAccount checks that someone who left in debt returns to the same account once a membership
 // admin has been told so and approves.
-func TestComeBack(t *testing.T) {
+func TestDebtorReturnsToSameAccount(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
 	invited, err := ana.Invite(t.Context(), 2, 0, false)
@@ -213,9 +214,9 @@ func TestComeBack(t *testing.T) {
 	}
 }
 
-// TestBackInThisHome checks that a former member can rejoin from their old folder as a new device
+// TestFormerMemberRejoinsFromOldFolder checks that a former member can rejoin from their old folder as a new device
 // once the others know of the departure, and can read their records meanwhile.
-func TestBackInThisHome(t *testing.T) {
+func TestFormerMemberRejoinsFromOldFolder(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
 	code, device, words := ana.Code(0), bo.See().Device, bo.Phrase()

@@ -38,9 +38,9 @@ func readOld(t *testing.T, h *nodetest.House) (*start.Old, error) {
 	return start.ReadOld(home, s, h.Now())
 }
 
-// TestOldTerms checks the successor's founding terms, and that an old folder reports every
-// deviation from them.
-func TestOldTerms(t *testing.T) {
+// TestDeviationsFromSuccessorTermsAreReported checks the successor's founding terms, and that an old folder reports
+// every deviation from them.
+func TestDeviationsFromSuccessorTermsAreReported(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Cleo")
 	bo, cleo := others[0], others[1]
 	bo.Does(wish.AcceptAlways{Max: "50"})
@@ -114,8 +114,8 @@ func differences(t *testing.T, old *start.Old) {
 		func(f *member.Founding) { f.Succeeds.Coop = record.ID{} })
 }
 
-// TestNothingGoesOn checks that a former member or an unadmitted newcomer cannot found a successor.
-func TestNothingGoesOn(t *testing.T) {
+// TestNonMembersCannotFoundSuccessor checks that a former member or an unadmitted newcomer cannot found a successor.
+func TestNonMembersCannotFoundSuccessor(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
 	others[0].Does(wish.Leave{Coop: "Willow Street"})
 	_, err := readOld(t, others[0])

@@ -16,9 +16,9 @@ import (
 	"coop/node/wish"
 )
 
-// TestRestore checks that a restored folder is a new device, and that it and the original can both
+// TestRestoredFolderIsNewDevice checks that a restored folder is a new device, and that it and the original can both
 // sign without equivocation.
-func TestRestore(t *testing.T) {
+func TestRestoredFolderIsNewDevice(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	soup, photos := bo.Offers("Soup", nodetest.Picture(color.White))
@@ -59,8 +59,8 @@ func TestRestore(t *testing.T) {
 	}
 }
 
-// TestRestoreRefused checks that a failed restore leaves the folder ready for another attempt.
-func TestRestoreRefused(t *testing.T) {
+// TestFailedRestoreCanBeRetried checks that a failed restore leaves the folder ready for another attempt.
+func TestFailedRestoreCanBeRetried(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Offers("Soup", nodetest.Picture(color.White))
 	kept, words := ana.Backup(), ana.Phrase()

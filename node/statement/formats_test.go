@@ -35,7 +35,7 @@ func expect(t *testing.T, text string, layout statement.Layout, want string) {
 	}
 }
 
-func TestCamtBatches(t *testing.T) {
+func TestCamtBatchesAreSplitOnlyIfConsistent(t *testing.T) {
 	const whole, split = "2026-05-02 80.00", "2026-05-02 50.00; 2026-05-02 30.00"
 	batch := camtBatch("50", "30")
 	version1 := strings.NewReplacer("DbtCdtNtfctn", "AcctRptV01", "Ntfctn", "Rpt", "<NtryDtls>", "", "</NtryDtls>", "")
@@ -51,7 +51,7 @@ func TestCamtBatches(t *testing.T) {
 	}
 }
 
-func TestOFXAndQIF(t *testing.T) {
+func TestOFXAndQIFAreReadOrRefused(t *testing.T) {
 	ofx := load(t, "january.ofx")
 	unsigned := strings.ReplaceAll(ofx, "AMT>-", "AMT>")
 	for _, c := range [][2]string{

@@ -8,7 +8,7 @@ import (
 	"coop/node/statement"
 )
 
-func TestLimits(t *testing.T) {
+func TestEachFormatNamesItsLimit(t *testing.T) {
 	const (
 		inCamt     = "<Document><BkToCstmrStmt><Stmt>"
 		tooComplex = "statement/too-complex"

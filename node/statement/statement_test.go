@@ -68,7 +68,7 @@ func TestFormatsAgree(t *testing.T) {
 	}
 }
 
-func TestMT940Entries(t *testing.T) {
+func TestMT940EntriesGiveDayAndSignedAmount(t *testing.T) {
 	for entry, want := range map[string]string{
 		"2512310102C5,NTRFNONREF":           "2026-01-02 5.00",
 		"2601021231C5,00NTRFNONREF":         "2025-12-31 5.00",
@@ -84,7 +84,7 @@ func TestMT940Entries(t *testing.T) {
 	}
 }
 
-func TestTables(t *testing.T) {
+func TestBankTableLayoutsReadAlike(t *testing.T) {
 	const want = "2026-01-13 1200.50; 2026-01-14 -3.00"
 	for _, text := range []string{
 		"Date,Amount\n2026-01-13,\"1,200.50\"\n2026-01-14 09:30:00,(3.00)\n,\nTotal,1197.50\n",
@@ -121,7 +121,7 @@ func TestArchiveCountsARepeatedStatementOnce(t *testing.T) {
 	}
 }
 
-func TestRefusals(t *testing.T) {
+func TestInconsistentStatementsAreRefused(t *testing.T) {
 	xml, sta, csv := load(t, "january.xml"), load(t, "january.sta"), load(t, "january.csv")
 	for _, c := range []struct{ code, text string }{
 		{"statement/totals", strings.Replace(xml, "4.90", "4.91", 1)},
@@ -151,7 +151,7 @@ func TestRefusals(t *testing.T) {
 	}
 }
 
-func TestCheckDigits(t *testing.T) {
+func TestCheckDigitsAreVerified(t *testing.T) {
 	if got := statement.CreditorReference("539007547034"); got != "RF18539007547034" {
 		t.Errorf("the reference is %s", got)
 	}

@@ -15,7 +15,7 @@ const inAndOut = "2026-03-14 50.00; 2026-03-15 -20.00"
 // march expands a table in which | ends a row, and @14 is 14 March 2026.
 var march = strings.NewReplacer("|", "\n", "@", "2026-03-").Replace
 
-func TestTablesThatAreUnderstood(t *testing.T) {
+func TestClearTablesNeedNoLayout(t *testing.T) {
 	for _, c := range [][2]string{
 		{"Date,Transaction Type,Amount|@14,Credit,50|@15,Debit,20", ""},
 		{"Date,Amount,Currency,Balance|@14,50,,50|@15,-20,EUR,30", "; = 30.00"},
@@ -35,7 +35,7 @@ func TestTablesThatAreUnderstood(t *testing.T) {
 	}
 }
 
-func TestTablesThatRaiseDoubt(t *testing.T) {
+func TestAmbiguousTablesNeedLayout(t *testing.T) {
 	type layout = statement.Layout
 	type choices = map[string]string
 	for _, c := range []struct {
@@ -62,7 +62,7 @@ func TestTablesThatRaiseDoubt(t *testing.T) {
 	}
 }
 
-func TestDamagedTables(t *testing.T) {
+func TestDamagedTablesAreRefused(t *testing.T) {
 	for _, c := range [][2]string{
 		{"Date,Name,Amount,Balance|@02,Bo,,1550|@05,Hall,-50,1500", "row-amount"},
 		{"Date,Name,Amount,Balance|@02,Bo,50,1550|@05,Hall,,", "row-amount"},
@@ -80,7 +80,7 @@ func TestDamagedTables(t *testing.T) {
 	}
 }
 
-func TestSeveralSheets(t *testing.T) {
+func TestSeveralSheetsNeedAChoice(t *testing.T) {
 	tab := func(name, day, amount string) sheet.Tab {
 		return sheet.Tab{Name: name, Header: []string{"Date", "Amount"}, Rows: [][]sheet.Cell{sheet.Texts(day, amount)}}
 	}

@@ -7,7 +7,7 @@ import (
 	"coop/node/store"
 )
 
-func TestAhead(t *testing.T) {
+func TestReadAheadReturnsCurrentRecords(t *testing.T) {
 	s, err := store.OpenMemory()
 	if err != nil {
 		t.Fatal(err)

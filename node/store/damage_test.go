@@ -14,10 +14,10 @@ import (
 	"coop/internal/tier"
 )
 
-// TestDamage truncates, modifies and removes each file of a store, both after a
+// TestDamageIsReportedOrLosesNothing truncates, modifies and removes each file of a store, both after a
 // kill and after a clean close. The store must either report damage or hold
 // every acknowledged record, and must delete nothing that was readable.
-func TestDamage(t *testing.T) {
+func TestDamageIsReportedOrLosesNothing(t *testing.T) {
 	tier.Long(t)
 	const n = 150
 	killed, closed := t.TempDir(), t.TempDir()
@@ -121,8 +121,8 @@ func wantKept(t *testing.T, base, dir, damaged string) {
 	})
 }
 
-// TestOldRecords combines an older copy of the records with a newer count.
-func TestOldRecords(t *testing.T) {
+// TestRecordsOlderThanCountAreDetected combines an older copy of the records with a newer count.
+func TestRecordsOlderThanCountAreDetected(t *testing.T) {
 	dir, old := t.TempDir(), t.TempDir()
 	s := open(t, dir)
 	appendAll(t, s, numberedUpTo(10), 5)
@@ -145,9 +145,9 @@ func TestOldRecords(t *testing.T) {
 	}
 }
 
-// TestNoManifest removes every sign that there were records, except the records
+// TestLostManifestIsDetected removes every sign that there were records, except the records
 // themselves.
-func TestNoManifest(t *testing.T) {
+func TestLostManifestIsDetected(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
 	appendAll(t, s, numberedUpTo(10), 10)
@@ -157,8 +157,8 @@ func TestNoManifest(t *testing.T) {
 	wantDamaged(t, dir, "file/missing(records/MANIFEST)")
 }
 
-// TestHiddenGap loses a table in the middle: the count alone does not show it.
-func TestHiddenGap(t *testing.T) {
+// TestLostMiddleTableIsDetected loses a table in the middle: the count alone does not show it.
+func TestLostMiddleTableIsDetected(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
 	appendAll(t, s, numberedUpTo(10), 10)
@@ -177,9 +177,9 @@ func TestHiddenGap(t *testing.T) {
 	wantDamaged(t, killed, "store/no-record(10, 30)")
 }
 
-// TestEmptyLogs opens a store whose process was killed between creating a log
+// TestStoreOpensWithEmptyLogs opens a store whose process was killed between creating a log
 // and setting its size.
-func TestEmptyLogs(t *testing.T) {
+func TestStoreOpensWithEmptyLogs(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
 	appendAll(t, s, numberedUpTo(10), 10)
@@ -194,9 +194,9 @@ func TestEmptyLogs(t *testing.T) {
 	}
 }
 
-// TestAsideStays checks that the tables with lost records are kept when the user
+// TestTablesSetAsideAreKept checks that the tables with lost records are kept when the user
 // continues without them.
-func TestAsideStays(t *testing.T) {
+func TestTablesSetAsideAreKept(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
 	appendAll(t, s, numberedUpTo(10), 10)

@@ -19,7 +19,7 @@ import (
 	"coop/node/store"
 )
 
-func TestNoPermission(t *testing.T) {
+func TestMissingPermissionIsReported(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "store")
 	open(t, dir).Close()
 	if os.Getuid() != 0 {
@@ -39,10 +39,10 @@ func TestNoPermission(t *testing.T) {
 	}
 }
 
-// TestFull appends to a small private disk until it is full, reads everything
+// TestFullDiskKeepsRecordsReadable appends to a small private disk until it is full, reads everything
 // back while another file leaves no space for compaction, and then fills the
 // rest.
-func TestFull(t *testing.T) {
+func TestFullDiskKeepsRecordsReadable(t *testing.T) {
 	exe, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)
@@ -81,9 +81,9 @@ func TestFull(t *testing.T) {
 	}
 }
 
-// TestStageFull checks that staging on a small private disk stops while there is
+// TestStagingLeavesRoomForRecords checks that staging on a small private disk stops while there is
 // still space for records.
-func TestStageFull(t *testing.T) {
+func TestStagingLeavesRoomForRecords(t *testing.T) {
 	dir := t.TempDir()
 	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=256m"); err != nil {
 		machine.Lacks(t, "no disk of our own here: %v", err)
@@ -110,9 +110,9 @@ func TestStageFull(t *testing.T) {
 	appendAll(t, s, numberedUpTo(100), 10)
 }
 
-// TestKilledReader checks that the next reader removes a killed reader's copy,
+// TestKilledReadersCopyIsRemoved checks that the next reader removes a killed reader's copy,
 // but not one that is in use or very new.
-func TestKilledReader(t *testing.T) {
+func TestKilledReadersCopyIsRemoved(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "live")
 	open(t, dir).Close()
 	old, stay := time.Now().Add(-time.Hour), map[string]bool{}
@@ -144,9 +144,9 @@ func TestKilledReader(t *testing.T) {
 	}
 }
 
-// TestFixed reads a store on a full disk and on a read-only one, both after a
+// TestStoreIsReadableOnUnwritableDisk reads a store on a full disk and on a read-only one, both after a
 // clean close and after a kill.
-func TestFixed(t *testing.T) {
+func TestStoreIsReadableOnUnwritableDisk(t *testing.T) {
 	dir := t.TempDir()
 	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=96m"); err != nil {
 		machine.Lacks(t, "no disk of our own here: %v", err)

@@ -11,10 +11,10 @@ import (
 	"coop/node/store"
 )
 
-// TestScrub checks that erased bodies leave the log and tables of every age,
+// TestScrubRemovesOnlyErasedBodies checks that erased bodies leave the log and tables of every age,
 // even if the process ended before the scrub. A body that came back meanwhile
 // stays, as do all others.
-func TestScrub(t *testing.T) {
+func TestScrubRemovesOnlyErasedBodies(t *testing.T) {
 	dir := t.TempDir()
 	good := func(err error) {
 		t.Helper()

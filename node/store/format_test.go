@@ -28,9 +28,9 @@ func TestFormatIsRecorded(t *testing.T) {
 	}
 }
 
-// TestOtherFormat checks that a store of a later or unknown version is named as
+// TestOtherFormatIsNamedAndUntouched checks that a store of a later or unknown version is named as
 // such and left untouched.
-func TestOtherFormat(t *testing.T) {
+func TestOtherFormatIsNamedAndUntouched(t *testing.T) {
 	for contents, want := range map[string]string{"coop/store 2\n": store.OtherVersion, "": "format/damaged"} {
 		dir := t.TempDir()
 		if err := os.WriteFile(filepath.Join(dir, "format"), []byte(contents), 0o600); err != nil {

@@ -78,9 +78,9 @@ func (d *volatileDisk) cutPower() string {
 	return to
 }
 
-// TestSweepJournalSurvivesPowerCuts discards unsynced data around the syncs of a
+// TestJournalSurvivesPowerCuts discards unsynced data around the syncs of a
 // store that appends, compacts, scrubs and restarts.
-func TestSweepJournalSurvivesPowerCuts(t *testing.T) {
+func TestJournalSurvivesPowerCuts(t *testing.T) {
 	tier.Long(t)
 	disk := &volatileDisk{t: t, dir: t.TempDir(), random: rand.New(rand.NewPCG(1, 2))}
 	acknowledged, cutting, cuts, undone := 0, true, 0, 0
@@ -145,9 +145,9 @@ func TestSweepJournalSurvivesPowerCuts(t *testing.T) {
 	}
 }
 
-// TestPowerCutWithoutJournal shows that the simulated power cut does lose what
+// TestPowerCutWithoutJournalLosesRecords shows that the simulated power cut does lose what
 // only Badger has written.
-func TestPowerCutWithoutJournal(t *testing.T) {
+func TestPowerCutWithoutJournalLosesRecords(t *testing.T) {
 	disk := &volatileDisk{t: t, dir: t.TempDir(), random: rand.New(rand.NewPCG(1, 2))}
 	s, err := store.OpenJournaled(disk.dir, disk.synced)
 	must(t, err)

@@ -12,10 +12,10 @@ import (
 	"time"
 )
 
-// TestKill repeatedly kills an appending process at random instants, including
+// TestKillLosesNoAcknowledgedRecord repeatedly kills an appending process at random instants, including
 // during Open. Every acknowledged record must be there, in order and without
 // gaps.
-func TestKill(t *testing.T) {
+func TestKillLosesNoAcknowledgedRecord(t *testing.T) {
 	lives := 30
 	if testing.Short() {
 		lives = 10

@@ -125,7 +125,7 @@ func TestKVEraseSurvivesCrashes(t *testing.T) {
 	}
 }
 
-func TestKVFullQuota(t *testing.T) {
+func TestKVFullQuotaIsReported(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		host, rs := &kv.Memory{Quota: reserveBytes + 200<<10}, kvRecords(100, 8<<10)
 		s := reopenKV(t, host)
@@ -154,7 +154,7 @@ func TestKVFullQuota(t *testing.T) {
 	})
 }
 
-func TestKVDamage(t *testing.T) {
+func TestKVDamageIsDetected(t *testing.T) {
 	host, rs := &kv.Memory{}, kvRecords(100, 0)
 	s := reopenKV(t, host)
 	mustKV(t, errors.Join(s.Append(rs), s.PutCache(Fold, func(w io.Writer) { io.WriteString(w, "body 70.") })))
@@ -178,7 +178,7 @@ func TestKVDamage(t *testing.T) {
 	}
 }
 
-func TestKVLargeCache(t *testing.T) {
+func TestKVLargeCacheRoundTrips(t *testing.T) {
 	host, want := &kv.Memory{}, bytes.Repeat([]byte("0123456"), cachePartBytes/2)
 	mustKV(t, reopenKV(t, host).PutCache(Graph, func(w io.Writer) {
 		for part := range slices.Chunk(want, cachePartBytes+1000) {

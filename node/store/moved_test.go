@@ -11,9 +11,9 @@ import (
 	"coop/crdt/reason"
 )
 
-// TestMovedWhileOpen checks that a store whose files are no longer where it expects them closes
+// TestStoreMovedWhileOpenKeepsRecords checks that a store whose files are no longer where it expects them closes
 // at once, keeps its records, and leaves another store in its old place alone.
-func TestMovedWhileOpen(t *testing.T) {
+func TestStoreMovedWhileOpenKeepsRecords(t *testing.T) {
 	for _, tt := range []struct {
 		name, part string // part is the folder that is moved
 		replaced   bool

@@ -58,7 +58,7 @@ func repairAll(t *testing.T, s *store.Store) {
 
 func always() bool { return true }
 
-func TestRepairAndRebuild(t *testing.T) {
+func TestRepairAndRebuildClearDamage(t *testing.T) {
 	for _, journaled := range []bool{false, true} {
 		dir, table := closedStore(t, 200)
 		damageRecord(t, table, 20)
@@ -118,9 +118,9 @@ func TestDamagedTableIsNotRewritten(t *testing.T) {
 	must(t, check(s))
 }
 
-// TestMalformedBlocks changes the lengths at the end of blocks, which Badger uses
+// TestMalformedBlocksAreReportedAsDamage changes the lengths at the end of blocks, which Badger uses
 // before it verifies a checksum, and truncates a table that is in use.
-func TestMalformedBlocks(t *testing.T) {
+func TestMalformedBlocksAreReportedAsDamage(t *testing.T) {
 	dir, table := closedStore(t, 30)
 	b, err := os.ReadFile(table)
 	must(t, err)
@@ -144,9 +144,9 @@ func TestMalformedBlocks(t *testing.T) {
 	}
 }
 
-// TestTruncatedLog checks that the store stops writing, and that closing it saves
+// TestTruncatedLogStopsWrites checks that the store stops writing, and that closing it saves
 // the records that were in the log.
-func TestTruncatedLog(t *testing.T) {
+func TestTruncatedLogStopsWrites(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
 	appendAll(t, s, numberedUpTo(10), 10)
@@ -162,8 +162,8 @@ func TestTruncatedLog(t *testing.T) {
 	}
 }
 
-// TestInterruptedRebuild opens a store after a crash in each phase of a rebuild.
-func TestInterruptedRebuild(t *testing.T) {
+// TestInterruptedRebuildLosesNothing opens a store after a crash in each phase of a rebuild.
+func TestInterruptedRebuildLosesNothing(t *testing.T) {
 	for phase, arrange := range map[string]func(dir, records string){
 		"copying": func(dir, _ string) {
 			must(t, os.MkdirAll(filepath.Join(dir, "rebuilding", "records"), 0o700))

@@ -12,9 +12,9 @@ import (
 	"coop/node/nodetest/machine"
 )
 
-// TestNotMerged checks that tables are not compacted on a nearly full disk,
+// TestNearlyFullDiskIsNotCompacted checks that tables are not compacted on a nearly full disk,
 // where that would crash the process.
-func TestNotMerged(t *testing.T) {
+func TestNearlyFullDiskIsNotCompacted(t *testing.T) {
 	for _, bytes := range []uint64{openRoomBytes + 8<<20, beginRoomBytes + 32<<20} {
 		dir := t.TempDir()
 		if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, fmt.Sprint("size=", bytes)); err != nil {

@@ -6,9 +6,9 @@ import (
 	"testing"
 )
 
-// TestStage checks that a staging file has no name, and that one left by a crash
+// TestStagingLeavesNoFile checks that a staging file has no name, and that one left by a crash
 // before the unlink is removed at the next start.
-func TestStage(t *testing.T) {
+func TestStagingLeavesNoFile(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
 	f, err := s.Stage()

@@ -39,9 +39,9 @@ func appendAll(t testing.TB, s *store.Store, rs []*record.Record, batch int) {
 	}
 }
 
-// TestRecords writes more than two blocks and more than one transaction of
+// TestRecordsReadBackAsWritten writes more than two blocks and more than one transaction of
 // records, on disk and in memory, and reads them back.
-func TestRecords(t *testing.T) {
+func TestRecordsReadBackAsWritten(t *testing.T) {
 	const n = 2500 // 14 MB
 	for _, where := range []string{"disk", "memory"} {
 		for _, batch := range []int{31, n} {
@@ -75,7 +75,7 @@ func TestRecords(t *testing.T) {
 	}
 }
 
-func TestReadSingly(t *testing.T) {
+func TestRecordsAreReadByPosition(t *testing.T) {
 	rs := records(t, 20, 400)
 	rs[5] = rs[5].Erase()
 	s := open(t, t.TempDir())
@@ -119,9 +119,9 @@ func TestReadSingly(t *testing.T) {
 	}
 }
 
-// TestSmallWithRecords checks that a command's records and its idempotency key
+// TestRecordsAndIdempotencyKeyAreAtomic checks that a command's records and its idempotency key
 // are stored atomically.
-func TestSmallWithRecords(t *testing.T) {
+func TestRecordsAndIdempotencyKeyAreAtomic(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
 	if err := s.Append(numberedUpTo(1), store.Small{Name: "good", Value: []byte("token")}); err != nil {
@@ -142,7 +142,7 @@ func TestSmallWithRecords(t *testing.T) {
 	}
 }
 
-func TestSmall(t *testing.T) {
+func TestSmallValuesSurviveRestart(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
 	appendAll(t, s, numberedUpTo(3), 3)
@@ -165,7 +165,7 @@ func TestSmall(t *testing.T) {
 	}
 }
 
-func TestCache(t *testing.T) {
+func TestCacheReadsBackWholeOrNotAtAll(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
 	defer s.Close()
@@ -221,9 +221,9 @@ func TestSecondOpenIsRefused(t *testing.T) {
 	open(t, dir).Close()
 }
 
-// TestAppendBroken checks that a failed write, whose effect on the disk is
+// TestFailedWriteBlocksAppends checks that a failed write, whose effect on the disk is
 // unknown, blocks appends until the store is reopened.
-func TestAppendBroken(t *testing.T) {
+func TestFailedWriteBlocksAppends(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
 	appendAll(t, s, numberedUpTo(10), 5)
@@ -244,9 +244,9 @@ func TestAppendBroken(t *testing.T) {
 	}
 }
 
-// TestCacheOfOtherRecords checks that caches are ignored when the records have
+// TestCacheOfOtherRecordsIsIgnored checks that caches are ignored when the records have
 // been rolled back without them.
-func TestCacheOfOtherRecords(t *testing.T) {
+func TestCacheOfOtherRecordsIsIgnored(t *testing.T) {
 	dirs := [2]string{t.TempDir(), t.TempDir()}
 	for _, dir := range dirs {
 		s := open(t, dir)

@@ -13,9 +13,9 @@ func (p *person) priceOf(typed string) string {
 	return l.Draft().Price
 }
 
-// TestDurations checks that a time can be typed with minutes wherever an amount
+// TestDurationsAreAcceptedAsAmounts checks that a time can be typed with minutes wherever an amount
 // is asked for, even if hours are not the co-op's first unit.
-func TestDurations(t *testing.T) {
+func TestDurationsAreAcceptedAsAmounts(t *testing.T) {
 	w, ana := foundWith(t, "euro", "hour")
 	w.join(ana, "Bo")
 	w.commitAll()

@@ -19,7 +19,7 @@ func (w *town) proposal(id record.ID) proposal.Proposal {
 	return p
 }
 
-func TestBadProposals(t *testing.T) {
+func TestBadProposalsAreRefused(t *testing.T) {
 	ana, others := willow(t, "Bo", "Cleo")
 	ana.join(ana, "Dee") // an associate
 	with := func(effects ...string) wish.OpenProposal { return wish.OpenProposal{Title: "x", Effects: effects} }
@@ -68,7 +68,7 @@ func TestBadProposals(t *testing.T) {
 	}
 }
 
-func TestDecide(t *testing.T) {
+func TestPassedBudgetCanBePaid(t *testing.T) {
 	ana, others := willow(t, "Bo", "Cleo")
 	bo, cleo := others[0], others[1]
 	id := bo.mustRun(wish.OpenProposal{
@@ -111,9 +111,9 @@ func TestDecide(t *testing.T) {
 	}
 }
 
-// TestWagesTwice checks that repeating an instalment pays the next one only if the
+// TestRepeatedInstalmentNeedsConfirmation checks that repeating an instalment pays the next one only if the
 // treasurer confirms it.
-func TestWagesTwice(t *testing.T) {
+func TestRepeatedInstalmentNeedsConfirmation(t *testing.T) {
 	ana, _ := willow(t, "Bo")
 	pay := wish.PayInstalment{Proposal: ana.decides("budget:Bo,60 hour,wages,3,30").String(), Overdraw: true}
 	ana.mustRun(pay)
@@ -127,9 +127,9 @@ func TestWagesTwice(t *testing.T) {
 	ana.mustRun(pay) // the rest of what was begun
 }
 
-// TestLongText checks that a text whose characters are within the limit but whose bytes
+// TestLongTextCanBeWrittenInSteps checks that a text whose characters are within the limit but whose bytes
 // do not fit one record is refused, and can be written in steps.
-func TestLongText(t *testing.T) {
+func TestLongTextCanBeWrittenInSteps(t *testing.T) {
 	_, ana := found(t)
 	text := strings.Repeat("\u3042", 15_000) // 45 kB, without a space
 	ana.refused(wish.DraftProposal{Title: "Tea", Text: text + text}, "record/too-long", "65536")
@@ -138,9 +138,9 @@ func TestLongText(t *testing.T) {
 	ana.mustRun(wish.EditText{Draft: draft.String(), Text: text + text})
 }
 
-// TestWrittenMeanwhile checks that editing an older version of a text keeps other
+// TestEditOfOlderVersionKeepsLaterEdits checks that editing an older version of a text keeps other
 // people's later edits.
-func TestWrittenMeanwhile(t *testing.T) {
+func TestEditOfOlderVersionKeepsLaterEdits(t *testing.T) {
 	ana, others := willow(t, "Bo")
 	bo := others[0]
 	base := "Close the door."
@@ -171,9 +171,9 @@ func TestWrittenMeanwhile(t *testing.T) {
 	}
 }
 
-// TestChangedApart checks that a draft with conflicting edits cannot be proposed until
+// TestConflictingDraftCannotBeProposed checks that a draft with conflicting edits cannot be proposed until
 // they are resolved.
-func TestChangedApart(t *testing.T) {
+func TestConflictingDraftCannotBeProposed(t *testing.T) {
 	ana, others := willow(t, "Bo")
 	bo := others[0]
 	draft := ana.mustRun(wish.DraftProposal{Title: "Fee", Text: "The fee is 12 euro."})
@@ -188,8 +188,8 @@ func TestChangedApart(t *testing.T) {
 	}
 }
 
-// TestBudgetEnd checks that the line must be named if a proposal approved several.
-func TestBudgetEnd(t *testing.T) {
+// TestEndingBudgetNeedsUnambiguousLine checks that the line must be named if a proposal approved several.
+func TestEndingBudgetNeedsUnambiguousLine(t *testing.T) {
 	ana, _ := willow(t, "Bo")
 	one := ana.decides("budget:Bo,10 hour,the roof").String()
 	two := ana.decides("budget:Bo,10 hour,wood", "budget:Ana,5 euro,nails, long ones,2,7").String()
@@ -205,9 +205,9 @@ func TestBudgetEnd(t *testing.T) {
 	ana.mustRun(wish.PayInstalment{Proposal: two, Overdraw: true})
 }
 
-// TestClose checks that only a teller closes a proposal, only after its deadline, and
+// TestOnlyTellerClosesAfterDeadline checks that only a teller closes a proposal, only after its deadline, and
 // that its author can withdraw it while it is open.
-func TestClose(t *testing.T) {
+func TestOnlyTellerClosesAfterDeadline(t *testing.T) {
 	ana, others := willow(t, "Bo", "Cleo")
 	bo, cleo := others[0], others[1]
 	poll := bo.mustRun(wish.OpenProposal{Title: "Tea?", Days: 2})
@@ -234,8 +234,8 @@ func TestClose(t *testing.T) {
 	}
 }
 
-// TestDraftTitle checks that a draft's title must be valid as the title of a proposal.
-func TestDraftTitle(t *testing.T) {
+// TestDraftTitleMustSuitProposal checks that a draft's title must be valid as the title of a proposal.
+func TestDraftTitleMustSuitProposal(t *testing.T) {
 	_, ana := found(t)
 	draft := func(title string) wish.DraftProposal { return wish.DraftProposal{Title: title, Text: "Monday"} }
 	ana.refused(draft(strings.Repeat("x", 121)), "proposal/title-length", "121, 1, 120")
@@ -250,9 +250,9 @@ func TestDraftTitle(t *testing.T) {
 	}
 }
 
-// TestRest checks that a member who is silent for a month can be marked inactive, is
+// TestSilentMemberIsInactiveUntilActing checks that a member who is silent for a month can be marked inactive, is
 // then left out of electorates, and becomes active with their next operation.
-func TestRest(t *testing.T) {
+func TestSilentMemberIsInactiveUntilActing(t *testing.T) {
 	ana, others := willow(t, "Bo", "Chi")
 	chi := others[1]
 	poll := ana.mustRun(wish.OpenProposal{Title: "Chi rests", Effects: []string{"rest:Chi"}})
@@ -284,9 +284,9 @@ func TestRest(t *testing.T) {
 	electorate(3)
 }
 
-// TestTwoLinesForOnePayee checks that paying one budget line does not make another
+// TestTwoLinesForOnePayeeAreIndependent checks that paying one budget line does not make another
 // line of the same proposal look recently paid.
-func TestTwoLinesForOnePayee(t *testing.T) {
+func TestTwoLinesForOnePayeeAreIndependent(t *testing.T) {
 	ana, _ := willow(t, "Bo")
 	id := ana.decides("budget:Bo,60 hour,wages,3,30", "budget:Bo,30 hour,rent,3,30").String()
 	for line := range uint32(2) {

@@ -48,8 +48,8 @@ func TestFieldsMatchText(t *testing.T) {
 	}
 }
 
-// TestBadFields checks that no field is ignored and none runs into another.
-func TestBadFields(t *testing.T) {
+// TestBadFieldsAreRefused checks that no field is ignored and none runs into another.
+func TestBadFieldsAreRefused(t *testing.T) {
 	ana, _ := willow(t, "Bo", "Cleo")
 	ana.refused(withChange("crown", nil), "effect/kind", "crown")
 	ana.refused(withChange("expel", nil), "effect/unsaid", "who")

@@ -7,7 +7,7 @@ import (
 	"coop/crdt/reason"
 )
 
-func TestBatchFileRows(t *testing.T) {
+func TestBatchFileRowsGivePayerAmountAndNote(t *testing.T) {
 	for _, c := range []struct{ file, name, amount, unit, note, code string }{
 		{file: "Bo,12.50\n", name: "Bo", amount: "12.50"},
 		{file: "\ufeffBetrag (€);Zimmer;Mitglied\r\n12,50;7;Bo\r\n", name: "Bo", amount: "12,50", unit: "€"},

@@ -7,9 +7,9 @@ import (
 	"coop/node/wish"
 )
 
-// TestHide checks that a moderator can hide other people's content with a reason, and
+// TestModeratorHidesAndRestoresContent checks that a moderator can hide other people's content with a reason, and
 // show it again.
-func TestHide(t *testing.T) {
+func TestModeratorHidesAndRestoresContent(t *testing.T) {
 	ana, others := willow(t, "Bo")
 	bo := others[0]
 	id := ana.mustRun(wish.AddListing{Listing: offer("Watches", "")})

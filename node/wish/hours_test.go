@@ -7,7 +7,7 @@ import (
 	"coop/node/desk"
 )
 
-func TestReadMinutes(t *testing.T) {
+func TestReadMinutesRefusesAmbiguousTimes(t *testing.T) {
 	for typed, want := range map[string]int64{
 		"8": 480, "7:30": 450, "1:20": 80, "0:06": 6, "7,5": 450, "7.25": 435, "7.3": 438, "50 min": 50, "2h10": 130,
 		"7.30": 0, "7,45 h": 0, "1:75": 0, "-1": 0, "": 0, "5 euro": 0,

@@ -19,7 +19,7 @@ func offer(title, price string) wish.Listing {
 	return wish.Listing{Kind: &kind, Title: &title, Price: &price}
 }
 
-func TestListings(t *testing.T) {
+func TestListingsCanBeClosedReopenedAndDiscussed(t *testing.T) {
 	w, ana := found(t)
 	bo := w.join(ana, "Bo")
 	id := ana.mustRun(wish.AddListing{Listing: offer("Apples", "2 hour")})
@@ -45,8 +45,8 @@ func TestListings(t *testing.T) {
 	bo.refused(wish.Comment{About: typed}, "field/wrong", "comment/empty")
 }
 
-// TestListingEnds checks that an expiry must be in the future by a trusted clock.
-func TestListingEnds(t *testing.T) {
+// TestListingExpiryMustBeInFuture checks that an expiry must be in the future by a trusted clock.
+func TestListingExpiryMustBeInFuture(t *testing.T) {
 	w, ana := found(t)
 	soup := func(ends time.Time) wish.AddListing {
 		l, at := offer("Soup", ""), ends.UnixMilli()
@@ -64,7 +64,7 @@ func TestListingEnds(t *testing.T) {
 	ana.mustRun(wish.EditListing{ID: id.String(), Listing: wish.Listing{Title: &title}}) // keeps its expiry date
 }
 
-func TestBringListings(t *testing.T) {
+func TestBringListingsSkipsDuplicates(t *testing.T) {
 	w, ana := found(t)
 	eggs := offer("Eggs", "3 hour")
 	eggs.Tags = &[]string{"fresh"}
@@ -86,9 +86,9 @@ func TestBringListings(t *testing.T) {
 	bring(1, eggs)
 }
 
-// TestImport checks that a matching row updates its listing, an identical row does
+// TestImportUpdatesMatchingListings checks that a matching row updates its listing, an identical row does
 // nothing, and missing listings are closed only on request.
-func TestImport(t *testing.T) {
+func TestImportUpdatesMatchingListings(t *testing.T) {
 	_, ana := found(t)
 	take := func(w wish.Import, want wish.Imported, records int) {
 		t.Helper()
@@ -132,8 +132,8 @@ func TestImport(t *testing.T) {
 	}
 }
 
-// TestBadImport checks that one bad row stops the whole import.
-func TestBadImport(t *testing.T) {
+// TestOneBadRowStopsImport checks that one bad row stops the whole import.
+func TestOneBadRowStopsImport(t *testing.T) {
 	_, ana := found(t)
 	for _, test := range []struct {
 		w    wish.Import
@@ -152,8 +152,8 @@ func TestBadImport(t *testing.T) {
 	}
 }
 
-// TestOwnComments checks that members can edit and withdraw only their own comments.
-func TestOwnComments(t *testing.T) {
+// TestOnlyOwnCommentsCanBeChanged checks that members can edit and withdraw only their own comments.
+func TestOnlyOwnCommentsCanBeChanged(t *testing.T) {
 	w, ana := found(t)
 	bo := w.join(ana, "Bo")
 	about := ana.mustRun(wish.AddListing{Listing: offer("Apples", "")}).String()
@@ -178,9 +178,9 @@ func TestOwnComments(t *testing.T) {
 	bo.refused(wish.WithdrawComment{ID: id.String()}, "comment/withdrawn")
 }
 
-// TestSettle checks that restating a field resolves a conflict between two computers,
+// TestRestatingFieldResolvesConflict checks that restating a field resolves a conflict between two computers,
 // even if the listing already shows that value.
-func TestSettle(t *testing.T) {
+func TestRestatingFieldResolvesConflict(t *testing.T) {
 	w, ana := found(t)
 	phone := ana.addDevice("phone")
 	id := ana.mustRun(wish.AddListing{Listing: offer("Apples", "2 hour")})
@@ -222,9 +222,9 @@ func TestSettle(t *testing.T) {
 	}
 }
 
-// TestImportApart checks that importing an export that contains both sides of a
+// TestImportResolvesNoConflict checks that importing an export that contains both sides of a
 // conflict does not resolve it.
-func TestImportApart(t *testing.T) {
+func TestImportResolvesNoConflict(t *testing.T) {
 	w, ana := found(t)
 	phone := ana.addDevice("phone")
 	l, says := offer("Bread", "2 hour"), "Baked on Friday."
@@ -253,9 +253,9 @@ func TestImportApart(t *testing.T) {
 	}
 }
 
-// TestBringBack checks that restoring a version keeps the fields that depend on time,
+// TestRestoredVersionKeepsTimeDependentFields checks that restoring a version keeps the fields that depend on time,
 // and is refused if the listing has changed since its owner saw it.
-func TestBringBack(t *testing.T) {
+func TestRestoredVersionKeepsTimeDependentFields(t *testing.T) {
 	w, ana := found(t)
 	bo, first := w.join(ana, "Bo"), offer("Apples", "2 hour")
 	first.Tags = &[]string{"sweet"}
@@ -281,8 +281,8 @@ func TestBringBack(t *testing.T) {
 	ana.refused(back, "version/no-edit")
 }
 
-// TestBringListingsWithEmptyTags checks that no tags and an empty list of tags are the same.
-func TestBringListingsWithEmptyTags(t *testing.T) {
+// TestEmptyTagsEqualNoTags checks that no tags and an empty list of tags are the same.
+func TestEmptyTagsEqualNoTags(t *testing.T) {
 	_, ana := found(t)
 	eggs := wish.Listing{Kind: new("offer"), Title: new("Eggs")}
 	ana.mustRun(wish.AddListing{Listing: eggs})

@@ -14,7 +14,7 @@ func (p *person) hours() int64 {
 	return p.state().Minuted.Ledger.Account(ledger.AccountKey{Unit: "hour", Owner: p.id()}).Balance
 }
 
-func TestBadPayments(t *testing.T) {
+func TestBadPaymentsAreRefused(t *testing.T) {
 	_, others := willow(t, "Bo")
 	for name, test := range map[string]struct {
 		pay        wish.Pay
@@ -37,9 +37,9 @@ func TestBadPayments(t *testing.T) {
 	}
 }
 
-// TestNothingIsNoAmount checks that a zero payment, refund or budget is refused with an
+// TestZeroAmountIsRefused checks that a zero payment, refund or budget is refused with an
 // error that quotes the input.
-func TestNothingIsNoAmount(t *testing.T) {
+func TestZeroAmountIsRefused(t *testing.T) {
 	ana, others := willow(t, "Bo")
 	gift := others[0].mustRun(wish.Pay{Who: "Ana", Amount: "5"}).String()
 	ana.mustRun(wish.Accept{Payment: gift})
@@ -54,7 +54,7 @@ func TestNothingIsNoAmount(t *testing.T) {
 	}
 }
 
-func TestMoney(t *testing.T) {
+func TestPaymentsAndRefundsMoveBalances(t *testing.T) {
 	ana, others := willow(t, "Bo", "Cleo")
 	bo, cleo := others[0], others[1]
 	balance := func(p *person, want int64) {
@@ -94,9 +94,9 @@ func TestMoney(t *testing.T) {
 	cleo.refused(wish.Reverse{Payment: declined}, "reversal/not-accepted", "declined")
 }
 
-// TestStandingRule checks that auto-accept can be turned off for one unit, keeping the
+// TestAutoAcceptTurnsOffPerUnit checks that auto-accept can be turned off for one unit, keeping the
 // others, or for all.
-func TestStandingRule(t *testing.T) {
+func TestAutoAcceptTurnsOffPerUnit(t *testing.T) {
 	_, others := willow(t, "Bo", "Cleo")
 	bo, cleo := others[0], others[1]
 	pays := func(amount, to string, want int64) {
@@ -130,9 +130,9 @@ func TestStandingRule(t *testing.T) {
 	rule()
 }
 
-// TestOfflineLimit checks that unconfirmed payments are capped while too few tellers
+// TestOfflineLimitCapsUnconfirmedPayments checks that unconfirmed payments are capped while too few tellers
 // are reachable.
-func TestOfflineLimit(t *testing.T) {
+func TestOfflineLimitCapsUnconfirmedPayments(t *testing.T) {
 	ana, others := willow(t, "Bo")
 	bo := others[0]
 	pay := func(amount string) wish.Pay { return wish.Pay{Who: "Ana", Amount: amount} }
@@ -154,8 +154,8 @@ func TestOfflineLimit(t *testing.T) {
 	bo.refused(pay("0.01"), "ledger/short", "1 hour, 0 hour")
 }
 
-// TestOfflineRequest checks that paying a request respects the offline limit.
-func TestOfflineRequest(t *testing.T) {
+// TestOfflineLimitAppliesToRequests checks that paying a request respects the offline limit.
+func TestOfflineLimitAppliesToRequests(t *testing.T) {
 	ana, others := willow(t, "Bo")
 	bo := others[0]
 	much, little := ana.mustRun(wish.Request{Who: "Bo", Amount: "10.01"}), ana.mustRun(wish.Request{Who: "Bo", Amount: "10"})
@@ -164,8 +164,8 @@ func TestOfflineRequest(t *testing.T) {
 	bo.mustRun(wish.Accept{Payment: little.String()})
 }
 
-// TestOfflineReverse checks that full and partial refunds respect the offline limit.
-func TestOfflineReverse(t *testing.T) {
+// TestOfflineLimitAppliesToRefunds checks that full and partial refunds respect the offline limit.
+func TestOfflineLimitAppliesToRefunds(t *testing.T) {
 	ana, others := willow(t, "Bo")
 	bo := others[0]
 	paid := ana.mustRun(wish.Pay{Who: "Bo", Amount: "12"}).String()

@@ -77,7 +77,7 @@ func TestMoveInCarriesEachBalanceOnce(t *testing.T) {
 	ana.Refuses(namesakes, "movein/no-key")
 }
 
-func TestMoveInListingsArticlesAndHistory(t *testing.T) {
+func TestMoveInCarriesListingsArticlesAndHistory(t *testing.T) {
 	t.Parallel()
 	_, ana, _ := nodetest.Willow(t, true, "Bo")
 	for _, w := range []wish.MoveIn{

@@ -9,9 +9,9 @@ import (
 	"coop/node/wish"
 )
 
-// TestAlike checks that two computers with the same name are identified by their keys,
+// TestSameNamedComputersAreIdentifiedByKey checks that two computers with the same name are identified by their keys,
 // in hints too.
-func TestAlike(t *testing.T) {
+func TestSameNamedComputersAreIdentifiedByKey(t *testing.T) {
 	_, ana := found(t)
 	ana.addDevice("phone")
 	ana.addDevice("phone")
@@ -42,9 +42,9 @@ func TestAlike(t *testing.T) {
 	typed("laptop", keys[1].Short(), "phone")
 }
 
-// TestForkedSeat checks a name shared by two computers, one of which equivocated. It
+// TestTellerNameSkipsEquivocatingComputer checks a name shared by two computers, one of which equivocated. It
 // means the other when choosing a teller, and is ambiguous when removing a computer.
-func TestForkedSeat(t *testing.T) {
+func TestTellerNameSkipsEquivocatingComputer(t *testing.T) {
 	ana, others := willow(t, "Bo")
 	bo := others[0]
 	phone, other := bo.addDevice("phone"), bo.addDevice("phone")
@@ -58,8 +58,8 @@ func TestForkedSeat(t *testing.T) {
 	bo.refused(wish.RevokeDevice{Device: "phone"}, "device/several", "phone, 2, ")
 }
 
-// TestSeat checks that acting for another of one's computers needs the recovery phrase.
-func TestSeat(t *testing.T) {
+// TestActingForOtherComputerNeedsPhrase checks that acting for another of one's computers needs the recovery phrase.
+func TestActingForOtherComputerNeedsPhrase(t *testing.T) {
 	_, ana := found(t)
 	phone := ana.addDevice("phone")
 	out := wish.RevokeDevice{Device: "laptop", SeatTo: "phone"}
@@ -91,9 +91,9 @@ func TestSeat(t *testing.T) {
 	}
 }
 
-// TestLeave checks that leaving needs the co-op's name as confirmation, and that a
+// TestLeavingNeedsConfirmationAndNoSeat checks that leaving needs the co-op's name as confirmation, and that a
 // teller must be replaced first.
-func TestLeave(t *testing.T) {
+func TestLeavingNeedsConfirmationAndNoSeat(t *testing.T) {
 	ana, others := willow(t, "Bo")
 	ana.refused(wish.Leave{Coop: "Willow"}, "leave/name", "Willow Street")
 	ana.refused(wish.Leave{Coop: "Willow Street"}, "leave/teller", "tellers/propose(["+others[0].key.Public().Short()+"])")
@@ -104,10 +104,10 @@ func TestLeave(t *testing.T) {
 	}
 }
 
-// TestAdmit checks that an ordinary member forwards a join request and a sponsor
+// TestMemberForwardsAndSponsorAdmits checks that an ordinary member forwards a join request and a sponsor
 // approves it. A forwarded request never stands in for a direct one with the same name,
 // and a verification code is never taken for a name.
-func TestAdmit(t *testing.T) {
+func TestMemberForwardsAndSponsorAdmits(t *testing.T) {
 	ana, others := willow(t, "Bo")
 	bo := others[0]
 	_, first := ana.newcomer(ana, "Chi")
@@ -136,9 +136,9 @@ func TestAdmit(t *testing.T) {
 	ana.mustRun(wish.Admit{Who: "bo", Sure: true})
 }
 
-// TestRename checks that the new name is used everywhere, and that the old one does not
+// TestOldNameDoesNotResolveAfterRename checks that the new name is used everywhere, and that the old one does not
 // silently resolve to its former or a later holder.
-func TestRename(t *testing.T) {
+func TestOldNameDoesNotResolveAfterRename(t *testing.T) {
 	w, ana := found(t)
 	bo := w.join(ana, "Bo")
 	bo.refused(wish.Rename{Name: "ana"}, "member/name-taken", "ana, "+ana.id().Short())

@@ -9,7 +9,7 @@ import (
 	"coop/node/desk"
 )
 
-func TestParseSlot(t *testing.T) {
+func TestSlotReadsBackAsShown(t *testing.T) {
 	local := func(day, hour int) int64 { return time.Date(2027, 1, day, hour, 0, 0, 0, time.Local).UnixMilli() }
 	utc := time.Date(2027, 1, 14, 23, 0, 0, 0, time.UTC).UnixMilli()
 	for typed, want := range map[string][2]int64{

@@ -11,9 +11,9 @@ import (
 	"coop/node/wish"
 )
 
-// TestReplaceTellers checks that members replace unreachable tellers by signing a file
+// TestMembersReplaceTellersBySigningFile checks that members replace unreachable tellers by signing a file
 // in turn.
-func TestReplaceTellers(t *testing.T) {
+func TestMembersReplaceTellersBySigningFile(t *testing.T) {
 	ana, others := willow(t, "Bo", "Chi")
 	bo, chi := others[0], others[1]
 	w := wish.ReplaceTellers{Tellers: []string{"Bo", "Chi"}}

@@ -6,8 +6,8 @@
 //
 // # Extending it
 //
-// TestMixed runs random co-ops that mix all subjects. It fails until every kind of record and every effect has been
-// both accepted and rejected, so a new rule needs:
+// TestMixedCoopsKeepInvariants runs random co-ops that mix all subjects. It fails until every kind of record and every
+// effect has been both accepted and rejected, so a new rule needs:
 //
 //   - for a kind of record, a row among the writers of its subject;
 //   - for an effect, a row in effectWriters;

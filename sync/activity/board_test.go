@@ -10,8 +10,9 @@ import (
 	"coop/sync/activity"
 )
 
-// TestDishonestBoard lets a board of three vote for whatever its members propose, amid all other business.
-func TestDishonestBoard(t *testing.T) {
+// TestDishonestBoardStaysWithinCharter lets a board of three vote for whatever its members propose, amid all other
+// business.
+func TestDishonestBoardStaysWithinCharter(t *testing.T) {
 	t.Parallel()
 	outcomes := map[string]int{}
 	for seed := range *seeds {

@@ -17,8 +17,8 @@ import (
 )
 
 var (
-	firstSeed = flag.Uint64("seed", 0, "the first seed of TestMixed; if set, coverage is not checked")
-	seeds     = flag.Uint64("seeds", 3, "the least number of co-ops that TestMixed runs for each version of the rules")
+	firstSeed = flag.Uint64("seed", 0, "the first seed of TestMixedCoopsKeepInvariants; if set, coverage is not checked")
+	seeds     = flag.Uint64("seeds", 3, "the least number of co-ops that TestMixedCoopsKeepInvariants runs for each version of the rules")
 )
 
 const (
@@ -27,9 +27,10 @@ const (
 	extraSeeds   = 20   // how many more co-ops may be run to complete the coverage
 )
 
-// TestMixed runs random co-ops that use all subjects at once, under each version of the rules since they have those
-// subjects. It checks the invariants, and that every kind of record and every effect was both accepted and rejected.
-func TestMixed(t *testing.T) {
+// TestMixedCoopsKeepInvariants runs random co-ops that use all subjects at once, under each version of the rules since
+// they have those subjects. It checks the invariants, and that every kind of record and every effect was both accepted
+// and rejected.
+func TestMixedCoopsKeepInvariants(t *testing.T) {
 	tier.Long(t)
 	for rules := member.Trading.Since(); rules <= member.Rules; rules++ {
 		t.Run(fmt.Sprint("rules ", rules), func(t *testing.T) {
@@ -47,9 +48,9 @@ func TestMixed(t *testing.T) {
 	}
 }
 
-// TestMixedUpgrade is like [TestMixed] for co-ops that adopt the next version of the rules halfway, with business of
-// every kind in progress.
-func TestMixedUpgrade(t *testing.T) {
+// TestMixedUpgradeKeepsInvariants is like [TestMixedCoopsKeepInvariants] for co-ops that adopt the next version of the
+// rules halfway, with business of every kind in progress.
+func TestMixedUpgradeKeepsInvariants(t *testing.T) {
 	tier.Long(t)
 	for rules := int64(1); rules < member.Rules; rules++ {
 		t.Run(fmt.Sprint("from rules ", rules), func(t *testing.T) {

@@ -18,9 +18,10 @@ var meetingStory = []string{
 	proposal.KindConclude, proposal.KindDrop,
 }
 
-// TestDishonestMeetings has chairs and scrutineers sign anything, often behind the others. It goes on until votes in
-// the room have both taken effect and been stopped, and items beyond a meeting's powers have been concluded.
-func TestDishonestMeetings(t *testing.T) {
+// TestDishonestMeetingsStayWithinPowers has chairs and scrutineers sign anything, often behind the others. It goes on
+// until votes in the room have both taken effect and been stopped, and items beyond a meeting's powers have been
+// concluded.
+func TestDishonestMeetingsStayWithinPowers(t *testing.T) {
 	t.Parallel()
 	var applied, stopped, beyond int
 	for seed := uint64(3); min(applied, stopped, beyond) < 3; seed++ {

@@ -74,7 +74,7 @@ func (w *world) holdSecretVote() {
 	}
 }
 
-func TestSecretVotesInAnyOrder(t *testing.T) {
+func TestSecretVotesConvergeInAnyOrder(t *testing.T) {
 	t.Parallel()
 	w := newWorld(3, member.Rules)
 	for range 3 {

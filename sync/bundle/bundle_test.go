@@ -155,7 +155,7 @@ func (n *node) wantAsMany(other *node) {
 	}
 }
 
-func TestCarried(t *testing.T) {
+func TestFileCarriesMissingRecords(t *testing.T) {
 	a, b := founders(t, "Willow Street")
 	a.offer(400) // spans several frames
 	if taken, err := b.read(a.bundle()); err != nil || taken != 400 {
@@ -176,9 +176,9 @@ func TestCarried(t *testing.T) {
 	b.wantAsMany(a)
 }
 
-// TestCutOff truncates a sync file. The earlier records are kept, and a complete copy brings the
-// rest.
-func TestCutOff(t *testing.T) {
+// TestTruncatedFileKeepsEarlierRecords truncates a sync file. The earlier records are kept, and a complete copy brings
+// the rest.
+func TestTruncatedFileKeepsEarlierRecords(t *testing.T) {
 	a, _ := founders(t, "Willow Street")
 	a.offer(400)
 	whole := a.bundle()
@@ -195,9 +195,9 @@ func TestCutOff(t *testing.T) {
 	}
 }
 
-// TestDamaged checks that a changed byte is never read as other valid data. Package record tests
+// TestDamageIsNeverReadAsData checks that a changed byte is never read as other valid data. Package record tests
 // that for the bytes of a record.
-func TestDamaged(t *testing.T) {
+func TestDamageIsNeverReadAsData(t *testing.T) {
 	a, _ := founders(t, "Willow Street")
 	a.offer(2)
 	whole := a.bundle()
@@ -221,7 +221,7 @@ func TestDamaged(t *testing.T) {
 	}
 }
 
-func TestOfNoUse(t *testing.T) {
+func TestUnusableFilesAreRefused(t *testing.T) {
 	a, b := founders(t, "Willow Street")
 	other, _ := founders(t, "Elm Street")
 	if _, err := a.read(other.bundle()); !reason.Is(err, "bundle/other-coop") {
@@ -243,9 +243,9 @@ func TestOfNoUse(t *testing.T) {
 	}
 }
 
-// TestNobodyIsMet checks that an import does not count as a pull. A node that is waiting for peers
+// TestImportDoesNotCountAsPull checks that an import does not count as a pull. A node that is waiting for peers
 // to confirm its last record keeps waiting.
-func TestNobodyIsMet(t *testing.T) {
+func TestImportDoesNotCountAsPull(t *testing.T) {
 	a, b := founders(t, "Willow Street")
 	a.offer(1)
 	if _, err := b.read(a.bundle()); err != nil || b.coop.History().Len() != 2 {
@@ -256,8 +256,8 @@ func TestNobodyIsMet(t *testing.T) {
 	}
 }
 
-// TestOneCard checks that a sync file may have only one join request.
-func TestOneCard(t *testing.T) {
+// TestFileHasAtMostOneJoinRequest checks that a sync file may have only one join request.
+func TestFileHasAtMostOneJoinRequest(t *testing.T) {
 	newcomer := newNode(t, "cleo", func(*coop.Coop) bool { return false })
 	i, err := newcomer.r.Import(wire.Bundle{})
 	if err != nil {
@@ -270,9 +270,9 @@ func TestOneCard(t *testing.T) {
 	}
 }
 
-// TestTakenAsFromAPull checks that records of an unauthorized device are not accepted from a file
+// TestUnauthorizedRecordsAreNotImported checks that records of an unauthorized device are not accepted from a file
 // either.
-func TestTakenAsFromAPull(t *testing.T) {
+func TestUnauthorizedRecordsAreNotImported(t *testing.T) {
 	a, b := founders(t, "Willow Street")
 	founding := a.disk[0].ID
 	i := member.Invite{Coop: founding, Seed: [32]byte{1}}

@@ -31,8 +31,8 @@ func sealed(t *testing.T, to io.WriteCloser, err error, text string) {
 	}
 }
 
-// TestSealed checks that a sync file opens for its recipients and for nobody else.
-func TestSealed(t *testing.T) {
+// TestSealedFileOpensOnlyForRecipients checks that a sync file opens for its recipients and for nobody else.
+func TestSealedFileOpensOnlyForRecipients(t *testing.T) {
 	tier.Long(t)
 	var forTwo, forFriends bytes.Buffer
 	to, err := bundle.Seal(&forTwo, []record.Key{key("ada").Public(), key("bo").Public()})
@@ -72,8 +72,8 @@ func TestSealed(t *testing.T) {
 	}
 }
 
-// TestUnreadEnd checks that a read error at the end of a file is reported as damage.
-func TestUnreadEnd(t *testing.T) {
+// TestReadErrorAtEndIsDamage checks that a read error at the end of a file is reported as damage.
+func TestReadErrorAtEndIsDamage(t *testing.T) {
 	var file bytes.Buffer
 	messages := []wire.Message{wire.Bundle{Assumes: []record.ID{}}, wire.End{}, nil}
 	_, err := bundle.Write(&file, func() (m wire.Message, _ error) {
@@ -92,8 +92,8 @@ func TestUnreadEnd(t *testing.T) {
 	}
 }
 
-// TestLongInLittleMemory checks that a long sync file is written and read one message at a time.
-func TestLongInLittleMemory(t *testing.T) {
+// TestLongFileNeedsLittleMemory checks that a long sync file is written and read one message at a time.
+func TestLongFileNeedsLittleMemory(t *testing.T) {
 	const messages, most = 1000, 24 << 20 // 64 MB, and bytes of memory
 	noise := make([]byte, blob.PieceLen)
 	rand.NewChaCha8([32]byte{}).Read(noise)

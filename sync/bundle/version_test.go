@@ -18,8 +18,8 @@ import (
 	"coop/sync/wire"
 )
 
-// TestReleasedFile reads a sync file that release c589dc5 wrote. It declares no version.
-func TestReleasedFile(t *testing.T) {
+// TestReleasedFileIsRead reads a sync file that release c589dc5 wrote. It declares no version.
+func TestReleasedFileIsRead(t *testing.T) {
 	file, err := os.ReadFile("testdata/c589dc5.bundle")
 	if err != nil {
 		t.Fatal(err)
@@ -47,10 +47,10 @@ type stanza age.Stanza
 
 func (s stanza) Wrap([]byte) ([]*age.Stanza, error) { return []*age.Stanza{(*age.Stanza)(&s)}, nil }
 
-// TestVersionInHeader checks that a sealed file declares its version in a way
+// TestHeaderDeclaresVersionCompatibly checks that a sealed file declares its version in a way
 // that a reader without support for versions skips, and that another version is
 // reported as such.
-func TestVersionInHeader(t *testing.T) {
+func TestHeaderDeclaresVersionCompatibly(t *testing.T) {
 	seed := key("bo").Seed()
 	bo, err := agessh.NewEd25519Identity(ed25519.NewKeyFromSeed(seed[:]))
 	if err != nil {
@@ -95,9 +95,9 @@ func plainFrame(number byte, fields ...any) []byte {
 	return append(binary.BigEndian.AppendUint32(nil, uint32(len(rest))), rest...)
 }
 
-// TestVersionInPlaintext checks that a later version of the file or of its
+// TestLaterVersionIsNotDamage checks that a later version of the file or of its
 // records is not reported as damage.
-func TestVersionInPlaintext(t *testing.T) {
+func TestLaterVersionIsNotDamage(t *testing.T) {
 	for _, hello := range [][]byte{plainFrame(1, 2), plainFrame(1, 2, make([]byte, 32), 0)} {
 		if _, err := bundle.NewReader(bytes.NewReader(hello)); !reason.Is(err, bundle.OtherVersion) {
 			t.Errorf("a file that starts with %x: %v", hello, err)

@@ -22,9 +22,9 @@ func memory() (m runtime.MemStats) {
 	return m
 }
 
-// TestCosts bounds the cost of each flood to a node that accepts all of it, using machine-independent counters.
-// Allocations reveal the work that no counter covers.
-func TestCosts(t *testing.T) {
+// TestFloodCostsAreBounded bounds the cost of each flood to a node that accepts all of it, using machine-independent
+// counters. Allocations reveal the work that no counter covers.
+func TestFloodCostsAreBounded(t *testing.T) {
 	tier.Long(t)
 	const rounds = 24
 	for _, f := range flood.Floods {
@@ -64,9 +64,9 @@ func checkCosts(t *testing.T, v *flood.Village, f flood.Flood, records int, byte
 	within("the next after that", coop.Work{Folded: 8, Copies: 2, Steps: 1000}, 64<<10, v.Next)
 }
 
-// TestSweepCostsOfAddedKinds floods a busy co-op with each kind of record of rules version 2. Each such act saves a
+// TestAddedKindsHaveBoundedCosts floods a busy co-op with each kind of record of rules version 2. Each such act saves a
 // copy of the state so that it can be rolled back, and so allocates more than one of version 1.
-func TestSweepCostsOfAddedKinds(t *testing.T) {
+func TestAddedKindsHaveBoundedCosts(t *testing.T) {
 	tier.Long(t)
 	for _, kind := range activity.Kinds() {
 		t.Run(kind, func(t *testing.T) {
@@ -79,10 +79,11 @@ func TestSweepCostsOfAddedKinds(t *testing.T) {
 	}
 }
 
-var histories = flag.Uint64("histories", 13, "how many random co-ops TestRandomActivity runs")
+var histories = flag.Uint64("histories", 13, "how many random co-ops TestRandomActivityKeepsBooksBalanced runs")
 
-// TestRandomActivity checks the money after every act of random co-ops, and that every added kind occurs in them.
-func TestRandomActivity(t *testing.T) {
+// TestRandomActivityKeepsBooksBalanced checks the money after every act of random co-ops, and that every added kind
+// occurs in them.
+func TestRandomActivityKeepsBooksBalanced(t *testing.T) {
 	tier.Long(t)
 	accepted := map[string]int{}
 	for seed := range *histories {

@@ -69,9 +69,9 @@ func (v secretVillage) hold(t *testing.T) {
 	v.try(0, proposal.KindKeyComplain, record.MarshalFields(unfounded))
 }
 
-// TestSecretBallotFlood checks that one member's ballots cost at most ten verifications, however often they are
-// replayed.
-func TestSecretBallotFlood(t *testing.T) {
+// TestSecretBallotFloodCostsFewVerifications checks that one member's ballots cost at most ten verifications, however
+// often they are replayed.
+func TestSecretBallotFloodCostsFewVerifications(t *testing.T) {
 	v := flood.NewVillage(6, 4)
 	v.Upgrade()
 	secretVillage{v, rand.New(rand.NewPCG(1, 1)), func(*record.Record) {}}.open(t)

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-var worlds = flag.Uint64("worlds", 200, "how many random worlds TestWorlds tries")
+var worlds = flag.Uint64("worlds", 200, "how many random worlds TestRandomWorldsKeepInvariants tries")
 
 // The errors for violated invariants.
 var (
@@ -189,7 +189,7 @@ func (w *world) heal() {
 	w.err = errSets
 }
 
-func TestWorlds(t *testing.T) {
+func TestRandomWorldsKeepInvariants(t *testing.T) {
 	for seed := range *worlds {
 		if err := run(seed, ""); err != nil {
 			t.Errorf("world %d: %v", seed, err)

@@ -15,8 +15,8 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-// TestVectors compares the credentials with those that an independent program computed.
-func TestVectors(t *testing.T) {
+// TestCredentialsMatchVectors compares the credentials with those that an independent program computed.
+func TestCredentialsMatchVectors(t *testing.T) {
 	type vector struct{ Secret, Key, Password, Certificate, Fingerprint string }
 	var vectors []vector
 	if err := json.Unmarshal(must(os.ReadFile("../../testdata/vectors/pipe.json")), &vectors); err != nil {

@@ -36,8 +36,8 @@ func damage(random *rand.Rand, packet []byte) []byte {
 	return packet
 }
 
-// TestNoPassword checks that nothing is answered or remembered without a valid check.
-func TestNoPassword(t *testing.T) {
+// TestNothingIsAnsweredWithoutPassword checks that nothing is answered or remembered without a valid check.
+func TestNothingIsAnsweredWithoutPassword(t *testing.T) {
 	hello, password, name := firstHello(), stun.NewShortTermIntegrity(ours.password), stun.NewUsername("coop:name")
 	packets := [][]byte{
 		nil, hello, theirs.newCheck("name"), ours.newCheck(""), ours.newCheck(string(make([]byte, maxNameLen+1))),
@@ -65,9 +65,9 @@ func TestNoPassword(t *testing.T) {
 	})
 }
 
-// TestFloodWithPassword has a reader of the poster start handshakes and abandon them. A member's
+// TestHandshakeFloodLocksNoMemberOut has a reader of the poster start handshakes and abandon them. A member's
 // pipe survives, and another member connects while the flood continues between all of its packets.
-func TestFloodWithPassword(t *testing.T) {
+func TestHandshakeFloodLocksNoMemberOut(t *testing.T) {
 	hello := firstHello()
 	for name, flood := range map[string]struct {
 		source  func(i int) (host, port int)
@@ -129,8 +129,8 @@ func TestFloodWithPassword(t *testing.T) {
 	}
 }
 
-// TestFloodOfChecks pushes a member's address out of the table of checked addresses.
-func TestFloodOfChecks(t *testing.T) {
+// TestFloodOfChecksStallsNoPipe pushes a member's address out of the table of checked addresses.
+func TestFloodOfChecksStallsNoPipe(t *testing.T) {
 	onLAN(t, func(t *testing.T, n *lan) {
 		caller, callee := n.connect(n.bind(address(1, 1)))
 		time.Sleep(2 * retryInterval) // the caller now checks only every few seconds
@@ -148,8 +148,8 @@ func TestFloodOfChecks(t *testing.T) {
 	})
 }
 
-// TestEndlessHandshake checks that a caller cannot keep feeding the handshake.
-func TestEndlessHandshake(t *testing.T) {
+// TestEndlessHandshakeIsDropped checks that a caller cannot keep feeding the handshake.
+func TestEndlessHandshakeIsDropped(t *testing.T) {
 	hello := firstHello()
 	onLAN(t, func(t *testing.T, n *lan) {
 		n.inject(address(1, 1), ours.newCheck("name"))
@@ -167,8 +167,8 @@ func TestEndlessHandshake(t *testing.T) {
 	})
 }
 
-// TestForgedPackets sends damaged and unencrypted packets from a member's address.
-func TestForgedPackets(t *testing.T) {
+// TestForgedPacketsDoNotBreakPipe sends damaged and unencrypted packets from a member's address.
+func TestForgedPacketsDoNotBreakPipe(t *testing.T) {
 	hello, random := firstHello(), rand.New(rand.NewPCG(3, 4))
 	fatalAlert := []byte{recordAlert, 0xfe, 0xfd, 0, 0, 0, 0, 0, 0, 1, 0, 0, 2, 2, 40}
 	data := append([]byte{recordData, 0xfe, 0xfd, 0, 1, 0, 0, 0, 0, 1, 0, 0, 40}, make([]byte, 40)...)

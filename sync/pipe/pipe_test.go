@@ -23,7 +23,7 @@ func onLAN(t *testing.T, test func(t *testing.T, n *lan)) {
 	synctest.Test(t, func(t *testing.T) { test(t, newLAN(t)) })
 }
 
-func TestOverUDP(t *testing.T) {
+func TestPipeWorksOverUDP(t *testing.T) {
 	for _, loopback := range []string{"127.0.0.1:0", "[::1]:0"} {
 		t.Run(loopback, func(t *testing.T) {
 			socket, err := net.ListenPacket("udp", loopback)
@@ -45,8 +45,8 @@ func TestOverUDP(t *testing.T) {
 	}
 }
 
-// TestLoss loses one packet in ten, from the first check onwards.
-func TestLoss(t *testing.T) {
+// TestPipeSurvivesPacketLoss loses one packet in ten, from the first check onwards.
+func TestPipeSurvivesPacketLoss(t *testing.T) {
 	for seed := range uint64(5) {
 		onLAN(t, func(t *testing.T, n *lan) {
 			random := rand.New(rand.NewPCG(seed, 0))
@@ -58,8 +58,8 @@ func TestLoss(t *testing.T) {
 	}
 }
 
-// TestBackpressure checks that a writer blocks while the other end does not read, and then resumes.
-func TestBackpressure(t *testing.T) {
+// TestWriterBlocksUntilPeerReads checks that a writer blocks while the other end does not read, and then resumes.
+func TestWriterBlocksUntilPeerReads(t *testing.T) {
 	onLAN(t, func(t *testing.T, n *lan) {
 		caller, callee := n.connect(n.bind(address(1, 1)))
 		callee.SetWriteDeadline(time.Now().Add(10 * time.Second))
@@ -92,8 +92,8 @@ func TestCloseReachesTheOtherEnd(t *testing.T) {
 	}
 }
 
-// TestSilentCaller checks that an idle pipe lasts, and that one whose phone has gone does not.
-func TestSilentCaller(t *testing.T) {
+// TestIdlePipeLastsAsLongAsCaller checks that an idle pipe lasts, and that one whose phone has gone does not.
+func TestIdlePipeLastsAsLongAsCaller(t *testing.T) {
 	onLAN(t, func(t *testing.T, n *lan) {
 		_, callee := n.connect(n.bind(address(1, 1)))
 		if ended(callee, 2*time.Minute) {
@@ -106,8 +106,8 @@ func TestSilentCaller(t *testing.T) {
 	})
 }
 
-// TestSecondInterface has a caller send from another address that it has checked.
-func TestSecondInterface(t *testing.T) {
+// TestCallerMayChangeToCheckedAddress has a caller send from another address that it has checked.
+func TestCallerMayChangeToCheckedAddress(t *testing.T) {
 	onLAN(t, func(t *testing.T, n *lan) {
 		s := n.bind(address(1, 1))
 		caller, callee := n.connect(s)
@@ -121,8 +121,8 @@ func TestSecondInterface(t *testing.T) {
 	})
 }
 
-// TestPortReused has a restarted browser call from the address of a pipe that seems to be alive.
-func TestPortReused(t *testing.T) {
+// TestRestartedCallerMayReusePort has a restarted browser call from the address of a pipe that seems to be alive.
+func TestRestartedCallerMayReusePort(t *testing.T) {
 	onLAN(t, func(t *testing.T, n *lan) {
 		killed := n.bind(address(1, 1))
 		_, old := n.connect(killed)
@@ -139,7 +139,7 @@ func TestPortReused(t *testing.T) {
 	})
 }
 
-func TestWrongCertificate(t *testing.T) {
+func TestWrongCertificateIsRefused(t *testing.T) {
 	onLAN(t, func(t *testing.T, n *lan) {
 		other := *theirs
 		other.password = ours.password
@@ -149,8 +149,8 @@ func TestWrongCertificate(t *testing.T) {
 	})
 }
 
-// TestMisbehavingChannel has a caller with the password break each rule of the data channel.
-func TestMisbehavingChannel(t *testing.T) {
+// TestMisbehavingChannelEndsPipe has a caller with the password break each rule of the data channel.
+func TestMisbehavingChannelEndsPipe(t *testing.T) {
 	send := func(a *sctp.Association, stream uint16, size int) {
 		must(a.OpenStream(stream, 0)).WriteSCTP(make([]byte, size), sctp.PayloadTypeWebRTCBinary)
 	}

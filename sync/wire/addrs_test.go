@@ -29,8 +29,8 @@ func passedOn(lists ...wire.AddrList) (wire.Message, error) {
 	return wire.Decode(wire.Encode(wire.Addrs{Lists: lists}))
 }
 
-// TestAddrs checks that a list is accepted only with both signatures and within the limits.
-func TestAddrs(t *testing.T) {
+// TestAddrsNeedBothSignatures checks that a list is accepted only with both signatures and within the limits.
+func TestAddrsNeedBothSignatures(t *testing.T) {
 	good := where(1, asItIs)
 	if m, err := passedOn(good, where(2, asItIs)); err != nil || !reflect.DeepEqual(m.(wire.Addrs).Lists[0], good) {
 		t.Fatalf("%+v, %v", m, err)
@@ -77,9 +77,9 @@ func TestAddrs(t *testing.T) {
 	}
 }
 
-// TestManyAddrs checks the number of lists in a message, that no device repeats, and that the
+// TestAddrsMessageIsBounded checks the number of lists in a message, that no device repeats, and that the
 // longest message fits.
-func TestManyAddrs(t *testing.T) {
+func TestAddrsMessageIsBounded(t *testing.T) {
 	var lists []wire.AddrList
 	for n := range byte(wire.MaxLists + 1) {
 		lists = append(lists, where(n, func(t *wire.AddrTerms) {
@@ -103,8 +103,8 @@ func TestManyAddrs(t *testing.T) {
 	}
 }
 
-// TestAddrsVectors compares signed lists with the test vectors, byte for byte.
-func TestAddrsVectors(t *testing.T) {
+// TestAddrsMatchVectors compares signed lists with the test vectors, byte for byte.
+func TestAddrsMatchVectors(t *testing.T) {
 	b, err := os.ReadFile("../../testdata/vectors/addrs.json")
 	if err != nil {
 		t.Fatal(err)

@@ -26,9 +26,9 @@ func fromHex(t *testing.T, s string) []byte {
 	return b
 }
 
-// TestReleasedHello checks that the hello of release c589dc5 is read, and is
+// TestReleasedHelloRoundTrips checks that the hello of release c589dc5 is read, and is
 // written back byte for byte.
-func TestReleasedHello(t *testing.T) {
+func TestReleasedHelloRoundTrips(t *testing.T) {
 	codec, err := wire.NewCodec()
 	if err != nil {
 		t.Fatal(err)

@@ -74,7 +74,7 @@ func piece(n int) wire.Piece {
 	return wire.Piece{Piece: p}
 }
 
-func TestRoundTrip(t *testing.T) {
+func TestMessagesRoundTrip(t *testing.T) {
 	for _, want := range messages(t) {
 		got, err := wire.Decode(wire.Encode(want))
 		if err != nil {
@@ -90,7 +90,7 @@ func TestRoundTrip(t *testing.T) {
 	}
 }
 
-func TestFrames(t *testing.T) {
+func TestFramesRoundTrip(t *testing.T) {
 	codec, err := wire.NewCodec()
 	if err != nil {
 		t.Fatal(err)
@@ -125,7 +125,7 @@ func frame(packed byte, message []byte) []byte {
 	return append(append(b, packed), message...)
 }
 
-func TestBadFrames(t *testing.T) {
+func TestBadFramesAreRefused(t *testing.T) {
 	packer, err := zstd.NewWriter(nil)
 	if err != nil {
 		t.Fatal(err)
@@ -172,9 +172,9 @@ func (r *reader) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// TestNotReadOn checks that an unexpected or oversized message is refused after six bytes, and that
+// TestUnwantedFrameIsRefusedEarly checks that an unexpected or oversized message is refused after six bytes, and that
 // decompression stops at the message's limit.
-func TestNotReadOn(t *testing.T) {
+func TestUnwantedFrameIsRefusedEarly(t *testing.T) {
 	codec, err := wire.NewCodec()
 	if err != nil {
 		t.Fatal(err)
@@ -206,9 +206,9 @@ func TestNotReadOn(t *testing.T) {
 	}
 }
 
-// TestTwice checks that repeated items are refused before any signature is verified. Two thousand
-// copies of a record compress to a few hundred bytes.
-func TestTwice(t *testing.T) {
+// TestRepeatsAreRefusedBeforeVerification checks that repeated items are refused before any signature is verified. Two
+// thousand copies of a record compress to a few hundred bytes.
+func TestRepeatsAreRefusedBeforeVerification(t *testing.T) {
 	forged := *chain(t, 1)[1]
 	forged.Sig[0] ^= 1
 	id := record.ID{1}
@@ -228,8 +228,8 @@ func TestTwice(t *testing.T) {
 	}
 }
 
-// TestLongest checks that the longest message of each type can be written and read.
-func TestLongest(t *testing.T) {
+// TestLongestMessagesFitFrames checks that the longest message of each type can be written and read.
+func TestLongestMessagesFitFrames(t *testing.T) {
 	codec, err := wire.NewCodec()
 	if err != nil {
 		t.Fatal(err)
@@ -258,7 +258,7 @@ func TestLongest(t *testing.T) {
 	}
 }
 
-func TestLimits(t *testing.T) {
+func TestMessagesBeyondLimitsAreRefused(t *testing.T) {
 	var ids []record.ID
 	for i := range wire.MaxTips + 1 {
 		ids = append(ids, record.ID{byte(i), byte(i >> 8)})
@@ -287,8 +287,8 @@ func TestLimits(t *testing.T) {
 	}
 }
 
-// TestWrongPiece checks that a piece that does not belong to its blob fails to decode.
-func TestWrongPiece(t *testing.T) {
+// TestWrongPieceIsRefused checks that a piece that does not belong to its blob fails to decode.
+func TestWrongPieceIsRefused(t *testing.T) {
 	wrong := piece(1000)
 	wrong.Bytes[5] ^= 1
 	if _, err := wire.Decode(wire.Encode(wrong)); err == nil || !strings.Contains(err.Error(), "no piece") {
@@ -296,7 +296,7 @@ func TestWrongPiece(t *testing.T) {
 	}
 }
 
-func TestBadRecords(t *testing.T) {
+func TestBadRecordsAreRefused(t *testing.T) {
 	rs := chain(t, 2)
 	forged := *rs[1]
 	forged.Sig[0] ^= 1
@@ -319,7 +319,7 @@ func TestBadRecords(t *testing.T) {
 	}
 }
 
-func TestGossip(t *testing.T) {
+func TestGossipRoundTripsWithinLimit(t *testing.T) {
 	rs := chain(t, wire.MaxGossip)
 	got, _, err := wire.DecodeGossip(wire.EncodeGossip(rs[:wire.MaxGossip]))
 	if err != nil || len(got) != wire.MaxGossip || got[1].ID != rs[1].ID {
@@ -429,7 +429,7 @@ func FuzzDecodeGossip(f *testing.F) {
 	})
 }
 
-func TestHollowGossip(t *testing.T) {
+func TestHeaderOnlyGossipIsRefused(t *testing.T) {
 	if _, _, err := wire.DecodeGossip(wire.EncodeGossip([]*record.Record{chain(t, 1)[1].Erase()})); err == nil {
 		t.Error("a hollow record passes as news")
 	}

@@ -91,8 +91,8 @@ func TestFloodsCanBeRead(t *testing.T) {
 	wantEverySubjectApplied(t, ana)
 }
 
-// TestSweepAddedKindsCanBeRead does the same for the records of rules version 2.
-func TestSweepAddedKindsCanBeRead(t *testing.T) {
+// TestAddedKindsCanBeRead does the same for the records of rules version 2.
+func TestAddedKindsCanBeRead(t *testing.T) {
 	tier.Long(t)
 	var ana *nodetest.House
 	var some []record.ID

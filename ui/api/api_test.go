@@ -124,7 +124,7 @@ func statusOf(t *testing.T, err error) words.Status {
 	return e.Status
 }
 
-func TestSocket(t *testing.T) {
+func TestSocketIsPrivate(t *testing.T) {
 	s := serve(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	info, err := os.Stat(s.socket)
 	if err != nil {
@@ -171,9 +171,9 @@ func TestSocket(t *testing.T) {
 	}
 }
 
-// TestStopped checks that clients, including followers of the log, notice within seconds that a node's process is
-// suspended.
-func TestStopped(t *testing.T) {
+// TestClientsNoticeSuspendedNode checks that clients, including followers of the log, notice within seconds that a
+// node's process is suspended.
+func TestClientsNoticeSuspendedNode(t *testing.T) {
 	socket := filepath.Join(filepath.Dir(serve(t, nodetest.Found(t, nodetest.NewStreet(), "Ana")).socket), "stopped")
 	l, err := net.Listen("unix", socket)
 	if err != nil {
@@ -198,8 +198,8 @@ func TestStopped(t *testing.T) {
 	}
 }
 
-// TestLongCall checks that a call may take longer than the liveness timeout.
-func TestLongCall(t *testing.T) {
+// TestLongCallOutlastsLivenessTimeout checks that a call may take longer than the liveness timeout.
+func TestLongCallOutlastsLivenessTimeout(t *testing.T) {
 	dir, err := os.MkdirTemp("", "coop")
 	if err != nil {
 		t.Fatal(err)
@@ -227,8 +227,8 @@ func TestLongCall(t *testing.T) {
 	}
 }
 
-// TestRoutes calls every endpoint once and checks the response.
-func TestRoutes(t *testing.T) {
+// TestEveryRouteAnswers calls every endpoint once and checks the response.
+func TestEveryRouteAnswers(t *testing.T) {
 	ana, bo := startPair(t)
 	same := func() { nodetest.AwaitSame(ana.House, bo.House) }
 
@@ -423,8 +423,9 @@ func TestRoutes(t *testing.T) {
 	bo.do(t, wish.Leave{Coop: "Willow Street"})
 }
 
-// TestMinutedBalance checks that a payment made without a teller changes the balance but not the committed balance.
-func TestMinutedBalance(t *testing.T) {
+// TestPendingPaymentKeepsCommittedBalance checks that a payment made without a teller changes the balance but not the
+// committed balance.
+func TestPendingPaymentKeepsCommittedBalance(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := serve(t, others[0])
 	balance := func() string {
@@ -443,8 +444,9 @@ func TestMinutedBalance(t *testing.T) {
 	}
 }
 
-// TestPagingRoutes checks that paging returns each row once in every order, even if the cursor's row has moved.
-func TestPagingRoutes(t *testing.T) {
+// TestPagedRoutesReturnEachRowOnce checks that paging returns each row once in every order, even if the cursor's row
+// has moved.
+func TestPagedRoutesReturnEachRowOnce(t *testing.T) {
 	ana := serve(t, nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour"))
 	offer := "offer"
 	for i := range 25 {
@@ -484,8 +486,8 @@ func TestPagingRoutes(t *testing.T) {
 	}
 }
 
-// TestHistory checks that a listing's edits are paged, each with its changes.
-func TestHistory(t *testing.T) {
+// TestHistoryPagesEditsWithChanges checks that a listing's edits are paged, each with its changes.
+func TestHistoryPagesEditsWithChanges(t *testing.T) {
 	ana := serve(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	title := func(n int) wish.Listing {
 		offer, title := "offer", fmt.Sprint("Bread ", n)
@@ -524,8 +526,8 @@ func TestHistory(t *testing.T) {
 	}
 }
 
-// TestErrors checks the status of each kind of error.
-func TestErrors(t *testing.T) {
+// TestErrorsHaveStatusOfTheirKind checks the status of each kind of error.
+func TestErrorsHaveStatusOfTheirKind(t *testing.T) {
 	ana, bo := startPair(t)
 	offer, title := "offer", "Apples"
 	apples := ana.do(t, wish.AddListing{Listing: wish.Listing{Kind: &offer, Title: &title}})
@@ -628,8 +630,8 @@ func sendRaw(t *testing.T, s *handlerEntry, method, path, in string) (status int
 	return w.Code, out
 }
 
-// TestForm checks the HTTP status codes.
-func TestForm(t *testing.T) {
+// TestMalformedRequestsGetHTTPStatus checks the HTTP status codes.
+func TestMalformedRequestsGetHTTPStatus(t *testing.T) {
 	ana, _ := startPair(t)
 	for _, test := range []struct {
 		method, path, in string
@@ -652,8 +654,8 @@ func TestForm(t *testing.T) {
 	}
 }
 
-// TestNewcomer checks that a node that is not admitted is told to wait and can still get its status.
-func TestNewcomer(t *testing.T) {
+// TestNewcomerIsToldToWait checks that a node that is not admitted is told to wait and can still get its status.
+func TestNewcomerIsToldToWait(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
 	code, err := ana.Invite(t.Context(), 1, 0, false)
@@ -678,8 +680,8 @@ func TestNewcomer(t *testing.T) {
 	}
 }
 
-// TestFollow streams the log, over the socket and in this process.
-func TestFollow(t *testing.T) {
+// TestFollowStreamsNewRecords streams the log, over the socket and in this process.
+func TestFollowStreamsNewRecords(t *testing.T) {
 	ana := serve(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	for name, client := range map[string]*api.Client{"socket": ana.client, "direct": api.Direct(api.New(ana.Node, words.English, api.Process{}))} {
 		t.Run(name, func(t *testing.T) {
@@ -704,8 +706,8 @@ func TestFollow(t *testing.T) {
 	}
 }
 
-// TestDirect checks that the in-process client gives the same responses as the socket.
-func TestDirect(t *testing.T) {
+// TestDirectClientAgreesWithSocket checks that the in-process client gives the same responses as the socket.
+func TestDirectClientAgreesWithSocket(t *testing.T) {
 	ana := serve(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	client := api.Direct(api.New(ana.Node, words.English, api.Process{}))
 	full := api.StatusQ{Full: true}
@@ -733,8 +735,8 @@ func TestDirect(t *testing.T) {
 	}
 }
 
-// TestDoctorOnClocks checks that the health check names a single peer whose clock differs.
-func TestDoctorOnClocks(t *testing.T) {
+// TestDoctorNamesPeerWithOtherClock checks that the health check names a single peer whose clock differs.
+func TestDoctorNamesPeerWithOtherClock(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	s := serve(t, ana)
 	says := func(peers int, want string) {

@@ -11,9 +11,9 @@ import (
 	"coop/node/wish"
 )
 
-// TestLatest: how new a file of evidence is cannot be made up by one wrong clock, be it
+// TestOneClockCannotDateEvidence: how new a file of evidence is cannot be made up by one wrong clock, be it
 // a member's or that of one of two tellers.
-func TestLatest(t *testing.T) {
+func TestOneClockCannotDateEvidence(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana", "hour")
 	do := func(h *nodetest.House, w wish.Wish) string {

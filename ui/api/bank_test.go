@@ -104,7 +104,7 @@ func (b banker) hasTask(kind desk.TaskKind) bool {
 	})
 }
 
-func TestStatementsOverlap(t *testing.T) {
+func TestOverlappingStatementsPostOnce(t *testing.T) {
 	t.Parallel()
 	ana, bo := newBankers(t)
 	topUp := askBank(bo, api.TopUpR, api.TopUpQ{Amount: "50"})
@@ -160,7 +160,7 @@ func TestStatementsOverlap(t *testing.T) {
 	})
 }
 
-func TestStatementsThatDoNotFit(t *testing.T) {
+func TestUnfittingStatementsAreRefused(t *testing.T) {
 	t.Parallel()
 	ana, bo := newBankers(t)
 	const header = "Date,Amount,Currency,Account No\n"

@@ -9,7 +9,7 @@ import (
 	"coop/ui/api"
 )
 
-func TestTopUpDetails(t *testing.T) {
+func TestTopUpDetailsSuitAccountNumber(t *testing.T) {
 	t.Parallel()
 	ana, bo := newBankers(t)
 	topUp := func(w wish.ProposeBankAccount) api.TopUpA {

@@ -13,8 +13,8 @@ import (
 	"coop/ui/words"
 )
 
-// TestNonsenseOfAPeer checks that any code and arguments in a peer's rejection can be shown safely.
-func TestNonsenseOfAPeer(t *testing.T) {
+// TestAnyPeerRejectionIsShownSafely checks that any code and arguments in a peer's rejection can be shown safely.
+func TestAnyPeerRejectionIsShownSafely(t *testing.T) {
 	speaker := nodetest.Ask(nodetest.Found(t, nodetest.NewStreet(), "Ana"), func(d *desk.Desk) words.Speaker {
 		return ViewOf(d, defaultSpeaker).speaker
 	})

@@ -30,8 +30,8 @@ func (f flood) Statements(*wish.Author) (all []wish.Statement, _ error) {
 	return all, nil
 }
 
-// TestCommentFlood checks that one person's many comments neither bury others nor fill a response.
-func TestCommentFlood(t *testing.T) {
+// TestCommentFloodBuriesNobody checks that one person's many comments neither bury others nor fill a response.
+func TestCommentFloodBuriesNobody(t *testing.T) {
 	ana, bo := startPair(t)
 	kind, title := "offer", "Bread"
 	id := ana.do(t, wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: &title}})
@@ -81,9 +81,9 @@ func pages[Q, A any](t *testing.T, p *handlerEntry, r api.Route[Q, A], q Q, rows
 	}
 }
 
-// TestSmallPages checks paging of accounts, budget lines and invitations. A person's balances stay on one page, and so
-// do the lines of a proposal.
-func TestSmallPages(t *testing.T) {
+// TestSmallPagesKeepRelatedRowsTogether checks paging of accounts, budget lines and invitations. A person's balances
+// stay on one page, and so do the lines of a proposal.
+func TestSmallPagesKeepRelatedRowsTogether(t *testing.T) {
 	ana, bo := startPair(t)
 	nodetest.Decide([]string{"budget:Bo,1 hour,tea", "budget:Bo,2 hour,cups"}, ana.House, bo.House)
 	nodetest.Decide([]string{"budget:Ana,3 hour,milk"}, ana.House, bo.House)
@@ -125,8 +125,8 @@ func TestSmallPages(t *testing.T) {
 	}
 }
 
-// TestDraftFlood checks that drafts are listed in pages and without their texts.
-func TestDraftFlood(t *testing.T) {
+// TestDraftsArePagedWithoutTexts checks that drafts are listed in pages and without their texts.
+func TestDraftsArePagedWithoutTexts(t *testing.T) {
 	ana, _ := startPair(t)
 	var drafts flood
 	for i := range 5 {
@@ -148,9 +148,9 @@ func TestDraftFlood(t *testing.T) {
 	}
 }
 
-// TestDraftWithdrawn checks that proposing someone's draft and withdrawing the proposal leaves the draft listed and
-// usable.
-func TestDraftWithdrawn(t *testing.T) {
+// TestDraftOutlastsWithdrawnProposal checks that proposing someone's draft and withdrawing the proposal leaves the
+// draft listed and usable.
+func TestDraftOutlastsWithdrawnProposal(t *testing.T) {
 	ana, bo := startPair(t)
 	draft := ana.do(t, wish.DraftProposal{Title: "House rules", Text: "We sweep."})
 	nodetest.AwaitSame(ana.House, bo.House)

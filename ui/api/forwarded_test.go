@@ -19,8 +19,8 @@ func (w forwardRequest) Statements(*wish.Author) ([]wish.Statement, error) {
 	return []wish.Statement{{Kind: member.KindIntroduce, Body: w.Encode()}}, nil
 }
 
-// TestCardsCarriedByOne checks that many requests forwarded by one member do not hide those of another.
-func TestCardsCarriedByOne(t *testing.T) {
+// TestOneForwarderHidesNoOtherRequests checks that many requests forwarded by one member do not hide those of another.
+func TestOneForwarderHidesNoOtherRequests(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	var cards []member.Card
 	for i := range 12 {

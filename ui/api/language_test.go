@@ -30,8 +30,8 @@ func fakeLanguage() *words.Language {
 	return &words.Language{Says: out}
 }
 
-// TestAnotherLanguage checks that no response contains English when another language is chosen.
-func TestAnotherLanguage(t *testing.T) {
+// TestAnotherLanguageContainsNoEnglish checks that no response contains English when another language is chosen.
+func TestAnotherLanguageContainsNoEnglish(t *testing.T) {
 	tier.Long(t)
 	ana := nodetest.FoundSeeded(t, 1, "Ana", "hour", "euro")
 	ids := ana.Anything(4, 300)

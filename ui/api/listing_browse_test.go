@@ -12,8 +12,9 @@ import (
 	"coop/ui/words"
 )
 
-// TestBrowseListings checks the sort orders across pages, the filters, and the counts by category and owner.
-func TestBrowseListings(t *testing.T) {
+// TestListingsAreSortedFilteredAndCounted checks the sort orders across pages, the filters, and the counts by category
+// and owner.
+func TestListingsAreSortedFilteredAndCounted(t *testing.T) {
 	ana, bo := startPair(t)
 	for _, l := range []struct {
 		by                     *handlerEntry
@@ -70,8 +71,8 @@ func TestBrowseListings(t *testing.T) {
 	}
 }
 
-// TestSearchWhileReceiving checks that a search warns of missing results only while records are arriving.
-func TestSearchWhileReceiving(t *testing.T) {
+// TestSearchWarnsOnlyWhileReceiving checks that a search warns of missing results only while records are arriving.
+func TestSearchWarnsOnlyWhileReceiving(t *testing.T) {
 	_, bo := startPair(t)
 	warns := func(search string, peer replica.Peer) bool {
 		return viewIn(bo, words.English, func(v *api.View) bool {

@@ -10,8 +10,9 @@ import (
 	"coop/node/wish"
 )
 
-// TestUntold checks that a follower gets a record on arrival and again when it is committed, also after reconnecting.
-func TestUntold(t *testing.T) {
+// TestFollowerGetsArrivalAndCommit checks that a follower gets a record on arrival and again when it is committed, also
+// after reconnecting.
+func TestFollowerGetsArrivalAndCommit(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
 	code, err := ana.Invite(t.Context(), 1, 0, false)

@@ -15,7 +15,7 @@ import (
 )
 
 // A request repeated with the same key is executed once and gets the same response, also after a restart.
-func TestOnce(t *testing.T) {
+func TestRepeatedRequestRunsOnce(t *testing.T) {
 	h := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour")
 	s := serve(t, h)
 	say := func(token string, w wish.Wish) (api.Made, error) {
@@ -89,7 +89,7 @@ func TestOnce(t *testing.T) {
 }
 
 // Two concurrent requests with the same key are executed once.
-func TestOnceAtOnce(t *testing.T) {
+func TestConcurrentRepeatsRunOnce(t *testing.T) {
 	s := serve(t, nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour"))
 	ctx := api.WithOnce(context.Background(), "click")
 	ids := make(chan string, 8)

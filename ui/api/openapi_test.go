@@ -24,10 +24,10 @@ var update = flag.Bool("update", false, "regenerate the API reference")
 // reference is the generated OpenAPI document.
 const reference = "../../docs/openapi.json"
 
-// TestReference checks that the reference matches the routes and types. Regenerate it with
+// TestReferenceMatchesRoutes checks that the reference matches the routes and types. Regenerate it with
 //
 //	go test ./ui/api -run Reference -update
-func TestReference(t *testing.T) {
+func TestReferenceMatchesRoutes(t *testing.T) {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
 	e.SetIndent("", " ")

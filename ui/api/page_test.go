@@ -12,8 +12,8 @@ import (
 	"coop/node/nodetest"
 )
 
-// TestPagingRows checks that paging yields every row once and in order, however the rows are offered.
-func TestPagingRows(t *testing.T) {
+// TestPagingYieldsEachRowOnce checks that paging yields every row once and in order, however the rows are offered.
+func TestPagingYieldsEachRowOnce(t *testing.T) {
 	find := func(string) (last int, _ error) { return last, nil }
 	for _, n := range []int{0, 1, 9, 10, 11, 21, 22, 23, 1000} {
 		all, got := rand.New(rand.NewPCG(uint64(n), 1)).Perm(n), []int{}
@@ -37,8 +37,8 @@ func TestPagingRows(t *testing.T) {
 	}
 }
 
-// TestPageEndsWithWhoIsAwaited checks that an awaited person works as a cursor.
-func TestPageEndsWithWhoIsAwaited(t *testing.T) {
+// TestAwaitedPersonWorksAsCursor checks that an awaited person works as a cursor.
+func TestAwaitedPersonWorksAsCursor(t *testing.T) {
 	got := nodetest.Ask(nodetest.Found(t, nodetest.NewStreet(), "Zoe"), func(d *desk.Desk) (names []string) {
 		state := *d.State
 		people := *state.People

@@ -13,8 +13,9 @@ import (
 	"coop/ui/api"
 )
 
-// TestPollsOnRunningNodes checks that a teller closes polls and reveals its nonces unasked, and what the API shows.
-func TestPollsOnRunningNodes(t *testing.T) {
+// TestRunningTellerClosesPollsUnasked checks that a teller closes polls and reveals its nonces unasked, and what the
+// API shows.
+func TestRunningTellerClosesPollsUnasked(t *testing.T) {
 	ana, bo := startPair(t)
 	nodetest.Decide([]string{"bylaw:proxy-max=1", "bylaw:approve-tie=again"}, ana.House, bo.House)
 	options := []wish.PollOption{{Text: "Red"}, {Person: "Bo"}}

@@ -10,9 +10,9 @@ import (
 	"coop/ui/api"
 )
 
-// TestMembersTitle checks that the generated title is valid for any number of
+// TestMembersTitleIsAlwaysValid checks that the generated title is valid for any number of
 // names of any length.
-func TestMembersTitle(t *testing.T) {
+func TestMembersTitleIsAlwaysValid(t *testing.T) {
 	for n := 1; n <= proposal.MaxMembers; n++ {
 		for _, length := range []int{1, 9, member.MaxNameLen} {
 			var names []string

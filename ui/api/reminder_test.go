@@ -21,8 +21,8 @@ func reminderItems(d *desk.Desk, zone *time.Location) []reminder.Item {
 	return api.ViewOf(d, words.Speaker{Language: words.Window.In(zone)}).ReminderItems()
 }
 
-// TestRemindersOfAnotherMember checks that another node works out the same reminders as a member's own.
-func TestRemindersOfAnotherMember(t *testing.T) {
+// TestAnotherNodeDerivesSameReminders checks that another node works out the same reminders as a member's own.
+func TestAnotherNodeDerivesSameReminders(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo, zone := others[0], time.FixedZone("", 7*3600+7*60)
 	closes := ana.Now().Add(48 * time.Hour).Truncate(time.Hour)
@@ -97,8 +97,9 @@ func TestVoteIsRemindedOnLastDay(t *testing.T) {
 	}
 }
 
-// TestRemindersOfBusyCoop checks that the tasks of every subject can be worked out without their owner's device.
-func TestRemindersOfBusyCoop(t *testing.T) {
+// TestRemindersNeedNoOwnersDevice checks that the tasks of every subject can be worked out without their owner's
+// device.
+func TestRemindersNeedNoOwnersDevice(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true)
 	ana.Busy(1, 300, "Jam")
 	topics := nodetest.Ask(ana, func(d *desk.Desk) map[string]int {

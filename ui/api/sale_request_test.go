@@ -149,7 +149,7 @@ func TestRequestIsAnsweredByHand(t *testing.T) {
 	ana.shows("yours", askBank(ana, api.RequestR, id).Reply)
 }
 
-func TestMailboxLimits(t *testing.T) {
+func TestMailboxIsBoundedAndExpires(t *testing.T) {
 	h, ana, _ := newShopHost(t)
 	own := []record.Key{ana.See().Device}
 	letter := fmt.Appendf(nil, `{"letter": {"id": %q, "to": "a@example.org"}}`, h.order(1, "zelda@example.org").ID)

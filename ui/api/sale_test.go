@@ -91,7 +91,7 @@ func TestSalesAreImported(t *testing.T) {
 	ana.shows("[{category/sales Sales 12.00}]", askBank(ana, api.ReportR, api.ReportQ{Unit: "euro"}).Income.Lines)
 }
 
-func TestSaleOfABooking(t *testing.T) {
+func TestSoldBookingReachesAccounts(t *testing.T) {
 	t.Parallel()
 	c, ana, bo := newSellers(t)
 	c.decide("levy:Fee,trade,10% euro")
@@ -137,7 +137,7 @@ func TestSalesArePacked(t *testing.T) {
 	ana.shows("1", len(ana.sale(x.Reference).Warnings))
 }
 
-func TestStorefrontSettings(t *testing.T) {
+func TestStorefrontSettingsFollowDecision(t *testing.T) {
 	t.Parallel()
 	c, ana, _ := newSellers(t)
 	var logo bytes.Buffer

@@ -11,9 +11,9 @@ import (
 	"coop/ui/words"
 )
 
-// TestAnswerNotEncoded: an answer that JSON cannot hold is an error that the reader
+// TestUnencodableResponseIsAnError: an answer that JSON cannot hold is an error that the reader
 // sees, and no empty success.
-func TestAnswerNotEncoded(t *testing.T) {
+func TestUnencodableResponseIsAnError(t *testing.T) {
 	w := httptest.NewRecorder()
 	(&Server{plainSpeaker: defaultSpeaker}).respond(w, map[string]any{"time": time.UnixMilli(record.MaxTime + 1).UTC()}, nil)
 	var got struct{ Error *Error }

@@ -62,9 +62,9 @@ func reloadLedger(t testing.TB, v *api.View, withIndex bool) {
 	}
 }
 
-// TestStatementByIndex checks that the index changes no statement, even where clocks disagree. A ledger without its
-// index reads every entry.
-func TestStatementByIndex(t *testing.T) {
+// TestIndexChangesNoStatement checks that the index changes no statement, even where clocks disagree. A ledger without
+// its index reads every entry.
+func TestIndexChangesNoStatement(t *testing.T) {
 	const n = 700
 	r := rand.New(rand.NewPCG(1, 2))
 	var times []time.Time
@@ -94,8 +94,8 @@ func TestStatementByIndex(t *testing.T) {
 	}
 }
 
-// TestStatementCost counts allocations, since each row that is read causes one.
-func TestStatementCost(t *testing.T) {
+// TestStatementReadsFewRows counts allocations, since each row that is read causes one.
+func TestStatementReadsFewRows(t *testing.T) {
 	const n = 10_000
 	v := longLedger(t, n, 0, func(i int) time.Time { return ledgerStart.AddDate(0, 0, i/100) })
 	for _, q := range []api.StatementQ{

@@ -21,9 +21,9 @@ func summarizeStatement(s api.StatementA) string {
 	return strings.Join(append(all, s.After), ", ")
 }
 
-// TestStatement checks that a payment counts on the day it was paid or accepted, and that each period opens with the
-// previous one's closing balance.
-func TestStatement(t *testing.T) {
+// TestStatementPeriodsJoinUp checks that a payment counts on the day it was paid or accepted, and that each period
+// opens with the previous one's closing balance.
+func TestStatementPeriodsJoinUp(t *testing.T) {
 	const day = 24 * time.Hour
 	ana, bo := startPair(t)
 	same := func() { nodetest.AwaitSame(ana.House, bo.House) }
@@ -98,8 +98,8 @@ func TestStatement(t *testing.T) {
 	}
 }
 
-// TestBylaws checks that each clause has its value and the decision that set it, if any.
-func TestBylaws(t *testing.T) {
+// TestBylawsShowValueAndDecision checks that each clause has its value and the decision that set it, if any.
+func TestBylawsShowValueAndDecision(t *testing.T) {
 	ana := serve(t, nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro"))
 	id := ana.do(t, wish.OpenProposal{Title: "More credit", Effects: []string{"bylaw:credit-limit/euro=80", "bylaw:purpose=to share"}})
 	ana.do(t, wish.Vote{Proposal: id, Option: "yes"})
@@ -141,8 +141,9 @@ member-nouns= , else `
 	}
 }
 
-// TestPreview checks that a preview shows the resulting balance and whether the payment needs acceptance.
-func TestPreview(t *testing.T) {
+// TestPreviewShowsResultingBalance checks that a preview shows the resulting balance and whether the payment needs
+// acceptance.
+func TestPreviewShowsResultingBalance(t *testing.T) {
 	ana, bo := startPair(t)
 	bo.do(t, wish.AcceptAlways{Max: "2", Unit: "hour"})
 	nodetest.AwaitSame(ana.House, bo.House)
@@ -162,9 +163,9 @@ func TestPreview(t *testing.T) {
 	}
 }
 
-// TestStatementOfPencil checks that an uncommitted payment from before a period is listed in its statement but not in
-// its committed totals.
-func TestStatementOfPencil(t *testing.T) {
+// TestPendingPaymentStaysOutOfCommittedTotals checks that an uncommitted payment from before a period is listed in its
+// statement but not in its committed totals.
+func TestPendingPaymentStaysOutOfCommittedTotals(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := serve(t, others[0])
 	bo.do(t, wish.Pay{Who: "treasury", Amount: "1"})

@@ -188,7 +188,7 @@ func checkCells(t *testing.T, table Table, rows []TableRow) {
 	}
 }
 
-func TestTableErrors(t *testing.T) {
+func TestBadTableQueriesAreRefused(t *testing.T) {
 	client := Direct(New(nodetest.Found(t, nodetest.NewStreet(), "Ana").Node, words.English, Process{}))
 	for want, q := range map[string]TableQ{
 		"export/no-table": {Name: "order"},

@@ -71,8 +71,9 @@ func TestTasksRepeatOlderFields(t *testing.T) {
 	}
 }
 
-// TestFinalBalance checks that the treasurer learns what a leaver owes, and that the leaver can read her account.
-func TestFinalBalance(t *testing.T) {
+// TestTreasurerAndLeaverSeeFinalBalance checks that the treasurer learns what a leaver owes, and that the leaver can
+// read her account.
+func TestTreasurerAndLeaverSeeFinalBalance(t *testing.T) {
 	_, founder, others := nodetest.Willow(t, true, "Bo", "Chi")
 	ana, bo, chi := serve(t, founder), serve(t, others[0]), serve(t, others[1])
 	chi.do(t, wish.Pay{Who: "treasury", Amount: "34.40", Unit: "euro"})
@@ -97,9 +98,9 @@ func TestFinalBalance(t *testing.T) {
 	wantTasks(t, ana, desk.TaskFinalBalance)
 }
 
-// TestExpenseTasks checks that a treasurer is asked for each payment when it is due, and that payments name their
-// purpose even if one proposal has two lines for the same payee.
-func TestExpenseTasks(t *testing.T) {
+// TestTreasurerIsAskedForDuePayments checks that a treasurer is asked for each payment when it is due, and that
+// payments name their purpose even if one proposal has two lines for the same payee.
+func TestTreasurerIsAskedForDuePayments(t *testing.T) {
 	ana, bo := startPair(t)
 	nodetest.Decide([]string{"budget:Bo,8 euro,Rent,2,30", "budget:Bo,3 euro,Paint,0,0"}, ana.House, bo.House)
 	wantTasks(t, bo, desk.TaskPayExpense)
@@ -134,8 +135,8 @@ func checklistOf(t *testing.T, s *handlerEntry) string {
 	return strings.Join(steps, " ")
 }
 
-// TestFirstHour follows a founder through the checklist and the task that proposes the guests.
-func TestFirstHour(t *testing.T) {
+// TestChecklistLeadsToProposingGuests follows a founder through the checklist and the task that proposes the guests.
+func TestChecklistLeadsToProposingGuests(t *testing.T) {
 	wantSteps := func(s *handlerEntry, want string) {
 		t.Helper()
 		if got := checklistOf(t, s); got != want {
@@ -172,8 +173,9 @@ func TestFirstHour(t *testing.T) {
 	wantSteps(bo, "")
 }
 
-// TestLostDeviceTask checks that a restored computer asks about the old one until it is removed or kept.
-func TestLostDeviceTask(t *testing.T) {
+// TestRestoredComputerAsksAboutOldOne checks that a restored computer asks about the old one until it is removed or
+// kept.
+func TestRestoredComputerAsksAboutOldOne(t *testing.T) {
 	street, founder, others := nodetest.Willow(t, true, "Bo")
 	wantTasks(t, serve(t, others[0]), desk.TaskRemoveDevice)
 	backup, phrase := others[0].Backup(), others[0].Phrase()
@@ -201,8 +203,9 @@ func viewIn[T any](s *handlerEntry, language *words.Language, f func(*api.View) 
 	return nodetest.Ask(s.House, func(d *desk.Desk) T { return f(api.ViewOf(d, words.Speaker{Language: language})) })
 }
 
-// TestDisplayTitle checks that automatic titles follow the reader's language and that typed titles stay.
-func TestDisplayTitle(t *testing.T) {
+// TestOnlyAutomaticTitlesAreTranslated checks that automatic titles follow the reader's language and that typed titles
+// stay.
+func TestOnlyAutomaticTitlesAreTranslated(t *testing.T) {
 	_, founder, _ := nodetest.Willow(t, false, "Bo")
 	ana, english, german := serve(t, founder), words.Window, words.Languages()[1]
 	automatic := func(language *words.Language) string {
@@ -234,8 +237,8 @@ func TestDisplayTitle(t *testing.T) {
 	}
 }
 
-// TestPreviewOfRepeatedPayment checks that a preview counts pending payments and reports an identical one.
-func TestPreviewOfRepeatedPayment(t *testing.T) {
+// TestPreviewReportsRepeatedPayment checks that a preview counts pending payments and reports an identical one.
+func TestPreviewReportsRepeatedPayment(t *testing.T) {
 	ana, bo := startPair(t)
 	preview := func(q api.PreviewQ, projected, duplicate string) {
 		t.Helper()
@@ -267,9 +270,9 @@ func TestPreviewOfRepeatedPayment(t *testing.T) {
 	preview(request, "0.00", asked)
 }
 
-// TestDuplicateProposal checks that only an open proposal with the same effects, or a poll with the same title,
-// counts as a duplicate.
-func TestDuplicateProposal(t *testing.T) {
+// TestOnlyMatchingOpenProposalIsDuplicate checks that only an open proposal with the same effects, or a poll with the
+// same title, counts as a duplicate.
+func TestOnlyMatchingOpenProposalIsDuplicate(t *testing.T) {
 	ana, _ := startPair(t)
 	found := func(title string, effects ...string) string {
 		return viewIn(ana, words.English, func(v *api.View) string {
@@ -295,8 +298,8 @@ func TestDuplicateProposal(t *testing.T) {
 	}
 }
 
-// TestPayThroughThirdNode checks that an idle node pings the teller before it applies the offline limit.
-func TestPayThroughThirdNode(t *testing.T) {
+// TestTellerIsPingedBeforeOfflineLimit checks that an idle node pings the teller before it applies the offline limit.
+func TestTellerIsPingedBeforeOfflineLimit(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], serve(t, others[1])
 	chi.Sleep(3 * time.Minute)
@@ -324,8 +327,9 @@ func TestPayThroughThirdNode(t *testing.T) {
 	}
 }
 
-// TestSweepNewsAfterImport checks that an import larger than the notification window leaves older notifications.
-func TestSweepNewsAfterImport(t *testing.T) {
+// TestLargeImportKeepsOlderNotifications checks that an import larger than the notification window leaves older
+// notifications.
+func TestLargeImportKeepsOlderNotifications(t *testing.T) {
 	tier.Long(t)
 	ana, bo := startPair(t)
 	ana.do(t, wish.Pay{Who: "Bo", Amount: "1"})

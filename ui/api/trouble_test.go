@@ -15,8 +15,9 @@ import (
 	"coop/ui/api"
 )
 
-// TestTrouble checks that both members see a late vote, with a record whose signature anyone can verify.
-func TestTrouble(t *testing.T) {
+// TestLateVoteIsShownWithProof checks that both members see a late vote, with a record whose signature anyone can
+// verify.
+func TestLateVoteIsShownWithProof(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana, bo := startPairOn(t, street)
 	for _, s := range []*handlerEntry{ana, bo} {
@@ -65,9 +66,9 @@ func TestTrouble(t *testing.T) {
 	}
 }
 
-// TestManyTroubles checks that rejected records are merged by kind and person or forked device, that all are counted,
-// and that a report can be found by any of its records.
-func TestManyTroubles(t *testing.T) {
+// TestRejectedRecordsAreMergedAndCounted checks that rejected records are merged by kind and person or forked device,
+// that all are counted, and that a report can be found by any of its records.
+func TestRejectedRecordsAreMergedAndCounted(t *testing.T) {
 	h := nodetest.FoundSeeded(t, 1, "Ana")
 	h.Anything(1, 100)
 	ana := serve(t, h)

@@ -10,8 +10,9 @@ import (
 	"coop/ui/api"
 )
 
-// TestStatementByAccountingDay dates some payments in the past, and compares each day's statement with a plain sum.
-func TestStatementByAccountingDay(t *testing.T) {
+// TestStatementFollowsAccountingDay dates some payments in the past, and compares each day's statement with a plain
+// sum.
+func TestStatementFollowsAccountingDay(t *testing.T) {
 	const days, perDay = 15, 40
 	v := longLedger(t, days*perDay, 0, func(i int) time.Time { return ledgerStart.AddDate(0, 0, i/perDay) })
 	r := rand.New(rand.NewPCG(1, 2))

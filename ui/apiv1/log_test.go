@@ -7,9 +7,9 @@ import (
 	"coop/ui/api"
 )
 
-// TestLogCursor checks that a follower gets each record once, although the
+// TestFollowerGetsEachRecordOnce checks that a follower gets each record once, although the
 // current stream repeats records when they are confirmed.
-func TestLogCursor(t *testing.T) {
+func TestFollowerGetsEachRecordOnce(t *testing.T) {
 	cursor, got := LogCursor(2), []int{}
 	for _, place := range []int{1, 3, 4, 3, 4, 5} {
 		if cursor.Advance(api.LogEntry{Place: place}) {

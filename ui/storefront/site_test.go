@@ -57,7 +57,7 @@ func call(t *testing.T, h http.Handler, method, path, body string, status int, p
 	return got
 }
 
-func TestSitePages(t *testing.T) {
+func TestSitePagesShowContentAndLinksResolve(t *testing.T) {
 	content := bakery()
 	for i := range productsPerPage {
 		content.Products = append(content.Products, api.PublicProduct{Key: fmt.Sprint(i), Title: "Bun", Step: 1})
@@ -88,7 +88,7 @@ func TestSitePages(t *testing.T) {
 	call(t, h, "POST", "/order", "q-bread=1"+customer, 404)
 }
 
-func TestOrderForm(t *testing.T) {
+func TestOrderFormExplainsEachMistake(t *testing.T) {
 	var taken []Request
 	var refusal error
 	h := Hosted(bakery(), nil, func(_ *http.Request, r Request) error { taken = append(taken, r); return refusal })

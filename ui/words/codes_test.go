@@ -164,8 +164,9 @@ func (s source) codes(path string, e ast.Expr) (codes []string, ok bool) {
 	return codes, ok
 }
 
-// TestAllIsSaid checks that every reason code has a message, and that every message has a code that is in use.
-func TestAllIsSaid(t *testing.T) {
+// TestCodesAndMessagesMatch checks that every reason code has a message, and that every message has a code that is in
+// use.
+func TestCodesAndMessagesMatch(t *testing.T) {
 	s, used := read(t), map[string]string{ // package reason uses these for errors without a code
 		reason.CodeOther: "crdt/reason", reason.CodeProtocol: "crdt/reason",
 	}

@@ -10,7 +10,7 @@ import (
 	"golang.org/x/text/language"
 )
 
-func TestOrder(t *testing.T) {
+func TestOrderIsAlphabeticalAndNumeric(t *testing.T) {
 	want := []string{"apfel 9", "Apfel 9", "Äpfel 9", "Apfel 10", "Birne", "ñandú", "nube", "oso", "Zwiebel", "яблоко"}
 	got := slices.Clone(want)
 	slices.Reverse(got)

@@ -11,7 +11,7 @@ import (
 	"coop/ui/words"
 )
 
-func TestFormatAmount(t *testing.T) {
+func TestFormatAmountFollowsLanguage(t *testing.T) {
 	own := map[string]words.Nouns{"loaf": {One: "loaf", Many: "loaves"}, "gbp": {One: "Quid", Many: "Quid"}}
 	for _, test := range []struct{ n, unit, en, de, es string }{
 		{"1234.50", "euro", "€1,234.50", "1.234,50 €", "1.234,50 €"},
@@ -39,7 +39,7 @@ func TestFormatAmount(t *testing.T) {
 	}
 }
 
-func TestFormatPrice(t *testing.T) {
+func TestFormatPriceShowsUnitAndMeasure(t *testing.T) {
 	for _, test := range [][5]string{
 		{"2.5", "", "euro", "kg", "€2.50/kg"}, {"2", "", "euro", "", "€2.00"}, {"2.5000", "3", "euro", "", "€2.50–€3.00"},
 		{"0.125", "", "euro", "g", "€0.125/g"}, {"0.5", "", "hour", "", "30 min"}, {"3.00", "", "token", "", "3 tokens"},

@@ -6,8 +6,9 @@ import (
 	"coop/ui/words"
 )
 
-// TestNouns checks the default names of units, and that a co-op's own nouns replace them in every language.
-func TestNouns(t *testing.T) {
+// TestOwnNounsReplaceUnitNames checks the default names of units, and that a co-op's own nouns replace them in every
+// language.
+func TestOwnNounsReplaceUnitNames(t *testing.T) {
 	german := words.Languages()[1]
 	own := map[string]words.Nouns{"loaf": {One: "loaf", Many: "loaves"}, "hour": {One: "Stunde", Many: "Stunden", Short: "Std."},
 		"Offer": {One: "gift", Many: "gifts"}}

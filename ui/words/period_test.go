@@ -8,7 +8,7 @@ import (
 	"coop/ui/words"
 )
 
-func TestPeriod(t *testing.T) {
+func TestPeriodOmitsRedundantParts(t *testing.T) {
 	at := func(day, hour int) time.Time { return time.Date(2026, 12, day, hour, 0, 0, 0, time.Local) }
 	for want, span := range map[string][2]time.Time{
 		"28 December 2026":                                  {at(28, 0), at(29, 0)},

@@ -42,8 +42,8 @@ func TestPagesNameNoCommand(t *testing.T) {
 	}
 }
 
-// TestOnScreenTerms checks that no message uses an internal word where there is an on-screen term.
-func TestOnScreenTerms(t *testing.T) {
+// TestMessagesUseOnScreenTerms checks that no message uses an internal word where there is an on-screen term.
+func TestMessagesUseOnScreenTerms(t *testing.T) {
 	command := regexp.MustCompile("`[^`]*`|coop [a-z].*")
 	internal := regexp.MustCompile(
 		`\b(the minutes|minuted|24 words|spare words|this home|door|cards?|bundles?|sticks?|offices?|resting|troubles?|re-seating)\b`)

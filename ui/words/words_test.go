@@ -11,8 +11,8 @@ import (
 	"coop/ui/words"
 )
 
-// TestPlaces fills sentences with every kind of argument, in every way.
-func TestPlaces(t *testing.T) {
+// TestPlaceholdersTakeEveryKindOfArgument fills sentences with every kind of argument, in every way.
+func TestPlaceholdersTakeEveryKindOfArgument(t *testing.T) {
 	id, key := record.ID{1}, record.Key{2}
 	now := time.Date(2026, 3, 4, 15, 0, 0, 0, time.Local)
 	s := words.Speaker{
@@ -45,8 +45,8 @@ func TestPlaces(t *testing.T) {
 	}
 }
 
-// TestHint: what to do is what the reason says, or else the one in it.
-func TestHint(t *testing.T) {
+// TestHintFallsBackToInnerReason: what to do is what the reason says, or else the one in it.
+func TestHintFallsBackToInnerReason(t *testing.T) {
 	s := words.Speaker{Language: &words.Language{Says: words.Table{
 		"a/in": {Text: "{0} is empty", Hint: "write {0}"}, "a/open": {Text: "row 1: {0}"}, "a/own": {Text: "{0}", Hint: "mend it"},
 	}}}
@@ -66,9 +66,9 @@ func TestHint(t *testing.T) {
 	}
 }
 
-// TestTechnical: what has no code is a system's or a library's text. Whoever reads it in a sentence of their own
-// language sees that it is none of its words.
-func TestTechnical(t *testing.T) {
+// TestTechnicalTextIsSetApart: what has no code is a system's or a library's text. Whoever reads it in a sentence of
+// their own language sees that it is none of its words.
+func TestTechnicalTextIsSetApart(t *testing.T) {
 	why := reason.New("store/failed", "/home/ana", errors.New("input/output error"))
 	for _, l := range append(words.Languages(), words.English) {
 		said := words.Speaker{Language: l}.Text(*why)
@@ -79,8 +79,8 @@ func TestTechnical(t *testing.T) {
 	}
 }
 
-// TestUnknownCode: what a peer of another version says is shown as it is.
-func TestUnknownCode(t *testing.T) {
+// TestUnknownCodeIsShownAsItIs: what a peer of another version says is shown as it is.
+func TestUnknownCodeIsShownAsItIs(t *testing.T) {
 	s := words.Speaker{Language: words.English}
 	if got := s.Text(*reason.New("future/thing", "{0}", 5)); got != "future/thing((0}, 5)" {
 		t.Errorf("got %q", got)
@@ -90,8 +90,9 @@ func TestUnknownCode(t *testing.T) {
 	}
 }
 
-// TestDay: a time is said as people say it, with the day of the week for a week and no longer.
-func TestDay(t *testing.T) {
+// TestWeekdayIsNamedOnlyWithinAWeek: a time is said as people say it, with the day of the week for a week and no
+// longer.
+func TestWeekdayIsNamedOnlyWithinAWeek(t *testing.T) {
 	at := time.Date(2026, 3, 4, 15, 7, 0, 0, time.Local) // a Wednesday
 	for later, want := range map[time.Duration]string{
 		0: "today at 15:07", 8 * time.Hour: "today at 15:07", 9 * time.Hour: "on Wednesday 15:07",
@@ -107,8 +108,8 @@ func TestDay(t *testing.T) {
 	}
 }
 
-// TestTermsForPeople checks that a terminal gets the on-screen words, and programs the released ones.
-func TestTermsForPeople(t *testing.T) {
+// TestProgramsKeepReleasedTerms checks that a terminal gets the on-screen words, and programs the released ones.
+func TestProgramsKeepReleasedTerms(t *testing.T) {
 	if got := words.English.ForPeople().Sentence("associate"); got != "guest" {
 		t.Errorf("people see %q", got)
 	}

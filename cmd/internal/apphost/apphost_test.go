@@ -86,7 +86,7 @@ func TestCertificatesLastTenYears(t *testing.T) {
 	}
 }
 
-func TestChooseHost(t *testing.T) {
+func TestHostIsTheOnlyPrivateAddress(t *testing.T) {
 	for typed, want := range map[string]string{
 		"10.0.0.5": "10.0.0.5", "::ffff:10.0.0.5": "10.0.0.5", "Shop.LAN": "shop.lan", "a.home.arpa": "a.home.arpa",
 		"lan": "", "com": "", "bank.example": "", "203.0.113.1": "", "0.0.0.0": "", "10.0.0.5:8443": "", "*.lan": "",
@@ -107,7 +107,7 @@ func TestChooseHost(t *testing.T) {
 	}
 }
 
-func TestServe(t *testing.T) {
+func TestAppIsServedOnlyOverTLS(t *testing.T) {
 	outside := t.TempDir()
 	dir := filepath.Join(outside, "phone")
 	must(0, os.Mkdir(dir, 0o700))

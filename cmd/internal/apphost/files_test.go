@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestFindFiles(t *testing.T) {
+func TestAppFilesAreFoundNearProgram(t *testing.T) {
 	for name, c := range map[string]struct{ program, app string }{
 		"checkout or archive": {"bin/coop", "bin/phone"},
 		"installed":           {"usr/bin/coop", "usr/share/coop-phone"},

@@ -12,8 +12,8 @@ import (
 	"coop/crdt/reason"
 )
 
-// TestNotify runs a private bus with a notification server that understands markup.
-func TestNotify(t *testing.T) {
+// TestNotificationReachesBus runs a private bus with a notification server that understands markup.
+func TestNotificationReachesBus(t *testing.T) {
 	daemon := exec.CommandContext(t.Context(), "dbus-daemon", "--session", "--print-address", "--address=unix:dir="+t.TempDir())
 	out, _ := daemon.StdoutPipe()
 	if err := daemon.Start(); err != nil {

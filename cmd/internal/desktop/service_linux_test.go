@@ -32,8 +32,8 @@ func serviceOf(t *testing.T, session Session, dir string) Service {
 	return s
 }
 
-// TestSameFolderName checks that folders with the same name get separate services.
-func TestSameFolderName(t *testing.T) {
+// TestSameNamedFoldersGetSeparateServices checks that folders with the same name get separate services.
+func TestSameNamedFoldersGetSeparateServices(t *testing.T) {
 	session, _ := testSession(t)
 	dirs := []string{"/ana/my coop", "/bo/my coop", "/ana/my-coop"}
 	for _, dir := range dirs {
@@ -55,9 +55,9 @@ func TestSameFolderName(t *testing.T) {
 	}
 }
 
-// TestReinstall checks that replacing a service is reported, and that a failed
+// TestFailedReinstallKeepsOldService checks that replacing a service is reported, and that a failed
 // attempt keeps the old one.
-func TestReinstall(t *testing.T) {
+func TestFailedReinstallKeepsOldService(t *testing.T) {
 	session, setSystemctl := testSession(t)
 	s := serviceOf(t, session, "/ana/coop")
 	for i, step := range []struct {
@@ -74,7 +74,7 @@ func TestReinstall(t *testing.T) {
 	}
 }
 
-func TestControlCharacters(t *testing.T) {
+func TestControlCharactersAreRefused(t *testing.T) {
 	session, _ := testSession(t)
 	for dir, flag := range map[string]string{"/ana/a\nUser=bo": "--relay", "/ana/a": "--announce=a\rb"} {
 		s := serviceOf(t, session, dir)

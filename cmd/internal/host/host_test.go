@@ -94,9 +94,9 @@ func wantBalance(t *testing.T, h *Host, dir, want string) {
 	}
 }
 
-// TestConnect checks that a command sees the same data with and without a running node, and that
-// each releases the folder.
-func TestConnect(t *testing.T) {
+// TestCommandSeesSameDataWithOrWithoutNode checks that a command sees the same data with and without a running node,
+// and that each releases the folder.
+func TestCommandSeesSameDataWithOrWithoutNode(t *testing.T) {
 	h := newHost(t)
 	dir := found(t, h, "Willow")
 	c, done, err := h.Connect(t.Context(), dir, nil)
@@ -124,8 +124,8 @@ func TestConnect(t *testing.T) {
 	wantBalance(t, h, dir, "-2.00")
 }
 
-// TestFolderWithoutCoop checks that a folder that lost its secrets is not taken for an empty one.
-func TestFolderWithoutCoop(t *testing.T) {
+// TestFolderWithoutSecretsIsNotEmpty checks that a folder that lost its secrets is not taken for an empty one.
+func TestFolderWithoutSecretsIsNotEmpty(t *testing.T) {
 	h := newHost(t)
 	dir, err := h.FreeDir()
 	must(t, err)
@@ -147,8 +147,8 @@ func TestFolderWithoutCoop(t *testing.T) {
 	wantCode(t, err, missing)
 }
 
-// TestFailedStart checks that a start that fails halfway releases the folder.
-func TestFailedStart(t *testing.T) {
+// TestFailedStartReleasesFolder checks that a start that fails halfway releases the folder.
+func TestFailedStartReleasesFolder(t *testing.T) {
 	h := newHost(t)
 	dir := found(t, h, "Willow")
 	if _, err := h.Start(t.Context(), dir, Network{Listen: []string{"no address"}, NoMDNS: true}, nil); err == nil {
@@ -159,8 +159,8 @@ func TestFailedStart(t *testing.T) {
 	}
 }
 
-// TestMovedFolder checks that a node stops although its folder was moved, and loses nothing.
-func TestMovedFolder(t *testing.T) {
+// TestMovedFolderLosesNothing checks that a node stops although its folder was moved, and loses nothing.
+func TestMovedFolderLosesNothing(t *testing.T) {
 	h := newHost(t)
 	dir := found(t, h, "Willow")
 	i, err := h.Start(t.Context(), dir, loopback, nil)
@@ -176,9 +176,9 @@ func TestMovedFolder(t *testing.T) {
 	wantBalance(t, h, dir+"-moved", "-1.00")
 }
 
-// TestGroup checks that a group opens folders in the background, lets a browser open only the
+// TestGroupOpensOnlyListedFolders checks that a group opens folders in the background, lets a browser open only the
 // listed ones, and stops them all.
-func TestGroup(t *testing.T) {
+func TestGroupOpensOnlyListedFolders(t *testing.T) {
 	h := newHost(t)
 	willow, elm := found(t, h, "Willow"), found(t, h, "Elm")
 	if got := h.Dirs(); len(got) != 2 || !slices.Contains(got, willow) || !slices.Contains(got, elm) {

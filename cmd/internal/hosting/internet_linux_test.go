@@ -60,7 +60,7 @@ func serveOn(t *testing.T, m *internet.Machine, dir string, s Settings, want str
 	}
 }
 
-func TestRentedMachine(t *testing.T) {
+func TestRentedMachineGetsAndKeepsCertificate(t *testing.T) {
 	t.Parallel()
 	in := internet.New(t)
 	m, other, dir, s := in.Server(), in.Server(), t.TempDir(), Settings{Name: "coop.test"}
@@ -89,7 +89,7 @@ func TestRentedMachine(t *testing.T) {
 	wantCode(t, err, "host/unknown")
 }
 
-func TestBehindRouter(t *testing.T) {
+func TestRouterForwardsPortsWhileServing(t *testing.T) {
 	t.Parallel()
 	for name, trait := range map[string]internet.Trait{"UPnP": internet.UPnP, "NAT-PMP": internet.NATPMP} {
 		t.Run(name, func(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"coop/crdt/reason"
 )
 
-func TestQuota(t *testing.T) {
+func TestQuotaLimitsEachSourcePerHour(t *testing.T) {
 	q := NewQuota(2)
 	for _, use := range []struct {
 		remote string

@@ -61,7 +61,7 @@ func serveLocally(t *testing.T, l limits) (*Server, *http.Client) {
 	return s, client
 }
 
-func TestOwnCertificate(t *testing.T) {
+func TestOwnCertificateIsReloadedIfValid(t *testing.T) {
 	s, client := serveLocally(t, publicLimits)
 	probe := func(c *http.Client, want string) {
 		t.Helper()
@@ -80,7 +80,7 @@ func TestOwnCertificate(t *testing.T) {
 	wantCode(t, err, "host/certificate-file")
 }
 
-func TestRequestLimits(t *testing.T) {
+func TestRequestsAreLimited(t *testing.T) {
 	s, client := serveLocally(t, limits{conns: 9, connsPerSource: 9, burst: 8, requestTime: time.Minute})
 	s.Handle("/", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if _, err := io.ReadAll(r.Body); err != nil {
@@ -127,7 +127,7 @@ func TestSilentCallerIsDropped(t *testing.T) {
 	}
 }
 
-func TestConnectionLimits(t *testing.T) {
+func TestConnectionsAreLimitedPerSource(t *testing.T) {
 	l := newLimitedListener(nil, limits{conns: 3, connsPerSource: 2, burst: 9})
 	admit := func(remote string, want bool) func() {
 		t.Helper()
@@ -151,7 +151,7 @@ func TestConnectionLimits(t *testing.T) {
 	}
 }
 
-func TestSettings(t *testing.T) {
+func TestInvalidSettingsAreRefused(t *testing.T) {
 	dir := t.TempDir()
 	if s, err := Load(dir); s != (Settings{}) || err != nil {
 		t.Errorf("an ordinary folder: %v, %v", s, err)
@@ -163,13 +163,13 @@ func TestSettings(t *testing.T) {
 	wantCode(t, Settings{Name: "coop.test:8443"}.Check(), "host/needs-certificate")
 }
 
-func TestCarrierGradeNAT(t *testing.T) {
+func TestCarrierGradeNATIsReported(t *testing.T) {
 	s, _ := serveLocally(t, publicLimits)
 	s.mapping.Store(&mapping{outside: netip.MustParseAddr("100.64.3.4")})
 	wantCode(t, s.CheckRouter(), "host/shared-address")
 }
 
-func TestCompareApp(t *testing.T) {
+func TestChangedAppIsDetected(t *testing.T) {
 	dir := t.TempDir()
 	site := httptest.NewTLSServer(http.FileServer(http.Dir(dir)))
 	defer site.Close()

@@ -15,7 +15,7 @@ import (
 	"coop/ui/words"
 )
 
-func TestDigest(t *testing.T) {
+func TestDigestIsMailedDailyIfThereIsNews(t *testing.T) {
 	w := newWorld(t)
 	w.connect(laptop)
 	w.equal("stored before any choice", w.stored(), "")
@@ -55,7 +55,7 @@ func TestDigest(t *testing.T) {
 	w.noMail("after unsubscribing")
 }
 
-func TestMistypedAddresses(t *testing.T) {
+func TestMistypedAddressesGetLimitedMail(t *testing.T) {
 	w := newWorld(t)
 	var links []string
 	for i := range maxConfirmations {
@@ -72,7 +72,7 @@ func TestMistypedAddresses(t *testing.T) {
 	w.equal("state", w.connect(laptop).Delivery.EmailState, reminder.Ended)
 }
 
-func TestMailFailures(t *testing.T) {
+func TestFailedMailIsRetriedLater(t *testing.T) {
 	w := newWorld(t)
 	w.subscribeByEmail()
 	w.add(reminder.Task, reminder.Orders, "basket")
@@ -94,7 +94,7 @@ func TestMailFailures(t *testing.T) {
 	w.oneMail("within 7 days")
 }
 
-func TestPush(t *testing.T) {
+func TestPushesGoOutUntilSubscriptionEnds(t *testing.T) {
 	w := newWorld(t)
 	w.add(reminder.Task, reminder.Decisions, "vote")
 	w.subscribeByPush()
@@ -127,7 +127,7 @@ func TestPush(t *testing.T) {
 	w.pushes()
 }
 
-func TestLimitsPerMember(t *testing.T) {
+func TestPushesAndRequestsAreLimitedPerMember(t *testing.T) {
 	w := newWorld(t)
 	for _, step := range []struct {
 		kind  reminder.Kind
@@ -147,7 +147,7 @@ func TestLimitsPerMember(t *testing.T) {
 	w.equal("one more request", w.exchange(laptop), errTooManyRequests)
 }
 
-func TestRemovedDevicesAndMembers(t *testing.T) {
+func TestRemovedDevicesAndMembersAreForgotten(t *testing.T) {
 	w := newWorld(t)
 	w.subscribeByEmail()
 	w.subscribeByPush()
@@ -165,7 +165,7 @@ func TestRemovedDevicesAndMembers(t *testing.T) {
 	w.noMail("meanwhile")
 }
 
-func TestReplacedMachine(t *testing.T) {
+func TestReplacedMachineRegainsChoices(t *testing.T) {
 	w := newWorld(t)
 	w.change(laptop, reminder.Change{Quiet: new("22:00-06:00")})
 	w.subscribeByPush() // the phone's defaults must not replace the laptop's choice
@@ -178,7 +178,7 @@ func TestReplacedMachine(t *testing.T) {
 	w.oneMail("within 7 days")
 }
 
-func TestUnwritableFolder(t *testing.T) {
+func TestUnwritableFolderOnlyDelaysChanges(t *testing.T) {
 	w := newWorld(t)
 	w.subscribeByPush()
 	w.equal("blocking the file", errors.Join(os.Remove(w.path()), os.Mkdir(w.path(), 0o700)), nil)
@@ -193,7 +193,7 @@ func TestUnwritableFolder(t *testing.T) {
 	w.oneMail("within 7 days")
 }
 
-func TestAlertText(t *testing.T) {
+func TestAlertTextFitsPayload(t *testing.T) {
 	items := []reminder.Item{
 		{Kind: reminder.Task, About: bo, Text: "vote on\nit"},
 		{Kind: reminder.Event, About: bo, General: true, Text: "Ana proposed it"},
@@ -212,7 +212,7 @@ func TestAlertText(t *testing.T) {
 	}
 }
 
-func TestDesktop(t *testing.T) {
+func TestDesktopAlertsRespectQuietHours(t *testing.T) {
 	w := newWorld(t)
 	check := func(later time.Duration) { // each time after a restart
 		w.now = w.now.Add(later)

@@ -12,7 +12,7 @@ func electionOf(questions ...Question) Election {
 	return Election{Poll: filled(2), Key: encode(mulBase(integer(99))), Questions: questions}
 }
 
-func TestInvalidBallots(t *testing.T) {
+func TestInvalidBallotsAreRejected(t *testing.T) {
 	e, x := electionOf(Question{2, 1, 1}, Question{3, 1, 2}), integer(5)
 	// marked skips the checks of Encrypt, as a modified program could.
 	marked := func(marks ...int) Ballot { return e.encrypt(e.Key.trusted(), filled(3), [][]int{{0, 1}, marks}, x) }
@@ -74,7 +74,7 @@ func TestInvalidBallots(t *testing.T) {
 	}
 }
 
-func TestMatches(t *testing.T) {
+func TestBallotMatchesOnlyItsElection(t *testing.T) {
 	e := electionOf(Question{2, 0, 1})
 	for name, other := range map[string]Election{
 		"poll":      {filled(9), e.Key, e.Questions},
@@ -87,7 +87,7 @@ func TestMatches(t *testing.T) {
 	}
 }
 
-func TestEncryptRefuses(t *testing.T) {
+func TestEncryptRefusesUnsafeInput(t *testing.T) {
 	e := electionOf(Question{3, 1, 2})
 	for _, marks := range [][][]int{nil, {{1, 0}}, {{0, 0, 0}}, {{1, 1, 1}}, {{2, 0, 0}}, {{1, 1, -1}}} {
 		_, err := e.Encrypt(filled(3), marks, filled(4))

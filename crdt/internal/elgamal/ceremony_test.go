@@ -18,7 +18,7 @@ func checkFaults[T any](t *testing.T, good T, verify func(T) error, faults map[s
 	}
 }
 
-func TestInvalidOffers(t *testing.T) {
+func TestInvalidOffersAreRejected(t *testing.T) {
 	c, _ := runCeremony(t, filled(1), 3)
 	checkFaults(t, c.Offers[1], func(o Offer) error { return c.VerifyOffer(1, o) }, map[string]fault[Offer]{
 		"another ceremony":   {errContext, func(o *Offer) { o.Ceremony[0]++ }},
@@ -29,7 +29,7 @@ func TestInvalidOffers(t *testing.T) {
 	})
 }
 
-func TestInvalidDeals(t *testing.T) {
+func TestInvalidDealsAreRejected(t *testing.T) {
 	c, _ := runCeremony(t, filled(1), 3)
 	checkFaults(t, c.Deals[1], func(d Deal) error { return c.VerifyDeal(1, d) }, map[string]fault[Deal]{
 		"another ceremony":  {errContext, func(d *Deal) { d.Ceremony[0]++ }},
@@ -50,7 +50,7 @@ func TestInvalidDeals(t *testing.T) {
 	wantError(t, "bad commitment", c.VerifyDeal(1, d), errPoint)
 }
 
-func TestInvalidConfirmations(t *testing.T) {
+func TestInvalidConfirmationsAreRejected(t *testing.T) {
 	c, _ := runCeremony(t, filled(1), 3)
 	checkFaults(t, c.Confirms[1], func(m Confirm) error { return c.VerifyConfirm(1, m) }, map[string]fault[Confirm]{
 		"another ceremony": {errContext, func(m *Confirm) { m.Ceremony[0]++ }},
@@ -90,7 +90,7 @@ func TestFalseComplaintBlamesAuthor(t *testing.T) {
 }
 
 // A trustee that has lost its seed must not publish something for which it would be blamed.
-func TestWrongSeed(t *testing.T) {
+func TestWrongSeedPublishesNothing(t *testing.T) {
 	c, _ := runCeremony(t, filled(1), 3)
 	_, err := c.Deal(0, filled(9))
 	wantError(t, "deal", err, errSeed)

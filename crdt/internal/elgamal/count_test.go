@@ -10,7 +10,7 @@ import (
 
 var elections = flag.Int("elections", 20, "the number of random elections")
 
-func TestRandomElections(t *testing.T) {
+func TestRandomElectionsMatchPlainCount(t *testing.T) {
 	for seed := range *elections {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) { randomPlan(seed).run(t) })
 	}
@@ -38,7 +38,7 @@ func TestOnlyMajoritiesDecrypt(t *testing.T) {
 	}
 }
 
-func TestInvalidShares(t *testing.T) {
+func TestInvalidSharesAreRejected(t *testing.T) {
 	x, _ := plans["simple"].run(t)
 	verify := func(s Share) error { return x.Election.VerifyShare(x.Sum, x.Ceremony.VerificationKey(0), s) }
 	checkFaults(t, x.Shares[0], verify, map[string]fault[Share]{
@@ -56,7 +56,7 @@ func TestInvalidShares(t *testing.T) {
 }
 
 // A false factor that is chosen after the challenge satisfies the first proof. This is why there is a second.
-func TestFactorChosenAfterChallenge(t *testing.T) {
+func TestFactorChosenAfterChallengeIsRejected(t *testing.T) {
 	x, secrets := plans["simple"].run(t)
 	secret, trustee, alpha := reduce(secrets[0][:]), secrets[0].Public(), x.Sum[0].Alpha
 	prefixes := func(factor Point) [2]string {
@@ -75,7 +75,7 @@ func TestFactorChosenAfterChallenge(t *testing.T) {
 }
 
 // Voters who cooperate can make their randomness cancel out. That must not stop the count.
-func TestSumWithoutRandomness(t *testing.T) {
+func TestSumWithoutRandomnessIsCounted(t *testing.T) {
 	x, secrets := plans["simple"].run(t)
 	zero, one := encode(identity), encode(generator)
 	boxes := []Box{{Alpha: zero, Beta: zero}, {Alpha: zero, Beta: one}, {Alpha: zero, Beta: zero}}

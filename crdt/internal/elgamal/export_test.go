@@ -25,7 +25,7 @@ func checkVector(t *testing.T, name string, got []byte) {
 }
 
 // The files were accepted by belenios-tool 3.0, so this test shows compatibility where the tool is missing.
-func TestExportVectors(t *testing.T) {
+func TestExportsMatchVectors(t *testing.T) {
 	for name, p := range plans {
 		x, _ := p.run(t)
 		if *update {
@@ -35,7 +35,7 @@ func TestExportVectors(t *testing.T) {
 	}
 }
 
-func TestSpecificationVectors(t *testing.T) {
+func TestSpecificationVectorsMatch(t *testing.T) {
 	x, secrets := plans["simple"].run(t)
 	c, e, b := x.Ceremony, x.Election, x.Ballots[0]
 	var bodies []byte
@@ -72,7 +72,7 @@ func TestSpecificationVectors(t *testing.T) {
 	}
 }
 
-func TestBeleniosAccepts(t *testing.T) {
+func TestBeleniosAcceptsExports(t *testing.T) {
 	for name := range plans {
 		wantError(t, name, belenios.Check(t, must(os.ReadFile("testdata/"+name+".tar"))), nil)
 	}
@@ -82,7 +82,7 @@ func TestBeleniosAccepts(t *testing.T) {
 	}
 }
 
-func TestBeleniosRejects(t *testing.T) {
+func TestBeleniosRejectsFalseExports(t *testing.T) {
 	p := plans["simple"]
 	_, secrets := p.run(t)
 	for name, f := range map[string]fault[Transcript]{

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestInvalidPoints(t *testing.T) {
+func TestInvalidPointsAreRejected(t *testing.T) {
 	overflow := orderTwo
 	overflow[0] += 2
 	for name, p := range map[string]Point{

@@ -44,7 +44,7 @@ var variations = map[string]string{
 	"PrefLib":            ballots + "# ALTERNATIVE NAME 1: Apple\n# ALTERNATIVE NAME 2: Pear\nPlum\nFruit",
 }
 
-func TestParse(t *testing.T) {
+func TestParseReadsBallotsAndNames(t *testing.T) {
 	const want = "Fruit/1: Apple/false Pear/true Plum/false 4[[0] [2]] 2[[2] [0 1]]"
 	for name, text := range variations {
 		if f, err := blt.Parse(text); err != nil || summary(f) != want {
@@ -96,7 +96,7 @@ func TestErrorsNameTheLine(t *testing.T) {
 	}
 }
 
-func TestWrite(t *testing.T) {
+func TestWriteGivesBallotsAndQuotedNames(t *testing.T) {
 	c := tally.Contest{Type: tally.TypeRank, Options: []tally.Candidate{
 		{Name: "two\nlines"}, {Name: `a "b"`, Withdrawn: true}, {Name: "# 0"},
 	}}

@@ -15,7 +15,7 @@ func TestEqualBallotsAreMerged(t *testing.T) {
 	}
 }
 
-func TestLimits(t *testing.T) {
+func TestOversizedFilesAreRefused(t *testing.T) {
 	different := []byte("200 1\n")
 	for i := range 10_001 {
 		different = fmt.Appendf(different, "1 %d %d %d 0\n", 1+i%50, 51+i/50%50, 101+i/2500)

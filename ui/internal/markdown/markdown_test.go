@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// TestSignsStay checks that signs which carry meaning are not taken for markup.
-func TestSignsStay(t *testing.T) {
+// TestMeaningfulSignsAreNotMarkup checks that signs which carry meaning are not taken for markup.
+func TestMeaningfulSignsAreNotMarkup(t *testing.T) {
 	for _, line := range []string{
 		"> 10 kg: 2 euro less", ">10 kg", ">= 3 boxes", "> €5", "> 1.5 kg", "+ 20 euro for delivery", "+ VAT",
 		"# of boxes: 4", "# 4", "Liebe Kund*innen und Helfer*innen", "Kund_innen und Helfer_innen", "a~b and c~d",
@@ -60,8 +60,8 @@ func TestComplexTextsStayPlain(t *testing.T) {
 
 func renderText(source string) string { return string(Render(source)) }
 
-// TestLinksSayWhere checks that a link in user text shows its real target.
-func TestLinksSayWhere(t *testing.T) {
+// TestLinksShowTheirTarget checks that a link in user text shows its real target.
+func TestLinksShowTheirTarget(t *testing.T) {
 	for text, want := range map[string]string{
 		"[your bank](https://evil.example/login)":          "your bank (https://evil.example/login)",
 		"[https://bank.example](https://evil.example)":     "https://bank.example (https://evil.example)",
@@ -126,8 +126,8 @@ func FuzzProse(f *testing.F) {
 	})
 }
 
-// TestLongTexts checks that deeply nested Markdown does not blow up a page.
-func TestLongTexts(t *testing.T) {
+// TestDeepNestingGivesBoundedOutput checks that deeply nested Markdown does not blow up a page.
+func TestDeepNestingGivesBoundedOutput(t *testing.T) {
 	for _, part := range []string{"- ", "> ", "1. ", "[a](", "- a > "} {
 		text := strings.Repeat(part, 300_000/len(part))
 		if out := renderText(text); len(out) > 10*len(text) || strings.Count(out, "<ul>")+strings.Count(out, "<blockquote>") > 100 {

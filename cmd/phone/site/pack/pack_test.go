@@ -26,7 +26,7 @@ func function(code string) []byte {
 	return fromHex("01017f 23002101 0340 024002400240 2000 0e04 0000010202 0b" + code + "0b 0b 0b 00 0b")
 }
 
-func TestSimplify(t *testing.T) {
+func TestSimplifyRewritesOnlySafeJumps(t *testing.T) {
 	const same = "same"
 	for name, c := range map[string]struct{ code, want string }{
 		"jump to the next block":       {"4102 2100 0c02", "0c00"},
