@@ -69,7 +69,7 @@ func (r *Replica) deepestFirst(tips []history.Ref) []history.Ref {
 func (r *Replica) setPullDeadlines(now time.Time) {
 	for _, s := range r.sessions {
 		if s.pulling && s.deadline.IsZero() {
-			s.pullStarted, s.deadline = now, now.Add(pullTimeout)
+			s.pullStarted, s.deadline = now, now.Add(s.pace.patience())
 		}
 	}
 }

@@ -491,7 +491,7 @@ func TestClaimOfUnprobedRecordsEndsSession(t *testing.T) {
 
 // TestStalledHandshakeTimesOut has a peer stall during the handshake.
 func TestStalledHandshakeTimesOut(t *testing.T) {
-	const helloMax = 10 * time.Second
+	const helloMax = time.Minute
 	for _, c := range []struct {
 		name string
 		say  func(p *peer)

@@ -16,9 +16,9 @@ import (
 )
 
 const (
-	handshakeTimeout = 10 * time.Second // for hello, proof and show together, and again for vouch
-	pullTimeout      = time.Minute      // for each message of a pull response
-	pullEvery        = time.Minute      // between pulls from a random peer
+	handshakeTimeout = time.Minute // for hello, proof and show together, and again for vouch
+	pullTimeout      = time.Minute // for each message of a pull response, on a fast link
+	pullEvery        = time.Minute // between pulls from a random peer
 	// between pulls from a peer that has the same digest
 	quietPullInterval = 10 * time.Minute
 )
@@ -45,6 +45,7 @@ type session struct {
 	peerNonce    [32]byte
 	deadline     time.Time // when the session times out, or zero if nothing is awaited
 	lastReceived time.Time
+	pace         pace
 
 	ahead int64 // how far the peer's clock was ahead at its last report, in milliseconds
 	timed bool  // whether the peer has reported its time
@@ -96,6 +97,7 @@ type session struct {
 // and dialer says whether this node opened the stream.
 func (r *Replica) Connected(now time.Time, id SessionID, transport []byte, dialer bool) {
 	s := &session{id: id, dialer: dialer, transport: transport, deadline: now.Add(handshakeTimeout), lastReceived: now}
+	s.pace.connected = now
 	for i := 0; i < len(s.nonce); i += 8 {
 		binary.LittleEndian.PutUint64(s.nonce[i:], r.cfg.Random.Uint64())
 	}
@@ -178,8 +180,8 @@ func (r *Replica) nextRecords(s *session) (wire.Message, error) {
 		return nil, nil
 	}
 	var rs []*record.Record
-	lenBytes := 0
-	for len(s.serving) > 0 && lenBytes < wire.RecordsLen {
+	lenBytes, full := 0, s.pace.frameBytes(r.duty.catchUp.lastPass)
+	for len(s.serving) > 0 && lenBytes < full {
 		rec, err := r.Load(s.serving[0])
 		if err != nil {
 			return nil, err
@@ -188,7 +190,8 @@ func (r *Replica) nextRecords(s *session) (wire.Message, error) {
 		lenBytes += sentLen(rec)
 		s.serving = s.serving[1:]
 	}
-	if len(rs) == 0 {
+	if s.pace.sent += lenBytes; len(rs) == 0 {
+		s.pace.sent = 0
 		s.responding, s.serving, s.responded = false, nil, true
 		// The digest is the one from the start, because later records are not in this response.
 		return wire.End{Digest: s.ownDigest, Hollow: r.coop.HollowDigest()}, nil
@@ -312,6 +315,7 @@ func (r *Replica) handle(now time.Time, s *session, m wire.Message) error {
 		return r.handleProof(s, m)
 	case wire.Show:
 		s.stage, s.deadline = stageHandshake, time.Time{}
+		s.pace.handshake = max(0, now.Sub(s.pace.connected))
 		return r.handleShow(now, s, m)
 	case wire.Welcome:
 		s.peerWelcomed, s.waitReason = true, reason.Reason{}

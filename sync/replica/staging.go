@@ -221,7 +221,7 @@ func (st *staging) addUsage(n int64) {
 // resources for long.
 func (s *session) pullDeadline(now time.Time) time.Time {
 	most := s.pullStarted.Add(maxPullDuration + time.Duration(s.staging.received/minPullRate)*time.Second)
-	if next := now.Add(pullTimeout); next.Before(most) {
+	if next := now.Add(s.pace.patience()); next.Before(most) {
 		return next
 	}
 	return most
