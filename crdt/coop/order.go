@@ -1,6 +1,7 @@
 package coop
 
 import (
+	"slices"
 	"time"
 
 	"coop/crdt/member"
@@ -72,6 +73,9 @@ func (orderRules) due(c *Coop, device record.Key, now time.Time) (due []Automati
 	people := c.People()
 	for o := range c.layer.Orders.Active() {
 		d, ok := c.layer.Orders.NextDeadline(people, o, device)
+		if ok && d.Kind == order.KindOverdue && d.Due <= now.UnixMilli() {
+			d.Due, ok = c.overdueAt(device, c.layer.Orders.PlanOf(o.ID))
+		}
 		if at := time.UnixMilli(d.Due); ok && at.After(now) {
 			next = earliest(next, at)
 		} else if ok {
@@ -79,4 +83,16 @@ func (orderRules) due(c *Coop, device record.Key, now time.Time) (due []Automati
 		}
 	}
 	return due, next
+}
+
+// overdueAt returns when a teller considers a delivery overdue. An order that was closed by hand has the time of its
+// buyer's clock, so the wait starts no earlier than when the teller first held that record.
+func (c *Coop) overdueAt(device record.Key, p order.Plan) (at int64, known bool) {
+	for _, ref := range slices.Backward(c.h.OfKind(order.KindClose)) {
+		if v := c.h.At(ref); v.Time == p.ClosedAt {
+			since, held := c.cachedHeldSince(device, v.ID)
+			return p.OverdueAt(max(p.ClosedAt, since.UnixMilli())), held
+		}
+	}
+	return p.OverdueAt(p.ClosedAt), true
 }

@@ -29,10 +29,14 @@ func (s *State) NextDeadline(people *member.State, o Order, device record.Key) (
 		return Deadline{o.ClosesAt, KindExpire, DeadlineBody{o.ID, p.statedClosing(o)}}, err == nil
 	case o.Status == Closed && s.correctable(o):
 		_, err := p.Overdue.With(people, device)
-		due := p.ClosedAt + min(max(p.Pickup+waitPastPickup-p.ClosedAt, minWait), maxWait)
-		return Deadline{due, KindOverdue, DeadlineBody{o.ID, p.ClosedAt}}, err == nil
+		return Deadline{p.OverdueAt(p.ClosedAt), KindOverdue, DeadlineBody{o.ID, p.ClosedAt}}, err == nil
 	}
 	return Deadline{}, false
+}
+
+// OverdueAt returns when the delivery is overdue if the order closed at the given time, both in Unix milliseconds.
+func (p Plan) OverdueAt(closed int64) int64 {
+	return closed + min(max(p.Pickup+waitPastPickup-closed, minWait), maxWait)
 }
 
 // statedClosing returns how a [KindExpire] record names the closing time. The original one is 0, as under older rules.
