@@ -66,6 +66,9 @@ func (n *Node) commit() {
 	if err == nil {
 		err = n.runOrFail(func() error { c.Output = n.replica.Take(n.cfg.Now()); return nil })
 	}
+	if err == nil && c.Doubts != nil {
+		err = n.fail(n.saveDoubts(c.Doubts))
+	}
 	n.commits.pending, n.commits.mayHaveWritten, n.commits.syncing = nil, false, c
 	for _, in := range c.inputs {
 		in.notifySealed(err)

@@ -51,6 +51,7 @@ type Coop struct {
 	report   func(value any)                  // see Survive
 	findZone func(name string) *time.Location // see UseZones
 
+	corrected        correctedTimes        // see CorrectTimes
 	held, heldBefore map[heldKey]time.Time // results of HeldSince in the latest two calls of Due
 
 	cardOf map[record.Key]record.Key // for each self-added device, the root key that signed its card
@@ -73,7 +74,7 @@ func (c *Coop) reset(h *history.History, load Source) *Coop {
 	*c = Coop{
 		changed: c.changed, work: c.Work(), report: c.report, bugs: bugs{unshown: map[record.ID]bool{}},
 		bodies: bodies{source: load, unstored: map[history.Ref]*record.Record{}},
-		h:      h, findZone: c.findZone, verdicts: c.verdicts,
+		h:      h, findZone: c.findZone, verdicts: c.verdicts, corrected: c.corrected,
 		contents: EmptyContents(), sorter: listing.NewSorter(), edited: map[record.ID]bool{},
 		cardOf: map[record.Key]record.Key{}, cards: map[record.Key]int{},
 		branch: &branch{}, reseats: map[record.ID][]*reseat{}, anchors: map[record.ID][]record.ID{},

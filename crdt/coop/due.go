@@ -132,12 +132,32 @@ func (c *Coop) dueCloses(
 
 // HeldSince returns the time of the device's first record that has id among its
 // ancestors. Unlike the time in that record itself, its author cannot backdate
-// this. The result is false if there is no such record or the device has forked.
+// this. The result is false if there is no such record, its time is in doubt, or
+// the device has forked.
 func (c *Coop) HeldSince(device record.Key, id record.ID) (since time.Time, ok bool) {
 	ref, held := c.h.Find(id)
 	tips := c.h.TipsOf(device)
 	if !held || len(tips) != 1 || !c.h.InPast(ref, tips[0]) {
 		return since, false
 	}
-	return time.UnixMilli(c.h.At(c.h.FirstWith(ref, tips[0])).Time), true
+	first := c.h.At(c.h.FirstWith(ref, tips[0]))
+	if c.corrected.timeOf == nil || device != c.corrected.device {
+		return time.UnixMilli(first.Time), true
+	}
+	millis, ok := c.corrected.timeOf(first.Seq, first.Time)
+	return time.UnixMilli(millis), ok
+}
+
+// correctedTimes holds the arguments of [Coop.CorrectTimes].
+type correctedTimes struct {
+	device record.Key
+	timeOf func(seq uint64, signed int64) (int64, bool)
+}
+
+// CorrectTimes makes [Coop.HeldSince] ask timeOf for the times of the local device's records, in Unix milliseconds. It
+// returns false for a time that is in doubt. Call CorrectTimes again when its answers change. No rule depends on them.
+func (c *Coop) CorrectTimes(device record.Key, timeOf func(seq uint64, signed int64) (int64, bool)) {
+	c.corrected = correctedTimes{device, timeOf}
+	clear(c.held)
+	clear(c.heldBefore)
 }

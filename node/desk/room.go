@@ -32,12 +32,16 @@ func (d *Desk) MeetingEnd(m meeting.Meeting) int64 {
 // heldByTellers returns since when most tellers have held a record. One who has not acknowledged it may get it now.
 func (d *Desk) heldByTellers(id record.ID) (int64, bool) {
 	var times []int64
+	var written int64 // a teller's earlier time comes from a wrong clock
+	if ref, ok := d.Coop.History().Find(id); ok {
+		written = min(d.Coop.History().At(ref).Time, d.Now.UnixMilli())
+	}
 	for _, teller := range d.State.People.Tellers {
 		since, ok := d.Coop.HeldSince(teller, id)
 		if !ok {
 			since = d.Now
 		}
-		times = append(times, since.UnixMilli())
+		times = append(times, max(since.UnixMilli(), written))
 	}
 	slices.Sort(times)
 	return times[len(times)/2], true

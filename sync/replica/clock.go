@@ -42,11 +42,3 @@ func (r *Replica) sendTime(now time.Time) {
 func due(at, now time.Time, every time.Duration) bool {
 	return !now.Before(at) || at.Sub(now) > every
 }
-
-// DoubtClock sets whether the local clock appears to be wrong. While it does, the replica neither
-// closes proposals nor automatically admits newcomers whose invite has an expiry.
-func (r *Replica) DoubtClock(doubt bool) {
-	if r.duty.clockSuspect != doubt {
-		r.duty.clockSuspect, r.duty.planned = doubt, 0
-	}
-}

@@ -46,6 +46,7 @@ type node struct {
 	joined    bool // has joined; survives a restart
 	accused   bool // has seen proof that its device equivocated; survives a restart
 
+	doubts        *replica.Doubts
 	disk          []*record.Record
 	coop          *coop.Coop
 	r             *replica.Replica
@@ -126,7 +127,7 @@ func (n *node) now() time.Time { return n.w.now.Add(n.skew) }
 
 func (n *node) config() replica.Config {
 	cfg := replica.Config{
-		Coop: n.coop, CoopID: n.w.coop, Key: n.key, Forked: n.accused, Device: n.device(), Transport: n.transport, TransportKey: n.transportKey(), Secret: n.secret, Card: n.card, Agent: "test",
+		Coop: n.coop, CoopID: n.w.coop, Key: n.key, Forked: n.accused, Device: n.device(), Transport: n.transport, TransportKey: n.transportKey(), Secret: n.secret, Card: n.card, Agent: "test", Doubts: n.doubts,
 		Load:    func(ref history.Ref) (*record.Record, error) { return n.disk[ref], nil },
 		Random:  rand.New(rand.NewChaCha8(seedOf(n.name))),
 		ShowSig: n.key.Sign(record.DomainTransport, wire.TransportClaim(n.w.coop, n.transport)),
@@ -170,6 +171,9 @@ func (n *node) startWith(change func(*replica.Config)) {
 // commit carries out the replica's output.
 func (n *node) commit() {
 	out := n.r.Take(n.now())
+	if out.Doubts != nil {
+		n.doubts = out.Doubts
+	}
 	n.disk = append(n.disk, out.Store...)
 	n.joined = n.joined || n.r.Joined()
 	n.published = append(n.published, out.Gossip...)

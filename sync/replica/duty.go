@@ -67,6 +67,20 @@ func (r *Replica) noteReceived(rec *record.Record) {
 	}
 }
 
+// settleDuties calls runDuties until the state stops changing, since one automatic record may make another due.
+func (r *Replica) settleDuties(now time.Time) {
+	r.runDuties(now)
+	for r.coop.Changed() != r.duty.seen {
+		r.runDuties(now)
+	}
+}
+
+// mayWriteDuties reports whether this device can write automatic records.
+func (r *Replica) mayWriteDuties() bool {
+	return r.canSign() && r.joined && r.coop.History().Len() > 0 && r.coop.Stands(r.cfg.Device) &&
+		r.coop.ReadOnly() == nil
+}
+
 // runDuties performs the node's automatic work. It welcomes newcomers who have been
 // admitted, disconnects removed devices, and writes the acknowledgements and
 // deadline records that are due.
@@ -77,6 +91,7 @@ func (r *Replica) runDuties(now time.Time) {
 	if r.coop.History().Len() == 0 {
 		return
 	}
+	r.correctTimes(now)
 	if changed := r.coop.Changed(); changed != r.duty.seen {
 		r.duty.seen = changed
 		r.planHint(now)
@@ -86,7 +101,7 @@ func (r *Replica) runDuties(now time.Time) {
 	if r.canSign() && r.joined && r.mayAddOwnDevice() && r.coop.ReadOnly() == nil {
 		r.writeDuty(now, member.KindDeviceAdd, r.cfg.Card)
 	}
-	if !r.canSign() || !r.joined || !r.coop.Stands(r.cfg.Device) || r.coop.ReadOnly() != nil {
+	if !r.mayWriteDuties() {
 		// The node cannot write. Clear the timers, or NextTick would keep
 		// returning a time in the past.
 		r.duty.planned, r.duty.coveringAckAt, r.duty.ackAt, r.duty.closeAt = 0, time.Time{}, time.Time{}, time.Time{}
@@ -176,7 +191,8 @@ func (r *Replica) ack(now time.Time) {
 	if !ok || r.coop.Provisional() == 0 {
 		return
 	}
-	if r.duty.epoch != turn.Epoch || r.duty.wave != turn.Wave || r.duty.since.IsZero() {
+	if r.duty.epoch != turn.Epoch || r.duty.wave != turn.Wave || r.duty.since.IsZero() ||
+		now.Before(r.duty.since) { // the clock was set back
 		r.duty.epoch, r.duty.wave, r.duty.since = turn.Epoch, turn.Wave, now
 	}
 	if r.duty.ackAt = r.duty.since.Add(turn.Wait); !now.Before(r.duty.ackAt) {
@@ -237,6 +253,7 @@ func (r *Replica) writeAsTrustee(now time.Time) {
 // HeldSince returns [coop.Coop.HeldSince] for this device, or now if the device
 // has not acknowledged the record yet.
 func (r *Replica) HeldSince(id record.ID, now time.Time) time.Time {
+	r.correctTimes(now)
 	if since, ok := r.coop.HeldSince(r.cfg.Device, id); ok {
 		return since
 	}

@@ -48,6 +48,8 @@ type Config struct {
 	// CatchUp makes the node sync with others after a start or a sleep, or try for a minute, before
 	// it writes that a deadline has passed.
 	CatchUp bool
+	// Doubts is the latest [Output.Doubts] of this device, or nil.
+	Doubts *Doubts
 	// Phone makes the device announce that it is a phone. See [coop.Coop.IsPhone].
 	Phone bool
 	// Trustee returns the next record that the device owes as a trustee of secret ballots, and whether
@@ -69,7 +71,8 @@ type Config struct {
 // Output is the work that [Replica.Take] hands to the driver, which must do it in the order of the
 // fields.
 type Output struct {
-	Store  []*record.Record   // records to store durably before anything else, in order of admission
+	Doubts *Doubts            // a new value to save, or nil
+	Store  []*record.Record   // records to store durably before sending anything, in order of admission
 	Gossip [][]*record.Record // this node's own records, to publish
 	Ready  []SessionID        // sessions for which [Replica.Next] has a message
 	Close  []SessionID        // sessions to close once [Replica.Next] has no more messages
@@ -123,6 +126,7 @@ type Replica struct {
 	unstored     []*record.Record // records admitted since the last Take
 	stored       int              // number of records that the driver has stored or was told to store
 	duty         duty
+	doubts       Doubts
 	addrs        addrs
 	blobs        blobs
 	floods       map[record.ID]*flood        // recent floods, by the person who owns the peer
@@ -156,6 +160,10 @@ func New(cfg Config) *Replica {
 	if card, err := member.ParseDeviceCard(cfg.Card); err == nil {
 		r.ownCard = &card
 	}
+	if cfg.Doubts != nil {
+		r.doubts = *cfg.Doubts
+	}
+	r.coop.CorrectTimes(cfg.Device, r.doubts.timeOf)
 	r.checkJoined()
 	return r
 }
@@ -184,10 +192,7 @@ func (r *Replica) Load(ref history.Ref) (*record.Record, error) {
 // Take returns the work that has accumulated since the last call. Before that, it applies new
 // records to the state and writes any automatic records that are due.
 func (r *Replica) Take(now time.Time) Output {
-	r.runDuties(now)
-	for r.coop.Changed() != r.duty.seen {
-		r.runDuties(now) // an automatic record changes the state, which may make another one due
-	}
+	r.settleDuties(now)
 	r.askForBlobs(now)
 	r.askForBodies(now)
 	out := r.out
@@ -270,6 +275,10 @@ func (r *Replica) nextHeader(now time.Time, kind string) (record.Header, error) 
 		prev = tips[0]
 		at := h.At(prev)
 		head.Seq, head.Prev, head.Depth = at.Seq+1, at.ID, at.Depth
+		if r.duty.clockSuspect { // a payment would otherwise be booked in 1970
+			previous, _ := r.doubts.timeOf(at.Seq, at.Time)
+			head.Time = max(head.Time, previous)
+		}
 	}
 	for _, p := range r.chooseParents(prev) {
 		head.Parents = append(head.Parents, h.ID(p))
