@@ -144,6 +144,9 @@ func Open(cfg Config) (*Node, error) {
 		return nil, reason.New("home/two-coops")
 	}
 	rc, err := n.replicaConfig()
+	if err == nil {
+		rc.Doubts, err = n.loadDoubts()
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -159,6 +162,7 @@ func Open(cfg Config) (*Node, error) {
 	n.clock, err = clock.NewMonitor(clock.Config{
 		Store: cfg.Store, Coop: n.coop, Replica: n.replica, Now: cfg.Now, Log: cfg.Log, Warn: n.events.say,
 		LastWrite: func() time.Time { return (&desk.Desk{Coop: n.coop}).Wrote(device) },
+		Device:    device, ByFile: n.files.last,
 	})
 	if err != nil {
 		return nil, err

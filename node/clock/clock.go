@@ -19,9 +19,7 @@ import (
 )
 
 const (
-	// maxSkew is the difference between two clocks that is tolerated silently.
-	// Closing a vote that much early or late does no harm.
-	maxSkew = time.Hour
+	maxSkew = replica.ClockSkew
 
 	// minMembers is the number of members needed to overrule the local clock.
 	// Among three with one liar, the median is honest or lies between honest
@@ -41,7 +39,7 @@ const (
 )
 
 // Floor is a time before any co-op existed, in Unix milliseconds.
-var Floor = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC).UnixMilli()
+var Floor int64 = replica.ClockFloor
 
 // Clock tracks how reliable the local clock is. Times are in Unix milliseconds
 // and offsets in milliseconds.
@@ -51,6 +49,9 @@ type Clock struct {
 	Apart  bool     // whether most members disagreed when enough of them were last connected
 	Ahead  int64    // how far ahead their median clock was
 	Agreed int64    // the offset that the user accepted by confirming the local clock
+
+	journeys journeys // saved separately, because earlier releases read the fields above
+	heard    int64    // see lastHeard
 }
 
 // Doubt is a verdict on the local clock.
@@ -62,16 +63,19 @@ type Doubt struct {
 // Look compares the reading now with earlier readings and with others, updates
 // c, and returns the verdict.
 func (c *Clock) Look(now int64, others []Other) Doubt {
+	before := c.Latest
 	if agree := c.compare(others); agree && now >= Floor {
 		c.Latest = now
 	} else if !c.Apart && c.ownDoubt(now) == nil {
 		c.Latest = max(c.Latest, now)
 	}
+	c.journeys.notePause(c.Latest - before)
 	return c.doubt(now, others)
 }
 
 // Right records the user's confirmation that the reading now is correct.
 func (c *Clock) Right(now int64, others []Other) {
+	c.journeys.notePause(now - c.Latest)
 	c.Latest, c.Apart, c.Agreed = now, false, c.Ahead
 	if voices := members(others); len(voices) > 0 {
 		others = voices
@@ -89,6 +93,7 @@ func (c Clock) Differs(before Clock) bool {
 	if abs(c.Ahead-before.Ahead) < saveOffset.Milliseconds() {
 		before.Ahead = c.Ahead
 	}
+	before.heard = c.heard
 	return before != c
 }
 
@@ -137,7 +142,7 @@ func (c *Clock) ownDoubt(now int64) *reason.Reason {
 		return reason.New("clock/before-coops", here)
 	case isSkewed(latest-now) && latest > now:
 		return reason.New("clock/set-back", here, time.UnixMilli(latest))
-	case latest != 0 && now-latest > maxDowntime.Milliseconds():
+	case latest != 0 && now-max(latest, c.heard) > c.journeys.expectedPause(latest).Milliseconds():
 		return reason.New("clock/long-unasked", here, time.UnixMilli(latest))
 	}
 	return nil
@@ -176,7 +181,7 @@ func Others(peers []replica.Peer, c *coop.Coop) (all []Other) {
 			}
 			m, _ := c.People().Members.Get(d.Member)
 			o.who = m.ID
-			o.member = m.Status == member.StatusMember || m.Status == member.StatusResting
+			o.member = isFullMember(m)
 		}
 		if old, ok := best[o.who]; p.Timed && (!ok || abs(o.ahead) < abs(old.ahead)) {
 			best[o.who] = o
@@ -185,6 +190,10 @@ func Others(peers []replica.Peer, c *coop.Coop) (all []Other) {
 	all = slices.Collect(maps.Values(best))
 	slices.SortFunc(all, func(a, b Other) int { return cmp.Or(cmp.Compare(a.ahead, b.ahead), a.who.Compare(b.who)) })
 	return all
+}
+
+func isFullMember(m member.Member) bool {
+	return m.Status == member.StatusMember || m.Status == member.StatusResting
 }
 
 // members returns the clocks of full members.

@@ -31,6 +31,9 @@ type Config struct {
 	// LastWrite returns the time of this device's latest record. It stands in
 	// for the latest trusted reading when the store has none.
 	LastWrite func() time.Time
+
+	Device record.Key // the local device
+	ByFile bool       // whether its last sync was by file
 }
 
 // A Monitor checks the local clock on behalf of a running node. While the clock
@@ -58,7 +61,13 @@ func NewMonitor(cfg Config) (*Monitor, error) {
 			m.state.Latest = at
 		}
 	}
+	if _, err := cfg.Store.ReadSmall(journeysName, &m.state.journeys); err != nil {
+		return nil, err
+	}
 	m.saved = m.state
+	if cfg.ByFile && m.state.journeys.LastFile == 0 {
+		m.state.journeys.LastFile = m.state.Latest
+	}
 	m.Check()
 	return m, nil
 }
@@ -89,6 +98,15 @@ func (m *Monitor) Poll() {
 // have reported its time.
 func (m *Monitor) PeersChanged() { m.checkedAt = 0 }
 
+// FileRead checks the clock against the records that a sync file has brought.
+func (m *Monitor) FileRead() {
+	m.state.heard = lastHeard(m.cfg.Coop, m.cfg.Device, m.cfg.Now().UnixMilli())
+	if j := &m.state.journeys; isSkewed(m.state.Latest - j.LastFile) {
+		j.LastFile = m.state.Latest
+	}
+	m.Check()
+}
+
 // Trusted checks the clock. It returns nil if decisions may rely on the clock,
 // and otherwise the reason why they may not.
 func (m *Monitor) Trusted() error {
@@ -112,8 +130,11 @@ func (m *Monitor) save() {
 	if !m.state.Differs(m.saved) || m.cfg.Store.Room() != nil {
 		return
 	}
-	m.saved = m.state
-	if err := m.cfg.Store.SetSmall(stateName, record.Marshal(m.state)); err != nil {
+	err := m.cfg.Store.SetSmall(stateName, record.Marshal(m.state))
+	if err == nil && m.state.journeys != m.saved.journeys {
+		err = m.cfg.Store.SetSmall(journeysName, record.Marshal(m.state.journeys))
+	}
+	if m.saved = m.state; err != nil {
 		m.cfg.Log.Warn("cannot save the state of the clock check", "error", err)
 	}
 }
