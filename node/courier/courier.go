@@ -47,6 +47,9 @@ type Courier struct {
 	// and may be nil.
 	FileRead, Resume func()
 
+	// Finish writes the automatic records that a file must not leave without. It runs inside Do, and may be nil.
+	Finish func()
+
 	// Verify checks the proofs in records before the loop gets them. It may be nil.
 	Verify func(context.Context, []*record.Record)
 }
@@ -80,7 +83,8 @@ func (c Courier) Write(ctx context.Context, to io.Writer, o Order, begin func(re
 	var e *replica.Export
 	var devices []record.Key
 	var held int
-	_ = c.Do(ctx, func() error { call(c.Resume); return nil }) // a node that cannot write can still export
+	// A node that cannot write can still export.
+	_ = c.Do(ctx, func() error { call(c.Resume); call(c.Finish); return nil })
 	err := c.read(ctx, func() (err error) {
 		held = c.Replica.Coop().History().Len()
 		if devices, err = c.recipients(o.For); err != nil {

@@ -120,6 +120,9 @@ const BundleGap = "bundle/gap"
 
 // Message handles the next message of the file. A [wire.End] or an error finishes the import.
 func (i *Import) Message(now time.Time, m wire.Message) error {
+	if _, previewed := m.(wire.Pull); !previewed {
+		i.r.noteFileRead(now)
+	}
 	err := i.message(now, m)
 	if err == nil {
 		return nil
@@ -182,7 +185,6 @@ func (i *Import) Close() error {
 	}
 	err := i.r.sweepAll(i.s)
 	i.end()
-	i.r.noteFileRead()
 	return err
 }
 

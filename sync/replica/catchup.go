@@ -11,9 +11,11 @@ import (
 // wakes up. If it acted on a deadline at once, its record would precede them and they would be
 // late. It therefore catches up first. See [Config.CatchUp].
 const (
-	maxCatchUp   = time.Minute     // how long a node tries to reach others
-	catchUpGrace = 2 * time.Second // how long it waits for more peers after the first
-	sleepGap     = 3 * pullEvery   // a pause between two passes that means the computer was asleep
+	maxCatchUp     = time.Minute      // how long a node tries to reach others
+	maxBacklogWait = time.Hour        // how much longer it waits while records are still arriving
+	catchUpGrace   = 2 * time.Second  // how long it waits for more peers after the first
+	fileGrace      = 10 * time.Second // how long it waits for more files of the same drive
+	sleepGap       = 3 * pullEvery    // a pause between two passes that means the computer was asleep
 )
 
 // catchUp holds back a node's deadline records until it has heard from others.
@@ -22,16 +24,16 @@ type catchUp struct {
 	until    time.Time // when it stops waiting at the latest, or zero if it is not waiting
 	heard    time.Time // when a pull from a well-informed peer was first complete, or zero
 	pulled   bool      // whether such a pull has completed
-	readFile bool      // whether a sync file was read
+	fileRead time.Time // when part of a sync file was last read, or zero
 }
 
-// noteWakeUp starts catching up on the first pass, and after a sleep. It compares wall-clock times,
-// because the monotonic clock may stand still during a sleep.
+// noteWakeUp starts catching up on the first pass, and after a sleep or a jump of the clock. It
+// compares wall-clock times, because the monotonic clock may stand still during a sleep.
 func (r *Replica) noteWakeUp(now time.Time) {
 	c := &r.duty.catchUp
-	asleep := now.Round(0).Sub(c.lastPass) > sleepGap
+	asleep := now.Round(0).Sub(c.lastPass).Abs() > sleepGap
 	if asleep && r.cfg.CatchUp {
-		*c = catchUp{until: now.Add(maxCatchUp), readFile: c.readFile && c.lastPass.IsZero()}
+		*c = catchUp{until: now.Add(maxCatchUp)}
 		r.duty.planned = 0 // the timers may have stood still too
 		for _, id := range r.sessionIDs() {
 			r.pull(id)
@@ -57,8 +59,22 @@ func (r *Replica) notePulled(device record.Key) {
 	}
 }
 
-// noteFileRead ends catching up, since a sync file is all that a node without a network gets.
-func (r *Replica) noteFileRead() { r.duty.catchUp.readFile, r.duty.planned = true, 0 }
+// noteFileRead ends catching up once the drive's other files have been read too, since they are all
+// that a node without a network gets.
+func (r *Replica) noteFileRead(now time.Time) {
+	r.noteWakeUp(now)
+	r.duty.catchUp.fileRead, r.duty.planned = now, 0
+}
+
+// receivesBacklog reports whether a peer is in the middle of a pull response.
+func (r *Replica) receivesBacklog() bool {
+	for _, s := range r.sessions {
+		if s.pulling && s.left > 0 {
+			return true
+		}
+	}
+	return false
+}
 
 // others reports whether the co-op has anyone besides this node's owner, and whether one is an archive.
 func (r *Replica) others() (anyone, archive bool) {
@@ -83,7 +99,10 @@ func (r *Replica) catchingUp(now time.Time) (again time.Time, wait bool) {
 	}
 	anyone, _ := r.others()
 	switch again = c.until; {
-	case !anyone || c.readFile || due(c.until, now, maxCatchUp):
+	case !anyone || now.Sub(c.until) >= maxBacklogWait:
+	case !due(c.fileRead.Add(fileGrace), now, fileGrace) || r.receivesBacklog():
+		return now.Add(dueCheckInterval), true
+	case !c.fileRead.IsZero() || due(c.until, now, maxCatchUp):
 	case !c.pulled:
 		return again, true
 	case !due(c.heard.Add(catchUpGrace), now, catchUpGrace) || r.isPulling():
