@@ -51,29 +51,29 @@ var nodeMessages = Table{
 
 	// The clock. Times are in brackets because they come with a preposition.
 	"clock/before-coops": {
-		Text: "this computer's clock is set far in the past ({0}). It will not close votes or set deadlines",
+		Text: "this computer's clock is set far in the past ({0c}). It will not close votes or set deadlines",
 		Hint: correctClock,
 	},
 	"clock/long-unasked": {
-		Text: "this computer's clock ({0}) is far ahead of when it was last checked ({1}). It will not close " +
+		Text: "this computer's clock ({0c}) is far ahead of when it was last checked ({1c}). It will not close " +
 			"votes or set deadlines until other devices agree",
 		Hint: correctClock,
 	},
 	"clock/one-differs": {
-		Text: "this computer's clock ({0}) differs from that of {1} ({2})",
+		Text: "this computer's clock ({0c}) differs from that of {1} ({2c})",
 		Hint: "check which one is right",
 	},
 	"clock/other-differs": {
-		Text: "this computer's clock ({0}) differs from the other device's ({1})",
+		Text: "this computer's clock ({0c}) differs from the other device's ({1c})",
 		Hint: "check which one is right",
 	},
 	"clock/others-differ": {
-		Text: "this computer's clock ({0}) differs from that of most other devices ({1}). It will not close " +
+		Text: "this computer's clock ({0c}) differs from that of most other devices ({1c}). It will not close " +
 			"votes or set deadlines until they agree",
 		Hint: correctClock,
 	},
 	"clock/set-back": {
-		Text: "this computer's clock ({0}) has gone back from a later time ({1}). It will not close votes or set " +
+		Text: "this computer's clock ({0c}) has gone back from a later time ({1c}). It will not close votes or set " +
 			"deadlines until other devices agree",
 		Hint: correctClock,
 	},

@@ -12,6 +12,7 @@
 //	,    a list joined by commas; _ joins it by spaces
 //	;    a list with one item per line, and each nested message with its hint
 //	t    a keyword such as "declined", translated
+//	c    the reading of a clock, with its full date even if that is "today"
 //	n    a decimal number with the language's decimal mark
 //
 // The form {0 day days} gives a number with its singular or plural noun. The form {0-1} gives the period between two
@@ -186,6 +187,8 @@ func (s Speaker) marked(a reason.Arg, marks string) string {
 		if a.Kind == reason.KindTime {
 			return s.Language.Time("2 January 2006", time.UnixMilli(a.Number()))
 		}
+	case "c":
+		return s.Language.Time("on 2 January 2006 at 15:04", s.Language.local(time.UnixMilli(a.Number())))
 	case "n":
 		return s.Language.Number(s.Arg(a))
 	case "#":
