@@ -163,6 +163,9 @@ func (n *Node) checkCloses(stored []*record.Record) {
 			continue
 		}
 		for _, id := range closedBy(r) {
+			if w.cfg.Remote {
+				n.checkDeadline(id)
+			}
 			if open := w.now.Sub(w.opened[id]); open < 24*time.Hour-time.Second && !n.mayCloseEarly(id) {
 				w.fail(RulePower, "%s closes %s after %v", n.name, id.Short(), open)
 			}

@@ -15,6 +15,7 @@ type link struct {
 	no         int
 	ends       [2]*Node
 	delay      time.Duration
+	rate       int     // bytes a second in each direction, or 0 for no limit
 	loss       float64 // probability that a gossip message is lost
 	drop       float64 // probability, per message, that the connection breaks
 	far        bool    // the ends connect only if one has learned the other's address
@@ -40,6 +41,7 @@ type conn struct {
 	pumping [2]bool
 	closing [2]bool
 	broken  [2]bool      // a message from ends[i] was lost, so all later ones are too
+	busy    [2]time.Time // until when ends[i] is sending on a slow link
 	last    [2]time.Time // when the last message sent by ends[i] arrives
 }
 
@@ -138,7 +140,7 @@ func (c *conn) send(from int, m wire.Message) {
 		b := n.lie.wire(n, c.ends[1-from], m, wire.Encode(m))
 		hear = func() (wire.Message, error) { return wire.Decode(b) }
 	}
-	at := w.now.Add(c.delay + c.between(0, c.delay))
+	at := c.departure(from, m).Add(c.delay + c.between(0, c.delay))
 	if at.Before(c.last[from]) {
 		at = c.last[from]
 	}

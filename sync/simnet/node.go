@@ -2,6 +2,7 @@ package simnet
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -40,12 +41,14 @@ type Node struct {
 	flooded    int // number of floods written
 
 	disk      []*record.Record
-	synced    int              // number of records on disk that are certain to survive a power failure
-	marker    record.ID        // last record that the device signed, stored separately from the disk
-	signed    uint64           // sequence number of marker
-	backup    int              // number of records on disk at the last backup
-	camp      bool             // the node's side in a long partition
-	mail      []file           // bundles delivered but not yet imported
+	synced    int       // number of records on disk that are certain to survive a power failure
+	marker    record.ID // last record that the device signed, stored separately from the disk
+	signed    uint64    // sequence number of marker
+	backup    int       // number of records on disk at the last backup
+	camp      bool      // the node's side in a long partition
+	mail      []file    // bundles delivered but not yet imported
+	onDrive   []byte    // its latest file on the drive of a remote co-op
+	doubts    *replica.Doubts
 	anchors   []record.ID      // anchors of the minutes, stored permanently
 	backedUp  []record.ID      // anchors at the last backup
 	joined    int              // number of records on disk when the node joined, or 0
@@ -80,7 +83,7 @@ func (w *World) newNode(i int) *Node {
 	n.person = &person{name: n.name, root: w.key("root" + string(rune('a'+i)))}
 	n.own = n.person
 	n.careless = i > 1 && w.chance(0.15)
-	if w.chance(0.2) {
+	if w.chance(0.2) && !w.cfg.Remote {
 		n.skew = w.between(-30*24*time.Hour, 30*24*time.Hour)
 	}
 	return n
@@ -199,7 +202,7 @@ func (n *Node) start() {
 	cfg := replica.Config{
 		Coop: n.coop, CoopID: n.w.life.coop, Key: key, Forked: n.forked, Device: n.device(), Transport: n.transport,
 		Secret: n.w.secret, Card: n.card, Agent: "simnet", Load: n.read, CatchUp: true,
-		Stage: n.stage, StagedMost: maxStagedBytes,
+		Stage: n.stage, StagedMost: maxStagedBytes, Doubts: n.doubts,
 		Random:  rand.New(rand.NewPCG(n.w.cfg.Seed, uint64(n.no*1000+n.starts))),
 		ShowSig: n.key.Sign(record.DomainTransport, wire.TransportClaim(n.w.life.coop, n.transport)),
 	}
@@ -222,6 +225,7 @@ func (n *Node) start() {
 		cfg.Burst, cfg.Refill = burst, refill
 	}
 	n.replica = replica.New(cfg)
+	n.replica.DoubtClock(n.w.cfg.Remote && n.skew != 0)
 	n.replica.LearnAddrs(n.clock(), n.places)
 	n.replica.SetAddrs(n.clock(), []string{n.place()})
 	n.commit()
@@ -287,6 +291,7 @@ func (n *Node) commit() {
 	if n.w.cfg.Fault == ServeBeforeStore {
 		n.sendOutput(out)
 	}
+	n.doubts = cmp.Or(out.Doubts, n.doubts)
 	n.disk = append(n.disk, out.Store...)
 	if h := n.coop.History(); n.w.cfg.Fault == LookAtAll {
 		for i := range len(out.Store) * h.Len() {

@@ -56,6 +56,10 @@ type Config struct {
 	LyingTeller bool
 	Erasing     bool // users erase listings, and liars forward all listings as if they were erased
 
+	// Remote replaces the meetings of the second phase with a drive that processes read and write just before they
+	// exit, short contacts over slow links, and clocks that jump both ways.
+	Remote bool `json:",omitempty"`
+
 	// Only restricts the run to the named actions and faults (see World.Happened). Nil allows all of them.
 	Only  []string                         `json:",omitempty"`
 	Trace func(format string, args ...any) `json:"-"`
@@ -139,6 +143,7 @@ type Stats struct {
 	Cheats                 PollStats
 	Board                  BoardStats
 	Room                   RoomStats
+	Remote                 RemoteStats
 
 	Contacts int           // pulls needed to converge after the network healed
 	Healed   time.Duration // virtual time needed to converge
@@ -160,6 +165,7 @@ func (s Stats) Add(o Stats) Stats {
 	s.Trades, s.Cheats = s.Trades+o.Trades, s.Cheats.Add(o.Cheats)
 	s.Room = RoomStats{s.Room.Counted + o.Room.Counted, s.Room.SetAside + o.Room.SetAside}
 	s.Board = BoardStats{s.Board.Applied + o.Board.Applied, s.Board.Refused + o.Board.Refused}
+	s.Remote = s.Remote.add(o.Remote)
 	s.Contacts, s.Healed = max(s.Contacts, o.Contacts), max(s.Healed, o.Healed)
 	return s
 }
@@ -325,7 +331,10 @@ func (w *World) maxRecords() (most int) {
 
 // meet runs one meeting of a random group of nodes, which may be a single node.
 func (w *World) meet() {
-	w.Stats.Meetings++
+	if w.Stats.Meetings++; w.cfg.Remote {
+		w.meetRemotely()
+		return
+	}
 	if w.now.After(w.partitionEnd) && w.chance(0.05) {
 		w.runAction("all fall apart for weeks", w.startLongPartition)
 	}

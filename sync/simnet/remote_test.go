@@ -1,0 +1,29 @@
+package simnet_test
+
+import (
+	"flag"
+	"testing"
+	"time"
+
+	"coop/internal/tier"
+	"coop/sync/simnet"
+)
+
+var remotes = flag.Uint64("remotes", 4, "how many simulated co-ops sync by drive and radio")
+
+func TestEveryContactAdvancesARemoteCoop(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	var sum simnet.Stats
+	for seed := *first; seed < *first+*remotes; seed++ {
+		w := simnet.New(simnet.Config{Seed: seed, Nodes: 4 + int(seed%3), Active: time.Minute, Days: max(*days, 10), Remote: true})
+		if err := w.Run(); err != nil {
+			t.Errorf("-first %d -remotes 1: %v", seed, err)
+		}
+		sum = sum.Add(w.Stats)
+	}
+	t.Logf("%+v", sum.Remote)
+	if s := sum.Remote; *remotes >= 4 && min(s.Behind, s.Ahead, s.Files, s.CutContacts, s.Closes) == 0 {
+		t.Errorf("the simulation is too tame: %+v", s)
+	}
+}
