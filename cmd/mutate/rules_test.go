@@ -4,11 +4,12 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
 
-// TestRulesMatchSource checks that every row still applies and names a test that exists.
+// TestRulesMatchSource checks that every row still applies, and that each test and script it names exists.
 func TestRulesMatchSource(t *testing.T) {
 	t.Chdir("../..")
 	all, err := readRules()
@@ -27,12 +28,22 @@ func TestRulesMatchSource(t *testing.T) {
 		if tests[m.pkg] == nil {
 			tests[m.pkg] = testNames(t, m.pkg)
 		}
-		top, _, _ := strings.Cut(m.tests, "/")
-		if !regexp.MustCompile("(?m)" + top).MatchString(strings.Join(tests[m.pkg], "\n")) {
-			t.Errorf("%s: %s has no test %s", m.rule, m.pkg, m.tests)
+		for pattern := range strings.SplitSeq(m.tests, "|") {
+			test, subtest, _ := strings.Cut(pattern, "/")
+			if test == "" || !slices.ContainsFunc(tests[m.pkg], regexp.MustCompile(test).MatchString) {
+				t.Errorf("%s: %s has no test %s", m.rule, m.pkg, test)
+			}
+			if folder, ok := scriptFolders[test]; ok && subtest != "" {
+				if _, err := os.Stat(filepath.Join(m.pkg, folder, strings.Trim(subtest, "^$")+".txtar")); err != nil {
+					t.Errorf("%s: %v", m.rule, err)
+				}
+			}
 		}
 	}
 }
+
+// scriptFolders maps each test whose subtests are scripts to their folder.
+var scriptFolders = map[string]string{"TestScripts": "testdata/script", "TestScriptsLong": "testdata/script/long"}
 
 func testNames(t *testing.T, pkg string) (names []string) {
 	files, _ := filepath.Glob(filepath.Join(pkg, "*_test.go"))
