@@ -25,49 +25,24 @@ VULNDB  ?= https://vuln.go.dev
 # Linking without debug information is much faster, and stack traces do not need it.
 TEST = $(GO) test -vet=off -ldflags='-s -w' -parallel 4 -timeout 60m
 
-# The slowest packages start first. Most of them wait, so two more keep the cores busy.
-PACKAGES = -p 6 ./cmd/coop ./ui/web ./sync/p2p ./node ./ui/api ./cmd/compat ./...
+# The packages that "make test" and "make sweep" cover. The slowest start first.
+PACKAGES = ./ui/web ./cmd/coop ./cmd/phone ./cmd/compat ./sync/p2p ./node ./ui/... ./...
 
-# Long tests, which "make sweep" runs instead of "make test". Name new ones TestSweep….
-LONG = Sweep.* Pages .*InBrowser Story HostileRecords .*Anything.* FloodsCanBeRead AnotherLanguage Seeds Repeats PlantedBug \
-	WithoutC Costs Harm DamagedHomes DemoJSON MixedVersions OlderAmongNewer WayBack TwoHalves Mesh ProgramBesieged \
-	ManyUnbuilt GoesOnFromCaches Mixed MixedUpgrade SameAnswers.* CommandsAndFlagsRemain GoAPIRemains APIV1 FiveNodes \
-	Demo StickPulledOut MonthByStick PlantedBugs BehindRouters Filtered ClosedDoor NoEnglish Damage RandomActivity \
-	Typo Locked Sealed CoopGoesOn GuideSteps PagesRemain CommandsExist EffectsTable FoodCoopGuide AnnouncedElsewhere \
-	NoViewsDisagree TooManyLiars OldCaches StepsEnd OfflineGuide LANAndArchiveGuides MovingInGuide
+# This selects tests by their marks (see internal/tier), and prints each failure at once.
+RUNTESTS    = $(GO) run ./cmd/internal/runtests
+SWEEP_all   = $(RUNTESTS) -marks Long,Repetition
+SWEEP_check = COOP_TEST_NO_REPETITIONS=1 $(RUNTESTS) -marks Long
+SWEEP_rest  = $(RUNTESTS) -marks Repetition
 
-SWEEPS = $(call tests,$(LONG) ScriptsLong)
-
-# The sweeps that "make check" leaves out. It runs others of each kind: docs/internals/testing.md lists which.
-REST = OlderAmongNewer SweepMixedVersions SweepNewerFiles SweepKilledUpgrade WithoutC SweepTrading \
-	SweepCostsOfAddedKinds SweepPhoneShell SweepPhoneStorage SweepPhoneCamera SweepPhoneReconnects \
-	SweepStoryByKeyboard SweepTimeBankInBrowser SweepWorkerCoop SweepTreasurersYear SweepTwentyTabs SweepPhoneFromRelease \
-	SweepPhoneWebKit SweepMemberAtHome SweepPhoneSecretElection SweepBadYear SweepEveryoneTakesPart SweepFirstHour \
-	SweepStorefront
-REST_TESTS = $(call tests,$(REST))|^TestDamagedHomes$$/./^(founder|member|second_computer)$$
-
-# The arguments of "go test" for each PART of the sweeps.
-PART_all   = -run '$(SWEEPS)' $(call packages,$(LONG))
-PART_check = $(PART_all) -skip '$(REST_TESTS)'
-PART_rest  = -run '$(REST_TESTS)' $(call packages,$(REST) DamagedHomes)
-
-# Given names without "Test", these return a pattern for the tests, and the packages that have them.
-either   = ($(subst $() ,|,$(strip $1)))
-tests    = ^Test$(either)$$
-packages = $$(grep -rlE '^func Test$(either)\(' --include='*_test.go' ui cmd sync node crdt | sed 's|^|./|; s|/[^/]*$$||' | uniq)
-
-# The packages with benchmarks for stated targets.
-TARGETS = $(sort $(dir $(shell grep -rl '^func BenchmarkTarget' --include='*_test.go' ./cmd ./crdt ./node ./ui)))
+# The packages that have a test function whose name starts with the argument.
+having = $(sort $(dir $(shell grep -rl '^func $1' --include='*_test.go' ./cmd ./crdt ./node ./sync ./ui)))
 
 # The packages that run goroutines side by side. "make check" leaves the second list to "make sweep".
 RACY      = ./sync/p2p ./sync/pipe ./node ./crdt/table ./node/album
 RACY_REST = ./ui/api ./node/photos
 
 # The race detector has every library compiled again, which is faster without inlining.
-RACE = $(TEST) -race -short '-gcflags=all=-dwarf=false -l' -gcflags=std=-dwarf=false
-
-# Under the race detector, these would watch a single goroutine for minutes.
-SEQUENTIAL = Sweep|Anything|Floods|Language|ManyTroubles
+RACE = -race '-gcflags=all=-dwarf=false -l' -gcflags=std=-dwarf=false
 
 # Within "make check", a command that starts with this is timed and listed in the report.
 STEP = tools/step.sh
@@ -81,13 +56,13 @@ bin/coop lint race test sweep check: export GOGC = 400
 COMPILE = -gcflags=all=-dwarf=false $(foreach layer,sync node ui cmd,'-gcflags=coop/$(layer)/...=-dwarf=false -l')
 export GOFLAGS := $(filter-out $(COMPILE),$(shell $(GO) env GOFLAGS)) $(COMPILE)
 
-.PHONY: help build run demo install uninstall test sweep quick check foreground background lint race small vuln pin sim \
-	fuzz mutate bench assets screenshots axe phone release clean
+.PHONY: help build run demo install uninstall test sweep quick lint race vuln pin sim fuzz mutate bench assets \
+	screenshots axe phone release clean
 
 build: bin/coop ## build the program
 
 help: ## list the targets
-	@sed -nE 's/^([a-z]+):.*## (.*)/\1\t\2/p' Makefile | awk -F'\t' '{printf "make %-12s %s\n", $$1, $$2}'
+	@sed -nE 's/^([a-z]+):.*## (.*)/\1\t\2/p' $(MAKEFILE_LIST) | awk -F'\t' '{printf "make %-12s %s\n", $$1, $$2}'
 
 # -trimpath is left out so that the program and the tests share compiled packages.
 bin/coop: FORCE
@@ -112,37 +87,24 @@ install: $(if $(SUDO_USER),,build phone) ## install the program, phone app, manu
 uninstall: ## remove what install added; your co-op's data stays
 	PREFIX='$(PREFIX)' DESTDIR='$(DESTDIR)' tools/install.sh uninstall
 
-test: ## run the tests, except for the long sweeps
-	$(TEST) -skip '$(SWEEPS)' $(PACKAGES)
+test: ## run the ordinary tests of PACKAGES
+	$(RUNTESTS) -packages '$(PACKAGES)' $(TEST) -p 6
 
-# The rest includes the API and the live pages under the race detector, for which they are compiled again.
-sweep: ## run the long tests; PART=check runs those that "make check" does, and PART=rest the others
-	$(if $(PART_$(PART)),,$(error PART must be all, check or rest))
-	@status=0; set -x; $(TEST) -p 3 $(PART_$(PART)) || status=1; \
-		$(if $(filter check,$(PART)),,$(MAKE) race RACY= || status=1; \
-		$(RACE) -run 'Live|Notices|Stick' ./ui/web || status=1;) exit $$status
+# A sweep of all packages ends with the rest of the race detector's work, for which they are compiled again.
+sweep: ## run the long tests (PART=check), the repetitions (PART=rest) or both, of PACKAGES
+	$(if $(SWEEP_$(PART)),,$(error PART must be all, check or rest))
+	@status=0; $(SWEEP_$(PART)) -packages '$(PACKAGES)' $(TEST) -p 3 || status=1; \
+	if [ $(PART) != check ] && [ '$(origin PACKAGES)' = file ]; then \
+		$(RUNTESTS) -packages '$(RACY_REST)' $(TEST) $(RACE) -short || status=1; \
+		$(RUNTESTS) -marks Race $(TEST) $(RACE) -short || status=1; \
+	fi; exit $$status
 
 quick: ## format, vet and the fast tests; run this before each commit
 	@! gofmt -l . | grep . || { echo "run gofmt -w on the files above"; exit 1; }
 	$(GO) vet ./...
-	$(TEST) -short -skip '$(SWEEPS)' $(QUICK)
+	$(TEST) -short $(QUICK)
 
-check: export CHECK_TIMES = $(abspath bin/check-times.txt)
-check: ## what CI runs; ends with the time of each step; "make -k check" goes on after a failure
-	@mkdir -p bin && : >"$$CHECK_TIMES"
-	@$(MAKE) foreground background -j 2; status=$$?; $(STEP) --report && exit $$status
-
-foreground:
-	$(STEP) $(MAKE) build
-	$(STEP) $(MAKE) test
-	$(STEP) $(MAKE) sweep PART=check
-	$(STEP) $(MAKE) race RACY_REST=
-	$(MAKE) small
-
-# The tests often wait, so work that only computes runs beside them at the lowest priority.
-background:
-	nice -n 19 $(STEP) $(MAKE) phone EXACT=false
-	nice -n 19 $(MAKE) lint
+include tools/check.mk
 
 lint: ## check the formatting, and run go vet and staticcheck for this system and the browser
 	$(STEP) sh -c '! gofmt -l . | grep . || { echo "run gofmt -w on the files above"; exit 1; }'
@@ -151,32 +113,7 @@ lint: ## check the formatting, and run go vet and staticcheck for this system an
 	GO='$(GO)' $(STEP) tools/lint-browser.sh
 
 race: ## test the concurrent packages under the race detector
-	$(RACE) -skip '$(SEQUENTIAL)' -p 3 $(RACY) $(RACY_REST)
-
-small: ## run every other target once, on a small workload
-	$(STEP) timeout 10 $(MAKE) help
-	$(STEP) timeout 300 $(MAKE) build
-	$(STEP) timeout 120 sh -c 'export COOP_HOME=$$(mktemp -d); $(MAKE) run | { grep -m 1 "http://127.0.0.1:" && ./bin/coop down; }'
-	$(STEP) timeout 120 $(MAKE) demo
-	$(STEP) timeout 600 $(MAKE) install DESTDIR=$(TRIAL)
-	$(STEP) timeout 60 tools/try-installed.sh $(TRIAL)$(PREFIX)/bin/coop
-	$(STEP) timeout 60 sh -ec '$(MAKE) uninstall DESTDIR=$(TRIAL); ! find $(TRIAL) -type f | grep .'
-	$(STEP) timeout 300 sh -c '$(MAKE) vuln VULNDB=file:///no-such-database 2>&1 | grep "Nothing was checked"'
-	$(STEP) timeout 300 sh -c '$(MAKE) pin RELEASE=056cc02 2>&1 | grep "never replaced"'
-	$(STEP) timeout 300 $(MAKE) sim SEEDS=3
-	$(STEP) timeout 480 $(MAKE) bench BENCH='-small -runs 2'
-	$(STEP) timeout 240 $(MAKE) mutate RULES='^crdt/blob '
-	$(STEP) timeout 480 $(MAKE) fuzz FUZZ=1x BELOW=./crdt/record
-	$(STEP) timeout 900 $(MAKE) release SYSTEMS="linux/$$($(GO) env GOARCH) phone" FORMATS= EXACT=false OUT=bin/small
-	$(STEP) timeout 60 sh -ec 'tar -xf bin/small/coop-$(VERSION)-linux-*.tar.gz -C $(TRIAL) --strip-components 1; \
-		tools/try-installed.sh $(TRIAL)/coop; rm -r $(TRIAL)'
-	$(STEP) timeout 120 $(MAKE) assets ASSETS=-check
-	$(STEP) timeout 480 $(MAKE) screenshots PAGES=TestPages/photos SHOTS=bin/small/screenshots
-	$(STEP) timeout 240 $(MAKE) axe PAGES=TestPages/photos READS=es
-	$(STEP) timeout 600 $(MAKE) quick QUICK=./crdt/blob
-
-# Where "make small" installs Coop.
-TRIAL = bin/small/installed
+	$(RUNTESTS) -packages '$(RACY) $(RACY_REST)' $(TEST) $(RACE) -short -p 3
 
 VULNCHECK = $(GO) tool -modfile=tools/go.mod govulncheck -db '$(VULNDB)'
 
@@ -188,10 +125,10 @@ vuln: ## check the dependencies for known vulnerabilities; needs the internet
 
 pin: ## add the compatibility fixture of the commit RELEASE
 	@test -n "$(RELEASE)" || { echo "Name the commit: make pin RELEASE=056cc02"; exit 1; }
-	$(TEST) ./cmd/compat -run '^TestPin$$' -count 1 -pin $(RELEASE)
+	@$(TEST) ./cmd/compat -run '^TestPin$$' -count 1 -pin $(RELEASE)
 
 sim: ## simulate SEEDS co-ops for 30 days each, starting at seed FIRST
-	$(TEST) ./sync/simnet -run 'Seeds|Trading' -seeds $(SEEDS) -traders $(SEEDS) -first $(FIRST) -days 30 -timeout 60m
+	$(TEST) ./sync/simnet -run Invariants -seeds $(SEEDS) -traders $(SEEDS) -first $(FIRST) -days 30
 
 fuzz: ## run each fuzz test in the folder BELOW for the duration FUZZ
 	@for f in $$(grep -rlE '^func Fuzz' --include='*_test.go' $(BELOW)); do \
@@ -209,20 +146,20 @@ bench: GOFLAGS += $(if $(findstring small,$(BENCH)),,-gcflags=all=-dwarf=false)
 bench: ## run the benchmarks and draw bin/growth.svg; BENCH=-small is a smoke test
 	mkdir -p bin
 	$(GO) run ./cmd/bench -plot bin/growth.svg $(BENCH)
-	$(TEST) ./crdt/document -run '^$$' -bench 'Concurrent|Handbook|OldHead|OneMore|Type|Open' -benchmem \
+	@$(TEST) ./crdt/document -run '^$$' -bench 'Concurrent|Handbook|OldHead|OneMore|Type|Open' -benchmem \
 		$(if $(findstring small,$(BENCH)),-short -benchtime 1x,-benchtime 3x)
-	$(TEST) -p 1 -run '^$$' -bench Target -benchtime 1x $(if $(findstring small,$(BENCH)),./crdt/tally,$(TARGETS))
+	@$(TEST) -p 1 -run '^$$' -bench Target -benchtime 1x $(if $(findstring small,$(BENCH)),./crdt/tally,$(call having,BenchmarkTarget))
 
 assets: ## download the fonts, icons and htmx; ASSETS=-check only verifies them
 	$(GO) run ./ui/web/fetch $(ASSETS)
 
 screenshots: ## save a picture of every page in SHOTS, and update those in the docs
 	mkdir -p $(SHOTS)
-	$(TEST) ./ui/web -run '$(PAGES)' -count 1 -timeout 60m -reads en -shots $(abspath $(SHOTS))
+	$(TEST) ./ui/web -run '$(PAGES)' -count 1 -reads en -shots $(abspath $(SHOTS))
 	@for f in docs/pictures/*.png; do if [ -f $(SHOTS)/$${f##*/} ]; then cp $(SHOTS)/$${f##*/} $$f; fi; done
 
 axe: ## audit every page with axe-core in the languages READS, in both themes and at four sizes
-	$(TEST) ./ui/web -run '$(PAGES)' -count 1 -timeout 60m -reads $(READS)
+	$(TEST) ./ui/web -run '$(PAGES)' -count 1 -reads $(READS)
 
 phone: ## write the phone app to bin/phone; EXACT=false is faster but makes a larger download
 	$(GO) run ./cmd/phone -version '$(VERSION)' -o bin/phone $(if $(filter false,$(EXACT)),-quick)

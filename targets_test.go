@@ -12,9 +12,13 @@ import (
 // makefile returns the prerequisites and the recipe of each target.
 func makefile(t *testing.T) (needs, runs map[string][]string) {
 	t.Helper()
-	b, err := os.ReadFile("Makefile")
-	if err != nil {
-		t.Fatal(err)
+	var b []byte
+	for _, file := range []string{"Makefile", "tools/check.mk"} {
+		part, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		b = append(b, part...)
 	}
 	needs, runs = map[string][]string{}, map[string][]string{}
 	target := ""

@@ -19,7 +19,7 @@ const releaseOnlyModule = "github.com/mtibben/confusables@v0.0.0-20210201002637-
 // TestPhoneUpdateFromReleaseKeepsData installs the app of release 0.3, and lets it update itself while it holds the
 // only copy of a listing.
 func TestPhoneUpdateFromReleaseKeepsData(t *testing.T) {
-	tier.Long(t)
+	tier.Repetition(t)
 	t.Parallel()
 	ana, host := newShopWithRules(t, 2), newAppHost(t)
 	old, current := releasedApp(t, "056cc02"), appFiles(t)

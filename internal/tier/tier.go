@@ -33,6 +33,10 @@ func Repetition(t testing.TB) {
 	}
 }
 
+// Race marks a test that "make sweep" repeats under the race detector, in a package that is too slow to run there as
+// a whole. It does not change the test's tier.
+func Race(testing.TB) {}
+
 // selected reports whether -run was given, in which case it matches every test that has started.
 func selected() bool {
 	return flag.Lookup("test.run").Value.String() != ""

@@ -69,6 +69,9 @@ func TestLateVoteIsShownWithProof(t *testing.T) {
 // TestRejectedRecordsAreMergedAndCounted checks that rejected records are merged by kind and person or forked device,
 // that all are counted, and that a report can be found by any of its records.
 func TestRejectedRecordsAreMergedAndCounted(t *testing.T) {
+	if testing.Short() {
+		t.Skip("the race detector would watch a single goroutine for minutes")
+	}
 	h := nodetest.FoundSeeded(t, 1, "Ana")
 	h.Anything(1, 100)
 	ana := serve(t, h)

@@ -1,0 +1,47 @@
+package main
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"coop/internal/tier"
+)
+
+// runFailing runs tests in testdata that must fail, and returns the report and the error.
+func runFailing(t *testing.T, folder, marks string, flags ...string) string {
+	t.Helper()
+	var out strings.Builder
+	err := run(&out, append([]string{"go", "test", "-vet=off"}, flags...), []string{"./testdata/" + folder}, marks)
+	if err == nil {
+		t.Fatalf("%s passed:\n%s", folder, &out)
+	}
+	return out.String() + err.Error()
+}
+
+func TestEachTierRunsOnlyItsTests(t *testing.T) {
+	for _, c := range []struct{ marks, named, noRepetitions, want string }{
+		{want: "ran:ordinary"},
+		{marks: "Long", noRepetitions: "1", want: "ran:long"},
+		{marks: "Repetition", want: "ran:long ran:subtest ran:repetition"},
+		{named: "TestLong$", want: "ran:long ran:subtest"},
+	} {
+		t.Setenv(tier.NoRepetitions, c.noRepetitions)
+		out := runFailing(t, "tiers", c.marks, "-run="+c.named)
+		if got := strings.Join(regexp.MustCompile(`ran:\w+`).FindAllString(out, -1), " "); got != c.want {
+			t.Errorf("%+v: got %q in\n%s", c, got, out)
+		}
+	}
+}
+
+func TestFailuresOutsideTestsAreExplained(t *testing.T) {
+	for _, c := range []struct{ folder, marks, want string }{
+		{"crash", "", "panic: out of order"},
+		{"broken", "", "undefined: missing"},
+		{"crash", "Long", "no test in [./testdata/crash] is marked Long"},
+	} {
+		if out := runFailing(t, c.folder, c.marks); !strings.Contains(out, c.want) {
+			t.Errorf("%+v: got\n%s", c, out)
+		}
+	}
+}

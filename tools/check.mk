@@ -1,0 +1,46 @@
+# The steps of "make check", which is what CI runs. The Makefile includes this file.
+
+.PHONY: check foreground background small
+
+check: export CHECK_TIMES = $(abspath bin/check-times.txt)
+check: ## what CI runs; ends with the time of each step; "make -k check" goes on after a failure
+	@mkdir -p bin && : >"$$CHECK_TIMES"
+	@$(MAKE) foreground background -j 2; status=$$?; $(STEP) --report && exit $$status
+
+foreground:
+	$(STEP) $(MAKE) build
+	$(STEP) $(MAKE) test
+	$(STEP) $(MAKE) sweep PART=check
+	$(STEP) $(MAKE) race RACY_REST=
+	$(MAKE) small
+
+# The tests often wait, so work that only computes runs beside them at the lowest priority.
+background:
+	nice -n 19 $(STEP) $(MAKE) phone EXACT=false
+	nice -n 19 $(MAKE) lint
+	nice -n 19 $(STEP) $(GO) build $(RACE) $(RACY)
+
+small: ## run every other target once, on a small workload
+	$(STEP) timeout 10 $(MAKE) help
+	$(STEP) timeout 300 $(MAKE) build
+	$(STEP) timeout 120 sh -c 'export COOP_HOME=$$(mktemp -d); $(MAKE) run | { grep -m 1 "http://127.0.0.1:" && ./bin/coop down; }'
+	$(STEP) timeout 120 $(MAKE) demo
+	$(STEP) timeout 600 $(MAKE) install DESTDIR=$(TRIAL)
+	$(STEP) timeout 60 tools/try-installed.sh $(TRIAL)$(PREFIX)/bin/coop
+	$(STEP) timeout 60 sh -ec '$(MAKE) uninstall DESTDIR=$(TRIAL); ! find $(TRIAL) -type f | grep .'
+	$(STEP) timeout 300 sh -c '$(MAKE) vuln VULNDB=file:///no-such-database 2>&1 | grep "Nothing was checked"'
+	$(STEP) timeout 300 sh -c '$(MAKE) pin RELEASE=056cc02 2>&1 | grep "never replaced"'
+	$(STEP) timeout 300 $(MAKE) sim SEEDS=3
+	$(STEP) timeout 480 $(MAKE) bench BENCH='-small -runs 2'
+	$(STEP) timeout 240 $(MAKE) mutate RULES='^crdt/blob '
+	$(STEP) timeout 480 $(MAKE) fuzz FUZZ=1x BELOW=./crdt/record
+	$(STEP) timeout 900 $(MAKE) release SYSTEMS="linux/$$($(GO) env GOARCH) phone" FORMATS= EXACT=false OUT=bin/small
+	$(STEP) timeout 60 sh -ec 'tar -xf bin/small/coop-$(VERSION)-linux-*.tar.gz -C $(TRIAL) --strip-components 1; \
+		tools/try-installed.sh $(TRIAL)/coop; rm -r $(TRIAL)'
+	$(STEP) timeout 120 $(MAKE) assets ASSETS=-check
+	$(STEP) timeout 480 $(MAKE) screenshots PAGES=TestPages/photos SHOTS=bin/small/screenshots
+	$(STEP) timeout 240 $(MAKE) axe PAGES=TestPages/photos READS=es
+	$(STEP) timeout 600 $(MAKE) quick QUICK=./crdt/blob
+
+# Where "make small" installs Coop.
+TRIAL = bin/small/installed
