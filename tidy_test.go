@@ -148,16 +148,29 @@ var layers = map[string][]string{
 		"ui/api", "ui/web", "ui/words", "node", "node/desk", "node/keys", "node/start", "node/store", "node/wish",
 		"sync/flood", "sync/p2p", "sync/replica", "sync/wire", "crdt/",
 	},
-	"cmd/coop": {
-		"cmd/internal/hosting",
-		"cmd/internal/remind", "node/mail", "node/reminder",
-		"cmd/internal/apphost", "cmd/coop/internal/layout",
-		"node/movein",
-		"node/charset", "node/pricelist", "node/sheet", "node/statement",
-		"cmd/coop/locale", "cmd/internal/desktop", "cmd/internal/host",
-		"node/carry", "node/format0", "node/past", "ui/storefront", "ui/apiv1", "ui/api", "ui/web", "ui/words", "node", "node/backup", "node/desk", "node/keys", "node/oracle", "node/start", "node/store",
-		"node/files", "node/wish", "sync/p2p", "crdt/",
+	"cmd/coop": {"cmd/coop/", "cmd/internal/desktop", "ui/api", "ui/apiv1", "ui/web", "ui/words", "node/wish", "crdt/"},
+
+	// The kit and the shared package import no area, and only computer imports other areas.
+	"cmd/coop/internal/cli": {
+		"cmd/coop/internal/layout", "cmd/coop/locale", "cmd/internal/desktop", "cmd/internal/host", "node/charset",
+		"node/files", "node/format0", "node/keys", "node/oracle", "node/sheet", "node/start", "node/wish", "ui/api",
+		"ui/words", "crdt/",
 	},
+	"cmd/coop/internal/shared": {
+		"cmd/coop/internal/cli", "node", "node/desk", "node/format0", "node/keys", "node/start", "ui/api", "ui/words",
+		"crdt/",
+	},
+	"cmd/coop/internal/market": commandArea("node/carry", "node/start"),
+	"cmd/coop/internal/orders": commandArea("node/pricelist", "ui/storefront"),
+	"cmd/coop/internal/decide": commandArea("node/charset"),
+	"cmd/coop/internal/books":  commandArea("node/sheet", "node/statement"),
+	"cmd/coop/internal/people": commandArea("node/movein"),
+	"cmd/coop/internal/computer": commandArea(
+		"cmd/coop/internal/", "cmd/internal/apphost", "cmd/internal/desktop", "cmd/internal/host",
+		"cmd/internal/hosting", "cmd/internal/remind", "node/backup", "node/carry", "node/charset", "node/files",
+		"node/format0", "node/keys", "node/mail", "node/oracle", "node/past", "node/reminder", "node/sheet",
+		"node/start", "node/store", "sync/p2p", "ui/web",
+	),
 
 	"crdt/internal/elgamal": {"crdt/record"},
 
@@ -171,6 +184,14 @@ var layers = map[string][]string{
 	"node/format0/internal/fold":     {"node/format0/internal/", "crdt/history", "crdt/reason", "crdt/record", "crdt/table"},
 
 	"sync/p2p/noasn": {}, "node/store/notrace": {}, "node/store/notrace/attribute": {}, // see go.mod
+}
+
+// commandArea returns what every area of commands may import, and more.
+func commandArea(more ...string) []string {
+	return append(more,
+		"cmd/coop/internal/cli", "cmd/coop/internal/layout", "cmd/coop/internal/shared", "ui/api", "ui/words", "node",
+		"node/desk", "node/wish", "crdt/",
+	)
 }
 
 // owners maps each large library to the only package that may import it.
@@ -287,8 +308,9 @@ func TestLargeLibrariesHaveOneImporter(t *testing.T) {
 			for library, owner := range owners {
 				hosts := f.dir == "cmd/internal/hosting" && (strings.Contains(path, "/crypto/acme") || strings.HasSuffix(path, "/go-netroute"))
 				parsesLoomio := f.dir == "node/movein" && path == "golang.org/x/net/html"
+				commands := owner == "cmd/coop" && strings.HasPrefix(f.dir, "cmd/coop/internal/")
 				encrypts := f.dir == "crdt/internal/elgamal" && path == "filippo.io/edwards25519"
-				if strings.HasPrefix(path, library) && f.dir != owner && !f.test && !encrypts && !hosts && !parsesLoomio {
+				if strings.HasPrefix(path, library) && f.dir != owner && !f.test && !commands && !encrypts && !hosts && !parsesLoomio {
 					t.Errorf("%s imports %s, which only %s may", f.path, path, owner)
 				}
 			}
@@ -423,6 +445,31 @@ func TestLinesFitAPage(t *testing.T) {
 			if n := utf8.RuneCountInString(strings.ReplaceAll(line, "\t", "    ")); n > maxLineWidth {
 				t.Errorf("%s:%d has %d characters, more than %d", f.path, i+1, n, maxLineWidth)
 			}
+		}
+	}
+}
+
+// publicPackages are the packages that other modules can import. Their names are promised, so the list must not grow.
+var publicPackages = strings.Fields(`
+	cmd/compat cmd/coop/locale cmd/phone/site cmd/phone/site/pack crdt/allowance crdt/amount crdt/arith
+	crdt/attachment crdt/bank crdt/blob crdt/books crdt/category crdt/column crdt/coop crdt/deal crdt/document
+	crdt/fund crdt/history crdt/hours crdt/invoice crdt/lazy crdt/ledger crdt/listing crdt/lookalike crdt/meeting
+	crdt/member crdt/menu crdt/minutes crdt/order crdt/proposal crdt/reason crdt/record crdt/sale crdt/shelf
+	crdt/shift crdt/table crdt/tally crdt/tally/blt crdt/text crdt/year node node/album node/attention node/backup
+	node/cacher node/carry node/charset node/clock node/courier node/customer node/desk node/eraser node/files
+	node/format0 node/keys node/kv node/kvfs node/mail node/mail/mailtest node/movein node/nodetest
+	node/nodetest/belenios node/nodetest/internet node/nodetest/machine node/once node/oracle node/past node/photos
+	node/picture node/places node/pricelist node/push node/reconcile node/reminder node/report node/sheet node/start
+	node/statement node/store node/store/notrace node/store/notrace/attribute node/vigil node/wish node/zone
+	sync/activity sync/bundle sync/flood sync/model sync/p2p sync/p2p/noasn sync/pipe sync/replica sync/simnet
+	sync/wire ui/api ui/apiv1 ui/storefront ui/web ui/words
+`)
+
+func TestNewPackagesAreInternal(t *testing.T) {
+	for _, f := range parseAll(t) {
+		importable := !f.test && f.ast.Name.Name != "main" && !slices.Contains(strings.Split(f.dir, "/"), "internal")
+		if importable && !slices.Contains(publicPackages, f.dir) {
+			t.Errorf("%s: the new package %s must be in an internal folder", f.path, f.dir)
 		}
 	}
 }

@@ -54,13 +54,16 @@ func currentProgram(t testing.TB) string {
 // backdatedCurrentProgram is like [currentProgram], but the program's clock is [backdatedDays] slow.
 func backdatedCurrentProgram(t *testing.T) string {
 	t.Helper()
-	source, err := filepath.Abs("../coop/terminal.go")
+	source, err := filepath.Abs("../coop/internal/cli/terminal.go")
 	check(t, err)
 	text, err := os.ReadFile(source)
 	check(t, err)
 	dir := t.TempDir()
 	slow, overlay, program := filepath.Join(dir, "slow.go"), filepath.Join(dir, "overlay"), filepath.Join(dir, "coop")
-	text, _ = release.Backdate(text, backdatedDays)
+	text, ok := release.Backdate(text, backdatedDays)
+	if !ok {
+		t.Fatalf("%s does not set the clock", source)
+	}
 	check(t, os.WriteFile(slow, text, 0o644))
 	check(t, os.WriteFile(overlay, fmt.Appendf(nil, `{"Replace": {%q: %q}}`, source, slow), 0o644))
 	build := exec.Command("go", "build", "-ldflags=-s -w", "-gcflags=-N -l -dwarf=false", "-overlay", overlay, "-o", program,

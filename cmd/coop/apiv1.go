@@ -7,15 +7,16 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/computer"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/apiv1"
 )
 
 // This file implements COOP_API=1, which makes commands behave as they did in
-// version 1 of the API. The rest of the package calls selectAPI on the
-// finished command tree, formats piped rows with pipedRow, and hands JSON
-// responses and errors to terminal.v1 if it is set.
+// version 1 of the API. selectAPI adapts the finished command tree, and sets
+// the [cli.Format] of the terminal.
 
 // v1Commands are the commands that exist in version 1. Other commands print
 // current responses whatever COOP_API says.
@@ -29,7 +30,7 @@ const v1Commands = "found,up,down,join,invite,status,log,peers,sync,verify,demo,
 
 // v1Mode is the state of a command that runs with COOP_API=1.
 type v1Mode struct {
-	t       *terminal
+	t       *cli.Terminal
 	command string // the running command, or "" if version 1 does not have it
 	cursor  apiv1.LogCursor
 }
@@ -38,22 +39,23 @@ type v1Mode struct {
 type runFunc = func(*cobra.Command, []string) error
 
 // selectAPI applies COOP_API to a command tree.
-func (t *terminal) selectAPI(root *cobra.Command) {
-	switch version := t.getenv("COOP_API"); version {
+func selectAPI(t *cli.Terminal, root *cobra.Command) {
+	switch version := t.Getenv("COOP_API"); version {
 	case "", "2":
 	case "1":
-		t.v1 = &v1Mode{t: t}
+		m := &v1Mode{t: t}
+		t.Format = m
 		for path := range strings.SplitSeq(v1Commands, ",") {
 			c, _, _ := root.Find(strings.Fields(path))
-			run := t.v1.adapt(path, c.RunE)
+			run := m.adapt(path, c.RunE)
 			c.RunE = func(c *cobra.Command, a []string) error {
-				t.v1.command = path
+				m.command = path
 				return run(c, a)
 			}
 		}
 	default:
 		root.PersistentPreRunE = func(*cobra.Command, []string) error {
-			return withHint(usage("COOP_API is %q, which is not an API version", version),
+			return cli.WithHint(cli.UsageError("COOP_API is %q, which is not an API version", version),
 				"set it to 1 or 2, or unset it")
 		}
 	}
@@ -122,16 +124,16 @@ func (m *v1Mode) unlessFlag(flag string, v1, current runFunc) runFunc {
 func (m *v1Mode) query(q apiv1.Query, tabular bool, current runFunc) runFunc {
 	t := m.t
 	return func(c *cobra.Command, a []string) error {
-		if piped := t.quiet || !t.tty; !t.json && !(tabular && piped) {
+		if piped := t.Quiet || !t.TTY; !t.JSON && !(tabular && piped) {
 			return current(c, a)
 		}
-		return t.withClient(c.Context(), func(ctx context.Context, client *api.Client) error {
+		return t.WithClient(c.Context(), func(ctx context.Context, client *api.Client) error {
 			out, err := q(ctx, client, strings.Join(a, ""))
 			switch {
 			case err != nil:
 				return err
-			case t.json:
-				return writeV1(t.out, out)
+			case t.JSON:
+				return writeV1(t.Out, out)
 			}
 			m.printTables(out.(apiv1.Tabular).Tables())
 			return nil
@@ -139,28 +141,28 @@ func (m *v1Mode) query(q apiv1.Query, tabular bool, current runFunc) runFunc {
 	}
 }
 
-// pipedRow formats a table row for a pipe. Version 1 does not quote cells.
-func (t *terminal) pipedRow(cells []string) string {
-	if t.v1 != nil && t.v1.command != "" {
+// JoinRow formats a table row for a pipe. Version 1 does not quote cells.
+func (m *v1Mode) JoinRow(cells []string) string {
+	if m.command != "" {
 		return strings.Join(cells, "\t")
 	}
-	return joinTabSeparated(cells)
+	return cli.JoinTabSeparated(cells)
 }
 
 func (m *v1Mode) printTables(tables []apiv1.Table) {
-	if m.t.quiet {
+	if m.t.Quiet {
 		tables = tables[len(tables)-1:]
 	}
 	for i, rows := range tables {
 		if i > 0 && len(rows) > 0 {
-			_, _ = io.WriteString(m.t.out, "\n") // t.out records write errors
+			_, _ = io.WriteString(m.t.Out, "\n") // t.out records write errors
 		}
 		for _, row := range rows {
 			for at, cell := range row {
-				row[at] = line(cell)
+				row[at] = cli.Line(cell)
 			}
 		}
-		m.t.printTable(nil, rows)
+		m.t.PrintTable(nil, rows)
 	}
 }
 
@@ -175,12 +177,12 @@ func v1ProposalOrDraft(ctx context.Context, c *api.Client, id string) (any, erro
 }
 
 func (m *v1Mode) closeProposal(c *cobra.Command, a []string) error {
-	return m.t.withClient(c.Context(), func(ctx context.Context, client *api.Client) error {
+	return m.t.WithClient(c.Context(), func(ctx context.Context, client *api.Client) error {
 		made, err := apiv1.CloseProposal(ctx, client, a[0])
 		if err != nil {
 			return err
 		}
-		return m.t.printSigned(made, "closed")
+		return m.t.PrintSigned(made, "closed")
 	})
 }
 
@@ -189,33 +191,33 @@ func (m *v1Mode) accept(current runFunc) runFunc {
 	return func(c *cobra.Command, a []string) error {
 		always, _ := c.Flags().GetBool("always")
 		byHand, _ := c.Flags().GetBool("by-hand")
-		if len(a) != 1 || byHand || !always && !m.t.json {
+		if len(a) != 1 || byHand || !always && !m.t.JSON {
 			return current(c, a)
 		}
 		unit, _ := c.Flags().GetString("unit")
 		from, _ := c.Flags().GetStringArray("from")
 		note, _ := c.Flags().GetString("note")
-		return m.t.withClient(c.Context(), func(ctx context.Context, client *api.Client) error {
+		return m.t.WithClient(c.Context(), func(ctx context.Context, client *api.Client) error {
 			if always {
 				made, err := apiv1.ReplaceAutoAccept(ctx, client, wish.AcceptAlways{Max: a[0], Unit: unit, From: from})
 				if err != nil {
 					return err
 				}
-				return m.t.printSigned(made, m.t.tr("payments up to %s are now accepted automatically", a[0]))
+				return m.t.PrintSigned(made, m.t.Tr("payments up to %s are now accepted automatically", a[0]))
 			}
 			out, err := apiv1.Accept(ctx, client, wish.Accept{Payment: a[0], Note: note})
 			if err != nil {
 				return err
 			}
-			return writeV1(m.t.out, out)
+			return writeV1(m.t.Out, out)
 		})
 	}
 }
 
-// answer prints the running command's response as JSON.
-func (m *v1Mode) answer(response any) error {
+// PrintResult prints the running command's response as JSON.
+func (m *v1Mode) PrintResult(response any) error {
 	if m.command == "" {
-		return m.t.encode(m.t.out, response)
+		return m.t.Encode(m.t.Out, response)
 	}
 	switch r := response.(type) {
 	case api.LogEntry:
@@ -226,20 +228,20 @@ func (m *v1Mode) answer(response any) error {
 		if m.command == "listing import" {
 			response = apiv1.Imported(r)
 		}
-	case readyResult:
+	case computer.ReadyResult:
 		response = map[string]any{"ready": r.Ready, "home": r.Home, "addrs": r.Addrs}
-	case succession:
+	case computer.Succession:
 		response = v1Succession(r)
 	}
 	if converted, ok := apiv1.Convert(response); ok {
 		response = converted
 	}
-	return writeV1(m.t.out, response) // the remaining responses have the same fields in both versions
+	return writeV1(m.t.Out, response) // the remaining responses have the same fields in both versions
 }
 
 // v1Succession converts the preview of "found --from".
-func v1Succession(s succession) any {
-	convert := func(people ...successor) []any {
+func v1Succession(s computer.Succession) any {
+	convert := func(people ...computer.Successor) []any {
 		out := []any{}
 		for _, p := range people {
 			balances := []map[string]string{}
@@ -257,16 +259,16 @@ func v1Succession(s succession) any {
 	}
 }
 
-// fail prints an error as JSON, with the exit status that the command ends with.
-func (m *v1Mode) fail(e *api.Error, status int) {
+// PrintError prints an error as JSON, with the exit status that the command ends with.
+func (m *v1Mode) PrintError(e *api.Error, status int) {
 	fields := map[string]any{"status": status, "message": strings.TrimSpace(e.Text), "hint": e.Hint}
-	_ = writeV1(m.t.err, map[string]any{"error": fields}) // there is nowhere left to report a failure
+	_ = writeV1(m.t.Err, map[string]any{"error": fields}) // there is nowhere left to report a failure
 }
 
 func writeV1(w io.Writer, response any) error {
 	b, err := apiv1.Marshal(response)
 	if err == nil {
-		_, err = withoutIsolates(w).Write(b)
+		_, err = cli.WithoutIsolates(w).Write(b)
 	}
 	return err
 }

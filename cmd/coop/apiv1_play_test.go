@@ -18,6 +18,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/cmd/coop/internal/cli"
 	"coop/node/keys"
 )
 
@@ -216,7 +217,7 @@ func (p *v1Player) command(home, command string) v1Exchange {
 	}
 	var out, errs bytes.Buffer
 	if p.inProcess && !endless && args[0] != "join" {
-		t := newTerminal(strings.NewReader(""), &out, &errs, func(name string) string { return env[name] })
+		t := cli.NewTerminal(strings.NewReader(""), &out, &errs, func(name string) string { return env[name] })
 		status := execute(ctx, t, args)
 		return v1Exchange{Status: status, Out: out.String(), Err: errs.String()}
 	}

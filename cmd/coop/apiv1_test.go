@@ -15,6 +15,7 @@ import (
 	"strings"
 	"testing"
 
+	"coop/cmd/coop/internal/cli"
 	"coop/cmd/internal/release"
 	"coop/internal/tier"
 	"coop/node/keys"
@@ -103,7 +104,7 @@ func TestAPIV1Coverage(t *testing.T) {
 			unused[pattern] = false
 		}
 	}
-	root := newRoot(newTerminal(nil, nil, nil, func(string) string { return "" }))
+	root := newRoot(cli.NewTerminal(nil, nil, nil, func(string) string { return "" }))
 	for _, x := range readV1Recording(t, "commands") {
 		c, _, _ := root.Find(strings.Fields(x.Step))
 		unused[c.CommandPath()] = false
@@ -174,19 +175,19 @@ func TestAPIVersionVariable(t *testing.T) {
 		version, command, want string
 		status                 int
 	}{
-		{"", "status", `{"v":2,`, exitOK},
-		{"2", "status", `{"v":2,`, exitOK},
-		{"1", "status", `{"v":1,`, exitOK},
-		{"1", "bylaws", `{"v":2,`, exitOK},
-		{"1", "accept --rules", `{"v":2,`, exitOK},
-		{"3", "status", `COOP_API is \"3\"`, exitUsage},
-		{"v1", "words forget --yes", `COOP_API is \"v1\"`, exitUsage},
+		{"", "status", `{"v":2,`, cli.ExitOK},
+		{"2", "status", `{"v":2,`, cli.ExitOK},
+		{"1", "status", `{"v":1,`, cli.ExitOK},
+		{"1", "bylaws", `{"v":2,`, cli.ExitOK},
+		{"1", "accept --rules", `{"v":2,`, cli.ExitOK},
+		{"3", "status", `COOP_API is \"3\"`, cli.ExitUsage},
+		{"v1", "words forget --yes", `COOP_API is \"v1\"`, cli.ExitUsage},
 	} {
 		p := newV1Player(t, "coop", true)
 		p.step("ana", "found --name Willow --as Ana")
 		env := map[string]string{"COOP_API": c.version, "COOP_HOME": filepath.Join(p.dir, "ana")}
 		var out bytes.Buffer
-		term := newTerminal(nil, &out, &out, func(name string) string { return env[name] })
+		term := cli.NewTerminal(nil, &out, &out, func(name string) string { return env[name] })
 		status := execute(t.Context(), term, strings.Fields(c.command+" --json"))
 		if status != c.status || !strings.Contains(out.String(), c.want) {
 			t.Errorf("COOP_API=%s coop %s: status %d, %s", c.version, c.command, status, &out)
@@ -210,12 +211,12 @@ func TestOlderNode(t *testing.T) {
 	defer server.Close()
 	for _, command := range []string{"piped status", "piped pay Bo 1"} {
 		x := p.command("ana", command)
-		if x.Status != exitUnavailable || !strings.Contains(x.Err, "older version") ||
+		if x.Status != cli.ExitUnavailable || !strings.Contains(x.Err, "older version") ||
 			!strings.Contains(x.Err, "coop upgrade") {
 			t.Errorf("%s: %+v", command, x)
 		}
 	}
-	if x := p.command("ana", "down"); x.Status != exitOK || len(stopped) != 1 {
+	if x := p.command("ana", "down"); x.Status != cli.ExitOK || len(stopped) != 1 {
 		t.Errorf("down: %+v", x)
 	}
 }

@@ -20,6 +20,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"coop/cmd/coop/internal/books"
+	"coop/cmd/coop/internal/cli"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -33,17 +35,17 @@ var priceList []byte
 // maxDemoWait limits every wait of the demo.
 const maxDemoWait = 20 * time.Second
 
-func demoCmd(t *terminal) *cobra.Command {
+func demoCmd(t *cli.Terminal) *cobra.Command {
 	return &cobra.Command{
 		Use: "demo", Short: "Watch a one-minute demo of three people running a co-op",
-		GroupID: "start", Args: args(cobra.NoArgs),
+		GroupID: "start", Args: cli.Args(cobra.NoArgs),
 		Long: `Runs four real copies of Coop on this computer, in a temporary folder. Three people create
 a co-op, trade and vote. They lose their connection, keep working, reconnect, and end up
 with exactly the same data.`,
 		RunE: func(c *cobra.Command, _ []string) (err error) {
-			out := t.out
-			if t.json {
-				out = t.err
+			out := t.Out
+			if t.JSON {
+				out = t.Err
 			}
 			d, err := newDemo(c.Context(), t, out)
 			if err != nil {
@@ -59,7 +61,7 @@ with exactly the same data.`,
 					err = failure.error
 				}
 			}()
-			return t.printResult(d.story(), func() {})
+			return t.PrintResult(d.story(), func() {})
 		},
 	}
 }
@@ -71,14 +73,14 @@ type demoFailure struct{ error }
 // reads their output through pipes, so the commands and their output are in English.
 type demo struct {
 	ctx     context.Context
-	t       *terminal // translates the story
+	t       *cli.Terminal // translates the story
 	out     io.Writer
 	dir     string
 	program string
 	running map[string]*exec.Cmd
 }
 
-func newDemo(ctx context.Context, t *terminal, out io.Writer) (*demo, error) {
+func newDemo(ctx context.Context, t *cli.Terminal, out io.Writer) (*demo, error) {
 	program, err := os.Executable()
 	if err != nil {
 		return nil, err
@@ -102,14 +104,14 @@ func (d *demo) fail(format string, args ...any) {
 	if d.ctx.Err() != nil {
 		panic(demoFailure{d.ctx.Err()})
 	}
-	panic(demoFailure{failure(words.Failed, "", "the demo failed: %s", fmt.Sprintf(format, args...))})
+	panic(demoFailure{cli.Failure(words.Failed, "", "the demo failed: %s", fmt.Sprintf(format, args...))})
 }
 
 // narrate prints the next step of the story, after a blank line.
-func (d *demo) narrate(english string) { fmt.Fprintf(d.out, "\n%s\n", d.t.label(english)) }
+func (d *demo) narrate(english string) { fmt.Fprintf(d.out, "\n%s\n", d.t.Label(english)) }
 
 // remark prints a sentence within a step.
-func (d *demo) remark(english string) { fmt.Fprintf(d.out, "   %s\n", d.t.label(english)) }
+func (d *demo) remark(english string) { fmt.Fprintf(d.out, "   %s\n", d.t.Label(english)) }
 
 func (d *demo) command(home string, args ...string) *exec.Cmd {
 	c := exec.CommandContext(d.ctx, d.program, append([]string{"--home", filepath.Join(d.dir, home)}, args...)...)
@@ -295,7 +297,7 @@ func (d *demo) vote(id string, homes ...string) {
 	})
 }
 
-func (d *demo) ledger(home string) (b ledgerResult) {
+func (d *demo) ledger(home string) (b books.LedgerResult) {
 	d.read(home, &b, "ledger")
 	return b
 }
@@ -330,20 +332,20 @@ func (d *demo) story() demoResult {
 }
 
 func (d *demo) found() {
-	d.narrate(msg("1. Ana creates a food co-op on her computer. There is no server."))
+	d.narrate(cli.Msg("1. Ana creates a food co-op on her computer. There is no server."))
 	d.run("ana", "create", "--name", "Willow Street", "--as", "Ana", "--device", "laptop",
 		"--unit", "hour", "--unit", "euro")
 	d.up("ana")
 
-	d.narrate(msg("2. She invites Bo and Chi, who each have their own computer."))
+	d.narrate(cli.Msg("2. She invites Bo and Chi, who each have their own computer."))
 	code := d.run("ana", "invite", "--uses", "2")
 	d.join("bo", code, "Bo")
 	d.join("chi", code, "Chi")
 
-	d.narrate(msg("   The invitation is now used up. Someone who finds the code cannot join."))
+	d.narrate(cli.Msg("   The invitation is now used up. Someone who finds the code cannot join."))
 	d.refused("mallory", "join", code, "--as", "Mallory", "--wait", "3s", "--listen", freePort(), "--no-mdns")
 
-	d.narrate(msg("3. A vote makes Bo and Chi members. All three become tellers, who confirm payments and votes."))
+	d.narrate(cli.Msg("3. A vote makes Bo and Chi members. All three become tellers, who confirm payments and votes."))
 	id := d.run("ana", "member", "propose", "Bo", "Chi")
 	d.vote(id, "ana")
 	d.equal("ana", "bo", "chi")
@@ -351,14 +353,14 @@ func (d *demo) found() {
 		"--effect", "tellers:Ana,Bo,Chi", "--effect", "bylaw:offline-limit/hour=50")
 	d.vote(id, "ana", "bo")
 
-	d.narrate(msg("4. Bo adds his phone as a second device, with its own key."))
+	d.narrate(cli.Msg("4. Bo adds his phone as a second device, with its own key."))
 	code = d.run("bo", "device", "invite")
 	d.join("phone", code, "phone")
 	d.equal("ana", "bo", "chi", "phone")
 }
 
 func (d *demo) trade() {
-	d.narrate(msg("5. Ana imports a supplier's price list, and Bo posts a request."))
+	d.narrate(cli.Msg("5. Ana imports a supplier's price list, and Bo posts a request."))
 	path := filepath.Join(d.dir, "price-list.csv")
 	if err := os.WriteFile(path, priceList, 0o600); err != nil {
 		d.fail("%v", err)
@@ -373,7 +375,7 @@ func (d *demo) trade() {
 		fmt.Fprintf(d.out, "      %-36s %-18s %s\n", l.Title, l.Price, l.Owner.Name)
 	}
 
-	d.narrate(msg("6. Chi pays Bo for two hours of work. Bo accepts, and the tellers confirm the payment."))
+	d.narrate(cli.Msg("6. Chi pays Bo for two hours of work. Bo accepts, and the tellers confirm the payment."))
 	id := d.run("chi", "pay", "Bo", "2", "--note", "shelves")
 	d.until("Bo to receive the payment", func() bool { return len(d.status("bo").ToConfirm) == 1 })
 	d.run("bo", "accept", id[:8])
@@ -382,7 +384,7 @@ func (d *demo) trade() {
 }
 
 func (d *demo) decide() (text string) {
-	d.narrate(msg("8. They start a draft together."))
+	d.narrate(cli.Msg("8. They start a draft together."))
 	text = d.run("ana", "proposal", "draft", "--title", "Delivery days",
 		"--text", "We deliver bread.\nWe deliver vegetables.\nWe rest on Sunday.\n")
 	d.run("ana", "accept", "--always", "100")
@@ -391,7 +393,7 @@ func (d *demo) decide() (text string) {
 }
 
 func (d *demo) partition(text string) {
-	d.narrate(msg("9. The network goes down. Ana and Bo's laptop are in one house, Chi and Bo's phone in another."))
+	d.narrate(cli.Msg("9. The network goes down. Ana and Bo's laptop are in one house, Chi and Bo's phone in another."))
 	for _, h := range []string{"ana", "bo", "chi", "phone"} {
 		d.stop(h)
 	}
@@ -401,7 +403,7 @@ func (d *demo) partition(text string) {
 	d.connect("bo", "ana")
 	d.connect("phone", "chi")
 
-	d.narrate(msg("10. Everyone keeps working. All three edit the draft, and two post offers."))
+	d.narrate(cli.Msg("10. Everyone keeps working. All three edit the draft, and two post offers."))
 	d.run("ana", "proposal", "edit", text,
 		"--text", "We deliver bread on Monday.\nWe deliver vegetables.\nWe rest on Sunday.\n")
 	d.until("Bo to receive Ana's edit", func() bool {
@@ -416,28 +418,28 @@ func (d *demo) partition(text string) {
 	d.run("ana", "listing", "add", "--offer", "--title", "Eggs from my hens", "--price", "3 euro/dozen")
 	d.run("chi", "listing", "add", "--offer", "--title", "Sewing lessons", "--price", "1 hour")
 
-	d.narrate(msg("11. Chi pays Ana. Bo spends his whole credit limit twice, once from each device."))
+	d.narrate(cli.Msg("11. Chi pays Ana. Bo spends his whole credit limit twice, once from each device."))
 	d.run("chi", "pay", "Ana", "3", "--note", "eggs")
 	d.run("bo", "pay", "Ana", "52", "--note", "roof, from the laptop")
 	d.run("phone", "pay", "Chi", "50", "--note", "sewing machine, from the phone")
 	d.equal("ana", "bo")
-	d.remark(msg("Ana's house has two of the three tellers, so it can confirm. In Chi's, payments are pending:"))
+	d.remark(cli.Msg("Ana's house has two of the three tellers, so it can confirm. In Chi's, payments are pending:"))
 	for _, p := range d.ledger("chi").Payments {
 		if !p.Minuted {
 			fmt.Fprintf(d.out, "      %s → %s %s: %s\n",
-				p.From.Name, p.To.Name, d.t.amount(p.Amount, p.Unit), formatMessage(p.Waits))
+				p.From.Name, p.To.Name, d.t.Amount(p.Amount, p.Unit), cli.FormatMessage(p.Waits))
 		}
 	}
 }
 
 func (d *demo) reconnect(text string) demoResult {
-	d.narrate(msg("12. The network is back."))
+	d.narrate(cli.Msg("12. The network is back."))
 	d.connect("chi", "ana")
 	digest := d.equal("ana", "bo", "chi", "phone")
 
 	var t api.Draft
 	d.read("chi", &t, "proposal", "show", text)
-	d.remark(msg("No edit is lost:"))
+	d.remark(cli.Msg("No edit is lost:"))
 	for l := range strings.SplitSeq(strings.TrimSpace(t.Text), "\n") {
 		fmt.Fprintf(d.out, "      %s\n", l)
 	}
@@ -447,28 +449,28 @@ func (d *demo) reconnect(text string) demoResult {
 		}
 	}
 
-	d.remark(msg("Bo could afford only one of his two payments. " +
+	d.remark(cli.Msg("Bo could afford only one of his two payments. " +
 		"The other has no effect, and both sides see why:"))
 	for _, h := range []string{"ana", "chi"} {
 		problems := d.status(h).Full.Problems
 		if len(problems) != 1 || problems[0].Author.Name != "Bo" {
 			d.fail("%s sees %d problems, not one of Bo's", h, len(problems))
 		}
-		fmt.Fprintf(d.out, "      %s: %s\n", h, formatMessage(problems[0].Reason))
+		fmt.Fprintf(d.out, "      %s: %s\n", h, cli.FormatMessage(problems[0].Reason))
 	}
-	d.remark(msg("The balances add up to zero:"))
+	d.remark(cli.Msg("The balances add up to zero:"))
 	d.balances("phone")
 
-	d.narrate(msg("13. Each computer's checksum of all its data:"))
+	d.narrate(cli.Msg("13. Each computer's checksum of all its data:"))
 	end := demoResult{}
 	for _, h := range []string{"ana", "bo", "chi", "phone"} {
 		s := d.status(h)
 		if s.Full.Digest != digest {
 			d.fail("%s has a different state", h)
 		}
-		fmt.Fprintf(d.out, "      %-6s %s  %s\n", h, s.Full.Digest, d.t.countRecords(s.Records))
+		fmt.Fprintf(d.out, "      %-6s %s  %s\n", h, s.Full.Digest, d.t.CountRecords(s.Records))
 		end.Nodes = append(end.Nodes, demoNode{h, s.Full.Digest, s.Records})
 	}
-	d.narrate(msg("All four are identical, and no server was involved."))
+	d.narrate(cli.Msg("All four are identical, and no server was involved."))
 	return end
 }

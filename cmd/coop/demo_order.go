@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"coop/cmd/coop/internal/cli"
 	"coop/ui/api"
 )
 
@@ -16,7 +17,7 @@ Mill Farm,juice,Apple juice,1.20,1 l,6
 
 // order plays one collective order, from the price list to the members' charges.
 func (d *demo) order() {
-	d.narrate(msg("7. They order from a mill, which sells cases of six. Chi would take two more bags to fill one."))
+	d.narrate(cli.Msg("7. They order from a mill, which sells cases of six. Chi would take two more bags to fill one."))
 	path := filepath.Join(d.dir, "mill.csv")
 	if err := os.WriteFile(path, []byte(millList), 0o600); err != nil {
 		d.fail("%v", err)
@@ -29,7 +30,7 @@ func (d *demo) order() {
 	d.run("ana", "order", "close", id)
 	d.equal("ana", "bo", "chi", "phone")
 
-	d.remark(msg("One bottle is missing from the delivery. Everyone pays for what they get:"))
+	d.remark(cli.Msg("One bottle is missing from the delivery. Everyone pays for what they get:"))
 	d.run("ana", "order", "deliver", id, "juice=5")
 	d.run("ana", "order", "settle", id, "--yes")
 	d.equal("ana", "bo", "chi", "phone")
@@ -39,6 +40,6 @@ func (d *demo) order() {
 		d.fail("the order charged %d members, not two", len(settled.Members))
 	}
 	for _, m := range settled.Members {
-		fmt.Fprintf(d.out, "      %-9s %s\n", m.Who.Name, d.t.amount(m.Charge, "euro"))
+		fmt.Fprintf(d.out, "      %-9s %s\n", m.Who.Name, d.t.Amount(m.Charge, "euro"))
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/layout"
 )
 
@@ -14,8 +15,6 @@ import (
 var (
 	Run           = run
 	ExitCodesText = exitCodesText
-	KeptBy        = keptBy
-	ForkedBy      = forkedBy
 )
 
 func noEnv(string) string { return "" }
@@ -23,17 +22,17 @@ func noEnv(string) string { return "" }
 // Said returns how a text is printed as a note and as an error.
 func Said(text string) (note, failed string) {
 	var a, b bytes.Buffer
-	(&terminal{err: &a}).note("  %s", text)
-	(&terminal{err: &b}).fail(usage("%s", text))
+	(&cli.Terminal{Err: &a}).Note("  %s", text)
+	(&cli.Terminal{Err: &b}).Fail(cli.UsageError("%s", text))
 	return a.String(), b.String()
 }
 
 // OnTerminal returns a table, a labelled field and JSON as a terminal shows them.
 func OnTerminal(head []string, rows [][]string) (table, fields, json string) {
 	var a, b, c bytes.Buffer
-	(&terminal{out: layout.Isolator{Writer: &a}, getenv: noEnv, tty: true, width: defaultWidth}).printTable(head, rows)
-	(&terminal{out: layout.Isolator{Writer: &b}, getenv: noEnv, tty: true}).printFields("who", rows[0][0])
-	_ = (&terminal{out: layout.Isolator{Writer: &c}, tty: true, json: true}).printResult(struct{ Who string }{rows[0][0]}, nil)
+	(&cli.Terminal{Out: layout.Isolator{Writer: &a}, Getenv: noEnv, TTY: true, Width: cli.DefaultWidth}).PrintTable(head, rows)
+	(&cli.Terminal{Out: layout.Isolator{Writer: &b}, Getenv: noEnv, TTY: true}).PrintFields("who", rows[0][0])
+	_ = (&cli.Terminal{Out: layout.Isolator{Writer: &c}, TTY: true, JSON: true}).PrintResult(struct{ Who string }{rows[0][0]}, nil)
 	return a.String(), b.String(), c.String()
 }
 
@@ -45,18 +44,18 @@ func Execute(home string, args ...string) (out, errs string, status int) {
 // ExecuteAt is like Execute with a given clock.
 func ExecuteAt(now func() time.Time, home string, args ...string) (out, errs string, status int) {
 	var o, e bytes.Buffer
-	t := newTerminal(strings.NewReader(""), &o, &e, func(name string) string {
+	t := cli.NewTerminal(strings.NewReader(""), &o, &e, func(name string) string {
 		if name == "COOP_HOME" {
 			return home
 		}
 		return ""
 	})
-	t.now = now
+	t.Now = now
 	status = execute(context.Background(), t, args)
 	return o.String(), e.String(), status
 }
 
 // AskSecret prompts on errs and reads a secret from in.
 func AskSecret(in io.Reader, errs io.Writer) (string, error) {
-	return newTerminal(in, io.Discard, errs, func(string) string { return "" }).readSecret("Secret: ")
+	return cli.NewTerminal(in, io.Discard, errs, func(string) string { return "" }).ReadSecret("Secret: ")
 }

@@ -8,14 +8,15 @@ import (
 	"strings"
 	"testing"
 
+	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/locale"
 	"coop/ui/words"
 )
 
 // TestScreenWordsAreDistinct checks that no subject's table hides a word of another.
 func TestScreenWordsAreDistinct(t *testing.T) {
-	seen := wordTable{}
-	for _, table := range screenWords {
+	seen := cli.WordTable{}
+	for _, table := range thisProgram().WordTables() {
 		for value, word := range table {
 			if other, ok := seen[value]; ok {
 				t.Errorf("two tables have %q, as %q and as %q", value, other, word)
@@ -26,7 +27,7 @@ func TestScreenWordsAreDistinct(t *testing.T) {
 }
 
 // TestStatusesAreTranslated finds a forgotten screen word. It takes the statuses from the API's reference, for types
-// whose status is printed with [terminal.cell]. A status needs no row if the app has a translation of it.
+// whose status is printed with [cli.Terminal.Cell]. A status needs no row if the app has a translation of it.
 func TestStatusesAreTranslated(t *testing.T) {
 	var reference struct {
 		Components struct {
@@ -52,7 +53,7 @@ func TestStatusesAreTranslated(t *testing.T) {
 			t.Errorf("the reference lists no statuses of %s", name)
 		}
 		for status := range strings.FieldsSeq(prose.ReplaceAllString(description, " ")) {
-			hasRow := slices.ContainsFunc(screenWords, func(table wordTable) bool { return table[status] != "" })
+			hasRow := slices.ContainsFunc(thisProgram().WordTables(), func(table cli.WordTable) bool { return table[status] != "" })
 			for _, tag := range locale.Tags[1:] {
 				if !hasRow && words.LanguageByTag(tag).Sentence(status) == status {
 					t.Errorf("the status %q of %s is not translated into %s", status, name, tag)

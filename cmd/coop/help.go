@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/locale"
 )
 
@@ -17,7 +18,7 @@ func helpCmd(root *cobra.Command) *cobra.Command {
 		RunE: func(_ *cobra.Command, a []string) error {
 			c, rest, err := root.Find(a)
 			if err != nil || len(rest) > 0 {
-				return seeHelp(usage("there is no command %q", strings.Join(a, " ")), root)
+				return cli.SeeHelp(cli.UsageError("there is no command %q", strings.Join(a, " ")), root)
 			}
 			return c.Help()
 		},
@@ -26,20 +27,21 @@ func helpCmd(root *cobra.Command) *cobra.Command {
 
 // helpPhrases are the English parts of cobra's usage template.
 var helpPhrases = []string{
-	msg("Usage:"), msg("Aliases:"), msg("Examples:"), msg("Available Commands:"), msg("Additional Commands:"),
-	msg("Global Flags:"), msg("Flags:"), msg("Additional help topics:"),
-	msg(`Use "{{.CommandPath}} [command] --help" for more information about a command.`),
+	cli.Msg("Usage:"), cli.Msg("Aliases:"), cli.Msg("Examples:"), cli.Msg("Available Commands:"),
+	cli.Msg("Additional Commands:"),
+	cli.Msg("Global Flags:"), cli.Msg("Flags:"), cli.Msg("Additional help topics:"),
+	cli.Msg(`Use "{{.CommandPath}} [command] --help" for more information about a command.`),
 }
 
 // translateHelpOnDemand makes help appear in the command's language. The tree is
 // translated only when help is shown, so other commands do not pay for it.
-func (t *terminal) translateHelpOnDemand(root *cobra.Command) {
+func translateHelpOnDemand(t *cli.Terminal, root *cobra.Command) {
 	show := root.HelpFunc()
 	root.SetHelpFunc(func(c *cobra.Command, a []string) {
-		tag := t.languageTag()
+		tag := t.LanguageTag()
 		c.InitDefaultHelpFlag()
 		if f := root.Flags().Lookup("version"); f != nil { // other commands may have a flag of that name
-			f.Usage = msg("Show the version")
+			f.Usage = cli.Msg("Show the version")
 		}
 		translateTree(root, tag)
 		var pairs []string
@@ -50,21 +52,21 @@ func (t *terminal) translateHelpOnDemand(root *cobra.Command) {
 		var help strings.Builder
 		c.SetOut(&help)
 		show(c, a)
-		c.SetOut(t.out)
-		c.Print(strings.ReplaceAll(help.String(), "(default ", t.tr("(default "))) // written by pflag
+		c.SetOut(t.Out)
+		c.Print(strings.ReplaceAll(help.String(), "(default ", t.Tr("(default "))) // written by pflag
 	})
 }
 
 // builtinFlags replaces the help of the flags that cobra adds.
 var builtinFlags = map[string]string{
-	"help": msg("Show help for this command"), "no-descriptions": msg("Complete without descriptions"),
+	"help": cli.Msg("Show help for this command"), "no-descriptions": cli.Msg("Complete without descriptions"),
 }
 
 // translatedRoot returns a command tree whose help is in the given language. It builds
 // a new one, because some commands compute their help when they are created.
 func translatedRoot(tag string) *cobra.Command {
-	t := newTerminal(nil, nil, nil, func(name string) string { return map[string]string{"LC_ALL": tag}[name] })
-	t.tty = true
+	t := cli.NewTerminal(nil, nil, nil, func(name string) string { return map[string]string{"LC_ALL": tag}[name] })
+	t.TTY = true
 	root := newRoot(t)
 	translateTree(root, tag)
 	return root

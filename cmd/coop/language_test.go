@@ -9,20 +9,19 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"coop/cmd/coop/locale"
+	"coop/cmd/coop/internal/cli"
 	"coop/cmd/internal/host"
-	"coop/crdt/member"
 )
 
 // TestLanguage checks that a terminal follows the locale, with and without a running
 // node, and that pipes and JSON do not.
 func TestLanguage(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "a")
-	open := func(lang string, tty bool) (*terminal, *bytes.Buffer) {
+	open := func(lang string, tty bool) (*cli.Terminal, *bytes.Buffer) {
 		var out bytes.Buffer
 		env := map[string]string{"COOP_HOME": dir, "LANG": lang}
-		term := newTerminal(strings.NewReader(""), &out, &out, func(name string) string { return env[name] })
-		term.tty = tty
+		term := cli.NewTerminal(strings.NewReader(""), &out, &out, func(name string) string { return env[name] })
+		term.TTY = tty
 		return term, &out
 	}
 	run := func(lang string, tty bool, command string) string {
@@ -63,7 +62,7 @@ func TestLanguage(t *testing.T) {
 	}
 	check()
 	term, _ := open("C", false)
-	running, err := term.host().Start(t.Context(), dir, host.Network{Listen: []string{"127.0.0.1:0"}, NoMDNS: true}, nil)
+	running, err := term.Host().Start(t.Context(), dir, host.Network{Listen: []string{"127.0.0.1:0"}, NoMDNS: true}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -94,18 +93,6 @@ func TestHelpIsTranslated(t *testing.T) {
 		for i, text := range texts(tag) {
 			if text == english[i] && text != "" && !strings.HasPrefix(strings.TrimSpace(text), "coop ") {
 				t.Errorf("not translated into %s: %q", tag, text)
-			}
-		}
-	}
-}
-
-// TestHelpNamesEveryRole compares the help for OFFICE with the built-in roles, in each language.
-func TestHelpNamesEveryRole(t *testing.T) {
-	for _, tag := range locale.Tags {
-		help := locale.Translate(tag, placeholderHelp)
-		for _, role := range member.OfficesIn(member.Rules) {
-			if !strings.Contains(help, " "+role) {
-				t.Errorf("the help in %s lacks the role %s", tag, role)
 			}
 		}
 	}

@@ -173,7 +173,7 @@ func headingsIn(n ast.Node) (headings string, ok bool) {
 	for _, e := range list.Elts {
 		heading := ""
 		switch e := e.(type) {
-		case *ast.Ident:
+		case *ast.Ident, *ast.SelectorExpr:
 		case *ast.BasicLit:
 			heading, _ = strconv.Unquote(e.Value)
 		default:
@@ -189,7 +189,7 @@ func headingsIn(n ast.Node) (headings string, ok bool) {
 	return strings.Join(all, ", "), named >= 2
 }
 
-// TestColumnsTables compares docs/scripting/columns.md with the headings of the tables in this package. It cannot check
+// TestColumnsTables compares docs/scripting/columns.md with the headings of the tables in all areas. It cannot check
 // the tables that have no headings at all.
 func TestColumnsTables(t *testing.T) {
 	const path = "docs/scripting/columns.md"
@@ -201,7 +201,7 @@ func TestColumnsTables(t *testing.T) {
 			documented[headings] = ""
 		}
 	}
-	for _, source := range sourcesOf(t, "cmd/coop") {
+	for _, source := range sourcesOf(t, "cmd/coop/internal/*") {
 		file, err := parser.ParseFile(token.NewFileSet(), "", source, parser.SkipObjectResolution)
 		if err != nil {
 			t.Fatal(err)

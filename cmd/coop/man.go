@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/locale"
 )
 
@@ -22,26 +23,26 @@ const exitCodesText = `0    success
 130  interrupted
 `
 
-func exitCodesCmd(t *terminal) *cobra.Command {
+func exitCodesCmd(t *cli.Terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "exit-codes", Short: "List the exit statuses", Args: args(cobra.NoArgs),
+		Use: "exit-codes", Short: "List the exit statuses", Args: cli.Args(cobra.NoArgs),
 		Long: "Exit statuses:\n\n" + exitCodesText,
-		Run:  func(*cobra.Command, []string) { fmt.Fprint(t.out, t.label(exitCodesText)) },
+		Run:  func(*cobra.Command, []string) { fmt.Fprint(t.Out, t.Label(exitCodesText)) },
 	}
 }
 
-func manCmd(t *terminal) *cobra.Command {
+func manCmd(t *cli.Terminal) *cobra.Command {
 	var language string
 	c := &cobra.Command{
-		Use: "man", Short: "Print the manual page", Args: args(cobra.NoArgs),
+		Use: "man", Short: "Print the manual page", Args: cli.Args(cobra.NoArgs),
 		Example: "coop man --language de | man -l -",
 		RunE: func(*cobra.Command, []string) error {
-			if err := oneOf("language", language, locale.Tags...); err != nil {
+			if err := cli.CheckOneOf("language", language, locale.Tags...); err != nil {
 				return err
 			}
-			m := manual{language: cmp.Or(language, t.languageTag())}
+			m := manual{language: cmp.Or(language, t.LanguageTag())}
 			m.write(translatedRoot(m.language))
-			_, err := io.WriteString(t.out, m.String())
+			_, err := io.WriteString(t.Out, m.String())
 			return err
 		},
 	}
@@ -51,13 +52,13 @@ func manCmd(t *terminal) *cobra.Command {
 
 // environment describes the variables that the program reads.
 var environment = [][2]string{
-	{"COOP_HOME", msg("The data folder to use when neither --home nor --coop is given.")},
-	{"COOP_API", msg("Set to 1 for the JSON and piped output of Coop 0.1. The default is 2.")},
-	{"COOP_LOG", msg("Set to info or debug for more detail on standard error.")},
-	{"COOP_PASSPHRASE_FILE", msg("A file that holds the passphrase of your keys.")},
-	{"LANGUAGE, LC_ALL, LC_MESSAGES, LANG", msg("The language: English, German or Spanish. It applies only if " +
+	{"COOP_HOME", cli.Msg("The data folder to use when neither --home nor --coop is given.")},
+	{"COOP_API", cli.Msg("Set to 1 for the JSON and piped output of Coop 0.1. The default is 2.")},
+	{"COOP_LOG", cli.Msg("Set to info or debug for more detail on standard error.")},
+	{"COOP_PASSPHRASE_FILE", cli.Msg("A file that holds the passphrase of your keys.")},
+	{"LANGUAGE, LC_ALL, LC_MESSAGES, LANG", cli.Msg("The language: English, German or Spanish. It applies only if " +
 		"standard output is a terminal, and not with --json or --quiet. Otherwise all text is in English.")},
-	{"NO_COLOR", msg("Turns off colours.")},
+	{"NO_COLOR", cli.Msg("Turns off colours.")},
 }
 
 // A manual builds the manual page in the format of man(7).
@@ -97,7 +98,7 @@ func (m *manual) writeCommands(c *cobra.Command) {
 		if !sub.IsAvailableCommand() {
 			continue
 		}
-		if _, group := sub.Annotations[isGroup]; sub.Runnable() && !group {
+		if _, group := sub.Annotations[cli.IsGroup]; sub.Runnable() && !group {
 			use, _, _ := strings.Cut(sub.UseLine(), " [flags]")
 			fmt.Fprintf(m, ".SS %s\n%s\n", roff(use), roffText(cmp.Or(sub.Long, sub.Short+".")))
 			if len(sub.Aliases) > 0 {

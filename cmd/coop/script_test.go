@@ -59,8 +59,8 @@ func (m inRunDir) Run() int {
 	return m.TestingM.Run()
 }
 
-// TestScripts plays testdata/script. Beside testscript's own, scripts have these
-// commands:
+// TestScripts plays internal/AREA/testdata/script/NAME.txtar as the subtest AREA/NAME. Beside
+// testscript's own, scripts have these commands:
 //
 //	exits STATUS PROGRAM ARGS…     run it, and want that exit status
 //	until PATTERN PROGRAM ARGS…    run it again until it prints that
@@ -86,7 +86,20 @@ func TestScriptsLong(t *testing.T) {
 	runScripts(t, "testdata/script/long")
 }
 
-func runScripts(t *testing.T, dir string) {
+// runScripts plays one folder of each package in internal. A script needs the whole program, so all share this binary.
+func runScripts(t *testing.T, folder string) {
+	t.Parallel()
+	dirs, _ := filepath.Glob("internal/*/" + folder)
+	if len(dirs) == 0 {
+		t.Fatalf("no area has %s", folder)
+	}
+	for _, dir := range dirs {
+		area := strings.Split(filepath.ToSlash(dir), "/")[1]
+		t.Run(area, func(t *testing.T) { runScriptsIn(t, dir) })
+	}
+}
+
+func runScriptsIn(t *testing.T, dir string) {
 	t.Parallel()
 	testscript.Run(t, testscript.Params{
 		Dir:         dir,

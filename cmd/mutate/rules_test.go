@@ -34,7 +34,8 @@ func TestRulesMatchSource(t *testing.T) {
 				t.Errorf("%s: %s has no test %s", m.rule, m.pkg, test)
 			}
 			if folder, ok := scriptFolders[test]; ok && subtest != "" {
-				if _, err := os.Stat(filepath.Join(m.pkg, folder, strings.Trim(subtest, "^$")+".txtar")); err != nil {
+				area, script, _ := strings.Cut(subtest, "/")
+				if _, err := os.Stat(filepath.Join(m.pkg, "internal", area, folder, strings.Trim(script, "^$")+".txtar")); err != nil {
 					t.Errorf("%s: %v", m.rule, err)
 				}
 			}

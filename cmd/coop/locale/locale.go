@@ -12,6 +12,7 @@ package locale
 
 import (
 	"embed"
+	_ "embed"
 	"io/fs"
 	"slices"
 	"strings"

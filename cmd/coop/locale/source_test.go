@@ -26,35 +26,41 @@ type sentence struct {
 	at  token.Position
 }
 
+// calledName returns "Name" for a function of the kit or of the caller's package, and ".Name" for any other.
+func calledName(call *ast.CallExpr) string {
+	if method, ok := call.Fun.(*ast.SelectorExpr); ok && types.ExprString(method.X) != "cli" {
+		return "." + method.Sel.Name
+	}
+	name, _, _ := strings.Cut(types.ExprString(call.Fun), "[") // without type arguments
+	return strings.TrimPrefix(name, "cli.")
+}
+
 // translatedArgs returns the arguments of a call that the callee translates.
 func translatedArgs(call *ast.CallExpr) (out []ast.Expr) {
 	a := call.Args
-	name, _, _ := strings.Cut(types.ExprString(call.Fun), "[") // without type arguments
-	if method, ok := call.Fun.(*ast.SelectorExpr); ok {
-		name = "." + method.Sel.Name
-	}
+	name := calledName(call)
 	switch name {
-	case "msg", "usage", ".tr", ".label", ".note", ".readLine", ".readSecret":
+	case "Msg", "UsageError", ".Tr", ".tr", ".Label", ".Note", ".ReadLine", ".ReadSecret":
 		return a[:1]
-	case ".confirm":
+	case ".Confirm":
 		return a[:2]
-	case "withHint":
+	case "WithHint":
 		return a[1:2]
-	case "failure":
+	case "Failure":
 		return a[1:3]
-	case ".printSigned", ".printNextStepsFor":
+	case ".PrintSigned", ".PrintNextStepsFor":
 		return a[1:]
-	case ".sign", ".callAndConfirm":
+	case ".Sign", ".CallAndConfirm":
 		return a[2:]
-	case ".signAndDescribe", "signCmd":
+	case ".SignAndDescribe", "SignCmd":
 		return a[3:]
-	case "flagOrNil":
+	case "FlagOrNil":
 		return a[4:]
-	case ".printTable":
+	case ".PrintTable":
 		if headings, ok := a[0].(*ast.CompositeLit); ok {
 			return headings.Elts
 		}
-	case ".printFields":
+	case ".PrintFields":
 		for i := 0; i < len(a); i += 2 {
 			out = append(out, a[i])
 		}
@@ -68,12 +74,16 @@ func translatedArgs(call *ast.CallExpr) (out []ast.Expr) {
 // definesFlag matches the methods of pflag whose last argument is a flag's help.
 var definesFlag = regexp.MustCompile(`^\.((Bool|String|Int|Uint|Float|Duration)\w*|VarP?)$`)
 
-// readSource finds the sentences in the parent directory.
+// readSource finds the sentences of package main and its internal packages.
 func readSource(t *testing.T) *source {
 	s := &source{t: t, files: token.NewFileSet(), constants: map[string]ast.Expr{}}
 	names, _ := filepath.Glob("../*.go")
+	internal, _ := filepath.Glob("../internal/*/*.go")
+	if len(names) == 0 || len(internal) == 0 {
+		t.Fatal("found no source files")
+	}
 	var files []*ast.File
-	for _, name := range names {
+	for _, name := range append(names, internal...) {
 		if strings.HasSuffix(name, "_test.go") {
 			continue
 		}
@@ -90,12 +100,16 @@ func readSource(t *testing.T) *source {
 	return s
 }
 
+func (s *source) packageOf(n ast.Node) string {
+	return filepath.Base(filepath.Dir(s.files.Position(n.Pos()).Filename))
+}
+
 func (s *source) noteConstants(n ast.Node) bool {
 	if decl, ok := n.(*ast.GenDecl); ok && decl.Tok == token.CONST {
 		for _, spec := range decl.Specs {
 			spec := spec.(*ast.ValueSpec)
 			for i, value := range spec.Values {
-				s.constants[spec.Names[i].Name] = value
+				s.constants[s.packageOf(spec)+"."+spec.Names[i].Name] = value
 			}
 		}
 	}
@@ -143,12 +157,12 @@ func (s *source) add(e ast.Expr, byParagraph bool) {
 	case *ast.BinaryExpr:
 		s.t.Errorf("%s: concatenated text cannot be translated: use a format", at)
 	case *ast.CallExpr:
-		switch types.ExprString(e.Fun) {
-		case "pluralize":
+		switch calledName(e) {
+		case "Pluralize":
 			s.add(e.Args[1], false)
 			s.add(e.Args[2], false)
-		case "fmt.Sprintf":
-			s.t.Errorf("%s: formatted text cannot be translated: use t.tr", at)
+		case ".Sprintf":
+			s.t.Errorf("%s: formatted text cannot be translated: use t.Tr", at)
 		}
 	}
 }
@@ -160,7 +174,9 @@ func (s *source) constant(e ast.Expr) (string, bool) {
 		text, err := strconv.Unquote(e.Value)
 		return text, err == nil
 	case *ast.Ident:
-		return s.constant(s.constants[e.Name])
+		return s.constant(s.constants[s.packageOf(e)+"."+e.Name])
+	case *ast.SelectorExpr:
+		return s.constant(s.constants[types.ExprString(e)])
 	case *ast.BinaryExpr:
 		left, leftOK := s.constant(e.X)
 		right, rightOK := s.constant(e.Y)

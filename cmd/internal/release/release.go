@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"github.com/gofrs/flock"
@@ -60,7 +61,7 @@ func Program(commit string) (string, error) {
 func BackdatedProgram(commit string, days int) (string, error) {
 	return build(commit, fmt.Sprintf("coop-%s-%d-days-slow", commit, days), func(dir string) error {
 		files, _ := filepath.Glob(filepath.Join(dir, "cmd", "coop", "*.go"))
-		for _, file := range files {
+		for _, file := range append(files, filepath.Join(dir, "cmd", "coop", "internal", "cli", "terminal.go")) {
 			b, _ := os.ReadFile(file)
 			if slow, ok := Backdate(b, days); ok && !strings.HasSuffix(file, "_test.go") {
 				return os.WriteFile(file, slow, 0o644)
@@ -70,13 +71,13 @@ func BackdatedProgram(commit string, days int) (string, error) {
 	})
 }
 
-// clock is the source text that sets the program's clock.
-const clock = "now: time.Now,"
+// clock matches the source text that sets the program's clock, in the field now or Now of its terminal.
+var clock = regexp.MustCompile(`([nN]ow): time\.Now,`)
 
 // Backdate returns a source file of cmd/coop with the clock some days slow. The result is false if it sets no clock.
 func Backdate(source []byte, days int) ([]byte, bool) {
-	slow := fmt.Sprintf("now: func() time.Time { return time.Now().AddDate(0, 0, -%d) },", days)
-	return bytes.ReplaceAll(source, []byte(clock), []byte(slow)), bytes.Contains(source, []byte(clock))
+	slow := fmt.Sprintf("$1: func() time.Time { return time.Now().AddDate(0, 0, -%d) },", days)
+	return clock.ReplaceAll(source, []byte(slow)), clock.Match(source)
 }
 
 // build compiles a commit's source, after edit has changed it, into bin/releases/name.

@@ -1,0 +1,96 @@
+package books
+
+import (
+	"bytes"
+	"context"
+	"path/filepath"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/crdt/attachment"
+	"coop/crdt/reason"
+	"coop/node"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// attachmentFlags are the flags with which a command describes something and attaches files to it.
+type attachmentFlags struct {
+	description    *string // nil if the command has no such flag
+	attach, detach []string
+}
+
+// add declares all the flags.
+func (f *attachmentFlags) add(c *cobra.Command) {
+	f.addDescription(c)
+	f.addFiles(c)
+}
+
+func (f *attachmentFlags) addDescription(c *cobra.Command) {
+	f.description = c.Flags().String("description", "", "a description that every member can read")
+}
+
+// addFiles declares only the flags for files.
+func (f *attachmentFlags) addFiles(c *cobra.Command) {
+	c.Flags().StringArrayVar(&f.attach, "attach", nil, "a picture, PDF or XML file to attach; can be repeated")
+	c.Flags().StringArrayVar(&f.detach, "detach", nil, "in a correction, the name of an attached file to leave out")
+}
+
+// read stores the new files on the node and returns what the flags change. was is what is being corrected, or nil.
+func (f *attachmentFlags) read(t *cli.Terminal, c *cobra.Command, was *api.Attached) (w wish.Attached, err error) {
+	w.Description = cli.IfGiven(c, "description", f.description)
+	if len(f.attach)+len(f.detach) == 0 {
+		return w, nil
+	}
+	references, err := f.kept(was)
+	if err != nil {
+		return w, err
+	}
+	if len(references)+len(f.attach) > attachment.MaxFiles {
+		return w, reason.New("attachment/many-files", attachment.MaxFiles)
+	}
+	for _, path := range f.attach {
+		file, err := addAttachment(t, c.Context(), path)
+		if err != nil {
+			return w, err
+		}
+		references = append(references, file.Reference)
+	}
+	w.Attachments = &references
+	return w, nil
+}
+
+// kept returns the references of the files of was that --detach does not name.
+func (f *attachmentFlags) kept(was *api.Attached) ([]string, error) {
+	var names []string
+	if was != nil {
+		names = was.FileNames()
+	}
+	for _, name := range f.detach {
+		if !slices.Contains(names, name) {
+			return nil, cli.UsageError("--detach: no attached file is named %q", name)
+		}
+	}
+	references := []string{}
+	for i, name := range names {
+		if !slices.Contains(f.detach, name) {
+			references = append(references, was.Files[i].Reference)
+		}
+	}
+	return references, nil
+}
+
+func addAttachment(t *cli.Terminal, ctx context.Context, path string) (file api.AttachedFile, err error) {
+	data, err := t.ReadInput(path, node.MaxPictureBytes)
+	if err != nil {
+		return file, err
+	}
+	err = t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
+		q := api.AddAttachmentQ{Name: filepath.Base(path)}
+		file, err = api.Send(ctx, c, api.AddAttachmentR, q, bytes.NewReader(data))
+		return err
+	})
+	return file, err
+}

@@ -1,0 +1,137 @@
+package books
+
+import (
+	"strconv"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// addBankCommands adds the commands for bank and cash accounts.
+func addBankCommands(t *cli.Terminal, root *cobra.Command) {
+	c := cli.QueryCmd(t, api.BankR, printBankAccounts, &cobra.Command{
+		Use: "bank", Short: "Manage bank accounts, cash boxes, top-ups and payouts", GroupID: "books",
+	}, nil)
+	c.AddCommand(
+		bankAddCmd(t), bankShowCmd(t), bankImportCmd(t), bankEnterCmd(t), bankBalanceCmd(t), bankConfirmCmd(t),
+		bankAssignCmd(t), bankDiscardCmd(t), bankTopUpCmd(t), bankPayoutCmd(t), bankDueCmd(t),
+		cli.SignCmd(t, &cobra.Command{
+			Use: "decline ID", Short: "Return a requested payout to the member's balance",
+		}, func(w *wish.DeclinePayout, in *cli.Inputs) { in.Required(&w.Payout) }, "payout declined"),
+	)
+	root.AddCommand(c)
+}
+
+func bankAccountFlag(c *cobra.Command, account *string) {
+	c.Flags().StringVar(account, "account", "", "name of the bank account or cash box, if there are several")
+}
+
+func printBankAccounts(t *cli.Terminal, out api.BankA) {
+	var rows [][]string
+	for _, a := range out.Accounts {
+		rows = append(rows, []string{a.ID.Short(), cli.Line(a.Name), t.Amount(a.Balance, a.Unit),
+			strconv.FormatInt(a.Waiting, 10), formatBankDay(t, a.Reconciled)})
+	}
+	if rows == nil {
+		t.Note("the co-op has no bank account or cash box. Propose one: coop bank add NAME --iban IBAN")
+	} else {
+		t.PrintTable([]string{"ID", "NAME", "BALANCE", "TO CONFIRM", "RECONCILED"}, rows)
+	}
+	for _, p := range out.Proposed {
+		t.Note("  proposal %s is about the account %s", p.Proposal.Short(), cli.Line(p.Name+" "+p.IBAN+" "+p.Holder))
+	}
+	if len(out.Suspense) > 0 {
+		t.Note("  in suspense: %s", t.Sums(out.Suspense))
+	}
+	if len(out.Payouts)+len(out.Suppliers) > 0 {
+		t.Note("  to see the payouts and suppliers that are due: coop bank due")
+	}
+}
+
+func bankAddCmd(t *cli.Terminal) *cobra.Command {
+	var w wish.ProposeBankAccount
+	c := &cobra.Command{
+		Use: "add NAME [--iban IBAN | --cash]", Short: "Propose a bank account or cash box, or new bank details",
+		Args: cli.Args(cobra.ExactArgs(1)), Example: `coop bank add Current --iban "DE89 3704 0044 0532 0130 00"`,
+		RunE: func(c *cobra.Command, a []string) error {
+			w.Name, w.Title = a[0], t.Tr("Account: %s", a[0])
+			return t.Sign(c.Context(), w, "proposed the account", "vote for it: coop vote ID yes")
+		},
+	}
+	fs := c.Flags()
+	fs.BoolVar(&w.Cash, "cash", false, "propose a cash box")
+	fs.StringVar(&w.Unit, "unit", "", "the co-op's currency that the account holds, such as euro")
+	fs.StringVar(&w.Currency, "currency", "", "currency code on its statements, such as EUR")
+	fs.StringVar(&w.IBAN, "iban", "", "IBAN to which members send top-ups")
+	fs.StringVar(&w.Number, "number", "", "bank code and account number, if there is no IBAN")
+	fs.StringVar(&w.BIC, "bic", "", "BIC of the bank")
+	fs.StringVar(&w.Holder, "holder", "", "account holder (default: the co-op's name)")
+	return c
+}
+
+func bankTopUpCmd(t *cli.Terminal) *cobra.Command {
+	return cli.QueryCmd(t, api.TopUpR, printTopUp, &cobra.Command{
+		Use: "top-up", Short: "Show how to top up your balance by bank transfer",
+	}, func(q *api.TopUpQ, in *cli.Inputs) {
+		bankAccountFlag(in.Cmd, &q.Account)
+		in.StringVar(&q.Amount, "amount", "", "amount for the QR code in the JSON output")
+	})
+}
+
+func printTopUp(t *cli.Terminal, out api.TopUpA) {
+	t.PrintFields("holder", cli.Line(out.Holder), "IBAN", out.IBAN, "account", out.Number, "BIC", cli.Line(out.BIC),
+		"reference", out.Reference)
+	switch {
+	case out.IBAN+out.Number == "":
+		t.Note("  the co-op has not published an IBAN. Ask a treasurer how to pay")
+	case out.Code == "":
+		t.Note("  put the reference on your transfer")
+	default:
+		t.Note("  put the reference on your transfer. The app shows a QR code under Money, Top up")
+	}
+}
+
+func bankPayoutCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "payout AMOUNT", Short: "Ask for some of your balance to be paid out",
+	}, func(w *wish.RequestPayout, in *cli.Inputs) {
+		in.Required(&w.Amount)
+		in.StringVar(&w.Unit, "unit", "", "currency (default: that of the bank account)")
+	}, "payout requested, and taken from your balance")
+}
+
+func bankDueCmd(t *cli.Terminal) *cobra.Command {
+	return &cobra.Command{
+		Use: "due", Short: "List the payouts and suppliers that the co-op has to pay", Args: cli.Args(cobra.NoArgs),
+		RunE: func(c *cobra.Command, _ []string) error {
+			out, err := cli.CallRoute(t, c.Context(), api.BankR, api.Nothing{})
+			if err != nil {
+				return err
+			}
+			known, err := cli.CallRoute(t, c.Context(), api.BankNotesR, api.Nothing{})
+			if err != nil {
+				return err
+			}
+			return t.PrintResult(out, func() { printBankDue(t, out, known) })
+		},
+	}
+}
+
+func printBankDue(t *cli.Terminal, out api.BankA, known api.BankNotesA) {
+	var rows [][]string
+	for _, p := range out.Payouts {
+		rows = append(rows, []string{p.ID.Short(), cli.Line(p.Who.Name), t.Amount(p.Amount, p.Unit), p.Reference,
+			known.IBANs[p.Who.ID.String()]})
+	}
+	for _, s := range out.Suppliers {
+		rows = append(rows, []string{s.Who.ID.Short(), cli.Line(s.Who.Name), t.Amount(s.Amount, s.Unit), "", ""})
+	}
+	if rows == nil {
+		t.Note("no payouts or suppliers are due")
+		return
+	}
+	t.PrintTable([]string{"ID", "TO", "AMOUNT", "REFERENCE", "IBAN"}, rows)
+}

@@ -1,0 +1,219 @@
+package books
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/statement"
+	"coop/ui/api"
+)
+
+func bankImportCmd(t *cli.Terminal) *cobra.Command {
+	var q api.BankImportQ
+	var choices bankImportFlags
+	c := &cobra.Command{
+		Use: "import FILE|-", Short: "Import a bank statement", Args: cli.Args(cobra.ExactArgs(1)),
+		Long: `Reads camt, MT940, OFX, QIF or CSV, and matches each entry to a member, a payout or a supplier.
+Entries without a match go to the suspense account. An entry is booked once a second person
+imports or confirms it. Overlapping files book nothing twice.
+
+Names, account numbers and text from the statement stay on this computer.`,
+		Example: "coop bank import january.xml --dry-run",
+		RunE: func(c *cobra.Command, a []string) (err error) {
+			if err = choices.parse(&q); err == nil {
+				q.File, err = t.ReadInput(a[0], statement.MaxBytes)
+			}
+			if err == nil && cli.IsLargeInput(q.File) {
+				// The node may remember the answer to a question about the file.
+				if f, unread := statement.Read(q.File, q.Layout); f.Header == nil && f.Sheets == nil {
+					err = unread
+				}
+			}
+			if err != nil {
+				return err
+			}
+			return cli.CallAndPrint(t, c.Context(), api.BankImportR, q, func(out api.BankImportA) {
+				reportBankImport(t, out, q.DryRun)
+			})
+		},
+	}
+	bankAccountFlag(c, &q.Account)
+	fs := c.Flags()
+	fs.BoolVar(&q.DryRun, "dry-run", false, "preview the import without changing anything")
+	fs.StringArrayVar(&choices.others, "assign", nil,
+		"book a line of the preview to an account, as LINE=WHO (repeatable)")
+	fs.StringArrayVar(&choices.categories, "category", nil, "give a line a category, as LINE=CATEGORY (repeatable)")
+	fs.StringArrayVar(&choices.descriptions, "description", nil,
+		"describe a line for all members, as LINE=TEXT (repeatable)")
+	fs.IntSliceVar(&choices.separate, "separate", nil, "lines to import although an entry has their day and amount")
+	fs.StringArrayVar(&choices.words, "word", nil, "explain a word, as WORD=in, out, booked or skip (repeatable)")
+	fs.StringVar(&q.Layout.Signs, "signs", "", "how to treat the signs of amounts: keep, flip or ignore")
+	fs.StringVar(&q.Layout.Sheet, "sheet", "", "name of the sheet to read, or all")
+	fs.BoolVar(&q.Forget, "forget", false, "forget earlier choices about how to read such files")
+	fs.StringArrayVar(&choices.columns, "map", nil, "read a field from a column, as FIELD=COLUMN (repeatable)")
+	fs.StringVar(&q.Layout.Dates, "dates", "", "order of a date such as 01/02/2027: dmy or mdy")
+	fs.StringVar(&q.Layout.Decimal, "decimals", "",
+		"decimal separator: comma or point (default: detected from the file)")
+	fs.StringVar(&q.Number, "number", "", "account number to read from a file that has several")
+	return c
+}
+
+// bankImportFlags holds the repeatable flags of an import.
+type bankImportFlags struct {
+	columns, words, others, categories, descriptions []string
+	separate                                         []int
+}
+
+// parse stores the values of the flags in q.
+func (f bankImportFlags) parse(q *api.BankImportQ) error {
+	q.Layout.Columns, q.Layout.Words = map[string]string{}, map[string]string{}
+	for _, typed := range f.columns {
+		role, column, ok := strings.Cut(typed, "=")
+		if !ok {
+			return cli.UsageError("--map needs FIELD=COLUMN, such as amount=3, not %q", typed)
+		}
+		q.Layout.Columns[role] = column
+	}
+	for _, typed := range f.words {
+		at := strings.LastIndex(typed, "=")
+		if at < 1 {
+			return cli.UsageError("--word needs WORD=MEANING, such as Held=skip, not %q", typed)
+		}
+		q.Layout.Words[typed[:at]] = typed[at+1:]
+	}
+	return f.parseLines(q)
+}
+
+func (f bankImportFlags) parseLines(q *api.BankImportQ) error {
+	for _, typed := range f.others {
+		n, other, ok := cutLineNumber(typed)
+		if !ok {
+			return cli.UsageError("--assign needs LINE=WHO, such as 3=treasury, not %q", typed)
+		}
+		q.Assign = append(q.Assign, api.BankChoice{Line: n, Other: other})
+	}
+	for _, typed := range f.categories {
+		n, category, ok := cutLineNumber(typed)
+		if !ok {
+			return cli.UsageError("--category needs LINE=CATEGORY, such as 3=rent, not %q", typed)
+		}
+		q.Assign = append(q.Assign, api.BankChoice{Line: n, Category: category})
+	}
+	for _, typed := range f.descriptions {
+		n, description, ok := cutLineNumber(typed)
+		if !ok {
+			return cli.UsageError("--description needs LINE=TEXT, not %q", typed)
+		}
+		q.Assign = append(q.Assign, api.BankChoice{Line: n, Description: description})
+	}
+	for _, n := range f.separate {
+		q.Assign = append(q.Assign, api.BankChoice{Line: n, Separate: true})
+	}
+	return nil
+}
+
+// cutLineNumber splits LINE=VALUE.
+func cutLineNumber(typed string) (n int, value string, ok bool) {
+	number, value, _ := strings.Cut(typed, "=")
+	n, err := strconv.Atoi(number)
+	return n, value, err == nil && value != ""
+}
+
+func reportBankImport(t *cli.Terminal, out api.BankImportA, dryRun bool) {
+	sum := func(decimal string) string {
+		if out.Account == nil || !t.ForPerson() {
+			return decimal
+		}
+		return t.Amount(decimal, out.Account.Unit)
+	}
+	printStatementLines(t, out.Lines, sum)
+	n := out.Counts
+	t.Note("%d new, %d unmatched, %d with a second signature, %d already imported", n["new"], n["unmatched"],
+		n["confirming"], n["known"])
+	t.Note("  money in: %s, money out: %s", sum(out.MoneyIn), sum(out.MoneyOut))
+	if out.Balance != nil {
+		t.Note("  balance after these entries: %s", sum(out.Balance.Amount))
+	}
+	if out.Opening != nil {
+		t.Note("  the opening balance of %s goes to the treasury", sum(out.Opening.Amount))
+	}
+	if out.Closing != nil {
+		t.Note("  closing balance on %s: %s", formatBankDay(t, out.Closing.Day), sum(out.Closing.Amount))
+	} else if len(out.Lines) > n["known"] {
+		t.Note("! the file has no balance to check it against. If money in and out are swapped, add --signs flip")
+	}
+	noteImportDoubts(t, out)
+	if out.Difference != "" {
+		t.Note("! the balance on %s differs from the entries by %s. A statement or an entry may be missing",
+			formatBankDay(t, out.Closing.Day), sum(out.Difference))
+	}
+	if n["unmatched"] > 0 && out.Account != nil {
+		t.Note("  unmatched lines go to suspense. To choose an account, import with --assign LINE=WHO")
+	}
+	switch {
+	case out.Account == nil && dryRun:
+		t.Note("the co-op has no bank account or cash box. Propose one: coop bank add NAME --iban IBAN")
+	case dryRun:
+		t.Note("nothing was imported (--dry-run)")
+	case len(out.IDs) == 0:
+		t.Note("✓ there was nothing new to sign")
+	case out.Account != nil && out.Account.Waiting > 0:
+		t.Note("✓ imported. Entries that need a second signature: %d", out.Account.Waiting)
+	default:
+		t.Note("✓ imported")
+	}
+	t.WarnIfRejected(out.ShutOut)
+}
+
+// noteImportDoubts says what an import left out, and what the user should check.
+func noteImportDoubts(t *cli.Terminal, out api.BankImportA) {
+	n := out.Counts
+	if out.Reading.Remembered {
+		t.Note("  read with your choices from an earlier import. To drop them, add --forget")
+	}
+	if out.Pending > 0 {
+		t.Note("  skipped because the bank has not booked them yet: %d", out.Pending)
+	}
+	if n["closed"] > 0 {
+		t.Note("! skipped because their day is already reconciled or in the opening balance: %d", n["closed"])
+	}
+	if n["conflicting"] > 0 {
+		t.Note("! assigned differently by someone else: %d. Compare them in `coop bank show`", n["conflicting"])
+	}
+	if n["waiting"] > 0 {
+		t.Note("  assigned by someone else: %d. Check them, then use `coop bank confirm`", n["waiting"])
+	}
+	for _, l := range out.Lines {
+		if l.Guess {
+			t.Note("! line %d: %s is a guess. Confirm or change it with --assign LINE=WHO", l.Line,
+				counterAccount(t, *l.Other, l.PayoutTo))
+		}
+		if l.Resembles != "" {
+			t.Note("! line %d was taken for the imported entry %q. If it is another payment, add --separate %d",
+				l.Line, cli.Line(l.Resembles), l.Line)
+		}
+	}
+}
+
+func printStatementLines(t *cli.Terminal, lines []api.BankLine, sum func(string) string) {
+	var rows [][]string
+	for _, l := range lines {
+		other := ""
+		if l.Other != nil {
+			other = counterAccount(t, *l.Other, l.PayoutTo)
+		}
+		if t.ForPerson() && l.Purpose != nil {
+			for _, part := range l.Purpose.Categories {
+				other += " · " + cli.Line(part.Category.Title.Text)
+			}
+		}
+		rows = append(rows, []string{strconv.Itoa(l.Line), formatBankDay(t, l.Day), sum(l.Amount),
+			bankStatus(t, l.Status), other, cli.Line(l.Name), cli.Line(l.Text)})
+	}
+	if rows != nil {
+		t.PrintTable([]string{"LINE", "DATE", "AMOUNT", "STATUS", "ACCOUNT", "NAME", "NOTE"}, rows)
+	}
+}

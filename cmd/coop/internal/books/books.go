@@ -1,0 +1,101 @@
+package books
+
+import (
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/ui/api"
+)
+
+// addBooksCommands adds the commands for levies, periods and shares.
+func addBooksCommands(t *cli.Terminal, root *cobra.Command) {
+	root.AddCommand(periodCmd(t), levyCmd(t), shareCmd(t), dividendCmd(t))
+	cli.MustFind(root, "ledger").AddCommand(cli.QueryCmd(t, api.LimitsR, printLimits, &cobra.Command{
+		Use: "limits", Short: "List the accounts that are near a limit or beyond it",
+	}, nil))
+	cli.MustFind(root, "member").AddCommand(leaversCmd(t), unsettledCmd(t))
+}
+
+func levyCmd(t *cli.Terminal) *cobra.Command {
+	c := &cobra.Command{
+		Use: "levy", Aliases: []string{"levies", "dues"}, GroupID: "books",
+		Short: "Show dues and levies",
+	}
+	c.AddCommand(cli.QueryCmd(t, api.LeviesR, printLevies, &cobra.Command{
+		Use: "list [WHO]", Short: "List the levies and what you would pay if the period closed now",
+		Example: `coop levy list
+coop proposal open --title "Monthly dues" --effect "levy:Dues,dues,5 euro"
+coop proposal open --title "Payment fee" --effect "levy:Fee,trade,1.5% euro"`,
+	}, cli.BindWho))
+	return c
+}
+
+func printLevies(t *cli.Terminal, out api.LeviesA) {
+	if len(out.Levies) == 0 {
+		t.Note("The co-op charges no dues or levies.")
+		return
+	}
+	var rows [][]string
+	for _, l := range out.Levies {
+		rows = append(rows, []string{
+			cli.Line(l.Name), l.Kind, t.OptionalNumber(l.Due), t.Unit(l.Unit), t.AccountName(l.To),
+			cli.Line(l.Terms.Text),
+		})
+	}
+	t.PrintTable([]string{"NAME", cli.PipeOnly, "DUE", "CURRENCY", "PAID TO", "TERMS"}, rows)
+	if out.Period == nil {
+		t.Note("! only payment fees are charged until the co-op has periods: coop period start MONTH")
+	}
+}
+
+func printLimits(t *cli.Terminal, out api.LimitsA) {
+	var rows [][]string
+	for _, w := range out.Warnings {
+		rows = append(rows, []string{w.Who.Name, t.Number(w.Balance), t.Unit(w.Unit), w.Warning.Text})
+	}
+	t.PrintTable([]string{"NAME", "BALANCE", "CURRENCY", ""}, rows)
+}
+
+func leaversCmd(t *cli.Terminal) *cobra.Command {
+	return cli.QueryCmd(t, api.LeaversR, func(t *cli.Terminal, out api.LeaversA) {
+		printUnsettled(t, out.Leavers...)
+	}, &cobra.Command{
+		Use: "leavers", Short: "List what is unsettled with former members",
+		Example: `coop member leavers
+coop proposal open --title "Write off Bo's debt" --effect estate:Bo,euro,write-off`,
+	}, nil)
+}
+
+func unsettledCmd(t *cli.Terminal) *cobra.Command {
+	return cli.QueryCmd(t, api.UnsettledR, func(t *cli.Terminal, u api.Unsettled) {
+		printUnsettled(t, u)
+	}, &cobra.Command{
+		Use: "unsettled [WHO]", Short: "List what to settle before leaving",
+	}, cli.BindWho)
+}
+
+func printUnsettled(t *cli.Terminal, all ...api.Unsettled) {
+	var rows [][]string
+	for _, u := range all {
+		add := func(code, what, amount, unit string) {
+			rows = append(rows, []string{u.Who.Name, code, what, t.Number(amount), t.Unit(unit)})
+		}
+		for _, b := range u.Balances {
+			add("balance", t.Tr("balance"), b.Balance, b.Unit)
+		}
+		for _, p := range u.Payments {
+			add("payment", t.Tr("pending payment %s", p.ID.Short()), p.Amount, p.Unit)
+		}
+		for _, a := range u.Committed {
+			add("reserved", t.Tr("reserved for deals and orders"), a.Amount, a.Unit)
+		}
+		for _, h := range u.Shares {
+			add("shares", t.Tr("shares (%s)", h.Class), h.Value, h.Unit)
+		}
+	}
+	if rows == nil {
+		t.Note("Nothing is left to settle.")
+		return
+	}
+	t.PrintTable([]string{"NAME", cli.PipeOnly, "ITEM", "AMOUNT", "CURRENCY"}, rows)
+}

@@ -1,0 +1,98 @@
+package books
+
+import (
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// addCategoryCommands adds the commands for categories, entries and corrections.
+func addCategoryCommands(t *cli.Terminal, root *cobra.Command) {
+	c := &cobra.Command{Use: "category", Short: "Manage the categories that say what money was for", GroupID: "books"}
+	c.AddCommand(
+		cli.QueryCmd(t, api.CategoriesR, printBookCategories, &cobra.Command{
+			Use: "list", Short: "List the categories",
+		}, nil),
+		cli.SignCmd(t, &cobra.Command{
+			Use: "add NAME --kind KIND", Short: "Add a category", Example: "coop category add Cleaning --kind spending",
+		}, func(w *wish.AddCategory, in *cli.Inputs) {
+			in.Required(&w.Name)
+			in.StringVar(&w.Kind, "kind", "", "income, spending, asset or liability")
+			in.OneOf("kind", "income", "spending", "asset", "liability")
+			in.StringVar(&w.Number, "number", "", "the number that your accountant uses")
+		}, "category saved"),
+		categoryEditCmd(t),
+	)
+	root.AddCommand(c, entryCmd(t))
+}
+
+func categoryEditCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "edit CATEGORY", Short: "Rename, number or hide a category",
+		Example: `coop category edit rent --name "Hall rent" --number 4210`,
+	}, func(w *wish.EditCategory, in *cli.Inputs) {
+		in.Required(&w.Category)
+		cli.FlagOrNil(in, in.String, &w.Name, "name", "its new name")
+		cli.FlagOrNil(in, in.String, &w.Number, "number", "the number that your accountant uses")
+		cli.FlagOrNil(in, in.Bool, &w.Hidden, "hidden", "stop offering it in the app; --hidden=false offers it again")
+	}, "category saved")
+}
+
+func printBookCategories(t *cli.Terminal, out api.CategoriesA) {
+	var rows [][]string
+	for _, c := range out.Categories {
+		status := ""
+		if c.Hidden {
+			status = "hidden"
+		}
+		rows = append(rows, []string{c.Code, bookCategoryName(t, c), entryWord(t, c.Kind), c.Number,
+			entryWord(t, status)})
+	}
+	t.PrintTable([]string{"CODE", "NAME", "KIND", "NUMBER", "STATUS"}, rows)
+}
+
+// bookCategoryName returns a category's name, which is translated only for people.
+func bookCategoryName(t *cli.Terminal, c api.Category) string {
+	if t.ForPerson() {
+		return cli.Line(c.Title.Text)
+	}
+	return cli.Line(c.Name)
+}
+
+// entryWord returns the words for the kind of a category, or for a status. A pipe gets it unchanged.
+func entryWord(t *cli.Terminal, word string) string {
+	if !t.ForPerson() {
+		return word
+	}
+	return map[string]string{
+		"income": t.Tr("income"), "spending": t.Tr("spending"), "asset": t.Tr("asset"), "liability": t.Tr("liability"),
+		"equity": t.Tr("equity"), "hidden": t.Tr("hidden"), "waiting": t.Tr("to confirm"), "booked": t.Tr("booked"),
+		"asking": t.Tr("waiting for the member"), "objected": t.Tr("disputed"), "discarded": t.Tr("discarded"),
+		"reversed": t.Tr("reversed"),
+	}[word]
+}
+
+// purposeFlags are the flags that say what a bank or cash entry was for.
+type purposeFlags struct {
+	categories []string
+	purpose    wish.EntryPurpose
+	attached   attachmentFlags
+}
+
+func (f *purposeFlags) add(c *cobra.Command) {
+	fs := c.Flags()
+	fs.StringArrayVar(&f.categories, "category", nil, "what it was for; to split it, repeat this with NAME=AMOUNT")
+	fs.StringVar(&f.purpose.Shares, "shares", "", "the class of shares that the member buys with the money")
+	fs.BoolVar(&f.purpose.Returned, "returned", false, "the bank took back the member's direct debit")
+	f.attached.add(c)
+}
+
+// read returns what the flags change. was is the description that the entry has, or nil.
+func (f *purposeFlags) read(t *cli.Terminal, c *cobra.Command, was *api.Attached) (w wish.EntryPurpose, err error) {
+	w = f.purpose
+	w.Categories = cli.IfGiven(c, "category", &f.categories)
+	w.Attached, err = f.attached.read(t, c, was)
+	return w, err
+}

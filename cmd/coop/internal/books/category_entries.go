@@ -1,0 +1,176 @@
+package books
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/shared"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func entryCmd(t *cli.Terminal) *cobra.Command {
+	c := &cobra.Command{Use: "entry", Short: "Correct entries, and move amounts between categories", GroupID: "books"}
+	c.AddCommand(
+		cli.ListCmd(t, api.BookEntriesR, printBookEntries, &cobra.Command{
+			Use: "list", Short: "List recent corrections and the entries between categories",
+		}, func(q *api.BookEntriesQ, in *cli.Inputs) {
+			in.StringVar(&q.Search, "search", "", "search all entries by description, category or receipt")
+		}),
+		cli.QueryCmd(t, api.BookEntryR, printBookEntry, &cobra.Command{
+			Use: "show ID", Short: "Show an entry with its receipts and corrections",
+		}, cli.BindID),
+		entryAddCmd(t), entryCorrectCmd(t),
+		cli.SignCmd(t, &cobra.Command{Use: "reverse ID", Short: "Cancel a booked entry"},
+			func(w *wish.ReverseBookEntry, in *cli.Inputs) {
+				in.Required(&w.Entry)
+				in.StringVar(&w.Reason, "reason", "", "why it is reversed")
+			}, "correction signed", "a second person confirms it: coop entry confirm ID"),
+		cli.SignCmd(t, &cobra.Command{Use: "confirm ID", Short: "Confirm a correction or an entry between categories"},
+			func(w *wish.ReviewBookEntry, in *cli.Inputs) { in.Required(&w.ID) }, "second signature given"),
+		cli.SignCmd(t, &cobra.Command{Use: "discard ID",
+			Short: "Discard a correction or an entry that is not booked yet"},
+			func(w *wish.ReviewBookEntry, in *cli.Inputs) { w.Discard = true; in.Required(&w.ID) }, "discarded"),
+		cli.SignCmd(t, &cobra.Command{Use: "accept ID",
+			Short: "Accept a correction that takes money from your balance"},
+			func(w *wish.AnswerEntryCorrection, in *cli.Inputs) { in.Required(&w.ID) }, "correction accepted"),
+		cli.SignCmd(t, &cobra.Command{Use: "object ID",
+			Short: "Object to a correction that takes money from your balance"},
+			func(w *wish.AnswerEntryCorrection, in *cli.Inputs) { w.Object = true; in.Required(&w.ID) },
+			"objection signed"),
+	)
+	return c
+}
+
+func entryAddCmd(t *cli.Terminal) *cobra.Command {
+	var w wish.AddBookEntry
+	var attached attachmentFlags
+	c := &cobra.Command{
+		Use: "add AMOUNT --from CATEGORY --to CATEGORY", Short: "Record depreciation, a stocktake or an accrual",
+		Args: cli.Args(cobra.ExactArgs(1)), Example: "coop entry add 120 --from equipment --to depreciation",
+		RunE: func(c *cobra.Command, a []string) (err error) {
+			if w.From == "" || w.To == "" {
+				return cli.UsageError("give a category for both --from and --to")
+			}
+			w.Amount = a[0]
+			if w.Attached, err = attached.read(t, c, nil); err != nil {
+				return err
+			}
+			return t.Sign(c.Context(), w, "entry signed", "a second person confirms it: coop entry confirm ID")
+		},
+	}
+	c.Flags().StringVar(&w.From, "from", "", "the category to credit")
+	c.Flags().StringVar(&w.To, "to", "", "the category to debit")
+	c.Flags().StringVar(&w.Unit, "unit", "", "currency (default: that of the bank account)")
+	bankDayFlag(c, &w.Day)
+	attached.add(c)
+	return c
+}
+
+func entryCorrectCmd(t *cli.Terminal) *cobra.Command {
+	var purpose purposeFlags
+	c := &cobra.Command{
+		Use: "correct ID [WHO]", Short: "Change a booked entry's account, category, description or receipts",
+		Args:    cli.Args(cobra.RangeArgs(1, 2)),
+		Example: "coop entry correct 3f2a Bo\ncoop entry correct 3f2a --category rent",
+		RunE: func(c *cobra.Command, a []string) error {
+			was, err := cli.CallRoute(t, c.Context(), api.BookEntryR, api.IDQ{ID: a[0]})
+			if err != nil {
+				return err
+			}
+			w := wish.CorrectBookEntry{Entry: a[0], Other: strings.Join(a[1:], "")}
+			if w.EntryPurpose, err = purpose.read(t, c, was.Attached); err != nil {
+				return err
+			}
+			return t.Sign(c.Context(), w, "correction signed", "a second person confirms it: coop entry confirm ID")
+		},
+	}
+	purpose.add(c)
+	return c
+}
+
+// joinStated joins the texts that are not empty.
+func joinStated(texts ...string) string {
+	return strings.Join(slices.DeleteFunc(texts, func(s string) bool { return s == "" }), ", ")
+}
+
+// describePurpose says in one line what an entry was for, without its description.
+func describePurpose(t *cli.Terminal, p api.EntryPurpose, unit string) string {
+	switch {
+	case p.Shares != "":
+		return t.Tr("shares of the class %s", cli.Line(p.Shares))
+	case p.IsReturn():
+		return t.Tr("returned direct debit")
+	case len(p.Categories) == 1:
+		return bookCategoryName(t, p.Categories[0].Category)
+	}
+	var parts []string
+	for _, part := range p.Categories {
+		parts = append(parts, bookCategoryName(t, part.Category)+" "+t.Amount(part.Amount, unit))
+	}
+	return joinStated(parts...)
+}
+
+func describeSide(t *cli.Terminal, s api.EntrySide, unit string) string {
+	if s.Other == nil {
+		return describePurpose(t, s.EntryPurpose, unit)
+	}
+	return joinStated(counterAccount(t, *s.Other, s.PayoutTo), describePurpose(t, s.EntryPurpose, unit))
+}
+
+func describeBooking(t *cli.Terminal, e api.BookEntry) string {
+	if e.From != nil {
+		return bookCategoryName(t, *e.From) + " → " + bookCategoryName(t, *e.To)
+	}
+	return describeSide(t, api.EntrySide{Other: e.Other, PayoutTo: e.PayoutTo, EntryPurpose: e.EntryPurpose}, e.Unit)
+}
+
+func describeEntryCorrection(t *cli.Terminal, c api.EntryCorrection) string {
+	after := describeSide(t, c.After, c.Unit)
+	if c.Reverse {
+		after = entryWord(t, "reversed")
+	}
+	return strings.TrimSpace(describeSide(t, c.Before, c.Unit) + " → " + after)
+}
+
+func printBookEntries(t *cli.Terminal, out api.BookEntriesA) {
+	var rows [][]string
+	for _, c := range out.Corrections {
+		rows = append(rows, []string{c.ID.Short(), t.Date(c.Time), t.Amount(c.Amount, c.Unit),
+			describeEntryCorrection(t, c), entryWord(t, c.Status), cli.Line(c.After.Attached.Text())})
+	}
+	for _, e := range out.Entries {
+		rows = append(rows, []string{e.ID.Short(), formatBankDay(t, e.Day), t.Amount(e.Amount, e.Unit),
+			describeBooking(t, e), entryWord(t, e.Status), cli.Line(e.Attached.Text())})
+	}
+	if rows == nil {
+		t.Note("there are no such entries")
+		return
+	}
+	t.PrintTable([]string{"ID", "DATE", "AMOUNT", "ACCOUNT", "STATUS", "NOTE"}, rows)
+}
+
+func printBookEntry(t *cli.Terminal, e api.BookEntryA) {
+	account := ""
+	if e.Account != nil {
+		account = t.AccountName(*e.Account)
+	}
+	t.PrintFields("id", e.ID.Short(), "status", entryWord(t, e.Status), "date", formatBankDay(t, e.Day),
+		"amount", t.Amount(e.Amount, e.Unit), "account", account, "booked to", describeBooking(t, e.BookEntry),
+		"description", cli.Line(e.Attached.Text()), "attachments", shared.DescribeAttachment(t, e.Attached),
+		"signed by", cli.JoinNames(e.By))
+	for _, c := range e.Corrections {
+		t.PrintFields("correction", joinStated(c.ID.Short(), entryWord(t, c.Status), describeEntryCorrection(t, c),
+			cli.Line(c.After.Attached.Text()),
+			shared.DescribeAttachment(t, c.After.Attached))+" ("+cli.JoinNames(c.By)+")")
+		if !c.Until.IsZero() {
+			t.Note("  unless %s objects, it is booked on or after %s", cli.Line(c.Debtor.Name), t.Date(c.Until))
+		}
+		if c.MayAccept {
+			t.Note("  to answer: coop entry accept %s, or coop entry object %s", c.ID.Short(), c.ID.Short())
+		}
+	}
+}

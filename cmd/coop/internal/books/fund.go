@@ -1,0 +1,71 @@
+package books
+
+import (
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/crdt/proposal"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// addFundCommands adds the commands for funds, expense claims, budget rounds, bills and journal entries.
+func addFundCommands(t *cli.Terminal, root *cobra.Command) {
+	root.AddCommand(expenseCmd(t), invoiceCmd(t), fundCmd(t), budgetRoundCmd(t), billCmd(t), journalEntryCmd(t))
+}
+
+func fundCmd(t *cli.Terminal) *cobra.Command {
+	c := &cobra.Command{
+		Use: "fund", Aliases: []string{"funds"}, GroupID: "books", Short: "Set money aside for a purpose",
+	}
+	c.AddCommand(
+		cli.QueryCmd(t, api.FundsR, func(t *cli.Terminal, out api.FundsA) {
+			printFunds(t, out.Funds...)
+		}, &cobra.Command{
+			Use: "list", Short: "List the treasury and the funds",
+		}, nil),
+		cli.QueryCmd(t, api.FundR, func(t *cli.Terminal, f api.Fund) { printFunds(t, f) }, &cobra.Command{
+			Use: "show FUND", Short: "Show a fund's balances",
+		}, cli.BindID),
+		fundProposeCmd(t),
+	)
+	return c
+}
+
+func printFunds(t *cli.Terminal, all ...api.Fund) {
+	var rows [][]string
+	for _, f := range all {
+		id, name := t.ID(f.ID.String()), t.AccountName(f.Who)
+		for _, b := range f.Balances {
+			rows = append(rows, []string{
+				id, name, t.Number(b.Balance), t.Unit(b.Unit), t.Number(b.Reserved), t.Number(b.Claimed),
+				t.Number(b.Spendable), cli.Line(f.Purpose),
+			})
+		}
+		if len(f.Balances) == 0 {
+			rows = append(rows, []string{id, name, t.Number("0"), "", "", "", "", cli.Line(f.Purpose)})
+		}
+	}
+	t.PrintTable([]string{"ID", "NAME", "BALANCE", "CURRENCY", "RESERVED", "CLAIMED", "AVAILABLE", "PURPOSE"}, rows)
+}
+
+func fundProposeCmd(t *cli.Terminal) *cobra.Command {
+	var purpose string
+	c := &cobra.Command{
+		Use: "propose NAME AMOUNT", Args: cli.Args(cobra.ExactArgs(2)),
+		Short:   "Start a vote on creating a fund, or on adding to one from the treasury",
+		Example: `coop fund propose Garden "200 euro" --purpose "Seeds and tools"`,
+		RunE: func(c *cobra.Command, a []string) error {
+			fields := wish.Values{"name": {a[0]}, "amount": {a[1]}, "for": {purpose}}
+			return proposeChange(t, c, t.Tr("Fund: %s", a[0]), wish.Change{Kind: proposal.EffectFund, Fields: fields})
+		},
+	}
+	c.Flags().StringVar(&purpose, "purpose", "", "what the fund is for")
+	return c
+}
+
+// proposeChange opens a proposal with one effect.
+func proposeChange(t *cli.Terminal, c *cobra.Command, title string, change wish.Change) error {
+	w := wish.OpenProposal{Title: title, Changes: []wish.Change{change}}
+	return t.Sign(c.Context(), w, t.Tr("vote started"), "coop vote ID yes")
+}

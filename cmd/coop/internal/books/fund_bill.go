@@ -1,0 +1,141 @@
+package books
+
+import (
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/crdt/listing"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func billCmd(t *cli.Terminal) *cobra.Command {
+	c := &cobra.Command{
+		Use: "bill", Aliases: []string{"bills"}, GroupID: "books", Short: "Request payments from many people at once",
+	}
+	c.AddCommand(
+		billSendCmd(t),
+		cli.ListCmd(t, api.BillsR, printBills, &cobra.Command{
+			Use: "list", Short: "List bills, newest first",
+		}, nil),
+		cli.QueryCmd(t, api.BillR, printBill, &cobra.Command{
+			Use: "show ID", Short: "Show who has paid a bill",
+		}, cli.BindID),
+		cli.SignCmd(t, &cobra.Command{Use: "cancel ID", Short: "Cancel the unanswered requests of your bill"},
+			func(w *wish.CancelBill, in *cli.Inputs) { in.Required(&w.Bill) }, "requests cancelled"),
+	)
+	return c
+}
+
+// batchFlags are the flags that bills and journal entries share.
+type batchFlags struct {
+	path   string
+	dryRun bool
+}
+
+func (b *batchFlags) add(c *cobra.Command, file *wish.BatchFile, note, unit, about *string) {
+	fs := c.Flags()
+	fs.StringVar(note, "note", "", "what the payments are for (required)")
+	fs.StringVar(unit, "unit", "", "the currency, if the amount names none")
+	fs.StringVar(about, "for", "", "the ID of a related listing or proposal")
+	fs.StringVar(&b.path, "file", "", "read the lines from a CSV, xlsx or ods file, or - for standard input")
+	fs.StringVar(&file.Encoding, "encoding", "", "the character encoding of a CSV file (default: detected)")
+	fs.BoolVar(&file.Again, "again", false, "accept a file that was already used with this note")
+	fs.BoolVar(&b.dryRun, "dry-run", false, "show the result without sending anything")
+}
+
+func (b *batchFlags) read(t *cli.Terminal, file *wish.BatchFile) (err error) {
+	if b.path == "" {
+		return nil
+	}
+	if file.Table, err = t.ReadInput(b.path, listing.MaxFileLen); err == nil && len(file.Table) == 0 {
+		return cli.UsageError("%s is empty", b.path)
+	}
+	return err
+}
+
+// tryBatch prints the preview of a command, unless the command would be refused.
+func tryBatch[W wish.Wish, A any](
+	t *cli.Terminal, c *cobra.Command, preview api.Route[W, A], w W, print func(*cli.Terminal, A),
+) error {
+	client, done, err := t.Connect(c.Context())
+	if err != nil {
+		return err
+	}
+	defer done()
+	if err := client.Try(c.Context(), w); err != nil {
+		return err
+	}
+	out, err := api.Ask(c.Context(), client, preview, w)
+	if err != nil {
+		return err
+	}
+	return t.PrintResult(out, func() {
+		print(t, out)
+		t.Note("nothing was sent (--dry-run)")
+	})
+}
+
+func billSendCmd(t *cli.Terminal) *cobra.Command {
+	var w wish.SendBill
+	var batch batchFlags
+	c := &cobra.Command{
+		Use: "send [WHO[=AMOUNT]]...", Args: cli.Args(cobra.ArbitraryArgs),
+		Short: "Send each person a payment request",
+		Long: `Send each person a payment request
+
+A file has the columns name, amount and, optionally, note. With a header row they may be in any order.`,
+		Example: `coop bill send Bo=12.50 Chi=8 --unit euro --note "Olive oil"
+coop bill send --everyone --amount "5 euro" --to treasury --note "Summer party"
+coop bill send --file january.csv --unit euro --note "January vegetables" --dry-run`,
+		RunE: func(c *cobra.Command, a []string) error {
+			for _, typed := range a {
+				who, amount, _ := cli.CutLastEquals(typed)
+				w.Lines = append(w.Lines, wish.BillLine{Who: who, Amount: amount})
+			}
+			if err := batch.read(t, &w.BatchFile); err != nil {
+				return err
+			}
+			if batch.dryRun {
+				return tryBatch(t, c, api.BillPreviewR, w, printBill)
+			}
+			return t.Sign(c.Context(), w, t.Tr("bill sent"), "coop bill show ID")
+		},
+	}
+	batch.add(c, &w.BatchFile, &w.Note, &w.Unit, &w.For)
+	c.Flags().StringVar(&w.Amount, "amount", "", "the amount for everyone who has none of their own")
+	c.Flags().BoolVar(&w.Everyone, "everyone", false, "include every member")
+	c.Flags().StringVar(&w.To, "to", "", `for treasurers: collect for "treasury" or a fund`)
+	return c
+}
+
+func printBills(t *cli.Terminal, out api.BillsA) {
+	if len(out.Bills) == 0 {
+		t.Note("No bills.")
+		return
+	}
+	var rows [][]string
+	for _, b := range out.Bills {
+		rows = append(rows, []string{
+			t.ID(b.ID.String()), t.When(b.Time), t.AccountName(b.To), t.Number(b.Total), t.Number(b.Paid),
+			t.Unit(b.Unit), cli.Line(b.Note),
+		})
+	}
+	t.PrintTable([]string{"ID", "WHEN", "TO", "TOTAL", "PAID", "CURRENCY", "NOTE"}, rows)
+}
+
+func printBill(t *cli.Terminal, b api.Bill) {
+	fmt.Fprintln(t.Out, cli.Line(b.Note))
+	t.PrintFields(
+		t.Tr("recipient"), t.AccountName(b.To),
+		t.Tr("amount"), t.Tr("%s, of which %s is paid", t.Sum(b.Total, b.Unit), t.Sum(b.Paid, b.Unit)),
+	)
+	var rows [][]string
+	for _, l := range b.Lines {
+		rows = append(rows, []string{l.Who.Name, t.Number(l.Amount), t.Unit(b.Unit), t.Cell(l.Status),
+			cli.Line(l.Note)})
+	}
+	t.PrintTable([]string{"NAME", "AMOUNT", "CURRENCY", "STATUS", "NOTE"}, rows)
+}

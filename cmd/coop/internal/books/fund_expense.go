@@ -1,0 +1,186 @@
+package books
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/shared"
+	"coop/crdt/reason"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func expenseCmd(t *cli.Terminal) *cobra.Command {
+	c := &cobra.Command{
+		Use: "expense", Aliases: []string{"expenses"}, GroupID: "books", Short: "Claim and approve expenses",
+	}
+	c.AddCommand(
+		expenseClaimCmd(t), expenseListCmd(t),
+		cli.QueryCmd(t, api.ExpenseR, printExpenseClaim, &cobra.Command{
+			Use: "show ID", Short: "Show a claim and its approvals",
+		}, cli.BindID),
+		expenseApproveCmd(t), expenseRefuseCmd(t),
+		cli.SignCmd(t, &cobra.Command{Use: "cancel ID", Short: "Withdraw your claim"},
+			func(w *wish.CancelExpense, in *cli.Inputs) { in.Required(&w.Expense) }, "claim withdrawn"),
+		expenseReceiptCmd(t),
+	)
+	return c
+}
+
+func expenseClaimCmd(t *cli.Terminal) *cobra.Command {
+	var w wish.ClaimExpense
+	var files []string
+	var attached attachmentFlags
+	c := &cobra.Command{
+		Use: "claim AMOUNT [UNIT]", Args: cli.Args(cobra.RangeArgs(1, 2)), Short: "Ask the co-op to repay an expense",
+		Example: `coop expense claim "12.50 euro" --note "Bin bags" --receipt receipt.jpg
+coop expense claim 30 --note Seeds --fund Garden`,
+		RunE: func(c *cobra.Command, a []string) error {
+			receipts, err := shared.AddPhotos(t, c.Context(), nil, files)
+			if err != nil {
+				return err
+			}
+			if w.Attached, err = attached.read(t, c, nil); err != nil {
+				return err
+			}
+			w.Amount, w.Receipts = strings.Join(a, " "), *receipts
+			return t.SignAndDescribe(c.Context(), w, func(m api.Made) string {
+				return claimOutcome(t, c, m.ID.String(), t.Tr("claim submitted"))
+			}, "coop expense show ID")
+		},
+	}
+	fs := c.Flags()
+	fs.StringVar(&w.Note, "note", "", "what the money was spent on (required)")
+	fs.StringVar(&w.Unit, "unit", "", "the currency, if the amount names none")
+	fs.StringVar(&w.Fund, "fund", "", "the fund that pays (default: the treasury)")
+	fs.StringVar(&w.Payee, "payee", "", "the person or supplier to pay (default: you)")
+	fs.StringArrayVar(&files, "receipt", nil, "a photo of a receipt, which every member can see; repeat for more")
+	fs.StringVar(&w.Day, "day", "", "the date on the receipt, as YYYY-MM-DD")
+	fs.StringArrayVar(&w.Categories, "category", nil, "the expense's category; repeat as NAME=AMOUNT to split it")
+	attached.add(c)
+	return c
+}
+
+// claimOutcome returns done, followed by the amount of a claim and what has become of it.
+func claimOutcome(t *cli.Terminal, c *cobra.Command, id, done string) string {
+	e, err := cli.CallRoute(t, c.Context(), api.ExpenseR, api.IDQ{ID: id})
+	if err != nil {
+		return done
+	}
+	return fmt.Sprintf("%s: %s (%s)", done, t.Sum(e.Amount, e.Unit), claimProgress(t, e))
+}
+
+func claimProgress(t *cli.Terminal, e api.ExpenseClaim) string {
+	switch e.Status {
+	case "open":
+		return e.Awaits.Text
+	case "paid":
+		return t.Tr("paid to %s", e.Payee.Name)
+	}
+	return t.Tr("withdrawn")
+}
+
+func expenseListCmd(t *cli.Terminal) *cobra.Command {
+	return cli.ListCmd(t, api.ExpensesR, printExpenseClaims, &cobra.Command{
+		Use: "list [WHO]", Short: "List expense claims, newest first",
+	}, func(q *api.ExpensesQ, in *cli.Inputs) {
+		in.Optional(&q.Who)
+		in.StringVar(&q.Status, "status", "", "filter by status: open, paid or cancelled")
+		in.StringVar(&q.Fund, "fund", "", "filter by fund")
+		in.OneOf("status", "open", "paid", "cancelled")
+	})
+}
+
+func printExpenseClaims(t *cli.Terminal, out api.ExpensesA) {
+	if len(out.Expenses) == 0 {
+		t.Note("No expense claims.")
+		return
+	}
+	var rows [][]string
+	for _, e := range out.Expenses {
+		rows = append(rows, []string{
+			t.ID(e.ID.String()), t.When(e.Time), e.By.Name, t.Number(e.Amount), t.Unit(e.Unit), t.AccountName(e.Fund),
+			e.Status, cli.Line(e.Note), cli.Line(t.WithPending(claimProgress(t, e), e.Minuted)),
+		})
+	}
+	t.PrintTable([]string{"ID", "WHEN", "NAME", "AMOUNT", "CURRENCY", "FUND", cli.PipeOnly, "NOTE", "STATUS"}, rows)
+}
+
+func printExpenseClaim(t *cli.Terminal, e api.ExpenseClaim) {
+	fmt.Fprintln(t.Out, cli.Line(e.Note))
+	t.PrintFields(
+		t.Tr("amount"), t.Sum(e.Amount, e.Unit), t.Tr("claimed by"), e.By.Name, t.Tr("recipient"), e.Payee.Name,
+		t.Tr("fund"), t.AccountName(e.Fund), t.Tr("date"), t.When(e.Time),
+		t.Tr("status"), t.WithPending(claimProgress(t, e), e.Minuted),
+		t.Tr("receipts"), shared.DescribePhotos(t, api.Listing{Photos: e.Receipts}),
+		t.Tr("spent on"), e.Day, t.Tr("description"), e.Attached.Text(),
+		t.Tr("attachments"), shared.DescribeAttachment(t, e.Attached),
+	)
+	for _, p := range e.Categories {
+		t.PrintFields(t.Tr("category"), p.Category.Title.Text+": "+t.Sum(p.Amount, e.Unit))
+	}
+	for _, a := range e.Answers {
+		label, text := t.Tr("refused by"), a.Who.Name
+		if a.Yes {
+			label = t.Tr("approval")
+		}
+		if a.Lapsed {
+			text = t.Tr("%s (no longer counts)", text)
+		}
+		if a.Note != "" {
+			text += ": " + a.Note
+		}
+		t.PrintFields(label, text)
+	}
+	if e.MayApprove {
+		t.PrintNextStepsFor(e.ID, "coop expense approve ID")
+	}
+}
+
+func expenseApproveCmd(t *cli.Terminal) *cobra.Command {
+	var w wish.ApproveExpense
+	c := &cobra.Command{
+		Use: "approve ID", Args: cli.Args(cobra.ExactArgs(1)),
+		Short: "Approve someone else's claim; the last approval pays it",
+		RunE: func(c *cobra.Command, a []string) error {
+			w.Expense = a[0]
+			return t.SignAndDescribe(c.Context(), w, func(api.Made) string {
+				return claimOutcome(t, c, w.Expense, t.Tr("claim approved"))
+			})
+		},
+	}
+	c.Flags().StringVar(&w.Note, "note", "", "a note for the claimant")
+	return c
+}
+
+func expenseRefuseCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "refuse ID", Aliases: []string{"reject", "decline"},
+		Short: "Refuse a claim; you can still approve it later",
+	}, func(w *wish.RefuseExpense, in *cli.Inputs) {
+		in.Required(&w.Expense)
+		in.StringVar(&w.Note, "note", "", "a note for the claimant")
+	}, "claim refused")
+}
+
+func expenseReceiptCmd(t *cli.Terminal) *cobra.Command {
+	var number int
+	c := &cobra.Command{
+		Use: "receipt ID FILE", Args: cli.Args(cobra.ExactArgs(2)), Short: "Save a claim's receipt as a JPEG file",
+		RunE: func(c *cobra.Command, a []string) error {
+			e, err := cli.CallRoute(t, c.Context(), api.ExpenseR, api.IDQ{ID: a[0]})
+			if err != nil {
+				return err
+			}
+			if number < 1 || number > len(e.Receipts) {
+				return reason.New("expense/no-receipt", number, len(e.Receipts))
+			}
+			return shared.SavePhoto(t, c.Context(), e.Receipts[number-1], a[1])
+		},
+	}
+	c.Flags().IntVar(&number, "number", 1, "which receipt to save")
+	return c
+}

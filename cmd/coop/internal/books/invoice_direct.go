@@ -1,0 +1,93 @@
+package books
+
+import (
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// invoiceCmd returns the commands for invoices without an order.
+func invoiceCmd(t *cli.Terminal) *cobra.Command {
+	c := &cobra.Command{
+		Use: "invoice", Aliases: []string{"invoices"}, GroupID: "books",
+		Short: "Record invoices that the co-op receives or issues",
+	}
+	c.AddCommand(
+		newInvoiceCmd(t, false, &cobra.Command{
+			Use: "enter SUPPLIER TOTAL", Short: "Enter a supplier's invoice that has no order",
+			Example: `coop invoice enter "Hall Trust" 400 --new --category rent --attach rent.pdf`,
+		}),
+		newInvoiceCmd(t, true, &cobra.Command{
+			Use: "issued CUSTOMER TOTAL", Short: "Record an invoice that the co-op issued elsewhere",
+			Long:    "Coop issues no tax invoices and files no tax returns. Write the invoice elsewhere.",
+			Example: `coop invoice issued "Elm School" 120 --new --number 2027-04 --category sales`,
+		}),
+		correctDirectInvoiceCmd(t),
+	)
+	c.AddCommand(commonInvoiceCmds(t)...)
+	return c
+}
+
+// newInvoiceCmd completes c as a command that enters an invoice.
+func newInvoiceCmd(t *cli.Terminal, issued bool, c *cobra.Command) *cobra.Command {
+	var f directInvoiceFlags
+	f.bind(c)
+	c.Args = cli.Args(cobra.ExactArgs(2))
+	c.RunE = func(c *cobra.Command, a []string) error {
+		f.wish.Issued, f.wish.Party, f.wish.Total = issued, a[0], a[1]
+		return f.book(t, c, nil, t.Tr("invoice entered"))
+	}
+	return c
+}
+
+func correctDirectInvoiceCmd(t *cli.Terminal) *cobra.Command {
+	var f directInvoiceFlags
+	c := &cobra.Command{
+		Use: "correct ID [TOTAL]", Args: cli.Args(cobra.RangeArgs(1, 2)), Short: "Correct an invoice",
+		RunE: func(c *cobra.Command, a []string) error {
+			if f.wish.Corrects = a[0]; len(a) == 2 {
+				f.wish.Total = a[1]
+			}
+			old, err := cli.CallRoute(t, c.Context(), api.InvoiceR, api.IDQ{ID: a[0]})
+			if err != nil {
+				return err
+			}
+			return f.book(t, c, old.Attached, t.Tr("invoice corrected"))
+		},
+	}
+	f.bind(c)
+	c.Flags().StringVar(&f.wish.Party, "party", "", "the correct supplier or customer")
+	return c
+}
+
+// directInvoiceFlags holds the flags of the commands that enter or correct an invoice without an order.
+type directInvoiceFlags struct {
+	wish             wish.BookInvoice
+	number, category string
+	attached         attachmentFlags
+}
+
+func (f *directInvoiceFlags) bind(c *cobra.Command) {
+	fs := c.Flags()
+	fs.StringVar(&f.number, "number", "", "the number on the invoice")
+	fs.StringVar(&f.wish.Day, "day", "", "the invoice date, as YYYY-MM-DD (default: today)")
+	fs.StringVar(&f.category, "category", "", "the invoice's category in the books")
+	fs.StringVar(&f.wish.Fund, "fund", "", "the fund that it belongs to (default: the treasury)")
+	fs.StringVar(&f.wish.Unit, "unit", "", "the currency of a new account")
+	fs.BoolVar(&f.wish.New, "new", false, "open an account for a new supplier or customer")
+	fs.BoolVar(&f.wish.Credit, "credit", false, "it is a credit note, so the total is negative")
+	fs.BoolVar(&f.wish.Additional, "additional", false, "it comes on top of one with the same date and total")
+	f.attached.add(c)
+}
+
+// book signs the invoice, whose attachments so far are was.
+func (f *directInvoiceFlags) book(t *cli.Terminal, c *cobra.Command, was *api.Attached, done string) (err error) {
+	w := f.wish
+	w.Number, w.Category = cli.IfGiven(c, "number", &f.number), cli.IfGiven(c, "category", &f.category)
+	if w.Attached, err = f.attached.read(t, c, was); err != nil {
+		return err
+	}
+	return signInvoice(t, c.Context(), w, w.Corrects, done)
+}

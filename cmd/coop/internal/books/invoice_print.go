@@ -1,0 +1,126 @@
+package books
+
+import (
+	"fmt"
+	"strings"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/shared"
+	"coop/ui/api"
+)
+
+func printInvoices(t *cli.Terminal, out api.InvoicesA) {
+	var rows [][]string
+	for _, in := range out.Invoices {
+		var titles []string
+		for _, p := range in.Orders {
+			titles = append(titles, cli.Line(p.Title))
+		}
+		if description := in.Attached.Text(); description != "" {
+			titles = append(titles, cli.Line(description))
+		}
+		kind := "received"
+		if in.Issued {
+			kind = "issued"
+		}
+		rows = append(rows, []string{
+			t.ID(in.ID.String()), in.Day, cli.Line(in.Supplier.Name), cli.Line(in.Number), t.Number(in.Total),
+			t.Unit(in.Unit),
+			t.Cell(in.Status), strings.Join(titles, ", "), t.Cell(kind),
+		})
+	}
+	if len(rows) == 0 {
+		t.Note("No invoices.")
+	} else {
+		t.PrintTable([]string{"ID", "DATE", "SUPPLIER", "NUMBER", "AMOUNT", "CURRENCY", "STATUS", "FOR", "TYPE"}, rows)
+	}
+	for _, b := range out.Unpaid {
+		printPartyBalance(t, b)
+	}
+}
+
+func printPartyBalance(t *cli.Terminal, b api.PartyBalance) {
+	if amount, negative := strings.CutPrefix(b.Amount.Amount, "-"); negative {
+		t.Note("%s owes the co-op %s", cli.Line(b.Who.Name), t.Sum(amount, b.Unit))
+	} else {
+		t.Note("the co-op owes %s %s", cli.Line(b.Who.Name), t.Sum(amount, b.Unit))
+	}
+}
+
+// printInvoiceBalance says what is owed and held back, if an invoice has no order.
+func printInvoiceBalance(t *cli.Terminal, in api.InvoiceA) {
+	if in.Balance != nil {
+		printPartyBalance(t, *in.Balance)
+		t.Warn(in.Held)
+	}
+}
+
+func printInvoice(t *cli.Terminal, in api.InvoiceA) {
+	sum := func(n, how string) string {
+		switch {
+		case strings.Trim(n, "0.") == "":
+			return ""
+		case how == "value":
+			return t.Tr("%s, shared by value", t.Sum(n, in.Unit))
+		case how == "equally":
+			return t.Tr("%s, shared equally", t.Sum(n, in.Unit))
+		}
+		return t.Sum(n, in.Unit)
+	}
+	fmt.Fprintln(t.Out, cli.Line(strings.TrimSpace(in.Supplier.Name+" "+in.Number)))
+	t.PrintFields(
+		t.Tr("date"), in.Day, t.Tr("total"), t.Sum(in.Total, in.Unit), t.Tr("goods"), sum(in.Goods, ""),
+		t.Tr("delivery"), sum(in.Delivery, in.DeliverySharing), t.Tr("discount"), sum(in.Discount, in.DiscountSharing),
+		t.Tr("deposits"), sum(in.Deposits, ""), t.Tr("credited"), sum(in.Returned, ""),
+		t.Tr("shelf"), sum(in.Shelf, ""), t.Tr("note"), in.Note,
+		t.Tr("photos"), shared.DescribePhotos(t, api.Listing{Photos: in.Photos}),
+		t.Tr("description"), in.Attached.Text(), t.Tr("attachments"), shared.DescribeAttachment(t, in.Attached),
+	)
+	if in.Category != nil {
+		t.PrintFields(t.Tr("category"), in.Category.Title.Text)
+	}
+	if in.Fund != nil {
+		t.PrintFields(t.Tr("fund"), t.AccountName(*in.Fund))
+	}
+	for _, v := range append([]api.Invoice{in.Invoice}, in.Earlier...) {
+		what := fmt.Sprintf("%s, %s, %s", t.When(v.Time), v.By.Name, t.Sum(v.Total, v.Unit))
+		t.PrintFields(t.Cell(v.Status), t.WithPending(what, v.Minuted))
+	}
+	printInvoiceBalance(t, in)
+	for _, s := range in.Summaries {
+		fmt.Fprintln(t.Out)
+		printInvoiceSummary(t, s)
+	}
+}
+
+func printInvoiceSummary(t *cli.Terminal, s api.InvoiceSummary) {
+	supplier := t.Sum(s.SupplierGets, s.Unit)
+	if !s.Invoiced {
+		supplier = t.Tr("%s (estimated)", supplier)
+	}
+	fmt.Fprintln(t.Out, cli.Line(s.Title))
+	t.PrintFields(t.Tr("members"), t.Sum(s.MembersPay, s.Unit), t.Tr("supplier"), supplier,
+		t.Tr("difference"), t.Sum(s.Difference, s.Unit))
+	for _, c := range s.Causes {
+		fmt.Fprintf(t.Out, "    %s: %s\n", describeCause(t, c.Cause), t.Sum(c.Amount, s.Unit))
+	}
+	t.Warn(s.Held)
+}
+
+// describeCause words the cause of an [api.DifferenceCause].
+func describeCause(t *cli.Terminal, cause string) string {
+	return map[string]string{
+		"markup": t.Tr("markup"), "rounding": t.Tr("rounding"), "surplus": t.Tr("surplus goods"),
+		"limits": t.Tr("prices above members' limits"), "owed": t.Tr("still owed by members"),
+		"waived": t.Tr("waived amounts"), "corrections": t.Tr("later charges and refunds"),
+		"deposits": t.Tr("crates and deposits"), "shelf": t.Tr("goods for the shelf"),
+		"delivery": t.Tr("delivery charge and discount, not shared"), "credits": t.Tr("credit notes for goods"),
+		"cancelled": t.Tr("invoiced, although the order was cancelled"), "unexplained": t.Tr("unexplained"),
+	}[cause]
+}
+
+// invoiceWords are the [screenWords] for invoices.
+var invoiceWords = cli.WordTable{
+	"issued":  cli.Msg("issued"),
+	"entered": cli.Msg("recorded"), // the translation of "entered" is about a draw
+}

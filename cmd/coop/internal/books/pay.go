@@ -1,0 +1,232 @@
+package books
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/shared"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func payCmd(t *cli.Terminal) *cobra.Command {
+	var w wish.Pay
+	var look bool
+	c := &cobra.Command{
+		SuggestFor: []string{"send", "transfer"},
+		Use:        "pay WHO AMOUNT [--unit UNIT]", Short: "Pay a person or the treasury",
+		ValidArgsFunction: t.CompleteWith(shared.CompletePeople),
+		GroupID:           "trade", Args: cli.Args(cobra.ExactArgs(2)),
+		Example: `coop pay Bo 1.5 --unit hour --note "wheel fixed"`,
+		RunE: func(c *cobra.Command, a []string) error {
+			w.Who, w.Amount = a[0], a[1]
+			if look {
+				return previewPayment(t, c.Context(), w)
+			}
+			return sendPayment(t, c.Context(), w)
+		},
+	}
+	paymentFlags(c, &w.Unit, &w.For, &w.Note)
+	c.Flags().BoolVar(&look, "dry-run", false, "check the payment and show your new balance without sending it")
+	return c
+}
+
+// paymentFlags adds the flags that "pay" and "request" share.
+func paymentFlags(c *cobra.Command, unit, about, note *string) {
+	cli.UnitFlag(c, unit)
+	c.Flags().StringVar(about, "for", "", "ID of the listing or proposal that the payment is for")
+	noteFlag(c, note)
+}
+
+// previewPayment checks a payment without sending it. It shows the projected balance, and warns of a likely duplicate.
+func previewPayment(t *cli.Terminal, ctx context.Context, w wish.Pay) error {
+	if err := t.Try(ctx, w); err != nil {
+		return err
+	}
+	p, err := cli.CallRoute(t, ctx, api.PreviewR, api.PreviewQ{Who: w.Who, Amount: w.Amount, Unit: w.Unit})
+	if err != nil {
+		return err
+	}
+	return t.PrintResult(api.Nothing{}, func() {
+		t.Note("✓ you can pay %s to %s. Nothing was sent (--dry-run)", t.Sum(p.Amount, p.Unit), t.AccountName(p.Who))
+		if p.Levies != nil {
+			noteLevies(t, *p.Levies, p.Unit)
+		}
+		t.Note("  your balance after this and your pending payments: %s", t.Sum(p.Projected, p.Unit))
+		t.Warn(p.Warning)
+		if earlier := p.Duplicate; earlier != nil {
+			t.Note("! possible duplicate: you already sent this amount to %s (%s, payment %s)",
+				t.AccountName(p.Who), t.When(earlier.Time), earlier.ID.Short())
+		}
+	})
+}
+
+func sendPayment(t *cli.Terminal, ctx context.Context, w wish.Pay) error {
+	m, err := t.Do(ctx, w)
+	if err != nil {
+		return err
+	}
+	if m.Payment != nil && !t.JSON {
+		defer noteLevies(t, m.Payment.Levies, m.Payment.Unit)
+	}
+	if p := m.Payment; p != nil && p.Status == "pending" {
+		return t.PrintSigned(m, t.Tr("sent %s to %s, awaiting acceptance", p.Sum, p.To.Name),
+			"you can cancel it until it is accepted: coop cancel ID")
+	}
+	// The treasury or an auto-accept rule accepted it at once.
+	return t.PrintSigned(m, describePayment(t, m, func(p api.Payment) string {
+		return t.Tr("paid %s to %s", p.Sum, t.AccountName(p.To))
+	}))
+}
+
+// noteLevies lists the trade levies that a payment costs on top of its amount.
+func noteLevies(t *cli.Terminal, levies []api.LevyCharge, unit string) {
+	for _, l := range levies {
+		t.Note("  plus %s to %s: %s", t.Sum(l.Amount, unit), t.AccountName(l.To), cli.Line(l.Name))
+	}
+}
+
+// describePayment describes the payment that a command made. There is none if --once repeats a command that has since
+// been rejected.
+func describePayment(t *cli.Terminal, m api.Made, describe func(api.Payment) string) string {
+	if m.Payment == nil {
+		return t.Tr("this was already submitted and has since been rejected. See `coop problems`")
+	}
+	return describe(*m.Payment)
+}
+
+func requestCmd(t *cli.Terminal) *cobra.Command {
+	var w wish.Request
+	c := &cobra.Command{
+		Use: "request WHO AMOUNT [--unit UNIT]", Short: "Request a payment",
+		ValidArgsFunction: t.CompleteWith(shared.CompletePeople),
+		Example:           `coop request Bo 4.50 --unit euro --note "bread"`,
+		GroupID:           "trade", Args: cli.Args(cobra.ExactArgs(2)),
+		RunE: func(c *cobra.Command, a []string) error {
+			w.Who, w.Amount = a[0], a[1]
+			return t.SignAndDescribe(c.Context(), w, func(m api.Made) string {
+				return describePayment(t, m, func(p api.Payment) string {
+					return t.Tr("requested %s from %s", p.Sum, p.From.Name)
+				})
+			})
+		},
+	}
+	paymentFlags(c, &w.Unit, &w.For, &w.Note)
+	return c
+}
+
+// acceptFlags holds the flags of "accept".
+type acceptFlags struct {
+	always, byHand, rules bool
+	unit, note            string
+	from                  []string
+}
+
+func acceptCmd(t *cli.Terminal) *cobra.Command {
+	var f acceptFlags
+	c := &cobra.Command{
+		Use: "accept ID | accept --always MAX [--unit U] [--from NAME]… | " +
+			"accept --by-hand [--unit U] | accept --rules",
+		Short:             "Accept a payment, pay a request, or set up auto-accept",
+		ValidArgsFunction: t.CompleteWith(completePayments), Example: `coop accept k3fabcde
+coop accept --always 20 --unit euro`,
+		GroupID: "trade", Args: cli.Args(cobra.MaximumNArgs(1)),
+		RunE: func(c *cobra.Command, a []string) error {
+			switch {
+			case f.rules && len(a) == 0:
+				return showAutoAccept(t, c.Context())
+			case f.always && len(a) == 1:
+				w := wish.AcceptAlways{Max: a[0], Unit: f.unit, From: f.from}
+				return t.Sign(c.Context(), w, t.Tr("payments up to %s are now accepted automatically", a[0]))
+			case f.byHand && len(a) == 0:
+				return disableAutoAccept(t, c.Context(), f.unit)
+			case !f.always && !f.byHand && !f.rules && len(a) == 1:
+				return t.SignAndDescribe(c.Context(), wish.Accept{Payment: a[0], Note: f.note},
+					func(m api.Made) string {
+						return describeAcceptance(t, m)
+					})
+			}
+			return cli.UsageError("usage: %s", cli.UsageLine(c))
+		},
+	}
+	c.Flags().BoolVar(&f.always, "always", false, "automatically accept payments up to MAX")
+	c.Flags().BoolVar(&f.byHand, "by-hand", false, "turn off auto-accept, for one currency or for all")
+	c.Flags().BoolVar(&f.rules, "rules", false, "show your auto-accept settings")
+	cli.AtMostOne(c, "always", "by-hand", "rules")
+	cli.UnitFlag(c, &f.unit)
+	c.Flags().StringArrayVar(&f.from, "from", nil, "auto-accept only from this person (repeatable)")
+	noteFlag(c, &f.note)
+	return c
+}
+
+func disableAutoAccept(t *cli.Terminal, ctx context.Context, unit string) error {
+	did := t.Tr("auto-accept is off")
+	if unit != "" {
+		did = t.Tr("auto-accept is off for %s", unit)
+	}
+	return t.Sign(ctx, wish.AcceptByHand{Unit: unit}, did)
+}
+
+// showAutoAccept prints the user's auto-accept rules.
+func showAutoAccept(t *cli.Terminal, ctx context.Context) error {
+	return cli.CallAndPrint(t, ctx, api.RulesR, api.Nothing{}, func(out api.RulesA) {
+		var rows [][]string
+		for _, r := range out.Rules {
+			from := t.Tr("anyone")
+			if len(r.From) > 0 {
+				from = cli.JoinNames(r.From)
+			}
+			rows = append(rows, []string{t.Number(r.Max), t.Unit(r.Unit), from})
+		}
+		t.PrintTable([]string{"UP TO", "CURRENCY", "FROM"}, rows)
+		if len(rows) == 0 {
+			t.Note("auto-accept is off")
+		}
+	})
+}
+
+// describeAcceptance describes the result of "accept", which either received a payment or paid a request.
+func describeAcceptance(t *cli.Terminal, m api.Made) string {
+	return describePayment(t, m, func(p api.Payment) string {
+		if p.Pays != nil {
+			return t.Tr("paid %s to %s as requested", p.Sum, p.To.Name) + cli.NoteSuffix(p.Note)
+		}
+		return t.Tr("accepted %s from %s", p.Sum, p.From.Name) + cli.NoteSuffix(p.Note)
+	})
+}
+
+func declineCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "decline ID", Short: "Decline a payment or a request", GroupID: "trade",
+		ValidArgsFunction: t.CompleteWith(completePayments),
+	}, func(w *wish.Decline, in *cli.Inputs) {
+		in.Required(&w.Payment)
+		noteFlag(in.Cmd, &w.Note)
+	}, "declined")
+}
+
+func cancelCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "cancel ID", Short: "Cancel your pending payment or request", GroupID: "trade",
+		ValidArgsFunction: t.CompleteWith(completePayments),
+	}, func(w *wish.Cancel, in *cli.Inputs) {
+		in.Required(&w.Payment)
+		noteFlag(in.Cmd, &w.Note)
+	}, "cancelled")
+}
+
+func completePayments(t *cli.Terminal, ctx context.Context) (out []cobra.Completion, err error) {
+	all, err := cli.CallRoute(t, ctx, api.PaymentsR, api.PaymentsQ{})
+	for _, p := range all.Payments {
+		what := fmt.Sprintf("%s → %s %s %s", p.From.Name, p.To.Name, p.Amount, p.Unit)
+		out = append(out, cobra.CompletionWithDesc(p.ID.Short(), cli.Line(what)))
+	}
+	return out, err
+}
+
+func noteFlag(c *cobra.Command, note *string) {
+	c.Flags().StringVar(note, "note", "", "note for the other person")
+}

@@ -1,0 +1,145 @@
+package books
+
+import (
+	"context"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/shared"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func periodCmd(t *cli.Terminal) *cobra.Command {
+	c := &cobra.Command{
+		Use: "period", Aliases: []string{"periods"}, GroupID: "books",
+		Short: "Close and audit accounting periods",
+	}
+	list := cli.QueryCmd(t, api.PeriodsR, printPeriods, &cobra.Command{
+		Use: "list", Short: "List the periods, latest first",
+	}, nil)
+	show := cli.QueryCmd(t, api.PeriodR, printPeriod, &cobra.Command{
+		Use: "show NUMBER", Short: "Show every account's figures in a period",
+	}, cli.BindID)
+	c.AddCommand(list, show, periodStartCmd(t), periodCloseCmd(t), periodSignCmd(t))
+	return c
+}
+
+func periodStatus(t *cli.Terminal, p api.Period) string {
+	switch {
+	case !t.ForPerson():
+		return p.Status
+	case p.Status == "open":
+		return t.Tr("in progress")
+	case p.Status == "closed":
+		return t.Tr("awaiting audit")
+	}
+	return t.Tr("audited")
+}
+
+func printPeriods(t *cli.Terminal, out api.PeriodsA) {
+	if len(out.Periods) == 0 {
+		t.Note("The co-op has no periods yet. Propose them with: coop period start MONTH")
+		return
+	}
+	var rows [][]string
+	for _, p := range out.Periods {
+		rows = append(rows, []string{strconv.Itoa(p.Number), p.From, p.To, periodStatus(t, p)})
+	}
+	t.PrintTable([]string{"PERIOD", "FIRST DAY", "LAST DAY", "STATUS"}, rows)
+}
+
+func printPeriod(t *cli.Terminal, p api.PeriodA) {
+	t.Note("Period %d, %s to %s: %s", p.Number, p.From, p.To, periodStatus(t, p.Period))
+	var rows [][]string
+	for _, a := range p.Accounts {
+		if t.ForPerson() {
+			a = a.ForPeople()
+		}
+		rows = append(rows, []string{
+			t.AccountName(a.Who), t.Number(a.Opening), t.Number(a.In), t.Number(a.Out), t.Number(a.Closing),
+			t.Number(a.Levies), t.Unit(a.Unit),
+		})
+	}
+	t.PrintTable([]string{"NAME", "OPENING", "IN", "OUT", "CLOSING", "LEVIES", "CURRENCY"}, rows)
+	if p.Warning != nil {
+		t.Warn(p.Warning)
+	}
+	if p.Digest != nil {
+		t.Note("checksum of the closing balances: %s", p.Digest.String())
+	}
+	for _, s := range p.Signatures {
+		t.Note("✓ signed by %s (%s) %s", s.Auditor.Name, t.When(s.Time), cli.Line(s.Note))
+	}
+	if p.MaySign {
+		t.Note("if the books are correct, sign them: coop period sign %d", p.Number)
+	}
+}
+
+func periodStartCmd(t *cli.Terminal) *cobra.Command {
+	var w wish.ProposePeriods
+	c := &cobra.Command{
+		Use: "start MONTH [--months N]", Args: cli.Args(cobra.ExactArgs(1)),
+		Short:   "Propose when periods start and how long they are",
+		Example: "coop period start 2027-01 --months 3",
+		RunE: func(c *cobra.Command, a []string) error {
+			w.First, w.Title = a[0], t.Tr("Accounting periods")
+			return t.Sign(c.Context(), w, "proposal opened", shared.VoteHint)
+		},
+	}
+	c.Flags().IntVar(&w.Months, "months", 1, "the length of a period, from 1 to 12 months")
+	return c
+}
+
+func periodCloseCmd(t *cli.Terminal) *cobra.Command {
+	var w wish.ClosePeriod
+	c := &cobra.Command{
+		Use: "close [NUMBER] [--early]", Args: cli.Args(cobra.MaximumNArgs(1)),
+		Short: "End the open period, as a teller or as a sole teller's witness",
+		Long: `A period closes when more than half of the tellers have ended it. A sole teller needs a
+second member to end it too. Running computers do that automatically when its last month is
+over. Closing charges the levies and cannot be undone.`,
+		RunE: func(c *cobra.Command, a []string) error {
+			w.Period = strings.Join(a, "")
+			return closePeriod(t, c.Context(), w)
+		},
+	}
+	c.Flags().BoolVar(&w.Early, "early", false, "end it although its last month is not over")
+	return c
+}
+
+func closePeriod(t *cli.Terminal, ctx context.Context, w wish.ClosePeriod) error {
+	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
+		before, err := api.Ask(ctx, c, api.PeriodsR, api.Nothing{})
+		if err != nil {
+			return err
+		}
+		m, err := c.Do(ctx, w)
+		if err != nil {
+			return err
+		}
+		after, err := api.Ask(ctx, c, api.PeriodsR, api.Nothing{})
+		if err == nil && len(after.Periods) > len(before.Periods) {
+			return t.PrintSigned(m, t.Tr("period %d closed", len(before.Periods)))
+		}
+		open, err := api.Ask(ctx, c, api.PeriodR, api.IDQ{ID: strconv.Itoa(len(before.Periods))})
+		if err == nil && open.NeedsWitness {
+			return t.PrintSigned(m, t.Tr("recorded; the period closes when a second member has ended it too"))
+		}
+		return t.PrintSigned(m, t.Tr("recorded; the period closes when most tellers have ended it"))
+	})
+}
+
+func periodSignCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "sign NUMBER", Short: "Approve a closed period and all earlier ones, as an auditor",
+		Example: `coop period sign 4 --note "compared with the bank statements"`,
+	}, func(w *wish.SignPeriod, in *cli.Inputs) {
+		in.Required(&w.Period)
+		in.StringVar(&w.Note, "note", "", "what you checked or found")
+		in.StringVar(&w.Digest, "checksum", "", "sign only if the period has this checksum")
+	}, "period signed")
+}

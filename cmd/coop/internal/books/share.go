@@ -1,0 +1,106 @@
+package books
+
+import (
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func shareCmd(t *cli.Terminal) *cobra.Command {
+	c := &cobra.Command{
+		Use: "share", Aliases: []string{"shares"}, GroupID: "books",
+		Short: "Buy, transfer and return member shares",
+	}
+	c.AddCommand(
+		cli.QueryCmd(t, api.SharesR, printShareRegister, &cobra.Command{
+			Use: "list", Aliases: []string{"register"}, Short: "Show the share register",
+		}, nil),
+		cli.QueryCmd(t, api.SharesR, printShareMovements, &cobra.Command{
+			Use: "show [WHO]", Short: "Show how someone's shares have changed",
+		}, cli.BindWho),
+		shareBuyCmd(t), shareTransferCmd(t), shareReturnCmd(t),
+	)
+	return c
+}
+
+func printShareRegister(t *cli.Terminal, out api.SharesA) {
+	if len(out.Classes) == 0 {
+		t.Note("The co-op has no member shares.")
+		return
+	}
+	var rows [][]string
+	for _, c := range out.Classes {
+		t.Note("%s: %s each, %d issued", c.Code, t.Sum(c.Price, c.Unit), c.Issued)
+		for _, h := range c.Register {
+			rows = append(rows, []string{
+				h.Who.Name, h.Class, t.WholeNumber(h.Count), t.WholeNumber(h.Returning), t.Number(h.Value),
+				t.Unit(h.Unit),
+			})
+		}
+	}
+	t.PrintTable([]string{"NAME", "CLASS", "SHARES", "RETURNING", "VALUE", "CURRENCY"}, rows)
+}
+
+func printShareMovements(t *cli.Terminal, out api.SharesA) {
+	var rows [][]string
+	for _, c := range out.Classes {
+		for _, m := range c.Movements {
+			rows = append(rows, []string{
+				t.ID(m.Act.String()), t.When(m.Time), c.Code, t.WholeNumber(m.Change), t.WholeNumber(m.Count), m.Kind,
+				describeShareMovement(t, m),
+			})
+		}
+	}
+	t.PrintTable([]string{"ID", "WHEN", "CLASS", "CHANGE", "SHARES", cli.PipeOnly, ""}, rows)
+	for _, c := range out.Classes {
+		for _, n := range c.Notices {
+			t.Note("being returned: %d (%s), at the end of period %d or later", n.Count, c.Code, n.Due)
+		}
+	}
+}
+
+func describeShareMovement(t *cli.Terminal, m api.ShareMovement) string {
+	switch {
+	case m.Other != nil:
+		return m.Other.Name
+	case m.Kind == "purchase":
+		return t.Tr("bought")
+	case m.Kind == "dividend":
+		return t.Tr("from a dividend")
+	}
+	return t.Tr("returned to the co-op")
+}
+
+func shareClassFlag(c *cobra.Command, class *string) {
+	c.Flags().StringVar(class, "class", "", "the class of shares, if the co-op has several")
+}
+
+func shareBuyCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "buy COUNT", Short: "Buy shares with money from your account",
+	}, func(w *wish.BuyShares, in *cli.Inputs) {
+		in.Required(&w.Count)
+		shareClassFlag(in.Cmd, &w.Class)
+	}, "shares bought", "coop share show")
+}
+
+func shareTransferCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "transfer WHO COUNT", Short: "Give shares to another member, without payment",
+	}, func(w *wish.TransferShares, in *cli.Inputs) {
+		in.Required(&w.Who, &w.Count)
+		shareClassFlag(in.Cmd, &w.Class)
+	}, "shares transferred")
+}
+
+func shareReturnCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "return COUNT", Short: "Give notice to have shares repaid",
+	}, func(w *wish.ReturnShares, in *cli.Inputs) {
+		in.Required(&w.Count)
+		shareClassFlag(in.Cmd, &w.Class)
+		in.BoolVar(&w.Gift, "gift", false, "let the co-op keep their price")
+	}, "notice given", "coop share show")
+}

@@ -1,0 +1,104 @@
+package cli
+
+import (
+	"context"
+
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// WithClient calls f with a client for the node, applying --once. If f fails because the
+// keys are locked, it unlocks them and calls f again.
+func (t *Terminal) WithClient(ctx context.Context, f func(context.Context, *api.Client) error) error {
+	client, done, err := t.Connect(ctx)
+	if err != nil {
+		return err
+	}
+	defer done()
+	if ctx, err = t.behalfContext(ctx, client); err != nil {
+		return err
+	}
+	if t.IdempotencyKey != "" {
+		ctx = api.WithOnce(ctx, t.IdempotencyKey)
+	}
+	err = t.retryUnlocked(ctx, client, func() error { return f(ctx, client) })
+	if err != nil && api.AsError(err).Code == "node/older-version" {
+		return WithHint(err, "stop it with `coop down`, then run `coop upgrade`")
+	}
+	return err
+}
+
+// CallRoute calls a route of the node.
+func CallRoute[Q, A any](t *Terminal, ctx context.Context, r api.Route[Q, A], q Q) (out A, err error) {
+	err = t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
+		out, err = api.Ask(ctx, c, r, q)
+		return err
+	})
+	return out, err
+}
+
+// Do executes a command.
+func (t *Terminal) Do(ctx context.Context, w wish.Wish) (out api.Made, err error) {
+	err = t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
+		out, err = c.Do(ctx, w)
+		return err
+	})
+	return out, err
+}
+
+// Try returns the error that a command would fail with, or nil. It signs nothing.
+func (t *Terminal) Try(ctx context.Context, w wish.Wish) error {
+	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error { return c.Try(ctx, w) })
+}
+
+// CallAndConfirm calls a route that has no response, and prints a confirmation.
+func (t *Terminal) CallAndConfirm(ctx context.Context, r api.Route[api.Nothing, api.Nothing], did string) error {
+	out, err := CallRoute(t, ctx, r, api.Nothing{})
+	if err != nil {
+		return err
+	}
+	return t.PrintResult(out, func() { t.Note("✓ %s", t.Label(did)) })
+}
+
+// CallAllPages is like [CallRoute] for a paged list, and returns all its pages as one.
+func CallAllPages[Q, A any](t *Terminal, ctx context.Context, r api.Route[Q, A], q Q) (all A, err error) {
+	err = t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
+		all, err = FetchAllPages(ctx, c, r, q)
+		return err
+	})
+	return all, err
+}
+
+// FetchAllPages is like [CallAllPages] with a given client. See [api.Whole].
+func FetchAllPages[Q, A any](ctx context.Context, c *api.Client, r api.Route[Q, A], q Q) (A, error) {
+	return api.Whole(q, func(q Q) (A, error) { return api.Ask(ctx, c, r, q) })
+}
+
+// CallAndPrint runs a query and prints its response, as JSON or with print.
+func CallAndPrint[Q, A any](t *Terminal, ctx context.Context, r api.Route[Q, A], q Q, print func(A)) error {
+	out, err := CallRoute(t, ctx, r, q)
+	if err != nil {
+		return err
+	}
+	return t.PrintResult(out, func() { print(out) })
+}
+
+// PrintAllPages is like [CallAndPrint] for a paged list.
+func PrintAllPages[Q, A any](t *Terminal, ctx context.Context, r api.Route[Q, A], q Q, print func(A)) error {
+	out, err := CallAllPages(t, ctx, r, q)
+	if err != nil {
+		return err
+	}
+	return t.PrintResult(out, func() { print(out) })
+}
+
+// behalfContext returns the context for the flag --on-behalf-of. It asks the node about helpers first, because one
+// that runs an older program would ignore the flag and use the user's own account.
+func (t *Terminal) behalfContext(ctx context.Context, c *api.Client) (context.Context, error) {
+	if t.OnBehalfOf == "" {
+		return ctx, nil
+	}
+	ctx = api.OnBehalfOf(ctx, t.OnBehalfOf)
+	_, err := api.Ask(ctx, c, api.HelpersR, api.WhoQ{})
+	return ctx, err
+}

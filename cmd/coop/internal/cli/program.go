@@ -1,0 +1,43 @@
+package cli
+
+import (
+	"github.com/spf13/cobra"
+
+	"coop/cmd/internal/desktop"
+	"coop/ui/api"
+)
+
+// A Program holds what only package main knows.
+type Program struct {
+	Version string
+	Desktop desktop.Session // the menu entry and the icon
+	Areas   []Area
+}
+
+// An Area is one of the six groups of commands.
+type Area struct {
+	Name string
+	// AddCommands adds the area's commands to root. It may also add subcommands to those of earlier areas.
+	AddCommands func(t *Terminal, root *cobra.Command)
+	// Words has a table for each subject. A value has the same word everywhere, so only one table may have it.
+	Words []WordTable
+}
+
+// A Format replaces the output that programs read, to provide an older version of the API.
+type Format interface {
+	// PrintResult prints a command's response as JSON.
+	PrintResult(response any) error
+	// PrintError prints an error as JSON, with the exit status that the command ends with.
+	PrintError(e *api.Error, status int)
+	// JoinRow formats a table row for a pipe.
+	JoinRow(cells []string) string
+}
+
+// WordTables returns the common table and those of all areas.
+func (p Program) WordTables() []WordTable {
+	all := []WordTable{commonWords}
+	for _, area := range p.Areas {
+		all = append(all, area.Words...)
+	}
+	return all
+}

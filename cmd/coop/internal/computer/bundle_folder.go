@@ -1,0 +1,135 @@
+package computer
+
+import (
+	"context"
+	"io"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/crdt/record"
+	"coop/node/files"
+	"coop/ui/api"
+)
+
+// A sync folder holds one file per device, named by [api.BundleName]. A device writes only its own file and replaces
+// it atomically, so devices cannot corrupt each other's data. Each file states which records its writer has, from
+// which the next writer works out what the others are missing.
+
+// syncedFolder is the JSON response of "bundle sync".
+type syncedFolder struct {
+	Read  []importedBundle `json:"read"`
+	Wrote writtenBundle    `json:"wrote"`
+}
+
+func syncFolder(t *cli.Terminal, ctx context.Context, c *api.Client, dir string, photos bool) error {
+	before, err := api.Ask(ctx, c, api.HaveR, api.Nothing{})
+	if err != nil {
+		return err
+	}
+	own := filepath.Join(dir, api.BundleName(before.Coop, before.Device))
+	others, err := findOtherBundles(dir, own, before.Coop)
+	if err != nil {
+		return err
+	}
+	out := syncedFolder{Read: importBundles(t, ctx, c, api.ReadBundleQ{}, others)}
+	now, err := api.Ask(ctx, c, api.HaveR, api.Nothing{}) // the import may have added devices
+	if err != nil {
+		return err
+	}
+	q := api.BundleQ{Photos: photos}
+	for _, f := range out.Read {
+		wrote := func(s api.Seat) bool { return api.BundleName(now.Coop, s.Key) == filepath.Base(f.File) }
+		if slices.ContainsFunc(now.Others, wrote) {
+			q.Have = append(q.Have, f.Holds) // empty for an unreadable file, so its device gets everything
+		}
+	}
+	if out.Wrote, err = writeOwnBundle(t, ctx, c, q, own); err != nil {
+		return err
+	}
+	status, err := api.Ask(ctx, c, api.StatusR, api.StatusQ{})
+	if err != nil {
+		return err
+	}
+	return t.PrintResult(out, func() {
+		reportFolderSync(t, before, now, out)
+		t.Warn(status.Damage)
+		t.Warn(status.Broken) // a teller that signs nothing holds up everyone
+	})
+}
+
+// reportFolderSync reports what was imported, who has joined and what was saved for others.
+func reportFolderSync(t *cli.Terminal, before, now api.HaveA, out syncedFolder) {
+	for _, f := range out.Read {
+		reportBundle(t, f, false)
+		if why := f.failure(); why != nil {
+			t.Note("! %s: %s", f.File, cli.FormatMessage(&why.Said))
+		}
+	}
+	for _, s := range now.Others {
+		if before.Joined && !slices.Contains(before.Others, s) {
+			t.Note("✓ %s has joined with the device %s", s.Member.Name, s.Device)
+		}
+	}
+	switch {
+	case !now.Joined:
+		t.Note("✓ your join request is saved in the folder")
+		t.Note("  next: take the drive to the person who invited you. Run this command there, then here again")
+		return
+	case !before.Joined:
+		t.Note("✓ you have joined the co-op")
+	}
+	t.Note("✓ saved for other devices: %s", t.CountRecords(out.Wrote.Records))
+}
+
+// findOtherBundles returns the sync files of the co-op's other devices in dir. It deletes this device's unfinished
+// files.
+func findOtherBundles(dir, own string, coop record.ID) (others []string, err error) {
+	entries, err := os.ReadDir(dir)
+	if err != nil {
+		return nil, cli.WithHint(cli.UsageError("%v", err),
+			"check that the drive is plugged in and the folder name is correct")
+	}
+	for _, f := range entries {
+		path := filepath.Join(dir, f.Name())
+		switch {
+		case strings.HasPrefix(f.Name(), files.Unfinished(own)):
+			_ = os.Remove(path)
+		case !f.Type().IsRegular(): // reading a named pipe could block forever
+		case path != own && mayBeBundleOf(coop, f.Name()):
+			others = append(others, path)
+		}
+	}
+	return others, nil
+}
+
+// mayBeBundleOf reports whether a file's name suggests a sync file of the co-op. People and programs add to the name
+// when they copy a file, and "bundle write" takes any name. Hidden files are unfinished, or metadata.
+func mayBeBundleOf(coop record.ID, name string) bool {
+	name = strings.ToLower(name)
+	if strings.HasPrefix(name, ".") || !strings.Contains(name, ".bundle") {
+		return false
+	}
+	named := coopInName.FindStringSubmatch(name)
+	return named == nil || named[1] == coop.Short()
+}
+
+// coopInName matches the co-op's part of an [api.BundleName].
+var coopInName = regexp.MustCompile(`coop-([a-z2-7]{8})-`)
+
+// writeOwnBundle replaces this device's sync file.
+func writeOwnBundle(
+	t *cli.Terminal, ctx context.Context, c *api.Client, q api.BundleQ, path string,
+) (out writtenBundle, err error) {
+	p := t.NewProgress(0)
+	out.File = path
+	err = cli.ReplaceAtomically(path, func(to io.Writer) (err error) {
+		out.Records, err = api.Fetch(ctx, c, api.BundleR, q, io.MultiWriter(to, p))
+		return err
+	})
+	out.Bytes = p.Bytes
+	return out, err
+}

@@ -1,0 +1,137 @@
+package computer
+
+import (
+	"context"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/people"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func deviceCmd(t *cli.Terminal) *cobra.Command {
+	c := &cobra.Command{
+		Use: "device", Short: "Manage your devices", GroupID: "people",
+		Aliases: []string{"devices"},
+	}
+	invite := &cobra.Command{
+		Use: "invite", Short: "Create a code to add another device of yours", Args: cli.Args(cobra.NoArgs),
+		RunE: func(c *cobra.Command, _ []string) error {
+			next := t.Tr("on your other device, run this and paste the code: coop join - --as DEVICE-NAME")
+			return people.CreateInvitation(t, c, api.InviteQ{Device: true}, next)
+		},
+	}
+	list := cli.QueryCmd(t, api.DevicesR, printDevices, &cobra.Command{
+		Use: "list", Short: "List your devices", Aliases: []string{"ls"},
+	}, nil)
+	c.AddCommand(invite, list, deviceRevokeCmd(t), deviceSeatCmd(t), deviceTrustCmd(t))
+	return c
+}
+
+func printDevices(t *cli.Terminal, out api.DevicesA) {
+	var rows [][]string
+	for _, d := range out.Devices {
+		teller, here := "", ""
+		if d.Teller {
+			teller = t.Cell("keeps the minutes")
+		}
+		if d.Here {
+			here = t.Tr("this computer")
+		}
+		rows = append(rows, []string{cli.Line(d.Name), t.Cell(d.State), teller, here})
+	}
+	t.PrintTable([]string{"NAME", "STATUS", "", ""}, rows)
+}
+
+func deviceTrustCmd(t *cli.Terminal) *cobra.Command {
+	var yes bool
+	c := &cobra.Command{
+		Use: "trust --yes", Short: "Resume using a data folder that was copied or moved", Args: cli.Args(cobra.NoArgs),
+		Long: `If the data folder was copied, moved or replaced by an older copy, Coop stops signing
+changes. Use this command to confirm that no other copy is in use or ever will be. If two
+copies sign changes, the co-op blocks this device, including both copies.`,
+		RunE: func(c *cobra.Command, _ []string) error {
+			if !yes {
+				return cli.WithHint(
+					cli.UsageError("if another copy of this data folder is also used, both copies will be blocked"),
+					"if this is the only copy in use, add --yes")
+			}
+			return t.CallAndConfirm(c.Context(), api.TrustHomeR, "this computer can sign changes again")
+		},
+	}
+	c.Flags().BoolVar(&yes, "yes", false, "confirm that no other copy of this data folder is in use")
+	return c
+}
+
+func deviceRevokeCmd(t *cli.Terminal) *cobra.Command {
+	var w wish.RevokeDevice
+	var words string
+	c := &cobra.Command{
+		Use: "revoke NAME [--seat-to OTHER] [--yes]", Short: "Remove a lost or stolen device",
+		ValidArgsFunction: t.CompleteWith(completeDevices),
+		Aliases:           []string{"remove"},
+		Args:              cli.Args(cobra.ExactArgs(1)),
+		Long: `Removes one of your devices. Anything it signs afterwards has no effect. This cannot be
+undone.
+
+If the device is a teller, use --seat-to to move that role to another of your devices.
+Unless you run the command on the teller itself, this requires your recovery phrase.`,
+		Example: "coop device revoke laptop --seat-to desktop --words -",
+		RunE: func(c *cobra.Command, a []string) (err error) {
+			if w.Words, err = readRecoveryPhrase(t, words); err != nil {
+				return err
+			}
+			w.Device = a[0]
+			done := t.Tr("removed %s", w.Device)
+			if w.SeatTo != "" {
+				done = t.Tr("removed %s and made %s a teller", w.Device, w.SeatTo)
+			}
+			return t.Sign(c.Context(), w, done)
+		},
+	}
+	c.Flags().StringVar(&w.SeatTo, "seat-to", "", "your device that takes over as teller")
+	c.Flags().BoolVar(&w.Here, "yes", false, "confirm that you want to remove the computer you are using")
+	phraseFlag(c, &words)
+	return c
+}
+
+func deviceSeatCmd(t *cli.Terminal) *cobra.Command {
+	var words string
+	c := &cobra.Command{
+		Use: "seat NAME", Short: "Move your teller role to another of your devices", Args: cli.Args(cobra.ExactArgs(1)),
+		ValidArgsFunction: t.CompleteWith(completeDevices),
+		Long: `Makes another of your devices confirm payments and votes instead of the current one.
+Unless you run the command on the teller itself, this requires your recovery phrase.`,
+		RunE: func(c *cobra.Command, a []string) error {
+			phrase, err := readRecoveryPhrase(t, words)
+			if err != nil {
+				return err
+			}
+			return t.Sign(c.Context(), wish.PassSeat{To: a[0], Words: phrase}, t.Tr("made %s a teller", a[0]))
+		},
+	}
+	phraseFlag(c, &words)
+	return c
+}
+
+func deviceNameFlag(c *cobra.Command, name *string) {
+	c.Flags().StringVar(name, "device", "", "name for this device (default: its host name)")
+}
+
+// deviceWords are the [screenWords] for devices.
+var deviceWords = cli.WordTable{
+	"keeps the minutes": cli.Msg("teller"),
+	"in use":            cli.Msg("in use"),
+	"revoked":           cli.Msg("removed"),
+	"forked":            cli.Msg("blocked"),
+}
+
+func completeDevices(t *cli.Terminal, ctx context.Context) (out []cobra.Completion, err error) {
+	all, err := cli.CallRoute(t, ctx, api.DevicesR, api.Nothing{})
+	for _, d := range all.Devices {
+		out = append(out, cli.Line(d.Name))
+	}
+	return out, err
+}

@@ -1,0 +1,76 @@
+package computer
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/oracle"
+	"coop/ui/api"
+)
+
+func doctorCmd(t *cli.Terminal) *cobra.Command {
+	return &cobra.Command{
+		Use: "doctor", Short: "Check this installation for problems", GroupID: "node", Args: cli.Args(cobra.NoArgs),
+		Long: `Checks the network, the port, local discovery, connections to other members and the
+clock, and suggests a fix for each problem.
+
+It also checks changed listings and drafts for consistency, which Coop otherwise does once
+a day. The first check can take a while.`,
+		RunE: func(c *cobra.Command, _ []string) error {
+			var out api.DoctorA
+			err := t.WithClient(c.Context(), func(ctx context.Context, c *api.Client) (err error) {
+				defer cli.ReportPeriodically(ctx, func(ctx context.Context) { noteCheckProgress(t, ctx, c) })()
+				out, err = api.Ask(ctx, c, api.DoctorR, api.Nothing{})
+				return err
+			})
+			if err != nil {
+				return err
+			}
+			return t.PrintResult(out, func() { printChecks(t, out) })
+		},
+	}
+}
+
+// noteCheckProgress says how far the health checks have come.
+func noteCheckProgress(t *cli.Terminal, ctx context.Context, c *api.Client) {
+	switch p, err := api.Ask(ctx, c, api.DoctorProgressR, api.Nothing{}); {
+	case ctx.Err() != nil:
+	case err == nil && p.Records > 0:
+		t.Note("  checked %d of %d records. If you stop now, the next check continues from here", p.Checked, p.Records)
+	default:
+		t.Note("  still checking")
+	}
+}
+
+func printChecks(t *cli.Terminal, out api.DoctorA) {
+	marks := map[string]string{api.CheckWell: "✓", api.CheckIll: "✗", api.CheckUnknown: "?"}
+	for _, c := range out.Checks {
+		fmt.Fprintf(t.Out, "%s %s: %s\n", marks[c.State], t.Cell(c.Name), cli.Line(c.Says.Text))
+		if c.Says.Hint != "" {
+			t.Note("  next: %s", c.Says.Hint)
+		}
+	}
+}
+
+func automergeCmd() *cobra.Command {
+	return &cobra.Command{
+		Use: cli.AutomergeCommand, Short: "Run the consistency check (for internal use)", Hidden: true,
+		Args: cli.Args(cobra.NoArgs),
+		RunE: func(*cobra.Command, []string) error { return oracle.Main() },
+	}
+}
+
+// doctorWords are the [screenWords] for the health checks.
+var doctorWords = cli.WordTable{
+	"documents": cli.Msg("documents"),
+	"home":      cli.Msg("data folder"),
+	"network":   cli.Msg("network"),
+	"store":     cli.Msg("database"),
+	"host":      cli.Msg("always-on node"),
+	"app":       cli.Msg("phone app"),
+	"others":    cli.Msg("other devices"),
+	"clock":     cli.Msg("clock"),
+}

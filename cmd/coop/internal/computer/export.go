@@ -1,0 +1,133 @@
+package computer
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"io"
+	"iter"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/shared"
+	"coop/crdt/listing"
+	"coop/crdt/text"
+	"coop/ui/api"
+)
+
+func exportCmd(t *cli.Terminal) *cobra.Command {
+	c := &cobra.Command{Use: "export", Short: "Export data to files", GroupID: "node"}
+	c.AddCommand(&cobra.Command{
+		Use: "document ID FILE", Short: "Export a listing, a draft or the ledger as an Automerge file",
+		Args: cli.Args(cobra.ExactArgs(2)),
+		Long: `Exports a document and its history in the Automerge format, for use in other programs.
+ID identifies a listing, a draft or a proposal. Use the word "ledger" as the ID to export
+all confirmed accounts and payments; that file is identical on all synced devices.
+
+` + cli.NewFileHelp,
+		RunE: func(c *cobra.Command, a []string) error {
+			d, err := cli.CallRoute(t, c.Context(), api.DocumentR, api.IDQ{ID: a[0]})
+			if err != nil {
+				return err
+			}
+			return t.Export(a[1], d.Automerge)
+		},
+	}, &cobra.Command{
+		Use: "listings FILE", Short: "Export your listings as a CSV file", Args: cli.Args(cobra.ExactArgs(1)),
+		Long: `Exports your listings, including closed ones. Edit the file in a spreadsheet, then apply
+the changes with "coop listing import". The last column, "apart", shows conflicting edits.
+
+` + cli.NewFileHelp,
+		RunE: func(c *cobra.Command, a []string) error { return exportListings(t, c.Context(), a[0]) },
+	}, &cobra.Command{
+		Use: "decision ID FILE", Short: "Export an audit file for a decision", Args: cli.Args(cobra.ExactArgs(2)),
+		Long: cli.AuditFileHelp, ValidArgsFunction: t.CompleteWith(shared.CompleteProposals),
+		RunE: func(c *cobra.Command, a []string) error {
+			return exportEvidence(t, c.Context(), api.EvidenceQ{Decision: a[0]}, a[1])
+		},
+	}, &cobra.Command{
+		Use: "record ID FILE", Short: "Export an audit file for a record", Args: cli.Args(cobra.ExactArgs(2)),
+		Long: cli.AuditFileHelp,
+		RunE: func(c *cobra.Command, a []string) error {
+			return exportEvidence(t, c.Context(), api.EvidenceQ{Record: a[0]}, a[1])
+		},
+	}, &cobra.Command{
+		Use: "ledger FILE", Short: "Export an audit file for all balances", Args: cli.Args(cobra.ExactArgs(1)),
+		Long: cli.AuditFileHelp,
+		RunE: func(c *cobra.Command, a []string) error {
+			return exportEvidence(t, c.Context(), api.EvidenceQ{Ledger: true}, a[0])
+		},
+	}, exportAllCmd(t))
+	return c
+}
+
+func exportEvidence(t *cli.Terminal, ctx context.Context, q api.EvidenceQ, path string) error {
+	e, err := cli.CallRoute(t, ctx, api.EvidenceR, q)
+	if err != nil {
+		return err
+	}
+	return t.Export(path, e.Evidence)
+}
+
+func exportListings(t *cli.Terminal, ctx context.Context, path string) error {
+	mine, err := cli.CallAllPages(t, ctx, api.ListingsR, api.ListingsQ{Mine: true, All: true, Hidden: true})
+	if err != nil {
+		return err
+	}
+	var file bytes.Buffer
+	if err := writeListingsCSV(&file, mine.Listings); err != nil {
+		return err
+	}
+	if path == "-" { // a script would take the mark for part of the first heading
+		file.Next(len(byteOrderMark))
+	}
+	return t.Export(path, file.Bytes())
+}
+
+const byteOrderMark = "\ufeff"
+
+// writeListingsCSV writes listings with the byte order mark that Excel needs to detect UTF-8.
+func writeListingsCSV(to io.Writer, all []api.Listing) error {
+	if _, err := io.WriteString(to, byteOrderMark); err != nil {
+		return err
+	}
+	return listing.WriteCSV(to, draftsOf(all))
+}
+
+func draftsOf(all []api.Listing) iter.Seq[listing.Draft] {
+	return func(yield func(listing.Draft) bool) {
+		for _, l := range all {
+			d := draftOf(l)
+			d.Text, d.Apart = text.Lines(d.Text), text.Lines(d.Apart) // the other fields have been cleaned
+			if !yield(d) {
+				return
+			}
+		}
+	}
+}
+
+func draftOf(l api.Listing) listing.Draft {
+	d := listing.Draft{
+		Kind: listing.Kind(l.Kind), Status: listing.Status(l.Status), Title: l.Title, Text: l.Text,
+		Category: l.Category, Tags: l.Tags, Price: l.Price, Quantity: l.Quantity, Place: l.Place,
+		Code: l.Code, List: l.List,
+	}
+	if l.Expires != nil {
+		d.Expires = l.Expires.UnixMilli()
+	}
+	var apart []string
+	for _, a := range l.Apart {
+		var values []string
+		for _, put := range a.Values {
+			if value := cmp.Or(put.Value, "—"); !slices.Contains(values, value) {
+				values = append(values, value)
+			}
+		}
+		apart = append(apart, a.Field+": "+strings.Join(values, " / "))
+	}
+	d.Apart = strings.Join(apart, "; ")
+	return d
+}

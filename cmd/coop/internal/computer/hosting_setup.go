@@ -1,0 +1,241 @@
+package computer
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/internal/apphost"
+	"coop/cmd/internal/host"
+	"coop/cmd/internal/hosting"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/node/desk"
+	"coop/node/keys"
+	"coop/node/start"
+	"coop/node/store"
+	"coop/sync/p2p"
+	"coop/ui/api"
+)
+
+const hostHelp = `Run this on a rented server or a Raspberry Pi that the domain NAME leads to. It asks for an
+invitation code, gets a certificate, and installs a system service. A member then adds the
+node in Settings, and the members vote on it. It stores and relays the co-op's records, and
+cannot vote or pay.
+
+The certificate comes from Let's Encrypt, whose subscriber agreement you accept by running
+this command. To change a setting, run it again with all the flags that you want.`
+
+// hostFlags holds the flags of "coop host".
+type hostFlags struct {
+	hosting.Settings
+	port                             uint16
+	user                             string
+	app, noService, setUpOnly, again bool
+	storefront                       bool
+}
+
+func hostCmd(t *cli.Terminal) *cobra.Command {
+	var f hostFlags
+	c := &cobra.Command{
+		Use: "host NAME", Short: "Make this computer your co-op's always-on node", GroupID: "node", Long: hostHelp,
+		Example: "coop host coop.example.org", Args: cli.Args(cobra.ExactArgs(1)),
+		RunE: func(c *cobra.Command, a []string) error {
+			if err := f.resolve(a[0]); err != nil {
+				return err
+			}
+			if f.noService || f.setUpOnly {
+				return runHost(t, c.Context(), f)
+			}
+			return installHost(t, c.Context(), f, c.Flags())
+		},
+	}
+	fs := c.Flags()
+	fs.BoolVar(&f.app, "app", false, "also serve the phone app (this computer could then take phones' keys)")
+	fs.StringVar(&f.App, "files", "", "the folder with the app (default: the one installed with this program)")
+	fs.BoolVar(&f.storefront, "storefront", false, "also serve the public storefront")
+	fs.StringVar(&f.Storefront, "storefront-name", "", "the storefront's domain name (default: shop.NAME)")
+	fs.BoolVar(&f.Router, "router", false, "ask your router to forward the ports, by UPnP or NAT-PMP")
+	fs.Uint16Var(&f.port, "port", hosting.DefaultPort, "the TCP and UDP port for members' devices, besides 443")
+	fs.StringVar(&f.Email, "email", "", "a contact address for the certificate authority")
+	fs.StringVar(&f.ACME, "acme", "", "the ACME directory URL of another certificate authority")
+	fs.StringVar(&f.Certificate, "certificate", "", "a PEM file with your own certificate and its key")
+	fs.StringVar(&f.user, "user", hosting.ServiceUser, "the system user of the service; created if missing")
+	fs.BoolVar(&f.again, "new-invitation", false, "ask for an invitation again, because the first no longer works")
+	fs.BoolVar(&f.noService, "no-service", false, "run in the foreground instead of installing a service")
+	fs.BoolVar(&f.setUpOnly, "no-start", false, "only set up the data folder, which \"coop up --archive\" then runs")
+	cli.AtMostOne(c, "acme", "certificate")
+	cli.AtMostOne(c, "no-service", "no-start", "user")
+	return c
+}
+
+// resolve checks the flags, and completes the settings.
+func (f *hostFlags) resolve(name string) (err error) {
+	if f.Name, err = member.TidyHostName(name); err != nil {
+		return err
+	}
+	if f.Port = int(f.port); f.Port == 0 {
+		return cli.UsageError("--port must be between 1 and 65535")
+	}
+	if f.App != "" && !f.app {
+		return cli.UsageError("--files needs --app")
+	}
+	if f.storefront || f.Storefront != "" {
+		if f.Storefront, err = member.TidyHostName(cmp.Or(f.Storefront, "shop."+f.Domain())); err != nil {
+			return err
+		}
+	}
+	if f.app {
+		program, err := os.Executable()
+		f.App = cmp.Or(f.App, apphost.FindFiles(program))
+		if err := cmp.Or(err, apphost.CheckFiles(f.App)); err != nil {
+			return err
+		}
+	}
+	for _, path := range []*string{&f.App, &f.Certificate} {
+		if *path != "" && err == nil {
+			*path, err = filepath.Abs(*path)
+		}
+	}
+	return cmp.Or(err, f.Check())
+}
+
+// installHost repeats the command with --no-start as the service's user, and then installs the service.
+func installHost(t *cli.Terminal, ctx context.Context, f hostFlags, flags *pflag.FlagSet) error {
+	program, errProgram := os.Executable()
+	dir, errDir := filepath.Abs(cmp.Or(t.Home, t.Getenv("COOP_HOME"), hosting.ServiceDir))
+	service := hosting.Service{User: f.user, Program: program, Dir: dir}
+	if err := cmp.Or(errProgram, errDir, service.Check()); err != nil {
+		return err
+	}
+	again := []string{"host", f.Name, "--no-start"}
+	flags.Visit(func(given *pflag.Flag) {
+		if given.Name != "home" && given.Name != "user" {
+			again = append(again, "--"+given.Name+"="+given.Value.String())
+		}
+	})
+	setUp, err := service.Command(ctx, again...)
+	if err != nil {
+		return err
+	}
+	setUp.Stdin, setUp.Stdout, setUp.Stderr = os.Stdin, t.Out, os.Stderr
+	err = service.Install(ctx, func() error {
+		err := setUp.Run()
+		if _, failed := errors.AsType[*exec.ExitError](err); failed { // it has said why
+			return reason.New("host/not-installed")
+		} else if err != nil {
+			return reason.New("host/cannot-run", program, f.user)
+		}
+		return nil
+	})
+	if err == nil {
+		t.Note("✓ the service is installed. To check it: sudo -u %s coop --home %s doctor", f.user, dir)
+	}
+	return err
+}
+
+// hostSetUp is the JSON output of "coop host".
+type hostSetUp struct {
+	Name string `json:"name"`
+	Home string `json:"home"`
+	Code string `json:"code"` // the verification code
+}
+
+// runHost sets up the data folder, and runs it unless the flags say not to.
+func runHost(t *cli.Terminal, ctx context.Context, f hostFlags) error {
+	dir, err := t.HomeDir()
+	if err != nil {
+		return err
+	}
+	code, err := joinAsHost(t, ctx, dir, f)
+	if err != nil {
+		return err
+	}
+	status, err := cli.CallRoute(t, ctx, api.StatusR, api.StatusQ{})
+	if err != nil {
+		return err
+	}
+	if status.Standing == member.StatusMember.String() || status.Standing == member.StatusResting.String() {
+		return reason.New("host/is-member")
+	}
+	// A restart in the foreground must work without the internet. Damaged settings are replaced.
+	if saved, _ := hosting.Load(dir); saved != f.Settings || f.setUpOnly {
+		if err := trySettings(t, ctx, dir, f.Settings); err != nil {
+			return err
+		}
+	}
+	t.Note("  verification code: %s", code)
+	if status.Standing != member.StatusArchive.String() {
+		t.Note("  On your computer, open Settings, choose Always-on node, and enter %s", f.Name)
+	}
+	if f.setUpOnly {
+		return t.PrintResult(hostSetUp{f.Name, dir, code}, func() {})
+	}
+	t.PhotosMiB, t.NoBrowser = archivePhotosMiB, true
+	return up(t, ctx, networkFlags{}, true)
+}
+
+// joinAsHost makes sure that the folder has a join request, and returns its verification code.
+func joinAsHost(t *cli.Terminal, ctx context.Context, dir string, f hostFlags) (code string, err error) {
+	home, err := t.OpenKeys(ctx, dir)
+	if err != nil {
+		return "", err
+	}
+	defer home.Close()
+	if home.Empty() || f.again {
+		err = readHostInvitation(t, home, f)
+	}
+	return desk.WordsOf(home.Secrets().Card), err
+}
+
+// readHostInvitation reads an invitation and prepares the join request. It does not show the recovery phrase, because
+// the node has nothing to recover.
+func readHostInvitation(t *cli.Terminal, home *keys.Home, f hostFlags) (err error) {
+	t.Note("  this computer needs an invitation from your co-op")
+	in := start.JoinAs{As: f.Domain()}
+	if in.Code, err = readInviteCode(t, "-"); err != nil {
+		return err
+	}
+	if invite, err := member.ParseInvite(in.Code); err == nil && (invite.ForDevice() || invite.ForRecovery()) {
+		return reason.New("host/is-member")
+	}
+	_, err = host.Fill(home, func(home *keys.Home, s *store.Store) (string, error) {
+		if home.Empty() {
+			return start.Join(home, in, t.Now())
+		}
+		return "", start.JoinAgain(home, s, in, t.Now())
+	})
+	return err
+}
+
+// trySettings checks the ports and the name and gets a certificate. If all that works, it saves the settings.
+func trySettings(t *cli.Terminal, ctx context.Context, dir string, s hosting.Settings) error {
+	if why := p2p.Taken([]string{fmt.Sprint("127.0.0.1:", s.Port)}); why != nil {
+		return reason.New("host/listen", fmt.Sprint(s.Port), why)
+	}
+	server, err := hosting.Listen(dir, s)
+	if err != nil {
+		return err
+	}
+	defer server.Close()
+	t.Note("  checking that %s leads to this computer", s.Domain())
+	if why := server.CheckRouter(); why != nil { // the ports may have been forwarded by hand
+		t.Warn(&t.Localize(why).Said)
+	}
+	if err := server.CheckName(ctx); err != nil {
+		return err
+	}
+	if err := server.Certify(ctx); err != nil {
+		return err
+	}
+	t.Note("✓ %s has a certificate", s.Domain())
+	return s.Save(dir)
+}

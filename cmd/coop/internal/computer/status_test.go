@@ -1,0 +1,72 @@
+package computer
+
+import (
+	"bytes"
+	"fmt"
+	"strings"
+	"testing"
+
+	"coop/cmd/coop/internal/books"
+	"coop/cmd/coop/internal/cli"
+	"coop/ui/api"
+)
+
+// TestManyCards checks that any number of join requests takes only a few lines of the status, with a count of the rest.
+func TestManyCards(t *testing.T) {
+	s := api.Status{Joined: true, Me: &api.Who{Name: "Ana"}, MoreTasks: map[string]int{"admit": 40}}
+	for i := range 160 {
+		what := &api.Said{Text: fmt.Sprintf("somebody says to be P%d", i)}
+		s.Tasks = append(s.Tasks, api.Task{Kind: "admit", What: what, Newcomer: &api.Newcomer{}})
+	}
+	var out bytes.Buffer
+	printStatus(&cli.Terminal{Out: &out, Err: &out, Home: t.TempDir()}, s)
+	if n := strings.Count(out.String(), "\n  approve "); n != maxStatusEntries+1 || !strings.Contains(out.String(), "196 more   coop member waiting\n") {
+		t.Errorf("%d lines about cards:\n%s", n, &out)
+	}
+}
+
+// TestWhatIsFinal checks that the status and the ledger show the confirmed balance while payments are pending.
+func TestWhatIsFinal(t *testing.T) {
+	apart := api.Balance{Who: api.Who{Name: "Bo"}, Unit: "hour", Sum: "-3.00 hours", Balance: "-3.00", Minuted: "-1.00", Available: "47.00"}
+	var out bytes.Buffer
+	bo := &cli.Terminal{Out: &out, Err: &out, Home: t.TempDir()}
+	printStatus(bo, api.Status{Joined: true, Me: &apart.Who, Balances: []api.Balance{apart}})
+	if !strings.Contains(out.String(), "balance    -3.00 hours (available: 47.00 hours; confirmed: -1.00 hour)\n") {
+		t.Errorf("the status says\n%s", &out)
+	}
+	out.Reset()
+	if books.PrintBalances(bo, []api.Balance{apart}); !strings.HasSuffix(out.String(), "\t47.00\t-1.00\n") {
+		t.Errorf("the account says\n%s", &out)
+	}
+}
+
+// TestJoining checks that a newcomer who is receiving records is not told to contact anyone.
+func TestJoining(t *testing.T) {
+	var out bytes.Buffer
+	bo := &cli.Terminal{Out: &out, Err: &out, Home: t.TempDir()}
+	printStatus(bo, api.Status{CardWords: "a b c d", Peers: []api.Peer{{Live: true, Receiving: 45203}}})
+	if want := "joining (syncing, records left: 45203). No action is needed\n"; out.String() != want {
+		t.Errorf("the status says\n%s", &out)
+	}
+}
+
+// TestUnknownTaskKind checks that a kind of task without a format of its own is printed with its sentence.
+func TestUnknownTaskKind(t *testing.T) {
+	bo := api.Who{Name: "Bo"}
+	task := api.Task{Kind: "new-kind", What: &api.Said{Text: "call Bo"}, People: []api.Who{bo}}
+	var out bytes.Buffer
+	printTasks(&cli.Terminal{Out: &out, Err: &out, Home: t.TempDir()}, api.Status{Tasks: []api.Task{task}})
+	if want := "  to do      call Bo   coop member show " + bo.ID.Short() + "\n"; out.String() != want {
+		t.Errorf("got %q, want %q", &out, want)
+	}
+}
+
+// TestCustomerTask checks that a customer's request does not lead to "coop request", which is for payments.
+func TestCustomerTask(t *testing.T) {
+	task := api.Task{Kind: "answer-request", What: &api.Said{Text: "answer"}, About: &api.Thing{Kind: "request"}}
+	var out bytes.Buffer
+	printTasks(&cli.Terminal{Out: &out, Err: &out, Home: t.TempDir()}, api.Status{Tasks: []api.Task{task}})
+	if want := "  to do      answer   coop sale customer " + task.About.ID.Short() + "\n"; out.String() != want {
+		t.Errorf("got %q, want %q", &out, want)
+	}
+}

@@ -1,0 +1,208 @@
+package decide
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/shared"
+	"coop/crdt/record"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// addMeetingCommands adds the commands for meetings and outcomes.
+func addMeetingCommands(t *cli.Terminal, root *cobra.Command) {
+	c := &cobra.Command{Use: "meeting", Short: "Call meetings, record attendance and sign minutes", GroupID: "decide"}
+	c.AddCommand(
+		meetingCallCmd(t),
+		cli.ListCmd(t, api.MeetingsR, printMeetings, &cobra.Command{
+			Use: "list", Short: "List meetings",
+		}, nil),
+		cli.QueryCmd(t, api.MeetingR, printMeeting, &cobra.Command{
+			Use: "show ID", Short: "Show a meeting with its agenda and minutes",
+		}, cli.BindID),
+		meetingAttendCmd(t), meetingWriteCmd(t), meetingSignCmd(t), meetingAppointCmd(t),
+		cli.SignCmd(t, &cobra.Command{Use: "cancel ID", Short: "Cancel a meeting that you called"},
+			func(w *wish.CancelMeeting, in *cli.Inputs) { in.Required(&w.Meeting) }, "meeting cancelled"),
+	)
+	root.AddCommand(c, outcomeCmd(t))
+	cli.MustFind(root, "export").AddCommand(exportMinutesCmd(t), exportICalCmd(t))
+}
+
+func officerFlags(c *cobra.Command, chair, secretary *string) {
+	c.Flags().StringVar(chair, "chair", "", "the member who chairs the meeting")
+	c.Flags().StringVar(secretary, "secretary", "", "the member who takes the minutes")
+}
+
+func meetingCallCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "call", Short: "Give notice of a meeting",
+		Example: `coop meeting call --title AGM --start "2027-03-04 18:00" --secretary Bo --agenda - < agenda.md`,
+	}, func(w *wish.CallMeeting, in *cli.Inputs) {
+		in.StringVar(&w.Title, "title", "", "the name of the meeting")
+		in.StringVar(&w.Start, "start", "", "its date and start time")
+		in.StringVar(&w.End, "end", "", "the time at which it ends")
+		in.StringVar(&w.Place, "place", "", "its place or video link")
+		in.StringVar(&w.Agenda, "agenda", "", "its agenda, or - to read standard input")
+		officerFlags(in.Cmd, &w.Chair, &w.Secretary)
+		in.OrStdin(&w.Agenda)
+	}, "notice sent")
+}
+
+func meetingAppointCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "appoint ID", Short: "Change the chair or secretary of a meeting",
+	}, func(w *wish.AppointOfficers, in *cli.Inputs) {
+		in.Required(&w.Meeting)
+		officerFlags(in.Cmd, &w.Chair, &w.Secretary)
+	}, "meeting updated")
+}
+
+func meetingAttendCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "attend ID", Short: "Record that you are present at a meeting",
+	}, func(w *wish.AttendMeeting, in *cli.Inputs) {
+		in.Required(&w.Meeting)
+		in.BoolVar(&w.Absent, "absent", false, "withdraw your attendance")
+	}, "attendance recorded")
+}
+
+func meetingWriteCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "write ID TEXT", Short: "Replace the text of a meeting's minutes",
+	}, func(w *wish.WriteMinutes, in *cli.Inputs) {
+		in.Required(&w.Meeting, &w.Text)
+		in.OrStdin(&w.Text)
+	}, "minutes saved")
+}
+
+func meetingSignCmd(t *cli.Terminal) *cobra.Command {
+	var w wish.SignMinutes
+	var version []string
+	c := &cobra.Command{
+		Use: "sign ID", Short: "Sign the minutes of a meeting", Args: cli.Args(cobra.ExactArgs(1)),
+		Long: "The minutes become final when the chair and the secretary have signed the same text and the same list.",
+		RunE: func(c *cobra.Command, a []string) error {
+			for _, typed := range version {
+				id, err := record.ParseID(typed)
+				if err != nil {
+					return cli.UsageError("--version takes the version that \"coop meeting show\" prints")
+				}
+				w.Version = append(w.Version, id)
+			}
+			w.Meeting = a[0]
+			// If the meeting cannot be read, signing gives the reason.
+			if m, err := cli.CallRoute(t, c.Context(), api.MeetingR, api.IDQ{ID: w.Meeting}); err == nil {
+				warnOfWaitingCounts(t, m)
+			}
+			return t.Sign(c.Context(), w, "minutes signed")
+		},
+	}
+	c.Flags().StringArrayVar(&w.Present, "present", nil, "someone who was present; repeat it to give the whole list")
+	c.Flags().StringSliceVar(&version, "version", nil, "sign only if the text is still this version")
+	return c
+}
+
+func printMeetings(t *cli.Terminal, out api.MeetingsA) {
+	var rows [][]string
+	for _, m := range out.Meetings {
+		rows = append(rows, []string{
+			t.ID(m.ID.String()), meetingTime(t, m.Start), cli.Line(m.Title), meetingStatus(t, m), cli.Line(m.Place),
+		})
+	}
+	t.PrintTable([]string{"ID", "WHEN", "TITLE", "STATUS", "LOCATION"}, rows)
+}
+
+func meetingTime(t *cli.Terminal, at time.Time) string {
+	return t.PipedOr(at.Format(time.RFC3339), at.Local().Format("2006-01-02 15:04"))
+}
+
+func meetingStatus(t *cli.Terminal, m api.MeetingSummary) string {
+	return t.PipedOr(m.Status, map[string]string{
+		"upcoming": t.Word("upcoming"), "unsigned": t.Tr("minutes not signed yet"), "signed": t.Tr("minutes signed"),
+		"cancelled": t.Tr("meeting cancelled"),
+	}[m.Status])
+}
+
+func printMeeting(t *cli.Terminal, m api.Meeting) {
+	fmt.Fprintln(t.Out, cli.Line(m.Title))
+	t.PrintFields("status", meetingStatus(t, m.MeetingSummary), "starts", meetingTime(t, m.Start),
+		"location", cli.Line(m.Place), "chair", m.Chair.Name, "secretary", m.Secretary.Name,
+		"present", cli.JoinNames(m.Present))
+	for _, p := range m.Represented {
+		t.PrintFields("by proxy", t.Tr("%s for %s", p.Holder.Name, p.Voter.Name))
+	}
+	for _, p := range m.Polls {
+		t.PrintFields("proposal", t.ID(p.ID.String())+" "+cli.Line(p.Title)+" ("+pollStatus(t, p)+")")
+		printItemProgress(t, p.Item)
+	}
+	for _, s := range m.Signatures {
+		if s.Outdated {
+			t.PrintFields("signed by", t.Tr("%s (an earlier version)", s.By.Name))
+		} else {
+			t.PrintFields("signed by", s.By.Name)
+		}
+	}
+	if t.PrintFields("ends", meetingTime(t, m.End)); m.Status != "cancelled" {
+		printRoom(t, m)
+	}
+	printAttachments(t, m.Attachments)
+	var version []string
+	for _, id := range m.Version {
+		version = append(version, id.String())
+	}
+	t.PrintFields("version", strings.Join(version, ","))
+	t.Warn(m.Unread)
+	fmt.Fprintf(t.Out, "\n%s\n", t.Tr("Agenda:"))
+	if t.PrintText(m.Agenda); m.Text != m.Agenda {
+		fmt.Fprintf(t.Out, "\n%s\n", t.Tr("Minutes:"))
+		t.PrintText(m.Text)
+	}
+	shared.PrintComments(t, m.ID, m.Comments, m.MoreComments)
+}
+
+func exportMinutesCmd(t *cli.Terminal) *cobra.Command {
+	var evidence string
+	c := &cobra.Command{
+		Use: "minutes ID FILE", Short: "Save the minutes of a meeting as Markdown", Args: cli.Args(cobra.ExactArgs(2)),
+		RunE: func(c *cobra.Command, a []string) error {
+			m, err := cli.CallRoute(t, c.Context(), api.MeetingMinutesR, api.IDQ{ID: a[0]})
+			if err == nil && evidence != "" {
+				err = saveMeetingEvidence(t, c.Context(), m, evidence)
+			}
+			if err != nil {
+				return err
+			}
+			return t.Export(a[1], []byte(m.Markdown))
+		},
+	}
+	c.Flags().StringVar(&evidence, "evidence", "", "also save the audit file whose hash the minutes state")
+	return c
+}
+
+func saveMeetingEvidence(t *cli.Terminal, ctx context.Context, m api.MeetingMinutes, path string) error {
+	e, err := cli.CallRoute(t, ctx, api.MeetingEvidenceR,
+		api.MeetingEvidenceQ{ID: m.Meeting.ID.String(), Records: m.Records})
+	if err != nil {
+		return err
+	}
+	return cli.WriteNew(path, e.Evidence)
+}
+
+func exportICalCmd(t *cli.Terminal) *cobra.Command {
+	return &cobra.Command{
+		Use: "ical FILE", Short: "Save meetings and deadlines for a calendar app", Args: cli.Args(cobra.ExactArgs(1)),
+		RunE: func(c *cobra.Command, a []string) error {
+			out, err := cli.CallRoute(t, c.Context(), api.ICalR, api.Nothing{})
+			if err != nil {
+				return err
+			}
+			return t.Export(a[0], []byte(out.Calendar))
+		},
+	}
+}

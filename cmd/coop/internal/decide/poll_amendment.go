@@ -1,0 +1,93 @@
+package decide
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func amendmentCmd(t *cli.Terminal) *cobra.Command {
+	c := &cobra.Command{Use: "amendment", Short: "Propose and answer changes to a proposal's text", GroupID: "decide"}
+	c.AddCommand(
+		amendmentProposeCmd(t),
+		cli.QueryCmd(t, api.AmendmentR, printAmendment, &cobra.Command{
+			Use: "show ID", Short: "Show what an amendment would change",
+		}, cli.BindID),
+		amendmentAcceptCmd(t), amendmentRefuseCmd(t), amendmentPromoteCmd(t),
+	)
+	return c
+}
+
+func amendmentProposeCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "propose PROPOSAL --text T", Short: "Propose another text for an open proposal",
+	}, func(w *wish.ProposeAmendment, in *cli.Inputs) {
+		in.Required(&w.Proposal)
+		in.StringVar(&w.Text, "text", "", "the complete new text (- reads standard input)")
+		in.StringVar(&w.Reason, "reason", "", "why the text should change")
+		in.OrStdin(&w.Text)
+	}, "amendment proposed", "coop amendment show ID")
+}
+
+func printAmendment(t *cli.Terminal, a api.Amendment) {
+	fmt.Fprintln(t.Out, cli.Line(t.Tr("Amendment to %s", describeLink(t, &a.Proposal))))
+	t.PrintFields("status", amendmentStatus(t, a), "by", a.Author.Name, "reason", a.Reason, "answer", a.Note,
+		"seconded", cli.JoinNames(a.Seconded), "id", a.ID.String())
+	var marked strings.Builder
+	for _, part := range a.Changes {
+		format := map[string]string{"same": "%s", "removed": "[-%s-]", "added": "{+%s+}"}[part.Kind]
+		fmt.Fprintf(&marked, format, part.Text)
+	}
+	t.PrintText(marked.String())
+	if a.MayRule {
+		t.Note("  next: coop amendment accept %[1]s, or coop amendment refuse %[1]s", a.ID.Short())
+	}
+}
+
+func amendmentStatus(t *cli.Terminal, a api.Amendment) string {
+	switch desk.AmendmentStatus(a.Status) {
+	case desk.AmendmentAccepted:
+		return t.Tr("accepted as revision %d", a.Base+1)
+	case desk.AmendmentRefused:
+		return t.Tr("refused by the author")
+	case desk.AmendmentOutdated:
+		return t.Tr("can no longer be accepted")
+	}
+	return t.Tr("waiting for an answer")
+}
+
+func amendmentAcceptCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "accept ID", Short: "Accept an amendment to your proposal",
+		Long: `Replaces the text of your proposal and asks everyone to vote again. Votes against it keep
+counting until they are changed. If the author has left, three voters can accept instead.`,
+	}, func(w *wish.AcceptAmendment, in *cli.Inputs) {
+		in.Required(&w.Amendment)
+		in.IntVar(&w.Days, "days", 0, "how many days voting stays open (default: set by the bylaws)")
+	}, "you accepted the amendment")
+}
+
+func amendmentRefuseCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "refuse ID", Short: "Refuse an amendment to your proposal",
+	}, func(w *wish.RefuseAmendment, in *cli.Inputs) {
+		in.Required(&w.Amendment)
+		in.StringVar(&w.Note, "note", "", "why you refuse it")
+	}, "amendment refused")
+}
+
+func amendmentPromoteCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "promote ID", Short: "Start a separate vote on a refused amendment",
+	}, func(w *wish.PromoteAmendment, in *cli.Inputs) {
+		in.Required(&w.Amendment)
+		in.StringVar(&w.Title, "title", "", "a short title")
+		in.IntVar(&w.Days, "days", 0, "how many days voting stays open (default: set by the bylaws)")
+	}, "proposal opened", "coop proposal show ID")
+}

@@ -1,0 +1,47 @@
+package decide
+
+import (
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/shared"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func discussionCmd(t *cli.Terminal) *cobra.Command {
+	c := &cobra.Command{Use: "discussion", Short: "Discuss something without a proposal", GroupID: "decide"}
+	c.AddCommand(
+		cli.SignCmd(t, &cobra.Command{
+			Use: "start --title T [--text T]", Short: "Start a discussion",
+		}, func(w *wish.StartDiscussion, in *cli.Inputs) {
+			in.StringVar(&w.Title, "title", "", "a short title")
+			in.StringVar(&w.Text, "text", "", "the text, in Markdown (- reads standard input)")
+			in.OrStdin(&w.Text)
+		}, "discussion started"),
+		cli.ListCmd(t, api.DiscussionsR, printDiscussions, &cobra.Command{
+			Use: "list", Short: "List discussions", Aliases: []string{"ls"},
+		}, nil),
+		cli.QueryCmd(t, api.DiscussionR, printDiscussion, &cobra.Command{
+			Use: "show ID", Short: "Show a discussion and its comments",
+		}, cli.BindID),
+	)
+	return c
+}
+
+func printDiscussions(t *cli.Terminal, out api.DiscussionsA) {
+	var rows [][]string
+	for _, d := range out.Discussions {
+		rows = append(rows, []string{t.ID(d.ID.String()), cli.Line(d.Title), cli.Line(d.Opening.Author.Name)})
+	}
+	t.PrintTable([]string{"ID", "TITLE", "BY"}, rows)
+}
+
+func printDiscussion(t *cli.Terminal, d api.Discussion) {
+	fmt.Fprintln(t.Out, cli.Line(d.Title))
+	t.PrintFields("by", d.Opening.Author.Name, "id", d.ID.String())
+	t.PrintText(d.Text)
+	shared.PrintComments(t, d.ID, d.Comments, d.MoreComments)
+}

@@ -1,0 +1,108 @@
+package decide
+
+import (
+	"cmp"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/crdt/tally"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func electionCmd(t *cli.Terminal) *cobra.Command {
+	c := &cobra.Command{
+		Use: "election", Short: "Elect people to a role", GroupID: "decide",
+		Long: `An election has two steps. First members stand as candidates, then everyone votes among them.
+You can name a role of your own, such as board. A role with powers, such as treasurer, needs a
+mandate first: coop proposal open --title T --effect mandate:treasurer,1,elect,NAME`,
+	}
+	c.AddCommand(
+		electionNominationsCmd(t), electionOpenCmd(t),
+		cli.QueryCmd(t, api.RolesR, printRoles, &cobra.Command{
+			Use: "list", Short: "List roles with their holders and terms", Aliases: []string{"ls"},
+		}, nil),
+	)
+	return c
+}
+
+// addElectionFlags adds the flags that both steps of an election have.
+func addElectionFlags(c *cobra.Command, w *wish.OpenProposal) {
+	c.Flags().StringVar(&w.Title, "title", "", "a short title")
+	c.Flags().StringVar(&w.Text, "text", "", "the text, in Markdown (- reads standard input)")
+	c.Flags().IntVar(&w.Days, "days", 0, "how many days voting stays open (default: set by the bylaws)")
+	c.Flags().StringVar(&w.Meeting, "meeting", "", "the ID of the meeting that the poll belongs to")
+}
+
+func electionNominationsCmd(t *cli.Terminal) *cobra.Command {
+	w := wish.OpenProposal{Type: string(tally.TypeOptIn)}
+	c := &cobra.Command{
+		Use: "nominations ROLE", Short: "Ask members to stand as candidates", Args: cli.Args(cobra.ExactArgs(1)),
+		RunE: func(c *cobra.Command, a []string) (err error) {
+			if w.Text, err = t.ReadText(w.Text); err != nil {
+				return err
+			}
+			w.Role, w.Title = a[0], cmp.Or(w.Title, t.Tr("Nominations: %s", t.Word(a[0])))
+			return t.Sign(c.Context(), w, "nominations opened", "to stand as a candidate: coop vote ID yes")
+		},
+	}
+	addElectionFlags(c, &w)
+	return c
+}
+
+func electionOpenCmd(t *cli.Terminal) *cobra.Command {
+	var w wish.OpenProposal
+	var everyone bool
+	c := &cobra.Command{
+		Use: "open ROLE", Short: "Start the election among the candidates", Args: cli.Args(cobra.ExactArgs(1)),
+		Example: "coop election open board --seats 5 --until 2028-06-30",
+		RunE: func(c *cobra.Command, a []string) (err error) {
+			if w.Text, err = t.ReadText(w.Text); err != nil {
+				return err
+			}
+			if everyone {
+				w.Type, w.Top = cmp.Or(w.Type, string(tally.TypeDraw)), 1
+			}
+			if everyone && w.Type != string(tally.TypeDraw) {
+				return cli.UsageError("--everyone needs --type draw")
+			}
+			w.Role, w.Title = a[0], cmp.Or(w.Title, t.Tr("Election: %s", t.Word(a[0])))
+			return t.Sign(c.Context(), w, "election opened", "coop proposal show ID")
+		},
+	}
+	addElectionFlags(c, &w)
+	fs := c.Flags()
+	fs.StringVar(&w.Type, "type", "", "elect (the default), approve, or draw, which needs no nominations")
+	fs.IntVar(&w.Seats, "seats", 0, "how many options or people win (default: 1)")
+	fs.StringVar(&w.Until, "until", "", "the last day of the term, as YYYY-MM-DD")
+	fs.StringVar(&w.Follows, "nominations", "", "the ID of the nominations (default: the latest)")
+	fs.BoolVar(&w.Secret, "secret", false, secretFlagHelp)
+	fs.BoolVar(&everyone, "everyone", false, "draw among all members who do not opt out")
+	return c
+}
+
+func printRoles(t *cli.Terminal, out api.RolesA) {
+	var rows [][]string
+	for _, r := range out.Roles {
+		rows = append(rows, []string{
+			t.Cell(r.Name), cli.JoinNames(r.Holders), t.OptionalTime(r.Until), cli.Line(describeElection(t, r)),
+		})
+	}
+	t.PrintTable([]string{"ROLE", "HOLDERS", "UNTIL", "STATUS"}, rows)
+}
+
+// describeElection says how far the next election to a role has come.
+func describeElection(t *cli.Terminal, r api.Role) string {
+	switch {
+	case r.Open != nil:
+		return describeLink(t, r.Open)
+	case r.Nominations != nil:
+		return t.Tr("candidates: %s", cli.JoinNames(r.Nominees))
+	case r.Mandate != nil:
+		return t.Tr("%s can start an election", r.Mandate.Convener.Name)
+	case r.Expired:
+		return t.Tr("term has ended")
+	}
+	return ""
+}

@@ -1,0 +1,99 @@
+package decide
+
+import (
+	"context"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/shared"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+const secondHelp = `If the proposal makes changes and someone else has voted, a second member must agree with
+"coop proposal second". That cannot be someone whom the proposal is about.`
+
+// manageCmds returns the subcommands of "proposal" that manage a poll.
+func manageCmds(t *cli.Terminal) []*cobra.Command {
+	all := []*cobra.Command{
+		cli.Declare(t, &cobra.Command{
+			Use: "extend ID", Short: "Move the deadline of your proposal", Long: secondHelp,
+		}, func(w *wish.ExtendProposal, in *cli.Inputs) {
+			in.Required(&w.Proposal)
+			in.IntVar(&w.Days, "days", 0, "how many days to add")
+			in.StringVar(&w.Closes, "closes", "", `when voting ends, such as "2027-01-14 18:00"`)
+			in.StringVar(&w.Note, "note", "", "an explanation for the other members")
+		}, func(ctx context.Context, w wish.ExtendProposal) error {
+			return signOrRequest(t, ctx, w, w.Proposal, t.Tr("deadline moved"))
+		}),
+		cli.Declare(t, &cobra.Command{
+			Use: "withdraw ID", Short: "Withdraw your proposal", Long: secondHelp,
+		}, func(w *wish.WithdrawPoll, in *cli.Inputs) {
+			in.Required(&w.Proposal)
+			in.StringVar(&w.Note, "note", "", "an explanation for the other members")
+		}, func(ctx context.Context, w wish.WithdrawPoll) error {
+			return signOrRequest(t, ctx, w, w.Proposal, t.Tr("proposal withdrawn"))
+		}),
+		cli.SignCmd(t, &cobra.Command{
+			Use: "second ID", Short: "Agree that a proposal is extended or withdrawn",
+		}, func(w *wish.SecondChange, in *cli.Inputs) {
+			in.Required(&w.Proposal)
+			in.BoolVar(&w.Cancel, "cancel", false, "take back your own request instead")
+		}, "request answered"),
+		cli.SignCmd(t, &cobra.Command{
+			Use: "add-option ID [OPTION]", Short: "Add an option or a date to your poll",
+		}, func(w *wish.AddOption, in *cli.Inputs) {
+			in.Required(&w.Proposal)
+			in.Optional(&w.Text)
+			in.StringVar(&w.Person, "candidate", "", "a member as the option")
+		}, "option added"),
+		cli.SignCmd(t, &cobra.Command{
+			Use: "remind ID", Short: "Remind those who have not voted on your proposal",
+		}, func(w *wish.RemindVoters, in *cli.Inputs) { in.Required(&w.Proposal) }, "voters reminded"),
+		meetCmd(t),
+	}
+	for _, c := range all {
+		c.ValidArgsFunction = t.CompleteWith(shared.CompleteProposals)
+	}
+	return all
+}
+
+func meetCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "meet ID", Short: "Call a meeting on the date that won a poll",
+	}, func(w *wish.MeetAsPolled, in *cli.Inputs) {
+		in.Required(&w.Proposal)
+		in.StringVar(&w.Time, "time", "", "when it starts, such as 18:00 (default: as in the poll)")
+		in.StringVar(&w.Place, "place", "", "where it takes place")
+		in.StringVar(&w.Secretary, "secretary", "", "who takes the minutes (default: someone who can come)")
+	}, "meeting called")
+}
+
+// signOrRequest signs a change to a proposal, and says so if it has to wait for a second member.
+func signOrRequest(t *cli.Terminal, ctx context.Context, w wish.Wish, proposal, done string) error {
+	m, err := t.Do(ctx, w)
+	if err != nil {
+		return err
+	}
+	p, err := cli.CallRoute(t, ctx, api.ProposalR, api.IDQ{ID: proposal})
+	if err == nil && p.Poll != nil && p.Poll.Request != nil {
+		return t.PrintSigned(m, "change requested",
+			t.Tr("another member must agree: coop proposal second %s", p.ID.Short()))
+	}
+	return t.PrintSigned(m, done)
+}
+
+// printManagement prints what the author of a poll has changed, and who cannot take part.
+func printManagement(t *cli.Terminal, p api.Proposal) {
+	for _, c := range p.Poll.Changes {
+		t.PrintFields("changed", strings.TrimSpace(c.What.Text+" "+c.Note))
+	}
+	if c := p.Poll.Request; c != nil {
+		t.PrintFields("waiting", strings.TrimSpace(c.What.Text+" "+c.Note))
+	}
+	if n := p.Poll.WithoutDevice; n > 0 {
+		t.PrintFields("warning", t.Tr("members without a device, who can vote only at a meeting: %d", n))
+	}
+}

@@ -1,0 +1,60 @@
+package decide
+
+import (
+	"context"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func pollTemplateCmd(t *cli.Terminal) *cobra.Command {
+	type transfer struct{ name, path string }
+	c := &cobra.Command{Use: "template", Short: "Save and share templates for polls", Aliases: []string{"templates"}}
+	c.AddCommand(
+		cli.SignCmd(t, &cobra.Command{
+			Use: "save NAME ID", Short: "Save a poll as a template for all members",
+		}, func(w *wish.SavePollTemplate, in *cli.Inputs) { in.Required(&w.Name, &w.Proposal) }, "template saved"),
+		cli.QueryCmd(t, api.PollTemplatesR, printPollTemplates, &cobra.Command{
+			Use: "list", Short: "List the templates for polls", Aliases: []string{"ls"},
+		}, nil),
+		cli.SignCmd(t, &cobra.Command{
+			Use: "delete NAME", Short: "Delete one of your templates",
+		}, func(w *wish.DeletePollTemplate, in *cli.Inputs) { in.Required(&w.Template) }, "template deleted"),
+		cli.Declare(t, &cobra.Command{
+			Use: "export NAME FILE", Short: "Write a template to a file for another co-op", Long: cli.NewFileHelp,
+		}, func(q *transfer, in *cli.Inputs) {
+			in.Required(&q.name, &q.path)
+		}, func(ctx context.Context, q transfer) error {
+			template, err := cli.CallRoute(t, ctx, api.PollTemplateR, api.IDQ{ID: q.name})
+			if err != nil {
+				return err
+			}
+			return t.Export(q.path, template.File())
+		}),
+		cli.Declare(t, &cobra.Command{
+			Use: "import FILE", Short: "Save a template from a file",
+		}, func(q *transfer, in *cli.Inputs) { in.Required(&q.path) }, func(ctx context.Context, q transfer) error {
+			file, err := t.ReadInput(q.path, api.MaxTemplateBytes)
+			if err != nil {
+				return err
+			}
+			w, err := api.ReadPollTemplate(file)
+			if err != nil {
+				return err
+			}
+			return t.Sign(ctx, w, "template saved")
+		}),
+	)
+	return c
+}
+
+func printPollTemplates(t *cli.Terminal, out api.PollTemplatesA) {
+	var rows [][]string
+	for _, p := range out.Templates {
+		rows = append(rows, []string{t.ID(p.ID.String()), cli.Line(p.Name), p.Type, cli.Line(p.Author.Name)})
+	}
+	t.PrintTable([]string{"ID", "NAME", "TYPE", "BY"}, rows)
+}

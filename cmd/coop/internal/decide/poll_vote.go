@@ -1,0 +1,130 @@
+package decide
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/shared"
+	"coop/crdt/listing"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+func voteCmd(t *cli.Terminal) *cobra.Command {
+	c := cli.Declare(t, &cobra.Command{
+		Use: "vote ID yes|no|abstain|CHOICE…", Short: "Vote, or change your vote", GroupID: "decide",
+		ValidArgsFunction: t.CompleteWith(shared.CompleteProposals),
+		Long: `Votes on a proposal. Unless the ballot is secret, all members can see your vote permanently.
+You can change your vote while the proposal is open.`,
+		Example: `coop vote k3fabcde yes --reason "We need a new roof"
+coop vote k3fabcde object --reason "It costs too much"
+coop vote k3fabcde Green Blue Red
+coop vote k3fabcde Green=7 Blue=3`,
+	}, func(w *wish.CastBallot, in *cli.Inputs) {
+		in.Required(&w.Proposal)
+		in.Remaining(&w.Choices, 1)
+		in.StringVar(&w.Reason, "reason", "", "a short explanation of your vote")
+	}, func(ctx context.Context, w wish.CastBallot) error { return castVote(t, ctx, w) })
+	c.Long += "\n\n" + t.Tr(choicesHelp) + "\n\n" + t.Tr(secretVoteHelp)
+	return c
+}
+
+const choicesHelp = `In a poll with options, name each by its text or number. List them from best to worst in a
+ranked poll or an election. Use OPTION=N for scores, dots and equal ranks, and OPTION=yes or
+OPTION=if-need-be for dates. Use "none" if no option suits you.`
+
+// parseVoteOption maps a vote typed in any supported language, or its first letter in English, to the API's value. It
+// returns other input unchanged, for the node to reject.
+func parseVoteOption(typed string) string {
+	for said, option := range map[string]string{"Yes": "yes", "No": "no", "Abstain": "abstain"} {
+		for _, l := range words.Languages() {
+			own := strings.ReplaceAll(l.Sentence(said), "\u00ad", "") // drop soft hyphens
+			if listing.Fold(typed) == listing.Fold(own) || strings.EqualFold(typed, option[:1]) {
+				return option
+			}
+		}
+	}
+	return typed
+}
+
+// voteCommand returns the command for a ballot on p. A yes/no vote uses the older command, which
+// every release of the node knows.
+func voteCommand(p api.Proposal, w wish.CastBallot) wish.Wish {
+	if len(w.Choices) != 1 || p.Poll != nil && len(p.Poll.Options) > 0 {
+		return w
+	}
+	vote := wish.Vote{Proposal: w.Proposal, Option: parseVoteOption(w.Choices[0]), Reason: w.Reason}
+	if !isSimple(p) {
+		vote.Option = w.Choices[0] // "a" could also mean agree or accept
+		for _, a := range p.Poll.Answers {
+			if listing.Fold(a.Label.Text) == listing.Fold(w.Choices[0]) {
+				vote.Option = a.Name
+			}
+		}
+	}
+	return vote
+}
+
+func castVote(t *cli.Terminal, ctx context.Context, w wish.CastBallot) (err error) {
+	typed := w.Choices
+	if w.Choices, err = readChoices(t, ctx, w.Proposal, typed); err != nil {
+		return err
+	}
+	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
+		p, _ := api.Ask(ctx, c, api.ProposalR, api.IDQ{ID: w.Proposal}) // the command reports the same error
+		m, err := c.Do(ctx, voteCommand(p, w))
+		if err != nil {
+			return err
+		}
+		p, unread := api.Ask(ctx, c, api.ProposalR, api.IDQ{ID: w.Proposal})
+		if p.Secret != nil {
+			return reportSecretBallot(t, m, p, typed)
+		}
+		understood := t.List(typed)
+		if i := slices.IndexFunc(p.Votes, func(v api.Vote) bool { return v.ID == m.ID }); i >= 0 {
+			understood = describeBallot(t, p.Votes[i])
+		}
+		if err := t.PrintSigned(m, t.Tr("vote recorded: %s", cli.Line(understood))); err != nil || t.Quiet || t.JSON {
+			return err
+		}
+		if unread != nil {
+			return unread
+		}
+		return reportVoteResult(t, ctx, c, p)
+	})
+}
+
+// describeBallot returns the content of a vote in one line.
+func describeBallot(t *cli.Terminal, v api.Vote) string {
+	if v.Ballot != nil {
+		return v.Ballot.Text
+	}
+	return t.Word(v.Option)
+}
+
+// reportVoteResult prints a proposal's count after the user's vote, and warns if the vote may not count.
+func reportVoteResult(t *cli.Terminal, ctx context.Context, c *api.Client, p api.Proposal) error {
+	s, err := api.Ask(ctx, c, api.StatusR, api.StatusQ{})
+	if err != nil {
+		return err
+	}
+	t.Note("  %s: %s", pollStatus(t, p), describeTally(t, p))
+	if p.Over {
+		t.Note("! the voting period has ended. " +
+			"Your vote counts only if it reaches the tellers before they close voting")
+	}
+	if text := TellerRemovalWarning(t, p); text != "" {
+		t.Note("! %s", text)
+	}
+	for _, v := range p.Votes {
+		if s.Me != nil && v.Member.ID == s.Me.ID && v.Late {
+			t.Note("! the proposal was already decided, so your vote is marked late and does not count")
+		}
+	}
+	return nil
+}

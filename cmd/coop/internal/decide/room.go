@@ -1,0 +1,131 @@
+package decide
+
+import (
+	"context"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/charset"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// maxPapersBytes bounds a BLT file with a meeting's ballot papers.
+const maxPapersBytes = 256 << 10
+
+// addRoomCommands adds the commands for votes at meetings.
+func addRoomCommands(t *cli.Terminal, root *cobra.Command) {
+	cli.MustFind(root, "meeting").AddCommand(
+		meetingMoveCmd(t), meetingAmendCmd(t), meetingNominateCmd(t), meetingProxyVoteCmd(t), meetingRollCmd(t),
+		meetingCountCmd(t), meetingPostponeCmd(t),
+		cli.QueryCmd(t, api.MeetingNoticeR, printNotice, &cobra.Command{
+			Use: "notice ID", Short: "Print the notice of a meeting",
+		}, cli.BindID),
+		cli.SignCmd(t, &cobra.Command{
+			Use: "conclude PROPOSAL", Short: "End a vote in the app, as the chair or secretary",
+			Long: "The vote ends when both the chair and the secretary have done this.",
+		}, func(w *wish.ConcludeItem, in *cli.Inputs) { in.Required(&w.Proposal) }, "request signed"),
+		cli.SignCmd(t, &cobra.Command{
+			Use: "demand PROPOSAL", Short: "Demand that a vote in the room is repeated in the app",
+		}, func(w *wish.DemandVote, in *cli.Inputs) { in.Required(&w.Proposal) }, "request signed"),
+	)
+}
+
+func meetingMoveCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "move ID", Short: "Change the time, place or agenda of a meeting",
+	}, func(w *wish.MoveMeeting, in *cli.Inputs) {
+		in.Required(&w.Meeting)
+		in.StringVar(&w.Start, "start", "", "its date and start time")
+		in.StringVar(&w.End, "end", "", "the time at which it ends")
+		in.StringVar(&w.Title, "title", "", "the name of the meeting")
+		in.Func("place", "its place or video link", func(place string) error { w.Place = &place; return nil })
+		in.StringVar(&w.Agenda, "agenda", "", "its agenda, or - to read standard input")
+		in.OrStdin(&w.Agenda)
+	}, "notice sent")
+}
+
+func meetingAmendCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "amend PROPOSAL", Short: "Record an amendment from the floor",
+	}, func(w *wish.AmendItem, in *cli.Inputs) {
+		in.Required(&w.Proposal)
+		in.StringVar(&w.Title, "title", "", "the motion's new title")
+		in.StringVar(&w.Text, "text", "", "its complete new text, or - to read standard input")
+		in.StringArrayVar(&w.Amounts, "amount", nil, "a lower amount; repeat it for each amount in the motion")
+		in.OrStdin(&w.Text)
+	}, "motion amended")
+}
+
+func meetingNominateCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "nominate PROPOSAL [WHO]", Short: "Add a candidate to a meeting's election",
+	}, func(w *wish.NominateCandidate, in *cli.Inputs) {
+		in.Required(&w.Proposal)
+		in.Optional(&w.Person)
+		in.BoolVar(&w.Withdraw, "withdraw", false, "withdraw the candidate")
+	}, "candidates updated")
+}
+
+func meetingPostponeCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "postpone PROPOSAL", Short: "Take a proposal off the agenda, or to another meeting",
+	}, func(w *wish.PostponeItem, in *cli.Inputs) {
+		in.Required(&w.Proposal)
+		in.StringVar(&w.Meeting, "meeting", "", "the meeting that takes it up")
+	}, "proposal postponed")
+}
+
+func meetingProxyVoteCmd(t *cli.Terminal) *cobra.Command {
+	return cli.Declare(t, &cobra.Command{
+		Use: "vote-for PROPOSAL WHO CHOICE...", Short: "Vote separately for someone whose proxy you hold",
+	}, func(w *wish.VoteByProxy, in *cli.Inputs) {
+		in.Required(&w.Proposal, &w.Grantor)
+		in.Remaining(&w.Choices, 1)
+		in.StringVar(&w.Reason, "reason", "", "their reason, which all members can read")
+	}, func(ctx context.Context, w wish.VoteByProxy) error { return castProxyVote(t, ctx, w) })
+}
+
+func meetingRollCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "roll ID", Short: "Sign the attendance list, as a scrutineer",
+		Long: "It counts when a second scrutineer has signed the same.",
+	}, func(w *wish.SignAttendance, in *cli.Inputs) {
+		in.Required(&w.Meeting)
+		in.StringArrayVar(&w.Present, "present", nil, "someone who was present; repeat it to give the whole list")
+		in.StringArrayVar(&w.Proxies, "proxy", nil, "a written proxy, as MEMBER=HOLDER")
+		in.StringVar(&w.Confirm, "confirm", "", "sign what another scrutineer entered under this ID")
+	}, "attendance recorded")
+}
+
+func meetingCountCmd(t *cli.Terminal) *cobra.Command {
+	var path string
+	return cli.Declare(t, &cobra.Command{
+		Use: "count PROPOSAL [CHOICE=N]...", Short: "Sign the votes cast in the room, as a scrutineer",
+		Long:    "It counts when a second scrutineer has signed the same.",
+		Example: "coop meeting count 5k2mq7xa yes=41 no=6 abstain=3",
+	}, func(w *wish.SignCount, in *cli.Inputs) {
+		in.Required(&w.Proposal)
+		in.Remaining(&w.Totals, 0)
+		in.BoolVar(&w.OnPaper, "paper", false, "the vote was on paper, not by a show of hands")
+		in.Uint32Var(&w.Voters, "voters", 0, "how many people voted, if each could choose several options")
+		in.StringVar(&path, "blt", "", "a BLT file with the ranked papers")
+		in.StringArrayVar(&w.RunOff, "run-off", nil, "the votes for a tied option in a second round, as OPTION=N")
+		in.Uint32Var(&w.Lot, "lot", 0, "a number drawn in the room, to break ties")
+		in.StringVar(&w.Confirm, "confirm", "", "sign what another scrutineer entered under this ID")
+	}, func(ctx context.Context, w wish.SignCount) error {
+		if path != "" {
+			file, err := t.ReadInput(path, maxPapersBytes)
+			if len(file) > maxPapersBytes {
+				return cli.UsageError("this file is too large for the papers of one meeting")
+			} else if err == nil {
+				w.BLT, err = charset.Text(file, "")
+			}
+			if err != nil {
+				return err
+			}
+		}
+		return t.Sign(ctx, w, "count signed")
+	})
+}

@@ -1,0 +1,111 @@
+package decide
+
+import (
+	"fmt"
+	"strings"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/ui/api"
+)
+
+// printAgendaItem prints what a meeting has done with a proposal. The item may be nil.
+func printAgendaItem(t *cli.Terminal, i *api.AgendaItem) {
+	if i == nil {
+		return
+	}
+	t.PrintFields("procedure", cli.FormatMessage(i.Procedure), "result", cli.FormatMessage(i.Outcome),
+		"next step", cli.FormatMessage(i.Next), "closed by", cli.JoinNames(i.Closing), "demands",
+		cli.JoinNames(i.Demands))
+	if i.Quorum != nil {
+		t.PrintFields("quorum", cli.FormatMessage(i.Quorum.Sentence))
+	}
+	for _, b := range i.ProxyBallots {
+		t.PrintFields("by proxy", t.Tr("%s for %s", b.Holder.Name, b.Voter.Name)+": "+cli.Line(b.Text))
+	}
+	if i.Count != nil {
+		printRoomCount(t, *i.Count)
+	}
+	for _, count := range i.CountsWaiting {
+		t.PrintFields("to confirm", t.ID(count.Record.String())+" "+cli.JoinNames(count.Signers))
+		printRoomCount(t, count)
+	}
+}
+
+func printRoomCount(t *cli.Terminal, count api.RoomCount) {
+	for _, total := range count.Totals {
+		t.PrintFields("counted", fmt.Sprint(total.Votes, " × ", cli.Line(total.Label)))
+	}
+	for _, total := range count.RunOff {
+		t.PrintFields("run-off", fmt.Sprint(total.Votes, " × ", cli.Line(total.Label)))
+	}
+	if count.Lot > 0 {
+		t.PrintFields("lot", fmt.Sprint(count.Lot))
+	}
+}
+
+// printItemProgress prints an item's result, and warns of a count that final minutes would discard. It ignores nil.
+func printItemProgress(t *cli.Terminal, i *api.AgendaItem) {
+	if i == nil {
+		return
+	}
+	t.PrintFields("result", cli.FormatMessage(i.Outcome))
+	for _, count := range i.CountsWaiting {
+		t.PrintFields("to confirm", t.ID(count.Record.String())+" "+cli.JoinNames(count.Signers))
+		t.Note("! this count needs a second signature before the minutes are signed")
+	}
+}
+
+// warnOfWaitingCounts names the proposals with a count that final minutes would discard.
+func warnOfWaitingCounts(t *cli.Terminal, m api.Meeting) {
+	for _, p := range m.Polls {
+		if p.Item != nil && len(p.Item.CountsWaiting) > 0 {
+			t.Note("! a count of %q needs a second signature before the minutes are final", p.Title)
+		}
+	}
+}
+
+// printRoom prints a meeting's quorum, and the attendance lists that need a second signature.
+func printRoom(t *cli.Terminal, m api.Meeting) {
+	if m.Quorum != nil && m.Status != "upcoming" {
+		t.PrintFields("quorum", cli.FormatMessage(m.Quorum.Sentence))
+	}
+	for _, list := range m.ListsWaiting {
+		t.PrintFields("to confirm", t.ID(list.Record.String())+" "+cli.JoinNames(list.Signers),
+			"present", cli.JoinNames(list.Present))
+		for _, p := range list.Proxies {
+			t.PrintFields("by proxy", t.Tr("%s for %s", p.Holder.Name, p.Voter.Name))
+		}
+	}
+}
+
+// PrintMinutes prints the minutes of a meeting.
+func PrintMinutes(t *cli.Terminal, m api.MeetingMinutes) {
+	fmt.Fprintf(t.Out, "%s\n%s.\n", cli.Line(m.Heading), cli.Line(m.Notice))
+	printMinutesParts(t, m.Parts)
+}
+
+func printNotice(t *cli.Terminal, n api.MeetingNotice) {
+	fmt.Fprintln(t.Out, cli.Line(n.Heading))
+	printMinutesParts(t, n.Parts)
+}
+
+// printMinutesParts quotes what members wrote, so that it cannot pass for a result.
+func printMinutesParts(t *cli.Terminal, parts []api.MinutesPart) {
+	for _, p := range parts {
+		if fmt.Fprintln(t.Out); p.Heading != "" {
+			fmt.Fprintln(t.Out, cli.Line(p.Heading))
+		}
+		for text := range strings.Lines(p.Text) {
+			fmt.Fprintln(t.Out, "  >", cli.Line(strings.TrimSuffix(text, "\n")))
+		}
+		for _, f := range p.Facts {
+			fmt.Fprintf(t.Out, "  %s: %s\n", cli.Line(f.Label), cli.Line(f.Value))
+		}
+		for _, table := range p.Tables {
+			fmt.Fprintf(t.Out, "  %s\n", cli.Line(strings.Join(table.Head, " / ")))
+			for _, row := range table.Rows {
+				fmt.Fprintf(t.Out, "    %s\n", cli.Line(strings.Join(row, ": ")))
+			}
+		}
+	}
+}

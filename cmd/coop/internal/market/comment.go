@@ -1,0 +1,74 @@
+package market
+
+import (
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/shared"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func commentCmd(t *cli.Terminal) *cobra.Command {
+	c := cli.SignCmd(t, &cobra.Command{
+		Use: "comment ID TEXT", Short: "Comment on a listing or a proposal", GroupID: "trade",
+		Long:    "You can also comment on a draft, an amendment or a meeting. Write @ and a name to notify someone.",
+		Example: `coop comment k3fabcde "Is this still available?"`,
+
+		ValidArgsFunction: t.CompleteWith(completeListings),
+	}, func(w *wish.Comment, in *cli.Inputs) {
+		in.Required(&w.About, &w.Text)
+		in.OrStdin(&w.Text)
+	}, "comment posted")
+	c.AddCommand(
+		cli.ListCmd(t, api.CommentsR, printAllComments, &cobra.Command{
+			Use: "list ID", Short: "List all comments on a listing or a proposal", Aliases: []string{"ls"},
+		}, func(q *api.CommentsQ, in *cli.Inputs) { in.Required(&q.ID) }),
+		cli.QueryCmd(t, api.CommentR, shared.PrintComment, &cobra.Command{
+			Use: "show ID", Short: "Show a comment, even if it is hidden",
+		}, cli.BindID),
+		commentEditCmd(t), commentWithdrawCmd(t), commentReplyCmd(t), commentReactCmd(t),
+	)
+	return c
+}
+
+func commentReplyCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "reply ID TEXT", Short: "Reply to a comment",
+	}, func(w *wish.Reply, in *cli.Inputs) {
+		in.Required(&w.Comment, &w.Text)
+		in.OrStdin(&w.Text)
+	}, "reply posted")
+}
+
+func commentReactCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "react ID [agree|disagree|thanks|celebrate|unsure]", Short: "React to a comment, or remove your reaction",
+	}, func(w *wish.React, in *cli.Inputs) {
+		in.Required(&w.Comment)
+		in.Optional(&w.Emoji)
+	}, "reaction saved")
+}
+
+func commentEditCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "edit ID TEXT", Short: "Edit your comment",
+	}, func(w *wish.EditComment, in *cli.Inputs) {
+		in.Required(&w.ID, &w.Text)
+		in.OrStdin(&w.Text)
+	}, "comment updated")
+}
+
+func commentWithdrawCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "withdraw ID", Short: "Withdraw your comment", Aliases: []string{"delete"},
+		Long: `Replaces your comment with a placeholder, so that replies still make sense. The text
+stays on the computers that already have it. To delete it there too, use "coop erase".`,
+	}, func(w *wish.WithdrawComment, in *cli.Inputs) { in.Required(&w.ID) }, "comment withdrawn")
+}
+
+func printAllComments(t *cli.Terminal, out api.CommentsA) {
+	for _, one := range out.Comments {
+		shared.PrintComment(t, one)
+	}
+}

@@ -1,0 +1,164 @@
+package market
+
+import (
+	"context"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// addDealCommands adds the commands for deals.
+func addDealCommands(t *cli.Terminal, root *cobra.Command) {
+	c := &cobra.Command{
+		Use: "deal", Short: "Agree on goods and services, and pay for them", GroupID: "trade",
+		Aliases: []string{"deals"},
+		Long: "A deal starts with a request on a listing. The listing's owner accepts it, which reserves the " +
+			"amount.\nThe provider delivers, and the recipient confirms receipt, which makes the payment.",
+	}
+	c.AddCommand(
+		dealRequestCmd(t), dealListCmd(t), dealShowCmd(t),
+		dealNoteCmd[wish.AcceptDeal](t, "accept", cli.Msg("Accept a request on your listing, and reserve its amount")),
+		dealNoteCmd[wish.DeclineDeal](t, "decline", cli.Msg("Decline a request on your listing")),
+		dealNoteCmd[wish.CancelDeal](t, "cancel", cli.Msg("Cancel a deal, or ask its provider to")),
+		dealDeliverCmd(t), dealReceiveCmd(t),
+		dealNoteCmd[wish.ReturnLoan](t, "return", cli.Msg("Record that you got back what you lent")),
+		dealNoteCmd[wish.DisputeDeal](t, "dispute", cli.Msg("Put a deal on hold until it is settled")),
+		dealSettleCmd(t), dealReviewCmd(t), dealReviewsCmd(t), dealCalendarCmd(t),
+	)
+	root.AddCommand(c)
+	cli.MustFind(root, "listing").AddCommand(
+		listingStockCmd(t), listingMatchesCmd(t), saveSearchCmd(t), searchesCmd(t), deleteSearchCmd(t),
+	)
+}
+
+// stepDeal takes a step in the deal that id names, or starts one if id is empty. It confirms with the deal's latest
+// event, which may be an automatic one.
+func stepDeal(t *cli.Terminal, ctx context.Context, w wish.Wish, id string) error {
+	m, err := t.Do(ctx, w)
+	if err != nil {
+		return err
+	}
+	if id == "" {
+		id = m.ID.String()
+	}
+	d, err := cli.CallRoute(t, ctx, api.DealR, api.IDQ{ID: id})
+	if err != nil { // the step was signed, so this is no failure
+		return t.PrintSigned(m, "signed")
+	}
+	latest := d.Steps[len(d.Steps)-1]
+	if err := t.PrintSigned(m, t.Tr("%s: %s", d.Title, latest.What.Text)); err != nil || t.JSON || t.Quiet {
+		return err
+	}
+	printDealAdvice(t, d)
+	return nil
+}
+
+// printDealAdvice prints the warnings of a deal, and the command for the user's usual next step.
+func printDealAdvice(t *cli.Terminal, d api.Deal) {
+	for _, w := range d.Warnings {
+		t.Note("! %s", cli.Line(cli.FormatMessage(w)))
+	}
+	var steps []string
+	switch {
+	case d.Allows("accept"):
+		steps = []string{cli.Msg("to accept: coop deal accept ID"), cli.Msg("to decline: coop deal decline ID")}
+	case d.Allows("return"):
+		steps = []string{cli.Msg("when you get it back: coop deal return ID")}
+	case d.Allows("deliver") && d.Status == "accepted":
+		steps = []string{cli.Msg("when it is done: coop deal deliver ID")}
+	case d.Allows("receive"):
+		steps = []string{cli.Msg("to confirm receipt and pay: coop deal receive ID")}
+	case d.Allows("settle"):
+		steps = []string{cli.Msg("to propose an amount: coop deal settle ID AMOUNT")}
+	case d.Allows("review"):
+		steps = []string{cli.Msg("to write a review: coop deal review ID yes")}
+	}
+	t.PrintNextStepsFor(d.ID, steps...)
+}
+
+// bindDealStep binds the inputs that every step in a deal has.
+func bindDealStep(in *cli.Inputs, deal, note *string) {
+	in.Required(deal)
+	in.StringVar(note, "note", "", "a note, which everyone can read and which cannot be erased")
+}
+
+// dealNoteCmd returns a command that names a deal and takes only a note.
+func dealNoteCmd[W interface {
+	wish.AcceptDeal | wish.DeclineDeal | wish.CancelDeal | wish.ReturnLoan | wish.DisputeDeal
+	wish.Wish
+}](t *cli.Terminal, verb, short string) *cobra.Command {
+	return cli.Declare(t, &cobra.Command{Use: verb + " ID", Short: short},
+		func(w *wish.DealNote, in *cli.Inputs) { bindDealStep(in, &w.Deal, &w.Note) },
+		func(ctx context.Context, w wish.DealNote) error { return stepDeal(t, ctx, W(w), w.Deal) })
+}
+
+func dealRequestCmd(t *cli.Terminal) *cobra.Command {
+	return cli.Declare(t, &cobra.Command{
+		Use: "request LISTING [--count N]", Short: "Request an offer, or offer to help with a need",
+		Example: `coop deal request k3fabcde --count 2
+coop deal request k3fabcde --amount "90 min"
+coop deal request k3fabcde --from "2027-01-31 09:00" --until "2027-01-31 13:00"`,
+	}, func(w *wish.RequestDeal, in *cli.Inputs) {
+		w.Count = new(int64)
+		bindDealStep(in, &w.Listing, &w.Note)
+		in.Int64Var(w.Count, "count", 1, "the number of items")
+		in.StringVar(&w.Amount, "amount", "", "the total (default: the listing's price for each item)")
+		in.StringVar(&w.Unit, "unit", "", "currency of the total (default: that of the price)")
+		in.StringVar(&w.From, "from", "", "the first day, or the day and time of the start")
+		in.StringVar(&w.Until, "until", "", "the last day, or the day and time of the end")
+		in.BoolVar(&w.Loan, "loan", false, "the item is lent and must be returned")
+	}, func(ctx context.Context, w wish.RequestDeal) error { return stepDeal(t, ctx, w, "") })
+}
+
+func dealDeliverCmd(t *cli.Terminal) *cobra.Command {
+	return cli.Declare(t, &cobra.Command{
+		Use: "deliver ID", Short: "Mark a deal as done, or correct its amount",
+		Example: `coop deal deliver k3fabcde --amount "1 h 30 min"`,
+	}, func(w *wish.DeliverDeal, in *cli.Inputs) {
+		bindDealStep(in, &w.Deal, &w.Note)
+		in.StringVar(&w.Amount, "amount", "", "the actual total (default: the agreed one)")
+		in.StringVar(&w.Day, "day", "", "the date of the work (default: today)")
+	}, func(ctx context.Context, w wish.DeliverDeal) error { return stepDeal(t, ctx, w, w.Deal) })
+}
+
+func dealReceiveCmd(t *cli.Terminal) *cobra.Command {
+	return cli.Declare(t, &cobra.Command{
+		Use: "receive ID", Short: "Confirm receipt and pay",
+	}, func(w *wish.ReceiveDeal, in *cli.Inputs) {
+		bindDealStep(in, &w.Deal, &w.Note)
+		in.StringVar(&w.Amount, "amount", "", "pay only if this is the amount that is due")
+	}, func(ctx context.Context, w wish.ReceiveDeal) error { return stepDeal(t, ctx, w, w.Deal) })
+}
+
+func dealSettleCmd(t *cli.Terminal) *cobra.Command {
+	return cli.Declare(t, &cobra.Command{
+		Use: "settle ID [AMOUNT]", Short: "Propose an amount for a disputed deal, or agree to the other person's",
+	}, func(w *wish.SettleDeal, in *cli.Inputs) {
+		bindDealStep(in, &w.Deal, &w.Note)
+		in.Optional(&w.Amount)
+	}, func(ctx context.Context, w wish.SettleDeal) error { return stepDeal(t, ctx, w, w.Deal) })
+}
+
+func dealReviewCmd(t *cli.Terminal) *cobra.Command {
+	var w wish.ReviewDeal
+	c := &cobra.Command{
+		Use: "review ID yes|no", Short: "Say whether you recommend the other person",
+		Args:    cli.Args(cobra.ExactArgs(2)),
+		Example: `coop deal review k3fabcde yes --text "On time and careful."`,
+		RunE: func(c *cobra.Command, a []string) (err error) {
+			if a[1] != "yes" && a[1] != "no" {
+				return cli.UsageError("usage: %s", cli.UsageLine(c))
+			}
+			w.Deal, w.Recommends = a[0], a[1] == "yes"
+			if w.Text, err = t.ReadText(w.Text); err != nil {
+				return err
+			}
+			return t.Sign(c.Context(), w, "review saved. It appears when you have both written one, or after 14 days")
+		},
+	}
+	c.Flags().StringVar(&w.Text, "text", "", "up to 1,000 characters (- reads standard input)")
+	return c
+}

@@ -1,0 +1,51 @@
+package market
+
+import (
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func hideCmd(t *cli.Terminal) *cobra.Command {
+	var w wish.Hide
+	c := &cobra.Command{
+		Use: "hide ID", Short: "Hide a listing or a comment", GroupID: "trade", Args: cli.Args(cobra.ExactArgs(1)),
+		ValidArgsFunction: t.CompleteWith(completeListings),
+		Long: `Hides a listing or a comment on this computer. No one else is told. A moderator can hide
+it for everyone with --from-all and a reason, which everyone can read.
+
+Nothing is deleted. To see hidden items, use "coop listing list --hidden",
+"coop listing show" or "coop comment show".`,
+		Example: `coop hide k3fabcde --from-all "spam"`,
+		RunE: func(c *cobra.Command, a []string) error {
+			if w.ID = a[0]; c.Flags().Changed("from-all") {
+				return t.Sign(c.Context(), w, "hidden for everyone",
+					t.Tr("to undo this: coop unhide --for-all %s", w.ID))
+			}
+			return hideLocally(t, c, api.HideQ{ID: w.ID}, t.Tr("hidden on this computer"))
+		},
+	}
+	c.Flags().StringVar(&w.Why, "from-all", "", "hide it for everyone, with this reason (moderators only)")
+	return c
+}
+
+func unhideCmd(t *cli.Terminal) *cobra.Command {
+	var all bool
+	c := &cobra.Command{
+		Use: "unhide ID", Short: "Unhide a listing or a comment", GroupID: "trade", Args: cli.Args(cobra.ExactArgs(1)),
+		RunE: func(c *cobra.Command, a []string) error {
+			if all {
+				return t.Sign(c.Context(), wish.Show{ID: a[0]}, "visible to everyone again")
+			}
+			return hideLocally(t, c, api.HideQ{ID: a[0], Show: true}, t.Tr("visible on this computer again"))
+		},
+	}
+	c.Flags().BoolVar(&all, "for-all", false, "unhide it for everyone (moderators only)")
+	return c
+}
+
+func hideLocally(t *cli.Terminal, c *cobra.Command, q api.HideQ, did string) error {
+	return cli.CallAndPrint(t, c.Context(), api.HideR, q, func(api.Nothing) { t.Note("✓ %s", did) })
+}

@@ -1,0 +1,97 @@
+package market
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/ui/api"
+)
+
+func historyCmd(t *cli.Terminal) *cobra.Command {
+	var q api.TextQ
+	var words bool
+	c := &cobra.Command{
+		Use: "history ID", Short: "Show the edit history of a listing, a draft or a proposal", GroupID: "trade",
+		ValidArgsFunction: t.CompleteWith(completeListings),
+		Args:              cli.Args(cobra.ExactArgs(1)),
+		Long: `Lists every edit, oldest first, with its author and the old and new values. Use the ID of
+an edit with --at to see that version, or with --since to see what has changed since.`,
+		RunE: func(c *cobra.Command, a []string) error {
+			if words || q.At != "" || q.Since != "" {
+				q.ID = a[0]
+				return cli.CallAndPrint(t, c.Context(), api.TextR, q, func(out api.TextA) {
+					printVersion(t, out, words, q.Since != "")
+				})
+			}
+			return cli.PrintAllPages(t, c.Context(), api.HistoryR, api.HistoryQ{ID: a[0]}, func(out api.HistoryA) {
+				printHistory(t, out.Edits)
+			})
+		},
+	}
+	c.Flags().BoolVar(&words, "words", false, "show who wrote each part of the text")
+	c.Flags().StringVar(&q.At, "at", "", "show the version after this edit")
+	c.Flags().StringVar(&q.Since, "since", "", "show the changes since this edit")
+	return c
+}
+
+// printVersion prints a version of a document, or its authorship if words is set, or its changes if since is set.
+func printVersion(t *cli.Terminal, a api.TextA, words, since bool) {
+	switch {
+	case words:
+		var rows [][]string
+		for _, w := range a.Written {
+			rows = append(rows, []string{t.ID(w.ID.String()), t.OptionalTime(w.Time), cli.NameOf(w.Author),
+				cli.Line(w.Text)})
+		}
+		t.PrintTable(nil, rows)
+	case since:
+		for _, c := range a.Changes {
+			if c.Field != "text" {
+				t.PrintFields(c.Field, formatChange(c))
+			} else {
+				fmt.Fprintln(t.Out, cli.Line(formatChange(c)))
+			}
+		}
+	default:
+		for _, c := range a.Fields {
+			t.PrintFields(c.Field, c.Is)
+		}
+		t.PrintText(a.Text)
+	}
+}
+
+// printHistory prints one row per change. On a terminal, where texts do not fit in a row, it prints a block per edit.
+func printHistory(t *cli.Terminal, edits []api.Revision) {
+	var rows [][]string
+	for _, e := range edits {
+		when, who, id := t.OptionalTime(e.Time), cli.NameOf(e.Author), t.ID(e.ID.String())
+		if t.TTY && !t.Quiet {
+			fmt.Fprintf(t.Out, "%s, %s, %s (%s)\n", when, who, cli.Line(e.Device), id)
+		}
+		for i, c := range e.Changes {
+			switch {
+			case t.Quiet && i > 0:
+			case t.TTY && !t.Quiet:
+				t.PrintFields(c.Field, formatChange(c))
+			default:
+				rows = append(rows,
+					[]string{id, when, who, cli.Line(e.Device), c.Field, cli.Line(c.Was), cli.Line(c.Is)})
+			}
+		}
+	}
+	if rows != nil {
+		t.PrintTable(nil, rows)
+	}
+}
+
+// formatChange formats a change as "old → new", with the surrounding text if there is any.
+func formatChange(c api.Change) string {
+	text := strings.TrimSpace(c.Was + " → " + c.Is)
+	if c.Before+c.After == "" {
+		return text
+	}
+	return c.Before + "[" + text + "]" + c.After
+}

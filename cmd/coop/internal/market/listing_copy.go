@@ -1,0 +1,59 @@
+package market
+
+import (
+	"context"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/shared"
+	"coop/crdt/listing"
+	"coop/node/carry"
+	"coop/node/start"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// CopyListings copies the user's open listings from a predecessor.
+func CopyListings(t *cli.Terminal, ctx context.Context, old *start.Old) (api.Made, error) {
+	w := wish.BringListings{Listings: []wish.Listing{}}
+	for _, d := range old.Drafts(t.Now()) {
+		photos, err := copyPhotos(t, ctx, old, d.Photos)
+		if err != nil {
+			return api.Made{}, err
+		}
+		fields := carry.ListingFields(d)
+		fields.Photos = &photos
+		w.Listings = append(w.Listings, fields)
+	}
+	return t.Do(ctx, w)
+}
+
+// copyPhotos copies photos from a predecessor and returns their new names. It skips those that were never
+// downloaded.
+func copyPhotos(
+	t *cli.Terminal, ctx context.Context, old *start.Old, photos []listing.Photo,
+) (names []string, err error) {
+	for _, p := range photos {
+		b := old.Album.Read(p.Large)
+		if b == nil {
+			continue
+		}
+		added, err := cli.CallRoute(t, ctx, api.AddPhotoR, api.AddPhotoQ{Picture: b})
+		if err != nil {
+			return nil, err
+		}
+		names = append(names, added.Name)
+	}
+	return names, nil
+}
+
+func importFrom(t *cli.Terminal, ctx context.Context, from string) error {
+	old, err := shared.ReadPredecessor(t, ctx, from)
+	if err != nil {
+		return err
+	}
+	out, err := CopyListings(t, ctx, old)
+	if err != nil {
+		return err
+	}
+	return reportCopiedListings(t, out)
+}

@@ -1,0 +1,100 @@
+package orders
+
+import (
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// addHoursCommands adds the commands for hours worked.
+func addHoursCommands(t *cli.Terminal, root *cobra.Command) {
+	c := &cobra.Command{Use: "hours", GroupID: "books", Short: "Record and confirm hours worked"}
+	c.AddCommand(
+		cli.SignCmd(t, &cobra.Command{
+			Use: "add HOURS", Short: "Record hours worked, for a second person to confirm",
+			Example: "coop hours add 7:30 --note Baking",
+		}, func(w *wish.AddHours, in *cli.Inputs) {
+			in.Required(&w.Hours)
+			in.StringVar(&w.Day, "day", "", "the day of the work, as YYYY-MM-DD")
+			in.StringVar(&w.Who, "who", "", "record and confirm someone else's hours")
+			in.StringVar(&w.Note, "note", "", "what the work was")
+		}, "hours recorded"),
+		cli.SignCmd(t, &cobra.Command{Use: "from-shifts [WHO]", Short: "Record attended shifts as hours worked"},
+			func(w *wish.AddShiftHours, in *cli.Inputs) { in.Optional(&w.Who) }, "hours recorded"),
+		cli.SignCmd(t, &cobra.Command{Use: "confirm [ID...]", Short: "Confirm other members' hours"},
+			func(w *wish.ReviewHours, in *cli.Inputs) {
+				in.Remaining(&w.Entries, 0)
+				in.BoolVar(&w.All, "all", false, "all entries that wait for your confirmation")
+			}, "hours confirmed"),
+		cli.SignCmd(t, &cobra.Command{
+			Use: "decline ID...", Aliases: []string{"withdraw"}, Short: "Decline hours, or withdraw your own",
+		}, func(w *wish.ReviewHours, in *cli.Inputs) {
+			w.Decline = true
+			in.Remaining(&w.Entries, 1)
+			in.StringVar(&w.Note, "note", "", "what you checked or found")
+		}, "these hours no longer count"),
+		hoursCorrectCmd(t),
+		cli.ListCmd(t, api.HoursR, printHours, &cobra.Command{Use: "list [WHO]", Short: "List hours worked"},
+			func(q *api.HoursQ, in *cli.Inputs) {
+				in.Optional(&q.Who)
+				in.BoolVar(&q.ToConfirm, "to-confirm", false, "all entries that wait for your confirmation")
+				in.StringVar(&q.Search, "search", "", "text in the note")
+			}),
+		cli.QueryCmd(t, api.HoursEntryR, printHoursEntry, &cobra.Command{
+			Use: "show ID", Short: "Show an entry of hours and its history",
+		}, cli.BindID),
+		cli.QueryCmd(t, api.HoursTotalsR, printHoursTotals, &cobra.Command{
+			Use: "totals", Short: "Total each member's hours, by default in this financial year",
+		}, func(q *api.HoursTotalsQ, in *cli.Inputs) {
+			in.StringVar(&q.From, "from", "", "the first day to count, as YYYY-MM-DD")
+			in.StringVar(&q.To, "to", "", "the last day to count, as YYYY-MM-DD")
+		}),
+	)
+	root.AddCommand(c)
+}
+
+func hoursCorrectCmd(t *cli.Terminal) *cobra.Command {
+	c := &cobra.Command{Use: "correct ID [HOURS]", Short: "Correct hours; your own then need confirming again"}
+	return cli.SignCmd(t, c, func(w *wish.CorrectHours, in *cli.Inputs) {
+		in.Required(&w.Entry)
+		in.Optional(&w.Hours)
+		in.StringVar(&w.Day, "day", "", "the day of the work, as YYYY-MM-DD")
+		cli.FlagOrNil(in, in.String, &w.Note, "note", "what the work was")
+	}, "hours corrected")
+}
+
+func printHours(t *cli.Terminal, out api.HoursA) {
+	if len(out.Entries) == 0 {
+		t.Note("No hours found.")
+		return
+	}
+	var rows [][]string
+	for _, e := range out.Entries {
+		rows = append(rows, []string{
+			t.ID(e.ID.String()), e.Day, cli.Line(e.Who.Name), e.Hours, t.Cell(e.Status), cli.Line(e.Note),
+		})
+	}
+	t.PrintTable([]string{"ID", "DATE", "NAME", "HOURS", "STATUS", "NOTE"}, rows)
+}
+
+func printHoursEntry(t *cli.Terminal, e api.HoursEntryA) {
+	fmt.Fprintln(t.Out, cli.Line(e.Who.Name))
+	t.PrintFields(t.Tr("date"), e.Day, t.Tr("worked"), e.Hours, t.Tr("note"), e.Note)
+	for _, h := range e.History {
+		what := fmt.Sprintf("%s, %s: %s, %s", t.When(h.Time), h.By.Name, h.Day, h.Hours)
+		t.PrintFields(t.Cell(h.Status), t.WithPending(what, h.Minuted), "", h.Answer)
+	}
+}
+
+func printHoursTotals(t *cli.Terminal, out api.HoursTotalsA) {
+	var rows [][]string
+	for _, total := range out.Totals {
+		rows = append(rows, []string{cli.Line(total.Who.Name), total.Confirmed.Hours, total.Waiting.Hours})
+	}
+	t.PrintTable([]string{"NAME", "HOURS", "UNCONFIRMED"}, rows)
+	t.Note("hours worked from %s to %s", out.From, out.To)
+}

@@ -1,0 +1,146 @@
+package orders
+
+import (
+	"context"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// addOrderCommands adds the commands for suppliers and collective orders.
+func addOrderCommands(t *cli.Terminal, root *cobra.Command) {
+	c := &cobra.Command{
+		Use: "order", Short: "Order together from suppliers", GroupID: "trade", Aliases: []string{"orders"},
+	}
+	c.AddCommand(orderListCmd(t), orderShowCmd(t), orderBasketCmd(t), orderStandingCmd(t), orderOpenCmd(t),
+		orderPriceCmd(t), orderCloseCmd(t), orderDeliverCmd(t), orderSettleCmd(t), orderRefundCmd(t),
+		orderCancelCmd(t), orderExportCmd(t), orderReleaseCmd(t))
+	c.AddCommand(orderCorrectionCmds(t)...)
+	c.AddCommand(orderWeeklyCmds(t)...)
+	root.AddCommand(c, supplierCmd(t))
+}
+
+func parseBasketLines(typed []string) (lines []wish.BasketLine, err error) {
+	const form = "CODE=COUNT[+TOLERANCE][@MAX-PRICE]"
+	for _, argument := range typed {
+		var l wish.BasketLine
+		if l.Code, l.Count, err = cli.CutAssignment(argument, form); err != nil || l.Count == "" {
+			return nil, cli.UsageError("%q must have the form %s", argument, form)
+		}
+		l.Count, l.MaxPrice, _ = strings.Cut(l.Count, "@")
+		l.Count, l.Tolerance, _ = strings.Cut(l.Count, "+")
+		lines = append(lines, l)
+	}
+	return lines, nil
+}
+
+func orderBasketCmd(t *cli.Terminal) *cobra.Command {
+	var w wish.FillBasket
+	var empty bool
+	c := &cobra.Command{
+		Use: "basket ID [CODE=COUNT[+TOLERANCE]]…", Short: "Fill or show your basket",
+		Args: cli.Args(cobra.MinimumNArgs(1)),
+		Long: `Replaces your basket in an open order, and reserves its estimate. You are asked before you pay
+more than its maximum. With --add, it changes only the articles that you name.
+
+COUNT is a number of pieces, or a weight such as 1.5 (kilograms) or 500g. TOLERANCE is how
+much more you would take to fill a case. To get an article only up to a price, add that
+price, as in flour=2@1.80.`,
+		Example: "coop order basket k3fabcde flour=2+1 potatoes=1.5kg",
+		RunE: func(c *cobra.Command, a []string) (err error) {
+			if w.Add = w.Add || w.Renew; empty && (len(a) > 1 || w.Add) {
+				return cli.UsageError("usage: %s", "coop order basket ID --clear")
+			}
+			if len(a) == 1 && !empty && !w.Renew {
+				return showBasket(t, c.Context(), a[0])
+			}
+			w.Order = a[0]
+			if w.Lines, err = parseBasketLines(a[1:]); err != nil {
+				return err
+			}
+			return changeOrder(t, c.Context(), w, w.Order, func(o api.OrderA) string {
+				if o.Mine == nil {
+					return t.Tr("your basket is now empty")
+				}
+				n := len(o.Mine.Shares)
+				if o.Mine.Maximum == o.Reserved {
+					return t.Tr(cli.Pluralize(n, "basket saved with %d article, %s reserved",
+						"basket saved with %d articles, %s reserved"), n, t.Sum(o.Reserved, o.Unit))
+				}
+				return t.Tr(cli.Pluralize(n, "basket saved with %d article: about %s, at most %s",
+					"basket saved with %d articles: about %s, at most %s"), n, t.Sum(o.Mine.Estimate, o.Unit),
+					t.Sum(o.Mine.Maximum, o.Unit))
+			})
+		},
+	}
+	c.Flags().BoolVar(&w.Add, "add", false, "keep the other articles in your basket (CODE=0 removes one)")
+	c.Flags().BoolVar(&w.Renew, "renew", false, "keep your basket, and accept its present prices")
+	c.Flags().BoolVar(&empty, "clear", false, "empty your basket")
+	return c
+}
+
+// changeOrder executes a command, and confirms it with a sentence about the order afterwards.
+func changeOrder(t *cli.Terminal, ctx context.Context, w wish.Wish, id string, did func(api.OrderA) string) error {
+	var made api.Made
+	var o api.OrderA
+	err := t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
+		if made, err = c.Do(ctx, w); err == nil {
+			o, err = api.Ask(ctx, c, api.OrderR, api.OrderQ{ID: id})
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	if err := t.PrintSigned(made, did(o)); err != nil || t.JSON {
+		return err
+	}
+	printOrderSteps(t, o)
+	return nil
+}
+
+// printOrderSteps says whether a payment is held back, and tells a buyer what to do next.
+func printOrderSteps(t *cli.Terminal, o api.OrderA) {
+	switch t.Warn(o.Held); {
+	case !o.MayManage:
+	case o.BelowMinimum:
+		t.PrintNextStepsFor(o.ID, "let members order more: coop order reopen ID")
+	case o.Status == "closed":
+		t.PrintNextStepsFor(o.ID, "save the order for the supplier: coop order export ID order.xlsx --list supplier",
+			"when the goods arrive: coop order deliver ID")
+	case o.Status == "delivered":
+		t.PrintNextStepsFor(o.ID, "review the charges: coop order settle ID --dry-run")
+	}
+}
+
+func orderReleaseCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "release ID", Short: "Release your reservation in an overdue order",
+		Long: `Frees the money that your basket has reserved, once a closed order has waited too long for its
+delivery. If your goods still arrive, you are asked before you pay for them.`,
+	}, func(w *wish.ReleaseBasket, in *cli.Inputs) { in.Required(&w.Order) }, "reservation released")
+}
+
+func orderStandingCmd(t *cli.Terminal) *cobra.Command {
+	var w wish.RepeatBasket
+	c := &cobra.Command{
+		Use: "standing ID", Short: "Repeat your basket in later orders", Args: cli.Args(cobra.ExactArgs(1)),
+		Long: `Makes your basket a standing order. It is placed in the next orders of the same series and
+supplier. An article is left out if its measure has changed or its price has risen by more
+than 25%. You can change each basket until its order closes.`,
+		RunE: func(c *cobra.Command, a []string) error {
+			if w.Order = a[0]; w.Stop {
+				return t.Sign(c.Context(), w, "standing order stopped")
+			}
+			return t.Sign(c.Context(), w, "standing order saved")
+		},
+	}
+	c.Flags().BoolVar(&w.Stop, "stop", false, "stop your standing order")
+	c.Flags().Uint32Var(&w.Orders, "orders", 0, "number of orders to fill (default 12)")
+	c.Flags().StringVar(&w.Max, "max", "", "the most that one basket may cost")
+	return c
+}

@@ -1,0 +1,72 @@
+package orders
+
+import (
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// orderOwedCmd returns the commands for the amounts that go beyond a basket's maximum.
+func orderOwedCmd(t *cli.Terminal) *cobra.Command {
+	c := &cobra.Command{
+		Use: "owed", Short: "Accept, dispute or waive amounts beyond a basket's maximum",
+		Long: `If an order costs more than a member agreed to, the rest is charged only when they accept it.
+If they dispute it, a buyer can waive it or ask again.`,
+	}
+	c.AddCommand(
+		cli.ListCmd(t, api.DebtsR, printDebts, &cobra.Command{
+			Use: "list [ORDER]", Short: "List what you owe for orders, latest first",
+		}, func(q *api.DebtsQ, in *cli.Inputs) {
+			in.Optional(&q.Order)
+			in.BoolVar(&q.Everyone, "everyone", false, "include what other members owe")
+			in.BoolVar(&q.Ended, "all", false, "include amounts that were paid or waived")
+		}),
+		cli.SignCmd(t, &cobra.Command{Use: "accept ID", Short: "Pay an amount that you owe"},
+			func(w *wish.AcceptDebt, in *cli.Inputs) { in.Required(&w.Debt) }, "amount paid"),
+		cli.SignCmd(t, &cobra.Command{Use: "dispute ID [NOTE…]", Short: "Tell the buyers that an amount is wrong"},
+			func(w *wish.DisputeDebt, in *cli.Inputs) {
+				in.Required(&w.Debt)
+				in.Words(&w.Note, 0)
+			}, "amount disputed"),
+		cli.SignCmd(t, &cobra.Command{Use: "waive ID [NOTE…]", Short: "Drop an owed amount (buyers only)"},
+			func(w *wish.WaiveDebt, in *cli.Inputs) {
+				in.Required(&w.Debt)
+				in.Words(&w.Note, 0)
+			}, "amount waived"),
+		cli.SignCmd(t, &cobra.Command{
+			Use: "ask ID REASON…", Short: "Ask a member again, or for another amount (buyers only)",
+			Example: `coop order owed ask m2qabcde "The cheese weighed 580 g" --amount 1.10`,
+		}, func(w *wish.RenewDebt, in *cli.Inputs) {
+			in.Required(&w.Debt)
+			in.Words(&w.Reason, 1)
+			in.StringVar(&w.Amount, "amount", "", "amount to ask for (default: the same as before)")
+		}, "member asked again"),
+	)
+	return c
+}
+
+func printDebts(t *cli.Terminal, out api.DebtsA) {
+	var rows [][]string
+	for _, d := range out.Debts {
+		rows = append(rows, []string{t.ID(d.ID.String()), cli.Line(d.Who.Name), t.Amount(d.Amount, d.Unit),
+			debtStatus(t, d.Status), cli.Line(d.Title), cli.Line(d.Reason), cli.Line(d.Answer)})
+	}
+	t.PrintTable([]string{"ID", "MEMBER", "AMOUNT", "STATUS", "FOR", "REASON", "ANSWER"}, rows)
+	if slices.ContainsFunc(out.Debts, func(d api.OrderDebt) bool { return d.MayAnswer }) {
+		t.Note("to answer: coop order owed accept ID, or coop order owed dispute ID")
+	}
+}
+
+// debtStatus words the status of an owed amount. A pipe gets the value unchanged.
+func debtStatus(t *cli.Terminal, status string) string {
+	shown, ok := map[string]string{"disputed": cli.Msg("disputed"), "paid": cli.Msg("paid"),
+		"waived": cli.Msg("waived")}[status]
+	if ok && t.TTY && !t.Quiet {
+		return t.Tr(shown)
+	}
+	return t.Cell(status)
+}

@@ -1,0 +1,188 @@
+package orders
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func orderPriceCmd(t *cli.Terminal) *cobra.Command {
+	return &cobra.Command{
+		Use: "price ID CODE=NET…", Short: "Change prices in an open order", Args: cli.Args(cobra.MinimumNArgs(2)),
+		Example: "coop order price k3fabcde flour=1.60",
+		RunE: func(c *cobra.Command, a []string) error {
+			w := wish.ChangeOrderPrices{Order: a[0]}
+			for _, typed := range a[1:] {
+				code, net, err := cli.CutAssignment(typed, "CODE=NET")
+				if err != nil {
+					return err
+				}
+				w.Prices = append(w.Prices, wish.ArticlePrice{Code: code, Net: net})
+			}
+			return t.Sign(c.Context(), w, "prices changed")
+		},
+	}
+}
+
+func orderCloseCmd(t *cli.Terminal) *cobra.Command {
+	return &cobra.Command{
+		Use: "close ID", Short: "Close an order and work out the cases to buy", Args: cli.Args(cobra.ExactArgs(1)),
+		RunE: func(c *cobra.Command, a []string) error {
+			return changeOrder(t, c.Context(), wish.CloseOrder{Order: a[0]}, a[0], func(o api.OrderA) string {
+				if o.Status == "failed" {
+					return t.Tr("the order failed: %s is below the minimum of %s, so nobody is charged",
+						t.Sum(o.Value, o.Unit), t.Sum(o.Minimum, o.Unit))
+				}
+				if o.BelowMinimum {
+					return t.Tr("order closed with %s, below the minimum of %s. It waits for your decision",
+						t.Sum(o.Value, o.Unit), t.Sum(o.Minimum, o.Unit))
+				}
+				return t.Tr("order closed with a net value of %s", t.Sum(o.Value, o.Unit))
+			})
+		},
+	}
+}
+
+func orderCancelCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{Use: "cancel ID", Short: "Cancel an order without charging anyone"},
+		func(w *wish.CancelOrder, in *cli.Inputs) { in.Required(&w.Order) }, "order cancelled")
+}
+
+func orderDeliverCmd(t *cli.Terminal) *cobra.Command {
+	var add bool
+	var weights []string
+	c := &cobra.Command{
+		Use: "deliver ID [CODE=QUANTITY[@NET]]…", Short: "Record what was delivered",
+		Args: cli.Args(cobra.MinimumNArgs(1)),
+		Long: `Records the delivery of a closed order. List only what differs: the quantity that arrived, and
+the invoiced net price after an @. The goods are then shared out again. Until the order is
+settled, you can run the command again to replace the delivery, or with --add to amend it.`,
+		Example: `coop order deliver k3fabcde flour=10 oil=@4.20 --weight cheese:Bo=520g`,
+		RunE: func(c *cobra.Command, a []string) error {
+			w, err := parseDelivery(a[1:], weights)
+			if err != nil {
+				return err
+			}
+			w.Order, w.Add = a[0], add
+			return changeOrder(t, c.Context(), w, w.Order, func(o api.OrderA) string {
+				return t.Tr("delivery recorded. The members will pay %s", t.Sum(o.Charged, o.Unit))
+			})
+		},
+	}
+	c.Flags().StringArrayVar(&weights, "weight", nil, "weight of a member's portion, as CODE:WHO=WEIGHT (repeatable)")
+	c.Flags().BoolVar(&add, "add", false, "keep what was recorded about other articles and portions")
+	return c
+}
+
+func parseDelivery(arrivals, weights []string) (w wish.DeliverOrder, err error) {
+	for _, typed := range arrivals {
+		code, value, err := cli.CutAssignment(typed, "CODE=QUANTITY[@NET]")
+		if err != nil {
+			return w, err
+		}
+		quantity, net, _ := strings.Cut(value, "@")
+		w.Arrivals = append(w.Arrivals, wish.ArticleArrival{Code: code, Quantity: quantity, Net: net})
+	}
+	for _, typed := range weights {
+		portion, weight, err := cli.CutAssignment(typed, "CODE:WHO=WEIGHT")
+		i := strings.LastIndex(portion, ":")
+		if err != nil || i < 0 {
+			return w, cli.UsageError("%q must have the form %s", typed, "CODE:WHO=WEIGHT")
+		}
+		w.Weights = append(w.Weights, wish.PortionWeight{Code: portion[:i], Who: portion[i+1:], Weight: weight})
+	}
+	return w, nil
+}
+
+func orderSettleCmd(t *cli.Terminal) *cobra.Command {
+	var look, yes bool
+	c := &cobra.Command{
+		Use: "settle ID", Short: "Charge the members for a delivered order", Args: cli.Args(cobra.ExactArgs(1)),
+		RunE: func(c *cobra.Command, a []string) error {
+			w := wish.SettleOrder{Order: a[0]}
+			asks := !yes && !t.JSON && !t.Quiet && t.CanPrompt()
+			o, err := reviewSettlement(t, c.Context(), &w)
+			if err == nil && (look || asks) {
+				err = printSettlement(t, o)
+			}
+			if noteOwedAmounts(t, o); err != nil || look {
+				return err
+			}
+			if asks {
+				if err := t.Confirm("Charge these amounts?", "settling charges the members", false); err != nil {
+					return err
+				}
+			}
+			err = changeOrder(t, c.Context(), w, w.Order, func(o api.OrderA) string {
+				return t.Tr("order settled. The members paid %s", t.Sum(o.Charged, o.Unit))
+			})
+			leftOver := func(a api.OrderArticle) bool { return a.Surplus != "0" }
+			if err == nil && slices.ContainsFunc(o.Articles, leftOver) {
+				t.Note("to put the leftovers on the shelf: coop shelf surplus %s", o.ID.Short())
+			}
+			return err
+		},
+	}
+	c.Flags().BoolVar(&look, "dry-run", false, "show the charges without making them")
+	cli.YesFlag(c, &yes)
+	return c
+}
+
+// reviewSettlement returns the order as it would be settled, and binds w to its totals.
+func reviewSettlement(t *cli.Terminal, ctx context.Context, w *wish.SettleOrder) (o api.OrderA, err error) {
+	err = t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
+		if err := c.Try(ctx, *w); err != nil {
+			return err
+		}
+		money, err := api.Ask(ctx, c, api.SettlementR, api.IDQ{ID: w.Order})
+		if err == nil {
+			o, err = api.Ask(ctx, c, api.OrderR, api.OrderQ{ID: w.Order, Members: true})
+		}
+		w.Charged, w.Gross, w.Owed, w.Invoiced = o.Charged, o.Gross, o.Owed, money.Invoiced
+		return err
+	})
+	return o, err
+}
+
+// noteOwedAmounts lists what members would be asked to accept.
+func noteOwedAmounts(t *cli.Terminal, o api.OrderA) {
+	for _, m := range o.Members {
+		if strings.Trim(m.Owed, "0.") != "" {
+			t.Note("! %s is charged %s, and is asked to accept %s more", cli.Line(m.Who.Name), t.Sum(m.Charge, o.Unit),
+				t.Sum(m.Owed, o.Unit))
+		}
+	}
+}
+
+func printSettlement(t *cli.Terminal, o api.OrderA) error {
+	return t.PrintResult(o, func() {
+		printOrderAmounts(t, o)
+		t.Note("the members pay %s, the goods cost %s, and the co-op keeps %s",
+			t.Sum(o.Charged, o.Unit), t.Sum(o.Gross, o.Unit), t.Sum(o.Margin, o.Unit))
+		t.Warn(o.Held)
+	})
+}
+
+func orderRefundCmd(t *cli.Terminal) *cobra.Command {
+	var w wish.RefundOrder
+	c := &cobra.Command{
+		Use: "refund ID WHO CODE=COUNT", Short: "Refund spoiled goods or a deposit", Args: cli.Args(cobra.ExactArgs(3)),
+		Example: "coop order refund k3fabcde Bo juice=6 --empties",
+		RunE: func(c *cobra.Command, a []string) (err error) {
+			w.Order, w.Who = a[0], a[1]
+			if w.Code, w.Count, err = cli.CutAssignment(a[2], "CODE=COUNT"); err != nil {
+				return err
+			}
+			return signRefund(t, c.Context(), w, t.Tr("refund sent"), api.OrderR, api.OrderQ{ID: w.Order},
+				func(o api.OrderA) *api.Said { return o.Held })
+		},
+	}
+	c.Flags().BoolVar(&w.Empties, "empties", false, "refund only the deposit of returned containers")
+	return c
+}

@@ -1,0 +1,121 @@
+package orders
+
+import (
+	"context"
+	"strconv"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/shared"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func supplierCmd(t *cli.Terminal) *cobra.Command {
+	c := &cobra.Command{
+		Use: "supplier", Short: "Manage suppliers and their catalogues", GroupID: "trade",
+		Aliases: []string{"suppliers"},
+	}
+	c.AddCommand(
+		cli.QueryCmd(t, api.SuppliersR, printSuppliers, &cobra.Command{
+			Use: "list", Short: "List the suppliers and what the co-op owes them",
+		}, nil),
+		cli.QueryCmd(t, api.CatalogueR, printCatalogue, &cobra.Command{
+			Use: "show NAME", Short: "Show a supplier's catalogue",
+		}, func(q *api.CatalogueQ, in *cli.Inputs) {
+			in.Required(&q.Supplier)
+			in.StringVar(&q.Search, "search", "", "only articles that have all these words")
+			in.StringVar(&q.Category, "category", "", "only articles of this category")
+		}),
+		supplierImportCmd(t), supplierAddCmd(t), catalogueArticleCmd(t),
+	)
+	return c
+}
+
+func printSuppliers(t *cli.Terminal, out api.SuppliersA) {
+	var rows [][]string
+	for _, s := range out.Suppliers {
+		rows = append(rows, []string{t.ID(s.ID.String()), cli.Line(s.Name), strconv.Itoa(s.Articles),
+			t.Amount(s.Owed, s.Unit)})
+	}
+	t.PrintTable([]string{"ID", "NAME", "ARTICLES", "OWED"}, rows)
+}
+
+func printCatalogue(t *cli.Terminal, out api.CatalogueA) {
+	var rows [][]string
+	for _, a := range out.Articles {
+		rows = append(rows, []string{cli.Line(a.Code), articleName(a), cli.Line(a.Category),
+			shared.ArticlePrice(t, a.Net, out.Supplier.Unit, a.Weighed), t.Quantity(a.Case, a.Weighed)})
+	}
+	t.PrintTable([]string{"CODE", "ARTICLE", "CATEGORY", "NET", "CASE"}, rows)
+}
+
+func supplierAddCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "add NAME", Short: "Add a supplier without a catalogue",
+	}, func(w *wish.AddSupplier, in *cli.Inputs) {
+		in.Required(&w.Name)
+		cli.UnitFlag(in.Cmd, &w.Unit)
+	}, "supplier added")
+}
+
+func supplierImportCmd(t *cli.Terminal) *cobra.Command {
+	var q api.ImportCatalogueQ
+	var file supplierFileFlags
+	var yes bool
+	c := &cobra.Command{
+		Use: "import FILE|-", Short: "Update catalogues from a price list", Args: cli.Args(cobra.ExactArgs(1)),
+		Long: `Makes the catalogue of each supplier in a CSV, xlsx, ods or BNN file equal to that file. Coop
+shows what changed and what members will pay, and asks before it changes or removes articles.
+Rows without a usable price are skipped. After any other error, nothing is imported.
+
+A table needs a name and a price for each article. Optional columns: supplier, code, category,
+unit, measure, case (pieces per case), case_kg, step, tax, deposit, origin and note. Articles
+with the unit kg are sold by weight.
+
+If the heading does not say what a price buys or whether it includes tax, Coop asks for
+--price-per or --prices. With --supplier, it remembers your choices for the next file.`,
+		Example: "coop supplier import prices.xlsx --supplier Mill --unit euro",
+		RunE: func(c *cobra.Command, a []string) (err error) {
+			if q.SupplierFile, err = file.read(t, a); err != nil {
+				return err
+			}
+			return importCatalogue(t, c.Context(), q, yes, a[0] == "-")
+		},
+	}
+	file.bind(c)
+	c.Flags().BoolVar(&q.Keep, "keep", false, "keep articles that are missing from the file")
+	c.Flags().BoolVar(&q.Look, "dry-run", false, "preview the import without changing anything")
+	cli.YesFlag(c, &yes)
+	return c
+}
+
+func importCatalogue(t *cli.Terminal, ctx context.Context, q api.ImportCatalogueQ, yes, fromInput bool) error {
+	out, err := cli.CallRoute(t, ctx, api.ImportCatalogueR,
+		api.ImportCatalogueQ{ImportCatalogue: q.ImportCatalogue, Look: true})
+	if err != nil {
+		return err
+	}
+	if !t.JSON {
+		if q.Look {
+			shared.PrintImportColumns(t, out.Columns)
+		}
+		shared.PrintCatalogueChanges(t, out)
+	}
+	if q.Look {
+		return t.PrintResult(out, func() { t.Note("nothing was imported (--dry-run)") })
+	}
+	if out.Alters() && !yes {
+		if err := t.Confirm("Import the file?", "the import would change existing articles", fromInput); err != nil {
+			return err
+		}
+	}
+	if out, err = cli.CallRoute(t, ctx, api.ImportCatalogueR, q); err != nil {
+		return err
+	}
+	return t.PrintResult(out, func() {
+		t.Note("✓ price list imported")
+		t.Note("  next: open an order: coop order open --supplier NAME")
+	})
+}

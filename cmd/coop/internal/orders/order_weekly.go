@@ -1,0 +1,165 @@
+package orders
+
+import (
+	"context"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// orderWeeklyCmds returns the commands that concern an order's terms, repeating orders and pickup days.
+func orderWeeklyCmds(t *cli.Terminal) []*cobra.Command {
+	return []*cobra.Command{orderEditCmd(t), orderReopenCmd(t), orderNextCmd(t), orderDatesCmd(t), orderPickupCmd(t)}
+}
+
+func orderEditCmd(t *cli.Terminal) *cobra.Command {
+	return cli.Declare(t, &cobra.Command{
+		Use: "edit ID", Short: "Change an order's deadline, pickup time or other terms",
+		Long: `Changes only the terms that you name. An empty value removes the note, the closing time, the
+pickup time or the minimum. Members are told of a new closing time or pickup time. If the
+order repeats, later orders follow the new terms.`,
+		Example: `coop order edit k3fabcde --closes "2030-05-14 18:00"`,
+	}, func(w *wish.EditOrder, in *cli.Inputs) {
+		in.Required(&w.Order)
+		cli.FlagOrNil(in, in.String, &w.Title, "title", "new title")
+		cli.FlagOrNil(in, in.String, &w.Note, "note", "note for the members, such as when to collect the goods")
+		cli.FlagOrNil(in, in.String, &w.Closes, "closes", `when the order closes by itself, such as "2030-05-14 18:00"`)
+		cli.FlagOrNil(in, in.String, &w.Pickup, "pickup", `when members collect the goods, such as "2030-05-17 16:00"`)
+		cli.FlagOrNil(in, in.String, &w.Minimum, "minimum",
+			"least net value; below it, the closed order waits for a buyer")
+		cli.FlagOrNil(in, in.Bool, &w.Repeat, "repeat", "repeat the order every week (--repeat=false stops that)")
+	}, func(ctx context.Context, w wish.EditOrder) error {
+		return changeOrder(t, ctx, w, w.Order, func(o api.OrderA) string {
+			if o.Repeat != nil {
+				return t.Tr("order updated. The next one opens %s and closes %s", orderTime(t, o.Repeat.Opens),
+					orderTime(t, o.Repeat.Closes))
+			}
+			return t.Tr("order updated")
+		})
+	})
+}
+
+// orderTime formats a deadline or a pickup time with its hour. A pipe gets RFC 3339.
+func orderTime(t *cli.Terminal, at time.Time) string {
+	if !t.TTY {
+		return t.When(at)
+	}
+	return at.Local().Format("2006-01-02 15:04")
+}
+
+func orderReopenCmd(t *cli.Terminal) *cobra.Command {
+	return cli.Declare(t, &cobra.Command{
+		Use: "reopen ID", Short: "Let members change their baskets in a closed order again",
+		Long: `Opens a closed order again, with its baskets. If its closing time has passed and you give no
+new one, it stays open until you close it. Later orders of a repeating one keep their times.`,
+	}, func(w *wish.ReopenOrder, in *cli.Inputs) {
+		in.Required(&w.Order)
+		in.StringVar(&w.Closes, "closes", "", `when the order closes by itself, such as "2030-05-14 18:00"`)
+	}, func(ctx context.Context, w wish.ReopenOrder) error {
+		return changeOrder(t, ctx, w, w.Order, func(o api.OrderA) string {
+			if o.Closes == nil {
+				return t.Tr("order reopened until you close it")
+			}
+			return t.Tr("order reopened until %s", orderTime(t, *o.Closes))
+		})
+	})
+}
+
+func orderNextCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{Use: "next ID", Short: "Open the next order of a repeating one now"},
+		func(w *wish.OpenNextOrder, in *cli.Inputs) { in.Required(&w.Order) }, "next order opened",
+		"see the articles: coop order show ID")
+}
+
+func orderDatesCmd(t *cli.Terminal) *cobra.Command {
+	return cli.QueryCmd(t, api.OrderDatesR, printOrderDates, &cobra.Command{
+		Use: "dates", Short: "List the coming deadlines and pickups",
+	}, func(*api.Nothing, *cli.Inputs) {})
+}
+
+func printOrderDates(t *cli.Terminal, out api.OrderDatesA) {
+	var rows [][]string
+	for _, d := range out.Dates {
+		what := d.What
+		if t.TTY {
+			what = t.Tr(map[string]string{"closes": cli.Msg("closes"), "pickup": cli.Msg("pickup")}[what])
+		}
+		rows = append(rows, []string{t.ID(d.Order.String()), orderTime(t, d.At), what, cli.Line(d.Title)})
+	}
+	t.PrintTable([]string{"ID", "TIME", "WHAT", "TITLE"}, rows)
+}
+
+func orderPickupCmd(t *cli.Terminal) *cobra.Command {
+	var q api.PickupFileQ
+	var output string
+	c := &cobra.Command{
+		Use: "pickup [DAY]", Short: "Show or save one packing list for all orders of a pickup day",
+		Args:    cli.Args(cobra.MaximumNArgs(1)),
+		Long:    `Lists what each member collects on a day, by default on the next pickup day.`,
+		Example: "coop order pickup 2030-05-17 --output packing.xlsx",
+		RunE: func(c *cobra.Command, a []string) error {
+			if len(a) == 1 {
+				q.Day = a[0]
+			}
+			if output == "" && q.Format == "" && !q.DecimalComma {
+				return cli.CallAndPrint(t, c.Context(), api.PickupR, q.PickupQ, func(p api.PickupA) {
+					printPickup(t, p)
+				})
+			}
+			return savePickup(t, c.Context(), q, output)
+		},
+	}
+	c.Flags().StringVar(&output, "output", "", "save the list to this new CSV or xlsx file")
+	c.Flags().StringVar(&q.Format, "format", "", "csv or xlsx (default: from the file's name)")
+	c.Flags().BoolVar(&q.DecimalComma, "decimal-comma", false, "write CSV with decimal commas and semicolons")
+	return c
+}
+
+// savePickup writes the packing list to a new file, or to standard output if path is empty.
+func savePickup(t *cli.Terminal, ctx context.Context, q api.PickupFileQ, path string) error {
+	if q.Format == "" && strings.EqualFold(filepath.Ext(path), ".xlsx") {
+		q.Format = "xlsx"
+	}
+	if path == "" && q.Format == "xlsx" && t.TTY {
+		return cli.UsageError("usage: %s", "coop order pickup [DAY] --output FILE.xlsx")
+	}
+	out, err := cli.CallRoute(t, ctx, api.PickupFileR, q)
+	if err != nil {
+		return err
+	}
+	if path == "" {
+		return t.PrintResult(out, func() { _, _ = t.Out.Write(out.File) })
+	}
+	if err := cli.WriteNew(path, out.File); err != nil {
+		return err
+	}
+	return t.PrintResult(api.Nothing{}, func() { t.Note("✓ list saved to %s", path) })
+}
+
+func printPickup(t *cli.Terminal, p api.PickupA) {
+	var rows [][]string
+	for _, m := range p.Members {
+		for _, l := range m.Lines {
+			name := articleName(api.Article{Name: l.Name, Measure: l.Measure})
+			rows = append(rows, []string{cli.Line(m.Who.Name), cli.Line(l.Title), cli.Line(l.Code), name,
+				t.Quantity(l.Count, l.Weighed), t.Quantity(l.Quantity, l.Weighed)})
+		}
+	}
+	if rows == nil {
+		t.Note("there is nothing to pack for %s", p.Day)
+		return
+	}
+	t.Note("packing list for %s", p.Day)
+	t.PrintTable([]string{"MEMBER", "ORDER", "CODE", "ARTICLE", "ORDERED", "GETS"}, rows)
+	for _, o := range p.Orders {
+		if o.Status == "open" {
+			t.Note("! %q is still open, so this list can change", cli.Line(o.Title))
+		}
+	}
+}

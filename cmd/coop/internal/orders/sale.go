@@ -1,0 +1,105 @@
+package orders
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// addSaleCommands adds the commands for selling to the public.
+func addSaleCommands(t *cli.Terminal, root *cobra.Command) {
+	c := &cobra.Command{
+		Use: "sale", Aliases: []string{"sales"}, GroupID: "trade", Short: "Sell to people who are not members",
+	}
+	c.AddCommand(customerCommands(t)...)
+	c.AddCommand(
+		saleAddCmd(t),
+		cli.ListCmd(t, api.SalesR, printSales, &cobra.Command{Use: "list", Short: "List sales, newest first"},
+			func(q *api.SalesQ, in *cli.Inputs) {
+				in.BoolVar(&q.Unpaid, "unpaid", false, "only those with a payment or a refund due")
+				in.BoolVar(&q.Open, "open", false, "only those that are not handed over yet")
+				in.BoolVar(&q.Mine, "mine", false, "only those that you accepted")
+			}),
+		cli.QueryCmd(t, api.SaleR, printSale,
+			&cobra.Command{Use: "show ID", Short: "Show a sale, by its ID or reference"}, cli.BindID),
+		cli.SignCmd(t, &cobra.Command{Use: "complete ID", Short: "Record that the customer has the goods"},
+			func(w *wish.CloseSale, in *cli.Inputs) { in.Required(&w.Sale) }, "sale completed"),
+		cli.SignCmd(t, &cobra.Command{Use: "cancel ID", Short: "Cancel a sale, and make its goods available again"},
+			func(w *wish.CloseSale, in *cli.Inputs) {
+				w.Cancel = true
+				in.Required(&w.Sale)
+			}, "sale cancelled"),
+		cli.SignCmd(t, &cobra.Command{Use: "reprice ID AMOUNT", Short: "Correct the total of a sale"},
+			func(w *wish.RepriceSale, in *cli.Inputs) { in.Required(&w.Sale, &w.Amount) }, "total corrected"),
+		cli.SignCmd(t, &cobra.Command{Use: "pay ID [AMOUNT]", Short: "Record a customer's payment"},
+			bindSalePayment, "entry signed. It is booked once a second person confirms it"),
+		cli.SignCmd(t, &cobra.Command{Use: "refund ID [AMOUNT]", Short: "Record a refund to a customer"},
+			func(w *wish.PaySale, in *cli.Inputs) {
+				w.Refund = true
+				bindSalePayment(w, in)
+			}, "entry signed. It is booked once a second person confirms it"),
+	)
+	front := &cobra.Command{Use: "storefront", GroupID: "trade", Short: "Manage the public website"}
+	front.AddCommand(storefrontSettingCommands(t)...)
+	front.AddCommand(storefrontBuildCmd(t))
+	root.AddCommand(c, front)
+	cli.MustFind(root, "listing").AddCommand(publishCommands(t)...)
+}
+
+func bindSalePayment(w *wish.PaySale, in *cli.Inputs) {
+	in.Required(&w.Sale)
+	in.Optional(&w.Amount)
+	in.StringVar(&w.Account, "account", "", "the bank or cash account (default: the cash box)")
+	in.StringVar(&w.Date, "day", "", "the day of the payment, as YYYY-MM-DD")
+}
+
+func describeSaleLines(t *cli.Terminal, lines ...api.SaleLine) string {
+	var all []string
+	for _, l := range lines {
+		if l.Weighed {
+			l.Quantity += " kg"
+		}
+		if l.From != nil {
+			l.Title += fmt.Sprintf(" (%s – %s)", t.When(*l.From), t.When(*l.Until))
+		}
+		all = append(all, l.Quantity+" × "+cli.Line(l.Title))
+	}
+	return strings.Join(all, ", ")
+}
+
+func printSales(t *cli.Terminal, out api.SalesA) {
+	if len(out.Sales) == 0 {
+		t.Note("No sales found.")
+		return
+	}
+	var rows [][]string
+	for _, x := range out.Sales {
+		rows = append(rows, []string{
+			t.ID(x.ID.String()), x.Reference, t.Cell(x.Status), t.Amount(x.Amount, x.Unit), t.Amount(x.Paid, x.Unit),
+			describeSaleLines(t, x.Lines...),
+		})
+	}
+	t.PrintTable([]string{"ID", "REFERENCE", "STATUS", "TOTAL", "PAID", "GOODS"}, rows)
+}
+
+func printSale(t *cli.Terminal, x api.SaleA) {
+	fmt.Fprintln(t.Out, describeSaleLines(t, x.Lines...))
+	t.PrintFields(t.Tr("reference"), x.Reference, t.Tr("status"), t.WithPending(t.Cell(x.Status), x.Minuted),
+		t.Tr("date"), t.When(x.Time), t.Tr("seller"), x.By.Name, t.Tr("total"), t.Sum(x.Amount, x.Unit),
+		t.Tr("paid"), t.Sum(x.Paid, x.Unit))
+	for _, p := range x.Payments {
+		what := t.Sum(p.Amount, x.Unit) + ", " + p.Account.Name
+		if p.Waiting {
+			what += ", " + t.Cell("waiting")
+		}
+		t.PrintFields(p.Day, what)
+	}
+	for _, warning := range x.Warnings {
+		t.Warn(warning)
+	}
+}

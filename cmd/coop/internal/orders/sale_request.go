@@ -1,0 +1,109 @@
+package orders
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/shared"
+	"coop/crdt/text"
+	"coop/node/desk"
+	"coop/ui/api"
+)
+
+// SaleTasks says how the status prints customers' requests.
+var SaleTasks = shared.TaskFormats{
+	desk.TaskRequest: {Command: func(_ api.Status, task api.Task) string {
+		return "coop sale customer " + task.About.ID.Short()
+	}},
+}
+
+// customerCommands returns the commands for customers' requests and details, which only the seller's device has.
+func customerCommands(t *cli.Terminal) []*cobra.Command {
+	return []*cobra.Command{
+		cli.QueryCmd(t, api.RequestsR, printCustomerRequests,
+			&cobra.Command{Use: "requests", Short: "List the customers' requests that wait for you"}, nil),
+		cli.QueryCmd(t, api.AcceptRequestR, printCustomerRequest,
+			&cobra.Command{Use: "accept ID", Short: "Accept a customer's request, and record the sale"},
+			func(q *api.AcceptRequestQ, in *cli.Inputs) {
+				in.Required(&q.ID)
+				in.StringVar(&q.Amount, "total", "", "the total, if not at the listed prices")
+			}),
+		cli.QueryCmd(t, api.DeclineRequestR, printCustomerRequest,
+			&cobra.Command{Use: "decline ID", Short: "Decline a customer's request"}, cli.BindID),
+		cli.Declare(t, &cobra.Command{Use: "customer ID", Short: "Show the customer of a request or a sale"},
+			cli.BindID,
+			func(ctx context.Context, q api.IDQ) error {
+				return cli.CallAndPrint(t, ctx, api.RequestR, requestOf(t, ctx, q),
+					func(r api.CustomerRequest) { printCustomerRequest(t, r) })
+			}),
+		cli.QueryCmd(t, api.SetCustomerR, printCustomerRequest,
+			&cobra.Command{Use: "set-customer ID", Short: "Replace the details of a sale's customer"},
+			func(q *api.SetCustomerQ, in *cli.Inputs) {
+				in.Required(&q.Sale)
+				bindCustomer(&q.Customer, in)
+			}),
+		cli.Declare(t, &cobra.Command{Use: "forget ID", Short: "Delete a customer's details from this device"},
+			cli.BindID,
+			func(ctx context.Context, q api.IDQ) error {
+				return cli.CallAndPrint(t, ctx, api.ForgetCustomerR, requestOf(t, ctx, q),
+					func(api.Nothing) { t.Note("✓ customer's details deleted") })
+			}),
+	}
+}
+
+func bindCustomer(c *api.Customer, in *cli.Inputs) {
+	in.StringVar(&c.Name, "name", "", "the customer's name, which stays on this device")
+	in.StringVar(&c.Contact, "contact", "", "the customer's email address or phone number")
+	in.StringVar(&c.Note, "note", "", "the customer's note")
+}
+
+// requestOf returns the ID of a sale's request, or q if that names no sale.
+func requestOf(t *cli.Terminal, ctx context.Context, q api.IDQ) api.IDQ {
+	if x, err := cli.CallRoute(t, ctx, api.SaleR, q); err == nil {
+		q.ID = x.Source.String()
+	}
+	return q
+}
+
+func printCustomerRequests(t *cli.Terminal, out api.RequestsA) {
+	if len(out.Requests) == 0 {
+		t.Note("No customer is waiting.")
+		return
+	}
+	var rows [][]string
+	for _, r := range out.Requests {
+		if r.Total != "" {
+			r.Total = t.Amount(r.Total, r.Unit)
+		}
+		rows = append(rows, []string{
+			t.ID(r.ID.String()), cli.Line(r.Customer.Name), r.Total, describeSaleLines(t, r.Lines...),
+			cli.Line(r.Customer.Note),
+		})
+	}
+	t.PrintTable([]string{"ID", "NAME", "TOTAL", "GOODS", "NOTE"}, rows)
+}
+
+func printCustomerRequest(t *cli.Terminal, r api.CustomerRequest) {
+	fmt.Fprintln(t.Out, describeSaleLines(t, r.Lines...))
+	t.PrintFields("status", t.Cell(r.Status), "name", r.Customer.Name, "contact", r.Customer.Contact,
+		"note", r.Customer.Note)
+	if r.Total != "" {
+		t.PrintFields("total", t.Sum(r.Total, r.Unit))
+	}
+	if r.Sale != nil {
+		t.PrintFields("sale", t.ID(r.Sale.String()))
+	}
+	t.Warn(r.Problem)
+	switch r.Reply {
+	case "emailed":
+		t.Note("Your answer was emailed to the customer.")
+	case "pending":
+		t.Note("The customer has not been told yet. Keep Coop open until this changes.")
+	case "yours":
+		t.Note("No email was sent. Give the customer this message yourself:")
+		fmt.Fprintln(t.Out, text.Lines(r.Message))
+	}
+}

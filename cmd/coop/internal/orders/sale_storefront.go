@@ -1,0 +1,95 @@
+package orders
+
+import (
+	"strconv"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// publishCommands returns the commands that choose which listings are public.
+func publishCommands(t *cli.Terminal) []*cobra.Command {
+	return []*cobra.Command{
+		cli.SignCmd(t, &cobra.Command{Use: "publish ID...", Short: "Show your offers in the public storefront"},
+			func(w *wish.PublishListings, in *cli.Inputs) { in.Remaining(&w.Listings, 1) }, "storefront updated"),
+		cli.SignCmd(t, &cobra.Command{Use: "unpublish ID...", Short: "Remove your offers from the public storefront"},
+			func(w *wish.PublishListings, in *cli.Inputs) {
+				w.Private = true
+				in.Remaining(&w.Listings, 1)
+			}, "storefront updated"),
+	}
+}
+
+// storefrontSettingCommands returns the commands that show and correct the storefront.
+func storefrontSettingCommands(t *cli.Terminal) []*cobra.Command {
+	return []*cobra.Command{
+		cli.QueryCmd(t, api.StorefrontR, printStorefront,
+			&cobra.Command{Use: "show", Short: "Show the storefront's settings"}, nil),
+		cli.SignCmd(t, &cobra.Command{Use: "edit", Short: "Change the storefront's texts and logo, without a vote"},
+			bindStorefrontDetails, "storefront updated"),
+		cli.ListCmd(t, api.ProductsR, printProducts,
+			&cobra.Command{Use: "products [WORDS...]", Short: "List what the storefront offers"},
+			func(q *api.ProductsQ, in *cli.Inputs) { in.Words(&q.Search, 0) }),
+	}
+}
+
+func bindStorefrontDetails(w *wish.EditStorefront, in *cli.Inputs) {
+	text := func(field **string, flag, help string) { in.OrStdin(cli.FlagOrNil(in, in.String, field, flag, help)) }
+	text(&w.Name, "name", cli.Msg("the name that customers see"))
+	text(&w.Tagline, "tagline", cli.Msg("one line below the name"))
+	text(&w.Colour, "colour", cli.Msg("a colour, such as #2f6b3c"))
+	text(&w.Language, "site-language", cli.Msg("the site's language: en, de or es"))
+	text(&w.Contact, "contact", cli.Msg("how customers reach the co-op"))
+	text(&w.Pickup, "pickup", cli.Msg("where and when customers collect their goods"))
+	text(&w.Legal, "legal", cli.Msg("the legal notice, or - for standard input"))
+	text(&w.Privacy, "privacy", cli.Msg("the privacy notice, or - for standard input"))
+	logo := in.String("logo", "", "a picture file, or an empty value to remove the logo")
+	in.Checks = append(in.Checks, func(t *cli.Terminal) (err error) {
+		if in.Changed("logo") {
+			w.Logo = &[]byte{}
+		}
+		if *logo != "" {
+			*w.Logo, err = t.ReadInput(*logo, node.MaxPictureBytes)
+		}
+		return err
+	})
+}
+
+func printStorefront(t *cli.Terminal, f api.StorefrontA) {
+	if !f.Open {
+		t.Note("There is no storefront. To propose one: coop proposal open --title Storefront --effect storefront")
+		return
+	}
+	t.PrintFields("name", f.Name, "tagline", f.Tagline, "address", f.Address, "colour", f.Colour,
+		"language", f.Language, "contact", f.Contact, "pickup", f.Pickup, "legal", f.Legal, "privacy", f.Privacy)
+	if f.Host != nil {
+		t.PrintFields("host", f.Host.Name)
+	}
+	shown := map[bool]string{true: t.Word("yes"), false: t.Word("no")}
+	t.PrintFields("shelf", shown[f.Shelf], "about", shown[f.About], "bylaws", shown[f.Bylaws],
+		"totals", shown[f.Totals], "licence", f.Licence)
+	for _, s := range f.Suppliers {
+		t.PrintFields("supplier", s.Name)
+	}
+	for _, d := range f.Decisions {
+		t.PrintFields("decision", d.Title)
+	}
+}
+
+func printProducts(t *cli.Terminal, out api.ProductsA) {
+	var rows [][]string
+	for _, p := range out.Products {
+		stock := ""
+		if p.Stock != nil {
+			if stock = strconv.FormatInt(*p.Stock, 10); p.Weighed {
+				stock += " g"
+			}
+		}
+		rows = append(rows, []string{p.Key, cli.Line(p.Title), p.Price, p.Unit, stock, cli.Line(p.Payee.Name)})
+	}
+	t.PrintTable([]string{"CODE", "TITLE", "PRICE", "CURRENCY", "STOCK", "ACCOUNT"}, rows)
+}

@@ -1,0 +1,140 @@
+package orders
+
+import (
+	"fmt"
+	"strconv"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/shared"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// addShiftCommands adds the commands for work shifts.
+func addShiftCommands(t *cli.Terminal, root *cobra.Command) {
+	c := &cobra.Command{Use: "shift", Short: "Plan work shifts, sign up and count participation", GroupID: "trade"}
+	c.AddCommand(
+		shiftOpenCmd(t), shiftEditCmd(t),
+		cli.QueryCmd(t, api.ShiftsR, printShifts, &cobra.Command{
+			Use: "list", Short: "List the upcoming shifts",
+		}, nil),
+		cli.QueryCmd(t, api.ShiftR, printShift, &cobra.Command{
+			Use: "show ID", Short: "List all dates of a shift",
+		}, cli.BindID),
+		cli.SignCmd(t, &cobra.Command{Use: "join ID", Short: "Sign up for a shift, or join its waiting list"},
+			func(w *wish.JoinShift, in *cli.Inputs) { bindShiftDate(in, &w.Shift, &w.Date) }, "sign-up saved"),
+		cli.SignCmd(t, &cobra.Command{Use: "leave ID", Short: "Withdraw from a shift"},
+			func(w *wish.LeaveShift, in *cli.Inputs) { bindShiftDate(in, &w.Shift, &w.Date) }, "sign-up withdrawn"),
+		cli.SignCmd(t, &cobra.Command{Use: "cancel ID", Short: "Cancel a date of a shift that you organize"},
+			func(w *wish.CancelShift, in *cli.Inputs) { bindShiftDate(in, &w.Shift, &w.Date) }, "date cancelled"),
+		shiftConfirmCmd(t), shiftPointsCmd(t),
+	)
+	root.AddCommand(c)
+}
+
+func shiftOpenCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "open", Short: "Plan a shift",
+		Example: `coop shift open --title "Unload the van" --start "2027-01-05 16:00" --end 18:00 --places 2 --dates 4`,
+	}, func(w *wish.OpenShift, in *cli.Inputs) {
+		in.StringVar(&w.Title, "title", "", "what needs to be done")
+		in.StringVar(&w.Note, "note", "", "a note, such as where to meet")
+		in.StringVar(&w.Start, "start", "", "first date and start time")
+		in.StringVar(&w.End, "end", "", "end time")
+		in.Uint32Var(&w.Places, "places", 1, "people needed")
+		in.Uint32Var(&w.Points, "points", 1, "points for attending")
+		in.Uint32Var(&w.Dates, "dates", 1, "number of dates")
+		in.Uint32Var(&w.Every, "every", 7, "days between dates")
+	}, "shift published")
+}
+
+func shiftEditCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "edit ID", Short: "Change a shift that you organize",
+		Long: "Everyone who signed up is notified. Dates that are confirmed or cancelled do not change.",
+		Example: `coop shift edit ID --places 3 --note "At the back door"
+coop shift edit ID --date 2 --start "2027-01-13 17:00" --end 19:00 --later`,
+	}, func(w *wish.EditShift, in *cli.Inputs) {
+		bindShiftDate(in, &w.Shift, &w.Date)
+		cli.FlagOrNil(in, in.String, &w.Title, "title", "what needs to be done")
+		cli.FlagOrNil(in, in.String, &w.Note, "note", "a note, such as where to meet")
+		cli.FlagOrNil(in, in.Uint32, &w.Places, "places", "people needed")
+		cli.FlagOrNil(in, in.Uint32, &w.Points, "points", "points for attending")
+		in.StringVar(&w.Start, "start", "", "new start time, with or without a date")
+		in.StringVar(&w.End, "end", "", "end time")
+		in.BoolVar(&w.Later, "later", false, "change the later dates in the same way")
+		in.Uint32Var(&w.Add, "add", 0, "number of dates to add")
+		in.Uint32Var(&w.Every, "every", 7, "days between dates")
+	}, "shift saved")
+}
+
+func bindShiftDate(in *cli.Inputs, shift *string, date *uint32) {
+	in.Required(shift)
+	in.Uint32Var(date, "date", 0, "number of the date, if the shift has several")
+}
+
+func shiftConfirmCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "confirm ID [NAME...]", Short: "Confirm who attended a shift",
+		Long: "The organizer confirms everyone else, and one of them then confirms the organizer.",
+	}, func(w *wish.ConfirmShift, in *cli.Inputs) {
+		bindShiftDate(in, &w.Shift, &w.Date)
+		in.Remaining(&w.Attended, 0)
+	}, "attendance confirmed")
+}
+
+// printShift prints the dates of one shift, and its note.
+func printShift(t *cli.Terminal, out api.ShiftsA) {
+	printShifts(t, out)
+	if note := out.Dates[0].Note; note != "" {
+		t.Note("note: %s", cli.Line(note))
+	}
+}
+
+func printShifts(t *cli.Terminal, out api.ShiftsA) {
+	var rows [][]string
+	for _, d := range out.Dates {
+		when, people := d.From.Format(time.RFC3339), d.SignedUp
+		if t.TTY {
+			when = d.From.Local().Format("2006-01-02 15:04") + d.Until.Local().Format("–15:04")
+		}
+		if d.Status == "confirmed" {
+			people = d.Attended
+		}
+		names := cli.JoinNames(people)
+		for _, acted := range d.Acted {
+			names = shared.WithActed(t, names, &acted)
+		}
+		rows = append(rows, []string{
+			t.ID(d.Shift.String()), strconv.Itoa(d.Date), when, cli.Line(d.Title), t.Cell(d.Status),
+			fmt.Sprintf("%d/%d", len(people), d.Places), cli.Line(names), cli.JoinNames(d.Waiting),
+		})
+	}
+	t.PrintTable([]string{"ID", "DATE", "WHEN", "TITLE", "STATUS", "PLACES", "PEOPLE", "WAITING LIST"}, rows)
+}
+
+func shiftPointsCmd(t *cli.Terminal) *cobra.Command {
+	return cli.QueryCmd(t, api.ParticipationR, printParticipation, &cobra.Command{
+		Use: "points", Short: "Show everyone's participation in a period",
+	}, func(q *api.ParticipationQ, in *cli.Inputs) {
+		in.StringVar(&q.Day, "day", "", "any day in the period (default: today)")
+	})
+}
+
+func printParticipation(t *cli.Terminal, out api.ParticipationA) {
+	var rows [][]string
+	for _, p := range out.People {
+		rows = append(rows, []string{
+			t.ID(p.Who.ID.String()), cli.Line(p.Who.Name), fmt.Sprint(p.Points), fmt.Sprint(out.Target),
+		})
+	}
+	t.PrintTable([]string{"ID", "NAME", "POINTS", "TARGET"}, rows)
+	last := out.Until.AddDate(0, 0, -1)
+	t.Note("period: %s to %s", out.From.Format(time.DateOnly), last.Format(time.DateOnly))
+}
+
+// shiftWords are the [screenWords] for shifts.
+var shiftWords = cli.WordTable{"running": cli.Msg("running")}

@@ -1,0 +1,24 @@
+// Package people has the commands for members, invitations, helpers and classes, and for moving in from other software.
+package people
+
+import (
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+)
+
+// Area returns the commands of this package and their words.
+func Area() cli.Area {
+	return cli.Area{
+		Name: "people", AddCommands: addCommands,
+		Words: []cli.WordTable{inviteWords, memberWords},
+	}
+}
+
+func addCommands(t *cli.Terminal, root *cobra.Command) {
+	root.AddCommand(inviteCmd(t), memberCmd(t))
+	addJoiningCommands(t, root)
+	addHelperCommands(t, root)
+	addClassCommands(t, root)
+	addMoveinCommands(t, root)
+}

@@ -1,0 +1,185 @@
+package people
+
+import (
+	"context"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/shared"
+	"coop/crdt/member"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// addHelperCommands adds the commands for acting for someone else, and for members without a device.
+func addHelperCommands(t *cli.Terminal, root *cobra.Command) {
+	c := &cobra.Command{
+		Use: "helper", GroupID: "people", Short: "Manage who may act on an account", Aliases: []string{"helpers"},
+	}
+	c.AddCommand(
+		cli.SignCmd(t, &cobra.Command{
+			Use: "add NAME", Short: "Let someone act on your account, or change what they may do",
+			Example: "coop helper add Bo --limit 50 --may order,pay",
+		}, func(w *wish.AddHelper, in *cli.Inputs) {
+			bindHelper(&w.Helper, &w.Of, in)
+			bindPowers(&w.Powers, in)
+		}, "helper saved"),
+		cli.SignCmd(t, &cobra.Command{Use: "renew NAME", Short: "Make a helper's whole total available again"},
+			func(w *wish.RenewHelper, in *cli.Inputs) { bindHelper(&w.Helper, &w.Of, in) }, "total renewed"),
+		cli.SignCmd(t, &cobra.Command{Use: "remove NAME", Short: "Stop someone from acting on your account"},
+			func(w *wish.RemoveHelper, in *cli.Inputs) { bindHelper(&w.Helper, &w.Of, in) }, "helper removed"),
+		cli.QueryCmd(t, api.HelpersR, printHelpers, &cobra.Command{
+			Use: "list [WHO]", Short: "List a person's helpers, and the people they help", Aliases: []string{"ls"},
+		}, cli.BindWho),
+		cli.QueryCmd(t, api.InviteHouseholdR, func(t *cli.Terminal, out api.InviteA) {
+			printInvitationCode(t, out, t.Tr("whoever joins with it can spend from your account"))
+		}, &cobra.Command{Use: "invite", Short: "Invite someone in your household to share your account"}, bindPowers),
+	)
+	root.AddCommand(c)
+	cli.MustFind(root, "member").AddCommand(memberLinkCmd(t), memberRecordCmd(t))
+}
+
+// AddBehalfFlags adds --on-behalf-of to the commands that a helper may use, in all areas.
+func AddBehalfFlags(t *cli.Terminal, root *cobra.Command) {
+	for _, path := range []string{
+		"pay", "request", "accept", "decline", "cancel", "ledger", "order", "deal", "shelf", "shift", "status",
+		"bank top-up",
+	} {
+		cli.MustFind(root, path).PersistentFlags().StringVar(&t.OnBehalfOf, "on-behalf-of", "",
+			"use the account of someone whom you help")
+	}
+}
+
+func bindHelper(helper, of *string, in *cli.Inputs) {
+	in.Required(helper)
+	in.StringVar(of, "of", "", "whose helper they are, if not yours")
+}
+
+func bindPowers(p *wish.Powers, in *cli.Inputs) {
+	in.StringArrayVar(&p.Limits, "limit", nil,
+		"the total that a helper may spend until it is renewed (once per currency)")
+	in.StringSliceVar(&p.May, "may", nil, "what a helper may do: order, pay, trade, shifts (default: all)")
+}
+
+func bindWithoutDevice(on *bool, helpers *[]string, p *wish.Powers, in *cli.Inputs) {
+	in.BoolVar(on, "without-device", false, "admit people who have not joined, as members without a device")
+	in.StringArrayVar(helpers, "helper", nil, "who acts for them: a name, or role:NAME (repeatable)")
+	bindPowers(p, in)
+}
+
+// checkWithoutDevice refuses the flags about helpers unless members without a device are admitted.
+func checkWithoutDevice(on bool, helpers []string, p wish.Powers) error {
+	if !on && len(helpers)+len(p.Limits)+len(p.May) > 0 {
+		return cli.UsageError("--helper, --limit and --may need --without-device")
+	}
+	return nil
+}
+
+func memberProposeCmd(t *cli.Terminal) *cobra.Command {
+	withoutDevice := false
+	return cli.Declare(t, &cobra.Command{
+		Use: "propose NAME…", Short: "Propose guests for membership",
+		ValidArgsFunction: t.CompleteWith(shared.CompletePeople),
+		Example:           `coop member propose --without-device "Mrs Lind" --helper Bo`,
+	}, func(w *wish.ProposeWithoutDevice, in *cli.Inputs) {
+		in.Remaining(&w.Names, 1)
+		bindWithoutDevice(&withoutDevice, &w.Helpers, &w.Powers, in)
+	}, func(ctx context.Context, w wish.ProposeWithoutDevice) error {
+		if err := checkWithoutDevice(withoutDevice, w.Helpers, w.Powers); err != nil {
+			return err
+		}
+		if !withoutDevice {
+			return proposeMembers(t, ctx, w.Names)
+		}
+		m, err := t.Do(ctx, w.Titled(t.Tr("New members without a device")))
+		if err != nil {
+			return err
+		}
+		return t.PrintSigned(m, "proposal opened", shared.HintAfterOpening(t, ctx, m, shared.VoteHint))
+	})
+}
+
+func memberLinkCmd(t *cli.Terminal) *cobra.Command {
+	return cli.Declare(t, &cobra.Command{
+		Use: "link NAME [GUEST]", Short: "Give a member their first device, which has joined as a guest",
+	}, func(w *wish.ChangeMember, in *cli.Inputs) {
+		w.What = member.ChangeLink
+		in.Required(&w.Who)
+		in.Optional(&w.Guest)
+	}, func(ctx context.Context, w wish.ChangeMember) error { return changeMember(t, ctx, w) })
+}
+
+func memberRecordCmd(t *cli.Terminal) *cobra.Command {
+	return cli.Declare(t, &cobra.Command{
+		Use: "record WHO CHANGE [NAME]", Short: "Record a change to a member without a device",
+		Long:    "CHANGE is resigned, died or returned, which two officers sign; withdraw; or name.",
+		Example: `coop member record "Mrs Lind" resigned`,
+	}, func(w *wish.ChangeMember, in *cli.Inputs) {
+		in.Required(&w.Who, &w.What)
+		in.Optional(&w.Name)
+	}, func(ctx context.Context, w wish.ChangeMember) error { return changeMember(t, ctx, w) })
+}
+
+// changeMember signs a change, and says if it still needs a second officer.
+func changeMember(t *cli.Terminal, ctx context.Context, w wish.ChangeMember) error {
+	if err := t.Sign(ctx, w, "change signed"); err != nil || t.JSON || w.What == member.ChangeName {
+		return err
+	}
+	now, err := cli.CallRoute(t, ctx, api.HelpersR, api.WhoQ{Who: w.Who})
+	if err == nil { // the change is signed even if it cannot be described
+		printWaitingChange(t, now.Change)
+	}
+	return nil
+}
+
+func printWaitingChange(t *cli.Terminal, c *api.WaitingChange) {
+	if c != nil {
+		t.Note("! a second officer must confirm: %s", c.Says.Text)
+	}
+}
+
+func printHelpers(t *cli.Terminal, out api.HelpersA) {
+	var rows [][]string
+	for _, a := range append(out.Helpers, out.Accounts...) {
+		who := []string{cli.Line(a.Owner.Name), cli.Line(a.Name), strings.Join(a.May, ",")}
+		for _, total := range a.Totals {
+			rows = append(rows, append(who, t.Number(total.Limit), t.Number(total.Left), t.Unit(total.Unit)))
+		}
+		if a.Unlimited {
+			rows = append(rows, append(who, "", "", ""))
+		} else if len(a.Totals) == 0 {
+			rows = append(rows, append(who, "0", "0", ""))
+		}
+	}
+	if rows == nil {
+		t.Note("There are no helpers.")
+	} else {
+		t.PrintTable([]string{"ACCOUNT", "HELPER", "MAY", "TOTAL", "LEFT", "CURRENCY"}, rows)
+	}
+	printWaitingChange(t, out.Change)
+}
+
+// helperTaskCommand returns the command that does one of the tasks of helpers and of those who oversee them.
+func helperTaskCommand(_ api.Status, task api.Task) string {
+	switch {
+	case task.Payment != nil:
+		return "coop accept " + task.Payment.ID.Short()
+	case task.People == nil:
+		return "coop ledger statement NAME"
+	case task.Kind == string(desk.TaskHelp):
+		return "coop status --on-behalf-of " + task.People[0].ID.Short()
+	}
+	return "coop helper list " + task.People[0].ID.Short()
+}
+
+// HelperTasks says how the status prints the tasks of helpers.
+var HelperTasks = shared.TaskFormats{
+	desk.TaskHelp:            {Command: helperTaskCommand},
+	desk.TaskPrintStatements: {Command: helperTaskCommand},
+	desk.TaskCountersign:     {Command: helperTaskCommand},
+	desk.TaskRenewHelper:     {Command: helperTaskCommand},
+	desk.TaskConfirmChange:   {Command: helperTaskCommand},
+}

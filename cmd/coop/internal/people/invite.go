@@ -1,0 +1,122 @@
+package people
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func inviteCmd(t *cli.Terminal) *cobra.Command {
+	var q api.InviteQ
+	var expires string
+	c := &cobra.Command{
+		Use: "invite", Short: "Create an invitation code", GroupID: "start", Args: cli.Args(cobra.NoArgs),
+		Long: `Creates an invitation code, which you can send in a message or print. While Coop is running
+on this computer, it automatically approves anyone who uses the code, up to --uses people.
+
+For a code that you post in public, use --ask. A membership admin must then approve each
+join request.`,
+		Example: "coop invite --uses 20 --expires 30d --ask",
+		RunE: func(c *cobra.Command, _ []string) error {
+			if err := parseValidityHours(expires, &q.Hours); err != nil {
+				return err
+			}
+			t.Note("  anyone who joins receives all of the co-op's records, even as a guest")
+			return CreateInvitation(t, c, q,
+				t.Tr("the person you invite runs this and pastes the code: coop join - --as NAME"))
+		},
+	}
+	c.Flags().IntVar(&q.Uses, "uses", 1, "how many people can join with it")
+	c.Flags().StringVar(&expires, "expires", "",
+		"how long the code is valid, such as 7d or 12h (default: set by the bylaws)")
+	c.Flags().BoolVar(&q.Asks, "ask", false, "require approval for each join request")
+	c.AddCommand(inviteListCmd(t), inviteRevokeCmd(t))
+	return c
+}
+
+func parseValidityHours(text string, hours *int) error {
+	if text == "" {
+		return nil
+	}
+	d, err := cli.ParseDuration(text)
+	if err != nil || d < time.Hour {
+		return cli.UsageError("--expires must be at least one hour, such as 7d or 12h, not %q", text)
+	}
+	*hours = int(d / time.Hour)
+	return nil
+}
+
+// CreateInvitation creates an invitation for a person or a device, and prints its code and the next step.
+func CreateInvitation(t *cli.Terminal, c *cobra.Command, q api.InviteQ, next string) error {
+	if !t.IsRunning() {
+		t.Note("! Coop is not running, so this code has no address for reaching you. Run `coop up` first")
+	}
+	return printInvitation(t, c, q, next)
+}
+
+// printInvitation creates an invitation and prints its code, followed by the given instructions.
+func printInvitation(t *cli.Terminal, c *cobra.Command, q api.InviteQ, next ...string) error {
+	return cli.CallAndPrint(t, c.Context(), api.InviteR, q, func(out api.InviteA) {
+		printInvitationCode(t, out, next...)
+	})
+}
+
+func printInvitationCode(t *cli.Terminal, out api.InviteA, next ...string) {
+	fmt.Fprintln(t.Out, out.Code)
+	until := t.Date(out.Expires) + " " + out.Expires.Local().Format("15:04")
+	t.Note(cli.Pluralize(out.Uses, "  valid for %d use until %s. Anyone who has the code can use it",
+		"  valid for %d uses until %s. Anyone who has the code can use it"), out.Uses, until)
+	for _, n := range next {
+		t.Note("  %s", n)
+	}
+	if out.AppLink != "" {
+		t.Note("  on a phone, open this link instead: %s", out.AppLink)
+	}
+	t.Note("  keep `coop up` running here until the code has been used")
+	t.WarnIfRejected(out.ShutOut)
+}
+
+func inviteListCmd(t *cli.Terminal) *cobra.Command {
+	return cli.Declare(t, &cobra.Command{
+		Use: "list", Short: "List open invitations", Aliases: []string{"ls"},
+	}, func(all *bool, in *cli.Inputs) {
+		in.BoolVar(all, "all", false, "include expired, used and revoked invitations")
+	}, func(ctx context.Context, all bool) error {
+		q := api.InvitesQ{State: "open"}
+		if all {
+			q.State = ""
+		}
+		return cli.PrintAllPages(t, ctx, api.InvitesR, q, func(out api.InvitesA) { printInvitations(t, out.Invites) })
+	})
+}
+
+func printInvitations(t *cli.Terminal, all []api.Invite) {
+	var rows [][]string
+	for _, i := range all {
+		rows = append(rows, []string{
+			t.ID(i.Key.String()), cli.Line(i.By.Name), t.Tr("%d of %d", i.Used, i.Uses), t.OptionalTime(i.Expires),
+			t.Cell(i.State),
+		})
+	}
+	t.PrintTable([]string{"KEY", "BY", "USED", "EXPIRES", "STATUS"}, rows)
+	if len(rows) > 0 {
+		t.Note("  to revoke an invitation: coop invite revoke KEY")
+	}
+}
+
+func inviteRevokeCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "take-back CODE|KEY", Short: "Revoke an invitation", Aliases: []string{"revoke"},
+		Long: `Revokes an invitation, given its code or its key from "coop invite list". People who have
+already joined with it are not affected.`,
+	}, func(w *wish.TakeBackInvite, in *cli.Inputs) { in.Required(&w.Invite) }, "invitation revoked")
+}
+
+// inviteWords are the [screenWords] for invitations.
+var inviteWords = cli.WordTable{"used up": cli.Msg("used up"), "taken back": cli.Msg("revoked")}

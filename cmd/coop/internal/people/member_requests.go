@@ -1,0 +1,111 @@
+package people
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/shared"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func memberWaitingCmd(t *cli.Terminal) *cobra.Command {
+	return cli.QueryCmd(t, api.NewcomersR, printJoinRequests, &cobra.Command{
+		Use: "waiting", Short: "List join requests", Aliases: []string{"requests"},
+	}, nil)
+}
+
+func printJoinRequests(t *cli.Terminal, out api.NewcomersA) {
+	var rows [][]string
+	for _, n := range out.Newcomers {
+		if t.TTY && !t.Quiet { // a table could truncate the verification code
+			fmt.Fprintf(t.Out, "%s (%s)\n", cli.Line(n.Name), cli.Line(n.Device))
+			t.PrintFields("id", n.ID.Short(), "code", n.Words, "since", t.When(n.Seen), "details", n.Asks.Text,
+				"next", n.Asks.Hint)
+			continue
+		}
+		what := "wants to join"
+		if n.Of != nil {
+			what = "lost their keys; says they are " + n.Of.Name
+		}
+		rows = append(rows, []string{n.ID.Short(), n.Words, cli.Line(n.Name), cli.Line(n.Device), cli.Line(what),
+			t.When(n.Seen)})
+	}
+	if len(rows) > 0 {
+		t.PrintTable(nil, rows)
+	}
+	if len(out.Newcomers) > 0 {
+		t.Note("  before you approve, ask the person to read out the verification code on their screen")
+	}
+	if out.Hidden > 0 {
+		t.Note("  requests not shown: %d. Select one by its verification code: "+
+			"--effect recover:NAME,ONE-TWO-THREE-FOUR", out.Hidden)
+	}
+}
+
+func memberAdmitCmd(t *cli.Terminal) *cobra.Command {
+	return cli.Declare(t, &cobra.Command{
+		Use: "admit NAME|REQUEST", Short: "Approve or forward a join request", Aliases: []string{"approve"},
+		Long: `Approves a join request. If you are not a membership admin, the request is forwarded to
+one. If the name matches or resembles that of a current or former member, check who is
+asking and add --yes.
+
+` + joinRequestHelp,
+	}, func(w *wish.Admit, in *cli.Inputs) {
+		in.Required(&w.Who)
+		in.BoolVar(&w.Sure, "yes", false, "confirm that you know who this is, despite the name")
+	}, func(ctx context.Context, w wish.Admit) error { return admitMember(t, ctx, w) })
+}
+
+const joinRequestHelp = `Select the request by name, by its ID from "coop member waiting", or by its verification
+code with hyphens between the words.`
+
+func memberRefuseCmd(t *cli.Terminal) *cobra.Command {
+	return cli.QueryCmd(t, api.RefuseR, func(t *cli.Terminal, out api.RefuseA) {
+		t.Note("✓ declined the join request from %s", out.Name)
+	}, &cobra.Command{
+		Use: "refuse NAME|REQUEST", Short: "Decline a join request", Aliases: []string{"reject"},
+		Long: `Declines a join request on this computer. To stop further requests with the same code,
+revoke the invitation too.
+
+` + joinRequestHelp,
+	}, func(q *api.RefuseQ, in *cli.Inputs) { in.Required(&q.Who) })
+}
+
+// admitMember approves a join request. If the user is not a membership admin, the node forwards the request instead.
+func admitMember(t *cli.Terminal, ctx context.Context, w wish.Admit) error {
+	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
+		m, err := c.Do(ctx, w)
+		if err != nil {
+			return err
+		}
+		if m.Admitted == nil {
+			return t.PrintSigned(m, t.Tr("forwarded the join request from %s to the membership admins", w.Who))
+		}
+		return t.PrintSigned(m, t.Tr("%s has joined as a guest", m.Admitted.Name),
+			t.Tr("to propose them for membership: coop member propose %s", m.Admitted.ID.Short()))
+	})
+}
+
+func memberRecoverCmd(t *cli.Terminal) *cobra.Command {
+	return &cobra.Command{
+		Use: "recover WHO", Short: "Create a recovery invitation for someone who lost all their devices",
+		ValidArgsFunction: t.CompleteWith(shared.CompletePeople),
+		Args:              cli.Args(cobra.ExactArgs(1)),
+		Long: `Creates a code that restores a person's access. With their recovery phrase, they can join
+straight away. Without it, their new device sends a recovery request that the members must
+vote on. Find it with "coop member waiting", and ask the person to read out the
+verification code on their screen before you vote.`,
+		Example: "coop member recover Bo",
+		RunE: func(c *cobra.Command, a []string) error {
+			return printInvitation(t, c, api.InviteQ{Of: a[0]},
+				t.Tr("with their recovery phrase, they run: coop join - --as DEVICE-NAME --words -"),
+				t.Tr("without it (the members must vote): coop join - --as %s", cli.Line(a[0])),
+				t.Tr("if it was stolen and they have a spare phrase: coop join - --as %s --spare-words -",
+					cli.Line(a[0])))
+		},
+	}
+}

@@ -1,0 +1,84 @@
+package shared
+
+import (
+	"strings"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/crdt/listing"
+	"coop/ui/api"
+)
+
+// ParseColumns parses the values of --map, and returns the column of each field.
+func ParseColumns(values []string) (map[string]string, error) {
+	columns := map[string]string{}
+	for _, typed := range values {
+		field, column, ok := strings.Cut(typed, "=")
+		if !ok {
+			return nil, cli.UsageError("--map needs FIELD=COLUMN, such as price=Cost, not %q", typed)
+		}
+		columns[field] = column
+	}
+	return columns, nil
+}
+
+// PrintImportColumns prints the field that each column was read as, with what its heading says.
+func PrintImportColumns(t *cli.Terminal, columns []listing.Column) {
+	for _, c := range columns {
+		if c.Field == "" {
+			continue
+		}
+		as := c.Field
+		if c.Cents {
+			as = t.Tr("%s in cents", as)
+		}
+		if c.Unit != "" {
+			as += " (" + c.Unit + ")"
+		}
+		if c.Per != "" {
+			as += " /" + c.Per
+		}
+		t.Note("  %-8s %s → %s", t.Tr("column"), cli.Line(c.Heading), cli.Line(as))
+	}
+}
+
+// ArticlePrice formats a price for a piece or a kilogram.
+func ArticlePrice(t *cli.Terminal, price, unit string, weighed bool) string {
+	if weighed {
+		return t.Amount(price, unit) + "/kg"
+	}
+	return t.Amount(price, unit)
+}
+
+// PrintCatalogueChanges prints the articles that an import adds, changes and removes.
+func PrintCatalogueChanges(t *cli.Terminal, out api.StockedA) {
+	for _, c := range out.Catalogues {
+		t.Note("%s: %d new, %d changed, %d removed, %d unchanged",
+			cli.Line(c.Supplier.Name), len(c.Added), len(c.Changed), len(c.Removed), c.Same)
+		price := func(a api.Article) string { return ArticlePrice(t, a.Net, c.Unit, a.Weighed) }
+		for i := 0; i < len(c.Added) && c.Same+len(c.Changed)+len(c.Removed) > 0; i++ {
+			t.Note("  + %s, %s", cli.Line(c.Added[i].Name), price(c.Added[i]))
+		}
+		for _, change := range c.Changed {
+			if before, after := price(change.Before), price(change.After); before != after {
+				t.Note("  ~ %s, %s → %s", cli.Line(change.After.Name), before, after)
+			} else {
+				t.Note("  ~ %s (same price, other details)", cli.Line(change.After.Name))
+			}
+		}
+		for _, a := range c.Removed {
+			t.Note("  - %s", cli.Line(a.Name))
+		}
+		for _, example := range c.Examples {
+			t.Note("  %s", cli.FormatMessage(example))
+		}
+	}
+	PrintCatalogueNotes(t, out)
+}
+
+// PrintCatalogueNotes prints the remarks on an imported price list.
+func PrintCatalogueNotes(t *cli.Terminal, out api.StockedA) {
+	for _, note := range out.Notes {
+		t.Note("  %s", cli.FormatMessage(note))
+	}
+	t.WarnIfRejected(out.ShutOut)
+}

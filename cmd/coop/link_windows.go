@@ -1,4 +1,0 @@
-package main
-
-// hideLink does nothing: on Windows, other users cannot read a command line.
-func hideLink(string) error { return nil }

@@ -1,0 +1,87 @@
+package main
+
+import (
+	_ "embed"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/books"
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/computer"
+	"coop/cmd/coop/internal/decide"
+	"coop/cmd/coop/internal/market"
+	"coop/cmd/coop/internal/orders"
+	"coop/cmd/coop/internal/people"
+	"coop/cmd/internal/desktop"
+	"coop/ui/web"
+)
+
+// newRoot returns the tree of all commands, bound to t.
+func newRoot(t *cli.Terminal) *cobra.Command {
+	t.Program = thisProgram()
+	root := &cobra.Command{
+		Use:   "coop",
+		Short: "Listings, decisions and money for a co-op, on its members' own computers",
+		Long: `Coop runs your co-op on its members' own computers, with no server.
+
+With no command, it opens Coop in your browser, where you can create or join a co-op and
+do everything else. You can also do it all in the terminal:
+
+Create a co-op:  coop create --name "Willow Street" --as Ana
+Run it:          coop up
+Invite someone:  coop invite
+Join a co-op:    coop join - --as Bo`,
+		SilenceUsage:  true,
+		SilenceErrors: true,
+		Version:       version,
+	}
+	root.SetOut(t.Out)
+	root.SetErr(t.Err)
+	root.SetFlagErrorFunc(cli.ExplainFlagError)
+	flags := root.PersistentFlags()
+	flags.StringVar(&t.Home, "home", "",
+		"Data folder of the co-op (default: $COOP_HOME, or ~/.local/share/coop/default)")
+	coopName := flags.String("coop", "", "Select a co-op by its name, or as PERSON/CO-OP, instead of --home")
+	root.PersistentPreRunE = func(*cobra.Command, []string) error { return t.SelectCoop(*coopName) }
+	flags.BoolVar(&t.JSON, "json", false, "Print the result as JSON")
+	flags.BoolVar(&t.Quiet, "quiet", false, "Print only IDs")
+	flags.StringVar(&t.IdempotencyKey, "once", "", "A unique key; repeating the command with it has no effect")
+	root.AddGroup(
+		&cobra.Group{ID: "start", Title: "Getting started:"},
+		&cobra.Group{ID: "people", Title: "People:"},
+		&cobra.Group{ID: "trade", Title: "Offers and money:"},
+		&cobra.Group{ID: "books", Title: "Bookkeeping:"},
+		&cobra.Group{ID: "decide", Title: "Decisions:"},
+		&cobra.Group{ID: "node", Title: "This computer:"},
+	)
+	for _, area := range t.Program.Areas {
+		area.AddCommands(t, root)
+	}
+	root.AddCommand(demoCmd(t), manCmd(t), exitCodesCmd(t))
+	people.AddBehalfFlags(t, root)
+	t.AddEncodingFlags(root)
+	root.SetHelpCommand(helpCmd(root))
+	root.InitDefaultHelpCmd()
+	addCompletionCmd(root)
+	computer.RunAppAlone(t, root)
+	for _, c := range root.Commands() {
+		cli.RejectUnknownSubcommands(c, (*cobra.Command).Help)
+	}
+	translateHelpOnDemand(t, root)
+	selectAPI(t, root)
+	return root
+}
+
+// desktopEntry is also what packages install.
+//
+//go:embed coop.desktop
+var desktopEntry string
+
+// thisProgram describes this build. An area comes after those whose commands it extends.
+func thisProgram() cli.Program {
+	return cli.Program{
+		Version: version,
+		Desktop: desktop.Session{Entry: desktopEntry, Icon: web.Icon},
+		Areas:   []cli.Area{computer.Area(), people.Area(), market.Area(), orders.Area(), decide.Area(), books.Area()},
+	}
+}
