@@ -130,8 +130,8 @@ func runBothFormats(t *testing.T, home string, args []string) {
 	}
 }
 
-// TestWholeLists checks that a paged list is shown in full, with each row once.
-func TestWholeLists(t *testing.T) {
+// TestPagedListsAreShownWhole checks that a paged list is shown in full, with each row once.
+func TestPagedListsAreShownWhole(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	var all wish.BringListings
 	for i := range 2*api.PageMost + 1 {

@@ -64,8 +64,8 @@ func readV1Recording(t *testing.T, play string) (all []v1Exchange) {
 	return all
 }
 
-// TestAPIV1 replays the story and compares every response with the recorded one.
-func TestAPIV1(t *testing.T) {
+// TestAPIV1MatchesRecording replays the story and compares every response with the recorded one.
+func TestAPIV1MatchesRecording(t *testing.T) {
 	tier.Long(t)
 	for play, requests := range v1Plays {
 		t.Run(play, func(t *testing.T) {
@@ -84,9 +84,9 @@ func TestAPIV1(t *testing.T) {
 	}
 }
 
-// TestAPIV1Coverage checks that the recordings use every route and command. So
-// TestAPIV1 fails if one of them goes missing.
-func TestAPIV1Coverage(t *testing.T) {
+// TestAPIV1RecordingsCoverAllRoutes checks that the recordings use every route and command. So
+// TestAPIV1MatchesRecording fails if one of them goes missing.
+func TestAPIV1RecordingsCoverAllRoutes(t *testing.T) {
 	mux, unused := http.NewServeMux(), map[string]bool{}
 	for _, pattern := range apiv1.Patterns() {
 		mux.Handle(pattern, http.NotFoundHandler())
@@ -124,8 +124,8 @@ func startV1Node(t *testing.T) *v1Player {
 	return p
 }
 
-// TestAPIV1Guards checks that idempotency keys and key locking cover /v1.
-func TestAPIV1Guards(t *testing.T) {
+// TestAPIV1HonoursKeysAndLocks checks that idempotency keys and key locking cover /v1.
+func TestAPIV1HonoursKeysAndLocks(t *testing.T) {
 	p := startV1Node(t)
 	const pay = `POST /v1/payments {"who":"treasury","amount":"1"}`
 	first, second := p.request("ana", pay, api.OnceHeader, "k"), p.request("ana", pay, api.OnceHeader, "k")
@@ -149,9 +149,9 @@ func TestAPIV1Guards(t *testing.T) {
 	}
 }
 
-// TestAPIV1LongLists checks that version 1 lists are complete where current ones
+// TestAPIV1ListsAreComplete checks that version 1 lists are complete where current ones
 // are cut short or paged.
-func TestAPIV1LongLists(t *testing.T) {
+func TestAPIV1ListsAreComplete(t *testing.T) {
 	p := startV1Node(t)
 	for i := range 12 {
 		p.request("ana", fmt.Sprintf(`POST /v1/proposals {"title":"Poll %d"}`, i))
@@ -169,8 +169,8 @@ func TestAPIV1LongLists(t *testing.T) {
 	}
 }
 
-// TestAPIVersionVariable checks which version each value of COOP_API selects.
-func TestAPIVersionVariable(t *testing.T) {
+// TestAPIVersionVariableSelectsVersion checks which version each value of COOP_API selects.
+func TestAPIVersionVariableSelectsVersion(t *testing.T) {
 	for _, c := range []struct {
 		version, command, want string
 		status                 int
@@ -195,8 +195,8 @@ func TestAPIVersionVariable(t *testing.T) {
 	}
 }
 
-// TestOlderNode runs current commands against a node that serves only /v1.
-func TestOlderNode(t *testing.T) {
+// TestOlderNodeIsReportedAndCanBeStopped runs current commands against a node that serves only /v1.
+func TestOlderNodeIsReportedAndCanBeStopped(t *testing.T) {
 	p := newV1Player(t, "coop", true)
 	p.step("ana", "found --name Willow --as Ana")
 	listener, err := api.Listen(keys.Socket(filepath.Join(p.dir, "ana")))

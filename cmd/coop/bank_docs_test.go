@@ -11,8 +11,8 @@ import (
 	"coop/internal/tier"
 )
 
-// TestSweepBankGuide runs the commands of docs/organizers/bank.md on two computers.
-func TestSweepBankGuide(t *testing.T) {
+// TestBankGuideWorks runs the commands of docs/organizers/bank.md on two computers.
+func TestBankGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)

@@ -9,9 +9,9 @@ import (
 	"coop/internal/tier"
 )
 
-// TestSweepPeriodsGuide runs the commands of docs/organizers/periods.md. Both members vote for each proposal, and Bo
+// TestPeriodsGuideWorks runs the commands of docs/organizers/periods.md. Both members vote for each proposal, and Bo
 // has bought something from Ana before the period closes.
-func TestSweepPeriodsGuide(t *testing.T) {
+func TestPeriodsGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)

@@ -54,10 +54,10 @@ func init() {
 	}
 }
 
-// TestPlantedBugs plays testdata/bugs. Its scripts have some commands of [TestScripts], and also:
+// TestPlantedBugsAreContained plays testdata/bugs. Its scripts have some commands of [TestScripts], and also:
 //
 //	page HOME PATH…   run the node of a home just long enough to print these pages
-func TestPlantedBugs(t *testing.T) {
+func TestPlantedBugsAreContained(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	testscript.Run(t, testscript.Params{

@@ -78,9 +78,9 @@ func (v *offlineCoop) file(who string) string {
 	return filepath.Join(v.drive, name)
 }
 
-// TestMonthByStick has two people trade and decide for a month without a network. Each has the drive
+// TestCoopRunsAMonthByUSBDrive has two people trade and decide for a month without a network. Each has the drive
 // every other day.
-func TestMonthByStick(t *testing.T) {
+func TestCoopRunsAMonthByUSBDrive(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	v := newOfflineCoop(t)
@@ -131,8 +131,8 @@ func TestMonthByStick(t *testing.T) {
 	}
 }
 
-// TestOtherThingsOnStick checks that only regular files are read. Reading a FIFO would never end.
-func TestOtherThingsOnStick(t *testing.T) {
+// TestOnlyRegularFilesOnDriveAreRead checks that only regular files are read. Reading a FIFO would never end.
+func TestOnlyRegularFilesOnDriveAreRead(t *testing.T) {
 	t.Parallel()
 	v := newOfflineCoop(t)
 	name := strings.Replace(filepath.Base(v.file("bo")), v.field("bo", "device")[:8], "aaaaaaaa", 1)
@@ -147,9 +147,9 @@ func TestOtherThingsOnStick(t *testing.T) {
 // truncationPoints is the number of places at which a file is truncated.
 const truncationPoints = 50
 
-// TestStickPulledOut checks that a truncated sync file yields everything before the cut, that the next
+// TestTruncatedSyncFileLosesNothing checks that a truncated sync file yields everything before the cut, that the next
 // whole file brings the rest, and that half-written files do no harm.
-func TestStickPulledOut(t *testing.T) {
+func TestTruncatedSyncFileLosesNothing(t *testing.T) {
 	tier.Long(t)
 	if testing.Short() {
 		t.Skip("it starts the program a hundred times")
@@ -215,8 +215,8 @@ func noise(i int) (text string) {
 	return text
 }
 
-// TestJoinRequestBeforeItsInvitation reads a newcomer's file before the file that has their invitation.
-func TestJoinRequestBeforeItsInvitation(t *testing.T) {
+// TestJoinRequestMayPrecedeItsInvitation reads a newcomer's file before the file that has their invitation.
+func TestJoinRequestMayPrecedeItsInvitation(t *testing.T) {
 	t.Parallel()
 	v := newOfflineCoop(t)
 	v.try("cleo", "join", v.run("ana", "invite"), "--as", "Cleo", "--wait", "0s")

@@ -61,9 +61,9 @@ func (k *ackedIDs) writeBoth(c *api.Client, whom string, enough context.Context)
 	}
 }
 
-// TestFiveNodes kills and restarts nodes at random while all write. Nothing acknowledged is lost, all
-// converge, and no device equivocates.
-func TestFiveNodes(t *testing.T) {
+// TestKilledNodesConvergeWithoutLoss kills and restarts nodes at random while all write. Nothing acknowledged is lost,
+// all converge, and no device equivocates.
+func TestKilledNodesConvergeWithoutLoss(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	h := newClusterDir(t)
@@ -162,9 +162,9 @@ func newerProgram(t *testing.T) string {
 	return path
 }
 
-// TestOlderAmongNewer runs a newer program for Ana than for Bo and Chi. Theirs ask for an update, keep
-// working and lose nothing. After the update they have everything.
-func TestOlderAmongNewer(t *testing.T) {
+// TestOlderProgramsKeepWorkingAmongNewer runs a newer program for Ana than for Bo and Chi. Theirs ask for an update,
+// keep working and lose nothing. After the update they have everything.
+func TestOlderProgramsKeepWorkingAmongNewer(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	h := newClusterDir(t)
@@ -258,9 +258,9 @@ func testOutdatedProgram(t *testing.T, program string) {
 	newer.mustRun("Bo", "accept", paid)
 }
 
-// TestMesh checks that nodes that know one neighbour each become fully connected, so the co-op
-// survives the loss of that neighbour, also across restarts. An unlisted node is not found.
-func TestMesh(t *testing.T) {
+// TestNeighboursBecomeFullyConnected checks that nodes that know one neighbour each become fully connected, so the
+// co-op survives the loss of that neighbour, also across restarts. An unlisted node is not found.
+func TestNeighboursBecomeFullyConnected(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	h := newClusterDir(t)

@@ -42,9 +42,9 @@ type testDir struct {
 	program string
 }
 
-// TestHarm kills a node at arbitrary moments, damages its files, fills its disk, changes its clock and
-// copies its data folder.
-func TestHarm(t *testing.T) {
+// TestNodeSurvivesCrashesAndDiskFaults kills a node at arbitrary moments, damages its files, fills its disk, changes
+// its clock and copies its data folder.
+func TestNodeSurvivesCrashesAndDiskFaults(t *testing.T) {
 	tier.Long(t)
 	if testing.Short() {
 		t.Skip("short")
@@ -141,7 +141,7 @@ func messageContains(why *api.Said, words string) bool {
 
 func (h testDir) client(home string) *api.Client { return api.Dial(keys.Socket(h.home(home))) }
 
-// waitUntil polls done with a generous timeout. TestLocalNetwork checks how long syncing takes.
+// waitUntil polls done with a generous timeout. TestComputersFindEachOtherOnLAN checks how long syncing takes.
 func (h testDir) waitUntil(what string, done func() bool) {
 	h.t.Helper()
 	for end, pause := time.Now().Add(time.Minute), newBackoff(); !done(); pause() {
@@ -184,8 +184,8 @@ func (h testDir) startPair() (a, b *exec.Cmd) {
 	return a, b
 }
 
-// TestTypedIsRemembered checks that a typed address is saved even if its peer is already connected.
-func TestTypedIsRemembered(t *testing.T) {
+// TestTypedAddressIsRemembered checks that a typed address is saved even if its peer is already connected.
+func TestTypedAddressIsRemembered(t *testing.T) {
 	t.Parallel()
 	h := testDir{t, shortDir(t), program(t)}
 	h.mustRun("a", "found", "--name", "Willow Street", "--as", "Ana")

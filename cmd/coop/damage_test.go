@@ -45,9 +45,9 @@ var damages = map[string]func(h damageCase, sees string){
 	"the disk is read-only":                     damageCase.diskReadOnly,
 }
 
-// TestDamagedHomes applies each damage in the table in docs/admin/operations.md to each kind of data folder. It
-// expects the documented message, and no loss after the documented recovery.
-func TestDamagedHomes(t *testing.T) {
+// TestDamagedFoldersRecoverAsDocumented applies each damage in the table in docs/admin/operations.md to each kind of
+// data folder. It expects the documented message, and no loss after the documented recovery.
+func TestDamagedFoldersRecoverAsDocumented(t *testing.T) {
 	tier.Long(t)
 	if testing.Short() {
 		t.Skip("short")
@@ -348,8 +348,8 @@ func (h damageCase) remount(readOnly bool) {
 	}
 }
 
-// TestInTurn checks that a starting node waits for a command that has its data folder open.
-func TestInTurn(t *testing.T) {
+// TestStartingNodeWaitsForCommand checks that a starting node waits for a command that has its data folder open.
+func TestStartingNodeWaitsForCommand(t *testing.T) {
 	h := testDir{t, shortDir(t), program(t)}
 	h.createCoop("a", 0)
 	home, err := keys.Open(h.home("a"))

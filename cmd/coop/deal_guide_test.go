@@ -7,9 +7,9 @@ import (
 	"coop/internal/tier"
 )
 
-// TestSweepTimeBankGuide runs the commands of docs/organizers/time-bank.md, each block on the computer that the text
+// TestTimeBankGuideWorks runs the commands of docs/organizers/time-bank.md, each block on the computer that the text
 // names.
-func TestSweepTimeBankGuide(t *testing.T) {
+func TestTimeBankGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)

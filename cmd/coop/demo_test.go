@@ -50,7 +50,7 @@ func wantNothingLeft(t *testing.T, dir string) {
 	}
 }
 
-func TestDemo(t *testing.T) {
+func TestDemoEndsWithEqualDigests(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	dir := shortDir(t)
@@ -72,10 +72,10 @@ func TestDemo(t *testing.T) {
 	wantNothingLeft(t, dir)
 }
 
-func TestDemoJSON(t *testing.T) {
+func TestDemoJSONReportsAllNodes(t *testing.T) {
 	tier.Long(t)
 	if testing.Short() {
-		t.Skip("TestDemo tells the same story")
+		t.Skip("TestDemoEndsWithEqualDigests tells the same story")
 	}
 	t.Parallel()
 	dir := shortDir(t)
@@ -110,8 +110,8 @@ func TestDemoJSON(t *testing.T) {
 	wantNothingLeft(t, dir)
 }
 
-// TestDemoInterrupted stops the demo while nodes run.
-func TestDemoInterrupted(t *testing.T) {
+// TestInterruptedDemoLeavesNothing stops the demo while nodes run.
+func TestInterruptedDemoLeavesNothing(t *testing.T) {
 	t.Parallel()
 	dir := shortDir(t)
 	c := demoIn(t, dir)
@@ -151,8 +151,8 @@ func interruptAfter(t *testing.T, c *exec.Cmd, text string) {
 	}
 }
 
-// TestInterrupted sends Ctrl-C to commands that run until interrupted.
-func TestInterrupted(t *testing.T) {
+// TestCtrlCEndsLongRunningCommands sends Ctrl-C to commands that run until interrupted.
+func TestCtrlCEndsLongRunningCommands(t *testing.T) {
 	t.Parallel()
 	dir := shortDir(t)
 	coop := func(args ...string) *exec.Cmd {
@@ -179,9 +179,9 @@ func TestInterrupted(t *testing.T) {
 	interruptAfter(t, coop("log", "--follow", "--json"), "coop/found")
 }
 
-// TestSecondSignal removes a node's data folder, as if its disk were unplugged. The node then cannot
+// TestSecondSignalEndsStuckNode removes a node's data folder, as if its disk were unplugged. The node then cannot
 // save its state, and must exit at a second signal.
-func TestSecondSignal(t *testing.T) {
+func TestSecondSignalEndsStuckNode(t *testing.T) {
 	t.Parallel()
 	home := filepath.Join(shortDir(t), "ana")
 	if out, err := exec.Command(program(t), "--home", home, "found", "--name", "X", "--as", "Ana").CombinedOutput(); err != nil {

@@ -7,9 +7,9 @@ import (
 	coop "coop/cmd/coop"
 )
 
-// TestDirection checks that a terminal isolates right-to-left text, so it reorders neither columns nor
-// commands, and that output for programs has no isolates.
-func TestDirection(t *testing.T) {
+// TestTerminalIsolatesRightToLeftText checks that a terminal isolates right-to-left text, so it reorders neither
+// columns nor commands, and that output for programs has no isolates.
+func TestTerminalIsolatesRightToLeftText(t *testing.T) {
 	table, fields, json := coop.OnTerminal([]string{"WHO", "", "FOR"}, [][]string{{"דנה", "2.50", "לחם 3"}, {"Ana", "10.00", "bread"}})
 	want := strings.NewReplacer("<", "\u2068", ">", "\u2069").Replace("WHO         FOR\n<דנה>  2.50   <לחם> 3\nAna  10.00  bread\n")
 	if table != want {

@@ -172,8 +172,8 @@ func newDocRunner(t *testing.T) *docRunner {
 	return &docRunner{t: t, dir: shortDir(t)}
 }
 
-// TestGuideBackup creates a backup as docs/admin/operations.md describes, and restores it on a new computer.
-func TestGuideBackup(t *testing.T) {
+// TestBackupGuideWorks creates a backup as docs/admin/operations.md describes, and restores it on a new computer.
+func TestBackupGuideWorks(t *testing.T) {
 	t.Parallel()
 	s := newDocRunner(t)
 	s.run("Ana", `coop found --name "Willow Street" --as Ana --device laptop --unit hour > words`)
@@ -194,8 +194,9 @@ func TestGuideBackup(t *testing.T) {
 
 var onComputer = regexp.MustCompile(`On\s+(\w+)'s\s+computer`)
 
-// TestReadme runs the first session of docs/scripting/terminal.md, each block on the computer that the text names.
-func TestReadme(t *testing.T) {
+// TestTerminalGuideWorks runs the first session of docs/scripting/terminal.md, each block on the computer that the text
+// names.
+func TestTerminalGuideWorks(t *testing.T) {
 	t.Parallel()
 	s := newDocRunner(t)
 	who, played := "Ana", 0
@@ -218,8 +219,8 @@ func TestReadme(t *testing.T) {
 	}
 }
 
-// TestOfflineGuide runs the commands of docs/admin/offline.md, with a folder as the USB drive.
-func TestOfflineGuide(t *testing.T) {
+// TestOfflineGuideWorks runs the commands of docs/admin/offline.md, with a folder as the USB drive.
+func TestOfflineGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)
@@ -246,8 +247,8 @@ func TestOfflineGuide(t *testing.T) {
 	}
 }
 
-// TestLANAndArchiveGuides runs the commands of docs/admin/lan.md and then those of docs/admin/archive.md.
-func TestLANAndArchiveGuides(t *testing.T) {
+// TestLANAndArchiveGuidesWork runs the commands of docs/admin/lan.md and then those of docs/admin/archive.md.
+func TestLANAndArchiveGuidesWork(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)
@@ -260,8 +261,8 @@ func TestLANAndArchiveGuides(t *testing.T) {
 	}
 }
 
-// TestThreeHomes runs the single-computer session of docs/scripting/terminal.md in one shell.
-func TestThreeHomes(t *testing.T) {
+// TestSingleComputerGuideWorks runs the single-computer session of docs/scripting/terminal.md in one shell.
+func TestSingleComputerGuideWorks(t *testing.T) {
 	t.Parallel()
 	s := newDocRunner(t)
 	var lines []string
@@ -287,8 +288,8 @@ func TestThreeHomes(t *testing.T) {
 	}
 }
 
-// TestCommandsExist checks that every command named in the docs, inline or in a code block, has a help page.
-func TestCommandsExist(t *testing.T) {
+// TestDocumentedCommandsExist checks that every command named in the docs, inline or in a code block, has a help page.
+func TestDocumentedCommandsExist(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	home := t.TempDir()
@@ -328,9 +329,9 @@ func markdownPages(t *testing.T) (paths []string) {
 	return paths
 }
 
-// TestCodesOffTheCommandLine checks that no text tells people to pass an invitation code as an argument,
+// TestNoTextPutsCodesInArguments checks that no text tells people to pass an invitation code as an argument,
 // where other users of the computer could see it.
-func TestCodesOffTheCommandLine(t *testing.T) {
+func TestNoTextPutsCodesInArguments(t *testing.T) {
 	for _, dir := range []string{"cmd", "ui", "node", "sync", "crdt", "docs", "README.md", "CHANGELOG.md"} {
 		err := filepath.WalkDir(filepath.Join("..", "..", dir), func(path string, d fs.DirEntry, err error) error {
 			isText := strings.HasSuffix(path, ".md") || strings.HasSuffix(path, ".go")
@@ -349,8 +350,8 @@ func TestCodesOffTheCommandLine(t *testing.T) {
 	}
 }
 
-// TestExitStatusTable compares the table in docs/scripting/cli.md with the text of "coop exit-codes".
-func TestExitStatusTable(t *testing.T) {
+// TestExitStatusTableMatchesHelp compares the table in docs/scripting/cli.md with the text of "coop exit-codes".
+func TestExitStatusTableMatchesHelp(t *testing.T) {
 	var documented [][]string
 	row := regexp.MustCompile(`(?m)^\| ([0-9]+) \| (.*) \|$`)
 	for _, m := range row.FindAllStringSubmatch(readTextFile(t, "docs/scripting/cli.md"), -1) {
@@ -377,8 +378,9 @@ func effectSyntaxes(effects string) (all []string) {
 	return all
 }
 
-// TestEffectsTable compares the effects in docs/scripting/cli.md with the help, and opens a proposal with each.
-func TestEffectsTable(t *testing.T) {
+// TestEffectsTableMatchesProgram compares the effects in docs/scripting/cli.md with the help, and opens a proposal with
+// each.
+func TestEffectsTableMatchesProgram(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	documented := strings.Join(blocks(section(t, readTextFile(t, "docs/scripting/cli.md"), "Effects of proposals"))[0].lines, "\n")
@@ -445,8 +447,8 @@ func TestEffectsTable(t *testing.T) {
 	}
 }
 
-// TestStatusFields checks that the status has every field that docs/scripting/cli.md promises.
-func TestStatusFields(t *testing.T) {
+// TestStatusHasDocumentedFields checks that the status has every field that docs/scripting/cli.md promises.
+func TestStatusHasDocumentedFields(t *testing.T) {
 	t.Parallel()
 	s := newDocRunner(t)
 	s.run("Ana", `coop found --name "Willow Street" --as Ana --quiet`)
@@ -464,8 +466,8 @@ func TestStatusFields(t *testing.T) {
 	}
 }
 
-// TestThreats checks that every test named in docs/internals/security.md exists.
-func TestThreats(t *testing.T) {
+// TestThreatTableNamesExistingTests checks that every test named in docs/internals/security.md exists.
+func TestThreatTableNamesExistingTests(t *testing.T) {
 	test := regexp.MustCompile("`([a-z0-9/]+) ((?:Test|Fuzz)\\w+)`")
 	named := test.FindAllStringSubmatch(readTextFile(t, "docs/internals/security.md"), -1)
 	if len(named) < 50 {

@@ -21,9 +21,9 @@ type everyday struct {
 	used    map[string]bool // the labels that either of them has looked up
 }
 
-// TestSweepEverydaySteps follows the numbered steps of docs/members/everyday.md without JavaScript, and checks that it
+// TestEverydayGuideWorks follows the numbered steps of docs/members/everyday.md without JavaScript, and checks that it
 // has used each of their labels.
-func TestSweepEverydaySteps(t *testing.T) {
+func TestEverydayGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	page, e := readTextFile(t, "docs/members/everyday.md"), newEveryday(t)

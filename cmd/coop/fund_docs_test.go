@@ -11,8 +11,8 @@ import (
 	"coop/node/nodetest"
 )
 
-// TestSweepExpensesGuide runs docs/organizers/expenses.md on two connected computers.
-func TestSweepExpensesGuide(t *testing.T) {
+// TestExpensesGuideWorks runs docs/organizers/expenses.md on two connected computers.
+func TestExpensesGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)

@@ -89,9 +89,9 @@ type guideUsers struct {
 	chiProgram   *exec.Cmd // killed when Chiara loses her computer
 }
 
-// TestGuideSteps follows every numbered step of the member's guide, in order. Three people each run
+// TestMembersGuideWorks follows every numbered step of the member's guide, in order. Three people each run
 // the real program and use it without JavaScript.
-func TestGuideSteps(t *testing.T) {
+func TestMembersGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	p := &guideUsers{guide: newGuide(t)}

@@ -26,9 +26,9 @@ import (
 	"coop/node/store"
 )
 
-// TestSaidInOneLine checks that a peer's reason for a refusal cannot move the cursor. Anyone who ever
+// TestPeersReasonCannotMoveCursor checks that a peer's reason for a refusal cannot move the cursor. Anyone who ever
 // had an invitation can send one.
-func TestSaidInOneLine(t *testing.T) {
+func TestPeersReasonCannotMoveCursor(t *testing.T) {
 	note, failed := coop.Said("closed: go\r\x1b[2Kaway\u009b1A")
 	if want := "closed: go [2Kaway1A\n"; note != "  "+want || failed != "✗ "+want {
 		t.Errorf("a note says %q, an error %q", note, failed)
@@ -173,10 +173,10 @@ func (l *testLAN) wantNoCoopData(home string, secrets ...string) {
 	}
 }
 
-// TestClosedDoor captures the traffic between a co-op and two outsiders. One knows an address but not
-// the network secret, and the other has a used invitation. Neither receives anything, and the capture
-// reveals nothing, even of the members who do sync.
-func TestClosedDoor(t *testing.T) {
+// TestOutsidersLearnNothingFromTraffic captures the traffic between a co-op and two outsiders. One knows an address but
+// not the network secret, and the other has a used invitation. Neither receives anything, and the capture reveals
+// nothing, even of the members who do sync.
+func TestOutsidersLearnNothingFromTraffic(t *testing.T) {
 	tier.Long(t)
 	if testing.Short() {
 		t.Skip("short")

@@ -144,9 +144,9 @@ func (c *onlineComputer) addHostOnPage() (id string) {
 	return regexp.MustCompile(`/decisions/(\w{20,})`).FindStringSubmatch(s.post("/settings/host", form))[1]
 }
 
-// TestSweepAlwaysOn follows an always-on node from its set-up to its removal. Ana and Bo share the shop's router, and
-// Cy's lets only HTTPS through.
-func TestSweepAlwaysOn(t *testing.T) {
+// TestAlwaysOnNodeServesUntilRemoved follows an always-on node from its set-up to its removal. Ana and Bo share the
+// shop's router, and Cy's lets only HTTPS through.
+func TestAlwaysOnNodeServesUntilRemoved(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	in := internet.New(t)
@@ -244,9 +244,9 @@ func TestSweepAlwaysOn(t *testing.T) {
 	}
 }
 
-// TestSweepHostService sets up a node behind a router as a service. A script stands in for systemctl, the units are in
+// TestHostRunsAsService sets up a node behind a router as a service. A script stands in for systemctl, the units are in
 // a temporary folder, and the test runs the unit's command itself.
-func TestSweepHostService(t *testing.T) {
+func TestHostRunsAsService(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	in := internet.New(t)

@@ -8,8 +8,8 @@ import (
 	"coop/internal/tier"
 )
 
-// TestSweepMembershipGuide runs docs/organizers/membership.md on two connected computers.
-func TestSweepMembershipGuide(t *testing.T) {
+// TestMembershipGuideWorks runs docs/organizers/membership.md on two connected computers.
+func TestMembershipGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	s, joined := newDocRunner(t), false

@@ -104,10 +104,10 @@ func processUsage(t *testing.T, pid int) (rss, ticks int) {
 	return rss, user + system
 }
 
-// TestAnnouncedElsewhere has a stranger announce thousands of fake nodes: on the local link, at an
+// TestFakeAnnouncementsBlockNoNewcomer has a stranger announce thousands of fake nodes: on the local link, at an
 // address that counts connections, and behind a router, which must not be dialled. A newcomer can
 // still join.
-func TestAnnouncedElsewhere(t *testing.T) {
+func TestFakeAnnouncementsBlockNoNewcomer(t *testing.T) {
 	tier.Long(t)
 	if testing.Short() {
 		t.Skip("short")
@@ -149,9 +149,9 @@ func TestAnnouncedElsewhere(t *testing.T) {
 	}
 }
 
-// TestFiltered blocks multicast and changes every address, so the computers stay apart. One typed
-// address each reconnects them, and the doctor names the fault at each step.
-func TestFiltered(t *testing.T) {
+// TestTypedAddressReconnectsWithoutMulticast blocks multicast and changes every address, so the computers stay apart.
+// One typed address each reconnects them, and the doctor names the fault at each step.
+func TestTypedAddressReconnectsWithoutMulticast(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	const hosts = 4

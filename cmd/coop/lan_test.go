@@ -266,9 +266,9 @@ func (l *testLAN) isFullMesh(hosts int) bool {
 	return true
 }
 
-// TestLocalNetwork has two computers find each other without internet and without an address in the
+// TestComputersFindEachOtherOnLAN has two computers find each other without internet and without an address in the
 // invitation. It then disconnects and reconnects them.
-func TestLocalNetwork(t *testing.T) {
+func TestComputersFindEachOtherOnLAN(t *testing.T) {
 	if testing.Short() {
 		t.Skip("short")
 	}
@@ -289,9 +289,9 @@ func TestLocalNetwork(t *testing.T) {
 	l.waitUntil("the listing arrives once the cable is mended", func() bool { return strings.Contains(l.mustRun(0, "listing", "list"), "Eggs") })
 }
 
-// TestWayBack checks how quickly computers reconnect over IPv4, IPv6 and both: after an unplugged
-// cable, after an outage that ended every connection, and at a new address.
-func TestWayBack(t *testing.T) {
+// TestComputersReconnectAfterOutages checks how quickly computers reconnect over IPv4, IPv6 and both: after an
+// unplugged cable, after an outage that ended every connection, and at a new address.
+func TestComputersReconnectAfterOutages(t *testing.T) {
 	tier.Long(t)
 	if testing.Short() {
 		t.Skip("short")
@@ -365,9 +365,9 @@ func TestWayBack(t *testing.T) {
 	})
 }
 
-// TestTwoHalves partitions eight computers that vote and pay. Both halves continue, and converge when
+// TestPartitionedHalvesConverge partitions eight computers that vote and pay. Both halves continue, and converge when
 // they are reconnected.
-func TestTwoHalves(t *testing.T) {
+func TestPartitionedHalvesConverge(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	const hosts = 8

@@ -13,9 +13,9 @@ import (
 	"coop/cmd/internal/host"
 )
 
-// TestLanguage checks that a terminal follows the locale, with and without a running
+// TestOnlyTerminalFollowsLocale checks that a terminal follows the locale, with and without a running
 // node, and that pipes and JSON do not.
-func TestLanguage(t *testing.T) {
+func TestOnlyTerminalFollowsLocale(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "a")
 	open := func(lang string, tty bool) (*cli.Terminal, *bytes.Buffer) {
 		var out bytes.Buffer

@@ -72,9 +72,9 @@ func wantDocumented(t *testing.T, path string, documented, actual map[string]str
 	}
 }
 
-// TestTasksTable compares the kinds of task in the CLI reference with the constants of package desk. A kind can be
-// dismissed if a key is derived from it.
-func TestTasksTable(t *testing.T) {
+// TestTasksTableMatchesProgram compares the kinds of task in the CLI reference with the constants of package desk. A
+// kind can be dismissed if a key is derived from it.
+func TestTasksTableMatchesProgram(t *testing.T) {
 	const path = "docs/scripting/cli.md"
 	documented, actual := map[string]string{}, map[string]string{}
 	_, rows := tableRows(section(t, readTextFile(t, path), "Status and tasks"), "Kind")
@@ -106,8 +106,8 @@ func bylawsOfNewCoop(t *testing.T, flags ...string) (bylaws api.BylawsA) {
 	return bylaws
 }
 
-// TestBylawsTables compares the names and defaults in docs/organizers/bylaws.md with those of a new co-op.
-func TestBylawsTables(t *testing.T) {
+// TestBylawsTablesMatchProgram compares the names and defaults in docs/organizers/bylaws.md with those of a new co-op.
+func TestBylawsTablesMatchProgram(t *testing.T) {
 	t.Parallel()
 	const path = "docs/organizers/bylaws.md"
 	documented, actual := map[string]string{}, map[string]string{}
@@ -129,8 +129,9 @@ func TestBylawsTables(t *testing.T) {
 	wantDocumented(t, path, documented, actual)
 }
 
-// TestTemplatesTable founds a co-op from each template in docs/organizers/membership.md, and compares its bylaws.
-func TestTemplatesTable(t *testing.T) {
+// TestTemplatesTableMatchesProgram founds a co-op from each template in docs/organizers/membership.md, and compares its
+// bylaws.
+func TestTemplatesTableMatchesProgram(t *testing.T) {
 	t.Parallel()
 	const path = "docs/organizers/membership.md"
 	_, rows := tableRows(readTextFile(t, path), "Template")
@@ -189,9 +190,9 @@ func headingsIn(n ast.Node) (headings string, ok bool) {
 	return strings.Join(all, ", "), named >= 2
 }
 
-// TestColumnsTables compares docs/scripting/columns.md with the headings of the tables in all areas. It cannot check
-// the tables that have no headings at all.
-func TestColumnsTables(t *testing.T) {
+// TestColumnsTablesMatchProgram compares docs/scripting/columns.md with the headings of the tables in all areas. It
+// cannot check the tables that have no headings at all.
+func TestColumnsTablesMatchProgram(t *testing.T) {
 	const path = "docs/scripting/columns.md"
 	documented, actual := map[string]string{}, map[string]string{}
 	_, rows := tableRows(readTextFile(t, path), "Command")

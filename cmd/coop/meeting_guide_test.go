@@ -12,8 +12,8 @@ import (
 	"coop/internal/tier"
 )
 
-// TestSweepMeetingGuide runs the commands of docs/organizers/meetings.md on two computers.
-func TestSweepMeetingGuide(t *testing.T) {
+// TestMeetingGuideWorks runs the commands of docs/organizers/meetings.md on two computers.
+func TestMeetingGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)

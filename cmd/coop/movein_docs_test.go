@@ -10,9 +10,9 @@ import (
 	"coop/internal/tier"
 )
 
-// TestMovingInGuide runs the commands of docs/organizers/moving-in.md twice, and checks that they have their effect
-// once.
-func TestMovingInGuide(t *testing.T) {
+// TestMovingInGuideWorks runs the commands of docs/organizers/moving-in.md twice, and checks that they have their
+// effect once.
+func TestMovingInGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	s, files := newDocRunner(t), []string{"members.csv", "articles.csv", "group.json"}

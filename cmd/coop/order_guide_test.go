@@ -9,9 +9,9 @@ import (
 	"coop/internal/tier"
 )
 
-// TestFoodCoopGuide runs the commands of docs/organizers/food-coop.md on its price list, and checks the amounts that it
-// states.
-func TestFoodCoopGuide(t *testing.T) {
+// TestFoodCoopGuideWorks runs the commands of docs/organizers/food-coop.md on its price list, and checks the amounts
+// that it states.
+func TestFoodCoopGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	s, guide := newDocRunner(t), readTextFile(t, "docs/organizers/food-coop.md")

@@ -7,9 +7,9 @@ import (
 	"coop/internal/tier"
 )
 
-// TestSweepPhoneGuide sets the app's address as docs/admin/phone-hosting.md describes. A computer then joins by the
+// TestPhoneGuideWorks sets the app's address as docs/admin/phone-hosting.md describes. A computer then joins by the
 // link, and uses it again to connect.
-func TestSweepPhoneGuide(t *testing.T) {
+func TestPhoneGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)

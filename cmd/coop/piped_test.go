@@ -22,9 +22,9 @@ import (
 	"coop/node/wish"
 )
 
-// TestOthersReadLists checks that other programs, such as hledger, can parse piped tables whatever
+// TestOtherProgramsParsePipedTables checks that other programs, such as hledger, can parse piped tables whatever
 // members write in notes and titles.
-func TestOthersReadLists(t *testing.T) {
+func TestOtherProgramsParsePipedTables(t *testing.T) {
 	notes := []string{
 		`one " inch`, `"quoted"`, `"`, `""`, `he said "yes"`, "a\ttab", "a\t\"both\"", "=1+1", `="x"`, "-2", "+3", "@SUM(A1)", "plain; with, marks",
 	}
@@ -103,9 +103,9 @@ func hledgerRules(t *testing.T) string {
 	return found[1]
 }
 
-// TestBooks checks that hledger, with the rules in docs/organizers/import-export.md, computes the balances of "coop
-// ledger" for payments and requests in every state.
-func TestBooks(t *testing.T) {
+// TestHledgerComputesSameBalances checks that hledger, with the rules in docs/organizers/import-export.md, computes the
+// balances of "coop ledger" for payments and requests in every state.
+func TestHledgerComputesSameBalances(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana", "hour", "euro")
 	code, err := ana.Invite(t.Context(), 1, 0, false)

@@ -13,8 +13,8 @@ import (
 	"coop/node/wish"
 )
 
-// TestTooFewTookPart checks that a poll that missed its quorum shows how many votes were missing.
-func TestTooFewTookPart(t *testing.T) {
+// TestMissedQuorumShowsShortfall checks that a poll that missed its quorum shows how many votes were missing.
+func TestMissedQuorumShowsShortfall(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	id := ana.Does(wish.OpenProposal{Title: "Soup", Days: 1})
 	ana.Sleep(25 * time.Hour)
@@ -31,9 +31,9 @@ func TestTooFewTookPart(t *testing.T) {
 	}
 }
 
-// TestTimeOver checks a poll whose deadline has passed by the local clock: no command asks for a vote or says that
-// it passed, and a late voter is warned.
-func TestTimeOver(t *testing.T) {
+// TestExpiredPollAsksForNoVote checks a poll whose deadline has passed by the local clock: no command asks for a vote
+// or says that it passed, and a late voter is warned.
+func TestExpiredPollAsksForNoVote(t *testing.T) {
 	t.Parallel()
 	s := newDocRunner(t)
 	s.run("Ana", `coop found --name "Willow Street" --as Ana --unit hour --quiet`)

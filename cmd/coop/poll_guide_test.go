@@ -22,8 +22,8 @@ func wantQuoted(t *testing.T, example, out string) {
 	}
 }
 
-// TestSweepDecidingGuide runs the polls in docs/organizers/deciding.md on three computers.
-func TestSweepDecidingGuide(t *testing.T) {
+// TestDecidingGuideWorks runs the polls in docs/organizers/deciding.md on three computers.
+func TestDecidingGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)
@@ -58,9 +58,9 @@ func TestSweepDecidingGuide(t *testing.T) {
 	}
 }
 
-// TestDecidingGuideElection recounts the BLT file in docs/organizers/deciding.md, and compares each stage with the
-// guide's table.
-func TestDecidingGuideElection(t *testing.T) {
+// TestDecidingGuideElectionMatchesRecount recounts the BLT file in docs/organizers/deciding.md, and compares each stage
+// with the guide's table.
+func TestDecidingGuideElectionMatchesRecount(t *testing.T) {
 	t.Parallel()
 	s, example := newDocRunner(t), section(t, readTextFile(t, "docs/organizers/deciding.md"), "Elect a board")
 	file, command := blocks(example)[0].lines[1:], strings.TrimPrefix(blocks(example)[1].lines[1], "$ ")

@@ -84,8 +84,8 @@ func waitForScreen(t *testing.T, seen func() string, is func(string) bool) {
 	}
 }
 
-// TestPrompt checks that secrets are not echoed, and that one Ctrl-C ends a prompt.
-func TestPrompt(t *testing.T) {
+// TestPromptHidesSecrets checks that secrets are not echoed, and that one Ctrl-C ends a prompt.
+func TestPromptHidesSecrets(t *testing.T) {
 	home := filepath.Join(shortDir(t), "ana")
 	c, typed, seen := startOnTerminal(t, "--home", home, "join", "-", "--as", "Ana")
 	await := func(text string) {
@@ -145,8 +145,9 @@ func TestEchoIsOffBeforePrompt(t *testing.T) {
 	}
 }
 
-// TestPaper checks that the recovery phrase is deleted only if the user types the requested words.
-func TestPaper(t *testing.T) {
+// TestPhraseIsDeletedOnlyAfterConfirmation checks that the recovery phrase is deleted only if the user types the
+// requested words.
+func TestPhraseIsDeletedOnlyAfterConfirmation(t *testing.T) {
 	home := filepath.Join(shortDir(t), "ana")
 	words, err := exec.Command(program(t), "--home", home, "found", "--name", "Willow Street", "--as", "Ana").Output()
 	if err != nil {
@@ -177,8 +178,8 @@ func TestPaper(t *testing.T) {
 	}
 }
 
-// TestTypo checks that a mistyped passphrase is asked for again.
-func TestTypo(t *testing.T) {
+// TestMistypedPassphraseIsAskedAgain checks that a mistyped passphrase is asked for again.
+func TestMistypedPassphraseIsAskedAgain(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	h := testDir{t, shortDir(t), program(t)}
@@ -198,8 +199,8 @@ func TestTypo(t *testing.T) {
 	}
 }
 
-// TestWindowEndsWell checks that quitting the app with Ctrl-C counts as success.
-func TestWindowEndsWell(t *testing.T) {
+// TestQuittingAppIsSuccess checks that quitting the app with Ctrl-C counts as success.
+func TestQuittingAppIsSuccess(t *testing.T) {
 	c, typed, seen := startOnTerminal(t, "--home", shortDir(t), "--no-browser")
 	waitForScreen(t, seen, func(s string) bool { return strings.Contains(s, "http://") })
 	fmt.Fprint(typed, "\x03")

@@ -54,9 +54,9 @@ func (l *testLAN) hasSessionWith(i int, name string, relayed bool) bool {
 	})
 }
 
-// TestBehindRouters has Cleo join with Bo's code through Ana's relay, which was offline when he made
+// TestNewcomerJoinsThroughRelay has Cleo join with Bo's code through Ana's relay, which was offline when he made
 // the code. Both are behind NAT. If the routers allow it, they then connect directly.
-func TestBehindRouters(t *testing.T) {
+func TestNewcomerJoinsThroughRelay(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	for name, ports := range map[string]string{"usual": "", "symmetric": "random"} {

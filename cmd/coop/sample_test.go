@@ -13,8 +13,8 @@ import (
 	"time"
 )
 
-// TestSample explores the sample co-op in the real program, from the welcome page and back.
-func TestSample(t *testing.T) {
+// TestSampleCoopCanBeExplored explores the sample co-op in the real program, from the welcome page and back.
+func TestSampleCoopCanBeExplored(t *testing.T) {
 	dir, temp := shortDir(t), shortDir(t)
 	coop := commandsIn(t, dir)
 	program := coop("--no-mdns", "--listen", "127.0.0.1:0")

@@ -16,8 +16,9 @@ import (
 	"coop/node/wish"
 )
 
-// TestRecountSecretPoll recounts a poll in which one member changes their vote, and an absent trustee has a proxy.
-func TestRecountSecretPoll(t *testing.T) {
+// TestSecretPollCanBeRecounted recounts a poll in which one member changes their vote, and an absent trustee has a
+// proxy.
+func TestSecretPollCanBeRecounted(t *testing.T) {
 	street, ana, rest := nodetest.Willow(t, true, "Bo", "Cy", "Di", "Ed")
 	all := append([]*nodetest.House{ana}, rest...)
 	await := func(what string, done func(*proposal.State) bool) {

@@ -14,8 +14,8 @@ import (
 	"coop/node/wish"
 )
 
-// TestSecretCommands has Ana, the only teller, use the CLI while her node is not running.
-func TestSecretCommands(t *testing.T) {
+// TestSecretVotingWorksWithoutNode has Ana, the only teller, use the CLI while her node is not running.
+func TestSecretVotingWorksWithoutNode(t *testing.T) {
 	street, ana, rest := nodetest.Willow(t, true, "Bo", "Cy", "Di", "Ed")
 	all, home := append([]*nodetest.House{ana}, rest...), filepath.Dir(ana.Home.StoreDir())
 	nodetest.Decide([]string{"trustees:Ana,Bo,Cy", "bylaw:proxy-max=1", "bylaw:secret-people=1"}, all...)

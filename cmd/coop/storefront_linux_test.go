@@ -107,7 +107,7 @@ func (s hostedShop) build() (dir string) {
 	return dir
 }
 
-func TestHostedStorefront(t *testing.T) {
+func TestHostedStorefrontServesOnlyTheShop(t *testing.T) {
 	s := startShop(t)
 	var picture bytes.Buffer
 	orPanic(0, png.Encode(&picture, image.NewGray(image.Rect(0, 0, 600, 400))))

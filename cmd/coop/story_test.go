@@ -245,16 +245,16 @@ func (s *browserTab) textOf(css string) string {
 	return strings.TrimSpace(text)
 }
 
-// TestStory plays a day in a co-op without JavaScript. Three people each use a real browser and their
-// own node, and never a terminal. It also limits the number of clicks for the most common tasks.
-func TestStory(t *testing.T) {
+// TestDayWorksWithoutJavaScript plays a day in a co-op without JavaScript. Three people each use a real browser and
+// their own node, and never a terminal. It also limits the number of clicks for the most common tasks.
+func TestDayWorksWithoutJavaScript(t *testing.T) {
 	tier.Long(t)
 	playStory(t, inputMode{plain: true})
 }
 
-// TestSweepStoryByKeyboard plays the same day with JavaScript and only the keyboard. Each person sees
+// TestDayWorksByKeyboard plays the same day with JavaScript and only the keyboard. Each person sees
 // the others' changes without reloading.
-func TestSweepStoryByKeyboard(t *testing.T) {
+func TestDayWorksByKeyboard(t *testing.T) {
 	tier.Long(t)
 	playStory(t, inputMode{keys: true})
 }

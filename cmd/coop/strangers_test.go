@@ -13,9 +13,9 @@ import (
 	"testing"
 )
 
-// TestKnocks floods Ana's node with connections from the members' own address. Bo can still join and
-// connect.
-func TestKnocks(t *testing.T) {
+// TestConnectionFloodBlocksNoMember floods Ana's node with connections from the members' own address. Bo can still join
+// and connect.
+func TestConnectionFloodBlocksNoMember(t *testing.T) {
 	if os.Geteuid() != 0 {
 		machine.Lacks(t, "making network namespaces takes root")
 	}

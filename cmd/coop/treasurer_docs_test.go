@@ -9,8 +9,8 @@ import (
 	"coop/node/nodetest/machine"
 )
 
-// TestSweepTreasurersGuide runs the commands of docs/organizers/treasurer.md in a co-op with one closed period.
-func TestSweepTreasurersGuide(t *testing.T) {
+// TestTreasurersGuideWorks runs the commands of docs/organizers/treasurer.md in a co-op with one closed period.
+func TestTreasurersGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	for _, tool := range []string{"hledger", "bean-check"} {

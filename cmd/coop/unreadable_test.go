@@ -10,9 +10,9 @@ import (
 	"coop/node/store"
 )
 
-// TestUnreadableExport checks that an audit file with a confirmed record of an
+// TestUnreadableExportIsRefused checks that an audit file with a confirmed record of an
 // unknown kind passes neither verify nor past import.
-func TestUnreadableExport(t *testing.T) {
+func TestUnreadableExportIsRefused(t *testing.T) {
 	h := testDir{t, shortDir(t), program(t)}
 	h.mustRun("a", "found", "--name", "Willow Street", "--as", "Ana")
 	h.mustRun("b", "found", "--name", "Elm Street", "--as", "Bo")

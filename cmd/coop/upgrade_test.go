@@ -163,9 +163,9 @@ type upgradeResult struct {
 	}
 }
 
-// TestUpgrade upgrades all three members of a co-op from release 3a2c32c, and
+// TestUpgradeKeepsReleasesAnswers upgrades all three members of a co-op from release 3a2c32c, and
 // compares the result with that release's answers.
-func TestUpgrade(t *testing.T) {
+func TestUpgradeKeepsReleasesAnswers(t *testing.T) {
 	h := unpackFormat0(t)
 	before := map[string][]string{}
 	for _, home := range format0Members {
@@ -252,9 +252,9 @@ func (h testDir) forgetFormat0Words(home string) string {
 	return words
 }
 
-// TestUpgradeInTheBrowser upgrades two members with the page's button. A folder of
+// TestUpgradeWorksInBrowser upgrades two members with the page's button. A folder of
 // Ana's that lacks the recovery phrase then follows as her second computer.
-func TestUpgradeInTheBrowser(t *testing.T) {
+func TestUpgradeWorksInBrowser(t *testing.T) {
 	h, second := unpackFormat0(t), unpackFormat0(t)
 	press := func(home, offer, code string) *webSession {
 		s := openWebSession(t, h.home(home))
@@ -281,9 +281,9 @@ func TestUpgradeInTheBrowser(t *testing.T) {
 	wantHistory(second, "ana")
 }
 
-// TestUpgradeGuards covers a missing recovery phrase, a folder in the way, a
+// TestUpgradeRefusesUnsafeStarts covers a missing recovery phrase, a folder in the way, a
 // running old program, and two members who both upgrade first.
-func TestUpgradeGuards(t *testing.T) {
+func TestUpgradeRefusesUnsafeStarts(t *testing.T) {
 	h := unpackFormat0(t)
 	check(t, os.WriteFile(h.home("words"), []byte(h.forgetFormat0Words("bo")), 0o600))
 	h.wantRefusal("usage", "bo", "upgrade", "--first")
@@ -335,9 +335,9 @@ func TestOldExportsVerify(t *testing.T) {
 	}
 }
 
-// TestSweepKilledUpgrade kills the upgrade at seeded random times. The old folder
+// TestKilledUpgradeCanBeRepeated kills the upgrade at seeded random times. The old folder
 // never changes, and another attempt gives the same result as an undisturbed one.
-func TestSweepKilledUpgrade(t *testing.T) {
+func TestKilledUpgradeCanBeRepeated(t *testing.T) {
 	tier.Long(t)
 	h := unpackFormat0(t)
 	before := h.fingerprint("ana")

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestResolveVersion(t *testing.T) {
+func TestVersionFallsBackToBuildInfo(t *testing.T) {
 	commit := []debug.BuildSetting{{Key: "vcs.revision", Value: "c589dc5e134a95"}}
 	for _, c := range []struct {
 		linked, module string

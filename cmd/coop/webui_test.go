@@ -129,9 +129,9 @@ func (s *webSession) waitForText(path, text string) string {
 	}
 }
 
-// TestFirstSteps has two people create and join a co-op in their browsers, and compare the
+// TestPeopleFoundAndJoinInBrowser has two people create and join a co-op in their browsers, and compare the
 // verification code.
-func TestFirstSteps(t *testing.T) {
+func TestPeopleFoundAndJoinInBrowser(t *testing.T) {
 	dir := shortDir(t)
 	ana := openWebSession(t, filepath.Join(dir, "ana"))
 	if page := ana.get("/"); !strings.Contains(page, "Create a co-op") {
@@ -165,8 +165,8 @@ func TestFirstSteps(t *testing.T) {
 	bo.waitForText("/people", "Ana")
 }
 
-// TestRelayPage checks that the relay setting survives a restart.
-func TestRelayPage(t *testing.T) {
+// TestRelaySettingSurvivesRestart checks that the relay setting survives a restart.
+func TestRelaySettingSurvivesRestart(t *testing.T) {
 	h := testDir{t, shortDir(t), program(t)}
 	h.mustRun("a", "found", "--name", "Willow Street", "--as", "Ana")
 	sits := func() *webSession {
@@ -185,8 +185,8 @@ func TestRelayPage(t *testing.T) {
 	ana.waitForText("/sync", "Act as a relay")
 }
 
-// TestKeptInTheBrowser saves a backup in one browser, and restores it in another.
-func TestKeptInTheBrowser(t *testing.T) {
+// TestBackupRestoresInBrowser saves a backup in one browser, and restores it in another.
+func TestBackupRestoresInBrowser(t *testing.T) {
 	dir := shortDir(t)
 	ana := openWebSession(t, filepath.Join(dir, "ana"))
 	ana.post("/found", url.Values{"name": {"Willow Street"}, "as": {"Ana"}, "unit": {"hour"}})
@@ -230,8 +230,8 @@ func commandsIn(t *testing.T, dir string) func(args ...string) *exec.Cmd {
 	}
 }
 
-// TestTwoPeople has two people run a co-op each on one computer, and one remove theirs.
-func TestTwoPeople(t *testing.T) {
+// TestTwoPeopleShareOneComputer has two people run a co-op each on one computer, and one remove theirs.
+func TestTwoPeopleShareOneComputer(t *testing.T) {
 	dir := shortDir(t)
 	coop := commandsIn(t, dir)
 	homes := func() []string {
@@ -278,8 +278,8 @@ func TestTwoPeople(t *testing.T) {
 	}
 }
 
-// TestOldProgram checks that the browser explains a data folder from a newer version.
-func TestOldProgram(t *testing.T) {
+// TestBrowserExplainsNewerDataFolder checks that the browser explains a data folder from a newer version.
+func TestBrowserExplainsNewerDataFolder(t *testing.T) {
 	home := filepath.Join(shortDir(t), "ana")
 	if out, err := exec.Command(program(t), "--home", home, "found", "--name", "X", "--as", "Ana").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
@@ -298,9 +298,9 @@ func TestOldProgram(t *testing.T) {
 	}
 }
 
-// TestLink checks that an invitation link opens the join page, even if the computer already has a
-// co-op.
-func TestLink(t *testing.T) {
+// TestInvitationLinkOpensJoinPage checks that an invitation link opens the join page, even if the computer already has
+// a co-op.
+func TestInvitationLinkOpensJoinPage(t *testing.T) {
 	dir := shortDir(t)
 	coop := commandsIn(t, dir)
 	if out, err := coop("found", "--name", "Willow Street", "--as", "Ana").CombinedOutput(); err != nil {
@@ -329,9 +329,9 @@ func TestLink(t *testing.T) {
 	}
 }
 
-// TestOtherWindow switches between two accounts in a real browser, with its rules for forms and
+// TestBrowserSwitchesBetweenAccounts switches between two accounts in a real browser, with its rules for forms and
 // cookies.
-func TestOtherWindow(t *testing.T) {
+func TestBrowserSwitchesBetweenAccounts(t *testing.T) {
 	dir := shortDir(t)
 	coop := commandsIn(t, dir)
 	if out, err := coop("found", "--name", "Willow Street", "--as", "Ana").CombinedOutput(); err != nil {
@@ -350,9 +350,9 @@ func TestOtherWindow(t *testing.T) {
 	s.wantText("Welcome, Ana")
 }
 
-// TestOpened checks that the address opens in the browser unless --no-browser is given, and works
+// TestAddressOpensInBrowserOnce checks that the address opens in the browser unless --no-browser is given, and works
 // once.
-func TestOpened(t *testing.T) {
+func TestAddressOpensInBrowserOnce(t *testing.T) {
 	dir := shortDir(t)
 	opened := filepath.Join(dir, "opened")
 	for _, name := range []string{"xdg-open", "open"} {

@@ -8,8 +8,8 @@ import (
 	coop "coop/cmd/coop"
 )
 
-// TestListsFit checks that tables fit 80 columns whatever members wrote, and that IDs stay whole.
-func TestListsFit(t *testing.T) {
+// TestListsFitEightyColumns checks that tables fit 80 columns whatever members wrote, and that IDs stay whole.
+func TestListsFitEightyColumns(t *testing.T) {
 	long := strings.Repeat("Über den Dächern ", 12)
 	for n := 1; n < 12; n++ {
 		head, row := []string{"ID"}, []string{"abcdefgh"}
@@ -28,8 +28,8 @@ func TestListsFit(t *testing.T) {
 	}
 }
 
-// TestTableWithoutHeadings covers "coop history --words" on a terminal.
-func TestTableWithoutHeadings(t *testing.T) {
+// TestTableWithoutHeadingsIsAligned covers "coop history --words" on a terminal.
+func TestTableWithoutHeadingsIsAligned(t *testing.T) {
 	table, _, _ := coop.OnTerminal(nil, [][]string{{"Ana", "Brown bread"}, {"Bo", "with seeds"}})
 	if want := "Ana  Brown bread\nBo   with seeds\n"; table != want {
 		t.Errorf("the table is %q, want %q", table, want)

@@ -10,9 +10,9 @@ import (
 	"testing"
 )
 
-// TestCatalogs checks that each language translates exactly the sentences of the
+// TestCatalogsMatchSentences checks that each language translates exactly the sentences of the
 // command, and keeps their arguments and flags.
-func TestCatalogs(t *testing.T) {
+func TestCatalogsMatchSentences(t *testing.T) {
 	sentences := readSource(t).sentences
 	if len(sentences) < 100 {
 		t.Fatalf("found only %d sentences", len(sentences))
@@ -58,7 +58,7 @@ func placeholders(format string) []string {
 	return slices.Compact(all)
 }
 
-func TestFromEnv(t *testing.T) {
+func TestLanguageFollowsEnvironment(t *testing.T) {
 	for env, want := range map[string]string{
 		"":                                     "en",
 		"LANG=de_AT.UTF-8@euro":                "de",
@@ -86,7 +86,7 @@ func TestFromEnv(t *testing.T) {
 	}
 }
 
-func TestWrap(t *testing.T) {
+func TestWrapCountsCharacters(t *testing.T) {
 	line := strings.TrimSpace(strings.Repeat("Prüfcode ", 25))
 	wrapped := wrap(line)
 	if first, _, _ := strings.Cut(wrapped, "\n"); strings.Count(first, "Prüfcode") != 9 ||

@@ -11,8 +11,9 @@ import (
 	"coop/ui/api"
 )
 
-// TestManyCards checks that any number of join requests takes only a few lines of the status, with a count of the rest.
-func TestManyCards(t *testing.T) {
+// TestManyJoinRequestsTakeFewLines checks that any number of join requests takes only a few lines of the status, with a
+// count of the rest.
+func TestManyJoinRequestsTakeFewLines(t *testing.T) {
 	s := api.Status{Joined: true, Me: &api.Who{Name: "Ana"}, MoreTasks: map[string]int{"admit": 40}}
 	for i := range 160 {
 		what := &api.Said{Text: fmt.Sprintf("somebody says to be P%d", i)}
@@ -25,8 +26,9 @@ func TestManyCards(t *testing.T) {
 	}
 }
 
-// TestWhatIsFinal checks that the status and the ledger show the confirmed balance while payments are pending.
-func TestWhatIsFinal(t *testing.T) {
+// TestConfirmedBalanceIsShownWhilePending checks that the status and the ledger show the confirmed balance while
+// payments are pending.
+func TestConfirmedBalanceIsShownWhilePending(t *testing.T) {
 	apart := api.Balance{Who: api.Who{Name: "Bo"}, Unit: "hour", Sum: "-3.00 hours", Balance: "-3.00", Minuted: "-1.00", Available: "47.00"}
 	var out bytes.Buffer
 	bo := &cli.Terminal{Out: &out, Err: &out, Home: t.TempDir()}
@@ -40,8 +42,8 @@ func TestWhatIsFinal(t *testing.T) {
 	}
 }
 
-// TestJoining checks that a newcomer who is receiving records is not told to contact anyone.
-func TestJoining(t *testing.T) {
+// TestSyncingNewcomerNeedsNoAction checks that a newcomer who is receiving records is not told to contact anyone.
+func TestSyncingNewcomerNeedsNoAction(t *testing.T) {
 	var out bytes.Buffer
 	bo := &cli.Terminal{Out: &out, Err: &out, Home: t.TempDir()}
 	printStatus(bo, api.Status{CardWords: "a b c d", Peers: []api.Peer{{Live: true, Receiving: 45203}}})
@@ -50,8 +52,9 @@ func TestJoining(t *testing.T) {
 	}
 }
 
-// TestUnknownTaskKind checks that a kind of task without a format of its own is printed with its sentence.
-func TestUnknownTaskKind(t *testing.T) {
+// TestUnknownTaskKindPrintsItsSentence checks that a kind of task without a format of its own is printed with its
+// sentence.
+func TestUnknownTaskKindPrintsItsSentence(t *testing.T) {
 	bo := api.Who{Name: "Bo"}
 	task := api.Task{Kind: "new-kind", What: &api.Said{Text: "call Bo"}, People: []api.Who{bo}}
 	var out bytes.Buffer
@@ -61,8 +64,9 @@ func TestUnknownTaskKind(t *testing.T) {
 	}
 }
 
-// TestCustomerTask checks that a customer's request does not lead to "coop request", which is for payments.
-func TestCustomerTask(t *testing.T) {
+// TestCustomerTaskIsNoPaymentRequest checks that a customer's request does not lead to "coop request", which is for
+// payments.
+func TestCustomerTaskIsNoPaymentRequest(t *testing.T) {
 	task := api.Task{Kind: "answer-request", What: &api.Said{Text: "answer"}, About: &api.Thing{Kind: "request"}}
 	var out bytes.Buffer
 	printTasks(&cli.Terminal{Out: &out, Err: &out, Home: t.TempDir()}, api.Status{Tasks: []api.Task{task}})

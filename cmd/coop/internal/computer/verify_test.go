@@ -9,8 +9,8 @@ import (
 	"coop/ui/api"
 )
 
-// TestKeptBy checks that the result of verify says whose honesty it depends on.
-func TestKeptBy(t *testing.T) {
+// TestVerifyNamesWhomItTrusts checks that the result of verify says whose honesty it depends on.
+func TestVerifyNamesWhomItTrusts(t *testing.T) {
 	for _, c := range []struct {
 		tellers string
 		mayLie  int
@@ -30,8 +30,8 @@ func TestKeptBy(t *testing.T) {
 	}
 }
 
-// TestForkedBy checks that each equivocating person is named once, and namesakes separately.
-func TestForkedBy(t *testing.T) {
+// TestEachEquivocatorIsNamedOnce checks that each equivocating person is named once, and namesakes separately.
+func TestEachEquivocatorIsNamedOnce(t *testing.T) {
 	eve, bo, other := api.Who{ID: record.ID{1}, Name: "Eve"}, api.Who{ID: record.ID{2}, Name: "Bo"}, api.Who{ID: record.ID{3}, Name: "Eve"}
 	got := forkedDevices(new(cli.Terminal), []api.Seat{{Member: eve, Device: "a"}, {Member: bo, Device: "desk"}, {Member: eve, Device: "b"},
 		{Member: other, Device: "phone"}, {Member: eve, Device: "c"}})

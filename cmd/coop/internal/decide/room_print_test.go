@@ -8,8 +8,9 @@ import (
 	"coop/ui/api"
 )
 
-// TestWarnOfWaitingCounts also checks that standard output stays free for the ID that "meeting sign" prints.
-func TestWarnOfWaitingCounts(t *testing.T) {
+// TestWaitingCountsWarnOnStandardError also checks that standard output stays free for the ID that "meeting sign"
+// prints.
+func TestWaitingCountsWarnOnStandardError(t *testing.T) {
 	var out, errs bytes.Buffer
 	warnOfWaitingCounts(&cli.Terminal{Out: &out, Err: &errs}, api.Meeting{Polls: []api.Proposal{
 		{Title: "Roof"},

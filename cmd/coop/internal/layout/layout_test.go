@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestIsolate(t *testing.T) {
+func TestIsolateWrapsRightToLeftRuns(t *testing.T) {
 	for given, want := range map[string]string{
 		"Ana  2.50 hour":            "Ana  2.50 hour",
 		"דנה  2.50 hour":            "<דנה>  2.50 hour",
@@ -27,7 +27,7 @@ func TestIsolate(t *testing.T) {
 	}
 }
 
-func TestWidth(t *testing.T) {
+func TestWidthCountsTerminalCells(t *testing.T) {
 	for s, want := range map[string]int{
 		"": 0, "Ana": 3, "Dächer": 6, "Da\u0308cher": 6, "田中": 4, "ＡＢ": 4, "ｱｲ": 2, "한글": 4,
 		"\u1112\u1161\u11ab": 2, "🍞": 2, "\u304b\u3099": 2, "a\u200cb": 2, "a\u00adb": 3, "…": 1, "\xff": 1,
@@ -38,7 +38,7 @@ func TestWidth(t *testing.T) {
 	}
 }
 
-func TestTableWithWideCharacters(t *testing.T) {
+func TestTableWithWideCharactersIsAligned(t *testing.T) {
 	rows := [][]string{{"NAME", "SUM"}, {"田中太郎の八百屋", "1"}, {"Zoe\u0308", "22"}}
 	for maxWidth, want := range map[int][]string{
 		21: {"NAME              SUM", "田中太郎の八百屋  1", "Zoe\u0308               22"},
