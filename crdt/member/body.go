@@ -14,3 +14,23 @@ func (s *State) DecodeBody(r *record.Record, v any) error {
 	}
 	return nil
 }
+
+// WithSharedBody calls run with a record's body, decoded as by [State.DecodeBody]. It keeps the decoded body while the
+// record is pending, for kinds that are applied many times until then. run must neither modify nor retain the body.
+func WithSharedBody[B any](s *State, r *record.Record, run func(B) error) error {
+	type decoded struct {
+		body  B
+		rules int64
+	}
+	decode := func([]byte) (d decoded, err error) {
+		d.rules, err = s.Rules, s.DecodeBody(r, &d.body)
+		return d, err
+	}
+	d, err := record.Parse(r, decode)
+	if err != nil || d.rules != s.Rules {
+		if d, err = decode(r.Body); err != nil {
+			return err
+		}
+	}
+	return run(d.body)
+}

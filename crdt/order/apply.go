@@ -36,7 +36,7 @@ func (s *State) Apply(env Env, by member.Member, r *record.Record) error {
 	case KindExpire:
 		return decodeAndRun(x, x.expire)
 	case KindLines:
-		return decodeOnceAndRun(x, x.saveLines)
+		return member.WithSharedBody(x.People, x.Record, x.saveLines) // baskets arrive in bursts
 	case KindAnswer:
 		return decodeAndRun(x, x.answer)
 	case KindOverdue:
@@ -92,23 +92,6 @@ func decodeAndRun[B any](x act, run func(B) error) error {
 		return err
 	}
 	return run(body)
-}
-
-// decodeOnceAndRun is like decodeAndRun, but keeps the decoded body while the record is pending. Baskets arrive in
-// bursts, in which each is applied many times. run must neither modify nor retain the body.
-func decodeOnceAndRun[B any](x act, run func(B) error) error {
-	type decoded struct {
-		body  B
-		rules int64
-	}
-	d, err := record.Parse(x.Record, func([]byte) (d decoded, err error) {
-		d.rules, err = x.People.Rules, x.People.DecodeBody(x.Record, &d.body)
-		return d, err
-	})
-	if err != nil || d.rules != x.People.Rules {
-		return decodeAndRun(x, run)
-	}
-	return run(d.body)
 }
 
 // CheckBuyer returns an error unless m may manage suppliers and orders.
