@@ -8,7 +8,7 @@ import (
 	"coop/crdt/record"
 )
 
-// allowanceRules is the [module] for officers' allowances.
+// allowanceRules is the [subject] for officers' allowances.
 type allowanceRules struct{ noRules }
 
 func (allowanceRules) kinds() map[string]kind {

@@ -12,7 +12,7 @@ import (
 	"coop/crdt/table"
 )
 
-// attachmentRules is the [module] for attachments.
+// attachmentRules is the [subject] for attachments.
 type attachmentRules struct{ noRules }
 
 func (attachmentRules) kinds() map[string]kind {

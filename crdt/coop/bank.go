@@ -8,7 +8,7 @@ import (
 	"coop/crdt/sale"
 )
 
-// bankRules is the [module] for bank and cash accounts.
+// bankRules is the [subject] for bank and cash accounts.
 type bankRules struct{ noRules }
 
 func (bankRules) kinds() map[string]kind {

@@ -9,7 +9,7 @@ import (
 	"coop/crdt/record"
 )
 
-// booksRules is the [module] for levies, periods and shares.
+// booksRules is the [subject] for levies, periods and shares.
 type booksRules struct{ noRules }
 
 func (booksRules) kinds() map[string]kind {

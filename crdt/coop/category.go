@@ -10,7 +10,7 @@ import (
 	"coop/crdt/record"
 )
 
-// categoryRules is the [module] for categories, the entries between them, and corrections.
+// categoryRules is the [subject] for categories, the entries between them, and corrections.
 type categoryRules struct{ noRules }
 
 func (categoryRules) kinds() map[string]kind {

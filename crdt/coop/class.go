@@ -5,7 +5,7 @@ import (
 	"coop/crdt/record"
 )
 
-// classRules is the [module] for classes of member.
+// classRules is the [subject] for classes of member.
 type classRules struct{ noRules }
 
 func (classRules) kinds() map[string]kind {

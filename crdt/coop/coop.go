@@ -87,8 +87,8 @@ func (c *Coop) reset(h *history.History, load Source) *Coop {
 // schemas returns all document schemas. Snapshots refer to them by index.
 func schemas() []document.Schema {
 	all := []document.Schema{listing.Schema(), listing.CommentSchema(), proposal.TextSchema()}
-	for _, m := range modules {
-		all = append(all, m.schemas()...)
+	for _, sub := range subjects {
+		all = append(all, sub.schemas()...)
 	}
 	return all
 }

@@ -8,7 +8,7 @@ import (
 	"coop/crdt/record"
 )
 
-// dealRules is the [module] for deals, stock and reviews.
+// dealRules is the [subject] for deals, stock and reviews.
 type dealRules struct{ noRules }
 
 func (dealRules) kinds() map[string]kind {

@@ -59,11 +59,11 @@
 //
 //  1. Define its kind and its body, a field list ([record.MarshalFields]), in the
 //     subject's package. Move money only through [ledger.State].
-//  2. List it in the kinds method of the subject's module (module.go). If the act
+//  2. List it in the kinds method of its subject (subject.go). If the act
 //     returns an error, all its changes are rolled back.
 //  3. For a new subject, add its state to [Acts] and raise snapshotVersion. The
 //     digest must not change for co-ops that have not adopted its rules.
-//  4. If it has a deadline, give the module a due method, which [Coop.Due] calls.
+//  4. If it has a deadline, give the subject a due method, which [Coop.Due] calls.
 //
 // Released programs reject unknown kinds, and nodes must agree. A new kind must
 // therefore stay rejected until the co-op adopts a later rules version

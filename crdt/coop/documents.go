@@ -64,9 +64,9 @@ func (c *Coop) deleteDocument(id record.ID) {
 // SchemaSince returns the first version of the rules under which nodes may write documents of a
 // schema. Programs without that version would reject them.
 func SchemaSince(schema string) int64 {
-	for _, m := range modules {
-		if slices.ContainsFunc(m.schemas(), func(s document.Schema) bool { return s.Name == schema }) {
-			return m.feature.Since()
+	for _, sub := range subjects {
+		if slices.ContainsFunc(sub.schemas(), func(s document.Schema) bool { return s.Name == schema }) {
+			return sub.feature.Since()
 		}
 	}
 	return 1

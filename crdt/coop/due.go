@@ -45,8 +45,8 @@ func (c *Coop) Due(device record.Key, now time.Time) (due []Automatic, next time
 	}
 	c.held, c.heldBefore = map[heldKey]time.Time{}, c.held
 	add((*Coop).dueProposalCloses)
-	for _, m := range modulesIn(c.People().Rules) {
-		add(m.due)
+	for _, sub := range subjectsIn(c.People().Rules) {
+		add(sub.due)
 	}
 	return due, next
 }

@@ -8,7 +8,7 @@ import (
 	"coop/crdt/record"
 )
 
-// fundRules is the [module] for funds, expense claims, budget rounds, bills and journal entries.
+// fundRules is the [subject] for funds, expense claims, budget rounds, bills and journal entries.
 type fundRules struct{ noRules }
 
 func (fundRules) kinds() map[string]kind {

@@ -7,7 +7,7 @@ import (
 	"coop/crdt/record"
 )
 
-// helperRules is the [module] for acting for someone else, and for members without a device.
+// helperRules is the [subject] for acting for someone else, and for members without a device.
 type helperRules struct{ noRules }
 
 func (helperRules) kinds() map[string]kind {

@@ -6,7 +6,7 @@ import (
 	"coop/crdt/record"
 )
 
-// hoursRules is the [module] for hours worked.
+// hoursRules is the [subject] for hours worked.
 type hoursRules struct{ noRules }
 
 func (hoursRules) kinds() map[string]kind {

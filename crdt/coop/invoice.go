@@ -6,7 +6,7 @@ import (
 	"coop/crdt/record"
 )
 
-// invoiceRules is the [module] for suppliers' invoices.
+// invoiceRules is the [subject] for suppliers' invoices.
 type invoiceRules struct{ noRules }
 
 func (invoiceRules) kinds() map[string]kind {

@@ -14,7 +14,7 @@ import (
 	"coop/crdt/shift"
 )
 
-// joiningRules is the [module] for agreements, admission and suspension.
+// joiningRules is the [subject] for agreements, admission and suspension.
 type joiningRules struct{ noRules }
 
 func (joiningRules) kinds() map[string]kind {

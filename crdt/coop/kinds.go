@@ -49,8 +49,8 @@ type kind struct {
 func Kinds() []string { return slices.Sorted(maps.Keys(kinds)) }
 
 // kinds has one row per record kind. Those of rules version 1 are listed here, and
-// later ones by their [module].
-var kinds = withModuleKinds(map[string]kind{
+// later ones by their [subject].
+var kinds = withSubjectKinds(map[string]kind{
 	KindAck:                 {place: nowhere},
 	document.KindCreate:     {place: content, body: document.Create{}},
 	document.KindEdit:       {place: content, body: document.Edit{}},

@@ -7,7 +7,7 @@ import (
 	"coop/crdt/record"
 )
 
-// meetingRules is the [module] for meetings.
+// meetingRules is the [subject] for meetings.
 type meetingRules struct{ noRules }
 
 func (meetingRules) kinds() map[string]kind {

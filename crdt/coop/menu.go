@@ -6,7 +6,7 @@ import (
 	"coop/crdt/record"
 )
 
-// menuRules is the [module] for the parts that a co-op uses.
+// menuRules is the [subject] for the parts that a co-op uses.
 type menuRules struct{ noRules }
 
 func (menuRules) kinds() map[string]kind {

@@ -9,7 +9,7 @@ import (
 	"coop/crdt/record"
 )
 
-// orderRules is the [module] for suppliers and collective orders.
+// orderRules is the [subject] for suppliers and collective orders.
 type orderRules struct{ noRules }
 
 func (orderRules) kinds() map[string]kind {

@@ -15,7 +15,7 @@ const countWeight = 16
 // maxDuePollCloses bounds the [proposal.KindClosePoll] records that are due at once.
 const maxDuePollCloses = 16
 
-// pollRules is the [module] for polls.
+// pollRules is the [subject] for polls.
 type pollRules struct{ noRules }
 
 func (pollRules) kinds() map[string]kind {
@@ -40,7 +40,7 @@ func (pollRules) superseded() []string {
 
 func (pollRules) depart(s *step, who record.ID) { s.Proposals.Depart(who) }
 
-// managedPollRules is the [module] for changes to open polls, and for templates.
+// managedPollRules is the [subject] for changes to open polls, and for templates.
 type managedPollRules struct{ noRules }
 
 func (managedPollRules) kinds() map[string]kind {

@@ -7,7 +7,7 @@ import (
 	"coop/crdt/record"
 )
 
-// roomRules is the [module] for votes at meetings.
+// roomRules is the [subject] for votes at meetings.
 type roomRules struct{ noRules }
 
 func (roomRules) kinds() map[string]kind {

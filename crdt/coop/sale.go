@@ -6,7 +6,7 @@ import (
 	"coop/crdt/sale"
 )
 
-// saleRules is the [module] for the storefront and its sales.
+// saleRules is the [subject] for the storefront and its sales.
 type saleRules struct{ noRules }
 
 func (saleRules) kinds() map[string]kind {

@@ -12,7 +12,7 @@ import (
 // proofWeight is the extra weight of a trustee's act, whose proofs each replay verifies again.
 const proofWeight = 8
 
-// secretRules is the [module] for secret ballots.
+// secretRules is the [subject] for secret ballots.
 type secretRules struct{ noRules }
 
 func (secretRules) kinds() map[string]kind {

@@ -6,7 +6,7 @@ import (
 	"coop/crdt/shelf"
 )
 
-// shelfRules is the [module] for the shop shelf.
+// shelfRules is the [subject] for the shop shelf.
 type shelfRules struct{ noRules }
 
 func (shelfRules) kinds() map[string]kind {

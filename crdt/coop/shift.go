@@ -6,7 +6,7 @@ import (
 	"coop/crdt/shift"
 )
 
-// shiftRules is the [module] for work shifts.
+// shiftRules is the [subject] for work shifts.
 type shiftRules struct{ noRules }
 
 func (shiftRules) kinds() map[string]kind {

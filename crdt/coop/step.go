@@ -125,8 +125,8 @@ func (s *step) review() (judged uint64) {
 			s.judge(id)
 			judged++
 		}
-		for _, m := range modulesIn(s.People.Rules) {
-			m.review(s)
+		for _, sub := range subjectsIn(s.People.Rules) {
+			sub.review(s)
 		}
 	}
 	s.yearAct().File()
@@ -135,8 +135,8 @@ func (s *step) review() (judged uint64) {
 
 // depart settles the pending business of a member who left or was expelled.
 func (s *step) depart(who record.ID) {
-	for _, m := range modulesIn(s.People.Rules) {
-		m.depart(s, who)
+	for _, sub := range subjectsIn(s.People.Rules) {
+		sub.depart(s, who)
 	}
 	s.Ledger.Depart(s.People, who)
 	s.departed = append(s.departed, who)

@@ -16,20 +16,20 @@ import (
 // tallies summarizes the records from which troubles are built. Each record is
 // counted when it is applied, so reporting need not scan all problems and votes.
 // No rule reads the tallies, but they are part of the state digest.
-type tallies = table.Table[subject, tally]
+type tallies = table.Table[troubleKey, tally]
 
-// subject is the key by which troubles are grouped.
-type subject struct {
+// troubleKey identifies a group of troubles.
+type troubleKey struct {
 	_    struct{} `cbor:",toarray"`
 	Kind TroubleKind
 	Of   record.ID // the person, or the device for TroubleFork
 }
 
-func (s subject) Compare(o subject) int {
+func (s troubleKey) Compare(o troubleKey) int {
 	return cmp.Or(cmp.Compare(s.Kind, o.Kind), s.Of.Compare(o.Of))
 }
 
-// tally summarizes the records of one subject. It does not depend on the order in
+// tally summarizes the records of one key. It does not depend on the order in
 // which they were added.
 type tally struct {
 	_        struct{} `cbor:",toarray"`
@@ -43,8 +43,8 @@ func singleTally(id record.ID, costs bool, evidence ...record.ID) tally {
 	return tally{Count: 1, Costs: costs, Latest: []record.ID{id}, Evidence: evidence}
 }
 
-// addTally merges more into the tally of a subject.
-func (c *Coop) addTally(all tallies, of subject, more tally) {
+// addTally merges more into the tally of a key.
+func (c *Coop) addTally(all tallies, of troubleKey, more tally) {
 	t, _ := all.Get(of)
 	t.Count, t.Costs = t.Count+more.Count, t.Costs || more.Costs
 	for _, id := range more.Latest {
@@ -130,9 +130,9 @@ func (c *Coop) tallyOutcome(a *Acts, w *waiting, rejected bool) {
 	switch kind {
 	case "":
 	case TroubleFork:
-		c.addTally(a.tallies, subject{Kind: kind, Of: record.ID(n.Device)}, t)
+		c.addTally(a.tallies, troubleKey{Kind: kind, Of: record.ID(n.Device)}, t)
 	default:
-		c.addTally(a.tallies, subject{Kind: kind, Of: c.person(a, n.ID)}, t)
+		c.addTally(a.tallies, troubleKey{Kind: kind, Of: c.person(a, n.ID)}, t)
 	}
 }
 

@@ -80,7 +80,7 @@ func (c *Coop) collectTroubles() []Trouble {
 	all := c.layer.tallies.Clone()
 	for _, t := range c.contentTallies() {
 		if p, _ := c.contents.Problems.Get(t.Latest[0]); !c.awaitsBody(p) {
-			c.addTally(all, subject{Kind: TroubleVoid, Of: c.person(c.layer, t.Latest[0])}, t)
+			c.addTally(all, troubleKey{Kind: TroubleVoid, Of: c.person(c.layer, t.Latest[0])}, t)
 		}
 	}
 	found := append(c.forks(all), c.forkedTellers()...)
@@ -147,8 +147,8 @@ func isSuperseded(p Problem) bool {
 		paid := p.Reason.Args[1].String() == ledger.StatusAccepted.String()
 		return paid == (p.Kind == ledger.KindAccept)
 	}
-	return slices.ContainsFunc(modulesIn(member.Rules), func(m module) bool {
-		return slices.Contains(m.superseded(), p.Reason.Code)
+	return slices.ContainsFunc(subjectsIn(member.Rules), func(sub subject) bool {
+		return slices.Contains(sub.superseded(), p.Reason.Code)
 	})
 }
 
@@ -158,7 +158,7 @@ func (c *Coop) forks(all tallies) (found []Trouble) {
 	var each []tally
 	for _, device := range c.h.Forked() {
 		first, second := c.forkPair(device)
-		t, _ := all.Get(subject{Kind: TroubleFork, Of: record.ID(device)})
+		t, _ := all.Get(troubleKey{Kind: TroubleFork, Of: record.ID(device)})
 		each = append(each, tally{Count: t.Count + 1, Costs: true, Latest: append([]record.ID{second}, t.Latest...),
 			Evidence: []record.ID{first}})
 	}

@@ -13,7 +13,7 @@ import (
 	"coop/crdt/year"
 )
 
-// yearRules is the [module] for financial years.
+// yearRules is the [subject] for financial years.
 type yearRules struct{ noRules }
 
 func (yearRules) kinds() map[string]kind {

@@ -20,8 +20,8 @@ const (
 	TaskReviewCosts TaskKind = "review-costs" // review the costs that have used up half of an allowance
 )
 
-// allowanceTopic is the [topic] of buyers' allowances.
-type allowanceTopic struct{ noTopic }
+// allowanceSubject is the [subject] of buyers' allowances.
+type allowanceSubject struct{ noSubject }
 
 // FindCost returns the cost whose ID starts with typed.
 func FindCost(s *coop.State, typed string) (allowance.Cost, error) {
@@ -88,7 +88,7 @@ func (d *Desk) AllowanceWarning(unit string, amount int64) *reason.Reason {
 	return reason.New("allowance/would-wait", reason.Amount{N: amount, Unit: unit}, reason.Amount{N: left, Unit: unit})
 }
 
-func (allowanceTopic) taskSources() []taskSource {
+func (allowanceSubject) taskSources() []taskSource {
 	return []taskSource{{TaskApproveCost, (*Desk).approveCostTasks}, {TaskReviewCosts, (*Desk).reviewCostsTasks}}
 }
 
@@ -117,7 +117,7 @@ func (d *Desk) reviewCostsTasks() (list TaskList) {
 	return list
 }
 
-func (allowanceTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (allowanceSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	switch b, ok := decodeFields[allowance.ReviewBody](r); {
 	case !ok || r.Kind != allowance.KindReview:
 		return nil
@@ -147,7 +147,7 @@ func (d *Desk) refundNews(cause record.ID, n News, paid *reason.Reason) *reason.
 }
 
 // readNews tells treasurers of each cost, and a cost's author and payee of its review.
-func (allowanceTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (allowanceSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	if r.State.Allowances.Costs.Len() == 0 || n.by == r.Me.ID || r.State.Acts.Problems.Has(n.ID) {
 		return
 	}

@@ -11,8 +11,8 @@ import (
 	"coop/crdt/record"
 )
 
-// attachmentTopic is the [topic] for attachments.
-type attachmentTopic struct{ noTopic }
+// attachmentSubject is the [subject] for attachments.
+type attachmentSubject struct{ noSubject }
 
 // FindAttached returns the ID of the attachment document that has an ID prefix.
 func FindAttached(s *coop.State, typed string) (record.ID, error) {
@@ -50,7 +50,7 @@ func SharingFiles(s *coop.State, doc record.ID) (others []record.ID) {
 	return others
 }
 
-func (attachmentTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (attachmentSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	if r.Kind == attachment.KindAdd {
 		if b, ok := decodeFields[attachment.AddBody](r); ok {
 			return reason.New("attachment/says-add", b.To)
@@ -61,7 +61,7 @@ func (attachmentTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason 
 
 // readNews tells everyone of a meeting's new files, those who have voted of a proposal's, and an author of files that
 // came too late.
-func (attachmentTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (attachmentSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	if kind != attachment.KindAdd {
 		return
 	}

@@ -25,10 +25,10 @@ const (
 // maxTaskScan limits how many lines of an account are examined for a task.
 const maxTaskScan = 1000
 
-// bankTopic is the [topic] of bank and cash accounts.
-type bankTopic struct{ noTopic }
+// bankSubject is the [subject] of bank and cash accounts.
+type bankSubject struct{ noSubject }
 
-func (bankTopic) taskSources() []taskSource {
+func (bankSubject) taskSources() []taskSource {
 	return []taskSource{
 		{TaskConfirmBank, (*Desk).confirmBankTasks},
 		{TaskPayOut, (*Desk).payOutTasks},
@@ -125,7 +125,7 @@ func (d *Desk) firstBankAccount(unit string) record.ID {
 	return record.ID{}
 }
 
-func (bankTopic) identify(s *coop.State, id record.ID) Thing {
+func (bankSubject) identify(s *coop.State, id record.ID) Thing {
 	if !s.Bank.Accounts.Has(id) {
 		return Thing{}
 	}
@@ -133,9 +133,9 @@ func (bankTopic) identify(s *coop.State, id record.ID) Thing {
 	return Thing{Kind: "bank", ID: id, Title: owner.Name}
 }
 
-func (bankTopic) kinds() []thingKind { return []thingKind{{"bank", menu.Bank, reminder.Money}} }
+func (bankSubject) kinds() []thingKind { return []thingKind{{"bank", menu.Bank, reminder.Money}} }
 
-func (bankTopic) hasHistoryIn(d *Desk, p menu.Part) bool {
+func (bankSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
 	return p == menu.Bank && slices.ContainsFunc(d.TopUpUnits(), d.hasEntries)
 }
 
@@ -144,7 +144,7 @@ func (d *Desk) hasEntries(unit string) bool {
 	return d.State.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: d.Me.ID}).Entries > 0
 }
 
-func (bankTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (bankSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case bank.KindBook:
 		if b, ok := decodeFields[bank.BookBody](r); ok && len(b.Lines) == 0 {
@@ -164,7 +164,7 @@ func (bankTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	return nil
 }
 
-func (bankTopic) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
+func (bankSubject) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
 	switch {
 	case label == bank.LabelOpening:
 		return reason.New("bank/for-opening")
@@ -185,7 +185,7 @@ func (bankTopic) describePayment(d *Desk, p ledger.Payment, label string) *reaso
 }
 
 // readNews tells the user of a top-up or its return at the record that posted it, and of a declined payout.
-func (bankTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (bankSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	switch kind {
 	case bank.KindBook:
 		b, _ := decodeFields[bank.BookBody](r.Load(ref))

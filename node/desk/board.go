@@ -19,8 +19,8 @@ const (
 	TaskRenewBoard TaskKind = "renew-board" // ask the members to renew a total that is nearly used up
 )
 
-// boardTopic is the [topic] of boards and committees.
-type boardTopic struct{ noTopic }
+// boardSubject is the [subject] of boards and committees.
+type boardSubject struct{ noSubject }
 
 // Boards returns the boards and committees, sorted by name.
 func (d *Desk) Boards() (all []member.Board) {
@@ -66,7 +66,7 @@ func (d *Desk) CheckEntitled(p proposal.Proposal) error {
 	return nil
 }
 
-func (boardTopic) taskSources() []taskSource {
+func (boardSubject) taskSources() []taskSource {
 	return []taskSource{{TaskElectBoard, (*Desk).electBoardTasks}, {TaskRenewBoard, (*Desk).renewBoardTasks}}
 }
 
@@ -105,16 +105,16 @@ func (d *Desk) renewBoardTasks() (list TaskList) {
 	return list
 }
 
-func (boardTopic) identify(s *coop.State, id record.ID) Thing {
+func (boardSubject) identify(s *coop.State, id record.ID) Thing {
 	if b, ok := s.People.Boards.Get(id); ok {
 		return Thing{Kind: "board", ID: id, Title: b.Name}
 	}
 	return Thing{}
 }
 
-func (boardTopic) kinds() []thingKind { return []thingKind{{"board", "", reminder.Other}} }
+func (boardSubject) kinds() []thingKind { return []thingKind{{"board", "", reminder.Other}} }
 
-func (boardTopic) searchable(d *Desk) (ids []record.ID) {
+func (boardSubject) searchable(d *Desk) (ids []record.ID) {
 	for id := range d.State.People.Boards.All() {
 		ids = append(ids, id)
 	}

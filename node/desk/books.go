@@ -16,8 +16,8 @@ import (
 	"coop/node/reminder"
 )
 
-// booksTopic is the [topic] of levies, periods and shares.
-type booksTopic struct{ noTopic }
+// booksSubject is the [subject] of levies, periods and shares.
+type booksSubject struct{ noSubject }
 
 // The kinds of tasks about the books.
 const (
@@ -27,7 +27,7 @@ const (
 	TaskWitnessPeriod TaskKind = "witness-period" // agree that the open period ends early, as the sole teller asks
 )
 
-func (booksTopic) taskSources() []taskSource {
+func (booksSubject) taskSources() []taskSource {
 	return []taskSource{
 		{TaskAudit, (*Desk).auditTasks}, {TaskLimit, (*Desk).limitTasks}, {TaskWitnessPeriod, (*Desk).witnessTasks},
 	}
@@ -80,7 +80,7 @@ func (d *Desk) limitTasks() (list TaskList) {
 	return list
 }
 
-func (booksTopic) identify(s *coop.State, id record.ID) Thing {
+func (booksSubject) identify(s *coop.State, id record.ID) Thing {
 	if open, ok := s.Books.Open(s.People); ok && open.ID == id {
 		return Thing{Kind: "period", ID: id, Title: strconv.Itoa(int(open.Number))}
 	}
@@ -97,11 +97,11 @@ func (booksTopic) identify(s *coop.State, id record.ID) Thing {
 	return Thing{}
 }
 
-func (booksTopic) kinds() []thingKind {
+func (booksSubject) kinds() []thingKind {
 	return []thingKind{{"period", "", reminder.Money}, {"dividend", menu.Dividends, reminder.Money}}
 }
 
-func (booksTopic) hasHistoryIn(d *Desk, p menu.Part) bool {
+func (booksSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
 	s, me := d.State, d.Me.ID
 	switch p {
 	case menu.Dues:
@@ -149,7 +149,7 @@ func FindShareClass(s *coop.State, typed string) (found books.ShareClass, err er
 	return found, reason.New("share/which", codes)
 }
 
-func (booksTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (booksSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case books.KindEnd:
 		if b, ok := decodeFields[books.EndBody](r); ok {
@@ -175,7 +175,7 @@ func (booksTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	return nil
 }
 
-func (t booksTopic) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
+func (t booksSubject) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
 	switch label {
 	case ledger.LabelTradeLevy:
 		return reason.New("cause/trade-levy", p.For)
@@ -209,7 +209,7 @@ func (t booksTopic) describePayment(d *Desk, p ledger.Payment, label string) *re
 	return nil
 }
 
-func (booksTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (booksSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	for _, decision := range r.decided[n.ID] {
 		r.readDividends(n, decision)
 	}

@@ -22,10 +22,10 @@ const (
 	TaskConfirmEntry     TaskKind = "confirm-entry"     // give the second signature for an entry or a correction
 )
 
-// categoryTopic is the [topic] for categories, the entries between them, and corrections.
-type categoryTopic struct{ noTopic }
+// categorySubject is the [subject] for categories, the entries between them, and corrections.
+type categorySubject struct{ noSubject }
 
-func (categoryTopic) taskSources() []taskSource {
+func (categorySubject) taskSources() []taskSource {
 	return []taskSource{
 		{TaskAnswerCorrection, (*Desk).answerCorrectionTasks}, {TaskConfirmEntry, (*Desk).confirmEntryTasks},
 	}
@@ -85,16 +85,16 @@ func (d *Desk) confirmEntryTasks() (list TaskList) {
 	return list
 }
 
-func (categoryTopic) identify(s *coop.State, id record.ID) Thing {
+func (categorySubject) identify(s *coop.State, id record.ID) Thing {
 	if !s.Bank.Entries.Has(id) && !s.Bank.Corrections.Has(id) {
 		return Thing{}
 	}
 	return Thing{Kind: "entry", ID: id, Title: id.Short()}
 }
 
-func (categoryTopic) kinds() []thingKind { return []thingKind{{"entry", menu.Books, reminder.Money}} }
+func (categorySubject) kinds() []thingKind { return []thingKind{{"entry", menu.Books, reminder.Money}} }
 
-func (categoryTopic) describePayment(_ *Desk, _ ledger.Payment, label string) *reason.Reason {
+func (categorySubject) describePayment(_ *Desk, _ ledger.Payment, label string) *reason.Reason {
 	switch label {
 	case bank.LabelReversal, books.LabelShareReversal:
 		return reason.New("entry/for-reversal")
@@ -106,7 +106,7 @@ func (categoryTopic) describePayment(_ *Desk, _ ledger.Payment, label string) *r
 	return nil
 }
 
-func (categoryTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (categorySubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case category.KindPut:
 		c, _ := decodeFields[category.Category](r)
@@ -130,7 +130,7 @@ func (categoryTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 }
 
 // readNews tells the signers, the auditors and the people whose balances change of each step of a correction.
-func (categoryTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (categorySubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	if kind != bank.KindReview && kind != bank.KindConsent && kind != bank.KindLapse {
 		return
 	}

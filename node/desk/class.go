@@ -12,8 +12,8 @@ import (
 	"coop/node/reminder"
 )
 
-// classTopic is the [topic] of classes of member.
-type classTopic struct{ noTopic }
+// classSubject is the [subject] of classes of member.
+type classSubject struct{ noSubject }
 
 // Classes returns the classes of member, sorted by name.
 func (d *Desk) Classes() (all []member.Class) {
@@ -24,7 +24,7 @@ func (d *Desk) Classes() (all []member.Class) {
 	return all
 }
 
-func (classTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (classSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	switch b, ok := decodeFields[member.ClassConsentBody](r); {
 	case !ok || r.Kind != member.KindClassConsent:
 		return nil
@@ -35,16 +35,16 @@ func (classTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	}
 }
 
-func (classTopic) identify(s *coop.State, id record.ID) Thing {
+func (classSubject) identify(s *coop.State, id record.ID) Thing {
 	if c, ok := s.People.Classes.Get(id); ok {
 		return Thing{Kind: "class", ID: id, Title: c.Name}
 	}
 	return Thing{}
 }
 
-func (classTopic) kinds() []thingKind { return []thingKind{{"class", "", reminder.Other}} }
+func (classSubject) kinds() []thingKind { return []thingKind{{"class", "", reminder.Other}} }
 
-func (classTopic) searchable(d *Desk) (ids []record.ID) {
+func (classSubject) searchable(d *Desk) (ids []record.ID) {
 	for id := range d.State.People.Classes.All() {
 		ids = append(ids, id)
 	}

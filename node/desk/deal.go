@@ -13,19 +13,19 @@ import (
 	"coop/node/reminder"
 )
 
-// dealTopic is the [topic] of deals.
-type dealTopic struct{ noTopic }
+// dealSubject is the [subject] of deals.
+type dealSubject struct{ noSubject }
 
-func (dealTopic) identify(s *coop.State, id record.ID) Thing {
+func (dealSubject) identify(s *coop.State, id record.ID) Thing {
 	if x, ok := s.Deals.Deals.Get(id); ok {
 		return Thing{Kind: "deal", ID: id, Title: x.Title}
 	}
 	return Thing{}
 }
 
-func (dealTopic) kinds() []thingKind { return []thingKind{{"deal", menu.Offers, reminder.Deals}} }
+func (dealSubject) kinds() []thingKind { return []thingKind{{"deal", menu.Offers, reminder.Deals}} }
 
-func (dealTopic) comingDates(d *Desk) (all []UpcomingDate) {
+func (dealSubject) comingDates(d *Desk) (all []UpcomingDate) {
 	for x := range d.State.Deals.OpenOf(d.Me.ID, d.State.Deals.Next()) {
 		if x.Status == deal.Accepted && x.Until > d.Now.UnixMilli() {
 			all = append(all, dateOf("booking", x.From, Thing{"deal", x.ID, x.Title}))
@@ -34,7 +34,7 @@ func (dealTopic) comingDates(d *Desk) (all []UpcomingDate) {
 	return all
 }
 
-func (dealTopic) hasHistoryIn(d *Desk, p menu.Part) bool {
+func (dealSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
 	return p == menu.Offers && (notEmpty(d.State.Deals.OfParty(d.Me.ID, math.MaxInt64)) || d.hasListing())
 }
 
@@ -42,14 +42,14 @@ func (d *Desk) hasListing() bool {
 	return mayHave(d.State.Listings.All(), func(_ record.ID, l listing.Listing) bool { return l.Owner == d.Me.ID })
 }
 
-func (dealTopic) describePayment(_ *Desk, p ledger.Payment, label string) *reason.Reason {
+func (dealSubject) describePayment(_ *Desk, p ledger.Payment, label string) *reason.Reason {
 	if label != deal.PaymentLabel {
 		return nil
 	}
 	return reason.New("deal/payment", p.For)
 }
 
-func (dealTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (dealSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	if b, ok := decodeFields[deal.RequestBody](r); ok && r.Kind == deal.KindRequest {
 		return reason.New("record/deal-request", b.With, b.Title)
 	}

@@ -10,7 +10,7 @@ import (
 	"coop/crdt/record"
 )
 
-func (dealTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (dealSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	if strings.HasPrefix(kind, "deal/") {
 		id, _ := DealNamedBy(r.Load(ref))
 		if x, ok := r.State.Deals.Deals.Get(id); ok {

@@ -25,7 +25,7 @@ const (
 	maxRecentDeals = 30
 )
 
-func (dealTopic) taskSources() []taskSource {
+func (dealSubject) taskSources() []taskSource {
 	return []taskSource{
 		{TaskDeal, (*Desk).dealTasks}, {TaskCloseNeed, (*Desk).closeNeedTasks}, {TaskReview, (*Desk).reviewTasks},
 		{TaskMediate, (*Desk).mediateTasks},

@@ -74,8 +74,8 @@ func (d *Desk) Says(r *record.Record) *reason.Reason {
 	case "doc", "text":
 		says = describeDocument(r)
 	}
-	for i := 0; says == nil && i < len(topics); i++ {
-		says = topics[i].describeRecord(d, r)
+	for i := 0; says == nil && i < len(subjects); i++ {
+		says = subjects[i].describeRecord(d, r)
 	}
 	if says == nil {
 		return reason.New("record/unreadable", r.Kind)

@@ -16,10 +16,10 @@ import (
 	"coop/node/reminder"
 )
 
-// fundTopic is the [topic] of funds, expense claims, budget rounds, bills and journal entries.
-type fundTopic struct{ noTopic }
+// fundSubject is the [subject] of funds, expense claims, budget rounds, bills and journal entries.
+type fundSubject struct{ noSubject }
 
-func (fundTopic) identify(s *coop.State, id record.ID) Thing {
+func (fundSubject) identify(s *coop.State, id record.ID) Thing {
 	if c, ok := s.Funds.Claims.Get(id); ok {
 		return Thing{Kind: "expense", ID: id, Title: c.Text}
 	}
@@ -38,7 +38,7 @@ func (fundTopic) identify(s *coop.State, id record.ID) Thing {
 	return Thing{}
 }
 
-func (fundTopic) kinds() []thingKind {
+func (fundSubject) kinds() []thingKind {
 	return []thingKind{
 		{"expense", menu.Expenses, reminder.Money},
 		{"round", menu.Rounds, reminder.Decisions},
@@ -48,7 +48,7 @@ func (fundTopic) kinds() []thingKind {
 	}
 }
 
-func (fundTopic) hasHistoryIn(d *Desk, p menu.Part) bool {
+func (fundSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
 	s, me := d.State, d.Me.ID
 	switch p {
 	case menu.Rounds:
@@ -143,7 +143,7 @@ func (d *Desk) ClaimAwaits(c fund.Claim, t fund.Tally) error {
 	return reason.New("expense/is-payable")
 }
 
-func (fundTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (fundSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case fund.KindClaim:
 		b, _ := decodeFields[fund.ClaimBody](r)
@@ -182,7 +182,7 @@ func (fundTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	return nil
 }
 
-func (fundTopic) describePayment(_ *Desk, p ledger.Payment, label string) *reason.Reason {
+func (fundSubject) describePayment(_ *Desk, p ledger.Payment, label string) *reason.Reason {
 	switch label {
 	case fund.LabelGrant:
 		return reason.New("cause/fund-grant")
@@ -196,7 +196,7 @@ func (fundTopic) describePayment(_ *Desk, p ledger.Payment, label string) *reaso
 	return nil
 }
 
-func (fundTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (fundSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	for _, decision := range r.decided[n.ID] {
 		for round := range r.State.Funds.OpenRounds() {
 			if round.Decision == decision {

@@ -20,7 +20,7 @@ const (
 // maxFundTasks limits the tasks of one kind, of which each member can cause many.
 const maxFundTasks = 20
 
-func (fundTopic) taskSources() []taskSource {
+func (fundSubject) taskSources() []taskSource {
 	return []taskSource{
 		{TaskApproveExpense, (*Desk).approveExpenseTasks}, {TaskRefusedExpense, (*Desk).refusedExpenseTasks},
 		{TaskAcceptJournal, (*Desk).acceptJournalTasks}, {TaskPledge, (*Desk).pledgeTasks},

@@ -110,10 +110,10 @@ func (d *Desk) WithHelper(what *reason.Reason, id record.ID) *reason.Reason {
 	return what
 }
 
-// helperTopic is the [topic] for acting for someone else, and for members without a device.
-type helperTopic struct{ noTopic }
+// helperSubject is the [subject] for acting for someone else, and for members without a device.
+type helperSubject struct{ noSubject }
 
-func (helperTopic) describeRecord(d *Desk, r *record.Record) *reason.Reason {
+func (helperSubject) describeRecord(d *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case coop.KindOnBehalf:
 		if act, owner := coop.Unwrap(r); act != r {

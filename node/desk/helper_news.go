@@ -14,7 +14,7 @@ func (r *newsReader) Load(ref history.Ref) *record.Record {
 	return act
 }
 
-func (helperTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (helperSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	switch kind {
 	case coop.KindOnBehalf:
 		r.readOnBehalf(n, ref)

@@ -38,7 +38,7 @@ func (d *Desk) deskFor(kind TaskKind) *Desk {
 	return d.Own()
 }
 
-func (helperTopic) taskSources() []taskSource {
+func (helperSubject) taskSources() []taskSource {
 	return []taskSource{
 		{TaskHelp, (*Desk).helpTasks}, {TaskPrintStatements, (*Desk).printStatementTasks},
 		{TaskPrintNotice, (*Desk).printNoticeTasks}, {TaskCountersign, (*Desk).countersignTasks},

@@ -18,10 +18,10 @@ const TaskExpelHost TaskKind = "expel-host"
 // safeTellers is the smallest number of tellers that tolerates a dishonest one.
 const safeTellers = 4
 
-// hostingTopic is the [topic] for the always-on node.
-type hostingTopic struct{ noTopic }
+// hostingSubject is the [subject] for the always-on node.
+type hostingSubject struct{ noSubject }
 
-func (hostingTopic) taskSources() []taskSource {
+func (hostingSubject) taskSources() []taskSource {
 	return []taskSource{{TaskCheckApp, (*Desk).checkAppTasks}, {TaskExpelHost, (*Desk).expelHostTasks}}
 }
 

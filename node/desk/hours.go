@@ -17,8 +17,8 @@ import (
 // TaskConfirmHours is the task of confirming other members' hours worked.
 const TaskConfirmHours TaskKind = "confirm-hours"
 
-// hoursTopic is the [topic] for hours worked.
-type hoursTopic struct{ noTopic }
+// hoursSubject is the [subject] for hours worked.
+type hoursSubject struct{ noSubject }
 
 // FindHours returns the entry of hours worked whose ID starts with typed.
 func FindHours(s *coop.State, typed string) (hours.Entry, error) {
@@ -41,7 +41,7 @@ func (d *Desk) HoursToConfirm() []hours.Entry {
 	return slices.DeleteFunc(all, func(e hours.Entry) bool { return !confirmers.May(d.Me.ID, e.Worker) })
 }
 
-func (hoursTopic) taskSources() []taskSource {
+func (hoursSubject) taskSources() []taskSource {
 	return []taskSource{{TaskConfirmHours, (*Desk).confirmHoursTasks}}
 }
 
@@ -55,7 +55,7 @@ func (d *Desk) confirmHoursTasks() (list TaskList) {
 	return list
 }
 
-func (hoursTopic) identify(s *coop.State, id record.ID) Thing {
+func (hoursSubject) identify(s *coop.State, id record.ID) Thing {
 	if !s.People.Has(member.HoursWorked) {
 		return Thing{}
 	}
@@ -65,13 +65,13 @@ func (hoursTopic) identify(s *coop.State, id record.ID) Thing {
 	return Thing{}
 }
 
-func (hoursTopic) kinds() []thingKind { return []thingKind{{"hours", menu.Hours, reminder.Shifts}} }
+func (hoursSubject) kinds() []thingKind { return []thingKind{{"hours", menu.Hours, reminder.Shifts}} }
 
-func (hoursTopic) hasHistoryIn(d *Desk, p menu.Part) bool {
+func (hoursSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
 	return p == menu.Hours && (notEmpty(d.State.Hours.Of(d.Me.ID)) || len(d.HoursToConfirm()) > 0)
 }
 
-func (hoursTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (hoursSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case hours.KindAdd:
 		return reason.New("hours/says-add")
@@ -84,7 +84,7 @@ func (hoursTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 }
 
 // readNews tells workers what others did to their hours, and an author of a change that was rejected.
-func (hoursTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (hoursSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	if kind != hours.KindAdd && kind != hours.KindCorrect && kind != hours.KindReview {
 		return
 	}

@@ -16,8 +16,8 @@ import (
 	"coop/node/reminder"
 )
 
-// invoiceTopic is the [topic] of suppliers' invoices.
-type invoiceTopic struct{ noTopic }
+// invoiceSubject is the [subject] of suppliers' invoices.
+type invoiceSubject struct{ noSubject }
 
 // FindInvoice returns the invoice whose ID starts with typed.
 func FindInvoice(s *coop.State, typed string) (invoice.Invoice, error) {
@@ -27,7 +27,7 @@ func FindInvoice(s *coop.State, typed string) (invoice.Invoice, error) {
 	return findRow(s.Invoices.Invoices, typed, reason.New("invoice/none", typed))
 }
 
-func (invoiceTopic) identify(s *coop.State, id record.ID) Thing {
+func (invoiceSubject) identify(s *coop.State, id record.ID) Thing {
 	if !s.People.Has(member.Invoices) {
 		return Thing{}
 	}
@@ -37,7 +37,9 @@ func (invoiceTopic) identify(s *coop.State, id record.ID) Thing {
 	return Thing{}
 }
 
-func (invoiceTopic) kinds() []thingKind { return []thingKind{{"invoice", menu.Books, reminder.Money}} }
+func (invoiceSubject) kinds() []thingKind {
+	return []thingKind{{"invoice", menu.Books, reminder.Money}}
+}
 
 func invoiceTotal(v invoice.Invoice) reason.Amount {
 	return reason.Amount{N: v.Sum().Total, Unit: v.Unit}
@@ -52,7 +54,7 @@ func (d *Desk) describeInvoice(id record.ID) *reason.Reason {
 	return reason.New("invoice/from", cmp.Or(v.Number, v.Day.String()), v.Supplier)
 }
 
-func (invoiceTopic) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
+func (invoiceSubject) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
 	if label == invoice.LabelReceived || label == invoice.LabelIssued {
 		return d.describeInvoice(p.For)
 	}
@@ -62,7 +64,7 @@ func (invoiceTopic) describePayment(d *Desk, p ledger.Payment, label string) *re
 	return reason.New("invoice/paid-difference", d.orderTitle(p.For))
 }
 
-func (invoiceTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (invoiceSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	if r.Kind == invoice.KindWithdraw {
 		return reason.New("invoice/says-withdraw")
 	}
@@ -83,7 +85,7 @@ func (invoiceTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 
 // readNews tells the treasurers, the other buyers and an invoice's previous author of each change, and an author of
 // a change that was rejected.
-func (invoiceTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (invoiceSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	if kind != invoice.KindEnter && kind != invoice.KindWithdraw {
 		return
 	}

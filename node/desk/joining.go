@@ -21,8 +21,8 @@ const (
 	TaskJoinQuestions TaskKind = "join-questions" // answer the questions for guests
 )
 
-// joiningTopic is the [topic] of agreements, admission and suspension.
-type joiningTopic struct{ noTopic }
+// joiningSubject is the [subject] of agreements, admission and suspension.
+type joiningSubject struct{ noSubject }
 
 // PersonalDocuments iterates over a person's own profiles or applications that are not erased, newest first.
 func PersonalDocuments(s *coop.State, schema string, person record.ID) iter.Seq[record.ID] {
@@ -52,7 +52,7 @@ func EndOfSuspension(x member.Suspension) time.Time {
 	return time.UnixMilli(x.Since).Add(time.Duration(x.Days) * 24 * time.Hour)
 }
 
-func (joiningTopic) taskSources() []taskSource {
+func (joiningSubject) taskSources() []taskSource {
 	return []taskSource{
 		{TaskHearing, (*Desk).hearingTasks}, {TaskSuspended, (*Desk).suspendedTasks},
 		{TaskAgreement, (*Desk).agreementTasks}, {TaskJoinQuestions, (*Desk).joinQuestionTasks},
@@ -92,7 +92,7 @@ func (d *Desk) joinQuestionTasks() (list TaskList) {
 	return list
 }
 
-func (joiningTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (joiningSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	b, ok := decodeFields[member.RestoreBody](r) // the other bodies have only its first field
 	if !ok {
 		return nil
@@ -104,7 +104,7 @@ func (joiningTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	}[r.Kind]
 }
 
-func (joiningTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (joiningSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	if kind != member.KindEndorse && kind != member.KindRestore {
 		return
 	}

@@ -30,8 +30,8 @@ const (
 	maxMeetingTasks    = 10             // per kind of task
 )
 
-// meetingTopic is the [topic] of meetings, discussions and outcomes.
-type meetingTopic struct{ noTopic }
+// meetingSubject is the [subject] of meetings, discussions and outcomes.
+type meetingSubject struct{ noSubject }
 
 // FindMeeting returns the meeting whose ID starts with typed.
 func FindMeeting(s *coop.State, typed string) (meeting.Meeting, error) {
@@ -57,7 +57,7 @@ func (d *Desk) PresentAt(m meeting.Meeting) []record.ID {
 	return record.SortIDs(append(d.State.Meetings.Attendees(m.ID), d.State.Proposals.RollOf(m.ID).Present...))
 }
 
-func (meetingTopic) identify(s *coop.State, id record.ID) Thing {
+func (meetingSubject) identify(s *coop.State, id record.ID) Thing {
 	if m, ok := s.Meetings.Meetings.Get(id); ok {
 		return Thing{Kind: "meeting", ID: id, Title: m.Title}
 	}
@@ -67,11 +67,11 @@ func (meetingTopic) identify(s *coop.State, id record.ID) Thing {
 	return Thing{}
 }
 
-func (meetingTopic) kinds() []thingKind {
+func (meetingSubject) kinds() []thingKind {
 	return []thingKind{{"meeting", menu.Meetings, reminder.Decisions}, {"draft", "", reminder.Decisions}}
 }
 
-func (meetingTopic) comingDates(d *Desk) (all []UpcomingDate) {
+func (meetingSubject) comingDates(d *Desk) (all []UpcomingDate) {
 	for m := range d.State.Meetings.AllOpen() {
 		if m.Start > d.Now.UnixMilli()-meeting.UsualLength {
 			all = append(all, dateOf("meeting", m.Start, Thing{"meeting", m.ID, m.Title}))
@@ -80,13 +80,13 @@ func (meetingTopic) comingDates(d *Desk) (all []UpcomingDate) {
 	return all
 }
 
-func (meetingTopic) hasHistoryIn(d *Desk, p menu.Part) bool {
+func (meetingSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
 	return p == menu.Meetings && mayHave(d.State.Meetings.Meetings.All(), func(id record.ID, m meeting.Meeting) bool {
 		return m.Caller == d.Me.ID || d.State.Meetings.Attends(id, d.Me.ID)
 	})
 }
 
-func (meetingTopic) taskSources() []taskSource {
+func (meetingSubject) taskSources() []taskSource {
 	return []taskSource{
 		{TaskMeetingAttend, meetingTasks(TaskMeetingAttend, (*Desk).askToAttend)},
 		{TaskMeetingSign, meetingTasks(TaskMeetingSign, (*Desk).askToSign)},
@@ -141,7 +141,7 @@ func (d *Desk) askToSign(m meeting.Meeting) *reason.Reason {
 	return reason.New("task/meeting-sign", m.ID)
 }
 
-func (meetingTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (meetingSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case meeting.KindCall:
 		if b, ok := decodeFields[meeting.CallBody](r); ok {
@@ -169,7 +169,7 @@ func (meetingTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	return nil
 }
 
-func (meetingTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (meetingSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	if n.by == r.Me.ID {
 		return
 	}

@@ -10,10 +10,10 @@ import (
 	"coop/crdt/record"
 )
 
-// menuTopic is the [topic] for the parts that a co-op uses.
-type menuTopic struct{ noTopic }
+// menuSubject is the [subject] for the parts that a co-op uses.
+type menuSubject struct{ noSubject }
 
-func (menuTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (menuSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	if r.Kind != menu.KindSet {
 		return nil
 	}
@@ -21,7 +21,7 @@ func (menuTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 }
 
 // readNews tells members who changed their menus.
-func (menuTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (menuSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	if kind != menu.KindSet || n.by == r.Me.ID || r.Coop.History().At(ref).Time <= r.Me.Since {
 		return
 	}
@@ -36,8 +36,8 @@ func (d *Desk) HiddenParts(taskKinds []string) []menu.Part {
 	choice := d.State.Menus.Choice()
 	return slices.DeleteFunc(menu.Parts(), func(p menu.Part) bool {
 		hasTask := slices.ContainsFunc(taskKinds, func(kind string) bool { return thingKinds[kind].part == p })
-		hasHistory := func(t topic) bool { return t.hasHistoryIn(d, p) }
-		return choice.Uses(p) || hasTask || slices.ContainsFunc(topics, hasHistory)
+		hasHistory := func(t subject) bool { return t.hasHistoryIn(d, p) }
+		return choice.Uses(p) || hasTask || slices.ContainsFunc(subjects, hasHistory)
 	})
 }
 

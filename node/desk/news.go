@@ -242,7 +242,7 @@ func (r *newsReader) readAct(n News, kind string, ref history.Ref) {
 	case member.KindSpare, member.KindRotate:
 		r.readKeyChange(n, ref)
 	}
-	for _, t := range topics {
+	for _, t := range subjects {
 		t.readNews(r, n, kind, ref)
 	}
 	if n.by == r.Me.ID {

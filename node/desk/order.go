@@ -23,8 +23,8 @@ const (
 	TaskNextOrder    TaskKind = "next-order"    // open the next order of a repeating one
 )
 
-// orderTopic is the [topic] of collective orders.
-type orderTopic struct{ noTopic }
+// orderSubject is the [subject] of collective orders.
+type orderSubject struct{ noSubject }
 
 // FindOrder returns the order whose ID starts with typed.
 func FindOrder(s *coop.State, typed string) (order.Order, error) {
@@ -43,7 +43,7 @@ func FindSupplier(s *coop.State, typed string) (order.Supplier, error) {
 	return order.Supplier{}, reason.New("supplier/none", typed)
 }
 
-func (orderTopic) identify(s *coop.State, id record.ID) Thing {
+func (orderSubject) identify(s *coop.State, id record.ID) Thing {
 	if o, ok := s.Orders.Orders.Get(id); ok {
 		return Thing{Kind: "order", ID: id, Title: o.Title}
 	}
@@ -53,11 +53,11 @@ func (orderTopic) identify(s *coop.State, id record.ID) Thing {
 	return Thing{}
 }
 
-func (orderTopic) kinds() []thingKind {
+func (orderSubject) kinds() []thingKind {
 	return []thingKind{{"order", menu.Orders, reminder.Orders}, {"supplier", menu.Orders, reminder.Orders}}
 }
 
-func (orderTopic) comingDates(d *Desk) (all []UpcomingDate) {
+func (orderSubject) comingDates(d *Desk) (all []UpcomingDate) {
 	for _, date := range d.OrderDates() {
 		what := "closes"
 		if date.Pickup {
@@ -68,7 +68,7 @@ func (orderTopic) comingDates(d *Desk) (all []UpcomingDate) {
 	return all
 }
 
-func (orderTopic) hasHistoryIn(d *Desk, p menu.Part) bool {
+func (orderSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
 	s, me := d.State, d.Me.ID
 	return p == menu.Orders &&
 		(d.hasEverOrdered() || notEmpty(s.Orders.UnpaidDebts(me)) || notEmpty(s.Orders.StandingOf(me)))
@@ -78,7 +78,7 @@ func (d *Desk) hasEverOrdered() bool {
 	return mayHave(d.State.Orders.Orders.All(), func(_ record.ID, o order.Order) bool { return d.takesPart(o) })
 }
 
-func (orderTopic) taskSources() []taskSource {
+func (orderSubject) taskSources() []taskSource {
 	return []taskSource{
 		{TaskCheckBasket, orderTasks((*Desk).checkBasketTask)},
 		{TaskFillBasket, orderTasks((*Desk).fillBasketTask)},
@@ -142,7 +142,7 @@ func (d *Desk) orderTitle(id record.ID) string {
 	return id.Short()
 }
 
-func (orderTopic) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
+func (orderSubject) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
 	switch label {
 	case order.LabelCharge:
 		return reason.New("order/paid-charge", d.orderTitle(p.For))
@@ -154,7 +154,7 @@ func (orderTopic) describePayment(d *Desk, p ledger.Payment, label string) *reas
 	return nil
 }
 
-func (orderTopic) describeRecord(d *Desk, r *record.Record) *reason.Reason {
+func (orderSubject) describeRecord(d *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case order.KindSupplier:
 		if b, ok := decodeFields[order.SupplierBody](r); ok {

@@ -11,13 +11,13 @@ import (
 	"coop/crdt/record"
 )
 
-// basketTopic is the [topic] of the user's baskets and standing orders.
-type basketTopic struct{ noTopic }
+// basketSubject is the [subject] of the user's baskets and standing orders.
+type basketSubject struct{ noSubject }
 
 // basketKey returns the key of the user's rows in an order.
 func (d *Desk) basketKey(id record.ID) order.Key { return order.Key{In: id, Of: d.Me.ID} }
 
-func (basketTopic) describeRecord(d *Desk, r *record.Record) *reason.Reason {
+func (basketSubject) describeRecord(d *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case order.KindLines:
 		if b, ok := decodeFields[order.LinesBody](r); ok {

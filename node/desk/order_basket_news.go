@@ -61,7 +61,7 @@ func (r *newsReader) warnOnce(n News, o order.Order, what *reason.Reason) {
 	}
 }
 
-func (basketTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (basketSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	if !order.IsKind(kind) {
 		return
 	}

@@ -13,6 +13,8 @@ import (
 const fewStandingOrders = 2
 
 // BasketWarning returns the first reason why the user should check their basket in an open order, or nil.
+//
+// Deprecated: A basket can have several warnings, and this returns only one.
 func (d *Desk) BasketWarning(o order.Order) *reason.Reason {
 	if all := d.openBasketWarnings(o); all != nil {
 		return all[0]

@@ -19,8 +19,8 @@ const (
 	TaskResolveDebt TaskKind = "resolve-debt" // waive a disputed amount, or ask for it again
 )
 
-// correctionTopic is the [topic] of corrections to orders, and the amounts that members owe.
-type correctionTopic struct{ noTopic }
+// correctionSubject is the [subject] of corrections to orders, and the amounts that members owe.
+type correctionSubject struct{ noSubject }
 
 // FindDebt returns the debt whose ID starts with typed.
 func FindDebt(s *coop.State, typed string) (order.Debt, error) {
@@ -30,7 +30,7 @@ func FindDebt(s *coop.State, typed string) (order.Debt, error) {
 	return findRow(s.Orders.Debts, typed, reason.New("order/no-debt", typed))
 }
 
-func (correctionTopic) taskSources() []taskSource {
+func (correctionSubject) taskSources() []taskSource {
 	return []taskSource{
 		{TaskAnswerDebt, (*Desk).answerDebtTasks},
 		{TaskResolveDebt, (*Desk).resolveDebtTasks},
@@ -69,14 +69,14 @@ func (d *Desk) resolveDebtTasks() (list TaskList) {
 }
 
 // describePayment describes the charges that follow a settlement.
-func (correctionTopic) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
+func (correctionSubject) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
 	if label != order.LabelCharge || p.ID == ledger.DerivedID(p.For, label, p.From) {
 		return nil
 	}
 	return reason.New("order/paid-extra", d.orderTitle(p.For))
 }
 
-func (correctionTopic) describeRecord(d *Desk, r *record.Record) *reason.Reason {
+func (correctionSubject) describeRecord(d *Desk, r *record.Record) *reason.Reason {
 	id, ok := order.NamedBy(r)
 	if !ok {
 		return nil
@@ -104,7 +104,7 @@ func (correctionTopic) describeRecord(d *Desk, r *record.Record) *reason.Reason 
 }
 
 // readNews tells members of the corrections that affect them, and a buyer of the answer to what they asked for.
-func (correctionTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (correctionSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	if !order.IsKind(kind) || n.by == r.Me.ID || r.State.Acts.Problems.Has(n.ID) {
 		return
 	}

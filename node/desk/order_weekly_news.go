@@ -12,7 +12,7 @@ import (
 )
 
 // readNews reports the steps of an order. Records are read from the latest back, and judged by the current state.
-func (orderTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (orderSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	var read func(News, order.Order, *record.Record)
 	switch kind {
 	case order.KindOpen:

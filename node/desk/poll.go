@@ -19,10 +19,10 @@ const (
 	TaskSecondChange    TaskKind = "second-change"    // agree that a proposal is extended or withdrawn
 )
 
-// pollTopic is the [topic] of polls.
-type pollTopic struct{ noTopic }
+// pollSubject is the [subject] of polls.
+type pollSubject struct{ noSubject }
 
-func (pollTopic) taskSources() []taskSource {
+func (pollSubject) taskSources() []taskSource {
 	return []taskSource{
 		{TaskAnswerAmendment, (*Desk).amendmentTasks},
 		{TaskOpenElection, (*Desk).openElectionTasks},
@@ -31,7 +31,7 @@ func (pollTopic) taskSources() []taskSource {
 	}
 }
 
-func (pollTopic) comingDates(d *Desk) (all []UpcomingDate) {
+func (pollSubject) comingDates(d *Desk) (all []UpcomingDate) {
 	for _, p := range d.awaitingVote() {
 		if p.ClosesAt > d.Now.UnixMilli() {
 			all = append(all, dateOf("vote", p.ClosesAt, Thing{"proposal", p.ID, p.Title}))
@@ -40,7 +40,7 @@ func (pollTopic) comingDates(d *Desk) (all []UpcomingDate) {
 	return all
 }
 
-func (pollTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (pollSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case proposal.KindPoll:
 		if b, ok := decodeFields[proposal.PollBody](r); ok {
@@ -77,7 +77,7 @@ func (pollTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	return what
 }
 
-func (pollTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (pollSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	if n.by == r.Me.ID {
 		return
 	}

@@ -39,16 +39,16 @@ func FindDiscussion(s *coop.State, typed string) (listing.Comment, error) {
 	return c, orErased(s, typed, err)
 }
 
-func (pollTopic) identify(s *coop.State, id record.ID) Thing {
+func (pollSubject) identify(s *coop.State, id record.ID) Thing {
 	if c, _ := s.Comments.Get(id); OpensDiscussion(s, c) {
 		return Thing{Kind: "discussion", ID: id, Title: DiscussionTitle(s, c)}
 	}
 	return Thing{}
 }
 
-func (pollTopic) kinds() []thingKind { return []thingKind{{"discussion", "", reminder.Other}} }
+func (pollSubject) kinds() []thingKind { return []thingKind{{"discussion", "", reminder.Other}} }
 
-func (pollTopic) searchable(d *Desk) (ids []record.ID) {
+func (pollSubject) searchable(d *Desk) (ids []record.ID) {
 	for id, c := range d.State.Comments.All() {
 		if OpensDiscussion(d.State, c) {
 			ids = append(ids, id)

@@ -18,8 +18,8 @@ const (
 	TaskRoomResult TaskKind = "room-result" // check a result from the room while a vote in the app can be demanded
 )
 
-// roomTopic is the [topic] of votes at meetings.
-type roomTopic struct{ noTopic }
+// roomSubject is the [subject] of votes at meetings.
+type roomSubject struct{ noSubject }
 
 // MeetingEnd returns when a meeting ends, in Unix milliseconds.
 func (d *Desk) MeetingEnd(m meeting.Meeting) int64 {
@@ -65,14 +65,14 @@ func (d *Desk) VotingStopped(p proposal.Proposal) bool {
 	return requested && !d.Now.Before(noticeEnd)
 }
 
-func (roomTopic) searchable(d *Desk) (ids []record.ID) {
+func (roomSubject) searchable(d *Desk) (ids []record.ID) {
 	for m := range d.State.Meetings.Newest() {
 		ids = append(ids, m.ID)
 	}
 	return ids
 }
 
-func (roomTopic) taskSources() []taskSource {
+func (roomSubject) taskSources() []taskSource {
 	return []taskSource{{TaskRoomSign, (*Desk).roomSignTasks}, {TaskRoomResult, (*Desk).roomResultTasks}}
 }
 
@@ -117,8 +117,8 @@ func (d *Desk) roomResultTasks() (list TaskList) {
 	return list
 }
 
-// roomSubject returns the meeting or the poll that a record of this topic names, and what the record does.
-func roomSubject(r *record.Record) (id record.ID, what *reason.Reason) {
+// roomTarget returns the meeting or the poll that a record of this subject names, and what the record does.
+func roomTarget(r *record.Record) (id record.ID, what *reason.Reason) {
 	switch r.Kind {
 	case meeting.KindMove:
 		b, _ := decodeFields[meeting.MoveBody](r)
@@ -154,14 +154,14 @@ func roomSubject(r *record.Record) (id record.ID, what *reason.Reason) {
 	return id, nil
 }
 
-func (roomTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
-	if id, what := roomSubject(r); id != (record.ID{}) {
+func (roomSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+	if id, what := roomTarget(r); id != (record.ID{}) {
 		return what
 	}
 	return nil
 }
 
-func (roomTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (roomSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	if kind != meeting.KindMove && !strings.HasPrefix(kind, "room/") || n.by == r.Me.ID {
 		return
 	}
@@ -169,7 +169,7 @@ func (roomTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 		return
 	}
 	signed := r.Load(ref)
-	id, what := roomSubject(signed)
+	id, what := roomTarget(signed)
 	item, _ := r.State.Proposals.Items.Get(id)
 	switch a, _ := r.State.Proposals.Assemblies.Get(id); {
 	case a.Notice().Record == n.ID:

@@ -31,8 +31,8 @@ const (
 	unpaidSaleDays  = 14   // after which the seller is reminded
 )
 
-// saleTopic is the [topic] of the storefront and its sales.
-type saleTopic struct{ noTopic }
+// saleSubject is the [subject] of the storefront and its sales.
+type saleSubject struct{ noSubject }
 
 // SaleReference returns the ISO 11649 reference with which the customer of a request pays.
 func SaleReference(source record.ID) string {
@@ -105,7 +105,7 @@ func (d *Desk) BookedSales() []sale.Sale {
 	})
 }
 
-func (saleTopic) identify(s *coop.State, id record.ID) Thing {
+func (saleSubject) identify(s *coop.State, id record.ID) Thing {
 	x, ok := s.Sales.Sales.Get(id)
 	if !ok {
 		return Thing{}
@@ -117,9 +117,9 @@ func (saleTopic) identify(s *coop.State, id record.ID) Thing {
 	return Thing{Kind: "sale", ID: id, Title: excerpt(SaleReference(x.Source) + ": " + strings.Join(names, ", "))}
 }
 
-func (saleTopic) kinds() []thingKind { return []thingKind{{"sale", "", reminder.Other}} }
+func (saleSubject) kinds() []thingKind { return []thingKind{{"sale", "", reminder.Other}} }
 
-func (saleTopic) comingDates(d *Desk) (all []UpcomingDate) {
+func (saleSubject) comingDates(d *Desk) (all []UpcomingDate) {
 	for _, x := range d.BookedSales() {
 		for _, l := range x.Lines {
 			if x.Status == sale.Open && l.Goods.Until > d.Now.UnixMilli() {
@@ -130,14 +130,14 @@ func (saleTopic) comingDates(d *Desk) (all []UpcomingDate) {
 	return all
 }
 
-func (saleTopic) searchable(d *Desk) (ids []record.ID) {
+func (saleSubject) searchable(d *Desk) (ids []record.ID) {
 	for _, x := range latestSales(d.State.Sales.Of(record.ID{})) {
 		ids = append(ids, x.ID)
 	}
 	return ids
 }
 
-func (saleTopic) taskSources() []taskSource {
+func (saleSubject) taskSources() []taskSource {
 	return []taskSource{
 		{TaskRequest, (*Desk).requestTasks}, {TaskRefundSale, (*Desk).refundSaleTasks},
 		{TaskUnpaidSale, (*Desk).unpaidSaleTasks},
@@ -169,7 +169,7 @@ func (d *Desk) unpaidSaleTasks() (list TaskList) {
 	return list
 }
 
-func (saleTopic) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
+func (saleSubject) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
 	if d.State.Sales.Sales.Len() == 0 || label != bank.LabelLine && label != bank.LabelReassigned {
 		return nil
 	}
@@ -184,7 +184,7 @@ func (saleTopic) describePayment(d *Desk, p ledger.Payment, label string) *reaso
 	}
 }
 
-func (saleTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (saleSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case sale.KindEdit:
 		return reason.New("record/storefront-edit")
@@ -211,7 +211,7 @@ func (saleTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 
 // readNews tells everyone of corrections to the storefront. It tells a sale's author when someone else changes or
 // cancels it and, if it sold the co-op's goods, the treasurers too.
-func (saleTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (saleSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	ours := kind == sale.KindEdit || kind == sale.KindReprice || kind == sale.KindClose
 	if !ours || n.by == r.Me.ID || r.State.Acts.Problems.Has(n.ID) || n.Time.UnixMilli() <= r.Me.Since {
 		return

@@ -18,10 +18,10 @@ const (
 	TaskSecretKeys  TaskKind = "secret-keys"  // bring the trustees online to make keys, or choose others
 )
 
-// secretTopic is the [topic] of secret ballots.
-type secretTopic struct{ noTopic }
+// secretSubject is the [subject] of secret ballots.
+type secretSubject struct{ noSubject }
 
-func (secretTopic) taskSources() []taskSource {
+func (secretSubject) taskSources() []taskSource {
 	return []taskSource{
 		{TaskSupport, (*Desk).supportTasks},
 		{TaskSecretProxy, (*Desk).secretProxyTasks},
@@ -144,7 +144,7 @@ func (d *Desk) secretKeyTasks() (list TaskList) {
 	return list
 }
 
-func (secretTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (secretSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case proposal.KindSupport:
 		if b, ok := decodeFields[proposal.SupportBody](r); ok {
@@ -167,7 +167,7 @@ func (secretTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 }
 
 // readNews tells an author that their poll was supported, and a voter that their ballot does not count.
-func (secretTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (secretSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	switch s := r.State.Proposals; {
 	case kind == proposal.KindSupport:
 		b, _ := decodeFields[proposal.SupportBody](r.Load(ref))

@@ -22,8 +22,8 @@ const (
 	TaskRecount    TaskKind = "recount"     // count an item whose stock is below zero
 )
 
-// shelfTopic is the [topic] of the shop shelf.
-type shelfTopic struct{ noTopic }
+// shelfSubject is the [subject] of the shop shelf.
+type shelfSubject struct{ noSubject }
 
 // FindBooking returns the booking whose ID starts with typed.
 func FindBooking(s *coop.State, typed string) (shelf.Booking, error) {
@@ -70,20 +70,20 @@ func bookingTitle(b shelf.Booking) string {
 	return excerpt(strings.Join(names, ", "))
 }
 
-func (shelfTopic) identify(s *coop.State, id record.ID) Thing {
+func (shelfSubject) identify(s *coop.State, id record.ID) Thing {
 	if b, ok := s.Shop.Bookings.Get(id); ok {
 		return Thing{Kind: "booking", ID: id, Title: bookingTitle(b)}
 	}
 	return Thing{}
 }
 
-func (shelfTopic) kinds() []thingKind { return []thingKind{{"booking", menu.Shop, reminder.Orders}} }
+func (shelfSubject) kinds() []thingKind { return []thingKind{{"booking", menu.Shop, reminder.Orders}} }
 
-func (shelfTopic) hasHistoryIn(d *Desk, p menu.Part) bool {
+func (shelfSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
 	return p == menu.Shop && notEmpty(d.State.Shop.BookingsOf(d.Me.ID))
 }
 
-func (shelfTopic) taskSources() []taskSource {
+func (shelfSubject) taskSources() []taskSource {
 	return []taskSource{{TaskPayBooking, (*Desk).payBookingTasks}, {TaskRecount, (*Desk).recountTasks}}
 }
 
@@ -110,7 +110,7 @@ func (d *Desk) recountTasks() (list TaskList) {
 	return list
 }
 
-func (shelfTopic) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
+func (shelfSubject) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
 	b, _ := d.State.Shop.Bookings.Get(p.For)
 	switch label {
 	case shelf.TakeLabel:
@@ -121,7 +121,7 @@ func (shelfTopic) describePayment(d *Desk, p ledger.Payment, label string) *reas
 	return nil
 }
 
-func (shelfTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (shelfSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	if b, ok := decodeFields[shelf.StockBody](r); ok && r.Kind == shelf.KindStock {
 		return reason.New("record/shelf-stock", len(b.Lines))
 	}
@@ -137,7 +137,7 @@ func (shelfTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	return nil
 }
 
-func (shelfTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (shelfSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	if kind != shelf.KindRefund || r.State.Acts.Problems.Has(n.ID) {
 		return
 	}

@@ -25,8 +25,8 @@ const (
 	vouchingTime  = 30 * 24 * time.Hour // how long attendees are asked to confirm the organizer's attendance
 )
 
-// shiftTopic is the [topic] of work shifts.
-type shiftTopic struct{ noTopic }
+// shiftSubject is the [subject] of work shifts.
+type shiftSubject struct{ noSubject }
 
 // FindShift returns the shift whose ID starts with typed.
 func FindShift(s *coop.State, typed string) (shift.Shift, error) {
@@ -52,16 +52,16 @@ func (d *Desk) MayVouch(s shift.Shift, slot shift.Slot) bool {
 	return slot.HasAttended(d.Me.ID) && !slot.HasAttended(s.Organizer) && !organizer.Gone()
 }
 
-func (shiftTopic) identify(s *coop.State, id record.ID) Thing {
+func (shiftSubject) identify(s *coop.State, id record.ID) Thing {
 	if x, ok := s.Shifts.Shifts.Get(id); ok {
 		return Thing{Kind: "shift", ID: id, Title: x.Title}
 	}
 	return Thing{}
 }
 
-func (shiftTopic) kinds() []thingKind { return []thingKind{{"shift", menu.Shifts, reminder.Shifts}} }
+func (shiftSubject) kinds() []thingKind { return []thingKind{{"shift", menu.Shifts, reminder.Shifts}} }
 
-func (shiftTopic) comingDates(d *Desk) (all []UpcomingDate) {
+func (shiftSubject) comingDates(d *Desk) (all []UpcomingDate) {
 	now := d.Now.UnixMilli()
 	for slot := range d.State.Shifts.SignUpsOf(d.Me.ID) {
 		s, _, _ := d.State.Shifts.Find(slot.Key.Shift, slot.Key.Number)
@@ -72,13 +72,13 @@ func (shiftTopic) comingDates(d *Desk) (all []UpcomingDate) {
 	return all
 }
 
-func (shiftTopic) hasHistoryIn(d *Desk, p menu.Part) bool {
+func (shiftSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
 	s, me := d.State, d.Me.ID
 	return p == menu.Shifts && (notEmpty(s.Shifts.SignUpsOf(me)) || notEmpty(s.Shifts.AttendedBy(me, 0)) ||
 		notEmpty(s.Shifts.OrganisedBy(me)))
 }
 
-func (shiftTopic) taskSources() []taskSource {
+func (shiftSubject) taskSources() []taskSource {
 	return []taskSource{{TaskShiftSoon, (*Desk).shiftSoonTasks}, {TaskShiftAttendance, (*Desk).shiftAttendanceTasks}}
 }
 
@@ -125,7 +125,7 @@ func (d *Desk) shiftAttendanceTasks() (list TaskList) {
 	return list
 }
 
-func (shiftTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (shiftSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	if b, ok := decodeFields[shift.OpenBody](r); ok && r.Kind == shift.KindOpen {
 		return reason.New("record/shift-open", excerpt(b.Title))
 	}
@@ -144,7 +144,7 @@ func (shiftTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	}[r.Kind]
 }
 
-func (shiftTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (shiftSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	if n.by == r.Me.ID {
 		return
 	}

@@ -36,7 +36,7 @@ type taskSource struct {
 	find func(*Desk) TaskList
 }
 
-// taskSources lists kinds of tasks in display order. Those of the [topics] follow.
+// taskSources lists kinds of tasks in display order. Those of the [subjects] follow.
 // The user interfaces show a kind that they do not know as that sentence and a link to its subject.
 var taskSources = []taskSource{
 	{TaskRemoveDevice, (*Desk).removeDeviceTasks},
@@ -106,7 +106,7 @@ func (d *Desk) Tasks() (lists []TaskList) {
 
 func allTaskSources() []taskSource {
 	sources := slices.Clone(taskSources)
-	for _, t := range topics {
+	for _, t := range subjects {
 		sources = append(sources, t.taskSources()...)
 	}
 	return sources

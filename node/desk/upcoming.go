@@ -26,7 +26,7 @@ const maxUpcomingPerKind = 2 // so that many orders cannot crowd out the next me
 // Upcoming returns the user's next dates of each kind, earliest first.
 func (d *Desk) Upcoming() (next []UpcomingDate) {
 	var all []UpcomingDate
-	for _, t := range topics {
+	for _, t := range subjects {
 		all = append(all, t.comingDates(d)...)
 	}
 	slices.SortStableFunc(all, func(a, b UpcomingDate) int {

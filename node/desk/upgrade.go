@@ -26,10 +26,10 @@ func (d *Desk) CheckUpgrade(version int64) error {
 	return nil
 }
 
-// upgradeTopic is the [topic] of adopting later rules.
-type upgradeTopic struct{ noTopic }
+// upgradeSubject is the [subject] of adopting later rules.
+type upgradeSubject struct{ noSubject }
 
-func (upgradeTopic) taskSources() []taskSource {
+func (upgradeSubject) taskSources() []taskSource {
 	return []taskSource{{TaskUpgrade, (*Desk).upgradeTasks}}
 }
 

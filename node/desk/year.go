@@ -26,8 +26,8 @@ const (
 	TaskAdoptYear TaskKind = "adopt-year" // propose to adopt the accounts of an audited year
 )
 
-// yearTopic is the [topic] for financial years.
-type yearTopic struct{ noTopic }
+// yearSubject is the [subject] for financial years.
+type yearSubject struct{ noSubject }
 
 // Today returns the day in the time zone of the bylaws, or in UTC if they name none.
 func (d *Desk) Today() bank.Day {
@@ -101,16 +101,16 @@ func (d *Desk) AdoptionProposal(y year.Year) record.ID {
 	return record.ID{}
 }
 
-func (yearTopic) identify(s *coop.State, id record.ID) Thing {
+func (yearSubject) identify(s *coop.State, id record.ID) Thing {
 	if y, ok := yearWithID(s, id); ok {
 		return Thing{Kind: "year", ID: id, Title: y.Name()}
 	}
 	return Thing{}
 }
 
-func (yearTopic) kinds() []thingKind { return []thingKind{{"year", menu.Books, reminder.Money}} }
+func (yearSubject) kinds() []thingKind { return []thingKind{{"year", menu.Books, reminder.Money}} }
 
-func (yearTopic) searchable(d *Desk) (ids []record.ID) {
+func (yearSubject) searchable(d *Desk) (ids []record.ID) {
 	if !d.State.People.Has(member.FinancialYears) || d.State.Bank.Accounts.Len()+len(d.State.Years.Signed()) == 0 {
 		return nil
 	}
@@ -120,7 +120,7 @@ func (yearTopic) searchable(d *Desk) (ids []record.ID) {
 	return ids
 }
 
-func (yearTopic) taskSources() []taskSource {
+func (yearSubject) taskSources() []taskSource {
 	return []taskSource{{TaskSignYear, (*Desk).signYearTasks}, {TaskAdoptYear, (*Desk).adoptYearTasks}}
 }
 
@@ -157,7 +157,7 @@ func (d *Desk) MayAdoptYear(y year.Year) bool {
 	return d.State.YearEnv().Status(y) == year.Audited && d.CheckYearOver(y) == nil
 }
 
-func (yearTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (yearSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	if r.Kind != year.KindSign {
 		return nil
 	}
@@ -171,7 +171,7 @@ func (yearTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	}
 }
 
-func (yearTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+func (yearSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	for y, s := range r.State.Years.CancelledBy(n.ID) {
 		if !s.Withdrawn && (s.Auditor == r.Me.ID || r.Me.Holds(member.Treasurer)) {
 			r.notify(n, WhyAll, YearID(r.State, y), reason.New("news/year-changed", s.Auditor, y.Name()))

@@ -16,9 +16,9 @@ import (
 	"coop/node/reminder"
 )
 
-// A topic adds one subject that came after rules version 1 to the views that span all subjects. Each method returns a
-// zero value for anything that belongs to another topic.
-type topic interface {
+// A subject, such as shifts, adds its part to the views that span all subjects. Each method returns a
+// zero value for anything that belongs to another subject. The subjects of rules version 1 are built in.
+type subject interface {
 	// taskSources returns its kinds of tasks in display order.
 	taskSources() []taskSource
 
@@ -47,12 +47,12 @@ type topic interface {
 	readNews(r *newsReader, n News, kind string, ref history.Ref)
 }
 
-var topics = []topic{
-	dealTopic{}, correctionTopic{}, orderTopic{}, basketTopic{}, invoiceTopic{}, shelfTopic{}, shiftTopic{},
-	pollTopic{}, meetingTopic{}, joiningTopic{}, saleTopic{}, bankTopic{}, fundTopic{}, booksTopic{},
-	allowanceTopic{}, categoryTopic{}, yearTopic{}, hoursTopic{}, attachmentTopic{},
-	helperTopic{}, menuTopic{}, hostingTopic{}, roomTopic{}, boardTopic{}, classTopic{}, upgradeTopic{},
-	secretTopic{},
+var subjects = []subject{
+	dealSubject{}, correctionSubject{}, orderSubject{}, basketSubject{}, invoiceSubject{}, shelfSubject{},
+	shiftSubject{}, pollSubject{}, meetingSubject{}, joiningSubject{}, saleSubject{}, bankSubject{}, fundSubject{},
+	booksSubject{}, allowanceSubject{}, categorySubject{}, yearSubject{}, hoursSubject{}, attachmentSubject{},
+	helperSubject{}, menuSubject{}, hostingSubject{}, roomSubject{}, boardSubject{}, classSubject{},
+	upgradeSubject{}, secretSubject{},
 }
 
 // thingKind says where one result of [AboutWhat] belongs.
@@ -62,14 +62,14 @@ type thingKind struct {
 	reminders string    // the topic of its reminders
 }
 
-// thingKinds has the kinds of rules version 1 and those of the [topics], by name.
+// thingKinds has the kinds of rules version 1 and those of the [subjects], by name.
 var thingKinds = func() map[string]thingKind {
 	all := map[string]thingKind{
 		"proposal": {reminders: reminder.Decisions},
 		"payment":  {reminders: reminder.Money},
 		"listing":  {reminders: reminder.Deals},
 	}
-	for _, t := range topics {
+	for _, t := range subjects {
 		for _, kind := range t.kinds() {
 			all[kind.name] = kind
 		}
@@ -77,18 +77,18 @@ var thingKinds = func() map[string]thingKind {
 	return all
 }()
 
-// noTopic provides a topic with defaults that do nothing.
-type noTopic struct{}
+// noSubject provides a subject with defaults that do nothing.
+type noSubject struct{}
 
-func (noTopic) taskSources() []taskSource                                    { return nil }
-func (noTopic) kinds() []thingKind                                           { return nil }
-func (noTopic) hasHistoryIn(*Desk, menu.Part) bool                           { return false }
-func (noTopic) comingDates(*Desk) []UpcomingDate                             { return nil }
-func (noTopic) searchable(*Desk) []record.ID                                 { return nil }
-func (noTopic) identify(*coop.State, record.ID) Thing                        { return Thing{} }
-func (noTopic) describeRecord(*Desk, *record.Record) *reason.Reason          { return nil }
-func (noTopic) describePayment(*Desk, ledger.Payment, string) *reason.Reason { return nil }
-func (noTopic) readNews(*newsReader, News, string, history.Ref)              {}
+func (noSubject) taskSources() []taskSource                                    { return nil }
+func (noSubject) kinds() []thingKind                                           { return nil }
+func (noSubject) hasHistoryIn(*Desk, menu.Part) bool                           { return false }
+func (noSubject) comingDates(*Desk) []UpcomingDate                             { return nil }
+func (noSubject) searchable(*Desk) []record.ID                                 { return nil }
+func (noSubject) identify(*coop.State, record.ID) Thing                        { return Thing{} }
+func (noSubject) describeRecord(*Desk, *record.Record) *reason.Reason          { return nil }
+func (noSubject) describePayment(*Desk, ledger.Payment, string) *reason.Reason { return nil }
+func (noSubject) readNews(*newsReader, News, string, history.Ref)              {}
 
 // Thing is something that a task, a notification or a payment can be about, such as a deal or an order.
 type Thing struct {
@@ -99,7 +99,7 @@ type Thing struct {
 
 // Identify returns the thing that has an ID. It does not know people, listings, proposals or payments.
 func Identify(s *coop.State, id record.ID) (Thing, bool) {
-	for _, t := range topics {
+	for _, t := range subjects {
 		if thing := t.identify(s, id); thing.Kind != "" {
 			return thing, true
 		}
@@ -110,7 +110,7 @@ func Identify(s *coop.State, id record.ID) (Thing, bool) {
 // FindThings returns up to limit things whose titles contain all the words.
 func (d *Desk) FindThings(words string, limit int) (found []Thing) {
 	query := listing.NewQuery(words, "")
-	for _, t := range topics {
+	for _, t := range subjects {
 		for _, id := range t.searchable(d) {
 			if len(found) >= limit {
 				return found
@@ -126,8 +126,8 @@ func (d *Desk) FindThings(words string, limit int) (found []Thing) {
 // PaymentCause returns the label of a derived payment and says what it is for. For any other payment the label is "".
 func (d *Desk) PaymentCause(p ledger.Payment) (label string, what *reason.Reason) {
 	label, derived := d.State.Ledger.Labels.Get(p.ID)
-	for i := 0; derived && what == nil && i < len(topics); i++ {
-		what = topics[i].describePayment(d, p, label)
+	for i := 0; derived && what == nil && i < len(subjects); i++ {
+		what = subjects[i].describePayment(d, p, label)
 	}
 	return label, what
 }

@@ -11,9 +11,9 @@ import (
 	"coop/node/reminder"
 )
 
-// TestTopicsDeclareKinds checks that each topic has a row for exactly the kinds that it identifies. It reads them from
-// the source, because a test co-op would lack the things of a new subject.
-func TestTopicsDeclareKinds(t *testing.T) {
+// TestSubjectsDeclareKinds checks that each subject has a row for exactly the kinds that it identifies. It reads
+// them from the source, because a test co-op would lack the things of a new subject.
+func TestSubjectsDeclareKinds(t *testing.T) {
 	files, err := filepath.Glob("*.go")
 	if err != nil {
 		t.Fatal(err)
@@ -35,7 +35,7 @@ func TestTopicsDeclareKinds(t *testing.T) {
 			}
 		}
 	}
-	for _, x := range topics {
+	for _, x := range subjects {
 		name := reflect.TypeOf(x).Name()
 		var declared []string
 		for _, kind := range x.kinds() {
@@ -51,6 +51,6 @@ func TestTopicsDeclareKinds(t *testing.T) {
 		delete(identified, name)
 	}
 	for name := range identified {
-		t.Errorf("%s is missing from topics", name)
+		t.Errorf("%s is missing from subjects", name)
 	}
 }

@@ -9,9 +9,9 @@ import (
 	"coop/crdt/record"
 )
 
-// A module connects one subject that came after rules version 1 to the state machine. Apart from
+// A subject connects rules that came after version 1, such as those of shifts, to the state machine. Apart from
 // its schemas, nothing in it is used until the co-op has adopted its feature.
-type module interface {
+type subject interface {
 	// kinds returns its kinds of act. It runs during package initialization, so it must not read
 	// variables of this package.
 	kinds() map[string]kind
@@ -33,13 +33,13 @@ type module interface {
 	// nothing to correct. They are not reported as trouble.
 	superseded() []string
 
-	// due is the module's part of [Coop.Due].
+	// due is the subject's part of [Coop.Due].
 	due(c *Coop, device record.Key, now time.Time) (due []Automatic, next time.Time)
 }
 
-// modules lists the modules in the order in which their hooks run, which is part of the protocol.
-var modules = []struct {
-	module
+// subjects lists the subjects in the order in which their hooks run, which is part of the protocol.
+var subjects = []struct {
+	subject
 	feature member.Feature
 }{
 	{dealRules{}, member.Trading}, {orderRules{}, member.Trading}, {shelfRules{}, member.Trading},
@@ -53,7 +53,7 @@ var modules = []struct {
 	{secretRules{}, member.SecretBallots},
 }
 
-// noRules provides a module with defaults that do nothing.
+// noRules provides a subject with defaults that do nothing.
 type noRules struct{}
 
 func (noRules) kinds() map[string]kind     { return nil }
@@ -65,11 +65,11 @@ func (noRules) review(*step)               {}
 
 func (noRules) due(*Coop, record.Key, time.Time) (due []Automatic, next time.Time) { return nil, next }
 
-// modulesIn returns the modules that a version of the rules has.
-func modulesIn(rules int64) (all []module) {
-	for _, m := range modules {
-		if m.feature.In(rules) {
-			all = append(all, m.module)
+// subjectsIn returns the subjects that a version of the rules has.
+func subjectsIn(rules int64) (all []subject) {
+	for _, sub := range subjects {
+		if sub.feature.In(rules) {
+			all = append(all, sub.subject)
 		}
 	}
 	return all
@@ -77,16 +77,16 @@ func modulesIn(rules int64) (all []module) {
 
 // adopt prepares the state for the rules in force, which have just replaced the version from.
 func (s *step) adopt(from int64) {
-	for _, m := range modulesIn(s.People.Rules) {
-		m.adopt(s, from)
+	for _, sub := range subjectsIn(s.People.Rules) {
+		sub.adopt(s, from)
 	}
 }
 
-// withModuleKinds adds the kinds of all modules to the kinds of rules version 1.
-func withModuleKinds(all map[string]kind) map[string]kind {
-	for _, m := range modules {
-		for name, k := range m.kinds() {
-			k.since = max(k.since, m.feature.Since())
+// withSubjectKinds adds the kinds of all subjects to the kinds of rules version 1.
+func withSubjectKinds(all map[string]kind) map[string]kind {
+	for _, sub := range subjects {
+		for name, k := range sub.kinds() {
+			k.since = max(k.since, sub.feature.Since())
 			all[name] = k
 		}
 	}
