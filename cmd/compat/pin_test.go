@@ -26,7 +26,7 @@ const (
 	indexFile = fixtureDir + "/pinned.txt"
 )
 
-// A manifest is what a fixture records about its release.
+// A manifest holds a release's recorded answers and interfaces.
 type manifest struct {
 	Calls    []call
 	Pages    map[string]int               // HTTP status by path, for Ana

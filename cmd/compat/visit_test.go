@@ -19,7 +19,7 @@ import (
 	"coop/internal/tier"
 )
 
-// A visit is what one running node served.
+// A visit holds the responses of one running node.
 type visit struct {
 	Pages  map[string]int      // HTTP status by path in the web UI
 	Routes map[string]response // by path and query in the API

@@ -44,7 +44,7 @@ type Pricing struct {
 	Forget bool `json:"forget,omitempty"`
 }
 
-// Context is what the reader of a catalogue needs to know about the co-op.
+// Context holds the facts about the co-op that are needed to read a catalogue.
 type Context struct {
 	Scales map[string]int // the decimals of each unit
 

@@ -57,7 +57,7 @@ var (
 	compoundWord = lazy.Regexp(`^(\pL+?)(preis|prijs|menge|satz|betrag|schlüssel)$`)
 )
 
-// heading is what all the words of a column's heading say.
+// heading is the combined meaning of the words in a column's heading.
 type heading struct {
 	text  string
 	field string // what package listing takes it for

@@ -19,7 +19,7 @@ type Sales struct {
 	Other       int64 // income that is not from orders
 }
 
-// RateSales is what members were charged for goods with one tax rate, including deposits and the markup.
+// RateSales sums the charges to members for goods with one tax rate, including deposits and the markup.
 type RateSales struct {
 	Rate       int64 // in millionths
 	Net, Gross int64 // the tax is taken out of the year's total, and so rounded once

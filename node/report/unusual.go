@@ -49,7 +49,7 @@ func (e Entry) kind() kind {
 	return k
 }
 
-// transfer is what two payments must share to be [Repeated] or, with the parties swapped, a [RoundTrip].
+// transfer holds the fields that two payments must share to be [Repeated] or, with the parties swapped, a [RoundTrip].
 type transfer struct {
 	from, to record.ID
 	amount   int64

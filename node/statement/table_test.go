@@ -9,7 +9,7 @@ import (
 	"coop/node/statement"
 )
 
-// inAndOut is what most tables in this file hold.
+// inAndOut is the content of most tables in this file.
 const inAndOut = "2026-03-14 50.00; 2026-03-15 -20.00"
 
 // march expands a table in which | ends a row, and @14 is 14 March 2026.

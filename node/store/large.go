@@ -9,7 +9,7 @@ import (
 // MaxSmallBytes is the size up to which [Store.SetLarge] is the same as [Store.SetSmall].
 const MaxSmallBytes = 128 << 10
 
-// largeHead is what stands in for a value that is stored in parts. It is JSON, so that a release that expects a JSON
+// largeHead stands in for a value that is stored in parts. It is JSON, so that a release that expects a JSON
 // value finds an empty one.
 const largeHead = `{"store-parts":%d,"side":%d}`
 

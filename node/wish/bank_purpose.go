@@ -24,7 +24,7 @@ type EntryPurpose struct {
 	Attached
 }
 
-// side is what the signers of a line agree on, apart from its key.
+// side holds the fields that the signers of a line agree on, apart from its key.
 type side struct {
 	bank.Version
 	purpose bank.Purpose

@@ -49,7 +49,7 @@ type InvoicedOrder struct {
 	Goods string `json:"goods,omitempty"`
 }
 
-// SharingFund is what people type and read for [invoice.ByFund].
+// SharingFund is the user-facing name of [invoice.ByFund].
 const SharingFund = "fund"
 
 func (w EnterInvoice) Statements(a *Author) ([]Statement, error) {

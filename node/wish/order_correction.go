@@ -116,7 +116,7 @@ func (w EnterBasket) Statements(a *Author) ([]Statement, error) {
 	return portionStatements(order.KindEnter, body)
 }
 
-// HandedPortion is what one member got of an article.
+// HandedPortion is the quantity of an article that one member got.
 type HandedPortion struct {
 	Code     string `json:"code"`
 	Who      string `json:"who"`

@@ -16,7 +16,7 @@ import (
 	"coop/crdt/shelf"
 )
 
-// change is what one accepted act did.
+// change is the effect of one accepted act.
 type change struct {
 	before, after *coop.State
 	act           *record.Record

@@ -60,6 +60,8 @@ type HaveA struct {
 func BundleName(coop record.ID, device record.Key) string { return bundleName(coop, device.Short()) }
 
 // IsBundleOf reports whether name has the form of a co-op's sync files. See [BundleName].
+//
+// Deprecated: Coop no longer uses it.
 func IsBundleOf(coop record.ID, name string) bool {
 	is, _ := path.Match(bundleName(coop, "*"), name) // the pattern is well formed
 	return is

@@ -60,7 +60,7 @@ type (
 		Minuted bool      `json:"minuted"` // whether this version is committed
 	}
 
-	// InvoicePart is what an invoice says about one order.
+	// InvoicePart is the part of an invoice that concerns one order.
 	InvoicePart struct {
 		Order record.ID `json:"order"`
 		Title string    `json:"title"`

@@ -63,7 +63,7 @@ type (
 		Held   bool      `json:"held,omitempty"` // whether the refund awaits a second signer, or was declined
 	}
 
-	// OrderTab is what one member has paid for a settled order.
+	// OrderTab sums one member's payments for a settled order.
 	OrderTab struct {
 		Who        Who    `json:"who"`
 		Paid       string `json:"paid"`       // at the settlement and since
@@ -87,7 +87,7 @@ type (
 		Held  *Said            `json:"held,omitempty"` // says that refunds would wait for a second signer
 	}
 
-	// AdjustmentLine is what an adjustment would do for one member.
+	// AdjustmentLine is the effect that an adjustment would have on one member.
 	AdjustmentLine struct {
 		Who      Who    `json:"who"`
 		Amount   string `json:"amount"` // a charge or, if negative, a refund

@@ -61,6 +61,8 @@ type CountLot struct {
 }
 
 // RecountFile counts a BLT file as a poll of type [tally.TypeElect] or [tally.TypeRank].
+//
+// Deprecated: Use [RecountFileWith].
 func RecountFile(data []byte, t tally.Type, seed tally.Seed, speaker words.Speaker) (Recount, error) {
 	return RecountFileWith(data, t, &seed, speaker)
 }

@@ -67,7 +67,7 @@ type (
 		Other       string `json:"other"` // income that is not from orders
 	}
 
-	// TaxSales is what members were charged for goods with one tax rate, including deposits and the markup.
+	// TaxSales sums the charges to members for goods with one tax rate, including deposits and the markup.
 	TaxSales struct {
 		Rate  string `json:"rate"` // percent
 		Net   string `json:"net"`

@@ -6,6 +6,10 @@
 // that they agree. [New] serves them; [Ask] and [Client.Do] call them. Every
 // response is an object whose field "v" holds [Version], and every failure is an
 // [Error].
+//
+// A suffix gives the role of a name. R marks a route, Q the type of its query (the
+// request), and A the type of its answer (the response). For example, [ListingsR]
+// takes a [ListingsQ] and returns a [ListingsA].
 package api
 
 import (
