@@ -47,7 +47,7 @@ func (n *Net) examineAnnounced(ctx context.Context) *reason.Reason {
 
 // lookUp returns the addresses of a host, of which there is at least one.
 func lookUp(ctx context.Context, host string) ([]netip.Addr, error) {
-	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
+	ctx, cancel := context.WithTimeout(ctx, answerTimeout)
 	defer cancel()
 	ips, err := net.DefaultResolver.LookupNetIP(ctx, "ip", host)
 	for i, ip := range ips {

@@ -19,13 +19,18 @@ const dialStagger = 250 * time.Millisecond
 // handshake checks certificates against the clock and fails if two clocks differ by an hour,
 // whereas over TCP the nodes can at least compare their clocks. Over the internet QUIC comes first,
 // so that a relay sees the port to use for hole punching. A computer tries WebSockets after both,
-// and relay circuits come last.
+// and relay circuits after those. A fallback (see [isFallback]) waits until all others have failed.
 func inOrder(addrs []ma.Multiaddr) (ranked []network.AddrDelay) {
 	if inBrowser {
 		addrs = onePerPipe(addrs)
 	}
 	var ranks [4][]ma.Multiaddr
+	var fallbacks []network.AddrDelay
 	for _, a := range addrs {
+		if isFallback(a, addrs) {
+			fallbacks = append(fallbacks, network.AddrDelay{Addr: a, Delay: connectTimeout})
+			continue
+		}
 		rank := 1
 		if isCircuit(a) {
 			rank = 3
@@ -45,7 +50,7 @@ func inOrder(addrs []ma.Multiaddr) (ranked []network.AddrDelay) {
 			delay += dialStagger
 		}
 	}
-	return ranked
+	return append(ranked, fallbacks...)
 }
 
 // clocksDiffer reports whether a dial failed because the peer's certificate is not valid by the

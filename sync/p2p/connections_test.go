@@ -243,14 +243,15 @@ func TestSettle(t *testing.T) {
 func TestTCPFirst(t *testing.T) {
 	udp, tcp := ma.StringCast("/ip4/192.0.2.7/udp/4001/quic-v1"), ma.StringCast("/ip4/192.0.2.7/tcp/4001")
 	got := inOrder([]ma.Multiaddr{udp, tcp})
-	if len(got) != 2 || !got[0].Addr.Equal(tcp) || got[0].Delay != 0 || got[1].Delay != dialStagger {
+	if len(got) != 2 || !got[0].Addr.Equal(tcp) || got[0].Delay != 0 || got[1].Delay != connectTimeout {
 		t.Errorf("both: %v", got)
 	}
 	if got := inOrder([]ma.Multiaddr{udp}); len(got) != 1 || got[0].Delay > 0 {
 		t.Errorf("QUIC alone: %v", got)
 	}
 	udp, tcp = ma.StringCast("/dns/coop.example.org/udp/4001/quic-v1"), ma.StringCast("/ip4/11.0.0.1/tcp/4001")
-	if got := inOrder([]ma.Multiaddr{circuit, tcp, udp}); !got[0].Addr.Equal(udp) || !got[2].Addr.Equal(circuit) {
+	if got := inOrder([]ma.Multiaddr{circuit, tcp, udp}); !got[0].Addr.Equal(udp) || !got[2].Addr.Equal(circuit) ||
+		got[1].Delay != dialStagger || got[2].Delay != 2*dialStagger {
 		t.Errorf("over the internet: %v", got)
 	}
 }

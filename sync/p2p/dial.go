@@ -12,7 +12,6 @@ import (
 	ma "github.com/multiformats/go-multiaddr"
 	manet "github.com/multiformats/go-multiaddr/net"
 
-	"coop/crdt/reason"
 	"coop/sync/wire"
 )
 
@@ -21,7 +20,6 @@ const (
 	maxLocalPause     = 5 * time.Second  // longest pause for a local peer; a switch can return without notice
 	dialFar           = time.Minute      // longest pause for other peers
 	maxForwardedPause = 10 * time.Minute // longest pause for peers known only from forwarded addresses
-	dialTimeout       = 5 * time.Second
 
 	friendsAtOnce     = 32 // concurrent dials of remembered peers
 	maxForwardedDials = 16 // concurrent dials of forwarded addresses, which a member can invent
@@ -57,6 +55,10 @@ type dialTarget struct {
 	stop              func()    // cancels that dial
 	next              time.Time // earliest time of the next dial
 	busy              bool      // whether a dial is in progress
+	last              contact   // the last connection since both sides said welcome
+	briefDials        int       // number of brief dials so far
+	fellBack          time.Time // when QUIC was last tried as a fallback, or zero if it is worth another try
+	switched          time.Time // when its session last moved to a shortcut
 }
 
 // dialPriority says how a peer is known, which decides how eagerly it is dialled.
@@ -132,7 +134,9 @@ func (n *Net) dialAll() time.Duration {
 		case len(addrs) == 0 || b == announcedPeer && c.failed >= findTries:
 			delete(n.dialTargets, p)
 		case due > 0:
-			wait = min(wait, due)
+			if wait = min(wait, due); room[b] > 0 {
+				wait = min(wait, n.dialBriefly(p, c, addrs))
+			}
 		case room[b] > 0 || n.alwaysOn.is(p):
 			room[b]--
 			n.dial(p, c, addrs, b, inLocalSubnet(addrs, links))
@@ -173,22 +177,33 @@ func (b dialPriority) maxPause(near bool) time.Duration {
 	return dialFar
 }
 
-// dial dials a peer in the background. The caller holds n.mu.
+// dial dials all of a peer's addresses in the background. The caller holds n.mu.
 func (n *Net) dial(p peer.ID, c *dialTarget, addrs []ma.Multiaddr, b dialPriority, near bool) {
-	parent := n.dialling
-	ctx, cancel := context.WithTimeout(parent, dialTimeout)
-	c.busy, c.begun, c.stop = true, time.Now(), cancel
 	if b != announcedPeer {
 		addrs = append(addrs, n.circuits()...)
 	}
+	// The addresses that an unknown peer reported itself could point anywhere.
+	plan := dialPlan{addrs: addrs, exclusive: b != knownPeer, fallback: c.takeFallback(near), wait: answerTimeout}
+	n.startDial(p, c, plan, func(connected bool) {
+		c.noteResult(connected, b, near)
+		if n.alwaysOn.is(p) && c.pause > maxAlwaysOnPause {
+			c.next = c.begun.Add(maxAlwaysOnPause)
+		}
+	})
+}
+
+// startDial carries out a plan in the background. Unless all dials are restarted meanwhile, it then calls done under
+// n.mu. The caller holds n.mu.
+func (n *Net) startDial(p peer.ID, c *dialTarget, plan dialPlan, done func(connected bool)) {
+	parent, timeout := n.dialling, connectTimeout
+	if c.priority() == announcedPeer {
+		timeout = strangerTimeout
+	}
+	ctx, cancel := context.WithTimeout(parent, timeout)
+	c.busy, c.begun, c.stop = true, time.Now(), cancel
 	n.spawn(func() {
 		defer cancel()
-		n.forgetBackoff(p)
-		if b != knownPeer {
-			// Drop the addresses that the peer reported itself, which could point anywhere.
-			n.host.Peerstore().ClearAddrs(p)
-		}
-		err := n.host.Connect(ctx, peer.AddrInfo{ID: p, Addrs: addrs})
+		err := n.connect(ctx, p, plan)
 		if err != nil {
 			n.cfg.Log.Debug("cannot reach", "peer", p, "error", err)
 		}
@@ -199,10 +214,7 @@ func (n *Net) dial(p peer.ID, c *dialTarget, addrs []ma.Multiaddr, b dialPriorit
 		defer n.mu.Unlock()
 		c.busy = false
 		if parent.Err() == nil {
-			c.noteResult(err == nil, b, near)
-			if n.alwaysOn.is(p) && c.pause > maxAlwaysOnPause {
-				c.next = c.begun.Add(maxAlwaysOnPause)
-			}
+			done(err == nil)
 		}
 		n.wakeDialling()
 	})
@@ -217,6 +229,9 @@ func (c *dialTarget) noteResult(connected bool, b dialPriority, near bool) {
 	}
 	c.failed++
 	c.pause = min(max(2*c.pause, dialFirst), b.maxPause(near))
+	if c.failed > eagerDials {
+		c.pause = max(c.pause, briefEvery)
+	}
 	c.next = c.begun.Add(c.pause)
 }
 
@@ -297,11 +312,6 @@ func (n *Net) mayDialForwarded(a ma.Multiaddr) bool {
 	return !ip.IsLoopback() || len(n.listen) > 0 && !slices.ContainsFunc(n.listen, far)
 }
 
-// forgetBackoff clears libp2p's dial backoff for a peer, because this package decides when to dial.
-func (n *Net) forgetBackoff(p peer.ID) {
-	n.host.swarm.Backoff().Clear(p)
-}
-
 // staggeredDialTime returns when to dial a peer that may be dialling this node too. One side waits briefly,
 // because two simultaneous connections are wasteful.
 func (n *Net) staggeredDialTime(p peer.ID) time.Time {
@@ -331,7 +341,9 @@ func (n *Net) redialAll(restart bool) {
 		n.dialling, n.stopDialling = context.WithCancel(n.ctx)
 	}
 	for p, c := range n.dialTargets {
-		c.failed, c.pause, c.next = 0, 0, n.staggeredDialTime(p)
+		if c.failed, c.pause, c.next = 0, 0, n.staggeredDialTime(p); restart {
+			c.fellBack = time.Time{}
+		}
 	}
 	n.wakeDialling()
 }
@@ -341,7 +353,7 @@ func (n *Net) meet(p peer.ID) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if c := n.dialTargets[p]; c != nil {
-		c.handshakeDone, c.failed, c.moves, c.pause = true, 0, 0, 0
+		c.handshakeDone, c.failed, c.moves, c.pause, c.fellBack = true, 0, 0, 0, time.Time{}
 	}
 }
 
@@ -357,7 +369,7 @@ func (n *Net) lost(c network.Conn) {
 	if e == nil || !e.handshakeDone || n.host.Network().Connectedness(p) == network.Connected {
 		return
 	}
-	e.pause, e.next = 0, n.staggeredDialTime(p)
+	e.pause, e.next, e.last = 0, n.staggeredDialTime(p), contactOf(c)
 	if time.Since(c.Stat().Opened) < steady {
 		e.next = time.Now().Add(dialFirst)
 	}
@@ -388,7 +400,7 @@ func (n *Net) noteAnnouncement(p peer.ID, addrs []ma.Multiaddr, source netip.Add
 			addrs = append(addrs, old)
 		}
 	}
-	c.found = addrs[:min(len(addrs), addrsPerPeer)]
+	c.found, c.fellBack = addrs[:min(len(addrs), addrsPerPeer)], time.Time{}
 	n.wakeDialling()
 }
 
@@ -445,35 +457,4 @@ func (n *Net) backoffLeft(p peer.ID) time.Duration {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return time.Until(n.backoffs[p].until)
-}
-
-// Dial connects to an address that the user typed, a multiaddr that ends in a peer id. It then
-// waits briefly for the peer's hello, and fails if the peer uses another version of the protocol
-// (see [replica.CheckVersion]).
-func (n *Net) Dial(ctx context.Context, addr string) error {
-	p, err := n.connectTo(ctx, addr)
-	if err != nil {
-		return err
-	}
-	return n.checkVersion(ctx, p)
-}
-
-// Connect is like [Net.Dial], but returns as soon as there is a connection.
-func (n *Net) Connect(ctx context.Context, addr string) error {
-	_, err := n.connectTo(ctx, addr)
-	return err
-}
-
-func (n *Net) connectTo(ctx context.Context, addr string) (peer.ID, error) {
-	info, err := peer.AddrInfoFromString(addr)
-	if err != nil {
-		return "", reason.New("address/no-peer", addr)
-	}
-	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
-	defer cancel()
-	n.forgetBackoff(info.ID)
-	if err := n.host.Connect(ctx, *info); err != nil {
-		return "", dialError(addr, err)
-	}
-	return info.ID, nil
 }

@@ -63,7 +63,7 @@ func (n *Net) examinePipes(ctx context.Context) *reason.Reason {
 	if i < 0 || far != nil && i >= len(far) {
 		return reason.New("network/phones-need-udp")
 	}
-	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
+	ctx, cancel := context.WithTimeout(ctx, answerTimeout)
 	defer cancel()
 	target := pipeTarget(all[i].addr)
 	c, err := pipe.Dial(ctx, n.pipes.credentials, target)

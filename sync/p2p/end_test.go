@@ -22,7 +22,7 @@ func TestQuietEnd(t *testing.T) {
 			sent  []byte
 			quiet bool
 		}{{nil, true}, {half, true}, {broken, false}} {
-			in := &countingReader{onRead: func() {}, r: io.MultiReader(bytes.NewReader(c.sent), iotest.ErrReader(end)), n: new(atomic.Int64)}
+			in := &countingReader{r: io.MultiReader(bytes.NewReader(c.sent), iotest.ErrReader(end)), n: new(atomic.Int64)}
 			codec, err := wire.NewCodec()
 			if err != nil {
 				t.Fatal(err)

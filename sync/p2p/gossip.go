@@ -109,7 +109,6 @@ func (n *Net) validate(_ context.Context, from peer.ID, m *pubsub.Message) pubsu
 	if !ok {
 		return pubsub.ValidationIgnore
 	}
-	s.lastReceived.Store(n.now())
 	rs, reached, err := wire.DecodeGossip(m.Data)
 	if errors.Is(err, record.ErrTooNew) {
 		n.cfg.Log.Warn("a peer runs a newer version", "peer", from, "error", err)
@@ -203,17 +202,14 @@ func (g guarded) NewStream(ctx context.Context, p peer.ID, ids ...protocol.ID) (
 
 // countingReader counts the bytes read from a stream and keeps the last error.
 type countingReader struct {
-	r      io.Reader
-	n      *atomic.Int64
-	err    error // the error of the last read
-	onRead func()
+	r   io.Reader
+	n   *atomic.Int64
+	err error // the error of the last read
 }
 
 func (c *countingReader) Read(b []byte) (int, error) {
 	k, err := c.r.Read(b)
 	c.n.Add(int64(k))
-	if c.err = err; k > 0 {
-		c.onRead()
-	}
+	c.err = err
 	return k, err
 }

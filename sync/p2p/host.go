@@ -11,7 +11,6 @@ import (
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
 	"github.com/libp2p/go-libp2p/core/sec"
-	"github.com/libp2p/go-libp2p/core/transport"
 	basichost "github.com/libp2p/go-libp2p/p2p/host/basic"
 	"github.com/libp2p/go-libp2p/p2p/host/eventbus"
 	"github.com/libp2p/go-libp2p/p2p/host/peerstore/pstoremem"
@@ -33,7 +32,7 @@ type leanHost struct {
 	gate      connmgr.ConnectionGater
 	swarm     *swarm.Swarm
 	sockets   *udpSockets
-	upgrader  transport.Upgrader // secures and multiplexes sockets and relay circuits
+	upgrader  *trackingUpgrader // secures and multiplexes sockets and relay circuits
 	announced []ma.Multiaddr
 	parts     []io.Closer // what Close closes, in order of creation
 }
@@ -77,6 +76,7 @@ func (h *leanHost) assemble(seed [32]byte, limits network.ResourceManager) (err 
 	// then block both for minutes. Here most dials fail simply because members are offline.
 	h.swarm, err = swarm.NewSwarm(id, peers, bus,
 		swarm.WithResourceManager(limits), swarm.WithConnectionGater(h.gate), swarm.WithDialRanker(inOrder),
+		swarm.WithDialTimeout(connectTimeout), swarm.WithDialTimeoutLocal(connectTimeout),
 		swarm.WithUDPBlackHoleSuccessCounter(nil), swarm.WithIPv6BlackHoleSuccessCounter(nil))
 	if err != nil {
 		return err
@@ -88,8 +88,8 @@ func (h *leanHost) assemble(seed [32]byte, limits network.ResourceManager) (err 
 	if err := h.addSocketTransports(); err != nil {
 		return err
 	}
-	h.BasicHost, err = basichost.NewHost(h.swarm,
-		&basichost.HostOpts{EventBus: bus, UserAgent: "coop", AddrsFactory: h.disclosedAddrs})
+	h.BasicHost, err = basichost.NewHost(h.swarm, &basichost.HostOpts{
+		EventBus: bus, UserAgent: "coop", AddrsFactory: h.disclosedAddrs, NegotiationTimeout: connectTimeout})
 	if err == nil {
 		h.parts = []io.Closer{h.sockets, h.BasicHost} // BasicHost closes the other parts
 	}
@@ -117,14 +117,22 @@ func (h *leanHost) Close() (err error) {
 func (h *leanHost) addUpgrader() error {
 	mux := *yamux.DefaultTransport
 	mux.KeepAliveInterval, mux.MeasureRTTInterval = probeIdle, probeRTT
+	mux.ConnectionWriteTimeout = stallTimeout
 	// yamux reserves memory for a stream before the resource manager counts it. This bounds what a burst of
 	// streams can reserve, and leaves room for streams that are closing.
 	mux.MaxIncomingStreams = streamsPerPeer + streamsPerPeer/2
-	muxers := []upgrader.StreamMuxer{{ID: yamux.ID, Muxer: &mux}}
+	muxers := []upgrader.StreamMuxer{{ID: yamux.ID, Muxer: meteredMuxer{&mux}}}
 	secure, err := noise.New(noise.ID, h.key, muxers)
 	if err != nil {
 		return err
 	}
-	h.upgrader, err = upgrader.New([]sec.SecureTransport{secure}, muxers, nil, h.swarm.ResourceManager(), h.gate)
+	metered := meteredSecurity{secure, func(c network.ConnMultiaddrs) {
+		if g, ok := h.gate.(gate); ok {
+			g.n.connections.allowSecuring(c)
+		}
+	}}
+	inner, err := upgrader.New([]sec.SecureTransport{metered}, muxers, nil, h.swarm.ResourceManager(), h.gate,
+		upgrader.WithAcceptTimeout(connectTimeout))
+	h.upgrader = &trackingUpgrader{Upgrader: inner}
 	return err
 }

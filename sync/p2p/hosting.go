@@ -177,9 +177,13 @@ func (n *Net) Identify(ctx context.Context, name string) (string, error) {
 const nobody = peer.ID("nobody")
 
 // identify returns the peer that listens at a TCP or WebSocket address. It starts a Noise handshake with the wrong
-// peer, which ends once the listener has proved who it is, and before this node has said who it is.
+// peer, which ends once the listener has said who it is, and before this node has.
 func (n *Net) identify(ctx context.Context, a ma.Multiaddr) (peer.ID, error) {
-	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
+	return n.identifyWithin(ctx, a, answerTimeout)
+}
+
+func (n *Net) identifyWithin(ctx context.Context, a ma.Multiaddr, timeout time.Duration) (peer.ID, error) {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	dialer := n.host.swarm.TransportForDialing(a)
 	if dialer == nil { // the network has stopped

@@ -25,7 +25,7 @@ func (n *Net) SocketHandler() http.Handler {
 		if !ok {
 			return
 		}
-		ctx, cancel := context.WithTimeout(n.ctx, dialTimeout)
+		ctx, cancel := context.WithTimeout(n.ctx, answerTimeout)
 		defer cancel()
 		select {
 		case n.pipes.sockets <- c:

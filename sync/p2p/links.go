@@ -29,6 +29,8 @@ type link struct {
 	name  string
 	flags net.Flags
 	nets  []netip.Prefix // its addresses, each with its prefix length
+
+	neighbour netip.Addr // a host that is on the link although no subnet says so; see [Net.linkOf]
 }
 
 // readLinks returns the interfaces that are up now. libp2p's own list can be a minute old.
@@ -79,7 +81,7 @@ func (n *Net) linksNow() []link {
 }
 
 // keepWatching rereads the interfaces whenever they may have changed, and periodically repairs
-// gossip.
+// gossip and checks the sessions' links.
 func (n *Net) keepWatching() {
 	events := n.watchLinks()
 	tick := time.NewTicker(linksEvery)
@@ -91,6 +93,8 @@ func (n *Net) keepWatching() {
 			return
 		case <-tick.C:
 			n.repairGossip()
+			n.probeSilent(probeIdle)
+			n.seekShortcuts()
 		case <-events:
 			told = true
 			sleep(n.ctx, linksSettle)

@@ -32,7 +32,8 @@ const (
 
 	askFirst       = time.Second // first pause between two queries; doubles each time
 	maxQueryPause  = time.Minute
-	minResponseGap = time.Second // minimum time between two responses, solicited or not
+	settledPause   = 10 * time.Minute // between two queries while no peer is missing
+	minResponseGap = time.Second      // minimum time between two responses, solicited or not
 
 	maxPacketLen     = 9000 // RFC 6762, 17
 	maxPacketRecords = 32   // records examined per packet
@@ -45,16 +46,22 @@ const (
 var (
 	group4 = &net.UDPAddr{IP: net.IPv4(224, 0, 0, 251), Port: mdnsPort}
 	group6 = &net.UDPAddr{IP: net.ParseIP("ff02::fb"), Port: mdnsPort}
+
+	// Every packet is also broadcast, for networks that drop multicast. Unlike a subnet's broadcast address, this
+	// one also reaches neighbours with /32 addresses.
+	broadcast4 = &net.UDPAddr{IP: net.IPv4bcast, Port: mdnsPort}
 )
 
-// mdns sends and receives on all multicast links.
+// mdns sends and receives on all multicast and broadcast links.
 type mdns struct {
-	n     *Net
-	name  string // random instance name for this run
-	v4    *ipv4.PacketConn
-	v6    *ipv6.PacketConn
-	asked chan struct{} // signals that a query has arrived
-	rate  rate          // guarded by Net.mu
+	n          *Net
+	name       string // random instance name for this run
+	id         uint16 // random id of its queries, so that it need not answer them
+	v4         *ipv4.PacketConn
+	broadcasts *ipv4.PacketConn // receives broadcasts where v4 does not
+	v6         *ipv6.PacketConn
+	asked      chan struct{} // signals that a query has arrived
+	rate       rate          // guarded by Net.mu
 }
 
 // rate counts the packets and announcements of the current second.
@@ -71,14 +78,16 @@ func (n *Net) keepDiscovering() {
 	var random [8]byte
 	rand.Read(random[:])
 	m := &mdns{n: n, name: hex.EncodeToString(random[:]) + "." + mdnsName, asked: make(chan struct{}, 1)}
+	m.id = 1 + mrand.N[uint16](1<<16-1)
 	defer m.close()
-	n.pace(m.asked, func() { m.open(); m.send(question) }, func() { m.open(); m.send(m.answer) })
+	n.pace(m.asked, func() { m.open(); m.send(m.question) }, func() { m.open(); m.send(m.answer) })
 }
 
 // pace calls ask and tell whenever a query or a response is due, until the network stops. A signal
 // on others means that another node has sent a query.
 func (n *Net) pace(others <-chan struct{}, ask, tell func()) {
 	var asked, told time.Time              // times of the last query and response
+	var overheard time.Time                // time of another node's last query, whose responses reach this node too
 	pause, tells, due := askFirst, 1, true // announce twice, in case a listener is not ready yet
 	nextAsk, nextTell := time.NewTimer(0), time.NewTimer(0)
 	for {
@@ -93,11 +102,15 @@ func (n *Net) pace(others <-chan struct{}, ask, tell func()) {
 			pause = askFirst
 			nextAsk.Reset(time.Until(asked.Add(askFirst)))
 		case <-nextAsk.C:
-			ask()
-			asked = time.Now()
+			if pause <= 2*askFirst || time.Since(asked) >= settledPause ||
+				time.Since(overheard) >= pause/2 && n.missesPeers() {
+				ask()
+				asked = time.Now()
+			}
 			nextAsk.Reset(pause)
 			pause = min(2*pause, maxQueryPause)
 		case <-others:
+			overheard = time.Now()
 			if !due { // add jitter, so that nodes do not all respond at once
 				due = true
 				nextTell.Reset(max(time.Until(told.Add(minResponseGap)),
@@ -114,6 +127,21 @@ func (n *Net) pace(others <-chan struct{}, ask, tell func()) {
 	}
 }
 
+// missesPeers reports whether this node is alone, or has no session with a peer that it knows of.
+func (n *Net) missesPeers() bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	alone := true
+	for p, c := range n.dialTargets {
+		if s := n.byPeer[p]; s != nil && s.live {
+			alone = false
+		} else if c.priority() != announcedPeer {
+			return true
+		}
+	}
+	return alone
+}
+
 // announce schedules an mDNS announcement, and query schedules an mDNS query.
 func (n *Net) announce() { wake(n.moved) }
 func (n *Net) query()    { wake(n.wakeUps) }
@@ -123,10 +151,13 @@ func (n *Net) query()    { wake(n.wakeUps) }
 func (m *mdns) open() {
 	if m.v4 == nil {
 		if c := groupSocket4(group4); c != nil {
-			m.v4 = ipv4.NewPacketConn(c)
-			_ = m.v4.SetControlMessage(ipv4.FlagInterface, true)
+			m.v4 = m.listen4(c)
 			_ = m.v4.SetMulticastTTL(255)
-			m.n.spawn(func() { m.read(m.read4) })
+		}
+	}
+	if m.broadcasts == nil && bindsToGroup {
+		if c := groupSocket4(broadcast4); c != nil {
+			m.broadcasts = m.listen4(c)
 		}
 	}
 	if m.v6 == nil {
@@ -159,6 +190,9 @@ func multicastSocket(network string, group *net.UDPAddr) net.PacketConn {
 }
 
 func (m *mdns) close() {
+	if m.broadcasts != nil {
+		m.broadcasts.Close()
+	}
 	if m.v4 != nil {
 		m.v4.Close()
 	}
@@ -170,7 +204,9 @@ func (m *mdns) close() {
 // multicast returns the links that mDNS uses, most useful first.
 func (n *Net) multicast() []link {
 	links := slices.DeleteFunc(n.linksNow(),
-		func(l link) bool { return l.flags&net.FlagMulticast == 0 || l.flags&net.FlagLoopback != 0 })
+		func(l link) bool {
+			return l.flags&(net.FlagMulticast|net.FlagBroadcast) == 0 || l.flags&net.FlagLoopback != 0
+		})
 	out := routed()
 	slices.SortStableFunc(links, func(a, b link) int { return a.rank(out) - b.rank(out) })
 	return links
@@ -181,6 +217,10 @@ func (m *mdns) send(build func(link) []byte) {
 	for _, l := range m.n.multicast() {
 		b := build(l)
 		if b == nil {
+			continue
+		}
+		broadcast(l, b)
+		if l.flags&net.FlagMulticast == 0 {
 			continue
 		}
 		// On Windows, x/net ignores control messages, and only the socket option selects the interface.
@@ -194,12 +234,34 @@ func (m *mdns) send(build func(link) []byte) {
 	}
 }
 
-func (m *mdns) read4(b []byte) (size, index int, from net.Addr, err error) {
-	size, cm, from, err := m.v4.ReadFrom(b)
-	if cm != nil {
-		index = cm.IfIndex
+// broadcast sends a packet to every host on a link, if the link allows that and has an IPv4 address.
+func broadcast(l link, packet []byte) {
+	i := slices.IndexFunc(l.nets, func(p netip.Prefix) bool { return p.Addr().Is4() })
+	if i < 0 || l.flags&net.FlagBroadcast == 0 {
+		return
 	}
-	return size, index, from, err
+	// Where control messages are ignored, the source address selects the interface.
+	c, err := net.ListenUDP("udp4", &net.UDPAddr{IP: l.nets[i].Addr().AsSlice()})
+	if err != nil {
+		return
+	}
+	defer c.Close()
+	_, _ = ipv4.NewPacketConn(c).WriteTo(packet, &ipv4.ControlMessage{IfIndex: l.index}, broadcast4)
+}
+
+// listen4 starts handling the packets of an IPv4 socket.
+func (m *mdns) listen4(socket net.PacketConn) *ipv4.PacketConn {
+	c := ipv4.NewPacketConn(socket)
+	_ = c.SetControlMessage(ipv4.FlagInterface, true)
+	read := func(b []byte) (size, index int, from net.Addr, err error) {
+		size, cm, from, err := c.ReadFrom(b)
+		if cm != nil {
+			index = cm.IfIndex
+		}
+		return size, index, from, err
+	}
+	m.n.spawn(func() { m.read(read) })
+	return c
 }
 
 func (m *mdns) read6(b []byte) (size, index int, from net.Addr, err error) {
@@ -220,6 +282,11 @@ func (m *mdns) read(from func([]byte) (int, int, net.Addr, error)) {
 			continue
 		}
 		if a, ok := source.(*net.UDPAddr); ok && size <= maxPacketLen {
+			for _, l := range m.n.linksNow() {
+				if l.name == a.Zone { // Windows reports the interface in no other way
+					index = l.index
+				}
+			}
 			m.handlePacket(buf[:size], index, a.AddrPort().Addr().WithZone("").Unmap())
 		}
 	}
@@ -236,7 +303,7 @@ func (m *mdns) handlePacket(packet []byte, index int, source netip.Addr) {
 	switch {
 	case err != nil:
 	case !h.Response:
-		if isAsked(&p) {
+		if h.ID != m.id && isAsked(&p) {
 			wake(m.asked)
 		}
 	case p.SkipAllQuestions() == nil:
@@ -288,14 +355,26 @@ func (r *rate) find(source netip.Addr) bool {
 	return true
 }
 
-// linkOf returns the link on which a packet arrived, provided that its source is on that link.
+// linkOf returns the link on which a packet arrived, provided that its source is on that link. The source becomes
+// the neighbour of the result.
 func (n *Net) linkOf(index int, source netip.Addr) (link, bool) {
 	for _, l := range n.linksNow() {
-		if (index == 0 || l.index == index) && (isLinkLocal6(source) || l.reaches(source)) {
+		if (index == 0 || l.index == index) && (isLinkLocal6(source) || l.reaches(source) || l.routesTo(source)) {
+			l.neighbour = source
 			return l, true
 		}
 	}
 	return link{}, false
+}
+
+// routesTo reports whether the route to ip starts at a /32 address of the link. Meshes give each host such an address,
+// so no subnet tells who is a neighbour.
+func (l link) routesTo(ip netip.Addr) bool {
+	if !ip.Is4() || !ip.IsGlobalUnicast() || !slices.ContainsFunc(l.nets, netip.Prefix.IsSingleIP) {
+		return false
+	}
+	own, ok := sourceFor(ip.String())
+	return ok && slices.Contains(l.nets, netip.PrefixFrom(own, 32))
 }
 
 // isAsked reports whether a query asks for this service.
@@ -348,7 +427,7 @@ func answers(p *dnsmessage.Parser) (texts [][]string) {
 	return texts
 }
 
-// onLink returns the peer that TXT strings name, and those of its addresses that are in a subnet of
+// onLink returns the peer that TXT strings name, and those of its addresses that are on
 // the link. A stranger must not be able to make this node dial hosts that the stranger could not
 // reach itself. Other address types, such as DNS names, are ignored.
 func onLink(texts []string, l link) (p peer.ID, addrs []ma.Multiaddr) {
@@ -366,7 +445,7 @@ func onLink(texts []string, l link) (p peer.ID, addrs []ma.Multiaddr) {
 			continue
 		}
 		if at := info.Addrs[0]; isPlain(at) && isOn(at, l) {
-			p, addrs = info.ID, append(addrs, at)
+			p, addrs = info.ID, append(addrs, l.withZone(at))
 		}
 	}
 	return p, addrs
@@ -389,7 +468,7 @@ func isOn(a ma.Multiaddr, l link) bool {
 	}
 	at, ok := netip.AddrFromSlice(ip)
 	at = at.Unmap()
-	return ok && l.flags&net.FlagLoopback == 0 && !at.IsLoopback() && !isLinkLocal6(at) && l.reaches(at)
+	return ok && l.flags&net.FlagLoopback == 0 && !at.IsLoopback() && (at == l.neighbour || !isLinkLocal6(at) && l.reaches(at))
 }
 
 var (
@@ -398,27 +477,30 @@ var (
 )
 
 // question returns the query packet.
-func question(link) []byte {
-	m := dnsmessage.Message{Questions: []dnsmessage.Question{{Name: serviceName, Type: dnsmessage.TypePTR,
-		Class: inet}}}
-	b, _ := m.Pack()
+func (m *mdns) question(link) []byte {
+	query := dnsmessage.Message{Header: dnsmessage.Header{ID: m.id},
+		Questions: []dnsmessage.Question{{Name: serviceName, Type: dnsmessage.TypePTR, Class: inet}}}
+	b, _ := query.Pack()
 	return b
 }
 
-// answer returns the response packet for a link, or nil if this node does not listen there.
+// answer returns the response packet for a link, or nil if this node does not listen there. It has
+// link-local addresses only if there are no others.
 func (m *mdns) answer(l link) []byte {
 	var texts []string
 	size := 0
-	places := m.n.placesOn(l, nil)
+	all := m.n.placesOn(l, nil)
+	places := slices.DeleteFunc(slices.Clone(all), func(p place) bool { return !isOn(p.addr, l) })
+	if len(places) == 0 {
+		places = slices.DeleteFunc(all, func(p place) bool { return !isLinkLocal6(p.ip) || !isTCP(p.addr) })
+	}
 	slices.SortFunc(places, place.compare)
 	for _, p := range places {
-		text := mdnsAddr + withID(p.addr, m.n.host.ID())
+		text := mdnsAddr + withID(withoutZone(p.addr), m.n.host.ID())
 		if size += len(text) + 1; size > tellBytes {
 			break
 		}
-		if isOn(p.addr, l) {
-			texts = append(texts, text)
-		}
+		texts = append(texts, text)
 	}
 	name, err := dnsmessage.NewName(m.name)
 	if texts == nil || err != nil {

@@ -7,6 +7,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
+// bindsToGroup is whether a [groupSocket4] receives only what is sent to its own address.
+const bindsToGroup = true
+
 // groupSocket4 opens a socket for an IPv4 multicast group, shared with other programs, or returns
 // nil. It binds to the group's address, which package net would replace with the wildcard address.
 // A wildcard socket would take unicast packets away from the system's responder (RFC 6762, 15.1).

@@ -52,7 +52,11 @@ const (
 
 	addrsPerPeer = 8 // addresses kept per peer; enough for a machine with a few interfaces
 
-	writeTimeout = time.Minute // for one frame; a slower peer counts as gone
+	writeTimeout = time.Minute // for a subscription, and for each frame of a session that is ending
+
+	// stallTimeout limits any other write. yamux reopens its window only after 128 KiB, which takes minutes on a slow
+	// link. A dead link is noticed sooner, by [session.checkAlive].
+	stallTimeout = 10 * time.Minute
 
 	// idleTimeout is how long a connection may be silent before it is closed. QUIC gives no notice
 	// when a process is killed, so the peer appears connected until then. A live peer sends a
@@ -100,13 +104,13 @@ type Net struct {
 	pipes        *pipeTransport
 	punches      *holepunch.Service // nil in a browser
 	relayRedials *bucket.Limiter    // limits redials after a new relay appears, which a member can repeat
+	guesses      *bucket.Limiter    // limits brief dials of peers without a recent contact
 	listen       []ma.Multiaddr
 	gossip       *pubsub.PubSub
 	topic        *pubsub.Topic
 	unrelay      pubsub.RelayCancelFunc
 	opened       event.Emitter
 	nextID       atomic.Uint64
-	made         time.Time
 
 	// Sent and Received count the bytes of frames, excluding transport overhead.
 	Sent, Received atomic.Int64
@@ -153,13 +157,14 @@ type backoff struct {
 func New(ctx context.Context, cfg Config) (*Net, error) {
 	gologshim.SetDefaultHandler(quiet{cfg.Log.Handler()})
 	n := &Net{
-		cfg: cfg, made: time.Now(), sessions: map[replica.SessionID]*session{}, byPeer: map[peer.ID]*session{},
+		cfg: cfg, sessions: map[replica.SessionID]*session{}, byPeer: map[peer.ID]*session{},
 		connections: connections{all: map[string]*connection{}},
 		backoffs:    map[peer.ID]backoff{}, pauses: map[peer.ID]*time.Timer{},
 		welcomedPeers: map[peer.ID]bool{}, dialTargets: map[peer.ID]*dialTarget{}, local: map[network.Conn]netip.Addr{},
 		redial: make(chan struct{}, 1), moved: make(chan struct{}, 1), wakeUps: make(chan struct{}, 1),
 		relayRedials: bucket.NewLimiter(bucket.Every(maxForwardedPause), maxMoves), versions: map[network.Conn]uint64{},
 		versionLog: bucket.Sometimes{Interval: time.Minute}, renamed: make(chan struct{}, 1),
+		guesses: bucket.NewLimiter(bucket.Every(guessEvery), guessesAtOnce),
 	}
 	var err error
 	if n.links, err = readLinks(); err != nil {
@@ -306,7 +311,7 @@ func (n *Net) listensAt(s *session) (all []ma.Multiaddr) {
 		// is useless for inbound TCP and pipes, which come from an ephemeral port.
 		all = append(all, c.RemoteMultiaddr())
 	}
-	said := n.host.Peerstore().Addrs(s.peer)
+	said := slices.DeleteFunc(n.host.Peerstore().Addrs(s.peer), isEscaped)
 	all = slices.Concat(all, ma.FilterAddrs(said, isSocket), ma.FilterAddrs(said, hasName), said)
 	return slices.DeleteFunc(all, isCircuit)
 }

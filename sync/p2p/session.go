@@ -43,6 +43,8 @@ type session struct {
 	accepted     chan struct{} // closed when live is set
 	toldToWait   chan struct{} // signals that the peer told this node to wait
 	relays       bool          // whether the peer is a relay for this node; guarded by Net.mu
+	mustWait     bool          // whether the peer told this node to wait; guarded by Net.mu
+	shortcuts    shortcuts
 	probe
 }
 
@@ -61,13 +63,14 @@ func (s *session) await(done <-chan struct{}) bool {
 func (n *Net) connected(c network.Conn) {
 	n.arrived(c)
 	p, anew := c.RemotePeer(), false
+	crossing := simultaneousDial + 2*latency(c) // or on a slow link each side would close the connection that it dialled
 	for _, old := range n.host.Network().ConnsToPeer(p) {
 		switch {
 		case old == c:
 		case relayed(old) && !relayed(c):
 			anew = true // move the session to the direct connection
 		case c.Stat().Direction != network.DirInbound:
-		case old.Stat().Direction == network.DirOutbound && c.Stat().Opened.Sub(old.Stat().Opened) < simultaneousDial:
+		case old.Stat().Direction == network.DirOutbound && c.Stat().Opened.Sub(old.Stat().Opened) < crossing:
 			anew = true // simultaneous dials or a quick restart: only the new one is surely alive
 		default:
 			_ = old.Close()
@@ -113,14 +116,14 @@ func (n *Net) newStream(p peer.ID) (network.Stream, error) {
 		conns = direct
 	}
 	c := slices.MaxFunc(conns, func(a, b network.Conn) int { return a.Stat().Opened.Compare(b.Stat().Opened) })
-	ctx, cancel := context.WithTimeout(n.ctx, dialTimeout)
+	ctx, cancel := context.WithTimeout(n.ctx, connectTimeout)
 	defer cancel()
 	s, err := c.NewStream(ctx)
 	if err != nil {
 		return nil, err
 	}
 	if err = s.SetProtocol(protocolID); err == nil {
-		err = s.SetDeadline(time.Now().Add(dialTimeout))
+		err = s.SetDeadline(time.Now().Add(connectTimeout))
 	}
 	if err == nil {
 		err = multistream.SelectProtoOrFail(protocolID, s)
@@ -231,7 +234,7 @@ func (n *Net) resume(p peer.ID) {
 // read passes each message to the handler and waits until it has been handled.
 func (n *Net) read(s *session) {
 	codec := n.codec.Share()
-	in := &countingReader{r: s.stream, n: &n.Received, onRead: func() { s.lastReceived.Store(n.now()) }}
+	in := &countingReader{r: s.stream, n: &n.Received}
 	var taking sync.WaitGroup // handles one batch of records while the next is read and verified
 	for {
 		m, err := codec.ReadFrame(in, func() wire.Expected { taking.Wait(); return n.cfg.Handler.Expects(s.id) })
@@ -256,6 +259,9 @@ func (n *Net) read(s *session) {
 		case wire.Welcome:
 			n.markLive(s)
 		case wire.Wait:
+			n.mu.Lock()
+			s.mustWait = true
+			n.mu.Unlock()
 			wake(s.toldToWait)
 		case wire.Bye:
 			n.backOff(s.peer)
@@ -289,7 +295,13 @@ func (n *Net) write(s *session) {
 }
 
 func (n *Net) writeOne(codec *wire.Codec, s *session, m wire.Message) error {
-	if err := s.stream.SetWriteDeadline(time.Now().Add(writeTimeout)); err != nil {
+	timeout := stallTimeout
+	select {
+	case <-s.closing:
+		timeout = writeTimeout
+	default:
+	}
+	if err := s.stream.SetWriteDeadline(time.Now().Add(timeout)); err != nil {
 		return err
 	}
 	switch m.(type) {
@@ -299,7 +311,7 @@ func (n *Net) writeOne(codec *wire.Codec, s *session, m wire.Message) error {
 		n.keepWaitingNewcomer(s)
 	case wire.Pull, wire.Hint, wire.Clock:
 		// A hint follows each write. On a dead link, TCP would only retry ever more slowly.
-		n.checkAlive(s)
+		s.checkAlive()
 	}
 	sent, err := codec.WriteFrame(s.stream, m)
 	n.Sent.Add(int64(sent))
@@ -318,7 +330,7 @@ func (n *Net) flushAndClose(codec *wire.Codec, s *session) {
 		}
 	}
 	_ = s.stream.CloseWrite()
-	_ = s.stream.SetReadDeadline(time.Now().Add(byeTimeout))
+	_ = s.stream.SetReadDeadline(time.Now().Add(byeTimeout + min(latency(s.stream.Conn()), answerTimeout)))
 }
 
 // Ready tells the network that [Handler.Next] has a message for a session.
@@ -350,6 +362,7 @@ func (n *Net) Close(id replica.SessionID) {
 		n.gossip.BlacklistPeer(s.peer)
 	}
 	close(s.closing)
+	_ = s.stream.SetWriteDeadline(time.Now().Add(writeTimeout))
 }
 
 // allow admits a peer to gossip. It runs just before the welcome is sent, because the peer may

@@ -8,11 +8,15 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"time"
 
 	"github.com/libp2p/go-libp2p/core/network"
+	"github.com/libp2p/go-libp2p/core/peer"
+	"github.com/libp2p/go-libp2p/core/transport"
 	libp2pquic "github.com/libp2p/go-libp2p/p2p/transport/quic"
 	"github.com/libp2p/go-libp2p/p2p/transport/quicreuse"
 	"github.com/libp2p/go-libp2p/p2p/transport/tcp"
+	ma "github.com/multiformats/go-multiaddr"
 	"github.com/quic-go/quic-go"
 )
 
@@ -27,11 +31,12 @@ func (h *leanHost) addSocketTransports() error {
 func (h *leanHost) addTCP() error {
 	// With port reuse, two nodes could share a TCP port and get each other's peers. QUIC keeps its
 	// socket reuse: it shares no port, and would otherwise leave a socket behind for each dial.
-	t, err := tcp.NewTCPTransport(h.upgrader, h.swarm.ResourceManager(), nil, tcp.DisableReuseport())
+	t, err := tcp.NewTCPTransport(h.upgrader, h.swarm.ResourceManager(), nil, tcp.DisableReuseport(),
+		tcp.WithConnectionTimeout(answerTimeout))
 	if err != nil {
 		return err
 	}
-	return h.swarm.AddTransport(t)
+	return errors.Join(h.swarm.AddTransport(t), h.swarm.AddTransport(linkLocalTransport{t}))
 }
 
 // addQUIC adds QUIC with a short idle timeout. With the default, a killed node appears connected
@@ -69,6 +74,14 @@ func newSockets(seed [32]byte, limits network.ResourceManager) (*quicreuse.ConnM
 		quicreuse.ConnContext(count), quicreuse.VerifySourceAddress(limits.VerifySourceAddress))
 }
 
+// quicRoundTrip returns the round-trip time of a QUIC connection, or zero for any other.
+func quicRoundTrip(c network.Conn) time.Duration {
+	if inner := (*quic.Conn)(nil); c.As(&inner) {
+		return inner.ConnectionStats().SmoothedRTT
+	}
+	return 0
+}
+
 // quicKey returns the [connKey] of a QUIC connection, or false for any other.
 func quicKey(c network.ConnMultiaddrs) (string, bool) {
 	var inner *quic.Conn
@@ -76,4 +89,16 @@ func quicKey(c network.ConnMultiaddrs) (string, bool) {
 		return fmt.Sprintf("%p", inner), true // the table keeps the connection alive, so the pointer is not reused
 	}
 	return "", false
+}
+
+// linkLocalTransport dials escaped addresses over TCP. See [dialable].
+type linkLocalTransport struct{ transport.Transport }
+
+// Protocols, CanDial and Dial implement [transport.Transport].
+func (linkLocalTransport) Protocols() []int { return []int{ma.P_IP6ZONE} }
+
+func (linkLocalTransport) CanDial(a ma.Multiaddr) bool { return isEscaped(a) }
+
+func (t linkLocalTransport) Dial(ctx context.Context, a ma.Multiaddr, p peer.ID) (transport.CapableConn, error) {
+	return t.Transport.Dial(ctx, unescaped(a), p)
 }

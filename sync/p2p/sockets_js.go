@@ -2,6 +2,7 @@ package p2p
 
 import (
 	"errors"
+	"time"
 
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/transport"
@@ -16,6 +17,8 @@ func newSockets([32]byte, network.ResourceManager) (*udpSockets, error) { return
 func (*udpSockets) Close() error { return nil }
 
 func (*leanHost) addSocketTransports() error { return nil }
+
+func quicRoundTrip(network.Conn) time.Duration { return 0 }
 
 func quicKey(network.ConnMultiaddrs) (string, bool) { return "", false }
 

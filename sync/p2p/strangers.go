@@ -18,8 +18,8 @@ import (
 )
 
 const (
-	// strangerTimeout is how long a connection may last without a welcome. It allows a second try
-	// of a handshake, which may take 10 seconds.
+	// strangerTimeout is how long a connection may last without a welcome. A slow link gets longer: see
+	// [connections.allowSecuring] and [scaleTimeout].
 	strangerTimeout = 15 * time.Second
 
 	// maxSlots bounds the inbound connections of strangers and, separately, those of waiting
@@ -52,7 +52,8 @@ type connection struct {
 	from    netip.Prefix
 	rank    rank
 	number  uint64
-	end     *time.Timer // closes the connection unless the peer is welcomed first
+	end     *time.Timer   // closes the connection unless the peer is welcomed first
+	timeout time.Duration // the time that end allows for a session's handshake
 	streams *bucket.Limiter
 }
 
@@ -107,13 +108,26 @@ func (ls *connections) put(
 	}
 	if l == nil {
 		ls.count++
-		l = &connection{from: origin(c.RemoteMultiaddr()), number: ls.count,
+		l = &connection{from: origin(c.RemoteMultiaddr()), number: ls.count, timeout: strangerTimeout,
 			streams: bucket.NewLimiter(bucket.Every(streamsEvery), streamsAtOnce)}
 		l.end = time.AfterFunc(strangerTimeout, func() { ls.drop(key, l) })
 		ls.all[key] = l
 	}
+	if secured, ok := c.(network.Conn); ok {
+		l.timeout = scaleTimeout(strangerTimeout, latency(secured))
+		l.end.Reset(l.timeout)
+	}
 	l.conn, l.peer, l.rank = conn, p, r
 	return l, append(out, ls.makeRoom(r)...)
+}
+
+// allowSecuring gives a socket that has asked for the transport handshake the time to finish it.
+func (ls *connections) allowSecuring(c network.ConnMultiaddrs) {
+	ls.mu.Lock()
+	defer ls.mu.Unlock()
+	if l := ls.all[connKey(c)]; l != nil && l.peer == "" {
+		l.end.Reset(connectTimeout)
+	}
 }
 
 // makeRoom evicts a connection if rank r has too many, and returns it for closing.
@@ -181,7 +195,7 @@ func (ls *connections) settle(p peer.ID, r rank, waits bool) (out []io.Closer) {
 			continue
 		}
 		if l.rank = max(l.rank, r); waits {
-			l.end.Reset(strangerTimeout)
+			l.end.Reset(l.timeout)
 		} else {
 			l.end.Stop()
 		}

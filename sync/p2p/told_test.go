@@ -148,7 +148,7 @@ func TestForget(t *testing.T) {
 	n.dialAll()
 	time.Sleep(yield) // one of the two waits for the other to dial first
 	n.dialAll()
-	_ = silent.(*net.TCPListener).SetDeadline(time.Now().Add(dialTimeout))
+	_ = silent.(*net.TCPListener).SetDeadline(time.Now().Add(answerTimeout))
 	call, err := silent.Accept()
 	if err != nil || !n.isKnownPeer(p) {
 		t.Fatalf("who is remembered is not called, or not known: %v", err)
@@ -157,7 +157,7 @@ func TestForget(t *testing.T) {
 
 	remembered = nil
 	n.Forget([]string{"nonsense", addr})
-	_ = call.SetReadDeadline(time.Now().Add(dialTimeout - time.Second))
+	_ = call.SetReadDeadline(time.Now().Add(answerTimeout - time.Second))
 	if _, err := io.Copy(io.Discard, call); errors.Is(err, os.ErrDeadlineExceeded) {
 		t.Error("the call goes on")
 	}

@@ -1,0 +1,113 @@
+package p2p
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/libp2p/go-libp2p/core/network"
+	"github.com/libp2p/go-libp2p/core/peer"
+	"github.com/libp2p/go-libp2p/core/transport"
+	ma "github.com/multiformats/go-multiaddr"
+	manet "github.com/multiformats/go-multiaddr/net"
+)
+
+// An absent peer is given up quickly, but one that answers may be behind a very slow link.
+const (
+	answerTimeout  = 5 * time.Second // for the first reply from an address
+	connectTimeout = time.Minute     // for securing a connection, and again for opening a stream
+)
+
+// trackingUpgrader knows the dials that were answered and are now being secured.
+type trackingUpgrader struct {
+	transport.Upgrader
+	answered sync.Map // the set of their *peer.AddrInfo
+}
+
+// Upgrade implements [transport.Upgrader]. Listeners do not call it.
+func (u *trackingUpgrader) Upgrade(
+	ctx context.Context, t transport.Transport, c manet.Conn, dir network.Direction, p peer.ID,
+	scope network.ConnManagementScope,
+) (transport.CapableConn, error) {
+	dial := &peer.AddrInfo{ID: p, Addrs: []ma.Multiaddr{c.RemoteMultiaddr()}}
+	u.answered.Store(dial, nil)
+	defer u.answered.Delete(dial)
+	return u.Upgrader.Upgrade(ctx, t, c, dir, p, scope)
+}
+
+// answering returns an address of each peer that is connected or has answered a dial.
+func (h *leanHost) answering() map[peer.ID]ma.Multiaddr {
+	all := map[peer.ID]ma.Multiaddr{}
+	for key := range h.upgrader.answered.Range {
+		dial := key.(*peer.AddrInfo)
+		all[dial.ID] = dial.Addrs[0]
+	}
+	for _, c := range h.Network().Conns() {
+		all[c.RemotePeer()] = c.RemoteMultiaddr()
+	}
+	return all
+}
+
+// dialPlan describes one attempt to reach a peer.
+type dialPlan struct {
+	addrs     []ma.Multiaddr
+	exclusive bool          // whether to leave out the addresses that libp2p has learned from the peer
+	fallback  bool          // whether to try QUIC where TCP has failed; see [isFallback]
+	wait      time.Duration // how long to wait for the first reply
+}
+
+// connect carries out a plan.
+func (n *Net) connect(ctx context.Context, p peer.ID, plan dialPlan) error {
+	n.host.swarm.Backoff().Clear(p) // this package decides when to dial
+	book := n.host.Peerstore()
+	if plan.exclusive {
+		book.ClearAddrs(p)
+	}
+	addrs := dialable(plan.addrs, n.linksNow())
+	all := slices.Concat(addrs, book.Addrs(p))
+	spare := func(a ma.Multiaddr) bool { return isFallback(a, all) }
+	if !plan.fallback {
+		book.SetAddrs(p, ma.FilterAddrs(all, spare), 0)
+		addrs = slices.DeleteFunc(addrs, spare)
+	} else if slices.ContainsFunc(all, spare) {
+		plan.wait += answerTimeout
+	}
+	ctx, cancel := context.WithCancel(network.WithDialPeerTimeout(ctx, connectTimeout))
+	defer cancel()
+	silent := time.AfterFunc(plan.wait, func() {
+		if n.host.answering()[p] == nil {
+			cancel()
+		}
+	})
+	defer silent.Stop()
+	return n.host.Connect(ctx, peer.AddrInfo{ID: p, Addrs: addrs})
+}
+
+// Connecting returns an address, with the peer id, of each known peer that has answered and whose handshake is not
+// finished. On a slow link that can last a minute or two.
+func (n *Net) Connecting() (addrs []string) {
+	for p, a := range n.host.answering() {
+		if n.awaitsVerdict(p) && n.isKnownPeer(p) {
+			addrs = append(addrs, withID(a, p))
+		}
+	}
+	slices.Sort(addrs)
+	return addrs
+}
+
+// IsConnecting is like [Net.Connecting] for the peer whose id ends addr, even if that is not a known peer.
+func (n *Net) IsConnecting(addr string) bool {
+	info, err := peer.AddrInfoFromString(addr)
+	return err == nil && n.host.answering()[info.ID] != nil && n.awaitsVerdict(info.ID)
+}
+
+// awaitsVerdict reports whether the handshake with a peer has neither succeeded, nor been refused or put on hold.
+func (n *Net) awaitsVerdict(p peer.ID) bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if s := n.byPeer[p]; s != nil {
+		return !(s.live && s.allowed || s.over || s.peerMustWait || s.mustWait)
+	}
+	return time.Now().After(n.backoffs[p].until)
+}

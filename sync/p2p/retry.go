@@ -1,0 +1,86 @@
+package p2p
+
+import (
+	"slices"
+	"time"
+
+	"github.com/libp2p/go-libp2p/core/network"
+	"github.com/libp2p/go-libp2p/core/peer"
+	ma "github.com/multiformats/go-multiaddr"
+	manet "github.com/multiformats/go-multiaddr/net"
+)
+
+// A route across a mesh returns without notice, and may not last. Between the full dials of an absent peer, a node
+// therefore makes brief ones, which cost one TCP packet to one address. A QUIC dial costs 200 times as much.
+const (
+	briefEvery    = 8 * time.Second
+	briefWait     = 900 * time.Millisecond // plus the last round trip; TCP repeats its first packet after a second
+	recentContact = 24 * time.Hour         // how long after a contact its address is the one to dial
+	guessEvery    = 2 * time.Second        // between brief dials of all the peers without a recent contact
+	guessesAtOnce = 4
+
+	eagerDials    = 12 // failed dials after which a peer on a local link is dialled only every briefEvery
+	fallbackAfter = 3  // failed dials of a routed peer before QUIC is tried
+	fallbackEvery = time.Hour
+)
+
+// contact describes the last connection to a peer.
+type contact struct {
+	addr      ma.Multiaddr
+	roundTrip time.Duration
+	ended     time.Time
+}
+
+func contactOf(c network.Conn) contact { return contact{c.RemoteMultiaddr(), roundTrip(c), time.Now()} }
+
+func (c contact) isRecent() bool { return time.Since(c.ended) < recentContact }
+
+// takeFallback reports whether a full dial that starts now should try QUIC where TCP fails.
+func (c *dialTarget) takeFallback(near bool) bool {
+	neededQUIC := isPlain(c.last.addr) && !isTCP(c.last.addr) && !manet.IsPublicAddr(c.last.addr)
+	if neededQUIC || (near || c.failed >= fallbackAfter) && time.Since(c.fellBack) >= fallbackEvery {
+		c.fellBack = time.Now()
+		return true
+	}
+	return false
+}
+
+// briefAddrs returns those of a peer's addresses that brief dials try in turn.
+func (c *dialTarget) briefAddrs(addrs []ma.Multiaddr) []ma.Multiaddr {
+	if inBrowser || c.priority() != knownPeer || c.pause <= briefEvery {
+		return nil
+	}
+	return ma.Unique(ma.FilterAddrs(addrs, isPlain, isTCP, func(a ma.Multiaddr) bool {
+		return !manet.IsPublicAddr(a) && (!c.last.isRecent() || sameHost(a, c.last.addr))
+	}))
+}
+
+// dialBriefly starts a brief dial if one is due, and returns when to ask again. The caller holds n.mu.
+func (n *Net) dialBriefly(p peer.ID, c *dialTarget, addrs []ma.Multiaddr) time.Duration {
+	if addrs = c.briefAddrs(addrs); len(addrs) == 0 {
+		return briefEvery
+	}
+	if due := time.Until(laterOf(c.begun.Add(briefEvery), n.backoffs[p].until)); due > 0 {
+		return due
+	}
+	if c.last.isRecent() || n.guesses.Allow() {
+		c.briefDials++
+		plan := dialPlan{addrs: []ma.Multiaddr{addrs[c.briefDials%len(addrs)]}, exclusive: true,
+			wait: min(briefWait+c.last.roundTrip, answerTimeout)}
+		n.startDial(p, c, plan, func(connected bool) {
+			if connected {
+				c.noteResult(true, knownPeer, false)
+			}
+		})
+	}
+	return briefEvery
+}
+
+// isFallback reports whether a is a private QUIC address whose host also has a TCP address among all. Dialling both
+// at once would jam a slow link.
+func isFallback(a ma.Multiaddr, all []ma.Multiaddr) bool {
+	return !inBrowser && isPlain(a) && !isTCP(a) && !manet.IsPublicAddr(a) &&
+		slices.ContainsFunc(all, func(b ma.Multiaddr) bool { return isPlain(b) && isTCP(b) && sameHost(a, b) })
+}
+
+func sameHost(a, b ma.Multiaddr) bool { return a[:1].Equal(b[:1]) }
