@@ -21,8 +21,7 @@ type Network interface {
 	Publish([]*record.Record)
 	// Dial connects to the peer at addr.
 	Dial(ctx context.Context, addr string) error
-	// Probe checks whether silent peers are still there. The node calls it when
-	// the user looks at the state.
+	// Probe checks whether silent peers are still there. See [Node.Probe].
 	Probe()
 	places.Network
 	// Stop closes all connections and waits until the network has stopped.
@@ -54,6 +53,22 @@ func (n *Node) Attach(network Network) error {
 	}
 	n.verifier.Go(n.verifyInBackground)
 	return n.startPhotos()
+}
+
+// Probe has the network check whether silent peers are still there. That costs
+// traffic, so call it when a person opens a page or runs a command, and not for
+// background work. It returns at once.
+func (n *Node) Probe() {
+	if n.probing.Swap(true) {
+		return
+	}
+	go func() {
+		_ = n.read(context.Background(), func() {
+			if n.probing.Store(false); n.network != nil {
+				n.network.Probe()
+			}
+		})
+	}()
 }
 
 // Connected starts a session with the peer that has proved the given transport

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"coop/crdt/coop"
@@ -75,8 +76,9 @@ type Node struct {
 	cfg      Config
 	replica  *replica.Replica
 	coop     *coop.Coop
-	network  Network   // nil until Attach is called; owned by the loop
-	attached time.Time // when network was attached
+	network  Network     // nil until Attach is called; owned by the loop
+	attached time.Time   // when network was attached
+	probing  atomic.Bool // whether a call of Probe is waiting for the loop
 
 	// The loop owns the following fields, except where noted.
 	commits   commitPipeline

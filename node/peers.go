@@ -3,6 +3,8 @@ package node
 import (
 	"context"
 	"log/slog"
+	"net"
+	"strconv"
 	"strings"
 	"time"
 
@@ -14,9 +16,9 @@ import (
 )
 
 // Sync starts a pull. The argument peer is empty for all connected peers, a
-// member's name for that member's devices, or an address. For an address, Sync
-// dials it and waits until the peer has accepted this node. It does not wait for
-// the records.
+// member's name for that member's devices, or an address: a multiaddr or
+// host:port. For an address, Sync dials it and waits until the peer has accepted
+// this node. It does not wait for the records.
 func (n *Node) Sync(ctx context.Context, peer string) error {
 	asked := false
 	err := n.do(ctx, func() error {
@@ -32,7 +34,13 @@ func (n *Node) Sync(ctx context.Context, peer string) error {
 	case n.network == nil:
 		return reason.New("node/no-network")
 	case peer[0] != '/':
-		return reason.New("peer/not-connected", peer)
+		ip, ok := n.network.(ipNetwork)
+		if !ok || !isHostPort(peer) {
+			return reason.New("peer/not-connected", peer)
+		}
+		if peer, err = ip.Resolve(ctx, peer); err != nil {
+			return err
+		}
 	}
 	if err := n.network.Dial(ctx, peer); err != nil {
 		return err
@@ -40,15 +48,35 @@ func (n *Node) Sync(ctx context.Context, peer string) error {
 	return n.awaitLive(ctx, peer)
 }
 
+// ipNetwork is a [Network] with hosts, ports and links that may be slow.
+type ipNetwork interface {
+	// Resolve returns the address of the node at host:port, for Dial.
+	Resolve(ctx context.Context, hostPort string) (string, error)
+	// IsConnecting reports whether a handshake with the peer at addr is in progress.
+	IsConnecting(addr string) bool
+}
+
+func isHostPort(s string) bool {
+	host, port, _ := net.SplitHostPort(s)
+	_, err := strconv.ParseUint(port, 10, 16)
+	return host != "" && err == nil
+}
+
 // maxHandshakeWait is how long [Node.Sync] waits for a dialed peer to accept
-// this node.
-const maxHandshakeWait = 5 * time.Second
+// this node. It waits up to maxSlowHandshakeWait while the handshake goes on.
+const (
+	maxHandshakeWait     = 5 * time.Second
+	maxSlowHandshakeWait = 2 * time.Minute
+)
 
 // awaitLive waits until the peer at addr has completed the handshake, and
 // remembers its address.
 func (n *Node) awaitLive(ctx context.Context, addr string) error {
 	_, id, _ := strings.Cut(addr, "/p2p/")
-	for end := time.Now().Add(maxHandshakeWait); ; {
+	ip, _ := n.network.(ipNetwork)
+	for began := time.Now(); ; {
+		waited := time.Since(began)
+		late := waited > maxSlowHandshakeWait || waited > maxHandshakeWait && (ip == nil || !ip.IsConnecting(addr))
 		live, shut := false, (*reason.Reason)(nil)
 		err := n.read(ctx, func() {
 			for _, p := range n.replica.Peers() {
@@ -62,9 +90,9 @@ func (n *Node) awaitLive(ctx context.Context, addr string) error {
 		switch {
 		case err != nil || live:
 			return err
-		case time.Now().After(end) && shut != nil:
+		case late && shut != nil:
 			return shut
-		case time.Now().After(end):
+		case late:
 			return reason.New("peer/not-let-in")
 		}
 		select {

@@ -90,11 +90,7 @@ func (n *Node) cannotWrite() *reason.Reason {
 // retain the view's Coop. Read returns when the records that f saw are durable,
 // or their write has failed.
 func (n *Node) Read(ctx context.Context, f func(*desk.Desk)) error {
-	return n.readDurable(ctx, func() {
-		if f(n.view()); n.network != nil {
-			n.network.Probe()
-		}
-	})
+	return n.readDurable(ctx, func() { f(n.view()) })
 }
 
 // doWithView is like [queue.do], but passes f a view. It fails if the node has

@@ -468,7 +468,8 @@ func isOn(a ma.Multiaddr, l link) bool {
 	}
 	at, ok := netip.AddrFromSlice(ip)
 	at = at.Unmap()
-	return ok && l.flags&net.FlagLoopback == 0 && !at.IsLoopback() && (at == l.neighbour || !isLinkLocal6(at) && l.reaches(at))
+	return ok && l.flags&net.FlagLoopback == 0 && !at.IsLoopback() &&
+		(at == l.neighbour || !isLinkLocal6(at) && l.reaches(at))
 }
 
 var (

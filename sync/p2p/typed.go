@@ -95,6 +95,9 @@ func (n *Net) connectTo(ctx context.Context, addr string) (peer.ID, error) {
 	if err != nil {
 		return "", reason.New("address/no-peer", addr)
 	}
+	if len(info.Addrs) > 0 && !inBrowser && !isTCP(info.Addrs[0]) && manet.IsPrivateAddr(info.Addrs[0]) {
+		sleep(ctx, dialStagger) // an invitation's addresses are dialled together, and TCP must come first
+	}
 	if err := n.connect(ctx, info.ID, dialPlan{addrs: info.Addrs, fallback: true, wait: answerTimeout}); err != nil {
 		return "", dialError(addr, err)
 	}

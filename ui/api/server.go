@@ -104,6 +104,7 @@ func (s *Server) handler() http.Handler {
 		}
 		if h := handlers[asked]; h != nil {
 			h.ServeHTTP(w, r)
+			s.node.Probe()
 			return
 		}
 		s.respond(w, nil, reason.New("request/route", r.Method, r.URL.Path))

@@ -135,8 +135,8 @@ var syncMessages = Table{
 		Hint: "start it with `coop up`",
 	},
 	"network/one-cable": {
-		Text: "other devices cannot reach this computer, because its only address ({0}) is not supported",
-		Hint: "give it an IPv4 address",
+		Text: "only computers on the same cable or switch can reach this one, because its only address is {0}",
+		Hint: "to connect phones or other networks, give it an IPv4 address",
 	},
 	"network/port-taken": {
 		Text: "another program is using Coop's address, {0}",
