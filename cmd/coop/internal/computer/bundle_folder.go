@@ -57,6 +57,7 @@ func syncFolder(t *cli.Terminal, ctx context.Context, c *api.Client, dir string,
 	return t.PrintResult(out, func() {
 		reportFolderSync(t, before, now, out)
 		t.Warn(status.Damage)
+		t.Warn(status.Clock)
 		t.Warn(status.Broken) // a teller that signs nothing holds up everyone
 	})
 }
