@@ -23,27 +23,29 @@ var tooNew = map[string]*regexp.Regexp{
 
 // TestSourcesSuitOldestBrowsers reads the sources, because the browsers that run in tests are recent ones.
 func TestSourcesSuitOldestBrowsers(t *testing.T) {
-	for _, dir := range []string{"ui/web/pages", "ui/web/static", "ui/web/styles", "cmd/phone/site", "sync/pipe"} {
+	for _, dir := range []string{"ui/web/internal", "cmd/phone/site", "sync/pipe"} {
+		found := 0
 		err := filepath.WalkDir(dir, func(path string, _ fs.DirEntry, err error) error {
 			pattern := tooNew[filepath.Ext(path)]
-			if err != nil || pattern == nil {
+			if err != nil || pattern == nil || strings.Contains(path, "testdata") {
 				return err
 			}
+			found++
 			source, err := os.ReadFile(path)
 			for _, feature := range pattern.FindAll(source, -1) {
 				t.Errorf("%s uses %q, which an older phone lacks", path, feature)
 			}
 			return err
 		})
-		if err != nil {
-			t.Error(err)
+		if err != nil || found == 0 {
+			t.Errorf("read %d files in %s: %v", found, dir, err)
 		}
 	}
 }
 
 // TestDarkColoursAgree compares the colours of the dark setting with those of a system that prefers dark.
 func TestDarkColoursAgree(t *testing.T) {
-	for _, path := range []string{"ui/web/styles/00-base.css", "cmd/phone/site/static/shell.css"} {
+	for _, path := range []string{"ui/web/internal/kit/styles/00-base.css", "cmd/phone/site/static/shell.css"} {
 		source, err := os.ReadFile(path)
 		lists := regexp.MustCompile(`color-scheme: dark;[^}]*`).FindAllString(string(source), -1)
 		if len(lists) != 2 || !slices.Equal(strings.Fields(lists[0]), strings.Fields(lists[1])) {

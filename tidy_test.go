@@ -119,7 +119,6 @@ var layers = map[string][]string{
 	"node/nodetest/machine":           {},
 	"ui/words":                        {"crdt/amount", "crdt/reason", "crdt/record"},
 	"ui/api":                          {"node/customer", "node/zone", "node/reminder", "node/movein", "node/report", "node/charset", "node/reconcile", "node/sheet", "node/statement", "node/format0", "sync/replica", "node/files", "ui/words", "node", "node/backup", "node/courier", "node/desk", "node/once", "node/past", "node/wish", "crdt/"},
-	"ui/web":                          {"node/reminder", "ui/internal/markdown", "ui/storefront", "node/movein", "node/charset", "node/pricelist", "node/sheet", "node/statement", "node/carry", "node/past", "ui/api", "ui/words", "node", "node/desk", "node/picture", "node/start", "node/wish", "crdt/"},
 	"ui/internal/markdown":            {},
 	"ui/storefront":                   {"ui/api", "ui/internal/markdown", "ui/words", "node/desk", "node/files", "crdt/"},
 	"ui/web/fetch":                    {},
@@ -172,6 +171,19 @@ var layers = map[string][]string{
 		"node/start", "node/store", "sync/p2p", "ui/web",
 	),
 
+	// The same holds for the pages. Home gathers from all areas, and computer shows invitations.
+	"ui/web":                   {"node", "node/start", "ui/api", "ui/web/internal/books", "ui/web/internal/computer", "ui/web/internal/decide", "ui/web/internal/home", "ui/web/internal/kit", "ui/web/internal/market", "ui/web/internal/orders", "ui/web/internal/people", "ui/web/internal/shared"},
+	"ui/web/internal/kit":      {"crdt/", "node", "node/desk", "node/start", "node/wish", "ui/api", "ui/internal/markdown", "ui/words"},
+	"ui/web/internal/shared":   {"crdt/", "node/charset", "node/desk", "node/picture", "node/pricelist", "node/sheet", "node/statement", "node/wish", "ui/api", "ui/web/internal/kit", "ui/words"},
+	"ui/web/internal/webtest":  {"crdt/", "node/desk", "node/keys", "node/nodetest", "node/nodetest/machine", "node/start", "node/wish", "ui/api", "ui/web", "ui/web/internal/kit", "ui/words"},
+	"ui/web/internal/market":   pageArea("node/pricelist", "ui/internal/markdown"),
+	"ui/web/internal/orders":   pageArea("node/pricelist", "ui/storefront"),
+	"ui/web/internal/decide":   pageArea("node/charset"),
+	"ui/web/internal/books":    pageArea("node/charset", "node/sheet", "node/statement"),
+	"ui/web/internal/people":   pageArea("node/charset", "node/movein"),
+	"ui/web/internal/computer": pageArea("node/carry", "node/past", "node/reminder", "node/start", "ui/web/internal/people"),
+	"ui/web/internal/home":     pageArea("ui/web/internal/books", "ui/web/internal/computer", "ui/web/internal/decide", "ui/web/internal/market", "ui/web/internal/orders", "ui/web/internal/people"),
+
 	"crdt/internal/elgamal": {"crdt/record"},
 
 	"internal/tier": {},
@@ -194,6 +206,11 @@ func commandArea(more ...string) []string {
 	)
 }
 
+// pageArea returns what an area of pages may import: what all need, and more.
+func pageArea(more ...string) []string {
+	return append(more, "ui/web/internal/kit", "ui/web/internal/shared", "node/desk", "node/wish", "ui/api", "ui/words", "crdt/")
+}
+
 // owners maps each large library to the only package that may import it.
 var owners = map[string]string{
 	"github.com/dgraph-io/badger":        "node/store",
@@ -208,7 +225,7 @@ var owners = map[string]string{
 	"github.com/multiformats/":           "sync/p2p",
 	"golang.org/x/net/dns/":              "sync/p2p",
 	"golang.org/x/net/ipv":               "sync/p2p",
-	"golang.org/x/net/html":              "ui/web",
+	"golang.org/x/net/html":              "ui/web/internal/kit",
 	"github.com/fxamacker/cbor":          "crdt/record",
 	"github.com/oasisprotocol":           "crdt/record",
 	"filippo.io/edwards25519":            "crdt/record",
@@ -221,11 +238,11 @@ var owners = map[string]string{
 	"github.com/spf13/":                  "cmd/coop",
 	"github.com/yuin/goldmark":           "ui/internal/markdown",
 	"github.com/microcosm-cc/bluemonday": "ui/internal/markdown",
-	"github.com/piglig/go-qr":            "ui/web",
+	"github.com/piglig/go-qr":            "ui/web/internal/shared",
 	"github.com/xuri/excelize":           "node/sheet",
 	"golang.org/x/image/":                "node/picture",
 	"github.com/bep/imagemeta":           "node/picture",
-	"github.com/makiuchi-d/gozxing":      "ui/web",
+	"github.com/makiuchi-d/gozxing":      "ui/web/internal/shared",
 }
 
 // impure lists the imports that deterministic packages must not have.
@@ -307,10 +324,11 @@ func TestLargeLibrariesHaveOneImporter(t *testing.T) {
 		for _, path := range imports(f) {
 			for library, owner := range owners {
 				hosts := f.dir == "cmd/internal/hosting" && (strings.Contains(path, "/crypto/acme") || strings.HasSuffix(path, "/go-netroute"))
+				forTests := f.test || f.dir == "ui/web/internal/webtest"
 				parsesLoomio := f.dir == "node/movein" && path == "golang.org/x/net/html"
 				commands := owner == "cmd/coop" && strings.HasPrefix(f.dir, "cmd/coop/internal/")
 				encrypts := f.dir == "crdt/internal/elgamal" && path == "filippo.io/edwards25519"
-				if strings.HasPrefix(path, library) && f.dir != owner && !f.test && !commands && !encrypts && !hosts && !parsesLoomio {
+				if strings.HasPrefix(path, library) && f.dir != owner && !forTests && !commands && !encrypts && !hosts && !parsesLoomio {
 					t.Errorf("%s imports %s, which only %s may", f.path, path, owner)
 				}
 			}

@@ -46,7 +46,7 @@ export LC_ALL=C # install the English manual whatever the locale
 "$1" 644 share/zsh/site-functions/_coop bin/coop completion zsh
 "$1" 644 share/fish/vendor_completions.d/coop.fish bin/coop completion fish
 "$1" 644 share/applications/coop.desktop menu_entry
-"$1" 644 share/icons/hicolor/scalable/apps/coop.svg cat ui/web/static/favicon.svg
+"$1" 644 share/icons/hicolor/scalable/apps/coop.svg cat ui/web/internal/kit/static/favicon.svg
 
 # The phone app is replaced as a whole, because its files must be of one version.
 app=$root/share/coop-phone

@@ -69,7 +69,7 @@ notices() {
 		tail -n +1 /usr/share/doc/libc6/copyright /usr/share/common-licenses/LGPL-2.1 ||
 			fail "the licences of the C library are not where Debian and Ubuntu have them"
 	fi
-	tail -n +1 ui/web/static/*.LICENSE.txt ui/web/static/fonts/OFL-*.txt
+	tail -n +1 ui/web/internal/kit/static/*.LICENSE.txt ui/web/internal/kit/static/fonts/OFL-*.txt
 }
 
 # pack NAME builds the packages from the directory NAME.
@@ -103,7 +103,7 @@ release() {
 			need "$CC" "gcc-${machine/_/-}-linux-gnu libc6-dev-$GOARCH-cross"
 		fi
 		cp cmd/coop/coop.desktop "$here"/{coop.service,Containerfile,cloud-init.yaml} "$dir"
-		cp ui/web/static/favicon.svg "$dir/coop.svg"
+		cp ui/web/internal/kit/static/favicon.svg "$dir/coop.svg"
 		bin/coop man | gzip -9n >"$dir/coop.1.gz"
 		;;
 	darwin)

@@ -1,67 +1,15 @@
 package web_test
 
 import (
-	"maps"
 	"net/url"
-	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
-	"golang.org/x/net/html"
-
-	"coop/crdt/proposal"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
-	"coop/ui/web"
+	"coop/ui/web/internal/webtest"
 )
-
-// wrongValue returns a value that a field does not accept. It is no number, date or name, and too long for a text.
-func wrongValue(field *html.Node) string {
-	switch name := attribute(field, "name"); {
-	case attribute(field, "inputmode") != "":
-		return "x"
-	case field.Data == "textarea" && (name == "text" || name == "agenda"):
-		return strings.Repeat("x", proposal.MaxTextLen+1)
-	case field.Data == "textarea":
-		return strings.Repeat("x", 40_000)
-	}
-	return strings.Repeat("x", 5000)
-}
-
-// unreadFields lists, by route, action and name, the fields that an action ignores.
-var unreadFields = []string{
-	"/offers/{id} unsay new", "/orders/{id} save q", // they belong to another button
-	"/books/bank/new propose holder", // the account is a cash box
-}
-
-// rowField matches the fields of forms that have any number of like rows. Only the rows in use are checked.
-var rowField = regexp.MustCompile(`^(pledge|owes|amount)-`)
-
-// checkMarks sends a valid form once for each field into which a user types, with a wrong value there, and checks that
-// the answer marks that field alone.
-func (f formTrial) checkMarks(at, do string, fields []string) {
-	f.t.Helper()
-	page := f.get(at)
-	form, ok := fillForm(f.t, at, page, "look", fields...)
-	if !ok {
-		form, _ = fillForm(f.t, at, page, do, fields...)
-	}
-	route, _, _ := strings.Cut(at, "?")
-	route = patternOf(route)
-	for _, field := range form.typed {
-		name := attribute(field, "name")
-		key := route + " " + do + " " + name
-		if slices.Contains(unreadFields, key) || rowField.MatchString(name) && form.values.Get(name) == "" {
-			continue
-		}
-		wrong := filledForm{action: form.action, values: maps.Clone(form.values)}
-		wrong.values.Set(name, wrongValue(field))
-		wrong.values.Del("once")
-		checkMarked(f.t, key, f.submit(wrong), name)
-	}
-}
 
 // actionsWithoutInput lists actions that sign no record and have no field to mark. One stands for all that have the
 // same function.
@@ -78,21 +26,21 @@ var actionsWithoutInput = []string{
 }
 
 // TestRejectedForms sends each form that signs no record with a wrong value, and checks which field is marked.
-// [TestSweepEveryFormSignsOnce] checks the others. It fails if the route tables have an action that neither covers.
+// TestEveryFormSignsOnce checks the others. It fails if the route tables have an action that neither covers.
 func TestRejectedForms(t *testing.T) {
 	t.Parallel()
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	ana.Does(wish.ProposeBankAccount{Name: "Bank", Unit: "euro", Title: "Bank"})
-	passOpen("Bank", ana, others[0])
+	webtest.PassOpen("Bank", ana, others[0])
 	nodetest.Decide([]string{"bylaw:host-name=coop.example.org"}, ana, others[0])
-	member, newcomer := openAsMember(t, ana), newBeginner(t, street, ana)
-	long, actions, covered := strings.Repeat("x", 5000), web.Actions(), map[string]bool{}
-	shop := newPublicShop(t)
-	seller, request := openAsMember(t, shop.ana), shop.request(t, "Zoe")
-	sale, _ := shop.sell(desk.SaleItem{Product: "Bread", Quantity: 1})
+	member, newcomer := webtest.OpenAsMember(t, ana), webtest.NewBeginner(t, street, ana)
+	long, actions, covered := strings.Repeat("x", 5000), webtest.Actions(), map[string]bool{}
+	shop := webtest.NewPublicShop(t)
+	seller, request := webtest.OpenAsMember(t, shop.Ana), shop.Request(t, "Zoe")
+	sale, _ := shop.Sell(desk.SaleItem{Product: "Bread", Quantity: 1})
 	owes := "owes-" + others[0].See().Me.ID.String()
 	for _, c := range []struct {
-		by                   *testUser
+		by                   *webtest.User
 		at, do, values, want string
 	}{
 		{newcomer, "/found", "", "as=Jo&unit=hour&name=" + long, "name"},
@@ -135,9 +83,9 @@ func TestRejectedForms(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		checkMarked(t, c.at+" "+c.do, c.by.submit(filledForm{action: c.at, values: values}), c.want)
+		webtest.CheckMarked(t, c.at+" "+c.do, c.by.Submit(webtest.FilledForm{Action: c.at, Values: values}), c.want)
 		route, _, _ := strings.Cut(c.at, "?")
-		covered[actions[patternOf(route)+" "+c.do]] = true
+		covered[actions[webtest.PatternOf(route)+" "+c.do]] = true
 	}
 	for _, action := range actionsWithoutInput {
 		if actions[action] == "" {
@@ -145,7 +93,7 @@ func TestRejectedForms(t *testing.T) {
 		}
 		covered[actions[action]] = true
 	}
-	signs := signingFunctions(t)
+	signs := webtest.SigningFunctions(t)
 	for action, function := range actions {
 		if signs(function) { // its form is checked before it signs, through the review if it has one
 			route, _, _ := strings.Cut(action, " ")
@@ -156,14 +104,5 @@ func TestRejectedForms(t *testing.T) {
 		if !covered[function] {
 			t.Errorf("no test sends the form %q (%s) with a wrong value", action, function)
 		}
-	}
-}
-
-// checkMarked checks that the answer to a form marks one field.
-func checkMarked(t *testing.T, form, answer, want string) {
-	t.Helper()
-	if got := markedFields(t, answer); got != want {
-		_, errors, _ := strings.Cut(answer, "data-code=")
-		t.Errorf("%s marks %q, want %q: %.40q %.200s", form, got, want, errors, mainText("<main "+errors))
 	}
 }

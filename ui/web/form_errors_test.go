@@ -13,49 +13,14 @@ import (
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
-	"coop/ui/web"
+	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
 )
-
-// markedFields returns the names of the fields that are marked as invalid. It checks that an error links to each, and that
-// none is hidden in closed details.
-func markedFields(t *testing.T, page string) string {
-	t.Helper()
-	root, err := html.Parse(strings.NewReader(page))
-	if err != nil {
-		t.Fatal(err)
-	}
-	var fields []string
-	for field := range root.Descendants() {
-		if attribute(field, "aria-invalid") != "true" {
-			continue
-		}
-		mistake, _, _ := strings.Cut(attribute(field, "aria-describedby"), " ")
-		if !strings.Contains(page, `id="`+mistake+`" href="#`+attribute(field, "id")+`"`) {
-			t.Errorf("no mistake leads to %s", attribute(field, "name"))
-		}
-		for above := range field.Ancestors() {
-			if above.Data == "details" && !strings.Contains(attributeNames(above), "open") {
-				t.Errorf("%s is closed", attribute(field, "name"))
-			}
-		}
-		fields = append(fields, attribute(field, "name"))
-	}
-	return strings.Join(fields, " ")
-}
-
-// attributeNames returns the names of an element's attributes.
-func attributeNames(n *html.Node) (names string) {
-	for _, a := range n.Attr {
-		names += a.Key + " "
-	}
-	return names
-}
 
 // TestMistakes checks that each error in a form links to its field.
 func TestMistakes(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo")
-	a := openAsMember(t, ana)
+	a := webtest.OpenAsMember(t, ana)
 	for _, c := range []struct {
 		path   string
 		status int
@@ -73,9 +38,9 @@ func TestMistakes(t *testing.T) {
 		{"/computer", http.StatusBadRequest, "name", []string{"do", "rename", "name", "A,B"}},
 		{"/computer", http.StatusBadRequest, "coop", []string{"do", "leave", "coop", "Elm Street"}},
 	} {
-		page := a.postExpecting(c.path, c.status, c.fields...)
-		if got := markedFields(t, page); got != c.want {
-			t.Errorf("%s %q leads to %q, not to %q:\n%s", c.path, c.fields, got, c.want, mainText(page)[:300])
+		page := a.PostExpecting(c.path, c.status, c.fields...)
+		if got := webtest.MarkedFields(t, page); got != c.want {
+			t.Errorf("%s %q leads to %q, not to %q:\n%s", c.path, c.fields, got, c.want, webtest.MainText(page)[:300])
 		}
 	}
 }
@@ -84,18 +49,18 @@ func TestMistakes(t *testing.T) {
 // browser keeps the fragment and scrolls past the errors.
 func TestFormsLeaveTheirPlace(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo")
-	a := openAsMember(t, ana)
+	a := webtest.OpenAsMember(t, ana)
 	for _, at := range []string{
-		"/computer", pagePath(a.post("/offers/new", "kind", "offer", "title", "Jam")),
+		"/computer", webtest.PagePath(a.Post("/offers/new", "kind", "offer", "title", "Jam")),
 		"/decisions/" + ana.Does(wish.OpenProposal{Title: "T"}).String(),
 	} {
-		root, err := html.Parse(strings.NewReader(a.get(at)))
+		root, err := html.Parse(strings.NewReader(a.Get(at)))
 		if err != nil {
 			t.Fatal(err)
 		}
 		for form := range root.Descendants() {
-			if form.Data == "form" && attribute(form, "method") == "post" && attribute(form, "action") == "" {
-				t.Errorf("%s has a form that stays in its part: %s", at, attributeNames(form))
+			if form.Data == "form" && webtest.Attribute(form, "method") == "post" && webtest.Attribute(form, "action") == "" {
+				t.Errorf("%s has a form that stays in its part: %s", at, webtest.AttributeNames(form))
 			}
 		}
 	}
@@ -104,18 +69,18 @@ func TestFormsLeaveTheirPlace(t *testing.T) {
 // TestMistakesOfPeers checks that a message without arguments, which a peer may send, causes no panic.
 func TestMistakesOfPeers(t *testing.T) {
 	for code := range words.Window.Says {
-		web.WrongIn(api.Said{Code: code})
+		webtest.Site().SuspectFields(api.Said{Code: code})
 	}
 }
 
 // TestMistakesComeFirst checks that the errors of a rejected form get the focus, even with a fragment in the address
 // and without scripts.
 func TestMistakesComeFirst(t *testing.T) {
-	ctx := chromium(t)
-	a := openAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
-	run(t, ctx, chromedp.Navigate(a.baseURL+a.server.Ticket()))
+	ctx := webtest.Chromium(t)
+	a := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
+	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
 	for _, scripts := range []bool{true, false} {
-		run(t, ctx, chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
+		webtest.Run(t, ctx, chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
 			_, err := chromedp.Call(ctx, emulation.SetScriptExecutionDisabled,
 				emulation.SetScriptExecutionDisabledParams{Value: !scripts})
 			if err == nil { // a headless browser sometimes loses the window's focus
@@ -124,7 +89,7 @@ func TestMistakesComeFirst(t *testing.T) {
 			return err
 		}))
 		for _, at := range []string{"/computer", "/computer#leave-h"} {
-			run(t, ctx, chromedp.Navigate("about:blank"), chromedp.Navigate(a.baseURL+at),
+			webtest.Run(t, ctx, chromedp.Navigate("about:blank"), chromedp.Navigate(a.BaseURL+at),
 				chromedp.SendKeys(chromedp.CSS("#name"), ","), chromedp.Focus(chromedp.CSS(`button[value="rename"]`)),
 				chromedp.KeyEvent(" "), // a click would miss while the page scrolls
 				chromedp.WaitVisible(chromedp.CSS("#errors")), chromedp.WaitVisible(chromedp.CSS("#errors:focus")),

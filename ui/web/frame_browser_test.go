@@ -18,13 +18,14 @@ import (
 	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
+	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
 )
 
 // TestFrameInBrowser checks what all pages share, and the tasks on Home, in a real browser.
 func TestFrameInBrowser(t *testing.T) {
 	tier.Long(t)
-	ctx := slowBrowser(t)
+	ctx := webtest.SlowBrowser(t)
 	for _, test := range []struct {
 		name string
 		run  func(*testing.T, context.Context)
@@ -53,40 +54,6 @@ func newTab(t *testing.T, ctx context.Context) context.Context {
 	return tab
 }
 
-// awaitLoaded waits until the open page has loaded. A navigation that starts earlier can take one of that page's
-// events for its own end.
-func awaitLoaded() chromedp.Action[chromedp.Void] {
-	return chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
-		_, err := chromedp.Run(ctx, chromedp.Evaluate[bool](`new Promise(done =>
-			document.readyState == 'complete' ? done(true) : addEventListener('load', () => done(true)))`,
-			chromedp.EvalAwaitPromise))
-		return err
-	})
-}
-
-// signIn gives the browser access to the pages of a node, and opens Home.
-func signIn(t *testing.T, ctx context.Context, h *nodetest.House) *testUser {
-	t.Helper()
-	p := openAsMember(t, h)
-	run(t, ctx, chromedp.Navigate(p.baseURL+p.server.Ticket()))
-	return p
-}
-
-// activate presses a button or link with the keyboard, which cannot miss while the page scrolls.
-func activate(selector string) chromedp.Action[chromedp.Void] {
-	return chromedp.SendKeys(chromedp.CSS(selector), "\r")
-}
-
-// awaitText waits until the main part of the page shows text.
-func awaitText(text string) chromedp.Action[chromedp.Void] {
-	return chromedp.WaitVisible(fmt.Sprintf(`//main[contains(., %q)]`, text))
-}
-
-// awaitPage waits for a page that was rendered from the named template.
-func awaitPage(file string) chromedp.Action[chromedp.Void] {
-	return chromedp.WaitVisible(chromedp.CSS(`html:has(meta[name=page][content="` + file + `"]) .languages`))
-}
-
 // reviewedForm is a form that is reviewed before it is signed.
 type reviewedForm struct {
 	path, field, text string // where it is, and what to type into which field
@@ -103,19 +70,19 @@ var (
 )
 
 // review fills in the form and waits for its review.
-func (f reviewedForm) review(t *testing.T, ctx context.Context, p *testUser) {
+func (f reviewedForm) review(t *testing.T, ctx context.Context, p *webtest.User) {
 	t.Helper()
-	run(t, ctx, chromedp.Navigate(p.baseURL+f.path), chromedp.SendKeys(chromedp.CSS(`main [name=`+f.field+`]`), f.text),
-		activate(`button[value=look]`), chromedp.WaitVisible(chromedp.CSS(`button[value=`+f.sign+`]`)))
+	webtest.Run(t, ctx, chromedp.Navigate(p.BaseURL+f.path), chromedp.SendKeys(chromedp.CSS(`main [name=`+f.field+`]`), f.text),
+		webtest.Activate(`button[value=look]`), chromedp.WaitVisible(chromedp.CSS(`button[value=`+f.sign+`]`)))
 }
 
-func (f reviewedForm) send(t *testing.T, ctx context.Context, p *testUser) {
+func (f reviewedForm) send(t *testing.T, ctx context.Context, p *webtest.User) {
 	t.Helper()
 	f.review(t, ctx, p)
-	run(t, ctx, activate(`button[value=`+f.sign+`]`), awaitPage(f.result))
+	webtest.Run(t, ctx, webtest.Activate(`button[value=`+f.sign+`]`), webtest.AwaitPage(f.result))
 }
 
-func (f reviewedForm) wantSigned(t *testing.T, p *testUser, want int) {
+func (f reviewedForm) wantSigned(t *testing.T, p *webtest.User, want int) {
 	t.Helper()
 	if got := nodetest.Ask(p.House, f.count); got != want {
 		t.Errorf("the form was signed %d times, want %d", got, want)
@@ -125,12 +92,12 @@ func (f reviewedForm) wantSigned(t *testing.T, p *testUser, want int) {
 func testBackAfter(form reviewedForm) func(*testing.T, context.Context) {
 	return func(t *testing.T, ctx context.Context) {
 		_, ana, _ := nodetest.Willow(t, true, "Bo")
-		p := signIn(t, ctx, ana)
+		p := webtest.SignIn(t, ctx, ana)
 		form.send(t, ctx, p)
-		result := evaluate[string](t, ctx, `location.pathname`)
+		result := webtest.Evaluate[string](t, ctx, `location.pathname`)
 		for _, step := range []string{"history.back()", "location.reload()", "history.back()"} {
-			evaluate[bool](t, ctx, `document.body.id = 'before', setTimeout(() => `+step+`, 100), true`)
-			run(t, ctx, chromedp.WaitVisible(chromedp.CSS(`body:not(#before) #already-sent a[href="`+result+`"]`)))
+			webtest.Evaluate[bool](t, ctx, `document.body.id = 'before', setTimeout(() => `+step+`, 100), true`)
+			webtest.Run(t, ctx, chromedp.WaitVisible(chromedp.CSS(`body:not(#before) #already-sent a[href="`+result+`"]`)))
 		}
 		form.wantSigned(t, p, 1)
 	}
@@ -138,13 +105,13 @@ func testBackAfter(form reviewedForm) func(*testing.T, context.Context) {
 
 func testReloadedReview(t *testing.T, ctx context.Context) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo")
-	p := signIn(t, ctx, ana)
-	run(t, ctx, chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
+	p := webtest.SignIn(t, ctx, ana)
+	webtest.Run(t, ctx, chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
 		_, err := chromedp.Call(ctx, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})
 		return err
 	}))
 	paying.send(t, ctx, p)
-	run(t, ctx, chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
+	webtest.Run(t, ctx, chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
 		history, err := chromedp.Call(ctx, page.GetNavigationHistory, struct{}{})
 		if err == nil {
 			_, err = chromedp.Call(ctx, page.NavigateToHistoryEntry,
@@ -152,19 +119,19 @@ func testReloadedReview(t *testing.T, ctx context.Context) {
 		}
 		return err
 	}))
-	run(t, ctx, chromedp.WaitNotPresent(chromedp.CSS("main")), // the browser offers only to post the form again
-		chromedp.Reload(), awaitText("This form was already sent"), activate(`main a.btn`), awaitPage("payment"))
+	webtest.Run(t, ctx, chromedp.WaitNotPresent(chromedp.CSS("main")), // the browser offers only to post the form again
+		chromedp.Reload(), webtest.AwaitText("This form was already sent"), webtest.Activate(`main a.btn`), webtest.AwaitPage("payment"))
 	paying.wantSigned(t, p, 1)
 }
 
 func testSecondTab(t *testing.T, first context.Context) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo")
-	p := signIn(t, first, ana)
+	p := webtest.SignIn(t, first, ana)
 	paying.review(t, first, p)
 	paying.send(t, newTab(t, first), p)
-	run(t, first, bringToFront(), activate(`button[value=sign]`), awaitText("This form was already sent"))
+	webtest.Run(t, first, bringToFront(), webtest.Activate(`button[value=sign]`), webtest.AwaitText("This form was already sent"))
 	paying.wantSigned(t, p, 1)
-	run(t, first, activate(`main form.flow button`), awaitPage("payment")) // on purpose
+	webtest.Run(t, first, webtest.Activate(`main form.flow button`), webtest.AwaitPage("payment")) // on purpose
 	paying.wantSigned(t, p, 2)
 }
 
@@ -176,16 +143,16 @@ func bringToFront() chromedp.Action[chromedp.Void] {
 }
 
 // serveThrough serves the pages of p through a handler of the test, and signs the browser in there.
-func serveThrough(t *testing.T, ctx context.Context, p *testUser, serve func(http.Handler, http.ResponseWriter, *http.Request)) *httptest.Server {
-	pages := p.server.Handler()
-	server := listen(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { serve(pages, w, r) }))
-	run(t, ctx, chromedp.Navigate(server.URL+p.server.Ticket()))
+func serveThrough(t *testing.T, ctx context.Context, p *webtest.User, serve func(http.Handler, http.ResponseWriter, *http.Request)) *httptest.Server {
+	pages := p.Server.Handler()
+	server := webtest.Serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { serve(pages, w, r) }))
+	webtest.Run(t, ctx, chromedp.Navigate(server.URL+p.Server.Ticket()))
 	return server
 }
 
 func testStoppedNode(t *testing.T, ctx context.Context) {
 	var down atomic.Bool
-	server := serveThrough(t, ctx, openAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana")),
+	server := serveThrough(t, ctx, webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana")),
 		func(pages http.Handler, w http.ResponseWriter, r *http.Request) {
 			if down.Load() {
 				panic(http.ErrAbortHandler)
@@ -193,19 +160,19 @@ func testStoppedNode(t *testing.T, ctx context.Context) {
 			pages.ServeHTTP(w, r)
 		})
 	for _, path := range []string{"/", "/offers/new"} { // with live regions, and without
-		run(t, ctx, chromedp.Navigate(server.URL+path))
+		webtest.Run(t, ctx, chromedp.Navigate(server.URL+path))
 		down.Store(true)
 		server.CloseClientConnections()
-		run(t, ctx, awaitText("Coop is not running"), awaitText("Start Coop from your applications menu"))
-		if text := evaluate[string](t, ctx, `document.querySelector('#sync').innerText`); text != "" {
+		webtest.Run(t, ctx, webtest.AwaitText("Coop is not running"), webtest.AwaitText("Start Coop from your applications menu"))
+		if text := webtest.Evaluate[string](t, ctx, `document.querySelector('#sync').innerText`); text != "" {
 			t.Errorf("the header still says %q", text)
 		}
-		if evaluate[bool](t, ctx, `!!document.querySelector('form button:not([type=button]):enabled')`) {
+		if webtest.Evaluate[bool](t, ctx, `!!document.querySelector('form button:not([type=button]):enabled')`) {
 			t.Errorf("%s can still be submitted", path)
 		}
 		down.Store(false)
-		run(t, ctx, chromedp.WaitNotPresent(chromedp.CSS("#not-running")), chromedp.WaitVisible(chromedp.CSS("#sync a")))
-		if evaluate[bool](t, ctx, `!!document.querySelector('button:disabled')`) {
+		webtest.Run(t, ctx, chromedp.WaitNotPresent(chromedp.CSS("#not-running")), chromedp.WaitVisible(chromedp.CSS("#sync a")))
+		if webtest.Evaluate[bool](t, ctx, `!!document.querySelector('button:disabled')`) {
 			t.Errorf("a button on %s stays disabled", path)
 		}
 	}
@@ -215,7 +182,7 @@ func testStoppedNode(t *testing.T, ctx context.Context) {
 // some of them set to "null" under the referrer policy no-referrer.
 func testOlderBrowser(t *testing.T, ctx context.Context) {
 	var foreign atomic.Bool
-	server := serveThrough(t, ctx, openAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana")),
+	server := serveThrough(t, ctx, webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana")),
 		func(pages http.Handler, w http.ResponseWriter, r *http.Request) {
 			r.Header.Del("Sec-Fetch-Site")
 			if foreign.Load() {
@@ -223,19 +190,19 @@ func testOlderBrowser(t *testing.T, ctx context.Context) {
 			}
 			pages.ServeHTTP(w, r)
 		})
-	run(t, ctx, activate(`.languages [value=de]`), awaitText("Erste Schritte"), chromedp.Navigate(server.URL+"/news"),
-		activate(`.languages [value=en]`), awaitText("Notifications"))
+	webtest.Run(t, ctx, webtest.Activate(`.languages [value=de]`), webtest.AwaitText("Erste Schritte"), chromedp.Navigate(server.URL+"/news"),
+		webtest.Activate(`.languages [value=en]`), webtest.AwaitText("Notifications"))
 	foreign.Store(true)
-	run(t, ctx, activate(`.languages [value=es]`), awaitText("This form was not accepted"), awaitText("nothing was changed"))
+	webtest.Run(t, ctx, webtest.Activate(`.languages [value=es]`), webtest.AwaitText("This form was not accepted"), webtest.AwaitText("nothing was changed"))
 }
 
 func testTabsFit(t *testing.T, ctx context.Context) {
-	p := signIn(t, ctx, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
+	p := webtest.SignIn(t, ctx, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	for _, l := range words.Languages() {
-		run(t, ctx, preferLanguage(l.Tag), chromedp.Navigate(p.baseURL))
+		webtest.Run(t, ctx, webtest.PreferLanguage(l.Tag), chromedp.Navigate(p.BaseURL))
 		for _, width := range []int64{320, 375, 736, 1280} {
-			run(t, ctx, chromedp.EmulateViewport(width, 700), chromedp.WaitVisible(chromedp.CSS(`#nav a[href="/money"]`)))
-			if cut := evaluate[[]string](t, ctx, `document.fonts.ready.then(() => `+cutTabs+`)`); len(cut) > 0 {
+			webtest.Run(t, ctx, chromedp.EmulateViewport(width, 700), chromedp.WaitVisible(chromedp.CSS(`#nav a[href="/money"]`)))
+			if cut := webtest.Evaluate[[]string](t, ctx, `document.fonts.ready.then(() => `+webtest.CutTabs+`)`); len(cut) > 0 {
 				t.Errorf("at %d px these tabs are cut off: %q", width, cut)
 			}
 		}
@@ -249,20 +216,20 @@ func testLostDeviceCard(t *testing.T, ctx context.Context) {
 	restored := nodetest.Restore(t, street, backup, phrase, "desk")
 	street.Meet(ana, restored)
 	restored.Await("joined", nodetest.Joined)
-	signIn(t, ctx, restored)
-	run(t, ctx, awaitText("“laptop” can still act in your name"), activate(`[aria-labelledby=task-remove-device] a.btn`),
-		awaitPage("lost"), awaitText("laptop"))
+	webtest.SignIn(t, ctx, restored)
+	webtest.Run(t, ctx, webtest.AwaitText("“laptop” can still act in your name"), webtest.Activate(`[aria-labelledby=task-remove-device] a.btn`),
+		webtest.AwaitPage("lost"), webtest.AwaitText("laptop"))
 }
 
 func testTaskCards(t *testing.T, ctx context.Context) {
-	p := signIn(t, ctx, withTasks(t))
+	p := webtest.SignIn(t, ctx, webtest.MemberWithTasks(t))
 	for _, card := range []struct{ kind, says, page, then string }{
 		{"final-balance", "still owes €34.40", "leavers", "34.40"},
 		{"pay-expense", "Pay €12.00 to Bo", "treasury-pay", "Paint for the shed"},
 		{"propose-members", "They cannot vote, and they start without credit", "decision", "Dilnoza"},
 	} {
-		run(t, ctx, chromedp.Navigate(p.baseURL), awaitText(card.says),
-			activate(`[aria-labelledby=task-`+card.kind+`] .btn.soft`), awaitPage(card.page), awaitText(card.then))
+		webtest.Run(t, ctx, chromedp.Navigate(p.BaseURL), webtest.AwaitText(card.says),
+			webtest.Activate(`[aria-labelledby=task-`+card.kind+`] .btn.soft`), webtest.AwaitPage(card.page), webtest.AwaitText(card.then))
 	}
 }
 
@@ -270,9 +237,9 @@ func testTaskCards(t *testing.T, ctx context.Context) {
 // of the browser's six connections, and that hidden tabs drop the stream of live updates.
 func TestSweepTwentyTabs(t *testing.T) {
 	tier.Long(t)
-	ctx := wholeChromium(t)
+	ctx := webtest.WholeChromium(t)
 	var events, notices atomic.Int32
-	server := serveThrough(t, ctx, openAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana")),
+	server := serveThrough(t, ctx, webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana")),
 		func(pages http.Handler, w http.ResponseWriter, r *http.Request) {
 			if open := map[string]*atomic.Int32{"/events": &events, "/notices": &notices}[r.URL.Path]; open != nil {
 				open.Add(1)
@@ -290,24 +257,24 @@ func TestSweepTwentyTabs(t *testing.T) {
 			t.Fatalf("open streams: %s; want %s", got, want)
 		}
 	}
-	run(t, ctx, chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
+	webtest.Run(t, ctx, chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
 		_, err := chromedp.Call(ctx, browser.SetPermission, browser.SetPermissionParams{
 			Permission: &browser.PermissionDescriptor{Name: "notifications"}, Setting: browser.PermissionSettingGranted})
 		return err
-	}), chromedp.Navigate(server.URL+"/news"), activate(`#notices [value=on]`))
+	}), chromedp.Navigate(server.URL+"/news"), webtest.Activate(`#notices [value=on]`))
 	tabs := []context.Context{ctx}
 	for range 19 {
 		tabs = append(tabs, newTab(t, ctx))
-		run(t, tabs[len(tabs)-1], chromedp.Navigate(server.URL+"/news"))
+		webtest.Run(t, tabs[len(tabs)-1], chromedp.Navigate(server.URL+"/news"))
 	}
 	awaitStreams("1 live, 1 notifications")
-	run(t, tabs[19], activate(`#nav a[href="/money"]`), awaitPage("money"))
+	webtest.Run(t, tabs[19], webtest.Activate(`#nav a[href="/money"]`), webtest.AwaitPage("money"))
 	for _, tab := range tabs {
-		evaluate[bool](t, tab, `Object.defineProperty(document, 'hidden', {value: true}),
+		webtest.Evaluate[bool](t, tab, `Object.defineProperty(document, 'hidden', {value: true}),
 			document.dispatchEvent(new Event('visibilitychange'))`)
 	}
 	awaitStreams("0 live, 1 notifications")
-	if text := evaluate[string](t, tabs[19], `document.body.innerText`); strings.Contains(text, "not running") {
+	if text := webtest.Evaluate[string](t, tabs[19], `document.body.innerText`); strings.Contains(text, "not running") {
 		t.Error("a hidden tab takes the node for stopped")
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"context"
 	"net/http"
 	"net/http/cookiejar"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -13,7 +12,6 @@ import (
 
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
-	"golang.org/x/net/html"
 
 	"coop/crdt/coop"
 	"coop/crdt/member"
@@ -23,13 +21,14 @@ import (
 	"coop/node/nodetest"
 	"coop/node/start"
 	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
 )
 
 // TestStrangersToTheWindow checks that only the user's own browser can read pages or post forms.
 func TestStrangersToTheWindow(t *testing.T) {
-	ana := openAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
-	door := ana.server.Ticket()
-	ana.get(door)
+	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
+	door := ana.Server.Ticket()
+	ana.Get(door)
 	offer := "kind=offer&title=Mine"
 	for name, c := range map[string]struct {
 		method, path, host, origin string
@@ -49,7 +48,7 @@ func TestStrangersToTheWindow(t *testing.T) {
 		"events":                    {"GET", "/events", "", "", false, 401},
 		"a file that is not there":  {"GET", "/static/../web.go", "", "", false, 401},
 	} {
-		req, err := http.NewRequest(c.method, ana.baseURL+c.path, strings.NewReader(offer))
+		req, err := http.NewRequest(c.method, ana.BaseURL+c.path, strings.NewReader(offer))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -63,7 +62,7 @@ func TestStrangersToTheWindow(t *testing.T) {
 		}
 		stranger := &http.Client{}
 		if c.own {
-			stranger.Jar = ana.browser.Jar
+			stranger.Jar = ana.Client.Jar
 		} else {
 			stranger.Jar, _ = cookiejar.New(nil)
 		}
@@ -94,20 +93,20 @@ func TestStrangersToTheWindow(t *testing.T) {
 
 // TestTicketEnds checks that an unused ticket expires after ten minutes.
 func TestTicketEnds(t *testing.T) {
-	bo := openAsNewcomer(t)
-	door := bo.server.Ticket()
-	bo.browser.Jar, _ = cookiejar.New(nil)
-	bo.server.Later(10 * time.Minute)
-	resp, err := bo.browser.Get(bo.baseURL + door)
-	bo.read(resp, err, http.StatusUnauthorized)
+	bo := webtest.OpenAsNewcomer(t)
+	door := bo.Server.Ticket()
+	bo.Client.Jar, _ = cookiejar.New(nil)
+	webtest.SetClockAhead(bo.Server, 10*time.Minute)
+	resp, err := bo.Client.Get(bo.BaseURL + door)
+	bo.Read(resp, err, http.StatusUnauthorized)
 }
 
 // TestSentTwice checks that a form that is posted twice takes effect once.
 func TestSentTwice(t *testing.T) {
-	ana := openAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
-	restarted := openAsMember(t, ana.House) // remembers no forms, so only the node's idempotency key protects it
-	for _, p := range []*testUser{ana, ana, restarted} {
-		p.post("/offers/new", "once", "abc", "kind", "offer", "title", "Bread")
+	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
+	restarted := webtest.OpenAsMember(t, ana.House) // remembers no forms, so only the node's idempotency key protects it
+	for _, p := range []*webtest.User{ana, ana, restarted} {
+		p.Post("/offers/new", "once", "abc", "kind", "offer", "title", "Bread")
 	}
 	if n := nodetest.Ask(ana.House, func(d *desk.Desk) int { return d.State.Listings.Len() }); n != 1 {
 		t.Errorf("there are %d offers", n)
@@ -125,7 +124,7 @@ var hostile = []string{
 // TestHostileTexts checks that whatever a member writes is shown to others as plain text.
 func TestHostileTexts(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
-	bo, a := others[0], openAsMember(t, ana)
+	bo, a := others[0], webtest.OpenAsMember(t, ana)
 	pages, kind := []string{"/", "/offers", "/find?q=a%E2%80%AEb"}, "offer"
 	for _, text := range hostile {
 		title := text
@@ -140,7 +139,7 @@ func TestHostileTexts(t *testing.T) {
 	}
 	nodetest.AwaitSame(ana, bo)
 	for _, path := range pages {
-		checkHarmless(t, path, a.get(path))
+		webtest.CheckHarmless(t, path, a.Get(path))
 	}
 }
 
@@ -161,7 +160,7 @@ func TestSweepHostileTrading(t *testing.T) {
 	tier.Long(t)
 	ana := nodetest.FoundSeeded(t, 1, "Ana", "hour", "euro")
 	ana.Busy(2, 500, invalidTexts...)
-	if pages := walk(t, openAsMember(t, ana), 4, checkHarmless); len(pages) < 60 {
+	if pages := walk(t, webtest.OpenAsMember(t, ana), 4, webtest.CheckHarmless); len(pages) < 60 {
 		t.Errorf("only %d kinds of pages were seen", len(pages))
 	}
 }
@@ -188,28 +187,28 @@ func TestHostileRecords(t *testing.T) {
 			t.Errorf("no %s says anything hostile", kind)
 		}
 	}
-	a := openAsMember(t, ana)
-	all := walk(t, a, 8, checkHarmless)
-	ctx := slowBrowser(t)
+	a := webtest.OpenAsMember(t, ana)
+	all := walk(t, a, 8, webtest.CheckHarmless)
+	ctx := webtest.SlowBrowser(t)
 	chromedp.Listen(ctx, func(ev any) {
 		if ev, opens := ev.(*page.EventJavascriptDialogOpening); opens {
 			t.Errorf("%s opens a dialog: %s", ev.URL, ev.Message)
 		}
 	})
-	run(t, ctx, chromedp.EmulateViewport(320, 900), chromedp.Navigate(a.baseURL+a.server.Ticket()))
+	webtest.Run(t, ctx, chromedp.EmulateViewport(320, 900), chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
 	for _, of := range all {
 		for _, path := range of[:min(len(of), 2)] {
-			fitsPhone(t, ctx, a.baseURL+path)
+			fitsPhone(t, ctx, a.BaseURL+path)
 		}
 	}
 }
 
 // TestOneWideCharacter checks that a long sequence of joined emoji, which a browser cannot wrap, does not widen a page.
 func TestOneWideCharacter(t *testing.T) {
-	ctx := slowBrowser(t)
+	ctx := webtest.SlowBrowser(t)
 	wide := strings.Repeat("👩\u200d", 30) + "👩"
 	_, ana, others := nodetest.Willow(t, true, "Bo")
-	a := openAsMember(t, ana)
+	a := webtest.OpenAsMember(t, ana)
 	offer := ana.Does(wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: &wide, Text: &wide, Place: &wide}}).String()
 	poll := ana.Does(wish.OpenProposal{Title: wide, Text: wide}).String()
 	ana.Does(wish.Comment{About: offer, Text: wide})
@@ -219,84 +218,17 @@ func TestOneWideCharacter(t *testing.T) {
 	nodetest.AwaitSame(ana, others[0])
 	others[0].Does(wish.Decline{Payment: unpaid})
 	nodetest.AwaitSame(ana, others[0])
-	run(t, ctx, chromedp.EmulateViewport(320, 900), chromedp.Navigate(a.baseURL+a.server.Ticket()))
+	webtest.Run(t, ctx, chromedp.EmulateViewport(320, 900), chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
 	for _, path := range []string{"/", "/offers", "/offers/" + offer, "/decisions/" + poll, "/money", "/money/unpaid"} {
-		fitsPhone(t, ctx, a.baseURL+path)
+		fitsPhone(t, ctx, a.BaseURL+path)
 	}
 }
 
 func fitsPhone(t *testing.T, ctx context.Context, address string) {
 	t.Helper()
-	run(t, ctx, chromedp.Navigate(address))
+	webtest.Run(t, ctx, chromedp.Navigate(address))
 	wide, err := chromedp.Run(ctx, chromedp.Evaluate[int](`document.querySelectorAll('details').forEach(d => d.open = true), document.documentElement.scrollWidth`))
 	if err != nil || wide > 320 {
 		t.Errorf("%s is %d wide: %v", address, wide, err)
 	}
-}
-
-// checkHarmless checks that a page has no injected element, attribute or address, and that right-to-left text is isolated.
-func checkHarmless(t *testing.T, path, page string) *html.Node {
-	t.Helper()
-	root, err := html.Parse(strings.NewReader(page))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if strings.ContainsAny(page, "\u202e\u2066") {
-		t.Errorf("%s has characters that turn others", path)
-	}
-	for n := range root.Descendants() {
-		if n.Type == html.TextNode && strings.Contains(n.Data, "שר") && !isIsolated(n) { // a single letter is a monogram
-			var around strings.Builder
-			html.Render(&around, n.Parent)
-			t.Errorf("%s turns what stands beside %q: %.300s", path, n.Data, &around)
-		}
-		if n.Type != html.ElementNode {
-			continue
-		}
-		if slices.Contains([]string{"img", "iframe", "style", "base", "object", "embed"}, n.Data) {
-			t.Errorf("%s has a <%s>", path, n.Data)
-		}
-		for _, attr := range n.Attr {
-			own := regexp.MustCompile(`^(/$|/[^/\\]|[#?])`).MatchString(attr.Val)
-			away := n.Data == "a" && strings.HasPrefix(attr.Val, "http") && strings.Contains(rel(n), "noopener")
-			if strings.HasSuffix(path, "/notice") { // a draft without a recipient, in which all text is escaped
-				own = own || regexp.MustCompile(`^mailto:\?subject=[\w%.~-]*(&body=[\w%.~-]*)?$`).MatchString(attr.Val)
-			}
-			if strings.HasPrefix(path, "/storefront/preview/") { // the site's files link to each other by name
-				own = own || regexp.MustCompile(`^[a-z0-9-]+\.(html|css|atom)$`).MatchString(attr.Val)
-			}
-			switch {
-			case strings.HasPrefix(attr.Key, "on"), attr.Key == "style":
-				t.Errorf("%s has %s=%q", path, attr.Key, attr.Val)
-			case slices.Contains([]string{"href", "src", "action", "formaction"}, attr.Key) && !own && !away:
-				t.Errorf("%s leads to %q", path, attr.Val)
-			}
-		}
-	}
-	return root
-}
-
-// isIsolated reports whether a text node is isolated from its neighbours or has none.
-func isIsolated(text *html.Node) bool {
-	for n := text.Parent; n != nil; n = n.Parent {
-		if slices.Contains([]string{"bdi", "textarea", "option", "title", "code"}, n.Data) {
-			return true
-		}
-	}
-	block := slices.Contains([]string{"p", "li", "dd", "td", "h1", "h2", "h3"}, text.Parent.Data)
-	if text.PrevSibling == nil && text.NextSibling == nil {
-		return block
-	}
-	// A paragraph of user text may contain the user's links, but none of the program's words.
-	written := func(a html.Attribute) bool { return a.Key == "class" && a.Val == "prose words" }
-	return block && len(text.Parent.Attr) == 0 && slices.ContainsFunc(text.Parent.Parent.Attr, written)
-}
-
-func rel(n *html.Node) string {
-	for _, attr := range n.Attr {
-		if attr.Key == "rel" {
-			return attr.Val
-		}
-	}
-	return ""
 }

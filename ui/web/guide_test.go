@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"coop/ui/web/internal/webtest"
 )
 
 const docsFolder = "../../docs/"
@@ -15,20 +17,12 @@ const docsFolder = "../../docs/"
 func readMatching(t *testing.T, patterns ...string) map[string]string {
 	t.Helper()
 	all := map[string]string{}
-	for _, pattern := range patterns {
-		files, _ := filepath.Glob(pattern)
-		if len(files) == 0 {
-			t.Fatalf("no file matches %s", pattern)
+	for _, file := range webtest.Sources(t, patterns...) {
+		b, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
 		}
-		for _, file := range files {
-			b, err := os.ReadFile(file)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if !strings.HasSuffix(file, "_test.go") {
-				all[file] = string(b)
-			}
-		}
+		all[file] = string(b)
 	}
 	return all
 }
@@ -37,7 +31,7 @@ func readMatching(t *testing.T, patterns ...string) map[string]string {
 // text that ends with a full stop is emphasis. Tests in cmd/coop follow the steps of the members' pages.
 func TestGuideLabels(t *testing.T) {
 	var app strings.Builder
-	for _, source := range readMatching(t, "pages/*.html", "pages/shared/*.html", "*.go", "../words/*.go") {
+	for _, source := range readMatching(t, webtest.PageFiles, webtest.PartialFiles, webtest.GoFiles, "../words/*.go") {
 		app.WriteString(source + strings.ReplaceAll(source, "this computer", "this phone")) // see Language.OnPhone
 	}
 	for _, source := range readMatching(t, "../../cmd/phone/site/static/sentences.js") {

@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"log/slog"
 	"maps"
 	"net/http"
@@ -26,6 +27,7 @@ import (
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web"
+	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
 )
 
@@ -37,6 +39,9 @@ var terms = []string{
 	"listing", "comment", "proposal", "members", "office", "rest", "expel", "readmit", "credit-limit", "budget", "budget-end", "erase",
 	"archive", "rules", "bylaw", "tellers", "recover", "sponsor", "treasurer", "moderator", "treasury", "gift", "swap", "one hour", "one euro",
 	"hour", "euro", "{0} hour", "{0} euro", "{0} and {1}",
+	"requested", "delivered", "received", "returned", "disputed", "settled", "settle", "sealed",
+	"withheld", "erased", "search",
+	"agreement", "suspend", "reinstate",
 }
 
 // sentences returns every English sentence of the pages, each with a file that uses it.
@@ -52,19 +57,11 @@ func sentences(t *testing.T) map[string]string {
 	for month := range 12 {
 		said[time.Month(month+1).String()] = "a month"
 	}
-	for _, folder := range []string{"pages", "pages/shared", "../storefront/pages"} {
-		files, _ := filepath.Glob(folder + "/*.html")
-		for _, path := range files {
-			addTemplateSentences(t, path, said)
-		}
+	for _, path := range webtest.Sources(t, webtest.PageFiles, webtest.PartialFiles, "../storefront/pages/*.html") {
+		addTemplateSentences(t, path, said)
 	}
-	for _, folder := range []string{".", "../api", "../storefront", "../words"} {
-		files, _ := filepath.Glob(folder + "/*.go")
-		for _, path := range files {
-			if !strings.HasSuffix(path, "_test.go") {
-				addGoSentences(t, path, said)
-			}
-		}
+	for _, path := range webtest.Sources(t, webtest.GoFiles, "../api/*.go", "../storefront/*.go", "../words/*.go") {
+		addGoSentences(t, path, said)
 	}
 	maps.DeleteFunc(said, func(s, _ string) bool { return !letters.MatchString(place.ReplaceAllString(s, "")) && s[0] == '{' })
 	return said
@@ -148,7 +145,7 @@ func commands(n parse.Node) (all []*parse.CommandNode) {
 }
 
 // translatingFuncs maps each translating function to the number of its leading arguments that are sentences.
-var translatingFuncs = map[string]int{"say": 1, "count": 2, "date": 1, "Say": 1, "Time": 1}
+var translatingFuncs = map[string]int{"say": 1, "count": 2, "date": 1, "Say": 1, "SayCount": 2, "FormatDate": 1, "Time": 1}
 
 // addGoSentences adds the sentences and page titles of a Go file to said.
 func addGoSentences(t *testing.T, path string, said map[string]string) {
@@ -165,6 +162,7 @@ func addGoSentences(t *testing.T, path string, said map[string]string) {
 		}
 		return ok
 	}
+	inPage := map[ast.Expr]bool{} // the fields of kit.Page literals
 	ast.Inspect(f, func(n ast.Node) bool {
 		switch n := n.(type) {
 		case *ast.CallExpr:
@@ -173,7 +171,7 @@ func addGoSentences(t *testing.T, path string, said map[string]string) {
 				return true
 			}
 			for _, arg := range n.Args[:translatingFuncs[name.Sel.Name]] {
-				if !note(arg) && filepath.Dir(path) == "." && !passedOn[path+" "+name.Sel.Name] {
+				if !note(arg) && strings.HasPrefix(path, "internal") && !passedOn[filepath.ToSlash(path)+" "+name.Sel.Name] {
 					t.Errorf("%s says what no translation can know", lines.Position(n.Pos()))
 				}
 			}
@@ -181,9 +179,13 @@ func addGoSentences(t *testing.T, path string, said map[string]string) {
 			if name, ok := n.Lhs[0].(*ast.Ident); ok && name.Name == "title" {
 				note(n.Rhs[0])
 			}
+		case *ast.CompositeLit:
+			for _, field := range n.Elts {
+				inPage[field] = n.Type != nil && strings.TrimPrefix(types.ExprString(n.Type), "kit.") == "Page"
+			}
 		case *ast.KeyValueExpr:
 			name, _ := n.Value.(*ast.Ident)
-			if key, ok := n.Key.(*ast.Ident); ok && key.Name == "title" && !note(n.Value) && (name == nil || name.Name != "title") {
+			if key, ok := n.Key.(*ast.Ident); ok && (key.Name == "title" || key.Name == "Title" && inPage[n]) && !note(n.Value) && (name == nil || name.Name != "title") {
 				t.Errorf("%s: the title is no sentence; what people wrote goes into its place", lines.Position(n.Pos()))
 			}
 		}
@@ -192,7 +194,7 @@ func addGoSentences(t *testing.T, path string, said map[string]string) {
 }
 
 // passedOn lists, by file and function, the calls that only pass on a caller's sentence.
-var passedOn = map[string]bool{"say.go say": true, "format.go Time": true, "render.go Say": true}
+var passedOn = map[string]bool{"internal/kit/say.go Say": true, "internal/kit/format.go Time": true, "internal/kit/render.go Say": true}
 
 // text returns the value of a string literal or a concatenation of literals.
 func text(e ast.Expr) (string, bool) {
@@ -267,8 +269,7 @@ func checkOneTranslationPerKey(t *testing.T, tag string) {
 	t.Helper()
 	type source struct{ file, translation string }
 	first := map[string]source{}
-	files, _ := filepath.Glob("../words/" + tag + "/*.txt")
-	for _, file := range files {
+	for _, file := range webtest.Sources(t, "../words/"+tag+"/*.txt") {
 		if filepath.Base(file) == "all.txt" {
 			continue
 		}
@@ -314,7 +315,7 @@ func TestNoEnglish(t *testing.T) {
 	brackets := bracketed(t)
 	ana := nodetest.FoundSeeded(t, 1, "Ana", "hour", "euro")
 	ana.Anything(4, 300)
-	walk(t, openAsMember(t, ana, brackets), 6, noEnglish)
+	walk(t, webtest.OpenAsMember(t, ana, brackets), 6, noEnglish)
 
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, offer := others[0], "offer"
@@ -329,7 +330,7 @@ func TestNoEnglish(t *testing.T) {
 	bo.Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "euro"})
 	bo.Does(wish.Request{Who: "Ana", Amount: "1", Unit: "hour"})
 	nodetest.AwaitSame(ana, bo, others[1])
-	p := openAsMember(t, ana, brackets)
+	p := webtest.OpenAsMember(t, ana, brackets)
 	walk(t, p, 6, noEnglish)
 	for _, form := range [][]string{
 		{"/money/pay", "do", "look", "to", "Bo", "amount", "1", "unit", "euro"},
@@ -337,33 +338,33 @@ func TestNoEnglish(t *testing.T) {
 		{"/decisions/new?what=poll", "do", "look", "title", "T"},
 		{"/invites"}, {"/invites", "device", "1"},
 	} {
-		noEnglish(t, form[0], p.post(form[0], form[1:]...))
+		noEnglish(t, form[0], p.Post(form[0], form[1:]...))
 	}
-	noEnglish(t, "too much", p.postExpecting("/money/pay", http.StatusConflict, "do", "look", "to", "Bo", "amount", "9999", "unit", "euro"))
+	noEnglish(t, "too much", p.PostExpecting("/money/pay", http.StatusConflict, "do", "look", "to", "Bo", "amount", "9999", "unit", "euro"))
 }
 
 // TestNoEnglishAtFirst is like TestNoEnglish, for the setup pages and an unauthorized browser.
 func TestNoEnglishAtFirst(t *testing.T) {
 	w := web.New([32]byte{2}, slog.New(slog.DiscardHandler))
-	w.Speak(bracketed(t))
+	webtest.SpeakOnly(w, bracketed(t))
 	w.Begin(nil)
-	server := listen(t, w.Handler())
+	server := webtest.Serve(t, w.Handler())
 	jar, err := cookiejar.New(nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := &testUser{t: t, server: w, baseURL: server.URL, browser: &http.Client{Jar: jar}}
-	resp, err := p.browser.Get(p.baseURL)
-	noEnglish(t, "closed", strings.ReplaceAll(p.read(resp, err, http.StatusUnauthorized), "coop open", ""))
+	p := &webtest.User{TB: t, Server: w, BaseURL: server.URL, Client: &http.Client{Jar: jar}}
+	resp, err := p.Client.Get(p.BaseURL)
+	noEnglish(t, "closed", strings.ReplaceAll(p.Read(resp, err, http.StatusUnauthorized), "coop open", ""))
 	for _, path := range []string{w.Ticket(), "/found", "/join"} {
-		noEnglish(t, path, p.get(path))
+		noEnglish(t, path, p.Get(path))
 	}
-	noEnglish(t, "a bad code", p.postExpecting("/join", http.StatusBadRequest, "do", "look", "code", "x"))
+	noEnglish(t, "a bad code", p.PostExpecting("/join", http.StatusBadRequest, "do", "look", "code", "x"))
 }
 
 // walk follows links from the main pages, calls read for at most most pages of each kind, and returns their paths by
 // kind. One download of each kind is fetched, but it is not a page.
-func walk(t *testing.T, p *testUser, most int, read func(t *testing.T, path, page string) *html.Node) map[string][]string {
+func walk(t *testing.T, p *webtest.User, most int, read func(t *testing.T, path, page string) *html.Node) map[string][]string {
 	t.Helper()
 	variable := regexp.MustCompile(`[a-z2-7]{52}|=[^&]*`)
 	kindOf := func(path string) string { return variable.ReplaceAllString(path, "*") }
@@ -372,13 +373,13 @@ func walk(t *testing.T, p *testUser, most int, read func(t *testing.T, path, pag
 		if downloads[kindOf(todo[0])] {
 			continue
 		}
-		page, download := p.fetch(todo[0])
+		page, download := p.Fetch(todo[0])
 		if download {
 			downloads[kindOf(todo[0])] = true
 			continue
 		}
 		for n := range read(t, todo[0], page).Descendants() {
-			to := attribute(n, "href")
+			to := webtest.Attribute(n, "href")
 			kind := kindOf(to)
 			if n.Data != "a" || !strings.HasPrefix(to, "/") || seen[to] || len(kinds[kind]) == most {
 				continue
@@ -413,15 +414,6 @@ func noEnglish(t *testing.T, path, page string) *html.Node {
 // allowedUnbracketed matches what may appear outside brackets: the languages' own names, and single letters.
 var allowedUnbracketed = regexp.MustCompile(`English\s+Deutsch\s+Español|\b\p{L}\b`)
 
-func attribute(n *html.Node, name string) string {
-	for _, a := range n.Attr {
-		if a.Key == name {
-			return a.Val
-		}
-	}
-	return ""
-}
-
 // isUserText reports whether a CSS class marks user text.
 func isUserText(class string) bool {
 	return slices.Contains([]string{"words", "fingerprint", "prose", "price", "paper", "codebox", "languages", "logo"}, class)
@@ -436,14 +428,14 @@ func unbracketed(root *html.Node) string {
 		case "head", "bdi", "code", "script", "style", "textarea", "option", "datalist":
 			return
 		}
-		if own := strings.Fields(attribute(n, "class")); n.Data != "input" && slices.ContainsFunc(own, isUserText) {
+		if own := strings.Fields(webtest.Attribute(n, "class")); n.Data != "input" && slices.ContainsFunc(own, isUserText) {
 			return
 		}
 		if n.Type == html.TextNode {
 			all.WriteString(n.Data + " ")
 		}
 		for _, name := range []string{"aria-label", "placeholder", "title", "data-label"} {
-			all.WriteString(attribute(n, name) + " ")
+			all.WriteString(webtest.Attribute(n, name) + " ")
 		}
 		for c := range n.ChildNodes() {
 			read(c)
@@ -467,15 +459,15 @@ func unbracketed(root *html.Node) string {
 
 // TestLanguage checks that pages follow Accept-Language until the user chooses a language.
 func TestLanguage(t *testing.T) {
-	ana := openAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
+	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	ask := func(wants string) string {
-		req, err := http.NewRequest(http.MethodGet, ana.baseURL+"/offers", nil)
+		req, err := http.NewRequest(http.MethodGet, ana.BaseURL+"/offers", nil)
 		if err != nil {
 			t.Fatal(err)
 		}
 		req.Header.Set("Accept-Language", wants)
-		resp, err := ana.browser.Do(req)
-		return ana.read(resp, err, http.StatusOK)
+		resp, err := ana.Client.Do(req)
+		return ana.Read(resp, err, http.StatusOK)
 	}
 	for wants, says := range map[string][2]string{
 		"": {"en", "Settings"}, "fr, de-AT;q=0.8, en;q=0.5": {"de", "Einstellungen"}, "es-MX": {"es", "Ajustes"},
@@ -485,33 +477,33 @@ func TestLanguage(t *testing.T) {
 			t.Errorf("who wants %q does not read %q", wants, says)
 		}
 	}
-	wantText(t, ana.post("/language", "language", "es", "back", "/offers?which=need"), "Demandas")
+	webtest.WantText(t, ana.Post("/language", "language", "es", "back", "/offers?which=need"), "Demandas")
 	if page := ask("de"); !strings.Contains(page, `<html lang="es">`) {
 		t.Error("what was chosen does not count")
 	}
-	wantText(t, ana.postExpecting("/offers/new", http.StatusBadRequest, "kind", "offer", "title", "Pan", "price", "3,"), "Hay un problema")
+	webtest.WantText(t, ana.PostExpecting("/offers/new", http.StatusBadRequest, "kind", "offer", "title", "Pan", "price", "3,"), "Hay un problema")
 	for _, back := range []string{"//evil.example", "http://evil.example", "/\t/evil.example", "%"} {
-		if page := ana.post("/language", "language", "de", "back", back); !strings.Contains(page, `<html lang="de">`) {
+		if page := ana.Post("/language", "language", "de", "back", back); !strings.Contains(page, `<html lang="de">`) {
 			t.Errorf("%s leads away", back)
 		}
 	}
 	for _, back := range []string{`/\evil.example`, "////evil.example"} { // these become paths on this server
-		ana.postExpecting("/language", http.StatusNotFound, "language", "de", "back", back)
+		ana.PostExpecting("/language", http.StatusNotFound, "language", "de", "back", back)
 	}
 }
 
 // TestPriceInWords checks that a price is typed and shown in the user's language and stored in the shared form.
 func TestPriceInWords(t *testing.T) {
-	ana := openAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
-	ana.post("/language", "language", "de")
+	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
+	ana.Post("/language", "language", "de")
 	for _, price := range [][3]string{
 		{"geschenkt", "geschenkt", "gift"}, {"Tausch gegen Eier", "Tausch gegen Eier", "swap for Eier"},
 		{"1,5 h", "1 h 30 min", "1.5 hour"}, {"3,3 €/kg", "3,30 €/kg", "3.3 euro/kg"},
 		{"nach Absprache", "nach Absprache", "nach Absprache"},
 	} {
 		typed, shown, kept := price[0], price[1], price[2]
-		offer := pagePath(ana.post("/offers/new", "kind", "offer", "title", "T", "price", typed))
-		wantText(t, ana.get(offer), shown)
+		offer := webtest.PagePath(ana.Post("/offers/new", "kind", "offer", "title", "T", "price", typed))
+		webtest.WantText(t, ana.Get(offer), shown)
 		l := nodetest.Ask(ana.House, func(d *desk.Desk) listing.Listing {
 			l, _ := desk.FindListing(d.State, offer[len("/offers/"):])
 			return l
@@ -520,6 +512,6 @@ func TestPriceInWords(t *testing.T) {
 			t.Errorf("%q is kept as %q", typed, got)
 		}
 	}
-	offer := pagePath(ana.post("/offers/new", "kind", "offer", "title", "T", "price", "1 Stunde"))
-	wantText(t, ana.get(offer), "1 h")
+	offer := webtest.PagePath(ana.Post("/offers/new", "kind", "offer", "title", "T", "price", "1 Stunde"))
+	webtest.WantText(t, ana.Get(offer), "1 h")
 }

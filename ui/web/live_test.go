@@ -13,6 +13,7 @@ import (
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
 )
 
 // staticText returns the text outside a page's live regions, which stays until a reload. It leaves out forms, which hold
@@ -38,15 +39,15 @@ func staticText(t *testing.T, path, page string) (says []string) {
 			}
 		}
 	}
-	read(checkHarmless(t, path, page))
+	read(webtest.CheckHarmless(t, path, page))
 	return says
 }
 
 // TestAllFollows checks that everyday actions by others change only the live regions of a page.
 func TestAllFollows(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
-	a, bo, all := openAsMember(t, ana), others[0], append(others, ana)
-	bread := bo.Does(wish.AddListing{Listing: listingCalled("Bread")}).String()
+	a, bo, all := webtest.OpenAsMember(t, ana), others[0], append(others, ana)
+	bread := bo.Does(wish.AddListing{Listing: webtest.ListingCalled("Bread")}).String()
 	office := bo.Does(wish.OpenProposal{Title: "Bo pays", Text: "He can count.",
 		Effects: []string{"office:Bo,treasurer", "budget:Bo,1 hour,flour"}}).String()
 	text := bo.Does(wish.DraftProposal{Title: "House rules", Text: "Close the door."})
@@ -54,19 +55,19 @@ func TestAllFollows(t *testing.T) {
 	paid := ana.Does(wish.Pay{Who: "Bo", Amount: "2"}).String()
 	unpaid := ana.Does(wish.Pay{Who: "Bo", Amount: "3"}).String()
 	nodetest.AwaitSame(all...)
-	a.get("/") // the first visit shows an extra note
+	a.Get("/") // the first visit shows an extra note
 	before := map[string][]string{}
 	for _, path := range []string{
 		"/", "/news", "/offers", "/offers/" + bread, "/offers/" + bread + "/history", "/decisions", "/decisions/" + office,
 		"/drafts/" + draft, "/bylaws", "/money", "/money/unpaid", "/money/statement", "/payments/" + paid, "/treasury", "/people",
-		"/people/" + id(bo), "/people/" + id(ana), "/sync", "/trouble", "/records/" + paid, "/find?q=bread",
+		"/people/" + webtest.IDOf(bo), "/people/" + webtest.IDOf(ana), "/sync", "/trouble", "/records/" + paid, "/find?q=bread",
 	} {
-		before[path] = staticText(t, path, a.get(path))
+		before[path] = staticText(t, path, a.Get(path))
 	}
 	bo.Does(wish.EditListing{ID: bread, Listing: wish.Listing{
 		Title: new("Rye bread"), Text: new("On Fridays"), Price: new("2 hour"), Place: new("Depot")}})
 	bo.Does(wish.CloseListing{ID: bread})
-	bo.Does(wish.AddListing{Listing: listingCalled("White bread")})
+	bo.Does(wish.AddListing{Listing: webtest.ListingCalled("White bread")})
 	bo.Does(wish.EditText{Draft: draft, Text: "Close the shed."})
 	others[1].Does(wish.EditText{Draft: draft, Text: "Close the gate.", Base: []record.ID{text}})
 	bo.Does(wish.Accept{Payment: paid})
@@ -79,7 +80,7 @@ func TestAllFollows(t *testing.T) {
 	}
 	nodetest.AwaitSame(all...)
 	for path, said := range before {
-		if now := staticText(t, path, a.get(path)); !slices.Equal(said, now) {
+		if now := staticText(t, path, a.Get(path)); !slices.Equal(said, now) {
 			t.Errorf("%s goes on saying %q, and not %q", path, without(said, now), without(now, said))
 		}
 	}
@@ -92,14 +93,14 @@ func without(all, these []string) []string {
 // TestHowFresh checks that pages with shared figures say how many other people have synced recently.
 func TestHowFresh(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
-	a, poll := openAsMember(t, ana), ana.Does(wish.OpenProposal{Title: "A bell"}).String()
+	a, poll := webtest.OpenAsMember(t, ana), ana.Does(wish.OpenProposal{Title: "A bell"}).String()
 	nodetest.AwaitSame(append(others, ana)...)
 	street.Part(ana)
 	ana.Await("she is alone", func(d *desk.Desk) bool { return !d.Apart().IsZero() })
 	ana.Sleep(48 * time.Hour)
 	for _, path := range []string{
-		"/", "/money", "/money/statement", "/treasury", "/decisions", "/decisions/" + poll, "/people/" + id(others[0]),
+		"/", "/money", "/money/statement", "/treasury", "/decisions", "/decisions/" + poll, "/people/" + webtest.IDOf(others[0]),
 	} {
-		wantText(t, a.get(path), "0 of 2 others synced")
+		webtest.WantText(t, a.Get(path), "0 of 2 others synced")
 	}
 }

@@ -10,11 +10,12 @@ import (
 
 	"coop/internal/tier"
 	"coop/node/nodetest"
+	"coop/ui/web/internal/webtest"
 )
 
 // newUser is someone who uses only what a screen of 375 by 667 pixels shows.
 type newUser struct {
-	moneyTab
+	webtest.Tab
 	seen *int // number of pages that were inspected
 }
 
@@ -31,135 +32,135 @@ const frameFaults = `document.fonts.ready.then(() => {
 
 // inspect checks the open page in German and in English.
 func (u newUser) inspect() {
-	u.t.Helper()
+	u.T.Helper()
 	*u.seen++
-	at := evaluate[string](u.t, u.ctx, `location.pathname + location.search`)
+	at := webtest.Evaluate[string](u.T, u.Ctx, `location.pathname + location.search`)
 	for _, language := range []string{"de", "en"} {
-		run(u.t, u.ctx, preferLanguage(language))
-		u.open(at)
-		if faults := evaluate[[]string](u.t, u.ctx, frameFaults); len(faults) > 0 {
-			u.t.Errorf("%s in %s: %q", at, language, faults)
+		webtest.Run(u.T, u.Ctx, webtest.PreferLanguage(language))
+		u.Open(at)
+		if faults := webtest.Evaluate[[]string](u.T, u.Ctx, frameFaults); len(faults) > 0 {
+			u.T.Errorf("%s in %s: %q", at, language, faults)
 		}
-		if *shots != "" {
-			name := fmt.Sprintf("first-%s-%s-%02d", language, path.Base(u.t.Name()), *u.seen)
-			saveScreenshot(u.t, u.ctx, name, chromedp.CaptureScreenshot())
+		if *webtest.ShotsFolder != "" {
+			name := fmt.Sprintf("first-%s-%s-%02d", language, path.Base(u.T.Name()), *u.seen)
+			webtest.SaveScreenshot(u.T, u.Ctx, name, chromedp.CaptureScreenshot())
 		}
-		checkUsable(u.t, u.ctx, at+" in "+language, 375, language == "de")
+		webtest.CheckUsable(u.T, u.Ctx, at+" in "+language, 375, language == "de")
 	}
 }
 
 func (u newUser) selectTab(label string) {
-	u.t.Helper()
-	u.press(fmt.Sprintf(`//nav[@id="nav"]//a[span[.=%q]]`, label))
+	u.T.Helper()
+	u.Press(fmt.Sprintf(`//nav[@id="nav"]//a[span[.=%q]]`, label))
 }
 
 // follow selects a step or a task on Home.
 func (u newUser) follow(step string) {
-	u.t.Helper()
-	u.open("/")
-	u.click(step)
+	u.T.Helper()
+	u.Open("/")
+	u.Click(step)
 	u.inspect()
 }
 
 func (u newUser) wantDone(step string) {
-	u.t.Helper()
+	u.T.Helper()
 	u.selectTab("Home")
-	u.wantText(step + " (done)")
+	u.WantText(step + " (done)")
 }
 
 func (u newUser) voteYes() {
-	u.t.Helper()
-	run(u.t, u.ctx, chromedp.Focus(chromedp.CSS(`input[value="yes"]`)), chromedp.KeyEvent(" "))
-	u.press(`//button[@value="vote"]`)
+	u.T.Helper()
+	webtest.Run(u.T, u.Ctx, chromedp.Focus(chromedp.CSS(`input[value="yes"]`)), chromedp.KeyEvent(" "))
+	u.Press(`//button[@value="vote"]`)
 }
 
 // TestSweepFirstHour follows the checklist of each kind of co-op to its first order, decision or exchange.
 func TestSweepFirstHour(t *testing.T) {
 	tier.Long(t)
-	ctx := chromium(t)
-	run(t, ctx, chromedp.EmulateViewport(375, 667), preferTheme("light"))
-	for template, story := range map[string]func(context.Context, templateCoop, newUser){
+	ctx := webtest.Chromium(t)
+	webtest.Run(t, ctx, chromedp.EmulateViewport(375, 667), webtest.PreferTheme("light"))
+	for template, story := range map[string]func(context.Context, webtest.TemplateCoop, newUser){
 		"food": firstOrder, "worker": firstDecision, "time-bank": firstExchange,
 	} {
 		t.Run(template, func(t *testing.T) {
-			c := newTemplateCoop(t, template)
-			ana := newUser{openMoneyTab(t, ctx, c.ana), new(int)}
-			ana.open("/")
+			c := webtest.NewTemplateCoop(t, template)
+			ana := newUser{webtest.OpenTab(t, ctx, c.Ana), new(int)}
+			ana.Open("/")
 			ana.inspect()
 			story(ctx, c, ana)
 		})
 	}
 }
 
-func firstOrder(ctx context.Context, c templateCoop, ana newUser) {
+func firstOrder(ctx context.Context, c webtest.TemplateCoop, ana newUser) {
 	ana.follow("Add the bank account")
-	ana.enter("name", "Current account", "iban", bankIBAN)
-	ana.click("Start the vote")
+	ana.Enter("name", "Current account", "iban", webtest.BankIBAN)
+	ana.Click("Start the vote")
 	ana.voteYes()
 	ana.follow("Add a supplier")
-	uploadCatalogue(ana.moneyTab, millList)
-	ana.click("Import")
+	webtest.UploadCatalogue(ana.Tab, webtest.MillList)
+	ana.Click("Import")
 	ana.follow("Open the first order")
-	ana.click("Open an order")
-	ana.click("Open the order")
+	ana.Click("Open an order")
+	ana.Click("Open the order")
 	ana.wantDone("Open the first order")
 	ana.follow("Invite people")
 
-	house := c.guest("Bo")
+	house := c.Guest("Bo")
 	ana.follow("Review and endorse")
-	ana.click("Endorse as a member")
-	nodetest.AwaitSame(c.ana, house)
-	bo := newUser{openMoneyTab(c.t, ctx, house), ana.seen}
+	ana.Click("Endorse as a member")
+	nodetest.AwaitSame(c.Ana, house)
+	bo := newUser{webtest.OpenTab(c.T, ctx, house), ana.seen}
 	bo.follow("Top up your balance")
 	bo.selectTab("Order")
 	bo.inspect()
 	bo.follow("Fill your basket")
-	bo.enter("n:flour", "3")
-	bo.click("Save basket")
+	bo.Enter("n:flour", "3")
+	bo.Click("Save basket")
 	bo.wantDone("Fill your first basket")
 	bo.selectTab("More")
 	bo.inspect()
 	for _, label := range []string{"Manage", "Former members"} {
-		bo.click(label)
+		bo.Click(label)
 		bo.inspect()
 	}
 }
 
-func firstDecision(_ context.Context, _ templateCoop, ana newUser) {
+func firstDecision(_ context.Context, _ webtest.TemplateCoop, ana newUser) {
 	ana.follow("Take your first decision")
-	ana.click("New proposal")
+	ana.Click("New proposal")
 	ana.inspect()
-	ana.click("Start a poll")
-	ana.enter("title", "Meet on Mondays?")
-	ana.click("Preview")
-	ana.click("Start the vote")
+	ana.Click("Start a poll")
+	ana.Enter("title", "Meet on Mondays?")
+	ana.Click("Preview")
+	ana.Click("Start the vote")
 	ana.voteYes()
-	ana.wantText("Passed")
+	ana.WantText("Passed")
 	ana.wantDone("Take your first decision")
 	ana.selectTab("Hours")
 	ana.inspect()
-	ana.enter("hours", "7:30")
-	ana.click("Save hours")
+	ana.Enter("hours", "7:30")
+	ana.Click("Save hours")
 	ana.wantDone("Record your first hours")
 }
 
-func firstExchange(ctx context.Context, c templateCoop, ana newUser) {
+func firstExchange(ctx context.Context, c webtest.TemplateCoop, ana newUser) {
 	ana.follow("Post an offer or request")
-	ana.enter("title", "Guitar lesson", "price", "1 hour")
-	ana.click("Publish")
-	house := c.guest("Bo")
+	ana.Enter("title", "Guitar lesson", "price", "1 hour")
+	ana.Click("Publish")
+	house := c.Guest("Bo")
 	ana.selectTab("Home")
-	ana.click("Start the vote")
+	ana.Click("Start the vote")
 	ana.voteYes()
-	nodetest.AwaitSame(c.ana, house)
+	nodetest.AwaitSame(c.Ana, house)
 
-	bo := newUser{openMoneyTab(c.t, ctx, house), ana.seen}
+	bo := newUser{webtest.OpenTab(c.T, ctx, house), ana.seen}
 	bo.follow("Make your first exchange")
 	for _, label := range []string{"Guitar lesson", "Request this offer", "Continue", "Send request"} {
-		bo.click(label)
+		bo.Click(label)
 	}
 	bo.wantDone("Make your first exchange")
 	bo.inspect()
 	bo.selectTab("Offers")
-	bo.wantText("Guitar lesson")
+	bo.WantText("Guitar lesson")
 }

@@ -11,7 +11,6 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
@@ -22,6 +21,7 @@ import (
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/sync/flood"
+	"coop/ui/web/internal/webtest"
 )
 
 // The size of a large food co-op.
@@ -64,8 +64,8 @@ func newFoodCoop(b *testing.B, settled int) (*nodetest.House, string) {
 	}
 	id, _ := c.fillOrder(6)
 	c.Reopen()
-	if s := c.See().State; s.Problems().Len() > 0 || latestOrder(c.House).Baskets != households {
-		b.Fatalf("%d records were rejected, and the last order is %+v", s.Problems().Len(), latestOrder(c.House))
+	if s := c.See().State; s.Problems().Len() > 0 || webtest.LatestOrder(c.House).Baskets != households {
+		b.Fatalf("%d records were rejected, and the last order is %+v", s.Problems().Len(), webtest.LatestOrder(c.House))
 	}
 	return c.House, id.String()
 }
@@ -114,35 +114,24 @@ func (c *foodCoop) fillOrder(perCase int64) (id record.ID, total int64) {
 	return id, total
 }
 
-func reportMilliseconds(b *testing.B, name string, runs int, do func()) {
-	var took []time.Duration
-	for range runs {
-		began := time.Now()
-		do()
-		took = append(took, time.Since(began))
-	}
-	slices.Sort(took)
-	b.ReportMetric(took[runs/2].Seconds()*1000, name+"-ms")
-}
-
 // BenchmarkTargetOrder measures the ordering page (target 50 ms) and closing (target 200 ms) on a real node. Closing
 // includes the synced write and the allocation of all goods.
 func BenchmarkTargetOrder(b *testing.B) {
 	for range b.N {
 		house, id := newFoodCoop(b, 0)
-		ana := openAsMember(b, house)
+		ana := webtest.OpenAsMember(b, house)
 		var page string
-		reportMilliseconds(b, "page", 21, func() { page = ana.get("/orders/" + id) })
+		webtest.ReportMilliseconds(b, "page", 21, func() { page = ana.Get("/orders/" + id) })
 		if !strings.Contains(page, "Save basket") {
-			b.Fatal(mainText(page))
+			b.Fatal(webtest.MainText(page))
 		}
 		b.ReportMetric(float64(len(page))/1000, "page-kB")
-		reportMilliseconds(b, "close", 1, func() {
+		webtest.ReportMilliseconds(b, "close", 1, func() {
 			house.Does(wish.CloseOrder{Order: id})
-			house.See().State.Orders.Allocate(latestOrder(house))
+			house.See().State.Orders.Allocate(webtest.LatestOrder(house))
 		})
 		house.Does(wish.DeliverOrder{Order: id})
-		reportMilliseconds(b, "settle", 1, func() { house.Does(wish.SettleOrder{Order: id}) })
+		webtest.ReportMilliseconds(b, "settle", 1, func() { house.Does(wish.SettleOrder{Order: id}) })
 	}
 }
 
@@ -169,24 +158,24 @@ func BenchmarkTargetCatalogueOrder(b *testing.B) {
 	}
 	for range b.N {
 		house := nodetest.Found(b, nodetest.NewStreet(), "Ana", "euro")
-		house.Does(wish.ImportCatalogue{SupplierFile: supplierFile(list.String())})
+		house.Does(wish.ImportCatalogue{SupplierFile: webtest.SupplierFile(list.String())})
 		before := storedBytes(house)
 		house.Does(wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Wholesale"}})
 		b.ReportMetric(float64(storedBytes(house)-before)/1000, "open-kB")
-		basket := wish.FillBasket{Order: latestOrder(house).ID.String()}
+		basket := wish.FillBasket{Order: webtest.LatestOrder(house).ID.String()}
 		for i := range basketLines {
 			basket.Lines = append(basket.Lines, wish.BasketLine{Code: fmt.Sprint(100_000 + 600*i), Count: "1"})
 		}
 		house.Does(basket)
-		ana, at := openAsMember(b, house), "/orders/"+basket.Order
+		ana, at := webtest.OpenAsMember(b, house), "/orders/"+basket.Order
 		for _, c := range []struct{ name, path, want string }{
 			{"page", at + "?go=all", "Page 1 of 500"}, {"last-page", at + "?go=found:500", "Page 500 of 500"},
 			{"search", at + "?q=bergkaese", "Page 1 of 56"}, {"find", "/find?q=119999", "Sorte"},
 		} {
 			var page string
-			reportMilliseconds(b, c.name, 21, func() { page = ana.get(c.path) })
+			webtest.ReportMilliseconds(b, c.name, 21, func() { page = ana.Get(c.path) })
 			if !strings.Contains(page, c.want) {
-				b.Fatal(mainText(page))
+				b.Fatal(webtest.MainText(page))
 			}
 		}
 	}
@@ -197,8 +186,8 @@ func BenchmarkTargetCatalogueOrder(b *testing.B) {
 func BenchmarkTargetOrderYear(b *testing.B) {
 	for range b.N {
 		house, id := newFoodCoop(b, 52)
-		ana := openAsMember(b, house)
-		ana.get("/orders/" + id)
+		ana := webtest.OpenAsMember(b, house)
+		ana.Get("/orders/" + id)
 		debug.FreeOSMemory()
 		var stats runtime.MemStats
 		runtime.ReadMemStats(&stats)

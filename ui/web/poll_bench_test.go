@@ -14,6 +14,7 @@ import (
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/sync/flood"
+	"coop/ui/web/internal/webtest"
 )
 
 // appendRecords stops the node, stores the records that write adds, and starts the node again.
@@ -59,13 +60,13 @@ func BenchmarkTargetResultPage(b *testing.B) {
 		}
 		c.write(c.teller, coop.KindAck, nil)
 	})
-	ana, at := openAsMember(b, c.House), "/decisions/"+id.String()
-	page := ana.get(at)
-	if wantText(b, page, "999 of 1,000 have voted."); strings.Count(page, `id="stage-`) < candidates/2 {
-		b.Fatalf("the page lacks stages:\n%s", mainText(page))
+	ana, at := webtest.OpenAsMember(b, c.House), "/decisions/"+id.String()
+	page := ana.Get(at)
+	if webtest.WantText(b, page, "999 of 1,000 have voted."); strings.Count(page, `id="stage-`) < candidates/2 {
+		b.Fatalf("the page lacks stages:\n%s", webtest.MainText(page))
 	}
 	for b.Loop() {
-		reportMilliseconds(b, "page", 21, func() { ana.get(at) })
+		webtest.ReportMilliseconds(b, "page", 21, func() { ana.Get(at) })
 	}
 	b.ReportMetric(float64(len(page))/1e3, "page-kB")
 }

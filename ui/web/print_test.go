@@ -13,15 +13,16 @@ import (
 
 	"coop/node/nodetest"
 	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
 )
 
 // TestPaper checks that printable pages print whole, dark on white, on the expected number of sheets, and without
 // their controls.
 func TestPaper(t *testing.T) {
-	ctx := slowBrowser(t)
+	ctx := webtest.SlowBrowser(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	bo, chiara := others[0], others[1]
-	a := openAsMember(t, ana)
+	a := webtest.OpenAsMember(t, ana)
 	for range 40 {
 		ana.Does(wish.Pay{Who: "treasury", Amount: "0.25", Note: "Dues"})
 	}
@@ -34,8 +35,8 @@ func TestPaper(t *testing.T) {
 	bo.Does(wish.Vote{Proposal: bike.String(), Option: "yes"})
 	nodetest.AwaitSame(ana, bo, chiara)
 
-	run(t, ctx, chromedp.Navigate(a.baseURL+a.server.Ticket()), preferTheme("light"))
-	opens := func(path string) { run(t, ctx, chromedp.Navigate(a.baseURL+path)) }
+	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()), webtest.PreferTheme("light"))
+	opens := func(path string) { webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+path)) }
 	opens("/money/statement")
 	checkPrinted(t, ctx, "statement", 2, "Statement", "Ana · Willow Street · hours", "Balance\n", "Dues", "−11 h",
 		"Includes confirmed entries")
@@ -47,7 +48,7 @@ func TestPaper(t *testing.T) {
 	checkPrinted(t, ctx, "decision", 2, "A second cargo bike", "Passed", "It lives in the shed.", "€480.00",
 		"It is worth it.", "Too dear.", "more than half", "Audit trail", "Willow Street", "log entry")
 	opens("/invites")
-	run(t, ctx, chromedp.Click(chromedp.CSS("#make button")), chromedp.WaitVisible(chromedp.CSS(".qr")),
+	webtest.Run(t, ctx, chromedp.Click(chromedp.CSS("#make button")), chromedp.WaitVisible(chromedp.CSS(".qr")),
 		chromedp.Click(chromedp.CSS(`button[value="poster"]`)), chromedp.WaitVisible(chromedp.CSS(".poster")))
 	checkPrinted(t, ctx, "poster", 1, "Willow Street", "Ask Ana for a copy", "Valid for 1 person")
 }
@@ -58,7 +59,7 @@ const paperWide, paperHigh = 673, 978
 // checkPrinted prints the open page and checks the result.
 func checkPrinted(t *testing.T, ctx context.Context, what string, sheets int, says ...string) {
 	t.Helper()
-	run(t, ctx, chromedp.EmulateViewport(paperWide, paperHigh), emulateMedia(emulation.SetEmulatedMediaParams{Media: "print",
+	webtest.Run(t, ctx, chromedp.EmulateViewport(paperWide, paperHigh), webtest.EmulateMedia(emulation.SetEmulatedMediaParams{Media: "print",
 		Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: "dark"}}}))
 	paper, err := chromedp.Run(ctx, chromedp.Evaluate[struct{ Says, Cut, Screen, Pale, Folded, Again []string }](`(() => {
 		const seen = [...document.querySelectorAll('body *')].filter(e => e.checkVisibility({visibilityProperty: true}) &&
@@ -80,8 +81,8 @@ func checkPrinted(t *testing.T, ctx context.Context, what string, sheets int, sa
 	if err == nil {
 		pdf, err = chromedp.Run(ctx, chromedp.PrintToPDF(chromedp.PDFPreferCSSPageSize()))
 	}
-	if err == nil && *shots != "" {
-		err = os.WriteFile(filepath.Join(*shots, what+".pdf"), pdf, 0o600)
+	if err == nil && *webtest.ShotsFolder != "" {
+		err = os.WriteFile(filepath.Join(*webtest.ShotsFolder, what+".pdf"), pdf, 0o600)
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -100,5 +101,5 @@ func checkPrinted(t *testing.T, ctx context.Context, what string, sheets int, sa
 	if n := bytes.Count(pdf, []byte("/Type /Page\n")); n != sheets {
 		t.Errorf("the %s takes %d sheets, want %d", what, n, sheets)
 	}
-	run(t, ctx, preferTheme("light"))
+	webtest.Run(t, ctx, webtest.PreferTheme("light"))
 }

@@ -12,6 +12,7 @@ import (
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/reconcile"
+	"coop/ui/web/internal/webtest"
 )
 
 // badYear is a [treasurersYear] full of honest mistakes. It is the next calendar year, because clocks only advance.
@@ -47,21 +48,21 @@ func (y badYear) openEntry(amount int64) string {
 		}
 		return path
 	})
-	y.ana.open(path)
+	y.ana.Open(path)
 	return path
 }
 
 // confirm has Bo give the second signature on a page.
 func (y badYear) confirm(path string) {
 	y.t.Helper()
-	y.bo.open(path)
+	y.bo.Open(path)
 	y.submit(y.bo, "confirm")
 }
 
 func (y badYear) mistypeOpeningBalance() {
-	y.ana.open("/books/bank")
-	y.ana.click("Current account")
-	y.account = evaluate[string](y.t, y.ana.ctx, `location.pathname`)
+	y.ana.Open("/books/bank")
+	y.ana.Click("Current account")
+	y.account = webtest.Evaluate[string](y.t, y.ana.Ctx, `location.pathname`)
 	y.submit(y.ana, "enter", "direction", "opening", "amount", "5000", "day", y.name()+"-01-01")
 	y.confirm(y.account)
 	y.openEntry(5000_00)
@@ -80,24 +81,24 @@ func (y badYear) importSpring() {
 	topUp := y.openEntry(50_00)
 	y.submit(y.ana, "correct", "other", "Chi")
 	y.confirm(topUp)
-	y.dee.open(topUp)
+	y.dee.Open(topUp)
 	y.submit(y.dee, "accept")
 }
 
 // enterAtYearEnd moves an amount between two categories on 31 December.
 func (y badYear) enterAtYearEnd(amount, from, to string) {
 	y.t.Helper()
-	y.ana.open("/entries")
+	y.ana.Open("/entries")
 	y.submit(y.ana, "enter", "amount", amount, "from", from, "to", to, "day", y.name()+"-12-31")
-	y.confirm(evaluate[string](y.t, y.ana.ctx, `location.pathname`))
+	y.confirm(webtest.Evaluate[string](y.t, y.ana.Ctx, `location.pathname`))
 }
 
 // review has Chi open the auditor's page, once everything is confirmed.
 func (y badYear) review(want ...string) {
 	y.t.Helper()
 	y.chi.Await("nothing is pending", func(d *desk.Desk) bool { return len(d.State.Pending) == 0 })
-	y.chi.open("/books/year?year=" + y.name())
-	y.chi.wantText(want...)
+	y.chi.Open("/books/year?year=" + y.name())
+	y.chi.WantText(want...)
 }
 
 // TestSweepBadYear makes and corrects a year's mistakes through the pages, and compares the adopted accounts with a
@@ -127,15 +128,15 @@ func TestSweepBadYear(t *testing.T) {
 	y.confirm(seal)
 	y.review("cancelled that signature", "€360.10")
 	y.submit(y.chi, "sign")
-	y.ana.open("/books/year?year=" + y.name())
-	y.ana.click("Propose to adopt the accounts")
+	y.ana.Open("/books/year?year=" + y.name())
+	y.ana.Click("Propose to adopt the accounts")
 	y.propose()
 	y.chi.Await("the year is final", func(d *desk.Desk) bool { return d.State.Minuted.Years.FinalThrough() > 0 })
 
 	y.review("Adopted by the members")
-	y.chi.click("View the full report")
-	run(t, y.chi.ctx, emulateMedia(emulation.SetEmulatedMediaParams{Media: "print"}))
-	y.chi.wantText("The members have adopted these accounts.", "Signed by the auditor Chi")
+	y.chi.Click("View the full report")
+	webtest.Run(t, y.chi.Ctx, webtest.EmulateMedia(emulation.SetEmulatedMediaParams{Media: "print"}))
+	y.chi.WantText("The members have adopted these accounts.", "Signed by the auditor Chi")
 	for line, amount := range map[string]string{
 		"Sales from orders": "€9.90", "Grants": "€400.00", "Income": "€409.90",
 		"Goods and materials": "€5.00", // 9.00 bought, 4.00 in stock
@@ -147,8 +148,8 @@ func TestSweepBadYear(t *testing.T) {
 		"Owed to suppliers": "€9.00", "Loans": "€1,000.00", "Liabilities": "€1,129.10",
 		"Equity": "€139.90", // 500.00 − 360.10
 	} {
-		y.chi.wantText(line + " €0.00 " + amount)
+		y.chi.WantText(line + " €0.00 " + amount)
 	}
-	y.chi.click("120.10")
-	y.chi.wantText("Bo €73.40 Chi €46.70 Total")
+	y.chi.Click("120.10")
+	y.chi.WantText("Bo €73.40 Chi €46.70 Total")
 }

@@ -13,6 +13,7 @@ import (
 	"coop/node/nodetest"
 	"coop/sync/flood"
 	"coop/ui/api"
+	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
 )
 
@@ -71,17 +72,17 @@ func BenchmarkTargetReports(b *testing.B) {
 		b.Run(format, benchmarkDownload(client, api.LedgerFileR, api.LedgerFileQ{Format: format}))
 	}
 	b.Run("year", func(b *testing.B) {
-		ana := openAsMember(b, house)
-		wantText(b, ana.get("/books/report"), "Other payments received")
+		ana := webtest.OpenAsMember(b, house)
+		webtest.WantText(b, ana.Get("/books/report"), "Other payments received")
 		for b.Loop() {
-			ana.get("/books/report")
+			ana.Get("/books/report")
 		}
 	})
 	b.Run("page", func(b *testing.B) {
-		ana := openAsMember(b, house)
-		wantText(b, ana.get("/books"), "Number of payments100,000")
+		ana := webtest.OpenAsMember(b, house)
+		webtest.WantText(b, ana.Get("/books"), "Number of payments100,000")
 		for b.Loop() {
-			ana.get("/books")
+			ana.Get("/books")
 		}
 	})
 }

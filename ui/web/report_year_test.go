@@ -16,12 +16,13 @@ import (
 	"coop/node/nodetest"
 	"coop/node/reconcile"
 	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
 )
 
 // treasurersYear is a co-op of four with one browser. Ana is the treasurer and teller, and Chi the auditor.
 type treasurersYear struct {
 	t                 *testing.T
-	ana, bo, chi, dee moneyTab
+	ana, bo, chi, dee webtest.Tab
 	houses            []*nodetest.House // of the current members
 	account           string            // the path of the bank account
 	statement         string            // the bank's statement so far
@@ -41,13 +42,13 @@ const fillFields = `(pairs => {
 })`
 
 // submit fills in the open page, presses the button for an action, and waits until everyone has the result.
-func (y *treasurersYear) submit(tab moneyTab, do string, fields ...string) {
+func (y *treasurersYear) submit(tab webtest.Tab, do string, fields ...string) {
 	y.t.Helper()
 	pairs, _ := json.Marshal(append([]string{}, fields...))
-	if failed := evaluate[string](y.t, tab.ctx, fillFields+"("+string(pairs)+")"); failed != "" {
-		y.t.Fatalf("cannot set %s in:\n%s", failed, evaluate[string](y.t, tab.ctx, `document.body.innerText`))
+	if failed := webtest.Evaluate[string](y.t, tab.Ctx, fillFields+"("+string(pairs)+")"); failed != "" {
+		y.t.Fatalf("cannot set %s in:\n%s", failed, webtest.Evaluate[string](y.t, tab.Ctx, `document.body.innerText`))
 	}
-	tab.press(`//main//button[@value="` + do + `"]`)
+	tab.Press(`//main//button[@value="` + do + `"]`)
 	nodetest.AwaitSame(y.houses...)
 }
 
@@ -60,7 +61,7 @@ func (y *treasurersYear) pass() {
 		}
 		return id
 	}
-	y.ana.open("/decisions/" + nodetest.Ask(y.ana.House, open))
+	y.ana.Open("/decisions/" + nodetest.Ask(y.ana.House, open))
 	y.submit(y.ana, "vote", "option", "yes")
 	for _, h := range y.houses[1:] {
 		if id := nodetest.Ask(h, open); id != "" {
@@ -86,12 +87,12 @@ func (y *treasurersYear) importStatement(rows string, assignments ...string) {
 	if err := os.WriteFile(file, []byte(y.statement), 0o600); err != nil {
 		y.t.Fatal(err)
 	}
-	y.ana.open("/books/bank/import")
-	run(y.t, y.ana.ctx, chromedp.SetUploadFiles(chromedp.CSS("#statement"), []string{file}))
-	y.ana.click("Preview")
+	y.ana.Open("/books/bank/import")
+	webtest.Run(y.t, y.ana.Ctx, chromedp.SetUploadFiles(chromedp.CSS("#statement"), []string{file}))
+	y.ana.Click("Preview")
 	y.submit(y.ana, "import", assignments...)
-	y.account = evaluate[string](y.t, y.ana.ctx, `location.pathname`)
-	y.bo.open(y.account)
+	y.account = webtest.Evaluate[string](y.t, y.ana.Ctx, `location.pathname`)
+	y.bo.Open(y.account)
 	y.submit(y.bo, "confirm")
 }
 
@@ -99,58 +100,58 @@ const statementHeading = "Date,Name,Text,Amount,Balance\n"
 
 // newTreasurersYear returns a co-op that has an auditor and a bank account.
 func newTreasurersYear(t *testing.T) *treasurersYear {
-	ctx := chromium(t)
+	ctx := webtest.Chromium(t)
 	_, house, others := nodetest.Willow(t, true, "Bo", "Chi", "Dee")
 	y := &treasurersYear{
 		t: t, houses: append([]*nodetest.House{house}, others...), statement: statementHeading,
-		ana: openMoneyTab(t, ctx, house), bo: openMoneyTab(t, ctx, others[0]),
-		chi: openMoneyTab(t, ctx, others[1]), dee: openMoneyTab(t, ctx, others[2]),
+		ana: webtest.OpenTab(t, ctx, house), bo: webtest.OpenTab(t, ctx, others[0]),
+		chi: webtest.OpenTab(t, ctx, others[1]), dee: webtest.OpenTab(t, ctx, others[2]),
 	}
 	nodetest.Decide([]string{"office:Chi,auditor"}, y.houses[:3]...)
 	nodetest.AwaitSame(y.houses...)
-	y.ana.open("/books/bank/new")
-	y.submit(y.ana, "propose", "name", "Current account", "iban", bankIBAN, "unit", "euro")
+	y.ana.Open("/books/bank/new")
+	y.submit(y.ana, "propose", "name", "Current account", "iban", webtest.BankIBAN, "unit", "euro")
 	y.pass()
 	return y
 }
 
 func (y *treasurersYear) setUpDues() {
-	y.ana.open("/books/periods")
+	y.ana.Open("/books/periods")
 	y.submit(y.ana, "propose", "first", time.Now().UTC().Format("2006-01"), "months", "12")
 	y.pass()
-	y.ana.open("/decisions/new?what=levy")
+	y.ana.Open("/decisions/new?what=levy")
 	y.propose("name", "Dues", "kind", "dues", "amount", "5", "unit", "euro")
 }
 
 // deliverOrder buys a case of flour for €9.00, which Bo and Chi share at a markup of 10%. It returns the order's path.
 func (y *treasurersYear) deliverOrder() string {
-	uploadCatalogue(y.ana, millList)
-	y.ana.click("Import")
-	y.ana.click("Open an order")
+	webtest.UploadCatalogue(y.ana, webtest.MillList)
+	y.ana.Click("Import")
+	y.ana.Click("Open an order")
 	y.submit(y.ana, "open", "markup", "10")
-	at := "/orders/" + latestOrder(y.ana.House).ID.String()
-	y.bo.open(at)
+	at := "/orders/" + webtest.LatestOrder(y.ana.House).ID.String()
+	y.bo.Open(at)
 	y.submit(y.bo, "save", "n:flour", "4")
-	y.chi.open(at)
+	y.chi.Open(at)
 	y.submit(y.chi, "save", "n:flour", "2")
 	for _, step := range [][2]string{{"/review", "close"}, {"/delivery", "deliver"}} {
-		y.ana.open(at + step[0])
+		y.ana.Open(at + step[0])
 		y.submit(y.ana, step[1])
 	}
 	return at
 }
 
 func (y *treasurersYear) settleOrder(at string) {
-	y.ana.open(at + "/review")
+	y.ana.Open(at + "/review")
 	y.submit(y.ana, "settle")
 }
 
 func (y *treasurersYear) payExpense() {
-	y.bo.open("/expenses/new")
+	y.bo.Open("/expenses/new")
 	y.submit(y.bo, "claim", "note", "Kitchen scales", "amount", "12", "unit", "euro")
-	claim := evaluate[string](y.t, y.bo.ctx, `location.pathname`)
-	for _, approver := range []moneyTab{y.ana, y.chi} {
-		approver.open(claim)
+	claim := webtest.Evaluate[string](y.t, y.bo.Ctx, `location.pathname`)
+	for _, approver := range []webtest.Tab{y.ana, y.chi} {
+		approver.Open(claim)
 		y.submit(approver, "approve")
 	}
 }
@@ -158,11 +159,11 @@ func (y *treasurersYear) payExpense() {
 // writeOffDee lets Dee leave without paying the dues.
 func (y *treasurersYear) writeOffDee() {
 	y.houses = y.houses[:3]
-	y.dee.open("/computer")
+	y.dee.Open("/computer")
 	y.submit(y.dee, "leave", "coop", "Willow Street")
 	y.ana.Await("Dee has left", func(d *desk.Desk) bool { return len(d.State.People.Voters()) == 3 })
-	y.ana.open("/books/leavers")
-	y.ana.click("Propose to write off €5.00")
+	y.ana.Open("/books/leavers")
+	y.ana.Click("Propose to write off €5.00")
 	y.propose()
 }
 
@@ -170,43 +171,43 @@ func (y *treasurersYear) writeOffDee() {
 func TestSweepTreasurersYear(t *testing.T) {
 	tier.Long(t)
 	y := newTreasurersYear(t)
-	ctx := y.ana.ctx
+	ctx := y.ana.Ctx
 	y.setUpDues()
 	y.importStatement("2020-01-13,Bo," + reconcile.Reference(y.bo.See().Me.ID) + ",80.00,580.00\n" +
 		"2020-01-14,Chi," + reconcile.Reference(y.chi.See().Me.ID) + ",40.00,620.00\n")
 	y.settleOrder(y.deliverOrder())
 	y.payExpense()
-	y.ana.open("/books?unit=euro")
-	y.ana.wantText("Current account €0.00 €620.00", "Owed to suppliers €0.00 €9.00", "Mill Farm €9.00")
+	y.ana.Open("/books?unit=euro")
+	y.ana.WantText("Current account €0.00 €620.00", "Owed to suppliers €0.00 €9.00", "Mill Farm €9.00")
 
 	// The second download overlaps the first.
 	y.importStatement("2020-02-20,Mill Farm,Flour,-9.00,611.00\n2020-12-30,Bank,Account fee,-4.90,606.10\n",
 		"to-4", "treasury")
-	y.ana.open("/books/periods/1")
+	y.ana.Open("/books/periods/1")
 	y.submit(y.ana, "close")
 	nodetest.AwaitSame(y.houses...)
-	y.chi.open("/books/periods/1") // the only teller needs a witness
+	y.chi.Open("/books/periods/1") // the only teller needs a witness
 	y.submit(y.chi, "close")
 	y.writeOffDee()
-	y.chi.open("/books/periods/1")
+	y.chi.Open("/books/periods/1")
 	y.submit(y.chi, "sign", "note", "Compared with the statements")
-	y.ana.open("/books/periods/1")
-	y.ana.click("Propose a dividend")
+	y.ana.Open("/books/periods/1")
+	y.ana.Click("Propose a dividend")
 	y.propose("amount", "6", "unit", "euro", "surplus", "above-surplus")
 
-	y.ana.open(y.account)
-	y.ana.wantText("€606.10 Reconciled through")
+	y.ana.Open(y.account)
+	y.ana.WantText("€606.10 Reconciled through")
 	y.ana.Await("the dividend", func(d *desk.Desk) bool { return d.State.Minuted.Books.Dividends.Len() > 0 })
 	nodetest.AwaitSame(y.houses...)
-	y.chi.open("/books?unit=euro")
-	run(t, ctx, emulateMedia(emulation.SetEmulatedMediaParams{Media: "print"}))
-	y.chi.wantText("Assets €0.00 €611.10 Current account €0.00 €606.10 Members' debts €0.00 €5.00",
+	y.chi.Open("/books?unit=euro")
+	webtest.Run(t, ctx, webtest.EmulateMedia(emulation.SetEmulatedMediaParams{Media: "print"}))
+	y.chi.WantText("Assets €0.00 €611.10 Current account €0.00 €606.10 Members' debts €0.00 €5.00",
 		"Liabilities €0.00 €118.10 Members' credit €0.00 €118.10 Equity €0.00 €493.00",
 		"Income €29.90 Sales from orders €9.90 Dues €20.00",
 		"Spending €30.90 Goods from suppliers €9.00 Expense claims €12.00 Debts written off €5.00",
 		"Bank and cash entries €4.90 Surplus or deficit −€1.00", "balances €500.00 Dividends −€6.00",
 		"Owed to the co-op €5.00 Ana €5.00", "Owed by the co-op €118.10 Bo €84.40 Chi €33.70")
-	if printed := evaluate[string](t, ctx, `document.body.innerText`); strings.Contains(printed, "Download") ||
+	if printed := webtest.Evaluate[string](t, ctx, `document.body.innerText`); strings.Contains(printed, "Download") ||
 		strings.Contains(printed, "Annual accounts") {
 		t.Errorf("the printed report has buttons or a menu:\n%s", printed)
 	}

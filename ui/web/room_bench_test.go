@@ -12,6 +12,7 @@ import (
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/sync/flood"
+	"coop/ui/web/internal/webtest"
 )
 
 // BenchmarkTargetChairPage measures the chair's page (target 50 ms). Of 1,000 members, 300 are present and have voted
@@ -42,9 +43,9 @@ func BenchmarkTargetChairPage(b *testing.B) {
 		}
 		c.write(c.teller, coop.KindAck, nil)
 	})
-	ana, at := openAsMember(b, c.House), "/items/"+polls[0].String()
-	wantText(b, ana.get(at), "Quorate: 300 of 1", "End the vote in the app")
+	ana, at := webtest.OpenAsMember(b, c.House), "/items/"+polls[0].String()
+	webtest.WantText(b, ana.Get(at), "Quorate: 300 of 1", "End the vote in the app")
 	for b.Loop() {
-		reportMilliseconds(b, "page", 21, func() { ana.get(at) })
+		webtest.ReportMilliseconds(b, "page", 21, func() { ana.Get(at) })
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"coop/node/wish"
 	"coop/sync/activity"
 	"coop/sync/flood"
+	"coop/ui/web/internal/webtest"
 )
 
 // openLargeSecretPoll returns a co-op of 1,000 members and its founder, with a secret poll of ten options.
@@ -91,8 +92,8 @@ func BenchmarkTargetPagesWhileVerifying(b *testing.B) {
 		}
 		c.Close()
 		reader.Reopen()
-		ana, at := openAsMember(b, reader), "/decisions/"+id.String()
-		reportMilliseconds(b, "idle-page", 11, func() { ana.get(at) })
+		ana, at := webtest.OpenAsMember(b, reader), "/decisions/"+id.String()
+		webtest.ReportMilliseconds(b, "idle-page", 11, func() { ana.Get(at) })
 		began, done := time.Now(), make(chan error, 1)
 		go func() {
 			_, err := reader.Courier().Read(b.Context(), &drive, "", false)
@@ -102,7 +103,7 @@ func BenchmarkTargetPagesWhileVerifying(b *testing.B) {
 		for len(done) == 0 {
 			time.Sleep(100 * time.Millisecond)
 			asked := time.Now()
-			ana.get(at)
+			ana.Get(at)
 			took = append(took, time.Since(asked).Seconds()*1000)
 		}
 		b.ReportMetric(time.Since(began).Seconds(), "read-s")

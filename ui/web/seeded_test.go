@@ -9,6 +9,7 @@ import (
 	"coop/crdt/record"
 	"coop/node/nodetest"
 	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
 )
 
 // TestSeededCoopsRepeat checks that the tests over random co-ops see the same records in every run.
@@ -24,27 +25,17 @@ func TestSeededCoopsRepeat(t *testing.T) {
 	}
 }
 
-// signedAsIs is a command that signs a body which no other command would.
-type signedAsIs struct {
-	kind string
-	body any
-}
-
-func (w signedAsIs) Statements(*wish.Author) ([]wish.Statement, error) {
-	return []wish.Statement{{Kind: w.kind, Body: record.MarshalFields(w.body)}}, nil
-}
-
 // TestMeetingWithoutDraft checks that a meeting links to its minutes only if they are a draft that exists.
 func TestMeetingWithoutDraft(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
-	a, me, bo := openAsMember(t, ana), ana.See().Me.ID, others[0].See().Me.ID
+	a, me, bo := webtest.OpenAsMember(t, ana), ana.See().Me.ID, others[0].See().Me.ID
 	draft := ana.Does(wish.DraftProposal{Title: "Agenda", Text: "Nothing"})
 	offer := ana.Does(wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: new("Bread")}})
 	for _, doc := range []record.ID{draft, offer, me} {
-		id := ana.Does(signedAsIs{meeting.KindCall, meeting.CallBody{
+		id := ana.Does(webtest.SignedAsIs{Kind: meeting.KindCall, Body: meeting.CallBody{
 			Title: "Assembly", Doc: doc, Version: []record.ID{doc}, Start: ana.Now().UnixMilli(), Chair: me, Secretary: bo,
 		}})
-		page := a.get("/meetings/" + id.String())
+		page := a.Get("/meetings/" + id.String())
 		if linked := strings.Contains(page, `href="/drafts/`+doc.String()); linked != (doc == draft) {
 			t.Errorf("a meeting whose minutes are a draft: %t; it links to them: %t", doc == draft, linked)
 		}

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"compress/gzip"
 	"io"
-	"io/fs"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -13,64 +12,54 @@ import (
 	"testing"
 
 	"coop/node/nodetest"
+	"coop/ui/web/internal/webtest"
 )
 
 // TestIcons checks that every icon that a page names is in the sprite.
 func TestIcons(t *testing.T) {
-	sprite, err := os.ReadFile("static/icons.svg")
+	sprite, err := os.ReadFile("internal/kit/static/icons.svg")
 	if err != nil {
 		t.Fatal(err)
 	}
 	named := regexp.MustCompile(`icon "([a-z0-9-]+)"|"([a-z0-9-]+)", say\(`)
 	found := 0
-	err = fs.WalkDir(os.DirFS("."), ".", func(path string, d fs.DirEntry, err error) error {
-		if err != nil || !strings.HasSuffix(path, ".html") && path != "frame.go" {
-			return err
-		}
-		b, err := os.ReadFile(path)
-		for _, m := range named.FindAllStringSubmatch(string(b), -1) {
+	for path, source := range readMatching(t, webtest.PageFiles, webtest.PartialFiles, "internal/kit/frame.go") {
+		for _, m := range named.FindAllStringSubmatch(source, -1) {
 			found++
 			if !strings.Contains(string(sprite), `id="`+m[1]+m[2]+`"`) {
 				t.Errorf("%s: there is no icon %q: name it in fetch/main.go and run `make assets`", path, m[1]+m[2])
 			}
 		}
-		return err
-	})
-	if err != nil || found < 20 {
-		t.Errorf("%d icons are named, %v", found, err)
+	}
+	if found < 20 {
+		t.Errorf("only %d icons are named", found)
 	}
 }
 
 // TestNothingFromOutside checks that no served file refers to an external address.
 func TestNothingFromOutside(t *testing.T) {
 	outside := regexp.MustCompile(`(?:https?:)?//[a-z0-9.-]+\.[a-z]{2,}[^\s"'<>)]*`)
-	err := fs.WalkDir(os.DirFS("."), ".", func(path string, d fs.DirEntry, err error) error {
-		served := strings.HasPrefix(path, "static/") && !strings.HasSuffix(path, ".txt") || strings.HasPrefix(path, "pages/") ||
-			strings.HasPrefix(path, "styles/")
-		if err != nil || d.IsDir() || !served {
-			return err
+	for path, source := range readMatching(t, webtest.PageFiles, webtest.PartialFiles, "internal/kit/static/*.*",
+		"internal/kit/static/*/*", "internal/kit/styles/*.css", "internal/kit/styles/*/*") {
+		if strings.HasSuffix(path, ".txt") {
+			continue // a licence
 		}
-		b, err := os.ReadFile(path)
-		for _, address := range outside.FindAllString(string(b), -1) {
+		for _, address := range outside.FindAllString(source, -1) {
 			if !strings.HasPrefix(address, "http://www.w3.org/") { // the SVG namespace
 				t.Errorf("%s names %s", path, address)
 			}
 		}
-		return err
-	})
-	if err != nil {
-		t.Error(err)
 	}
 }
 
 // TestAssets checks that static files are compressed on request and can be cached for ever under their hashed path.
 func TestAssets(t *testing.T) {
-	ana := openAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
-	path := regexp.MustCompile(`/static/[0-9a-f]{16}/style\.css`).FindString(ana.get("/"))
-	whole := []byte(ana.get(path))
+	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
+	path := regexp.MustCompile(`/static/[0-9a-f]{16}/style\.css`).FindString(ana.Get("/"))
+	whole := []byte(ana.Get(path))
 	unspaced := func(css []byte) []byte { return bytes.Join(bytes.Fields(css), nil) }
 	served := unspaced(whole)
-	names, _ := filepath.Glob("styles/*.css")
+	names, _ := filepath.Glob("internal/kit/styles/*.css")
 	for _, name := range names {
 		b, err := os.ReadFile(name)
 		if err != nil {
@@ -87,12 +76,12 @@ func TestAssets(t *testing.T) {
 		t.Fatal("the page has no style sheet")
 	}
 	for accepts, want := range map[string]string{"gzip, br": "gzip", "identity": ""} {
-		req, err := http.NewRequest(http.MethodGet, ana.baseURL+path, nil)
+		req, err := http.NewRequest(http.MethodGet, ana.BaseURL+path, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
 		req.Header.Set("Accept-Encoding", accepts) // setting it turns off the client's own decompression
-		resp, err := ana.browser.Do(req)
+		resp, err := ana.Client.Do(req)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -112,22 +101,22 @@ func TestAssets(t *testing.T) {
 			t.Errorf("a browser may keep it %q", kept)
 		}
 	}
-	if resp, err := ana.browser.Get(ana.baseURL + strings.Replace(path, "/static/", "/static/0", 1)); err != nil || resp.StatusCode == http.StatusOK {
+	if resp, err := ana.Client.Get(ana.BaseURL + strings.Replace(path, "/static/", "/static/0", 1)); err != nil || resp.StatusCode == http.StatusOK {
 		t.Errorf("another path leads there too: %v", err)
 	}
 }
 
 // TestWeights checks that the style sheet is at most 50 kB, and a page's scripts at most 20 kB when compressed.
 func TestWeights(t *testing.T) {
-	a := openAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
+	a := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	style, scripts := 0, bytes.Buffer{}
-	for _, m := range regexp.MustCompile(`"(/[^"]+\.(css|js))"`).FindAllStringSubmatch(a.get("/"), -1) {
+	for _, m := range regexp.MustCompile(`"(/[^"]+\.(css|js))"`).FindAllStringSubmatch(a.Get("/"), -1) {
 		if m[2] == "css" {
-			style += len(a.get(m[1]))
+			style += len(a.Get(m[1]))
 			continue
 		}
 		packed := gzip.NewWriter(&scripts)
-		packed.Write([]byte(a.get(m[1]))) // writing to a buffer cannot fail
+		packed.Write([]byte(a.Get(m[1]))) // writing to a buffer cannot fail
 		packed.Close()
 	}
 	t.Logf("style: %d bytes; scripts: %d bytes", style, scripts.Len())

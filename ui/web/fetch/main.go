@@ -1,4 +1,4 @@
-// Command fetch downloads the third-party fonts, icons and scripts in ui/web/static from pinned npm packages. The files
+// Command fetch downloads the third-party fonts, icons and scripts of the pages from pinned npm packages. The files
 // are committed, so building Coop does not need it. With -check it writes nothing, and fails if a file differs from its
 // package.
 package main
@@ -81,7 +81,7 @@ func lucide() map[string]string {
 }
 
 func main() {
-	into := flag.String("into", "ui/web/static", "folder of the files")
+	into := flag.String("into", "ui/web/internal/kit/static", "folder of the files")
 	check := flag.Bool("check", false, "write nothing, and fail where the files differ")
 	flag.Parse()
 	if err := run(*into, *check); err != nil {

@@ -1,8 +1,0 @@
-//go:build !linux
-
-package web
-
-import "net"
-
-// callerOf reports that the owner of a connection is unknown on this system.
-func callerOf(net.Conn) (user int, known bool) { return 0, false }

@@ -1,0 +1,40 @@
+package web_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/sync/flood"
+	"coop/ui/web/internal/webtest"
+)
+
+// BenchmarkTargetDevicelessPages measures Home and the list of people (target 50 ms each) with 1,000 members. Half of
+// them have no device, and the user helps them all.
+func BenchmarkTargetDevicelessPages(b *testing.B) {
+	const each = 500
+	c := &foodCoop{House: nodetest.Found(b, nodetest.NewStreet(), "Ana"), b: b}
+	var names []string
+	for i := range each {
+		names = append(names, fmt.Sprint("Neighbour ", i))
+	}
+	for part := range slices.Chunk(names, member.MaxDeviceless) {
+		c.Votes(c.Does(wish.ProposeWithoutDevice{Names: part, Helpers: []string{"Ana"}}), proposal.Yes)
+	}
+	people := c.See().State.People
+	c.appendRecords(func() {
+		flood.Enrol(people, c.teller.Key, 1, each, func(kind string, body []byte) { c.write(c.teller, kind, body) })
+		c.write(c.teller, proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: c.last.ID, Option: proposal.Yes}))
+	})
+	ana := webtest.OpenAsMember(b, c.House)
+	webtest.WantText(b, ana.Get("/people"), "000 members")
+	for b.Loop() {
+		webtest.ReportMilliseconds(b, "home", 21, func() { ana.Get("/") })
+		webtest.ReportMilliseconds(b, "people", 21, func() { ana.Get("/people") })
+	}
+}

@@ -1,0 +1,65 @@
+package books
+
+import (
+	"cmp"
+	"strings"
+
+	"coop/crdt/menu"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+const costsPath = "/books/costs"
+
+// allowanceSubject has the page on which second signers review what buyers cost the co-op.
+var allowanceSubject = kit.Subject{
+	Name: "allowance",
+	Routes: []kit.Route{{Path: costsPath, Show: showCosts, Actions: kit.Actions{"approve": approveCosts,
+		"decline": kit.SignForm[wish.DeclineCost](kit.NoID)}}},
+	Tab:   kit.ManageTab,
+	Parts: map[string]menu.Part{costsPath: menu.Orders},
+	Links: func(f kit.Frame) []kit.MenuLink {
+		return []kit.MenuLink{{Menu: kit.BuyingMenu, Path: costsPath, Label: f.Say("Buyers’ costs")}}
+	},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		style := kit.TaskStyle{
+			Tab: kit.ManageTab, Heading: f.Say("Buyers’ costs"), Action: f.Say("Review costs"),
+			Path: kit.FixedPath(costsPath),
+		}
+		return map[desk.TaskKind]kit.TaskStyle{desk.TaskApproveCost: style, desk.TaskReviewCosts: style}
+	},
+}
+
+// costsPage is the data of the page of costs.
+type costsPage struct {
+	Allowances              []api.SpendingAllowance
+	Waiting, Spent, Earlier []api.Cost
+	Approvable              string // the IDs of the spent costs that the user may approve, separated by spaces
+	Next                    string
+}
+
+func showCosts(v *api.View, r *kit.Visit) (kit.Page, error) {
+	open, err := api.CostsR.Whole(v, api.CostsQ{Open: true})
+	all, laterErr := api.CostsR.Answer(v, api.CostsQ{Page: api.Page{After: r.Query("after")}})
+	d := costsPage{Allowances: open.Allowances, Next: all.Next}
+	for _, c := range open.Costs {
+		if c.Status == "waiting" {
+			d.Waiting = append(d.Waiting, c)
+		} else if d.Spent = append(d.Spent, c); c.MayApprove {
+			d.Approvable += c.ID.String() + " "
+		}
+	}
+	for _, c := range all.Costs {
+		if c.Reviewer != nil {
+			d.Earlier = append(d.Earlier, c)
+		}
+	}
+	return kit.Page{Template: "costs", Title: "Buyers’ costs", Data: d, Live: "costs"}, cmp.Or(err, laterErr)
+}
+
+// approveCosts approves the costs that the page showed, so that a newer one is never approved unseen.
+func approveCosts(v *kit.Visit) (string, error) {
+	return v.Sign(wish.ApproveCosts{Costs: strings.Fields(v.Typed("costs"))})
+}

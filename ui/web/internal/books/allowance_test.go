@@ -1,0 +1,60 @@
+package books_test
+
+import (
+	"context"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+// refundBo has Ana, who is the buyer, refund Bo's purchases at the given prices. It returns the last purchase.
+func refundBo(ana, bo *nodetest.House, prices ...string) (booking string) {
+	for _, price := range prices {
+		ana.Does(wish.StockShelf{Unit: "euro", Items: []wish.ShelfItem{{Code: price, Name: "Olive oil", Price: price, Add: "5"}}})
+		nodetest.AwaitSame(ana, bo)
+		booking = bo.Does(wish.TakeFromShelf{Items: []wish.TakenItem{{Code: price, Quantity: "1"}}}).String()
+		nodetest.AwaitSame(ana, bo)
+		ana.Does(wish.RefundBooking{Booking: booking})
+	}
+	nodetest.AwaitSame(ana, bo)
+	return booking
+}
+
+func TestCostsPage(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
+	booking := refundBo(ana, others[0], "30", "25")
+	nodetest.AwaitSame(ana, others[1])
+	bo, chi := webtest.OpenAsMember(t, others[0]), webtest.OpenAsMember(t, others[1])
+	webtest.WantText(t, bo.Get("/shop/bookings/"+booking), "€25.00 for Bo is waiting for a second person")
+	webtest.WantText(t, bo.Get("/news"), "entered a refund of €25.00 to you")
+	webtest.WantText(t, chi.Get("/"), "Ana needs your approval of €25.00", "Ana has used €30.00")
+	webtest.WantText(t, chi.Get("/books/costs"), "Ana has €20.00 left of €50.00", "Approve all within the allowance")
+	form, _ := webtest.FillForm(t, "/books/costs", chi.Get("/books/costs"), "approve")
+	webtest.WantText(t, chi.Submit(form), "Approved by Chi")
+	nodetest.AwaitSame(ana, others[0], others[1])
+	webtest.WantText(t, bo.Get("/news"), "Chi approved €25.00")
+	webtest.WantText(t, bo.Get("/shop/bookings/"+booking), "any payment was refunded")
+}
+
+// allowancePages visits the page of costs for [TestPages].
+func allowancePages(t *testing.T, ctx context.Context) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	refundBo(ana, others[0], "30", "22", "21")
+	b := webtest.OpenAsMember(t, others[0])
+	form, _ := webtest.FillForm(t, "/books/costs", b.Get("/books/costs"), "decline", "note", "It was not spoiled")
+	b.Submit(form)
+	webtest.Run(t, ctx, chromedp.Navigate(b.BaseURL+b.Server.Ticket()))
+	webtest.CheckPages(t, ctx, b, map[string]string{"costs": "/books/costs"})
+}
+
+func allowanceForms(t *testing.T, covered map[string]bool) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	refundBo(ana, others[0], "30", "25")
+	b := webtest.FormTrial{User: webtest.OpenAsMember(t, others[0]), T: t, Covered: covered}
+	b.Send("/books/costs", "decline", "note", "It was not spoiled")
+	b.Send("/books/costs", "approve")
+}

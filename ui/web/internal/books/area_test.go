@@ -1,0 +1,36 @@
+package books_test
+
+import (
+	"testing"
+
+	"coop/internal/tier"
+	"coop/ui/web/internal/books"
+	"coop/ui/web/internal/webtest"
+)
+
+// TestPages checks every route and template of the area for accessibility, width and size.
+func TestPages(t *testing.T) {
+	tier.Long(t)
+	webtest.CheckEveryPage(t, books.Area, webtest.PageGroups{
+		"allowance":        allowancePages,
+		"attachment":       attachmentPages,
+		"bank":             bankPages,
+		"books":            booksPages,
+		"entries":          entryPages,
+		"fund":             fundPages,
+		"invoice":          invoicePages,
+		"money":            moneyPages,
+		"report":           reportPages,
+		"report-annual":    annualPages,
+		"statement-import": statementImportPages,
+		"year":             yearPages,
+	})
+}
+
+func TestEveryFormSignsOnce(t *testing.T) {
+	tier.Long(t)
+	webtest.CheckEveryForm(t, books.Area,
+		paymentForms, allowanceForms, attachmentForms, bankForms, booksForms, entryForms, fundForms, invoiceForms,
+		yearForms,
+	)
+}

@@ -1,0 +1,91 @@
+package books
+
+import (
+	"net/http"
+	"strconv"
+
+	attached "coop/crdt/attachment"
+	"coop/crdt/reason"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// attachmentPage is the data of the page for one attachment.
+type attachmentPage struct {
+	api.Attachment
+	Back string // the page of what it is attached to, or ""
+}
+
+func showAttachment(v *api.View, r *kit.Visit) (kit.Page, error) {
+	a, err := api.AttachmentR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	d := attachmentPage{Attachment: a}
+	if a.About != nil {
+		d.Back = "/records/" + a.About.String()
+		if to, none := desk.FindAttachable(v.State, a.About.String()); none == nil {
+			d.Back = attachablePath(to)
+		}
+	}
+	return kit.Page{Template: "attachment", Title: "Attachments", Data: d, Live: "files"}, err
+}
+
+func attachablePath(to desk.Thing) string {
+	if to.Kind == "meeting" {
+		return "/meetings/" + to.ID.String()
+	}
+	return "/decisions/" + to.ID.String()
+}
+
+// attachPage is the data of the form that attaches files to a proposal or a meeting.
+type attachPage struct{ Title, Back string }
+
+func showAttachForm(v *api.View, r *kit.Visit) (kit.Page, error) {
+	to, err := desk.FindAttachable(v.State, r.PathValue("id"))
+	if err == nil {
+		err = v.State.CheckAttach(v.Me, to.ID)
+	}
+	d := attachPage{to.Title, attachablePath(to)}
+	return kit.Page{Template: "attachment-new", Title: "Attach files", Data: d}, err
+}
+
+func attachFiles(v *kit.Visit) (string, error) {
+	var to desk.Thing
+	_, err := v.Do(wish.Attach{To: v.PathValue("id"), Attached: postedAttached(v)})
+	if err == nil {
+		err = v.ReadView(func(view *api.View) (err error) {
+			to, err = desk.FindAttachable(view.State, v.PathValue("id"))
+			return err
+		})
+	}
+	return attachablePath(to) + "#papers", err
+}
+
+// serveAttachedFile serves a file as a download. Another member chose its content, so a browser must never render it in
+// this origin. If the file has yet to be fetched, the user is sent to the page that shows when it has arrived.
+func serveAttachedFile(v *kit.Visit) {
+	w, r := v.Writer, v.Request
+	number, err := strconv.Atoi(r.PathValue("number"))
+	if err != nil || v.Backend == nil {
+		http.NotFound(w, r)
+		return
+	}
+	var file attached.File
+	var data []byte
+	err = v.ReadView(func(view *api.View) (err error) {
+		file, err = view.FindAttachedFile(api.AttachedFileQ{ID: r.PathValue("id"), Number: number})
+		return err
+	})
+	if err == nil {
+		data, err = v.Backend.Node.ReadAttachment(file)
+	}
+	switch {
+	case reason.Is(err, "attachment/not-here"):
+		v.Redirect("/attachments/" + r.PathValue("id"))
+	case err != nil:
+		v.Show(kit.Route{Show: func(*api.View, *kit.Visit) (kit.Page, error) { return kit.Page{}, err }})
+	default:
+		w.Header().Set("Content-Security-Policy", "default-src 'none'; sandbox allow-downloads")
+		v.SendAttachment(kit.Download{Name: file.Name, Body: data})
+	}
+}

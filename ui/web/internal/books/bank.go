@@ -1,0 +1,169 @@
+package books
+
+import (
+	"html"
+	"html/template"
+	"net/url"
+	"slices"
+	"time"
+
+	"coop/crdt/bank"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// maxBankRows limits the entries on one page.
+const maxBankRows = 200
+
+// bankBase is the data that the treasurers' bank pages share.
+type bankBase struct {
+	api.BankA
+	api.BankNotesA
+	Others       []string       // what can be typed as a counter-account
+	Chart        []api.Category // empty under rules that have no categories
+	ShareClasses []string
+	MayReturn    bool // whether the page's form can be about a returned direct debit
+
+	translator kit.Translator
+	suspense   record.ID
+}
+
+func newBankBase(v *api.View, r *kit.Visit) (d bankBase, err error) {
+	d = bankBase{translator: r.Translator, suspense: bank.SuspenseID(v.State.People.Coop), Others: counterAccounts(v)}
+	d.Chart = v.Categories()
+	for code := range v.State.Books.Classes.All() {
+		d.ShareClasses = append(d.ShareClasses, string(code))
+	}
+	memory, err := r.Backend.Node.BankMemory()
+	if err != nil {
+		return d, err
+	}
+	d.BankNotesA = v.BankNotes(memory)
+	d.BankA, err = api.BankR.Answer(v, api.Nothing{})
+	return d, err
+}
+
+func counterAccounts(v *api.View) []string {
+	var names []string
+	for id, m := range v.State.People.Members.All() {
+		if !m.Gone() && m.Status != member.StatusArchive {
+			names = append(names, desk.Typed(v.State, id))
+		}
+	}
+	for _, o := range v.State.Ledger.Owners.All() {
+		if o.Kind != ledger.OwnerBank && o.Kind != ledger.OwnerCash && o.Kind != ledger.OwnerCapital {
+			names = append(names, o.Name)
+		}
+	}
+	slices.Sort(names)
+	return append([]string{member.Treasury}, names...)
+}
+
+// Date converts a day of the API for the date formatters.
+func (bankBase) Date(day string) time.Time { return kit.Frame{}.EntryDay(day) }
+
+func bankAccountPath(id string) string { return BankPath + "/" + url.PathEscape(id) }
+
+// Other names the counter-account of an entry.
+func (d bankBase) Other(other api.Who, payoutTo *api.Who) template.HTML {
+	switch {
+	case payoutTo != nil:
+		return d.translator.Say("Payout to {0}", kit.PlainName(*payoutTo))
+	case other.ID == d.suspense:
+		return d.translator.Say("Suspense account")
+	}
+	return kit.PlainName(other)
+}
+
+func showBank(v *api.View, r *kit.Visit) (kit.Page, error) {
+	d, err := newBankBase(v, r)
+	return kit.Page{Template: "bank", Title: "Bank and cash", Data: d, Style: "bank"}, err
+}
+
+func declinePayout(v *kit.Visit) (string, error) {
+	return v.SignAndConfirm(wish.DeclinePayout{Payout: v.Typed("payout")}, v.Say("Payout declined."), "")
+}
+
+func showBankAccountForm(v *api.View, _ *kit.Visit) (kit.Page, error) {
+	return kit.Page{Template: "bank-new", Title: "Add an account", Data: desk.Units(v.State)}, nil
+}
+
+func proposeBankAccount(v *kit.Visit) (string, error) {
+	w := wish.ProposeBankAccount{Name: v.Typed("name"), Cash: v.Typed("kind") == "cash", Unit: v.Typed("unit"),
+		Currency: v.Typed("currency"), IBAN: v.Typed("iban"), BIC: v.Typed("bic"), Holder: v.Typed("holder"),
+		Number: v.Typed("number")}
+	w.Title = html.UnescapeString(string(v.Say("Account: {0}", template.HTML(html.EscapeString(w.Name)))))
+	return v.SignAndOpen("/decisions/", w)
+}
+
+// bankAccountPage shows one account's entries, with the forms that sign them.
+type bankAccountPage struct {
+	bankBase
+	api.BankEntriesA
+	Today   string        // YYYY-MM-DD
+	CanOpen bool          // whether the account can still get an opening balance
+	Entry   api.BankEntry // on the page of one entry, that entry
+}
+
+// AnyConfirmable reports whether the user can confirm anything on the page.
+func (d bankAccountPage) AnyConfirmable() bool {
+	return slices.ContainsFunc(d.Waiting, func(e api.BankEntry) bool { return e.Confirmable }) ||
+		slices.ContainsFunc(d.Balances, func(b api.BankBalance) bool { return b.Confirmable })
+}
+
+func newBankAccountPage(v *api.View, r *kit.Visit, page api.Page) (d bankAccountPage, err error) {
+	d.Today = r.Today()
+	if d.bankBase, err = newBankBase(v, r); err != nil {
+		return d, err
+	}
+	d.BankEntriesA, err = api.BankEntriesR.Answer(v, api.BankEntriesQ{Account: r.PathValue("id"), Page: page})
+	account, _ := v.State.Bank.Accounts.Get(d.Account.ID)
+	d.CanOpen, d.MayReturn = account.Opened == 0, d.Account.Kind == string(ledger.OwnerBank)
+	return d, err
+}
+
+func showBankAccount(v *api.View, r *kit.Visit) (kit.Page, error) {
+	d, err := newBankAccountPage(v, r, api.Page{After: r.Query("after"), Limit: maxBankRows})
+	return kit.Page{Template: "bank-account", Title: "Bank and cash", Data: d, Style: "bank"}, err
+}
+
+func confirmBankEntries(v *kit.Visit) (string, error) {
+	return v.SignAndConfirm(wish.ConfirmBankEntries{Entries: v.PostForm["entry"]}, v.Say("Entries confirmed."), "")
+}
+
+func enterBankLine(v *kit.Visit) (string, error) {
+	w := wish.EnterBankLine{Account: v.PathValue("id"), Amount: v.Typed("amount"), Other: v.Typed("other"),
+		Day: v.Typed("day"), Out: v.Typed("direction") == "out", Opening: v.Typed("direction") == "opening",
+		EntryPurpose: postedPurpose(v)}
+	return v.SignAndConfirm(w, v.Say("Entry saved. It is booked once a second person confirms it."), "")
+}
+
+func stateBankBalance(v *kit.Visit) (string, error) {
+	w := wish.StateBankBalance{Account: v.PathValue("id"), Balance: v.Typed("balance"), Day: v.Typed("on")}
+	return v.SignAndConfirm(w, v.Say("Balance saved."), "")
+}
+
+// showBankEntry shows one waiting or unidentified entry, to reassign or discard it.
+func showBankEntry(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	d, err := newBankAccountPage(v, r, api.Page{Limit: 1})
+	if err != nil {
+		return out, err
+	}
+	d.Entry, err = v.AssignableEntry(r.PathValue("entry"))
+	return kit.Page{Template: "bank-entry", Title: "Change entry", Data: d}, err
+}
+
+func assignBankEntry(v *kit.Visit) (string, error) {
+	w := wish.AssignBankEntry{Entry: v.PathValue("entry"), Other: v.Typed("other"), EntryPurpose: postedPurpose(v)}
+	return v.SignAndConfirm(w, v.Say("Entry reassigned."), bankAccountPath(v.PathValue("id")))
+}
+
+func discardBankEntry(v *kit.Visit) (string, error) {
+	w := wish.DiscardBankEntries{Entries: []string{v.PathValue("entry")}}
+	return v.SignAndConfirm(w, v.Say("Entry discarded."), bankAccountPath(v.PathValue("id")))
+}

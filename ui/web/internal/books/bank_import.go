@@ -1,0 +1,180 @@
+package books
+
+import (
+	"cmp"
+	"context"
+	"encoding/hex"
+	"fmt"
+	"maps"
+	"strconv"
+	"strings"
+
+	bankfile "coop/node/statement"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// statementUpload is a statement file between the steps of an import.
+type statementUpload struct {
+	Packed  string // the file, compressed for a hidden field
+	Choices string // see readingChoices
+	Format  string
+	api.BankReading
+	Preview *api.BankImportA // nil if the file cannot be imported as it is
+}
+
+// bankImportPage is the form for uploading a statement, and then its preview.
+type bankImportPage struct {
+	bankBase
+	statementUpload
+	Check   []api.BankLine // the lines that need a decision
+	Matched []api.BankLine // the other lines that the import signs
+	More    int            // number of lines of both kinds that are left out
+}
+
+func showBankImport(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	var d bankImportPage
+	d.bankBase, err = newBankBase(v, r)
+	if d.statementUpload, _ = r.Result.(statementUpload); d.Preview != nil {
+		for _, l := range d.Preview.Lines {
+			list := &d.Matched
+			switch {
+			case l.Resembles != "":
+				list = &d.Check
+			case l.Status == "known" || l.Status == "closed":
+				continue
+			case l.Match == "" || l.Match == "choice" || l.Guess || l.Status == "conflicting" || l.Status == "waiting":
+				list = &d.Check
+			}
+			if len(*list) < maxBankRows {
+				*list = append(*list, l)
+			} else {
+				d.More++
+			}
+		}
+	}
+	return kit.Page{Template: "bank-import", Title: "Import a statement", Data: d, Style: "bank-import"}, err
+}
+
+// statementRequest returns the import that a form describes.
+func statementRequest(v *kit.Visit) (q api.BankImportQ, err error) {
+	q = api.BankImportQ{Account: v.Typed("account"), Number: v.Typed("number"), Forget: v.Typed("forget") != ""}
+	q.Layout = bankfile.Layout{Columns: map[string]string{}, Words: map[string]string{}, Dates: v.Typed("dates"),
+		Decimal: v.Typed("decimals"), Signs: v.Typed("signs"), Sheet: v.PostForm.Get("sheet")}
+	for _, f := range v.PostedFields() {
+		kind, about, _ := strings.Cut(f.Name, "-")
+		value := strings.TrimSpace(f.Value)
+		switch line, err := strconv.Atoi(about); {
+		case value == "":
+		case kind == "column":
+			q.Layout.Columns[about] = value
+		case kind == "word":
+			word, _ := hex.DecodeString(about) // a damaged name explains no word, which is then asked about again
+			q.Layout.Words[string(word)] = value
+		case err == nil:
+			q.Assign = append(q.Assign, postedChoice(v, line))
+		}
+	}
+	q.File, err = shared.PostedImportFile(v)
+	return q, err
+}
+
+// readingChoices describes the choices on which the lines of a preview and their numbers depend.
+func readingChoices(q api.BankImportQ) string {
+	return fmt.Sprint(q.Layout, q.Account, q.Number, q.Forget)
+}
+
+// dropStaleChoices removes what the form says about lines if the file is now read differently, and reports that.
+// Their numbers may mean other lines now.
+func dropStaleChoices(v *kit.Visit, q *api.BankImportQ) bool {
+	if shown := v.Typed("reading"); shown == "" || shown == readingChoices(*q) {
+		return false
+	}
+	q.Assign = nil
+	maps.DeleteFunc(v.PostForm, func(name string, _ []string) bool {
+		kind, _, numbered := strings.Cut(name, "-")
+		return numbered && kind != "column" && kind != "word"
+	})
+	return true
+}
+
+// postedChoice returns what the form says about a line. A typed account overrides one that is ticked as correct.
+func postedChoice(v *kit.Visit, line int) api.BankChoice {
+	typed := func(name string) string { return v.Typed(name + "-" + strconv.Itoa(line)) }
+	return api.BankChoice{Line: line, Other: cmp.Or(typed("to"), typed("agree")), Category: typed("category"),
+		Description: typed("description"), Separate: typed("separate") != ""}
+}
+
+// previewBankImport keeps the file and its preview for the page. If only an assignment is wrong, the preview is
+// made without the assignments, so that the user can correct them.
+func previewBankImport(v *kit.Visit, q api.BankImportQ) error {
+	q.DryRun = true
+	preview, err := kit.Ask(v, api.BankImportR, q)
+	failed := err
+	if failed != nil && q.Assign != nil {
+		q.Assign = nil
+		preview, failed = kit.Ask(v, api.BankImportR, q)
+	}
+	upload := statementUpload{Choices: readingChoices(q)}
+	if failed == nil {
+		upload.Preview = &preview
+	} else {
+		q.Inspect = true
+		preview, failed = kit.Ask(v, api.BankImportR, q)
+	}
+	if failed == nil {
+		upload.Packed, upload.Format, upload.BankReading = kit.PackFile(q.File), preview.Format, preview.Reading
+	}
+	v.Result = upload
+	return err
+}
+
+func previewStatement(v *kit.Visit) (string, error) {
+	q, err := statementRequest(v)
+	if err != nil {
+		return "", err
+	}
+	dropStaleChoices(v, &q)
+	return kit.ShowAgain, previewBankImport(v, q)
+}
+
+// importStatement signs the import. Repeating it signs nothing, because the lines are then known.
+func importStatement(v *kit.Visit) (string, error) {
+	q, err := statementRequest(v)
+	if err != nil {
+		return "", err
+	}
+	if dropStaleChoices(v, &q) {
+		return kit.ShowAgain, previewBankImport(v, q)
+	}
+	done, err := api.Ask(context.WithoutCancel(v.Context()), v.Backend.Client, api.BankImportR, q)
+	if err != nil {
+		_ = previewBankImport(v, q) // the import's own error is the one to show
+		return "", err
+	}
+	v.SetConfirmation(v.Say("Statement imported."))
+	return BankPath + "/" + done.Account.ID.String(), nil
+}
+
+// statementLines is a list of a preview's lines, with the page that shows it.
+type statementLines struct {
+	Frame any
+	Lines []api.BankLine
+}
+
+// Listing returns the argument of the template that lists lines.
+func (bankImportPage) Listing(frame any, lines []api.BankLine) statementLines {
+	return statementLines{frame, lines}
+}
+
+// statementLine is the number of a preview's line, with the page that shows it.
+type statementLine struct {
+	Frame any
+	Line  int
+}
+
+// Editing returns the argument of the template with a line's fields.
+func (bankImportPage) Editing(frame any, l api.BankLine) statementLine {
+	return statementLine{frame, l.Line}
+}

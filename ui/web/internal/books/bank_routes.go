@@ -1,0 +1,63 @@
+package books
+
+import (
+	"coop/crdt/menu"
+	"coop/node/desk"
+	"coop/ui/web/internal/kit"
+)
+
+// Paths of the pages for bank and cash accounts.
+const (
+	BankPath       = "/books/bank"
+	bankImportPath = "/books/bank/import"
+	TopUpPath      = "/top-up"
+)
+
+// bankSubject has the pages for bank and cash accounts.
+var bankSubject = kit.Subject{
+	Name: "bank",
+	Routes: []kit.Route{
+		{Path: BankPath, Show: showBank, Actions: kit.Actions{"decline": declinePayout}},
+		{Path: BankPath + "/new", Show: showBankAccountForm, Actions: kit.Actions{"propose": proposeBankAccount}},
+		{Path: bankImportPath, Show: showBankImport, Actions: kit.Actions{
+			"preview": previewStatement, "import": importStatement,
+		}},
+		{Path: BankPath + "/{id}", Show: showBankAccount,
+			Actions: kit.Actions{"confirm": confirmBankEntries, "enter": enterBankLine, "balance": stateBankBalance}},
+		{Path: BankPath + "/{id}/{entry}", Show: showBankEntry, Actions: kit.Actions{
+			"assign": assignBankEntry, "discard": discardBankEntry,
+		}},
+		{Path: TopUpPath, Show: showTopUp, Actions: kit.Actions{"look": reviewPayout, "payout": requestPayout}},
+	},
+	Tab:        kit.ManageTab,
+	OtherTabs:  map[string]string{TopUpPath: kit.MoneyMenu},
+	ForHelpers: []string{TopUpPath},
+	Things:     map[string]kit.ThingPages{"bank": {Path: "/books/bank/"}},
+	ErrorFields: kit.ErrorFields{
+		"amount": {"balance"}, "bank/amount": {"amount", "balance"}, "bank/bic": {"bic"},
+		"bank/cash-has-no-iban": {"iban*", "bic*", "number*"}, "bank/counter-account": {"other"},
+		"bank/currency-code": {"currency"}, "bank/day": {"day", "on"}, "bank/day-closed": {"day", "on"},
+		"bank/day-range": {"day", "on"}, "bank/debits-person": {"other"}, "bank/iban": {"iban"}, "bank/name": {"name"},
+		"bank/name-taken": {"name"}, "bank/payout-short": {"amount"}, "bank/which-currency": {"currency"},
+		"bank/which-other": {"other"}, "member/none": {"other"}, "member/several": {"other"},
+		"statement": {"statement"}, "bank/national-number": {"number"},
+	},
+	StreamedFields: map[string]string{bankImportPath: "statement"},
+	Parts:          map[string]menu.Part{TopUpPath: menu.Bank, BankPath: menu.Bank},
+	Links: func(f kit.Frame) []kit.MenuLink {
+		return []kit.MenuLink{
+			{Menu: kit.MoneyMenu, Path: TopUpPath, Label: f.Say("Top up")},
+			{Menu: kit.BooksMenu, Path: BankPath, Label: f.Say("Bank and cash")},
+		}
+	},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		due := kit.TaskStyle{Tab: kit.ManageTab, Heading: f.Say("Transfers to make"), Action: f.Say("View details"),
+			Path: kit.FixedPath(BankPath + "#due")}
+		return map[desk.TaskKind]kit.TaskStyle{
+			desk.TaskConfirmBank: {Tab: kit.ManageTab, Heading: f.Say("Bank and cash"), Action: f.Say("Check entries")},
+			desk.TaskAssignBank:  {Tab: kit.ManageTab, Heading: f.Say("Suspense"), Action: f.Say("Check entries")},
+			desk.TaskPayOut:      due,
+			desk.TaskPaySupplier: due,
+		}
+	},
+}

@@ -1,0 +1,66 @@
+package books
+
+import (
+	"html/template"
+
+	"coop/crdt/ledger"
+	bankfile "coop/node/statement"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// topUpPage shows how to top up by bank transfer, and the form for a payout.
+type topUpPage struct {
+	api.TopUpA                   // zero if the co-op has no account
+	Accounts   []api.BankAccount // the co-op's accounts
+	Picture    template.HTML     // the QR code, or ""
+	Payouts    []api.Payout      // the user's open ones
+	Review     string            // the amount of the payout that the user is asked to confirm, or ""
+}
+
+// Grouped separates an IBAN into groups of four characters.
+func (topUpPage) Grouped(code string) string { return bankfile.Grouped(code) }
+
+func showTopUp(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	all, err := api.BankR.Answer(v, api.Nothing{})
+	d := topUpPage{Accounts: all.Accounts}
+	out = kit.Page{Template: "top-up", Title: "Top up", Data: &d, Style: "bank"}
+	if err != nil || len(all.Accounts) == 0 {
+		return out, err
+	}
+	q := api.TopUpQ{Account: r.Query("account")}
+	if d.TopUpA, err = api.TopUpR.Answer(v, q); err != nil {
+		return out, err
+	}
+	q.Amount = r.Query("sum")
+	if withAmount, err := api.TopUpR.Answer(v, q); err == nil {
+		d.TopUpA = withAmount
+	} else {
+		r.Err = r.LocalizeError(v.Error(err))
+	}
+	for _, p := range all.Payouts {
+		if p.Who.ID == v.Me.ID {
+			d.Payouts = append(d.Payouts, p)
+		}
+	}
+	if u, n, err := wish.ReadAmount(v.State, r.Typed("amount"), d.Account.Unit); err == nil && r.Reviewing {
+		d.Review = ledger.FormatAmount(n, u)
+	}
+	if d.Code == "" {
+		return out, nil
+	}
+	d.Picture, err = shared.DrawPaymentCode(d.Code, r.Say("QR code for your banking app"))
+	return out, err
+}
+
+func postedPayout(v *kit.Visit) wish.RequestPayout {
+	return wish.RequestPayout{Amount: v.Typed("amount"), Unit: v.Typed("unit")}
+}
+
+func reviewPayout(v *kit.Visit) (string, error) { return v.Review(postedPayout(v), nil) }
+
+func requestPayout(v *kit.Visit) (string, error) {
+	return v.SignAndConfirm(postedPayout(v), v.Say("Payout requested. A treasurer will send you the money."), "")
+}

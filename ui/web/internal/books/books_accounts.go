@@ -1,0 +1,56 @@
+package books
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+
+	"coop/crdt/member"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// leviesPage shows the levies, and the accounts that are near a limit: all to a treasurer, and otherwise the user's.
+type leviesPage struct {
+	api.LeviesA
+	api.LimitsA
+}
+
+func showLevies(v *api.View, _ *kit.Visit) (out kit.Page, err error) {
+	var d leviesPage
+	if d.LeviesA, err = api.LeviesR.Answer(v, api.WhoQ{}); err != nil {
+		return out, err
+	}
+	d.LimitsA, err = api.LimitsR.Answer(v, api.Nothing{})
+	d.Warnings = slices.DeleteFunc(d.Warnings, func(w api.LimitWarning) bool {
+		return w.Who.ID != v.Me.ID && !v.Me.Holds(member.Treasurer)
+	})
+	return kit.Page{Template: "levies", Title: "Dues and levies", Data: d, Live: "levies"}, err
+}
+
+// LevyFormURL returns the address of the proposal form, filled in with a levy's current terms.
+func (f booksHelpers) LevyFormURL(l api.Levy) string {
+	q := url.Values{
+		"what": {"levy"}, "name": {l.Name}, "kind": {l.Kind}, "unit": {l.Unit}, "fund": {l.To.ID.String()},
+		"amount": {f.FormatInput(cmp.Or(l.Amount, l.Percent))},
+	}
+	if l.Floor != "" {
+		q.Set("floor", f.FormatInput(l.Floor))
+	}
+	return "/decisions/new?" + q.Encode()
+}
+
+func showLeavers(v *api.View, _ *kit.Visit) (kit.Page, error) {
+	d, err := api.LeaversR.Answer(v, api.Nothing{})
+	return kit.Page{Template: "leavers", Title: "Former members", Data: d, Live: "leavers"}, err
+}
+
+func showDividends(v *api.View, _ *kit.Visit) (kit.Page, error) {
+	d, err := api.DividendsR.Answer(v, api.Nothing{})
+	return kit.Page{Template: "dividends", Title: "Dividends", Data: d, Live: "dividends"}, err
+}
+
+func showDividend(v *api.View, r *kit.Visit) (kit.Page, error) {
+	d, err := api.DividendR.Answer(v, api.DividendQ{ID: r.PathValue("id"), Who: r.Query("who")})
+	return kit.Page{Template: "dividend", Title: "Dividend", Data: d, Style: "books"}, err
+}

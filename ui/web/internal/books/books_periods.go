@@ -1,0 +1,99 @@
+package books
+
+import (
+	"html/template"
+	"time"
+
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// periodsPage lists the accounting periods, and has the form that proposes them.
+type periodsPage struct {
+	api.PeriodsA
+	Months    []time.Time // the choices for the first month
+	ThisMonth string
+	CanVote   bool
+}
+
+func showPeriods(v *api.View, _ *kit.Visit) (out kit.Page, err error) {
+	now := v.Now.UTC()
+	d := periodsPage{ThisMonth: now.Format("2006-01"), CanVote: v.Me.Full()}
+	for month := time.January; month <= now.Month()+12; month++ {
+		d.Months = append(d.Months, time.Date(now.Year(), month, 15, 0, 0, 0, 0, time.UTC))
+	}
+	d.PeriodsA, err = api.PeriodsR.Answer(v, api.Nothing{})
+	return kit.Page{Template: "periods", Title: "Accounting periods", Data: d, Live: "periods", Style: "books"}, err
+}
+
+func proposePeriods(v *kit.Visit) (string, error) {
+	months, err := v.OptionalNumber("months") // the rules refuse 0
+	if err != nil {
+		return "", err
+	}
+	return v.SignAndOpen("/decisions/", wish.ProposePeriods{
+		Title: v.Language.Say("Accounting periods"), First: v.Typed("first"), Months: months,
+	})
+}
+
+// periodPage shows one period, with the form for an auditor or a teller.
+type periodPage struct {
+	api.PeriodA
+	Units []periodUnit
+}
+
+// periodUnit holds the accounts of one currency.
+type periodUnit struct {
+	Unit     string
+	Accounts []api.PeriodAccount
+}
+
+func showPeriod(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	var d periodPage
+	d.PeriodA, err = api.PeriodR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	for i, a := range d.Accounts {
+		if i == 0 || a.Unit != d.Accounts[i-1].Unit {
+			d.Units = append(d.Units, periodUnit{Unit: a.Unit})
+		}
+		last := &d.Units[len(d.Units)-1]
+		last.Accounts = append(last.Accounts, a.ForPeople())
+	}
+	return kit.Page{Template: "period", Title: "Accounting period", Data: d, Style: "books"}, err
+}
+
+func closePeriod(v *kit.Visit) (string, error) {
+	return v.Sign(wish.ClosePeriod{Period: v.PathValue("id"), Early: true})
+}
+
+func signPeriod(v *kit.Visit) (string, error) {
+	w := wish.SignPeriod{Period: v.PathValue("id"), Digest: v.Typed("digest"), Note: v.Typed("note")}
+	return v.SignAndConfirm(w, v.Say("You have signed the books."), "")
+}
+
+// Day formats the first or last day of a period.
+func (f booksHelpers) Day(day string) string {
+	at, _ := time.ParseInLocation(time.DateOnly, day, time.Local)
+	return f.FormatDay(at)
+}
+
+// PeriodDays says when a period begins and ends.
+func (f booksHelpers) PeriodDays(p api.Period) template.HTML {
+	return f.Say("{0} to {1}", f.Day(p.From), f.Day(p.To))
+}
+
+// PeriodStatus words the status of a period.
+func (f booksHelpers) PeriodStatus(p api.Period) template.HTML {
+	switch {
+	case p.Status == "open":
+		return f.Say("In progress")
+	case !p.Minuted:
+		return f.Say("Pending confirmation")
+	case p.Status == "closed":
+		return f.Say("Awaiting audit")
+	}
+	return f.Say("Audited")
+}
+
+// booksHelpers has the template helpers for periods, levies and shares.
+type booksHelpers struct{ kit.Frame }

@@ -1,0 +1,52 @@
+package books
+
+import (
+	"coop/crdt/menu"
+	"coop/node/desk"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// booksSubject has the pages for levies, periods and shares.
+var booksSubject = kit.Subject{
+	Name: "books",
+	Routes: []kit.Route{
+		{Path: "/money/levies", Show: showLevies},
+		{Path: "/shares", Show: showShares, Actions: kit.Actions{
+			"look": reviewShares, "change": kit.Redisplay, "sign": signShares,
+		}},
+		{Path: "/shares/register", Show: showShareRegister},
+		{Path: "/dividends", Show: showDividends},
+		{Path: "/dividends/{id}", Show: showDividend},
+		{Path: "/books/periods", Show: showPeriods, Actions: kit.Actions{"propose": proposePeriods}},
+		{Path: "/books/periods/{id}", Show: showPeriod, Actions: kit.Actions{"close": closePeriod, "sign": signPeriod}},
+		{Path: "/books/leavers", Show: showLeavers},
+	},
+	Tab:       kit.MoneyMenu,
+	OtherTabs: map[string]string{"/books": kit.ManageTab},
+	Things:    map[string]kit.ThingPages{"period": {Path: "/books/periods/"}, "dividend": {Path: "/dividends/"}},
+	ErrorFields: kit.ErrorFields{
+		"period/long-ago": {"first"}, "period/month": {"first"}, "share/count": {"count"}, "share/not-member": {"to"},
+		"share/to-oneself": {"to"}, "share/too-few": {"count"},
+	},
+	Parts: map[string]menu.Part{"/money/levies": menu.Dues, "/shares": menu.Shares, "/dividends": menu.Dividends},
+	Links: func(f kit.Frame) []kit.MenuLink {
+		return []kit.MenuLink{
+			{Menu: kit.MoneyMenu, Path: "/money/levies", Label: f.Say("Dues")},
+			{Menu: kit.MoneyMenu, Path: "/shares", Label: f.Say("Shares")},
+			{Menu: kit.MoneyMenu, Path: "/dividends", Label: f.Say("Dividends")},
+			{Menu: kit.ReportsMenu, Path: "/books/periods", Label: f.Say("Periods")},
+			{Menu: kit.BooksMenu, Path: "/books/leavers", Label: f.Say("Former members")},
+		}
+	},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		return map[desk.TaskKind]kit.TaskStyle{
+			desk.TaskAudit:         {Tab: kit.ManageTab, Heading: f.Say("Audit"), Action: f.Say("Review the books")},
+			desk.TaskWitnessPeriod: {Tab: kit.ManageTab, Heading: f.Say("Periods"), Action: f.Say("Review the books")},
+			desk.TaskLimit: {
+				Tab: "/money", Heading: f.Say("Your balance"), Action: f.Say("View account"),
+				Path: func(t api.Task) string { return "/money/" + t.Amounts[0].Unit },
+			},
+		}
+	},
+}

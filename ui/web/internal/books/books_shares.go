@@ -1,0 +1,113 @@
+package books
+
+import (
+	"slices"
+	"strconv"
+	"time"
+
+	"coop/crdt/amount"
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// sharesPage shows the user's shares, with the forms that buy, transfer and return some.
+type sharesPage struct {
+	api.SharesA
+	IsMember bool
+	Members  []api.Who // the other full members
+}
+
+// sharesReview is the review of one of the forms of a [sharesPage].
+type sharesReview struct {
+	sharesPage
+	Action  string // buy, transfer or return
+	Class   api.ShareClass
+	Count   int
+	Value   string // the price of that many shares
+	Gift    bool
+	To      api.Who       // for a transfer
+	Preview *api.PreviewA // for a purchase
+}
+
+func showShares(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	d := sharesPage{IsMember: v.Me.Full()}
+	if d.SharesA, err = api.SharesR.Answer(v, api.WhoQ{}); err != nil {
+		return out, err
+	}
+	if r.Err == nil && r.PostFormValue("do") == "look" {
+		review, err := loadSharesReview(v, r, d)
+		return kit.Page{Template: "shares-review", Title: "Shares", Data: review}, err
+	}
+	people, err := api.MembersR.Whole(v, api.MembersQ{})
+	for _, m := range people.Members {
+		if row, _ := v.State.People.Members.Get(m.ID); row.Full() && m.ID != v.Me.ID {
+			d.Members = append(d.Members, api.Who{ID: m.ID, Name: m.Name})
+		}
+	}
+	return kit.Page{Template: "shares", Title: "Shares", Data: d}, err
+}
+
+// loadSharesReview describes a posted form that the rules have accepted on trial.
+func loadSharesReview(v *api.View, r *kit.Visit, page sharesPage) (d sharesReview, err error) {
+	c, err := desk.FindShareClass(v.State, r.Typed("class"))
+	if err != nil {
+		return d, err
+	}
+	d = sharesReview{sharesPage: page, Action: r.Typed("action"), Gift: r.Typed("gift") != ""}
+	d.Class = d.Classes[slices.IndexFunc(d.Classes, func(o api.ShareClass) bool { return o.Code == string(c.Code) })]
+	d.Count, _ = strconv.Atoi(r.Typed("count"))
+	u, _ := v.State.People.Unit(c.Unit)
+	d.Value = ledger.FormatAmount(int64(d.Count)*c.Price, u)
+	switch d.Action {
+	case "buy":
+		q := api.PreviewQ{Who: c.Capital.String(), Amount: amount.Plain(d.Value), Unit: c.Unit}
+		d.Preview, err = previewPayment(v, q)
+	case "transfer":
+		d.To, err = findAccount(v, r.Typed("to"))
+	}
+	return d, err
+}
+
+func sharesCommand(v *kit.Visit) (wish.Wish, error) {
+	class, count := v.Typed("class"), v.Typed("count")
+	switch v.Typed("action") {
+	case "buy":
+		return wish.BuyShares{Class: class, Count: count, Price: v.Typed("price")}, nil
+	case "transfer":
+		return wish.TransferShares{Class: class, Count: count, Who: v.Typed("to")}, nil
+	case "return":
+		return wish.ReturnShares{Class: class, Count: count, Gift: v.Typed("gift") != ""}, nil
+	}
+	return nil, reason.New("request/field", "action")
+}
+
+func reviewShares(v *kit.Visit) (string, error) { return v.Review(sharesCommand(v)) }
+
+func signShares(v *kit.Visit) (string, error) {
+	w, err := sharesCommand(v)
+	if err != nil {
+		return "", err
+	}
+	return v.SignAndConfirm(w, v.Say("Your shares have been updated."), "")
+}
+
+// ShareField returns what was posted in a field of the shares form for one action and class, or before.
+func (f booksHelpers) ShareField(action, class, name, before string) string {
+	if f.Form.Get("action") == action && f.Form.Get("class") == class {
+		return f.Form.Get(name)
+	}
+	return before
+}
+
+func showShareRegister(v *api.View, _ *kit.Visit) (kit.Page, error) {
+	shares, err := api.SharesR.Answer(v, api.WhoQ{})
+	d := struct {
+		api.SharesA
+		Time time.Time
+	}{shares, v.Now}
+	return kit.Page{Template: "shares-register", Title: "Share register", Data: d}, err
+}

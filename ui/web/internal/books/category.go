@@ -1,0 +1,137 @@
+package books
+
+import (
+	"html/template"
+	"slices"
+	"strconv"
+	"strings"
+
+	"coop/crdt/category"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// spareSplitRows is how many empty rows a form offers for splitting an amount.
+const spareSplitRows = 3
+
+// categoryGroup holds the categories of one kind.
+type categoryGroup struct {
+	Kind       string
+	Label      template.HTML
+	Categories []api.Category
+}
+
+// CategoryGroups groups categories that are sorted by kind.
+func (f booksHelpers) CategoryGroups(all []api.Category) (groups []categoryGroup) {
+	labels := map[category.Kind]template.HTML{
+		category.Income: f.Say("Income"), category.Spending: f.Say("Spending"), category.Asset: f.Say("Assets"),
+		category.Liability: f.Say("Liabilities"), category.Equity: f.Say("Equity"),
+	}
+	for i, c := range all {
+		if i == 0 || all[i-1].Kind != c.Kind {
+			groups = append(groups, categoryGroup{Kind: c.Kind, Label: labels[category.Kind(c.Kind)]})
+		}
+		last := &groups[len(groups)-1]
+		last.Categories = append(last.Categories, c)
+	}
+	return groups
+}
+
+// categoryChoice is the data of the options in a field for one category.
+type categoryChoice struct {
+	Field, Chosen string
+	Groups        []categoryGroup
+}
+
+// CategoryChoice returns the options of a field, with the posted category selected, or else the one before.
+func (f booksHelpers) CategoryChoice(all []api.Category, field, before string) categoryChoice {
+	chosen, _ := f.Was(field, before).(string)
+	offered := slices.DeleteFunc(slices.Clone(all), func(c api.Category) bool { return c.Hidden && c.Code != chosen })
+	return categoryChoice{field, chosen, f.CategoryGroups(offered)}
+}
+
+// splitForm is the data of the fields that divide an amount among categories.
+type splitForm struct {
+	Main  categoryChoice // gets what the rows leave
+	Rows  []splitRow
+	InUse bool // whether any row has a category
+}
+
+type splitRow struct {
+	Category categoryChoice
+	Amount   kit.FormInput
+}
+
+// SplitForm returns the fields as they were posted, or else with the parts before.
+func (f booksHelpers) SplitForm(all []api.Category, before []api.CategoryPart) (form splitForm) {
+	main := ""
+	positive := func(p api.CategoryPart) bool { return !strings.HasPrefix(p.Amount, "-") }
+	if i := slices.IndexFunc(before, positive); i >= 0 {
+		main = before[i].Category.Code
+		before = slices.Delete(slices.Clone(before), i, i+1)
+	}
+	form.Main = f.CategoryChoice(all, "category", main)
+	rows := slices.Concat(before, make([]api.CategoryPart, spareSplitRows))
+	for i, p := range rows[:min(len(rows), category.MaxParts-1)] {
+		n := strconv.Itoa(i + 1)
+		row := splitRow{
+			f.CategoryChoice(all, "category-"+n, p.Category.Code),
+			f.Input("part-"+n, f.Say("Amount"), `autocomplete="off"`),
+		}
+		if p.Amount != "" {
+			row.Amount.Initial = f.FormatInput(p.Amount)
+		}
+		form.Rows, form.InUse = append(form.Rows, row), form.InUse || row.Category.Chosen != ""
+	}
+	return form
+}
+
+// postedCategories reads the fields of a [splitForm]. It returns nil if the form has none.
+func postedCategories(v *kit.Visit) *[]string {
+	if !v.PostForm.Has("category") && !v.PostForm.Has("part-1") {
+		return nil
+	}
+	all := []string{v.Typed("category")}
+	for i := 1; i < category.MaxParts; i++ {
+		code, amount := v.Typed("category-"+strconv.Itoa(i)), v.Typed("part-"+strconv.Itoa(i))
+		if amount != "" {
+			all = append(all, code+"="+amount)
+		} else if code != "" {
+			all = append(all, code)
+		}
+	}
+	return &all
+}
+
+func showCategories(v *api.View, _ *kit.Visit) (kit.Page, error) {
+	d, err := api.CategoriesR.Answer(v, api.Nothing{})
+	return kit.Page{Template: "category-list", Title: "Categories", Data: d}, err
+}
+
+func addCategory(v *kit.Visit) (string, error) {
+	w := wish.AddCategory{Name: v.Typed("name"), Kind: v.Typed("kind"), Number: v.Typed("number")}
+	return v.SignAndConfirm(w, v.Say("Category saved."), "")
+}
+
+func showCategory(v *api.View, r *kit.Visit) (kit.Page, error) {
+	c, err := desk.FindCategory(v.State, r.PathValue("id"))
+	if err != nil {
+		return kit.Page{}, err
+	}
+	all := v.Categories()
+	i := slices.IndexFunc(all, func(o api.Category) bool { return o.Code == string(c.Code) })
+	return kit.Page{Template: "category-edit", Title: "Edit category", Data: all[i]}, nil
+}
+
+// editCategory renames a category only if its name was edited, so that a standard one stays translated.
+func editCategory(v *kit.Visit) (string, error) {
+	w := wish.EditCategory{
+		Category: v.PathValue("id"), Number: new(v.Typed("number")), Hidden: new(v.Typed("hidden") != ""),
+	}
+	if name := v.Typed("name"); name != v.Typed("shown") {
+		w.Name = &name
+	}
+	return v.SignAndConfirm(w, v.Say("Category saved."), categoriesPath)
+}

@@ -1,0 +1,168 @@
+package books
+
+import (
+	"encoding/base64"
+	"maps"
+	"net/url"
+	"slices"
+	"strconv"
+
+	"coop/crdt/fund"
+	"coop/crdt/ledger"
+	"coop/node/charset"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+func showBills(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	var d struct {
+		Bills   api.BillsA
+		Entries api.JournalEntriesA
+	}
+	if d.Bills, err = api.BillsR.Answer(v, api.Page{After: r.Query("after")}); err != nil {
+		return out, err
+	}
+	d.Entries, err = api.JournalEntriesR.Answer(v, api.Page{After: r.Query("entries")})
+	return kit.Page{Template: "bills", Title: "Bills", Style: "funds", Data: d}, err
+}
+
+func showBill(v *api.View, r *kit.Visit) (kit.Page, error) {
+	b, err := api.BillR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	d := struct {
+		api.Bill
+		Mine bool
+	}{b, b.By.ID == v.Me.ID}
+	return kit.Page{Template: "bill", Title: "Bill", Style: "funds", Data: d}, err
+}
+
+func showJournalEntry(v *api.View, r *kit.Visit) (kit.Page, error) {
+	j, err := api.JournalEntryR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	d := struct {
+		api.JournalEntry
+		Mine bool
+	}{j, j.By.ID == v.Me.ID}
+	return kit.Page{Template: "journal", Title: "Combined payment", Style: "funds", Data: d}, err
+}
+
+// batchActions are the actions of the forms for a bill, a journal entry, or a file with either.
+var batchActions = kit.Actions{"look": reviewBatch, "change": kit.Redisplay, "send": sendBatch}
+
+// batchForm is one of those forms.
+type batchForm struct {
+	Unit           string // the default
+	People         []api.Who
+	Funds          []api.Fund
+	Payers, Payees []api.Who // the accounts that a leg can name, apart from the treasury
+	Legs           []int     // the numbers of the rows for legs
+	Encodings      []string
+}
+
+// batchReview shows what a [batchForm] would send. Bill or Entry is set.
+type batchReview struct {
+	Bill   *api.Bill
+	Entry  *api.JournalEntry
+	Fields []kit.Field
+}
+
+// spareLegs is how many empty rows the form for a journal entry offers.
+const spareLegs = 4
+
+func showBatchForm(file, title string) func(*api.View, *kit.Visit) (kit.Page, error) {
+	return func(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+		if r.Err == nil && r.Typed("do") == "look" {
+			d, err := loadBatchReview(v, r)
+			return kit.Page{Template: "bill-review", Title: title, Style: "funds", Data: d}, err
+		}
+		funds, err := api.FundsR.Answer(v, api.Nothing{})
+		d := batchForm{
+			Unit: shared.LikeliestCurrency(desk.Units(v.State)), People: shared.TradingPeople(v, true),
+			Funds:     funds.Funds,
+			Encodings: charset.Names(),
+		}
+		d.Payers = slices.Concat(d.People, ownersOfKind(v, ledger.OwnerSupplier, ledger.OwnerSuspense))
+		d.Payees = slices.Concat(d.Payers, ownersOfKind(v, ledger.OwnerFund))
+		_, rows := postedLegs(r)
+		for i := range min(rows+spareLegs, fund.MaxLegs) {
+			d.Legs = append(d.Legs, i+1)
+		}
+		return kit.Page{Template: file, Title: title, Style: "funds", Data: d}, err
+	}
+}
+
+func loadBatchReview(v *api.View, r *kit.Visit) (d batchReview, err error) {
+	w, err := batchCommand(r)
+	switch w := w.(type) {
+	case wish.SendBill:
+		d.Bill = new(api.Bill)
+		*d.Bill, err = api.BillPreviewR.Answer(v, w)
+	case wish.ProposeJournal:
+		d.Entry = new(api.JournalEntry)
+		*d.Entry, err = api.JournalPreviewR.Answer(v, w)
+	}
+	d.Fields = carriedFields(r.PostForm)
+	return d, err
+}
+
+// carriedFields returns the filled fields of a posted form, for the next step to post again.
+func carriedFields(form url.Values) (all []kit.Field) {
+	for _, name := range slices.Sorted(maps.Keys(form)) {
+		if form.Get(name) != "" && !slices.Contains([]string{"do", kit.TokenField, kit.ReviewedField}, name) {
+			all = append(all, kit.Field{Name: name, Value: form.Get(name)})
+		}
+	}
+	return all
+}
+
+// postedLegs returns the legs that are not blank, and the number of the last such row.
+func postedLegs(v *kit.Visit) (legs []wish.JournalLeg, rows int) {
+	for i := 1; i <= fund.MaxLegs; i++ {
+		n := strconv.Itoa(i)
+		leg := wish.JournalLeg{From: v.Typed("from-" + n), To: v.Typed("to-" + n), Amount: v.Typed("amount-" + n)}
+		if leg != (wish.JournalLeg{}) {
+			legs, rows = append(legs, leg), i
+		}
+	}
+	return legs, rows
+}
+
+// batchCommand reads a posted [batchForm]. It moves an uploaded file into the form's fields.
+func batchCommand(v *kit.Visit) (wish.Wish, error) {
+	file := wish.BatchFile{Encoding: v.Typed("encoding"), Again: v.Typed("again") != ""}
+	if v.URL.Path == "/bills/import" {
+		var err error
+		if file.Table, err = shared.PostedTable(v); err != nil {
+			return nil, err
+		}
+		v.Files = kit.Uploads{}
+		v.PostForm.Set(kit.TableField, base64.RawURLEncoding.EncodeToString(file.Table))
+	}
+	if v.Typed("kind") == "journal" {
+		legs, _ := postedLegs(v)
+		return wish.ProposeJournal{Note: v.Typed("note"), Unit: v.Typed("unit"), Legs: legs, BatchFile: file}, nil
+	}
+	w := wish.SendBill{
+		Note: v.Typed("note"), Unit: v.Typed("unit"), To: v.Typed("to"), Amount: v.Typed("amount"), BatchFile: file,
+		Everyone: v.Typed("amount") != "",
+	}
+	for _, f := range v.FilledFields("owes-") {
+		w.Lines = append(w.Lines, wish.BillLine{Who: f.Name, Amount: f.Value})
+	}
+	return w, nil
+}
+
+func reviewBatch(v *kit.Visit) (string, error) { return v.Review(batchCommand(v)) }
+
+func sendBatch(v *kit.Visit) (string, error) {
+	w, err := batchCommand(v)
+	if err != nil {
+		return "", err
+	}
+	made, err := v.Do(w)
+	if _, isBill := w.(wish.SendBill); isBill {
+		return "/bills/" + made.ID.String(), err
+	}
+	return "/bills/journal/" + made.ID.String(), err
+}

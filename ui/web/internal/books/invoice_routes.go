@@ -1,0 +1,44 @@
+package books
+
+import (
+	"coop/crdt/menu"
+	"coop/node/wish"
+	"coop/ui/web/internal/kit"
+)
+
+// invoiceSubject has the pages for suppliers' invoices.
+var invoiceSubject = kit.Subject{
+	Name: "invoice",
+	Routes: []kit.Route{
+		{Path: "/invoices", Show: showInvoices},
+		{Path: "/invoices/new", Show: showNewInvoice, Actions: kit.Actions{"book": bookInvoice}},
+		{Path: issuedInvoicePath, Show: showNewInvoice, Actions: kit.Actions{"book": bookInvoice}},
+		{Path: "/invoices/{id}", Show: showInvoice, Actions: kit.Actions{
+			"withdraw": kit.SignForm[wish.WithdrawInvoice]("invoice"),
+		}},
+		{Path: "/invoices/{id}/edit", Show: showInvoiceCorrection, Actions: kit.Actions{
+			"look": reviewInvoice, "change": kit.Redisplay, "sign": enterInvoice, "book": bookInvoice,
+		}},
+		{Path: "/orders/{id}/invoice", Show: showOrderInvoices, Actions: kit.Actions{
+			"look": reviewInvoice, "change": kit.Redisplay, "sign": enterInvoice,
+		}},
+	},
+	Tab:       kit.ManageTab,
+	OtherTabs: map[string]string{"/orders": kit.OffersMenu},
+	Things:    map[string]kit.ThingPages{"invoice": {Path: "/invoices/", Icon: "receipt"}},
+	ErrorFields: kit.ErrorFields{
+		"amount":      {"total", "delivery", "discount", "deposits", "returned", "shelf", goodsField + "*"},
+		"invoice/day": {"day"}, "invoice/exceeds-total": {"total"}, "invoice/goods-differ": {goodsField + "*", "total"},
+		"invoice/long-number": {"number"}, "invoice/many-photos": {"photo"},
+		"invoice/negative": {"discount", "deposits", "returned"}, "invoice/number-twice": {"number"},
+		"invoice/orders": {"order"}, "invoice/range": {"total"}, "invoice/second": {"additional"},
+		"invoice/sharing": {"delivery_sharing", "discount_sharing"}, "invoice/total-twice": {"additional"},
+		"invoice/zero": {"total"}, "invoice/issued-twice": {"number"}, "invoice/name": {"name"},
+		"invoice/name-taken": {"name"}, "invoice/no-number": {"number"}, "invoice/no-party": {"party", "name"},
+		"invoice/twice": {"additional"}, "invoice/unknown-party": {"party", "name"},
+	},
+	Parts: map[string]menu.Part{"/invoices": menu.Books},
+	Links: func(f kit.Frame) []kit.MenuLink {
+		return []kit.MenuLink{{Menu: kit.BooksMenu, Path: "/invoices", Label: f.Say("Invoices")}}
+	},
+}

@@ -1,0 +1,175 @@
+package books
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// paymentsPerPage is the length of a page of transactions, or of declined or cancelled payments.
+const paymentsPerPage = 25
+
+// moneyPage shows the user's account in one currency.
+type moneyPage struct {
+	api.StatementA                   // one page of transactions, newest first
+	Account        api.Balance       // the account in the statement's currency
+	Unaccepted     shared.Unaccepted // the payments that its balance leaves out
+	ToAnswer       []api.Payment     // payments and requests that await the user's answer, in all currencies
+	Unanswered     []api.Payment     // payments and requests of the user that await someone else's answer
+	Chart          *balanceChart     // nil without recent transactions, on later pages and in a search
+	Rules          []api.Rule        // the user's auto-accept rules
+	Tellers        api.TellersA
+	People         []string // the names that the search form suggests
+	Filter         paymentFilter
+	OlderURL       string // the next page, or empty on the last one
+}
+
+// paymentFilter holds the fields of the search form: the other party, and the first and last day.
+type paymentFilter struct{ With, From, To string }
+
+// Active reports whether any field is set.
+func (f paymentFilter) Active() bool { return f != paymentFilter{} }
+
+// FilterDay formats the From or To field of a [paymentFilter] for display.
+func (f booksHelpers) FilterDay(typed string) string {
+	day, err := time.ParseInLocation(time.DateOnly, typed, time.Local)
+	if err != nil {
+		return typed
+	}
+	return f.FormatDay(day)
+}
+
+var moneyActions = kit.Actions{
+	"accept": shared.AcceptListed, "decline": shared.DeclineListed, "cancel": cancelListed, "always": enableAutoAccept,
+	"by-hand": kit.SignForm[wish.AcceptByHand](kit.NoID),
+}
+
+func showMoney(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	q := r.URL.Query()
+	d := moneyPage{Filter: paymentFilter{strings.TrimSpace(q.Get("with")), q.Get("from"), q.Get("to")}}
+	query := api.StatementQ{Unit: r.PathValue("unit"), From: d.Filter.From, To: d.Filter.To, Latest: true,
+		Limit: paymentsPerPage}
+	query.After, _ = strconv.Atoi(q.Get("after")) // an invalid cursor shows the first page
+	if err = d.loadOverview(v, query.Unit); err != nil {
+		return out, err
+	}
+	if query.Unit == "" {
+		query.Unit = d.Account.Unit
+	}
+	if d.Filter.With != "" {
+		with, err := findAccount(v, d.Filter.With)
+		if err != nil {
+			return out, err
+		}
+		d.Filter.With, query.With = with.Name, with.ID.String()
+	}
+	if d.StatementA, err = api.StatementR.Answer(v, query); err != nil {
+		return out, err
+	}
+	if d.Next != 0 {
+		q.Set("after", strconv.Itoa(d.Next))
+		d.OlderURL = "?" + q.Encode()
+	}
+	d.Unaccepted = FindUnaccepted(v, v.Me.ID)[d.Unit]
+	listings, err := shared.FindPaymentListings(v, d.Movements, slices.Concat(d.ToAnswer, d.Unanswered)...)
+	if err != nil {
+		return out, err
+	}
+	if query.After == 0 && !d.Filter.Active() {
+		d.Chart, err = newBalanceChart(v, d.Unit)
+	}
+	return kit.Page{Template: "money", Title: "Money", Data: d, Related: listings, Live: "accounts account heard"}, err
+}
+
+// loadOverview fills in the fields that do not depend on the search. Without a unit it selects the account with the
+// latest transaction, which is the one that the user most likely wants to see.
+func (d *moneyPage) loadOverview(v *api.View, unit string) error {
+	me := v.Me.ID.String()
+	mine, err := api.AccountsR.Answer(v, api.AccountQ{Who: me})
+	if err != nil {
+		return err
+	}
+	for _, b := range mine.Balances {
+		if b.Unit == unit || unit == "" && (d.Account.Unit == "" || movedLater(b, d.Account)) {
+			d.Account = b
+		}
+	}
+	all := api.Page{Limit: api.PageMost}
+	pending, err := api.PaymentsR.Answer(v, api.PaymentsQ{Who: me, Status: "pending", Page: all})
+	if err != nil {
+		return err
+	}
+	for _, p := range pending.Payments {
+		if mustAnswer(p, v.Me.ID) {
+			d.ToAnswer = append(d.ToAnswer, p)
+		} else {
+			d.Unanswered = append(d.Unanswered, p)
+		}
+	}
+	rules, err := api.RulesR.Answer(v, api.Nothing{})
+	if err != nil {
+		return err
+	}
+	d.Rules = rules.Rules
+	if d.Tellers, err = api.TellersR.Answer(v, api.Nothing{}); err != nil {
+		return err
+	}
+	d.People, err = payeeNames(v)
+	return err
+}
+
+// movedLater reports whether a has a more recent transaction than b.
+func movedLater(a, b api.Balance) bool {
+	return a.Moved != nil && (b.Moved == nil || a.Moved.After(*b.Moved))
+}
+
+// unpaidPage lists the user's payments and requests that were declined or cancelled.
+type unpaidPage struct {
+	api.PaymentsA
+	Cancelled bool   // whether it lists the cancelled ones instead of the declined ones
+	OlderURL  string // the next page, or empty on the last one
+}
+
+func showUnpaid(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	d, status := unpaidPage{Cancelled: r.Query("which") == "cancelled"}, "declined"
+	if d.Cancelled {
+		status = "cancelled"
+	}
+	d.PaymentsA, err = api.PaymentsR.Answer(v, api.PaymentsQ{Who: v.Me.ID.String(), Status: status,
+		Page: api.Page{After: r.Query("after"), Limit: paymentsPerPage}})
+	if d.Next != "" {
+		d.OlderURL = "/money/unpaid?which=" + status + "&after=" + d.Next
+	}
+	return kit.Page{Template: "money-unpaid", Title: "Declined and cancelled payments", Data: d, Live: "unpaid"}, err
+}
+
+// cancelListed cancels the unanswered payment or request that the form names.
+func cancelListed(v *kit.Visit) (string, error) {
+	return v.SignAndConfirm(wish.Cancel{Payment: v.Typed("id")}, v.Say("Cancelled. No money was moved."), "")
+}
+
+// enableAutoAccept sets the auto-accept rule for one currency. The field "from" has one payer per line, and is empty
+// for everyone.
+func enableAutoAccept(v *kit.Visit) (string, error) {
+	w := wish.AcceptAlways{Max: v.Typed("max"), Unit: v.Typed("unit")}
+	err := v.ReadView(func(view *api.View) error {
+		for _, line := range v.TypedLines("from") {
+			who, err := findAccount(view, line)
+			if err != nil {
+				return err
+			}
+			w.From = append(w.From, who.ID.String())
+		}
+		return nil
+	})
+	if err != nil {
+		return "", err
+	}
+	return v.Sign(w)
+}

@@ -1,0 +1,73 @@
+package books
+
+import (
+	"slices"
+	"strings"
+
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/ui/api"
+)
+
+// findAccount resolves the owner of an account from a name, an ID, or a name as the pages display it. Pages translate
+// the treasury's name, and append an ID prefix to names that could be confused, as in "Bo (1a2b3c)".
+func findAccount(v *api.View, typed string) (api.Who, error) {
+	if typed == "" {
+		return api.Who{}, reason.New("member/none", typed)
+	}
+	if treasury, err := api.AccountsR.Answer(v, api.AccountQ{Who: member.Treasury}); err == nil {
+		if who := treasury.Balances[0].Who; who.Name == typed {
+			return who, nil
+		}
+	}
+	found, err := api.AccountsR.Answer(v, api.AccountQ{Who: typed})
+	if err == nil {
+		return found.Balances[0].Who, nil
+	}
+	if _, id, marked := strings.Cut(strings.TrimSuffix(typed, ")"), " ("); marked {
+		id, _, _ = strings.Cut(id, ",")
+		found, idErr := api.AccountsR.Answer(v, api.AccountQ{Who: id})
+		if id != "" && idErr == nil && found.Balances[0].Who.Name == typed {
+			return found.Balances[0].Who, nil
+		}
+	}
+	return api.Who{}, err
+}
+
+// maxSuggestedPayees limits the names that a field suggests. Other names can still be typed.
+const maxSuggestedPayees = 300
+
+// payeeNames returns the names of those whom the user can pay, with the treasury last. [findAccount] resolves each of
+// them.
+func payeeNames(v *api.View) (names []string, err error) {
+	found, err := api.MembersR.Answer(v, api.MembersQ{Page: api.Page{Limit: maxSuggestedPayees}})
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range found.Members {
+		name := m.Name
+		if len(m.Alike) > 0 {
+			who, err := findAccount(v, m.ID.String())
+			if err != nil {
+				return nil, err
+			}
+			name = who.Name
+		}
+		if m.ID != v.Me.ID && m.Standing != "archive" {
+			names = append(names, name)
+		}
+	}
+	treasury, err := findAccount(v, member.Treasury)
+	return append(names, treasury.Name), err
+}
+
+// ownersOfKind returns the co-op's accounts of the given kinds.
+func ownersOfKind(v *api.View, kinds ...ledger.OwnerKind) (all []api.Who) {
+	for id, o := range v.State.Ledger.Owners.All() {
+		if slices.Contains(kinds, o.Kind) {
+			all = append(all, api.Who{ID: id, Name: o.Name})
+		}
+	}
+	return all
+}

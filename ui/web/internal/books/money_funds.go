@@ -1,0 +1,92 @@
+package books
+
+import (
+	"html/template"
+	"math/big"
+	"slices"
+	"strings"
+
+	"coop/crdt/ledger"
+	"coop/crdt/record"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// FindUnaccepted returns the sums of an owner's accounts by currency. Accounts without such payments are absent.
+func FindUnaccepted(v *api.View, owner record.ID) map[string]shared.Unaccepted {
+	type sums struct{ in, out int64 }
+	byUnit := map[string]sums{}
+	for _, p := range v.State.Ledger.Pending(owner) {
+		s := byUnit[p.Unit]
+		switch {
+		case p.Asked:
+			continue
+		case p.To == owner:
+			s.in += p.Amount
+		default:
+			s.out += p.Amount
+		}
+		byUnit[p.Unit] = s
+	}
+	found := map[string]shared.Unaccepted{}
+	for code, s := range byUnit {
+		unit, _ := v.State.People.Unit(code)
+		found[code] = shared.Unaccepted{
+			Unit: code, In: ledger.FormatAmount(s.in, unit), Out: ledger.FormatAmount(s.out, unit),
+		}
+	}
+	return found
+}
+
+// Spendable formats the available amount of an account, and says how much of it is credit.
+func (f booksHelpers) Spendable(b api.Balance) template.HTML {
+	available := f.FormatAmount(b.Available, b.Unit)
+	own := subtract(b.Balance, b.Reserved)
+	credit := subtract(b.Available, own)
+	switch {
+	case !kit.IsNonzero(b.Available) || !kit.IsNonzero(credit) || kit.IsNegative(credit):
+		return available
+	case !kit.IsNonzero(own) || kit.IsNegative(own):
+		return f.Say("{0}, all of it credit", available)
+	}
+	return f.Say("{0}, of which {1} is credit", available, f.FormatAmount(credit, b.Unit))
+}
+
+// subtract returns a − b exactly, for two of the API's decimal strings in one unit.
+func subtract(a, b string) string {
+	var x, y big.Rat
+	x.SetString(a)
+	y.SetString(b)
+	_, decimals, _ := strings.Cut(a, ".")
+	return x.Sub(&x, &y).FloatString(len(decimals))
+}
+
+// isGuestWithoutCredit reports whether an account belongs to a guest to whom the members have given no credit.
+func isGuestWithoutCredit(b api.Balance) bool {
+	return b.Standing == "associate" && !kit.IsNonzero(b.Limit)
+}
+
+// LacksCredit reports whether the user is a guest without credit in a currency or, if unit is empty, in any.
+func (f booksHelpers) LacksCredit(unit string) bool {
+	return slices.ContainsFunc(f.Status.Balances, func(b api.Balance) bool {
+		return (unit == "" || unit == b.Unit) && isGuestWithoutCredit(b)
+	})
+}
+
+// shortPayer is the account of someone who has less available than a request asks of them.
+type shortPayer struct {
+	api.Balance
+	IsGuest bool // whether they are a guest without credit
+}
+
+// findShortPayer returns the payer's account if it cannot cover a previewed request now, and nil otherwise.
+func findShortPayer(v *api.View, request *api.PreviewA) (*shortPayer, error) {
+	accounts, err := api.AccountsR.Answer(v, api.AccountQ{Who: request.Who.ID.String()})
+	for _, b := range accounts.Balances {
+		if b.Unit == request.Unit && kit.IsNegative(subtract(b.Available, request.Amount)) {
+			return &shortPayer{b, isGuestWithoutCredit(b)}, nil
+		}
+	}
+	return nil, err
+}

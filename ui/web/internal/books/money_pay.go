@@ -1,0 +1,245 @@
+package books
+
+import (
+	"net/url"
+	"slices"
+	"strings"
+
+	"coop/crdt/listing"
+	"coop/crdt/record"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+const (
+	maxPayFormListings = 60 // per kind of listing
+	maxRecentPayees    = 5
+)
+
+// payPage is the form for a payment or a payment request, and the review that follows it.
+type payPage struct {
+	IsRequest bool            // whether the user requests money instead of sending it
+	To        string          // the other party's name: the recipient of a payment, or the payer of a request
+	Amount    string          // as typed
+	Unit      string          // the currency's code
+	For       string          // the ID of Subject
+	Note      string          // as typed
+	Subject   *paymentSubject // the listing or proposal that it is for, or nil
+	Reversed  *api.Listing    // the subject's listing if the money would go the unusual way, or nil
+	Requests  []api.Payment   // the open requests for the subject's listing that the user could pay instead
+
+	// The form only.
+	People       []string         // the names to suggest
+	Subjects     []paymentSubject // the listings to choose from
+	Recent       []api.Who        // those whom the user last paid or, for a request, was last paid by
+	Price        string           // the listing's price, if any
+	ForeignPrice bool             // whether Price is in a currency that the co-op does not use
+
+	// The review only.
+	Preview *api.PreviewA
+	Echo    *shared.HoursEcho // nil unless the currency counts hours
+	Tellers api.TellersA
+	Short   *shortPayer // the payer of a request who cannot cover it now, or nil
+}
+
+var payActions = kit.Actions{"look": reviewPayment, "change": kit.Redisplay, "sign": sendPayment}
+
+func showPayForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	d := payPage{IsRequest: r.URL.Path == requestPaymentPath, To: r.FormValue("to"), Amount: r.FormValue("amount"),
+		Unit: r.FormValue("unit"), For: r.FormValue("for"), Note: r.FormValue("note")}
+	if d.Subject, err = findPaymentSubject(v, d.For); err != nil {
+		return out, err
+	}
+	if d.Subject != nil {
+		d.For = d.Subject.ID // a link may have only a prefix
+		d.prefill(v, r)
+	}
+	other, unknown := findAccount(v, strings.TrimSpace(d.To))
+	if unknown == nil {
+		d.To = other.Name // links name people by ID
+	}
+	d.Reversed = d.Subject.reversedBy(d.parties(v.Me.ID, other.ID))
+	listings, err := d.loadRequests(v, other.ID)
+	if err != nil {
+		return out, err
+	}
+	title := "Send payment"
+	if d.IsRequest {
+		title = "Request payment"
+	}
+	if r.Err != nil || r.PostFormValue("do") != "look" {
+		err = d.loadChoices(v)
+		return kit.Page{Template: "pay", Title: title, Data: d, Related: listings}, err
+	}
+	if unknown != nil {
+		return out, unknown
+	}
+	err = d.loadReview(v, other)
+	return kit.Page{Template: "pay-look", Title: title, Data: d, Related: listings}, err
+}
+
+// parties says which of the user and the other party would pay.
+func (d payPage) parties(me, other record.ID) (payer, payee record.ID) {
+	if d.IsRequest {
+		return other, me
+	}
+	return me, other
+}
+
+// prefill takes the price from the subject, if it is a listing. On a fresh form it also fills in the amount and, if
+// the money goes the normal way for the listing, its owner.
+func (d *payPage) prefill(v *api.View, r *kit.Visit) {
+	l, fresh := d.Subject.Listing, r.PostForm.Get("do") == ""
+	if l == nil {
+		return
+	}
+	if fresh && d.To == "" && !l.Mine && shared.OwnerPays(l) == d.IsRequest {
+		d.To = l.Owner.ID.String()
+	}
+	d.Price = l.Price
+	price, err := listing.ParsePrice(l.Price, "")
+	if err != nil || price.Kind != listing.PriceAmount {
+		return
+	}
+	if _, known := v.State.People.Unit(price.Unit); !known {
+		d.ForeignPrice = true
+	} else if fresh && d.Amount == "" {
+		d.Amount, d.Unit = r.AmountInput(price.From, price.Unit), price.Unit
+	}
+}
+
+// loadRequests fills in Requests with those from payee, or from anyone if payee is zero, and returns their listings.
+func (d *payPage) loadRequests(v *api.View, payee record.ID) (shared.PaymentListings, error) {
+	if d.IsRequest || d.Subject == nil || d.Subject.Listing == nil {
+		return nil, nil
+	}
+	activity, err := shared.FindListingActivity(v, d.Subject.Listing.ID, payee)
+	if err != nil {
+		return nil, err
+	}
+	d.Requests = activity.ToPay
+	return shared.FindPaymentListings(v, nil, d.Requests...)
+}
+
+// loadChoices fills in the people and listings that the form offers. It lists only the listings for which money
+// normally moves in the form's direction.
+func (d *payPage) loadChoices(v *api.View) (err error) {
+	if d.People, err = payeeNames(v); err != nil {
+		return err
+	}
+	if d.Subject != nil {
+		d.Subjects = append(d.Subjects, *d.Subject)
+	}
+	for _, q := range []api.ListingsQ{{Kind: "need", Mine: !d.IsRequest}, {Kind: "offer", Mine: d.IsRequest}} {
+		q.Newest, q.Limit = true, maxPayFormListings
+		found, err := api.ListingsR.Answer(v, q)
+		if err != nil {
+			return err
+		}
+		for _, l := range found.Listings {
+			if l.ID.String() != d.For && l.Mine == q.Mine {
+				d.Subjects = append(d.Subjects, paymentSubject{ID: l.ID.String(), Title: l.Title})
+			}
+		}
+	}
+	return d.loadRecent(v)
+}
+
+// loadRecent fills in Recent from the transactions in the form's currency.
+func (d *payPage) loadRecent(v *api.View) error {
+	q := api.StatementQ{Latest: true}
+	if _, known := v.State.People.Unit(d.Unit); known {
+		q.Unit = d.Unit
+	}
+	s, err := api.StatementR.Answer(v, q)
+	for _, m := range s.Movements {
+		if kit.IsNegative(m.Change) != d.IsRequest && len(d.Recent) < maxRecentPayees &&
+			!slices.Contains(d.Recent, m.Other) {
+			d.Recent = append(d.Recent, m.Other)
+		}
+	}
+	return err
+}
+
+// loadReview fills in what the payment or request would do.
+func (d *payPage) loadReview(v *api.View, other api.Who) (err error) {
+	q := api.PreviewQ{Who: other.ID.String(), Amount: strings.TrimSpace(d.Amount), Unit: d.Unit, Asked: d.IsRequest}
+	if d.Preview, err = previewPayment(v, q); err != nil {
+		return err
+	}
+	if d.IsRequest {
+		if d.Short, err = findShortPayer(v, d.Preview); err != nil {
+			return err
+		}
+	}
+	d.Echo = shared.EchoHours(v, d.Amount, d.Unit)
+	d.Tellers, err = api.TellersR.Answer(v, api.Nothing{})
+	return err
+}
+
+// previewPayment returns a preview whose account Then also counts the user's pending payments.
+func previewPayment(v *api.View, q api.PreviewQ) (*api.PreviewA, error) {
+	p, err := api.PreviewR.Answer(v, q)
+	p.Then.Balance = p.Projected
+	return &p, err
+}
+
+// Doubtful reports whether the review warns that the payment may be a mistake.
+func (d payPage) Doubtful() bool {
+	return d.Reversed != nil || d.Preview.Duplicate != nil || len(d.Requests) > 0
+}
+
+// TreasuryName returns what to type for the treasury in the page's language.
+func (d payPage) TreasuryName() string { return d.People[len(d.People)-1] }
+
+// SendURL returns the address of the form for a payment with the same party, subject and currency.
+func (d payPage) SendURL() string { return d.formURL(sendPaymentPath, d.To) }
+
+// RequestURL is like [payPage.SendURL] for a payment request.
+func (d payPage) RequestURL() string { return d.formURL(requestPaymentPath, d.To) }
+
+// PartyURL returns the address of this form with another party filled in.
+func (d payPage) PartyURL(who api.Who) string {
+	if d.IsRequest {
+		return d.formURL(requestPaymentPath, who.ID.String())
+	}
+	return d.formURL(sendPaymentPath, who.ID.String())
+}
+
+func (d payPage) formURL(path, to string) string {
+	q := url.Values{}
+	for name, value := range map[string]string{"to": to, "for": d.For, "unit": d.Unit} {
+		if value != "" {
+			q.Set(name, value)
+		}
+	}
+	return (&url.URL{Path: path, RawQuery: q.Encode()}).String()
+}
+
+// paymentCommand returns the payment or the request that the posted form describes.
+func paymentCommand(v *kit.Visit) (wish.Wish, error) {
+	w := wish.Pay{Who: v.Typed("to"), Amount: v.Typed("amount"), Unit: v.Typed("unit"), For: v.Typed("for"),
+		Note: v.Typed("note")}
+	err := v.ReadView(func(view *api.View) error {
+		who, err := findAccount(view, w.Who)
+		w.Who = who.ID.String()
+		return err
+	})
+	if v.URL.Path == requestPaymentPath {
+		return wish.Request(w), err
+	}
+	return w, err
+}
+
+func reviewPayment(v *kit.Visit) (string, error) { return v.Review(paymentCommand(v)) }
+
+// sendPayment signs the payment or the request, and leads to its page.
+func sendPayment(v *kit.Visit) (string, error) {
+	w, err := paymentCommand(v)
+	if err != nil {
+		return "", err
+	}
+	return v.SignAndOpen("/payments/", w)
+}

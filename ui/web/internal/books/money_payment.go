@@ -1,0 +1,102 @@
+package books
+
+import (
+	"coop/crdt/member"
+	"coop/crdt/record"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// paymentPage shows one payment or payment request.
+type paymentPage struct {
+	api.Payment
+	Subject   *paymentSubject   // the listing or proposal that it is for, or nil
+	CanAnswer bool              // whether it awaits the user's answer
+	CanCancel bool              // whether the user made it and it is still unanswered
+	CanRefund bool              // whether the user received it and has not refunded all of it
+	Preview   *api.PreviewA     // the effect of paying it, if it is a request that the user can pay; otherwise nil
+	Reversed  *api.Listing      // the subject's listing if paying the request would go the unusual way, or nil
+	Echo      *shared.HoursEcho // how the amount of a posted refund was read, or nil
+	Record    *record.ID        // the signed record that made it, or nil if the rules derived it
+	Tellers   api.TellersA
+}
+
+var paymentActions = kit.Actions{
+	"accept": acceptShown, "decline": declineShown, "cancel": cancelShown, "back": refundPayment,
+}
+
+func showPayment(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	var d paymentPage
+	q := api.IDQ{ID: r.PathValue("id")}
+	if d.Payment, err = api.PaymentR.Answer(v, q); err != nil {
+		if rejected, recordErr := api.RecordR.Answer(v, q); recordErr == nil && rejected.Problem != nil {
+			return kit.Page{Template: "payment-void", Title: "Payment failed", Data: rejected}, nil
+		}
+		return out, err
+	}
+	if d.For != nil {
+		d.Subject, _ = findPaymentSubject(v, d.For.String()) // it may not have synced yet
+	}
+	if bill, ok := v.State.Funds.BillOf.Get(d.ID); ok {
+		d.Record = &bill
+	} else if _, ok := v.Coop.History().Find(d.ID); ok {
+		d.Record = &d.ID
+	}
+	me := v.Me.ID
+	open := d.Status == "pending" && (d.From.ID == me || d.To.ID == me)
+	d.CanAnswer = open && mustAnswer(d.Payment, me)
+	d.CanCancel = open && !d.CanAnswer
+	refused := d.Reverses != nil && v.State.People.Has(member.Bookkeeping) // also under rules that would accept it
+	d.CanRefund = d.Left != "" && d.To.ID == me && !refused
+	d.Echo = shared.EchoHours(v, r.Typed("amount"), d.Unit)
+	if d.CanAnswer && d.Asked {
+		d.Reversed = d.Subject.reversedBy(d.From.ID, d.To.ID)
+		d.Preview, err = previewPayment(v, api.PreviewQ{Who: d.To.ID.String(), Amount: d.Amount, Unit: d.Unit})
+		if err != nil {
+			return out, err
+		}
+	}
+	listings, err := shared.FindPaymentListings(v, nil, d.Payment)
+	if err != nil {
+		return out, err
+	}
+	d.Tellers, err = api.TellersR.Answer(v, api.Nothing{})
+	return kit.Page{Template: "payment", Title: "Payment", Data: d, Related: listings, Live: "head payment"}, err
+}
+
+// mustAnswer reports whether who is the one to answer p: the payer of a request, or the recipient of a payment.
+func mustAnswer(p api.Payment, who record.ID) bool {
+	if p.Asked {
+		return p.From.ID == who
+	}
+	return p.To.ID == who
+}
+
+// ExceedsAvailable reports whether it is a request for more than the user can pay now.
+func (d paymentPage) ExceedsAvailable() bool {
+	return d.Preview != nil && kit.ToFloat(d.Amount) > kit.ToFloat(d.Preview.Now.Available)
+}
+
+// acceptShown accepts the page's payment, or pays its request.
+func acceptShown(v *kit.Visit) (string, error) {
+	return v.Sign(wish.Accept{Payment: v.PathValue("id")})
+}
+
+func declineShown(v *kit.Visit) (string, error) {
+	return v.Sign(wish.Decline{Payment: v.PathValue("id"), Note: v.Typed("why")})
+}
+
+func cancelShown(v *kit.Visit) (string, error) {
+	return v.Sign(wish.Cancel{Payment: v.PathValue("id")})
+}
+
+// refundPayment returns all or part of a received payment with a new payment, and leads to that one.
+func refundPayment(v *kit.Visit) (string, error) {
+	if shared.NeedsHoursEcho(v) {
+		return kit.ShowAgain, nil
+	}
+	w := wish.Reverse{Payment: v.PathValue("id"), Amount: v.Typed("amount"), Note: v.Typed("why")}
+	return v.SignAndOpen("/payments/", w)
+}

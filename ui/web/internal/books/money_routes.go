@@ -1,0 +1,50 @@
+package books
+
+import (
+	"coop/node/desk"
+	"coop/ui/web/internal/kit"
+)
+
+// Paths of the two uses of the pay form.
+const (
+	sendPaymentPath    = "/money/pay"
+	requestPaymentPath = "/money/ask"
+)
+
+// moneySubject has the pages for accounts, payments and the treasury.
+var moneySubject = kit.Subject{
+	Name: "money",
+	Routes: []kit.Route{
+		{Path: "/money", Show: showMoney, Actions: moneyActions},
+		{Path: "/money/{unit}", Show: showMoney, Actions: moneyActions},
+		{Path: sendPaymentPath, Show: showPayForm, Actions: payActions},
+		{Path: requestPaymentPath, Show: showPayForm, Actions: payActions},
+		{Path: "/money/statement", Show: showStatement},
+		{Path: "/money/unpaid", Show: showUnpaid},
+		{Path: "/payments/{id}", Show: showPayment, Actions: paymentActions},
+		{Path: "/treasury", Show: showTreasury, Actions: kit.Actions{"stay": kit.ReloadPage}},
+		{Path: "/treasury/pay", Show: showInstalmentForm, Actions: kit.Actions{"sign": payInstalment}},
+	},
+	Tab: kit.MoneyMenu,
+	ForHelpers: []string{
+		"/money", "/money/{unit}", sendPaymentPath, requestPaymentPath, "/money/statement", "/money/unpaid",
+		"/payments/{id}",
+	},
+	ForFormerMembers: []string{"/money/statement"},
+	Things:           map[string]kit.ThingPages{"payment": {Path: "/payments/", Icon: "wallet"}},
+	ErrorFields: kit.ErrorFields{
+		"about": {"for"}, "account": {"amount"}, "amount": {"amount", "max", "value"}, "budget": {"line"},
+		"ledger/short": {"amount"}, "member/none": {"from"}, "member/several": {"from"}, "note": {"note", "why"},
+		"payment/offline-limit": {"amount"}, "payment/to-oneself": {"to"}, "reversal/too-much": {"amount"},
+	},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		return map[desk.TaskKind]kit.TaskStyle{
+			desk.TaskConfirm: {
+				Tab: kit.MoneyMenu, Heading: f.Say("Payments"), ID: "to-answer", MorePath: kit.MoneyMenu,
+			},
+			desk.TaskPayExpense: {
+				Tab: kit.MoneyMenu, Heading: f.Say("To pay"), MorePath: "/treasury", Describe: wordInstalmentTask,
+			},
+		}
+	},
+}

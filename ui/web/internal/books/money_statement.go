@@ -1,0 +1,61 @@
+package books
+
+import (
+	"strconv"
+	"time"
+
+	"coop/crdt/listing"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// statementRowsPerPage keeps a statement on screen below 60 kB of HTML with notes of a usual length. The version for
+// printing has no limit, because its totals must be the sum of the rows that it shows.
+const statementRowsPerPage = 120
+
+func showStatement(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	q := r.URL.Query()
+	var d shared.StatementPage
+	query := api.StatementQ{Who: q.Get("who"), Unit: q.Get("unit"), From: q.Get("from"), To: q.Get("to")}
+	if err = d.ApplyDefaults(v, &query); err != nil {
+		return out, err
+	}
+	if q.Get("save") == "" && q.Get("all") == "" {
+		query.After, _ = strconv.Atoi(q.Get("after")) // an invalid cursor shows the first page
+		query.Limit = statementRowsPerPage
+		d.StatementA, err = api.StatementR.Answer(v, query)
+	} else {
+		d.StatementA, err = shared.WholeStatement(v, query)
+	}
+	if err != nil {
+		return out, err
+	}
+	d.Continued = query.After != 0
+	d.Partial = d.Continued || d.Next != 0
+	d.Since, _ = listing.ParseDay(query.From, time.Local) // the query has validated both days
+	d.Until, _ = listing.ParseDay(query.To, time.Local)
+	file := "statement-" + d.Unit + "-" + d.Since.Format(time.DateOnly) + "-" + d.Until.Format(time.DateOnly)
+	switch q.Get("save") {
+	case "csv":
+		return kit.Page{
+			Download: &kit.Download{Name: file + ".csv", Body: statementCSV(r.Translator, d.StatementA)},
+		}, nil
+	case "journal":
+		return kit.Page{
+			Download: &kit.Download{Name: file + ".journal", Body: statementJournal(d.StatementA, d.Since)},
+		}, nil
+	}
+	d.Arrange(v.Now)
+	if v.Now.Before(d.Until.AddDate(0, 0, 1)) {
+		d.Unaccepted = FindUnaccepted(v, d.Who.ID)[d.Unit]
+	}
+	out = kit.Page{Template: "statement", Title: "Statement", Data: d}
+	if out.Related, err = shared.FindPaymentListings(v, d.Movements); err != nil {
+		return kit.Page{}, err
+	}
+	if len(d.Movements) <= statementRowsPerPage { // a longer one is too expensive to refresh on every change
+		out.Live = "sheet"
+	}
+	return out, nil
+}

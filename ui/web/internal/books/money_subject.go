@@ -1,0 +1,47 @@
+package books
+
+import (
+	"cmp"
+
+	"coop/crdt/record"
+	"coop/ui/api"
+	"coop/ui/web/internal/shared"
+)
+
+// paymentSubject is the listing or proposal that a payment is for.
+type paymentSubject struct {
+	ID, Path, Title string
+	Listing         *api.Listing // nil for a proposal
+}
+
+// findPaymentSubject looks up a listing or a proposal. It returns nil for an empty id.
+func findPaymentSubject(v *api.View, id string) (*paymentSubject, error) {
+	if id == "" {
+		return nil, nil
+	}
+	l, err := api.ListingR.Answer(v, api.IDQ{ID: id})
+	if err == nil {
+		return &paymentSubject{l.ID.String(), "/offers/" + l.ID.String(), l.Title, &l}, nil
+	}
+	p, proposalErr := api.ProposalR.Answer(v, api.IDQ{ID: id})
+	if proposalErr != nil {
+		return nil, err
+	}
+	return &paymentSubject{p.ID.String(), "/decisions/" + p.ID.String(), cmp.Or(p.DisplayTitle, p.Title), nil}, nil
+}
+
+// reversedBy returns the subject's listing if a payment from payer to payee would go against its normal direction, and
+// nil otherwise. The subject may be nil.
+func (s *paymentSubject) reversedBy(payer, payee record.ID) *api.Listing {
+	if s == nil || s.Listing == nil {
+		return nil
+	}
+	unexpected := payer
+	if shared.OwnerPays(s.Listing) {
+		unexpected = payee
+	}
+	if s.Listing.Owner.ID != unexpected {
+		return nil
+	}
+	return s.Listing
+}

@@ -1,0 +1,178 @@
+package books
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// maxTreasuryRows limits the transactions on the treasury's page. Its statement has all of them.
+const maxTreasuryRows = 10
+
+// treasuryPage shows the co-op's own account, its approved expenses, and everyone's balance in one currency.
+type treasuryPage struct {
+	api.StatementA               // the treasury's latest transactions
+	Account        api.Balance   // the treasury in the statement's currency
+	OtherAccounts  []api.Balance // the treasury in the other currencies
+	ToPay          []api.Budget  // budget items with something left to pay, in all currencies
+	Completed      []api.Budget  // budget items that are paid in full or were ended
+	All            []api.Balance // every account in the statement's currency, highest balance first
+	Total          api.Total
+	Tellers        api.TellersA
+	Treasurers     []api.Who
+	IsTreasurer    bool // whether the user is one of them
+}
+
+func showTreasury(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	if save := r.Query("save"); save != "" {
+		books, err := api.EvidenceR.Answer(v, api.EvidenceQ{Ledger: save == "books"})
+		return kit.Page{Download: &kit.Download{Name: "coop.books", Body: books.Evidence}}, err
+	}
+	d := treasuryPage{IsTreasurer: v.Me.Holds(member.Treasurer)}
+	d.StatementA, err = api.StatementR.Answer(v, api.StatementQ{Who: member.Treasury, Unit: r.Query("unit"),
+		Latest: true, Limit: maxTreasuryRows})
+	if err != nil {
+		return out, err
+	}
+	accounts, err := api.AccountsR.Whole(v, api.AccountQ{})
+	if err != nil {
+		return out, err
+	}
+	items, err := api.BudgetsR.Whole(v, api.BudgetsQ{})
+	if err != nil {
+		return out, err
+	}
+	d.arrange(accounts, items.Budgets)
+	if d.Tellers, err = api.TellersR.Answer(v, api.Nothing{}); err != nil {
+		return out, err
+	}
+	listings, err := shared.FindPaymentListings(v, d.Movements)
+	if err != nil {
+		return out, err
+	}
+	d.Treasurers, err = listTreasurers(v)
+	return kit.Page{Template: "treasury", Title: "Treasury", Data: d, Related: listings,
+		Live: "accounts treasury treasurers heard"}, err
+}
+
+// arrange distributes the accounts and budget items among the page's sections.
+func (d *treasuryPage) arrange(all api.AccountsA, items []api.Budget) {
+	for _, b := range all.Balances {
+		if b.Unit == d.Unit {
+			d.All = append(d.All, b)
+		}
+		switch {
+		case b.Who.ID != d.Who.ID:
+		case b.Unit == d.Unit:
+			d.Account = b
+		default:
+			d.OtherAccounts = append(d.OtherAccounts, b)
+		}
+	}
+	slices.SortStableFunc(d.All, func(a, b api.Balance) int {
+		return cmp.Compare(kit.ToFloat(b.Balance), kit.ToFloat(a.Balance))
+	})
+	for _, t := range all.Totals {
+		if t.Unit == d.Unit {
+			d.Total = t
+		}
+	}
+	for _, b := range items {
+		if kit.ToFloat(b.Left) > 0 {
+			d.ToPay = append(d.ToPay, b)
+		} else {
+			d.Completed = append(d.Completed, b)
+		}
+	}
+}
+
+// Highest returns the highest of all balances.
+func (d treasuryPage) Highest() string { return d.All[0].Balance }
+
+// Lowest returns the lowest of all balances.
+func (d treasuryPage) Lowest() string { return d.All[len(d.All)-1].Balance }
+
+func listTreasurers(v *api.View) (all []api.Who, err error) {
+	for id, m := range v.State.People.Members.All() {
+		if m.Gone() || !m.Holds(member.Treasurer) {
+			continue
+		}
+		who, err := findAccount(v, id.String())
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, who)
+	}
+	return all, nil
+}
+
+// instalmentPage is the form with which a treasurer pays a budget item. Early and Overdraw are set only while the page
+// shows the matching warning, so that the next submission overrides that check knowingly.
+type instalmentPage struct {
+	api.Budget
+	Treasury    api.Balance       // the treasury in the item's currency
+	IsTreasurer bool              // whether the user may pay
+	Early       bool              // whether to pay although the previous instalment is recent
+	Overdraw    bool              // whether to pay although the treasury would go below zero
+	Echo        *shared.HoursEcho // how the posted amount was read, or nil
+}
+
+func showInstalmentForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	accounts, err := api.AccountsR.Answer(v, api.AccountQ{Who: member.Treasury})
+	if err != nil {
+		return out, err
+	}
+	items, err := api.BudgetsR.Whole(v, api.BudgetsQ{})
+	if err != nil {
+		return out, err
+	}
+	line := cmp.Or(r.FormValue("line"), "0")
+	at := slices.IndexFunc(items.Budgets, func(b api.Budget) bool {
+		return b.Proposal.String() == r.FormValue("of") && fmt.Sprint(b.Line) == line
+	})
+	if at < 0 {
+		return out, reason.New("proposal/none", r.FormValue("of"))
+	}
+	d := instalmentPage{Budget: items.Budgets[at], IsTreasurer: v.Me.Holds(member.Treasurer)}
+	for _, b := range accounts.Balances {
+		if b.Unit == d.Unit {
+			d.Treasury = b
+		}
+	}
+	d.Early = r.Typed("early") != "" || r.Err != nil && r.Err.Code == "instalment/just-paid"
+	d.Overdraw = kit.ToFloat(d.Next) > kit.ToFloat(d.Treasury.Balance)
+	d.Echo = shared.EchoHours(v, r.Typed("amount"), d.Unit)
+	return kit.Page{Template: "treasury-pay", Title: "Pay an approved expense", Data: d}, nil
+}
+
+// payInstalment pays all or part of a budget item, and leads to the payment.
+func payInstalment(v *kit.Visit) (string, error) {
+	line, err := strconv.ParseUint(v.Typed("line"), 10, 32)
+	if err != nil {
+		return "", reason.New("request/number", "line", v.Typed("line"))
+	}
+	if shared.NeedsHoursEcho(v) {
+		return kit.ShowAgain, nil
+	}
+	made, err := v.Do(wish.PayInstalment{Proposal: v.Typed("of"), Line: uint32(line), Amount: v.Typed("amount"),
+		Note: v.Typed("note"), Early: v.Typed("early") != "", Overdraw: v.Typed("overdraw") != ""})
+	if err != nil || made.Payment == nil {
+		return "/treasury", err
+	}
+	return "/payments/" + made.Payment.ID.String(), nil
+}
+
+func wordInstalmentTask(f kit.Frame, c *kit.TaskCard) {
+	c.Title = f.Say("Pay {0} to {1}", c.Amounts[0], c.People[0])
+	c.Text = f.Say("Approved expense: {0}", f.Quote(c.Budget.Purpose))
+	c.Path = fmt.Sprintf("/treasury/pay?of=%s&line=%d", c.Budget.Proposal, c.Budget.Line)
+	c.Action = f.Say("Review and pay")
+}

@@ -1,0 +1,71 @@
+package books
+
+import (
+	"cmp"
+	"html/template"
+	"net/url"
+
+	"coop/node/desk"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// maxDebtRows limits each list of debts on the report page, unless the user asks for all.
+const maxDebtRows = 20
+
+// financialReportPage shows a report, with the choices for another one.
+type financialReportPage struct {
+	api.ReportA
+	Query   api.ReportQ
+	URL     string // of this report
+	Title   string
+	Units   []string
+	Periods []api.Period
+}
+
+func showFinancialReport(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	asked := r.URL.Query()
+	q := api.ReportQ{Unit: cmp.Or(asked.Get("unit"), v.FirstUnitInUse()),
+		From: asked.Get("from"), To: asked.Get("to")}
+	if q.To != "" && kit.ToFloat(q.From) > kit.ToFloat(q.To) { // the form cannot prevent this
+		q.From, q.To = q.To, q.From
+	}
+	if asked.Get("save") != "" {
+		file, err := api.ReportFileR.Answer(v, q)
+		if err != nil {
+			return out, err
+		}
+		return kit.Page{Download: &kit.Download{Name: file.Name, Body: file.File}}, nil
+	}
+	if asked.Get("all") == "" {
+		q.Limit = maxDebtRows
+	}
+	d := financialReportPage{Query: q, Units: desk.Units(v.State)}
+	if d.ReportA, err = api.ReportR.Answer(v, q); err != nil {
+		return out, err
+	}
+	periods, err := api.PeriodsR.Answer(v, api.Nothing{})
+	d.Periods, d.Title = periods.Periods, d.ReportA.Title(r.Language)
+	d.URL = "/books?" + url.Values{"unit": {d.Unit}, "from": {q.From}, "to": {q.To}}.Encode()
+	return kit.Page{Template: "report", Title: "Financial report", Data: d, Style: "report"}, err
+}
+
+// downloadLedger streams the whole ledger to the browser.
+func downloadLedger(v *kit.Visit) (string, error) {
+	q := api.LedgerFileQ{Format: v.Typed("format")}
+	to := &kit.DownloadWriter{Visit: v, Name: q.FileName()}
+	_, err := api.Fetch(v.Context(), v.Backend.Client, api.LedgerFileR, q, to)
+	return to.Finish(err)
+}
+
+// reportPart is the data of a template that shows one part of a report.
+type reportPart struct {
+	Heading template.HTML
+	Unit    string
+	Part    any
+}
+
+// Titled pairs a part of the report with its heading and the currency.
+func (d financialReportPage) Titled(heading template.HTML, part any) reportPart {
+	return reportPart{heading, d.Unit, part}
+}

@@ -1,0 +1,107 @@
+package books
+
+import (
+	"html/template"
+	"net/url"
+	"slices"
+
+	"coop/node/desk"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// annualPath is the page of a financial year's accounts. The year's other reports are below it.
+const annualPath = "/books/report"
+
+// annualPage shows one of the reports on a financial year, with the choices for another year.
+type annualPage struct {
+	api.ReportScope
+	Report any
+	Years  []string
+	Units  []string
+}
+
+func newAnnualPage(v *api.View, scope api.ReportScope, report any) annualPage {
+	d := annualPage{ReportScope: scope, Report: report, Units: desk.Units(v.State)}
+	for _, y := range v.State.YearEnv().UpTo(v.Today()) {
+		d.Years = append(d.Years, y.Name())
+	}
+	if !slices.Contains(d.Years, scope.Year.Name) {
+		d.Years = append(d.Years, scope.Year.Name)
+	}
+	return d
+}
+
+func yearReportQuery(v *kit.Visit) api.YearReportQ {
+	return api.YearReportQ{Year: v.Query("year"), Unit: v.Query("unit")}
+}
+
+func showAnnualAccounts(v *api.View, r *kit.Visit) (kit.Page, error) {
+	a, err := api.YearReportR.Answer(v, yearReportQuery(r))
+	d := newAnnualPage(v, a.ReportScope, a)
+	return kit.Page{Template: "report-annual", Title: "Annual accounts", Data: d, Style: "report"}, err
+}
+
+func showReportEntries(v *api.View, r *kit.Visit) (kit.Page, error) {
+	q := api.ReportEntriesQ{YearReportQ: yearReportQuery(r), Figure: r.Query("figure")}
+	q.After = r.Query("after")
+	a, err := api.ReportEntriesR.Answer(v, q)
+	d := annualPage{ReportScope: a.ReportScope, Report: a}
+	return kit.Page{Template: "report-entries", Title: "Entries behind a figure", Data: d, Style: "report"}, err
+}
+
+func showTaxSales(v *api.View, r *kit.Visit) (kit.Page, error) {
+	a, err := api.TaxSalesR.Answer(v, yearReportQuery(r))
+	d := newAnnualPage(v, a.ReportScope, a)
+	return kit.Page{Template: "report-tax", Title: "Sales by tax rate", Data: d, Style: "report"}, err
+}
+
+func showUnusualPayments(v *api.View, r *kit.Visit) (kit.Page, error) {
+	q := api.UnusualQ{YearReportQ: yearReportQuery(r), Page: api.Page{After: r.Query("after")}}
+	a, err := api.UnusualR.Answer(v, q)
+	d := newAnnualPage(v, a.ReportScope, a)
+	return kit.Page{Template: "report-unusual", Title: "Unusual payments", Data: d, Style: "report"}, err
+}
+
+// URL returns the address of a page below [annualPath], for the same year and currency.
+func (d annualPage) URL(below string) string {
+	return annualPath + below + "?" + url.Values{"year": {d.Year.Name}, "unit": {d.Unit}}.Encode()
+}
+
+// FigureURL returns the address of the entries behind a figure.
+func (d annualPage) FigureURL(year, key string) string {
+	d.Year.Name = year
+	return d.URL("/entries") + "&figure=" + url.QueryEscape(key)
+}
+
+// annualTable is the data of the template that shows the balance sheet or the income statement.
+type annualTable struct {
+	annualPage
+	Caption  template.HTML
+	Sections []api.ReportSection
+}
+
+// Table pairs sections with their caption.
+func (d annualPage) Table(caption template.HTML, sections []api.ReportSection) annualTable {
+	return annualTable{d, caption, sections}
+}
+
+// annualCell is an amount, and the address of its entries or "".
+type annualCell struct{ Amount, Unit, URL string }
+
+// Cells returns a figure's amounts in the previous year and in this one.
+func (d annualTable) Cells(f api.ReportFigure) []annualCell {
+	previous := annualCell{Amount: f.Previous, Unit: d.Unit}
+	if kit.IsNonzero(f.Previous) { // otherwise that year's report may not have the line
+		previous.URL = d.FigureURL(d.Report.(api.YearReportA).PreviousYear, f.Key)
+	}
+	return []annualCell{previous, {f.Amount, d.Unit, d.FigureURL(d.Year.Name, f.Key)}}
+}
+
+// downloadAccounts streams a year's books to the browser.
+func downloadAccounts(v *kit.Visit) (string, error) {
+	q := api.AccountsFileQ{Format: v.Typed("format"), Year: v.Typed("year"), Unit: v.Typed("unit")}
+	to := &kit.DownloadWriter{Visit: v, Name: q.FileName()}
+	_, err := api.Fetch(v.Context(), v.Backend.Client, api.AccountsFileR, q, to)
+	return to.Finish(err)
+}

@@ -1,0 +1,75 @@
+package books
+
+import (
+	"cmp"
+	"html/template"
+	"net/url"
+
+	"coop/crdt/year"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// yearPage is the auditor's page: what a year's accounts lack, their totals, the signatures and the adoption.
+type yearPage struct {
+	api.YearA
+	api.YearsA
+	Auditors []api.Who
+}
+
+func showYear(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	var d yearPage
+	d.YearA, err = api.YearR.Answer(v, api.YearQ{Year: cmp.Or(r.PathValue("id"), r.Query("year"))})
+	if err != nil {
+		return out, err
+	}
+	if d.YearsA, err = api.YearsR.Answer(v, api.Nothing{}); err != nil {
+		return out, err
+	}
+	periods, err := api.PeriodsR.Answer(v, api.Nothing{})
+	d.Auditors = periods.Auditors
+	// The page is not live, so that nobody signs figures that changed while they read.
+	return kit.Page{Template: "year", Title: "Year end", Data: d, Style: "books"}, err
+}
+
+func signYear(v *kit.Visit) (string, error) {
+	return v.SignAndConfirm(wish.SignYear{
+		Year: v.PathValue("id"), Digest: v.Typed("digest"), Note: v.Typed("note"),
+		Incomplete: v.Typed("incomplete") != "",
+	}, v.Say("You have signed the books."), "")
+}
+
+// ReportPath returns the path of the year's report in a unit.
+func (d yearPage) ReportPath(unit string) string {
+	return annualPath + "?" + url.Values{"year": {d.Name}, "unit": {unit}}.Encode()
+}
+
+// GapPath returns the path of the page on which something that a year lacks can be put right.
+func (f booksHelpers) GapPath(d yearPage, g api.YearGap) string {
+	switch {
+	case g.Kind == desk.GapCost:
+		return costsPath
+	case g.Kind == desk.GapEntry:
+		return "/entries/" + g.ID.String()
+	case g.About != nil:
+		return f.PathOf(g.About)
+	}
+	return d.ReportPath(g.Unit)
+}
+
+// YearStatus words the status of a financial year.
+func (f booksHelpers) YearStatus(y api.FinancialYear) template.HTML {
+	switch status := year.Status(y.Status); {
+	case y.Decision != nil && y.Decision.Waits != nil:
+		return f.Say("Pending confirmation")
+	case status == year.Final:
+		return f.Say("Adopted by the members")
+	case status == year.Audited:
+		return f.Say("Audited")
+	case y.Ended:
+		return f.Say("Awaiting audit")
+	}
+	return f.Say("In progress")
+}

@@ -1,0 +1,39 @@
+package books
+
+import (
+	"coop/crdt/member"
+	"coop/crdt/menu"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/web/internal/kit"
+)
+
+const yearsPath = "/books/year"
+
+// yearSubject declares the pages for financial years.
+var yearSubject = kit.Subject{
+	Name: "year",
+	Routes: []kit.Route{
+		{Path: yearsPath, Show: showYear},
+		{Path: yearsPath + "/{id}", Show: showYear, Actions: kit.Actions{
+			"sign": signYear, "withdraw": kit.SignForm[wish.WithdrawYearSignature]("year"),
+		}},
+	},
+	Tab:    kit.ManageTab,
+	Things: map[string]kit.ThingPages{"year": {Path: yearsPath + "/"}},
+	ErrorFields: kit.ErrorFields{
+		"year/incomplete": {"incomplete"}, "year/unknown": {"year"}, "year/time-zone": {"value"},
+		"year/above-surplus": {"amount"},
+	},
+	Parts: map[string]menu.Part{yearsPath: menu.Books},
+	Links: func(f kit.Frame) []kit.MenuLink {
+		if !f.Supports(member.FinancialYears) {
+			return nil
+		}
+		return []kit.MenuLink{{Menu: kit.ReportsMenu, Path: yearsPath, Label: f.Say("Year end")}}
+	},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		style := kit.TaskStyle{Tab: kit.ManageTab, Heading: f.Say("Year end"), Action: f.Say("Review the accounts")}
+		return map[desk.TaskKind]kit.TaskStyle{desk.TaskSignYear: style, desk.TaskAdoptYear: style}
+	},
+}

@@ -1,0 +1,193 @@
+package books_test
+
+import (
+	"context"
+	"encoding/json"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/start"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/webtest"
+	"coop/ui/words"
+)
+
+// newYearCoop returns a co-op with a bank account, in which Ana is the treasurer, Bo the auditor, and Chiara the
+// second signer.
+func newYearCoop(t *testing.T, rules int64) webtest.BooksCoop {
+	street := nodetest.NewStreet()
+	ana := nodetest.FoundWith(t, street, start.FoundAs{
+		Name: "Willow Street", As: "Ana", Device: "laptop", Units: []string{"euro"}, Rules: rules,
+	})
+	ana.Does(wish.ProposeBankAccount{Name: "Current"})
+	webtest.PassOpen("Current", ana)
+	join := func(who string) *nodetest.House {
+		h := nodetest.Join(t, street, ana.Code(0), who)
+		street.Meet(ana, h)
+		h.Await("joined", nodetest.Joined)
+		return h
+	}
+	c := webtest.BooksCoop{Ana: ana, Bo: join("Bo"), Chi: join("Chiara")}
+	nodetest.Decide([]string{"members:Bo,Chiara"}, ana)
+	decide(c, "office:Bo,auditor", "bylaw:offline-limit/euro=100")
+	return c
+}
+
+// leaveGaps gives the year 2020 entries that an auditor would ask about.
+func leaveGaps(c webtest.BooksCoop) {
+	c.Confirm(wish.EnterBankLine{Amount: "500", Other: "treasury", Day: "2020-03-01"})
+	c.Confirm(wish.EnterBankLine{Amount: "12", Other: "suspense", Day: "2020-03-02"})
+	c.Do(c.Ana, wish.EnterBankLine{Amount: "30", Other: "Bo", Day: "2020-12-31"})
+	c.Do(c.Chi, wish.ClaimExpense{Amount: "8", Note: "Stamps", Day: "2020-12-20"})
+}
+
+func TestYearPageListsWhatIsMissing(t *testing.T) {
+	c := newYearCoop(t, 0)
+	leaveGaps(c)
+	bo := webtest.OpenAsMember(t, c.Bo)
+	page := bo.Get("/books/year")
+	webtest.WantText(t, page, "Financial year 2020", "Current is not reconciled", "1 entry without a second signature",
+		"1 entry in suspense", "category is missing from 1 entry", "claim by Chiara for €8.00 is still open")
+	form, _ := webtest.FillForm(t, "/books/year", page, "sign")
+	webtest.CheckMarked(t, "signing an incomplete year", bo.Submit(form), "incomplete")
+	webtest.WantText(t, bo.Get("/books/year?year=2019"), "found nothing missing")
+}
+
+func TestYearPageListsUnfinishedBusiness(t *testing.T) {
+	c := newYearCoop(t, 0)
+	c.PayRent("2020-03-01", "100")
+	for id := range c.Ana.See().State.Bank.Bookings.All() {
+		c.Do(c.Ana, wish.ReverseBookEntry{Entry: id.String()})
+	}
+	c.Do(c.Ana, wish.AddBookEntry{Amount: "40", From: "equipment", To: "depreciation", Day: "2020-12-31"})
+	c.Do(c.Ana, wish.BookInvoice{Party: "Plumber", New: true, Total: "900", Day: "2020-06-01", Category: new("rent")})
+	bo := webtest.OpenAsMember(t, c.Bo)
+	webtest.WantText(t, bo.Get("/books/year?year=2020"), "entry of €40.00 needs a second signature",
+		"correction of an entry of €100.00 is not booked", "Plumber")
+
+	var list wish.SupplierFile
+	list.File, list.Unit = []byte("supplier,code,name,price\nDairy,milk,Milk,1.00\n"), "euro"
+	c.Do(c.Ana, wish.OpenOrder{SupplierFile: list, Title: "Milk week"})
+	for o := range c.Ana.See().State.Orders.Active() {
+		c.Do(c.Ana, wish.CloseOrder{Order: o.ID.String()})
+		c.Do(c.Ana, wish.DeliverOrder{Order: o.ID.String()})
+	}
+	webtest.WantText(t, bo.Get("/books/year?year="+time.Now().UTC().Format("2006")), "was delivered but is not settled")
+}
+
+func TestYearInSearchAndCalendar(t *testing.T) {
+	c := newYearCoop(t, 0)
+	c.Confirm(wish.EnterBankLine{Amount: "30", Other: "Bo", Day: "2020-12-31"})
+	for id := range c.Ana.See().State.Bank.Bookings.All() {
+		c.Do(c.Ana, wish.ReverseBookEntry{Entry: id.String()})
+	}
+	for open := range c.Ana.See().State.Bank.OpenCorrections() {
+		c.Do(c.Chi, wish.ReviewBookEntry{ID: open.ID.String()})
+	}
+	webtest.WantText(t, webtest.OpenAsMember(t, c.Bo).Get("/find?q=2020"), "Financial year 2020")
+	for h, want := range map[*nodetest.House]int{c.Ana: 1, c.Bo: 2, c.Chi: 0} {
+		client := api.Direct(api.New(h.Node, words.English, api.Process{}))
+		if got, _ := api.Ask(t.Context(), client, api.ICalR, api.Nothing{}); got.Events != want {
+			t.Errorf("got %d events, want %d:\n%s", got.Events, want, got.Calendar)
+		}
+	}
+}
+
+func TestYearFromAuditToAdoption(t *testing.T) {
+	t.Parallel()
+	const path = "/books/year?year=2020"
+	c := newYearCoop(t, 0)
+	ana, bo := webtest.OpenAsMember(t, c.Ana), webtest.OpenAsMember(t, c.Bo)
+	c.PayRent("2020-12-31", "120")
+	stale, _ := webtest.FillForm(t, path, bo.Get(path), "sign", "incomplete", "yes")
+	c.PayRent("2020-12-30", "0.42")
+	webtest.WantText(t, bo.Submit(stale), "have changed since they were checked")
+	c.Confirm(wish.StateBankBalance{Balance: "-120.42", Day: "2020-12-31"})
+	webtest.WantText(t, bo.Get("/"), "Check and sign the accounts for 2020")
+	webtest.WantText(t, bo.Get(path), "found nothing missing", "Deficit", "€120.42")
+	form, _ := webtest.FillForm(t, path, bo.Get(path), "sign", "note", "<b>All seen")
+	webtest.WantText(t, bo.Submit(form), "Signed by", "<b>All seen")
+	c.Sync()
+	webtest.WantText(t, ana.Get("/"), "adopt the audited accounts for 2020")
+	const propose = "/decisions/new?what=accounts&year=2020"
+	form, _ = webtest.FillForm(t, propose, ana.Get(propose), "look")
+	webtest.WantText(t, ana.Submit(form), "the accounts for 2020")
+	overtaken := c.Do(c.Ana, wish.OpenProposal{Title: "Accounts", Effects: []string{"accounts:2020"}})
+
+	c.PayRent("2020-06-01", "10")
+	webtest.WantText(t, bo.Get("/news"), "later entry changed the accounts for 2020")
+	webtest.WantText(t, bo.Get(path), "cancelled that signature", "Awaiting audit")
+	webtest.WantText(t, bo.Get("/decisions/"+overtaken), "Before you vote: the figures for 2020 have changed")
+	c.Do(c.Bo, wish.SignYear{Year: "2020", Incomplete: true})
+	decide(c, "accounts:2020")
+
+	c.PayRent("2020-07-01", "7")
+	webtest.WantText(t, ana.Get(path), "Adopted by the members", "€130.42", "Signed by Bo")
+	webtest.WantText(t, ana.Get("/books/year?year=2021"), "Of which from earlier years", "€7.00")
+	webtest.WantText(t, ana.Get("/money/statement?who=treasury&from=2020-12-01&to=2020-12-31"), "2 payments in this period")
+}
+
+// TestYearKeepsFiguresSignedUnderRules2 books a period's last rent after it has closed.
+func TestYearKeepsFiguresSignedUnderRules2(t *testing.T) {
+	t.Parallel()
+	c := newYearCoop(t, 2)
+	bo, yesterday := webtest.OpenAsMember(t, c.Bo), time.Now().UTC().AddDate(0, 0, -1)
+	day := yesterday.Format(time.DateOnly)
+	decide(c, "bylaw:period-months=12", "bylaw:period-first="+yesterday.Format("200601"))
+	c.Confirm(wish.EnterBankLine{Amount: "184.48", Other: "treasury", Day: day})
+	buy(c, c.Chi, "10 euro")
+	c.Do(c.Ana, endPeriod{})
+	c.Do(c.Bo, wish.SignPeriod{Period: "1"})
+	figures := func() string {
+		return nodetest.Ask(c.Bo, func(d *desk.Desk) string {
+			v := api.ViewOf(d, words.Speaker{Language: words.English})
+			p, _ := api.PeriodR.Answer(v, api.IDQ{ID: "1"})
+			r, _ := api.ReportR.Answer(v, api.ReportQ{From: "1", To: "1"})
+			all, _ := json.Marshal([]any{p.Period, p.Accounts, p.Signatures, r.Assets, r.Liabilities, r.Equity, r.Funds})
+			return string(all)
+		})
+	}
+	signed := figures()
+	check := func(when string) {
+		if got := figures(); got != signed || !strings.Contains(got, `"closing":"-184.48"`) {
+			t.Errorf("%s the figures are\n%s, but Bo signed\n%s", when, got, signed)
+		}
+	}
+
+	c.Confirm(wish.EnterBankLine{Amount: "104.90", Out: true, Other: "treasury", Day: day})
+	check("after the rent")
+	webtest.WantText(t, bo.Get("/books/periods/1"), "leave out 1 entry dated in this one", "Current €0.00 €184.48 €0.00 €184.48")
+	webtest.WantText(t, bo.Get("/books/periods/2"), "include 1 entry dated in other periods")
+	decide(c, "rules:3")
+	check("after the upgrade")
+
+	decide(c, "dividend:50 euro,1,1,deals")
+	check("after a dividend")
+	c.Confirm(wish.EnterBankLine{Amount: "500", Day: day, EntryPurpose: wish.EntryPurpose{Categories: &[]string{"loans"}}})
+	c.Ana.Refuses(wish.OpenProposal{Title: "More", Effects: []string{"dividend:29.59 euro,1,1,deals"}}, "year/above-surplus")
+	decide(c, "dividend:29.58 euro,1,1,deals")
+	decide(c, "dividend:1 euro,1,1,deals,100,,above-surplus")
+}
+
+// yearPages visits the auditor's page for [TestPages].
+func yearPages(t *testing.T, ctx context.Context) {
+	c := newYearCoop(t, 0)
+	leaveGaps(c)
+	b := webtest.OpenAsMember(t, c.Bo)
+	webtest.Run(t, ctx, chromedp.Navigate(b.BaseURL+b.Server.Ticket()))
+	webtest.CheckPages(t, ctx, b, map[string]string{"year": "/books/year", "year-found": "/find?q=2020"})
+	c.Do(c.Bo, wish.SignYear{Year: "2020", Incomplete: true, Note: "Compared with the statements"})
+	webtest.CheckPages(t, ctx, b, map[string]string{"year-audited": "/books/year/2020"})
+}
+
+func yearForms(t *testing.T, covered map[string]bool) {
+	bo := webtest.FormTrial{User: webtest.OpenAsMember(t, newYearCoop(t, 0).Bo), T: t, Covered: covered}
+	bo.Send("/books/year/2020", "sign", "incomplete", "yes")
+	bo.Send("/books/year/2020", "withdraw", "note", "Wrong year")
+}

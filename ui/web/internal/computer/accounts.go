@@ -1,0 +1,117 @@
+package computer
+
+import (
+	"context"
+	"net/http"
+
+	"coop/crdt/reason"
+	"coop/node/start"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// Host gives the pages access to the machine that they run on. Its functions are the methods of web.Computer and of
+// the interfaces that extend it, and are documented there.
+type Host struct {
+	Homes  func() []Home
+	Open   func(ctx context.Context, home, passphrase string) (address string, err error)
+	Folder func() string
+	Habits func() Habits
+	Take   func(context.Context, Habits) error
+
+	// Each of these is nil if the machine does not offer it.
+	OpenSample   func(ctx context.Context, language string) (address string, err error)
+	OpenSampleOf func(ctx context.Context, template, language string) (address string, err error)
+	RemoveSample func(context.Context) (address string, err error)
+	Upgrade      func(ctx context.Context, home string, in start.UpgradeAs) (address string, err error)
+}
+
+// Home describes a data folder. See web.Home for its fields.
+type Home struct {
+	Dir    string
+	Name   string
+	Person string
+	Coop   string
+	Anew   bool
+	Here   bool
+	Why    error
+
+	Upgrade *Upgrade
+}
+
+// Habits are the startup settings. See web.Habits for its fields.
+type Habits struct {
+	Menu  bool
+	Login bool
+	May   bool
+
+	NoMenu bool
+}
+
+// accountsPage is the data of the page that lists the accounts on this computer.
+type accountsPage struct {
+	Homes   []localAccount
+	Inside  bool // whether this server has a data folder to go back to
+	CanOpen bool // whether the server can open other folders
+}
+
+// localAccount is a row of the [accountsPage].
+type localAccount struct {
+	Home
+	Locked  bool      // whether opening it takes a passphrase
+	Problem *api.Said // why it could not be opened, unless it only lacked a passphrase
+}
+
+// showAccounts lists the accounts on this computer. It is the only page of a server without a data folder.
+func showAccounts(_ *api.View, r *kit.Visit) (kit.Page, error) {
+	d := accountsPage{Inside: r.Backend != nil || r.Server.Beginner.Load() != nil}
+	if c, err := hostOf(r); err == nil {
+		d.CanOpen = true
+		for _, home := range c.Homes() {
+			row := localAccount{Home: home}
+			if home.Why != nil {
+				why := r.LocalizeError(home.Why)
+				if row.Locked = r.Locked(why); why.Code != kit.CodeLocked {
+					row.Problem = &why.Said
+				}
+			}
+			d.Homes = append(d.Homes, row)
+		}
+	}
+	return kit.Page{Template: "homes", Title: "Choose an account", Data: d}, nil
+}
+
+// hostOf returns the server's [Host], or an error if it has none.
+func hostOf(v *kit.Visit) (Host, error) {
+	host, ok := v.Server.Host.(Host)
+	if !ok {
+		return host, reason.New("window/none")
+	}
+	return host, nil
+}
+
+// openHome sends the browser to the pages of another data folder.
+func openHome(v *kit.Visit) (string, error) {
+	c, err := hostOf(v)
+	if err != nil {
+		return "", err
+	}
+	address, err := c.Open(v.Context(), v.PostFormValue("home"), v.PostFormValue("passphrase"))
+	if err != nil && v.Locked(v.LocalizeError(err)) {
+		return kit.ShowAgain, nil // the page asks for the passphrase in that account's row
+	}
+	if err != nil {
+		return "", err
+	}
+	return forwardTo(v, address), nil
+}
+
+// forwardTo answers with a page that sends the browser on to another port. A redirect would not work, because the
+// content security policy confines forms to their own origin.
+func forwardTo(v *kit.Visit, address string) string {
+	v.Writer.Header().Set("Refresh", "0; url="+address)
+	f := v.NewFrame(v.Language.Say("One moment"), api.Status{})
+	f.D = address
+	v.Server.WritePage(v.Writer, http.StatusOK, "next", f)
+	return kit.ResponseWritten
+}

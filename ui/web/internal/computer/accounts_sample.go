@@ -1,0 +1,44 @@
+package computer
+
+import (
+	"coop/crdt/reason"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// sampleRoute is the page that describes, opens and removes the sample co-op.
+var sampleRoute = kit.Route{
+	Path: "/sample", Show: showSample, Actions: kit.Actions{"open": openSample, "remove": removeSample},
+}
+
+func showSample(*api.View, *kit.Visit) (kit.Page, error) {
+	return kit.Page{Template: "sample", Title: "Sample co-op", Style: "menus"}, nil
+}
+
+func openSample(v *kit.Visit) (address string, err error) {
+	c, _ := hostOf(v)
+	if c.OpenSample == nil {
+		return "", reason.New("window/none")
+	}
+	if c.OpenSampleOf != nil && !v.Server.Sample { // a sample cannot wait for its own removal
+		address, err = c.OpenSampleOf(v.Context(), v.Typed("template"), v.Language.Tag)
+	} else {
+		address, err = c.OpenSample(v.Context(), v.Language.Tag)
+	}
+	if err != nil {
+		return "", err
+	}
+	return forwardTo(v, v.WithLanguage(address)), nil
+}
+
+func removeSample(v *kit.Visit) (string, error) {
+	c, _ := hostOf(v)
+	if c.RemoveSample == nil {
+		return "/", nil // a real co-op is never removed from here
+	}
+	address, err := c.RemoveSample(v.Context())
+	if err != nil {
+		return "", err
+	}
+	return forwardTo(v, address), nil
+}

@@ -1,0 +1,180 @@
+package computer_test
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"image/jpeg"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+
+	"coop/crdt/reason"
+	"coop/node/nodetest"
+	"coop/ui/api"
+	"coop/ui/web"
+	"coop/ui/web/internal/webtest"
+)
+
+// fakeComputer is a fake [web.Computer] with two working accounts, and one each that is too new, locked and due for upgrade.
+type fakeComputer struct {
+	opened []string
+	habits web.Habits
+}
+
+func (s *fakeComputer) Homes() []web.Home {
+	return []web.Home{
+		{Dir: "/a", Name: "a", Person: "Ana", Coop: "Willow Street", Here: true}, {Dir: "/b", Name: "b", Person: "Bo", Coop: "Brass Band"},
+		{Dir: "/old", Name: "old", Why: reason.New("secrets/other-version", "/old/secrets")},
+		{Dir: "/c", Name: "c", Person: "Chi", Coop: "Choir", Why: reason.New("keys/locked")},
+		{Dir: "/d", Name: "d", Person: "Dee", Coop: "Hill Farm", Upgrade: &web.Upgrade{First: "Eli", Computer: "desk", NeedsWords: true}},
+	}
+}
+
+func (s *fakeComputer) Open(_ context.Context, home, _ string) (string, error) {
+	if home == "/old" {
+		return "", errors.New("too new")
+	}
+	s.opened = append(s.opened, home)
+	return "http://127.0.0.1:1/open?key=1", nil
+}
+
+func (s *fakeComputer) Folder() string { return "/a" }
+
+func (s *fakeComputer) Habits() web.Habits { return s.habits }
+
+func (s *fakeComputer) Take(_ context.Context, h web.Habits) error {
+	s.habits = h
+	return nil
+}
+
+// TestHomes checks opening other accounts and saving the startup settings.
+func TestHomes(t *testing.T) {
+	ana, on := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana")), &fakeComputer{habits: web.Habits{May: true}}
+	ana.Server.On(on)
+	webtest.WantText(t, ana.Get("/homes"), "Ana", "Willow Street · current account", "Bo", "Brass Band", "newer version of Coop",
+		"Choir Passphrase", "Eli upgrades first", "Explore a sample co-op")
+	resp, err := ana.Client.PostForm(ana.BaseURL+"/homes", map[string][]string{"do": {"open"}, "home": {"/b"}})
+	if err != nil || resp.Header.Get("Refresh") != "0; url=http://127.0.0.1:1/open?key=1" {
+		t.Errorf("Bo's window does not open: %v %v", resp, err)
+	}
+	ana.Read(resp, err, http.StatusOK)
+	ana.Post("/homes", "do", "open", "home", "")
+	if len(on.opened) != 2 || on.opened[0] != "/b" || on.opened[1] != "" {
+		t.Errorf("%q were opened", on.opened)
+	}
+	webtest.WantText(t, ana.PostExpecting("/homes", http.StatusInternalServerError, "do", "open", "home", "/old"), "too new")
+	webtest.WantText(t, ana.Post("/computer", "do", "habits", "menu", "1"), "Your settings have been saved")
+	if !on.habits.Menu || on.habits.Login {
+		t.Errorf("the startup settings are %+v", on.habits)
+	}
+}
+
+// TestRemove checks that removing a co-op warns of what is lost, and needs the co-op's name and a confirmation.
+func TestRemove(t *testing.T) {
+	street, _, others := nodetest.Willow(t, true, "Bo")
+	b, removed := webtest.OpenAsMember(t, others[0]), false
+	b.Server.Attach(others[0].Node, api.Process{Remove: func() { removed = true }})
+	street.Part(others[0])
+	b.Post("/offers/new", "kind", "offer", "title", "Bread")
+	webtest.WantText(t, b.Get("/remove"), "Remove Willow Street from this computer", "1 change is saved only on this computer",
+		"Your recovery phrase will be deleted too", "Your listings1", "You have no other device")
+	webtest.WantText(t, b.PostExpecting("/remove", http.StatusBadRequest, "coop", "Willow"), "type its name")
+	webtest.WantText(t, b.PostExpecting("/remove", http.StatusConflict, "coop", "Willow Street"), "you would lose 1 change")
+	if removed {
+		t.Fatal("it was removed without confirmation")
+	}
+	webtest.WantText(t, b.Post("/remove", "coop", "Willow Street", "sure", "1"), "Removed from this computer")
+	if !removed {
+		t.Error("it was not removed")
+	}
+}
+
+// TestManifest checks that the web app manifest names the co-op and needs the session cookie.
+func TestManifest(t *testing.T) {
+	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
+	if page := ana.Get("/"); !strings.Contains(page, `<link rel="manifest" href="/manifest.webmanifest" crossorigin="use-credentials">`) {
+		t.Error("the page names no manifest")
+	}
+	if m := ana.Get("/manifest.webmanifest"); !strings.Contains(m, `"name":"Willow Street"`) {
+		t.Errorf("the manifest says %s", m)
+	}
+	resp, err := http.Get(ana.BaseURL + "/manifest.webmanifest")
+	ana.Read(resp, err, http.StatusUnauthorized)
+}
+
+// TestKeys checks that keyboard shortcuts work, except in a text field or when they are turned off.
+func TestKeys(t *testing.T) {
+	ctx := webtest.Chromium(t)
+	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
+	ana.Post("/offers/new", "kind", "offer", "title", "Bread")
+	at := func(path string) chromedp.Action[chromedp.Void] {
+		return chromedp.WaitReady(`//meta[@name="path"][@content="` + path + `"]`)
+	}
+	webtest.Run(t, ctx, chromedp.Navigate(ana.BaseURL+ana.Server.Ticket()), at("/"), chromedp.KeyEvent("g"), chromedp.KeyEvent("o"), at("/offers"),
+		chromedp.KeyEvent("j"), chromedp.KeyEvent("\r"), chromedp.WaitVisible(chromedp.CSS("#text")),
+		chromedp.SendKeys(chromedp.CSS("#text"), "go?/n"), chromedp.WaitVisible(`//h1[contains(., "Bread")]`))
+	typed, err := chromedp.Run(ctx, chromedp.Evaluate[string](`document.querySelector('#text').value`))
+	if err != nil || typed != "go?/n" {
+		t.Errorf("typed was %q, %v", typed, err)
+	}
+	webtest.Run(t, ctx, chromedp.Evaluate[chromedp.Void](`document.activeElement.blur()`), chromedp.KeyEvent("?"),
+		webtest.AwaitPage("settings"), webtest.Activate(`button[value="keys"]`), webtest.AwaitText("Turn on shortcuts"))
+	if strings.Contains(ana.Get("/"), "keys.js") != true {
+		t.Error("another browser has lost them too")
+	}
+	there, err := chromedp.Run(ctx, chromedp.Evaluate[bool](`!!document.querySelector('script[src$="keys.js"]')`))
+	if err != nil || there {
+		t.Errorf("the keys are still there: %v", err)
+	}
+}
+
+// camera starts a browser whose fake camera plays frames, a sequence of JPEG images.
+func camera(t *testing.T, frames []byte) context.Context {
+	film := filepath.Join(t.TempDir(), "film.mjpeg")
+	if err := os.WriteFile(film, frames, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return webtest.Chromium(t, chromedp.Flag("use-fake-device-for-media-stream", true), chromedp.Flag("use-fake-ui-for-media-stream", true),
+		chromedp.Flag("use-file-for-fake-video-capture", film))
+}
+
+// TestCamera checks that the camera reads an invitation's QR code.
+func TestCamera(t *testing.T) {
+	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
+	_, drawn := createInvitationOnPage(t, ana)
+	var frame bytes.Buffer
+	if err := jpeg.Encode(&frame, webtest.Snapshot{Side: 8, Turned: 0.1, Noise: 5, Dark: 30, Light: 220}.Render(drawn, 800, 800), nil); err != nil {
+		t.Fatal(err)
+	}
+	ctx := camera(t, frame.Bytes())
+	bo := webtest.OpenAsNewcomer(t)
+	webtest.Run(t, ctx, chromedp.Navigate(bo.BaseURL+bo.Server.Ticket()), chromedp.Navigate(bo.BaseURL+"/join"), chromedp.Click(chromedp.CSS("#camera")),
+		chromedp.WaitVisible(`//h1[contains(., "Join Willow Street")]`))
+}
+
+// accountPages visits the pages for accounts, security and removal.
+func accountPages(t *testing.T, ctx context.Context) {
+	bo := webtest.OpenAsNewcomer(t)
+	bo.Server.On(&fakeComputer{})
+	webtest.Run(t, ctx, chromedp.Navigate(bo.BaseURL+bo.Server.Ticket()))
+	webtest.CheckPages(t, ctx, bo, map[string]string{"welcome-another": "/welcome", "homes": "/homes", "sample": "/sample",
+		"homes-refused": "/homes with do=open&home=/old"})
+	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
+	ana.Server.On(&fakeComputer{habits: web.Habits{Menu: true, May: true}})
+	webtest.Run(t, ctx, chromedp.Navigate(ana.BaseURL+ana.Server.Ticket()))
+	webtest.CheckPages(t, ctx, ana, map[string]string{"begun": "", "remove": "/remove", "this-computer": "/computer",
+		"leave-refused": "/computer with do=leave&coop=x", "remove-refused": "/remove with coop=x",
+		"guard": "/computer/guard", "lost-no-device": "/computer/lost", "spare": "/words/spare"})
+	const passphrase = "plum ladder frost violin"
+	ana.Post("/computer/guard", "guard", "passphrase", "new", passphrase, "again", passphrase)
+	ana.Post("/computer/guard", "do", "lock")
+	webtest.CheckPages(t, ctx, ana, map[string]string{"unlock": "/words"})
+	ana.Post("/words", "do", "stay", "unlock", passphrase)
+	ana.Server.Attach(ana.Node, api.Process{Down: func() {}, Remove: func() {}})
+	webtest.CheckPages(t, ctx, ana, map[string]string{"stopped": "/computer with do=stop", "removed": "/remove with coop=Willow+Street&sure=1"})
+}

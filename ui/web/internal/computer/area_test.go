@@ -1,0 +1,29 @@
+package computer_test
+
+import (
+	"testing"
+
+	"coop/internal/tier"
+	"coop/ui/web/internal/computer"
+	"coop/ui/web/internal/webtest"
+)
+
+// TestPages checks every route and template of the area for accessibility, width and size.
+func TestPages(t *testing.T) {
+	tier.Long(t)
+	webtest.CheckEveryPage(t, computer.Area, webtest.PageGroups{
+		"first":     startPages,
+		"homes":     accountPages,
+		"hosting":   hostingPages,
+		"phone":     phonePages,
+		"reminders": reminderPages,
+		"settings":  settingsPages,
+	})
+}
+
+func TestEveryFormSignsOnce(t *testing.T) {
+	tier.Long(t)
+	webtest.CheckEveryForm(t, computer.Area,
+		settingsForms, hostingForms,
+	)
+}

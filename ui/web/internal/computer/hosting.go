@@ -1,0 +1,52 @@
+package computer
+
+import (
+	"html"
+
+	"coop/crdt/member"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// hostPage is the data of the page that shows, adds and removes the always-on node.
+type hostPage struct {
+	api.HostA
+	Found *api.ConnectHostA // the computer that has just answered, or nil
+}
+
+func showHost(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	if err := v.State.People.Need(member.Hosting); err != nil && v.AppDiffers == nil {
+		return out, err
+	}
+	var d hostPage
+	if found, ok := r.Result.(api.ConnectHostA); ok {
+		d.Found = &found
+	} else if r.Typed("do") == "add" { // it was rejected
+		d.Found = &api.ConnectHostA{Name: r.Typed("found"), Code: r.Typed("check"), App: r.Typed("serves") != ""}
+		_ = d.Found.Device.UnmarshalText([]byte(r.Typed("device"))) // the command reports a bad key
+	}
+	d.HostA, err = api.HostR.Answer(v, api.Nothing{})
+	return kit.Page{Template: "hosting", Title: "Always-on node", Data: d}, err
+}
+
+func connectHost(v *kit.Visit) (string, error) {
+	found, err := kit.Ask(v, api.ConnectHostR, api.ConnectHostQ{Name: v.Typed("domain")})
+	if err != nil {
+		return "", err
+	}
+	v.Result = found
+	return kit.ShowAgain, nil
+}
+
+func addHost(v *kit.Visit) (string, error) {
+	return v.SignAndOpen("/decisions/", wish.AddHost{
+		Name: v.Typed("found"), Device: v.Typed("device"), Teller: v.Typed("teller") != "", App: v.Typed("app") != "",
+		Title: html.UnescapeString(string(v.Say("Set up the always-on node"))),
+	})
+}
+
+func removeHost(v *kit.Visit) (string, error) {
+	title := html.UnescapeString(string(v.Say("Remove the always-on node")))
+	return v.SignAndOpen("/decisions/", wish.RemoveHost{Title: title})
+}

@@ -1,0 +1,147 @@
+package computer_test
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/webtest"
+)
+
+const hostPage = "/settings/host"
+
+// hostAt stands in for HTTPS, which the in-memory network lacks. Every name leads to one node.
+type hostAt struct {
+	api.Hosting
+	node *nodetest.House
+}
+
+func (h hostAt) FindHost(context.Context, string) (string, bool, error) {
+	return h.node.See().Addrs()[0], true, nil
+}
+
+// hostedCoop has two members, and a computer that waits for them to connect to it.
+type hostedCoop struct {
+	*webtest.User
+	street *nodetest.Street
+	bo, pi *nodetest.House
+}
+
+func newHostedCoop(t *testing.T) *hostedCoop {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	c := &hostedCoop{User: webtest.OpenAsMember(t, ana), street: street, bo: others[0]}
+	c.newMachine(t, "Pi")
+	return c
+}
+
+func (c *hostedCoop) newMachine(t *testing.T, name string) {
+	invited, err := c.Node.Invite(t.Context(), 1, time.Hour, true)
+	if err != nil {
+		t.Fatal(err)
+	}
+	c.pi = nodetest.Join(t, c.street, invited.Code, name)
+	c.Server.Attach(c.Node, api.Process{Hosting: hostAt{node: c.pi}})
+}
+
+// pass has both members vote for the open proposal, and checks that all its effects apply.
+func (c *hostedCoop) pass(t *testing.T) {
+	t.Helper()
+	id := c.See().Open()[0].ID
+	c.bo.Votes(id, proposal.Yes)
+	c.Votes(id, proposal.Yes)
+	nodetest.AwaitSame(c.House, c.bo)
+	p, _ := c.See().State.Proposals.Proposals.Get(id)
+	for _, why := range p.Failed {
+		if !why.Zero() {
+			t.Fatal(&why)
+		}
+	}
+	if p.Status != proposal.StatusPassed {
+		t.Fatalf("the proposal is %s", p.Status)
+	}
+}
+
+func (c *hostedCoop) add(t *testing.T, options ...string) (proposalPage string) {
+	t.Helper()
+	review := c.Post(hostPage, "do", "look", "domain", "https://Coop.test/")
+	webtest.WantText(t, review, c.pi.See().Card())
+	form, _ := webtest.FillForm(t, hostPage, review, "add", options...)
+	return c.Submit(form)
+}
+
+func hostingPages(t *testing.T, ctx context.Context) {
+	c := newHostedCoop(t)
+	vote := webtest.PagePath(c.add(t, "teller", "1", "app", "1"))
+	c.pass(t)
+	webtest.CheckPages(t, ctx, webtest.OpenTab(t, ctx, c.House).User, map[string]string{"host": hostPage, "host-vote": vote})
+}
+
+func hostingForms(t *testing.T, covered map[string]bool) {
+	c := newHostedCoop(t)
+	f := webtest.FormTrial{User: c.User, T: t, Covered: covered}
+	f.Send(hostPage, "add", "domain", "coop.test")
+	c.pass(t)
+	f.Send(hostPage, "remove", "domain", "coop.test")
+}
+
+func TestHostingForms(t *testing.T) { hostingForms(t, map[string]bool{}) }
+
+func TestHostIsAddedReplacedAndRemoved(t *testing.T) {
+	c := newHostedCoop(t)
+	page := c.add(t)
+	if webtest.WantText(t, page, "can read all the co-op"); strings.Contains(page, "As a teller") {
+		t.Error("the proposal names a power that it does not give")
+	}
+	c.pass(t)
+	c.Refuses(wish.AddHost{Name: "coop.test", Device: c.pi.See().Device.String()}, "host/unchanged")
+	webtest.WantText(t, c.add(t, "teller", "1", "app", "1"), "As a teller", "undo confirmed payments", "takes their keys")
+	c.pass(t)
+	webtest.WantText(t, c.Get(hostPage), "Connected to coop.test", "As a teller")
+
+	old := c.pi.See().Me.ID
+	c.street.Part(c.pi)
+	c.newMachine(t, "Server")
+	c.add(t, "teller", "1")
+	webtest.WantText(t, c.Get("/sync"), "be reached from here")
+	c.pass(t)
+	if people := c.See().State.People; people.IsTeller(old) || len(people.Tellers) != 3 || people.Tellers[0] != c.pi.See().Device {
+		t.Errorf("the new machine has not taken over: %v", people.Tellers)
+	}
+
+	if home := c.Get("/"); !strings.Contains(home, "what=expel&amp;who="+old.String()) {
+		t.Errorf("Home does not offer to expel the old machine: %s", webtest.MainText(home))
+	}
+	c.Does(wish.OpenProposal{Title: "The old one", Effects: []string{"expel:Pi"}})
+	c.pass(t)
+
+	c.Post(hostPage, "do", "remove")
+	c.pass(t)
+	if people := c.See().State.People; len(people.Tellers) != 2 || people.Bylaws.AppLink("") != "" {
+		t.Error("the node keeps a role")
+	}
+	c.Refuses(wish.RemoveHost{}, "host/none")
+}
+
+func TestHostAsOnlyTeller(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, false, "Pi")
+	ana.Refuses(wish.AddHost{Name: "coop.test", Device: "x"}, "host/not-invited")
+	ana.Refuses(wish.AddHost{Name: "coop.test", Device: others[0].See().Device.String(), Teller: true}, "host/few-computers")
+	id := ana.Does(wish.OpenProposal{Title: "Nothing much", Effects: []string{"archive:Pi", "tellers:Pi"}})
+	webtest.WantText(t, webtest.OpenAsMember(t, ana).Get("/decisions/"+id.String()), "choose who wins a draw")
+}
+
+func TestHostedAppDiffers(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, false)
+	if err := ana.Node.SetAppDiffers(t.Context(), reason.New("host/app-differs", "https://coop.test/", "a.js")); err != nil {
+		t.Fatal(err)
+	}
+	user := webtest.OpenAsMember(t, ana)
+	webtest.WantText(t, user.Get("/"), "does not match your release")
+	webtest.WantText(t, user.Get(hostPage), "which release they installed")
+}

@@ -1,0 +1,52 @@
+package computer
+
+import (
+	"strings"
+
+	"coop/crdt/reason"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// showPhrase shows the recovery phrase, so that the user can write it down.
+func showPhrase(_ *api.View, r *kit.Visit) (kit.Page, error) {
+	words, err := r.Backend.Node.Latch.Words()
+	if reason.Is(err, kit.CodeLocked) {
+		return kit.Page{}, err
+	}
+	if err != nil {
+		return kit.Page{Redirect: "/"}, nil // the phrase is no longer on this computer
+	}
+	return kit.Page{Template: "words", Title: "Your recovery phrase", Data: strings.Fields(words.String())}, nil
+}
+
+// showPhraseCheck asks for some words of the phrase, so that no one deletes it without having a copy.
+func showPhraseCheck(_ *api.View, r *kit.Visit) (kit.Page, error) {
+	words, err := r.Backend.Node.Latch.Words()
+	if reason.Is(err, kit.CodeLocked) {
+		return kit.Page{}, err
+	}
+	if err != nil {
+		return kit.Page{Redirect: "/"}, nil // the phrase is no longer on this computer
+	}
+	asked := map[int]string{} // the user's answers, by position in the phrase
+	for i, n := range words.Asked() {
+		if asked[n] = ""; i < len(r.PostForm["word"]) {
+			asked[n] = r.PostForm["word"][i]
+		}
+	}
+	return kit.Page{Template: "words-check", Title: "Your recovery phrase", Data: asked}, nil
+}
+
+// deletePhrase deletes the recovery phrase from this computer if the user's answers are right.
+func deletePhrase(v *kit.Visit) (string, error) {
+	answers := strings.Join(v.PostForm["word"], " ")
+	if strings.TrimSpace(answers) == "" {
+		answers = "-" // an empty string would skip the check
+	}
+	_, err := api.Ask(v.IdempotentContext(), v.Backend.Client, api.ForgetWordsR, api.ForgetWordsQ{Paper: answers})
+	if err == nil {
+		v.SetConfirmation(v.Say("Your recovery phrase was deleted from this computer. Keep your paper copy safe."))
+	}
+	return "/", err
+}

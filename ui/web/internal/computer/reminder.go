@@ -1,0 +1,70 @@
+package computer
+
+import (
+	"html/template"
+	"slices"
+	"strings"
+
+	"coop/node/reminder"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// remindersPage is the data of the page for reminders outside the app.
+type remindersPage struct {
+	api.RemindersA
+	Choices               []topicChoice
+	QuietFrom, QuietUntil string
+}
+
+// topicChoice is the checkbox of a topic.
+type topicChoice struct {
+	Topic string
+	Label template.HTML
+	On    bool
+}
+
+func showReminders(v *api.View, r *kit.Visit) (kit.Page, error) {
+	if r.Header.Get("HX-Request") == "" { // not for each live update
+		r.Backend.Node.Reminders.RefreshSoon()
+	}
+	d := remindersPage{RemindersA: v.ReminderSettings(r.Backend.Node.Reminders.Settings())}
+	d.QuietFrom, d.QuietUntil, _ = strings.Cut(d.Quiet, "-")
+	labels := map[string]template.HTML{
+		reminder.Orders: r.Say("Orders and pickups"), reminder.Decisions: r.Say("Votes and meetings"),
+		reminder.Money: r.Say("Payments and accounts"), reminder.Shifts: r.Say("Shifts and hours"),
+		reminder.Deals: r.Say("Your listings and deals"), reminder.Listings: r.Say("Every new listing"),
+		reminder.Other: r.Say("Membership and everything else"),
+	}
+	if r.PostForm.Get("do") == "topics" {
+		d.Topics = r.PostForm["topic"]
+	}
+	for _, topic := range reminder.Topics {
+		d.Choices = append(d.Choices, topicChoice{topic, labels[topic], slices.Contains(d.Topics, topic)})
+	}
+	return kit.Page{Template: "reminders", Title: "Reminders", Data: d, Live: "here email-state topics-state"}, nil
+}
+
+func setReminders(v *kit.Visit, q api.SetRemindersQ) (string, error) {
+	return kit.AskAndConfirm(v, api.SetRemindersR, q, v.Say("Reminder settings saved."), "")
+}
+
+func saveReminderTopics(v *kit.Visit) (string, error) {
+	topics := append([]string{}, v.PostForm["topic"]...)
+	quiet := strings.Trim(v.Typed("from")+"-"+v.Typed("until"), "-")
+	return setReminders(v, api.SetRemindersQ{Topics: &topics, Quiet: &quiet})
+}
+
+func saveReminderEmail(v *kit.Visit) (string, error) {
+	return setReminders(v, api.SetRemindersQ{Email: new(v.Typed("email"))})
+}
+
+func savePushSubscription(v *kit.Visit) (string, error) {
+	return setReminders(v, api.SetRemindersQ{
+		Push: &api.PushSubscription{Endpoint: v.Typed("endpoint"), Key: v.Typed("p256dh"), Auth: v.Typed("auth")},
+	})
+}
+
+func switchDesktopReminders(v *kit.Visit) (string, error) {
+	return setReminders(v, api.SetRemindersQ{Desktop: new(v.Typed("on") != "")})
+}

@@ -1,0 +1,41 @@
+package computer
+
+import (
+	"context"
+	"net/http"
+
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// removeCoopPage is the data of the page that deletes the co-op from this computer. It is empty if the user has not
+// joined yet.
+type removeCoopPage struct {
+	Devices  deviceList
+	Open     openItems
+	OnlyHere bool // whether no other computer has the co-op
+}
+
+func showRemoveCoop(v *api.View, _ *kit.Visit) (out kit.Page, err error) {
+	var d removeCoopPage
+	if s, _ := api.StatusR.Answer(v, api.StatusQ{}); s.Joined {
+		if d.Devices, err = listDevices(v); err != nil {
+			return out, err
+		}
+		d.OnlyHere = v.OnlyHere()
+		d.Open, err = listOpenItems(v)
+	}
+	return kit.Page{Template: "remove", Title: "Remove from this computer", Data: d}, err
+}
+
+// removeCoop deletes the data folder. Like [stopNode], it writes the last page itself.
+func removeCoop(v *kit.Visit) (string, error) {
+	q := api.RemoveQ{Coop: v.Typed("coop"), Sure: v.Typed("sure") != ""}
+	ctx := context.WithoutCancel(v.IdempotentContext()) // stopping the node cancels the request
+	if _, err := api.Ask(ctx, v.Backend.Client, api.RemoveR, q); err != nil {
+		return "", err
+	}
+	v.Server.WritePage(v.Writer, http.StatusOK, "removed",
+		v.NewFrame(v.Language.Say("Removed from this computer"), api.Status{}))
+	return kit.ResponseWritten, nil
+}

@@ -1,0 +1,122 @@
+package computer
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// settingsPage is the data of the Settings page.
+type settingsPage struct {
+	Devices    deviceList
+	Keys       api.KeysA
+	Open       openItems
+	NeedsTrust bool    // whether the data folder looks copied, so that nothing is signed until the user confirms it
+	Startup    *Habits // nil if the server has no [Host]
+}
+
+func showSettings(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	d := settingsPage{NeedsTrust: v.Broken != nil && strings.HasPrefix(v.Broken.Code, "home/")}
+	if r.Server.OnPhone() && d.NeedsTrust {
+		d.NeedsTrust = v.Broken.Code != kit.StartCheck
+	}
+	if d.Devices, err = listDevices(v); err != nil {
+		return out, err
+	}
+	if d.Keys, err = api.KeysR.Answer(v, api.Nothing{}); err != nil {
+		return out, err
+	}
+	if d.Open, err = listOpenItems(v); err != nil {
+		return out, err
+	}
+	if c, err := hostOf(r); err == nil {
+		habits := c.Habits()
+		d.Startup = &habits
+	}
+	return kit.Page{Template: "settings", Title: "Settings", Data: d, Live: "computers"}, nil
+}
+
+// openItems is the user's unfinished business, which is shown before they leave or remove the co-op.
+type openItems struct {
+	Listings []api.Listing
+	Payments []api.Payment // payments that await acceptance
+	Rest     api.Unsettled
+}
+
+func listOpenItems(v *api.View) (openItems, error) {
+	own, err := api.ListingsR.Answer(v, api.ListingsQ{Mine: true})
+	if err != nil {
+		return openItems{}, err
+	}
+	pending, err := api.PaymentsR.Answer(v, api.PaymentsQ{Who: v.Me.ID.String(), Status: "pending"})
+	if err != nil {
+		return openItems{}, err
+	}
+	rest, err := api.UnsettledR.Answer(v, api.WhoQ{})
+	return openItems{own.Listings, pending.Payments, rest}, err
+}
+
+func saveShortcuts(v *kit.Visit) (string, error) {
+	http.SetCookie(v.Writer, v.Server.NewCookie(v.Server.KeysCookie(), v.Typed("keys")))
+	return "#keys", nil
+}
+
+func saveTheme(v *kit.Visit) (string, error) {
+	chosen := v.Typed("theme")
+	if !slices.Contains(kit.Themes, chosen) {
+		chosen = ""
+	}
+	http.SetCookie(v.Writer, v.Server.NewCookie(v.Server.ThemeCookie(), chosen))
+	return "#theme", nil
+}
+
+func saveStartup(v *kit.Visit) (string, error) {
+	c, err := hostOf(v)
+	if err != nil {
+		return "", err
+	}
+	habits := c.Habits()
+	habits.Menu, habits.Login = v.Typed("menu") != "", v.Typed("login") != ""
+	if err = c.Take(v.Context(), habits); err == nil {
+		v.SetConfirmation(v.Say("Your settings have been saved."))
+	}
+	return "", err
+}
+
+func saveName(v *kit.Visit) (string, error) {
+	return v.SignAndConfirm(wish.Rename{Name: v.Typed("name"), Sure: v.Typed("sure") != ""},
+		v.Say("Your name has been saved."), "")
+}
+
+// confirmClock tells the node that its clock is right, although its peers disagree.
+func confirmClock(v *kit.Visit) (string, error) {
+	_, err := api.Ask(v.IdempotentContext(), v.Backend.Client, api.ClockOKR, api.Nothing{})
+	return "", err
+}
+
+// trustDataFolder confirms that no other copy of the data folder is in use, so that the node signs again.
+func trustDataFolder(v *kit.Visit) (string, error) {
+	_, err := api.Ask(v.IdempotentContext(), v.Backend.Client, api.TrustHomeR, api.Nothing{})
+	return "", err
+}
+
+func leaveCoop(v *kit.Visit) (string, error) {
+	_, err := v.Do(wish.Leave{Coop: v.Typed("coop")})
+	return "/", err
+}
+
+// stopNode shuts down the node and this server. It writes the last page itself, because nothing would answer a
+// redirect.
+func stopNode(v *kit.Visit) (string, error) {
+	ctx := context.WithoutCancel(v.IdempotentContext()) // stopping the node cancels the request
+	if _, err := api.Ask(ctx, v.Backend.Client, api.DownR, api.Nothing{}); err != nil {
+		return "", err
+	}
+	v.Server.WritePage(v.Writer, http.StatusOK, "stopped", v.NewFrame(v.Language.Say("Coop has stopped"), api.Status{}))
+	return kit.ResponseWritten, nil
+}

@@ -1,0 +1,92 @@
+package computer_test
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+
+	"coop/internal/tier"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/start"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+// TestSettingsInBrowser follows the paths that members take to their settings.
+func TestSettingsInBrowser(t *testing.T) {
+	tier.Long(t)
+	ctx := webtest.Chromium(t)
+	t.Run("every section is reachable from Home on a phone", func(t *testing.T) { reachSections(t, ctx) })
+	t.Run("recovery offers to remove the lost device", func(t *testing.T) { removeLostDevice(t, ctx) })
+	t.Run("a copied teller replacement can be pasted", func(t *testing.T) { copyReplacement(t, ctx) })
+}
+
+func reachSections(t *testing.T, ctx context.Context) {
+	webtest.Run(t, ctx, chromedp.EmulateViewport(375, 700), webtest.PreferTheme("light"))
+	webtest.SignIn(t, ctx, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
+	webtest.Run(t, ctx, chromedp.EmulateViewport(1280, 900), webtest.AwaitPage("home"),
+		chromedp.Click(chromedp.CSS(`#nav a[href="/settings"]`)), webtest.AwaitPage("settings"))
+	for _, section := range []string{"Profile", "Devices", "Security", "Backup", "Sync", "Language and display"} {
+		webtest.Evaluate[bool](t, ctx, `scrollTo(0, 0), true`)
+		webtest.Run(t, ctx, chromedp.Click(`//main//nav/a[normalize-space() = "`+section+`"]`))
+		heading := webtest.Evaluate[string](t, ctx, `new Promise(done => requestAnimationFrame(() => {
+			const target = document.querySelector(':target'), {x, y} = target.getBoundingClientRect()
+			done(document.elementFromPoint(x + 5, y + 5) == target ? target.textContent : 'something hidden')
+		}))`)
+		if heading != section {
+			t.Errorf("the link %q leads to %s", section, heading)
+		}
+	}
+	webtest.Run(t, ctx, chromedp.Click(chromedp.CSS(`.choice[lang=de]`)), webtest.Activate(`form.flow[action="/language"] button`),
+		chromedp.WaitVisible(`//h1[. = "Einstellungen"]`),
+		chromedp.Evaluate[chromedp.Void](`document.querySelector('.languages [value=en]').click()`),
+		chromedp.WaitVisible(`//h1[. = "Settings"]`))
+}
+
+// recovered returns Bo's new computer, which he has set up with his recovery phrase. His lost laptop is still
+// authorized.
+func recovered(t *testing.T) (ana, bo *nodetest.House, phrase string) {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	phrase = others[0].Phrase()
+	others[0].Close()
+	bo = nodetest.JoinWith(t, street, start.JoinAs{Code: ana.RecoveryCode("Bo"), As: "desk", Words: phrase})
+	street.Meet(ana, bo)
+	bo.Await("joined", nodetest.Joined)
+	nodetest.AwaitSame(ana, bo)
+	return ana, bo, phrase
+}
+
+func removeLostDevice(t *testing.T, ctx context.Context) {
+	ana, bo, _ := recovered(t)
+	laptop := bo.See().Me.Devices[0]
+	b := webtest.SignIn(t, ctx, bo)
+	webtest.Run(t, ctx, webtest.AwaitText("can still act in your name"), webtest.Activate(`main a[href^="/computer/lost"]`), webtest.AwaitPage("lost"),
+		chromedp.WaitVisible(`//details[@open]//button[contains(., "Remove laptop permanently")]`),
+		webtest.Activate(`button[value=out]`), webtest.AwaitText("The device has been removed"))
+	ana.Await("the removal", func(d *desk.Desk) bool { return !d.State.People.Stands(laptop) })
+	webtest.RefuseText(t, b.Get("/"), "can still act in your name")
+}
+
+// withoutTeller returns Bo's node in a co-op of three whose only teller is gone.
+func withoutTeller(t *testing.T) *nodetest.House {
+	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
+	street.Part(ana)
+	bo := others[0]
+	bo.Does(wish.Pay{Who: "Chiara", Amount: "1", Unit: "hour"})
+	bo.Await("Chiara", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Live })
+	bo.Sleep(time.Minute) // long enough to give up on Ana
+	return bo
+}
+
+// copyReplacement selects the text on the page as a user would. Its line break is significant, and a browser
+// collapses it unless the element preserves white space.
+func copyReplacement(t *testing.T, ctx context.Context) {
+	b := webtest.SignIn(t, ctx, withoutTeller(t))
+	webtest.Run(t, ctx, chromedp.Navigate(b.BaseURL+"/sync/others"), webtest.Activate(`button[value=replace]`), webtest.AwaitText("You have signed"))
+	copied := webtest.Evaluate[string](t, ctx,
+		`getSelection().selectAllChildren(document.querySelector('.codebox')), getSelection().toString()`)
+	webtest.WantText(t, b.Post("/sync/others", "do", "look", "text", copied), "Signed by Bo")
+}

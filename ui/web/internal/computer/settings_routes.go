@@ -1,0 +1,77 @@
+package computer
+
+import (
+	"net/http"
+
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/people"
+)
+
+// settingsActions lists the forms of the Settings page.
+var settingsActions = kit.Actions{
+	"rename": saveName, "out": removeDevice, "seat": moveTellerRole, "clock": confirmClock, "trust": trustDataFolder,
+	"backup": downloadBackup, "leave": leaveCoop, "stop": stopNode, "habits": saveStartup, "keys": saveShortcuts,
+	"theme": saveTheme,
+}
+
+// settingsSubject has the pages for this computer, its keys and syncing.
+var settingsSubject = kit.Subject{
+	Name:     "settings",
+	Handlers: func(s *kit.Server, mux *http.ServeMux) { mux.Handle("GET /sync/header", s.Handle(serveSyncHeader)) },
+	Routes: []kit.Route{
+		{Path: "/settings", Show: showSettings, Actions: settingsActions},
+		{Path: "/computer", Show: showSettings, Actions: settingsActions}, // a second path for the same page
+		{Path: "/words", Show: showPhrase, Actions: kit.Actions{"stay": kit.ReloadPage}},
+		{Path: "/words/check", Show: showPhraseCheck, Actions: kit.Actions{"": deletePhrase, "stay": kit.ReloadPage}},
+		{Path: "/words/spare", Show: showSparePhrase, Actions: kit.Actions{"": kit.SignForm[wish.NameSpare](kit.NoID)}},
+		{Path: "/computer/guard", Show: showProtection, Actions: kit.Actions{"": saveProtection, "lock": lockKeys}},
+		{Path: "/computer/lost", Show: showLostDevice, Actions: kit.Actions{"out": removeDevice, "seat": moveTellerRole,
+			"back": people.RevokeInvitation}},
+		{Path: pastPath, Show: showImportedHistory, Actions: kit.Actions{
+			"": importPast, "read": readPast, "remove": removePast,
+		}},
+		{Path: "/wait", Show: showWaiting},
+		{Path: "/remove", Show: showRemoveCoop, Actions: kit.Actions{"": removeCoop}},
+		{Path: "/sync", Show: showSync, Actions: kit.Actions{"": syncNow, "relay": switchRelay}},
+		{Path: kit.ConnectPath, Show: showConnect, Actions: kit.Actions{
+			"": connectByCode, "look": checkCode, "scan": scanCode,
+		}},
+		{Path: drivePath, Show: showDrive, Actions: kit.Actions{
+			"": importSyncFiles, "save": downloadSyncFile, "admit": people.ApproveRequest,
+			"refuse": people.RefuseRequest,
+		}},
+		{Path: qrSyncPath, Show: showQRSync, Actions: kit.Actions{
+			"": startQRSync, "scan": scanPart, "take": importParcel,
+		}},
+		{Path: "/sync/others", Show: showReplacement, Actions: kit.Actions{
+			"replace": replaceTellers, "look": reviewReplacement, "sign": signReplacement, "keep": kit.Redisplay,
+		}},
+	},
+	Tab:           kit.SettingsMenu,
+	OtherTabs:     map[string]string{"/wait": kit.NoTab},
+	ForNonMembers: []string{"/wait", "/words", "/words/check", "/remove", drivePath, kit.ConnectPath},
+	RawPictures:   []string{qrSyncPath, kit.ConnectPath},
+	ErrorFields: kit.ErrorFields{
+		"address": {"peer"}, "bundle": {"bundle"}, "device/name": {"as"}, "evidence": {"evidence"},
+		"keys/other-passphrase": {"before"}, "keys/two-passphrases": {"again"}, "leave/name": {"coop"},
+		"peer/not-connected": {"peer"}, "photo": {"picture"}, "phrase": {"words", "kept", "word", "spare"},
+		"picture": {"picture"}, "remove/name": {"coop"}, "rename": {"name"}, "reseat/file": {"text"},
+		"words": {"words", "kept"},
+	},
+	StreamedFields: map[string]string{drivePath: "bundle", pastPath: "evidence"},
+	NeedsComputer: []string{
+		"/computer/guard", pastPath, drivePath, "/sync relay",
+		"/settings backup", "/settings stop", "/settings habits",
+		"/computer backup", "/computer stop", "/computer habits",
+	},
+	SkipsStartCheck: []string{kit.ConnectPath, qrSyncPath + " scan"},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		return map[desk.TaskKind]kit.TaskStyle{
+			desk.TaskRemoveDevice: {
+				Heading: f.Say("Lost a device?"), MorePath: "/computer/lost", Describe: wordLostDeviceTask,
+			},
+		}
+	},
+}

@@ -1,0 +1,346 @@
+package computer_test
+
+import (
+	"errors"
+	"html"
+	"net/http"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/crdt/reason"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/start"
+	"coop/node/wish"
+	"coop/sync/replica"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/webtest"
+	"coop/ui/words"
+)
+
+// TestComputer checks renaming and removing a device, through the Settings page's second path.
+func TestComputer(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	b := webtest.OpenAsMember(t, others[0])
+	code := webtest.FieldValue(t, b.Post("/invites", "device", "1"), "code")
+	phone := nodetest.Join(t, street, code, "phone")
+	street.Meet(others[0], phone, ana)
+	phone.Await("joined", nodetest.Joined)
+	nodetest.AwaitSame(ana, others[0], phone)
+	page := b.Get("/computer")
+	webtest.WantText(t, page, "Settings", "laptop", "phone", "Remove phone permanently")
+	webtest.WantText(t, b.PostExpecting("/computer", http.StatusConflict, "do", "rename", "name", "Аnа"), "Ana", "Use this name anyway")
+	page = b.Post("/computer", "do", "rename", "name", "Bo Lindqvist")
+	if webtest.WantText(t, page, "Your name has been saved"); !strings.Contains(page, `value="Bo Lindqvist"`) {
+		t.Error("the form does not show the new name")
+	}
+	page = b.Post("/computer", "do", "out", "device", phone.See().Device.String())
+	webtest.WantText(t, page, "The device has been removed")
+	webtest.RefuseText(t, page, "Remove phone permanently")
+	b.PostExpecting("/computer", http.StatusBadRequest, "do", "out", "device", others[0].See().Device.String())
+	nodetest.AwaitSame(ana, others[0])
+	webtest.WantText(t, webtest.OpenAsMember(t, ana).Get("/people/"+webtest.IDOf(others[0])), "Bo Lindqvist", "phone Removed")
+}
+
+// TestSeat checks that the teller role moves between a member's devices, and that removing the teller needs a
+// successor.
+func TestSeat(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	phone := nodetest.Join(t, street, ana.DeviceCode(0), "phone")
+	street.Meet(ana, phone, others[0])
+	phone.Await("joined", nodetest.Joined)
+	nodetest.AwaitSame(ana, phone, others[0])
+	a := webtest.OpenAsMember(t, ana)
+	key := phone.See().Device.String()
+	webtest.WantText(t, a.Get("/settings"), "laptop Confirms payments and votes", "Use as teller")
+	webtest.WantText(t, a.Post("/settings", "do", "seat", "device", key), "phone Confirms payments and votes")
+	nodetest.AwaitSame(ana, phone, others[0])
+	webtest.WantText(t, a.PostExpecting("/settings", http.StatusConflict, "do", "out", "device", key), "must take over",
+		"Device that will confirm payments and votes instead")
+	a.Post("/computer", "do", "out", "device", key, "seat", ana.See().Device.String())
+	ana.Await("that it is final", func(d *desk.Desk) bool { return len(d.State.Pending) == 0 })
+	webtest.WantText(t, a.Get("/settings"), "phone Removed", "laptop Confirms payments and votes")
+}
+
+// TestLostSeat checks that a member who has lost the only teller is told so, and is offered nothing that would need
+// that device.
+func TestLostSeat(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	backup, laptop := ana.Backup(), ana.See().Device.String()
+	ana.Close()
+	desktop := nodetest.Restore(t, street, backup, ana.Phrase(), "desk")
+	street.Meet(others[0], desktop)
+	desktop.Await("Bo", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Live })
+	desktop.Sleep(time.Minute) // long enough to give up on the laptop
+	a := webtest.OpenAsMember(t, desktop)
+	page := a.Get("/")
+	webtest.WantText(t, page, "2 of the 2 members can sign", "Replace the tellers")
+	for i := 0; i < 3 && strings.Contains(page, `name="key"`); i++ { // the checklist would hide the reminder
+		page = a.Post("/", "do", "dismiss", "key", webtest.FieldValue(t, page, "key"))
+	}
+	webtest.RefuseText(t, page, "Your recovery phrase is only on this computer")
+	page = a.Get("/computer")
+	webtest.WantText(t, page, "can’t be confirmed without this device, and removing it won’t fix that.")
+	webtest.RefuseText(t, page, "Use as teller", "Device that will confirm")
+	page = a.Post("/computer", "do", "out", "device", laptop, "seat", webtest.FieldValue(t, page, "seat"))
+	webtest.WantText(t, page, "Removed", "Replace the tellers")
+	webtest.RefuseText(t, page, "Use as teller")
+}
+
+// TestAnew checks the instructions for a member who has lost the only teller and has no one to sign with.
+func TestAnew(t *testing.T) {
+	street := nodetest.NewStreet()
+	ana := nodetest.Found(t, street, "Ana")
+	backup := ana.Backup()
+	ana.Close()
+	desktop := nodetest.Restore(t, street, backup, ana.Phrase(), "desk")
+	a := webtest.OpenAsMember(t, desktop)
+	webtest.WantText(t, a.Get("/settings"), "removing it won’t fix that") // even before the search for it times out
+	desktop.Sleep(time.Minute)
+	a.Server.On(&fakeComputer{})
+	webtest.WantText(t, a.Get("/"), "Continue as a new co-op")
+	webtest.WantText(t, a.Get("/sync/others"), "coop --home '/a' down", "coop found --from '/a' You will see", "First sync with")
+}
+
+// TestComeBack checks that any member can create a recovery invitation, and that it asks for the recovery phrase.
+func TestComeBack(t *testing.T) {
+	_, _, others := nodetest.Willow(t, true, "Bo")
+	b := webtest.OpenAsMember(t, others[0])
+	webtest.WantText(t, b.Get("/invites"), "recovery invitation")
+	page := b.Post("/invites", "who", others[0].Whom("Ana"))
+	webtest.WantText(t, page, "Recovery invitation for Ana", "choose “Restore access”")
+	for _, path := range []string{"/join", "/join?back=1"} {
+		asked := webtest.OpenAsNewcomer(t).Post(path, "do", "look", "code", webtest.FieldValue(t, page, "code"))
+		webtest.WantText(t, asked, "Name of this computer", "Recovery phrase", "I have lost my recovery phrase")
+	}
+}
+
+// TestCopy checks that a copied data folder signs nothing until the user confirms that it is the only copy.
+func TestCopy(t *testing.T) {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
+	ana.Close()
+	dir := filepath.Dir(ana.Home.StoreDir())
+	moved := filepath.Join(t.TempDir(), "moved")
+	if err := os.CopyFS(moved, os.DirFS(dir)); err != nil {
+		t.Fatal(err)
+	}
+	err := filepath.WalkDir(moved, func(path string, d os.DirEntry, err error) error {
+		if err == nil && !d.IsDir() {
+			return os.Chmod(path, 0o600)
+		}
+		return errors.Join(err, os.Chmod(path, 0o700))
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	ana.At(moved)
+	ana.Reopen()
+	a := webtest.OpenAsMember(t, ana)
+	webtest.WantText(t, a.Get("/computer"), "This is the only copy")
+	a.PostExpecting("/offers/new", http.StatusInternalServerError, "kind", "offer", "title", "Bread")
+	webtest.RefuseText(t, a.Post("/computer", "do", "trust"), "This is the only copy")
+	a.Post("/offers/new", "kind", "offer", "title", "Bread")
+}
+
+// TestLeave checks that leaving shows what is still open and needs the co-op's name.
+func TestLeave(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	b, who := webtest.OpenAsMember(t, others[0]), others[0].See().Me.ID
+	b.Post("/offers/new", "kind", "offer", "title", "Bread")
+	webtest.WantText(t, b.Get("/settings"), "Balance in hours 0 h", "Your listings1", "Bread")
+	webtest.WantText(t, b.PostExpecting("/settings", http.StatusBadRequest, "do", "leave", "coop", "Willow"), "type the name of the co-op")
+	b.Post("/computer", "do", "leave", "coop", "Willow Street")
+	webtest.AwaitGone(ana, who)
+	webtest.WantText(t, webtest.OpenAsMember(t, ana).Get("/people/"+who.String()), "Left the co-op")
+	webtest.WantText(t, b.Get("/"), "You have left Willow Street")
+	for _, path := range []string{"/people", "/people/" + who.String(), "/people/register", "/invites", "/computer", "/sync",
+		"/sync/others", "/trouble", "/find?q=a"} {
+		b.Get(path)
+	}
+}
+
+// TestStop checks that stopping Coop shows a last page.
+func TestStop(t *testing.T) {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
+	p := webtest.OpenAsMember(t, ana)
+	down := false
+	p.Server.Attach(ana.Node, api.Process{Down: func() { down = true }})
+	webtest.WantText(t, p.Post("/computer", "do", "stop"), "Coop has stopped")
+	if !down {
+		t.Error("the node was not stopped")
+	}
+}
+
+// TestSync checks the Sync page with a peer, without one, and after catching up.
+func TestSync(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	others[0].Await("Ana's digest", func(d *desk.Desk) bool { return len(d.Peers) > 0 && d.Peers[0].Equal })
+	b := webtest.OpenAsMember(t, others[0])
+	webtest.WantText(t, b.Get("/sync"), "Up to date", "Ana", "In sync", "None of your changes are waiting to sync.")
+	webtest.WantText(t, b.Post("/sync"), "Sync started")
+	others[0].Does(wish.AddListing{Listing: webtest.ListingCalled("Bread")})
+	others[0].Await("that Ana has the bread", func(d *desk.Desk) bool { return d.Peers[0].Equal })
+	street.Part(ana)
+	others[0].Await("alone", func(d *desk.Desk) bool { return len(d.Peers) == 0 })
+	others[0].Reopen()
+	b = webtest.OpenAsMember(t, others[0])
+	others[0].Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "hour"})
+	page := b.Get("/sync")
+	webtest.WantText(t, page, "No one reachable", "1 change is saved only on this computer", "1 h to Ana",
+		"Tellers are the members whose computers confirm", "1 item is waiting for confirmation")
+	webtest.RefuseText(t, page, "coop ", "minutes", "Bread")
+	webtest.RefuseText(t, b.Post("/sync"), "Sync started")
+	street.Meet(ana, others[0])
+	nodetest.AwaitSame(ana, others[0])
+	webtest.RefuseText(t, b.Get("/sync"), "1 h to Ana")
+}
+
+// TestSyncWords checks that the sync indicator shows the most urgent status.
+func TestSyncWords(t *testing.T) {
+	since, wrong := time.Now(), &api.Said{Text: "x"}
+	peer := func(equal bool, left uint64) api.Peer {
+		return api.Peer{Live: true, Heard: since, Equal: equal, Receiving: left}
+	}
+	busy := api.Status{Kept: 2, Peers: []api.Peer{peer(true, 0), peer(false, 3)}}
+	for _, c := range []struct {
+		says    string
+		trouble int
+		status  api.Status
+	}{
+		{"Needs attention changes can’t be saved", 1, api.Status{Broken: wrong, ShutOut: wrong, Peers: busy.Peers}},
+		{"Needs attention 2 new problems", 2, busy},
+		{"Needs attention another computer refused to sync", 0, api.Status{ShutOut: wrong, Alone: &since}},
+		{"No one reachable changes will sync later", 0, api.Status{}},
+		{"No one reachable since", 0, api.Status{Alone: &since, Peers: []api.Peer{{Equal: true}}}},
+		{"No one reachable 2 changes are waiting to sync", 0, api.Status{Alone: &since, Kept: 2}},
+		{"Syncing 3 changes left", 0, busy},
+		{"Waiting to sync 2 changes", 0, api.Status{Kept: 2, Peers: []api.Peer{peer(true, 0)}}},
+		{"Syncing ", 0, api.Status{Peers: []api.Peer{peer(false, 0)}}},
+		{"Up to date with 1 computer", 0, api.Status{Peers: []api.Peer{peer(true, 0), peer(false, 0)}}},
+	} {
+		if got := syncWord(c.status, c.trouble); !strings.HasPrefix(got, c.says) {
+			t.Errorf("it says %q, not %q", got, c.says)
+		}
+	}
+}
+
+// TestStandstill checks that Home warns when the tellers have been offline for days, and not before.
+func TestStandstill(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
+	bo, chiara := others[0], others[1]
+	b := webtest.OpenAsMember(t, bo)
+	nodetest.Decide([]string{"tellers:Ana,Bo,Chiara"}, ana, bo, chiara)
+	webtest.RefuseText(t, b.Get("/"), "ry to contact them")
+	street.Part(ana)
+	street.Part(chiara)
+	bo.Does(wish.Pay{Who: "Chiara", Amount: "1", Unit: "hour"})
+	bo.Sleep(time.Hour)
+	webtest.RefuseText(t, b.Get("/"), "ry to contact them")
+	bo.Sleep(2 * 24 * time.Hour)
+	webtest.WantText(t, b.Get("/"), "tellers", "Try to contact them")
+}
+
+// TestTheme checks that a chosen theme is set before the style sheet loads, and that an unknown one is ignored.
+func TestTheme(t *testing.T) {
+	a := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
+	for _, c := range [][2]string{{"dark", "dark"}, {"light", "light"}, {"pink", ""}, {"", ""}} {
+		a.Post("/computer", "do", "theme", "theme", c[0])
+		head, _, _ := strings.Cut(a.Get("/offers"), "<link")
+		if own := strings.Contains(head, "data-theme"); own != (c[1] != "") || own &&
+			(!strings.Contains(head, `data-theme="`+c[1]+`"`) || !strings.Contains(head, `name="color-scheme" content="`+c[1]+`"`)) {
+			t.Errorf("theme %q gives %s", c[0], head)
+		}
+	}
+}
+
+// TestReseat checks that members replace a lost teller by passing a text between their pages.
+func TestReseat(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
+	bo, chiara := others[0], others[1]
+	street.Part(ana)
+	b, c := webtest.OpenAsMember(t, bo), webtest.OpenAsMember(t, chiara)
+	bo.Does(wish.Pay{Who: "Chiara", Amount: "1", Unit: "hour"})
+	for _, h := range []*nodetest.House{bo, chiara} { // a jump of the clock would end unfinished handshakes
+		h.Await("the other", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Live })
+	}
+	bo.Sleep(time.Minute) // long enough to give up on Ana
+	webtest.WantText(t, b.Get("/sync"), "Replace the tellers")
+	if n := strings.Count(b.Get("/sync/others"), `" checked>`); n != 2 {
+		t.Errorf("%d of the 2 recommended members are preselected", n)
+	}
+	page := b.Post("/sync/others", "do", "replace", "who", webtest.IDOf(bo))
+	webtest.WantText(t, page, "You have signed", "1 of 2 signatures", "Not yet signed by")
+	text := regexp.MustCompile(`name="text" value="([^"]*)"`).FindStringSubmatch(page)[1]
+	text = strings.ReplaceAll(html.UnescapeString(text), "\n", "\r\n") // as browsers send it
+	c.PostExpecting("/sync/others", http.StatusBadRequest, "do", "look", "text", "no such thing")
+	webtest.WantText(t, c.Post("/sync/others", "do", "look", "text", text, "once", "t"), "Review before signing", "Signed by Bo")
+	webtest.WantText(t, c.Post("/sync/others", "do", "sign", "text", text, "once", "t"), "The tellers are now: B Bo")
+	nodetest.AwaitSame(bo, chiara)
+	webtest.WantText(t, b.Get("/sync"), "confirm payments and votes. B Bolaptop This computer")
+}
+
+// TestSyncOtherVersion checks that the Sync page reports a peer with an incompatible version, and who must update.
+func TestSyncOtherVersion(t *testing.T) {
+	a := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
+	webtest.RefuseText(t, a.Get("/sync"), "version of Coop")
+	webtest.WantText(t, syncPageAfter(a, *reason.New(replica.PeerVersion, 2, 1)), "runs a newer version of Coop",
+		"install the latest version of Coop here")
+	webtest.WantText(t, syncPageAfter(a, *reason.New(replica.PeerOlder, 0, 1)), "runs an older version of Coop",
+		"Ask its owner to install")
+}
+
+// TestLostDeviceSelected checks that the page for a lost device opens the form of the device that the link names,
+// and never offers to remove this computer.
+func TestLostDeviceSelected(t *testing.T) {
+	street, ana, _ := nodetest.Willow(t, true)
+	var key string
+	for _, name := range []string{"phone", "tablet"} {
+		device := nodetest.Join(t, street, ana.DeviceCode(0), name)
+		street.Meet(ana, device)
+		device.Await("joined", nodetest.Joined)
+		key = device.See().Device.String()
+	}
+	page := webtest.OpenAsMember(t, ana).Get("/computer/lost?device=" + key)
+	webtest.WantText(t, page, "Remove phone permanently", "Remove tablet permanently")
+	webtest.RefuseText(t, page, "Remove laptop")
+	if open := strings.Split(page, "<details open>"); len(open) != 2 || webtest.HiddenValue(open[1], "device") != key {
+		t.Errorf("%d forms are open, want only the tablet's", len(open)-1)
+	}
+}
+
+// settingsForms sends the forms for names, keys and devices.
+func settingsForms(t *testing.T, covered map[string]bool) {
+	a := webtest.NewFormCoop(t, covered)
+	ana := a.House
+	a.Send("/computer", "rename", "name", "Anna")
+	spare := start.NewWords()
+	a.Send("/words/spare", "", "shown", spare, "spare", spare)
+	for _, device := range []struct{ name, do string }{{"phone", "out"}, {"desk", "seat"}} {
+		h := nodetest.Join(t, a.Street, ana.DeviceCode(0), device.name)
+		a.Street.Meet(ana, h)
+		h.Await("joined", nodetest.Joined)
+		nodetest.AwaitSame(ana, h)
+		a.Send("/settings", device.do, "device", h.See().Device.String())
+	}
+	a.AwaitAll()
+	webtest.FormTrial{User: webtest.OpenAsMember(t, a.Others[2]), T: t, Covered: covered}.Send("/computer", "leave", "coop", "Willow Street")
+}
+
+// syncWord returns the header's sync status, given the number of new problems.
+func syncWord(s api.Status, problems int) string {
+	w := kit.Frame{Status: s, NewProblems: problems, Translator: kit.Translator{Language: words.Window}, Time: time.Now()}.Sync()
+	return string(w.Word) + " " + string(w.More)
+}
+
+// syncPageAfter renders the Sync page as if the node had just logged event.
+func syncPageAfter(p *webtest.User, event reason.Reason) string {
+	return p.ShowWith("/sync", func(v *api.View) {
+		v.Events = append(slices.Clone(v.Events), desk.Event{Time: v.Now, What: &event})
+	})
+}

@@ -1,0 +1,173 @@
+package computer
+
+import (
+	"cmp"
+	"math"
+	"strings"
+
+	"coop/crdt/member"
+	"coop/node/start"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// welcomePage is the data of the first page that a new user sees.
+type welcomePage struct {
+	HasOtherCoops bool // whether this computer has data folders that are in use
+}
+
+func showWelcome(_ *api.View, r *kit.Visit) (kit.Page, error) {
+	c, err := hostOf(r)
+	d := welcomePage{HasOtherCoops: err == nil && len(c.Homes()) > 0}
+	return kit.Page{Template: "welcome", Title: "Welcome to Coop", Data: d}, nil
+}
+
+// nounClauses are the bylaws with which a co-op replaces the words for offers, requests and members.
+var nounClauses = []string{member.OfferNouns, member.NeedNouns, member.MemberNouns}
+
+// foundPage is the data of the form that creates a co-op.
+type foundPage struct {
+	NounClauses []string
+	Templates   []start.Template
+	Chosen      start.Template // zero if there is none
+}
+
+// Unit returns the currency that is preselected.
+func (d foundPage) Unit() string { return cmp.Or(d.Chosen.Unit, "hour") }
+
+func showFoundForm(_ *api.View, r *kit.Visit) (kit.Page, error) {
+	chosen, _ := start.FindTemplate(r.Query("template")) // an unknown name selects none
+	return kit.Page{
+			Template: "found", Title: "Create a co-op", Data: foundPage{nounClauses, start.Templates(), chosen},
+		},
+		nil
+}
+
+func foundCoop(v *kit.Visit) (string, error) {
+	units := v.PostForm["unit"]
+	var bylaws []string
+	if own := v.Typed("own"); own != "" {
+		code := strings.ToLower(own)
+		units = append(units, code)
+		clause, nouns := member.UnitNouns+"/"+code, own+","+cmp.Or(v.Typed("several"), own)
+		if err := api.CheckUnitNouns(clause, nouns, units); err != nil {
+			return "", err
+		}
+		bylaws = append(bylaws, clause+"="+nouns)
+	}
+	for _, clause := range nounClauses {
+		if nouns := v.Typed(clause); nouns != "" {
+			bylaws = append(bylaws, clause+"="+nouns)
+		}
+	}
+	if v.Typed("template") != "" { // not in the template itself, because scripts rely on automatic approval
+		bylaws = append(bylaws, member.JoinApproval+"="+member.ApproveAlways)
+	}
+	err := (*v.Server.Beginner.Load()).Found(v.Context(), start.FoundAs{
+		Name: v.Typed("name"), As: v.Typed("as"), Purpose: v.Typed("purpose"), Units: units, Bylaws: bylaws,
+		Template: v.Typed("template"),
+	})
+	return "/", err
+}
+
+// joinPage is the data of the join form, which asks first for the code and then for what that kind of code needs.
+type joinPage struct {
+	Code   string
+	Invite *member.Invite // nil until a valid code has been entered
+	Back   bool           // whether the user chose to restore access
+}
+
+// ByWords reports whether the user is in the co-op already and is asked for their recovery phrase.
+func (d joinPage) ByWords() bool { return d.Back || d.Invite.ForRecovery() }
+
+// pastedCode returns the invitation code within the posted text.
+func pastedCode(v *kit.Visit) string { return start.FindCode(v.Typed("code")) }
+
+func showJoinForm(_ *api.View, r *kit.Visit) (kit.Page, error) {
+	return kit.Page{Template: "join", Title: "Join a co-op", Data: offeredCode(r)}, nil
+}
+
+// offeredCode returns the invitation code that was posted or opened as a link. An invalid one becomes the page's error.
+func offeredCode(v *kit.Visit) joinPage {
+	d := joinPage{Code: pastedCode(v), Back: v.Query("back") != ""}
+	if link := v.Server.Invite.Swap(nil); link != nil && d.Code == "" { // a code from a link is offered only once
+		d.Code = *link
+	}
+	if d.Code != "" {
+		i, err := member.ParseInvite(d.Code)
+		if err == nil {
+			d.Invite = &i
+		} else if v.Err == nil {
+			v.Err = v.LocalizeError(err)
+		}
+	}
+	return d
+}
+
+// checkCode validates the code before the user is asked for anything else.
+func checkCode(v *kit.Visit) (string, error) {
+	_, err := member.ParseInvite(pastedCode(v))
+	return kit.ShowAgain, err
+}
+
+// scanCode reads a QR code from the posted image and continues as if its text had been pasted.
+func scanCode(v *kit.Visit) (string, error) {
+	code, err := shared.ScannedText(v)
+	if err != nil {
+		return "", err
+	}
+	v.PostForm.Set("code", code)
+	return checkCode(v)
+}
+
+func joinCoop(v *kit.Visit) (string, error) {
+	var device string // a computer goes by its host name
+	if v.Server.OnPhone() {
+		device = v.Language.Say("phone")
+	}
+	err := (*v.Server.Beginner.Load()).Join(v.Context(), start.JoinAs{
+		Code: pastedCode(v), As: v.Typed("as"), Words: v.Typed("words"), Kept: v.Typed("kept"),
+		Spare: v.Typed("spare"), Device: device,
+	})
+	return "/wait", err
+}
+
+// waitRefreshSeconds is how often the waiting page reloads, in case the browser has no scripts or no event stream.
+const waitRefreshSeconds = "10"
+
+// waitPage is the data of the page for a computer that is not in the co-op, or no longer is.
+type waitPage struct {
+	CoopName string // according to the invitation
+	Refused  bool   // whether a member has refused the request
+
+	Admitted bool // whether a peer has accepted this node, and so is sending the records
+	Received int  // how many records have arrived
+	Expected int  // how many there will be in all, or 0 until a peer has said so
+}
+
+// showWaiting redirects to Home once the computer is admitted. After a recovery, Home offers to remove the lost device.
+func showWaiting(v *api.View, r *kit.Visit) (kit.Page, error) {
+	status, _ := api.StatusR.Answer(v, api.StatusQ{})
+	if status.Joined {
+		return kit.Page{Redirect: "/"}, nil
+	}
+	if status.Former != nil {
+		return kit.Page{Template: "wait", Title: "Final balance", Data: waitPage{}, Live: "door"}, nil
+	}
+	d := waitPage{CoopName: r.Backend.Node.Knocks()}
+	if shut := v.ShutOut; shut != nil && len(shut.Args) > 1 { // the arguments are the peer and its reason
+		d.Refused = shut.Args[1].Reason().Code == "door/refused"
+	}
+	if v.Coop != nil {
+		d.Received = v.Coop.History().Len()
+	}
+	for _, p := range v.Peers {
+		if p.Live {
+			d.Admitted = true
+			d.Expected = max(d.Expected, d.Received+int(min(p.Left, math.MaxInt32)))
+		}
+	}
+	r.Writer.Header().Set("Refresh", waitRefreshSeconds)
+	return kit.Page{Template: "wait", Title: "Waiting to join", Data: d, Live: "door"}, nil
+}

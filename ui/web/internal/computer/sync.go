@@ -1,0 +1,142 @@
+package computer
+
+import (
+	"html/template"
+	"net/netip"
+	"slices"
+	"strings"
+	"time"
+
+	"coop/node/desk"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// syncPage is the data of the Sync page: the peers, the tellers, and what has not synced yet.
+type syncPage struct {
+	api.PeersA
+	api.TellersA
+	Silent      []api.Member // people not heard from within silentAfter, longest silent first
+	SilentCount int          // the number of such people, including those that Silent leaves out
+	Relay       bool         // whether this computer acts as a relay
+}
+
+const (
+	silentAfter = 24 * time.Hour
+	maxSyncRows = 12 // limits the lists of silent people and of unsynced changes
+)
+
+// MaxCounted returns the number at which the node stops counting the changes that a device lacks.
+func (syncPage) MaxCounted() int { return desk.LacksMost }
+
+// LatestKept returns the most recent of the user's unsynced changes.
+func (d syncPage) LatestKept() []api.Kept { return d.Kept[:min(len(d.Kept), maxSyncRows)] }
+
+// nextStep is a link to the page for a next step.
+type nextStep struct {
+	Path string
+	Does template.HTML // the link's text
+}
+
+func showSync(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	d := syncPage{Relay: r.Backend.Relaying != nil && r.Backend.Relaying()}
+	if d.PeersA, err = api.PeersR.Answer(v, api.Nothing{}); err != nil {
+		return out, err
+	}
+	if d.TellersA, err = api.TellersR.Answer(v, api.Nothing{}); err != nil {
+		return out, err
+	}
+	all, err := api.MembersR.Whole(v, api.MembersQ{})
+	for _, m := range all.Members {
+		if m.Standing != "awaited" && (m.Heard == nil || v.Now.Sub(*m.Heard) > silentAfter) {
+			d.Silent = append(d.Silent, m)
+		}
+	}
+	slices.SortStableFunc(d.Silent, func(a, b api.Member) int { return heardAt(a).Compare(heardAt(b)) })
+	d.SilentCount = len(d.Silent)
+	d.Silent = d.Silent[:min(len(d.Silent), maxSyncRows)]
+	return kit.Page{Template: "sync", Title: "Sync", Data: d, Live: "word peers minutes kept behind"}, err
+}
+
+// heardAt returns when m was last heard from, or the zero time if never.
+func heardAt(m api.Member) (at time.Time) {
+	if m.Heard != nil {
+		at = *m.Heard
+	}
+	return at
+}
+
+// WhereTo returns links to the pages on which the user can follow advice about the tellers.
+func (f syncHelpers) WhereTo(advice *api.Said) (all []nextStep) {
+	for _, to := range []struct {
+		code string
+		nextStep
+	}{
+		{"tellers/propose", nextStep{"/decisions/new?what=tellers", f.Say("Propose tellers")}},
+		{"tellers/nobody-else", nextStep{"/people", f.Say("See who could become a member")}},
+		{"reseat/sign-others", nextStep{"/sync/others", f.Say("Replace the tellers")}},
+		{"reseat/too-few-left", nextStep{"/sync/others#anew", f.Say("Continue as a new co-op")}},
+		{"reseat/reach-them", nextStep{"/sync/others#anew", f.Say("Continue as a new co-op")}},
+		{"device/pass-seat", nextStep{"/settings#devices", f.Say("Let another of your devices take over")}},
+		{"device/no-other", nextStep{"/settings#devices", f.Say("Add a device")}},
+	} {
+		if kit.FindReason(advice, to.code) != nil {
+			all = append(all, to.nextStep)
+		}
+	}
+	return all
+}
+
+// advisedTellers returns the keys of the devices that said recommends as tellers, which are its last argument.
+func advisedTellers(said *api.Said) (keys []string) {
+	if said != nil && len(said.Args) > 0 {
+		_ = kit.ConvertArg(said.Args[len(said.Args)-1], &keys)
+	}
+	return keys
+}
+
+// Route describes how a peer is connected, judging by its multiaddress. It returns "" if the address does not tell.
+func (f syncHelpers) Route(addr string) template.HTML {
+	parts := strings.Split(strings.TrimPrefix(addr, "/"), "/")
+	switch {
+	case slices.Contains(parts, "p2p-circuit"):
+		return f.Say("through a relay")
+	case len(parts) < 2:
+		return ""
+	}
+	ip, err := netip.ParseAddr(parts[1])
+	switch {
+	case err != nil:
+		return ""
+	case ip.IsLoopback():
+		return f.Say("on this computer")
+	case ip.IsPrivate(), ip.IsLinkLocalUnicast():
+		return f.Say("on your local network")
+	}
+	return f.Say("over the internet")
+}
+
+// syncNow asks one peer, or all of them, for their changes. It claims success only if a peer is connected.
+func syncNow(v *kit.Visit) (string, error) {
+	synced, err := kit.Ask(v, api.SyncR, api.SyncQ{Peer: v.Typed("peer")})
+	if err == nil && synced.Peers > 0 {
+		v.SetConfirmation(v.Say("Sync started. New changes will appear automatically."))
+	} else if err == nil {
+		v.SetConfirmation(v.Say("No one can be reached right now. Coop will keep trying."))
+	}
+	return "", err
+}
+
+func switchRelay(v *kit.Visit) (string, error) {
+	_, err := kit.Ask(v, api.RelayR, api.RelayQ{On: v.Typed("on") != ""})
+	return "#relay", err
+}
+
+// AllowDelayed accepts a member's rate-limited changes now.
+func AllowDelayed(v *kit.Visit) (string, error) {
+	return kit.AskAndConfirm(v, api.AllowR, api.AllowQ{Who: v.Typed("who")},
+		v.Say("Their changes will now be accepted. If they came in a sync file, import it again."), "")
+}
+
+// syncHelpers has the template helpers for peers and problems.
+type syncHelpers struct{ kit.Frame }

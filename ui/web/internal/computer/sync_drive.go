@@ -1,0 +1,69 @@
+package computer
+
+import (
+	"slices"
+	"time"
+
+	"coop/crdt/reason"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// drivePath is the page for syncing by USB drive.
+const drivePath = "/sync/stick"
+
+// importedFile is the result of importing one sync file.
+type importedFile struct {
+	File                         string
+	Records, Photos, Attachments int        // how many were new
+	Latest                       *time.Time // the time of the file's latest record, or nil if it has none
+	Wrong                        *api.Said  // why the file could not be read to its end, or nil
+}
+
+// importedFiles holds the results of one upload.
+type importedFiles []importedFile
+
+// NeedsPassphrase reports whether a file failed because its passphrase was missing or wrong.
+func (d importedFiles) NeedsPassphrase() bool {
+	return slices.ContainsFunc(d, func(f importedFile) bool {
+		return kit.FindReason(f.Wrong, "bundle/needs-passphrase") != nil ||
+			kit.FindReason(f.Wrong, "bundle/other-passphrase") != nil
+	})
+}
+
+func showDrive(_ *api.View, r *kit.Visit) (kit.Page, error) {
+	imported, _ := r.Result.(importedFiles)
+	return kit.Page{Template: "stick", Title: "Sync by USB drive", Data: imported, Live: "door"}, nil
+}
+
+// downloadSyncFile streams a sync file to the browser. The file has all records, because a page cannot inspect the
+// drive to see what its readers already have.
+func downloadSyncFile(v *kit.Visit) (string, error) {
+	have, err := kit.Ask(v, api.HaveR, api.Nothing{})
+	if err != nil {
+		return "", err
+	}
+	to := &kit.DownloadWriter{Visit: v, Name: api.BundleName(have.Coop, have.Device)}
+	_, err = api.Fetch(v.Context(), v.Backend.Client, api.BundleR, api.BundleQ{Photos: v.Typed("photos") != ""}, to)
+	return to.Finish(err)
+}
+
+// importSyncFiles imports sync files while they are being uploaded. A file that fails does not stop the others.
+func importSyncFiles(v *kit.Visit) (string, error) {
+	var all importedFiles
+	q := api.ReadBundleQ{Passphrase: v.PostForm.Get("passphrase")}
+	for file := range v.Files.All {
+		came, err := api.Send(v.Context(), v.Backend.Client, api.ReadBundleR, q, file)
+		if err != nil {
+			came.Broken = &v.LocalizeError(err).Said
+		}
+		all = append(all, importedFile{
+			file.FileName(), came.Records, came.Photos, came.Attachments, came.Latest, came.Broken,
+		})
+	}
+	if all == nil {
+		return "", reason.New("bundle/none")
+	}
+	v.Result = all
+	return kit.ShowAgain, nil
+}

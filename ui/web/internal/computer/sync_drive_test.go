@@ -1,0 +1,77 @@
+package computer_test
+
+import (
+	"bytes"
+	"fmt"
+	"image/color"
+	"mime/multipart"
+	"net/http"
+	"testing"
+
+	"coop/node/courier"
+	"coop/node/nodetest"
+	"coop/ui/web/internal/webtest"
+)
+
+// uploadSyncFiles uploads sync files.
+func uploadSyncFiles(p *webtest.User, status int, passphrase string, files ...string) string {
+	p.TB.Helper()
+	var b bytes.Buffer
+	form := multipart.NewWriter(&b)
+	form.WriteField("passphrase", passphrase)
+	for i, file := range files {
+		part, _ := form.CreateFormFile("bundle", fmt.Sprintf("%d.bundle", i)) // in memory
+		fmt.Fprint(part, file)
+	}
+	form.Close()
+	resp, err := p.Client.Post(p.BaseURL+"/sync/stick", form.FormDataContentType(), &b)
+	return p.Read(resp, err, status)
+}
+
+// TestStick checks that two people who never share a network can join and trade through sync files.
+func TestStick(t *testing.T) {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
+	invite, err := ana.Invite(t.Context(), 1, 0, true)
+	if err != nil {
+		t.Fatal(err)
+	}
+	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, nodetest.Join(t, nodetest.NewStreet(), invite.Code, "Bo"))
+	webtest.WantText(t, b.Get("/sync/stick"), "take it to the person who invited you", "verification code")
+	door := uploadSyncFiles(a, http.StatusOK, "", b.Post("/sync/stick", "do", "save"))
+	webtest.WantText(t, door, "Bo wants to join")
+	webtest.WantText(t, a.Post("/sync/stick", "do", "admit", "id", webtest.HiddenValue(door, "id")), "Bo has joined")
+	webtest.WantText(t, uploadSyncFiles(b, http.StatusOK, "", a.Post("/sync/stick", "do", "save")), "Imported", "Import the other members’")
+
+	b.PostPictures("/offers/new", http.StatusOK, [][]byte{nodetest.Picture(color.White)}, "kind", "offer", "title", "Cheese")
+	file := b.Post("/sync/stick", "do", "save", "photos", "1")
+	webtest.WantText(t, uploadSyncFiles(a, http.StatusOK, "", "a letter", file[:len(file)-1], file, file),
+		"0.bundle This is not a sync file", "1.bundle Th", "2.bundle Imported", "photo", "3.bundle No new changes.")
+	if page := a.Get("/offers"); len(webtest.Images(page)) != 1 {
+		t.Errorf("the offer has not come with its photo: %s", webtest.MainText(page))
+	}
+	webtest.WantText(t, uploadSyncFiles(a, http.StatusBadRequest, ""), "not a sync file")
+
+	if testing.Short() {
+		return // scrypt is slow on purpose, and far slower under the race detector
+	}
+	var locked bytes.Buffer
+	if err := b.Courier().Write(t.Context(), &locked, courier.Order{Passphrase: "goat"}, func(int) {}); err != nil {
+		t.Fatal(err)
+	}
+	webtest.WantText(t, uploadSyncFiles(a, http.StatusOK, "", locked.String()), "Passphrase for the file")
+	webtest.WantText(t, uploadSyncFiles(a, http.StatusOK, "goat", locked.String()), "No new changes.")
+}
+
+// TestRefuseOnDrive checks that a join request that arrived in a sync file can be refused on the same page.
+func TestRefuseOnDrive(t *testing.T) {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
+	invite, err := ana.Invite(t.Context(), 1, 0, true)
+	if err != nil {
+		t.Fatal(err)
+	}
+	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, nodetest.Join(t, nodetest.NewStreet(), invite.Code, "Bo"))
+	page := uploadSyncFiles(a, http.StatusOK, "", b.Post("/sync/stick", "do", "save"))
+	page = a.Post("/sync/stick", "do", "refuse", "id", webtest.HiddenValue(page, "id"))
+	webtest.WantText(t, page, "You refused the request from Bo")
+	webtest.RefuseText(t, page, "Bo wants to join")
+}

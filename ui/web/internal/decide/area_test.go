@@ -1,0 +1,30 @@
+package decide_test
+
+import (
+	"testing"
+
+	"coop/internal/tier"
+	"coop/ui/web/internal/decide"
+	"coop/ui/web/internal/webtest"
+)
+
+// TestPages checks every route and template of the area for accessibility, width and size.
+func TestPages(t *testing.T) {
+	tier.Long(t)
+	webtest.CheckEveryPage(t, decide.Area, webtest.PageGroups{
+		"boards":    boardPages,
+		"decisions": decisionPages,
+		"history":   historyPages,
+		"meeting":   meetingPages,
+		"poll":      pollPages,
+		"room":      roomPages,
+		"secret":    secretPages,
+	})
+}
+
+func TestEveryFormSignsOnce(t *testing.T) {
+	tier.Long(t)
+	webtest.CheckEveryForm(t, decide.Area,
+		decisionForms, classForms, meetingForms, pollForms, roomForms, secretForms,
+	)
+}

@@ -1,0 +1,88 @@
+package decide
+
+import (
+	"net/url"
+	"slices"
+	"strconv"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// boardDecisionsShown is how many decisions of a board one page lists.
+const boardDecisionsShown = 10
+
+// boardsPage is the data of the page of boards.
+type boardsPage struct {
+	Boards  []boardCard
+	Votes   bool   // whether the user can make proposals
+	NewPath string // the form for a new board, with the usual terms filled in
+}
+
+// boardCard is one board with its latest decisions.
+type boardCard struct {
+	api.Board
+	Decisions api.ProposalsA
+	Votes     bool
+}
+
+// showBoards shows all boards, or the one that the path names.
+func showBoards(v *api.View, r *kit.Visit) (kit.Page, error) {
+	out, only := kit.Page{Template: "boards", Title: "Boards and committees", Live: "boards"}, r.PathValue("id")
+	all, err := api.BoardsR.Answer(v, api.Nothing{})
+	if err != nil {
+		return out, err
+	}
+	usual := v.Board(member.Board{Charter: wish.UsualCharter("", v.State.People.Units[0])})
+	d := boardsPage{Votes: shared.MayPropose(v), NewPath: boardCard{Board: usual}.FormPath(proposal.EffectBoard)}
+	for _, b := range all.Boards {
+		if only != "" && only != b.ID.String() {
+			continue
+		}
+		page := api.Page{After: r.Query("after"), Limit: boardDecisionsShown}
+		decisions, err := api.BoardDecisionsR.Answer(v, api.BoardDecisionsQ{Board: b.Name, Page: page})
+		if err != nil {
+			return out, err
+		}
+		d.Boards = append(d.Boards, boardCard{b, decisions, d.Votes})
+	}
+	if only != "" && d.Boards == nil {
+		return out, reason.New("board/unknown", only)
+	}
+	out.Data = d
+	return out, nil
+}
+
+// FormPath returns the address of the form for an effect on the board, with its current terms filled in.
+func (b boardCard) FormPath(effect string) string {
+	query := url.Values{
+		"what": {effect}, "name": {b.Name}, "seats": {"0"}, "months": {strconv.Itoa(b.Months)}, "power": b.PowerKinds(),
+		"unit": {b.Unit}, "ceiling": {shared.PresetAmount(b.Ceiling)}, "total": {shared.PresetAmount(b.Total)},
+	}
+	for _, g := range b.Groups {
+		query.Set(wish.SeatsField(g.Class), strconv.Itoa(g.Seats))
+	}
+	return "/decisions/new?" + query.Encode()
+}
+
+// deciderChoice lists the boards that could decide a new proposal in place of the members.
+type deciderChoice struct {
+	Boards []api.Board
+	Preset string // the name of the board that the link to the form selects, or ""
+}
+
+func newDeciderChoice(v *api.View, query url.Values) (c deciderChoice) {
+	for _, b := range v.Boards() {
+		if kind := query.Get("what"); (kind == pollKind || slices.Contains(b.Powers, kind)) && v.CanDecide(b) {
+			if c.Boards = append(c.Boards, v.Board(b)); b.Name == query.Get("board") {
+				c.Preset = b.Name
+			}
+		}
+	}
+	return c
+}

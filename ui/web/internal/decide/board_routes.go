@@ -1,0 +1,33 @@
+package decide
+
+import (
+	"coop/crdt/member"
+	"coop/node/desk"
+	"coop/ui/web/internal/kit"
+)
+
+// boardSubject declares the pages for boards and committees.
+var boardSubject = kit.Subject{
+	Name:   "board",
+	Routes: []kit.Route{{Path: "/boards", Show: showBoards}, {Path: "/boards/{id}", Show: showBoards}},
+	Tab:    kit.PeopleMenu,
+	Things: map[string]kit.ThingPages{"board": {Path: "/boards/"}},
+	ErrorFields: kit.ErrorFields{
+		"board/name": {"name"}, "board/role": {"name"}, "board/seats": {"seats"}, "board/election-seats": {"seats"},
+		"board/term": {"months"}, "board/ceiling-above-total": {"ceiling"}, "board/ceiling": {"amount"},
+		"board/total": {"amount"},
+	},
+	Links: func(f kit.Frame) []kit.MenuLink {
+		if !f.Supports(member.Boards) {
+			return nil
+		}
+		return []kit.MenuLink{{Menu: kit.PeopleMenu, Path: "/boards", Label: f.Say("Boards")}}
+	},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		style := kit.TaskStyle{
+			Tab: kit.PeopleMenu, Heading: f.Say("Boards"), Action: f.Say("View details"),
+			Path: kit.FixedPath("/boards"),
+		}
+		return map[desk.TaskKind]kit.TaskStyle{desk.TaskElectBoard: style, desk.TaskRenewBoard: style}
+	},
+}

@@ -1,0 +1,81 @@
+package decide
+
+import (
+	"html/template"
+	"slices"
+	"strings"
+
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/words"
+)
+
+// bylawsPage shows the co-op's rules, grouped by subject.
+type bylawsPage struct {
+	Units   []api.Unit
+	Purpose api.Clause
+	Groups  []clauseGroup
+}
+
+// clauseGroup is a section of the bylaws page.
+type clauseGroup struct {
+	Title   template.HTML
+	Clauses []api.Clause
+	Folded  bool // whether it starts closed, because few co-ops change it
+}
+
+func showBylaws(v *api.View, r *kit.Visit) (kit.Page, error) {
+	all, err := api.BylawsR.Answer(v, api.Nothing{})
+	p := bylawsPage{Units: all.Units}
+	for _, c := range all.Clauses {
+		if c.Name == "purpose" {
+			p.Purpose = c
+		}
+	}
+	p.Groups = groupClauses(r.Translator, all.Clauses)
+	return kit.Page{Template: "bylaws", Title: "Bylaws", Data: p, Live: "bylaws"}, err
+}
+
+// groupClauses sorts all clauses but the purpose into sections.
+func groupClauses(v kit.Translator, clauses []api.Clause) []clauseGroup {
+	var voting, money, joining, nouns, added []api.Clause
+	for _, c := range clauses {
+		switch {
+		case c.Name == "purpose":
+		case c.Described != nil:
+			added = append(added, c)
+		case c.Nouns > 0:
+			nouns = append(nouns, c)
+		case strings.Contains(c.Name, "/"):
+			money = append(money, c)
+		case c.Name == "invite-days":
+			joining = append(joining, c)
+		default:
+			voting = append(voting, c)
+		}
+	}
+	groups := []clauseGroup{
+		{Title: v.Say("Voting"), Clauses: voting}, {Title: v.Say("Money"), Clauses: money},
+		{Title: v.Say("Joining"), Clauses: joining}, {Title: v.Say("Custom names"), Clauses: nouns},
+	}
+	for _, c := range added {
+		title := template.HTML(template.HTMLEscapeString(words.Capitalize(c.Described.Group.Text)))
+		i := slices.IndexFunc(groups, func(g clauseGroup) bool { return g.Title == title })
+		if i < 0 {
+			i, groups = len(groups), append(groups, clauseGroup{Title: title, Folded: true})
+		}
+		groups[i].Clauses = append(groups[i].Clauses, c)
+	}
+	return groups
+}
+
+// quorum returns the minimum turnout of polls, in percent.
+func quorum(v *api.View) string {
+	all, _ := api.BylawsR.Answer(v, api.Nothing{})
+	for _, c := range all.Clauses {
+		if c.Name == "quorum" {
+			return c.Value
+		}
+	}
+	return ""
+}

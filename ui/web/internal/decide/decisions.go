@@ -1,0 +1,240 @@
+package decide
+
+import (
+	"math"
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"coop/crdt/proposal"
+	"coop/crdt/tally"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+	"coop/ui/words"
+)
+
+// decisionsPage lists proposals and drafts.
+type decisionsPage struct {
+	Which   string         // the status to show, or empty for the overview
+	Missing []api.Proposal // open proposals that wait for the user's vote
+	Open    []api.Proposal // the others that are open for voting
+	Waiting []api.Proposal // secret polls in which voting has yet to begin
+	Closed  []api.Proposal // secret polls that await their count
+	Past    []api.Proposal
+	Drafts  []api.Draft
+	More    string // the address of the next page, if there is one
+	Quorum  string
+
+	Discussions api.DiscussionsA
+}
+
+const (
+	proposalsPerPage   = 40 // proposals on a page for one status
+	maxRecentDecisions = 8  // decided proposals in the overview
+)
+
+func showDecisions(v *api.View, r *kit.Visit) (kit.Page, error) {
+	q := r.URL.Query()
+	d := decisionsPage{Which: q.Get("which"), Quorum: quorum(v)}
+	out := kit.Page{Template: "decisions", Title: "Decisions", Live: "decisions heard"}
+	var err error
+	if d.Which == "" {
+		err = d.fillOverview(v)
+		out.Data = d
+		return out, err
+	}
+	page, err := api.ProposalsR.Answer(v, api.ProposalsQ{Status: d.Which, About: q.Get("about"),
+		Page: api.Page{After: q.Get("after"), Limit: proposalsPerPage}})
+	if d.addProposals(page.Proposals); page.Next != "" {
+		q.Set("after", page.Next)
+		d.More = "/decisions?" + q.Encode()
+	}
+	out.Data = d
+	return out, err
+}
+
+// Statuses returns the statuses that have a tab.
+func (decisionsPage) Statuses() []string { return []string{"open", "passed", "rejected", "withdrawn"} }
+
+// fillOverview loads the open proposals, the latest decisions and the drafts.
+func (d *decisionsPage) fillOverview(v *api.View) error {
+	for _, ask := range []api.ProposalsQ{
+		{Status: "open", Page: api.Page{Limit: proposalsPerPage}},
+		{Status: "passed", Page: api.Page{Limit: maxRecentDecisions}},
+		{Status: "rejected", Page: api.Page{Limit: maxRecentDecisions}},
+	} {
+		all, err := api.ProposalsR.Answer(v, ask)
+		if err != nil {
+			return err
+		}
+		if d.addProposals(all.Proposals); ask.Status == "open" && all.Next != "" {
+			d.More = "/decisions?which=open&after=" + all.Next
+		}
+	}
+	slices.SortStableFunc(d.Past, func(a, b api.Proposal) int { return decidedAt(b).Compare(decidedAt(a)) })
+	d.Past = d.Past[:min(len(d.Past), maxRecentDecisions)]
+	drafts, err := api.DraftsR.Answer(v, api.DraftsQ{})
+	if d.Drafts = drafts.Drafts; err == nil {
+		d.Discussions, err = api.DiscussionsR.Answer(v, api.DiscussionsQ{Page: api.Page{Limit: maxRecentDecisions}})
+	}
+	return err
+}
+
+// addProposals distributes proposals among the sections of the page.
+func (d *decisionsPage) addProposals(all []api.Proposal) {
+	for _, p := range all {
+		switch {
+		case p.Status != "open":
+			d.Past = append(d.Past, p)
+		case p.Secret != nil && p.Secret.Stage == "counting":
+			d.Closed = append(d.Closed, p)
+		case p.Secret != nil && p.Secret.Stage != "voting":
+			d.Waiting = append(d.Waiting, p)
+		case p.Mine != nil && p.Mine.Asked:
+			d.Missing = append(d.Missing, p)
+		default:
+			d.Open = append(d.Open, p)
+		}
+	}
+}
+
+func decidedAt(p api.Proposal) time.Time {
+	if p.Decided == nil {
+		return p.Opened
+	}
+	return *p.Decided
+}
+
+// decisionPage shows one proposal, with its votes grouped by option.
+type decisionPage struct {
+	api.Proposal
+	Sides  []optionVotes
+	Marked []api.Vote // the counted ballots of a poll with options
+	Hidden bool       // whether Marked leaves out the ballots that give no reason
+	Lapsed []api.Vote // votes that stopped counting when the motion was amended
+	Late   []api.Vote
+	Former []api.Vote       // votes that were later changed
+	Since  []shared.Excerpt // edits to the draft since the vote started
+	Known  api.Signed       // the record that opened it
+	Copies int              // how many people hold that record
+	Quorum string
+
+	Outcome *api.Outcome // the progress of a decision that passed, or nil
+}
+
+// maxListedBallots is how many ballots with options the page lists unless it is asked for all.
+const maxListedBallots = 20
+
+// A text within these limits is shown above the ballot. A longer one follows it, so that the ballot stays in view.
+const maxLeadRunes, maxLeadLines = 140, 3
+
+// HasLongText reports whether the text is shown below the ballot.
+func (d decisionPage) HasLongText() bool {
+	return utf8.RuneCountInString(d.Text) > maxLeadRunes || strings.Count(d.Text, "\n") >= maxLeadLines
+}
+
+// optionVotes holds the counted votes for one option.
+type optionVotes struct {
+	Option api.OptionTotal
+	Votes  []api.Vote // votes that have a reason or are pending
+	Quiet  []api.Vote // the others
+}
+
+// Len returns the number of votes.
+func (s optionVotes) Len() int { return len(s.Votes) + len(s.Quiet) }
+
+func showDecision(v *api.View, r *kit.Visit) (kit.Page, error) {
+	id := api.IDQ{ID: r.PathValue("id")}
+	maxBallots := maxListedBallots
+	if r.URL.Query().Has("ballots") {
+		maxBallots = math.MaxInt
+	}
+	p, abridged, err := v.AbridgedProposal(id, maxBallots)
+	if err != nil {
+		return kit.Page{}, err
+	}
+	d := decisionPage{Proposal: p, Hidden: abridged, Quorum: quorum(v), Outcome: outcomeOf(v, p)}
+	if o := d.Outcome; o != nil && !leadsToWork(p) && len(o.Reports) == 0 {
+		d.Outcome = nil
+	}
+	d.groupVotes()
+	if now, err := api.DraftR.Answer(v, id); err == nil && p.TextUnread == nil {
+		d.Since = shared.CompareTexts(p.Text, now.Text)
+	}
+	d.Known, d.Copies = v.Provenance(p.ID)
+	out := kit.Page{Template: "decision", Title: "{0}", TitleArg: p.DisplayTitle, Data: d,
+		Live: "state item managed effects decider tally ended papers amendment-list votes comments progress known"}
+	if !d.IsSimple() {
+		out.Live, out.Style = out.Live+" count", "polls"
+	}
+	if p.Secret != nil {
+		out.Live += " vote"
+	}
+	if d.ShowsAmendments() {
+		out.Style = "polls"
+	}
+	return out, nil
+}
+
+// leadsToWork reports whether a decision has progress to report. Choosing people or a date is complete in itself, and
+// so is every effect other than a task or money to spend.
+func leadsToWork(p api.Proposal) bool {
+	if len(p.Effects) > 0 {
+		work := []string{proposal.EffectTask, proposal.EffectBudget, proposal.EffectFund}
+		return slices.ContainsFunc(p.Effects, func(e api.Effect) bool { return slices.Contains(work, e.Kind) })
+	}
+	complete := []tally.Type{tally.TypeDraw, tally.TypeElect, tally.TypeOptIn, tally.TypeTime, tally.TypeCheck}
+	return !slices.Contains(complete, tally.Type(p.Type))
+}
+
+// InRoom reports whether the votes were cast at a meeting, without names.
+func (d decisionPage) InRoom() bool { return d.Item != nil && d.Item.InRoom }
+
+// ShowsAmendments reports whether the proposal has amendments, or the user can propose one.
+func (d decisionPage) ShowsAmendments() bool {
+	return d.Poll != nil && (len(d.Poll.Amendments) > 0 || d.Mine != nil && d.Mine.Amend)
+}
+
+// groupVotes groups the votes by option, sorted by name, and sets aside those that do not count.
+func (d *decisionPage) groupVotes() {
+	byName := words.Order()
+	slices.SortStableFunc(d.Votes, func(a, b api.Vote) int { return byName(a.Member.Name, b.Member.Name) })
+	slices.SortStableFunc(d.Silent, func(a, b api.Who) int { return byName(a.Name, b.Name) })
+	if d.Secret != nil {
+		d.Sides = []optionVotes{{Option: api.OptionTotal{Name: string(proposal.Sealed)}}}
+	} else if d.Result.Shape == string(tally.One) {
+		for _, o := range d.Answers() {
+			d.Sides = append(d.Sides, optionVotes{Option: o})
+		}
+	}
+	for _, vote := range d.Votes {
+		side := slices.IndexFunc(d.Sides, func(s optionVotes) bool { return s.Option.Name == vote.Option })
+		switch {
+		case vote.Late:
+			d.Late = append(d.Late, vote)
+		case vote.Replaced:
+			d.Former = append(d.Former, vote)
+		case vote.Ballot != nil && vote.Ballot.Lapsed:
+			d.Lapsed = append(d.Lapsed, vote)
+		case side < 0:
+			d.Marked = append(d.Marked, vote)
+		case vote.Reason == "" && vote.Waits == nil:
+			d.Sides[side].Quiet = append(d.Sides[side].Quiet, vote)
+		default:
+			d.Sides[side].Votes = append(d.Sides[side].Votes, vote)
+		}
+	}
+	slices.SortStableFunc(d.Late, func(a, b api.Vote) int { return a.Time.Compare(b.Time) })
+}
+
+// downloadDecisionProof downloads the audit file with which anyone can recount a decision.
+func downloadDecisionProof(v *api.View, r *kit.Visit) (kit.Page, error) {
+	p, err := api.ProposalR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	if err != nil {
+		return kit.Page{}, err
+	}
+	e, err := api.EvidenceR.Answer(v, api.EvidenceQ{Decision: p.ID.String()})
+	return kit.Page{Download: &kit.Download{Name: "decision-" + p.ID.Short() + ".evidence", Body: e.Evidence}}, err
+}

@@ -1,0 +1,31 @@
+package decide_test
+
+import (
+	"testing"
+
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+// TestPollWording checks that a poll explains its turnout, and calls only a tie a tie.
+func TestPollWording(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	a, bo := webtest.OpenAsMember(t, ana), others[0]
+	for vote, check := range map[string]func(testing.TB, string, ...string){"yes": webtest.WantText, "abstain": webtest.WantNoText} {
+		poll := ana.Does(wish.OpenProposal{Title: "Open on Sundays? " + vote}).String()
+		nodetest.AwaitSame(ana, bo)
+		webtest.WantText(t, a.Get("/decisions/"+poll), "At least 1 member must vote.", "It needs more yes than no votes.")
+		a.Post("/decisions/"+poll, "do", "vote", "option", vote)
+		nodetest.AwaitSame(ana, bo)
+		webtest.OpenAsMember(t, bo).Post("/decisions/"+poll, "do", "vote", "option", "no")
+		nodetest.AwaitSame(ana, bo)
+		webtest.WantText(t, a.Get("/decisions/"+poll), "Rejected")
+		check(t, a.Get("/decisions/"+poll), "The vote was a tie.")
+	}
+}
+
+// TestPreselectedCurrency checks that the form for a new co-op points out its default currency.
+func TestPreselectedCurrency(t *testing.T) {
+	webtest.WantText(t, webtest.OpenAsNewcomer(t).Get("/found"), "Hours is preselected. Untick it if you don’t need it.")
+}

@@ -1,0 +1,267 @@
+package decide
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+	"strings"
+
+	"coop/crdt/menu"
+	"coop/crdt/proposal"
+	"coop/crdt/tally"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// pollKind is the value of the query parameter "what" for a proposal without
+// effects. Its other values are the kinds of [wish.EffectKinds].
+const pollKind = "poll"
+
+// proposePage is the page that opens a proposal. It has three steps: a menu of
+// effects, the form of the chosen effect, and a preview.
+type proposePage struct {
+	Menu   []menuGroup
+	Kind   string    // the chosen kind of effect, or pollKind; "" shows the menu
+	Title  *api.Said // the title of the chosen effect; nil for a poll
+	Fields []api.FormField
+	Quorum string
+	Types  []api.PollType // the types of motion that the co-op's rules have
+
+	Decider deciderChoice
+	Units   []api.Unit
+	Clauses []api.Clause
+	Clause  *api.Clause // the clause that was chosen, if any
+	Drafts  []api.Draft
+	Draft   api.Draft // the draft to vote on; zero if the text is new
+
+	Opening        *api.Opening // the preview; nil shows the form
+	Typed          []kit.Field  // the form's values, which the preview carries along
+	DraftChanged   bool         // whether the draft changed after it was previewed
+	TitleSuggested bool         // whether the title was generated from the effects
+
+	query    url.Values
+	prefix   string // precedes the names of the effect's fields if they share a form with others
+	unfilled bool   // whether a form was posted, but it did not have the effect's fields yet
+}
+
+// menuGroup is a section of the menu of effects.
+type menuGroup struct {
+	Title string
+	Code  string // the message code of its title
+	Kinds []api.EffectKind
+}
+
+// partsOfEffects has the effects that the menu offers only if the co-op uses a part. That part's pages link to them.
+var partsOfEffects = map[string]menu.Part{
+	proposal.EffectSettle: menu.Offers, proposal.EffectRound: menu.Rounds, proposal.EffectLevy: menu.Dues,
+	proposal.EffectCapital: menu.Shares, proposal.EffectDividend: menu.Dividends, proposal.EffectFund: menu.Books,
+	proposal.EffectAccounts: menu.Books, proposal.EffectOutside: menu.Bank,
+}
+
+// control is a form field with the page that it is on, as a partial template needs it.
+type control struct {
+	api.FormField
+	Page  proposePage
+	Frame kit.Frame
+}
+
+// Control returns the data for the template of one field.
+func (p proposePage) Control(f kit.Frame, field api.FormField) control { return control{field, p, f} }
+
+// Chosen reports whether a choice is selected: as it was submitted, or else by default.
+func (c control) Chosen(choice api.FormChoice) bool {
+	if c.Frame.Form != nil && !c.Page.unfilled {
+		return slices.Contains(c.Frame.Form[c.Name], choice.Value)
+	}
+	return choice.Selected
+}
+
+// Value returns the field's value: as it was submitted, or else from the link to the form.
+func (c control) Value() any { return c.Frame.Was(c.Name, c.Page.query.Get(c.Name)) }
+
+// UnitField returns the name of the field for an amount's currency.
+func (c control) UnitField() string { return c.Page.prefix + "unit" }
+
+// Unit returns the currency that the link to the form names, or "".
+func (c control) Unit() string { return c.Page.query.Get("unit") }
+
+func showProposalForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	out = kit.Page{Template: "decision-new", Title: "New proposal", Style: "menus"}
+	p := proposePage{Quorum: quorum(v), query: r.URL.Query()}
+	p.fillEffects(v)
+	p.Decider = newDeciderChoice(v, p.query)
+	types, err := api.PollTypesR.Answer(v, api.Nothing{})
+	if err != nil {
+		return out, err
+	}
+	p.Types = slices.DeleteFunc(types.Types, func(t api.PollType) bool {
+		return !t.Motion || p.Title != nil && !proposal.MayCarry(tally.Type(t.Type), p.Kind)
+	})
+	if err := p.fillBylaws(v, p.query.Get("clause")); err != nil {
+		return out, err
+	}
+	if err := p.fillDrafts(v, cmp.Or(r.Typed("draft"), p.query.Get("draft"))); err != nil {
+		return out, err
+	}
+	if do := r.Typed("do"); (do == "look" || do == "open") && r.Err == nil {
+		err = p.fillPreview(v, r)
+	}
+	out.Data = p
+	return out, err
+}
+
+// fillEffects builds the menu, and the form if an effect was chosen.
+func (p *proposePage) fillEffects(v *api.View) {
+	chosen, parts := p.query.Get("what"), v.State.Menus.Choice()
+	if chosen == pollKind {
+		p.Kind = pollKind
+	}
+	for _, k := range v.EffectKinds() {
+		if k.Kind == chosen {
+			p.Kind, p.Title, p.Fields = k.Kind, k.Title, v.EffectForm(k.Kind, wish.Values(p.query))
+		}
+		if k.Group == nil || !parts.Uses(partsOfEffects[k.Kind]) {
+			continue
+		}
+		i := slices.IndexFunc(p.Menu, func(g menuGroup) bool { return g.Title == k.Group.Text })
+		if i < 0 {
+			i, p.Menu = len(p.Menu), append(p.Menu, menuGroup{Title: k.Group.Text, Code: k.Group.Code})
+		}
+		p.Menu[i].Kinds = append(p.Menu[i].Kinds, k)
+	}
+}
+
+func (p *proposePage) fillBylaws(v *api.View, chosen string) error {
+	laws, err := api.BylawsR.Answer(v, api.Nothing{})
+	p.Units, p.Clauses = laws.Units, laws.Clauses
+	if i := slices.IndexFunc(p.Clauses, func(c api.Clause) bool { return c.Name == chosen }); i >= 0 {
+		p.Clause = &p.Clauses[i]
+	}
+	return err
+}
+
+func (p *proposePage) fillDrafts(v *api.View, chosen string) error {
+	drafts, err := api.DraftsR.Answer(v, api.DraftsQ{})
+	if p.Drafts = drafts.Drafts; err == nil && chosen != "" {
+		p.Draft, err = api.DraftR.Answer(v, api.IDQ{ID: chosen})
+	}
+	return err
+}
+
+func (p *proposePage) fillPreview(v *api.View, r *kit.Visit) error {
+	w, err := proposalCommand(r)
+	if err != nil {
+		return err
+	}
+	opening, err := v.Opening(w)
+	p.Opening, p.DraftChanged, p.TitleSuggested = &opening, r.Typed("do") == "open", r.Result == titleSuggested
+	p.Typed = slices.DeleteFunc(r.InputFields(), func(f kit.Field) bool {
+		return f.Name == "seen" || p.TitleSuggested && f.Name == "title"
+	})
+	return err
+}
+
+// PollsPath returns the address of the menu of polls.
+func (p proposePage) PollsPath() string { return pollFormPath("", p.query) }
+
+// IsPoll reports whether the proposal has no effect.
+func (p proposePage) IsPoll() bool { return p.Kind == pollKind }
+
+// Seen returns the version of the draft that the page shows.
+func (p proposePage) Seen() string { return kit.FormatVersion(p.Draft.Version) }
+
+// NeedsClause reports whether a clause must be chosen before the form can be shown.
+func (p proposePage) NeedsClause() bool {
+	return p.Clause == nil &&
+		slices.ContainsFunc(p.Fields, func(f api.FormField) bool { return f.Input == wish.InputClause })
+}
+
+// EmptyField returns the first field that has nothing to choose from, or nil.
+func (p proposePage) EmptyField() *api.FormField {
+	if i := slices.IndexFunc(p.Fields, func(f api.FormField) bool { return f.Empty != nil }); i >= 0 {
+		return &p.Fields[i]
+	}
+	return nil
+}
+
+// Link returns the address of this page with a query of names and values. It
+// keeps the chosen draft and meeting.
+func (p proposePage) Link(pairs ...string) string {
+	var query []string
+	if p.Draft.Title != "" {
+		pairs = append(pairs, "draft", p.Draft.ID.String())
+	}
+	if meeting := p.query.Get("meeting"); meeting != "" {
+		pairs = append(pairs, "meeting", meeting)
+	}
+	for pair := range slices.Chunk(pairs, 2) {
+		query = append(query, pair[0]+"="+url.QueryEscape(pair[1]))
+	}
+	return strings.TrimSuffix("/decisions/new?"+strings.Join(query, "&"), "?")
+}
+
+// proposalCommand returns the command that the submitted form describes.
+func proposalCommand(v *kit.Visit) (w wish.OpenProposal, err error) {
+	w = wish.OpenProposal{
+		Title: v.Typed("title"), Text: v.Typed("text"), Draft: v.Typed("draft"), Type: v.Typed("type"),
+		Meeting: v.Query("meeting"), Board: v.Typed("board"), Secret: v.Typed("secret") != "",
+	}
+	if kind := v.Query("what"); kind != pollKind {
+		w.Changes = []wish.Change{wish.ChangeFromForm(kind, wish.Values(v.PostForm))}
+	}
+	w.Closes = v.Typed("closes")
+	w.Days, err = v.OptionalNumber("days")
+	return w, err
+}
+
+// previewProposal shows the preview, unless the proposal would be refused.
+func previewProposal(v *kit.Visit) (string, error) {
+	w, err := proposalCommand(v)
+	if err != nil {
+		return kit.ShowAgain, err
+	}
+	title, err := automaticTitle(v, w)
+	if err != nil {
+		return kit.ShowAgain, err
+	}
+	if w.Title == "" && w.Draft == "" && title != "" {
+		w.Title, v.Result = title, titleSuggested
+		v.PostForm.Set("title", title)
+	}
+	return kit.ShowAgain, v.Backend.Client.Try(v.Context(), w)
+}
+
+// titleSuggested is the value of visit.result after a title was generated.
+const titleSuggested = "title suggested"
+
+// automaticTitle returns a title that says what w changes, or "" for a poll.
+func automaticTitle(v *kit.Visit, w wish.OpenProposal) (title string, err error) {
+	err = v.ReadView(func(at *api.View) error {
+		terms, err := w.Terms(at.Desk)
+		title = at.AutomaticTitle(terms.Effects)
+		return err
+	})
+	return title, err
+}
+
+// openDecision opens the proposal. If its draft has changed since the preview,
+// it shows the preview again, so that nobody proposes a text they have not seen.
+func openDecision(v *kit.Visit) (string, error) {
+	w, err := proposalCommand(v)
+	if err != nil {
+		return "", err
+	}
+	return openAsPreviewed(v, w)
+}
+
+// openAsPreviewed opens a proposal, unless its draft differs from the version in the posted field "seen".
+func openAsPreviewed(v *kit.Visit, w wish.OpenProposal) (string, error) {
+	if w.Draft != "" {
+		now, err := kit.Ask(v, api.DraftR, api.IDQ{ID: w.Draft})
+		if err != nil || kit.FormatVersion(now.Version) != v.Typed("seen") {
+			return kit.ShowAgain, err
+		}
+	}
+	return v.SignAndOpen("/decisions/", w)
+}

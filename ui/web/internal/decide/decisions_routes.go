@@ -1,0 +1,55 @@
+package decide
+
+import (
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// decisionSubject has the pages for proposals, drafts, the bylaws and signed records.
+var decisionSubject = kit.Subject{
+	Name: "decision",
+	Routes: []kit.Route{
+		{Path: "/decisions", Show: showDecisions},
+		{Path: "/decisions/new", Show: showProposalForm,
+			Actions: kit.Actions{"look": previewProposal, "change": kit.Redisplay,
+				"open": openDecision}},
+		{Path: "/decisions/{id}", Show: showDecision, Actions: shared.WithComments(kit.Actions{
+			"vote": castBallot, "withdraw": kit.SignForm[wish.WithdrawProposal]("proposal"),
+			"close": kit.SignForm[wish.CloseProposal]("proposal"), "second": secondChange, "meet": meetAsPolled,
+			"support": kit.SignForm[wish.SupportProposal]("proposal"),
+		})},
+		{Path: "/decisions/{id}/proof", Show: downloadDecisionProof, Actions: kit.Actions{"stay": kit.ReloadPage}},
+		{Path: "/drafts/new", Show: showNewDraft, Actions: kit.Actions{"": addDraft}},
+		{
+			Path: "/drafts/{id}", Show: showDraft,
+			Actions: shared.WithComments(kit.Actions{"": saveDraft, "say": commentOnDraft}),
+		},
+		{Path: "/drafts/{id}/history", Show: shared.ShowHistory},
+		{
+			Path: "/drafts/{id}/history/{edit}", Show: shared.ShowVersion,
+			Actions: kit.Actions{"": shared.RestoreVersion},
+		},
+		{Path: "/bylaws", Show: showBylaws},
+		{Path: "/records/{id}", Show: showRecord},
+		{Path: "/records/{id}/proof", Show: downloadRecordProof, Actions: kit.Actions{"stay": kit.ReloadPage}},
+	},
+	Tab:       kit.DecisionsMenu,
+	OtherTabs: map[string]string{"/records": kit.NoTab},
+	Things:    map[string]kit.ThingPages{"proposal": {Path: "/decisions/", Icon: "vote"}, "draft": {Path: "/drafts/"}},
+	ErrorFields: kit.ErrorFields{
+		"clause": {"value"}, "effect/budget-purpose": {"for"}, "effect/choice-gone": {kit.NamedField},
+		"effect/days": {"apart"}, "effect/one-value": {kit.NamedField}, "effect/parts": {"parts"},
+		"effect/unsaid": {kit.NamedField}, "nouns": {"value"}, "proposal/days": {"days"}, "proposal/patience": {"days"},
+		"proposal/title": {"title"}, "proposal/title-length": {"title"}, "vote/needs-reason": {"reason"},
+		"vote/option": {"option"}, "vote/reason-length": {"reason"},
+	},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		return map[desk.TaskKind]kit.TaskStyle{
+			desk.TaskVote: {
+				Tab: kit.DecisionsMenu, Heading: f.Say("To vote on"), ID: "to-decide", MorePath: kit.DecisionsMenu,
+			},
+		}
+	},
+}

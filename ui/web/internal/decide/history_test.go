@@ -1,0 +1,158 @@
+package decide_test
+
+import (
+	"context"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+// versionsOf returns the addresses of the versions that a page links to, in order.
+func versionsOf(page string) (all []string) {
+	for _, m := range regexp.MustCompile(`href="([^"]*/history/[a-z2-7]{52}[^"]*)"`).FindAllStringSubmatch(page, -1) {
+		all = append(all, m[1])
+	}
+	return slices.Compact(all)
+}
+
+// TestHistory checks authorship, comparing and restoring versions of a draft, and that restoring keeps concurrent
+// edits.
+func TestHistory(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
+	page := a.Post("/drafts/new", "title", "House rules", "text", "Close the door.")
+	at := webtest.PagePath(page)
+	nodetest.AwaitSame(ana, others[0])
+	b.Post(at, "base", webtest.HiddenValue(b.Get(at), "base"), "text", "Close the red door.")
+	nodetest.AwaitSame(ana, others[0])
+	webtest.WantText(t, a.Get(at), "Words added: 1, removed: 0", "Edit history")
+
+	page = a.Get(at + "/history")
+	webtest.WantText(t, page, "House rules", "Close the1 red2 door.1", "Words added: 1, removed: 0", "Words added: 3, removed: 0")
+	all := versionsOf(page)
+	if len(all) != 2 {
+		t.Fatalf("the versions are %q", all)
+	}
+	latest, first := all[0], all[1]
+	webtest.WantText(t, a.Get(latest), "Bo", "Current version", "Close the red door.")
+	page = a.Get(first)
+	webtest.WantText(t, page, "Differences", "Only in the current version", "This version Close the door.", "Restore this version")
+	if !strings.Contains(page, "Close the <ins>red </ins>door.") {
+		t.Errorf("no word is marked:\n%s", page)
+	}
+	compare := versionsOf(a.Get(at + "/history?with=" + first[strings.LastIndex(first, "/")+1:]))
+	if page := a.Get(compare[1]); !strings.Contains(page, "Close the <del>red </del>door.") {
+		t.Errorf("beside the first version no word is marked:\n%s", page)
+	}
+
+	base := webtest.HiddenValue(page, "base")
+	b.Post(at, "base", webtest.HiddenValue(b.Get(at), "base"), "text", "Close the red door. Sweep.")
+	nodetest.AwaitSame(ana, others[0])
+	webtest.WantText(t, a.Post(first, "base", base), "These edits by other people were kept too", "Sweep.")
+	webtest.WantText(t, a.Get(at), "Current version Close the door. Sweep.")
+	page = a.Post(first, "base", webtest.HiddenValue(a.Get(first), "base"))
+	if webtest.WantText(t, page, "Current version Close the door. Discussion"); webtest.PagePath(page) != at {
+		t.Errorf("it ends on %s", webtest.PagePath(page))
+	}
+	a.PostExpecting(first, http.StatusBadRequest, "base", "x")
+}
+
+// TestOfferHistory checks that only its owner can restore a version of a listing.
+func TestOfferHistory(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
+	at := webtest.PagePath(a.Post("/offers/new", "kind", "offer", "title", "Bread", "price", "3 euro", "text", "Every Friday."))
+	a.Post(at+"/edit", "kind", "offer", "title", "Rye bread", "price", "4 euro", "text", "Every Monday.")
+	nodetest.AwaitSame(ana, others[0])
+	page := b.Get(at + "/history")
+	webtest.WantText(t, page, "price: €3.00 €4.00", "title: Bread Rye bread", "Every FridayMonday.")
+	all := versionsOf(page)
+	first := all[len(all)-1]
+	page = b.Get(first)
+	webtest.WantText(t, page, "price €3.00", "Every Friday.")
+	if strings.Contains(webtest.MainText(page), "Restore this version") {
+		t.Error("anybody can change an offer")
+	}
+	base := webtest.HiddenValue(a.Get(first), "base")
+	a.Post(at, "do", "close")
+	webtest.WantText(t, a.PostExpecting(first, http.StatusConflict, "base", base), "it was edited in the meantime")
+	webtest.WantText(t, a.Post(first, "base", webtest.HiddenValue(a.Get(first), "base")), "Bread", "€3.00", "Every Friday.", "closed")
+}
+
+// TestChangedApart checks that conflicting edits from two devices are shown until the owner resolves them.
+func TestChangedApart(t *testing.T) {
+	street, ana, _ := nodetest.Willow(t, true)
+	phone := nodetest.Join(t, street, ana.DeviceCode(0), "phone")
+	street.Meet(ana, phone)
+	phone.Await("it is let in", nodetest.Joined)
+	a := webtest.OpenAsMember(t, ana)
+	at := webtest.PagePath(a.Post("/offers/new", "kind", "offer", "title", "Bread", "price", "3 euro"))
+	nodetest.AwaitSame(ana, phone)
+	street.Part(phone)
+	for i, h := range []*nodetest.House{ana, phone} {
+		price := []string{"4 euro", "5 euro"}[i]
+		h.Does(wish.EditListing{ID: strings.TrimPrefix(at, "/offers/"), Listing: wish.Listing{Price: &price}})
+	}
+	street.Meet(ana, phone)
+	nodetest.AwaitSame(ana, phone)
+	webtest.WantText(t, a.Get("/offers"), "Conflicting edits")
+	webtest.WantText(t, a.Get(at), "Conflicting edits: price", "€4.00 · laptop · ", "€5.00 · phone · ")
+	webtest.WantText(t, a.Get("/"), "You have 1 thing to do, Ana", "Edit conflicts", "Bread", ".00 / €", "Choose a version")
+	webtest.WantText(t, a.Get("/news"), `"Bread" has conflicting edits from two of your devices`)
+	a.Post(at+"/edit", "kind", "offer", "title", "Bread", "price", "5 euro")
+	if strings.Contains(webtest.MainText(a.Get("/offers")), "Conflicting") {
+		t.Error("what was settled is still marked")
+	}
+	webtest.RefuseText(t, a.Get("/"), "thing to do", "Edit conflicts")
+}
+
+// historyPages visits the pages of versions and conflicts.
+func historyPages(t *testing.T, ctx context.Context) {
+	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
+	a, all := webtest.OpenAsMember(t, ana), append(others, ana)
+	draft := others[0].Does(wish.DraftProposal{Title: "House rules for the shed",
+		Text: "Close the door.\n\nThe light goes off at ten, and nobody works with the saw after eight."}).String()
+	for i, says := range []string{
+		"Close the door behind you.\n\nThe light goes off at ten, and nobody works with the saw after eight.",
+		"Close the door behind you.\n\nThe light goes off at eleven, and nobody works with the saw after eight.\n\n- Sweep when you are done.",
+	} {
+		nodetest.AwaitSame(all...)
+		all[i+1].Does(wish.EditText{Draft: draft, Text: says})
+	}
+	jam := webtest.PagePath(a.Post("/offers/new", "kind", "offer", "title", "Jam of elderberries", "price", "2 euro/jar", "place", "Depot"))
+	a.Post(jam+"/edit", "kind", "offer", "title", "Jam of elderberries", "price", "2.50 euro/jar", "text", "Bring back the jar.")
+	nodetest.AwaitSame(all...)
+	text, offer := versionsOf(a.Get("/drafts/"+draft+"/history")), versionsOf(a.Get(jam+"/history"))
+	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	webtest.CheckPages(t, ctx, a, map[string]string{
+		"history": "/drafts/" + draft + "/history", "version": text[2], "latest": text[0],
+		"versions":      text[1] + "?with=" + text[2][strings.LastIndex(text[2], "/")+1:],
+		"offer-history": jam + "/history", "offer-version": offer[1], "compare": "/drafts/" + draft + "/history?with=" + text[2][strings.LastIndex(text[2], "/")+1:],
+	})
+	phone := nodetest.Join(t, street, ana.DeviceCode(0), "phone")
+	street.Meet(append(all, phone)...)
+	phone.Await("it is let in", nodetest.Joined)
+	nodetest.AwaitSame(append(all, phone)...)
+	older := webtest.HiddenValue(a.Get(jam+"/edit"), "base")
+	street.Part(phone)
+	for price, h := range map[string]*nodetest.House{"3 euro/jar": ana, "4 euro/jar": phone} {
+		h.Does(wish.EditListing{ID: strings.TrimPrefix(jam, "/offers/"), Listing: wish.Listing{Price: &price}})
+	}
+	for by, says := range map[*nodetest.House]string{ana: "Close the gate.", phone: "Close the window."} {
+		by.Does(wish.EditText{Draft: draft, Text: says})
+	}
+	street.Meet(append(all, phone)...)
+	nodetest.AwaitSame(append(all, phone)...)
+	webtest.CheckPages(t, ctx, a, map[string]string{
+		"offers-apart": "/offers", "offer-apart": jam, "offer-apart-edit": jam + "/edit", "draft-apart": "/drafts/" + draft,
+		"offer-older": jam + "/edit with kind=offer&title=Jam&price=9+euro&base=" + older, "computers": "/computer",
+	})
+}

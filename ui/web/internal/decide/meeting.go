@@ -1,0 +1,166 @@
+package decide
+
+import (
+	"cmp"
+	"html/template"
+	"slices"
+	"strconv"
+	"time"
+
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// meetingsPage lists the meetings.
+type meetingsPage struct {
+	Upcoming []api.MeetingSummary // earliest first
+	Earlier  []api.MeetingSummary // latest first, with the cancelled ones
+	Next     string
+}
+
+func showMeetings(v *api.View, r *kit.Visit) (kit.Page, error) {
+	all, err := api.MeetingsR.Answer(v, api.MeetingsQ{Page: api.Page{After: r.Query("after")}})
+	d := meetingsPage{Next: all.Next}
+	for _, m := range all.Meetings {
+		if m.Status == "upcoming" {
+			d.Upcoming = append(d.Upcoming, m)
+		} else {
+			d.Earlier = append(d.Earlier, m)
+		}
+	}
+	slices.Reverse(d.Upcoming)
+	return kit.Page{Template: "meetings", Title: "Meetings", Data: d, Live: "meetings"}, err
+}
+
+func downloadCalendar(v *api.View, _ *kit.Visit) (kit.Page, error) {
+	out, err := api.ICalR.Answer(v, api.Nothing{})
+	return kit.Page{Download: &kit.Download{Name: "coop.ics", Body: []byte(out.Calendar)}}, err
+}
+
+// meetingPage shows one meeting, or the form that calls one.
+type meetingPage struct {
+	api.Meeting
+	Officers []api.Who // those who can be chair or secretary
+	Everyone []api.Who // those who can be listed as present
+	FirstDay string    // the first day that gives full notice of a new meeting
+	HasDraft bool      // whether its minutes are a draft here. The rules accept any ID, and a draft can be erased
+}
+
+// IsPresent reports whether the list of those present has someone.
+func (p meetingPage) IsPresent(who api.Who) bool {
+	return slices.ContainsFunc(p.Present, func(w api.Who) bool { return w.ID == who.ID })
+}
+
+// Signed reports whether someone's signature is on the current text and list.
+func (p meetingPage) Signed(who *api.Who) bool {
+	return slices.ContainsFunc(p.Signatures, func(s api.MeetingSignature) bool {
+		return s.By.ID == who.ID && !s.Outdated
+	})
+}
+
+// Base returns the version of the minutes that the page shows.
+func (p meetingPage) Base() string { return kit.FormatVersion(p.Version) }
+
+// Open reports whether the meeting is neither cancelled nor signed.
+func (p meetingPage) Open() bool { return p.Status == "upcoming" || p.Status == "unsigned" }
+
+func newMeetingPage(v *api.View, m api.Meeting) (meetingPage, error) {
+	d := meetingPage{Meeting: m}
+	people, err := api.MembersR.Whole(v, api.MembersQ{})
+	for _, p := range people.Members {
+		if p.Standing == member.StatusMember.String() && !v.State.People.WithoutDevice(p.ID) {
+			d.Officers = append(d.Officers, shared.DisplayName(p))
+		}
+		if !d.IsPresent(shared.DisplayName(p)) && p.Standing != member.StatusArchive.String() {
+			d.Everyone = append(d.Everyone, shared.DisplayName(p))
+		}
+	}
+	d.Everyone = slices.Concat(m.Present, d.Everyone)
+	return d, err
+}
+
+func showMeetingForm(v *api.View, _ *kit.Visit) (kit.Page, error) {
+	d, err := newMeetingPage(v, api.Meeting{NoticeDays: int(v.State.People.Bylaws.Number(member.MeetingNotice))})
+	d.Chair.ID, d.FirstDay = v.Me.ID, v.Now.Local().AddDate(0, 0, d.NoticeDays+1).Format(time.DateOnly)
+	return kit.Page{Template: "meeting-new", Title: "Call a meeting", Data: d}, err
+}
+
+func showMeeting(v *api.View, r *kit.Visit) (kit.Page, error) {
+	m, err := v.MeetingOutline(api.IDQ{ID: r.PathValue("id")})
+	if err != nil {
+		return kit.Page{}, err
+	}
+	d, err := newMeetingPage(v, m)
+	d.HasDraft = v.State.Texts.Has(m.Draft)
+	return kit.Page{Template: "meeting", Title: "{0}", TitleArg: m.Title, Data: d,
+		Live: "head papers attendance polls comments"}, err
+}
+
+func callMeeting(v *kit.Visit) (string, error) {
+	return v.SignAndOpen("/meetings/", wish.CallMeeting{
+		Title: v.Typed("title"), Start: v.Typed("day") + " " + v.Typed("start"), Place: v.Typed("place"),
+		Agenda: v.Typed("agenda"), Chair: v.Typed("chair"), Secretary: v.Typed("secretary"), End: v.Typed("end"),
+	})
+}
+
+func attendMeeting(v *kit.Visit) (string, error) {
+	return v.Sign(wish.AttendMeeting{Meeting: v.PathValue("id"), Absent: v.Typed("do") == "absent"})
+}
+
+func signMinutes(v *kit.Visit) (string, error) {
+	version, err := kit.PostedVersion(v)
+	if err != nil {
+		return "", err
+	}
+	if len(v.PostForm["present"]) == 0 { // the command would fill in a list that the user has just cleared
+		return "", reason.New("meeting/nobody-ticked")
+	}
+	return v.Sign(wish.SignMinutes{Meeting: v.PathValue("id"), Version: version, Present: v.PostForm["present"]})
+}
+
+// minutesPage is the printable record of a meeting.
+type minutesPage struct {
+	api.MeetingMinutes
+	Code template.HTML // the hash of the evidence as a QR code
+}
+
+func showMinutes(v *api.View, r *kit.Visit) (kit.Page, error) {
+	m, err := api.MeetingMinutesR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	if err != nil {
+		return kit.Page{}, err
+	}
+	if r.Query("format") == "markdown" {
+		return kit.Page{
+			Download: &kit.Download{Name: "minutes-" + m.Meeting.ID.Short() + ".md", Body: []byte(m.Markdown)},
+		}, nil
+	}
+	code, err := shared.DrawCode(m.SHA256, r.Say("QR code"))
+	d := minutesPage{m, code}
+	return kit.Page{Template: "meeting-minutes", Title: "{0}", TitleArg: m.Heading, Data: d, Style: "minutes"}, err
+}
+
+func downloadMeetingProof(v *api.View, r *kit.Visit) (kit.Page, error) {
+	typed := r.Query("records")
+	n, err := strconv.Atoi(cmp.Or(typed, "0"))
+	if err != nil {
+		return kit.Page{}, reason.New("request/number", "records", typed)
+	}
+	q := api.MeetingEvidenceQ{ID: r.PathValue("id"), Records: n, Whole: r.URL.Query().Has("whole")}
+	e, err := api.MeetingEvidenceR.Answer(v, q)
+	return kit.Page{Download: &kit.Download{Name: "minutes.evidence", Body: e.Evidence}}, err
+}
+
+// Status words the status of a meeting that is no longer upcoming.
+func (f meetingHelpers) Status(status string) template.HTML {
+	return map[string]template.HTML{
+		"unsigned": f.Say("Minutes not signed yet"), "signed": f.Say("Minutes signed"),
+		"cancelled": f.Say("Meeting cancelled"),
+	}[status]
+}
+
+// meetingHelpers has the template helpers for meetings and outcomes.
+type meetingHelpers struct{ kit.Frame }

@@ -1,0 +1,97 @@
+package decide
+
+import (
+	"cmp"
+	"net/url"
+	"strings"
+	"time"
+
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// maxMailLink is the length of a mailto link that common mail programs accept.
+const maxMailLink = 1800
+
+// noticePage is the printable notice of a meeting.
+type noticePage struct {
+	api.MeetingNotice
+	Mail    string // the link that starts an email
+	TooLong bool   // whether that link lacks the text
+}
+
+func showMeetingNotice(v *api.View, r *kit.Visit) (kit.Page, error) {
+	n, err := api.MeetingNoticeR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	escape := func(s string) string { return strings.ReplaceAll(url.QueryEscape(s), "+", "%20") }
+	d := noticePage{MeetingNotice: n, Mail: "mailto:?subject=" + escape(n.Heading)}
+	body := "&body=" + escape(strings.ReplaceAll(n.Text, "\n", "\r\n"))
+	if d.TooLong = len(d.Mail+body) > maxMailLink; !d.TooLong {
+		d.Mail += body
+	}
+	return kit.Page{Template: "meeting-notice", Title: "{0}", TitleArg: n.Heading, Data: d, Style: "minutes"}, err
+}
+
+// votingMeeting returns the meeting of a page that needs [member.MeetingVotes].
+func votingMeeting(v *api.View, r *kit.Visit) (api.Meeting, error) {
+	m, err := v.MeetingOutline(api.IDQ{ID: r.PathValue("id")})
+	return m, cmp.Or(err, v.State.People.Need(member.MeetingVotes))
+}
+
+func showMeetingEdit(v *api.View, r *kit.Visit) (kit.Page, error) {
+	m, err := votingMeeting(v, r)
+	d := meetingPage{Meeting: m, FirstDay: m.Start.Local().Format(time.DateOnly)}
+	return kit.Page{Template: "meeting-edit", Title: "Change the date or agenda", Data: d}, err
+}
+
+// moveMeeting leaves out the times that were not edited, since the form shows neither seconds nor the last day.
+func moveMeeting(v *kit.Visit) (string, error) {
+	w := wish.MoveMeeting{
+		Meeting: v.PathValue("id"), Title: v.Typed("title"), Place: new(v.Typed("place")), Agenda: v.Typed("agenda"),
+	}
+	if start := v.Typed("day") + " " + v.Typed("start"); start != v.Typed("shown-start") {
+		w.Start = start
+	}
+	if v.Typed("end") != v.Typed("shown-end") || !strings.HasSuffix(v.Typed("shown-start"), v.Typed("start")) {
+		w.End = v.Typed("end")
+	}
+	return v.SignAndConfirm(w, v.Say("Meeting updated. Everyone is notified."), "/meetings/"+w.Meeting)
+}
+
+// meetingElectionPage is the form that puts an election on a meeting's agenda.
+type meetingElectionPage struct {
+	api.Meeting
+	Candidates []api.Who
+	Roles      []string
+	Seats      member.SeatGroup // those of the first board, as a suggestion
+}
+
+func showMeetingElection(v *api.View, r *kit.Visit) (kit.Page, error) {
+	m, err := votingMeeting(v, r)
+	d := meetingElectionPage{m, possibleCandidates(v), v.Roles(), member.SeatGroup{Count: 1}}
+	for _, board := range v.State.People.Boards.All() {
+		d.Seats = board.Seats[0]
+		break
+	}
+	return kit.Page{Template: "meeting-election", Title: "Add an election", Data: d}, err
+}
+
+func addMeetingElection(v *kit.Visit) (string, error) {
+	seats, err := v.OptionalNumber("seats")
+	w := wish.OpenProposal{
+		Meeting: v.PathValue("id"), Title: v.Typed("title"), Type: v.Typed("type"), Role: v.Typed("role"),
+		Seats: seats, Until: v.Typed("until"),
+	}
+	for _, id := range v.PostForm["candidate"] {
+		w.Options = append(w.Options, wish.PollOption{Person: id})
+	}
+	if err != nil || w.Options == nil {
+		return "", cmp.Or(err, error(reason.New("room/candidates")))
+	}
+	if w.Secret = v.Typed("secret") != ""; w.Type == "approve" {
+		w.Top = w.Seats
+	}
+	return v.SignAndOpen("/decisions/", w)
+}

@@ -1,0 +1,56 @@
+package decide
+
+import (
+	"coop/crdt/menu"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// meetingSubject has the pages for meetings and outcomes.
+var meetingSubject = kit.Subject{
+	Name: "meeting",
+	Routes: []kit.Route{
+		{Path: "/meetings", Show: showMeetings},
+		{Path: "/meetings/new", Show: showMeetingForm, Actions: kit.Actions{"": callMeeting}},
+		{Path: "/meetings/calendar", Show: downloadCalendar},
+		{Path: "/meetings/{id}", Show: showMeeting, Actions: shared.WithComments(kit.Actions{
+			"attend": attendMeeting, "absent": attendMeeting, "sign": signMinutes,
+			"appoint": kit.SignForm[wish.AppointOfficers]("meeting"),
+			"cancel":  kit.SignForm[wish.CancelMeeting]("meeting"),
+		})},
+		{Path: "/meetings/{id}/minutes", Show: showMinutes},
+		{Path: "/meetings/{id}/proof", Show: downloadMeetingProof, Actions: kit.Actions{"stay": kit.ReloadPage}},
+		{Path: "/outcomes", Show: showOutcomes},
+		{Path: "/outcomes/{id}", Show: showOutcome, Actions: kit.Actions{"": reportOutcome}},
+	},
+	Tab:    kit.DecisionsMenu,
+	Things: map[string]kit.ThingPages{"meeting": {Path: "/meetings/", Icon: "calendar"}},
+	ErrorFields: kit.ErrorFields{
+		"field/too-long": {"agenda"}, "meeting/no-agenda": {"agenda"}, "meeting/nobody-ticked": {"present"},
+		"meeting/one-signer": {"secretary"}, "meeting/place": {"place"}, "meeting/present": {"present"},
+		"meeting/start": {"day", "start"}, "meeting/start-range": {"day"}, "meeting/title": {"title"},
+		"outcome/progress": {"progress"}, "outcome/review": {"review"},
+	},
+	Parts: map[string]menu.Part{"/meetings": menu.Meetings},
+	Links: func(f kit.Frame) []kit.MenuLink {
+		return []kit.MenuLink{
+			{Menu: kit.DecisionsMenu, Path: "/meetings", Label: f.Say("Meetings")},
+			{Menu: kit.DecisionsMenu, Path: "/outcomes", Label: f.Say("Outcomes")},
+		}
+	},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		tab, heading := kit.DecisionsMenu, f.Say("Meetings")
+		return map[desk.TaskKind]kit.TaskStyle{
+			desk.TaskMeetingSoon:   {Tab: tab, Heading: heading, Action: f.Say("View agenda")},
+			desk.TaskMeetingAttend: {Tab: tab, Heading: heading, Action: f.Say("Record attendance")},
+			desk.TaskMeetingSign:   {Tab: tab, Heading: heading, Action: f.Say("Review the minutes")},
+			desk.TaskOutcome: {
+				Tab: tab, Heading: f.Say("Outcomes"), Action: f.Say("Report progress"),
+				Path: func(t api.Task) string { return "/outcomes/" + t.Proposal.ID.String() },
+			},
+		}
+	},
+}

@@ -1,0 +1,95 @@
+package decide
+
+import (
+	"coop/crdt/document"
+	"coop/crdt/reason"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// newAmendmentPage is the form that proposes another text for a motion.
+type newAmendmentPage struct {
+	api.Proposal
+	Changes []shared.Excerpt // how the typed text differs from the motion's current one
+}
+
+func showAmendmentForm(v *api.View, r *kit.Visit) (kit.Page, error) {
+	p, err := api.ProposalR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	d := newAmendmentPage{Proposal: p}
+	if typed := r.Typed("text"); typed != "" {
+		d.Changes = shared.CompareTexts(p.Text, typed)
+	}
+	return kit.Page{Template: "amendment-new", Title: "Propose an amendment", Data: d}, err
+}
+
+func previewAmendment(v *kit.Visit) (string, error) {
+	return v.Review(kit.DecodeForm[wish.ProposeAmendment](v, "proposal"))
+}
+
+func proposeAmendment(v *kit.Visit) (string, error) {
+	w, err := kit.DecodeForm[wish.ProposeAmendment](v, "proposal")
+	if err != nil {
+		return "", err
+	}
+	return v.SignAndOpen("/decisions/"+w.Proposal+"/amendments/", w)
+}
+
+// amendmentPage shows one amendment with the whole text.
+type amendmentPage struct {
+	api.Amendment
+	MayRefuse bool // only the motion's author can
+}
+
+// Seen returns the version of the amendment that the page shows.
+func (p amendmentPage) Seen() string { return kit.FormatVersion(p.Version) }
+
+func showAmendment(v *api.View, r *kit.Visit) (kit.Page, error) {
+	a, err := api.AmendmentR.Answer(v, api.IDQ{ID: r.PathValue("amendment")})
+	if err != nil {
+		return kit.Page{}, err
+	}
+	p, err := api.ProposalR.Answer(v, api.IDQ{ID: a.Proposal.ID.String()})
+	d := amendmentPage{a, a.MayRule && p.Author.ID == v.Me.ID}
+	return kit.Page{Template: "amendment", Title: "Amendment by {0}", TitleArg: a.Author.Name, Data: d, Live: "state"},
+		err
+}
+
+// ChangedSentences returns the sentences that an amendment changes.
+func (decisionPage) ChangedSentences(a api.Amendment) []shared.Excerpt {
+	var pieces []document.Piece
+	for _, part := range a.Changes {
+		switch part.Kind {
+		case "removed":
+			pieces = append(pieces, document.Piece{Was: part.Text})
+		case "added":
+			pieces = append(pieces, document.Piece{Is: part.Text})
+		default:
+			pieces = append(pieces, document.Piece{Both: part.Text})
+		}
+	}
+	return shared.ChangedSentences(pieces)
+}
+
+// acceptAmendment accepts the version that the page showed, and no other.
+func acceptAmendment(v *kit.Visit) (string, error) {
+	a, err := kit.Ask(v, api.AmendmentR, api.IDQ{ID: v.PathValue("amendment")})
+	if err != nil {
+		return "", err
+	}
+	if kit.FormatVersion(a.Version) != v.Typed("seen") {
+		return "", reason.New("amend/changed")
+	}
+	_, err = v.Do(wish.AcceptAmendment{Amendment: a.ID.String(), Version: a.Version})
+	return "/decisions/" + a.Proposal.ID.String(), err
+}
+
+func refuseAmendment(v *kit.Visit) (string, error) {
+	return v.Sign(wish.RefuseAmendment{Amendment: v.PathValue("amendment"), Note: v.Typed("note")})
+}
+
+func promoteAmendment(v *kit.Visit) (string, error) {
+	w := wish.PromoteAmendment{Amendment: v.PathValue("amendment"), Title: v.Typed("title")}
+	return v.SignAndOpen("/decisions/", w)
+}

@@ -1,0 +1,141 @@
+package decide
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/tally"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// Fields with which the form of a poll gives effects to its options.
+const (
+	changeField  = "change"  // one value for each [optionChange] that was added
+	targetField  = "target"  // the key of the option that is getting a change
+	kindField    = "kind"    // the kind of that change
+	effectPrefix = "effect-" // precedes the names of that change's own fields
+)
+
+// optionChange is an effect that applies if one option wins. Forms carry it from step to step as JSON.
+type optionChange struct {
+	Option string // see optionKey
+	wish.Change
+}
+
+// optionKey identifies an option by its content, so that a change stays with it when the options are reordered.
+func optionKey(o wish.PollOption) string { return cmp.Or(o.Text, o.When, o.Person) }
+
+// postedChanges returns the changes that the posted form carries.
+func postedChanges(v *kit.Visit) (all []optionChange, err error) {
+	for _, value := range v.PostForm[changeField] {
+		var c optionChange
+		if json.Unmarshal([]byte(value), &c) != nil {
+			return nil, reason.New("request/field", changeField)
+		}
+		all = append(all, c)
+	}
+	return all, nil
+}
+
+// addChanges gives each change to its option.
+func addChanges(options []wish.PollOption, changes ...optionChange) error {
+	for _, c := range changes {
+		i := slices.IndexFunc(options, func(o wish.PollOption) bool { return optionKey(o) == c.Option })
+		if i < 0 {
+			return reason.New("option/gone", c.Option)
+		}
+		options[i].Changes = append(options[i].Changes, c.Change)
+	}
+	return nil
+}
+
+// attachChange adds the change that was just filled in to the form, unless the poll would be refused with it.
+func attachChange(v *kit.Visit) (string, error) {
+	w, err := pollCommand(v)
+	if err != nil {
+		return kit.ShowAgain, err
+	}
+	values := wish.Values{}
+	for name, typed := range v.PostForm {
+		if name, ok := strings.CutPrefix(name, effectPrefix); ok {
+			values[name] = typed
+		}
+	}
+	c := optionChange{v.Typed(targetField), wish.ChangeFromForm(v.Typed(kindField), values)}
+	if err := addChanges(w.Options, c); err != nil {
+		return kit.ShowAgain, err
+	}
+	if err := v.Backend.Client.Try(v.Context(), w); err != nil {
+		return kit.ShowAgain, err
+	}
+	encoded, err := json.Marshal(c)
+	v.PostForm.Add(changeField, string(encoded))
+	return kit.ShowAgain, err
+}
+
+// pollFields returns the posted fields that describe the poll, for the next step to carry along.
+func pollFields(v *kit.Visit) []kit.Field {
+	return slices.DeleteFunc(v.InputFields(), func(f kit.Field) bool {
+		return slices.Contains([]string{"seen", targetField, kindField}, f.Name) ||
+			strings.HasPrefix(f.Name, effectPrefix)
+	})
+}
+
+// optionEffectKinds returns the effects that the pages offer for the options of a type of poll. Restoring access is
+// left out, because only a proposal of its own shows the verification code.
+func optionEffectKinds(v *api.View, t tally.Type) []api.EffectKind {
+	return slices.DeleteFunc(v.EffectKinds(), func(k api.EffectKind) bool {
+		return k.Group == nil || k.Kind == proposal.EffectRecover || k.Kind == proposal.EffectRules ||
+			!proposal.MayCarry(t, k.Kind)
+	})
+}
+
+// fillChangeForm builds the form for the kind of change that was chosen in the preview.
+func (p *newPollPage) fillChangeForm(v *api.View, r *kit.Visit) error {
+	i := slices.IndexFunc(p.Kinds, func(k api.EffectKind) bool { return k.Kind == r.Typed(kindField) })
+	if i < 0 {
+		return reason.New("request/field", kindField)
+	}
+	p.Kind, p.Title, p.Fields = p.Kinds[i].Kind, p.Kinds[i].Title, v.EffectForm(p.Kinds[i].Kind, nil)
+	for i := range p.Fields {
+		p.Fields[i].Name = effectPrefix + p.Fields[i].Name
+	}
+	p.prefix, p.unfilled, p.Typed = effectPrefix, r.Typed("do") == "pick", pollFields(r)
+	p.Target = r.Typed(targetField)
+	p.TargetName = optionName(v, p.Target)
+	return p.fillBylaws(v, r.Typed(effectPrefix+"clause"))
+}
+
+// optionName returns the text to show for an option's key, which is an ID if the option is a person.
+func optionName(v *api.View, key string) string {
+	if id, err := record.ParseID(key); err == nil {
+		if m, ok := v.State.People.Members.Get(id); ok {
+			return m.Name
+		}
+	}
+	return key
+}
+
+// addedChange is a change as the poll's form lists it.
+type addedChange struct{ Value, Option, Title string }
+
+// fillAddedChanges lists the changes that the posted form carries.
+func (p *newPollPage) fillAddedChanges(v *api.View, r *kit.Visit) {
+	changes, _ := postedChanges(r) // the action has reported the error
+	for i, c := range changes {
+		if k := slices.IndexFunc(p.Kinds, func(k api.EffectKind) bool { return k.Kind == c.Kind }); k >= 0 {
+			added := addedChange{r.PostForm[changeField][i], optionName(v, c.Option), p.Kinds[k].Title.Text}
+			p.Added = append(p.Added, added)
+		}
+	}
+}
+
+// OptionKey returns the key of the previewed option with a number.
+func (p newPollPage) OptionKey(number int) string { return optionKey(p.Command.Options[number-1]) }

@@ -1,0 +1,80 @@
+package decide
+
+import (
+	"slices"
+
+	"coop/crdt/member"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// managePage lets an author change an open poll, and anyone save it as a template.
+type managePage struct {
+	api.Proposal
+	Candidates []api.Who // who could be added, if the options are people
+	OfPeople   bool
+}
+
+func showManagement(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	if err := v.State.People.Need(member.ManagedPolls); err != nil {
+		return out, err
+	}
+	var p managePage
+	if p.Proposal, _, err = v.AbridgedProposal(api.IDQ{ID: r.PathValue("id")}, 0); err != nil {
+		return out, err
+	}
+	if p.OfPeople = p.Mine != nil && p.Mine.AddOption && p.Poll.Options[0].Person != nil; p.OfPeople {
+		p.Candidates, err = shared.FullMembers(v)
+		p.Candidates = slices.DeleteFunc(p.Candidates, func(who api.Who) bool {
+			stands := func(o api.PollOption) bool { return o.Person != nil && o.Person.ID == who.ID }
+			return slices.ContainsFunc(p.Poll.Options, stands)
+		})
+	}
+	return kit.Page{Template: "poll-manage", Title: "Manage vote", Style: "polls", Data: p}, err
+}
+
+// changePoll executes a command, and returns to the poll's page.
+func changePoll(v *kit.Visit, w wish.Wish) (string, error) {
+	_, err := v.Do(w)
+	return "/decisions/" + v.PathValue("id"), err
+}
+
+func extendPoll(v *kit.Visit) (string, error) {
+	w, err := kit.DecodeForm[wish.ExtendProposal](v, "proposal")
+	if err != nil {
+		return "", err
+	}
+	return changePoll(v, w)
+}
+
+func withdrawPoll(v *kit.Visit) (string, error) {
+	return changePoll(v, wish.WithdrawPoll{Proposal: v.PathValue("id"), Note: v.Typed("note")})
+}
+
+func remindVoters(v *kit.Visit) (string, error) {
+	return changePoll(v, wish.RemindVoters{Proposal: v.PathValue("id")})
+}
+
+func addPollOption(v *kit.Visit) (string, error) {
+	w := wish.AddOption{Proposal: v.PathValue("id")}
+	if posted := pollOptions(v); len(posted) > 0 {
+		w.Text, w.When, w.Person = posted[0].Text, posted[0].When, posted[0].Person
+	}
+	return changePoll(v, w)
+}
+
+func secondChange(v *kit.Visit) (string, error) {
+	cancel := v.PostForm.Has("cancel")
+	return v.Sign(wish.SecondChange{Proposal: v.PathValue("id"), Request: v.Typed("request"), Cancel: cancel})
+}
+
+func meetAsPolled(v *kit.Visit) (string, error) {
+	return v.SignAndOpen("/meetings/", wish.MeetAsPolled{Proposal: v.PathValue("id"), Time: v.Typed("time")})
+}
+
+// NeedsMeeting reports whether more than a third of the members cannot vote in the app.
+func (d decisionPage) NeedsMeeting() bool {
+	return d.Poll.Meeting == nil && 2*d.Poll.WithoutDevice > d.Electorate
+}

@@ -1,0 +1,199 @@
+package decide
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// newPollPage is the page that opens a poll. It has three steps: a menu of purposes, the form for one, and a preview.
+type newPollPage struct {
+	proposePage
+	Groups   []purposeGroup
+	Purpose  *pollPurpose // nil shows the menu
+	MenuPath string
+
+	Templates []api.PollTemplate
+	presets   map[string]string // see [newPollPage.Preset]
+
+	Meetings []api.MeetingSummary // those that a poll can still be part of
+	Slots    []timeSlot           // the rows of a time poll's form
+	Members  []api.Who            // the possible candidates
+	Role     api.Role             // the role that the link to the form names, if any
+	Command  wish.OpenProposal
+
+	Kinds              []api.EffectKind // the changes that an option can have
+	Added              []addedChange    // those that the options have
+	Target, TargetName string           // the key and the name of the option that is getting one; see poll_changes.go
+}
+
+// timeSlot is one row of a time poll's form, as it was typed.
+type timeSlot struct{ Day, Start, End string }
+
+// emptyTimeSlots is how many empty rows a time poll's form starts with, and how many its button adds.
+const emptyTimeSlots = 6
+
+func showPollForm(v *api.View, r *kit.Visit) (kit.Page, error) {
+	query := r.URL.Query()
+	p := newPollPage{
+		Groups: purposeGroups(r.Translator, query), Purpose: findPurpose(r.Translator, query.Get("for")),
+		MenuPath: pollFormPath("", query),
+	}
+	out := kit.Page{Template: "poll-new", Title: "New proposal", Style: "polls", Data: &p}
+	if !v.State.People.Has(member.Polls) {
+		return kit.Page{Redirect: "/decisions/new"}, nil
+	}
+	p.query = query
+	if err := p.fillTemplates(v); err != nil {
+		return out, err
+	}
+	if err := p.fillDrafts(v, cmp.Or(r.Typed("draft"), query.Get("draft"))); err != nil || p.Purpose == nil {
+		return out, err
+	}
+	p.Kinds = optionEffectKinds(v, p.Purpose.pollType())
+	switch do := r.Typed("do"); {
+	case do == "pick" && r.Err == nil, do == "attach" && r.Err != nil:
+		return out, p.fillChangeForm(v, r)
+	case (do == "look" || do == "open" || do == "attach") && r.Err == nil:
+		return out, p.fillPollPreview(v, r)
+	}
+	p.fillAddedChanges(v, r)
+	return out, p.fillForm(v, r)
+}
+
+func (p *newPollPage) fillForm(v *api.View, r *kit.Visit) (err error) {
+	p.Slots = timeSlots(r)
+	empty := max(1, emptyTimeSlots-len(p.Slots))
+	if r.Typed("do") == "more" {
+		empty = emptyTimeSlots + max(0, emptyTimeSlots-len(p.Slots))
+	}
+	p.Slots = append(p.Slots, make([]timeSlot, empty)...)
+	if p.Purpose.Name == "elect" {
+		p.Members, err = shared.FullMembers(v)
+	}
+	roles, rolesErr := api.RolesR.Answer(v, api.Nothing{})
+	p.Role.Name = r.Query("role")
+	if i := slices.IndexFunc(roles.Roles, func(role api.Role) bool { return role.Name == p.Role.Name }); i >= 0 {
+		p.Role = roles.Roles[i]
+	}
+	var meetingsErr error
+	p.Meetings, meetingsErr = openMeetings(v)
+	return cmp.Or(err, rolesErr, meetingsErr)
+}
+
+// openMeetings returns the meetings that polls and proxies can still name.
+func openMeetings(v *api.View) ([]api.MeetingSummary, error) {
+	all, err := api.MeetingsR.Answer(v, api.MeetingsQ{})
+	over := func(m api.MeetingSummary) bool { return !v.State.Proposals.Meetings.Has(m.ID) }
+	return slices.DeleteFunc(all.Meetings, over), err
+}
+
+// Meeting returns the ID of the meeting that the link to the form names, or "".
+func (p newPollPage) Meeting() string { return p.query.Get("meeting") }
+
+func (p *newPollPage) fillPollPreview(v *api.View, r *kit.Visit) (err error) {
+	if p.Command, err = pollCommand(r); err != nil {
+		return err
+	}
+	opening, err := v.Opening(p.Command)
+	p.Opening, p.DraftChanged = &opening, r.Typed("do") == "open"
+	p.Typed = pollFields(r)
+	return err
+}
+
+// DefaultSeats returns the number of seats that an election's form suggests.
+func (p newPollPage) DefaultSeats() int {
+	if p.Role.Mandate != nil {
+		return p.Role.Mandate.Seats
+	}
+	return max(1, len(p.Role.Holders), p.Role.Seats)
+}
+
+// DefaultTop returns the highest score, or the number of dots, that the form suggests.
+func (newPollPage) DefaultTop() int { return wish.DefaultTop }
+
+// timeSlots returns the posted rows of a time poll's form that are not empty.
+func timeSlots(v *kit.Visit) (slots []timeSlot) {
+	at := func(name string, row int) string {
+		if row >= len(v.PostForm[name]) {
+			return ""
+		}
+		return strings.TrimSpace(v.PostForm[name][row])
+	}
+	for row := range v.PostForm["day"] {
+		if slot := (timeSlot{at("day", row), at("start", row), at("end", row)}); slot != (timeSlot{}) {
+			slots = append(slots, slot)
+		}
+	}
+	return slots
+}
+
+// checkSlotsHaveDays refuses a row of a time poll's form that has only a time.
+func checkSlotsHaveDays(v *kit.Visit) error {
+	if i := slices.IndexFunc(timeSlots(v), func(slot timeSlot) bool { return slot.Day == "" }); i >= 0 {
+		return reason.New("option/no-day", i+1)
+	}
+	return nil
+}
+
+// pollOptions returns the options, times or candidates of the posted form.
+func pollOptions(v *kit.Visit) (all []wish.PollOption) {
+	for _, line := range v.TypedLines("options") {
+		all = append(all, wish.PollOption{Text: line})
+	}
+	for _, slot := range timeSlots(v) {
+		when := strings.TrimSuffix(slot.Day+" "+slot.Start+"-"+slot.End, "-")
+		all = append(all, wish.PollOption{When: strings.TrimSpace(when)})
+	}
+	for _, id := range v.PostForm["candidate"] {
+		all = append(all, wish.PollOption{Person: id})
+	}
+	return all
+}
+
+// pollCommand returns the command that the posted form describes.
+func pollCommand(v *kit.Visit) (w wish.OpenProposal, err error) {
+	purpose := findPurpose(v.Translator, v.Query("for"))
+	if purpose == nil {
+		return w, reason.New("request/field", "for")
+	}
+	w = wish.OpenProposal{
+		Title: v.Typed("title"), Text: v.Typed("text"), Draft: v.Typed("draft"), Type: string(purpose.pollType()),
+		Options: pollOptions(v), Role: strings.Join(strings.Fields(v.Typed("role")), "-"), Until: v.Typed("until"),
+		Meeting: v.Typed("meeting"), Closes: v.Typed("closes"), Secret: v.Typed("secret") != "",
+	}
+	switch {
+	case purpose.Name != forNominations && purpose.Name != forElection:
+	case w.Role == "":
+		return w, reason.New("election/no-role")
+	case w.Title != "":
+	case purpose.Name == forNominations:
+		w.Title = v.Language.Say("Nominations: {0}", v.Term(w.Role))
+	default:
+		w.Title = v.Language.Say("Election: {0}", v.Term(w.Role))
+	}
+	changes, err := postedChanges(v)
+	errs := [...]error{3: err, 4: addChanges(w.Options, changes...), 5: checkSlotsHaveDays(v)}
+	w.Seats, errs[0] = v.OptionalNumber("seats")
+	w.Top, errs[1] = v.OptionalNumber("top")
+	w.Days, errs[2] = v.OptionalNumber("days")
+	return w, cmp.Or(errs[:]...)
+}
+
+func previewPoll(v *kit.Visit) (string, error) { return v.Review(pollCommand(v)) }
+
+// openPoll opens the poll. If its draft has changed since the preview, it shows the preview again.
+func openPoll(v *kit.Visit) (string, error) {
+	w, err := pollCommand(v)
+	if err != nil {
+		return "", err
+	}
+	return openAsPreviewed(v, w)
+}

@@ -1,0 +1,53 @@
+package decide
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// proxiesPage lists the proxies in force, and lets the user give one. The query parameters "proposal" and "meeting"
+// suggest a limit for it.
+type proxiesPage struct {
+	api.ProxiesA
+	Holders  []api.Who            // the members who can hold the user's proxy
+	Open     []api.Proposal       // the open proposals in which proxies count
+	Meetings []api.MeetingSummary // the meetings that are not over
+	Scope    string               // the suggested value of the field "scope"
+}
+
+// The value of the field "scope" is empty, or one of these prefixes and an ID.
+const proposalScope, meetingScope = "proposal:", "meeting:"
+
+func showProxies(v *api.View, r *kit.Visit) (kit.Page, error) {
+	d := proxiesPage{Scope: proposalScope + r.Query("proposal")}
+	if id := r.Query("meeting"); id != "" {
+		d.Scope = meetingScope + id
+	}
+	var meetingsErr error
+	d.Meetings, meetingsErr = openMeetings(v)
+	all, err := api.ProxiesR.Answer(v, api.Nothing{})
+	members, membersErr := shared.FullMembers(v)
+	open, openErr := api.ProposalsR.Answer(v, api.ProposalsQ{Status: "open", Page: api.Page{Limit: proposalsPerPage}})
+	d.ProxiesA = all
+	d.Holders = slices.DeleteFunc(members, func(w api.Who) bool { return w.ID == v.Me.ID })
+	noProxies := func(p api.Proposal) bool { return p.Poll == nil || p.Poll.MaxProxy == 0 }
+	d.Open = slices.DeleteFunc(open.Proposals, noProxies)
+	out := kit.Page{Template: "proxy", Title: "Proxies", Data: d, Live: "mine proxies"}
+	return out, cmp.Or(err, meetingsErr, membersErr, openErr)
+}
+
+func giveProxy(v *kit.Visit) (string, error) {
+	w := wish.SetProxy{Holder: v.Typed("who")}
+	if id, ok := strings.CutPrefix(v.Typed("scope"), meetingScope); ok {
+		w.Meeting = id
+	} else {
+		w.Proposal = strings.TrimPrefix(id, proposalScope)
+	}
+	return v.Sign(w)
+}

@@ -1,0 +1,16 @@
+package decide
+
+import (
+	"slices"
+
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// showRoles lists the co-op's own roles and then the built-in ones, each with the next step of its election.
+func showRoles(v *api.View, _ *kit.Visit) (kit.Page, error) {
+	all, err := api.RolesR.Answer(v, api.Nothing{})
+	own := slices.DeleteFunc(slices.Clone(all.Roles), func(r api.Role) bool { return r.BuiltIn })
+	builtIn := slices.DeleteFunc(all.Roles, func(r api.Role) bool { return !r.BuiltIn })
+	return kit.Page{Template: "roles", Title: "Roles", Data: append(own, builtIn...), Live: "roles"}, err
+}

@@ -1,0 +1,77 @@
+package decide
+
+import (
+	"io"
+	"strconv"
+	"strings"
+
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+const templatesPath = "/poll-templates"
+
+func showPollTemplates(v *api.View, _ *kit.Visit) (kit.Page, error) {
+	if err := v.State.People.Need(member.ManagedPolls); err != nil {
+		return kit.Page{}, err
+	}
+	all, err := api.PollTemplatesR.Answer(v, api.Nothing{})
+	return kit.Page{Template: "poll-templates", Title: "Poll templates", Data: all}, err
+}
+
+func downloadPollTemplate(v *api.View, r *kit.Visit) (kit.Page, error) {
+	t, err := api.PollTemplateR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	return kit.Page{Download: &kit.Download{Name: "template-" + t.ID.Short() + ".json", Body: t.File()}}, err
+}
+
+func savePollTemplate(v *kit.Visit) (string, error) {
+	w := wish.SavePollTemplate{PollOutline: desk.PollOutline{Name: v.Typed("name")}, Proposal: v.PathValue("id")}
+	return v.SignAndConfirm(w, v.Say("Saved."), templatesPath)
+}
+
+func importPollTemplate(v *kit.Visit) (string, error) {
+	if v.Files.First == nil {
+		return "", reason.New("template/file")
+	}
+	file, err := io.ReadAll(io.LimitReader(v.Files.First, api.MaxTemplateBytes+1))
+	if err != nil {
+		return "", api.UnreadableRequest(err)
+	}
+	w, err := api.ReadPollTemplate(file)
+	if err != nil {
+		return "", err
+	}
+	return v.SignAndConfirm(w, v.Say("Saved."), templatesPath)
+}
+
+// fillTemplates lists the templates for the menu, or takes the initial values of the form from the chosen one.
+func (p *newPollPage) fillTemplates(v *api.View) error {
+	if p.Purpose == nil {
+		all, err := api.PollTemplatesR.Answer(v, api.Nothing{})
+		p.Templates = all.Templates
+		return err
+	}
+	if !p.query.Has("template") {
+		return nil
+	}
+	t, err := api.PollTemplateR.Answer(v, api.IDQ{ID: p.query.Get("template")})
+	p.presets = map[string]string{"title": t.Title, "text": t.Text, "options": strings.Join(t.Options, "\n")}
+	for name, n := range map[string]int{"seats": t.Seats, "top": t.Top, "days": t.Days} {
+		if n > 0 {
+			p.presets[name] = strconv.Itoa(n)
+		}
+	}
+	return err
+}
+
+// Preset returns the value that the chosen template gives a field, or "".
+func (p newPollPage) Preset(field string) string { return p.presets[field] }
+
+// TemplatePath returns the address of the form that a template fills in.
+func (p newPollPage) TemplatePath(t api.PollTemplate) string {
+	return pollFormPath(t.Type, p.query) + "&template=" + t.ID.String()
+}

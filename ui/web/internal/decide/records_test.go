@@ -1,0 +1,62 @@
+package decide_test
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/webtest"
+)
+
+// linkedRecords returns the IDs of the records that a page links to.
+func linkedRecords(page string) (ids []string) {
+	for _, m := range regexp.MustCompile(`href="/records/([a-z2-7]{52})"`).FindAllStringSubmatch(page, -1) {
+		ids = append(ids, m[1])
+	}
+	return ids
+}
+
+// TestKnown checks that pages link to the records behind them, and that a record's audit file verifies.
+func TestKnown(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
+	all := append(others, ana)
+	bo := others[0]
+	a := webtest.OpenAsMember(t, ana)
+	office := ana.Does(wish.OpenProposal{Title: "Bo pays", Effects: []string{"office:Bo,treasurer"}}).String()
+	nodetest.AwaitSame(all...)
+	comment := bo.Does(wish.Comment{About: office, Text: "Gladly."}).String()
+	quiet := bo.Does(wish.Vote{Proposal: office, Option: "yes"}).String()
+	nodetest.AwaitSame(all...)
+	last := ana.Does(wish.Vote{Proposal: office, Option: "yes", Reason: "He can count."}).String()
+	renamed := bo.Does(wish.Rename{Name: "Bosse"}).String()
+	nodetest.AwaitSame(all...)
+	who := bo.See()
+	coop := who.State.People.Coop.String()
+	for path, want := range map[string][]string{
+		"/decisions/" + office:               {office, comment, quiet, last},
+		"/people/" + webtest.IDOf(bo):        {who.Me.Admitted.String(), last, renamed},
+		"/people/" + webtest.IDOf(ana):       {coop},
+		"/people/register":                   {coop},
+		"/bylaws":                            {coop},
+		"/people/" + webtest.IDOf(others[1]): {others[1].See().Me.Admitted.String()},
+	} {
+		page := a.Get(path)
+		for _, one := range want {
+			if !slices.Contains(linkedRecords(page), one) {
+				t.Errorf("%s does not lead to %s:\n%s", path, one, webtest.MainText(a.Get("/records/"+one)))
+			}
+		}
+	}
+	webtest.WantText(t, a.Get("/people/"+webtest.IDOf(bo)), "Bosse takes on the role of treasurer.", "Decision: Bo pays")
+
+	page := a.Get("/records/" + quiet)
+	webtest.WantText(t, page, "Download audit file")
+	out, err := api.Audit([]byte(a.Get("/records/" + quiet + "/proof")))
+	if err != nil || out.Record == nil || out.Record.ID.String() != quiet || !strings.Contains(out.Record.Says.Text, "voted yes") {
+		t.Errorf("the proof of a vote shows %+v, %v", out.Record, err)
+	}
+}

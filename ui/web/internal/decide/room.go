@@ -1,0 +1,108 @@
+package decide
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// chairPage runs a meeting. Everyone sees the same, so that it can be projected, with their own actions below.
+type chairPage struct {
+	api.Meeting
+	Current    *api.Proposal        // nil if the meeting has no items
+	Next       *api.Proposal        // the next item that waits, or nil
+	Amounts    []amendableAmount    // those of Current
+	Candidates []api.Who            // whom the user can nominate
+	Others     []api.MeetingSummary // the meetings that Current can move to
+}
+
+// amendableAmount is an amount that the meeting can lower.
+type amendableAmount struct{ Does, Amount, Typed string }
+
+func awaitsMeeting(p api.Proposal) bool { return p.Item != nil && p.Item.Stage == "waiting" }
+
+func (d chairPage) result() kit.Page {
+	return kit.Page{
+		Template: "room", Title: "{0}", TitleArg: d.Title, Data: d, Style: "room", Live: "attendance current items",
+	}
+}
+
+// showChair leads to the first item that waits. Each item has its own address, so that no form changes its subject.
+func showChair(v *api.View, r *kit.Visit) (kit.Page, error) {
+	m, err := votingMeeting(v, r)
+	if i := slices.IndexFunc(m.Polls, awaitsMeeting); i >= 0 {
+		return kit.Page{Redirect: "/items/" + m.Polls[i].ID.String()}, err
+	}
+	return chairPage{Meeting: m}.result(), err
+}
+
+func itemWithMeeting(v *api.View, r *kit.Visit) (p api.Proposal, m api.Meeting, err error) {
+	if p, err = v.ProposalTotals(api.IDQ{ID: r.PathValue("id")}); p.Item == nil {
+		return p, m, cmp.Or(err, error(reason.New("room/no-item", p.ID)))
+	}
+	m, err = v.MeetingOutline(api.IDQ{ID: p.Item.Meeting.ID.String()})
+	return p, m, err
+}
+
+func showItem(v *api.View, r *kit.Visit) (kit.Page, error) {
+	p, m, err := itemWithMeeting(v, r)
+	if err != nil {
+		return kit.Page{}, err
+	}
+	d := chairPage{Meeting: m, Current: &p}
+	later := m.Polls[1+slices.IndexFunc(m.Polls, func(o api.Proposal) bool { return o.ID == p.ID }):]
+	if i := slices.IndexFunc(later, awaitsMeeting); i >= 0 {
+		d.Next = &later[i]
+	}
+	row, _ := v.State.Proposals.Proposals.Get(p.ID)
+	for i, e := range row.Effects {
+		if sum := e.AmendableAmount(); sum.N > 0 {
+			unit, _ := v.State.People.Unit(sum.Unit)
+			a := amendableAmount{Does: p.Effects[i].Does.Text, Amount: ledger.FormatAmount(sum.N, unit)}
+			if typed := r.PostForm["amount"]; len(d.Amounts) < len(typed) {
+				a.Typed = typed[len(d.Amounts)]
+			}
+			d.Amounts = append(d.Amounts, a)
+		}
+	}
+	if slices.Contains(p.Item.Actions, "nominate") {
+		d.Candidates = possibleCandidates(v)
+	}
+	d.Others, err = openMeetings(v)
+	d.Others = slices.DeleteFunc(d.Others, func(o api.MeetingSummary) bool { return o.ID == m.ID })
+	return d.result(), err
+}
+
+func possibleCandidates(v *api.View) []api.Who {
+	return slices.DeleteFunc(v.RoomVoters(), func(w api.Who) bool { return v.State.People.WithoutDevice(w.ID) })
+}
+
+func amendItem(v *kit.Visit) (string, error) {
+	w, err := kit.DecodeForm[wish.AmendItem](v, "proposal")
+	if w.Amounts = v.PostForm["amount"]; err != nil {
+		return "", err
+	}
+	return v.Sign(w)
+}
+
+func nominateCandidate(v *kit.Visit) (string, error) {
+	return v.Sign(wish.NominateCandidate{
+		Proposal: v.PathValue("id"), Person: v.Typed("person"), Withdraw: v.Typed("do") == "stand-down",
+	})
+}
+
+func voteByProxy(v *kit.Visit) (string, error) {
+	w, err := kit.DecodeForm[wish.VoteByProxy](v, "proposal")
+	if err == nil {
+		w.Choices, err = ballotChoices(v)
+	}
+	if err != nil {
+		return "", err
+	}
+	return v.Sign(w)
+}

@@ -1,0 +1,53 @@
+package decide
+
+import (
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// roomSubject declares the pages for votes at meetings.
+var roomSubject = kit.Subject{
+	Name: "room",
+	Routes: []kit.Route{
+		{Path: "/meetings/{id}/edit", Show: showMeetingEdit, Actions: kit.Actions{"": moveMeeting}},
+		{Path: "/meetings/{id}/notice", Show: showMeetingNotice},
+		{Path: "/meetings/{id}/election", Show: showMeetingElection, Actions: kit.Actions{"": addMeetingElection}},
+		{Path: "/meetings/{id}/chair", Show: showChair},
+		{Path: "/meetings/{id}/roll", Show: showRoll, Actions: kit.Actions{
+			"sign": signRoll, "confirm": kit.SignForm[wish.SignAttendance]("meeting"),
+		}},
+		{Path: "/items/{id}", Show: showItem, Actions: kit.Actions{
+			"close": kit.SignForm[wish.ConcludeItem]("proposal"), "demand": kit.SignForm[wish.DemandVote]("proposal"),
+			"amend": amendItem, "nominate": nominateCandidate, "stand-down": nominateCandidate, "proxy": voteByProxy,
+			"postpone": kit.SignForm[wish.PostponeItem]("proposal"),
+		}},
+		{Path: "/items/{id}/count", Show: showRoomCount, Actions: kit.Actions{
+			"sign": signRoomCount, "confirm": kit.SignForm[wish.SignCount]("proposal"),
+		}},
+	},
+	Tab: kit.DecisionsMenu,
+	ErrorFields: kit.ErrorFields{
+		"room/end": {"end"}, "room/raised": {"amount"}, "room/needs-lot": {"lot"}, "room/paper": {"papers"},
+		"room/roll-form": {"present"}, "room/candidates": {"candidate"}, "office/unknown": {"role"},
+		"meeting/start": {"end"}, "room/total": {"total-*", "again-*"}, "member/none": {"holder-*"},
+	},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		tab, heading := kit.DecisionsMenu, f.Say("Meetings")
+		return map[desk.TaskKind]kit.TaskStyle{
+			desk.TaskRoomSign:   {Tab: tab, Heading: heading, Action: f.Say("Check and sign"), Path: roomTaskPath},
+			desk.TaskRoomResult: {Tab: tab, Heading: heading, Action: f.Say("Check the result"), Path: roomTaskPath},
+		}
+	},
+}
+
+func roomTaskPath(t api.Task) string {
+	switch {
+	case t.Proposal == nil:
+		return "/meetings/" + t.About.ID.String() + "/roll"
+	case t.What.Code == "task/room-count":
+		return "/items/" + t.Proposal.ID.String() + "/count"
+	}
+	return "/items/" + t.Proposal.ID.String()
+}

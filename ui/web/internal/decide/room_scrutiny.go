@@ -1,0 +1,138 @@
+package decide
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/charset"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// rollPage is the scrutineers' list of those present.
+type rollPage struct {
+	api.Meeting
+	Rows []rollRow
+}
+
+// rollRow is one member on that list.
+type rollRow struct {
+	Who    api.Who
+	Ticked bool
+	Holder string // the name of whoever holds their written proxy
+}
+
+func showRoll(v *api.View, r *kit.Visit) (kit.Page, error) {
+	m, err := votingMeeting(v, r)
+	last := *cmp.Or(m.List, &api.AttendanceList{Present: m.Attendees})
+	if n := len(m.ListsWaiting); n > 0 {
+		last = m.ListsWaiting[n-1]
+	}
+	ticked, holders := map[record.ID]bool{}, map[record.ID]string{}
+	for _, who := range last.Present {
+		ticked[who.ID] = true
+	}
+	for _, p := range last.Proxies {
+		holders[p.Voter.ID] = p.Holder.Name
+	}
+	d := rollPage{Meeting: m}
+	for _, who := range v.RoomVoters() {
+		if r.Typed("do") == "sign" {
+			ticked[who.ID] = slices.Contains(r.PostForm["present"], who.ID.String())
+		}
+		d.Rows = append(d.Rows, rollRow{who, ticked[who.ID], holders[who.ID]})
+	}
+	return kit.Page{Template: "room-roll", Title: "Attendance list", Data: d, Style: "room"}, err
+}
+
+// postedPairs returns NAME=VALUE for each filled field whose name is prefix and NAME.
+func postedPairs(v *kit.Visit, prefix string) (all []string) {
+	for _, f := range v.FilledFields(prefix) {
+		all = append(all, f.Name+"="+f.Value)
+	}
+	return all
+}
+
+func signRoll(v *kit.Visit) (string, error) {
+	return v.Sign(wish.SignAttendance{
+		Meeting: v.PathValue("id"), Present: v.PostForm["present"], Proxies: postedPairs(v, "holder-"),
+	})
+}
+
+// roomCountPage is the form for the votes in the room. It starts from the latest count, for corrections and run-offs.
+type roomCountPage struct {
+	api.Proposal
+	Meeting api.Meeting
+	Last    api.RoomCount
+}
+
+func showRoomCount(v *api.View, r *kit.Visit) (kit.Page, error) {
+	p, m, err := itemWithMeeting(v, r)
+	if err != nil {
+		return kit.Page{}, err
+	}
+	d := roomCountPage{p, m, *cmp.Or(p.Item.Count, &api.RoomCount{})}
+	if n := len(p.Item.CountsWaiting); n > 0 {
+		d.Last = p.Item.CountsWaiting[n-1]
+	}
+	return kit.Page{Template: "room-count", Title: "Count the votes", Data: d, Style: "room"}, nil
+}
+
+// countRow is the field for the votes of one answer or option.
+type countRow struct{ Name, Label, Votes string }
+
+// Rows returns a field for each answer or option, filled in from totals.
+func (d roomCountPage) Rows(totals []api.RoomTotal) (rows []countRow) {
+	for _, a := range d.Poll.Answers {
+		rows = append(rows, countRow{Name: a.Name, Label: a.Label.Text})
+	}
+	for _, o := range d.Poll.Options {
+		rows = append(rows, countRow{Name: "#" + strconv.Itoa(o.Number), Label: o.Label})
+	}
+	for _, t := range totals {
+		rows[t.Marks[0]].Votes = strconv.Itoa(t.Votes)
+	}
+	if d.Type == "simple" {
+		slices.Reverse(rows[:2]) // yes before no
+	}
+	return rows
+}
+
+// Papers returns the latest ranked papers as they are typed.
+func (d roomCountPage) Papers() string {
+	var lines strings.Builder
+	for _, t := range d.Last.Totals {
+		var words []string
+		for i, mark := range t.Marks {
+			if d.Type == "elect" {
+				words = append(words, strconv.Itoa(mark+1))
+			} else if mark > 0 {
+				words = append(words, strconv.Itoa(i+1)+"="+strconv.Itoa(mark))
+			}
+		}
+		lines.WriteString(strings.Repeat(strings.Join(words, " ")+"\n", t.Votes))
+	}
+	return lines.String()
+}
+
+func signRoomCount(v *kit.Visit) (string, error) {
+	w, err := kit.DecodeForm[wish.SignCount](v, "proposal")
+	w.Totals, w.RunOff, w.OnPaper = postedPairs(v, "total-"), postedPairs(v, "again-"), v.Typed("how") == "paper"
+	file, unread := shared.PostedTable(v)
+	if unread == nil {
+		w.Papers = ""
+		w.BLT, unread = charset.Text(file, "")
+	} else if reason.Is(unread, "table/empty") {
+		unread = nil
+	}
+	if err := cmp.Or(err, unread); err != nil {
+		return "", err
+	}
+	return v.Sign(w)
+}

@@ -1,0 +1,65 @@
+package decide
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/tally"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+const (
+	secrecyPath = "/secret-ballots"
+
+	// secretBallotPath is the page of a secret poll's ballot. [kit.Visit.digest] and sent.js keep no marks that are
+	// posted there. The query parameter "for" has the ID of a proxy's grantor.
+	secretBallotPath = "/decisions/{id}/secret-ballot"
+)
+
+func showSecrecy(v *api.View, _ *kit.Visit) (kit.Page, error) {
+	d, err := api.TrusteesR.Answer(v, api.Nothing{})
+	return kit.Page{Template: "secret-ballots", Title: "Secret ballots", Live: "trustees", Data: d}, err
+}
+
+// secretBallotPage is the form for one voter's secret ballot.
+type secretBallotPage struct {
+	decisionPage
+	Ballot api.SecretBallot
+}
+
+func showSecretBallot(v *api.View, r *kit.Visit) (kit.Page, error) {
+	p, err := api.ProposalR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	if err != nil {
+		return kit.Page{}, err
+	}
+	d, voter := secretBallotPage{decisionPage: decisionPage{Proposal: p}}, r.Query("for")
+	if p.Secret != nil {
+		wanted := func(b api.SecretBallot) bool { return b.Voter.ID.String() == cmp.Or(voter, v.Me.ID.String()) }
+		if i := slices.IndexFunc(p.Secret.Ballots, wanted); i >= 0 {
+			d.Ballot = p.Secret.Ballots[i]
+		}
+	}
+	if !d.Ballot.MayCast && r.Err == nil {
+		return kit.Page{Redirect: "/decisions/" + p.ID.String()}, nil
+	}
+	return kit.Page{Template: "secret-ballot", Title: "{0}", TitleArg: p.DisplayTitle, Style: "polls", Data: d}, nil
+}
+
+func castSecretBallot(v *kit.Visit) (string, error) {
+	id := v.PathValue("id")
+	choices, err := ballotChoices(v)
+	if err != nil {
+		return "", err
+	}
+	var w wish.Wish = wish.CastBallot{Proposal: id, Choices: choices}
+	if grantor := v.Query("for"); grantor != "" {
+		w = wish.VoteByProxy{Proposal: id, Grantor: grantor, Choices: choices}
+	}
+	_, err = v.Do(w)
+	return "/decisions/" + id + "#tally", err
+}
+
+// MayBeSecret reports whether the purpose's form offers a secret ballot. A secret election is one by approval.
+func (p pollPurpose) MayBeSecret() bool { return cmp.Or(p.pollType(), tally.TypeApprove).MayBeSecret() }

@@ -1,0 +1,88 @@
+package home
+
+import (
+	"strings"
+
+	"coop/crdt/member"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// searchPage shows the people, listings, articles, invoices and proposals that contain all words of a search.
+type searchPage struct {
+	Search     string
+	Corrected  string    // the spelling that was searched because the typed one found nothing
+	Incomplete *api.Said // set if records are still arriving
+	Offers     api.ListingsA
+	People     api.MembersA
+	Decisions  api.ProposalsA
+	Invoices   api.InvoicesA
+	Entries    api.BookEntriesA
+	Hours      api.HoursA
+	Things     []*api.Thing // those that have no section of their own
+
+	Attachments api.AttachmentsA
+
+	Articles     []api.ArticleHit
+	MoreArticles bool
+}
+
+// maxResultsPerKind bounds each section of a [searchPage].
+const maxResultsPerKind = 12
+
+func showSearch(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	p := searchPage{Search: strings.TrimSpace(r.Query("q"))}
+	out = kit.Page{Template: "find", Title: "Search", Live: "sought found"}
+	if p.Search != "" {
+		out = kit.Page{Template: out.Template, Title: "Results for {0}", TitleArg: p.Search, Live: out.Live}
+		p.Incomplete = v.SearchWarning(p.Search)
+		p.Corrected, err = shared.SearchOrCorrect(v, p.Search, true, func(words string) (bool, error) {
+			err := p.search(v, words)
+			return p.HasResults(), err
+		})
+	}
+	out.Data = p
+	return out, err
+}
+
+// HasResults reports whether anything was found.
+func (p searchPage) HasResults() bool {
+	return len(p.Offers.Listings)+len(p.People.Members)+len(p.Decisions.Proposals)+len(p.Articles)+len(p.Things)+
+		len(p.Attachments.Attachments)+len(p.Entries.Entries)+len(p.Invoices.Invoices)+len(p.Hours.Entries) > 0
+}
+
+func (p *searchPage) search(v *api.View, words string) (err error) {
+	page := api.Page{Limit: maxResultsPerKind}
+	if p.Offers, err = api.ListingsR.Answer(v, api.ListingsQ{Search: words, Newest: true, Page: page}); err != nil {
+		return err
+	}
+	if p.People, err = api.MembersR.Answer(v, api.MembersQ{Search: words, Gone: true, Page: page}); err != nil {
+		return err
+	}
+	p.Articles, p.MoreArticles = v.FindArticles(words, maxResultsPerKind)
+	if v.State.People.Has(member.Invoices) {
+		if p.Invoices, err = api.InvoicesR.Answer(v, api.InvoicesQ{Search: words, Page: page}); err != nil {
+			return err
+		}
+	}
+	if v.State.People.Has(member.HoursWorked) {
+		if p.Hours, err = api.HoursR.Answer(v, api.HoursQ{Search: words, Page: page}); err != nil {
+			return err
+		}
+	}
+	if p.Attachments, err = api.AttachmentsR.Answer(v, api.AttachmentsQ{Search: words, Page: page}); err != nil {
+		return err
+	}
+	if v.State.People.Has(member.Categories) {
+		if p.Entries, err = api.BookEntriesR.Answer(v, api.BookEntriesQ{Search: words, Page: page}); err != nil {
+			return err
+		}
+	}
+	p.Things = nil
+	for _, t := range v.FindThings(words, maxResultsPerKind) {
+		p.Things = append(p.Things, new(api.Thing(t)))
+	}
+	p.Decisions, err = api.ProposalsR.Answer(v, api.ProposalsQ{Search: words, Page: page})
+	return err
+}

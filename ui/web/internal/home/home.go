@@ -1,0 +1,92 @@
+package home
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"time"
+
+	"coop/ui/api"
+	"coop/ui/web/internal/books"
+	"coop/ui/web/internal/computer"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/orders"
+	"coop/ui/web/internal/people"
+	"coop/ui/web/internal/shared"
+)
+
+// dashboardPage is the data of Home, in addition to the status.
+type dashboardPage struct {
+	api.NewsA
+	Pending    []api.Payment                // the user's payments that are not confirmed yet
+	Unaccepted map[string]shared.Unaccepted // by currency, the payments that the balances leave out
+	Dates      []api.UpcomingDate           // what is coming up
+	Requests   []api.CustomerRequest        // the first of those that wait for the user
+	FirstVisit bool                         // whether this browser shows Home for the first time
+	Missing    *api.Error                   // a warning that a bug keeps a section from being shown, or nil
+	AwaitsLink bool                         // whether the user has joined to take over an account without a device
+	Words      bool                         // whether the recovery phrase is stored here and no other copy is known
+}
+
+// homeActions are the actions of the forms on Home.
+var homeActions = kit.Actions{
+	"accept": shared.AcceptListed, "decline": shared.DeclineListed, "allow": computer.AllowDelayed,
+	"admit": people.ApproveRequest, "refuse": people.RefuseRequest,
+	"dismiss": dismissTask, "propose-guests": people.ProposeGuests,
+}
+
+// showHome shows the user's tasks, pending payments, balances and latest notifications.
+func showHome(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	var d dashboardPage
+	var mine api.PaymentsA
+	warned := len(v.Bugs)
+	v.Section(func() {
+		mine, err = api.PaymentsR.Answer(v, api.PaymentsQ{Who: v.Me.ID.String(), Page: api.Page{Limit: 20}})
+	})
+	if err != nil {
+		return out, err
+	}
+	for _, p := range mine.Payments {
+		if !p.Minuted {
+			d.Pending = append(d.Pending, p)
+		}
+	}
+	cards := slices.Clone(d.Pending)
+	for _, task := range r.Tasks {
+		if task.Payment != nil {
+			cards = append(cards, *task.Payment)
+		}
+	}
+	listings, err := shared.FindPaymentListings(v, nil, cards...)
+	if err != nil {
+		return out, err
+	}
+	v.Section(func() { d.Unaccepted = books.FindUnaccepted(v, v.Me.ID) })
+	v.Section(func() {
+		all, _ := api.UpcomingR.Answer(v, api.Nothing{}) // it cannot fail
+		d.Dates = all.Dates
+	})
+	v.Section(func() { d.Requests = orders.FirstRequests(v) })
+	_, d.AwaitsLink = v.State.People.Claims(v.Me)
+	d.Words = v.Words && !v.AddedItself()
+	v.Section(func() { d.NewsA, err = latestNews(v) })
+	if len(v.Bugs) > warned { // the status has the earlier ones
+		d.Missing = v.Error(v.Bugs[warned])
+	}
+	if _, err := r.Cookie(r.Server.CookieName() + "-begun"); err != nil && r.Header.Get("HX-Request") == "" {
+		d.FirstVisit = true
+		http.SetCookie(r.Writer, r.Server.NewCookie(r.Server.CookieName()+"-begun", "1"))
+	}
+	return kit.Page{Template: "home", Title: "Home", Data: d, Related: listings, Live: "hello waiting yours new"}, err
+}
+
+// calendarLeaf is a day as a tear-off calendar shows it.
+type calendarLeaf struct{ Weekday, Day string }
+
+// Leaf returns the calendar leaf of a time.
+func (f homeHelpers) Leaf(at time.Time) calendarLeaf {
+	return calendarLeaf{fmt.Sprintf("%.2s", f.Language.Sentence(at.Local().Weekday().String())), at.Local().Format("2")}
+}
+
+// homeHelpers has the template helpers for Home and the notifications.
+type homeHelpers struct{ kit.Frame }

@@ -1,0 +1,22 @@
+package home
+
+import (
+	"net/http"
+
+	"coop/ui/web/internal/kit"
+)
+
+// homeSubject has Home, the search and the notifications.
+var homeSubject = kit.Subject{
+	Name:     "home",
+	Handlers: func(s *kit.Server, mux *http.ServeMux) { mux.Handle("GET /notices", s.Handle(streamNotices)) },
+	Routes: []kit.Route{
+		{Path: "/", Show: showHome, Actions: homeActions},
+		{Path: "/find", Show: showSearch},
+		{Path: "/news", Show: showNews, Actions: kit.Actions{"seen": markNewsRead, "hear": setFollowing}},
+	},
+	Tab:              "/",
+	OtherTabs:        map[string]string{"/find": kit.NoTab, "/news": kit.NoTab},
+	ForHelpers:       []string{"/"},
+	PartlyForHelpers: map[string][]string{"/": {"accept", "decline"}}, // the answers to payments
+}

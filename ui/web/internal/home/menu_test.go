@@ -1,0 +1,171 @@
+package home_test
+
+import (
+	"context"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/crdt/member"
+	"coop/crdt/menu"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+// linksIn returns the addresses in the first element of a page with a tag and a class, separated by spaces.
+func linksIn(page, tag, class string) string {
+	element := regexp.MustCompile(`(?s)<` + tag + ` class="` + class + `".*?</` + tag + `>`).FindString(page)
+	var paths []string
+	for _, m := range regexp.MustCompile(`<a [^>]*href="([^"]+)"`).FindAllStringSubmatch(element, -1) {
+		paths = append(paths, m[1])
+	}
+	return strings.Join(paths, " ")
+}
+
+func menuForms(t *testing.T, covered map[string]bool) {
+	f := webtest.FormTrial{User: webtest.OpenAsMember(t, webtest.NewTemplateCoop(t, "food").Ana), T: t, Covered: covered}
+	f.Send("/manage/menus", "save", "main", "hours")
+}
+
+func TestMenuForms(t *testing.T) { menuForms(t, map[string]bool{}) }
+
+func TestTemplatesChooseMenus(t *testing.T) {
+	for _, test := range []struct{ template, menu, steps, tool, noTool string }{
+		{"food", "/orders /shop /shifts", "/books/bank/new /suppliers /invites /words /boards", "/suppliers", "/offers/import"},
+		{"worker", "/hours /shifts", "/invites /words /decisions/new?what=poll /hours /boards", "/invoices", "/suppliers"},
+		{"time-bank", "/offers /deals /searches", "/offers/new /invites /words", "/books", "/books/bank"},
+	} {
+		p, job := webtest.OpenAsMember(t, webtest.NewTemplateCoop(t, test.template).Ana), strings.Fields(test.menu)[0]
+		for want, got := range map[string]string{
+			"/ " + job + " /decisions /money /people /more /manage /settings": linksIn(p.Get("/"), "nav", "nav"),
+
+			test.menu: linksIn(p.Get(job), "nav", "menu"), test.steps: linksIn(p.Get("/"), "ol", "checklist"),
+		} {
+			if got != want {
+				t.Errorf("%s: the links are %q, want %q", test.template, got, want)
+			}
+		}
+		tools := strings.Fields(linksIn(p.Get("/manage"), "div", "hub"))
+		if !slices.Contains(tools, test.tool) || slices.Contains(tools, test.noTool) {
+			t.Errorf("%s has the tools %q", test.template, tools)
+		}
+		if !strings.Contains(p.Get(test.noTool), `href="/manage" aria-current`) {
+			t.Errorf("%s: the hidden page %s is not under Manage", test.template, test.noTool)
+		}
+	}
+}
+
+func TestHiddenPartsStayWithTheirUsers(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
+	bo := others[0]
+	bo.Does(wish.CancelExpense{Expense: bo.Does(wish.ClaimExpense{Amount: "3 euro", Note: "Soap"}).String()})
+	bo.Does(wish.AddHours{Hours: "2"})
+	bo.Does(wish.AddListing{Listing: webtest.ListingCalled("Jam")})
+	webtest.WantText(t, webtest.OpenAsMember(t, bo).PostExpecting("/manage/menus", http.StatusConflict, "do", "save", "main", "shop"),
+		"Only membership admins can change the menus")
+	webtest.OpenAsMember(t, ana).Post("/manage/menus", "do", "save", "main", "orders")
+	nodetest.AwaitSame(append(others, ana)...)
+	wantMenu := func(h *nodetest.House, want string) {
+		t.Helper()
+		got := linksIn(webtest.OpenAsMember(t, h).Get("/money"), "nav", "menu")
+		if got = strings.Join(regexp.MustCompile(`expenses|hours`).FindAllString(got, -1), " "); got != want {
+			t.Errorf("the menu has %q, want %q", got, want)
+		}
+	}
+	wantMenu(bo, "expenses hours")
+	wantMenu(others[1], "")
+	wantMenu(ana, "hours") // she is asked to confirm them
+	bo.Does(wish.ClaimExpense{Amount: "4 euro", Note: "Soap"})
+	nodetest.AwaitSame(append(others, ana)...)
+	wantMenu(ana, "expenses hours")
+	hidden := nodetest.Ask(bo, func(d *desk.Desk) []menu.Part { return d.HiddenParts(nil) })
+	if want := menu.Only(menu.Orders, menu.Expenses, menu.Hours, menu.Offers); !slices.Equal(slices.Sorted(slices.Values(hidden)), want.Hidden) {
+		t.Errorf("Bo does not see %v, want %v", hidden, want.Hidden)
+	}
+	webtest.WantText(t, webtest.OpenAsMember(t, bo).Get("/news"), "Ana changed the menus")
+}
+
+func TestAdviceFollowsTheCoop(t *testing.T) {
+	c := webtest.NewTemplateCoop(t, "food")
+	p := webtest.OpenAsMember(t, c.Ana)
+	c.Ana.Does(wish.Pay{Who: "treasury", Amount: "49"})
+	webtest.WantText(t, p.Get("/"), "Ask a treasurer how to pay money in")
+	c.AddBankAccount()
+	if got := linksIn(p.Get("/"), "ul", "slips"); got != "/top-up" {
+		t.Errorf("a low balance leads to %q", got)
+	}
+	page := p.PostExpecting("/money/pay", http.StatusConflict, "do", "look", "to", "treasury", "amount", "5", "unit", "euro")
+	if got := linksIn(page, "div", "errors"); !strings.HasSuffix(got, "/top-up") {
+		t.Errorf("a refused payment leads to %q", got)
+	}
+	c.Guest("Bo")
+	webtest.WantText(t, p.Get("/"), "Endorse Bo for membership", "Endorse guests as members")
+	webtest.WantText(t, p.Get("/invites"), "endorsements make them members", "receives all of the co-op’s records")
+
+	c = webtest.NewTemplateCoop(t, "time-bank") // one member cannot give two endorsements
+	c.Guest("Bo")
+	webtest.WantText(t, webtest.OpenAsMember(t, c.Ana).Get("/"), "Propose membership for Bo")
+}
+
+func TestBylawsRequireApproval(t *testing.T) {
+	ana := webtest.NewTemplateCoop(t, "food", member.JoinApproval+"="+member.ApproveAlways).Ana
+	code, err := member.ParseInvite(ana.Code(0))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !nodetest.Ask(ana, func(d *desk.Desk) bool {
+		i, _ := d.State.People.Invites.Get(code.Key().Public())
+		return i.Asks
+	}) {
+		t.Error("the invitation admits people without approval")
+	}
+}
+
+// foodWeek returns Bo's node in a food co-op with an open order, a shift and a meeting, and the order's page.
+func foodWeek(t *testing.T) (bo *nodetest.House, order string) {
+	c := webtest.NewTemplateCoop(t, "food")
+	c.AddBankAccount()
+	ana, bo := c.Ana, c.Guest("Bo")
+	in := func(days int, clock string) string {
+		return ana.Now().AddDate(0, 0, days).Format(time.DateOnly) + " " + clock
+	}
+	ana.Does(wish.EnterBankLine{Other: "Bo", Amount: "60"})
+	ana.Does(wish.Endorse{Who: "Bo"})
+	ana.Does(wish.ImportCatalogue{SupplierFile: wish.SupplierFile{Supplier: "Mill Farm", File: []byte("code,name,price,case\n" +
+		"apples,Apples (1 kg),2.60,1\nbox,Box of vegetables,14.00,1\nbread,Sourdough bread,4.20,1\neggs,Six eggs,2.80,1\n" +
+		"milk,Whole milk,1.40,6\n")}})
+	order = ana.Does(wish.OpenOrder{
+		SupplierFile: wish.SupplierFile{Supplier: "Mill Farm"}, Closes: in(2, "20:00"), Pickup: in(4, "17:00"),
+	}).String()
+	shift := ana.Does(wish.OpenShift{Title: "Sort the delivery", Start: in(4, "15:00"), End: "17:00"}).String()
+	ana.Does(wish.OpenShift{Title: "Sweep", Start: in(1, "15:00"), End: "17:00"})
+	ana.Does(wish.CallMeeting{Title: "Members’ meeting", Start: in(20, "19:00"), Secretary: "Bo", Agenda: "Suppliers"})
+	ana.Does(wish.OpenProposal{Title: "Keep the pickup open until 20:00"})
+	nodetest.AwaitSame(ana, bo)
+	bo.Does(wish.ConfirmBankEntries{Entries: webtest.WaitingEntries(bo)})
+	bo.Does(wish.JoinShift{Shift: shift})
+	bo.Does(wish.FillBasket{Order: order, Lines: []wish.BasketLine{{Code: "apples", Count: "2"}, {Code: "box", Count: "1"}}})
+	nodetest.AwaitSame(ana, bo)
+	return bo, "/orders/" + order
+}
+
+func TestHomeShowsWhatIsComingUp(t *testing.T) {
+	bo, _ := foodWeek(t)
+	got := linksIn(webtest.OpenAsMember(t, bo).Get("/"), "ul", "upcoming")
+	if !regexp.MustCompile(`^/orders/\w+ /shifts/\w+ /orders/\w+ /decisions/\w+ /meetings/\w+$`).MatchString(got) {
+		t.Errorf("Home lists %q, want the deadline, Bo's shift, the pickup, the vote and the meeting", got)
+	}
+}
+
+func menuPages(t *testing.T, ctx context.Context) {
+	webtest.CheckPages(t, ctx, webtest.SignIn(t, ctx, webtest.NewTemplateCoop(t, "food").Ana), map[string]string{
+		"home-food-founder": "/", "more": "/more", "manage": "/manage", "menus": "/manage/menus",
+	})
+	bo, order := foodWeek(t)
+	webtest.CheckPages(t, ctx, webtest.SignIn(t, ctx, bo), map[string]string{"home-food": "/", "food-order": order})
+}

@@ -1,0 +1,107 @@
+package home
+
+import (
+	"cmp"
+	"html/template"
+	"slices"
+
+	"coop/node/desk"
+	"coop/ui/api"
+	"coop/ui/web/internal/books"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// taskSection is the part of Home that shows the tasks of one kind.
+type taskSection struct {
+	api.TaskGroup
+	ID       string // the HTML id of its heading
+	Heading  template.HTML
+	MorePath string // the page that lists the tasks for which there is no room, if any
+}
+
+// TaskSections returns the sections of Home. Adjacent kinds of tasks with the same heading share one.
+func (f homeHelpers) TaskSections() (sections []taskSection) {
+	styles := f.TaskStyles()
+	for _, group := range f.Status.TaskGroups() {
+		style := styles[group.Kind]
+		s := taskSection{TaskGroup: group, MorePath: style.MorePath}
+		s.ID, s.Heading = cmp.Or(style.ID, "task-"+string(group.Kind)), cmp.Or(style.Heading, f.Say("To do"))
+		if last := len(sections) - 1; last >= 0 && sections[last].Heading == s.Heading {
+			sections[last].Tasks = append(sections[last].Tasks, s.Tasks...)
+			continue
+		}
+		sections = append(sections, s)
+	}
+	return sections
+}
+
+// ToolTasks returns the tasks that count on the tab of the officers' tools.
+func (f homeHelpers) ToolTasks() (cards []kit.TaskCard) {
+	styles := f.TaskStyles()
+	for _, task := range f.Status.Tasks {
+		if styles[desk.TaskKind(task.Kind)].Tab == kit.ManageTab {
+			cards = append(cards, f.TaskCard(task))
+		}
+	}
+	return cards
+}
+
+// TaskCard words a task. Unless its style does that, it is shown as its message, with a link to its subject.
+func (f homeHelpers) TaskCard(task api.Task) kit.TaskCard {
+	style := f.TaskStyles()[desk.TaskKind(task.Kind)]
+	c := kit.TaskCard{Task: task, Path: f.subjectPath(task) + style.Suffix, DismissLabel: f.Say("Dismiss")}
+	if style.Describe != nil {
+		style.Describe(f.Frame, &c)
+		return c
+	}
+	c.Title = kit.Isolated(f.Heading(task.What.Text))
+	c.Action = cmp.Or(style.Action, f.Say("View details"))
+	if task.What.Hint != "" {
+		c.Text = kit.Isolated(f.Sentence(task.What.Hint))
+	}
+	if style.Path != nil {
+		c.Path = style.Path(task)
+	}
+	if f.TopUpHelps(*task.What) {
+		c.Path, c.Action = books.TopUpPath, f.Say("Top up")
+	}
+	return c
+}
+
+// subjectPath returns the page of a task's subject, or "" if it has none.
+func (f homeHelpers) subjectPath(task api.Task) string {
+	switch {
+	case task.About != nil:
+		return f.PathOf(task.About)
+	case task.Proposal != nil:
+		return "/decisions/" + task.Proposal.ID.String()
+	case task.Payment != nil:
+		return "/payments/" + task.Payment.ID.String()
+	case task.Listing != nil:
+		return "/offers/" + task.Listing.ID.String()
+	case len(task.People) == 1:
+		return "/people/" + task.People[0].ID.String()
+	}
+	return ""
+}
+
+func dismissTask(v *kit.Visit) (string, error) {
+	_, err := kit.Ask(v, api.DismissTaskR, api.DismissQ{Key: v.Typed("key")})
+	return "", err
+}
+
+// conflictingValues returns the distinct values of a field with conflicting edits. Two devices may have written the
+// same one.
+func conflictingValues(v kit.Translator, a api.Apart) (all []string) {
+	for _, put := range a.Values {
+		said := v.Language.Say("nothing")
+		if put.Value != "" {
+			said = kit.ShortenForCard(shared.FormatListingField(v, a.Field, put.Value))
+		}
+		if !slices.Contains(all, said) {
+			all = append(all, said)
+		}
+	}
+	return all
+}

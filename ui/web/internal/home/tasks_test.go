@@ -1,0 +1,91 @@
+package home_test
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+// TestTasksOnHome checks that one click on Home proposes the guests, and that a task can be dismissed.
+func TestTasksOnHome(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, false, "Bo")
+	a := webtest.OpenAsMember(t, ana)
+	page := a.Get("/")
+	webtest.WantText(t, page, "New guests", "Propose membership for Bo")
+	webtest.WantText(t, a.Post("/", "do", "propose-guests", "who", webtest.FieldValue(t, page, "who")), "Bo")
+	webtest.RefuseText(t, a.Get("/"), "New guests")
+
+	ana.Votes(nodetest.Ask(ana, func(d *desk.Desk) record.ID { return d.Open()[0].ID }), "yes")
+	nodetest.AwaitSame(ana, others[0])
+	nodetest.Decide([]string{"budget:Bo,3 euro,Paint,0,0"}, ana, others[0])
+	page = a.Get("/")
+	webtest.WantText(t, page, "To pay", "Paint", "Review and pay")
+	webtest.RefuseText(t, a.Post("/", "do", "dismiss", "key", webtest.FieldValue(t, page, "key")), "Review and pay")
+}
+
+// TestTabCounts checks that each task is counted on one tab.
+func TestTabCounts(t *testing.T) {
+	page := webtest.OpenAsMember(t, webtest.MemberWithTasks(t)).Get("/")
+	webtest.WantText(t, page, "You have 3 things to do")
+	nav := regexp.MustCompile(`(?s)<nav class="nav".*?</nav>`).FindString(page)
+	if got := strings.TrimSpace(webtest.MainText("<main>" + nav)); got != "Home 2 to do Offers Decisions Money 1 to do People More Manage Settings" {
+		t.Errorf("the tabs are %q", got)
+	}
+}
+
+// TestChecklist checks that Home leads a founder through the first steps, and links only those that are possible.
+func TestChecklist(t *testing.T) {
+	links := func(p *webtest.User) string {
+		list := regexp.MustCompile(`(?s)<ol class="checklist">.*?</ol>`).FindString(p.Get("/"))
+		var paths []string
+		for _, m := range regexp.MustCompile(`<a href="([^"]+)"`).FindAllStringSubmatch(list, -1) {
+			p.Get(m[1])
+			paths = append(paths, m[1])
+		}
+		return strings.Join(paths, " ")
+	}
+	_, withGuest, _ := nodetest.Willow(t, false, "Bo")
+	_, withMembers, others := nodetest.Willow(t, true, "Bo", "Chiara")
+	for _, test := range []struct {
+		house           *nodetest.House
+		progress, links string
+	}{
+		{nodetest.Found(t, nodetest.NewStreet(), "Ana"), "0 of 5 done", "/invites /words /offers/new"},
+		{withGuest, "1 of 5 done", "/decisions/new?what=members /words /offers/new"},
+		{withMembers, "2 of 5 done", "/decisions/new?what=tellers /words /offers/new"},
+		{others[0], "0 of 2 done", "/words /offers/new"},
+	} {
+		p := webtest.OpenAsMember(t, test.house)
+		webtest.WantText(t, p.Get("/"), test.progress, "restore your access")
+		if got := links(p); got != test.links {
+			t.Errorf("with %s, the checklist leads to %q, want %q", test.progress, got, test.links)
+		}
+	}
+	bo := webtest.OpenAsMember(t, others[0])
+	page := bo.Post("/", "do", "dismiss", "key", webtest.FieldValue(t, bo.Get("/"), "key"))
+	webtest.RefuseText(t, page, "Get started")
+	webtest.WantText(t, page, "You’re all caught up, Bo", "Your recovery phrase is only on this computer")
+}
+
+// taskForms sends the forms for the tasks on Home.
+func taskForms(t *testing.T, covered map[string]bool) {
+	a := webtest.NewFormCoop(t, covered)
+	ana := a.House
+	pay := wish.Pay{Who: "Ana", Amount: "3", Unit: "euro"}
+	a.Send("/", "accept", "id", a.ByBo(pay))
+	a.Send("/", "decline", "id", a.ByBo(pay))
+	withApproval, err := ana.Invite(t.Context(), 2, 0, true)
+	if err != nil {
+		t.Fatal(err)
+	}
+	a.Street.Meet(ana, nodetest.Join(t, a.Street, withApproval.Code, "Emre"))
+	ana.Await("Emre asks to join", func(d *desk.Desk) bool { return len(d.AtDoor()) > 0 })
+	a.Send("/", "admit")
+	a.Send("/", "propose-guests")
+}

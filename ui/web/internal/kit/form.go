@@ -1,0 +1,188 @@
+package kit
+
+import (
+	"cmp"
+	"html/template"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// NoID is the argument of [DecodeForm] for a command that takes nothing from the path.
+const NoID = ""
+
+// DecodeForm fills the texts and whole numbers of a command from the posted fields with their JSON names. The one
+// named idField is the {id} of the path instead. An empty number is 0, and fields of other types stay zero.
+//
+// Use it only if the form has exactly those fields. Otherwise a request could set one that the page never offered.
+func DecodeForm[W wish.Wish](v *Visit, idField string) (w W, err error) {
+	for field, value := range reflect.ValueOf(&w).Elem().Fields() {
+		switch name, _, _ := strings.Cut(field.Tag.Get("json"), ","); {
+		case value.Kind() == reflect.String && name == idField:
+			value.SetString(v.PathValue("id"))
+		case value.Kind() == reflect.String:
+			value.SetString(v.Typed(name))
+		case value.Kind() == reflect.Int, value.Kind() == reflect.Uint32:
+			n, err := v.OptionalNumber(name)
+			if err != nil {
+				return w, err
+			}
+			value.Set(reflect.ValueOf(n).Convert(field.Type))
+		}
+	}
+	return w, nil
+}
+
+// SignForm returns the action of a form that [DecodeForm] can read. It stays on the same page.
+func SignForm[W wish.Wish](idField string) func(*Visit) (string, error) {
+	return func(v *Visit) (string, error) {
+		w, err := DecodeForm[W](v, idField)
+		if err != nil {
+			return "", err
+		}
+		return v.Sign(w)
+	}
+}
+
+// Sign executes a command, and stays on the same page.
+func (v *Visit) Sign(w wish.Wish) (string, error) {
+	_, err := v.Do(w)
+	return "", err
+}
+
+// SignAndConfirm executes a command, and on success shows a confirmation on the page at next.
+func (v *Visit) SignAndConfirm(w wish.Wish, done template.HTML, next string) (string, error) {
+	_, err := v.Do(w)
+	if err == nil {
+		v.SetConfirmation(done)
+	}
+	return next, err
+}
+
+// Ask calls an endpoint of the node's API.
+func Ask[Q, A any](v *Visit, r api.Route[Q, A], q Q) (A, error) {
+	return api.Ask(v.Context(), v.Backend.Client, r, q)
+}
+
+// AskAndConfirm is like [Visit.SignAndConfirm] for an endpoint that signs nothing.
+func AskAndConfirm[Q, A any](v *Visit, r api.Route[Q, A], q Q, done template.HTML, next string) (string, error) {
+	_, err := Ask(v, r, q)
+	if err == nil {
+		v.SetConfirmation(done)
+	}
+	return next, err
+}
+
+// SignAndOpen executes a command, and leads to what it made: the address is prefix followed by the record's ID.
+func (v *Visit) SignAndOpen(prefix string, w wish.Wish) (string, error) {
+	made, err := v.Do(w)
+	return prefix + made.ID.String(), err
+}
+
+// Review shows the review of a command, or its form with an error if the command would be refused. It signs nothing.
+// err is the error from reading the form, if any.
+func (v *Visit) Review(w wish.Wish, err error) (string, error) {
+	if err == nil {
+		err = v.Backend.Client.Try(v.Context(), w)
+	}
+	v.Reviewing = err == nil
+	return ShowAgain, err
+}
+
+// Redisplay is the action that only shows the page with the posted fields, for example to go back from a review.
+func Redisplay(*Visit) (string, error) { return ShowAgain, nil }
+
+// OptionalNumber returns the whole number in a posted field, or 0 if the field is empty.
+func (v *Visit) OptionalNumber(name string) (int, error) {
+	n, err := strconv.ParseUint(cmp.Or(v.Typed(name), "0"), 10, 31)
+	if err != nil {
+		return 0, reason.New("request/number", name, v.Typed(name))
+	}
+	return int(n), nil
+}
+
+// Field is one submitted value of a form.
+type Field struct{ Name, Value string }
+
+// PostedVersion returns the version that the submitted form edits.
+func PostedVersion(v *Visit) (base []record.ID, err error) {
+	for _, named := range strings.Fields(v.PostFormValue("base")) {
+		edit, err := record.ParseID(named)
+		if err != nil {
+			return nil, reason.New("request/field", "base")
+		}
+		base = append(base, edit)
+	}
+	return base, nil
+}
+
+// FormatVersion formats a version as the value of a form field. See [PostedVersion].
+func FormatVersion(version []record.ID) string {
+	all := make([]string, len(version))
+	for i, id := range version {
+		all[i] = id.String()
+	}
+	return strings.Join(all, " ")
+}
+
+// IgnoreUnchanged returns err, unless it says that there was nothing to save.
+func IgnoreUnchanged(err error) error {
+	if err != nil && api.AsError(err).Code == "document/nothing-changed" {
+		return nil
+	}
+	return err
+}
+
+// WasIn is like [Frame.Was] for a page with several forms. It returns before unless the action do was posted.
+func (f Frame) WasIn(do, field, before string) string {
+	if f.Form.Get("do") == do {
+		return f.Form.Get(field)
+	}
+	return before
+}
+
+// Reviews reports whether the page is the review of a posted form.
+func (f Frame) Reviews() bool { return f.Form.Get("do") == "look" }
+
+// FilledFields returns the posted fields whose names have a prefix and that are not empty, without that prefix.
+func (v *Visit) FilledFields(prefix string) (all []Field) {
+	for _, f := range v.PostedFields() {
+		if name, ok := strings.CutPrefix(f.Name, prefix); ok && strings.TrimSpace(f.Value) != "" {
+			all = append(all, Field{name, strings.TrimSpace(f.Value)})
+		}
+	}
+	return all
+}
+
+// Edited returns a posted field if it differs from the value that its form started with, which the form sends as
+// "was-" and the field's name. A form that was open for long thus keeps what someone changed meanwhile.
+func (v *Visit) Edited(field string) *string {
+	if !v.PostForm.Has(field) || v.PostForm.Has("was-"+field) && v.Typed(field) == v.Typed("was-"+field) {
+		return nil
+	}
+	return new(v.Typed(field))
+}
+
+// EditedText is like [Visit.Edited], and returns "" for a field that was not edited.
+func (v *Visit) EditedText(field string) string { return *cmp.Or(v.Edited(field), new("")) }
+
+// TypedLines returns the lines of a posted field that are not blank, without surrounding space.
+func (v *Visit) TypedLines(field string) (lines []string) {
+	for line := range strings.Lines(v.Typed(field)) {
+		if line = strings.TrimSpace(line); line != "" {
+			lines = append(lines, line)
+		}
+	}
+	return lines
+}
+
+// InputFields is like [Visit.PostedFields] without the action and the token, for a review that has its own.
+func (v *Visit) InputFields() []Field {
+	return slices.DeleteFunc(v.PostedFields(), func(f Field) bool { return f.Name == "do" || f.Name == TokenField })
+}

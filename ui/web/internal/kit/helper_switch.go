@@ -1,0 +1,122 @@
+package kit
+
+import (
+	"html/template"
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"coop/node/desk"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+// A helper chooses the account that certain pages show (see [Subject]), and a cookie keeps the choice. A form names
+// the account for which it was shown, so that a switch in another tab cannot change who pays.
+
+// ActingField holds the ID of an account's owner: in a query to switch to it, and in a form to act on it.
+const ActingField = "acting"
+
+// MaxSwitchAccounts is how many accounts the switch offers. Beyond that it links to a list with a search.
+const MaxSwitchAccounts = 30
+
+// accountSwitch is the data of the control that shows and changes the account in use. It is zero on other pages.
+type accountSwitch struct {
+	User     api.Who
+	InUse    *api.Authorization // nil for the user's own account
+	Accounts []api.Who          // the others to choose from, unless there are too many
+	Many     bool
+}
+
+// field returns the hidden field that ties a form to the account in use.
+func (s accountSwitch) field() template.HTML {
+	if s.InUse == nil {
+		return ""
+	}
+	return hiddenField(ActingField, s.InUse.Owner.ID.String())
+}
+
+func (s *Server) actingCookie() string { return s.CookieName() + "-acting" }
+
+// switchAccount handles a request to switch, and reports whether it was one.
+func (v *Visit) switchAccount(p Route) bool {
+	q := v.URL.Query()
+	if v.Method != http.MethodGet || !q.Has(ActingField) || !slices.Contains(v.Server.Site.merged.ForHelpers, p.Path) {
+		return false
+	}
+	http.SetCookie(v.Writer, v.Server.NewCookie(v.Server.actingCookie(), q.Get(ActingField)))
+	q.Del(ActingField)
+	to := *v.URL
+	to.RawQuery = q.Encode()
+	v.Redirect(to.RequestURI())
+	return true
+}
+
+// bindFormAccount makes the commands of a posted form act on the account that it names, unless the form is for one of
+// the user's own duties.
+func (v *Visit) bindFormAccount(p Route) {
+	if only, partly := v.Server.Site.merged.PartlyForHelpers[p.Path]; !partly ||
+		slices.Contains(only, v.PostFormValue("do")) {
+		v.Request = v.WithContext(api.OnBehalfOf(v.Context(), v.PostFormValue(ActingField)))
+	}
+}
+
+// chosenAccount returns the owner of the account to show. Until they choose, a partner uses that of their household.
+func (v *Visit) chosenAccount(own *api.View) string {
+	if v.PostForm.Has(TokenField) {
+		return v.PostFormValue(ActingField)
+	}
+	if c, err := v.Cookie(v.Server.actingCookie()); err == nil {
+		if _, ended := own.OnBehalfOf(c.Value); ended == nil {
+			return c.Value
+		}
+	}
+	if owner, ok := desk.HouseholdOf(own.State.People, own.Me); ok {
+		return owner.String()
+	}
+	return ""
+}
+
+// useAccount returns the view and the status with which to build a page, and prepares the switch.
+func (v *Visit) useAccount(p Route, own *api.View, status api.Status) (*api.View, api.Status) {
+	if !status.Joined || status.Me == nil || !slices.Contains(v.Server.Site.merged.ForHelpers, p.Path) {
+		return own, status
+	}
+	owners := own.State.People.HelpedBy(own.Me)
+	v.account = accountSwitch{User: *status.Me, Many: len(owners) > MaxSwitchAccounts}
+	if !v.account.Many {
+		v.account.Accounts = SortedByName(own.People(owners))
+	}
+	view, ended := own.ViewFor(v.chosenAccount(own))
+	if ended != nil || view.Me.ID == own.Me.ID {
+		return own, status
+	}
+	a, _ := own.State.People.AuthorizationOf(own.Me, view.Me.ID)
+	v.account.InUse, status = new(own.Authorization(view.Me.ID, a)), view.WithAccount(status)
+	if _, partly := v.Server.Site.merged.PartlyForHelpers[p.Path]; !partly {
+		status.Me, status.Standing, status.Offices = &v.account.InUse.Owner, view.Me.Status.String(), nil
+	}
+	return view, status
+}
+
+// Acting returns the data of the switch.
+func (f Frame) Acting() accountSwitch { return f.token.account }
+
+// KeptQuery returns the parameters of the page's address, which the switch passes on.
+func (f Frame) KeptQuery() (all []Field) {
+	_, raw, _ := strings.Cut(f.Self, "?")
+	q, _ := url.ParseQuery(raw) // a malformed parameter is left out
+	for _, name := range slices.Sorted(maps.Keys(q)) {
+		all = append(all, Field{name, q.Get(name)})
+	}
+	return all
+}
+
+// SortedByName returns people in the order of their names.
+func SortedByName(people []api.Who) []api.Who {
+	byName := words.Order()
+	slices.SortStableFunc(people, func(a, b api.Who) int { return byName(a.Name, b.Name) })
+	return people
+}

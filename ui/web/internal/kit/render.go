@@ -1,0 +1,141 @@
+package kit
+
+import (
+	"bytes"
+	"html/template"
+	"net/http"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/text"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+// Frame is the data of every template.
+type Frame struct {
+	Title  string
+	File   string // the name of the page's template
+	Path   string
+	Self   string   // the path and query of the request
+	Live   []string // ids of the elements that live updates replace
+	Status api.Status
+	Err    *api.Error    // why the posted form was rejected, or nil
+	Done   template.HTML // the confirmation of the previous action, if any
+	D      any           // the data of the page or partial
+
+	Style       string // see [Page]
+	Keys        bool   // whether keyboard shortcuts are on
+	Theme       string // light or dark, or "" to follow the system
+	Sample      bool   // whether the page belongs to the sample co-op
+	Phone       bool   // whether the node runs in a phone's browser
+	ShowsResult bool   // whether the page is the result of a POST, which a GET would not show again
+
+	Translator
+	Form        url.Values // the posted form, or nil
+	Site        *Site
+	token       formToken
+	Related     any // see [Page]
+	Time        time.Time
+	NewProblems int // number of problems that need attention and that this browser has not shown
+}
+
+// Was returns the posted value of a field, or before if the field was not posted.
+func (f Frame) Was(field string, before any) any {
+	if typed, ok := f.Form[field]; ok {
+		return typed[0]
+	}
+	return before
+}
+
+// Has reports whether an option is selected: in the posted form if there is one, and otherwise if it equals before.
+func (f Frame) Has(field, value string, before any) bool {
+	if f.Form != nil {
+		return slices.Contains(f.Form[field], value)
+	}
+	return before == any(value)
+}
+
+// When formats a time relative to now: "10:24", "yesterday 17:20", "Friday 09:00" or "16 November".
+func (f Frame) When(at any) template.HTML { return f.when(f.Time, at) }
+
+// render writes a page.
+func (v *Visit) render(status api.Status, out Page) {
+	f := v.NewFrame(v.Language.Say(out.Title, out.TitleArg), status)
+	f.Live, f.D, f.Related = strings.Fields(out.Live), out.Data, out.Related
+	f.Style = out.Style
+	code := http.StatusOK
+	f.NewProblems = status.Attention - v.SeenProblems()
+	// Neither a live update nor the totals of a basket may consume the next page's confirmation.
+	if v.Header.Get("HX-Request")+v.Header.Get("Coop-Totals") == "" {
+		if done := v.Server.confirmation.Swap(nil); done != nil {
+			f.Done = *done
+		}
+	}
+	if v.Err != nil {
+		code = httpStatuses[v.Err.Status]
+	}
+	v.Server.WritePage(v.Writer, code, out.Template, f)
+}
+
+// NewFrame returns the data that all pages of this request have in common.
+func (v *Visit) NewFrame(title string, status api.Status) Frame {
+	keys, _ := v.Cookie(v.Server.KeysCookie())
+	return Frame{
+		Title: title, Path: v.URL.Path, Self: v.URL.RequestURI(), Status: status, Err: v.Err,
+		Site: v.Server.Site, Translator: v.Translator, Form: v.PostForm, Time: v.Now, Keys: keys == nil ||
+			keys.Value != "off",
+		Theme: v.theme(), Sample: v.Server.Sample, token: v.formToken(), ShowsResult: v.usedToken && v.Err == nil,
+	}
+}
+
+// httpStatuses maps the status of an error to an HTTP status code.
+var httpStatuses = map[words.Status]int{
+	words.Failed: http.StatusInternalServerError, words.Usage: http.StatusBadRequest,
+	words.NotFound: http.StatusNotFound, words.Unavailable: http.StatusServiceUnavailable,
+	words.Refused: http.StatusConflict, words.Pending: http.StatusGatewayTimeout,
+}
+
+// ShowError shows an error in place of the page.
+func (v *Visit) ShowError(status api.Status, err *api.Error) {
+	v.Err = err
+	f := v.NewFrame("Coop", status)
+	v.Server.WritePage(v.Writer, httpStatuses[err.Status], "refused", f)
+}
+
+// WritePage executes a page's template. It buffers the output, so that a failure does not send half a page.
+func (s *Server) WritePage(w http.ResponseWriter, code int, file string, f Frame) {
+	var page bytes.Buffer
+	f.File, f.Phone, f.Site = file, s.OnPhone(), s.Site
+	err := s.Site.Template(f.Translator, file).ExecuteTemplate(&page, "page", f)
+	out := page.Bytes()
+	if err == nil && f.Err != nil {
+		out, err = f.markErrors(out)
+	}
+	if err != nil {
+		s.log.Error("page", "file", file, "error", err)
+		http.Error(w, "This page could not be shown. Go back and try another page.", http.StatusInternalServerError)
+		return
+	}
+	w.Header().Set("Content-Type", "text/html; charset=utf-8")
+	w.WriteHeader(code)
+	_, _ = w.Write(breakEmojiSequences(bytes.Map(dropInvisible, out))) // a client that went away is not our error
+}
+
+// dropInvisible maps characters that could reorder or hide the text around them to -1, which removes them. It keeps
+// soft hyphens, which do neither and which translations use.
+func dropInvisible(r rune) rune {
+	if r > '~' && r != '\u00ad' && text.Lines(string(r)) == "" {
+		return -1
+	}
+	return r
+}
+
+// fourJoiners matches an emoji sequence with more zero-width joiners than any that Unicode recommends (UTS #51).
+var fourJoiners = regexp.MustCompile(`(\x{200d}(?:\pS[\p{Sk}\pM]*\x{200d}){2}\pS[\p{Sk}\pM]*)\x{200d}`)
+
+// breakEmojiSequences splits long sequences of joined emoji. A browser cannot wrap one, so it would widen the page.
+func breakEmojiSequences(page []byte) []byte { return fourJoiners.ReplaceAll(page, []byte("$1")) }

@@ -1,0 +1,202 @@
+package kit
+
+import (
+	"context"
+	"html/template"
+	"io"
+	"log/slog"
+	"net/http"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"coop/node"
+	"coop/node/start"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+// Route is a route: a path pattern, its content, and the actions of its forms.
+type Route struct {
+	Path    string
+	Show    PageBuilder
+	Actions Actions
+}
+
+// PageBuilder builds a page. The view is nil while no node is attached.
+type PageBuilder func(*api.View, *Visit) (Page, error)
+
+// Actions maps the "do" field of a form to its action. An action returns the address to go to next: "" or a fragment
+// for the same page, or one of [ShowAgain] and [ResponseWritten].
+type Actions map[string]func(*Visit) (next string, err error)
+
+// Page is the result of a [PageBuilder] function.
+type Page struct {
+	Template string    // the template in pages/, without its extension
+	Title    string    // the title, as a translation key; the co-op's name is appended
+	TitleArg string    // user text that replaces {0} in the title
+	Data     any       // the template's data; it must not refer to the view, which expires first
+	Live     string    // space-separated ids of the elements that live updates replace
+	Style    string    // the name of a further style sheet in styles/pages, without its extension; may be empty
+	Redirect string    // if not empty, an address to redirect to instead
+	Download *Download // if not nil, a file to download instead
+
+	Related any // what partials look up besides their own data, such as the listings of the payments on the page
+}
+
+// Download is a file to download.
+type Download struct {
+	Name string
+	Body []byte
+}
+
+// Server serves the pages of one data directory.
+type Server struct {
+	Site *Site
+	// Host is what the program offers to the pages about this computer, or nil. The kit does not read it.
+	Host   any
+	Sample bool // whether it shows the sample co-op
+
+	phone          *bool    // see [NewServer]
+	key            [32]byte // the secret in the cookie of an authorized browser
+	log            *slog.Logger
+	Now            func() time.Time
+	Languages      []*words.Language // the available languages; the first is the default
+	nouns          sync.Map          // the co-op's own nouns by language, see [Server.withNouns]
+	sessionCookies bool              // whether cookies last only for the browser session
+	tickets        tickets
+	sent           sentForms
+	// the node's backend for each language, or nil without a co-op
+	backends atomic.Pointer[map[Translator]*Backend]
+	Beginner atomic.Pointer[Beginner]
+	Invite   atomic.Pointer[string] // an invitation code that was opened as a link, or nil
+	// confirmation confirms the latest action on the next page, which often shows no other sign of it. It may be nil.
+	confirmation atomic.Pointer[template.HTML]
+}
+
+// Backend is the running node, with a client that answers in one language.
+type Backend struct {
+	Node     *node.Node
+	Client   *api.Client
+	Relaying func() bool // whether the node acts as a relay; nil if it has no network
+}
+
+// NewServer returns a server for the data directory whose secret is key. It has no pages to show until
+// [Server.Attach] or [Server.Begin] is called. The caller may set *phone until it calls a method.
+func NewServer(pages *Site, key [32]byte, log *slog.Logger, phone *bool) *Server {
+	return &Server{Site: pages, key: key, log: log, phone: phone, Now: time.Now, Languages: words.Languages()}
+}
+
+// OnPhone reports whether the node runs in a phone's browser.
+func (s *Server) OnPhone() bool { return *s.phone }
+
+// NewSessionServer is like [NewServer] without a data directory. Its cookies last only for the
+// browser session.
+func NewSessionServer(pages *Site, log *slog.Logger, phone *bool) *Server {
+	s := NewServer(pages, [32]byte(append(randomBytes(), randomBytes()...)), log, phone)
+	s.sessionCookies = true
+	return s
+}
+
+// Attach makes the pages show a running node.
+func (s *Server) Attach(n *node.Node, process api.Process) {
+	all := map[Translator]*Backend{}
+	for _, l := range s.deviceLanguages() {
+		all[Translator{l}] = &Backend{n, api.Direct(api.New(n, l, process)), process.Relaying}
+	}
+	s.backends.Store(&all)
+}
+
+// NewVisit starts handling a request.
+func (s *Server) NewVisit(w http.ResponseWriter, r *http.Request) *Visit {
+	v := &Visit{Request: r, Writer: w, Server: s, Translator: s.TranslatorFor(r), Now: s.Now()}
+	if all := s.backends.Load(); all != nil {
+		v.Backend = (*all)[v.Translator]
+	}
+	return v
+}
+
+// Handler returns the handler for all pages. It admits only authorized browsers on this computer.
+func (s *Server) Handler() Handler { return Handler{s.guard(s.routes()), s} }
+
+// Handler serves the pages of a [Server]. Tests reach the server's clock and languages through it.
+type Handler struct {
+	http.Handler
+	Server *Server
+}
+
+// routes returns the handler for all pages, without access control.
+func (s *Server) routes() http.Handler {
+	mux := http.NewServeMux()
+	for _, one := range s.Site.Subjects {
+		for _, p := range one.Routes {
+			s.serve(mux, p, one.Stage)
+		}
+		if one.Handlers != nil {
+			one.Handlers(s, mux)
+		}
+	}
+	mux.HandleFunc("GET "+manifestPath, s.manifest)
+	mux.HandleFunc("GET /events", s.events)
+	mux.HandleFunc("GET /sent", s.sentResult)
+	mux.HandleFunc("POST /language", s.chooseLanguage)
+	mux.HandleFunc("GET "+StaticPath, ServeStatic)
+	mux.HandleFunc("GET /photos/{id}", s.photo)
+	mux.HandleFunc("/", s.NotFound)
+	return mux
+}
+
+// detour returns where to redirect a request for a page of a stage, or "" if the server is at that stage.
+func (s *Server) detour(v *Visit, when Stage) string {
+	switch attached := v.Backend != nil; {
+	case when == AnyStage, when == WithCoop && attached:
+		return ""
+	case attached:
+		return "/"
+	case s.Beginner.Load() == nil:
+		return "/homes"
+	case when == WithCoop:
+		return "/welcome"
+	}
+	return ""
+}
+
+// serve registers a route. At another stage than its own, it redirects.
+func (s *Server) serve(mux *http.ServeMux, p Route, when Stage) {
+	p = s.forDevice(p)
+	pattern := p.Path
+	if pattern == "/" {
+		pattern = "/{$}"
+	}
+	handle := func(do func(*Visit, Route)) http.HandlerFunc {
+		return func(w http.ResponseWriter, r *http.Request) {
+			v := s.NewVisit(w, r)
+			if to := s.detour(v, when); to != "" {
+				http.Redirect(w, r, to, http.StatusSeeOther)
+				return
+			}
+			defer v.survivePanic()
+			do(v, p)
+		}
+	}
+	mux.HandleFunc("GET "+pattern, handle((*Visit).Show))
+	if p.Actions != nil {
+		mux.HandleFunc("POST "+pattern, handle((*Visit).handleForm))
+	}
+}
+
+// Handle returns a handler for something that is not a page.
+func (s *Server) Handle(serve func(*Visit)) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { serve(s.NewVisit(w, r)) })
+}
+
+// Beginner sets up an empty data folder by founding a co-op, asking to join one, or restoring a backup. Each method
+// returns once a node runs on the folder and has been passed to [Server.Attach].
+type Beginner interface {
+	Found(context.Context, start.FoundAs) error
+	Join(context.Context, start.JoinAs) error
+	Restore(ctx context.Context, backup io.Reader, words string) error
+}
+
+// Begin makes the server show the welcome pages, whose forms call b, until [Server.Attach] gives it a node.
+func (s *Server) Begin(b Beginner) { s.Beginner.Store(&b) }

@@ -1,0 +1,37 @@
+package kit
+
+import "coop/ui/api"
+
+// unlockField is the form field for the passphrase. Any form may include it.
+const unlockField = "unlock"
+
+// CodeLocked is the reason code for an operation that needs the keys while they are locked.
+const CodeLocked = "keys/locked"
+
+// Locked reports whether err means that the passphrase is missing or wrong.
+func (Translator) Locked(err *api.Error) bool {
+	return err != nil && (err.Code == CodeLocked || err.Code == "keys/other-passphrase")
+}
+
+// unlock unlocks the keys if the form includes a passphrase. It deletes that field, so that no page can echo it.
+func (v *Visit) unlock() error {
+	said, ok := v.PostForm[unlockField]
+	if !ok || v.Backend == nil {
+		return nil
+	}
+	delete(v.PostForm, unlockField)
+	_, err := Ask(v, api.UnlockR, api.UnlockQ{Passphrase: said[0]})
+	return err
+}
+
+// showUnlock replaces a page that needs the locked keys. Its form posts the same fields again, with the passphrase.
+func showUnlock(_ *api.View, r *Visit) (Page, error) {
+	typed := r.PostedFields()
+	if len(typed) == 0 {
+		typed = append(typed, Field{"do", "stay"})
+	}
+	return Page{Template: "unlock", Title: "Coop is locked", Data: typed}, nil
+}
+
+// ReloadPage is the action that returns to the requested page after unlocking.
+func ReloadPage(v *Visit) (string, error) { return v.URL.RequestURI(), nil }

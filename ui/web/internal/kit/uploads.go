@@ -1,0 +1,122 @@
+package kit
+
+import (
+	"errors"
+	"io"
+	"mime/multipart"
+	"net/http"
+	"net/url"
+	"slices"
+
+	"coop/crdt/listing"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node"
+	"coop/ui/api"
+)
+
+// maxPhotoFormBytes bounds the size of a form with pictures.
+const maxPhotoFormBytes = MaxFormBytes + listing.MaxPhotos*(node.MaxPictureBytes+1<<10)
+
+// readParts reads a multipart form. It stores each photo or attachment, one at a time, and puts its reference into
+// PostForm. If a file is unreadable it returns that error, and PostForm still holds all other fields.
+func (v *Visit) readParts() error {
+	long, takesLong := v.Server.Site.merged.StreamedFields[v.URL.Path]
+	if !takesLong {
+		v.Body = http.MaxBytesReader(v.Writer, v.Body, maxPhotoFormBytes)
+	}
+	parts, err := v.MultipartReader()
+	if err != nil {
+		return api.UnreadableRequest(err)
+	}
+	v.PostForm = url.Values{}
+	var wrong error
+	for left := MaxFormBytes; ; {
+		part, err := parts.NextPart()
+		if err == io.EOF {
+			return wrong
+		}
+		if err != nil {
+			return api.UnreadableRequest(err)
+		}
+		if takesLong && part.FormName() == long || part.FormName() == TableField {
+			v.Files = Uploads{part, parts}
+			return wrong
+		}
+		if part.FileName() != "" {
+			name, err := v.addUpload(part)
+			if err != nil {
+				wrong = errors.Join(wrong, err)
+				continue
+			}
+			v.PostForm.Add(part.FormName(), name)
+			continue
+		}
+		b, err := io.ReadAll(io.LimitReader(part, int64(left)+1))
+		if err == nil && len(b) > left {
+			err = &http.MaxBytesError{Limit: MaxFormBytes}
+		}
+		if err != nil {
+			return api.UnreadableRequest(err)
+		}
+		left -= len(b)
+		v.PostForm.Add(part.FormName(), string(b))
+	}
+}
+
+// addUpload stores an uploaded attachment or photo, and returns the value that stands for it in the form.
+func (v *Visit) addUpload(part *multipart.Part) (string, error) {
+	if part.FormName() != AttachmentField || v.Backend == nil {
+		return v.addPhoto(part)
+	}
+	f, err := v.Backend.Node.AddAttachment(part.FileName(), part)
+	return f.String(), err
+}
+
+// addPhoto stores an uploaded picture as a photo and returns its name. A QR code or a logo is not stored, but kept
+// in v.picture for the page that asked for it.
+func (v *Visit) addPhoto(part *multipart.Part) (string, error) {
+	b, err := io.ReadAll(io.LimitReader(part, node.MaxPictureBytes+1)) // the extra byte reveals an oversized file
+	if err != nil {
+		return "", api.UnreadableRequest(err)
+	}
+	if v.Backend == nil || slices.Contains(v.Server.Site.merged.RawPictures, v.URL.Path) {
+		v.Picture = b
+		return "", nil
+	}
+	p, err := v.Backend.Node.AddPhoto(b)
+	if err != nil {
+		return "", reason.New("photo/wrong", part.FileName(), err)
+	}
+	return p.String(), nil
+}
+
+// photo serves a photo that this computer encoded or validated. The address is a hash of the content, so browsers may
+// cache it indefinitely.
+func (s *Server) photo(w http.ResponseWriter, r *http.Request) {
+	in := s.NewVisit(w, r).Backend
+	id, err := record.ParseID(r.PathValue("id"))
+	if err != nil || in == nil {
+		http.NotFound(w, r)
+		return
+	}
+	b, err := in.Node.Photo(id)
+	if err != nil {
+		http.NotFound(w, r)
+		return
+	}
+	w.Header().Set("Content-Type", "image/jpeg")
+	w.Header().Set("Cache-Control", "private, max-age=31536000, immutable")
+	_, _ = w.Write(b) // fails only if the browser disconnected
+}
+
+// This file serves the templates in pages/shared/attachments.html.
+
+// AttachmentField is the form field for files. [Visit.readParts] replaces each upload with its reference.
+const AttachmentField = "attachment"
+
+// This file serves the templates in pages/shared/upload.html, with which a page uploads a table and previews how it
+// was read. The server keeps nothing between the steps: the preview's form carries the file.
+
+// TableField is the form field for a table. It is a file in the first step, and base64 text in later ones.
+const TableField = "table"

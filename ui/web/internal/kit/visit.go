@@ -1,0 +1,246 @@
+package kit
+
+import (
+	"context"
+	"html/template"
+	"maps"
+	"mime"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/reason"
+	"coop/node"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+// Visit is one request for a page.
+type Visit struct {
+	*http.Request
+	Translator
+	Writer  http.ResponseWriter
+	Server  *Server
+	Backend *Backend
+	Picture []byte     // an uploaded picture of a QR code or a logo
+	Files   Uploads    // large files that are still being uploaded
+	Result  any        // the result of an action that shows its page again
+	Err     *api.Error // why the posted form was rejected, or nil
+	Now     time.Time  // the time by the node's clock
+
+	Signed    bool // whether the action signed a record with [Visit.Do]
+	usedToken bool // whether the form's token was given to the node
+	Reviewing bool // whether the page asks the user to confirm the posted form
+
+	Tasks   []api.Task    // the user's tasks, set before a page is built
+	account accountSwitch // see [Visit.useAccount]
+}
+
+// Show renders a page. It answers a GET, or a POST that was rejected or needs review.
+func (v *Visit) Show(p Route) {
+	if v.switchAccount(p) {
+		return
+	}
+	var out Page
+	var status api.Status
+	var err error
+	if v.Backend == nil {
+		out, err = p.Show(nil, v)
+	} else {
+		asked := v.Backend.Node.Read(v.Context(), func(d *desk.Desk) {
+			view := api.ViewOf(d, v.Speaker())
+			v.Translator = v.Server.withNouns(v.Translator, view.Nouns)
+			v.Now = d.Now
+			status, _ = api.StatusR.Answer(view, api.StatusQ{})
+			view, status = v.useAccount(p, view, status)
+			v.Tasks = status.Tasks
+			if !v.Server.Site.mayOpen(status, p.Path) {
+				out.Redirect = "/wait"
+				return
+			}
+			if out, err = p.Show(view, v); reason.Is(err, CodeLocked) {
+				out, err = showUnlock(view, v)
+			}
+			if err != nil {
+				err = view.Error(err)
+			}
+		})
+		if asked != nil {
+			err = asked
+		}
+	}
+	switch {
+	case err != nil:
+		v.ShowError(status, v.LocalizeError(err))
+	case out.Redirect != "":
+		v.Redirect(out.Redirect)
+	case out.Download != nil:
+		v.SendAttachment(*out.Download)
+	default:
+		v.render(status, out)
+	}
+}
+
+// mayOpen reports whether the user may see the page with a route's path. Someone who is not in the co-op sees only
+// the pages that subjects declare for them.
+func (s *Site) mayOpen(status api.Status, path string) bool {
+	return status.Joined || slices.Contains(s.merged.ForNonMembers, path) ||
+		status.Former != nil && slices.Contains(s.merged.ForFormerMembers, path)
+}
+
+// SendAttachment sends a file as a download.
+func (v *Visit) SendAttachment(f Download) {
+	v.setDownloadHeaders(f.Name)
+	_, _ = v.Writer.Write(f.Body) // a client that went away is not our error
+}
+
+// setDownloadHeaders sets the headers of a download.
+func (v *Visit) setDownloadHeaders(name string) {
+	v.Writer.Header().Set("Content-Type", "application/octet-stream")
+	v.Writer.Header().Set("Content-Disposition",
+		mime.FormatMediaType("attachment", map[string]string{"filename": name}))
+}
+
+// ReadView calls at with a view of the node's state, for an action that must look something up first.
+func (v *Visit) ReadView(at func(*api.View) error) (err error) {
+	asked := v.Backend.Node.Read(v.Context(), func(d *desk.Desk) {
+		var view *api.View
+		if view, err = api.ViewOf(d, v.Speaker()).ViewFor(node.Behalf(v.Context())); err == nil {
+			err = at(view)
+		}
+		if err != nil {
+			err = view.Error(err)
+		}
+	})
+	if asked != nil {
+		return asked
+	}
+	return err
+}
+
+// Redirect redirects the browser. A live update navigates the whole page.
+func (v *Visit) Redirect(to string) {
+	if v.Header.Get("HX-Request") != "" {
+		v.Writer.Header().Set("HX-Redirect", to)
+		return
+	}
+	http.Redirect(v.Writer, v.Request, to, http.StatusSeeOther)
+}
+
+// ShowAgain is returned by an action to show the same page with the posted fields, for example as a review.
+const ShowAgain = "."
+
+// ResponseWritten is returned by an action that has written the response itself.
+const ResponseWritten = "-"
+
+// MaxFormBytes is the maximum size of a form without its pictures, in bytes. The longest text has 300,000 characters, a
+// browser sends up to 12 bytes for each, and merging concurrent edits can double the length.
+const MaxFormBytes = 8 << 20
+
+// parseForm parses the posted form.
+func (v *Visit) parseForm() error {
+	if kind, _, _ := mime.ParseMediaType(v.Header.Get("Content-Type")); kind == "multipart/form-data" {
+		return v.readParts()
+	}
+	v.Body = http.MaxBytesReader(v.Writer, v.Body, MaxFormBytes)
+	if err := v.ParseForm(); err != nil {
+		return api.UnreadableRequest(err)
+	}
+	return nil
+}
+
+// handleForm runs the action that a form names. If that fails, it shows the page again with the error and the user's
+// input.
+func (v *Visit) handleForm(p Route) {
+	if err := v.parseForm(); err != nil {
+		v.Err = v.LocalizeError(err)
+		v.Show(p)
+		return
+	}
+	do, known := p.Actions[v.PostFormValue("do")]
+	if !known {
+		v.Err = v.LocalizeError(reason.New("request/field", "do"))
+		v.Show(p)
+		return
+	}
+	if err := v.unlock(); err != nil {
+		v.Err, p.Show = v.LocalizeError(err), showUnlock
+		v.Show(p)
+		return
+	}
+	v.bindFormAccount(p)
+	next, err := v.runOnce(p, do)
+	if err != nil {
+		if v.Err = v.LocalizeError(err); v.Err.Code == CodeLocked {
+			p.Show = showUnlock
+		}
+		v.Show(p)
+		return
+	}
+	switch next {
+	case ResponseWritten:
+		return
+	case ShowAgain:
+		v.Show(p)
+		return
+	}
+	v.Redirect(v.resolve(next))
+}
+
+// resolve turns what an action returned into an address. An empty string or a fragment means the current page.
+func (v *Visit) resolve(next string) string {
+	if next == "" || strings.HasPrefix(next, "#") {
+		return v.URL.Path + next
+	}
+	return next
+}
+
+// Typed returns a posted field without surrounding space, or "" if it is absent.
+func (v *Visit) Typed(field string) string {
+	return strings.TrimSpace(NormalizeNewlines(v.PostForm.Get(field)))
+}
+
+// Query returns a parameter of the request's address, or "" if it is absent.
+func (v *Visit) Query(name string) string { return v.URL.Query().Get(name) }
+
+// postedFields returns all posted fields sorted by name, for a form that passes them on.
+func (v *Visit) PostedFields() (all []Field) {
+	for _, name := range slices.Sorted(maps.Keys(v.PostForm)) {
+		for _, value := range v.PostForm[name] {
+			all = append(all, Field{name, value})
+		}
+	}
+	return all
+}
+
+// NormalizeNewlines converts the CRLF line endings that browsers send to LF.
+func NormalizeNewlines(text string) string { return strings.ReplaceAll(text, "\r\n", "\n") }
+
+// SetConfirmation shows a confirmation on the next page.
+func (v *Visit) SetConfirmation(what template.HTML) { v.Server.confirmation.Store(&what) }
+
+// Do executes a command, at most once for the posted form. It waits for the outcome even if the browser has gone
+// away, because the form must be remembered as sent if it was signed.
+func (v *Visit) Do(w wish.Wish) (api.Made, error) {
+	made, err := v.Backend.Client.Do(context.WithoutCancel(v.IdempotentContext()), w)
+	v.Signed = v.Signed || err == nil
+	return made, err
+}
+
+// IdempotentContext returns the request's context with the form's token as its idempotency key.
+func (v *Visit) IdempotentContext() context.Context {
+	if token := v.PostFormValue("once"); token != "" {
+		v.usedToken = true
+		return api.WithOnce(v.Context(), token)
+	}
+	return v.Context()
+}
+
+// LocalizeError words an error in the page's language.
+func (v Translator) LocalizeError(err error) *api.Error { return api.ErrorIn(err, v.Speaker()) }
+
+// Speaker words messages without a co-op's names and units.
+func (v Translator) Speaker() words.Speaker { return words.Speaker{Language: v.Language} }

@@ -1,0 +1,194 @@
+package market
+
+import (
+	"html/template"
+	"net/url"
+	"strconv"
+	"time"
+
+	"coop/crdt/deal"
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// dealsPerPage keeps a list of deals within the size limit for pages.
+const dealsPerPage = 30
+
+// dealsPage lists the user's deals.
+type dealsPage struct {
+	api.DealsA
+	All bool // whether it includes finished deals
+}
+
+// NextPath returns the address of the next page.
+func (p dealsPage) NextPath() string {
+	q := url.Values{"after": {p.Next}}
+	if p.All {
+		q.Set("which", "all")
+	}
+	return "/deals?" + q.Encode()
+}
+
+func listDeals(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	p := dealsPage{All: r.FormValue("which") == "all"}
+	page := api.Page{After: r.FormValue("after"), Limit: dealsPerPage}
+	p.DealsA, err = api.DealsR.Answer(v, api.DealsQ{Open: !p.All, Page: page})
+	return kit.Page{Template: "deals", Title: "My deals", Data: p, Live: "deals"}, err
+}
+
+// dealPage shows one deal, with the steps that the user can take.
+type dealPage struct {
+	api.Deal
+	Party       bool              // whether the user is one of its parties
+	Other       api.Who           // the user's counterpart
+	Provides    bool              // whether the user is its provider
+	Listed      bool              // whether its listing still exists
+	NeedMet     bool              // whether the user should close the listing
+	CancelAsked bool              // whether the recipient asked to cancel
+	TheirOffer  string            // the amount with which the counterpart proposed to settle, or empty
+	BalanceThen string            // the user's balance after paying, or empty if they do not pay now
+	WorkDay     time.Time         // the date of the work, or else today
+	Echo        *shared.HoursEcho // how a posted amount was read, or nil
+}
+
+var dealActions = kit.Actions{
+	"accept": kit.SignForm[wish.AcceptDeal]("deal"), "decline": kit.SignForm[wish.DeclineDeal]("deal"),
+	"cancel": kit.SignForm[wish.CancelDeal]("deal"), "return": kit.SignForm[wish.ReturnLoan]("deal"),
+	"dispute": kit.SignForm[wish.DisputeDeal]("deal"), "deliver": deliverDeal, "receive": receiveDeal,
+	"settle": settleDeal, "review": reviewDeal, "close": closeNeed, "hide": shared.HideContent,
+	"show": shared.UnhideContent,
+}
+
+func showDeal(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	q := api.IDQ{ID: r.PathValue("id")}
+	d, err := desk.FindDeal(v.State, q.ID)
+	if err != nil {
+		if rejected, none := api.RecordR.Answer(v, q); none == nil && rejected.Problem != nil {
+			return kit.Page{Redirect: "/records/" + rejected.ID.String()}, nil // it says why the request failed
+		}
+		return out, err
+	}
+	p := dealPage{
+		Party: d.HasParty(v.Me.ID), Provides: d.Provider() == v.Me.ID, Listed: v.State.Listings.Has(d.Listing),
+		NeedMet: v.NeedMet(d), WorkDay: v.Now, Echo: shared.EchoHours(v, r.Typed("amount"), d.Unit),
+	}
+	if p.Deal, err = api.DealR.Answer(v, q); err != nil {
+		return out, err
+	}
+	if p.Other = p.Provider; p.Provides {
+		p.Other = p.Recipient
+	}
+	if day, err := time.ParseInLocation(time.DateOnly, p.Day, time.Local); err == nil {
+		p.WorkDay = day
+	}
+	_, p.CancelAsked = d.Step(deal.CancelAsked)
+	unit, _ := v.State.People.Unit(d.Unit)
+	if offer, ok := d.Offer(p.Other.ID); ok {
+		p.TheirOffer = ledger.FormatAmount(offer, unit)
+	}
+	if p.Allows("receive") && d.Amount > 0 {
+		cost := d.Amount + d.LeviesOn(v.State.People, v.State.Ledger, d.Amount).Total()
+		p.BalanceThen = ledger.FormatAmount(v.State.Ledger.Account(d.Account()).Balance-cost, unit)
+	}
+	return kit.Page{Template: "deal", Title: "{0}", TitleArg: d.Title, Data: p,
+		Live: "head deal next more steps reviews"}, nil
+}
+
+// Status words the stage of a deal.
+func (f dealHelpers) Status(d api.Deal) template.HTML {
+	switch status := deal.Status(d.Status); {
+	case d.Queue > 0:
+		return f.Say("Number {0} in the queue", d.Queue)
+	case d.Allows("accept"):
+		return f.Say("Waiting for your answer")
+	case status == deal.Delivered && d.Allows("receive"):
+		return f.Say("Waiting for you to confirm")
+	case status == deal.Requested && d.Requester.ID == d.Provider.ID:
+		return f.Say("Waiting for {0} to accept", kit.PlainName(d.Recipient))
+	case status == deal.Requested:
+		return f.Say("Waiting for {0} to accept", kit.PlainName(d.Provider))
+	case status == deal.Accepted:
+		return f.Say("Agreed")
+	case status == deal.Delivered:
+		return f.Say("Waiting for {0} to confirm", kit.PlainName(d.Recipient))
+	case status == deal.Received && d.Loan:
+		return f.Say("On loan")
+	case status == deal.Received:
+		return f.Say("Deal completed")
+	case status == deal.Returned:
+		return f.Say("Item returned")
+	case status == deal.Declined:
+		return f.Say("Deal declined")
+	case status == deal.Cancelled:
+		return f.Say("Deal cancelled")
+	case status == deal.Disputed:
+		return f.Say("In dispute")
+	}
+	return f.Say("Dispute settled")
+}
+
+func closeNeed(v *kit.Visit) (string, error) {
+	return v.Sign(wish.CloseListing{ID: v.Typed("listing")})
+}
+
+func deliverDeal(v *kit.Visit) (string, error) {
+	if shared.NeedsHoursEcho(v) {
+		return kit.ShowAgain, nil
+	}
+	return v.Sign(wish.DeliverDeal{
+		Deal: v.PathValue("id"), Amount: v.Typed("amount"), Day: v.Typed("day"), Note: v.Typed("note"),
+	})
+}
+
+// receiveDeal pays the amount that the page showed. It fails if the provider has changed that since.
+func receiveDeal(v *kit.Visit) (string, error) {
+	return v.Sign(wish.ReceiveDeal{Deal: v.PathValue("id"), Amount: v.Typed("due")})
+}
+
+// settleDeal agrees to the other party's amount, or proposes the typed one.
+func settleDeal(v *kit.Visit) (string, error) {
+	w := wish.SettleDeal{Deal: v.PathValue("id"), Amount: v.Typed("due"), Note: v.Typed("note")}
+	if w.Amount == "" {
+		if shared.NeedsHoursEcho(v) {
+			return kit.ShowAgain, nil
+		}
+		w.Amount = v.Typed("amount")
+	}
+	return v.Sign(w)
+}
+
+func reviewDeal(v *kit.Visit) (string, error) {
+	choice := v.Typed("recommends")
+	if choice != "yes" && choice != "no" {
+		return "", reason.New("review/no-choice")
+	}
+	return v.Sign(wish.ReviewDeal{Deal: v.PathValue("id"), Recommends: choice == "yes", Text: v.Typed("text")})
+}
+
+// reviewsPerPage keeps a list of reviews within the size limit for pages.
+const reviewsPerPage = 20
+
+// reviewsPage lists the reviews of a person.
+type reviewsPage struct {
+	api.ReviewsA
+	Skip int // the value of "skip" for the next page, or 0 if there is none
+}
+
+func listReviews(v *api.View, r *kit.Visit) (kit.Page, error) {
+	all, err := api.ReviewsR.Answer(v, api.WhoQ{Who: r.PathValue("id")})
+	p := reviewsPage{ReviewsA: all}
+	skip, _ := strconv.Atoi(r.FormValue("skip"))
+	skip = min(max(skip, 0), len(all.Reviews))
+	if p.Reviews = all.Reviews[skip:]; len(p.Reviews) > reviewsPerPage {
+		p.Reviews, p.Skip = p.Reviews[:reviewsPerPage], skip+reviewsPerPage
+	}
+	return kit.Page{Template: "reviews", Title: "Reviews of {0}", TitleArg: all.Who.Name, Data: p, Live: "reviews"}, err
+}
+
+// dealHelpers has the template helpers for deals.
+type dealHelpers struct{ kit.Frame }

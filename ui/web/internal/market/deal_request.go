@@ -1,0 +1,160 @@
+package market
+
+import (
+	"strconv"
+	"strings"
+	"time"
+
+	"coop/crdt/deal"
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// requestPage is the form that starts a deal, and the review that follows it.
+type requestPage struct {
+	Listing api.Listing
+	Stock   api.Stock
+	IsHelp  bool     // whether the user offers to help with a need
+	Priced  bool     // whether the listing's price gives the amount
+	Unit    string   // the currency to preselect
+	Units   []string // the currencies to choose from
+
+	// The review only.
+	Reviewing   bool
+	Fields      []kit.Field // what the form posted
+	Terms       deal.RequestBody
+	Total, Levy api.Amount
+	From, Until *time.Time
+	Echo        *shared.HoursEcho
+	Automatic   bool   // whether the request needs no answer from the owner
+	Short       string // why the payer cannot cover it now, or empty
+	ShortHint   string
+}
+
+// Queues reports whether the reviewed request would have to wait for stock.
+func (p requestPage) Queues() bool { return p.Automatic && p.Stock.Count < p.Terms.Count }
+
+func showDealRequest(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	l, err := desk.FindListing(v.State, r.PathValue("id"))
+	if err != nil {
+		return out, err
+	}
+	p := requestPage{Units: desk.Units(v.State), Unit: desk.UnitCalled(v.State, l.Price.Unit)}
+	_, p.Priced = desk.ItemPrice(v.State, l)
+	if p.Listing, p.Stock, err = listingWithStock(v, l.ID.String()); err != nil {
+		return out, err
+	}
+	p.IsHelp = shared.OwnerPays(&p.Listing)
+	if r.Err == nil && r.PostFormValue("do") == "look" {
+		err = p.loadReview(v, r)
+	}
+	return kit.Page{Template: "deal-request", Title: "{0}", TitleArg: l.Title, Data: p}, err
+}
+
+func listingWithStock(v *api.View, id string) (api.Listing, api.Stock, error) {
+	l, err := api.ListingR.Answer(v, api.IDQ{ID: id})
+	if err != nil {
+		return l, api.Stock{}, err
+	}
+	stock, err := api.StockR.Answer(v, api.IDQ{ID: id})
+	return l, stock, err
+}
+
+// loadReview fills in what the posted request would sign.
+func (p *requestPage) loadReview(v *api.View, r *kit.Visit) error {
+	w, err := requestCommand(r)
+	if err != nil {
+		return err
+	}
+	if p.Terms, err = w.Body(v.Desk); err != nil {
+		return err
+	}
+	d := p.Terms.Deal(v.Me.ID)
+	unit, _ := v.State.People.Unit(d.Unit)
+	needed := v.StillNeeded(d)
+	p.Reviewing, p.Echo = true, shared.EchoHours(v, w.Amount, d.Unit)
+	p.Total = api.Amount{Amount: ledger.FormatAmount(d.Amount, unit), Unit: d.Unit}
+	p.Levy = api.Amount{Amount: ledger.FormatAmount(needed-d.Amount, unit), Unit: d.Unit}
+	if d.From != 0 {
+		p.From, p.Until = new(time.UnixMilli(d.From)), new(time.UnixMilli(d.Until))
+	}
+	stock, _ := v.State.Deals.Stocks.Get(d.Listing)
+	p.Automatic = stock.Serves(d)
+	if short := v.Shortfall(d.Account(), needed); short != nil {
+		said := v.Error(short)
+		p.Short, p.ShortHint = said.Text, said.Hint
+	}
+	for _, name := range strings.Fields("count amount unit from from-time until until-time loan note") {
+		p.Fields = append(p.Fields, kit.Field{Name: name, Value: r.Typed(name)})
+	}
+	return nil
+}
+
+// typedQuantity returns the posted field "count", or nil if it is empty.
+func typedQuantity(v *kit.Visit) (*int64, error) {
+	if v.Typed("count") == "" {
+		return nil, nil
+	}
+	n, err := strconv.ParseInt(v.Typed("count"), 10, 64)
+	if err != nil {
+		return nil, reason.New("request/number", "count", v.Typed("count"))
+	}
+	return &n, nil
+}
+
+// requestCommand returns the request that the posted form describes.
+func requestCommand(v *kit.Visit) (w wish.RequestDeal, err error) {
+	lastDay := v.Typed("until")
+	if lastDay == "" && v.Typed("until-time") != "" {
+		lastDay = v.Typed("from")
+	}
+	w = wish.RequestDeal{
+		Listing: v.PathValue("id"), Amount: v.Typed("amount"), Unit: v.Typed("unit"), Loan: v.Typed("loan") != "",
+		From:  strings.TrimSpace(v.Typed("from") + " " + v.Typed("from-time")),
+		Until: strings.TrimSpace(lastDay + " " + v.Typed("until-time")), Note: v.Typed("note"),
+	}
+	w.Count, err = typedQuantity(v)
+	return w, err
+}
+
+func reviewRequest(v *kit.Visit) (string, error) { return v.Review(requestCommand(v)) }
+
+// sendRequest signs the request, unless its total is no longer the one that the user reviewed.
+func sendRequest(v *kit.Visit) (string, error) {
+	w, err := requestCommand(v)
+	if err != nil {
+		return "", err
+	}
+	w.Expect = v.Typed("total")
+	return v.SignAndOpen("/deals/", w)
+}
+
+// stockPage is the form with which an owner sets a listing's stock.
+type stockPage struct {
+	Listing api.Listing
+	Stock   api.Stock
+}
+
+func showStockForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	var p stockPage
+	if p.Listing, p.Stock, err = listingWithStock(v, r.PathValue("id")); err == nil && !p.Listing.Mine {
+		out.Redirect = "/offers/" + p.Listing.ID.String()
+		return out, nil
+	}
+	return kit.Page{Template: "deal-stock", Title: "Stock and bookings", Data: p}, err
+}
+
+func saveStock(v *kit.Visit) (string, error) {
+	count, err := typedQuantity(v)
+	if err != nil {
+		return "", err
+	}
+	id := v.PathValue("id")
+	_, err = v.Do(wish.SetStock{Listing: id, Count: count, Mode: v.Typed("mode"), Loan: new(v.Typed("loan") != "")})
+	return "/offers/" + id, err
+}

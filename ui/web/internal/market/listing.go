@@ -1,0 +1,179 @@
+package market
+
+import (
+	"net/url"
+	"strconv"
+	"time"
+
+	"coop/crdt/listing"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// listingPage shows an offer or a request.
+type listingPage struct {
+	api.Listing
+	Photo    int
+	Activity shared.ListingActivity
+	Deals    *listingDeals // nil under rules version 1
+}
+
+// PaymentLink returns the address of the payment form for the listing. Whoever does the work is paid: the owner of
+// an offer, or the helper on a request.
+func (p listingPage) PaymentLink() string {
+	form, q := "/money/pay?", url.Values{"for": {p.ID.String()}}
+	if p.IsPayee() {
+		form = "/money/ask?"
+	}
+	if !p.Mine {
+		q.Set("to", p.Owner.ID.String())
+	}
+	return form + q.Encode()
+}
+
+// IsPayee reports whether the user is the one to be paid for the listing.
+func (p listingPage) IsPayee() bool { return p.Mine == (p.Kind == string(listing.Offer)) }
+
+// HasOpenDeal reports whether the user has an unfinished deal on the listing. That makes its own payment, so the page
+// then offers no separate one.
+func (p listingPage) HasOpenDeal() bool { return p.Deals != nil && len(p.Deals.Open.Deals) > 0 }
+
+// IsUnpaid reports whether the listing is a gift or a swap, for which no payment is expected.
+func (p listingPage) IsUnpaid() bool {
+	price, err := listing.ParsePrice(p.Price, "")
+	return err == nil && (price.Kind == listing.PriceGift || price.Kind == listing.PriceBarter)
+}
+
+func showListing(v *api.View, r *kit.Visit) (kit.Page, error) {
+	l, err := api.ListingR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	if err != nil {
+		return kit.Page{}, err
+	}
+	d := listingPage{Listing: l}
+	if d.Activity, err = shared.FindListingActivity(v, l.ID, record.ID{}); err != nil {
+		return kit.Page{}, err
+	}
+	if v.State.People.Has(member.Trading) {
+		deals, err := findListingDeals(v, l)
+		if err != nil {
+			return kit.Page{}, err
+		}
+		d.Deals = &deals
+	}
+	listings, err := shared.FindPaymentListings(v, nil, d.Activity.ToPay...)
+	if n, _ := strconv.Atoi(r.Query("photo")); 1 < n && n <= len(l.Photos) {
+		d.Photo = n - 1
+	}
+	if len(l.Photos) > 0 && r.Backend != nil {
+		r.Backend.Node.LookAt(l.Photos[d.Photo].Large)
+	}
+	return kit.Page{Template: "offer", Title: "{0}", TitleArg: l.Title, Data: d, Related: listings,
+		Live: "head offer terms deals facts erase comments"}, err
+}
+
+// listingForm holds the initial values of the form that creates or edits a listing.
+type listingForm struct {
+	Listing  api.Listing
+	New      bool
+	Expires  string // the last day as YYYY-MM-DD, or empty
+	Photos   []api.Photo
+	Examples [2]string // prices in the co-op's units
+
+	Base      string           // the version that the form edits
+	Meanwhile []shared.Excerpt // the changes made since the version that was submitted
+}
+
+func showNewListing(v *api.View, r *kit.Visit) (kit.Page, error) {
+	d := listingForm{
+		New: true, Photos: shared.PhotosForForm(v, r, nil), Examples: priceExamples(r.Translator, desk.Units(v.State)),
+	}
+	return kit.Page{Template: "offer-edit", Title: "Post an offer or request", Data: d}, nil
+}
+
+func showEditListing(v *api.View, r *kit.Visit) (kit.Page, error) {
+	l, err := api.ListingR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	d := listingForm{
+		Listing: l, Photos: shared.PhotosForForm(v, r, l.Photos),
+		Examples: priceExamples(r.Translator, desk.Units(v.State)),
+	}
+	if l.Expires != nil {
+		d.Expires = l.Expires.Local().Format(time.DateOnly)
+	}
+	if err != nil {
+		return kit.Page{}, err
+	}
+	library := v.Coop.Library()
+	d.Base = kit.FormatVersion(library.Version(l.ID))
+	if saw, err := kit.PostedVersion(r); err == nil && len(saw) > 0 && kit.FormatVersion(saw) != d.Base {
+		was, wrong := library.ValueAt(l.ID, saw)
+		if wrong != nil {
+			return kit.Page{}, wrong
+		}
+		now, _ := library.Value(l.ID)
+		d.Meanwhile = append(shared.ExcerptsOf(shared.ChangesOf(now.Since(was)), ""),
+			shared.CompareTexts(was.Text("text"), now.Text("text"))...)
+	}
+	return kit.Page{Template: "offer-edit", Title: "Edit {0}", TitleArg: l.Title, Data: d}, err
+}
+
+// parseListingForm returns the listing that the submitted form describes.
+func parseListingForm(v *kit.Visit) (l wish.Listing, err error) {
+	price := shared.StoredPrice(v.Server.WithLatestNouns(v.Translator), v.Typed("price"))
+	field := func(name string) *string { return new(v.Typed(name)) }
+	ends := int64(0)
+	if typed := v.Typed("expires"); typed != "" {
+		last, ok := listing.ParseDay(typed, time.Local)
+		if !ok {
+			return l, reason.New("request/day", typed)
+		}
+		ends = listing.EndOfDay(last).UnixMilli()
+	}
+	return wish.Listing{Kind: field("kind"), Title: field("title"), Text: field("text"), Price: &price,
+		Category: field("category"), Quantity: field("quantity"), Place: field("place"), Expires: &ends,
+		Photos: shared.PhotosToKeep(v)}, nil
+}
+
+func addListing(v *kit.Visit) (string, error) {
+	l, err := parseListingForm(v)
+	if err != nil {
+		return "", err
+	}
+	return v.SignAndOpen("/offers/", wish.AddListing{Listing: l})
+}
+
+func saveListing(v *kit.Visit) (string, error) {
+	l, err := parseListingForm(v)
+	if err != nil {
+		return "", err
+	}
+	base, err := kit.PostedVersion(v)
+	if err != nil {
+		return "", err
+	}
+	id := v.PathValue("id")
+	_, err = v.Do(wish.EditListing{ID: id, Listing: l, Base: base})
+	return "/offers/" + id, kit.IgnoreUnchanged(err)
+}
+
+// renewalPeriod is how long a listing stays up after it is renewed.
+const renewalPeriod = 30 * 24 * time.Hour
+
+func renewListing(v *kit.Visit) (string, error) {
+	ends := v.Server.Now().Add(renewalPeriod).UnixMilli()
+	return v.Sign(wish.EditListing{ID: v.PathValue("id"), Listing: wish.Listing{Expires: &ends}})
+}
+
+// listingHelpers has the template helpers for listings and price lists.
+type listingHelpers struct{ kit.Frame }
+
+// showErasure shows what an erasure removes and what it leaves, and later its progress.
+func showErasure(v *api.View, r *kit.Visit) (kit.Page, error) {
+	e, err := api.ErasureR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	return kit.Page{Template: "erase", Title: "Erase permanently", Data: e, Live: "erasure"}, err
+}

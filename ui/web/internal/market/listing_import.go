@@ -1,0 +1,104 @@
+package market
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// importPage is the preview of a listing import.
+type importPage struct {
+	Upload shared.PriceListUpload
+	Plan   *api.ImportA // what the import would do, or nil if the file has errors
+	Stale  bool         // whether the user pressed Import after changing a choice
+}
+
+// Changes returns the changes that the preview lists, large ones first.
+func (p importPage) Changes() []wish.ImportChange {
+	all := wish.LargeChangesFirst(p.Plan.Changes)
+	return all[:min(len(all), api.PageMost)]
+}
+
+// MoreChanges returns the number of changes that the preview leaves out.
+func (p importPage) MoreChanges() int { return max(0, len(p.Plan.Changes)-api.PageMost) }
+
+// Missing returns the first titles of the listings that the file no longer has.
+func (p importPage) Missing() []string { return p.Plan.Gone[:min(len(p.Plan.Gone), api.PageMost)] }
+
+// Warnings returns the first notes about reused codes and duplicate rows.
+func (p importPage) Warnings() []*api.Said {
+	all := slices.Concat(p.Plan.Reused, p.Plan.Twice)
+	return all[:min(len(all), shared.MaxPreviewRows)]
+}
+
+func showImport(_ *api.View, v *kit.Visit) (kit.Page, error) {
+	if p, ok := v.Result.(importPage); ok {
+		v.Reviewing = true
+		return kit.Page{Template: "offers-import-preview", Title: "Review price list", Data: p, Style: "upload"}, nil
+	}
+	return kit.Page{Template: "offers-import", Title: "Import a price list", Style: "upload"}, nil
+}
+
+// importOf returns the command that imports an uploaded price list with the posted choices.
+func importOf(v *kit.Visit, u shared.PriceListUpload) wish.Import {
+	o := u.Options
+	return wish.Import{
+		File: u.File, Unit: o.Unit, Decimals: o.Decimals, List: o.List, Encoding: o.Encoding, Sheet: o.Sheet,
+		HeaderRow: o.HeaderRow, Roles: o.Roles,
+		CloseGone: v.Typed("close") != "", TrustCodes: v.Typed("trust") != "",
+	}
+}
+
+func previewImport(v *kit.Visit) (string, error) {
+	u, err := priceList(v)
+	if err != nil {
+		return "", err
+	}
+	return kit.ShowAgain, planImport(v, importPage{Upload: u})
+}
+
+// planImport adds to p what the import would do, and makes it the page to show.
+func planImport(v *kit.Visit, p importPage) error {
+	v.Result = p
+	if p.Upload.List.Err() != nil {
+		return nil
+	}
+	q := api.ImportQ{Import: importOf(v, p.Upload), Look: true}
+	plan, err := kit.Ask(v, api.ImportR, q)
+	if err == nil {
+		p.Plan = &plan
+		v.Result = p
+	}
+	return err
+}
+
+func importListings(v *kit.Visit) (string, error) {
+	u, err := priceList(v)
+	if err != nil {
+		return "", err
+	}
+	if !u.Reviewed || v.Typed("trust") != v.Typed("shown-trust") {
+		return kit.ShowAgain, planImport(v, importPage{Upload: u, Stale: true})
+	}
+	q := api.ImportQ{Import: importOf(v, u)}
+	out, err := api.Ask(context.WithoutCancel(v.IdempotentContext()), v.Backend.Client, api.ImportR, q)
+	if err != nil {
+		return "", cmp.Or(planImport(v, importPage{Upload: u}), err)
+	}
+	v.Signed = true
+	closed := 0
+	if q.CloseGone {
+		closed = len(out.Gone)
+	}
+	v.SetConfirmation(v.Say("Price list imported: {0} new, {1} changed, {2} closed.", len(out.New), len(out.Changed),
+		closed))
+	if u.List.Rows != nil && u.List.Rows[0].List == "" {
+		return "/offers?which=mine", nil
+	}
+	return "/offers?view=lists", nil
+}

@@ -1,0 +1,48 @@
+package market
+
+import (
+	"coop/crdt/menu"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// listingSubject has the pages for listings.
+var listingSubject = kit.Subject{
+	Name: "listing",
+	Routes: []kit.Route{
+		{Path: "/offers", Show: browseListings},
+		{Path: "/offers/new", Show: showNewListing, Actions: kit.Actions{"": addListing}},
+		{Path: "/offers/{id}", Show: showListing, Actions: shared.WithComments(kit.Actions{
+			"close": kit.SignForm[wish.CloseListing]("id"), "reopen": kit.SignForm[wish.ReopenListing]("id"),
+			"renew": renewListing, "publish": shared.PublishListings, "unpublish": shared.PublishListings,
+		})},
+		{Path: "/offers/{id}/edit", Show: showEditListing, Actions: kit.Actions{"": saveListing}},
+		{Path: "/offers/{id}/history", Show: shared.ShowHistory},
+		{
+			Path: "/offers/{id}/history/{edit}", Show: shared.ShowVersion,
+			Actions: kit.Actions{"": shared.RestoreVersion},
+		},
+		{Path: "/erase/{id}", Show: showErasure, Actions: kit.Actions{"": kit.SignForm[wish.Erase]("id")}},
+	},
+	Tab:       kit.OffersMenu,
+	OtherTabs: map[string]string{"/erase": kit.NoTab},
+	Parts:     map[string]menu.Part{"/offers": menu.Offers},
+	Links: func(f kit.Frame) []kit.MenuLink {
+		return []kit.MenuLink{{Menu: kit.OffersMenu, Path: "/offers", Label: f.Say("Listings")}}
+	},
+	Things: map[string]kit.ThingPages{"listing": {Path: "/offers/", Icon: "store"}},
+	ErrorFields: kit.ErrorFields{
+		"comment": {"text", "new", "reply", "comment"}, "date": {"expires"}, "field/too-long": {kit.NamedField},
+		"field/wrong": {kit.NamedField, "new", "reply", "comment"}, "hide": {"why"}, "listing/ended": {"expires"},
+		"photo": {"photo"}, "price": {"price"}, "request/day": {"expires", "from"}, "request/number": {kit.NamedField},
+	},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		return map[desk.TaskKind]kit.TaskStyle{
+			desk.TaskSettle: {
+				Tab: kit.OffersMenu, Heading: f.Say("Edit conflicts"), ID: "to-settle", MorePath: "/offers?which=mine",
+			},
+		}
+	},
+}

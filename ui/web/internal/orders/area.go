@@ -1,0 +1,31 @@
+// Package orders has the pages for group orders, suppliers, the shelf, shifts, hours and sales to the public.
+package orders
+
+import (
+	"embed"
+	"html/template"
+
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+//go:embed pages
+var templates embed.FS
+
+// Area is what this package adds to the site.
+var Area = &kit.Area{
+	Subjects: []kit.Subject{
+		orderSubject, basketSubject, correctionSubject, supplierSubject, shelfSubject, shiftSubject, hoursSubject,
+		saleSubject,
+	},
+	Uses:      []*kit.Area{shared.Area},
+	Templates: templates,
+	Funcs:     templateFuncs,
+}
+
+// templateFuncs returns the functions that this package adds to templates.
+func templateFuncs(kit.Translator) template.FuncMap {
+	return template.FuncMap{
+		"orders": func(f kit.Frame) orderHelpers { return orderHelpers{f} },
+	}
+}

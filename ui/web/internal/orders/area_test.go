@@ -1,0 +1,32 @@
+package orders_test
+
+import (
+	"testing"
+
+	"coop/internal/tier"
+	"coop/ui/web/internal/orders"
+	"coop/ui/web/internal/webtest"
+)
+
+// TestPages checks every route and template of the area for accessibility, width and size.
+func TestPages(t *testing.T) {
+	tier.Long(t)
+	webtest.CheckEveryPage(t, orders.Area, webtest.PageGroups{
+		"hours":            hoursPages,
+		"order":            orderPages,
+		"order-correction": correctionPages,
+		"order-weekly":     weeklyOrderPages,
+		"sales":            salePages,
+		"shelf":            shelfPages,
+		"shift":            shiftPages,
+		"supplier":         supplierPages,
+	})
+}
+
+func TestEveryFormSignsOnce(t *testing.T) {
+	tier.Long(t)
+	webtest.CheckEveryForm(t, orders.Area,
+		hoursForms, correctionForms, supplierForms, orderForms, releaseForm, weeklyOrderForms, saleForms, shelfForms,
+		shiftForms,
+	)
+}

@@ -1,0 +1,40 @@
+package orders
+
+import (
+	"coop/crdt/menu"
+	"coop/node/desk"
+	"coop/ui/web/internal/kit"
+)
+
+// HoursPath is the page of the hours worked.
+const HoursPath = "/hours"
+
+// hoursSubject declares the pages for hours worked.
+var hoursSubject = kit.Subject{
+	Name: "hours",
+	Routes: []kit.Route{
+		{Path: HoursPath, Show: showHours, Actions: kit.Actions{
+			"add": addHours, "shifts": addShiftHours, "confirm": reviewHours,
+		}},
+		{Path: "/hours/{id}", Show: showHoursEntry, Actions: kit.Actions{
+			"correct": correctHours, "confirm": reviewHours, "decline": reviewHours,
+		}},
+	},
+	Tab:    kit.MoneyMenu,
+	Things: map[string]kit.ThingPages{"hours": {Path: "/hours/", Icon: "calendar"}},
+	ErrorFields: kit.ErrorFields{
+		"hours/day": {"day"}, "hours/full-day": {"hours"}, "hours/none-selected": {"entry"},
+		"hours/not-confirmer": {"who"}, "hours/not-member": {"who"}, "hours/range": {"hours"},
+		"hours/unchanged": {"hours"}, "hours/unreadable": {"hours"}, "note": {"reason"},
+	},
+	Parts: map[string]menu.Part{HoursPath: menu.Hours},
+	Links: func(f kit.Frame) []kit.MenuLink {
+		return []kit.MenuLink{{Menu: kit.MoneyMenu, Path: HoursPath, Label: f.Say("Hours worked")}}
+	},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		return map[desk.TaskKind]kit.TaskStyle{desk.TaskConfirmHours: {
+			Tab: HoursPath, Heading: f.Say("Hours worked"), Action: f.Say("Review hours"),
+			Path: kit.FixedPath(HoursPath),
+		}}
+	},
+}

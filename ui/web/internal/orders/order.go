@@ -1,0 +1,176 @@
+package orders
+
+import (
+	"cmp"
+	"html/template"
+	"maps"
+	"slices"
+
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/words"
+)
+
+// maxPastOrders is how many orders one page lists, apart from those in progress.
+const maxPastOrders = 30
+
+// ordersPage lists the orders.
+type ordersPage struct {
+	Active, Past []api.Order
+	Next         string // the cursor of the next page of past orders
+	MayManage    bool
+	Repeating    []api.Order // the latest order of each repeating one
+	HasPickups   bool
+	HasDates     bool // whether a deadline or a pickup is coming
+}
+
+func listOrders(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	active, err := api.OrdersR.Answer(v, api.OrdersQ{Active: true, Page: api.Page{Limit: order.MaxActive}})
+	if err != nil {
+		return out, err
+	}
+	page := api.Page{After: r.FormValue("after"), Limit: maxPastOrders + len(active.Orders)}
+	all, err := api.OrdersR.Answer(v, api.OrdersQ{Page: page})
+	d := ordersPage{Active: active.Orders, Next: all.Next, MayManage: v.State.People.MayBuy(v.Me)}
+	d.Past = slices.DeleteFunc(all.Orders, func(o api.Order) bool {
+		return slices.ContainsFunc(d.Active, func(a api.Order) bool { return a.ID == o.ID })
+	})
+	d.Repeating, d.HasDates = v.RepeatingOrders(), len(v.OrderDates()) > 0
+	d.HasPickups = slices.ContainsFunc(slices.Concat(d.Active, d.Past),
+		func(o api.Order) bool { return o.Pickup != nil })
+	return kit.Page{Template: "orders", Title: "Orders", Data: d, Live: "orders", Style: orderStyle}, err
+}
+
+// newOrderPage is the form that opens an order from a supplier's catalogue.
+type newOrderPage struct {
+	Supplier        order.Supplier
+	Articles        int
+	Title           string
+	Last            api.Order // the supplier's previous order, whose terms are offered again
+	Markup, Minimum string    // those of Last, for their fields
+	Categories      []string
+	Funds           []api.Who
+	TooLarge        bool // whether the catalogue has more articles than one order
+}
+
+func showOrderForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	if err := order.CheckBuyer(v.State.People, v.Me); err != nil {
+		return out, err
+	}
+	if r.FormValue("supplier") == "" {
+		return kit.Page{Redirect: "/suppliers"}, nil
+	}
+	var d newOrderPage
+	if d.Supplier, err = desk.FindSupplier(v.State, r.FormValue("supplier")); err != nil {
+		return out, err
+	}
+	categories := map[string]bool{}
+	for a := range v.State.Orders.Catalogue(d.Supplier.ID) {
+		categories[a.Category] = true
+	}
+	delete(categories, "")
+	d.Categories = slices.SortedFunc(maps.Keys(categories), words.Order())
+	d.Articles = int(d.Supplier.Articles)
+	d.TooLarge = d.Articles > order.MaxArticles && !v.State.People.Has(member.CatalogueOrders)
+	for id, o := range v.State.Ledger.Owners.All() {
+		if o.Kind == ledger.OwnerFund && (o.Unit == "" || o.Unit == d.Supplier.Unit) {
+			d.Funds = append(d.Funds, api.Who{ID: id, Name: o.Name})
+		}
+	}
+	d.Title = d.Supplier.Name + ", " + r.FormatShortDay(v.Now)
+	recent, err := api.OrdersR.Answer(v, api.OrdersQ{})
+	for _, o := range slices.Backward(recent.Orders) {
+		if o.Supplier != nil && o.Supplier.ID == d.Supplier.ID {
+			d.Last, d.Markup, d.Minimum = o, r.FormatInputUnlessZero(o.Markup), r.FormatInputUnlessZero(o.Minimum)
+		}
+	}
+	return kit.Page{Template: "order-new", Title: "Open an order", Data: d, Style: orderStyle}, err
+}
+
+func openOrder(v *kit.Visit) (string, error) {
+	w := wish.OpenOrder{Title: v.Typed("title"), Note: v.Typed("note"), Categories: v.PostForm["category"],
+		Fund: v.Typed("fund"), Minimum: v.Typed("minimum"), Markup: v.Typed("markup"), Closes: v.Typed("closes"),
+		Pickup: v.Typed("pickup"), Repeat: v.Typed("repeat") != ""}
+	w.Supplier = v.Typed("supplier")
+	made, err := v.Do(w)
+	if err != nil {
+		return "", err
+	}
+	v.SetConfirmation(v.Say("The order is open. Members can now fill their baskets."))
+	return "/orders/" + append(made.IDs, made.ID)[0].String(), nil // further records continue the article list
+}
+
+// orderPath returns the page of the order that a request is about.
+func orderPath(v *kit.Visit) string { return "/orders/" + v.PathValue("id") }
+
+// changeOrder executes a command, confirms it, and leads to the order's page.
+func changeOrder(v *kit.Visit, w wish.Wish, done template.HTML) (string, error) {
+	return v.SignAndConfirm(w, done, orderPath(v))
+}
+
+func showOrder(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	o, err := api.OrderR.Answer(v, api.OrderQ{ID: r.PathValue("id")})
+	if err != nil {
+		return out, err
+	}
+	out = kit.Page{Template: "order", Title: "Order {0}", TitleArg: o.Title, Data: o, Live: "order-state order-receipt",
+		Style: orderStyle}
+	if o.Status == order.Open.String() {
+		out.Template, out.Live, out.Data = "order-basket", "order-state basket-state", newBasketPage(v, r, o)
+	}
+	return out, nil
+}
+
+// orderListsPage shows one list of an order for printing.
+type orderListsPage struct {
+	api.OrderA
+	List string // one of [api.OrderLists]
+}
+
+func showOrderLists(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	d := orderListsPage{List: cmp.Or(r.FormValue("list"), "supplier")}
+	if format := r.FormValue("save"); format != "" {
+		file, err := api.OrderFileR.Answer(v, api.OrderFileQ{ID: r.PathValue("id"), List: d.List, Format: format,
+			DecimalComma: r.WritesDecimalComma()})
+		return kit.Page{Download: &kit.Download{Name: file.Name, Body: file.File}}, err
+	}
+	if !slices.Contains(api.OrderLists(), d.List) {
+		return out, reason.New("order/list", d.List, api.OrderLists())
+	}
+	d.OrderA, err = api.OrderR.Answer(v, api.OrderQ{ID: r.PathValue("id"), Members: d.List != "supplier"})
+	return kit.Page{Template: "order-lists", Title: "Lists for {0}", TitleArg: d.Title, Data: d, Style: orderStyle}, err
+}
+
+// Status words the stage of an order.
+func (f orderHelpers) Status(o api.Order) template.HTML {
+	switch o.Status {
+	case order.Incomplete.String():
+		return f.Say("Articles are still arriving")
+	case order.Open.String():
+		if o.Closes != nil {
+			return f.Say("Open until {0}", f.Moment(*o.Closes))
+		}
+		return f.Say("Open for orders")
+	case order.Closed.String():
+		if o.BelowMinimum {
+			return f.Say("Closed below its minimum, waiting for a buyer")
+		}
+		return f.Say("Closed, waiting for delivery")
+	case order.Delivered.String():
+		return f.Say("Delivered, not charged yet")
+	case order.Settled.String():
+		return f.Say("Delivered and charged")
+	case order.Failed.String():
+		return f.Say("Minimum not reached")
+	}
+	return f.Say("Order cancelled")
+}
+
+// orderHelpers has the template helpers for orders and articles.
+type orderHelpers struct{ kit.Frame }

@@ -1,0 +1,226 @@
+package orders
+
+import (
+	"cmp"
+	"fmt"
+	"hash/fnv"
+	"html/template"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// basketPage is the ordering page. See order_basket_form.go for its fields.
+type basketPage struct {
+	api.OrderA
+	api.ArticlesQ
+	Debts      []api.OrderDebt // what the user has yet to accept or dispute
+	Categories []string
+	Rows       []basketRow // the articles on this page
+	Carried    []kit.Field // the fields of the touched lines that are on other pages
+
+	Lines             int    // the number of articles in the basket, with the unsaved changes
+	Estimate, Maximum string // what they cost; empty if the basket has an error
+	Available         string // what the user can spend on this basket
+	Unsaved           bool   // whether saving would change the basket
+	Renew             string // identifies the higher prices that saving accepts, if any; see [renewalDigest]
+	OneMaximum        bool   // whether the co-op's rules have [member.BasketMaximum]
+	MarginPercent     string
+
+	OrdersLeft int // how many more orders the user's standing order fills
+}
+
+// basketRow is an article with the values of its fields.
+type basketRow struct {
+	api.OrderArticle
+	lineFields
+	Was     string        // see [wasField]
+	Heading template.HTML // set if it begins a group
+	Total   string        // the line's part of the estimate, or empty
+	Open    bool          // whether its further fields are shown
+}
+
+// InCases reports whether the supplier sells the article in larger amounts than members order.
+func (r basketRow) InCases() bool { return r.Case != r.Step }
+
+func newBasketPage(v *api.View, r *kit.Visit, all api.OrderA) (d basketPage) {
+	o, _ := v.State.Orders.Orders.Get(all.ID)
+	d.Debts = v.OpenDebts()
+	touched := postedTouchedLines(r)
+	saved, had := v.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: v.Me.ID})
+	d.ArticlesQ, d.OneMaximum = articleSelection(r, had), v.State.People.Has(member.BasketMaximum)
+	stepped := applyStep(r, v, o, touched)
+	if r.Err != nil && r.Err.Code == codePricesChanged {
+		d.ArticlesQ = api.ArticlesQ{Only: api.OnlyMine, Page: 1} // it shows the new prices
+	}
+	if codes := touched.dropUnoffered(v, o); codes != nil {
+		r.Err = r.LocalizeError(v.Error(reason.New("order/no-longer-offered", codes)))
+	}
+	d.OrderA, d.Also = all, strings.Join(slices.Sorted(maps.Keys(touched)), "\n")
+	_ = v.SelectArticles(&d.OrderA, d.ArticlesQ) // the selection is always valid
+	d.Categories, d.Page, d.Renew = d.Found.Categories, d.Found.Page, renewalDigest(v, o)
+
+	unit, _ := v.State.People.Unit(o.Unit)
+	d.Available = ledger.FormatAmount(
+		max(0, v.State.Ledger.Available(v.State.People, o.Account(v.Me.ID)))+saved.Reserved, unit)
+	draft, err := touched.command(o.ID.String(), d.Renew != "").Draft(v.Desk)
+	if err != nil {
+		d.Unsaved, d.Lines, r.Err = true, len(saved.Lines), cmp.Or(r.Err, r.LocalizeError(v.Error(err)))
+	} else {
+		d.Unsaved, d.Lines = draft.Changed, len(draft.Estimates)
+		d.Estimate, d.Maximum = ledger.FormatAmount(draft.Estimate, unit), ledger.FormatAmount(draft.Maximum, unit)
+	}
+	d.MarginPercent = strconv.FormatInt(v.State.People.Bylaws.Number(member.OrderMargin), 10)
+
+	for i, a := range d.Articles {
+		row := basketRow{OrderArticle: a, lineFields: savedFields(r, a, d.OneMaximum)}
+		row.Was = row.was(offerDigest(a.Price, a.Weighed, a.Measure))
+		if line, ok := touched[a.Code]; ok {
+			row.lineFields = line.lineFields
+			delete(touched, a.Code)
+		}
+		if n, ok := draft.Estimates[a.Code]; ok {
+			row.Total = ledger.FormatAmount(n, unit)
+		}
+		row.Open = row.InCases() && (a.Code == stepped || d.Only == api.OnlyMine && a.Filling != "" && row.Extra == "")
+		if row.Heading = articleHeading(r, a, d.Categories); i > 0 &&
+			row.Heading == articleHeading(r, d.Articles[i-1], d.Categories) {
+			row.Heading = ""
+		}
+		d.Rows = append(d.Rows, row)
+	}
+	d.Carried = touched.fields()
+	if d.StandingLeft != nil {
+		d.OrdersLeft = int(*d.StandingLeft)
+	}
+	return d
+}
+
+// articleHeading returns the heading under which an article is listed.
+func articleHeading(v *kit.Visit, a api.OrderArticle, categories []string) template.HTML {
+	switch {
+	case a.Recent:
+		return v.Say("You ordered these last time")
+	case a.Category != "":
+		return kit.Isolated(a.Category)
+	case len(categories) > 0:
+		return v.Say("Other articles")
+	}
+	return v.Say("Articles")
+}
+
+// articleSelection reads the selection from the button that was pressed. A search starts on its first page, and among
+// all articles. Without a button, the page shows the user's basket if they have one.
+func articleSelection(v *kit.Visit, hasBasket bool) api.ArticlesQ {
+	form := v.URL.Query()
+	if v.PostForm.Has("view") {
+		form = v.PostForm
+	}
+	q := api.ArticlesQ{Search: strings.TrimSpace(form.Get("q")), Category: form.Get("category")}
+	view, page, _ := strings.Cut(cmp.Or(form.Get("go"), form.Get("view")), ":")
+	if view == "" && hasBasket && q.Search+q.Category == "" {
+		view = api.OnlyMine
+	}
+	switch view {
+	case api.OnlyMine, api.OnlyAlmostFull:
+		q = api.ArticlesQ{Only: view}
+	case "all":
+		q = api.ArticlesQ{}
+	}
+	q.Page, _ = strconv.Atoi(page) // anything else is the first page
+	q.Page = max(q.Page, 1)
+	return q
+}
+
+// View returns the value of a button that leads to a page of the current selection.
+func (d basketPage) View(page int) string { return cmp.Or(d.Only, "found") + ":" + strconv.Itoa(page) }
+
+const codePricesChanged = "order/prices-changed"
+
+// digestOf returns a short text that changes when one of the values does.
+func digestOf(values ...any) string {
+	h := fnv.New32a()
+	fmt.Fprintln(h, values...)
+	return strconv.FormatUint(uint64(h.Sum32()), 36)
+}
+
+// offerDigest identifies the terms of an article, so that a line is not saved on terms that its owner has not seen.
+func offerDigest(price string, weighed bool, measure string) string {
+	return digestOf(price, weighed, measure)
+}
+
+// currentOffer returns the [offerDigest] of the article with a code, or "" if the order does not offer it.
+func currentOffer(v *api.View, o order.Order, code string) string {
+	a, ok := desk.OfferedArticle(v.State, o, code)
+	if !ok {
+		return ""
+	}
+	unit, _ := v.State.People.Unit(o.Unit)
+	return offerDigest(ledger.FormatAmount(a.Price(o.Markup), unit), a.Weighed(), a.Measure)
+}
+
+// renewalDigest identifies the prices of the user's basket if they have risen beyond what it allows, and is otherwise
+// empty. Saving then signs the whole basket at those prices.
+func renewalDigest(v *api.View, o order.Order) string {
+	if prices := v.OutgrownBasket(o); prices != nil {
+		return digestOf(prices)
+	}
+	return ""
+}
+
+func saveBasket(v *kit.Visit) (string, error) {
+	touched := postedTouchedLines(v)
+	w, unchanged := touched.command(v.PathValue("id"), v.Typed("renew") != ""), false
+	err := v.ReadView(func(at *api.View) error {
+		o, err := desk.FindOrder(at.State, w.Order)
+		if err != nil || o.Status != order.Open {
+			return err
+		}
+		if now := renewalDigest(at, o); w.Renew && now != "" && now != v.Typed("renew") || touched.areOutdated(at, o) {
+			return reason.New(codePricesChanged)
+		} else if now == "" {
+			w.Renew = false
+		}
+		draft, err := w.Draft(at.Desk)
+		unchanged = err == nil && !draft.Changed && len(draft.Estimates) > 0
+		return err
+	})
+	done := v.Say("Your basket is saved. You can change it until the order closes.")
+	switch {
+	case err != nil:
+		return "", err
+	case unchanged:
+		v.SetConfirmation(done)
+		return orderPath(v), nil
+	}
+	return changeOrder(v, w, done)
+}
+
+func repeatBasket(v *kit.Visit) (string, error) {
+	w := wish.RepeatBasket{Order: v.PathValue("id"), Stop: v.Typed("stop") != ""}
+	if w.Stop {
+		return changeOrder(v, w, v.Say("Your standing order is stopped."))
+	}
+	orders, err := v.OptionalNumber("orders")
+	if err != nil {
+		return "", err
+	}
+	if w.Orders, w.Max = uint32(orders), v.Typed("max"); orders == 0 && v.Typed("orders") != "" {
+		return "", reason.New("order/standing-orders", order.MaxStandingOrders)
+	}
+	return changeOrder(v, w, v.Say("Your standing order is saved."))
+}
+
+func releaseBasket(v *kit.Visit) (string, error) {
+	return changeOrder(v, wish.ReleaseBasket{Order: v.PathValue("id")}, v.Say("Your reservation is released."))
+}

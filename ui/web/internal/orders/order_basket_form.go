@@ -1,0 +1,151 @@
+package orders
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/order"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// The ordering page is one form. Beside the fields of each article, it holds what they were when the page was made.
+// Only lines that differ from that are saved, so a form that was left open cannot undo what another device saved.
+// Searching and paging post the form without signing, and carry the touched lines along in hidden fields.
+
+// The prefixes of the fields of a basket line, which are followed by the article's code.
+const (
+	countField     = "n:"
+	toleranceField = "t:"
+	maxPriceField  = "m:"
+	wasField       = "was:" // see [lineFields.was]
+)
+
+// lineFields holds what is typed for one article.
+type lineFields struct{ Want, Extra, Limit string }
+
+// was returns the value of a [wasField]: the article's [offerDigest], followed by the saved fields.
+func (l lineFields) was(offer string) string {
+	return strings.Join([]string{offer, l.Want, l.Extra, l.Limit}, "|")
+}
+
+// savedFields returns the fields of an article as the user last saved them. Older rules give every line a price limit
+// that the user did not choose, which is not shown.
+func savedFields(v *kit.Visit, a api.OrderArticle, ownLimits bool) (l lineFields) {
+	if a.Mine == nil {
+		return l
+	}
+	l.Want, l.Extra = v.FormatInputUnlessZero(a.Mine.Count), v.FormatInputUnlessZero(a.Mine.Tolerance)
+	if ownLimits && a.Mine.MaxPrice != "" {
+		l.Limit = v.FormatInput(a.Mine.MaxPrice)
+	}
+	return l
+}
+
+// touchedLine is a line that the user has changed in the form.
+type touchedLine struct {
+	lineFields
+	offer, saved string // the two parts of its [wasField]; empty if it was posted without one
+}
+
+// touchedLines holds the touched lines by article code.
+type touchedLines map[string]touchedLine
+
+func postedLine(v *kit.Visit, code string) touchedLine {
+	l := touchedLine{lineFields: lineFields{v.Typed(countField + code), v.Typed(toleranceField + code),
+		v.Typed(maxPriceField + code)}}
+	l.offer, l.saved, _ = strings.Cut(v.Typed(wasField+code), "|")
+	return l
+}
+
+func postedTouchedLines(v *kit.Visit) touchedLines {
+	touched := touchedLines{}
+	for name := range v.PostForm {
+		if code, ok := strings.CutPrefix(name, countField); ok {
+			if l := postedLine(v, code); l.was("") != "|"+cmp.Or(l.saved, "||") {
+				touched[code] = l
+			}
+		}
+	}
+	return touched
+}
+
+// applyStep carries out a plus or minus button that was pressed without JavaScript, and returns its article's code.
+func applyStep(v *kit.Visit, at *api.View, o order.Order, touched touchedLines) string {
+	code, steps := v.Typed("more"), int64(1)
+	if code == "" {
+		code, steps = v.Typed("less"), -1
+	}
+	a, ok := desk.OfferedArticle(at.State, o, code)
+	l := postedLine(v, code)
+	n, err := wish.ReadQuantity(a, l.Want)
+	if !ok || err != nil {
+		return "" // the page reports the quantity
+	}
+	if steps < 0 {
+		n += a.Step - 1 // a quantity between two steps goes to the nearer one in that direction
+	}
+	n = max(0, (n/a.Step+steps)*a.Step)
+	quantity := strconv.FormatInt(n, 10)
+	if a.Weighed() {
+		quantity = kit.TrimDecimals(ledger.FormatAmount(n, member.Unit{Scale: 3}))
+	}
+	if l.Want = v.FormatInputUnlessZero(quantity); n == 0 {
+		l.Extra = ""
+	}
+	touched[code] = l
+	return code
+}
+
+// command returns the command that saves the lines.
+func (t touchedLines) command(id string, renew bool) wish.FillBasket {
+	w := wish.FillBasket{Order: id, Add: true, Renew: renew}
+	for _, code := range slices.Sorted(maps.Keys(t)) {
+		l := t[code]
+		w.Lines = append(w.Lines, wish.BasketLine{Code: code, Count: l.Want, Tolerance: l.Extra, MaxPrice: l.Limit})
+	}
+	return w
+}
+
+// areOutdated reports whether a line asks for an article whose terms have changed since the user saw them.
+func (t touchedLines) areOutdated(v *api.View, o order.Order) bool {
+	for code, l := range t {
+		if now := currentOffer(v, o, code); l.Want+l.Extra != "" && l.offer != "" && now != "" && now != l.offer {
+			return true
+		}
+	}
+	return false
+}
+
+// dropUnoffered removes the lines that ask for articles which the order no longer offers, and returns their codes.
+// The page has no fields in which the user could correct them.
+func (t touchedLines) dropUnoffered(v *api.View, o order.Order) (codes []string) {
+	for _, code := range slices.Sorted(maps.Keys(t)) {
+		if l := t[code]; l.Want+l.Extra != "" && currentOffer(v, o, code) == "" {
+			codes = append(codes, code)
+			delete(t, code)
+		}
+	}
+	return codes
+}
+
+// fields returns the hidden fields that carry the lines to the next page.
+func (t touchedLines) fields() (all []kit.Field) {
+	for _, code := range slices.Sorted(maps.Keys(t)) {
+		l := t[code]
+		all = append(all, kit.Field{Name: countField + code, Value: l.Want}, kit.Field{
+			Name: toleranceField + code, Value: l.Extra,
+		},
+			kit.Field{Name: maxPriceField + code, Value: l.Limit}, kit.Field{
+				Name: wasField + code, Value: l.offer + "|" + l.saved,
+			})
+	}
+	return all
+}

@@ -1,0 +1,20 @@
+package orders
+
+import "coop/ui/web/internal/kit"
+
+// basketSubject has the page on which members order.
+var basketSubject = kit.Subject{
+	Name: "basket",
+	Routes: []kit.Route{
+		{Path: "/orders/{id}", Show: showOrder, Actions: kit.Actions{
+			"browse": kit.Redisplay, "save": saveBasket, "repeat": repeatBasket, "release": releaseBasket,
+		}},
+	},
+	Tab:        kit.OffersMenu,
+	ForHelpers: []string{"/orders/{id}"},
+	Things:     map[string]kit.ThingPages{"order": {Path: "/orders/", Icon: "shopping-basket"}},
+	ErrorFields: kit.ErrorFields{
+		"amount": {"max", "m:*"}, "order/limit-low": {"m:*"}, "order/standing-orders": {"orders"},
+		"order/standing-max": {"max"},
+	},
+}

@@ -1,0 +1,148 @@
+package orders
+
+import (
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"coop/crdt/member"
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// correctedOrder is like [managedOrder], for a page that needs [member.OrderCorrections].
+func correctedOrder(v *api.View, r *kit.Visit, statuses ...order.Status) (api.OrderA, string, error) {
+	if err := v.State.People.Need(member.OrderCorrections); err != nil {
+		return api.OrderA{}, "", err
+	}
+	return managedOrder(v, r, statuses...)
+}
+
+// casesPage is the form for the number of cases.
+type casesPage struct {
+	api.OrderA
+	Rows []api.OrderArticle // those that are wanted or ordered, the ones with an unfilled case first
+}
+
+func showCases(v *api.View, r *kit.Visit) (kit.Page, error) {
+	o, to, err := correctedOrder(v, r, order.Closed)
+	var unfilled, others []api.OrderArticle
+	for _, a := range o.Articles {
+		if a.Filling != "" {
+			unfilled = append(unfilled, a)
+		} else if a.CasesSet || kit.IsNonzero(a.Count) {
+			others = append(others, a)
+		}
+	}
+	return kit.Page{Template: "order-cases", Title: "Change the number of cases", Redirect: to, Style: orderStyle,
+		Data: casesPage{o, append(unfilled, others...)}}, err
+}
+
+// setCases also posts the empty fields that had a number, which returns them to what the baskets fill.
+func setCases(v *kit.Visit) (string, error) {
+	w := wish.SetOrderCases{Order: v.PathValue("id")}
+	for _, f := range v.PostedFields() {
+		if code, ok := strings.CutPrefix(f.Name, "c:"); ok && v.Typed(f.Name) != v.Typed("had:"+code) {
+			w.Cases = append(w.Cases, wish.ArticleCases{Code: code, Cases: f.Value})
+		}
+	}
+	if v.Typed("article") == "" && v.Typed("cases") != "" {
+		return "", reason.New("order/quantity-alone", v.Typed("cases"))
+	}
+	if v.Typed("article") != "" {
+		w.Cases = append(w.Cases, wish.ArticleCases{Code: v.Typed("article"), Cases: v.Typed("cases")})
+	}
+	return changeOrder(v, w, v.Say("The cases are saved. Send the supplier the new order."))
+}
+
+// newBasketRows is how many articles one form adds to a basket.
+const newBasketRows = 4
+
+// enterPage is the choice of a member, and then the form for their basket.
+type enterPage struct {
+	api.OrderA
+	People  []api.Who
+	Member  *api.OrderMember
+	NewRows []int
+}
+
+func showEnteredBasket(v *api.View, r *kit.Visit) (kit.Page, error) {
+	o, to, err := correctedOrder(v, r, order.Closed)
+	d := enterPage{OrderA: o, People: v.Customers()}
+	for i := range newBasketRows {
+		d.NewRows = append(d.NewRows, i)
+	}
+	for _, who := range d.People {
+		if who.ID.String() == r.FormValue("who") {
+			d.Member = &api.OrderMember{Who: who}
+		}
+	}
+	for _, m := range o.Members {
+		if m.Who.ID.String() == r.FormValue("who") {
+			d.Member = &m
+		}
+	}
+	return kit.Page{Template: "order-enter", Title: "Add or change a basket", Data: d, Redirect: to,
+		Style: orderStyle}, err
+}
+
+// enterBasket stays on the basket, which then shows whether the cases cover it.
+func enterBasket(v *kit.Visit) (string, error) {
+	w := wish.EnterBasket{Order: v.PathValue("id"), Who: v.FormValue("who")}
+	for _, f := range v.FilledFields("n:") {
+		w.Lines = append(w.Lines, wish.EnteredLine{Code: f.Name, Count: f.Value})
+	}
+	for i := range newBasketRows {
+		l := wish.EnteredLine{Code: v.Typed("article-" + strconv.Itoa(i)), Count: v.Typed("count-" + strconv.Itoa(i))}
+		if l.Code == "" && l.Count != "" {
+			return "", reason.New("order/quantity-alone", l.Count)
+		}
+		if l.Code != "" {
+			w.Lines = append(w.Lines, l)
+		}
+	}
+	return v.SignAndConfirm(w, v.Say("The basket is saved. Check whether you need to order more."),
+		orderPath(v)+"/baskets?who="+url.QueryEscape(w.Who))
+}
+
+// handOutPage is the choice of an article, and then the form for its portions.
+type handOutPage struct {
+	api.OrderA
+	Packings []api.Packing
+	Packing  *api.Packing
+	People   []api.Who // those who have no share of Packing
+}
+
+func showHandOut(v *api.View, r *kit.Visit) (kit.Page, error) {
+	o, to, err := correctedOrder(v, r, order.Delivered)
+	d := handOutPage{OrderA: o, Packings: o.ByArticle()}
+	for _, p := range d.Packings {
+		if p.Code == r.FormValue("article") {
+			d.Packing, d.People = &p, slices.DeleteFunc(v.Customers(), func(who api.Who) bool {
+				return slices.ContainsFunc(p.Shares, func(s api.Share) bool { return s.Who.ID == who.ID })
+			})
+		}
+	}
+	return kit.Page{Template: "order-hand-out", Title: "Change who got what", Data: d, Redirect: to,
+		Style: orderStyle}, err
+}
+
+func handOut(v *kit.Visit) (string, error) {
+	w, code := wish.HandOut{Order: v.PathValue("id")}, v.FormValue("article")
+	for _, f := range v.FilledFields("g:") {
+		w.Portions = append(w.Portions, wish.HandedPortion{Code: code, Who: f.Name, Quantity: f.Value})
+	}
+	switch who, count := v.Typed("who"), v.Typed("count"); {
+	case who != "" && count != "":
+		w.Portions = append(w.Portions, wish.HandedPortion{Code: code, Who: who, Quantity: count})
+	case who != "":
+		return "", reason.New("order/no-quantity", code)
+	case count != "":
+		return "", reason.New("order/whose-portion", count)
+	}
+	return v.SignAndConfirm(w, v.Say("The portions are saved."), orderPath(v)+"/hand-out")
+}

@@ -1,0 +1,98 @@
+package orders
+
+import (
+	"net/url"
+
+	"coop/crdt/order"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// maxAmendRows is how many articles the page lists to choose from.
+const maxAmendRows = 30
+
+// amendPage is the choice of an article to correct with the form for a new one, or the form for the chosen article.
+type amendPage struct {
+	api.OrderA
+	Search  string
+	Found   []api.CorrectableArticle
+	More    bool // whether more articles match
+	Editing *api.CorrectableArticle
+	Fields  articleInputs
+}
+
+// articleInputs has the initial values of the form for an article.
+type articleInputs struct {
+	Name, Measure, Category, Note, Per, Net, Deposit, Tax, Case, Step string
+}
+
+func showOrderArticles(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	o, to, err := correctedOrder(v, r, order.Open, order.Closed, order.Delivered)
+	if err != nil || to != "" {
+		return kit.Page{Redirect: to}, err
+	}
+	d := amendPage{OrderA: o, Search: r.FormValue("q")}
+	if code := r.Query("article"); code != "" {
+		a, err := v.ArticleToCorrect(o.ID, code)
+		if err != nil {
+			return out, err
+		}
+		d.Editing, d.Fields = &a, articleInputs{Name: a.Name, Measure: a.Measure, Category: a.Category, Note: a.Note,
+			Net: r.FormatInput(a.Net), Deposit: r.FormatInputUnlessZero(a.Deposit), Tax: r.FormatInputUnlessZero(a.Tax),
+			Case: r.FormatInput(a.Case), Step: r.FormatInput(a.Step)}
+		if a.Weighed {
+			d.Fields.Per = "kg"
+		}
+	} else {
+		d.Found, d.More = v.ArticlesToCorrect(o.ID, d.Search, maxAmendRows)
+	}
+	return kit.Page{Template: "order-amend", Title: "Change the articles", Data: d, Style: orderStyle}, nil
+}
+
+// postedArticle reads the form for an article. Fields that the form does not have stay as they are.
+func postedArticle(v *kit.Visit) wish.ArticleCorrection {
+	posted := func(name string) *string {
+		if !v.PostForm.Has(name) {
+			return nil
+		}
+		return new(v.Typed(name))
+	}
+	return wish.ArticleCorrection{Name: posted("name"), Measure: posted("measure"), Category: posted("category"),
+		Note: posted("note"), Weighed: new(v.Typed("per") == "kg"), Net: posted("net"), Deposit: posted("deposit"),
+		Tax: posted("tax"), Case: posted("case"), Step: posted("step")}
+}
+
+func amendmentOf(v *kit.Visit, c wish.ArticleCorrection) wish.AmendOrder {
+	return wish.AmendOrder{Order: v.PathValue("id"), Articles: []wish.ArticleCorrection{c}}
+}
+
+func addOrderArticle(v *kit.Visit) (string, error) {
+	c := postedArticle(v)
+	if c.Code, c.New, c.Arrived = v.Typed("code"), true, v.Typed("arrived"); c.Arrived != "" {
+		return addToDelivery(v, c)
+	}
+	return v.SignAndConfirm(amendmentOf(v, c), v.Say("The article is added to this order."),
+		orderPath(v)+"/articles?q="+url.QueryEscape(v.Typed("name")))
+}
+
+func addSubstitute(v *kit.Visit) (string, error) {
+	return addToDelivery(v, wish.ArticleCorrection{Code: v.Typed("other"), Arrived: v.Typed("count")})
+}
+
+func addToDelivery(v *kit.Visit, c wish.ArticleCorrection) (string, error) {
+	return v.SignAndConfirm(amendmentOf(v, c), v.Say("The article is added to the delivery. Now hand it out."),
+		orderPath(v)+"/hand-out")
+}
+
+func correctOrderArticle(v *kit.Visit) (string, error) {
+	c := postedArticle(v)
+	c.Code = v.Query("article")
+	return v.SignAndConfirm(amendmentOf(v, c), v.Say("The article is corrected in this order."),
+		orderPath(v)+"/articles")
+}
+
+func withdrawOrderArticle(v *kit.Visit) (string, error) {
+	w := wish.AmendOrder{Order: v.PathValue("id"), Withdraw: []string{v.Query("article")}}
+	return v.SignAndConfirm(w, v.Say("The article is withdrawn."), orderPath(v)+"/articles")
+}

@@ -1,0 +1,60 @@
+package orders
+
+import (
+	"coop/crdt/menu"
+	"coop/node/desk"
+	"coop/ui/web/internal/kit"
+)
+
+// orderSubject has the pages for suppliers and collective orders.
+var orderSubject = kit.Subject{
+	Name: "order",
+	Routes: []kit.Route{
+		{Path: "/orders", Show: listOrders},
+		{Path: "/orders/new", Show: showOrderForm, Actions: kit.Actions{"open": openOrder}},
+		{Path: "/orders/pickup", Show: showPickup},
+		{Path: "/orders/{id}/edit", Show: showOrderEdit,
+			Actions: kit.Actions{
+				"edit": editOrder, "reopen": reopenOrder, "next": openNextOrder, "stop": stopRepeating,
+			}},
+		{Path: "/orders/{id}/lists", Show: showOrderLists},
+	},
+	Tab:        kit.OffersMenu,
+	ForHelpers: []string{"/orders"},
+	ErrorFields: kit.ErrorFields{
+		"amount": {"minimum", "p:*"}, "order/article-similar": {"article"}, "order/closes": {"closes", "until"},
+		"order/closes-past": {"closes", "until"}, "order/empty-field": {kit.NamedField}, "order/fund": {"fund"},
+		"order/long-field": {kit.NamedField}, "order/markup": {"markup"}, "order/no-article": {"article"},
+		"order/no-category": {"category"}, "order/pieces": {"count", "n:*", "t:*", "q:*", "w:*"},
+		"order/refund-count": {"count"}, "order/step": {"count", "n:*", "t:*", "q:*", "w:*"},
+		"order/step-grams": {"count", "n:*", "t:*", "q:*", "w:*"},
+		"order/weight":     {"count", "n:*", "t:*", "q:*", "w:*"},
+
+		"order/pickup": {"pickup"}, "order/pickup-past": {"pickup"}, "order/pickup-early": {"pickup", "until"},
+		"order/repeat-deadline": {"closes", "repeat"},
+	},
+	Parts: map[string]menu.Part{"/orders": menu.Orders},
+	Links: func(f kit.Frame) []kit.MenuLink {
+		return []kit.MenuLink{{Menu: kit.OffersMenu, Path: "/orders", Label: f.Say("Orders")}}
+	},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		heading := f.Say("Orders")
+		return map[desk.TaskKind]kit.TaskStyle{
+			desk.TaskCheckBasket:  {Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Check your basket")},
+			desk.TaskFillBasket:   {Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Fill your basket")},
+			desk.TaskDeliverOrder: {Tab: kit.OffersMenu, Heading: heading, Action: f.Say("View order")},
+			desk.TaskOrderMinimum: {
+				Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Edit or reopen"), Suffix: "/edit",
+			},
+			desk.TaskNextOrder: {
+				Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Open the next order"), Suffix: "/edit",
+			},
+			desk.TaskSettleOrder: {
+				Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Review and settle"), Suffix: "/review",
+			},
+		}
+	},
+}
+
+// orderStyle is the style sheet of these pages.
+const orderStyle = "order"

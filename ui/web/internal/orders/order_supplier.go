@@ -1,0 +1,68 @@
+package orders
+
+import (
+	"net/url"
+	"strconv"
+
+	"coop/crdt/order"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// suppliersPage lists the suppliers.
+type suppliersPage struct {
+	api.SuppliersA
+	MayManage bool
+	Units     []string
+}
+
+func listSuppliers(v *api.View, _ *kit.Visit) (out kit.Page, err error) {
+	d := suppliersPage{MayManage: v.State.People.MayBuy(v.Me), Units: desk.Units(v.State)}
+	d.SuppliersA, err = api.SuppliersR.Answer(v, api.Nothing{})
+	return kit.Page{Template: "suppliers", Title: "Suppliers", Data: d, Live: "suppliers", Style: orderStyle}, err
+}
+
+// Currency returns the unit that the form for a new supplier suggests.
+func (d suppliersPage) Currency() string { return shared.LikeliestCurrency(d.Units) }
+
+func addSupplier(v *kit.Visit) (string, error) {
+	w := wish.AddSupplier{Name: v.Typed("supplier"), Unit: v.Typed("unit")}
+	return v.SignAndConfirm(w, v.Say("The supplier is added."), "/suppliers")
+}
+
+// catalogueRows is the number of articles on a supplier's page.
+const catalogueRows = 40
+
+// supplierPage shows one page of a supplier's catalogue.
+type supplierPage struct {
+	api.CatalogueA
+	Search, Category, Sort string
+	Page, Pages            int // counted from 1
+	MayManage              bool
+}
+
+func showSupplier(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	d := supplierPage{MayManage: v.State.People.MayBuy(v.Me), Search: r.FormValue("q"),
+		Category: r.FormValue("category"), Sort: r.FormValue("sort")}
+	page, _ := strconv.Atoi(r.FormValue("page")) // anything else is the first page
+	for page = min(max(page, 1), order.MaxLargeCatalogue); page != d.Page; page = min(page, d.Pages) {
+		d.Page = page
+		d.CatalogueA, err = api.CatalogueR.Answer(v, api.CatalogueQ{Supplier: r.PathValue("id"), Search: d.Search,
+			Category: d.Category, Sort: d.Sort, Offset: (page - 1) * catalogueRows, Limit: catalogueRows})
+		if err != nil {
+			return out, err
+		}
+		d.Pages = max(1, (d.Matching+catalogueRows-1)/catalogueRows)
+	}
+	return kit.Page{Template: "supplier", Title: "Catalogue of {0}", TitleArg: d.Supplier.Name, Data: d,
+		Style: orderStyle}, nil
+}
+
+// Link returns the address of another page of the same selection.
+func (d supplierPage) Link(page int) string {
+	query := url.Values{"q": {d.Search}, "category": {d.Category}, "sort": {d.Sort}, "page": {strconv.Itoa(page)}}
+	return "/suppliers/" + d.Supplier.ID.String() + "?" + query.Encode()
+}

@@ -1,0 +1,68 @@
+package orders
+
+import (
+	"net/url"
+	"strings"
+
+	"coop/crdt/order"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// catalogueArticlePage adds an article to a catalogue, or changes one.
+type catalogueArticlePage struct {
+	Supplier order.Supplier
+	Article  api.Article // has no code if it is new
+	InWords  *api.Said
+}
+
+func showCatalogueArticle(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	var d catalogueArticlePage
+	if err := order.CheckBuyer(v.State.People, v.Me); err != nil {
+		return out, err
+	}
+	if d.Supplier, err = desk.FindSupplier(v.State, r.PathValue("id")); err != nil {
+		return out, err
+	}
+	out = kit.Page{Template: "supplier-article", Title: "Add an article", Style: orderStyle}
+	if code := r.Query("article"); code != "" {
+		a, err := wish.FindInCatalogue(v.State, d.Supplier, code)
+		if err != nil {
+			return out, err
+		}
+		out.Title = "Edit article"
+		d.Article, d.InWords = v.CatalogueArticle(a, d.Supplier.Unit), v.ArticleInWords(a, d.Supplier.Unit)
+	}
+	out.Data = d
+	return out, nil
+}
+
+// saveCatalogueArticle saves only the fields that the user has changed, so that an old form undoes no newer edit.
+func saveCatalogueArticle(v *kit.Visit) (string, error) {
+	supplier, article := v.PathValue("id"), v.Query("article")
+	changed := func(field string) *string {
+		if article != "" && v.Typed(field) == v.Typed("was-"+field) {
+			return nil
+		}
+		return new(v.Typed(field))
+	}
+	f := wish.CatalogueFields{Code: changed("code"), Name: changed("name"), Measure: changed("measure"),
+		Category: changed("category"), Note: changed("note"), Price: changed("price"), Deposit: changed("deposit"),
+		Tax: changed("tax"), Case: changed("case"), Step: changed("step")}
+	if weighed := changed("weighed"); weighed != nil {
+		f.Weighed = new(*weighed != "")
+	}
+	var w wish.Wish = wish.AddCatalogueArticle{Supplier: supplier, CatalogueFields: f}
+	if article != "" {
+		w = wish.EditCatalogueArticle{Supplier: supplier, Article: article, CatalogueFields: f}
+	}
+	found := "/suppliers/" + url.PathEscape(supplier) + "?q=" + url.QueryEscape(strings.TrimSpace(v.Typed("name")))
+	return v.SignAndConfirm(w, v.Say("The article is saved."), found)
+}
+
+func removeCatalogueArticle(v *kit.Visit) (string, error) {
+	w := wish.RemoveCatalogueArticles{Supplier: v.PathValue("id"), Articles: []string{v.Query("article")}}
+	return v.SignAndConfirm(w, v.Say("The article is removed."), "/suppliers/"+url.PathEscape(w.Supplier))
+}

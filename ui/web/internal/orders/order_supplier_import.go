@@ -1,0 +1,101 @@
+package orders
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/order"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// maxListedChanges is how many articles or skipped rows each list of a preview shows.
+const maxListedChanges = 200
+
+// catalogueImportPage uploads a supplier's price list, and then previews what it changes.
+type catalogueImportPage struct {
+	Supplier string
+	Upload   *catalogueUpload // nil before a readable file is uploaded
+	Plan     *api.StockedA    // nil while the file has errors or open questions
+
+	Notices, LeftOut []*api.Said // the plan's notes about the whole file, and about single rows
+	Unlisted         int         // the number of further notes about rows
+}
+
+func showCatalogueImport(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	if err := order.CheckBuyer(v.State.People, v.Me); err != nil {
+		return out, err
+	}
+	d := catalogueImportPage{Supplier: cmp.Or(r.Typed("supplier"), r.Query("supplier"))}
+	if w, ok := r.Result.(wish.ImportCatalogue); ok {
+		plan, upload, err := reviewCatalogue(v, w)
+		if d.Upload = upload; err == nil {
+			d.setPlan(plan)
+		} else if upload == nil || upload.List.Check() == nil { // otherwise the form lists the errors
+			r.Err = cmp.Or(r.Err, r.LocalizeError(v.Error(err)))
+		}
+	}
+	return kit.Page{Template: "supplier-import", Title: "Import a catalogue", Data: d, Style: "upload"}, nil
+}
+
+func (d *catalogueImportPage) setPlan(plan api.StockedA) {
+	aboutRows := []string{"supplier/skipped", "supplier/skipped-row", "supplier/skipped-case", "supplier/bnn-factor",
+		"import/section", "import/sum", "import/header-again", "import/same-row"}
+	for _, note := range plan.Notes {
+		switch {
+		case !slices.Contains(aboutRows, note.Code):
+			d.Notices = append(d.Notices, note)
+		case len(d.LeftOut) < maxListedChanges:
+			d.LeftOut = append(d.LeftOut, note)
+		default:
+			d.Unlisted++
+		}
+	}
+	d.Plan = &plan
+}
+
+// shortenedChange is a change with only the first articles of each list, and the numbers of the others.
+type shortenedChange struct {
+	api.CatalogueChange
+	MoreAdded, MoreChanged, MoreRemoved int
+}
+
+// Shorten cuts the lists of a change to what a page can show.
+func (catalogueImportPage) Shorten(c api.CatalogueChange) (s shortenedChange) {
+	s.CatalogueChange = c
+	s.Added, s.MoreAdded = firstChanges(c.Added)
+	s.Changed, s.MoreChanged = firstChanges(c.Changed)
+	s.Removed, s.MoreRemoved = firstChanges(c.Removed)
+	return s
+}
+
+func firstChanges[T any](all []T) (first []T, more int) {
+	n := min(len(all), maxListedChanges)
+	return all[:n], len(all) - n
+}
+
+func previewCatalogue(v *kit.Visit) (string, error) {
+	w, err := postedCatalogue(v)
+	if err == nil {
+		v.Result = w
+	}
+	return kit.ShowAgain, err
+}
+
+// importCatalogue imports the file if the form still has the choices that were previewed.
+func importCatalogue(v *kit.Visit) (string, error) {
+	if _, err := previewCatalogue(v); err != nil {
+		return "", err
+	}
+	w, reviewed := v.Result.(wish.ImportCatalogue), false
+	err := v.ReadView(func(view *api.View) error {
+		_, upload, err := reviewCatalogue(view, w)
+		reviewed = err == nil && upload.Choices() == v.Typed("shown")
+		return nil
+	})
+	if err != nil || !reviewed {
+		return kit.ShowAgain, err
+	}
+	return v.SignAndConfirm(w, v.Say("The price list is imported."), "/suppliers")
+}

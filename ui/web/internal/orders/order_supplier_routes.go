@@ -1,0 +1,33 @@
+package orders
+
+import (
+	"coop/crdt/menu"
+	"coop/ui/web/internal/kit"
+)
+
+// supplierSubject has the pages for suppliers and their catalogues.
+var supplierSubject = kit.Subject{
+	Name: "supplier",
+	Routes: []kit.Route{
+		{Path: "/suppliers", Show: listSuppliers, Actions: kit.Actions{"add": addSupplier}},
+		{Path: "/suppliers/import", Show: showCatalogueImport, Actions: kit.Actions{
+			"look": previewCatalogue, "sign": importCatalogue,
+		}},
+		{Path: "/suppliers/{id}", Show: showSupplier},
+		{Path: "/suppliers/{id}/article", Show: showCatalogueArticle,
+			Actions: kit.Actions{"save": saveCatalogueArticle, "remove": removeCatalogueArticle}},
+	},
+	Tab:    kit.ManageTab,
+	Things: map[string]kit.ThingPages{"supplier": {Path: "/suppliers/"}},
+	Parts:  map[string]menu.Part{"/suppliers": menu.Orders},
+	Links: func(f kit.Frame) []kit.MenuLink {
+		return []kit.MenuLink{{Menu: kit.BuyingMenu, Path: "/suppliers", Label: f.Say("Suppliers")}}
+	},
+	StreamedFields: map[string]string{"/suppliers/import": kit.TableField},
+	ErrorFields: kit.ErrorFields{
+		"order/case-step": {"step"}, "supplier/ask-basis": {"basis"}, "supplier/ask-case-size": {"basis"},
+		"supplier/ask-prices": {"prices"}, "supplier/ask-tax-codes": {"rate:*"}, "supplier/code-taken": {"code"},
+		"supplier/exists": {"supplier"}, "supplier/field": {kit.NamedField}, "supplier/not-in-file": {"supplier"},
+		"supplier/tax-rate": {"tax_rate", "rate:*"}, "supplier/unnamed": {"supplier"},
+	},
+}

@@ -1,0 +1,116 @@
+package orders
+
+import (
+	"cmp"
+	"compress/flate"
+	"encoding/base64"
+	"fmt"
+	"io"
+	"strings"
+
+	"coop/crdt/reason"
+	"coop/node/desk"
+	"coop/node/pricelist"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// compressedMark begins a carried file that is compressed. A wholesaler's list would not fit a form otherwise.
+const compressedMark = "z."
+
+// catalogueUpload is a supplier's price list with all choices about it, as the preview's form shows them.
+type catalogueUpload struct {
+	shared.PriceListUpload
+	Supplier string
+	Keep     bool
+	Pricing  pricelist.Pricing
+	TaxCodes []string
+
+	carried string
+}
+
+// postedCatalogue returns the import that the form describes.
+func postedCatalogue(v *kit.Visit) (w wish.ImportCatalogue, err error) {
+	carried, compressed := strings.CutPrefix(v.PostForm.Get(kit.TableField), compressedMark)
+	file := base64.NewDecoder(base64.RawURLEncoding, strings.NewReader(carried))
+	if compressed {
+		file = flate.NewReader(file)
+	}
+	w.File, err = io.ReadAll(io.LimitReader(file, pricelist.MaxCatalogueBytes+1))
+	for part := range v.Files.All { // a part can be read only within the loop
+		w.File, err = io.ReadAll(io.LimitReader(part, pricelist.MaxCatalogueBytes+1))
+		break
+	}
+	if err != nil {
+		return w, reason.New("request/unreadable", err)
+	} else if len(w.File) == 0 {
+		return w, reason.New("table/empty")
+	}
+	w.Supplier, w.Keep = v.Typed("supplier"), v.Typed("keep") != ""
+	w.Options = pricelist.Options{Encoding: v.Typed("encoding"), Sheet: v.Typed("sheet"),
+		Decimals: v.Typed("decimals"), Unit: v.Typed("unit")}
+	// A preview's form already has the remembered choices, and the user may have cleared some.
+	w.Pricing = pricelist.Pricing{Basis: v.Typed("basis"), Prices: v.Typed("prices"), TaxRate: v.Typed("tax_rate"),
+		HiddenRows: v.Typed("hidden_rows") != "", Forget: v.Typed("shown") != "", TaxCodes: map[string]string{}}
+	for _, f := range v.FilledFields("rate:") {
+		w.TaxCodes[f.Name] = f.Value
+	}
+	if w.Sheet == v.Typed("shown-sheet") { // another sheet has another header, and another header other columns
+		if w.HeaderRow, err = v.OptionalNumber("header"); v.Typed("header") == v.Typed("shown-header") {
+			w.Roles = v.PostForm["role"]
+		}
+	}
+	return w, cmp.Or(err, v.ReadView(func(view *api.View) error {
+		known, _ := desk.FindSupplier(view.State, w.Supplier)
+		w.Unit = cmp.Or(w.Unit, known.Unit, shared.LikeliestCurrency(desk.Units(view.State)))
+		return nil
+	}))
+}
+
+// reviewCatalogue previews an import. The upload is nil if no choice can make the file readable.
+func reviewCatalogue(v *api.View, w wish.ImportCatalogue) (api.StockedA, *catalogueUpload, error) {
+	out, plan, err := v.ReviewCatalogue(w)
+	if reason.Is(err, "supplier/tax-rate") { // show the form, so that the rate can be corrected
+		valid := w
+		valid.TaxRate, valid.TaxCodes = "", nil
+		_, plan, _ = v.ReviewCatalogue(valid)
+		plan.File.Pricing = w.Pricing
+	}
+	f := plan.File
+	if f.Format == "" && (w.Encoding == "" || f.Bad == nil) || f.Format == pricelist.BNN && f.Bad != nil {
+		if f.Bad != nil {
+			err = f.Bad[0].Why
+		}
+		return out, nil, err
+	}
+	u := &catalogueUpload{Supplier: w.Supplier, Keep: w.Keep, Pricing: f.Pricing, TaxCodes: f.TaxCodes,
+		carried: compressedMark + kit.PackFile(w.File),
+	}
+	u.List, u.Units = f.List, desk.Units(v.State)
+	u.SetOptions(f.Options)
+	if len(u.carried) > kit.MaxFormBytes-1<<16 {
+		return out, nil, reason.New("table/large", kit.MaxFormBytes>>20*3/4-1)
+	}
+	return out, u, err
+}
+
+// Carried returns the file as the value of a hidden field.
+func (u catalogueUpload) Carried() string { return u.carried }
+
+// Choices returns a text that changes with every choice of the user.
+func (u catalogueUpload) Choices() string {
+	p := u.Pricing
+	all := []any{u.Options, u.Supplier, u.Keep, p.Basis, p.Prices, p.TaxRate, p.HiddenRows}
+	for _, code := range u.TaxCodes {
+		all = append(all, p.TaxCodes[code])
+	}
+	return fmt.Sprintf("%+q", fmt.Sprintln(all...))
+}
+
+// Skipped returns nothing, because the preview lists the skipped rows above the form.
+func (catalogueUpload) Skipped() []*reason.Reason { return nil }
+
+// IsBNN reports whether the file has no columns to choose.
+func (u catalogueUpload) IsBNN() bool { return u.List.Format == pricelist.BNN }

@@ -1,0 +1,63 @@
+package orders_test
+
+import (
+	"context"
+	"testing"
+
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/webtest"
+)
+
+// openWeeklyOrder opens a repeating order, and returns its ID and its pickup day.
+func openWeeklyOrder(ana, bo *nodetest.House) (id, day string) {
+	day = ana.Now().AddDate(0, 0, 4).Format("2006-01-02")
+	id = ana.Does(wish.OpenOrder{SupplierFile: webtest.SupplierFile(webtest.MillList), Title: "Groceries", Repeat: true,
+		Closes: ana.Now().AddDate(0, 0, 2).Format("2006-01-02") + " 18:00", Pickup: day + " 16:00"}).String()
+	nodetest.AwaitSame(ana, bo)
+	return id, day
+}
+
+func weeklyOrderPages(t *testing.T, ctx context.Context) {
+	_, house, others := nodetest.Willow(t, true, "Bo")
+	ana := webtest.OpenTab(t, ctx, house).User
+	id, _ := openWeeklyOrder(house, others[0])
+	fillMillBaskets(id, house, others[0])
+	house.Does(wish.CloseOrder{Order: id})
+	webtest.CheckPages(t, ctx, ana,
+		map[string]string{"order-edit": "/orders/" + id + "/edit", "order-pickup": "/orders/pickup"})
+}
+
+func weeklyOrderForms(t *testing.T, covered map[string]bool) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	f := webtest.FormTrial{User: webtest.OpenAsMember(t, ana), T: t, Covered: covered}
+	id, day := openWeeklyOrder(ana, others[0])
+	at := "/orders/" + id + "/edit"
+	f.Send(at, "edit", "pickup", day+"T17:00")
+	ana.Does(wish.CloseOrder{Order: id})
+	f.Send(at, "reopen")
+	f.Send(f.Send(at, "next")+"/edit", "stop")
+}
+
+func TestStaleOrderFormKeepsOtherChanges(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	f := webtest.FormTrial{User: webtest.OpenAsMember(t, ana), T: t, Covered: map[string]bool{}}
+	id, _ := openWeeklyOrder(ana, others[0])
+	ana.Does(wish.EditOrder{Order: id, Title: new("Dry goods")})
+	f.Post("/orders/"+id+"/edit", "do", "edit", "once", api.NewToken(), "title", "Groceries",
+		"shown-title", "Groceries", "note", "Bring bags", "shown-note", "")
+	if o := webtest.LatestOrder(ana); o.Title != "Dry goods" || o.Note != "Bring bags" || o.ClosesAt == 0 {
+		t.Errorf("the order is %+v", o)
+	}
+}
+
+func TestOrderPageShowsThePickupTime(t *testing.T) {
+	_, house, others := nodetest.Willow(t, true, "Bo")
+	ana := webtest.OpenAsMember(t, house)
+	id, _ := openWeeklyOrder(house, others[0])
+	webtest.WantText(t, ana.Get("/orders/"+id), "Save basket", "Pickup: ", "16:00")
+	fillMillBaskets(id, house, others[0])
+	house.Does(wish.CloseOrder{Order: id})
+	webtest.WantText(t, ana.Get("/orders/"+id), "Your goods", "Pickup: ", "16:00")
+}

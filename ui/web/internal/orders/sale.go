@@ -1,0 +1,75 @@
+package orders
+
+import (
+	"coop/crdt/ledger"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// salesPage has the requests that wait for the user, and a page of all sales.
+type salesPage struct {
+	api.SalesA
+	Show     string // open, unpaid, or "" for all
+	Requests []api.CustomerRequest
+	Names    map[record.ID]string // by sale, the customers that this device knows
+}
+
+func showSales(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	d := salesPage{Show: r.Query("show")}
+	d.SalesA, err = api.SalesR.Answer(v, api.SalesQ{
+		Open: d.Show == "open", Unpaid: d.Show == "unpaid", Page: api.Page{After: r.Query("after")},
+	})
+	if err != nil {
+		return out, err
+	}
+	waiting, err := api.RequestsR.Answer(v, api.Nothing{})
+	d.Requests, d.Names = waiting.Requests, customerNames(v)
+	return kit.Page{Template: "sales", Title: "Customer orders", Data: d, Live: "requests sales"}, err
+}
+
+// salePage shows a sale, and its customer if this device knows them.
+type salePage struct {
+	api.SaleA
+	Request  *api.CustomerRequest
+	Customer api.Customer // zero without a request
+	Accounts []api.Who    // the bank and cash accounts in its currency
+	CashBox  string       // the ID of the account that is chosen at first
+	Today    string
+}
+
+func showSale(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	d := salePage{Today: r.Today()}
+	if d.SaleA, err = api.SaleR.Answer(v, api.IDQ{ID: r.PathValue("id")}); err != nil {
+		return out, err
+	}
+	for _, a := range desk.BankAccounts(v.State) {
+		if a.Unit != d.Unit {
+			continue
+		}
+		if d.Accounts = append(d.Accounts, api.Who{ID: a.ID, Name: a.Name}); a.Kind == ledger.OwnerCash {
+			d.CashBox = a.ID.String()
+		}
+	}
+	if d.Request, err = customerOf(v, d.Sale); d.Request != nil {
+		d.Customer = d.Request.Customer
+	}
+	return kit.Page{Template: "sale", Title: "Sale", Data: d, Live: "sale customer", Style: "sales"}, err
+}
+
+func closeSale(v *kit.Visit) (string, error) {
+	return v.Sign(wish.CloseSale{Sale: v.PathValue("id"), Cancel: v.Typed("do") == "cancel"})
+}
+
+func repriceSale(v *kit.Visit) (string, error) {
+	return v.Sign(wish.RepriceSale{Sale: v.PathValue("id"), Amount: v.Typed("total")})
+}
+
+func paySale(v *kit.Visit) (string, error) {
+	return v.Sign(wish.PaySale{
+		Sale: v.PathValue("id"), Account: v.Typed("account"), Amount: v.Typed("amount"), Date: v.Typed("day"),
+		Refund: v.Typed("do") == "refund",
+	})
+}

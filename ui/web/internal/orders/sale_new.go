@@ -1,0 +1,80 @@
+package orders
+
+import (
+	"coop/crdt/ledger"
+	"coop/crdt/listing"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// maxProductRows is how many products the form for a sale offers at once. A search finds the others.
+const maxProductRows = 30
+
+// newSalePage is the form for a sale that did not come through the site.
+type newSalePage struct {
+	Customer api.Customer
+	Products []productRow
+	More     bool // whether some are left out
+}
+
+type productRow struct {
+	desk.Product
+	Amount string // its price
+}
+
+func showNewSale(v *api.View, r *kit.Visit) (kit.Page, error) {
+	d := newSalePage{Customer: postedCustomer(r)}
+	search := listing.NewQuery(r.Typed("words"), "")
+	for _, p := range desk.PublicProducts(v.State, v.Now) {
+		switch found := v.Sells(p) && search.Finds(p.Title); {
+		case choseItem(r, p), found && len(d.Products) < maxProductRows:
+			unit, _ := v.State.People.Unit(p.Price.Unit)
+			d.Products = append(d.Products, productRow{p, ledger.FormatAmount(p.Price.N, unit)})
+		case found:
+			d.More = true
+		}
+	}
+	return kit.Page{Template: "sale-new", Title: "Enter an order", Data: d, Style: "sales"}, nil
+}
+
+// choseItem reports whether the posted form has a quantity or a time for a product.
+func choseItem(v *kit.Visit, p desk.Product) bool {
+	quantity := v.Typed("n:" + p.Key)
+	return quantity != "0" && quantity+v.Typed("from:"+p.Key)+v.Typed("until:"+p.Key) != ""
+}
+
+func chosenItems(v *kit.Visit) (items []desk.SaleItem, err error) {
+	err = v.ReadView(func(at *api.View) error {
+		for _, p := range desk.PublicProducts(at.State, at.Now) {
+			if !choseItem(v, p) {
+				continue
+			}
+			from, until := v.Typed("from:"+p.Key), v.Typed("until:"+p.Key)
+			item, err := wish.ReadSaleItem(p, v.Typed("n:"+p.Key), from, until, at.Now)
+			if err != nil {
+				return err
+			}
+			items = append(items, item)
+		}
+		return nil
+	})
+	return items, err
+}
+
+func addSale(v *kit.Visit) (string, error) {
+	items, err := chosenItems(v)
+	named := postedCustomer(v) != api.Customer{}
+	if err == nil && named {
+		err = postedCustomer(v).Check()
+	}
+	if err != nil {
+		return "", err
+	}
+	made, err := v.Do(wish.OpenSale{Items: items, Amount: v.Typed("total")})
+	if err == nil && named {
+		err = setCustomer(v, made.ID.String())
+	}
+	return "/sales/" + made.ID.String(), err
+}

@@ -1,0 +1,65 @@
+package orders
+
+import (
+	"coop/crdt/member"
+	"coop/node/desk"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// Paths of the pages for selling to the public.
+const (
+	storefrontPath     = "/storefront"
+	storefrontEditPath = "/storefront/edit"
+	salesPath          = "/sales"
+)
+
+// saleSubject declares the pages for selling to the public.
+var saleSubject = kit.Subject{
+	Name:     "sale",
+	Handlers: servePreview,
+	Routes: []kit.Route{
+		{Path: storefrontPath, Show: showStorefront, Actions: kit.Actions{
+			"publish": shared.PublishListings, "unpublish": shared.PublishListings,
+		}},
+		{Path: storefrontEditPath, Show: showStorefrontForm, Actions: kit.Actions{"save": editStorefront}},
+		{Path: salesPath, Show: showSales},
+		{Path: "/sales/new", Show: showNewSale, Actions: kit.Actions{"add": addSale, "search": kit.Redisplay}},
+		{Path: "/sales/{id}", Show: showSale, Actions: kit.Actions{
+			"complete": closeSale, "cancel": closeSale, "reprice": repriceSale, "pay": paySale, "refund": paySale,
+			"customer": saveCustomer, "forget": forgetCustomer,
+		}},
+		{Path: "/requests/{id}", Show: showCustomerRequest, Actions: kit.Actions{
+			"accept": acceptCustomer, "decline": declineCustomer, "forget": forgetCustomer,
+		}},
+	},
+	Tab:         kit.OffersMenu,
+	OtherTabs:   map[string]string{storefrontPath: kit.ManageTab},
+	RawPictures: []string{storefrontEditPath},
+	Things: map[string]kit.ThingPages{
+		"sale": {Path: "/sales/", Icon: "store"}, "request": {Path: "/requests/", Icon: "store"},
+	},
+	ErrorFields: kit.ErrorFields{
+		"amount": {"total"}, "booking": {"from:*"}, "deal/moment": {"from:*", "until:*"}, "deal/period": {"until:*"},
+		"sale/lines": {"listing"}, "sale/no-price": {"total"}, "sale/nothing-due": {"amount"},
+		"sale/refund": {"amount"}, "request/customer": {"name"},
+		"storefront/address": {"address"}, "storefront/colour": {"colour"}, "storefront/logo": {"logo"},
+		"storefront/too-long": {"name", "tagline", "contact", "pickup", "legal", "privacy", "licence"},
+	},
+	Links: func(f kit.Frame) (links []kit.MenuLink) {
+		if f.Supports(member.Storefront) {
+			links = append(links, kit.MenuLink{Menu: kit.SetupMenu, Path: storefrontPath, Label: f.Say("Storefront")})
+		}
+		if f.Status.Setup.Storefront {
+			links = append(links, kit.MenuLink{Menu: kit.OffersMenu, Path: salesPath, Label: f.Say("Customer orders")})
+		}
+		return links
+	},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		style := kit.TaskStyle{Tab: salesPath, Heading: f.Say("Customer orders"), MorePath: salesPath}
+		return map[desk.TaskKind]kit.TaskStyle{
+			desk.TaskRefundSale: style, desk.TaskUnpaidSale: style,
+			desk.TaskRequest: {Tab: salesPath, Heading: f.Say("Customers’ requests"), MorePath: salesPath},
+		}
+	},
+}

@@ -1,0 +1,37 @@
+//go:build !js
+
+package orders
+
+import (
+	"net/http"
+	"path"
+	"sync/atomic"
+
+	"coop/ui/api"
+	"coop/ui/storefront"
+	"coop/ui/web/internal/kit"
+)
+
+const storefrontPreviewPath = "/storefront/preview"
+
+// servePreview registers the preview of the public site. Each of its pages is built from the current state, and the
+// photos and styles that follow come from that build.
+func servePreview(s *kit.Server, mux *http.ServeMux) {
+	var latest atomic.Pointer[storefront.Site]
+	mux.HandleFunc("GET "+storefrontPreviewPath+"/", func(w http.ResponseWriter, r *http.Request) {
+		v := s.NewVisit(w, r)
+		if v.Backend == nil {
+			s.NotFound(w, r)
+			return
+		}
+		if kind := path.Ext(r.URL.Path); kind == "" || kind == ".html" || latest.Load() == nil {
+			content, err := api.Ask(r.Context(), v.Backend.Client, api.PublicSiteR, api.Nothing{})
+			if err != nil {
+				v.ShowError(api.Status{}, v.LocalizeError(err))
+				return
+			}
+			latest.Store(storefront.Preview(content, v.Backend.Node.Photo))
+		}
+		http.StripPrefix(storefrontPreviewPath, latest.Load()).ServeHTTP(w, r)
+	})
+}

@@ -1,0 +1,144 @@
+package orders
+
+import (
+	"cmp"
+	"html/template"
+	"slices"
+	"strings"
+
+	"coop/crdt/text"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// maxShelfRows is the number of items on one page. A search finds the others.
+const maxShelfRows = 100
+
+// quantityPrefix starts the name of the form field for the quantity of an item. The item's code follows.
+const quantityPrefix = "take:"
+
+// shopPage is the data of the shelf's pages.
+type shopPage struct {
+	api.ShelfA
+	Search   string
+	More     bool // whether items are left out
+	Bookings []api.ShelfBooking
+
+	Review *api.ShelfBooking // what the posted form would book
+	Typed  []kit.Field       // the quantities in that form
+	Item   *api.ShelfItem    // the item that the address selects
+	Units  []api.Unit
+	Funds  []api.Fund
+	Labels []template.HTML // a QR code for each item
+}
+
+// loadShelf is like searchShelf, but returns no more items than fit a page.
+func loadShelf(v *api.View, r *kit.Visit) (shopPage, error) {
+	d, err := searchShelf(v, r)
+	d.Items, d.More = d.Items[:min(len(d.Items), maxShelfRows)], len(d.Items) > maxShelfRows
+	return d, err
+}
+
+// searchShelf returns the items that match the search in the address, or the one that it names.
+func searchShelf(v *api.View, r *kit.Visit) (d shopPage, err error) {
+	d.ShelfA, err = api.ShelfR.Answer(v, api.Nothing{})
+	code := r.Query("item")
+	if i := slices.IndexFunc(d.Items, func(item api.ShelfItem) bool { return item.Code == code }); i >= 0 {
+		d.Item, d.Items = &d.Items[i], d.Items[i:i+1]
+	}
+	if d.Search = r.Query("q"); d.Search != "" {
+		d.Items = slices.DeleteFunc(slices.Clone(d.Items), func(item api.ShelfItem) bool {
+			return !strings.Contains(text.Fold(item.Name+" "+item.Code), text.Fold(text.Line(d.Search)))
+		})
+	}
+	return d, err
+}
+
+func showShop(v *api.View, r *kit.Visit) (kit.Page, error) {
+	d, err := loadShelf(v, r)
+	if r.Reviewing {
+		b, err := takenGoods(r).Booking(v.State)
+		d.Review = new(v.ShelfBooking(b))
+		for _, item := range takenGoods(r).Items {
+			d.Typed = append(d.Typed, kit.Field{Name: quantityPrefix + item.Code, Value: item.Quantity})
+		}
+		return kit.Page{Template: "shop-review", Title: "Shop", Data: d}, err
+	}
+	mine, bookingsErr := api.BookingsR.Answer(v, api.BookingsQ{})
+	d.Bookings = mine.Bookings[:min(len(mine.Bookings), 5)]
+	return kit.Page{Template: "shop", Title: "Shop", Data: d, Style: "shop"}, cmp.Or(err, bookingsErr)
+}
+
+func takenGoods(v *kit.Visit) (w wish.TakeFromShelf) {
+	for _, f := range v.PostedFields() {
+		if code, ok := strings.CutPrefix(f.Name, quantityPrefix); ok && strings.TrimSpace(f.Value) != "" {
+			w.Items = append(w.Items, wish.TakenItem{Code: code, Quantity: f.Value})
+		}
+	}
+	return w
+}
+
+func reviewBooking(v *kit.Visit) (string, error) { return v.Review(takenGoods(v), nil) }
+
+func bookGoods(v *kit.Visit) (string, error) {
+	w := takenGoods(v)
+	w.Total, w.Unit = v.Typed("total"), v.Typed("unit")
+	return v.SignAndOpen("/shop/bookings/", w)
+}
+
+func showBooking(v *api.View, r *kit.Visit) (kit.Page, error) {
+	b, err := api.BookingR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	d := shopPage{Review: &b, ShelfA: api.ShelfA{Buyer: v.State.People.MayBuy(v.Me)}}
+	return kit.Page{Template: "shop-booking", Title: "Shop purchase", Data: d, Live: "booking"}, err
+}
+
+func showShelfStock(v *api.View, r *kit.Visit) (kit.Page, error) {
+	d, err := loadShelf(v, r)
+	all, bookingsErr := api.BookingsR.Answer(v, api.BookingsQ{All: true})
+	laws, lawsErr := api.BylawsR.Answer(v, api.Nothing{})
+	d.Bookings, d.Units = all.Bookings, laws.Units
+	if d.Item != nil && err == nil {
+		var funds api.FundsA
+		funds, err = api.FundsR.Answer(v, api.Nothing{})
+		d.Funds = funds.Funds
+	}
+	return kit.Page{Template: "shop-stock", Title: "Stock", Data: d, Style: "shop"}, cmp.Or(err, bookingsErr, lawsErr)
+}
+
+func saveShelfItem(v *kit.Visit) (string, error) {
+	item := wish.ShelfItem{
+		Code: v.Typed("code"), Name: v.EditedText("name"), Weighed: v.Typed("weighed") != "",
+		Price: v.EditedText("price"), Add: v.Typed("add"), Counted: v.Typed("counted"),
+		Per: v.EditedText("per"), Unit: v.EditedText("currency"),
+	}
+	if item.Per != "" || item.Unit != "" { // the price on the form is meant for them, even if it was not edited
+		item.Price = v.Typed("price")
+	}
+	return stockShelf(v, item)
+}
+
+func removeShelfItem(v *kit.Visit) (string, error) {
+	return stockShelf(v, wish.ShelfItem{Code: v.Typed("code"), Remove: true})
+}
+
+func stockShelf(v *kit.Visit, item wish.ShelfItem) (string, error) {
+	w := wish.StockShelf{Items: []wish.ShelfItem{item}, Unit: v.Typed("unit"), Fund: v.EditedText("fund")}
+	return v.SignAndConfirm(w, v.Say("Stock updated."), "/shop/stock")
+}
+
+// maxLabels is the number of labels on one page.
+const maxLabels = 12
+
+func showShelfLabels(v *api.View, r *kit.Visit) (kit.Page, error) {
+	d, err := searchShelf(v, r)
+	after := slices.IndexFunc(d.Items, func(item api.ShelfItem) bool { return item.Code == r.Query("after") })
+	d.Items = d.Items[after+1:]
+	d.Items, d.More = d.Items[:min(len(d.Items), maxLabels)], len(d.Items) > maxLabels
+	for _, item := range d.Items {
+		picture, drawErr := shared.DrawCode(item.Label, r.Say("QR code"))
+		d.Labels, err = append(d.Labels, picture), cmp.Or(err, drawErr)
+	}
+	return kit.Page{Template: "shop-labels", Title: "Shelf labels", Data: d, Style: "shop"}, err
+}

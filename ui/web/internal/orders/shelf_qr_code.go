@@ -1,0 +1,59 @@
+package orders
+
+import (
+	"cmp"
+	"html/template"
+	"net/url"
+
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// qrCodePath is the page that scans payment codes and shelf labels, and shows the user's own code.
+const qrCodePath = "/payments/code"
+
+// qrCodePage is the data of that page.
+type qrCodePage struct {
+	api.Code
+	Picture template.HTML
+	Units   []api.Unit
+}
+
+func showQRCode(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	var d qrCodePage
+	q := r.URL.Query()
+	wanted := api.MakeCodeQ{Amount: q.Get("amount"), Unit: q.Get("unit"), For: q.Get("for")}
+	if d.Code, err = api.MakeCodeR.Answer(v, wanted); err != nil {
+		return out, err
+	}
+	laws, lawsErr := api.BylawsR.Answer(v, api.Nothing{})
+	d.Units = laws.Units
+	d.Picture, err = shared.DrawCode(d.Text, r.Say("QR code"))
+	return kit.Page{Template: "qr-code", Title: "QR code", Data: d}, cmp.Or(err, lawsErr)
+}
+
+// scanPaymentCode opens the form that the code in the posted image prepares.
+func scanPaymentCode(v *kit.Visit) (string, error) {
+	text, err := shared.ScannedText(v)
+	if err != nil {
+		return "", err
+	}
+	c, err := kit.Ask(v, api.ReadCodeR, api.ReadCodeQ{Text: text})
+	switch {
+	case err != nil:
+		return "", err
+	case c.Item != "":
+		return "/shop?" + url.Values{"item": {c.Item}}.Encode(), nil
+	case c.Request != nil:
+		return "/payments/" + c.Request.String(), nil
+	}
+	form := url.Values{"to": {c.To.ID.String()}, "unit": {c.Unit}}
+	if c.Amount != "" {
+		form.Set("amount", v.AmountInput(c.Amount, c.Unit))
+	}
+	if c.For != nil {
+		form.Set("for", c.For.String())
+	}
+	return "/money/pay?" + form.Encode(), nil
+}

@@ -1,0 +1,54 @@
+package orders
+
+import (
+	"coop/crdt/menu"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/web/internal/kit"
+)
+
+// shelfSubject has the pages for the shop shelf and for QR codes.
+var shelfSubject = kit.Subject{
+	Name: "shelf",
+	Routes: []kit.Route{
+		{Path: "/shop", Show: showShop, Actions: kit.Actions{
+			"look": reviewBooking, "change": kit.Redisplay, "sign": bookGoods,
+		}},
+		{Path: "/shop/stock", Show: showShelfStock, Actions: kit.Actions{
+			"save": saveShelfItem, "remove": removeShelfItem, "surplus": kit.SignForm[wish.ShelveSurplus](kit.NoID),
+		}},
+		{Path: "/shop/labels", Show: showShelfLabels},
+		{Path: "/shop/bookings/{id}", Show: showBooking, Actions: kit.Actions{
+			"pay": kit.SignForm[wish.PayBooking]("booking"), "refund": kit.SignForm[wish.RefundBooking]("booking"),
+		}},
+		{Path: qrCodePath, Show: showQRCode, Actions: kit.Actions{"scan": scanPaymentCode}},
+	},
+	Tab:             kit.OffersMenu,
+	OtherTabs:       map[string]string{"/payments": kit.MoneyMenu},
+	ForHelpers:      []string{"/shop", "/shop/bookings/{id}", qrCodePath},
+	RawPictures:     []string{qrCodePath},
+	SkipsStartCheck: []string{qrCodePath + " scan"},
+	Things:          map[string]kit.ThingPages{"booking": {Path: "/shop/bookings/"}},
+	ErrorFields: kit.ErrorFields{
+		"amount": {"price", "add", "counted", "take:*"}, "order/pieces": {"add", "counted", "take:*"},
+		"order/weight": {"add", "counted", "take:*"}, "shelf/add-or-count": {"counted"}, "shelf/name": {"name"},
+		"shelf/no-price": {"price"}, "shelf/quantity": {"add", "counted", "take:*"},
+		"shelf/needs-count": {"counted"}, "shelf/needs-price": {"price"}, "shelf/per": {"per"},
+	},
+	Parts: map[string]menu.Part{"/shop": menu.Shop},
+	Links: func(f kit.Frame) []kit.MenuLink {
+		return []kit.MenuLink{
+			{Menu: kit.OffersMenu, Path: "/shop", Label: f.Say("Shop")},
+			{Menu: kit.MoneyMenu, Path: qrCodePath, Label: f.Say("QR code")},
+		}
+	},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		return map[desk.TaskKind]kit.TaskStyle{
+			desk.TaskPayBooking: {Tab: kit.OffersMenu, Heading: f.Say("Shop"), Action: f.Say("Review and pay")},
+			desk.TaskRecount: {
+				Tab: kit.OffersMenu, Heading: f.Say("Shop"), Action: f.Say("Manage stock"),
+				Path: kit.FixedPath("/shop/stock"),
+			},
+		}
+	},
+}

@@ -1,0 +1,138 @@
+package orders_test
+
+import (
+	"bytes"
+	"context"
+	"image/png"
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	go_qr "github.com/piglig/go-qr"
+
+	"coop/crdt/order"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+func shelfPages(t *testing.T, ctx context.Context) {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro", "hour")
+	webtest.StockShelf(ana)
+	id := ana.Does(wish.TakeFromShelf{Items: []wish.TakenItem{{Code: "rice", Quantity: "750 g"}, {Code: "oil", Quantity: "1"}}})
+	a := webtest.OpenAsMember(t, ana)
+	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	webtest.CheckPages(t, ctx, a, map[string]string{
+		"shop": "/shop", "shop-review": "/shop with do=look&take:rice=1.5", "shop-stock": "/shop/stock",
+		"shop-item":   "/shop/stock?item=rice",
+		"shop-labels": "/shop/labels", "shop-booking": "/shop/bookings/" + id.String(), "qr-code": "/payments/code?amount=2",
+	})
+}
+
+func shelfForms(t *testing.T, covered map[string]bool) {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	bo := others[0]
+	a, b := webtest.FormTrial{User: webtest.OpenAsMember(t, ana), T: t, Covered: covered}, webtest.FormTrial{User: webtest.OpenAsMember(t, bo), T: t, Covered: covered}
+	a.Send("/shop/stock", "save", "name", "Tea", "price", "2", "add", "5")
+	nodetest.AwaitSame(ana, bo)
+	booking := b.Send("/shop", "sign", "take:Tea", "2")
+	nodetest.AwaitSame(ana, bo)
+	a.Send(booking, "refund")
+
+	// Bo books while apart, and the price changes twice before his booking is in the log.
+	street.Part(bo)
+	for _, price := range []string{"3", "4"} {
+		ana.Does(wish.StockShelf{Items: []wish.ShelfItem{{Code: "Tea", Price: price}}})
+	}
+	late := bo.Does(wish.TakeFromShelf{Items: []wish.TakenItem{{Code: "Tea", Quantity: "1"}}})
+	street.Meet(ana, bo)
+	nodetest.AwaitSame(ana, bo)
+	b.Send("/shop/bookings/"+late.String(), "pay")
+	a.Send("/shop/stock?item=Tea", "remove")
+
+	leaveSurplus(ana)
+	a.Send("/shop/stock", "surplus")
+}
+
+// TestScanToPay checks that a scanned code opens the right form, and signs nothing.
+func TestScanToPay(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	webtest.StockShelf(ana)
+	request := ana.Does(wish.Request{Who: "Bo", Amount: "3", Unit: "euro"})
+	nodetest.AwaitSame(ana, others[0])
+	bo, d := webtest.OpenAsMember(t, others[0]), ana.See()
+	for code, want := range map[desk.Code]string{
+		{Item: "oil"}: `name="take:oil"`,
+		{Payee: d.Me.ID, Unit: "euro", Amount: 1250}: `value="12.50"`,
+		{Payee: d.Me.ID, Unit: "euro", For: request}: "requested",
+	} {
+		qr, err := go_qr.EncodeText(strings.ToUpper(code.Text(d.State)), go_qr.Low)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var picture bytes.Buffer
+		if err := png.Encode(&picture, webtest.Snapshot{Side: 6, Light: 255}.Render(qr, 600, 600)); err != nil {
+			t.Fatal(err)
+		}
+		if page := bo.UploadCode("/payments/code", picture.Bytes(), http.StatusOK); !strings.Contains(page, want) {
+			t.Errorf("%+v opens a page without %s:\n%s", code, want, webtest.MainText(page))
+		}
+	}
+}
+
+// leaveSurplus settles an order of which two more bottles arrived than anyone wanted.
+func leaveSurplus(h *nodetest.House) {
+	h.Does(wish.OpenOrder{SupplierFile: webtest.SupplierFile("supplier,code,name,price,case\nMill,oil,Oil,2 euro,4\n")})
+	var id string
+	for o := range h.See().State.Orders.Latest() {
+		id = o.ID.String()
+	}
+	h.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "oil", Count: "4"}}})
+	h.Does(wish.CloseOrder{Order: id})
+	h.Does(wish.DeliverOrder{Order: id, Arrivals: []wish.ArticleArrival{{Code: "oil", Quantity: "6"}}})
+	h.Does(wish.SettleOrder{Order: id})
+}
+
+// TestShelfItemEdited checks that an item's new measure does not change what an offline purchase costs.
+func TestShelfItemEdited(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	bo := others[0]
+	webtest.StockShelf(ana)
+	nodetest.AwaitSame(ana, bo)
+	street.Part(bo)
+	late := bo.Does(wish.TakeFromShelf{Items: []wish.TakenItem{{Code: "rice", Quantity: "10 g"}}})
+
+	// The form was opened before the name changed, and must not change it back.
+	a := webtest.OpenAsMember(t, ana)
+	ana.Does(wish.StockShelf{Items: []wish.ShelfItem{{Code: "rice", Name: "Bag of rice"}}})
+	a.Post("/shop/stock?item=rice", "do", "save", "code", "rice", "name", "Basmati rice", "was-name", "Basmati rice",
+		"price", "3.20", "was-price", "3.20", "per", "piece", "was-per", "kg", "counted", "4",
+		"fund", ana.See().State.People.Coop.String())
+	street.Meet(ana, bo)
+	nodetest.AwaitSame(ana, bo)
+	webtest.WantOnPage(t, a, "/shop", "Bag of rice €3.20 each · In stock: 4")
+	webtest.WantOnPage(t, a, "/shop/bookings/"+late.String(), "× €3.20 €0.03")
+}
+
+// TestRoundedCaseIsShelved checks that one step puts the rest of a case that the buyer rounded up on the shelf.
+func TestRoundedCaseIsShelved(t *testing.T) {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
+	ana.Does(wish.StockShelf{Items: []wish.ShelfItem{{Code: "oil", Name: "Oil", Weighed: true, Price: "9"}}})
+	ana.Does(wish.OpenOrder{SupplierFile: webtest.SupplierFile("supplier,code,name,price,case\nMill,oil,Oil,2 euro,6\n")})
+	var o order.Order
+	for o = range ana.See().State.Orders.Latest() {
+	}
+	id := o.ID.String()
+	ana.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "oil", Count: "8"}}})
+	ana.Does(wish.CloseOrder{Order: id})
+	ana.Does(webtest.SignedAsIs{Kind: order.KindCases, Body: order.CasesBody{Order: o.ID, Cases: []order.CaseCount{{Code: "oil", Cases: 2}}}})
+	ana.Does(wish.DeliverOrder{Order: id})
+	ana.Does(wish.SettleOrder{Order: id})
+	a := webtest.OpenAsMember(t, ana)
+	webtest.WantOnPage(t, a, "/shop/stock", "Add them to the shelf")
+	a.Post("/shop/stock", "do", "surplus", "order", id)
+	webtest.WantOnPage(t, a, "/shop", "each · In stock: 4")
+	webtest.WantOnPage(t, a, "/shop", "€9.00 per kg")
+}

@@ -1,0 +1,72 @@
+package orders
+
+import (
+	"strconv"
+
+	"coop/crdt/reason"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// shiftEditPage has the form that edits a shift, or the one that moves one of its dates.
+type shiftEditPage struct {
+	Shift          api.ShiftDate  // its first date
+	Places, Points string         // those of its open dates
+	Date           *api.ShiftDate // the date that the address selects
+}
+
+func showShiftEdit(v *api.View, r *kit.Visit) (kit.Page, error) {
+	s, err := desk.FindShift(v.State, r.PathValue("id"))
+	if err != nil {
+		return kit.Page{}, err
+	}
+	all, err := api.ShiftR.Answer(v, api.IDQ{ID: s.ID.String()})
+	d := shiftEditPage{Shift: all.Dates[0], Places: strconv.Itoa(int(s.Places)), Points: strconv.Itoa(int(s.Points))}
+	if typed := r.Query("date"); typed != "" {
+		n, _ := strconv.Atoi(typed)
+		if n < 1 || n > len(all.Dates) {
+			return kit.Page{}, reason.New("shift/no-slot", n, len(all.Dates))
+		}
+		d.Date = &all.Dates[n-1]
+	}
+	return kit.Page{Template: "shift-edit", Title: "Edit shift", Data: d}, err
+}
+
+func editShift(v *kit.Visit) (string, error) {
+	w := wish.EditShift{Title: v.Edited("title"), Note: v.Edited("note")}
+	numbers := map[string]*uint32{}
+	for _, field := range []string{"places", "points", "add", "every"} {
+		n, err := v.OptionalNumber(field)
+		if err != nil {
+			return "", err
+		}
+		numbers[field] = new(uint32(n))
+	}
+	if v.Edited("places") != nil {
+		w.Places = numbers["places"]
+	}
+	if v.Edited("points") != nil {
+		w.Points = numbers["points"]
+	}
+	w.Add, w.Every = *numbers["add"], *numbers["every"]
+	return signShiftEdit(v, w)
+}
+
+func moveShiftDate(v *kit.Visit) (string, error) {
+	date, err := v.OptionalNumber("date")
+	if err != nil {
+		return "", err
+	}
+	return signShiftEdit(v, wish.EditShift{
+		Date: uint32(date), Start: v.Typed("day") + " " + v.Typed("start"), End: v.Typed("end"),
+		Later: v.Typed("later") != "",
+	})
+}
+
+func signShiftEdit(v *kit.Visit, w wish.EditShift) (string, error) {
+	w.Shift = v.PathValue("id")
+	next, err := v.SignAndConfirm(w, v.Say("Shift saved. Everyone who signed up is notified."), "/shifts/"+w.Shift)
+	return next, kit.IgnoreUnchanged(err)
+}

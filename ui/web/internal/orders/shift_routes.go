@@ -1,0 +1,46 @@
+package orders
+
+import (
+	"coop/crdt/menu"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/web/internal/kit"
+)
+
+// shiftSubject has the pages for work shifts.
+var shiftSubject = kit.Subject{
+	Name: "shift",
+	Routes: []kit.Route{
+		{Path: "/shifts", Show: showShifts, Actions: shiftActions},
+		{Path: "/shifts/new", Show: showShiftForm, Actions: kit.Actions{"": openShift}},
+		{Path: "/shifts/{id}", Show: showShift, Actions: shiftActions},
+		{Path: "/shifts/{id}/edit", Show: showShiftEdit, Actions: kit.Actions{
+			"save": editShift, "move": moveShiftDate,
+		}},
+	},
+	Tab:        kit.OffersMenu,
+	ForHelpers: []string{"/shifts", "/shifts/{id}"},
+	Things:     map[string]kit.ThingPages{"shift": {Path: "/shifts/", Icon: "calendar"}},
+	ErrorFields: kit.ErrorFields{
+		"shift/attendees": {"who"}, "shift/end": {"end"}, "shift/own-attendance": {"who"}, "shift/places": {"places"},
+		"shift/points": {"points"}, "shift/slots": {"dates", "add"}, "shift/start": {"day", "start"},
+		"shift/times": {"end"}, "shift/title": {"title"}, "shift/note": {"note"}, "shift/order": {"day"},
+	},
+	Parts: map[string]menu.Part{"/shifts": menu.Shifts},
+	Links: func(f kit.Frame) []kit.MenuLink {
+		return []kit.MenuLink{{Menu: kit.OffersMenu, Path: "/shifts", Label: f.Say("Shifts")}}
+	},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		return map[desk.TaskKind]kit.TaskStyle{
+			desk.TaskShiftSoon: {Tab: kit.OffersMenu, Heading: f.Say("Shifts"), Action: f.Say("View shift")},
+			desk.TaskShiftAttendance: {
+				Tab: kit.OffersMenu, Heading: f.Say("Shifts"), Action: f.Say("Confirm attendance"),
+			},
+		}
+	},
+}
+
+var shiftActions = kit.Actions{
+	"join": kit.SignForm[wish.JoinShift](kit.NoID), "leave": kit.SignForm[wish.LeaveShift](kit.NoID),
+	"cancel": kit.SignForm[wish.CancelShift](kit.NoID), "confirm": confirmShift,
+}

@@ -1,0 +1,30 @@
+// Package people has the pages for members, invitations, helpers and membership classes.
+package people
+
+import (
+	"embed"
+	"html/template"
+
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+//go:embed pages
+var templates embed.FS
+
+// Area is what this package adds to the site.
+var Area = &kit.Area{
+	Subjects: []kit.Subject{
+		peopleSubject, joiningSubject, moveinSubject, helperSubject, classSubject,
+	},
+	Uses:      []*kit.Area{shared.Area},
+	Templates: templates,
+	Funcs:     templateFuncs,
+}
+
+// templateFuncs returns the functions that this package adds to templates.
+func templateFuncs(kit.Translator) template.FuncMap {
+	return template.FuncMap{
+		"people": func(f kit.Frame) peopleHelpers { return peopleHelpers{f} },
+	}
+}

@@ -1,0 +1,28 @@
+package people_test
+
+import (
+	"testing"
+
+	"coop/internal/tier"
+	"coop/ui/web/internal/people"
+	"coop/ui/web/internal/webtest"
+)
+
+// TestPages checks every route and template of the area for accessibility, width and size.
+func TestPages(t *testing.T) {
+	tier.Long(t)
+	webtest.CheckEveryPage(t, people.Area, webtest.PageGroups{
+		"helpers": helperPages,
+		"joining": joiningPages,
+		"movein":  moveInPages,
+		"people":  peoplePages,
+		"trouble": problemPages,
+	})
+}
+
+func TestEveryFormSignsOnce(t *testing.T) {
+	tier.Long(t)
+	webtest.CheckEveryForm(t, people.Area,
+		invitationForms, helperForms, joiningForms,
+	)
+}

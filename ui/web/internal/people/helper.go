@@ -1,0 +1,189 @@
+package people
+
+import (
+	"html/template"
+	"slices"
+
+	"coop/crdt/amount"
+	"coop/crdt/ledger"
+	"coop/crdt/listing"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// helperChoices is the data of the fields that choose a helper and their powers.
+type helperChoices struct {
+	People []api.Who
+	Roles  []string
+	Limits []api.Amount // for each unit, the total that is filled in at first, if any
+	Chosen string       // the helper who is selected at first, if any
+	Prefix string       // of the names of the totals' fields, for the second such form on a page
+}
+
+// Second returns the choices for the household's form.
+func (c helperChoices) Second() helperChoices {
+	c.Prefix = householdPrefix
+	return c
+}
+
+const householdPrefix = "household-"
+
+// findHelperChoices returns who can be a helper, apart from the person but.
+func findHelperChoices(v *api.View, withoutDevice bool, but record.ID) (c helperChoices) {
+	var ids []record.ID
+	for id, m := range v.State.People.Members.All() {
+		if id != but && !m.Gone() && !m.WithoutDevice() && m.Status != member.StatusArchive {
+			if ids = append(ids, id); withoutDevice {
+				c.Roles = append(c.Roles, m.Offices...)
+			}
+		}
+	}
+	slices.Sort(c.Roles)
+	c.People, c.Roles = kit.SortedByName(v.People(ids)), slices.Compact(c.Roles)
+	for _, total := range wish.UsualTotals(v.State.People) {
+		limit := api.Amount{Unit: total.Unit}
+		if u, _ := v.State.People.Unit(total.Unit); withoutDevice {
+			limit.Amount = ledger.FormatAmount(total.Amount, u)
+		}
+		c.Limits = append(c.Limits, limit)
+	}
+	return c
+}
+
+// newMemberChoices is [findHelperChoices] for people who are yet to be admitted, and suggests the user.
+func newMemberChoices(v *api.View) helperChoices {
+	c := findHelperChoices(v, true, record.ID{})
+	c.Chosen = v.Me.ID.String()
+	return c
+}
+
+// helpersPage shows who acts for a person, and for whom they act.
+type helpersPage struct {
+	api.HelpersA
+	Mine, Left bool
+	Oversees   bool // whether the user is an officer and the person has no device
+	MayAdd     bool
+	Prints     bool // whether the user helps anyone without a device
+	Choices    helperChoices
+	Guests     []api.Who // those whose device could become the person's
+	Search     string
+	Searches   bool // whether there are too many accounts to list
+}
+
+func showHelpers(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	d := helpersPage{Search: r.Query("name")}
+	if d.HelpersA, err = api.HelpersR.Answer(v, api.WhoQ{Who: r.PathValue("id")}); err != nil {
+		return out, err
+	}
+	people := v.State.People
+	m, _ := people.Members.Get(d.Who.ID)
+	d.Mine, d.Left, d.Oversees = m.ID == v.Me.ID, m.Gone(), d.WithoutDevice && people.IsOfficer(v.Me)
+	d.MayAdd, d.Prints = (d.Mine || d.Oversees) && !d.Left, d.Mine && len(v.HelpedWithoutDevice()) > 0
+	d.Choices, d.Searches = findHelperChoices(v, d.WithoutDevice, v.Me.ID), len(d.Accounts) > kit.MaxSwitchAccounts
+	for _, who := range d.Choices.People {
+		if guest, _ := people.Members.Get(who.ID); people.CheckLinkable(guest) == nil {
+			d.Guests = append(d.Guests, who)
+		}
+	}
+	query := listing.NewQuery(d.Search, "")
+	d.Accounts = slices.DeleteFunc(d.Accounts, func(a api.Authorization) bool { return !query.Finds(a.Owner.Name) })
+	d.Accounts = d.Accounts[:min(len(d.Accounts), kit.MaxSwitchAccounts)]
+	return kit.Page{Template: "helpers", Title: "Helpers", Data: d}, nil
+}
+
+// Scopes returns the keywords of what a helper can be allowed to do.
+func (helperChoices) Scopes() []string { return member.AllScopes.Names() }
+
+// ScopeLabel words one of [helperChoices.Scopes].
+func (f peopleHelpers) ScopeLabel(scope string) template.HTML {
+	return map[string]template.HTML{
+		"order": f.Say("Orders and shop"), "pay": f.Say("Payments"), "trade": f.Say("Deals"), "shifts": f.Say("Shifts"),
+	}[scope]
+}
+
+// postedLimits reads the totals whose fields' names start with prefix.
+func postedLimits(v *kit.Visit, prefix string) (limits []string, err error) {
+	err = v.ReadView(func(view *api.View) error {
+		for _, code := range desk.Units(view.State) {
+			name := prefix + "limit-" + code
+			if v.Typed(name) == "" {
+				continue
+			}
+			u, n, err := wish.ReadAmount(view.State, v.Typed(name), code)
+			if err != nil {
+				return reason.New("helper/limit", name, err)
+			}
+			limits = append(limits, amount.Plain(ledger.FormatAmount(n, u))+" "+code)
+		}
+		return nil
+	})
+	return limits, err
+}
+
+func postedPowers(v *kit.Visit) (p wish.Powers, err error) {
+	if p.May = v.PostForm["may"]; len(p.May) == 0 {
+		return p, reason.New("helper/no-scope")
+	}
+	p.Limits, err = postedLimits(v, "")
+	return p, err
+}
+
+func addHelper(v *kit.Visit) (string, error) {
+	p, err := postedPowers(v)
+	if err != nil {
+		return "", err
+	}
+	w := wish.AddHelper{Helper: v.Typed("helper"), Of: v.PathValue("id"), Powers: p}
+	return v.SignAndConfirm(w, v.Say("The helper can now use this account."), "")
+}
+
+func renewHelper(v *kit.Visit) (string, error) {
+	w := wish.RenewHelper{Helper: v.Typed("key"), Of: v.PathValue("id")}
+	return v.SignAndConfirm(w, v.Say("The whole total is available again."), "")
+}
+
+func removeHelper(v *kit.Visit) (string, error) {
+	w := wish.RemoveHelper{Helper: v.Typed("key"), Of: v.PathValue("id")}
+	return v.SignAndConfirm(w, v.Say("The helper was removed. Their baskets, standing orders and deals remain."), "")
+}
+
+func countersign(v *kit.Visit) (string, error) {
+	return v.SignAndOpen("/payments/", wish.Accept{Payment: v.Typed("id")})
+}
+
+func changeMember(v *kit.Visit) (string, error) {
+	w, err := kit.DecodeForm[wish.ChangeMember](v, "who")
+	if err != nil {
+		return "", err
+	}
+	return v.SignAndConfirm(w, v.Say("You have signed the change."), "")
+}
+
+// inviteHousehold creates the invitation, which the page for invitations then shows.
+func inviteHousehold(v *kit.Visit) (string, error) {
+	limits, err := postedLimits(v, householdPrefix)
+	if err != nil {
+		return "", err
+	}
+	made, err := api.Ask(v.IdempotentContext(), v.Backend.Client, api.InviteHouseholdR, wish.Powers{Limits: limits})
+	v.PostForm.Set("code", made.Code)
+	return kit.ShowAgain, err
+}
+
+func showDevicelessForm(v *api.View, _ *kit.Visit) (kit.Page, error) {
+	return kit.Page{Template: "helper-propose", Title: "Add members without a device", Data: newMemberChoices(v)},
+		v.State.People.Need(member.Helpers)
+}
+
+func proposeDeviceless(v *kit.Visit) (_ string, err error) {
+	w := wish.ProposeWithoutDevice{Names: v.TypedLines("names"), Helpers: []string{v.Typed("helper")}}
+	if w.Powers, err = postedPowers(v); err != nil {
+		return "", err
+	}
+	return v.SignAndOpen("/decisions/", w.Titled(v.Language.Say("New members without a device")))
+}

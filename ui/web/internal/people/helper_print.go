@@ -1,0 +1,112 @@
+package people
+
+import (
+	"net/url"
+	"strconv"
+	"time"
+
+	"coop/crdt/ledger"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+const (
+	monthValue       = "2006-01" // the layout of a month in an address
+	maxPeopleToPrint = 50        // on one page
+)
+
+// printPage has a sheet for each member without a device whom the user helps.
+type printPage struct {
+	Statements []shared.StatementPage
+	Notices    []printedNotice
+	Month      time.Time
+	More       string // the address of the sheets for further people, or ""
+}
+
+// MonthURL returns the address of the statements that many months later.
+func (d printPage) MonthURL(months int) string {
+	return helperStatementsPath + "?month=" + d.Month.AddDate(0, months, 0).Format(monthValue)
+}
+
+// printedNotice tells one person of a meeting, or of a proposal about them.
+type printedNotice struct {
+	To                 api.Who
+	Title, Place, Text string
+	At                 time.Time     // when the meeting starts, or voting ends
+	Proposal           *api.Proposal // nil for a meeting
+	Items              []string      // the titles of a meeting's proposals
+}
+
+// recipients returns the people on the requested page, and sets d.More.
+func (d *printPage) recipients(v *api.View, q url.Values) []api.Who {
+	var ids []record.ID
+	for _, m := range v.HelpedWithoutDevice() {
+		ids = append(ids, m.ID)
+	}
+	skip, _ := strconv.Atoi(q.Get("after")) // an invalid cursor shows the first page
+	skip = min(max(skip, 0), len(ids))
+	end := min(skip+maxPeopleToPrint, len(ids))
+	if q.Set("after", strconv.Itoa(end)); end < len(ids) {
+		d.More = "?" + q.Encode()
+	}
+	return kit.SortedByName(v.People(ids))[skip:end]
+}
+
+func showHelperStatements(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	d := printPage{Month: shared.StartOfMonth(v.Now.Local())}
+	if month, err := time.ParseInLocation(monthValue, r.FormValue("month"), time.Local); err == nil {
+		d.Month = month
+	}
+	for _, who := range d.recipients(v, r.URL.Query()) {
+		for i, unit := range desk.Units(v.State) {
+			if i > 0 && v.State.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: who.ID}).Entries == 0 {
+				continue
+			}
+			s := shared.StatementPage{Since: d.Month, Until: d.Month.AddDate(0, 1, -1)}
+			s.StatementA, err = shared.WholeStatement(v, api.StatementQ{
+				Who: who.ID.String(), Unit: unit,
+				From: s.Since.Format(time.DateOnly), To: s.Until.Format(time.DateOnly),
+			})
+			if err != nil {
+				return out, err
+			}
+			s.Arrange(v.Now)
+			d.Statements = append(d.Statements, s)
+		}
+	}
+	return kit.Page{Template: "helper-print", Title: "Print statements", Data: d}, nil
+}
+
+func showHelperNotices(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	var d printPage
+	var meetings []printedNotice
+	for _, m := range v.ComingMeetings() {
+		agenda, _ := v.MeetingText(m.Doc, m.Agenda) // the notice is still needed if that cannot be read
+		n := printedNotice{Title: m.Title, Place: m.Place, Text: agenda, At: time.UnixMilli(m.Start)}
+		for _, p := range v.Open() {
+			if v.State.Proposals.PollOf(p.ID).Meeting == m.ID {
+				n.Items = append(n.Items, v.DisplayTitle(*p))
+			}
+		}
+		meetings = append(meetings, n)
+	}
+	for _, who := range d.recipients(v, r.URL.Query()) {
+		for _, n := range meetings {
+			n.To = who
+			d.Notices = append(d.Notices, n)
+		}
+		for _, open := range v.OpenAbout(who.ID) {
+			p, err := api.ProposalR.Answer(v, api.IDQ{ID: open.ID.String()})
+			if err != nil {
+				return out, err
+			}
+			d.Notices = append(d.Notices, printedNotice{
+				To: who, Title: p.DisplayTitle, Text: p.Text, At: time.UnixMilli(open.ClosesAt), Proposal: &p,
+			})
+		}
+	}
+	return kit.Page{Template: "helper-print", Title: "Print notices", Data: d}, nil
+}

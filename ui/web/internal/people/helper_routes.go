@@ -1,0 +1,64 @@
+package people
+
+import (
+	"coop/crdt/member"
+	"coop/node/desk"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+const (
+	helpersPath          = "/helpers"
+	helperStatementsPath = "/helpers/statements"
+	helperNoticesPath    = "/helpers/notices"
+)
+
+// helperSubject declares the pages for acting for someone else, and for members without a device.
+var helperSubject = kit.Subject{
+	Name: "helper",
+	Routes: []kit.Route{
+		{Path: helpersPath, Show: showHelpers},
+		{Path: "/helpers/{id}", Show: showHelpers, Actions: kit.Actions{
+			"add": addHelper, "renew": renewHelper, "remove": removeHelper, "change": changeMember,
+			"accept": countersign, "decline": shared.DeclineListed,
+		}},
+		{Path: "/helpers/new", Show: showDevicelessForm, Actions: kit.Actions{"propose": proposeDeviceless}},
+		{Path: helperStatementsPath, Show: showHelperStatements},
+		{Path: helperNoticesPath, Show: showHelperNotices},
+	},
+	Tab: kit.PeopleMenu,
+	ErrorFields: kit.ErrorFields{
+		"helper/total": {"amount"}, "helper/own-benefit": {"to"}, "helper/no-scope": {"may"},
+		"helper/oneself": {"helper"}, "helper/guest": {"helper"}, "helper/own-renewal": {"helper"},
+		"deviceless/name-taken": {"names"}, "effect/people": {"names"}, "member/name": {"names"},
+		"member/none": {"helper"}, "helper/limit": {kit.NamedField}, "deviceless/guest-balance": {"guest"},
+	},
+	Links: func(f kit.Frame) []kit.MenuLink {
+		if !f.Supports(member.Helpers) {
+			return nil
+		}
+		return []kit.MenuLink{{Menu: kit.PeopleMenu, Path: helpersPath, Label: f.Say("Helpers")}}
+	},
+	Tasks: helperTaskStyles,
+}
+
+func helperTaskStyles(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+	helping := f.Say("People you help")
+	overseeing := kit.TaskStyle{Heading: f.Say("Helpers"), Path: func(t api.Task) string {
+		return helpersPath + "/" + t.People[0].ID.String()
+	}}
+	return map[desk.TaskKind]kit.TaskStyle{
+		desk.TaskHelp: {Heading: helping, Action: f.Say("Use this account"), Path: func(t api.Task) string {
+			return "/?" + kit.ActingField + "=" + t.People[0].ID.String()
+		}},
+		desk.TaskPrintStatements: {Heading: helping, Action: f.Say("Print statements"), Path: func(api.Task) string {
+			return helperStatementsPath + "?month=" +
+				shared.StartOfMonth(f.Time.Local()).AddDate(0, -1, 0).Format(monthValue)
+		}},
+		desk.TaskPrintNotice: {
+			Heading: helping, Action: f.Say("Print notices"), Path: kit.FixedPath(helperNoticesPath),
+		},
+		desk.TaskCountersign: overseeing, desk.TaskRenewHelper: overseeing, desk.TaskConfirmChange: overseeing,
+	}
+}

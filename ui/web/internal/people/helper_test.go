@@ -1,0 +1,108 @@
+package people_test
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+// helpedCoop returns a co-op in which Bo helps Mrs Lind. He has paid for her, and has asked her for an hour.
+func helpedCoop(t *testing.T) (ana, bo *nodetest.House, lind string) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	bo = others[0]
+	ana.Does(wish.ProposeWithoutDevice{Title: "Lind", Names: []string{"Mrs Lind"}, Helpers: []string{"Bo"}})
+	webtest.PassOpen("Lind", ana, bo)
+	bo.Does(wish.OnBehalfOf("Mrs Lind", wish.Pay{Who: "treasury", Amount: "45 hour"}))
+	bo.Does(wish.Request{Who: "Mrs Lind", Amount: "1 hour"})
+	nodetest.AwaitSame(ana, bo)
+	return ana, bo, member.DevicelessID(ana.See().State.People.Coop, "Mrs Lind").String()
+}
+
+func helperPages(t *testing.T, ctx context.Context) {
+	ana, bo, lind := helpedCoop(t)
+	ana.Does(wish.CallMeeting{Title: "AGM", Start: ana.Now().AddDate(0, 1, 0).Format(time.RFC3339), Agenda: "All", Secretary: "Bo"})
+	ana.Does(wish.OpenProposal{Title: "Less credit", Effects: []string{"credit-limit:Mrs Lind,5 hour"}})
+	ana.Does(wish.ChangeMember{Who: lind, What: member.ChangeResigned})
+	nodetest.AwaitSame(ana, bo)
+	webtest.CheckPages(t, ctx, webtest.OpenTab(t, ctx, ana).User, map[string]string{
+		"helpers-of": "/helpers/" + lind, "helpers-new": "/helpers/new",
+	})
+	webtest.CheckPages(t, ctx, webtest.OpenTab(t, ctx, bo).User, map[string]string{
+		"helpers": "/helpers", "helpers-money": "/money?acting=" + lind, "helpers-notices": "/helpers/notices",
+		"helpers-statements": "/helpers/statements",
+	})
+}
+
+func helperForms(t *testing.T, covered map[string]bool) {
+	ana, bo, lind := helpedCoop(t)
+	f, at := webtest.FormTrial{User: webtest.OpenAsMember(t, ana), T: t, Covered: covered}, "/helpers/"+lind
+	webtest.WantText(t, f.Get("/"), "needs a second signer", "nearly used up")
+	f.Send(at, "accept")
+	f.Send(at, "renew")
+	f.Send(at, "remove")
+	webtest.WantText(t, f.Get("/"), "Mrs Lind has no device and no helper")
+	f.Send(at, "add", "helper", bo.See().Me.ID.String())
+	f.Send(at, "change", "what", "name", "name", "Eva Lind")
+	f.Send("/helpers/new", "propose", "names", "Mr Roy", "helper", "role:treasurer")
+}
+
+func TestHelperForms(t *testing.T) { helperForms(t, map[string]bool{}) }
+
+// TestHelperFormKeepsItsAccount checks that neither a switch in another tab nor a removal changes who pays.
+func TestHelperFormKeepsItsAccount(t *testing.T) {
+	ana, house, lind := helpedCoop(t)
+	bo := webtest.OpenAsMember(t, house)
+	review := func(amount string) webtest.FilledForm {
+		form, _ := webtest.FillForm(t, "/money/pay", bo.Get("/money/pay?acting="+lind), "look", "to", "treasury", "amount", amount)
+		form, _ = webtest.FillForm(t, "/money/pay", bo.Submit(form), "sign")
+		return form
+	}
+	if strings.Contains(bo.Get("/"), "needs an answer") {
+		t.Error("Bo is asked to answer his own request")
+	}
+	first, second := review("1"), review("2")
+	for _, path := range []string{"/", "/orders", "/deals", "/shifts", "/shop", "/top-up", "/owed", "/money/statement"} {
+		webtest.WantText(t, bo.Get(path), "You are using the account of Mrs Lind")
+	}
+	bo.Get("/?acting=" + house.See().Me.ID.String())
+	webtest.WantText(t, bo.Submit(first), "Bo, for Mrs Lind")
+	house.Sleep(32 * 24 * time.Hour)
+	webtest.WantText(t, bo.Get("/"), "statements for the members you help")
+	ana.Sleep(32 * 24 * time.Hour)
+	ana.Does(wish.RemoveHelper{Helper: "Bo", Of: lind})
+	nodetest.AwaitSame(ana, house)
+	webtest.WantText(t, bo.Submit(second), "Bo may not act for Mrs Lind")
+}
+
+// TestHelperAdvice checks that households and members without a device do not get the advice for ordinary guests.
+func TestHelperAdvice(t *testing.T) {
+	street := nodetest.NewStreet()
+	ana := nodetest.Found(t, street, "Ana")
+	admit := wish.ProposeWithoutDevice{Names: []string{"Mrs Lind", "Mr Oak"}, Helpers: []string{"Ana"}}
+	ana.Votes(ana.Does(admit), proposal.Yes)
+	a := webtest.OpenAsMember(t, ana)
+	webtest.WantText(t, a.Get("/"), "Available once someone has joined", "Available once the co-op has three members")
+
+	lind := nodetest.Join(t, street, ana.Code(0), "Mrs Lind")
+	street.Meet(ana, lind)
+	ana.Await("the request", func(d *desk.Desk) bool { return len(d.AtDoor()) > 0 })
+	webtest.WantText(t, a.Post("/people", "do", "admit", "id", lind.See().Device.String(), "sure", "1"), "link their account")
+	lind.Await("joined", nodetest.Joined)
+	nodetest.AwaitSame(ana, lind)
+	webtest.WantText(t, webtest.OpenAsMember(t, lind).Get("/"), "Your account is not linked yet")
+	guest := lind.See().Me.ID.String()
+	ana.Refuses(wish.Endorse{Who: guest}, "deviceless/awaits-link")
+	ana.Refuses(wish.OpenProposal{Title: "Twice", Effects: []string{"members:" + guest}}, "deviceless/awaits-link")
+
+	invitation := a.Post("/invites", "do", "household")
+	webtest.WantText(t, invitation, "share your basket and balance")
+	webtest.RefuseText(t, invitation, "Make a poster")
+}

@@ -1,0 +1,49 @@
+package people
+
+import (
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+func showJoining(v *api.View, _ *kit.Visit) (kit.Page, error) {
+	d, err := api.JoiningR.Answer(v, api.Nothing{})
+	return kit.Page{Template: "agreement", Title: "Becoming a member", Data: d}, err
+}
+
+// profilesPage is a page of the profiles that match a search.
+type profilesPage struct {
+	api.ProfilesA
+	Search string
+}
+
+func listProfiles(v *api.View, r *kit.Visit) (kit.Page, error) {
+	const perPage = 50
+	asked := r.URL.Query()
+	q := api.ProfilesQ{Search: asked.Get("q"), Page: api.Page{Limit: perPage, After: asked.Get("after")}}
+	all, err := api.ProfilesR.Answer(v, q)
+	d := profilesPage{all, q.Search}
+	return kit.Page{Template: "profiles", Title: "Skills and contacts", Data: d, Live: "profiles"}, err
+}
+
+// profileForm is the data of the form for the user's own profile.
+type profileForm struct {
+	api.Profile
+	Erasable bool // whether the user has a profile or answers to erase
+}
+
+func editProfile(v *api.View, _ *kit.Visit) (kit.Page, error) {
+	me, err := api.MemberR.Answer(v, api.WhoQ{Who: v.Me.ID.String()})
+	d := profileForm{Erasable: me.Profile != nil || me.Application != nil}
+	if me.Profile != nil {
+		d.Profile = *me.Profile
+	}
+	return kit.Page{Template: "profile", Title: "Your profile", Data: d}, err
+}
+
+func saveProfile(v *kit.Visit) (string, error) {
+	_, err := v.Do(wish.SaveProfile{
+		Bio: new(v.Typed("bio")), Skills: new(v.Typed("skills")), Contact: new(v.Typed("contact")),
+	})
+	return "/people/profiles", err
+}

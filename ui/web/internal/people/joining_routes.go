@@ -1,0 +1,45 @@
+package people
+
+import (
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// joiningSubject has the pages for agreements, admission and profiles.
+var joiningSubject = kit.Subject{
+	Name: "joining",
+	Routes: []kit.Route{
+		{Path: "/agreement", Show: showJoining, Actions: kit.Actions{
+			"accept": kit.SignForm[wish.AcceptAgreement](kit.NoID),
+			"answer": kit.SignForm[wish.AnswerQuestions](kit.NoID),
+		}},
+		{Path: "/people/profiles", Show: listProfiles},
+		{Path: "/people/profile", Show: editProfile, Actions: kit.Actions{
+			"": saveProfile, "erase": kit.SignForm[wish.EraseProfile](kit.NoID),
+		}},
+	},
+	Tab:         kit.PeopleMenu,
+	ErrorFields: kit.ErrorFields{"profile/long": {"text", "bio", "skills", "contact"}},
+	Links: func(f kit.Frame) []kit.MenuLink {
+		return []kit.MenuLink{
+			{Menu: kit.PeopleMenu, Path: "/people/profiles", Label: f.Say("Skills and contacts")},
+			{Menu: kit.PeopleMenu, Path: "/agreement", Label: f.Say("Becoming a member")},
+		}
+	},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		heading, joining := f.Say("Your membership"), kit.FixedPath("/agreement")
+		return map[desk.TaskKind]kit.TaskStyle{
+			desk.TaskHearing: {Tab: kit.DecisionsMenu, Heading: heading, Action: f.Say("Read and respond")},
+			desk.TaskSuspended: {Tab: kit.PeopleMenu, Heading: heading, Action: f.Say("View details"),
+				Path: func(api.Task) string { return "/people/" + f.Status.Me.ID.String() }},
+			desk.TaskAgreement: {
+				Tab: kit.PeopleMenu, Heading: heading, Action: f.Say("Read the agreement"), Path: joining,
+			},
+			desk.TaskJoinQuestions: {
+				Tab: kit.PeopleMenu, Heading: heading, Action: f.Say("Answer the questions"), Path: joining,
+			},
+		}
+	},
+}

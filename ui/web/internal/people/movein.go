@@ -1,0 +1,104 @@
+package people
+
+import (
+	"cmp"
+	"context"
+	"strings"
+
+	"coop/crdt/member"
+	"coop/node/charset"
+	"coop/node/desk"
+	"coop/node/movein"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// moveInPage is the form for uploading another program's export, and then its preview.
+type moveInPage struct {
+	Sources, Units, Encodings []string
+	Names                     []string     // the accounts to suggest
+	Packed                    string       // the file, compressed for a hidden field
+	Preview                   *api.MoveInA // nil before a readable file is uploaded
+	Helpers                   helperChoices
+}
+
+func showMoveIn(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	d := moveInPage{Sources: movein.Sources(), Units: desk.Units(v.State), Encodings: charset.Names()}
+	if w, ok := r.Result.(wish.MoveIn); ok {
+		d.Helpers = newMemberChoices(v)
+		preview, err := v.PreviewMoveIn(w)
+		if err != nil {
+			r.Err = cmp.Or(r.Err, r.LocalizeError(v.Error(err)))
+		}
+		if err == nil || len(preview.Rows) > 0 {
+			d.Preview, d.Packed, d.Names = &preview, kit.PackFile(w.File), []string{member.Treasury}
+		}
+		for _, m := range v.State.People.Members.All() {
+			if !m.Gone() {
+				d.Names = append(d.Names, m.Name)
+			}
+		}
+	}
+	return kit.Page{Template: "move-in", Title: "Move in", Data: d, Style: "upload"},
+		v.State.People.Need(member.Bookkeeping)
+}
+
+// previewMove keeps the import that the form describes for the page. An account whose field is empty is left for
+// later, or becomes that of a member without a device.
+func previewMove(v *kit.Visit) (string, error) {
+	file, err := shared.PostedImportFile(v)
+	if err != nil {
+		return "", err
+	}
+	w := wish.MoveIn{
+		From: v.Typed("from"), File: file, Encoding: v.Typed("encoding"), Unit: v.Typed("unit"),
+		Supplier: v.Typed("supplier"), Assign: map[string]string{},
+	}
+	nobody := "-"
+	if w.WithoutDevice = v.Typed("without-device") != ""; w.WithoutDevice {
+		nobody = "+"
+	}
+	if w.WithoutDevice && v.Typed("helper") != "" {
+		w.Helpers = []string{v.Typed("helper")}
+		w.Powers, err = postedPowers(v)
+	}
+	for _, f := range v.PostedFields() {
+		key, ok := strings.CutPrefix(f.Name, "whose-")
+		if who := strings.TrimSpace(f.Value); ok && (who != "" || w.Assign[key] == "") {
+			w.Assign[key] = cmp.Or(who, nobody)
+		}
+	}
+	v.Result = w
+	return kit.ShowAgain, err
+}
+
+// importMove signs the import. Repeating it signs nothing, because the rows are then known.
+func importMove(v *kit.Visit) (string, error) {
+	if _, err := previewMove(v); err != nil {
+		return "", err
+	}
+	q := api.MoveInQ{MoveIn: v.Result.(wish.MoveIn)}
+	done, err := api.Ask(context.WithoutCancel(v.Context()), v.Backend.Client, api.MoveInR, q)
+	switch {
+	case err != nil:
+		return "", err
+	case len(done.IDs) == 0:
+		v.SetConfirmation(v.Say("There was nothing new to import."))
+		return moveInPath, nil
+	case done.Proposals > 0:
+		v.SetConfirmation(v.Say("The balances will move once the members have voted for them."))
+		return kit.DecisionsMenu, nil
+	}
+	v.SetConfirmation(v.Say("The file is imported."))
+	return map[movein.Kind]string{
+		movein.KindHistory: kit.DecisionsMenu, movein.KindListings: kit.OffersMenu, movein.KindArticles: "/suppliers",
+	}[movein.Kind(done.Kind)], nil
+}
+
+// Assignable reports whether the user can still choose the account of a row.
+func (moveInPage) Assignable(r api.MovedRow) bool {
+	return r.Status != string(wish.MoveKnown) && r.Status != string(wish.MoveProposed) &&
+		(r.Status != string(wish.MoveEmpty) || strings.Trim(r.Amount, "0.") != "")
+}

@@ -1,0 +1,218 @@
+package people
+
+import (
+	"html/template"
+	"net/url"
+	"slices"
+	"time"
+
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// peoplePage is the data of the directory. Join requests, roles and tellers are filled only without a filter.
+type peoplePage struct {
+	requestList
+	Filter  string         // a status, or a key of standingsByFilter
+	Counts  map[string]int // number of people by status
+	Groups  []peopleGroup
+	Roles   []roleHolders
+	Tellers []api.Who
+	Quorum  int // how many tellers it takes to confirm a record
+}
+
+// peopleGroup is one page of the people who have the same status.
+type peopleGroup struct {
+	Standing     string
+	Count        int // on all pages
+	People       []api.Member
+	More         string       // URL of the next page, or "" on the last
+	MemberCredit []api.Amount // see memberCredit
+}
+
+// roleHolders lists the people who have a role.
+type roleHolders struct {
+	Office  string
+	Holders []api.Who
+}
+
+// Page sizes of the directory.
+const (
+	maxPeopleInOverview = 24 // per status, when several are shown
+	maxPeoplePerPage    = 60
+)
+
+// standingsByFilter lists the filters that select several statuses.
+var standingsByFilter = map[string][]string{
+	"":     {"member", "resting", "associate", "archive", "awaited"},
+	"gone": {"left", "expelled"},
+}
+
+func showPeople(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	q := r.URL.Query()
+	d := peoplePage{Filter: q.Get("which")}
+	standings, several := standingsByFilter[d.Filter]
+	page := api.Page{Limit: maxPeopleInOverview}
+	if !several {
+		standings, page = []string{d.Filter}, api.Page{After: q.Get("after"), Limit: maxPeoplePerPage}
+	}
+	for _, standing := range standings {
+		a, err := api.MembersR.Answer(v, api.MembersQ{Standing: standing, Page: page})
+		if err != nil {
+			return out, err
+		}
+		d.Counts = a.Of
+		g := peopleGroup{Standing: standing, Count: a.Of[standing], People: a.Members, MemberCredit: memberCredit(v)}
+		if a.Next != "" {
+			g.More = "/people?" + url.Values{"which": {standing}, "after": {a.Next}}.Encode()
+		}
+		d.Groups = append(d.Groups, g.separateSuspended(v)...)
+	}
+	if d.Filter == "" {
+		err = d.fillOverview(v)
+	}
+	return kit.Page{Template: "people", Title: "People", Data: d, Live: "door people"}, err
+}
+
+// separateSuspended gives the suspended members of g a group of their own, and leaves out groups without people.
+func (g peopleGroup) separateSuspended(v *api.View) []peopleGroup {
+	suspended, all := peopleGroup{Standing: api.Suspended}, g.People
+	for id := range v.State.People.Suspensions.All() {
+		if m, _ := v.State.People.Members.Get(id); m.Full() && m.Status.String() == g.Standing {
+			suspended.Count++
+		}
+	}
+	g.Count, g.People = g.Count-suspended.Count, nil
+	for _, m := range all {
+		if m.ShownStanding() == api.Suspended {
+			suspended.People = append(suspended.People, m)
+		} else {
+			g.People = append(g.People, m)
+		}
+	}
+	if len(g.People) == 0 {
+		suspended.More = g.More
+	}
+	return slices.DeleteFunc([]peopleGroup{suspended, g}, func(g peopleGroup) bool { return len(g.People) == 0 })
+}
+
+// fillOverview adds the join requests, the roles and the tellers.
+func (d *peoplePage) fillOverview(v *api.View) (err error) {
+	if d.requestList, err = joinRequests(v); err != nil {
+		return err
+	}
+	for _, office := range member.Offices() {
+		a, err := api.MembersR.Answer(v, api.MembersQ{Office: office})
+		if err != nil {
+			return err
+		}
+		d.Roles = append(d.Roles, roleHolders{office, displayNames(a.Members)})
+	}
+	tellers, err := api.TellersR.Answer(v, api.Nothing{})
+	d.Quorum = tellers.Needs
+	for _, t := range tellers.Tellers {
+		d.Tellers = append(d.Tellers, t.Member)
+	}
+	return err
+}
+
+// FormerCount returns the number of people who left or were expelled.
+func (d peoplePage) FormerCount() int { return d.Counts["left"] + d.Counts["expelled"] }
+
+// OnlyFounder reports whether the unfiltered directory lists a single member and no one else.
+func (d peoplePage) OnlyFounder() bool {
+	return d.Filter == "" && len(d.Groups) == 1 && d.Counts["member"] == 1
+}
+
+// memberCredit returns the credit limit that the bylaws give a member in each unit, leaving out those that are zero.
+func memberCredit(v *api.View) (limits []api.Amount) {
+	for _, unit := range v.State.People.Units {
+		if limit := v.State.People.CreditLimit(unit.Code); limit > 0 {
+			limits = append(limits, api.Amount{Amount: ledger.FormatAmount(limit, unit), Unit: unit.Code})
+		}
+	}
+	return limits
+}
+
+// displayNames applies [shared.DisplayName] to each person.
+func displayNames(all []api.Member) (who []api.Who) {
+	for _, m := range all {
+		who = append(who, shared.DisplayName(m))
+	}
+	return who
+}
+
+// Called is [shared.DisplayName] for templates.
+func (f peopleHelpers) Called(m api.Member) api.Who { return shared.DisplayName(m) }
+
+// onlineWindow is how long a person counts as online after this node last heard from them.
+const onlineWindow = time.Minute
+
+// Heard says when this node last heard from a person.
+func (f peopleHelpers) Heard(at *time.Time) template.HTML {
+	switch {
+	case at == nil:
+		return f.Say("Not seen online yet")
+	case f.Time.Sub(*at) < onlineWindow:
+		return f.Say("Online now")
+	}
+	return f.Say("Last seen: {0}", f.When(at))
+}
+
+// Office returns the label of a role.
+func (f peopleHelpers) Office(office string) template.HTML {
+	switch office {
+	case member.Sponsor:
+		return f.Say("Membership admin")
+	case member.Treasurer:
+		return f.Say("Treasurer")
+	case member.Moderator:
+		return f.Say("Moderator")
+	}
+	return f.Say("{0}", f.Heading(f.Term(office)))
+}
+
+// About returns the line below a name in the directory: roles, presence and any debt left behind.
+func (f peopleHelpers) About(m api.Member) template.HTML {
+	var parts []template.HTML
+	isUser := f.Status.Me != nil && m.ID == f.Status.Me.ID
+	if isUser {
+		parts = append(parts, f.Say("You"))
+	}
+	for _, office := range m.Offices {
+		parts = append(parts, f.Office(office))
+	}
+	if m.Teller {
+		parts = append(parts, f.Say("Teller"))
+	}
+	switch {
+	case m.Standing == "awaited":
+		parts = append(parts, f.Say("Was in the previous co-op"))
+	case m.WithoutDevice:
+		parts = append(parts, f.Say("No device"))
+	case m.Household != nil:
+		parts = append(parts, f.Say("Shares the account of {0}", kit.PlainName(*m.Household)))
+	case !isUser && !isFormer(m):
+		parts = append(parts, f.Heard(m.Heard))
+	}
+	if m.Owes != nil {
+		parts = append(parts, f.Say("Owes {0}", f.Amounts(m.Owes)))
+	}
+	var line template.HTML
+	for i, part := range parts {
+		if i > 0 {
+			line += " · "
+		}
+		line += part
+	}
+	return line
+}
+
+// isFormer reports whether a person has left or was expelled.
+func isFormer(m api.Member) bool { return slices.Contains(standingsByFilter["gone"], m.Standing) }
+
+// peopleHelpers has the template helpers for people and invitations.
+type peopleHelpers struct{ kit.Frame }

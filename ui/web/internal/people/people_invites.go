@@ -1,0 +1,196 @@
+package people
+
+import (
+	"cmp"
+	"html/template"
+	"os"
+	"runtime"
+	"strconv"
+	"strings"
+	"time"
+
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// invitationsPage is the data of the page that creates and lists invitations.
+type invitationsPage struct {
+	requestList
+	Code         *invitationCode // the invitation that was just created, or nil
+	Open         []api.Invite
+	Admins       []api.Who    // the people who may invite
+	Others       []api.Who    // the people for whom the user can create a recovery invitation
+	DefaultDays  int          // how long an invitation is valid according to the bylaws
+	MemberCredit []api.Amount // see memberCredit
+	AppAddress   string       // where the co-op hosts the phone app, or ""
+}
+
+// Program returns the path of the running executable, which others can copy.
+func (invitationsPage) Program() (path string, err error) { return os.Executable() }
+
+// System names the platform that a copy of the executable needs.
+func (invitationsPage) System() string {
+	name := map[string]string{"linux": "Linux", "darwin": "macOS", "windows": "Windows"}[runtime.GOOS]
+	return cmp.Or(name, runtime.GOOS) + " (" + runtime.GOARCH + ")"
+}
+
+// invitationCode is an invitation ready to be handed on. The code is a secret, so it is never sent in a URL. It is
+// only in the response to the form that created it, and to forms that post it back.
+type invitationCode struct {
+	member.Invite
+	Text       string
+	AppAddress string        // where the co-op hosts the phone app, or ""
+	AppLink    string        // the URL that opens the code in that app, or ""
+	Hosted     bool          // whether the co-op has an always-on node, so that any internet connection will do
+	UsesLeft   int           // 0 for device and recovery invitations, which have no record
+	Picture    template.HTML // the QR code
+	For        *api.Who      // the person whose device it adds or whose access it restores, or nil
+	Mine       bool          // whether that person is the user
+	Household  bool          // whether whoever joins with it shares the account of its issuer
+}
+
+// Until returns when the invitation expires.
+func (c invitationCode) Until() time.Time { return time.UnixMilli(c.Expires) }
+
+// Grouped returns the code in groups of five characters, for reading aloud.
+func (c invitationCode) Grouped() string {
+	var b strings.Builder
+	for i := 0; i < len(c.Text); i += 5 {
+		b.WriteString(c.Text[i:min(i+5, len(c.Text))] + " ")
+	}
+	return strings.TrimSpace(b.String())
+}
+
+func showInvitations(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	if r.Typed("do") == "household" && r.Err != nil {
+		return showHelpers(v, r) // which has that form
+	}
+	days := v.State.People.Bylaws.Number(member.InviteDays)
+	d := invitationsPage{DefaultDays: int(days), MemberCredit: memberCredit(v)}
+	d.AppAddress = v.State.People.Bylaws.Text(member.AppAddress)
+	if text := r.Typed("code"); text != "" {
+		code, err := readInvitation(r.Translator, v, text)
+		if err != nil {
+			return out, err
+		}
+		switch cmp.Or(r.Typed("do"), r.Typed("show")) {
+		case "keep":
+			return kit.Page{Download: &kit.Download{Name: "coop-invite.txt", Body: []byte(code.Text + "\n")}}, nil
+		case "poster":
+			return kit.Page{Template: "poster", Title: "Poster", Data: code}, nil
+		}
+		if code.For != nil || code.UsesLeft > 0 { // an approval may have used it up
+			d.Code = code
+		}
+	}
+	if d.requestList, err = joinRequests(v); err != nil {
+		return out, err
+	}
+	open, err := api.InvitesR.Whole(v, api.InvitesQ{State: "open"})
+	if err != nil {
+		return out, err
+	}
+	d.Open = open.Invites
+	admins, err := api.MembersR.Answer(v, api.MembersQ{Office: member.Sponsor})
+	if err != nil {
+		return out, err
+	}
+	d.Admins = displayNames(admins.Members)
+	everyone, err := api.MembersR.Whole(v, api.MembersQ{})
+	for _, m := range everyone.Members {
+		if m.ID != v.Me.ID && m.Standing != "awaited" && !isFormer(m) && !m.WithoutDevice {
+			d.Others = append(d.Others, shared.DisplayName(m))
+		}
+	}
+	return kit.Page{Template: "invites", Title: "Invitations", Data: d, Live: "door out"}, err
+}
+
+// readInvitation parses a code that this node created and prepares it for display.
+func readInvitation(v kit.Translator, view *api.View, code string) (*invitationCode, error) {
+	i, err := member.ParseInvite(code)
+	if err != nil {
+		return nil, err
+	}
+	d := &invitationCode{Invite: i, Text: i.String(), Mine: i.Member == view.Me.ID}
+	if known, ok := view.State.People.Invites.Get(i.Key().Public()); ok {
+		d.UsesLeft, d.Household = int(known.Uses-known.Used), view.State.People.ForHousehold(known)
+	}
+	if i.Member != (record.ID{}) {
+		who, err := api.MemberR.Answer(view, api.WhoQ{Who: i.Member.String()})
+		if err != nil {
+			return nil, err
+		}
+		d.For = new(shared.DisplayName(who))
+	}
+	laws, label := view.State.People.Bylaws, v.Say("QR code of the invitation")
+	d.Hosted = laws.Text(member.HostName) != ""
+	if d.AppAddress, d.AppLink = laws.Text(member.AppAddress), laws.AppLink(d.Text); d.AppLink != "" {
+		d.Picture, err = shared.DrawLink(laws.AppLink(strings.ToUpper(d.Text)), label)
+	} else {
+		d.Picture, err = shared.DrawCode(d.Text, label)
+	}
+	return d, err
+}
+
+// createInvitation creates an invitation and shows it in the response, without a redirect. See [invitationCode].
+func createInvitation(v *kit.Visit) (string, error) {
+	q := api.InviteQ{Uses: 1, Device: v.Typed("device") != "", Of: v.Typed("who")}
+	if !q.Device && q.Of == "" {
+		var err error
+		if q.Uses, err = typedCount(v, "uses", 1); err != nil {
+			return "", err
+		}
+		days, err := typedCount(v, "days", 0)
+		if err != nil {
+			return "", err
+		}
+		q.Hours, q.Asks = days*24, true // someone must compare the verification code
+	}
+	made, err := api.Ask(v.IdempotentContext(), v.Backend.Client, api.InviteR, q)
+	if err != nil {
+		return "", err
+	}
+	v.PostForm.Set("code", made.Code)
+	return kit.ShowAgain, nil
+}
+
+// maxTypedCount limits the number of days or people that can be entered for an invitation.
+const maxTypedCount = 3650
+
+// typedCount parses a field as a positive integer. It returns fallback if the field is empty.
+func typedCount(v *kit.Visit, field string, fallback int) (int, error) {
+	typed := v.Typed(field)
+	if typed == "" {
+		return fallback, nil
+	}
+	n, err := strconv.Atoi(typed)
+	if err != nil || n < 1 || n > maxTypedCount {
+		return 0, reason.New("request/number", field, typed)
+	}
+	return n, nil
+}
+
+// keepingCode wraps an action so that a code posted with it stays on screen. A redirect would lose the code.
+func keepingCode(action func(*kit.Visit) (string, error)) func(*kit.Visit) (string, error) {
+	return func(v *kit.Visit) (string, error) {
+		next, err := action(v)
+		if v.Typed("code") != "" {
+			next = kit.ShowAgain
+		}
+		return next, err
+	}
+}
+
+// RevokeInvitation revokes an invitation.
+func RevokeInvitation(v *kit.Visit) (string, error) {
+	return v.SignAndConfirm(wish.TakeBackInvite{Invite: v.Typed("invite")},
+		v.Say("Invitation revoked. It can no longer be used."), "")
+}
+
+// UsesLeft returns how many more people can join with an invitation.
+func (f peopleHelpers) UsesLeft(i api.Invite) int { return int(i.Uses - i.Used) }

@@ -1,0 +1,133 @@
+package people
+
+import (
+	"html/template"
+	"slices"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// maxPersonItems limits each list on a person's page: listings, payments and decisions.
+const maxPersonItems = 12
+
+// personPage is the data of a person's page.
+type personPage struct {
+	api.Member
+	Who               api.Who
+	Mine              bool // whether it is the user's own page
+	Listings          []api.Listing
+	Balances          []api.Balance
+	Payments          []api.Payment  // the latest between this person and the user
+	Decisions         []api.Proposal // the latest about this person; see setDecisions
+	HasOlderDecisions bool
+}
+
+// Current reports whether the person is still in the co-op.
+func (d personPage) Current() bool { return !isFormer(d.Member) }
+
+// Trades reports whether the person can pay and be paid.
+func (d personPage) Trades() bool { return d.Current() && d.Standing != "archive" }
+
+// changesStanding has the effects that change a person's status.
+var changesStanding = map[string]bool{
+	proposal.EffectMembers: true, proposal.EffectExpel: true, proposal.EffectReadmit: true,
+	proposal.EffectArchive: true,
+}
+
+// setDecisions keeps the effects that concern this person, except those that the status history already shows.
+func (d *personPage) setDecisions(about api.ProposalsA) {
+	d.HasOlderDecisions = about.Next != ""
+	for _, p := range about.Proposals {
+		inHistory := slices.ContainsFunc(d.Became, func(b api.Became) bool {
+			return b.Decision != nil && b.Decision.ID == p.ID
+		})
+		p.Effects = slices.DeleteFunc(p.Effects, func(e api.Effect) bool {
+			concerns := slices.ContainsFunc(e.Who, func(who api.Who) bool { return who.ID == d.ID })
+			return !concerns || inHistory && changesStanding[e.Kind]
+		})
+		if len(p.Effects) > 0 {
+			d.Decisions = append(d.Decisions, p)
+		}
+	}
+}
+
+func showPerson(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	id, err := record.ParseID(r.PathValue("id"))
+	if err != nil {
+		return out, reason.New("member/none", r.PathValue("id"))
+	}
+	if id == v.State.People.Coop {
+		return kit.Page{Redirect: "/treasury"}, nil
+	}
+	if o, ok := v.State.Ledger.Owners.Get(id); ok { // names of funds and other accounts link here too
+		return kit.Page{Redirect: "/money/statement?who=" + id.String() + "&unit=" + o.Unit}, nil
+	}
+	d := personPage{Mine: id == v.Me.ID}
+	if d.Member, err = api.MemberR.Answer(v, api.WhoQ{Who: id.String()}); err != nil {
+		return out, err
+	}
+	d.Who = shared.DisplayName(d.Member)
+	accounts, err := api.AccountsR.Answer(v, api.AccountQ{Who: id.String()})
+	if err != nil {
+		return out, err
+	}
+	d.Balances = accounts.Balances
+	page := api.Page{Limit: maxPersonItems}
+	listings, err := api.ListingsR.Answer(v, api.ListingsQ{Owner: id.String(), Newest: true, Page: page})
+	if err != nil {
+		return out, err
+	}
+	d.Listings = listings.Listings
+	about, err := api.ProposalsR.Answer(v, api.ProposalsQ{Status: "passed", About: id.String(), Page: page})
+	if err != nil {
+		return out, err
+	}
+	d.setDecisions(about)
+	live := "standing balances offers devices known"
+	if d.Current() && v.State.People.Has(member.Profiles) {
+		live += " membership"
+	}
+	if !d.Mine {
+		payments, err := api.PaymentsR.Answer(v, api.PaymentsQ{Who: id.String(), With: v.Me.ID.String(), Page: page})
+		if err != nil {
+			return out, err
+		}
+		d.Payments = payments.Payments
+		live += " between"
+	}
+	return kit.Page{Template: "person", Title: "{0}", TitleArg: d.Name, Data: d, Live: live}, nil
+}
+
+// proposalLink leads to the form for a proposal about a person.
+type proposalLink struct {
+	Effect string
+	Label  template.HTML
+}
+
+// ProposalLinks returns the proposals that the user can make about a person.
+func (f peopleHelpers) ProposalLinks(d personPage) (links []proposalLink) {
+	if d.Mine || f.Status.Standing != "member" {
+		return nil
+	}
+	offer := func(applies bool, effect string, label template.HTML) {
+		if applies {
+			links = append(links, proposalLink{effect, label})
+		}
+	}
+	offer(d.Standing == "associate", proposal.EffectMembers, f.Say("Propose as a member"))
+	offer(d.Standing == "member" && !d.WithoutDevice, proposal.EffectOffice, f.Say("Propose a role change"))
+	offer(d.Trades(), proposal.EffectCreditLimit, f.Say("Propose a new credit limit"))
+	offer(d.Standing == "member" && !d.WithoutDevice, proposal.EffectRest, f.Say("Propose marking as inactive"))
+	offer(d.Standing == "member" && f.Supports(member.Profiles), proposal.EffectSuspend, f.Say("Propose a suspension"))
+	offer(d.Suspension != nil && d.Current(), proposal.EffectReinstate, f.Say("Propose ending the suspension"))
+	offer(d.Standing == "associate", proposal.EffectArchive, f.Say("Propose as an archive"))
+	offer(d.Current(), proposal.EffectExpel, f.Say("Propose expulsion"))
+	offer(d.Standing == "expelled", proposal.EffectReadmit, f.Say("Propose lifting the expulsion"))
+	return links
+}

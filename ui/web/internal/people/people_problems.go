@@ -1,0 +1,60 @@
+package people
+
+import (
+	"html/template"
+
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// problemsPage is the data of the list of problems.
+type problemsPage struct {
+	Serious  []api.Trouble
+	Harmless []api.Trouble // actions that only arrived after another had settled the matter
+	Peers    []api.Event   // what this node has rejected from peers since it started
+}
+
+func showProblems(v *api.View, r *kit.Visit) (kit.Page, error) {
+	reports, err := api.TroubleL.Answer(v, api.Nothing{})
+	r.SetSeenProblems(reports.Attention)
+	d := problemsPage{Peers: reports.Peers}
+	for _, report := range reports.Troubles {
+		if report.Harmless {
+			d.Harmless = append(d.Harmless, report)
+		} else {
+			d.Serious = append(d.Serious, report)
+		}
+	}
+	return kit.Page{Template: "troubles", Title: "Problems", Data: d, Live: "troubles"}, err
+}
+
+func showProblem(v *api.View, r *kit.Visit) (kit.Page, error) {
+	d, err := api.TroubleR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	return kit.Page{Template: "trouble", Title: "Problems", Data: d, Live: "trouble"}, err
+}
+
+// ProblemKind returns the label of a problem's kind.
+func (f peopleHelpers) ProblemKind(t api.Trouble) template.HTML {
+	if t.Harmless {
+		return f.Say("Arrived too late")
+	}
+	switch t.Kind {
+	case "tellers":
+		return f.Say("Conflicting confirmations")
+	case "fork":
+		return f.Say("Conflicting records")
+	case "spent":
+		return f.Say("Not enough credit")
+	case "invite":
+		return f.Say("Invitation used up")
+	case "votes":
+		return f.Say("Conflicting votes")
+	case "late":
+		return f.Say("Late vote")
+	case "gone":
+		return f.Say("No longer has access")
+	case "automerge":
+		return f.Say("Failed check")
+	}
+	return f.Say("No effect")
+}

@@ -1,0 +1,41 @@
+package people
+
+import (
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/web/internal/kit"
+)
+
+// peopleSubject has the pages for members, invitations and problems.
+var peopleSubject = kit.Subject{
+	Name: "people",
+	Routes: []kit.Route{
+		{Path: "/people", Show: showPeople, Actions: kit.Actions{"admit": ApproveRequest, "refuse": RefuseRequest}},
+		{Path: "/people/{id}", Show: showPerson, Actions: kit.Actions{"endorse": kit.SignForm[wish.Endorse]("who")}},
+		{Path: "/people/register", Show: showRegister},
+		{Path: "/invites", Show: showInvitations,
+			Actions: kit.Actions{"": createInvitation, "back": RevokeInvitation, "keep": kit.Redisplay,
+				"poster": kit.Redisplay, "household": inviteHousehold,
+				"admit": keepingCode(ApproveRequest), "refuse": keepingCode(RefuseRequest)}},
+		{Path: "/trouble", Show: showProblems},
+		{Path: "/trouble/{id}", Show: showProblem},
+	},
+	Tab:       kit.PeopleMenu,
+	OtherTabs: map[string]string{"/trouble": kit.NoTab},
+	Things:    map[string]kit.ThingPages{"member": {Path: "/people/", Icon: "users"}},
+	ErrorFields: kit.ErrorFields{
+		"card": {"card"}, "invite/uses": {"uses"}, "member/name": {"as", "name"}, "member/none": {"to", "who", "with"},
+		"member/several": {"to", "who", "with"},
+	},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		return map[desk.TaskKind]kit.TaskStyle{
+			desk.TaskAdmit: {
+				Tab: kit.PeopleMenu, Heading: f.Say("Join requests"), ID: "at-the-door", MorePath: kit.PeopleMenu,
+			},
+			desk.TaskFinalBalance: {
+				Heading: f.Say("Former members"), MorePath: kit.PeopleMenu, Describe: wordFinalBalanceTask,
+			},
+			desk.TaskProposeMembers: {Heading: f.Say("New guests"), Describe: wordNewGuestsTask},
+		}
+	},
+}

@@ -1,0 +1,53 @@
+package people
+
+import (
+	"cmp"
+	"net/url"
+	"strings"
+
+	"coop/crdt/member"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+func wordFinalBalanceTask(f kit.Frame, c *kit.TaskCard) {
+	who, balance := c.People[0], c.Amounts[0]
+	c.Title = f.Say("{0} still has a credit of {1}", who, balance)
+	if owed, owes := strings.CutPrefix(balance.Amount, "-"); owes {
+		c.Title = f.Say("{0} still owes {1}", who, f.FormatAmount(owed, balance.Unit))
+	}
+	c.Text = f.Say("They are no longer in the co-op. Contact them to agree how to settle the balance.")
+	c.Path = "/money/statement?" + url.Values{"who": {who.ID.String()}, "unit": {balance.Unit}}.Encode()
+	c.Action = f.Say("View final statement")
+	if f.Supports(member.Bookkeeping) {
+		c.Path, c.Action = "/books/leavers#of-"+who.ID.String(), f.Say("Settle the account")
+	}
+}
+
+func wordNewGuestsTask(f kit.Frame, c *kit.TaskCard) {
+	if f.Status.Setup.Endorses {
+		c.Title = f.Say("Endorse {0} for membership", c.People)
+		c.Text = f.Say("In this co-op, endorsements make a guest a member. No vote is needed.")
+		c.Path, c.Action = cmp.Or(c.Path, kit.PeopleMenu), f.Say("Review and endorse")
+		return
+	}
+	c.Title = f.Say("Propose membership for {0}", c.People)
+	c.Text = f.Say("Guests can post, comment and receive payments. They cannot vote, and they start without "+
+		"credit. The members decide in a vote.") + " " +
+		f.Say("If the proposal passes, they get a vote and the members’ credit limit.")
+	c.Path, c.Action = "", f.Say("Start the vote") // the button posts a form
+}
+
+// ProposeGuests opens one proposal to make members of the guests whom the task named, and leads to its vote.
+func ProposeGuests(v *kit.Visit) (string, error) {
+	var w wish.OpenProposal
+	err := v.ReadView(func(at *api.View) (err error) {
+		w, err = at.MembersProposal(v.PostForm["who"])
+		return err
+	})
+	if err != nil {
+		return "", err
+	}
+	return v.SignAndOpen("/decisions/", w)
+}

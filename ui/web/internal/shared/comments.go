@@ -1,0 +1,49 @@
+package shared
+
+import (
+	"maps"
+
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// WithComments adds the actions for posting, editing and hiding comments to the actions of a page.
+func WithComments(own kit.Actions) kit.Actions {
+	all := kit.Actions{"say": postComment, "reword": editComment, "unsay": withdrawComment, "hide": HideContent,
+		"show":      UnhideContent,
+		"hide-here": hideLocally, "show-here": hideLocally, "reply": replyToComment, "react": reactToComment}
+	maps.Copy(all, own)
+	return all
+}
+
+// postComment posts a comment on the subject of the page.
+func postComment(v *kit.Visit) (string, error) {
+	return v.SignAndOpen("#c-", wish.Comment{About: v.PathValue("id"), Text: v.Typed("text")})
+}
+
+func editComment(v *kit.Visit) (string, error) {
+	id := v.Typed("id")
+	_, err := v.Do(wish.EditComment{ID: id, Text: v.Typed("new")})
+	return "#c-" + id, err
+}
+
+func withdrawComment(v *kit.Visit) (string, error) {
+	return v.Sign(wish.WithdrawComment{ID: v.Typed("id")})
+}
+
+// HideContent is the action with which a moderator hides something for everyone.
+func HideContent(v *kit.Visit) (string, error) {
+	return v.Sign(wish.Hide{ID: v.Typed("id"), Why: v.Typed("why")})
+}
+
+// UnhideContent undoes [HideContent].
+func UnhideContent(v *kit.Visit) (string, error) {
+	return v.Sign(wish.Show{ID: v.Typed("id"), Why: v.Typed("why")})
+}
+
+func hideLocally(v *kit.Visit) (string, error) {
+	q := api.HideQ{ID: v.Typed("id"), Show: v.Typed("do") == "show-here"}
+	_, err := kit.Ask(v, api.HideR, q)
+	return "", err
+}

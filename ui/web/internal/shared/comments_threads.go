@@ -1,0 +1,62 @@
+package shared
+
+import (
+	"html/template"
+	"slices"
+
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// commentThread is a comment with all replies below it, however deeply they are nested.
+type commentThread struct {
+	api.Comment
+	Replies []commentThread
+}
+
+// Threads groups comments, which are in causal order. A reply to a comment that is not shown starts a thread.
+func (discussionHelpers) Threads(comments []api.Comment) (threads []commentThread) {
+	threadOf := map[record.ID]int{}
+	for _, c := range comments {
+		if c.Links != nil && c.Links.ReplyTo != nil {
+			if i, ok := threadOf[*c.Links.ReplyTo]; ok {
+				threads[i].Replies, threadOf[c.ID] = append(threads[i].Replies, commentThread{Comment: c}), i
+				continue
+			}
+		}
+		threadOf[c.ID] = len(threads)
+		threads = append(threads, commentThread{Comment: c})
+	}
+	return threads
+}
+
+// Reacted reports whether the user has reacted to the comment.
+func (c commentThread) Reacted() bool {
+	return c.Links != nil && slices.ContainsFunc(c.Links.Reactions, func(r api.Reaction) bool { return r.Mine })
+}
+
+// Emojis returns the reactions that a member can choose.
+func (discussionHelpers) Emojis() []desk.Emoji { return desk.Emojis }
+
+// EmojiLabel words a reaction.
+func (f discussionHelpers) EmojiLabel(name string) template.HTML {
+	return map[string]template.HTML{
+		"agree": f.Say("I agree"), "disagree": f.Say("I disagree"), "thanks": f.Say("Thank you"),
+		"celebrate": f.Say("Well done"), "unsure": f.Say("Not sure"),
+	}[name]
+}
+
+func replyToComment(v *kit.Visit) (string, error) {
+	return v.SignAndOpen("#c-", wish.Reply{Comment: v.Typed("to"), Text: v.Typed("reply")})
+}
+
+func reactToComment(v *kit.Visit) (string, error) {
+	_, err := v.Do(wish.React{Comment: v.Typed("to"), Emoji: v.Typed("emoji")})
+	return "#c-" + v.Typed("to"), kit.IgnoreUnchanged(err)
+}
+
+// discussionHelpers has the template helpers for comments.
+type discussionHelpers struct{ kit.Frame }

@@ -1,0 +1,267 @@
+package shared
+
+import (
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+
+	"coop/crdt/document"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// EditedDocument is a document with an edit history: a listing or a draft.
+type EditedDocument struct {
+	ID    record.ID
+	Page  string // the address of its page
+	Title string
+	Offer bool // whether it is a listing
+	Mine  bool // whether the user may edit it
+}
+
+func findEditedDocument(v *api.View, r *kit.Visit) (EditedDocument, error) {
+	id := api.IDQ{ID: r.PathValue("id")}
+	if isListingPath(r) {
+		l, err := api.ListingR.Answer(v, id)
+		return EditedDocument{l.ID, "/offers/" + l.ID.String(), l.Title, true, l.Mine}, err
+	}
+	d, err := api.DraftR.Answer(v, id)
+	return EditedDocument{d.ID, "/drafts/" + d.ID.String(), d.Title, false, true}, err
+}
+
+func isListingPath(r *kit.Visit) bool { return strings.HasPrefix(r.URL.Path, "/offers/") }
+
+// historyPage lists the edits of a document.
+type historyPage struct {
+	EditedDocument
+	Versions []Revision // newest first
+	Earlier  string     // the address of the next page, if there is one
+	With     string     // the version for which a comparison is being chosen, if any
+	Passages []passage  // the current text by author, on the first page only
+	By       []api.Edit // the edits that Passages refer to, by number
+}
+
+// versionsPerPage is the page size of a history.
+const versionsPerPage = 30
+
+// ShowHistory lists the edits of a listing or a draft.
+func ShowHistory(v *api.View, r *kit.Visit) (kit.Page, error) {
+	q := r.URL.Query()
+	d := historyPage{With: q.Get("with")}
+	var err error
+	if d.EditedDocument, err = findEditedDocument(v, r); err != nil {
+		return kit.Page{}, err
+	}
+	edits, err := api.HistoryR.Answer(v, api.HistoryQ{ID: r.PathValue("id"), Newest: true,
+		Page: api.Page{After: q.Get("after"), Limit: versionsPerPage}})
+	if err != nil {
+		return kit.Page{}, err
+	}
+	d.Versions = Revisions(v, d.EditedDocument, edits.Edits, d.With)
+	if edits.Next != "" {
+		q.Set("after", edits.Next)
+		d.Earlier = "?" + q.Encode()
+	}
+	if d.With == "" && !q.Has("after") {
+		now, err := api.TextR.Answer(v, api.TextQ{ID: r.PathValue("id")})
+		if err != nil {
+			return kit.Page{}, err
+		}
+		d.Passages, d.By = passages(now.Written)
+	}
+	return kit.Page{
+		Template: "history", Title: "History of {0}", TitleArg: d.Title, Data: d, Live: "head versions",
+	}, nil
+}
+
+// Revision is an edit as a history shows it.
+type Revision struct {
+	api.Edit
+	To      string // the address of the version that it produced
+	Changes []Excerpt
+	More    int // the number of changes that are left out
+	In, Out int // the number of words added and removed
+}
+
+// maxChangesShown bounds the excerpts of one edit in a history. The version's page shows all changes.
+const maxChangesShown = 3
+
+// Revisions prepares edits for a history. Each links to a comparison with the version with, or with the current
+// version if that is empty.
+func Revisions(v *api.View, doc EditedDocument, all []api.Revision, with string) (out []Revision) {
+	for _, e := range all {
+		r := Revision{Edit: e.Edit, To: doc.Page + "/history/" + e.ID.String()}
+		r.Changes = ExcerptsOf(e.Changes, textAfter(v, doc.ID, e))
+		if with != "" {
+			r.To += "?with=" + url.QueryEscape(with)
+		}
+		for _, c := range e.Changes {
+			if c.Field == "text" {
+				r.In, r.Out = r.In+countWords(c.Is), r.Out+countWords(c.Was)
+			}
+		}
+		if r.More = len(r.Changes) - maxChangesShown; r.More > 1 { // a note about one more would save no room
+			r.Changes = r.Changes[:maxChangesShown]
+		} else {
+			r.More = 0
+		}
+		out = append(out, r)
+	}
+	return out
+}
+
+// textAfter returns the text that an edit produced. It returns "" if no change of the edit has any context, because
+// rebuilding a version is expensive.
+func textAfter(v *api.View, doc record.ID, e api.Revision) string {
+	if !slices.ContainsFunc(e.Changes, func(c api.Change) bool { return c.Before+c.After != "" }) {
+		return ""
+	}
+	value, err := v.Coop.Library().ValueAt(doc, []record.ID{e.ID})
+	if err != nil {
+		return "" // the excerpts then use the context that the changes carry
+	}
+	return value.Text("text")
+}
+
+// countWords counts the words of s, without punctuation.
+func countWords(s string) (n int) {
+	for _, w := range text.Words(s) {
+		if strings.ContainsFunc(w, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsNumber(r) }) {
+			n++
+		}
+	}
+	return n
+}
+
+// passage is a part of a text, with the number of the edit that inserted it.
+type passage struct {
+	Text, Space string // the number is shown between the text and its trailing white space
+	By          int    // 0 if the passage is only white space
+}
+
+func passages(written []api.Written) (all []passage, by []api.Edit) {
+	numbers := map[record.ID]int{}
+	for _, w := range written {
+		says := strings.TrimRightFunc(w.Text, unicode.IsSpace)
+		if says != "" && numbers[w.ID] == 0 {
+			by = append(by, w.Edit)
+			numbers[w.ID] = len(by)
+		}
+		p := passage{Text: says, Space: w.Text[len(says):]}
+		if says != "" {
+			p.By = numbers[w.ID]
+		}
+		all = append(all, p)
+	}
+	return all, by
+}
+
+// versionPage shows one version of a document, compared with the current version or another one.
+type versionPage struct {
+	EditedDocument
+	By        api.Signed  // the edit that produced this version
+	With      *api.Signed // the edit to compare with, or nil for the current version
+	Text      string
+	Said      []api.Change // the other fields of a listing
+	Fields    []Excerpt    // the fields that differ in the other version
+	Pieces    []document.Piece
+	Base      string    // the current version, as the value of a form field
+	Latest    bool      // whether this is the current version
+	Meanwhile []Excerpt // concurrent edits that were kept when this version was restored
+}
+
+// ShowVersion shows a listing or a draft as it was after one edit.
+func ShowVersion(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	id, edit, with := r.PathValue("id"), r.PathValue("edit"), r.Query("with")
+	var d versionPage
+	if d.EditedDocument, err = findEditedDocument(v, r); err != nil {
+		return out, err
+	}
+	was, err := api.TextR.Answer(v, api.TextQ{ID: id, At: edit})
+	if err != nil {
+		return out, err
+	}
+	by, err := api.RecordR.Answer(v, api.IDQ{ID: edit})
+	if err != nil {
+		return out, err
+	}
+	now, err := api.TextR.Answer(v, api.TextQ{ID: id, Since: edit})
+	if err != nil {
+		return out, err
+	}
+	d.By, d.Text, d.Said = by.Signed, was.Text, was.Fields
+	d.Base, d.Latest = kit.FormatVersion(now.Version), slices.Equal(now.Version, was.Version)
+	if r.PostForm != nil && r.Err == nil {
+		d.Meanwhile = CompareTexts(was.Text, now.Text)
+	}
+	other := now
+	if with != "" {
+		by, err := api.RecordR.Answer(v, api.IDQ{ID: with})
+		if err != nil {
+			return out, err
+		}
+		d.With = &by.Signed
+		if other, err = api.TextR.Answer(v, api.TextQ{ID: id, At: with, Since: edit}); err != nil {
+			return out, err
+		}
+	}
+	d.Fields = ExcerptsOf(slices.DeleteFunc(other.Changes, func(c api.Change) bool { return c.Field == "text" }), "")
+	if was.Text != other.Text {
+		d.Pieces = document.Compare(was.Text, other.Text)
+	}
+	return kit.Page{Template: "version", Title: "Version of {0}", TitleArg: d.Title, Data: d}, nil
+}
+
+// RestoreVersion restores a version. In a draft, edits made since the page was loaded are kept and shown. For a
+// listing that changed in the meantime, it fails.
+func RestoreVersion(v *kit.Visit) (string, error) {
+	id, edit := v.PathValue("id"), v.PathValue("edit")
+	base, err := kit.PostedVersion(v)
+	if err != nil {
+		return "", err
+	}
+	if isListingPath(v) {
+		_, err := v.Do(wish.EditListing{ID: id, Restore: edit, Base: base})
+		return "/offers/" + id, kit.IgnoreUnchanged(err)
+	}
+	_, err = v.Do(wish.EditText{Draft: id, Restore: edit, Base: base})
+	if err = kit.IgnoreUnchanged(err); err != nil {
+		return "", err
+	}
+	now, err := kit.Ask(v, api.TextR, api.TextQ{ID: id, Since: edit})
+	if err == nil && len(now.Changes) > 0 {
+		return kit.ShowAgain, nil
+	}
+	return "/drafts/" + id, err
+}
+
+// ChangesOf converts differences to the type that the API uses.
+func ChangesOf(all []document.Difference) (out []api.Change) {
+	for _, d := range all {
+		out = append(out, api.Change(d))
+	}
+	return out
+}
+
+// FormatListingField formats the value of a listing's field, as the API gives it in histories and conflicts.
+func FormatListingField(v kit.Translator, name, value string) string {
+	switch name {
+	case "kind", "status":
+		return v.Term(value)
+	case "price":
+		return displayPrice(v, value)
+	case "photos":
+		return v.Language.Say("a photo")
+	case "expires":
+		if day, err := time.Parse(time.RFC3339, value); err == nil {
+			return v.FormatDay(day)
+		}
+		return v.Language.Say("never")
+	}
+	return value
+}

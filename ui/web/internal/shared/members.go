@@ -1,0 +1,53 @@
+package shared
+
+import (
+	"slices"
+
+	"coop/crdt/amount"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/ui/api"
+)
+
+// TradingPeople returns the members and guests who can pay and be paid, by name.
+func TradingPeople(v *api.View, withUser bool) (all []api.Who) {
+	people, _ := api.MembersR.Whole(v, api.MembersQ{}) // fails only for a bad filter
+	for _, m := range people.Members {
+		if ledger.CheckPerson(v.State.People, m.ID) == nil && (withUser || m.ID != v.Me.ID) {
+			all = append(all, DisplayName(m))
+		}
+	}
+	return all
+}
+
+// LikeliestCurrency returns the first unit that is not time, or else the first.
+func LikeliestCurrency(units []string) string {
+	if len(units) == 0 {
+		return ""
+	}
+	return units[max(0, slices.IndexFunc(units, func(u string) bool { return !amount.IsHour(u) }))]
+}
+
+// DisplayName returns a person's ID and display name. A name that resembles someone else's is followed by a short ID.
+func DisplayName(m api.Member) api.Who {
+	if m.Alike != nil {
+		return api.Who{ID: m.ID, Name: m.Name + " (" + m.ID.Short() + ")"}
+	}
+	return api.Who{ID: m.ID, Name: m.Name}
+}
+
+// FullMembers returns the people who can vote and stand for election, sorted by name.
+func FullMembers(v *api.View) (all []api.Who, err error) {
+	people, err := api.MembersR.Whole(v, api.MembersQ{})
+	for _, m := range people.Members {
+		if m.Standing == member.StatusMember.String() {
+			all = append(all, api.Who{ID: m.ID, Name: m.Name})
+		}
+	}
+	return all, err
+}
+
+// MayPropose reports whether the user may open a proposal.
+func MayPropose(v *api.View) bool {
+	return v.State.People.InGoodStanding(v.Me) && !v.State.People.Voteless(v.Me.ID)
+}

@@ -1,0 +1,134 @@
+package shared
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"sync"
+
+	"coop/crdt/ledger"
+	"coop/crdt/record"
+	"coop/ui/api"
+)
+
+const (
+	// maxListingScan is how many of the co-op's latest payments are searched for completed ones that belong to a
+	// listing. There is no index by listing. Unanswered payments and requests are found whatever their age.
+	maxListingScan = 5000
+	// maxListingPayments is how many payments, and how many open requests, a page shows for one listing.
+	maxListingPayments = 5
+)
+
+// ListingActivity holds the user's dealings for one listing, newest first.
+type ListingActivity struct {
+	ToPay  []api.Payment // open requests that the user is asked to pay
+	Others []api.Payment // payments in either direction, and the user's own open requests
+}
+
+// paymentListing is the listing that a payment or a request is for.
+type paymentListing struct {
+	Title   string       // empty if the listing is hidden, erased or not synced yet
+	Earlier *api.Payment // for an open request, the latest payment between its parties for that listing, or nil
+}
+
+// PaymentListings maps the IDs of the payments and requests on a page to their listings.
+type PaymentListings map[record.ID]paymentListing
+
+// ListingOf returns the listing of a payment on this page. It is zero if there is none.
+func (f paymentHelpers) ListingOf(payment record.ID) paymentListing {
+	all, _ := f.Related.(PaymentListings)
+	return all[payment]
+}
+
+// ownPaymentsWithSubject returns the user's open requests and payments that are for a listing or a proposal, newest
+// first. It leaves out refunds, and payments that were declined, cancelled or refunded in full.
+func ownPaymentsWithSubject(v *api.View) []ledger.Payment {
+	found, scanned := v.State.Ledger.Pending(v.Me.ID), 0
+	for p := range v.State.Ledger.Latest(math.MaxUint64) {
+		if scanned++; scanned > maxListingScan {
+			break
+		}
+		if p.Status == ledger.StatusAccepted && !p.Asked && (p.From == v.Me.ID || p.To == v.Me.ID) {
+			found = append(found, p)
+		}
+	}
+	found = slices.DeleteFunc(found, func(p ledger.Payment) bool {
+		refunded, _ := v.State.Ledger.Returned.Get(p.ID)
+		return p.For == record.ID{} || p.Reverses != record.ID{} || refunded >= p.Amount
+	})
+	slices.SortFunc(found, func(a, b ledger.Payment) int { return cmp.Compare(b.Number, a.Number) })
+	return found
+}
+
+// FindListingActivity returns the user's dealings for a listing with one other party, or with anyone if other is zero.
+func FindListingActivity(v *api.View, listing, other record.ID) (found ListingActivity, err error) {
+	for _, p := range ownPaymentsWithSubject(v) {
+		if p.For != listing || other != (record.ID{}) && p.From != other && p.To != other {
+			continue
+		}
+		list := &found.Others
+		if p.Asked && p.From == v.Me.ID {
+			list = &found.ToPay
+		}
+		if len(*list) == maxListingPayments {
+			continue
+		}
+		described, err := api.PaymentR.Answer(v, api.IDQ{ID: p.ID.String()})
+		if err != nil {
+			return found, err
+		}
+		*list = append(*list, described)
+	}
+	return found, nil
+}
+
+// FindPaymentListings looks up the listings of a page's transactions, and of its other payments and requests.
+func FindPaymentListings(v *api.View, movements []api.Movement, payments ...api.Payment) (PaymentListings, error) {
+	found := PaymentListings{}
+	for _, m := range movements {
+		if p, _ := v.State.Ledger.Payments.Get(m.ID); p.For != (record.ID{}) {
+			found[m.ID] = paymentListing{Title: visibleTitle(v, p.For)}
+		}
+	}
+	latest := sync.OnceValue(func() map[paymentRoute]record.ID { return latestPayments(v) })
+	for _, p := range payments {
+		if p.For == nil || !v.State.Listings.Has(*p.For) {
+			continue
+		}
+		l := paymentListing{Title: visibleTitle(v, *p.For)}
+		if p.Asked && p.Status == "pending" {
+			if id, ok := latest()[paymentRoute{*p.For, p.From.ID, p.To.ID}]; ok {
+				earlier, err := api.PaymentR.Answer(v, api.IDQ{ID: id.String()})
+				if err != nil {
+					return nil, err
+				}
+				l.Earlier = &earlier
+			}
+		}
+		found[p.ID] = l
+	}
+	return found, nil
+}
+
+// paymentRoute identifies the payments from one account to another for one listing.
+type paymentRoute struct{ listing, payer, payee record.ID }
+
+// latestPayments returns the latest payment of each route to which the user is a party.
+func latestPayments(v *api.View) map[paymentRoute]record.ID {
+	latest := map[paymentRoute]record.ID{}
+	for _, p := range slices.Backward(ownPaymentsWithSubject(v)) {
+		if !p.Asked {
+			latest[paymentRoute{p.For, p.From, p.To}] = p.ID
+		}
+	}
+	return latest
+}
+
+// visibleTitle returns the title of a listing, or "" if it is unknown or hidden.
+func visibleTitle(v *api.View, id record.ID) string {
+	if v.State.Hidden.Has(id) || slices.Contains(v.Hidden, id) {
+		return ""
+	}
+	l, _ := v.State.Listings.Get(id)
+	return l.Title
+}

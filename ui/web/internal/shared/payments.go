@@ -1,0 +1,98 @@
+package shared
+
+import (
+	"html/template"
+	"strings"
+
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// paymentHelpers has the template helpers for payments and balances.
+type paymentHelpers struct{ kit.Frame }
+
+// AcceptListed accepts a payment, or pays a request, from a list.
+func AcceptListed(v *kit.Visit) (string, error) {
+	id := v.Typed("id")
+	if _, err := v.Do(wish.Accept{Payment: id}); err != nil {
+		return "", err
+	}
+	p, err := kit.Ask(v, api.PaymentR, api.IDQ{ID: id})
+	if err == nil {
+		speaker, amount := v.Server.WithLatestNouns(v.Translator), api.Amount{Amount: p.Amount, Unit: p.Unit}
+		if p.Asked {
+			v.SetConfirmation(speaker.Say("You paid {0} to {1}.", amount, p.To))
+		} else {
+			v.SetConfirmation(speaker.Say("You accepted {0} from {1}.", amount, p.From))
+		}
+	}
+	return "", nil // the payment is accepted even if it cannot be described
+}
+
+// DeclineListed declines a payment or a request from a list.
+func DeclineListed(v *kit.Visit) (string, error) {
+	return v.SignAndConfirm(wish.Decline{Payment: v.Typed("id")}, v.Say("Declined. No money was moved."), "")
+}
+
+// BalanceTitle returns the heading for the balance of the account in use.
+func (f paymentHelpers) BalanceTitle() template.HTML {
+	if f.Acting().InUse != nil {
+		return f.Say("Balance")
+	}
+	return f.Say("Your balance")
+}
+
+// Describe returns the headline of a payment or a request. It names both parties, and says "paid" only of a
+// payment that is both accepted and confirmed.
+func (f paymentHelpers) Describe(p api.Payment) template.HTML {
+	isMe := func(who api.Who) bool { return f.Status.Me != nil && who.ID == f.Status.Me.ID }
+	sum, payer, payee := f.FormatAmount(p.Amount, p.Unit), kit.PlainName(p.From), kit.PlainName(p.To)
+	switch {
+	case p.Asked && isMe(p.To):
+		return f.Say("You requested {0} from {1}", sum, payer)
+	case p.Asked && isMe(p.From):
+		return f.Say("{0} requested {1} from you", payee, sum)
+	case p.Asked:
+		return f.Say("{0} requested {1} from {2}", payee, sum, payer)
+	case p.Status == "declined":
+		return f.Say("Declined: {0} from {1} to {2}", sum, payer, payee)
+	case p.Status == "cancelled":
+		return f.Say("Cancelled: {0} from {1} to {2}", sum, payer, payee)
+	case p.Status == "accepted" && p.Minuted && isMe(p.From):
+		return f.Say("You paid {0} {1}", payee, sum)
+	case p.Status == "accepted" && p.Minuted && isMe(p.To):
+		return f.Say("{0} paid you {1}", payer, sum)
+	case p.Status == "accepted" && p.Minuted:
+		return f.Say("Paid: {0} from {1} to {2}", sum, payer, payee)
+	}
+	sent := f.Say("{0} sent from {1} to {2}", sum, payer, payee)
+	if isMe(p.From) {
+		sent = f.Say("{0} sent to {1}", sum, payee)
+	} else if isMe(p.To) {
+		sent = f.Say("{0} sent you {1}", payer, sum)
+	}
+	if p.Status == "pending" {
+		return f.Say("{0}, awaiting acceptance", sent)
+	}
+	return f.Say("{0}, awaiting confirmation", sent)
+}
+
+// Unaccepted sums an account's payments that await acceptance, which its balance does not include.
+type Unaccepted struct{ Unit, In, Out string }
+
+// Unsigned returns an amount without its sign, for a sentence that says who owes it.
+func (paymentHelpers) Unsigned(n string) string { return strings.TrimPrefix(n, "-") }
+
+// OwnerPays reports in which direction money normally moves for a listing: the owner of a need pays the helper, and
+// the owner of an offer is paid.
+func OwnerPays(l *api.Listing) bool { return l.Kind == "need" }
+
+// MovementNote returns the note of a statement's row. The charge for an order names the goods instead, because its note
+// only repeats the order's title.
+func (paymentHelpers) MovementNote(m api.Movement) string {
+	if m.Cause != nil && m.Cause.Goods != nil {
+		return m.Cause.Bought()
+	}
+	return m.Note
+}

@@ -1,0 +1,105 @@
+package shared
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+	"time"
+
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// StatementPage is the printable statement of one account for a period.
+type StatementPage struct {
+	api.StatementA
+	Confirmed, Unconfirmed []api.Movement
+	Since, Until           time.Time     // the first and the last day
+	Accounts               []api.Balance // the owner's accounts in all currencies
+	Account                api.Balance   // the one that the statement is about
+	Unaccepted             Unaccepted    // the payments that await acceptance now; zero for a past period
+	IsFinal                bool          // whether it is the closing statement of a former member
+	URL                    string        // this statement, to which links add a page or a file format
+	PreviousURL, NextURL   string        // the neighbouring months; NextURL is empty if that is in the future
+	Continued              bool          // whether earlier rows are on another page
+	Partial                bool          // whether any rows are on another page
+}
+
+// ApplyDefaults loads the owner's accounts and completes q. The default period is the current month. A former member's
+// statement instead covers the account's whole history, in the first currency that is not settled.
+func (d *StatementPage) ApplyDefaults(v *api.View, q *api.StatementQ) error {
+	earliest, err := api.StatementR.Answer(v, api.StatementQ{Who: q.Who, Unit: q.Unit, Limit: 1})
+	if err != nil {
+		return err
+	}
+	accounts, err := api.AccountsR.Answer(v, api.AccountQ{Who: earliest.Who.ID.String()})
+	if err != nil {
+		return err
+	}
+	d.Accounts = accounts.Balances
+	now := v.Now.Local()
+	first := StartOfMonth(now)
+	last := first.AddDate(0, 1, -1)
+	owner, known := v.State.People.Members.Get(earliest.Who.ID)
+	if d.IsFinal = known && owner.Gone(); d.IsFinal {
+		unsettled := slices.IndexFunc(d.Accounts, func(b api.Balance) bool { return kit.IsNonzero(b.Balance) })
+		if q.Unit == "" && unsettled >= 0 {
+			q.Unit = d.Accounts[unsettled].Unit
+			return d.ApplyDefaults(v, q)
+		}
+		first, last = now, now
+		if len(earliest.Movements) > 0 && earliest.Movements[0].Date().Before(now) {
+			first = earliest.Movements[0].Date()
+		}
+	}
+	q.From, q.To = cmp.Or(q.From, first.Format(time.DateOnly)), cmp.Or(q.To, last.Format(time.DateOnly))
+	return nil
+}
+
+// WholeStatement joins all pages of a statement.
+func WholeStatement(v *api.View, q api.StatementQ) (api.StatementA, error) {
+	q.Limit = api.PageMost
+	all, err := api.StatementR.Answer(v, q)
+	for next := all.Next; err == nil && next != 0; {
+		q.After = next
+		var more api.StatementA
+		more, err = api.StatementR.Answer(v, q)
+		all.Movements, next = append(all.Movements, more.Movements...), more.Next
+	}
+	all.Next = 0
+	return all, err
+}
+
+// Arrange derives the remaining fields from the statement and its period.
+func (d *StatementPage) Arrange(now time.Time) {
+	for _, m := range d.Movements {
+		if m.Minuted {
+			d.Confirmed = append(d.Confirmed, m)
+		} else {
+			d.Unconfirmed = append(d.Unconfirmed, m)
+		}
+	}
+	for _, b := range d.Accounts {
+		if b.Unit == d.Unit {
+			d.Account = b
+		}
+	}
+	d.IsFinal = d.IsFinal && d.Final == d.Account.Minuted && len(d.Unconfirmed) == 0 &&
+		(d.Account.Moved == nil || d.Account.Moved.Before(d.Until.AddDate(0, 0, 1)))
+	month := StartOfMonth(d.Since)
+	d.URL = d.periodURL(d.Since, d.Until)
+	d.PreviousURL = d.periodURL(month.AddDate(0, -1, 0), month.AddDate(0, 0, -1))
+	if next := month.AddDate(0, 1, 0); next.Before(now) {
+		d.NextURL = d.periodURL(next, next.AddDate(0, 1, -1))
+	}
+}
+
+func (d *StatementPage) periodURL(from, to time.Time) string {
+	return "/money/statement?" + url.Values{"who": {d.Who.ID.String()}, "unit": {d.Unit},
+		"from": {from.Format(time.DateOnly)}, "to": {to.Format(time.DateOnly)}}.Encode()
+}
+
+// StartOfMonth returns the beginning of the month that contains t.
+func StartOfMonth(t time.Time) time.Time {
+	return time.Date(t.Year(), t.Month(), 1, 0, 0, 0, 0, time.Local)
+}

@@ -1,0 +1,136 @@
+package webtest
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/start"
+	"coop/node/wish"
+)
+
+// TemplateCoop is a co-op that Ana created from a template.
+type TemplateCoop struct {
+	T      *testing.T
+	street *nodetest.Street
+	Ana    *nodetest.House
+}
+
+// NewTemplateCoop founds a co-op from a template, with further bylaws.
+func NewTemplateCoop(t *testing.T, template string, bylaws ...string) TemplateCoop {
+	street := nodetest.NewStreet()
+	return TemplateCoop{t, street, nodetest.FoundWith(t, street, start.FoundAs{
+		Name: "Willow Street", As: "Ana", Device: "laptop", Template: template, Bylaws: bylaws,
+	})}
+}
+
+// Guest has someone join as a guest.
+func (c TemplateCoop) Guest(name string) *nodetest.House {
+	h := nodetest.Join(c.T, c.street, c.Ana.Code(0), name)
+	c.street.Meet(c.Ana, h)
+	h.Await("joined", nodetest.Joined)
+	nodetest.AwaitSame(c.Ana, h)
+	return h
+}
+
+// AddBankAccount gives the co-op a bank account.
+func (c TemplateCoop) AddBankAccount() {
+	c.Ana.Votes(c.Ana.Does(wish.ProposeBankAccount{Name: "Current account", IBAN: BankIBAN}), "yes")
+}
+
+// IDOf returns the ID of a house's user.
+func IDOf(h *nodetest.House) string { return h.See().Me.ID.String() }
+
+// AwaitGone waits until h has confirmed that a person left. AwaitSame would hang, since a former member stops syncing.
+func AwaitGone(h *nodetest.House, who record.ID) {
+	h.Await("that somebody left", func(d *desk.Desk) bool {
+		m, _ := d.State.People.Members.Get(who)
+		return m.Gone() && len(d.State.Pending) == 0
+	})
+}
+
+// ListingCalled returns an offer with a title.
+func ListingCalled(title string) wish.Listing {
+	kind := "offer"
+	return wish.Listing{Kind: &kind, Title: &title}
+}
+
+// Everyday is a co-op with some listings, a proposal and a payment, seen in Ana's browser.
+type Everyday struct {
+	Ana              *User
+	Bo               *nodetest.House
+	Bread, Mine, Jam string // paths of Bo's listing and Ana's, and the id of a closed one
+}
+
+// NewEveryday sets up an [Everyday] co-op, and signs the browser in as Ana.
+func NewEveryday(t *testing.T, ctx context.Context) Everyday {
+	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
+	a, b := OpenAsMember(t, ana), OpenAsMember(t, others[0])
+	bread := PagePath(b.Post("/offers/new", "kind", "offer", "title", "Stone-oven bread, baked on Fridays", "price",
+		"3.30 euro/piece",
+		"text", "Rye and wheat sourdough, proofed overnight. A loaf weighs a little over a kilo.", "place", "Depot"))
+	mine := PagePath(a.Post("/offers/new", "kind", "offer", "title", "Elderberry jam", "price", "2 euro/jar"))
+	b.Post("/offers/new", "kind", "need", "title", "Help carrying flour upstairs", "price", "0.5 hour",
+		"text", "My back is not what it was. There is coffee at the top.")
+	nodetest.AwaitSame(append(others, ana)...)
+	others[1].Does(wish.Comment{
+		About: strings.TrimPrefix(bread, "/offers/"), Text: "Is there sesame in it? One of ours must not.",
+	})
+	nodetest.AwaitSame(append(others, ana)...)
+	b.Post(bread, "do", "say", "text", "None in the bread, and none in the oven on Fridays.")
+	others[0].Does(wish.OpenProposal{Title: "A second cargo bike for the Thursday round",
+		Text:    "One bike makes the trip four times.",
+		Effects: []string{"budget:Bo,480 euro,a used cargo bike,3,30"}})
+	others[1].Does(wish.Pay{Who: "Ana", Amount: "1.5", Unit: "hour", Note: "Bike repair"})
+	nodetest.AwaitSame(append(others, ana)...)
+	jam := ana.Does(wish.AddListing{Listing: ListingCalled("Jam")}).String()
+	ana.Does(wish.CloseListing{ID: jam})
+	nodetest.AwaitSame(append(others, ana)...)
+	Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	return Everyday{a, others[0], bread, mine, jam}
+}
+
+// SignedAsIs is a command that signs a body which no other command would.
+type SignedAsIs struct {
+	Kind string
+	Body any
+}
+
+func (w SignedAsIs) Statements(*wish.Author) ([]wish.Statement, error) {
+	return []wish.Statement{{Kind: w.Kind, Body: record.MarshalFields(w.Body)}}, nil
+}
+
+// PageOfPerson returns the path of the page about h's user.
+func PageOfPerson(h *nodetest.House) string { return "/people/" + h.See().Me.ID.String() }
+
+// BeginMeeting calls a meeting that began an hour ago, with Bo as its secretary.
+func BeginMeeting(h *nodetest.House) string {
+	return h.Does(wish.CallMeeting{
+		Title: "General meeting", Start: h.Now().Add(-time.Hour).Format(time.RFC3339), Place: "Hall | <b>2</b>",
+		Agenda: "1. The roof\n2. Any other business", Secretary: "Bo",
+	}).String()
+}
+
+// MemberWithTasks returns the node of a founder who has an expense to pay, a former member's debt to settle and a guest
+// to propose.
+func MemberWithTasks(t *testing.T) *nodetest.House {
+	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
+	bo, chiara := others[0], others[1]
+	chiara.Does(wish.Pay{Who: "treasury", Amount: "34.40", Unit: "euro"})
+	nodetest.AwaitSame(ana, bo, chiara)
+	nodetest.Decide([]string{"budget:Bo,12 euro,Paint for the shed,0,0"}, ana, bo)
+	nodetest.AwaitSame(ana, bo, chiara)
+	chiara.Does(wish.Leave{Coop: "Willow Street"})
+	ana.Await("Chiara has left", func(d *desk.Desk) bool { return len(d.State.People.Voters()) == 2 })
+	guest := nodetest.Join(t, street, ana.Code(0), "Dilnoza")
+	street.Meet(ana, guest)
+	guest.Await("joined", nodetest.Joined)
+	nodetest.AwaitSame(ana, guest)
+	return ana
+}

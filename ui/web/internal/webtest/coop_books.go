@@ -1,0 +1,60 @@
+package webtest
+
+import (
+	"coop/crdt/bank"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+// BankIBAN is the number of the co-op's bank account in tests.
+const BankIBAN = "DE89370400440532013000"
+
+// PassOpen has everyone vote for the open proposal, and returns the path of the account that it creates.
+func PassOpen(name string, all ...*nodetest.House) string {
+	nodetest.AwaitSame(all...)
+	id := nodetest.Ask(all[0], func(d *desk.Desk) string { return d.Open()[0].ID.String() })
+	for _, h := range all {
+		h.Does(wish.Vote{Proposal: id, Option: "yes"})
+	}
+	nodetest.AwaitSame(all...)
+	return "/books/bank/" + bank.AccountID(all[0].See().State.People.Coop, name).String()
+}
+
+// WaitingEntries returns the IDs of all open signatures.
+func WaitingEntries(h *nodetest.House) []string {
+	return nodetest.Ask(h, func(d *desk.Desk) (ids []string) {
+		for s := range d.BankSignatures(desk.BankAccounts(d.State)[0].Account) {
+			ids = append(ids, s.ID.String())
+		}
+		return ids
+	})
+}
+
+// BooksCoop is a co-op in which Ana is the teller and treasurer, and Bo the auditor.
+type BooksCoop struct {
+	Ana, Bo, Chi, Dee *nodetest.House
+}
+
+// Sync waits until Ana, Bo and Chi have the same records.
+func (c BooksCoop) Sync() { nodetest.AwaitSame(c.Ana, c.Bo, c.Chi) }
+
+// Do has h execute a command, syncs, and returns the ID of its record.
+func (c BooksCoop) Do(h *nodetest.House, w wish.Wish) string {
+	id := h.Does(w)
+	nodetest.AwaitSame(c.Ana, c.Bo, c.Chi, h)
+	return id.String()
+}
+
+// Confirm has Ana sign something about the bank account, and Chiara confirm all that waits.
+func (c BooksCoop) Confirm(w wish.Wish) {
+	c.Do(c.Ana, w)
+	c.Do(c.Chi, wish.ConfirmBankEntries{Entries: WaitingEntries(c.Chi)})
+}
+
+// PayRent books rent that was paid on a day.
+func (c BooksCoop) PayRent(day, amount string) {
+	c.Confirm(wish.EnterBankLine{
+		Amount: amount, Out: true, Day: day, EntryPurpose: wish.EntryPurpose{Categories: &[]string{"rent"}},
+	})
+}

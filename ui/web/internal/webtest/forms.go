@@ -1,0 +1,197 @@
+package webtest
+
+import (
+	"net/url"
+	"slices"
+	"strings"
+	"testing"
+
+	"golang.org/x/net/html"
+
+	"coop/crdt/coop"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// FilledForm is a form of a page with the values that a browser would post.
+type FilledForm struct {
+	Action string
+	Values url.Values
+	typed  []*html.Node // the fields into which a user types
+}
+
+// FillForm finds the form of a page that has the action do, and types fields into it. Of several such forms it takes
+// the first whose own values agree with fields. ok is false if there is none.
+func FillForm(t *testing.T, at, page, do string, fields ...string) (found FilledForm, ok bool) {
+	t.Helper()
+	root, err := html.Parse(strings.NewReader(page))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for n := range root.Descendants() {
+		if n.Data != "form" || Attribute(n, "method") != "post" || Attribute(n, "action") == "/language" {
+			continue
+		}
+		form, actions := readForm(root, n)
+		if !slices.Contains(actions, do) && (do != "" || len(actions) > 0) {
+			continue
+		}
+		if form.Action == "" {
+			form.Action = at
+		}
+		agrees := true
+		for field := range slices.Chunk(fields, 2) {
+			agrees = agrees && (!form.Values.Has(field[0]) || form.Values.Get(field[0]) == field[1])
+			form.Values.Set(field[0], field[1])
+		}
+		form.Values.Set("do", do)
+		if agrees {
+			return form, true
+		}
+		if !ok {
+			found, ok = form, true
+		}
+	}
+	return found, ok
+}
+
+// untypedInputs are the types of input into which a user cannot type.
+var untypedInputs = []string{"hidden", "radio", "checkbox", "file"}
+
+// readForm returns the default values of a form, and the actions that it offers.
+func readForm(root, n *html.Node) (form FilledForm, actions []string) {
+	form = FilledForm{Action: Attribute(n, "action"), Values: url.Values{}}
+	for field := range root.Descendants() {
+		name, kind := Attribute(field, "name"), Attribute(field, "type")
+		attached := Attribute(field, "form") != "" && Attribute(field, "form") == Attribute(n, "id")
+		if name == "" || !attached && !slices.Contains(slices.Collect(field.Ancestors()), n) {
+			continue
+		}
+		if field.Data == "textarea" || field.Data == "input" && !slices.Contains(untypedInputs, kind) {
+			form.typed = append(form.typed, field)
+		}
+		switch {
+		case name == "do":
+			actions = append(actions, Attribute(field, "value"))
+		case field.Data == "textarea" && field.FirstChild != nil:
+			form.Values.Add(name, field.FirstChild.Data)
+		case field.Data != "input" || kind == "file":
+		case kind != "radio" && kind != "checkbox" || strings.Contains(AttributeNames(field), "checked"):
+			form.Values.Add(name, Attribute(field, "value"))
+		}
+	}
+	return form, actions
+}
+
+// Submit posts a form, whatever the status of the answer.
+func (p *User) Submit(form FilledForm) (page string) {
+	p.TB.Helper()
+	resp, err := p.Client.PostForm(p.BaseURL+form.Action, form.Values)
+	if err != nil {
+		p.TB.Fatal(err)
+	}
+	return p.Read(resp, err, resp.StatusCode)
+}
+
+// SignedRecords counts the stored records that are not acknowledgements.
+func (p *User) SignedRecords() (n int) {
+	p.TB.Helper()
+	p.See() // waits for pending writes
+	for i := range p.Store.Count() {
+		if r, err := p.Store.Record(i); err != nil {
+			p.TB.Fatal(err)
+		} else if r.Kind != coop.KindAck {
+			n++
+		}
+	}
+	return n
+}
+
+// FormTrial sends forms in all the ways that could sign them twice, and notes which actions it has covered.
+type FormTrial struct {
+	*User
+	T       *testing.T
+	Covered map[string]bool // by the name of the action's function
+}
+
+// Steps loads a form in a new tab and goes through its review, if it has one. It returns each form that the tab has
+// posted or is about to post; the last one signs. It returns nil if the page has no such form.
+func (f FormTrial) Steps(at, do string, fields []string) (forms []FilledForm) {
+	f.T.Helper()
+	page := f.Get(at)
+	if first, reviewed := FillForm(f.T, at, page, "look", fields...); reviewed {
+		forms, at, page, fields = append(forms, first), first.Action, f.Submit(first), nil
+	}
+	last, ok := FillForm(f.T, at, page, do, fields...)
+	if !ok {
+		return nil
+	}
+	return append(forms, last)
+}
+
+// Send signs the form with the action do on the page at, and checks that repeating it signs nothing. Before that,
+// it checks the form with [FormTrial.checkMarks]. It returns the path of the result.
+func (f FormTrial) Send(at, do string, fields ...string) (result string) {
+	f.T.Helper()
+	f.checkMarks(at, do, fields)
+	first, second := f.Steps(at, do, fields), f.Steps(at, do, fields)
+	if first == nil {
+		f.T.Fatalf("%s has no form %q:\n%s", at, do, MainText(f.Get(at)))
+	}
+	signing := first[len(first)-1]
+	route, _, _ := strings.Cut(signing.Action, "?")
+	f.Covered[Actions()[PatternOf(route)+" "+do]] = true
+	before := f.SignedRecords()
+	page := f.Submit(signing)
+	signed := f.SignedRecords()
+	if signed == before {
+		f.T.Fatalf("%s %q signed nothing:\n%s", at, do, MainText(page))
+	}
+	check := func(how string, form FilledForm) {
+		f.T.Helper()
+		answer := f.Submit(form)
+		if now := f.SignedRecords(); now != signed {
+			f.T.Errorf("%s %q: %s signed again", at, do, how)
+			signed = now
+		} else if do != "leave" && !strings.Contains(MainText(answer), "This form was already sent") {
+			f.T.Errorf("%s %q: %s does not say that the form was sent:\n%s", at, do, how, MainText(answer))
+		}
+	}
+	for _, form := range first {
+		check("a reload", form)
+	}
+	check("a second tab", second[len(second)-1])
+	if len(first) == 1 && do != "leave" { // Back loads the form anew, and the browser restores what was typed
+		restored := FilledForm{Action: signing.Action, Values: url.Values{}}
+		for name, values := range signing.Values {
+			restored.Values[name] = values
+		}
+		restored.Values.Set("once", api.NewToken())
+		check("Back", restored)
+	}
+	return PagePath(page)
+}
+
+// formCoop is a co-op of four members, in which Ana sends forms.
+type formCoop struct {
+	FormTrial
+	Street *nodetest.Street
+	Others []*nodetest.House // Bo, Chiara and Dilnoza
+}
+
+// NewFormCoop founds a [formCoop] that notes in covered which actions it has tried.
+func NewFormCoop(t *testing.T, covered map[string]bool) formCoop {
+	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara", "Dilnoza")
+	return formCoop{FormTrial{OpenAsMember(t, ana), t, covered}, street, others}
+}
+
+// AwaitAll waits until all members have the same records.
+func (c formCoop) AwaitAll() { nodetest.AwaitSame(append(slices.Clone(c.Others), c.House)...) }
+
+// ByBo has Bo execute a command, and returns the ID of its record once everyone has it.
+func (c formCoop) ByBo(w wish.Wish) string {
+	made := c.Others[0].Does(w)
+	c.AwaitAll()
+	return made.String()
+}

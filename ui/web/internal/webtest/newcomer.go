@@ -1,0 +1,72 @@
+package webtest
+
+import (
+	"context"
+	"io"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"coop/crdt/record"
+	"coop/node/keys"
+	"coop/node/nodetest"
+	"coop/node/start"
+	"coop/ui/api"
+)
+
+// testBeginner sets up a data folder on a test network, as the program does for the welcome pages.
+type testBeginner struct {
+	*User
+	street *nodetest.Street
+	peer   *nodetest.House // the node that a new one connects to
+}
+
+// NewBeginner returns a user with an empty data folder, who can found a co-op or join that of peer.
+func NewBeginner(t *testing.T, street *nodetest.Street, peer *nodetest.House) *User {
+	p := OpenAsNewcomer(t)
+	p.Server.Begin(testBeginner{p, street, peer})
+	return p
+}
+
+// validate runs setUp on a scratch folder and returns its error, because nodetest would fail the test instead.
+func (b testBeginner) validate(setUp func(*keys.Home) (string, error)) error {
+	home, err := keys.Open(filepath.Join(b.TB.TempDir(), "scratch"))
+	if err != nil {
+		return err
+	}
+	defer home.Close()
+	_, err = setUp(home)
+	return err
+}
+
+func (b testBeginner) attach(h *nodetest.House) {
+	b.Server.Attach(h.Node, api.Process{})
+	b.street.Meet(b.peer, h)
+}
+
+func (b testBeginner) Found(_ context.Context, in start.FoundAs) error {
+	err := b.validate(func(home *keys.Home) (string, error) {
+		return start.Found(home, func(*record.Record) error { return nil }, in, time.Now())
+	})
+	if err == nil {
+		b.attach(nodetest.FoundWith(b.TB, b.street, in))
+	}
+	return err
+}
+
+func (b testBeginner) Join(_ context.Context, in start.JoinAs) error {
+	in.Device = "new computer"
+	err := b.validate(func(home *keys.Home) (string, error) { return start.Join(home, in, time.Now()) })
+	if err == nil {
+		b.attach(nodetest.JoinWith(b.TB, b.street, in))
+	}
+	return err
+}
+
+func (b testBeginner) Restore(_ context.Context, backup io.Reader, words string) error {
+	file, err := io.ReadAll(backup)
+	if err == nil {
+		b.attach(nodetest.Restore(b.TB, b.street, file, words, "new computer"))
+	}
+	return err
+}
