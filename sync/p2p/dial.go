@@ -58,6 +58,7 @@ type dialTarget struct {
 	last              contact   // the last connection since both sides said welcome
 	briefDials        int       // number of brief dials so far
 	fellBack          time.Time // when QUIC was last tried as a fallback, or zero if it is worth another try
+	announced         bool      // whether it has announced itself since its last full dial or connection
 	switched          time.Time // when its session last moved to a shortcut
 }
 
@@ -183,9 +184,12 @@ func (n *Net) dial(p peer.ID, c *dialTarget, addrs []ma.Multiaddr, b dialPriorit
 		addrs = append(addrs, n.circuits()...)
 	}
 	// The addresses that an unknown peer reported itself could point anywhere.
-	plan := dialPlan{addrs: addrs, exclusive: b != knownPeer, fallback: c.takeFallback(near), wait: answerTimeout}
+	plan := dialPlan{addrs: addrs, exclusive: b != knownPeer, fallback: c.takeFallback(), wait: answerTimeout}
 	n.startDial(p, c, plan, func(connected bool) {
 		c.noteResult(connected, b, near)
+		if connected && plan.fallback {
+			n.spawn(func() { n.leaveFallback(p, addrs) })
+		}
 		if n.alwaysOn.is(p) && c.pause > maxAlwaysOnPause {
 			c.next = c.begun.Add(maxAlwaysOnPause)
 		}
@@ -369,7 +373,7 @@ func (n *Net) lost(c network.Conn) {
 	if e == nil || !e.handshakeDone || n.host.Network().Connectedness(p) == network.Connected {
 		return
 	}
-	e.pause, e.next, e.last = 0, n.staggeredDialTime(p), contactOf(c)
+	e.pause, e.next, e.last, e.announced = 0, n.staggeredDialTime(p), contactOf(c), false
 	if time.Since(c.Stat().Opened) < steady {
 		e.next = time.Now().Add(dialFirst)
 	}
@@ -400,7 +404,7 @@ func (n *Net) noteAnnouncement(p peer.ID, addrs []ma.Multiaddr, source netip.Add
 			addrs = append(addrs, old)
 		}
 	}
-	c.found, c.fellBack = addrs[:min(len(addrs), addrsPerPeer)], time.Time{}
+	c.found, c.announced = addrs[:min(len(addrs), addrsPerPeer)], true
 	n.wakeDialling()
 }
 

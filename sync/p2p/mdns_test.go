@@ -311,3 +311,27 @@ func TestStrangerIsForgotten(t *testing.T) {
 		t.Error("a friend who was reached keeps the pause")
 	}
 }
+
+func TestLinkLocalAnnouncementCountsOnlyForItsSource(t *testing.T) {
+	n, id := quietNet(t, wire0), peerID(t, 1)
+	packet := announcement(t, "x", mdnsAddr+"/ip6/fe80::21/tcp/1/p2p/"+id, mdnsAddr+"/ip6/fe80::22/tcp/1/p2p/"+id)
+	(&mdns{n: n}).handlePacket(packet, wire0.index, netip.MustParseAddr("fe80::21"))
+	if got, want := fmt.Sprint(n.dialTargets[decoded(t, id)].found), "[/ip6zone/wire0/ip6/fe80::21/tcp/1]"; got != want {
+		t.Errorf("found %s, want %s", got, want)
+	}
+}
+
+func TestQueriesAreRareWhileNoPeerIsMissing(t *testing.T) {
+	for live, want := range map[bool]int{true: 7, false: 65} {
+		synctest.Test(t, func(t *testing.T) {
+			ctx, stop := context.WithTimeout(t.Context(), time.Hour)
+			defer stop()
+			n := &Net{ctx: ctx, dialTargets: map[peer.ID]*dialTarget{"Bo": {remembered: true}, "Chi": {remembered: true}},
+				byPeer: map[peer.ID]*session{"Bo": {live: true}, "Chi": {live: live}}}
+			got := 0
+			if n.pace(nil, func() { got++ }, func() {}); got != want {
+				t.Errorf("all connected: %v; %d queries in an hour, want %d", live, got, want)
+			}
+		})
+	}
+}

@@ -17,18 +17,33 @@ import (
 	"github.com/libp2p/go-libp2p/core/transport"
 
 	"coop/crdt/record"
+	"coop/internal/netlab"
 	"coop/internal/tier"
 	"coop/sync/wire"
 )
 
 // program is the built program and the folder with its data directories.
 type program struct {
-	t   *testing.T
-	dir string
+	t    *testing.T
+	dir  string
+	host *netlab.Host // where it runs, or nil for the test's own network
+}
+
+func buildProgram(t *testing.T) program {
+	p := program{t: t, dir: must(os.MkdirTemp("", "coop"))}
+	t.Cleanup(func() { os.RemoveAll(p.dir) })
+	if out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", filepath.Join(p.dir, "program"), "coop/cmd/coop").CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	return p
 }
 
 func (p program) command(home string, args ...string) *exec.Cmd {
-	c := exec.Command(filepath.Join(p.dir, "program"), append([]string{"--home", filepath.Join(p.dir, home)}, args...)...)
+	command := exec.Command
+	if p.host != nil {
+		command = p.host.Command
+	}
+	c := command(filepath.Join(p.dir, "program"), append([]string{"--home", filepath.Join(p.dir, home)}, args...)...)
 	c.Env = append(os.Environ(), "XDG_RUNTIME_DIR="+p.dir, "DISPLAY=", "WAYLAND_DISPLAY=")
 	return c
 }
@@ -75,11 +90,7 @@ func TestProgramBesieged(t *testing.T) {
 		t.Skip("it builds the program")
 	}
 	const maxGrowthMiB = 64 // allowed growth over the idle size
-	p := program{t, must(os.MkdirTemp("", "siege"))}
-	t.Cleanup(func() { os.RemoveAll(p.dir) })
-	if out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", filepath.Join(p.dir, "program"), "coop/cmd/coop").CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
+	p := buildProgram(t)
 	p.run("ana", "found", "--name", "Mill", "--as", "Ana")
 	up := p.command("ana", "up", "--listen", "127.0.0.1:0", "--no-mdns")
 	up.Env = append(up.Environ(), "GOGC=") // as a member runs it

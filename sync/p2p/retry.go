@@ -20,7 +20,7 @@ const (
 	guessesAtOnce = 4
 
 	eagerDials    = 12 // failed dials after which a peer on a local link is dialled only every briefEvery
-	fallbackAfter = 3  // failed dials of a routed peer before QUIC is tried
+	fallbackAfter = 3  // failed dials before QUIC is tried, unless the peer has announced itself
 	fallbackEvery = time.Hour
 )
 
@@ -36,13 +36,33 @@ func contactOf(c network.Conn) contact { return contact{c.RemoteMultiaddr(), rou
 func (c contact) isRecent() bool { return time.Since(c.ended) < recentContact }
 
 // takeFallback reports whether a full dial that starts now should try QUIC where TCP fails.
-func (c *dialTarget) takeFallback(near bool) bool {
-	neededQUIC := isPlain(c.last.addr) && !isTCP(c.last.addr) && !manet.IsPublicAddr(c.last.addr)
-	if neededQUIC || (near || c.failed >= fallbackAfter) && time.Since(c.fellBack) >= fallbackEvery {
-		c.fellBack = time.Now()
-		return true
+func (c *dialTarget) takeFallback() bool {
+	due := c.failed >= fallbackAfter && time.Since(c.fellBack) >= fallbackEvery
+	if isPrivateQUIC(c.last.addr) { // TCP may be blocked, so the pause starts short and doubles
+		due = time.Since(c.fellBack) >= min(c.fellBack.Sub(c.last.ended), fallbackEvery)
 	}
-	return false
+	if !due && !c.announced {
+		return false
+	}
+	c.fellBack, c.announced = time.Now(), false
+	return true
+}
+
+// leaveFallback closes a fallback connection to a peer that answers over TCP after all, as one does that started
+// between the two dials. The next dial then uses TCP, which is much quieter.
+func (n *Net) leaveFallback(p peer.ID, addrs []ma.Multiaddr) {
+	for _, c := range n.host.Network().ConnsToPeer(p) {
+		answers := func(a ma.Multiaddr) bool {
+			if !isFallback(c.RemoteMultiaddr(), []ma.Multiaddr{a}) {
+				return false
+			}
+			found, _ := n.identifyWithin(n.ctx, a, scaleTimeout(answerTimeout, latency(c)))
+			return found == p
+		}
+		if c.Stat().Direction == network.DirOutbound && slices.ContainsFunc(addrs, answers) {
+			_ = c.Close()
+		}
+	}
 }
 
 // briefAddrs returns those of a peer's addresses that brief dials try in turn.
@@ -79,8 +99,10 @@ func (n *Net) dialBriefly(p peer.ID, c *dialTarget, addrs []ma.Multiaddr) time.D
 // isFallback reports whether a is a private QUIC address whose host also has a TCP address among all. Dialling both
 // at once would jam a slow link.
 func isFallback(a ma.Multiaddr, all []ma.Multiaddr) bool {
-	return !inBrowser && isPlain(a) && !isTCP(a) && !manet.IsPublicAddr(a) &&
+	return !inBrowser && isPrivateQUIC(a) &&
 		slices.ContainsFunc(all, func(b ma.Multiaddr) bool { return isPlain(b) && isTCP(b) && sameHost(a, b) })
 }
+
+func isPrivateQUIC(a ma.Multiaddr) bool { return isPlain(a) && !isTCP(a) && !manet.IsPublicAddr(a) }
 
 func sameHost(a, b ma.Multiaddr) bool { return a[:1].Equal(b[:1]) }
