@@ -7,7 +7,7 @@ import (
 	ma "github.com/multiformats/go-multiaddr"
 )
 
-func TestOnePerPipe(t *testing.T) {
+func TestEachPipeIsDialledOnce(t *testing.T) {
 	var addrs []ma.Multiaddr
 	for _, a := range []string{
 		"/ip4/192.0.2.1/tcp/4001", "/ip4/192.0.2.1/udp/4001/quic-v1", "/ip4/192.0.2.1/udp/4002/quic-v1",

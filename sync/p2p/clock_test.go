@@ -17,9 +17,9 @@ import (
 	"coop/crdt/reason"
 )
 
-// TestClocksDiffer dials, over QUIC, a peer whose clock is two hours ahead and a peer that is
+// TestDialErrorBlamesClocksOnlyIfTheyDiffer dials, over QUIC, a peer whose clock is two hours ahead and a peer that is
 // absent. Only the first error may blame the clocks.
-func TestClocksDiffer(t *testing.T) {
+func TestDialErrorBlamesClocksOnlyIfTheyDiffer(t *testing.T) {
 	bo := start(t, "Bo")
 	for _, c := range []struct {
 		name   string

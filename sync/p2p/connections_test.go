@@ -23,9 +23,9 @@ func from(ip string, port int) wired {
 	return wired{ma.StringCast("/ip4/10.0.0.9/tcp/4001"), ma.StringCast(fmt.Sprintf("/ip4/%s/tcp/%d", ip, port))}
 }
 
-// TestPlaces checks that when strangers' slots are full, the oldest connection from the busiest
-// address is evicted. Other strangers, waiting newcomers and known peers stay.
-func TestPlaces(t *testing.T) {
+// TestFullSlotsEvictOldestFromBusiestAddress checks that when strangers' slots are full, the oldest connection from the
+// busiest address is evicted. Other strangers, waiting newcomers and known peers stay.
+func TestFullSlotsEvictOldestFromBusiestAddress(t *testing.T) {
 	ls := connections{all: map[string]*connection{}}
 	defer ls.stop()
 	put := func(c wired, r rank, p peer.ID) []io.Closer {
@@ -53,8 +53,8 @@ func TestPlaces(t *testing.T) {
 	}
 }
 
-// TestCrossingQUIC checks that simultaneous dials, which have the same addresses, are both kept.
-func TestCrossingQUIC(t *testing.T) {
+// TestCrossingQUICDialsAreBothKept checks that simultaneous dials, which have the same addresses, are both kept.
+func TestCrossingQUICDialsAreBothKept(t *testing.T) {
 	var hosts [2]*leanHost
 	for i := range hosts {
 		h, err := newHost([32]byte{byte(i)}, &network.NullResourceManager{}, nil)
@@ -95,8 +95,8 @@ func TestCrossingQUIC(t *testing.T) {
 	}
 }
 
-// TestOrigin checks that addresses are grouped by household or office.
-func TestOrigin(t *testing.T) {
+// TestAddressesAreGroupedByHousehold checks that addresses are grouped by household or office.
+func TestAddressesAreGroupedByHousehold(t *testing.T) {
 	for addr, want := range map[string]string{
 		"/ip4/192.0.2.7/tcp/1":             "192.0.2.7/32",
 		"/ip6/2001:db8:1:2:3::4/udp/1":     "2001:db8:1::/56",
@@ -110,9 +110,9 @@ func TestOrigin(t *testing.T) {
 	}
 }
 
-// TestRoomForAll connects 200 people with two computers each from one address at once. A stranger
+// TestWholeCoopFitsBehindOneAddress connects 200 people with two computers each from one address at once. A stranger
 // at that address must not use up their resources.
-func TestRoomForAll(t *testing.T) {
+func TestWholeCoopFitsBehindOneAddress(t *testing.T) {
 	m, err := newLimits()
 	if err != nil {
 		t.Fatal(err)
@@ -154,8 +154,8 @@ func TestRoomForAll(t *testing.T) {
 	}
 }
 
-// TestOnePeer checks the resource limits for one peer.
-func TestOnePeer(t *testing.T) {
+// TestResourcesOfOnePeerAreLimited checks the resource limits for one peer.
+func TestResourcesOfOnePeerAreLimited(t *testing.T) {
 	m, err := newLimits()
 	if err != nil {
 		t.Fatal(err)
@@ -179,8 +179,8 @@ func TestOnePeer(t *testing.T) {
 	}
 }
 
-// TestHandshakes checks that unfinished QUIC handshakes are bounded and take no slots from TCP.
-func TestHandshakes(t *testing.T) {
+// TestQUICHandshakesAreBounded checks that unfinished QUIC handshakes are bounded and take no slots from TCP.
+func TestQUICHandshakesAreBounded(t *testing.T) {
 	m, err := newLimits()
 	if err != nil {
 		t.Fatal(err)
@@ -223,9 +223,9 @@ func TestHandshakes(t *testing.T) {
 	}
 }
 
-// TestSettle checks that a peer has time to return after its session ends, and that new sessions do
-// not extend the time of a peer that was never welcomed.
-func TestSettle(t *testing.T) {
+// TestConnectionTimesOutOnlyWithoutSession checks that a peer has time to return after its session ends, and that new
+// sessions do not extend the time of a peer that was never welcomed.
+func TestConnectionTimesOutOnlyWithoutSession(t *testing.T) {
 	ls := connections{all: map[string]*connection{}}
 	defer ls.stop()
 	c := from("10.0.0.1", 1)
@@ -240,7 +240,7 @@ func TestSettle(t *testing.T) {
 	}
 }
 
-func TestTCPFirst(t *testing.T) {
+func TestTCPIsDialledFirstOnPrivateAddresses(t *testing.T) {
 	udp, tcp := ma.StringCast("/ip4/192.0.2.7/udp/4001/quic-v1"), ma.StringCast("/ip4/192.0.2.7/tcp/4001")
 	got := inOrder([]ma.Multiaddr{udp, tcp})
 	if len(got) != 2 || !got[0].Addr.Equal(tcp) || got[0].Delay != 0 || got[1].Delay != connectTimeout {
@@ -256,8 +256,9 @@ func TestTCPFirst(t *testing.T) {
 	}
 }
 
-// TestForAnybody checks that strangers learn no public address except those announced on purpose.
-func TestForAnybody(t *testing.T) {
+// TestStrangersLearnOnlyAnnouncedPublicAddresses checks that strangers learn no public address except those announced
+// on purpose.
+func TestStrangersLearnOnlyAnnouncedPublicAddresses(t *testing.T) {
 	announced, _ := announcedAddrs([]string{"coop.example.org:4001"})
 	h := leanHost{announced: announced}
 	got := h.disclosedAddrs([]ma.Multiaddr{ma.StringCast("/ip6/2a00::1/tcp/1"), ma.StringCast("/ip4/10.0.0.1/tcp/1")})

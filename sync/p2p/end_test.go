@@ -13,9 +13,9 @@ import (
 	"coop/sync/wire"
 )
 
-// TestQuietEnd checks that a broken connection is not reported as a malformed message, and that a
-// malformed message is, however the stream ends.
-func TestQuietEnd(t *testing.T) {
+// TestBrokenConnectionIsNotMalformedMessage checks that a broken connection is not reported as a malformed message, and
+// that a malformed message is, however the stream ends.
+func TestBrokenConnectionIsNotMalformedMessage(t *testing.T) {
 	half, broken := []byte{0, 0, 1, 0, 0}, []byte{0, 0, 0, 3, 0, 99, 0x80}
 	for _, end := range []error{io.EOF, network.ErrReset, errors.New("timeout: no recent network activity"), errors.New("connection reset by peer")} {
 		for _, c := range []struct {

@@ -25,9 +25,9 @@ func (k *streamCounter) NewStream(context.Context, peer.ID, ...protocol.ID) (net
 	return nil, nil
 }
 
-// TestGossipWaits checks that gossip opens no stream until the peer has welcomed this node, in this
+// TestGossipWaitsForWelcome checks that gossip opens no stream until the peer has welcomed this node, in this
 // session or a later one.
-func TestGossipWaits(t *testing.T) {
+func TestGossipWaitsForWelcome(t *testing.T) {
 	const bo = peer.ID("Bo")
 	for _, letIn := range []bool{true, false} {
 		synctest.Test(t, func(t *testing.T) {

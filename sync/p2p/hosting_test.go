@@ -28,7 +28,7 @@ func startAlwaysOn(t *testing.T) (ana, bo *node, url string) {
 	return ana, bo, server.URL
 }
 
-func TestAlwaysOnByNameAlone(t *testing.T) {
+func TestAlwaysOnIsFoundByNameAlone(t *testing.T) {
 	t.Parallel()
 	ana, bo, _ := startAlwaysOn(t)
 	bo.net.SetAlwaysOn("localhost", nil)
@@ -60,8 +60,9 @@ func TestAlwaysOnHasOneName(t *testing.T) {
 	}
 }
 
-// TestSocketsOfStrangers opens more WebSockets than there are slots. The oldest are closed, and a member gets in.
-func TestSocketsOfStrangers(t *testing.T) {
+// TestWebSocketsOfStrangersAreEvicted opens more WebSockets than there are slots. The oldest are closed, and a member
+// gets in.
+func TestWebSocketsOfStrangersAreEvicted(t *testing.T) {
 	t.Parallel()
 	ana, bo, url := startAlwaysOn(t)
 	const surplus = 8

@@ -67,8 +67,8 @@ func TestUsefulAddressesFirst(t *testing.T) {
 	}
 }
 
-// TestNobodyCanReach checks that an unreachable node reports why.
-func TestNobodyCanReach(t *testing.T) {
+// TestUnreachableNodeSaysWhy checks that an unreachable node reports why.
+func TestUnreachableNodeSaysWhy(t *testing.T) {
 	lo := linkNamed(1, "lo", net.FlagLoopback, "127.0.0.1/8")
 	n := listening(t, lo)
 	got, want := hosts(n.Addrs()), []string{"127.0.0.1 tcp", "127.0.0.1 udp"}

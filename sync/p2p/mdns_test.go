@@ -108,10 +108,10 @@ func announcement(t *testing.T, name string, texts ...string) []byte {
 	return b
 }
 
-// TestAnnouncementFlood announces thousands of peers within the rate limit, first from one address
+// TestAnnouncementFloodIsBounded announces thousands of peers within the rate limit, first from one address
 // and then from every address of the link. It bounds how many are remembered and dialled at once,
 // and checks that remembered peers do not wait for them.
-func TestAnnouncementFlood(t *testing.T) {
+func TestAnnouncementFloodIsBounded(t *testing.T) {
 	const flood = 5000
 	friend := "/ip6/fd77::5/tcp/4001/p2p/" + peerID(t, 5000)
 	n := quietNet(t, wire0)
@@ -168,8 +168,8 @@ func TestAnnouncementFlood(t *testing.T) {
 	}
 }
 
-// TestAnnouncementRate checks the limits per second on announcements, overall and per address.
-func TestAnnouncementRate(t *testing.T) {
+// TestAnnouncementsAreRateLimited checks the limits per second on announcements, overall and per address.
+func TestAnnouncementsAreRateLimited(t *testing.T) {
 	var r rate
 	for second := range int64(3) {
 		r.begin(second + 1)
@@ -231,9 +231,9 @@ func TestSourceIsOnTheLink(t *testing.T) {
 	}
 }
 
-// TestAnswer checks that a response fits an Ethernet frame and has only the addresses on its own
-// link.
-func TestAnswer(t *testing.T) {
+// TestAnswerFitsFrameAndNamesOnlyItsLink checks that a response fits an Ethernet frame and has only the addresses on
+// its own link.
+func TestAnswerFitsFrameAndNamesOnlyItsLink(t *testing.T) {
 	n := quietNet(t, wire0)
 	if err := n.host.Network().Listen(ma.StringCast("/ip4/127.0.0.1/tcp/0")); err != nil {
 		t.Fatal(err)

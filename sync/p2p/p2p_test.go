@@ -290,9 +290,9 @@ func (n *node) dial(to *node) {
 	until(n.t, "the nodes meet", func() bool { return len(n.live()) > 0 && len(to.live()) > 0 })
 }
 
-// TestPeerAddrs checks that a peer's listen addresses are remembered, and not its ephemeral source
+// TestListenAddressesAreRemembered checks that a peer's listen addresses are remembered, and not its ephemeral source
 // port, whichever side dialled.
-func TestPeerAddrs(t *testing.T) {
+func TestListenAddressesAreRemembered(t *testing.T) {
 	t.Parallel()
 	ana, bo := start(t, "Ana"), start(t, "Bo")
 	bo.dial(ana)
@@ -309,8 +309,8 @@ func TestPeerAddrs(t *testing.T) {
 
 var listens = map[string]string{"tcp": "/ip4/127.0.0.1/tcp/0", "quic-v1": "/ip4/127.0.0.1/udp/0/quic-v1"}
 
-// TestMeet connects two nodes by a typed or a remembered address, and has them sync.
-func TestMeet(t *testing.T) {
+// TestNodesSyncByTypedOrRememberedAddress connects two nodes by a typed or a remembered address, and has them sync.
+func TestNodesSyncByTypedOrRememberedAddress(t *testing.T) {
 	for transport, listen := range listens {
 		for _, remembered := range []bool{false, true} {
 			t.Run(fmt.Sprintf("%s, remembered %v", transport, remembered), func(t *testing.T) {
@@ -373,9 +373,9 @@ func cable(t *testing.T, addr string) (from string, cut func()) {
 	return strings.Replace(addr, "/udp/"+to, "/udp/"+port, 1), cut
 }
 
-// TestGoneWithoutAWord checks that both sides notice a silently dead QUIC connection within half a
+// TestDeadQUICConnectionIsNoticed checks that both sides notice a silently dead QUIC connection within half a
 // minute, and that an idle connection outlives that time.
-func TestGoneWithoutAWord(t *testing.T) {
+func TestDeadQUICConnectionIsNoticed(t *testing.T) {
 	t.Parallel()
 	on := func(o *options) { o.listen = listens["quic-v1"] }
 	ana, bo, chi := start(t, "Ana", on), start(t, "Bo", on), start(t, "Chi", on)
@@ -396,8 +396,8 @@ func TestGoneWithoutAWord(t *testing.T) {
 	}
 }
 
-// TestBothDial checks that two nodes that dial each other end up with one session.
-func TestBothDial(t *testing.T) {
+// TestMutualDialsLeaveOneSession checks that two nodes that dial each other end up with one session.
+func TestMutualDialsLeaveOneSession(t *testing.T) {
 	ana, bo := start(t, "Ana"), start(t, "Bo")
 	done := make(chan error)
 	go func() { done <- ana.net.Dial(context.Background(), bo.net.Addrs()[0]) }()
@@ -415,7 +415,7 @@ func TestBothDial(t *testing.T) {
 	}
 }
 
-func TestTypedAddress(t *testing.T) {
+func TestBadTypedAddressIsExplained(t *testing.T) {
 	ana := start(t, "Ana")
 	id := must(peer.IDFromBytes(wire.TransportIdentity(record.NewPrivate(seedOf("nobody")).Public())))
 	for _, c := range []struct{ name, addr, want string }{
@@ -433,7 +433,7 @@ func TestTypedAddress(t *testing.T) {
 	}
 }
 
-func TestListen(t *testing.T) {
+func TestListenUsesBothTransportsOrSaysWhyNot(t *testing.T) {
 	ana := start(t, "Ana", func(o *options) { o.listen = "127.0.0.1:0" })
 	addrs := strings.Join(ana.net.Addrs(), " ")
 	if !strings.Contains(addrs, "/tcp/") || !strings.Contains(addrs, "/quic-v1/") {
@@ -498,9 +498,9 @@ func connect(t *testing.T, h host.Host, to *node) peer.ID {
 	return info.ID
 }
 
-// TestBadStreams has a peer send malformed data, too much data or nothing. Its stream is closed,
+// TestBadStreamsAreClosed has a peer send malformed data, too much data or nothing. Its stream is closed,
 // and the node keeps working.
-func TestBadStreams(t *testing.T) {
+func TestBadStreamsAreClosed(t *testing.T) {
 	frame := func(lenBytes uint32, rest ...byte) []byte {
 		return append(binary.BigEndian.AppendUint32(nil, lenBytes), rest...)
 	}
@@ -568,8 +568,8 @@ func TestBadStreams(t *testing.T) {
 	}
 }
 
-// TestStreamOutOfTurn has the wrong side open the session stream.
-func TestStreamOutOfTurn(t *testing.T) {
+// TestStreamFromWrongSideIsRefused has the wrong side open the session stream.
+func TestStreamFromWrongSideIsRefused(t *testing.T) {
 	ana := start(t, "Ana")
 	h := stranger(t, ana, false)
 	s, err := h.NewStream(context.Background(), connect(t, h, ana), "/coop/sync/1")
@@ -613,9 +613,9 @@ func (m *modest) NewStream(ctx context.Context, p peer.ID, ids ...protocol.ID) (
 	return m.Host.NewStream(ctx, p, ids...)
 }
 
-// TestGossipOfStrangers checks that a peer that knows the topic but was not welcomed can neither
+// TestStrangersCannotGossip checks that a peer that knows the topic but was not welcomed can neither
 // receive nor send gossip.
-func TestGossipOfStrangers(t *testing.T) {
+func TestStrangersCannotGossip(t *testing.T) {
 	ctx := t.Context()
 	ana, bo := start(t, "Ana"), start(t, "Bo")
 	bo.dial(ana)
@@ -710,8 +710,8 @@ func double(t *testing.T, name string, h host.Host, to *node) network.Stream {
 	return s
 }
 
-// TestGossipEnds checks that gossip stops when a session ends, even if the peer stays connected.
-func TestGossipEnds(t *testing.T) {
+// TestGossipEndsWithSession checks that gossip stops when a session ends, even if the peer stays connected.
+func TestGossipEndsWithSession(t *testing.T) {
 	ana := start(t, "Ana")
 	h := stranger(t, ana, true)
 	s := double(t, "Bo", h, ana)
@@ -758,8 +758,8 @@ func TestGossipEnds(t *testing.T) {
 	until(t, "the connection ends", s.Conn().IsClosed)
 }
 
-// TestWrongSecret connects a node that has another network secret.
-func TestWrongSecret(t *testing.T) {
+// TestWrongSecretIsRefused connects a node that has another network secret.
+func TestWrongSecretIsRefused(t *testing.T) {
 	ana := start(t, "Ana")
 	bo := start(t, "Bo", func(o *options) { o.secret = seedOf("guessed") })
 	if err := bo.net.Dial(context.Background(), ana.net.Addrs()[0]); err != nil {
@@ -784,9 +784,9 @@ func newcomer(t *testing.T, to *node) (dan *node, code member.Invite) {
 	return start(t, "Dan", func(o *options) { o.card, o.addrs = card.Encode(), to.net.Addrs() }), code
 }
 
-// TestTriedAgain checks that a newcomer that was rejected for a temporary reason retries and gets
+// TestRejectedNewcomerRetries checks that a newcomer that was rejected for a temporary reason retries and gets
 // in.
-func TestTriedAgain(t *testing.T) {
+func TestRejectedNewcomerRetries(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana")
 	dan, code := newcomer(t, ana)
@@ -798,8 +798,8 @@ func TestTriedAgain(t *testing.T) {
 	until(t, "the newcomer is let in", func() bool { return len(dan.live()) == 1 && dan.holds(founding) })
 }
 
-// TestStop checks that nothing keeps running after a network is stopped.
-func TestStop(t *testing.T) {
+// TestStopLeavesNothingRunning checks that nothing keeps running after a network is stopped.
+func TestStopLeavesNothingRunning(t *testing.T) {
 	round := func() {
 		t.Run("round", func(t *testing.T) {
 			ana, bo := start(t, "Ana", func(o *options) { o.listen = "127.0.0.1:0" }), start(t, "Bo")
@@ -819,9 +819,9 @@ func TestStop(t *testing.T) {
 	}
 }
 
-// TestOldAddresses checks that a laptop's many old addresses block neither dials to it nor its own
+// TestOldAddressesBlockNoDial checks that a laptop's many old addresses block neither dials to it nor its own
 // dials.
-func TestOldAddresses(t *testing.T) {
+func TestOldAddressesBlockNoDial(t *testing.T) {
 	t.Parallel()
 	for _, called := range []bool{false, true} {
 		ana := start(t, "Ana")

@@ -39,9 +39,9 @@ func exchange(t *testing.T, a, b *node) {
 	}
 }
 
-// TestPipe syncs over a pipe and over QUIC on the same port. Neither the port's second use nor the
+// TestPipeSharesPortWithQUIC syncs over a pipe and over QUIC on the same port. Neither the port's second use nor the
 // phone's source address is published.
-func TestPipe(t *testing.T) {
+func TestPipeSharesPortWithQUIC(t *testing.T) {
 	t.Parallel()
 	ana, bo, chi := start(t, "Ana", onUDP), startPhone(t, "Bo"), start(t, "Chi")
 	if err := bo.net.Dial(t.Context(), pipeAddr(ana)); err != nil {
@@ -63,8 +63,8 @@ func TestPipe(t *testing.T) {
 	until(t, "the phone is missed", func() bool { return len(ana.live()) == 1 })
 }
 
-// TestPipeToAnotherNode checks that the co-op's credentials do not let one member pose as another.
-func TestPipeToAnotherNode(t *testing.T) {
+// TestPipeCannotPoseAsAnotherNode checks that the co-op's credentials do not let one member pose as another.
+func TestPipeCannotPoseAsAnotherNode(t *testing.T) {
 	t.Parallel()
 	ana, bo, chi := start(t, "Ana", onUDP), startPhone(t, "Bo"), start(t, "Chi")
 	at, _ := peer.SplitAddr(ma.StringCast(pipeAddr(ana)))
@@ -73,9 +73,9 @@ func TestPipeToAnotherNode(t *testing.T) {
 	}
 }
 
-// TestTwoPipesAtOnce dials one node twice. Only one pipe may get as far as a connection, or the two
+// TestOnlyOneOfTwoPipesConnects dials one node twice. Only one pipe may get as far as a connection, or the two
 // ends could each close a different one.
-func TestTwoPipesAtOnce(t *testing.T) {
+func TestOnlyOneOfTwoPipesConnects(t *testing.T) {
 	t.Parallel()
 	ana, bo := start(t, "Ana", onUDP), startPhone(t, "Bo")
 	at, id := peer.SplitAddr(ma.StringCast(pipeAddr(ana)))
@@ -97,9 +97,9 @@ func TestTwoPipesAtOnce(t *testing.T) {
 	}
 }
 
-// TestPipesOfStrangers has a reader of the poster hold more pipes than there are slots, among junk
+// TestPipesOfStrangersAreEvicted has a reader of the poster hold more pipes than there are slots, among junk
 // packets. The oldest are closed, and a member still gets in.
-func TestPipesOfStrangers(t *testing.T) {
+func TestPipesOfStrangersAreEvicted(t *testing.T) {
 	ana, bo := start(t, "Ana", onUDP), startPhone(t, "Bo")
 	credentials, junk := must(pipe.Derive(secret)), must(net.Dial("udp", udpAddr(ana)))
 	defer junk.Close()
@@ -138,7 +138,7 @@ func TestPipesOfStrangers(t *testing.T) {
 	exchange(t, ana, bo)
 }
 
-func TestExaminePipes(t *testing.T) {
+func TestDoctorChecksPipes(t *testing.T) {
 	t.Parallel()
 	ana, bo := start(t, "Ana", onUDP), start(t, "Bo")
 	if why := ana.net.ExaminePipes(t.Context()); why != nil {

@@ -40,9 +40,9 @@ func (c *tcpCable) forward(from, to net.Conn) {
 	}
 }
 
-// TestProbe checks that an idle connection carries no traffic for a while, and that a write or a
-// probe closes a dead connection but keeps a silent one.
-func TestProbe(t *testing.T) {
+// TestProbeClosesOnlyDeadConnections checks that an idle connection carries no traffic for a while, and that a write or
+// a probe closes a dead connection but keeps a silent one.
+func TestProbeClosesOnlyDeadConnections(t *testing.T) {
 	t.Parallel()
 	on := func(o *options) { o.listen = listens["tcp"] }
 	ana, bo, chi := start(t, "Ana", on), start(t, "Bo", on), start(t, "Chi", on)

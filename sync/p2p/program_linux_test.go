@@ -82,9 +82,9 @@ func throw(t *testing.T, c transport.CapableConn, protocol string, times int, sa
 	t.Errorf("a stranger opened %d streams of %s, and is still there", times, protocol)
 }
 
-// TestProgramBesieged floods the real program with streams, subscriptions, compression bombs and
+// TestFloodedProgramStaysBounded floods the real program with streams, subscriptions, compression bombs and
 // idle connections. Its open files and memory stay bounded, and a newcomer can still join.
-func TestProgramBesieged(t *testing.T) {
+func TestFloodedProgramStaysBounded(t *testing.T) {
 	tier.Long(t)
 	if testing.Short() {
 		t.Skip("it builds the program")

@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// TestQuiet checks that libp2p's warnings are suppressed, also in derived loggers.
-func TestQuiet(t *testing.T) {
+// TestLibraryWarningsAreSuppressed checks that libp2p's warnings are suppressed, also in derived loggers.
+func TestLibraryWarningsAreSuppressed(t *testing.T) {
 	var out bytes.Buffer
 	log := slog.New(quiet{slog.NewTextHandler(&out, nil)})
 	for _, l := range []*slog.Logger{log, log.With("logger", "net/identify"), log.WithGroup("net")} {

@@ -55,9 +55,9 @@ func callThrough(ctx context.Context, h host.Host, relay, to *node) error {
 	return h.Connect(ctx, peer.AddrInfo{ID: to.peerID(), Addrs: []ma.Multiaddr{way}})
 }
 
-// TestRelayed checks that two nodes that cannot reach each other get a session and gossip through a
-// relay, without a limit.
-func TestRelayed(t *testing.T) {
+// TestRelayCarriesSessionAndGossip checks that two nodes that cannot reach each other get a session and gossip through
+// a relay, without a limit.
+func TestRelayCarriesSessionAndGossip(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana", relaying)
 	bo := behind(t, ana, "Bo")
@@ -95,9 +95,9 @@ func pour(t *testing.T, from, to *node, size int64) int64 {
 	}
 }
 
-// TestSessionMoves checks that the session and gossip move to a punched direct connection and
-// survive the loss of the relay, whichever side opens the stream.
-func TestSessionMoves(t *testing.T) {
+// TestSessionMovesFromRelayToDirectConnection checks that the session and gossip move to a punched direct connection
+// and survive the loss of the relay, whichever side opens the stream.
+func TestSessionMovesFromRelayToDirectConnection(t *testing.T) {
 	t.Parallel()
 	quic := func(o *options) { o.listen = "127.0.0.1:0" }
 	for _, names := range [][2]string{{"Bo", "Chi"}, {"Chi", "Bo"}} {
@@ -120,8 +120,8 @@ func TestSessionMoves(t *testing.T) {
 	}
 }
 
-// TestRelayThatLies checks that only valid addresses of a relay get into invites.
-func TestRelayThatLies(t *testing.T) {
+// TestInvitesOmitInvalidRelayAddresses checks that only valid addresses of a relay get into invites.
+func TestInvitesOmitInvalidRelayAddresses(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana", relaying)
 	bo := behind(t, ana, "Bo")
@@ -133,9 +133,9 @@ func TestRelayThatLies(t *testing.T) {
 	}
 }
 
-// TestLastRelays checks that invites name an absent relay, but not one that has stopped relaying or
+// TestInvitesNameAbsentRelay checks that invites name an absent relay, but not one that has stopped relaying or
 // was removed.
-func TestLastRelays(t *testing.T) {
+func TestInvitesNameAbsentRelay(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana", relaying)
 	at := ana.net.Addrs()
@@ -155,8 +155,8 @@ func TestLastRelays(t *testing.T) {
 	})
 }
 
-// TestRelayIsOff checks that relaying is off by default.
-func TestRelayIsOff(t *testing.T) {
+// TestRelayIsOffByDefault checks that relaying is off by default.
+func TestRelayIsOffByDefault(t *testing.T) {
 	t.Parallel()
 	ana, bo := start(t, "Ana"), start(t, "Bo")
 	bo.dial(ana)
@@ -165,9 +165,9 @@ func TestRelayIsOff(t *testing.T) {
 	}
 }
 
-// TestRelaySwitch checks that peers notice when a running node becomes a relay, and that its
+// TestPeersNoticeRelayBeingSwitched checks that peers notice when a running node becomes a relay, and that its
 // circuits end when it stops.
-func TestRelaySwitch(t *testing.T) {
+func TestPeersNoticeRelayBeingSwitched(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana")
 	bo := start(t, "Bo", func(o *options) { o.addrs = ana.net.Addrs() })
@@ -218,9 +218,9 @@ func (s tapped) Write(b []byte) (int, error) {
 	return s.Stream.Write(b)
 }
 
-// TestRelayCapture admits a newcomer through a relay, and checks that the relay sees nothing of the
+// TestRelaySeesNoPlaintext admits a newcomer through a relay, and checks that the relay sees nothing of the
 // exchange.
-func TestRelayCapture(t *testing.T) {
+func TestRelaySeesNoPlaintext(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana")
 	capture := &tap{Host: ana.net.Host()}
@@ -244,8 +244,8 @@ func TestRelayCapture(t *testing.T) {
 	}
 }
 
-// TestRelayOfStrangers: a stranger gets neither a reservation nor a circuit.
-func TestRelayOfStrangers(t *testing.T) {
+// TestRelayRefusesStrangers: a stranger gets neither a reservation nor a circuit.
+func TestRelayRefusesStrangers(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana", relaying)
 	bo := behind(t, ana, "Bo")
@@ -273,9 +273,9 @@ func invitedThrough(t *testing.T, relay, sponsor *node, name string, asks bool) 
 	})
 }
 
-// TestRelayOfNewcomers checks that a newcomer reaches its sponsor through a circuit that is limited
+// TestRelayLimitsNewcomersUntilAdmitted checks that a newcomer reaches its sponsor through a circuit that is limited
 // until admission.
-func TestRelayOfNewcomers(t *testing.T) {
+func TestRelayLimitsNewcomersUntilAdmitted(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana", relaying)
 	bo := behind(t, ana, "Bo")

@@ -6,9 +6,9 @@ import (
 	"github.com/libp2p/go-libp2p/core/peer"
 )
 
-// TestShut checks that the backoff after a refused session grows to a limit, until the peer says
+// TestBackoffGrowsUntilWelcome checks that the backoff after a refused session grows to a limit, until the peer says
 // welcome.
-func TestShut(t *testing.T) {
+func TestBackoffGrowsUntilWelcome(t *testing.T) {
 	const bo = peer.ID("Bo")
 	n := &Net{backoffs: map[peer.ID]backoff{}}
 	for pause := firstBackoff; pause < 4*maxBackoff; pause *= 2 {

@@ -80,9 +80,9 @@ func held() int {
 	return int(m.HeapAlloc)
 }
 
-// TestManyStreams has a stranger open streams without pause. Few become sessions, the stranger is
-// disconnected, and no state or goroutine remains.
-func TestManyStreams(t *testing.T) {
+// TestStrangerWithManyStreamsIsDisconnected has a stranger open streams without pause. Few become sessions, the
+// stranger is disconnected, and no state or goroutine remains.
+func TestStrangerWithManyStreamsIsDisconnected(t *testing.T) {
 	ana := start(t, "Ana")
 	h := stranger(t, ana, true)
 	id := connect(t, h, ana)
@@ -106,8 +106,8 @@ func TestManyStreams(t *testing.T) {
 	until(t, "no goroutine is left of it", func() bool { return runtime.NumGoroutine() <= goroutines })
 }
 
-// TestSubscriptions checks that a stranger's hundred thousand subscriptions are not read.
-func TestSubscriptions(t *testing.T) {
+// TestStrangersSubscriptionsAreNotRead checks that a stranger's hundred thousand subscriptions are not read.
+func TestStrangersSubscriptionsAreNotRead(t *testing.T) {
 	ana := start(t, "Ana")
 	h := stranger(t, ana, true)
 	id := connect(t, h, ana)
@@ -128,8 +128,8 @@ func TestSubscriptions(t *testing.T) {
 	}
 }
 
-// TestSubscriptionsOfMember checks that a member's subscriptions to other topics are not recorded.
-func TestSubscriptionsOfMember(t *testing.T) {
+// TestOtherTopicsAreNotRecorded checks that a member's subscriptions to other topics are not recorded.
+func TestOtherTopicsAreNotRecorded(t *testing.T) {
 	ana := start(t, "Ana")
 	h := stranger(t, ana, true)
 	double(t, "Bo", h, ana)
@@ -162,9 +162,9 @@ func subscriptions(which, n int) []byte {
 	return append(binary.AppendUvarint(nil, uint64(len(b))), b...)
 }
 
-// TestBombs has a stranger send data that is costly to read, decompress or verify in place of its
-// hello or proof. Only six bytes are read, and none of it reaches the event loop.
-func TestBombs(t *testing.T) {
+// TestCostlyFramesOfStrangersAreNotRead has a stranger send data that is costly to read, decompress or verify in place
+// of its hello or proof. Only six bytes are read, and none of it reaches the event loop.
+func TestCostlyFramesOfStrangersAreNotRead(t *testing.T) {
 	forged := must(record.New(record.Header{Seq: 1, Depth: 1, Kind: "note"}, []byte("x"), keyOf("Mallory")))
 	many := slices.Repeat([]*record.Record{forged}, 2007)
 	frame := func(packed byte, message []byte) []byte {
@@ -202,9 +202,9 @@ func TestBombs(t *testing.T) {
 	}
 }
 
-// TestIdle has strangers connect and stay silent, some from the first byte. Their number is
+// TestIdleStrangersAreBoundedAndClosed has strangers connect and stay silent, some from the first byte. Their number is
 // bounded, a member who is not remembered still gets in, and later only the member remains.
-func TestIdle(t *testing.T) {
+func TestIdleStrangersAreBoundedAndClosed(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana")
 	var mute []net.Conn
@@ -235,8 +235,8 @@ func TestIdle(t *testing.T) {
 	}
 }
 
-// TestNoLonger checks that repeated hellos do not extend a stranger's time.
-func TestNoLonger(t *testing.T) {
+// TestRepeatedHellosGainNoTime checks that repeated hellos do not extend a stranger's time.
+func TestRepeatedHellosGainNoTime(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana")
 	h := stranger(t, ana, true)
@@ -252,9 +252,9 @@ func TestNoLonger(t *testing.T) {
 	})
 }
 
-// TestNewSessionSaysNothing checks that an earlier welcome does not keep a connection open when a
+// TestEarlierWelcomeKeepsNoConnectionOpen checks that an earlier welcome does not keep a connection open when a
 // later session fails.
-func TestNewSessionSaysNothing(t *testing.T) {
+func TestEarlierWelcomeKeepsNoConnectionOpen(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana")
 	h := stranger(t, ana, true)
@@ -266,8 +266,9 @@ func TestNewSessionSaysNothing(t *testing.T) {
 	until(t, "the connection ends", s.Conn().IsClosed)
 }
 
-// TestNoAnswer has a stranger reconnect without pause. A member at the same address still gets in.
-func TestNoAnswer(t *testing.T) {
+// TestReconnectingStrangerBlocksNoMember has a stranger reconnect without pause. A member at the same address still
+// gets in.
+func TestReconnectingStrangerBlocksNoMember(t *testing.T) {
 	t.Parallel()
 	ana, stop := start(t, "Ana"), make(chan struct{})
 	parts := strings.Split(ana.net.Addrs()[0], "/")
@@ -290,8 +291,8 @@ func TestNoAnswer(t *testing.T) {
 	<-done
 }
 
-// TestWaits checks that a waiting newcomer is not disconnected with the strangers.
-func TestWaits(t *testing.T) {
+// TestWaitingNewcomerStaysConnected checks that a waiting newcomer is not disconnected with the strangers.
+func TestWaitingNewcomerStaysConnected(t *testing.T) {
 	t.Parallel()
 	chi, ana := start(t, "Chi"), start(t, "Ana")
 	dan, code := newcomer(t, ana)
@@ -310,8 +311,8 @@ func TestWaits(t *testing.T) {
 	}
 }
 
-// TestOverTCP checks that TCP, whose handshake ignores the clock, is preferred to QUIC.
-func TestOverTCP(t *testing.T) {
+// TestTCPIsPreferredToQUIC checks that TCP, whose handshake ignores the clock, is preferred to QUIC.
+func TestTCPIsPreferredToQUIC(t *testing.T) {
 	ana := start(t, "Ana", func(o *options) { o.listen = "127.0.0.1:0" })
 	bo := start(t, "Bo", func(o *options) { o.addrs = ana.net.Addrs() })
 	until(t, "the nodes meet", func() bool { return len(bo.live()) == 1 })
@@ -341,9 +342,9 @@ func tcpOf(t *testing.T, n *node) string {
 	return ""
 }
 
-// TestExpelledKnocks has a removed device reconnect without pause. Each attempt costs a few short
+// TestReconnectsOfRemovedDeviceAreCheap has a removed device reconnect without pause. Each attempt costs a few short
 // messages and loop passes, leaves nothing behind, and keeps no member out.
-func TestExpelledKnocks(t *testing.T) {
+func TestReconnectsOfRemovedDeviceAreCheap(t *testing.T) {
 	ana := start(t, "Ana")
 	var fork []*record.Record // the most expensive refusal: the session closes with the proof
 	for _, text := range []string{"one", "other"} {

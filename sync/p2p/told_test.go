@@ -22,10 +22,10 @@ func addrTermsOf(i int, addrs ...string) wire.AddrTerms {
 	return wire.AddrTerms{Transport: wire.TransportIdentity(key.Public()), Addrs: addrs}
 }
 
-// TestToldAddrs checks which forwarded addresses are dialled. DNS names, relays, loopback,
+// TestOnlyPlainForwardedAddressesAreDialled checks which forwarded addresses are dialled. DNS names, relays, loopback,
 // link-local and multicast addresses and this node's own are not. A later list replaces an earlier
 // one.
-func TestToldAddrs(t *testing.T) {
+func TestOnlyPlainForwardedAddressesAreDialled(t *testing.T) {
 	n := quietNet(t, wire0)
 	n.stopDialling()
 	good := []string{"/ip4/192.0.2.1/tcp/4001", "/ip6/2001:db8::1/udp/4001/quic-v1", "/ip4/10.0.0.1/tcp/80"}
@@ -76,9 +76,9 @@ func decoded(t *testing.T, id string) peer.ID {
 	return p
 }
 
-// TestToldAreCapped checks that hundreds of forwarded peers are dialled a few at a time, with
+// TestForwardedDialsAreCapped checks that hundreds of forwarded peers are dialled a few at a time, with
 // backoff, and leave room for known peers.
-func TestToldAreCapped(t *testing.T) {
+func TestForwardedDialsAreCapped(t *testing.T) {
 	friend := "/ip4/192.0.2.9/tcp/4001/p2p/" + peerID(t, 5000)
 	n := quietNet(t, wire0)
 	n.cfg.Addrs = func() []string { return []string{friend} }
@@ -129,9 +129,9 @@ func TestToldAreCapped(t *testing.T) {
 	}
 }
 
-// TestForget checks that a removed peer is no longer dialled, that a dial in progress ends, and
+// TestRemovedPeerIsNoLongerDialled checks that a removed peer is no longer dialled, that a dial in progress ends, and
 // that the peer is a stranger until it is remembered again.
-func TestForget(t *testing.T) {
+func TestRemovedPeerIsNoLongerDialled(t *testing.T) {
 	silent, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -180,9 +180,9 @@ func TestForget(t *testing.T) {
 	}
 }
 
-// TestFriendMoved checks that a long-absent known peer is dialled promptly at a new forwarded
-// address, and that a peer that never said welcome is not.
-func TestFriendMoved(t *testing.T) {
+// TestKnownPeerIsDialledPromptlyAtNewAddress checks that a long-absent known peer is dialled promptly at a new
+// forwarded address, and that a peer that never said welcome is not.
+func TestKnownPeerIsDialledPromptlyAtNewAddress(t *testing.T) {
 	n := quietNet(t, wire0)
 	tell := func(addr string) { n.PassedOn([]wire.AddrTerms{addrTermsOf(1, addr), addrTermsOf(2, addr)}) }
 	tell("/ip4/192.0.2.1/tcp/1")

@@ -12,9 +12,9 @@ import (
 	"coop/sync/replica"
 )
 
-// TestOtherVersion dials peers that send the hello of another version. Dial and
+// TestOtherVersionIsNamed dials peers that send the hello of another version. Dial and
 // the replica name the version, and nothing is reported as malformed.
-func TestOtherVersion(t *testing.T) {
+func TestOtherVersionIsNamed(t *testing.T) {
 	for _, c := range []struct{ name, hello, want string }{
 		{"recorded from 3a2c32c",
 			"000000260001820158206cd473f4a5180983aaa69f40bf6fee265c75c1c2557c8edf4cdcf3842e3d3dee", "peer/older(0, 1)"},
