@@ -13,9 +13,9 @@ import (
 	"coop/ui/web"
 )
 
-// TestOtherUsers checks that another user of this computer cannot connect from any local address, even by closing the
+// TestOtherUsersCannotConnect checks that another user of this computer cannot connect from any local address, even by closing the
 // connection before its owner is looked up.
-func TestOtherUsers(t *testing.T) {
+func TestOtherUsersCannotConnect(t *testing.T) {
 	if os.Getuid() != 0 {
 		machine.Lacks(t, "it takes root to be somebody else")
 	}

@@ -25,9 +25,9 @@ var actionsWithoutInput = []string{
 	"/homes open", "/homes upgrade", // these show an error in the row of its account
 }
 
-// TestRejectedForms sends each form that signs no record with a wrong value, and checks which field is marked.
+// TestRejectedFormsMarkTheWrongField sends each form that signs no record with a wrong value, and checks which field is marked.
 // TestEveryFormSignsOnce checks the others. It fails if the route tables have an action that neither covers.
-func TestRejectedForms(t *testing.T) {
+func TestRejectedFormsMarkTheWrongField(t *testing.T) {
 	t.Parallel()
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	ana.Does(wish.ProposeBankAccount{Name: "Bank", Unit: "euro", Title: "Bank"})

@@ -17,8 +17,8 @@ import (
 	"coop/ui/words"
 )
 
-// TestMistakes checks that each error in a form links to its field.
-func TestMistakes(t *testing.T) {
+// TestErrorsLinkToTheirFields checks that each error in a form links to its field.
+func TestErrorsLinkToTheirFields(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo")
 	a := webtest.OpenAsMember(t, ana)
 	for _, c := range []struct {
@@ -45,9 +45,9 @@ func TestMistakes(t *testing.T) {
 	}
 }
 
-// TestFormsLeaveTheirPlace checks that forms have an action on pages that are linked with a fragment. Otherwise the
+// TestFormsDropTheFragment checks that forms have an action on pages that are linked with a fragment. Otherwise the
 // browser keeps the fragment and scrolls past the errors.
-func TestFormsLeaveTheirPlace(t *testing.T) {
+func TestFormsDropTheFragment(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo")
 	a := webtest.OpenAsMember(t, ana)
 	for _, at := range []string{
@@ -66,16 +66,16 @@ func TestFormsLeaveTheirPlace(t *testing.T) {
 	}
 }
 
-// TestMistakesOfPeers checks that a message without arguments, which a peer may send, causes no panic.
-func TestMistakesOfPeers(t *testing.T) {
+// TestErrorWithoutArgumentsCausesNoPanic checks that a message without arguments, which a peer may send, causes no panic.
+func TestErrorWithoutArgumentsCausesNoPanic(t *testing.T) {
 	for code := range words.Window.Says {
 		webtest.Site().SuspectFields(api.Said{Code: code})
 	}
 }
 
-// TestMistakesComeFirst checks that the errors of a rejected form get the focus, even with a fragment in the address
+// TestErrorsTakeTheFocus checks that the errors of a rejected form get the focus, even with a fragment in the address
 // and without scripts.
-func TestMistakesComeFirst(t *testing.T) {
+func TestErrorsTakeTheFocus(t *testing.T) {
 	ctx := webtest.Chromium(t)
 	a := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))

@@ -10,8 +10,8 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
-// TestRepeatedForms checks when a form with the same content counts as a repeat, and when it is a new one.
-func TestRepeatedForms(t *testing.T) {
+// TestRepeatedFormsAreToldFromNewOnes checks when a form with the same content counts as a repeat, and when it is a new one.
+func TestRepeatedFormsAreToldFromNewOnes(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo")
 	a := webtest.FormTrial{User: webtest.OpenAsMember(t, ana), T: t, Covered: map[string]bool{}}
 	listing := func() webtest.FilledForm {

@@ -22,8 +22,8 @@ import (
 	"coop/ui/words"
 )
 
-// TestFrameInBrowser checks what all pages share, and the tasks on Home, in a real browser.
-func TestFrameInBrowser(t *testing.T) {
+// TestLayoutWorksInBrowser checks what all pages share, and the tasks on Home, in a real browser.
+func TestLayoutWorksInBrowser(t *testing.T) {
 	tier.Long(t)
 	ctx := webtest.SlowBrowser(t)
 	for _, test := range []struct {
@@ -233,9 +233,9 @@ func testTaskCards(t *testing.T, ctx context.Context) {
 	}
 }
 
-// TestSweepTwentyTabs checks that twenty tabs with notifications on share two streams, so that a click still gets one
+// TestTwentyTabsShareTwoStreams checks that twenty tabs with notifications on share two streams, so that a click still gets one
 // of the browser's six connections, and that hidden tabs drop the stream of live updates.
-func TestSweepTwentyTabs(t *testing.T) {
+func TestTwentyTabsShareTwoStreams(t *testing.T) {
 	tier.Long(t)
 	ctx := webtest.WholeChromium(t)
 	var events, notices atomic.Int32

@@ -24,8 +24,8 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
-// TestStrangersToTheWindow checks that only the user's own browser can read pages or post forms.
-func TestStrangersToTheWindow(t *testing.T) {
+// TestOnlyTheUsersBrowserIsAdmitted checks that only the user's own browser can read pages or post forms.
+func TestOnlyTheUsersBrowserIsAdmitted(t *testing.T) {
 	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	door := ana.Server.Ticket()
 	ana.Get(door)
@@ -91,8 +91,8 @@ func TestStrangersToTheWindow(t *testing.T) {
 	}
 }
 
-// TestTicketEnds checks that an unused ticket expires after ten minutes.
-func TestTicketEnds(t *testing.T) {
+// TestUnusedTicketExpires checks that an unused ticket expires after ten minutes.
+func TestUnusedTicketExpires(t *testing.T) {
 	bo := webtest.OpenAsNewcomer(t)
 	door := bo.Server.Ticket()
 	bo.Client.Jar, _ = cookiejar.New(nil)
@@ -101,8 +101,8 @@ func TestTicketEnds(t *testing.T) {
 	bo.Read(resp, err, http.StatusUnauthorized)
 }
 
-// TestSentTwice checks that a form that is posted twice takes effect once.
-func TestSentTwice(t *testing.T) {
+// TestFormSentTwiceTakesEffectOnce checks that a form that is posted twice takes effect once.
+func TestFormSentTwiceTakesEffectOnce(t *testing.T) {
 	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	restarted := webtest.OpenAsMember(t, ana.House) // remembers no forms, so only the node's idempotency key protects it
 	for _, p := range []*webtest.User{ana, ana, restarted} {
@@ -121,8 +121,8 @@ var hostile = []string{
 	"\u202eevil &#x202e;evil", `<form action="http://evil.example"><button>Pay</button></form>`, strings.Repeat("w", 190),
 }
 
-// TestHostileTexts checks that whatever a member writes is shown to others as plain text.
-func TestHostileTexts(t *testing.T) {
+// TestHostileTextsStayText checks that whatever a member writes is shown to others as plain text.
+func TestHostileTextsStayText(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo, a := others[0], webtest.OpenAsMember(t, ana)
 	pages, kind := []string{"/", "/offers", "/find?q=a%E2%80%AEb"}, "offer"
@@ -155,8 +155,8 @@ var kindsWithoutText = []string{coop.KindErase,
 	proposal.KindWithdraw, proposal.KindClose, coop.KindAck, member.KindSpare,
 }
 
-// TestSweepHostileTrading checks that any text in a record of rules version 2 stays text on every page.
-func TestSweepHostileTrading(t *testing.T) {
+// TestHostileTradingRecordsStayText checks that any text in a record of rules version 2 stays text on every page.
+func TestHostileTradingRecordsStayText(t *testing.T) {
 	tier.Long(t)
 	ana := nodetest.FoundSeeded(t, 1, "Ana", "hour", "euro")
 	ana.Busy(2, 500, invalidTexts...)
@@ -165,8 +165,8 @@ func TestSweepHostileTrading(t *testing.T) {
 	}
 }
 
-// TestHostileRecords checks that any text in any field of any record stays text on every page and fits a phone.
-func TestHostileRecords(t *testing.T) {
+// TestHostileRecordsStayText checks that any text in any field of any record stays text on every page and fits a phone.
+func TestHostileRecordsStayText(t *testing.T) {
 	tier.Long(t)
 	ana := nodetest.FoundSeededWith(t, 1, start.FoundAs{
 		Name: `"><script>alert(1)</script>`, As: "שרה <img src=x>", Device: "' onclick='alert(1)", Purpose: hostile[0], Units: []string{"hour", "euro"},
@@ -203,8 +203,8 @@ func TestHostileRecords(t *testing.T) {
 	}
 }
 
-// TestOneWideCharacter checks that a long sequence of joined emoji, which a browser cannot wrap, does not widen a page.
-func TestOneWideCharacter(t *testing.T) {
+// TestJoinedEmojiDoNotWidenAPage checks that a long sequence of joined emoji, which a browser cannot wrap, does not widen a page.
+func TestJoinedEmojiDoNotWidenAPage(t *testing.T) {
 	ctx := webtest.SlowBrowser(t)
 	wide := strings.Repeat("👩\u200d", 30) + "👩"
 	_, ana, others := nodetest.Willow(t, true, "Bo")

@@ -27,9 +27,9 @@ func readMatching(t *testing.T, patterns ...string) map[string]string {
 	return all
 }
 
-// TestGuideLabels checks that every bold label in the docs for members and organizers begins a text of the app. Bold
+// TestGuidesNameExistingLabels checks that every bold label in the docs for members and organizers begins a text of the app. Bold
 // text that ends with a full stop is emphasis. Tests in cmd/coop follow the steps of the members' pages.
-func TestGuideLabels(t *testing.T) {
+func TestGuidesNameExistingLabels(t *testing.T) {
 	var app strings.Builder
 	for _, source := range readMatching(t, webtest.PageFiles, webtest.PartialFiles, webtest.GoFiles, "../words/*.go") {
 		app.WriteString(source + strings.ReplaceAll(source, "this computer", "this phone")) // see Language.OnPhone
@@ -55,8 +55,8 @@ func TestGuideLabels(t *testing.T) {
 	}
 }
 
-// TestGuidePictures checks that docs/pictures holds exactly the pictures of the members' pages.
-func TestGuidePictures(t *testing.T) {
+// TestGuidesShowEveryStoredPicture checks that docs/pictures holds exactly the pictures of the members' pages.
+func TestGuidesShowEveryStoredPicture(t *testing.T) {
 	const maxPictureBytes = 150_000
 	var shown []string
 	for _, page := range readMatching(t, docsFolder+"members/*.md") {

@@ -23,9 +23,9 @@ type everyone struct {
 	street *nodetest.Street
 }
 
-// TestSweepEveryoneTakesPart moves a co-op in with 100 members, books hours for two who have no device, gives one of
+// TestMembersWithoutDevicesTakePart moves a co-op in with 100 members, books hours for two who have no device, gives one of
 // them a phone, and has a couple fill one basket.
-func TestSweepEveryoneTakesPart(t *testing.T) {
+func TestMembersWithoutDevicesTakePart(t *testing.T) {
 	tier.Long(t)
 	ctx := webtest.Chromium(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")

@@ -219,9 +219,9 @@ func places(sentence string) (all []string) {
 	return slices.Compact(all)
 }
 
-// TestTranslated checks that each language translates every sentence and message with the same arguments, and has no
+// TestEverySentenceIsTranslated checks that each language translates every sentence and message with the same arguments, and has no
 // unused entries.
-func TestTranslated(t *testing.T) {
+func TestEverySentenceIsTranslated(t *testing.T) {
 	said := sentences(t)
 	if len(said) < 200 {
 		t.Fatalf("only %d sentences were found", len(said))
@@ -309,8 +309,8 @@ func bracketed(t *testing.T) *words.Language {
 	return &words.Language{Tag: "en", Name: "⟦⟧", Says: says}
 }
 
-// TestNoEnglish visits all pages in the pseudo-translation, where only user text may appear outside brackets.
-func TestNoEnglish(t *testing.T) {
+// TestPagesHaveNoUntranslatedText visits all pages in the pseudo-translation, where only user text may appear outside brackets.
+func TestPagesHaveNoUntranslatedText(t *testing.T) {
 	tier.Long(t)
 	brackets := bracketed(t)
 	ana := nodetest.FoundSeeded(t, 1, "Ana", "hour", "euro")
@@ -343,8 +343,8 @@ func TestNoEnglish(t *testing.T) {
 	noEnglish(t, "too much", p.PostExpecting("/money/pay", http.StatusConflict, "do", "look", "to", "Bo", "amount", "9999", "unit", "euro"))
 }
 
-// TestNoEnglishAtFirst is like TestNoEnglish, for the setup pages and an unauthorized browser.
-func TestNoEnglishAtFirst(t *testing.T) {
+// TestSetupPagesHaveNoUntranslatedText is like TestPagesHaveNoUntranslatedText, for the setup pages and an unauthorized browser.
+func TestSetupPagesHaveNoUntranslatedText(t *testing.T) {
 	w := web.New([32]byte{2}, slog.New(slog.DiscardHandler))
 	webtest.SpeakOnly(w, bracketed(t))
 	w.Begin(nil)
@@ -457,8 +457,8 @@ func unbracketed(root *html.Node) string {
 	return out.String()
 }
 
-// TestLanguage checks that pages follow Accept-Language until the user chooses a language.
-func TestLanguage(t *testing.T) {
+// TestLanguageFollowsTheBrowserUntilChosen checks that pages follow Accept-Language until the user chooses a language.
+func TestLanguageFollowsTheBrowserUntilChosen(t *testing.T) {
 	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	ask := func(wants string) string {
 		req, err := http.NewRequest(http.MethodGet, ana.BaseURL+"/offers", nil)
@@ -492,8 +492,8 @@ func TestLanguage(t *testing.T) {
 	}
 }
 
-// TestPriceInWords checks that a price is typed and shown in the user's language and stored in the shared form.
-func TestPriceInWords(t *testing.T) {
+// TestPriceIsTypedInTheUsersLanguage checks that a price is typed and shown in the user's language and stored in the shared form.
+func TestPriceIsTypedInTheUsersLanguage(t *testing.T) {
 	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	ana.Post("/language", "language", "de")
 	for _, price := range [][3]string{

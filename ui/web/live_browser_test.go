@@ -6,14 +6,16 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )
 
-// TestLive checks that changes by others appear on an open page without discarding typed text. Updates move buttons, so
+// TestLiveUpdatesKeepTypedText checks that changes by others appear on an open page without discarding typed text. Updates move buttons, so
 // the test presses them with the keyboard.
-func TestLive(t *testing.T) {
+func TestLiveUpdatesKeepTypedText(t *testing.T) {
+	tier.Race(t)
 	ctx := webtest.Chromium(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
@@ -26,8 +28,9 @@ func TestLive(t *testing.T) {
 		chromedp.Focus(chromedp.CSS(`button[value="say"]`)), chromedp.KeyEvent(" "), chromedp.WaitVisible(`//*[contains(text(), "Is there rye?")]`))
 }
 
-// TestLiveUnderThePointer checks that a page does not change while the pointer moves.
-func TestLiveUnderThePointer(t *testing.T) {
+// TestLiveUpdatesWaitForThePointer checks that a page does not change while the pointer moves.
+func TestLiveUpdatesWaitForThePointer(t *testing.T) {
+	tier.Race(t)
 	ctx := webtest.Chromium(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
@@ -50,8 +53,9 @@ func TestLiveUnderThePointer(t *testing.T) {
 	webtest.Run(t, ctx, chromedp.Evaluate[chromedp.Void](`clearInterval(window.hand)`), chromedp.WaitVisible(`//*[contains(text(), "Two are left.")]`))
 }
 
-// TestLiveButtonTakesAPlace checks that a click aimed at one payment does not decline the one that took its place.
-func TestLiveButtonTakesAPlace(t *testing.T) {
+// TestClickMissesAButtonThatJustMovedIn checks that a click aimed at one payment does not decline the one that took its place.
+func TestClickMissesAButtonThatJustMovedIn(t *testing.T) {
+	tier.Race(t)
 	ctx := webtest.Chromium(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	a, payers := webtest.OpenAsMember(t, ana), map[string]*nodetest.House{}
@@ -82,8 +86,8 @@ func TestLiveButtonTakesAPlace(t *testing.T) {
 	}
 }
 
-// TestSearchAsTyped checks that results follow the typed query, and that live updates keep that query.
-func TestSearchAsTyped(t *testing.T) {
+// TestResultsFollowTheTypedQuery checks that results follow the typed query, and that live updates keep that query.
+func TestResultsFollowTheTypedQuery(t *testing.T) {
 	ctx := webtest.Chromium(t)
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	a := webtest.OpenAsMember(t, ana)
@@ -103,8 +107,9 @@ func TestSearchAsTyped(t *testing.T) {
 	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+"/find"), chromedp.SendKeys(chromedp.CSS("#s"), "plu"), chromedp.WaitVisible(`//a[contains(., "More plums")]`))
 }
 
-// TestLiveVote checks that other people's votes and comments appear while the user types the reason for a vote.
-func TestLiveVote(t *testing.T) {
+// TestLiveVotesKeepTheTypedReason checks that other people's votes and comments appear while the user types the reason for a vote.
+func TestLiveVotesKeepTheTypedReason(t *testing.T) {
+	tier.Race(t)
 	ctx := webtest.Chromium(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara", "Dilnoza")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])

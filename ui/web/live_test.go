@@ -43,8 +43,8 @@ func staticText(t *testing.T, path, page string) (says []string) {
 	return says
 }
 
-// TestAllFollows checks that everyday actions by others change only the live regions of a page.
-func TestAllFollows(t *testing.T) {
+// TestChangesByOthersStayInLiveRegions checks that everyday actions by others change only the live regions of a page.
+func TestChangesByOthersStayInLiveRegions(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	a, bo, all := webtest.OpenAsMember(t, ana), others[0], append(others, ana)
 	bread := bo.Does(wish.AddListing{Listing: webtest.ListingCalled("Bread")}).String()
@@ -90,8 +90,8 @@ func without(all, these []string) []string {
 	return slices.DeleteFunc(slices.Clone(all), func(s string) bool { return slices.Contains(these, s) })
 }
 
-// TestHowFresh checks that pages with shared figures say how many other people have synced recently.
-func TestHowFresh(t *testing.T) {
+// TestSharedFiguresSayWhoHasSynced checks that pages with shared figures say how many other people have synced recently.
+func TestSharedFiguresSayWhoHasSynced(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	a, poll := webtest.OpenAsMember(t, ana), ana.Does(wish.OpenProposal{Title: "A bell"}).String()
 	nodetest.AwaitSame(append(others, ana)...)

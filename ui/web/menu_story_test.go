@@ -74,8 +74,8 @@ func (u newUser) voteYes() {
 	u.Press(`//button[@value="vote"]`)
 }
 
-// TestSweepFirstHour follows the checklist of each kind of co-op to its first order, decision or exchange.
-func TestSweepFirstHour(t *testing.T) {
+// TestChecklistLeadsEachCoopToItsMainJob follows the checklist of each kind of co-op to its first order, decision or exchange.
+func TestChecklistLeadsEachCoopToItsMainJob(t *testing.T) {
 	tier.Long(t)
 	ctx := webtest.Chromium(t)
 	webtest.Run(t, ctx, chromedp.EmulateViewport(375, 667), webtest.PreferTheme("light"))

@@ -16,9 +16,9 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
-// TestPaper checks that printable pages print whole, dark on white, on the expected number of sheets, and without
+// TestPagesPrintWholeWithoutControls checks that printable pages print whole, dark on white, on the expected number of sheets, and without
 // their controls.
-func TestPaper(t *testing.T) {
+func TestPagesPrintWholeWithoutControls(t *testing.T) {
 	ctx := webtest.SlowBrowser(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	bo, chiara := others[0], others[1]

@@ -101,9 +101,9 @@ func (y badYear) review(want ...string) {
 	y.chi.WantText(want...)
 }
 
-// TestSweepBadYear makes and corrects a year's mistakes through the pages, and compares the adopted accounts with a
+// TestAccountsAddUpAfterABadYear makes and corrects a year's mistakes through the pages, and compares the adopted accounts with a
 // calculation by hand.
-func TestSweepBadYear(t *testing.T) {
+func TestAccountsAddUpAfterABadYear(t *testing.T) {
 	tier.Long(t)
 	y := badYear{newTreasurersYear(t), time.Now().UTC().Year() + 1}
 	y.sleepUntil(time.April, 2)

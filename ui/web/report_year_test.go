@@ -167,8 +167,8 @@ func (y *treasurersYear) writeOffDee() {
 	y.propose()
 }
 
-// TestSweepTreasurersYear keeps a year's books through the pages, and compares them with the bank's statement.
-func TestSweepTreasurersYear(t *testing.T) {
+// TestYearOfBooksMatchesTheBank keeps a year's books through the pages, and compares them with the bank's statement.
+func TestYearOfBooksMatchesTheBank(t *testing.T) {
 	tier.Long(t)
 	y := newTreasurersYear(t)
 	ctx := y.ana.Ctx

@@ -25,8 +25,8 @@ func TestSeededCoopsRepeat(t *testing.T) {
 	}
 }
 
-// TestMeetingWithoutDraft checks that a meeting links to its minutes only if they are a draft that exists.
-func TestMeetingWithoutDraft(t *testing.T) {
+// TestMeetingLinksOnlyToExistingMinutes checks that a meeting links to its minutes only if they are a draft that exists.
+func TestMeetingLinksOnlyToExistingMinutes(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, me, bo := webtest.OpenAsMember(t, ana), ana.See().Me.ID, others[0].See().Me.ID
 	draft := ana.Does(wish.DraftProposal{Title: "Agenda", Text: "Nothing"})

@@ -15,8 +15,8 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
-// TestIcons checks that every icon that a page names is in the sprite.
-func TestIcons(t *testing.T) {
+// TestEveryNamedIconExists checks that every icon that a page names is in the sprite.
+func TestEveryNamedIconExists(t *testing.T) {
 	sprite, err := os.ReadFile("internal/kit/static/icons.svg")
 	if err != nil {
 		t.Fatal(err)
@@ -36,8 +36,8 @@ func TestIcons(t *testing.T) {
 	}
 }
 
-// TestNothingFromOutside checks that no served file refers to an external address.
-func TestNothingFromOutside(t *testing.T) {
+// TestNoFileNamesAnExternalAddress checks that no served file refers to an external address.
+func TestNoFileNamesAnExternalAddress(t *testing.T) {
 	outside := regexp.MustCompile(`(?:https?:)?//[a-z0-9.-]+\.[a-z]{2,}[^\s"'<>)]*`)
 	for path, source := range readMatching(t, webtest.PageFiles, webtest.PartialFiles, "internal/kit/static/*.*",
 		"internal/kit/static/*/*", "internal/kit/styles/*.css", "internal/kit/styles/*/*") {
@@ -52,8 +52,8 @@ func TestNothingFromOutside(t *testing.T) {
 	}
 }
 
-// TestAssets checks that static files are compressed on request and can be cached for ever under their hashed path.
-func TestAssets(t *testing.T) {
+// TestStaticFilesAreCompressedAndCached checks that static files are compressed on request and can be cached for ever under their hashed path.
+func TestStaticFilesAreCompressedAndCached(t *testing.T) {
 	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	path := regexp.MustCompile(`/static/[0-9a-f]{16}/style\.css`).FindString(ana.Get("/"))
 	whole := []byte(ana.Get(path))
@@ -106,8 +106,8 @@ func TestAssets(t *testing.T) {
 	}
 }
 
-// TestWeights checks that the style sheet is at most 50 kB, and a page's scripts at most 20 kB when compressed.
-func TestWeights(t *testing.T) {
+// TestStylesAndScriptsStaySmall checks that the style sheet is at most 50 kB, and a page's scripts at most 20 kB when compressed.
+func TestStylesAndScriptsStaySmall(t *testing.T) {
 	a := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	style, scripts := 0, bytes.Buffer{}
 	for _, m := range regexp.MustCompile(`"(/[^"]+\.(css|js))"`).FindAllStringSubmatch(a.Get("/"), -1) {

@@ -12,8 +12,8 @@ import (
 	"coop/ui/words"
 )
 
-// TestSectionsDeclareTheirPages checks that every page has a tab, and that all declarations refer to something.
-func TestSectionsDeclareTheirPages(t *testing.T) {
+// TestSubjectsDeclareTheirPages checks that every page has a tab, and that all declarations refer to something.
+func TestSubjectsDeclareTheirPages(t *testing.T) {
 	tabs := []string{kit.NoTab}
 	n := kit.Frame{Site: webtest.Site(), Translator: kit.Translator{Language: words.Window}, Status: api.Status{Rules: member.Rules}}.Navigation()
 	for _, tab := range slices.Concat(n.Main, n.Tools, []kit.Tab{n.People, n.More}) {

@@ -24,7 +24,7 @@ func refundBo(ana, bo *nodetest.House, prices ...string) (booking string) {
 	return booking
 }
 
-func TestCostsPage(t *testing.T) {
+func TestCostsWaitForASecondPerson(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	booking := refundBo(ana, others[0], "30", "25")
 	nodetest.AwaitSame(ana, others[1])

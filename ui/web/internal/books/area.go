@@ -13,7 +13,7 @@ import (
 //go:embed pages
 var templates embed.FS
 
-// Area is what this package adds to the site.
+// Area holds the package's part of the site.
 var Area = &kit.Area{
 	Subjects: []kit.Subject{
 		moneySubject, bankSubject, invoiceSubject, reportSubject, fundSubject, allowanceSubject, categorySubject,

@@ -55,7 +55,7 @@ func postAttachments(p *webtest.User, path string, status int, files ...string) 
 	return p.Read(resp, err, status)
 }
 
-func TestAttachmentOnPages(t *testing.T) {
+func TestAttachmentsAreShownSafely(t *testing.T) {
 	const quote = `<?xml version="1.0"?><Quote>480</Quote>`
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Cleo")
 	bo := others[0]

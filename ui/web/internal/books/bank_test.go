@@ -88,7 +88,7 @@ func bankForms(t *testing.T, covered map[string]bool) {
 	a.Send(link[1], "assign", "other", "Bo")
 }
 
-func TestSweepBankForms(t *testing.T) {
+func TestBankFormsSignOnce(t *testing.T) {
 	tier.Long(t)
 	bankForms(t, map[string]bool{})
 }

@@ -73,8 +73,8 @@ func playYear(c webtest.BooksCoop) (dividend string) {
 	return d.ID.String()
 }
 
-// TestBooksPages follows a year through the pages, and checks the figures that a member sees.
-func TestBooksPages(t *testing.T) {
+// TestBooksPagesShowAYearsFigures follows a year through the pages, and checks the figures that a member sees.
+func TestBooksPagesShowAYearsFigures(t *testing.T) {
 	c := newBooksCoop(t)
 	bo := webtest.OpenAsMember(t, c.Bo)
 	webtest.WantText(t, bo.Post("/money/pay", "do", "look", "to", "Ana", "amount", "40", "unit", "euro"),

@@ -92,7 +92,7 @@ func entryForms(t *testing.T, covered map[string]bool) {
 	webtest.WantText(t, a.Get(wear), "Discarded")
 }
 
-func TestSweepEntryForms(t *testing.T) {
+func TestEntryFormsSignOnce(t *testing.T) {
 	tier.Long(t)
 	entryForms(t, map[string]bool{})
 }

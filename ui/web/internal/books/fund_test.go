@@ -63,8 +63,8 @@ func (c fundCoop) do(h *nodetest.House, w wish.Wish) string {
 
 var billFile = base64.RawURLEncoding.EncodeToString([]byte("name,amount\nChiara,4.50\n"))
 
-// TestFundPages checks what a member sees while approving, pledging and accepting.
-func TestFundPages(t *testing.T) {
+// TestFundPagesFollowApprovalsAndPledges checks what a member sees while approving, pledging and accepting.
+func TestFundPagesFollowApprovalsAndPledges(t *testing.T) {
 	c := newFundCoop(t)
 	bo := webtest.OpenAsMember(t, c.bo)
 	webtest.WantText(t, bo.Get("/"), "Ana claims €12.50", "have €40.00 to pledge", "accept the combined payment")

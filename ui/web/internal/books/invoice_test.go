@@ -55,7 +55,7 @@ func invoiceForms(t *testing.T, covered map[string]bool) {
 	f.Send("/invoices/issued", "book", "name", "Elm School", "total", "120", "number", "7")
 }
 
-func TestInvoiceForms(t *testing.T) { invoiceForms(t, map[string]bool{}) }
+func TestInvoiceFormsSignOnce(t *testing.T) { invoiceForms(t, map[string]bool{}) }
 
 func TestInvoiceIsReviewedBeforeSaving(t *testing.T) {
 	house := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
@@ -81,7 +81,7 @@ func TestInvoiceIsReviewedBeforeSaving(t *testing.T) {
 	webtest.WantText(t, ana.Get("/invoices?q=48,45"), "Mill Farm · ", "€48.45")
 }
 
-func TestInvoiceWithoutAnOrder(t *testing.T) {
+func TestInvoiceNeedsNoOrder(t *testing.T) {
 	house := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
 	ana := webtest.OpenAsMember(t, house)
 	save := func(at string, fields ...string) string {

@@ -20,7 +20,7 @@ func send(m webtest.Tab) {
 	m.Press(`//button[@value="sign"]`)
 }
 
-func TestSweepMoneyInBrowser(t *testing.T) {
+func TestPaymentsWorkInBrowser(t *testing.T) {
 	tier.Long(t)
 	ctx := webtest.Chromium(t)
 	for _, test := range []struct {

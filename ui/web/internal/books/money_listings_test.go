@@ -10,9 +10,9 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
-// TestRequestForListing checks that someone who is about to pay for a listing is led to its open request, and that
+// TestPayerIsLedToTheOpenRequest checks that someone who is about to pay for a listing is led to its open request, and that
 // the request mentions a separate payment until that is refunded.
-func TestRequestForListing(t *testing.T) {
+func TestPayerIsLedToTheOpenRequest(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, all := others[0], append(others, ana)
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)
@@ -68,8 +68,8 @@ func TestRequestForListing(t *testing.T) {
 	webtest.WantText(t, b.Get("/offers/"+need), "You paid Ana €12.50 on ")
 }
 
-// TestGuestWithoutCredit checks that both sides learn why a guest cannot pay.
-func TestGuestWithoutCredit(t *testing.T) {
+// TestBothSidesLearnWhyAGuestCannotPay checks that both sides learn why a guest cannot pay.
+func TestBothSidesLearnWhyAGuestCannotPay(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
 	const remedy = "ask a member to propose you for membership"
@@ -89,8 +89,8 @@ func TestGuestWithoutCredit(t *testing.T) {
 	webtest.WantText(t, a.Get("/"), "they get a vote and the members’ credit limit")
 }
 
-// TestBalanceExplained checks that balances name the payments that they leave out, and the credit that they include.
-func TestBalanceExplained(t *testing.T) {
+// TestBalanceNamesWhatItLeavesOut checks that balances name the payments that they leave out, and the credit that they include.
+func TestBalanceNamesWhatItLeavesOut(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
 	payment := others[0].Does(wish.Pay{Who: "Ana", Amount: "20", Unit: "euro"}).String()

@@ -24,8 +24,8 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
-// TestPay follows a payment for an offer through review, acceptance and a partial refund.
-func TestPay(t *testing.T) {
+// TestPaymentIsReviewedAcceptedAndRefunded follows a payment for an offer through review, acceptance and a partial refund.
+func TestPaymentIsReviewedAcceptedAndRefunded(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
 	bread := strings.TrimPrefix(webtest.PagePath(b.Post("/offers/new", "kind", "offer", "title", "Bread", "price",
@@ -72,8 +72,8 @@ func TestPay(t *testing.T) {
 	webtest.WantText(t, b.Get(webtest.PagePath(paid)), "Refunded €0.60")
 }
 
-// TestPayTooMuch checks that a payment that would fail is refused before the review, and that the input is kept.
-func TestPayTooMuch(t *testing.T) {
+// TestOverdraftIsRefusedBeforeReview checks that a payment that would fail is refused before the review, and that the input is kept.
+func TestOverdraftIsRefusedBeforeReview(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo")
 	a := webtest.OpenAsMember(t, ana)
 	page := a.PostExpecting("/money/pay", http.StatusConflict, "to", "Bo", "amount", "70", "unit", "hour", "note",
@@ -88,8 +88,8 @@ func TestPayTooMuch(t *testing.T) {
 		"much")
 }
 
-// TestStrangePrice checks that a price is filled in only if the co-op uses its currency.
-func TestStrangePrice(t *testing.T) {
+// TestPriceInAnotherCurrencyIsNotFilledIn checks that a price is filled in only if the co-op uses its currency.
+func TestPriceInAnotherCurrencyIsNotFilledIn(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
 	pay := func(price string) string {
@@ -106,8 +106,8 @@ func TestStrangePrice(t *testing.T) {
 	}
 }
 
-// TestPayNamesakes checks that the form marks confusable names, and that a marked name selects the right person.
-func TestPayNamesakes(t *testing.T) {
+// TestPayFormTellsNamesakesApart checks that the form marks confusable names, and that a marked name selects the right person.
+func TestPayFormTellsNamesakesApart(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Rob")
 	a := webtest.OpenAsMember(t, ana)
 	others[1].Does(wish.Rename{Name: "B0", Sure: true})
@@ -125,8 +125,8 @@ func TestPayNamesakes(t *testing.T) {
 	}
 }
 
-// TestAsk covers paying, declining and cancelling a payment request.
-func TestAsk(t *testing.T) {
+// TestRequestIsPaidDeclinedOrCancelled covers paying, declining and cancelling a payment request.
+func TestRequestIsPaidDeclinedOrCancelled(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
 	ask := func(amount, shown string) string {
@@ -163,8 +163,8 @@ func TestAsk(t *testing.T) {
 	webtest.WantText(t, a.Get(third), "Cancelled. No money was moved.")
 }
 
-// TestPayWhatWasTakenBack pays a request that was cancelled concurrently, and checks that the payer is told.
-func TestPayWhatWasTakenBack(t *testing.T) {
+// TestPayerLearnsOfACancelledRequest pays a request that was cancelled concurrently, and checks that the payer is told.
+func TestPayerLearnsOfACancelledRequest(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	b := webtest.OpenAsMember(t, others[0])
 	asked := ana.Does(wish.Request{Who: "Bo", Amount: "2"}).String()
@@ -180,8 +180,8 @@ func TestPayWhatWasTakenBack(t *testing.T) {
 	webtest.WantText(t, b.Get("/payments/"+asked), "Cancelled. No money was moved.")
 }
 
-// TestAcceptedByItself turns auto-accept on and off.
-func TestAcceptedByItself(t *testing.T) {
+// TestAutoAcceptTurnsOnAndOff turns auto-accept on and off.
+func TestAutoAcceptTurnsOnAndOff(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
 	webtest.WantText(t, b.Get("/money"), "Auto-accept is off.")
@@ -195,8 +195,8 @@ func TestAcceptedByItself(t *testing.T) {
 	webtest.WantText(t, b.Post("/money", "do", "by-hand", "unit", "hour"), "Auto-accept is off.")
 }
 
-// TestStatementSheet checks a statement on screen, as CSV in two languages, and as a journal that hledger reads.
-func TestStatementSheet(t *testing.T) {
+// TestStatementAgreesInEveryFormat checks a statement on screen, as CSV in two languages, and as a journal that hledger reads.
+func TestStatementAgreesInEveryFormat(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a := webtest.OpenAsMember(t, ana)
 	ana.Does(wish.Pay{Who: "treasury", Amount: "2", Note: "=dues; \"half\""})
@@ -234,8 +234,8 @@ func TestStatementSheet(t *testing.T) {
 	}
 }
 
-// TestLongStatement checks that a long statement is paged on screen and complete for printing.
-func TestLongStatement(t *testing.T) {
+// TestLongStatementIsPagedButPrintsWhole checks that a long statement is paged on screen and complete for printing.
+func TestLongStatementIsPagedButPrintsWhole(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	a := webtest.OpenAsMember(t, ana)
 	for n := range 130 {
@@ -256,8 +256,8 @@ func TestLongStatement(t *testing.T) {
 		"130 payments in this period.")
 }
 
-// TestTreasury pays an instalment of an approved expense, with a warning that the treasury goes below zero.
-func TestTreasury(t *testing.T) {
+// TestInstalmentWarnsOfANegativeTreasury pays an instalment of an approved expense, with a warning that the treasury goes below zero.
+func TestInstalmentWarnsOfANegativeTreasury(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
 	webtest.WantText(t, a.Get("/treasury"), "No expenses are waiting to be paid.")
@@ -295,8 +295,8 @@ func TestTreasury(t *testing.T) {
 	}
 }
 
-// TestMoneyOfAnything opens every money page of a co-op that holds random records.
-func TestMoneyOfAnything(t *testing.T) {
+// TestMoneyPagesRenderRandomRecords opens every money page of a co-op that holds random records.
+func TestMoneyPagesRenderRandomRecords(t *testing.T) {
 	tier.Long(t)
 	ana := nodetest.FoundSeeded(t, 1, "Ana", "hour", "euro")
 	ana.Anything(2, 1500)
@@ -315,8 +315,9 @@ func TestMoneyOfAnything(t *testing.T) {
 	}
 }
 
-// TestMoneyLive checks that new payments appear on an open page, and that a search stays in effect when they do.
-func TestMoneyLive(t *testing.T) {
+// TestLivePaymentsKeepTheSearch checks that new payments appear on an open page, and that a search stays in effect when they do.
+func TestLivePaymentsKeepTheSearch(t *testing.T) {
+	tier.Race(t)
 	ctx := webtest.Chromium(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	a := webtest.OpenAsMember(t, ana)
@@ -431,8 +432,8 @@ func leaveWillow(h, witness *nodetest.House) {
 	}
 }
 
-// TestPaymentHeadlines checks that a payment is called paid only once it is, and that nobody is mistaken for a party.
-func TestPaymentHeadlines(t *testing.T) {
+// TestPaymentIsCalledPaidOnlyOnceItIs checks that a payment is called paid only once it is, and that nobody is mistaken for a party.
+func TestPaymentIsCalledPaidOnlyOnceItIs(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, all := others[0], append(others, ana)
 	a, b, c := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo), webtest.OpenAsMember(t, others[1])
@@ -468,8 +469,8 @@ func TestPaymentHeadlines(t *testing.T) {
 		"Balance now−€2.00 −€3.00 once pending", "Your pending payments−€1.00", "once paid −€4.50")
 }
 
-// TestPayDirection checks the warning for each kind of listing, owner and direction, on the form and on the review.
-func TestPayDirection(t *testing.T) {
+// TestReversedPaymentGetsAWarning checks the warning for each kind of listing, owner and direction, on the form and on the review.
+func TestReversedPaymentGetsAWarning(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	a, bo := webtest.OpenAsMember(t, ana), others[0]
 	post := func(h *nodetest.House, kind string) string {
@@ -510,8 +511,8 @@ func TestPayDirection(t *testing.T) {
 	webtest.WantText(t, a.Get("/payments/"+request), "Here you would pay Bo instead.")
 }
 
-// TestHoursEcho checks that forms without a review show how "1.30" is read before they pay it.
-func TestHoursEcho(t *testing.T) {
+// TestAmbiguousHoursAreEchoedBeforePaying checks that forms without a review show how "1.30" is read before they pay it.
+func TestAmbiguousHoursAreEchoedBeforePaying(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a := webtest.OpenAsMember(t, ana)
 	nodetest.Decide([]string{"budget:Bo,2.5 hour,repairs"}, ana, others[0])

@@ -60,7 +60,7 @@ func annualPages(t *testing.T, ctx context.Context) {
 	})
 }
 
-func TestAnnualAccountsPages(t *testing.T) {
+func TestAnnualFiguresLeadToTheirEntries(t *testing.T) {
 	house := keepTwoYears(t)
 	ana := webtest.OpenAsMember(t, house)
 	page := ana.Get("/books/report?year=2020")
@@ -93,7 +93,7 @@ func TestAnnualAccountsPages(t *testing.T) {
 	}
 }
 
-func TestSecondView(t *testing.T) {
+func TestSignedYearCanBeViewedByAccountingDay(t *testing.T) {
 	c := newYearCoop(t, 2)
 	decide(c, "bylaw:period-first=219901")
 	c.Do(c.Ana, endPeriod{})
@@ -105,7 +105,7 @@ func TestSecondView(t *testing.T) {
 	webtest.WantText(t, ana.Get("/books/report?year=2020"), "Second view", "Surplus or deficit €0.00 €8.00")
 }
 
-func TestAuditorsDownload(t *testing.T) {
+func TestAuditorsDownloadHasReportsAndJournal(t *testing.T) {
 	house := keepTwoYears(t)
 	for _, path := range house.FilesWith([]byte(fridgeReceipt)) {
 		if err := os.Remove(path); err != nil {

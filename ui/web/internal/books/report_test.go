@@ -17,8 +17,8 @@ func reportPages(t *testing.T, ctx context.Context) {
 	webtest.CheckPages(t, ctx, webtest.OpenTab(t, ctx, c.Bo).User, map[string]string{"report": "/books"})
 }
 
-// TestReportPage checks the report for a range of periods, and its downloads.
-func TestReportPage(t *testing.T) {
+// TestReportCoversARangeOfPeriods checks the report for a range of periods, and its downloads.
+func TestReportCoversARangeOfPeriods(t *testing.T) {
 	c := newBooksCoop(t)
 	ana := webtest.OpenAsMember(t, c.Ana)
 	webtest.WantText(t, ana.Get("/books?unit=euro"), "no confirmed payments")

@@ -52,8 +52,8 @@ func (s *fakeComputer) Take(_ context.Context, h web.Habits) error {
 	return nil
 }
 
-// TestHomes checks opening other accounts and saving the startup settings.
-func TestHomes(t *testing.T) {
+// TestOtherAccountsOpenAndStartupIsSaved checks opening other accounts and saving the startup settings.
+func TestOtherAccountsOpenAndStartupIsSaved(t *testing.T) {
 	ana, on := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana")), &fakeComputer{habits: web.Habits{May: true}}
 	ana.Server.On(on)
 	webtest.WantText(t, ana.Get("/homes"), "Ana", "Willow Street · current account", "Bo", "Brass Band", "newer version of Coop",
@@ -74,8 +74,8 @@ func TestHomes(t *testing.T) {
 	}
 }
 
-// TestRemove checks that removing a co-op warns of what is lost, and needs the co-op's name and a confirmation.
-func TestRemove(t *testing.T) {
+// TestRemovingACoopWarnsAndNeedsItsName checks that removing a co-op warns of what is lost, and needs the co-op's name and a confirmation.
+func TestRemovingACoopWarnsAndNeedsItsName(t *testing.T) {
 	street, _, others := nodetest.Willow(t, true, "Bo")
 	b, removed := webtest.OpenAsMember(t, others[0]), false
 	b.Server.Attach(others[0].Node, api.Process{Remove: func() { removed = true }})
@@ -94,8 +94,8 @@ func TestRemove(t *testing.T) {
 	}
 }
 
-// TestManifest checks that the web app manifest names the co-op and needs the session cookie.
-func TestManifest(t *testing.T) {
+// TestManifestNamesTheCoopAndNeedsTheCookie checks that the web app manifest names the co-op and needs the session cookie.
+func TestManifestNamesTheCoopAndNeedsTheCookie(t *testing.T) {
 	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	if page := ana.Get("/"); !strings.Contains(page, `<link rel="manifest" href="/manifest.webmanifest" crossorigin="use-credentials">`) {
 		t.Error("the page names no manifest")
@@ -107,8 +107,8 @@ func TestManifest(t *testing.T) {
 	ana.Read(resp, err, http.StatusUnauthorized)
 }
 
-// TestKeys checks that keyboard shortcuts work, except in a text field or when they are turned off.
-func TestKeys(t *testing.T) {
+// TestShortcutsWorkOutsideTextFields checks that keyboard shortcuts work, except in a text field or when they are turned off.
+func TestShortcutsWorkOutsideTextFields(t *testing.T) {
 	ctx := webtest.Chromium(t)
 	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	ana.Post("/offers/new", "kind", "offer", "title", "Bread")
@@ -143,8 +143,8 @@ func camera(t *testing.T, frames []byte) context.Context {
 		chromedp.Flag("use-file-for-fake-video-capture", film))
 }
 
-// TestCamera checks that the camera reads an invitation's QR code.
-func TestCamera(t *testing.T) {
+// TestCameraReadsAnInvitation checks that the camera reads an invitation's QR code.
+func TestCameraReadsAnInvitation(t *testing.T) {
 	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	_, drawn := createInvitationOnPage(t, ana)
 	var frame bytes.Buffer

@@ -90,7 +90,7 @@ func hostingForms(t *testing.T, covered map[string]bool) {
 	f.Send(hostPage, "remove", "domain", "coop.test")
 }
 
-func TestHostingForms(t *testing.T) { hostingForms(t, map[string]bool{}) }
+func TestHostingFormsSignOnce(t *testing.T) { hostingForms(t, map[string]bool{}) }
 
 func TestHostIsAddedReplacedAndRemoved(t *testing.T) {
 	c := newHostedCoop(t)
@@ -136,7 +136,7 @@ func TestHostAsOnlyTeller(t *testing.T) {
 	webtest.WantText(t, webtest.OpenAsMember(t, ana).Get("/decisions/"+id.String()), "choose who wins a draw")
 }
 
-func TestHostedAppDiffers(t *testing.T) {
+func TestDifferingHostedAppIsReported(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, false)
 	if err := ana.Node.SetAppDiffers(t.Context(), reason.New("host/app-differs", "https://coop.test/", "a.js")); err != nil {
 		t.Fatal(err)

@@ -26,9 +26,9 @@ func unlockFields(page string) (fields []string) {
 	return fields
 }
 
-// TestLocked checks that the keys lock when idle, that unlocking keeps the form, and that no page echoes the
+// TestUnlockingKeepsTheFormAndHidesThePassphrase checks that the keys lock when idle, that unlocking keeps the form, and that no page echoes the
 // passphrase.
-func TestLocked(t *testing.T) {
+func TestUnlockingKeepsTheFormAndHidesThePassphrase(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	const right = "plum ladder frost violin"
@@ -64,8 +64,8 @@ func TestLocked(t *testing.T) {
 	}
 }
 
-// TestLostComputer follows the steps on the page for a lost device.
-func TestLostComputer(t *testing.T) {
+// TestLostDevicePageLeadsThroughItsSteps follows the steps on the page for a lost device.
+func TestLostDevicePageLeadsThroughItsSteps(t *testing.T) {
 	street, ana, _ := nodetest.Willow(t, true)
 	phone := nodetest.Join(t, street, ana.DeviceCode(0), "phone")
 	street.Meet(ana, phone)
@@ -84,8 +84,8 @@ func TestLostComputer(t *testing.T) {
 	webtest.WantText(t, a.Get("/computer/lost"), "Create recovery invitation")
 }
 
-// TestAfterSpareWords checks that what a member writes after switching to the spare phrase is attributed to them.
-func TestAfterSpareWords(t *testing.T) {
+// TestSparePhraseKeepsAuthorship checks that what a member writes after switching to the spare phrase is attributed to them.
+func TestSparePhraseKeepsAuthorship(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	spare, id := start.NewWords(), others[0].See().Me.ID
 	others[0].Does(wish.NameSpare{Spare: spare})

@@ -33,8 +33,8 @@ func uploadHistory(p *webtest.User, status int, books string) string {
 	return p.Read(resp, err, status)
 }
 
-// TestPast checks importing, reading and deleting another co-op's history, and that a forged file is refused.
-func TestPast(t *testing.T) {
+// TestHistoryIsImportedUnlessForged checks importing, reading and deleting another co-op's history, and that a forged file is refused.
+func TestHistoryIsImportedUnlessForged(t *testing.T) {
 	a, books := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana")), otherAuditFile(t)
 	webtest.RefuseText(t, uploadHistory(a, http.StatusConflict, strings.ReplaceAll(books, "Jam", "Ham")), "View history")
 	id := webtest.HiddenValue(uploadHistory(a, http.StatusOK, books), "id")

@@ -211,7 +211,7 @@ var exampleSetup = web.PhoneSetup{
 	Authority: []byte("abc"), AuthorityName: "Coop 192.168.1.10",
 }
 
-func TestPhoneSetupPage(t *testing.T) {
+func TestPhoneSetupOffersTheCertificate(t *testing.T) {
 	p := &webtest.User{TB: t, BaseURL: webtest.Serve(t, exampleSetup.Handler(slog.New(slog.DiscardHandler))).URL, Client: &http.Client{}}
 	page := p.Get("/")
 	webtest.WantText(t, page, "BA 78 16 BF 8F 01 CF EA", "takes your keys", "Certificate Trust Settings", "CA certificate")

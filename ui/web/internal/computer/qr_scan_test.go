@@ -37,9 +37,9 @@ func createInvitationOnPage(t *testing.T, p *webtest.User) (string, *go_qr.QrCod
 	return code[1], q
 }
 
-// TestPhotoOfAnInvite: an invitation is read from a picture, and a code of its size from photographs of varying
+// TestInvitationIsReadFromAPhoto: an invitation is read from a picture, and a code of its size from photographs of varying
 // quality. That code is fixed, because the decoder misses a few random ones in the worst photograph.
-func TestPhotoOfAnInvite(t *testing.T) {
+func TestInvitationIsReadFromAPhoto(t *testing.T) {
 	t.Parallel()
 	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	code, drawn := createInvitationOnPage(t, ana)
@@ -81,8 +81,8 @@ func TestPhotoOfAnInvite(t *testing.T) {
 	}
 }
 
-// TestPhotoAslant: this code is found only after the image is rotated.
-func TestPhotoAslant(t *testing.T) {
+// TestSlantedCodeIsRead: this code is found only after the image is rotated.
+func TestSlantedCodeIsRead(t *testing.T) {
 	text := strings.Repeat(fmt.Sprintf("%X", sha256.Sum256([]byte{14})), 6)[:335]
 	code, err := go_qr.EncodeText(text, go_qr.Low)
 	if err != nil {
@@ -99,8 +99,8 @@ func TestPhotoAslant(t *testing.T) {
 const falseCorners = "HTTPS://EXAMPLE.ORG/COOPERATIVE/F10127742E07A7705735572F823574B89AAF1CBE071935CB9E75E5CFEB817700" +
 	"CB484D1100A10AD5C32B59C3D6565211108AA9EF0611D7EC830C1B66F60E614D"
 
-// TestPictureWithoutAnInvite: each kind of unusable image gets its own message.
-func TestPictureWithoutAnInvite(t *testing.T) {
+// TestEachUnusablePictureGetsItsMessage: each kind of unusable image gets its own message.
+func TestEachUnusablePictureGetsItsMessage(t *testing.T) {
 	bo := webtest.OpenAsNewcomer(t)
 	picture := func(what image.Image) []byte {
 		var b bytes.Buffer
@@ -128,8 +128,8 @@ func TestPictureWithoutAnInvite(t *testing.T) {
 	}
 }
 
-// TestPictureOfCorners: an image full of finder patterns is rejected. Comparing all of them would take hours.
-func TestPictureOfCorners(t *testing.T) {
+// TestPictureFullOfFinderPatternsIsRejected: an image full of finder patterns is rejected. Comparing all of them would take hours.
+func TestPictureFullOfFinderPatternsIsRejected(t *testing.T) {
 	full := image.NewGray(image.Rect(0, 0, 1600, 1600))
 	for i := range full.Pix {
 		x, y := i%full.Stride/2%9, i/full.Stride/2%9
@@ -146,8 +146,8 @@ func TestPictureOfCorners(t *testing.T) {
 	webtest.WantText(t, webtest.OpenAsNewcomer(t).UploadCode("/join", file.Bytes(), http.StatusBadRequest), "no QR code was found in the picture")
 }
 
-// TestInviteAsALink: an invitation link fills in the join form once and submits nothing.
-func TestInviteAsALink(t *testing.T) {
+// TestInvitationLinkOnlyFillsTheForm: an invitation link fills in the join form once and submits nothing.
+func TestInvitationLinkOnlyFillsTheForm(t *testing.T) {
 	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	code, _ := createInvitationOnPage(t, ana)
 	i, err := member.ParseInvite(code)

@@ -22,8 +22,8 @@ func reminderPages(t *testing.T, ctx context.Context) {
 	webtest.CheckPages(t, ctx, ana, map[string]string{"reminders": remindersPage})
 }
 
-// TestRemindersWhileOffline checks that choices are kept on the device, and are never signed.
-func TestRemindersWhileOffline(t *testing.T) {
+// TestReminderChoicesStayOnTheDevice checks that choices are kept on the device, and are never signed.
+func TestReminderChoicesStayOnTheDevice(t *testing.T) {
 	_, house, _ := nodetest.Willow(t, true)
 	ana := webtest.OpenAsMember(t, house)
 	shows := func(page, want string) {

@@ -15,8 +15,8 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
-// TestSettingsInBrowser follows the paths that members take to their settings.
-func TestSettingsInBrowser(t *testing.T) {
+// TestSettingsWorkInBrowser follows the paths that members take to their settings.
+func TestSettingsWorkInBrowser(t *testing.T) {
 	tier.Long(t)
 	ctx := webtest.Chromium(t)
 	t.Run("every section is reachable from Home on a phone", func(t *testing.T) { reachSections(t, ctx) })

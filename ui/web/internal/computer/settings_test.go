@@ -24,8 +24,8 @@ import (
 	"coop/ui/words"
 )
 
-// TestComputer checks renaming and removing a device, through the Settings page's second path.
-func TestComputer(t *testing.T) {
+// TestSettingsRenameAndRemoveADevice checks renaming and removing a device, through the Settings page's second path.
+func TestSettingsRenameAndRemoveADevice(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	b := webtest.OpenAsMember(t, others[0])
 	code := webtest.FieldValue(t, b.Post("/invites", "device", "1"), "code")
@@ -48,9 +48,9 @@ func TestComputer(t *testing.T) {
 	webtest.WantText(t, webtest.OpenAsMember(t, ana).Get("/people/"+webtest.IDOf(others[0])), "Bo Lindqvist", "phone Removed")
 }
 
-// TestSeat checks that the teller role moves between a member's devices, and that removing the teller needs a
+// TestTellerRoleMovesBetweenDevices checks that the teller role moves between a member's devices, and that removing the teller needs a
 // successor.
-func TestSeat(t *testing.T) {
+func TestTellerRoleMovesBetweenDevices(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	phone := nodetest.Join(t, street, ana.DeviceCode(0), "phone")
 	street.Meet(ana, phone, others[0])
@@ -68,9 +68,9 @@ func TestSeat(t *testing.T) {
 	webtest.WantText(t, a.Get("/settings"), "phone Removed", "laptop Confirms payments and votes")
 }
 
-// TestLostSeat checks that a member who has lost the only teller is told so, and is offered nothing that would need
+// TestLossOfTheOnlyTellerIsExplained checks that a member who has lost the only teller is told so, and is offered nothing that would need
 // that device.
-func TestLostSeat(t *testing.T) {
+func TestLossOfTheOnlyTellerIsExplained(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	backup, laptop := ana.Backup(), ana.See().Device.String()
 	ana.Close()
@@ -93,8 +93,8 @@ func TestLostSeat(t *testing.T) {
 	webtest.RefuseText(t, page, "Use as teller")
 }
 
-// TestAnew checks the instructions for a member who has lost the only teller and has no one to sign with.
-func TestAnew(t *testing.T) {
+// TestLoneMemberLearnsHowToStartAgain checks the instructions for a member who has lost the only teller and has no one to sign with.
+func TestLoneMemberLearnsHowToStartAgain(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
 	backup := ana.Backup()
@@ -108,8 +108,8 @@ func TestAnew(t *testing.T) {
 	webtest.WantText(t, a.Get("/sync/others"), "coop --home '/a' down", "coop found --from '/a' You will see", "First sync with")
 }
 
-// TestComeBack checks that any member can create a recovery invitation, and that it asks for the recovery phrase.
-func TestComeBack(t *testing.T) {
+// TestAnyMemberCreatesARecoveryInvitation checks that any member can create a recovery invitation, and that it asks for the recovery phrase.
+func TestAnyMemberCreatesARecoveryInvitation(t *testing.T) {
 	_, _, others := nodetest.Willow(t, true, "Bo")
 	b := webtest.OpenAsMember(t, others[0])
 	webtest.WantText(t, b.Get("/invites"), "recovery invitation")
@@ -121,8 +121,8 @@ func TestComeBack(t *testing.T) {
 	}
 }
 
-// TestCopy checks that a copied data folder signs nothing until the user confirms that it is the only copy.
-func TestCopy(t *testing.T) {
+// TestCopiedFolderSignsNothingUntilConfirmed checks that a copied data folder signs nothing until the user confirms that it is the only copy.
+func TestCopiedFolderSignsNothingUntilConfirmed(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Close()
 	dir := filepath.Dir(ana.Home.StoreDir())
@@ -148,8 +148,8 @@ func TestCopy(t *testing.T) {
 	a.Post("/offers/new", "kind", "offer", "title", "Bread")
 }
 
-// TestLeave checks that leaving shows what is still open and needs the co-op's name.
-func TestLeave(t *testing.T) {
+// TestLeavingShowsOpenItemsAndNeedsTheName checks that leaving shows what is still open and needs the co-op's name.
+func TestLeavingShowsOpenItemsAndNeedsTheName(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	b, who := webtest.OpenAsMember(t, others[0]), others[0].See().Me.ID
 	b.Post("/offers/new", "kind", "offer", "title", "Bread")
@@ -165,8 +165,8 @@ func TestLeave(t *testing.T) {
 	}
 }
 
-// TestStop checks that stopping Coop shows a last page.
-func TestStop(t *testing.T) {
+// TestStoppingShowsALastPage checks that stopping Coop shows a last page.
+func TestStoppingShowsALastPage(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	p := webtest.OpenAsMember(t, ana)
 	down := false
@@ -177,8 +177,8 @@ func TestStop(t *testing.T) {
 	}
 }
 
-// TestSync checks the Sync page with a peer, without one, and after catching up.
-func TestSync(t *testing.T) {
+// TestSyncPageFollowsItsPeers checks the Sync page with a peer, without one, and after catching up.
+func TestSyncPageFollowsItsPeers(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	others[0].Await("Ana's digest", func(d *desk.Desk) bool { return len(d.Peers) > 0 && d.Peers[0].Equal })
 	b := webtest.OpenAsMember(t, others[0])
@@ -201,8 +201,8 @@ func TestSync(t *testing.T) {
 	webtest.RefuseText(t, b.Get("/sync"), "1 h to Ana")
 }
 
-// TestSyncWords checks that the sync indicator shows the most urgent status.
-func TestSyncWords(t *testing.T) {
+// TestSyncIndicatorShowsTheMostUrgentStatus checks that the sync indicator shows the most urgent status.
+func TestSyncIndicatorShowsTheMostUrgentStatus(t *testing.T) {
 	since, wrong := time.Now(), &api.Said{Text: "x"}
 	peer := func(equal bool, left uint64) api.Peer {
 		return api.Peer{Live: true, Heard: since, Equal: equal, Receiving: left}
@@ -230,8 +230,8 @@ func TestSyncWords(t *testing.T) {
 	}
 }
 
-// TestStandstill checks that Home warns when the tellers have been offline for days, and not before.
-func TestStandstill(t *testing.T) {
+// TestHomeWarnsOfLongAbsentTellers checks that Home warns when the tellers have been offline for days, and not before.
+func TestHomeWarnsOfLongAbsentTellers(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	bo, chiara := others[0], others[1]
 	b := webtest.OpenAsMember(t, bo)
@@ -246,8 +246,8 @@ func TestStandstill(t *testing.T) {
 	webtest.WantText(t, b.Get("/"), "tellers", "Try to contact them")
 }
 
-// TestTheme checks that a chosen theme is set before the style sheet loads, and that an unknown one is ignored.
-func TestTheme(t *testing.T) {
+// TestChosenThemeIsSetBeforeStylesLoad checks that a chosen theme is set before the style sheet loads, and that an unknown one is ignored.
+func TestChosenThemeIsSetBeforeStylesLoad(t *testing.T) {
 	a := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	for _, c := range [][2]string{{"dark", "dark"}, {"light", "light"}, {"pink", ""}, {"", ""}} {
 		a.Post("/computer", "do", "theme", "theme", c[0])
@@ -259,8 +259,8 @@ func TestTheme(t *testing.T) {
 	}
 }
 
-// TestReseat checks that members replace a lost teller by passing a text between their pages.
-func TestReseat(t *testing.T) {
+// TestMembersReplaceALostTeller checks that members replace a lost teller by passing a text between their pages.
+func TestMembersReplaceALostTeller(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	bo, chiara := others[0], others[1]
 	street.Part(ana)
@@ -285,8 +285,8 @@ func TestReseat(t *testing.T) {
 	webtest.WantText(t, b.Get("/sync"), "confirm payments and votes. B Bolaptop This computer")
 }
 
-// TestSyncOtherVersion checks that the Sync page reports a peer with an incompatible version, and who must update.
-func TestSyncOtherVersion(t *testing.T) {
+// TestSyncPageSaysWhoMustUpdate checks that the Sync page reports a peer with an incompatible version, and who must update.
+func TestSyncPageSaysWhoMustUpdate(t *testing.T) {
 	a := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	webtest.RefuseText(t, a.Get("/sync"), "version of Coop")
 	webtest.WantText(t, syncPageAfter(a, *reason.New(replica.PeerVersion, 2, 1)), "runs a newer version of Coop",
@@ -295,9 +295,9 @@ func TestSyncOtherVersion(t *testing.T) {
 		"Ask its owner to install")
 }
 
-// TestLostDeviceSelected checks that the page for a lost device opens the form of the device that the link names,
+// TestLinkSelectsTheLostDevice checks that the page for a lost device opens the form of the device that the link names,
 // and never offers to remove this computer.
-func TestLostDeviceSelected(t *testing.T) {
+func TestLinkSelectsTheLostDevice(t *testing.T) {
 	street, ana, _ := nodetest.Willow(t, true)
 	var key string
 	for _, name := range []string{"phone", "tablet"} {

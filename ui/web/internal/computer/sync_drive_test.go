@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"testing"
 
+	"coop/internal/tier"
 	"coop/node/courier"
 	"coop/node/nodetest"
 	"coop/ui/web/internal/webtest"
@@ -28,8 +29,9 @@ func uploadSyncFiles(p *webtest.User, status int, passphrase string, files ...st
 	return p.Read(resp, err, status)
 }
 
-// TestStick checks that two people who never share a network can join and trade through sync files.
-func TestStick(t *testing.T) {
+// TestSyncFilesSufficeToJoinAndTrade checks that two people who never share a network can join and trade through sync files.
+func TestSyncFilesSufficeToJoinAndTrade(t *testing.T) {
+	tier.Race(t)
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	invite, err := ana.Invite(t.Context(), 1, 0, true)
 	if err != nil {
@@ -62,8 +64,8 @@ func TestStick(t *testing.T) {
 	webtest.WantText(t, uploadSyncFiles(a, http.StatusOK, "goat", locked.String()), "No new changes.")
 }
 
-// TestRefuseOnDrive checks that a join request that arrived in a sync file can be refused on the same page.
-func TestRefuseOnDrive(t *testing.T) {
+// TestJoinRequestInASyncFileCanBeRefused checks that a join request that arrived in a sync file can be refused on the same page.
+func TestJoinRequestInASyncFileCanBeRefused(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	invite, err := ana.Invite(t.Context(), 1, 0, true)
 	if err != nil {

@@ -13,9 +13,9 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
-// TestDelayed checks that both sides are told when a member's records are rate-limited, whether they arrive by file or
+// TestBothSidesLearnOfRateLimits checks that both sides are told when a member's records are rate-limited, whether they arrive by file or
 // by network, and that the receiver can accept the rest.
-func TestDelayed(t *testing.T) {
+func TestBothSidesLearnOfRateLimits(t *testing.T) {
 	street, ana, rest := nodetest.Willow(t, false, "Bo")
 	bo := rest[0]
 	street.Part(bo)
@@ -42,7 +42,7 @@ func TestDelayed(t *testing.T) {
 	}
 }
 
-func TestBackloggedIsTold(t *testing.T) {
+func TestLimitOfPendingActionsIsExplained(t *testing.T) {
 	street, ana, rest := nodetest.Willow(t, true, "Bo")
 	bo := rest[0]
 	street.Part(bo)

@@ -65,9 +65,9 @@ func noise(bytes int) (text string) {
 	return text
 }
 
-// TestPictures checks that two computers exchange their new changes by QR code, even if their whole history would not
+// TestQRCodesCarryNewChanges checks that two computers exchange their new changes by QR code, even if their whole history would not
 // fit.
-func TestPictures(t *testing.T) {
+func TestQRCodesCarryNewChanges(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	ana.Does(wish.DraftProposal{Title: "Handbook", Text: noise(20_000)})
@@ -98,8 +98,8 @@ func TestPictures(t *testing.T) {
 	webtest.WantText(t, scanImages(a, http.StatusOK, cameraImages(b.Post(pictures))), "too many changes to sync by QR code")
 }
 
-// TestFilm checks that a browser scans a sequence of QR codes with its camera and shows its reply as another.
-func TestFilm(t *testing.T) {
+// TestCameraReadsASequenceOfCodes checks that a browser scans a sequence of QR codes with its camera and shows its reply as another.
+func TestCameraReadsASequenceOfCodes(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	street.Part(others[0])
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])

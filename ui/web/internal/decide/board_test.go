@@ -42,8 +42,8 @@ func (c pollCoop) sayYes(at string, voters ...int) {
 	c.sync()
 }
 
-// TestBoardOnPages creates a board, elects it, has it decide, and recalls it.
-func TestBoardOnPages(t *testing.T) {
+// TestBoardIsElectedDecidesAndIsRecalled creates a board, elects it, has it decide, and recalls it.
+func TestBoardIsElectedDecidesAndIsRecalled(t *testing.T) {
 	t.Parallel()
 	c := newEuroCoop(t, "Bo", "Chi", "Dee")
 	ana, bo, dee := c.people[0], c.people[1], c.people[3]
@@ -79,7 +79,7 @@ func TestBoardOnPages(t *testing.T) {
 
 var threeClasses = []string{"class:Users,voting", "class:Workers,voting,5 euro,80", "class:Investors,non-voting"}
 
-func TestClassesOnPages(t *testing.T) {
+func TestClassesAreProposedAndShown(t *testing.T) {
 	c := newEuroCoop(t, "Bo", "Chi", "Dee")
 	ana, bo, dee := c.people[0], c.people[1], c.people[3]
 	c.sayYes(c.proposeFromLink(t, "/classes", "Propose a new class", "name", "Users"), 0, 1, 2)

@@ -8,8 +8,8 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
-// TestPollWording checks that a poll explains its turnout, and calls only a tie a tie.
-func TestPollWording(t *testing.T) {
+// TestPollExplainsTurnoutAndTies checks that a poll explains its turnout, and calls only a tie a tie.
+func TestPollExplainsTurnoutAndTies(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, bo := webtest.OpenAsMember(t, ana), others[0]
 	for vote, check := range map[string]func(testing.TB, string, ...string){"yes": webtest.WantText, "abstain": webtest.WantNoText} {
@@ -25,7 +25,7 @@ func TestPollWording(t *testing.T) {
 	}
 }
 
-// TestPreselectedCurrency checks that the form for a new co-op points out its default currency.
-func TestPreselectedCurrency(t *testing.T) {
+// TestDefaultCurrencyIsPointedOut checks that the form for a new co-op points out its default currency.
+func TestDefaultCurrencyIsPointedOut(t *testing.T) {
 	webtest.WantText(t, webtest.OpenAsNewcomer(t).Get("/found"), "Hours is preselected. Untick it if you don’t need it.")
 }

@@ -15,8 +15,8 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
-// TestDecision follows a budget proposal from its preview through comments and votes until it has passed everywhere.
-func TestDecision(t *testing.T) {
+// TestProposalGoesFromPreviewToPassed follows a budget proposal from its preview through comments and votes until it has passed everywhere.
+func TestProposalGoesFromPreviewToPassed(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	a, b, c := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0]), webtest.OpenAsMember(t, others[1])
 	webtest.WantText(t, a.Get("/decisions/new"), "New proposal", "Approve a budget")
@@ -54,8 +54,8 @@ func TestDecision(t *testing.T) {
 	}
 }
 
-// TestEachChange checks that each effect's form leads to a proposal that describes the effect.
-func TestEachChange(t *testing.T) {
+// TestEveryEffectIsDescribedInItsProposal checks that each effect's form leads to a proposal that describes the effect.
+func TestEveryEffectIsDescribedInItsProposal(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo", "Chiara", "Dilnoza")
 	a := webtest.OpenAsMember(t, ana)
 	bo := ana.Whom("Bo")
@@ -87,8 +87,8 @@ func TestEachChange(t *testing.T) {
 	}
 }
 
-// TestNobodyDecidesYet checks the empty lists, and that guests are told why they cannot vote.
-func TestNobodyDecidesYet(t *testing.T) {
+// TestEmptyListsAndGuestsGetAnExplanation checks the empty lists, and that guests are told why they cannot vote.
+func TestEmptyListsAndGuestsGetAnExplanation(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
 	webtest.WantText(t, a.Get("/decisions"), "No proposals here yet.")
@@ -106,8 +106,8 @@ func TestNobodyDecidesYet(t *testing.T) {
 	webtest.WantText(t, b.Get("/decisions?which=withdrawn"), "Bo with us")
 }
 
-// TestEndedEarly checks the explanations for a vote that ended before its deadline.
-func TestEndedEarly(t *testing.T) {
+// TestEarlyEndOfAVoteIsExplained checks the explanations for a vote that ended before its deadline.
+func TestEarlyEndOfAVoteIsExplained(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	all := append(others, ana)
 	a := webtest.OpenAsMember(t, ana)
@@ -130,8 +130,8 @@ func TestEndedEarly(t *testing.T) {
 	webtest.WantText(t, vote(bell, "no", others[1]), "Rejected", "ended early because everyone had voted.")
 }
 
-// TestPencilVote checks that an unconfirmed vote is shown as pending.
-func TestPencilVote(t *testing.T) {
+// TestUnconfirmedVoteIsShownAsPending checks that an unconfirmed vote is shown as pending.
+func TestUnconfirmedVoteIsShownAsPending(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	id := ana.Does(wish.OpenProposal{Title: "A bell for the door"}).String()
 	nodetest.AwaitSame(append(others, ana)...)
@@ -147,8 +147,8 @@ func TestPencilVote(t *testing.T) {
 	webtest.WantText(t, b.Get("/decisions"), "Deadline passed")
 }
 
-// TestRefusedProposal checks that an invalid proposal is refused at the preview, and that the form keeps its values.
-func TestRefusedProposal(t *testing.T) {
+// TestInvalidProposalIsRefusedAtPreview checks that an invalid proposal is refused at the preview, and that the form keeps its values.
+func TestInvalidProposalIsRefusedAtPreview(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo")
 	a := webtest.OpenAsMember(t, ana)
 	page := a.PostExpecting("/decisions/new?what=expel", http.StatusConflict, "who", ana.Whom("Bo"), "title", "Bo goes", "do", "look")
@@ -160,8 +160,8 @@ func TestRefusedProposal(t *testing.T) {
 		"for", "", "title", "Tea", "do", "look"), "a required field is empty")
 }
 
-// TestStopPaying checks that a budget can be chosen and ended.
-func TestStopPaying(t *testing.T) {
+// TestBudgetCanBeEnded checks that a budget can be chosen and ended.
+func TestBudgetCanBeEnded(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, false, "Bo")
 	a := webtest.OpenAsMember(t, ana)
 	nodetest.Decide([]string{"budget:Bo,60 euro,flour"}, ana)
@@ -173,8 +173,8 @@ func TestStopPaying(t *testing.T) {
 		"Payments to Bo from the budget Let us end.")
 }
 
-// TestWhoKeepsTheMinutes checks the form that chooses tellers.
-func TestWhoKeepsTheMinutes(t *testing.T) {
+// TestTellersAreChosenInAForm checks the form that chooses tellers.
+func TestTellersAreChosenInAForm(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo", "Chiara")
 	a := webtest.OpenAsMember(t, ana)
 	const form = "/decisions/new?what=tellers"
@@ -190,8 +190,8 @@ func TestWhoKeepsTheMinutes(t *testing.T) {
 	webtest.WantText(t, a.Post(form, fields...), "Ana, Bo and Chiara become the tellers", "two thirds of all members")
 }
 
-// TestNewKeys checks that a recovery request leads to a proposal that shows its verification code.
-func TestNewKeys(t *testing.T) {
+// TestRecoveryProposalShowsItsVerificationCode checks that a recovery request leads to a proposal that shows its verification code.
+func TestRecoveryProposalShowsItsVerificationCode(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	a := webtest.OpenAsMember(t, ana)
 	others[0].Close()
@@ -213,8 +213,8 @@ func TestNewKeys(t *testing.T) {
 	webtest.WantText(t, a.Post(form, "card", card, "title", "New keys for Bo", "do", "open"), "Bo regains access", words)
 }
 
-// TestNewKeysOfWhoKeepsTheMinutes checks that recovering a teller names replacements in the same proposal.
-func TestNewKeysOfWhoKeepsTheMinutes(t *testing.T) {
+// TestRecoveringATellerNamesReplacements checks that recovering a teller names replacements in the same proposal.
+func TestRecoveringATellerNamesReplacements(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara", "Dilnoza")
 	a := webtest.OpenAsMember(t, ana)
 	nodetest.Decide([]string{"tellers:Ana,Bo,Chiara"}, append([]*nodetest.House{ana}, others...)...)
@@ -235,8 +235,8 @@ func TestNewKeysOfWhoKeepsTheMinutes(t *testing.T) {
 	webtest.WantText(t, a.Post(form, fields...), "Ana, Chiara and Dilnoza become the tellers", "Bo regains access", "two thirds")
 }
 
-// TestDraft checks that concurrent edits to a draft are merged, and that a draft can be proposed.
-func TestDraft(t *testing.T) {
+// TestDraftMergesEditsAndIsProposed checks that concurrent edits to a draft are merged, and that a draft can be proposed.
+func TestDraftMergesEditsAndIsProposed(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
 	page := a.Post("/drafts/new", "title", "House rules", "text", "Close the door.\r\n\r\nLight off at ten.")
@@ -281,8 +281,8 @@ func (w retitle) Statements(*wish.Author) ([]wish.Statement, error) {
 	return []wish.Statement{{Kind: document.KindEditText, Body: e.Encode()}}, nil
 }
 
-// TestRetitled checks that nobody opens a proposal under a title that they did not see.
-func TestRetitled(t *testing.T) {
+// TestNobodyProposesAnUnseenTitle checks that nobody opens a proposal under a title that they did not see.
+func TestNobodyProposesAnUnseenTitle(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo, a := others[0], webtest.OpenAsMember(t, ana)
 	draft := bo.Does(wish.DraftProposal{Title: "House rules", Text: "We sweep."})
@@ -298,8 +298,8 @@ func TestRetitled(t *testing.T) {
 	webtest.WantText(t, a.Post(form, append(typed, "seen", webtest.HiddenValue(page, "seen"), "do", "open")...), "Bo is right", "Who voted")
 }
 
-// TestWrittenApart checks that conflicting edits are shown with their authors and block a vote.
-func TestWrittenApart(t *testing.T) {
+// TestConflictingEditsBlockAVote checks that conflicting edits are shown with their authors and block a vote.
+func TestConflictingEditsBlockAVote(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
 	page := a.Post("/drafts/new", "title", "Fee", "text", "The fee is 12 euro.")
@@ -317,8 +317,8 @@ func TestWrittenApart(t *testing.T) {
 	}
 }
 
-// TestBylaws checks that each clause shows its origin and links to the form that changes it.
-func TestBylaws(t *testing.T) {
+// TestEachClauseShowsItsOriginAndForm checks that each clause shows its origin and links to the form that changes it.
+func TestEachClauseShowsItsOriginAndForm(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
 	webtest.WantText(t, a.Get("/bylaws"), "Minimum turnout for polls 30% of members Default value", "2 decimal places")
@@ -328,9 +328,9 @@ func TestBylaws(t *testing.T) {
 	webtest.WantText(t, b.Get("/bylaws"), "40% of members Set by Let us")
 }
 
-// TestAmountsOfProposals checks that proposal forms parse amounts as payments do, and that no input spills into
+// TestProposalsReadAmountsAsPaymentsDo checks that proposal forms parse amounts as payments do, and that no input spills into
 // another field.
-func TestAmountsOfProposals(t *testing.T) {
+func TestProposalsReadAmountsAsPaymentsDo(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true)
 	a := webtest.OpenAsMember(t, ana)
 	look := func(what string, status int, more ...string) string {
@@ -350,8 +350,8 @@ func TestAmountsOfProposals(t *testing.T) {
 	webtest.WantText(t, look("budget", http.StatusBadRequest, "amount", "1.250"), "1250 oder 1,250", "1,25, wenn")
 }
 
-// TestLongDraft checks that a long multibyte text can be saved, and that an unreadable form keeps its base version.
-func TestLongDraft(t *testing.T) {
+// TestLongDraftCanBeSaved checks that a long multibyte text can be saved, and that an unreadable form keeps its base version.
+func TestLongDraftCanBeSaved(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	a, at := webtest.OpenAsMember(t, ana), "/drafts/"+ana.Does(wish.DraftProposal{Title: "Rules", Text: "Sweep."}).String()
 	base := webtest.HiddenValue(a.Get(at), "base")
@@ -361,9 +361,9 @@ func TestLongDraft(t *testing.T) {
 	a.Post(at, "base", base, "text", strings.Repeat("合作社的规则。", 20_000))
 }
 
-// TestDepartedVoter checks that the result, the chart and the list agree about a
+// TestResultsAgreeAboutADepartedVoter checks that the result, the chart and the list agree about a
 // voter who left without voting.
-func TestDepartedVoter(t *testing.T) {
+func TestResultsAgreeAboutADepartedVoter(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara", "Dilnoza", "Emre", "Femi")
 	all := append(others, ana)
 	id := ana.Does(wish.OpenProposal{Title: "Bo pays", Effects: []string{"office:Bo,treasurer"}}).String()
@@ -380,9 +380,9 @@ func TestDepartedVoter(t *testing.T) {
 	}
 }
 
-// TestSuggestedTitle checks that a suggested title is shown in each reader's
+// TestSuggestedTitleIsInTheReadersLanguage checks that a suggested title is shown in each reader's
 // language, and that the preview warns of an identical open proposal.
-func TestSuggestedTitle(t *testing.T) {
+func TestSuggestedTitleIsInTheReadersLanguage(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo", "Chiara", "Dilnoza")
 	a := webtest.OpenAsMember(t, ana)
 	const form = "/decisions/new?what=expel"

@@ -7,8 +7,8 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
-// TestHearingOnPages follows an expulsion through an interim suspension, and then changes the response.
-func TestHearingOnPages(t *testing.T) {
+// TestExpulsionGetsAHearing follows an expulsion through an interim suspension, and then changes the response.
+func TestExpulsionGetsAHearing(t *testing.T) {
 	t.Parallel()
 	c := newPollCoop(t, "Bo", "Chi", "Dee")
 	ana, dee := c.people[0], c.houses[3]

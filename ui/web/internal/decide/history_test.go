@@ -23,9 +23,9 @@ func versionsOf(page string) (all []string) {
 	return slices.Compact(all)
 }
 
-// TestHistory checks authorship, comparing and restoring versions of a draft, and that restoring keeps concurrent
+// TestDraftVersionsAreComparedAndRestored checks authorship, comparing and restoring versions of a draft, and that restoring keeps concurrent
 // edits.
-func TestHistory(t *testing.T) {
+func TestDraftVersionsAreComparedAndRestored(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
 	page := a.Post("/drafts/new", "title", "House rules", "text", "Close the door.")
@@ -65,8 +65,8 @@ func TestHistory(t *testing.T) {
 	a.PostExpecting(first, http.StatusBadRequest, "base", "x")
 }
 
-// TestOfferHistory checks that only its owner can restore a version of a listing.
-func TestOfferHistory(t *testing.T) {
+// TestOnlyTheOwnerRestoresAListing checks that only its owner can restore a version of a listing.
+func TestOnlyTheOwnerRestoresAListing(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
 	at := webtest.PagePath(a.Post("/offers/new", "kind", "offer", "title", "Bread", "price", "3 euro", "text", "Every Friday."))
@@ -87,8 +87,8 @@ func TestOfferHistory(t *testing.T) {
 	webtest.WantText(t, a.Post(first, "base", webtest.HiddenValue(a.Get(first), "base")), "Bread", "€3.00", "Every Friday.", "closed")
 }
 
-// TestChangedApart checks that conflicting edits from two devices are shown until the owner resolves them.
-func TestChangedApart(t *testing.T) {
+// TestConflictsAreShownUntilResolved checks that conflicting edits from two devices are shown until the owner resolves them.
+func TestConflictsAreShownUntilResolved(t *testing.T) {
 	street, ana, _ := nodetest.Willow(t, true)
 	phone := nodetest.Join(t, street, ana.DeviceCode(0), "phone")
 	street.Meet(ana, phone)

@@ -73,8 +73,8 @@ func meetingForms(t *testing.T, covered map[string]bool) {
 	a.Send("/outcomes/"+taskDecided("Ana", ana, others[0]), "", "progress", "10")
 }
 
-// TestMeetingOnPages follows a meeting from attendance to its signed minutes and their evidence.
-func TestMeetingOnPages(t *testing.T) {
+// TestMeetingEndsInSignedMinutes follows a meeting from attendance to its signed minutes and their evidence.
+func TestMeetingEndsInSignedMinutes(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)
@@ -137,8 +137,8 @@ func TestMeetingOnPages(t *testing.T) {
 	}
 }
 
-// TestDiscussionOnPages follows a discussion from a draft to its proposal, past the erasure of its first comment.
-func TestDiscussionOnPages(t *testing.T) {
+// TestDiscussionFollowsADraftToItsProposal follows a discussion from a draft to its proposal, past the erasure of its first comment.
+func TestDiscussionFollowsADraftToItsProposal(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)
@@ -160,8 +160,8 @@ func TestDiscussionOnPages(t *testing.T) {
 	webtest.CheckPageTexts(t, a, "/decisions/"+decision, "Not on Sundays", "!What does")
 }
 
-// TestOutcomeOnPages follows a task from its decision through a review to its end.
-func TestOutcomeOnPages(t *testing.T) {
+// TestOutcomeIsReviewedAndEnded follows a task from its decision through a review to its end.
+func TestOutcomeIsReviewedAndEnded(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)

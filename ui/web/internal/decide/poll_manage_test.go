@@ -148,7 +148,7 @@ func TestForecastIncludesProxies(t *testing.T) {
 	webtest.CheckPageTexts(t, c.people[0], at, "Blue would win. This includes 1 vote by proxy.", "17:43")
 }
 
-func TestTemplatesAndDiscussionsOnPages(t *testing.T) {
+func TestPollTemplatesAndDiscussionsAreOffered(t *testing.T) {
 	c := newPollCoop(t, "Bo")
 	ana, bo := c.people[0], c.people[1]
 	at := c.open("score", "title", "Rate the box", "options", "Fruit\n<b>Greens", "top", "4", "text", "Be honest.")

@@ -49,8 +49,8 @@ func TestEffectFormsHaveDistinctFields(t *testing.T) {
 	webtest.CheckPageTexts(t, a, "/decisions/new?what=suspend", "!How to decide")
 }
 
-// TestMandateOnPages follows the election of a treasurer from the list of roles.
-func TestMandateOnPages(t *testing.T) {
+// TestTreasurerIsElectedFromTheListOfRoles follows the election of a treasurer from the list of roles.
+func TestTreasurerIsElectedFromTheListOfRoles(t *testing.T) {
 	t.Parallel()
 	c := newPollCoop(t, "Bo")
 	ana, bo := c.people[0], c.people[1]
@@ -80,8 +80,8 @@ func TestMandateOnPages(t *testing.T) {
 	webtest.WantText(t, ana.Get("/roles"), "Treasurer Bo Last election")
 }
 
-// TestRunOffOnPages checks that a tie leads to a run-off among the tied options, and that each links to the other.
-func TestRunOffOnPages(t *testing.T) {
+// TestTieLeadsToARunOff checks that a tie leads to a run-off among the tied options, and that each links to the other.
+func TestTieLeadsToARunOff(t *testing.T) {
 	t.Parallel()
 	c := newPollCoop(t, "Bo")
 	ana, bo := c.people[0], c.people[1]
@@ -110,8 +110,8 @@ func TestRunOffOnPages(t *testing.T) {
 	}
 }
 
-// TestLateVoteOnPages checks that a vote from someone who was offline is shown, with the result that it would give.
-func TestLateVoteOnPages(t *testing.T) {
+// TestLateVoteIsShownWithItsResult checks that a vote from someone who was offline is shown, with the result that it would give.
+func TestLateVoteIsShownWithItsResult(t *testing.T) {
 	t.Parallel()
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	bo, chiara := others[0], others[1]
@@ -135,8 +135,8 @@ func TestLateVoteOnPages(t *testing.T) {
 	}
 }
 
-// TestElectionInMinutes checks that the minutes say what happened at each stage.
-func TestElectionInMinutes(t *testing.T) {
+// TestMinutesFollowAnElection checks that the minutes say what happened at each stage.
+func TestMinutesFollowAnElection(t *testing.T) {
 	t.Parallel()
 	c := newPollCoop(t, "Bo", "Chiara")
 	meeting := webtest.BeginMeeting(c.houses[0])
@@ -165,8 +165,8 @@ func TestElectionInMinutes(t *testing.T) {
 	}
 }
 
-// TestOptionChangesOnPages gives two options a change each, edits the poll, and lets one of them win.
-func TestOptionChangesOnPages(t *testing.T) {
+// TestWinningOptionAppliesItsChange gives two options a change each, edits the poll, and lets one of them win.
+func TestWinningOptionAppliesItsChange(t *testing.T) {
 	t.Parallel()
 	c := newPollCoop(t, "Bo")
 	ana, at := c.people[0], "/decisions/ask?for=approve"

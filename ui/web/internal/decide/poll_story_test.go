@@ -71,8 +71,8 @@ func othersVote(people []*webtest.User, at, ballot string) {
 	}
 }
 
-// TestSweepWorkerCoop follows a worker co-op from a shared draft to the signed minutes of its annual meeting.
-func TestSweepWorkerCoop(t *testing.T) {
+// TestWorkerCoopGetsFromDraftToMinutes follows a worker co-op from a shared draft to the signed minutes of its annual meeting.
+func TestWorkerCoopGetsFromDraftToMinutes(t *testing.T) {
 	tier.Long(t)
 	ctx := webtest.SlowBrowser(t)
 	c := newPollCoop(t, "Bo", "Chiara", "Dilnoza", "Emeka", "Farah", "Goran", "Hana", "Ivo")

@@ -86,8 +86,8 @@ func pairs(query string) []string {
 	return strings.FieldsFunc(query, func(r rune) bool { return r == '&' || r == '=' })
 }
 
-// TestBallotsOnPages takes each type of poll from its form to its result.
-func TestBallotsOnPages(t *testing.T) {
+// TestEveryPollTypeReachesAResult takes each type of poll from its form to its result.
+func TestEveryPollTypeReachesAResult(t *testing.T) {
 	t.Parallel()
 	c := newPollCoop(t, "Bo")
 	ana, bo := c.people[0], c.people[1]
@@ -174,8 +174,8 @@ func TestPollFormsKeepInput(t *testing.T) {
 	ana.PostExpecting("/decisions/ask?for=borda", http.StatusBadRequest, "do", "open", "title", "T")
 }
 
-// TestChangeByConsent checks that a proposal with an effect can be decided by another type of motion.
-func TestChangeByConsent(t *testing.T) {
+// TestEffectCanPassByConsent checks that a proposal with an effect can be decided by another type of motion.
+func TestEffectCanPassByConsent(t *testing.T) {
 	t.Parallel()
 	c := newPollCoop(t, "Bo")
 	a := webtest.FormTrial{User: c.people[0], T: t, Covered: map[string]bool{}}
@@ -187,8 +187,8 @@ func TestChangeByConsent(t *testing.T) {
 	webtest.WantText(t, a.Get("/proxy"), "A member can hold 2 proxies.")
 }
 
-// TestAmendmentsOnPages refuses, promotes and accepts amendments to a yes/no vote.
-func TestAmendmentsOnPages(t *testing.T) {
+// TestAmendmentsAreRefusedPromotedAndAccepted refuses, promotes and accepts amendments to a yes/no vote.
+func TestAmendmentsAreRefusedPromotedAndAccepted(t *testing.T) {
 	t.Parallel()
 	c := newPollCoop(t, "Bo", "Chiara")
 	ana, bo := c.people[0], c.people[1]
@@ -220,8 +220,8 @@ func TestAmendmentsOnPages(t *testing.T) {
 	webtest.WantText(t, bo.Post(at, "do", "vote", "option", "yes", "revision", "2"), "1 of 3 have voted")
 }
 
-// TestProxiesOnPages checks that a proxy can be given, revoked and limited, and that it shows in the result.
-func TestProxiesOnPages(t *testing.T) {
+// TestProxiesAreGivenLimitedAndRevoked checks that a proxy can be given, revoked and limited, and that it shows in the result.
+func TestProxiesAreGivenLimitedAndRevoked(t *testing.T) {
 	t.Parallel()
 	c := newPollCoop(t, "Bo")
 	ana, bo := c.people[0], c.people[1]

@@ -20,8 +20,8 @@ func linkedRecords(page string) (ids []string) {
 	return ids
 }
 
-// TestKnown checks that pages link to the records behind them, and that a record's audit file verifies.
-func TestKnown(t *testing.T) {
+// TestPagesLinkToVerifiableRecords checks that pages link to the records behind them, and that a record's audit file verifies.
+func TestPagesLinkToVerifiableRecords(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	all := append(others, ana)
 	bo := others[0]

@@ -25,8 +25,8 @@ type generalMeeting struct {
 	page, motion, accounts, election string // paths
 }
 
-// TestSweepGeneralMeeting follows a general meeting in the browser, from its notice to the new board's first budget.
-func TestSweepGeneralMeeting(t *testing.T) {
+// TestGeneralMeetingElectsAWorkingBoard follows a general meeting in the browser, from its notice to the new board's first budget.
+func TestGeneralMeetingElectsAWorkingBoard(t *testing.T) {
 	tier.Long(t)
 	ctx := webtest.SlowBrowser(t)
 	c := newEuroCoop(t, "Bo", "Chiara", "Dilnoza", "Emeka", "Farah", "Goran")

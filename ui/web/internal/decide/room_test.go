@@ -137,7 +137,7 @@ func TestRoomResultIsChallenged(t *testing.T) {
 	c.bo.Refuses(wish.PostponeItem{Proposal: c.election, Meeting: next}, "room/postponed")
 }
 
-func TestRoomTies(t *testing.T) {
+func TestTieInTheRoomNeedsALot(t *testing.T) {
 	c := newRoomCoop(t)
 	c.both(c.roll())
 	const file = "2 1\n1 1 2 0\n3 2 0\n0\n\"Dee\"\n\"Chi\"\n\"Cook\"\n" // in another order than the options

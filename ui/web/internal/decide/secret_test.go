@@ -92,10 +92,10 @@ func secretForms(t *testing.T, covered map[string]bool) {
 	f.Send(at+"/secret-ballot", "vote", "option", "yes")
 }
 
-func TestSecretForms(t *testing.T) { secretForms(t, map[string]bool{}) }
+func TestSecretBallotFormsSignOnce(t *testing.T) { secretForms(t, map[string]bool{}) }
 
-// TestSecretMotion follows a motion with a proxy, an offline voter, a late ballot and absent trustees.
-func TestSecretMotion(t *testing.T) {
+// TestSecretMotionCopesWithAbsentPeople follows a motion with a proxy, an offline voter, a late ballot and absent trustees.
+func TestSecretMotionCopesWithAbsentPeople(t *testing.T) {
 	t.Parallel()
 	c := newSecretCoop(t)
 	c.chi.Does(wish.SetProxy{Holder: "Bo"})
@@ -153,7 +153,7 @@ func TestSecretMotion(t *testing.T) {
 	webtest.WantText(t, c.dee.Get("/news"), "was not accepted: voting has closed")
 }
 
-func TestSecretPollsWithoutResult(t *testing.T) {
+func TestSecretPollSaysWhyItHasNoResult(t *testing.T) {
 	t.Parallel()
 	c := newSecretCoop(t)
 	c.street.Part(c.eli.House)
@@ -175,7 +175,7 @@ func TestSecretPollsWithoutResult(t *testing.T) {
 	webtest.WantText(t, c.bo.Get(c.start("check", "title", "Seventh")), "begin yet", "waiting for Eli")
 }
 
-func TestSecretAtMeeting(t *testing.T) {
+func TestMeetingVotesInSecret(t *testing.T) {
 	t.Parallel()
 	c := newSecretCoop(t)
 	meeting := webtest.BeginMeeting(c.ana.House)

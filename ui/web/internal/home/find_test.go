@@ -11,8 +11,8 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
-// TestFind checks that one search finds people, listings and proposals.
-func TestFind(t *testing.T) {
+// TestSearchFindsPeopleListingsAndProposals checks that one search finds people, listings and proposals.
+func TestSearchFindsPeopleListingsAndProposals(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Émile")
 	a := webtest.OpenAsMember(t, ana)
 	a.Post("/offers/new", "kind", "offer", "title", "Emil and the detectives")
@@ -23,8 +23,8 @@ func TestFind(t *testing.T) {
 	webtest.WantText(t, a.Get("/find"), "Search for people, listings and decisions.")
 }
 
-// TestSearchWhileSyncing checks that both search pages warn of missing results only while records are arriving.
-func TestSearchWhileSyncing(t *testing.T) {
+// TestSearchWarnsWhileSyncing checks that both search pages warn of missing results only while records are arriving.
+func TestSearchWarnsWhileSyncing(t *testing.T) {
 	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	for _, path := range []string{"/find", "/offers"} {
 		for _, peer := range []replica.Peer{{Live: true, Left: 500}, {Live: true, Equal: true}} {

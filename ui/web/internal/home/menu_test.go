@@ -32,7 +32,7 @@ func menuForms(t *testing.T, covered map[string]bool) {
 	f.Send("/manage/menus", "save", "main", "hours")
 }
 
-func TestMenuForms(t *testing.T) { menuForms(t, map[string]bool{}) }
+func TestMenuFormsSignOnce(t *testing.T) { menuForms(t, map[string]bool{}) }
 
 func TestTemplatesChooseMenus(t *testing.T) {
 	for _, test := range []struct{ template, menu, steps, tool, noTool string }{

@@ -8,13 +8,14 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )
 
-// TestNews checks that each notification is shown once, under the reason for it.
-func TestNews(t *testing.T) {
+// TestEachNotificationIsShownOnce checks that each notification is shown once, under the reason for it.
+func TestEachNotificationIsShownOnce(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)
@@ -52,9 +53,10 @@ func TestNews(t *testing.T) {
 	webtest.WantNoText(t, a.Get("/news"), "Ending soon")
 }
 
-// TestNotices checks that desktop notifications need a click to turn on, appear while the tab is hidden, and give only
+// TestDesktopNoticesNeedConsentAndGiveOnlyACount checks that desktop notifications need a click to turn on, appear while the tab is hidden, and give only
 // a count.
-func TestNotices(t *testing.T) {
+func TestDesktopNoticesNeedConsentAndGiveOnlyACount(t *testing.T) {
+	tier.Race(t)
 	ctx := webtest.Chromium(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, bo := webtest.OpenAsMember(t, ana), others[0]
@@ -108,8 +110,8 @@ func TestNotices(t *testing.T) {
 	webtest.Run(t, ctx, chromedp.WaitVisible(`//*[contains(text(), "3 unread notifications")]`)) // it catches up when shown again
 }
 
-// TestOwnNouns checks that a co-op's own nouns are shown in every language and accepted as input.
-func TestOwnNouns(t *testing.T) {
+// TestOwnNounsAreShownAndAccepted checks that a co-op's own nouns are shown in every language and accepted as input.
+func TestOwnNounsAreShownAndAccepted(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, false, "Bo")
 	a := webtest.OpenAsMember(t, ana)
 	a.Post("/offers/new", "kind", "offer", "title", "Rye", "price", "2 hours")
@@ -139,8 +141,8 @@ func TestOwnNouns(t *testing.T) {
 	webtest.WantText(t, a.Get("/offers"), "Offers", "Spelt 1 h 30 min")
 }
 
-// TestTitle checks that a proposal without a title gets an editable suggestion in the user's language.
-func TestTitle(t *testing.T) {
+// TestUntitledProposalGetsASuggestion checks that a proposal without a title gets an editable suggestion in the user's language.
+func TestUntitledProposalGetsASuggestion(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, false, "Bo", "Chi")
 	a := webtest.OpenAsMember(t, ana)
 	const form = "/decisions/new?what=members"

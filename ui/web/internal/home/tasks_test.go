@@ -12,8 +12,8 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
-// TestTasksOnHome checks that one click on Home proposes the guests, and that a task can be dismissed.
-func TestTasksOnHome(t *testing.T) {
+// TestTasksAreDoneOrDismissedOnHome checks that one click on Home proposes the guests, and that a task can be dismissed.
+func TestTasksAreDoneOrDismissedOnHome(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
 	a := webtest.OpenAsMember(t, ana)
 	page := a.Get("/")
@@ -29,8 +29,8 @@ func TestTasksOnHome(t *testing.T) {
 	webtest.RefuseText(t, a.Post("/", "do", "dismiss", "key", webtest.FieldValue(t, page, "key")), "Review and pay")
 }
 
-// TestTabCounts checks that each task is counted on one tab.
-func TestTabCounts(t *testing.T) {
+// TestEachTaskCountsOnOneTab checks that each task is counted on one tab.
+func TestEachTaskCountsOnOneTab(t *testing.T) {
 	page := webtest.OpenAsMember(t, webtest.MemberWithTasks(t)).Get("/")
 	webtest.WantText(t, page, "You have 3 things to do")
 	nav := regexp.MustCompile(`(?s)<nav class="nav".*?</nav>`).FindString(page)
@@ -39,8 +39,8 @@ func TestTabCounts(t *testing.T) {
 	}
 }
 
-// TestChecklist checks that Home leads a founder through the first steps, and links only those that are possible.
-func TestChecklist(t *testing.T) {
+// TestChecklistLinksOnlyPossibleSteps checks that Home leads a founder through the first steps, and links only those that are possible.
+func TestChecklistLinksOnlyPossibleSteps(t *testing.T) {
 	links := func(p *webtest.User) string {
 		list := regexp.MustCompile(`(?s)<ol class="checklist">.*?</ol>`).FindString(p.Get("/"))
 		var paths []string

@@ -1,4 +1,4 @@
-// Package kit is what all pages are built on: the server and its access control, requests, forms, the layout,
+// Package kit is the base of all pages: the server and its access control, requests, forms, the layout,
 // formats and static files. It imports no area, and learns of their pages from a [Site].
 //
 // An [Area] is a package with templates and a list of [Subject] values. A subject lists its routes. A [Route] has one

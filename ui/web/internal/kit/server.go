@@ -53,7 +53,7 @@ type Download struct {
 // Server serves the pages of one data directory.
 type Server struct {
 	Site *Site
-	// Host is what the program offers to the pages about this computer, or nil. The kit does not read it.
+	// Host gives package computer access to the machine. It may be nil, and the kit does not read it.
 	Host   any
 	Sample bool // whether it shows the sample co-op
 

@@ -10,8 +10,8 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
-// TestTalk checks editing and withdrawing a comment, hiding it on one computer, and hiding it as a moderator.
-func TestTalk(t *testing.T) {
+// TestCommentsAreEditedWithdrawnAndHidden checks editing and withdrawing a comment, hiding it on one computer, and hiding it as a moderator.
+func TestCommentsAreEditedWithdrawnAndHidden(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)
@@ -49,9 +49,9 @@ func TestTalk(t *testing.T) {
 	webtest.WantText(t, a.Post(bread, "do", "unsay", "id", said), "The author withdrew this comment.")
 }
 
-// TestErase checks that authors can erase after reading what remains, and that a proposal to erase does not quote the
+// TestErasureSaysWhatRemainsAndQuotesNothing checks that authors can erase after reading what remains, and that a proposal to erase does not quote the
 // text.
-func TestErase(t *testing.T) {
+func TestErasureSaysWhatRemainsAndQuotesNothing(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)

@@ -141,9 +141,9 @@ func TestDealPagesGuardTheAmount(t *testing.T) {
 	webtest.WantText(t, b.Get(page), "Dispute settled", "The members decided to settle it for 45 min", "View payment")
 }
 
-// TestSweepTimeBankInBrowser tells the story of one exchange through the pages: Ana posts a need, Bo offers help and
+// TestTimeBankExchangeEndsInReviews tells the story of one exchange through the pages: Ana posts a need, Bo offers help and
 // logs an hour and a half, Ana confirms, and both write reviews.
-func TestSweepTimeBankInBrowser(t *testing.T) {
+func TestTimeBankExchangeEndsInReviews(t *testing.T) {
 	tier.Long(t)
 	ctx, tr := webtest.Chromium(t), newTraders(t)
 	people := map[*nodetest.House]*webtest.User{tr.ana: webtest.OpenAsMember(t, tr.ana), tr.bo: webtest.OpenAsMember(t, tr.bo)}

@@ -13,8 +13,8 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
-// TestPriceListPages checks that each order shows every row exactly once across its pages.
-func TestPriceListPages(t *testing.T) {
+// TestPriceListShowsEachRowOnce checks that each order shows every row exactly once across its pages.
+func TestPriceListShowsEachRowOnce(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	importPriceList(ana, 130)
 	others[0].Offers("Bread")
@@ -36,8 +36,8 @@ func TestPriceListPages(t *testing.T) {
 	webtest.WantText(t, a.Get("/offers?category=Soap"), "Soap (0)", "No listings match.")
 }
 
-// TestPriceExamples checks that every example in the form's hint is accepted, in each language.
-func TestPriceExamples(t *testing.T) {
+// TestPriceExamplesAreAccepted checks that every example in the form's hint is accepted, in each language.
+func TestPriceExamplesAreAccepted(t *testing.T) {
 	hint, quoted := regexp.MustCompile(`(?s)id="price-h">(.*?)</p>`), regexp.MustCompile(`[“„«]([^”“»]*)[”“»]`)
 	for _, units := range [][]string{{"euro"}, {"hour"}, {"hour", "euro"}, {"loaf"}} {
 		a := webtest.OpenAsMember(t, nodetest.FoundWith(t, nodetest.NewStreet(),

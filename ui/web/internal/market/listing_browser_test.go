@@ -25,8 +25,8 @@ func importPriceList(h *nodetest.House, n int) {
 	h.Does(wish.Import{File: []byte(file), Unit: "euro"})
 }
 
-// TestOffersInBrowser checks the listings and the ballot in a real browser.
-func TestOffersInBrowser(t *testing.T) {
+// TestListingsWorkInBrowser checks the listings and the ballot in a real browser.
+func TestListingsWorkInBrowser(t *testing.T) {
 	tier.Long(t)
 	ctx := webtest.Chromium(t)
 	for _, test := range []struct {

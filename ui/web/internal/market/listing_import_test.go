@@ -58,8 +58,8 @@ func chosenOption(menu *html.Node) string {
 	return chosen.FirstChild.Data
 }
 
-// TestImportOnPages uploads a list, corrects a column, imports it once, and then updates it from a workbook.
-func TestImportOnPages(t *testing.T) {
+// TestPriceListIsImportedOnceAndUpdated uploads a list, corrects a column, imports it once, and then updates it from a workbook.
+func TestPriceListIsImportedOnceAndUpdated(t *testing.T) {
 	a := webtest.FormTrial{User: webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro")), T: t, Covered: nil}
 	form := func(page, do string, fields ...string) webtest.FilledForm {
 		t.Helper()

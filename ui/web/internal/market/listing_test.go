@@ -11,8 +11,8 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
-// TestOffer checks that a posted offer is shown to its owner and to others.
-func TestOffer(t *testing.T) {
+// TestPostedOfferIsShownToEveryone checks that a posted offer is shown to its owner and to others.
+func TestPostedOfferIsShownToEveryone(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	_ = street
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
@@ -22,8 +22,8 @@ func TestOffer(t *testing.T) {
 	webtest.WantText(t, b.Get("/offers"), "Bread", "Ana")
 }
 
-// TestEnded checks that closed and expired listings appear only under Ended, and among their owner's listings.
-func TestEnded(t *testing.T) {
+// TestEndedListingsAreListedApart checks that closed and expired listings appear only under Ended, and among their owner's listings.
+func TestEndedListingsAreListedApart(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
 	webtest.WantText(t, a.Get("/offers?which=over"), "No listings have ended yet.")
@@ -40,8 +40,8 @@ func TestEnded(t *testing.T) {
 	webtest.WantText(t, a.Get("/offers?which=mine"), "Offer · Listing expired Plums", "Offer · Listing closed Honey", "Offer Bread")
 }
 
-// TestNearest checks that a misspelled search shows the results for the closest spelling.
-func TestNearest(t *testing.T) {
+// TestMisspelledSearchFindsTheClosestWord checks that a misspelled search shows the results for the closest spelling.
+func TestMisspelledSearchFindsTheClosestWord(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Chiara")
 	a := webtest.OpenAsMember(t, ana)
 	a.Post("/offers/new", "kind", "offer", "title", "Stone-oven Bread")
@@ -56,9 +56,9 @@ func TestNearest(t *testing.T) {
 	webtest.WantNoText(t, a.Get("/find?q=zebra"), "Showing results")
 }
 
-// TestOlderForm checks that a stale form undoes no later edit. A conflict is refused and shown beside what was typed,
+// TestStaleListingFormUndoesNoEdit checks that a stale form undoes no later edit. A conflict is refused and shown beside what was typed,
 // and an untouched field resolves no conflict.
-func TestOlderForm(t *testing.T) {
+func TestStaleListingFormUndoesNoEdit(t *testing.T) {
 	street, ana, _ := nodetest.Willow(t, true)
 	phone := nodetest.Join(t, street, ana.DeviceCode(0), "phone")
 	street.Meet(ana, phone)

@@ -25,8 +25,8 @@ func names(page string) (all []string) {
 	return all
 }
 
-// TestPhotos checks adding, reordering and removing photos, and that others receive them.
-func TestPhotos(t *testing.T) {
+// TestPhotosAreAddedReorderedAndRemoved checks adding, reordering and removing photos, and that others receive them.
+func TestPhotosAreAddedReorderedAndRemoved(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
 	red, blue := nodetest.Picture(color.RGBA{200, 0, 0, 255}), nodetest.Picture(color.RGBA{0, 0, 200, 255})
@@ -96,8 +96,8 @@ func awaitPhoto(p *webtest.User, name string) {
 	})
 }
 
-// TestWrongPicture checks that an unreadable picture is refused with advice, and that the rest of the form is kept.
-func TestWrongPicture(t *testing.T) {
+// TestUnreadablePictureKeepsTheForm checks that an unreadable picture is refused with advice, and that the rest of the form is kept.
+func TestUnreadablePictureKeepsTheForm(t *testing.T) {
 	a := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	good, heic := nodetest.Picture(color.White), []byte("\x00\x00\x00\x18ftypheic")
 	page := a.PostPictures("/offers/new", http.StatusBadRequest, [][]byte{good, heic}, "kind", "offer", "title", "Bread")
@@ -112,8 +112,8 @@ func TestWrongPicture(t *testing.T) {
 	webtest.WantText(t, a.PostPictures("/offers/new", http.StatusOK, nil, "kind", "offer", "title", "Bread", "photo", names(page)[0]), "Bread")
 }
 
-// TestPhotoAway checks the placeholder for a photo that has not arrived.
-func TestPhotoAway(t *testing.T) {
+// TestMissingPhotoGetsAPlaceholder checks the placeholder for a photo that has not arrived.
+func TestMissingPhotoGetsAPlaceholder(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	b := webtest.OpenAsMember(t, others[0])
 	street.Part(others[0])

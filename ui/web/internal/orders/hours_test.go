@@ -39,9 +39,9 @@ func hoursForms(t *testing.T, covered map[string]bool) {
 	f.Send(entry, "correct", "hours", "7")
 }
 
-func TestHoursForms(t *testing.T) { hoursForms(t, map[string]bool{}) }
+func TestHoursFormsSignOnce(t *testing.T) { hoursForms(t, map[string]bool{}) }
 
-func TestDividendByHours(t *testing.T) {
+func TestDividendFollowsConfirmedHours(t *testing.T) {
 	t.Parallel()
 	anas, bos, _ := bakery(t)
 	c, ana, bo := webtest.BooksCoop{Ana: anas, Bo: bos, Chi: bos}, webtest.OpenAsMember(t, anas), webtest.OpenAsMember(t, bos)

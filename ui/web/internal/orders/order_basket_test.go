@@ -35,7 +35,7 @@ func releaseForm(t *testing.T, covered map[string]bool) {
 	}
 }
 
-func TestReleaseOverdueBasket(t *testing.T) { releaseForm(t, map[string]bool{}) }
+func TestOverdueBasketCanBeReleased(t *testing.T) { releaseForm(t, map[string]bool{}) }
 
 // pressOnPage sends the form of a page that has the action do, after setting pairs of fields and values.
 func pressOnPage(p *webtest.User, t *testing.T, at, page, do string, fields ...string) string {
@@ -142,7 +142,7 @@ func TestCatalogueOrderIsSearched(t *testing.T) {
 const articlesInView = `[...document.querySelectorAll('.shop-rows > li')].filter(row => ['.basket-bar', '.nav'].every(bar =>
 	row.getBoundingClientRect().bottom <= document.querySelector(bar).getBoundingClientRect().top)).length`
 
-func TestOrderingPageInBrowser(t *testing.T) {
+func TestOrderingPageWorksInBrowser(t *testing.T) {
 	tier.Long(t)
 	ctx := webtest.Chromium(t)
 	house := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")

@@ -63,8 +63,8 @@ func correctionForms(t *testing.T, covered map[string]bool) {
 	f.Send("/owed", "waive")
 }
 
-// TestCorrectionsAtEveryStage corrects one order through the pages, and compares the balances with sums made by hand.
-func TestCorrectionsAtEveryStage(t *testing.T) {
+// TestCorrectionsAddUpAtEveryStage corrects one order through the pages, and compares the balances with sums made by hand.
+func TestCorrectionsAddUpAtEveryStage(t *testing.T) {
 	_, house, others := nodetest.Willow(t, true, "Bo", "Chi")
 	all := append([]*nodetest.House{house}, others...)
 	ana, bo, chi := webtest.OpenAsMember(t, house), webtest.OpenAsMember(t, others[0]), webtest.OpenAsMember(t, others[1])

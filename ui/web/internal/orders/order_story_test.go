@@ -24,9 +24,9 @@ Mill Farm,floury,Floury potatoes,Vegetables,2.00,bag,
 Mill Farm,waxy,Waxy potatoes,Vegetables,3.00,bag,
 `
 
-// TestSweepBadWeekInBrowser plays a week in which everything goes wrong, and compares the balances with sums made by
+// TestBalancesAddUpAfterABadWeek plays a week in which everything goes wrong, and compares the balances with sums made by
 // hand. Ana is the buyer and the only teller.
-func TestSweepBadWeekInBrowser(t *testing.T) {
+func TestBalancesAddUpAfterABadWeek(t *testing.T) {
 	tier.Long(t)
 	ctx := webtest.Chromium(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dee")

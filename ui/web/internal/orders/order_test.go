@@ -150,8 +150,8 @@ const saveButtonInReach = `(() => {
 	return document.elementFromPoint(box.left + 8, box.bottom - 4) === button
 })()`
 
-// TestSweepFoodCoopInBrowser runs a food co-op's week through the pages of four nodes.
-func TestSweepFoodCoopInBrowser(t *testing.T) {
+// TestFoodCoopCompletesAnOrderInBrowser runs a food co-op's week through the pages of four nodes.
+func TestFoodCoopCompletesAnOrderInBrowser(t *testing.T) {
 	tier.Long(t)
 	ctx := webtest.Chromium(t)
 	street, house, others := nodetest.Willow(t, true, "Bo", "Chi", "Dan")

@@ -58,9 +58,9 @@ func saleForms(t *testing.T, covered map[string]bool) {
 	webtest.WantText(t, f.Get("/sales?show=unpaid"), "No sales found.")
 }
 
-func TestSaleForms(t *testing.T) { saleForms(t, map[string]bool{}) }
+func TestSaleFormsSignOnce(t *testing.T) { saleForms(t, map[string]bool{}) }
 
-func TestSalesOnCalendarAndPackingLists(t *testing.T) {
+func TestSalesAppearOnCalendarAndPackingLists(t *testing.T) {
 	s := webtest.NewPublicShop(t)
 	ana := webtest.OpenAsMember(t, s.Ana)
 	_, booked := s.Sell(webtest.RepairInMay())
@@ -80,7 +80,7 @@ func TestSalesOnCalendarAndPackingLists(t *testing.T) {
 	}
 }
 
-func TestAnsweringCustomers(t *testing.T) {
+func TestCustomersAreAnsweredAndForgotten(t *testing.T) {
 	s := webtest.NewPublicShop(t)
 	ana := webtest.OpenAsMember(t, s.Ana)
 	submit := func(page, do string, fields ...string) string {
@@ -108,7 +108,7 @@ func TestAnsweringCustomers(t *testing.T) {
 	}
 }
 
-func TestStorefrontPreview(t *testing.T) {
+func TestStorefrontPreviewShowsWhatIsPublic(t *testing.T) {
 	s := webtest.NewPublicShop(t)
 	ana := webtest.OpenAsMember(t, s.Ana)
 	var logo bytes.Buffer

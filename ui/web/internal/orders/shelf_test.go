@@ -56,8 +56,8 @@ func shelfForms(t *testing.T, covered map[string]bool) {
 	a.Send("/shop/stock", "surplus")
 }
 
-// TestScanToPay checks that a scanned code opens the right form, and signs nothing.
-func TestScanToPay(t *testing.T) {
+// TestScannedCodeOpensAFormAndSignsNothing checks that a scanned code opens the right form, and signs nothing.
+func TestScannedCodeOpensAFormAndSignsNothing(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	webtest.StockShelf(ana)
 	request := ana.Does(wish.Request{Who: "Bo", Amount: "3", Unit: "euro"})
@@ -95,8 +95,8 @@ func leaveSurplus(h *nodetest.House) {
 	h.Does(wish.SettleOrder{Order: id})
 }
 
-// TestShelfItemEdited checks that an item's new measure does not change what an offline purchase costs.
-func TestShelfItemEdited(t *testing.T) {
+// TestNewMeasureKeepsAnOfflinePurchasesCost checks that an item's new measure does not change what an offline purchase costs.
+func TestNewMeasureKeepsAnOfflinePurchasesCost(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	webtest.StockShelf(ana)

@@ -39,8 +39,8 @@ func shiftForms(t *testing.T, covered map[string]bool) {
 	a.Send("/shifts/"+webtest.DailyShift(ana), "confirm", "who", "Bo")
 }
 
-// TestShiftsOnPages follows a shift from the waiting list to its points.
-func TestShiftsOnPages(t *testing.T) {
+// TestShiftLeadsFromWaitingListToPoints follows a shift from the waiting list to its points.
+func TestShiftLeadsFromWaitingListToPoints(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	all := append(others, ana)
 	a, bo, chiara := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0]), webtest.OpenAsMember(t, others[1])

@@ -54,7 +54,7 @@ func helperForms(t *testing.T, covered map[string]bool) {
 	f.Send("/helpers/new", "propose", "names", "Mr Roy", "helper", "role:treasurer")
 }
 
-func TestHelperForms(t *testing.T) { helperForms(t, map[string]bool{}) }
+func TestHelperFormsSignOnce(t *testing.T) { helperForms(t, map[string]bool{}) }
 
 // TestHelperFormKeepsItsAccount checks that neither a switch in another tab nor a removal changes who pays.
 func TestHelperFormKeepsItsAccount(t *testing.T) {
@@ -82,8 +82,8 @@ func TestHelperFormKeepsItsAccount(t *testing.T) {
 	webtest.WantText(t, bo.Submit(second), "Bo may not act for Mrs Lind")
 }
 
-// TestHelperAdvice checks that households and members without a device do not get the advice for ordinary guests.
-func TestHelperAdvice(t *testing.T) {
+// TestHouseholdsGetNoAdviceForGuests checks that households and members without a device do not get the advice for ordinary guests.
+func TestHouseholdsGetNoAdviceForGuests(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
 	admit := wish.ProposeWithoutDevice{Names: []string{"Mrs Lind", "Mr Oak"}, Helpers: []string{"Ana"}}

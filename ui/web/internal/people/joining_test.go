@@ -58,8 +58,8 @@ func pageSays(t *testing.T, p *webtest.User, path, text string, want bool) {
 	}
 }
 
-// TestJoiningOnPages follows a guest from the questions to membership, and erases what they wrote.
-func TestJoiningOnPages(t *testing.T) {
+// TestGuestAnswersQuestionsAndBecomesAMember follows a guest from the questions to membership, and erases what they wrote.
+func TestGuestAnswersQuestionsAndBecomesAMember(t *testing.T) {
 	ana, bo := welcomingCoop(t)
 	a, b, bosPage := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo), webtest.PageOfPerson(bo)
 	pageSays(t, b, "/", "Read the agreement", true)
@@ -84,8 +84,8 @@ func TestJoiningOnPages(t *testing.T) {
 	pageSays(t, a, bosPage, "Flat", false)
 }
 
-// TestSuspensionOnPages lets the teller's clock end a hearing and then the suspension.
-func TestSuspensionOnPages(t *testing.T) {
+// TestSuspensionIsShownToThoseConcerned lets the teller's clock end a hearing and then the suspension.
+func TestSuspensionIsShownToThoseConcerned(t *testing.T) {
 	t.Parallel()
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara", "Dee")
 	all, dee := append(others, ana), others[2]
@@ -113,7 +113,7 @@ func TestSuspensionOnPages(t *testing.T) {
 	pageSays(t, webtest.OpenAsMember(t, dee), "/news", "Your suspension has ended", true)
 }
 
-func TestFoundingTemplateOnPages(t *testing.T) {
+func TestFoundingFormFollowsItsTemplate(t *testing.T) {
 	p := webtest.OpenAsNewcomer(t)
 	pageSays(t, p, "/found?template=housing", "a hearing lasts 30 days", true)
 	const field = `name="template" value="housing"`

@@ -17,8 +17,8 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
-// TestPeopleInBrowser follows members through joining, recovering and leaving.
-func TestPeopleInBrowser(t *testing.T) {
+// TestMembersJoinRecoverAndLeaveInBrowser follows members through joining, recovering and leaving.
+func TestMembersJoinRecoverAndLeaveInBrowser(t *testing.T) {
 	tier.Long(t)
 	ctx := webtest.Chromium(t)
 	for _, test := range []struct {
@@ -172,8 +172,8 @@ func guestRights(t *testing.T, ctx context.Context) {
 	visit("/people", "they start without credit too")
 }
 
-// TestNameSuggestion: founding and joining refuse a name with a comma, and suggest one that is valid.
-func TestNameSuggestion(t *testing.T) {
+// TestInvalidNameGetsASuggestion: founding and joining refuse a name with a comma, and suggest one that is valid.
+func TestInvalidNameGetsASuggestion(t *testing.T) {
 	street, ana, _ := nodetest.Willow(t, true)
 	jo := webtest.NewBeginner(t, street, ana)
 	for _, page := range []string{

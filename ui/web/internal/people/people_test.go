@@ -54,8 +54,8 @@ func scan(t testing.TB, page string) string {
 	return code
 }
 
-// TestInvite: an invitation is created, used, approved and revoked.
-func TestInvite(t *testing.T) {
+// TestInvitationIsUsedApprovedAndRevoked: an invitation is created, used, approved and revoked.
+func TestInvitationIsUsedApprovedAndRevoked(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
 	a := webtest.OpenAsMember(t, ana)
@@ -108,8 +108,8 @@ func TestInvite(t *testing.T) {
 	a.PostExpecting("/invites", http.StatusBadRequest, "uses", "many")
 }
 
-// TestNamesake: an applicant whose name resembles a member's needs an explicit approval.
-func TestNamesake(t *testing.T) {
+// TestNamesakeNeedsExplicitApproval: an applicant whose name resembles a member's needs an explicit approval.
+func TestNamesakeNeedsExplicitApproval(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	a := webtest.OpenAsMember(t, ana)
 	second := nodetest.Join(t, street, ana.Code(0), "Во") // in Cyrillic
@@ -126,8 +126,8 @@ func TestNamesake(t *testing.T) {
 	webtest.WantText(t, a.Get("/people/"+webtest.IDOf(second)), "Do not confuse this person with Bo")
 }
 
-// TestWordsOff: the recovery phrase is deleted only after the right answers, and the page says so once.
-func TestWordsOff(t *testing.T) {
+// TestPhraseIsDeletedOnlyAfterRightAnswers: the recovery phrase is deleted only after the right answers, and the page says so once.
+func TestPhraseIsDeletedOnlyAfterRightAnswers(t *testing.T) {
 	a := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	paper := regexp.MustCompile(`<li>([a-z]+)</li>`).FindAllStringSubmatch(a.Get("/words"), -1)
 	var fields []string
@@ -145,8 +145,8 @@ func TestWordsOff(t *testing.T) {
 	webtest.RefuseText(t, a.Get("/"), "was deleted from this computer")
 }
 
-// TestSameNameAtTheDoor: two requests under one name each carry a warning.
-func TestSameNameAtTheDoor(t *testing.T) {
+// TestRequestsUnderOneNameCarryAWarning: two requests under one name each carry a warning.
+func TestRequestsUnderOneNameCarryAWarning(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
 	invite, err := ana.Invite(t.Context(), 2, 0, true)
@@ -169,8 +169,8 @@ func TestSameNameAtTheDoor(t *testing.T) {
 	}
 }
 
-// TestPassedOn: an ordinary member forwards a request, and a membership admin approves it.
-func TestPassedOn(t *testing.T) {
+// TestForwardedJoinRequestIsApproved: an ordinary member forwards a request, and a membership admin approves it.
+func TestForwardedJoinRequestIsApproved(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	chiara := nodetest.Join(t, street, ana.Code(0), "Chiara")
@@ -194,8 +194,8 @@ func TestPassedOn(t *testing.T) {
 	chiara.Await("joined", nodetest.Joined)
 }
 
-// TestPerson: a person's page shows their status, listings and payments, and links to proposals.
-func TestPerson(t *testing.T) {
+// TestPersonPageShowsStatusAndActivity: a person's page shows their status, listings and payments, and links to proposals.
+func TestPersonPageShowsStatusAndActivity(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo", "Chiara")
 	bo, chiara := others[0], others[1]
 	a := webtest.OpenAsMember(t, ana)
@@ -222,8 +222,8 @@ func TestPerson(t *testing.T) {
 	_ = resp.Body.Close()
 }
 
-// TestRegister: the register is shown as of a decision, and as it is now.
-func TestRegister(t *testing.T) {
+// TestRegisterIsShownAsOfADecision: the register is shown as of a decision, and as it is now.
+func TestRegisterIsShownAsOfADecision(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
 	nodetest.Decide([]string{"members:Bo"}, ana)
 	first := nodetest.Ask(ana, func(d *desk.Desk) (id record.ID) {
@@ -244,8 +244,8 @@ func TestRegister(t *testing.T) {
 	webtest.RefuseText(t, strings.Replace(a.Get("/people"), ">Boards<", "><", 1), "Bo") // the menu entry is not his name
 }
 
-// TestCostlyTrouble: every page warns of a costly problem until the user has opened the list.
-func TestCostlyTrouble(t *testing.T) {
+// TestCostlyProblemWarnsUntilSeen: every page warns of a costly problem until the user has opened the list.
+func TestCostlyProblemWarnsUntilSeen(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo := others[0]
 	a := webtest.OpenAsMember(t, ana)
@@ -271,8 +271,8 @@ func TestCostlyTrouble(t *testing.T) {
 	}
 }
 
-// TestTrouble: a late vote is listed as harmless, with its evidence.
-func TestTrouble(t *testing.T) {
+// TestLateVoteIsListedAsHarmless: a late vote is listed as harmless, with its evidence.
+func TestLateVoteIsListedAsHarmless(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	a := webtest.OpenAsMember(t, ana)
@@ -316,8 +316,8 @@ func checkIDs(t testing.TB, page string) {
 	}
 }
 
-// TestAnything: the pages render whatever records members may sign.
-func TestAnything(t *testing.T) {
+// TestPagesRenderRandomRecords: the pages render whatever records members may sign.
+func TestPagesRenderRandomRecords(t *testing.T) {
 	tier.Long(t)
 	h := nodetest.FoundSeeded(t, 1, "Ana")
 	signed := h.Anything(4, 300)
@@ -408,8 +408,8 @@ func TestOnlyWorkingInvitationForms(t *testing.T) {
 		"You will also need your recovery phrase.")
 }
 
-// TestRefuseOtherRequests: forwarded requests and recovery requests can be refused too, each without the other.
-func TestRefuseOtherRequests(t *testing.T) {
+// TestForwardedAndRecoveryRequestsCanBeRefused: forwarded requests and recovery requests can be refused too, each without the other.
+func TestForwardedAndRecoveryRequestsCanBeRefused(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	chiara := nodetest.Join(t, street, ana.Code(0), "Chiara")

@@ -12,7 +12,7 @@ import (
 //go:embed pages
 var templates embed.FS
 
-// Area is what this package adds to the site.
+// Area holds the package's part of the site.
 var Area = &kit.Area{
 	Templates: templates,
 	Funcs:     templateFuncs,

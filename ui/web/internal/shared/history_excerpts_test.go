@@ -8,8 +8,8 @@ import (
 	"coop/crdt/document"
 )
 
-// TestExcerpts checks that each changed sentence is shown once and whole, from two texts and from an edit's changes.
-func TestExcerpts(t *testing.T) {
+// TestExcerptsShowEachChangedSentenceOnce checks that each changed sentence is shown once and whole, from two texts and from an edit's changes.
+func TestExcerptsShowEachChangedSentenceOnce(t *testing.T) {
 	const long = "Everyone who borrows the cargo bike brings it back to the shed by "
 	for _, test := range []struct {
 		before, after string

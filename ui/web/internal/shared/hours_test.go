@@ -10,7 +10,7 @@ import (
 	"coop/ui/words"
 )
 
-func TestClockSpelling(t *testing.T) {
+func TestOnlyAmbiguousHoursGetAClockSpelling(t *testing.T) {
 	for typed, want := range map[string]string{
 		"1.30": "1:30", "1,30": "1:30", "12.05 h": "12:05", ".45": "0:45", "0.59": "0:59",
 		"1.00": "", "1.5": "", "1.75": "", "1.300": "", "1:30": "", "90 min": "", "": "",
