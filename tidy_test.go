@@ -21,7 +21,8 @@ import (
 )
 
 // layers lists the packages of this module that each package may import. An
-// entry that ends in a slash allows everything below it. All may import crdt/lazy.
+// entry that ends in a slash allows everything below it. All may import crdt/lazy,
+// and those below node, ui and cmd may import internal/parse.
 var layers = map[string][]string{
 	"crdt/record":     {},
 	"crdt/reason":     {"crdt/record"},
@@ -184,6 +185,8 @@ var layers = map[string][]string{
 	"ui/web/internal/computer": pageArea("node/carry", "node/past", "node/reminder", "node/start", "ui/web/internal/people"),
 	"ui/web/internal/home":     pageArea("ui/web/internal/books", "ui/web/internal/computer", "ui/web/internal/decide", "ui/web/internal/market", "ui/web/internal/orders", "ui/web/internal/people"),
 
+	"internal/parse": {"crdt/amount", "crdt/arith", "crdt/listing", "crdt/reason"},
+
 	"crdt/internal/elgamal": {"crdt/record"},
 
 	"internal/tier": {},
@@ -312,7 +315,8 @@ func TestImportsFollowLayers(t *testing.T) {
 		}
 		for _, path := range imports(f) {
 			own, ours := strings.CutPrefix(path, "coop/")
-			if ours && !f.test && own != "crdt/lazy" && !names(allowed, own) {
+			common := own == "crdt/lazy" || own == "internal/parse" && names([]string{"node/", "ui/", "cmd/"}, f.dir)
+			if ours && !f.test && !common && !names(allowed, own) {
 				t.Errorf("%s imports %s, which layers does not allow", f.path, path)
 			}
 		}

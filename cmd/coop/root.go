@@ -67,6 +67,7 @@ Join a co-op:    coop join - --as Bo`,
 	for _, c := range root.Commands() {
 		cli.RejectUnknownSubcommands(c, (*cobra.Command).Help)
 	}
+	cli.ReadNumbersAlike(root)
 	translateHelpOnDemand(t, root)
 	selectAPI(t, root)
 	return root

@@ -5,13 +5,13 @@ import (
 	"crypto/sha256"
 	"iter"
 	"slices"
-	"strings"
 
 	"coop/crdt/bank"
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/parse"
 )
 
 // BankAccount is a bank account or a cash box, with the fields of its [ledger.Owner].
@@ -151,16 +151,16 @@ func (d *Desk) FindBankSignatures(typed []string) (found []BankSignature, err er
 	byPrefix := map[string][]BankSignature{}
 	for _, a := range d.State.Bank.Accounts.All() {
 		for s := range d.BankSignatures(a) {
-			prefix := s.ID.String()[:minPrefix]
+			prefix := s.ID.String()[:parse.MinPrefix]
 			byPrefix[prefix] = append(byPrefix[prefix], s)
 		}
 	}
 	for _, id := range typed {
-		if id = strings.ToLower(strings.TrimSpace(id)); len(id) < minPrefix {
-			return nil, reason.New("id/short", id, minPrefix)
+		if id = parse.Prefix(id); len(id) < parse.MinPrefix {
+			return nil, reason.New("id/short", id, parse.MinPrefix)
 		}
-		matches := slices.DeleteFunc(slices.Clone(byPrefix[id[:minPrefix]]), func(s BankSignature) bool {
-			return !hasIDPrefix(s.ID, id)
+		matches := slices.DeleteFunc(slices.Clone(byPrefix[id[:parse.MinPrefix]]), func(s BankSignature) bool {
+			return !parse.MatchesID(s.ID, id)
 		})
 		if len(matches) == 0 {
 			return nil, reason.New("bank/unknown-entry", id)

@@ -13,6 +13,7 @@ import (
 	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/parse"
 	"coop/node/reminder"
 )
 
@@ -121,7 +122,7 @@ func (booksSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
 // FindPeriod returns the closed or open period with a number or an ID prefix.
 func FindPeriod(s *coop.State, typed string) (books.Period, error) {
 	typed = strings.TrimSpace(typed)
-	matches := func(p books.Period) bool { return typed == strconv.Itoa(int(p.Number)) || hasIDPrefix(p.ID, typed) }
+	matches := func(p books.Period) bool { return typed == strconv.Itoa(int(p.Number)) || parse.MatchesID(p.ID, typed) }
 	if open, ok := s.Books.Open(s.People); ok && matches(open) {
 		return open, nil
 	}

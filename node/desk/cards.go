@@ -10,6 +10,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/node/keys"
 	"coop/sync/replica"
 )
@@ -170,7 +171,7 @@ func OneCard[T any](typed string, cards []T, card func(T) member.Card) (found T,
 	var keys []record.Key
 	for _, t := range cards {
 		c := card(t)
-		if text.Same(c.Name, typed) || hasIDPrefix(c.Device, typed) {
+		if text.Same(c.Name, typed) || parse.MatchesID(c.Device, typed) {
 			found = t
 			keys = append(keys, c.Device)
 		}

@@ -2,7 +2,6 @@ package desk
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -18,11 +17,9 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/table"
 	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/sync/replica"
 )
-
-// minPrefix is the shortest ID prefix that is accepted. Shorter ones would soon be ambiguous.
-const minPrefix = 4
 
 // idLen is the length of an ID in text form.
 const idLen = 52
@@ -31,9 +28,9 @@ const idLen = 52
 // part of the error codes, so that each kind can have its own hint.
 func findByID[V any](t table.Table[record.ID, V], what, typed string) (V, error) {
 	var found V
-	typed = strings.ToLower(strings.TrimSpace(typed))
-	if len(typed) < minPrefix {
-		return found, reason.New(what+"/short-id", typed, minPrefix)
+	typed = parse.Prefix(typed)
+	if len(typed) < parse.MinPrefix {
+		return found, reason.New(what+"/short-id", typed, parse.MinPrefix)
 	}
 	id, n := findPrefix(t, typed)
 	switch n {
@@ -50,11 +47,11 @@ func findByID[V any](t table.Table[record.ID, V], what, typed string) (V, error)
 func findEither[A, B any](
 	a table.Table[record.ID, A], b table.Table[record.ID, B], what, typed string,
 ) (record.ID, error) {
-	typed = strings.ToLower(strings.TrimSpace(typed))
+	typed = parse.Prefix(typed)
 	first, n := findPrefix(a, typed)
 	second, m := findPrefix(b, typed)
 	switch {
-	case len(typed) < minPrefix || n+m == 0:
+	case len(typed) < parse.MinPrefix || n+m == 0:
 		return record.ID{}, reason.New(what+"/none", typed)
 	case n+m > 1:
 		return record.ID{}, reason.New(what+"/several", typed, n+m)
@@ -94,7 +91,7 @@ func FindMember(s *coop.State, typed string) (member.Member, error) {
 	typed = strings.TrimSpace(typed)
 	found := membersNamed(s.People, typed)
 	for id, m := range s.People.Members.All() {
-		if hasIDPrefix(id, typed) && !slices.ContainsFunc(found, func(f member.Member) bool { return f.ID == id }) {
+		if parse.MatchesID(id, typed) && !slices.ContainsFunc(found, func(f member.Member) bool { return f.ID == id }) {
 			found = append(found, m)
 		}
 	}
@@ -164,12 +161,7 @@ func similarlyNamed(people *member.State, typed string) (ids []record.ID) {
 
 // isFormerName reports whether typed matched m only by a name that m no longer has.
 func isFormerName(m member.Member, typed string) bool {
-	return !text.Same(m.Name, typed) && !hasIDPrefix(m.ID, typed)
-}
-
-// hasIDPrefix reports whether typed is a long enough prefix of id, ignoring case.
-func hasIDPrefix[ID fmt.Stringer](id ID, typed string) bool {
-	return len(typed) >= minPrefix && strings.HasPrefix(id.String(), strings.ToLower(typed))
+	return !text.Same(m.Name, typed) && !parse.MatchesID(m.ID, typed)
 }
 
 // FindAccount returns the owner of the account that a name or an ID prefix means: a person, someone who is awaited
@@ -182,8 +174,13 @@ func FindAccount(s *coop.State, typed string) (record.ID, error) {
 	if a, ok := findAwaited(s, typed); ok && err != nil {
 		return a.ID, nil
 	}
-	if o, ok := FindOwner(s, typed); ok && (reason.Is(err, "member/none") || reason.Is(err, "member/resembles")) {
-		return o.ID, nil
+	if reason.Is(err, "member/none") || reason.Is(err, "member/resembles") {
+		if o, ok := FindOwner(s, typed); ok {
+			return o.ID, nil
+		}
+		if parse.MatchesID(s.People.Coop, typed) {
+			return s.People.Coop, nil
+		}
 	}
 	return m.ID, err
 }
@@ -193,7 +190,8 @@ func FindAccount(s *coop.State, typed string) (record.ID, error) {
 func FindOwner(s *coop.State, typed string, kinds ...ledger.OwnerKind) (found ledger.Owner, ok bool) {
 	typed, n := strings.TrimSpace(typed), 0
 	for id, o := range s.Ledger.Owners.All() {
-		if (kinds == nil || slices.Contains(kinds, o.Kind)) && (text.Same(o.Name, typed) || hasIDPrefix(id, typed)) {
+		if (kinds == nil || slices.Contains(kinds, o.Kind)) &&
+			(text.Same(o.Name, typed) || parse.MatchesID(id, typed)) {
 			found = o
 			n++
 		}
@@ -362,7 +360,7 @@ func oneDevice(m member.Member, typed string, found []member.Device) (member.Dev
 func devicesNamed(people *member.State, m member.Member, typed string) (found []member.Device) {
 	for _, key := range m.Devices {
 		d, _ := people.Devices.Get(key)
-		if !d.Revoked && (text.Same(d.Name, typed) || hasIDPrefix(key, typed)) {
+		if !d.Revoked && (text.Same(d.Name, typed) || parse.MatchesID(key, typed)) {
 			found = append(found, d)
 		}
 	}
@@ -379,7 +377,7 @@ func FindInvite(s *coop.State, typed string) (member.Invitation, error) {
 	}
 	var found []member.Invitation
 	for key, i := range s.People.Invites.All() {
-		if hasIDPrefix(key, typed) {
+		if parse.MatchesID(key, typed) {
 			found = append(found, i)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/node/reminder"
 )
 
@@ -76,12 +77,15 @@ func FindFund(s *coop.State, typed string) (record.ID, error) {
 	}
 	var found []record.ID
 	for id, f := range s.Funds.Funds.All() {
-		if text.Same(f.Name, typed) || hasIDPrefix(id, typed) {
+		if text.Same(f.Name, typed) || parse.MatchesID(id, typed) {
 			found = append(found, id)
 		}
 	}
 	switch len(found) {
 	case 0:
+		if parse.MatchesID(s.People.Coop, typed) {
+			return s.People.Coop, nil
+		}
 		return record.ID{}, reason.New("fund/none", typed)
 	case 1:
 		return found[0], nil

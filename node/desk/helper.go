@@ -1,11 +1,14 @@
 package desk
 
 import (
+	"strings"
+
 	"coop/crdt/coop"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/parse"
 )
 
 // OnBehalfOf returns the view of someone whom the user helps, given by name or ID. Its Me is that person, without
@@ -33,12 +36,12 @@ func (d *Desk) FindPerson(typed string) (member.Member, error) {
 	if typed == "" {
 		return d.Me, nil
 	}
-	if id, err := record.ParseID(typed); err == nil {
+	if id, err := record.ParseID(parse.Prefix(typed)); err == nil {
 		if m, ok := d.State.People.Members.Get(id); ok {
 			return m, nil
 		}
 	}
-	if m, ok := d.State.People.NamedWithoutDevice(typed); ok && !m.Gone() {
+	if m, ok := d.State.People.NamedWithoutDevice(strings.TrimSpace(typed)); ok && !m.Gone() {
 		return m, nil
 	}
 	return FindMember(d.State, typed)

@@ -7,6 +7,7 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/parse"
 )
 
 // Entry summarizes one record for the log.
@@ -43,15 +44,15 @@ func (d *Desk) Log(after, most int) (entries []Entry) {
 
 // FindRecord returns the ID of the record that has an ID prefix. It scans all records unless the whole ID is given.
 func (d *Desk) FindRecord(typed string) (record.ID, error) {
-	typed = strings.ToLower(strings.TrimSpace(typed))
+	typed = parse.Prefix(typed)
 	h := d.Coop.History()
 	if id, err := record.ParseID(typed); err == nil {
 		if _, held := h.Find(id); held {
 			return id, nil
 		}
 	}
-	if len(typed) < minPrefix {
-		return record.ID{}, reason.New("record/short-id", typed, minPrefix)
+	if len(typed) < parse.MinPrefix {
+		return record.ID{}, reason.New("record/short-id", typed, parse.MinPrefix)
 	}
 	var found []record.ID
 	for i := range h.Len() {

@@ -61,8 +61,7 @@ type OrderDate struct {
 // OrderDates returns the coming deadlines of open orders, and the pickups from today on, earliest first. A closed
 // order's pickup is listed only for buyers and those who take part.
 func (d *Desk) OrderDates() (all []OrderDate) {
-	year, month, date := d.Now.Local().Date()
-	today := time.Date(year, month, date, 0, 0, 0, 0, time.Local)
+	today := LocalDay(d.Today().Time())
 	for o := range d.RecentOrders() {
 		if closes := time.UnixMilli(o.ClosesAt); o.Status == order.Open && closes.After(d.Now) {
 			all = append(all, OrderDate{o, false, closes})

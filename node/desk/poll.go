@@ -1,14 +1,13 @@
 package desk
 
 import (
-	"strings"
-
 	"coop/crdt/coop"
 	"coop/crdt/document"
 	"coop/crdt/history"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/parse"
 )
 
 // The kinds of tasks that concern polls.
@@ -118,7 +117,7 @@ func (d *Desk) FindMeetingID(typed string) (record.ID, error) {
 	if _, err := findRow(d.State.Proposals.Meetings, typed, reason.New("poll/meeting-none", typed)); err != nil {
 		return record.ID{}, err
 	}
-	id, _ := findPrefix(d.State.Proposals.Meetings, strings.ToLower(strings.TrimSpace(typed)))
+	id, _ := findPrefix(d.State.Proposals.Meetings, parse.Prefix(typed))
 	return id, nil
 }
 

@@ -10,6 +10,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/tally"
+	"coop/internal/parse"
 	"coop/node/zone"
 )
 
@@ -72,13 +73,7 @@ func FormatSlotWith(from, until int64, day func(time.Time) string) string {
 }
 
 // LocalDay returns the start of the local day that has the same date as t.
-func LocalDay(t time.Time) time.Time {
-	start := time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.Local)
-	if start.Day() != t.Day() { // a change of the clocks skipped midnight
-		return start.Add(time.Hour)
-	}
-	return start
-}
+func LocalDay(t time.Time) time.Time { return parse.At(t, time.Time{}) }
 
 // ZonesDiffer reports whether the user's clock differs from that of a poll's author or from the co-op's.
 func (d *Desk) ZonesDiffer(poll proposal.Poll) bool {

@@ -10,6 +10,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/tally"
 	"coop/crdt/text"
+	"coop/internal/parse"
 )
 
 // MaxPollTemplates is how many of one person's templates are shown, newest first.
@@ -62,7 +63,7 @@ func (d *Desk) PollTemplates() (all []PollTemplate) {
 func (d *Desk) FindPollTemplate(typed string) (PollTemplate, error) {
 	typed = text.Line(typed)
 	found := slices.DeleteFunc(d.PollTemplates(), func(t PollTemplate) bool {
-		return !text.Same(t.Name, typed) && (len(typed) < minPrefix || !strings.HasPrefix(t.ID.String(), typed))
+		return !text.Same(t.Name, typed) && !parse.MatchesID(t.ID, typed)
 	})
 	switch len(found) {
 	case 0:

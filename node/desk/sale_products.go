@@ -15,6 +15,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/sale"
+	"coop/crdt/text"
 )
 
 const (
@@ -30,6 +31,7 @@ type Product struct {
 	Payee  record.ID // the account that gets the money; a sale has only one
 
 	Title, Category string
+	Code            string // its code on the shelf, in an order or in a price list, if it has one
 	Text            string // Markdown for a listing
 	Measure         string // what the price is for, such as "500 ml"
 	Photos          []listing.Photo
@@ -103,7 +105,7 @@ func Publishable(s *coop.State, l listing.Listing, now time.Time) bool {
 func listingProduct(s *coop.State, a *coop.Acts, l listing.Listing, now time.Time) Product {
 	stock, counted := a.Deals.Stocks.Get(l.ID)
 	p := Product{
-		Kind: "listing", Seller: OwnerOf(s, l), Title: l.Title, Category: l.Category, Text: l.Text,
+		Kind: "listing", Seller: OwnerOf(s, l), Title: l.Title, Code: l.Code, Category: l.Category, Text: l.Text,
 		Measure: l.Price.Per, Photos: l.Photos, Asked: l.Price, Step: 1, Counted: counted, Stock: stock.Count,
 		Bookable: stock.Mode == deal.Bookable, goods: sale.Goods{Listing: l.ID, Per: 1},
 	}
@@ -147,7 +149,7 @@ func shelfProducts(a *coop.Acts) (all []Product) {
 		all = append(all, Product{
 			Kind: "shelf", Payee: item.Fund, Title: item.Name, Price: reason.Amount{N: item.Price, Unit: item.Unit},
 			Priced: true, Weighed: item.Article().Weighed(), Step: 1, Counted: true, Stock: max(0, item.Quantity),
-			goods: sale.Goods{Code: item.Code, Per: item.Per},
+			Code: item.Code, goods: sale.Goods{Code: item.Code, Per: item.Per},
 		})
 	}
 	return all
@@ -164,8 +166,43 @@ func orderProducts(a *coop.Acts, o order.Order) (all []Product) {
 	for x := range a.Orders.Offered(o) {
 		p.Title, p.Category, p.Text, p.Measure = x.Name, x.Category, x.Note, x.Measure
 		p.Price, p.Weighed, p.Step = reason.Amount{N: x.Price(o.Markup), Unit: o.Unit}, x.Weighed(), x.Step
-		p.goods = sale.Goods{Order: o.ID, Code: x.Code, Per: x.Per}
+		p.Code, p.goods = x.Code, sale.Goods{Order: o.ID, Code: x.Code, Per: x.Per}
 		all = append(all, p)
 	}
 	return all
+}
+
+// Sells reports whether the user is a seller of p.
+func (d *Desk) Sells(p Product) bool {
+	return p.Payee == d.Me.ID || p.Seller == record.ID{} && d.State.People.MayBuy(d.Me)
+}
+
+// FindProduct returns the product that has typed as its key, or else as its title, or else as its code. Of several, it
+// returns the only one that the user sells.
+func FindProduct(all []Product, typed string, sells func(Product) bool) (Product, error) {
+	typed = text.Line(typed)
+	for _, matches := range []func(Product) bool{
+		func(p Product) bool { return p.Key == typed },
+		func(p Product) bool { return text.Same(p.Title, typed) },
+		func(p Product) bool { return p.Code != "" && order.CodeKey(p.Code) == order.CodeKey(typed) },
+	} {
+		var found, own []Product
+		for _, p := range all {
+			if !matches(p) {
+				continue
+			}
+			if found = append(found, p); sells(p) {
+				own = append(own, p)
+			}
+		}
+		switch {
+		case len(found) == 1:
+			return found[0], nil
+		case len(own) == 1:
+			return own[0], nil
+		case len(found) > 1:
+			return Product{}, reason.New("sale/several-products", excerpt(typed), found[0].Key)
+		}
+	}
+	return Product{}, reason.New("sale/no-product", excerpt(typed))
 }

@@ -1,7 +1,6 @@
 package desk
 
 import (
-	"slices"
 	"strings"
 	"time"
 
@@ -9,7 +8,6 @@ import (
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/sale"
-	"coop/crdt/text"
 )
 
 // SaleItem is a quantity of a product that a customer wants.
@@ -53,7 +51,7 @@ func (d *Desk) Quote(items []SaleItem) (q Quote, err error) {
 		d.products = productsIn(d.State, &d.State.Acts, d.Now)
 	}
 	for i, item := range items {
-		p, err := findProduct(d.products, item.Product)
+		p, err := FindProduct(d.products, item.Product, d.Sells)
 		switch {
 		case err != nil:
 			return q, err
@@ -68,17 +66,6 @@ func (d *Desk) Quote(items []SaleItem) (q Quote, err error) {
 		q = Quote{p.Price.Unit, q.Total + l.Charge, p.Priced && (i == 0 || q.Priced), append(q.Lines, l)}
 	}
 	return q, nil
-}
-
-func findProduct(all []Product, typed string) (Product, error) {
-	if i := slices.IndexFunc(all, func(p Product) bool { return p.Key == typed }); i >= 0 {
-		return all[i], nil
-	}
-	named := func(p Product) bool { return text.Same(p.Title, typed) }
-	if i := slices.IndexFunc(all, named); i >= 0 && !slices.ContainsFunc(all[i+1:], named) {
-		return all[i], nil
-	}
-	return Product{}, reason.New("sale/no-product", excerpt(typed))
 }
 
 // Charge returns what an item of p costs, in minor units.

@@ -8,6 +8,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/sale"
+	"coop/internal/parse"
 )
 
 // TaskRequest asks a seller to answer a customer, or to send an answer that could not be emailed.
@@ -58,14 +59,14 @@ func (d *Desk) Awaits(r Request) bool {
 
 // FindRequest returns the request on this device whose ID starts with typed, or that has it as its reference.
 func (d *Desk) FindRequest(typed string) (Request, error) {
-	prefix := strings.ToLower(strings.TrimSpace(typed))
+	prefix := parse.Prefix(typed)
 	found := slices.DeleteFunc(slices.Clone(d.Requests), func(r Request) bool {
-		named := strings.HasPrefix(r.ID.String(), prefix) || strings.EqualFold(SaleReference(r.ID), prefix)
+		named := parse.MatchesID(r.ID, prefix) || strings.EqualFold(SaleReference(r.ID), prefix)
 		return !named || r.Customer == Customer{}
 	})
 	switch {
-	case len(prefix) < minPrefix:
-		return Request{}, reason.New("id/short", typed, minPrefix)
+	case len(prefix) < parse.MinPrefix:
+		return Request{}, reason.New("id/short", typed, parse.MinPrefix)
 	case len(found) == 0:
 		return Request{}, reason.New("request/none", typed)
 	case len(found) > 1:

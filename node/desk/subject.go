@@ -2,7 +2,6 @@ package desk
 
 import (
 	"iter"
-	"strings"
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
@@ -13,6 +12,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/table"
+	"coop/internal/parse"
 	"coop/node/reminder"
 )
 
@@ -140,10 +140,10 @@ func decodeFields[B any](r *record.Record) (body B, ok bool) {
 
 // findRow returns the only row whose ID starts with typed. If there is none, it returns the error none.
 func findRow[V any](t table.Table[record.ID, V], typed string, none *reason.Reason) (row V, err error) {
-	typed = strings.ToLower(strings.TrimSpace(typed))
+	typed = parse.Prefix(typed)
 	switch id, n := findPrefix(t, typed); {
-	case len(typed) < minPrefix:
-		return row, reason.New("id/short", typed, minPrefix)
+	case len(typed) < parse.MinPrefix:
+		return row, reason.New("id/short", typed, parse.MinPrefix)
 	case n == 0:
 		return row, none
 	case n > 1:

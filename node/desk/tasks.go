@@ -13,6 +13,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/parse"
 )
 
 // TaskKind identifies a kind of [Task]. The values appear in the JSON API and do not change.
@@ -128,7 +129,7 @@ const maxDismissed = 1024
 // typed. The caller stores the result. Dismissing a task twice is not an error.
 func (d *Desk) WithDismissed(typed string) ([]record.ID, error) {
 	typed = strings.TrimSpace(typed)
-	matches := func(key record.ID) bool { return key != (record.ID{}) && hasIDPrefix(key, typed) }
+	matches := func(key record.ID) bool { return key != (record.ID{}) && parse.MatchesID(key, typed) }
 	keys := []record.ID{d.Checklist().Dismiss}
 	for _, list := range d.Tasks() {
 		for _, t := range list.Tasks {

@@ -2,13 +2,13 @@ package desk
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"coop/crdt/coop"
 	"coop/crdt/document"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/parse"
 )
 
 // Trouble is a conflict or misbehaviour report, with the time of its record by the author's clock.
@@ -61,16 +61,16 @@ func (d *Desk) trouble(t coop.Trouble) Trouble {
 
 // FindTrouble returns the report that names a record with an ID prefix.
 func (d *Desk) FindTrouble(typed string) (found Trouble, err error) {
-	typed = strings.ToLower(strings.TrimSpace(typed))
-	if len(typed) < minPrefix {
-		return found, reason.New("trouble/short-id", typed, minPrefix)
+	typed = parse.Prefix(typed)
+	if len(typed) < parse.MinPrefix {
+		return found, reason.New("trouble/short-id", typed, parse.MinPrefix)
 	}
 	all, _ := d.Troubles()
 	meant := map[record.ID]bool{}
 	for _, t := range all {
 		for _, id := range append([]record.ID{t.ID}, t.Others...) {
 			// A record can appear in two reports. Prefer the first that has it as its ID, and otherwise the last.
-			if strings.HasPrefix(id.String(), typed) && found.ID != id {
+			if parse.MatchesID(id, typed) && found.ID != id {
 				found, meant[id] = t, true
 			}
 		}

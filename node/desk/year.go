@@ -16,6 +16,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/year"
+	"coop/internal/parse"
 	"coop/node/reminder"
 	"coop/node/zone"
 )
@@ -29,8 +30,12 @@ const (
 // yearSubject is the [subject] for financial years.
 type yearSubject struct{ noSubject }
 
-// Today returns the day in the time zone of the bylaws, or in UTC if they name none.
-func (d *Desk) Today() bank.Day {
+// Today returns the date on this computer. It is the default wherever a date or a year can be left out.
+func (d *Desk) Today() bank.Day { return bank.DayOf(d.Now.Local()) }
+
+// firstOpenDay returns the earliest day that has not ended for the books. A year must end at the same moment for all
+// members, which is midnight in the time zone of the bylaws, or in UTC if they name none.
+func (d *Desk) firstOpenDay() bank.Day {
 	return bank.DayOf(d.Now.In(cmp.Or(zone.Find(d.State.People.Bylaws.Text(member.TimeZone)), time.UTC)))
 }
 
@@ -56,7 +61,7 @@ func (d *Desk) FindYear(typed string) (year.Year, error) {
 	if strings.TrimSpace(typed) == "" {
 		return d.State.YearEnv().Of(d.Today()), nil
 	}
-	id, _ := record.ParseID(typed)
+	id, _ := record.ParseID(parse.Prefix(typed))
 	if y, ok := yearWithID(d.State, id); ok {
 		return y, nil
 	}
@@ -66,7 +71,7 @@ func (d *Desk) FindYear(typed string) (year.Year, error) {
 // YearToClose returns the latest year that has ended and is not final, or else the current one.
 func (d *Desk) YearToClose() year.Year {
 	e := d.State.YearEnv()
-	years := e.UpTo(d.Today())
+	years := e.UpTo(d.firstOpenDay())
 	if len(years) > 1 && e.Status(years[1]) != year.Final {
 		return years[1]
 	}
@@ -75,7 +80,7 @@ func (d *Desk) YearToClose() year.Year {
 
 // CheckYearOver returns an error unless a year has ended. The rules read no clock, so commands check that.
 func (d *Desk) CheckYearOver(y year.Year) error {
-	if d.Today() <= y.LastDay() {
+	if d.firstOpenDay() <= y.LastDay() {
 		return reason.New("year/not-over", y.Name())
 	}
 	return nil

@@ -18,6 +18,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/parse"
 	"coop/node/files"
 )
 
@@ -60,8 +61,9 @@ func (s Shelf) All() []Label {
 
 // Find returns the co-op with the given name or ID prefix. It fails unless exactly one matches.
 func (s Shelf) Find(typed string) (Label, error) {
+	name, prefix := strings.TrimSpace(typed), parse.Prefix(typed) // there are so few that any length will do
 	found := slices.DeleteFunc(s.All(), func(l Label) bool {
-		return typed == "" || !strings.EqualFold(l.Name, typed) && !strings.HasPrefix(l.ID.String(), typed)
+		return name == "" || !strings.EqualFold(l.Name, name) && !strings.HasPrefix(l.ID.String(), prefix)
 	})
 	if len(found) != 1 {
 		return Label{}, reason.New("past/unknown", typed)

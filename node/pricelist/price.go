@@ -1,7 +1,6 @@
 package pricelist
 
 import (
-	"cmp"
 	"math/big"
 	"strconv"
 	"strings"
@@ -12,13 +11,13 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/internal/parse"
 )
 
 // ReadRate parses a tax rate in percent, and returns it in millionths. An empty text is zero.
 func ReadRate(typed string) (int64, error) {
-	number := strings.TrimSpace(strings.TrimSuffix(strings.TrimSpace(typed), "%"))
-	n, err := amount.Parse(cmp.Or(number, "0"), "%", 4, arith.Million)
-	if err != nil {
+	n, ok := parse.Percent(typed)
+	if !ok {
 		return 0, reason.New("supplier/tax-rate", typed)
 	}
 	return n, nil

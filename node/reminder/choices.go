@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"coop/crdt/reason"
+	"coop/internal/parse"
 )
 
 // The topics that a member can turn on and off.
@@ -77,9 +78,9 @@ func parseHours(typed string) (Hours, error) {
 		return Hours{}, nil
 	}
 	first, second, _ := strings.Cut(typed, "-")
-	from, badFrom := time.Parse("15:04", strings.TrimSpace(first))
-	until, badUntil := time.Parse("15:04", strings.TrimSpace(second))
-	if badFrom != nil || badUntil != nil || from.Equal(until) {
+	from, hasFrom := parse.Clock(first)
+	until, hasUntil := parse.Clock(second)
+	if !hasFrom || !hasUntil || minuteOf(from) == minuteOf(until) {
 		return Hours{}, reason.New("reminder/quiet")
 	}
 	return Hours{minuteOf(from), minuteOf(until)}, nil

@@ -58,7 +58,7 @@ type EnterBankLine struct {
 	Out     bool   `json:"out,omitempty"` // whether the money left the account
 	// the counter-account: a person, a supplier, a fund, "treasury" or "suspense"
 	Other   string `json:"other,omitempty"`
-	Day     string `json:"day,omitempty"`     // YYYY-MM-DD; defaults to today
+	Day     string `json:"day,omitempty"`     // a date; defaults to today
 	Opening bool   `json:"opening,omitempty"` // whether it is the balance at the end of that day, before any entry
 	EntryPurpose
 }
@@ -88,7 +88,7 @@ func (w EnterBankLine) key(a *Author, account desk.BankAccount) (k bank.Key, err
 		w.Day, read = cmp.Or(w.Day, account.Opened.String()), ReadAmount
 	}
 	_, amount, wrongAmount := read(a.State, w.Amount, account.Unit)
-	day, wrongDay := a.readBankDay(w.Day)
+	day, wrongDay := a.readEntryDay(w.Day)
 	if k = (bank.Key{Account: account.ID, Day: day, Amount: amount}); w.Out {
 		k.Amount = -amount
 	}
@@ -115,7 +115,7 @@ func (w EnterBankLine) key(a *Author, account desk.BankAccount) (k bank.Key, err
 type StateBankBalance struct {
 	Account string `json:"account,omitempty"` // its name or ID; may be omitted if there is only one
 	Balance string `json:"balance"`           // negative if the account is overdrawn
-	Day     string `json:"day,omitempty"`     // YYYY-MM-DD; defaults to today
+	Day     string `json:"day,omitempty"`     // a date; defaults to today
 }
 
 func (w StateBankBalance) Statements(a *Author) ([]Statement, error) {
@@ -124,7 +124,7 @@ func (w StateBankBalance) Statements(a *Author) ([]Statement, error) {
 		return nil, err
 	}
 	balance, wrongAmount := a.readSignedAmount(w.Balance, account.Unit)
-	day, err := a.readBankDay(w.Day)
+	day, err := a.readEntryDay(w.Day)
 	if err == nil && day < account.Reconciled {
 		err = reason.New("bank/day-closed", day.String())
 	}

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/node/desk"
 )
 
@@ -109,8 +109,8 @@ func readSeats(a *Author, _ string, v Values, c *member.Charter) error {
 		if field != "seats" {
 			continue
 		}
-		n, err := strconv.ParseUint(cmp.Or(v.get(key), "0"), 10, 32)
-		if err != nil || len(v[key]) > 1 {
+		n, ok := parse.Int[uint32](cmp.Or(v.get(key), "0"))
+		if !ok || len(v[key]) > 1 {
 			return reason.New("board/seats", member.MaxBoardSeats)
 		}
 		for _, known := range a.Classes() {
@@ -119,7 +119,7 @@ func readSeats(a *Author, _ string, v Values, c *member.Charter) error {
 			}
 		}
 		if n > 0 {
-			c.Seats = append(c.Seats, member.SeatGroup{Role: a.roleFor(c.Name, class), Class: class, Count: uint32(n)})
+			c.Seats = append(c.Seats, member.SeatGroup{Role: a.roleFor(c.Name, class), Class: class, Count: n})
 		}
 	}
 	slices.SortFunc(c.Seats, func(a, b member.SeatGroup) int { return cmp.Compare(a.Class, b.Class) })
@@ -140,8 +140,7 @@ func (a *Author) roleFor(board, class string) string {
 func charterTermField() field {
 	return bodyField(FormField{Name: "months", Input: InputNumber, Label: reason.New("form/board-term")}, ",MONTHS",
 		func(_ *Author, typed string, _ Values, c *member.Charter) error {
-			n, _ := strconv.ParseUint(typed, 10, 32) // anything but a number is out of range
-			c.Months = uint32(n)
+			c.Months, _ = parse.Int[uint32](typed) // anything but a number is out of range
 			return c.Check()
 		})
 }

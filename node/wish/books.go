@@ -3,7 +3,6 @@ package wish
 import (
 	"cmp"
 	"strconv"
-	"strings"
 	"time"
 
 	"coop/crdt/books"
@@ -13,6 +12,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/node/desk"
 )
 
@@ -28,8 +28,8 @@ type ProposePeriods struct {
 const maxOverduePeriods = 12
 
 func (w ProposePeriods) Statements(a *Author) ([]Statement, error) {
-	first, err := time.Parse("2006-01", strings.TrimSpace(w.First))
-	if err != nil {
+	first, ok := parse.Month(w.First)
+	if !ok {
 		return nil, reason.New("period/month", w.First)
 	}
 	if w.Months > 0 && first.AddDate(0, (maxOverduePeriods+1)*w.Months, 0).Before(a.Now) {
@@ -155,8 +155,8 @@ func (a *Author) readShares(class, typed string) (c books.ShareClass, count int6
 	if c, err = desk.FindShareClass(a.State, class); err != nil {
 		return c, 0, err
 	}
-	count, err = strconv.ParseInt(strings.TrimSpace(typed), 10, 64)
-	if err != nil || count < 1 || count > ledger.MaxAmount/c.Price {
+	count, ok := parse.Int[int64](typed)
+	if !ok || count < 1 || count > ledger.MaxAmount/c.Price {
 		return c, 0, reason.New("share/count", typed, ledger.MaxAmount/c.Price)
 	}
 	return c, count, nil

@@ -8,6 +8,7 @@ import (
 	"coop/crdt/books"
 	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/internal/parse"
 	"coop/node/desk"
 )
 
@@ -37,10 +38,12 @@ func dividendFields() []field {
 			FormField{Name: "basis", Input: InputOne, Optional: true, Label: reason.New("form/basis")}, "[,BASIS",
 			readBasis)),
 		bodyField(FormField{Name: "cash", Input: InputNumber, Optional: true, Label: reason.New("form/dividend-cash")},
-			"[,CASH", func(_ *Author, typed string, _ Values, b *books.DividendBody) (err error) {
-				if b.Cash, err = strconv.ParseInt(cmp.Or(strings.TrimRight(typed, " %"), "100"), 10, 32); err != nil {
+			"[,CASH", func(_ *Author, typed string, _ Values, b *books.DividendBody) error {
+				cash, ok := parse.Int[int32](cmp.Or(strings.TrimRight(typed, " %"), "100"))
+				if !ok {
 					return reason.New("dividend/cash")
 				}
+				b.Cash = int64(cash)
 				return nil
 			}),
 		bodyField(FormField{Name: "class", Input: InputLine, Optional: true, Label: reason.New("form/dividend-class")},

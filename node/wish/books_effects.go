@@ -12,6 +12,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/node/desk"
 )
 
@@ -110,8 +111,8 @@ func readLevyRate(a *Author, typed string, v Values, b *books.LevyBody) error {
 		return err
 	}
 	b.Unit = u.Code
-	millionths := member.Unit{Code: "percent", Scale: 4}
-	if b.Rate, err = ledger.ParseAmount(strings.TrimSpace(percent), millionths); err != nil {
+	var ok bool
+	if b.Rate, ok = parse.Percent(percent); !ok || strings.TrimSpace(percent) == "" {
 		return reason.New("levy/needs-rate")
 	}
 	return nil

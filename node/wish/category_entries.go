@@ -16,7 +16,7 @@ type AddBookEntry struct {
 	Unit   string `json:"unit,omitempty"` // defaults to the unit named in the amount, or else that of the bank account
 	From   string `json:"from"`           // the category that is credited, such as equipment
 	To     string `json:"to"`             // the category that is debited, such as depreciation
-	Day    string `json:"day,omitempty"`  // YYYY-MM-DD; defaults to today
+	Day    string `json:"day,omitempty"`  // a date; defaults to today
 	Attached
 }
 
@@ -28,7 +28,7 @@ func (w AddBookEntry) Statements(a *Author) ([]Statement, error) {
 	from, wrongFrom := desk.FindCategory(a.State, w.From)
 	to, wrongTo := desk.FindCategory(a.State, w.To)
 	unit, amount, wrongAmount := readPositiveAmount(a.State, w.Amount, code)
-	day, wrongDay := a.readBankDay(w.Day)
+	day, wrongDay := a.readEntryDay(w.Day)
 	if err := cmp.Or(wrongFrom, wrongTo, wrongAmount, wrongDay); err != nil {
 		return nil, err
 	}

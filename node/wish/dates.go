@@ -1,42 +1,40 @@
 package wish
 
 import (
+	"cmp"
 	"strings"
-	"time"
 
 	"coop/crdt/bank"
 	"coop/crdt/listing"
 	"coop/crdt/reason"
+	"coop/internal/parse"
 )
 
-// readBankDay parses a day that is not in the future. The empty string means today.
-func (a *Author) readBankDay(typed string) (bank.Day, error) {
-	today := bank.DayOf(a.Now.Local())
-	if typed = strings.TrimSpace(typed); typed == "" {
-		return today, a.checkClock()
+// readPastDay reads the day on which something happened. An empty text means today. future is the error for a
+// later day. While the clock is in doubt, an answer that depends on it is the clock's error.
+func (a *Author) readPastDay(typed string, future *reason.Reason) (bank.Day, error) {
+	if strings.TrimSpace(typed) == "" {
+		return a.Today(), a.checkClock()
 	}
-	day, err := time.Parse(time.DateOnly, typed)
-	if err != nil || bank.DayOf(day) > today {
-		return 0, reason.New("bank/day", typed, today.String())
+	day, err := parse.Day(typed)
+	if err == nil && bank.DayOf(day) > a.Today() {
+		err = cmp.Or[error](a.checkClock(), future)
 	}
-	return bank.DayOf(day), nil
+	return bank.DayOf(day), err
 }
 
-// readMoment parses a day or a time, and returns when it begins and ends. For a time, both are the same.
-func readMoment(typed string) (begins, ends time.Time, err error) {
-	typed = strings.TrimSpace(typed)
-	if day, ok := listing.ParseDay(typed, time.Local); ok {
-		return day, day.AddDate(0, 0, 1), nil
-	}
-	for _, layout := range []string{"2006-01-02 15:04", "2006-01-02T15:04", time.RFC3339} {
-		if at, err := time.ParseInLocation(layout, typed, time.Local); err == nil {
-			return at, at, nil
-		}
-	}
-	return begins, ends, reason.New("deal/moment", typed)
+// readEntryDay is [Author.readPastDay] for an entry in the books.
+func (a *Author) readEntryDay(typed string) (bank.Day, error) {
+	invalid := reason.New("bank/day", strings.TrimSpace(typed), a.Today().String())
+	day, err := a.readPastDay(typed, invalid)
+	return day, parse.Or(err, invalid)
 }
 
-// atTimeOfDay returns the local time on day that has the hour and minute of clock.
-func atTimeOfDay(day, clock time.Time) time.Time {
-	return time.Date(day.Year(), day.Month(), day.Day(), clock.Hour(), clock.Minute(), 0, 0, time.Local)
+// readLastDay returns the last millisecond of a day that has not passed. invalid is the error for any other text.
+func (a *Author) readLastDay(typed string, invalid *reason.Reason) (int64, error) {
+	day, err := parse.Day(typed)
+	if err == nil && !parse.NextDay(day).After(a.Now) {
+		err = invalid
+	}
+	return listing.EndOfDay(day).UnixMilli(), parse.Or(err, invalid)
 }

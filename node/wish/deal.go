@@ -13,6 +13,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/node/desk"
 )
 
@@ -72,6 +73,9 @@ func (w RequestDeal) Body(d *desk.Desk) (b deal.RequestBody, err error) {
 	if b.Count < 1 || b.Count > deal.MaxCount {
 		return b, reason.New("deal/count", b.Count, 1, deal.MaxCount)
 	}
+	if w.From == "" && w.Until != "" && d.ClockBlocked { // the period would start now
+		return b, d.Clock
+	}
 	if b.From, b.Until, err = readDealPeriod(w.From, w.Until, d.Now); err != nil {
 		return b, err
 	}
@@ -114,18 +118,21 @@ func readDealPeriod(from, until string, now time.Time) (start, end int64, err er
 	if from == "" && until == "" {
 		return 0, 0, nil
 	}
-	first := now
+	first := now.Local()
 	if from != "" {
-		if first, _, err = readMoment(from); err != nil {
-			return 0, 0, err
+		m, err := parse.Time(from)
+		if err != nil {
+			return 0, 0, parse.Or(err, reason.New("deal/moment", strings.TrimSpace(from)))
 		}
+		first = m.Start
 	}
-	year, month, day := first.Local().Date()
-	last := time.Date(year, month, day+1, 0, 0, 0, 0, time.Local)
+	last := parse.NextDay(first)
 	if until != "" {
-		if _, last, err = readMoment(until); err != nil {
-			return 0, 0, err
+		m, err := parse.Time(until)
+		if err != nil {
+			return 0, 0, parse.Or(err, reason.New("deal/moment", strings.TrimSpace(until)))
 		}
+		last = m.End()
 	}
 	switch {
 	case !last.After(first):
@@ -220,19 +227,15 @@ func (w DeliverDeal) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
-	today := a.Now.Local().Format(time.DateOnly)
-	day, ok := listing.ParseDay(cmp.Or(strings.TrimSpace(w.Day), today), time.UTC)
-	switch {
-	case !ok:
-		return nil, reason.New("request/day", w.Day)
-	case day.Format(time.DateOnly) > today:
-		return nil, reason.New("deal/day")
-	case w.Day == "" && d.Day != 0: // a correction keeps the date
-		day = time.UnixMilli(d.Day * deal.MillisPerDay)
+	b := deal.DeliverBody{Deal: d.ID, Amount: amount, Day: d.Day, Note: text.Line(w.Note)}
+	if w.Day != "" || d.Day == 0 { // a correction keeps the date
+		day, err := a.readPastDay(w.Day, reason.New("deal/day"))
+		if err != nil {
+			return nil, parse.Or(err, reason.New("request/day", w.Day))
+		}
+		b.Day = int64(day)
 	}
-	return fieldStatement(deal.KindDeliver, deal.DeliverBody{
-		Deal: d.ID, Amount: amount, Day: day.UnixMilli() / deal.MillisPerDay, Note: text.Line(w.Note),
-	}), nil
+	return fieldStatement(deal.KindDeliver, b), nil
 }
 
 // ReceiveDeal confirms that the user got the goods or the work, and pays for it.

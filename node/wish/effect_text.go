@@ -3,11 +3,11 @@ package wish
 import (
 	"errors"
 	"regexp"
-	"strconv"
 	"strings"
 
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/internal/parse"
 )
 
 // errSyntax reports that the details of an effect do not match its syntax.
@@ -136,7 +136,7 @@ func scanBudgetLine(_ *Author, name, text string, values Values) (string, error)
 
 // scanVersion takes a whole number.
 func scanVersion(_ *Author, name, text string, values Values) (string, error) {
-	if _, err := strconv.ParseInt(text, 10, 32); err != nil {
+	if _, ok := parse.Int[int32](text); !ok {
 		return "", errSyntax
 	}
 	values.set(name, text)
@@ -149,9 +149,9 @@ func scanPurpose(_ *Author, name, text string, values Values) (string, error) {
 	if items := strings.Split(text, ","); len(items) > 2 {
 		n := len(items) - 2
 		parts, days := strings.TrimSpace(items[n]), strings.TrimSpace(items[n+1])
-		_, partsErr := strconv.ParseUint(parts, 10, 32)
-		_, daysErr := strconv.ParseUint(days, 10, 32)
-		if partsErr == nil && daysErr == nil {
+		_, hasParts := parse.Int[uint32](parts)
+		_, hasDays := parse.Int[uint32](days)
+		if hasParts && hasDays {
 			values.set("parts", parts)
 			values.set("apart", days)
 			text = strings.Join(items[:n], ",")

@@ -10,6 +10,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/node/desk"
 )
 
@@ -94,11 +95,11 @@ func countField(name, syntax string, label *reason.Reason, store func(*proposal.
 			if v.get(name) == "" {
 				return nil
 			}
-			n, err := strconv.ParseUint(v.get(name), 10, 32)
-			if err != nil {
+			n, ok := parse.Int[uint32](v.get(name))
+			if !ok {
 				return reason.New("request/number", name, v.get(name))
 			}
-			store(e, uint32(n))
+			store(e, n)
 			return nil
 		},
 	}
@@ -137,7 +138,8 @@ func versionField() field {
 		syntax:  []string{",VERSION"},
 		scan:    scanVersion,
 		read: func(a *Author, v Values, e *proposal.Effect) (err error) {
-			if e.Amount, err = strconv.ParseInt(v.get("version"), 10, 32); err != nil {
+			version, ok := parse.Int[int32](v.get("version"))
+			if e.Amount = int64(version); !ok {
 				return reason.New("request/number", "version", v.get("version"))
 			}
 			if err := checkRulesKnown(*e); err != nil || e.Amount <= a.State.People.Rules {
@@ -267,11 +269,11 @@ func readBudgetLine(a *Author, v Values, e *proposal.Effect) error {
 		}
 		return nil
 	}
-	n, err := strconv.ParseUint(line, 10, 32)
-	if err != nil {
+	n, ok := parse.Int[uint32](line)
+	if !ok {
 		return reason.New("budget/no-line", e.Proposal, line)
 	}
-	e.Line = uint32(n)
+	e.Line = n
 	return nil
 }
 

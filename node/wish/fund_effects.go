@@ -1,12 +1,11 @@
 package wish
 
 import (
+	"cmp"
 	"strings"
-	"time"
 
 	"coop/crdt/fund"
 	"coop/crdt/ledger"
-	"coop/crdt/listing"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -75,12 +74,9 @@ func budgetRoundFields() []field {
 				return err
 			})),
 		bodyField(FormField{Name: "until", Input: InputLine, Label: reason.New("form/round-until")}, ",LAST-DAY",
-			func(a *Author, typed string, _ Values, b *fund.RoundBody) error {
-				day, ok := listing.ParseDay(typed, time.Local)
-				if end := listing.EndOfDay(day); ok && end.After(a.Now) {
-					b.ClosesAt = end.UnixMilli()
-				}
-				return b.Check()
+			func(a *Author, typed string, _ Values, b *fund.RoundBody) (err error) {
+				b.ClosesAt, err = a.readLastDay(typed, reason.New("round/no-end"))
+				return cmp.Or(err, b.Check())
 			}),
 		offering(fundChoices, bodyField(
 			FormField{Name: "fund", Input: InputSelect, Optional: true, Label: reason.New("form/round-fund")},

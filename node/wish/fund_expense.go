@@ -45,7 +45,7 @@ func (w ClaimExpense) Statements(a *Author) (_ []Statement, err error) {
 		err = a.State.People.Need(member.Categories)
 	}
 	if err == nil && w.Day != "" {
-		b.Purpose.Day, err = a.readBankDay(w.Day)
+		b.Purpose.Day, err = a.readEntryDay(w.Day)
 	}
 	if err == nil && len(w.Categories) > 0 {
 		b.Purpose.Split, err = a.readSplit(w.Categories, b.Unit, b.Amount)

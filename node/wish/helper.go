@@ -8,6 +8,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/parse"
 	"coop/node/desk"
 )
 
@@ -78,7 +79,7 @@ func (a *Author) findAuthorization(helper, of string) (owner member.Member, t me
 	if err := cmp.Or(a.State.People.Need(member.Helpers), err); err != nil {
 		return owner, t, err
 	}
-	key, err := record.ParseID(helper)
+	key, err := record.ParseID(parse.Prefix(helper))
 	if err != nil {
 		t, err = a.findHelper(helper)
 		key = t.Key()

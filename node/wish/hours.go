@@ -13,6 +13,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/node/desk"
 )
 
@@ -20,7 +21,7 @@ import (
 // someone else are confirmed at once.
 type AddHours struct {
 	Hours string `json:"hours"`         // such as "7:30", "7.5" or "45 min"
-	Day   string `json:"day,omitempty"` // YYYY-MM-DD; defaults to today
+	Day   string `json:"day,omitempty"` // a date; defaults to today
 	Who   string `json:"who,omitempty"` // defaults to the user
 	Note  string `json:"note,omitempty"`
 }
@@ -28,7 +29,7 @@ type AddHours struct {
 func (w AddHours) Statements(a *Author) ([]Statement, error) {
 	worker, noWorker := desk.FindMember(a.State, cmp.Or(strings.TrimSpace(w.Who), a.Me.ID.String()))
 	minutes, badTime := readMinutes(w.Hours)
-	day, badDay := a.readBankDay(w.Day)
+	day, badDay := a.readEntryDay(w.Day)
 	b := hours.AddBody{Lines: []hours.Line{{Worker: worker.ID, Day: day, Minutes: minutes, Note: text.Line(w.Note)}}}
 	return fieldStatement(hours.KindAdd, b), cmp.Or(a.State.People.Need(member.HoursWorked), noWorker, badTime, badDay)
 }
@@ -47,8 +48,8 @@ func readMinutes(typed string) (int64, error) {
 		}
 	}
 	number, ok, err := amount.ReadDuration(hoursAndMinutes.ReplaceAllString(typed, "$1 h $2 min"), "minute", 0)
-	minutes, badNumber := strconv.ParseInt(number, 10, 64)
-	if !ok || cmp.Or(err, badNumber) != nil || twoDecimals.MatchString(typed) {
+	minutes, whole := parse.Int[int64](number)
+	if !ok || err != nil || !whole || twoDecimals.MatchString(typed) {
 		return 0, reason.New("hours/unreadable", text.Begin(typed, 40))
 	}
 	return minutes, nil
@@ -71,7 +72,7 @@ func (w CorrectHours) Statements(a *Author) ([]Statement, error) {
 		b.Minutes, err = readMinutes(w.Hours)
 	}
 	if err == nil && w.Day != "" {
-		b.Day, err = a.readBankDay(w.Day)
+		b.Day, err = a.readEntryDay(w.Day)
 	}
 	if err == nil && e.Status.Active() && b.Day == e.Day && b.Minutes == e.Minutes && b.Note == e.Note {
 		err = reason.New("hours/unchanged")

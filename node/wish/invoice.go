@@ -25,7 +25,7 @@ type EnterInvoice struct {
 	Total  *string         `json:"total,omitempty"`  // negative for a credit note
 	Credit bool            `json:"credit,omitempty"` // makes total, shelf, delivery and the orders' goods negative
 	Number *string         `json:"number,omitempty"` // the supplier's own
-	Day    *string         `json:"day,omitempty"`    // YYYY-MM-DD; defaults to today
+	Day    *string         `json:"day,omitempty"`    // a date; defaults to today
 
 	Deposits *string `json:"deposits,omitempty"` // crates and other deposits that are charged
 	Returned *string `json:"returned,omitempty"` // deposits that are credited
@@ -85,7 +85,7 @@ func (w EnterInvoice) Body(d *desk.Desk) (b invoice.EnterBody, err error) {
 		Replaces: old.Record, Document: old.Document,
 	}
 	if w.Day != nil || b.Day == 0 {
-		if b.Day, err = a.readBankDay(*cmp.Or(w.Day, new(""))); err != nil {
+		if b.Day, err = a.readEntryDay(*cmp.Or(w.Day, new(""))); err != nil {
 			return b, err
 		}
 	}

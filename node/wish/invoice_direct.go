@@ -28,7 +28,7 @@ type BookInvoice struct {
 	Total      string  `json:"total,omitempty"`  // with tax; negative for a credit note
 	Credit     bool    `json:"credit,omitempty"` // makes the total negative
 	Number     *string `json:"number,omitempty"`
-	Day        string  `json:"day,omitempty"`        // YYYY-MM-DD; defaults to today
+	Day        string  `json:"day,omitempty"`        // a date; defaults to today
 	Category   *string `json:"category,omitempty"`   // a code, a name or a number
 	Fund       string  `json:"fund,omitempty"`       // defaults to the treasury
 	Additional bool    `json:"additional,omitempty"` // whether it comes on top of one with the same day and total
@@ -96,7 +96,7 @@ func (w BookInvoice) readTerms(a *Author, b *invoice.EnterBody) (err error) {
 		d.Total = min(d.Total, -d.Total)
 	}
 	if err == nil && (w.Day != "" || b.Day == 0) {
-		b.Day, err = a.readBankDay(w.Day)
+		b.Day, err = a.readEntryDay(w.Day)
 	}
 	if err == nil && w.Fund != "" {
 		d.Fund, err = desk.FindFund(a.State, w.Fund)

@@ -13,6 +13,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/tally"
 	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/node/desk"
 )
 
@@ -63,9 +64,9 @@ func (a *Author) moveWithAgenda(m meeting.Meeting, b meeting.MoveBody, agenda st
 }
 
 func readMeetingTime(typed string) (int64, error) {
-	at, dayEnds, err := readMoment(typed)
-	if err != nil || !dayEnds.Equal(at) {
-		return 0, reason.New("meeting/start", typed)
+	at, err := parse.DayAndTime(typed)
+	if err != nil {
+		return 0, parse.Or(err, reason.New("meeting/start", typed))
 	}
 	return at.UnixMilli(), nil
 }
@@ -75,11 +76,11 @@ func readMeetingEnd(typed string, start int64) (int64, error) {
 	if typed = strings.TrimSpace(typed); typed == "" {
 		return 0, nil
 	}
-	clock, err := time.Parse("15:04", typed)
-	if err != nil {
+	clock, ok := parse.Clock(typed)
+	if !ok {
 		return readMeetingTime(typed)
 	}
-	end := atTimeOfDay(time.UnixMilli(start), clock)
+	end := parse.At(time.UnixMilli(start), clock)
 	if end.UnixMilli() <= start {
 		end = end.AddDate(0, 0, 1)
 	}

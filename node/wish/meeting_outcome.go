@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"coop/crdt/document"
-	"coop/crdt/listing"
 	"coop/crdt/meeting"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/node/desk"
 )
 
@@ -70,9 +70,13 @@ func (w ReportOutcome) after(r desk.OutcomeReport, now time.Time) (desk.OutcomeR
 		r.Review = ""
 	}
 	if w.Review != nil && strings.TrimSpace(*w.Review) != "" {
-		day, ok := listing.ParseDay(*w.Review, time.Local)
-		if r.Review = day.Format(time.DateOnly); !ok || r.Due(now) {
-			return r, reason.New("outcome/review", *w.Review)
+		invalid := reason.New("outcome/review", *w.Review)
+		day, err := parse.Day(*w.Review)
+		if err != nil {
+			return r, parse.Or(err, invalid)
+		}
+		if r.Review = day.Format(time.DateOnly); r.Due(now) {
+			return r, invalid
 		}
 	}
 	return r, nil

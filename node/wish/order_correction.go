@@ -3,13 +3,13 @@ package wish
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"coop/crdt/coop"
 	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/internal/parse"
 	"coop/node/desk"
 )
 
@@ -55,9 +55,9 @@ func (w SetOrderCases) Statements(a *Author) (all []Statement, err error) {
 			return nil, err
 		}
 		article, number := finder.articles[i], strings.TrimSpace(typed.Cases)
-		c := order.CaseCount{Code: article.Code, Clear: number == ""}
-		c.Cases, err = strconv.ParseInt(cmp.Or(number, "0"), 10, 64)
-		if err != nil || c.Cases < 0 || c.Cases > order.MaxQuantity/article.Case {
+		cases, ok := parse.Int[int64](cmp.Or(number, "0"))
+		c := order.CaseCount{Code: article.Code, Cases: cases, Clear: number == ""}
+		if !ok || c.Cases < 0 || c.Cases > order.MaxQuantity/article.Case {
 			return nil, reason.New("order/cases-number", article.Name, number)
 		}
 		var lot order.Lot

@@ -8,7 +8,7 @@ import (
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/text"
-	"coop/node/pricelist"
+	"coop/internal/parse"
 )
 
 // ArticleCorrection adds an article to an order, or changes one. Absent fields keep their values, which for an article
@@ -193,8 +193,8 @@ func (c ArticleCorrection) apply(s *coop.State, unit string, a order.Article) (_
 
 // readTaxRate parses a percentage and returns it in millionths. An empty text is zero.
 func readTaxRate(typed string) (int64, error) {
-	n, err := pricelist.ReadRate(typed)
-	if err != nil {
+	n, ok := parse.Percent(typed)
+	if !ok {
 		return 0, reason.New("order/tax-rate", typed)
 	}
 	return n, nil

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"iter"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -15,6 +14,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/pricelist"
 )
@@ -30,7 +30,8 @@ func ReadQuantity(a order.Article, typed string) (n int64, err error) {
 	case typed == "":
 		return 0, nil
 	case !a.Weighed():
-		if n, err = strconv.ParseInt(typed, 10, 64); err != nil || n < 0 || n > order.MaxQuantity {
+		n, ok := parse.Int[int64](typed)
+		if !ok || n < 0 || n > order.MaxQuantity {
 			return 0, reason.New("order/pieces", a.Name, typed)
 		}
 		return n, nil
@@ -59,8 +60,8 @@ func readArticlePrice(s *coop.State, a order.Article, typed, unit string, otherw
 
 // readMarkup parses a percentage and returns it in millionths. An empty text is zero.
 func readMarkup(typed string) (int64, error) {
-	n, err := pricelist.ReadRate(typed)
-	if err != nil {
+	n, ok := parse.Percent(typed)
+	if !ok {
 		return 0, reason.New("order/markup", typed)
 	}
 	return n, nil
@@ -81,18 +82,14 @@ func readClosingTime(typed string, now time.Time) (int64, error) {
 	if typed = strings.TrimSpace(typed); typed == "" {
 		return 0, nil
 	}
-	full := strings.Replace(typed, " ", "T", 1)
-	if len(full) == len(time.DateOnly) {
-		full += "T23:59"
+	m, err := parse.Time(typed)
+	switch {
+	case err != nil:
+		return 0, parse.Or(err, reason.New("order/closes", typed))
+	case !m.Deadline().After(now):
+		return 0, reason.New("order/closes-past", typed)
 	}
-	for _, layout := range []string{"2006-01-02T15:04", "2006-01-02T15:04:05", time.RFC3339} {
-		if at, err := time.ParseInLocation(layout, full, time.Local); err == nil && at.After(now) {
-			return at.UnixMilli(), nil
-		} else if err == nil {
-			return 0, reason.New("order/closes-past", typed)
-		}
-	}
-	return 0, reason.New("order/closes", typed)
+	return m.Deadline().UnixMilli(), nil
 }
 
 // articleFinder resolves what people type for the articles of one order.

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/parse"
 	"coop/node/desk"
 )
 
@@ -101,12 +102,15 @@ func (a *Author) editableOrder(typed string) (order.Order, error) {
 
 // readPickup parses a local day with a time and returns it in Unix milliseconds. An empty text is zero.
 func readPickup(typed string) (int64, error) {
-	typed = strings.TrimSpace(typed)
-	at, err := readClosingTime(typed, time.UnixMilli(0))
-	if err != nil || len(typed) == len(time.DateOnly) {
-		return 0, reason.New("order/pickup", typed)
+	if typed = strings.TrimSpace(typed); typed == "" {
+		return 0, nil
 	}
-	return at, nil
+	invalid := reason.New("order/pickup", typed)
+	at, err := parse.DayAndTime(typed)
+	if err == nil && at.UnixMilli() < 1 {
+		err = invalid
+	}
+	return at.UnixMilli(), parse.Or(err, invalid)
 }
 
 // checkPickupOrder returns an error if the goods would be collected before the order closes.
@@ -161,6 +165,6 @@ func (w OpenNextOrder) Statements(a *Author) ([]Statement, error) {
 	case !a.State.HasArticles(next.Body):
 		return nil, reason.New("order/nothing-offered", o.Supplier)
 	default:
-		return fieldStatement(order.KindOpen, next.Body), nil
+		return fieldStatement(order.KindOpen, next.Body), a.checkClock() // its dates follow from today
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/listing"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
@@ -164,11 +163,7 @@ func (a *Author) parseEndOfTerm(typed string) (int64, error) {
 	if typed = strings.TrimSpace(typed); typed == "" {
 		return 0, nil
 	}
-	day, ok := listing.ParseDay(typed, time.Local)
-	if end := day.AddDate(0, 0, 1); ok && end.After(a.Now) {
-		return end.UnixMilli() - 1, nil
-	}
-	return 0, reason.New("election/end-of-term", typed)
+	return a.readLastDay(typed, reason.New("election/end-of-term", typed))
 }
 
 // SetProxy lets another member's ballot count for this member whenever they do not vote themselves. It replaces their

@@ -10,6 +10,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/tally"
 	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/node/desk"
 )
 
@@ -183,9 +184,9 @@ func (b ballotReader) number(option int, value string, place int) (int, error) {
 		}
 		limit = len(t.Answers()) - 1
 	}
-	n, err := strconv.Atoi(value)
+	n, ok := parse.Int[int](value)
 	switch {
-	case err == nil && n >= 0 && n <= limit:
+	case ok && n >= 0 && n <= limit:
 		return n, nil
 	case t == tally.TypeTime:
 		return 0, reason.New("choice/availability", b.names[option], value)
@@ -197,8 +198,8 @@ func (b ballotReader) number(option int, value string, place int) (int, error) {
 // time, and that before a bare number.
 func (b ballotReader) option(typed string) (int, error) {
 	typed = text.Line(typed)
-	n, err := strconv.Atoi(strings.TrimPrefix(typed, "#"))
-	numbered := err == nil && n >= 1 && n <= len(b.names)
+	n, ok := parse.Int[int](strings.TrimPrefix(typed, "#"))
+	numbered := ok && n >= 1 && n <= len(b.names)
 	if numbered && typed[0] == '#' {
 		return n - 1, nil
 	}

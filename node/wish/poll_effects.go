@@ -1,13 +1,13 @@
 package wish
 
 import (
-	"strconv"
 	"strings"
 
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/tally"
+	"coop/internal/parse"
 	"coop/node/desk"
 )
 
@@ -33,11 +33,11 @@ func mandateRoleField() field {
 func mandateSeatsField() field {
 	form := FormField{Name: "seats", Input: InputNumber, Label: reason.New("form/election-seats")}
 	return bodyField(form, ",SEATS", func(_ *Author, typed string, _ Values, b *proposal.MandateBody) error {
-		n, err := strconv.ParseUint(typed, 10, 32)
-		if err != nil {
+		n, ok := parse.Int[uint32](typed)
+		if !ok {
 			return reason.New("request/number", "seats", typed)
 		}
-		b.Seats = uint32(n)
+		b.Seats = n
 		return nil
 	})
 }

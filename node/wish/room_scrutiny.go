@@ -13,6 +13,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/tally"
 	"coop/crdt/tally/blt"
+	"coop/internal/parse"
 	"coop/node/desk"
 )
 
@@ -169,10 +170,11 @@ func (r ballotReader) totals(typed []string) ([]uint32, error) {
 	totals, seen := make([]uint32, cmp.Or(len(r.names), len(r.poll.Type.Answers()))), map[int]bool{}
 	for _, one := range typed {
 		at := strings.LastIndex(one, "=")
-		n, err := strconv.ParseUint(strings.TrimSpace(one[at+1:]), 10, 31)
-		if at < 0 || err != nil {
+		n, ok := parse.Int[int32](one[at+1:])
+		if at < 0 || !ok || n < 0 {
 			return nil, reason.New("room/total", one[at+1:])
 		}
+		var err error
 		marks := []int{0}
 		if len(r.names) == 0 {
 			marks, err = r.answer([]string{one[:at]})

@@ -102,7 +102,7 @@ type PaySale struct {
 	Sale    string `json:"sale"`              // its reference, its ID or a prefix of that
 	Account string `json:"account,omitempty"` // defaults to the only cash box, or the only account
 	Amount  string `json:"amount,omitempty"`  // defaults to what is due, less the entries that are waiting
-	Date    string `json:"date,omitempty"`    // YYYY-MM-DD; defaults to today
+	Date    string `json:"date,omitempty"`    // a date; defaults to today
 	Refund  bool   `json:"refund,omitempty"`
 }
 

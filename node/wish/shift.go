@@ -2,13 +2,13 @@ package wish
 
 import (
 	"cmp"
-	"strings"
 	"time"
 
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/shift"
 	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/node/desk"
 )
 
@@ -48,17 +48,14 @@ func (w OpenShift) Statements(a *Author) ([]Statement, error) {
 
 // readShiftStart reads a date with a time, and returns it in the local zone.
 func readShiftStart(typed string) (time.Time, error) {
-	start, dayEnds, err := readMoment(typed)
-	if err != nil || !dayEnds.Equal(start) {
-		return start, reason.New("shift/start", typed)
-	}
-	return start.Local(), nil
+	start, err := parse.DayAndTime(typed)
+	return start, parse.Or(err, reason.New("shift/start", typed))
 }
 
 // readShiftEnd reads a time of day.
 func readShiftEnd(typed string) (time.Time, error) {
-	end, err := time.Parse("15:04", strings.TrimSpace(typed))
-	if err != nil {
+	end, ok := parse.Clock(typed)
+	if !ok {
 		return end, reason.New("shift/end", typed)
 	}
 	return end, nil
@@ -66,7 +63,7 @@ func readShiftEnd(typed string) (time.Time, error) {
 
 // shiftSpan returns the span from a local time until the clock next shows the hour and minute of end.
 func shiftSpan(from, end time.Time) shift.Span {
-	until := atTimeOfDay(from, end)
+	until := parse.At(from, end)
 	if until.Before(from) {
 		until = until.AddDate(0, 0, 1)
 	}

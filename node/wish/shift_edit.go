@@ -2,13 +2,14 @@ package wish
 
 import (
 	"cmp"
-	"strings"
 	"time"
 
+	"coop/crdt/bank"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/shift"
 	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/node/desk"
 )
 
@@ -84,10 +85,10 @@ func (w EditShift) moves(a *Author) (all []shift.Move, err error) {
 	if err != nil {
 		return nil, err
 	}
-	days := dayNumber(start) - dayNumber(time.UnixMilli(first.From))
+	days := int(bank.DayOf(start)) - int(bank.DayOf(time.UnixMilli(first.From)))
 	for n := first.Key.Number; n == first.Key.Number || w.Later && n <= s.Slots; n++ {
 		_, slot, _ := a.State.Shifts.Find(s.ID, n)
-		span := shiftSpan(atTimeOfDay(time.UnixMilli(slot.From).AddDate(0, 0, days), start), end)
+		span := shiftSpan(parse.At(time.UnixMilli(slot.From).AddDate(0, 0, days), start), end)
 		if w.End == "" {
 			span.Until = span.From + slot.Until - slot.From
 		}
@@ -119,8 +120,8 @@ func checkDateOrder(a *Author, s shift.Shift, moves []shift.Move) error {
 // readTimes returns the new start of a slot, and the time of day of its end if that was typed.
 func (w EditShift) readTimes(slot shift.Slot) (start, end time.Time, err error) {
 	start = time.UnixMilli(slot.From)
-	if clock, notClock := time.Parse("15:04", strings.TrimSpace(w.Start)); notClock == nil {
-		start = atTimeOfDay(start, clock)
+	if clock, ok := parse.Clock(w.Start); ok {
+		start = parse.At(start, clock)
 	} else if w.Start != "" {
 		start, err = readShiftStart(w.Start)
 	}
@@ -144,9 +145,4 @@ func (w EditShift) added(a *Author, s shift.Shift, moves []shift.Move) (all []sh
 		all = append(all, shiftSpan(from, time.UnixMilli(last.Until)))
 	}
 	return all, nil
-}
-
-// dayNumber counts the days from 1970 to t's day.
-func dayNumber(t time.Time) int {
-	return int(time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.UTC).Unix() / (24 * 60 * 60))
 }

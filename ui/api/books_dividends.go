@@ -4,7 +4,6 @@ import (
 	"math"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"coop/crdt/arith"
@@ -13,6 +12,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/parse"
 )
 
 type (
@@ -157,11 +157,9 @@ func describePortion(v *View, d books.Dividend, p books.Portion) Portion {
 }
 
 func findDistribution(v *View, typed string) (distribution, error) {
-	const minPrefix = 4
-	typed = strings.ToLower(strings.TrimSpace(typed))
+	typed = parse.Prefix(typed)
 	for _, d := range allDistributions(v) {
-		if len(typed) >= minPrefix &&
-			(strings.HasPrefix(d.ID.String(), typed) || strings.HasPrefix(d.Decision.String(), typed)) {
+		if parse.MatchesID(d.ID, typed) || parse.MatchesID(d.Decision, typed) {
 			return d, nil
 		}
 	}

@@ -7,9 +7,9 @@ import (
 	"path"
 	"time"
 
-	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/parse"
 	"coop/node/courier"
 	"coop/node/desk"
 	"coop/sync/replica"
@@ -82,9 +82,9 @@ func (s *Server) writeBundle(ctx context.Context, q BundleQ, to io.Writer, begin
 		o.Readers = append(o.Readers, held)
 	}
 	if q.Since != "" {
-		day, ok := listing.ParseDay(q.Since, time.Local)
-		if !ok {
-			return reason.New("date/unreadable", q.Since)
+		day, err := parse.Day(q.Since)
+		if err != nil {
+			return err
 		}
 		o.Since = day
 	}

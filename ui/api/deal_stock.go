@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"iter"
 	"slices"
-	"time"
 
 	"coop/crdt/deal"
 	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/wish"
 )
@@ -65,8 +65,8 @@ func getStock(v *View, q IDQ) (Stock, error) {
 }
 
 func listCalendar(v *View, q CalendarQ) (out CalendarA, err error) {
-	month, err := time.ParseInLocation(MonthLayout, cmp.Or(q.Month, v.Now.Local().Format(MonthLayout)), time.Local)
-	if err != nil {
+	month, ok := parse.Month(cmp.Or(q.Month, v.Today().Time().Format(MonthLayout)))
+	if !ok {
 		return out, reason.New("booking/month", q.Month)
 	}
 	from, until := month.UnixMilli(), month.AddDate(0, 1, 0).UnixMilli()

@@ -12,6 +12,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/node/desk"
 )
 
@@ -64,7 +65,7 @@ type (
 
 	// HoursTotalsQ selects days.
 	HoursTotalsQ struct {
-		From string `json:"from,omitempty"` // YYYY-MM-DD; defaults to the start of the last day's financial year
+		From string `json:"from,omitempty"` // a date; defaults to the start of the last day's financial year
 		To   string `json:"to,omitempty"`   // the last day; defaults to today
 	}
 
@@ -132,16 +133,19 @@ func totalHours(v *View, q HoursTotalsQ) (out HoursTotalsA, err error) {
 	if err := v.State.People.Need(member.HoursWorked); err != nil {
 		return out, err
 	}
-	out = HoursTotalsA{To: cmp.Or(q.To, v.Now.Local().Format(time.DateOnly)), Totals: []HoursTotal{}}
-	last, err := time.Parse(time.DateOnly, out.To)
+	invalid := reason.New("hours/days")
+	last, err := parse.Day(cmp.Or(q.To, v.Today().String()))
 	if err != nil {
-		return out, reason.New("hours/days")
+		return out, parse.Or(err, invalid)
 	}
-	out.From = cmp.Or(q.From, v.State.YearEnv().Of(bank.DayOf(last)).FirstDay().String())
-	first, err := time.Parse(time.DateOnly, out.From)
-	if err != nil || first.After(last) {
-		return out, reason.New("hours/days")
+	first, err := parse.Day(cmp.Or(q.From, v.State.YearEnv().Of(bank.DayOf(last)).FirstDay().String()))
+	if err != nil {
+		return out, parse.Or(err, invalid)
 	}
+	if first.After(last) {
+		return out, invalid
+	}
+	out = HoursTotalsA{From: first.Format(time.DateOnly), To: last.Format(time.DateOnly), Totals: []HoursTotal{}}
 	for id := range v.State.People.Members.All() {
 		sum := map[hours.Status]int64{}
 		for e := range v.State.Hours.Between(id, bank.DayOf(first), bank.DayOf(last)) {

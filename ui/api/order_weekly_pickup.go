@@ -11,6 +11,7 @@ import (
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/parse"
 	"coop/node/sheet"
 	"coop/ui/words"
 )
@@ -75,12 +76,14 @@ func getPickup(v *View, q PickupQ) (out PickupA, err error) {
 		if len(days) == 0 {
 			return out, reason.New("order/no-pickups")
 		}
-		at, _ := slices.BinarySearch(days, v.Now.Local().Format(time.DateOnly))
+		at, _ := slices.BinarySearch(days, v.Today().String())
 		out.Day = days[min(at, len(days)-1)]
 	}
-	if _, err := time.Parse(time.DateOnly, out.Day); err != nil {
-		return out, reason.New("order/pickup-day", out.Day)
+	chosen, err := parse.Day(out.Day)
+	if err != nil {
+		return out, parse.Or(err, reason.New("order/pickup-day", out.Day))
 	}
+	out.Day = chosen.Format(time.DateOnly)
 	for _, day := range days {
 		if day < out.Day {
 			out.Previous = day

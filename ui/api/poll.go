@@ -178,7 +178,7 @@ func describePoll(v *View, p proposal.Proposal, poll proposal.Poll) *Poll {
 		if day, whole := c.Day(); whole {
 			o.Day, o.From, o.Until = day.Format(time.DateOnly), new(desk.LocalDay(day).UTC()), nil
 		}
-		o.Past = o.From != nil && o.From.Local().Format(time.DateOnly) < v.Now.Local().Format(time.DateOnly)
+		o.Past = o.From != nil && o.From.Local().Format(time.DateOnly) < v.Today().String()
 		o.Person = v.optionalWho(c.Person)
 		o.Effects = appendEach(o.Effects, c.Effects, v.effect)
 		out.Options = append(out.Options, o)

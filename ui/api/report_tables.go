@@ -3,7 +3,6 @@ package api
 import (
 	"bytes"
 	"strconv"
-	"time"
 
 	"coop/crdt/reason"
 	"coop/node/sheet"
@@ -33,7 +32,7 @@ func getReportFile(v *View, q ReportQ) (out ReportFileA, err error) {
 	}
 	var file bytes.Buffer
 	err = sheet.WriteXLSX(&file, append(r.Tables(v.speaker.Language), about)...)
-	return ReportFileA{"report-" + r.Unit + "-" + v.Now.Local().Format(time.DateOnly) + ".xlsx", file.Bytes()}, err
+	return ReportFileA{"report-" + r.Unit + "-" + v.Today().String() + ".xlsx", file.Bytes()}, err
 }
 
 // Title says which currency and periods a report covers.

@@ -8,7 +8,6 @@ import (
 	"coop/crdt/listing"
 	"coop/crdt/member"
 	"coop/crdt/reason"
-	"coop/crdt/record"
 	"coop/crdt/sale"
 	"coop/node/desk"
 )
@@ -46,6 +45,7 @@ type (
 		Key      string     `json:"key"`
 		Kind     string     `json:"kind"` // listing, shelf or order
 		Title    string     `json:"title"`
+		Code     string     `json:"code,omitempty"` // on the shelf, in its order or in a price list
 		Category string     `json:"category,omitempty"`
 		Measure  string     `json:"measure,omitempty"`
 		Order    string     `json:"order,omitempty"` // the title of its order
@@ -100,11 +100,6 @@ func getStorefront(v *View, _ Nothing) (StorefrontA, error) {
 	return out, people.Need(member.Storefront)
 }
 
-// Sells reports whether the user is a seller of p.
-func (v *View) Sells(p desk.Product) bool {
-	return p.Payee == v.Me.ID || p.Seller == record.ID{} && v.State.People.MayBuy(v.Me)
-}
-
 func listProducts(v *View, q ProductsQ) (out ProductsA, err error) {
 	all, search := desk.PublicProducts(v.State, v.Now), listing.NewQuery(q.Search, "")
 	page, err := newPager(q.Page, cmp.Compare[int], func(key string) (int, error) {
@@ -131,7 +126,8 @@ func listProducts(v *View, q ProductsQ) (out ProductsA, err error) {
 
 func (v *View) product(p desk.Product, mine bool) Product {
 	out := Product{
-		Key: p.Key, Kind: p.Kind, Title: p.Title, Category: p.Category, Measure: p.Measure, Order: p.Order,
+		Key: p.Key, Code: p.Code,
+		Kind: p.Kind, Title: p.Title, Category: p.Category, Measure: p.Measure, Order: p.Order,
 		Payee: v.who(p.Payee), Unit: p.Price.Unit, Weighed: p.Weighed, Step: p.Step, Bookable: p.Bookable, Mine: mine,
 	}
 	if p.Priced {

@@ -6,11 +6,11 @@ import (
 	"strconv"
 	"time"
 
-	"coop/crdt/listing"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/shift"
+	"coop/internal/parse"
 	"coop/node/desk"
 )
 
@@ -163,11 +163,9 @@ func slotActions(v *View, s shift.Shift, slot shift.Slot) []string {
 }
 
 func getParticipation(v *View, q ParticipationQ) (out ParticipationA, err error) {
-	day, ok := listing.ParseDay(q.Day, time.Local)
-	if q.Day == "" {
-		day = v.Now
-	} else if !ok {
-		return out, reason.New("shift/day", q.Day)
+	day, err := parse.Day(cmp.Or(q.Day, v.Today().String()))
+	if err != nil {
+		return out, parse.Or(err, reason.New("shift/day", q.Day))
 	}
 	out.From, out.Until = v.ShiftPeriod(day)
 	out.Target, out.People = v.State.People.Bylaws.Number(member.ShiftPoints), []Participation{}

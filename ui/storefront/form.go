@@ -15,13 +15,13 @@ import (
 	"coop/crdt/deal"
 	"coop/crdt/sale"
 	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/node/desk"
 )
 
 const (
 	maxFieldRunes = 100
 	maxNoteRunes  = 500
-	timeLayout    = "2006-01-02T15:04"
 )
 
 var phoneNumber = regexp.MustCompile(`^[+(]*(\d[ ()./-]*){5,20}$`)
@@ -113,20 +113,21 @@ func (s *Site) readItem(typed line, now time.Time) (item desk.SaleItem, problem 
 	if typed.Stock != nil {
 		most = min(most, *typed.Stock)
 	}
-	n, err := strconv.ParseInt(typed.Quantity, 10, 64)
+	n, ok := parse.Int[int64](typed.Quantity)
 	item = desk.SaleItem{Product: typed.Key, Quantity: n}
 	switch {
 	case typed.SoldOut():
 		return item, l.Say("This has sold out. Enter 0 to order the rest.")
-	case err != nil || n < 1 || n > most:
+	case !ok || n < 1 || n > most:
 		return item, l.Say("Enter a whole number up to {0}.", strconv.FormatInt(most, 10))
 	case n%typed.Step != 0:
 		return item, l.Say("Enter a multiple of {0}.", strconv.FormatInt(typed.Step, 10))
 	case !typed.Bookable:
 		return item, ""
 	}
-	from, badFrom := time.ParseInLocation(timeLayout, typed.From, s.zone)
-	until, badUntil := time.ParseInLocation(timeLayout, typed.Until, s.zone)
+	first, badFrom := parse.TimeIn(typed.From, s.zone)
+	last, badUntil := parse.TimeIn(typed.Until, s.zone)
+	from, until := first.Start, last.End()
 	switch item.From, item.Until = from, until; {
 	case cmp.Or(badFrom, badUntil) != nil || !until.After(from):
 		return item, l.Say("Enter a start and a later end.")

@@ -6,7 +6,7 @@ var hoursWording = wording{
 		"hours/none":  {Text: "no entry of hours has the ID {0q}", Status: NotFound},
 		"hours/count": {Text: "choose 1 to {0} entries at a time", Status: Usage},
 		"hours/day":   {Text: "the date must be between 1970 and 2199", Status: Usage},
-		"hours/days":  {Text: "enter both dates as YYYY-MM-DD, the earlier one first", Status: Usage},
+		"hours/days":  {Text: "enter two dates such as 2027-01-31, the earlier one first", Status: Usage},
 		"hours/range": {
 			Text:   "an entry must be between one minute and 24 hours",
 			Hint:   "record each day separately",

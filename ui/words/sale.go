@@ -62,6 +62,9 @@ var saleWording = wording{
 		"form/show-totals":        {Text: "Yearly totals"},
 		"form/show-decision":      {Text: "The decision {0q}"},
 		"sale/none":               {Text: "no sale has the reference or ID {0q}", Status: NotFound},
+		"sale/several-products": {
+			Text: "several products match {0q}", Hint: "enter the key of one, such as {1}", Status: NotFound,
+		},
 		"sale/no-product": {
 			Text:   "{0q} does not identify a product in the storefront",
 			Hint:   "it may no longer be for sale",

@@ -15,7 +15,7 @@ var subjects = mergeWordings(
 	orderRulesWording, shelfWording, shiftWording, pollWording, ballotWording,
 	meetingWording, joiningWording, bankWording, fundWording, booksWording, allowanceWording,
 	categoryWording, yearWording, hoursWording, attachmentWording, bankImportWording, saleWording,
-	requestWording,
+	requestWording, inputWording,
 	helperWording, menuWording, hostingWording, reminderWording, roomWording, boardWording, classWording,
 	hearingWording, reportWording, moveinWording, uploadWording, repairWording, phoneWording, bugWording,
 )

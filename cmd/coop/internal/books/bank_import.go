@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
+	"coop/internal/parse"
 	"coop/node/statement"
 	"coop/ui/api"
 )
@@ -118,8 +119,8 @@ func (f bankImportFlags) parseLines(q *api.BankImportQ) error {
 // cutLineNumber splits LINE=VALUE.
 func cutLineNumber(typed string) (n int, value string, ok bool) {
 	number, value, _ := strings.Cut(typed, "=")
-	n, err := strconv.Atoi(number)
-	return n, value, err == nil && value != ""
+	n, ok = parse.Int[int](number)
+	return n, value, ok && value != ""
 }
 
 func reportBankImport(t *cli.Terminal, out api.BankImportA, dryRun bool) {

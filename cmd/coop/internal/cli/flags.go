@@ -1,11 +1,8 @@
 package cli
 
 import (
-	"fmt"
 	"slices"
-	"strconv"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 )
@@ -23,23 +20,6 @@ func CheckOneOf(flag, typed string, all ...string) error {
 // UnitFlag adds --unit, which selects a currency.
 func UnitFlag(c *cobra.Command, unit *string) {
 	c.Flags().StringVar(unit, "unit", "", "currency (default: the co-op's first currency)")
-}
-
-// ParseDuration parses a positive duration in the form of [time.ParseDuration], or a number of days such as "30d".
-func ParseDuration(s string) (time.Duration, error) {
-	hours := s
-	if days, ok := strings.CutSuffix(s, "d"); ok {
-		n, err := strconv.ParseUint(days, 10, 16)
-		if err != nil {
-			return 0, fmt.Errorf("%q is not a number of days", days)
-		}
-		hours = strconv.FormatUint(24*n, 10) + "h"
-	}
-	d, err := time.ParseDuration(hours)
-	if err == nil && d <= 0 {
-		err = fmt.Errorf("%s is not a positive duration", s)
-	}
-	return d, err
 }
 
 // CutLastEquals splits NAME=AMOUNT at the last equals sign.

@@ -2,7 +2,6 @@ package decide
 
 import (
 	"context"
-	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -10,6 +9,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/record"
+	"coop/internal/parse"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -51,8 +51,8 @@ func (f *pollFlags) pollOptions() (all []wish.PollOption, err error) {
 	}
 	for _, typed := range f.effects {
 		number, effect, _ := strings.Cut(typed, "=")
-		n, err := strconv.Atoi(number)
-		if err != nil || n < 1 || n > len(all) {
+		n, ok := parse.Int[int](number)
+		if !ok || n < 1 || n > len(all) {
 			return nil, cli.UsageError("--option-effect must start with the number of an option and =, not %q", typed)
 		}
 		all[n-1].Effects = append(all[n-1].Effects, effect)

@@ -5,13 +5,14 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
 	"coop/crdt/listing"
+	"coop/crdt/reason"
+	"coop/internal/parse"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -101,10 +102,14 @@ func parseExpiry(t *cli.Terminal, s string) (int64, error) {
 	if s == "never" {
 		return 0, nil
 	}
-	if d, err := cli.ParseDuration(s); err == nil {
+	if d, ok := parse.Duration(s); ok {
 		return t.Now().Add(d).UnixMilli(), nil
 	}
-	if day, ok := listing.ParseDay(s, time.Local); ok {
+	day, err := parse.Day(s)
+	if reason.Is(err, "date/ambiguous") {
+		return 0, err
+	}
+	if err == nil {
 		over := listing.EndOfDay(day)
 		if over.Before(t.Now()) {
 			return 0, cli.UsageError("%s is in the past", s)

@@ -2,7 +2,6 @@ package market
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -10,6 +9,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
 	"coop/crdt/reason"
+	"coop/internal/parse"
 	"coop/ui/api"
 )
 
@@ -27,8 +27,8 @@ func changePhotos(t *cli.Terminal, c *cobra.Command, id, keep string, files []st
 	if c.Flags().Changed("keep-photos") {
 		kept := []string{}
 		for typed := range strings.FieldsFuncSeq(keep, func(r rune) bool { return r == ',' || r == ' ' }) {
-			n, err := strconv.Atoi(typed)
-			if err != nil || n < 1 || n > len(names) || slices.Contains(kept, names[n-1]) {
+			n, ok := parse.Int[int](typed)
+			if !ok || n < 1 || n > len(names) || slices.Contains(kept, names[n-1]) {
 				return nil, cli.UsageError(
 					"--keep-photos: %q is repeated or is not a photo number (photos in this listing: %d)",
 					typed, len(names))

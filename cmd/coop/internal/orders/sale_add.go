@@ -3,15 +3,10 @@ package orders
 import (
 	"cmp"
 	"context"
-	"slices"
-	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/crdt/reason"
-	"coop/crdt/text"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -63,19 +58,20 @@ func (s typedSale) items(t *cli.Terminal, ctx context.Context) (items []desk.Sal
 	if err != nil {
 		return nil, err
 	}
+	var products []desk.Product
+	mine := map[string]bool{}
+	for _, p := range all.Products {
+		products = append(products,
+			desk.Product{Key: p.Key, Title: p.Title, Code: p.Code, Weighed: p.Weighed, Bookable: p.Bookable})
+		mine[p.Key] = p.Mine
+	}
 	for _, typed := range s.goods {
-		name, quantity, _ := strings.Cut(typed, "=")
-		found := slices.DeleteFunc(slices.Clone(all.Products), func(p api.Product) bool {
-			return p.Key != name && !text.Same(p.Title, name)
-		})
-		if len(found) > 1 {
-			found = slices.DeleteFunc(found, func(p api.Product) bool { return !p.Mine })
+		name, quantity, _ := cli.CutLastEquals(typed)
+		p, err := desk.FindProduct(products, name, func(p desk.Product) bool { return mine[p.Key] })
+		if err != nil {
+			return nil, err
 		}
-		if len(found) != 1 {
-			return nil, reason.New("sale/no-product", name)
-		}
-		p := desk.Product{Key: found[0].Key, Title: name, Weighed: found[0].Weighed, Bookable: found[0].Bookable}
-		item, err := wish.ReadSaleItem(p, quantity, s.from, s.until, time.Now())
+		item, err := wish.ReadSaleItem(p, quantity, s.from, s.until, t.Now())
 		if err != nil {
 			return nil, err
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
+	"coop/internal/parse"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -44,8 +45,8 @@ func parseValidityHours(text string, hours *int) error {
 	if text == "" {
 		return nil
 	}
-	d, err := cli.ParseDuration(text)
-	if err != nil || d < time.Hour {
+	d, ok := parse.Duration(text)
+	if !ok || d < time.Hour {
 		return cli.UsageError("--expires must be at least one hour, such as 7d or 12h, not %q", text)
 	}
 	*hours = int(d / time.Hour)

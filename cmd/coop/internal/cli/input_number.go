@@ -1,0 +1,46 @@
+package cli
+
+import (
+	"strconv"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"coop/internal/parse"
+)
+
+// ReadNumbersAlike makes the flags of c and its subcommands read whole numbers and durations with package parse. On its
+// own, pflag takes 010 for 8, and refuses 08 and 2d.
+func ReadNumbersAlike(c *cobra.Command) {
+	c.Flags().VisitAll(func(f *pflag.Flag) {
+		switch f.Value.Type() {
+		case "int", "int64", "uint", "uint32", "uint64":
+			f.Value = numberValue{f.Value}
+		case "duration":
+			if f.Value = (durationValue{f.Value}); f.DefValue == "0s" {
+				f.DefValue = "0" // the help leaves out only this spelling, for a type that pflag does not know
+			}
+		}
+	})
+	for _, sub := range c.Commands() {
+		ReadNumbersAlike(sub)
+	}
+}
+
+type numberValue struct{ pflag.Value }
+
+func (v numberValue) Set(typed string) error {
+	if n, ok := parse.Int[int64](typed); ok {
+		typed = strconv.FormatInt(n, 10)
+	}
+	return v.Value.Set(typed)
+}
+
+type durationValue struct{ pflag.Value }
+
+func (v durationValue) Set(typed string) error {
+	if d, ok := parse.Duration(typed); ok {
+		typed = d.String()
+	}
+	return v.Value.Set(typed)
+}
