@@ -26,7 +26,7 @@ VULNDB  ?= https://vuln.go.dev
 TEST = $(GO) test -vet=off -ldflags='-s -w' -parallel 4 -timeout 60m
 
 # The packages that "make test" and "make sweep" cover. The slowest start first.
-PACKAGES = ./ui/web ./cmd/coop ./cmd/phone ./cmd/compat ./sync/p2p ./node ./ui/... ./...
+PACKAGES = ./cmd/coop ./cmd/phone ./ui/web ./cmd/compat ./sync/p2p ./node ./cmd/internal/... ./ui/... ./...
 
 # This selects tests by their marks (see internal/tier), and prints each failure at once.
 RUNTESTS    = $(GO) run ./cmd/internal/runtests
@@ -153,13 +153,16 @@ bench: ## run the benchmarks and draw bin/growth.svg; BENCH=-small is a smoke te
 assets: ## download the fonts, icons and htmx; ASSETS=-check only verifies them
 	$(GO) run ./ui/web/fetch $(ASSETS)
 
+# The packages in which PAGES is looked for.
+AREAS = ./ui/web $(call having,TestPages\>)
+
 screenshots: ## save a picture of every page in SHOTS, and update those in the docs
 	mkdir -p $(SHOTS)
-	$(TEST) ./ui/web -run '$(PAGES)' -count 1 -reads en -shots $(abspath $(SHOTS))
+	$(TEST) $(AREAS) -run '$(PAGES)' -count 1 -reads en -shots $(abspath $(SHOTS))
 	@for f in docs/pictures/*.png; do if [ -f $(SHOTS)/$${f##*/} ]; then cp $(SHOTS)/$${f##*/} $$f; fi; done
 
 axe: ## audit every page with axe-core in the languages READS, in both themes and at four sizes
-	$(TEST) ./ui/web -run '$(PAGES)' -count 1 -reads $(READS)
+	$(TEST) $(AREAS) -run '$(PAGES)' -count 1 -reads $(READS)
 
 phone: ## write the phone app to bin/phone; EXACT=false is faster but makes a larger download
 	$(GO) run ./cmd/phone -version '$(VERSION)' -o bin/phone $(if $(filter false,$(EXACT)),-quick)

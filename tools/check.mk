@@ -38,9 +38,11 @@ small: ## run every other target once, on a small workload
 	$(STEP) timeout 60 sh -ec 'tar -xf bin/small/coop-$(VERSION)-linux-*.tar.gz -C $(TRIAL) --strip-components 1; \
 		tools/try-installed.sh $(TRIAL)/coop; rm -r $(TRIAL)'
 	$(STEP) timeout 120 $(MAKE) assets ASSETS=-check
-	$(STEP) timeout 480 $(MAKE) screenshots PAGES=TestPages/photos SHOTS=bin/small/screenshots
-	$(STEP) timeout 240 $(MAKE) axe PAGES=TestPages/photos READS=es
+	$(STEP) timeout 480 $(MAKE) screenshots $(FEW_PAGES) SHOTS=bin/small/screenshots
+	$(STEP) timeout 240 $(MAKE) axe $(FEW_PAGES) READS=es
 	$(STEP) timeout 600 $(MAKE) quick QUICK=./crdt/blob
+
+FEW_PAGES = AREAS=./ui/web/internal/market PAGES=TestPages/photos
 
 # Where "make small" installs Coop.
 TRIAL = bin/small/installed
