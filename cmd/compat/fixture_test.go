@@ -13,16 +13,49 @@ import (
 	"testing"
 )
 
+const (
+	fixtureDir  = "../../testdata/releases"
+	fixtureFile = "coop.zip"
+	// backdatedDays is how long ago the stories begin, so that their deadlines have passed.
+	backdatedDays = 40
+	// laterDays is how long ago the second story resumes.
+	laterDays = 10
+	// indexFile lists the pinned releases, oldest first, each with the SHA-256 of its fixture and of its story.
+	indexFile = fixtureDir + "/pinned.txt"
+)
+
+// A manifest holds a release's recorded answers and interfaces.
+type manifest struct {
+	Calls    []call
+	Pages    map[string]int               // HTTP status by path, for Ana
+	Visits   map[string]visit             // by data folder; since release 0.3
+	Commands map[string]map[string]string // by command, the type of each flag
+	Codes    map[string]string            // status by reason code
+	Photo    string                       // id of the listing that has a photo
+}
+
+// A visit holds the responses of one running node.
+type visit struct {
+	Pages  map[string]int      // HTTP status by path in the web UI
+	Routes map[string]response // by path and query in the API
+}
+
+// A response has the status of a request, and the body if that is JSON.
+type response struct {
+	Status int
+	Body   string
+}
+
 func checksum(b []byte) string { return fmt.Sprintf("%x", sha256.Sum256(b)) }
 
 // pinnedReleases returns the commits that have a fixture, oldest first. It
-// fails if a fixture was edited.
+// fails if a fixture or a frozen story was edited.
 func pinnedReleases(t *testing.T) (commits []string) {
 	t.Helper()
 	for line := range strings.Lines(string(readFile(t, indexFile))) {
-		commit, sum, _ := strings.Cut(strings.TrimSpace(line), " ")
-		if checksum(readFixture(t, commit)) != sum {
-			t.Fatalf("the fixture of %s was edited", commit)
+		commit, _, _ := strings.Cut(line, " ")
+		if indexLine(t, commit) != strings.TrimSpace(line) {
+			t.Fatalf("the fixture or the story of %s was edited", commit)
 		}
 		commits = append(commits, commit)
 	}
@@ -30,6 +63,25 @@ func pinnedReleases(t *testing.T) (commits []string) {
 		t.Fatal("no release is pinned")
 	}
 	return commits
+}
+
+// indexLine returns the line of [indexFile] for a release's files as they are now.
+func indexLine(t *testing.T, commit string) string {
+	var story []byte
+	for _, file := range storyFiles(t, storyDir(commit)) {
+		story = append(story, readFile(t, file)...)
+	}
+	return commit + " " + checksum(readFixture(t, commit)) + " " + checksum(story)
+}
+
+// storyDir returns the folder of the frozen story that wrote a release's fixture.
+func storyDir(commit string) string { return filepath.Join(fixtureDir, commit, "story") }
+
+// storyFiles returns the paths of the story's files in a folder, sorted by name.
+func storyFiles(t *testing.T, dir string) []string {
+	files, err := filepath.Glob(filepath.Join(dir, "story*_test.go"))
+	check(t, err)
+	return files
 }
 
 func readFile(t testing.TB, path string) []byte {

@@ -65,7 +65,7 @@ func constantMayChange(message string) bool {
 	return limitOrVersion.MatchString(m[1]) && wasNumber && isNumber && is.Cmp(was) > 0
 }
 
-func TestConstantMayChange(t *testing.T) {
+func TestOnlyLimitsAndVersionsMayRise(t *testing.T) {
 	for message, want := range map[string]bool{
 		"./crdt/member.Rules: value changed from 1 to 2":           true,
 		"./crdt/record.MaxBodyLen: value changed from 900 to 1000": true,

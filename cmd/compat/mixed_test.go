@@ -24,24 +24,17 @@ func halves(first, second string) func(home string) string {
 	}
 }
 
-// latestRules returns the version of the rules with which a program founds a co-op.
-func latestRules(t *testing.T, program string) int {
-	l := newLab(t, only(program))
-	l.do("ana", "found", "--name", "Garden", "--as", "Ana")
-	rules, _ := strconv.Atoi(l.field("rules", "ana", "status")) // release 0.2 does not say
-	return max(rules, 1)
-}
-
-// TestMixedVersions runs a co-op that the latest release founded, in which half
+// TestLatestReleaseAgreesWithCurrent runs a co-op that the latest release founded, in which half
 // of the computers run the current program.
-func TestMixedVersions(t *testing.T) {
+func TestLatestReleaseAgreesWithCurrent(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	runMixed(t, latestRelease(t), currentProgram(t))
 }
 
-// TestSweepMixedVersions swaps the two halves, for every pinned release and every version of the rules that it knows.
-func TestSweepMixedVersions(t *testing.T) {
+// TestEveryReleaseAgreesWithCurrent swaps the two halves, for every pinned release and every version of the rules that
+// it knows.
+func TestEveryReleaseAgreesWithCurrent(t *testing.T) {
 	tier.Repetition(t)
 	t.Parallel()
 	for _, commit := range pinnedReleases(t) {
@@ -98,9 +91,9 @@ func sameRows(a, b string, loose []int) bool {
 	return len(x) > 0 && (len(lost("", x, y, compareAll)) == 0 || len(lost("", y, x, compareAll)) == 0)
 }
 
-// TestSweepMixedSubjects runs the second story with the latest release on half of the computers, and then on the other
-// half. Each program thus writes the kinds of rules version 2 for the other to apply.
-func TestSweepMixedSubjects(t *testing.T) {
+// TestLatestReleaseAgreesOnRules2 runs the second story with the latest release on half of the computers, and then on
+// the other half. Each program thus writes the kinds of rules version 2 for the other to apply.
+func TestLatestReleaseAgreesOnRules2(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	released, current := latestRelease(t), currentProgram(t)

@@ -9,9 +9,10 @@ import (
 	"coop/internal/tier"
 )
 
-// TestSweepNewerFiles gives each release the exports of co-ops under every version of the rules, whether they began
-// with it or adopted it. A release must refuse those whose rules it does not know, and never show other balances.
-func TestSweepNewerFiles(t *testing.T) {
+// TestReleasesNeverMisreadNewerFiles gives each release the exports of co-ops under every version of the rules, whether
+// they began with it or adopted it. A release must refuse those whose rules it does not know, and never show other
+// balances.
+func TestReleasesNeverMisreadNewerFiles(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	l := newLab(t, only(currentProgram(t)))
@@ -39,23 +40,29 @@ func TestSweepNewerFiles(t *testing.T) {
 		}
 	}
 
-	for _, commit := range pinnedReleases(t) {
-		released := releasedProgram(t, commit)
-		known := latestRules(t, released)
-		l.program = only(released)
-		l.do(commit, "found", "--name", "Orchard", "--as", "Bo")
-		for file, rules := range rulesOf {
-			verified, imported := l.try("nowhere", "verify", file, "--json"), l.try(commit, "past", "import", file)
-			switch got := treasuryIn(verified.Stdout); {
-			case rules > known && (verified.Status == 0 || imported.Status == 0):
-				t.Errorf("%s accepts %s: verify exits with %d, past import with %d", commit, file, verified.Status,
-					imported.Status)
-			case rules == 1 && (verified.Status != 0 || imported.Status != 0):
-				t.Errorf("%s refuses %s: %s%s", commit, file, verified.Stderr, imported.Stderr)
-			case verified.Status == 0 && got != balances[file]:
-				t.Errorf("%s finds %q in the treasury of %s, want %s", commit, got, file, balances[file])
+	commits := pinnedReleases(t)
+	for i, commit := range commits {
+		t.Run(commit, func(t *testing.T) {
+			if i < len(commits)-1 {
+				tier.Repetition(t)
 			}
-		}
+			released := releasedProgram(t, commit)
+			known, old := latestRules(t, released), newLab(t, only(released))
+			old.do("bo", "found", "--name", "Orchard", "--as", "Bo")
+			for file, rules := range rulesOf {
+				verified := old.try("nowhere", "verify", l.path(file), "--json")
+				imported := old.try("bo", "past", "import", l.path(file))
+				switch got := treasuryIn(verified.Stdout); {
+				case rules > known && (verified.Status == 0 || imported.Status == 0):
+					t.Errorf("%s accepts %s: verify exits with %d, past import with %d", commit, file, verified.Status,
+						imported.Status)
+				case rules == 1 && (verified.Status != 0 || imported.Status != 0):
+					t.Errorf("%s refuses %s: %s%s", commit, file, verified.Stderr, imported.Stderr)
+				case verified.Status == 0 && got != balances[file]:
+					t.Errorf("%s finds %q in the treasury of %s, want %s", commit, got, file, balances[file])
+				}
+			}
+		})
 	}
 }
 

@@ -17,26 +17,7 @@ import (
 
 var pin = flag.String("pin", "", "add the fixture of this `commit`")
 
-const (
-	fixtureDir  = "../../testdata/releases"
-	fixtureFile = "coop.zip"
-	// backdatedDays is how long ago the stories begin, so that their deadlines have passed.
-	backdatedDays = 40
-	// indexFile lists the pinned releases, oldest first, each with the SHA-256 of its fixture.
-	indexFile = fixtureDir + "/pinned.txt"
-)
-
-// A manifest holds a release's recorded answers and interfaces.
-type manifest struct {
-	Calls    []call
-	Pages    map[string]int               // HTTP status by path, for Ana
-	Visits   map[string]visit             // by data folder; since release 0.3
-	Commands map[string]map[string]string // by command, the type of each flag
-	Codes    map[string]string            // status by reason code
-	Photo    string                       // id of the listing that has a photo
-}
-
-// TestPin adds the fixture of the release named by -pin.
+// TestPin adds the fixture of the release named by -pin, and freezes the story that wrote it.
 func TestPin(t *testing.T) {
 	if *pin == "" {
 		t.Skip("run by make pin")
@@ -48,14 +29,12 @@ func TestPin(t *testing.T) {
 	program := releasedProgram(t, *pin)
 	backdated, err := release.BackdatedProgram(*pin, backdatedDays)
 	check(t, err)
-	later, err := release.BackdatedProgram(*pin, 10)
+	later, err := release.BackdatedProgram(*pin, laterDays)
 	check(t, err)
-	s := tell(newLab(t, only(program)), backdated)
-	second := tellSecond(s.lab, backdated, later)
+	s, second, third := tellAll(t, program, backdated, later)
 	for _, home := range slices.Concat(finalHomes, secondHomes, []string{"files"}) {
 		check(t, os.CopyFS(s.path("fixture/"+home), os.DirFS(s.path(home))))
 	}
-	third := tellThird(newLab(t, only(program)), program, backdated)
 	for _, home := range secondHomes {
 		check(t, os.CopyFS(s.path("fixture/"+thirdFolder+home), os.DirFS(third.path(home))))
 	}
@@ -79,10 +58,13 @@ func TestPin(t *testing.T) {
 	s.save("fixture/manifest.json", string(b))
 
 	fixture := archive(t, s.path("fixture"))
-	check(t, os.MkdirAll(filepath.Dir(path), 0o755))
+	check(t, os.MkdirAll(storyDir(*pin), 0o755))
+	for _, file := range storyFiles(t, ".") {
+		check(t, os.WriteFile(filepath.Join(storyDir(*pin), file), readFile(t, file), 0o644))
+	}
 	check(t, os.WriteFile(path, fixture, 0o644))
 	index, _ := os.ReadFile(indexFile) // missing for the first release
-	check(t, os.WriteFile(indexFile, append(index, *pin+" "+checksum(fixture)+"\n"...), 0o644))
+	check(t, os.WriteFile(indexFile, append(index, indexLine(t, *pin)+"\n"...), 0o644))
 }
 
 // queries returns the commands whose answers are recorded, each preceded by its data folder.

@@ -52,26 +52,41 @@ func currentProgram(t testing.TB) string {
 }
 
 // backdatedCurrentProgram is like [currentProgram], but the program's clock is [backdatedDays] slow.
-func backdatedCurrentProgram(t *testing.T) string {
+func backdatedCurrentProgram(t *testing.T) string { return slowCurrentProgram(t, backdatedDays) }
+
+var slowBuilds sync.Mutex
+
+// slowCurrentProgram is like [currentProgram], but the program's clock is some days slow.
+func slowCurrentProgram(t *testing.T, days int) string {
 	t.Helper()
-	source, err := filepath.Abs("../coop/internal/cli/terminal.go")
-	check(t, err)
-	text, err := os.ReadFile(source)
-	check(t, err)
-	dir := t.TempDir()
-	slow, overlay, program := filepath.Join(dir, "slow.go"), filepath.Join(dir, "overlay"), filepath.Join(dir, "coop")
-	text, ok := release.Backdate(text, backdatedDays)
+	slowBuilds.Lock()
+	defer slowBuilds.Unlock()
+	program := filepath.Join(buildDir, fmt.Sprintf("coop-%d-days-slow", days))
+	if _, err := os.Stat(program); err == nil {
+		return program
+	}
+	const source = "../coop/internal/cli/terminal.go"
+	text, ok := release.Backdate(readFile(t, source), days)
 	if !ok {
 		t.Fatalf("%s does not set the clock", source)
 	}
-	check(t, os.WriteFile(slow, text, 0o644))
-	check(t, os.WriteFile(overlay, fmt.Appendf(nil, `{"Replace": {%q: %q}}`, source, slow), 0o644))
-	build := exec.Command("go", "build", "-ldflags=-s -w", "-gcflags=-N -l -dwarf=false", "-overlay", overlay, "-o", program,
-		"../coop")
-	if out, err := build.CombinedOutput(); err != nil {
+	check(t, os.WriteFile(program+".go", text, 0o644))
+	buildWith(t, map[string]string{source: program + ".go"}, "build", "-gcflags=coop/cmd/coop/...=-N -l -dwarf=false",
+		"-o", program, "../coop")
+	return program
+}
+
+// buildWith runs a subcommand of the Go tool, which reads other files in place of some source files.
+func buildWith(t *testing.T, replace map[string]string, subcommand string, args ...string) {
+	t.Helper()
+	overlay := filepath.Join(t.TempDir(), "overlay.json")
+	b, err := json.Marshal(map[string]any{"Replace": replace})
+	check(t, err)
+	check(t, os.WriteFile(overlay, b, 0o644))
+	args = append([]string{subcommand, "-buildvcs=false", "-ldflags=-s -w", "-overlay", overlay}, args...)
+	if out, err := exec.Command("go", args...).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	return program
 }
 
 func releasedProgram(t *testing.T, commit string) string {
@@ -86,6 +101,14 @@ func latestRelease(t *testing.T) string {
 	t.Helper()
 	all := pinnedReleases(t)
 	return releasedProgram(t, all[len(all)-1])
+}
+
+// latestRules returns the version of the rules with which a program founds a co-op.
+func latestRules(t testing.TB, program string) int {
+	l := newLab(t, only(program))
+	l.do("ana", "found", "--name", "Garden", "--as", "Ana")
+	rules, _ := strconv.Atoi(l.field("rules", "ana", "status")) // release 0.2 does not say
+	return max(rules, 1)
 }
 
 func needHistory(t *testing.T, err error) {
@@ -164,11 +187,14 @@ func (l *lab) try(home string, args ...string) call {
 	return call{home, args, c.ProcessState.ExitCode(), stdout.String(), stderr.String()}
 }
 
+// tolerate reports whether [lab.do] may go on after a command has failed.
+var tolerate = func(*lab, call) bool { return false }
+
 // do runs a command that must succeed, and returns its output.
 func (l *lab) do(home string, args ...string) string {
 	l.t.Helper()
 	c := l.try(home, args...)
-	if c.Status != 0 {
+	if c.Status != 0 && !tolerate(l, c) {
 		l.t.Fatalf("%s: exit status %d\n%s", c, c.Status, c.Stderr)
 	}
 	return strings.TrimSpace(c.Stdout)

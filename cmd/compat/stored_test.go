@@ -10,8 +10,8 @@ import (
 	"coop/internal/tier"
 )
 
-// TestSameAnswers asks every recorded question again.
-func TestSameAnswers(t *testing.T) {
+// TestAnswersRemain asks every recorded question again.
+func TestAnswersRemain(t *testing.T) {
 	tier.Long(t)
 	forEachFixture(t, func(t *testing.T, l *lab, m manifest) {
 		for _, was := range m.Calls {
@@ -20,9 +20,9 @@ func TestSameAnswers(t *testing.T) {
 	})
 }
 
-// TestSameAnswersWithoutCaches makes the program rebuild its state from the
+// TestAnswersRemainWithoutCaches makes the program rebuild its state from the
 // signed records. A cache would hide a change in how they are read.
-func TestSameAnswersWithoutCaches(t *testing.T) {
+func TestAnswersRemainWithoutCaches(t *testing.T) {
 	tier.Long(t)
 	forEachFixture(t, func(t *testing.T, l *lab, m manifest) {
 		check(t, os.RemoveAll(l.path("ana/store/cache")))
@@ -34,9 +34,9 @@ func TestSameAnswersWithoutCaches(t *testing.T) {
 	})
 }
 
-// TestSweepReplay has the current program and the latest release each rebuild every recorded co-op from its signed
-// records. Both must reach the state digest that the fixture's own release had.
-func TestSweepReplay(t *testing.T) {
+// TestReplayReachesRecordedDigest has the current program and the latest release each rebuild every recorded co-op from
+// its signed records. Both must reach the state digest that the fixture's own release had.
+func TestReplayReachesRecordedDigest(t *testing.T) {
 	tier.Long(t)
 	forEachFixture(t, func(t *testing.T, l *lab, m manifest) {
 		replayed := 0
@@ -122,8 +122,8 @@ func rows(table string, loose []int) (all []any) {
 	return all
 }
 
-// TestFilesOpen uses the photo, the backup, the sync file and the exports of each release.
-func TestFilesOpen(t *testing.T) {
+// TestReleasedFilesStillOpen uses the photo, the backup, the sync file and the exports of each release.
+func TestReleasedFilesStillOpen(t *testing.T) {
 	forEachFixture(t, func(t *testing.T, l *lab, m manifest) {
 		l.do("restored", "backup", "restore", "files/backup", "--words", "files/words", "--device", "another")
 		if was, is := l.do("ana", "ledger", "payments"), l.do("restored", "ledger", "payments"); is != was {
@@ -167,8 +167,8 @@ func useSecondFiles(l *lab) {
 	}
 }
 
-// TestCoopGoesOn starts the nodes of each fixture, and posts, pays and decides.
-func TestCoopGoesOn(t *testing.T) {
+// TestReleasedCoopsKeepWorking starts the nodes of each fixture, and posts, pays and decides.
+func TestReleasedCoopsKeepWorking(t *testing.T) {
 	tier.Long(t)
 	forEachFixture(t, func(t *testing.T, l *lab, _ manifest) {
 		s := &story{lab: l}

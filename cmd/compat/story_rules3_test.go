@@ -1,12 +1,8 @@
 package compat
 
 import (
-	"maps"
 	"strings"
-	"testing"
 	"time"
-
-	"coop/internal/tier"
 )
 
 // A thirdStory makes a co-op of rules version 2 that has an order, a poll and a period open. The co-op adopts version
@@ -107,7 +103,7 @@ func (s *thirdStory) update(home, program string) {
 func (s *thirdStory) adopt(updated string) {
 	propose := []string{"proposal", "open", "--title", "Upgrade", "--effect", "rules:3"}
 	s.update("max", updated)
-	if s.program("eva") != updated {
+	if latestRules(s.t, s.program("eva")) < 3 {
 		s.refused("rules/tellers-behind", "max", propose...)
 	}
 	s.update("eva", updated)
@@ -122,7 +118,7 @@ func (s *thirdStory) adopt(updated string) {
 	for _, home := range []string{"eva", "max", "tom"} {
 		s.await(home+" has the upgrade", func() bool { return s.field("rules", home, "status") == "3" })
 	}
-	if s.program("tom") != updated {
+	if latestRules(s.t, s.program("tom")) < 3 {
 		s.refused("rules/newer", "tom", "listing", "add", "--offer", "--title", "Plums")
 	}
 	s.down("tom")
@@ -227,43 +223,6 @@ func (s *thirdStory) correctEntries(backdated string) {
 	s.act("tom", []string{"entry", "accept", gift})
 	s.decide("Max audits again", "office:Max,-treasurer", "office:Max,auditor")
 	s.show("category list", "entry list", "entry show "+gift, "bank show Tin")
-}
-
-// TestSweepAdoptRules3 has release 0.3 make a co-op, in which Max runs the current program from the start. It also
-// checks that the next release can be pinned: this story has every kind of record that the fixtures lack.
-func TestSweepAdoptRules3(t *testing.T) {
-	tier.Long(t)
-	t.Parallel()
-	released, current := releasedProgram(t, "056cc02"), currentProgram(t)
-	s := tellThird(newLab(t, func(home string) string {
-		if home == "max" {
-			return current
-		}
-		return released
-	}), current, backdatedCurrentProgram(t))
-
-	// Flour costs 1.50 a bag, and members pay dues of 5.00. Tom got 2.00 from Eva, and a refund for his bag.
-	for name, want := range map[string]string{"Eva": "-10.00", "Max": "-11.00", "Tom": "2.00"} {
-		if got := s.field("balances.0.balance", "tom", "ledger", "show", name); got != want {
-			t.Errorf("%s has %s, want %s", name, got, want)
-		}
-	}
-	if got := s.field("status", "tom", "order", "show", s.openOrder); got != "settled" {
-		t.Errorf("the order is %q", got)
-	}
-	for _, query := range s.queries {
-		s.do("max", strings.Fields(query)...)
-	}
-	s.do("max", "verify", "ledger.audit")
-
-	written, pinned := firstOfEachKind(s.lab, "eva"), unpack(t, readFixture(t, "056cc02"), current)
-	maps.Copy(written, firstOfEachKind(pinned, "ana"))
-	maps.Copy(written, firstOfEachKind(pinned, "eva"))
-	for _, kind := range honestKinds() {
-		if written[kind] == "" {
-			t.Errorf("no story writes a record of the kind %s: extend this one", kind)
-		}
-	}
 }
 
 // adoptAccounts has Max audit a year before the founding, which the members then make final.

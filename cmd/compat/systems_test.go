@@ -6,8 +6,8 @@ import (
 	"coop/internal/tier"
 )
 
-// TestSweepOtherSystems type-checks the program for the systems that it is released for without C.
-func TestSweepOtherSystems(t *testing.T) {
+// TestProgramTypeChecksForOtherSystems type-checks the program for the systems that it is released for without C.
+func TestProgramTypeChecksForOtherSystems(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	for _, system := range []string{"windows", "darwin"} {

@@ -19,18 +19,6 @@ import (
 	"coop/internal/tier"
 )
 
-// A visit holds the responses of one running node.
-type visit struct {
-	Pages  map[string]int      // HTTP status by path in the web UI
-	Routes map[string]response // by path and query in the API
-}
-
-// A response has the status of a request, and the body if that is JSON.
-type response struct {
-	Status int
-	Body   string
-}
-
 func TestPagesRemain(t *testing.T) {
 	tier.Long(t)
 	forEachFixture(t, func(t *testing.T, l *lab, m manifest) {

@@ -1,0 +1,68 @@
+package compat
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+)
+
+// A correction is a command in a frozen story that is now refused, because the release's result was wrong.
+type correction struct {
+	release string
+	command string
+	code    string     // the reason code of the refusal
+	instead func(*lab) // does what a user must do now, so that the story can go on
+	needed  bool       // whether the story has run into it
+}
+
+// corrections lists the only refusals that a frozen story may meet. docs/admin/upgrading.md explains each.
+var corrections = []*correction{
+	{release: "056cc02", command: "period close 1 --early", code: "period/not-begun", instead: closeCurrentPeriod},
+}
+
+// closeCurrentPeriod moves the first period from 2199 to the story's own time, and closes it with a witness.
+func closeCurrentPeriod(l *lab) {
+	month := time.Now().UTC().AddDate(0, 0, -backdatedDays).Format("2006-01")
+	proposal := l.do("eva", "period", "start", month, "--months", "12", "--quiet")
+	for _, command := range [][]string{{"vote", proposal, "yes"}, {"period", "close", "1", "--early"}} {
+		for _, home := range []string{"eva", "max"} {
+			l.settle()
+			l.do(home, command...)
+		}
+	}
+}
+
+// applyCorrection reports whether a failed call is one of the [corrections], and if so takes the other steps.
+func applyCorrection(l *lab, failed call) bool {
+	for _, c := range corrections {
+		if c.release != *frozenRelease || c.needed || !strings.HasPrefix(strings.Join(failed.Args, " "), c.command) {
+			continue
+		}
+		args := slices.DeleteFunc(slices.Clone(failed.Args), func(arg string) bool { return arg == "--quiet" })
+		if lookup(l.try(failed.Home, append(args, "--json")...).Stderr, "error.code") == c.code {
+			c.needed = true
+			c.instead(l)
+			return true
+		}
+	}
+	return false
+}
+
+func checkCorrectionsWereNeeded(t *testing.T) {
+	for _, c := range corrections {
+		if c.release == *frozenRelease && !c.needed {
+			t.Errorf("coop %s was not refused with %s", c.command, c.code)
+		}
+	}
+}
+
+func TestCorrectionsAreInTheUpgradeGuide(t *testing.T) {
+	_, list, _ := strings.Cut(string(readFile(t, "../../docs/admin/upgrading.md")), "\n## Corrected results\n")
+	list, _, _ = strings.Cut(list, "\n## ")
+	for _, c := range corrections {
+		if !strings.Contains(list, "`"+c.code+"`") {
+			t.Errorf("the list of corrected results lacks %s", c.code)
+		}
+	}
+}
