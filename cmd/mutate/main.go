@@ -1,7 +1,9 @@
 // Command mutate checks that the tests notice when a rule is broken.
 //
-// The files in cmd/mutate/rules list the rules, one file for each package. A
-// row names a rule, gives a small edit that breaks it, and names the test that
+// The files in cmd/mutate/rules list the rules, in a folder for each of the six
+// areas and in core for what they share.
+//
+// A row names a rule, gives a small edit that breaks it, and names the test that
 // must then fail. Mutate applies each edit through a compiler overlay, so the
 // source tree is never changed, and reports the mutants that survive.
 //

@@ -10,7 +10,7 @@ import (
 )
 
 // ruleFiles matches the tables of rules, relative to the repository's root.
-const ruleFiles = "cmd/mutate/rules/*.txt"
+const ruleFiles = "cmd/mutate/rules/*/*.txt"
 
 // A mutation is one way to break a rule, and the test that must notice.
 type mutation struct {

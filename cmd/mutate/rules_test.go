@@ -43,6 +43,15 @@ func TestRulesMatchSource(t *testing.T) {
 	}
 }
 
+// TestRulesAreGroupedByArea also finds a table outside the folders, which would never be read.
+func TestRulesAreGroupedByArea(t *testing.T) {
+	t.Chdir("rules")
+	got, _ := filepath.Glob("[^.]*")
+	if want := []string{"books", "computer", "core", "decide", "market", "orders", "people"}; !slices.Equal(got, want) {
+		t.Errorf("rules holds %v, want %v", got, want)
+	}
+}
+
 // scriptFolders maps each test whose subtests are scripts to their folder.
 var scriptFolders = map[string]string{"TestScripts": "testdata/script", "TestScriptsLong": "testdata/script/long"}
 

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-func TestRateAndQueue(t *testing.T) {
+func TestRateDelaysAndFullQueueDropsPackets(t *testing.T) {
 	var sender transmitter
 	q, start := Quality{Rate: 9600, Delay: time.Second}, time.Unix(1, 0)
 	for i := range 9 { // each takes a second, and the queue holds 6.7
@@ -23,7 +23,7 @@ func TestRateAndQueue(t *testing.T) {
 	}
 }
 
-func TestLoss(t *testing.T) {
+func TestLossDropsItsShareOfPackets(t *testing.T) {
 	sender, lost := transmitter{random: rand.New(rand.NewPCG(1, 0))}, 0
 	for range 10_000 {
 		if _, ok := sender.send(Quality{Loss: 0.2}, time.Unix(1, 0), 100); !ok {
@@ -35,7 +35,7 @@ func TestLoss(t *testing.T) {
 	}
 }
 
-func TestLink(t *testing.T) {
+func TestLinkDelaysAndCountsPackets(t *testing.T) {
 	a, b := NewHost(t), NewHost(t)
 	link := NewLink(a, "10.77.1.1", b, "10.77.2.1", 1)
 	var from net.Conn

@@ -14,7 +14,7 @@ import (
 var digest = flag.String("digest", "", "digest that TestStateIsTheSameWithoutCgo must reach (default: from a run without cgo)")
 
 // TestStateIsTheSameWithoutCgo checks that without cgo the document tests pass and a simulated co-op reaches the same
-// state. TestOtherSystems checks that the rest of the program builds without cgo.
+// state. A test in cmd/compat checks that the rest of the program builds without cgo.
 func TestStateIsTheSameWithoutCgo(t *testing.T) {
 	tier.Long(t)
 	if testing.Short() {
