@@ -149,6 +149,7 @@ bench: ## run the benchmarks and draw bin/growth.svg; BENCH=-small is a smoke te
 	@$(TEST) ./crdt/document -run '^$$' -bench 'Concurrent|Handbook|OldHead|OneMore|Type|Open' -benchmem \
 		$(if $(findstring small,$(BENCH)),-short -benchtime 1x,-benchtime 3x)
 	@$(TEST) -p 1 -run '^$$' -bench Target -benchtime 1x $(if $(findstring small,$(BENCH)),./crdt/tally,$(call having,BenchmarkTarget))
+	$(if $(findstring small,$(BENCH)),,$(TEST) ./cmd/internal/mesh -run TestMeasure -count 1 -v -measure)
 
 assets: ## download the fonts, icons and htmx; ASSETS=-check only verifies them
 	$(GO) run ./ui/web/fetch $(ASSETS)
