@@ -36,7 +36,7 @@ func uploadHistory(p *webtest.User, status int, books string) string {
 // TestHistoryIsImportedUnlessForged checks importing, reading and deleting another co-op's history, and that a forged file is refused.
 func TestHistoryIsImportedUnlessForged(t *testing.T) {
 	a, books := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana")), otherAuditFile(t)
-	webtest.RefuseText(t, uploadHistory(a, http.StatusConflict, strings.ReplaceAll(books, "Jam", "Ham")), "View history")
+	webtest.WantNoText(t, uploadHistory(a, http.StatusConflict, strings.ReplaceAll(books, "Jam", "Ham")), "View history")
 	id := webtest.HiddenValue(uploadHistory(a, http.StatusOK, books), "id")
 	webtest.WantText(t, a.Post("/computer/past", "do", "read", "id", id), "Chi", "Bread", "Roof", "Passed", "Jam 2 h")
 	a.Post("/computer/past", "do", "remove", "id", id)

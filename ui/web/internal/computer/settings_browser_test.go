@@ -67,7 +67,7 @@ func removeLostDevice(t *testing.T, ctx context.Context) {
 		chromedp.WaitVisible(`//details[@open]//button[contains(., "Remove laptop permanently")]`),
 		webtest.Activate(`button[value=out]`), webtest.AwaitText("The device has been removed"))
 	ana.Await("the removal", func(d *desk.Desk) bool { return !d.State.People.Stands(laptop) })
-	webtest.RefuseText(t, b.Get("/"), "can still act in your name")
+	webtest.WantNoText(t, b.Get("/"), "can still act in your name")
 }
 
 // withoutTeller returns Bo's node in a co-op of three whose only teller is gone.

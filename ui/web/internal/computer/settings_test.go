@@ -42,7 +42,7 @@ func TestSettingsRenameAndRemoveADevice(t *testing.T) {
 	}
 	page = b.Post("/computer", "do", "out", "device", phone.See().Device.String())
 	webtest.WantText(t, page, "The device has been removed")
-	webtest.RefuseText(t, page, "Remove phone permanently")
+	webtest.WantNoText(t, page, "Remove phone permanently")
 	b.PostExpecting("/computer", http.StatusBadRequest, "do", "out", "device", others[0].See().Device.String())
 	nodetest.AwaitSame(ana, others[0])
 	webtest.WantText(t, webtest.OpenAsMember(t, ana).Get("/people/"+webtest.IDOf(others[0])), "Bo Lindqvist", "phone Removed")
@@ -84,13 +84,13 @@ func TestLossOfTheOnlyTellerIsExplained(t *testing.T) {
 	for i := 0; i < 3 && strings.Contains(page, `name="key"`); i++ { // the checklist would hide the reminder
 		page = a.Post("/", "do", "dismiss", "key", webtest.FieldValue(t, page, "key"))
 	}
-	webtest.RefuseText(t, page, "Your recovery phrase is only on this computer")
+	webtest.WantNoText(t, page, "Your recovery phrase is only on this computer")
 	page = a.Get("/computer")
 	webtest.WantText(t, page, "can’t be confirmed without this device, and removing it won’t fix that.")
-	webtest.RefuseText(t, page, "Use as teller", "Device that will confirm")
+	webtest.WantNoText(t, page, "Use as teller", "Device that will confirm")
 	page = a.Post("/computer", "do", "out", "device", laptop, "seat", webtest.FieldValue(t, page, "seat"))
 	webtest.WantText(t, page, "Removed", "Replace the tellers")
-	webtest.RefuseText(t, page, "Use as teller")
+	webtest.WantNoText(t, page, "Use as teller")
 }
 
 // TestLoneMemberLearnsHowToStartAgain checks the instructions for a member who has lost the only teller and has no one to sign with.
@@ -144,7 +144,7 @@ func TestCopiedFolderSignsNothingUntilConfirmed(t *testing.T) {
 	a := webtest.OpenAsMember(t, ana)
 	webtest.WantText(t, a.Get("/computer"), "This is the only copy")
 	a.PostExpecting("/offers/new", http.StatusInternalServerError, "kind", "offer", "title", "Bread")
-	webtest.RefuseText(t, a.Post("/computer", "do", "trust"), "This is the only copy")
+	webtest.WantNoText(t, a.Post("/computer", "do", "trust"), "This is the only copy")
 	a.Post("/offers/new", "kind", "offer", "title", "Bread")
 }
 
@@ -194,11 +194,11 @@ func TestSyncPageFollowsItsPeers(t *testing.T) {
 	page := b.Get("/sync")
 	webtest.WantText(t, page, "No one reachable", "1 change is saved only on this computer", "1 h to Ana",
 		"Tellers are the members whose computers confirm", "1 item is waiting for confirmation")
-	webtest.RefuseText(t, page, "coop ", "minutes", "Bread")
-	webtest.RefuseText(t, b.Post("/sync"), "Sync started")
+	webtest.WantNoText(t, page, "coop ", "minutes", "Bread")
+	webtest.WantNoText(t, b.Post("/sync"), "Sync started")
 	street.Meet(ana, others[0])
 	nodetest.AwaitSame(ana, others[0])
-	webtest.RefuseText(t, b.Get("/sync"), "1 h to Ana")
+	webtest.WantNoText(t, b.Get("/sync"), "1 h to Ana")
 }
 
 // TestSyncIndicatorShowsTheMostUrgentStatus checks that the sync indicator shows the most urgent status.
@@ -236,12 +236,12 @@ func TestHomeWarnsOfLongAbsentTellers(t *testing.T) {
 	bo, chiara := others[0], others[1]
 	b := webtest.OpenAsMember(t, bo)
 	nodetest.Decide([]string{"tellers:Ana,Bo,Chiara"}, ana, bo, chiara)
-	webtest.RefuseText(t, b.Get("/"), "ry to contact them")
+	webtest.WantNoText(t, b.Get("/"), "ry to contact them")
 	street.Part(ana)
 	street.Part(chiara)
 	bo.Does(wish.Pay{Who: "Chiara", Amount: "1", Unit: "hour"})
 	bo.Sleep(time.Hour)
-	webtest.RefuseText(t, b.Get("/"), "ry to contact them")
+	webtest.WantNoText(t, b.Get("/"), "ry to contact them")
 	bo.Sleep(2 * 24 * time.Hour)
 	webtest.WantText(t, b.Get("/"), "tellers", "Try to contact them")
 }
@@ -288,7 +288,7 @@ func TestMembersReplaceALostTeller(t *testing.T) {
 // TestSyncPageSaysWhoMustUpdate checks that the Sync page reports a peer with an incompatible version, and who must update.
 func TestSyncPageSaysWhoMustUpdate(t *testing.T) {
 	a := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
-	webtest.RefuseText(t, a.Get("/sync"), "version of Coop")
+	webtest.WantNoText(t, a.Get("/sync"), "version of Coop")
 	webtest.WantText(t, syncPageAfter(a, *reason.New(replica.PeerVersion, 2, 1)), "runs a newer version of Coop",
 		"install the latest version of Coop here")
 	webtest.WantText(t, syncPageAfter(a, *reason.New(replica.PeerOlder, 0, 1)), "runs an older version of Coop",
@@ -308,7 +308,7 @@ func TestLinkSelectsTheLostDevice(t *testing.T) {
 	}
 	page := webtest.OpenAsMember(t, ana).Get("/computer/lost?device=" + key)
 	webtest.WantText(t, page, "Remove phone permanently", "Remove tablet permanently")
-	webtest.RefuseText(t, page, "Remove laptop")
+	webtest.WantNoText(t, page, "Remove laptop")
 	if open := strings.Split(page, "<details open>"); len(open) != 2 || webtest.HiddenValue(open[1], "device") != key {
 		t.Errorf("%d forms are open, want only the tablet's", len(open)-1)
 	}

@@ -75,5 +75,5 @@ func TestJoinRequestInASyncFileCanBeRefused(t *testing.T) {
 	page := uploadSyncFiles(a, http.StatusOK, "", b.Post("/sync/stick", "do", "save"))
 	page = a.Post("/sync/stick", "do", "refuse", "id", webtest.HiddenValue(page, "id"))
 	webtest.WantText(t, page, "You refused the request from Bo")
-	webtest.RefuseText(t, page, "Bo wants to join")
+	webtest.WantNoText(t, page, "Bo wants to join")
 }

@@ -121,7 +121,7 @@ func TestEarlyEndOfAVoteIsExplained(t *testing.T) {
 	}
 	poll := func() string { return ana.Does(wish.OpenProposal{Title: "A bell for the door"}).String() }
 	bell := poll()
-	webtest.RefuseText(t, vote(bell, "no", ana), "ended early")
+	webtest.WantNoText(t, vote(bell, "no", ana), "ended early")
 	webtest.WantText(t, vote(bell, "no", others[0]), "Rejected", "ended early because the proposal could no longer pass.")
 	webtest.WantText(t, vote(poll(), "yes", ana, others[0]), "Passed", "ended early because there were enough yes votes.")
 	bell = poll()
@@ -387,14 +387,14 @@ func TestSuggestedTitleIsInTheReadersLanguage(t *testing.T) {
 	a := webtest.OpenAsMember(t, ana)
 	const form = "/decisions/new?what=expel"
 	preview := a.Post(form, "who", ana.Whom("Bo"), "do", "look")
-	webtest.RefuseText(t, preview, "already open")
+	webtest.WantNoText(t, preview, "already open")
 	_, title, _ := strings.Cut(preview, `name="title" value="`)
 	title, _, _ = strings.Cut(title, `"`)
 	at := webtest.PagePath(a.Post(form, "who", ana.Whom("Bo"), "title", title, "do", "open"))
 	webtest.WantText(t, a.Post(form, "who", ana.Whom("Bo"), "do", "look"), "The same proposal is already open: "+title)
 	a.Post("/language", "language", "de")
-	webtest.RefuseText(t, a.Get(at), title)
-	webtest.RefuseText(t, a.Get("/decisions"), title)
+	webtest.WantNoText(t, a.Get(at), title)
+	webtest.WantNoText(t, a.Get("/decisions"), title)
 }
 
 // decisionForms sends the forms for drafts and proposals.

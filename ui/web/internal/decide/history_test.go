@@ -111,7 +111,7 @@ func TestConflictsAreShownUntilResolved(t *testing.T) {
 	if strings.Contains(webtest.MainText(a.Get("/offers")), "Conflicting") {
 		t.Error("what was settled is still marked")
 	}
-	webtest.RefuseText(t, a.Get("/"), "thing to do", "Edit conflicts")
+	webtest.WantNoText(t, a.Get("/"), "thing to do", "Edit conflicts")
 }
 
 // historyPages visits the pages of versions and conflicts.

@@ -19,14 +19,14 @@ func TestTasksAreDoneOrDismissedOnHome(t *testing.T) {
 	page := a.Get("/")
 	webtest.WantText(t, page, "New guests", "Propose membership for Bo")
 	webtest.WantText(t, a.Post("/", "do", "propose-guests", "who", webtest.FieldValue(t, page, "who")), "Bo")
-	webtest.RefuseText(t, a.Get("/"), "New guests")
+	webtest.WantNoText(t, a.Get("/"), "New guests")
 
 	ana.Votes(nodetest.Ask(ana, func(d *desk.Desk) record.ID { return d.Open()[0].ID }), "yes")
 	nodetest.AwaitSame(ana, others[0])
 	nodetest.Decide([]string{"budget:Bo,3 euro,Paint,0,0"}, ana, others[0])
 	page = a.Get("/")
 	webtest.WantText(t, page, "To pay", "Paint", "Review and pay")
-	webtest.RefuseText(t, a.Post("/", "do", "dismiss", "key", webtest.FieldValue(t, page, "key")), "Review and pay")
+	webtest.WantNoText(t, a.Post("/", "do", "dismiss", "key", webtest.FieldValue(t, page, "key")), "Review and pay")
 }
 
 // TestEachTaskCountsOnOneTab checks that each task is counted on one tab.
@@ -69,7 +69,7 @@ func TestChecklistLinksOnlyPossibleSteps(t *testing.T) {
 	}
 	bo := webtest.OpenAsMember(t, others[0])
 	page := bo.Post("/", "do", "dismiss", "key", webtest.FieldValue(t, bo.Get("/"), "key"))
-	webtest.RefuseText(t, page, "Get started")
+	webtest.WantNoText(t, page, "Get started")
 	webtest.WantText(t, page, "You’re all caught up, Bo", "Your recovery phrase is only on this computer")
 }
 

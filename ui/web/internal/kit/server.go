@@ -16,7 +16,7 @@ import (
 	"coop/ui/words"
 )
 
-// Route is a route: a path pattern, its content, and the actions of its forms.
+// Route is a path pattern, with the function that builds its page and the actions of its forms.
 type Route struct {
 	Path    string
 	Show    PageBuilder
@@ -30,7 +30,7 @@ type PageBuilder func(*api.View, *Visit) (Page, error)
 // for the same page, or one of [ShowAgain] and [ResponseWritten].
 type Actions map[string]func(*Visit) (next string, err error)
 
-// Page is the result of a [PageBuilder] function.
+// Page says how to answer a request: with a template and its data, a redirect or a download.
 type Page struct {
 	Template string    // the template in pages/, without its extension
 	Title    string    // the title, as a translation key; the co-op's name is appended
@@ -60,7 +60,7 @@ type Server struct {
 	phone          *bool    // see [NewServer]
 	key            [32]byte // the secret in the cookie of an authorized browser
 	log            *slog.Logger
-	Now            func() time.Time
+	Now            func() time.Time  // the clock for tickets and sent forms
 	Languages      []*words.Language // the available languages; the first is the default
 	nouns          sync.Map          // the co-op's own nouns by language, see [Server.withNouns]
 	sessionCookies bool              // whether cookies last only for the browser session
@@ -68,8 +68,8 @@ type Server struct {
 	sent           sentForms
 	// the node's backend for each language, or nil without a co-op
 	backends atomic.Pointer[map[Translator]*Backend]
-	Beginner atomic.Pointer[Beginner]
-	Invite   atomic.Pointer[string] // an invitation code that was opened as a link, or nil
+	Beginner atomic.Pointer[Beginner] // nil until [Server.Begin]
+	Invite   atomic.Pointer[string]   // an invitation code that was opened as a link, or nil
 	// confirmation confirms the latest action on the next page, which often shows no other sign of it. It may be nil.
 	confirmation atomic.Pointer[template.HTML]
 }

@@ -52,7 +52,7 @@ type Subject struct {
 	// in ForFormerMembers.
 	ForNonMembers, ForFormerMembers []string
 
-	// needsComputer lists what a phone lacks: a page as its path, and an action as its path, a space and its name.
+	// NeedsComputer lists what a phone lacks: a page as its path, and an action as its path, a space and its name.
 	NeedsComputer []string
 
 	// SkipsStartCheck lists, in the same form, the actions that a phone runs without waiting for its [StartCheck].

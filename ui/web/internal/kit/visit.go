@@ -206,7 +206,7 @@ func (v *Visit) Typed(field string) string {
 // Query returns a parameter of the request's address, or "" if it is absent.
 func (v *Visit) Query(name string) string { return v.URL.Query().Get(name) }
 
-// postedFields returns all posted fields sorted by name, for a form that passes them on.
+// PostedFields returns all posted fields sorted by name, for a form that passes them on.
 func (v *Visit) PostedFields() (all []Field) {
 	for _, name := range slices.Sorted(maps.Keys(v.PostForm)) {
 		for _, value := range v.PostForm[name] {

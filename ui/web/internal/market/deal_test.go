@@ -127,7 +127,7 @@ func TestDealPagesGuardTheAmount(t *testing.T) {
 	id := tr.agreed(wish.RequestDeal{Listing: lesson})
 	page := "/deals/" + id
 	webtest.WantText(t, webtest.OpenAsMember(t, tr.bo, words.Languages()[1]).Get("/calendar"), "MoDiMiDoFrSaSo")
-	webtest.RefuseText(t, b.Get("/offers/"+lesson), "Pay for this offer")
+	webtest.WantNoText(t, b.Get("/offers/"+lesson), "Pay for this offer")
 	webtest.WantText(t, a.Post(page, "do", "deliver", "amount", "1.30", "unit", "hour"), "“1.30” is read as 1 h 18 min")
 	tr.do(tr.ana, wish.DeliverDeal{Deal: id, Amount: "3"})
 	webtest.WantText(t, b.PostExpecting(page, http.StatusConflict, "do", "receive", "due", "2.00"), "Ana is asking for 3 h, not 2 h")
@@ -205,7 +205,7 @@ func TestTimeBankExchangeEndsInReviews(t *testing.T) {
 	tab = turnOf(tr.bo)
 	tab.WantText("Your balance 1 h 30 min")
 	tab.Press(link("Write a review"))
-	webtest.RefuseText(t, people[tr.bo].Get("/deals/"+id), "never looked better")
+	webtest.WantNoText(t, people[tr.bo].Get("/deals/"+id), "never looked better")
 	choose("[name=recommends][value=yes]")
 	tab.Press(button("Submit review"))
 	tr.awaitReviews(id)

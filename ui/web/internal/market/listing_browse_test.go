@@ -31,8 +31,8 @@ func TestPriceListShowsEachRowOnce(t *testing.T) {
 		}
 	}
 	webtest.WantText(t, a.Get("/offers"), "Bread", "Hill Farm 65", "Fruit (44)", "Ana (130)", "Bo (1)", "Show all 130 items")
-	webtest.RefuseText(t, a.Get("/offers?owner="+webtest.IDOf(others[0])), "Product")
-	webtest.RefuseText(t, a.Get("/offers?category=fruit"), "Bread")
+	webtest.WantNoText(t, a.Get("/offers?owner="+webtest.IDOf(others[0])), "Product")
+	webtest.WantNoText(t, a.Get("/offers?category=fruit"), "Bread")
 	webtest.WantText(t, a.Get("/offers?category=Soap"), "Soap (0)", "No listings match.")
 }
 
@@ -71,6 +71,6 @@ func TestOnlyAuthorsSeeErase(t *testing.T) {
 		t.Errorf("the author sees %d links to erase, want 2", n)
 	}
 	page := webtest.OpenAsMember(t, others[0]).Get("/offers/" + bread.String())
-	webtest.RefuseText(t, page, "Erase…")
+	webtest.WantNoText(t, page, "Erase…")
 	webtest.WantText(t, page, "Propose erasing it")
 }

@@ -85,7 +85,7 @@ func TestPriceListIsImportedOnceAndUpdated(t *testing.T) {
 
 	page := uploadTable(a.User, http.StatusOK, "Artikel;Menge;Einheit;Preis\nK\x8ase;5;kg;6,90\nReis;2;kg;3,00\n")
 	webtest.WantText(t, page, "could be the contents of one item", "spelled correctly? “Käse”")
-	webtest.RefuseText(t, page, "Import and publish")
+	webtest.WantNoText(t, page, "Import and publish")
 	corrected := form(page, "")
 	corrected.Values["role"][1] = "measure"
 	page = a.Submit(corrected)

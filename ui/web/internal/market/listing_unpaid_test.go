@@ -12,7 +12,7 @@ func TestGiftsAndSwapsAskForNoPayment(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
 	for price, check := range map[string]func(testing.TB, string, ...string){
-		"gift": webtest.RefuseText, "swap for eggs": webtest.RefuseText, "2 euro": webtest.WantText, "": webtest.WantText,
+		"gift": webtest.WantNoText, "swap for eggs": webtest.WantNoText, "2 euro": webtest.WantText, "": webtest.WantText,
 	} {
 		offer := webtest.PagePath(b.Post("/offers/new", "kind", "offer", "title", "Plums "+price, "price", price))
 		request := webtest.PagePath(b.Post("/offers/new", "kind", "need", "title", "Jars "+price, "price", price))

@@ -104,5 +104,5 @@ func TestHouseholdsGetNoAdviceForGuests(t *testing.T) {
 
 	invitation := a.Post("/invites", "do", "household")
 	webtest.WantText(t, invitation, "share your basket and balance")
-	webtest.RefuseText(t, invitation, "Make a poster")
+	webtest.WantNoText(t, invitation, "Make a poster")
 }

@@ -48,7 +48,7 @@ func refuseJoinRequest(t *testing.T, ctx context.Context) {
 		webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+page))
 		webtest.PressLabelled(t, ctx, "They don’t match: refuse")
 		webtest.AwaitMainText(t, ctx, "You refused the request from Bo.")
-		webtest.RefuseText(t, a.Get(page), "Bo wants to join")
+		webtest.WantNoText(t, a.Get(page), "Bo wants to join")
 		applicant.Await("the refusal", func(d *desk.Desk) bool { return d.ShutOut != nil })
 	}
 	if n := ana.See().State.People.Members.Len(); n != 1 {

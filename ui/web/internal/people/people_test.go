@@ -97,13 +97,13 @@ func TestInvitationIsUsedApprovedAndRevoked(t *testing.T) {
 		t.Errorf("the button lets in %s, as somebody else can be called", id)
 	}
 	webtest.WantText(t, a.Post("/people", "do", "admit", "id", webtest.FieldValue(t, door, "id")), "Bo has joined as a guest")
-	webtest.RefuseText(t, a.Get("/people"), "Bo has joined")
+	webtest.WantNoText(t, a.Get("/people"), "Bo has joined")
 	bo.Await("joined", nodetest.Joined)
 	nodetest.AwaitSame(ana, bo)
 	webtest.WantText(t, b.Get("/people"), "Guests", "BoYou", "Membership admin Ana")
 	webtest.WantText(t, a.Get("/invites"), "Uses left: 1 of 2")
 
-	webtest.RefuseText(t, a.Post("/invites", "do", "back", "invite", webtest.FieldValue(t, a.Get("/invites"), "invite")), "1 of 2")
+	webtest.WantNoText(t, a.Post("/invites", "do", "back", "invite", webtest.FieldValue(t, a.Get("/invites"), "invite")), "1 of 2")
 	webtest.WantText(t, b.PostExpecting("/invites", http.StatusConflict, "uses", "1"), "Only membership admins can invite people. Ask Ana.")
 	a.PostExpecting("/invites", http.StatusBadRequest, "uses", "many")
 }
@@ -136,13 +136,13 @@ func TestPhraseIsDeletedOnlyAfterRightAnswers(t *testing.T) {
 		fields = append(fields, "word", paper[n-1][1])
 	}
 	wrong := append([]string{"word", "nothing"}, fields[2:]...)
-	webtest.RefuseText(t, a.PostExpecting("/words/check", http.StatusConflict, wrong...), "was deleted from this computer")
+	webtest.WantNoText(t, a.PostExpecting("/words/check", http.StatusConflict, wrong...), "was deleted from this computer")
 	page := a.Post("/words/check", fields...)
 	webtest.WantText(t, page, "Your recovery phrase was deleted from this computer.")
 	if strings.Contains(page, `href="/words"`) {
 		t.Error("Home still links to the deleted phrase")
 	}
-	webtest.RefuseText(t, a.Get("/"), "was deleted from this computer")
+	webtest.WantNoText(t, a.Get("/"), "was deleted from this computer")
 }
 
 // TestRequestsUnderOneNameCarryAWarning: two requests under one name each carry a warning.
@@ -158,7 +158,7 @@ func TestRequestsUnderOneNameCarryAWarning(t *testing.T) {
 	ana.Await("Bo at the door", func(d *desk.Desk) bool { return len(d.Cards) == 1 })
 	a := webtest.OpenAsMember(t, ana)
 	const namesake = "Another request also uses the name Bo"
-	webtest.RefuseText(t, a.Get("/people"), namesake)
+	webtest.WantNoText(t, a.Get("/people"), namesake)
 	second := nodetest.Join(t, street, invite.Code, "Bo")
 	street.Meet(ana, first, second)
 	ana.Await("the other Bo at the door", func(d *desk.Desk) bool { return len(d.Cards) == 2 })
@@ -206,7 +206,7 @@ func TestPersonPageShowsStatusAndActivity(t *testing.T) {
 	page := a.Get("/people/" + webtest.IDOf(bo))
 	webtest.WantText(t, page, "Guest Joined on", "approved by Ana", "No credit", "Bread", "From you to Bo", "Wheel trued.",
 		"1 h 30 min", "Propose as a member", "laptop")
-	webtest.RefuseText(t, page, "Not for Bo", "Propose a role change")
+	webtest.WantNoText(t, page, "Not for Bo", "Propose a role change")
 	if want := "/decisions/new?what=members&amp;who=" + webtest.IDOf(bo); !strings.Contains(page, want) {
 		t.Errorf("the page does not lead to %s", want)
 	}
@@ -241,7 +241,7 @@ func TestRegisterIsShownAsOfADecision(t *testing.T) {
 	webtest.WantText(t, a.Get("/people/register"), "Ana Member", "Bo Left the co-op")
 	webtest.WantText(t, a.Get("/people/register?of="+first.String()), "Bo Member", "Let us")
 	webtest.WantText(t, a.Get("/people?which=gone"), "Left", "Bo")
-	webtest.RefuseText(t, strings.Replace(a.Get("/people"), ">Boards<", "><", 1), "Bo") // the menu entry is not his name
+	webtest.WantNoText(t, strings.Replace(a.Get("/people"), ">Boards<", "><", 1), "Bo") // the menu entry is not his name
 }
 
 // TestCostlyProblemWarnsUntilSeen: every page warns of a costly problem until the user has opened the list.
@@ -265,7 +265,7 @@ func TestCostlyProblemWarnsUntilSeen(t *testing.T) {
 	}
 	problems := a.Get("/trouble")
 	webtest.WantText(t, problems, "Not enough credit")
-	webtest.RefuseText(t, problems, "No problems need your attention.", "Arrived too late")
+	webtest.WantNoText(t, problems, "No problems need your attention.", "Arrived too late")
 	if page := a.Get("/people"); strings.Contains(page, `href="/trouble"`) {
 		t.Error("it stays new")
 	}
@@ -289,7 +289,7 @@ func TestLateVoteIsListedAsHarmless(t *testing.T) {
 	}
 	webtest.WantText(t, a.Get("/trouble"), "No problems need your attention.",
 		"Arrived too late No action is needed. Bo voted after the decision")
-	webtest.RefuseText(t, a.Get("/trouble"), "cheat")
+	webtest.WantNoText(t, a.Get("/trouble"), "cheat")
 	webtest.WantText(t, a.Get("/trouble/"+late), "This record does not count", "voted no on", "What to do", "View signed record")
 	webtest.WantText(t, a.Get("/records/"+late), "voted no on", "Received by 2 people", "vote/cast", late)
 }
@@ -392,9 +392,9 @@ func TestOnlyWorkingInvitationForms(t *testing.T) {
 	b := webtest.OpenAsMember(t, bo)
 	page := b.Get("/invites")
 	webtest.WantText(t, page, "Only membership admins can invite people. Ask Ana.", "Created by Ana.")
-	webtest.RefuseText(t, page, "Create invitation", "Revoke invitation")
-	webtest.RefuseText(t, b.Get("/people"), "Invite people")
-	webtest.RefuseText(t, b.Post("/invites", "device", "1"), "Create invitation")
+	webtest.WantNoText(t, page, "Create invitation", "Revoke invitation")
+	webtest.WantNoText(t, b.Get("/people"), "Invite people")
+	webtest.WantNoText(t, b.Post("/invites", "device", "1"), "Create invitation")
 
 	if _, err := api.Ask(t.Context(), api.Direct(api.New(bo.Node, words.English, api.Process{})), api.ForgetWordsR,
 		api.ForgetWordsQ{}); err != nil {
@@ -429,8 +429,8 @@ func TestForwardedAndRecoveryRequestsCanBeRefused(t *testing.T) {
 	webtest.WantText(t, a.Get("/people"), "Chiara wants to join", "Refuse request", "Bo asks to restore access")
 	page := a.Post("/people", "do", "refuse", "id", forwarded)
 	webtest.WantText(t, page, "You refused the request from Chiara.", "Bo asks to restore access")
-	webtest.RefuseText(t, page, "Chiara wants to join")
-	webtest.RefuseText(t, a.Post("/invites", "do", "refuse", "id", impostor.See().Device.String()), "Join requests")
+	webtest.WantNoText(t, page, "Chiara wants to join")
+	webtest.WantNoText(t, a.Post("/invites", "do", "refuse", "id", impostor.See().Device.String()), "Join requests")
 	a.PostExpecting("/people", http.StatusNotFound, "do", "refuse", "id", forwarded)
 }
 

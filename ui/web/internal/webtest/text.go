@@ -30,16 +30,6 @@ func FilledValue(t testing.TB, page, field string) string {
 	return html.UnescapeString(found[1])
 }
 
-// RefuseText fails the test if a page's text contains any of the strings.
-func RefuseText(t testing.TB, page string, not ...string) {
-	t.Helper()
-	for _, w := range not {
-		if strings.Contains(MainText(page), w) {
-			t.Errorf("the page says %q:\n%s", w, MainText(page))
-		}
-	}
-}
-
 // FieldValue returns the value of the first field with the given name.
 func FieldValue(t testing.TB, page, field string) string {
 	t.Helper()
