@@ -25,6 +25,6 @@ func TestPages(t *testing.T) {
 func TestEveryFormSignsOnce(t *testing.T) {
 	tier.Long(t)
 	webtest.CheckEveryForm(t, decide.Area,
-		decisionForms, classForms, meetingForms, pollForms, roomForms, secretForms,
+		decisionForms, meetingForms, pollForms, roomForms, secretForms,
 	)
 }

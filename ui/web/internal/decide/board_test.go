@@ -77,13 +77,11 @@ func TestBoardIsElectedDecidesAndIsRecalled(t *testing.T) {
 	webtest.CheckPageTexts(t, ana, "/boards", "Seats filled: 0 of 3", "€100.00", "€520.00 left", "Disputes")
 }
 
-var threeClasses = []string{"class:Users,voting", "class:Workers,voting,5 euro,80", "class:Investors,non-voting"}
-
 func TestClassesAreProposedAndShown(t *testing.T) {
 	c := newEuroCoop(t, "Bo", "Chi", "Dee")
 	ana, bo, dee := c.people[0], c.people[1], c.people[3]
 	c.sayYes(c.proposeFromLink(t, "/classes", "Propose a new class", "name", "Users"), 0, 1, 2)
-	nodetest.Decide(append(threeClasses, "class-move:Workers,Bo"), c.houses...)
+	nodetest.Decide(append(webtest.ThreeClasses, "class-move:Workers,Bo"), c.houses...)
 	webtest.CheckPageTexts(t, ana, webtest.PageOfPerson(c.houses[1]), "Class of member: Workers")
 
 	proceed(dee, t, "/classes", dee.Get("/classes"), "consent")
@@ -100,11 +98,11 @@ func TestClassesAreProposedAndShown(t *testing.T) {
 	webtest.CheckPageTexts(t, ana, "/boards", "Elected by the class", "Seats filled: 0 of 1", "Seats filled: 0 of 2")
 }
 
-// boardPages visits the pages of boards and classes for [TestPages].
+// boardPages visits the pages of boards, and a result by class, for [TestPages].
 func boardPages(t *testing.T, ctx context.Context) {
 	c := newEuroCoop(t, "Bo")
 	ana, b := c.houses[0], c.people[0]
-	nodetest.Decide(append(threeClasses, "class-move:Workers,Bo", "board:Board,2+Workers=1,24,all,500 euro,5000"), c.houses...)
+	nodetest.Decide(append(webtest.ThreeClasses, "class-move:Workers,Bo", "board:Board,2+Workers=1,24,all,500 euro,5000"), c.houses...)
 	nodetest.Decide([]string{"office:Ana,board", "office:Bo,board"}, c.houses...)
 	decision := "/decisions/" + ana.Does(wish.OpenProposal{Title: "Roof", Board: "Board", Effects: []string{"fund:Roof,400 euro"}}).String()
 	poll := "/decisions/" + ana.Does(wish.OpenProposal{Title: "A party"}).String()
@@ -115,14 +113,6 @@ func boardPages(t *testing.T, ctx context.Context) {
 	webtest.CheckPages(t, ctx, b, map[string]string{
 		"boards": "/boards", "board": "/boards/" + member.NameID("Board").String(), "board-decision": decision,
 		"board-form": "/decisions/new?what=board", "board-budget": "/decisions/new?what=budget&board=Board",
-		"classes": "/classes", "class": "/classes/" + member.NameID("Users").String(), "class-results": poll,
+		"class-results": poll,
 	})
-}
-
-func classForms(t *testing.T, covered map[string]bool) {
-	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
-	nodetest.Decide(threeClasses, ana)
-	a := webtest.FormTrial{User: webtest.OpenAsMember(t, ana), T: t, Covered: covered}
-	a.Send("/classes", "consent")
-	a.Send("/classes", "withdraw")
 }

@@ -130,12 +130,12 @@ func historyPages(t *testing.T, ctx context.Context) {
 	jam := webtest.PagePath(a.Post("/offers/new", "kind", "offer", "title", "Jam of elderberries", "price", "2 euro/jar", "place", "Depot"))
 	a.Post(jam+"/edit", "kind", "offer", "title", "Jam of elderberries", "price", "2.50 euro/jar", "text", "Bring back the jar.")
 	nodetest.AwaitSame(all...)
-	text, offer := versionsOf(a.Get("/drafts/"+draft+"/history")), versionsOf(a.Get(jam+"/history"))
+	text := versionsOf(a.Get("/drafts/" + draft + "/history"))
 	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{
 		"history": "/drafts/" + draft + "/history", "version": text[2], "latest": text[0],
-		"versions":      text[1] + "?with=" + text[2][strings.LastIndex(text[2], "/")+1:],
-		"offer-history": jam + "/history", "offer-version": offer[1], "compare": "/drafts/" + draft + "/history?with=" + text[2][strings.LastIndex(text[2], "/")+1:],
+		"versions": text[1] + "?with=" + text[2][strings.LastIndex(text[2], "/")+1:],
+		"compare":  "/drafts/" + draft + "/history?with=" + text[2][strings.LastIndex(text[2], "/")+1:],
 	})
 	phone := nodetest.Join(t, street, ana.DeviceCode(0), "phone")
 	street.Meet(append(all, phone)...)

@@ -14,6 +14,7 @@ func everydayPages(t *testing.T, ctx context.Context) {
 	ana := webtest.NewEveryday(t, ctx).Ana
 	ana.Post("/offers/new", "once", "first", "kind", "offer", "title", "Plums")
 	webtest.CheckPages(t, ctx, ana, map[string]string{
+		"find": "/find?q=b", "find-nothing": "/find", "find-none": "/find?q=zebra", "find-nearest": "/find?q=chiaro",
 		"home": "/", "news": "/news", "not-found": "/nowhere", "sent": "/offers/new with once=second&kind=offer&title=Plums",
 	})
 	for name, h := range map[string]*nodetest.House{

@@ -15,10 +15,14 @@ func offerPages(t *testing.T, ctx context.Context) {
 	webtest.CheckPages(t, ctx, e.Ana, map[string]string{
 		"offers": "/offers", "offer": e.Bread, "offer-edit": e.Mine + "/edit", "offer-new": "/offers/new",
 		"erase": strings.Replace(e.Mine, "offers", "erase", 1), "erase-other": strings.Replace(e.Bread, "offers", "erase", 1),
-		"find": "/find?q=b", "ended": "/offers/" + e.Jam,
+		"ended":        "/offers/" + e.Jam,
 		"offers-ended": "/offers?which=over", "offers-nearest": "/offers?q=bred", "offers-none": "/offers?q=zebra",
-		"offer-refused": "/offers/new with kind=offer&title=Jam&price=3,", "find-nothing": "/find", "find-none": "/find?q=zebra",
-		"find-nearest": "/find?q=chiaro", "no-offer": "/offers/" + strings.Repeat("a", 52),
+		"offer-refused": "/offers/new with kind=offer&title=Jam&price=3,",
+		"no-offer":      "/offers/" + strings.Repeat("a", 52),
+	})
+	e.Ana.Post(e.Mine+"/edit", "kind", "offer", "title", "Elderberry jam", "price", "2.50 euro/jar", "text", "Bring back the jar.")
+	webtest.CheckPages(t, ctx, e.Ana, map[string]string{
+		"offer-history": e.Mine + "/history", "offer-version": e.Mine + "/history/" + strings.TrimPrefix(e.Mine, "/offers/"),
 	})
 	importPriceList(e.Bo, 130)
 	need := e.Ana.Does(wish.AddListing{Listing: wish.Listing{Kind: new("need"), Title: new("Help with the shelves"),

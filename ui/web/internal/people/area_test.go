@@ -12,6 +12,7 @@ import (
 func TestPages(t *testing.T) {
 	tier.Long(t)
 	webtest.CheckEveryPage(t, people.Area, webtest.PageGroups{
+		"classes": classPages,
 		"helpers": helperPages,
 		"joining": joiningPages,
 		"movein":  moveInPages,
@@ -23,6 +24,6 @@ func TestPages(t *testing.T) {
 func TestEveryFormSignsOnce(t *testing.T) {
 	tier.Long(t)
 	webtest.CheckEveryForm(t, people.Area,
-		invitationForms, helperForms, joiningForms,
+		invitationForms, classForms, helperForms, joiningForms,
 	)
 }

@@ -134,3 +134,6 @@ func MemberWithTasks(t *testing.T) *nodetest.House {
 	nodetest.AwaitSame(ana, guest)
 	return ana
 }
+
+// ThreeClasses has the effects that give a co-op two classes of members who vote, and one whose members do not.
+var ThreeClasses = []string{"class:Users,voting", "class:Workers,voting,5 euro,80", "class:Investors,non-voting"}

@@ -24,9 +24,16 @@ func CheckEveryForm(t *testing.T, area *kit.Area, trials ...func(t *testing.T, c
 	signs, functions := SigningFunctions(t), Actions()
 	for _, route := range routesOf(area.Subjects) {
 		for name := range route.Actions {
-			if function := functions[route.Path+" "+name]; signs(function) && !covered[function] {
+			function := functions[route.Path+" "+name]
+			if signs(function) && !covered[function] && triedIn[function] == "" {
 				t.Errorf("the action %q of %s (%s) signs, but no trial sends its form", name, route.Path, function)
 			}
+		}
+	}
+	for function, name := range triedIn {
+		Sources(t, "internal/"+name+"/*_routes.go") // fails unless that is an area
+		if name == areaUnderTest(t) && !covered[function] {
+			t.Errorf("no trial sends a form for %s", function)
 		}
 	}
 	for function := range covered {
@@ -34,6 +41,13 @@ func CheckEveryForm(t *testing.T, area *kit.Area, trials ...func(t *testing.T, c
 			t.Errorf("%s signs, but SigningFunctions does not find it", function)
 		}
 	}
+}
+
+// triedIn names, for an action that the pages of several areas have, the one area that must try it.
+var triedIn = map[string]string{
+	"postComment": "market", "editComment": "market", "withdrawComment": "market", "HideContent": "market",
+	"UnhideContent": "market", "RestoreVersion": "market", "replyToComment": "decide", "reactToComment": "decide",
+	"PublishListings": "orders", "DeclineListed": "books", "ApproveRequest": "people", "RevokeInvitation": "people",
 }
 
 // Actions maps each action in the route tables, as its path and name, to the name of its function. The actions that

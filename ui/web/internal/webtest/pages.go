@@ -76,11 +76,11 @@ var checkedIn = map[string]string{
 
 // templatesToCheck returns the names of the pages that the area under test must show.
 func templatesToCheck(t *testing.T) (names []string) {
-	here, _ := os.Getwd() // on failure, no template is found
+	here := areaUnderTest(t)
 	for _, file := range Sources(t, PageFiles) {
 		name := strings.TrimSuffix(filepath.Base(file), ".html")
 		switch cmp.Or(checkedIn[name], filepath.Base(filepath.Dir(filepath.Dir(file)))) {
-		case filepath.Base(here):
+		case here:
 			names = append(names, name)
 		case "kit", "shared":
 			t.Errorf("checkedIn names no area for %s", file)

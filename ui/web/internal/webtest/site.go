@@ -84,3 +84,12 @@ const (
 	PageFiles    = "internal/*/pages/*.html"
 	PartialFiles = "internal/*/pages/partials/*.html"
 )
+
+// areaUnderTest returns the name of the package whose tests are running.
+func areaUnderTest(t testing.TB) string {
+	dir, err := os.Getwd()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return filepath.Base(dir)
+}
