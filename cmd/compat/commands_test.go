@@ -16,7 +16,10 @@ var flagLine = regexp.MustCompile(`(?m)^ {2}(-\w, | {4})--([a-z0-9-]+)( \S+)?(?:
 // listFlags returns the shorthand and type of each flag of a command.
 func listFlags(l *lab, command string) map[string]string {
 	flags := map[string]string{}
-	help := l.try("nowhere", append([]string{"help"}, strings.Fields(command)...)...)
+	help := l.try("nowhere", strings.Fields("help --all "+command)...)
+	if help.Status != 0 { // up to release 0.4, the help hides nothing and has no --all
+		help = l.try("nowhere", strings.Fields("help "+command)...)
+	}
 	if help.Status != 0 {
 		l.t.Errorf("the command %q is gone", command)
 	}

@@ -3,6 +3,7 @@ package compat
 import (
 	"bytes"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -98,8 +99,21 @@ var looseColumns = map[string][]int{"log": {6}, "trouble": {4}, "member list": {
 
 // lostCells compares piped tables. Rows may gain columns at the end.
 func lostCells(was, is call) []string {
-	loose := looseColumns[strings.Join(was.Args, " ")]
+	command := strings.Join(was.Args, " ")
+	loose := looseColumns[command]
+	is.Stdout = withIDsAsIn(was.Stdout, is.Stdout, command)
 	return lost("row", rows(was.Stdout, loose), rows(is.Stdout, loose), compareAll)
+}
+
+// pipedShortIDs matches the commands that wrongly piped only the start of each ID, up to release 0.4.
+var pipedShortIDs = regexp.MustCompile(`^(bank$|bank show|bank due|entry list|member waiting)`)
+
+// withIDsAsIn shortens the IDs in the first column of such a command's table, if they are short in the other table.
+func withIDsAsIn(other, table, command string) string {
+	if !pipedShortIDs.MatchString(command) || strings.Index(other, "\t") != 8 {
+		return table
+	}
+	return regexp.MustCompile(`(?m)^([a-z2-7]{8})[a-z2-7]{44}\t`).ReplaceAllString(table, "$1\t")
 }
 
 func compareAll(map[string]any, string, string) bool { return false }

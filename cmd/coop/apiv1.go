@@ -20,10 +20,10 @@ import (
 
 // v1Commands are the commands that exist in version 1. Other commands print
 // current responses whatever COOP_API says.
-const v1Commands = "found,up,down,join,invite,status,log,peers,sync,verify,demo,comment,vote," +
-	"pay,request,accept,decline,cancel,ledger,ledger show,ledger reverse,ledger instalment," +
-	"member list,member show,member propose,member waiting,member admit,member recover,member leave," +
-	"device invite,device list,device revoke,device seat,device trust,words forget," +
+const v1Commands = "create,up,down,join,invite,status,log,peers,sync,verify,demo,comment,vote," +
+	"pay,request,accept,decline,cancel,ledger,ledger show,ledger refund,ledger instalment," +
+	"member list,member show,member propose,member waiting,member approve,member recover,member leave," +
+	"device invite,device list,device remove,device seat,device trust,words forget," +
 	"listing add,listing list,listing show,listing edit,listing import,listing close,listing reopen," +
 	"proposal open,proposal list,proposal show,proposal draft,proposal edit,proposal close," +
 	"tellers,tellers replace,tellers sign,trouble,trouble show,export document,export decision,export ledger"
@@ -47,7 +47,7 @@ func selectAPI(t *cli.Terminal, root *cobra.Command) {
 		t.Format = m
 		for path := range strings.SplitSeq(v1Commands, ",") {
 			c, _, _ := root.Find(strings.Fields(path))
-			run := m.adapt(path, c.RunE)
+			run := m.unlessFlag("limit", m.adapt(path, c.RunE), c.RunE)
 			c.RunE = func(c *cobra.Command, a []string) error {
 				m.command = path
 				return run(c, a)

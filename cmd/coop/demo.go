@@ -38,7 +38,7 @@ const maxDemoWait = 20 * time.Second
 func demoCmd(t *cli.Terminal) *cobra.Command {
 	return &cobra.Command{
 		Use: "demo", Short: "Watch a one-minute demo of three people running a co-op",
-		GroupID: "start", Args: cli.Args(cobra.NoArgs),
+		Args: cli.Args(cobra.NoArgs),
 		Long: `Runs four real copies of Coop on this computer, in a temporary folder. Three people create
 a co-op, trade and vote. They lose their connection, keep working, reconnect, and end up
 with exactly the same data.`,

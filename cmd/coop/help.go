@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"fmt"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -11,18 +12,63 @@ import (
 	"coop/cmd/coop/locale"
 )
 
-// helpCmd replaces cobra's, which reports success for an unknown command.
-func helpCmd(root *cobra.Command) *cobra.Command {
-	return &cobra.Command{
-		Use: "help [COMMAND]", Short: "Show help for a command",
+// helpCmd replaces cobra's, which knows no areas and reports success for an unknown command.
+func helpCmd(t *cli.Terminal, root *cobra.Command) *cobra.Command {
+	var all bool
+	help := &cobra.Command{
+		Use: "help [AREA|COMMAND]", Short: "Show help for an area or a command",
 		RunE: func(_ *cobra.Command, a []string) error {
-			c, rest, err := root.Find(a)
-			if err != nil || len(rest) > 0 {
-				return cli.SeeHelp(cli.UsageError("there is no command %q", strings.Join(a, " ")), root)
+			path := strings.Join(a, " ")
+			for _, area := range root.Groups() {
+				if area.ID == path { // before commands, because "orders" and "people" are also aliases
+					printAreaHelp(t, root, area)
+					return nil
+				}
 			}
-			return c.Help()
+			c, rest, _ := root.Find(a) // an unknown name is left in rest
+			if len(rest) > 0 {
+				return cli.WithSuggestion(cli.UsageError("there is no command %q", path), c, rest[0])
+			}
+			printHelp(t, c, all)
+			return nil
 		},
 	}
+	help.Flags().BoolVar(&all, "all", false, "include every command, alias and older spelling")
+	return help
+}
+
+// everydayCommands are the commands on the first help page, which must fit on one screen.
+var everydayCommands = []string{
+	"create", "join", "up", "invite", "status", "listing", "order", "pay", "ledger", "proposal", "vote",
+}
+
+var helpFooter = cli.Msg(`Use "coop COMMAND --help" for details and flags, or "coop man" for the manual.`)
+
+func printFirstPage(t *cli.Terminal, root *cobra.Command) {
+	fmt.Fprintf(t.Out, "%s.\n%s\n\n%s\n", t.Label(root.Short), t.Tr("With no command, Coop opens in your browser."),
+		t.Tr("Everyday commands:"))
+	for _, name := range everydayCommands {
+		printHelpRow(t, name, cli.MustFind(root, name).Short)
+	}
+	fmt.Fprintf(t.Out, "\n%s\n", t.Tr("All commands, by area:"))
+	for _, area := range root.Groups() {
+		printHelpRow(t, "help "+area.ID, area.Title)
+	}
+	fmt.Fprintf(t.Out, "\n%s\n", t.Label(helpFooter))
+}
+
+func printAreaHelp(t *cli.Terminal, root *cobra.Command, area *cobra.Group) {
+	fmt.Fprintf(t.Out, "%s:\n", t.Label(area.Title))
+	for _, c := range root.Commands() {
+		if c.GroupID == area.ID && !c.Hidden {
+			printHelpRow(t, c.Name(), c.Short)
+		}
+	}
+	fmt.Fprintf(t.Out, "\n%s\n", t.Label(helpFooter))
+}
+
+func printHelpRow(t *cli.Terminal, command, summary string) {
+	fmt.Fprintf(t.Out, "  coop %-13s  %s\n", command, t.Label(summary))
 }
 
 // helpPhrases are the English parts of cobra's usage template.
@@ -33,28 +79,31 @@ var helpPhrases = []string{
 	cli.Msg(`Use "{{.CommandPath}} [command] --help" for more information about a command.`),
 }
 
-// translateHelpOnDemand makes help appear in the command's language. The tree is
-// translated only when help is shown, so other commands do not pay for it.
-func translateHelpOnDemand(t *cli.Terminal, root *cobra.Command) {
-	show := root.HelpFunc()
-	root.SetHelpFunc(func(c *cobra.Command, a []string) {
-		tag := t.LanguageTag()
-		c.InitDefaultHelpFlag()
-		if f := root.Flags().Lookup("version"); f != nil { // other commands may have a flag of that name
-			f.Usage = cli.Msg("Show the version")
-		}
-		translateTree(root, tag)
-		var pairs []string
-		for _, english := range helpPhrases {
-			pairs = append(pairs, english, locale.Translate(tag, english))
-		}
-		c.SetUsageTemplate(strings.NewReplacer(pairs...).Replace(c.UsageTemplate()))
-		var help strings.Builder
-		c.SetOut(&help)
-		show(c, a)
-		c.SetOut(t.Out)
-		c.Print(strings.ReplaceAll(help.String(), "(default ", t.Tr("(default "))) // written by pflag
-	})
+// printHelp prints the help of a command, with its other spellings only if all is set. The tree is translated here, so
+// that other commands do not pay for it.
+func printHelp(t *cli.Terminal, c *cobra.Command, all bool) {
+	switch {
+	case all:
+		c.Flags().VisitAll(func(f *pflag.Flag) { f.Hidden = false })
+	case c.HasParent():
+		c.Aliases = nil
+	default:
+		printFirstPage(t, c)
+		return
+	}
+	c.InitDefaultHelpFlag()
+	c.InitDefaultVersionFlag()
+	if f := c.Root().Flags().Lookup("version"); f != nil { // other commands may have a flag of that name
+		f.Usage = cli.Msg("Show the version")
+	}
+	translateTree(c.Root(), t.LanguageTag())
+	var pairs []string
+	for _, english := range helpPhrases {
+		pairs = append(pairs, english, t.Label(english))
+	}
+	c.SetUsageTemplate(strings.NewReplacer(pairs...).Replace(c.UsageTemplate()))
+	help := strings.TrimSpace(cmp.Or(c.Long, c.Short)) + "\n\n" + c.UsageString()
+	fmt.Fprint(t.Out, strings.ReplaceAll(help, "(default ", t.Tr("(default "))) // written by pflag
 }
 
 // builtinFlags replaces the help of the flags that cobra adds.

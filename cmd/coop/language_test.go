@@ -33,7 +33,8 @@ func TestOnlyTerminalFollowsLocale(t *testing.T) {
 	run("C", false, "pay treasury 4.50")
 	check := func() {
 		for command, want := range map[string][3]string{
-			"--help":             {"Getting started:", "Erste Schritte:", "Primeros pasos:"},
+			"--help":             {"Everyday commands:", "Befehle für den Alltag:", "Comandos de uso diario:"},
+			"help decide":        {"Create and view proposals", "Anträge stellen", "Crear y consultar propuestas"},
 			"up --help":          {"Global Flags:", "Allgemeine Optionen:", "(por defecto: 1024)"},
 			"man":                {".SH COMMANDS", ".SH BEFEHLE", ".SH COMANDOS"},
 			"exit-codes":         {"success", "erfolgreich", "correcto"},

@@ -101,9 +101,6 @@ func (m *manual) writeCommands(c *cobra.Command) {
 		if _, group := sub.Annotations[cli.IsGroup]; sub.Runnable() && !group {
 			use, _, _ := strings.Cut(sub.UseLine(), " [flags]")
 			fmt.Fprintf(m, ".SS %s\n%s\n", roff(use), roffText(cmp.Or(sub.Long, sub.Short+".")))
-			if len(sub.Aliases) > 0 {
-				fmt.Fprintf(m, ".PP\n%s %s\n", m.tr("Aliases:"), roff(strings.Join(sub.Aliases, ", ")))
-			}
 			if sub.Example != "" {
 				fmt.Fprintf(m, ".PP\n%s\n.nf\n%s\n.fi\n", m.tr("Examples:"), roffLines(sub.Example))
 			}
@@ -115,7 +112,7 @@ func (m *manual) writeCommands(c *cobra.Command) {
 
 func (m *manual) writeFlags(flags *pflag.FlagSet) {
 	flags.VisitAll(func(f *pflag.Flag) {
-		if f.Name != "help" {
+		if f.Name != "help" && !f.Hidden {
 			m.item("--"+f.Name, f.Usage)
 		}
 	})

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	_ "embed"
 
 	"github.com/spf13/cobra"
@@ -37,7 +38,7 @@ Join a co-op:    coop join - --as Bo`,
 	}
 	root.SetOut(t.Out)
 	root.SetErr(t.Err)
-	root.SetFlagErrorFunc(cli.ExplainFlagError)
+	root.SetFlagErrorFunc(explainFlagError)
 	flags := root.PersistentFlags()
 	flags.StringVar(&t.Home, "home", "",
 		"Data folder of the co-op (default: $COOP_HOME, or ~/.local/share/coop/default)")
@@ -46,29 +47,27 @@ Join a co-op:    coop join - --as Bo`,
 	flags.BoolVar(&t.JSON, "json", false, "Print the result as JSON")
 	flags.BoolVar(&t.Quiet, "quiet", false, "Print only IDs")
 	flags.StringVar(&t.IdempotencyKey, "once", "", "A unique key; repeating the command with it has no effect")
-	root.AddGroup(
-		&cobra.Group{ID: "start", Title: "Getting started:"},
-		&cobra.Group{ID: "people", Title: "People:"},
-		&cobra.Group{ID: "trade", Title: "Offers and money:"},
-		&cobra.Group{ID: "books", Title: "Bookkeeping:"},
-		&cobra.Group{ID: "decide", Title: "Decisions:"},
-		&cobra.Group{ID: "node", Title: "This computer:"},
-	)
-	for _, area := range t.Program.Areas {
-		area.AddCommands(t, root)
-	}
-	root.AddCommand(demoCmd(t), manCmd(t), exitCodesCmd(t))
-	people.AddBehalfFlags(t, root)
-	t.AddEncodingFlags(root)
-	root.SetHelpCommand(helpCmd(root))
+	root.AddCommand(demoCmd(t), manCmd(t), exitCodesCmd(t)) // listed in the first area, with help and completion
+	root.SetHelpCommand(helpCmd(t, root))
 	root.InitDefaultHelpCmd()
 	addCompletionCmd(root)
+	for _, area := range t.Program.Areas {
+		root.AddGroup(&cobra.Group{ID: area.Name, Title: area.Summary})
+		area.AddCommands(t, root)
+		for _, c := range root.Commands() {
+			c.GroupID = cmp.Or(c.GroupID, area.Name)
+		}
+	}
+	addOlderFlags(t, root)
+	t.AddLimitFlags(root)
+	people.AddBehalfFlags(t, root)
+	t.AddEncodingFlags(root)
 	computer.RunAppAlone(t, root)
 	for _, c := range root.Commands() {
 		cli.RejectUnknownSubcommands(c, (*cobra.Command).Help)
 	}
 	cli.ReadNumbersAlike(root)
-	translateHelpOnDemand(t, root)
+	root.SetHelpFunc(func(c *cobra.Command, _ []string) { printHelp(t, c, false) })
 	selectAPI(t, root)
 	return root
 }

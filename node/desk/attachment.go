@@ -2,6 +2,7 @@ package desk
 
 import (
 	"slices"
+	"strings"
 
 	"coop/crdt/attachment"
 	"coop/crdt/coop"
@@ -14,14 +15,38 @@ import (
 // attachmentSubject is the [subject] for attachments.
 type attachmentSubject struct{ noSubject }
 
-// FindAttached returns the ID of the attachment document that has an ID prefix.
+// FindAttached returns the ID of the attachment document that has an ID prefix. It also accepts the ID of the record
+// that attached the document to a proposal or a meeting, which is what that command returns.
 func FindAttached(s *coop.State, typed string) (record.ID, error) {
 	none := reason.New("attachment/none", typed)
 	doc, err := findRow(s.Documents, typed, none)
 	if err == nil && !s.Attached.Has(doc.ID) {
 		err = none
 	}
+	if reason.Is(err, none.Code) {
+		switch docs := attachedBy(s, typed); {
+		case len(docs) > 1:
+			err = reason.New("id/several", typed, len(docs))
+		case len(docs) == 1 && s.Attached.Has(docs[0]):
+			return docs[0], nil
+		case len(docs) == 1:
+			typed = docs[0].String() // it may have been erased
+		}
+	}
 	return doc.ID, orErased(s, typed, err)
+}
+
+// attachedBy returns the documents that the records with an ID prefix attached to proposals and meetings.
+func attachedBy(s *coop.State, typed string) (docs []record.ID) {
+	prefix := strings.ToLower(strings.TrimSpace(typed))
+	for _, papers := range s.Attachments.Papers.All() {
+		for _, p := range papers {
+			if strings.HasPrefix(p.Record.String(), prefix) {
+				docs = append(docs, p.Doc)
+			}
+		}
+	}
+	return docs
 }
 
 // FindAttachable returns the ID and the title of the proposal or meeting that has an ID prefix.

@@ -6,7 +6,7 @@ const (
 		"an empty data folder (coop --home NEW …). If you have another device, run `coop device invite` there, " +
 		"then `coop join - --as DEVICE`. If you have your recovery phrase, get a code from any member, then run " +
 		"`coop join - --as DEVICE --words -`. If you have neither, ask any member to run `coop member recover " +
-		"YOUR-NAME`. Then remove the old device: coop device revoke DEVICE"
+		"YOUR-NAME`. Then remove the old device: coop device remove DEVICE"
 )
 
 // folderMessages has the messages about the data folder and the files in it.

@@ -143,10 +143,10 @@ var joiningMessages = Table{
 	},
 	"newcomer/doubted": {
 		Text: "{0;}",
-		Hint: "if you know who this is, approve them anyway: coop member admit {1#} --yes",
+		Hint: "if you know who this is, approve them anyway: coop member approve {1#} --yes",
 	},
-	"newcomer/joins":         {Text: "{0} wants to join", Hint: "coop member admit {1#}"},
-	"newcomer/joins-doubted": {Text: "{0} wants to join; {2}", Hint: "coop member admit {1#} --yes"},
+	"newcomer/joins":         {Text: "{0} wants to join", Hint: "coop member approve {1#}"},
+	"newcomer/joins-doubted": {Text: "{0} wants to join; {2}", Hint: "coop member approve {1#} --yes"},
 	"newcomer/like-former":   {Text: "{0} used to have this name ({1}), so check who is asking"},
 	"newcomer/like-gone": {
 		Text: "someone called {0} {1} ({2#}). If this is the same person, they need their recovery phrase to get " +

@@ -10,7 +10,7 @@ var weeklyWording = wording{
 		},
 		"order/reopen-first": {
 			Text: "the order {0q} has closed, so its closing time can't be edited",
-			Hint: "to reopen it: coop order reopen {1#} --closes WHEN",
+			Hint: "to reopen it: coop order reopen {1#} --until WHEN",
 		},
 		"order/open-already": {Text: "the order {0q} is already open"},
 		"order/pickup": {

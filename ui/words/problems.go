@@ -24,7 +24,7 @@ var problemMessages = Table{
 	"trouble/fork-do": {
 		Text: "Ask {0} what happened. They may have used a copy or backup of their data folder, their key may " +
 			"have been stolen, or it may have been deliberate. {0} should switch to another device and remove this " +
-			"one from there: coop device revoke {1.}",
+			"one from there: coop device remove {1.}",
 	},
 	"trouble/fork-of-nobody": {Text: "No action is needed. The device does not belong to anyone in the co-op."},
 	"trouble/fork-taken-out": {

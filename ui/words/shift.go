@@ -38,7 +38,7 @@ var shiftWording = wording{
 		},
 		"shift/which-date": {
 			Text:   "the shift {0} has {1} dates",
-			Hint:   "choose one with --date; to list them: coop shift show {0#}",
+			Hint:   "choose one with --number; to list them: coop shift show {0#}",
 			Status: Usage,
 		},
 		"shift/by-guest":      {Text: "only members can plan shifts"},

@@ -64,13 +64,13 @@ var tellerMessages = Table{
 	},
 	"device/no-seat":       {Text: "{0} is not a teller", Hint: "remove it without choosing a device to take over"},
 	"device/none-has-seat": {Text: "none of your devices is a teller"},
-	"device/pass-seat":     {Text: "coop device revoke {0.} --seat-to {1.}"},
+	"device/pass-seat":     {Text: "coop device remove {0.} --seat-to {1.}"},
 	"seat/by-another": {
 		Text: "handing over the teller role of {0} needs that device or its owner's recovery phrase",
 	},
 	"seat/kept": {
 		Text: "{0} is a teller",
-		Hint: "let another of your devices take over when you remove it: coop device revoke NAME --seat-to OTHER",
+		Hint: "let another of your devices take over when you remove it: coop device remove NAME --seat-to OTHER",
 	},
 	"seat/none":      {Text: "{0} is not a teller"},
 	"seat/number":    {Text: "a co-op can have 1 to {1} tellers, not {0}"},
@@ -117,7 +117,7 @@ var tellerMessages = Table{
 		Hint: "start a new one that replaces it",
 	},
 	"reseat/reach-them": {
-		Text: "try to contact them. If they will not return, continue as a new co-op: coop found --from OLD-FOLDER",
+		Text: "try to contact them. If they will not return, continue as a new co-op: coop create --from OLD-FOLDER",
 	},
 	"reseat/replaced-since": {
 		Text: "the tellers have been replaced since this was started",
@@ -142,7 +142,7 @@ var tellerMessages = Table{
 	"reseat/too-few-left": {
 		Text: "replacing the tellers needs signatures from {0} of the {1} members, and without {2} only {3} can " +
 			"sign. Try to contact them: they can sign on a new device with their recovery phrase. If they will not " +
-			"return, continue as a new co-op: coop found --from OLD-FOLDER",
+			"return, continue as a new co-op: coop create --from OLD-FOLDER",
 	},
 	"reseat/too-many": {
 		Text: "one device can complete up to {0} teller replacements",

@@ -12,7 +12,6 @@ package locale
 
 import (
 	"embed"
-	_ "embed"
 	"io/fs"
 	"slices"
 	"strings"

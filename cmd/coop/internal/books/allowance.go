@@ -11,7 +11,7 @@ import (
 // addAllowanceCommands adds the commands for reviewing what buyers cost the co-op.
 func addAllowanceCommands(t *cli.Terminal, root *cobra.Command) {
 	c := &cobra.Command{
-		Use: "allowance", Short: "Review what buyers' invoices and refunds cost the co-op", GroupID: "books",
+		Use: "allowance", Short: "Review what buyers' invoices and refunds cost the co-op",
 		Long: `Each refund, and the part of an invoice that members do not pay, counts towards the buyer's
 spending allowance. A cost beyond it waits until a second person approves it. Approving
 costs also renews the allowance.`,
@@ -19,6 +19,7 @@ costs also renews the allowance.`,
 	c.AddCommand(
 		cli.ListCmd(t, api.CostsR, printCosts, &cobra.Command{
 			Use: "list", Short: "List the costs, latest first",
+			Annotations: cli.ListOf("Costs"),
 		}, func(q *api.CostsQ, in *cli.Inputs) {
 			in.BoolVar(&q.Open, "open", false, "list only the costs that need a review")
 		}),
@@ -70,5 +71,5 @@ func printCosts(t *cli.Terminal, out api.CostsA) {
 	}
 }
 
-// allowanceWords are the [screenWords] for buyers' costs.
+// allowanceWords are the words on screen for buyers' costs.
 var allowanceWords = cli.WordTable{"spent": cli.Msg("within allowance"), "replaced": cli.Msg("replaced")}

@@ -10,8 +10,10 @@ import (
 // Area returns the commands of this package and their words.
 func Area() cli.Area {
 	return cli.Area{
-		Name: "books", AddCommands: addCommands,
-		Words: []cli.WordTable{allowanceWords, attachmentWords, invoiceWords, ledgerWords},
+		Name:        "books",
+		Summary:     cli.Msg("Payments, bank accounts, funds, invoices and reports"),
+		AddCommands: addCommands,
+		Words:       []cli.WordTable{allowanceWords, attachmentWords, invoiceWords, ledgerWords},
 	}
 }
 

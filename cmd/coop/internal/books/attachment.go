@@ -19,7 +19,7 @@ import (
 
 // addAttachmentCommands adds the commands for attachments.
 func addAttachmentCommands(t *cli.Terminal, root *cobra.Command) {
-	c := &cobra.Command{Use: "attachment", Short: "Attach, list and save receipts and other files", GroupID: "books"}
+	c := &cobra.Command{Use: "attachment", Short: "Attach, list and save receipts and other files"}
 	c.AddCommand(
 		attachmentAddCmd(t),
 		cli.ListCmd(t, api.AttachmentsR, printAttachments, &cobra.Command{
@@ -132,5 +132,5 @@ func printAttachments(t *cli.Terminal, out api.AttachmentsA) {
 	t.PrintTable([]string{"ID", "WHEN", "BY", "NAME", "BYTES", "STATUS", "DESCRIPTION"}, rows)
 }
 
-// attachmentWords are the [screenWords] for attached files.
+// attachmentWords are the words on screen for attached files.
 var attachmentWords = cli.WordTable{"stored": cli.Msg("stored"), "not-stored": cli.Msg("not stored")}

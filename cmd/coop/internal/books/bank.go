@@ -12,8 +12,8 @@ import (
 
 // addBankCommands adds the commands for bank and cash accounts.
 func addBankCommands(t *cli.Terminal, root *cobra.Command) {
-	c := cli.QueryCmd(t, api.BankR, printBankAccounts, &cobra.Command{
-		Use: "bank", Short: "Manage bank accounts, cash boxes, top-ups and payouts", GroupID: "books",
+	c := cli.ListCmd(t, api.BankR, printBankAccounts, &cobra.Command{
+		Use: "bank", Short: "Manage bank accounts, cash boxes, top-ups and payouts",
 	}, nil)
 	c.AddCommand(
 		bankAddCmd(t), bankShowCmd(t), bankImportCmd(t), bankEnterCmd(t), bankBalanceCmd(t), bankConfirmCmd(t),
@@ -32,7 +32,7 @@ func bankAccountFlag(c *cobra.Command, account *string) {
 func printBankAccounts(t *cli.Terminal, out api.BankA) {
 	var rows [][]string
 	for _, a := range out.Accounts {
-		rows = append(rows, []string{a.ID.Short(), cli.Line(a.Name), t.Amount(a.Balance, a.Unit),
+		rows = append(rows, []string{t.ID(a.ID.String()), cli.Line(a.Name), t.Amount(a.Balance, a.Unit),
 			strconv.FormatInt(a.Waiting, 10), formatBankDay(t, a.Reconciled)})
 	}
 	if rows == nil {
@@ -106,6 +106,7 @@ func bankPayoutCmd(t *cli.Terminal) *cobra.Command {
 func bankDueCmd(t *cli.Terminal) *cobra.Command {
 	return &cobra.Command{
 		Use: "due", Short: "List the payouts and suppliers that the co-op has to pay", Args: cli.Args(cobra.NoArgs),
+		Annotations: cli.ListOf("Payouts", "Suppliers"),
 		RunE: func(c *cobra.Command, _ []string) error {
 			out, err := cli.CallRoute(t, c.Context(), api.BankR, api.Nothing{})
 			if err != nil {
@@ -123,11 +124,11 @@ func bankDueCmd(t *cli.Terminal) *cobra.Command {
 func printBankDue(t *cli.Terminal, out api.BankA, known api.BankNotesA) {
 	var rows [][]string
 	for _, p := range out.Payouts {
-		rows = append(rows, []string{p.ID.Short(), cli.Line(p.Who.Name), t.Amount(p.Amount, p.Unit), p.Reference,
+		rows = append(rows, []string{t.ID(p.ID.String()), cli.Line(p.Who.Name), t.Amount(p.Amount, p.Unit), p.Reference,
 			known.IBANs[p.Who.ID.String()]})
 	}
 	for _, s := range out.Suppliers {
-		rows = append(rows, []string{s.Who.ID.Short(), cli.Line(s.Who.Name), t.Amount(s.Amount, s.Unit), "", ""})
+		rows = append(rows, []string{t.ID(s.Who.ID.String()), cli.Line(s.Who.Name), t.Amount(s.Amount, s.Unit), "", ""})
 	}
 	if rows == nil {
 		t.Note("no payouts or suppliers are due")

@@ -92,14 +92,14 @@ func printBankEntries(t *cli.Terminal, out api.BankEntriesA, notes map[string]st
 			if e.Reassigning {
 				state = "reassigning"
 			}
-			rows = append(rows, []string{e.ID.Short(), formatBankDay(t, e.Day), t.Amount(e.Amount, unit),
+			rows = append(rows, []string{t.ID(e.ID.String()), formatBankDay(t, e.Day), t.Amount(e.Amount, unit),
 				counterAccount(t, e.Other, e.PayoutTo), status(state, e.Disputed), cli.JoinNames(e.By),
 				bankEntryNote(t, e, unit, notes[e.Payment.String()])})
 		}
 	}
 	add(out.Waiting, "waiting")
 	for _, b := range out.Balances {
-		rows = append(rows, []string{b.ID.Short(), formatBankDay(t, b.Day), t.Amount(b.Balance, unit), "",
+		rows = append(rows, []string{t.ID(b.ID.String()), formatBankDay(t, b.Day), t.Amount(b.Balance, unit), "",
 			status("balance", b.Disputed), cli.Line(b.By.Name), ""})
 	}
 	if add(out.Posted, "posted"); rows != nil {
@@ -166,7 +166,7 @@ coop bank enter 340 --to treasury --category rent --category utilities=40`,
 }
 
 func bankDayFlag(c *cobra.Command, day *string) {
-	c.Flags().StringVar(day, "date", "", "date, such as 2027-01-31 (default: today)")
+	c.Flags().StringVar(day, "day", "", "date, such as 2027-01-31 (default: today)")
 }
 
 func bankBalanceCmd(t *cli.Terminal) *cobra.Command {

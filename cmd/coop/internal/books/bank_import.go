@@ -208,7 +208,7 @@ func printStatementLines(t *cli.Terminal, lines []api.BankLine, sum func(string)
 		}
 		if t.ForPerson() && l.Purpose != nil {
 			for _, part := range l.Purpose.Categories {
-				other += " · " + cli.Line(part.Category.Title.Text)
+				other += " · " + cli.Line(part.Category.Name)
 			}
 		}
 		rows = append(rows, []string{strconv.Itoa(l.Line), formatBankDay(t, l.Day), sum(l.Amount),

@@ -10,7 +10,7 @@ import (
 // addBooksCommands adds the commands for levies, periods and shares.
 func addBooksCommands(t *cli.Terminal, root *cobra.Command) {
 	root.AddCommand(periodCmd(t), levyCmd(t), shareCmd(t), dividendCmd(t))
-	cli.MustFind(root, "ledger").AddCommand(cli.QueryCmd(t, api.LimitsR, printLimits, &cobra.Command{
+	cli.MustFind(root, "ledger").AddCommand(cli.ListCmd(t, api.LimitsR, printLimits, &cobra.Command{
 		Use: "limits", Short: "List the accounts that are near a limit or beyond it",
 	}, nil))
 	cli.MustFind(root, "member").AddCommand(leaversCmd(t), unsettledCmd(t))
@@ -18,10 +18,10 @@ func addBooksCommands(t *cli.Terminal, root *cobra.Command) {
 
 func levyCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "levy", Aliases: []string{"levies", "dues"}, GroupID: "books",
+		Use: "levy", Aliases: []string{"levies", "dues"},
 		Short: "Show dues and levies",
 	}
-	c.AddCommand(cli.QueryCmd(t, api.LeviesR, printLevies, &cobra.Command{
+	c.AddCommand(cli.ListCmd(t, api.LeviesR, printLevies, &cobra.Command{
 		Use: "list [WHO]", Short: "List the levies and what you would pay if the period closed now",
 		Example: `coop levy list
 coop proposal open --title "Monthly dues" --effect "levy:Dues,dues,5 euro"
@@ -57,7 +57,7 @@ func printLimits(t *cli.Terminal, out api.LimitsA) {
 }
 
 func leaversCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.LeaversR, func(t *cli.Terminal, out api.LeaversA) {
+	return cli.ListCmd(t, api.LeaversR, func(t *cli.Terminal, out api.LeaversA) {
 		printUnsettled(t, out.Leavers...)
 	}, &cobra.Command{
 		Use: "leavers", Short: "List what is unsettled with former members",
@@ -67,10 +67,11 @@ coop proposal open --title "Write off Bo's debt" --effect estate:Bo,euro,write-o
 }
 
 func unsettledCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.UnsettledR, func(t *cli.Terminal, u api.Unsettled) {
+	return cli.ListCmd(t, api.UnsettledR, func(t *cli.Terminal, u api.Unsettled) {
 		printUnsettled(t, u)
 	}, &cobra.Command{
 		Use: "unsettled [WHO]", Short: "List what to settle before leaving",
+		Annotations: cli.ListOf("Balances", "Payments", "Committed", "Shares"),
 	}, cli.BindWho)
 }
 

@@ -10,9 +10,9 @@ import (
 
 // addCategoryCommands adds the commands for categories, entries and corrections.
 func addCategoryCommands(t *cli.Terminal, root *cobra.Command) {
-	c := &cobra.Command{Use: "category", Short: "Manage the categories that say what money was for", GroupID: "books"}
+	c := &cobra.Command{Use: "category", Short: "Manage the categories that say what money was for"}
 	c.AddCommand(
-		cli.QueryCmd(t, api.CategoriesR, printBookCategories, &cobra.Command{
+		cli.ListCmd(t, api.CategoriesR, printBookCategories, &cobra.Command{
 			Use: "list", Short: "List the categories",
 		}, nil),
 		cli.SignCmd(t, &cobra.Command{
@@ -47,18 +47,10 @@ func printBookCategories(t *cli.Terminal, out api.CategoriesA) {
 		if c.Hidden {
 			status = "hidden"
 		}
-		rows = append(rows, []string{c.Code, bookCategoryName(t, c), entryWord(t, c.Kind), c.Number,
+		rows = append(rows, []string{c.Code, cli.Line(c.Name), entryWord(t, c.Kind), c.Number,
 			entryWord(t, status)})
 	}
 	t.PrintTable([]string{"CODE", "NAME", "KIND", "NUMBER", "STATUS"}, rows)
-}
-
-// bookCategoryName returns a category's name, which is translated only for people.
-func bookCategoryName(t *cli.Terminal, c api.Category) string {
-	if t.ForPerson() {
-		return cli.Line(c.Title.Text)
-	}
-	return cli.Line(c.Name)
 }
 
 // entryWord returns the words for the kind of a category, or for a status. A pipe gets it unchanged.

@@ -13,10 +13,11 @@ import (
 )
 
 func entryCmd(t *cli.Terminal) *cobra.Command {
-	c := &cobra.Command{Use: "entry", Short: "Correct entries, and move amounts between categories", GroupID: "books"}
+	c := &cobra.Command{Use: "entry", Short: "Correct entries, and move amounts between categories"}
 	c.AddCommand(
 		cli.ListCmd(t, api.BookEntriesR, printBookEntries, &cobra.Command{
 			Use: "list", Short: "List recent corrections and the entries between categories",
+			Annotations: cli.ListOf("Corrections", "Entries"),
 		}, func(q *api.BookEntriesQ, in *cli.Inputs) {
 			in.StringVar(&q.Search, "search", "", "search all entries by description, category or receipt")
 		}),
@@ -27,7 +28,7 @@ func entryCmd(t *cli.Terminal) *cobra.Command {
 		cli.SignCmd(t, &cobra.Command{Use: "reverse ID", Short: "Cancel a booked entry"},
 			func(w *wish.ReverseBookEntry, in *cli.Inputs) {
 				in.Required(&w.Entry)
-				in.StringVar(&w.Reason, "reason", "", "why it is reversed")
+				in.StringVar(&w.Reason, "note", "", "why it is reversed")
 			}, "correction signed", "a second person confirms it: coop entry confirm ID"),
 		cli.SignCmd(t, &cobra.Command{Use: "confirm ID", Short: "Confirm a correction or an entry between categories"},
 			func(w *wish.ReviewBookEntry, in *cli.Inputs) { in.Required(&w.ID) }, "second signature given"),
@@ -37,8 +38,8 @@ func entryCmd(t *cli.Terminal) *cobra.Command {
 		cli.SignCmd(t, &cobra.Command{Use: "accept ID",
 			Short: "Accept a correction that takes money from your balance"},
 			func(w *wish.AnswerEntryCorrection, in *cli.Inputs) { in.Required(&w.ID) }, "correction accepted"),
-		cli.SignCmd(t, &cobra.Command{Use: "object ID",
-			Short: "Object to a correction that takes money from your balance"},
+		cli.SignCmd(t, &cobra.Command{Use: "dispute ID", Aliases: []string{"object"},
+			Short: "Dispute a correction that takes money from your balance"},
 			func(w *wish.AnswerEntryCorrection, in *cli.Inputs) { w.Object = true; in.Required(&w.ID) },
 			"objection signed"),
 	)
@@ -105,11 +106,11 @@ func describePurpose(t *cli.Terminal, p api.EntryPurpose, unit string) string {
 	case p.IsReturn():
 		return t.Tr("returned direct debit")
 	case len(p.Categories) == 1:
-		return bookCategoryName(t, p.Categories[0].Category)
+		return cli.Line(p.Categories[0].Category.Name)
 	}
 	var parts []string
 	for _, part := range p.Categories {
-		parts = append(parts, bookCategoryName(t, part.Category)+" "+t.Amount(part.Amount, unit))
+		parts = append(parts, cli.Line(part.Category.Name)+" "+t.Amount(part.Amount, unit))
 	}
 	return joinStated(parts...)
 }
@@ -123,7 +124,7 @@ func describeSide(t *cli.Terminal, s api.EntrySide, unit string) string {
 
 func describeBooking(t *cli.Terminal, e api.BookEntry) string {
 	if e.From != nil {
-		return bookCategoryName(t, *e.From) + " → " + bookCategoryName(t, *e.To)
+		return cli.Line(e.From.Name) + " → " + cli.Line(e.To.Name)
 	}
 	return describeSide(t, api.EntrySide{Other: e.Other, PayoutTo: e.PayoutTo, EntryPurpose: e.EntryPurpose}, e.Unit)
 }
@@ -139,11 +140,11 @@ func describeEntryCorrection(t *cli.Terminal, c api.EntryCorrection) string {
 func printBookEntries(t *cli.Terminal, out api.BookEntriesA) {
 	var rows [][]string
 	for _, c := range out.Corrections {
-		rows = append(rows, []string{c.ID.Short(), t.Date(c.Time), t.Amount(c.Amount, c.Unit),
+		rows = append(rows, []string{t.ID(c.ID.String()), t.Date(c.Time), t.Amount(c.Amount, c.Unit),
 			describeEntryCorrection(t, c), entryWord(t, c.Status), cli.Line(c.After.Attached.Text())})
 	}
 	for _, e := range out.Entries {
-		rows = append(rows, []string{e.ID.Short(), formatBankDay(t, e.Day), t.Amount(e.Amount, e.Unit),
+		rows = append(rows, []string{t.ID(e.ID.String()), formatBankDay(t, e.Day), t.Amount(e.Amount, e.Unit),
 			describeBooking(t, e), entryWord(t, e.Status), cli.Line(e.Attached.Text())})
 	}
 	if rows == nil {
@@ -158,19 +159,20 @@ func printBookEntry(t *cli.Terminal, e api.BookEntryA) {
 	if e.Account != nil {
 		account = t.AccountName(*e.Account)
 	}
-	t.PrintFields("id", e.ID.Short(), "status", entryWord(t, e.Status), "date", formatBankDay(t, e.Day),
+	t.PrintFields("id", t.ID(e.ID.String()), "status", entryWord(t, e.Status), "date", formatBankDay(t, e.Day),
 		"amount", t.Amount(e.Amount, e.Unit), "account", account, "booked to", describeBooking(t, e.BookEntry),
 		"description", cli.Line(e.Attached.Text()), "attachments", shared.DescribeAttachment(t, e.Attached),
 		"signed by", cli.JoinNames(e.By))
 	for _, c := range e.Corrections {
-		t.PrintFields("correction", joinStated(c.ID.Short(), entryWord(t, c.Status), describeEntryCorrection(t, c),
-			cli.Line(c.After.Attached.Text()),
-			shared.DescribeAttachment(t, c.After.Attached))+" ("+cli.JoinNames(c.By)+")")
+		t.PrintFields("correction",
+			joinStated(t.ID(c.ID.String()), entryWord(t, c.Status), describeEntryCorrection(t, c),
+				cli.Line(c.After.Attached.Text()),
+				shared.DescribeAttachment(t, c.After.Attached))+" ("+cli.JoinNames(c.By)+")")
 		if !c.Until.IsZero() {
 			t.Note("  unless %s objects, it is booked on or after %s", cli.Line(c.Debtor.Name), t.Date(c.Until))
 		}
 		if c.MayAccept {
-			t.Note("  to answer: coop entry accept %s, or coop entry object %s", c.ID.Short(), c.ID.Short())
+			t.Note("  to answer: coop entry accept %s, or coop entry dispute %s", c.ID.Short(), c.ID.Short())
 		}
 	}
 }

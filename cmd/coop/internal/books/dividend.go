@@ -11,10 +11,10 @@ import (
 
 func dividendCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "dividend", Aliases: []string{"dividends"}, GroupID: "books",
+		Use: "dividend", Aliases: []string{"dividends"},
 		Short: "Show dividends and how they are divided",
 	}
-	list := cli.QueryCmd(t, api.DividendsR, printDividends, &cobra.Command{
+	list := cli.ListCmd(t, api.DividendsR, printDividends, &cobra.Command{
 		Use: "list", Short: "List proposed and paid dividends",
 		Example: `coop dividend list
 coop proposal open --title "Dividend 2027" --effect "dividend:600 euro,1,4"`,

@@ -16,10 +16,10 @@ func addFundCommands(t *cli.Terminal, root *cobra.Command) {
 
 func fundCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "fund", Aliases: []string{"funds"}, GroupID: "books", Short: "Set money aside for a purpose",
+		Use: "fund", Aliases: []string{"funds"}, Short: "Set money aside for a purpose",
 	}
 	c.AddCommand(
-		cli.QueryCmd(t, api.FundsR, func(t *cli.Terminal, out api.FundsA) {
+		cli.ListCmd(t, api.FundsR, func(t *cli.Terminal, out api.FundsA) {
 			printFunds(t, out.Funds...)
 		}, &cobra.Command{
 			Use: "list", Short: "List the treasury and the funds",

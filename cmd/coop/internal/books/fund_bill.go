@@ -13,7 +13,7 @@ import (
 
 func billCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "bill", Aliases: []string{"bills"}, GroupID: "books", Short: "Request payments from many people at once",
+		Use: "bill", Aliases: []string{"bills"}, Short: "Request payments from many people at once",
 	}
 	c.AddCommand(
 		billSendCmd(t),

@@ -15,7 +15,7 @@ import (
 
 func expenseCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "expense", Aliases: []string{"expenses"}, GroupID: "books", Short: "Claim and approve expenses",
+		Use: "expense", Aliases: []string{"expenses"}, Short: "Claim and approve expenses",
 	}
 	c.AddCommand(
 		expenseClaimCmd(t), expenseListCmd(t),
@@ -23,7 +23,7 @@ func expenseCmd(t *cli.Terminal) *cobra.Command {
 			Use: "show ID", Short: "Show a claim and its approvals",
 		}, cli.BindID),
 		expenseApproveCmd(t), expenseRefuseCmd(t),
-		cli.SignCmd(t, &cobra.Command{Use: "cancel ID", Short: "Withdraw your claim"},
+		cli.SignCmd(t, &cobra.Command{Use: "withdraw ID", Aliases: []string{"cancel"}, Short: "Withdraw your claim"},
 			func(w *wish.CancelExpense, in *cli.Inputs) { in.Required(&w.Expense) }, "claim withdrawn"),
 		expenseReceiptCmd(t),
 	)
@@ -120,7 +120,7 @@ func printExpenseClaim(t *cli.Terminal, e api.ExpenseClaim) {
 		t.Tr("attachments"), shared.DescribeAttachment(t, e.Attached),
 	)
 	for _, p := range e.Categories {
-		t.PrintFields(t.Tr("category"), p.Category.Title.Text+": "+t.Sum(p.Amount, e.Unit))
+		t.PrintFields(t.Tr("category"), p.Category.Name+": "+t.Sum(p.Amount, e.Unit))
 	}
 	for _, a := range e.Answers {
 		label, text := t.Tr("refused by"), a.Who.Name
@@ -158,8 +158,8 @@ func expenseApproveCmd(t *cli.Terminal) *cobra.Command {
 
 func expenseRefuseCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
-		Use: "refuse ID", Aliases: []string{"reject", "decline"},
-		Short: "Refuse a claim; you can still approve it later",
+		Use: "decline ID", Aliases: []string{"reject", "refuse"},
+		Short: "Decline a claim; you can still approve it later",
 	}, func(w *wish.RefuseExpense, in *cli.Inputs) {
 		in.Required(&w.Expense)
 		in.StringVar(&w.Note, "note", "", "a note for the claimant")

@@ -14,7 +14,7 @@ import (
 
 func journalEntryCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "journal", GroupID: "books", Short: "Make several payments together or not at all",
+		Use: "journal", Short: "Make several payments together or not at all",
 	}
 	c.AddCommand(
 		journalProposeCmd(t),

@@ -13,7 +13,7 @@ import (
 
 func budgetRoundCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "round", Aliases: []string{"rounds"}, GroupID: "decide", Short: "Divide a budget among projects",
+		Use: "round", Aliases: []string{"rounds"}, Short: "Divide a budget among projects",
 	}
 	c.AddCommand(
 		roundOpenCmd(t),

@@ -11,13 +11,14 @@ import (
 // invoiceCmd returns the commands for invoices without an order.
 func invoiceCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "invoice", Aliases: []string{"invoices"}, GroupID: "books",
+		Use: "invoice", Aliases: []string{"invoices"},
 		Short: "Record invoices that the co-op receives or issues",
 	}
 	c.AddCommand(
 		newInvoiceCmd(t, false, &cobra.Command{
-			Use: "enter SUPPLIER TOTAL", Short: "Enter a supplier's invoice that has no order",
-			Example: `coop invoice enter "Hall Trust" 400 --new --category rent --attach rent.pdf`,
+			Use: "add SUPPLIER TOTAL", Aliases: []string{"enter"},
+			Short:   "Enter a supplier's invoice that has no order",
+			Example: `coop invoice add "Hall Trust" 400 --new --category rent --attach rent.pdf`,
 		}),
 		newInvoiceCmd(t, true, &cobra.Command{
 			Use: "issued CUSTOMER TOTAL", Short: "Record an invoice that the co-op issued elsewhere",

@@ -77,7 +77,7 @@ func printInvoice(t *cli.Terminal, in api.InvoiceA) {
 		t.Tr("description"), in.Attached.Text(), t.Tr("attachments"), shared.DescribeAttachment(t, in.Attached),
 	)
 	if in.Category != nil {
-		t.PrintFields(t.Tr("category"), in.Category.Title.Text)
+		t.PrintFields(t.Tr("category"), in.Category.Name)
 	}
 	if in.Fund != nil {
 		t.PrintFields(t.Tr("fund"), t.AccountName(*in.Fund))
@@ -119,7 +119,7 @@ func describeCause(t *cli.Terminal, cause string) string {
 	}[cause]
 }
 
-// invoiceWords are the [screenWords] for invoices.
+// invoiceWords are the words on screen for invoices.
 var invoiceWords = cli.WordTable{
 	"issued":  cli.Msg("issued"),
 	"entered": cli.Msg("recorded"), // the translation of "entered" is about a draw

@@ -16,7 +16,7 @@ import (
 func ledgerCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
 		SuggestFor: []string{"balance", "balances", "account", "accounts"},
-		Use:        "ledger", Short: "Show balances and payments", GroupID: "trade", Args: cli.Args(cobra.NoArgs),
+		Use:        "ledger", Short: "Show balances and payments", Args: cli.Args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error { return showLedger(t, c.Context(), "") },
 	}
 	show := &cobra.Command{
@@ -35,7 +35,8 @@ func paymentsCmd(t *cli.Terminal) *cobra.Command {
 	var asCSV *bool
 	c := &cobra.Command{
 		Use: "payments [WHO]", Short: "List payments and requests, newest first", Args: cli.Args(cobra.MaximumNArgs(1)),
-		Example: "coop ledger payments Bo --unit hour --status pending",
+		Annotations: cli.ListOf(),
+		Example:     "coop ledger payments Bo --unit hour --status pending",
 		RunE: func(c *cobra.Command, a []string) error {
 			if err := cli.CheckOneOf("status", q.Status, "pending", "accepted", "declined", "cancelled"); err != nil {
 				return err
@@ -46,7 +47,7 @@ func paymentsCmd(t *cli.Terminal) *cobra.Command {
 				return err
 			}
 			if *asCSV {
-				return printCSV(t, paymentRows(out.Payments))
+				return printCSV(t, paymentRows(cli.Limited(t, out).Payments))
 			}
 			return t.PrintResult(out, func() { printPayments(t, out.Payments) })
 		},
@@ -59,10 +60,10 @@ func paymentsCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-// periodFlags adds --from and --to, which select a range of days.
+// periodFlags adds --from and --until, which select a range of days.
 func periodFlags(c *cobra.Command, from, to *string) {
 	c.Flags().StringVar(from, "from", "", "start date, such as 2027-01-31")
-	c.Flags().StringVar(to, "to", "", "end date, inclusive")
+	c.Flags().StringVar(to, "until", "", "end date, inclusive")
 }
 
 func statementCmd(t *cli.Terminal) *cobra.Command {
@@ -70,13 +71,14 @@ func statementCmd(t *cli.Terminal) *cobra.Command {
 	var asCSV *bool
 	c := &cobra.Command{
 		Use: "statement [WHO]", Short: "Show an account statement",
+		Annotations:       cli.ListOf("Movements", "Pending"),
 		ValidArgsFunction: t.CompleteWith(shared.CompletePeople),
 		Args:              cli.Args(cobra.MaximumNArgs(1)),
 		Long: `Shows the transactions of an account in one currency, with the balance after each. WHO is
 a name or "treasury" (default: you). A payment is dated by its accounting day, such as the
 day on a bank statement or receipt, or else by when it was completed. Pending payments are
 listed separately.`,
-		Example: "coop ledger statement treasury --unit euro --from 2027-01-01 --to 2027-12-31 --csv > 2027.csv",
+		Example: "coop ledger statement treasury --unit euro --from 2027-01-01 --until 2027-12-31 --csv > 2027.csv",
 		RunE: func(c *cobra.Command, a []string) error {
 			q.Who = strings.Join(a, "")
 			out, err := cli.CallAllPages(t, c.Context(), api.StatementR, q)
@@ -84,9 +86,9 @@ listed separately.`,
 				return err
 			}
 			if *asCSV {
-				return printCSV(t, out.Rows())
+				return printCSV(t, cli.Limited(t, out).Rows())
 			}
-			return t.PrintResult(out, func() { printStatement(t, out, q.From) })
+			return t.PrintResult(out, func() { printStatement(t, cli.Limited(t, out), q.From) })
 		},
 	}
 	asCSV = csvFlag(c)
@@ -257,9 +259,9 @@ func paymentStatus(t *cli.Terminal, p api.Payment) string {
 func reverseCmd(t *cli.Terminal) *cobra.Command {
 	var w wish.Reverse
 	c := &cobra.Command{
-		Use: "reverse ID", Short: "Refund a payment, in full or in part", Args: cli.Args(cobra.ExactArgs(1)),
+		Use: "refund ID", Short: "Refund a payment, in full or in part", Args: cli.Args(cobra.ExactArgs(1)),
 		ValidArgsFunction: t.CompleteWith(completePayments),
-		Aliases:           []string{"refund"},
+		Aliases:           []string{"reverse"},
 		RunE: func(c *cobra.Command, a []string) error {
 			w.Payment = a[0]
 			return t.SignAndDescribe(c.Context(), w, func(m api.Made) string {
@@ -297,7 +299,7 @@ func instalmentCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-// ledgerWords are the [screenWords] for accounts and statements.
+// ledgerWords are the words on screen for accounts and statements.
 var ledgerWords = cli.WordTable{
 	"awaited":                cli.Msg("not joined yet"),
 	"balance before":         cli.Msg("opening balance"),

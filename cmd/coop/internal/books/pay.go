@@ -19,8 +19,8 @@ func payCmd(t *cli.Terminal) *cobra.Command {
 		SuggestFor: []string{"send", "transfer"},
 		Use:        "pay WHO AMOUNT [--unit UNIT]", Short: "Pay a person or the treasury",
 		ValidArgsFunction: t.CompleteWith(shared.CompletePeople),
-		GroupID:           "trade", Args: cli.Args(cobra.ExactArgs(2)),
-		Example: `coop pay Bo 1.5 --unit hour --note "wheel fixed"`,
+		Args:              cli.Args(cobra.ExactArgs(2)),
+		Example:           `coop pay Bo 1.5 --unit hour --note "wheel fixed"`,
 		RunE: func(c *cobra.Command, a []string) error {
 			w.Who, w.Amount = a[0], a[1]
 			if look {
@@ -104,7 +104,7 @@ func requestCmd(t *cli.Terminal) *cobra.Command {
 		Use: "request WHO AMOUNT [--unit UNIT]", Short: "Request a payment",
 		ValidArgsFunction: t.CompleteWith(shared.CompletePeople),
 		Example:           `coop request Bo 4.50 --unit euro --note "bread"`,
-		GroupID:           "trade", Args: cli.Args(cobra.ExactArgs(2)),
+		Args:              cli.Args(cobra.ExactArgs(2)),
 		RunE: func(c *cobra.Command, a []string) error {
 			w.Who, w.Amount = a[0], a[1]
 			return t.SignAndDescribe(c.Context(), w, func(m api.Made) string {
@@ -133,7 +133,7 @@ func acceptCmd(t *cli.Terminal) *cobra.Command {
 		Short:             "Accept a payment, pay a request, or set up auto-accept",
 		ValidArgsFunction: t.CompleteWith(completePayments), Example: `coop accept k3fabcde
 coop accept --always 20 --unit euro`,
-		GroupID: "trade", Args: cli.Args(cobra.MaximumNArgs(1)),
+		Args: cli.Args(cobra.MaximumNArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
 			switch {
 			case f.rules && len(a) == 0:
@@ -200,7 +200,7 @@ func describeAcceptance(t *cli.Terminal, m api.Made) string {
 
 func declineCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
-		Use: "decline ID", Short: "Decline a payment or a request", GroupID: "trade",
+		Use: "decline ID", Short: "Decline a payment or a request",
 		ValidArgsFunction: t.CompleteWith(completePayments),
 	}, func(w *wish.Decline, in *cli.Inputs) {
 		in.Required(&w.Payment)
@@ -210,7 +210,7 @@ func declineCmd(t *cli.Terminal) *cobra.Command {
 
 func cancelCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
-		Use: "cancel ID", Short: "Cancel your pending payment or request", GroupID: "trade",
+		Use: "cancel ID", Short: "Cancel your pending payment or request",
 		ValidArgsFunction: t.CompleteWith(completePayments),
 	}, func(w *wish.Cancel, in *cli.Inputs) {
 		in.Required(&w.Payment)

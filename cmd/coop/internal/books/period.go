@@ -15,11 +15,12 @@ import (
 
 func periodCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "period", Aliases: []string{"periods"}, GroupID: "books",
+		Use: "period", Aliases: []string{"periods"},
 		Short: "Close and audit accounting periods",
 	}
-	list := cli.QueryCmd(t, api.PeriodsR, printPeriods, &cobra.Command{
+	list := cli.ListCmd(t, api.PeriodsR, printPeriods, &cobra.Command{
 		Use: "list", Short: "List the periods, latest first",
+		Annotations: cli.ListOf("Periods"),
 	}, nil)
 	show := cli.QueryCmd(t, api.PeriodR, printPeriod, &cobra.Command{
 		Use: "show NUMBER", Short: "Show every account's figures in a period",

@@ -25,7 +25,7 @@ type reportFlags struct{ unit, periods, year, figure, workbook string }
 func financialReportCmd(t *cli.Terminal) *cobra.Command {
 	var f reportFlags
 	c := &cobra.Command{
-		Use: "report [PART]", Aliases: []string{"reports"}, GroupID: "books", Args: cli.Args(cobra.MaximumNArgs(1)),
+		Use: "report [PART]", Aliases: []string{"reports"}, Args: cli.Args(cobra.MaximumNArgs(1)),
 		ValidArgs: append(api.ReportParts(), api.YearReportParts()[1:]...),
 		Short:     "Show the balance sheet, income and spending, debts and circulation",
 		Long: `Shows the financial report for one currency, from confirmed payments. PART is balance,
@@ -34,7 +34,7 @@ funds, debts or circulation. In a pipe, each row begins with its part.
 With --year, it shows a financial year's accounts beside those of the year before. PART is
 then balance, income, tax (sales by tax rate) or unusual (payments worth a second look).`,
 		Example: "coop report --year 2026\ncoop report --year 2026 --figure Rent\ncoop report unusual\n" +
-			"coop report funds --period 3\ncoop report --period 1-12 --xlsx year.xlsx",
+			"coop report funds --period 3\ncoop report --period 1-12 --output year.xlsx",
 		RunE: func(c *cobra.Command, a []string) error { return f.run(t, c.Context(), strings.Join(a, "")) },
 	}
 	c.Flags().StringVar(&f.year, "year", "", "show the accounts of this financial year, such as 2026")
@@ -43,7 +43,7 @@ then balance, income, tax (sales by tax rate) or unusual (payments worth a secon
 		"a period's number, or a range such as 1-12 (default: everything to date)")
 	c.Flags().StringVar(&f.unit, "unit", "",
 		"the report's currency (default: the co-op's first; for a year, the bank's)")
-	c.Flags().StringVar(&f.workbook, "xlsx", "", "save the whole report to this new Excel file")
+	c.Flags().StringVar(&f.workbook, "output", "", "save the whole report to this new Excel file")
 	return c
 }
 

@@ -10,12 +10,13 @@ import (
 
 func shareCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "share", Aliases: []string{"shares"}, GroupID: "books",
+		Use: "share", Aliases: []string{"shares"},
 		Short: "Buy, transfer and return member shares",
 	}
 	c.AddCommand(
-		cli.QueryCmd(t, api.SharesR, printShareRegister, &cobra.Command{
+		cli.ListCmd(t, api.SharesR, printShareRegister, &cobra.Command{
 			Use: "list", Aliases: []string{"register"}, Short: "Show the share register",
+			Annotations: cli.ListOf("Classes.Register"),
 		}, nil),
 		cli.QueryCmd(t, api.SharesR, printShareMovements, &cobra.Command{
 			Use: "show [WHO]", Short: "Show how someone's shares have changed",

@@ -14,12 +14,12 @@ import (
 // addYearCommands adds the commands for financial years.
 func addYearCommands(t *cli.Terminal, root *cobra.Command) {
 	c := &cobra.Command{
-		Use: "year", Aliases: []string{"years"}, GroupID: "books", Short: "Audit and adopt the annual accounts",
+		Use: "year", Aliases: []string{"years"}, Short: "Audit and adopt the annual accounts",
 		Long: `A financial year stays open for entries that are dated in it. Auditors sign its figures, and a
 later entry cancels their signatures. The year is final once the members adopt its accounts.`,
 	}
 	c.AddCommand(
-		cli.QueryCmd(t, api.YearsR, printYears, &cobra.Command{
+		cli.ListCmd(t, api.YearsR, printYears, &cobra.Command{
 			Use: "list", Short: "List the financial years, latest first",
 		}, nil),
 		cli.QueryCmd(t, api.YearR, printYear, &cobra.Command{

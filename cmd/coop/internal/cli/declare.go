@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"reflect"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -134,10 +135,16 @@ func QueryCmd[Q, A any](
 	})
 }
 
-// ListCmd is like [QueryCmd] for a paged list, and prints all its pages as one.
+// ListCmd is like [QueryCmd] for a list. It fetches all pages if the route has pages, and takes --limit; see [ListOf].
 func ListCmd[Q, A any](
 	t *Terminal, r api.Route[Q, A], print func(*Terminal, A), c *cobra.Command, bind func(*Q, *Inputs),
 ) *cobra.Command {
+	if c.Annotations == nil {
+		c.Annotations = ListOf()
+	}
+	if _, paged := reflect.TypeFor[A]().FieldByName("Next"); !paged {
+		return QueryCmd(t, r, print, c, bind)
+	}
 	return Declare(t, c, bind, func(ctx context.Context, q Q) error {
 		return PrintAllPages(t, ctx, r, q, func(out A) { print(t, out) })
 	})

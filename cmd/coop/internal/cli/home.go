@@ -147,7 +147,7 @@ func (t *Terminal) SelectCoop(name string) error {
 		return nil
 	}
 	if t.Home != "" {
-		return errCombined("--coop", "--home")
+		return ErrCombined("--coop", "--home")
 	}
 	found := slices.DeleteFunc(t.Host().List(), func(h keys.Neighbour) bool {
 		w := h.Window

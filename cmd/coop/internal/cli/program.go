@@ -16,7 +16,8 @@ type Program struct {
 
 // An Area is one of the six groups of commands.
 type Area struct {
-	Name string
+	Name    string
+	Summary string // its line on the first help page
 	// AddCommands adds the area's commands to root. It may also add subcommands to those of earlier areas.
 	AddCommands func(t *Terminal, root *cobra.Command)
 	// Words has a table for each subject. A value has the same word everywhere, so only one table may have it.

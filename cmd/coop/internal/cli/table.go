@@ -13,6 +13,10 @@ import (
 // PrintTable prints rows, with headings on a terminal unless head is nil. With --quiet it prints only the
 // first column, which holds IDs, or names for things that have none.
 func (t *Terminal) PrintTable(head []string, rows [][]string) {
+	if n := t.limit.rows; n > 0 && n < len(rows) {
+		defer t.Note("  rows shown: %d of %d", n, len(rows))
+		rows = rows[:n]
+	}
 	if t.Quiet {
 		for _, r := range rows {
 			fmt.Fprintln(t.Out, r[0])

@@ -45,18 +45,19 @@ type Terminal struct {
 	Width    int  // the width of that terminal, in characters
 	colours  bool // whether status marks on standard error are coloured
 
-	Home           string // the data folder given by --home or --coop, or ""
-	JSON           bool   // --json
-	Quiet          bool   // --quiet
-	OnBehalfOf     string // see [Terminal.behalfContext]
-	IdempotencyKey string // the idempotency key given by --once, or ""
-	encoding       string // the text encoding given by --encoding, or ""
-	NoBrowser      bool   // --no-browser
-	Unlisted       bool   // --unlisted
-	StagingMiB     int64  // --staging, or 0 for the node's default
-	PhotosMiB      int64  // --photos, or 0 for the node's default
-	OpenedInvite   string // the invitation that was opened as a link, or ""
-	Format         Format // nil unless COOP_API is 1
+	Home           string   // the data folder given by --home or --coop, or ""
+	JSON           bool     // --json
+	Quiet          bool     // --quiet
+	OnBehalfOf     string   // see [Terminal.behalfContext]
+	IdempotencyKey string   // the idempotency key given by --once, or ""
+	limit          rowLimit // --limit of a list
+	encoding       string   // the text encoding given by --encoding, or ""
+	NoBrowser      bool     // --no-browser
+	Unlisted       bool     // --unlisted
+	StagingMiB     int64    // --staging, or 0 for the node's default
+	PhotosMiB      int64    // --photos, or 0 for the node's default
+	OpenedInvite   string   // the invitation that was opened as a link, or ""
+	Format         Format   // nil unless COOP_API is 1
 
 	KnownPassphrase string // the data folder's passphrase, once it is known
 	NoPrompt        bool   // whether asking for it is ruled out: a page will ask, or a shell is completing
@@ -132,7 +133,7 @@ func (t *Terminal) PrintResult(v any, show func()) error {
 		return t.Format.PrintResult(v)
 	}
 	if t.JSON {
-		return t.Encode(t.Out, v)
+		return t.Encode(t.Out, Limited(t, v))
 	}
 	show()
 	return nil

@@ -18,8 +18,8 @@ func MustFind(root *cobra.Command, path string) *cobra.Command {
 	return c
 }
 
-// SeeHelp adds the hint that points to a command's help.
-func SeeHelp(err error, c *cobra.Command) error {
+// seeHelp adds the hint that points to a command's help.
+func seeHelp(err error, c *cobra.Command) error {
 	return WithHint(err, "see: %s --help", c.CommandPath())
 }
 
@@ -46,7 +46,7 @@ func ExplainFlagError(c *cobra.Command, err error) error {
 	default:
 		err = UsageError("unknown flag: -%s", unknown.GetSpecifiedName())
 	}
-	return SeeHelp(err, c)
+	return seeHelp(err, c)
 }
 
 // IsGroup is the annotation of a command that only groups others.
@@ -61,40 +61,15 @@ func RejectUnknownSubcommands(c *cobra.Command, alone func(*cobra.Command) error
 	}
 	c.Annotations = map[string]string{IsGroup: ""}
 	c.Args = cobra.ArbitraryArgs
-	c.SuggestionsMinimumDistance = 2
 	c.RunE = func(c *cobra.Command, a []string) error {
 		if len(a) > 0 {
-			err := UsageError("unknown command %q for %q", a[0], c.CommandPath())
-			if meant := suggestCommand(c, a[0]); meant != "" {
-				return WithHint(err, "did you mean: %s", meant)
-			}
-			return SeeHelp(err, c)
+			return WithSuggestion(UsageError("unknown command %q for %q", a[0], c.CommandPath()), c, a[0])
 		}
 		if asJSON, _ := c.Flags().GetBool("json"); asJSON && c.HasParent() {
-			return SeeHelp(UsageError("%q needs a subcommand", c.CommandPath()), c)
+			return seeHelp(UsageError("%q needs a subcommand", c.CommandPath()), c)
 		}
 		return alone(c)
 	}
-}
-
-// suggestCommand returns the command that the user probably meant by name, or "".
-// It prefers an exact match one level down: "leave" means "member leave".
-func suggestCommand(c *cobra.Command, name string) string {
-	var deeper []string
-	for _, group := range c.Commands() {
-		for _, sub := range group.Commands() {
-			if sub.Name() == name || sub.HasAlias(name) {
-				deeper = append(deeper, sub.CommandPath())
-			}
-		}
-	}
-	if len(deeper) == 1 || len(deeper) == 2 {
-		return strings.Join(deeper, ", ")
-	}
-	if similar := c.SuggestionsFor(name); len(similar) > 0 {
-		return c.CommandPath() + " " + similar[0]
-	}
-	return ""
 }
 
 // Args turns a failed check of the number of arguments into a usage error. It also
@@ -129,13 +104,14 @@ func AtMostOne(c *cobra.Command, flags ...string) {
 			}
 		}
 		if len(given) > 1 {
-			return showUsage(errCombined(given[0], given[1]), c)
+			return showUsage(ErrCombined(given[0], given[1]), c)
 		}
 		return nil
 	}
 }
 
-func errCombined(flag, other string) error {
+// ErrCombined returns the error for two flags that exclude each other.
+func ErrCombined(flag, other string) error {
 	return UsageError("%s and %s cannot be used together", flag, other)
 }
 

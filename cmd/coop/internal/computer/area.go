@@ -11,8 +11,10 @@ import (
 // Area returns the commands of this package and their words.
 func Area() cli.Area {
 	return cli.Area{
-		Name: "computer", AddCommands: addCommands,
-		Words: []cli.WordTable{deviceWords, doctorWords, menuWords, notificationWords, tellerWords},
+		Name:        "computer",
+		Summary:     cli.Msg("Starting, keys, sync, backups, exports and hosting"),
+		AddCommands: addCommands,
+		Words:       []cli.WordTable{deviceWords, doctorWords, menuWords, notificationWords, tellerWords},
 	}
 }
 

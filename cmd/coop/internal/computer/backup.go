@@ -17,7 +17,7 @@ import (
 )
 
 func backupCmd(t *cli.Terminal) *cobra.Command {
-	c := &cobra.Command{Use: "backup", Short: "Back up or restore your data", GroupID: "node"}
+	c := &cobra.Command{Use: "backup", Short: "Back up or restore your data"}
 	create := &cobra.Command{
 		Use: "create FILE", Short: "Create a backup", Args: cli.Args(cobra.ExactArgs(1)),
 		Long: `Saves the co-op's records, photos and this computer's settings in a new encrypted file.
@@ -118,7 +118,7 @@ func restoreBackupCmd(t *cli.Terminal) *cobra.Command {
 		Use: "restore FILE", Short: "Restore a backup", Args: cli.Args(cobra.ExactArgs(1)),
 		Long: `Restores a backup into an empty data folder, using your recovery phrase. This computer
 becomes a new device of yours and gets newer changes when it next syncs. The original
-device keeps working. If it is lost, remove it with "coop device revoke".`,
+device keeps working. If it is lost, remove it with "coop device remove".`,
 		Example: "coop backup restore /media/usb/willow.backup",
 		RunE: func(c *cobra.Command, a []string) error {
 			return openBackup(t, a[0], func(f *os.File) error {
@@ -154,7 +154,7 @@ func restoreBackup(t *cli.Terminal, ctx context.Context, f *os.File, words, devi
 		t.Note("✓ restored %s (backed up %s): %s", out.Name, t.When(out.Time), describeBackup(t, out))
 		t.Note("  next: %s", "coop up")
 		if len(people.Members) == 1 { // no one else could make this computer a teller
-			t.Note("  next: if your device %s is lost, continue in a new co-op: coop found --from %s",
+			t.Note("  next: if your device %s is lost, continue in a new co-op: coop create --from %s",
 				out.Computer, dir)
 			return
 		}

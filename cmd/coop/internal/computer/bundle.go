@@ -17,7 +17,7 @@ import (
 )
 
 func bundleCmd(t *cli.Terminal) *cobra.Command {
-	c := &cobra.Command{Use: "bundle", Short: "Sync offline using a file", GroupID: "node"}
+	c := &cobra.Command{Use: "bundle", Short: "Sync offline using a file"}
 	c.AddCommand(bundleSyncCmd(t), bundleWriteCmd(t), bundleReadCmd(t))
 	c.AddCommand(cli.QueryCmd(t, api.HaveR, printSyncNote, &cobra.Command{
 		Use: "have", Short: "Print a sync note that describes what this computer has",
@@ -75,7 +75,7 @@ func bundleWriteCmd(t *cli.Terminal) *cobra.Command {
 		Use: "write FILE", Short: "Create a sync file", Aliases: []string{"export"}, Args: cli.Args(cobra.ExactArgs(1)),
 		Long: `Saves the co-op's records in an encrypted file that others can import with
 "coop bundle read". Only the co-op's current devices can open it, unless you set a
-passphrase. It contains every record unless you use --for, --have or --since.
+passphrase. It contains every record unless you use --for, --have or --from.
 
 ` + cli.NewFileHelp,
 		Example: "coop bundle write changes.bundle --for Bo",
@@ -89,10 +89,10 @@ passphrase. It contains every record unless you use --for, --have or --since.
 	fs := c.Flags()
 	fs.StringVar(&q.For, "for", "", "only for this member's devices, with the changes they may be missing")
 	fs.StringArrayVar(&q.Have, "have", nil, `the recipient's sync note from "coop bundle have" (repeatable)`)
-	fs.StringVar(&q.Since, "since", "", "only changes since this date, such as 2027-01-31")
+	fs.StringVar(&q.Since, "from", "", "only changes since this date, such as 2027-01-31")
 	fs.BoolVar(&q.Photos, "photos", false, "include new photos and attachments")
 	passphraseFlag(c, &passphrase)
-	cli.AtMostOne(c, "have", "since")
+	cli.AtMostOne(c, "have", "from")
 	return c
 }
 
@@ -142,7 +142,7 @@ damaged, the part before the damage is imported, and an intact copy adds the res
 			})
 		},
 	}
-	c.Flags().BoolVar(&look, "preview", false, "show what the files contain without importing them")
+	c.Flags().BoolVar(&look, "dry-run", false, "show what the files contain without importing them")
 	passphraseFlag(c, &passphrase)
 	return c
 }

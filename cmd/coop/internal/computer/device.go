@@ -13,7 +13,7 @@ import (
 
 func deviceCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "device", Short: "Manage your devices", GroupID: "people",
+		Use: "device", Short: "Manage your devices",
 		Aliases: []string{"devices"},
 	}
 	invite := &cobra.Command{
@@ -23,7 +23,7 @@ func deviceCmd(t *cli.Terminal) *cobra.Command {
 			return people.CreateInvitation(t, c, api.InviteQ{Device: true}, next)
 		},
 	}
-	list := cli.QueryCmd(t, api.DevicesR, printDevices, &cobra.Command{
+	list := cli.ListCmd(t, api.DevicesR, printDevices, &cobra.Command{
 		Use: "list", Short: "List your devices", Aliases: []string{"ls"},
 	}, nil)
 	c.AddCommand(invite, list, deviceRevokeCmd(t), deviceSeatCmd(t), deviceTrustCmd(t))
@@ -69,16 +69,16 @@ func deviceRevokeCmd(t *cli.Terminal) *cobra.Command {
 	var w wish.RevokeDevice
 	var words string
 	c := &cobra.Command{
-		Use: "revoke NAME [--seat-to OTHER] [--yes]", Short: "Remove a lost or stolen device",
+		Use: "remove NAME [--seat-to OTHER] [--yes]", Short: "Remove a lost or stolen device",
 		ValidArgsFunction: t.CompleteWith(completeDevices),
-		Aliases:           []string{"remove"},
+		Aliases:           []string{"revoke"},
 		Args:              cli.Args(cobra.ExactArgs(1)),
 		Long: `Removes one of your devices. Anything it signs afterwards has no effect. This cannot be
 undone.
 
 If the device is a teller, use --seat-to to move that role to another of your devices.
 Unless you run the command on the teller itself, this requires your recovery phrase.`,
-		Example: "coop device revoke laptop --seat-to desktop --words -",
+		Example: "coop device remove laptop --seat-to desktop --words -",
 		RunE: func(c *cobra.Command, a []string) (err error) {
 			if w.Words, err = readRecoveryPhrase(t, words); err != nil {
 				return err
@@ -120,7 +120,7 @@ func deviceNameFlag(c *cobra.Command, name *string) {
 	c.Flags().StringVar(name, "device", "", "name for this device (default: its host name)")
 }
 
-// deviceWords are the [screenWords] for devices.
+// deviceWords are the words on screen for devices.
 var deviceWords = cli.WordTable{
 	"keeps the minutes": cli.Msg("teller"),
 	"in use":            cli.Msg("in use"),

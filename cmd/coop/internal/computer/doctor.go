@@ -13,7 +13,7 @@ import (
 
 func doctorCmd(t *cli.Terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "doctor", Short: "Check this installation for problems", GroupID: "node", Args: cli.Args(cobra.NoArgs),
+		Use: "doctor", Short: "Check this installation for problems", Args: cli.Args(cobra.NoArgs),
 		Long: `Checks the network, the port, local discovery, connections to other members and the
 clock, and suggests a fix for each problem.
 
@@ -63,7 +63,7 @@ func automergeCmd() *cobra.Command {
 	}
 }
 
-// doctorWords are the [screenWords] for the health checks.
+// doctorWords are the words on screen for the health checks.
 var doctorWords = cli.WordTable{
 	"documents": cli.Msg("documents"),
 	"home":      cli.Msg("data folder"),

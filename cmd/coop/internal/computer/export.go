@@ -19,7 +19,7 @@ import (
 )
 
 func exportCmd(t *cli.Terminal) *cobra.Command {
-	c := &cobra.Command{Use: "export", Short: "Export data to files", GroupID: "node"}
+	c := &cobra.Command{Use: "export", Short: "Export data to files"}
 	c.AddCommand(&cobra.Command{
 		Use: "document ID FILE", Short: "Export a listing, a draft or the ledger as an Automerge file",
 		Args: cli.Args(cobra.ExactArgs(2)),

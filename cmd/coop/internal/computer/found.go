@@ -22,8 +22,9 @@ func foundCmd(t *cli.Terminal) *cobra.Command {
 	var from string
 	var yes bool
 	c := &cobra.Command{
-		Use: "found --name NAME --as YOU", Short: "Create a co-op", Aliases: []string{"create"},
-		GroupID: "start", Args: cli.Args(cobra.NoArgs),
+		SuggestFor: []string{"init"},
+		Use:        "create --name NAME --as YOU", Short: "Create a co-op", Aliases: []string{"found"},
+		Args: cli.Args(cobra.NoArgs),
 		Long: `Creates a co-op with you as its first member, and shows your recovery phrase.
 
 If a co-op has permanently lost too many tellers and members, use --from to continue it as a

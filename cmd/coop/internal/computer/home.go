@@ -14,7 +14,7 @@ import (
 )
 
 func homeCmd(t *cli.Terminal) *cobra.Command {
-	c := &cobra.Command{Use: "home", Short: "Manage the co-ops on this computer", GroupID: "node"}
+	c := &cobra.Command{Use: "home", Short: "Manage the co-ops on this computer"}
 	var q api.RemoveQ
 	remove := &cobra.Command{
 		Use: "remove --yes NAME-OF-THE-CO-OP", Short: "Remove a co-op and your keys from this computer",
@@ -29,7 +29,8 @@ to leave the co-op, run coop member leave first.`,
 	remove.Flags().BoolVar(&q.Sure, "lose", false, "Remove it even if data exists only on this computer")
 	c.AddCommand(&cobra.Command{
 		Use: "list", Short: "List the co-ops and their data folders", Args: cli.Args(cobra.NoArgs),
-		RunE: func(*cobra.Command, []string) error { return listHomes(t) },
+		Annotations: cli.ListOf(),
+		RunE:        func(*cobra.Command, []string) error { return listHomes(t) },
 	}, remove)
 	return c
 }

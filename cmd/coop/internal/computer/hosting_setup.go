@@ -46,7 +46,7 @@ type hostFlags struct {
 func hostCmd(t *cli.Terminal) *cobra.Command {
 	var f hostFlags
 	c := &cobra.Command{
-		Use: "host NAME", Short: "Make this computer your co-op's always-on node", GroupID: "node", Long: hostHelp,
+		Use: "host NAME", Short: "Make this computer your co-op's always-on node", Long: hostHelp,
 		Example: "coop host coop.example.org", Args: cli.Args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
 			if err := f.resolve(a[0]); err != nil {

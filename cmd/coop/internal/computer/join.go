@@ -52,7 +52,7 @@ func joinCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "join -|CODE --as YOU", Short: "Join a co-op with an invitation code",
 		Example: "coop join - --as Bo",
-		GroupID: "start", Args: cli.Args(cobra.MaximumNArgs(1)), Long: joinHelp,
+		Args:    cli.Args(cobra.MaximumNArgs(1)), Long: joinHelp,
 		RunE: func(c *cobra.Command, a []string) error {
 			j.prepareOnly = j.wait == 0 && c.Flags().Changed("wait")
 			return join(t, c.Context(), j, a)

@@ -31,7 +31,7 @@ Write down your recovery phrase first. It is the only way back in if you lose th
 or the keyring.`
 
 func keysCmd(t *cli.Terminal) *cobra.Command {
-	c := &cobra.Command{Use: "keys", Short: "Protect your keys on this computer", GroupID: "people"}
+	c := &cobra.Command{Use: "keys", Short: "Protect your keys on this computer"}
 	c.AddCommand(cli.QueryCmd(t, api.KeysR, printKeys, &cobra.Command{
 		Use: "show", Short: "Show how your keys are protected",
 	}, nil), &cobra.Command{

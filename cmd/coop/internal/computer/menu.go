@@ -12,11 +12,11 @@ import (
 func addMenuCommands(t *cli.Terminal, root *cobra.Command) {
 	noInputs := func(*api.Nothing, *cli.Inputs) {}
 	c := &cobra.Command{
-		Use: "parts", Short: "Choose the parts that the app's menus show", GroupID: "start",
+		Use: "parts", Short: "Choose the parts that the app's menus show",
 		Long: "This only affects menus. All commands and pages keep working.",
 	}
 	c.AddCommand(
-		cli.QueryCmd(t, api.PartsR, printParts, &cobra.Command{Use: "list", Short: "List the parts"}, noInputs),
+		cli.ListCmd(t, api.PartsR, printParts, &cobra.Command{Use: "list", Short: "List the parts"}, noInputs),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "set", Short: "Show or hide parts, as a membership admin",
 			Example: "coop parts set --main orders --hide shares,dividends",
@@ -26,8 +26,8 @@ func addMenuCommands(t *cli.Terminal, root *cobra.Command) {
 			in.StringSliceVar(&w.Hide, "hide", nil, "parts to hide, separated by commas")
 		}, "menus saved"),
 	)
-	root.AddCommand(c, cli.QueryCmd(t, api.UpcomingR, printUpcoming, &cobra.Command{
-		Use: "upcoming", Short: "List your next deadlines, pickups, shifts and meetings", GroupID: "start",
+	root.AddCommand(c, cli.ListCmd(t, api.UpcomingR, printUpcoming, &cobra.Command{
+		Use: "upcoming", Short: "List your next deadlines, pickups, shifts and meetings",
 	}, noInputs))
 }
 
@@ -53,7 +53,7 @@ func printUpcoming(t *cli.Terminal, out api.UpcomingA) {
 	t.PrintTable([]string{"ID", "WHEN", "WHAT", "TITLE"}, rows)
 }
 
-// menuWords are the [screenWords] for the parts of the app, and what is coming up.
+// menuWords are the words on screen for the parts of the app, and what is coming up.
 var menuWords = cli.WordTable{
 	"main":    cli.Msg("main job"),
 	"shown":   cli.Msg("shown"),

@@ -21,7 +21,7 @@ import (
 )
 
 func clockCmd(t *cli.Terminal) *cobra.Command {
-	c := &cobra.Command{Use: "clock", Short: "Check for clock differences", GroupID: "node"}
+	c := &cobra.Command{Use: "clock", Short: "Check for clock differences"}
 	c.AddCommand(&cobra.Command{
 		Use: "ok", Short: "Confirm that this computer's clock is correct", Args: cli.Args(cobra.NoArgs),
 		Long: `Coop doubts this computer's clock if most others differ from it by an hour or more, if it
@@ -38,7 +38,8 @@ this command.`,
 func peersCmd(t *cli.Terminal) *cobra.Command {
 	return &cobra.Command{
 		Use: "peers", Short: "List connected computers and this computer's addresses",
-		GroupID: "node", Args: cli.Args(cobra.NoArgs),
+		Annotations: cli.ListOf("Peers"),
+		Args:        cli.Args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if !t.IsRunning() {
 				return cli.ErrNotRunning()
@@ -94,7 +95,8 @@ func logCmd(t *cli.Terminal) *cobra.Command {
 	var after int
 	c := &cobra.Command{
 		Use: "log", Short: "List all records in order of arrival",
-		GroupID: "node", Args: cli.Args(cobra.NoArgs),
+		Annotations: cli.ListOf(),
+		Args:        cli.Args(cobra.NoArgs),
 		Long: `Lists all records in the order in which this computer received them. With --follow it
 keeps showing new ones, and shows a pending record again when it is confirmed.`,
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -114,6 +116,7 @@ keeps showing new ones, and shows a pending record again when it is confirmed.`,
 		},
 	}
 	c.Flags().BoolVarP(&follow, "follow", "f", false, "Keep showing new records until interrupted")
+	cli.AtMostOne(c, "follow", "limit")
 	c.Flags().IntVar(&after, "after", 0, "Show only records after this position, which --json gives for each record")
 	c.AddCommand(cli.QueryCmd(t, api.RecordR, printRecord, &cobra.Command{
 		Use: "show ID", Short: "Show a record and who is known to have it",
@@ -178,7 +181,7 @@ func syncCmd(t *cli.Terminal) *cobra.Command {
 	var timeout time.Duration
 	c := &cobra.Command{
 		Use: "sync [PEER|ADDR|-]", Short: "Sync with other computers now",
-		GroupID: "node", Args: cli.Args(cobra.MaximumNArgs(1)),
+		Args: cli.Args(cobra.MaximumNArgs(1)),
 		Long: `Coop syncs automatically; this command does it right now. It syncs with all connected
 computers, or with one. Give a member's name, or an address that coop peers shows on their
 computer.
@@ -250,7 +253,7 @@ func syncOnce(t *cli.Terminal, ctx context.Context, q api.SyncQ, wait bool, time
 func downCmd(t *cli.Terminal) *cobra.Command {
 	return &cobra.Command{
 		Use: "down", Aliases: []string{"stop"}, Short: "Stop Coop for this data folder",
-		GroupID: "node", Args: cli.Args(cobra.NoArgs),
+		Args: cli.Args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if !t.IsRunning() {
 				return cli.ErrNotRunning()

@@ -10,9 +10,10 @@ import (
 func notificationsCmd(t *cli.Terminal) *cobra.Command {
 	var all, seen bool
 	c := &cobra.Command{
-		Use: "news [ID loud|normal|quiet]", Short: "Show your notifications", GroupID: "node",
-		Aliases: []string{"notifications"},
-		Args:    cli.Args(noneOrTwo),
+		Use: "news [ID loud|normal|quiet]", Short: "Show your notifications",
+		Annotations: cli.ListOf(),
+		Aliases:     []string{"notifications"},
+		Args:        cli.Args(noneOrTwo),
 		Long: `Shows unread notifications and upcoming deadlines, each with the reason you received it.
 
 For one listing or proposal, choose "loud" to be notified of all activity, "quiet" to mute
@@ -75,7 +76,7 @@ func printNotifications(t *cli.Terminal, out api.NewsA, all bool) {
 	}
 }
 
-// notificationWords are the [screenWords] for the reasons for a notification.
+// notificationWords are the words on screen for the reasons for a notification.
 var notificationWords = cli.WordTable{
 	"due":       cli.Msg("action needed"),
 	"account":   cli.Msg("your account"),

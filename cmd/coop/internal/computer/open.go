@@ -21,7 +21,7 @@ import (
 
 func openCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "open", Short: "Open the running Coop in your browser", GroupID: "start", Args: cli.Args(cobra.NoArgs),
+		Use: "open", Short: "Open the running Coop in your browser", Args: cli.Args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if !t.IsRunning() {
 				return cli.ErrNotRunning()

@@ -21,7 +21,7 @@ import (
 )
 
 func pastCmd(t *cli.Terminal) *cobra.Command {
-	c := &cobra.Command{Use: "past", Short: "Import and view the history of another co-op", GroupID: "node"}
+	c := &cobra.Command{Use: "past", Short: "Import and view the history of another co-op"}
 	c.AddCommand(&cobra.Command{
 		Use: "import FOLDER|FILE", Short: "Import the history of another co-op",
 		Args: cli.Args(cobra.ExactArgs(1)),
@@ -29,7 +29,7 @@ func pastCmd(t *cli.Terminal) *cobra.Command {
 Imported history is read-only and does not affect balances or votes. It is not synced to
 other members or included in backups, so keep the original export.`,
 		RunE: func(c *cobra.Command, a []string) error { return importPast(t, c.Context(), a[0]) },
-	}, cli.QueryCmd(t, api.PastsR, printPasts, &cobra.Command{
+	}, cli.ListCmd(t, api.PastsR, printPasts, &cobra.Command{
 		Use: "list", Short: "List imported histories",
 	}, nil), cli.QueryCmd(t, api.PastR, printImportedHistory, &cobra.Command{
 		Use: "show NAME|ID", Short: "Show an imported history",

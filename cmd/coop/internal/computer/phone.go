@@ -25,7 +25,7 @@ import (
 
 // addPhoneCommands adds the commands with which a co-op offers the phone app.
 func addPhoneCommands(t *cli.Terminal, root *cobra.Command) {
-	c := &cobra.Command{Use: "phone", Short: "Offer the phone app to your members", GroupID: "node"}
+	c := &cobra.Command{Use: "phone", Short: "Offer the phone app to your members"}
 	c.AddCommand(phoneAddressCmd(t), phoneServeCmd(t))
 	root.AddCommand(c)
 }

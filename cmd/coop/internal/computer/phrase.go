@@ -34,7 +34,7 @@ func printNewPhrase(t *cli.Terminal, words string) {
 
 func phraseCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "words", Short: "Manage your recovery phrase", GroupID: "people", Aliases: []string{"phrase"},
+		Use: "words", Short: "Manage your recovery phrase", Aliases: []string{"phrase"},
 	}
 	c.AddCommand(cli.QueryCmd(t, api.WordsR, printPhrase, &cobra.Command{
 		Use: "show", Short: "Show your recovery phrase",
@@ -47,9 +47,9 @@ func printPhrase(t *cli.Terminal, out api.WordsA) { fmt.Fprintln(t.Out, out.Word
 func sparePhraseCmd(t *cli.Terminal) *cobra.Command {
 	var paper, words string
 	c := &cobra.Command{
-		Use: "spare [--paper -]", Short: "Set up a spare recovery phrase in case yours is stolen",
+		Use: "spare [--spare-words -]", Short: "Set up a spare recovery phrase in case yours is stolen",
 		Args: cli.Args(cobra.NoArgs),
-		Long: `Shows a new phrase. Write it on paper, then enter it with --paper to activate it. It is not
+		Long: `Shows a new phrase. Write it on paper, then enter it with --spare-words to activate it. It is not
 stored on any device and cannot be replaced.
 
 Anyone who has the spare phrase can take over your account, which disables your current
@@ -59,7 +59,7 @@ phrase and devices. Keep it safe, in a different place from your recovery phrase
 				out := api.WordsA{Words: start.NewWords(), Asked: []int{}}
 				return t.PrintResult(out, func() {
 					fmt.Fprintln(t.Out, out.Words)
-					t.Note("  next: write this phrase on paper, then activate it: coop words spare --paper -")
+					t.Note("  next: write this phrase on paper, then activate it: coop words spare --spare-words -")
 				})
 			}
 			var w wish.NameSpare
@@ -72,7 +72,7 @@ phrase and devices. Keep it safe, in a different place from your recovery phrase
 			return t.Sign(c.Context(), w, "spare recovery phrase activated")
 		},
 	}
-	c.Flags().StringVar(&paper, "paper", "", "file with your spare recovery phrase (- to type it)")
+	c.Flags().StringVar(&paper, "spare-words", "", "file with your spare recovery phrase (- to type it)")
 	phraseFlag(c, &words)
 	return c
 }

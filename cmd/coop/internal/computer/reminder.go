@@ -19,7 +19,7 @@ import (
 
 // addReminderCommands adds the commands for reminders outside the app.
 func addReminderCommands(t *cli.Terminal, root *cobra.Command) {
-	c := &cobra.Command{Use: "reminders", GroupID: "node", Short: "Get reminders by email or on the desktop"}
+	c := &cobra.Command{Use: "reminders", Short: "Get reminders by email or on the desktop"}
 	c.AddCommand(
 		cli.QueryCmd(t, api.RemindersR, printReminders,
 			&cobra.Command{Use: "show", Short: "Show your reminder settings"}, nil),

@@ -12,7 +12,7 @@ import (
 )
 
 func serviceCmd(t *cli.Terminal) *cobra.Command {
-	c := &cobra.Command{Use: "service", Short: "Run Coop whenever you are logged in", GroupID: "node"}
+	c := &cobra.Command{Use: "service", Short: "Run Coop whenever you are logged in"}
 	all := c.PersistentFlags().Bool("all", false, "Use one service for all co-ops on this computer")
 	c.AddCommand(&cobra.Command{
 		Use: "install [-- FLAGS-OF-UP]", Short: "Start Coop at login (on Linux, also right now)",

@@ -7,7 +7,7 @@ import (
 )
 
 func menuCmd(t *cli.Terminal) *cobra.Command {
-	c := &cobra.Command{Use: "menu", Short: "Add Coop to your desktop's application menu", GroupID: "node"}
+	c := &cobra.Command{Use: "menu", Short: "Add Coop to your desktop's application menu"}
 	c.AddCommand(&cobra.Command{
 		Use: "add", Short: "Add Coop to the menu, and let it open invitation links", Args: cli.Args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {

@@ -15,7 +15,7 @@ func statusCmd(t *cli.Terminal) *cobra.Command {
 	var dismiss api.DismissQ
 	c := &cobra.Command{
 		Use: "status", Aliases: []string{"todo"}, Short: "Show your balance, tasks and sync status",
-		GroupID: "node", Args: cli.Args(cobra.NoArgs),
+		Args: cli.Args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if c.Flags().Changed("dismiss") {
 				if _, err := cli.CallRoute(t, c.Context(), api.DismissTaskR, dismiss); err != nil {

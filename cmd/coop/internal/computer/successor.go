@@ -27,7 +27,7 @@ func predecessorPhrase(t *cli.Terminal, old *start.Old) (words string, err error
 		}
 	}
 	if old.Me.Spare != (record.ID{}) {
-		t.Note("! your spare recovery phrase is not carried over. Set it up again: coop words spare --paper -")
+		t.Note("! your spare recovery phrase is not carried over. Set it up again: coop words spare --spare-words -")
 	}
 	return old.Words(words)
 }

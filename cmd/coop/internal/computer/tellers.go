@@ -17,7 +17,7 @@ import (
 
 func tellersCmd(t *cli.Terminal) *cobra.Command {
 	c := cli.QueryCmd(t, api.TellersR, printTellers, &cobra.Command{
-		Use: "tellers", Short: "Show or replace the members who confirm payments and votes", GroupID: "decide",
+		Use: "tellers", Short: "Show or replace the members who confirm payments and votes",
 		Long: `Tellers are the members whose computers confirm payments and votes. This command shows
 when each was last active, and any past replacements.
 
@@ -96,7 +96,7 @@ func formatTellers(ts []api.Seat) string {
 const replacementHelp = `A replacement needs two thirds of the members, and only another replacement can undo it.
 Try to reach the current tellers first: anything they confirmed that has not reached you
 becomes pending again, and its outcome may change. If more than a third of the members are
-unavailable, continue in a new co-op with "coop found --from".`
+unavailable, continue in a new co-op with "coop create --from".`
 
 func tellersReplaceCmd(t *cli.Terminal) *cobra.Command {
 	var yes bool
@@ -197,7 +197,7 @@ func reportSignatures(t *cli.Terminal, path string, out api.ReseatA) {
 		path, cli.JoinNames(out.Missing))
 }
 
-// tellerWords are the [screenWords] for whether a teller can be reached.
+// tellerWords are the words on screen for whether a teller can be reached.
 var tellerWords = cli.WordTable{
 	"here now":                  cli.Msg("online"),
 	"reached through others":    cli.Msg("reachable through others"),

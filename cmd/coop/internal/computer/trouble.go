@@ -11,8 +11,8 @@ import (
 )
 
 func troubleCmd(t *cli.Terminal) *cobra.Command {
-	c := cli.QueryCmd(t, api.TroubleL, printTroubles, &cobra.Command{
-		Use: "trouble", Short: "List conflicts and rule violations", GroupID: "node", Aliases: []string{"problems"},
+	c := cli.ListCmd(t, api.TroubleL, printTroubles, &cobra.Command{
+		Use: "trouble", Short: "List conflicts and rule violations", Aliases: []string{"problems"},
 		Long: `Lists problems such as devices that sent conflicting records, payments that exceeded a
 credit limit, contradictory votes, overused invitations and failed consistency checks. Many
 happen by accident when people work offline. Harmless ones are listed separately.
@@ -29,6 +29,7 @@ signed records in base64, so that anyone can check the signatures.`,
 
 // printTroubles prints the reports. A terminal gets the harmless ones in a second table, and a pipe gets one list.
 func printTroubles(t *cli.Terminal, out api.TroublesA) {
+	out = cli.Limited(t, out)
 	var listed, harmless []api.Trouble
 	for _, r := range out.Troubles {
 		if r.Harmless && t.ForPerson() {

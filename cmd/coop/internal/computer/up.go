@@ -42,7 +42,7 @@ func upCmd(t *cli.Terminal) *cobra.Command {
 	var all, archive bool
 	c := &cobra.Command{
 		Use: "up", Aliases: []string{"start"}, Short: "Run Coop until you stop it",
-		GroupID: "start", Args: cli.Args(cobra.NoArgs),
+		Args: cli.Args(cobra.NoArgs),
 		Long: `Runs Coop in the foreground, where it syncs with the other members' computers and serves
 the other commands. It prints a line that begins with "ready" once it has started. Stop it
 with Ctrl-C or ` + "`coop down`" + `. Everything that a command reported as done is already saved.`,

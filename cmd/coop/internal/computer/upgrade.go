@@ -57,7 +57,7 @@ func upgradeCmd(t *cli.Terminal) *cobra.Command {
 	var u upgradeFlags
 	c := &cobra.Command{
 		Use: "upgrade [-|CODE]", Short: "Upgrade a data folder from Coop 0.1", Long: upgradeLong,
-		GroupID: "start", Args: cli.Args(cobra.MaximumNArgs(1)),
+		Args: cli.Args(cobra.MaximumNArgs(1)),
 		RunE: func(c *cobra.Command, a []string) (err error) {
 			code := ""
 			if len(a) == 1 {

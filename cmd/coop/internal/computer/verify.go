@@ -23,7 +23,7 @@ import (
 func verifyCmd(t *cli.Terminal) *cobra.Command {
 	return &cobra.Command{
 		Use: "verify FILE", Short: "Check an audit file",
-		GroupID: "node", Args: cli.Args(cobra.ExactArgs(1)),
+		Args: cli.Args(cobra.ExactArgs(1)),
 		Long: `Checks every signature in an audit file and recalculates the votes and balances from its
 records. You do not need to be in the co-op.
 

@@ -10,7 +10,9 @@ import (
 // Area returns the commands of this package and their words.
 func Area() cli.Area {
 	return cli.Area{
-		Name: "decide", AddCommands: addCommands,
+		Name:        "decide",
+		Summary:     cli.Msg("Proposals, elections, meetings, boards and bylaws"),
+		AddCommands: addCommands,
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 // addBoardCommands adds the commands for boards and committees.
 func addBoardCommands(t *cli.Terminal, root *cobra.Command) {
 	c := &cobra.Command{
-		Use: "board", Short: "Show boards and committees, and what they decided", GroupID: "decide",
+		Use: "board", Short: "Show boards and committees, and what they decided",
 		Long: `A board decides within the powers that the members gave it. Proposals create, renew and
 recall it. Its seats are a number, or such as 3+Workers=2 if a class elects some. Its
 powers are all, none, or kinds of change joined by +.`,
@@ -21,7 +21,7 @@ powers are all, none, or kinds of change joined by +.`,
 coop proposal open --title Roof --board Board --effect 'budget:Bo,200 euro,roof'`,
 	}
 	c.AddCommand(
-		cli.QueryCmd(t, api.BoardsR, printBoards, &cobra.Command{
+		cli.ListCmd(t, api.BoardsR, printBoards, &cobra.Command{
 			Use: "list", Short: "List the boards with their members and limits",
 		}, nil),
 		cli.ListCmd(t, api.BoardDecisionsR, printBoardDecisions, &cobra.Command{

@@ -10,7 +10,7 @@ import (
 
 func bylawsCmd(t *cli.Terminal) *cobra.Command {
 	return cli.QueryCmd(t, api.BylawsR, printBylaws, &cobra.Command{
-		Use: "bylaws", Short: "Show the co-op's bylaws and currencies", GroupID: "decide",
+		Use: "bylaws", Short: "Show the co-op's bylaws and currencies",
 		Long: `Shows each bylaw with its value, its default and the decision that last changed it.
 Changing a bylaw requires a proposal.`,
 		Example: `coop bylaws

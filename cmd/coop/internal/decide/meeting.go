@@ -17,7 +17,7 @@ import (
 
 // addMeetingCommands adds the commands for meetings and outcomes.
 func addMeetingCommands(t *cli.Terminal, root *cobra.Command) {
-	c := &cobra.Command{Use: "meeting", Short: "Call meetings, record attendance and sign minutes", GroupID: "decide"}
+	c := &cobra.Command{Use: "meeting", Short: "Call meetings, record attendance and sign minutes"}
 	c.AddCommand(
 		meetingCallCmd(t),
 		cli.ListCmd(t, api.MeetingsR, printMeetings, &cobra.Command{
@@ -42,11 +42,11 @@ func officerFlags(c *cobra.Command, chair, secretary *string) {
 func meetingCallCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "call", Short: "Give notice of a meeting",
-		Example: `coop meeting call --title AGM --start "2027-03-04 18:00" --secretary Bo --agenda - < agenda.md`,
+		Example: `coop meeting call --title AGM --from "2027-03-04 18:00" --secretary Bo --agenda - < agenda.md`,
 	}, func(w *wish.CallMeeting, in *cli.Inputs) {
 		in.StringVar(&w.Title, "title", "", "the name of the meeting")
-		in.StringVar(&w.Start, "start", "", "its date and start time")
-		in.StringVar(&w.End, "end", "", "the time at which it ends")
+		in.StringVar(&w.Start, "from", "", "its date and start time")
+		in.StringVar(&w.End, "until", "", "the time at which it ends")
 		in.StringVar(&w.Place, "place", "", "its place or video link")
 		in.StringVar(&w.Agenda, "agenda", "", "its agenda, or - to read standard input")
 		officerFlags(in.Cmd, &w.Chair, &w.Secretary)

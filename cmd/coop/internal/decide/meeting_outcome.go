@@ -13,7 +13,7 @@ import (
 )
 
 func outcomeCmd(t *cli.Terminal) *cobra.Command {
-	c := &cobra.Command{Use: "outcome", Short: "Follow how decisions are carried out", GroupID: "decide"}
+	c := &cobra.Command{Use: "outcome", Short: "Follow how decisions are carried out"}
 	c.AddCommand(
 		cli.ListCmd(t, api.OutcomesR, printOutcomes, &cobra.Command{
 			Use: "list", Short: "List the decisions that have a task or a report",
@@ -64,7 +64,7 @@ func outcomeReportCmd(t *cli.Terminal) *cobra.Command {
 	}, func(w *wish.ReportOutcome, in *cli.Inputs) {
 		in.Required(&w.Proposal)
 		in.StringVar(&w.Text, "text", "", "what has happened")
-		in.StringVar(&w.State, "state", "", "planned, started, done or dropped")
+		in.StringVar(&w.State, "status", "", "planned, started, done or dropped")
 		cli.FlagOrNil(in, in.Int, &w.Progress, "progress", "how much is done, in percent")
 		cli.FlagOrNil(in, in.String, &w.Review, "review", "the day of the next review")
 	}, "report posted")

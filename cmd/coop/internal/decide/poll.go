@@ -19,7 +19,7 @@ func addPollCommands(t *cli.Terminal, root *cobra.Command) {
 	root.AddCommand(tallyCmd(t), amendmentCmd(t), proxyCmd(t), electionCmd(t), discussionCmd(t))
 	cli.MustFind(root, "proposal").AddCommand(append(manageCmds(t), pollTemplateCmd(t))...)
 	cli.MustFind(root, "proposal").AddCommand(secretCmds(t)...)
-	cli.MustFind(root, "proposal").AddCommand(cli.QueryCmd(t, api.PollTypesR, printPollTypes, &cobra.Command{
+	cli.MustFind(root, "proposal").AddCommand(cli.ListCmd(t, api.PollTypesR, printPollTypes, &cobra.Command{
 		Use: "types", Short: "List the types of poll",
 	}, nil))
 	cli.MustFind(root, "export").AddCommand(exportBallotsCmd(t), exportBeleniosCmd(t))
@@ -36,7 +36,7 @@ func (f *pollFlags) add(fs *pflag.FlagSet, w *wish.OpenProposal) {
 	fs.IntVar(&w.Seats, "seats", 0, "how many options or people win (default: 1)")
 	fs.IntVar(&w.Top, "top", 0, "the most options to approve, the highest score, or the number of dots")
 	fs.StringVar(&w.Meeting, "meeting", "", "the ID of the meeting that the poll belongs to")
-	fs.StringVar(&w.Closes, "closes", "", `when voting ends, such as "2027-01-14 18:00"`)
+	fs.StringVar(&w.Closes, "until", "", `when voting ends, such as "2027-01-14 18:00"`)
 	fs.BoolVar(&w.Secret, "secret", false, secretFlagHelp)
 	fs.StringVar(&w.Template, "template", "", "the name of a template that fills in what you leave out")
 }

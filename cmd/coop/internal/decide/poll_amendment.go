@@ -13,7 +13,7 @@ import (
 )
 
 func amendmentCmd(t *cli.Terminal) *cobra.Command {
-	c := &cobra.Command{Use: "amendment", Short: "Propose and answer changes to a proposal's text", GroupID: "decide"}
+	c := &cobra.Command{Use: "amendment", Short: "Propose and answer changes to a proposal's text"}
 	c.AddCommand(
 		amendmentProposeCmd(t),
 		cli.QueryCmd(t, api.AmendmentR, printAmendment, &cobra.Command{
@@ -30,7 +30,7 @@ func amendmentProposeCmd(t *cli.Terminal) *cobra.Command {
 	}, func(w *wish.ProposeAmendment, in *cli.Inputs) {
 		in.Required(&w.Proposal)
 		in.StringVar(&w.Text, "text", "", "the complete new text (- reads standard input)")
-		in.StringVar(&w.Reason, "reason", "", "why the text should change")
+		in.StringVar(&w.Reason, "note", "", "why the text should change")
 		in.OrStdin(&w.Text)
 	}, "amendment proposed", "coop amendment show ID")
 }
@@ -46,7 +46,7 @@ func printAmendment(t *cli.Terminal, a api.Amendment) {
 	}
 	t.PrintText(marked.String())
 	if a.MayRule {
-		t.Note("  next: coop amendment accept %[1]s, or coop amendment refuse %[1]s", a.ID.Short())
+		t.Note("  next: coop amendment accept %[1]s, or coop amendment decline %[1]s", a.ID.Short())
 	}
 }
 
@@ -75,10 +75,10 @@ counting until they are changed. If the author has left, three voters can accept
 
 func amendmentRefuseCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
-		Use: "refuse ID", Short: "Refuse an amendment to your proposal",
+		Use: "decline ID", Aliases: []string{"refuse"}, Short: "Decline an amendment to your proposal",
 	}, func(w *wish.RefuseAmendment, in *cli.Inputs) {
 		in.Required(&w.Amendment)
-		in.StringVar(&w.Note, "note", "", "why you refuse it")
+		in.StringVar(&w.Note, "note", "", "why you decline it")
 	}, "amendment refused")
 }
 

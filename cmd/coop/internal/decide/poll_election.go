@@ -13,14 +13,14 @@ import (
 
 func electionCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "election", Short: "Elect people to a role", GroupID: "decide",
+		Use: "election", Short: "Elect people to a role",
 		Long: `An election has two steps. First members stand as candidates, then everyone votes among them.
 You can name a role of your own, such as board. A role with powers, such as treasurer, needs a
 mandate first: coop proposal open --title T --effect mandate:treasurer,1,elect,NAME`,
 	}
 	c.AddCommand(
 		electionNominationsCmd(t), electionOpenCmd(t),
-		cli.QueryCmd(t, api.RolesR, printRoles, &cobra.Command{
+		cli.ListCmd(t, api.RolesR, printRoles, &cobra.Command{
 			Use: "list", Short: "List roles with their holders and terms", Aliases: []string{"ls"},
 		}, nil),
 	)

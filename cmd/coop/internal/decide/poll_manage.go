@@ -23,7 +23,7 @@ func manageCmds(t *cli.Terminal) []*cobra.Command {
 		}, func(w *wish.ExtendProposal, in *cli.Inputs) {
 			in.Required(&w.Proposal)
 			in.IntVar(&w.Days, "days", 0, "how many days to add")
-			in.StringVar(&w.Closes, "closes", "", `when voting ends, such as "2027-01-14 18:00"`)
+			in.StringVar(&w.Closes, "until", "", `when voting ends, such as "2027-01-14 18:00"`)
 			in.StringVar(&w.Note, "note", "", "an explanation for the other members")
 		}, func(ctx context.Context, w wish.ExtendProposal) error {
 			return signOrRequest(t, ctx, w, w.Proposal, t.Tr("deadline moved"))

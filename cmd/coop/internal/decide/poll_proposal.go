@@ -21,7 +21,8 @@ import (
 
 func proposalCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "proposal", Short: "Create and view proposals", GroupID: "decide",
+		SuggestFor: []string{"poll", "polls", "motion", "ballot"},
+		Use:        "proposal", Short: "Create and view proposals",
 		Aliases: []string{"proposals", "decisions"},
 	}
 	c.AddCommand(
@@ -203,6 +204,7 @@ func proposalListCmd(t *cli.Terminal) *cobra.Command {
 	var status string
 	c := &cobra.Command{
 		Use: "list", Short: "List proposals and drafts", Aliases: []string{"ls"}, Args: cli.Args(cobra.NoArgs),
+		Annotations: cli.ListOf("Proposals", "Drafts"),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if err := cli.CheckOneOf("status", status, "draft", "open", "passed", "rejected", "withdrawn"); err != nil {
 				return err

@@ -9,14 +9,14 @@ import (
 )
 
 func proxyCmd(t *cli.Terminal) *cobra.Command {
-	c := &cobra.Command{Use: "proxy", Short: "Let another member vote for you", GroupID: "decide"}
+	c := &cobra.Command{Use: "proxy", Short: "Let another member vote for you"}
 	c.AddCommand(
 		proxySetCmd(t),
-		cli.QueryCmd(t, api.ProxiesR, printProxies, &cobra.Command{
+		cli.ListCmd(t, api.ProxiesR, printProxies, &cobra.Command{
 			Use: "list", Short: "List who votes for whom", Aliases: []string{"ls"},
 		}, nil),
 		cli.SignCmd[wish.RevokeProxy](t, &cobra.Command{
-			Use: "revoke", Short: "End your proxy",
+			Use: "remove", Aliases: []string{"revoke"}, Short: "End your proxy",
 		}, nil, "proxy revoked"),
 	)
 	return c

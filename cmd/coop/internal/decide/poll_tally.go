@@ -20,7 +20,7 @@ func tallyCmd(t *cli.Terminal) *cobra.Command {
 	var method, seedHex string
 	c := &cobra.Command{
 		Use: "tally FILE", Short: "Count the ranked ballots in a BLT file",
-		GroupID: "decide", Args: cli.Args(cobra.ExactArgs(1)),
+		Args: cli.Args(cobra.ExactArgs(1)),
 		Long: `Counts a BLT file and shows each stage of the count. You do not need a co-op.
 
 Use stv (the Scottish single transferable vote) to elect people, and schulze to rank options.

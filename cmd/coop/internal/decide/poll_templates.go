@@ -17,11 +17,11 @@ func pollTemplateCmd(t *cli.Terminal) *cobra.Command {
 		cli.SignCmd(t, &cobra.Command{
 			Use: "save NAME ID", Short: "Save a poll as a template for all members",
 		}, func(w *wish.SavePollTemplate, in *cli.Inputs) { in.Required(&w.Name, &w.Proposal) }, "template saved"),
-		cli.QueryCmd(t, api.PollTemplatesR, printPollTemplates, &cobra.Command{
+		cli.ListCmd(t, api.PollTemplatesR, printPollTemplates, &cobra.Command{
 			Use: "list", Short: "List the templates for polls", Aliases: []string{"ls"},
 		}, nil),
 		cli.SignCmd(t, &cobra.Command{
-			Use: "delete NAME", Short: "Delete one of your templates",
+			Use: "remove NAME", Aliases: []string{"delete"}, Short: "Delete one of your templates",
 		}, func(w *wish.DeletePollTemplate, in *cli.Inputs) { in.Required(&w.Template) }, "template deleted"),
 		cli.Declare(t, &cobra.Command{
 			Use: "export NAME FILE", Short: "Write a template to a file for another co-op", Long: cli.NewFileHelp,

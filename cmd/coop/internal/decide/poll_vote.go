@@ -17,18 +17,18 @@ import (
 
 func voteCmd(t *cli.Terminal) *cobra.Command {
 	c := cli.Declare(t, &cobra.Command{
-		Use: "vote ID yes|no|abstain|CHOICE…", Short: "Vote, or change your vote", GroupID: "decide",
+		Use: "vote ID yes|no|abstain|CHOICE…", Short: "Vote, or change your vote",
 		ValidArgsFunction: t.CompleteWith(shared.CompleteProposals),
 		Long: `Votes on a proposal. Unless the ballot is secret, all members can see your vote permanently.
 You can change your vote while the proposal is open.`,
-		Example: `coop vote k3fabcde yes --reason "We need a new roof"
-coop vote k3fabcde object --reason "It costs too much"
+		Example: `coop vote k3fabcde yes --note "We need a new roof"
+coop vote k3fabcde object --note "It costs too much"
 coop vote k3fabcde Green Blue Red
 coop vote k3fabcde Green=7 Blue=3`,
 	}, func(w *wish.CastBallot, in *cli.Inputs) {
 		in.Required(&w.Proposal)
 		in.Remaining(&w.Choices, 1)
-		in.StringVar(&w.Reason, "reason", "", "a short explanation of your vote")
+		in.StringVar(&w.Reason, "note", "", "a short explanation of your vote")
 	}, func(ctx context.Context, w wish.CastBallot) error { return castVote(t, ctx, w) })
 	c.Long += "\n\n" + t.Tr(choicesHelp) + "\n\n" + t.Tr(secretVoteHelp)
 	return c

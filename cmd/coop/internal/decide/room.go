@@ -34,11 +34,11 @@ func addRoomCommands(t *cli.Terminal, root *cobra.Command) {
 
 func meetingMoveCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
-		Use: "move ID", Short: "Change the time, place or agenda of a meeting",
+		Use: "edit ID", Aliases: []string{"move"}, Short: "Change the time, place or agenda of a meeting",
 	}, func(w *wish.MoveMeeting, in *cli.Inputs) {
 		in.Required(&w.Meeting)
-		in.StringVar(&w.Start, "start", "", "its date and start time")
-		in.StringVar(&w.End, "end", "", "the time at which it ends")
+		in.StringVar(&w.Start, "from", "", "its date and start time")
+		in.StringVar(&w.End, "until", "", "the time at which it ends")
 		in.StringVar(&w.Title, "title", "", "the name of the meeting")
 		in.Func("place", "its place or video link", func(place string) error { w.Place = &place; return nil })
 		in.StringVar(&w.Agenda, "agenda", "", "its agenda, or - to read standard input")
@@ -83,7 +83,7 @@ func meetingProxyVoteCmd(t *cli.Terminal) *cobra.Command {
 	}, func(w *wish.VoteByProxy, in *cli.Inputs) {
 		in.Required(&w.Proposal, &w.Grantor)
 		in.Remaining(&w.Choices, 1)
-		in.StringVar(&w.Reason, "reason", "", "their reason, which all members can read")
+		in.StringVar(&w.Reason, "note", "", "their reason, which all members can read")
 	}, func(ctx context.Context, w wish.VoteByProxy) error { return castProxyVote(t, ctx, w) })
 }
 

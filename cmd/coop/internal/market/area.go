@@ -10,8 +10,10 @@ import (
 // Area returns the commands of this package and their words.
 func Area() cli.Area {
 	return cli.Area{
-		Name: "market", AddCommands: addCommands,
-		Words: []cli.WordTable{listingWords},
+		Name:        "market",
+		Summary:     cli.Msg("Listings, comments and deals"),
+		AddCommands: addCommands,
+		Words:       []cli.WordTable{listingWords},
 	}
 }
 

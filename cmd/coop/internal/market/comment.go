@@ -11,7 +11,7 @@ import (
 
 func commentCmd(t *cli.Terminal) *cobra.Command {
 	c := cli.SignCmd(t, &cobra.Command{
-		Use: "comment ID TEXT", Short: "Comment on a listing or a proposal", GroupID: "trade",
+		Use: "comment ID TEXT", Short: "Comment on a listing or a proposal",
 		Long:    "You can also comment on a draft, an amendment or a meeting. Write @ and a name to notify someone.",
 		Example: `coop comment k3fabcde "Is this still available?"`,
 
@@ -68,7 +68,7 @@ stays on the computers that already have it. To delete it there too, use "coop e
 }
 
 func printAllComments(t *cli.Terminal, out api.CommentsA) {
-	for _, one := range out.Comments {
+	for _, one := range cli.Limited(t, out).Comments {
 		shared.PrintComment(t, one)
 	}
 }

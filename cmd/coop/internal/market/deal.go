@@ -13,7 +13,7 @@ import (
 // addDealCommands adds the commands for deals.
 func addDealCommands(t *cli.Terminal, root *cobra.Command) {
 	c := &cobra.Command{
-		Use: "deal", Short: "Agree on goods and services, and pay for them", GroupID: "trade",
+		Use: "deal", Short: "Agree on goods and services, and pay for them",
 		Aliases: []string{"deals"},
 		Long: "A deal starts with a request on a listing. The listing's owner accepts it, which reserves the " +
 			"amount.\nThe provider delivers, and the recipient confirms receipt, which makes the payment.",

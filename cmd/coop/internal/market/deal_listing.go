@@ -54,7 +54,7 @@ func showStock(t *cli.Terminal, ctx context.Context, id string) error {
 }
 
 func listingMatchesCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.MatchesR, printMatches, &cobra.Command{
+	return cli.ListCmd(t, api.MatchesR, printMatches, &cobra.Command{
 		Use: "matches [ID]", Short: "Find offers for your needs, and needs for your offers",
 	}, func(q *api.MatchesQ, in *cli.Inputs) { in.Optional(&q.Listing) })
 }
@@ -85,7 +85,7 @@ func saveSearchCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func searchesCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.SearchesR, printSearches, &cobra.Command{
+	return cli.ListCmd(t, api.SearchesR, printSearches, &cobra.Command{
 		Use: "searches", Short: "List your saved searches",
 	}, nil)
 }
@@ -103,6 +103,6 @@ func deleteSearchCmd(t *cli.Terminal) *cobra.Command {
 	return cli.QueryCmd(t, api.DeleteSearchR, func(t *cli.Terminal, _ api.Nothing) {
 		t.Note("✓ search deleted")
 	}, &cobra.Command{
-		Use: "delete-search WORDS…", Short: "Delete a saved search",
+		Use: "remove-search WORDS…", Aliases: []string{"delete-search"}, Short: "Delete a saved search",
 	}, func(q *api.SavedSearch, in *cli.Inputs) { in.Words(&q.Words, 1) })
 }

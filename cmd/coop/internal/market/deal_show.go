@@ -116,7 +116,7 @@ func describeVerdict(t *cli.Terminal, r api.Review) (verdict string) {
 }
 
 func dealReviewsCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.ReviewsR, printReviews, &cobra.Command{
+	return cli.ListCmd(t, api.ReviewsR, printReviews, &cobra.Command{
 		Use: "reviews [WHO]", Short: "List the reviews of a person",
 	}, cli.BindWho)
 }
@@ -133,8 +133,9 @@ func printReviews(t *cli.Terminal, out api.ReviewsA) {
 }
 
 func dealCalendarCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.CalendarR, printCalendar, &cobra.Command{
+	return cli.ListCmd(t, api.CalendarR, printCalendar, &cobra.Command{
 		Use: "calendar [LISTING]", Short: "List your bookings, or those of a listing",
+		Annotations: cli.ListOf("Bookings", "Sales"),
 	}, func(q *api.CalendarQ, in *cli.Inputs) {
 		in.Optional(&q.Listing)
 		in.StringVar(&q.Month, "month", "", "a month, such as 2027-01 (default: this one)")

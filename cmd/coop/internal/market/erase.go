@@ -13,7 +13,7 @@ import (
 func eraseCmd(t *cli.Terminal) *cobra.Command {
 	var yes bool
 	c := &cobra.Command{
-		Use: "erase ID", Short: "Permanently erase your listing, comment or attachment", GroupID: "trade",
+		Use: "erase ID", Short: "Permanently erase your listing, comment or attachment",
 		Args: cli.Args(cobra.ExactArgs(1)),
 		Long: `Erases your listing or comment, with all its versions and photos. Every device deletes it
 once the erasure is confirmed. This cannot be undone. Coop first shows what will remain.

@@ -11,7 +11,7 @@ import (
 func hideCmd(t *cli.Terminal) *cobra.Command {
 	var w wish.Hide
 	c := &cobra.Command{
-		Use: "hide ID", Short: "Hide a listing or a comment", GroupID: "trade", Args: cli.Args(cobra.ExactArgs(1)),
+		Use: "hide ID", Short: "Hide a listing or a comment", Args: cli.Args(cobra.ExactArgs(1)),
 		ValidArgsFunction: t.CompleteWith(completeListings),
 		Long: `Hides a listing or a comment on this computer. No one else is told. A moderator can hide
 it for everyone with --from-all and a reason, which everyone can read.
@@ -34,7 +34,7 @@ Nothing is deleted. To see hidden items, use "coop listing list --hidden",
 func unhideCmd(t *cli.Terminal) *cobra.Command {
 	var all bool
 	c := &cobra.Command{
-		Use: "unhide ID", Short: "Unhide a listing or a comment", GroupID: "trade", Args: cli.Args(cobra.ExactArgs(1)),
+		Use: "unhide ID", Short: "Unhide a listing or a comment", Args: cli.Args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
 			if all {
 				return t.Sign(c.Context(), wish.Show{ID: a[0]}, "visible to everyone again")

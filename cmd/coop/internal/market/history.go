@@ -14,20 +14,24 @@ func historyCmd(t *cli.Terminal) *cobra.Command {
 	var q api.TextQ
 	var words bool
 	c := &cobra.Command{
-		Use: "history ID", Short: "Show the edit history of a listing, a draft or a proposal", GroupID: "trade",
+		Use: "history ID", Short: "Show the edit history of a listing, a draft or a proposal",
+		Annotations:       cli.ListOf(),
 		ValidArgsFunction: t.CompleteWith(completeListings),
 		Args:              cli.Args(cobra.ExactArgs(1)),
 		Long: `Lists every edit, oldest first, with its author and the old and new values. Use the ID of
 an edit with --at to see that version, or with --since to see what has changed since.`,
 		RunE: func(c *cobra.Command, a []string) error {
 			if words || q.At != "" || q.Since != "" {
+				if c.Flags().Changed("limit") {
+					return cli.ErrCombined("--limit", "--words/--at/--since")
+				}
 				q.ID = a[0]
 				return cli.CallAndPrint(t, c.Context(), api.TextR, q, func(out api.TextA) {
 					printVersion(t, out, words, q.Since != "")
 				})
 			}
 			return cli.PrintAllPages(t, c.Context(), api.HistoryR, api.HistoryQ{ID: a[0]}, func(out api.HistoryA) {
-				printHistory(t, out.Edits)
+				printHistory(t, cli.Limited(t, out).Edits)
 			})
 		},
 	}

@@ -19,7 +19,8 @@ import (
 
 func listingCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "listing", Short: "Post and browse offers and requests", GroupID: "trade",
+		SuggestFor: []string{"offer", "need", "search"},
+		Use:        "listing", Short: "Post and browse offers and requests",
 		Aliases: []string{"listings", "offers"},
 	}
 	c.AddCommand(
@@ -60,7 +61,7 @@ func (f *listingFlags) bind(c *cobra.Command) {
 	fs.StringVar(&f.price, "price", "", `a price, such as "4.50 euro/kg", "2-3 hour", "gift" or "swap for apples"`)
 	fs.StringVar(&f.quantity, "quantity", "", "the quantity available")
 	fs.StringVar(&f.place, "place", "", "the location")
-	fs.StringVar(&f.expires, "expires", "", "when to hide the listing: 30d, 12h, 2027-01-31 or never")
+	fs.StringVar(&f.expires, "until", "", "when to hide the listing: 30d, 12h, 2027-01-31 or never")
 	fs.StringArrayVar(&f.photos, "photo", nil, "a photo file; its location and date are removed (repeatable)")
 }
 
@@ -87,7 +88,7 @@ func (f *listingFlags) read(t *cli.Terminal, c *cobra.Command) (l wish.Listing, 
 		kind := map[bool]string{true: "offer", false: "need"}[f.offer]
 		l.Kind = &kind
 	}
-	if c.Flags().Changed("expires") {
+	if c.Flags().Changed("until") {
 		ms, err := parseExpiry(t, f.expires)
 		if err != nil {
 			return l, err
@@ -97,7 +98,7 @@ func (f *listingFlags) read(t *cli.Terminal, c *cobra.Command) (l wish.Listing, 
 	return l, nil
 }
 
-// parseExpiry parses --expires into Unix milliseconds, or 0 for "never". A date means the end of that local day.
+// parseExpiry parses --until into Unix milliseconds, or 0 for "never". A date means the end of that local day.
 func parseExpiry(t *cli.Terminal, s string) (int64, error) {
 	if s == "never" {
 		return 0, nil
@@ -116,7 +117,7 @@ func parseExpiry(t *cli.Terminal, s string) (int64, error) {
 		}
 		return over.UnixMilli(), nil
 	}
-	return 0, cli.UsageError("--expires must be like 30d, 12h, 2027-01-31 or never, not %q", s)
+	return 0, cli.UsageError("--until must be like 30d, 12h, 2027-01-31 or never, not %q", s)
 }
 
 func listingAddCmd(t *cli.Terminal) *cobra.Command {
@@ -149,7 +150,7 @@ func listingEditCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "edit ID", Short: "Edit or renew your listing", Args: cli.Args(cobra.ExactArgs(1)),
 		ValidArgsFunction: t.CompleteWith(completeListings),
-		Example:           `coop listing edit k3fabcde --price "5 euro/kg" --expires 30d`,
+		Example:           `coop listing edit k3fabcde --price "5 euro/kg" --until 30d`,
 		RunE: func(c *cobra.Command, a []string) error {
 			l, err := f.read(t, c)
 			if err == nil && (len(f.photos) > 0 || c.Flags().Changed("keep-photos")) {
@@ -186,6 +187,7 @@ func listingListCmd(t *cli.Terminal) *cobra.Command {
 		in.BoolVar(&q.Hidden, "hidden", false, "include hidden listings")
 		in.StringVar(&q.Sort, "sort", "", "sort by title, newest or price (default: title)")
 		in.BoolVar(&q.Newest, "newest", false, "same as --sort newest")
+		in.Lookup("newest").Hidden = true
 		cli.AtMostOne(in.Cmd, "sort", "newest")
 		in.OneOf("kind", string(listing.Offer), string(listing.Need))
 		in.OneOf("sort", api.SortTitle, api.SortNewest, api.SortPrice)
@@ -250,7 +252,7 @@ func PrintListing(t *cli.Terminal, l api.Listing) {
 	shared.PrintComments(t, l.ID, l.Comments, l.MoreComments)
 }
 
-// listingWords are the [screenWords] for listings and their import.
+// listingWords are the words on screen for listings and their import.
 var listingWords = cli.WordTable{
 	"need":  cli.Msg("request"),
 	"apart": cli.Msg("conflicting edits"),

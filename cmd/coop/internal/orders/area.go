@@ -10,8 +10,10 @@ import (
 // Area returns the commands of this package and their words.
 func Area() cli.Area {
 	return cli.Area{
-		Name: "orders", AddCommands: addCommands,
-		Words: []cli.WordTable{shelfWords, shiftWords},
+		Name:        "orders",
+		Summary:     cli.Msg("Orders, suppliers, the shelf, shifts, hours and sales"),
+		AddCommands: addCommands,
+		Words:       []cli.WordTable{shelfWords, shiftWords},
 	}
 }
 

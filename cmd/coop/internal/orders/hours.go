@@ -12,7 +12,7 @@ import (
 
 // addHoursCommands adds the commands for hours worked.
 func addHoursCommands(t *cli.Terminal, root *cobra.Command) {
-	c := &cobra.Command{Use: "hours", GroupID: "books", Short: "Record and confirm hours worked"}
+	c := &cobra.Command{Use: "hours", Short: "Record and confirm hours worked"}
 	c.AddCommand(
 		cli.SignCmd(t, &cobra.Command{
 			Use: "add HOURS", Short: "Record hours worked, for a second person to confirm",
@@ -47,11 +47,11 @@ func addHoursCommands(t *cli.Terminal, root *cobra.Command) {
 		cli.QueryCmd(t, api.HoursEntryR, printHoursEntry, &cobra.Command{
 			Use: "show ID", Short: "Show an entry of hours and its history",
 		}, cli.BindID),
-		cli.QueryCmd(t, api.HoursTotalsR, printHoursTotals, &cobra.Command{
+		cli.ListCmd(t, api.HoursTotalsR, printHoursTotals, &cobra.Command{
 			Use: "totals", Short: "Total each member's hours, by default in this financial year",
 		}, func(q *api.HoursTotalsQ, in *cli.Inputs) {
 			in.StringVar(&q.From, "from", "", "the first day to count, as YYYY-MM-DD")
-			in.StringVar(&q.To, "to", "", "the last day to count, as YYYY-MM-DD")
+			in.StringVar(&q.To, "until", "", "the last day to count, as YYYY-MM-DD")
 		}),
 	)
 	root.AddCommand(c)

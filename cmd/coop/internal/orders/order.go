@@ -14,7 +14,7 @@ import (
 // addOrderCommands adds the commands for suppliers and collective orders.
 func addOrderCommands(t *cli.Terminal, root *cobra.Command) {
 	c := &cobra.Command{
-		Use: "order", Short: "Order together from suppliers", GroupID: "trade", Aliases: []string{"orders"},
+		Use: "order", Short: "Order together from suppliers", Aliases: []string{"orders"},
 	}
 	c.AddCommand(orderListCmd(t), orderShowCmd(t), orderBasketCmd(t), orderStandingCmd(t), orderOpenCmd(t),
 		orderPriceCmd(t), orderCloseCmd(t), orderDeliverCmd(t), orderSettleCmd(t), orderRefundCmd(t),

@@ -21,8 +21,9 @@ func orderCorrectionCmds(t *cli.Terminal) []*cobra.Command {
 			in.Required(&w.Order)
 			in.Remaining(&w.Withdraw, 1)
 		}, "articles withdrawn"),
-		cli.QueryCmd(t, api.SettlementR, printAdjustments, &cobra.Command{
+		cli.ListCmd(t, api.SettlementR, printAdjustments, &cobra.Command{
 			Use: "adjustments ID", Short: "List the refunds and charges that followed a settlement",
+			Annotations: cli.ListOf("Adjustments"),
 		}, cli.BindID),
 	}
 }
@@ -31,9 +32,9 @@ func orderArticleCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "article ID CODE", Short: "Add or correct an article of an order",
 		Long: `Corrects an article, adds one from the supplier's catalogue, or offers a withdrawn one again.
-An article that the supplier's list lacks needs --new, --name and --net. The catalogue does
+An article that the supplier's list lacks needs --new, --name and --price. The catalogue does
 not change. In a delivered order, --arrived adds goods that came instead of others.`,
-		Example: `coop order article k3fabcde rye --new --name "Rye flour" --net 1.80 --tax 7 --case 6`,
+		Example: `coop order article k3fabcde rye --new --name "Rye flour" --price 1.80 --tax 7 --case 6`,
 	}, func(w *wish.AmendOrder, in *cli.Inputs) {
 		w.Articles = make([]wish.ArticleCorrection, 1)
 		a := &w.Articles[0]
@@ -42,7 +43,7 @@ not change. In a delivered order, --arrived adds goods that came instead of othe
 		cli.FlagOrNil(in, in.String, &a.Measure, "measure", `what one piece is, such as "500 ml"`)
 		cli.FlagOrNil(in, in.String, &a.Category, "category", "category of the article")
 		cli.FlagOrNil(in, in.String, &a.Note, "note", "note about the article, such as its origin")
-		cli.FlagOrNil(in, in.String, &a.Net, "net", "net price of a piece or a kilogram")
+		cli.FlagOrNil(in, in.String, &a.Net, "price", "net price of a piece or a kilogram")
 		cli.FlagOrNil(in, in.String, &a.Deposit, "deposit", "net deposit for a piece")
 		cli.FlagOrNil(in, in.String, &a.Tax, "tax", "tax rate in percent")
 		cli.FlagOrNil(in, in.String, &a.Case, "case", "pieces or kilograms in a case")

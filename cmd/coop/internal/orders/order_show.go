@@ -19,7 +19,7 @@ func orderListCmd(t *cli.Terminal) *cobra.Command {
 	return cli.ListCmd(t, api.OrdersR, printOrders, &cobra.Command{
 		Use: "list", Short: "List orders, latest first",
 	}, func(q *api.OrdersQ, in *cli.Inputs) {
-		in.BoolVar(&q.Active, "active", false, "list only orders that are in progress")
+		in.BoolVar(&q.Active, "open", false, "list only orders that are in progress")
 	})
 }
 

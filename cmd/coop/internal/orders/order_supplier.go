@@ -14,15 +14,16 @@ import (
 
 func supplierCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "supplier", Short: "Manage suppliers and their catalogues", GroupID: "trade",
+		Use: "supplier", Short: "Manage suppliers and their catalogues",
 		Aliases: []string{"suppliers"},
 	}
 	c.AddCommand(
-		cli.QueryCmd(t, api.SuppliersR, printSuppliers, &cobra.Command{
+		cli.ListCmd(t, api.SuppliersR, printSuppliers, &cobra.Command{
 			Use: "list", Short: "List the suppliers and what the co-op owes them",
 		}, nil),
-		cli.QueryCmd(t, api.CatalogueR, printCatalogue, &cobra.Command{
+		cli.ListCmd(t, api.CatalogueR, printCatalogue, &cobra.Command{
 			Use: "show NAME", Short: "Show a supplier's catalogue",
+			Annotations: cli.ListOf("Articles"),
 		}, func(q *api.CatalogueQ, in *cli.Inputs) {
 			in.Required(&q.Supplier)
 			in.StringVar(&q.Search, "search", "", "only articles that have all these words")
@@ -52,12 +53,24 @@ func printCatalogue(t *cli.Terminal, out api.CatalogueA) {
 }
 
 func supplierAddCmd(t *cli.Terminal) *cobra.Command {
-	return cli.SignCmd(t, &cobra.Command{
+	return cli.Declare(t, &cobra.Command{
 		Use: "add NAME", Short: "Add a supplier without a catalogue",
 	}, func(w *wish.AddSupplier, in *cli.Inputs) {
 		in.Required(&w.Name)
 		cli.UnitFlag(in.Cmd, &w.Unit)
-	}, "supplier added")
+	}, func(ctx context.Context, w wish.AddSupplier) error {
+		return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
+			made, err := c.Do(ctx, w)
+			if err != nil {
+				return err
+			}
+			// A supplier's ID is derived from its name. In JSON, id is always the record.
+			if added, err := api.Ask(ctx, c, api.CatalogueR, api.CatalogueQ{Supplier: w.Name}); err == nil && !t.JSON {
+				made.ID = added.Supplier.ID
+			}
+			return t.PrintSigned(made, "supplier added")
+		})
+	})
 }
 
 func supplierImportCmd(t *cli.Terminal) *cobra.Command {

@@ -30,7 +30,7 @@ func (f *supplierFileFlags) bind(c *cobra.Command) {
 	fs.IntVar(&f.HeaderRow, "header-row", 0, "number of the row with the headings (default: detected)")
 	fs.StringVar(&f.Basis, "price-per", "", "what a price buys: piece, case or kg (default: as the heading says)")
 	fs.StringVar(&f.Prices, "prices", "", "net, or gross if they include tax (default: as the heading says)")
-	fs.StringVar(&f.TaxRate, "tax-rate", "", "tax in percent for rows that state none")
+	fs.StringVar(&f.TaxRate, "tax", "", "tax in percent for rows that state none")
 	fs.StringArrayVar(&f.taxCodes, "tax-code", nil, "the rate of a tax code in the file, as CODE=PERCENT (repeatable)")
 	fs.BoolVar(&f.HiddenRows, "hidden-rows", false, "also read the hidden rows of a workbook")
 	fs.BoolVar(&f.Forget, "forget", false, "forget the choices made for this supplier's earlier files")

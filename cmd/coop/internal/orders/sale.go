@@ -14,7 +14,7 @@ import (
 // addSaleCommands adds the commands for selling to the public.
 func addSaleCommands(t *cli.Terminal, root *cobra.Command) {
 	c := &cobra.Command{
-		Use: "sale", Aliases: []string{"sales"}, GroupID: "trade", Short: "Sell to people who are not members",
+		Use: "sale", Aliases: []string{"sales"}, Short: "Sell to people who are not members",
 	}
 	c.AddCommand(customerCommands(t)...)
 	c.AddCommand(
@@ -44,7 +44,7 @@ func addSaleCommands(t *cli.Terminal, root *cobra.Command) {
 				bindSalePayment(w, in)
 			}, "entry signed. It is booked once a second person confirms it"),
 	)
-	front := &cobra.Command{Use: "storefront", GroupID: "trade", Short: "Manage the public website"}
+	front := &cobra.Command{Use: "storefront", Short: "Manage the public website"}
 	front.AddCommand(storefrontSettingCommands(t)...)
 	front.AddCommand(storefrontBuildCmd(t))
 	root.AddCommand(c, front)

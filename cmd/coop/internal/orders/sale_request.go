@@ -23,7 +23,7 @@ var SaleTasks = shared.TaskFormats{
 // customerCommands returns the commands for customers' requests and details, which only the seller's device has.
 func customerCommands(t *cli.Terminal) []*cobra.Command {
 	return []*cobra.Command{
-		cli.QueryCmd(t, api.RequestsR, printCustomerRequests,
+		cli.ListCmd(t, api.RequestsR, printCustomerRequests,
 			&cobra.Command{Use: "requests", Short: "List the customers' requests that wait for you"}, nil),
 		cli.QueryCmd(t, api.AcceptRequestR, printCustomerRequest,
 			&cobra.Command{Use: "accept ID", Short: "Accept a customer's request, and record the sale"},

@@ -15,16 +15,19 @@ import (
 
 // addShelfCommands adds the commands for the shop shelf and for payment codes.
 func addShelfCommands(t *cli.Terminal, root *cobra.Command) {
-	c := &cobra.Command{Use: "shelf", Short: "Buy from the co-op's stock, and manage it", GroupID: "trade"}
+	c := &cobra.Command{
+		SuggestFor: []string{"shop", "inventory"},
+		Use:        "shelf", Short: "Buy from the co-op's stock, and manage it",
+	}
 	c.AddCommand(
-		cli.QueryCmd(t, api.ShelfR, printShelf, &cobra.Command{
+		cli.ListCmd(t, api.ShelfR, printShelf, &cobra.Command{
 			Use: "list", Short: "List the items on the shelf",
 		}, nil),
 		shelfTakeCmd(t), shelfStockCmd(t), shelfEditCmd(t),
-		cli.QueryCmd(t, api.BookingsR, printBookings, &cobra.Command{
+		cli.ListCmd(t, api.BookingsR, printBookings, &cobra.Command{
 			Use: "purchases", Short: "List the latest purchases from the shelf",
 		}, func(q *api.BookingsQ, in *cli.Inputs) {
-			in.BoolVar(&q.All, "all", false, "list everyone's purchases")
+			in.BoolVar(&q.All, "everyone", false, "list everyone's purchases")
 		}),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "surplus ORDER", Short: "Put what is left from an order on the shelf (buyers only)",
@@ -142,7 +145,7 @@ func paymentCodeCmd(t *cli.Terminal) *cobra.Command {
 		in.StringVar(&q.Unit, "unit", "", "currency of the payment")
 		in.StringVar(&q.For, "for", "", "ID of the listing or payment request that it is for")
 	})
-	c := &cobra.Command{Use: "code", Short: "Create and read payment codes", GroupID: "trade"}
+	c := &cobra.Command{Use: "code", Short: "Create and read payment codes"}
 	c.AddCommand(
 		create,
 		cli.QueryCmd(t, api.ReadCodeR, printPaymentCode, &cobra.Command{
@@ -167,5 +170,5 @@ func printPaymentCode(t *cli.Terminal, c api.Code) {
 	t.PrintFields("recipient", t.AccountName(*c.To), "next", next)
 }
 
-// shelfWords are the [screenWords] for goods taken from the shelf.
+// shelfWords are the words on screen for goods taken from the shelf.
 var shelfWords = cli.WordTable{"unpaid": cli.Msg("unpaid"), "paid": cli.Msg("paid"), "reversed": cli.Msg("reversed")}

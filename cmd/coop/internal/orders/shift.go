@@ -15,13 +15,13 @@ import (
 
 // addShiftCommands adds the commands for work shifts.
 func addShiftCommands(t *cli.Terminal, root *cobra.Command) {
-	c := &cobra.Command{Use: "shift", Short: "Plan work shifts, sign up and count participation", GroupID: "trade"}
+	c := &cobra.Command{Use: "shift", Short: "Plan work shifts, sign up and count participation"}
 	c.AddCommand(
 		shiftOpenCmd(t), shiftEditCmd(t),
-		cli.QueryCmd(t, api.ShiftsR, printShifts, &cobra.Command{
+		cli.ListCmd(t, api.ShiftsR, printShifts, &cobra.Command{
 			Use: "list", Short: "List the upcoming shifts",
 		}, nil),
-		cli.QueryCmd(t, api.ShiftR, printShift, &cobra.Command{
+		cli.ListCmd(t, api.ShiftR, printShift, &cobra.Command{
 			Use: "show ID", Short: "List all dates of a shift",
 		}, cli.BindID),
 		cli.SignCmd(t, &cobra.Command{Use: "join ID", Short: "Sign up for a shift, or join its waiting list"},
@@ -38,12 +38,12 @@ func addShiftCommands(t *cli.Terminal, root *cobra.Command) {
 func shiftOpenCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "open", Short: "Plan a shift",
-		Example: `coop shift open --title "Unload the van" --start "2027-01-05 16:00" --end 18:00 --places 2 --dates 4`,
+		Example: `coop shift open --title "Unload van" --from "2027-01-05 16:00" --until 18:00 --places 2 --dates 4`,
 	}, func(w *wish.OpenShift, in *cli.Inputs) {
 		in.StringVar(&w.Title, "title", "", "what needs to be done")
 		in.StringVar(&w.Note, "note", "", "a note, such as where to meet")
-		in.StringVar(&w.Start, "start", "", "first date and start time")
-		in.StringVar(&w.End, "end", "", "end time")
+		in.StringVar(&w.Start, "from", "", "first date and start time")
+		in.StringVar(&w.End, "until", "", "end time")
 		in.Uint32Var(&w.Places, "places", 1, "people needed")
 		in.Uint32Var(&w.Points, "points", 1, "points for attending")
 		in.Uint32Var(&w.Dates, "dates", 1, "number of dates")
@@ -56,15 +56,15 @@ func shiftEditCmd(t *cli.Terminal) *cobra.Command {
 		Use: "edit ID", Short: "Change a shift that you organize",
 		Long: "Everyone who signed up is notified. Dates that are confirmed or cancelled do not change.",
 		Example: `coop shift edit ID --places 3 --note "At the back door"
-coop shift edit ID --date 2 --start "2027-01-13 17:00" --end 19:00 --later`,
+coop shift edit ID --number 2 --from "2027-01-13 17:00" --until 19:00 --later`,
 	}, func(w *wish.EditShift, in *cli.Inputs) {
 		bindShiftDate(in, &w.Shift, &w.Date)
 		cli.FlagOrNil(in, in.String, &w.Title, "title", "what needs to be done")
 		cli.FlagOrNil(in, in.String, &w.Note, "note", "a note, such as where to meet")
 		cli.FlagOrNil(in, in.Uint32, &w.Places, "places", "people needed")
 		cli.FlagOrNil(in, in.Uint32, &w.Points, "points", "points for attending")
-		in.StringVar(&w.Start, "start", "", "new start time, with or without a date")
-		in.StringVar(&w.End, "end", "", "end time")
+		in.StringVar(&w.Start, "from", "", "new start time, with or without a date")
+		in.StringVar(&w.End, "until", "", "end time")
 		in.BoolVar(&w.Later, "later", false, "change the later dates in the same way")
 		in.Uint32Var(&w.Add, "add", 0, "number of dates to add")
 		in.Uint32Var(&w.Every, "every", 7, "days between dates")
@@ -73,7 +73,7 @@ coop shift edit ID --date 2 --start "2027-01-13 17:00" --end 19:00 --later`,
 
 func bindShiftDate(in *cli.Inputs, shift *string, date *uint32) {
 	in.Required(shift)
-	in.Uint32Var(date, "date", 0, "number of the date, if the shift has several")
+	in.Uint32Var(date, "number", 0, "number of the date, if the shift has several")
 }
 
 func shiftConfirmCmd(t *cli.Terminal) *cobra.Command {
@@ -117,7 +117,7 @@ func printShifts(t *cli.Terminal, out api.ShiftsA) {
 }
 
 func shiftPointsCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.ParticipationR, printParticipation, &cobra.Command{
+	return cli.ListCmd(t, api.ParticipationR, printParticipation, &cobra.Command{
 		Use: "points", Short: "Show everyone's participation in a period",
 	}, func(q *api.ParticipationQ, in *cli.Inputs) {
 		in.StringVar(&q.Day, "day", "", "any day in the period (default: today)")
@@ -136,5 +136,5 @@ func printParticipation(t *cli.Terminal, out api.ParticipationA) {
 	t.Note("period: %s to %s", out.From.Format(time.DateOnly), last.Format(time.DateOnly))
 }
 
-// shiftWords are the [screenWords] for shifts.
+// shiftWords are the words on screen for shifts.
 var shiftWords = cli.WordTable{"running": cli.Msg("running")}

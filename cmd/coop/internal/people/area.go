@@ -10,8 +10,10 @@ import (
 // Area returns the commands of this package and their words.
 func Area() cli.Area {
 	return cli.Area{
-		Name: "people", AddCommands: addCommands,
-		Words: []cli.WordTable{inviteWords, memberWords},
+		Name:        "people",
+		Summary:     cli.Msg("Members, invitations, helpers and classes"),
+		AddCommands: addCommands,
+		Words:       []cli.WordTable{inviteWords, memberWords},
 	}
 }
 

@@ -11,14 +11,14 @@ import (
 // addClassCommands adds the commands for classes of member.
 func addClassCommands(t *cli.Terminal, root *cobra.Command) {
 	c := &cobra.Command{
-		Use: "class", Short: "Show the classes of member", GroupID: "people",
+		Use: "class", Short: "Show the classes of member",
 		Long: `Proposals create classes and move people between them. A class is voting or non-voting.
 Everyone starts in the class that was created first.`,
 		Example: `coop proposal open --title Classes --effect class:Users,voting --effect 'class:Workers,voting,5 euro'
 coop proposal open --title Workers --effect class-move:Workers,Bo`,
 	}
 	c.AddCommand(
-		cli.QueryCmd(t, api.ClassesR, printClasses, &cobra.Command{
+		cli.ListCmd(t, api.ClassesR, printClasses, &cobra.Command{
 			Use: "list", Short: "List the classes with their terms and members",
 		}, nil),
 		cli.SignCmd(t, &cobra.Command{Use: "consent CLASS", Short: "Agree to be moved to a class that has no vote"},

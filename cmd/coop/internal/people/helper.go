@@ -17,7 +17,7 @@ import (
 // addHelperCommands adds the commands for acting for someone else, and for members without a device.
 func addHelperCommands(t *cli.Terminal, root *cobra.Command) {
 	c := &cobra.Command{
-		Use: "helper", GroupID: "people", Short: "Manage who may act on an account", Aliases: []string{"helpers"},
+		Use: "helper", Short: "Manage who may act on an account", Aliases: []string{"helpers"},
 	}
 	c.AddCommand(
 		cli.SignCmd(t, &cobra.Command{
@@ -31,8 +31,9 @@ func addHelperCommands(t *cli.Terminal, root *cobra.Command) {
 			func(w *wish.RenewHelper, in *cli.Inputs) { bindHelper(&w.Helper, &w.Of, in) }, "total renewed"),
 		cli.SignCmd(t, &cobra.Command{Use: "remove NAME", Short: "Stop someone from acting on your account"},
 			func(w *wish.RemoveHelper, in *cli.Inputs) { bindHelper(&w.Helper, &w.Of, in) }, "helper removed"),
-		cli.QueryCmd(t, api.HelpersR, printHelpers, &cobra.Command{
+		cli.ListCmd(t, api.HelpersR, printHelpers, &cobra.Command{
 			Use: "list [WHO]", Short: "List a person's helpers, and the people they help", Aliases: []string{"ls"},
+			Annotations: cli.ListOf("Helpers", "Accounts"),
 		}, cli.BindWho),
 		cli.QueryCmd(t, api.InviteHouseholdR, func(t *cli.Terminal, out api.InviteA) {
 			printInvitationCode(t, out, t.Tr("whoever joins with it can spend from your account"))

@@ -17,13 +17,13 @@ func inviteCmd(t *cli.Terminal) *cobra.Command {
 	var q api.InviteQ
 	var expires string
 	c := &cobra.Command{
-		Use: "invite", Short: "Create an invitation code", GroupID: "start", Args: cli.Args(cobra.NoArgs),
+		Use: "invite", Short: "Create an invitation code", Args: cli.Args(cobra.NoArgs),
 		Long: `Creates an invitation code, which you can send in a message or print. While Coop is running
 on this computer, it automatically approves anyone who uses the code, up to --uses people.
 
 For a code that you post in public, use --ask. A membership admin must then approve each
 join request.`,
-		Example: "coop invite --uses 20 --expires 30d --ask",
+		Example: "coop invite --uses 20 --until 30d --ask",
 		RunE: func(c *cobra.Command, _ []string) error {
 			if err := parseValidityHours(expires, &q.Hours); err != nil {
 				return err
@@ -34,7 +34,7 @@ join request.`,
 		},
 	}
 	c.Flags().IntVar(&q.Uses, "uses", 1, "how many people can join with it")
-	c.Flags().StringVar(&expires, "expires", "",
+	c.Flags().StringVar(&expires, "until", "",
 		"how long the code is valid, such as 7d or 12h (default: set by the bylaws)")
 	c.Flags().BoolVar(&q.Asks, "ask", false, "require approval for each join request")
 	c.AddCommand(inviteListCmd(t), inviteRevokeCmd(t))
@@ -47,7 +47,7 @@ func parseValidityHours(text string, hours *int) error {
 	}
 	d, ok := parse.Duration(text)
 	if !ok || d < time.Hour {
-		return cli.UsageError("--expires must be at least one hour, such as 7d or 12h, not %q", text)
+		return cli.UsageError("--until must be at least one hour, such as 7d or 12h, not %q", text)
 	}
 	*hours = int(d / time.Hour)
 	return nil
@@ -86,6 +86,7 @@ func printInvitationCode(t *cli.Terminal, out api.InviteA, next ...string) {
 func inviteListCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "list", Short: "List open invitations", Aliases: []string{"ls"},
+		Annotations: cli.ListOf(),
 	}, func(all *bool, in *cli.Inputs) {
 		in.BoolVar(all, "all", false, "include expired, used and revoked invitations")
 	}, func(ctx context.Context, all bool) error {
@@ -107,17 +108,17 @@ func printInvitations(t *cli.Terminal, all []api.Invite) {
 	}
 	t.PrintTable([]string{"KEY", "BY", "USED", "EXPIRES", "STATUS"}, rows)
 	if len(rows) > 0 {
-		t.Note("  to revoke an invitation: coop invite revoke KEY")
+		t.Note("  to revoke an invitation: coop invite remove KEY")
 	}
 }
 
 func inviteRevokeCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
-		Use: "take-back CODE|KEY", Short: "Revoke an invitation", Aliases: []string{"revoke"},
+		Use: "remove CODE|KEY", Short: "Revoke an invitation", Aliases: []string{"take-back", "revoke"},
 		Long: `Revokes an invitation, given its code or its key from "coop invite list". People who have
 already joined with it are not affected.`,
 	}, func(w *wish.TakeBackInvite, in *cli.Inputs) { in.Required(&w.Invite) }, "invitation revoked")
 }
 
-// inviteWords are the [screenWords] for invitations.
+// inviteWords are the words on screen for invitations.
 var inviteWords = cli.WordTable{"used up": cli.Msg("used up"), "taken back": cli.Msg("revoked")}

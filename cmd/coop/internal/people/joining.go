@@ -13,7 +13,7 @@ import (
 
 // addJoiningCommands adds the commands for agreements, admission and profiles.
 func addJoiningCommands(t *cli.Terminal, root *cobra.Command) {
-	agreement := &cobra.Command{Use: "agreement", Short: "Read and accept the membership agreement", GroupID: "people"}
+	agreement := &cobra.Command{Use: "agreement", Short: "Read and accept the membership agreement"}
 	agreement.AddCommand(
 		cli.QueryCmd(t, api.JoiningR, printJoining, &cobra.Command{
 			Use: "show", Short: "Show the membership agreement and the questions for guests",
@@ -21,10 +21,10 @@ func addJoiningCommands(t *cli.Terminal, root *cobra.Command) {
 		cli.SignCmd(t, &cobra.Command{Use: "accept ID", Short: "Accept the membership agreement"},
 			func(w *wish.AcceptAgreement, in *cli.Inputs) { in.Required(&w.Agreement) }, "agreement accepted"),
 	)
-	profile := &cobra.Command{Use: "profile", Short: "Share your skills and contact details", GroupID: "people"}
+	profile := &cobra.Command{Use: "profile", Short: "Share your skills and contact details"}
 	profile.AddCommand(
 		profileSetCmd(t),
-		cli.QueryCmd(t, api.ProfilesR, printProfiles, &cobra.Command{
+		cli.ListCmd(t, api.ProfilesR, printProfiles, &cobra.Command{
 			Use: "list [WORD...]", Short: "List profiles, or search them by name or skill",
 		}, func(q *api.ProfilesQ, in *cli.Inputs) { in.Words(&q.Search, 0) }),
 		profileEraseCmd(t),
@@ -72,8 +72,8 @@ func memberApplyCmd(t *cli.Terminal) *cobra.Command {
 
 func profileSetCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
-		Use: "set", Short: "Change your profile, which everyone in the co-op can read",
-		Example: `coop profile set --skills "Bike repair, Spanish" --contact "Flat 3"`,
+		Use: "edit", Aliases: []string{"set"}, Short: "Change your profile, which everyone in the co-op can read",
+		Example: `coop profile edit --skills "Bike repair, Spanish" --contact "Flat 3"`,
 	}, func(w *wish.SaveProfile, in *cli.Inputs) {
 		cli.FlagOrNil(in, in.String, &w.Bio, "bio", "a few words about you")
 		cli.FlagOrNil(in, in.String, &w.Skills, "skills", "what you can help with")

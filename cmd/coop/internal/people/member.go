@@ -15,7 +15,7 @@ import (
 
 func memberCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "member", Short: "Manage members and join requests", GroupID: "people",
+		Use: "member", Short: "Manage members and join requests",
 		Aliases: []string{"members", "people"},
 	}
 	c.AddCommand(
@@ -241,7 +241,7 @@ func finalBalance(t *cli.Terminal, balances []api.Balance) string {
 	return t.Tr("Your balance is %s. You cannot spend it after leaving.", t.List(all))
 }
 
-// memberWords are the [screenWords] for people and their roles.
+// memberWords are the words on screen for people and their roles.
 var memberWords = cli.WordTable{
 	"associate":   cli.Msg("guest"),
 	"resting":     cli.Msg("inactive"),

@@ -13,14 +13,14 @@ import (
 )
 
 func memberWaitingCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.NewcomersR, printJoinRequests, &cobra.Command{
+	return cli.ListCmd(t, api.NewcomersR, printJoinRequests, &cobra.Command{
 		Use: "waiting", Short: "List join requests", Aliases: []string{"requests"},
 	}, nil)
 }
 
 func printJoinRequests(t *cli.Terminal, out api.NewcomersA) {
 	var rows [][]string
-	for _, n := range out.Newcomers {
+	for _, n := range cli.Limited(t, out).Newcomers {
 		if t.TTY && !t.Quiet { // a table could truncate the verification code
 			fmt.Fprintf(t.Out, "%s (%s)\n", cli.Line(n.Name), cli.Line(n.Device))
 			t.PrintFields("id", n.ID.Short(), "code", n.Words, "since", t.When(n.Seen), "details", n.Asks.Text,
@@ -31,7 +31,7 @@ func printJoinRequests(t *cli.Terminal, out api.NewcomersA) {
 		if n.Of != nil {
 			what = "lost their keys; says they are " + n.Of.Name
 		}
-		rows = append(rows, []string{n.ID.Short(), n.Words, cli.Line(n.Name), cli.Line(n.Device), cli.Line(what),
+		rows = append(rows, []string{t.ID(n.ID.String()), n.Words, cli.Line(n.Name), cli.Line(n.Device), cli.Line(what),
 			t.When(n.Seen)})
 	}
 	if len(rows) > 0 {
@@ -48,7 +48,7 @@ func printJoinRequests(t *cli.Terminal, out api.NewcomersA) {
 
 func memberAdmitCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
-		Use: "admit NAME|REQUEST", Short: "Approve or forward a join request", Aliases: []string{"approve"},
+		Use: "approve NAME|REQUEST", Short: "Approve or forward a join request", Aliases: []string{"admit"},
 		Long: `Approves a join request. If you are not a membership admin, the request is forwarded to
 one. If the name matches or resembles that of a current or former member, check who is
 asking and add --yes.
@@ -67,7 +67,7 @@ func memberRefuseCmd(t *cli.Terminal) *cobra.Command {
 	return cli.QueryCmd(t, api.RefuseR, func(t *cli.Terminal, out api.RefuseA) {
 		t.Note("✓ declined the join request from %s", out.Name)
 	}, &cobra.Command{
-		Use: "refuse NAME|REQUEST", Short: "Decline a join request", Aliases: []string{"reject"},
+		Use: "decline NAME|REQUEST", Short: "Decline a join request", Aliases: []string{"refuse", "reject"},
 		Long: `Declines a join request on this computer. To stop further requests with the same code,
 revoke the invitation too.
 

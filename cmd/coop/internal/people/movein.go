@@ -20,7 +20,7 @@ func moveInCmd(t *cli.Terminal) *cobra.Command {
 	var choices []string
 	c := &cobra.Command{
 		Use: "move-in PROGRAM FILE|-", Short: "Import from Komunitin, TimeOverflow, Foodsoft or Loomio",
-		GroupID: "books", Args: cli.Args(cobra.ExactArgs(2)),
+		Args: cli.Args(cobra.ExactArgs(2)),
 		Long: `Reads one exported file. Balances become proposals, articles a catalogue, your own offers
 and requests listings, and past transfers and polls drafts that cannot be erased.
 Nothing is imported twice, and nothing at all if a row has an error.`,
