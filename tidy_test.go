@@ -138,6 +138,7 @@ var layers = map[string][]string{
 	"node/nodetest/internet": {"internal/netlab", "node/nodetest/machine"},
 	"internal/netlab":        {"node/nodetest/machine"},
 	"cmd/internal/runtests":  {},
+	"cmd/internal/mesh":      {},
 	"cmd/internal/release":   {},
 	"cmd/internal/apphost":   {"crdt/reason"},
 	"cmd/phone":              {"node/files", "cmd/phone/site", "node", "node/keys", "node/kvfs", "node/start", "node/store", "sync/p2p", "ui/api", "ui/web", "ui/words"},

@@ -1,0 +1,122 @@
+package mesh
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+)
+
+// A pair is the computers of Ana and Bo, with a program that syncs them.
+type pair interface {
+	// introduce sets both up and starts them. Bo is told Ana's address; if it is empty, they rely on local discovery.
+	introduce(anaIP string)
+	start(*computer)
+	// change makes one small change on Bo's computer, and returns a check of whether it is complete.
+	change() (done func() bool)
+	// write adds n small items on Bo's computer.
+	write(n int)
+	// watch returns a count of the items on Ana's computer, which does not disturb her running program.
+	watch() (count func() int)
+}
+
+type coopPair struct{ ana, bo *computer }
+
+func (p coopPair) introduce(anaIP string) {
+	found(p.ana, p.bo)
+	p.ana.up()
+	p.bo.up()
+	if anaIP != "" {
+		p.bo.dial(p.ana, anaIP)
+	}
+	p.bo.await("a payment is confirmed", p.change())
+}
+
+func (coopPair) start(c *computer) { c.up() }
+
+func (p coopPair) change() func() bool {
+	p.bo.do("pay", "Ana", "1")
+	return func() bool { return p.bo.status().Provisional == 0 }
+}
+
+func (p coopPair) write(n int) { p.bo.importListings(n) }
+
+func (p coopPair) watch() func() int {
+	log, _ := p.ana.spawn(p.ana.command("log", "--follow"), "coop/found")
+	return func() int { return strings.Count(log(), "doc/create") }
+}
+
+// syncthingConfig turns off everything that would contact a third party.
+const syncthingConfig = `<configuration version="36">
+	<folder id="shared" path=%[1]q rescanIntervalS="3600" fsWatcherEnabled="true" fsWatcherDelayS="1">
+		<device id=%[2]q/>
+	</folder>
+	<device id=%[2]q><address>%[3]s</address></device>
+	<gui enabled="false"/>
+	<options>
+		<listenAddress>tcp://0.0.0.0:22000</listenAddress>
+		<globalAnnounceEnabled>false</globalAnnounceEnabled>
+		<localAnnounceEnabled>%[4]t</localAnnounceEnabled>
+		<relaysEnabled>false</relaysEnabled>
+		<natEnabled>false</natEnabled>
+		<stunKeepaliveStartS>0</stunKeepaliveStartS>
+		<autoUpgradeIntervalH>0</autoUpgradeIntervalH>
+		<urAccepted>-1</urAccepted>
+		<crashReportingEnabled>false</crashReportingEnabled>
+		<setLowPriority>false</setLowPriority>
+	</options>
+</configuration>`
+
+type syncthingPair struct {
+	ana, bo *computer
+	files   int
+}
+
+func (p *syncthingPair) introduce(anaIP string) {
+	for _, c := range []*computer{p.ana, p.bo} {
+		c.do("generate", "--home", c.path("data"), "--no-default-folder", "--skip-port-probing")
+		check(c.t, os.MkdirAll(c.path("shared/.stfolder"), 0o700))
+	}
+	configure := func(c, other *computer, ip string) {
+		id, address := other.do("serve", "--home", other.path("data"), "--device-id"), "dynamic"
+		if ip != "" {
+			address = "tcp://" + ip + ":22000"
+		}
+		config := fmt.Appendf(nil, syncthingConfig, c.path("shared"), id, address, anaIP == "")
+		check(c.t, os.WriteFile(c.path("data/config.xml"), config, 0o600))
+		p.start(c)
+	}
+	arrived := p.change()
+	configure(p.ana, p.bo, "") // if both dial at once over a slow link, each may drop the connection that the other keeps
+	configure(p.bo, p.ana, anaIP)
+	if !within(maxWait, arrived) {
+		p.ana.t.Fatal("Syncthing does not sync over a perfect link")
+	}
+}
+
+func (*syncthingPair) start(c *computer) {
+	cmd := c.command("serve", "--home", c.path("data"), "--no-browser", "--no-restart", "--no-upgrade")
+	cmd.Env = append(cmd.Env, "STHASHING=standard") // skips a benchmark at each start
+	_, c.down = c.spawn(cmd, "Completed initial scan")
+}
+
+func (p *syncthingPair) change() func() bool {
+	p.write(1)
+	return func() bool { return p.count() == p.files }
+}
+
+func (p *syncthingPair) write(n int) {
+	for range n {
+		p.files++
+		text := fmt.Appendf(nil, "Seed packet %d,%d.50 euro\n", p.files, p.files%9+1)
+		check(p.bo.t, os.WriteFile(p.bo.path(fmt.Sprintf("shared/%d.txt", p.files)), text, 0o600))
+	}
+}
+
+func (p *syncthingPair) watch() func() int { return p.count }
+
+func (p *syncthingPair) count() int {
+	files, err := filepath.Glob(p.ana.path("shared/*.txt"))
+	check(p.ana.t, err)
+	return len(files)
+}
