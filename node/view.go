@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"maps"
 	"slices"
+	"sync"
 	"time"
 
 	"coop/crdt/reason"
@@ -34,6 +35,9 @@ func (n *Node) view() *desk.Desk {
 		for _, p := range d.Peers {
 			d.Where[p.Session] = n.network.Addr(p.Session)
 		}
+	}
+	if network, ok := n.network.(measuringNetwork); ok {
+		d.Links = sync.OnceValue(func() desk.Links { return n.links(network, d.Where) })
 	}
 	if n.coop.History().Len() > 0 {
 		d.State = n.coop.State()

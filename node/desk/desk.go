@@ -27,6 +27,7 @@ type Desk struct {
 	Peers  []replica.Peer
 	Delays []replica.Delay
 	Where  map[replica.SessionID]string // the network address of each session
+	Links  func() Links                 // asks the network about its connections; may be nil
 	Since  time.Time                    // when the node was attached to a network, or zero if it has none
 	Cards  []Card                       // the join and recovery requests made at this node, see [Desk.AtDoor]
 

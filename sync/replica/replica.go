@@ -429,7 +429,7 @@ func (r *Replica) Peers() []Peer {
 		peers = append(peers, Peer{
 			Session: id, Transport: s.transport, Device: s.device, Live: s.stage == stageLive, Heard: s.lastReceived,
 			Ahead: s.ahead, Timed: s.timed, Agent: s.agent, Equal: s.digest == r.coop.History().Digest(), Left: s.left,
-			Waits: s.waitReason, Delays: s.delays && s.digest != r.coop.History().Digest(),
+			Waits: s.waitReason, Delays: s.delays && s.digest != r.coop.History().Digest(), Accepted: s.accepted,
 		})
 	}
 	return peers
@@ -446,6 +446,7 @@ type Peer struct {
 	Equal     bool          // whether the peer's last digest equals this node's
 	Delays    bool          // whether its last pull shows that it is delaying records from this node
 	Left      uint64        // number of records that the peer has yet to send in the current pull
+	Accepted  int           // number of records that this node has accepted in the current or last pull
 	Waits     reason.Reason // why the peer is making this node wait, if it is
 	Timed     bool          // whether the peer has reported its time
 	Ahead     int64         // how far the peer's clock is ahead of this node's, in milliseconds

@@ -6,7 +6,9 @@ import (
 	"time"
 
 	"coop/crdt/reason"
+	"coop/crdt/record"
 	"coop/node/desk"
+	"coop/sync/replica"
 )
 
 type (
@@ -52,6 +54,8 @@ var checks = []struct {
 	{"store", (*Server).checkStore},
 	{"host", (*Server).checkHost},
 	{"app", (*Server).checkApp},
+	{"link", checkInView(checkLinks)},
+	{"backlog", checkInView(checkBacklog)},
 }
 
 func (s *Server) doctor(ctx context.Context, _ Nothing) (out DoctorA, err error) {
@@ -138,10 +142,46 @@ func checkPeers(d *desk.Desk) (string, *reason.Reason) {
 		return CheckWell, reason.New("doctor/connected", live)
 	case d.ShutOut != nil:
 		return CheckIll, d.ShutOut
+	case len(linksOf(d).Connecting) > 0:
+		return CheckUnknown, reason.New("doctor/connecting", linksOf(d).Connecting)
 	case len(d.Addrs()) == 0:
 		return CheckUnknown, reason.New("doctor/not-looking")
 	}
 	return CheckUnknown, reason.New("doctor/nobody")
+}
+
+// checkLinks reports slow connections. It also reports unfinished ones, unless [checkPeers] has for want of others.
+func checkLinks(d *desk.Desk) (string, *reason.Reason) {
+	var slow []record.Key
+	var longest time.Duration
+	links, connected := linksOf(d), false
+	for _, p := range d.Peers {
+		connected = connected || p.Live
+		if link := links.Sessions[p.Session]; p.Live && link.Slow() {
+			slow, longest = append(slow, p.Device), max(longest, link.RoundTrip)
+		}
+	}
+	switch {
+	case connected && len(links.Connecting) > 0:
+		return CheckUnknown, reason.New("doctor/connecting", links.Connecting)
+	case len(slow) > 0:
+		return CheckWell, reason.New("doctor/slow-link", slow, int(longest.Round(time.Second).Seconds()))
+	}
+	return CheckWell, nil
+}
+
+// checkBacklog reports the progress of the transfer that has the most records left.
+func checkBacklog(d *desk.Desk) (string, *reason.Reason) {
+	var from replica.Peer
+	for _, p := range d.Peers {
+		if p.Live && p.Left > from.Left {
+			from = p
+		}
+	}
+	if from.Left == 0 {
+		return CheckWell, nil
+	}
+	return CheckWell, reason.New("doctor/backlog", from.Accepted, backlogSize(from.Accepted, from.Left), from.Device)
 }
 
 // maxClockSkew is the largest difference between two clocks that passes the health check.

@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"math"
 	"slices"
 	"time"
 
@@ -23,6 +24,17 @@ type (
 		Receiving uint64    `json:"receiving"` // number of records that it is still sending
 		Waits     *Said     `json:"waits,omitempty"`
 		Agent     string    `json:"agent"`
+
+		Received   int   `json:"received,omitempty"`      // while it is sending records, how many have arrived
+		RoundTrip  int64 `json:"round_trip_ms,omitempty"` // in milliseconds, if it is known
+		Slow       bool  `json:"slow,omitempty"`          // whether a round trip takes half a second or more
+		Connecting bool  `json:"connecting,omitempty"`    // whether it was met before, and is still in the handshake
+	}
+
+	// Connecting is a computer of the co-op that has answered, but whose connection is not ready yet.
+	Connecting struct {
+		Member Who    `json:"member"`
+		Device string `json:"device"`
 	}
 
 	// PeersA describes this node's connections and how far other computers have synced.
@@ -35,6 +47,8 @@ type (
 
 		Behind       []Behind `json:"behind"`                  // at most 100 computers, most recently heard first
 		OtherVersion *Said    `json:"other_version,omitempty"` // set if a peer runs an incompatible version
+
+		Connecting []Connecting `json:"connecting,omitempty"`
 	}
 
 	// Behind is a computer of the co-op that is not known to hold all of this node's records.
@@ -73,12 +87,23 @@ type (
 	}
 )
 
+// Backlog returns the number of records in the peer's current transfer, including those that have arrived.
+func (p Peer) Backlog() int { return backlogSize(p.Received, p.Receiving) }
+
+// backlogSize bounds left, which is only the peer's claim.
+func backlogSize(received int, left uint64) int { return received + int(min(left, math.MaxInt32)) }
+
 func (v *View) peers() []Peer {
 	out := []Peer{}
 	for _, p := range v.Peers {
+		link := linksOf(v.Desk).Sessions[p.Session]
 		shown := Peer{
 			Addr: v.Where[p.Session], Live: p.Live, Heard: p.Heard.UTC(), Equal: p.Equal, Receiving: p.Left,
-			Agent: p.Agent,
+			Agent: p.Agent, RoundTrip: link.RoundTrip.Milliseconds(), Slow: link.Slow(),
+			Connecting: link.Connecting && !p.Live,
+		}
+		if p.Left > 0 {
+			shown.Received = p.Accepted
 		}
 		if v.State != nil {
 			if d, ok := v.State.People.Devices.Get(p.Device); ok {
@@ -91,9 +116,25 @@ func (v *View) peers() []Peer {
 	return out
 }
 
+func linksOf(d *desk.Desk) desk.Links {
+	if d.Links == nil || d.State == nil {
+		return desk.Links{}
+	}
+	return d.Links()
+}
+
+func (v *View) connecting() (out []Connecting) {
+	for _, key := range linksOf(v.Desk).Connecting {
+		if d, ok := v.State.People.Devices.Get(key); ok {
+			out = append(out, Connecting{v.who(d.Member), d.Name})
+		}
+	}
+	return out
+}
+
 func listPeers(v *View, _ Nothing) (PeersA, error) {
 	out := PeersA{Peers: v.peers(), Addrs: nonNil(v.Addrs()), Relays: v.Relays(), Kept: []Kept{}, Behind: []Behind{}}
-	out.OtherVersion = v.versionWarning()
+	out.OtherVersion, out.Connecting = v.versionWarning(), v.connecting()
 	if v.State == nil || !v.Known {
 		return out, nil
 	}

@@ -24,23 +24,24 @@ type (
 		Waits      *Said      `json:"waits,omitempty"`    // what this computer's join request waits for
 		ShutOut    *Said      `json:"shut_out,omitempty"` // which peer rejected this node, and why
 		// this computer's verification code, until it is admitted
-		CardWords   string      `json:"card_words,omitempty"`
-		Broken      *Said       `json:"broken,omitempty"`       // why nothing can be written now
-		Damage      *Said       `json:"damage,omitempty"`       // set while this computer's database is damaged
-		Clock       *Said       `json:"clock,omitempty"`        // a warning about this computer's clock
-		Records     int         `json:"records"`                // number of stored records
-		Minuted     int         `json:"minuted"`                // number of committed records
-		Provisional int         `json:"provisional"`            // number of operations that are not committed
-		Waiting     *Said       `json:"waiting,omitempty"`      // what the first uncommitted operation waits for
-		Advice      *Said       `json:"advice,omitempty"`       // what should be done about the tellers
-		Backup      *Said       `json:"backup,omitempty"`       // why a backup should be made
-		Stuck       *Said       `json:"stuck,omitempty"`        // what to do if the unreachable tellers are lost
-		OutOfReach  *Said       `json:"out_of_reach,omitempty"` // the unreachable tellers, if too few are left
-		HostAway    *Said       `json:"host_away,omitempty"`    // set while the always-on node is not connected
-		Reseatings  []Reseating `json:"reseatings,omitempty"`   // forced changes of the tellers
-		Peers       []Peer      `json:"peers"`
-		Heard       *Said       `json:"heard,omitempty"` // how many other people were heard from lately
-		Alone       *time.Time  `json:"alone,omitempty"` // since when no peer has been connected
+		CardWords   string       `json:"card_words,omitempty"`
+		Broken      *Said        `json:"broken,omitempty"`       // why nothing can be written now
+		Damage      *Said        `json:"damage,omitempty"`       // set while this computer's database is damaged
+		Clock       *Said        `json:"clock,omitempty"`        // a warning about this computer's clock
+		Records     int          `json:"records"`                // number of stored records
+		Minuted     int          `json:"minuted"`                // number of committed records
+		Provisional int          `json:"provisional"`            // number of operations that are not committed
+		Waiting     *Said        `json:"waiting,omitempty"`      // what the first uncommitted operation waits for
+		Advice      *Said        `json:"advice,omitempty"`       // what should be done about the tellers
+		Backup      *Said        `json:"backup,omitempty"`       // why a backup should be made
+		Stuck       *Said        `json:"stuck,omitempty"`        // what to do if the unreachable tellers are lost
+		OutOfReach  *Said        `json:"out_of_reach,omitempty"` // the unreachable tellers, if too few are left
+		HostAway    *Said        `json:"host_away,omitempty"`    // set while the always-on node is not connected
+		Reseatings  []Reseating  `json:"reseatings,omitempty"`   // forced changes of the tellers
+		Peers       []Peer       `json:"peers"`
+		Connecting  []Connecting `json:"connecting,omitempty"`
+		Heard       *Said        `json:"heard,omitempty"` // how many other people were heard from lately
+		Alone       *time.Time   `json:"alone,omitempty"` // since when no peer has been connected
 		// own records that no other computer is known to hold, up to 99
 		Kept      int        `json:"kept,omitempty"`
 		Trouble   int        `json:"trouble"`    // number of problem reports
@@ -137,8 +138,9 @@ func getStatus(v *View, q StatusQ) (Status, error) {
 	out := Status{
 		Device: v.Device, Joined: v.Joined && v.Me.ID != (record.ID{}), Addrs: nonNil(v.Addrs()), Words: v.Words,
 		Broken: v.localize(v.Broken), Clock: v.localize(v.Clock), Waits: v.localize(v.Waits),
-		ShutOut: v.localize(v.ShutOut),
-		Peers:   v.peers(), ToVote: []Proposal{}, ToConfirm: []Payment{}, ToAdmit: []Newcomer{}, ToSettle: []Listing{},
+		ShutOut:    v.localize(v.ShutOut),
+		Connecting: v.connecting(),
+		Peers:      v.peers(), ToVote: []Proposal{}, ToConfirm: []Payment{}, ToAdmit: []Newcomer{}, ToSettle: []Listing{},
 		Gone: []Debt{}, Balances: []Balance{}, Events: []Event{}, Locked: v.Locked,
 		Tasks: []Task{}, MoreTasks: map[string]int{}, OtherVersion: v.versionWarning(), Damage: v.localize(v.Damage),
 	}

@@ -149,6 +149,15 @@ var syncMessages = Table{
 	},
 	"doctor/clock-same": {Text: "this computer's clock agrees with {0 device devices}"},
 	"doctor/connected":  {Text: "connected to {0 device devices} in the co-op"},
+	"doctor/connecting": {
+		Text: "still connecting to {0}. The other side has answered",
+		Hint: "leave Coop running. On a slow connection this can take a minute or two",
+	},
+	"doctor/slow-link": {
+		Text: "the connection to {0} is slow: an answer takes about {1 second seconds}",
+		Hint: "leave Coop running. Changes that have arrived are kept if the connection drops",
+	},
+	"doctor/backlog": {Text: "received {0} of {1} changes from {2}"},
 	"doctor/nobody": {
 		Text: "no one else can be reached. Their devices are off or on another network, or this network blocks " +
 			"discovery",

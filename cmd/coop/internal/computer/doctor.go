@@ -71,6 +71,8 @@ var doctorWords = cli.WordTable{
 	"store":     cli.Msg("database"),
 	"host":      cli.Msg("always-on node"),
 	"app":       cli.Msg("phone app"),
+	"link":      cli.Msg("connection"),
+	"backlog":   cli.Msg("sync progress"),
 	"others":    cli.Msg("other devices"),
 	"clock":     cli.Msg("clock"),
 }

@@ -80,6 +80,8 @@ func printPeers(t *cli.Terminal, out api.PeersA) {
 
 func peerState(t *cli.Terminal, p api.Peer) string {
 	switch {
+	case p.Connecting:
+		return t.PipedOr("at the door", t.Tr("still connecting"))
 	case !p.Live:
 		return t.PipedOr("at the door", t.Tr("not admitted"))
 	case p.Receiving > 0:

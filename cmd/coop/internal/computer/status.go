@@ -214,6 +214,8 @@ func describeSync(t *cli.Terminal, s api.Status) string {
 	switch {
 	case live == 0 && s.ShutOut != nil:
 		return t.Tr("not connected: %s", cli.FormatMessage(s.ShutOut))
+	case live == 0 && len(s.Connecting) > 0:
+		return t.Tr("still connecting")
 	case live == 0 && atRisk && t.IsRunning():
 		return t.Tr("no one can be reached")
 	case live == 0 && atRisk:

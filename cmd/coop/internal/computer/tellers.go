@@ -58,9 +58,10 @@ func printTellers(t *cli.Terminal, out api.TellersA) {
 	}
 	t.PrintTable([]string{"NAME", "DEVICE", "LAST ACTIVE", ""}, rows)
 	if out.Needs > 1 {
-		t.Note("  %d tellers must be online together to confirm changes", out.Needs)
+		t.Note("  %d tellers must sync to confirm changes, online or by USB drive. They can do so at different times",
+			out.Needs)
 	} else {
-		t.Note("  changes are confirmed only while this teller is online")
+		t.Note("  changes are confirmed when this teller syncs, online or by USB drive")
 	}
 	t.Note("  pending changes: %d", out.Provisional)
 	if out.Advice != nil {
