@@ -59,7 +59,7 @@ func TestTwoVillagesDecideAlikeForAMonth(t *testing.T) {
 			t.Errorf("Bo's clock warning is %q", got)
 		}
 		bo.setClock(7 * day)
-		bo.await("Bo's clock is trusted", func() bool { return bo.status().Clock.Code == "" })
+		bo.await("Bo's node notices", func() bool { return bo.status().Clock.Code != "clock/before-coops" })
 		bo.do("vote", van, "no")
 	})
 	v.on(8, "the radio fails during a backlog", func() {
@@ -76,18 +76,24 @@ func TestTwoVillagesDecideAlikeForAMonth(t *testing.T) {
 		bo.up()
 	})
 	v.on(14, "the drive brings the rest", func() {
-		well = v.propose(ana, "Dig a well", 6)
+		well = v.propose(ana, "Dig a well", 10)
 		v.carryDrive()
-		bo.do("vote", well, "yes")
+		bo.do("vote", well, "no")
 	})
 	v.on(18, "the radio carries the deciding vote on the last day", func() {
-		dee.do("vote", van, "no")
+		dee.do("vote", van, "yes")
 		ana.do("pay", "Bo", "7")
 		v.useRadio()
 		v.wantOutcome(seed, "passed")
 	})
-	v.on(21, "the drive comes after two deadlines", v.carryDrive)
-	v.on(28, "the drive comes again", v.carryDrive)
+	for week, due := range []int{2, 3} {
+		v.on(21+7*week, "the drive comes after a deadline", func() {
+			v.carryDrive()
+			if a, b := ana.votesClosed(), bo.votesClosed(); a != due || b != due {
+				t.Errorf("Ana has closed %d votes and Bo %d, want %d", a, b, due)
+			}
+		})
+	}
 
 	v.present = append(v.present, chi)
 	v.on(30, "Chi returns", func() {
@@ -95,8 +101,8 @@ func TestTwoVillagesDecideAlikeForAMonth(t *testing.T) {
 		chi.do("pay", "Ana", "2")
 		v.useRadio()
 		v.wantOutcome(seed, "passed")
-		v.wantOutcome(van, "rejected")
-		v.wantOutcome(well, "passed")
+		v.wantOutcome(van, "passed")
+		v.wantOutcome(well, "rejected")
 		for c, balance := range map[*computer]string{ana: "-5.00", eli: "1.00", bo: "7.00", dee: "-1.00", chi: "-2.00"} {
 			v.wantBalance(c, balance)
 			if problems := c.do("trouble") + c.status().Clock.Code; problems != "" {
@@ -116,7 +122,7 @@ func foundVillages(t *testing.T) *villages {
 	for _, c := range all {
 		c.do("accept", "--always", "20")
 	}
-	v.drive.electTellers(v.ana, all[1:]...)
+	v.drive.electTellers(v.ana, v.eli, v.bo, v.chi)
 	cable(1, v.ana, v.eli)
 	cable(2, v.bo, v.dee)
 	cable(3, v.bo, v.chi)
@@ -186,15 +192,20 @@ func (v *villages) checkVotes(c *computer) {
 			v.t.Fatalf("day %d: for %s, a vote until day %d is %s", v.today, c.name, lastDay, c.outcome(id))
 		}
 	}
-	closed := 0
-	for line := range strings.Lines(log) {
-		if columns := strings.Split(line, "\t"); columns[2] == c.name && strings.HasSuffix(columns[4], "/close") {
-			closed++
-		}
-	}
-	if closed > due {
+	if closed := c.votesClosed(); closed > due {
 		v.t.Fatalf("day %d: %s has closed %d votes, but %d are due", v.today, c.name, closed, due)
 	}
+}
+
+// votesClosed counts the records in which c, as a teller, has said that a vote's time is over. One record can close
+// several votes, so the story has them end in different weeks.
+func (c *computer) votesClosed() (n int) {
+	for line := range strings.Lines(c.do("log")) {
+		if columns := strings.Split(line, "\t"); columns[2] == c.name && strings.HasSuffix(columns[4], "/close") {
+			n++
+		}
+	}
+	return n
 }
 
 func (v *villages) wantOutcome(proposal, want string) {
