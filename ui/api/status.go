@@ -138,9 +138,9 @@ func getStatus(v *View, q StatusQ) (Status, error) {
 	out := Status{
 		Device: v.Device, Joined: v.Joined && v.Me.ID != (record.ID{}), Addrs: nonNil(v.Addrs()), Words: v.Words,
 		Broken: v.localize(v.Broken), Clock: v.localize(v.Clock), Waits: v.localize(v.Waits),
-		ShutOut:    v.localize(v.ShutOut),
-		Connecting: v.connecting(),
-		Peers:      v.peers(), ToVote: []Proposal{}, ToConfirm: []Payment{}, ToAdmit: []Newcomer{}, ToSettle: []Listing{},
+		ShutOut: v.localize(v.ShutOut),
+		Peers:   v.peers(), Connecting: v.connecting(),
+		ToVote: []Proposal{}, ToConfirm: []Payment{}, ToAdmit: []Newcomer{}, ToSettle: []Listing{},
 		Gone: []Debt{}, Balances: []Balance{}, Events: []Event{}, Locked: v.Locked,
 		Tasks: []Task{}, MoreTasks: map[string]int{}, OtherVersion: v.versionWarning(), Damage: v.localize(v.Damage),
 	}

@@ -1,6 +1,12 @@
 package mesh
 
 import (
+	"context"
+	"io"
+	"net"
+	"net/http"
+	"net/http/cookiejar"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -9,7 +15,7 @@ import (
 	"coop/internal/tier"
 )
 
-func TestDoctorTellsSlowLinkFromAbsentPeer(t *testing.T) {
+func TestDoctorAndSyncPageTellSlowLinkFromAbsentPeer(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	const backlog = 1000
@@ -18,15 +24,17 @@ func TestDoctorTellsSlowLinkFromAbsentPeer(t *testing.T) {
 	bo.importListings(backlog)
 	ana.up()
 	bo.up()
-	doctorSays := func(text string) {
+	page := ana.browser()
+	awaitTexts := func(fromDoctor, onPage string) {
 		t.Helper()
-		ana.await("the doctor says "+text, func() bool { return strings.Contains(ana.do("doctor"), text) })
+		ana.await("the page says "+onPage, func() bool { return strings.Contains(page("/sync"), onPage) })
+		ana.await("the doctor says "+fromDoctor, func() bool { return strings.Contains(ana.do("doctor"), fromDoctor) })
 	}
-	doctorSays("others: no one else can be reached")
+	awaitTexts("others: no one else can be reached", "No one reachable")
 	link.Up(netlab.Quality{Rate: 9600, Delay: 1500 * time.Millisecond})
-	doctorSays("others: still connecting to Bo")
-	doctorSays("link: the connection to Bo is slow")
-	doctorSays("changes from Bo")
+	awaitTexts("others: still connecting to Bo", "can take a minute or two")
+	awaitTexts("link: the connection to Bo is slow", "<b>slow connection</b>")
+	awaitTexts("changes from Bo", "<progress value=")
 
 	var got struct {
 		Connecting []any
@@ -45,4 +53,30 @@ func TestDoctorTellsSlowLinkFromAbsentPeer(t *testing.T) {
 	if !p.Slow || p.RoundTrip < 3000 || p.Received == 0 || total < backlog || total > backlog+2 {
 		t.Errorf("got %+v, want a slow link with a part of %d records", p, backlog)
 	}
+}
+
+// browser opens the pages of c's node, and returns a function that fetches one.
+func (c *computer) browser() (get func(path string) string) {
+	out, err := c.command("open", "--no-browser").CombinedOutput()
+	link := regexp.MustCompile(`(http://127\.0\.0\.1:\d+)(/\S*)`).FindStringSubmatch(string(out))
+	if link == nil {
+		c.t.Fatalf("no address in %q: %v", out, err)
+	}
+	dial := func(_ context.Context, network, address string) (conn net.Conn, err error) {
+		err = c.Do(func() error { conn, err = net.Dial(network, address); return err })
+		return conn, err
+	}
+	jar, err := cookiejar.New(nil)
+	check(c.t, err)
+	client := &http.Client{Jar: jar, Timeout: maxWait, Transport: &http.Transport{DialContext: dial}}
+	get = func(path string) string {
+		response, err := client.Get(link[1] + path)
+		check(c.t, err)
+		defer response.Body.Close()
+		page, err := io.ReadAll(response.Body)
+		check(c.t, err)
+		return string(page)
+	}
+	get(link[2])
+	return get
 }

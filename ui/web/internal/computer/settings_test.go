@@ -219,6 +219,7 @@ func TestSyncIndicatorShowsTheMostUrgentStatus(t *testing.T) {
 		{"No one reachable changes will sync later", 0, api.Status{}},
 		{"No one reachable since", 0, api.Status{Alone: &since, Peers: []api.Peer{{Equal: true}}}},
 		{"No one reachable 2 changes are waiting to sync", 0, api.Status{Alone: &since, Kept: 2}},
+		{"Connecting…", 0, api.Status{Alone: &since, Kept: 2, Connecting: []api.Connecting{{}}}},
 		{"Syncing 3 changes left", 0, busy},
 		{"Waiting to sync 2 changes", 0, api.Status{Kept: 2, Peers: []api.Peer{peer(true, 0)}}},
 		{"Syncing ", 0, api.Status{Peers: []api.Peer{peer(false, 0)}}},

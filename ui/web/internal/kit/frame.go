@@ -44,6 +44,8 @@ func (f Frame) Sync() syncStatus {
 		return attention("/trouble", f.SayCount("1 new problem", "{0} new problems", f.NewProblems))
 	case s.ShutOut != nil:
 		return attention("/sync", f.Say("another computer refused to sync"))
+	case peers.count == 0 && len(s.Connecting) > 0:
+		return syncStatus{Icon: "refresh-cw", Word: f.Say("Connecting…"), To: "/sync"}
 	case peers.count == 0 && s.Kept > 0:
 		return offline(f.SayCount("1 change is waiting to sync", "{0} changes are waiting to sync", s.Kept))
 	case peers.count == 0 && s.Alone == nil:
