@@ -149,11 +149,12 @@ func TestFakeAnnouncementsBlockNoNewcomer(t *testing.T) {
 	}
 }
 
-// TestTypedAddressReconnectsWithoutMulticast blocks multicast and changes every address, so the computers stay apart.
+// TestTypedAddressReconnectsWithoutMulticast blocks multicast and broadcast discovery and changes every address.
 // One typed address each reconnects them, and the doctor names the fault at each step.
 func TestTypedAddressReconnectsWithoutMulticast(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
+	needNftables(t)
 	const hosts = 4
 	l := newLAN(t, hosts, "v4")
 	l.startCoop(hosts)
@@ -168,6 +169,10 @@ func TestTypedAddressReconnectsWithoutMulticast(t *testing.T) {
 	l.waitUntil("two are connected", func() bool { return l.isFullMesh(2) })
 	doctor(0, "✓ network")
 
+	for i := range hosts { // ARP needs the switch to pass broadcasts
+		l.ip("netns", "exec", l.host(i), "nft", "add table ip f; add chain ip f in { type filter hook input priority 0; }; "+
+			"add rule ip f in ip daddr 255.255.255.255 drop")
+	}
 	last := 100
 	l.wantFastestWithin("a mesh from one address", 3, 5*time.Second, func() func() bool {
 		for _, stop := range stops {

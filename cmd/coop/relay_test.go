@@ -24,9 +24,7 @@ table ip router {
 // newInternet creates an isolated internet. Host 0 has a public address, and hosts 1 and 2 are behind
 // routers 3 and 4. With "random" their NAT is symmetric.
 func newInternet(t *testing.T, ports string) *testLAN {
-	if _, err := exec.LookPath("nft"); err != nil {
-		machine.Lacks(t, "there is no nft: install nftables")
-	}
+	needNftables(t)
 	l := newLAN(t, 5)
 	for _, i := range []int{0, 3, 4} {
 		l.ip("-n", l.host(i), "addr", "add", fmt.Sprintf("11.0.0.%d/24", i+1), "dev", "lan0")
@@ -90,5 +88,11 @@ func TestNewcomerJoinsThroughRelay(t *testing.T) {
 			l.mustRun(2, "listing", "add", "--offer", "--title", "Eggs")
 			l.waitUntil("Bo sees it", func() bool { return strings.Contains(l.mustRun(1, "listing", "list"), "Eggs") })
 		})
+	}
+}
+
+func needNftables(t *testing.T) {
+	if _, err := exec.LookPath("nft"); err != nil {
+		machine.Lacks(t, "there is no nft: install nftables")
 	}
 }

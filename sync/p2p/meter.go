@@ -39,7 +39,8 @@ func (m *meter) Read(b []byte) (int, error) {
 	k, err := m.Conn.Read(b)
 	if k > 0 {
 		m.lastRead.Store(int64(time.Since(m.opened)))
-		if sum := m.unanswered.Add(int64(k)); sum >= receiptBytes && sum-int64(k) < receiptBytes && m.receiptDue != nil {
+		sum := m.unanswered.Add(int64(k))
+		if sum >= receiptBytes && sum-int64(k) < receiptBytes && m.receiptDue != nil {
 			m.receiptDue.Reset(receiptDelay)
 		}
 	}

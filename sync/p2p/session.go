@@ -63,7 +63,7 @@ func (s *session) await(done <-chan struct{}) bool {
 func (n *Net) connected(c network.Conn) {
 	n.arrived(c)
 	p, anew := c.RemotePeer(), false
-	crossing := simultaneousDial + 2*latency(c) // or on a slow link each side would close the connection that it dialled
+	crossing := simultaneousDial + 2*latency(c) // or on a slow link each side would close the one that it dialled
 	for _, old := range n.host.Network().ConnsToPeer(p) {
 		switch {
 		case old == c:

@@ -110,23 +110,32 @@ func TestCrossingDialsSurviveOnSlowLink(t *testing.T) {
 	eventually(t, "they meet", func() bool { return len(ana.live()) == 1 && len(bo.live()) == 1 })
 }
 
-// One record takes 25 seconds here, and pings in both directions wait behind it.
+// One record takes 30 seconds here, and pings in both directions wait behind it.
 func TestProbesSpareLinkThatIsDelivering(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
+	for _, prober := range []string{"sender", "receiver"} { // apart, because one's ping is a sign of life to the other
+		t.Run(prober, func(t *testing.T) {
+			t.Parallel()
+			probeDuringDelivery(t, prober)
+		})
+	}
+}
+
+func probeDuringDelivery(t *testing.T, prober string) {
 	ana, bo := start(t, "Ana"), start(t, "Bo")
 	link := newSlowLink(t, ana, 0)
 	if err := bo.net.Dial(t.Context(), link.addr); err != nil {
 		t.Fatal(err)
 	}
 	until(t, "they gossip", func() bool { return ana.net.Gossips(bo.net.Host().ID()) })
+	time.Sleep(7 * time.Second) // for the checks that follow the first pulls
 	body := make([]byte, 15_000)
 	rand.Read(body)
-	link.perByte.Store(int64(25*time.Second) / int64(len(body)))
+	link.perByte.Store(int64(30*time.Second) / int64(len(body)))
 	r := ana.write("note", body)
 	eventually(t, "the record arrives", func() bool {
-		ana.net.Probe()
-		bo.net.Probe()
+		map[string]*node{"sender": ana, "receiver": bo}[prober].net.Probe()
 		if ana.ended.Load()+bo.ended.Load() > 0 {
 			t.Fatal("the link was cut")
 		}

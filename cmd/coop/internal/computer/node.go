@@ -186,7 +186,7 @@ func syncCmd(t *cli.Terminal) *cobra.Command {
 		Args: cli.Args(cobra.MaximumNArgs(1)),
 		Long: `Coop syncs automatically; this command does it right now. It syncs with all connected
 computers, or with one. Give a member's name, or an address that coop peers shows on their
-computer.
+computer. A host and port also work, such as 10.0.0.5:4001.
 
 With -, it asks for an invitation code of your co-op and connects to the addresses in it.`,
 		RunE: func(c *cobra.Command, a []string) error {

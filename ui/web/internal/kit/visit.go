@@ -50,6 +50,9 @@ func (v *Visit) Show(p Route) {
 	if v.Backend == nil {
 		out, err = p.Show(nil, v)
 	} else {
+		if v.Header.Get("HX-Request") == "" { // a page that is left open must cause no traffic
+			v.Backend.Node.Probe()
+		}
 		asked := v.Backend.Node.Read(v.Context(), func(d *desk.Desk) {
 			view := api.ViewOf(d, v.Speaker())
 			v.Translator = v.Server.withNouns(v.Translator, view.Nouns)
