@@ -177,7 +177,7 @@ var layers = map[string][]string{
 	"ui/web":                   {"node", "node/start", "ui/api", "ui/web/internal/books", "ui/web/internal/computer", "ui/web/internal/decide", "ui/web/internal/home", "ui/web/internal/kit", "ui/web/internal/market", "ui/web/internal/orders", "ui/web/internal/people", "ui/web/internal/shared"},
 	"ui/web/internal/kit":      {"crdt/", "node", "node/desk", "node/start", "node/wish", "ui/api", "ui/internal/markdown", "ui/words"},
 	"ui/web/internal/shared":   {"crdt/", "node/charset", "node/desk", "node/picture", "node/pricelist", "node/sheet", "node/statement", "node/wish", "ui/api", "ui/web/internal/kit", "ui/words"},
-	"ui/web/internal/webtest":  {"crdt/", "node/desk", "node/keys", "node/nodetest", "node/nodetest/machine", "node/start", "node/wish", "ui/api", "ui/web", "ui/web/internal/kit", "ui/words"},
+	"ui/web/internal/webtest":  {"crdt/", "internal/parse/parsetest", "node/desk", "node/keys", "node/nodetest", "node/nodetest/machine", "node/start", "node/wish", "ui/api", "ui/web", "ui/web/internal/kit", "ui/words"},
 	"ui/web/internal/market":   pageArea("node/pricelist", "ui/internal/markdown"),
 	"ui/web/internal/orders":   pageArea("node/pricelist", "ui/storefront"),
 	"ui/web/internal/decide":   pageArea("node/charset"),
@@ -186,7 +186,8 @@ var layers = map[string][]string{
 	"ui/web/internal/computer": pageArea("node/carry", "node/past", "node/reminder", "node/start", "ui/web/internal/people"),
 	"ui/web/internal/home":     pageArea("ui/web/internal/books", "ui/web/internal/computer", "ui/web/internal/decide", "ui/web/internal/market", "ui/web/internal/orders", "ui/web/internal/people"),
 
-	"internal/parse": {"crdt/amount", "crdt/arith", "crdt/listing", "crdt/reason"},
+	"internal/parse/parsetest": {"crdt/", "node/desk", "node/nodetest", "node/wish", "ui/api", "ui/words"},
+	"internal/parse":           {"crdt/amount", "crdt/arith", "crdt/listing", "crdt/reason"},
 
 	"crdt/internal/elgamal": {"crdt/record"},
 

@@ -4,6 +4,7 @@ import (
 	"html/template"
 	"time"
 
+	"coop/internal/parse"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -18,7 +19,7 @@ type periodsPage struct {
 }
 
 func showPeriods(v *api.View, _ *kit.Visit) (out kit.Page, err error) {
-	now := v.Now.UTC()
+	now := v.Today().Time()
 	d := periodsPage{ThisMonth: now.Format("2006-01"), CanVote: v.Me.Full()}
 	for month := time.January; month <= now.Month()+12; month++ {
 		d.Months = append(d.Months, time.Date(now.Year(), month, 15, 0, 0, 0, 0, time.UTC))
@@ -73,7 +74,7 @@ func signPeriod(v *kit.Visit) (string, error) {
 
 // Day formats the first or last day of a period.
 func (f booksHelpers) Day(day string) string {
-	at, _ := time.ParseInLocation(time.DateOnly, day, time.Local)
+	at, _ := parse.Day(day)
 	return f.FormatDay(at)
 }
 

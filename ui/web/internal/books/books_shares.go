@@ -2,12 +2,12 @@ package books
 
 import (
 	"slices"
-	"strconv"
 	"time"
 
 	"coop/crdt/amount"
 	"coop/crdt/ledger"
 	"coop/crdt/reason"
+	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -59,7 +59,7 @@ func loadSharesReview(v *api.View, r *kit.Visit, page sharesPage) (d sharesRevie
 	}
 	d = sharesReview{sharesPage: page, Action: r.Typed("action"), Gift: r.Typed("gift") != ""}
 	d.Class = d.Classes[slices.IndexFunc(d.Classes, func(o api.ShareClass) bool { return o.Code == string(c.Code) })]
-	d.Count, _ = strconv.Atoi(r.Typed("count"))
+	d.Count, _ = parse.Int[int](r.Typed("count"))
 	u, _ := v.State.People.Unit(c.Unit)
 	d.Value = ledger.FormatAmount(int64(d.Count)*c.Price, u)
 	switch d.Action {

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
+	"coop/internal/parse"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -38,7 +38,7 @@ func (f paymentFilter) Active() bool { return f != paymentFilter{} }
 
 // FilterDay formats the From or To field of a [paymentFilter] for display.
 func (f booksHelpers) FilterDay(typed string) string {
-	day, err := time.ParseInLocation(time.DateOnly, typed, time.Local)
+	day, err := parse.Day(typed)
 	if err != nil {
 		return typed
 	}

@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"time"
 
-	"coop/crdt/listing"
+	"coop/internal/parse"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -33,8 +33,8 @@ func showStatement(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	}
 	d.Continued = query.After != 0
 	d.Partial = d.Continued || d.Next != 0
-	d.Since, _ = listing.ParseDay(query.From, time.Local) // the query has validated both days
-	d.Until, _ = listing.ParseDay(query.To, time.Local)
+	d.Since, _ = parse.Day(query.From) // the query has validated both days
+	d.Until, _ = parse.Day(query.To)
 	file := "statement-" + d.Unit + "-" + d.Since.Format(time.DateOnly) + "-" + d.Until.Format(time.DateOnly)
 	switch q.Get("save") {
 	case "csv":

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"html/template"
 	"slices"
-	"strconv"
 	"time"
 
 	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/internal/parse"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -145,8 +145,8 @@ func showMinutes(v *api.View, r *kit.Visit) (kit.Page, error) {
 
 func downloadMeetingProof(v *api.View, r *kit.Visit) (kit.Page, error) {
 	typed := r.Query("records")
-	n, err := strconv.Atoi(cmp.Or(typed, "0"))
-	if err != nil {
+	n, ok := parse.Int[int](cmp.Or(typed, "0"))
+	if !ok {
 		return kit.Page{}, reason.New("request/number", "records", typed)
 	}
 	q := api.MeetingEvidenceQ{ID: r.PathValue("id"), Records: n, Whole: r.URL.Query().Has("whole")}

@@ -2,11 +2,11 @@ package decide
 
 import (
 	"html/template"
-	"strconv"
 	"time"
 
 	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -34,8 +34,8 @@ func outcomeOf(v *api.View, p api.Proposal) *api.Outcome {
 }
 
 func reportOutcome(v *kit.Visit) (string, error) {
-	progress, err := strconv.Atoi(v.Typed("progress"))
-	if err != nil {
+	progress, ok := parse.Int[int](v.Typed("progress"))
+	if !ok {
 		return "", reason.New("outcome/progress")
 	}
 	w := wish.ReportOutcome{Proposal: v.PathValue("id"), Text: v.Typed("text"), Progress: &progress}
@@ -55,5 +55,5 @@ func (f meetingHelpers) OutcomeState(state string, progress int) template.HTML {
 
 // ReviewDay returns the day of an outcome's next review, which must have one.
 func (meetingHelpers) ReviewDay(o api.Outcome) (time.Time, error) {
-	return time.ParseInLocation(time.DateOnly, o.Review, time.Local)
+	return parse.Day(o.Review)
 }

@@ -41,8 +41,9 @@ var pollSubject = kit.Subject{
 	Things:      map[string]kit.ThingPages{"discussion": {Path: "/discussions/", Icon: "message-circle"}},
 	ErrorFields: kit.ErrorFields{
 		"deadline": {"closes"}, "manage/not-later": {"closes"}, "manage/too-late": {"closes"}, "date": {"time"},
-		"meeting/start": {"time"},
-		"option":        {"options", "day"}, "template/name": {"name"}, "template/file": {kit.TableField},
+		"date/ambiguous": {"day", "on", "from", "until", "closes", "pickup", "expires", "review", "effect-*"},
+		"date/skipped":   {"closes", "start"}, "meeting/start": {"time"},
+		"option": {"options", "day"}, "template/name": {"name"}, "template/file": {kit.TableField},
 		"amend/no-change": {"text"}, "ballot": {"option", "mark-1", "place-1"}, "choice": {"mark-1", "place-1"},
 		"election/end-of-term": {"until"}, "election/no-role": {"role"}, "poll/option": {"options", "day", "effect-*"},
 		"poll/same-options": {"options", "day"}, "poll/seats": {"seats"},

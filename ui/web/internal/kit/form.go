@@ -5,11 +5,11 @@ import (
 	"html/template"
 	"reflect"
 	"slices"
-	"strconv"
 	"strings"
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/parse"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -100,8 +100,8 @@ func Redisplay(*Visit) (string, error) { return ShowAgain, nil }
 
 // OptionalNumber returns the whole number in a posted field, or 0 if the field is empty.
 func (v *Visit) OptionalNumber(name string) (int, error) {
-	n, err := strconv.ParseUint(cmp.Or(v.Typed(name), "0"), 10, 31)
-	if err != nil {
+	n, ok := parse.Int[int32](cmp.Or(v.Typed(name), "0"))
+	if !ok || n < 0 {
 		return 0, reason.New("request/number", name, v.Typed(name))
 	}
 	return int(n), nil

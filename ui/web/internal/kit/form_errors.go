@@ -8,12 +8,12 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 	"unicode/utf8"
 
 	"golang.org/x/net/html"
 
 	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/ui/api"
 )
@@ -97,9 +97,15 @@ func (f Frame) chooseField(why api.Said, fields map[string]*html.Node) (likelies
 
 // isMalformed reports whether a field for a date or a time has another kind of value.
 func isMalformed(field *html.Node, value string) bool {
-	layout, known := map[string]string{"date": time.DateOnly, "time": "15:04"}[attr(field, "type")]
-	_, err := time.Parse(layout, value)
-	return known && err != nil
+	switch attr(field, "type") {
+	case "date":
+		_, err := parse.Day(value)
+		return err != nil
+	case "time":
+		_, ok := parse.Clock(value)
+		return !ok
+	}
+	return false
 }
 
 // quotes reports whether an error, or one within it, has a value as an argument. It may give a long one by its length

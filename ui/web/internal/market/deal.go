@@ -9,6 +9,7 @@ import (
 	"coop/crdt/deal"
 	"coop/crdt/ledger"
 	"coop/crdt/reason"
+	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -83,7 +84,7 @@ func showDeal(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if p.Other = p.Provider; p.Provides {
 		p.Other = p.Recipient
 	}
-	if day, err := time.ParseInLocation(time.DateOnly, p.Day, time.Local); err == nil {
+	if day, err := parse.Day(p.Day); err == nil {
 		p.WorkDay = day
 	}
 	_, p.CancelAsked = d.Step(deal.CancelAsked)

@@ -4,6 +4,7 @@ import (
 	"net/url"
 	"time"
 
+	"coop/internal/parse"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -57,9 +58,9 @@ func showCalendar(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		}
 		p.Listing = &l
 	}
-	p.Month, _ = time.ParseInLocation(api.MonthLayout, month.Month, time.Local)
+	p.Month, _ = parse.Month(month.Month)
 	p.Weeks = weeksOf(p.Month, v.Now, month)
-	if day, err := time.ParseInLocation(time.DateOnly, r.FormValue("day"), time.Local); err == nil {
+	if day, err := parse.Day(r.FormValue("day")); err == nil {
 		p.Chosen, p.Bookings, p.Sales = day, bookingsOn(day, month.Bookings), salesOn(day, month.Sales)
 	}
 	if p.More = max(0, len(p.Bookings)-maxCalendarRows); p.More > 0 {

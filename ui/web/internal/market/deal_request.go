@@ -1,13 +1,13 @@
 package market
 
 import (
-	"strconv"
 	"strings"
 	"time"
 
 	"coop/crdt/deal"
 	"coop/crdt/ledger"
 	"coop/crdt/reason"
+	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -100,8 +100,8 @@ func typedQuantity(v *kit.Visit) (*int64, error) {
 	if v.Typed("count") == "" {
 		return nil, nil
 	}
-	n, err := strconv.ParseInt(v.Typed("count"), 10, 64)
-	if err != nil {
+	n, ok := parse.Int[int64](v.Typed("count"))
+	if !ok {
 		return nil, reason.New("request/number", "count", v.Typed("count"))
 	}
 	return &n, nil

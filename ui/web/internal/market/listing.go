@@ -9,6 +9,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -128,9 +129,9 @@ func parseListingForm(v *kit.Visit) (l wish.Listing, err error) {
 	field := func(name string) *string { return new(v.Typed(name)) }
 	ends := int64(0)
 	if typed := v.Typed("expires"); typed != "" {
-		last, ok := listing.ParseDay(typed, time.Local)
-		if !ok {
-			return l, reason.New("request/day", typed)
+		last, err := parse.Day(typed)
+		if err != nil {
+			return l, parse.Or(err, reason.New("request/day", typed))
 		}
 		ends = listing.EndOfDay(last).UnixMilli()
 	}

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"coop/crdt/reason"
+	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -25,7 +26,7 @@ func showShiftEdit(v *api.View, r *kit.Visit) (kit.Page, error) {
 	all, err := api.ShiftR.Answer(v, api.IDQ{ID: s.ID.String()})
 	d := shiftEditPage{Shift: all.Dates[0], Places: strconv.Itoa(int(s.Places)), Points: strconv.Itoa(int(s.Points))}
 	if typed := r.Query("date"); typed != "" {
-		n, _ := strconv.Atoi(typed)
+		n, _ := parse.Int[int](typed)
 		if n < 1 || n > len(all.Dates) {
 			return kit.Page{}, reason.New("shift/no-slot", n, len(all.Dates))
 		}

@@ -7,6 +7,7 @@ import (
 
 	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -57,7 +58,7 @@ func (d *printPage) recipients(v *api.View, q url.Values) []api.Who {
 
 func showHelperStatements(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	d := printPage{Month: shared.StartOfMonth(v.Now.Local())}
-	if month, err := time.ParseInLocation(monthValue, r.FormValue("month"), time.Local); err == nil {
+	if month, ok := parse.Month(r.FormValue("month")); ok {
 		d.Month = month
 	}
 	for _, who := range d.recipients(v, r.URL.Query()) {

@@ -5,13 +5,13 @@ import (
 	"html/template"
 	"os"
 	"runtime"
-	"strconv"
 	"strings"
 	"time"
 
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/parse"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -168,8 +168,8 @@ func typedCount(v *kit.Visit, field string, fallback int) (int, error) {
 	if typed == "" {
 		return fallback, nil
 	}
-	n, err := strconv.Atoi(typed)
-	if err != nil || n < 1 || n > maxTypedCount {
+	n, ok := parse.Int[int](typed)
+	if !ok || n < 1 || n > maxTypedCount {
 		return 0, reason.New("request/number", field, typed)
 	}
 	return n, nil

@@ -135,6 +135,7 @@ func (f FormTrial) Steps(at, do string, fields []string) (forms []FilledForm) {
 func (f FormTrial) Send(at, do string, fields ...string) (result string) {
 	f.T.Helper()
 	f.checkMarks(at, do, fields)
+	f.checkSpellings(at, do, fields)
 	first, second := f.Steps(at, do, fields), f.Steps(at, do, fields)
 	if first == nil {
 		f.T.Fatalf("%s has no form %q:\n%s", at, do, MainText(f.Get(at)))

@@ -34,6 +34,11 @@ var unreadFields = []string{
 // rowField matches the fields of forms that have any number of like rows. Only the rows in use are checked.
 var rowField = regexp.MustCompile(`^(pledge|owes|amount)-`)
 
+// ignores reports whether a field has no effect. key is as in [unreadFields].
+func (form FilledForm) ignores(key, name string) bool {
+	return slices.Contains(unreadFields, key) || rowField.MatchString(name) && form.Values.Get(name) == ""
+}
+
 // checkMarks sends a valid form once for each field into which a user types, with a wrong value there, and checks that
 // the answer marks that field alone.
 func (f FormTrial) checkMarks(at, do string, fields []string) {
@@ -48,7 +53,7 @@ func (f FormTrial) checkMarks(at, do string, fields []string) {
 	for _, field := range form.typed {
 		name := Attribute(field, "name")
 		key := route + " " + do + " " + name
-		if slices.Contains(unreadFields, key) || rowField.MatchString(name) && form.Values.Get(name) == "" {
+		if form.ignores(key, name) {
 			continue
 		}
 		wrong := FilledForm{Action: form.Action, Values: maps.Clone(form.Values)}

@@ -1,0 +1,100 @@
+package parsetest
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+// DryRun serves the API of a node. During [DryRun.Record] it refuses commands, and notes how they were read.
+type DryRun struct {
+	house *nodetest.House
+	api   http.Handler
+	now   time.Time // fixed, so that equal commands have equal bodies
+
+	mu      sync.Mutex
+	reading *Reading // nil unless it is recording
+}
+
+// Reading is what a command was taken to mean. It is zero if no command was given.
+type Reading struct {
+	Records string // the kind and a hash of each record, whether or not the rules would allow it
+	Refusal string // a reason code
+}
+
+// NewDryRun returns a handler for the node of h.
+func NewDryRun(h *nodetest.House) *DryRun {
+	return &DryRun{house: h, api: api.New(h.Node, words.English, api.Process{}), now: h.Now()}
+}
+
+// Record calls f, and returns the reading of the last command that f sent.
+func (d *DryRun) Record(f func()) (reading Reading) {
+	into := func(r *Reading) {
+		d.mu.Lock()
+		defer d.mu.Unlock()
+		d.reading = r
+	}
+	into(&reading)
+	defer into(nil)
+	f()
+	return
+}
+
+func (d *DryRun) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	name := strings.TrimPrefix(r.URL.Path, api.Base+"do/")
+	i := slices.IndexFunc(api.Wanted, func(row api.Wish) bool { return row.Name == name })
+	d.mu.Lock()
+	if i < 0 || d.reading == nil {
+		d.mu.Unlock()
+		d.api.ServeHTTP(w, r)
+		return
+	}
+	defer d.mu.Unlock()
+	*d.reading = Reading{}
+	if statements, err := d.read(api.Wanted[i], r); err != nil {
+		d.reading.Refusal = reason.Of(err).Code
+	} else {
+		for _, s := range statements {
+			d.reading.Records += fmt.Sprintf("%s:%.6x ", s.Kind, sha256.Sum256(s.Body))
+		}
+	}
+	r.Body = io.NopCloser(strings.NewReader(Unreadable)) // so that the API answers with an error
+	d.api.ServeHTTP(w, r)
+}
+
+func (d *DryRun) read(row api.Wish, r *http.Request) (all []wish.Statement, err error) {
+	value := reflect.New(row.Type)
+	if err := json.NewDecoder(r.Body).Decode(value.Interface()); err != nil {
+		return nil, err
+	}
+	if sale, ok := value.Interface().(*wish.OpenSale); ok {
+		sale.Source = record.ID{1}.String() // it would be random
+	}
+	owner, err := url.PathUnescape(r.Header.Get(api.BehalfHeader))
+	if err != nil {
+		return nil, err
+	}
+	unread := d.house.Node.Read(r.Context(), func(view *desk.Desk) {
+		view.Now = d.now
+		author := &wish.Author{Desk: view, Key: d.house.Home.Device(), Held: func(record.ID) int64 { return 0 }}
+		all, err = wish.OnBehalfOf(owner, value.Elem().Interface().(wish.Wish)).Statements(author)
+	})
+	return all, cmp.Or(unread, err)
+}
