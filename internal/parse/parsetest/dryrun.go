@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"net/url"
 	"reflect"
-	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -58,17 +57,16 @@ func (d *DryRun) Record(f func()) (reading Reading) {
 }
 
 func (d *DryRun) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	name := strings.TrimPrefix(r.URL.Path, api.Base+"do/")
-	i := slices.IndexFunc(api.Wanted, func(row api.Wish) bool { return row.Name == name })
+	command := commandAt(strings.TrimPrefix(r.URL.Path, api.Base))
 	d.mu.Lock()
-	if i < 0 || d.reading == nil {
+	if command == nil || d.reading == nil {
 		d.mu.Unlock()
 		d.api.ServeHTTP(w, r)
 		return
 	}
 	defer d.mu.Unlock()
 	*d.reading = Reading{}
-	if statements, err := d.read(api.Wanted[i], r); err != nil {
+	if statements, err := d.read(command, r); err != nil {
 		d.reading.Refusal = reason.Of(err).Code
 	} else {
 		for _, s := range statements {
@@ -79,8 +77,21 @@ func (d *DryRun) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	d.api.ServeHTTP(w, r)
 }
 
-func (d *DryRun) read(row api.Wish, r *http.Request) (all []wish.Statement, err error) {
-	value := reflect.New(row.Type)
+// commandAt returns the type of the command that is posted to a path, or nil.
+func commandAt(path string) reflect.Type {
+	if path == api.OpenOrderR.Path {
+		return reflect.TypeFor[wish.OpenOrder]()
+	}
+	for _, row := range api.Wanted {
+		if path == "do/"+row.Name {
+			return row.Type
+		}
+	}
+	return nil
+}
+
+func (d *DryRun) read(command reflect.Type, r *http.Request) (all []wish.Statement, err error) {
+	value := reflect.New(command)
 	if err := json.NewDecoder(r.Body).Decode(value.Interface()); err != nil {
 		return nil, err
 	}

@@ -4,11 +4,13 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
+	"coop/internal/parse"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -99,6 +101,9 @@ listed separately.`,
 
 // printStatement prints an opening balance, the transactions since then, and the pending payments.
 func printStatement(t *cli.Terminal, s api.StatementA, from string) {
+	if day, err := parse.Day(from); err == nil {
+		from = day.Format(time.DateOnly)
+	}
 	var rows [][]string
 	if !t.Quiet {
 		rows = append(rows, []string{

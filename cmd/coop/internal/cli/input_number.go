@@ -14,12 +14,15 @@ import (
 func ReadNumbersAlike(c *cobra.Command) {
 	c.Flags().VisitAll(func(f *pflag.Flag) {
 		switch f.Value.Type() {
-		case "int", "int64", "uint", "uint32", "uint64":
+		case "int", "int64", "intSlice", "uint", "uint16", "uint32", "uint64":
 			f.Value = numberValue{f.Value}
 		case "duration":
-			if f.Value = (durationValue{f.Value}); f.DefValue == "0s" {
-				f.DefValue = "0" // the help leaves out only this spelling, for a type that pflag does not know
-			}
+			f.Value = durationValue{f.Value}
+		default:
+			return
+		}
+		if f.DefValue == "0s" || f.DefValue == "[]" {
+			f.DefValue = "" // or the help would show it, now that pflag does not know the type
 		}
 	})
 	for _, sub := range c.Commands() {

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
+	"coop/crdt/reason"
 	"coop/internal/parse"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -25,7 +26,7 @@ For a code that you post in public, use --ask. A membership admin must then appr
 join request.`,
 		Example: "coop invite --uses 20 --until 30d --ask",
 		RunE: func(c *cobra.Command, _ []string) error {
-			if err := parseValidityHours(expires, &q.Hours); err != nil {
+			if err := parseValidityHours(expires, t.Now(), &q.Hours); err != nil {
 				return err
 			}
 			t.Note("  anyone who joins receives all of the co-op's records, even as a guest")
@@ -41,11 +42,17 @@ join request.`,
 	return c
 }
 
-func parseValidityHours(text string, hours *int) error {
+// parseValidityHours reads a duration or a last day. Invitations last whole hours, so it rounds the latter up.
+func parseValidityHours(text string, now time.Time, hours *int) error {
 	if text == "" {
 		return nil
 	}
 	d, ok := parse.Duration(text)
+	if day, err := parse.Day(text); err == nil {
+		d, ok = parse.NextDay(day).Add(time.Hour-1).Sub(now), true
+	} else if reason.Is(err, "date/ambiguous") {
+		return err
+	}
 	if !ok || d < time.Hour {
 		return cli.UsageError("--until must be at least one hour, such as 7d or 12h, not %q", text)
 	}
