@@ -127,7 +127,7 @@ func (s Speaker) place(place string, args []reason.Arg) string {
 		return s.Language.Period(from, until)
 	}
 	number, nouns, counts := strings.Cut(place, " ")
-	digits := strings.TrimRight(number, "q#!.,_;tnd")
+	digits := strings.TrimRight(number, "q#!.,_;tndc")
 	i, err := strconv.Atoi(digits)
 	if err != nil || i >= len(args) {
 		return "{" + place + "}"
