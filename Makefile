@@ -128,7 +128,7 @@ pin: ## add the compatibility fixture of the commit RELEASE
 	@$(TEST) ./cmd/compat -run '^TestPin$$' -count 1 -pin $(RELEASE)
 
 sim: ## simulate SEEDS co-ops for 30 days each, starting at seed FIRST
-	$(TEST) ./sync/simnet -run Invariants -seeds $(SEEDS) -traders $(SEEDS) -first $(FIRST) -days 30
+	$(TEST) ./sync/simnet -run Invariants -seeds $(SEEDS) -traders $(SEEDS) -remotes $(SEEDS) -first $(FIRST) -days 30
 
 fuzz: ## run each fuzz test in the folder BELOW for the duration FUZZ
 	@for f in $$(grep -rlE '^func Fuzz' --include='*_test.go' $(BELOW)); do \

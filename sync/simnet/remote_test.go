@@ -11,7 +11,7 @@ import (
 
 var remotes = flag.Uint64("remotes", 4, "how many simulated co-ops sync by drive and radio")
 
-func TestEveryContactAdvancesARemoteCoop(t *testing.T) {
+func TestRemoteCoopsKeepInvariants(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	var sum simnet.Stats
