@@ -2,6 +2,7 @@ package clock
 
 import (
 	"log/slog"
+	"slices"
 	"time"
 
 	"coop/crdt/coop"
@@ -122,7 +123,13 @@ func (m *Monitor) Confirm() {
 	m.Check()
 }
 
-func (m *Monitor) peerClocks() []Other { return Others(m.cfg.Replica.Peers(), m.cfg.Coop) }
+// peerClocks leaves out the offsets that were measured before the local clock jumped. Live peers report their time
+// every few minutes, so an older report shows a jump.
+func (m *Monitor) peerClocks() []Other {
+	now := m.cfg.Now().UnixMilli()
+	stale := func(p replica.Peer) bool { return p.Live && isSkewed(now-p.TimedAt.UnixMilli()) }
+	return Others(slices.DeleteFunc(m.cfg.Replica.Peers(), stale), m.cfg.Coop)
+}
 
 // save stores the state if it has changed enough. A failed save is retried after
 // the next change, not on every check.

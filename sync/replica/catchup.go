@@ -35,6 +35,8 @@ func (r *Replica) noteWakeUp(now time.Time) {
 	if asleep && r.cfg.CatchUp {
 		*c = catchUp{until: now.Add(maxCatchUp)}
 		r.duty.planned = 0 // the timers may have stood still too
+		r.duty.clockAt = time.Time{}
+		r.sendTime(now)
 		for _, id := range r.sessionIDs() {
 			r.pull(id)
 		}

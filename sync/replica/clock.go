@@ -14,13 +14,18 @@ const clockEvery = 5 * time.Minute
 // wireTime returns now in Unix milliseconds, clamped to the range that messages allow.
 func wireTime(now time.Time) int64 { return min(max(now.UnixMilli(), 0), record.MaxTime) }
 
-// noteClock records the offset of the peer's clock if m carries its time.
-func (s *session) noteClock(now time.Time, m wire.Message) {
+// noteClock records the offset of the peer's clock if m carries its time. A peer whose clock has jumped gets this
+// node's time in return, so that it can check its new reading before it acts on a deadline.
+func (r *Replica) noteClock(now time.Time, s *session, m wire.Message) {
 	switch m := m.(type) {
 	case wire.Hello:
-		s.ahead, s.timed = m.Time-wireTime(now), true
+		s.ahead, s.timedAt = m.Time-wireTime(now), now
 	case wire.Clock:
-		s.ahead, s.timed = m.Time-wireTime(now), true
+		jump := m.Time - wireTime(now) - s.ahead
+		s.ahead, s.timedAt = s.ahead+jump, now
+		if max(jump, -jump) >= ClockSkew.Milliseconds() && len(s.outbox) == 0 && s.stage == stageLive {
+			r.send(s, wire.Clock{Time: wireTime(now)})
+		}
 	}
 }
 

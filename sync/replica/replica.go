@@ -428,7 +428,8 @@ func (r *Replica) Peers() []Peer {
 		s := r.sessions[id]
 		peers = append(peers, Peer{
 			Session: id, Transport: s.transport, Device: s.device, Live: s.stage == stageLive, Heard: s.lastReceived,
-			Ahead: s.ahead, Timed: s.timed, Agent: s.agent, Equal: s.digest == r.coop.History().Digest(), Left: s.left,
+			Ahead: s.ahead, Timed: !s.timedAt.IsZero(), TimedAt: s.timedAt,
+			Agent: s.agent, Equal: s.digest == r.coop.History().Digest(), Left: s.left,
 			Waits: s.waitReason, Delays: s.delays && s.digest != r.coop.History().Digest(), Accepted: s.accepted,
 		})
 	}
@@ -449,6 +450,7 @@ type Peer struct {
 	Accepted  int           // number of records that this node has accepted in the current or last pull
 	Waits     reason.Reason // why the peer is making this node wait, if it is
 	Timed     bool          // whether the peer has reported its time
+	TimedAt   time.Time     // when it last did, by this node's clock
 	Ahead     int64         // how far the peer's clock is ahead of this node's, in milliseconds
 }
 

@@ -47,8 +47,8 @@ type session struct {
 	lastReceived time.Time
 	pace         pace
 
-	ahead int64 // how far the peer's clock was ahead at its last report, in milliseconds
-	timed bool  // whether the peer has reported its time
+	ahead   int64     // how far the peer's clock was ahead at its last report, in milliseconds
+	timedAt time.Time // when that report arrived, or zero
 
 	responded bool            // whether a complete pull response has been sent to the peer
 	addrs     uint64          // serial number of the last address list sent to the peer
@@ -210,7 +210,7 @@ func (r *Replica) Message(now time.Time, id SessionID, m wire.Message) {
 		r.bye(s, wire.ErrUnexpected)
 		return
 	}
-	s.noteClock(now, m)
+	r.noteClock(now, s, m)
 	if err := r.handle(now, s, m); err != nil {
 		r.bye(s, err)
 	}

@@ -59,7 +59,7 @@ func TestTwoVillagesDecideAlikeForAMonth(t *testing.T) {
 			t.Errorf("Bo's clock warning is %q", got)
 		}
 		bo.setClock(7 * day)
-		bo.await("Bo's node notices", func() bool { return bo.status().Clock.Code != "clock/before-coops" })
+		bo.await("Bo's node notices", func() bool { return bo.status().Clock.Code == "" })
 		bo.do("vote", van, "no")
 	})
 	v.on(8, "the radio fails during a backlog", func() {
