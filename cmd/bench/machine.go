@@ -74,7 +74,7 @@ func watchOwnMemory() (most func() float64) {
 }
 
 // idled is the report of a child process whose node was idle.
-type idled struct{ Core, Memory, Own, Written, Wire float64 }
+type idled struct{ Core, Memory, Own, Written float64 }
 
 // idle measures an idle node with 1,000 listings and one peer for a minute.
 func (b *bench) idle() {
@@ -87,7 +87,6 @@ func (b *bench) idle() {
 	b.print("idle memory", 0, "MB", []float64{got.Memory}, nil)
 	b.print("idle memory that is no file's", 0, "MB", []float64{got.Own}, nil)
 	b.print("idle disk", 0, "B", []float64{got.Written}, nil)
-	b.print("idle wire a minute", 0, "B", []float64{got.Wire}, nil)
 }
 
 func rest(dir, code, long string) (out idled) {
@@ -99,9 +98,9 @@ func rest(dir, code, long string) (out idled) {
 	p.await(func(v desk.Desk) bool { return v.Joined && v.Me.ID != (record.ID{}) })
 	time.Sleep(d / 4) // let the traffic caused by joining settle
 	written := func() float64 { return counter("/proc/self/io", "\nwrite_bytes:") }
-	wrote, sent := written(), loopback()
+	wrote := written()
 	out.Core = 100 * cpu(func() { time.Sleep(d) }) / d.Seconds()
-	out.Written, out.Wire = written()-wrote, (loopback()-sent)/d.Minutes()
+	out.Written = written() - wrote
 	out.Memory = counter("/proc/self/status", "VmRSS:") / 1024
 	out.Own = ownMemory()
 	return out

@@ -88,8 +88,7 @@ var works = []work{
 	{"answers", (*bench).answers, append([]string{
 		"answer status", "answer proposals", "answer listings", "answer payments", "answer status after a record",
 	}, pageLines()...)},
-	{"idle", (*bench).idle, []string{"idle", "idle memory", "idle memory that is no file's",
-		"idle disk", "idle wire a minute"}},
+	{"idle", (*bench).idle, []string{"idle", "idle memory", "idle memory that is no file's", "idle disk"}},
 	{"crowd", (*bench).crowd, []string{"crowd: all have joined", "crowd: all have an item"}},
 	{"terms", (*bench).terms, []string{"change of tellers, the last against the first",
 		"start after changes of tellers", "start after changes of tellers memory"}},
