@@ -1,7 +1,6 @@
 package compat
 
 import (
-	"flag"
 	"fmt"
 	"os"
 	"slices"
@@ -11,8 +10,6 @@ import (
 	"testing"
 	"time"
 )
-
-var measuredProgram = flag.String("program", "", "measure this build of Coop instead of the working tree's")
 
 // The workload of [BenchmarkTargetBaskets].
 const (
@@ -27,10 +24,7 @@ const (
 // BenchmarkTargetBaskets measures the processor time that one basket costs a member's node (target 2 ms) and a
 // teller's, while 40 households save their baskets at once. Each runs the real program.
 func BenchmarkTargetBaskets(b *testing.B) {
-	program := *measuredProgram
-	if program == "" {
-		program = currentProgram(b)
-	}
+	program := currentProgram(b)
 	for b.Loop() {
 		l := newLab(b, only(program))
 		homes, order := l.foundFoodCoop()

@@ -6,6 +6,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -27,6 +28,8 @@ const maxWait = 90 * time.Second
 // loopback keeps a node's traffic on this computer.
 var loopback = []string{"--listen", "127.0.0.1:0", "--no-mdns"}
 
+var givenProgram = flag.String("program", "", "use this build of Coop instead of the working tree's")
+
 var buildDir string
 
 func TestMain(m *testing.M) {
@@ -45,6 +48,9 @@ var buildCurrent = sync.OnceValues(func() ([]byte, error) {
 // currentProgram returns the path of the program built from the working tree.
 func currentProgram(t testing.TB) string {
 	t.Helper()
+	if *givenProgram != "" {
+		return *givenProgram
+	}
 	if out, err := buildCurrent(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
