@@ -85,7 +85,7 @@ var (
 		"eingang einnahme in deposit income ingreso")
 	bookedWords = wordSet("booked book completed complete posted cleared settled paid succeeded executed reconciled",
 		"gebucht umsatzgebucht abgeschlossen ausgefuhrt completado contabilizado realizado termine comptabilise",
-		"completato contabilizzato contabilizzata eseguito voltooid geboekt")
+		"completato contabilizzato contabilizzata eseguito voltooid geboekt processed verarbeitet procesado")
 	unbookedWords = wordSet("pending vorgemerkt umsatzvorgemerkt offen pendiente enattente inbehandeling reserved",
 		"reverted declined failed cancelled canceled rejected denied void voided scheduled ausstehend storniert",
 		"abgelehnt fehlgeschlagen cancelado cancelada rechazado rechazada anulado annule refuse annullato",

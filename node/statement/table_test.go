@@ -22,6 +22,7 @@ func TestClearTablesNeedNoLayout(t *testing.T) {
 		{"Fecha;D/H;Importe|@14;H;50,00|@15;D;20,00", ""},
 		{"Transaction Date,Posted Date,Debit,Credit|@20,,9,|@01,@14,,50|@02,@15,20,|All of it,,20,50", ""},
 		{"Date,Gross,Fee,Net|@14,51.60,-1.60,50.00|@15,-21.25,1.25,-20.00", ""},
+		{"Date,Status,Amount|@14,Processed,50|@15,Processed,-20", ""},
 		{"Date,Outcome,Value|@14,Completed,50|@15,Cancelled,30|@15,Completed,-20", ""},
 		{"Date,Amount,Debit,Credit|@14,55.00,,50.00|@15,22.00,20.00,", ""},
 		{"Date,Debit,Credit|@14,,50|@15,20,|@16,5,|@17,-5,", "; 2026-03-16 -5.00; 2026-03-17 5.00"},
