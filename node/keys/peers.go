@@ -59,6 +59,8 @@ func (h *Home) PeerAddrs() (addrs []string) {
 
 // RememberPeer records the addresses at which device was seen. When the list is
 // full, the oldest entries are dropped.
+//
+// Deprecated: Use [Home.RememberPeers].
 func (h *Home) RememberPeer(device record.Key, addrs []string) error {
 	met := make([]Met, len(addrs))
 	for i, a := range addrs {
