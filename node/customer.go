@@ -5,13 +5,17 @@ import (
 	"time"
 
 	"coop/crdt/coop"
+	"coop/crdt/record"
 	"coop/crdt/sale"
+	"coop/node/desk"
 	"coop/sync/replica"
 )
 
 const (
 	requestPause    = time.Second      // the least time between two exchanges with the storefront's host
 	requestInterval = 20 * time.Second // between two exchanges while there is nothing to send
+	// idleRequestInterval applies while the user sells nothing. A request for a withdrawn listing may still arrive.
+	idleRequestInterval = time.Hour
 )
 
 // A storefrontNetwork is a [Network] that can reach the customers' requests on the always-on node.
@@ -26,7 +30,8 @@ func (n *Node) CustomersChanged(ctx context.Context) error { return n.read(ctx, 
 func (n *Node) keepFetchingRequests(network storefrontNetwork) {
 	ctx := context.Background()
 	_ = n.read(ctx, func() { n.followers[n.requestsDue] = struct{}{} })
-	var next time.Time // when to ask without a reason
+	var next time.Time      // when a seller asks without a reason
+	var idleUntil time.Time // when anyone else does
 	for n.pauseRequests() {
 		var s *coop.State
 		var host replica.SessionID
@@ -38,23 +43,40 @@ func (n *Node) keepFetchingRequests(network storefrontNetwork) {
 			n.cfg.Log.Debug("expired requests of customers were not deleted", "error", err)
 		}
 		if !connected {
-			next = time.Time{}
+			next, idleUntil = time.Time{}, time.Time{}
 			continue
 		}
 		if !time.Now().After(next) && n.Customers.NextLetter(s) == nil {
 			continue
 		}
-		next = time.Now().Add(requestInterval)
+		idle := len(n.Customers.All()) == 0 && !sellsToPublic(s, n.cfg.Home.Device().Public())
+		if idle && time.Now().Before(idleUntil) {
+			continue
+		}
+		next, idleUntil = time.Now().Add(requestInterval), time.Time{}
 		ask := func(b []byte) ([]byte, error) { return network.AskStorefront(ctx, host, b) }
 		changed, err := n.Customers.Exchange(s, n.cfg.Home.Device(), n.cfg.Now(), ask)
 		if err != nil {
 			n.cfg.Log.Debug("customers' requests were not updated", "error", err)
+		} else if idle {
+			idleUntil = time.Now().Add(idleRequestInterval)
 		}
 		if changed {
 			next = time.Time{}
 			_ = n.CustomersChanged(ctx) // fails only if the node has stopped
 		}
 	}
+}
+
+// sellsToPublic reports whether the owner of a device is a buyer or has a listing in the storefront.
+func sellsToPublic(s *coop.State, device record.Key) bool {
+	me, _ := s.People.Author(device)
+	for id := range s.Sales.Public.All() {
+		if l, ok := s.Listings.Get(id); ok && desk.OwnerOf(s, l) == me.ID {
+			return true
+		}
+	}
+	return s.People.MayBuy(me)
 }
 
 // pauseRequests waits until there may be something to exchange, and reports whether the node still runs.

@@ -34,10 +34,7 @@ func (e Envelope) waitsFor(device record.Key) bool {
 
 // Seal splits an order into one request for each payee and unit, and encrypts each to its sellers' devices.
 func Seal(d *desk.Desk, order desk.Request) (all []Envelope, err error) {
-	products := map[string]desk.Product{}
-	for _, p := range desk.PublicProducts(d.State, d.Now) {
-		products[p.Key] = p
-	}
+	products := desk.PublicProductsFor(d.State, d.Now, order.Items)
 	for left := slices.Clone(order.Items); len(left) > 0; {
 		first, offered := products[left[0].Product]
 		if !offered {

@@ -2,6 +2,7 @@ package desk
 
 import (
 	"cmp"
+	"iter"
 	"maps"
 	"slices"
 	"strings"
@@ -61,37 +62,55 @@ type FreeTime struct {
 
 // PublicProducts returns what the committed state offers to the public, by category and title.
 func PublicProducts(s *coop.State, now time.Time) []Product {
-	all := productsIn(s, s.Minuted, now)
-	slices.SortStableFunc(all, func(a, b Product) int {
+	return slices.SortedStableFunc(productsIn(s, s.Minuted, now), func(a, b Product) int {
 		return cmp.Or(strings.Compare(a.Category, b.Category), strings.Compare(a.Title, b.Title))
 	})
-	return all
 }
 
-func productsIn(s *coop.State, a *coop.Acts, now time.Time) (all []Product) {
-	front, open := a.Sales.Storefront()
-	if !open {
-		return nil
+// PublicProductsFor returns those of the [PublicProducts] whose keys the items name, by key.
+func PublicProductsFor(s *coop.State, now time.Time, items []SaleItem) map[string]Product {
+	found, wanted := map[string]Product{}, map[string]bool{}
+	for _, item := range items {
+		wanted[item.Product] = true
 	}
-	for id := range a.Sales.Public.All() {
-		// Taking a listing off the site does not wait for the tellers.
-		if l, ok := s.Listings.Get(id); ok && s.Sales.Public.Has(id) && Publishable(s, l, now) {
-			all = append(all, listingProduct(s, a, l, now))
+	for p := range productsIn(s, s.Minuted, now) {
+		if wanted[p.Key] {
+			found[p.Key] = p
+		}
+		if len(found) == len(wanted) {
+			break
 		}
 	}
-	if front.Shelf {
-		all = append(all, shelfProducts(a)...)
-	}
-	for o := range a.Orders.Active() {
-		closed := o.Status != order.Open || o.ClosesAt != 0 && o.ClosesAt <= now.UnixMilli()
-		if !closed && slices.Contains(front.Suppliers, o.Supplier) {
-			all = append(all, orderProducts(a, o)...)
+	return found
+}
+
+func productsIn(s *coop.State, a *coop.Acts, now time.Time) iter.Seq[Product] {
+	return func(yield func(Product) bool) {
+		front, open := a.Sales.Storefront()
+		if !open {
+			return
+		}
+		offer := func(p Product) bool {
+			p.Key = ledger.PartyOf(p.goods.Listing, p.goods.Order, p.goods.Code, p.goods.Per).String()[:productKeyLen]
+			return yield(p)
+		}
+		for id := range a.Sales.Public.All() {
+			// Taking a listing off the site does not wait for the tellers.
+			l, ok := s.Listings.Get(id)
+			if ok && s.Sales.Public.Has(id) && Publishable(s, l, now) && !offer(listingProduct(s, a, l, now)) {
+				return
+			}
+		}
+		if front.Shelf && !offerShelf(a, offer) {
+			return
+		}
+		for o := range a.Orders.Active() {
+			closed := o.Status != order.Open || o.ClosesAt != 0 && o.ClosesAt <= now.UnixMilli()
+			if !closed && slices.Contains(front.Suppliers, o.Supplier) && !offerOrder(a, o, offer) {
+				return
+			}
 		}
 	}
-	for i, p := range all {
-		all[i].Key = ledger.PartyOf(p.goods.Listing, p.goods.Order, p.goods.Code, p.goods.Per).String()[:productKeyLen]
-	}
-	return all
 }
 
 // Publishable reports whether the storefront shows a listing once its owner has published it.
@@ -144,18 +163,23 @@ func freeTimes(a *coop.Acts, id record.ID, free int64, start time.Time) (all []F
 	return all
 }
 
-func shelfProducts(a *coop.Acts) (all []Product) {
+// offerShelf passes the shop's goods to offer, and reports whether it wants more.
+func offerShelf(a *coop.Acts, offer func(Product) bool) bool {
 	for _, item := range a.Shop.Items.All() {
-		all = append(all, Product{
+		p := Product{
 			Kind: "shelf", Payee: item.Fund, Title: item.Name, Price: reason.Amount{N: item.Price, Unit: item.Unit},
 			Priced: true, Weighed: item.Article().Weighed(), Step: 1, Counted: true, Stock: max(0, item.Quantity),
 			Code: item.Code, goods: sale.Goods{Code: item.Code, Per: item.Per},
-		})
+		}
+		if !offer(p) {
+			return false
+		}
 	}
-	return all
+	return true
 }
 
-func orderProducts(a *coop.Acts, o order.Order) (all []Product) {
+// offerOrder is like [offerShelf] for the articles of an order.
+func offerOrder(a *coop.Acts, o order.Order, offer func(Product) bool) bool {
 	p := Product{Kind: "order", Payee: o.Fund, Priced: true, Order: o.Title}
 	if o.ClosesAt != 0 {
 		p.ClosesAt = time.UnixMilli(o.ClosesAt)
@@ -167,9 +191,11 @@ func orderProducts(a *coop.Acts, o order.Order) (all []Product) {
 		p.Title, p.Category, p.Text, p.Measure = x.Name, x.Category, x.Note, x.Measure
 		p.Price, p.Weighed, p.Step = reason.Amount{N: x.Price(o.Markup), Unit: o.Unit}, x.Weighed(), x.Step
 		p.Code, p.goods = x.Code, sale.Goods{Order: o.ID, Code: x.Code, Per: x.Per}
-		all = append(all, p)
+		if !offer(p) {
+			return false
+		}
 	}
-	return all
+	return true
 }
 
 // Sells reports whether the user is a seller of p.

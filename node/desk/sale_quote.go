@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -48,7 +49,7 @@ func (d *Desk) Quote(items []SaleItem) (q Quote, err error) {
 		return q, reason.New("sale/lines", sale.MaxLines)
 	}
 	if d.products == nil {
-		d.products = productsIn(d.State, &d.State.Acts, d.Now)
+		d.products = slices.Collect(productsIn(d.State, &d.State.Acts, d.Now))
 	}
 	for i, item := range items {
 		p, err := FindProduct(d.products, item.Product, d.Sells)
