@@ -110,17 +110,18 @@ func surplusChoices(*desk.Desk) []Choice {
 	}
 }
 
-// readSurplusChoice refuses a dividend that exceeds the surplus, unless the user confirms that. Older rules cannot
-// carry the confirmation.
+// readSurplusChoice refuses a dividend that exceeds the surplus if the user said that it must not. Otherwise it marks
+// such a dividend for the voters. Older rules cannot carry the mark.
 func readSurplusChoice(a *Author, typed string, _ Values, b *books.DividendBody) error {
+	var excess error
+	if a.State.BooksEnv().CheckPayable(*b) == nil { // otherwise trying the effect reports the obstacle
+		excess = desk.CheckDividend(a.State, b.Unit, b.Amount, b.From, b.To)
+	}
 	switch typed {
-	case "", withinSurplus:
-		if a.State.BooksEnv().CheckPayable(*b) != nil {
-			return nil // trying the effect reports that, which no confirmation would help
-		}
-		return desk.CheckDividend(a.State, b.Unit, b.Amount, b.From, b.To)
-	case aboveSurplus:
-		b.AboveSurplus = a.State.People.Has(member.FinancialYears)
+	case withinSurplus:
+		return excess
+	case "", aboveSurplus:
+		b.AboveSurplus = (typed == aboveSurplus || excess != nil) && a.State.People.Has(member.FinancialYears)
 		return nil
 	}
 	return errSyntax

@@ -13,6 +13,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/parse"
+	"coop/node/desk"
 )
 
 type (
@@ -189,4 +190,20 @@ func getDividend(v *View, q DividendQ) (out DividendA, err error) {
 	}
 	slices.SortStableFunc(out.Portions, func(a, b Portion) int { return compareNames(a.Who, b.Who) })
 	return out, nil
+}
+
+// describeExcess returns a warning if p is open and has a dividend that exceeds the surplus, and otherwise nil.
+func describeExcess(v *View, p proposal.Proposal) *Said {
+	for _, e := range p.Effects {
+		if e.Kind != proposal.EffectDividend || p.Status != proposal.StatusOpen {
+			continue
+		}
+		b := proposal.BodyOf[books.DividendBody](e)
+		if err := desk.CheckDividend(v.State, b.Unit, b.Amount, b.From, b.To); err != nil {
+			said := v.localize(reason.Of(err))
+			said.Hint = "" // it is for an author who was refused
+			return said
+		}
+	}
+	return nil
 }

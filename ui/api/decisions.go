@@ -59,6 +59,8 @@ type (
 		Waits      *Said  `json:"waits,omitempty"`  // what confirmation is waiting for
 		// what it would let an always-on node do
 		Powers []*Said `json:"powers,omitempty"`
+		// a warning that it is open and would pay a dividend above the surplus
+		Excess *Said `json:"excess,omitempty"`
 		// tellers whom it would remove although a forced change appointed them after it was opened
 		Unseats  []Who     `json:"unseats,omitempty"`
 		Comments []Comment `json:"comments,omitempty"`
@@ -511,6 +513,7 @@ func (v *View) proposal(p proposal.Proposal) Proposal {
 	for _, power := range v.HostPowers(proposal.AllEffects(p.Effects, v.State.Proposals.PollOf(p.ID).Choices)) {
 		out.Powers = append(out.Powers, v.localize(power))
 	}
+	out.Excess = describeExcess(v, p)
 	if who := v.Unseats(p); who != nil {
 		out.Unseats = v.whos(who)
 	}

@@ -382,7 +382,7 @@ func PrintProposal(t *cli.Terminal, p api.Proposal) {
 		printBooksEffect(t, e)
 	}
 	printAttachments(t, p.Attachments)
-	t.PrintFields("warning", TellerRemovalWarning(t, p))
+	t.PrintFields("warning", TellerRemovalWarning(t, p), "warning", cli.FormatMessage(p.Excess))
 	for _, power := range p.Powers {
 		t.PrintFields("warning", cli.Line(power.Text))
 	}

@@ -36,12 +36,17 @@ func SupportHint(t *cli.Terminal) string {
 }
 
 // HintAfterOpening returns the next step for the new proposal m, which is usual unless it is secret. The bylaws can
-// make a proposal secret without the flag.
+// make a proposal secret without the flag. It also warns of a dividend above the surplus.
 func HintAfterOpening(t *cli.Terminal, ctx context.Context, m api.Made, usual string) string {
 	if t.Quiet || t.JSON {
 		return usual
 	}
-	if p, err := cli.CallRoute(t, ctx, api.ProposalR, api.IDQ{ID: m.ID.String()}); err == nil && p.Secret != nil {
+	p, err := cli.CallRoute(t, ctx, api.ProposalR, api.IDQ{ID: m.ID.String()})
+	if err != nil {
+		return usual
+	}
+	t.Warn(p.Excess)
+	if p.Secret != nil {
 		return SupportHint(t)
 	}
 	return usual

@@ -170,7 +170,8 @@ func TestYearKeepsFiguresSignedUnderRules2(t *testing.T) {
 	decide(c, "dividend:50 euro,1,1,deals")
 	check("after a dividend")
 	c.Confirm(wish.EnterBankLine{Amount: "500", Day: day, EntryPurpose: wish.EntryPurpose{Categories: &[]string{"loans"}}})
-	c.Ana.Refuses(wish.OpenProposal{Title: "More", Effects: []string{"dividend:29.59 euro,1,1,deals"}}, "year/above-surplus")
+	c.Ana.Refuses(wish.OpenProposal{Title: "More", Effects: []string{"dividend:29.59 euro,1,1,deals,100,,within-surplus"}},
+		"year/above-surplus")
 	decide(c, "dividend:29.58 euro,1,1,deals")
 	decide(c, "dividend:1 euro,1,1,deals,100,,above-surplus")
 }
