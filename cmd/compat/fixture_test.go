@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 )
 
 const (
@@ -32,6 +33,7 @@ type manifest struct {
 	Commands map[string]map[string]string // by command, the type of each flag
 	Codes    map[string]string            // status by reason code
 	Photo    string                       // id of the listing that has a photo
+	recorded time.Time
 }
 
 // A visit holds the responses of one running node.
@@ -119,7 +121,7 @@ func forEachFixture(t *testing.T, test func(*testing.T, *lab, manifest)) {
 	for _, commit := range pinnedReleases(t) {
 		t.Run(commit, func(t *testing.T) {
 			l := unpack(t, readFixture(t, commit), currentProgram(t))
-			var m manifest
+			m := manifest{recorded: pinnedAt(t, commit)}
 			check(t, json.Unmarshal(readFile(t, l.path("manifest.json")), &m))
 			test(t, l, m)
 		})

@@ -14,7 +14,7 @@ import (
 var frozenRelease = flag.String("frozen", "", "play the story of this `commit`, with the programs given as arguments")
 
 // harness lists the files with which a frozen story is compiled. They must keep every name that such a story uses.
-var harness = []string{"corrections_test.go", "fixture_test.go", "frozen_test.go", "program_test.go"}
+var harness = []string{"clock_test.go", "corrections_test.go", "fixture_test.go", "frozen_test.go", "program_test.go"}
 
 // TestReleasedStoriesStillRun plays the story that wrote each release's fixture, unedited, with the current program.
 // Stories are Go code, so the test compiles this package with a frozen story in place of its own, and runs itself
@@ -29,7 +29,7 @@ func TestReleasedStoriesStillRun(t *testing.T) {
 	}
 	t.Parallel()
 	self := t.Name()
-	programs := []string{currentProgram(t), backdatedCurrentProgram(t), slowCurrentProgram(t, laterDays)}
+	programs := []string{currentProgram(t), backdatedCurrentProgram(t), slowCurrentProgram(t, laterDays*day)}
 	for _, commit := range pinnedReleases(t) {
 		t.Run(commit, func(t *testing.T) {
 			t.Parallel()

@@ -28,7 +28,7 @@ const maxWait = 90 * time.Second
 // loopback keeps a node's traffic on this computer.
 var loopback = []string{"--listen", "127.0.0.1:0", "--no-mdns"}
 
-var givenProgram = flag.String("program", "", "use this build of Coop instead of the working tree's")
+var givenProgram = flag.String("program", "", "use this build of Coop wherever its clock need not be slow")
 
 var buildDir string
 
@@ -55,31 +55,6 @@ func currentProgram(t testing.TB) string {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	return filepath.Join(buildDir, "coop")
-}
-
-// backdatedCurrentProgram is like [currentProgram], but the program's clock is [backdatedDays] slow.
-func backdatedCurrentProgram(t *testing.T) string { return slowCurrentProgram(t, backdatedDays) }
-
-var slowBuilds sync.Mutex
-
-// slowCurrentProgram is like [currentProgram], but the program's clock is some days slow.
-func slowCurrentProgram(t *testing.T, days int) string {
-	t.Helper()
-	slowBuilds.Lock()
-	defer slowBuilds.Unlock()
-	program := filepath.Join(buildDir, fmt.Sprintf("coop-%d-days-slow", days))
-	if _, err := os.Stat(program); err == nil {
-		return program
-	}
-	const source = "../coop/internal/cli/terminal.go"
-	text, ok := release.Backdate(readFile(t, source), days)
-	if !ok {
-		t.Fatalf("%s does not set the clock", source)
-	}
-	check(t, os.WriteFile(program+".go", text, 0o644))
-	buildWith(t, map[string]string{source: program + ".go"}, "build", "-gcflags=coop/cmd/coop/...=-N -l -dwarf=false",
-		"-o", program, "../coop")
-	return program
 }
 
 // buildWith runs a subcommand of the Go tool, which reads other files in place of some source files.

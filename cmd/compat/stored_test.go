@@ -14,7 +14,7 @@ import (
 // TestAnswersRemain asks every recorded question again.
 func TestAnswersRemain(t *testing.T) {
 	tier.Long(t)
-	forEachFixture(t, func(t *testing.T, l *lab, m manifest) {
+	forEachRecording(t, func(t *testing.T, l *lab, m manifest) {
 		for _, was := range m.Calls {
 			compareCall(t, was, l.try(was.Home, was.Args...))
 		}
@@ -25,7 +25,7 @@ func TestAnswersRemain(t *testing.T) {
 // signed records. A cache would hide a change in how they are read.
 func TestAnswersRemainWithoutCaches(t *testing.T) {
 	tier.Long(t)
-	forEachFixture(t, func(t *testing.T, l *lab, m manifest) {
+	forEachRecording(t, func(t *testing.T, l *lab, m manifest) {
 		check(t, os.RemoveAll(l.path("ana/store/cache")))
 		for _, was := range m.Calls {
 			if was.Home == "ana" && wantsJSON(was) {

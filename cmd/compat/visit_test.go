@@ -21,7 +21,7 @@ import (
 
 func TestPagesRemain(t *testing.T) {
 	tier.Long(t)
-	forEachFixture(t, func(t *testing.T, l *lab, m manifest) {
+	forEachRecording(t, func(t *testing.T, l *lab, m manifest) {
 		released := map[string]map[string]int{"ana": m.Pages}
 		for home, v := range m.Visits {
 			released[home] = v.Pages
@@ -44,7 +44,7 @@ var liveRoutes = []string{
 }
 
 func TestRoutesAnswerTheSame(t *testing.T) {
-	forEachFixture(t, func(t *testing.T, l *lab, m manifest) {
+	forEachRecording(t, func(t *testing.T, l *lab, m manifest) {
 		for home, v := range m.Visits {
 			l.start(home)
 			client := l.apiClient(home)

@@ -63,7 +63,7 @@ func BackdatedProgram(commit string, days int) (string, error) {
 		files, _ := filepath.Glob(filepath.Join(dir, "cmd", "coop", "*.go"))
 		for _, file := range append(files, filepath.Join(dir, "cmd", "coop", "internal", "cli", "terminal.go")) {
 			b, _ := os.ReadFile(file)
-			if slow, ok := Backdate(b, days); ok && !strings.HasSuffix(file, "_test.go") {
+			if slow, ok := backdate(b, days); ok && !strings.HasSuffix(file, "_test.go") {
 				return os.WriteFile(file, slow, 0o644)
 			}
 		}
@@ -74,8 +74,8 @@ func BackdatedProgram(commit string, days int) (string, error) {
 // clock matches the source text that sets the program's clock, in the field now or Now of its terminal.
 var clock = regexp.MustCompile(`([nN]ow): time\.Now,`)
 
-// Backdate returns a source file of cmd/coop with the clock some days slow. The result is false if it sets no clock.
-func Backdate(source []byte, days int) ([]byte, bool) {
+// backdate returns a source file of cmd/coop with the clock some days slow. The result is false if it sets no clock.
+func backdate(source []byte, days int) ([]byte, bool) {
 	slow := fmt.Sprintf("$1: func() time.Time { return time.Now().AddDate(0, 0, -%d) },", days)
 	return clock.ReplaceAll(source, []byte(slow)), clock.Match(source)
 }

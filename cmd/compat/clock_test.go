@@ -1,0 +1,69 @@
+package compat
+
+import (
+	"archive/zip"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+)
+
+const day = 24 * time.Hour
+
+// slowClock is a clock that is slow by the duration that its program is named after, so one build serves all dates.
+const slowClock = `package cli
+import ("os"; "path/filepath"; "time")
+var clockLag, _ = time.ParseDuration(filepath.Base(os.Args[0]))
+func slowNow() time.Time { return time.Now().Add(-clockLag) }
+`
+
+var slowBuild sync.Mutex
+
+// slowCurrentProgram returns the path of a program built from the working tree, whose clock is slow by lag.
+func slowCurrentProgram(t *testing.T, lag time.Duration) string {
+	t.Helper()
+	slowBuild.Lock()
+	defer slowBuild.Unlock()
+	program, dir := filepath.Join(buildDir, "coop-slow"), t.TempDir()
+	if _, err := os.Stat(program); err != nil {
+		const cli = "../coop/internal/cli/"
+		before, after, ok := strings.Cut(string(readFile(t, cli+"terminal.go")), "Now: time.Now,")
+		if !ok {
+			t.Fatal("terminal.go does not set the clock")
+		}
+		replace := map[string]string{}
+		for name, text := range map[string]string{"terminal.go": before + "Now: slowNow," + after, "slow.go": slowClock} {
+			replace[cli+name] = filepath.Join(dir, name)
+			check(t, os.WriteFile(replace[cli+name], []byte(text), 0o644))
+		}
+		buildWith(t, replace, "build", "-gcflags=coop/cmd/coop/...=-N -l -dwarf=false", "-o", program, "../coop")
+	}
+	named := filepath.Join(dir, lag.String())
+	check(t, os.Link(program, named))
+	return named
+}
+
+// backdatedCurrentProgram is like [currentProgram], but the program's clock is [backdatedDays] slow.
+func backdatedCurrentProgram(t *testing.T) string { return slowCurrentProgram(t, backdatedDays*day) }
+
+// forEachRecording is like [forEachFixture], but sets the program's clock to the time when the release was pinned.
+// Answers such as this year's accounts depend on it.
+func forEachRecording(t *testing.T, test func(*testing.T, *lab, manifest)) {
+	forEachFixture(t, func(t *testing.T, l *lab, m manifest) {
+		l.program = only(slowCurrentProgram(t, time.Since(m.recorded)))
+		test(t, l, m)
+	})
+}
+
+// pinnedAt returns when a release's answers were recorded.
+func pinnedAt(t *testing.T, commit string) time.Time {
+	files, err := zip.OpenReader(filepath.Join(fixtureDir, commit, fixtureFile))
+	check(t, err)
+	defer files.Close()
+	info, err := fs.Stat(files, "manifest.json")
+	check(t, err)
+	return info.ModTime()
+}
