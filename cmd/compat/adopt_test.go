@@ -31,7 +31,7 @@ func adoptRules3(t *testing.T, released, current string) {
 			return current
 		}
 		return released
-	}), current, backdatedCurrentProgram(t))
+	}), current)
 
 	// Flour costs 1.50 a bag, and members pay dues of 5.00. Tom got 2.00 from Eva, and a refund for his bag.
 	for name, want := range map[string]string{"Eva": "-10.00", "Max": "-11.00", "Tom": "2.00"} {

@@ -23,7 +23,7 @@ func slowNow() time.Time { return time.Now().Add(-clockLag) }
 var slowBuild sync.Mutex
 
 // slowCurrentProgram returns the path of a program built from the working tree, whose clock is slow by lag.
-func slowCurrentProgram(t *testing.T, lag time.Duration) string {
+func slowCurrentProgram(t testing.TB, lag time.Duration) string {
 	t.Helper()
 	slowBuild.Lock()
 	defer slowBuild.Unlock()
@@ -48,6 +48,27 @@ func slowCurrentProgram(t *testing.T, lag time.Duration) string {
 
 // backdatedCurrentProgram is like [currentProgram], but the program's clock is [backdatedDays] slow.
 func backdatedCurrentProgram(t *testing.T) string { return slowCurrentProgram(t, backdatedDays*day) }
+
+// fastProgram returns the program under test with a clock that is [backdatedDays] fast.
+var fastProgram = func(t testing.TB) string { return slowCurrentProgram(t, -backdatedDays*day) }
+
+// passDeadline runs a teller's node with a fast clock, which its user confirms, until it has acted on a deadline.
+func (l *lab) passDeadline(teller, what string, done func() bool) {
+	l.t.Helper()
+	usual := l.program
+	restart := func(program string) {
+		l.settle()
+		l.down(teller)
+		l.program = only(program)
+		l.up(teller)
+		l.program = usual
+		l.do(teller, "clock", "ok")
+	}
+	restart(fastProgram(l.t))
+	l.retryUntil(what, done)
+	restart(usual(teller))
+	l.settle()
+}
 
 // forEachRecording is like [forEachFixture], but sets the program's clock to the time when the release was pinned.
 // Answers such as this year's accounts depend on it.

@@ -7,18 +7,21 @@ import (
 	"time"
 )
 
-// A correction is a command in a frozen story that is now refused, because the release's result was wrong.
+// A correction is a step of a frozen story that now ends differently, because the release's result was wrong.
 type correction struct {
 	release string
-	command string
-	code    string     // the reason code of the refusal
+	command string     // a command that is refused, or else
+	wait    string     // a wait for a period that began by a doubted clock
+	code    string     // the reason code of the refusal or the doubt
 	instead func(*lab) // does what a user must do now, so that the story can go on
 	needed  bool       // whether the story has run into it
 }
 
-// corrections lists the only refusals that a frozen story may meet. docs/admin/upgrading.md explains each.
+// corrections lists the only differences that a frozen story may meet. docs/admin/upgrading.md explains each.
 var corrections = []*correction{
 	{release: "056cc02", command: "period close 1 --early", code: "period/not-begun", instead: closeCurrentPeriod},
+	{release: "89b9a16", wait: "the delivery is overdue", code: "clock/set-back"},
+	{release: "89b9a16", wait: "the time to object is over", code: "clock/set-back"},
 }
 
 // closeCurrentPeriod moves the first period from 2199 to the story's own time, and closes it with a witness.
@@ -36,7 +39,8 @@ func closeCurrentPeriod(l *lab) {
 // applyCorrection reports whether a failed call is one of the [corrections], and if so takes the other steps.
 func applyCorrection(l *lab, failed call) bool {
 	for _, c := range corrections {
-		if c.release != *frozenRelease || c.needed || !strings.HasPrefix(strings.Join(failed.Args, " "), c.command) {
+		if c.release != *frozenRelease || c.needed || c.command == "" ||
+			!strings.HasPrefix(strings.Join(failed.Args, " "), c.command) {
 			continue
 		}
 		args := slices.DeleteFunc(slices.Clone(failed.Args), func(arg string) bool { return arg == "--quiet" })
@@ -49,10 +53,21 @@ func applyCorrection(l *lab, failed call) bool {
 	return false
 }
 
+// correctWait lets time pass where a story shortened a period by setting the teller's clock back.
+func correctWait(l *lab, what string, done func() bool) {
+	for _, c := range corrections {
+		if c.release == *frozenRelease && c.wait == what {
+			l.settle()
+			c.needed = !done()
+			l.passDeadline("eva", what, done)
+		}
+	}
+}
+
 func checkCorrectionsWereNeeded(t *testing.T) {
 	for _, c := range corrections {
 		if c.release == *frozenRelease && !c.needed {
-			t.Errorf("coop %s was not refused with %s", c.command, c.code)
+			t.Errorf("%q did not need its correction (%s)", c.command+c.wait, c.code)
 		}
 	}
 }

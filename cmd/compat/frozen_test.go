@@ -22,14 +22,16 @@ var harness = []string{"clock_test.go", "corrections_test.go", "fixture_test.go"
 func TestReleasedStoriesStillRun(t *testing.T) {
 	tier.Long(t)
 	if *frozenRelease != "" {
-		tolerate = applyCorrection
+		tolerate, beforeWait = applyCorrection, correctWait
+		fastProgram = func(testing.TB) string { return flag.Arg(3) }
 		tellAll(t, flag.Arg(0), flag.Arg(1), flag.Arg(2))
 		checkCorrectionsWereNeeded(t)
 		return
 	}
 	t.Parallel()
 	self := t.Name()
-	programs := []string{currentProgram(t), backdatedCurrentProgram(t), slowCurrentProgram(t, laterDays*day)}
+	programs := []string{currentProgram(t), backdatedCurrentProgram(t), slowCurrentProgram(t, laterDays*day),
+		fastProgram(t)}
 	for _, commit := range pinnedReleases(t) {
 		t.Run(commit, func(t *testing.T) {
 			t.Parallel()

@@ -31,6 +31,9 @@ func TestPin(t *testing.T) {
 	check(t, err)
 	later, err := release.BackdatedProgram(*pin, laterDays)
 	check(t, err)
+	fast, err := release.BackdatedProgram(*pin, -backdatedDays)
+	check(t, err)
+	fastProgram = func(testing.TB) string { return fast }
 	s, second, third := tellAll(t, program, backdated, later)
 	for _, home := range slices.Concat(finalHomes, secondHomes, []string{"files"}) {
 		check(t, os.CopyFS(s.path("fixture/"+home), os.DirFS(s.path(home))))

@@ -58,7 +58,7 @@ func currentProgram(t testing.TB) string {
 }
 
 // buildWith runs a subcommand of the Go tool, which reads other files in place of some source files.
-func buildWith(t *testing.T, replace map[string]string, subcommand string, args ...string) {
+func buildWith(t testing.TB, replace map[string]string, subcommand string, args ...string) {
 	t.Helper()
 	overlay := filepath.Join(t.TempDir(), "overlay.json")
 	b, err := json.Marshal(map[string]any{"Replace": replace})
@@ -252,7 +252,16 @@ func (l *lab) down(homes ...string) {
 	}
 }
 
+// beforeWait runs at the start of [lab.await].
+var beforeWait = func(l *lab, what string, done func() bool) {}
+
 func (l *lab) await(what string, done func() bool) {
+	l.t.Helper()
+	beforeWait(l, what, done)
+	l.retryUntil(what, done)
+}
+
+func (l *lab) retryUntil(what string, done func() bool) {
 	l.t.Helper()
 	for end, pause := time.Now().Add(maxWait), 20*time.Millisecond; !done(); pause = min(2*pause, time.Second/2) {
 		if time.Now().After(end) {

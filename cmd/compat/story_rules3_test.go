@@ -16,14 +16,13 @@ type thirdStory struct {
 const thirdFolder = "rules3/"
 
 // tellThird plays the third story. The members begin with the lab's programs, and then update to the given one.
-// backdated is that program with a slow clock.
-func tellThird(l *lab, updated, backdated string) *thirdStory {
+func tellThird(l *lab, updated string) *thirdStory {
 	s := &thirdStory{secondStory: &secondStory{lab: l}}
 	s.found()
 	s.begin()
 	s.adopt(updated)
 	s.finish()
-	s.correct(backdated)
+	s.correct()
 	s.adoptAccounts()
 	s.attach()
 	s.managePolls()
@@ -32,7 +31,7 @@ func tellThird(l *lab, updated, backdated string) *thirdStory {
 	s.update("tom", updated)
 	s.settle()
 	s.sell()
-	s.correctEntries(backdated)
+	s.correctEntries()
 	s.voteInSecret(updated)
 	s.down("eva", "max", "tom")
 	s.do("eva", "export", "ledger", "ledger.audit")
@@ -154,19 +153,16 @@ func (s *thirdStory) finish() {
 }
 
 // correct plays an order that is overdue and needs every kind of correction. It leaves the members' balances as they were.
-func (s *thirdStory) correct(backdated string) {
+func (s *thirdStory) correct() {
 	week := s.eva("order", "open", "--supplier", "Mill", "--title", "Week 21")
 	s.eva("order", "edit", week, "--note", "Collect on Friday")
 	s.eva("order", "article", week, "rye", "--new", "--name", "Rye", "--net", "2")
 	s.max("order", "basket", week, "flour=2")
 
-	s.down("eva")
-	program := s.program
-	s.program = only(backdated)
-	s.do("eva", "order", "close", week)
-	s.program = program
-	s.up("eva")
-	s.await("the delivery is overdue", func() bool { return s.field("overdue", "max", "order", "show", week) == "true" })
+	s.eva("order", "close", week)
+	s.passDeadline("eva", "the delivery is overdue", func() bool {
+		return s.field("overdue", "max", "order", "show", week) == "true"
+	})
 	s.max("order", "release", week)
 
 	s.eva("order", "enter", week, "Max", "flour=3")
@@ -201,7 +197,7 @@ func (s *thirdStory) correct(backdated string) {
 
 // correctEntries books a top-up for Tom and takes it back. Eva's computer states that his time to object is over, but
 // a guest is no witness, so the correction waits until he accepts.
-func (s *thirdStory) correctEntries(backdated string) {
+func (s *thirdStory) correctEntries() {
 	s.decide("Max helps with the books", "office:Max,-auditor", "office:Max,treasurer")
 	s.eva("category", "add", "Cleaning", "--kind", "spending")
 	s.max("entry", "confirm", s.eva("entry", "add", "12", "--from", "accruals", "--to", "cleaning"))
@@ -210,13 +206,8 @@ func (s *thirdStory) correctEntries(backdated string) {
 	s.max("bank", "confirm", "--all", "--account", "Tin", "--yes")
 	gift := s.max("entry", "correct", s.field("posted.0.id", "max", "bank", "show", "Tin"), "treasury", "--category", "donations")
 
-	s.down("eva")
-	program := s.program
-	s.program = only(backdated)
-	s.do("eva", "entry", "confirm", gift)
-	s.program = program
-	s.up("eva")
-	s.await("the time to object is over", func() bool {
+	s.eva("entry", "confirm", gift)
+	s.passDeadline("eva", "the time to object is over", func() bool {
 		return strings.Contains(s.try("eva", "log", "--json").Stdout, "entry/lapse")
 	})
 	s.settle()

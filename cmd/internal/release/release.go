@@ -76,7 +76,7 @@ var clock = regexp.MustCompile(`([nN]ow): time\.Now,`)
 
 // backdate returns a source file of cmd/coop with the clock some days slow. The result is false if it sets no clock.
 func backdate(source []byte, days int) ([]byte, bool) {
-	slow := fmt.Sprintf("$1: func() time.Time { return time.Now().AddDate(0, 0, -%d) },", days)
+	slow := fmt.Sprintf("$1: func() time.Time { return time.Now().AddDate(0, 0, %d) },", -days)
 	return clock.ReplaceAll(source, []byte(slow)), clock.Match(source)
 }
 
