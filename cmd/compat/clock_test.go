@@ -14,7 +14,7 @@ import (
 const day = 24 * time.Hour
 
 // slowClock is a clock that is slow by the duration that its program is named after, so one build serves all dates.
-const slowClock = `package cli
+const slowClock = `package main
 import ("os"; "path/filepath"; "time")
 var clockLag, _ = time.ParseDuration(filepath.Base(os.Args[0]))
 func slowNow() time.Time { return time.Now().Add(-clockLag) }
@@ -29,17 +29,17 @@ func slowCurrentProgram(t testing.TB, lag time.Duration) string {
 	defer slowBuild.Unlock()
 	program, dir := filepath.Join(buildDir, "coop-slow"), t.TempDir()
 	if _, err := os.Stat(program); err != nil {
-		const cli = "../coop/internal/cli/"
-		before, after, ok := strings.Cut(string(readFile(t, cli+"terminal.go")), "Now: time.Now,")
+		const main, start = "../coop/", "return execute(ctx, t,"
+		before, after, ok := strings.Cut(string(readFile(t, main+"main.go")), start)
 		if !ok {
-			t.Fatal("terminal.go does not set the clock")
+			t.Fatalf("main.go does not say %q", start)
 		}
 		replace := map[string]string{}
-		for name, text := range map[string]string{"terminal.go": before + "Now: slowNow," + after, "slow.go": slowClock} {
-			replace[cli+name] = filepath.Join(dir, name)
-			check(t, os.WriteFile(replace[cli+name], []byte(text), 0o644))
+		for name, text := range map[string]string{"main.go": before + "t.Now = slowNow\n" + start + after, "slow.go": slowClock} {
+			replace[main+name] = filepath.Join(dir, name)
+			check(t, os.WriteFile(replace[main+name], []byte(text), 0o644))
 		}
-		buildWith(t, replace, "build", "-gcflags=coop/cmd/coop/...=-N -l -dwarf=false", "-o", program, "../coop")
+		buildWith(t, replace, "build", "-o", program, "../coop")
 	}
 	named := filepath.Join(dir, lag.String())
 	check(t, os.Link(program, named))
