@@ -30,8 +30,12 @@ func TestPeriodStartsWhenTrustReturns(t *testing.T) {
 			ana.r.DoubtClock(c.doubted)
 			ana.readFileOf(bo)
 			ack := ana.writeAny("ack", nil)
-			if c.doubted && ack.Time < w.now.Add(-10*day).UnixMilli() {
-				t.Errorf("a record in doubt goes back to %v", time.UnixMilli(ack.Time))
+			want := ana.now() // a doubted clock may be the right one
+			if c.doubted && want.Year() == 1970 {
+				want = w.now.Add(-10 * day)
+			}
+			if ack.Time != want.UnixMilli() {
+				t.Errorf("the record has the time %v, want %v", time.UnixMilli(ack.Time), want)
 			}
 			if !c.doubted {
 				ana.doubts = nil

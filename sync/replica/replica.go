@@ -275,7 +275,7 @@ func (r *Replica) nextHeader(now time.Time, kind string) (record.Header, error) 
 		prev = tips[0]
 		at := h.At(prev)
 		head.Seq, head.Prev, head.Depth = at.Seq+1, at.ID, at.Depth
-		if r.duty.clockSuspect { // a payment would otherwise be booked in 1970
+		if r.duty.clockSuspect && head.Time < ClockFloor { // a payment would otherwise be booked in 1970
 			previous, _ := r.doubts.timeOf(at.Seq, at.Time)
 			head.Time = max(head.Time, previous)
 		}
