@@ -591,7 +591,7 @@ func (h testDir) testClockJumps() {
 	if err != nil {
 		h.t.Fatal(err)
 	}
-	for i, at := range []int{2026, 1970, 2400, 1999, 2026} {
+	for _, at := range []int{2026, 1970, 2400, 1999, 2026} {
 		now = time.Date(at, 1, 1, 0, 0, 0, 0, time.UTC)
 		clock := now
 		n, err := node.Open(node.Config{Home: home, Store: s, Now: func() time.Time { return clock }, Log: slog.New(slog.NewTextHandler(io.Discard, nil))})
@@ -603,7 +603,7 @@ func (h testDir) testClockJumps() {
 			h.t.Fatalf("a listing in %d: %v", at, err)
 		}
 		// Nothing with a deadline is signed while the clock is implausible.
-		doubted := at < 2026 || i == 4
+		doubted := at != 2026
 		_, err = n.Do(h.t.Context(), wish.OpenProposal{Title: fmt.Sprint("In ", at), Text: "Shall we?"})
 		if refused := err != nil && strings.HasPrefix(reason.Of(err).Code, "clock/"); err != nil && !refused || refused != doubted {
 			h.t.Errorf("a proposal in %d: %v", at, err)

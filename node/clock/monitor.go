@@ -69,7 +69,10 @@ func NewMonitor(cfg Config) (*Monitor, error) {
 	if cfg.ByFile && m.state.journeys.LastFile == 0 {
 		m.state.journeys.LastFile = m.state.Latest
 	}
-	m.Check()
+	if m.Check().Blocked && !found { // records written in doubt must not stand in at the next start
+		m.saved = Clock{}
+		m.save()
+	}
 	return m, nil
 }
 
