@@ -11,6 +11,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/node/zone"
 )
 
@@ -34,6 +35,11 @@ func ReadClause(typed string) (s member.Setting, err error) {
 			err = reason.New("year/time-zone", s.Text)
 		}
 		return s, err
+	}
+	if c, known := member.FindClause(clause); known && !c.IsText() {
+		if s.Number, ok = parse.Int[int64](value); ok {
+			return s, nil
+		}
 	}
 	number, err := amount.ReadForScale(value, amount.Unknown, 0)
 	if unclear := (*amount.Unclear)(nil); errors.As(err, &unclear) {
