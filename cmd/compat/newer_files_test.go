@@ -2,6 +2,8 @@ package compat
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strconv"
 	"testing"
 
@@ -49,7 +51,8 @@ func TestReleasesNeverMisreadNewerFiles(t *testing.T) {
 			released := releasedProgram(t, commit)
 			known, old := latestRules(t, released), newLab(t, only(released))
 			old.do("bo", "found", "--name", "Orchard", "--as", "Bo")
-			for file, rules := range rulesOf {
+			for _, file := range slices.Sorted(maps.Keys(rulesOf)) { // a history cannot replace a longer one
+				rules := rulesOf[file]
 				verified := old.try("nowhere", "verify", l.path(file), "--json")
 				imported := old.try("bo", "past", "import", l.path(file))
 				switch got := treasuryIn(verified.Stdout); {
