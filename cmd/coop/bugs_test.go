@@ -35,8 +35,8 @@ var taskSources []struct {
 	find func(*desk.Desk) desk.TaskList
 }
 
-//go:linkname topics coop/node/desk.topics
-var topics []fmt.Stringer // any interface type has the same layout
+//go:linkname subjects coop/node/desk.subjects
+var subjects []fmt.Stringer // any interface type has the same layout
 
 // init plants the bug that the variable PLANTED names.
 func init() {
@@ -47,8 +47,8 @@ func init() {
 				panic("planted")
 			}
 		}
-	case "news": // in everything that asks all topics, such as the notifications
-		topics = append(topics, nil)
+	case "news": // in everything that asks all subjects, such as the notifications
+		subjects = append(subjects, nil)
 	case "tasks": // in one source of tasks
 		taskSources[0].find = func(*desk.Desk) desk.TaskList { panic("planted") }
 	}

@@ -293,7 +293,7 @@ func (h damageCase) secretsLost(sees string) {
 		h.t.Fatalf("join with the words: %v\n%s", err, out)
 	}
 	h.runRecoveryStep("up")
-	args := []string{"device", "revoke", h.device}
+	args := []string{"device", "remove", h.device}
 	if h.home == h.owner && h.home != "b" { // it is a teller
 		args = append(args, "--seat-to", h.device+"-2")
 	}
