@@ -165,7 +165,7 @@ func newerProgram(t *testing.T) string {
 // TestOlderProgramsKeepWorkingAmongNewer runs a newer program for Ana than for Bo and Chi. Theirs ask for an update,
 // keep working and lose nothing. After the update they have everything.
 func TestOlderProgramsKeepWorkingAmongNewer(t *testing.T) {
-	tier.Long(t)
+	tier.Repetition(t)
 	t.Parallel()
 	h := newClusterDir(t)
 	newer := h

@@ -16,7 +16,7 @@ var digest = flag.String("digest", "", "digest that TestStateIsTheSameWithoutCgo
 // TestStateIsTheSameWithoutCgo checks that without cgo the document tests pass and a simulated co-op reaches the same
 // state. A test in cmd/compat checks that the rest of the program builds without cgo.
 func TestStateIsTheSameWithoutCgo(t *testing.T) {
-	tier.Long(t)
+	tier.Repetition(t)
 	if testing.Short() {
 		t.Skip("it builds packages anew")
 	}
