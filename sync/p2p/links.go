@@ -93,7 +93,7 @@ func (n *Net) keepWatching() {
 			return
 		case <-tick.C:
 			n.repairGossip()
-			n.probeSilent(probeIdle)
+			n.probeSilent(maxSilence())
 			n.seekShortcuts()
 		case <-events:
 			told = true
