@@ -172,6 +172,8 @@ func TestYearKeepsFiguresSignedUnderRules2(t *testing.T) {
 	c.Confirm(wish.EnterBankLine{Amount: "500", Day: day, EntryPurpose: wish.EntryPurpose{Categories: &[]string{"loans"}}})
 	c.Ana.Refuses(wish.OpenProposal{Title: "More", Effects: []string{"dividend:29.59 euro,1,1,deals,100,,within-surplus"}},
 		"year/above-surplus")
+	more := c.Do(c.Ana, wish.OpenProposal{Title: "More", Effects: []string{"dividend:29.59 euro,1,1,deals"}})
+	webtest.WantText(t, bo.Get("/decisions/"+more), "is more than the surplus for")
 	decide(c, "dividend:29.58 euro,1,1,deals")
 	decide(c, "dividend:1 euro,1,1,deals,100,,above-surplus")
 }
