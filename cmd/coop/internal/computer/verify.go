@@ -130,7 +130,7 @@ func printAudit(t *cli.Terminal, a api.Audited) {
 	case a.Record != nil:
 		printSignedRecord(t, *a.Record)
 	default:
-		books.PrintLedger(t, books.LedgerResult{*a.Accounts, a.Budgets, a.Payments})
+		books.PrintLedger(t, books.LedgerResult{AccountsA: *a.Accounts, Budgets: a.Budgets, Payments: a.Payments})
 		fmt.Fprintf(t.Out, "\n%s\n", t.Tr("The balances in each currency add up to zero."))
 	}
 }
