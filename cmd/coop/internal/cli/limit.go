@@ -62,8 +62,9 @@ func (l rowLimit) apply(response any) any {
 			l.fields = []string{f.Name}
 		}
 	}
+	left := l.rows
 	for _, path := range l.fields {
-		l.rows -= keepRows(out, path, l.rows)
+		left -= keepRows(out, path, left)
 	}
 	return out.Interface()
 }
