@@ -44,7 +44,8 @@ var packs = []pack{
 		lucide()},
 	{"axe-core", "4.14.1", // checks accessibility, in tests only
 		"FHfa+lmNjQZfJz1q8wKqIDwC6DExcHt/pkjNQb09a3NPjCKg2rhu5qb2S4r76ASyFNNtuFooJpZe37OgudVGtQ==",
-		map[string]string{"axe.min.js": "../testdata/axe.min.js", "LICENSE": "../testdata/axe.LICENSE.txt"}},
+		map[string]string{"axe.min.js": "../../webtest/testdata/axe.min.js",
+			"LICENSE": "../../webtest/testdata/axe.LICENSE.txt"}},
 }
 
 // font returns the files of a font in five character sets, and its licence.
