@@ -55,6 +55,17 @@ const (
 	Storefront       Feature = "storefront"        // a public storefront, and sales to customers
 )
 
+// The features of rules version 4.
+const (
+	BoundConsents      Feature = "bound-consents"      // a consent counts only for what its signer saw
+	IndependentSigners Feature = "independent-signers" // two signers are two people; see [State.Independent]
+	ConfirmedLinks     Feature = "confirmed-links"     // a member's first device has no vote until its link is confirmed
+	TwoWayCosts        Feature = "two-way-costs"       // credits and withdrawals count towards an allowance too
+	LastVoter          Feature = "last-voter"          // the last member who can act stays while others remain
+	KeptBylaws         Feature = "kept-bylaws"         // adopting the rules changes no bylaw's value
+	ExpiringData       Feature = "expiring-data"       // personal data is erased when its purpose ends
+)
+
 // features has the version of the rules that introduced each feature.
 var features = map[Feature]int64{
 	Trading: 2, Polls: 2, Meetings: 2, Profiles: 2, Bookkeeping: 2, OwnRoles: 2, Discussions: 2, PhoneApp: 2,
@@ -66,6 +77,9 @@ var features = map[Feature]int64{
 	Categories: 3, EntryCorrections: 3, FinancialYears: 3, Attachments: 3, HoursWorked: 3, SecretBallots: 3,
 	Helpers: 3, Menus: 3, Hosting: 3, ManagedPolls: 3, MeetingVotes: 3, Boards: 3, Classes: 3, Hearings: 3,
 	Storefront: 3,
+
+	BoundConsents: 4, IndependentSigners: 4, ConfirmedLinks: 4, TwoWayCosts: 4, LastVoter: 4, KeptBylaws: 4,
+	ExpiringData: 4,
 }
 
 // Since returns the version of the rules that introduced f. It panics if f is unknown.
