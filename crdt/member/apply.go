@@ -390,8 +390,23 @@ func (s *State) leave(by Member, r *record.Record) error {
 	if s.IsTeller(by.ID) {
 		return reason.New("member/teller", by.ID)
 	}
+	if s.Enforces(LastVoter) && s.isLastToAct(by.ID) {
+		return reason.New("member/last-voter")
+	}
 	s.remove(by, StatusLeft)
 	return nil
+}
+
+// isLastToAct reports whether other members would remain without a person, of whom none could ever vote in the app.
+func (s *State) isLastToAct(id record.ID) (last bool) {
+	for _, m := range s.Members.All() {
+		if m.Full() && m.ID != id {
+			if last = !s.signsInApp(m) || s.Voteless(m.ID); !last {
+				return false
+			}
+		}
+	}
+	return last && slices.Contains(s.Voters(), id)
 }
 
 // remove gives m the status of someone who left or was expelled, and clears their roles.

@@ -47,6 +47,9 @@ func (s *State) ChangeDeviceless(by Member, c DevicelessChange, r *record.Record
 		h.Change, h.ChangeBy, h.ChangeAct = c, by.ID, r.ID
 		s.Helped.Put(m.ID, h)
 	case c.What == ChangeLink:
+		if s.Has(ConfirmedLinks) {
+			s.Links.Put(m.ID, Link{Member: m.ID, Act: r.ID, Time: r.Time, Officers: []record.ID{h.ChangeBy, by.ID}})
+		}
 		s.link(m, c.Guest)
 		return c.Guest, nil
 	case c.What == ChangeReturned:
@@ -99,18 +102,18 @@ func (s *State) CheckLinkable(m Member) error {
 	return s.CheckNotSuspended(m.ID)
 }
 
-// Completes reports whether an officer other than by has signed c. Admitting a guest under the member's name counts as
-// signing their link, because no node admits a namesake without asking.
+// Completes reports whether an officer other than by has signed c. Before [IndependentSigners], admitting a guest under
+// the member's name counts as signing their link.
 func (s *State) Completes(by Member, c DevicelessChange) bool {
 	other := func(id record.ID) bool {
 		first, _ := s.Members.Get(id)
-		return first.ID != by.ID && s.IsOfficer(first)
+		return s.TwoSigners(first.ID, by.ID) && s.IsOfficer(first)
 	}
 	h, _ := s.Helped.Get(c.Member)
 	m, _ := s.Members.Get(c.Member)
 	guest, _ := s.Members.Get(c.Guest)
 	// Renaming either of them fails while the other has that name, so the names were equal at the later admission.
-	return h.Change == c && other(h.ChangeBy) ||
+	return h.Change == c && other(h.ChangeBy) || !s.Has(IndependentSigners) &&
 		text.Same(guest.Name, m.Name) && other(guest.SponsoredBy) && s.registeredBefore(m.ID, guest.ID)
 }
 

@@ -115,6 +115,8 @@ func (s *State) SetOffice(id record.ID, office string, on bool) error {
 		return reason.New("member/associate", id)
 	case on && m.WithoutDevice():
 		return reason.New("deviceless/cannot", id)
+	case on && s.Links.Has(id):
+		return s.CheckLinkConfirmed(id)
 	case on && m.Holds(office):
 		return reason.New("office/held", id, office)
 	case !on && !m.Holds(office):
@@ -177,7 +179,7 @@ func (s *State) CheckTellers(devices []record.Key) error {
 		if !s.MayBeTeller(m) {
 			return reason.New("member/associate", m.ID)
 		}
-		if err := s.CheckNotSuspended(m.ID); err != nil {
+		if err := cmp.Or(s.CheckNotSuspended(m.ID), s.CheckLinkConfirmed(m.ID)); err != nil {
 			return err
 		}
 		if slices.Contains(owners, m.ID) {
@@ -205,6 +207,7 @@ func (s *State) Recover(id record.ID, card []byte) error {
 	}
 	m.Rotations = 0
 	s.rekey(m, c)
+	s.confirmLink(id)
 	return nil
 }
 

@@ -91,7 +91,7 @@ type Helped struct {
 // Helping holds the tables that [Helpers] added.
 type Helping struct {
 	Helped table.Table[record.ID, Helped] // by owner
-	// Acted has the helper behind a record, payment or sign-up. No rule reads it.
+	// Acted has the helper behind a record, payment or sign-up.
 	Acted table.Table[record.ID, record.ID]
 
 	owners  table.Table[pair, bool]       // index: a [HelperTerms.Key], and each owner who has authorized it
@@ -196,6 +196,7 @@ func (s *State) endAuthorization(owner, key record.ID) {
 	h.Authorizations = without(h.Authorizations, key)
 	s.Helped.Put(owner, h)
 	s.owners.Delete(pair{Under: key, Is: owner})
+	s.dropTies(owner, func(helper Member, _ tie) bool { return !s.ActsFor(helper.ID, owner) })
 }
 
 // endHelpersOf ends all authorizations of an account, and any change that waits for a second officer.

@@ -107,6 +107,7 @@ func (s *State) authorize(owner Member, t HelperTerms, act record.ID) error {
 		a.Spent = append(a.Spent, 0)
 	}
 	s.putAuthorization(owner.ID, a)
+	s.dropTies(owner.ID, func(helper Member, was tie) bool { return was == tieApproved && t.Covers(helper) })
 	return nil
 }
 

@@ -152,8 +152,10 @@ func TestDevicelessMemberSignsNothing(t *testing.T) {
 	refuse(t, w.Rest(w.lind, 0), "deviceless/cannot")
 }
 
+// It runs under the rules in which admitting a namesake signs their link. Package coop tests links under later ones.
 func TestDevicelessChangesNeedTwoOfficers(t *testing.T) {
 	w := newHelpedWorld(t)
+	w.Rules = member.Helpers.Since()
 	isMember := func() bool { return slices.Contains(w.RoomVoters(), w.lind) }
 	refuse(t, w.change("Cy", member.ChangeDied, ""), "helper/no-officer")
 	w.must(w.change("Ana", member.ChangeDied, ""))
@@ -185,6 +187,7 @@ func TestDevicelessChangesNeedTwoOfficers(t *testing.T) {
 // A guest can take a name from a proposal while it is open. Their sponsor has then approved no namesake.
 func TestEarlierNamesakeNeedsTwoOfficers(t *testing.T) {
 	w := newHelpedWorld(t)
+	w.Rules = member.Helpers.Since()
 	w.must(w.AdmitWithoutDevice(member.DevicelessBody{Names: []string{"Gus"}}, 0))
 	w.lind = member.DevicelessID(w.Coop, "Gus")
 	w.must(w.change("Bo", member.ChangeLink, "Gus"))

@@ -29,7 +29,8 @@ func calledKey(name string, who record.ID) pair {
 // The slice is shared and must not be modified.
 func (s *State) Voters() []record.ID { return s.voters }
 
-// VotersWithoutDevice is like [State.Voters], for the members who can vote only in the room.
+// VotersWithoutDevice is like [State.Voters], for the members who can vote only in the room. That includes
+// those who have a [Link].
 func (s *State) VotersWithoutDevice() []record.ID { return s.votersWithoutDevice }
 
 // RoomVoters returns the sorted IDs of all members who have a vote, with or without a device.
@@ -46,7 +47,7 @@ func (s *State) Recount() {
 	for id, m := range s.Members.All() {
 		switch {
 		case !s.hasVote(m):
-		case m.WithoutDevice():
+		case !s.signsInApp(m):
 			s.votersWithoutDevice = append(s.votersWithoutDevice, id)
 		default:
 			s.voters = append(s.voters, id)
@@ -56,8 +57,8 @@ func (s *State) Recount() {
 
 // setVoter brings m's place in the electorate up to date.
 func (s *State) setVoter(m Member) {
-	s.voters = withID(s.voters, m.ID, s.hasVote(m) && !m.WithoutDevice())
-	s.votersWithoutDevice = withID(s.votersWithoutDevice, m.ID, s.hasVote(m) && m.WithoutDevice())
+	s.voters = withID(s.voters, m.ID, s.hasVote(m) && s.signsInApp(m))
+	s.votersWithoutDevice = withID(s.votersWithoutDevice, m.ID, s.hasVote(m) && !s.signsInApp(m))
 }
 
 // withID returns the sorted ids with or without id. It does not modify ids.

@@ -104,7 +104,7 @@ func (s *State) Had(id record.ID, key record.Key) bool {
 // counts because a rotation cannot be committed while the log is stalled.
 func (s *State) Consents(id record.ID, key record.Key) bool {
 	m, ok := s.Members.Get(id)
-	if !ok || !s.hasVote(m) || m.WithoutDevice() {
+	if !ok || !s.hasVote(m) || !s.signsInApp(m) {
 		return false
 	}
 	d, ok := s.Devices.Get(key)

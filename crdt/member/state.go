@@ -196,6 +196,7 @@ type State struct {
 	Standing // the tables of rules version 2
 	Helping
 	Structure
+	Independence
 
 	voters, votersWithoutDevice []record.ID // see [State.Voters]; not serialized
 
@@ -219,7 +220,7 @@ func (s *State) tables() []table.Any {
 
 // addedTables lists the tables of later rules, which package coop serializes.
 func (s *State) addedTables() []table.Any {
-	return slices.Concat(s.Standing.Tables(), s.HelperTables(), s.StructureTables())
+	return slices.Concat(s.Standing.Tables(), s.HelperTables(), s.StructureTables(), s.IndependenceTables())
 }
 
 // MemberID returns the ID of the person whose first root key is root.

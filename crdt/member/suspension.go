@@ -44,9 +44,9 @@ func (s *Standing) CheckNotSuspended(id record.ID) error {
 }
 
 // InGoodStanding reports whether m may sign for the co-op or hold a position in it. That is a full
-// member with a device who, from [GoodStanding] on, is not suspended.
+// member with a device and no [Link] who, from [GoodStanding] on, is not suspended.
 func (s *State) InGoodStanding(m Member) bool {
-	return m.Full() && !m.WithoutDevice() && !(s.Suspensions.Has(m.ID) && s.Enforces(GoodStanding))
+	return m.Full() && s.signsInApp(m) && !(s.Suspensions.Has(m.ID) && s.Enforces(GoodStanding))
 }
 
 // Suspend suspends a full member, under the same conditions as [State.Expel]. deciders is the
