@@ -3,6 +3,7 @@ package allowance
 import (
 	"slices"
 
+	"coop/crdt/internal/consent"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/reason"
@@ -17,15 +18,19 @@ type ReviewBody struct {
 	Costs   []record.ID `field:"1"`
 	Decline bool        `field:"2"`
 	Note    string      `field:"3"`
+
+	Shown consent.Shown `field:"4,since=4"`
 }
 
 // Reviewers says who may review costs in one state of the membership.
 type Reviewers struct {
+	people              *member.State
 	treasurers, members []record.ID // those in good standing, sorted
 }
 
 // ReviewersOf returns the reviewers of a co-op. It visits every person, so call it once per operation.
 func ReviewersOf(people *member.State) (r Reviewers) {
+	r.people = people
 	for id, m := range people.Members.All() {
 		if people.InGoodStanding(m) {
 			if r.members = append(r.members, id); m.Holds(member.Treasurer) {
@@ -36,9 +41,9 @@ func ReviewersOf(people *member.State) (r Reviewers) {
 	return r
 }
 
-// MayApprove reports whether a person may approve a cost. Those are the treasurers other than its author,
-// its payee and [Cost.With] or, if there are none, the other members. In a co-op without others, the latter
-// two may, and only a sole member approves their own. Nobody may approve a cost that was replaced.
+// MayApprove reports whether a person may approve a cost. Those are the treasurers who are [member.State.TwoSigners]
+// with its author, other than its payee and [Cost.With] or, if there are none, such members. In a co-op without any,
+// everyone but its author may, and only a sole member approves their own. Nobody may approve a cost that was replaced.
 func (r Reviewers) MayApprove(c Cost, who record.ID) bool {
 	if c.Status == Replaced {
 		return false
@@ -47,7 +52,7 @@ func (r Reviewers) MayApprove(c Cost, who record.ID) bool {
 		_, found := slices.BinarySearchFunc(pool, who, record.ID.Compare)
 		return found
 	}
-	neutral := func(id record.ID) bool { return id != c.By && id != c.To && id != c.With }
+	neutral := func(id record.ID) bool { return id != c.To && id != c.With && r.people.TwoSigners(c.By, id, c.To) }
 	for _, pool := range [][]record.ID{r.treasurers, r.members} {
 		if slices.ContainsFunc(pool, neutral) {
 			return neutral(who) && has(pool)
@@ -94,6 +99,9 @@ func (s *State) Review(people *member.State, l *ledger.State, by member.Member, 
 			if err := l.PostDerived(people, c.late(r.Time)); err != nil {
 				return err
 			}
+		}
+		if !b.Decline {
+			people.NoteApproval(c.To, c.By, by.ID)
 		}
 		c.Status, c.Reviewer, c.Answer, changed = status, by.ID, b.Note, true
 		s.put(c)

@@ -32,11 +32,11 @@ func (s *State) Held(cause, payee record.ID) (sum int64) {
 // fund gets back only what it has paid. On error the caller must restore s and l.
 func (s *State) Revise(people *member.State, l *ledger.State, d ledger.Derived, before, collected int64) error {
 	held := slices.Collect(s.costsIn(s.held, heldKey(d.Cause, d.To)))
+	posted := before - s.Held(d.Cause, d.To)
 	if d.Amount -= before; d.Amount > 0 {
 		if len(held) >= maxHeld {
 			return reason.New("allowance/many-open", maxHeld)
 		}
-		posted := before - s.Held(d.Cause, d.To)
 		return s.Spend(people, l, d, max(0, collected-posted))
 	}
 	for _, c := range held {
@@ -53,5 +53,32 @@ func (s *State) Revise(people *member.State, l *ledger.State, d ledger.Derived, 
 		}
 	}
 	d.From, d.To, d.Amount, d.Overdraw = d.To, d.From, -d.Amount, true
+	return s.credit(people, l, d, max(0, posted))
+}
+
+// credit posts d, which pays a fund. What goes beyond the owed minor units is income that only its author vouches for.
+// Unless they are a treasurer, it counts towards their allowance as a cost does, but cannot wait.
+func (s *State) credit(people *member.State, l *ledger.State, d ledger.Derived, owed int64) error {
+	income := d.Amount - owed
+	if author, _ := people.Members.Get(d.By); income <= 0 || author.Holds(member.Treasurer) {
+		return l.PostDerived(people, d)
+	}
+	left := s.Left(people, ledger.AccountKey{Unit: d.Unit, Owner: d.By})
+	switch in := func(n int64) reason.Amount { return reason.Amount{N: n, Unit: d.Unit} }; {
+	case income > left && people.Enforces(member.TwoWayCosts):
+		return reason.New("allowance/income", in(income), in(left))
+	case people.Has(member.TwoWayCosts):
+		return s.addCost(people, l, d, income, record.ID{})
+	}
 	return l.PostDerived(people, d)
+}
+
+// Unchecked returns how many minor units a person has posted to the payee for a cause without a review so far.
+func (s *State) Unchecked(cause, payee, by record.ID) (sum int64) {
+	for c := range s.Of(cause) {
+		if c.Status == Spent && c.By == by && c.To == payee {
+			sum += c.Amount
+		}
+	}
+	return sum
 }

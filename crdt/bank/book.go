@@ -68,11 +68,17 @@ func (x act) book(body BookBody) error {
 		return reason.New("bank/purposes")
 	}
 	b := x.bookingFor(account)
-	if err := b.signers.Check(b.by); err != nil {
-		return err
-	}
 	for i, line := range body.Lines {
+		b.signers = x.signers.For(line.Other)
+		if err := b.signers.Check(b.by); err != nil {
+			return err
+		}
 		if err := b.signLine(line, body.Purpose(i)); err != nil {
+			return err
+		}
+	}
+	if b.signers = x.signers; body.Closing != (ClosingBody{}) {
+		if err := b.signers.Check(b.by); err != nil {
 			return err
 		}
 	}
@@ -221,6 +227,7 @@ func (b *booking) post(k Key, first, second Version, p Purpose) error {
 		return err
 	}
 	b.Posted.Put(k, []Version{first, second})
+	b.people.NoteApproval(second.Other, first.By, second.By)
 	b.describe(k, p, first.By)
 	b.addToDay(k, k.Amount)
 	if k.N == 0 {

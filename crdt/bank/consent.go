@@ -44,36 +44,23 @@ func (x act) consent(b AnswerBody) error {
 	return nil
 }
 
-// isWitness reports whether a device belongs to a member in good standing who neither signed c nor gains from it.
-func (c Correction) isWitness(people *member.State, device record.Key) bool {
-	m, err := people.Author(device)
-	interested := m.ID == c.By || m.ID == c.Second || m.ID == c.Change.Other && m.ID != c.Debtor
-	return err == nil && !interested && people.InGoodStanding(m)
+// Notice returns the debtor's time to object. Its witness neither signed c nor gains from it.
+func (c Correction) Notice(people *member.State) member.Notice {
+	return member.Notice{Running: c.Status == StatusAsking, Closers: c.Closers, Interested: func(id record.ID) bool {
+		return id == c.By || id == c.Second || !people.Independent(id, c.Change.Other) && id != c.Debtor
+	}}
 }
 
-// hasLapsed reports whether most tellers and a witness have stated that the time to object is over. Without the
-// witness, signers who are also the tellers could skip that time.
-func (c Correction) hasLapsed(people *member.State) bool {
-	return c.Closers.Majority(people) && c.hasWitness(people, c.Closers)
-}
-
-func (c Correction) hasWitness(people *member.State, devices []record.Key) bool {
-	return slices.ContainsFunc(devices, func(device record.Key) bool { return c.isWitness(people, device) })
-}
-
-// AwaitsLapse reports whether a [KindLapse] record by a device would count for c. A witness who is not a teller
-// comes last.
+// AwaitsLapse reports whether a [KindLapse] record by a device would count for c.
 func (c Correction) AwaitsLapse(people *member.State, device record.Key) bool {
-	if c.Status != StatusAsking {
-		return false
-	}
-	return slices.Contains(people.Tellers, device) && !slices.Contains(c.Closers, device) ||
-		c.Closers.Majority(people) && c.isWitness(people, device)
+	return c.Notice(people).Awaits(people, device)
 }
 
 // NeedsWitness reports whether c will need a witness who is not a teller, and the device can be that witness.
+//
+// Deprecated: Use [Correction.Notice].
 func (c Correction) NeedsWitness(people *member.State, device record.Key) bool {
-	return c.Status == StatusAsking && c.isWitness(people, device) && !c.hasWitness(people, people.Tellers)
+	return c.Notice(people).NeedsWitness(people, device)
 }
 
 // lapse discards a correction that can no longer be booked, because a rejected statement would be due again.
@@ -84,7 +71,7 @@ func (x act) lapse(b LapseBody) error {
 	}
 	c.Closers = append(slices.Clone(c.Closers), x.record.Device)
 	x.Corrections.Put(c.ID, c)
-	if c.hasLapsed(x.people) && x.env.Atomically(func() error { return x.carryOut(c) }) != nil {
+	if c.Notice(x.people).Over(x.people) && x.env.Atomically(func() error { return x.carryOut(c) }) != nil {
 		x.end(c, StatusDiscarded)
 	}
 	return nil

@@ -103,6 +103,7 @@ func (x act) reviewCorrection(c Correction, agree bool) error {
 	if !c.Open() || agree && c.Status != StatusWaiting {
 		return reason.New("entry/not-waiting")
 	}
+	x.signers = x.signers.For(x.Beneficiaries(x.ledger, c)...)
 	if err := x.checkReviewer(c.By, agree); err != nil {
 		return err
 	}

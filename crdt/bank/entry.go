@@ -5,6 +5,7 @@ import (
 	"iter"
 
 	"coop/crdt/category"
+	"coop/crdt/internal/consent"
 	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -63,6 +64,8 @@ type EntryBody struct {
 type AnswerBody struct {
 	ID    record.ID `field:"1"`
 	Agree bool      `field:"2"`
+
+	Shown consent.Shown `field:"3,since=4"`
 }
 
 // PostedEntries iterates over the entries that are booked and not reversed, by ID.

@@ -58,6 +58,7 @@ func (b *booking) signReassignment(k Key, mine Version, p Purpose) error {
 	b.proposed.Delete(k)
 	b.dropCorrection(b.PaymentOf(k))
 	b.Posted.Put(k, []Version{first, mine})
+	b.people.NoteApproval(mine.Other, first.By, mine.By)
 	if mine.Other == suspense { // the payout's amount is there already
 		b.closePayout(mine.Payout)
 	} else if err := b.move(k, LabelReassigned, suspense, mine.Other, p); err != nil {

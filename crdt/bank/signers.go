@@ -9,15 +9,44 @@ import (
 )
 
 // Signers applies the two-person rule to one state of the membership. Both signers are treasurers.
-// If there is only one treasurer, the other signer is any member in good standing who is not an auditor.
+// If there is only one treasurer, or none is independent, the other signer is any member in good standing who is not
+// an auditor.
 type Signers struct {
 	people     *member.State
 	treasurers []record.ID
+	payees     []record.ID // see [Signers.For]
 }
 
 // SignersOf returns the signers of a co-op. It visits every person, so call it once per operation.
 func SignersOf(people *member.State) Signers {
 	return Signers{people: people, treasurers: people.Holders(member.Treasurer)}
+}
+
+// For returns the signers of money that goes to the payees. See [member.State.TwoSigners]. In a co-op where nobody
+// is independent of them, any two signers do.
+func (s Signers) For(payees ...record.ID) Signers {
+	s.payees = nil
+	if len(s.treasurers) == 0 || !slices.ContainsFunc(payees, s.people.Members.Has) {
+		return s
+	}
+	for id, m := range s.people.Members.All() {
+		if s.people.TwoSigners(s.treasurers[0], id, payees...) && (s.IsTreasurer(id) || s.maySecond(m)) {
+			s.payees = payees
+			break
+		}
+	}
+	return s
+}
+
+func (s Signers) maySecond(m member.Member) bool {
+	return s.people.InGoodStanding(m) && !m.Holds(member.Auditor)
+}
+
+// treasurersSuffice reports whether two of the treasurers can sign together.
+func (s Signers) treasurersSuffice() bool {
+	return slices.ContainsFunc(s.treasurers, func(t record.ID) bool {
+		return s.people.TwoSigners(s.treasurers[0], t, s.payees...)
+	})
 }
 
 // IsTreasurer reports whether a person is a treasurer.
@@ -29,7 +58,7 @@ func (s Signers) May(who record.ID) bool {
 		return true
 	}
 	m, _ := s.people.Members.Get(who)
-	return len(s.treasurers) == 1 && s.people.InGoodStanding(m) && !m.Holds(member.Auditor)
+	return len(s.treasurers) > 0 && !s.treasurersSuffice() && s.maySecond(m)
 }
 
 // Check returns an error unless a person can be one of the two signers.
@@ -45,5 +74,5 @@ func (s Signers) Check(who record.ID) error {
 
 // Pair reports whether the signatures of a and b together are enough.
 func (s Signers) Pair(a, b record.ID) bool {
-	return a != b && s.May(a) && s.May(b) && (s.IsTreasurer(a) || s.IsTreasurer(b))
+	return s.people.TwoSigners(a, b, s.payees...) && s.May(a) && s.May(b) && (s.IsTreasurer(a) || s.IsTreasurer(b))
 }

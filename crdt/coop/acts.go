@@ -116,6 +116,8 @@ var additions = []struct {
 	{feature: member.Storefront, tables: func(a *Acts) []table.Any {
 		return slices.Concat(a.Sales.Tables(), a.Orders.SaleTables())
 	}},
+	{member.IndependentSigners, func(a *Acts) []table.Any { return a.People.IndependenceTables() }, true},
+	{feature: member.TwoWayCosts, tables: func(a *Acts) []table.Any { return a.Orders.RefundTables() }},
 }
 
 // subjectTables returns the added tables that belong to no part.

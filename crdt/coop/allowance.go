@@ -20,13 +20,29 @@ func (allowanceRules) kinds() map[string]kind {
 
 func (s *step) reviewCosts(by member.Member, r *record.Record) error {
 	var b allowance.ReviewBody
+	before := s.Allowances.Costs.Clone()
 	if err := cmp.Or(s.Allowances.Review(s.People, s.Ledger, by, r), s.People.DecodeBody(r, &b)); err != nil {
 		return err
 	}
-	for _, cost := range b.Costs {
-		s.Invoices.BookApproved(s.invoiceEnv(), cost)
+	for _, id := range record.SortIDs(b.Costs) {
+		s.Invoices.BookApproved(s.invoiceEnv(), id)
+		was, _ := before.Get(id)
+		is, _ := s.Allowances.Costs.Get(id)
+		if err := s.Orders.FollowReview(s.People, is, was.Status); err != nil {
+			return err
+		}
 	}
 	return nil
+}
+
+// adopt takes the refunds that were declined earlier off their members' tabs.
+func (allowanceRules) adopt(s *step, from int64) {
+	if member.TwoWayCosts.In(from) {
+		return
+	}
+	for c := range s.Allowances.Of(record.ID{}) {
+		_ = s.Orders.FollowReview(s.People, c, allowance.Waiting) // declining cannot fail
+	}
 }
 
 func (allowanceRules) superseded() []string { return []string{"allowance/reviewed"} }

@@ -1,7 +1,6 @@
 package coop
 
 import (
-	"slices"
 	"time"
 
 	"coop/crdt/bank"
@@ -35,27 +34,14 @@ func (categoryRules) adopt(s *step, from int64) {
 
 func (categoryRules) superseded() []string { return []string{"entry/not-waiting", "entry/no-lapse"} }
 
-// due states that a member's time to object to a correction is over. It also runs on devices that are not
-// tellers, since one of them may be needed as a witness. Such a device may write nothing for weeks, so it starts
-// its clock with an acknowledgement.
+// due states that a member's time to object to a correction is over.
 func (categoryRules) due(c *Coop, device record.Key, now time.Time) (due []Automatic, next time.Time) {
-	c.settle()
-	for correction := range c.layer.Bank.OpenCorrections() {
-		awaited := correction.AwaitsLapse(c.layer.People, device)
-		if !awaited && !correction.NeedsWitness(c.layer.People, device) {
-			continue
-		}
-		since, held := c.HeldSince(device, correction.Asked)
-		switch end := since.Add(bank.ObjectionDays * 24 * time.Hour); {
-		case !held && !c.forked(device) && !slices.Contains(c.layer.People.Tellers, device):
-			return []Automatic{{Kind: KindAck}}, now
-		case !held || !awaited:
-		case end.After(now):
-			next = earliest(next, end)
-		default:
-			body := bank.LapseBody{Correction: correction.ID}
-			due = append(due, Automatic{bank.KindLapse, record.MarshalFields(body)})
-		}
+	people := c.People()
+	var notices []runningNotice
+	for x := range c.layer.Bank.OpenCorrections() {
+		notices = append(notices, runningNotice{
+			x.Notice(people), x.Asked, bank.ObjectionDays, bank.KindLapse, bank.LapseBody{Correction: x.ID},
+		})
 	}
-	return due, next
+	return c.dueNotices(device, now, notices)
 }

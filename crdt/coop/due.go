@@ -41,6 +41,7 @@ func (c *Coop) Due(device record.Key, now time.Time) (due []Automatic, next time
 	if !slices.Contains(c.People().Tellers, device) { // it may still be the witness of a deadline
 		add(booksRules{}.due)
 		add(categoryRules{}.due)
+		add(linkRules{}.due)
 		return due, next
 	}
 	c.held, c.heldBefore = map[heldKey]time.Time{}, c.held

@@ -16,3 +16,6 @@ func Weights() map[string]int {
 	}
 	return all
 }
+
+// IsBound reports whether a kind of consent carries what its signer was shown.
+func IsBound(kind string) bool { return bindings[kind] != nil }

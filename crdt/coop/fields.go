@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"strings"
 
+	"coop/crdt/internal/consent"
 	"coop/crdt/member"
 	"coop/crdt/record"
 )
@@ -54,6 +55,8 @@ func fieldsOf(all []Field, name string, v reflect.Value) []Field {
 		return all
 	case kind == reflect.Array && !names:
 		value = v.Bytes()
+	case v.Type() == reflect.TypeFor[consent.Shown]():
+		value = []byte(v.String())
 	}
 	return append(all, Field{name, value})
 }

@@ -27,6 +27,12 @@ func (helperRules) kinds() map[string]kind {
 	}
 }
 
+func (helperRules) adopt(s *step, from int64) {
+	if s.People.Has(member.IndependentSigners) && !member.IndependentSigners.In(from) {
+		s.People.TieEarlierHelpers()
+	}
+}
+
 func (helperRules) superseded() []string {
 	return []string{"helper/ended", "deviceless/no-change", "deviceless/has-device"}
 }
@@ -34,6 +40,9 @@ func (helperRules) superseded() []string {
 func (s *step) changeDeviceless(by member.Member, r *record.Record) error {
 	var c member.DevicelessChange
 	if err := s.People.DecodeBody(r, &c); err != nil {
+		return err
+	}
+	if err := s.checkAdmittedKnowingly(by, c); err != nil {
 		return err
 	}
 	left, err := s.People.ChangeDeviceless(by, c, r)

@@ -19,8 +19,8 @@ type OnBehalfBody struct {
 	Body  []byte    `field:"3"`
 }
 
-// OwnBenefit is the reason code for an act by which a helper would pay themselves from the account of a member without
-// a device. They must request the amount instead; see [Acts.Countersigns].
+// OwnBenefit is the reason code for an act by which a helper would pay themselves, or an account that they use,
+// from that of a member without a device. The payee must request the amount instead; see [Acts.Countersigns].
 const OwnBenefit = "helper/own-benefit"
 
 // Unwrap returns the act inside a well-formed [KindOnBehalf] record, and the owner of the account. The act has r's
@@ -57,14 +57,28 @@ func (s *step) actOnBehalf(by member.Member, r *record.Record) error {
 	if authorization.Terms.May&d.scope == 0 {
 		return reason.New("helper/scope", b.Owner, authorization.Terms.May.Says())
 	}
+	if helper.ID != by.ID {
+		s.People.NoteApproval(d.stake(s.Acts, b.Owner, act).other, by.ID)
+	} else if err := s.People.NoteHelping(by.ID, b.Owner); err != nil {
+		return err
+	}
 	owner, _ := s.People.Members.Get(b.Owner)
-	before, payments := s.uncommitted(owner.ID, d.stake(s.Acts, owner.ID, act)), s.Ledger.Payments.Len()
+	st := d.stake(s.Acts, owner.ID, act)
+	if s.People.Enforces(member.IndependentSigners) && s.mayGain(by.ID, st.other) {
+		if err := s.People.CountSpending(helper, owner.ID, r.ID, st.forgone); err != nil {
+			return err
+		}
+	}
+	before, payments := s.uncommitted(owner.ID, st), s.Ledger.Payments.Len()
 	if err := d.act(s, owner, act); err != nil {
 		return err
 	}
 	after := d.stake(s.Acts, owner.ID, act)
-	if after.other == by.ID && owner.WithoutDevice() {
-		return reason.New(OwnBenefit, owner.ID)
+	if owner.WithoutDevice() && helper.ID == by.ID && s.mayGain(by.ID, after.other) {
+		if !s.People.Independent(by.ID, after.other) {
+			return reason.New(OwnBenefit, owner.ID)
+		}
+		s.People.NoteApproval(after.other, by.ID)
 	}
 	for i, left := range s.uncommitted(owner.ID, after) {
 		cost := reason.Amount{N: before[i] - left, Unit: s.People.Units[i].Code}
@@ -74,6 +88,11 @@ func (s *step) actOnBehalf(by member.Member, r *record.Record) error {
 	}
 	s.noteHelper(by.ID, owner.ID, act, after.thing, ledger.Number(payments))
 	return nil
+}
+
+// mayGain reports whether a person can take money out of an account. Nobody can take it from a member without a device.
+func (a *Acts) mayGain(person, account record.ID) bool {
+	return person == account || a.People.ActsFor(person, account) && !a.People.WithoutDevice(account)
 }
 
 // uncommitted returns, for each unit, the part of an owner's balance that is neither reserved nor promised in st.
@@ -88,11 +107,44 @@ func (a *Acts) uncommitted(owner record.ID, st stake) []int64 {
 	return all
 }
 
-// Countersigns reports whether by may pay or decline request as its second signer. The request must be a helper's, to
-// the member without a device whom they help, and by must be another officer.
+// Countersigns reports whether by may pay or decline request as its second signer. The request must be to a member
+// without a device, and benefit one of their helpers. by must be an independent officer or, if there is none, any
+// independent member.
 func (a *Acts) Countersigns(by member.Member, request ledger.Payment) bool {
-	return request.Asked && request.To != by.ID && a.People.IsOfficer(by) && a.People.WithoutDevice(request.From) &&
-		a.People.ActsFor(request.To, request.From)
+	people := a.People
+	if !request.Asked || !people.WithoutDevice(request.From) || a.gainingHelper(request) == (record.ID{}) {
+		return false
+	}
+	author, onBehalf := people.Acted.Get(request.ID)
+	if !onBehalf || !people.Enforces(member.IndependentSigners) {
+		author = request.To
+	}
+	second := func(m member.Member) bool {
+		return people.Independent(m.ID, request.To) && people.TwoSigners(author, m.ID, request.To)
+	}
+	if !second(by) || people.IsOfficer(by) {
+		return second(by)
+	}
+	for _, m := range people.Members.All() {
+		if people.IsOfficer(m) && second(m) {
+			return false
+		}
+	}
+	return people.Has(member.IndependentSigners) && people.InGoodStanding(by)
+}
+
+// gainingHelper returns the helper of a request's payer who is its payee or acts for them, or zero.
+func (a *Acts) gainingHelper(request ledger.Payment) (helper record.ID) {
+	if a.People.ActsFor(request.To, request.From) {
+		return request.To
+	}
+	for _, given := range a.People.Authorizations(request.To) {
+		id := given.Terms.Helper
+		if a.mayGain(id, request.To) && !a.People.Independent(id, request.To) && a.People.ActsFor(id, request.From) {
+			return id
+		}
+	}
+	return helper
 }
 
 // answerable returns the helper whose authorization an act uses. That is its author, unless they countersign.
@@ -105,7 +157,7 @@ func (a *Acts) answerable(by member.Member, owner record.ID, act *record.Record)
 		id = arrayBody[ledger.AnswerBody](act).ID
 	}
 	if request, _ := a.Ledger.Payments.Get(id); request.From == owner && a.Countersigns(by, request) {
-		by, _ = a.People.Members.Get(request.To)
+		by, _ = a.People.Members.Get(a.gainingHelper(request))
 	}
 	return by
 }

@@ -23,6 +23,7 @@ type stake struct {
 	thing    record.ID     // a payment, deal, order, series or booking
 	promised reason.Amount // what it can cost without another signature, beyond what is reserved
 	other    record.ID     // the payee of a transfer or the other party to a deal, or zero
+	forgone  reason.Amount // what the act waives of other's debt to the owner
 }
 
 // delegableAs lists the kinds that a helper can sign.
@@ -103,13 +104,16 @@ func shelfStake(a *Acts, _ record.ID, r *record.Record) stake {
 }
 
 func dealStake(a *Acts, owner record.ID, r *record.Record) (st stake) {
+	var asks int64
 	switch r.Kind {
 	case deal.KindRequest:
 		st.thing = r.ID
 	case deal.KindDeliver:
-		st.thing = fieldsBody[deal.DeliverBody](r).Deal
+		b := fieldsBody[deal.DeliverBody](r)
+		st.thing, asks = b.Deal, b.Amount
 	case deal.KindReceive, deal.KindSettle:
-		st.thing = fieldsBody[deal.AmountBody](r).Deal
+		b := fieldsBody[deal.AmountBody](r)
+		st.thing, asks = b.Deal, b.Amount
 	default:
 		st.thing = fieldsBody[deal.AnswerBody](r).Deal
 	}
@@ -117,6 +121,10 @@ func dealStake(a *Acts, owner record.ID, r *record.Record) (st stake) {
 	st.other = d.Other(owner)
 	if d.Status == deal.Requested && d.Requester == owner && d.Recipient() == owner {
 		st.promised = d.Sum(d.Estimate + d.LeviesOn(a.People, a.Ledger, d.Estimate).Total())
+	}
+	lowers := r.Kind == deal.KindDeliver || r.Kind == deal.KindSettle || r.Kind == deal.KindCancel
+	if lowers && d.Status != deal.Requested && d.Provider() == owner {
+		st.forgone = d.Sum(max(0, d.Amount-max(0, asks)))
 	}
 	return st
 }

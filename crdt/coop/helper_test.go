@@ -105,7 +105,7 @@ func TestFirstDeviceTakesOverDevicelessAccount(t *testing.T) {
 	link := member.DevicelessChange{Member: m.lind, What: member.ChangeLink, Guest: phone.id()}
 	m.refused(m.cy, "deviceless/guest-balance", member.KindDevicelessChange, link)
 	m.force(phone, ledger.KindTransfer, transfer(m.lind, 70))
-	m.do(m.cy, member.KindDevicelessChange, link)
+	m.signedBy(link, m.ana, m.cy)
 	m.force(phone, ledger.KindTransfer, transfer(m.id, 100))
 	equal(t, "her balance", m.ana.balance(m.lind), -30)
 	equal(t, "whose quota her device uses", m.ana.c.Party(coop.OfDevice(phone.device())).Person, m.lind)

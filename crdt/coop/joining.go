@@ -1,6 +1,7 @@
 package coop
 
 import (
+	"cmp"
 	"time"
 
 	"coop/crdt/allowance"
@@ -63,17 +64,22 @@ func (joiningRules) due(c *Coop, device record.Key, now time.Time) (due []Automa
 	return due, next
 }
 
-// checkStanding refuses the acts by which a suspended member would take part in running the co-op.
+// checkStanding refuses the acts by which a suspended member would take part in running the co-op, and those of a
+// device whose link is not confirmed.
 func (s *step) checkStanding(by member.Member, kind string) error {
+	unconfirmed := s.People.CheckLinkConfirmed(by.ID)
 	switch kind {
+	case meeting.KindAttend, member.KindEndorse, member.KindClassConsent, member.KindLinkObject, proposal.KindProxy,
+		proposal.KindSupport, proposal.KindSecretBallot, proposal.KindSecond, proposal.KindDemand:
+		return unconfirmed
 	case member.KindInvite, member.KindAdmit, proposal.KindOpen, proposal.KindCast,
 		proposal.KindPoll, proposal.KindBallot, proposal.KindAmend:
-		return s.People.CheckNotSuspended(by.ID)
+		return cmp.Or(s.People.CheckNotSuspended(by.ID), unconfirmed)
 	case bank.KindBook, bank.KindPayoutDecline, fund.KindClaimAnswer, fund.KindProject, fund.KindPledge,
 		meeting.KindCall, meeting.KindAppoint, meeting.KindCancel, meeting.KindSign, proposal.KindRefuse,
 		shift.KindOpen, shift.KindCancel, shift.KindConfirm, allowance.KindReview:
 		if s.People.Enforces(member.GoodStanding) {
-			return s.People.CheckNotSuspended(by.ID)
+			return cmp.Or(s.People.CheckNotSuspended(by.ID), unconfirmed)
 		}
 	}
 	return nil

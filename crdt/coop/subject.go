@@ -50,7 +50,7 @@ var subjects = []struct {
 	{attachmentRules{}, member.Attachments}, {managedPollRules{}, member.ManagedPolls},
 	{helperRules{}, member.Helpers}, {menuRules{}, member.Menus}, {saleRules{}, member.Storefront},
 	{roomRules{}, member.MeetingVotes}, {classRules{}, member.Classes},
-	{secretRules{}, member.SecretBallots},
+	{secretRules{}, member.SecretBallots}, {consentRules{}, member.BoundConsents}, {linkRules{}, member.ConfirmedLinks},
 }
 
 // noRules provides a subject with defaults that do nothing.
@@ -98,8 +98,11 @@ func (s *step) runAdded(k kind, by member.Member, r *record.Record) error {
 	if len(r.Body) > member.MaxFieldsLen {
 		return reason.New("record/too-long", len(r.Body), member.MaxFieldsLen)
 	}
-	err := s.atomically(func() error { return k.act(s, by, r) })
-	if err == nil {
+	r, err := s.resolveConsent(r)
+	if err != nil {
+		return err
+	}
+	if err = s.atomically(func() error { return k.act(s, by, r) }); err == nil {
 		s.dateDelivery(r)
 	}
 	return err

@@ -64,8 +64,12 @@ func (t *Trial) apply(id record.ID, kind string, body []byte) error {
 	header := record.Header{Coop: t.c.h.Coop(), Device: t.device, Kind: kind}
 	s := t.acts.step(t.c.h, id)
 	s.verdicts = &t.c.verdicts
-	err := s.run(&record.Record{ID: id, Header: header, Body: body})
+	r := &record.Record{ID: id, Header: header, Body: body}
+	err := s.run(r)
 	s.review()
 	s.Ledger.CheckZero()
+	if err == nil && s.People.Cautious {
+		return t.c.checkSettled(r)
+	}
 	return err
 }

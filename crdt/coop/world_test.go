@@ -180,10 +180,10 @@ func (d *testDevice) sign(kind string, body []byte) *record.Record {
 	return r
 }
 
-// write signs and admits a record, which may be rejected.
+// write signs and admits a record, which may be rejected. It binds a consent as a node does.
 func (d *testDevice) write(kind string, body []byte) record.ID {
 	d.w.t.Helper()
-	r := d.sign(kind, body)
+	r := d.sign(d.c.Bind(kind, body))
 	d.add(r)
 	return r.ID
 }

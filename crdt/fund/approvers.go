@@ -8,10 +8,11 @@ import (
 	"coop/crdt/record"
 )
 
-// Approvers says who may answer claims in one state of the membership. They are the treasurers other than the
-// claimant and the payee. If those are fewer than the bylaws require, they are all other members in good
-// standing.
+// Approvers says who may answer claims in one state of the membership. They are the treasurers who are
+// [member.State.TwoSigners] with the claimant, other than the payee. If those are fewer than the bylaws require, they
+// are all such members in good standing.
 type Approvers struct {
+	people           *member.State
 	funds            *State
 	required         int
 	treasurers, full []record.ID // sorted
@@ -19,7 +20,7 @@ type Approvers struct {
 
 // Approvers returns the current approvers. It visits every person, so call it once per operation.
 func (e Env) Approvers() Approvers {
-	a := Approvers{funds: e.Funds, required: int(e.People.Bylaws.Number(member.ExpenseVotes))}
+	a := Approvers{people: e.People, funds: e.Funds, required: int(e.People.Bylaws.Number(member.ExpenseVotes))}
 	for id, m := range e.People.Members.All() {
 		if e.People.InGoodStanding(m) {
 			a.full = append(a.full, id)
@@ -36,20 +37,25 @@ func contains(sorted []record.ID, id record.ID) bool {
 	return found
 }
 
-// countOthers returns how many of the sorted people are neither claimant nor payee.
-func countOthers(sorted []record.ID, c Claim) int {
-	n := len(sorted)
-	if contains(sorted, c.By) {
-		n--
-	}
-	if c.Payee != c.By && contains(sorted, c.Payee) {
-		n--
+// excluded reports whether a person is too close to a claim to answer it. In a co-op where everyone is, that leaves
+// only the claimant and the payee.
+func (a Approvers) excluded(c Claim, who record.ID) bool {
+	second := func(id record.ID) bool { return id != c.Payee && a.people.TwoSigners(c.By, id, c.Payee) }
+	return who == c.By || who == c.Payee || !second(who) && slices.ContainsFunc(a.full, second)
+}
+
+// countOthers returns how many of the people are not excluded from answering a claim.
+func (a Approvers) countOthers(people []record.ID, c Claim) (n int) {
+	for _, id := range people {
+		if !a.excluded(c, id) {
+			n++
+		}
 	}
 	return n
 }
 
 // TreasurersOnly reports whether there are enough treasurers to approve a claim.
-func (a Approvers) TreasurersOnly(c Claim) bool { return countOthers(a.treasurers, c) >= a.required }
+func (a Approvers) TreasurersOnly(c Claim) bool { return a.countOthers(a.treasurers, c) >= a.required }
 
 // pool returns the people who may answer a claim unless it is their own.
 func (a Approvers) pool(c Claim) []record.ID {
@@ -64,6 +70,8 @@ func (a Approvers) Check(c Claim, who record.ID) error {
 	switch {
 	case who == c.By || who == c.Payee:
 		return reason.New("expense/own")
+	case a.excluded(c, who):
+		return reason.New("helper/not-independent", c.Payee)
 	case contains(a.pool(c), who):
 		return nil
 	case a.TreasurersOnly(c):
@@ -84,7 +92,7 @@ func (t Tally) Approved() bool { return len(t.Yes) >= t.Needed && len(t.No) == 0
 
 // Tally counts the answers to a claim.
 func (a Approvers) Tally(c Claim) Tally {
-	t := Tally{Eligible: countOthers(a.pool(c), c)}
+	t := Tally{Eligible: a.countOthers(a.pool(c), c)}
 	t.Needed = max(1, min(a.required, t.Eligible))
 	for who, answer := range a.funds.AnswersTo(c.ID) {
 		switch {

@@ -161,6 +161,9 @@ func (e Env) answerClaim(by member.Member, b AnswerBody) error {
 	if !repeated {
 		e.Funds.Answers.Put(key, Answer{Yes: b.Yes, Note: b.Note, Time: e.Time})
 	}
+	if b.Yes {
+		e.People.NoteApproval(c.Payee, c.By, by.ID)
+	}
 	tally := approvers.Tally(c)
 	if !tally.Approved() {
 		if repeated {

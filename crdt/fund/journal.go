@@ -61,6 +61,14 @@ func (j Journal) Involves(owner record.ID) bool {
 	return j.By == owner || slices.ContainsFunc(j.Legs, func(l Leg) bool { return l.From == owner || l.To == owner })
 }
 
+// Payees returns the accounts that any leg pays.
+func (j Journal) Payees() (all []record.ID) {
+	for _, l := range j.Legs {
+		all = append(all, l.To)
+	}
+	return all
+}
+
 // Change is the net effect of a journal entry on one account.
 type Change struct {
 	Account ledger.AccountKey
@@ -156,7 +164,7 @@ func (e Env) needsSigners(j Journal) bool {
 
 // MayAccept reports whether a person may accept or decline an entry.
 func (e Env) MayAccept(signers bank.Signers, j Journal, who record.ID) bool {
-	return j.Pays(who) || e.needsSigners(j) && signers.May(who)
+	return j.Pays(who) || e.needsSigners(j) && signers.For(j.Payees()...).May(who)
 }
 
 // Awaited returns the payers who have not accepted an entry, and whether it still lacks two signers.
@@ -166,6 +174,7 @@ func (e Env) Awaited(signers bank.Signers, j Journal) (payers []record.ID, lacks
 			payers = append(payers, l.From)
 		}
 	}
+	signers = signers.For(j.Payees()...)
 	signed := slices.ContainsFunc(j.Accepted, func(a record.ID) bool {
 		return signers.IsTreasurer(a) && slices.ContainsFunc(j.Accepted, func(b record.ID) bool {
 			return signers.Pair(a, b)
@@ -249,6 +258,9 @@ func (e Env) postJournal(j Journal, by record.ID) error {
 			return err
 		}
 		e.Ledger.PostCharges(e.People, j.Payment(i), j.Charges[i], e.Time)
+		if e.Ledger.Owners.Has(l.From) {
+			e.People.NoteApproval(l.To, j.Accepted...)
+		}
 	}
 	j.Status, j.EndedBy = Paid, e.Act
 	e.Funds.putJournal(j)

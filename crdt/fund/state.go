@@ -18,6 +18,7 @@ import (
 	"coop/crdt/attachment"
 	"coop/crdt/bank"
 	"coop/crdt/category"
+	"coop/crdt/internal/consent"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/reason"
@@ -81,6 +82,8 @@ type AnswerBody struct {
 	ID   record.ID `field:"1"`
 	Yes  bool      `field:"2"`
 	Note string    `field:"3"`
+
+	Shown consent.Shown `field:"4,since=4"`
 }
 
 // PersonKey identifies one person's row of a claim or a round.

@@ -22,7 +22,7 @@ func ConfirmersOf(people *member.State) Confirmers { return Confirmers{allowance
 // May reports whether a person may confirm a worker's hours. Those are the other treasurers or, if there are none,
 // the other members in good standing.
 func (c Confirmers) May(who, worker record.ID) bool {
-	return who != worker && c.reviewers.MayApprove(allowance.Cost{By: worker}, who)
+	return who != worker && c.reviewers.MayApprove(allowance.Cost{By: worker, To: worker}, who)
 }
 
 // act is the context in which one record is applied.
@@ -169,7 +169,9 @@ func (x act) find(seen Seen) (Entry, error) {
 
 // put stores e, and fails if its worker then exceeds a limit.
 func (x act) put(e Entry) error {
-	e.Record, e.By, e.Time = x.record.ID, x.by, x.record.Time
+	if e.Record, e.By, e.Time = x.record.ID, x.by, x.record.Time; e.Status == Confirmed {
+		x.people.NoteApproval(e.Worker, x.by)
+	}
 	x.store(e, x.people.Acts)
 	var entries, minutes int64
 	for other := range x.Between(e.Worker, e.Day, e.Day) {

@@ -2,6 +2,7 @@ package hours
 
 import (
 	"coop/crdt/bank"
+	"coop/crdt/internal/consent"
 	"coop/crdt/record"
 )
 
@@ -46,4 +47,6 @@ type ReviewBody struct {
 	Entries []Seen `field:"1"`
 	Decline bool   `field:"2"`
 	Note    string `field:"3"`
+
+	Shown consent.Shown `field:"4,since=4"`
 }

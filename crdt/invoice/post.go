@@ -6,6 +6,7 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/category"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/table"
@@ -23,6 +24,8 @@ func (x act) post(v, old Invoice) (err error) {
 	before := old.Owed()
 	switch {
 	case !old.IsDirect():
+	case x.undoesReview(v, old):
+		err = reason.New("invoice/approved")
 	case v.Supplier != old.Supplier || v.Unit != old.Unit || v.Direct.Fund != old.Direct.Fund:
 		err, before = x.takeBack(old), 0
 	case v.Day != old.Day || v.Direct.Category != old.Direct.Category:
@@ -37,6 +40,19 @@ func (x act) post(v, old Invoice) (err error) {
 		x.Bank.Bookings.Put(l.ID, booking)
 	}
 	return x.revise(v, x.payment(v, "difference", v.Owed()), before)
+}
+
+// undoesReview reports whether a buyer would take more than an allowance out of its place in the books, which someone
+// else entered or approved. Only a treasurer may do that.
+func (x act) undoesReview(v, old Invoice) bool {
+	if !x.People.Enforces(member.TwoWayCosts) || x.by.Holds(member.Treasurer) {
+		return false
+	}
+	posted := old.Owed() - x.Allowances.Held(old.ID, old.Supplier)
+	checked := max(posted, -posted) - x.Allowances.Unchecked(old.ID, old.Supplier, x.by.ID)
+	moved := v.Supplier != old.Supplier || v.Unit != old.Unit || v.Day != old.Day ||
+		v.Direct.Fund != old.Direct.Fund || v.Direct.Category != old.Direct.Category
+	return checked > x.People.SpendingAllowance(old.Unit) && (moved || v.Owed() < posted)
 }
 
 // payment describes one step of the act, which goes from v's fund to its other party.

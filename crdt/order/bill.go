@@ -1,6 +1,7 @@
 package order
 
 import (
+	"cmp"
 	"slices"
 
 	"coop/crdt/ledger"
@@ -65,7 +66,8 @@ func (s *State) SetBill(env Env, by member.Member, r *record.Record, o Order, b 
 	}
 	if o.Status.Final() {
 		d := x.toSupplier(o, LabelInvoice, r.ID, b.Owed(o.Gross))
-		return x.Allowances.Revise(x.People, x.Ledger, d, old.Owed(o.Gross), s.collected(o))
+		return cmp.Or(x.checkRefundsCover(o, old.Owed(o.Gross), d.Amount),
+			x.Allowances.Revise(x.People, x.Ledger, d, old.Owed(o.Gross), x.collected(o)))
 	}
 	if s.billed.Delete(o.ID); len(parts) > 0 {
 		s.billed.Put(o.ID, parts)
@@ -73,11 +75,14 @@ func (s *State) SetBill(env Env, by member.Member, r *record.Record, o Order, b 
 	return nil
 }
 
-// collected returns what the members have paid towards the goods of an order that is over. Refunds do not take it
-// below what the settlement charged, because they counted towards an allowance themselves.
-func (s *State) collected(o Order) (sum int64) {
-	for t := range s.Tabs(o.ID) {
+// collected returns what the members have paid towards the goods of an order that is over, less their refunds. Before
+// [member.TwoWayCosts], it is at least what the settlement charged.
+func (x act) collected(o Order) (sum int64) {
+	for t := range x.Tabs(o.ID) {
 		sum += t.Paid - t.Refunded
+	}
+	if x.People.Has(member.TwoWayCosts) {
+		return sum
 	}
 	return max(sum, o.Charged)
 }

@@ -208,15 +208,20 @@ func (x act) credit(b CreditBody) error {
 	if receipt[at].Refunded != b.Refunded {
 		return reason.New("order/refunded-meanwhile", b.Member, sold[i].Name)
 	}
-	if receipt[at], err = receipt[at].Refund(sold[i].Article(), b.Count, b.Empties); err != nil {
+	before := receipt[at]
+	if receipt[at], err = before.Refund(sold[i].Article(), b.Count, b.Empties); err != nil {
 		return err
 	}
 	t := x.TabOf(o.ID, b.Member)
 	d := ledger.Derived{Note: sold[i].Name, Amount: receipt[at].Refunded - b.Refunded,
 		Party: sha256.Sum256(record.Marshal([]any{b.Member, b.Article, b.Refunded}))}
+	if x.People.Has(member.TwoWayCosts) { // after a declined refund, b.Refunded repeats
+		d.Party = x.Record.ID
+	}
 	if err := x.refund(o, &t, d, 0); err != nil {
 		return err
 	}
+	x.noteCredit(ledger.DerivedID(o.ID, LabelRefund, d.Party), before, receipt[at])
 	if corrections {
 		x.tabs.Put(Key{In: o.ID, Of: b.Member}, t)
 	}

@@ -141,6 +141,8 @@ type State struct {
 	terms    table.Table[Key, StandingTerms] // under the keys of Standing
 	promises table.Table[articleKey, promise]
 
+	heldCredits table.Table[record.ID, heldCredit] // by cost
+
 	billing
 	corrections
 }

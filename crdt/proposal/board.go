@@ -48,7 +48,7 @@ var byBoardEffect = withBody(effectSpec{
 
 // Recuses reports whether a member of the board has no vote because of whom the proposal concerns.
 func (d Delegation) Recuses(people *member.State, id record.ID) bool {
-	return slices.ContainsFunc(d.Concerns, func(c record.ID) bool { return c == id || people.ActsFor(id, c) })
+	return slices.ContainsFunc(d.Concerns, func(c record.ID) bool { return people.Interested(id, c) })
 }
 
 // Entitled returns those of the voters who decide on the effects: a board's members if it is the board's decision,
@@ -130,5 +130,12 @@ func (d Delegation) act(on Subjects, p Proposal, e Effect) error {
 		return err
 	}
 	on.People.Grant(b, p.ID, at.amount)
+	for _, director := range p.Voters {
+		if v, _ := on.Proposals.Voted(p.ID, director); v.Option == Yes {
+			for _, id := range d.Concerns {
+				on.People.NoteApproval(id, director)
+			}
+		}
+	}
 	return nil
 }

@@ -9,7 +9,18 @@ import (
 // EffectDeviceless admits members without a device, and names their helpers. Its body is a [member.DevicelessBody].
 const EffectDeviceless = "without-device"
 
-var devicelessEffects = map[string]effectSpec{EffectDeviceless: devicelessEffect()}
+// EffectLinks confirms the first devices of Members, whether or not anyone objects. See [member.Link].
+const EffectLinks = "links"
+
+var devicelessEffects = map[string]effectSpec{EffectDeviceless: devicelessEffect(), EffectLinks: linksEffect()}
+
+func linksEffect() effectSpec {
+	spec := membersEffect
+	spec.since = member.ConfirmedLinks.Since()
+	spec.apply = func(on Subjects, _ Proposal, e Effect) error { return on.People.ConfirmLinks(e.Members) }
+	spec.describe = func(_ *ledger.State, e Effect) *reason.Reason { return reason.New("does/links", e.Members) }
+	return spec
+}
 
 func devicelessEffect() effectSpec {
 	spec := withBody(effectSpec{

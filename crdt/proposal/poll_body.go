@@ -3,6 +3,7 @@ package proposal
 import (
 	"cmp"
 
+	"coop/crdt/internal/consent"
 	"coop/crdt/member"
 	"coop/crdt/record"
 	"coop/crdt/tally"
@@ -55,6 +56,8 @@ type BallotBody struct {
 	Revision uint32    `field:"2"` // the revision that the voter saw
 	Marks    []uint16  `field:"3"` // see [tally.Type]
 	Reason   string    `field:"4"`
+
+	Shown consent.Shown `field:"5,since=4"`
 }
 
 // ClosePollBody is the body of a [KindClosePoll] record, by which a teller states that a round of a

@@ -175,6 +175,9 @@ func (c sitting) checkCandidates(t Terms) error {
 		if fills && c.people.WithoutDevice(o.Person) {
 			return reason.New("deviceless/cannot", o.Person)
 		}
+		if err := c.people.CheckLinkConfirmed(o.Person); fills && err != nil {
+			return err
+		}
 	}
 	return nil
 }

@@ -1,6 +1,9 @@
 package proposal
 
-import "coop/crdt/record"
+import (
+	"coop/crdt/internal/consent"
+	"coop/crdt/record"
+)
 
 // The record kinds of votes at meetings, each with its body and who may write it. Rules version 3 added them.
 const (
@@ -23,6 +26,8 @@ type ItemBody struct {
 type ConcludeBody struct {
 	Poll     record.ID `field:"1"`
 	Revision uint32    `field:"2"`
+
+	Shown consent.Shown `field:"3,since=4"`
 }
 
 // FloorAmendBody records a meeting's amendment to a motion. It repeats what does not change.
@@ -49,6 +54,8 @@ type ProxyBallotBody struct {
 	Marks    []uint16  `field:"3"`
 	Reason   string    `field:"4"`
 	Grantor  record.ID `field:"5"`
+
+	Shown consent.Shown `field:"6,since=4"`
 }
 
 // RollBody lists the members in a meeting's room.
@@ -75,6 +82,8 @@ type CountBody struct {
 	Ranked   []RankedPaper `field:"7"`
 	RunOff   []uint32      `field:"8"` // the votes for each tied option in a second round, in the options' order
 	Lot      uint32        `field:"9"` // a number drawn in the room, which seeds the lots; 0 if none was
+
+	Shown consent.Shown `field:"10,since=4"`
 }
 
 // RankedPaper stands for identical ballot papers.

@@ -50,13 +50,7 @@ func MeetingMayDecide(people *member.State, effects []Effect) bool {
 
 // isAbout reports whether a person is the subject of an effect that a meeting may decide.
 func (e Effect) isAbout(people *member.State, who member.Member) bool {
-	uses := func(account record.ID) bool { return account == who.ID || people.ActsFor(who.ID, account) }
 	switch e.Kind {
-	case EffectAdjust:
-		b := BodyOf[books.AdjustBody](e)
-		return uses(b.From) || uses(b.To)
-	case EffectEstate:
-		return uses(BodyOf[books.EstateBody](e).PayTo)
 	case EffectMandate:
 		return BodyOf[MandateBody](e).Convener == who.ID
 	case EffectAccounts:
@@ -65,7 +59,19 @@ func (e Effect) isAbout(people *member.State, who member.Member) bool {
 		board, _ := people.Board(e.Name)
 		return who.SitsOn(board)
 	}
-	return uses(e.Member)
+	return slices.ContainsFunc(e.accounts(), func(account record.ID) bool { return people.Interested(who.ID, account) })
+}
+
+// accounts returns those that an effect which a meeting may decide names.
+func (e Effect) accounts() []record.ID {
+	switch e.Kind {
+	case EffectAdjust:
+		b := BodyOf[books.AdjustBody](e)
+		return []record.ID{b.From, b.To}
+	case EffectEstate:
+		return []record.ID{BodyOf[books.EstateBody](e).PayTo}
+	}
+	return []record.ID{e.Member}
 }
 
 // AmendableAmount returns the amount of e that a meeting may lower, or zero if it has none.

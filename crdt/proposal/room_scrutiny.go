@@ -106,6 +106,11 @@ func (a *roomAct) signCount(b CountBody) error {
 		return err
 	}
 	if agreed {
+		for _, e := range AllEffects(a.p.Effects, a.poll.Choices) {
+			for _, account := range e.accounts() {
+				a.people.NoteApproval(account, a.item.Count.Signers...)
+			}
+		}
 		if a.item.Counts++; a.item.Counts == 1 {
 			a.item.DemandsNeeded = demandsNeeded(len(Electorate(a.people, a.p.Effects)))
 		}

@@ -3,6 +3,7 @@ package proposal
 import (
 	"iter"
 
+	"coop/crdt/internal/consent"
 	"coop/crdt/internal/elgamal"
 	"coop/crdt/record"
 	"coop/crdt/table"
@@ -22,6 +23,8 @@ const (
 // SupportBody is the body of a [KindSupport] record.
 type SupportBody struct {
 	Poll record.ID `field:"1"`
+
+	Shown consent.Shown `field:"2,since=4"`
 }
 
 // The bodies that carry cryptography.

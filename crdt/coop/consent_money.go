@@ -1,0 +1,56 @@
+package coop
+
+import (
+	"coop/crdt/allowance"
+	"coop/crdt/bank"
+	"coop/crdt/fund"
+	"coop/crdt/hours"
+	"coop/crdt/internal/consent"
+	"coop/crdt/reason"
+)
+
+// The terms of money leave out notes and receipts, so that a better description voids no approval.
+
+func costTerms(a *Acts, b allowance.ReviewBody) (terms []consent.Term) {
+	for _, id := range b.Costs {
+		c, ok := a.Allowances.Costs.Get(id)
+		if !ok || b.Decline || len(b.Costs) > allowance.MaxOpen {
+			return nil
+		}
+		v, _ := a.Invoices.Invoices.Get(c.Cause)
+		amount := reason.Amount{N: c.Amount, Unit: c.Unit}
+		terms = append(terms, consent.NewTerm(c.Cause, amount, c.By, c.With, c.Fund, c.To, v.Day, v.Direct.Category))
+	}
+	return terms
+}
+
+func hoursTerms(a *Acts, b hours.ReviewBody) (terms []consent.Term) {
+	for _, seen := range b.Entries {
+		e, ok := a.Hours.Entries.Get(seen.Entry)
+		if !ok || b.Decline || len(b.Entries) > hours.MaxLines {
+			return nil
+		}
+		terms = append(terms, consent.NewTerm(e.Worker, reason.Amount{N: e.Minutes}, e.Worker, e.Day))
+	}
+	return terms
+}
+
+// correctionTerms has what a correction replaces. Its own record fixes the rest, as it does for an entry.
+func correctionTerms(a *Acts, b bank.AnswerBody) []consent.Term {
+	c, ok := a.Bank.Corrections.Get(b.ID)
+	if !ok || !b.Agree {
+		return nil
+	}
+	p, _ := a.Ledger.Payments.Get(c.Change.Target)
+	return []consent.Term{consent.NewTerm(c.ID, reason.Amount{N: p.Amount, Unit: p.Unit}, p.From, p.To, c.WasOther)}
+}
+
+// journalTerms has the levies, which the entry's record does not fix.
+func journalTerms(a *Acts, b fund.AnswerBody) (terms []consent.Term) {
+	j, _ := a.Funds.Journals.Get(b.ID)
+	for i := 0; b.Yes && i < len(j.Legs); i++ {
+		l := j.Legs[i]
+		terms = append(terms, consent.NewTerm(j.ID, reason.Amount{N: l.Amount + j.Charges[i].Total(), Unit: l.Unit}))
+	}
+	return terms
+}

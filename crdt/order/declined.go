@@ -1,0 +1,64 @@
+package order
+
+import (
+	"slices"
+
+	"coop/crdt/allowance"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/table"
+)
+
+// heldCredit is the part of a receipt that a refund is for, kept for a refund that had to wait.
+type heldCredit struct {
+	_       struct{} `cbor:",toarray"`
+	Article uint32
+	Spoiled int64
+	Empties int64
+}
+
+// RefundTables is like [State.Tables], for the table that [member.TwoWayCosts] added.
+func (s *State) RefundTables() []table.Any { return []table.Any{&s.heldCredits} }
+
+// FollowReview keeps a member's tab and receipt in step with a cost whose status was before. A declined refund counts
+// as not made, so that the right one can follow. It fails if approving it after all would refund too much.
+func (s *State) FollowReview(people *member.State, c allowance.Cost, before allowance.Status) error {
+	sign := int64(-1)
+	switch was, is := before == allowance.Declined, c.Status == allowance.Declined; {
+	case c.Label != LabelRefund || was == is || !people.Has(member.TwoWayCosts):
+		return nil
+	case was:
+		sign = 1
+	}
+	key, t := Key{In: c.Cause, Of: c.To}, s.TabOf(c.Cause, c.To)
+	tooMuch := reason.New("order/refund-too-much", c.To, reason.Amount{N: t.Paid - t.Refunded, Unit: c.Unit})
+	if t.Refunded += sign * c.Amount; t.Refunded > t.Paid {
+		return tooMuch
+	}
+	s.tabs.Put(key, t)
+	held, ok := s.heldCredits.Get(c.ID)
+	if !ok {
+		return nil
+	}
+	receipt := s.Receipt(c.Cause, c.To)
+	item := &receipt[slices.IndexFunc(receipt, func(item Item) bool { return item.Article == held.Article })]
+	item.Spoiled, item.Empties = item.Spoiled+sign*held.Spoiled, item.Empties+sign*held.Empties
+	if item.Refunded += sign * c.Amount; item.Refunded > item.Charge || max(item.Spoiled, item.Empties) > item.Quantity {
+		return tooMuch
+	}
+	s.receipts.Put(key, encodeRow(receipt))
+	return nil
+}
+
+// noteCredit remembers what a refund changed on an item, if its cost waits.
+func (x act) noteCredit(cost record.ID, before, after Item) {
+	if !x.People.Has(member.TwoWayCosts) || x.Allowances == nil {
+		return
+	}
+	if c, _ := x.Allowances.Costs.Get(cost); c.Status == allowance.Waiting {
+		x.heldCredits.Put(cost, heldCredit{
+			Article: after.Article, Spoiled: after.Spoiled - before.Spoiled, Empties: after.Empties - before.Empties,
+		})
+	}
+}
