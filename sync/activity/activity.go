@@ -15,6 +15,9 @@
 //   - for a stage that takes several steps to reach, a row in the test's stories;
 //   - for an invariant, a row in stateChecks;
 //   - for a feature that closes a hole, a row in the test's holes.
+//
+// TestSignersAreInformedAndIndependent plays stories on both sides of a partition, and judges each act by the table of
+// powers in powers_test.go. A new consent needs a row in its meanings, and a new label of payments one in its powers.
 package activity
 
 import (

@@ -32,7 +32,27 @@ func admitWithoutDevice(a *Actor) any {
 	return member.DevicelessBody{Names: []string{name}, Helpers: []member.HelperTerms{a.helperTerms()}}
 }
 
-var helperEffectWriters = map[string]writer{proposal.EffectDeviceless: admitWithoutDevice}
+var helperEffectWriters = map[string]writer{
+	proposal.EffectDeviceless: admitWithoutDevice,
+	proposal.EffectLinks: func(a *Actor) any {
+		linked := a.somebodyWho(func(m member.Member) bool { return a.People.Links.Has(m.ID) })
+		return effect{Members: []record.ID{linked.ID}}
+	},
+}
+
+func links(a *Actor) iter.Seq[member.Link] { return values(a.People.Links.All()) }
+
+// helpersRequests yields the requests that wait for a member without a device.
+func helpersRequests(a *Actor) iter.Seq[ledger.Payment] {
+	return where(recentPayments(a), func(p ledger.Payment) bool {
+		return p.Asked && p.Status == ledger.StatusPending && a.People.WithoutDevice(p.From)
+	})
+}
+
+var countersignRequest = on(helpersRequests, func(_ *Actor, p ledger.Payment) any {
+	b := ledger.TransferBody{To: p.To, Unit: p.Unit, Amount: p.Amount, Request: p.ID}
+	return coop.OnBehalfBody{Owner: p.From, Kind: ledger.KindTransfer, Body: Encode(b)}
+})
 
 // helpedAccounts yields the accounts on which the actor may act, or sometimes all that ever had a helper.
 func helpedAccounts(a *Actor) iter.Seq[record.ID] {
@@ -52,6 +72,10 @@ func actOnBehalf(a *Actor, id record.ID) any {
 		b := ledger.TransferBody{To: oneOf(a, a.People.Coop, a.randomPerson()), Unit: a.unit(), Amount: a.amount()}
 		return coop.OnBehalfBody{Owner: id, Kind: ledger.KindTransfer, Body: Encode(b)}
 	}
+	if helped, ok := pick(a, slices.Values(a.People.HelpedBy(owner.Me))); ok && a.chance(3) {
+		b := ledger.RequestBody{From: helped, Unit: a.unit(), Amount: a.amount()}
+		return coop.OnBehalfBody{Owner: id, Kind: ledger.KindRequest, Body: Encode(b)}
+	}
 	for _, i := range a.Perm(len(kinds)) {
 		write, ok := wrappedWriters[kinds[i]]
 		if !ok || coop.ScopeOf(kinds[i]) == 0 && kinds[i] != proposal.KindCast && !a.chance(10) {
@@ -65,7 +89,20 @@ func actOnBehalf(a *Actor, id record.ID) any {
 }
 
 var helperWriters = map[string]writer{
-	coop.KindOnBehalf: on(helpedAccounts, actOnBehalf),
+	coop.KindOnBehalf: func(a *Actor) any {
+		if a.People.IsOfficer(a.Me) && a.varies(2) {
+			if b := countersignRequest(a); b != nil {
+				return b
+			}
+		}
+		return on(helpedAccounts, actOnBehalf)(a)
+	},
+	member.KindLinkObject: on(links, func(a *Actor, l member.Link) any {
+		return member.LinkBody{Member: l.Member, Withdraw: a.chance(2)}
+	}),
+	member.KindLinkLapse: on(links, func(_ *Actor, l member.Link) any {
+		return member.LinkBody{Member: l.Member, Act: l.Act}
+	}),
 	member.KindAuthorize: func(a *Actor) any {
 		b := member.AuthorizeBody{Owner: a.Me.ID, Terms: a.helperTerms()}
 		if a.chance(3) {
@@ -83,8 +120,8 @@ var helperWriters = map[string]writer{
 		if h, _ := a.People.Helped.Get(c.Member); h.ChangeBy != (record.ID{}) && !a.chance(3) {
 			return record.MarshalFields(h.Change)
 		}
-		switch c.What = oneOf(a, member.ChangeLink, member.ChangeResigned, member.ChangeReturned, member.ChangeName,
-			member.ChangeWithdraw); c.What {
+		switch c.What = oneOf(a, member.ChangeLink, member.ChangeLink, member.ChangeLink, member.ChangeResigned,
+			member.ChangeReturned, member.ChangeName, member.ChangeWithdraw); c.What {
 		case member.ChangeLink:
 			c.Guest = a.somebodyWho(isGuest).ID
 		case member.ChangeName:

@@ -60,7 +60,7 @@ func directInvoice(a *Actor) any {
 	b := invoice.EnterBody{
 		Supplier: order.SupplierID(a.People.Coop, name), Name: name, Unit: a.unit(), Day: a.recentDay(),
 		Number: fmt.Sprint("D-", a.IntN(200)), Direct: invoice.Direct{
-			Total: oneOf[int64](a, 1, 1, -1, 1000) * a.amount(), Fund: cmp.Or(a.fund(), a.People.Coop),
+			Total: oneOf[int64](a, 1, 1, -1, 1000, -1000) * a.amount(), Fund: cmp.Or(a.fund(), a.People.Coop),
 			Category: oneOf(a, "", category.Rent, category.Sales, category.Equipment), Issued: a.chance(3),
 		},
 	}

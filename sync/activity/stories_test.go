@@ -54,6 +54,11 @@ var stories = [][]string{
 		proposal.EffectDeviceless, member.KindAuthorize, coop.KindOnBehalf, coop.KindOnBehalf, member.KindUnauthorize,
 		member.KindDevicelessChange, member.KindDevicelessChange,
 	},
+	{
+		proposal.EffectDeviceless, member.KindInvite, member.KindAdmit, member.KindDevicelessChange,
+		member.KindDevicelessChange, member.KindLinkObject, member.KindLinkObject, member.KindLinkLapse,
+		proposal.EffectLinks,
+	},
 	{hours.KindAdd, hours.KindReview, hours.KindCorrect, hours.KindReview},
 	slices.Concat(placeOrder, []string{
 		order.KindLines, order.KindLines, order.KindAmend, order.KindEdit, order.KindClose, order.KindCases,

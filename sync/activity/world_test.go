@@ -34,6 +34,9 @@ type world struct {
 
 	accepted, violated, decided map[string]int // by kind, for favouring what is rare
 	holesUsed                   map[member.Feature]int
+
+	holds   func(record.Key) bool // if set, selects the devices that write here
+	observe func(change)          // if set, receives each act that is accepted after all others
 }
 
 func must(err error) {
@@ -48,9 +51,7 @@ func oneOf[T any](w *world, items ...T) T { return items[w.IntN(len(items))] }
 
 // newWorld returns a co-op with two units and one to four founders, under the given version of the rules.
 func newWorld(seed uint64, rules int64) *world {
-	w := &world{Rand: rand.New(rand.NewPCG(seed, uint64(rules))), node: newNode(), keys: activity.Keyring{},
-		pens: map[record.Key]*flood.Pen{}, holesUsed: map[member.Feature]int{},
-		accepted: map[string]int{}, violated: map[string]int{}, decided: map[string]int{}}
+	w := emptyWorld(seed, rules)
 	w.found(1 + int(seed%4))
 	w.adopt(rules)
 	w.until("admit people", func() bool { return w.People().Members.Len() >= 8 }, func() {
@@ -65,6 +66,12 @@ func newWorld(seed uint64, rules int64) *world {
 	}
 	w.setUp()
 	return w
+}
+
+func emptyWorld(seed uint64, rules int64) *world {
+	return &world{Rand: rand.New(rand.NewPCG(seed, uint64(rules))), node: newNode(), keys: activity.Keyring{},
+		pens: map[record.Key]*flood.Pen{}, holesUsed: map[member.Feature]int{},
+		accepted: map[string]int{}, violated: map[string]int{}, decided: map[string]int{}}
 }
 
 // setUp decides what the other subjects need, as far as the rules allow. Ties in approval polls lead to run-offs.
@@ -143,9 +150,11 @@ func (w *world) deliver(r *record.Record) bool {
 	return true
 }
 
-// write signs and adds a record. It returns zero if the history does not admit it.
+// write signs and adds a record, which it binds to what its author has seen. It returns zero if the history does not
+// admit it.
 func (w *world) write(device record.Key, seen *coop.State, kind string, body []byte) record.ID {
 	last := seen.Records == len(w.stored) && len(seen.Heads) <= record.MaxParents // whether it sorts after all others
+	kind, body = seen.Bind(kind, body)
 	r, pen := w.sign(device, seen, kind, body)
 	if !w.deliver(r) {
 		return record.ID{}
@@ -161,6 +170,9 @@ func (w *world) checkHoles(c change) {
 	reordered := c.after.Last != c.before.Last && c.before.Provisional() > 0 // other acts may have changed too
 	if reordered || c.after.Acts.Problems.Has(c.act.ID) || c.after.Deferred.Has(c.act.ID) {
 		return
+	}
+	if w.observe != nil {
+		w.observe(c)
 	}
 	for feature, uses := range holes {
 		if uses(c) {
@@ -194,7 +206,9 @@ func (w *world) writeIfAllowed(device record.Key, kind string, body []byte) (id 
 // actorFor returns a person at one of their authorized devices, or nil if they have none.
 func (w *world) actorFor(s *coop.State, who record.ID) *activity.Actor {
 	me, _ := s.People.Members.Get(who)
-	devices := slices.DeleteFunc(slices.Clone(me.Devices), func(k record.Key) bool { return !s.People.Stands(k) })
+	devices := slices.DeleteFunc(slices.Clone(me.Devices), func(k record.Key) bool {
+		return !s.People.Stands(k) || w.holds != nil && !w.holds(k)
+	})
 	if len(devices) == 0 {
 		return nil
 	}
