@@ -23,24 +23,25 @@ import (
 // the same IDs and writes nothing.
 //
 // Before a payment above the offline limit is rejected, the node pings the
-// tellers, which signs an acknowledgement and can take up to five seconds.
+// tellers, which signs an acknowledgement and can take up to five seconds. It
+// waits as long before it refuses a consent with [coop/crdt/coop.Unconfirmed].
 func (n *Node) Do(
 	ctx context.Context, w wish.Wish, looks ...func(d *desk.Desk, ids []record.ID, refused error),
 ) (ids []record.ID, err error) {
 	ids, err = n.doOnce(ctx, w, func(d *desk.Desk, ids []record.ID, refused error) {
-		for i := 0; i < len(looks) && !overOfflineLimit(refused); i++ {
+		for i := 0; i < len(looks) && !needsTellers(refused); i++ {
 			looks[i](d, ids, refused)
 		}
 	})
-	if overOfflineLimit(err) {
-		n.pingTellers(ctx)
+	if needsTellers(err) {
+		n.awaitTellers(ctx, err)
 		once.Rewind(ctx)
 		return n.doOnce(ctx, w, looks...)
 	}
 	return ids, err
 }
 
-// doOnce is [Node.Do] without the second attempt after pinging the tellers.
+// doOnce is [Node.Do] without the second attempt after waiting for the tellers.
 func (n *Node) doOnce(
 	ctx context.Context, w wish.Wish, looks ...func(d *desk.Desk, ids []record.ID, refused error),
 ) (ids []record.ID, err error) {
@@ -64,16 +65,17 @@ func (n *Node) doOnce(
 }
 
 // Try returns the error with which [Node.Do] would reject w, or nil. It signs
-// none of the records of w, but pings the tellers as Do does.
+// none of the records of w, but waits for the tellers as Do does.
 func (n *Node) Try(ctx context.Context, w wish.Wish) error {
 	check := func() error {
 		_, err := n.authorize(wish.OnBehalfOf(Behalf(ctx), w))
 		return err
 	}
-	if err := n.do(ctx, check); !overOfflineLimit(err) {
+	err := n.do(ctx, check)
+	if !needsTellers(err) {
 		return err
 	}
-	n.pingTellers(ctx)
+	n.awaitTellers(ctx, err)
 	return n.do(ctx, check)
 }
 

@@ -52,6 +52,9 @@ func (d *Desk) CostPurpose(c allowance.Cost) *reason.Reason {
 	if thing.Kind == "sale" {
 		return reason.New("sale/for-cost", thing.Title)
 	}
+	if d.State.Ledger.KindOf(c.Fund) == ledger.OwnerSupplier {
+		return reason.New("allowance/credit", c.Fund, thing.Title)
+	}
 	if c.Label == order.LabelSupplier || c.Label == order.LabelInvoice {
 		return reason.New("allowance/invoice", c.To, thing.Title)
 	}

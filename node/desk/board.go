@@ -55,6 +55,8 @@ func (d *Desk) CheckEntitled(p proposal.Proposal) error {
 	switch class, ofClass := proposal.ElectingClass(people, p.Effects); {
 	case people.Voteless(d.Me.ID):
 		return reason.New("class/no-vote")
+	case people.Links.Has(d.Me.ID):
+		return people.CheckLinkConfirmed(d.Me.ID)
 	case slices.Contains(p.Voters, d.Me.ID):
 	case delegated && !d.Me.SitsOn(board):
 		return reason.New("board/not-member", delegation.Board)

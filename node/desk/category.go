@@ -42,8 +42,9 @@ func CorrectedAmount(s *coop.State, c bank.Correction) reason.Amount {
 
 // MayConfirmCorrection reports whether the user can give the second signature for c.
 func (d *Desk) MayConfirmCorrection(c bank.Correction) bool {
-	return c.Status == bank.StatusWaiting && bank.SignersOf(d.State.People).Pair(c.By, d.Me.ID) &&
-		!slices.Contains(d.State.Bank.Beneficiaries(d.State.Ledger, c), d.Me.ID)
+	gain := d.State.Bank.Beneficiaries(d.State.Ledger, c)
+	return c.Status == bank.StatusWaiting && bank.SignersOf(d.State.People).For(gain...).Pair(c.By, d.Me.ID) &&
+		!slices.Contains(gain, d.Me.ID)
 }
 
 // MayConfirmEntry reports whether the user can give the second signature for e.

@@ -84,7 +84,7 @@ func (d *Desk) refusedExpenseTasks() (list TaskList) {
 // AsksToAccept reports whether an open journal entry is waiting for the user.
 func (d *Desk) AsksToAccept(signers bank.Signers, j fund.Journal) bool {
 	payers, lacksSigners := d.State.FundsEnv().Awaited(signers, j)
-	switch {
+	switch signers = signers.For(j.Payees()...); {
 	case payers == nil && !lacksSigners: // the signers have changed, so accepting again posts it
 		return slices.Contains(j.Accepted, d.Me.ID) && d.State.FundsEnv().MayAccept(signers, j, d.Me.ID)
 	case slices.Contains(j.Accepted, d.Me.ID):

@@ -71,6 +71,9 @@ func (r *newsReader) readAuthorization(n News, rec *record.Record) {
 		if people.Linked(c.Guest) {
 			what = reason.New("deviceless/linked", c.Member)
 		}
+		if l, ok := people.Links.Get(c.Member); ok && l.Act == rec.ID {
+			what = reason.New("link/news-open", c.Member, LinkDue(people, l))
+		}
 		r.notify(n, WhyAll, c.Member, reason.New("deviceless/news", n.by, what))
 	}
 }

@@ -157,12 +157,15 @@ func (d *Desk) overseen(do func(owner record.ID, h member.Helped)) {
 }
 
 func (d *Desk) countersignTasks() (list TaskList) {
-	d.overseen(func(owner record.ID, _ member.Helped) {
+	if !d.State.People.InGoodStanding(d.Me) {
+		return list
+	}
+	for owner := range d.State.People.Helped.All() {
 		for _, p := range d.ToCountersign(owner) {
 			what := reason.New("task/countersign", p.To, reason.Amount{N: p.Amount, Unit: p.Unit}, owner)
 			list.add(Task{What: what, Payment: &p, People: []record.ID{owner}})
 		}
-	})
+	}
 	return list
 }
 
@@ -199,8 +202,8 @@ func (d *Desk) renewHelperTasks() (list TaskList) {
 	return list
 }
 
-// WaitingChanges returns the changes to members without a device that one officer has signed, also by admitting a
-// guest under such a member's name.
+// WaitingChanges returns the changes to members without a device that one officer has signed. Under older rules,
+// admitting a guest under such a member's name is a signature too.
 func (d *Desk) WaitingChanges() (all []member.Helped) {
 	people := d.State.People
 	for _, h := range people.Helped.All() {
@@ -208,14 +211,28 @@ func (d *Desk) WaitingChanges() (all []member.Helped) {
 			all = append(all, h)
 		}
 	}
-	if people.Helped.Len() == 0 {
+	if people.Has(member.IndependentSigners) {
 		return all
+	}
+	for _, link := range d.UnsignedLinks() {
+		guest, _ := people.Members.Get(link.Guest)
+		all = append(all, member.Helped{Change: link, ChangeBy: guest.SponsoredBy, ChangeAct: guest.Admitted})
+	}
+	return all
+}
+
+// UnsignedLinks returns a link for each member without a device or a waiting change who has a namesake among the guests.
+func (d *Desk) UnsignedLinks() (all []member.DevicelessChange) {
+	people := d.State.People
+	if people.Helped.Len() == 0 {
+		return nil
 	}
 	for _, guest := range people.Members.All() {
 		owner, ok := people.Claims(guest)
-		if ok && !slices.ContainsFunc(all, func(h member.Helped) bool { return h.Change.Member == owner }) {
-			link := member.DevicelessChange{Member: owner, What: member.ChangeLink, Guest: guest.ID}
-			all = append(all, member.Helped{Change: link, ChangeBy: guest.SponsoredBy, ChangeAct: guest.Admitted})
+		h, _ := people.Helped.Get(owner)
+		listed := slices.ContainsFunc(all, func(c member.DevicelessChange) bool { return c.Member == owner })
+		if ok && h.ChangeBy == (record.ID{}) && !listed {
+			all = append(all, member.DevicelessChange{Member: owner, What: member.ChangeLink, Guest: guest.ID})
 		}
 	}
 	return all
@@ -232,6 +249,15 @@ func (d *Desk) confirmChangeTasks() (list TaskList) {
 				People: []record.ID{h.Change.Member}, Dismiss: dismissKey(TaskConfirmChange, h.ChangeAct),
 			})
 		}
+	}
+	if !d.State.People.Has(member.IndependentSigners) {
+		return list
+	}
+	for _, c := range d.UnsignedLinks() {
+		list.add(Task{
+			What: reason.New("task/link-guest", c.Member), People: []record.ID{c.Member},
+			Dismiss: dismissKey(TaskConfirmChange, c.Member, c.Guest),
+		})
 	}
 	return list
 }

@@ -52,7 +52,7 @@ var subjects = []subject{
 	shiftSubject{}, pollSubject{}, meetingSubject{}, joiningSubject{}, saleSubject{}, bankSubject{}, fundSubject{},
 	booksSubject{}, allowanceSubject{}, categorySubject{}, yearSubject{}, hoursSubject{}, attachmentSubject{},
 	helperSubject{}, menuSubject{}, hostingSubject{}, roomSubject{}, boardSubject{}, classSubject{},
-	upgradeSubject{}, secretSubject{},
+	upgradeSubject{}, secretSubject{}, consentSubject{}, linkSubject{},
 }
 
 // thingKind says where one result of [AboutWhat] belongs.

@@ -211,7 +211,7 @@ func (p *planner) compare(l *Line) {
 		return v.Other == l.Other && v.Payout == l.Payout && l.Description == "" &&
 			p.State.Bank.SignedPurpose(l.Key, v.By).Equal(l.Purpose())
 	}
-	confirms := func(v bank.Version) bool { return agrees(v) && p.signers.Pair(v.By, p.Me.ID) }
+	confirms := func(v bank.Version) bool { return agrees(v) && p.signers.For(v.Other).Pair(v.By, p.Me.ID) }
 	mine := slices.IndexFunc(known.Versions, func(v bank.Version) bool { return v.By == p.Me.ID })
 	differs := slices.IndexFunc(known.Versions, func(v bank.Version) bool { return v.By != p.Me.ID && !agrees(v) })
 	signed := mine >= 0 && agrees(known.Versions[mine])

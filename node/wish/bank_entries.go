@@ -138,15 +138,16 @@ type ConfirmBankEntries struct {
 }
 
 func (w ConfirmBankEntries) Statements(a *Author) ([]Statement, error) {
-	if err := bank.SignersOf(a.State.People).Check(a.Me.ID); err != nil {
-		return nil, err
-	}
-	return a.signEach(w.Entries, func(s desk.BankSignature) (bank.Version, error) {
+	all, err := a.signEach(w.Entries, func(s desk.BankSignature) (bank.Version, error) {
 		if !s.Confirmable {
 			return s.Version, reason.New("bank/cannot-confirm", s.ID)
 		}
 		return s.Version, nil
 	})
+	if err != nil || all == nil { // someone who is no signer otherwise may confirm what every treasurer gains from
+		return nil, cmp.Or(bank.SignersOf(a.State.People).Check(a.Me.ID), err)
+	}
+	return all, nil
 }
 
 // AssignBankEntry signs another counter-account or purpose for an entry that is waiting, or that is booked to suspense.

@@ -104,5 +104,53 @@ func (a *Author) findGuest(m member.Member, typed string) (record.ID, error) {
 	if i := slices.IndexFunc(waiting, links); i >= 0 {
 		return waiting[i].Change.Guest, nil
 	}
+	for _, c := range a.UnsignedLinks() {
+		if c.Member == m.ID {
+			return c.Guest, nil
+		}
+	}
 	return record.ID{}, reason.New("deviceless/which-guest", m.ID)
+}
+
+// withLink returns an admission, followed by the user's signature of a link if the newcomer has the name of a member
+// without a device. The user has been asked about that. Older rules count the admission itself as the signature.
+func (a *Author) withLink(admission Statement, card member.Card) []Statement {
+	all := []Statement{admission}
+	m, named := a.State.People.NamedWithoutDevice(card.Name)
+	if !named || !a.State.People.Has(member.IndependentSigners) {
+		return all
+	}
+	c := member.DevicelessChange{Member: m.ID, What: member.ChangeLink, Guest: card.Member()}
+	both, trial := append(all, fieldStatement(member.KindDevicelessChange, c)...), a.Coop.Trial(a.Device)
+	for _, s := range both {
+		if trial.Apply(trial.NextID(), s.Kind, s.Body) != nil {
+			return all
+		}
+	}
+	return both
+}
+
+// ObjectToLink objects to a member's first device while its link is not confirmed. Only a decision can then confirm it.
+type ObjectToLink struct {
+	Who      string `json:"who"`
+	Withdraw bool   `json:"withdraw,omitempty"` // takes the user's objection back
+}
+
+func (w ObjectToLink) Statements(a *Author) ([]Statement, error) {
+	m, err := desk.FindMember(a.State, w.Who)
+	return fieldStatement(member.KindLinkObject, member.LinkBody{Member: m.ID, Withdraw: w.Withdraw}),
+		cmp.Or(a.State.People.Need(member.ConfirmedLinks), err)
+}
+
+// linkEffects describes the effect that confirms links. It is offered only on the page of a link.
+var linkEffects = []effectSpec{
+	{kind: proposal.EffectLinks, title: reason.New("propose/links"), fields: []field{linkedField()}},
+}
+
+func linkedField() field {
+	f := peopleField(members)
+	f.choices = func(d *desk.Desk) []Choice {
+		return personChoices(d, func(m member.Member) bool { return d.State.People.Links.Has(m.ID) })
+	}
+	return f
 }

@@ -156,6 +156,9 @@ func (w Accept) Statements(a *Author) ([]Statement, error) {
 	if !p.Asked {
 		return singleStatement(ledger.KindAccept, ledger.AnswerBody{ID: p.ID, Note: note}), nil
 	}
+	if people := a.State.People; p.From != a.Me.ID && p.To != a.Me.ID && !people.Independent(a.Me.ID, p.To) {
+		return nil, reason.New("helper/not-independent", p.To)
+	}
 	if err := a.Offline(p.Unit, a.costOf(p)); err != nil {
 		return nil, err
 	}

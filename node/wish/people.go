@@ -31,7 +31,7 @@ func (w Admit) Statements(a *Author) ([]Statement, error) {
 	if why := desk.Doubts(a.State, card); why != nil && !w.Sure && a.checkStatement(s) == nil {
 		return nil, reason.New("newcomer/doubted", why, card.Device)
 	}
-	return []Statement{s}, nil
+	return a.withLink(s, card), nil
 }
 
 // findCard returns the join request that w.Who identifies. A verification code is

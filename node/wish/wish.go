@@ -37,16 +37,19 @@ type Statement struct {
 }
 
 // Permitted returns the statements of w if the rules allow each in turn, so that a
-// record that would be rejected is never signed.
+// record that would be rejected is never signed. It binds each consent to what the user sees.
 func (a *Author) Permitted(w Wish) ([]Statement, error) {
 	statements, err := w.Statements(a)
 	if err != nil {
 		return nil, err
 	}
 	trial, id := a.Coop.Trial(a.Device), record.ID{}
-	for _, s := range statements {
+	for i, s := range statements {
 		if s.Naming != nil {
 			s.Body = s.Naming(id)
+		} else {
+			s.Kind, s.Body = trial.Acts().Bind(s.Kind, s.Body)
+			statements[i] = s
 		}
 		id = trial.NextID()
 		if err := a.tryStatement(trial, id, s); err != nil {

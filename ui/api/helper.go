@@ -3,9 +3,11 @@ package api
 import (
 	"context"
 	"slices"
+	"time"
 
 	"coop/crdt/coop"
 	"coop/crdt/member"
+	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/shift"
 	"coop/node/desk"
@@ -43,6 +45,16 @@ type (
 		Accounts      []Authorization `json:"accounts"`         // for whom they may act, by name
 		ToCountersign []Payment       `json:"to_countersign"`   // their helpers' requests that the user may approve
 		Change        *WaitingChange  `json:"change,omitempty"` // a change that waits for a second officer
+		Link          *OpenLink       `json:"link,omitempty"`   // their first device, until it is confirmed
+	}
+
+	// OpenLink is a member's first device, which has their account but no vote or second signature yet.
+	OpenLink struct {
+		Officers  []Who     `json:"officers"`  // who linked it
+		Due       time.Time `json:"due"`       // when it is confirmed at the earliest, unless anyone objects
+		Objectors []Who     `json:"objectors"` // while there are any, only a decision can confirm it
+		Says      *Said     `json:"says"`
+		Actions   []string  `json:"actions"` // what the user may do: object or withdraw, and propose
 	}
 
 	// WaitingChange is a change to a member without a device that one officer has signed.
@@ -66,7 +78,7 @@ func listHelpers(v *View, q WhoQ) (out HelpersA, err error) {
 		return out, err
 	}
 	out = HelpersA{Who: v.who(m.ID), WithoutDevice: m.WithoutDevice(), Change: waitingChange(v, m),
-		Helpers: []Authorization{}, Accounts: []Authorization{}, ToCountersign: []Payment{}}
+		Link: openLink(v, m.ID), Helpers: []Authorization{}, Accounts: []Authorization{}, ToCountersign: []Payment{}}
 	for _, a := range people.Authorizations(m.ID) {
 		out.Helpers = append(out.Helpers, v.Authorization(m.ID, a))
 	}
@@ -94,7 +106,8 @@ func (v *View) Authorization(owner record.ID, a member.Authorization) Authorizat
 		out.Totals = append(out.Totals, HelperTotal{total.Unit, limit, left})
 	}
 	m, _ := people.Members.Get(owner)
-	if slices.ContainsFunc(a.Spent, func(n int64) bool { return n > 0 }) && people.CheckAuthorizes(user, m, t) == nil {
+	used := slices.ContainsFunc(a.Spent, func(n int64) bool { return n > 0 }) || people.AwaitsRenewal(owner, t)
+	if used && people.CheckAuthorizes(user, m, t) == nil {
 		out.Actions = append(out.Actions, "renew")
 	}
 	if people.MayUnauthorize(user, owner, t.Key()) {
@@ -115,6 +128,30 @@ func waitingChange(v *View, m member.Member) *WaitingChange {
 		}
 	}
 	return nil
+}
+
+func openLink(v *View, id record.ID) *OpenLink {
+	people, user := v.State.People, v.Own().Me
+	l, ok := people.Links.Get(id)
+	if !ok {
+		return nil
+	}
+	out := &OpenLink{
+		Officers: v.whos(l.Officers), Due: desk.LinkDue(people, l).UTC(), Objectors: nonNil(v.whos(l.Objectors)),
+		Actions: []string{},
+	}
+	if out.Says = v.localize(reason.New("link/news-open", id, out.Due)); len(l.Objectors) > 0 {
+		out.Says = v.localize(reason.New("link/has-objections", id, l.Objectors))
+	}
+	if slices.Contains(l.Objectors, user.ID) {
+		out.Actions = append(out.Actions, "withdraw")
+	} else if people.InGoodStanding(user) {
+		out.Actions = append(out.Actions, "object")
+	}
+	if slices.Contains(people.Voters(), user.ID) {
+		out.Actions = append(out.Actions, "propose")
+	}
+	return out
 }
 
 // household returns the member whose account a guest shares, or nil.

@@ -10,6 +10,7 @@ var helperCommands = []Wish{
 	declareCommand[wish.ProposeWithoutDevice]("propose-without-device", "propose people without a device as members"),
 	declareCommand[wish.ChangeMember]("change-member",
 		"sign the first device, departure, return or corrected name of a member without a device"),
+	declareCommand[wish.ObjectToLink]("object-to-link", "object to a member's first device before it is confirmed"),
 }
 
 // The endpoints for acting for someone else.

@@ -10,7 +10,7 @@ import (
 
 func helperSubject() subject {
 	return subject{
-		kinds: []string{"helper/"}, effects: []string{proposal.EffectDeviceless},
+		kinds: []string{"helper/", "link/"}, effects: []string{proposal.EffectDeviceless, proposal.EffectLinks},
 		tables: []subjectTable{
 			{name: "helpers", title: "Helpers", like: Authorization{}, read: helperRows,
 				successor: func(p Predecessor) (l leftItems) {

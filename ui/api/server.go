@@ -412,12 +412,14 @@ func (v *View) describeResult(ids []record.ID) Made {
 	}
 	out.ID = ids[len(ids)-1]
 	out.Waits = v.pendingReason(out.ID)
+	if out.Admitted = v.admittedBy(ids[0]); out.Admitted != nil { // a link may follow it
+		out.ID = ids[0]
+	}
 	out.Minuted = out.Waits == nil
 	if p, ok := v.paymentOfRecord(out.ID); ok {
 		paid := v.payment(p)
 		out.Payment = &paid
 	}
-	out.Admitted = v.admittedBy(out.ID)
 	return out
 }
 

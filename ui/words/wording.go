@@ -18,6 +18,7 @@ var subjects = mergeWordings(
 	requestWording, inputWording,
 	helperWording, menuWording, hostingWording, reminderWording, roomWording, boardWording, classWording,
 	hearingWording, reportWording, moveinWording, uploadWording, repairWording, phoneWording, bugWording,
+	signerWording,
 )
 
 func mergeWordings(wordings ...wording) wording {

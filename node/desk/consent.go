@@ -1,0 +1,53 @@
+package desk
+
+import (
+	"slices"
+
+	"coop/crdt/coop"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// TaskSignAgain tells the user that a vote or an approval does not count, because its terms changed meanwhile.
+const TaskSignAgain TaskKind = "sign-again"
+
+// consentSubject is the [subject] for consents that are bound to what their signer saw.
+type consentSubject struct{ noSubject }
+
+func (consentSubject) taskSources() []taskSource {
+	return []taskSource{{TaskSignAgain, (*Desk).signAgainTasks}}
+}
+
+func (d *Desk) signAgainTasks() (list TaskList) {
+	troubles, _ := d.Coop.Troubles()
+	i := slices.IndexFunc(troubles, func(t coop.Trouble) bool { return t.Kind == coop.TroubleVoid && t.Person == d.Me.ID })
+	if i < 0 {
+		return list
+	}
+	for _, id := range append([]record.ID{troubles[i].ID}, troubles[i].Others...) {
+		problem, _ := d.State.Problem(id)
+		about, voided := problem.VoidedConsent()
+		if !voided || slices.ContainsFunc(list.Tasks, func(t Task) bool { return t.About == about }) {
+			continue
+		}
+		if d.awaitsConsent(id, about) {
+			what := reason.New("task/sign-again", problem.Reason)
+			list.add(Task{What: what, About: about, Dismiss: dismissKey(TaskSignAgain, id)})
+		}
+	}
+	return list
+}
+
+// awaitsConsent reports whether the user could still give the consent that was void, and has not done so.
+func (d *Desk) awaitsConsent(void, about record.ID) bool {
+	ref, _ := d.Coop.History().Find(void)
+	r := d.Load(ref)
+	if !d.State.Proposals.Proposals.Has(about) {
+		kind, body := d.Coop.Bind(r.Kind, r.Body)
+		return d.Coop.Try(d.Device, kind, body) == nil
+	}
+	if v, voted := d.State.Proposals.Voted(about, d.Me.ID); voted && v.Time > r.Time {
+		return false
+	}
+	return d.State.Proposals.Unclosed(about)
+}
