@@ -2,9 +2,11 @@ package books
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"coop/crdt/menu"
+	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -36,19 +38,22 @@ var allowanceSubject = kit.Subject{
 type costsPage struct {
 	Allowances              []api.SpendingAllowance
 	Waiting, Spent, Earlier []api.Cost
-	Approvable              string // the IDs of the spent costs that the user may approve, separated by spaces
+	Approvable              string // the spent costs that the user may approve, separated by spaces
 	Next                    string
 }
 
 func showCosts(v *api.View, r *kit.Visit) (kit.Page, error) {
 	open, err := api.CostsR.Whole(v, api.CostsQ{Open: true})
 	all, laterErr := api.CostsR.Answer(v, api.CostsQ{Page: api.Page{After: r.Query("after")}})
-	d := costsPage{Allowances: open.Allowances, Next: all.Next}
+	d, shown := costsPage{Allowances: open.Allowances, Next: all.Next}, map[record.ID]string{}
+	for _, c := range slices.Concat(open.Costs, all.Costs) {
+		shown[c.ID] = kit.Shown(v, c.ID)
+	}
 	for _, c := range open.Costs {
 		if c.Status == "waiting" {
 			d.Waiting = append(d.Waiting, c)
 		} else if d.Spent = append(d.Spent, c); c.MayApprove {
-			d.Approvable += c.ID.String() + " "
+			d.Approvable += shown[c.ID] + " "
 		}
 	}
 	for _, c := range all.Costs {
@@ -56,10 +61,15 @@ func showCosts(v *api.View, r *kit.Visit) (kit.Page, error) {
 			d.Earlier = append(d.Earlier, c)
 		}
 	}
-	return kit.Page{Template: "costs", Title: "Buyers’ costs", Data: d, Live: "costs"}, cmp.Or(err, laterErr)
+	out := kit.Page{Template: "costs", Title: "Buyers’ costs", Data: d, Live: "costs", Related: shown}
+	return out, cmp.Or(err, laterErr)
 }
 
 // approveCosts approves the costs that the page showed, so that a newer one is never approved unseen.
 func approveCosts(v *kit.Visit) (string, error) {
-	return v.Sign(wish.ApproveCosts{Costs: strings.Fields(v.Typed("costs"))})
+	ids, err := v.CheckShown(strings.Fields(v.Typed("costs")))
+	if err != nil {
+		return "", err
+	}
+	return v.Sign(wish.ApproveCosts{Costs: ids})
 }

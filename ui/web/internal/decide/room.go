@@ -26,10 +26,14 @@ type amendableAmount struct{ Does, Amount, Typed string }
 
 func awaitsMeeting(p api.Proposal) bool { return p.Item != nil && p.Item.Stage == "waiting" }
 
-func (d chairPage) result() kit.Page {
-	return kit.Page{
+func (d chairPage) result(v *api.View) kit.Page {
+	out := kit.Page{
 		Template: "room", Title: "{0}", TitleArg: d.Title, Data: d, Style: "room", Live: "attendance current items",
 	}
+	if d.Current != nil {
+		out.Shown = kit.Shown(v, d.Current.ID)
+	}
+	return out
 }
 
 // showChair leads to the first item that waits. Each item has its own address, so that no form changes its subject.
@@ -38,7 +42,7 @@ func showChair(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if i := slices.IndexFunc(m.Polls, awaitsMeeting); i >= 0 {
 		return kit.Page{Redirect: "/items/" + m.Polls[i].ID.String()}, err
 	}
-	return chairPage{Meeting: m}.result(), err
+	return chairPage{Meeting: m}.result(v), err
 }
 
 func itemWithMeeting(v *api.View, r *kit.Visit) (p api.Proposal, m api.Meeting, err error) {
@@ -75,7 +79,7 @@ func showItem(v *api.View, r *kit.Visit) (kit.Page, error) {
 	}
 	d.Others, err = openMeetings(v)
 	d.Others = slices.DeleteFunc(d.Others, func(o api.MeetingSummary) bool { return o.ID == m.ID })
-	return d.result(), err
+	return d.result(v), err
 }
 
 func possibleCandidates(v *api.View) []api.Who {

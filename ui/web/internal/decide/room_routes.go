@@ -19,12 +19,13 @@ var roomSubject = kit.Subject{
 			"sign": signRoll, "confirm": kit.SignForm[wish.SignAttendance]("meeting"),
 		}},
 		{Path: "/items/{id}", Show: showItem, Actions: kit.Actions{
-			"close": kit.SignForm[wish.ConcludeItem]("proposal"), "demand": kit.SignForm[wish.DemandVote]("proposal"),
-			"amend": amendItem, "nominate": nominateCandidate, "stand-down": nominateCandidate, "proxy": voteByProxy,
+			"close": kit.Consent(kit.SignForm[wish.ConcludeItem]("proposal")), "proxy": kit.Consent(voteByProxy),
+			"amend": amendItem, "nominate": nominateCandidate, "stand-down": nominateCandidate,
+			"demand":   kit.SignForm[wish.DemandVote]("proposal"),
 			"postpone": kit.SignForm[wish.PostponeItem]("proposal"),
 		}},
 		{Path: "/items/{id}/count", Show: showRoomCount, Actions: kit.Actions{
-			"sign": signRoomCount, "confirm": kit.SignForm[wish.SignCount]("proposal"),
+			"sign": kit.Consent(signRoomCount), "confirm": kit.Consent(kit.SignForm[wish.SignCount]("proposal")),
 		}},
 	},
 	Tab: kit.DecisionsMenu,

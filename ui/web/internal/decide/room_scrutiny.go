@@ -81,7 +81,9 @@ func showRoomCount(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if n := len(p.Item.CountsWaiting); n > 0 {
 		d.Last = p.Item.CountsWaiting[n-1]
 	}
-	return kit.Page{Template: "room-count", Title: "Count the votes", Data: d, Style: "room"}, nil
+	return kit.Page{
+		Template: "room-count", Title: "Count the votes", Data: d, Style: "room", Shown: kit.Shown(v, p.ID),
+	}, nil
 }
 
 // countRow is the field for the votes of one answer or option.

@@ -111,6 +111,7 @@ func (v *Visit) digest(p Route) formDigest {
 	content := maps.Clone(v.PostForm)
 	delete(content, TokenField)
 	delete(content, ReviewedField)
+	delete(content, shownField)
 	if public, ok := v.Server.Site.merged.SecretForms[p.Path]; ok { // the other fields could be guessed from the hash
 		maps.DeleteFunc(content, func(name string, _ []string) bool { return name != public })
 	}
@@ -185,6 +186,7 @@ type formToken struct {
 	inherited string        // the token of the posted form that this page continues, or "" for a new token per form
 	reviewed  time.Time     // when this page was shown as a review, or zero if it is not one
 	account   accountSwitch // the account on which the forms act
+	shown     string        // see [Page.Shown]
 }
 
 // formToken returns the token for the forms of the page that answers this request.
@@ -207,6 +209,9 @@ func (f Frame) Once() template.HTML {
 		token = api.NewToken()
 	}
 	fields := hiddenField(TokenField, token) + f.token.account.field()
+	if f.token.shown != "" {
+		fields += hiddenField(shownField, f.token.shown)
+	}
 	if !f.token.reviewed.IsZero() {
 		fields += hiddenField(ReviewedField, strconv.FormatInt(f.token.reviewed.UnixNano(), 10))
 	}

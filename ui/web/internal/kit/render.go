@@ -66,7 +66,7 @@ func (f Frame) When(at any) template.HTML { return f.when(f.Time, at) }
 func (v *Visit) render(status api.Status, out Page) {
 	f := v.NewFrame(v.Language.Say(out.Title, out.TitleArg), status)
 	f.Live, f.D, f.Related = strings.Fields(out.Live), out.Data, out.Related
-	f.Style = out.Style
+	f.Style, f.token.shown = out.Style, out.Shown
 	code := http.StatusOK
 	f.NewProblems = status.Attention - v.SeenProblems()
 	// Neither a live update nor the totals of a basket may consume the next page's confirmation.

@@ -38,6 +38,7 @@ type Page struct {
 	Data     any       // the template's data; it must not refer to the view, which expires first
 	Live     string    // space-separated ids of the elements that live updates replace
 	Style    string    // the name of a further style sheet in styles/pages, without its extension; may be empty
+	Shown    string    // the poll to which its forms can consent, from [Shown]; may be empty
 	Redirect string    // if not empty, an address to redirect to instead
 	Download *Download // if not nil, a file to download instead
 

@@ -164,6 +164,10 @@ func changeMember(v *kit.Visit) (string, error) {
 	return v.SignAndConfirm(w, v.Say("You have signed the change."), "")
 }
 
+func objectToLink(v *kit.Visit) (string, error) {
+	return v.Sign(wish.ObjectToLink{Who: v.PathValue("id"), Withdraw: v.Typed("withdraw") != ""})
+}
+
 // inviteHousehold creates the invitation, which the page for invitations then shows.
 func inviteHousehold(v *kit.Visit) (string, error) {
 	limits, err := postedLimits(v, householdPrefix)

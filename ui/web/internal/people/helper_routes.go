@@ -21,7 +21,7 @@ var helperSubject = kit.Subject{
 		{Path: helpersPath, Show: showHelpers},
 		{Path: "/helpers/{id}", Show: showHelpers, Actions: kit.Actions{
 			"add": addHelper, "renew": renewHelper, "remove": removeHelper, "change": changeMember,
-			"accept": countersign, "decline": shared.DeclineListed,
+			"accept": countersign, "decline": shared.DeclineListed, "object": objectToLink,
 		}},
 		{Path: "/helpers/new", Show: showDevicelessForm, Actions: kit.Actions{"propose": proposeDeviceless}},
 		{Path: helperStatementsPath, Show: showHelperStatements},
@@ -60,5 +60,6 @@ func helperTaskStyles(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
 			Heading: helping, Action: f.Say("Print notices"), Path: kit.FixedPath(helperNoticesPath),
 		},
 		desk.TaskCountersign: overseeing, desk.TaskRenewHelper: overseeing, desk.TaskConfirmChange: overseeing,
+		desk.TaskDecideLink: overseeing,
 	}
 }

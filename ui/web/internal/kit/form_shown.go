@@ -1,0 +1,46 @@
+package kit
+
+import (
+	"strings"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/ui/api"
+)
+
+// The node binds a vote or an approval to what it holds when it signs. A record can arrive while a page is open, so a
+// form says what its page showed.
+
+// shownField is the hidden field with [Page.Shown].
+const shownField = "shown"
+
+// Shown returns the value by which a form names a poll or a cost as the page shows it.
+func Shown(v *api.View, id record.ID) string {
+	return id.String() + ":" + v.State.Fingerprint(id).String()
+}
+
+// CheckShown returns the IDs in results of [Shown], or an error if any of those things has changed. A plain ID passes.
+func (v *Visit) CheckShown(values []string) (ids []string, err error) {
+	err = v.ReadView(func(view *api.View) error {
+		for _, value := range values {
+			typed, _, checked := strings.Cut(value, ":")
+			if id, _ := record.ParseID(typed); checked && Shown(view, id) != value {
+				return reason.New("consent/outdated")
+			}
+			ids = append(ids, typed)
+		}
+		return nil
+	})
+	return ids, err
+}
+
+// Consent returns an action that runs only while [Page.Shown] of the posting page still holds.
+func Consent(action func(*Visit) (string, error)) func(*Visit) (string, error) {
+	return func(v *Visit) (string, error) {
+		if _, err := v.CheckShown(v.PostForm[shownField]); err != nil {
+			clear(v.PostForm) // what was ticked may now mean something else
+			return "", err
+		}
+		return action(v)
+	}
+}
