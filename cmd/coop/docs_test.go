@@ -416,7 +416,7 @@ func TestEffectsTableMatchesProgram(t *testing.T) {
 		"board": {"Board,3,12,all,5 hour,50", 0}, "board-limit": {"Board,none,1 hour,1", 3}, "board-renew": {"Board", 3},
 		"board-recall": {"Board", 3}, "board-end": {"Board", 3}, "class": {"Users,voting", 0}, "class-end": {"Users", 3},
 		"class-move": {"Users,Bo", 3}, "class-demote": {"Users,Bo", 3}, "suspend-interim": {"Bo", 5},
-		"trustees": {"Ana,Bo,Chi", 0}, "storefront": {"name=Shop,shelf=yes", 0},
+		"trustees": {"Ana,Bo,Chi", 0}, "storefront": {"name=Shop,shelf=yes", 0}, "links": {"Bo", 5},
 	}
 	for _, form := range effectSyntaxes(documented) {
 		if form == "office:NAME,OFFICE" { // the remaining effects need members

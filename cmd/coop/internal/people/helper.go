@@ -40,7 +40,7 @@ func addHelperCommands(t *cli.Terminal, root *cobra.Command) {
 		}, &cobra.Command{Use: "invite", Short: "Invite someone in your household to share your account"}, bindPowers),
 	)
 	root.AddCommand(c)
-	cli.MustFind(root, "member").AddCommand(memberLinkCmd(t), memberRecordCmd(t))
+	cli.MustFind(root, "member").AddCommand(memberLinkCmd(t), memberObjectCmd(t), memberRecordCmd(t))
 }
 
 // AddBehalfFlags adds --on-behalf-of to the commands that a helper may use, in all areas.
@@ -113,6 +113,20 @@ func memberLinkCmd(t *cli.Terminal) *cobra.Command {
 	}, func(ctx context.Context, w wish.ChangeMember) error { return changeMember(t, ctx, w) })
 }
 
+func memberObjectCmd(t *cli.Terminal) *cobra.Command {
+	return cli.Declare(t, &cobra.Command{
+		Use: "object NAME", Short: "Object to a member's first device before it is confirmed",
+	}, func(w *wish.ObjectToLink, in *cli.Inputs) {
+		in.Required(&w.Who)
+		in.BoolVar(&w.Withdraw, "withdraw", false, "withdraw your objection")
+	}, func(ctx context.Context, w wish.ObjectToLink) error {
+		if w.Withdraw {
+			return t.Sign(ctx, w, "objection withdrawn")
+		}
+		return t.Sign(ctx, w, "objection recorded")
+	})
+}
+
 func memberRecordCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "record WHO CHANGE [NAME]", Short: "Record a change to a member without a device",
@@ -131,14 +145,17 @@ func changeMember(t *cli.Terminal, ctx context.Context, w wish.ChangeMember) err
 	}
 	now, err := cli.CallRoute(t, ctx, api.HelpersR, api.WhoQ{Who: w.Who})
 	if err == nil { // the change is signed even if it cannot be described
-		printWaitingChange(t, now.Change)
+		printWaiting(t, now)
 	}
 	return nil
 }
 
-func printWaitingChange(t *cli.Terminal, c *api.WaitingChange) {
-	if c != nil {
+func printWaiting(t *cli.Terminal, out api.HelpersA) {
+	if c := out.Change; c != nil {
 		t.Note("! a second officer must confirm: %s", c.Says.Text)
+	}
+	if l := out.Link; l != nil {
+		t.Note("! %s", l.Says.Text)
 	}
 }
 
@@ -160,7 +177,7 @@ func printHelpers(t *cli.Terminal, out api.HelpersA) {
 	} else {
 		t.PrintTable([]string{"ACCOUNT", "HELPER", "MAY", "TOTAL", "LEFT", "CURRENCY"}, rows)
 	}
-	printWaitingChange(t, out.Change)
+	printWaiting(t, out)
 }
 
 // helperTaskCommand returns the command that does one of the tasks of helpers and of those who oversee them.
@@ -183,4 +200,5 @@ var HelperTasks = shared.TaskFormats{
 	desk.TaskCountersign:     {Command: helperTaskCommand},
 	desk.TaskRenewHelper:     {Command: helperTaskCommand},
 	desk.TaskConfirmChange:   {Command: helperTaskCommand},
+	desk.TaskDecideLink:      {Command: helperTaskCommand},
 }
