@@ -58,6 +58,8 @@ type Acts struct {
 	Menus       menu.State
 	Sales       sale.State
 
+	expiries expiries // of rules version 4
+
 	tallies tallies
 	erased  []record.ID // keys added to Erasures since the last settleErased or clone
 }
@@ -118,6 +120,7 @@ var additions = []struct {
 	}},
 	{member.IndependentSigners, func(a *Acts) []table.Any { return a.People.IndependenceTables() }, true},
 	{feature: member.TwoWayCosts, tables: func(a *Acts) []table.Any { return a.Orders.RefundTables() }},
+	{feature: member.ExpiringData, tables: func(a *Acts) []table.Any { return a.expiries.tables() }},
 }
 
 // subjectTables returns the added tables that belong to no part.

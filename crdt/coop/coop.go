@@ -46,6 +46,7 @@ type Coop struct {
 	shown   viewCache
 
 	verdicts verdicts
+	refusals refusals
 
 	bugs
 	report   func(value any)                  // see Survive

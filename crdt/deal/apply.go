@@ -71,7 +71,7 @@ func run[B any, P interface {
 	if err := c.People.DecodeBody(r, &b); err != nil {
 		return err
 	}
-	if err := P(&b).check(); err != nil {
+	if err := cmp.Or(checkTitled(c.People, P(&b)), P(&b).check()); err != nil {
 		return err
 	}
 	return apply(b)

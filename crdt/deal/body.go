@@ -6,6 +6,7 @@ import (
 
 	"coop/crdt/ledger"
 	"coop/crdt/listing"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
@@ -37,8 +38,8 @@ const (
 // MillisPerDay converts between Unix milliseconds and the day numbers of [DeliverBody].
 const MillisPerDay = 24 * 60 * 60 * 1000
 
-// RequestBody starts a deal. It copies the listing's title and price, because the listing can be
-// edited or erased.
+// RequestBody starts a deal. It copies the listing's price, because the listing can be edited or
+// erased. It copies the title only under rules without [member.ExpiringData], which require it.
 type RequestBody struct {
 	Listing  record.ID   `field:"1"`
 	Version  []record.ID `field:"2"` // the version of the listing that the requester saw; no rule reads it
@@ -106,7 +107,7 @@ type body interface{ check() error }
 
 func (b *RequestBody) check() error {
 	switch {
-	case b.Title == "" || utf8.RuneCountInString(b.Title) > listing.MaxTitleLen:
+	case utf8.RuneCountInString(b.Title) > listing.MaxTitleLen:
 		return reason.New("deal/title", listing.MaxTitleLen)
 	case len(b.Version) > record.MaxParents:
 		return reason.New("deal/version", record.MaxParents)
@@ -114,6 +115,14 @@ func (b *RequestBody) check() error {
 		return reason.New("deal/period")
 	}
 	return cmp.Or(text.CheckLine(b.Title), checkCount(b.Count, 1), CheckAmount(b.Amount), checkNote(b.Note))
+}
+
+// checkTitled fails for a request without a title, unless the rules allow that.
+func checkTitled(people *member.State, b body) error {
+	if request, ok := b.(*RequestBody); ok && request.Title == "" && !people.Has(member.ExpiringData) {
+		return reason.New("deal/title", listing.MaxTitleLen)
+	}
+	return nil
 }
 
 func (b *AnswerBody) check() error { return checkNote(b.Note) }

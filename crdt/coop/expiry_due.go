@@ -1,0 +1,128 @@
+package coop
+
+import (
+	"slices"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+)
+
+// maxDueErasures is about how many records one call of [Coop.DueErasures] returns. Writing them changes the state,
+// which causes the next call.
+const maxDueErasures = 16
+
+// DueErasures returns the records by which a device erases applications and profiles whose purpose has ended. They
+// wait for no deadline, only for the departure or the refusal to be committed.
+//
+// Under rules without [member.ExpiringData] only the author can do that, so it returns what is left to them: a
+// guest's device erases its own application after a refusal.
+func (c *Coop) DueErasures(device record.Key) (due []Automatic) {
+	if !c.mayWriteDue(device) {
+		return nil
+	}
+	c.findDue(func() {
+		switch people := c.People(); {
+		case !people.Has(member.ExpiringData):
+			due = c.dueOwnErasures(device)
+		case slices.Contains(people.Tellers, device):
+			due = c.dueExpiries(device)
+		}
+	})
+	return due
+}
+
+func (c *Coop) dueExpiries(device record.Key) (due []Automatic) {
+	said := func(doc record.ID) bool {
+		_, err := c.layer.statedWith(doc, device)
+		return err != nil
+	}
+	for _, m := range c.committed.People.Members.All() {
+		for _, b := range c.expiredOf(m, said) {
+			due = append(due, Automatic{KindExpire, record.MarshalFields(b)})
+		}
+		if len(due) >= maxDueErasures {
+			break
+		}
+	}
+	return due
+}
+
+func (c *Coop) dueOwnErasures(device record.Key) (due []Automatic) {
+	m, err := c.committed.People.Author(device)
+	if err != nil {
+		return nil
+	}
+	ofOtherDevice := func(doc record.ID) bool { return c.h.At(c.find(doc)).Device != device }
+	for _, b := range c.expiredOf(m, ofOtherDevice) {
+		for _, doc := range b.Docs {
+			due = append(due, Automatic{KindErase, record.Marshal(EraseBody{Doc: doc})})
+		}
+	}
+	return due
+}
+
+// expiredOf returns statements about those of a person's documents that have expired in both the committed and the
+// provisional state, except the ones to skip.
+func (c *Coop) expiredOf(m member.Member, skip func(doc record.ID) bool) (all []ExpireBody) {
+	add := func(schema string, b ExpireBody) bool {
+		for doc := range c.contents.DocumentsAbout(schema, m.ID) {
+			if len(b.Docs) < maxExpired && !c.layer.Erasures.Has(doc.ID) && !skip(doc.ID) &&
+				c.committed.checkExpired(c.h, b, doc.ID) == nil && c.layer.checkExpired(c.h, b, doc.ID) == nil {
+				b.Docs = append(b.Docs, doc.ID)
+			}
+		}
+		if b.Docs != nil {
+			all = append(all, b)
+		}
+		return b.Docs != nil
+	}
+	switch {
+	case m.Gone():
+		add(member.ApplicationSchemaName, ExpireBody{Person: m.ID})
+		add(member.ProfileSchemaName, ExpireBody{Person: m.ID, Profile: true})
+	case m.Status == member.StatusAssociate && c.hasApplied(m.ID):
+		for _, refusal := range c.refusalsOf(m.ID) {
+			if add(member.ApplicationSchemaName, ExpireBody{Person: m.ID, Refusal: refusal}) {
+				break
+			}
+		}
+	}
+	return all
+}
+
+func (c *Coop) hasApplied(guest record.ID) bool {
+	for range c.contents.DocumentsAbout(member.ApplicationSchemaName, guest) {
+		return true
+	}
+	return false
+}
+
+// refusals caches the rejected proposals to admit guests. No table lists them.
+type refusals struct {
+	decided int       // the number of decided proposals in the committed state that it describes
+	branch  record.ID // the branch of that state
+	byGuest map[record.ID][]record.ID
+}
+
+// refusalsOf returns the proposals to make a guest a member that the committed log has rejected. It returns none
+// while another is open, because its voters need the application.
+func (c *Coop) refusalsOf(guest record.ID) []record.ID {
+	all := c.committed.Proposals
+	decided, r := all.Proposals.Len()-all.Undecided.Len(), &c.refusals
+	if r.decided != decided || r.branch != c.branch.id() {
+		*r = refusals{decided, c.branch.id(), map[record.ID][]record.ID{}}
+		for id, p := range all.Proposals.All() {
+			if p.Status == proposal.StatusRejected {
+				for _, candidate := range candidatesOf(p) {
+					r.byGuest[candidate] = append(r.byGuest[candidate], id)
+				}
+			}
+		}
+	}
+	admits := func(p proposal.Proposal) bool { return slices.Contains(candidatesOf(p), guest) }
+	if r.byGuest[guest] == nil || slices.ContainsFunc(c.OpenProposals(), admits) {
+		return nil
+	}
+	return r.byGuest[guest]
+}
