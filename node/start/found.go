@@ -10,7 +10,6 @@ import (
 	"cmp"
 	"crypto/rand"
 	"errors"
-	"os"
 	"strconv"
 	"strings"
 	"time"
@@ -149,12 +148,11 @@ func parseUnits(typed []string) (units []member.Unit, err error) {
 	return units, nil
 }
 
-func deviceName(name string) string {
-	if name != "" {
-		return name
-	}
-	if host, err := os.Hostname(); err == nil && host != "" && len(host) <= member.MaxNameLen {
-		return host
-	}
-	return "computer"
+// deviceName returns the name of a person's first device. The default is not the host name, which often has its
+// owner's full name or employer in it and could never be erased from the records.
+func deviceName(name string) string { return cmp.Or(name, "computer") }
+
+// furtherDeviceName is like deviceName for a device that must be told apart from its owner's others.
+func furtherDeviceName(name string, device record.Key) string {
+	return cmp.Or(name, "computer-"+device.Short()[:4])
 }

@@ -31,7 +31,7 @@ func Restore(home *keys.Home, from io.Reader, words, computer string) (held back
 		if held, err = unpack(home, from, root); err != nil {
 			return keys.Secrets{}, err
 		}
-		terms := member.DeviceTerms{Coop: held.Coop, Name: deviceName(computer)}
+		terms := member.DeviceTerms{Coop: held.Coop, Name: furtherDeviceName(computer, device.Public())}
 		card, err := member.SignDeviceCard(terms, root, device)
 		return keys.Secrets{
 			Coop: held.Coop, Device: device.Seed(), Transport: random32(), Network: held.Network,

@@ -122,7 +122,7 @@ func scanCode(v *kit.Visit) (string, error) {
 }
 
 func joinCoop(v *kit.Visit) (string, error) {
-	var device string // a computer goes by its host name
+	var device string // a computer gets the default name
 	if v.Server.OnPhone() {
 		device = v.Language.Say("phone")
 	}
