@@ -56,7 +56,7 @@ var (
 	addedWriters = merge(
 		dealWriters, orderWriters, shopWriters, pollWriters, meetingWriters, booksWriters, allowanceWriters,
 		invoiceWriters, categoryWriters, yearWriters, hoursWriters, attachmentWriters, saleWriters,
-		helperWriters, menuWriters, roomWriters, classWriters, secretWriters,
+		helperWriters, menuWriters, roomWriters, classWriters, secretWriters, expiryWriters,
 	)
 
 	writers = merge(addedWriters, peopleWriters, proposalWriters, paymentWriters, documentWriters)

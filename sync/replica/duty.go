@@ -219,7 +219,7 @@ func (r *Replica) closeOver(now time.Time) {
 	if r.duty.closeAt.IsZero() || now.Before(r.duty.closeAt) {
 		return
 	}
-	reveals := r.coop.DueReveals(r.cfg.Key) // each follows a close of this device, so they need no pause
+	prompt := r.duePrompt()
 	over, next := r.coop.DueWithKey(r.cfg.Key, now)
 	if again := r.duty.closed.Add(duePause); len(over) > 0 && !due(again, now, duePause) {
 		over, next = nil, again
@@ -233,9 +233,15 @@ func (r *Replica) closeOver(now time.Time) {
 	if len(over) > 0 {
 		r.duty.closed = now
 	}
-	for _, automatic := range append(reveals, over...) {
+	for _, automatic := range append(prompt, over...) {
 		r.writeDuty(now, automatic.Kind, automatic.Body)
 	}
+}
+
+// duePrompt returns the due records that need no pause, because each follows a close of this device, a departure or
+// a refusal.
+func (r *Replica) duePrompt() []coop.Automatic {
+	return append(r.coop.DueReveals(r.cfg.Key), r.coop.DueErasures(r.cfg.Device)...)
 }
 
 // writeAsTrustee writes all records of [Config.Trustee]. They wait for no timer, because the node

@@ -45,10 +45,10 @@ func (r *Replica) Finish(now time.Time, byFile bool) {
 
 // dueNow returns the records for deadlines that have passed, without the pauses of closeOver.
 func (r *Replica) dueNow(now time.Time) []coop.Automatic {
-	reveals := r.coop.DueReveals(r.cfg.Key)
+	prompt := r.duePrompt()
 	if _, wait := r.catchingUp(now); wait || r.duty.clockSuspect {
-		return reveals
+		return prompt
 	}
 	over, _ := r.coop.DueWithKey(r.cfg.Key, now)
-	return append(reveals, over...)
+	return append(prompt, over...)
 }
