@@ -18,7 +18,7 @@ type dealSubject struct{ noSubject }
 
 func (dealSubject) identify(s *coop.State, id record.ID) Thing {
 	if x, ok := s.Deals.Deals.Get(id); ok {
-		return Thing{Kind: "deal", ID: id, Title: x.Title}
+		return Thing{Kind: "deal", ID: id, Title: DealTitle(s, x)}
 	}
 	return Thing{}
 }
@@ -28,7 +28,7 @@ func (dealSubject) kinds() []thingKind { return []thingKind{{"deal", menu.Offers
 func (dealSubject) comingDates(d *Desk) (all []UpcomingDate) {
 	for x := range d.State.Deals.OpenOf(d.Me.ID, d.State.Deals.Next()) {
 		if x.Status == deal.Accepted && x.Until > d.Now.UnixMilli() {
-			all = append(all, dateOf("booking", x.From, Thing{"deal", x.ID, x.Title}))
+			all = append(all, dateOf("booking", x.From, Thing{"deal", x.ID, DealTitle(d.State, x)}))
 		}
 	}
 	return all
@@ -49,9 +49,9 @@ func (dealSubject) describePayment(_ *Desk, p ledger.Payment, label string) *rea
 	return reason.New("deal/payment", p.For)
 }
 
-func (dealSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+func (dealSubject) describeRecord(d *Desk, r *record.Record) *reason.Reason {
 	if b, ok := decodeFields[deal.RequestBody](r); ok && r.Kind == deal.KindRequest {
-		return reason.New("record/deal-request", b.With, b.Title)
+		return reason.New("record/deal-request", b.With, d.RequestedTitle(b.Deal(record.ID{})))
 	}
 	if b, ok := decodeFields[deal.StockBody](r); ok && r.Kind == deal.KindStock {
 		return reason.New("record/stock", b.Listing)

@@ -48,9 +48,9 @@ func (r *newsReader) readDeal(n News, x deal.Deal) {
 func (r *newsReader) readClash(n News, x deal.Deal) {
 	switch rival, ok := r.Rival(x); {
 	case ok && x.HasParty(r.Me.ID):
-		r.notify(n, WhyAccount, x.ID, clashBetween(rival, x))
+		r.notify(n, WhyAccount, x.ID, r.clashBetween(rival, x))
 	case ok && rival.Requester == r.Me.ID:
-		r.notify(n, WhyAccount, rival.ID, clashBetween(rival, x))
+		r.notify(n, WhyAccount, rival.ID, r.clashBetween(rival, x))
 	}
 }
 

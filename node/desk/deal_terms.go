@@ -1,6 +1,9 @@
 package desk
 
 import (
+	"cmp"
+	"slices"
+
 	"coop/crdt/arith"
 	"coop/crdt/coop"
 	"coop/crdt/deal"
@@ -17,6 +20,27 @@ const maxRivalScan = 100
 // FindDeal returns the deal whose ID starts with typed.
 func FindDeal(s *coop.State, typed string) (deal.Deal, error) {
 	return findRow(s.Deals.Deals, typed, reason.New("deal/none", typed))
+}
+
+// DealTitle returns a short name for a deal: the title that its request copied under older rules, or else its
+// listing's current title. If the listing was erased, that leaves only its ID.
+func DealTitle(s *coop.State, x deal.Deal) string {
+	if x.Title != "" {
+		return x.Title
+	}
+	l, _ := s.Listings.Get(x.Listing)
+	return cmp.Or(l.Title, x.Listing.Short())
+}
+
+// RequestedTitle is like [DealTitle], but reads the version of the listing that the requester saw.
+func (d *Desk) RequestedTitle(x deal.Deal) string {
+	library := d.Coop.Library()
+	if x.Title == "" && d.State.Listings.Has(x.Listing) && !slices.Equal(x.Version, library.Version(x.Listing)) {
+		if v, err := library.ValueAt(x.Listing, x.Version); err == nil { // no rule checks the version
+			x.Title = listing.FromValue(x.Listing, v).Title
+		}
+	}
+	return DealTitle(d.State, x)
 }
 
 // ItemPrice returns the price of one item of a listing, which is zero for a gift or a swap. It returns false if the
@@ -69,7 +93,7 @@ func (d *Desk) differences(x deal.Deal) (all []*reason.Reason) {
 	if !ok {
 		return []*reason.Reason{reason.New("differs/listing")}
 	}
-	if l.Title != x.Title {
+	if l.Title != d.RequestedTitle(x) {
 		all = append(all, reason.New("differs/title", l.Title))
 	}
 	if x.Provides != (l.Kind == listing.Need) {
@@ -97,6 +121,8 @@ func (d *Desk) Shortfall(k ledger.AccountKey, amount int64) *reason.Reason {
 	switch m, _ := d.State.People.Members.Get(k.Owner); {
 	case amount <= available:
 		return nil
+	case !d.Sees(k.Owner):
+		return reason.New("deal/not-covered", k.Owner)
 	case m.Status == member.StatusAssociate:
 		return reason.New("deal/guest-short", k.Owner, in(available), in(amount))
 	}
@@ -126,7 +152,7 @@ func (d *Desk) raced(winner, loser deal.Deal) bool {
 // nil once the one who came second has left the queue.
 func (d *Desk) Clash(x deal.Deal) *reason.Reason {
 	if rival, ok := d.Rival(x); ok && x.InQueue {
-		return clashBetween(rival, x)
+		return d.clashBetween(rival, x)
 	}
 	if x.Holds != deal.HoldsStock {
 		return nil
@@ -134,7 +160,7 @@ func (d *Desk) Clash(x deal.Deal) *reason.Reason {
 	for queued := range d.State.Deals.Queue(x.Listing) {
 		if d.raced(x, queued) {
 			if rival, _ := d.Rival(queued); rival.ID == x.ID {
-				return clashBetween(x, queued)
+				return d.clashBetween(x, queued)
 			}
 			break
 		}
@@ -142,6 +168,6 @@ func (d *Desk) Clash(x deal.Deal) *reason.Reason {
 	return nil
 }
 
-func clashBetween(winner, loser deal.Deal) *reason.Reason {
-	return reason.New("deal/clash", winner.Requester, loser.Requester, loser.Title)
+func (d *Desk) clashBetween(winner, loser deal.Deal) *reason.Reason {
+	return reason.New("deal/clash", winner.Requester, loser.Requester, DealTitle(d.State, loser))
 }

@@ -43,6 +43,7 @@ type Desk struct {
 	awaited  *awaitedVotes        // the cache of [Desk.awaitingVote]
 	helped   *[]member.Member     // the cache of [Desk.HelpedWithoutDevice]
 	products []Product            // the cache of [Desk.Quote]
+	usable   []record.ID          // the only accounts to show, or nil for all; see [Desk.ForPages]
 	own      *Desk                // the user's own view, if this one is from [Desk.OnBehalfOf]
 }
 

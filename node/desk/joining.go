@@ -93,6 +93,9 @@ func (d *Desk) joinQuestionTasks() (list TaskList) {
 }
 
 func (joiningSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+	if b, ok := decodeFields[coop.ExpireBody](r); ok && r.Kind == coop.KindExpire {
+		return reason.New("record/personal-expire", b.Person)
+	}
 	b, ok := decodeFields[member.RestoreBody](r) // the other bodies have only its first field
 	if !ok {
 		return nil
@@ -101,6 +104,7 @@ func (joiningSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 		member.KindAgree:   reason.New("record/member-agree"),
 		member.KindEndorse: reason.New("record/member-endorse", b.Person),
 		member.KindRestore: reason.New("record/member-restore", b.Person),
+		coop.KindForget:    reason.New("record/personal-forget", b.Person),
 	}[r.Kind]
 }
 

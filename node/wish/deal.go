@@ -66,6 +66,9 @@ func (w RequestDeal) Body(d *desk.Desk) (b deal.RequestBody, err error) {
 		Listing: l.ID, Version: d.Coop.Library().Version(l.ID), Title: l.Title, With: desk.OwnerOf(d.State, l),
 		Provides: l.Kind == listing.Need, Loan: w.Loan || stock.Loan, Count: 1, Note: text.Line(w.Note),
 	}
+	if d.State.People.Has(member.ExpiringData) {
+		b.Title = "" // it must go when the listing is erased
+	}
 	setIfGiven(&b.Count, w.Count)
 	if b.With == d.Me.ID {
 		return b, reason.New("deal/own-listing")

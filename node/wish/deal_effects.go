@@ -30,7 +30,7 @@ func disputeChoices(d *desk.Desk) (choices []Choice) {
 	for x := range d.State.Deals.AllOpen() {
 		if x.Status == deal.Disputed {
 			choices = append(choices, Choice{
-				Value: x.ID.String(), Name: x.Title,
+				Value: x.ID.String(), Name: d.RequestedTitle(x),
 				Detail: reason.New("form/dispute-parties", x.Recipient(), x.Provider()),
 			})
 		}

@@ -75,6 +75,17 @@ func (EraseProfile) Statements(a *Author) ([]Statement, error) {
 	return all, nil
 }
 
+// ForgetProfile records that a former member has asked for their profile to be erased before their balance and shares
+// are settled. It is for membership admins. The tellers' computers then erase the profile.
+type ForgetProfile struct {
+	Who string `json:"who"` // a name or an ID prefix
+}
+
+func (w ForgetProfile) Statements(a *Author) ([]Statement, error) {
+	m, err := desk.FindMember(a.State, w.Who)
+	return fieldStatement(coop.KindForget, coop.ForgetBody{Person: m.ID}), err
+}
+
 // personalField is a new value for a field of a profile or an application. Nil keeps the old value.
 type personalField struct {
 	name  string

@@ -86,9 +86,11 @@ func (w Rename) Statements(a *Author) ([]Statement, error) {
 	return []Statement{s}, nil
 }
 
-// Leave ends this member's membership.
+// Leave ends this member's membership. It erases their answers to the questions for joining, and their profile unless
+// a balance or shares remain.
 type Leave struct {
-	Coop string `json:"name"` // the co-op's name, as confirmation
+	Coop         string `json:"name"`                    // the co-op's name, as confirmation
+	EraseProfile bool   `json:"erase_profile,omitempty"` // erase the profile even if a balance or shares remain
 }
 
 func (w Leave) Statements(a *Author) ([]Statement, error) {
@@ -99,7 +101,17 @@ func (w Leave) Statements(a *Author) ([]Statement, error) {
 	if people.IsTeller(a.Me.ID) {
 		return nil, reason.New("leave/teller", a.ChangeTellers(a.Me.ID))
 	}
-	return []Statement{{Kind: member.KindLeave}}, nil
+	all := a.erasePersonal(member.ApplicationSchemaName)
+	if w.EraseProfile || a.leavesSettled() {
+		all = append(all, a.erasePersonal(member.ProfileSchemaName)...)
+	}
+	return append(all, Statement{Kind: member.KindLeave}), nil
+}
+
+// leavesSettled reports whether the user's account is settled once leaving has ended their open business.
+func (a *Author) leavesSettled() bool {
+	trial := a.Coop.Trial(a.Device)
+	return trial.Apply(trial.NextID(), member.KindLeave, nil) == nil && trial.Acts().Settled(a.Me.ID)
 }
 
 // TakeBackInvite revokes an invitation that can still be used.

@@ -212,6 +212,9 @@ func (v *View) FindAttachedFile(q AttachedFileQ) (f attachment.File, err error) 
 	if err != nil {
 		return f, err
 	}
+	if !v.seesAttachment(id) {
+		return f, reason.New(MembersOnly)
+	}
 	set, _ := v.State.Attached.Get(id)
 	if q.Number < 1 || q.Number > len(set.Files) {
 		return f, reason.New("attachment/number", q.Number, len(set.Files))

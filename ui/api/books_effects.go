@@ -45,7 +45,9 @@ func proposedBalances(v *View, e proposal.Effect) (all []CarriedBalance) {
 	}
 	b := proposal.BodyOf[books.BalancesBody](e)
 	for _, o := range b.Balances {
-		all = append(all, CarriedBalance{v.who(o.Account), o.Key, v.amount(o.Amount, b.Unit), b.Unit})
+		if v.Sees(o.Account) {
+			all = append(all, CarriedBalance{v.who(o.Account), o.Key, v.amount(o.Amount, b.Unit), b.Unit})
+		}
 	}
 	return all
 }

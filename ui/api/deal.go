@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"coop/crdt/deal"
+	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
 )
@@ -15,7 +16,7 @@ type (
 	Deal struct {
 		ID        record.ID `json:"id"`
 		Listing   record.ID `json:"listing"`
-		Title     string    `json:"title"` // the listing's title when the deal was requested
+		Title     string    `json:"title"` // the listing's title when the deal was requested, until it is erased
 		Requester Who       `json:"requester"`
 		Provider  Who       `json:"provider"`
 		Recipient Who       `json:"recipient"`
@@ -154,10 +155,19 @@ func getDeal(v *View, q IDQ) (Deal, error) {
 	return out, nil
 }
 
+// dealTitle returns the title of a deal's listing as the requester saw it, or says that it was erased.
+func (v *View) dealTitle(d deal.Deal) string {
+	if d.Title == "" && v.State.Erased.Has(d.Listing) {
+		return v.label(reason.New("deal/erased-listing"))
+	}
+	return v.RequestedTitle(d)
+}
+
 func (v *View) deal(d deal.Deal) Deal {
 	out := Deal{
-		ID: d.ID, Listing: d.Listing, Title: d.Title, Requester: v.who(d.Requester), Provider: v.who(d.Provider()),
-		Recipient: v.who(d.Recipient()), Count: d.Count, Loan: d.Loan, Time: time.UnixMilli(d.Steps[0].Time).UTC(),
+		ID: d.ID, Listing: d.Listing, Title: v.dealTitle(d), Requester: v.who(d.Requester),
+		Provider: v.who(d.Provider()), Recipient: v.who(d.Recipient()), Count: d.Count, Loan: d.Loan,
+		Time:   time.UnixMilli(d.Steps[0].Time).UTC(),
 		Status: string(d.Status), Open: d.Open(), Overdue: v.Overdue(d),
 		Unit: d.Unit, Amount: v.amount(d.Amount, d.Unit), Estimate: v.amount(d.Estimate, d.Unit),
 		Reserved: v.amount(d.Reserved, d.Unit), Payment: idOf(d.Payment),

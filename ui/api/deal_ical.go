@@ -22,6 +22,6 @@ func (w *iCalWriter) bookings(v *View) {
 		if d.Status == deal.Cancelled {
 			more = append(more, "STATUS:CANCELLED", "SEQUENCE:1")
 		}
-		w.event("booking", d.ID, start, d.Title, more...)
+		w.event("booking", d.ID, start, v.dealTitle(d), more...)
 	}
 }

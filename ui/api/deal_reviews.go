@@ -53,8 +53,9 @@ func listReviews(v *View, q WhoQ) (ReviewsA, error) {
 
 func describeReview(v *View, r desk.Review) Review {
 	out := Review{
-		ID: r.Doc, Deal: r.Deal.ID, Title: r.Deal.Title, Author: v.who(r.By), About: v.who(r.Deal.Other(r.By)),
-		Time: time.UnixMilli(r.Time).UTC(), State: string(r.State), Text: text.Lines(r.Text), Late: r.Late,
+		ID: r.Doc, Deal: r.Deal.ID, Title: v.dealTitle(r.Deal), Author: v.who(r.By),
+		About: v.who(r.Deal.Other(r.By)),
+		Time:  time.UnixMilli(r.Time).UTC(), State: string(r.State), Text: text.Lines(r.Text), Late: r.Late,
 		Hidden: v.State.Hidden.Has(r.Doc),
 	}
 	if r.State == desk.ReviewPublished {

@@ -10,6 +10,7 @@ var joiningCommands = []Wish{
 	declareCommand[wish.SaveProfile]("save-profile", "publish your profile, and erase the previous one"),
 	declareCommand[wish.EraseProfile]("erase-profile",
 		"erase your profile and your answers to the questions for joining"),
+	declareCommand[wish.ForgetProfile]("forget-profile", "have a former member's profile erased at their request"),
 }
 
 // The endpoints for agreements, admission and profiles, other than commands.

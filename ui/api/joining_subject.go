@@ -1,6 +1,7 @@
 package api
 
 import (
+	"coop/crdt/coop"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
@@ -9,7 +10,7 @@ import (
 
 func joiningSubject() subject {
 	return subject{
-		kinds:   []string{member.KindAgree, member.KindEndorse, member.KindRestore},
+		kinds:   []string{member.KindAgree, member.KindEndorse, member.KindRestore, coop.KindExpire, coop.KindForget},
 		schemas: []string{member.ProfileSchemaName, member.ApplicationSchemaName},
 		effects: []string{
 			proposal.EffectAgreement, proposal.EffectSuspend, proposal.EffectReinstate, proposal.EffectInterim,

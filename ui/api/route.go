@@ -36,7 +36,13 @@ func (r Route[Q, A]) Answer(v *View, q Q) (out A, err error) {
 	if r.Guarded && v.Locked {
 		return out, reason.New("keys/locked")
 	}
-	return r.read(v, q)
+	if out, err = r.read(v, q); err != nil || v.SeesAll() {
+		return out, err
+	}
+	if err := v.screen(&out); err != nil {
+		return *new(A), err
+	}
+	return out, nil
 }
 
 // Stream describes an endpoint that sends one JSON value per line for as long as the client listens.

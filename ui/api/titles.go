@@ -58,7 +58,8 @@ func (v *View) describeEffects(language *words.Language, effects []proposal.Effe
 }
 
 // titleSpeaker returns a speaker whose text is the same for every reader of a language. It never says "your
-// laptop", and it quotes other proposals by their signed titles.
+// laptop", and it quotes other proposals by their signed titles. It names by ID what takes its title from an erasable
+// document, because a proposal's title is permanent.
 func (v *View) titleSpeaker(language *words.Language) words.Speaker {
 	speaker, ok := v.titleSpeakers[language]
 	if ok {
@@ -72,6 +73,13 @@ func (v *View) titleSpeaker(language *words.Language) words.Speaker {
 	speaker.Device = func(key record.Key) string {
 		device, _ := v.State.People.Devices.Get(key)
 		return labels.Name(device.Member)
+	}
+	name := speaker.Name
+	speaker.Name = func(id record.ID) string {
+		if s := v.State; s.Listings.Has(id) || s.Comments.Has(id) || s.Deals.Deals.Has(id) {
+			return id.Short()
+		}
+		return name(id)
 	}
 	v.titleSpeakers[language] = speaker
 	return speaker

@@ -45,7 +45,9 @@ var dealWording = wording{
 			Text: "you have reached the limit of {0} unfinished deals",
 			Hint: "complete or cancel some of them first",
 		},
-		"deal/short": {Text: "{0} has only {1} available, but this deal needs {2}"},
+		"deal/short":          {Text: "{0} has only {1} available, but this deal needs {2}"},
+		"deal/not-covered":    {Text: "{0} can't pay for this deal at the moment"},
+		"deal/erased-listing": {Text: "Erased listing"},
 		"deal/guest-short": {
 			Text: "{0} has only {1} available, but this deal needs {2}",
 			Hint: "guests have no credit, and becoming a member would give {0} the members' credit limit",

@@ -120,6 +120,15 @@ var joiningWording = wording{
 		"record/member-agree":   {Text: "accepted the membership agreement"},
 		"record/member-endorse": {Text: "endorsed {0} as a member"},
 		"record/member-restore": {Text: "confirmed that the suspension of {0} is over"},
+
+		"record/personal-expire": {Text: "confirmed that the answers or the profile of {0} are no longer needed"},
+		"record/personal-forget": {Text: "recorded that {0} has asked for their profile to be erased"},
+		"personal/not-admin":     {Text: "only a membership admin can record this request"},
+		"personal/not-gone":      {Text: "{0} is still in the co-op, and can erase their own profile"},
+		"personal/asked":         {Text: "the profile of {0} is already erased or about to be"},
+		"personal/needed":        {Text: "the co-op still needs these details of {0}"},
+		"personal/count":         {Text: "the record must name between 1 and {0} documents"},
+		"guest/members-only":     {Text: "only members can see this"},
 	},
 	pageHints: map[string]string{
 		"task/agreement":      "guests must accept it to become members",

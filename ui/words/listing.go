@@ -22,6 +22,7 @@ var listingMessages = Table{
 	"erase/twice":   {Text: "this is already being erased"},
 	"stays/answers": {Text: "comments on it, payments for it and their notes, and photos that another listing uses"},
 	"stays/away":    {Text: "copies on offline devices, until they sync"},
+	"stays/deals":   {Text: "its title, in the deals that were requested before the co-op adopted rules version 4"},
 	"stays/copies": {
 		Text: "older backups, sync files and exports, and copies that members or former members have kept",
 	},

@@ -28,6 +28,8 @@ func addJoiningCommands(t *cli.Terminal, root *cobra.Command) {
 			Use: "list [WORD...]", Short: "List profiles, or search them by name or skill",
 		}, func(q *api.ProfilesQ, in *cli.Inputs) { in.Words(&q.Search, 0) }),
 		profileEraseCmd(t),
+		cli.SignCmd(t, &cobra.Command{Use: "forget NAME", Short: "Erase a former member's profile at their request"},
+			func(w *wish.ForgetProfile, in *cli.Inputs) { in.Required(&w.Who) }, "request saved"),
 	)
 	root.AddCommand(agreement, profile)
 	cli.MustFind(root, "member").AddCommand(

@@ -202,7 +202,7 @@ account.`,
 			}
 			if w.Coop == "" && s.Me != nil {
 				t.Note("to see everything that is still open, run: coop member unsettled")
-				t.Note("to erase your profile before you leave, run: coop profile erase")
+				t.Note("your profile stays while you have a balance or shares, unless you add --erase-profile")
 				return cli.WithHint(
 					cli.UsageError("to rejoin later, you will need an invitation and your recovery phrase. %s",
 						finalBalance(t, s.Balances)), "to leave, add --yes %q", s.Coop.Name)
@@ -215,6 +215,7 @@ account.`,
 		},
 	}
 	c.Flags().StringVar(&w.Coop, "yes", "", "the co-op's name, to confirm")
+	c.Flags().BoolVar(&w.EraseProfile, "erase-profile", false, "erase your profile even if a balance or shares remain")
 	return c
 }
 

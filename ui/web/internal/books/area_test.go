@@ -18,6 +18,7 @@ func TestPages(t *testing.T) {
 		"books":            booksPages,
 		"entries":          entryPages,
 		"fund":             fundPages,
+		"guest":            guestPages,
 		"invoice":          invoicePages,
 		"money":            moneyPages,
 		"report":           reportPages,

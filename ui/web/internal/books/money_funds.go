@@ -80,8 +80,12 @@ type shortPayer struct {
 	IsGuest bool // whether they are a guest without credit
 }
 
-// findShortPayer returns the payer's account if it cannot cover a previewed request now, and nil otherwise.
+// findShortPayer returns the payer's account if it cannot cover a previewed request now, and nil otherwise
+// or if the user may not see it.
 func findShortPayer(v *api.View, request *api.PreviewA) (*shortPayer, error) {
+	if !v.Sees(request.Who.ID) {
+		return nil, nil
+	}
 	accounts, err := api.AccountsR.Answer(v, api.AccountQ{Who: request.Who.ID.String()})
 	for _, b := range accounts.Balances {
 		if b.Unit == request.Unit && kit.IsNegative(subtract(b.Available, request.Amount)) {

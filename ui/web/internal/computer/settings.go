@@ -106,7 +106,7 @@ func trustDataFolder(v *kit.Visit) (string, error) {
 }
 
 func leaveCoop(v *kit.Visit) (string, error) {
-	_, err := v.Do(wish.Leave{Coop: v.Typed("coop")})
+	_, err := v.Do(wish.Leave{Coop: v.Typed("coop"), EraseProfile: v.Typed("erase-profile") != ""})
 	return "/", err
 }
 

@@ -12,10 +12,11 @@ func showRecord(v *api.View, r *kit.Visit) (kit.Page, error) {
 
 // downloadRecordProof downloads the audit file with which anyone can verify a record.
 func downloadRecordProof(v *api.View, r *kit.Visit) (kit.Page, error) {
-	id, err := v.FindRecord(r.PathValue("id"))
+	found, err := api.RecordR.Answer(v, api.IDQ{ID: r.PathValue("id")})
 	if err != nil {
 		return kit.Page{}, err
 	}
+	id := found.ID
 	e, err := api.EvidenceR.Answer(v, api.EvidenceQ{Record: id.String()})
 	return kit.Page{Download: &kit.Download{Name: "record-" + id.Short() + ".evidence", Body: e.Evidence}}, err
 }

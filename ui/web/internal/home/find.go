@@ -38,7 +38,7 @@ func showSearch(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		out = kit.Page{Template: out.Template, Title: "Results for {0}", TitleArg: p.Search, Live: out.Live}
 		p.Incomplete = v.SearchWarning(p.Search)
 		p.Corrected, err = shared.SearchOrCorrect(v, p.Search, true, func(words string) (bool, error) {
-			err := p.search(v, words)
+			err := p.search(v, r, words)
 			return p.HasResults(), err
 		})
 	}
@@ -52,7 +52,7 @@ func (p searchPage) HasResults() bool {
 		len(p.Attachments.Attachments)+len(p.Entries.Entries)+len(p.Invoices.Invoices)+len(p.Hours.Entries) > 0
 }
 
-func (p *searchPage) search(v *api.View, words string) (err error) {
+func (p *searchPage) search(v *api.View, r *kit.Visit, words string) (err error) {
 	page := api.Page{Limit: maxResultsPerKind}
 	if p.Offers, err = api.ListingsR.Answer(v, api.ListingsQ{Search: words, Newest: true, Page: page}); err != nil {
 		return err
@@ -61,7 +61,7 @@ func (p *searchPage) search(v *api.View, words string) (err error) {
 		return err
 	}
 	p.Articles, p.MoreArticles = v.FindArticles(words, maxResultsPerKind)
-	if v.State.People.Has(member.Invoices) {
+	if v.State.People.Has(member.Invoices) && v.SeesAll() {
 		if p.Invoices, err = api.InvoicesR.Answer(v, api.InvoicesQ{Search: words, Page: page}); err != nil {
 			return err
 		}
@@ -74,14 +74,16 @@ func (p *searchPage) search(v *api.View, words string) (err error) {
 	if p.Attachments, err = api.AttachmentsR.Answer(v, api.AttachmentsQ{Search: words, Page: page}); err != nil {
 		return err
 	}
-	if v.State.People.Has(member.Categories) {
+	if v.State.People.Has(member.Categories) && v.SeesAll() {
 		if p.Entries, err = api.BookEntriesR.Answer(v, api.BookEntriesQ{Search: words, Page: page}); err != nil {
 			return err
 		}
 	}
 	p.Things = nil
 	for _, t := range v.FindThings(words, maxResultsPerKind) {
-		p.Things = append(p.Things, new(api.Thing(t)))
+		if r.MayOpenThing(t.Kind) {
+			p.Things = append(p.Things, new(api.Thing(t)))
+		}
 	}
 	p.Decisions, err = api.ProposalsR.Answer(v, api.ProposalsQ{Search: words, Page: page})
 	return err

@@ -60,6 +60,7 @@ func (f Frame) allLinks() []MenuLink {
 			all = append(all, s.Links(f)...)
 		}
 	}
+	all = f.openLinks(all)
 	job := f.jobTab().Path
 	if i := slices.IndexFunc(all, func(l MenuLink) bool { return l.Path == job }); i >= 0 {
 		all = slices.Concat([]MenuLink{{OffersMenu, job, all[i].Label}}, all[:i], all[i+1:])

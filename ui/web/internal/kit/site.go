@@ -29,12 +29,13 @@ type Site struct {
 
 	merged    Subject           // the lists and maps of all subjects
 	tabs      map[string]string // by the first segment of a path
+	closed    map[string]bool   // the routes that guests may not open
 	templates sync.Map          // a *templateSet for each language
 }
 
 // NewSite combines areas. order names subjects in the order of their menu entries, and any others follow those.
 func NewSite(order []string, areas ...*Area) *Site {
-	s := &Site{Areas: append([]*Area{layout}, areas...), tabs: map[string]string{}}
+	s := &Site{Areas: append([]*Area{layout}, areas...), tabs: map[string]string{}, closed: map[string]bool{}}
 	for _, a := range areas {
 		s.Subjects = append(s.Subjects, a.Subjects...)
 	}
@@ -59,6 +60,7 @@ func NewSite(order []string, areas ...*Area) *Site {
 func (s *Site) add(one Subject) {
 	for _, p := range one.Routes {
 		s.tabs[firstSegment(p.Path)] = one.TabOf(p.Path)
+		s.closed[p.Path] = true
 	}
 	all := &s.merged
 	for code, fields := range one.ErrorFields {

@@ -1,6 +1,7 @@
 package kit
 
 import (
+	"cmp"
 	"context"
 	"html/template"
 	"maps"
@@ -37,6 +38,7 @@ type Visit struct {
 
 	Tasks   []api.Task    // the user's tasks, set before a page is built
 	account accountSwitch // see [Visit.useAccount]
+	limited bool          // whether the page's view sees only some accounts
 }
 
 // Show renders a page. It answers a GET, or a POST that was rejected or needs review.
@@ -54,7 +56,8 @@ func (v *Visit) Show(p Route) {
 			v.Backend.Node.Probe()
 		}
 		asked := v.Backend.Node.Read(v.Context(), func(d *desk.Desk) {
-			view := api.ViewOf(d, v.Speaker())
+			view := v.pageView(d)
+			v.limited = !view.SeesAll()
 			v.Translator = v.Server.withNouns(v.Translator, view.Nouns)
 			v.Now = d.Now
 			status, _ = api.StatusR.Answer(view, api.StatusQ{})
@@ -64,7 +67,10 @@ func (v *Visit) Show(p Route) {
 				out.Redirect = "/wait"
 				return
 			}
-			if out, err = p.Show(view, v); reason.Is(err, CodeLocked) {
+			if err = v.Server.Site.checkOpen(view, p); err == nil {
+				out, err = p.Show(view, v)
+			}
+			if reason.Is(err, CodeLocked) {
 				out, err = showUnlock(view, v)
 			}
 			if err != nil {
@@ -76,6 +82,9 @@ func (v *Visit) Show(p Route) {
 		}
 	}
 	switch {
+	case err != nil && api.AsError(err).Code == api.MembersOnly:
+		v.Err = nil
+		v.render(status, membersOnlyPage)
 	case err != nil:
 		v.ShowError(status, v.LocalizeError(err))
 	case out.Redirect != "":
@@ -111,7 +120,7 @@ func (v *Visit) setDownloadHeaders(name string) {
 func (v *Visit) ReadView(at func(*api.View) error) (err error) {
 	asked := v.Backend.Node.Read(v.Context(), func(d *desk.Desk) {
 		var view *api.View
-		if view, err = api.ViewOf(d, v.Speaker()).ViewFor(node.Behalf(v.Context())); err == nil {
+		if view, err = v.pageView(d).ViewFor(node.Behalf(v.Context())); err == nil {
 			err = at(view)
 		}
 		if err != nil {
@@ -158,7 +167,7 @@ func (v *Visit) parseForm() error {
 // handleForm runs the action that a form names. If that fails, it shows the page again with the error and the user's
 // input.
 func (v *Visit) handleForm(p Route) {
-	if err := v.parseForm(); err != nil {
+	if err := cmp.Or(v.checkOpenForm(p), v.parseForm()); err != nil {
 		v.Err = v.LocalizeError(err)
 		v.Show(p)
 		return

@@ -4,6 +4,7 @@ import (
 	"html/template"
 	"net/url"
 	"strconv"
+	"strings"
 	"time"
 
 	"coop/crdt/deal"
@@ -81,6 +82,9 @@ func showDeal(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if p.Deal, err = api.DealR.Answer(v, q); err != nil {
 		return out, err
 	}
+	if r.Err != nil && strings.HasSuffix(r.Err.Code, "short") && !v.Sees(d.Recipient()) {
+		r.Err = v.Error(reason.New("deal/not-covered", d.Recipient())) // the command's own error has their balance
+	}
 	if p.Other = p.Provider; p.Provides {
 		p.Other = p.Recipient
 	}
@@ -96,7 +100,7 @@ func showDeal(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		cost := d.Amount + d.LeviesOn(v.State.People, v.State.Ledger, d.Amount).Total()
 		p.BalanceThen = ledger.FormatAmount(v.State.Ledger.Account(d.Account()).Balance-cost, unit)
 	}
-	return kit.Page{Template: "deal", Title: "{0}", TitleArg: d.Title, Data: p,
+	return kit.Page{Template: "deal", Title: "{0}", TitleArg: p.Title, Data: p,
 		Live: "head deal next more steps reviews"}, nil
 }
 

@@ -42,7 +42,7 @@ func listOrders(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		return slices.ContainsFunc(d.Active, func(a api.Order) bool { return a.ID == o.ID })
 	})
 	d.Repeating, d.HasDates = v.RepeatingOrders(), len(v.OrderDates()) > 0
-	d.HasPickups = slices.ContainsFunc(slices.Concat(d.Active, d.Past),
+	d.HasPickups = v.SeesAll() && slices.ContainsFunc(slices.Concat(d.Active, d.Past),
 		func(o api.Order) bool { return o.Pickup != nil })
 	return kit.Page{Template: "orders", Title: "Orders", Data: d, Live: "orders", Style: orderStyle}, err
 }

@@ -24,6 +24,6 @@ func TestPages(t *testing.T) {
 func TestEveryFormSignsOnce(t *testing.T) {
 	tier.Long(t)
 	webtest.CheckEveryForm(t, people.Area,
-		invitationForms, classForms, helperForms, joiningForms,
+		invitationForms, classForms, helperForms, joiningForms, forgetForms,
 	)
 }

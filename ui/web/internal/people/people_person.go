@@ -8,6 +8,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -21,6 +22,8 @@ type personPage struct {
 	api.Member
 	Who               api.Who
 	Mine              bool // whether it is the user's own page
+	ShowsAccount      bool // whether the user may see the person's balances and helpers
+	MayForget         bool // whether the user can record a former member's request to erase their profile
 	Listings          []api.Listing
 	Balances          []api.Balance
 	Payments          []api.Payment  // the latest between this person and the user
@@ -68,11 +71,14 @@ func showPerson(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if o, ok := v.State.Ledger.Owners.Get(id); ok { // names of funds and other accounts link here too
 		return kit.Page{Redirect: "/money/statement?who=" + id.String() + "&unit=" + o.Unit}, nil
 	}
-	d := personPage{Mine: id == v.Me.ID}
+	d := personPage{Mine: id == v.Me.ID, ShowsAccount: v.Sees(id)}
 	if d.Member, err = api.MemberR.Answer(v, api.WhoQ{Who: id.String()}); err != nil {
 		return out, err
 	}
 	d.Who = shared.DisplayName(d.Member)
+	if m, _ := v.State.People.Members.Get(id); m.Gone() && v.State.People.Has(member.ExpiringData) {
+		d.MayForget = d.Profile != nil && v.Me.Holds(member.Sponsor) && v.State.KeepsProfile(m)
+	}
 	accounts, err := api.AccountsR.Answer(v, api.AccountQ{Who: id.String()})
 	if err != nil {
 		return out, err
@@ -89,7 +95,10 @@ func showPerson(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		return out, err
 	}
 	d.setDecisions(about)
-	live := "standing balances offers devices known"
+	live := "standing offers devices known"
+	if d.Current() || d.ShowsAccount {
+		live += " balances"
+	}
 	if d.Current() && v.State.People.Has(member.Profiles) {
 		live += " membership"
 	}
@@ -102,6 +111,12 @@ func showPerson(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		live += " between"
 	}
 	return kit.Page{Template: "person", Title: "{0}", TitleArg: d.Name, Data: d, Live: live}, nil
+}
+
+// forgetProfile records that a former member has asked for their profile to be erased.
+func forgetProfile(v *kit.Visit) (string, error) {
+	return v.SignAndConfirm(wish.ForgetProfile{Who: v.PathValue("id")},
+		v.Say("The profile will be erased once the tellers have synced."), "")
 }
 
 // proposalLink leads to the form for a proposal about a person.

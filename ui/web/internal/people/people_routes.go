@@ -11,7 +11,9 @@ var peopleSubject = kit.Subject{
 	Name: "people",
 	Routes: []kit.Route{
 		{Path: "/people", Show: showPeople, Actions: kit.Actions{"admit": ApproveRequest, "refuse": RefuseRequest}},
-		{Path: "/people/{id}", Show: showPerson, Actions: kit.Actions{"endorse": kit.SignForm[wish.Endorse]("who")}},
+		{Path: "/people/{id}", Show: showPerson, Actions: kit.Actions{
+			"endorse": kit.SignForm[wish.Endorse]("who"), "forget": forgetProfile,
+		}},
 		{Path: "/people/register", Show: showRegister},
 		{Path: "/invites", Show: showInvitations,
 			Actions: kit.Actions{"": createInvitation, "back": RevokeInvitation, "keep": kit.Redisplay,

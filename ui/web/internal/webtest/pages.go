@@ -70,7 +70,7 @@ func CheckEveryPage(t *testing.T, area *kit.Area, groups PageGroups) {
 
 // checkedIn names the area whose tests show each page of the packages that have no routes.
 var checkedIn = map[string]string{
-	"refused": "home", "sent": "home", "closed": "computer", "unlock": "computer",
+	"refused": "home", "members-only": "books", "sent": "home", "closed": "computer", "unlock": "computer",
 	"history": "decide", "version": "decide",
 }
 

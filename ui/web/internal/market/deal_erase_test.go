@@ -1,0 +1,46 @@
+package market_test
+
+import (
+	"bytes"
+	"testing"
+
+	"coop/crdt/history"
+	"coop/crdt/proposal"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/webtest"
+	"coop/ui/words"
+)
+
+func TestDealsTitleGoesWithItsListing(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	bo, a := others[0], webtest.OpenAsMember(t, ana)
+	lift := ana.Does(wish.AddListing{Listing: webtest.ListingCalled("Lift to dialysis")}).String()
+	nodetest.AwaitSame(ana, bo)
+	id := bo.Does(wish.RequestDeal{Listing: lift, Amount: "1 hour"})
+	nodetest.AwaitSame(ana, bo)
+	ana.Does(wish.EditListing{ID: lift, Listing: wish.Listing{Title: new("Lift to the dialysis unit")}})
+	page := "/deals/" + id.String()
+	webtest.CheckPageTexts(t, a, page, "Lift to dialysis", "Lift to the dialysis unit")
+
+	ana.Does(wish.OpenProposal{Title: nodetest.Ask(ana, func(d *desk.Desk) string {
+		settle := proposal.NewEffect(proposal.EffectSettle, proposal.SettleBody{Deal: id, Unit: "hour", Amount: 1})
+		return api.ViewOf(d, words.Speaker{Language: words.English}).AutomaticTitle([]proposal.Effect{settle})
+	})})
+	ana.Does(wish.Erase{ID: lift})
+	ana.Await("the erasure", func(d *desk.Desk) bool { return d.State.Erased.Len() == 1 })
+	webtest.CheckPageTexts(t, a, page, "Erased listing", "!dialysis")
+	kinds := nodetest.Ask(ana, func(d *desk.Desk) (kinds []string) {
+		for ref := range history.Ref(d.Coop.History().Len()) {
+			if r := d.Coop.Record(ref); bytes.Contains(r.Body, []byte("dialysis")) {
+				kinds = append(kinds, r.Kind)
+			}
+		}
+		return kinds
+	})
+	if kinds != nil {
+		t.Errorf("records of these kinds keep the title: %v", kinds)
+	}
+}
