@@ -16,10 +16,10 @@ var decisionSubject = kit.Subject{
 			Actions: kit.Actions{"look": previewProposal, "change": kit.Redisplay,
 				"open": openDecision}},
 		{Path: "/decisions/{id}", Show: showDecision, Actions: shared.WithComments(kit.Actions{
-			"vote": kit.Consent(castBallot), "withdraw": kit.SignForm[wish.WithdrawProposal]("proposal"),
+			"vote": castBallot, "withdraw": kit.SignForm[wish.WithdrawProposal]("proposal"),
 			"close": kit.SignForm[wish.CloseProposal]("proposal"), "second": secondChange, "meet": meetAsPolled,
-			"support": kit.Consent(kit.SignForm[wish.SupportProposal]("proposal")),
-		})},
+			"support": kit.SignForm[wish.SupportProposal]("proposal"),
+		}), Consents: []string{"vote", "support"}},
 		{Path: "/decisions/{id}/proof", Show: downloadDecisionProof, Actions: kit.Actions{"stay": kit.ReloadPage}},
 		{Path: "/drafts/new", Show: showNewDraft, Actions: kit.Actions{"": addDraft}},
 		{

@@ -19,14 +19,14 @@ var roomSubject = kit.Subject{
 			"sign": signRoll, "confirm": kit.SignForm[wish.SignAttendance]("meeting"),
 		}},
 		{Path: "/items/{id}", Show: showItem, Actions: kit.Actions{
-			"close": kit.Consent(kit.SignForm[wish.ConcludeItem]("proposal")), "proxy": kit.Consent(voteByProxy),
+			"close": kit.SignForm[wish.ConcludeItem]("proposal"), "proxy": voteByProxy,
 			"amend": amendItem, "nominate": nominateCandidate, "stand-down": nominateCandidate,
 			"demand":   kit.SignForm[wish.DemandVote]("proposal"),
 			"postpone": kit.SignForm[wish.PostponeItem]("proposal"),
-		}},
+		}, Consents: []string{"close", "proxy"}},
 		{Path: "/items/{id}/count", Show: showRoomCount, Actions: kit.Actions{
-			"sign": kit.Consent(signRoomCount), "confirm": kit.Consent(kit.SignForm[wish.SignCount]("proposal")),
-		}},
+			"sign": signRoomCount, "confirm": kit.SignForm[wish.SignCount]("proposal"),
+		}, Consents: []string{"sign", "confirm"}},
 	},
 	Tab: kit.DecisionsMenu,
 	ErrorFields: kit.ErrorFields{

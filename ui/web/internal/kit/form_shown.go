@@ -34,8 +34,8 @@ func (v *Visit) CheckShown(values []string) (ids []string, err error) {
 	return ids, err
 }
 
-// Consent returns an action that runs only while [Page.Shown] of the posting page still holds.
-func Consent(action func(*Visit) (string, error)) func(*Visit) (string, error) {
+// whileShown returns an action that runs only while [Page.Shown] of the posting page still holds.
+func whileShown(action func(*Visit) (string, error)) func(*Visit) (string, error) {
 	return func(v *Visit) (string, error) {
 		if _, err := v.CheckShown(v.PostForm[shownField]); err != nil {
 			clear(v.PostForm) // what was ticked may now mean something else

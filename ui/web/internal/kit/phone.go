@@ -25,7 +25,7 @@ func (s *Server) forDevice(p Route) Route {
 		return p
 	}
 	refusal := reason.New("phone/not-available")
-	adapted := Route{p.Path, p.Show, Actions{}}
+	adapted := Route{p.Path, p.Show, Actions{}, p.Consents}
 	if s.Site.needsComputer(p.Path) {
 		adapted.Show = func(*api.View, *Visit) (Page, error) { return Page{}, refusal }
 	}

@@ -21,6 +21,8 @@ type Route struct {
 	Path    string
 	Show    PageBuilder
 	Actions Actions
+
+	Consents []string // the actions that are refused once [Page.Shown] of the posting page no longer holds
 }
 
 // PageBuilder builds a page. The view is nil while no node is attached.

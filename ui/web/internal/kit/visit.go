@@ -183,6 +183,9 @@ func (v *Visit) handleForm(p Route) {
 		v.Show(p)
 		return
 	}
+	if slices.Contains(p.Consents, v.PostFormValue("do")) {
+		do = whileShown(do)
+	}
 	v.bindFormAccount(p)
 	next, err := v.runOnce(p, do)
 	if err != nil {
