@@ -40,7 +40,7 @@ func addHelperCommands(t *cli.Terminal, root *cobra.Command) {
 		}, &cobra.Command{Use: "invite", Short: "Invite someone in your household to share your account"}, bindPowers),
 	)
 	root.AddCommand(c)
-	cli.MustFind(root, "member").AddCommand(memberLinkCmd(t), memberObjectCmd(t), memberRecordCmd(t))
+	cli.MustFind(root, "member").AddCommand(memberLinkCmd(t), memberDisputeCmd(t), memberRecordCmd(t))
 }
 
 // AddBehalfFlags adds --on-behalf-of to the commands that a helper may use, in all areas.
@@ -113,9 +113,10 @@ func memberLinkCmd(t *cli.Terminal) *cobra.Command {
 	}, func(ctx context.Context, w wish.ChangeMember) error { return changeMember(t, ctx, w) })
 }
 
-func memberObjectCmd(t *cli.Terminal) *cobra.Command {
+func memberDisputeCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
-		Use: "object NAME", Short: "Object to a member's first device before it is confirmed",
+		Use: "dispute NAME", Aliases: []string{"object"},
+		Short: "Object to a member's first device before it is confirmed",
 	}, func(w *wish.ObjectToLink, in *cli.Inputs) {
 		in.Required(&w.Who)
 		in.BoolVar(&w.Withdraw, "withdraw", false, "withdraw your objection")
