@@ -9,8 +9,7 @@ import (
 )
 
 // TestOpenBusinessSurvivesAdoptingRules has a release make a co-op, in which Max runs the current program from the
-// start. It also checks that the next release can be pinned: the third story has every kind of record that the first
-// two lack.
+// start.
 func TestOpenBusinessSurvivesAdoptingRules(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
@@ -25,13 +24,18 @@ func TestOpenBusinessSurvivesAdoptingRules(t *testing.T) {
 	}
 }
 
-func adoptRules3(t *testing.T, released, current string) {
-	s := tellThird(newLab(t, func(home string) string {
+// newLabWithMaxUpdated returns a lab in which only Max runs the current program.
+func newLabWithMaxUpdated(t *testing.T, released, current string) *lab {
+	return newLab(t, func(home string) string {
 		if home == "max" {
 			return current
 		}
 		return released
-	}), current)
+	})
+}
+
+func adoptRules3(t *testing.T, released, current string) {
+	s := tellThird(newLabWithMaxUpdated(t, released, current), current)
 
 	// Flour costs 1.50 a bag, and members pay dues of 5.00. Tom got 2.00 from Eva, and a refund for his bag.
 	for name, want := range map[string]string{"Eva": "-10.00", "Max": "-11.00", "Tom": "2.00"} {
@@ -46,13 +50,43 @@ func adoptRules3(t *testing.T, released, current string) {
 		s.do("max", strings.Fields(query)...)
 	}
 	s.do("max", "verify", "ledger.audit")
+}
 
-	written, pinned := firstOfEachKind(s.lab, "eva"), unpack(t, readFixture(t, "056cc02"), current)
-	maps.Copy(written, firstOfEachKind(pinned, "ana"))
-	maps.Copy(written, firstOfEachKind(pinned, "eva"))
+// TestOpenBusinessSurvivesAdoptingRules4 also checks that the next release can be pinned: the fourth story has every
+// kind of record that the others lack.
+func TestOpenBusinessSurvivesAdoptingRules4(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	const release04 = "89b9a16"
+	current := currentProgram(t)
+	s := tellFourth(newLabWithMaxUpdated(t, releasedProgram(t, release04), current), current)
+
+	// Flour costs 1.50 a bag, and Eva paid Tom 2.00.
+	for query, want := range map[string]string{
+		"balances.0.balance ledger show Eva": "-5.00", "balances.0.balance ledger show Max": "-6.00",
+		"status order show " + s.openOrder: "settled", "status sale show " + s.sale: "completed",
+		"status meeting show " + s.meeting: "signed", "status proposal show " + s.item: "passed",
+		"status proposal show " + s.secret: "passed",
+	} {
+		words := strings.Fields(query)
+		if got := s.field(words[0], "max", words[1:]...); got != want {
+			t.Errorf("%s is %q, want %q", query, got, want)
+		}
+	}
+	for _, query := range s.queries {
+		if out := s.do("max", strings.Fields(query)...); strings.Contains(out, "Alder Row") {
+			t.Errorf("%s has Tom's address", query)
+		}
+	}
+	s.do("max", "verify", "ledger.audit")
+
+	written, pinned := firstOfEachKind(s.lab, "eva"), unpack(t, readFixture(t, release04), current)
+	for _, home := range []string{"ana", "eva", thirdFolder + "eva"} {
+		maps.Copy(written, firstOfEachKind(pinned, home))
+	}
 	for _, kind := range honestKinds() {
 		if written[kind] == "" {
-			t.Errorf("no story writes a record of the kind %s: extend the third", kind)
+			t.Errorf("no story writes a record of the kind %s: extend the fourth", kind)
 		}
 	}
 }

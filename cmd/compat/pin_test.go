@@ -34,7 +34,7 @@ func TestPin(t *testing.T) {
 	fast, err := release.BackdatedProgram(*pin, -backdatedDays)
 	check(t, err)
 	fastProgram = func(testing.TB) string { return fast }
-	s, second, third := tellAll(t, program, backdated, later)
+	s, second, third, fourth := tellAll(t, program, backdated, later)
 	for _, home := range slices.Concat(finalHomes, secondHomes, []string{"files"}) {
 		check(t, os.CopyFS(s.path("fixture/"+home), os.DirFS(s.path(home))))
 	}
@@ -42,11 +42,12 @@ func TestPin(t *testing.T) {
 		check(t, os.CopyFS(s.path("fixture/"+thirdFolder+home), os.DirFS(third.path(home))))
 	}
 	check(t, os.WriteFile(s.path("fixture/"+thirdFolder+"ledger.audit"), readFile(t, third.path("ledger.audit")), 0o600))
+	check(t, os.CopyFS(s.path("fixture/"+fourthFolder+"eva"), os.DirFS(fourth.path("eva"))))
 
 	// Record from an unpacked copy, which is what later programs will see.
 	l := unpack(t, archive(t, s.path("fixture")), program)
 	m := manifest{Commands: listCommands(l), Codes: listCodes(t, *pin), Photo: s.photo}
-	for _, q := range s.queries(second, third) {
+	for _, q := range s.queries(second, third, fourth) {
 		m.Calls = append(m.Calls, l.try(q[0], q[1:]...), l.try(q[0], append(q[1:], "--json")...))
 	}
 	m.Pages = visitPages(l, "ana", s.pages())
@@ -71,7 +72,7 @@ func TestPin(t *testing.T) {
 }
 
 // queries returns the commands whose answers are recorded, each preceded by its data folder.
-func (s *story) queries(second *secondStory, third *thirdStory) (all [][]string) {
+func (s *story) queries(second *secondStory, third *thirdStory, fourth *fourthStory) (all [][]string) {
 	add := func(home string, commands ...string) {
 		for _, c := range commands {
 			all = append(all, append([]string{home}, strings.Fields(c)...))
@@ -100,19 +101,16 @@ func (s *story) queries(second *secondStory, third *thirdStory) (all [][]string)
 	}
 	add("max", second.queries...)
 	add(thirdFolder+"max", append(third.queries, "verify "+thirdFolder+"ledger.audit")...)
-	older, newer := firstOfEachKind(s.lab, "ana"), firstOfEachKind(s.lab, "eva")
-	newest := firstOfEachKind(third.lab, "eva")
+	add(fourthFolder+"eva", fourth.queries...)
+	homes := []string{"ana", "eva", thirdFolder + "eva", fourthFolder + "eva"}
+	logs := []map[string]string{firstOfEachKind(s.lab, "ana"), firstOfEachKind(s.lab, "eva"),
+		firstOfEachKind(third.lab, "eva"), firstOfEachKind(fourth.lab, "eva")}
 	for _, kind := range honestKinds() {
-		switch {
-		case older[kind] != "":
-			add("ana", "log show "+older[kind])
-		case newer[kind] != "":
-			add("eva", "log show "+newer[kind])
-		case newest[kind] != "":
-			add(thirdFolder+"eva", "log show "+newest[kind])
-		default:
+		i := slices.IndexFunc(logs, func(first map[string]string) bool { return first[kind] != "" })
+		if i < 0 {
 			s.t.Fatalf("no story writes a record of the kind %s: extend one", kind)
 		}
+		add(homes[i], "log show "+logs[i][kind])
 	}
 	// One failure for each exit status that needs no network.
 	add("ana", "device trust --yes", "pay Bo 1 --dry-run", "pay Bo", "pay Bo much", "member show Nobody", "down", "vote "+s.proposals[0]+" yes",

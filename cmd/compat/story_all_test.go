@@ -3,7 +3,8 @@ package compat
 import "testing"
 
 // tellAll plays the stories that write a fixture. The clocks of backdated and later are 40 and 10 days slow.
-func tellAll(t *testing.T, program, backdated, later string) (*story, *secondStory, *thirdStory) {
+func tellAll(t *testing.T, program, backdated, later string) (*story, *secondStory, *thirdStory, *fourthStory) {
 	s := tell(newLab(t, only(program)), backdated)
-	return s, tellSecond(s.lab, backdated, later), tellThird(newLab(t, only(program)), program)
+	second, third := tellSecond(s.lab, backdated, later), tellThird(newLab(t, only(program)), program)
+	return s, second, third, tellFourth(newLab(t, only(program)), program)
 }

@@ -129,8 +129,10 @@ func (s *secondStory) file(name string, content []byte) string {
 	return name
 }
 
-func (s *secondStory) found() {
-	s.do("eva", "found", "--name", "Elm Street", "--as", "Eva", "--device", "desk", "--unit", "euro:2", "--rules", "2",
+func (s *secondStory) found() { s.foundWithRules("2") }
+
+func (s *secondStory) foundWithRules(rules string) {
+	s.do("eva", "found", "--name", "Elm Street", "--as", "Eva", "--device", "desk", "--unit", "euro:2", "--rules", rules,
 		"--bylaw", "endorsements=2", "--bylaw", "proxy-max=1", "--bylaw", "shift-points=4", "--bylaw", "credit-limit/euro=500")
 	s.up("eva")
 	s.agreement = s.eva("proposal", "open", "--title", "Our rules", "--text", "Be kind.", "--effect", "agreement:House rules")
