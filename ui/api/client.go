@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"time"
 	"unicode"
 
@@ -27,6 +28,8 @@ type Client struct {
 	watch    bool   // whether the node is another process, which could be suspended
 	lockFile string // path of the lock file that names the node's process
 	language string // value of [LanguageHeader], or "" to send none
+
+	nodeProgram atomic.Pointer[string] // see [Client.NodeProgram]
 }
 
 const (
@@ -299,6 +302,8 @@ func (c *Client) open(ctx context.Context, method, path string, body io.Reader) 
 		}
 		return nil, errNoNode
 	}
+	program := resp.Header.Get(programHeader)
+	c.nodeProgram.Store(&program)
 	if resp.StatusCode == http.StatusOK {
 		return resp, nil
 	}

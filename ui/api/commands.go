@@ -76,6 +76,11 @@ type (
 		// the person admitted; a returning member keeps their earlier identity
 		Admitted *Who  `json:"admitted,omitempty"`
 		ShutOut  *Said `json:"shut_out,omitempty"` // set if a peer rejected this node, so the record may reach nobody
+
+		// what is doubtful or unfinished although the command succeeded, such as a dividend above the surplus
+		Warnings []*Said `json:"warnings,omitempty"`
+		// whether the period that it ended stays open until a second member ends it too
+		NeedsWitness bool `json:"needs_witness,omitempty"`
 	}
 )
 

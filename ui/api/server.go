@@ -412,14 +412,16 @@ func (v *View) describeResult(ids []record.ID) Made {
 	}
 	out.ID = ids[len(ids)-1]
 	out.Waits = v.pendingReason(out.ID)
-	if out.Admitted = v.admittedBy(ids[0]); out.Admitted != nil { // a link may follow it
-		out.ID = ids[0]
+	if ref, held := v.Coop.History().Find(out.ID); held && v.Load(ref).Kind == member.KindDevicelessChange {
+		out.ID = ids[0] // a link follows the admission that is the result
 	}
+	out.Admitted = v.admittedBy(out.ID)
 	out.Minuted = out.Waits == nil
 	if p, ok := v.paymentOfRecord(out.ID); ok {
 		paid := v.payment(p)
 		out.Payment = &paid
 	}
+	v.addWarnings(&out)
 	return out
 }
 

@@ -71,6 +71,9 @@ type (
 		OtherVersion *Said         `json:"other_version,omitempty"` // set if a peer is incompatible
 		Bugs         []*Said       `json:"bugs,omitempty"`          // warnings about bugs that Coop has survived
 		Setup        Setup         `json:"setup,omitzero"`
+
+		// set by "coop status", and never by the node, if the node runs another version of the program
+		Restart *Said `json:"restart,omitempty"`
 	}
 
 	// FinalAccount is the account of a user who is no longer in the co-op, as far as this computer knows it.

@@ -38,7 +38,7 @@ type Host struct {
 	Observer  Observer
 	Now       func() time.Time
 	Log       *slog.Logger
-	Agent     string         // the program's name and version, as shown to peers
+	Agent     string         // the program's name and version, as shown to peers and clients
 	Automerge oracle.Program // see [node.Config]; may be nil
 
 	MaxStagedBytes int64 // see [node.Config.StagedMost]

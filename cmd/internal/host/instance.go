@@ -96,7 +96,7 @@ func (h *Host) start(
 	if err != nil {
 		return nil, err
 	}
-	i.cleanup = append(i.cleanup, serveHTTP(listener, apiv1.Handler(i.handler)))
+	i.cleanup = append(i.cleanup, serveHTTP(listener, api.WithProgram(h.Agent, apiv1.Handler(i.handler))))
 	go i.keepComparingApp()
 	return i, nil
 }

@@ -70,7 +70,8 @@ func (s *setup) await(ctx context.Context, ui *webUI, ready func()) error {
 	if err != nil {
 		return err
 	}
-	defer serveHTTP(l, api.Begin(words.English, api.Process{Down: stop, Open: ui.address}))()
+	begin := api.Begin(words.English, api.Process{Down: stop, Open: ui.address})
+	defer serveHTTP(l, api.WithProgram(s.host.Agent, begin))()
 	ready()
 	select {
 	case <-s.filled:

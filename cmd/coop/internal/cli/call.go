@@ -25,7 +25,7 @@ func (t *Terminal) WithClient(ctx context.Context, f func(context.Context, *api.
 	if err != nil && api.AsError(err).Code == "node/older-version" {
 		return WithHint(err, "stop it with `coop down`, then run `coop upgrade`")
 	}
-	return err
+	return t.compareVersions(client, err)
 }
 
 // CallRoute calls a route of the node.

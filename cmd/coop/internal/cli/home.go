@@ -23,7 +23,7 @@ import (
 func (t *Terminal) Host() *host.Host {
 	h := &host.Host{
 		Session: t.Session(), Observer: hostObserver{t}, Now: t.Now, Log: t.logger(),
-		Agent:          "coop " + t.Program.Version,
+		Agent:          t.Program.agent(),
 		MaxStagedBytes: t.StagingMiB << 20, MaxPhotoBytes: t.PhotosMiB << 20, Unlisted: t.Unlisted,
 	}
 	if self, err := os.Executable(); err == nil { // otherwise documents are neither cross-checked nor exported

@@ -14,6 +14,9 @@ type Program struct {
 	Areas   []Area
 }
 
+// agent returns the name and version by which peers and clients know a node of this program.
+func (p Program) agent() string { return "coop " + p.Version }
+
 // An Area is one of the six groups of commands.
 type Area struct {
 	Name    string

@@ -64,6 +64,7 @@ type Terminal struct {
 
 	AbortPrompt atomic.Pointer[func()] // restores the terminal and exits; nil unless a prompt is waiting
 	WriteErr    error                  // the first error in writing to standard output
+	restartDue  atomic.Bool            // whether the node runs another version; see [Terminal.TakeRestartAdvice]
 }
 
 // NewTerminal returns a terminal on the given streams, and detects which of them a person reads.
@@ -170,6 +171,7 @@ func (t *Terminal) PrintSigned(m api.Made, done string, next ...string) error {
 			fmt.Fprintln(t.Out, m.ID)
 		}
 		if t.Quiet {
+			t.printWarnings(m)
 			return
 		}
 		done = t.Label(done)
@@ -180,9 +182,17 @@ func (t *Terminal) PrintSigned(m api.Made, done string, next ...string) error {
 			done = t.Tr("%s (pending: %s)", done, m.Waits.Text)
 		}
 		fmt.Fprintln(t.Err, t.ColourMark("✓ "+Line(done)))
+		t.printWarnings(m)
 		t.PrintNextStepsFor(m.ID, next...)
 		t.WarnIfRejected(m.ShutOut)
 	})
+}
+
+// printWarnings writes the warnings of a command to standard error, even with --quiet.
+func (t *Terminal) printWarnings(m api.Made) {
+	for _, w := range m.Warnings {
+		fmt.Fprintln(t.Err, t.ColourMark("! "+Line(w.Text)))
+	}
 }
 
 // FormatMessage returns a message and its hint on one line, or "" for nil.

@@ -29,6 +29,9 @@ a day. The first check can take a while.`,
 			if err != nil {
 				return err
 			}
+			if advice := t.TakeRestartAdvice(); advice != nil {
+				out.Checks = append(out.Checks, api.Check{Name: "version", State: api.CheckIll, Says: advice})
+			}
 			return t.PrintResult(out, func() { printChecks(t, out) })
 		},
 	}
@@ -75,4 +78,5 @@ var doctorWords = cli.WordTable{
 	"backlog":   cli.Msg("sync progress"),
 	"others":    cli.Msg("other devices"),
 	"clock":     cli.Msg("clock"),
+	"version":   cli.Msg("version"),
 }

@@ -267,6 +267,7 @@ func downCmd(t *cli.Terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
+			t.TakeRestartAdvice() // the node has stopped, whatever its version
 			return t.PrintResult(api.Nothing{}, func() { t.Note("✓ stopped") })
 		},
 	}

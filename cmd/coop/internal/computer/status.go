@@ -22,7 +22,12 @@ func statusCmd(t *cli.Terminal) *cobra.Command {
 					return err
 				}
 			}
-			return cli.CallAndPrint(t, c.Context(), api.StatusR, q, func(s api.Status) { printStatus(t, s) })
+			s, err := cli.CallRoute(t, c.Context(), api.StatusR, q)
+			if err != nil {
+				return err
+			}
+			s.Restart = t.TakeRestartAdvice()
+			return t.PrintResult(s, func() { printStatus(t, s) })
 		},
 	}
 	c.Flags().BoolVar(&q.Full, "full", false, "include technical details, for comparing devices")
@@ -47,7 +52,7 @@ func printLimited[T any](t *cli.Terminal, kind string, all []T, besides int, oth
 }
 
 func printStatus(t *cli.Terminal, s api.Status) {
-	for _, wrong := range append([]*api.Said{s.Clock, s.Damage, s.Broken}, s.Bugs...) {
+	for _, wrong := range append([]*api.Said{s.Restart, s.Clock, s.Damage, s.Broken}, s.Bugs...) {
 		if wrong != nil {
 			fmt.Fprintf(t.Out, "! %s\n", cli.Line(wrong.Text))
 			t.PrintFields("next", wrong.Hint)

@@ -1,0 +1,67 @@
+package desk
+
+import (
+	"coop/crdt/member"
+	"coop/crdt/reason"
+)
+
+// upgradeSummaries describe what later rules change for every co-op. Each applies to those that gain its feature.
+var upgradeSummaries = []struct {
+	feature member.Feature
+	says    *reason.Reason
+}{
+	{member.Trading, reason.New("adopt/trading")},
+	{member.Bookkeeping, reason.New("adopt/bookkeeping")},
+	{member.OrderCorrections, reason.New("adopt/more-features")},
+	{member.Allowances, reason.New("adopt/allowances")},
+	{member.GoodStanding, reason.New("adopt/safeguards")},
+	{member.BoundConsents, reason.New("adopt/bound-consents")},
+	{member.IndependentSigners, reason.New("adopt/independent-signers")},
+	{member.IndependentSigners, reason.New("adopt/helpers")},
+	{member.ConfirmedLinks, reason.New("adopt/confirmed-links")},
+	{member.TwoWayCosts, reason.New("adopt/two-way-costs")},
+	{member.TwoWayCosts, reason.New("adopt/declined-refunds")},
+	{member.LastVoter, reason.New("adopt/last-voter")},
+	{member.ExpiringData, reason.New("adopt/expiring-data")},
+	{member.KeptBylaws, reason.New("adopt/kept-bylaws")},
+}
+
+// gains reports whether adopting a version of the rules would give the co-op f.
+func (d *Desk) gains(version int64, f member.Feature) bool {
+	return f.In(version) && !d.State.People.Has(f)
+}
+
+// UpgradeChanges returns what a version of the rules has that the co-op's rules lack. See also [Desk.UpgradeWarnings].
+func (d *Desk) UpgradeChanges(version int64) (changes []*reason.Reason) {
+	for _, s := range upgradeSummaries {
+		if d.gains(version, s.feature) {
+			changes = append(changes, s.says)
+		}
+	}
+	return changes
+}
+
+// UpgradeWarnings returns how adopting a version of the rules now would affect the co-op's own bylaws, roles and
+// standing orders.
+func (d *Desk) UpgradeWarnings(version int64) (warnings []*reason.Reason) {
+	before, after := d.State.People, d.State.People.Clone()
+	if after.SetRules(version) != nil {
+		return nil // the co-op has that version already
+	}
+	if member.CheckRules(version) != nil {
+		warnings = append(warnings, reason.New("adopt/unknown", version))
+	}
+	if was, will := before.NoticePeriods(), after.NoticePeriods(); was != will && before.Has(member.Bookkeeping) {
+		warnings = append(warnings, reason.New("adopt/share-notice", was, will))
+	}
+	if n := d.State.Orders.Standing.Len(); n > 0 && d.gains(version, member.StandingTerms) {
+		warnings = append(warnings, reason.New("adopt/standing-orders", n))
+	}
+	if holders := before.Holders(member.Scrutineer); len(holders) > 0 && d.gains(version, member.MeetingVotes) {
+		warnings = append(warnings, reason.New("adopt/scrutineers", holders))
+	}
+	if len(before.Tellers) == 1 && len(before.Voters()) > 1 && d.gains(version, member.PeriodWitness) {
+		warnings = append(warnings, reason.New("adopt/period-witness"))
+	}
+	return warnings
+}
