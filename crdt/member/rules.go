@@ -20,12 +20,17 @@ func CheckRules(version int64) error {
 }
 
 // SetRules switches later operations to a higher version of the rules, even one that this program
-// does not implement. It cannot be undone.
+// does not implement. It cannot be undone. If that version has [KeptBylaws], a clause whose default
+// differs under it is set to the value that was in force.
 func (s *State) SetRules(version int64) error {
 	if version <= s.Rules {
 		return reason.New("rules/not-later", s.Rules)
 	}
+	hadShares, notice := s.Has(Bookkeeping), s.NoticePeriods()
 	s.Rules = version
+	if hadShares && s.Has(KeptBylaws) && s.NoticePeriods() != notice {
+		s.Bylaws = s.Bylaws.With(Setting{Name: ShareNotice, Number: notice})
+	}
 	return nil
 }
 

@@ -41,7 +41,10 @@ func (d *Desk) upgradeTasks() (list TaskList) {
 		return list
 	}
 	what := reason.New("task/upgrade", member.Rules)
-	if d.State.People.Has(member.Trading) {
+	switch {
+	case d.State.People.Has(member.Allowances):
+		what = reason.New("task/upgrade-signatures", member.Rules)
+	case d.State.People.Has(member.Trading):
 		what = reason.New("task/upgrade-safeguards", member.Rules)
 	}
 	list.add(Task{What: what, Dismiss: dismissKey(TaskUpgrade, member.Rules)})

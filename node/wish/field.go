@@ -155,7 +155,10 @@ func versionChoices(d *desk.Desk) []Choice {
 		return nil
 	}
 	label := reason.New("form/rules-2", member.Rules)
-	if d.State.People.Has(member.Trading) {
+	switch {
+	case d.State.People.Has(member.Allowances):
+		label = reason.New("form/rules-signatures", member.Rules)
+	case d.State.People.Has(member.Trading):
 		label = reason.New("form/rules-safeguards", member.Rules)
 	}
 	return []Choice{{Value: strconv.Itoa(member.Rules), Label: label, Selected: true}}

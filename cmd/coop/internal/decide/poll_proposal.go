@@ -380,6 +380,7 @@ func PrintProposal(t *cli.Terminal, p api.Proposal) {
 		t.PrintFields("change", cli.FormatMessage(e.Does), "erases", e.Erases, "code", e.Words, "failed",
 			cli.FormatMessage(e.Failed))
 		printBooksEffect(t, e)
+		printUpgrade(t, e.Upgrade)
 	}
 	printAttachments(t, p.Attachments)
 	t.PrintFields("warning", TellerRemovalWarning(t, p), "warning", cli.FormatMessage(p.Excess))
@@ -404,6 +405,19 @@ func PrintProposal(t *cli.Terminal, p api.Proposal) {
 		t.PrintFields("no vote", cli.JoinNames(p.Silent))
 	}
 	printProxiesAndAmendments(t, p)
+}
+
+// printUpgrade prints what adopting later rules would change. It ignores nil.
+func printUpgrade(t *cli.Terminal, u *api.Upgrade) {
+	if u == nil {
+		return
+	}
+	for _, change := range u.Changes {
+		t.PrintFields("change", change.Text)
+	}
+	for _, warning := range u.Warnings {
+		t.PrintFields("warning", warning.Text)
+	}
 }
 
 // printVotes prints one line for each vote.

@@ -114,14 +114,14 @@ func (f Frame) Typed(do, field string, value any) bool {
 }
 
 // Heading capitalizes a message. Messages start in lower case, so that they can be part of a sentence.
-func (f Frame) Heading(text string) string { return words.Capitalize(text) }
+func (v Translator) Heading(text string) string { return words.Capitalize(text) }
 
 // Sentence capitalizes a message and ends it with a full stop, unless it has its own final punctuation.
-func (f Frame) Sentence(text string) string {
+func (v Translator) Sentence(text string) string {
 	if last, size := utf8.DecodeLastRuneInString(text); size > 0 && !strings.ContainsRune(".?!", last) {
 		text += "."
 	}
-	return f.Heading(text)
+	return v.Heading(text)
 }
 
 // With returns a copy of the frame with other data, for a partial.

@@ -30,7 +30,7 @@ func (v Translator) funcs() template.FuncMap {
 		"add": add, "sub": sub, "out": IsNegative, "some": IsNonzero,
 		"name": v.name, "names": v.names, "plain": PlainName, "mono": monogram,
 		"quote": v.Quote, "isolated": Isolated, "brief": ShortenForCard, "prose": markdown.Render,
-		"icon": Icon, "command": command, "asset": assetPath, "link": Link,
+		"sentence": v.Sentence, "icon": Icon, "command": command, "asset": assetPath, "link": Link,
 	}
 	maps.Copy(funcs, partialFuncs)
 	return funcs
