@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/record"
@@ -44,9 +45,7 @@ func (r *orderReport) addAllocation(a order.Allocation) {
 			_, own := signed[c.Member].Of(lot.Number)
 			s := Share{Tolerance: quantityOf(lot.Article, c.Tolerance), Dropped: dropped, Recorded: c.Weighed,
 				Entered: !own && (len(signed[c.Member]) > 0 || !wasOverdue)}
-			if c.MaxPrice != order.NoLimit {
-				s.MaxPrice = r.amount(c.MaxPrice)
-			}
+			s.MaxPrice, s.NoLimit = r.amount(min(c.MaxPrice, ledger.MaxAmount)), c.MaxPrice == order.NoLimit
 			item := order.Item{Wanted: c.Count, Quantity: c.Quantity, Charge: c.Charge}
 			r.addShare(at, lot.Article, c.Member, item, s)
 		}

@@ -128,6 +128,9 @@ func closePeriod(t *cli.Terminal, ctx context.Context, w wish.ClosePeriod) error
 		}
 		open, err := api.Ask(ctx, c, api.PeriodR, api.IDQ{ID: strconv.Itoa(len(before.Periods))})
 		if err == nil && open.NeedsWitness {
+			if !t.JSON && !t.Quiet {
+				m.Warnings = nil // the confirmation says the same
+			}
 			return t.PrintSigned(m, t.Tr("recorded; the period closes when a second member has ended it too"))
 		}
 		return t.PrintSigned(m, t.Tr("recorded; the period closes when most tellers have ended it"))

@@ -67,7 +67,7 @@ price, as in flour=2@1.80.`,
 					return t.Tr("your basket is now empty")
 				}
 				n := len(o.Mine.Shares)
-				if o.Mine.Maximum == o.Reserved {
+				if o.Mine.Maximum == o.Reserved || o.Mine.Maximum == "" { // a node of release 0.3 gives none
 					return t.Tr(cli.Pluralize(n, "basket saved with %d article, %s reserved",
 						"basket saved with %d articles, %s reserved"), n, t.Sum(o.Reserved, o.Unit))
 				}

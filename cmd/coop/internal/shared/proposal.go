@@ -36,17 +36,13 @@ func SupportHint(t *cli.Terminal) string {
 }
 
 // HintAfterOpening returns the next step for the new proposal m, which is usual unless it is secret. The bylaws can
-// make a proposal secret without the flag. It also warns of a dividend above the surplus.
+// make a proposal secret without the flag.
 func HintAfterOpening(t *cli.Terminal, ctx context.Context, m api.Made, usual string) string {
 	if t.Quiet || t.JSON {
 		return usual
 	}
 	p, err := cli.CallRoute(t, ctx, api.ProposalR, api.IDQ{ID: m.ID.String()})
-	if err != nil {
-		return usual
-	}
-	t.Warn(p.Excess)
-	if p.Secret != nil {
+	if err == nil && p.Secret != nil {
 		return SupportHint(t)
 	}
 	return usual

@@ -43,7 +43,7 @@ func savedFields(v *kit.Visit, a api.OrderArticle, ownLimits bool) (l lineFields
 		return l
 	}
 	l.Want, l.Extra = v.FormatInputUnlessZero(a.Mine.Count), v.FormatInputUnlessZero(a.Mine.Tolerance)
-	if ownLimits && a.Mine.MaxPrice != "" {
+	if ownLimits && a.Mine.MaxPrice != "" && !a.Mine.NoLimit {
 		l.Limit = v.FormatInput(a.Mine.MaxPrice)
 	}
 	return l
