@@ -97,8 +97,11 @@ func meetingSignCmd(t *cli.Terminal) *cobra.Command {
 			}
 			w.Meeting = a[0]
 			// If the meeting cannot be read, signing gives the reason.
-			if m, err := cli.CallRoute(t, c.Context(), api.MeetingR, api.IDQ{ID: w.Meeting}); err == nil {
-				warnOfWaitingCounts(t, m)
+			m, err := cli.CallRoute(t, c.Context(), api.MeetingR, api.IDQ{ID: w.Meeting})
+			if err == nil && warnOfWaitingCounts(t, m) && !t.JSON && !t.Quiet && t.TTY && t.CanPrompt() {
+				if err := t.Confirm("Final minutes leave out that count. Sign anyway?", "", false); err != nil {
+					return err
+				}
 			}
 			return t.Sign(c.Context(), w, "minutes signed")
 		},

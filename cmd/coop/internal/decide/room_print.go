@@ -56,12 +56,14 @@ func printItemProgress(t *cli.Terminal, i *api.AgendaItem) {
 }
 
 // warnOfWaitingCounts names the proposals with a count that final minutes would discard.
-func warnOfWaitingCounts(t *cli.Terminal, m api.Meeting) {
+func warnOfWaitingCounts(t *cli.Terminal, m api.Meeting) (warned bool) {
 	for _, p := range m.Polls {
 		if p.Item != nil && len(p.Item.CountsWaiting) > 0 {
 			t.Note("! a count of %q needs a second signature before the minutes are final", p.Title)
+			warned = true
 		}
 	}
+	return warned
 }
 
 // printRoom prints a meeting's quorum, and the attendance lists that need a second signature.
