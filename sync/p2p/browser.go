@@ -25,3 +25,12 @@ func limitBrowserDials(room map[dialPriority]int, peers int) {
 		clear(room)
 	}
 }
+
+// maxSilence returns how long a session may be silent before it is checked. The phone app runs while a person is
+// looking at it, and often depends on a single peer.
+func maxSilence() time.Duration {
+	if inBrowser {
+		return idleTimeout
+	}
+	return probeIdle
+}

@@ -1,7 +1,6 @@
 package p2p
 
 import (
-	"runtime"
 	"sync/atomic"
 	"time"
 
@@ -17,15 +16,6 @@ const (
 	probeIdle   = 2 * time.Minute
 	probeRTT    = 10 * time.Minute // between the round-trip measurements by which yamux sizes its windows
 )
-
-// maxSilence returns how long a session may be silent before it is checked. The phone app runs while a person is
-// looking at it, and often depends on a single peer.
-func maxSilence() time.Duration {
-	if runtime.GOOS == "js" {
-		return idleTimeout
-	}
-	return probeIdle
-}
 
 // probe is the state of a session's liveness check.
 type probe struct {
