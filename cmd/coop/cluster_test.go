@@ -129,8 +129,8 @@ func newerProgram(t *testing.T) string {
 			"case h.Version != Version:", "case h.Version != 1 && h.Version != Version:",
 		},
 		"crdt/proposal/body.go": {`"proposal/withdraw"`, `"proposal/retract"`},
-		"crdt/member/rules.go":  {"const Rules = 3", "const Rules = 4"},              // forces the state to be rebuilt
-		"node/start/found.go":   {"(later.rules, member.Rules)", "(later.rules, 3)"}, // so that today's program can join
+		"crdt/member/rules.go":  {"const Rules = 4", "const Rules = 5"},              // forces the state to be rebuilt
+		"node/start/found.go":   {"(later.rules, member.Rules)", "(later.rules, 4)"}, // so that today's program can join
 	} {
 		source := readTextFile(t, file)
 		for i := 0; i < len(change); i += 2 {

@@ -59,7 +59,7 @@ const (
 const (
 	BoundConsents      Feature = "bound-consents"      // a consent counts only for what its signer saw
 	IndependentSigners Feature = "independent-signers" // two signers are two people; see [State.Independent]
-	ConfirmedLinks     Feature = "confirmed-links"     // a member's first device has no vote until its link is confirmed
+	ConfirmedLinks     Feature = "confirmed-links"     // a member's first device votes once its link is confirmed
 	TwoWayCosts        Feature = "two-way-costs"       // credits and withdrawals count towards an allowance too
 	LastVoter          Feature = "last-voter"          // the last member who can act stays while others remain
 	KeptBylaws         Feature = "kept-bylaws"         // adopting the rules changes no bylaw's value

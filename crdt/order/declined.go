@@ -44,7 +44,8 @@ func (s *State) FollowReview(people *member.State, c allowance.Cost, before allo
 	receipt := s.Receipt(c.Cause, c.To)
 	item := &receipt[slices.IndexFunc(receipt, func(item Item) bool { return item.Article == held.Article })]
 	item.Spoiled, item.Empties = item.Spoiled+sign*held.Spoiled, item.Empties+sign*held.Empties
-	if item.Refunded += sign * c.Amount; item.Refunded > item.Charge || max(item.Spoiled, item.Empties) > item.Quantity {
+	item.Refunded += sign * c.Amount
+	if item.Refunded > item.Charge || max(item.Spoiled, item.Empties) > item.Quantity {
 		return tooMuch
 	}
 	s.receipts.Put(key, encodeRow(receipt))

@@ -20,7 +20,9 @@ func (consentSubject) taskSources() []taskSource {
 
 func (d *Desk) signAgainTasks() (list TaskList) {
 	troubles, _ := d.Coop.Troubles()
-	i := slices.IndexFunc(troubles, func(t coop.Trouble) bool { return t.Kind == coop.TroubleVoid && t.Person == d.Me.ID })
+	i := slices.IndexFunc(troubles, func(t coop.Trouble) bool {
+		return t.Kind == coop.TroubleVoid && t.Person == d.Me.ID
+	})
 	if i < 0 {
 		return list
 	}

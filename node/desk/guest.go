@@ -32,5 +32,6 @@ func (d *Desk) SeesAll() bool { return d.usable == nil }
 // Sees reports whether the view may show something that concerns the given accounts, such as a payment between them.
 // It is enough that the user uses one of them.
 func (d *Desk) Sees(accounts ...record.ID) bool {
-	return d.SeesAll() || slices.ContainsFunc(accounts, func(id record.ID) bool { return slices.Contains(d.usable, id) })
+	usable := func(id record.ID) bool { return slices.Contains(d.usable, id) }
+	return d.SeesAll() || slices.ContainsFunc(accounts, usable)
 }

@@ -28,7 +28,9 @@ func (linkSubject) taskSources() []taskSource {
 
 func (d *Desk) decideLinkTasks() (list TaskList) {
 	for id, l := range d.State.People.Links.All() {
-		confirms := func(e proposal.Effect) bool { return e.Kind == proposal.EffectLinks && slices.Contains(e.Members, id) }
+		confirms := func(e proposal.Effect) bool {
+			return e.Kind == proposal.EffectLinks && slices.Contains(e.Members, id)
+		}
 		proposed := func(p *proposal.Proposal) bool { return slices.ContainsFunc(p.Effects, confirms) }
 		if len(l.Objectors) > 0 && d.State.People.IsOfficer(d.Me) && !slices.ContainsFunc(d.Open(), proposed) {
 			list.add(Task{

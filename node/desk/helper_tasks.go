@@ -221,7 +221,7 @@ func (d *Desk) WaitingChanges() (all []member.Helped) {
 	return all
 }
 
-// UnsignedLinks returns a link for each member without a device or a waiting change who has a namesake among the guests.
+// UnsignedLinks returns a link for each member with no device, no waiting change, and a namesake among the guests.
 func (d *Desk) UnsignedLinks() (all []member.DevicelessChange) {
 	people := d.State.People
 	if people.Helped.Len() == 0 {

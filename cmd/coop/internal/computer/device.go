@@ -117,7 +117,8 @@ Unless you run the command on the teller itself, this requires your recovery phr
 }
 
 func deviceNameFlag(c *cobra.Command, name *string) {
-	c.Flags().StringVar(name, "device", "", "name for this device, which everyone in the co-op sees (default: computer)")
+	c.Flags().StringVar(name, "device", "",
+		"name for this device, which everyone in the co-op sees (default: computer)")
 }
 
 // deviceWords are the words on screen for devices.

@@ -33,7 +33,7 @@ For the columns of a price list, see: coop supplier import --help`,
 	fs := c.Flags()
 	fs.StringVar(&q.Title, "title", "", "title of the order (default: the supplier's name)")
 	fs.StringVar(&q.Note, "note", "", "note for the members, such as when to collect the goods")
-	fs.StringVar(&q.Closes, "until", "", `when the order closes by itself, such as "2030-05-14 18:00"`)
+	fs.StringVar(&q.Closes, "until", "", `when the order closes automatically, such as "2030-05-14 18:00"`)
 	fs.StringVar(&q.Pickup, "pickup", "", `when members collect the goods, such as "2030-05-17 16:00"`)
 	fs.BoolVar(&q.Repeat, "repeat", false, "open the next order from the catalogue every week; needs --until")
 	fs.StringVar(&q.Minimum, "minimum", "", "least net value; below it, the closed order waits for a buyer")

@@ -29,7 +29,7 @@ order repeats, later orders follow the new terms.`,
 		in.Required(&w.Order)
 		cli.FlagOrNil(in, in.String, &w.Title, "title", "new title")
 		cli.FlagOrNil(in, in.String, &w.Note, "note", "note for the members, such as when to collect the goods")
-		cli.FlagOrNil(in, in.String, &w.Closes, "until", `when the order closes by itself, such as "2030-05-14 18:00"`)
+		cli.FlagOrNil(in, in.String, &w.Closes, "until", `when the order closes automatically, such as "2030-05-14 18:00"`)
 		cli.FlagOrNil(in, in.String, &w.Pickup, "pickup", `when members collect the goods, such as "2030-05-17 16:00"`)
 		cli.FlagOrNil(in, in.String, &w.Minimum, "minimum",
 			"least net value; below it, the closed order waits for a buyer")
@@ -60,7 +60,7 @@ func orderReopenCmd(t *cli.Terminal) *cobra.Command {
 new one, it stays open until you close it. Later orders of a repeating one keep their times.`,
 	}, func(w *wish.ReopenOrder, in *cli.Inputs) {
 		in.Required(&w.Order)
-		in.StringVar(&w.Closes, "until", "", `when the order closes by itself, such as "2030-05-14 18:00"`)
+		in.StringVar(&w.Closes, "until", "", `when the order closes automatically, such as "2030-05-14 18:00"`)
 	}, func(ctx context.Context, w wish.ReopenOrder) error {
 		return changeOrder(t, ctx, w, w.Order, func(o api.OrderA) string {
 			if o.Closes == nil {

@@ -79,14 +79,18 @@ func TestBothSidesLearnWhyAGuestCannotPay(t *testing.T) {
 	webtest.WantText(t, b.PostExpecting("/money/pay", http.StatusConflict, form("Ana", "5")...), remedy)
 	webtest.WantNoText(t, a.Get("/money/pay"), remedy)
 	webtest.WantText(t, a.Post("/money/ask", form("Bo", "5")...), "Bo has only €0.00 available", "Guests have no credit")
-	webtest.WantNoText(t, b.Post("/money/ask", form("Ana", "50")...), "has only")
-	tooMuch := b.Post("/money/ask", form("Ana", "50.01")...)
-	webtest.WantText(t, tooMuch, "Ana has only €50.00 available")
-	webtest.WantNoText(t, tooMuch, "Guests have no credit")
+	webtest.WantNoText(t, b.Post("/money/ask", form("Ana", "50.01")...), "has only") // it is not a guest's to know
 	request := ana.Does(wish.Request{Who: "Bo", Amount: "5", Unit: "euro"}).String()
 	nodetest.AwaitSame(ana, others[0])
 	webtest.WantText(t, b.Get("/payments/"+request), remedy)
 	webtest.WantText(t, a.Get("/"), "they get a vote and the members’ credit limit")
+
+	nodetest.Decide([]string{"members:Bo"}, ana)
+	nodetest.AwaitSame(ana, others[0])
+	webtest.WantNoText(t, b.Post("/money/ask", form("Ana", "50")...), "has only")
+	tooMuch := b.Post("/money/ask", form("Ana", "50.01")...)
+	webtest.WantText(t, tooMuch, "Ana has only €50.00 available")
+	webtest.WantNoText(t, tooMuch, "Guests have no credit")
 }
 
 // TestBalanceNamesWhatItLeavesOut checks that balances name the payments that they leave out, and the credit that they include.
