@@ -25,7 +25,7 @@ import (
 type FoundAs struct {
 	Name    string
 	As      string
-	Device  string // this computer's name; empty means its host name
+	Device  string // this computer's name; empty means a neutral one
 	Purpose string
 	Units   []string // such as "hour", or "euro:2" with the number of decimals; empty means hour
 	Bylaws  []string // clauses that differ from the defaults, as CLAUSE=VALUE, such as "quorum=40"

@@ -29,7 +29,8 @@ order repeats, later orders follow the new terms.`,
 		in.Required(&w.Order)
 		cli.FlagOrNil(in, in.String, &w.Title, "title", "new title")
 		cli.FlagOrNil(in, in.String, &w.Note, "note", "note for the members, such as when to collect the goods")
-		cli.FlagOrNil(in, in.String, &w.Closes, "until", `when the order closes automatically, such as "2030-05-14 18:00"`)
+		cli.FlagOrNil(in, in.String, &w.Closes, "until",
+			`when the order closes automatically, such as "2030-05-14 18:00"`)
 		cli.FlagOrNil(in, in.String, &w.Pickup, "pickup", `when members collect the goods, such as "2030-05-17 16:00"`)
 		cli.FlagOrNil(in, in.String, &w.Minimum, "minimum",
 			"least net value; below it, the closed order waits for a buyer")

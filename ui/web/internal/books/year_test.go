@@ -172,8 +172,13 @@ func TestYearKeepsFiguresSignedUnderRules2(t *testing.T) {
 	c.Confirm(wish.EnterBankLine{Amount: "500", Day: day, EntryPurpose: wish.EntryPurpose{Categories: &[]string{"loans"}}})
 	c.Ana.Refuses(wish.OpenProposal{Title: "More", Effects: []string{"dividend:29.59 euro,1,1,deals,100,,within-surplus"}},
 		"year/above-surplus")
-	more := c.Do(c.Ana, wish.OpenProposal{Title: "More", Effects: []string{"dividend:29.59 euro,1,1,deals"}})
-	webtest.WantText(t, bo.Get("/decisions/"+more), "is more than the surplus for")
+	client := api.Direct(api.New(c.Ana.Node, words.English, api.Process{}))
+	more, err := client.Do(t.Context(), wish.OpenProposal{Title: "More", Effects: []string{"dividend:29.59 euro,1,1,deals"}})
+	if err != nil || len(more.Warnings) != 1 || !strings.Contains(more.Warnings[0].Text, "more than the surplus") {
+		t.Fatalf("its author got %+v and %v", more, err)
+	}
+	nodetest.AwaitSame(c.Ana, c.Bo, c.Chi)
+	webtest.WantText(t, bo.Get("/decisions/"+more.ID.String()), "is more than the surplus for")
 	decide(c, "dividend:29.58 euro,1,1,deals")
 	decide(c, "dividend:1 euro,1,1,deals,100,,above-surplus")
 }

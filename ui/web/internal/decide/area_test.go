@@ -19,6 +19,7 @@ func TestPages(t *testing.T) {
 		"poll":      pollPages,
 		"room":      roomPages,
 		"secret":    secretPages,
+		"upgrade":   upgradePages,
 	})
 }
 

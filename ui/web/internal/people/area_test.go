@@ -15,6 +15,7 @@ func TestPages(t *testing.T) {
 		"classes": classPages,
 		"helpers": helperPages,
 		"joining": joiningPages,
+		"link":    linkPages,
 		"movein":  moveInPages,
 		"people":  peoplePages,
 		"trouble": problemPages,
@@ -24,6 +25,6 @@ func TestPages(t *testing.T) {
 func TestEveryFormSignsOnce(t *testing.T) {
 	tier.Long(t)
 	webtest.CheckEveryForm(t, people.Area,
-		invitationForms, classForms, helperForms, joiningForms, forgetForms,
+		invitationForms, classForms, helperForms, linkForms, joiningForms, forgetForms,
 	)
 }

@@ -1,0 +1,50 @@
+package people_test
+
+import (
+	"context"
+	"testing"
+
+	"coop/crdt/member"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+// linkedCoop returns a co-op in which Ana and Bo have given Mrs Lind her first device, and the page about it.
+func linkedCoop(t *testing.T) (chi, lind *nodetest.House, at string) {
+	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
+	bo, all := others[0], append(others, ana)
+	nodetest.Decide([]string{"office:Bo,treasurer"}, all...)
+	ana.Does(wish.ProposeWithoutDevice{Title: "Lind", Names: []string{"Mrs Lind"}, Helpers: []string{"Bo"}})
+	webtest.PassOpen("Lind", all...)
+	lind = nodetest.Join(t, street, ana.Code(0), "Eva")
+	street.Meet(append(all, lind)...)
+	lind.Await("joined", nodetest.Joined)
+	for _, officer := range []*nodetest.House{ana, bo} {
+		nodetest.AwaitSame(append(all, lind)...)
+		officer.Does(wish.ChangeMember{Who: "Mrs Lind", What: member.ChangeLink, Guest: "Eva"})
+	}
+	nodetest.AwaitSame(append(all, lind)...)
+	return others[1], lind, "/helpers/" + member.DevicelessID(ana.See().State.People.Coop, "Mrs Lind").String()
+}
+
+func linkPages(t *testing.T, ctx context.Context) {
+	chi, _, at := linkedCoop(t)
+	webtest.CheckPages(t, ctx, webtest.OpenTab(t, ctx, chi).User, map[string]string{
+		"helpers-link": at, "helpers-link-home": "/",
+	})
+}
+
+func linkForms(t *testing.T, covered map[string]bool) {
+	chi, lind, at := linkedCoop(t)
+	f := webtest.FormTrial{User: webtest.OpenAsMember(t, chi), T: t, Covered: covered}
+	webtest.WantText(t, f.Get("/"), "Mrs Lind now has their own device")
+	webtest.WantText(t, f.Get(at), "unless a member objects")
+	f.Send(at, "object")
+	nodetest.AwaitSame(chi, lind)
+	webtest.WantText(t, webtest.OpenAsMember(t, lind).Get(at), "Chi has objected", "only a vote can confirm")
+	f.Send(at, "object", "withdraw", "yes")
+	webtest.WantText(t, f.Get(at), "unless a member objects")
+}
+
+func TestLinkFormsSignOnce(t *testing.T) { linkForms(t, map[string]bool{}) }
