@@ -39,6 +39,8 @@ func (h *House) Busy(seed uint64, n int, texts ...string) []record.ID {
 				a.writeRarest(actor)
 			}
 		}
+		a.disputeLink()
+		a.forgetLeaver()
 	})
 }
 

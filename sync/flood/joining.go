@@ -1,18 +1,20 @@
 package flood
 
 import (
+	"coop/crdt/document"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 )
 
 // prepareJoining gives the village a member without a device, a guest to endorse,
-// a suspension to end and an agreement to accept.
+// a leaver's listing to erase, a suspension to end and an agreement to accept.
 func (v *Village) prepareJoining() {
 	helpers := []member.HelperTerms{{Role: member.Treasurer, May: member.AllScopes}}
 	admission := member.DevicelessBody{Names: []string{"Mrs Lind"}, Helpers: helpers}
 	v.Decide(proposal.NewEffect(proposal.EffectDeviceless, admission))
 	v.admit("Guest")
+	v.admitLeaver()
 	suspended := v.admit("Suspended")
 	v.Decide(proposal.Effect{Kind: proposal.EffectMembers, Members: []record.ID{suspended}})
 	v.Decide(proposal.Effect{Kind: proposal.EffectSuspend, Member: suspended, Days: 30})
@@ -34,4 +36,14 @@ func (v *Village) admit(name string) record.ID {
 	card := must(member.NewCard(terms, Key("invite"), Key("root "+name), Key("device "+name)))
 	v.Write(0, member.KindAdmit, member.Admit(card, v.Pens[0].Key))
 	return card.Member()
+}
+
+// admitLeaver adds a guest who posts a listing and leaves.
+func (v *Village) admitLeaver() {
+	v.admit("Leaver")
+	who := len(v.Pens)
+	v.Pens = append(v.Pens, &Pen{Key: Key("device Leaver")})
+	v.Write(who, document.KindCreate, Listing(who))
+	v.Write(who, member.KindLeave, nil)
+	v.Pens = v.Pens[:who]
 }

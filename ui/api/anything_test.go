@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -100,7 +101,7 @@ func TestAddedKindsCanBeRead(t *testing.T) {
 	// The founder's keys decide the order of tables, so a few more or fewer kinds are reached with each seed.
 	for tries := 0; len(acted) < added; tries++ {
 		if tries == 8 {
-			t.Fatalf("only these kinds had an effect: %v", acted)
+			t.Fatalf("these kinds had no effect: %v", slices.DeleteFunc(coop.Kinds(), func(k string) bool { return acted[k] > 0 }))
 		}
 		ana, some, acted = nodetest.FoundSeeded(t, uint64(tries), "Ana", "hour", "euro"), nil, map[string]int{}
 		ana.Busy(1, 900)
