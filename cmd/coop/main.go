@@ -20,6 +20,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/layout"
+	"coop/ui/api"
 	"coop/ui/words"
 )
 
@@ -55,7 +56,8 @@ func execute(ctx context.Context, t *cli.Terminal, args []string) int {
 	if err == nil {
 		return cli.ExitOK
 	}
-	if errors.Is(err, context.Canceled) {
+	// Ctrl-C also stops the command's own node, and the command may notice that first.
+	if errors.Is(err, context.Canceled) || ctx.Err() != nil && api.AsError(err).Code == "node/closed" {
 		return cli.ExitInterrupted
 	}
 	return t.Fail(err)
