@@ -105,7 +105,7 @@ func TestLoneMemberLearnsHowToStartAgain(t *testing.T) {
 	desktop.Sleep(time.Minute)
 	a.Server.On(&fakeComputer{})
 	webtest.WantText(t, a.Get("/"), "Continue as a new co-op")
-	webtest.WantText(t, a.Get("/sync/others"), "coop --home '/a' down", "coop found --from '/a' You will see", "First sync with")
+	webtest.WantText(t, a.Get("/sync/others"), "coop --home '/a' down", "coop create --from '/a' You will see", "First sync with")
 }
 
 // TestAnyMemberCreatesARecoveryInvitation checks that any member can create a recovery invitation, and that it asks for the recovery phrase.
