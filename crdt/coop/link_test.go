@@ -53,6 +53,8 @@ func TestLinkedDeviceHasTheAccountButNoSay(t *testing.T) {
 	ids, devices := m.linked(4)
 	people, d := m.ana.c.People(), devices[0]
 	equal(t, "voters in the app and in the room", [2]int{len(people.Voters()), len(people.RoomVoters())}, [2]int{5, 9})
+	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Minutes().Anchors())
+	equal(t, "voters in the app after a restart", len(restored.People().Voters()), 5)
 	equal(t, "a payment", d.tries(ledger.KindTransfer, transfer(m.id, 100)), "")
 	equal(t, "may sign a forced change of tellers", people.Consents(ids[0], d.device()), false)
 

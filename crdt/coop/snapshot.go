@@ -21,7 +21,7 @@ import (
 // snapshotVersion must be raised whenever the format or meaning of a snapshot
 // changes, including the memory layout of its columns. A snapshot of another
 // version is discarded and rebuilt.
-const snapshotVersion = 35
+const snapshotVersion = 36
 
 // snapshotHead precedes the tables of a snapshot.
 type snapshotHead struct {
@@ -302,8 +302,8 @@ func readActs(b []byte, owner any) (a *Acts, rest []byte, err error) {
 		}
 	}
 	b, err = table.Read(b, owner, append(a.addedTables(), a.indexes()...))
-	if err == nil && a.People.Classes.Len() > 0 {
-		a.People.Recount() // a class may have no vote
+	if err == nil {
+		a.People.Recount() // added tables also decide who votes: a class may have no vote, or a link be unconfirmed
 	}
 	return a, b, err
 }

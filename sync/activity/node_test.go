@@ -60,6 +60,8 @@ func (n *node) restart(from coop.Stored) error {
 		return fmt.Errorf("the caches restored only %d of %d records", cached, len(n.stored))
 	case restored.State().Digest() != want:
 		return fmt.Errorf("a restart with %d cached records gives another state", cached)
+	case !slices.Equal(restored.People().Voters(), n.People().Voters()): // the digest leaves them out
+		return fmt.Errorf("a restart with %d cached records gives other voters", cached)
 	}
 	n.Coop = restored
 	return nil
