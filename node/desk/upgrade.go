@@ -10,7 +10,7 @@ import (
 	"coop/crdt/record"
 )
 
-// TaskUpgrade asks a member to propose the latest version of the rules.
+// TaskUpgrade asks a member to propose a later version of the rules; see [Desk.NextRules].
 const TaskUpgrade TaskKind = "upgrade"
 
 // CheckUpgrade returns an error unless enough tellers run a program with the given version of the rules. The others
@@ -26,6 +26,18 @@ func (d *Desk) CheckUpgrade(version int64) error {
 	return nil
 }
 
+// NextRules returns the version to which the co-op should upgrade. That is the latest one, unless the tellers are only
+// ready for an earlier one that still adds safeguards.
+func (d *Desk) NextRules() int64 {
+	least := max(d.State.People.Rules+1, member.Allowances.Since())
+	for version := int64(member.Rules); version >= least; version-- {
+		if d.CheckUpgrade(version) == nil {
+			return version
+		}
+	}
+	return member.Rules
+}
+
 // upgradeSubject is the [subject] of adopting later rules.
 type upgradeSubject struct{ noSubject }
 
@@ -34,19 +46,23 @@ func (upgradeSubject) taskSources() []taskSource {
 }
 
 func (d *Desk) upgradeTasks() (list TaskList) {
-	if d.State.People.Rules >= member.Rules || !d.Me.Full() || d.CheckUpgrade(member.Rules) != nil {
+	if d.State.People.Rules >= member.Rules || !d.Me.Full() {
+		return list
+	}
+	version := d.NextRules()
+	if d.CheckUpgrade(version) != nil {
 		return list
 	}
 	if d.underVote(func(e proposal.Effect) bool { return e.Kind == proposal.EffectRules }) {
 		return list
 	}
-	what := reason.New("task/upgrade", member.Rules)
+	what := reason.New("task/upgrade", version)
 	switch {
 	case d.State.People.Has(member.Allowances):
-		what = reason.New("task/upgrade-signatures", member.Rules)
+		what = reason.New("task/upgrade-signatures", version)
 	case d.State.People.Has(member.Trading):
-		what = reason.New("task/upgrade-safeguards", member.Rules)
+		what = reason.New("task/upgrade-safeguards", version)
 	}
-	list.add(Task{What: what, Dismiss: dismissKey(TaskUpgrade, member.Rules)})
+	list.add(Task{What: what, Dismiss: dismissKey(TaskUpgrade, version)})
 	return list
 }

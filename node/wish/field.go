@@ -154,14 +154,15 @@ func versionChoices(d *desk.Desk) []Choice {
 	if d.State.People.Rules >= member.Rules {
 		return nil
 	}
-	label := reason.New("form/rules-2", member.Rules)
+	version := d.NextRules()
+	label := reason.New("form/rules-2", version)
 	switch {
 	case d.State.People.Has(member.Allowances):
-		label = reason.New("form/rules-signatures", member.Rules)
+		label = reason.New("form/rules-signatures", version)
 	case d.State.People.Has(member.Trading):
-		label = reason.New("form/rules-safeguards", member.Rules)
+		label = reason.New("form/rules-safeguards", version)
 	}
-	return []Choice{{Value: strconv.Itoa(member.Rules), Label: label, Selected: true}}
+	return []Choice{{Value: strconv.FormatInt(version, 10), Label: label, Selected: true}}
 }
 
 // documentField is a listing or comment that can be erased.
