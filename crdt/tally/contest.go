@@ -35,6 +35,12 @@ type Contest struct {
 	People   []record.ID // the electorate of a draw whose Top is 1
 	Excluded []record.ID // people whom an opt-in or a draw must not choose, for example because they left
 
+	// Opposable makes an empty ballot of [TypeApprove] or [TypeElect] a vote for none of the candidates, which each
+	// winner must beat. Each also needs Least ballots that were not cast by proxy.
+	Opposable bool
+	Least     int
+	Blank     int // blank and spoiled papers in such an election, which count only towards its quorum
+
 	Seed *Seed // decides lots; nil until it is known
 }
 
@@ -52,6 +58,7 @@ type Vote struct {
 	Marks    []int     // see the constants of [Type]
 	Position uint64    // the ballot's place in the log; read only by opt-ins
 	Copies   int       // the number of identical ballots that this one stands for; 0 means one
+	ByProxy  bool      // whether its voter's proxy cast it
 }
 
 func (v Vote) copies() int { return max(1, v.Copies) }
@@ -83,6 +90,9 @@ type Outcome struct {
 	Winners []int   // the leading options, best first or in order of election; they win only if Carried
 	Tied    []int   // the options in a tie that is not broken
 
+	None     int   // the votes for none of the candidates; see [Contest.Opposable]
+	Rejected []int // the candidates who cannot win for lack of support
+
 	Chosen  []record.ID // the people whom an opt-in or a draw selects, in order
 	Waiting []record.ID // the other entrants, in order; all entrants, by ID, while a draw needs its seed
 
@@ -113,8 +123,12 @@ func (c Contest) Count(votes []Vote) Outcome {
 		valid = append(valid, v)
 		o.Cast += v.copies()
 	}
-	o.Turnout = Threshold{Needed: Turnout(c.Clauses.Quorum, c.Electorate), Reached: o.Cast}
-	spec.count(c, valid, &o)
+	o.Turnout = Threshold{Needed: Turnout(c.Clauses.Quorum, c.Electorate), Reached: o.Cast + c.Blank}
+	if c.Opposable {
+		c.countOpposable(valid, &o)
+	} else {
+		spec.count(c, valid, &o)
+	}
 	o.EndsEarly = spec.motion && c.Clauses.endsEarly(&o)
 	o.NeedsLot = o.NeedsLot && o.Quorate()
 	return o

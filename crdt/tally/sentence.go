@@ -71,6 +71,8 @@ func explainChosen(o Outcome) *reason.Reason {
 
 func (c Contest) explainOptions(o Outcome) *reason.Reason {
 	switch {
+	case len(o.Winners)+len(o.Tied) == 0 && len(o.Rejected) > 0 && o.Cast > 0:
+		return reason.New("count/none-elected", o.None, o.Cast)
 	case len(o.Winners)+len(o.Tied) == 0:
 		return reason.New("count/no-winner")
 	case o.Support.Missing() > 0:

@@ -12,7 +12,7 @@ var electSpec = typeSpec{
 }
 
 func checkPreferences(c Contest, marks []int) error {
-	if len(marks) == 0 {
+	if len(marks) == 0 && !c.Opposable {
 		return reason.New("ballot/empty")
 	}
 	return c.checkIndexes(marks)

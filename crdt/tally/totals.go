@@ -16,10 +16,14 @@ func (c Contest) Questions() []Question {
 	case TypeSimple, TypeCheck:
 		return []Question{{len(simpleAnswers), 1, 1}}
 	case TypeApprove:
+		q := Question{n, 0, n}
 		if c.Top > 0 {
-			return []Question{{n, 0, min(n, c.Top)}}
+			q.Max = min(n, c.Top)
 		}
-		return []Question{{n, 0, n}}
+		if c.Opposable {
+			q.Boxes++ // for none of them
+		}
+		return []Question{q}
 	case TypeScore:
 		return slices.Repeat([]Question{{c.Top + 1, 1, 1}}, n)
 	case TypeTime:
@@ -33,6 +37,9 @@ func (c Contest) Ticks(marks []int) (rows [][]int) {
 	for _, q := range c.Questions() {
 		rows = append(rows, make([]int, q.Boxes))
 	}
+	if c.Opposable && len(marks) == 0 {
+		marks = []int{len(c.Options)}
+	}
 	for i, mark := range marks {
 		if c.Type.Shape() != Numbers {
 			i = 0
@@ -45,12 +52,16 @@ func (c Contest) Ticks(marks []int) (rows [][]int) {
 // CountTotals is [Contest.Count] for valid ballots of which only the number and each box's total are known. Totals do
 // not show how many approval ballots were blank, so it assumes the fewest. Only a [Bar] reads that number.
 func (c Contest) CountTotals(ballots int, totals [][]int) Outcome {
+	if n := len(c.Options); c.Opposable {
+		return c.Count(c.SpreadApprovals(ballots, totals[0][:n], totals[0][n]))
+	}
 	return c.Count(Spread(ballots, totals))
 }
 
 // CountTurnout returns what is known of a count while its ballots are encrypted: the turnout, and totals of zero.
 func (c Contest) CountTurnout(ballots int) Outcome {
 	o := c.Count(nil)
+	o.Rejected = nil
 	o.Cast, o.Turnout.Reached, o.Possible = ballots, ballots, c.Type.Motion()
 	return o
 }

@@ -1,0 +1,59 @@
+package tally
+
+import "slices"
+
+// countOpposable counts an election in which an empty ballot is a vote for none of the candidates. Those who lack
+// support are rejected first, and the count goes on as if they had withdrawn.
+func (c Contest) countOpposable(votes []Vote, o *Outcome) {
+	support, own, first := make([]int, len(c.Options)), make([]int, len(c.Options)), make([]int64, len(c.Options))
+	for _, v := range votes {
+		if len(v.Marks) == 0 {
+			o.None += v.copies()
+		}
+		for _, option := range v.Marks {
+			if support[option] += v.copies(); !v.ByProxy {
+				own[option] += v.copies()
+			}
+		}
+		if i := slices.IndexFunc(v.Marks, func(option int) bool { return !c.Options[option].Withdrawn }); i >= 0 {
+			first[v.Marks[i]] += int64(v.copies())
+		}
+	}
+	standing, unopposed := c.standing(), c.Unopposed()
+	c.Options = slices.Clone(c.Options)
+	for _, option := range standing {
+		beaten := o.None > 0 && support[option] <= o.None
+		if beaten || own[option] < c.Least || unopposed && 2*support[option] < o.Cast {
+			c.Options[option].Withdrawn, o.Rejected = true, append(o.Rejected, option)
+		}
+	}
+	if c.Type.spec().count(c, votes, o); c.Type == TypeElect {
+		o.Totals = first
+	}
+}
+
+// Unopposed reports whether all candidates could win, and each voter could approve them all. Leaving one out can then
+// only mean no, so each needs half of the ballots.
+func (c Contest) Unopposed() bool {
+	n := len(c.standing())
+	return c.Type == TypeApprove && n <= c.seats() && (c.Top == 0 || c.Top >= n)
+}
+
+// SpreadApprovals returns approval ballots with the given totals, of which at least none are empty. It lowers that
+// number if the others could not hold the totals.
+func (c Contest) SpreadApprovals(voters int, totals []int, none int) []Vote {
+	sum := 0
+	for _, n := range totals {
+		sum, none = sum+n, min(none, voters-n)
+	}
+	if c.Top > 0 {
+		none = min(none, voters-(sum+c.Top-1)/c.Top)
+	}
+	switch {
+	case none <= 0:
+		return Spread(voters, [][]int{totals})
+	case none == voters:
+		return []Vote{{Copies: none}}
+	}
+	return append(Spread(voters-none, [][]int{totals}), Vote{Copies: none})
+}
