@@ -121,6 +121,8 @@ var additions = []struct {
 	{member.IndependentSigners, func(a *Acts) []table.Any { return a.People.IndependenceTables() }, true},
 	{feature: member.TwoWayCosts, tables: func(a *Acts) []table.Any { return a.Orders.RefundTables() }},
 	{feature: member.ExpiringData, tables: func(a *Acts) []table.Any { return a.expiries.tables() }},
+	{member.FairMeetings, func(a *Acts) []table.Any { return a.Proposals.ConductTables() }, true},
+	{feature: member.FairMeetings, tables: func(a *Acts) []table.Any { return a.Meetings.AddendumTables() }},
 }
 
 // subjectTables returns the added tables that belong to no part.

@@ -17,7 +17,7 @@ var unbound = map[string]string{
 		class/consent deal/deliver deal/receive deal/request deal/settle entry/correct helper/add hours/correct
 		ledger/instalment ledger/transfer meeting/sign member/admit member/change order/answer order/basket order/lines
 		order/settle order/standing outside/book outside/payout period/sign poll/amend proxy/set room/amend room/roll
-		seat/reseat share/buy shelf/take shift/confirm shift/join year/sign`,
+		seat/reseat share/buy shelf/take shift/confirm shift/join year/sign meeting/addendum room/witness`,
 	"it is signed only on committed state, or wraps a kind of this table": `secret/cast helper/act`,
 	"it refuses or withdraws, which counts whatever has changed": `
 		deal/cancel deal/decline deal/dispute device/revoke expense/cancel helper/remove invoice/withdraw ledger/cancel
@@ -26,7 +26,7 @@ var unbound = map[string]string{
 		shift/cancel shift/leave`,
 	"a node writes it unasked, to witness time or as a trustee": `
 		ack entry/lapse key/complain key/confirm key/deal key/offer link/lapse member/restore order/expire order/overdue
-		period/end personal/expire poll/close poll/reveal round/close secret/share vote/close`,
+		period/end personal/expire poll/close poll/reveal round/close secret/share vote/close room/notice`,
 	"it proposes or states something new": `
 		attachment/add category/put coop/found deal/return deal/review device/add doc/create doc/edit doc/erase doc/hide
 		doc/show entry/enter expense/claim hours/add invoice/enter ledger/bill ledger/journal ledger/request ledger/rule

@@ -77,7 +77,12 @@ func proxyBallotTerms(a *Acts, b proposal.ProxyBallotBody) []consent.Term { retu
 
 func countTerms(a *Acts, b proposal.CountBody) []consent.Term { return a.pollTerms(b.Poll) }
 
-func concludeTerms(a *Acts, b proposal.ConcludeBody) []consent.Term { return a.questionTerms(b.Poll) }
+func concludeTerms(a *Acts, b proposal.ConcludeBody) []consent.Term {
+	if len(b.Votes) > 0 {
+		return a.pollTerms(b.Poll)
+	}
+	return a.questionTerms(b.Poll)
+}
 
 func supportTerms(a *Acts, b proposal.SupportBody) []consent.Term { return a.questionTerms(b.Poll) }
 
@@ -152,7 +157,11 @@ func (c pollChange) adaptBallot(marks *[]uint16) error {
 	if c.question != nil && !opposes(c.poll, *marks) {
 		return c.question
 	}
-	*marks = c.moveMarks(*marks)
+	moved := c.moveMarks(*marks)
+	if len(moved) == 0 && len(*marks) > 0 && c.poll.Conduct.Opposable { // that would oppose the other candidates
+		return reason.New(consent.OtherTerms, c.poll.ID)
+	}
+	*marks = moved
 	return nil
 }
 

@@ -90,6 +90,14 @@ func (c *Coop) cachedHeldSince(device record.Key, id record.ID) (since time.Time
 	return since, ok
 }
 
+// heldBy adapts [Coop.cachedHeldSince] for package proposal.
+func (c *Coop) heldBy(device record.Key) proposal.Held {
+	return func(id record.ID) (int64, bool) {
+		since, known := c.cachedHeldSince(device, id)
+		return since.UnixMilli(), known
+	}
+}
+
 // dueProposalCloses returns one record that closes up to [proposal.MaxClosed]
 // proposals whose voting period has ended. See PROTOCOL.md 13.5.
 func (c *Coop) dueProposalCloses(device record.Key, now time.Time) (due []Automatic, next time.Time) {
@@ -110,10 +118,7 @@ func (c *Coop) dueCloses(
 	device record.Key, now time.Time, limit int, selected func(proposal.Poll) bool,
 ) (due []proposal.Poll, next time.Time) {
 	people, proposals := c.People(), c.layer.Proposals
-	held := func(id record.ID) (int64, bool) {
-		since, known := c.cachedHeldSince(device, id)
-		return since.UnixMilli(), known
-	}
+	held := c.heldBy(device)
 	for _, p := range c.OpenProposals() {
 		poll := proposals.PollOf(p.ID)
 		if !selected(poll) || p.Closable(people, device) != nil {

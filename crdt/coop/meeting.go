@@ -45,7 +45,10 @@ func (s *step) applyMeeting(by member.Member, r *record.Record) error {
 	if !s.People.Has(member.MeetingVotes) {
 		return nil
 	}
-	return s.Proposals.FollowMeeting(s.People, m, by.ID, r)
+	if err = s.Proposals.FollowMeeting(s.People, m, by.ID, r); err == nil && m.Final {
+		s.judgeBoardItems(s.Proposals.PollsOfMeeting(m.ID)...)
+	}
+	return err
 }
 
 // CountAttendance sets the members, proxies and count of m from the sorted list of those present. A member who is

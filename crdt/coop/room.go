@@ -34,5 +34,18 @@ func (roomRules) adopt(s *step, from int64) {
 }
 
 func (s *step) applyRoom(by member.Member, r *record.Record) error {
-	return s.Proposals.ApplyRoom(s.People, &s.Meetings, by, r)
+	err := s.Proposals.ApplyRoom(s.People, &s.Meetings, by, r)
+	if err == nil && r.Kind == proposal.KindConclude {
+		s.judgeBoardItems(proposal.SignedBody[proposal.ConcludeBody](r.Body).Poll)
+	}
+	return err
+}
+
+// judgeBoardItems judges those of the polls that a board decides at a meeting, since they need no teller.
+func (s *step) judgeBoardItems(polls ...record.ID) {
+	for _, id := range polls {
+		if p, _ := s.Proposals.Proposals.Get(id); s.Proposals.PollOf(id).BoardItem(p) {
+			s.judge(id)
+		}
+	}
 }

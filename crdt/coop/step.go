@@ -151,6 +151,9 @@ func (s *step) execute(p proposal.Proposal) {
 			s.Proposals.EffectFailed(p.ID, i, err)
 		}
 	}
+	if s.People.Has(member.FairMeetings) && len(p.Effects) > 0 { // a new director changes no mandate
+		s.Proposals.ReviewItems(s.People)
+	}
 }
 
 func (s *step) effect(p proposal.Proposal, e proposal.Effect) error {

@@ -51,7 +51,7 @@ var subjects = []struct {
 	{helperRules{}, member.Helpers}, {menuRules{}, member.Menus}, {saleRules{}, member.Storefront},
 	{roomRules{}, member.MeetingVotes}, {classRules{}, member.Classes},
 	{secretRules{}, member.SecretBallots}, {consentRules{}, member.BoundConsents}, {linkRules{}, member.ConfirmedLinks},
-	{expiryRules{}, member.ExpiringData},
+	{expiryRules{}, member.ExpiringData}, {conductRules{}, member.FairMeetings},
 }
 
 // noRules provides a subject with defaults that do nothing.

@@ -212,7 +212,8 @@ func (c *Coop) classifyVote(a *Acts, r *record.Record) (TroubleKind, tally) {
 // knewDecided reports whether a vote descends from everything that decided its
 // proposal: the deciding act and all counted votes.
 func (c *Coop) knewDecided(a *Acts, p proposal.Proposal, vote record.ID) bool {
-	knew := c.hasAncestor(vote, cmp.Or(a.Proposals.PollOf(p.ID).Closed, p.Decided))
+	item, _ := a.Proposals.Items.Get(p.ID) // its conclusion may have ended the vote before any teller did
+	knew := c.hasAncestor(vote, cmp.Or(a.Proposals.PollOf(p.ID).Closed, p.Decided, item.Close.Record))
 	for k := range a.Proposals.Ballots.From(proposal.BallotKey{Proposal: p.ID}) {
 		if !knew || k.Proposal != p.ID {
 			break

@@ -29,6 +29,7 @@ type CallBody struct {
 	Chair     record.ID   `field:"6"`
 	Secretary record.ID   `field:"7"`
 	End       int64       `field:"8,since=3"` // Unix milliseconds, or 0 for the [UsualLength]
+	Board     string      `field:"9,since=4"` // the name of the board that meets, or "" for the members
 }
 
 // AttendBody is the body of a [KindAttend] record.

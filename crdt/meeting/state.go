@@ -82,6 +82,7 @@ type Proxy struct {
 type State struct {
 	Meetings table.Table[record.ID, Meeting]
 	Drafts   table.Table[record.ID, record.ID] // the first meeting that named each draft
+	Addenda  table.Table[record.ID, Addenda]   // by meeting; see [State.AddendumTables]
 
 	schedule   table.Index // all meetings by start, under the zero ID
 	open       table.Index // open meetings by start, under the zero ID and under their caller

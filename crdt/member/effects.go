@@ -100,6 +100,23 @@ func (s *State) Readmit(id record.ID) error {
 	return nil
 }
 
+// RoleSigns reports whether a role lets its holders sign anything: it is built in, or acts for a member.
+func (s *State) RoleSigns(role string) bool {
+	return slices.Contains(OfficesIn(s.Rules), role) || len(s.HelpedBy(Member{Offices: []string{role}})) > 0
+}
+
+// CheckDeviceFor returns an error if a person lacks the confirmed device that a role needs. From [FairMeetings] on,
+// only a role that signs needs one.
+func (s *State) CheckDeviceFor(id record.ID, role string) error {
+	switch {
+	case s.Has(FairMeetings) && !s.RoleSigns(role):
+		return nil
+	case s.WithoutDevice(id):
+		return reason.New("deviceless/cannot", id)
+	}
+	return s.CheckLinkConfirmed(id)
+}
+
 // SetOffice assigns a role to a member or removes it. For a suspended member, it changes the roles
 // that return when the suspension ends.
 func (s *State) SetOffice(id record.ID, office string, on bool) error {
@@ -113,10 +130,8 @@ func (s *State) SetOffice(id record.ID, office string, on bool) error {
 		return err
 	case on && !m.Full():
 		return reason.New("member/associate", id)
-	case on && m.WithoutDevice():
-		return reason.New("deviceless/cannot", id)
-	case on && s.Links.Has(id):
-		return s.CheckLinkConfirmed(id)
+	case on && s.CheckDeviceFor(id, office) != nil:
+		return s.CheckDeviceFor(id, office)
 	case on && m.Holds(office):
 		return reason.New("office/held", id, office)
 	case !on && !m.Holds(office):

@@ -64,6 +64,7 @@ const (
 	LastVoter          Feature = "last-voter"          // the last member who can act stays while others remain
 	KeptBylaws         Feature = "kept-bylaws"         // adopting the rules changes no bylaw's value
 	ExpiringData       Feature = "expiring-data"       // personal data is erased when its purpose ends
+	FairMeetings       Feature = "fair-meetings"       // one procedure for all meetings, and elections that can be lost
 )
 
 // features has the version of the rules that introduced each feature.
@@ -79,7 +80,7 @@ var features = map[Feature]int64{
 	Storefront: 3,
 
 	BoundConsents: 4, IndependentSigners: 4, ConfirmedLinks: 4, TwoWayCosts: 4, LastVoter: 4, KeptBylaws: 4,
-	ExpiringData: 4,
+	ExpiringData: 4, FairMeetings: 4,
 }
 
 // Since returns the version of the rules that introduced f. It panics if f is unknown.

@@ -171,9 +171,9 @@ func (p Proposal) Closable(people *member.State, device record.Key) error {
 	return nil
 }
 
-// isClosed reports whether more than half of the current tellers have closed p.
-func (p Proposal) isClosed(people *member.State) bool {
-	return member.Closers(p.Closers).Majority(people)
+// isClosed reports whether more than half of the current tellers have closed the poll, or its board has.
+func (c sitting) isClosed() bool {
+	return member.Closers(c.p.Closers).Majority(c.people) || c.closedByBoard()
 }
 
 // Judge decides an open proposal if the state at this point in the log decides it, and
@@ -194,7 +194,7 @@ func (s *State) Judge(people *member.State, id, at record.ID, departed []record.
 		s.markDeparted(people, &p, departed)
 	}
 	switch {
-	case poll.Procedure.InRoom && isZero(poll.Closed) && !p.isClosed(people):
+	case poll.Procedure.InRoom && isZero(poll.Closed) && !(sitting{s, people, p, poll}).isClosed():
 	case poll.Encrypted():
 		p = s.judgeSecret(people, p, poll, at)
 	case poll.Simple():
@@ -207,7 +207,7 @@ func (s *State) Judge(people *member.State, id, at record.ID, departed []record.
 
 // judgeSimple is [State.Judge] for a simple poll. It returns the proposal afterwards.
 func (s *State) judgeSimple(people *member.State, p Proposal, poll Poll, at record.ID) Proposal {
-	closed := p.isClosed(people)
+	closed := sitting{s, people, p, poll}.isClosed()
 	if !closed && !p.mayEndEarly(poll.Clauses.Early) || p.staysOpen(poll, closed) {
 		return p
 	}
@@ -244,8 +244,11 @@ func (s *State) markDeparted(people *member.State, p *Proposal, departed []recor
 
 // countMembers returns the input of p's second count for the given membership.
 func (s *State) countMembers(people *member.State, p Proposal, poll Poll) There {
-	members := Electorate(people, p.Effects)
+	members := poll.electorate(people, p)
 	t := There{Members: len(members)}
+	if poll.Conduct.Applies && s.Items.Has(p.ID) { // someone who joins after the conclusion does not raise the bar
+		t.Members = countAmong(members, p.Voters)
+	}
 	if poll.Simple() && p.Rule.Poll() {
 		t.Quorum = people.Bylaws.Number(member.Quorum)
 	}

@@ -53,10 +53,12 @@ func (s *State) LastVote(id, voter record.ID) (Vote, bool) {
 // Asked reports whether p is waiting for a vote by voter. After an amendment or a new option,
 // everyone is asked again.
 func (s *State) Asked(p Proposal, voter record.ID) bool {
-	if !contains(p.Voters, voter) || contains(p.Gone, voter) || !s.AcceptsVotes(p.ID) {
+	if !contains(p.Voters, voter) || contains(p.Gone, voter) || !s.Unclosed(p.ID) {
 		return false
 	}
-	return !s.votedOnLatest(s.PollOf(p.ID), voter)
+	poll := s.PollOf(p.ID)
+	return (!poll.Procedure.InRoom || s.JoinsRoom(poll, voter)) && !s.votedOnLatest(poll, voter) &&
+		!s.AfterConclusion(p, poll, voter)
 }
 
 func (s *State) votedOnLatest(poll Poll, voter record.ID) bool {
@@ -64,12 +66,25 @@ func (s *State) votedOnLatest(poll Poll, voter record.ID) bool {
 	return voted && (poll.Revision == 1 || s.MarkingOf(v).Revision >= poll.Revision)
 }
 
-// counted returns the vote that counts for voter: their own, or else that of their proxy.
+// counted returns the vote that counts for voter: their own, or else that of their proxy or what a board's officers
+// recorded.
 func (s *State) counted(poll Poll, voter record.ID) (Vote, bool) {
 	if holder, ok := poll.HolderFor(voter); ok {
 		return s.voteFor(poll, voter, holder)
 	}
-	return s.Voted(poll.ID, voter)
+	if v, ok := s.Voted(poll.ID, voter); ok {
+		return v, true
+	}
+	return s.RecordedVote(poll, voter)
+}
+
+// newVote returns the vote that the record r casts with valid marks.
+func (poll Poll) newVote(r *record.Record, marks []int, why string) Vote {
+	v := Vote{ID: r.ID, Option: Marked, Reason: why, Time: r.Time}
+	if poll.Type.Shape() == tally.One {
+		v.Option = Option(poll.Type.Answers()[marks[0]].Name)
+	}
+	return v
 }
 
 // BallotRecord encodes a ballot. It chooses [KindCast] if that can express it, and otherwise
@@ -152,11 +167,7 @@ func (s *State) castBallot(people *member.State, by member.Member, r *record.Rec
 	if err := poll.CheckBallot(checked, b.Reason); err != nil {
 		return nil, err
 	}
-	v := Vote{ID: r.ID, Option: Marked, Reason: b.Reason, Time: r.Time}
-	if poll.Type.Shape() == tally.One {
-		v.Option = Option(poll.Type.Answers()[m.Marks[0]].Name)
-	}
-	return s.addVote(p, poll, by, v, m)
+	return s.addVote(p, poll, by, poll.newVote(r, m.Marks, b.Reason), m)
 }
 
 // addVote stores a valid ballot, and counts it in place of the voter's earlier one.
@@ -166,13 +177,13 @@ func (s *State) addVote(p Proposal, poll Poll, by member.Member, v Vote, m Marki
 	if err := cmp.Or(p.checkVoter(by, ballot), s.checkNewest(ballot, m)); err != nil {
 		return nil, err
 	}
-	if poll.Procedure.InRoom {
+	if poll.Procedure.InRoom && !s.JoinsRoom(poll, by.ID) {
 		return nil, reason.New("vote/in-room")
 	}
 	if poll.Procedure.Secret {
 		return nil, reason.New("secret/open-ballot")
 	}
-	v.Late = p.Status != StatusOpen || !isZero(poll.Closed)
+	v.Late = p.Status != StatusOpen || !isZero(poll.Closed) || s.AfterConclusion(p, poll, by.ID)
 	m.Lapsed = m.Revision < poll.Revision && poll.Type.Motion() && !poll.Type.Stance(m.Marks).Opposes()
 	old, replaces := s.Voted(p.ID, by.ID)
 	if before := s.MarkingOf(old); replaces && slices.Equal(before.Marks, m.Marks) {
@@ -182,7 +193,13 @@ func (s *State) addVote(p Proposal, poll Poll, by member.Member, v Vote, m Marki
 	if !poll.Simple() || poll.Revision > 1 {
 		s.markings.Put(v.ID, m)
 	}
-	if v.Late || !poll.Type.Motion() {
+	if v.Late {
+		return nil, nil
+	}
+	if s.reopen(&poll); poll.Procedure.InRoom || poll.BoardItem(p) { // other votes than ballots count too
+		s.putCounted(p, poll)
+		return []record.ID{p.ID}, nil
+	} else if !poll.Type.Motion() {
 		return nil, nil
 	}
 	poll.Totals = slices.Clone(poll.Totals)

@@ -77,15 +77,24 @@ func (boardForum) prepare(c *sitting, t Terms) error {
 		return checkBoardElection(c.people, t)
 	}
 	others := slices.DeleteFunc(slices.Clone(t.Effects), isDelegation)
-	if t.Type != tally.TypeSimple || len(others) != len(t.Effects)-1 {
+	atMeeting, err := c.poll.BoardItem(c.p), error(nil)
+	if t.Type != tally.TypeSimple && !atMeeting || len(others) != len(t.Effects)-1 {
 		return reason.New("board/yes-or-no")
+	} else if atMeeting {
+		if others, err = checkBoardItem(c.people, t, others); err != nil {
+			return err
+		}
 	}
 	d, _ := DelegationOf(t.Effects)
 	b, err := c.people.Board(d.Board)
 	for _, e := range others {
 		err = cmp.Or(err, checkPower(b, e))
 	}
-	switch voters := len(Electorate(c.people, t.Effects)); {
+	voters := len(Electorate(c.people, t.Effects))
+	if atMeeting && len(others) == 0 { // nobody has to sign
+		voters = len(c.p.Voters)
+	}
+	switch {
 	case err != nil:
 		return err
 	case t.Rule != Governance:
@@ -95,6 +104,9 @@ func (boardForum) prepare(c *sitting, t Terms) error {
 	}
 	c.poll.Procedure.Bar = tally.Bar{Least: b.Majority()}
 	c.poll.Clauses.ProxyMax, c.poll.Clauses.Early = 0, tally.WhenDecided
+	if atMeeting { // a lot would need the tellers
+		c.poll.Clauses.Early, c.poll.Clauses.Tie = tally.AtClose, tally.TieNone
+	}
 	return nil
 }
 
@@ -111,11 +123,22 @@ func (d Delegation) act(on Subjects, p Proposal, e Effect) error {
 	if err != nil || isDelegation(e) {
 		return err
 	}
+	c := sitting{on.Proposals, on.People, p, on.Proposals.PollOf(p.ID)}
+	if e.Kind == EffectFill && on.People.Has(member.FairMeetings) { // only an item can have been opened with it
+		if err := checkPost(on.People, BodyOf[Fill](e).Role); err != nil {
+			return err
+		}
+		return fillRole(on, p, e)
+	}
 	if err := checkPower(b, e); err != nil {
 		return err
 	}
-	if p.Status == StatusPassed && p.There.Count.Yes < b.Majority() { // it has been given more seats meanwhile
-		return reason.New("board/too-few", b.Name, b.Majority(), p.There.Count.Yes)
+	signed := p.There.Count.Yes
+	if c.poll.BoardItem(p) {
+		signed = c.ownVotesInFavour()
+	}
+	if p.Status == StatusPassed && signed < b.Majority() { // it has been given more seats meanwhile
+		return reason.New("board/too-few", b.Name, b.Majority(), signed)
 	}
 	for _, id := range Concerned(on, e) {
 		if !contains(d.Concerns, id) {
@@ -131,7 +154,7 @@ func (d Delegation) act(on Subjects, p Proposal, e Effect) error {
 	}
 	on.People.Grant(b, p.ID, at.amount)
 	for _, director := range p.Voters {
-		if v, _ := on.Proposals.Voted(p.ID, director); v.Option == Yes {
+		if c.votedInFavour(director) {
 			for _, id := range d.Concerns {
 				on.People.NoteApproval(id, director)
 			}

@@ -50,8 +50,20 @@ func (s *State) Reopen(id, at record.ID, days int64) {
 // restart stores a changed poll in its next round.
 func (s *State) restart(p Proposal, poll Poll, at record.ID, days int64) {
 	poll.nextRound(&p, at, days)
+	s.putCounted(p, poll)
+}
+
+// putCounted stores a poll, with the running totals of a motion counted afresh.
+func (s *State) putCounted(p Proposal, poll Poll) {
 	if poll.Simple() {
 		p.Count = s.countSimple(p, poll)
+	} else if poll.Conduct.Applies && poll.Type.Motion() {
+		poll.Totals = make([]int, len(poll.Totals))
+		for _, voter := range p.Voters {
+			if v, ok := s.Voted(p.ID, voter); ok {
+				s.addToTotals(&p, &poll, v, 1)
+			}
+		}
 	}
 	s.Proposals.Put(p.ID, p)
 	s.updatePoll(poll)
@@ -60,7 +72,7 @@ func (s *State) restart(p Proposal, poll Poll, at record.ID, days int64) {
 // countSimple totals the votes that count in a simple poll.
 func (s *State) countSimple(p Proposal, poll Poll) (c Count) {
 	if poll.Procedure.InRoom {
-		for _, paper := range poll.Procedure.Papers {
+		for _, paper := range s.papersOf(p, poll) {
 			c.add(simpleOptions[paper.Marks[0]], paper.Copies)
 		}
 		return c

@@ -57,8 +57,9 @@ type Poll struct {
 	Chosen  []record.ID // the people who won: by opting in, in a draw, or as options
 	Next    record.ID   // its run-off, or the latest election among its nominees
 
-	// Procedure has a table of its own, because a released row cannot grow. Only [State.PollOf] fills it in.
+	// These have tables of their own, because a released row cannot grow. Only [State.PollOf] fills them in.
 	Procedure Procedure `cbor:"-"`
+	Conduct   Conduct   `cbor:"-"`
 }
 
 // Choice is one option of a poll. It has a text, a time, a person, or several of these.
@@ -94,6 +95,7 @@ const (
 func (s *State) PollOf(id record.ID) Poll {
 	if poll, ok := s.Polls.Get(id); ok {
 		poll.Procedure, _ = s.procedures.Get(id)
+		poll.Conduct, _ = s.conduct.Get(id)
 		return poll
 	}
 	return Poll{
@@ -110,7 +112,10 @@ func (s *State) updatePoll(poll Poll) {
 
 func (s *State) putPoll(poll Poll) {
 	s.putProcedure(poll.ID, poll.Procedure)
-	poll.Procedure = Procedure{}
+	if poll.Conduct.Applies {
+		s.conduct.Put(poll.ID, poll.Conduct)
+	}
+	poll.Procedure, poll.Conduct = Procedure{}, Conduct{}
 	s.Polls.Put(poll.ID, poll)
 }
 

@@ -110,7 +110,5 @@ func (s *State) AllVoted(p Proposal, poll Poll) bool {
 			return false
 		}
 	}
-	return !slices.ContainsFunc(p.Voters, func(voter record.ID) bool {
-		return !contains(p.Gone, voter) && !s.votedOnLatest(poll, voter)
-	})
+	return sitting{State: s, p: p, poll: poll}.everyoneVoted()
 }

@@ -62,7 +62,8 @@ func (poll Poll) contest(rule Rule) tally.Contest {
 		Type: poll.Type, Clauses: poll.Clauses.forCount(), Seats: poll.Seats, Top: poll.Top,
 		Majority: poll.Method(rule), Excluded: poll.Excluded, Seed: poll.Seed(),
 	}
-	c.Clauses.NoTie = poll.Procedure.NoTie
+	c.Clauses.NoTie, c.Opposable = poll.Procedure.NoTie, poll.Conduct.Opposable
+	c.Least = max(poll.Conduct.Least, poll.Procedure.Bar.Least)
 	for i, o := range poll.Choices {
 		c.Options = append(c.Options, tally.Candidate{
 			Name: o.Text, Person: o.Person, From: o.From, Withdrawn: slices.Contains(poll.Withdrawn, i),
@@ -102,8 +103,10 @@ func (s *State) countBoth(p Proposal, poll Poll) (first, second Counting) {
 			members = append(members, voter)
 		}
 		if v, ok := s.counted(poll, voter); ok {
-			if all = append(all, s.forCount(voter, v)); isMember {
-				ofMembers = append(ofMembers, all[len(all)-1])
+			vote := s.forCount(voter, v)
+			_, vote.ByProxy = poll.HolderFor(voter)
+			if all = append(all, vote); isMember {
+				ofMembers = append(ofMembers, vote)
 			}
 		}
 	}

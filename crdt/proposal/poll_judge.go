@@ -11,7 +11,7 @@ import (
 
 // judgePoll is [State.Judge] for a poll that is not simple. It returns the proposal afterwards.
 func (s *State) judgePoll(people *member.State, p Proposal, poll Poll, at record.ID) Proposal {
-	closed := p.isClosed(people)
+	closed := sitting{s, people, p, poll}.isClosed()
 	switch {
 	case !isZero(poll.Closed) && poll.Seed() != nil:
 		first, second := s.countBoth(p, poll)
@@ -61,7 +61,7 @@ func (s *State) closeVoting(people *member.State, open Proposal, before Poll, at
 		poll.Extended = true
 		poll.nextRound(&p, at, poll.Clauses.Extend)
 	case poll.Encrypted():
-		return sitting{s, people, p, poll}.awaitShares(first.Quorate() && second.Quorate(), at)
+		return sitting{s, people, p, poll}.awaitShares(first, second, at)
 	case first.NeedsLot || second.NeedsLot && decisive(first.Outcome) && poll.changesAnything(p):
 		poll.Lot = poll.closersOf(people, p)
 		poll.nextRound(&p, at, RevealDays)
@@ -119,6 +119,11 @@ func (s *State) conclude(
 
 // end stores a proposal that has just passed, been rejected or been withdrawn.
 func (s *State) end(people *member.State, p Proposal, poll Poll, status Status, at record.ID) Proposal {
+	if end := (sitting{s, people, p, poll}).overrule(status); end != "" {
+		open, _ := s.Proposals.Get(p.ID)
+		status, p.Effects = StatusRejected, open.Effects
+		poll.End, poll.Winners, poll.Chosen = end, nil, nil
+	}
 	if p.Status, p.Decided = status, at; status == StatusPassed {
 		p.Failed = make([]reason.Reason, len(p.Effects))
 	}
@@ -159,6 +164,9 @@ func (s *State) openRunOff(people *member.State, tied Proposal, before Poll, opt
 	poll.Clauses, poll.Began, poll.Elected = before.Clauses, at, before.Chosen
 	poll.Clauses.Tie, poll.Wait = tally.TieLot, Wait{Since: at, Days: days}
 	poll.Procedure.Bar, poll.Procedure.WhenAllVoted = before.Procedure.Bar, before.Procedure.WhenAllVoted
+	poll.Conduct = Conduct{
+		Applies: before.Conduct.Applies, Opposable: before.Conduct.Opposable, Least: before.Conduct.Least,
+	}
 	s.insert(people, p, poll)
 	return p.ID
 }

@@ -170,6 +170,7 @@ func (t Terms) Preview(people *member.State) (Proposal, Poll) {
 		Type: t.Type, Choices: t.Choices, Seats: t.Seats, Top: t.Top, Follows: t.Follows, Meeting: t.Meeting,
 		Role: t.Role, Clauses: clausesFor(people, t), Revision: 1, Round: 1,
 		Procedure: Procedure{Offset: t.Offset, NoTie: needsMoreThanTie(people, t.Type), Secret: t.Secret},
+		Conduct:   newConduct(people, t),
 	}
 	switch {
 	case poll.Simple() && p.Rule.Poll():

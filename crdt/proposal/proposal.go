@@ -53,7 +53,7 @@ type Proposal struct {
 	Rule       Rule
 	Effects    []Effect
 	Electorate [32]byte    // the [member.Roll] hash of Voters
-	Voters     []record.ID // who could vote when it was opened, sorted
+	Voters     []record.ID // who could vote when it was opened, sorted; see also [State.ReviewItems]
 	Quorum     int64       // the quorum in percent when it was opened; 0 unless it is a poll
 	Opened     int64       // Unix milliseconds by the author's clock
 	ClosesAt   int64       // the deadline in Unix milliseconds
@@ -153,6 +153,10 @@ type State struct {
 	RoomState
 	SecretState
 	procedures table.Table[record.ID, Procedure] // by poll
+
+	// The tables of rules version 4.
+	conduct       table.Table[record.ID, Conduct] // by poll
+	meetingBoards table.Table[record.ID, string]  // by meeting; see [State.BoardOfMeeting]
 }
 
 func (s *State) tables() []table.Any {
@@ -176,14 +180,14 @@ func (s *State) LaterTables() []table.Any {
 // New returns a state without proposals.
 func New() *State {
 	s := &State{}
-	table.Make(slices.Concat(s.tables(), s.AddedTables(), s.LaterTables()))
+	table.Make(slices.Concat(s.tables(), s.AddedTables(), s.LaterTables(), s.ConductTables()))
 	return s
 }
 
 // Clone returns an independent copy in constant time.
 func (s *State) Clone() *State {
 	c := *s
-	table.Part(slices.Concat(c.tables(), c.AddedTables(), c.LaterTables()))
+	table.Part(slices.Concat(c.tables(), c.AddedTables(), c.LaterTables(), c.ConductTables()))
 	return &c
 }
 

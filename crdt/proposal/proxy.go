@@ -129,6 +129,9 @@ func (s *State) proxiesFor(people *member.State, p Proposal, poll Poll) (all []P
 	if poll.Clauses.ProxyMax == 0 || s.Grants.Len() == 0 || poll.Procedure.InRoom {
 		return nil
 	}
+	if item, _ := s.Items.Get(p.ID); poll.Conduct.Applies && item.Close.Agreed() && !poll.Conduct.Reopened {
+		return poll.Conduct.Proxies
+	}
 	eligible := func(id record.ID) bool {
 		return contains(p.Voters, id) && contains(people.Voters(), id) && !contains(p.Gone, id)
 	}

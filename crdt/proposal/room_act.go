@@ -19,8 +19,8 @@ type roomAct struct {
 	item     Item
 }
 
-// ApplyRoom applies one act whose kind starts with "room/". None of them passes a poll: only tellers do. After an
-// error the caller must discard the state.
+// ApplyRoom applies one act whose kind starts with "room/". The caller must then judge the item if a board decides
+// it; any other passes only when tellers close it. After an error the caller must discard the state.
 func (s *State) ApplyRoom(people *member.State, meetings *meeting.State, by member.Member, r *record.Record) error {
 	if !people.InGoodStanding(by) {
 		return cmp.Or(people.CheckNotSuspended(by.ID), error(reason.New("vote/no-member", by.ID)))
@@ -43,6 +43,8 @@ func (s *State) ApplyRoom(people *member.State, meetings *meeting.State, by memb
 		return runRoomAct(a, a.signCount)
 	case KindDemand:
 		return runRoomAct(a, a.demand)
+	case KindWitness:
+		return runRoomAct(a, a.witness)
 	}
 	return reason.New("act/unknown", r.Kind)
 }

@@ -23,7 +23,8 @@ func (s *State) FollowMeeting(people *member.State, m meeting.Meeting, by record
 	case r.Kind == meeting.KindAttend:
 		s.attending.Put(link, true)
 	case r.Kind == meeting.KindCall:
-		a = newAssembly(m, SignedBody[meeting.CallBody](r.Body).End)
+		b := SignedBody[meeting.CallBody](r.Body)
+		a, err = newAssembly(m, b.End), s.noteBoard(people, m.ID, b.Board, m.Chair, m.Secretary)
 	case r.Kind == meeting.KindMove:
 		err = s.move(m.ID, &a, newNotice(r.ID, m.Start, SignedBody[meeting.MoveBody](r.Body).End))
 	case m.Cancelled && s.WasHeld(m.ID):
@@ -32,7 +33,7 @@ func (s *State) FollowMeeting(people *member.State, m meeting.Meeting, by record
 		if m.Final {
 			a.Final = s.QuorumOfMeeting(people, m)
 		}
-		s.lapseAll(people, m.ID, r.ID)
+		s.lapseAll(people, m, r.ID)
 	}
 	a.Officers = officersOf(m)
 	s.Assemblies.Put(m.ID, a)
@@ -88,7 +89,7 @@ func (s *State) move(id record.ID, a *Assembly, to MeetingNotice) error {
 		poll := s.PollOf(id)
 		_, byBoard := DelegationOf(p.Effects)
 		if s.AwaitsMeeting(id) || byBoard && s.Unclosed(id) {
-			p.ClosesAt = to.End
+			p.ClosesAt, poll.Conduct.Notice, poll.Conduct.NoticeRun = to.End, nil, false
 			s.restart(p, poll, poll.Wait.Since, poll.Wait.Days)
 		}
 	}
@@ -102,26 +103,39 @@ func (s *State) AwaitsMeeting(id record.ID) bool {
 	return ok && s.Unclosed(id) && !item.Concluded() && item.Noticed == id
 }
 
-func (s *State) lapseAll(people *member.State, meeting, at record.ID) {
-	for _, id := range s.PollsOfMeeting(meeting) {
-		if s.AwaitsMeeting(id) {
-			s.lapse(people, id, at)
+// lapseAll ends the items that a meeting has left open. Final minutes conclude those that a board has carried.
+func (s *State) lapseAll(people *member.State, m meeting.Meeting, at record.ID) {
+	for _, id := range s.PollsOfMeeting(m.ID) {
+		p, _ := s.Proposals.Get(id)
+		switch item, _ := s.Items.Get(id); {
+		case !s.AwaitsMeeting(id):
+		case m.Final && !s.Lapses(people, p):
+			item.Close = Pair{Signers: []record.ID{m.Chair, m.Secretary}, Record: at}
+			s.Items.Put(id, item)
+		default:
+			s.leaveUndecided(people, id, at, EndLapsed)
 		}
 	}
 }
 
-func (s *State) lapse(people *member.State, id, at record.ID) {
+// Lapses reports whether p would lapse if its meeting's minutes became final, or the tellers closed it, now.
+func (s *State) Lapses(people *member.State, p Proposal) bool {
+	c := sitting{s, people, p, s.PollOf(p.ID)}
+	return s.AwaitsMeeting(p.ID) && !(c.poll.BoardItem(p) && c.carries())
+}
+
+func (s *State) leaveUndecided(people *member.State, id, at record.ID, why End) {
 	p, _ := s.Proposals.Get(id)
 	poll := s.PollOf(id)
-	p.There, poll.End = s.countMembers(people, p, poll), EndLapsed
+	p.There, poll.End = s.countMembers(people, p, poll), why
 	s.end(people, p, poll, StatusRejected, at)
 }
 
-// isItem reports whether a new poll is one that its meeting must conclude. A sign-up keeps its own deadline, and a
-// board decides by its own rules.
+// isItem reports whether a new poll is one that its meeting must conclude. A sign-up keeps its own deadline. Before
+// [member.FairMeetings], so does a board's decision.
 func (c sitting) isItem() bool {
 	_, byBoard := DelegationOf(c.p.Effects)
-	return c.Assemblies.Has(c.poll.Meeting) && c.poll.Type != tally.TypeOptIn && !byBoard
+	return c.Assemblies.Has(c.poll.Meeting) && c.poll.Type != tally.TypeOptIn && (!byBoard || c.poll.Conduct.Applies)
 }
 
 var meetingMajorities = map[string]tally.Bar{
@@ -137,6 +151,9 @@ func (meetingForum) prepare(c *sitting, t Terms) error {
 		return err
 	}
 	c.p.ClosesAt, c.poll.Clauses.Extend = a.Notice().End, 0
+	if c.poll.Conduct.Applies {
+		c.admitVoters()
+	}
 	laws := c.people.Bylaws
 	listed := MeetingMayDecide(c.people, AllEffects(t.Effects, t.Choices))
 	if listed && laws.Text(member.MeetingDecides) == member.ByVotesCast && t.Type != tally.TypeDraw {
@@ -164,27 +181,27 @@ func (c sitting) checkAgenda(a Assembly) error {
 }
 
 // checkCandidates refuses an election whose author has labelled a candidate, or added an option that is no person.
-// A candidate needs a device, because a winner who cannot hold the role would void the election for all winners.
-func (c sitting) checkCandidates(t Terms) error {
-	labelled := func(o Choice) bool { return o.Text != "" || o.From != 0 }
-	_, fills := FillOf(t.Effects)
-	if fills && slices.ContainsFunc(t.Choices, labelled) {
+// A candidate must be able to hold the role, or they would void the election for all winners.
+func (c sitting) checkCandidates(t Terms) (err error) {
+	fill, fills := FillOf(t.Effects)
+	if !fills {
+		return nil
+	}
+	if slices.ContainsFunc(t.Choices, func(o Choice) bool { return o.Text != "" || o.From != 0 }) {
 		return reason.New("room/candidates")
 	}
 	for _, o := range t.Choices {
-		if fills && c.people.WithoutDevice(o.Person) {
-			return reason.New("deviceless/cannot", o.Person)
-		}
-		if err := c.people.CheckLinkConfirmed(o.Person); fills && err != nil {
-			return err
-		}
+		err = cmp.Or(err, c.people.CheckDeviceFor(o.Person, fill.Role))
 	}
-	return nil
+	return err
 }
 
 func (meetingForum) opened(c sitting) {
 	earlier, followsItem := c.Items.Get(c.poll.Follows)
 	if c.poll.Began != c.p.ID && followsItem { // a run-off
+		if c.poll.Conduct.Applies {
+			earlier.Present = Quorum{} // it needs its own ballots
+		}
 		c.Items.Put(c.p.ID, Item{Noticed: earlier.Noticed, Percent: earlier.Percent, Present: earlier.Present})
 	}
 	if c.poll.Began != c.p.ID || !c.isItem() {
@@ -208,11 +225,15 @@ func (meetingForum) opened(c sitting) {
 	if first := c.PollOf(c.poll.Follows); c.repeats(first) {
 		first.Next = c.p.ID
 		c.updatePoll(first)
+		c.poll.Conduct.Repeated = c.poll.Conduct.Applies && (first.End == EndReferred || first.Conduct.Repeated)
+		c.updatePoll(c.poll)
 	}
 }
 
 // LeftUndecided reports whether the poll is an item that ended without a decision, and can go to another meeting.
-func (poll Poll) LeftUndecided() bool { return poll.End == EndLapsed || poll.End == EndInquorate }
+func (poll Poll) LeftUndecided() bool {
+	return slices.Contains([]End{EndLapsed, EndInquorate, EndUnconfirmed, EndReferred, EndUnsigned}, poll.End)
+}
 
 // repeats reports whether a new item is the first to take up an undecided one, with the same title and effects.
 func (c sitting) repeats(first Poll) bool {

@@ -28,6 +28,7 @@ type ConcludeBody struct {
 	Revision uint32    `field:"2"`
 
 	Shown consent.Shown `field:"3,since=4"`
+	Votes []NamedVote   `field:"4,since=4"` // for a board's item, sorted by director
 }
 
 // FloorAmendBody records a meeting's amendment to a motion. It repeats what does not change.
@@ -83,7 +84,10 @@ type CountBody struct {
 	RunOff   []uint32      `field:"8"` // the votes for each tied option in a second round, in the options' order
 	Lot      uint32        `field:"9"` // a number drawn in the room, which seeds the lots; 0 if none was
 
-	Shown consent.Shown `field:"10,since=4"`
+	Shown   consent.Shown `field:"10,since=4"`
+	None    uint32        `field:"11,since=4"` // the votes for none of the candidates; Voters includes them
+	Blank   uint32        `field:"12,since=4"` // the blank papers, which are no votes
+	Spoiled uint32        `field:"13,since=4"` // the papers that cannot be read as a vote
 }
 
 // RankedPaper stands for identical ballot papers.

@@ -20,7 +20,7 @@ func (i Item) checkUnconcluded() error {
 
 func (meetingForum) objection(c sitting) End {
 	switch {
-	case c.AwaitsMeeting(c.p.ID):
+	case c.Lapses(c.people, c.p):
 		return EndLapsed
 	case c.Items.Has(c.p.ID) && !c.quorum().Met():
 		return EndInquorate
@@ -68,17 +68,23 @@ func (k *itemClock) after(id record.ID, days int64) int64 {
 
 // noticeEnd returns when members have had the notice of an item that they are due.
 func (k *itemClock) noticeEnd(item Item, a Assembly) int64 {
-	days := k.people.Bylaws.Number(member.MeetingNotice)
+	days, own := k.people.Bylaws.Number(member.MeetingNotice), k.after(item.Noticed, Notice(k.people, k.p.Effects))
+	if k.poll.BoardItem(k.p) || k.noticeWaived() {
+		return own
+	}
 	end := max(k.after(item.Noticed, days), k.after(a.Advanced, days), k.after(item.Repeats, 2*days))
 	if item.Noticed == k.p.ID {
 		end = max(end, k.after(k.poll.Wait.Since, k.poll.Wait.Days))
 	}
-	return max(end, k.after(item.Noticed, Notice(k.people, k.p.Effects)))
+	if nominated := k.after(k.poll.Conduct.Nominated, 0); nominated > 0 { // members need time to vote on the candidate
+		end = max(end, min(nominated, end)+k.people.Bylaws.Number(member.AmendDays)*millisPerDay)
+	}
+	return max(end, own)
 }
 
 // requested reports whether the item has a request to close that the node did not hold before the meeting.
 func (k *itemClock) requested(item Item, a Assembly) bool {
-	return item.Close.Agreed() && k.after(item.Close.Record, 0) >= a.Notice().Start
+	return item.Close.Agreed() && !k.poll.BoardItem(k.p) && k.after(item.Close.Record, 0) >= a.Notice().Start
 }
 
 func (meetingForum) closingTime(c sitting, held Held, usual int64) (at int64, known bool) {
@@ -96,7 +102,7 @@ func (meetingForum) closingTime(c sitting, held Held, usual int64) (at int64, kn
 		at = max(at, k.after(wait.Since, wait.Days), a.Notice().Start+wait.Days*millisPerDay)
 	case k.requested(item, a):
 		at = max(at, k.after(item.Close.Record, 0))
-	case c.AwaitsMeeting(c.p.ID):
+	case c.AwaitsMeeting(c.p.ID) || c.poll.BoardItem(c.p):
 		at = max(at, min(c.p.ClosesAt+lapseDays*millisPerDay, k.after(a.Notice().Record, MaxDays)))
 	default:
 		return max(at, usual, c.p.ClosesAt), !k.unknown

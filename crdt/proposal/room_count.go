@@ -25,8 +25,10 @@ func (c sitting) readCount(b CountBody) (present Quorum, papers []Paper, err err
 	if !present.Met() {
 		return present, nil, reason.New("room/inquorate", present.Counted, present.Needed)
 	}
-	if cast := b.Cast(); cast < 1 || cast > int64(present.Counted) {
-		return present, nil, reason.New("room/cast", cast, present.Counted)
+	if b.Cast() < 1 {
+		return present, nil, reason.New("room/cast", b.Cast(), present.Counted)
+	} else if all := b.Cast() + b.unmarked(); all > int64(present.Counted) {
+		return present, nil, reason.New("room/cast", all, present.Counted)
 	}
 	if papers, err = b.papers(c.poll); err != nil {
 		return present, nil, err
@@ -42,8 +44,11 @@ func (b CountBody) Cast() (n int64) {
 	for _, paper := range b.Ranked {
 		n += int64(paper.Copies)
 	}
-	return n + sumOfVotes(b.Totals)
+	return n + int64(b.None) + sumOfVotes(b.Totals)
 }
+
+// unmarked returns the number of papers that are no votes.
+func (b CountBody) unmarked() int64 { return int64(b.Blank) + int64(b.Spoiled) }
 
 func sumOfVotes(totals []uint32) (n int64) {
 	for _, votes := range totals {
@@ -54,7 +59,10 @@ func sumOfVotes(totals []uint32) (n int64) {
 
 // papers returns valid ballots that add up to b. The caller must have bounded [CountBody.Cast].
 func (b CountBody) papers(poll Poll) (all []Paper, err error) {
+	contest := poll.contest(Ordinary)
 	switch ranked := len(b.Ranked) > 0; {
+	case b.None > 0 && !contest.Opposable:
+		return nil, reason.New("room/count-form")
 	case poll.Type.Motion() && !ranked && b.Voters == 0 && len(b.Totals) == len(poll.Type.Answers()):
 		for mark, n := range b.Totals {
 			if n > 0 {
@@ -62,18 +70,20 @@ func (b CountBody) papers(poll Poll) (all []Paper, err error) {
 			}
 		}
 	case poll.Type == tally.TypeApprove && !ranked && b.Voters > 0 && len(b.Totals) == len(poll.Choices):
-		if most := slices.Max(b.Totals); most > b.Voters {
+		if most := int64(slices.Max(b.Totals)) + int64(b.None); most > int64(b.Voters) {
 			return nil, reason.New("room/cast", most, b.Voters)
 		}
-		all = dealApprovals(b.Totals, int(b.Voters))
+		all = b.dealApprovals()
 	case poll.Type.Shape() == tally.Ranks && b.Voters == 0 && len(b.Totals) == 0:
 		for _, paper := range b.Ranked {
 			all = append(all, Paper{Marks: widenMarks(paper.Marks), Copies: int(paper.Copies)})
 		}
+		if b.None > 0 {
+			all = append(all, Paper{Copies: int(b.None)})
+		}
 	default:
 		return nil, reason.New("room/count-form")
 	}
-	contest := poll.contest(Ordinary)
 	for _, paper := range all {
 		if paper.Copies == 0 {
 			return nil, reason.New("room/count-form")
@@ -86,12 +96,12 @@ func (b CountBody) papers(poll Poll) (all []Paper, err error) {
 }
 
 // dealApprovals spreads the approvals evenly over the voters, so the ballots are valid if any with these totals are.
-func dealApprovals(totals []uint32, voters int) (all []Paper) {
+func (b CountBody) dealApprovals() (all []Paper) {
 	var row []int
-	for _, n := range totals {
+	for _, n := range b.Totals {
 		row = append(row, int(n))
 	}
-	for _, v := range tally.Spread(voters, [][]int{row}) {
+	for _, v := range (tally.Contest{}).SpreadApprovals(int(b.Voters), row, int(b.None)) {
 		all = append(all, Paper{Marks: v.Marks, Copies: v.Copies})
 	}
 	return all
@@ -108,7 +118,7 @@ func (c sitting) checkRunOff(b CountBody, present Quorum, papers []Paper) error 
 	if len(b.RunOff) == 0 {
 		return nil
 	}
-	first := CountBody{}.count(c.p, c.withPapers(present, papers))
+	first := CountBody{Blank: b.Blank, Spoiled: b.Spoiled}.count(c.p, c.withPapers(present, papers))
 	seats := max(1, c.poll.Seats) - len(first.Winners)
 	fits := slices.Max(b.RunOff) <= uint32(present.Counted) && sumOfVotes(b.RunOff) <= int64(seats*present.Counted)
 	if len(b.RunOff) != len(first.Tied) || !fits {
@@ -132,7 +142,11 @@ func (meetingForum) count(s *State, p Proposal, poll Poll) (Counting, bool) {
 		return Counting{}, false
 	}
 	item, _ := s.Items.Get(p.ID)
-	return SignedBody[CountBody](item.Count.Body).count(p, poll), true
+	b := SignedBody[CountBody](item.Count.Body)
+	if poll.Procedure.Papers = s.papersOf(p, poll); poll.Conduct.Reopened {
+		b.RunOff = nil // others may be tied now
+	}
+	return b.count(p, poll), true
 }
 
 // count counts the poll's papers, and breaks a tie by the run-off and the lot of b. It never waits for the tellers'
@@ -144,6 +158,9 @@ func (b CountBody) count(p Proposal, poll Poll) Counting {
 	}
 	c := poll.contestAmong(p, nil, poll.Procedure.RoomVoters, 0, p.Quorum)
 	c.Seed, c.Clauses.Tie = new(tally.NewSeed(poll.ID, binary.BigEndian.AppendUint32(nil, b.Lot))), tally.TieNone
+	if c.Least = 0; c.Opposable {
+		c.Blank = int(b.unmarked())
+	}
 	first := count(p, poll, c, votes)
 	if len(first.Tied) == 0 || !decisive(first.Outcome) {
 		return first

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 )
@@ -30,7 +31,14 @@ func (a *roomAct) requestClose(b ConcludeBody) error {
 	if a.item.Count.Agreed() {
 		return reason.New("room/concluded")
 	}
+	if err := a.checkNamedVotes(b.Votes); err != nil {
+		return err
+	}
 	if a.item.Close.sign(a.by.ID, a.r, a.isOfficer) {
+		if a.poll.Conduct.Applies {
+			a.poll.Conduct.Proxies = a.proxiesFor(a.people, a.p, a.poll)
+			a.recordVotes(b.Votes)
+		}
 		a.item.Present, a.item.Count = a.quorum(), Pair{}
 	}
 	a.Items.Put(b.Poll, a.item)
@@ -44,7 +52,7 @@ func (a *roomAct) drop(b ItemBody) error {
 	if !a.AwaitsMeeting(b.Poll) {
 		return reason.New("room/concluded")
 	}
-	a.lapse(a.people, b.Poll, a.r.ID)
+	a.leaveUndecided(a.people, b.Poll, a.r.ID, EndLapsed)
 	return nil
 }
 
@@ -89,18 +97,29 @@ func (a *roomAct) lowered(amounts []int64) (effects []Effect, err error) {
 	return effects, nil
 }
 
-// TakesNominations reports whether p is an election that still awaits its meeting, and that nobody has begun to count.
+// TakesNominations reports whether p is an election that still awaits its meeting and that nobody has begun to count,
+// or one whose conclusion is [State.Provisional].
 func (s *State) TakesNominations(p Proposal) bool {
 	_, fills := FillOf(p.Effects)
 	item, _ := s.Items.Get(p.ID)
-	return fills && s.AwaitsMeeting(p.ID) && len(item.Sponsors) > 0 && len(item.Count.Waiting) == 0
+	return fills && len(item.Sponsors) > 0 &&
+		(s.AwaitsMeeting(p.ID) && len(item.Count.Waiting) == 0 || s.Provisional(s.PollOf(p.ID)))
+}
+
+// MayStand reports whether a person can be nominated in the election p.
+func (poll Poll) MayStand(people *member.State, p Proposal, id record.ID) bool {
+	m, _ := people.Members.Get(id)
+	fill, _ := FillOf(p.Effects)
+	return people.InGoodStanding(m) ||
+		poll.Conduct.Applies && m.Full() && !people.Suspensions.Has(id) && people.CheckDeviceFor(id, fill.Role) == nil
 }
 
 func (a *roomAct) nominate(b NominateBody) error {
-	if err := a.loadOnFloor(b.Poll); err != nil {
+	// Signing the minutes early must not end the nominations.
+	if err := a.loadOnFloor(b.Poll); err != nil && !a.Provisional(a.poll) {
 		return err
 	}
-	if !a.TakesNominations(a.p) {
+	if !a.TakesNominations(a.p) || b.Withdraw && a.item.Concluded() {
 		return reason.New("room/no-nominations")
 	}
 	change := a.addCandidate
@@ -111,6 +130,9 @@ func (a *roomAct) nominate(b NominateBody) error {
 	if err := change(b.Person, option); err != nil {
 		return err
 	}
+	if a.item.Concluded() {
+		a.poll.Conduct.Reopened, a.poll.Conduct.Nominated = true, a.r.ID
+	}
 	a.updatePoll(a.poll)
 	a.Items.Put(b.Poll, a.item)
 	return nil
@@ -119,10 +141,10 @@ func (a *roomAct) nominate(b NominateBody) error {
 // addCandidate nominates a person. Their option is -1 unless they were nominated before.
 func (a *roomAct) addCandidate(person record.ID, option int) error {
 	stoodDown := slices.Index(a.poll.Procedure.StoodDown, option)
-	switch m, _ := a.people.Members.Get(person); {
+	switch {
 	case person != a.by.ID && !a.isOfficer(a.by.ID):
 		return reason.New("room/not-officer", a.meeting.Chair, a.meeting.Secretary)
-	case !a.people.InGoodStanding(m):
+	case !a.poll.MayStand(a.people, a.p, person):
 		return reason.New("poll/candidate", person)
 	case stoodDown >= 0:
 		a.poll.Procedure.StoodDown = slices.Delete(slices.Clone(a.poll.Procedure.StoodDown), stoodDown, stoodDown+1)

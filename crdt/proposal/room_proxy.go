@@ -6,7 +6,6 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/tally"
 )
 
 // proxyKey identifies the ballots that a holder cast for one grantor.
@@ -26,17 +25,17 @@ func (a *roomAct) castForGrantor(b ProxyBallotBody) error {
 		return err
 	case a.poll.Procedure.InRoom:
 		return reason.New("vote/in-room")
+	case a.AfterConclusion(a.p, a.poll, a.by.ID):
+		return reason.New("room/concluded")
 	case a.poll.Procedure.Secret:
 		return reason.New("secret/open-ballot")
 	case g.Holder != a.by.ID || !g.Covers(a.poll):
 		return reason.New("room/no-proxy", b.Grantor)
 	}
-	v := Vote{ID: a.r.ID, Option: Marked, Reason: b.Reason, Time: a.r.Time}
-	if a.poll.Type.Shape() == tally.One {
-		v.Option = Option(a.poll.Type.Answers()[marks[0]].Name)
-	}
+	v := a.poll.newVote(a.r, marks, b.Reason)
 	a.proxyBallots.Put(key, Ballot{Votes: append(slices.Clone(ballot.Votes), v)})
 	a.markings.Put(v.ID, Marking{Marks: marks, Revision: b.Revision})
+	a.reopen(&a.poll)
 	return nil
 }
 

@@ -62,7 +62,11 @@ func (s *State) Represented(people *member.State, id record.ID, voters, present 
 // CountAttendance sets the members, proxies and count of m from the sorted list of those present.
 func (s *State) CountAttendance(people *member.State, m *meeting.Meeting, present []record.ID) {
 	voters := people.RoomVoters()
-	m.Proxies = s.Represented(people, m.ID, voters, present)
+	if name := s.BoardOfMeeting(m.ID); name != "" {
+		voters = Entitled(people, []Effect{NewEffect(EffectByBoard, Delegation{Board: name})}, voters)
+	} else {
+		m.Proxies = s.Represented(people, m.ID, voters, present)
+	}
 	m.Members, m.Counted = uint32(len(voters)), uint32(countAmong(voters, present)+len(m.Proxies))
 }
 
@@ -77,9 +81,12 @@ func countAmong(voters, ids []record.ID) (n int) {
 
 // QuorumOfMeeting returns the quorum of a meeting whose attendance is counted. It is the lowest of its items' quorums.
 func (s *State) QuorumOfMeeting(people *member.State, m meeting.Meeting) Quorum {
+	if board, err := people.Board(s.BoardOfMeeting(m.ID)); err == nil {
+		return Quorum{Applies: true, Members: int(m.Members), Counted: int(m.Counted), Needed: board.Majority()}
+	}
 	var percents []int64
 	for _, id := range s.PollsOfMeeting(m.ID) {
-		if item, ok := s.Items.Get(id); ok && s.PollOf(id).Procedure.Bar.Set() {
+		if item, ok := s.Items.Get(id); ok && s.PollOf(id).Procedure.Bar.Den > 0 {
 			percents = append(percents, item.Percent)
 		}
 	}
@@ -98,13 +105,22 @@ func (s *State) QuorumOfItem(people *member.State, p Proposal) Quorum {
 	return sitting{s, people, p, s.PollOf(p.ID)}.quorum()
 }
 
-// quorum returns the attendance for an item. Whoever votes in the app takes part, wherever they are. A quorum that
-// the item had when it was concluded stays, so that neither leaving nor a demand is a veto.
+// quorum returns the turnout of an item. A quorum that it had when it was concluded stays, so that leaving is no veto.
 func (c sitting) quorum() Quorum {
 	item, _ := c.Items.Get(c.p.ID)
-	if item.Present.Members > 0 && item.Present.Met() {
+	switch {
+	case item.Present.Members > 0 && item.Present.Met() && !c.Suspended(c.poll):
 		return item.Present
+	case c.poll.Conduct.Applies:
+		return c.turnout(item)
 	}
+	return c.Attendance(c.people, c.p)
+}
+
+// Attendance returns who takes part in the item p, by attending its meeting or by voting in the app.
+func (s *State) Attendance(people *member.State, p Proposal) Quorum {
+	c := sitting{s, people, p, s.PollOf(p.ID)}
+	item, _ := s.Items.Get(p.ID)
 	present := append(c.attendees(c.poll.Meeting), c.RollOf(c.poll.Meeting).Present...)
 	for key := range c.Ballots.From(BallotKey{Proposal: c.p.ID}) {
 		if key.Proposal != c.p.ID {

@@ -15,20 +15,26 @@ import (
 // CheckScrutineer returns why a person may not count the votes on p. With a zero p, it checks only their role.
 func (s *State) CheckScrutineer(people *member.State, id record.ID, p Proposal) error {
 	who, _ := people.Members.Get(id)
-	choices := s.PollOf(p.ID).Choices
 	switch {
 	case !who.Holds(member.Scrutineer) || !people.InGoodStanding(who):
 		return reason.New("room/not-scrutineer")
-	case slices.ContainsFunc(choices, func(c Choice) bool { return c.Person == id }),
-		slices.ContainsFunc(AllEffects(p.Effects, choices), func(e Effect) bool { return e.isAbout(people, who) }):
+	case s.PollOf(p.ID).concerns(people, p, who):
 		return reason.New("room/concerned")
 	}
 	return nil
 }
 
+// concerns reports whether a person is a candidate in the poll of p, or the subject of one of its effects.
+func (poll Poll) concerns(people *member.State, p Proposal, who member.Member) bool {
+	return slices.ContainsFunc(poll.Choices, func(c Choice) bool { return c.Person == who.ID }) ||
+		slices.ContainsFunc(AllEffects(p.Effects, poll.Choices), func(e Effect) bool { return e.isAbout(people, who) })
+}
+
 // CheckCountable returns why the item p cannot be voted on in the room.
 func (s *State) CheckCountable(people *member.State, p Proposal) error {
 	switch poll := s.PollOf(p.ID); {
+	case poll.BoardItem(p):
+		return reason.New("board/no-scrutineers")
 	case !MeetingMayDecide(people, AllEffects(p.Effects, poll.Choices)):
 		return reason.New("room/needs-signed")
 	case !poll.Type.Motion() && poll.Type != tally.TypeApprove && poll.Type.Shape() != tally.Ranks:
@@ -115,12 +121,25 @@ func (a *roomAct) signCount(b CountBody) error {
 			a.item.DemandsNeeded = demandsNeeded(len(Electorate(a.people, a.p.Effects)))
 		}
 		a.item.Present, a.item.Close, a.poll.Procedure.RoomVoters = present, Pair{}, present.Members
+		a.noteRoom(b.Roll)
 		a.updatePoll(a.poll)
 		a.showDeadline(DemandDays)
 		err = a.RecordPapers(b.Poll, papers, a.r.ID, DemandDays)
 	}
 	a.Items.Put(b.Poll, a.item)
 	return err
+}
+
+// noteRoom stores who took part in a count. A correction that names an earlier list keeps those of its first version.
+func (a *roomAct) noteRoom(roll record.ID) {
+	if assembly, _ := a.Assemblies.Get(a.meeting.ID); !a.poll.Conduct.Applies || roll != assembly.Roll.Record {
+		return
+	}
+	present, absent := a.RollOf(a.meeting.ID).Present, []record.ID(nil)
+	for _, p := range a.Represented(a.people, a.meeting.ID, a.people.RoomVoters(), present) {
+		absent = append(absent, p.Member)
+	}
+	a.poll.Conduct.Present, a.poll.Conduct.Represented = present, record.SortIDs(absent)
 }
 
 // demandsNeeded returns how many of the voters with a device can demand a vote in the app: a tenth, and at least two.
@@ -136,7 +155,7 @@ func (a *roomAct) demand(b ItemBody) error {
 	switch err := a.load(b.Poll); {
 	case err != nil:
 		return err
-	case !isZero(a.item.Demanded):
+	case !isZero(a.item.Demanded) && !a.poll.Conduct.Applies:
 		return reason.New("room/demanded")
 	case !a.item.Count.Agreed():
 		return reason.New("room/not-counted")
@@ -146,12 +165,21 @@ func (a *roomAct) demand(b ItemBody) error {
 		return reason.New("room/signed")
 	}
 	a.item.Demands = record.SortIDs(append(slices.Clone(a.item.Demands), a.by.ID))
+	if a.poll.Conduct.Applies {
+		a.dispute()
+		return nil
+	}
 	if len(a.item.Demands) >= a.item.DemandsNeeded {
-		days := a.people.Bylaws.Number(member.PollDays)
-		a.item.Demanded, a.item.Count.Waiting = a.r.ID, nil
-		a.showDeadline(days)
-		a.Reopen(b.Poll, a.r.ID, days)
+		a.voteInApp()
 	}
 	a.Items.Put(b.Poll, a.item)
 	return nil
+}
+
+// voteInApp sets the room's count aside, and lets members cast ballots.
+func (a *roomAct) voteInApp() {
+	days := a.people.Bylaws.Number(member.PollDays)
+	a.item.Demanded, a.item.Count.Waiting = a.r.ID, nil
+	a.showDeadline(days)
+	a.Reopen(a.p.ID, a.r.ID, days)
 }

@@ -39,18 +39,19 @@ type (
 
 // Limits of secret polls. They are constants of the protocol.
 const (
-	MinSecretBallots = 5  // ballots in the smallest sum that is decrypted
+	MinSecretBallots = 5  // voters of the smallest secret poll; see also [Poll.LeastSecretTurnout]
 	MaxSecretVotes   = 10 // ballots per poll, author and voter, including spoiled ones
 	ShareDays        = 30 // days that tellers wait for the trustees' shares
 
-	maxOpenSecret = 4 // open secret polls per author
-	maxBoxes      = elgamal.MaxBoxes
+	minSecretAuthors = 4 // different people whose ballots are in a sum that is decrypted
+	maxOpenSecret    = 4 // open secret polls per author
+	maxBoxes         = elgamal.MaxBoxes
 )
 
 // The values of [Poll.End] for a secret poll that was never decrypted.
 const (
 	EndNoKey    End = "no-key"   // nobody supported it, or the trustees made no key in time
-	EndTooFew   End = "too-few"  // it had fewer than [MinSecretBallots]
+	EndTooFew   End = "too-few"  // it missed [Poll.LeastSecretTurnout]
 	EndUnopened End = "unopened" // too few trustees sent their shares; see [State.AwaitedShares]
 )
 

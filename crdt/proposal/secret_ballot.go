@@ -40,6 +40,8 @@ func (s *State) CheckSecretVoter(people *member.State, poll record.ID, by member
 		return reason.New("room/no-proxy", voter)
 	case !contains(p.Voters, voter):
 		return reason.New("vote/not-asked", voter)
+	case s.AfterConclusion(p, s.PollOf(poll), by.ID):
+		return reason.New("room/concluded")
 	case cast >= MaxSecretVotes:
 		return reason.New("vote/too-many", by.ID, MaxSecretVotes)
 	}
@@ -119,7 +121,9 @@ func (s *State) CastSecret(
 	}
 	s.credentials.Put(credential, b.Voter)
 	s.SealedBallots.Put(r.ID, SealedBallot{Device: r.Device, Code: checked.Code, Boxes: b.Ciphertexts()})
-	s.markings.Put(r.ID, Marking{Revision: s.PollOf(b.Poll).Revision})
+	poll := s.PollOf(b.Poll)
+	s.markings.Put(r.ID, Marking{Revision: poll.Revision})
+	s.reopen(&poll)
 	ballots := &s.proxyBallots
 	if b.Voter == by.ID {
 		ballots, key = &s.Ballots, BallotKey{Proposal: b.Poll, Voter: by.ID}

@@ -1,6 +1,9 @@
 package proposal
 
 import (
+	"cmp"
+	"slices"
+
 	"coop/crdt/member"
 	"coop/crdt/record"
 	"coop/crdt/tally"
@@ -13,7 +16,7 @@ func (s *State) judgeSecret(people *member.State, p Proposal, poll Poll, at reco
 		return s.judgePoll(people, p, poll, at)
 	case s.SecrecyOf(p.ID).Decrypted():
 		return c.concludeSecret(at)
-	case !p.isClosed(people):
+	case !c.isClosed():
 		return p
 	case isZero(poll.Closed):
 		return s.closeVoting(people, p, poll, at)
@@ -23,13 +26,16 @@ func (s *State) judgeSecret(people *member.State, p Proposal, poll Poll, at reco
 }
 
 // awaitShares fixes the sum of a poll that has just closed, unless the poll fails whatever its ballots say.
-func (c sitting) awaitShares(quorate bool, at record.ID) Proposal {
+func (c sitting) awaitShares(first, second Counting, at record.ID) Proposal {
 	x, ballots := c.SecrecyOf(c.p.ID), c.sealedVotes(c.p, c.poll)
+	quorate := first.Quorate() && second.Quorate()
 	switch {
 	case isZero(x.Key):
 		c.poll.End = EndNoKey
-	case quorate && len(ballots) < MinSecretBallots:
+	case quorate && c.SecretTurnout(c.p, c.poll) < c.poll.LeastSecretTurnout():
 		c.poll.End = EndTooFew
+	case quorate && c.poll.Conduct.Applies && !(c.couldPass(first) && c.couldPass(second)):
+		c.poll.End = EndHopeless
 	}
 	if c.poll.End != "" || !quorate {
 		return c.end(c.people, c.p, c.poll, StatusRejected, at)
@@ -39,6 +45,43 @@ func (c sitting) awaitShares(quorate bool, at record.ID) Proposal {
 	}
 	c.secrecy.Put(c.p.ID, x)
 	return c.wait(at, ShareDays)
+}
+
+// LeastSecretTurnout returns the least [State.SecretTurnout] at which the poll is decrypted.
+func (poll Poll) LeastSecretTurnout() int {
+	if poll.Conduct.Applies {
+		return minSecretAuthors
+	}
+	return MinSecretBallots
+}
+
+// SecretTurnout returns how many different people cast the encrypted ballots that count. For a poll from before
+// [member.FairMeetings] it is the number of ballots.
+func (s *State) SecretTurnout(p Proposal, poll Poll) int {
+	if !poll.Conduct.Applies {
+		return len(s.sealedVotes(p, poll))
+	}
+	var authors []record.ID
+	for _, voter := range p.Voters {
+		if _, ok := s.counted(poll, voter); ok && !contains(p.There.Away, voter) {
+			holder, _ := poll.HolderFor(voter)
+			authors = append(authors, cmp.Or(holder, voter))
+		}
+	}
+	return len(record.SortIDs(authors))
+}
+
+// couldPass reports whether a count of encrypted ballots would be carried if all were for the same answer or candidate.
+func (c sitting) couldPass(sealed Counting) bool {
+	best := tally.Vote{Marks: []int{tally.MarkYes}, Copies: sealed.Cast}
+	switch c.poll.Type {
+	case tally.TypeApprove:
+		best.Marks[0] = slices.IndexFunc(sealed.Contest.Options, func(o tally.Candidate) bool { return !o.Withdrawn })
+	case tally.TypeSimple:
+	default:
+		return true
+	}
+	return sealed.Contest.Count([]tally.Vote{best}).Carried
 }
 
 // wait stores a closed poll, which tellers give up after the given number of days.

@@ -1,0 +1,117 @@
+package coop_test
+
+import (
+	"slices"
+	"testing"
+
+	"coop/crdt/meeting"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/crdt/tally"
+)
+
+var byBoard = proposal.NewEffect(proposal.EffectByBoard, proposal.Delegation{Board: "Board"})
+
+// newBoardroom is a hall in which the board of Bo, Cy and Dee meets.
+func newBoardroom(t *testing.T) *hall {
+	h := newHall(t, 7)
+	h.seatBoard(idsOf(h.bo, h.cy, h.dee)...)
+	call := meetingCall(h.ana, h.eli)
+	call.Board = "board"
+	h.refused(h.ana, "board/officer", meeting.KindCall, call)
+	call.Chair, call.Secretary = h.bo.id(), h.cy.id()
+	h.at = h.do(h.bo, meeting.KindCall, call)
+	return h
+}
+
+func (h *hall) boardBudget() record.ID {
+	concerns := proposal.Delegation{Board: "Board", Concerns: idsOf(h.eli)}
+	return h.motion(budgetFor(h.eli, 100), proposal.NewEffect(proposal.EffectByBoard, concerns))
+}
+
+func named(mark int, directors ...*testDevice) (votes []proposal.NamedVote) {
+	for _, id := range idsOf(directors...) {
+		votes = append(votes, proposal.NamedVote{Director: id, Marks: []uint16{uint16(mark)}, Reason: "because"})
+	}
+	return votes
+}
+
+func TestBoardItemWaitsForDissentAndNeedsNoTeller(t *testing.T) {
+	h := newBoardroom(t)
+	id, all := h.boardBudget(), h.boardBudget()
+	h.cast(id, h.all[1:3], yes)
+	h.ends(id, open, "")
+	h.end(id, named(no, h.dee)...)
+	h.ends(id, passed, "")
+	equal(t, "the count", h.ana.proposal(id).Count, proposal.Count{Yes: 2, No: 1})
+	noneFailed(t, h.ana.proposal(id))
+
+	h.cast(all, h.all[1:3], yes)
+	h.cast(all, h.all[3:4], no)
+	h.ends(all, passed, "")
+}
+
+func TestRecordedVotesAloneMoveNoMoney(t *testing.T) {
+	h := newBoardroom(t)
+	signed, unsigned, opinion := h.boardBudget(), h.boardBudget(), h.motion(byBoard)
+	for _, id := range []record.ID{signed, unsigned, opinion} {
+		h.end(id, named(yes, h.bo, h.cy, h.dee)...)
+	}
+	h.ends(opinion, passed, "")
+	h.cast(signed, h.all[1:2], yes)
+	h.cast(unsigned, h.all[1:2], yes)
+	h.ends(signed, open, "")
+	h.cast(signed, h.all[3:4], yes)
+	h.ends(signed, passed, "")
+	noneFailed(t, h.ana.proposal(signed))
+	h.closePoll(unsigned)
+	h.ends(unsigned, rejected, proposal.EndUnsigned)
+}
+
+func TestDirectorsOwnBallotComesBeforeARecordedOne(t *testing.T) {
+	h := newBoardroom(t)
+	id := h.opens(h.bo, proposal.Terms{Type: tally.TypeConsent, Meeting: h.at}, byBoard)
+	h.cast(id, h.all[3:4], 0)
+	h.refused(h.bo, "vote/not-asked", proposal.KindConclude, proposal.ConcludeBody{Poll: id, Revision: 1, Votes: named(1, h.eli)})
+	h.end(id, named(1, h.bo, h.cy, h.dee)...)
+	h.ends(id, rejected, "")
+
+	members := h.motion()
+	h.refused(h.bo, "board/no-named-votes", proposal.KindConclude,
+		proposal.ConcludeBody{Poll: members, Revision: 1, Votes: named(yes, h.dee)})
+}
+
+func TestBoardElectsOnlyToPostsWithoutPowers(t *testing.T) {
+	h := newBoardroom(t)
+	terms := h.electionTerms(tally.TypeApprove, 1, h.bo, h.dee)
+	id := h.opens(h.bo, terms, fill("chair"), byBoard)
+	paper := proposal.NamedVote{Marks: []uint16{1}}
+	h.refused(h.bo, "room/cast", proposal.KindConclude,
+		proposal.ConcludeBody{Poll: id, Revision: 1, Votes: slices.Repeat([]proposal.NamedVote{paper}, 4)})
+	h.end(id, proposal.NamedVote{Marks: []uint16{0}}, paper, paper)
+	equal(t, "elected on paper", h.ana.member(h.dee).Holds("chair"), true)
+	h.refused(h.bo, "board/papers", proposal.KindConclude,
+		proposal.ConcludeBody{Poll: h.boardBudget(), Revision: 1, Votes: []proposal.NamedVote{paper, paper}})
+
+	helpers := []member.HelperTerms{{Role: "carer", May: member.AllScopes}}
+	h.decide(proposal.NewEffect(proposal.EffectDeviceless, member.DevicelessBody{Names: []string{"Pat"}, Helpers: helpers}))
+	for _, role := range []string{"board", "carer"} {
+		terms.Title, terms.Rule, terms.ClosesAt = "A post", proposal.Governance, 1
+		terms.Effects = []proposal.Effect{fill(role), byBoard}
+		kind, body, _ := terms.Record(h.bo.c.People(), h.bo.id())
+		refuse(t, h.bo.tries(kind, body), "board/post")
+	}
+}
+
+func TestFinalMinutesConcludeWhatTheBoardCarried(t *testing.T) {
+	h := newBoardroom(t)
+	carried, short := h.boardBudget(), h.boardBudget()
+	h.cast(carried, h.all[1:3], yes)
+	h.cast(short, h.all[1:2], yes)
+	h.signMinutes()
+	h.ends(carried, passed, "")
+	h.ends(short, rejected, proposal.EndLapsed)
+	a, _ := h.ana.c.State().Proposals.Assemblies.Get(h.at)
+	equal(t, "the quorum", a.Final, proposal.Quorum{Applies: true, Members: 3, Counted: 2, Needed: 2})
+}

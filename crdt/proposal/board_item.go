@@ -1,0 +1,160 @@
+package proposal
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/tally"
+)
+
+// NamedVote is a director's vote in the room, as the officers of the meeting record it.
+type NamedVote struct {
+	Director record.ID `field:"1"` // zero for a secret paper; papers replace all other votes
+	Marks    []uint16  `field:"2"`
+	Reason   string    `field:"3"`
+}
+
+// BoardOfMeeting returns the name of the board that holds a meeting, or "" for a meeting of the members.
+func (s *State) BoardOfMeeting(meeting record.ID) string {
+	name, _ := s.meetingBoards.Get(meeting)
+	return name
+}
+
+// BoardItem reports whether a board decides the poll of p at a meeting, by the procedure of any other item.
+func (poll Poll) BoardItem(p Proposal) bool {
+	return poll.Conduct.Applies && !isZero(poll.Meeting) && slices.ContainsFunc(p.Effects, isDelegation)
+}
+
+// noteBoard stores which board a new meeting is for. One of the two who sign its minutes must be a director.
+func (s *State) noteBoard(people *member.State, id record.ID, name string, officers ...record.ID) error {
+	if name == "" {
+		return nil
+	}
+	b, err := people.Board(name)
+	if err := cmp.Or(err, checkDirectorAmong(people, b, officers)); err != nil {
+		return err
+	}
+	s.meetingBoards.Put(id, b.Name)
+	return nil
+}
+
+func checkDirectorAmong(people *member.State, b member.Board, officers []record.ID) error {
+	for _, id := range officers {
+		if m, _ := people.Members.Get(id); m.SitsOn(b) {
+			return nil
+		}
+	}
+	return reason.New("board/officer", b.Name)
+}
+
+// checkBoardItem checks the type of a board's item, and returns those of its effects that need a power.
+func checkBoardItem(people *member.State, t Terms, others []Effect) ([]Effect, error) {
+	fill, fills := FillOf(others)
+	switch {
+	case !fills && t.Type.Motion():
+		return others, nil
+	case !fills || t.Type != tally.TypeApprove || len(AllEffects(others, t.Choices)) > 1:
+		return nil, reason.New("board/item-type")
+	}
+	return nil, checkPost(people, fill.Role)
+}
+
+// checkPost fails unless a board may elect to a role, because it has no powers.
+func checkPost(people *member.State, role string) error {
+	if _, _, isSeat := people.SeatsOf(role); isSeat || people.RoleSigns(role) {
+		return reason.New("board/post", role)
+	}
+	return nil
+}
+
+// recordVotes stores the directors' votes on which both officers agree. A director's own ballot comes before it.
+func (a *roomAct) recordVotes(votes []NamedVote) {
+	for _, named := range votes {
+		marks := widenMarks(named.Marks)
+		if room := &a.poll.Procedure; isZero(named.Director) {
+			room.InRoom, room.RoomVoters = true, len(a.p.Voters)
+			room.Papers = append(slices.Clone(room.Papers), Paper{Marks: marks, Copies: 1})
+			continue
+		}
+		v := a.poll.newVote(a.r, marks, named.Reason)
+		v.ID = record.DomainDerived.Hash(record.Marshal([]any{a.r.ID, "vote", named.Director}))
+		a.proxyBallots.Put(proxyKey(a.p.ID, named.Director, record.ID{}), Ballot{Votes: []Vote{v}})
+		a.markings.Put(v.ID, Marking{Marks: marks, Revision: a.poll.Revision})
+	}
+	a.putCounted(a.p, a.poll)
+}
+
+func (a *roomAct) checkNamedVotes(votes []NamedVote) error {
+	d, _ := DelegationOf(a.p.Effects)
+	board, err := a.people.Board(d.Board)
+	switch {
+	case a.poll.BoardItem(a.p) && a.item.Close.Agreed():
+		return reason.New("room/concluded")
+	case len(votes) == 0:
+		return nil
+	case !a.poll.BoardItem(a.p) || a.poll.Procedure.Secret:
+		return reason.New("board/no-named-votes")
+	}
+	onPaper := isZero(votes[0].Director)
+	for i, v := range votes {
+		switch {
+		case isZero(v.Director) != onPaper || onPaper && a.p.usesPower():
+			return reason.New("board/papers")
+		case onPaper && len(votes) > len(a.p.Voters):
+			return reason.New("room/cast", len(votes), len(a.p.Voters))
+		case onPaper:
+			v.Reason = "-" // an objection on paper needs none
+		case !contains(a.p.Voters, v.Director):
+			return reason.New("vote/not-asked", v.Director)
+		case i > 0 && votes[i-1].Director.Compare(v.Director) >= 0:
+			return reason.New("effect/people-unsorted")
+		}
+		err = cmp.Or(err, a.poll.CheckBallot(widenMarks(v.Marks), v.Reason))
+	}
+	return cmp.Or(err, checkDirectorAmong(a.people, board, []record.ID{a.meeting.Chair, a.meeting.Secretary}))
+}
+
+// RecordedVote returns the vote that a board's officers recorded for a director.
+func (s *State) RecordedVote(poll Poll, director record.ID) (Vote, bool) {
+	if !poll.Conduct.Applies || poll.Procedure.Bar.Least == 0 { // no board decides it
+		return Vote{}, false
+	}
+	return s.ProxyBallot(poll, director, record.ID{})
+}
+
+// lacksSignatures reports whether a board's item uses a power without enough of its directors' own votes.
+func (c sitting) lacksSignatures() bool {
+	return c.p.usesPower() && c.ownVotesInFavour() < c.poll.Procedure.Bar.Least
+}
+
+func (p Proposal) usesPower() bool {
+	return slices.ContainsFunc(p.Effects, func(e Effect) bool { return !isDelegation(e) && e.Kind != EffectFill })
+}
+
+// carries reports whether the votes so far would pass the poll. Encrypted ballots never do.
+func (c sitting) carries() bool {
+	r := c.recount(c.people, c.p, c.poll)
+	return r.First.Carried && r.Second.Carried
+}
+
+// AwaitsSignatures reports whether a board has carried p, which still needs its directors' own votes.
+func (s *State) AwaitsSignatures(people *member.State, p Proposal) bool {
+	c := sitting{s, people, p, s.PollOf(p.ID)}
+	item, _ := s.Items.Get(p.ID)
+	return c.poll.BoardItem(p) && item.Close.Agreed() && s.Unclosed(p.ID) && c.carries() && c.lacksSignatures()
+}
+
+// closedByBoard reports whether a board's item needs no teller to close it. Its officers have concluded it, or it is
+// carried and no director's vote is missing.
+func (c sitting) closedByBoard() bool {
+	if !c.poll.BoardItem(c.p) || !isZero(c.poll.Closed) {
+		return false
+	}
+	if item, _ := c.Items.Get(c.p.ID); item.Close.Agreed() {
+		return !c.AwaitsSignatures(c.people, c.p)
+	}
+	return c.everyoneVoted() && c.carries()
+}

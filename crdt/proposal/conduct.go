@@ -1,0 +1,164 @@
+package proposal
+
+import (
+	"slices"
+
+	"coop/crdt/member"
+	"coop/crdt/record"
+	"coop/crdt/table"
+	"coop/crdt/tally"
+)
+
+// leastOwnVotes is how many people must vote in the app, without proxies, for a meeting to move money or fill a role.
+const leastOwnVotes = 3
+
+// The values of [Poll.End] that [member.FairMeetings] added.
+const (
+	EndFewVotes    End = "few-votes"   // it had its majority, but too few people's own votes
+	EndUnconfirmed End = "unconfirmed" // members disputed the count in the room, and nothing confirmed it
+	EndReferred    End = "referred"    // so many members disputed the count that it goes to the next meeting
+	EndUnsigned    End = "unsigned"    // a board carried it, but too few directors signed their own votes
+	EndHopeless    End = "hopeless"    // a secret poll had too few ballots to pass, so it was not decrypted
+)
+
+// Conduct holds what rules version 4 adds to an item, an election or a secret poll. It is zero for any other poll, and
+// for one that was opened earlier. Its slices are shared and must not be modified.
+type Conduct struct {
+	_         struct{} `cbor:",toarray"`
+	Applies   bool
+	Opposable bool // whether an empty ballot is a vote for none of the candidates
+	Least     int  // the own votes in favour that it needs in the app
+	Repeated  bool // whether demands have already sent it to another meeting once
+
+	Notice    member.Closers // the tellers who have stated that its notice has run
+	NoticeRun bool           // whether most of them have
+	Proxies   []Proxy        // those in force when the officers concluded it
+	Reopened  bool           // whether a nomination or a first ballot followed a provisional conclusion
+	Nominated record.ID      // the latest such nomination, or zero
+
+	Present     []record.ID // who was in the room for its count, sorted
+	Represented []record.ID // for whom they voted too, sorted
+	Disputed    DisputedCount
+}
+
+// DisputedCount is a count in the room that demands have suspended.
+type DisputedCount struct {
+	_         struct{} `cbor:",toarray"`
+	Papers    []Paper
+	Carried   bool
+	Winners   []int       // sorted
+	Witnesses []record.ID // who has confirmed it, in log order
+}
+
+// ConductTables is like [State.AddedTables] for rules version 4.
+func (s *State) ConductTables() []table.Any { return []table.Any{&s.conduct, &s.meetingBoards} }
+
+// newConduct returns the conduct of a poll that is opened now.
+func newConduct(people *member.State, t Terms) Conduct {
+	_, fills := FillOf(t.Effects)
+	if !people.Has(member.FairMeetings) || isZero(t.Meeting) && !fills && !t.Secret {
+		return Conduct{}
+	}
+	return Conduct{Applies: true, Opposable: fills && t.Type != tally.TypeDraw}
+}
+
+// ReviewItems gives new voters a vote on the items that their meeting has not concluded. Call it after the electorate
+// or a board has changed.
+func (s *State) ReviewItems(people *member.State) {
+	for id := range s.Undecided.All() {
+		item, ok := s.Items.Get(id)
+		if !ok || item.Concluded() || !s.Unclosed(id) || !isZero(s.SecrecyOf(id).Key) {
+			continue
+		}
+		p, _ := s.Proposals.Get(id)
+		if c := (sitting{s, people, p, s.PollOf(id)}); c.poll.Conduct.Applies && c.admitVoters() {
+			s.Proposals.Put(id, c.p)
+			s.updatePoll(c.poll)
+		}
+	}
+}
+
+// admitVoters adds the present electorate to an item's voters, and reports whether anyone was new. It stores nothing.
+func (c *sitting) admitVoters() bool {
+	before := len(c.p.Voters)
+	c.p.Voters = record.SortIDs(slices.Concat(c.p.Voters, c.poll.electorate(c.people, c.p)))
+	c.p.Electorate = member.Roll(c.p.Voters)
+	effects := AllEffects(c.p.Effects, c.poll.Choices)
+	binds := slices.ContainsFunc(effects, func(e Effect) bool { return e.Kind != EffectTask })
+	if binds && MeetingMayDecide(c.people, effects) {
+		c.poll.Conduct.Least = min(leastOwnVotes, len(c.p.Voters)/2+1)
+	}
+	return len(c.p.Voters) > before
+}
+
+// electorate is [Electorate] for an open poll. A board's item includes the directors who have no device, because its
+// officers can record their votes.
+func (poll Poll) electorate(people *member.State, p Proposal) []record.ID {
+	if poll.BoardItem(p) {
+		return Entitled(people, p.Effects, people.RoomVoters())
+	}
+	return Electorate(people, p.Effects)
+}
+
+// ownVotesInFavour returns how many voters who can sign have themselves voted for a motion.
+func (c sitting) ownVotesInFavour() (n int) {
+	if x := c.SecrecyOf(c.p.ID); x.Decrypted() {
+		return x.Totals[0][tally.MarkYes]
+	}
+	for _, voter := range Electorate(c.people, c.p.Effects) {
+		if c.votedInFavour(voter) {
+			n++
+		}
+	}
+	return n
+}
+
+func (c sitting) votedInFavour(voter record.ID) bool {
+	v, ok := c.Voted(c.p.ID, voter)
+	return ok && c.poll.Type.Stance(c.MarkingOf(v).Marks) == tally.InFavour
+}
+
+// overrule returns why an item cannot end with the status that its votes give it, or "".
+func (c sitting) overrule(status Status) End {
+	switch passed := status == StatusPassed; {
+	case !c.poll.Conduct.Applies || status == StatusWithdrawn || c.poll.End == EndReferred:
+	case c.Suspended(c.poll) && !c.confirmsRoom(passed):
+		return EndUnconfirmed
+	case !passed || c.poll.Procedure.InRoom || !c.poll.Type.Motion():
+	case c.poll.BoardItem(c.p) && c.lacksSignatures():
+		return EndUnsigned
+	case c.ownVotesInFavour() < c.poll.Conduct.Least:
+		return EndFewVotes
+	}
+	return ""
+}
+
+// Overruled returns why the open item p would not pass although its votes carry it, or "".
+func (s *State) Overruled(people *member.State, p Proposal, carried tally.Outcome) End {
+	c := sitting{s, people, p, s.PollOf(p.ID)}
+	c.poll.Winners = carried.Winners
+	return c.overrule(StatusPassed)
+}
+
+// turnout is the quorum of a vote in the app, towards which only its own ballots count.
+func (c sitting) turnout(item Item) Quorum {
+	withDevice, counted := c.people.Voters(), 0
+	voters := slices.DeleteFunc(Entitled(c.people, c.p.Effects, c.people.RoomVoters()), func(id record.ID) bool {
+		return contains(withDevice, id) && !contains(c.p.Voters, id)
+	})
+	if isZero(c.poll.Closed) {
+		c.poll.Proxies = c.proxiesFor(c.people, c.p, c.poll)
+	}
+	for _, voter := range voters {
+		if _, voted := c.counted(c.poll, voter); voted {
+			counted++
+		}
+	}
+	if c.poll.BoardItem(c.p) {
+		if c.poll.Procedure.InRoom {
+			counted = len(c.poll.Procedure.Papers)
+		}
+		return Quorum{Applies: true, Members: len(voters), Counted: counted, Needed: c.poll.Procedure.Bar.Least}
+	}
+	return newQuorum(c.poll.Procedure.Bar.Set(), item.Percent, len(voters), counted)
+}
