@@ -19,7 +19,7 @@ const maxCoverDelay = 2 * time.Second
 
 // duePause is the minimum interval between writes of due records. A member who
 // opens a thousand proposals with staggered deadlines then costs each teller
-// only a few records.
+// only a few records. A vote that a meeting has ended does not wait for it.
 const duePause = 10 * time.Minute
 
 // dueCheckInterval is the minimum interval between checks for due records that are
@@ -221,7 +221,8 @@ func (r *Replica) closeOver(now time.Time) {
 	}
 	prompt := r.duePrompt()
 	over, next := r.coop.DueWithKey(r.cfg.Key, now)
-	if again := r.duty.closed.Add(duePause); len(over) > 0 && !due(again, now, duePause) {
+	if again := r.duty.closed.Add(duePause); len(over) > 0 && !due(again, now, duePause) &&
+		!r.coop.RoomAwaitsClose(r.cfg.Device, now) {
 		over, next = nil, again
 	}
 	if len(over) > 0 {
