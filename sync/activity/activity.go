@@ -56,7 +56,7 @@ var (
 	addedWriters = merge(
 		dealWriters, orderWriters, shopWriters, pollWriters, meetingWriters, booksWriters, allowanceWriters,
 		invoiceWriters, categoryWriters, yearWriters, hoursWriters, attachmentWriters, saleWriters,
-		helperWriters, menuWriters, roomWriters, classWriters, secretWriters, expiryWriters,
+		helperWriters, menuWriters, roomWriters, classWriters, secretWriters, expiryWriters, conductWriters,
 	)
 
 	writers = merge(addedWriters, peopleWriters, proposalWriters, paymentWriters, documentWriters)

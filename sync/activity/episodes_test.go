@@ -44,6 +44,18 @@ var episodes = []episode{
 			byKinds(proposal.KindProxyBallot, proposal.KindConclude)...),
 	},
 	{
+		before: append([]move{byKind(meeting.KindCall), budgetItem}, byKinds(proposal.KindRoll, proposal.KindRoll,
+			proposal.KindCount, proposal.KindCount, proposal.KindDemand)...),
+		apart: append(byKinds(proposal.KindDemand, proposal.KindWitness, proposal.KindNotice), support, support),
+		after: append(byKinds(proposal.KindDemand, proposal.KindWitness), support, support),
+	},
+	{
+		before: []move{byKind(meeting.KindCall), budgetItem, election},
+		apart: append([]move{support, support}, byKinds(proposal.KindBallot, proposal.KindBallot, proposal.KindConclude,
+			proposal.KindConclude, proposal.KindConclude, proposal.KindConclude, meeting.KindSign, meeting.KindSign)...),
+		after: byKinds(proposal.KindNominate, proposal.KindBallot, meeting.KindAddendum),
+	},
+	{
 		before: byKinds(proposal.KindPoll, proposal.KindPoll),
 		apart:  byKinds(proposal.KindAddOption, proposal.KindAmend, proposal.KindBallot, proposal.KindBallot),
 	},

@@ -78,6 +78,7 @@ func runGuard(t *testing.T, seed uint64, rules int64) (g *guard) {
 	for _, i := range g.Perm(len(episodes))[:len(episodes)/2] {
 		g.play(episodes[i])
 	}
+	g.passTime()
 	must(activity.CheckState(&g.State().Acts))
 	return g
 }
@@ -122,7 +123,7 @@ func (g *guard) bylawsOf(template start.Template) (effects []proposal.Effect) {
 		if _, perUnit := member.FindClause(s.Name + "/" + template.Unit); perUnit {
 			s.Name += "/" + template.Unit
 		}
-		effects = append(effects, proposal.Effect{Kind: proposal.EffectBylaw, Name: s.Name, Amount: s.Number})
+		effects = append(effects, proposal.Effect{Kind: proposal.EffectBylaw, Name: s.Name, Amount: s.Number, Text: s.Text})
 	}
 	return effects
 }

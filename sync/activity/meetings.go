@@ -4,6 +4,7 @@ import (
 	"iter"
 
 	"coop/crdt/meeting"
+	"coop/crdt/member"
 	"coop/crdt/record"
 )
 
@@ -12,10 +13,16 @@ func openMeetings(a *Actor) iter.Seq[meeting.Meeting] { return a.Meetings.AllOpe
 var meetingWriters = map[string]writer{
 	meeting.KindCall: rarely(func(a *Actor) any {
 		doc := a.People.Coop // no rule reads the agenda
-		return meeting.CallBody{
+		b := meeting.CallBody{
 			Title: "General meeting", Doc: doc, Version: []record.ID{doc}, Start: a.Now + day,
 			Chair: a.Me.ID, Secretary: a.randomPerson(),
 		}
+		for _, board := range a.People.Boards.All() {
+			if a.People.Has(member.FairMeetings) && a.Me.SitsOn(board) && a.chance(2) {
+				b.Board = board.Name
+			}
+		}
+		return b
 	}),
 	meeting.KindAttend: rarely(on(openMeetings, func(a *Actor, m meeting.Meeting) any {
 		return meeting.AttendBody{Meeting: m.ID, Absent: a.chance(4)}

@@ -36,6 +36,10 @@ func (a *Actor) AgendaItem() any {
 			t.Type = oneOf(a, tally.TypeElect, tally.TypeApprove)
 			t.Choices = []proposal.Choice{{Person: a.somebodyWho(a.People.InGoodStanding).ID}}
 			t.Effects = []effect{proposal.NewEffect(proposal.EffectFill, proposal.Fill{Role: "cook"})}
+		case a.Proposals.BoardOfMeeting(m.ID) != "" && !a.chance(4):
+			t.Effects = []effect{a.Effect()}[:a.IntN(2)]
+			d := proposal.Delegation{Board: a.Proposals.BoardOfMeeting(m.ID), Concerns: a.Concerned(t.Effects)}
+			t.Effects = append(t.Effects, proposal.NewEffect(proposal.EffectByBoard, d))
 		case a.varies(2):
 			t.Effects = a.anyEffect(t.Type)
 		default:
@@ -72,6 +76,7 @@ func onItem(prefer func(agendaItem) bool, body func(*Actor, agendaItem) any) wri
 
 func (i agendaItem) onFloor() bool     { return !i.Concluded() }
 func (i agendaItem) inRoom() bool      { return i.poll.Procedure.InRoom }
+func (i agendaItem) disputed() bool    { return i.Demanded != record.ID{} }
 func (i agendaItem) halfClosed() bool  { return len(i.Close.Waiting) > 0 }
 func (i agendaItem) halfCounted() bool { return len(i.Count.Waiting) > 0 }
 
@@ -124,10 +129,42 @@ func inventCount(a *Actor, i agendaItem) any {
 		b.Totals[oneOf(a, 0, 1, 1, 1)] = hands
 	case i.poll.Type == tally.TypeApprove:
 		b.Totals, b.Voters = slices.Repeat([]uint32{hands}, len(i.poll.Choices)), hands
+		if i.poll.Conduct.Opposable && a.chance(3) {
+			b.None, b.Voters, b.Blank = hands/2, hands+hands/2, a.Uint32N(2)
+		}
 	default:
 		b.Ranked = []proposal.RankedPaper{{Marks: a.marks(i.poll), Copies: hands}}
 	}
 	return b
+}
+
+// inventConclusion ends an item. For a board's, it records that all directors were in favour.
+func inventConclusion(a *Actor, i agendaItem) any {
+	b := proposal.ConcludeBody{Poll: i.p.ID, Revision: i.poll.Revision}
+	for _, director := range i.p.Voters {
+		if i.poll.BoardItem(i.p) {
+			b.Votes = append(b.Votes, proposal.NamedVote{Director: director, Marks: []uint16{tally.MarkYes}})
+		}
+	}
+	return b
+}
+
+func finalMeetings(a *Actor) iter.Seq[meeting.Meeting] {
+	return where(a.Meetings.Newest(), func(m meeting.Meeting) bool { return m.Final })
+}
+
+// conductWriters has the kinds that [member.FairMeetings] added.
+var conductWriters = map[string]writer{
+	proposal.KindNotice: rarely(onItem(agendaItem.onFloor, func(a *Actor, i agendaItem) any {
+		assembly, _ := a.Proposals.Assemblies.Get(i.poll.Meeting)
+		return proposal.NoticeBody{Notice: assembly.Notice().Record, Polls: []record.ID{i.p.ID}}
+	})),
+	proposal.KindWitness: onItem(agendaItem.disputed, func(_ *Actor, i agendaItem) any {
+		return proposal.WitnessBody{Poll: i.p.ID, Count: i.Count.Record}
+	}),
+	meeting.KindAddendum: rarely(on(finalMeetings, func(a *Actor, m meeting.Meeting) any {
+		return meeting.AddendumBody{Meeting: m.ID, Text: oneOf(a, "Read 900 for 90.", "Ana was absent.")}
+	})),
 }
 
 func nameItem(_ *Actor, i agendaItem) any { return proposal.ItemBody{Poll: i.p.ID} }
@@ -145,13 +182,11 @@ var roomWriters = map[string]writer{
 	meeting.KindMove: rarely(on(openMeetings, func(a *Actor, m meeting.Meeting) any {
 		return meeting.MoveBody{Meeting: m.ID, Title: m.Title, Version: m.Agenda, Start: a.Now + a.Int64N(3)*day}
 	})),
-	proposal.KindRoll:   on(meetingsToList, inventRoll),
-	proposal.KindCount:  onItem(agendaItem.halfCounted, inventCount),
-	proposal.KindDemand: onItem(agendaItem.inRoom, nameItem),
-	proposal.KindDrop:   rarely(onItem(agendaItem.onFloor, nameItem)),
-	proposal.KindConclude: rarely(onItem(agendaItem.halfClosed, func(_ *Actor, i agendaItem) any {
-		return proposal.ConcludeBody{Poll: i.p.ID, Revision: i.poll.Revision}
-	})),
+	proposal.KindRoll:     on(meetingsToList, inventRoll),
+	proposal.KindCount:    onItem(agendaItem.halfCounted, inventCount),
+	proposal.KindDemand:   onItem(agendaItem.inRoom, nameItem),
+	proposal.KindDrop:     rarely(onItem(agendaItem.onFloor, nameItem)),
+	proposal.KindConclude: rarely(onItem(agendaItem.halfClosed, inventConclusion)),
 	proposal.KindFloorAmend: rarely(onItem(agendaItem.onFloor, func(a *Actor, i agendaItem) any {
 		b := proposal.FloorAmendBody{Poll: i.p.ID, Revision: i.poll.Revision, Title: "An amended item"}
 		for _, n := range i.Amounts {

@@ -1,6 +1,7 @@
 package activity
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -8,6 +9,8 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/crdt/tally"
 )
 
 // beyondMeetings reports whether an effect could help a thin meeting to take over the co-op. It does not use the
@@ -31,7 +34,8 @@ func beyondMeetings(e effect) bool {
 func checkItems(s *coop.Acts) error {
 	for id, item := range s.Proposals.Items.All() {
 		p, _ := s.Proposals.Proposals.Get(id)
-		if fault := (agendaItem{item, p, s.Proposals.PollOf(id)}).fault(); fault != "" {
+		i := agendaItem{item, p, s.Proposals.PollOf(id)}
+		if fault := cmp.Or(i.fault(), i.unfairness(s)); fault != "" {
 			return fmt.Errorf("the item %s %s", id.Short(), fault)
 		}
 	}
@@ -39,6 +43,9 @@ func checkItems(s *coop.Acts) error {
 }
 
 func (i agendaItem) fault() string {
+	if i.poll.BoardItem(i.p) {
+		return "" // see [CheckBoards]
+	}
 	cast := 0
 	for _, paper := range i.poll.Procedure.Papers {
 		cast += paper.Copies
@@ -52,7 +59,7 @@ func (i agendaItem) fault() string {
 	switch passed := i.p.Status == proposal.StatusPassed; {
 	case beyond && (i.inRoom() || i.poll.Procedure.Bar.Set()):
 		return "has an effect that its meeting may not decide"
-	case i.inRoom() && len(i.Demands) >= max(2, (i.Present.Members+9)/10):
+	case i.inRoom() && len(i.Demands) >= max(2, (i.Present.Members+9)/10) && !i.witnessed():
 		return "keeps the room's result despite a demand"
 	case i.inRoom() && (cast > i.Present.Counted || i.Count.Signers[0] == i.Count.Signers[1]):
 		return "has more votes than voters, or only one scrutineer"
@@ -60,6 +67,53 @@ func (i agendaItem) fault() string {
 		return "passed without a quorum or without being concluded"
 	case passed && len(i.p.Closers) == 0 && len(i.poll.Lot) == 0:
 		return "passed without the tellers"
+	}
+	return ""
+}
+
+// witnessed reports whether two members other than the scrutineers have confirmed the count.
+func (i agendaItem) witnessed() bool {
+	return len(record.SortIDs(slices.Concat(i.poll.Conduct.Disputed.Witnesses, i.Count.Signers))) == 4
+}
+
+// unfairness checks an item that passed under [member.FairMeetings] against its ballots and its signed count.
+func (i agendaItem) unfairness(s *coop.Acts) string {
+	if !i.poll.Conduct.Applies || i.p.Status != proposal.StatusPassed || i.poll.Procedure.Secret {
+		return ""
+	}
+	inFavour, none, marked := 0, 0, map[int]int{}
+	for _, voter := range i.p.Voters {
+		if v, ok := s.Proposals.Voted(i.p.ID, voter); ok {
+			marks := s.Proposals.MarkingOf(v).Marks
+			for _, mark := range marks {
+				marked[mark]++
+			}
+			if i.poll.Type.Stance(marks) == tally.InFavour {
+				inFavour++
+			} else if len(marks) == 0 {
+				none++
+			}
+		}
+	}
+	if !i.poll.Type.Motion() && len(i.poll.Winners) > 0 {
+		inFavour = marked[slices.MinFunc(i.poll.Winners, func(a, b int) int { return marked[a] - marked[b] })]
+	}
+	binds := slices.ContainsFunc(i.p.Effects, func(e effect) bool {
+		return e.Kind != proposal.EffectTask && e.Kind != proposal.EffectByBoard
+	})
+	room := proposal.SignedBody[proposal.CountBody](i.Count.Body)
+	defeated := i.disputed() && i.poll.Simple() && room.Totals[tally.MarkYes] <= room.Totals[tally.MarkNo]
+	switch byBoard := i.poll.BoardItem(i.p); {
+	case byBoard && binds && i.poll.Type.Motion() && inFavour < i.poll.Procedure.Bar.Least:
+		return "used a board's power without its directors' own votes"
+	case byBoard, i.inRoom():
+	case defeated && !i.poll.Conduct.Reopened:
+		return "passed after a demand, although the room defeated it"
+	case !i.poll.Type.Motion() && !i.poll.Conduct.Opposable:
+	case binds && !slices.ContainsFunc(i.p.Effects, beyondMeetings) && inFavour < min(3, len(i.p.Voters)/2+1):
+		return "moved money or a role with too few votes"
+	case i.poll.Conduct.Opposable && len(i.poll.Proxies) == 0 && inFavour <= none:
+		return "elected someone whom more voters opposed"
 	}
 	return ""
 }

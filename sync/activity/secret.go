@@ -114,7 +114,7 @@ func checkSecrecy(s *coop.Acts) error {
 		switch key, ok := s.Proposals.Ceremonies.Get(x.Key); {
 		case ok && (key.Poll != id || key.Round != proposal.RoundReady):
 			return fmt.Errorf("the poll %s has a key that is not its own", id.Short())
-		case len(x.Shares) > 0 && (s.Proposals.Unclosed(id) || len(x.Counted) < proposal.MinSecretBallots):
+		case len(x.Shares) > 0 && (s.Proposals.Unclosed(id) || len(x.Counted) < poll.LeastSecretTurnout()):
 			return fmt.Errorf("the poll %s has a share too early", id.Short())
 		case x.Decrypted() && 2*len(x.Shares) <= len(key.Trustees), slices.ContainsFunc(x.Counted, spoiled):
 			return fmt.Errorf("the poll %s was counted wrongly", id.Short())

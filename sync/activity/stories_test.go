@@ -83,6 +83,7 @@ var stories = [][]string{
 	meetingStory,
 	{meeting.KindCall, attachment.KindAdd, attachment.KindAdd},
 	{meeting.KindCall, meeting.KindAttend, meeting.KindAppoint, meeting.KindSign, meeting.KindSign, meeting.KindCancel},
+	{meeting.KindCall, meeting.KindSign, meeting.KindSign, meeting.KindSign, meeting.KindAddendum, meeting.KindAddendum},
 	{proposal.KindOpen, proposal.KindOpen, proposal.KindAmend, proposal.KindRefuse, proposal.KindWithdraw},
 	{
 		document.KindCreateText, document.KindEditText, document.KindCreate, document.KindEdit, coop.KindHide,
