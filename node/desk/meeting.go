@@ -89,7 +89,7 @@ func (meetingSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
 func (meetingSubject) taskSources() []taskSource {
 	return []taskSource{
 		{TaskMeetingAttend, meetingTasks(TaskMeetingAttend, (*Desk).askToAttend)},
-		{TaskMeetingSign, meetingTasks(TaskMeetingSign, (*Desk).askToSign)},
+		{TaskMeetingSign, (*Desk).signingTasks},
 		{TaskMeetingSoon, meetingTasks(TaskMeetingSoon, (*Desk).announceMeeting)},
 		{TaskOutcome, (*Desk).outcomeTasks},
 	}
@@ -112,9 +112,31 @@ func meetingTasks(kind TaskKind, ask func(*Desk, meeting.Meeting) *reason.Reason
 	}
 }
 
+// signingTasks asks for signatures under minutes, and under their corrections.
+func (d *Desk) signingTasks() TaskList {
+	list := meetingTasks(TaskMeetingSign, (*Desk).askToSign)(d)
+	for id, addenda := range d.State.Meetings.Addenda.All() {
+		m, _ := d.State.Meetings.Meetings.Get(id)
+		for _, a := range addenda.Waiting {
+			if a.Signers[0] != d.Me.ID && m.MayCorrect(d.State.People, d.Me.ID) {
+				what := reason.New("task/meeting-addendum", id, a.Signers[0])
+				key := dismissKey(TaskMeetingSign, a.Record)
+				list.addUpTo(maxMeetingTasks, Task{What: what, About: id, Dismiss: key})
+			}
+		}
+	}
+	return list
+}
+
+// isInvited reports whether m is a meeting of all members, or of a board on which the user sits.
+func (d *Desk) isInvited(m meeting.Meeting) bool {
+	board, err := d.State.People.Board(d.State.Proposals.BoardOfMeeting(m.ID))
+	return err != nil || d.Me.SitsOn(board) || m.Signs(d.Me.ID)
+}
+
 func (d *Desk) announceMeeting(m meeting.Meeting) *reason.Reason {
 	start, days := time.UnixMilli(m.Start), int(d.State.People.Bylaws.Number(member.MeetingNotice))
-	if d.TakesAttendance(m) || start.After(d.Now.AddDate(0, 0, days)) || m.Caller == d.Me.ID {
+	if d.TakesAttendance(m) || start.After(d.Now.AddDate(0, 0, days)) || m.Caller == d.Me.ID || !d.isInvited(m) {
 		return nil
 	}
 	return reason.New("task/meeting-soon", m.ID, start)
@@ -123,7 +145,8 @@ func (d *Desk) announceMeeting(m meeting.Meeting) *reason.Reason {
 func (d *Desk) askToAttend(m meeting.Meeting) *reason.Reason {
 	over := d.Now.Add(-attendanceReminder).UnixMilli() > m.Start
 	listed := slices.Contains(d.State.Proposals.RollOf(m.ID).Present, d.Me.ID)
-	if !d.TakesAttendance(m) || over || listed || d.State.Meetings.Attends(m.ID, d.Me.ID) || !d.Me.Full() {
+	if !d.TakesAttendance(m) || over || listed || d.State.Meetings.Attends(m.ID, d.Me.ID) || !d.Me.Full() ||
+		!d.isInvited(m) {
 		return nil
 	}
 	return reason.New("task/meeting-attend", m.ID)
@@ -165,6 +188,10 @@ func (meetingSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 		if b, ok := decodeFields[meeting.SignBody](r); ok {
 			return reason.New("record/meeting-sign", b.Meeting)
 		}
+	case meeting.KindAddendum:
+		if b, ok := decodeFields[meeting.AddendumBody](r); ok {
+			return reason.New("record/meeting-addendum", b.Meeting)
+		}
 	}
 	return nil
 }
@@ -193,6 +220,12 @@ func (meetingSubject) readNews(r *newsReader, n News, kind string, ref history.R
 		m, _ := meetings.Get(b.Meeting)
 		if last, _ := m.Latest(); m.Final && last.Record == n.ID {
 			r.notify(n, WhyAll, m.ID, reason.New("news/meeting-final", m.ID))
+		}
+	case meeting.KindAddendum:
+		b, _ := decodeFields[meeting.AddendumBody](r.Load(ref))
+		all, _ := r.State.Meetings.Addenda.Get(b.Meeting)
+		if slices.ContainsFunc(all.Signed, func(a meeting.Addendum) bool { return a.Record == n.ID }) {
+			r.notify(n, WhyAll, b.Meeting, reason.New("news/meeting-addendum", b.Meeting))
 		}
 	}
 }

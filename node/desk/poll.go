@@ -128,6 +128,8 @@ func pollOutcome(s *coop.State, p proposal.Proposal) *reason.Reason {
 		return reason.New("news/run-off", p.ID)
 	case poll.End == proposal.EndNoKey || poll.End == proposal.EndTooFew || poll.End == proposal.EndUnopened:
 		return reason.New("news/uncounted", p.ID)
+	case poll.Conduct.Applies && poll.LeftUndecided():
+		return reason.New("news/undecided", p.ID)
 	case !poll.Type.Motion() && p.Status != proposal.StatusWithdrawn:
 		return reason.New("news/poll-ended", p.ID)
 	}

@@ -55,14 +55,26 @@ func (d *Desk) ItemTimes(p proposal.Proposal) (noticeEnd, closing time.Time, req
 	return time.UnixMilli(min(end, record.MaxTime)), time.UnixMilli(min(at, record.MaxTime)), requested
 }
 
-// VotingStopped reports whether the chair and the secretary have ended the vote on p, and only the tellers' close is
-// missing. A request that the tellers will not follow yet stops nobody from voting.
+// VotingStopped reports whether a meeting has ended the vote on p, and only the tellers' close is missing. A request
+// that the tellers will not follow yet stops nobody from voting, nor does a count before the end of the notice.
 func (d *Desk) VotingStopped(p proposal.Proposal) bool {
-	if item, _ := d.State.Proposals.Items.Get(p.ID); !item.Close.Agreed() || p.Status != proposal.StatusOpen {
+	item, _ := d.State.Proposals.Items.Get(p.ID)
+	if !item.Concluded() || p.Status != proposal.StatusOpen {
 		return false
 	}
+	poll := d.State.Proposals.PollOf(p.ID)
 	noticeEnd, _, requested := d.ItemTimes(p)
-	return requested && !d.Now.Before(noticeEnd)
+	return (requested || poll.Conduct.Applies && poll.Procedure.InRoom) && !d.Now.Before(noticeEnd)
+}
+
+// VotesToConfirm returns the latest request to end an item that someone other than me signed, and its directors' votes.
+func VotesToConfirm(item proposal.Item, me record.ID) (request record.ID, votes []proposal.NamedVote) {
+	for _, s := range item.Close.Waiting {
+		if s.By != me {
+			request, votes = s.Record, proposal.SignedBody[proposal.ConcludeBody](s.Body).Votes
+		}
+	}
+	return request, votes
 }
 
 func (roomSubject) searchable(d *Desk) (ids []record.ID) {
@@ -100,6 +112,12 @@ func (d *Desk) roomSignTasks() (list TaskList) {
 			ask(item.Close, m.Signs(d.Me.ID), Task{What: reason.New("task/room-close", id), Proposal: &p})
 			ask(item.Count, s.CheckScrutineer(people, d.Me.ID, p) == nil,
 				Task{What: reason.New("task/room-count", id), Proposal: &p})
+		}
+	}
+	for _, p := range d.Open() {
+		if item, _ := s.Items.Get(p.ID); item.Count.Agreed() && s.CheckWitness(people, d.Me.ID, *p) == nil {
+			key := dismissKey(TaskRoomSign, item.Demanded)
+			list.addUpTo(maxMeetingTasks, Task{What: reason.New("task/room-witness", p.ID), Proposal: p, Dismiss: key})
 		}
 	}
 	return list
@@ -150,6 +168,13 @@ func roomTarget(r *record.Record) (id record.ID, what *reason.Reason) {
 	case proposal.KindDemand:
 		b, _ := decodeFields[proposal.ItemBody](r)
 		return b.Poll, reason.New("record/room-demand", b.Poll)
+	case proposal.KindWitness:
+		b, _ := decodeFields[proposal.WitnessBody](r)
+		return b.Poll, reason.New("record/room-witness", b.Poll)
+	case proposal.KindNotice:
+		if b, _ := decodeFields[proposal.NoticeBody](r); len(b.Polls) > 0 {
+			return b.Notice, reason.New("record/room-notice", b.Polls)
+		}
 	}
 	return id, nil
 }
@@ -178,6 +203,12 @@ func (roomSubject) readNews(r *newsReader, n News, kind string, ref history.Ref)
 		r.readRoll(n, r.State.Proposals.RollOf(id))
 	case item.Count.Record == n.ID:
 		r.notify(n, WhyAll, id, reason.New("news/room-count", id, item.Count.Signers))
+	case item.Close.Record == n.ID:
+		if _, ok := r.State.Proposals.RecordedVote(r.State.Proposals.PollOf(id), r.Me.ID); ok {
+			r.notify(n, WhyYours, id, reason.New("news/room-recorded", item.Close.Signers, id))
+		}
+	case kind == proposal.KindWitness, r.State.Proposals.PollOf(id).Conduct.Nominated == n.ID:
+		r.notify(n, WhyAll, id, reason.New("news/room-act", n.by, what))
 	case item.Demanded == n.ID:
 		r.notify(n, WhyAll, id, reason.New("news/room-demanded", id))
 	case kind == proposal.KindFloorAmend, kind == proposal.KindDrop:

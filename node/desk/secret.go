@@ -33,12 +33,13 @@ func (secretSubject) taskSources() []taskSource {
 // AwaitsVote reports whether p lacks the user's vote and is ready to take it.
 func (d *Desk) AwaitsVote(p proposal.Proposal) bool {
 	s := d.State.Proposals
-	return s.Asked(p, d.Me.ID) && (!s.PollOf(p.ID).Encrypted() || d.Coop.CheckSecretVoting(p.ID) == nil)
+	return s.Asked(p, d.Me.ID) && !d.VotingStopped(p) &&
+		(!s.PollOf(p.ID).Encrypted() || d.Coop.CheckSecretVoting(p.ID) == nil)
 }
 
 // CheckSecretBallot returns why the user cannot cast a ballot for voter in the secret poll p now, or nil.
 func (d *Desk) CheckSecretBallot(p proposal.Proposal, voter record.ID) error {
-	if d.VotingStopped(p) {
+	if d.VotingStopped(p) && !d.State.Proposals.PollOf(p.ID).Procedure.InRoom {
 		return reason.New("room/concluded")
 	}
 	return cmp.Or(d.CheckEntitled(p), d.Coop.CheckSecretVoting(p.ID),

@@ -23,6 +23,8 @@ var upgradeSummaries = []struct {
 	{member.TwoWayCosts, reason.New("adopt/declined-refunds")},
 	{member.LastVoter, reason.New("adopt/last-voter")},
 	{member.ExpiringData, reason.New("adopt/expiring-data")},
+	{member.FairMeetings, reason.New("adopt/fair-meetings")},
+	{member.FairMeetings, reason.New("adopt/opposed-elections")},
 	{member.KeptBylaws, reason.New("adopt/kept-bylaws")},
 }
 

@@ -9,6 +9,8 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/tally"
 	"coop/crdt/text"
 )
 
@@ -37,6 +39,19 @@ func seatRole(name string) string {
 	return role[:min(len(role), member.MaxRoleLen-len(hash))] + hash
 }
 
+// decider returns the name of the board that decides t, or "". A board's meeting decides whatever a board can.
+func (w OpenProposal) decider(a *Author, t proposal.Terms) string {
+	if w.Board != "" || w.ByMembers || !t.Type.Motion() && !fills(t) {
+		return w.Board
+	}
+	return a.State.Proposals.BoardOfMeeting(t.Meeting)
+}
+
+func fills(t proposal.Terms) bool {
+	_, ok := proposal.FillOf(t.Effects)
+	return ok
+}
+
 // fitToBoard has the named board decide t, if there is a name. It also completes an election to a board.
 func (a *Author) fitToBoard(name string, t *proposal.Terms) error {
 	if name == "" {
@@ -48,8 +63,12 @@ func (a *Author) fitToBoard(name string, t *proposal.Terms) error {
 	if err := cmp.Or(people.Need(member.Boards), err); err != nil {
 		return err
 	}
+	elects := fills(*t) && t.Meeting != record.ID{} && people.Has(member.FairMeetings)
+	if elects && t.Type == tally.TypeElect {
+		t.Type, t.Top = tally.TypeApprove, max(1, t.Seats)
+	}
 	for _, e := range t.Effects {
-		if spec, _ := findEffectSpec(e.Kind); !slices.Contains(b.Powers, e.Kind) {
+		if spec, _ := findEffectSpec(e.Kind); !elects && !slices.Contains(b.Powers, e.Kind) {
 			return reason.New("board/no-power", b.Name, spec.menuTitle())
 		}
 	}

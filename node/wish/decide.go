@@ -39,6 +39,8 @@ type OpenProposal struct {
 	Follows string `json:"follows,omitempty"` // the id of an earlier poll; an election defaults to its nominations
 	Meeting string `json:"meeting,omitempty"` // the id of the meeting that it belongs to
 	Board   string `json:"board,omitempty"`   // the name of the board that decides it in place of the members
+	// whether the members decide it, although its meeting is that of a board
+	ByMembers bool `json:"by_members,omitempty"`
 
 	// the deadline in place of days, such as "2027-01-14 18:00"; a day alone means its last minute
 	Closes   string `json:"closes,omitempty"`
@@ -118,7 +120,7 @@ func (w OpenProposal) terms(a *Author) (d proposal.Terms, err error) {
 	if err := a.readPoll(w, &d); err != nil {
 		return d, err
 	}
-	if err := a.fitToBoard(w.Board, &d); err != nil {
+	if err := a.fitToBoard(w.decider(a, d), &d); err != nil {
 		return d, err
 	}
 	if err := a.checkEffectsApply(d.Effects); err != nil {

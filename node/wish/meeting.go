@@ -3,6 +3,7 @@ package wish
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"coop/crdt/meeting"
@@ -22,6 +23,7 @@ type CallMeeting struct {
 	Chair     string `json:"chair,omitempty"` // a name or ID; the user by default
 	Secretary string `json:"secretary"`       // a name or ID
 	End       string `json:"end,omitempty"`   // a time such as "21:00", or a date and time; 3 hours later by default
+	Board     string `json:"board,omitempty"` // the name of the board that meets; by default, all members do
 }
 
 func (w CallMeeting) Statements(a *Author) ([]Statement, error) {
@@ -41,7 +43,11 @@ func (w CallMeeting) Statements(a *Author) ([]Statement, error) {
 	case w.Secretary == "":
 		return nil, reason.New("meeting/one-signer")
 	}
-	b.Start, b.End = start, end
+	if b.Start, b.End, b.Board = start, end, text.Line(w.Board); b.Board != "" {
+		if err := a.State.People.Need(member.FairMeetings); err != nil {
+			return nil, err
+		}
+	}
 	if b.Chair, b.Secretary, err = a.findTwo(cmp.Or(w.Chair, a.Me.ID.String()), w.Secretary); err != nil {
 		return nil, err
 	}
@@ -169,4 +175,33 @@ func (w WriteMinutes) Statements(a *Author) ([]Statement, error) {
 		return nil, err
 	}
 	return EditText{Draft: m.Doc.String(), Text: w.Text}.Statements(a)
+}
+
+// CorrectMinutes adds a dated correction to final minutes, as the chair or the secretary. Both must sign the same text.
+type CorrectMinutes struct {
+	Meeting string `json:"meeting"`
+	Text    string `json:"text,omitempty"`    // in Markdown
+	Confirm string `json:"confirm,omitempty"` // the ID of the other officer's correction, to sign that instead
+}
+
+func (w CorrectMinutes) Statements(a *Author) ([]Statement, error) {
+	m, err := desk.FindMeeting(a.State, w.Meeting)
+	if err := cmp.Or(a.State.People.Need(member.FairMeetings), err); err != nil {
+		return nil, err
+	}
+	typed := text.Lines(strings.ReplaceAll(w.Text, "\r\n", "\n"))
+	b := meeting.AddendumBody{Meeting: m.ID, Text: strings.TrimSpace(typed)}
+	if w.Confirm == "" {
+		return fieldStatement(meeting.KindAddendum, b), nil
+	} else if w.Text != "" {
+		return nil, reason.New("room/confirm-alone")
+	}
+	id, err := a.FindRecord(w.Confirm)
+	all, _ := a.State.Meetings.Addenda.Get(m.ID)
+	for _, waiting := range all.Waiting {
+		if b.Text = waiting.Text; waiting.Record == id {
+			return fieldStatement(meeting.KindAddendum, b), nil
+		}
+	}
+	return nil, cmp.Or(err, error(reason.New("room/not-waiting")))
 }

@@ -47,7 +47,8 @@ func (w CastBallot) Statements(a *Author) ([]Statement, error) {
 	if poll.Type.Stance(marks) == tally.InFavour || len(poll.Choices) > 0 {
 		err = checkRulesKnown(proposal.AllEffects(p.Effects, poll.Choices)...)
 	}
-	if err := cmp.Or(err, a.CheckEntitled(p), poll.CheckBallot(marks, why), a.checkVotingGoesOn(p)); err != nil {
+	err = cmp.Or(err, a.CheckEntitled(p), poll.CheckBallot(marks, why))
+	if err := cmp.Or(err, a.checkVotingGoesOn(p), a.checkStillStanding(poll, marks)); err != nil {
 		return nil, err
 	}
 	if poll.Procedure.Secret {
@@ -67,12 +68,16 @@ func (a *Author) newBallotReader(poll proposal.Poll) ballotReader {
 	return ballotReader{poll, desk.ChoiceNames(desk.NewLabels(a.State), poll.Choices, desk.FormatSlot)}
 }
 
-func (b ballotReader) marks(choices []string) ([]int, error) {
+func (b ballotReader) marks(choices []string) (marks []int, err error) {
 	shape := b.poll.Type.Shape()
 	if shape == tally.One {
 		return b.answer(choices)
 	}
-	choices = b.splitLists(choices)
+	if choices = b.splitLists(choices); b.poll.Conduct.Opposable {
+		if choices, err = b.opposedChoices(choices); err != nil {
+			return nil, err
+		}
+	}
 	if len(choices) == 1 && strings.EqualFold(choices[0], noOption) {
 		if _, err := b.option(choices[0]); err != nil {
 			choices = nil
@@ -81,7 +86,6 @@ func (b ballotReader) marks(choices []string) ([]int, error) {
 	if shape == tally.Numbers || b.poll.Type == tally.TypeRank {
 		return b.numbers(choices)
 	}
-	var marks []int
 	for _, typed := range choices {
 		option, err := b.option(typed)
 		if err != nil {

@@ -49,6 +49,10 @@ func (a *Author) signPair(kind string, pair proposal.Pair, body []byte) ([]State
 type ConcludeItem struct {
 	Proposal string `json:"proposal"`
 	Revision int    `json:"revision,omitempty"` // if set, the command is refused after a further amendment
+	// at a board's meeting, the votes that were cast in the room. By default, those that the other officer has signed
+	Votes   []DirectorVote `json:"votes,omitempty"`
+	Papers  []string       `json:"papers,omitempty"`  // in their place, a secret vote on paper, each total as CHOICE=N
+	Confirm string         `json:"confirm,omitempty"` // if set, the other officer's votes must be those in this record
 }
 
 func (w ConcludeItem) Statements(a *Author) ([]Statement, error) {
@@ -59,11 +63,15 @@ func (w ConcludeItem) Statements(a *Author) ([]Statement, error) {
 	if _, _, requested := a.ItemTimes(p); requested {
 		return nil, reason.New("room/concluded")
 	}
-	if q := a.State.Proposals.QuorumOfItem(a.State.People, p); !q.Met() {
+	// Too few ballots are no reason to refuse: the preview shows them, and the item then ends undecided.
+	if q := a.State.Proposals.Attendance(a.State.People, p); !q.Met() && !poll.BoardItem(p) {
 		return nil, reason.New("room/inquorate", q.Counted, q.Needed)
 	}
 	item, _ := a.State.Proposals.Items.Get(p.ID)
 	b := proposal.ConcludeBody{Poll: p.ID, Revision: poll.Revision}
+	if b.Votes, err = w.namedVotes(a, poll, item); err != nil {
+		return nil, err
+	}
 	return a.signPair(proposal.KindConclude, item.Close, record.MarshalFields(b))
 }
 
@@ -138,6 +146,9 @@ type NominateCandidate struct {
 func (w NominateCandidate) Statements(a *Author) ([]Statement, error) {
 	p, _, err := a.findItem(w.Proposal, 0)
 	m, unknown := desk.FindMember(a.State, cmp.Or(w.Person, a.Me.ID.String()))
+	if err == nil && a.VotingStopped(p) {
+		err = reason.New("room/no-nominations")
+	}
 	b := proposal.NominateBody{Poll: p.ID, Person: m.ID, Withdraw: w.Withdraw}
 	return fieldStatement(proposal.KindNominate, b), cmp.Or(err, unknown)
 }
@@ -161,7 +172,7 @@ func (w VoteByProxy) Statements(a *Author) ([]Statement, error) {
 		return nil, err
 	}
 	marks, err := a.newBallotReader(poll).marks(w.Choices)
-	if poll.Procedure.Secret && err == nil {
+	if err = cmp.Or(err, a.checkStillStanding(poll, marks)); poll.Procedure.Secret && err == nil {
 		return a.secretBallot(p.ID, grantor.ID, marks, text.Line(w.Reason))
 	}
 	return fieldStatement(proposal.KindProxyBallot, proposal.ProxyBallotBody{
@@ -172,10 +183,13 @@ func (w VoteByProxy) Statements(a *Author) ([]Statement, error) {
 
 // checkVotingGoesOn refuses a ballot once a meeting has ended the vote.
 func (a *Author) checkVotingGoesOn(p proposal.Proposal) error {
-	if a.VotingStopped(p) {
-		return reason.New("room/concluded")
+	switch {
+	case !a.VotingStopped(p):
+		return nil
+	case a.State.Proposals.PollOf(p.ID).Procedure.InRoom:
+		return reason.New("vote/in-room")
 	}
-	return nil
+	return reason.New("room/concluded")
 }
 
 func narrowMarks(marks []int) (all []uint16) {
@@ -185,7 +199,7 @@ func narrowMarks(marks []int) (all []uint16) {
 	return all
 }
 
-// DemandVote asks for a vote in the app in place of the one that was counted in a meeting's room.
+// DemandVote disputes a count in a meeting's room, and asks for a vote in the app.
 type DemandVote struct {
 	Proposal string `json:"proposal"`
 }

@@ -82,6 +82,10 @@ type SignCount struct {
 	Lot      uint32   `json:"lot,omitempty"`      // a number that was drawn in the room, to break ties
 	Confirm  string   `json:"confirm,omitempty"`  // the ID of another scrutineer's count, to sign that instead
 	Revision int      `json:"revision,omitempty"` // if set, the count is refused after a further amendment
+
+	None    uint32 `json:"none,omitempty"`    // the votes for none of the candidates; voters includes them
+	Blank   uint32 `json:"blank,omitempty"`   // the blank papers; those in a BLT file are added
+	Spoiled uint32 `json:"spoiled,omitempty"` // the spoiled papers
 }
 
 func (w SignCount) Statements(a *Author) ([]Statement, error) {
@@ -92,12 +96,18 @@ func (w SignCount) Statements(a *Author) ([]Statement, error) {
 	switch err := cmp.Or(err, s.CheckScrutineer(people, a.Me.ID, p)); {
 	case err != nil:
 		return nil, err
-	case w.Confirm != "" && len(w.Totals)+len(w.BLT)+len(w.Papers)+len(w.RunOff) > 0:
+	case w.Confirm != "" && len(w.Totals)+len(w.BLT)+len(w.Papers)+len(w.RunOff) > 0,
+		w.Confirm != "" && w.None|w.Blank|w.Spoiled > 0:
 		return nil, reason.New("room/confirm-alone")
 	case w.Confirm != "":
 		return a.countersign(proposal.KindCount, item.Count, w.Confirm)
 	}
 	b, err := w.body(a.newBallotReader(poll))
+	if !people.Has(member.FairMeetings) {
+		if b.Blank = 0; w.None|w.Blank|w.Spoiled > 0 {
+			err = people.Need(member.FairMeetings)
+		}
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -119,17 +129,24 @@ func (w SignCount) Statements(a *Author) ([]Statement, error) {
 
 // body returns the votes of the first round.
 func (w SignCount) body(r ballotReader) (b proposal.CountBody, err error) {
-	b = proposal.CountBody{Poll: r.poll.ID, Revision: r.poll.Revision, OnPaper: w.OnPaper, Voters: w.Voters}
+	b = proposal.CountBody{
+		Poll: r.poll.ID, Revision: r.poll.Revision, OnPaper: w.OnPaper || w.Blank|w.Spoiled > 0, Voters: w.Voters,
+		None: w.None, Blank: w.Blank, Spoiled: w.Spoiled,
+	}
 	var votes []tally.Vote
 	switch ranked := r.poll.Type.Shape() == tally.Ranks; {
-	case ranked != (w.BLT+w.Papers != ""), ranked == (len(w.Totals) > 0), w.BLT != "" && w.Papers != "",
-		(r.poll.Type == tally.TypeApprove) != (w.Voters > 0):
+	case ranked && w.BLT+w.Papers == "" && len(w.Totals) == 0 && w.None > 0: // every paper was for none
+		votes, b.None = []tally.Vote{{Copies: int(w.None)}}, 0
+	case ranked != (w.BLT+w.Papers != ""), ranked == (len(w.Totals) > 0 || !ranked && w.None > 0),
+		w.BLT != "" && w.Papers != "", (r.poll.Type == tally.TypeApprove) != (w.Voters > 0):
 		return b, reason.New("room/count-form")
 	case !ranked:
 		b.Totals, err = r.totals(w.Totals)
 		return b, err
 	case w.BLT != "":
-		votes, err = r.papersInFile(w.BLT)
+		var blank int64
+		votes, blank, err = r.papersInFile(w.BLT)
+		b.Blank = uint32(min(int64(b.Blank)+blank, 1<<31))
 	default:
 		votes, err = r.typedPapers(w.Papers)
 	}
@@ -206,14 +223,14 @@ func (r ballotReader) typedPapers(lines string) (all []tally.Vote, err error) {
 	return all, nil
 }
 
-// papersInFile reads a BLT file, whose candidates are matched by name. Blank papers are left out.
-func (r ballotReader) papersInFile(text string) (all []tally.Vote, err error) {
+// papersInFile reads a BLT file, whose candidates are matched by name. It counts the blank papers apart.
+func (r ballotReader) papersInFile(text string) (all []tally.Vote, blank int64, err error) {
 	file, err := blt.Parse(text)
 	if err == nil {
 		_, _, err = file.Contest(r.poll.Type)
 	}
 	if err != nil {
-		return nil, err
+		return nil, 0, err
 	}
 	for _, ballot := range file.Ballots {
 		var choices []string
@@ -228,11 +245,13 @@ func (r ballotReader) papersInFile(text string) (all []tally.Vote, err error) {
 		}
 		marks, err := r.marks(choices)
 		if err != nil {
-			return nil, reason.New("room/paper", ballot.Line, err)
+			return nil, 0, reason.New("room/paper", ballot.Line, err)
 		}
-		if len(choices) > 0 && ballot.Copies > 0 {
+		if len(choices) == 0 {
+			blank += int64(ballot.Copies)
+		} else if ballot.Copies > 0 {
 			all = append(all, tally.Vote{Marks: marks, Copies: ballot.Copies})
 		}
 	}
-	return all, nil
+	return all, blank, nil
 }

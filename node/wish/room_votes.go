@@ -1,0 +1,118 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/internal/parse"
+	"coop/node/desk"
+)
+
+// DirectorVote is how one member of a board voted in the room.
+type DirectorVote struct {
+	Director string   `json:"director"` // a name or ID
+	Choices  []string `json:"choices"`  // as in a ballot
+	Reason   string   `json:"reason,omitempty"`
+}
+
+// namedVotes returns the votes to sign. Without any in w, they are those that the other officer has signed.
+func (w ConcludeItem) namedVotes(
+	a *Author, poll proposal.Poll, item proposal.Item,
+) (all []proposal.NamedVote, err error) {
+	switch id, votes := desk.VotesToConfirm(item, a.Me.ID); {
+	case len(w.Papers) > 0 && len(w.Votes) > 0:
+		return nil, reason.New("board/papers")
+	case len(w.Papers) > 0:
+		return a.newBallotReader(poll).papers(w.Papers)
+	case w.Confirm != "" && !parse.MatchesID(id, w.Confirm):
+		return nil, reason.New("room/not-waiting")
+	case w.Votes == nil:
+		return votes, nil
+	}
+	for _, v := range w.Votes {
+		m, unknown := desk.FindMember(a.State, v.Director)
+		marks, err := a.newBallotReader(poll).marks(v.Choices)
+		if err := cmp.Or(unknown, err); err != nil {
+			return nil, err
+		}
+		if slices.ContainsFunc(all, func(o proposal.NamedVote) bool { return o.Director == m.ID }) {
+			return nil, reason.New("choice/twice", m.Name)
+		}
+		all = append(all, proposal.NamedVote{Director: m.ID, Marks: narrowMarks(marks), Reason: text.Line(v.Reason)})
+	}
+	slices.SortFunc(all, func(x, y proposal.NamedVote) int { return x.Director.Compare(y.Director) })
+	return all, nil
+}
+
+// maxBoardPapers is more than any board has seats.
+const maxBoardPapers = 100
+
+// papers reads CHOICE=N as that many votes without a name. They are sorted, so that both officers sign the same.
+func (b ballotReader) papers(totals []string) (all []proposal.NamedVote, err error) {
+	for _, typed := range totals {
+		at := strings.LastIndex(typed, "=")
+		n, ok := parse.Int[int](typed[at+1:])
+		if at < 0 || !ok || n < 0 {
+			return nil, reason.New("room/total", typed[at+1:])
+		}
+		marks, err := b.marks([]string{typed[:at]})
+		if err != nil {
+			return nil, err
+		} else if n > maxBoardPapers-len(all) {
+			return nil, reason.New("room/cast", n, maxBoardPapers)
+		}
+		all = append(all, slices.Repeat([]proposal.NamedVote{{Marks: narrowMarks(marks)}}, n)...)
+	}
+	slices.SortFunc(all, func(x, y proposal.NamedVote) int { return slices.Compare(x.Marks, y.Marks) })
+	return all, nil
+}
+
+// WitnessCount confirms a count that demands have suspended, as a member who was in the room.
+type WitnessCount struct {
+	Proposal string `json:"proposal"`
+}
+
+func (w WitnessCount) Statements(a *Author) ([]Statement, error) {
+	p, _, err := a.findItem(w.Proposal, 0)
+	item, _ := a.State.Proposals.Items.Get(p.ID)
+	return fieldStatement(proposal.KindWitness, proposal.WitnessBody{Poll: p.ID, Count: item.Count.Record}), err
+}
+
+// checkStillStanding refuses a ballot that would be lost, because everyone whom it marks has withdrawn.
+func (a *Author) checkStillStanding(poll proposal.Poll, marks []int) error {
+	var gone []record.ID
+	for _, option := range marks {
+		if !slices.Contains(poll.Procedure.StoodDown, option) {
+			return nil
+		}
+		gone = append(gone, poll.Choices[option].Person)
+	}
+	if gone == nil {
+		return nil
+	}
+	return reason.New("vote/stood-down", gone)
+}
+
+// opposedChoices reads "no" in an election as none of the candidates, and "yes" as the only one.
+func (b ballotReader) opposedChoices(choices []string) ([]string, error) {
+	unnamed := func(word string) func(string) bool {
+		return func(typed string) bool {
+			_, err := b.option(typed)
+			return err != nil && strings.EqualFold(typed, word)
+		}
+	}
+	switch {
+	case len(choices) > 1 && slices.ContainsFunc(choices, unnamed(noOption)):
+		return nil, reason.New("choice/none-alone")
+	case len(choices) == 1 && unnamed("no")(choices[0]):
+		return nil, nil
+	case len(choices) == 1 && len(b.names) == 1 && unnamed("yes")(choices[0]):
+		return []string{"#1"}, nil
+	}
+	return choices, nil
+}
