@@ -168,6 +168,8 @@ type (
 		// its content, if the poll is not simple or was amended. Option is "ballot" if it marks options, and
 		// "secret" if it is encrypted; it then has no marks or choices
 		Ballot *Ballot `json:"ballot,omitempty"`
+		// whether a board's chair and secretary recorded it from the room. Its ID is then that of their signature
+		Recorded bool `json:"recorded,omitempty"`
 	}
 
 	// Draft is a text that all members can edit. Only its id, title and owner appear in lists.
@@ -345,7 +347,9 @@ func (v *View) fillMine(out *Mine, p proposal.Proposal) {
 	poll := proposals.PollOf(p.ID)
 	if why := v.tryVoting(p, poll); why != nil {
 		out.NoVote = v.localize(reason.Of(why))
-	} else if !proposals.AcceptsVotes(p.ID) {
+	} else if proposals.AfterConclusion(p, poll, v.Me.ID) {
+		out.NoVote = v.localize(reason.New("room/concluded"))
+	} else if !proposals.AcceptsVotes(p.ID) && (!proposals.JoinsRoom(poll, v.Me.ID) || v.VotingStopped(p)) {
 		out.NoVote = v.localize(reason.New("vote/closed"))
 	}
 	out.Amend = out.NoVote == nil && proposals.Amendable(p) == nil
@@ -557,13 +561,21 @@ func (v *View) ownRelation(p proposal.Proposal) *Mine {
 // fillVotes lists the votes and the silent voters. If abridged, a counted vote is listed only if it gives a reason.
 func (v *View) fillVotes(out *Proposal, p proposal.Proposal, abridged bool) {
 	writer := newBallotWriter(v, p.ID)
-	if writer.poll.Procedure.InRoom {
-		return // papers have no names, and no signed ballot counts
-	}
 	for _, voter := range p.Voters {
+		if c := writer.poll.Conduct; writer.poll.Procedure.InRoom && !(c.Reopened && c.WasAbsent(voter)) {
+			continue // papers have no names, and replace the signed ballots
+		}
 		ballot, voted := v.State.Proposals.Ballots.Get(proposal.BallotKey{Proposal: p.ID, Voter: voter})
 		if voted && writer.poll.Revision > 1 {
 			_, voted = v.State.Proposals.Voted(p.ID, voter)
+		}
+		if vote, ok := v.State.Proposals.RecordedVote(writer.poll, voter); ok {
+			item, _ := v.State.Proposals.Items.Get(p.ID)
+			_, signed := v.State.Proposals.Voted(p.ID, voter)
+			out.Votes, voted = append(out.Votes, Vote{
+				ID: item.Close.Record, Member: v.who(voter), Option: string(vote.Option), Reason: vote.Reason,
+				Time: time.UnixMilli(vote.Time).UTC(), Replaced: signed, Ballot: writer.ballot(vote), Recorded: true,
+			}), true
 		}
 		if _, proxied := writer.poll.HolderFor(voter); !voted && !proxied && !slices.Contains(p.Gone, voter) {
 			out.Silent = append(out.Silent, v.who(voter))

@@ -29,8 +29,9 @@ type (
 		Title  string    `json:"title"`
 		Start  time.Time `json:"start"`
 		Place  string    `json:"place,omitempty"`
-		Status string    `json:"status"` // upcoming, unsigned (it has begun), signed or cancelled
-		End    time.Time `json:"end"`    // three hours after the start, unless the notice says otherwise
+		Status string    `json:"status"`          // upcoming, unsigned (it has begun), signed or cancelled
+		End    time.Time `json:"end"`             // three hours after the start, unless the notice says otherwise
+		Board  string    `json:"board,omitempty"` // the board that meets; absent for a meeting of the members
 	}
 
 	// Meeting is a meeting with everything that belongs to it.
@@ -61,7 +62,7 @@ type (
 		Comments     []Comment  `json:"comments"`
 		MoreComments int        `json:"more_comments,omitempty"`
 		Minuted      bool       `json:"minuted"` // whether its notice, status and signatures are committed
-		// what the user can do: attend, withdraw, sign, appoint, cancel, move or list (those present)
+		// what the user can do: attend, withdraw, sign, appoint, cancel, move, correct or list (those present)
 		Actions []string `json:"actions"`
 
 		Attachments []Attachment `json:"attachments,omitempty"`
@@ -72,6 +73,17 @@ type (
 		Scrutineers  []Who            `json:"scrutineers,omitempty"`
 		List         *AttendanceList  `json:"list,omitempty"` // what two of them have signed
 		ListsWaiting []AttendanceList `json:"lists_waiting,omitempty"`
+
+		Addenda        []MeetingAddendum `json:"addenda,omitempty"`         // its minutes' corrections, oldest first
+		AddendaWaiting []MeetingAddendum `json:"addenda_waiting,omitempty"` // those that have one signature
+	}
+
+	// MeetingAddendum is a correction of final minutes.
+	MeetingAddendum struct {
+		Record  record.ID `json:"record"` // its latest signature
+		Time    time.Time `json:"time"`
+		Text    string    `json:"text"` // in Markdown
+		Signers []Who     `json:"signers"`
 	}
 
 	// MeetingChange is a new notice of a meeting.
@@ -105,7 +117,7 @@ func listMeetings(v *View, q MeetingsQ) (out MeetingsA, err error) {
 
 func (v *View) meetingSummary(m meeting.Meeting) MeetingSummary {
 	out := MeetingSummary{ID: m.ID, Title: m.Title, Start: *timeOf(m.Start), Place: m.Place, Status: "upcoming"}
-	out.End = *timeOf(v.MeetingEnd(m))
+	out.End, out.Board = *timeOf(v.MeetingEnd(m)), v.State.Proposals.BoardOfMeeting(m.ID)
 	switch {
 	case m.Cancelled:
 		out.Status = "cancelled"
@@ -129,7 +141,7 @@ func (v *View) MeetingOutline(q IDQ) (Meeting, error) {
 		out.Result.Sealed = v.isSealed(poll)
 		if item, ok := v.State.Proposals.Items.Get(p.ID); ok {
 			stage, _ := itemView{View: v, p: p, poll: poll, item: item}.stage()
-			out.Item = &AgendaItem{Stage: stage}
+			out.Item = &AgendaItem{Stage: stage, Lapses: v.State.Proposals.Lapses(v.State.People, p)}
 			if len(item.Count.Waiting) > 0 {
 				return v.proposal(p)
 			}
@@ -174,7 +186,7 @@ func describeMeeting(v *View, q IDQ, describe func(proposal.Proposal) Proposal) 
 func fillNotices(v *View, out *Meeting, m meeting.Meeting) {
 	a, _ := v.State.Proposals.Assemblies.Get(m.ID)
 	noticed := time.UnixMilli(v.recordTime(cmp.Or(a.Advanced, m.ID))).UTC()
-	out.ShortNotice = m.Open() && out.Start.Before(noticed.AddDate(0, 0, out.NoticeDays))
+	out.ShortNotice = m.Open() && out.Board == "" && out.Start.Before(noticed.AddDate(0, 0, out.NoticeDays))
 	for i := 1; i < len(a.Notices); i++ {
 		id := a.Notices[i].Record
 		change := MeetingChange{Record: id, Time: time.UnixMilli(v.recordTime(id)).UTC()}
@@ -204,12 +216,18 @@ func fillMeetingTexts(v *View, out *Meeting, m meeting.Meeting) {
 			Outdated: !s.Agrees(current),
 		})
 	}
+	describe := func(a meeting.Addendum) MeetingAddendum {
+		signed := time.UnixMilli(v.recordTime(a.Record)).UTC()
+		return MeetingAddendum{a.Record, signed, visible(a.Text), v.whos(a.Signers)}
+	}
+	all, _ := v.State.Meetings.Addenda.Get(m.ID)
+	out.Addenda, out.AddendaWaiting = appendEach(nil, all.Signed, describe), appendEach(nil, all.Waiting, describe)
 }
 
 func fillAttendance(v *View, out *Meeting, m meeting.Meeting) {
 	present := v.PresentAt(m)
 	out.Attendees = v.whosByName(v.State.Meetings.Attendees(m.ID))
-	out.Proxies = v.State.People.Bylaws.Number(member.ProxyMax) > 0
+	out.Proxies = v.State.People.Bylaws.Number(member.ProxyMax) > 0 && out.Board == ""
 	if !m.Final {
 		v.State.CountAttendance(&m, present)
 	}
@@ -223,6 +241,9 @@ func fillAttendance(v *View, out *Meeting, m meeting.Meeting) {
 
 func meetingActions(v *View, m meeting.Meeting) []string {
 	actions := []string{}
+	if v.State.People.Has(member.FairMeetings) && m.MayCorrect(v.State.People, v.Me.ID) {
+		return []string{"correct"}
+	}
 	if !m.Open() || v.Me.ID == (record.ID{}) || v.Me.MayWrite(meeting.KindAttend) != nil {
 		return actions
 	}
@@ -234,7 +255,7 @@ func meetingActions(v *View, m meeting.Meeting) []string {
 		"sign":    m.Signs(v.Me.ID) && v.Now.UnixMilli() >= m.Start,
 		"appoint": organises, "cancel": organises && len(m.Signatures) == 0 && !polls.WasHeld(m.ID),
 		"move": decides && m.MayMove(people, v.Me) && len(m.Signatures) == 0,
-		"list": decides && v.TakesAttendance(m) && v.Me.Holds(member.Scrutineer),
+		"list": decides && v.TakesAttendance(m) && v.Me.Holds(member.Scrutineer) && polls.BoardOfMeeting(m.ID) == "",
 	} {
 		if allowed {
 			actions = append(actions, action)

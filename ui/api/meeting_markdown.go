@@ -2,6 +2,7 @@ package api
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"coop/crdt/text"
@@ -36,7 +37,7 @@ func (m MeetingMinutes) markdown() string {
 		b.WriteString("|\n")
 	}
 	fmt.Fprintf(&b, "# %s\n\n%s.\n", plain(m.Heading), plain(m.Notice))
-	for _, p := range m.Parts {
+	for _, p := range slices.Concat(m.Parts, m.Addenda) {
 		if p.Heading != "" {
 			fmt.Fprintf(&b, "\n## %s\n", plain(p.Heading))
 		}

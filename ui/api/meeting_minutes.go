@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -30,6 +31,10 @@ type (
 		Markdown string         `json:"markdown"` // all of the above as one document
 
 		Excerpt bool `json:"excerpt,omitempty"` // whether the audit file leaves out erasable text
+
+		// the later results and the corrections, oldest first. Once the minutes are final, only these and the audit
+		// file's figures change
+		Addenda []MinutesPart `json:"addenda,omitempty"`
 	}
 
 	// MinutesPart is one section of a meeting's minutes.
@@ -118,23 +123,44 @@ func writeMinutes(v *View, q IDQ, evidence []byte) (out MeetingMinutes, err erro
 		Notice: v.label(minutesStatus(m)), Records: v.Coop.History().Len(), SHA256: hex.EncodeToString(sum[:]),
 		Excerpt: v.State.People.Has(member.MeetingVotes),
 	}
+	var c minutesCopy
+	if row, _ := v.State.Meetings.Meetings.Get(m.ID); !row.Final {
+		c = currentMinutes(v, m)
+	} else if c, err = signedMinutes(v, row); err != nil {
+		return out, err
+	} else {
+		out.Addenda = minutesAddenda(v, m, c)
+	}
+	out.Parts = slices.Clone(c.head)
+	for _, p := range c.polls {
+		out.Parts = append(out.Parts, p.part)
+	}
+	last := c.signatures
+	last.Facts = slices.Clone(last.Facts)
+	addMinutesFact(v, &last, reason.New("meeting/label-records"), strconv.Itoa(out.Records))
+	addMinutesFact(v, &last, reason.New("meeting/label-hash"), out.SHA256)
+	out.Parts = append(out.Parts, last)
+	out.Markdown = out.markdown()
+	return out, nil
+}
+
+// currentMinutes returns the minutes as they are in v.
+func currentMinutes(v *View, m Meeting) (c minutesCopy) {
 	notes := MinutesPart{Heading: v.label(reason.New("meeting/notes")), Text: m.Text}
 	if m.Unread != nil {
 		notes.Text = m.Unread.Text
 	}
-	out.Parts = []MinutesPart{
+	c.head = []MinutesPart{
 		minutesHead(v, m), minutesAttendance(v, m), {Heading: v.label(reason.New("meeting/agenda")), Text: m.Agenda},
 	}
 	if notes.Text != m.Agenda {
-		out.Parts = append(out.Parts, notes)
+		c.head = append(c.head, notes)
 	}
 	for _, poll := range m.Polls {
-		p, _ := v.State.Proposals.Proposals.Get(poll.ID)
-		out.Parts = append(out.Parts, minutesPoll(v, v.fullProposal(p)))
+		c.polls = append(c.polls, describeMinutedPoll(v, poll.ID))
 	}
-	out.Parts = append(out.Parts, minutesSignatures(v, m, out))
-	out.Markdown = out.markdown()
-	return out, nil
+	c.signatures = minutesSignatures(v, m)
+	return c
 }
 
 func minutesStatus(m Meeting) *reason.Reason {
@@ -171,6 +197,7 @@ func dateAndTime(at time.Time) string { return at.Local().Format("2006-01-02 15:
 
 func minutesHead(v *View, m Meeting) (p MinutesPart) {
 	addMinutesFact(v, &p, reason.New("meeting/label-coop"), v.State.People.Name)
+	addMinutesFact(v, &p, reason.New("meeting/label-board"), m.Board)
 	addMinutesFact(v, &p, reason.New("meeting/label-date"), dateAndTime(m.Start))
 	if v.State.People.Has(member.MeetingVotes) {
 		addMinutesFact(v, &p, reason.New("room/label-end"), dateAndTime(m.End))
@@ -257,18 +284,30 @@ func minutesItem(v *View, p *MinutesPart, poll Proposal, item *AgendaItem) {
 	}
 	addMinutesSentence(v, p, reason.New("meeting/label-result"), item.Outcome)
 	addMinutesSentence(v, p, reason.New("meeting/label-status"), item.Next)
-	if item.InRoom {
+	if item.InRoom && item.Count != nil {
 		for _, total := range item.Count.RunOff {
 			addMinutesFact(v, p, reason.New("room/label-run-off"), total.Label+": "+strconv.Itoa(total.Votes))
 		}
 	}
-	if item.InRoom && item.Count.Lot > 0 {
+	if item.Count != nil && item.Count.Blank+item.Count.Spoiled > 0 {
+		addMinutesFact(v, p, reason.New("room/label-blank"), strconv.Itoa(item.Count.Blank))
+		addMinutesFact(v, p, reason.New("room/label-spoiled"), strconv.Itoa(item.Count.Spoiled))
+	}
+	if item.Count != nil && !item.InRoom && item.DemandsToRefer > 0 {
+		var totals []string
+		for _, total := range item.Count.Totals {
+			totals = append(totals, total.Label+": "+strconv.Itoa(total.Votes))
+		}
+		addMinutesFact(v, p, reason.New("room/label-disputed"), strings.Join(totals, "; "))
+	}
+	addMinutesFact(v, p, reason.New("room/label-witnesses"), joinNames(item.Witnesses))
+	if item.InRoom && item.Count != nil && item.Count.Lot > 0 {
 		addMinutesFact(v, p, reason.New("room/label-lot"), strconv.FormatInt(item.Count.Lot, 10))
 	}
 }
 
 func minutesPoll(v *View, poll Proposal) MinutesPart {
-	p, votes, item := minutesMotion(v, poll), votesTable(v, poll.Votes), poll.Item
+	p, votes, item := minutesMotion(v, poll), votesTable(v, poll), poll.Item
 	if item == nil {
 		addMinutesFact(v, &p, reason.New("meeting/label-result"), minutesResult(v, poll))
 	} else {
@@ -287,16 +326,16 @@ func minutesPoll(v *View, poll Proposal) MinutesPart {
 	}
 	addMinutesFact(v, &p, reason.New("meeting/label-proxies"), joinProxies(v, poll.Poll.Proxies))
 	addMinutesFact(v, &p, reason.New("room/label-id"), poll.ID.String())
-	if item != nil && item.Stage == "lapsed" {
+	if item != nil && item.Stage == "lapsed" && poll.Poll.End != string(proposal.EndUnsigned) {
 		return p
 	}
 	if !poll.Result.Sealed {
 		p.Tables = []MinutesTable{totalsTable(v, poll.Result)}
 	}
-	if len(votes.Rows) > 0 && (item == nil || !item.InRoom) {
+	if len(votes.Rows) > 0 && (item == nil || !item.InRoom || len(poll.Votes) > 0) {
 		p.Tables = append(p.Tables, votes)
 	}
-	if poll.Type == string(tally.TypeElect) && poll.Result.Details != nil {
+	if poll.Type == string(tally.TypeElect) && poll.Result.Details != nil && len(poll.Result.Details.Stages) > 0 {
 		addMinutesFact(v, &p, reason.New("meeting/label-quota"), poll.Result.Details.Quota)
 		p.Tables = append(p.Tables, stageTables(v, poll.Result)...)
 	}
@@ -324,17 +363,30 @@ func totalsTable(v *View, r Result) MinutesTable {
 	for _, o := range r.Options {
 		t.Rows = append(t.Rows, []string{optionLabel(v, o), strconv.Itoa(o.Votes)})
 	}
+	if r.None != nil {
+		t.Rows = append(t.Rows, []string{v.label(reason.New("count/none")), strconv.Itoa(*r.None)})
+	}
 	return t
 }
 
-func votesTable(v *View, votes []Vote) MinutesTable {
+// votesTable lists the votes that count. For a board it adds the reasons, and a vote that came after the decision.
+func votesTable(v *View, p Proposal) MinutesTable {
+	byBoard := p.Decider != nil && p.Decider.Board != ""
 	t := MinutesTable{Head: []string{v.label(reason.New("meeting/voter")), v.label(reason.New("meeting/ballot"))}}
-	for _, vote := range votes {
+	for _, vote := range p.Votes {
 		text := v.language.Sentence(vote.Option)
 		if vote.Ballot != nil {
 			text = vote.Ballot.Text
 		}
-		if !vote.Late && !vote.Replaced && (vote.Ballot == nil || !vote.Ballot.Lapsed) {
+		if vote.Late {
+			text = v.localize(reason.New("meeting/vote-late", text)).Text
+		} else if vote.Recorded {
+			text = v.localize(reason.New("meeting/vote-recorded", text)).Text
+		}
+		if byBoard && p.Item != nil && vote.Reason != "" {
+			text += ": " + vote.Reason
+		}
+		if (!vote.Late || byBoard) && !vote.Replaced && (vote.Ballot == nil || !vote.Ballot.Lapsed) {
 			t.Rows = append(t.Rows, []string{vote.Member.Name, text})
 		}
 	}
@@ -355,7 +407,7 @@ func stageTables(v *View, r Result) (all []MinutesTable) {
 			if elected[o.Number] {
 				name += " (" + v.localize(reason.New("meeting/elected")).Text + ")"
 			}
-			if !excluded[o.Number] && !o.Withdrawn {
+			if !excluded[o.Number] && !o.Withdrawn && !o.Rejected {
 				t.Rows = append(t.Rows, []string{name, s.Votes[i]})
 			}
 		}
@@ -382,7 +434,7 @@ func stageHeading(r Result, s CountStage) *reason.Reason {
 	return what
 }
 
-func minutesSignatures(v *View, m Meeting, minutes MeetingMinutes) MinutesPart {
+func minutesSignatures(v *View, m Meeting) MinutesPart {
 	p := MinutesPart{Heading: v.label(reason.New("meeting/signatures"))}
 	for _, s := range m.Signatures {
 		if !s.Outdated {
@@ -394,7 +446,5 @@ func minutesSignatures(v *View, m Meeting, minutes MeetingMinutes) MinutesPart {
 		addMinutesFact(v, &p, reason.New("room/label-coop-id"), v.State.People.Coop.String())
 	}
 	addMinutesFact(v, &p, reason.New("meeting/label-id"), m.ID.String())
-	addMinutesFact(v, &p, reason.New("meeting/label-records"), strconv.Itoa(minutes.Records))
-	addMinutesFact(v, &p, reason.New("meeting/label-hash"), minutes.SHA256)
 	return p
 }

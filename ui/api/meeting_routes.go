@@ -10,6 +10,7 @@ var meetingCommands = []Wish{
 	declareCommand[wish.CancelMeeting]("cancel-meeting", "cancel a meeting, as its caller"),
 	declareCommand[wish.WriteMinutes]("write-minutes", "replace the text of the minutes of a meeting"),
 	declareCommand[wish.SignMinutes]("sign-minutes", "sign the minutes of a meeting, as its chair or secretary"),
+	declareCommand[wish.CorrectMinutes]("correct-minutes", "add a dated correction to the signed minutes of a meeting"),
 	declareCommand[wish.Reply]("reply", "reply to a comment"),
 	declareCommand[wish.React]("react", "set or remove the user's reaction to a comment"),
 	declareCommand[wish.ReportOutcome]("report-outcome", "report how far a decision has been carried out"),

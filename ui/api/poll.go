@@ -38,11 +38,13 @@ type (
 		Extended  bool       `json:"extended,omitempty"`   // whether it was extended for lack of a quorum
 		MaxProxy  int        `json:"max_proxy,omitempty"`  // how many proxies one member may use in it
 		AwaitsLot bool       `json:"awaits_lot,omitempty"` // whether voting is closed and a lot has to be drawn
-		// why it has no plain result: tied, run-off, spoiled or counts-differ; if secret, no-key, too-few or unopened
+		// why it has no plain result: tied, run-off, spoiled or counts-differ; if secret, no-key, too-few, hopeless or
+		// unopened; at a meeting, lapsed, inquorate, few-votes, unconfirmed, referred or unsigned
 		End    string  `json:"end,omitempty"`
 		Nonces []Nonce `json:"nonces,omitempty"` // the parts of the seed of its lots, in order
 
 		Secret        bool `json:"secret,omitempty"`         // whether it is a secret ballot, in the app or on paper
+		Opposable     bool `json:"opposable,omitempty"`      // whether one can vote for none of its candidates
 		ClosesEarly   bool `json:"closes_early,omitempty"`   // whether it closes as soon as everyone has voted
 		WithoutDevice int  `json:"without_device,omitempty"` // while it is open, the members who cannot vote in the app
 
@@ -165,8 +167,9 @@ func describePoll(v *View, p proposal.Proposal, poll proposal.Poll) *Poll {
 		Next: v.decision(poll.Next), Meeting: idOf(poll.Meeting), Revision: int(poll.Revision), Extended: poll.Extended,
 		MaxProxy: poll.Clauses.ProxyMax, AwaitsLot: p.Status == proposal.StatusOpen && len(poll.Lot) > 0,
 		End: string(poll.End), ClosesEarly: poll.Procedure.WhenAllVoted, Secret: poll.Procedure.Secret,
+		Opposable: poll.Conduct.Opposable,
 	}
-	if people := v.State.People; p.Status == proposal.StatusOpen && !poll.Procedure.InRoom {
+	if people := v.State.People; p.Status == proposal.StatusOpen && !poll.Procedure.InRoom && !poll.BoardItem(p) {
 		out.WithoutDevice = len(proposal.Entitled(people, p.Effects, people.VotersWithoutDevice()))
 	}
 	if poll.Type != tally.TypeOptIn {
@@ -199,12 +202,14 @@ type ballotWriter struct {
 	labels  []string // of the options
 	answers []Answer
 	sealed  string // the text of an encrypted ballot
+	none    string // that of a vote for none of the candidates
 }
 
 func newBallotWriter(v *View, id record.ID) ballotWriter {
 	poll := v.State.Proposals.PollOf(id)
 	sealed := v.localize(reason.New("secrecy/ballot")).Text
-	return ballotWriter{v.State.Proposals, poll, optionLabels(v, poll), pollAnswers(v, poll.Type), sealed}
+	none := v.label(reason.New("count/none"))
+	return ballotWriter{v.State.Proposals, poll, optionLabels(v, poll), pollAnswers(v, poll.Type), sealed, none}
 }
 
 // ballot returns the content of a vote, or nil if its option says everything.
@@ -218,6 +223,8 @@ func (w ballotWriter) ballot(vote proposal.Vote) *Ballot {
 	switch shape := w.poll.Type.Shape(); {
 	case vote.Option == proposal.Sealed:
 		parts = []string{w.sealed}
+	case w.poll.Conduct.Opposable && len(m.Marks) == 0:
+		out.Choices, parts = []string{"none"}, []string{w.none}
 	case shape == tally.One:
 		out.Choices, parts = []string{w.answers[m.Marks[0]].Name}, []string{w.answers[m.Marks[0]].Label.Text}
 	case shape == tally.Numbers || w.poll.Type == tally.TypeRank:
@@ -274,6 +281,9 @@ func getBallotFile(v *View, q IDQ) (BallotFileA, error) {
 	}
 	count := v.State.Proposals.Recount(v.State.People, p).First
 	named := withNames(count.Contest, desk.ChoiceNames(v.labels, poll.Choices, desk.FormatSlot))
+	for _, option := range count.Rejected { // other programs know no vote for none
+		named.Options[option].Withdrawn = true
+	}
 	return BallotFileA{string(blt.Write(p.Title, named, count.Votes))}, nil
 }
 

@@ -9,6 +9,8 @@ import (
 // endReasons explains the ends that a poll's votes do not.
 var endReasons = map[proposal.End]*reason.Reason{
 	proposal.EndLapsed: reason.New("ending/not-concluded"), proposal.EndInquorate: reason.New("ending/inquorate"),
+	proposal.EndFewVotes: reason.New("ending/few-votes"), proposal.EndUnconfirmed: reason.New("ending/unconfirmed"),
+	proposal.EndReferred: reason.New("ending/referred"), proposal.EndUnsigned: reason.New("ending/unsigned"),
 }
 
 // explainEnding adds what closing an open poll now would bring, or why a closed one has no result.

@@ -110,6 +110,9 @@ func describePollCount(v *View, p proposal.Proposal, poll proposal.Poll, c propo
 	if len(c.Chosen)+len(c.Waiting) > 0 {
 		out.Chosen, out.Waiting = v.whos(c.Chosen), v.whos(c.Waiting)
 	}
+	if c.Contest.Opposable {
+		out.None, out.Summary = new(c.None), v.localize(opposedSummary(c.Contest))
+	}
 	if len(poll.Choices) > 0 {
 		out.Winners, out.Tied = numberOptions(c.Winners), numberOptions(c.Tied)
 	}
@@ -137,7 +140,8 @@ func optionTotals(v *View, p proposal.Proposal, poll proposal.Poll, c proposal.C
 	for i, label := range optionLabels(v, poll) {
 		rows = append(rows, OptionTotal{
 			Name: names[i], Label: label, Number: i + 1, Withdrawn: c.Contest.Options[i].Withdrawn,
-			Won: p.Status == proposal.StatusPassed && slices.Contains(poll.Winners, i),
+			Won:      p.Status == proposal.StatusPassed && slices.Contains(poll.Winners, i),
+			Rejected: slices.Contains(c.Rejected, i) && c.Cast > 0,
 		})
 	}
 	for i, total := range c.Totals {
@@ -154,6 +158,18 @@ func optionTotals(v *View, p proposal.Proposal, poll proposal.Poll, c proposal.C
 		place += len(equals)
 	}
 	return rows
+}
+
+// opposedSummary adds to [summaryOf] what a winner needs in an election that can be lost.
+func opposedSummary(c tally.Contest) *reason.Reason {
+	summary := reason.New("summary/beat-none", summaryOf(c))
+	if c.Unopposed() {
+		summary = reason.New("summary/unopposed", summary)
+	}
+	if c.Least > 1 {
+		summary = reason.New("summary/least", summary, c.Least)
+	}
+	return summary
 }
 
 // summaryOf tells voters how a poll that is not simple is decided.

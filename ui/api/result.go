@@ -1,6 +1,8 @@
 package api
 
 import (
+	"cmp"
+
 	"coop/crdt/proposal"
 	"coop/crdt/tally"
 )
@@ -41,6 +43,7 @@ type (
 		Forecast   *Said `json:"forecast,omitempty"`    // while it is open, what closing now would bring
 		FirstCount *Said `json:"first_count,omitempty"` // the result of this count, if the second count differs
 		WithLate   *Said `json:"with_late,omitempty"`   // the result with the late ballots, if it is another
+		None       *int  `json:"none,omitempty"`        // in an election, the votes for none of the candidates
 		Blocks     int   `json:"blocks,omitempty"`      // the objections, blocks or vetoes
 		Winners    []int `json:"winners,omitempty"`     // the leading options, best first or in order of election
 		Tied       []int `json:"tied,omitempty"`        // the options in a tie that is not broken
@@ -66,6 +69,7 @@ type (
 		IfNeedBe  int    `json:"if_need_be,omitempty"` // the part of its votes that said "if need be"
 		Won       bool   `json:"won,omitempty"`        // whether the poll has passed and this option won
 		Withdrawn bool   `json:"withdrawn,omitempty"`  // whether its person is no longer a member
+		Rejected  bool   `json:"rejected,omitempty"`   // whether this candidate has too little support to win
 	}
 
 	// Threshold compares a number of votes with the number required.
@@ -135,3 +139,6 @@ func (v *View) proposalResult(p proposal.Proposal, there proposal.There) Result 
 	}
 	return out
 }
+
+// NoneVotes returns the votes for none of the candidates, or 0 if the poll has no such choice.
+func (r Result) NoneVotes() int { return *cmp.Or(r.None, new(int)) }

@@ -5,10 +5,12 @@ import (
 	"strconv"
 	"strings"
 
+	"coop/crdt/meeting"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/tally"
+	"coop/node/desk"
 )
 
 type (
@@ -34,8 +36,26 @@ type (
 
 		ProxyBallots []ProxyBallot `json:"proxy_ballots,omitempty"` // the separate ballots for grantors
 		Grantors     []Who         `json:"grantors,omitempty"`      // for whom the user can cast one
-		// what the user can do: amend, close, count, demand, nominate, postpone or stand
+		// what the user can do: amend, close, count, demand, nominate, postpone, stand or witness
 		Actions []string `json:"actions"`
+
+		Lapses  bool  `json:"lapses,omitempty"`   // whether it would lapse if the minutes became final now
+		IfEnded *Said `json:"if_ended,omitempty"` // while it waits, the result of ending the vote in the app now
+		// while it waits and the room may decide it, those present who cannot vote in the app
+		WithoutDevice []Who          `json:"without_device,omitempty"`
+		VotesWaiting  []DirectorVote `json:"votes_waiting,omitempty"` // what the other officer of a board has signed
+		VotesRecord   *record.ID     `json:"votes_record,omitempty"`  // the record that has those votes
+
+		Witnesses      []Who `json:"witnesses,omitempty"`        // who has confirmed a disputed count
+		DemandsToRefer int   `json:"demands_to_refer,omitempty"` // how many demands send it to the next meeting
+	}
+
+	// DirectorVote is a vote in a board's room, as an officer has recorded it.
+	DirectorVote struct {
+		Director *Who   `json:"director,omitempty"` // absent for a secret paper
+		Marks    []int  `json:"marks"`
+		Text     string `json:"text"`
+		Reason   string `json:"reason,omitempty"`
 	}
 
 	// RoomCount is the scrutineers' signed count of a vote in the room.
@@ -47,6 +67,10 @@ type (
 		Totals  []RoomTotal `json:"totals"` // by answer or option, or else one for each kind of ranked paper
 		RunOff  []RoomTotal `json:"run_off,omitempty"`
 		Lot     int64       `json:"lot,omitempty"` // the number that was drawn to break ties
+
+		None    int `json:"none,omitempty"`    // the votes for none of the candidates that totals does not list
+		Blank   int `json:"blank,omitempty"`   // blank papers, which cast leaves out
+		Spoiled int `json:"spoiled,omitempty"` // likewise
 	}
 
 	// RoomTotal is one line of a [RoomCount].
@@ -91,13 +115,19 @@ func describeItem(v *View, shown *Proposal, p proposal.Proposal) *AgendaItem {
 	stage, next := i.stage()
 	out := &AgendaItem{
 		Meeting: v.meetingSummary(m), Stage: stage, Procedure: v.localize(i.procedure()), Next: v.localize(next),
-		Quorum: describeQuorum(v, s.QuorumOfItem(v.State.People, p)), SecondCall: item.Repeats != record.ID{},
+		Quorum: itemQuorum(v, p, i.poll), SecondCall: item.Repeats != record.ID{},
 		InRoom: i.poll.Procedure.InRoom, Demands: v.whos(item.Demands), DemandsNeeded: item.DemandsNeeded,
+		Lapses: s.Lapses(v.State.People, p), Witnesses: v.whos(i.poll.Conduct.Disputed.Witnesses),
+	}
+	if i.poll.Conduct.Applies && item.Count.Agreed() {
+		out.DemandsToRefer = s.DemandsToRefer(p)
 	}
 	if err := s.CheckCountable(v.State.People, p); err != nil && stage == "waiting" {
 		out.AppOnly = v.localize(reason.Of(err))
 	}
-	if stage != "waiting" && stage != "voting" {
+	if stage == "waiting" {
+		i.fillPreview(out, m)
+	} else if stage != "voting" || s.Provisional(i.poll) {
 		out.Outcome = v.localize(i.outcome(out.Quorum))
 	}
 	i.fillSignatures(out)
@@ -115,6 +145,30 @@ func describeItem(v *View, shown *Proposal, p proposal.Proposal) *AgendaItem {
 	return out
 }
 
+// fillPreview adds what the officers should know before they end the vote in the app.
+func (i itemView) fillPreview(out *AgendaItem, m meeting.Meeting) {
+	if out.Meeting.Status != "unsigned" {
+		return
+	}
+	out.IfEnded = i.localize(i.outcome(out.Quorum))
+	for _, id := range i.PresentAt(m) {
+		if _, found := slices.BinarySearchFunc(i.State.People.VotersWithoutDevice(), id, record.ID.Compare); found &&
+			out.AppOnly == nil {
+			out.WithoutDevice = append(out.WithoutDevice, i.who(id))
+		}
+	}
+	request, votes := desk.VotesToConfirm(i.item, i.Me.ID)
+	for _, vote := range votes {
+		marks := widenMarks(vote.Marks)
+		shown := DirectorVote{i.optionalWho(vote.Director), marks, i.ballotText(i.poll.Type, marks), vote.Reason}
+		out.VotesWaiting, out.VotesRecord = append(out.VotesWaiting, shown), &request
+	}
+}
+
+func widenMarks(marks []uint16) []int {
+	return appendEach([]int{}, marks, func(m uint16) int { return int(m) })
+}
+
 func (i itemView) stage() (stage string, next *reason.Reason) {
 	switch {
 	case i.poll.LeftUndecided() && i.poll.Next != record.ID{}:
@@ -125,13 +179,21 @@ func (i itemView) stage() (stage string, next *reason.Reason) {
 		return "ended", nil
 	}
 	noticeEnd, closing, requested := i.ItemTimes(i.p)
-	switch {
+	switch s := i.State.Proposals; {
+	case i.poll.Procedure.InRoom && i.item.Demanded != record.ID{}:
+		return "counted", reason.New("room/next-refer", dateAndTime(closing), s.DemandsToRefer(i.p))
 	case i.poll.Procedure.InRoom:
 		return "counted", reason.New("room/next-demands", dateAndTime(closing), i.item.DemandsNeeded)
 	case i.isSealed(i.poll) && !i.State.Proposals.Unclosed(i.p.ID):
 		return "closing", nil // see [SecretPoll.Progress]
 	case i.VotingStopped(i.p) || !i.State.Proposals.Unclosed(i.p.ID):
 		return "closing", reason.New("room/next-tellers")
+	case i.poll.BoardItem(i.p) && i.item.Close.Agreed():
+		return "voting", reason.New("board/next-signatures", i.poll.Procedure.Bar.Least, dateAndTime(closing))
+	case s.Suspended(i.poll):
+		return "voting", reason.New("room/next-suspended", dateAndTime(closing))
+	case requested && i.poll.Conduct.Applies:
+		return "voting", reason.New("room/next-provisional", dateAndTime(noticeEnd))
 	case requested:
 		return "voting", reason.New("room/next-notice", dateAndTime(noticeEnd))
 	case i.item.Count.Agreed() || !i.State.Proposals.Meetings.Has(i.poll.Meeting):
@@ -146,7 +208,13 @@ func (i itemView) stage() (stage string, next *reason.Reason) {
 
 func (i itemView) procedure() *reason.Reason {
 	switch count := i.item.Count; {
-	case i.item.Demanded != record.ID{}:
+	case i.poll.BoardItem(i.p) && i.poll.Procedure.InRoom:
+		return reason.New("room/by-paper", i.item.Close.Signers)
+	case i.poll.BoardItem(i.p) && i.item.Close.Agreed():
+		return reason.New("room/by-board", i.item.Close.Signers)
+	case i.poll.BoardItem(i.p) && i.p.Status == proposal.StatusPassed:
+		return reason.New("room/by-directors")
+	case i.item.Demanded != record.ID{} && !i.poll.Procedure.InRoom:
 		return reason.New("room/by-demand", i.item.Demands)
 	case count.Agreed() && proposal.SignedBody[proposal.CountBody](count.Body).OnPaper:
 		return reason.New("room/by-paper", count.Signers)
@@ -166,6 +234,8 @@ func (i itemView) outcome(quorum *MeetingQuorum) *reason.Reason {
 		return reason.New("meeting/poll-withdrawn")
 	case i.poll.End == proposal.EndLapsed:
 		return reason.New("room/lapsed")
+	case i.poll.End != proposal.EndInquorate && endReasons[i.poll.End] != nil:
+		return endReasons[i.poll.End]
 	case quorum != nil && !quorum.Met:
 		return reason.New("room/no-quorum")
 	case i.isSealed(i.poll) && i.p.Status == proposal.StatusOpen:
@@ -180,6 +250,11 @@ func (i itemView) outcome(quorum *MeetingQuorum) *reason.Reason {
 	why := withNames(r.First.Contest, optionLabels(i.View, i.poll)).Explain(r.First.Outcome)
 	carried := i.p.Status == proposal.StatusPassed ||
 		i.p.Status == proposal.StatusOpen && r.First.Carried && r.Second.Carried
+	if carried && i.p.Status == proposal.StatusOpen {
+		if end := i.State.Proposals.Overruled(i.State.People, i.p, r.First.Outcome); end != "" {
+			return endReasons[end]
+		}
+	}
 	switch totals := r.First.Totals; {
 	case i.poll.End == proposal.EndSpoiled:
 		return reason.New("result/spoiled", i.poll.Unrevealed())
@@ -220,6 +295,7 @@ func (i itemView) describeCount(id record.ID, b proposal.CountBody, signers ...r
 	line := func(t tally.Type, votes uint32, marks ...int) RoomTotal {
 		return RoomTotal{i.ballotText(t, marks), append([]int{}, marks...), int(votes)}
 	}
+	out.None, out.Blank, out.Spoiled = int(b.None), int(b.Blank), int(b.Spoiled)
 	for mark, n := range b.Totals {
 		out.Totals = append(out.Totals, line(i.poll.Type, n, mark))
 	}
@@ -227,11 +303,7 @@ func (i itemView) describeCount(id record.ID, b proposal.CountBody, signers ...r
 		slices.Reverse(out.Totals[:2]) // yes before no
 	}
 	for _, paper := range b.Ranked {
-		var marks []int
-		for _, m := range paper.Marks {
-			marks = append(marks, int(m))
-		}
-		out.Totals = append(out.Totals, line(i.poll.Type, paper.Copies, marks...))
+		out.Totals = append(out.Totals, line(i.poll.Type, paper.Copies, widenMarks(paper.Marks)...))
 	}
 	if runOff := b.RunOff; runOff != nil {
 		b.RunOff, b.Lot = nil, 0
@@ -245,6 +317,9 @@ func (i itemView) describeCount(id record.ID, b proposal.CountBody, signers ...r
 
 // ballotText words marks of the given type.
 func (i itemView) ballotText(t tally.Type, marks []int) string {
+	if len(marks) == 0 && i.poll.Conduct.Opposable {
+		return i.label(reason.New("count/none"))
+	}
 	var parts []string
 	for n, mark := range marks {
 		switch {
@@ -281,18 +356,20 @@ func (i itemView) actions(out *AgendaItem) []string {
 	s, people, me := i.State.Proposals, i.State.People, i.Me.ID
 	m, _ := i.State.Meetings.Meetings.Get(i.poll.Meeting)
 	sitting, waiting := out.Meeting.Status == "unsigned", out.Stage == "waiting"
-	presides := sitting && waiting && m.Signs(me)
+	presides, nominations := sitting && waiting && m.Signs(me), s.TakesNominations(i.p) && !i.VotingStopped(i.p)
 	actions := []string{}
 	for action, allowed := range map[string]bool{
 		"amend": presides && !i.item.Concluded() && s.Amendable(i.p) == nil &&
 			proposal.Notice(people, i.p.Effects) == 0,
-		"close": presides && !slices.ContainsFunc(out.Closing, func(w Who) bool { return w.ID == me }),
+		"close": presides && (len(out.Closing) > 1 || i.poll.BoardItem(i.p) ||
+			!slices.ContainsFunc(out.Closing, func(w Who) bool { return w.ID == me })),
 		"count": sitting && (waiting && !i.item.Concluded() && out.AppOnly == nil || out.Stage == "counted") &&
-			s.CheckScrutineer(people, me, i.p) == nil,
-		"demand": out.Stage == "counted" && !slices.Contains(i.item.Demands, me) &&
-			slices.Contains(proposal.Electorate(people, i.p.Effects), me),
-		"nominate": m.Signs(me) && s.TakesNominations(i.p),
-		"stand":    s.TakesNominations(i.p),
+			i.item.Demanded == record.ID{} && s.CheckScrutineer(people, me, i.p) == nil,
+		"witness": i.item.Count.Agreed() && s.CheckWitness(people, me, i.p) == nil,
+		"demand": (out.Stage == "counted" || out.Stage == "voting" && s.Suspended(i.poll)) &&
+			!slices.Contains(i.item.Demands, me) && slices.Contains(proposal.Electorate(people, i.p.Effects), me),
+		"nominate": m.Signs(me) && nominations,
+		"stand":    nominations,
 		"postpone": m.Signs(me) && s.AwaitsMeeting(i.p.ID) || i.poll.LeftUndecided() && i.poll.Next == record.ID{},
 	} {
 		if allowed && people.InGoodStanding(i.Me) {

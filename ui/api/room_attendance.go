@@ -39,11 +39,21 @@ func describeQuorum(v *View, q proposal.Quorum) *MeetingQuorum {
 	return &MeetingQuorum{q.Members, q.Counted, q.Needed, q.Met(), v.localize(says)}
 }
 
+// itemQuorum is like describeQuorum for an item. Under the latest rules, a vote in the app counts only its own ballots.
+func itemQuorum(v *View, p proposal.Proposal, poll proposal.Poll) *MeetingQuorum {
+	q := v.State.Proposals.QuorumOfItem(v.State.People, p)
+	out := describeQuorum(v, q)
+	if out != nil && poll.Conduct.Applies && !poll.Procedure.InRoom {
+		out.Sentence = v.localize(reason.New("room/turnout", q.Counted, q.Members, q.Needed))
+	}
+	return out
+}
+
 // fillRoom sets the quorum and the scrutineers' lists. The attendance of m must be counted.
 func fillRoom(v *View, out *Meeting, m meeting.Meeting, present []record.ID) {
 	a, _ := v.State.Proposals.Assemblies.Get(m.ID)
 	q := a.Final
-	if ofBoard, ok := boardQuorum(v, m, present); ok {
+	if ofBoard, ok := boardQuorum(v, m, present); ok && out.Board == "" {
 		q = ofBoard
 	} else if m.Open() {
 		q = v.State.Proposals.QuorumOfMeeting(v.State.People, m)

@@ -131,7 +131,9 @@ func secretStage(v *View, p proposal.Proposal, poll proposal.Poll) (stage string
 	case poll.End == proposal.EndUnopened:
 		return "uncounted", reason.New("secrecy/unopened", slices.Concat(awaited, x.False))
 	case poll.End == proposal.EndTooFew:
-		return "uncounted", reason.New("secrecy/too-few", proposal.MinSecretBallots)
+		return "uncounted", reason.New("secrecy/too-few", poll.LeastSecretTurnout())
+	case poll.End == proposal.EndHopeless:
+		return "uncounted", reason.New("secrecy/hopeless")
 	case poll.End == proposal.EndNoKey && x.Supported:
 		return "uncounted", reason.New("secrecy/never-keyed")
 	case poll.End == proposal.EndNoKey:
@@ -146,10 +148,12 @@ func secretStage(v *View, p proposal.Proposal, poll proposal.Poll) (stage string
 		return "unsupported", reason.New("secrecy/unsupported")
 	case !hasKey:
 		return "preparing", reason.New("secrecy/no-key", cmp.Or(v.KeyWarning(), reason.New("secret/no-key")))
+	case v.Coop.CheckSecretVoting(p.ID) != nil && s.Items.Has(p.ID) && s.CheckCountable(v.State.People, p) == nil:
+		return "preparing", reason.New("secrecy/pending-in-hall")
 	case v.Coop.CheckSecretVoting(p.ID) != nil:
 		return "preparing", reason.New("secrecy/pending")
 	}
-	return "voting", reason.New("secrecy/voting", proposal.MinSecretBallots)
+	return "voting", reason.New("secrecy/voting", poll.LeastSecretTurnout())
 }
 
 // fillOwnSecrecy adds what the user can do in an encrypted poll, and the ballots that concern them.

@@ -1,8 +1,12 @@
 package api
 
 import (
+	"slices"
+
 	"coop/crdt/books"
+	"coop/crdt/meeting"
 	"coop/crdt/member"
+	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 )
@@ -18,6 +22,9 @@ func (v *View) addWarnings(out *Made) {
 				out.Warnings = append(out.Warnings, upgrade.Warnings...)
 			}
 		}
+	}
+	for _, what := range v.lossesOf(out.ID) {
+		out.Warnings = append(out.Warnings, v.localize(what))
 	}
 	if period, waits := v.periodAwaitingWitness(out.ID); waits {
 		out.NeedsWitness = true
@@ -37,4 +44,32 @@ func (v *View) periodAwaitingWitness(act record.ID) (books.PeriodNumber, bool) {
 	}
 	open, ok := v.State.Books.Open(v.State.People)
 	return end.Period, ok && open.Number == end.Period && v.State.BooksEnv().NeedsWitness(open)
+}
+
+// lossesOf names the items that a signature under minutes lets lapse, and the withdrawn candidates on a ballot.
+func (v *View) lossesOf(act record.ID) (all []*reason.Reason) {
+	s := v.State.Proposals
+	ref, held := v.Coop.History().Find(act)
+	if !held {
+		return nil
+	}
+	switch v.Coop.History().At(ref).Kind {
+	case meeting.KindSign:
+		for _, id := range s.PollsOfMeeting(proposal.SignedBody[meeting.SignBody](v.Load(ref).Body).Meeting) {
+			if p, _ := s.Proposals.Get(id); s.Lapses(v.State.People, p) {
+				all = append(all, reason.New("meeting/would-lapse", id))
+			} else if p.Decided == act && s.PollOf(id).End == proposal.EndLapsed {
+				all = append(all, reason.New("meeting/has-lapsed", id))
+			}
+		}
+	case proposal.KindBallot:
+		b := proposal.SignedBody[proposal.BallotBody](v.Load(ref).Body)
+		poll := s.PollOf(b.Poll)
+		for _, option := range poll.Procedure.StoodDown {
+			if slices.Contains(b.Marks, uint16(option)) {
+				all = append(all, reason.New("vote/stood-down", []record.ID{poll.Choices[option].Person}))
+			}
+		}
+	}
+	return all
 }

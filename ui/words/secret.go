@@ -38,14 +38,14 @@ var secretWording = wording{
 		"secrecy/unsupported":  {Text: "Voting begins when a second member supports it."},
 		"secrecy/no-key":       {Text: "Voting can't begin yet: {0}."},
 		"secrecy/pending":      {Text: "Voting begins when the tellers have confirmed it."},
-		"secrecy/voting":       {Text: "The votes are counted after voting ends, if there are at least {0}."},
+		"secrecy/voting":       {Text: "The votes are counted after voting ends, if at least {0} people have voted."},
 		"secrecy/counting":     {Text: "The count needs {0} more of these trustees to open Coop and sync: {1}."},
 		"secrecy/counted":      {Text: "Counted by {0}."},
 		"secrecy/unopened": {
 			Text: "The votes can't be counted, because no valid contribution came from {0}.",
 		},
 		"secrecy/too-few": {
-			Text: "There were fewer than {0} votes. To keep them secret, they were not counted.",
+			Text: "Fewer than {0} people voted. To keep their votes secret, they were not counted.",
 		},
 		"secrecy/never-keyed":     {Text: "Voting never began, because the trustees made no key in time."},
 		"secrecy/never-supported": {Text: "Voting never began, because no second member supported it."},

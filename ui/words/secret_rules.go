@@ -44,7 +44,10 @@ var secretRulesWording = wording{
 			Hint:   "choose yes or no, sense check, approval, score or time",
 			Status: Usage,
 		},
-		"secret/few-voters": {Text: "a secret ballot needs at least {0} voters, and this one has {1}"},
+		"secret/few-voters": {
+			Text: "a secret ballot needs at least {0} voters, and this one has {1}",
+			Hint: "add it to a meeting as an ordinary vote, and vote on paper there",
+		},
 		"secret/no-trustees": {
 			Text: "the co-op has no trustees for secret ballots yet",
 			Hint: "propose three to seven trustees first",

@@ -16,7 +16,8 @@ var subjects = mergeWordings(
 	meetingWording, joiningWording, bankWording, fundWording, booksWording, allowanceWording,
 	categoryWording, yearWording, hoursWording, attachmentWording, bankImportWording, saleWording,
 	requestWording, inputWording,
-	helperWording, menuWording, hostingWording, reminderWording, roomWording, boardWording, classWording,
+	helperWording, menuWording, hostingWording, reminderWording, roomWording,
+	conductWording, boardWording, classWording,
 	hearingWording, reportWording, moveinWording, uploadWording, repairWording, phoneWording, bugWording,
 	signerWording,
 )

@@ -1,0 +1,212 @@
+package api
+
+import (
+	"cmp"
+	"slices"
+	"sync"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/history"
+	"coop/crdt/meeting"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/ui/words"
+)
+
+// minutesCopy is the text of a meeting's minutes in one state of the co-op.
+type minutesCopy struct {
+	head       []MinutesPart // everything before the polls
+	polls      []minutedPoll
+	signatures MinutesPart
+}
+
+// minutedPoll is one poll in a [minutesCopy].
+type minutedPoll struct {
+	id   record.ID
+	part MinutesPart
+	// hashes of its votes and of its status, which do not depend on names or on the language
+	votes, status record.ID
+}
+
+func (c minutesCopy) poll(id record.ID) (minutedPoll, bool) {
+	i := slices.IndexFunc(c.polls, func(p minutedPoll) bool { return p.id == id })
+	if i < 0 {
+		return minutedPoll{}, false
+	}
+	return c.polls[i], true
+}
+
+func describeMinutedPoll(v *View, id record.ID) minutedPoll {
+	s := v.State.Proposals
+	p, _ := s.Proposals.Get(id)
+	poll, r := s.PollOf(id), s.Recount(v.State.People, p)
+	if s.Unclosed(id) {
+		r, _ = s.Forecast(v.State.People, p)
+	}
+	hash := func(facts ...any) record.ID { return record.DomainDerived.Hash(record.Marshal(facts)) }
+	return minutedPoll{
+		id: id, part: minutesPoll(v, v.fullProposal(p)), votes: hash(r.First.Votes, r.First.Totals, poll.Revision),
+		status: hash(p.Status, poll.End, poll.Procedure.InRoom),
+	}
+}
+
+// signedCopies caches the signed part of minutes, which takes a replay to work out and never changes.
+var signedCopies = struct {
+	sync.Mutex
+	all map[signedKey]minutesCopy
+}{all: map[signedKey]minutesCopy{}}
+
+const maxSignedCopies = 512
+
+type signedKey struct {
+	signatures [2]record.ID
+	language   *words.Language
+	zone       *time.Location
+}
+
+func (v *View) signedKeyOf(m meeting.Meeting) signedKey {
+	key := signedKey{language: v.language, zone: time.Local}
+	for i, s := range m.Signatures[len(m.Signatures)-2:] {
+		key.signatures[i] = s.Record
+	}
+	slices.SortFunc(key.signatures[:], func(a, b record.ID) int {
+		h := v.Coop.History()
+		return cmp.Or(cmp.Compare(h.At(v.refOf(a)).Depth, h.At(v.refOf(b)).Depth), a.Compare(b))
+	})
+	return key
+}
+
+func (v *View) refOf(id record.ID) history.Ref {
+	ref, _ := v.Coop.History().Find(id)
+	return ref
+}
+
+// signedMinutes returns the final minutes of m as its signers saw them. The replay also yields those of the earlier
+// meetings on its way, so that an export of all minutes needs only one.
+func signedMinutes(v *View, m meeting.Meeting) (signed minutesCopy, err error) {
+	signedCopies.Lock()
+	defer signedCopies.Unlock()
+	if signed, ok := signedCopies.all[v.signedKeyOf(m)]; ok {
+		return signed, nil
+	}
+	chain := []meeting.Meeting{m}
+	for earlier := range v.State.Meetings.Newest() {
+		next := v.refOf(v.signedKeyOf(chain[len(chain)-1]).signatures[0])
+		follows := func(s meeting.Signature) bool {
+			ref := v.refOf(s.Record)
+			return ref == next || !v.Coop.History().InPast(ref, next)
+		}
+		if earlier.Final && !slices.ContainsFunc(earlier.Signatures, follows) && len(chain) < maxSignedCopies/2 {
+			chain = append(chain, earlier)
+		}
+	}
+	if len(signedCopies.all)+len(chain) > maxSignedCopies {
+		clear(signedCopies.all)
+	}
+	var past coop.Past
+	for _, m := range slices.Backward(chain) {
+		key := v.signedKeyOf(m)
+		if _, ok := signedCopies.all[key]; ok {
+			continue
+		}
+		if signed, err = recallMinutes(v, &past, m.ID, key.signatures); err != nil {
+			return signed, err
+		}
+		signedCopies.all[key] = signed
+	}
+	return signed, nil
+}
+
+// recallMinutes reads only the two signatures and their ancestors. If a poll had other votes at the second signature,
+// it appears as it was at the first.
+func recallMinutes(v *View, past *coop.Past, id record.ID, signatures [2]record.ID) (minutesCopy, error) {
+	first, err := minutesAt(v, past, id, signatures[0])
+	if err != nil {
+		return first, err
+	}
+	signed, err := minutesAt(v, past, id, signatures[:]...)
+	for i, p := range first.polls {
+		if later, ok := signed.poll(p.id); ok && later.votes == p.votes {
+			first.polls[i] = later
+		}
+	}
+	signed.polls = first.polls
+	return signed, err
+}
+
+// minutesAt returns the minutes of a meeting from some signatures and their ancestors, at the time of the last.
+func minutesAt(v *View, past *coop.Past, id record.ID, signatures ...record.ID) (minutesCopy, error) {
+	if err := past.Recall(v.Coop, signatures...); err != nil {
+		return minutesCopy{}, err
+	}
+	d := &desk.Desk{
+		Coop: past.Coop, State: past.State(), Load: past.Record,
+		Now: time.UnixMilli(v.recordTime(signatures[len(signatures)-1])),
+	}
+	d.HasPhoto = func(record.ID) bool { return false }
+	then := ViewOf(d, words.Speaker{Language: v.language})
+	m, err := then.MeetingOutline(IDQ{ID: id.String()})
+	if err != nil {
+		return minutesCopy{}, err
+	}
+	c := currentMinutes(then, m)
+	pending := then.label(reason.New("meeting/poll-pending")) // says nothing about what was signed
+	for i := range c.polls {
+		facts := &c.polls[i].part.Facts
+		*facts = slices.DeleteFunc(*facts, func(f MinutesFact) bool { return f.Value == pending })
+	}
+	return c, nil
+}
+
+// minutesAddenda returns, oldest first, the results that differ from the signed ones, and the officers' corrections.
+func minutesAddenda(v *View, m Meeting, signed minutesCopy) (all []MinutesPart) {
+	type addendum struct {
+		time time.Time
+		part MinutesPart
+	}
+	var dated []addendum
+	for _, shown := range m.Polls {
+		was, _ := signed.poll(shown.ID)
+		now := describeMinutedPoll(v, shown.ID)
+		if now.votes == was.votes && now.status == was.status {
+			continue
+		} else if now.votes == was.votes {
+			now.part.Tables = nil
+		}
+		if was.id == now.id {
+			now.part.Text = ""
+		}
+		now.part.Heading = shown.Title
+		dated = append(dated, addendum{v.lastChangeOf(shown.ID), now.part})
+	}
+	for _, a := range m.Addenda {
+		part := MinutesPart{Heading: v.label(reason.New("meeting/correction")), Text: a.Text}
+		addMinutesFact(v, &part, reason.New("meeting/label-signed"), joinNames(a.Signers)+", "+a.Record.Short())
+		dated = append(dated, addendum{a.Time, part})
+	}
+	slices.SortStableFunc(dated, func(a, b addendum) int { return a.time.Compare(b.time) })
+	for _, a := range dated {
+		a.part.Heading = v.label(reason.New("meeting/addendum", dateAndTime(a.time))) + ": " + a.part.Heading
+		all = append(all, a.part)
+	}
+	return all
+}
+
+// lastChangeOf returns when a poll was decided, or else last voted on or reopened, by the authors' clocks.
+func (v *View) lastChangeOf(id record.ID) time.Time {
+	s := v.State.Proposals
+	p, _ := s.Proposals.Get(id)
+	if p.Status != proposal.StatusOpen {
+		return time.UnixMilli(v.recordTime(p.Decided))
+	}
+	poll := s.PollOf(id)
+	latest := max(v.recordTime(poll.Began), v.recordTime(cmp.Or(poll.Closed, poll.Wait.Since, poll.Began)))
+	for _, voter := range p.Voters {
+		vote, _ := s.Voted(id, voter)
+		latest = max(latest, vote.Time)
+	}
+	return time.UnixMilli(latest)
+}

@@ -1,0 +1,62 @@
+package api_test
+
+import (
+	"reflect"
+	"testing"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/history"
+	"coop/crdt/record"
+	"coop/internal/tier"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+// TestSignedMinutesNeverChange receives the records of random co-ops one by one. Once minutes are final, no later record
+// may change more than their addenda and the audit file's two figures.
+func TestSignedMinutesNeverChange(t *testing.T) {
+	tier.Long(t)
+	compared, withPolls, addenda := 0, 0, 0
+	for seed := uint64(0); seed < 2 || min(withPolls, addenda) == 0; seed++ {
+		if seed == 12 {
+			t.Fatalf("%d comparisons, of which %d had polls and %d addenda", compared, withPolls, addenda)
+		}
+		ana := nodetest.FoundSeeded(t, seed, "Ana", "hour", "euro")
+		ana.Busy(seed, 500)
+		var held []*record.Record
+		c := coop.New(func(ref history.Ref) *record.Record { return held[ref] })
+		signed := map[record.ID][]api.MinutesPart{}
+		for i := range ana.Store.Count() {
+			r, _ := ana.Store.Record(i)
+			held = append(held, r)
+			if _, _, err := c.Add(r); err != nil {
+				t.Fatal(err)
+			}
+			d := &desk.Desk{Coop: c, State: c.State(), Load: c.Record, Now: time.UnixMilli(r.Time).AddDate(0, 0, int(i))}
+			for id, m := range d.State.Meetings.Meetings.All() {
+				if !m.Final {
+					continue
+				} else if i%100 == 0 {
+					api.ForgetSignedMinutes()
+				} else if signed[id] != nil && i%10 != 0 {
+					continue
+				}
+				view := api.ViewOf(d, words.Speaker{Language: words.English})
+				minutes, err := api.MeetingMinutesR.Answer(view, api.IDQ{ID: id.String()})
+				if err != nil {
+					t.Fatal(err)
+				}
+				last := &minutes.Parts[len(minutes.Parts)-1]
+				last.Facts = last.Facts[:len(last.Facts)-2]
+				if signed[id] != nil && !reflect.DeepEqual(signed[id], minutes.Parts) {
+					t.Fatalf("seed %d: after record %d, the minutes changed from\n%+v\nto\n%+v", seed, i, signed[id], minutes.Parts)
+				}
+				signed[id], compared, addenda = minutes.Parts, compared+1, addenda+len(minutes.Addenda)
+				withPolls += len(d.State.Proposals.PollsOfMeeting(id))
+			}
+		}
+	}
+}
