@@ -44,7 +44,7 @@ func BenchmarkTargetChairPage(b *testing.B) {
 		c.write(c.teller, coop.KindAck, nil)
 	})
 	ana, at := webtest.OpenAsMember(b, c.House), "/items/"+polls[0].String()
-	webtest.WantText(b, ana.Get(at), "Quorate: 300 of 1", "End the vote in the app")
+	webtest.WantText(b, ana.Get(at), "Quorate: 300 of 1", "Votes cast: 300 of 1", "End the vote in the app")
 	for b.Loop() {
 		webtest.ReportMilliseconds(b, "page", 21, func() { ana.Get(at) })
 	}

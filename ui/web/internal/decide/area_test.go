@@ -13,6 +13,7 @@ func TestPages(t *testing.T) {
 	tier.Long(t)
 	webtest.CheckEveryPage(t, decide.Area, webtest.PageGroups{
 		"boards":    boardPages,
+		"conduct":   conductPages,
 		"decisions": decisionPages,
 		"history":   historyPages,
 		"meeting":   meetingPages,
@@ -26,6 +27,6 @@ func TestPages(t *testing.T) {
 func TestEveryFormSignsOnce(t *testing.T) {
 	tier.Long(t)
 	webtest.CheckEveryForm(t, decide.Area,
-		decisionForms, meetingForms, pollForms, roomForms, secretForms,
+		conductForms, decisionForms, meetingForms, pollForms, roomForms, secretForms,
 	)
 }

@@ -1,6 +1,7 @@
 package decide
 
 import (
+	"cmp"
 	"net/url"
 	"slices"
 	"strconv"
@@ -77,9 +78,11 @@ type deciderChoice struct {
 }
 
 func newDeciderChoice(v *api.View, query url.Values) (c deciderChoice) {
+	meeting, _ := v.FindMeetingID(query.Get("meeting")) // zero if there is none
+	preset := cmp.Or(query.Get("board"), v.State.Proposals.BoardOfMeeting(meeting))
 	for _, b := range v.Boards() {
 		if kind := query.Get("what"); (kind == pollKind || slices.Contains(b.Powers, kind)) && v.CanDecide(b) {
-			if c.Boards = append(c.Boards, v.Board(b)); b.Name == query.Get("board") {
+			if c.Boards = append(c.Boards, v.Board(b)); b.Name == preset {
 				c.Preset = b.Name
 			}
 		}

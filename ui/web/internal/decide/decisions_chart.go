@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/proposal"
 	"coop/crdt/tally"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -48,7 +47,7 @@ func pollGroups(r api.Result) (groups []voterGroup) {
 // threshold returns the number of voters before the dashed line of a chart.
 func threshold(r api.Result) int {
 	if r.Sealed {
-		return max(r.Turnout.Needed, proposal.MinSecretBallots)
+		return r.Turnout.Needed
 	}
 	if !isSimple(r) {
 		return r.Turnout.Needed

@@ -207,6 +207,7 @@ func proposalCommand(v *kit.Visit) (w wish.OpenProposal, err error) {
 		Title: v.Typed("title"), Text: v.Typed("text"), Draft: v.Typed("draft"), Type: v.Typed("type"),
 		Meeting: v.Query("meeting"), Board: v.Typed("board"), Secret: v.Typed("secret") != "",
 	}
+	w.ByMembers = w.Board == ""
 	if kind := v.Query("what"); kind != pollKind {
 		w.Changes = []wish.Change{wish.ChangeFromForm(kind, wish.Values(v.PostForm))}
 	}

@@ -48,6 +48,9 @@ type meetingPage struct {
 	Everyone []api.Who // those who can be listed as present
 	FirstDay string    // the first day that gives full notice of a new meeting
 	HasDraft bool      // whether its minutes are a draft here. The rules accept any ID, and a draft can be erased
+
+	Boards  []member.Board // those that a new meeting can be for
+	Lapsing []api.Proposal // the items that signing or cancelling would let lapse, with their totals
 }
 
 // IsPresent reports whether the list of those present has someone.
@@ -86,6 +89,9 @@ func newMeetingPage(v *api.View, m api.Meeting) (meetingPage, error) {
 func showMeetingForm(v *api.View, _ *kit.Visit) (kit.Page, error) {
 	d, err := newMeetingPage(v, api.Meeting{NoticeDays: int(v.State.People.Bylaws.Number(member.MeetingNotice))})
 	d.Chair.ID, d.FirstDay = v.Me.ID, v.Now.Local().AddDate(0, 0, d.NoticeDays+1).Format(time.DateOnly)
+	if v.State.People.Has(member.FairMeetings) {
+		d.Boards = slices.DeleteFunc(v.Boards(), func(b member.Board) bool { return !v.CanDecide(b) })
+	}
 	return kit.Page{Template: "meeting-new", Title: "Call a meeting", Data: d}, err
 }
 
@@ -96,6 +102,13 @@ func showMeeting(v *api.View, r *kit.Visit) (kit.Page, error) {
 	}
 	d, err := newMeetingPage(v, m)
 	d.HasDraft = v.State.Texts.Has(m.Draft)
+	mayEnd := slices.Contains(m.Actions, "sign") || slices.Contains(m.Actions, "cancel")
+	for _, p := range m.Polls {
+		if p.Item != nil && p.Item.Lapses && mayEnd {
+			totals, _ := v.ProposalTotals(api.IDQ{ID: p.ID.String()}) // the meeting has just listed it
+			d.Lapsing = append(d.Lapsing, totals)
+		}
+	}
 	return kit.Page{Template: "meeting", Title: "{0}", TitleArg: m.Title, Data: d,
 		Live: "head papers attendance polls comments"}, err
 }
@@ -104,6 +117,7 @@ func callMeeting(v *kit.Visit) (string, error) {
 	return v.SignAndOpen("/meetings/", wish.CallMeeting{
 		Title: v.Typed("title"), Start: v.Typed("day") + " " + v.Typed("start"), Place: v.Typed("place"),
 		Agenda: v.Typed("agenda"), Chair: v.Typed("chair"), Secretary: v.Typed("secretary"), End: v.Typed("end"),
+		Board: v.Typed("board"),
 	})
 }
 
@@ -120,6 +134,12 @@ func signMinutes(v *kit.Visit) (string, error) {
 		return "", reason.New("meeting/nobody-ticked")
 	}
 	return v.Sign(wish.SignMinutes{Meeting: v.PathValue("id"), Version: version, Present: v.PostForm["present"]})
+}
+
+func correctMinutes(v *kit.Visit) (string, error) {
+	return v.Sign(wish.CorrectMinutes{
+		Meeting: v.PathValue("id"), Text: v.Typed("correction"), Confirm: v.Typed("confirm"),
+	})
 }
 
 // minutesPage is the printable record of a meeting.

@@ -70,10 +70,13 @@ type meetingElectionPage struct {
 
 func showMeetingElection(v *api.View, r *kit.Visit) (kit.Page, error) {
 	m, err := votingMeeting(v, r)
-	d := meetingElectionPage{m, possibleCandidates(v), v.Roles(), member.SeatGroup{Count: 1}}
+	d := meetingElectionPage{m, possibleCandidates(v, ""), v.Roles(), member.SeatGroup{Count: 1}}
 	for _, board := range v.State.People.Boards.All() {
 		d.Seats = board.Seats[0]
 		break
+	}
+	if m.Board != "" {
+		d.Seats = member.SeatGroup{Role: "chair", Count: 1}
 	}
 	return kit.Page{Template: "meeting-election", Title: "Add an election", Data: d}, err
 }

@@ -17,7 +17,7 @@ var meetingSubject = kit.Subject{
 		{Path: "/meetings/new", Show: showMeetingForm, Actions: kit.Actions{"": callMeeting}},
 		{Path: "/meetings/calendar", Show: downloadCalendar},
 		{Path: "/meetings/{id}", Show: showMeeting, Actions: shared.WithComments(kit.Actions{
-			"attend": attendMeeting, "absent": attendMeeting, "sign": signMinutes,
+			"attend": attendMeeting, "absent": attendMeeting, "sign": signMinutes, "correct": correctMinutes,
 			"appoint": kit.SignForm[wish.AppointOfficers]("meeting"),
 			"cancel":  kit.SignForm[wish.CancelMeeting]("meeting"),
 		})},
@@ -32,7 +32,8 @@ var meetingSubject = kit.Subject{
 		"field/too-long": {"agenda"}, "meeting/no-agenda": {"agenda"}, "meeting/nobody-ticked": {"present"},
 		"meeting/one-signer": {"secretary"}, "meeting/place": {"place"}, "meeting/present": {"present"},
 		"meeting/start": {"day", "start"}, "meeting/start-range": {"day"}, "meeting/title": {"title"},
-		"outcome/progress": {"progress"}, "outcome/review": {"review"},
+		"outcome/progress": {"progress"}, "outcome/review": {"review"}, "meeting/addendum-length": {"correction"},
+		"board/officer": {"chair"},
 	},
 	Parts: map[string]menu.Part{"/meetings": menu.Meetings},
 	Links: func(f kit.Frame) []kit.MenuLink {

@@ -36,6 +36,9 @@ func (d decisionPage) BallotRows(f kit.Frame) (rows []ballotRow) {
 		prefix = placePrefix
 	}
 	for i, o := range d.Poll.Options {
+		if o.Person != nil && d.Result.Options[i].Withdrawn {
+			continue
+		}
 		number := strconv.Itoa(o.Number)
 		row := ballotRow{PollOption: o, Field: prefix + number, Choice: "#" + number, Mark: cast[i]}
 		if f.Form.Get("do") == "vote" {
@@ -46,6 +49,14 @@ func (d decisionPage) BallotRows(f kit.Frame) (rows []ballotRow) {
 		rows = append(rows, row)
 	}
 	return rows
+}
+
+// MarksNone reports whether the ballot that the user just sent, or else last cast, is for none of the candidates.
+func (d decisionPage) MarksNone(f kit.Frame) bool {
+	if f.Form.Get("do") == "vote" {
+		return slices.Contains(f.Form["option"], "none")
+	}
+	return d.Mine.Ballot != nil && slices.Contains(d.Mine.Ballot.Choices, "none")
 }
 
 // castMarks returns the marks of the user's last ballot by the index of their option. In an approval poll or an
@@ -101,6 +112,9 @@ func ballotChoices(v *kit.Visit) ([]string, error) {
 	}
 	for _, place := range slices.Sorted(maps.Keys(byPlace)) {
 		choices = append(choices, byPlace[place])
+	}
+	if len(choices) == 0 && v.Typed("opposable") != "" { // an empty ballot would oppose everyone
+		return nil, reason.New("choice/unmarked")
 	}
 	return choices, nil
 }

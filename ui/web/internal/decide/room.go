@@ -75,15 +75,18 @@ func showItem(v *api.View, r *kit.Visit) (kit.Page, error) {
 		}
 	}
 	if slices.Contains(p.Item.Actions, "nominate") {
-		d.Candidates = possibleCandidates(v)
+		d.Candidates = possibleCandidates(v, p.Poll.Role)
 	}
 	d.Others, err = openMeetings(v)
 	d.Others = slices.DeleteFunc(d.Others, func(o api.MeetingSummary) bool { return o.ID == m.ID })
 	return d.result(v), err
 }
 
-func possibleCandidates(v *api.View) []api.Who {
-	return slices.DeleteFunc(v.RoomVoters(), func(w api.Who) bool { return v.State.People.WithoutDevice(w.ID) })
+// possibleCandidates returns the members who could hold a role, or "" if that is not chosen yet.
+func possibleCandidates(v *api.View, role string) []api.Who {
+	return slices.DeleteFunc(v.RoomVoters(), func(w api.Who) bool {
+		return v.State.People.CheckDeviceFor(w.ID, role) != nil
+	})
 }
 
 func amendItem(v *kit.Visit) (string, error) {

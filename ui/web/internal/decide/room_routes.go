@@ -21,9 +21,12 @@ var roomSubject = kit.Subject{
 		{Path: "/items/{id}", Show: showItem, Actions: kit.Actions{
 			"close": kit.SignForm[wish.ConcludeItem]("proposal"), "proxy": voteByProxy,
 			"amend": amendItem, "nominate": nominateCandidate, "stand-down": nominateCandidate,
+			"witness":  kit.SignForm[wish.WitnessCount]("proposal"),
 			"demand":   kit.SignForm[wish.DemandVote]("proposal"),
 			"postpone": kit.SignForm[wish.PostponeItem]("proposal"),
 		}, Consents: []string{"close", "proxy"}},
+		{Path: "/items/{id}/end", Show: showEndOfVote, Actions: kit.Actions{"close": endVote, "confirm": endVote},
+			Consents: []string{"close", "confirm"}},
 		{Path: "/items/{id}/count", Show: showRoomCount, Actions: kit.Actions{
 			"sign": signRoomCount, "confirm": kit.SignForm[wish.SignCount]("proposal"),
 		}, Consents: []string{"sign", "confirm"}},
@@ -49,6 +52,8 @@ func roomTaskPath(t api.Task) string {
 		return "/meetings/" + t.About.ID.String() + "/roll"
 	case t.What.Code == "task/room-count":
 		return "/items/" + t.Proposal.ID.String() + "/count"
+	case t.What.Code == "task/room-close":
+		return "/items/" + t.Proposal.ID.String() + "/end"
 	}
 	return "/items/" + t.Proposal.ID.String()
 }

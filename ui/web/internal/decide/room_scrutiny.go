@@ -118,6 +118,9 @@ func (d roomCountPage) Papers() string {
 				words = append(words, strconv.Itoa(i+1)+"="+strconv.Itoa(mark))
 			}
 		}
+		if len(t.Marks) == 0 {
+			words = []string{"none"}
+		}
 		lines.WriteString(strings.Repeat(strings.Join(words, " ")+"\n", t.Votes))
 	}
 	return lines.String()

@@ -2,11 +2,13 @@ package decide_test
 
 import (
 	"context"
+	"slices"
 	"testing"
 	"time"
 
 	"github.com/chromedp/chromedp"
 
+	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
@@ -45,8 +47,15 @@ func newRoomCoop(t *testing.T) roomCoop {
 }
 
 func (c roomCoop) do(by *nodetest.House, w wish.Wish) string {
-	defer c.sync()
-	return by.Does(w).String()
+	id := by.Does(w)
+	if c.houses[0].Name != "Ana" { // without her, the only teller, nothing is confirmed
+		for _, h := range c.houses {
+			h.Await("the record", func(d *desk.Desk) bool { return slices.Contains(d.State.Pending, id) })
+		}
+	} else {
+		c.sync()
+	}
+	return id.String()
 }
 
 func (c roomCoop) addElection(kind string) string {
@@ -95,7 +104,7 @@ func roomForms(t *testing.T, covered map[string]bool) {
 	c.sync()
 	b.Send(at+"/roll", "confirm")
 	c.sync()
-	a.Send(motion, "close")
+	a.Send(motion+"/end", "close")
 	a.Send(motion+"/count", "sign", "total-yes", "2")
 	c.sync()
 	b.Send(motion+"/count", "confirm")
@@ -128,7 +137,7 @@ func TestRoomResultIsChallenged(t *testing.T) {
 	dee.Post("/decisions/"+c.motion, "do", "vote", "option", "no")
 	c.closeAfter(15 * 24 * time.Hour)
 	webtest.CheckPageTexts(t, bo, "/meetings/"+c.meeting+"/minutes", "in place of the vote in the room",
-		"Not carried: 0 for, 1 against", "the meeting did not vote on it")
+		"disputed and not confirmed", "Yes: 3; No: 1", "the meeting did not vote on it")
 
 	next := c.do(c.bo, wish.CallMeeting{Title: "Again", Start: "2099-01-05 23:00", End: "01:00", Agenda: "Cook", Secretary: "Ana"})
 	dee.Post("/items/"+c.election, "do", "postpone", "meeting", next)
@@ -160,13 +169,14 @@ func TestTieInTheRoomNeedsALot(t *testing.T) {
 // TestRoomRequestStopsVoting checks that a request to close stops the vote, but not before its notice has ended.
 func TestRoomRequestStopsVoting(t *testing.T) {
 	c := newRoomCoop(t)
-	c.do(c.ana, wish.Vote{Proposal: c.motion, Option: "yes"})
+	c.both(wish.Vote{Proposal: c.motion, Option: "yes"})
+	c.do(c.houses[2], wish.Vote{Proposal: c.motion, Option: "yes"})
 	c.both(wish.ConcludeItem{Proposal: c.motion})
 	dee := c.people[3]
 	webtest.CheckPageTexts(t, dee, "/decisions/"+c.motion, "The notice period runs until", "Submit vote")
 	c.ana.Close() // the only teller
 	dee.Sleep(15 * 24 * time.Hour)
-	webtest.CheckPageTexts(t, dee, "/decisions/"+c.motion, "Carried: 2 for", "This result is provisional", "!Submit vote")
+	webtest.CheckPageTexts(t, dee, "/decisions/"+c.motion, "Carried: 3 for", "This result is provisional", "!Submit vote")
 	dee.Refuses(wish.Vote{Proposal: c.motion, Option: "no"}, "room/concluded")
 }
 

@@ -1,0 +1,249 @@
+package decide_test
+
+import (
+	"context"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/start"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+// newBoardMeeting has the board of Ana, Bo and Chi meet, with a motion that pays Dee.
+func newBoardMeeting(t *testing.T) roomCoop {
+	c := roomCoop{pollCoop: newEuroCoop(t, "Bo", "Chi", "Dee")}
+	c.ana, c.bo = c.houses[0], c.houses[1]
+	nodetest.Decide([]string{"board:Board,3,24,all,500 euro,5000"}, c.houses...)
+	nodetest.Decide([]string{"office:Ana,board", "office:Bo,board", "office:Chi,board"}, c.houses...)
+	begun := c.ana.Now().Local().Add(-time.Hour)
+	page := c.people[0].Post("/meetings/new", "title", "Board meeting", "board", "Board", "day", begun.Format(time.DateOnly),
+		"start", begun.Format("15:04"), "agenda", "1. The lease", "chair", "Ana", "secretary", "Bo")
+	c.meeting = strings.TrimPrefix(webtest.PagePath(page), "/meetings/")
+	c.motion = c.do(c.ana, wish.OpenProposal{Title: "A freezer", Effects: []string{"budget:Dee,90 euro,Freezer"}, Meeting: c.meeting})
+	return c
+}
+
+func (c roomCoop) id(i int) string { return c.houses[i].See().Me.ID.String() }
+
+func (c roomCoop) signMinutes(present ...string) {
+	c.both(wish.SignMinutes{Meeting: c.meeting, Present: present})
+}
+
+func TestBoardMeetingMinutesDissent(t *testing.T) {
+	t.Parallel()
+	c := newBoardMeeting(t)
+	ana, bo, chi := c.people[0], c.people[1], c.people[2]
+	c.both(wish.Vote{Proposal: c.motion, Option: "yes"})
+	end := "/items/" + c.motion + "/end"
+	webtest.CheckPageTexts(t, ana, end, "A freezer", "Not voted: Chi", "Votes in the room", "!Dee")
+	proceed(ana, t, end, ana.Get(end), "close", "vote-"+c.id(2), "no", "reason-"+c.id(2), "Too dear")
+	c.sync()
+	webtest.CheckPageTexts(t, bo, end, "Chi: No", "Too dear")
+	webtest.WantText(t, proceed(bo, t, end, bo.Get(end), "confirm"), "Carried: 2 for, 1 against")
+	c.sync()
+	webtest.CheckPageTexts(t, chi, "/news", "recorded your vote")
+
+	post := c.do(c.ana, wish.OpenProposal{
+		Title: "Chair", Role: "chair", Meeting: c.meeting, Options: []wish.PollOption{{Person: "Ana"}, {Person: "Chi"}},
+	})
+	c.do(c.ana, wish.ConcludeItem{Proposal: post, Papers: []string{"Chi=2", "none=1"}})
+	c.do(c.bo, wish.ConcludeItem{Proposal: post})
+	c.signMinutes("Ana", "Bo", "Chi")
+	webtest.CheckPageTexts(t, c.people[3], "/meetings/"+c.meeting+"/minutes", "Quorate: 3 of 3", "(in the room): Too dear",
+		"Paper ballot, counted by Ana and Bo", "None of these1", "!Addendum")
+	if !c.houses[2].See().Me.Holds("chair") {
+		t.Error("Chi is not the chair")
+	}
+}
+
+func TestEndOfVoteIsPreviewed(t *testing.T) {
+	t.Parallel()
+	c := newRoomCoop(t)
+	pat := c.do(c.ana, wish.ProposeWithoutDevice{Names: []string{"Pat"}, Helpers: []string{"Ana"}})
+	for _, h := range c.houses[:3] {
+		c.do(h, wish.Vote{Proposal: pat, Option: "yes"})
+	}
+	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Pat"}})
+	c.do(c.bo, wish.Vote{Proposal: c.motion, Option: "yes"})
+	c.do(c.houses[3], wish.Vote{Proposal: c.motion, Option: "yes"})
+	webtest.CheckPageTexts(t, c.people[0], "/items/"+c.motion+"/end", "Not voted:", "too few members voted for it themselves",
+		"unable to vote in the app: Pat", "show of hands")
+	webtest.CheckPageTexts(t, c.people[0], "/meetings/"+c.meeting, "It lapses when the minutes are final", "Its 2 votes so far")
+}
+
+func TestBallotOffersNoneOfThese(t *testing.T) {
+	t.Parallel()
+	c := newRoomCoop(t)
+	at, bo := "/decisions/"+c.election, c.people[1]
+	c.do(c.houses[3], wish.NominateCandidate{Proposal: c.election, Withdraw: true})
+	c.bo.Refuses(wish.CastBallot{Proposal: c.election, Choices: []string{"Dee"}}, "vote/stood-down")
+	c.bo.Refuses(wish.CastBallot{Proposal: c.election, Choices: []string{"Chi", "none"}}, "choice/none-alone")
+	if strings.Contains(bo.Get(at), `name="place-2"`) {
+		t.Error("the ballot has the candidate who withdrew")
+	}
+	webtest.WantText(t, bo.PostExpecting(at, http.StatusBadRequest, "do", "vote", "opposable", "yes"), "None of these")
+	bo.Post(at, "do", "vote", "opposable", "yes", "option", "none")
+	c.do(c.houses[2], wish.CastBallot{Proposal: c.election, Choices: []string{"Chi"}})
+	c.do(c.houses[3], wish.CastBallot{Proposal: c.election, Choices: []string{"no"}})
+	c.both(wish.ConcludeItem{Proposal: c.election})
+	c.closeAfter(15 * 24 * time.Hour)
+	webtest.CheckPageTexts(t, bo, at, "Nobody is elected", "Votes for none of them: 2 of 3", "Too little support")
+}
+
+// TestLaterResultsAreAddenda runs under rules 3 too, where votes can change after the minutes are signed.
+func TestLaterResultsAreAddenda(t *testing.T) {
+	t.Parallel()
+	street := nodetest.NewStreet()
+	ana := nodetest.FoundWith(t, street, start.FoundAs{Name: "Mill", As: "Ana", Rules: 3})
+	bo := nodetest.Join(t, street, ana.Code(0), "Bo")
+	street.Meet(ana, bo)
+	bo.Await("joined", nodetest.Joined)
+	nodetest.Decide([]string{"members:Bo"}, ana)
+	c := roomCoop{pollCoop: pollCoop{houses: []*nodetest.House{ana, bo}}, ana: ana, bo: bo}
+	c.sync()
+	c.meeting = webtest.BeginMeeting(ana)
+	c.motion = c.do(ana, wish.OpenProposal{Title: "Close on Mondays", Meeting: c.meeting})
+	c.both(wish.Vote{Proposal: c.motion, Option: "yes"})
+	c.both(wish.ConcludeItem{Proposal: c.motion})
+	c.do(bo, wish.SignMinutes{Meeting: c.meeting, Present: []string{"Ana", "Bo"}})
+	c.do(ana, wish.Vote{Proposal: c.motion, Option: "no"})
+	c.do(ana, wish.SignMinutes{Meeting: c.meeting})
+	c.do(bo, wish.Rename{Name: "Bob"})
+	c.closeAfter(15 * 24 * time.Hour)
+
+	text := webtest.MainText(webtest.OpenAsMember(t, ana).Get("/meetings/" + c.meeting + "/minutes"))
+	signed, later, _ := strings.Cut(text, "Addendum of ")
+	if !strings.Contains(signed, "Anayes") || strings.Contains(signed, "Bob") ||
+		!strings.Contains(later, "Not carried: 1 for, 1 against") {
+		t.Errorf("got:\n%s", text)
+	}
+}
+
+func TestSignedMinutesCanBeCorrected(t *testing.T) {
+	t.Parallel()
+	c := newRoomCoop(t)
+	at, ana, bo := "/meetings/"+c.meeting, c.people[0], c.people[1]
+	c.signMinutes("Ana", "Bo")
+	proceed(bo, t, at, bo.Get(at), "correct", "correction", "Chi attended <too>.")
+	c.sync()
+	webtest.CheckPageTexts(t, ana, "/", "signed a correction")
+	webtest.CheckPageTexts(t, ana, at+"/minutes", "!Addendum")
+	proceed(ana, t, at, ana.Get(at), "correct")
+	c.sync()
+	webtest.CheckPageTexts(t, c.people[2], at+"/minutes", "Addendum of", "Chi attended <too>.", "Bo, Ana")
+	webtest.CheckPageTexts(t, c.people[2], "/news", "A correction was added")
+}
+
+// TestHallWithoutTellersHasTheSameResults holds one meeting with the teller and one without, after their notice.
+func TestHallWithoutTellersHasTheSameResults(t *testing.T) {
+	t.Parallel()
+	var results [2][]string
+	for run := range results {
+		street, teller, hall := nodetest.Willow(t, true, "Bo", "Chi", "Dee", "Eli")
+		all := append([]*nodetest.House{teller}, hall...)
+		nodetest.Decide([]string{"bylaw:meeting-decides=votes-cast", "office:Bo,scrutineer", "office:Chi,scrutineer"}, all...)
+		c := roomCoop{pollCoop: pollCoop{houses: all}, ana: hall[0], bo: hall[1]}
+		c.meeting = c.do(c.ana, wish.CallMeeting{
+			Title: "AGM", Start: c.ana.Now().AddDate(0, 0, 15).Format(time.RFC3339), Agenda: "All", Secretary: "Chi",
+		})
+		c.motion = c.do(c.ana, wish.OpenProposal{Title: "Freezer", Effects: []string{"budget:Eli,90 euro,Freezer"}, Meeting: c.meeting})
+		c.election = c.do(c.ana, wish.OpenProposal{
+			Title: "Cook", Role: "cook", Type: "approve", Meeting: c.meeting, Options: []wish.PollOption{{Person: "Dee"}},
+		})
+		if run == 1 {
+			street.Part(teller)
+			c.houses = hall
+		}
+		for _, h := range all {
+			h.Sleep(15*24*time.Hour + time.Hour)
+		}
+		for i, h := range hall {
+			c.do(h, wish.Vote{Proposal: c.motion, Option: []string{"yes", "no"}[i/3]})
+		}
+		c.both(wish.ConcludeItem{Proposal: c.motion})
+		c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Bo", "Chi", "Dee", "Eli"}})
+		c.both(wish.SignCount{Proposal: c.election, Totals: []string{"Dee=2"}, Voters: 3, None: 1, Spoiled: 1})
+		c.signMinutes()
+		if c.houses = all; run == 1 {
+			street.Meet(all...)
+		}
+		c.sync()
+		c.closeAfter(8 * 24 * time.Hour)
+		for _, id := range []string{c.motion, c.election} {
+			p := workerCoop{t: t, ana: webtest.OpenAsMember(t, teller)}.proposal("/decisions/" + id)
+			results[run] = append(results[run], p.Status+": "+p.Item.Outcome.Text)
+		}
+	}
+	if got := strings.Join(results[1], "\n"); got != strings.Join(results[0], "\n") || strings.Count(got, "passed") != 2 {
+		t.Errorf("with the teller: %q\nwithout: %q", results[0], results[1])
+	}
+}
+
+// TestSecretResultsComeWhileTheRoomWaits ends two secret votes within a minute, without moving any clock.
+func TestSecretResultsComeWhileTheRoomWaits(t *testing.T) {
+	t.Parallel()
+	s := newSecretCoop(t)
+	c := roomCoop{pollCoop: s.pollCoop, ana: s.houses[0], bo: s.houses[1]}
+	c.meeting = webtest.BeginMeeting(c.ana)
+	for range 2 {
+		at := s.start("simple", "title", "Close on Mondays", "meeting", c.meeting)
+		id := strings.TrimPrefix(at, "/decisions/")
+		for _, h := range c.houses {
+			c.do(h, wish.Vote{Proposal: id, Option: "yes"})
+		}
+		c.both(wish.ConcludeItem{Proposal: id})
+		c.ana.Await("the result", func(d *desk.Desk) bool { return d.State.Proposals.Undecided.Len() == 0 })
+		if p := s.proposal(at); p.Status != "passed" || p.Yes != 5 {
+			t.Errorf("got %s with %d votes", p.Status, p.Yes)
+		}
+	}
+}
+
+func conductPages(t *testing.T, ctx context.Context) {
+	c := newBoardMeeting(t)
+	c.do(c.ana, wish.Vote{Proposal: c.motion, Option: "yes"})
+	second := c.do(c.ana, wish.OpenProposal{Title: "Close on Mondays", Meeting: c.meeting})
+	c.do(c.bo, wish.ConcludeItem{Proposal: second, Votes: []wish.DirectorVote{
+		{Director: "Bo", Choices: []string{"yes"}}, {Director: "Chi", Choices: []string{"no"}, Reason: "It is our best day"},
+	}})
+	a, board := c.people[0], c.meeting
+	c.meeting = webtest.BeginMeeting(c.ana)
+	election := c.addElection("approve")
+	c.do(c.bo, wish.CastBallot{Proposal: election, Choices: []string{"none"}})
+	c.both(wish.ConcludeItem{Proposal: election})
+	c.signMinutes("Ana", "Bo")
+	c.do(c.houses[2], wish.CastBallot{Proposal: election, Choices: []string{"Chi"}})
+	c.both(wish.CorrectMinutes{Meeting: c.meeting, Text: "Chi attended too."})
+	c.do(c.bo, wish.CorrectMinutes{Meeting: c.meeting, Text: "The roof is 30 years old."})
+	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	webtest.CheckPages(t, ctx, a, map[string]string{
+		"board-meeting": "/meetings/" + board, "board-end": "/items/" + c.motion + "/end",
+		"board-confirm": "/items/" + second + "/end", "board-call": "/meetings/new", "opposed": "/decisions/" + election,
+		"meeting-corrected": "/meetings/" + c.meeting, "meeting-addenda": "/meetings/" + c.meeting + "/minutes",
+	})
+}
+
+func conductForms(t *testing.T, covered map[string]bool) {
+	c := newBoardMeeting(t)
+	a, b := webtest.FormTrial{User: c.people[0], T: t, Covered: covered}, webtest.FormTrial{User: c.people[1], T: t, Covered: covered}
+	a.Send("/items/"+c.motion+"/end", "close", "vote-"+c.id(2), "no")
+	c.sync()
+	b.Send("/items/"+c.motion+"/end", "confirm")
+	c.sync()
+	c.signMinutes("Ana", "Bo")
+	a.Send("/meetings/"+c.meeting, "correct", "correction", "Chi attended too.")
+
+	c = newRoomCoop(t)
+	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Chi"}})
+	c.both(wish.SignCount{Proposal: c.motion, Totals: []string{"yes=3"}})
+	c.both(wish.DemandVote{Proposal: c.motion})
+	webtest.CheckPageTexts(t, c.people[2], "/", "you can confirm it")
+	webtest.FormTrial{User: c.people[2], T: t, Covered: covered}.Send("/items/"+c.motion, "witness")
+}
