@@ -41,6 +41,7 @@ func TestMeetingGuideWorks(t *testing.T) {
 	for _, want := range []string{
 		"Signed by the chair and the secretary", "> The roof leaks.", "**Present:** Ana, Bo", "Yes, it comes first.",
 		"  Result: Carried: 2 for, 0 against", "**Procedure:** Show of hands, counted by Bo and Ana", "  > The roof leaks.",
+		"## Addendum of ", "> Ana will get two quotes, not three.",
 		fmt.Sprintf("%x", sha256.Sum256(evidence)), "SUMMARY:General meeting\r\n", "\tBo\tstarted\t40%\t2099-05-01",
 	} {
 		if !strings.Contains(out, want) {

@@ -3,6 +3,7 @@ package decide
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -27,8 +28,7 @@ func addMeetingCommands(t *cli.Terminal, root *cobra.Command) {
 			Use: "show ID", Short: "Show a meeting with its agenda and minutes",
 		}, cli.BindID),
 		meetingAttendCmd(t), meetingWriteCmd(t), meetingSignCmd(t), meetingAppointCmd(t),
-		cli.SignCmd(t, &cobra.Command{Use: "cancel ID", Short: "Cancel a meeting that you called"},
-			func(w *wish.CancelMeeting, in *cli.Inputs) { in.Required(&w.Meeting) }, "meeting cancelled"),
+		meetingCancelCmd(t), meetingCorrectCmd(t),
 	)
 	root.AddCommand(c, outcomeCmd(t))
 	cli.MustFind(root, "export").AddCommand(exportMinutesCmd(t), exportICalCmd(t))
@@ -49,6 +49,7 @@ func meetingCallCmd(t *cli.Terminal) *cobra.Command {
 		in.StringVar(&w.End, "until", "", "the time at which it ends")
 		in.StringVar(&w.Place, "place", "", "its place or video link")
 		in.StringVar(&w.Agenda, "agenda", "", "its agenda, or - to read standard input")
+		in.StringVar(&w.Board, "board", "", "the board that meets (default: all members)")
 		officerFlags(in.Cmd, &w.Chair, &w.Secretary)
 		in.OrStdin(&w.Agenda)
 	}, "notice sent")
@@ -84,6 +85,7 @@ func meetingWriteCmd(t *cli.Terminal) *cobra.Command {
 func meetingSignCmd(t *cli.Terminal) *cobra.Command {
 	var w wish.SignMinutes
 	var version []string
+	f := finalStep{Terminal: t}
 	c := &cobra.Command{
 		Use: "sign ID", Short: "Sign the minutes of a meeting", Args: cli.Args(cobra.ExactArgs(1)),
 		Long: "The minutes become final when the chair and the secretary have signed the same text and the same list.",
@@ -96,19 +98,28 @@ func meetingSignCmd(t *cli.Terminal) *cobra.Command {
 				w.Version = append(w.Version, id)
 			}
 			w.Meeting = a[0]
-			// If the meeting cannot be read, signing gives the reason.
-			m, err := cli.CallRoute(t, c.Context(), api.MeetingR, api.IDQ{ID: w.Meeting})
-			if err == nil && warnOfWaitingCounts(t, m) && !t.JSON && !t.Quiet && t.TTY && t.CanPrompt() {
-				if err := t.Confirm("Final minutes leave out that count. Sign anyway?", "", false); err != nil {
-					return err
-				}
+			if err := f.confirmMinutes(c.Context(), w.Meeting); err != nil {
+				return err
 			}
 			return t.Sign(c.Context(), w, "minutes signed")
 		},
 	}
 	c.Flags().StringArrayVar(&w.Present, "present", nil, "someone who was present; repeat it to give the whole list")
 	c.Flags().StringSliceVar(&version, "version", nil, "sign only if the text is still this version")
+	cli.YesFlag(c, &f.yes)
 	return c
+}
+
+func meetingCorrectCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "correct ID [TEXT]", Short: "Add a correction to signed minutes",
+		Long: "The correction follows the signed text once the chair and the secretary have signed it.",
+	}, func(w *wish.CorrectMinutes, in *cli.Inputs) {
+		in.Required(&w.Meeting)
+		in.Optional(&w.Text)
+		in.StringVar(&w.Confirm, "confirm", "", "sign the correction that has this ID")
+		in.OrStdin(&w.Text)
+	}, "correction signed")
 }
 
 func printMeetings(t *cli.Terminal, out api.MeetingsA) {
@@ -135,7 +146,7 @@ func meetingStatus(t *cli.Terminal, m api.MeetingSummary) string {
 func printMeeting(t *cli.Terminal, m api.Meeting) {
 	fmt.Fprintln(t.Out, cli.Line(m.Title))
 	t.PrintFields("status", meetingStatus(t, m.MeetingSummary), "starts", meetingTime(t, m.Start),
-		"location", cli.Line(m.Place), "chair", m.Chair.Name, "secretary", m.Secretary.Name,
+		"location", cli.Line(m.Place), "board", cli.Line(m.Board), "chair", m.Chair.Name, "secretary", m.Secretary.Name,
 		"present", cli.JoinNames(m.Present))
 	for _, p := range m.Represented {
 		t.PrintFields("by proxy", t.Tr("%s for %s", p.Holder.Name, p.Voter.Name))
@@ -165,6 +176,12 @@ func printMeeting(t *cli.Terminal, m api.Meeting) {
 	if t.PrintText(m.Agenda); m.Text != m.Agenda {
 		fmt.Fprintf(t.Out, "\n%s\n", t.Tr("Minutes:"))
 		t.PrintText(m.Text)
+	}
+	for _, a := range slices.Concat(m.Addenda, m.AddendaWaiting) {
+		fmt.Fprintf(t.Out, "\n%s\n", t.Tr("Correction, signed by %s:", cli.JoinNames(a.Signers)))
+		if t.PrintText(a.Text); len(a.Signers) == 1 {
+			t.PrintFields("to confirm", t.ID(a.Record.String()))
+		}
 	}
 	shared.PrintComments(t, m.ID, m.Comments, m.MoreComments)
 }

@@ -102,6 +102,9 @@ func printPollCount(t *cli.Terminal, p api.Proposal) {
 		labels = append(labels, o.Label)
 		printTotal(t, p, o)
 	}
+	if none := p.Result.None; none != nil {
+		printTotal(t, p, api.OptionTotal{Label: t.Tr("none of these"), Votes: *none})
+	}
 	switch others := cli.JoinNames(p.Result.Waiting); {
 	case p.Type != string(tally.TypeDraw):
 		t.PrintFields("waiting", others)
@@ -141,6 +144,9 @@ func printTotal(t *cli.Terminal, p api.Proposal, o api.OptionTotal) {
 	}
 	if o.Withdrawn {
 		notes = append(notes, t.Word("withdrawn"))
+	}
+	if o.Rejected {
+		notes = append(notes, t.Tr("too little support"))
 	}
 	if o.Won {
 		notes = append(notes, t.Tr("winner"))

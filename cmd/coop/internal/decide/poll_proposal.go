@@ -83,6 +83,7 @@ coop proposal open --title "Paint" --type rank --option Red --option Green --opt
 	fs.StringVar(&w.Rule, "rule", "", "ordinary, governance or constitutional (default: the lowest rule allowed)")
 	fs.IntVar(&w.Days, "days", 0, "how many days voting stays open (default: set by the bylaws)")
 	fs.StringVar(&w.Board, "board", "", "the board that decides it (default: all members)")
+	fs.BoolVar(&w.ByMembers, "by-members", false, "all members decide it, although it is for a board's meeting")
 	poll.add(fs, &w)
 	c.Long += "\n\n" + effectsHelp(t) + "\n\n" + t.Tr(placeholderHelp)
 	return c
@@ -319,6 +320,9 @@ func optionTotals(t *cli.Terminal, p api.Proposal) string {
 	for _, o := range p.Result.Options {
 		totals = append(totals, fmt.Sprintf("%d %s", o.Votes, cli.Line(t.Cell(o.Name))))
 	}
+	if none := p.Result.None; none != nil && *none > 0 {
+		totals = append(totals, fmt.Sprintf("%d %s", *none, t.Tr("none of these")))
+	}
 	return strings.Join(totals, ", ")
 }
 
@@ -444,6 +448,8 @@ func voteCells(t *cli.Terminal, v api.Vote) (first, second string) {
 		voter = t.Tr("%s (replaced)", voter)
 	case v.Late:
 		voter = t.Tr("%s (late)", voter)
+	case v.Recorded:
+		voter = t.Tr("%s (in the room)", voter)
 	case v.Ballot != nil && v.Ballot.Lapsed:
 		voter = t.Tr("%s (on revision %d, no longer counts)", voter, v.Ballot.Revision)
 	}

@@ -22,10 +22,10 @@ func addRoomCommands(t *cli.Terminal, root *cobra.Command) {
 		cli.QueryCmd(t, api.MeetingNoticeR, printNotice, &cobra.Command{
 			Use: "notice ID", Short: "Print the notice of a meeting",
 		}, cli.BindID),
+		meetingConcludeCmd(t),
 		cli.SignCmd(t, &cobra.Command{
-			Use: "conclude PROPOSAL", Short: "End a vote in the app, as the chair or secretary",
-			Long: "The vote ends when both the chair and the secretary have done this.",
-		}, func(w *wish.ConcludeItem, in *cli.Inputs) { in.Required(&w.Proposal) }, "request signed"),
+			Use: "witness PROPOSAL", Short: "Confirm a disputed count, if you were in the room",
+		}, func(w *wish.WitnessCount, in *cli.Inputs) { in.Required(&w.Proposal) }, "count signed"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "demand PROPOSAL", Short: "Demand that a vote in the room is repeated in the app",
 		}, func(w *wish.DemandVote, in *cli.Inputs) { in.Required(&w.Proposal) }, "request signed"),
@@ -68,15 +68,6 @@ func meetingNominateCmd(t *cli.Terminal) *cobra.Command {
 	}, "candidates updated")
 }
 
-func meetingPostponeCmd(t *cli.Terminal) *cobra.Command {
-	return cli.SignCmd(t, &cobra.Command{
-		Use: "postpone PROPOSAL", Short: "Take a proposal off the agenda, or to another meeting",
-	}, func(w *wish.PostponeItem, in *cli.Inputs) {
-		in.Required(&w.Proposal)
-		in.StringVar(&w.Meeting, "meeting", "", "the meeting that takes it up")
-	}, "proposal postponed")
-}
-
 func meetingProxyVoteCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "vote-for PROPOSAL WHO CHOICE...", Short: "Vote separately for someone whose proxy you hold",
@@ -110,6 +101,9 @@ func meetingCountCmd(t *cli.Terminal) *cobra.Command {
 		in.Remaining(&w.Totals, 0)
 		in.BoolVar(&w.OnPaper, "paper", false, "the vote was on paper, not by a show of hands")
 		in.Uint32Var(&w.Voters, "voters", 0, "how many people voted, if each could choose several options")
+		in.Uint32Var(&w.None, "none", 0, "the votes for none of the candidates")
+		in.Uint32Var(&w.Blank, "blank", 0, "the number of blank papers")
+		in.Uint32Var(&w.Spoiled, "spoiled", 0, "the number of spoiled papers")
 		in.StringVar(&path, "blt", "", "a BLT file with the ranked papers")
 		in.StringArrayVar(&w.RunOff, "run-off", nil, "the votes for a tied option in a second round, as OPTION=N")
 		in.Uint32Var(&w.Lot, "lot", 0, "a number drawn in the room, to break ties")

@@ -2,6 +2,7 @@ package decide
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"coop/cmd/coop/internal/cli"
@@ -15,7 +16,7 @@ func printAgendaItem(t *cli.Terminal, i *api.AgendaItem) {
 	}
 	t.PrintFields("procedure", cli.FormatMessage(i.Procedure), "result", cli.FormatMessage(i.Outcome),
 		"next step", cli.FormatMessage(i.Next), "closed by", cli.JoinNames(i.Closing), "demands",
-		cli.JoinNames(i.Demands))
+		cli.JoinNames(i.Demands), "witnesses", cli.JoinNames(i.Witnesses))
 	if i.Quorum != nil {
 		t.PrintFields("quorum", cli.FormatMessage(i.Quorum.Sentence))
 	}
@@ -34,6 +35,14 @@ func printAgendaItem(t *cli.Terminal, i *api.AgendaItem) {
 func printRoomCount(t *cli.Terminal, count api.RoomCount) {
 	for _, total := range count.Totals {
 		t.PrintFields("counted", fmt.Sprint(total.Votes, " × ", cli.Line(total.Label)))
+	}
+	for _, other := range []struct {
+		label string
+		n     int
+	}{{t.Tr("none of these"), count.None}, {t.Tr("blank"), count.Blank}, {t.Tr("spoiled"), count.Spoiled}} {
+		if other.n > 0 {
+			t.PrintFields("counted", fmt.Sprint(other.n, " × ", other.label))
+		}
 	}
 	for _, total := range count.RunOff {
 		t.PrintFields("run-off", fmt.Sprint(total.Votes, " × ", cli.Line(total.Label)))
@@ -83,7 +92,7 @@ func printRoom(t *cli.Terminal, m api.Meeting) {
 // PrintMinutes prints the minutes of a meeting.
 func PrintMinutes(t *cli.Terminal, m api.MeetingMinutes) {
 	fmt.Fprintf(t.Out, "%s\n%s.\n", cli.Line(m.Heading), cli.Line(m.Notice))
-	printMinutesParts(t, m.Parts)
+	printMinutesParts(t, slices.Concat(m.Parts, m.Addenda))
 }
 
 func printNotice(t *cli.Terminal, n api.MeetingNotice) {

@@ -1,0 +1,176 @@
+package decide
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// The commands in this file take a step that cannot be undone, so they first show what it would do.
+
+// finalStep asks before such a step. It asks only on a terminal, so that scripts need no flag.
+type finalStep struct {
+	*cli.Terminal
+	yes bool
+}
+
+func (f *finalStep) asks() bool { return !f.yes && !f.JSON && !f.Quiet && f.TTY && f.CanPrompt() }
+
+func (f *finalStep) confirm(question string) error {
+	if !f.asks() {
+		return nil
+	}
+	return f.Confirm(question, "", false)
+}
+
+// previewItem prints an item and its votes so far. If it cannot be read, signing gives the reason.
+func (f *finalStep) previewItem(ctx context.Context, id string) (p api.Proposal, ok bool) {
+	p, err := cli.CallRoute(f.Terminal, ctx, api.ProposalR, api.IDQ{ID: id})
+	if err != nil || p.Item == nil || p.Item.Stage != "waiting" {
+		return p, false
+	}
+	f.Note("  %s: %s", p.Title, describeTally(f.Terminal, p))
+	if len(p.Silent) > 0 {
+		f.Note("  not voted: %s", cli.JoinNames(p.Silent))
+	}
+	return p, true
+}
+
+// previewLapses prints the items that lapse when a meeting ends, and reports whether there are any.
+func (f *finalStep) previewLapses(m api.Meeting) (any bool) {
+	for _, p := range m.Polls {
+		if p.Item != nil && p.Item.Lapses {
+			f.Note("! %q is not concluded and would lapse: %s", p.Title, describeTally(f.Terminal, p))
+			any = true
+		}
+	}
+	return any
+}
+
+func meetingConcludeCmd(t *cli.Terminal) *cobra.Command {
+	f := finalStep{Terminal: t}
+	var votes, notes []string
+	var onPaper bool
+	return cli.Declare(t, &cobra.Command{
+		Use: "conclude PROPOSAL [WHO=CHOICE]...", Short: "End a vote in the app, as the chair or secretary",
+		Long: "The vote ends when both the chair and the secretary have done this.",
+		Example: `coop meeting conclude 5k2mq7xa
+coop meeting conclude 5k2mq7xa Ana=yes Bo=yes Cy=no --note "Cy=It costs too much"`,
+	}, func(w *wish.ConcludeItem, in *cli.Inputs) {
+		in.Required(&w.Proposal)
+		in.Remaining(&votes, 0)
+		in.StringArrayVar(&notes, "note", nil, "a board member's reason for their vote, as WHO=TEXT")
+		in.BoolVar(&onPaper, "paper", false, "a board voted in secret; give the totals as CHOICE=N")
+		cli.YesFlag(in.Cmd, &f.yes)
+	}, func(ctx context.Context, w wish.ConcludeItem) (err error) {
+		if onPaper {
+			w.Papers = votes
+		} else if w.Votes, err = readDirectorVotes(votes, notes); err != nil {
+			return err
+		}
+		if p, ok := f.previewItem(ctx, w.Proposal); ok {
+			if previewConclusion(t, p.Item, votes); len(votes) == 0 && p.Item.VotesRecord != nil {
+				w.Confirm = p.Item.VotesRecord.String()
+			}
+			if err := f.confirm(cli.Msg("End this vote?")); err != nil {
+				return err
+			}
+		}
+		return t.Sign(ctx, w, "request signed")
+	})
+}
+
+func previewConclusion(t *cli.Terminal, item *api.AgendaItem, votes []string) {
+	if len(votes) == 0 {
+		for _, v := range item.VotesWaiting {
+			if v.Director != nil {
+				v.Text = v.Director.Name + "=" + v.Text
+			}
+			votes = append(votes, v.Text)
+		}
+	}
+	if len(votes) > 0 {
+		t.Note("  in the room: %s", t.List(votes))
+	} else if item.IfEnded != nil {
+		t.Note("  if it ends now: %s", item.IfEnded.Text)
+	}
+	if len(item.WithoutDevice) > 0 {
+		t.Note("! present without a device: %s. To include them, count hands or papers with `coop meeting count`",
+			cli.JoinNames(item.WithoutDevice))
+	}
+}
+
+func readDirectorVotes(votes, notes []string) (all []wish.DirectorVote, err error) {
+	for _, typed := range votes {
+		who, choice, ok := strings.Cut(typed, "=")
+		if !ok {
+			return nil, cli.UsageError("write a board member's vote as WHO=CHOICE, such as Ana=yes")
+		}
+		all = append(all, wish.DirectorVote{Director: who, Choices: []string{choice}})
+	}
+	for _, typed := range notes {
+		who, why, _ := strings.Cut(typed, "=")
+		i := slices.IndexFunc(all, func(v wish.DirectorVote) bool { return strings.EqualFold(v.Director, who) })
+		if i < 0 {
+			return nil, cli.UsageError("--note takes WHO=TEXT for someone whose vote you have given")
+		}
+		all[i].Reason = why
+	}
+	return all, nil
+}
+
+func meetingPostponeCmd(t *cli.Terminal) *cobra.Command {
+	f := finalStep{Terminal: t}
+	return cli.Declare(t, &cobra.Command{
+		Use: "postpone PROPOSAL", Short: "Take a proposal off the agenda, or to another meeting",
+	}, func(w *wish.PostponeItem, in *cli.Inputs) {
+		in.Required(&w.Proposal)
+		in.StringVar(&w.Meeting, "meeting", "", "the meeting that takes it up")
+		cli.YesFlag(in.Cmd, &f.yes)
+	}, func(ctx context.Context, w wish.PostponeItem) error {
+		if _, ok := f.previewItem(ctx, w.Proposal); ok {
+			if err := f.confirm(cli.Msg("Postpone it and discard its votes?")); err != nil {
+				return err
+			}
+		}
+		return t.Sign(ctx, w, "proposal postponed")
+	})
+}
+
+func meetingCancelCmd(t *cli.Terminal) *cobra.Command {
+	f := finalStep{Terminal: t}
+	return cli.Declare(t, &cobra.Command{
+		Use: "cancel ID", Short: "Cancel a meeting that you called",
+	}, func(w *wish.CancelMeeting, in *cli.Inputs) {
+		in.Required(&w.Meeting)
+		cli.YesFlag(in.Cmd, &f.yes)
+	}, func(ctx context.Context, w wish.CancelMeeting) error {
+		if m, err := cli.CallRoute(t, ctx, api.MeetingR, api.IDQ{ID: w.Meeting}); err == nil && f.previewLapses(m) {
+			if err := f.confirm(cli.Msg("Cancel the meeting?")); err != nil {
+				return err
+			}
+		}
+		return t.Sign(ctx, w, "meeting cancelled")
+	})
+}
+
+// confirmMinutes shows what final minutes would leave out. If the meeting cannot be read, signing gives the reason.
+func (f *finalStep) confirmMinutes(ctx context.Context, id string) error {
+	m, err := cli.CallRoute(f.Terminal, ctx, api.MeetingR, api.IDQ{ID: id})
+	if err != nil {
+		return nil
+	}
+	lapses := f.asks() && f.previewLapses(m) // otherwise the node's warnings say so
+	if warnOfWaitingCounts(f.Terminal, m) {
+		return f.confirm(cli.Msg("Final minutes leave out that count. Sign anyway?"))
+	} else if lapses {
+		return f.confirm(cli.Msg("Sign anyway?"))
+	}
+	return nil
+}
