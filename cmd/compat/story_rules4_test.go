@@ -19,6 +19,7 @@ func tellFourth(l *lab, updated string) *fourthStory {
 	s.leaveBusinessOpen()
 	s.adoptRules4(updated)
 	s.finishBusiness()
+	s.disputeCount()
 	s.forgetLeaver()
 	s.disputeLink()
 	s.down("eva", "max")
@@ -87,6 +88,27 @@ func (s *fourthStory) finishBusiness() {
 	s.max("meeting", "sign", s.meeting, "--present", "Eva", "--present", "Max", "--present", "Ida", "--present", "Jon")
 	s.eva("meeting", "sign", s.meeting)
 	s.show("order show "+s.openOrder, "sale show "+s.sale, "meeting show "+s.meeting, "proposal show "+s.item)
+}
+
+// disputeCount corrects the minutes, and leaves a count suspended with one witness. The teller later states that its
+// notice has run.
+func (s *fourthStory) disputeCount() {
+	s.eva("meeting", "correct", s.meeting, "--confirm", s.max("meeting", "correct", s.meeting, "Kim attended too."))
+	roles := s.decide("Scrutineers", "office:Ida,scrutineer", "office:Jon,scrutineer")
+	s.act("kim", []string{"vote", roles, "yes"})
+	meeting := s.eva("meeting", "call", "--title", "Spring", "--start", "2026-04-01 18:00", "--secretary", "Max",
+		"--agenda", "Floor")
+	item := s.eva("proposal", "open", "--meeting", meeting, "--title", "Floor")
+	for _, command := range []string{
+		"roll " + meeting + " --present Eva --present Max --present Ida --present Jon", "count " + item + " yes=3 --blank 1",
+	} {
+		s.act("ida", strings.Fields("meeting "+command))
+		s.act("jon", strings.Fields("meeting "+command))
+	}
+	s.eva("meeting", "demand", item)
+	s.act("kim", []string{"meeting", "demand", item})
+	s.max("meeting", "witness", item)
+	s.show("proposal show " + item)
 }
 
 // forgetLeaver has a guest leave with money in his account, and later ask for his profile to be erased.

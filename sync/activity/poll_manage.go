@@ -39,3 +39,11 @@ func addPollOption(a *Actor, poll proposal.Poll) any {
 func secondRequest(a *Actor, poll proposal.Poll) any {
 	return proposal.SecondBody{Poll: poll.ID, Request: poll.Procedure.Request.Record, Cancel: a.chance(4)}
 }
+
+// secondAnyRequest sometimes names a poll that has no request, since few polls ever have one.
+func secondAnyRequest(a *Actor) any {
+	if a.varies(8) {
+		return proposal.SecondBody{Poll: a.People.Coop}
+	}
+	return on(pollsWithRequests, secondRequest)(a)
+}

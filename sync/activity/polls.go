@@ -208,7 +208,7 @@ var pollWriters = map[string]writer{
 	proposal.KindWithdrawPoll: rarely(on(myPolls, withdrawPoll)),
 	proposal.KindRemind:       rarely(on(myPolls, remindVoters)),
 	proposal.KindAddOption:    on(myPollsWithOptions, addPollOption),
-	proposal.KindSecond:       on(pollsWithRequests, secondRequest),
+	proposal.KindSecond:       secondAnyRequest,
 
 	member.KindAgree:   acceptAgreement,
 	member.KindEndorse: endorseSomebody,

@@ -4,6 +4,7 @@ import (
 	"flag"
 	"math/rand/v2"
 	"runtime"
+	"slices"
 	"testing"
 
 	"coop/crdt/coop"
@@ -86,7 +87,15 @@ var histories = flag.Uint64("histories", 13, "how many random co-ops TestRandomA
 func TestRandomActivityKeepsBooksBalanced(t *testing.T) {
 	tier.Long(t)
 	accepted := map[string]int{}
-	for seed := range *histories {
+	old := flood.NewVillage(5, 0)
+	missing := func() []string {
+		return slices.DeleteFunc(append(coop.Kinds(), "dividend"), func(kind string) bool {
+			added := reason.Is(old.Try(old.Pens[0].Key.Public(), kind, nil), member.NeedsUpgrade)
+			return !added && kind != "dividend" || accepted[kind] > 0
+		})
+	}
+	// A change to any writer shifts every random choice, so it may take more co-ops to reach the rarest kinds.
+	for seed := uint64(0); seed < *histories || seed < 4**histories && len(missing()) > 0; seed++ {
 		v := flood.NewVillage(6, 0)
 		v.Upgrade()
 		v.Decide(proposal.NewEffect(proposal.EffectClass, member.Class{Name: "Workers"}))
@@ -107,11 +116,7 @@ func TestRandomActivityKeepsBooksBalanced(t *testing.T) {
 		}
 		accepted["dividend"] += v.State().Books.Dividends.Len()
 	}
-	old := flood.NewVillage(5, 0)
-	for _, kind := range append(coop.Kinds(), "dividend") {
-		added := reason.Is(old.Try(old.Pens[0].Key.Public(), kind, nil), member.NeedsUpgrade)
-		if (added || kind == "dividend") && accepted[kind] == 0 {
-			t.Errorf("no co-op had a %s", kind)
-		}
+	if kinds := missing(); len(kinds) > 0 {
+		t.Errorf("no co-op had %q", kinds)
 	}
 }

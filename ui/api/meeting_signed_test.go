@@ -36,6 +36,7 @@ func TestSignedMinutesNeverChange(t *testing.T) {
 				t.Fatal(err)
 			}
 			d := &desk.Desk{Coop: c, State: c.State(), Load: c.Record, Now: time.UnixMilli(r.Time).AddDate(0, 0, int(i))}
+			d.Known = true
 			for id, m := range d.State.Meetings.Meetings.All() {
 				if !m.Final {
 					continue
