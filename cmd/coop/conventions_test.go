@@ -57,7 +57,7 @@ func TestEveryCommandIsInTheHelpOfOneArea(t *testing.T) {
 var otherMeanings = map[string]string{
 	"to":    "bank enter,bill send,entry add",                                                           // a recipient
 	"since": "history",                                                                                  // an edit
-	"paper": "meeting count",                                                                            // paper ballots
+	"paper": "meeting conclude,meeting count",                                                           // paper ballots
 	"all":   "bank confirm,help,hours confirm,invite list,listing list,news,order owed list,service,up", // things, not people
 }
 

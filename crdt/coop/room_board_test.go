@@ -115,3 +115,31 @@ func TestFinalMinutesConcludeWhatTheBoardCarried(t *testing.T) {
 	a, _ := h.ana.c.State().Proposals.Assemblies.Get(h.at)
 	equal(t, "the quorum", a.Final, proposal.Quorum{Applies: true, Members: 3, Counted: 2, Needed: 2})
 }
+
+func TestDissenterConfirmsWithoutChangingTheCount(t *testing.T) {
+	h := newBoardroom(t)
+	id := h.boardBudget()
+	h.cast(id, h.all[1:2], yes)
+	h.end(id, slices.SortedFunc(slices.Values(append(named(yes, h.cy), named(no, h.dee)...)), byDirector)...)
+	h.ends(id, open, "")
+	h.cast(id, h.all[3:4], yes)
+	h.ends(id, passed, "")
+	noneFailed(t, h.ana.proposal(id))
+	equal(t, "the count", h.ana.proposal(id).Count, proposal.Count{Yes: 2, No: 1})
+}
+
+func TestBoardItemFollowsTheSeats(t *testing.T) {
+	h := newBoardroom(t)
+	id := h.motion(byBoard)
+	h.cast(id, h.all[3:4], yes)
+	h.decide(proposal.Effect{Kind: proposal.EffectOffice, Member: h.dee.id(), Name: "board"},
+		proposal.Effect{Kind: proposal.EffectOffice, Member: h.eli.id(), Name: "board", On: true})
+	refuse(t, h.dee.tries(proposal.KindCast, vote(id, proposal.Yes)), "vote/not-asked")
+	h.cast(id, h.all[4:5], no)
+	h.cast(id, h.all[1:2], yes)
+	h.end(id, named(no, h.cy)...)
+	h.ends(id, rejected, "")
+	equal(t, "the count", h.ana.proposal(id).Count, proposal.Count{Yes: 1, No: 2})
+}
+
+func byDirector(a, b proposal.NamedVote) int { return a.Director.Compare(b.Director) }

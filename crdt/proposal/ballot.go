@@ -193,7 +193,9 @@ func (s *State) addVote(p Proposal, poll Poll, by member.Member, v Vote, m Marki
 	if !poll.Simple() || poll.Revision > 1 {
 		s.markings.Put(v.ID, m)
 	}
-	if v.Late {
+	if v.Late && poll.BoardItem(p) {
+		return []record.ID{p.ID}, nil // see [State.Supporters]
+	} else if v.Late {
 		return nil, nil
 	}
 	if s.reopen(&poll); poll.Procedure.InRoom || poll.BoardItem(p) { // other votes than ballots count too

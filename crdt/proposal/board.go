@@ -153,8 +153,13 @@ func (d Delegation) act(on Subjects, p Proposal, e Effect) error {
 		return err
 	}
 	on.People.Grant(b, p.ID, at.amount)
+	var supporters []record.ID
+	if c.poll.BoardItem(p) {
+		supporters = on.Proposals.Supporters(on.People, p)
+	}
 	for _, director := range p.Voters {
-		if c.votedInFavour(director) {
+		v, _ := on.Proposals.Voted(p.ID, director)
+		if v.Option == Yes || contains(supporters, director) {
 			for _, id := range d.Concerns {
 				on.People.NoteApproval(id, director)
 			}

@@ -140,7 +140,7 @@ func (c sitting) carries() bool {
 	return r.First.Carried && r.Second.Carried
 }
 
-// AwaitsSignatures reports whether a board has carried p, which still needs its directors' own votes.
+// AwaitsSignatures reports whether a board has carried p, which still needs more [State.Supporters].
 func (s *State) AwaitsSignatures(people *member.State, p Proposal) bool {
 	c := sitting{s, people, p, s.PollOf(p.ID)}
 	item, _ := s.Items.Get(p.ID)
@@ -157,4 +157,10 @@ func (c sitting) closedByBoard() bool {
 		return !c.AwaitsSignatures(c.people, c.p)
 	}
 	return c.everyoneVoted() && c.carries()
+}
+
+// MayConfirm reports whether a person is a director whose signature the carried item p still lacks.
+func (s *State) MayConfirm(people *member.State, p Proposal, id record.ID) bool {
+	return s.AwaitsSignatures(people, p) && contains(p.Voters, id) && contains(Electorate(people, p.Effects), id) &&
+		!contains(s.Supporters(people, p), id)
 }

@@ -62,7 +62,7 @@ func newConduct(people *member.State, t Terms) Conduct {
 	return Conduct{Applies: true, Opposable: fills && t.Type != tally.TypeDraw}
 }
 
-// ReviewItems gives new voters a vote on the items that their meeting has not concluded. Call it after the electorate
+// ReviewItems updates the voters of the items that their meeting has not concluded. Call it after the electorate
 // or a board has changed.
 func (s *State) ReviewItems(people *member.State) {
 	for id := range s.Undecided.All() {
@@ -72,23 +72,25 @@ func (s *State) ReviewItems(people *member.State) {
 		}
 		p, _ := s.Proposals.Get(id)
 		if c := (sitting{s, people, p, s.PollOf(id)}); c.poll.Conduct.Applies && c.admitVoters() {
-			s.Proposals.Put(id, c.p)
-			s.updatePoll(c.poll)
+			s.putCounted(c.p, c.poll)
 		}
 	}
 }
 
-// admitVoters adds the present electorate to an item's voters, and reports whether anyone was new. It stores nothing.
+// admitVoters adds the present electorate to an item's voters, and reports whether they changed. A director who has
+// lost their seat loses their vote. It stores nothing.
 func (c *sitting) admitVoters() bool {
-	before := len(c.p.Voters)
-	c.p.Voters = record.SortIDs(slices.Concat(c.p.Voters, c.poll.electorate(c.people, c.p)))
+	before, now := c.p.Voters, c.poll.electorate(c.people, c.p)
+	if c.p.Voters = record.SortIDs(slices.Concat(before, now)); c.poll.BoardItem(c.p) {
+		c.p.Voters, c.p.Gone = now, nil
+	}
 	c.p.Electorate = member.Roll(c.p.Voters)
 	effects := AllEffects(c.p.Effects, c.poll.Choices)
 	binds := slices.ContainsFunc(effects, func(e Effect) bool { return e.Kind != EffectTask })
 	if binds && MeetingMayDecide(c.people, effects) {
 		c.poll.Conduct.Least = min(leastOwnVotes, len(c.p.Voters)/2+1)
 	}
-	return len(c.p.Voters) > before
+	return !slices.Equal(c.p.Voters, before)
 }
 
 // electorate is [Electorate] for an open poll. A board's item includes the directors who have no device, because its
@@ -101,21 +103,31 @@ func (poll Poll) electorate(people *member.State, p Proposal) []record.ID {
 }
 
 // ownVotesInFavour returns how many voters who can sign have themselves voted for a motion.
-func (c sitting) ownVotesInFavour() (n int) {
+func (c sitting) ownVotesInFavour() int {
 	if x := c.SecrecyOf(c.p.ID); x.Decrypted() {
 		return x.Totals[0][tally.MarkYes]
 	}
-	for _, voter := range Electorate(c.people, c.p.Effects) {
-		if c.votedInFavour(voter) {
-			n++
-		}
-	}
-	return n
+	return len(c.Supporters(c.people, c.p))
 }
 
-func (c sitting) votedInFavour(voter record.ID) bool {
-	v, ok := c.Voted(c.p.ID, voter)
-	return ok && c.poll.Type.Stance(c.MarkingOf(v).Marks) == tally.InFavour
+// Supporters returns the voters with a device who have signed a ballot in favour of the motion p. For a board's item,
+// a late one will do: it confirms what the board decided, and changes no count.
+func (s *State) Supporters(people *member.State, p Proposal) (all []record.ID) {
+	poll := s.PollOf(p.ID)
+	for _, voter := range Electorate(people, p.Effects) {
+		v, ok := s.Voted(p.ID, voter)
+		if late, confirms := s.lateVote(p.ID, voter); confirms && poll.BoardItem(p) && !s.inFavour(poll, v, ok) {
+			v, ok = late, true
+		}
+		if s.inFavour(poll, v, ok) && contains(p.Voters, voter) {
+			all = append(all, voter)
+		}
+	}
+	return all
+}
+
+func (s *State) inFavour(poll Poll, v Vote, cast bool) bool {
+	return cast && poll.Type.Stance(s.MarkingOf(v).Marks) == tally.InFavour
 }
 
 // overrule returns why an item cannot end with the status that its votes give it, or "".

@@ -49,12 +49,22 @@ func (d *Desk) TakesAttendance(m meeting.Meeting) bool {
 }
 
 // PresentAt returns, sorted, the list in the minutes that were signed last. Until then it has those who recorded their
-// attendance, and those whom the scrutineers listed.
+// attendance, those whom the scrutineers listed, and the directors whose votes in the room were recorded.
 func (d *Desk) PresentAt(m meeting.Meeting) []record.ID {
 	if last, signed := m.Latest(); signed {
 		return last.Present
 	}
-	return record.SortIDs(append(d.State.Meetings.Attendees(m.ID), d.State.Proposals.RollOf(m.ID).Present...))
+	s := d.State.Proposals
+	present := append(d.State.Meetings.Attendees(m.ID), s.RollOf(m.ID).Present...)
+	for _, id := range s.PollsOfMeeting(m.ID) {
+		item, _ := s.Items.Get(id)
+		for _, vote := range proposal.SignedBody[proposal.ConcludeBody](item.Close.Body).Votes {
+			if vote.Director != (record.ID{}) {
+				present = append(present, vote.Director)
+			}
+		}
+	}
+	return record.SortIDs(present)
 }
 
 func (meetingSubject) identify(s *coop.State, id record.ID) Thing {

@@ -118,6 +118,9 @@ func (d *Desk) roomSignTasks() (list TaskList) {
 		if item, _ := s.Items.Get(p.ID); item.Count.Agreed() && s.CheckWitness(people, d.Me.ID, *p) == nil {
 			key := dismissKey(TaskRoomSign, item.Demanded)
 			list.addUpTo(maxMeetingTasks, Task{What: reason.New("task/room-witness", p.ID), Proposal: p, Dismiss: key})
+		} else if item.Close.Agreed() && s.MayConfirm(people, *p, d.Me.ID) {
+			key := dismissKey(TaskRoomSign, item.Close.Record)
+			list.addUpTo(maxMeetingTasks, Task{What: reason.New("task/board-confirm", p.ID), Proposal: p, Dismiss: key})
 		}
 	}
 	return list

@@ -112,10 +112,11 @@ func (w SignCount) Statements(a *Author) ([]Statement, error) {
 		return nil, err
 	}
 	assembly, _ := s.Assemblies.Get(poll.Meeting)
-	b.Roll = assembly.Roll.Record
+	// A correction keeps the attendance of its vote, unless it fits only the present list.
+	b.Roll = cmp.Or(proposal.SignedBody[proposal.CountBody](item.Count.Body).Roll, assembly.Roll.Record)
 	first, err := s.TryCount(people, p, b)
-	if err != nil && item.Count.Agreed() { // people may have left since the vote that this corrects
-		b.Roll = proposal.SignedBody[proposal.CountBody](item.Count.Body).Roll
+	if err != nil && item.Count.Agreed() {
+		b.Roll = assembly.Roll.Record
 		first, err = s.TryCount(people, p, b)
 	}
 	if err == nil {

@@ -8,6 +8,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/tally"
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/desk"
@@ -72,13 +73,19 @@ func (b ballotReader) papers(totals []string) (all []proposal.NamedVote, err err
 	return all, nil
 }
 
-// WitnessCount confirms a count that demands have suspended, as a member who was in the room.
+// WitnessCount confirms a count that demands have suspended, as a member who was in the room. As a director, it
+// confirms that the board carried a motion, whatever their own vote was.
 type WitnessCount struct {
 	Proposal string `json:"proposal"`
 }
 
 func (w WitnessCount) Statements(a *Author) ([]Statement, error) {
-	p, _, err := a.findItem(w.Proposal, 0)
+	p, poll, err := a.findItem(w.Proposal, 0)
+	if a.State.Proposals.MayConfirm(a.State.People, p, a.Me.ID) {
+		inFavour := func(answer tally.Answer) bool { return answer.Stance == tally.InFavour }
+		kind, body := poll.BallotRecord(poll.Revision, []int{slices.IndexFunc(poll.Type.Answers(), inFavour)}, "")
+		return []Statement{{Kind: kind, Body: body}}, err
+	}
 	item, _ := a.State.Proposals.Items.Get(p.ID)
 	return fieldStatement(proposal.KindWitness, proposal.WitnessBody{Poll: p.ID, Count: item.Count.Record}), err
 }

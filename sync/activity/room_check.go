@@ -95,6 +95,9 @@ func (i agendaItem) unfairness(s *coop.Acts) string {
 			}
 		}
 	}
+	if i.poll.BoardItem(i.p) {
+		inFavour = i.directorsSigning(s)
+	}
 	if !i.poll.Type.Motion() && len(i.poll.Winners) > 0 {
 		inFavour = marked[slices.MinFunc(i.poll.Winners, func(a, b int) int { return marked[a] - marked[b] })]
 	}
@@ -116,4 +119,17 @@ func (i agendaItem) unfairness(s *coop.Acts) string {
 		return "elected someone whom more voters opposed"
 	}
 	return ""
+}
+
+// directorsSigning counts the voters who have signed any ballot in favour, in time or not.
+func (i agendaItem) directorsSigning(s *coop.Acts) (n int) {
+	for _, voter := range i.p.Voters {
+		ballot, _ := s.Proposals.Ballots.Get(proposal.BallotKey{Proposal: i.p.ID, Voter: voter})
+		if slices.ContainsFunc(ballot.Votes, func(v proposal.Vote) bool {
+			return i.poll.Type.Stance(s.Proposals.MarkingOf(v).Marks) == tally.InFavour
+		}) {
+			n++
+		}
+	}
+	return n
 }

@@ -561,6 +561,10 @@ func (v *View) ownRelation(p proposal.Proposal) *Mine {
 // fillVotes lists the votes and the silent voters. If abridged, a counted vote is listed only if it gives a reason.
 func (v *View) fillVotes(out *Proposal, p proposal.Proposal, abridged bool) {
 	writer := newBallotWriter(v, p.ID)
+	confirms := func(late proposal.Vote) bool { // see [AgendaItem.Witnesses]
+		return writer.poll.BoardItem(p) && len(p.Effects) > 1 &&
+			writer.poll.Type.Stance(v.State.Proposals.MarkingOf(late).Marks) == tally.InFavour
+	}
 	for _, voter := range p.Voters {
 		if c := writer.poll.Conduct; writer.poll.Procedure.InRoom && !(c.Reopened && c.WasAbsent(voter)) {
 			continue // papers have no names, and replace the signed ballots
@@ -583,7 +587,7 @@ func (v *View) fillVotes(out *Proposal, p proposal.Proposal, abridged bool) {
 		for i, vote := range ballot.Votes {
 			replaced := slices.ContainsFunc(ballot.Votes[i+1:],
 				func(next proposal.Vote) bool { return next.Late == vote.Late })
-			if abridged && !replaced && !vote.Late && vote.Reason == "" {
+			if vote.Late && confirms(vote) || abridged && !replaced && !vote.Late && vote.Reason == "" {
 				continue
 			}
 			out.Votes = append(out.Votes, Vote{

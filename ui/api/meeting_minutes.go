@@ -255,7 +255,14 @@ func joinProxies(v *View, proxies []ProxyVote) string {
 func minutesMotion(v *View, poll Proposal) MinutesPart {
 	p := MinutesPart{Heading: v.label(reason.New("meeting/poll")) + ": " + poll.Title, Text: poll.Text}
 	addMinutesFact(v, &p, reason.New("room/label-mover"), poll.Author.Name)
+	if poll.Poll != nil && poll.Poll.Opposable {
+		addMinutesFact(v, &p, reason.New("room/label-seats"), strconv.Itoa(poll.Poll.Seats))
+	}
 	for _, e := range poll.Effects {
+		if e.Kind == proposal.EffectByBoard && poll.Item != nil {
+			addMinutesFact(v, &p, reason.New("meeting/label-board"), poll.Decider.Board)
+			continue
+		}
 		label := reason.New("meeting/label-effect")
 		if poll.Status == string(proposal.StatusPassed) {
 			label = reason.New("room/label-resolved")
@@ -288,6 +295,9 @@ func minutesItem(v *View, p *MinutesPart, poll Proposal, item *AgendaItem) {
 		for _, total := range item.Count.RunOff {
 			addMinutesFact(v, p, reason.New("room/label-run-off"), total.Label+": "+strconv.Itoa(total.Votes))
 		}
+	}
+	if poll.Poll.Opposable && poll.Result.Cast > 0 {
+		addMinutesFact(v, p, reason.New("room/label-cast"), strconv.Itoa(poll.Result.Cast))
 	}
 	if item.Count != nil && item.Count.Blank+item.Count.Spoiled > 0 {
 		addMinutesFact(v, p, reason.New("room/label-blank"), strconv.Itoa(item.Count.Blank))

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"coop/crdt/meeting"
+	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -46,7 +47,7 @@ type (
 		VotesWaiting  []DirectorVote `json:"votes_waiting,omitempty"` // what the other officer of a board has signed
 		VotesRecord   *record.ID     `json:"votes_record,omitempty"`  // the record that has those votes
 
-		Witnesses      []Who `json:"witnesses,omitempty"`        // who has confirmed a disputed count
+		Witnesses      []Who `json:"witnesses,omitempty"`        // who confirmed a disputed count or a board's vote
 		DemandsToRefer int   `json:"demands_to_refer,omitempty"` // how many demands send it to the next meeting
 	}
 
@@ -119,11 +120,16 @@ func describeItem(v *View, shown *Proposal, p proposal.Proposal) *AgendaItem {
 		InRoom: i.poll.Procedure.InRoom, Demands: v.whos(item.Demands), DemandsNeeded: item.DemandsNeeded,
 		Lapses: s.Lapses(v.State.People, p), Witnesses: v.whos(i.poll.Conduct.Disputed.Witnesses),
 	}
+	if i.poll.BoardItem(p) && item.Close.Agreed() && i.poll.Type.Motion() && len(p.Effects) > 1 {
+		out.Witnesses = v.whosByName(s.Supporters(v.State.People, p))
+	}
 	if i.poll.Conduct.Applies && item.Count.Agreed() {
 		out.DemandsToRefer = s.DemandsToRefer(p)
 	}
 	if err := s.CheckCountable(v.State.People, p); err != nil && stage == "waiting" {
 		out.AppOnly = v.localize(reason.Of(err))
+	} else if stage == "waiting" && i.poll.Conduct.Applies && i.lacksScrutineers() {
+		out.AppOnly = v.localize(reason.New("room/scrutineers-concerned"))
 	}
 	if stage == "waiting" {
 		i.fillPreview(out, m)
@@ -143,6 +149,13 @@ func describeItem(v *View, shown *Proposal, p proposal.Proposal) *AgendaItem {
 		shown.Mine.Asked, shown.Mine.NoVote = false, v.localize(reason.New("room/concluded"))
 	}
 	return out
+}
+
+// lacksScrutineers reports whether the co-op has two, but the item concerns so many of them that no two can count it.
+func (i itemView) lacksScrutineers() bool {
+	all := i.State.People.Holders(member.Scrutineer)
+	concerned := func(id record.ID) bool { return i.State.Proposals.CheckScrutineer(i.State.People, id, i.p) != nil }
+	return len(all) >= 2 && len(slices.DeleteFunc(slices.Clone(all), concerned)) < 2
 }
 
 // fillPreview adds what the officers should know before they end the vote in the app.
@@ -189,7 +202,8 @@ func (i itemView) stage() (stage string, next *reason.Reason) {
 	case i.VotingStopped(i.p) || !i.State.Proposals.Unclosed(i.p.ID):
 		return "closing", reason.New("room/next-tellers")
 	case i.poll.BoardItem(i.p) && i.item.Close.Agreed():
-		return "voting", reason.New("board/next-signatures", i.poll.Procedure.Bar.Least, dateAndTime(closing))
+		signed := len(s.Supporters(i.State.People, i.p))
+		return "voting", reason.New("board/next-signatures", i.poll.Procedure.Bar.Least, dateAndTime(closing), signed)
 	case s.Suspended(i.poll):
 		return "voting", reason.New("room/next-suspended", dateAndTime(closing))
 	case requested && i.poll.Conduct.Applies:
@@ -365,7 +379,8 @@ func (i itemView) actions(out *AgendaItem) []string {
 			!slices.ContainsFunc(out.Closing, func(w Who) bool { return w.ID == me })),
 		"count": sitting && (waiting && !i.item.Concluded() && out.AppOnly == nil || out.Stage == "counted") &&
 			i.item.Demanded == record.ID{} && s.CheckScrutineer(people, me, i.p) == nil,
-		"witness": i.item.Count.Agreed() && s.CheckWitness(people, me, i.p) == nil,
+		"witness": i.item.Count.Agreed() && s.CheckWitness(people, me, i.p) == nil ||
+			i.item.Close.Agreed() && s.MayConfirm(people, i.p, me),
 		"demand": (out.Stage == "counted" || out.Stage == "voting" && s.Suspended(i.poll)) &&
 			!slices.Contains(i.item.Demands, me) && slices.Contains(proposal.Electorate(people, i.p.Effects), me),
 		"nominate": m.Signs(me) && nominations,

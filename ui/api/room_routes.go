@@ -13,7 +13,7 @@ var roomCommands = []Wish{
 	declareCommand[wish.SignAttendance]("sign-attendance", "sign who is in a meeting's room, as a scrutineer"),
 	declareCommand[wish.SignCount]("sign-count", "sign the votes cast in a meeting's room, as a scrutineer"),
 	declareCommand[wish.DemandVote]("demand-vote", "demand a vote in the app in place of one in the room"),
-	declareCommand[wish.WitnessCount]("witness-count", "confirm a disputed count, as a member who was in the room"),
+	declareCommand[wish.WitnessCount]("witness-count", "confirm a disputed count, or a board's decision"),
 }
 
 // MeetingNoticeR is the endpoint for the notice of a meeting.

@@ -27,9 +27,6 @@ var conductWording = wording{messages: Table{
 	"board/no-scrutineers": {
 		Text: "the chair and the secretary record the votes in the room when they end the vote",
 	},
-	"board/next-signatures": {
-		Text: "it was carried in the room, and takes effect if {0} board members vote for it in the app by {1}",
-	},
 	"choice/none-alone": {
 		Text:   "choose either candidates or none of them, not both",
 		Status: Usage,
@@ -56,7 +53,6 @@ var conductWording = wording{messages: Table{
 	"ending/referred": {
 		Text: "Nothing was decided, because so many members disputed the count that it goes to the next meeting.",
 	},
-	"ending/unsigned": {Text: "It has no effect, because too few board members voted for it in the app."},
 	"secrecy/hopeless": {
 		Text: "Too few members voted for it to pass. To keep their votes secret, they were not counted.",
 	},
@@ -86,7 +82,6 @@ var conductWording = wording{messages: Table{
 	"room/label-blank":      {Text: "blank papers"},
 	"room/label-spoiled":    {Text: "spoiled papers"},
 	"room/label-disputed":   {Text: "disputed count in the room"},
-	"room/label-witnesses":  {Text: "count confirmed by"},
 	"meeting/label-board":   {Text: "board"},
 	"meeting/addendum":      {Text: "addendum of {0}"},
 	"meeting/correction":    {Text: "correction"},
@@ -118,4 +113,15 @@ var conductWording = wording{messages: Table{
 	"record/room-witness":     {Text: "confirmed the count of {0}"},
 	"record/room-notice":      {Text: "stated that the notice period of {0} has passed"},
 	"record/meeting-addendum": {Text: "signed a correction to the meeting minutes of {0}"},
+	"board/next-signatures": {
+		Text: "it was carried, and takes effect if {0} board members confirm it in the app by {1} (so far: {2})",
+	},
+	"ending/unsigned":      {Text: "It has no effect, because too few board members confirmed it in the app."},
+	"room/label-witnesses": {Text: "confirmed by"},
+	"room/label-seats":     {Text: "seats"},
+	"room/label-cast":      {Text: "people who voted"},
+	"room/scrutineers-concerned": {
+		Text: "it concerns so many scrutineers that the room can't vote on it, unless the members appoint another",
+	},
+	"task/board-confirm": {Text: "your board carried {0}, which takes effect once enough of you confirm it"},
 }}

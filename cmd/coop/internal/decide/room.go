@@ -24,7 +24,7 @@ func addRoomCommands(t *cli.Terminal, root *cobra.Command) {
 		}, cli.BindID),
 		meetingConcludeCmd(t),
 		cli.SignCmd(t, &cobra.Command{
-			Use: "witness PROPOSAL", Short: "Confirm a disputed count, if you were in the room",
+			Use: "witness PROPOSAL", Short: "Confirm a disputed count, or your board's decision",
 		}, func(w *wish.WitnessCount, in *cli.Inputs) { in.Required(&w.Proposal) }, "count signed"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "demand PROPOSAL", Short: "Demand that a vote in the room is repeated in the app",

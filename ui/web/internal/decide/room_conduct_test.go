@@ -247,3 +247,21 @@ func conductForms(t *testing.T, covered map[string]bool) {
 	webtest.CheckPageTexts(t, c.people[2], "/", "you can confirm it")
 	webtest.FormTrial{User: c.people[2], T: t, Covered: covered}.Send("/items/"+c.motion, "witness")
 }
+
+func TestDirectorsConfirmAVoteInTheRoom(t *testing.T) {
+	t.Parallel()
+	c := newBoardMeeting(t)
+	at, yes := "/items/"+c.motion, []string{"yes"}
+	c.both(wish.ConcludeItem{Proposal: c.motion, Votes: []wish.DirectorVote{
+		{Director: "Ana", Choices: yes}, {Director: "Bo", Choices: yes}, {Director: "Chi", Choices: []string{"no"}},
+	}})
+	c.do(c.ana, wish.Vote{Proposal: c.motion, Option: "yes"})
+	chi := c.people[2]
+	webtest.CheckPageTexts(t, chi, "/", "once enough of you confirm it")
+	webtest.CheckPageTexts(t, chi, at, "so far: 1", "Quorate: 3 of 3")
+	proceed(chi, t, at, chi.Get(at), "witness")
+	c.sync()
+	c.signMinutes()
+	webtest.CheckPageTexts(t, chi, "/meetings/"+c.meeting+"/minutes", "Carried: 2 for, 1 against", "Confirmed byAna, Chi",
+		"Chino (in the room)", "Resolved", "!after the decision")
+}
