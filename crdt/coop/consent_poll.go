@@ -77,7 +77,7 @@ func proxyBallotTerms(a *Acts, b proposal.ProxyBallotBody) []consent.Term { retu
 
 func countTerms(a *Acts, b proposal.CountBody) []consent.Term { return a.pollTerms(b.Poll) }
 
-func concludeTerms(a *Acts, b proposal.ConcludeBody) []consent.Term {
+func concludeTerms(a *Acts, b proposal.ConclusionBody) []consent.Term {
 	if len(b.Votes) > 0 {
 		return a.pollTerms(b.Poll)
 	}

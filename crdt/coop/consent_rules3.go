@@ -38,7 +38,7 @@ func (c *Coop) isSettled(r *record.Record) bool {
 		b := fieldsBody[proposal.ProxyBallotBody](r)
 		return c.isBallotSettled(b.Poll, b.Revision, b.Marks)
 	case proposal.KindConclude:
-		b := fieldsBody[proposal.ConcludeBody](r)
+		b := fieldsBody[proposal.ConclusionBody](r)
 		return c.isQuestionSettled(b.Poll, b.Revision)
 	case proposal.KindCount:
 		b := fieldsBody[proposal.CountBody](r)

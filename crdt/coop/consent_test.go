@@ -61,7 +61,7 @@ func (m *mill) item(t proposal.Terms, effect proposal.Effect) record.ID {
 
 func (m *mill) conclude(id record.ID) {
 	for _, d := range []*testDevice{m.bo, m.cy} {
-		m.do(d, proposal.KindConclude, proposal.ConcludeBody{Poll: id, Revision: d.pollOf(id).Revision})
+		m.do(d, proposal.KindConclude, proposal.ConclusionBody{Poll: id, Revision: d.pollOf(id).Revision})
 	}
 	m.closePoll(id)
 }
@@ -122,7 +122,7 @@ func TestAnotherAmendmentVoidsSupportButNotOpposition(t *testing.T) {
 	id := m.crossedAmendments()
 	yes := m.dee.pull(m.bo).signs(m.dee.ballot(id, tally.MarkYes))
 	m.eli.pull(m.bo).signs(m.eli.ballot(id, tally.MarkNo))
-	closing := m.bo.signs(proposal.KindConclude, proposal.ConcludeBody{Poll: id, Revision: 2})
+	closing := m.bo.signs(proposal.KindConclude, proposal.ConclusionBody{Poll: id, Revision: 2})
 	m.settle()
 	equal(t, "the count", m.ana.proposal(id).Count, proposal.Count{No: 1})
 	refuse(t, m.ana.problem(yes), "consent/amount", "10000", "890000")

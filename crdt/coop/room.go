@@ -14,7 +14,7 @@ func (roomRules) kinds() map[string]kind {
 	apply := (*step).applyRoom
 	return map[string]kind{
 		meeting.KindMove:         {act: (*step).applyMeeting, body: meeting.MoveBody{}, weight: countWeight},
-		proposal.KindConclude:    {act: apply, body: proposal.ConcludeBody{}, weight: countWeight},
+		proposal.KindConclude:    {act: apply, body: proposal.ConclusionBody{}, weight: countWeight},
 		proposal.KindFloorAmend:  {act: apply, body: proposal.FloorAmendBody{}, weight: countWeight},
 		proposal.KindNominate:    {act: apply, body: proposal.NominateBody{}},
 		proposal.KindDrop:        {act: apply, body: proposal.ItemBody{}, weight: countWeight},
@@ -36,7 +36,7 @@ func (roomRules) adopt(s *step, from int64) {
 func (s *step) applyRoom(by member.Member, r *record.Record) error {
 	err := s.Proposals.ApplyRoom(s.People, &s.Meetings, by, r)
 	if err == nil && r.Kind == proposal.KindConclude {
-		s.judgeBoardItems(proposal.SignedBody[proposal.ConcludeBody](r.Body).Poll)
+		s.judgeBoardItems(proposal.SignedBody[proposal.ConclusionBody](r.Body).Poll)
 	}
 	return err
 }

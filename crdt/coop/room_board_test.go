@@ -73,13 +73,13 @@ func TestDirectorsOwnBallotComesBeforeARecordedOne(t *testing.T) {
 	h := newBoardroom(t)
 	id := h.opens(h.bo, proposal.Terms{Type: tally.TypeConsent, Meeting: h.at}, byBoard)
 	h.cast(id, h.all[3:4], 0)
-	h.refused(h.bo, "vote/not-asked", proposal.KindConclude, proposal.ConcludeBody{Poll: id, Revision: 1, Votes: named(1, h.eli)})
+	h.refused(h.bo, "vote/not-asked", proposal.KindConclude, proposal.ConclusionBody{Poll: id, Revision: 1, Votes: named(1, h.eli)})
 	h.end(id, named(1, h.bo, h.cy, h.dee)...)
 	h.ends(id, rejected, "")
 
 	members := h.motion()
 	h.refused(h.bo, "board/no-named-votes", proposal.KindConclude,
-		proposal.ConcludeBody{Poll: members, Revision: 1, Votes: named(yes, h.dee)})
+		proposal.ConclusionBody{Poll: members, Revision: 1, Votes: named(yes, h.dee)})
 }
 
 func TestBoardElectsOnlyToPostsWithoutPowers(t *testing.T) {
@@ -88,11 +88,11 @@ func TestBoardElectsOnlyToPostsWithoutPowers(t *testing.T) {
 	id := h.opens(h.bo, terms, fill("chair"), byBoard)
 	paper := proposal.NamedVote{Marks: []uint16{1}}
 	h.refused(h.bo, "room/cast", proposal.KindConclude,
-		proposal.ConcludeBody{Poll: id, Revision: 1, Votes: slices.Repeat([]proposal.NamedVote{paper}, 4)})
+		proposal.ConclusionBody{Poll: id, Revision: 1, Votes: slices.Repeat([]proposal.NamedVote{paper}, 4)})
 	h.end(id, proposal.NamedVote{Marks: []uint16{0}}, paper, paper)
 	equal(t, "elected on paper", h.ana.member(h.dee).Holds("chair"), true)
 	h.refused(h.bo, "board/papers", proposal.KindConclude,
-		proposal.ConcludeBody{Poll: h.boardBudget(), Revision: 1, Votes: []proposal.NamedVote{paper, paper}})
+		proposal.ConclusionBody{Poll: h.boardBudget(), Revision: 1, Votes: []proposal.NamedVote{paper, paper}})
 
 	helpers := []member.HelperTerms{{Role: "carer", May: member.AllScopes}}
 	h.decide(proposal.NewEffect(proposal.EffectDeviceless, member.DevicelessBody{Names: []string{"Pat"}, Helpers: helpers}))

@@ -88,7 +88,7 @@ func (m *mill) cast(id record.ID, voters []*testDevice, marks ...int) {
 func (h *hall) end(id record.ID, votes ...proposal.NamedVote) {
 	h.t.Helper()
 	for _, d := range []*testDevice{h.bo, h.cy} {
-		h.do(d, proposal.KindConclude, proposal.ConcludeBody{Poll: id, Revision: d.pollOf(id).Revision, Votes: votes})
+		h.do(d, proposal.KindConclude, proposal.ConclusionBody{Poll: id, Revision: d.pollOf(id).Revision, Votes: votes})
 	}
 }
 

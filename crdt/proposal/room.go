@@ -73,7 +73,7 @@ type Item struct {
 
 	Sponsors []record.ID // who nominated each candidate
 
-	Close   Pair   // on a [ConcludeBody]
+	Close   Pair   // on a [ConclusionBody]
 	Count   Pair   // on a [CountBody]
 	Counts  int    // how often a count was agreed
 	Present Quorum // when it was concluded

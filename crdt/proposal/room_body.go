@@ -7,7 +7,7 @@ import (
 
 // The record kinds of votes at meetings, each with its body and who may write it. Rules version 3 added them.
 const (
-	KindConclude    = "room/close"    // [ConcludeBody], by the chair and the secretary
+	KindConclude    = "room/close"    // [ConclusionBody], by the chair and the secretary
 	KindFloorAmend  = "room/amend"    // [FloorAmendBody], by either of them
 	KindDrop        = "room/drop"     // [ItemBody], by either of them
 	KindNominate    = "room/nominate" // [NominateBody], by either of them or the candidate
@@ -22,8 +22,14 @@ type ItemBody struct {
 	Poll record.ID `field:"1"`
 }
 
-// ConcludeBody asks the tellers to close the vote in the app.
+// ConcludeBody has the fields of a [ConclusionBody] that rules before version 4 know.
 type ConcludeBody struct {
+	Poll     record.ID `field:"1"`
+	Revision uint32    `field:"2"`
+}
+
+// ConclusionBody asks the tellers to close the vote in the app.
+type ConclusionBody struct {
 	Poll     record.ID `field:"1"`
 	Revision uint32    `field:"2"`
 

@@ -24,7 +24,7 @@ func (a *roomAct) loadAsOfficer(id record.ID) error {
 }
 
 // requestClose signs a request to close. It can be repeated, since tellers ignore one that came too early.
-func (a *roomAct) requestClose(b ConcludeBody) error {
+func (a *roomAct) requestClose(b ConclusionBody) error {
 	if err := cmp.Or(a.loadAsOfficer(b.Poll), a.checkRevision(b.Revision)); err != nil {
 		return err
 	}

@@ -58,7 +58,7 @@ func (d *Desk) PresentAt(m meeting.Meeting) []record.ID {
 	present := append(d.State.Meetings.Attendees(m.ID), s.RollOf(m.ID).Present...)
 	for _, id := range s.PollsOfMeeting(m.ID) {
 		item, _ := s.Items.Get(id)
-		for _, vote := range proposal.SignedBody[proposal.ConcludeBody](item.Close.Body).Votes {
+		for _, vote := range proposal.SignedBody[proposal.ConclusionBody](item.Close.Body).Votes {
 			if vote.Director != (record.ID{}) {
 				present = append(present, vote.Director)
 			}

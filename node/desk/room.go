@@ -71,7 +71,7 @@ func (d *Desk) VotingStopped(p proposal.Proposal) bool {
 func VotesToConfirm(item proposal.Item, me record.ID) (request record.ID, votes []proposal.NamedVote) {
 	for _, s := range item.Close.Waiting {
 		if s.By != me {
-			request, votes = s.Record, proposal.SignedBody[proposal.ConcludeBody](s.Body).Votes
+			request, votes = s.Record, proposal.SignedBody[proposal.ConclusionBody](s.Body).Votes
 		}
 	}
 	return request, votes
@@ -148,7 +148,7 @@ func roomTarget(r *record.Record) (id record.ID, what *reason.Reason) {
 		b, _ := decodeFields[proposal.RollBody](r)
 		return b.Meeting, reason.New("record/room-roll", b.Meeting)
 	case proposal.KindConclude:
-		b, _ := decodeFields[proposal.ConcludeBody](r)
+		b, _ := decodeFields[proposal.ConclusionBody](r)
 		return b.Poll, reason.New("record/room-close", b.Poll)
 	case proposal.KindFloorAmend:
 		b, _ := decodeFields[proposal.FloorAmendBody](r)

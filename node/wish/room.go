@@ -50,9 +50,7 @@ type ConcludeItem struct {
 	Proposal string `json:"proposal"`
 	Revision int    `json:"revision,omitempty"` // if set, the command is refused after a further amendment
 	// at a board's meeting, the votes that were cast in the room. By default, those that the other officer has signed
-	Votes   []DirectorVote `json:"votes,omitempty"`
-	Papers  []string       `json:"papers,omitempty"`  // in their place, a secret vote on paper, each total as CHOICE=N
-	Confirm string         `json:"confirm,omitempty"` // if set, the other officer's votes must be those in this record
+	Room *BoardVotes `json:"room,omitempty"`
 }
 
 func (w ConcludeItem) Statements(a *Author) ([]Statement, error) {
@@ -68,8 +66,8 @@ func (w ConcludeItem) Statements(a *Author) ([]Statement, error) {
 		return nil, reason.New("room/inquorate", q.Counted, q.Needed)
 	}
 	item, _ := a.State.Proposals.Items.Get(p.ID)
-	b := proposal.ConcludeBody{Poll: p.ID, Revision: poll.Revision}
-	if b.Votes, err = w.namedVotes(a, poll, item); err != nil {
+	b := proposal.ConclusionBody{Poll: p.ID, Revision: poll.Revision}
+	if b.Votes, err = cmp.Or(w.Room, &BoardVotes{}).named(a, poll, item); err != nil {
 		return nil, err
 	}
 	return a.signPair(proposal.KindConclude, item.Close, record.MarshalFields(b))

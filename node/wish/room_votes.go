@@ -21,10 +21,15 @@ type DirectorVote struct {
 	Reason   string   `json:"reason,omitempty"`
 }
 
-// namedVotes returns the votes to sign. Without any in w, they are those that the other officer has signed.
-func (w ConcludeItem) namedVotes(
-	a *Author, poll proposal.Poll, item proposal.Item,
-) (all []proposal.NamedVote, err error) {
+// BoardVotes is how a board voted in the room.
+type BoardVotes struct {
+	Votes   []DirectorVote `json:"votes,omitempty"`
+	Papers  []string       `json:"papers,omitempty"`  // in their place, a secret vote on paper, each total as CHOICE=N
+	Confirm string         `json:"confirm,omitempty"` // if set, the other officer's votes must be those in this record
+}
+
+// named returns the votes to sign. Without any in w, they are those that the other officer has signed.
+func (w BoardVotes) named(a *Author, poll proposal.Poll, item proposal.Item) (all []proposal.NamedVote, err error) {
 	switch id, votes := desk.VotesToConfirm(item, a.Me.ID); {
 	case len(w.Papers) > 0 && len(w.Votes) > 0:
 		return nil, reason.New("board/papers")

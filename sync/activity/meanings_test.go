@@ -33,7 +33,7 @@ var meanings = map[string]func(change) []fact{
 	proposal.KindBallot:      ballotFacts,
 	proposal.KindProxyBallot: proxyBallotFacts,
 	proposal.KindCount:       countFacts,
-	proposal.KindConclude:    func(c change) []fact { return c.motionFacts(fields[proposal.ConcludeBody](c.act).Poll) },
+	proposal.KindConclude:    func(c change) []fact { return c.motionFacts(fields[proposal.ConclusionBody](c.act).Poll) },
 	allowance.KindReview:     costFacts,
 	hours.KindReview:         hoursFacts,
 	bank.KindReview:          correctionFacts,

@@ -140,7 +140,7 @@ func inventCount(a *Actor, i agendaItem) any {
 
 // inventConclusion ends an item. For a board's, it records that all directors were in favour.
 func inventConclusion(a *Actor, i agendaItem) any {
-	b := proposal.ConcludeBody{Poll: i.p.ID, Revision: i.poll.Revision}
+	b := proposal.ConclusionBody{Poll: i.p.ID, Revision: i.poll.Revision}
 	for _, director := range i.p.Voters {
 		if i.poll.BoardItem(i.p) {
 			b.Votes = append(b.Votes, proposal.NamedVote{Director: director, Marks: []uint16{tally.MarkYes}})

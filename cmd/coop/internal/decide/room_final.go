@@ -69,14 +69,14 @@ coop meeting conclude 5k2mq7xa Ana=yes Bo=yes Cy=no --note "Cy=It costs too much
 		in.BoolVar(&onPaper, "paper", false, "a board voted in secret; give the totals as CHOICE=N")
 		cli.YesFlag(in.Cmd, &f.yes)
 	}, func(ctx context.Context, w wish.ConcludeItem) (err error) {
-		if onPaper {
-			w.Papers = votes
-		} else if w.Votes, err = readDirectorVotes(votes, notes); err != nil {
+		if w.Room = new(wish.BoardVotes); onPaper {
+			w.Room.Papers = votes
+		} else if w.Room.Votes, err = readDirectorVotes(votes, notes); err != nil {
 			return err
 		}
 		if p, ok := f.previewItem(ctx, w.Proposal); ok {
 			if previewConclusion(t, p.Item, votes); len(votes) == 0 && p.Item.VotesRecord != nil {
-				w.Confirm = p.Item.VotesRecord.String()
+				w.Room.Confirm = p.Item.VotesRecord.String()
 			}
 			if err := f.confirm(cli.Msg("End this vote?")); err != nil {
 				return err

@@ -53,7 +53,7 @@ func TestBoardMeetingMinutesDissent(t *testing.T) {
 	post := c.do(c.ana, wish.OpenProposal{
 		Title: "Chair", Role: "chair", Meeting: c.meeting, Options: []wish.PollOption{{Person: "Ana"}, {Person: "Chi"}},
 	})
-	c.do(c.ana, wish.ConcludeItem{Proposal: post, Papers: []string{"Chi=2", "none=1"}})
+	c.do(c.ana, wish.ConcludeItem{Proposal: post, Room: &wish.BoardVotes{Papers: []string{"Chi=2", "none=1"}}})
 	c.do(c.bo, wish.ConcludeItem{Proposal: post})
 	c.signMinutes("Ana", "Bo", "Chi")
 	webtest.CheckPageTexts(t, c.people[3], "/meetings/"+c.meeting+"/minutes", "Quorate: 3 of 3", "(in the room): Too dear",
@@ -210,9 +210,9 @@ func conductPages(t *testing.T, ctx context.Context) {
 	c := newBoardMeeting(t)
 	c.do(c.ana, wish.Vote{Proposal: c.motion, Option: "yes"})
 	second := c.do(c.ana, wish.OpenProposal{Title: "Close on Mondays", Meeting: c.meeting})
-	c.do(c.bo, wish.ConcludeItem{Proposal: second, Votes: []wish.DirectorVote{
+	c.do(c.bo, wish.ConcludeItem{Proposal: second, Room: &wish.BoardVotes{Votes: []wish.DirectorVote{
 		{Director: "Bo", Choices: []string{"yes"}}, {Director: "Chi", Choices: []string{"no"}, Reason: "It is our best day"},
-	}})
+	}}})
 	a, board := c.people[0], c.meeting
 	c.meeting = webtest.BeginMeeting(c.ana)
 	election := c.addElection("approve")
@@ -252,9 +252,9 @@ func TestDirectorsConfirmAVoteInTheRoom(t *testing.T) {
 	t.Parallel()
 	c := newBoardMeeting(t)
 	at, yes := "/items/"+c.motion, []string{"yes"}
-	c.both(wish.ConcludeItem{Proposal: c.motion, Votes: []wish.DirectorVote{
+	c.both(wish.ConcludeItem{Proposal: c.motion, Room: &wish.BoardVotes{Votes: []wish.DirectorVote{
 		{Director: "Ana", Choices: yes}, {Director: "Bo", Choices: yes}, {Director: "Chi", Choices: []string{"no"}},
-	}})
+	}}})
 	c.do(c.ana, wish.Vote{Proposal: c.motion, Option: "yes"})
 	chi := c.people[2]
 	webtest.CheckPageTexts(t, chi, "/", "once enough of you confirm it")

@@ -88,10 +88,11 @@ func endVote(v *kit.Visit) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	w.Room = &wish.BoardVotes{Confirm: v.Typed("confirm")}
 	if v.Typed("do") != "confirm" {
-		w.Votes, w.Papers = []wish.DirectorVote{}, postedPairs(v, "total-")
+		w.Room.Votes, w.Room.Papers = []wish.DirectorVote{}, postedPairs(v, "total-")
 		for _, f := range v.FilledFields("vote-") {
-			w.Votes = append(w.Votes, wish.DirectorVote{
+			w.Room.Votes = append(w.Room.Votes, wish.DirectorVote{
 				Director: f.Name, Choices: []string{f.Value}, Reason: v.Typed("reason-" + f.Name),
 			})
 		}
