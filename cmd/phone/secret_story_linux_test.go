@@ -210,7 +210,9 @@ func TestPhoneVotesInSecretElection(t *testing.T) {
 	everyone := slices.Collect(maps.Values(e.computers))
 	e.computers["Di"].stop()
 	delete(e.computers, "Di")
-	for name, ticks := range map[string][]string{"Ana": {"Gus"}, "Ed": {"Ed", "Gus"}, "Flo": {"Flo", "Gus"}, "Gus": nil} {
+	for name, ticks := range map[string][]string{
+		"Ana": {"Gus"}, "Ed": {"Ed", "Gus"}, "Flo": {"Flo", "Gus"}, "Gus": {"None of these"},
+	} {
 		vote(as(name), "Vote in secret", ticks...)
 	}
 
