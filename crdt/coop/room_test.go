@@ -122,6 +122,27 @@ func TestAbsenteesJoinACountAtShortNotice(t *testing.T) {
 	equal(t, "a vote after the notice", h.all[8].tries(proposal.KindCast, vote(due, proposal.No)), "vote/in-room")
 }
 
+func TestRunOffStandsWhileTheSameCandidatesAreTied(t *testing.T) {
+	for name, c := range map[string]struct {
+		absentees [][]int
+		winner    int
+	}{
+		"only a nomination": {nil, 1},
+		"the tie remains":   {[][]int{{0}, {1}}, 1},
+		"the tie is broken": {[][]int{{0}}, 0},
+	} {
+		h := newHall(t, 9)
+		id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 1, h.bo, h.cy), fill("cook"))
+		h.count(idsOf(h.all[:6]...), proposal.CountBody{Poll: id, Totals: []uint32{3, 3}, Voters: 6, RunOff: []uint32{2, 4}})
+		h.do(h.dee, proposal.KindNominate, proposal.NominateBody{Poll: id, Person: h.dee.id()})
+		for i, marks := range c.absentees {
+			h.cast(id, h.all[6+i:7+i], marks...)
+		}
+		h.closePoll(id)
+		equal(t, name, slices.Equal(h.ana.pollOf(id).Winners, []int{c.winner}), true)
+	}
+}
+
 func TestNewMemberVotesUntilTheItemIsConcluded(t *testing.T) {
 	h := newHall(t, 5)
 	waiting, concluded := h.motion(), h.motion()

@@ -118,7 +118,7 @@ func (c sitting) checkRunOff(b CountBody, present Quorum, papers []Paper) error 
 	if len(b.RunOff) == 0 {
 		return nil
 	}
-	first := CountBody{Blank: b.Blank, Spoiled: b.Spoiled}.count(c.p, c.withPapers(present, papers))
+	first := b.firstRound(c.p, c.withPapers(present, papers))
 	seats := max(1, c.poll.Seats) - len(first.Winners)
 	fits := slices.Max(b.RunOff) <= uint32(present.Counted) && sumOfVotes(b.RunOff) <= int64(seats*present.Counted)
 	if len(b.RunOff) != len(first.Tied) || !fits {
@@ -141,12 +141,29 @@ func (meetingForum) count(s *State, p Proposal, poll Poll) (Counting, bool) {
 	if !poll.Procedure.InRoom {
 		return Counting{}, false
 	}
+	b := s.StandingCount(p, poll)
+	poll.Procedure.Papers = s.papersOf(p, poll)
+	return b.count(p, poll), true
+}
+
+// StandingCount returns the signed count of the item p. It has no run-off if absentees have changed who is tied.
+func (s *State) StandingCount(p Proposal, poll Poll) CountBody {
 	item, _ := s.Items.Get(p.ID)
 	b := SignedBody[CountBody](item.Count.Body)
-	if poll.Procedure.Papers = s.papersOf(p, poll); poll.Conduct.Reopened {
-		b.RunOff = nil // others may be tied now
+	if !poll.Conduct.Reopened || b.RunOff == nil {
+		return b
 	}
-	return b.count(p, poll), true
+	tiedInRoom := b.firstRound(p, poll).Tied
+	if poll.Procedure.Papers = s.papersOf(p, poll); !slices.Equal(tiedInRoom, b.firstRound(p, poll).Tied) {
+		b.RunOff = nil
+	}
+	return b
+}
+
+// firstRound is like [CountBody.count], but breaks no tie.
+func (b CountBody) firstRound(p Proposal, poll Poll) Counting {
+	b.RunOff, b.Lot = nil, 0
+	return b.count(p, poll)
 }
 
 // count counts the poll's papers, and breaks a tie by the run-off and the lot of b. It never waits for the tellers'

@@ -278,7 +278,8 @@ func (i itemView) outcome(quorum *MeetingQuorum) *reason.Reason {
 		return reason.New("room/carried", totals[tally.MarkYes], totals[tally.MarkNo], totals[tally.MarkAbstain])
 	case i.poll.Simple() && r.First.Quorate():
 		return reason.New("room/defeated", totals[tally.MarkYes], totals[tally.MarkNo], totals[tally.MarkAbstain])
-	case carried && len(r.First.Tied) == 0 && i.poll.Procedure.InRoom && i.signedCount().RunOff != nil:
+	case carried && len(r.First.Tied) == 0 && i.poll.Procedure.InRoom &&
+		i.State.Proposals.StandingCount(i.p, i.poll).RunOff != nil:
 		return reason.New("room/won-run-off", i.ballotText(tally.TypeApprove, r.First.Winners))
 	}
 	return why
