@@ -270,6 +270,18 @@ func TestRejectedCandidateIsNotElected(t *testing.T) {
 	}
 }
 
+func TestWithdrawnCandidateCountsButCannotReturn(t *testing.T) {
+	h := newHall(t, 5)
+	id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 1, h.cy, h.eli), fill("cook"))
+	nomination := proposal.NominateBody{Poll: id, Person: h.eli.id(), Withdraw: true}
+	h.do(h.eli, proposal.KindNominate, nomination)
+	h.count(idsOf(h.all...), proposal.CountBody{Poll: id, Totals: []uint32{4, 0}, Voters: 5})
+	nomination.Withdraw = false
+	h.refused(h.eli, "room/concerned", proposal.KindNominate, nomination)
+	h.closePoll(id)
+	h.ends(id, passed, "")
+}
+
 func TestMemberWithoutDeviceCanHoldARoleThatSignsNothing(t *testing.T) {
 	h := newHall(t, 5)
 	neighbour := h.onPaper(1)[0]

@@ -146,6 +146,8 @@ func (a *roomAct) addCandidate(person record.ID, option int) error {
 		return reason.New("room/not-officer", a.meeting.Chair, a.meeting.Secretary)
 	case !a.poll.MayStand(a.people, a.p, person):
 		return reason.New("poll/candidate", person)
+	case stoodDown >= 0 && slices.Contains(a.item.Count.Signers, person):
+		return reason.New("room/concerned")
 	case stoodDown >= 0:
 		a.poll.Procedure.StoodDown = slices.Delete(slices.Clone(a.poll.Procedure.StoodDown), stoodDown, stoodDown+1)
 		a.item.Sponsors = slices.Replace(slices.Clone(a.item.Sponsors), option, option+1, a.by.ID)

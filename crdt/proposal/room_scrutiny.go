@@ -26,7 +26,9 @@ func (s *State) CheckScrutineer(people *member.State, id record.ID, p Proposal) 
 
 // concerns reports whether a person is a candidate in the poll of p, or the subject of one of its effects.
 func (poll Poll) concerns(people *member.State, p Proposal, who member.Member) bool {
-	return slices.ContainsFunc(poll.Choices, func(c Choice) bool { return c.Person == who.ID }) ||
+	option := slices.IndexFunc(poll.Choices, func(c Choice) bool { return c.Person == who.ID })
+	withdrawn := poll.Conduct.Applies && slices.Contains(poll.Procedure.StoodDown, option)
+	return option >= 0 && !withdrawn ||
 		slices.ContainsFunc(AllEffects(p.Effects, poll.Choices), func(e Effect) bool { return e.isAbout(people, who) })
 }
 
