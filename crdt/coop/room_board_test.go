@@ -143,3 +143,16 @@ func TestBoardItemFollowsTheSeats(t *testing.T) {
 }
 
 func byDirector(a, b proposal.NamedVote) int { return a.Director.Compare(b.Director) }
+
+func TestBoardWithTooFewDevicesIsToldSo(t *testing.T) {
+	h := newHall(t, 5)
+	h.seatBoard(append(h.onPaper(2), h.bo.id())...)
+	id := h.motion(byBoard)
+	h.ends(id, open, "")
+	concerns := proposal.NewEffect(proposal.EffectByBoard, proposal.Delegation{Board: "Board", Concerns: idsOf(h.cy)})
+	effects := []proposal.Effect{budgetFor(h.cy, 100), concerns}
+	terms := proposal.Terms{Type: tally.TypeSimple, Meeting: h.at, Title: "Soap", Rule: proposal.Governance, Effects: effects}
+	terms.ClosesAt = h.clock + 1e9
+	kind, body, _ := terms.Record(h.bo.c.People(), h.bo.id())
+	equal(t, "a budget", h.bo.tries(kind, body), "board/too-few-devices")
+}

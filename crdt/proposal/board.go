@@ -99,6 +99,9 @@ func (boardForum) prepare(c *sitting, t Terms) error {
 		return err
 	case t.Rule != Governance:
 		return reason.New("effect/other-rule", string(Governance), string(t.Rule))
+	case voters < b.Majority() && c.people.Has(member.FairMeetings) &&
+		len(Entitled(c.people, t.Effects, c.people.RoomVoters())) >= b.Majority():
+		return reason.New("board/too-few-devices", b.Name, b.Majority(), voters)
 	case voters < b.Majority():
 		return reason.New("board/too-few", b.Name, b.Majority(), voters)
 	}

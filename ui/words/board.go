@@ -53,6 +53,10 @@ var boardWording = wording{messages: Table{
 		Text: "{0q} needs {1} of its members to decide this, and has {2} without a personal interest",
 		Hint: "ask all members instead, or fill the vacant seats",
 	},
+	"board/too-few-devices": {
+		Text: "{0q} needs the signatures of {1} of its members, but only {2} with a vote can sign on a device",
+		Hint: "ask all members instead, or help another board member to set up a device",
+	},
 	"board/no-power": {
 		Text: "{1q} is not among the powers of {0q}",
 		Hint: "ask all members instead",
