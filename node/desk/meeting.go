@@ -49,7 +49,7 @@ func (d *Desk) TakesAttendance(m meeting.Meeting) bool {
 }
 
 // PresentAt returns, sorted, the list in the minutes that were signed last. Until then it has those who recorded their
-// attendance, those whom the scrutineers listed, and the directors whose votes in the room were recorded.
+// attendance, those whom the scrutineers list now or listed for a count, and the directors whose votes were recorded.
 func (d *Desk) PresentAt(m meeting.Meeting) []record.ID {
 	if last, signed := m.Latest(); signed {
 		return last.Present
@@ -57,6 +57,7 @@ func (d *Desk) PresentAt(m meeting.Meeting) []record.ID {
 	s := d.State.Proposals
 	present := append(d.State.Meetings.Attendees(m.ID), s.RollOf(m.ID).Present...)
 	for _, id := range s.PollsOfMeeting(m.ID) {
+		present = append(present, s.PollOf(id).Conduct.Present...)
 		item, _ := s.Items.Get(id)
 		for _, vote := range proposal.SignedBody[proposal.ConclusionBody](item.Close.Body).Votes {
 			if vote.Director != (record.ID{}) {

@@ -63,6 +63,16 @@ func TestBoardMeetingMinutesDissent(t *testing.T) {
 	}
 }
 
+func TestMinutesListThoseWhoLeftAfterACount(t *testing.T) {
+	t.Parallel()
+	c := newRoomCoop(t)
+	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Chi"}})
+	c.both(wish.SignCount{Proposal: c.motion, Totals: []string{"yes=3"}})
+	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo"}})
+	c.signMinutes()
+	webtest.CheckPageTexts(t, c.people[3], "/meetings/"+c.meeting+"/minutes", "Ana, Bo, Chi")
+}
+
 func TestEndOfVoteIsPreviewed(t *testing.T) {
 	t.Parallel()
 	c := newRoomCoop(t)
