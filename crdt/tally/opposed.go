@@ -23,13 +23,28 @@ func (c Contest) countOpposable(votes []Vote, o *Outcome) {
 	c.Options = slices.Clone(c.Options)
 	for _, option := range standing {
 		beaten := o.None > 0 && support[option] <= o.None
-		if beaten || own[option] < c.Least || unopposed && 2*support[option] < o.Cast {
+		if beaten || own[option] < c.Least && !c.earnsSeat(votes, option) || unopposed && 2*support[option] < o.Cast {
 			c.Options[option].Withdrawn, o.Rejected = true, append(o.Rejected, option)
 		}
 	}
 	if c.Type.spec().count(c, votes, o); c.Type == TypeElect {
 		o.Totals = first
 	}
+}
+
+// earnsSeat reports whether a candidate in a ranked election for several seats has a seat's share of the whole
+// electorate in own first choices. Such a minority need not have Least members, if that many people elect anyone.
+func (c Contest) earnsSeat(votes []Vote, option int) bool {
+	electing, first := 0, 0
+	for _, v := range votes {
+		if v.ByProxy || len(v.Marks) == 0 {
+			continue
+		}
+		if electing += v.copies(); v.Marks[0] == option {
+			first += v.copies()
+		}
+	}
+	return c.Type == TypeElect && electing >= c.Least && first*(c.seats()+1) > c.Electorate
 }
 
 // Unopposed reports whether all candidates could win, and each voter could approve them all. Leaving one out can then

@@ -33,6 +33,26 @@ func TestEachWinnerNeedsEnoughSupport(t *testing.T) {
 	}
 }
 
+func TestMinorityKeepsItsShareOfTheSeats(t *testing.T) {
+	pair := tally.Vote{Marks: []int{1}, Copies: 2}
+	for name, c := range map[string]struct {
+		electorate, others int
+		want               []int
+	}{
+		"more than a third": {5, 3, []int{0, 1}},
+		"less than a quota": {6, 3, []int{0}},
+		"nobody else votes": {5, 0, nil},
+	} {
+		contest := tally.Contest{
+			Type: tally.TypeElect, Options: make([]tally.Candidate, 3), Seats: 2, Opposable: true, Least: 3, Electorate: c.electorate,
+		}
+		votes := append(slices.Repeat([]tally.Vote{{Marks: []int{0}}}, c.others), pair)
+		if o := contest.Count(votes); !slices.Equal(o.Winners, c.want) {
+			t.Errorf("%s: got the winners %v, want %v", name, o.Winners, c.want)
+		}
+	}
+}
+
 // A changed program can tick a candidate and none on one secret ballot.
 func TestTotalsWithBothTicksStayValid(t *testing.T) {
 	c := tally.Contest{Type: tally.TypeApprove, Options: make([]tally.Candidate, 3), Top: 2, Opposable: true}

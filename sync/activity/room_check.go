@@ -98,8 +98,12 @@ func (i agendaItem) unfairness(s *coop.Acts) string {
 	if i.poll.BoardItem(i.p) {
 		inFavour = i.directorsSigning(s)
 	}
+	least := min(3, len(i.p.Voters)/2+1)
 	if !i.poll.Type.Motion() && len(i.poll.Winners) > 0 {
 		inFavour = marked[slices.MinFunc(i.poll.Winners, func(a, b int) int { return marked[a] - marked[b] })]
+	}
+	if i.poll.Type == tally.TypeElect { // a minority gets its share of the seats
+		least = min(least, len(i.p.Voters)/(max(1, i.poll.Seats)+1)+1)
 	}
 	binds := slices.ContainsFunc(i.p.Effects, func(e effect) bool {
 		return e.Kind != proposal.EffectTask && e.Kind != proposal.EffectByBoard
@@ -113,7 +117,7 @@ func (i agendaItem) unfairness(s *coop.Acts) string {
 	case defeated && !i.poll.Conduct.Reopened:
 		return "passed after a demand, although the room defeated it"
 	case !i.poll.Type.Motion() && !i.poll.Conduct.Opposable:
-	case binds && !slices.ContainsFunc(i.p.Effects, beyondMeetings) && inFavour < min(3, len(i.p.Voters)/2+1):
+	case binds && !slices.ContainsFunc(i.p.Effects, beyondMeetings) && inFavour < least:
 		return "moved money or a role with too few votes"
 	case i.poll.Conduct.Opposable && len(i.poll.Proxies) == 0 && inFavour <= none:
 		return "elected someone whom more voters opposed"

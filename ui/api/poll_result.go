@@ -166,7 +166,9 @@ func opposedSummary(c tally.Contest) *reason.Reason {
 	if c.Unopposed() {
 		summary = reason.New("summary/unopposed", summary)
 	}
-	if c.Least > 1 {
+	if share := c.Electorate/(max(1, c.Seats)+1) + 1; c.Type == tally.TypeElect && share < c.Least {
+		summary = reason.New("summary/least-or-share", summary, c.Least, share)
+	} else if c.Least > 1 {
 		summary = reason.New("summary/least", summary, c.Least)
 	}
 	return summary

@@ -212,7 +212,7 @@ func (w workerCoop) voteForBoard(meeting string) (election string) {
 	for _, o := range w.proposal(at).Poll.Options {
 		field[o.Person.Name] = "place-" + strconv.Itoa(o.Number)
 	}
-	othersVote(w.people[1:4], at, field["Ana"]+"=1&"+field["Bo"]+"=2")
+	othersVote(w.people[1:4], at, field["Ana"]+"=1&"+field["Bo"]+"=2&"+field["Chiara"]+"=3")
 	othersVote(w.people[4:7], at, field["Dilnoza"]+"=1&"+field["Emeka"]+"=5")
 	othersVote(w.people[7:], at, field["Farah"]+"=1")
 	return at
