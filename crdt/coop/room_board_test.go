@@ -150,9 +150,10 @@ func TestBoardWithTooFewDevicesIsToldSo(t *testing.T) {
 	id := h.motion(byBoard)
 	h.ends(id, open, "")
 	concerns := proposal.NewEffect(proposal.EffectByBoard, proposal.Delegation{Board: "Board", Concerns: idsOf(h.cy)})
-	effects := []proposal.Effect{budgetFor(h.cy, 100), concerns}
-	terms := proposal.Terms{Type: tally.TypeSimple, Meeting: h.at, Title: "Soap", Rule: proposal.Governance, Effects: effects}
-	terms.ClosesAt = h.clock + 1e9
+	terms := proposal.Terms{Type: tally.TypeSimple, Meeting: h.at, OpenBody: proposal.OpenBody{
+		Title: "Soap", Rule: proposal.Governance, ClosesAt: h.clock + 1e9,
+		Effects: []proposal.Effect{budgetFor(h.cy, 100), concerns},
+	}}
 	kind, body, _ := terms.Record(h.bo.c.People(), h.bo.id())
-	equal(t, "a budget", h.bo.tries(kind, body), "board/too-few-devices")
+	equal(t, "a budget", h.bo.tries(kind, body), "board/too-few-devices(Board, 2, 1)")
 }

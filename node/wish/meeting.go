@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"coop/crdt/meeting"
 	"coop/crdt/member"
@@ -191,7 +192,9 @@ func (w CorrectMinutes) Statements(a *Author) ([]Statement, error) {
 	}
 	typed := text.Lines(strings.ReplaceAll(w.Text, "\r\n", "\n"))
 	b := meeting.AddendumBody{Meeting: m.ID, Text: strings.TrimSpace(typed)}
-	if w.Confirm == "" {
+	if utf8.RuneCountInString(b.Text) > meeting.MaxAddendumLen { // it may not even fit a record
+		return nil, reason.New("meeting/addendum-length", meeting.MaxAddendumLen)
+	} else if w.Confirm == "" {
 		return fieldStatement(meeting.KindAddendum, b), nil
 	} else if w.Text != "" {
 		return nil, reason.New("room/confirm-alone")

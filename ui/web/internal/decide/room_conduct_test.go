@@ -243,7 +243,7 @@ func conductPages(t *testing.T, ctx context.Context) {
 func conductForms(t *testing.T, covered map[string]bool) {
 	c := newBoardMeeting(t)
 	a, b := webtest.FormTrial{User: c.people[0], T: t, Covered: covered}, webtest.FormTrial{User: c.people[1], T: t, Covered: covered}
-	a.Send("/items/"+c.motion+"/end", "close", "vote-"+c.id(2), "no")
+	a.Send("/items/"+c.motion+"/end", "close", "vote-"+c.id(2), "no", "reason-"+c.id(2), "Too dear")
 	c.sync()
 	b.Send("/items/"+c.motion+"/end", "confirm")
 	c.sync()

@@ -19,7 +19,7 @@ var roomSubject = kit.Subject{
 			"sign": signRoll, "confirm": kit.SignForm[wish.SignAttendance]("meeting"),
 		}},
 		{Path: "/items/{id}", Show: showItem, Actions: kit.Actions{
-			"close": kit.SignForm[wish.ConcludeItem]("proposal"), "proxy": voteByProxy,
+			"close": endVote, "proxy": voteByProxy,
 			"amend": amendItem, "nominate": nominateCandidate, "stand-down": nominateCandidate,
 			"witness":  kit.SignForm[wish.WitnessCount]("proposal"),
 			"demand":   kit.SignForm[wish.DemandVote]("proposal"),
@@ -36,6 +36,7 @@ var roomSubject = kit.Subject{
 		"room/end": {"end"}, "room/raised": {"amount"}, "room/needs-lot": {"lot"}, "room/paper": {"papers"},
 		"room/roll-form": {"present"}, "room/candidates": {"candidate"}, "office/unknown": {"role"},
 		"meeting/start": {"end"}, "room/total": {"total-*", "again-*"}, "member/none": {"holder-*"},
+		"vote/reason-length": {"reason-*"},
 	},
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
 		tab, heading := kit.DecisionsMenu, f.Say("Meetings")

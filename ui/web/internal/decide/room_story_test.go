@@ -56,7 +56,7 @@ func TestGeneralMeetingElectsAWorkingBoard(t *testing.T) {
 // prepare decides the statutes, admits the members without a device, and has last year's accounts audited.
 func (g *generalMeeting) prepare() {
 	nodetest.Decide([]string{
-		"bylaw:meeting-decides=votes-cast", "bylaw:meeting-quorum=75", "bylaw:proxy-max=2", "office:Bo,auditor",
+		"bylaw:meeting-decides=votes-cast", "bylaw:meeting-quorum=40", "bylaw:proxy-max=2", "office:Bo,auditor",
 		"office:Chiara,scrutineer", "office:Dilnoza,scrutineer", "board:Board,2,24,all,500 euro,5000",
 	}, g.houses...)
 	g.ana.Does(wish.ProposeWithoutDevice{
@@ -105,7 +105,7 @@ func (g *generalMeeting) callAndMove() (start time.Time) {
 	g.press("Add an election")
 	g.fill("Title", "The board")
 	g.click("By ranking the candidates", "Ana", "Goran")
-	g.election = g.press("Add to the agenda", "must be present or represented: 8 of 10")
+	g.election = g.press("Add to the agenda", "Votes cast: 0 of 10, with 4 needed")
 
 	g.visit(g.farah, g.page)
 	g.press("Give someone your proxy")
@@ -156,10 +156,11 @@ func (g *generalMeeting) amendAndVote() {
 	g.fill("No", "")
 	g.press("Submit their vote", "on behalf of Farah")
 	g.visit(g.ana, itemPath(g.motion))
-	g.press("End the vote in the app", "The second signature is missing.")
+	g.press("End the vote in the app", "Not voted:", "Present without a device")
+	g.press("End this vote", "The second signature is missing.")
 	g.visit(g.bo, "/")
 	g.press("Check and sign")
-	g.press("End the vote in the app", "Carried: 3 for, 1 against")
+	g.press("End this vote", "Carried: 3 for, 1 against")
 	g.ana.Await("the budget", func(d *desk.Desk) bool { return d.State.Minuted.Ledger.Budgets.Len() == 1 })
 }
 
