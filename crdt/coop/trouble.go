@@ -3,7 +3,6 @@ package coop
 import (
 	"cmp"
 	"slices"
-	"sync"
 
 	"coop/crdt/ledger"
 	"coop/crdt/member"
@@ -148,16 +147,16 @@ func isSuperseded(p Problem) bool {
 		paid := p.Reason.Args[1].String() == ledger.StatusAccepted.String()
 		return paid == (p.Kind == ledger.KindAccept)
 	}
-	return slices.Contains(supersededCodes(), p.Reason.Code)
+	return slices.Contains(supersededCodes, p.Reason.Code)
 }
 
-// supersededCodes returns the codes that the subjects add to [isSuperseded].
-var supersededCodes = sync.OnceValue(func() (codes []string) {
+// supersededCodes has the codes that the subjects add to [isSuperseded].
+var supersededCodes = func() (codes []string) {
 	for _, sub := range subjectsIn(member.Rules) {
 		codes = append(codes, sub.superseded()...)
 	}
 	return codes
-})
+}()
 
 // forks returns one trouble per forked device of a member, and one for all forked
 // devices without an owner.
