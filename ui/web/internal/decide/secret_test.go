@@ -212,9 +212,7 @@ func TestMeetingVotesInSecret(t *testing.T) {
 		officer.Post(strings.Replace(second, "decisions", "items", 1), "do", "close")
 		c.sync()
 	}
-	webtest.WantText(t, c.ana.Get(second), "Close voting") // her node pauses between its own closes
-	c.ana.Post(second, "do", "close")
-	c.awaitResult(second)
+	c.awaitResult(second) // her node closes it without its usual pause
 }
 
 // TestMarksAreNotRemembered checks that neither the node nor the pages keep a hash against which to test a guess.
