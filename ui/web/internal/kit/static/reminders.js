@@ -33,7 +33,9 @@ addEventListener('click', async ({target}) => {
     pushForm().requestSubmit()
   } catch {
     const problem = shell.Notification?.permission === 'denied' ? 'blocked' : 'failed'
-    for (const p of pushForm().querySelectorAll('p')) p.hidden = (p.dataset.problem ?? problem) !== problem
+    for (const p of document.querySelectorAll('p[data-problem]')) {
+      p.toggleAttribute('hidden', p.getAttribute('data-problem') !== problem)
+    }
     button.disabled = false
   }
 })
