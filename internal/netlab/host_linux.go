@@ -17,6 +17,10 @@ import (
 	"coop/node/nodetest/machine"
 )
 
+// /proc/PID/ns/net names the network of the main thread, and tests find their own by it. Keeping the main goroutine on
+// that thread means that no other goroutine can move it into a host's network, even for a moment.
+func init() { runtime.LockOSThread() }
+
 // A Host has its own network and mounts. It shares the test's files.
 type Host struct {
 	PID string // of the process that keeps its namespaces alive
@@ -76,8 +80,7 @@ func (h *Host) Shell(format string, args ...any) string {
 // Do calls f in h's network. Sockets that f opens on its own goroutine stay there. f must use IP addresses, because
 // names are looked up on other goroutines.
 //
-// The thread returns to its own network afterwards. It may be the main thread, by which other tests find theirs, or
-// the parent of a process that would end with it.
+// The thread returns to its own network afterwards. It may be the parent of a process that would end with it.
 func (h *Host) Do(f func() error) error {
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
