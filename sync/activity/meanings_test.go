@@ -100,6 +100,17 @@ func ballotFacts(c change) []fact {
 	return nil // it was late
 }
 
+// lateBallotFacts returns what a late ballot says. It counts after all if whatever made it late is ordered after it.
+func lateBallotFacts(c change) []fact {
+	voter, _, _ := c.author()
+	id := proposal.VotedOn(c.act)
+	ballot, _ := c.after.Proposals.Ballots.Get(proposal.BallotKey{Proposal: id, Voter: voter})
+	if n := len(ballot.Votes) - 1; n >= 0 && ballot.Votes[n].ID == c.act.ID && ballot.Votes[n].Late {
+		return c.markFacts(id, c.after.Proposals.MarkingOf(ballot.Votes[n]))
+	}
+	return nil
+}
+
 func proxyBallotFacts(c change) []fact {
 	return c.markFacts(fields[proposal.ProxyBallotBody](c.act).Poll, c.after.Proposals.MarkingOf(proposal.Vote{ID: c.act.ID}))
 }
@@ -156,7 +167,7 @@ func journalFacts(c change) []fact {
 
 // noteMeaning remembers what an act means on its own ancestors.
 func (j *judge) noteMeaning(c change) {
-	j.meant[c.act.ID] = c.facts()
+	j.meant[c.act.ID] = append(c.facts(), lateBallotFacts(c)...)
 	j.noteAdmission(c)
 }
 
