@@ -38,7 +38,7 @@ func (w BoardVotes) named(a *Author, poll proposal.Poll, item proposal.Item) (al
 	case w.Confirm != "" && !parse.MatchesID(id, w.Confirm):
 		return nil, reason.New("room/not-waiting")
 	case w.Votes == nil:
-		return votes, nil
+		return votes, a.checkAgainstOwnBallots(poll, votes)
 	}
 	for _, v := range w.Votes {
 		m, unknown := desk.FindMember(a.State, v.Director)
@@ -52,7 +52,19 @@ func (w BoardVotes) named(a *Author, poll proposal.Poll, item proposal.Item) (al
 		all = append(all, proposal.NamedVote{Director: m.ID, Marks: narrowMarks(marks), Reason: text.Line(v.Reason)})
 	}
 	slices.SortFunc(all, func(x, y proposal.NamedVote) int { return x.Director.Compare(y.Director) })
-	return all, nil
+	return all, a.checkAgainstOwnBallots(poll, all)
+}
+
+// checkAgainstOwnBallots refuses a vote in the room that would not count, because its director signed another.
+func (a *Author) checkAgainstOwnBallots(poll proposal.Poll, votes []proposal.NamedVote) error {
+	for _, named := range votes {
+		own, voted := a.State.Proposals.Voted(poll.ID, named.Director)
+		m := a.State.Proposals.MarkingOf(own)
+		if voted && !m.Lapsed && !slices.Equal(narrowMarks(m.Marks), named.Marks) {
+			return reason.New("board/voted-in-app", named.Director)
+		}
+	}
+	return nil
 }
 
 // maxBoardPapers is more than any board has seats.
