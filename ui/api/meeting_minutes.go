@@ -371,7 +371,11 @@ func optionLabel(v *View, o OptionTotal) string { return cmp.Or(o.Label, v.langu
 func totalsTable(v *View, r Result) MinutesTable {
 	t := MinutesTable{Head: []string{v.label(reason.New("meeting/option")), v.label(reason.New("meeting/total"))}}
 	for _, o := range r.Options {
-		t.Rows = append(t.Rows, []string{optionLabel(v, o), strconv.Itoa(o.Votes)})
+		name := optionLabel(v, o)
+		if o.Withdrawn {
+			name = v.localize(reason.New("meeting/stood-down", name)).Text
+		}
+		t.Rows = append(t.Rows, []string{name, strconv.Itoa(o.Votes)})
 	}
 	if r.None != nil {
 		t.Rows = append(t.Rows, []string{v.label(reason.New("count/none")), strconv.Itoa(*r.None)})

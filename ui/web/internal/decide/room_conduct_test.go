@@ -41,6 +41,8 @@ func TestBoardMeetingMinutesDissent(t *testing.T) {
 	c := newBoardMeeting(t)
 	ana, bo, chi := c.people[0], c.people[1], c.people[2]
 	c.both(wish.Vote{Proposal: c.motion, Option: "yes"})
+	changed := wish.BoardVotes{Votes: []wish.DirectorVote{{Director: "Ana", Choices: []string{"no"}}}}
+	c.bo.Refuses(wish.ConcludeItem{Proposal: c.motion, Room: &changed}, "board/voted-in-app")
 	end := "/items/" + c.motion + "/end"
 	webtest.CheckPageTexts(t, ana, end, "A freezer", "Not voted: Chi", "Votes in the room", "!Dee")
 	proceed(ana, t, end, ana.Get(end), "close", "vote-"+c.id(2), "no", "reason-"+c.id(2), "Too dear")
@@ -71,6 +73,17 @@ func TestMinutesListThoseWhoLeftAfterACount(t *testing.T) {
 	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo"}})
 	c.signMinutes()
 	webtest.CheckPageTexts(t, c.people[3], "/meetings/"+c.meeting+"/minutes", "Ana, Bo, Chi")
+}
+
+func TestCountAndMinutesMarkAWithdrawnCandidate(t *testing.T) {
+	t.Parallel()
+	c := newRoomCoop(t)
+	c.do(c.houses[3], wish.NominateCandidate{Proposal: c.election, Withdraw: true})
+	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Chi"}})
+	webtest.CheckPageTexts(t, c.people[0], "/items/"+c.election+"/count", "Dee · No longer a candidate")
+	c.both(wish.SignCount{Proposal: c.election, Papers: "1\n1\n1"})
+	c.signMinutes()
+	webtest.CheckPageTexts(t, c.people[3], "/meetings/"+c.meeting+"/minutes", "Dee (no longer a candidate)")
 }
 
 func TestEndOfVoteIsPreviewed(t *testing.T) {

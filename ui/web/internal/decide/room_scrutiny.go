@@ -87,15 +87,19 @@ func showRoomCount(v *api.View, r *kit.Visit) (kit.Page, error) {
 }
 
 // countRow is the field for the votes of one answer or option.
-type countRow struct{ Name, Label, Votes string }
+type countRow struct {
+	Name, Label, Votes string
+	Withdrawn          bool
+}
 
 // Rows returns a field for each answer or option, filled in from totals.
 func (d roomCountPage) Rows(totals []api.RoomTotal) (rows []countRow) {
 	for _, a := range d.Poll.Answers {
 		rows = append(rows, countRow{Name: a.Name, Label: a.Label.Text})
 	}
-	for _, o := range d.Poll.Options {
-		rows = append(rows, countRow{Name: "#" + strconv.Itoa(o.Number), Label: o.Label})
+	for i, o := range d.Poll.Options {
+		withdrawn := d.Result.Options[i].Withdrawn
+		rows = append(rows, countRow{Name: "#" + strconv.Itoa(o.Number), Label: o.Label, Withdrawn: withdrawn})
 	}
 	for _, t := range totals {
 		rows[t.Marks[0]].Votes = strconv.Itoa(t.Votes)
