@@ -6,13 +6,13 @@ import (
 	"coop/crdt/table"
 )
 
-// CheckAdvance returns an error unless a new cost for [State.Advance] fits its author's allowance. Goods cannot wait
-// for a second signer as a payment can.
+// CheckAdvance returns an error if a new cost for [State.Advance] cannot be recorded. Before
+// [member.CustomerBaskets], it must fit its author's allowance.
 func (s *State) CheckAdvance(people *member.State, c Cost) error {
 	if n, _ := s.count.Get(c.By); c.Amount > 0 && n >= MaxOpen {
 		return reason.New("allowance/many-open", MaxOpen)
 	}
-	if left := s.Left(people, c.author()); c.Amount > left {
+	if left := s.Left(people, c.author()); c.Amount > left && !people.Has(member.CustomerBaskets) {
 		in := func(n int64) reason.Amount { return reason.Amount{N: n, Unit: c.Unit} }
 		return reason.New("sale/allowance", in(c.Amount), in(left))
 	}
@@ -20,11 +20,21 @@ func (s *State) CheckAdvance(people *member.State, c Cost) error {
 }
 
 // Advance sets the cost of goods that were given out before they were paid for. It has no payment and no payee. An
-// amount of 0 removes it. Once it is approved it no longer changes.
+// amount of 0 removes it. Once it is approved it no longer changes. If it does not fit the allowance, it waits for a
+// review, although the goods are gone.
 func (s *State) Advance(people *member.State, c Cost) {
 	old, known := s.Costs.Get(c.ID)
 	if c.Rank, c.Status = old.Rank, Spent; !known {
 		c.Rank = int64(people.Acts)
+	}
+	room := s.Left(people, c.author())
+	if old.Status == Spent {
+		room += old.Amount
+	}
+	if old.Status == Declined {
+		c.Status, c.Reviewer, c.Answer = Declined, old.Reviewer, old.Answer
+	} else if c.Amount > room && people.Has(member.CustomerBaskets) {
+		c.Status = Waiting
 	}
 	switch {
 	case old.Status == Approved:
@@ -38,5 +48,7 @@ func (s *State) Advance(people *member.State, c Cost) {
 		s.all.Delete(link)
 		link.Under = c.Cause
 		s.all.Delete(link)
+		link.Under = heldKey(c.Cause, c.To)
+		s.held.Delete(link)
 	}
 }

@@ -95,7 +95,7 @@ func (s *State) Review(people *member.State, l *ledger.State, by member.Member, 
 			return reason.New("allowance/posted")
 		case b.Decline && !reviewers.MayDecline(c, by.ID), !b.Decline && !reviewers.MayApprove(c, by.ID):
 			return reason.New("allowance/not-reviewer")
-		case !b.Decline && c.Status != Spent:
+		case !b.Decline && c.Status != Spent && c.To != (record.ID{}): // an advance has no payment
 			if err := l.PostDerived(people, c.late(r.Time)); err != nil {
 				return err
 			}

@@ -123,6 +123,9 @@ var additions = []struct {
 	{feature: member.ExpiringData, tables: func(a *Acts) []table.Any { return a.expiries.tables() }},
 	{member.FairMeetings, func(a *Acts) []table.Any { return a.Proposals.ConductTables() }, true},
 	{feature: member.FairMeetings, tables: func(a *Acts) []table.Any { return a.Meetings.AddendumTables() }},
+	{feature: member.OrderSeries, tables: func(a *Acts) []table.Any {
+		return slices.Concat(a.Orders.SeriesTables(), a.Sales.BillTables())
+	}},
 }
 
 // subjectTables returns the added tables that belong to no part.

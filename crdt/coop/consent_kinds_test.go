@@ -26,7 +26,7 @@ var unbound = map[string]string{
 		shift/cancel shift/leave`,
 	"a node writes it unasked, to witness time or as a trustee": `
 		ack entry/lapse key/complain key/confirm key/deal key/offer link/lapse member/restore order/expire order/overdue
-		period/end personal/expire poll/close poll/reveal round/close secret/share vote/close room/notice`,
+		period/end personal/expire poll/close poll/reveal round/close secret/share vote/close room/notice order/cycle`,
 	"it proposes or states something new": `
 		attachment/add category/put coop/found deal/return deal/review device/add doc/create doc/edit doc/erase doc/hide
 		doc/show entry/enter expense/claim hours/add invoice/enter ledger/bill ledger/journal ledger/request ledger/rule
@@ -35,7 +35,7 @@ var unbound = map[string]string{
 		order/close order/credit order/deliver order/edit order/enter order/hand-out order/open order/price poll/extend
 		poll/open poll/option poll/remind proposal/open room/nominate round/propose sale/close sale/open sale/reprice
 		seat/pass share/return share/transfer shelf/refund shelf/stock shift/edit shift/open stock/set storefront/edit
-		supplier/add supplier/catalogue text/create text/edit`,
+		supplier/add supplier/catalogue supplier/details supplier/own order/pause text/create text/edit`,
 }
 
 func TestEveryKindIsClassifiedAsConsentOrNot(t *testing.T) {

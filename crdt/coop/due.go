@@ -22,7 +22,7 @@ type Automatic struct {
 //
 // The state machine reads no clock, so a deadline takes effect only when enough
 // tellers have written that it has passed. Due is the one place that decides
-// when they do, and when a buyer's device continues a repeating order. The
+// when they do, and when a device continues a repeating order. The
 // caller signs the records and limits their rate.
 //
 // Acknowledgements have no deadline in the state. They depend on the node's own

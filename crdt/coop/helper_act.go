@@ -45,7 +45,7 @@ func (s *step) actOnBehalf(by member.Member, r *record.Record) error {
 		return err
 	}
 	d, ok := delegableAs(b.Kind)
-	if !ok {
+	if !ok || b.Kind == order.KindPause && !s.People.Has(member.OrderSeries) {
 		return reason.New("helper/personal")
 	}
 	act := b.within(r)
@@ -174,6 +174,10 @@ func (s *step) noteHelper(helper, owner record.ID, act *record.Record, thing rec
 	switch act.Kind {
 	case order.KindLines:
 		s.People.Acted.Put(BasketID(thing, owner), helper)
+	case order.KindStanding:
+		if s.countsEachBasket(owner) {
+			s.People.Acted.Put(standingID(order.Key{In: thing, Of: owner}), helper)
+		}
 	case shift.KindJoin:
 		s.People.Acted.Put(signUpOf(act, owner), helper)
 	}

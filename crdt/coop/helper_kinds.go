@@ -39,7 +39,7 @@ func delegableAs(kind string) (delegable, bool) {
 		return delegable{member.ScopeOrder, (*step).applyOrder, basketStake}, true
 	case order.KindStanding:
 		return delegable{member.ScopeOrder, (*step).applyOrder, standingStake}, true
-	case order.KindAnswer, order.KindRelease:
+	case order.KindAnswer, order.KindRelease, order.KindPause:
 		return delegable{member.ScopeOrder, (*step).applyOrder, ownStake}, true
 	case shelf.KindTake, shelf.KindPay:
 		return delegable{member.ScopeOrder, (*step).applyShelf, shelfStake}, true
@@ -89,6 +89,9 @@ func standingStake(a *Acts, owner record.ID, r *record.Record) stake {
 	b := fieldsBody[order.StandingBody](r)
 	series := order.SeriesID(a.People.Coop, b.Series, b.Unit)
 	terms := a.Orders.TermsOf(order.Key{In: series, Of: owner})
+	if a.countsEachBasket(owner) {
+		terms.Orders = 0
+	}
 	return stake{thing: series, promised: reason.Amount{N: terms.MaxTotal * int64(terms.Orders), Unit: b.Unit}}
 }
 

@@ -86,13 +86,13 @@ func TestHelperPromisesCount(t *testing.T) {
 	lines := []order.SavedLine{potatoes.Sign(order.Order{}, 2, 0, 0)}
 	m.spends(300+315, order.KindLines, order.LinesBody{Order: id, Lines: lines, Margin: 50_000})
 	m.spends(300, order.KindLines, order.LinesBody{Order: id, Replace: true})
-	m.spends(300+450, order.KindStanding, order.StandingBody{
+	m.spends(300, order.KindStanding, order.StandingBody{
 		Series: "Farm", Unit: "euro", Lines: []order.StandingLine{{Code: "p", Count: 1, MaxPrice: 150}},
 		Terms: order.StandingTerms{Packs: []order.Pack{potatoes.Pack()}, MaxTotal: 150, Orders: 3},
 	})
 	m.stock(shelf.StockLine{Price: 200, Change: 5})
-	unpaid := m.spends(950, shelf.KindTake, shelf.TakeBody{Lines: []shelf.TakeLine{{Code: "oil", Quantity: 1, Price: 7}}})
-	m.spends(950, shelf.KindPay, shelf.BookingBody{Booking: unpaid})
+	unpaid := m.spends(500, shelf.KindTake, shelf.TakeBody{Lines: []shelf.TakeLine{{Code: "oil", Quantity: 1, Price: 7}}})
+	m.spends(500, shelf.KindPay, shelf.BookingBody{Booking: unpaid})
 }
 
 func TestFirstDeviceTakesOverDevicelessAccount(t *testing.T) {

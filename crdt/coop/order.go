@@ -7,6 +7,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/sale"
 )
 
 // orderRules is the [subject] for suppliers and collective orders.
@@ -14,7 +15,7 @@ type orderRules struct{ noRules }
 
 func (orderRules) kinds() map[string]kind {
 	const scans = 16 // the weight of an act that can visit every basket of an order
-	act, corrections := (*step).applyOrder, member.OrderCorrections.Since()
+	act, corrections, series := (*step).applyOrder, member.OrderCorrections.Since(), member.OrderSeries.Since()
 	return map[string]kind{
 		order.KindSupplier:  {act: act, body: order.SupplierBody{}},
 		order.KindCatalogue: {act: act, body: order.CatalogueBody{}},
@@ -41,6 +42,11 @@ func (orderRules) kinds() map[string]kind {
 		order.KindWaive:   {act: act, body: order.WaiveBody{}, since: corrections},
 		order.KindOverdue: {act: act, body: order.DeadlineBody{}, since: corrections, automatic: true},
 		order.KindRelease: {act: act, body: order.NameBody{}, since: corrections},
+
+		order.KindCycle:   {act: act, body: order.CycleBody{}, since: series, weight: scans, automatic: true},
+		order.KindPause:   {act: act, body: order.PauseBody{}, since: series},
+		order.KindDetails: {act: act, body: order.DetailsBody{}, since: series},
+		order.KindOwn:     {act: act, body: order.OwnBody{}, since: series},
 	}
 }
 
@@ -49,12 +55,28 @@ func (s *step) orderEnv() order.Env {
 }
 
 func (s *step) applyOrder(by member.Member, r *record.Record) error {
-	return s.Orders.Apply(s.orderEnv(), by, r)
+	env := s.orderEnv()
+	if s.People.Has(member.CustomerBaskets) && r.Kind != order.KindLines { // baskets arrive in bursts
+		env.Sales, env.Helpers = sale.Till{State: &s.Sales, Env: s.saleEnv(r)}, helperTotals{s.People}
+	}
+	if r.Kind != order.KindSettle && r.Kind != order.KindCancel {
+		return s.Orders.Apply(env, by, r)
+	}
+	id, _ := order.NamedBy(r)
+	helped := s.helpedBaskets(id)
+	err := s.Orders.Apply(env, by, r)
+	if err == nil {
+		s.releaseBaskets(by, id, helped)
+	}
+	return err
 }
 
 func (orderRules) adopt(s *step, from int64) {
 	if s.People.Has(member.OrderCorrections) && !member.OrderCorrections.In(from) {
 		s.Orders.Adopt()
+	}
+	if s.People.Has(member.OrderSeries) && !member.OrderSeries.In(from) {
+		s.Orders.NameStandingLines()
 	}
 }
 
@@ -65,7 +87,7 @@ func (orderRules) review(s *step) { s.Orders.Review(s.orderEnv()) }
 func (orderRules) superseded() []string {
 	return []string{"order/is-closed", "order/is-settled", "order/is-failed", "order/is-cancelled",
 		"order/totals-changed", "order/refunded-meanwhile", "supplier/exists", "order/not-repeating",
-		"order/adjusted-meanwhile", "order/debt-ended", "order/is-delivered"}
+		"order/adjusted-meanwhile", "order/debt-ended", "order/is-delivered", "order/cycle-early"}
 }
 
 // due returns one record for each order whose closing time has passed, or whose delivery is overdue.

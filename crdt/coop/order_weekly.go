@@ -5,9 +5,7 @@ import (
 	"iter"
 	"math"
 	"slices"
-	"strings"
 	"time"
-	"unicode"
 
 	"coop/crdt/member"
 	"coop/crdt/order"
@@ -27,7 +25,7 @@ const (
 	// minOpenTime is how long members must have to fill their baskets. With less time left, a week is skipped.
 	minOpenTime = time.Hour
 
-	// buyerTurn is how long each device of a buyer waits for the one before it to open an order.
+	// buyerTurn is how long each device waits for the one before it to open an order.
 	buyerTurn = 2 * time.Minute
 )
 
@@ -51,8 +49,8 @@ func (a *Acts) NextOrders(now time.Time) iter.Seq2[order.Order, NextOrder] {
 	}
 }
 
-// NextOrder returns the order that should continue o. Its deadline and pickup are those of o, moved by whole weeks in
-// the time zone of now until the deadline is ahead. It opens on the weekday and at the time at which the first order
+// NextOrder returns the order that should continue o. Its deadline and pickup are the usual ones of o, moved by whole
+// weeks in the time zone of now to the next date of its schedule. It opens on the weekday and at the time at which the first order
 // of the chain did, so that opening one order late does not delay the others. The result is false if o does not repeat,
 // has a successor, or has no deadline.
 func (a *Acts) NextOrder(o order.Order, now time.Time) (next NextOrder, ok bool) {
@@ -67,7 +65,9 @@ func (a *Acts) NextOrder(o order.Order, now time.Time) (next NextOrder, ok bool)
 	var closes time.Time
 	weeks := max(1, weeksBetween(deadline, now.UnixMilli())-1)
 	for ; ; weeks++ {
-		closes = later(deadline, weeks)
+		if closes = later(deadline, weeks); !isScheduled(a.Orders.ScheduleOf(o.ID), weeks, closes) {
+			continue
+		}
 		n := max(weeksBetween(a.usualDeadline(first), closes.UnixMilli()),
 			weeksBetween(first.Time, closes.UnixMilli())-maxOpenWeeks)
 		for next.Opens = later(first.Time, n); !next.Opens.Before(closes); next.Opens = later(first.Time, n) {
@@ -77,18 +77,33 @@ func (a *Acts) NextOrder(o order.Order, now time.Time) (next NextOrder, ok bool)
 			break
 		}
 	}
-	next.Body = order.OpenBody{Title: nextTitle(o, closes), Note: o.Note, Unit: o.Unit, Fund: o.Fund,
-		Supplier: o.Supplier, Minimum: o.Minimum, Markup: o.Markup, ClosesAt: closes.UnixMilli(), Series: o.Series,
-		Catalogue: true, Categories: plan.Categories, Repeat: true, Follows: o.ID}
-	if plan.Pickup != 0 {
-		next.Body.Pickup = later(plan.Pickup, weeks).UnixMilli()
+	times := order.CycleBody{ClosesAt: closes.UnixMilli(), Day: closes.Format(time.DateOnly)}
+	if pickup := a.Orders.UsualOf(o).Pickup; pickup != 0 {
+		times.Pickup = later(pickup, weeks).UnixMilli()
 	}
+	next.Body = a.Orders.Successor(o, times)
 	return next, true
 }
 
-// usualDeadline returns the deadline of an order, or the one that it had before it was reopened.
-func (a *Acts) usualDeadline(o order.Order) int64 {
-	return cmp.Or(a.Orders.PlanOf(o.ID).UsualClosesAt, o.ClosesAt)
+// isScheduled reports whether a series has a deadline at a time that is some weeks after its last one.
+func isScheduled(s order.Schedule, weeks int, at time.Time) bool {
+	switch s.InMonth {
+	case 0:
+		return weeks%int(max(1, s.Weeks)) == 0
+	case order.LastInMonth:
+		return at.AddDate(0, 0, 7).Month() != at.Month()
+	}
+	return (at.Day()+6)/7 == int(s.InMonth)
+}
+
+func (a *Acts) usualDeadline(o order.Order) int64 { return a.Orders.UsualOf(o).ClosesAt }
+
+// InSeriesZone returns a time in the zone that repeating orders follow: that of the bylaws, or else its own.
+func (c *Coop) InSeriesZone(at time.Time) time.Time {
+	if c.findZone == nil {
+		return at
+	}
+	return at.In(cmp.Or(c.findZone(c.People().Bylaws.Text(member.TimeZone)), at.Location()))
 }
 
 // firstOfChain returns the earliest order with a deadline that o continues without a gap, or o itself.
@@ -105,35 +120,29 @@ func (a *Acts) firstOfChain(o order.Order) order.Order {
 // weeksBetween returns the nearest whole number of weeks between two times in Unix milliseconds.
 func weeksBetween(from, until int64) int { return int(math.Round(float64(until-from) / weekMillis)) }
 
-// nextTitle returns the title of o followed by the day of the new deadline. A title with a number, such as "Week 20",
-// would be out of date, so the name of the series replaces it.
-func nextTitle(o order.Order, closes time.Time) string {
-	title := o.Title
-	if at := strings.LastIndex(title, ", "); at > 0 {
-		if _, err := time.Parse(time.DateOnly, title[at+2:]); err == nil {
-			title = title[:at]
-		}
-	}
-	if strings.ContainsFunc(title, unicode.IsDigit) {
-		title = cmp.Or(o.Series, title)
-	}
-	if dated := title + ", " + closes.Format(time.DateOnly); len(dated) <= order.MaxTitleLen {
-		return dated
-	}
-	return title
-}
-
-// dueNextOrders returns the records with which a buyer's device continues the repeating orders that are due. It leaves
-// out those that would be rejected, which would otherwise be written again and again, and those without articles.
+// dueNextOrders returns the records with which a buyer's or a teller's device continues the repeating orders that are
+// due. It leaves out those that would be rejected, which would otherwise be written again and again, and those without
+// articles.
 func (c *Coop) dueNextOrders(device record.Key, now time.Time) (due []Automatic, next time.Time) {
 	c.settle()
 	people := c.layer.People
-	if me, err := people.Author(device); err != nil || !people.MayBuy(me) {
+	me, err := people.Author(device)
+	buys, seat := people.MayBuy(me), slices.Index(people.Tellers, device)
+	if err != nil || !buys && (seat < 0 || !people.Has(member.OrderSeries)) {
 		return nil, next
 	}
 	var trial *Trial
+	now = c.InSeriesZone(now)
 	for o, n := range c.layer.NextOrders(now) {
-		at := n.Opens
+		at, write := n.Opens, Automatic{order.KindOpen, record.MarshalFields(n.Body)}
+		if !buys && o.Status <= order.Open {
+			continue
+		} else if !buys {
+			day := time.UnixMilli(n.Body.ClosesAt).In(now.Location()).Format(time.DateOnly)
+			write = Automatic{order.KindCycle, record.MarshalFields(
+				order.CycleBody{Follows: o.ID, ClosesAt: n.Body.ClosesAt, Pickup: n.Body.Pickup, Day: day})}
+			at = time.UnixMilli(max(at.UnixMilli(), min(c.layer.Orders.PlanOf(o.ID).ClosedAt, o.ClosesAt)))
+		}
 		if !at.After(now) {
 			at = at.Add(time.Duration(turnToOpen(people, o, device)) * buyerTurn)
 		}
@@ -144,9 +153,8 @@ func (c *Coop) dueNextOrders(device record.Key, now time.Time) (due []Automatic,
 		if trial == nil {
 			trial = c.Trial(device)
 		}
-		body := record.MarshalFields(n.Body)
-		if c.layer.HasArticles(n.Body) && trial.Apply(trial.NextID(), order.KindOpen, body) == nil {
-			due = append(due, Automatic{order.KindOpen, body})
+		if c.layer.HasArticles(n.Body) && trial.Apply(trial.NextID(), write.Kind, write.Body) == nil {
+			due = append(due, write)
 		} else {
 			trial = nil // it may be half applied
 		}
@@ -167,9 +175,9 @@ func (a *Acts) HasArticles(b order.OpenBody) bool {
 	return false
 }
 
-// turnToOpen returns how many devices of buyers may continue o before this one does. Those of the buyer who opened o
-// come first. Taking turns keeps running nodes from opening two orders, of which the rules would reject one together
-// with its baskets.
+// turnToOpen returns how many devices may continue o before this one does. Those of the buyer who opened o come first,
+// and the tellers last. Taking turns keeps running nodes from opening two orders, of which the rules would reject one
+// together with its baskets.
 func turnToOpen(people *member.State, o order.Order, device record.Key) int {
 	var own, others []record.Key
 	for id, m := range people.Members.All() {
@@ -184,5 +192,5 @@ func turnToOpen(people *member.State, o order.Order, device record.Key) int {
 			}
 		}
 	}
-	return max(0, slices.Index(append(own, others...), device))
+	return max(0, slices.Index(slices.Concat(own, others, people.Tellers), device))
 }

@@ -25,8 +25,8 @@ type stall struct {
 	next  int64
 }
 
-func newStall(t *testing.T) *stall {
-	s := &stall{mill: newMill(t, member.Rules)}
+func newStall(t *testing.T, rules int64) *stall {
+	s := &stall{mill: newMill(t, rules)}
 	s.bread = sale.Goods{Listing: s.bo.offer("Bread"), Per: 1, Quantity: 1}
 	s.refused(s.bo, "storefront/none", sale.KindPublish, s.publishing(true))
 	s.set(sale.Storefront{Shelf: true})
@@ -74,7 +74,7 @@ func oilFor(n int64) sale.Goods { return sale.Goods{Code: "oil", Per: 1, Quantit
 
 func TestSalesFollowStorefrontSettings(t *testing.T) {
 	t.Parallel()
-	s := newStall(t)
+	s := newStall(t, member.Rules)
 	s.refused(s.cy, "sale/not-owner", sale.KindPublish, s.publishing(false))
 	s.refused(s.cy, "sale/not-owner", sale.KindOpen, s.request(1, s.bread))
 	s.refused(s.bo, "storefront/not-admin", sale.KindEdit, sale.Details{Name: "Mine"})
@@ -109,7 +109,7 @@ func TestSalesFollowStorefrontSettings(t *testing.T) {
 
 func TestSaleSharesStock(t *testing.T) {
 	t.Parallel()
-	s := newStall(t)
+	s := newStall(t, member.Rules)
 	stock := deal.StockBody{Listing: s.bread.Listing, Count: 1, Mode: deal.FirstCome, Unit: "hour", Price: 5}
 	wanted := requestOf(s.bo, s.bread.Listing, 5)
 	s.do(s.bo, deal.KindStock, stock)
@@ -139,7 +139,7 @@ func TestSaleSharesStock(t *testing.T) {
 
 func TestUnpaidSaleCountsTowardsAllowance(t *testing.T) {
 	t.Parallel()
-	s := newStall(t)
+	s := newStall(t, member.Rules)
 	used := func(want int64) {
 		t.Helper()
 		equal(t, "used", s.ana.c.State().Allowances.Used(ledger.AccountKey{Unit: "euro", Owner: s.ana.id()}), want)
@@ -156,7 +156,11 @@ func TestUnpaidSaleCountsTowardsAllowance(t *testing.T) {
 	first := s.request(4000, oilFor(4))
 	id := s.do(s.ana, sale.KindOpen, first)
 	s.refused(s.ana, "sale/twice", sale.KindOpen, first)
-	s.refused(s.ana, "sale/allowance", sale.KindOpen, s.request(0, oilFor(2)))
+	beyond := s.do(s.ana, sale.KindOpen, s.request(0, oilFor(2)))
+	equal(t, "a sale beyond the allowance", s.latestCost(beyond).Status, allowance.Waiting)
+	s.do(s.cy, allowance.KindReview, review(false, s.latestCost(beyond)))
+	equal(t, "the treasury after its approval", s.euros(s.id), 0)
+	used(4000)
 	s.pay(id, 1500)
 	used(2500)
 	rest := s.pay(id, 2600)
@@ -176,7 +180,7 @@ func TestUnpaidSaleCountsTowardsAllowance(t *testing.T) {
 
 func TestMembersSaleCreditsSellerAndTreasury(t *testing.T) {
 	t.Parallel()
-	s := newStall(t)
+	s := newStall(t, member.Rules)
 	s.decide(proposal.NewEffect(proposal.EffectLevy, books.LevyBody{Name: "Fee", Unit: "euro", Kind: ledger.LevyTrade, Rate: 100_000}))
 	id := s.do(s.bo, sale.KindOpen, s.request(1000, s.bread))
 	holds := func(bo, treasury int64) {
@@ -208,9 +212,10 @@ func TestMembersSaleCreditsSellerAndTreasury(t *testing.T) {
 	equal(t, "digest from the caches", restored.State().Digest(), s.ana.c.State().Digest())
 }
 
-func TestSaleCanShareInAnOrder(t *testing.T) {
+// TestEarlierSaleKeepsItsGoods sells under rules 3, and finishes the order under the latest.
+func TestEarlierSaleKeepsItsGoods(t *testing.T) {
 	t.Parallel()
-	s := newStall(t)
+	s := newStall(t, 3)
 	s.do(s.ana, order.KindSupplier, order.SupplierBody{Name: "Farm", Unit: "euro"})
 	pin := order.Article{Code: "pin", Name: "Pin", Net: 100, Per: 1, Case: 6, Step: 1}
 	id := s.do(s.ana, order.KindOpen, order.OpenBody{Title: "Pins", Unit: "euro", Supplier: s.supplier(), Articles: []order.Article{pin}})
@@ -232,9 +237,11 @@ func TestSaleCanShareInAnOrder(t *testing.T) {
 	lot(6, 6, 0, 0)
 	s.do(s.ana, sale.KindOpen, pins(2))
 	lot(12, 6, 2, 4)
+	s.refused(s.ana, "sale/allowance", sale.KindOpen, pins(49))
 	regretted := s.do(s.ana, sale.KindOpen, pins(5))
 	s.do(s.ana, order.KindClose, order.NameBody{Order: id})
 	s.refused(s.ana, "order/is-closed", sale.KindOpen, pins(1))
+	s.adopt(member.Rules)
 	s.cancel(s.ana, regretted)
 	lot(18, 6, 2, 10)
 	s.do(s.ana, order.KindDeliver, order.DeliverBody{Order: id, Arrivals: []order.Arrival{{Quantity: 7, Net: 100}}})

@@ -85,7 +85,11 @@ func (s *step) run(r *record.Record) error {
 }
 
 func (s *step) applyLedger(by member.Member, r *record.Record) error {
-	return s.Ledger.Apply(s.People, by, r)
+	err := s.Ledger.Apply(s.People, by, r)
+	if err == nil && s.People.Has(member.TurnoverOfHelpers) {
+		s.releaseRefund(r)
+	}
+	return err
 }
 
 func (s *step) applyProposal(by member.Member, r *record.Record) error {

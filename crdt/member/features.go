@@ -65,6 +65,9 @@ const (
 	KeptBylaws         Feature = "kept-bylaws"         // adopting the rules changes no bylaw's value
 	ExpiringData       Feature = "expiring-data"       // personal data is erased when its purpose ends
 	FairMeetings       Feature = "fair-meetings"       // one procedure for all meetings, and elections that can be lost
+	CustomerBaskets    Feature = "customer-baskets"    // a customer's order is a basket, and a sale is always recorded
+	OrderSeries        Feature = "order-series"        // a series runs by itself, and articles keep their identity
+	TurnoverOfHelpers  Feature = "turnover-of-helpers" // settled baskets and refunds free a helper's total
 )
 
 // features has the version of the rules that introduced each feature.
@@ -80,7 +83,7 @@ var features = map[Feature]int64{
 	Storefront: 3,
 
 	BoundConsents: 4, IndependentSigners: 4, ConfirmedLinks: 4, TwoWayCosts: 4, LastVoter: 4, KeptBylaws: 4,
-	ExpiringData: 4, FairMeetings: 4,
+	ExpiringData: 4, FairMeetings: 4, CustomerBaskets: 4, OrderSeries: 4, TurnoverOfHelpers: 4,
 }
 
 // Since returns the version of the rules that introduced f. It panics if f is unknown.

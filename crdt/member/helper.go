@@ -225,6 +225,17 @@ func (s *State) CountSpending(helper Member, owner, thing record.ID, cost reason
 	if err != nil || a.Terms.Unlimited {
 		return err
 	}
+	return s.countSpending(a, owner, thing, cost)
+}
+
+// ReturnSpending gives each helper of an account back what they have spent on thing, up to an amount.
+func (s *State) ReturnSpending(owner, thing record.ID, most reason.Amount) {
+	for _, a := range s.Authorizations(owner) {
+		_ = s.countSpending(a, owner, thing, reason.Amount{N: -most.N, Unit: most.Unit}) // only a rise can fail
+	}
+}
+
+func (s *State) countSpending(a Authorization, owner, thing record.ID, cost reason.Amount) error {
 	key := record.DomainDerived.Hash(record.Marshal([]any{a.Act, a.Terms.Key(), owner, thing, cost.Unit}))
 	counted, _ := s.counted.Get(key)
 	if cost.N = max(cost.N, -counted); cost.N == 0 {

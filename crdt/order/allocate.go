@@ -27,7 +27,11 @@ type Claim struct {
 	Weighed  bool  // whether a buyer recorded Quantity
 	Charge   int64 // what the portion costs; see [Tab] for what is taken from their account
 
-	place uint64
+	Customer bool // whether Member is a sale, which then gets the charge in place of a tab
+
+	place            uint64
+	cancelled        bool  // the remaining fields are a customer's
+	asked, seenPrice int64 // their count before it was rounded up to a step, and the most that they pay for Per
 }
 
 // Lot is one article of an order with the claims on it.
@@ -47,8 +51,10 @@ type Lot struct {
 	Withdrawn bool // whether a buyer took it off the offer
 	CasesSet  bool // whether a buyer set Ordered
 
-	Promised  int64 // the quantity that was sold to the storefront's customers
-	Customers int64 // the part of Delivered that they get
+	Limit int64 // the most that the order buys unless a buyer sets the cases, or 0
+
+	Promised  int64 // the quantity that was sold to customers without a basket, before rules version 4
+	Customers int64 // the part of Delivered that all customers get
 }
 
 // Allocation says who gets what from an order, and for how much.
@@ -58,7 +64,7 @@ type Allocation struct {
 	Gross   int64 // the delivered goods at gross prices, which the supplier is owed until an invoice says otherwise
 	Charged int64 // what is taken from the members' accounts
 
-	Tabs     []Tab // one for each basket, by member
+	Tabs     []Tab // one for each member's basket, by member
 	Owed     int64 // what the members are asked for beyond Charged
 	Shared   int64 // the delivery charges and discounts in Charged and Owed
 	Invoiced int64 // [Bill.Total], or 0 without an invoice
@@ -77,10 +83,14 @@ func (s *State) Demand(o Order) Allocation {
 			Price: l.Article.Price(o.Markup)}
 	}
 	for who, b := range Within(s.Baskets, o.ID) {
+		buyer, isCustomer := lookup(s.customers, Key{In: o.ID, Of: who})
 		for _, line := range b.Lines {
 			c := Claim{Member: who, Line: line, place: b.Place}
 			if at, ok := b.findWeight(line.Article); ok {
 				c.Quantity, c.Weighed = b.Weights[at].Quantity, true
+			}
+			if isCustomer {
+				c = buyer.claim(c, s.ConsentsOf(o, who), listed[line.Article].Article)
 			}
 			out.Lots[line.Article].add(c)
 		}
@@ -91,8 +101,11 @@ func (s *State) Demand(o Order) Allocation {
 		if lot.Promised = p.Kept; m.Withdrawn {
 			p.Bought = 0
 		}
+		lot.Limit = s.limitOf(o, lot.Number, lot.Article)
 		if lot.Withdrawn, lot.CasesSet = m.Withdrawn, m.CasesSet; !m.CasesSet {
-			m.Cases = lot.cases(p.Bought)
+			if m.Cases = lot.cases(p.Bought); lot.Limit > 0 {
+				m.Cases = min(m.Cases, lot.Limit/lot.Case)
+			}
 		}
 		lot.Ordered = m.Cases * lot.Case
 		lot.Delivered = lot.Ordered
@@ -106,7 +119,9 @@ func (s *State) Demand(o Order) Allocation {
 	if s.correctable(o) {
 		sum = grossByRate
 	}
-	out.Gross = sum(out.Lots)
+	if !s.IsOwn(o.Supplier) {
+		out.Gross = sum(out.Lots)
+	}
 	return out
 }
 
@@ -161,10 +176,14 @@ func (s *State) Allocate(o Order) Allocation {
 			if c.Charge = lot.Cost(c.Quantity, lot.Price); capped {
 				c.Charge = min(lot.Cost(c.Quantity, min(lot.Price, c.MaxPrice)), c.Reservation(lot.Article))
 			}
+			if c.Customer {
+				lot.serveCustomer(c)
+				lot.Customers += c.Quantity
+			}
 			lot.Surplus -= c.Quantity
 		}
-		lot.Customers = min(lot.Promised, max(0, lot.Surplus))
-		lot.Surplus -= lot.Customers
+		promised := min(lot.Promised, max(0, lot.Surplus))
+		lot.Customers, lot.Surplus = lot.Customers+promised, lot.Surplus-promised
 	}
 	s.addTabs(o, &out, capped)
 	return out
@@ -197,7 +216,7 @@ func (lot *Lot) shares(o Order) []int64 {
 		counts[i], tolerances[i] = c.Count/lot.Step, c.Tolerance/lot.Step
 	}
 	switch {
-	case steps < wanted && o.ByPlace:
+	case steps < wanted && (o.ByPlace || lot.Limit > 0 && lot.Count > lot.Limit):
 		return lot.inLogOrder(steps, counts)
 	case steps < wanted:
 		return lot.inProportion(o.ID, steps, counts)

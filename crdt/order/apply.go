@@ -14,6 +14,8 @@ type Env struct {
 	People     *member.State
 	Ledger     *ledger.State
 	Allowances *allowance.State
+	Sales      Sales   // or nil
+	Helpers    Helpers // or nil
 }
 
 // act is the context in which one record is applied.
@@ -43,11 +45,31 @@ func (s *State) Apply(env Env, by member.Member, r *record.Record) error {
 		return decodeAndRun(x, x.stateOverdue)
 	case KindRelease:
 		return decodeAndRun(x, x.release)
+	case KindCycle:
+		return decodeAndRun(x, x.continueSeries)
+	case KindPause:
+		return decodeAndRun(x, x.pause)
 	}
 	if err := CheckBuyer(env.People, by); err != nil {
 		return err
 	}
-	switch r.Kind {
+	if err := x.applyAsBuyer(); err != nil || env.Sales == nil {
+		return err
+	}
+	if id, ok := NamedBy(r); ok {
+		if o, _ := s.Orders.Get(id); !o.Status.Final() {
+			x.billCustomers(o)
+		}
+	}
+	return nil
+}
+
+func (x act) applyAsBuyer() error {
+	switch x.Record.Kind {
+	case KindDetails:
+		return decodeAndRun(x, x.describe)
+	case KindOwn:
+		return decodeAndRun(x, x.setOwn)
 	case KindSupplier:
 		return decodeAndRun(x, x.addSupplier)
 	case KindCatalogue:
@@ -83,7 +105,7 @@ func (s *State) Apply(env Env, by member.Member, r *record.Record) error {
 	case KindWaive:
 		return decodeAndRun(x, x.waive)
 	}
-	return reason.New("act/unknown", r.Kind)
+	return reason.New("act/unknown", x.Record.Kind)
 }
 
 func decodeAndRun[B any](x act, run func(B) error) error {

@@ -75,14 +75,14 @@ func (s *State) SetBill(env Env, by member.Member, r *record.Record, o Order, b 
 	return nil
 }
 
-// collected returns what the members have paid towards the goods of an order that is over, less their refunds. Before
+// collected returns what members and customers have paid towards an order that is over, less the refunds. Before
 // [member.TwoWayCosts], it is at least what the settlement charged.
 func (x act) collected(o Order) (sum int64) {
 	for t := range x.Tabs(o.ID) {
 		sum += t.Paid - t.Refunded
 	}
 	if x.People.Has(member.TwoWayCosts) {
-		return sum
+		return sum + x.CoveredByCustomers(o.ID)
 	}
 	return max(sum, o.Charged)
 }

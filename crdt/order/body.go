@@ -57,6 +57,7 @@ type CatalogueBody struct {
 	Put      []Article `field:"2"`         // added, or replacing the article with the same code
 	Remove   []string  `field:"3"`         // codes; unknown ones are ignored
 	Layout   string    `field:"4,since=3"` // if set, replaces [State.LayoutOf]
+	Same     []string  `field:"5,since=4"` // the codes in Put whose articles stay the same under a new name
 }
 
 // OpenBody opens an order, whose ID is that of the record.
@@ -79,6 +80,7 @@ type OpenBody struct {
 	Categories []string  `field:"14,since=3"`
 	Repeat     bool      `field:"15,since=3"`
 	Follows    record.ID `field:"16,since=3"`
+	Schedule   Schedule  `field:"17,since=4"`
 }
 
 // ArticlesBody continues the article list of an order.
@@ -116,6 +118,7 @@ type StandingBody struct {
 	Unit   string         `field:"2"`
 	Lines  []StandingLine `field:"3"`
 	Terms  StandingTerms  `field:"4,since=3"`
+	Names  []uint32       `field:"5,since=4"` // the [NameKey] of each line; by default that in the catalogue
 }
 
 // NewPrice is a changed net price.

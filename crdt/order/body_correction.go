@@ -37,6 +37,8 @@ type SavedLine struct {
 	MaxPrice  int64  `field:"4"` // the highest price that they accept, or 0 if only the basket's maximum limits it
 	Pack      Pack   `field:"5"` // what they saw that the quantities refer to
 	Estimate  int64  `field:"6"` // the cost of count and tolerance at the price that they saw
+
+	Name uint32 `field:"7,since=4"` // the [NameKey] of the article that they saw, or 0
 }
 
 // LinesBody changes some lines of its author's basket. The author agrees to pay up to the estimates of all lines plus
@@ -60,9 +62,10 @@ const (
 	TermPickup
 	TermMinimum
 	TermMarkup
+	TermSchedule // from rules version 4 on; it lasts like the first three
 
-	allTerms     = TermMarkup<<1 - 1
-	lastingTerms = TermTitle | TermNote | TermRepeat
+	allTerms     = TermSchedule<<1 - 1
+	lastingTerms = TermTitle | TermNote | TermRepeat | TermSchedule
 )
 
 // EditBody changes the terms in Changed, and ignores the fields of the others. See [OpenBody].
@@ -79,6 +82,9 @@ type EditBody struct {
 	// Reopen opens the order if it is closed. Set it also when extending the deadline of an open order, which the
 	// tellers may be closing at the same time.
 	Reopen bool `field:"10"`
+
+	Schedule Schedule `field:"11,since=4"`
+	Once     bool     `field:"12,since=4"` // later orders of the series keep the earlier terms
 }
 
 // AmendBody changes the articles of an order that is in progress.

@@ -210,7 +210,7 @@ func (x act) saveLines(b LinesBody) error {
 		case l.removes() && offer.Listed:
 			lines = withoutLine(lines, offer.Number)
 		case l.removes():
-		case !ok || !l.fits(o, offer.Article, margin):
+		case !ok || !l.fits(o, offer.Article, margin) || !x.IsNamed(o.Supplier, offer.Article, l.Name):
 			lost = append(lost, l.Code)
 		default:
 			number, err := x.list(&o, offer)

@@ -162,6 +162,8 @@ func (x act) correctArticle(o Order, lot Lot, a Article) error {
 	l.Article = a
 	if x.articles.Put(key, l); lot.Withdrawn {
 		x.marks.Delete(key)
+	} else {
+		x.keepIdentity(o.Supplier, lot.Article, a)
 	}
 	return nil
 }

@@ -139,6 +139,9 @@ func (s *State) closeOrder(env Env, o Order, at int64) {
 	demand := s.Demand(o)
 	o.Status, o.Net, o.Expired = Closed, demand.Net, nil
 	o.ByPlace = env.People.Bylaws.Text(member.OrderShort) == member.ShortByPlace
+	for _, lot := range demand.Lots {
+		s.putLimit(articleKey{Order: o.ID, Number: lot.Number}, lot.Limit)
+	}
 	if p := s.PlanOf(o.ID); s.correctable(o) {
 		p.ClosedAt = min(max(at, 0), maxTime)
 		s.plans.Put(o.ID, p)
@@ -166,6 +169,8 @@ func (x act) cancel(b NameBody) error {
 	if err != nil {
 		return err
 	}
+	o.Status = Cancelled
+	x.billCustomers(o)
 	x.abandon(x.Env, o, Cancelled)
 	return x.paySupplier(o, 0, 0) // what was invoiced is still owed
 }
@@ -184,6 +189,9 @@ func (s *State) finish(o Order, status Status) {
 	for who := range Within(s.Baskets, o.ID) {
 		s.deleteBasket(o, who)
 	}
+	for sale := range s.customersIn(o.ID) {
+		s.customers.Delete(Key{In: o.ID, Of: sale})
+	}
 	for who := range Within(s.Missed, o.ID) {
 		s.Missed.Delete(Key{In: o.ID, Of: who})
 	}
@@ -192,6 +200,7 @@ func (s *State) finish(o Order, status Status) {
 		if s.articles.Delete(key); s.correctable(o) {
 			s.codes.Delete(codeKeyOf(o.ID, l.Article.Code))
 			s.marks.Delete(key)
+			s.putLimit(key, 0)
 		}
 	}
 	o.Status, o.Expired = status, nil

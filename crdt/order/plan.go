@@ -105,20 +105,34 @@ func (x act) beginPlan(o Order, b OpenBody) error {
 			return err
 		}
 	}
+	if x.People.Has(member.OrderSeries) {
+		if err := x.putCycle(o.ID, cycle{Schedule: b.Schedule}); err != nil {
+			return err
+		}
+	}
 	return x.putPlan(o,
 		Plan{Pickup: b.Pickup, Catalogue: b.Catalogue, Categories: b.Categories, Repeat: b.Repeat, Follows: b.Follows})
 }
 
 func (x act) edit(b EditBody) error {
 	o, err := x.find(b.Order, Open, Closed, Delivered)
-	if o.Status.Final() && b.Changed&^lastingTerms == 0 && !b.Reopen {
+	known := allTerms
+	if !x.People.Has(member.OrderSeries) {
+		known &^= TermSchedule
+	}
+	if o.Status.Final() && b.Changed&^(lastingTerms&known) == 0 && !b.Reopen {
 		err = nil
 	}
 	if b.Reopen && o.Status == Delivered {
 		err = reason.New("order/is-delivered", o.Title)
 	}
-	if err := cmp.Or(err, checkRange("terms", int64(b.Changed), 0, int64(allTerms))); err != nil {
+	if err := cmp.Or(err, checkRange("terms", int64(b.Changed), 0, int64(known))); err != nil {
 		return err
+	}
+	if x.People.Has(member.OrderSeries) {
+		if err := x.editCycle(o, b); err != nil {
+			return err
+		}
 	}
 	p := x.PlanOf(o.ID)
 	var before []Lot
@@ -150,8 +164,13 @@ func (x act) edit(b EditBody) error {
 	return x.putCorrected(o)
 }
 
-// removeLeavers removes the baskets of those who left while an order was closed. The caller stores o.
+// removeLeavers removes the baskets of those who left or cancelled while an order was closed. The caller stores o.
 func (x act) removeLeavers(o *Order) {
+	for sale, c := range x.customersIn(o.ID) {
+		if c.Cancelled {
+			x.removeCustomer(x.Env, o, sale)
+		}
+	}
 	for who := range Within(x.Baskets, o.ID) {
 		if m, _ := x.People.Members.Get(who); m.Gone() {
 			_ = x.putBasket(x.Env, o, who, Basket{}) // releasing cannot fail

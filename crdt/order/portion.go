@@ -59,7 +59,7 @@ func (x act) changePortions(b PortionsBody, status Status, change portionChange)
 		}
 		if baskets[p.Member] == nil {
 			basket, has := x.Baskets.Get(Key{In: o.ID, Of: p.Member})
-			if err := x.checkCustomer(p.Member); err != nil && !has {
+			if err := x.checkCustomer(p.Member); err != nil && !has && !x.IsCustomer(o.ID, p.Member) {
 				return err
 			}
 			members, baskets[p.Member] = append(members, p.Member), &basket

@@ -84,6 +84,9 @@ func (a Allocation) Receipts() map[record.ID][]Item {
 	all := map[record.ID][]Item{}
 	for _, lot := range a.Lots {
 		for _, c := range slices.Concat(lot.Claims, lot.Dropped) {
+			if c.Customer {
+				continue
+			}
 			item := Item{Article: lot.Number, Wanted: c.Count, Quantity: c.Quantity, Charge: c.Charge}
 			all[c.Member] = append(all[c.Member], item)
 		}
@@ -133,7 +136,12 @@ func (x act) settle(b SettleBody) error {
 			x.openTab(o, t)
 		}
 	}
-	if err := x.paySupplier(o, allocation.Gross, allocation.Charged); err != nil {
+	o.Status = Settled
+	covered := x.billCustomers(o)
+	if covered > 0 {
+		x.covered.Put(o.ID, covered)
+	}
+	if err := x.paySupplier(o, allocation.Gross, allocation.Charged+covered); err != nil {
 		return err
 	}
 	x.settlePromises(o, allocation)

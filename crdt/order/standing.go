@@ -81,7 +81,10 @@ func (x act) setStanding(b StandingBody) error {
 	}
 	x.Standing.Put(Key{In: series, Of: who}, standing)
 	x.series.Put(Key{In: who, Of: series}, true)
-	return x.putTerms(Key{In: series, Of: who}, b)
+	if err := x.putTerms(Key{In: series, Of: who}, b); err != nil || !x.People.Has(member.OrderSeries) {
+		return err
+	}
+	return x.putNames(Key{In: series, Of: who}, b.Names)
 }
 
 func (s *State) removeStanding(series, who record.ID) {
@@ -89,6 +92,10 @@ func (s *State) removeStanding(series, who record.ID) {
 	s.Standing.Delete(key)
 	if _, ok := lookup(s.terms, key); ok {
 		s.terms.Delete(key)
+	}
+	if _, ok := lookup(s.named, key); ok {
+		s.named.Delete(key)
+		s.pauses.Delete(key)
 	}
 	s.series.Delete(Key{In: who, Of: series})
 }
@@ -102,7 +109,9 @@ func (x act) placeStanding(o *Order) {
 	var queue []owned
 	series := SeriesID(x.People.Coop, o.Series, o.Unit)
 	for who, standing := range Within(x.Standing, series) {
-		queue = append(queue, owned{who, standing})
+		if until := x.PausedUntil(Key{In: series, Of: who}); until == 0 || until <= x.CollectedAt(*o) {
+			queue = append(queue, owned{who, standing})
+		}
 	}
 	if len(queue) == 0 {
 		return

@@ -64,6 +64,51 @@ func (x act) putTerms(key Key, b StandingBody) error {
 	}
 }
 
+// Helpers limits what the standing orders that helpers signed can cost.
+type Helpers interface {
+	// CountBasket counts a basket's maximum towards the total of the helper behind a standing order, if there is one.
+	// It reports whether that fits.
+	CountBasket(standing Key, o Order, most int64) bool
+}
+
+// nameKeys has a [NameKey] for each line of a standing order.
+type nameKeys struct {
+	_   struct{} `cbor:",toarray"`
+	All []uint32
+}
+
+// NameInStanding returns the [NameKey] that a line of a standing order is for, or 0 if any name will do.
+func (s *State) NameInStanding(key Key, line int) uint32 {
+	if names, _ := lookup(s.named, key); line < len(names.All) {
+		return names.All[line]
+	}
+	return 0
+}
+
+// putNames stores what the lines of a standing order are for. Without names, it takes those in the catalogue.
+func (s *State) putNames(key Key, names []uint32) error {
+	standing, _ := s.Standing.Get(key)
+	if len(names) == 0 {
+		names = make([]uint32, len(standing.Lines))
+		for i, l := range standing.Lines {
+			if a, ok := s.CatalogueArticle(s.TermsOf(key).Supplier, l.Code); ok {
+				names[i] = NameKey(a.Name)
+			}
+		}
+	}
+	if s.named.Put(key, nameKeys{All: names}); len(names) != len(standing.Lines) {
+		return reason.New("order/standing-terms")
+	}
+	return nil
+}
+
+// NameStandingLines brings the standing orders under the rules of [member.OrderSeries].
+func (s *State) NameStandingLines() {
+	for key := range s.Standing.All() {
+		_ = s.putNames(key, nil) // the number of names fits
+	}
+}
+
 // fillWithinTerms places a standing order. The basket's margin is that of the bylaws, or less if its maximum would
 // otherwise exceed that of the terms.
 func (x act) fillWithinTerms(o *Order, key Key, lines []StandingLine) (missed Missed) {
@@ -79,7 +124,8 @@ func (x act) fillWithinTerms(o *Order, key Key, lines []StandingLine) (missed Mi
 		var estimate int64
 		if ok = ok && terms.Supplier == o.Supplier && terms.Packs[i].matches(offer.Article); ok {
 			estimate = offer.Cost(l.Count+l.Tolerance, price)
-			ok = price <= l.MaxPrice && line.CheckSteps(offer.Article) == nil && estimate <= left
+			ok = price <= l.MaxPrice && line.CheckSteps(offer.Article) == nil && estimate <= left &&
+				x.IsNamed(o.Supplier, offer.Article, x.NameInStanding(key, i))
 		}
 		if ok {
 			var err error
@@ -97,7 +143,12 @@ func (x act) fillWithinTerms(o *Order, key Key, lines []StandingLine) (missed Mi
 	for i := range signed {
 		signed[i].Margin = margin
 	}
-	if missed.Short = x.putSigned(o, key.Of, b, signed) != nil; !missed.Short && len(b.Lines) > 0 {
+	missed.Short = x.putSigned(o, key.Of, b, signed) != nil
+	if !missed.Short && x.Helpers != nil && len(b.Lines) > 0 && !x.Helpers.CountBasket(key, *o, signed.Maximum()) {
+		_ = x.putBasket(x.Env, o, key.Of, Basket{}) // releasing cannot fail
+		missed.Short = true
+	}
+	if !missed.Short && len(b.Lines) > 0 {
 		terms.Orders--
 		x.terms.Put(key, terms)
 	}

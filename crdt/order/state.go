@@ -145,6 +145,7 @@ type State struct {
 
 	billing
 	corrections
+	weekly
 }
 
 // lookup reads a table that came with later rules. A state that was made only from [State.Tables] lacks those.

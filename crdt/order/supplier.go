@@ -90,7 +90,16 @@ func (x act) changeCatalogue(b CatalogueBody) error {
 	for _, code := range b.Remove {
 		x.catalogues.Delete(codeKeyOf(supplier.ID, code))
 	}
+	same := map[string]bool{}
+	for _, code := range b.Same {
+		same[code] = true
+	}
 	for _, a := range b.Put {
+		if same[a.Code] {
+			if old, ok := x.CatalogueArticle(supplier.ID, a.Code); ok {
+				x.keepIdentity(supplier.ID, old, a)
+			}
+		}
 		x.catalogues.Put(codeKeyOf(supplier.ID, a.Code), a)
 	}
 	size := int(supplier.Articles) + x.catalogues.Len() - before

@@ -76,12 +76,18 @@ func (s *State) addTabs(o Order, a *Allocation, capped bool) {
 	var signed []Consents
 	index := map[record.ID]int{}
 	for who := range Within(s.Baskets, o.ID) {
+		if s.IsCustomer(o.ID, who) {
+			continue
+		}
 		index[who], signed = len(a.Tabs), append(signed, s.ConsentsOf(o, who))
 		a.Tabs = append(a.Tabs, Tab{Member: who, Maximum: signed[len(a.Tabs)].Maximum()})
 	}
 	agreed := make([]int64, len(a.Tabs)) // the goods at no more than the lines' own price limits
 	for _, lot := range a.Lots {
 		for _, c := range lot.Claims {
+			if c.Customer {
+				continue
+			}
 			i := index[c.Member]
 			consent, _ := signed[i].Of(lot.Number)
 			a.Tabs[i].Goods += c.Charge

@@ -83,7 +83,12 @@ func (x act) open(b OpenBody) error {
 			v.Levies = append(v.Levies, l)
 		}
 	}
-	if err := x.Allowances.CheckAdvance(x.People, v.cost()); err != nil {
+	if x.People.Has(member.CustomerBaskets) {
+		if err := x.placeBaskets(&v, b.Prices); err != nil {
+			return err
+		}
+	}
+	if err := x.Allowances.CheckAdvance(x.People, x.cost(v)); err != nil {
 		return err
 	}
 	x.codes.Put(CodeOf(v.Source), v.ID)
@@ -98,21 +103,24 @@ func (s *State) put(env Env, x Sale) {
 	if s.unfinished.Delete(x.link(record.ID{})); x.Status == Open || x.Due() != 0 {
 		s.unfinished.Put(x.link(record.ID{}), true)
 	}
-	env.Allowances.Advance(env.People, x.cost())
+	env.Allowances.Advance(env.People, s.cost(x))
 }
 
 // cost returns the value of the co-op's goods that the customer has not paid for. It does not depend on the amount,
-// which the seller chooses.
-func (x Sale) cost() allowance.Cost {
+// which the seller chooses. A basket's goods from a supplier are a cost of the settlement instead.
+func (s *State) cost(x Sale) allowance.Cost {
 	c := allowance.Cost{
 		ID: ledger.DerivedID(x.ID, KindOpen, x.Payee), By: x.By, Cause: x.ID, Label: KindOpen, Fund: x.Payee,
 		Unit: x.Unit, Time: x.Time,
 	}
 	if x.Status != Cancelled {
-		for _, l := range x.Lines {
-			c.Amount += l.Value
+		b, billed := s.BillOf(x.ID)
+		for i, l := range x.Lines {
+			if !billed || !l.Goods.isOrdered() || b.Lines[i].Own {
+				c.Amount += l.Value
+			}
 		}
-		c.Amount = max(0, c.Amount-x.Paid)
+		c.Amount = max(0, c.Amount-max(0, x.Paid-b.Covered))
 	}
 	return c
 }
@@ -145,6 +153,9 @@ func (x act) reprice(b RepriceBody) error {
 		return err
 	}
 	v.Amount = b.Amount
+	if bill, ok := x.BillOf(v.ID); ok {
+		x.setAmount(&v, bill, b.Amount)
+	}
 	x.put(x.Env, v)
 	return nil
 }

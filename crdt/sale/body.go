@@ -30,6 +30,9 @@ type OpenBody struct {
 	Unit   string    `field:"2"`
 	Amount int64     `field:"3"` // what the customer is asked to pay, in minor units
 	Lines  []Goods   `field:"4"`
+
+	// Prices has what the customer saw for each line, or is empty. An order never charges them more.
+	Prices []int64 `field:"5,since=4"`
 }
 
 // Goods is a quantity of a listing, of an order's article or, with neither ID, of an item on the shelf.

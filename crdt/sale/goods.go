@@ -5,6 +5,7 @@ import (
 
 	"coop/crdt/deal"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -78,6 +79,9 @@ func (x act) takeOrdered(l *Line, front Storefront) (to ledger.AccountKey, err e
 	if !known || !slices.Contains(front.Suppliers, o.Supplier) {
 		return to, reason.New("sale/not-public")
 	}
+	if x.People.Has(member.CustomerBaskets) { // see placeBaskets
+		return o.Account(o.Fund), nil
+	}
 	offer, err := x.Orders.Promise(o, l.Goods.Code, l.Goods.Quantity)
 	if err != nil {
 		return to, err
@@ -108,10 +112,13 @@ func (l *Line) value(a order.Article, price int64) error {
 
 // giveBack returns the goods of a sale that is being cancelled.
 func (x act) giveBack(v Sale) {
+	_, billed := x.BillOf(v.ID)
 	for i, l := range v.Lines {
 		switch g := l.Goods; {
 		case g.IsListing():
 			x.Deals.Unsell(x.Env.Env, g.sold(v, i), l.Holds)
+		case g.isOrdered() && billed:
+			x.Orders.CancelSale(x.orderEnv(), g.Order, v.ID)
 		case g.isOrdered():
 			x.Orders.Unpromise(g.Order, l.Article, g.Quantity)
 		default:

@@ -87,6 +87,7 @@ type State struct {
 	all        table.Index                       // sales by order, and all of them under the zero ID
 	unfinished table.Index                       // under the zero ID, the sales that are open or have something due
 	paid       table.Table[table.Link, bank.Key] // the posted lines under their sale, by day
+	bills      table.Table[record.ID, Bill]
 }
 
 // Tables lists the state's tables, so that package coop can create, clone and serialize it.

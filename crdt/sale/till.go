@@ -8,7 +8,7 @@ import (
 	"coop/crdt/table"
 )
 
-// Till implements [bank.Till].
+// Till implements [bank.Till] and [order.Sales].
 type Till struct {
 	State *State
 	Env   Env

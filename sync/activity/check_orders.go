@@ -35,7 +35,7 @@ func checkOrderCosts(s *coop.Acts) error {
 		}
 	}
 	for id, n := range uncounted {
-		if n > 0 {
+		if n -= s.Orders.CoveredByCustomers(id); n > 0 {
 			return fmt.Errorf("order %s cost its fund %d outside any allowance", id.Short(), n)
 		}
 	}
@@ -55,7 +55,7 @@ func CheckCharges(c *coop.Coop) error {
 	s := c.State()
 	var refs []history.Ref
 	for _, kind := range []string{order.KindOpen, order.KindArticles, order.KindStanding, order.KindBasket,
-		order.KindLines, order.KindRelease, order.KindAnswer, coop.KindOnBehalf} {
+		order.KindCycle, order.KindLines, order.KindRelease, order.KindAnswer, coop.KindOnBehalf} {
 		for _, ref := range c.History().OfKind(kind) {
 			if id := c.Record(ref).ID; !s.Acts.Problems.Has(id) && !s.Deferred.Has(id) {
 				refs = append(refs, ref)
@@ -117,7 +117,7 @@ func (g agreements) add(coopID, who record.ID, r *record.Record) {
 	case order.KindStanding:
 		b := bodyOf[order.StandingBody](r)
 		g.standing[order.Key{In: order.SeriesID(coopID, b.Series, b.Unit), Of: who}] = standingTotal(b)
-	case order.KindOpen, order.KindArticles:
+	case order.KindOpen, order.KindArticles, order.KindCycle:
 		o, _ := g.orders.Orders.Get(k.In)
 		series := order.SeriesID(coopID, o.Series, o.Unit)
 		for standing, total := range g.standing {

@@ -18,7 +18,7 @@ import (
 )
 
 // TestHelperStaysWithinTotal lets a helper sign anything for a member without a device, while the others trade, deliver
-// and settle. It judges by the account alone: what has left it or is reserved never exceeds the total.
+// and settle. It judges by the account alone: what has left it unchecked or is reserved never exceeds the total.
 func TestHelperStaysWithinTotal(t *testing.T) {
 	const total, steps = 3000, 600
 	around := []string{
@@ -54,7 +54,7 @@ func TestHelperStaysWithinTotal(t *testing.T) {
 			if outcomes[p.Reason.Code]++; !rejected && (removed || b.Kind == proposal.KindCast) {
 				t.Fatalf("seed %d, step %d: the helper's %s was accepted", seed, step, b.Kind)
 			}
-			if euros, hours := taken(w.State(), owner, "euro"), taken(w.State(), owner, "hour"); euros > total || hours > 0 {
+			if euros, hours := taken(w.State(), helper, owner, "euro"), taken(w.State(), helper, owner, "hour"); euros > total || hours > 0 {
 				t.Fatalf("seed %d, step %d: %d euro cents and %d tenths of an hour are spent", seed, step, euros, hours)
 			}
 		}
@@ -70,12 +70,20 @@ func TestHelperStaysWithinTotal(t *testing.T) {
 	}
 }
 
-// taken returns all that was debited from an account, and what is reserved in it.
-func taken(s *coop.State, owner record.ID, unit string) int64 {
+// taken returns all that was debited from an account, and what is reserved in it. It leaves out refunds, and the charges
+// of orders that someone other than the helper settled.
+func taken(s *coop.State, helper, owner record.ID, unit string) int64 {
 	k := ledger.AccountKey{Unit: unit, Owner: owner}
 	sum := s.Ledger.Account(k).Reserved
 	for e := range s.Ledger.Statement(k, 0) {
 		sum += max(0, -e.Change)
+	}
+	for id, p := range s.Ledger.Payments.All() {
+		checked := id == coop.BasketID(p.For, owner) && p.By != helper
+		refund := p.To == owner && p.Reverses != record.ID{} && p.Status == ledger.StatusAccepted
+		if p.Unit == unit && (checked || refund) {
+			sum -= p.Amount
+		}
 	}
 	return sum
 }

@@ -70,6 +70,11 @@ func spendsBeyondAllowance(c change) bool {
 			cost -= p.Amount
 		}
 	}
+	if id, _ := order.NamedBy(c.act); c.act.Kind == order.KindSettle {
+		for x := range c.before.Sales.Of(id) { // two signers have booked what customers paid
+			cost -= x.Paid
+		}
+	}
 	used := c.before.Allowances.Used(ledger.AccountKey{Unit: unit, Owner: c.by})
 	return c.act.Kind != allowance.KindReview && cost > 0 && used+cost > c.before.People.SpendingAllowance(unit)
 }

@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 
+	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/record"
 )
@@ -52,6 +53,7 @@ func editedTerms(a *Actor, o order.Order) any {
 	for range 2 {
 		body.Changed |= 1 << a.IntN(7)
 	}
+	body.Once = a.People.Has(member.OrderSeries) && a.chance(3)
 	return body
 }
 

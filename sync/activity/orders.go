@@ -48,7 +48,7 @@ func basketLine(a *Actor, n int) order.Line {
 
 var nameOrder = on(activeOrders, func(_ *Actor, o order.Order) any { return order.NameBody{Order: o.ID} })
 
-var orderWriters = merge(correctionWriters, map[string]writer{
+var orderWriters = merge(correctionWriters, seriesWriters, map[string]writer{
 	order.KindSupplier: rarely(func(a *Actor) any {
 		return order.SupplierBody{Name: fmt.Sprint("Mill ", a.IntN(1000)), Unit: a.unit()}
 	}),
@@ -68,6 +68,9 @@ var orderWriters = merge(correctionWriters, map[string]writer{
 		if a.People.Has(member.WeeklyOrders) && s.Unit != "" {
 			last, _ := pick(a, a.Orders.Repeating())
 			b.Pickup, b.Catalogue, b.Repeat, b.Follows = a.Now+2*day, a.chance(4), a.chance(3), last.ID
+		}
+		if b.Repeat && a.People.Has(member.OrderSeries) {
+			b.Schedule.Weeks = a.Uint32N(3)
 		}
 		return b
 	}),

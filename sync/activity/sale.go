@@ -59,7 +59,7 @@ var saleWriters = map[string]writer{
 
 // goods returns something that may be for sale, and the unit of its price.
 func (a *Actor) goods() (g sale.Goods, unit string) {
-	if o, ok := pick(a, ordersThatAre(order.Open)(a)); ok && a.chance(2) {
+	if o, ok := pick(a, ordersThatAre(order.Open, order.Closed)(a)); ok && a.chance(2) {
 		offer, _ := pick(a, a.Orders.Offered(o))
 		return sale.Goods{Order: o.ID, Code: offer.Code, Per: offer.Per, Quantity: offer.Step}, o.Unit
 	}
@@ -85,6 +85,17 @@ func checkSales(s *coop.Acts) error {
 			}
 			paid[p.Sale] += k.Amount
 		}
+	}
+	var covered int64 // what settlements counted as paid, less what the sales have passed on
+	for id := range s.Orders.Orders.All() {
+		covered += s.Orders.CoveredByCustomers(id)
+	}
+	for id := range s.Sales.Sales.All() {
+		bill, _ := s.Sales.BillOf(id)
+		covered -= bill.Covered
+	}
+	if covered != 0 {
+		return fmt.Errorf("orders and sales differ by %d in what customers have covered", covered)
 	}
 	for id, x := range s.Sales.Sales.All() {
 		if x.Paid != paid[id] || x.Paid < 0 {

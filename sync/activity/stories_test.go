@@ -80,6 +80,9 @@ var stories = [][]string{
 		proposal.EffectStorefront, sale.KindPublish, sale.KindOpen, sale.KindOpen, bank.KindBook, bank.KindBook,
 		sale.KindReprice, order.KindClose, sale.KindClose, order.KindDeliver, order.KindSettle,
 	}),
+	slices.Concat(placeOrder, []string{
+		order.KindDetails, order.KindOwn, order.KindPause, order.KindEdit, order.KindClose, order.KindCycle,
+	}),
 	meetingStory,
 	{meeting.KindCall, attachment.KindAdd, attachment.KindAdd},
 	{meeting.KindCall, meeting.KindAttend, meeting.KindAppoint, meeting.KindSign, meeting.KindSign, meeting.KindCancel},

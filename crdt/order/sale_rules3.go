@@ -61,7 +61,7 @@ func (lot *Lot) cases(bought int64) int64 {
 func (s *State) settlePromises(o Order, a Allocation) {
 	for _, lot := range a.Lots {
 		key := articleKey{Order: o.ID, Number: lot.Number}
-		if p, ok := lookup(s.promises, key); ok {
+		if p, ok := lookup(s.promises, key); ok || lot.Customers > 0 {
 			p.Kept = lot.Customers
 			s.promises.Put(key, p)
 		}

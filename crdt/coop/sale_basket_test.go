@@ -1,0 +1,160 @@
+package coop_test
+
+import (
+	"testing"
+
+	"coop/crdt/allowance"
+	"coop/crdt/member"
+	"coop/crdt/order"
+	"coop/crdt/record"
+	"coop/crdt/sale"
+)
+
+var (
+	pins   = order.Article{Code: "pin", Name: "Pin", Net: 100, Per: 1, Case: 6, Step: 1}
+	cheese = order.Article{Code: "cheese", Name: "Cheese", Net: 2000, Per: order.Kilogram, Case: 100, Step: 100}
+	loaves = order.Article{Code: "loaf", Name: "Loaf", Net: 3000, Per: 1, Case: 1, Step: 1}
+)
+
+// market is a stall with an open order that is for sale.
+type market struct {
+	*stall
+	order record.ID
+}
+
+func newMarket(t *testing.T) market {
+	t.Parallel()
+	s := newStall(t, member.Rules)
+	s.do(s.ana, order.KindSupplier, order.SupplierBody{Name: "Farm", Unit: "euro"})
+	s.set(sale.Storefront{Suppliers: []record.ID{s.supplier()}})
+	return market{s, s.do(s.ana, order.KindOpen, order.OpenBody{
+		Title: "Week", Unit: "euro", Supplier: s.supplier(), Articles: []order.Article{pins, cheese, loaves},
+	})}
+}
+
+func (m market) wanting(a order.Article, quantity int64) sale.OpenBody {
+	return m.request(a.Cost(quantity, a.Net), sale.Goods{Order: m.order, Code: a.Code, Per: a.Per, Quantity: quantity})
+}
+
+func (m market) sell(a order.Article, quantity int64) record.ID {
+	m.t.Helper()
+	return m.do(m.ana, sale.KindOpen, m.wanting(a, quantity))
+}
+
+func (m market) allocation() order.Allocation {
+	o, _ := m.ana.c.State().Orders.Orders.Get(m.order)
+	return m.ana.c.State().Orders.Allocate(o)
+}
+
+func (m market) step(kind string) { m.do(m.ana, kind, order.NameBody{Order: m.order}) }
+
+func (m market) deliver(arrivals ...order.Arrival) {
+	m.do(m.ana, order.KindDeliver, order.DeliverBody{Order: m.order, Arrivals: arrivals})
+}
+
+func (m market) costs(id record.ID, want int64, final bool) {
+	m.t.Helper()
+	equal(m.t, "the amount", m.sale(id).Amount, want)
+	equal(m.t, "whether it is final", m.ana.c.State().Sales.IsFinal(m.sale(id)), final)
+}
+
+func TestCustomerSharesCasesAndShortages(t *testing.T) {
+	m := newMarket(t)
+	zoe := m.sell(pins, 2)
+	equal(t, "ordered for one customer", m.allocation().Lots[0].Ordered, 0)
+	m.do(m.cy, order.KindBasket, order.BasketBody{Order: m.order, Lines: []order.Line{{Count: 4, MaxPrice: 100}}})
+	m.cancel(m.ana, m.sell(pins, 9))
+	equal(t, "ordered with a member", m.allocation().Lots[0].Ordered, 6)
+	m.costs(zoe, 200, false)
+	m.step(order.KindClose)
+	m.deliver(order.Arrival{Quantity: 3, Net: 100})
+	m.costs(zoe, 100, true)
+	m.refused(m.ana, "order/is-delivered", sale.KindOpen, m.wanting(pins, 1))
+	m.do(m.ana, order.KindSettle, m.settlingNow(m.order))
+	equal(t, "Cy's charge, and the supplier's", [2]int64{m.euros(m.cy.id()), m.euros(m.supplier())}, [2]int64{-200, 300})
+	equal(t, "what customers got", m.ana.c.State().Orders.ForCustomers(m.order, 0), 1)
+	equal(t, "the customer's account", m.euros(zoe), 0)
+	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Minutes().Anchors())
+	equal(t, "digest from the caches", restored.State().Digest(), m.ana.c.State().Digest())
+}
+
+func TestCustomerPaysByWeightAtThePriceSeen(t *testing.T) {
+	m := newMarket(t)
+	m.step(order.KindClose)
+	late := m.wanting(cheese, 250)
+	late.Amount, late.Prices = 450+100, []int64{1800} // with a charge for the delivery
+	zoe := m.do(m.ana, sale.KindOpen, late)
+	equal(t, "ordered", m.allocation().Lots[1].Ordered, 300)
+	m.deliver(order.Arrival{Article: 1, Quantity: 300, Net: 2500})
+	m.costs(zoe, 550, false)
+	weigh := func(a order.Article, quantity int64) {
+		m.do(m.ana, order.KindHandOut, order.PortionsBody{Order: m.order,
+			Portions: []order.MemberPortion{{Code: a.Code, Member: zoe, Quantity: quantity}}})
+	}
+	weigh(cheese, 280)
+	m.costs(zoe, 504+100, true)
+	m.do(m.ana, sale.KindReprice, sale.RepriceBody{Sale: zoe, Amount: 504})
+	m.do(m.ana, order.KindDeliver, order.DeliverBody{Order: m.order, Amend: true,
+		Arrivals: []order.Arrival{{Article: 2, Quantity: 1, Net: 3000}}})
+	weigh(loaves, 1)
+	m.costs(zoe, 504+3000, true)
+	equal(t, "the new line", m.sale(zoe).Lines[1].Name, "Loaf")
+}
+
+func TestCancellingFollowsTheOrder(t *testing.T) {
+	m := newMarket(t)
+	zoe, yan := m.sell(loaves, 1), m.sell(loaves, 2)
+	m.step(order.KindClose)
+	m.cancel(m.ana, zoe)
+	lot := m.allocation().Lots[2]
+	equal(t, "ordered and left over", [2]int64{lot.Ordered, lot.Surplus}, [2]int64{3, 1})
+	m.do(m.ana, order.KindEdit, order.EditBody{Order: m.order, Reopen: true})
+	equal(t, "ordered after reopening", m.allocation().Lots[2].Ordered, 2)
+	m.pay(yan, 6000)
+	m.step(order.KindCancel)
+	equal(t, "the other sale", m.sale(yan).Status, sale.Cancelled)
+	equal(t, "its refund", m.sale(yan).Due(), -6000)
+}
+
+func TestOnlyPaidSalesCoverTheSupplier(t *testing.T) {
+	m := newMarket(t)
+	paid, unpaid := m.sell(loaves, 4), m.sell(loaves, 2)
+	equal(t, "the allowance before the settlement", m.usedBy(m.ana), 0)
+	m.step(order.KindClose)
+	m.deliver()
+	m.pay(paid, 12_000+500)
+	m.do(m.ana, sale.KindReprice, sale.RepriceBody{Sale: unpaid})
+	m.do(m.ana, order.KindSettle, m.settlingNow(m.order))
+	c := m.latestCost(m.order)
+	equal(t, "the cost, and the supplier's balance", [2]int64{c.Amount, m.euros(m.supplier())}, [2]int64{6000, 12_000})
+	equal(t, "its status", c.Status, allowance.Waiting)
+	equal(t, "the number of costs", m.ana.c.State().Allowances.Costs.Len(), 1)
+}
+
+func TestOwnGoodsMakeNoDebt(t *testing.T) {
+	m := newMarket(t)
+	m.refused(m.bo, "order/not-buyer", order.KindOwn, order.OwnBody{Supplier: m.supplier(), Own: true})
+	m.do(m.ana, order.KindOwn, order.OwnBody{Supplier: m.supplier(), Own: true})
+	zoe := m.sell(loaves, 2)
+	m.step(order.KindClose)
+	m.deliver()
+	m.do(m.ana, order.KindSettle, m.settlingNow(m.order))
+	equal(t, "the supplier's balance", m.euros(m.supplier()), 0)
+	equal(t, "the unpaid goods", m.latestCost(zoe).Status, allowance.Waiting)
+	m.pay(zoe, 6000)
+	equal(t, "the number of costs", m.ana.c.State().Allowances.Costs.Len(), 0)
+}
+
+func TestLimitServesTheEarliestBaskets(t *testing.T) {
+	m := newMarket(t)
+	limit := order.DetailsBody{Supplier: m.supplier(), Code: "loaf", Name: order.NameKey("Loaf"), Limit: 3}
+	m.do(m.ana, order.KindDetails, limit)
+	first, second, third := m.sell(loaves, 2), m.sell(loaves, 2), m.sell(loaves, 2)
+	m.step(order.KindClose)
+	limit.Limit = 10 // for later orders
+	m.do(m.ana, order.KindDetails, limit)
+	m.deliver()
+	m.costs(first, 6000, true)
+	m.costs(second, 3000, true)
+	m.costs(third, 0, true)
+}

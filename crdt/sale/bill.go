@@ -1,0 +1,147 @@
+package sale
+
+import (
+	"slices"
+
+	"coop/crdt/ledger"
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/table"
+)
+
+// Bill follows what a sale gets from orders, in minor units. A sale has one if it was opened with
+// [member.CustomerBaskets]. Its amount is Base plus the charges, and at least 0.
+type Bill struct {
+	_       struct{} `cbor:",toarray"`
+	Base    int64    // the other goods, and what the seller added or took off
+	Covered int64    // the part of the customer's payments that settled orders have passed on to suppliers
+	Lines   []Billed // one for each line of the sale
+}
+
+// Billed is the state of one line of a sale. It is zero unless the line is from an order.
+type Billed struct {
+	_        struct{} `cbor:",toarray"`
+	Quantity int64    // what the customer gets or, until the delivery, what they still have on order
+	Charge   int64
+	Final    bool // see [order.Served]
+	Own      bool // whether its order was settled with no supplier to pay, so that its value is the seller's cost
+}
+
+// BillTables is like [State.Tables], for the table that [member.CustomerBaskets] added.
+func (s *State) BillTables() []table.Any { return []table.Any{&s.bills} }
+
+// BillOf returns the bill of a sale. The result is false if the sale was opened under older rules.
+func (s *State) BillOf(sale record.ID) (Bill, bool) {
+	if s.bills == (table.Table[record.ID, Bill]{}) {
+		return Bill{}, false
+	}
+	return s.bills.Get(sale)
+}
+
+// IsFinal reports whether the amount of a sale no longer depends on a delivery or a weight.
+func (s *State) IsFinal(x Sale) bool {
+	b, _ := s.BillOf(x.ID)
+	for i, l := range b.Lines {
+		if x.Status == Open && x.Lines[i].Goods.isOrdered() && !l.Final {
+			return false
+		}
+	}
+	return true
+}
+
+func (b Bill) charges() (sum int64) {
+	for _, l := range b.Lines {
+		sum += l.Charge
+	}
+	return sum
+}
+
+// placeBaskets gives a new sale a basket in each order that its lines name, and its bill. prices are those of its body.
+func (x act) placeBaskets(v *Sale, prices []int64) error {
+	if len(prices) != 0 && len(prices) != len(v.Lines) {
+		return reason.New("sale/lines", MaxLines)
+	}
+	b := Bill{Lines: make([]Billed, len(v.Lines))}
+	for _, id := range v.orders() {
+		var wanted []order.Wanted
+		var at []int
+		for i, l := range v.Lines {
+			if w := (order.Wanted{Code: l.Goods.Code, Quantity: l.Goods.Quantity, MaxPrice: order.NoLimit}); l.Goods.Order == id {
+				if len(prices) > 0 {
+					w.MaxPrice = prices[i]
+				}
+				wanted, at = append(wanted, w), append(at, i)
+			}
+		}
+		o, _ := x.Orders.Orders.Get(id)
+		served, err := x.Orders.PlaceSale(x.orderEnv(), o, v.ID, wanted)
+		if err != nil {
+			return err
+		}
+		for j, s := range served {
+			l := &v.Lines[at[j]]
+			if s.Article.Per != l.Goods.Per {
+				return reason.New("shelf/measure-changed", s.Article.Name)
+			}
+			l.Article, l.Name, l.Value = s.Number, s.Article.Name, s.Value
+			b.Lines[at[j]] = Billed{Quantity: s.Quantity, Charge: s.Charge}
+		}
+	}
+	x.setAmount(v, b, v.Amount)
+	return nil
+}
+
+// orders returns the orders that the lines of x name, each once.
+func (x Sale) orders() (all []record.ID) {
+	for _, l := range x.Lines {
+		if l.Goods.isOrdered() && !slices.Contains(all, l.Goods.Order) {
+			all = append(all, l.Goods.Order)
+		}
+	}
+	return all
+}
+
+func (e Env) orderEnv() order.Env { return order.Env{People: e.People, Ledger: e.Ledger} }
+
+// setAmount stores the bill of a sale whose seller states its amount. Later changes to its goods are added to that.
+func (s *State) setAmount(x *Sale, b Bill, amount int64) {
+	x.Amount, b.Base = amount, amount-b.charges()
+	s.bills.Put(x.ID, b)
+}
+
+// Bill implements [order.Sales]. What a buyer gave the customer beyond their order becomes a new line.
+func (t Till) Bill(o order.Order, sale record.ID, served []order.Served) (paid int64) {
+	x, _ := t.State.Sales.Get(sale)
+	b, _ := t.State.bills.Get(sale)
+	x.Lines, b.Lines = slices.Clone(x.Lines), slices.Clone(b.Lines)
+	for i, l := range x.Lines {
+		if l.Goods.Order == o.ID {
+			x.Lines[i].Value, b.Lines[i] = 0, Billed{Final: true}
+		}
+	}
+	own := o.Status == order.Settled && t.Env.Orders.IsOwn(o.Supplier)
+	var value int64
+	for _, s := range served {
+		i := slices.IndexFunc(x.Lines, func(l Line) bool { return l.Goods.Order == o.ID && l.Article == s.Number })
+		if i < 0 && len(x.Lines) >= MaxLines+order.MaxLines {
+			continue
+		} else if i < 0 {
+			i, b.Lines = len(x.Lines), append(b.Lines, Billed{})
+			x.Lines = append(x.Lines, Line{Goods: Goods{Order: o.ID, Code: s.Article.Code}, Article: s.Number})
+		}
+		x.Lines[i].Name, x.Lines[i].Value, x.Lines[i].Goods.Per = s.Article.Name, s.Value, s.Article.Per
+		b.Lines[i], value = Billed{Quantity: s.Quantity, Charge: s.Charge, Final: s.Final, Own: own}, value+s.Value
+	}
+	if o.Status == order.Settled && !own {
+		paid = max(0, min(x.Paid-b.Covered, value))
+	}
+	x.Amount, b.Covered = min(max(0, b.Base+b.charges()), ledger.MaxAmount), b.Covered+paid
+	elsewhere := func(l Line) bool { return l.Goods.Order != o.ID }
+	if o.Status == order.Cancelled && !slices.ContainsFunc(x.Lines, elsewhere) {
+		x.Status, x.Closed = Cancelled, t.Env.Time
+	}
+	t.State.bills.Put(sale, b)
+	t.State.put(t.Env, x)
+	return paid
+}
