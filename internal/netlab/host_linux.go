@@ -2,6 +2,7 @@ package netlab
 
 import (
 	"bufio"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -16,10 +17,6 @@ import (
 
 	"coop/node/nodetest/machine"
 )
-
-// /proc/PID/ns/net names the network of the main thread, and tests find their own by it. Keeping the main goroutine on
-// that thread means that no other goroutine can move it into a host's network, even for a moment.
-func init() { runtime.LockOSThread() }
 
 // A Host has its own network and mounts. It shares the test's files.
 type Host struct {
@@ -84,6 +81,15 @@ func (h *Host) Shell(format string, args ...any) string {
 func (h *Host) Do(f func() error) error {
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
+	if unix.Gettid() == os.Getpid() { // tests find their own network by the main thread's, so use another
+		done := make(chan error, 1)
+		go func() {
+			err := errors.New("netlab: the function did not return")
+			defer func() { done <- err }()
+			err = h.Do(f)
+		}()
+		return <-done
+	}
 	own, err := os.Open("/proc/thread-self/ns/net")
 	if err != nil {
 		return err
