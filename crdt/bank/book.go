@@ -69,7 +69,10 @@ func (x act) book(body BookBody) error {
 	}
 	b := x.bookingFor(account)
 	for i, line := range body.Lines {
-		b.signers = x.signers.For(line.Other)
+		if b.signers = x.signers.For(line.Other); !line.Reassign {
+			k := Key{Account: account.ID, Amount: line.Amount}
+			b.signers = x.signers.ForLine(x.ledger, k, line.Other, body.Purpose(i))
+		}
 		if err := b.signers.Check(b.by); err != nil {
 			return err
 		}
@@ -131,9 +134,9 @@ func (b *booking) signLine(line LineBody, p Purpose) error {
 	return nil
 }
 
-// checkSigner fails if someone who is not a treasurer discards a line, or signs one that is not waiting.
+// checkSigner fails if someone who is not a treasurer discards a line, or starts one without being allowed to.
 func (b *booking) checkSigner(discard, waiting bool) error {
-	if (discard || !waiting) && !b.signers.IsTreasurer(b.by) {
+	if discard && !b.signers.IsTreasurer(b.by) || !waiting && !b.signers.MayStart(b.by) {
 		return reason.New("bank/treasurer-first")
 	}
 	return nil

@@ -3,6 +3,7 @@ package bank
 import (
 	"slices"
 
+	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -15,6 +16,7 @@ type Signers struct {
 	people     *member.State
 	treasurers []record.ID
 	payees     []record.ID // see [Signers.For]
+	buyers     bool        // see [Signers.ForLine]
 }
 
 // SignersOf returns the signers of a co-op. It visits every person, so call it once per operation.
@@ -38,6 +40,26 @@ func (s Signers) For(payees ...record.ID) Signers {
 	return s
 }
 
+// ForLine is like [Signers.For], for a line that is not posted yet. With [member.CustomerBaskets], a buyer can also
+// sign the cash that a customer pays for the co-op's goods, and be the first to do so.
+func (s Signers) ForLine(l *ledger.State, k Key, other record.ID, p Purpose) Signers {
+	s = s.For(other)
+	if p.Sale != (record.ID{}) && k.Amount > 0 && s.people.Has(member.CustomerBaskets) {
+		account, _ := l.Owners.Get(k.Account)
+		s.buyers = account.Kind == ledger.OwnerCash && !s.people.Members.Has(other)
+	}
+	return s
+}
+
+// MayStart reports whether a person can be the first signer of a line.
+func (s Signers) MayStart(who record.ID) bool {
+	if s.IsTreasurer(who) {
+		return true
+	}
+	m, _ := s.people.Members.Get(who)
+	return s.buyers && len(s.treasurers) > 0 && s.people.MayBuy(m) && s.maySecond(m)
+}
+
 func (s Signers) maySecond(m member.Member) bool {
 	return s.people.InGoodStanding(m) && !m.Holds(member.Auditor)
 }
@@ -54,7 +76,7 @@ func (s Signers) IsTreasurer(who record.ID) bool { return slices.Contains(s.trea
 
 // May reports whether a person can be one of the two signers.
 func (s Signers) May(who record.ID) bool {
-	if s.IsTreasurer(who) {
+	if s.MayStart(who) {
 		return true
 	}
 	m, _ := s.people.Members.Get(who)

@@ -50,9 +50,9 @@ func (a *Acts) NextOrders(now time.Time) iter.Seq2[order.Order, NextOrder] {
 }
 
 // NextOrder returns the order that should continue o. Its deadline and pickup are the usual ones of o, moved by whole
-// weeks in the time zone of now to the next date of its schedule. It opens on the weekday and at the time at which the first order
-// of the chain did, so that opening one order late does not delay the others. The result is false if o does not repeat,
-// has a successor, or has no deadline.
+// weeks in the time zone of now to the next date of its schedule. It opens on the weekday and at the time at which
+// the first order of the chain did, so that opening one order late does not delay the others. The result is false if o
+// does not repeat, has a successor, or has no deadline.
 func (a *Acts) NextOrder(o order.Order, now time.Time) (next NextOrder, ok bool) {
 	plan, deadline := a.Orders.PlanOf(o.ID), a.usualDeadline(o)
 	if !plan.Repeat || plan.Next != (record.ID{}) || deadline == 0 {

@@ -4,8 +4,10 @@ import (
 	"testing"
 
 	"coop/crdt/allowance"
+	"coop/crdt/bank"
 	"coop/crdt/member"
 	"coop/crdt/order"
+	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/crdt/sale"
 )
@@ -157,4 +159,20 @@ func TestLimitServesTheEarliestBaskets(t *testing.T) {
 	m.costs(first, 6000, true)
 	m.costs(second, 3000, true)
 	m.costs(third, 0, true)
+}
+
+func TestBuyerEntersOnlyCustomersCash(t *testing.T) {
+	m := newMarket(t)
+	zoe := m.sell(loaves, 1)
+	k, paid := m.line(zoe, 3000)
+	m.refused(m.bo, "bank/treasurer-first", bank.KindBook, paid)
+	m.decide(proposal.Effect{Kind: proposal.EffectOffice, Member: m.bo.id(), Name: member.Buyer, On: true})
+	_, refund := m.line(zoe, -1)
+	m.refused(m.bo, "bank/treasurer-first", bank.KindBook, refund)
+	m.refused(m.bo, "bank/treasurer-first", bank.KindBook, lineBody(k, m.sale(zoe).Payee, bank.Purpose{}))
+	m.do(m.bo, bank.KindBook, paid)
+	m.do(m.cy, bank.KindBook, paid)
+	equal(t, "paid without a treasurer", m.sale(zoe).Paid, 0)
+	m.do(m.ana, bank.KindBook, paid)
+	equal(t, "paid", m.sale(zoe).Paid, 3000)
 }

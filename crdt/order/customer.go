@@ -105,7 +105,8 @@ func (s *State) PlaceSale(env Env, o Order, sale record.ID, lines []Wanted) (ser
 		if w.MaxPrice == NoLimit {
 			w.MaxPrice = min(price, ledger.MaxAmount)
 		}
-		if err := cmp.Or(line.CheckSteps(offer.Article), checkRange("price", w.MaxPrice, 0, ledger.MaxAmount)); err != nil {
+		badPrice := checkRange("price", w.MaxPrice, 0, ledger.MaxAmount)
+		if err := cmp.Or(line.CheckSteps(offer.Article), badPrice); err != nil {
 			return nil, err
 		}
 		b.Lines, signed = withLine(b.Lines, line), signed.with(Consent{Article: offer.Number, MaxPrice: w.MaxPrice})

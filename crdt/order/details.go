@@ -93,7 +93,7 @@ func (x act) keepIdentity(supplier record.ID, before, after Article) {
 		return
 	}
 	d, key := x.DetailsOf(supplier, before), codeKeyOf(supplier, before.Code)
-	if d.Names == nil {
+	if len(d.Names) == 0 {
 		d.Names = []uint32{NameKey(before.Name)}
 	}
 	if name := NameKey(after.Name); !slices.Contains(d.Names, name) {

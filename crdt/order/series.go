@@ -55,7 +55,8 @@ type Schedule struct {
 }
 
 func (s Schedule) check() error {
-	return cmp.Or(checkRange("every", int64(s.Weeks), 0, MaxWeeksApart), checkRange("every", int64(s.InMonth), 0, LastInMonth))
+	return cmp.Or(checkRange("every", int64(s.Weeks), 0, MaxWeeksApart),
+		checkRange("every", int64(s.InMonth), 0, LastInMonth))
 }
 
 // Usual has the terms that the later orders of a series take from an order.

@@ -67,7 +67,8 @@ func (x act) placeBaskets(v *Sale, prices []int64) error {
 		var wanted []order.Wanted
 		var at []int
 		for i, l := range v.Lines {
-			if w := (order.Wanted{Code: l.Goods.Code, Quantity: l.Goods.Quantity, MaxPrice: order.NoLimit}); l.Goods.Order == id {
+			if l.Goods.Order == id {
+				w := order.Wanted{Code: l.Goods.Code, Quantity: l.Goods.Quantity, MaxPrice: order.NoLimit}
 				if len(prices) > 0 {
 					w.MaxPrice = prices[i]
 				}

@@ -131,8 +131,10 @@ func (d *Desk) lineSignature(signers bank.Signers, a bank.Account, l bank.Line, 
 		signed = append(signed, purpose)
 	}
 	s.ID = sha256.Sum256(record.Marshal(signed))
-	s.Confirmable = signers.For(v.Other).Pair(v.By, d.Me.ID) &&
-		(l.Posted || d.State.Bank.Admits(d.State.People, a, l.Key))
+	if signers = signers.For(v.Other); !l.Posted {
+		signers = signers.ForLine(d.State.Ledger, l.Key, v.Other, purpose)
+	}
+	s.Confirmable = signers.Pair(v.By, d.Me.ID) && (l.Posted || d.State.Bank.Admits(d.State.People, a, l.Key))
 	s.Disputed = slices.ContainsFunc(l.Versions, func(o bank.Version) bool {
 		return o.Other != v.Other || o.Payout != v.Payout || !d.State.Bank.SignedPurpose(l.Key, o.By).Equal(purpose)
 	})
