@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"coop/crdt/amount"
@@ -69,6 +70,14 @@ var bnnGroups = []string{1: "Backwaren", "Milchprodukte und Eier", "Obst und Gem
 	"Getreide, Saaten und Nüsse", "Nudeln, Müsli und Trockenobst", "Aufstriche und Honig", "Gewürze und Öle", "Süßes",
 	"Besondere Sortimente", "Kaffee, Tee und Kakao", "Getränke", "Kräuter und Heilmittel", "Körperpflege",
 	"Waschen und Putzen", "Haushalt", "Bücher", "Papier und Spielzeug", "Textilien", "Farben und Baustoffe"}
+
+// bnnUnits spells out the abbreviations that wholesalers use for a shop unit.
+var bnnUnits = map[string]string{
+	"KI": "Kiste", "BD": "Bund", "SC": "Schale", "FL": "Flasche", "GL": "Glas", "BE": "Becher",
+}
+
+// Abbreviates reports whether short is a wholesaler's abbreviation of a measure.
+func Abbreviates(short, measure string) bool { return measure != "" && bnnUnits[short] == measure }
 
 func isBNN(file []byte) bool {
 	file = bytes.TrimLeft(bytes.TrimPrefix(file, []byte("\ufeff")), "\r\n")
@@ -159,6 +168,10 @@ func (c *Catalogue) readBNN(file []byte, units []string, ctx Context) {
 	case c.Pricing.Basis != "" && c.Pricing.Basis != perPiece, c.Pricing.Prices == grossPrices:
 		c.List = c.refuse(reason.New("supplier/bnn-prices"))
 		return
+	}
+	until, err := time.ParseInLocation("20060102", head.text(bnnValidUntil), time.Local)
+	if err == nil && ctx.Now.After(until.AddDate(0, 0, 1)) {
+		c.Notices = append(c.Notices, reason.New("supplier/expired", until.Format(time.DateOnly)))
 	}
 	chose := c.hasChoices()
 	if earlier := parseLayout(ctx.Layout(c.Sender)); earlier.Headings == string(BNN) && earlier.TaxCodes != nil {
@@ -302,6 +315,7 @@ func (b *bnnReader) readArticle(row int, r bnnRecord, price *big.Rat) {
 	if a.Case = cmp.Or(a.Case, a.Step); pieceWords.has(a.Measure) {
 		a.Measure = ""
 	}
+	a.Measure = cmp.Or(bnnUnits[a.Measure], a.Measure)
 	rounded := setPrice(&a, price, false)
 	if a.Net == 0 {
 		b.skip(row, a.Name, r.text(bnnPrice))

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"coop/crdt/order"
 	"coop/crdt/reason"
@@ -53,6 +54,8 @@ type Context struct {
 
 	// Assume takes an unclear price as net for one piece, with a notice instead of a question.
 	Assume bool
+	// Now tells whether a list has expired. It may be zero.
+	Now time.Time
 }
 
 // Entry is an article in a supplier's file. Its code may be empty.

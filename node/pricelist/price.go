@@ -97,13 +97,15 @@ func rateOfAmount(tax, net *big.Rat) (rate int64, ok bool) {
 }
 
 var (
-	packForm   = lazy.Regexp(`^(\d+(?:[.,]\d+)?) ?[xX×*] ?(\S.*)$`)
+	packForm = lazy.Regexp(`^(\d+(?:[.,]\d+)?) ?[xX×*] ?(\S.*)$`)
+	// lengthForm is the end of a size such as "50 x 70 cm", which is no pack.
+	lengthForm = lazy.Regexp(`^[\d.,]+(?: ?[xX×*] ?[\d.,]+)? ?(?i:mm|cm|inch(?:es)?|in|zoll|")\.?$`)
 	weightForm = lazy.Regexp(`^(?:(?i:ca\.?|approx\.?) ?)?(\d+(?:[.,]\d+)?) ?(\pL+)\.?$`)
 )
 
 // splitPack splits a text such as "6 x 500 g".
 func splitPack(text string) (count, each string, ok bool) {
-	if m := packForm().FindStringSubmatch(text); m != nil {
+	if m := packForm().FindStringSubmatch(text); m != nil && !lengthForm().MatchString(m[2]) {
 		return m[1], m[2], true
 	}
 	return "", "", false

@@ -25,6 +25,9 @@ type rowReader struct {
 	measureUnit      string // a unit in the heading of the contents, such as "ml"
 	packsInMeasure   bool   // whether the contents column describes cases, as in "6 x 500 g"
 
+	unread  unreadCells
+	doubted int
+
 	soldOut, wholePieces, rounded int
 	unclearBasis                  string // the first article whose price could be for a piece or a case
 	hasCases, hasContents, taxed  bool
@@ -67,9 +70,11 @@ func (r *rowReader) readRows() {
 	slices.SortStableFunc(r.Skipped, func(a, b *reason.Reason) int {
 		return cmp.Compare(a.Args[0].Number(), b.Args[0].Number())
 	})
+	r.addVarieties()
 	r.ask()
 	r.noteUnreadCount()
 	r.Notices = slices.Concat(r.Notices, r.Sums, r.Notes)
+	r.count("supplier/more-doubts", r.doubted-maxDoubts)
 	r.count("supplier/sold-out", r.soldOut)
 	r.count("supplier/case-weight", r.wholePieces)
 	r.count("supplier/rounded", r.rounded)
@@ -151,6 +156,9 @@ func (r *rowReader) readRow(row listing.Row, price listing.Price) error {
 	case basis == perCase && a.Weighed():
 		r.Skipped = append(r.Skipped, reason.New("supplier/skipped-case", row.Row, a.Name))
 		return nil
+	}
+	if basis == perCase {
+		r.compareUnitPrice(e, listed, each, contents, scale)
 	}
 	var errs [2]error
 	a.Tax, errs[0] = r.readTax(row, scale, listed, each, times(each, cmp.Or(size, a.Per), a.Per))

@@ -17,6 +17,7 @@ type supplierSheet struct {
 	Catalogue // with the choices that apply to this sheet
 	header    header
 	rows      []listing.SourceRow
+	unread    unreadCells
 }
 
 // readTable reads the articles of a CSV file or a workbook.
@@ -46,7 +47,9 @@ func (c *Catalogue) readTable(file []byte, units []string, ctx Context) {
 	}
 	*c = s.Catalogue
 	if c.List = list; len(c.Bad) == 0 {
-		newRowReader(c, ctx).readRows()
+		r := newRowReader(c, ctx)
+		r.unread = s.unread
+		r.readRows()
 	}
 	c.Rows = nil
 	if given.hasChoices() {
@@ -93,7 +96,7 @@ func (s *supplierSheet) read(source sheet.Sheet, separator rune, units []string,
 	}
 	s.skipRemarks()
 	s.skipUnpriced()
-	s.rows = nil
+	s.unread, s.rows = s.collectUnread(), nil
 }
 
 // readInParts is [listing.ReadRows] without its limit on rows. All parts have the columns and the decimal separator of

@@ -1,0 +1,96 @@
+package pricelist
+
+import (
+	"math/big"
+	"slices"
+	"strings"
+
+	"coop/crdt/amount"
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/text"
+)
+
+// maxDoubts is how many contradictory rows are named.
+const maxDoubts = 20
+
+// varietyHeadings are those of columns that tell apart articles with one name. Open Food Network has the last.
+var varietyHeadings = []string{"size", "variety", "variant", "flavour", "flavor", "colour", "color", "größe", "groesse",
+	"sorte", "variante", "farbe", "talla", "tamaño", "variedad", "display name"}
+
+// unreadCells has, by row number, what columns without a field say about an article.
+type unreadCells struct {
+	unitPrices map[int]string // beside the price of a case
+	varieties  map[int]string
+}
+
+func (s *supplierSheet) collectUnread() (u unreadCells) {
+	price, unitPrice := parseHeading(columnOf(s.Table, "price").Heading), -1
+	var varieties []int
+	for i, c := range s.Columns {
+		switch h := parseHeading(c.Heading); {
+		case c.Field != "":
+		case h.isPrice() && !h.retail && h.basis == perPiece && h.prices() == price.prices():
+			unitPrice = i
+		case h.is(varietyHeadings...):
+			varieties = append(varieties, i)
+		}
+	}
+	u = unreadCells{map[int]string{}, map[int]string{}}
+	for _, row := range s.rows {
+		if unitPrice >= 0 && unitPrice < len(row.Cells) {
+			u.unitPrices[row.Number] = row.Cells[unitPrice]
+		}
+		for _, i := range varieties {
+			if i < len(row.Cells) {
+				u.varieties[row.Number] = joinNote(u.varieties[row.Number], text.Line(row.Cells[i]))
+			}
+		}
+	}
+	return u
+}
+
+// compareUnitPrice doubts a row whose unit price is neither that of a piece of its case, nor that of a kilogram or a
+// litre of it. each is the price of a piece or kilogram that follows from the case.
+func (r *rowReader) compareUnitPrice(e Entry, listed, each *big.Rat, contents string, scale int) {
+	number, _, err := amount.Read(r.unread.unitPrices[e.Row], r.Marks)
+	stated := exact(number, scale)
+	if err != nil || stated.Sign() == 0 {
+		return
+	}
+	fitting := []*big.Rat{each}
+	if grams := gramsIn(strings.NewReplacer("ml", "g", "l", "kg").Replace(strings.ToLower(contents))); grams > 0 {
+		fitting = append(fitting, times(each, order.Kilogram, grams), times(each, grams, order.Kilogram))
+	}
+	if slices.ContainsFunc(fitting, func(price *big.Rat) bool { // within 3% and one minor unit
+		miss := new(big.Rat).Sub(price, stated)
+		return miss.Abs(miss).Cmp(new(big.Rat).Add(times(stated, 3, 100), big.NewRat(1, 1))) <= 0
+	}) {
+		return
+	}
+	if r.doubted++; r.doubted <= maxDoubts {
+		money := func(x *big.Rat) reason.Amount { return reason.Amount{N: round(x), Unit: e.Unit} }
+		r.Notices = append(r.Notices, reason.New("supplier/contradicts", e.Row, Clip(e.Name, maxCellLen),
+			money(listed), money(each), money(stated)))
+	}
+}
+
+// addVarieties appends a size or a variety to the names that several articles share, and to the notes of the others.
+func (r *rowReader) addVarieties() {
+	if len(r.unread.varieties) == 0 {
+		return
+	}
+	sharing := map[string]int{}
+	for _, e := range r.Entries {
+		sharing[e.Name]++
+	}
+	for i, e := range r.Entries {
+		switch variety := r.unread.varieties[e.Row]; {
+		case variety == "" || strings.Contains(text.Fold(e.Name), text.Fold(variety)):
+		case sharing[e.Name] > 1:
+			r.Entries[i].Name = Clip(joinNote(e.Name, variety), order.MaxNameLen)
+		default:
+			r.Entries[i].Note = Clip(joinNote(variety, e.Note), order.MaxNoteLen)
+		}
+	}
+}
