@@ -150,7 +150,7 @@ func (b *Book) NextLetter(s *coop.State) *Letter {
 func (b *Book) Exchange(
 	s *coop.State, device *record.Private, now time.Time, ask func([]byte) ([]byte, error),
 ) (changed bool, err error) {
-	out, in := fetch{b.offered(), b.NextLetter(s)}, delivery{}
+	out, in := fetch{b.offered(), b.NextLetter(s), b.nextUpdate(s)}, delivery{}
 	response, err := ask(encode(out))
 	if err := cmp.Or(err, json.Unmarshal(response, &in)); err != nil {
 		return false, err
@@ -160,6 +160,9 @@ func (b *Book) Exchange(
 	before := b.snapshot.Load()
 	if out.Letter != nil {
 		err = b.noteSent(*out.Letter, in.Emailed)
+	}
+	if out.Update != nil {
+		err = errors.Join(err, b.noteUpdate(*out.Update, in.Updated))
 	}
 	for _, id := range in.Answered {
 		_, sold := s.Sales.BySource(id)

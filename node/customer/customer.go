@@ -25,6 +25,7 @@ const (
 
 	day          = 24 * time.Hour
 	keptByHost   = 14 * day
+	keptReceipt  = 45 * day // by the host, from its arrival
 	keptUnsold   = 30 * day // by a seller, from its arrival
 	keptAfterEnd = 90 * day // by a seller, from the closing of its sale
 )
@@ -33,6 +34,7 @@ const (
 type fetch struct {
 	Have   []record.ID `json:"have"` // the requests on the device that the host may still be offering
 	Letter *Letter     `json:"letter,omitempty"`
+	Update *Update     `json:"update,omitempty"`
 }
 
 // A Letter is a seller's answer on its way to the customer.
@@ -46,9 +48,10 @@ type Letter struct {
 
 // delivery is the host's response to a [fetch].
 type delivery struct {
-	Sealed   [][]byte    `json:"sealed"`   // new requests
-	Answered []record.ID `json:"answered"` // those in Have that some seller has answered
-	Emailed  bool        `json:"emailed"`  // whether the mail server took the letter
+	Sealed   [][]byte    `json:"sealed"`            // new requests
+	Answered []record.ID `json:"answered"`          // those in Have that some seller has answered
+	Emailed  bool        `json:"emailed"`           // whether the mail server took the letter
+	Updated  string      `json:"updated,omitempty"` // the result of the update
 }
 
 func encode(v any) []byte {

@@ -26,6 +26,15 @@ type Envelope struct {
 	Sealed   []byte       `json:"sealed,omitempty"` // a [desk.Request] for the readers
 	Declined bool         `json:"declined,omitempty"`
 	Emailed  bool         `json:"emailed,omitempty"`
+
+	Wanted    map[string]int64 `json:"wanted,omitempty"`    // the quantities of the products that have a limit
+	Finder    []byte           `json:"finder,omitempty"`    // a hash of the receipt's key
+	Receipt   []byte           `json:"receipt,omitempty"`   // see [Receipt]
+	Cancelled bool             `json:"cancelled,omitempty"` // by the customer
+	Lapsed    bool             `json:"lapsed,omitempty"`    // whether nobody answered in time
+	Cancels   record.ID        `json:"cancels,omitzero"`    // see [desk.Request]
+	Updates   int              `json:"updates,omitempty"`   // the number of emails after the first
+	Told      string           `json:"told,omitempty"`      // the stage that the last of them was about
 }
 
 func (e Envelope) waitsFor(device record.Key) bool {
@@ -40,12 +49,16 @@ func Seal(d *desk.Desk, order desk.Request) (all []Envelope, err error) {
 		if !offered {
 			return nil, errors.New("a product is no longer offered")
 		}
-		r := desk.Request{Received: d.Now, Customer: order.Customer, Language: order.Language}
+		r := desk.Request{Received: d.Now, Customer: order.Customer, Language: order.Language, Receipt: order.Receipt}
+		wanted := map[string]int64{}
 		left = slices.DeleteFunc(left, func(item desk.SaleItem) bool {
 			p := products[item.Product]
 			together := p.Payee == first.Payee && p.Price.Unit == first.Price.Unit
 			if together {
-				r.Items = append(r.Items, item)
+				r.Items = append(r.Items, p.Show(item))
+			}
+			if together && p.Limited {
+				wanted[p.Key] = item.Quantity
 			}
 			return together
 		})
@@ -54,6 +67,9 @@ func Seal(d *desk.Desk, order desk.Request) (all []Envelope, err error) {
 		e := Envelope{ID: r.ID, Seller: first.Seller, Readers: readers[:min(len(readers), maxReaders)], Received: d.Now}
 		if e.Sealed, err = encrypt(r, e.Readers); err != nil {
 			return nil, err
+		}
+		if e.Wanted = wanted; r.Receipt != "" {
+			e.addReceipt(r)
 		}
 		all = append(all, e)
 	}
@@ -74,8 +90,9 @@ func encrypt(r desk.Request, readers []record.Key) ([]byte, error) {
 type Mailbox struct {
 	folder folder
 	send   func(Letter) bool
+	word   func(Update) (Letter, bool)
 
-	sending sync.Mutex // held while a letter is handled, so that each request causes at most one email
+	sending sync.Mutex // held while a letter is handled, so that it causes at most one email
 	mu      sync.Mutex
 	all     []Envelope
 }
@@ -113,13 +130,21 @@ func (m *Mailbox) Add(envelopes []Envelope) (err error) {
 	return nil
 }
 
-// Expire deletes the envelopes that are too old.
+// Expire deletes the envelopes that are too old. One with a receipt first loses only what is for the sellers.
 func (m *Mailbox) Expire(now time.Time) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.all = slices.DeleteFunc(m.all, func(e Envelope) bool {
-		return now.Sub(e.Received) > keptByHost && os.RemoveAll(m.folder.path(e.ID)) == nil
+		age := now.Sub(e.Received)
+		return (age > keptReceipt || age > keptByHost && e.Receipt == nil) && os.RemoveAll(m.folder.path(e.ID)) == nil
 	})
+	for i, e := range m.all {
+		if now.Sub(e.Received) > keptByHost && e.Sealed != nil {
+			if e.Sealed, e.Lapsed = nil, true; m.folder.write(e.ID, e) == nil {
+				m.all[i] = e
+			}
+		}
+	}
 }
 
 // Waiting returns the unanswered requests for any of some devices. They have only what a reminder needs.
@@ -128,7 +153,7 @@ func (m *Mailbox) Waiting(devices []record.Key) (all []desk.Request) {
 	defer m.mu.Unlock()
 	for _, e := range m.all {
 		if slices.ContainsFunc(devices, e.waitsFor) {
-			all = append(all, desk.Request{ID: e.ID, Received: e.Received})
+			all = append(all, desk.Request{ID: e.ID, Received: e.Received, Cancels: e.Cancels})
 		}
 	}
 	return all
@@ -146,12 +171,17 @@ func (m *Mailbox) Answer(from record.Key, message []byte) (_ []byte, err error) 
 			return nil, err
 		}
 	}
+	if in.Update != nil {
+		if out.Updated, err = m.sendUpdate(from, *in.Update); err != nil {
+			return nil, err
+		}
+	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	size := 0
 	for _, e := range m.all {
 		switch held := slices.Contains(in.Have, e.ID); {
-		case held && e.Sealed == nil:
+		case held && e.Sealed == nil && !e.Lapsed:
 			out.Answered = append(out.Answered, e.ID)
 		case !held && e.waitsFor(from) && size < maxBatchBytes:
 			out.Sealed, size = append(out.Sealed, e.Sealed), size+len(e.Sealed)

@@ -3,6 +3,7 @@ package desk
 import (
 	"slices"
 
+	"coop/crdt/allowance"
 	"coop/crdt/bank"
 	"coop/crdt/coop"
 	"coop/crdt/history"
@@ -71,6 +72,20 @@ func (d *Desk) payOutTasks() (list TaskList) {
 	return list
 }
 
+// askToPay names all that a supplier is owed, and the part of it that awaits a review.
+func (d *Desk) askToPay(debt SupplierDebt) *reason.Reason {
+	whole, held := debt.Amount, reason.Amount{Unit: debt.Amount.Unit}
+	for c := range d.State.Allowances.Unreviewed() {
+		if c.Status == allowance.Waiting && c.To == debt.Supplier && c.Unit == held.Unit {
+			whole.N, held.N = whole.N+c.Amount, held.N+c.Amount
+		}
+	}
+	if held.N > 0 {
+		return reason.New("task/review-supplier", debt.Supplier, whole, held)
+	}
+	return reason.New("task/pay-supplier", debt.Supplier, whole)
+}
+
 func (d *Desk) paySupplierTasks() (list TaskList) {
 	if !d.Me.Holds(member.Treasurer) || d.State.Bank.Accounts.Len() == 0 {
 		return list
@@ -78,7 +93,7 @@ func (d *Desk) paySupplierTasks() (list TaskList) {
 	for _, debt := range SupplierDebts(d.State) {
 		if account := d.firstBankAccount(debt.Amount.Unit); account != (record.ID{}) {
 			list.add(Task{
-				What: reason.New("task/pay-supplier", debt.Supplier, debt.Amount), About: account,
+				What: d.askToPay(debt), About: account,
 				Dismiss: dismissKey(TaskPaySupplier, debt.Supplier, debt.Amount.N),
 				Amounts: []reason.Amount{debt.Amount},
 			})

@@ -18,7 +18,9 @@ type OrderSummary struct {
 	// The causes add up to Members − Supplier. Each is positive if the fund gains by it.
 	Markup      int64
 	Rounding    int64
-	Surplus     int64 // goods that no member gets
+	Surplus     int64 // goods that nobody gets
+	Customers   int64 // goods for customers, who pay separately
+	Own         int64 // the co-op's own goods, for which nobody is owed
 	Limits      int64 // what members' price limits cut off, under older rules
 	Owed        int64 // what members are asked for, and have not paid
 	Waived      int64
@@ -29,6 +31,8 @@ type OrderSummary struct {
 	Credits     int64 // credit notes for goods
 	Cancelled   int64 // invoiced goods of an order that was not carried out
 	Unexplained int64 // the estimate less the invoiced goods
+
+	goods int64 // the delivered goods with tax, article by article
 }
 
 // SummarizeOrder returns the summary of an order. For one in progress, it shows what settling would yield.
@@ -39,7 +43,10 @@ func SummarizeOrder(a *coop.Acts, o order.Order) (s OrderSummary) {
 	case !o.Status.Final():
 		s.addAllocation(o, a.Orders.Allocate(o))
 	}
-	s.Rounding -= s.Estimate + s.Markup + s.Surplus + s.Limits
+	if s.Estimate == 0 {
+		s.Own = s.goods
+	}
+	s.Rounding -= s.Estimate + s.Own + s.Markup + s.Surplus + s.Customers + s.Limits
 	bill, _ := a.Orders.BillOf(o.ID)
 	if s.Supplier, s.Invoiced = bill.Owed(s.Estimate), bill.Goods; s.Invoiced {
 		s.Unexplained = s.Estimate
@@ -59,9 +66,11 @@ func SummarizeOrder(a *coop.Acts, o order.Order) (s OrderSummary) {
 func (s *OrderSummary) addAllocation(o order.Order, all order.Allocation) {
 	s.Members, s.Estimate, s.Owed, s.Delivery = all.Charged, all.Gross, -all.Owed, all.Shared
 	for _, lot := range all.Lots {
-		s.addArticle(o, lot.Article, lot.Delivered, lot.Surplus+lot.Customers)
+		s.addArticle(o, lot.Article, lot.Delivered, lot.Surplus, lot.Customers)
 		for _, c := range lot.Claims {
-			s.addPortion(o, lot.Article, c.Quantity, c.Charge)
+			if !c.Customer {
+				s.addPortion(o, lot.Article, c.Quantity, c.Charge)
+			}
 		}
 	}
 }
@@ -71,7 +80,7 @@ func (s *OrderSummary) addSettled(a *coop.Acts, o order.Order) {
 	articles := map[uint32]order.Article{}
 	for _, sold := range a.Orders.Sold(o.ID) {
 		articles[sold.Number] = sold.Article()
-		s.addArticle(o, sold.Article(), sold.Delivered, sold.Surplus+a.Orders.ForCustomers(o.ID, sold.Number))
+		s.addArticle(o, sold.Article(), sold.Delivered, sold.Surplus, a.Orders.ForCustomers(o.ID, sold.Number))
 	}
 	for _, receipt := range a.Orders.Receipts(o.ID) {
 		for _, item := range receipt {
@@ -99,14 +108,14 @@ func (s *OrderSummary) addSettled(a *coop.Acts, o order.Order) {
 
 // addArticle adds the surplus and the markup of an article. It adds the tax to each total and not to the price,
 // so that rounded prices count as rounding.
-func (s *OrderSummary) addArticle(o order.Order, a order.Article, delivered, surplus int64) {
+func (s *OrderSummary) addArticle(o order.Order, a order.Article, delivered, surplus, customers int64) {
 	part := func(n, millionths int64) int64 {
 		n, _ = arith.MulDiv(n, millionths, arith.Million, arith.HalfUp)
 		return n
 	}
 	gross := func(quantity int64) int64 { return part(a.Cost(quantity, a.Net+a.Deposit), arith.Million+a.Tax) }
-	s.Surplus -= gross(surplus)
-	s.Markup += part(gross(delivered-surplus), o.Markup)
+	s.goods, s.Surplus, s.Customers = s.goods+gross(delivered), s.Surplus-gross(surplus), s.Customers-gross(customers)
+	s.Markup += part(gross(delivered-surplus-customers), o.Markup)
 }
 
 // addPortion adds one member's portion. Rounding collects the charges, until the other causes are taken off.

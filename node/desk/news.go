@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"maps"
 	"slices"
 	"time"
 
@@ -198,6 +199,15 @@ func (d *Desk) scanNews() Lately {
 			r.decided[p.Decided] = append(r.decided[p.Decided], p.ID)
 		}
 	}
+	readers := []*newsReader{r}
+	for _, theirs := range d.households() {
+		readers = append(readers, &newsReader{Desk: theirs, ended: maps.Clone(r.ended)})
+	}
+	read := func(ref history.Ref) {
+		for _, r := range readers {
+			r.read(ref)
+		}
+	}
 	documents, ordinary, bulk := map[record.Key]int{}, 0, 0
 	for i := h.Len() - 1; i > max(int(came), h.Len()-maxScannedRecords) && ordinary < newsWindow; i-- {
 		ref := history.Ref(i)
@@ -205,13 +215,16 @@ func (d *Desk) scanNews() Lately {
 		if document.Creates(at.Kind) || document.Edits(at.Kind) {
 			if documents[at.Device]++; documents[at.Device] > maxDocumentsPerDevice {
 				if bulk++; bulk <= maxBulkRecords {
-					r.read(ref)
+					read(ref)
 				}
 				continue
 			}
 		}
 		ordinary++
-		r.read(ref)
+		read(ref)
+	}
+	for _, other := range readers[1:] {
+		r.news = d.withHouseholds(r.news, other.news)
 	}
 	out.news = r.news
 	return out

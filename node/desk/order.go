@@ -86,6 +86,7 @@ func (orderSubject) taskSources() []taskSource {
 		{TaskSettleOrder, orderTasks((*Desk).settleOrderTask)},
 		{TaskOrderMinimum, orderTasks((*Desk).orderMinimumTask)},
 		{TaskNextOrder, (*Desk).nextOrderTasks},
+		{TaskTimeZone, (*Desk).timeZoneTasks},
 	}
 }
 
@@ -107,6 +108,9 @@ func (d *Desk) fillBasketTask(o order.Order) (t Task) {
 	key := d.basketKey(o.ID)
 	if o.Status != order.Open || d.State.Orders.Baskets.Has(key) || d.State.Orders.Missed.Has(key) ||
 		d.Me.MayWrite(order.KindBasket) != nil {
+		return t
+	}
+	if d.State.Orders.PausedUntil(d.standingKey(o)) > d.State.Orders.CollectedAt(o) { // they are away
 		return t
 	}
 	return Task{What: reason.New("task/fill-basket", o.Title), Dismiss: dismissKey(TaskFillBasket, o.ID)}
@@ -175,7 +179,7 @@ func (orderSubject) describeRecord(d *Desk, r *record.Record) *reason.Reason {
 	}
 	id, ok := order.NamedBy(r)
 	if !ok {
-		return nil
+		return d.describeSeriesRecord(r)
 	}
 	switch title := d.orderTitle(id); r.Kind {
 	case order.KindArticles:

@@ -74,7 +74,7 @@ func (basketSubject) readNews(r *newsReader, n News, kind string, ref history.Re
 		b, _ := decodeFields[order.LinesBody](r.Load(ref))
 		r.readOwnLines(n, b, problem.Reason)
 	case rejected:
-	case kind == order.KindOpen:
+	case kind == order.KindOpen || kind == order.KindCycle:
 		if o, _ := r.State.Orders.Orders.Get(n.ID); o.Status == order.Open {
 			r.warnOnce(n, o, r.leftOutWarning(o))
 			r.warnOnce(n, o, r.standingWarning(o))

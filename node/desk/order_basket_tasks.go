@@ -146,6 +146,8 @@ func (d *Desk) whyLeftOut(o order.Order, code string) *reason.Reason {
 	switch l, pack := standing.Lines[i], terms.Packs[i]; {
 	case terms.Supplier != o.Supplier:
 		return reason.New("order/left-out-supplier", offer.Name)
+	case !orders.IsNamed(o.Supplier, offer.Article, orders.NameInStanding(key, i)):
+		return reason.New("order/left-out-replaced", code, offer.Name)
 	case pack.Per != offer.Per || !text.Same(pack.Measure, offer.Measure),
 		order.Line{Count: l.Count, Tolerance: l.Tolerance}.CheckSteps(offer.Article) != nil:
 		return reason.New("order/left-out-size", offer.Name)

@@ -51,6 +51,11 @@ func (d *Desk) takesPart(o order.Order) bool {
 	return d.State.Orders.Baskets.Has(d.basketKey(o.ID))
 }
 
+// collects reports whether the user or their household takes part in an order.
+func (d *Desk) collects(o order.Order) bool {
+	return d.takesPart(o) || slices.ContainsFunc(d.households(), func(theirs *Desk) bool { return theirs.takesPart(o) })
+}
+
 // OrderDate is the deadline or the pickup of an order.
 type OrderDate struct {
 	Order  order.Order
@@ -67,7 +72,7 @@ func (d *Desk) OrderDates() (all []OrderDate) {
 			all = append(all, OrderDate{o, false, closes})
 		}
 		if at, ok := d.PickupOf(o); ok && !at.Before(today) &&
-			(o.Status == order.Open || d.takesPart(o) || d.State.People.MayBuy(d.Me)) {
+			(o.Status == order.Open || d.collects(o) || d.State.People.MayBuy(d.Me)) {
 			all = append(all, OrderDate{o, true, at})
 		}
 	}
@@ -87,7 +92,7 @@ func (d *Desk) remindOfOrders(remind func(from time.Time, n News)) {
 		switch {
 		case !date.Pickup && d.Me.MayWrite(order.KindBasket) == nil:
 			n.What = reason.New("order/due-closing", o.Title, date.At)
-		case date.Pickup && o.Status != order.Open && d.takesPart(o):
+		case date.Pickup && o.Status != order.Open && d.collects(o):
 			n.ID = ledger.DerivedID(o.ID, "pickup", record.ID{})
 			n.What = reason.New("order/due-pickup", o.Title, date.At)
 		default:
@@ -103,7 +108,7 @@ func (d *Desk) nextOrderTasks() (list TaskList) {
 	if !d.State.People.MayBuy(d.Me) {
 		return list
 	}
-	for o, next := range d.State.NextOrders(d.Now.Local()) {
+	for o, next := range d.State.NextOrders(d.SeriesNow()) {
 		if !next.Opens.After(d.Now) {
 			list.add(Task{About: o.ID,
 				What: reason.New("task/next-order", next.Body.Title, time.UnixMilli(next.Body.ClosesAt))})

@@ -15,7 +15,7 @@ import (
 func (orderSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	var read func(News, order.Order, *record.Record)
 	switch kind {
-	case order.KindOpen:
+	case order.KindOpen, order.KindCycle:
 		if o, ok := r.State.Orders.Orders.Get(n.ID); ok {
 			r.readOrderOpening(n, o)
 		}

@@ -2,6 +2,7 @@ package desk
 
 import (
 	"cmp"
+	"fmt"
 	"iter"
 	"slices"
 	"strings"
@@ -70,8 +71,13 @@ func SaleLineTitle(s *coop.State, l sale.Line) string {
 
 // SaleWarnings lists the articles of an open sale that their order will not supply to all customers.
 func (d *Desk) SaleWarnings(x sale.Sale) (all []*reason.Reason) {
-	for _, l := range x.Lines {
-		if o, ok := d.State.Orders.Orders.Get(l.Goods.Order); ok && x.Status == sale.Open && d.fallsShort(o, l) {
+	bill, billed := d.State.Sales.BillOf(x.ID)
+	for i, l := range x.Lines {
+		o, ok := d.State.Orders.Orders.Get(l.Goods.Order)
+		if !ok || x.Status != sale.Open {
+			continue
+		}
+		if billed && bill.Lines[i].Quantity == 0 && l.Goods.Quantity > 0 || !billed && d.fallsShort(o, l) {
 			all = append(all, reason.New("sale/undelivered", l.Name, o.Title))
 		}
 	}
@@ -92,6 +98,40 @@ func (d *Desk) fallsShort(o order.Order, l sale.Line) bool {
 		}
 	}
 	return o.Status != order.Settled || left < 0
+}
+
+// SaleStage returns a text that changes whenever the customer of a request should be told. It is empty without a sale,
+// and while its goods are being weighed.
+func SaleStage(a *coop.Acts, request record.ID) string {
+	x, sold := a.Sales.BySource(request)
+	final := a.Sales.IsFinal(x)
+	arrived := func(l sale.Line) bool {
+		o, _ := a.Orders.Orders.Get(l.Goods.Order)
+		return o.Status == order.Delivered
+	}
+	switch {
+	case !sold || !final && slices.ContainsFunc(x.Lines, arrived):
+		return ""
+	case x.Status == sale.Cancelled:
+		return string(sale.Cancelled)
+	}
+	return fmt.Sprint(x.Amount, " ", final)
+}
+
+// PaidByCustomers returns how much of an order's goods its customers have paid for so far, in minor units.
+func (d *Desk) PaidByCustomers(id record.ID) (paid int64) {
+	for _, x := range latestSales(d.State.Sales.Of(id)) {
+		var value int64
+		for _, l := range x.Lines {
+			if l.Goods.Order == id && x.Status != sale.Cancelled {
+				value += l.Value
+			}
+		}
+		if bill, billed := d.State.Sales.BillOf(x.ID); billed {
+			paid += max(0, min(value, x.Paid-bill.Covered))
+		}
+	}
+	return paid
 }
 
 func latestSales(all iter.Seq[sale.Sale]) []sale.Sale {
@@ -149,7 +189,7 @@ func (d *Desk) refundSaleTasks() (list TaskList) {
 		return list
 	}
 	for _, x := range latestSales(d.State.Sales.Unfinished()) {
-		if x.Due() < 0 {
+		if x.Due() < 0 && d.State.Sales.IsFinal(x) {
 			what := reason.New("task/refund-sale", reason.Amount{N: -x.Due(), Unit: x.Unit}, SaleReference(x.Source))
 			key := dismissKey(TaskRefundSale, x.ID, x.Due())
 			list.add(Task{What: what, About: x.ID, Dismiss: key})
@@ -161,7 +201,7 @@ func (d *Desk) refundSaleTasks() (list TaskList) {
 func (d *Desk) unpaidSaleTasks() (list TaskList) {
 	before := d.Now.AddDate(0, 0, -unpaidSaleDays).UnixMilli()
 	for _, x := range latestSales(d.State.Sales.Unfinished()) {
-		if x.By == d.Me.ID && x.Due() > 0 && x.Time < before {
+		if x.By == d.Me.ID && x.Due() > 0 && x.Time < before && d.State.Sales.IsFinal(x) {
 			what := reason.New("task/unpaid-sale", reason.Amount{N: x.Due(), Unit: x.Unit}, SaleReference(x.Source))
 			list.add(Task{What: what, About: x.ID, Dismiss: dismissKey(TaskUnpaidSale, x.ID)})
 		}

@@ -12,6 +12,7 @@ import (
 	"coop/crdt/deal"
 	"coop/crdt/ledger"
 	"coop/crdt/listing"
+	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -51,7 +52,14 @@ type Product struct {
 	Order            string // the title of its order
 	ClosesAt, Pickup time.Time
 
-	goods sale.Goods // without a quantity
+	Producer string // the name of its supplier, unless that is the co-op itself
+	Limited  bool   // whether Left applies
+	Left     int64  // of an order's limit; further orders wait for those before them to drop out
+	Most     int64  // the most that one customer gets from the shelf, or 0
+
+	goods     sale.Goods // without a quantity
+	lasting   record.ID  // what identifies an order's article from week to week, or zero
+	formerKey string     // the key that a host of release 0.4 gives it
 }
 
 // FreeTime is a period in which Count items can be booked.
@@ -90,8 +98,12 @@ func productsIn(s *coop.State, a *coop.Acts, now time.Time) iter.Seq[Product] {
 		if !open {
 			return
 		}
+		taken := map[record.ID]bool{}
 		offer := func(p Product) bool {
 			p.Key = ledger.PartyOf(p.goods.Listing, p.goods.Order, p.goods.Code, p.goods.Per).String()[:productKeyLen]
+			if p.lasting != (record.ID{}) && !taken[p.lasting] { // of two open orders, the older has that key
+				p.Key, p.formerKey, taken[p.lasting] = p.lasting.String()[:productKeyLen], p.Key, true
+			}
 			return yield(p)
 		}
 		for id := range a.Sales.Public.All() {
@@ -104,7 +116,7 @@ func productsIn(s *coop.State, a *coop.Acts, now time.Time) iter.Seq[Product] {
 		if front.Shelf && !offerShelf(a, offer) {
 			return
 		}
-		for o := range a.Orders.Active() {
+		for _, o := range slices.Backward(slices.Collect(a.Orders.Active())) {
 			closed := o.Status != order.Open || o.ClosesAt != 0 && o.ClosesAt <= now.UnixMilli()
 			if !closed && slices.Contains(front.Suppliers, o.Supplier) && !offerOrder(a, o, offer) {
 				return
@@ -171,7 +183,8 @@ func offerShelf(a *coop.Acts, offer func(Product) bool) bool {
 			Priced: true, Weighed: item.Article().Weighed(), Step: 1, Counted: true, Stock: max(0, item.Quantity),
 			Code: item.Code, goods: sale.Goods{Code: item.Code, Per: item.Per},
 		}
-		if !offer(p) {
+		details := a.Orders.DetailsOf(record.ID{}, item.Article())
+		if p.Text, p.Photos, p.Most = details.Description, details.Photos, details.Limit; !offer(p) {
 			return false
 		}
 	}
@@ -180,22 +193,48 @@ func offerShelf(a *coop.Acts, offer func(Product) bool) bool {
 
 // offerOrder is like [offerShelf] for the articles of an order.
 func offerOrder(a *coop.Acts, o order.Order, offer func(Product) bool) bool {
-	p := Product{Kind: "order", Payee: o.Fund, Priced: true, Order: o.Title}
+	var lots []order.Lot
+	for x := range a.Orders.Offered(o) {
+		p := orderProduct(a, o, x.Article)
+		if p.Limited && x.Listed {
+			if lots == nil {
+				lots = a.Orders.Demand(o).Lots
+			}
+			p.Left = max(0, p.Left-lots[x.Number].Count)
+		}
+		if !offer(p) {
+			return false
+		}
+	}
+	return true
+}
+
+func orderProduct(a *coop.Acts, o order.Order, x order.Article) Product {
+	details := a.Orders.DetailsOf(o.Supplier, x)
+	p := Product{
+		Kind: "order", Payee: o.Fund, Priced: true, Order: o.Title, Title: x.Name, Category: x.Category, Code: x.Code,
+		Text: strings.TrimSpace(details.Description + "\n\n" + x.Note), Measure: x.Measure, Photos: details.Photos,
+		Price: reason.Amount{N: x.Price(o.Markup), Unit: o.Unit}, Weighed: x.Weighed(), Step: x.Step,
+		Limited: details.Limit > 0, Left: details.Limit, goods: sale.Goods{Order: o.ID, Code: x.Code, Per: x.Per},
+	}
+	name := order.NameKey(x.Name)
+	if len(details.Names) > 0 {
+		name = details.Names[0]
+	}
+	p.lasting = ledger.PartyOf(o.Supplier, x.Code, x.Per, name)
+	if a.People.Has(member.CustomerBaskets) && x.AnyWeight() {
+		p.Step = 1
+	}
+	if supplier, _ := a.Orders.Suppliers.Get(o.Supplier); !a.Orders.IsOwn(o.Supplier) {
+		p.Producer = supplier.Name
+	}
 	if o.ClosesAt != 0 {
 		p.ClosesAt = time.UnixMilli(o.ClosesAt)
 	}
 	if at := a.Orders.PlanOf(o.ID).Pickup; at != 0 {
 		p.Pickup = time.UnixMilli(at)
 	}
-	for x := range a.Orders.Offered(o) {
-		p.Title, p.Category, p.Text, p.Measure = x.Name, x.Category, x.Note, x.Measure
-		p.Price, p.Weighed, p.Step = reason.Amount{N: x.Price(o.Markup), Unit: o.Unit}, x.Weighed(), x.Step
-		p.Code, p.goods = x.Code, sale.Goods{Order: o.ID, Code: x.Code, Per: x.Per}
-		if !offer(p) {
-			return false
-		}
-	}
-	return true
+	return p
 }
 
 // Sells reports whether the user is a seller of p.
@@ -208,7 +247,7 @@ func (d *Desk) Sells(p Product) bool {
 func FindProduct(all []Product, typed string, sells func(Product) bool) (Product, error) {
 	typed = text.Line(typed)
 	for _, matches := range []func(Product) bool{
-		func(p Product) bool { return p.Key == typed },
+		func(p Product) bool { return p.Key == typed || p.formerKey != "" && p.formerKey == typed },
 		func(p Product) bool { return text.Same(p.Title, typed) },
 		func(p Product) bool { return p.Code != "" && order.CodeKey(p.Code) == order.CodeKey(typed) },
 	} {

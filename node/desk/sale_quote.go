@@ -6,9 +6,12 @@ import (
 	"time"
 
 	"coop/crdt/deal"
+	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/crdt/record"
 	"coop/crdt/sale"
+	"coop/crdt/text"
 )
 
 // SaleItem is a quantity of a product that a customer wants.
@@ -17,6 +20,44 @@ type SaleItem struct {
 	Quantity int64     `json:"quantity"`      // pieces or, for weighed goods, grams
 	From     time.Time `json:"from,omitzero"` // for a booking
 	Until    time.Time `json:"until,omitzero"`
+	Seen     SeenItem  `json:"seen,omitzero"` // set in a request from the storefront
+}
+
+// SeenItem is a product as the storefront showed it. That is only the host's word.
+type SeenItem struct {
+	Title  string    `json:"title"`
+	Priced bool      `json:"priced"`
+	Price  int64     `json:"price"`  // minor units, for one piece or kilogram
+	Charge int64     `json:"charge"` // for the whole item
+	Unit   string    `json:"unit"`
+	Per    int64     `json:"per"`            // 1, or 1000 if the quantity is in grams
+	Order  record.ID `json:"order,omitzero"` // the order that offered it
+	Code   string    `json:"code,omitempty"`
+}
+
+// IsOrdered reports whether the product is an article of an order.
+func (s SeenItem) IsOrdered() bool { return s.Order != record.ID{} }
+
+// Show returns an item of p with what its customer saw. A price that the item has already stays, unless it is higher.
+func (p Product) Show(item SaleItem) SaleItem {
+	if item.Seen.Priced {
+		p.Price.N = min(p.Price.N, max(0, item.Seen.Price))
+	}
+	item.Seen = SeenItem{Title: p.Title, Priced: p.Priced, Price: p.Price.N, Charge: p.Charge(item), Unit: p.Price.Unit,
+		Per: p.goods.Per, Order: p.goods.Order, Code: p.goods.Code}
+	return item
+}
+
+// SeenCharge returns what the customer saw for a line of their sale, if one of the items is for it.
+func SeenCharge(items []SaleItem, l sale.Line) (charge int64, known bool) {
+	for _, item := range items {
+		g := l.Goods
+		s := item.Seen
+		if s.Priced && s.Order == g.Order && s.Code == g.Code && item.Quantity == g.Quantity && !g.IsListing() {
+			return s.Charge, true
+		}
+	}
+	return 0, false
 }
 
 // Quote prices the items of one sale, in minor units.
@@ -25,6 +66,8 @@ type Quote struct {
 	Total  int64
 	Priced bool // whether every product has an exact price
 	Lines  []QuoteLine
+
+	Notes []*reason.Reason // what was left out of a request, and the prices that have risen since
 }
 
 // QuoteLine is one item of a [Quote].
@@ -51,22 +94,69 @@ func (d *Desk) Quote(items []SaleItem) (q Quote, err error) {
 	if d.products == nil {
 		d.products = slices.Collect(productsIn(d.State, &d.State.Acts, d.Now))
 	}
-	for i, item := range items {
-		p, err := FindProduct(d.products, item.Product, d.Sells)
-		switch {
+	var missing error
+	for _, item := range items {
+		p, err := d.productFor(item)
+		switch first := len(q.Lines) == 0; {
+		case err != nil && item.Seen.Title != "":
+			q.Notes, missing = append(q.Notes, reason.New("sale/left-out", excerpt(text.Line(item.Seen.Title)))), err
+			continue
 		case err != nil:
 			return q, err
 		case item.Quantity < 1 || item.Quantity > deal.MaxCount:
 			return q, reason.New("deal/count", item.Quantity, 1, deal.MaxCount)
 		case p.Bookable && (item.From.IsZero() || !item.Until.After(item.From)):
 			return q, reason.New("booking/no-dates")
-		case i > 0 && (p.Payee != q.Lines[0].Product.Payee || p.Price.Unit != q.Unit):
+		case !first && (p.Payee != q.Lines[0].Product.Payee || p.Price.Unit != q.Unit):
 			return q, reason.New("sale/mixed")
 		}
+		if seen := p.Show(item).Seen; seen.Price < p.Price.N {
+			lower := reason.Amount{N: seen.Price, Unit: seen.Unit}
+			q.Notes = append(q.Notes, reason.New("sale/lower-price", p.Title, lower, p.Price))
+			p.Price.N = seen.Price
+		}
 		l := QuoteLine{p, item, p.Charge(item)}
-		q = Quote{p.Price.Unit, q.Total + l.Charge, p.Priced && (i == 0 || q.Priced), append(q.Lines, l)}
+		q.Unit, q.Total, q.Priced = p.Price.Unit, q.Total+l.Charge, p.Priced && (len(q.Lines) == 0 || q.Priced)
+		q.Lines = append(q.Lines, l)
+	}
+	if len(q.Lines) == 0 {
+		return q, missing
 	}
 	return q, nil
+}
+
+// productFor returns the product of an item. A request stays with the order that its customer saw, also after closing.
+func (d *Desk) productFor(item SaleItem) (Product, error) {
+	seen, orders := item.Seen, &d.State.Orders
+	o, known := orders.Orders.Get(seen.Order)
+	if !known {
+		return FindProduct(d.products, item.Product, d.Sells)
+	}
+	offer, ok := orders.FindOffer(o, seen.Code)
+	switch {
+	case o.Status > order.Closed:
+		return Product{}, o.Require(order.Closed)
+	case !ok || offer.Per != seen.Per || !orders.IsNamed(o.Supplier, offer.Article, order.NameKey(seen.Title)):
+		return Product{}, reason.New("sale/no-product", excerpt(text.Line(seen.Title)))
+	}
+	return orderProduct(&d.State.Acts, o, offer.Article), nil
+}
+
+// Body returns the record that sells the quoted goods at the quoted prices.
+func (q Quote) Body(people *member.State, source record.ID) sale.OpenBody {
+	b, baskets := sale.OpenBody{Source: source, Unit: q.Unit, Amount: q.Total}, people.Has(member.CustomerBaskets)
+	for _, l := range q.Lines {
+		g := l.Goods()
+		same := func(o sale.Goods) bool { return o.Order == g.Order && o.Code == g.Code && o.Order != record.ID{} }
+		if i := slices.IndexFunc(b.Lines, same); i >= 0 && baskets { // a basket has one line for each article
+			b.Lines[i].Quantity += g.Quantity
+			continue
+		}
+		if b.Lines = append(b.Lines, g); baskets {
+			b.Prices = append(b.Prices, l.Product.Price.N)
+		}
+	}
+	return b
 }
 
 // Charge returns what an item of p costs, in minor units.

@@ -1,10 +1,12 @@
 package desk
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
 
+	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/sale"
@@ -30,6 +32,9 @@ type Request struct {
 	Customer Customer   `json:"customer"` // zero once it has been forgotten
 	Language string     `json:"language"`
 	Reply    Reply      `json:"reply,omitzero"`
+
+	Receipt string    `json:"receipt,omitempty"` // the key of the customer's link
+	Cancels record.ID `json:"cancels,omitzero"`  // if set, the customer only asks to cancel that request
 }
 
 // Reply is the answer that a seller gave on this device.
@@ -39,6 +44,7 @@ type Reply struct {
 	Amount   int64      `json:"amount"` // the total that Body names, in minor units
 	Subject  string     `json:"subject"`
 	Body     string     `json:"body"`
+	Stage    string     `json:"stage,omitempty"` // the [SaleStage] of which the customer was last told
 }
 
 // ReplyState says how far a [Reply] has got.
@@ -53,8 +59,30 @@ const (
 
 // Awaits reports whether a request has no answer.
 func (d *Desk) Awaits(r Request) bool {
+	if r.Cancels != (record.ID{}) {
+		x, sold := d.State.Sales.BySource(r.Cancels)
+		return sold && x.Status == sale.Open && !r.Reply.Declined
+	}
 	_, accepted := d.State.Sales.BySource(r.ID)
-	return !accepted && !r.Reply.Declined
+	cancels := func(c Request) bool { return c.Cancels == r.ID }
+	return !accepted && !r.Reply.Declined && !slices.ContainsFunc(d.Requests, cancels)
+}
+
+// WaitingRequests says that requests on this device would change an order, or returns nil.
+func (d *Desk) WaitingRequests(o order.Order) *reason.Reason {
+	n := 0
+	for _, r := range d.Requests {
+		cancelled, _ := d.State.Sales.BySource(r.Cancels)
+		concerns := slices.ContainsFunc(r.Items, func(item SaleItem) bool { return item.Seen.Order == o.ID }) ||
+			d.State.Orders.IsCustomer(o.ID, cancelled.ID)
+		if concerns && o.Status <= order.Closed && d.Awaits(r) {
+			n++
+		}
+	}
+	if n == 0 {
+		return nil
+	}
+	return reason.New("order/requests-wait", n)
 }
 
 // FindRequest returns the request on this device whose ID starts with typed, or that has it as its reference.
@@ -90,12 +118,17 @@ func (d *Desk) SellersDevices(seller record.ID) (devices []record.Key) {
 func (d *Desk) requestTasks() (list TaskList) {
 	for _, r := range d.Requests {
 		switch {
+		case r.Cancels != record.ID{} && d.Awaits(r):
+			list.add(Task{What: reason.New("task/cancel-sale", SaleReference(r.Cancels)), About: r.ID})
 		case d.Awaits(r):
 			what := reason.New("task/answer-request", SaleReference(r.ID))
 			list.add(Task{What: what, About: r.ID})
 		case r.Reply.State == ReplyManual && r.Reply.Body != "":
 			what := reason.New("task/send-reply", SaleReference(r.ID))
 			key := dismissKey(TaskRequest, r.ID, r.Reply.Declined)
+			if r.Reply.Stage != "" { // the task returns whenever the customer must be told again
+				key = dismissKey(TaskRequest, r.ID, cmp.Or(SaleStage(&d.State.Acts, r.ID), r.Reply.Stage))
+			}
 			list.add(Task{What: what, About: r.ID, Dismiss: key})
 		}
 	}

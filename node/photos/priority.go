@@ -50,7 +50,7 @@ func NamesFor(c *coop.Coop, device record.Key, hidden []record.ID, now time.Time
 	return &Names{State: state, Me: me.ID, Hidden: hidden, Now: now.UnixMilli()}
 }
 
-// renditions returns all renditions that visible listings refer to, and the
+// renditions returns all renditions that visible listings and articles refer to, and the
 // receipts of open and paid expense claims and of invoices.
 func (s *Names) renditions() map[record.ID]rendition {
 	all, of := map[record.ID]rendition{}, map[record.ID]int{}
@@ -81,6 +81,16 @@ func (s *Names) renditions() map[record.ID]rendition {
 			note(photo.Small, rendition{small, listing.MaxSmallSide, of[owner.ID]})
 			note(photo.Large, rendition{large, listing.MaxPhotoSide, of[owner.ID]})
 		}
+	}
+	keep := priorityHigh
+	if s.State.People.MayBuy(me) {
+		keep = priorityOwn
+	}
+	goods := 0
+	for photo := range s.State.Orders.Photos() {
+		goods++
+		note(photo.Small, rendition{keep, listing.MaxSmallSide, goods})
+		note(photo.Large, rendition{keep, listing.MaxPhotoSide, goods})
 	}
 	receiptsOf := map[record.ID]int{}
 	for by, photos := range receipts(s.State) {

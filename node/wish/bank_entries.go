@@ -64,22 +64,31 @@ type EnterBankLine struct {
 }
 
 func (w EnterBankLine) Statements(a *Author) ([]Statement, error) {
+	all, _, err := w.statementsAfter(a, nil)
+	return all, err
+}
+
+// statementsAfter also returns the line's key. taken has those of the lines that the same command signs before it.
+func (w EnterBankLine) statementsAfter(a *Author, taken []bank.Key) (all []Statement, k bank.Key, err error) {
 	account, err := desk.FindBankAccount(a.State, w.Account)
 	if err != nil {
-		return nil, err
+		return nil, k, err
 	}
-	k, err := w.key(a, account)
-	if err != nil {
-		return nil, err
+	if k, err = w.key(a, account); err != nil {
+		return nil, k, err
+	}
+	for slices.Contains(taken, k) || k.N > 0 && (a.State.Bank.Posted.Has(k) || a.State.Bank.Waiting.Has(k)) {
+		k.N++
 	}
 	if w.Opening {
 		w.Other = member.Treasury
 	}
 	s, err := a.readSide(k, side{}, w.Other, w.EntryPurpose)
 	if err != nil {
-		return nil, err
+		return nil, k, err
 	}
-	return a.bookLine(account.ID, k.Signed(s.Version), s.purpose, w.Attached)
+	all, err = a.bookLine(account.ID, k.Signed(s.Version), s.purpose, w.Attached)
+	return all, k, err
 }
 
 func (w EnterBankLine) key(a *Author, account desk.BankAccount) (k bank.Key, err error) {

@@ -24,10 +24,14 @@ type Powers struct {
 }
 
 // UsualTotals returns the default totals of the helper of a member without a device: the credit limit of each unit, or
-// 100 if the co-op gives no credit.
+// 100 if the co-op gives no credit. Where it orders food, two weeks of baskets take 200.
 func UsualTotals(people *member.State) (all []member.HelperTotal) {
+	usual := int64(100)
+	if people.Has(member.TurnoverOfHelpers) && people.Bylaws.Text(member.CategorySet) == "food" {
+		usual = 200
+	}
 	for _, u := range people.Units {
-		all = append(all, member.HelperTotal{Unit: u.Code, Amount: cmp.Or(people.CreditLimit(u.Code), 100*u.Minor())})
+		all = append(all, member.HelperTotal{Unit: u.Code, Amount: cmp.Or(people.CreditLimit(u.Code), usual*u.Minor())})
 	}
 	return all
 }

@@ -110,7 +110,7 @@ func (w MoveIn) decisions(a *Author, empty books.BalancesBody, rows []MovedRow) 
 			}
 		}
 		var effects []proposal.Effect
-		if admit.Names != nil {
+		if len(admit.Names) > 0 {
 			effects = append(effects, proposal.NewEffect(proposal.EffectDeviceless, admit))
 		}
 		if len(b.Balances) > 0 {

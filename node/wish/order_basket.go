@@ -95,6 +95,9 @@ func (w FillBasket) Draft(d *desk.Desk) (b BasketDraft, err error) {
 			if l.MaxPrice != order.NoLimit {
 				line.MaxPrice = l.MaxPrice
 			}
+			if d.State.People.Has(member.OrderSeries) {
+				line.Name = order.NameKey(a.Name)
+			}
 			b.touched = append(b.touched, line)
 			c = order.Consent{Article: n, Estimate: line.Estimate, Margin: order.Margin(d.State.People),
 				MaxPrice: l.MaxPrice}
@@ -226,6 +229,9 @@ func (w RepeatBasket) Statements(a *Author) ([]Statement, error) {
 		}
 		body.Lines = append(body.Lines,
 			order.StandingLine{Code: article.Code, Count: l.Count, Tolerance: l.Tolerance, MaxPrice: l.MaxPrice})
+		if a.State.People.Has(member.OrderSeries) {
+			body.Names = append(body.Names, order.NameKey(article.Name))
+		}
 		terms.Packs, terms.MaxTotal = append(terms.Packs, article.Pack()), terms.MaxTotal+l.Reservation(article)
 	}
 	if w.Max != "" {

@@ -93,7 +93,7 @@ type EnterBasket struct {
 
 func (w EnterBasket) Statements(a *Author) ([]Statement, error) {
 	o, err := orderToCorrect(a.Desk, w.Order, order.Closed)
-	who, badWho := desk.FindMember(a.State, w.Who)
+	who, badWho := a.FindBasketOwner(o, w.Who)
 	if err := cmp.Or(err, badWho); err != nil {
 		return nil, err
 	}
@@ -111,7 +111,7 @@ func (w EnterBasket) Statements(a *Author) ([]Statement, error) {
 		if err := cmp.Or(err, order.Line{Count: count}.CheckSteps(article)); err != nil {
 			return nil, err
 		}
-		body.Portions = append(body.Portions, order.MemberPortion{Code: article.Code, Member: who.ID, Quantity: count})
+		body.Portions = append(body.Portions, order.MemberPortion{Code: article.Code, Member: who, Quantity: count})
 	}
 	return portionStatements(order.KindEnter, body)
 }
@@ -139,13 +139,13 @@ func (w HandOut) Statements(a *Author) ([]Statement, error) {
 	seen := map[order.MemberPortion]bool{}
 	for _, typed := range w.Portions {
 		i, err := finder.find(typed.Code)
-		who, badWho := desk.FindMember(a.State, typed.Who)
+		who, badWho := a.FindBasketOwner(o, typed.Who)
 		if err := cmp.Or(err, badWho); err != nil {
 			return nil, err
 		}
-		p := order.MemberPortion{Code: finder.articles[i].Code, Member: who.ID}
+		p := order.MemberPortion{Code: finder.articles[i].Code, Member: who}
 		if seen[p] {
-			return nil, reason.New("order/member-twice", who.ID)
+			return nil, reason.New("order/member-twice", who)
 		}
 		seen[p], p.Clear = true, strings.TrimSpace(typed.Quantity) == ""
 		if p.Quantity, err = ReadQuantity(finder.articles[i], typed.Quantity); err != nil {

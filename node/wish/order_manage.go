@@ -124,8 +124,19 @@ func (w DeliverOrder) Statements(a *Author) (all []Statement, err error) {
 	if err != nil {
 		return nil, err
 	}
-	if body.Weights, err = w.readWeights(a.State, finder); err != nil {
+	if body.Weights, err = w.readWeights(a.Desk, o, finder); err != nil {
 		return nil, err
+	}
+	for _, lot := range base.Allocate(o).Lots {
+		weighs := slices.ContainsFunc(body.Weights, func(w order.Weight) bool { return w.Article == lot.Number })
+		if weighs && !counted[lot.Number] && followsWeights(a.Desk, o.ID, lot) {
+			arrival, stated := arrivals[lot.Number]
+			if !stated {
+				arrival = order.Arrival{Article: lot.Number, Net: lot.Net}
+			}
+			arrival.Quantity = lot.Ordered // and then the new sum, if that is more
+			arrivals[lot.Number] = arrival
+		}
 	}
 	body.Arrivals = sortedArrivals(arrivals)
 	next, _, err := a.State.Orders.WithDelivery(body)
@@ -183,13 +194,15 @@ func (w DeliverOrder) readArrivals(
 	return arrivals, counted, nil
 }
 
-func (w DeliverOrder) readWeights(s *coop.State, finder *articleFinder) (weights []order.Weight, err error) {
+func (w DeliverOrder) readWeights(
+	d *desk.Desk, o order.Order, finder *articleFinder,
+) (weights []order.Weight, err error) {
 	for _, typed := range w.Weights {
 		i, err := finder.find(typed.Code)
 		if err != nil {
 			return nil, err
 		}
-		who, badWho := desk.FindMember(s, typed.Who)
+		who, badWho := d.FindBasketOwner(o, typed.Who)
 		grams, badWeight := ReadQuantity(finder.articles[i], typed.Weight)
 		if !finder.articles[i].Weighed() {
 			badWeight = reason.New("order/not-weighed", finder.articles[i].Name)
@@ -197,7 +210,7 @@ func (w DeliverOrder) readWeights(s *coop.State, finder *articleFinder) (weights
 		if err := cmp.Or(badWho, badWeight); err != nil {
 			return nil, err
 		}
-		weight := order.Weight{Article: uint32(i), Member: who.ID, Grams: grams,
+		weight := order.Weight{Article: uint32(i), Member: who, Grams: grams,
 			Clear: strings.TrimSpace(typed.Weight) == ""}
 		at, twice := slices.BinarySearchFunc(weights, weight, order.Weight.Compare)
 		if twice {

@@ -29,6 +29,8 @@ type OpenOrder struct {
 	Series     string   `json:"series,omitempty"`     // the name for standing orders; by default the supplier's
 	Pickup     string   `json:"pickup,omitempty"`     // a local time such as "2030-05-17 16:00"
 	Repeat     bool     `json:"repeat,omitempty"`     // open the next order from the catalogue every week
+	// makes it repeat after this number of weeks, on the same weekday of each "month", or on the last: "month-end"
+	Every string `json:"every,omitempty"`
 }
 
 func (w OpenOrder) Statements(a *Author) ([]Statement, error) {
@@ -41,7 +43,7 @@ func (w OpenOrder) Plan(a *Author) (all []Statement, out Stocking, err error) {
 	if err := a.checkBuyer(); err != nil {
 		return nil, out, err
 	}
-	if w.Repeat || strings.TrimSpace(w.Pickup) != "" {
+	if w.Repeat = w.Repeat || w.Every != ""; w.Repeat || strings.TrimSpace(w.Pickup) != "" {
 		if err := a.State.People.Need(member.WeeklyOrders); err != nil {
 			return nil, out, err
 		}
@@ -70,7 +72,7 @@ func (w OpenOrder) Plan(a *Author) (all []Statement, out Stocking, err error) {
 // lists returns the articles on offer by supplier, from the file or else from the catalogue.
 func (w OpenOrder) lists(a *Author) ([]supplierList, []*reason.Reason, error) {
 	if len(w.File) > 0 {
-		return w.read(a.State)
+		return w.read(a.State, a.Now)
 	}
 	if strings.TrimSpace(w.Supplier) == "" {
 		return nil, nil, reason.New("order/no-source")
@@ -154,7 +156,7 @@ func (w OpenOrder) body(a *Author, list supplierList, several bool) (b order.Ope
 				strings.Compare(text.Fold(a.Name), text.Fold(b.Name)))
 		})
 	}
-	var errs [5]error
+	var errs [6]error
 	b.Markup, errs[0] = readMarkup(w.Markup)
 	b.ClosesAt, errs[1] = readClosingTime(w.Closes, a.Now)
 	_, b.Minimum, errs[2] = ReadAmount(a.State, cmp.Or(strings.TrimSpace(w.Minimum), "0"), b.Unit)
@@ -164,6 +166,7 @@ func (w OpenOrder) body(a *Author, list supplierList, several bool) (b order.Ope
 		b.Fund, errs[3] = desk.FindAccount(a.State, cmp.Or(w.Fund, member.Treasury))
 	}
 	b.Pickup, errs[4] = readPickup(w.Pickup)
+	b.Schedule, errs[5] = a.readSchedule(w.Every, b.ClosesAt)
 	switch err := cmp.Or(errs[:]...); {
 	case err != nil:
 		return b, err

@@ -42,7 +42,12 @@ type CatalogueChange struct {
 	Same           int
 	Examples       []order.Article // a few articles of the list that are packed or taxed differently
 
-	layout string // the choices to remember, if they have changed
+	Orders  []OrderUpdate      // the open orders that follow it
+	Renamed [][2]order.Article // those of Changed that have a new name and are in use
+
+	layout string          // the choices to remember, if they have changed
+	same   map[string]bool // the keys of the codes whose articles stay the same under a new name
+	binds  bool            // whether the rules are told which those are
 }
 
 // ImportCatalogue makes the catalogue of each supplier in a price list equal to that list. It signs only the
@@ -50,6 +55,11 @@ type CatalogueChange struct {
 type ImportCatalogue struct {
 	SupplierFile
 	Keep bool `json:"keep,omitempty"` // keep the articles that the file does not have
+
+	// the supplier's open orders follow the list, except these
+	SkipOrders []string `json:"skip_orders,omitempty"`
+	// the codes of articles that only have a new name; others with a new name leave baskets and standing orders
+	Same []string `json:"same,omitempty"`
 }
 
 func (w ImportCatalogue) Statements(a *Author) ([]Statement, error) {
@@ -62,7 +72,17 @@ func (w ImportCatalogue) Plan(a *Author) (all []Statement, out Stocking, err err
 	if err := a.checkBuyer(); err != nil {
 		return nil, out, err
 	}
-	lists, err := w.readLists(a.State, &out)
+	lists, err := w.readLists(a.State, a.Now, &out)
+	if err != nil {
+		return nil, out, err
+	}
+	skip := make([]order.Order, len(w.SkipOrders))
+	for i, typed := range w.SkipOrders {
+		if skip[i], err = desk.FindOrder(a.State, typed); err != nil {
+			return nil, out, err
+		}
+	}
+	same, err := w.findSame(a.State, lists)
 	if err != nil {
 		return nil, out, err
 	}
@@ -71,7 +91,11 @@ func (w ImportCatalogue) Plan(a *Author) (all []Statement, out Stocking, err err
 			return nil, out, reason.New("supplier/unnamed", list.firstRow)
 		}
 		change := list.compare(a.State, w.Keep)
-		all, out.Catalogues = append(all, change.statements()...), append(out.Catalogues, change)
+		change.keepNames(a.State, same[list.supplier.ID]...)
+		var updates []Statement
+		change.Orders, updates = change.updateOrders(a.State, skip)
+		change.Renamed = change.renamedInUse(a.State)
+		all, out.Catalogues = slices.Concat(all, change.statements(), updates), append(out.Catalogues, change)
 	}
 	if err := checkRoom(a.State, out.Catalogues); err != nil {
 		return nil, out, err
@@ -115,7 +139,11 @@ func (list supplierList) compare(s *coop.State, keep bool) CatalogueChange {
 	}
 	for _, article := range list.articles {
 		key := order.CodeKey(article.Code)
-		switch before, ok := unmatched[key]; {
+		before, ok := unmatched[key]
+		if pricelist.Abbreviates(before.Measure, article.Measure) { // another measure would end standing orders
+			article.Measure = before.Measure
+		}
+		switch {
 		case !ok:
 			c.Added = append(c.Added, article)
 		case before == article:
@@ -147,6 +175,33 @@ func pickExamples(articles []order.Article) (some []order.Article) {
 	return some
 }
 
+// findSame returns the codes of the articles that w.Same names, by supplier.
+func (w ImportCatalogue) findSame(s *coop.State, lists []supplierList) (map[record.ID][]string, error) {
+	same := map[record.ID][]string{}
+	for _, typed := range w.Same {
+		var unknown error
+		found := false
+		for _, list := range lists {
+			article, err := FindInCatalogue(s, list.supplier, typed)
+			if unknown = cmp.Or(unknown, err); err == nil {
+				same[list.supplier.ID], found = append(same[list.supplier.ID], article.Code), true
+			}
+		}
+		if !found && unknown != nil {
+			return nil, unknown
+		}
+	}
+	return same, nil
+}
+
+// keepNames notes the codes of articles that stay the same under a new name.
+func (c *CatalogueChange) keepNames(s *coop.State, codes ...string) {
+	c.same, c.binds = map[string]bool{}, s.People.Has(member.OrderSeries)
+	for _, code := range codes {
+		c.same[order.CodeKey(text.Line(code))] = true
+	}
+}
+
 // statements returns the records that make the change. Removals come first, to make room for additions.
 func (c CatalogueChange) statements() (all []Statement) {
 	if c.New {
@@ -168,8 +223,21 @@ func (c CatalogueChange) statements() (all []Statement) {
 	for _, run := range splitForBodies(codes, func(code string) int { return len(record.Marshal(code)) }) {
 		add(order.CatalogueBody{Remove: run})
 	}
-	for _, run := range splitForBodies(put, fieldsSize) {
-		add(order.CatalogueBody{Put: run})
+	isSame := func(a order.Article) bool { return c.binds && len(c.same) > 0 && c.same[order.CodeKey(a.Code)] }
+	size := func(a order.Article) int {
+		if isSame(a) {
+			return fieldsSize(a) + len(record.Marshal(a.Code))
+		}
+		return fieldsSize(a)
+	}
+	for _, run := range splitForBodies(put, size) {
+		b := order.CatalogueBody{Put: run}
+		for _, a := range run {
+			if isSame(a) {
+				b.Same = append(b.Same, a.Code)
+			}
+		}
+		add(b)
 	}
 	add(order.CatalogueBody{Layout: c.layout})
 	return all

@@ -2,6 +2,7 @@ package wish
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"coop/crdt/coop"
@@ -42,7 +43,7 @@ func (w AddCatalogueArticle) Statements(a *Author) ([]Statement, error) {
 	return w.save(a.State, supplier, order.Article{Per: 1, Case: 1, Step: 1})
 }
 
-// EditCatalogueArticle changes an article of a supplier's catalogue. Orders that have a copy of it keep that.
+// EditCatalogueArticle changes an article of a supplier's catalogue. Open orders follow it.
 type EditCatalogueArticle struct {
 	Supplier string `json:"supplier"`
 	Article  string `json:"article"` // its code or name
@@ -61,7 +62,7 @@ func (w EditCatalogueArticle) Statements(a *Author) ([]Statement, error) {
 	return w.save(a.State, supplier, before)
 }
 
-// RemoveCatalogueArticles removes articles from a supplier's catalogue. Orders that have a copy of them keep that.
+// RemoveCatalogueArticles removes articles from a supplier's catalogue. Open orders follow it.
 type RemoveCatalogueArticles struct {
 	Supplier string   `json:"supplier"`
 	Articles []string `json:"articles"` // their codes or names
@@ -83,7 +84,8 @@ func (w RemoveCatalogueArticles) Statements(a *Author) ([]Statement, error) {
 		}
 		change.Removed = append(change.Removed, article)
 	}
-	return change.statements(), nil
+	_, updates := change.updateOrders(a.State, nil)
+	return append(change.statements(), updates...), nil
 }
 
 func (a *Author) supplierToEdit(typed string) (order.Supplier, error) {
@@ -137,11 +139,27 @@ func (f CatalogueFields) save(s *coop.State, supplier order.Supplier, before ord
 	case after == before:
 		return nil, reason.New("supplier/unchanged", after.Name)
 	}
-	body := order.CatalogueBody{Supplier: supplier.ID, Put: []order.Article{after}}
+	change := CatalogueChange{Supplier: supplier, Added: []order.Article{after}}
+	body := order.CatalogueBody{Supplier: supplier.ID, Put: change.Added}
+	var moved []Statement
 	if before.Code != "" && before.Code != after.Code {
 		body.Remove = []string{before.Code}
 	}
-	return fieldStatement(order.KindCatalogue, body), nil
+	switch details := s.Orders.DetailsOf(supplier.ID, before); {
+	case before.Code == "":
+	case order.CodeKey(before.Code) == order.CodeKey(after.Code):
+		change.Added, change.Changed = nil, [][2]order.Article{{before, after}}
+		if change.keepNames(s, after.Code); change.binds && before.Name != after.Name {
+			body.Same = []string{after.Code}
+		}
+	case len(details.Names) > 0:
+		moved = detailsStatement(supplier.ID, after, details)
+		fallthrough
+	default: // an order that has the old code keeps it, with its baskets
+		change.Added = nil
+	}
+	_, updates := change.updateOrders(s, nil)
+	return slices.Concat(fieldStatement(order.KindCatalogue, body), moved, updates), nil
 }
 
 // apply returns a with the fields that are present.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 	"unicode"
 
 	"coop/crdt/coop"
@@ -60,9 +61,9 @@ func defaultPriceUnit(s *coop.State, supplier string) string {
 
 // read returns the articles of the file by supplier, and notes on what was skipped or guessed. It checks that the
 // catalogues have room for them besides what they hold.
-func (f SupplierFile) read(s *coop.State) (lists []supplierList, notes []*reason.Reason, err error) {
+func (f SupplierFile) read(s *coop.State, now time.Time) (lists []supplierList, notes []*reason.Reason, err error) {
 	var report Stocking
-	if lists, err = f.readLists(s, &report); err != nil {
+	if lists, err = f.readLists(s, now, &report); err != nil {
 		return nil, nil, err
 	}
 	var changes []CatalogueChange
@@ -75,14 +76,15 @@ func (f SupplierFile) read(s *coop.State) (lists []supplierList, notes []*reason
 }
 
 // readLists returns the articles of the file by supplier. It sets the file and the notes of the report.
-func (f SupplierFile) readLists(s *coop.State, report *Stocking) (lists []supplierList, err error) {
+func (f SupplierFile) readLists(s *coop.State, now time.Time, report *Stocking) (lists []supplierList, err error) {
 	f.Unit = cmp.Or(f.Unit, defaultPriceUnit(s, f.Supplier))
 	// Older rules cannot remember an answer, and scripts for them must keep working without one.
 	remembers := s.People.Has(member.CatalogueOrders)
-	ctx := pricelist.Context{Scales: map[string]int{}, Assume: !remembers, Layout: func(sender string) string {
+	ctx := pricelist.Context{Scales: map[string]int{}, Assume: !remembers, Now: now}
+	ctx.Layout = func(sender string) string {
 		known, _ := desk.FindSupplier(s, cmp.Or(text.Line(f.Supplier), sender))
 		return s.Orders.LayoutOf(known.ID)
-	}}
+	}
 	for _, code := range desk.Units(s) {
 		unit, _ := desk.FindUnit(s, code)
 		ctx.Scales[code] = int(unit.Scale)

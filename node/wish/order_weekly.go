@@ -23,7 +23,9 @@ type EditOrder struct {
 	Closes  *string `json:"closes,omitempty"`  // a local time such as "2030-05-14 18:00"; only while the order is open
 	Pickup  *string `json:"pickup,omitempty"`  // a local time such as "2030-05-17 16:00"
 	Minimum *string `json:"minimum,omitempty"` // the least net value
-	Repeat  *bool   `json:"repeat,omitempty"`  // whether another order follows a week later
+	Repeat  *bool   `json:"repeat,omitempty"`  // whether another order follows
+	Every   *string `json:"every,omitempty"`   // see [OpenOrder]
+	Once    bool    `json:"once,omitempty"`    // later orders of the series keep the earlier terms
 }
 
 func (w EditOrder) Statements(a *Author) ([]Statement, error) {
@@ -33,7 +35,7 @@ func (w EditOrder) Statements(a *Author) ([]Statement, error) {
 	}
 	plan := a.State.Orders.PlanOf(o.ID)
 	before := order.EditBody{Title: o.Title, Note: o.Note, ClosesAt: o.ClosesAt, Pickup: plan.Pickup,
-		Minimum: o.Minimum, Repeat: plan.Repeat}
+		Minimum: o.Minimum, Repeat: plan.Repeat, Schedule: a.State.Orders.ScheduleOf(o.ID)}
 	after, err := w.applyTo(a, before, o.Unit)
 	if err != nil {
 		return nil, err
@@ -45,9 +47,15 @@ func (w EditOrder) Statements(a *Author) ([]Statement, error) {
 	noteChange(&b, order.TermPickup, &b.Pickup, before.Pickup, after.Pickup)
 	noteChange(&b, order.TermMinimum, &b.Minimum, before.Minimum, after.Minimum)
 	noteChange(&b, order.TermRepeat, &b.Repeat, before.Repeat, after.Repeat)
+	noteChange(&b, order.TermSchedule, &b.Schedule, before.Schedule, after.Schedule)
+	if b.Once = w.Once && plan.Repeat; b.Once {
+		if err := a.State.People.Need(member.OrderSeries); err != nil {
+			return nil, err
+		}
+	}
 	changes := func(terms order.Term) bool { return b.Changed&terms != 0 }
 	switch {
-	case w.Repeat != nil && plan.Next != (record.ID{}):
+	case (w.Repeat != nil || w.Every != nil) && plan.Next != (record.ID{}):
 		return nil, reason.New("order/continued", o.Title, plan.Next)
 	case b.Changed == 0:
 		return nil, reason.New("order/unchanged")
@@ -70,7 +78,7 @@ func (w EditOrder) Statements(a *Author) ([]Statement, error) {
 
 // applyTo returns terms with the values that w gives.
 func (w EditOrder) applyTo(a *Author, terms order.EditBody, unit string) (order.EditBody, error) {
-	var errs [3]error
+	var errs [4]error
 	setLineIfGiven(&terms.Title, w.Title)
 	setLineIfGiven(&terms.Note, w.Note)
 	if w.Closes != nil {
@@ -81,6 +89,10 @@ func (w EditOrder) applyTo(a *Author, terms order.EditBody, unit string) (order.
 	}
 	if w.Minimum != nil {
 		_, terms.Minimum, errs[2] = ReadAmount(a.State, cmp.Or(strings.TrimSpace(*w.Minimum), "0"), unit)
+	}
+	if w.Every != nil {
+		terms.Repeat = true
+		terms.Schedule, errs[3] = a.readSchedule(*w.Every, terms.ClosesAt)
 	}
 	setIfGiven(&terms.Repeat, w.Repeat)
 	return terms, cmp.Or(errs[:]...)
@@ -157,7 +169,7 @@ func (w OpenNextOrder) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
-	switch next, ok := a.State.NextOrder(o, a.Now.Local()); {
+	switch next, ok := a.State.NextOrder(o, a.SeriesNow()); {
 	case a.State.Orders.PlanOf(o.ID).Next != (record.ID{}):
 		return nil, reason.New("order/continued", o.Title, a.State.Orders.PlanOf(o.ID).Next)
 	case !ok:

@@ -54,7 +54,7 @@ func (w OpenSale) Statements(a *Author) ([]Statement, error) {
 	if err := cmp.Or(a.State.People.Need(member.Storefront), err); err != nil {
 		return nil, err
 	}
-	b := sale.OpenBody{Unit: q.Unit, Amount: q.Total}
+	b := q.Body(a.State.People, record.ID{})
 	if w.Source == "" {
 		rand.Read(b.Source[:])
 	} else if b.Source, err = record.ParseID(w.Source); err != nil {
@@ -64,9 +64,6 @@ func (w OpenSale) Statements(a *Author) ([]Statement, error) {
 		_, b.Amount, err = ReadAmount(a.State, w.Amount, q.Unit)
 	} else if !q.Priced {
 		err = reason.New("sale/no-price")
-	}
-	for _, l := range q.Lines {
-		b.Lines = append(b.Lines, l.Goods())
 	}
 	return fieldStatement(sale.KindOpen, b), err
 }
@@ -107,9 +104,50 @@ type PaySale struct {
 }
 
 func (w PaySale) Statements(a *Author) ([]Statement, error) {
-	x, err := desk.FindSale(a.State, w.Sale)
+	entry, err := w.entry(a)
 	if err != nil {
 		return nil, err
+	}
+	return entry.Statements(a)
+}
+
+// PaySales is [PaySale] for all that is due on several sales, such as the cash of a pickup day. It also records that
+// their customers have the goods.
+type PaySales struct {
+	Sales   []string `json:"sales"`
+	Account string   `json:"account,omitempty"` // defaults to the only cash box, or the only account
+}
+
+func (w PaySales) Statements(a *Author) (all []Statement, err error) {
+	if len(w.Sales) == 0 {
+		return nil, reason.New("sale/none-chosen")
+	}
+	paid := map[record.ID]bool{}
+	var taken []bank.Key
+	for _, typed := range w.Sales {
+		x, _ := desk.FindSale(a.State, typed) // the entry reports an unknown one
+		entry, err := PaySale{Sale: typed, Account: w.Account}.entry(a)
+		if err != nil {
+			return nil, err
+		} else if paid[x.ID] {
+			continue
+		}
+		line, k, err := entry.statementsAfter(a, taken)
+		if err != nil {
+			return nil, err
+		}
+		all, taken, paid[x.ID] = append(all, line...), append(taken, k), true
+		if x.Status == sale.Open && x.MayManage(a.State.People, a.Me) {
+			all = append(all, fieldStatement(sale.KindClose, sale.CloseBody{Sale: x.ID})...)
+		}
+	}
+	return all, nil
+}
+
+func (w PaySale) entry(a *Author) (EnterBankLine, error) {
+	x, err := desk.FindSale(a.State, w.Sale)
+	if err != nil {
+		return EnterBankLine{}, err
 	}
 	if strings.TrimSpace(w.Amount) == "" {
 		due := x.Due()
@@ -117,7 +155,7 @@ func (w PaySale) Statements(a *Author) ([]Statement, error) {
 			due -= k.Amount
 		}
 		if due == 0 || due < 0 != w.Refund {
-			return nil, reason.New("sale/nothing-due")
+			return EnterBankLine{}, reason.New("sale/nothing-due")
 		}
 		unit, _ := a.State.People.Unit(x.Unit)
 		w.Amount = ledger.FormatAmount(max(due, -due), unit)
@@ -130,7 +168,7 @@ func (w PaySale) Statements(a *Author) ([]Statement, error) {
 	}
 	return EnterBankLine{
 		Account: w.Account, Amount: w.Amount, Out: w.Refund, Day: w.Date, EntryPurpose: EntryPurpose{Sale: w.Sale},
-	}.Statements(a)
+	}, nil
 }
 
 // saleSide returns the side s of the line k after it is assigned to a sale.

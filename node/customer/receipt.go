@@ -1,0 +1,102 @@
+package customer
+
+import (
+	"bytes"
+	"crypto/aes"
+	"crypto/cipher"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"slices"
+	"time"
+
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+// The host keeps a receipt with each request, encrypted under a key that only the customer's link and the sellers have.
+
+// A Receipt is one request as its customer may see it again. It lacks their contact.
+type Receipt struct {
+	desk.Request
+	Refused   bool // whether a seller declined it, or nobody answered in time
+	Cancelled bool // whether the customer has asked to cancel it
+}
+
+func derive(label, key string) []byte {
+	sum := sha256.Sum256([]byte("coop/1 receipt " + label + "\x00" + key))
+	return sum[:]
+}
+
+func receiptCipher(key string) cipher.AEAD {
+	block, _ := aes.NewCipher(derive("key", key))  // the length is valid
+	aead, _ := cipher.NewGCMWithRandomNonce(block) // as is the block size
+	return aead
+}
+
+// addReceipt stores r in e for whoever has its key.
+func (e *Envelope) addReceipt(r desk.Request) {
+	key := r.Receipt
+	r.Customer.Contact, r.Receipt = "", ""
+	e.Finder, e.Receipt = derive("finder", key), receiptCipher(key).Seal(nil, nil, encode(r), e.ID[:])
+}
+
+// Receipts returns the parts of the order that has a key.
+func (m *Mailbox) Receipts(key string) (all []Receipt) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	finder := derive("finder", key)
+	for _, e := range m.all {
+		if !bytes.Equal(e.Finder, finder) {
+			continue
+		}
+		r := Receipt{Refused: e.Declined || e.Lapsed, Cancelled: e.Cancelled}
+		plain, err := receiptCipher(key).Open(nil, nil, e.Receipt, e.ID[:])
+		if err == nil && json.Unmarshal(plain, &r.Request) == nil {
+			all = append(all, r)
+		}
+	}
+	slices.SortFunc(all, func(a, b Receipt) int { return a.ID.Compare(b.ID) })
+	return all
+}
+
+// Cancel withdraws a request, and asks its sellers to cancel its sale. They are asked even if none has answered,
+// because one may have accepted it offline.
+func (m *Mailbox) Cancel(r Receipt, now time.Time) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	i := slices.IndexFunc(m.all, func(e Envelope) bool { return e.ID == r.ID })
+	if i < 0 || m.all[i].Cancelled {
+		return nil
+	}
+	original, id := m.all[i], record.ID{}
+	rand.Read(id[:])
+	e := Envelope{ID: id, Seller: original.Seller, Readers: original.Readers, Received: now, Cancels: r.ID}
+	sealed, err := encrypt(desk.Request{ID: id, Received: now, Customer: r.Customer, Cancels: r.ID}, e.Readers)
+	if err != nil {
+		return err
+	}
+	e.Sealed, original.Cancelled, original.Sealed = sealed, true, nil
+	if err := errors.Join(m.folder.write(id, e), m.folder.write(r.ID, original)); err != nil {
+		return err
+	}
+	m.all[i] = original
+	m.all = append(m.all, e)
+	return nil
+}
+
+// Wanted returns the quantities in the unanswered requests, by product.
+func (m *Mailbox) Wanted() map[string]int64 {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	all := map[string]int64{}
+	for _, e := range m.all {
+		for product, n := range e.Wanted {
+			if e.Sealed != nil {
+				all[product] += n
+			}
+		}
+	}
+	return all
+}

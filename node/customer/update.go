@@ -1,0 +1,76 @@
+package customer
+
+import (
+	"coop/crdt/coop"
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+// maxUpdates is how many emails can follow the first answer to a request.
+const maxUpdates = 5
+
+// An Update asks the host to tell a customer that their sale has changed. The host words it from its own records.
+type Update struct {
+	ID       record.ID `json:"id"`    // of the request
+	Stage    string    `json:"stage"` // see [desk.SaleStage]
+	To       string    `json:"to"`
+	Language string    `json:"language"`
+	Receipt  string    `json:"receipt"` // its key
+}
+
+// The results of an [Update]. A host of release 0.4 gives none.
+const (
+	updateEmailed = "emailed"
+	updateLater   = "later" // the host does not have that stage yet
+)
+
+// WordUpdatesWith sets how the host words an update. word returns false if its records show another stage.
+func (m *Mailbox) WordUpdatesWith(word func(Update) (Letter, bool)) { m.word = word }
+
+// nextUpdate returns a change of a committed sale of which its customer has not been told, or nil.
+func (b *Book) nextUpdate(s *coop.State) *Update {
+	for _, r := range b.All() {
+		stage := desk.SaleStage(s.Minuted, r.ID)
+		if r.Reply.State == desk.ReplyEmailed && r.Reply.Stage != "" && stage != "" && stage != r.Reply.Stage {
+			return &Update{r.ID, stage, r.Customer.Contact, r.Language, r.Receipt}
+		}
+	}
+	return nil
+}
+
+// noteUpdate leaves it to the seller to write if the host did not.
+func (b *Book) noteUpdate(u Update, result string) error {
+	e, ok := b.entries[u.ID]
+	if !ok || result == updateLater {
+		return nil
+	}
+	if e.Reply.Stage = u.Stage; result != updateEmailed {
+		e.Reply.State = desk.ReplyManual
+	}
+	return b.put(e)
+}
+
+// sendUpdate emails a change, only to a customer whose first answer was emailed.
+func (m *Mailbox) sendUpdate(from record.Key, u Update) (result string, err error) {
+	m.sending.Lock()
+	defer m.sending.Unlock()
+	if m.word == nil {
+		return "", nil
+	}
+	l, current := m.word(u)
+	if !current {
+		return updateLater, nil
+	}
+	allowed := false
+	err = m.update(u.ID, from, func(e *Envelope) {
+		if e.Told == u.Stage {
+			result = updateEmailed
+		} else if allowed = e.Emailed && e.Updates < maxUpdates; allowed {
+			e.Updates++
+		}
+	})
+	if err != nil || !allowed || !m.send(l) {
+		return result, err
+	}
+	return updateEmailed, m.update(u.ID, from, func(e *Envelope) { e.Told = u.Stage })
+}

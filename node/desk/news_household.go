@@ -1,0 +1,46 @@
+package desk
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/member"
+	"coop/crdt/record"
+)
+
+// maxHouseholds is of how many shared accounts a user gets the notifications.
+const maxHouseholds = 2
+
+// households returns the views of the members who share their account with the user without a limit.
+func (d *Desk) households() (all []*Desk) {
+	if d.own != nil || !d.State.People.Has(member.Helpers) {
+		return nil
+	}
+	for _, owner := range d.Helped() {
+		if a, _ := d.State.People.AuthorizationOf(d.Me, owner.ID); a.Terms.Unlimited && len(all) < maxHouseholds {
+			all = append(all, d.as(owner))
+		}
+	}
+	return all
+}
+
+// withHouseholds adds to the user's notifications those about the accounts that they share, which others has. It
+// leaves out what the user did, and what they are told anyway.
+func (d *Desk) withHouseholds(own, others []News) []News {
+	type event struct {
+		id   record.ID
+		code string
+	}
+	told := map[event]bool{}
+	for _, n := range own {
+		told[event{n.ID, n.What.Code}] = true
+	}
+	for _, n := range others {
+		helper, _ := d.State.People.Acted.Get(n.ID)
+		if e := (event{n.ID, n.What.Code}); n.Why == WhyAccount && n.by != d.Me.ID && helper != d.Me.ID && !told[e] {
+			own, told[e] = append(own, n), true
+		}
+	}
+	slices.SortStableFunc(own, func(a, b News) int { return cmp.Compare(b.Place, a.Place) })
+	return own
+}

@@ -1,0 +1,103 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"coop/crdt/coop"
+	"coop/crdt/member"
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// DescribeArticle gives an article or a shelf item a photo, a description or a limit, which imports do not change.
+// What is omitted stays, and what is empty is removed.
+type DescribeArticle struct {
+	Supplier    string  `json:"supplier,omitempty"` // empty for the shelf
+	Article     string  `json:"article"`            // its code or name
+	Description *string `json:"description,omitempty"`
+	Photo       *string `json:"photo,omitempty"` // the name of an added photo
+	// the most that one order buys, with the earliest baskets served first; on the shelf, the most for one customer
+	Limit *string `json:"limit,omitempty"`
+}
+
+// Find returns the article, and its supplier or zero.
+func (w DescribeArticle) Find(s *coop.State) (record.ID, order.Article, error) {
+	if err := s.People.Need(member.OrderSeries); err != nil {
+		return record.ID{}, order.Article{}, err
+	}
+	if w.Supplier == "" {
+		item, err := desk.FindItem(s, w.Article)
+		return record.ID{}, item.Article(), err
+	}
+	supplier, err := desk.FindSupplier(s, w.Supplier)
+	if err != nil {
+		return record.ID{}, order.Article{}, err
+	}
+	a, err := FindInCatalogue(s, supplier, w.Article)
+	return supplier.ID, a, err
+}
+
+func (w DescribeArticle) Statements(a *Author) ([]Statement, error) {
+	supplier, article, err := w.Find(a.State)
+	if err := cmp.Or(a.checkBuyer(), err); err != nil {
+		return nil, err
+	}
+	was := a.State.Orders.DetailsOf(supplier, article)
+	is := was
+	if w.Description != nil {
+		is.Description = strings.TrimSpace(text.Lines(*w.Description))
+		if n := len(is.Description); n > order.MaxDescriptionLen {
+			return nil, reason.New("order/long-field", "description", n, order.MaxDescriptionLen)
+		}
+	}
+	if w.Photo != nil {
+		if is.Photos, err = a.readPhotos(new(slices.DeleteFunc([]string{*w.Photo}, isBlank)), was.Photos); err != nil {
+			return nil, err
+		}
+	}
+	if w.Limit != nil {
+		if is.Limit, err = ReadQuantity(article, *w.Limit); err != nil {
+			return nil, reason.New("supplier/field", "limit", err)
+		} else if is.Limit > 0 && is.Limit < article.Case {
+			return nil, reason.New("supplier/field", "limit", reason.New("order/limit-case", article.Name))
+		}
+	}
+	if is.Description == was.Description && is.Limit == was.Limit && slices.Equal(is.Photos, was.Photos) {
+		return nil, reason.New("document/nothing-changed")
+	}
+	return detailsStatement(supplier, article, is), nil
+}
+
+func isBlank(s string) bool { return strings.TrimSpace(s) == "" }
+
+func detailsStatement(supplier record.ID, a order.Article, d order.Details) []Statement {
+	b := order.DetailsBody{Supplier: supplier, Code: a.Code, Name: order.NameKey(a.Name), Description: d.Description,
+		Limit: d.Limit}
+	for _, photo := range d.Photos {
+		b.Photo = photo.String()
+	}
+	return fieldStatement(order.KindDetails, b)
+}
+
+// SetOwnGoods says whether a supplier stands for the co-op itself, such as its bakery. Orders that are settled from
+// then on owe it nothing.
+type SetOwnGoods struct {
+	Supplier string `json:"supplier"`
+	Own      bool   `json:"own"`
+}
+
+func (w SetOwnGoods) Statements(a *Author) ([]Statement, error) {
+	supplier, err := a.supplierToEdit(w.Supplier)
+	if err := cmp.Or(a.State.People.Need(member.OrderSeries), err); err != nil {
+		return nil, err
+	}
+	if a.State.Orders.IsOwn(supplier.ID) == w.Own {
+		return nil, reason.New("document/nothing-changed")
+	}
+	return fieldStatement(order.KindOwn, order.OwnBody{Supplier: supplier.ID, Own: w.Own}), nil
+}

@@ -1,0 +1,77 @@
+package wish
+
+import (
+	"slices"
+
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+// A quantity is doubted if it is at least this large, and more than a few cases.
+const (
+	doubtedGrams  = 30 * order.Kilogram
+	doubtedPieces = 100
+	doubtedCases  = 4
+	// A portion is doubted if it weighs this many times what was ordered.
+	doubtedFactor = 3
+)
+
+// Doubts returns a question about each new quantity that is probably mistyped, such as 500 for 500 g.
+func (b BasketDraft) Doubts() (all []*reason.Reason) {
+	for _, l := range b.touched {
+		i := slices.IndexFunc(b.articles, func(a order.Article) bool { return a.Code == l.Code })
+		a, n, cost := b.articles[i], l.Count+l.Tolerance, reason.Amount{N: l.Estimate, Unit: b.Order.Unit}
+		switch {
+		case n <= doubtedCases*a.Case:
+		case a.Weighed() && n >= doubtedGrams:
+			all = append(all, reason.New("order/doubt-kg", n/order.Kilogram, a.Name, cost))
+		case !a.Weighed() && n >= doubtedPieces:
+			all = append(all, reason.New("order/doubt-pieces", n, a.Name, cost))
+		}
+	}
+	return all
+}
+
+// Doubts returns a question about each weight that is far above what was ordered. It has none if w is invalid.
+func (w DeliverOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
+	o, finder, err := orderIn(d.State, w.Order, order.Closed, order.Delivered)
+	if err != nil {
+		return nil
+	}
+	weights, _ := w.readWeights(d, o, finder)
+	lots := d.State.Orders.Demand(o).Lots
+	for _, weight := range weights {
+		for _, c := range lots[weight.Article].Claims {
+			ordered, known := c.Count+c.Tolerance, c.Weighed && c.Quantity == weight.Grams
+			if c.Member == weight.Member && ordered > 0 && weight.Grams > doubtedFactor*ordered && !known {
+				all = append(all, reason.New("order/doubt-weight", lots[weight.Article].Name, weight.Grams, ordered))
+			}
+		}
+	}
+	return all
+}
+
+// maxDeliveriesRead is how many of the latest delivery records are searched for the source of a quantity.
+const maxDeliveriesRead = 500
+
+// followsWeights reports whether the delivered quantity of an article is only the sum of its portions' weights. Such
+// a quantity is signed in one record with those weights, and must come down again if they are corrected.
+func followsWeights(d *desk.Desk, id record.ID, lot order.Lot) bool {
+	if lot.Surplus != 0 || lot.Delivered <= lot.Ordered {
+		return false
+	}
+	refs := d.Coop.History().OfKind(order.KindDeliver)
+	for _, ref := range slices.Backward(refs[max(0, len(refs)-maxDeliveriesRead):]) {
+		r := d.Coop.Record(ref)
+		var b order.DeliverBody
+		if d.State.People.DecodeBody(r, &b) != nil || b.Order != id || d.State.Acts.Problems.Has(r.ID) {
+			continue
+		}
+		if slices.ContainsFunc(b.Arrivals, func(a order.Arrival) bool { return a.Article == lot.Number }) {
+			return slices.ContainsFunc(b.Weights, func(w order.Weight) bool { return w.Article == lot.Number })
+		}
+	}
+	return false
+}

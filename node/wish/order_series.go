@@ -1,0 +1,113 @@
+package wish
+
+import (
+	"cmp"
+	"strings"
+	"time"
+
+	"coop/crdt/member"
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/text"
+	"coop/internal/parse"
+	"coop/node/desk"
+)
+
+// readSchedule parses a number of weeks, "month" or "month-end". The last two keep the weekday of the deadline.
+func (a *Author) readSchedule(typed string, closes int64) (s order.Schedule, err error) {
+	typed = strings.ToLower(strings.TrimSpace(typed))
+	weeks, ok := parse.Int[uint32](cmp.Or(typed, "1"))
+	switch {
+	case typed == "month":
+		s.InMonth = uint32(time.UnixMilli(closes).In(a.SeriesNow().Location()).Day()+6) / 7
+	case typed == "month-end":
+		s.InMonth = order.LastInMonth
+	case !ok || weeks < 1 || weeks > order.MaxWeeksApart:
+		return s, reason.New("order/every", typed, order.MaxWeeksApart)
+	case weeks == 1:
+		return s, nil
+	default:
+		s.Weeks = weeks
+	}
+	return s, a.State.People.Need(member.OrderSeries)
+}
+
+// PauseStanding pauses the user's standing order for the orders that are collected before a day. It also removes the
+// baskets that it has placed in such orders, while they are open and unchanged.
+type PauseStanding struct {
+	Order string `json:"order"`           // any order of the series
+	Until string `json:"until,omitempty"` // the day from which it fills baskets again; empty resumes it now
+}
+
+func (w PauseStanding) Statements(a *Author) ([]Statement, error) {
+	o, err := desk.FindOrder(a.State, w.Order)
+	if err := cmp.Or(a.State.People.Need(member.OrderSeries), err); err != nil {
+		return nil, err
+	}
+	b := order.PauseBody{Series: o.Series, Unit: o.Unit}
+	if typed := strings.TrimSpace(w.Until); typed != "" {
+		day, err := parse.Day(typed)
+		if err != nil {
+			return nil, parse.Or(err, reason.New("order/pause-day", typed))
+		} else if !day.After(a.Now) {
+			return nil, reason.New("order/pause-day", typed)
+		}
+		b.Until = day.UnixMilli()
+	}
+	if o.Series == "" {
+		return nil, reason.New("order/no-series", o.Title)
+	}
+	all := fieldStatement(order.KindPause, b)
+	for open := range a.State.Orders.Active() {
+		basket, _ := a.State.Orders.Baskets.Get(order.Key{In: open.ID, Of: a.Me.ID})
+		inTime := open.Status == order.Open && (open.ClosesAt == 0 || open.ClosesAt > a.Now.UnixMilli())
+		if basket.Standing && inTime && open.Unit == o.Unit && text.Same(open.Series, o.Series) &&
+			a.State.Orders.CollectedAt(open) < b.Until {
+			all = append(all, fieldStatement(order.KindLines, order.LinesBody{Order: open.ID, Replace: true})...)
+		}
+	}
+	return all, nil
+}
+
+// ReturnEmpties refunds the deposit of containers that a member brings back, whichever orders they came from.
+type ReturnEmpties struct {
+	Who   string        `json:"who"`
+	Lines []EnteredLine `json:"lines"` // each names its article by code or by name
+}
+
+func (w ReturnEmpties) Statements(a *Author) (all []Statement, err error) {
+	who, err := desk.FindMember(a.State, w.Who)
+	if err := cmp.Or(a.State.People.Need(member.OrderCorrections), a.checkBuyer(), err); err != nil {
+		return nil, err
+	}
+	out := a.EmptiesOf(who.ID)
+	for _, l := range w.Lines {
+		typed := text.Line(l.Code)
+		count, err := ReadQuantity(order.Article{Name: typed, Per: 1}, l.Count)
+		if err != nil {
+			return nil, err
+		}
+		left := count
+		for i, e := range out {
+			n := min(left, e.Left())
+			if n == 0 || !text.Same(e.Article.Name, typed) && !text.Same(e.Article.Code, typed) {
+				continue
+			}
+			all = append(all, fieldStatement(order.KindCredit, order.CreditBody{
+				Order: e.Order.ID, Article: e.Item.Article, Code: e.Article.Code, Member: who.ID, Count: n,
+				Empties: true, Refunded: e.Item.Refunded,
+			})...)
+			if out[i].Item, err = e.Item.Refund(e.Article, n, true); err != nil {
+				return nil, err
+			}
+			left -= n
+		}
+		if left > 0 {
+			return nil, reason.New("order/empties-count", who.ID, count-left, typed)
+		}
+	}
+	if all == nil {
+		return nil, reason.New("order/nothing-changed")
+	}
+	return all, nil
+}

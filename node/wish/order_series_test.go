@@ -1,0 +1,128 @@
+package wish_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/crdt/reason"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+// wantDemand compares the name, net price and count of each article that somebody wants in the newest order.
+func wantDemand(t *testing.T, h *nodetest.House, want string) {
+	t.Helper()
+	var got []string
+	for _, lot := range h.See().State.Orders.Demand(newestOrder(h)).Lots {
+		if lot.Count > 0 {
+			got = append(got, fmt.Sprint(lot.Name, " ", lot.Net, "×", lot.Count))
+		}
+	}
+	if strings.Join(got, ", ") != want {
+		t.Errorf("the order has %q, want %q", got, want)
+	}
+}
+
+func euroList(list string) wish.SupplierFile {
+	f := millFile("Mill", list)
+	f.Unit = "euro"
+	return f
+}
+
+func fillBasket(h *nodetest.House, id string, codes ...string) {
+	w := wish.FillBasket{Order: id}
+	for _, code := range codes {
+		w.Lines = append(w.Lines, wish.BasketLine{Code: code, Count: "2"})
+	}
+	h.Does(w)
+}
+
+func TestOpenOrderFollowsPriceList(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, true)
+	list := func(rows string) wish.SupplierFile { return euroList("code,name,price\n" + rows) }
+	id := ana.Does(wish.OpenOrder{SupplierFile: list("a,Apples,1\nb,Beans,1\nc,Carrots,1\nd,Dates,1\ne,Eggs,1\n")}).String()
+	fillBasket(ana, id, "a", "b", "c", "d", "e")
+	ana.Does(wish.ChangeOrderPrices{Order: id, Prices: []wish.ArticlePrice{{Code: "b", Net: "0.50"}}})
+	ana.Does(wish.ImportCatalogue{Same: []string{"D"},
+		SupplierFile: list("a,Apples,0.90\nb,Beans,1.10\nd,Medjool dates,1\ne,Endive,1\n")})
+	wantDemand(t, ana, "Apples 90×2, Beans 50×2, Medjool dates 100×2")
+	ana.Does(wish.ImportCatalogue{SupplierFile: list("a,Apples,0.70\n"), Keep: true, SkipOrders: []string{id}})
+	wantDemand(t, ana, "Apples 90×2, Beans 50×2, Medjool dates 100×2")
+}
+
+func TestDetailsSurviveImports(t *testing.T) {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
+	ana.Does(wish.ImportCatalogue{SupplierFile: millFile("Mill", weeklyList)})
+	w := wish.DescribeArticle{Supplier: "Mill", Article: "flour", Description: new("Stone-ground")}
+	ana.Does(w)
+	for _, c := range [][2]string{{"Flour", "Stone-ground"}, {"Peanuts", ""}} {
+		ana.Does(wish.ImportCatalogue{SupplierFile: euroList("code,name,price\nflour," + c[0] + ",2\n")})
+		supplier, article, err := w.Find(ana.See().State)
+		if got := ana.See().State.Orders.DetailsOf(supplier, article).Description; err != nil || got != c[1] {
+			t.Errorf("%s is described as %q: %v", c[0], got, err)
+		}
+	}
+}
+
+func TestPauseRemovesAndSkipsBaskets(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, true)
+	id := ana.Does(weeklyOrder(ana)).String()
+	fillBasket(ana, id, "flour")
+	ana.Does(wish.RepeatBasket{Order: id})
+	next := func(want string) {
+		t.Helper()
+		id = ana.Does(wish.OpenNextOrder{Order: id}).String()
+		wantDemand(t, ana, want)
+	}
+	next("Flour 150×2")
+	ana.Refuses(wish.PauseStanding{Order: id, Until: "2020-01-01"}, "order/pause-day")
+	ana.Does(wish.PauseStanding{Order: id, Until: ana.Now().AddDate(0, 0, 21).Format(time.DateOnly)})
+	wantDemand(t, ana, "")
+	next("")
+	next("Flour 150×2")
+}
+
+func TestEmptiesComeBackInAnyWeek(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, true)
+	for range 2 {
+		id := ana.Does(wish.OpenOrder{SupplierFile: euroList("code,name,price,deposit\nj,Juice,1,0.25\n")}).String()
+		fillBasket(ana, id, "j")
+		ana.Does(wish.CloseOrder{Order: id})
+		ana.Does(wish.DeliverOrder{Order: id})
+		ana.Does(wish.SettleOrder{Order: id})
+	}
+	w := wish.ReturnEmpties{Who: "Ana", Lines: []wish.EnteredLine{{Code: "juice", Count: "3"}}}
+	ana.Does(w)
+	ana.Refuses(w, "order/empties-count")
+	d := ana.See()
+	if got := d.State.Ledger.Account(newestOrder(ana).Account(d.Me.ID)).Balance; got != -500+75 {
+		t.Errorf("the balance is %d", got)
+	}
+}
+
+func TestCorrectedWeightLowersDelivery(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, true)
+	id := ana.Does(wish.OpenOrder{SupplierFile: euroList("code,name,price,unit\nc,Cheese,10,kg\n")}).String()
+	for typed, want := range map[string]int{"500": 1, "500 g": 0} {
+		w := wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "c", Count: typed}}}
+		if got := nodetest.Ask(ana, func(d *desk.Desk) int { b, _ := w.Draft(d); return len(b.Doubts()) }); got != want {
+			t.Errorf("%s raises %d doubts", typed, got)
+		}
+	}
+	fillBasket(ana, id, "c")
+	ana.Does(wish.CloseOrder{Order: id})
+	ana.Does(wish.DeliverOrder{Order: id})
+	for i, typed := range []string{"21", "2.1"} {
+		w := wish.DeliverOrder{Order: id, Add: true, Weights: []wish.PortionWeight{{Code: "c", Who: "Ana", Weight: typed}}}
+		if got := nodetest.Ask(ana, func(d *desk.Desk) []*reason.Reason { return w.Doubts(d) }); len(got) != 1-i {
+			t.Errorf("%s kg raises the doubts %v", typed, got)
+		}
+		ana.Does(w)
+	}
+	if got := ana.See().State.Orders.Allocate(newestOrder(ana)).Gross; got != 2100 {
+		t.Errorf("the supplier gets %d", got)
+	}
+}

@@ -1,0 +1,170 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/coop"
+	"coop/crdt/member"
+	"coop/crdt/order"
+	"coop/crdt/text"
+)
+
+// OrderUpdate is what a change of a catalogue does to an open order. Its lists have only the articles that are in a
+// basket.
+type OrderUpdate struct {
+	Order   order.Order
+	Skipped bool               // whether the buyer leaves the order as it is
+	Changed [][2]order.Article // before and after
+	Removed []order.Article    // taken out of the baskets, because they are gone, repacked or replaced
+
+	put      []order.Article
+	withdraw []string
+}
+
+// updateOrders returns what c does to the supplier's open orders, and the records that do it. skip names orders to
+// leave alone.
+func (c CatalogueChange) updateOrders(s *coop.State, skip []order.Order) (updates []OrderUpdate, all []Statement) {
+	if !s.People.Has(member.OrderCorrections) {
+		return nil, nil
+	}
+	for o := range s.Orders.Active() {
+		if o.Status != order.Open || o.Supplier != c.Supplier.ID {
+			continue
+		}
+		u := c.update(s, o)
+		if len(u.put)+len(u.withdraw) == 0 {
+			continue
+		}
+		u.Skipped = slices.ContainsFunc(skip, func(other order.Order) bool { return other.ID == o.ID })
+		if updates = append(updates, u); !u.Skipped { // withdrawing first lets another article take a code
+			all = slices.Concat(all, amendStatements(o, nil, u.withdraw), amendStatements(o, u.put, nil))
+		}
+	}
+	return updates, all
+}
+
+// update compares the articles of which an order has its own copy. What a buyer corrected or withdrew there stays.
+func (c CatalogueChange) update(s *coop.State, o order.Order) OrderUpdate {
+	u, plan, lots := OrderUpdate{Order: o}, s.Orders.PlanOf(o.ID), map[string]order.Lot{}
+	for _, lot := range s.Orders.Demand(o).Lots {
+		lots[order.CodeKey(lot.Code)] = lot
+	}
+	offers := func(a order.Article) bool {
+		return len(plan.Categories) == 0 || hasCategory(plan.Categories, a.Category)
+	}
+	for _, pair := range c.Changed {
+		if lot, listed := lots[order.CodeKey(pair[0].Code)]; listed {
+			u.change(lot, pair[0], pair[1], c.replaces(pair), offers(pair[1]))
+		}
+	}
+	var gone []order.Lot
+	for _, a := range c.Removed {
+		if lot, listed := lots[order.CodeKey(a.Code)]; listed && !lot.Withdrawn {
+			gone = append(gone, lot)
+		}
+	}
+	whole := plan.Catalogue || hasWholeCatalogue(s, o, lots, offers)
+	if whole || 2*len(gone) < len(lots) { // otherwise the order is for another list, such as one for Christmas
+		for _, lot := range gone {
+			u.remove(lot)
+		}
+	}
+	for _, a := range c.Added {
+		lot, listed := lots[order.CodeKey(a.Code)]
+		if (lot.Withdrawn || !listed && whole && !plan.Catalogue) && offers(a) {
+			u.put = append(u.put, a)
+		}
+	}
+	return u
+}
+
+// hasWholeCatalogue reports whether an order has copies of all articles of the catalogue that it could offer.
+func hasWholeCatalogue(s *coop.State, o order.Order, lots map[string]order.Lot, offers func(order.Article) bool) bool {
+	for a := range s.Orders.Catalogue(o.Supplier) {
+		if _, listed := lots[order.CodeKey(a.Code)]; !listed && offers(a) {
+			return false
+		}
+	}
+	return true
+}
+
+// replaces reports whether another article has taken a code. Only a buyer can say that a new name is the same article.
+func (c CatalogueChange) replaces(pair [2]order.Article) bool {
+	return !text.Same(pair[0].Name, pair[1].Name) && !c.same[order.CodeKey(pair[1].Code)]
+}
+
+func isWanted(lot order.Lot) bool { return len(lot.Claims)+len(lot.Dropped) > 0 || lot.Promised > 0 }
+
+func (u *OrderUpdate) remove(lot order.Lot) {
+	if u.withdraw = append(u.withdraw, lot.Code); isWanted(lot) {
+		u.Removed = append(u.Removed, lot.Article)
+	}
+}
+
+func (u *OrderUpdate) change(lot order.Lot, before, after order.Article, replaced, offered bool) {
+	a := mergeArticle(lot.Article, before, after)
+	if replaced || a.Check() != nil {
+		a = after
+	}
+	offStep := func(c order.Claim) bool { return c.CheckSteps(a) != nil }
+	repacked := a.Per != lot.Per || lot.Measure != "" && !text.Same(a.Measure, lot.Measure) ||
+		slices.ContainsFunc(slices.Concat(lot.Claims, lot.Dropped), offStep)
+	switch {
+	case a == lot.Article, lot.Withdrawn && !replaced:
+	case replaced || repacked:
+		if u.remove(lot); offered && lot.Promised == 0 {
+			u.put = append(u.put, a)
+		}
+	default:
+		if u.put = append(u.put, a); isWanted(lot) {
+			u.Changed = append(u.Changed, [2]order.Article{lot.Article, a})
+		}
+	}
+}
+
+// mergeArticle returns after with the fields in which a buyer has made own differ from before.
+func mergeArticle(own, before, after order.Article) order.Article {
+	keep(&after.Name, own.Name, before.Name)
+	keep(&after.Measure, own.Measure, before.Measure)
+	keep(&after.Category, own.Category, before.Category)
+	keep(&after.Note, own.Note, before.Note)
+	keep(&after.Net, own.Net, before.Net)
+	keep(&after.Deposit, own.Deposit, before.Deposit)
+	keep(&after.Tax, own.Tax, before.Tax)
+	keep(&after.Per, own.Per, before.Per)
+	keep(&after.Case, own.Case, before.Case)
+	keep(&after.Step, own.Step, before.Step)
+	return after
+}
+
+func keep[T comparable](field *T, own, before T) {
+	if own != before {
+		*field = own
+	}
+}
+
+// renamedInUse returns the changes of name that matter to somebody: those of articles in a basket or a standing order,
+// or with details.
+func (c CatalogueChange) renamedInUse(s *coop.State) (renamed [][2]order.Article) {
+	used := map[string]bool{}
+	for o := range s.Orders.Active() {
+		if o.Status == order.Open && o.Supplier == c.Supplier.ID {
+			for _, lot := range s.Orders.Demand(o).Lots {
+				used[order.CodeKey(lot.Code)] = cmp.Or(used[order.CodeKey(lot.Code)], isWanted(lot))
+			}
+		}
+	}
+	for key, standing := range s.Orders.Standing.All() {
+		for i := 0; i < len(standing.Lines) && s.Orders.TermsOf(key).Supplier == c.Supplier.ID; i++ {
+			used[order.CodeKey(standing.Lines[i].Code)] = true
+		}
+	}
+	for _, pair := range c.Changed {
+		if before := pair[0]; before.Name != pair[1].Name && !text.Same(before.Name, pair[1].Name) &&
+			(used[order.CodeKey(before.Code)] || len(s.Orders.DetailsOf(c.Supplier.ID, before).Names) > 0) {
+			renamed = append(renamed, pair)
+		}
+	}
+	return renamed
+}
