@@ -121,7 +121,7 @@ var layers = map[string][]string{
 	"ui/words":                        {"crdt/amount", "crdt/reason", "crdt/record"},
 	"ui/api":                          {"node/customer", "node/zone", "node/reminder", "node/movein", "node/report", "node/charset", "node/reconcile", "node/sheet", "node/statement", "node/format0", "sync/replica", "node/files", "ui/words", "node", "node/backup", "node/courier", "node/desk", "node/once", "node/past", "node/wish", "crdt/"},
 	"ui/internal/markdown":            {},
-	"ui/storefront":                   {"ui/api", "ui/internal/markdown", "ui/words", "node/desk", "node/files", "crdt/"},
+	"ui/storefront":                   {"ui/api", "ui/internal/markdown", "ui/words", "node/desk", "node/files", "node/wish", "crdt/"},
 	"ui/web/fetch":                    {},
 	"ui/apiv1":                        {"ui/api", "ui/words", "node/wish", "crdt/reason", "crdt/record"},
 	"cmd/compat":                      {},

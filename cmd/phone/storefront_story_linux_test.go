@@ -146,11 +146,13 @@ func (s *storefrontStory) order(product string, fields ...string) {
 	for pair := range slices.Chunk(fields, 2) {
 		s.customer.fill("[name^="+pair[0]+"-]", pair[1])
 	}
+	s.customer.press("Add to cart")
+	s.customer.await("Send my order")
 	s.customer.fill("[name=name]", customerName)
 	s.customer.fill("[name=contact]", customerEmail)
 	s.customer.fill("[name=note]", "<b>Ring twice")
 	s.customer.press("Send my order")
-	s.customer.await("Thank you")
+	s.customer.await("Received, not yet confirmed")
 	s.seller.await(customerName)
 	s.seller.await("<b>Ring twice")
 	s.seller.screenshot("request")

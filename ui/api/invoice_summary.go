@@ -34,8 +34,8 @@ type (
 
 	// DifferenceCause is one reason why the members pay more or less than the supplier gets.
 	DifferenceCause struct {
-		// markup, rounding, surplus, limits, owed, waived, corrections, deposits, shelf, delivery, credits, cancelled
-		// or unexplained
+		// markup, rounding, surplus, limits, owed, waived, corrections, deposits, shelf, delivery, credits, cancelled,
+		// customers, own or unexplained
 		Cause  string `json:"cause"`
 		Amount string `json:"amount"` // positive if the fund gains by it
 	}
@@ -87,6 +87,7 @@ func differenceCauses(v *View, s desk.OrderSummary, unit string) []DifferenceCau
 		amount int64
 	}{
 		{"markup", s.Markup}, {"rounding", s.Rounding}, {"surplus", s.Surplus}, {"limits", s.Limits}, {"owed", s.Owed},
+		{"customers", s.Customers}, {"own", s.Own},
 		{"waived", s.Waived}, {"corrections", s.Corrections}, {"deposits", s.Deposits}, {"shelf", s.Shelf},
 		{"delivery", s.Delivery}, {"credits", s.Credits}, {"cancelled", s.Cancelled}, {"unexplained", s.Unexplained},
 	} {

@@ -46,6 +46,7 @@ type (
 		Repeat     *OrderRepeat `json:"repeat,omitempty"`      // the order that will follow, if it repeats
 		Follows    *record.ID   `json:"follows,omitempty"`     // the repeating order that it continues
 		FollowedBy *record.ID   `json:"followed_by,omitempty"` // the order that continues it
+		Every      string       `json:"every,omitempty"`       // the weeks from 2, month or month-end
 	}
 
 	// Article is an entry of a catalogue or an order. Quantities are pieces or, for weighed goods, kilograms, and
@@ -62,6 +63,11 @@ type (
 		Tax      string `json:"tax"`  // in percent
 		Case     string `json:"case"` // the quantity that the supplier sells
 		Step     string `json:"step"` // members order multiples of this
+
+		// A buyer adds these, and a price list does not change them.
+		Description string `json:"description,omitempty"`
+		Photo       *Photo `json:"photo,omitempty"`
+		Limit       string `json:"limit,omitempty"` // the most that one order buys
 	}
 
 	// OrderArticle is an article of an order, with the demand for it. A settled order lists only the articles that
@@ -80,12 +86,13 @@ type (
 		Value     string `json:"value"`             // the ordered quantity at the list price
 		Mine      *Share `json:"mine,omitempty"`    // the user's line
 
-		Missing    string `json:"missing,omitempty"`     // how much more would fill the case that filling is in
-		AlmostFull bool   `json:"almost_full,omitempty"` // whether that case is at least half full
-		CasesSet   bool   `json:"cases_set,omitempty"`   // whether a buyer chose the number of cases
-		Withdrawn  bool   `json:"withdrawn,omitempty"`   // whether a buyer took it out of the order
-		Recent     bool   `json:"recent,omitempty"`      // whether it is listed first, as ordered last time
-		Customers  string `json:"customers,omitempty"`   // the part of delivered that the storefront's customers get
+		Missing     string `json:"missing,omitempty"`      // how much more would fill the case that filling is in
+		AlmostFull  bool   `json:"almost_full,omitempty"`  // whether that case is at least half full
+		CasesSet    bool   `json:"cases_set,omitempty"`    // whether a buyer chose the number of cases
+		Withdrawn   bool   `json:"withdrawn,omitempty"`    // whether a buyer took it out of the order
+		Recent      bool   `json:"recent,omitempty"`       // whether it is listed first, as ordered last time
+		Customers   string `json:"customers,omitempty"`    // the part of delivered that the storefront's customers get
+		WaitingList bool   `json:"waiting_list,omitempty"` // whether the baskets have reached its limit
 	}
 
 	// Share is one member's order and allocation of an article. Until delivery, it assumes that all arrives as ordered.
@@ -123,6 +130,7 @@ type (
 		Total    string `json:"total"`              // goods and delivery
 		Owed     string `json:"owed"`               // the part of total beyond charge, which they are asked to accept
 		Entered  bool   `json:"entered,omitempty"`  // whether a buyer added to their basket
+		Note     string `json:"note,omitempty"`     // on a packing list, a customer's note
 
 		// The remaining fields are set once the order is settled.
 		Paid        string           `json:"paid,omitempty"`   // charge, and what they paid later
@@ -190,6 +198,9 @@ type (
 		Delivery    string         `json:"delivery"`               // the delivery charges that the members share
 		Invoiced    string         `json:"invoiced,omitempty"`     // the total of its invoices, if it has any
 		Found       *FoundArticles `json:"found,omitempty"`        // set if articles is one page
+
+		Requests    *Said      `json:"requests,omitempty"`     // says that customers' requests for it wait here
+		PausedUntil *time.Time `json:"paused_until,omitempty"` // when the user's standing order resumes
 	}
 )
 
@@ -212,6 +223,24 @@ func describeArticle(v *View, a order.Article, unit string) Article {
 	return Article{Code: a.Code, Name: a.Name, Measure: a.Measure, Category: a.Category, Note: a.Note,
 		Weighed: a.Weighed(), Net: v.amount(a.Net, unit), Deposit: v.amount(a.Deposit, unit), Tax: percentOf(a.Tax),
 		Case: quantityOf(a, a.Case), Step: quantityOf(a, a.Step)}
+}
+
+// addDetails adds what buyers have said about a supplier's article or, for the zero ID, about a shelf item.
+func (v *View) addDetails(out *Article, supplier record.ID, a order.Article) {
+	d := v.State.Orders.DetailsOf(supplier, a)
+	if out.Description = d.Description; d.Limit > 0 {
+		out.Limit = quantityOf(a, d.Limit)
+	}
+	for _, photo := range v.photos(d.Photos) {
+		out.Photo = &photo
+	}
+}
+
+// ArticleDetails returns the name and the details of a supplier's article or, for the zero ID, of a shelf item.
+func (v *View) ArticleDetails(supplier record.ID, a order.Article) Article {
+	out := Article{Code: a.Code, Name: a.Name, Weighed: a.Weighed()}
+	v.addDetails(&out, supplier, a)
+	return out
 }
 
 func (v *View) order(o order.Order) Order {
@@ -262,6 +291,10 @@ func getOrder(v *View, q OrderQ) (OrderA, error) {
 		Pending: !o.Status.Final() && (!slices.Equal(basket.Lines, committed.Lines) ||
 			basket.Reserved != committed.Reserved)}
 	out.Acted = v.acted(coop.BasketID(o.ID, v.Me.ID), v.Me.ID)
+	if until := v.StandingPause(o); !until.IsZero() {
+		out.PausedUntil = new(until.UTC())
+	}
+	out.Requests = v.localize(v.WaitingRequests(o))
 	for _, why := range v.BasketWarnings(o) {
 		out.Warnings = append(out.Warnings, v.localize(why))
 		out.Warning = out.Warnings[0]
@@ -278,14 +311,14 @@ func getOrder(v *View, q OrderQ) (OrderA, error) {
 		}
 	}
 	r := orderReport{v: v, o: o, out: &out, everyone: q.Members, members: map[record.ID]*OrderMember{},
-		forCustomers: map[string]int64{}}
+		forCustomers: map[string]int64{}, claims: map[customerLine]order.Claim{}}
 	if o.Status == order.Settled {
 		r.addSettled()
 		out.Held = v.localize(v.UnpaidCost(o.ID))
 	} else {
 		allocation := orders.Allocate(o)
 		if r.addAllocation(allocation); o.Status == order.Delivered && o.Supplier != (record.ID{}) && out.MayManage {
-			out.Held = v.WouldWait(o.Unit, allocation.Gross-allocation.Charged)
+			out.Held = v.WouldWait(o.Unit, allocation.Gross-allocation.Charged-v.PaidByCustomers(o.ID))
 		}
 	}
 	if r.finish(); q.isSet() {

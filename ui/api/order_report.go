@@ -23,6 +23,7 @@ type orderReport struct {
 	value, net, gross, charged, owed, shared int64
 
 	forCustomers map[string]int64 // by article code, the quantity that no sale has got yet
+	claims       map[customerLine]order.Claim
 }
 
 func (r *orderReport) amount(n int64) string { return r.v.amount(n, r.o.Unit) }
@@ -50,7 +51,10 @@ func (r *orderReport) addAllocation(a order.Allocation) {
 			r.addShare(at, lot.Article, c.Member, item, s)
 		}
 		for _, c := range lot.Claims {
-			if r.reports(c.Member) {
+			if c.Customer {
+				r.claims[customerLine{c.Member, lot.Number}] = c
+				r.forCustomers[lot.Code] -= c.Quantity
+			} else if r.reports(c.Member) {
 				add(c, false)
 			}
 		}
@@ -119,7 +123,7 @@ func (r *orderReport) addArticle(lot order.Lot) int {
 
 // missingFromCase returns how much more would fill a case that is begun but too empty to be ordered, or else 0.
 func missingFromCase(lot order.Lot) int64 {
-	if lot.Count+lot.Promised <= lot.Ordered || lot.CasesSet {
+	if lot.Count+lot.Promised <= lot.Ordered || lot.CasesSet || lot.Limit > 0 && lot.Ordered+lot.Case > lot.Limit {
 		return 0
 	}
 	return lot.Ordered + lot.Case - lot.Count - lot.Promised - lot.Tolerance
@@ -132,6 +136,15 @@ func (r *orderReport) describeLot(lot order.Lot) OrderArticle {
 		Count: quantityOf(a, lot.Count), Tolerance: quantityOf(a, lot.Tolerance), Cases: lot.Ordered / a.Case,
 		Ordered: quantityOf(a, lot.Ordered), Delivered: quantityOf(a, lot.Delivered),
 		Value: r.amount(lot.Cost(lot.Ordered, lot.ListNet)), Surplus: quantityOf(a, lot.Surplus)}
+	if r.o.Supplier != (record.ID{}) {
+		r.v.addDetails(&row.Article, r.o.Supplier, a)
+	}
+	if r.o.Status != order.Open {
+		row.Limit = "" // the lot has the one that it closed with
+	}
+	if lot.Limit > 0 {
+		row.Limit, row.WaitingList = quantityOf(a, lot.Limit), lot.Count >= lot.Limit
+	}
 	if lot.Customers > 0 {
 		row.Customers = quantityOf(a, lot.Customers)
 	}
@@ -168,8 +181,7 @@ func (r *orderReport) finish() {
 	for _, m := range r.members {
 		out.Members = append(out.Members, *m)
 	}
-	out.Sales = r.v.salesToPack(r.o.ID)
-	r.shareAmongCustomers()
+	r.addSales()
 	byName := words.Order()
 	slices.SortFunc(out.Members, func(a, b OrderMember) int {
 		return cmp.Or(byName(a.Who.Name, b.Who.Name), a.Who.ID.Compare(b.Who.ID))

@@ -12,6 +12,8 @@ var orderCommands = []Wish{
 	declareCommand[wish.OpenNextOrder]("open-next-order", "continue a repeating order now, as a buyer"),
 	declareCommand[wish.FillBasket]("fill-basket", "replace or change the user's basket in an open order"),
 	declareCommand[wish.RepeatBasket]("repeat-basket", "make the user's basket a standing order, or stop that"),
+	declareCommand[wish.PauseStanding]("pause-standing", "pause the user's standing order until a day, or resume it"),
+	declareCommand[wish.ReturnEmpties]("return-empties", "refund the deposit of a member's empties, as a buyer"),
 	declareCommand[wish.ReleaseBasket]("release-basket", "release the user's reservation in an overdue order"),
 	declareCommand[wish.ChangeOrderPrices]("change-order-prices", "change prices in an open order, as a buyer"),
 	declareCommand[wish.CloseOrder]("close-order", "close an order, as a buyer"),

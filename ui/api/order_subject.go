@@ -61,7 +61,9 @@ func catalogueRows(v *View, p *rowPage) error {
 	p.limitSize(maxLongItems)
 	return eachInPage(p, v.State.Orders.Suppliers, nil, func(id record.ID, s order.Supplier) error {
 		for a := range v.State.Orders.Catalogue(id) {
-			p.add(catalogueRow{Who{id, s.Name}, describeArticle(v, a, s.Unit), s.Unit})
+			row := catalogueRow{Who{id, s.Name}, describeArticle(v, a, s.Unit), s.Unit}
+			v.addDetails(&row.Article, id, a)
+			p.add(row)
 		}
 		return nil
 	})

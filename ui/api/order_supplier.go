@@ -23,6 +23,7 @@ type (
 		Articles int        `json:"articles"`          // the size of its catalogue
 		Updated  *time.Time `json:"updated,omitempty"` // when its catalogue last changed
 		Owed     string     `json:"owed"`              // what the co-op owes it
+		Own      bool       `json:"own,omitempty"`     // whether it stands for the co-op itself
 	}
 
 	// SuppliersA lists all suppliers by name.
@@ -76,6 +77,18 @@ type (
 		Removed  []Article       `json:"removed"`
 		Same     int             `json:"same"`
 		Examples []*Said         `json:"examples,omitempty"` // a few articles in words, before markup
+
+		Orders  []OrderUpdate   `json:"orders,omitempty"`  // the open orders that follow the list
+		Renamed []ArticleChange `json:"renamed,omitempty"` // the articles in use that have a new name; see same
+	}
+
+	// OrderUpdate says what an import does to the baskets of an open order.
+	OrderUpdate struct {
+		ID      record.ID       `json:"id"`
+		Title   string          `json:"title"`
+		Skipped bool            `json:"skipped"` // whether the order stays as it is
+		Changed []ArticleChange `json:"changed"`
+		Removed []Article       `json:"removed"` // taken out of the baskets
 	}
 
 	// NewOrder is an order that was opened or would be.
@@ -98,7 +111,8 @@ type (
 
 func describeSupplier(v *View, s order.Supplier) Supplier {
 	owed := v.State.Ledger.Account(ledger.AccountKey{Unit: s.Unit, Owner: s.ID}).Balance
-	return Supplier{s.ID, s.Name, s.Unit, int(s.Articles), timeOf(s.Updated), v.amount(owed, s.Unit)}
+	return Supplier{s.ID, s.Name, s.Unit, int(s.Articles), timeOf(s.Updated), v.amount(owed, s.Unit),
+		v.State.Orders.IsOwn(s.ID)}
 }
 
 func listSuppliers(v *View, _ Nothing) (SuppliersA, error) {
@@ -114,6 +128,14 @@ func describeArticles(v *View, all []order.Article, unit string) []Article {
 	out := make([]Article, len(all))
 	for i, a := range all {
 		out[i] = describeArticle(v, a, unit)
+	}
+	return out
+}
+
+func describeArticleChanges(v *View, pairs [][2]order.Article, unit string) []ArticleChange {
+	out := make([]ArticleChange, len(pairs))
+	for i, pair := range pairs {
+		out[i] = ArticleChange{describeArticle(v, pair[0], unit), describeArticle(v, pair[1], unit)}
 	}
 	return out
 }
@@ -165,10 +187,10 @@ func describeCatalogueImport(v *View, plan wish.Stocking, ids []record.ID) Stock
 		unit := c.Supplier.Unit
 		change := CatalogueChange{Supplier: Who{c.Supplier.ID, c.Supplier.Name}, New: c.New, Unit: unit, Same: c.Same,
 			Added: describeArticles(v, c.Added, unit), Removed: describeArticles(v, c.Removed, unit),
-			Changed: []ArticleChange{}}
-		for _, pair := range c.Changed {
-			change.Changed = append(change.Changed,
-				ArticleChange{describeArticle(v, pair[0], unit), describeArticle(v, pair[1], unit)})
+			Changed: describeArticleChanges(v, c.Changed, unit), Renamed: describeArticleChanges(v, c.Renamed, unit)}
+		for _, u := range c.Orders {
+			change.Orders = append(change.Orders, OrderUpdate{u.Order.ID, u.Order.Title, u.Skipped,
+				describeArticleChanges(v, u.Changed, unit), describeArticles(v, u.Removed, unit)})
 		}
 		for _, a := range c.Examples {
 			change.Examples = append(change.Examples, v.ArticleInWords(a, unit))

@@ -54,6 +54,9 @@ func getCatalogue(v *View, q CatalogueQ) (out CatalogueA, err error) {
 		return cmp.Or(byName(a.Name, b.Name), strings.Compare(a.Code, b.Code))
 	})
 	out.Articles = describeArticles(v, matching[from:to], s.Unit)
+	for i := range out.Articles {
+		v.addDetails(&out.Articles[i], s.ID, matching[from+i])
+	}
 	return out, nil
 }
 

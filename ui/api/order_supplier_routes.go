@@ -8,4 +8,7 @@ var supplierCommands = []Wish{
 	declareCommand[wish.EditCatalogueArticle]("edit-catalogue-article", "change an article of a catalogue, as a buyer"),
 	declareCommand[wish.RemoveCatalogueArticles]("remove-catalogue-articles",
 		"remove articles from a catalogue, as a buyer"),
+	declareCommand[wish.DescribeArticle]("describe-article",
+		"give an article or a shelf item a photo, a description or a limit, as a buyer"),
+	declareCommand[wish.SetOwnGoods]("set-own-goods", "say whether a supplier stands for the co-op itself, as a buyer"),
 }

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"strconv"
 	"time"
 
 	"coop/crdt/order"
@@ -13,7 +14,7 @@ type (
 	// OrderRepeat is the order that will continue a repeating one.
 	OrderRepeat struct {
 		Title  string     `json:"title"`
-		Opens  time.Time  `json:"opens"` // when a buyer's node opens it; in the past if it is due
+		Opens  time.Time  `json:"opens"` // when a node opens it; in the past if it is due
 		Closes time.Time  `json:"closes"`
 		Pickup *time.Time `json:"pickup,omitempty"`
 	}
@@ -43,7 +44,7 @@ func (v *View) OrderTerms(typed string) (Order, error) {
 
 // RepeatingOrders returns the repeating orders that have no successor yet, latest first.
 func (v *View) RepeatingOrders() (all []Order) {
-	for o := range v.State.NextOrders(v.Now.Local()) {
+	for o := range v.State.NextOrders(v.SeriesNow()) {
 		all = append(all, v.order(o))
 	}
 	return all
@@ -53,7 +54,15 @@ func (v *View) RepeatingOrders() (all []Order) {
 func addRepetition(v *View, out *Order, o order.Order) {
 	plan := v.State.Orders.PlanOf(o.ID)
 	out.Follows, out.FollowedBy = idOf(plan.Follows), idOf(plan.Next)
-	if next, ok := v.State.NextOrder(o, v.Now.Local()); ok {
+	switch s := v.State.Orders.ScheduleOf(o.ID); {
+	case s.InMonth == order.LastInMonth:
+		out.Every = "month-end"
+	case s.InMonth > 0:
+		out.Every = "month"
+	case s.Weeks > 1:
+		out.Every = strconv.Itoa(int(s.Weeks))
+	}
+	if next, ok := v.State.NextOrder(o, v.SeriesNow()); ok {
 		out.Repeat = &OrderRepeat{next.Body.Title, next.Opens.UTC(), *timeOf(next.Body.ClosesAt),
 			timeOf(next.Body.Pickup)}
 	}

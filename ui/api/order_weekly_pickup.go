@@ -32,10 +32,11 @@ type (
 		Members  []PickupMember `json:"members"`            // sorted by name
 	}
 
-	// PickupMember lists one member's goods. A customer is named by the ID and the reference of their sale.
+	// PickupMember lists one member's goods. A customer has the ID and the reference of their sale.
 	PickupMember struct {
 		Who   Who          `json:"who"`
-		Lines []PickupLine `json:"lines"` // by order
+		Lines []PickupLine `json:"lines"`          // by order
+		Note  string       `json:"note,omitempty"` // a customer's
 	}
 
 	// PickupLine is a member's share of one article.
@@ -104,7 +105,7 @@ func getPickup(v *View, q PickupQ) (out PickupA, err error) {
 // addOrders merges the orders' shares by member.
 func (p *PickupA) addOrders(v *View, orders []order.Order) error {
 	p.Orders, p.Members = []Order{}, []PickupMember{}
-	lines := map[Who][]PickupLine{}
+	lines, notes := map[Who][]PickupLine{}, map[Who]string{}
 	for _, o := range orders {
 		full, err := getOrder(v, OrderQ{ID: o.ID.String(), Members: true})
 		if err != nil {
@@ -112,13 +113,14 @@ func (p *PickupA) addOrders(v *View, orders []order.Order) error {
 		}
 		p.Orders = append(p.Orders, full.Order)
 		for _, m := range full.ForPacking().Members {
+			notes[m.Who] = m.Note
 			for _, s := range m.Shares {
 				lines[m.Who] = append(lines[m.Who], PickupLine{o.ID, o.Title, s, o.Unit})
 			}
 		}
 	}
 	for who, theirs := range lines {
-		p.Members = append(p.Members, PickupMember{who, theirs})
+		p.Members = append(p.Members, PickupMember{who, theirs, notes[who]})
 	}
 	byName := words.Order()
 	slices.SortFunc(p.Members, func(a, b PickupMember) int {

@@ -12,11 +12,8 @@ import (
 	"coop/node/desk"
 )
 
-// maxPackedSales is how many sales an order's packing list has.
-const maxPackedSales = 1000
-
 type (
-	// Sale is a sale to someone who is not a member. It says nothing about the customer.
+	// Sale is a sale to someone who is not a member. Its record says nothing about the customer.
 	Sale struct {
 		ID        record.ID  `json:"id"`
 		Reference string     `json:"reference"` // for the customer's transfer
@@ -32,14 +29,19 @@ type (
 		Due       string     `json:"due"`  // negative if a refund is due
 		Lines     []SaleLine `json:"lines"`
 		Closed    *time.Time `json:"closed,omitempty"`
-		Minuted   bool       `json:"minuted"` // whether its status is committed
+		Minuted   bool       `json:"minuted"`             // whether its status is committed
+		Estimated bool       `json:"estimated,omitempty"` // whether amount still depends on a delivery or a weight
+		// on a packing list, its customer if this device knows them
+		Customer *Customer `json:"customer,omitempty"`
 	}
 
 	// SaleLine is one line of a sale.
 	SaleLine struct {
 		Title    string     `json:"title"`
-		Quantity string     `json:"quantity"`       // pieces or kilograms
-		Gets     string     `json:"gets,omitempty"` // on a packing list, how much of that the order supplies
+		Quantity string     `json:"quantity"`           // pieces or kilograms
+		Gets     string     `json:"gets,omitempty"`     // how much of that the order supplies, once that is known
+		Charge   string     `json:"charge,omitempty"`   // for goods from an order
+		Recorded bool       `json:"recorded,omitempty"` // on a packing list, whether gets is a recorded weight
 		Weighed  bool       `json:"weighed"`
 		Listing  *record.ID `json:"listing,omitempty"`
 		Order    *Thing     `json:"order,omitempty"`
@@ -103,7 +105,15 @@ func (v *View) sale(x sale.Sale) Sale {
 		Amount: v.amount(x.Amount, x.Unit), Paid: v.amount(x.Paid, x.Unit), Due: v.amount(x.Due(), x.Unit),
 		Closed: timeOf(x.Closed), Minuted: committed.Status == x.Status,
 	}
-	out.Lines = appendEach(out.Lines, x.Lines, v.saleLine)
+	out.Lines, out.Estimated = appendEach(out.Lines, x.Lines, v.saleLine), !v.State.Sales.IsFinal(x)
+	bill, _ := v.State.Sales.BillOf(x.ID)
+	for i, b := range bill.Lines {
+		if l := &out.Lines[i]; l.Order != nil {
+			if l.Charge = v.amount(b.Charge, x.Unit); b.Final || b.Quantity != x.Lines[i].Goods.Quantity {
+				l.Gets = quantityOf(order.Article{Per: x.Lines[i].Goods.Per}, b.Quantity)
+			}
+		}
+	}
 	return out
 }
 
@@ -152,19 +162,4 @@ func getSale(v *View, q IDQ) (out SaleA, err error) {
 	}
 	out.Warnings = appendEach(out.Warnings, v.SaleWarnings(x), v.localize)
 	return out, nil
-}
-
-// salesToPack returns the sales from an order that were not cancelled, each with its lines from that order.
-func (v *View) salesToPack(id record.ID) (all []Sale) {
-	for x := range v.State.Sales.Of(id) {
-		if x.Status == sale.Cancelled {
-			continue
-		}
-		x.Lines = slices.DeleteFunc(slices.Clone(x.Lines), func(l sale.Line) bool { return l.Goods.Order != id })
-		if all = append(all, v.sale(x)); len(all) == maxPackedSales {
-			break
-		}
-	}
-	slices.Reverse(all)
-	return all
 }

@@ -6,8 +6,10 @@ import (
 	"strings"
 	"time"
 
+	"coop/crdt/lazy"
 	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/record"
 	"coop/crdt/sale"
 	"coop/crdt/text"
 	"coop/node/desk"
@@ -18,50 +20,93 @@ import (
 // replyWriter words the answer to a customer, in their language and the co-op's time zone.
 type replyWriter struct {
 	*View
-	zone *time.Location
+	zone    *time.Location
+	request desk.Request
+}
+
+func newReplyWriter(v *View, r desk.Request) replyWriter {
+	front, _ := v.State.Sales.Storefront()
+	language := words.LanguageByTag(cmp.Or(r.Language, front.Details.Language, v.language.Tag))
+	local := cmp.Or(zone.Find(v.State.People.Bylaws.Text(member.TimeZone)), time.UTC)
+	return replyWriter{ViewOf(v.Desk, words.Speaker{Language: language.In(local)}), local, r}
 }
 
 // writeReply returns the confirmation of a request's sale, or else a refusal. It repeats nothing that the customer
 // typed, because anyone can enter another person's address.
 func writeReply(v *View, r desk.Request) desk.Reply {
-	front, _ := v.State.Sales.Storefront()
-	language := words.LanguageByTag(cmp.Or(r.Language, front.Details.Language, v.language.Tag))
-	local := cmp.Or(zone.Find(v.State.People.Bylaws.Text(member.TimeZone)), time.UTC)
-	w := replyWriter{ViewOf(v.Desk, words.Speaker{Language: language.In(local)}), local}
-	shop := cmp.Or(front.Details.Name, v.State.People.Name)
-	x, sold := v.State.Sales.BySource(r.ID)
-	parts := []string{w.say(reason.New("reply/declined")) + "."}
-	if sold && x.Status != sale.Cancelled {
-		parts = []string{w.say(reason.New("reply/confirmed")) + ".", w.goods(x), w.payment(x), front.Details.Pickup}
+	if r.Cancels != (record.ID{}) { // the customer hears of it through their first request
+		return desk.Reply{State: desk.ReplyPending, Declined: true}
+	}
+	w := newReplyWriter(v, r)
+	x, _ := v.State.Sales.BySource(r.ID)
+	return w.reply(x, cmp.Or(w.openingFor(x), reason.New("reply/confirmed")))
+}
+
+// openingFor returns the first sentence about a sale that does not exist or was cancelled, and nil for any other.
+func (w replyWriter) openingFor(x sale.Sale) *reason.Reason {
+	switch x.Status {
+	case "":
+		return reason.New("reply/declined")
+	case sale.Cancelled:
+		return reason.New("reply/cancelled")
+	}
+	return nil
+}
+
+func (w replyWriter) reply(x sale.Sale, opening *reason.Reason) desk.Reply {
+	front, _ := w.State.Sales.Storefront()
+	shop := cmp.Or(front.Details.Name, w.State.People.Name)
+	parts := []string{w.say(opening) + "."}
+	var receipt PublicReceipt
+	switch w.addSale(&receipt, x, w.request.Items); x.Status {
+	case sale.Cancelled:
+		parts = append(parts, receipt.Payment)
+	case sale.Open, sale.Completed:
+		if !receipt.Final {
+			receipt.Payment = w.say(reason.New("reply/not-final")) + "."
+		}
+		parts = append(parts, w.goods(x, receipt), receipt.Payment, front.Details.Pickup)
+	}
+	if key := w.request.Receipt; front.Address != "" && receiptKey().MatchString(key) {
+		parts = append(parts, w.say(reason.New("reply/link"))+":\n"+front.Address+"/receipt?key="+key)
 	}
 	parts = slices.DeleteFunc(append(parts, shop+"\n"+front.Details.Contact), func(s string) bool { return s == "" })
 	return desk.Reply{
-		State: desk.ReplyPending, Declined: !sold, Amount: x.Amount, Subject: w.say(reason.New("reply/subject", shop)),
+		State: desk.ReplyPending, Declined: x.Status == "", Amount: x.Amount,
+		Stage: desk.SaleStage(&w.State.Acts, x.Source), Subject: w.say(reason.New("reply/subject", shop)),
 		Body: strings.TrimSpace(strings.Join(parts, "\n\n")) + "\n",
 	}
 }
 
+// receiptKey keeps a host or a seller from putting other text into an email.
+var receiptKey = lazy.Regexp(`^[A-Z2-7]{26}$`)
+
 func (w replyWriter) say(r *reason.Reason) string { return heading(w.speaker, r) }
 
-func (w replyWriter) moment(at time.Time) string { return at.In(w.zone).Format("2006-01-02 15:04") }
+func (w replyWriter) moment(at time.Time) string {
+	if w.zone == time.UTC {
+		return at.UTC().Format("2006-01-02 15:04 UTC")
+	}
+	return at.In(w.zone).Format("2006-01-02 15:04")
+}
 
-func (w replyWriter) goods(x sale.Sale) string {
-	var lines []string
-	for _, sold := range x.Lines {
-		l, times := w.saleLine(sold), " × "
-		if l.Weighed {
-			times = " kg "
+func (w replyWriter) period(from, until time.Time) string {
+	return w.moment(from) + " – " + w.moment(until)
+}
+
+func (w replyWriter) goods(x sale.Sale, r PublicReceipt) string {
+	var lines, pickups []string
+	for i, l := range r.Lines {
+		if lines = append(lines, l.Goods); l.Period != "" {
+			lines = append(lines, "  "+l.Period)
 		}
-		lines = append(lines, w.language.Number(l.Quantity)+times+l.Title)
-		if l.From != nil && l.Until != nil {
-			lines = append(lines, "  "+w.moment(*l.From)+" – "+w.moment(*l.Until))
-		}
-		if at := w.State.Orders.PlanOf(sold.Goods.Order).Pickup; at != 0 {
-			lines = append(lines, "  "+w.say(reason.New("reply/pickup", w.moment(time.UnixMilli(at)))))
+		if at := w.State.Orders.PlanOf(x.Lines[i].Goods.Order).Pickup; at != 0 {
+			pickups = append(pickups, w.say(reason.New("reply/pickup", w.moment(time.UnixMilli(at)))))
 		}
 	}
-	total := reason.New("reply/total", reason.Amount{N: x.Amount, Unit: x.Unit})
-	return strings.Join(append(lines, w.say(total)), "\n")
+	slices.Sort(pickups)
+	total := w.say(reason.New("reply/total", reason.Amount{N: x.Amount, Unit: x.Unit}))
+	return strings.Join(slices.Concat(lines, []string{total}, slices.Compact(pickups)), "\n")
 }
 
 func (w replyWriter) payment(x sale.Sale) string {

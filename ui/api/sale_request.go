@@ -3,6 +3,7 @@ package api
 import (
 	"cmp"
 	"context"
+	"slices"
 	"time"
 	"unicode/utf8"
 
@@ -25,6 +26,9 @@ var (
 		Does: "get a customer's request, whose ID is the source of its sale"})
 	AcceptRequestR = call((*Server).acceptRequest, Route[AcceptRequestQ, CustomerRequest]{
 		Path: "accept-customer-request", Acts: true, Guarded: true, Does: "record a sale and answer the customer"})
+	AcceptRequestsR = call((*Server).acceptRequests, Route[AcceptRequestsQ, RequestsA]{
+		Path: "accept-customer-requests", Acts: true, Guarded: true,
+		Does: "accept several customers' requests, oldest first, and list what became of each"})
 	DeclineRequestR = call((*Server).declineRequest, Route[IDQ, CustomerRequest]{
 		Path: "decline-customer-request", Acts: true, Guarded: true, Does: "decline a customer's request"})
 	SetCustomerR = call((*Server).setCustomer, Route[SetCustomerQ, CustomerRequest]{
@@ -41,7 +45,7 @@ type (
 		Note    string `json:"note,omitempty"`
 	}
 
-	// CustomerRequest is a customer's order, at the prices that this device has.
+	// CustomerRequest is a customer's order, at the prices that they saw or any lower ones.
 	CustomerRequest struct {
 		ID       record.ID  `json:"id"`
 		Received time.Time  `json:"received"`
@@ -55,6 +59,9 @@ type (
 		Reply    string     `json:"reply,omitempty"` // pending, emailed, or yours if the seller has to send it
 		Subject  string     `json:"subject,omitempty"`
 		Message  string     `json:"message,omitempty"` // the answer, in the customer's language
+
+		Notes   []*Said    `json:"notes,omitempty"`   // what accepting leaves out, and prices below the present ones
+		Cancels *record.ID `json:"cancels,omitempty"` // if set, the customer asks to cancel this sale
 	}
 
 	// RequestsA lists requests, oldest first.
@@ -66,6 +73,11 @@ type (
 	AcceptRequestQ struct {
 		ID     string `json:"id"`               // its ID or a prefix of it
 		Amount string `json:"amount,omitempty"` // the total; defaults to the listed prices
+	}
+
+	// AcceptRequestsQ accepts requests at their totals. Those that cannot be accepted go on waiting.
+	AcceptRequestsQ struct {
+		IDs []string `json:"ids,omitempty"` // by default all that wait and have no notes
 	}
 
 	// SetCustomerQ replaces the details of a sale's customer.
@@ -95,6 +107,16 @@ func getRequest(v *View, q IDQ) (CustomerRequest, error) {
 
 func describeRequest(v *View, r desk.Request) CustomerRequest {
 	out := CustomerRequest{ID: r.ID, Received: r.Received.UTC(), Customer: Customer(r.Customer), Status: "waiting"}
+	if x, sold := v.State.Sales.BySource(r.Cancels); r.Cancels != (record.ID{}) {
+		s := v.sale(x)
+		out.Cancels, out.Lines, out.Unit, out.Total = &x.ID, nonNil(s.Lines), s.Unit, s.Amount
+		if !sold || x.Status == sale.Cancelled {
+			out.Status = "accepted"
+		} else if !v.Awaits(r) {
+			out.Status = "declined"
+		}
+		return out
+	}
 	if x, sold := v.State.Sales.BySource(r.ID); sold {
 		s := v.sale(x)
 		out.Status, out.Sale, out.Lines, out.Unit, out.Total = "accepted", &x.ID, s.Lines, s.Unit, s.Amount
@@ -111,10 +133,9 @@ func describeRequest(v *View, r desk.Request) CustomerRequest {
 // fillQuote prices a request that has no sale, and tries whether the rules would accept one.
 func (out *CustomerRequest) fillQuote(v *View, r desk.Request) {
 	q, err := v.Quote(r.Items)
-	body := sale.OpenBody{Source: r.ID, Unit: q.Unit, Amount: q.Total}
-	out.Lines, out.Unit = []SaleLine{}, q.Unit
+	body := q.Body(v.State.People, r.ID)
+	out.Lines, out.Unit, out.Notes = []SaleLine{}, q.Unit, appendEach(nil, q.Notes, v.localize)
 	for _, l := range q.Lines {
-		body.Lines = append(body.Lines, l.Goods())
 		out.Lines = append(out.Lines, v.saleLine(sale.Line{Goods: l.Goods(), Name: l.Product.Title}))
 	}
 	if err == nil && q.Priced {
@@ -142,13 +163,46 @@ func (s *Server) findRequest(ctx context.Context, typed string) (r desk.Request,
 
 func (s *Server) acceptRequest(ctx context.Context, q AcceptRequestQ) (CustomerRequest, error) {
 	r, _, err := s.findRequest(ctx, q.ID)
+	var w wish.Wish = wish.OpenSale{Source: r.ID.String(), Items: r.Items, Amount: q.Amount}
+	if r.Cancels != (record.ID{}) {
+		w = wish.CloseSale{Sale: desk.SaleReference(r.Cancels), Cancel: true}
+	}
 	if err == nil {
-		_, err = s.node.Do(ctx, wish.OpenSale{Source: r.ID.String(), Items: r.Items, Amount: q.Amount})
+		_, err = s.node.Do(ctx, w)
 	}
 	if err != nil {
 		return CustomerRequest{}, err
 	}
 	return s.answerRequest(ctx, r)
+}
+
+func (s *Server) acceptRequests(ctx context.Context, q AcceptRequestsQ) (out RequestsA, err error) {
+	err = s.withView(ctx, func(v *View) error {
+		chosen := map[record.ID]bool{}
+		for _, typed := range q.IDs {
+			r, err := v.FindRequest(typed)
+			if chosen[r.ID] = true; err != nil {
+				return err
+			}
+		}
+		out, _ = listRequests(v, Nothing{})
+		out.Requests = slices.DeleteFunc(out.Requests, func(r CustomerRequest) bool {
+			return len(q.IDs) > 0 && !chosen[r.ID]
+		})
+		return nil
+	})
+	for i, r := range out.Requests {
+		if err != nil || len(q.IDs) == 0 && r.Notes != nil || r.Total == "" {
+			continue
+		}
+		// After a retry, the idempotency key of ctx would stand for another request. The rules prevent a second sale.
+		accepted, refusal := s.acceptRequest(context.Background(), AcceptRequestQ{ID: r.ID.String()})
+		if out.Requests[i] = accepted; refusal != nil {
+			err = s.withView(ctx, func(v *View) error { r.Problem = v.localize(reason.Of(refusal)); return nil })
+			out.Requests[i] = r
+		}
+	}
+	return out, err
 }
 
 func (s *Server) declineRequest(ctx context.Context, q IDQ) (CustomerRequest, error) {
@@ -169,7 +223,7 @@ func (s *Server) answerRequest(ctx context.Context, r desk.Request) (CustomerReq
 		return CustomerRequest{}, err
 	}
 	return s.changeRequest(ctx, r.ID, func(r *desk.Request) {
-		if r.Reply.Body != reply.Body {
+		if r.Reply.Body != reply.Body || r.Reply.State == "" {
 			r.Reply = reply
 		}
 	})

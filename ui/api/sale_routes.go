@@ -10,6 +10,7 @@ var saleCommands = []Wish{
 	declareCommand[wish.RepriceSale]("reprice-sale", "correct the total of a sale"),
 	declareCommand[wish.CloseSale]("close-sale", "complete or cancel a sale"),
 	declareCommand[wish.PaySale]("pay-sale", "enter a customer's payment or refund"),
+	declareCommand[wish.PaySales]("pay-sales", "enter that several customers paid in full and have their goods"),
 }
 
 // The endpoints for the storefront and its sales.

@@ -8,6 +8,7 @@ import (
 
 	"coop/crdt/listing"
 	"coop/crdt/member"
+	"coop/crdt/order"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -37,6 +38,8 @@ type (
 		Privacy  string          `json:"privacy,omitempty"`
 		Products []PublicProduct `json:"products"` // by category and title
 		About    *PublicAbout    `json:"about,omitempty"`
+
+		Reopens time.Time `json:"reopens,omitzero"` // when the next repeating order opens, while none is open
 	}
 
 	// PublicProduct is a product as customers see it. Quantities are pieces or, for weighed goods, grams.
@@ -56,6 +59,14 @@ type (
 		Free     []FreeTime `json:"free,omitempty"`
 		ClosesAt time.Time  `json:"closes_at,omitzero"`
 		Pickup   time.Time  `json:"pickup,omitzero"`
+
+		Minor    int64  `json:"minor"`              // the price in minor units
+		Decimals uint8  `json:"decimals"`           // of its unit
+		Measure  string `json:"measure,omitempty"`  // what the price is for
+		Producer string `json:"producer,omitempty"` // its supplier
+		Ordered  bool   `json:"ordered,omitempty"`  // whether it comes with an order, and not from stock
+		Left     *int64 `json:"left,omitempty"`     // of its limit; further orders go on a waiting list
+		Most     int64  `json:"most,omitempty"`     // for one customer
 	}
 
 	// PublicAbout holds the published facts about the co-op.
@@ -109,6 +120,12 @@ func getPublicSite(v *View, _ Nothing) (out PublicSiteA, err error) {
 	v = ViewOf(v.Desk, words.Speaker{Language: out.Words()})
 	out.Language = v.language.Tag
 	out.Products = convertAll(desk.PublicProducts(v.State, v.Now), v.publicProduct)
+	for o, next := range v.State.Minuted.NextOrders(v.SeriesNow()) {
+		closed := o.Status != order.Open && slices.Contains(front.Suppliers, o.Supplier)
+		if closed && next.Opens.After(v.Now) && (out.Reopens.IsZero() || next.Opens.Before(out.Reopens)) {
+			out.Reopens = next.Opens.UTC()
+		}
+	}
 	if front.About {
 		out.About, err = v.publicAbout(front)
 	}
@@ -120,6 +137,12 @@ func (v *View) publicProduct(p desk.Product) PublicProduct {
 	out := PublicProduct{
 		Key: p.Key, Title: p.Title, Category: p.Category, Text: p.Text, Photos: v.photos(p.Photos), Unit: p.Price.Unit,
 		Weighed: p.Weighed, Step: max(1, p.Step), Bookable: p.Bookable, ClosesAt: p.ClosesAt, Pickup: p.Pickup,
+	}
+	unit, _ := v.State.People.Unit(p.Price.Unit)
+	out.Minor, out.Decimals, out.Measure = p.Price.N, unit.Scale, p.Measure
+	out.Producer, out.Ordered, out.Most = p.Producer, p.Kind == "order", p.Most
+	if p.Limited {
+		out.Left = new(p.Left)
 	}
 	if p.Weighed {
 		p.Measure = "kg"

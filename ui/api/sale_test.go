@@ -134,7 +134,7 @@ func TestSalesArePacked(t *testing.T) {
 	o := askBank(ana, api.OrderR, api.OrderQ{ID: order, Members: true})
 	ana.shows(x.Reference+" 1 0 0", o.Sales[0].Reference, o.Articles[0].Customers, o.Articles[0].Surplus, len(x.Warnings))
 	c.do(c.ana, wish.CancelOrder{Order: order})
-	ana.shows("1", len(ana.sale(x.Reference).Warnings))
+	ana.shows("cancelled 0.00", ana.sale(x.Reference).Status, ana.sale(x.Reference).Due)
 }
 
 func TestStorefrontSettingsFollowDecision(t *testing.T) {

@@ -30,6 +30,10 @@ type (
 		Quantity  string `json:"quantity"`  // negative if more was booked than was stocked
 		Shrinkage string `json:"shrinkage"` // the total that stocktakes found missing
 		Label     string `json:"label"`     // the text of its QR code
+
+		Description string `json:"description,omitempty"`
+		Photo       *Photo `json:"photo,omitempty"`
+		Limit       string `json:"limit,omitempty"` // the most that one customer of the storefront gets
 	}
 
 	// BookingsQ selects bookings from the shelf.
@@ -81,10 +85,13 @@ func listShelf(v *View, _ Nothing) (ShelfA, error) {
 			}
 			return quantityOf(a, n)
 		}
+		details := v.ArticleDetails(record.ID{}, a)
 		out.Items = append(out.Items, ShelfItem{
 			Code: item.Code, Name: item.Name, Weighed: a.Weighed(), Price: v.amount(item.Price, item.Unit),
 			Unit: item.Unit, Fund: v.who(item.Fund), Quantity: signed(item.Quantity), Shrinkage: signed(item.Shrinkage),
 			Label: desk.Code{Item: item.Code}.Text(v.State),
+
+			Description: details.Description, Photo: details.Photo, Limit: details.Limit,
 		})
 	}
 	slices.SortFunc(out.Items, func(a, b ShelfItem) int {

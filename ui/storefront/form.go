@@ -13,15 +13,18 @@ import (
 	"unicode/utf8"
 
 	"coop/crdt/deal"
+	"coop/crdt/order"
 	"coop/crdt/sale"
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/desk"
+	"coop/node/wish"
 )
 
 const (
 	maxFieldRunes = 100
 	maxNoteRunes  = 500
+	minBareGrams  = 20 // a smaller number without a unit probably means kilograms
 )
 
 var phoneNumber = regexp.MustCompile(`^[+(]*(\d[ ()./-]*){5,20}$`)
@@ -33,6 +36,7 @@ type Request struct {
 	Contact  string // an email address or a phone number
 	Note     string
 	Language string
+	Receipt  string // the key of the customer's link, or empty
 }
 
 // form has the customer's details as they were typed.
@@ -48,13 +52,36 @@ type line struct {
 	*product
 	Quantity, From, Until string
 	Problem               string
+	Charge                string
+	InCart                bool
+	count                 int64 // what Quantity says
+}
+
+// Waits reports whether the quantity, or else any at all, goes beyond the product's limit.
+func (l line) Waits() bool { return l.Left != nil && max(l.count, l.Step) > *l.Left }
+
+func (p page) hasProblems() bool {
+	return slices.ContainsFunc(p.Lines, func(l line) bool { return l.Problem != "" })
 }
 
 // readForm parses an order form, and returns the page that shows it again. The request is valid only if that page's
 // form has no problem.
 func (s *Site) readForm(body string, now time.Time) (Request, page) {
-	l := s.language
 	values, malformed := url.ParseQuery(body)
+	r, p := s.readValues(values, now)
+	switch seen := values.Get("seen"); {
+	case p.Form.Problem != "":
+	case malformed != nil:
+		p.Form.Problem = s.language.Say("Please check the details below and send it again.")
+	case seen != "" && seen != p.Cart.Digest:
+		p.Form.Problem = s.language.Say("Your order has changed. Please check the total and send it again.")
+	}
+	return r, p
+}
+
+// readValues is [Site.readForm] for parsed fields. The request has only the valid items.
+func (s *Site) readValues(values url.Values, now time.Time) (Request, page) {
+	l := s.language
 	get := func(name string) string { return text.Lines(strings.ToValidUTF8(values.Get(name), "")) }
 	r := Request{Name: text.Line(get("name")), Contact: text.Line(get("contact")), Note: get("note"), Language: l.Tag}
 	p := page{link: link{orderFile, l.Say("Your order has not been sent")}, Unlisted: true, Form: s.checkCustomer(r)}
@@ -62,8 +89,9 @@ func (s *Site) readForm(body string, now time.Time) (Request, page) {
 	var blank []line
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		key, isQuantity := strings.CutPrefix(name, "q-")
-		typed := line{s.products[key], text.Line(get(name)), get("from-" + key), get("until-" + key), ""}
-		switch wanted := typed.Quantity != "" && typed.Quantity != "0"; {
+		typed := line{product: s.products[key], Quantity: text.Line(get(name)), From: get("from-" + key),
+			Until: get("until-" + key)}
+		switch wanted := isWanted(typed.Quantity); {
 		case !isQuantity:
 		case typed.product == nil:
 			gone = gone || wanted
@@ -71,18 +99,24 @@ func (s *Site) readForm(body string, now time.Time) (Request, page) {
 			blank = append(blank, typed)
 		default:
 			var item desk.SaleItem
-			item, typed.Problem = s.readItem(typed, now)
-			r.Items, p.Lines, wrong = append(r.Items, item), append(p.Lines, typed), cmp.Or(wrong, typed.Problem)
+			if item, typed.Problem = s.readItem(typed, now); typed.Problem == "" {
+				if item.Seen.Priced, item.Seen.Price = typed.Price != "", typed.Minor; item.Seen.Priced {
+					typed.Charge = s.money(typed.charge(item), typed.product)
+				}
+				r.Items, typed.count = append(r.Items, item), item.Quantity
+			}
+			p.Lines, wrong = append(p.Lines, typed), cmp.Or(wrong, typed.Problem)
 		}
 	}
-	switch {
+	switch p.Cart = s.sum(r.Items); {
 	case gone:
-		p.Form.Problem = l.Say("A product is no longer available, so we removed it. Please check your order.")
-	case len(r.Items) == 0:
+		p.Notice = l.Say("A product is no longer available, so we removed it. Please check your order.")
+		p.Form.Problem = p.Notice
+	case len(p.Lines) == 0:
 		p.Lines, p.Form.Problem = blank, l.Say("Enter a quantity for at least one product.")
 	case len(r.Items) > sale.MaxLines:
 		p.Form.Problem = l.Say("This order is too long. Shorten the note or choose fewer products.")
-	case wrong != "" || malformed != nil:
+	case wrong != "":
 		p.Form.Problem = l.Say("Please check the details below and send it again.")
 	}
 	slices.SortStableFunc(p.Lines, func(a, b line) int { return strings.Compare(a.Title, b.Title) })
@@ -113,11 +147,21 @@ func (s *Site) readItem(typed line, now time.Time) (item desk.SaleItem, problem 
 	if typed.Stock != nil {
 		most = min(most, *typed.Stock)
 	}
+	most = min(most, cmp.Or(typed.Most, most))
 	n, ok := parse.Int[int64](typed.Quantity)
+	if typed.Weighed && !ok { // a bare whole number is grams
+		var err error
+		n, err = wish.ReadQuantity(order.Article{Per: order.Kilogram}, typed.Quantity)
+		ok = err == nil
+	} else if typed.Weighed && typed.Ordered && n < minBareGrams {
+		ok = false
+	}
 	item = desk.SaleItem{Product: typed.Key, Quantity: n}
 	switch {
 	case typed.SoldOut():
 		return item, l.Say("This has sold out. Enter 0 to order the rest.")
+	case typed.Weighed && (!ok || n < 1):
+		return item, l.Say("Enter a weight, such as 250 g or 2 kg.")
 	case !ok || n < 1 || n > most:
 		return item, l.Say("Enter a whole number up to {0}.", strconv.FormatInt(most, 10))
 	case n%typed.Step != 0:

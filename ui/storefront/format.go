@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 
 	"coop/ui/internal/markdown"
 )
@@ -17,16 +18,59 @@ const defaultColour = "#2f6b3c"
 
 func (s *Site) funcs() template.FuncMap {
 	return template.FuncMap{
-		"say": s.language.Say, "url": s.url, "schema": s.schema, "prose": prose, "summary": summary, "anchor": anchor,
-		"date":    func(layout string, at time.Time) string { return s.language.Time(layout, at.In(s.zone)) },
-		"period":  s.language.In(s.zone).Period,
-		"zone":    s.zone.String,
-		"has":     func(file string) bool { return s.files[file] != nil },
-		"initial": func(title string) string { return strings.ToUpper(fmt.Sprintf("%.1s", title)) },
+		"say": s.language.Say, "url": s.url, "schema": s.schema, "prose": prose, "anchor": anchor,
+		"date":   func(layout string, at time.Time) string { return s.language.Time(layout, at.In(s.zone)) },
+		"period": s.language.In(s.zone).Period,
+		"zone":   s.zone.String,
+		"has":    func(file string) bool { return s.files[file] != nil },
+		"moment": s.moment, "aisles": aisles,
+		"way": func(keeps bool, file, title string, current bool) way { return way{link{file, title}, keeps, current} },
 		"orderable": func(lines []line) bool {
 			return slices.ContainsFunc(lines, func(l line) bool { return !l.Bookable && !l.SoldOut() })
 		},
 	}
+}
+
+// way leads to another list of products. It keeps what was typed if it is a button of the form.
+type way struct {
+	link
+	Keeps, Current bool
+}
+
+// moment formats a deadline or a pickup time. It names the zone unless that is the co-op's own.
+func (s *Site) moment(at time.Time) string {
+	at = at.In(s.zone)
+	text := s.language.Time("Monday 2 January", at) + ", " + s.language.Time("15:04", at)
+	if s.zone == time.UTC {
+		text += " UTC"
+	}
+	return text
+}
+
+// An aisle is the products of one category on a page.
+type aisle struct {
+	Title string
+	Lines []line
+}
+
+func aisles(lines []line) (all []aisle) {
+	for _, l := range lines {
+		if len(all) == 0 || all[len(all)-1].Title != l.Category {
+			all = append(all, aisle{Title: l.Category})
+		}
+		all[len(all)-1].Lines = append(all[len(all)-1].Lines, l)
+	}
+	return all
+}
+
+// withoutBidi removes the characters that would reorder the text after them, where no markup can isolate it.
+func withoutBidi(s string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.Is(unicode.Bidi_Control, r) {
+			return -1
+		}
+		return r
+	}, s)
 }
 
 // prose renders Markdown. The alignment of table cells becomes a class, because the attribute is obsolete.
@@ -37,7 +81,11 @@ func prose(source string) template.HTML {
 
 // summary returns the start of a Markdown text as one plain line.
 func summary(source string) string {
-	return fmt.Sprintf("%.200s", strings.Join(strings.Fields(markdown.PlainText(string(markdown.Render(source)))), " "))
+	if source == "" {
+		return ""
+	}
+	plain := withoutBidi(markdown.PlainText(string(markdown.Render(source))))
+	return fmt.Sprintf("%.200s", strings.Join(strings.Fields(plain), " "))
 }
 
 func (s *Site) style() ([]byte, error) {

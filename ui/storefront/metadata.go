@@ -71,8 +71,8 @@ func (s *Site) feed() ([]byte, error) {
 		if d.Passed {
 			outcome = s.language.Say("Approved by the members.")
 		}
-		f.Entries = append(f.Entries,
-			atomEntry{url, d.Title, d.Opened.UTC(), atomLink{"alternate", url}, outcome + " " + summary(d.Text)})
+		f.Entries = append(f.Entries, atomEntry{url, withoutBidi(d.Title), d.Opened.UTC(),
+			atomLink{"alternate", url}, outcome + " " + summary(d.Text)})
 	}
 	return marshalXML(f)
 }

@@ -3,6 +3,8 @@ package storefront
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"fmt"
+	"sync"
 
 	"coop/crdt/record"
 	"coop/ui/api"
@@ -11,6 +13,7 @@ import (
 type product struct {
 	api.PublicProduct
 	Pictures []picture
+	Summary  func() string // the start of its text
 }
 
 // picture is a photo with the names of its files.
@@ -26,7 +29,7 @@ func (s *Site) newProduct(public api.PublicProduct, photos Photos) *product {
 		s.files[name] = func() ([]byte, error) { return photos(id) }
 		return name
 	}
-	p := &product{PublicProduct: public}
+	p := &product{PublicProduct: public, Summary: sync.OnceValue(func() string { return summary(public.Text) })}
 	for _, photo := range public.Photos {
 		if !photo.LargeHere {
 			photo.Large = photo.Small
@@ -39,6 +42,15 @@ func (s *Site) newProduct(public api.PublicProduct, photos Photos) *product {
 }
 
 func (p *product) File() string { return "product-" + p.Key + ".html" }
+
+// usualQuantity returns what a customer gets who types none.
+func (p *product) usualQuantity() string {
+	if p.Weighed {
+		const usualGrams = 500
+		return fmt.Sprint(max(p.Step, usualGrams/p.Step*p.Step), " g")
+	}
+	return fmt.Sprint(p.Step)
+}
 
 func (p *product) SoldOut() bool {
 	return p.Stock != nil && *p.Stock < p.Step || p.Bookable && len(p.Free) == 0

@@ -1,11 +1,12 @@
-// Package storefront renders a co-op's public website and reads its order form.
+// Package storefront renders a co-op's public website and reads its cart and order form.
 //
-// Its only input is an [api.PublicSiteA], so a page cannot show anything else of the co-op's records. Pages have no
-// scripts, and their links are relative.
+// Its only inputs are an [api.PublicSiteA] and a customer's own [api.PublicReceipt], so a page cannot show anything
+// else of the co-op's records. Pages have no scripts, and their links are relative.
 package storefront
 
 import (
 	"bytes"
+	"cmp"
 	"embed"
 	"fmt"
 	"html/template"
@@ -34,11 +35,14 @@ type Site struct {
 	zone      *time.Location
 	templates *template.Template
 	action    string // where forms post, or "" if there are none
+	cartLink  string
 	preview   bool
 
 	products   map[string]*product
 	categories []link
 	files      map[string]func() ([]byte, error)
+	pages      map[string]page // by file, to render them again with a cart
+	rounds     []round
 	indexed    []string // the pages for the sitemap
 }
 
@@ -57,19 +61,34 @@ type page struct {
 	Previous, Next string
 	Text           string // Markdown
 	Form           form
+	Notice         string // what was taken out of the cart
+	Receipts       []api.PublicReceipt
+
+	Rounds   []round
+	Cart     bill
+	CartLink string
+	Own      bool // whether the host itself serves the page
+
+	template string
+}
+
+// A round is the dates that one or more open orders share.
+type round struct {
+	ClosesAt, Pickup time.Time
+	Producers        []string
 }
 
 // New returns the site for any web server. Its forms post to the storefront's address, if that has a host.
 func New(content api.PublicSiteA, photos Photos) *Site {
 	s := &Site{
 		content: content, language: content.Words(), zone: time.UTC,
-		products: map[string]*product{}, files: map[string]func() ([]byte, error){},
+		products: map[string]*product{}, files: map[string]func() ([]byte, error){}, pages: map[string]page{},
 	}
 	if zone, err := time.LoadLocation(content.TimeZone); err == nil {
 		s.zone = zone
 	}
 	if content.Hosted && content.Address != "" {
-		s.action = s.url(orderFile)
+		s.action, s.cartLink = s.url(orderFile), s.url(cartFile)
 	}
 	s.templates = template.Must(template.New("").Funcs(s.funcs()).ParseFS(sources, "pages/*.html"))
 	s.addProducts(photos)
@@ -101,14 +120,28 @@ func (s *Site) addProducts(photos Photos) {
 				s.categories = append(s.categories, c)
 			}
 		}
-		if !l.Weighed {
-			l.Quantity = fmt.Sprint(l.Step)
-		}
+		s.addRound(public)
+		l.Quantity = l.usualQuantity()
 		s.addPage("product", page{link: link{l.File(), l.Title}, Lines: []line{l}})
 	}
 	s.addCatalogue(link{File: indexFile}, all)
 	for _, c := range s.categories {
 		s.addCatalogue(c, byCategory[c])
+	}
+}
+
+func (s *Site) addRound(p api.PublicProduct) {
+	if p.ClosesAt.IsZero() && p.Pickup.IsZero() && p.Producer == "" {
+		return
+	}
+	i, known := slices.BinarySearchFunc(s.rounds, p, func(r round, p api.PublicProduct) int {
+		return cmp.Or(r.ClosesAt.Compare(p.ClosesAt), r.Pickup.Compare(p.Pickup))
+	})
+	if !known {
+		s.rounds = slices.Insert(s.rounds, i, round{ClosesAt: p.ClosesAt, Pickup: p.Pickup})
+	}
+	if r := &s.rounds[i]; p.Producer != "" && !slices.Contains(r.Producers, p.Producer) {
+		r.Producers = append(r.Producers, p.Producer)
 	}
 }
 
@@ -145,7 +178,8 @@ func (s *Site) addNotices() {
 }
 
 func (s *Site) addPage(name string, p page) {
-	s.files[p.File] = sync.OnceValues(func() ([]byte, error) { return s.render(name, p) })
+	p.template = name
+	s.pages[p.File], s.files[p.File] = p, sync.OnceValues(func() ([]byte, error) { return s.render(name, p) })
 	if !p.Unlisted {
 		s.indexed = append(s.indexed, p.File)
 	}
@@ -153,6 +187,7 @@ func (s *Site) addPage(name string, p page) {
 
 func (s *Site) render(name string, p page) ([]byte, error) {
 	p.Shop, p.Categories, p.Action, p.Preview = &s.content, s.categories, s.action, s.preview
+	p.Rounds, p.CartLink, p.Own = s.rounds, s.cartLink, s.action == orderFile
 	var b bytes.Buffer
 	err := s.templates.ExecuteTemplate(&b, name+".html", p)
 	return bytes.Clone(b.Bytes()), err
@@ -165,6 +200,8 @@ const (
 	thanksFile  = "thanks.html"
 	missingFile = "404.html"
 	orderFile   = "order"
+	cartFile    = "cart"
+	receiptFile = "receipt"
 )
 
 // url returns the address of a file, which is relative if the storefront has none.

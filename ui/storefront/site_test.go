@@ -78,7 +78,7 @@ func TestSitePagesShowContentAndLinksResolve(t *testing.T) {
 	} {
 		call(t, s, "GET", path, "", 200, want)
 	}
-	call(t, Preview(content, nil), "GET", "/", "", 200, "<button disabled>")
+	call(t, Preview(content, nil), "GET", "/", "", 200, `value="cart" disabled>`)
 	content.Hosted, content.Language, content.Colour = false, "de", "#ffd700"
 	h := Hosted(content, nil, nil)
 	if strings.Contains(call(t, h, "GET", "/", "", 200, "Zum Bestellen"), "<form") {

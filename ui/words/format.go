@@ -141,19 +141,6 @@ func (l *Language) normalizePrice(n, unit string) string {
 	return strings.TrimSuffix(whole+"."+fraction, ".")
 }
 
-// currencyOf returns the currency that a unit stands for, unless the co-op has its own nouns for the unit. Only codes
-// that the amount parser knows count, because many ISO codes are also ordinary words, such as "cup" and "pen".
-func (l *Language) currencyOf(unit string) (iso currency.Unit, ok bool) {
-	if _, own := l.own[unit]; own || !amount.IsMoney(unit) {
-		return iso, false
-	}
-	if amount.Same(unit, "eur") {
-		return currency.EUR, true
-	}
-	iso, err := currency.ParseISO(unit)
-	return iso, err == nil
-}
-
 // withSymbol puts a currency's symbol where the language has it. In the pattern, ¤ stands for the symbol.
 func (l *Language) withSymbol(digits string, iso currency.Unit) string {
 	symbol := l.locale().printer.Sprint(currency.Symbol(iso))

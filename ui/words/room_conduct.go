@@ -21,9 +21,9 @@ var conductWording = wording{messages: Table{
 		Hint: "at a general meeting, scrutineers count the votes in the room",
 	},
 	"board/voted-in-app": {
-Text: "{0} voted differently in the app, and that vote counts",
-Hint: "ask them to change their vote in the app, or leave them out",
-},
+		Text: "{0} voted differently in the app, and that vote counts",
+		Hint: "ask them to change their vote in the app, or leave them out",
+	},
 	"meeting/stood-down": {Text: "{0} (no longer a candidate)"},
 	"board/papers": {
 		Text:   "give either votes by name or papers, and papers only for a vote that changes nothing or fills a post",

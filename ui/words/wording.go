@@ -11,7 +11,8 @@ type wording struct {
 // subjects combines the wording of the subjects that have one.
 var subjects = mergeWordings(
 	rulesWording, secretRulesWording, secretWording, secretExportWording,
-	dealWording, orderWording, basketWording, correctionWording, weeklyWording, supplierWording, invoiceWording,
+	dealWording, orderWording, basketWording, correctionWording, weeklyWording, seriesWording, supplierWording,
+	invoiceWording,
 	orderRulesWording, shelfWording, shiftWording, pollWording, ballotWording,
 	meetingWording, joiningWording, bankWording, fundWording, booksWording, allowanceWording,
 	categoryWording, yearWording, hoursWording, attachmentWording, bankImportWording, saleWording,

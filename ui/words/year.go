@@ -78,7 +78,7 @@ var yearWording = wording{
 		},
 		"bylaw/time-zone": {
 			Text: "Time zone",
-			Hint: "Periods end at midnight in this zone, such as Europe/London.",
+			Hint: "Periods, repeating orders and the storefront follow this zone, such as Europe/London.",
 		},
 	},
 	pageHints: map[string]string{

@@ -2,6 +2,7 @@ package host
 
 import (
 	"context"
+	"errors"
 	"net/http"
 	"reflect"
 	"sync/atomic"
@@ -9,6 +10,7 @@ import (
 
 	"coop/cmd/internal/hosting"
 	"coop/node"
+	"coop/node/customer"
 	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/storefront"
@@ -26,6 +28,7 @@ type publicSite struct {
 	node    *node.Node
 	deliver func(context.Context, storefront.Request) error
 	orders  *hosting.Quota
+	mailbox *customer.Mailbox // nil unless this is an always-on node
 
 	content api.PublicSiteA              // what handler shows; only refresh uses it
 	handler atomic.Pointer[http.Handler] // nil while the co-op has no storefront
@@ -39,7 +42,8 @@ func (i *Instance) startStorefront() error {
 	if err != nil {
 		return err
 	}
-	s := &publicSite{node: i.Node, deliver: i.takeRequest, orders: hosting.NewQuota(maxOrdersPerHour)}
+	s := &publicSite{node: i.Node, deliver: i.takeRequest, orders: hosting.NewQuota(maxOrdersPerHour),
+		mailbox: i.mailbox}
 	i.Public.Handle(i.hosting.Storefront+"/", s)
 	go func() {
 		for ctx.Err() == nil {
@@ -76,9 +80,11 @@ func (s *publicSite) refresh(ctx context.Context) error {
 			}
 		}
 	}
+	s.subtractRequests(content.Products)
 	if s.handler.Load() == nil || !reflect.DeepEqual(content, s.content) {
 		s.content = content
-		s.handler.Store(new(storefront.Hosted(content, s.node.Photo, s.take)))
+		host := storefront.Host{Take: s.take, Receipts: s.receipts, Cancel: s.cancel}
+		s.handler.Store(new(host.Handler(content, s.node.Photo)))
 	}
 	return nil
 }
@@ -106,7 +112,61 @@ func (s *publicSite) take(r *http.Request, request storefront.Request) error {
 	if !s.orders.Allow(r.RemoteAddr, time.Now()) {
 		return storefront.ErrTooFrequent
 	}
-	return s.deliver(r.Context(), request)
+	err := s.deliver(r.Context(), request)
+	if err == nil {
+		_ = s.node.CustomersChanged(r.Context()) // refreshes the waiting lists; fails only if the node has stopped
+	}
+	return err
+}
+
+// subtractRequests counts the unanswered requests towards the products' limits. That blocks nothing: a product
+// without any left is still offered, on a waiting list.
+func (s *publicSite) subtractRequests(products []api.PublicProduct) {
+	if s.mailbox == nil {
+		return
+	}
+	wanted := s.mailbox.Wanted()
+	for _, p := range products {
+		if p.Left != nil {
+			*p.Left = max(0, *p.Left-wanted[p.Key])
+		}
+	}
+}
+
+// readReceipts returns the parts of an order with their present state. Only a valid key reaches the event loop.
+func (s *publicSite) readReceipts(r *http.Request, key string) (parts []customer.Receipt, shown []api.PublicReceipt) {
+	if s.mailbox != nil {
+		parts = s.mailbox.Receipts(key)
+	}
+	if parts != nil {
+		shown, _ = readJoined(r.Context(), s.node, func(d *desk.Desk) (all []api.PublicReceipt, _ error) {
+			for _, part := range parts {
+				all = append(all, api.ViewOf(d, words.Speaker{Language: words.English}).Receipt(part))
+			}
+			return all, nil
+		})
+	}
+	return parts, shown
+}
+
+func (s *publicSite) receipts(r *http.Request, key string) []api.PublicReceipt {
+	_, shown := s.readReceipts(r, key)
+	return shown
+}
+
+func (s *publicSite) cancel(r *http.Request, key string) error {
+	parts, shown := s.readReceipts(r, key)
+	err := errors.New("too late to cancel")
+	for i, receipt := range shown {
+		if parts[i].Cancelled {
+			err = nil // the button was pressed twice
+		} else if receipt.MayCancel {
+			if err = s.mailbox.Cancel(parts[i], time.Now()); err != nil {
+				return err
+			}
+		}
+	}
+	return err
 }
 
 func (s *publicSite) ServeHTTP(w http.ResponseWriter, r *http.Request) {

@@ -11,7 +11,9 @@ import (
 	"coop/node/keys"
 	"coop/node/mail"
 	"coop/sync/replica"
+	"coop/ui/api"
 	"coop/ui/storefront"
+	"coop/ui/words"
 )
 
 // letterTimeout is shorter than the time for which a seller's device waits for the result.
@@ -23,6 +25,12 @@ func (i *Instance) serveRequests() {
 	if i.mailbox, err = customer.OpenMailbox(keys.MailboxDir(i.home.Dir()), i.emailCustomer); err != nil {
 		i.host.Log.Warn("some customers' requests were skipped", "error", err)
 	}
+	i.mailbox.WordUpdatesWith(func(u customer.Update) (l customer.Letter, current bool) {
+		_ = i.Node.Read(i.ctx, func(d *desk.Desk) { // it is not current if the node has stopped
+			l, current = api.ViewOf(d, words.Speaker{Language: words.English}).UpdateLetter(u)
+		})
+		return l, current
+	})
 	source := hostedCoop{i.Node, i.hosting.Name, i.mailbox}
 	i.Net.ServeStorefront(func(from replica.SessionID, message []byte) ([]byte, error) {
 		device, err := source.deviceOf(i.ctx, from)
@@ -47,7 +55,7 @@ func (i *Instance) takeRequest(ctx context.Context, r storefront.Request) error 
 		if err := (hostedCoop{name: i.hosting.Name}).checkAppointed(d); err != nil {
 			return nil, err // no seller would ever fetch it
 		}
-		return customer.Seal(d, desk.Request{Items: r.Items, Customer: who, Language: r.Language})
+		return customer.Seal(d, desk.Request{Items: r.Items, Customer: who, Language: r.Language, Receipt: r.Receipt})
 	})
 	if err != nil {
 		return err

@@ -1,0 +1,122 @@
+package storefront
+
+import (
+	"fmt"
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/node/desk"
+)
+
+// The cart is in one cookie, so the host stores nothing for a visitor. It holds the fields of the products as they were
+// typed, and nothing about the customer.
+const (
+	cartCookie   = "cart"
+	maxCartBytes = 3800 // browsers keep 4,096 bytes of a cookie
+	maxTypedLen  = 24
+	cartLifetime = 7 * 24 * time.Hour
+)
+
+// cart has the fields q-KEY, and from-KEY and until-KEY for a booking.
+type cart url.Values
+
+func readCart(r *http.Request) cart {
+	cookie, err := r.Cookie(cartCookie)
+	if err != nil {
+		return cart{}
+	}
+	values, _ := url.ParseQuery(cookie.Value) // what can be read stays
+	return cart{}.with(values)
+}
+
+// with returns c after a form has set the quantities that it has.
+func (c cart) with(form url.Values) cart {
+	next := maps.Clone(c)
+	for name := range form {
+		key, isQuantity := strings.CutPrefix(name, "q-")
+		if !isQuantity {
+			continue
+		}
+		for _, field := range []string{name, "from-" + key, "until-" + key} {
+			typed := strings.TrimSpace(form.Get(field))
+			if delete(next, field); isWanted(form.Get(name)) && typed != "" {
+				next[field] = []string{strings.ToValidUTF8(typed[:min(len(typed), maxTypedLen)], "")}
+			}
+		}
+	}
+	return next
+}
+
+func isWanted(quantity string) bool { return strings.Trim(quantity, " 0") != "" }
+
+// save stores c in the browser, and reports whether it fits.
+func (c cart) save(w http.ResponseWriter, r *http.Request) bool {
+	cookie := &http.Cookie{Name: cartCookie, Value: url.Values(c).Encode(), Path: "/",
+		MaxAge: int(cartLifetime.Seconds()), HttpOnly: true, Secure: r.TLS != nil, SameSite: http.SameSiteLaxMode}
+	if len(cookie.Value) > maxCartBytes {
+		return false
+	}
+	if len(c) == 0 {
+		cookie.MaxAge = -1
+	}
+	if _, err := r.Cookie(cartCookie); err == nil || len(c) > 0 {
+		http.SetCookie(w, cookie)
+	}
+	return true
+}
+
+// fill returns lines with the quantities in c.
+func (c cart) fill(lines []line) []line {
+	lines = slices.Clone(lines)
+	for i, l := range lines {
+		if v := url.Values(c); v.Has("q-" + l.Key) {
+			l.Quantity, l.From, l.Until, l.InCart = v.Get("q-"+l.Key), v.Get("from-"+l.Key), v.Get("until-"+l.Key), true
+			lines[i] = l
+		}
+	}
+	return lines
+}
+
+// bill sums up the lines of a cart.
+type bill struct {
+	Lines     int
+	Total     string // for all currencies; empty if nothing has a price
+	Estimated bool   // whether it has goods that are weighed later
+	Unpriced  bool   // whether the seller has to state a price
+	Digest    string // changes with anything that the customer agrees to
+}
+
+// charge returns what an item of p costs, in minor units.
+func (p *product) charge(item desk.SaleItem) int64 {
+	return desk.Product{Price: reason.Amount{N: p.Minor}, Measure: p.Measure, Weighed: p.Weighed, Bookable: p.Bookable}.
+		Charge(item)
+}
+
+func (s *Site) money(n int64, p *product) string {
+	return s.language.FormatAmount(ledger.FormatAmount(n, member.Unit{Scale: p.Decimals}), p.Unit)
+}
+
+func (s *Site) sum(items []desk.SaleItem) (b bill) {
+	totals, sample := map[string]int64{}, map[string]*product{}
+	var agreed []any
+	for _, item := range items {
+		p := s.products[item.Product]
+		agreed = append(agreed, p.Key, item.Quantity, item.From.Unix(), item.Until.Unix(), p.Minor, p.ClosesAt.Unix())
+		if b.Estimated, b.Unpriced = b.Estimated || p.Weighed && p.Ordered, b.Unpriced || p.Price == ""; p.Price != "" {
+			totals[p.Unit], sample[p.Unit] = totals[p.Unit]+p.charge(item), p
+		}
+	}
+	var parts []string
+	for _, unit := range slices.Sorted(maps.Keys(totals)) {
+		parts = append(parts, s.money(totals[unit], sample[unit]))
+	}
+	b.Lines, b.Total, b.Digest = len(items), strings.Join(parts, " + "), shortHash(fmt.Sprintln(agreed...))
+	return b
+}

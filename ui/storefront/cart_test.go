@@ -1,0 +1,88 @@
+package storefront
+
+import (
+	"io"
+	"net/http"
+	"net/http/cookiejar"
+	"net/http/httptest"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/ui/api"
+)
+
+func farmShop() api.PublicSiteA {
+	closes := time.Date(2099, 1, 7, 19, 0, 0, 0, time.UTC)
+	p := api.PublicProduct{Unit: "euro", Decimals: 2, Step: 1, Ordered: true, Producer: "Mill Farm", ClosesAt: closes,
+		Pickup: closes.Add(44 * time.Hour)}
+	bread, cheese := p, p
+	bread.Key, bread.Title, bread.Category, bread.Price, bread.Minor, bread.Left = "bread", "Bread", "Bakery", "4.50", 450, new(int64(2))
+	cheese.Key, cheese.Title, cheese.Category, cheese.Price, cheese.Minor, cheese.Weighed = "cheese", "Cheese", "Dairy", "20.00", 2000, true
+	return api.PublicSiteA{Hosted: true, Language: "en", TimeZone: "Europe/Berlin", Name: "Willow",
+		Products: []api.PublicProduct{bread, cheese}}
+}
+
+func TestFrontPageHasDatesAndNamesUTC(t *testing.T) {
+	content := farmShop()
+	call(t, New(content, nil), "GET", "/", "", 200, "Wednesday 7 January, 20:00<", "Friday 9 January, 16:00<", "Mill Farm")
+	content.TimeZone = "UTC"
+	call(t, New(content, nil), "GET", "/", "", 200, "7 January, 19:00 UTC")
+}
+
+func TestCartSpansPagesAndEndsInReceipt(t *testing.T) {
+	var taken []Request
+	receipt := api.PublicReceipt{Status: "received", Name: markup, MayCancel: true}
+	host := Host{
+		Take: func(_ *http.Request, r Request) error { taken = append(taken, r); return nil },
+		Receipts: func(_ *http.Request, key string) []api.PublicReceipt {
+			if len(taken) == 0 || key != taken[0].Receipt {
+				return nil
+			}
+			return []api.PublicReceipt{receipt}
+		},
+		Cancel: func(*http.Request, string) error { receipt = api.PublicReceipt{Status: "cancelled"}; return nil },
+	}
+	content := farmShop()
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		host.Handler(content, nil).ServeHTTP(w, r)
+	}))
+	defer server.Close()
+	client := server.Client()
+	client.Jar, _ = cookiejar.New(nil)
+	visit := func(method, path, body string, want ...string) string {
+		t.Helper()
+		request, _ := http.NewRequest(method, server.URL+path, strings.NewReader(body))
+		response, err := client.Do(request)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer response.Body.Close()
+		page, _ := io.ReadAll(response.Body)
+		for _, part := range want {
+			if !strings.Contains(string(page), part) || strings.Contains(string(page), "<b id") {
+				t.Fatalf("%s %s lacks %q, or has markup:\n%s", path, body, part, page)
+			}
+		}
+		return string(page)
+	}
+	seen := func(page string) string {
+		return "&seen=" + regexp.MustCompile(`name="seen" value="(\w+)"`).FindStringSubmatch(page)[1]
+	}
+	visit("POST", "/order", "q-bread=3&go=product-cheese.html", "Your cart (1)")
+	visit("POST", "/order", "q-cheese=250+g&add=index.html%23cheese", "Go to cart · €18.50")
+	cart := visit("GET", "/cart", "", "about €5.00", "Estimated total", "€18.50", "Waiting list")
+	visit("POST", "/order", "q-bread=3&q-cheese=2"+customer, "Enter a weight", "Zelda")
+
+	content.Products[0].Minor, content.Products[0].Price = 500, "5.00"
+	order := "q-bread=3&q-cheese=250+g" + customer
+	cart = visit("POST", "/order", order+seen(cart), "Your order has changed", "€20.00", "Zelda")
+	visit("POST", "/order", order+seen(cart), "Received, not yet confirmed", "Cancel my order")
+	if len(taken) != 1 || taken[0].Items[0].Seen.Price != 500 || taken[0].Items[1].Quantity != 250 {
+		t.Fatalf("took %+v", taken)
+	}
+	visit("GET", "/cart", "", "Your cart is empty.")
+	visit("GET", "/receipt?key=another", "", "Order not found")
+	visit("POST", "/receipt?key="+taken[0].Receipt, "", "Order cancelled")
+}
