@@ -20,7 +20,7 @@ var actionsWithoutInput = []string{
 	"/settings trust", "/computer/guard lock", "/computer/past read", "/computer/past remove", "/sync relay",
 	"/sync/stick save", "/sync/pictures ", "/sync/pictures take", "/sync/others replace",
 	"/settings/reminders desktop", "/settings/reminders push",
-	"/requests/{id} decline", "/requests/{id} forget",
+	"/requests/{id} decline", "/requests/{id} forget", "/sales accept", "/orders/{id} discard",
 	"/sync/others sign", "/sync/connect ",
 	"/homes open", "/homes upgrade", // these show an error in the row of its account
 }
@@ -46,6 +46,7 @@ func TestRejectedFormsMarkTheWrongField(t *testing.T) {
 		{newcomer, "/found", "", "as=Jo&unit=hour&name=" + long, "name"},
 		{newcomer, "/found", "", "name=Choir&unit=hour&as=A,B", "as"},
 		{newcomer, "/found", "", "name=Choir&as=Jo&own=a+b", "own"},
+		{newcomer, "/found", "", "name=Choir&as=Jo&unit=hour&zone=Europe/Atlantis", "zone"},
 		{newcomer, "/join", "look", "code=x", "code"},
 		{newcomer, "/join", "scan", "", "picture"},
 		{newcomer, "/join", "", "as=A,B&code=" + ana.Code(0), "as"},

@@ -36,13 +36,18 @@ type foodCoop struct {
 	pens   []*flood.Pen
 	batch  []*record.Record
 	last   *record.Record
+	order  record.ID // the one that the teller opened first, if any
 }
 
-// newFoodCoop returns a running node with the given number of settled orders, and the ID of one more that is open.
-func newFoodCoop(b *testing.B, settled int) (*nodetest.House, string) {
+// enrolHouseholds has the teller execute some commands, stops its node, and adds the households.
+func enrolHouseholds(b *testing.B, first ...wish.Wish) *foodCoop {
 	c := &foodCoop{House: nodetest.Found(b, nodetest.NewStreet(), "Ana", "euro"), b: b,
 		random: rand.New(rand.NewPCG(1, 1))}
 	nodetest.Decide([]string{"bylaw:credit-limit/euro=1000000"}, c.House)
+	for _, w := range first {
+		c.Does(w)
+	}
+	c.order = webtest.LatestOrder(c.House).ID
 	people := c.See().State.People
 	err := c.Node.Close()
 	if err == nil {
@@ -55,6 +60,12 @@ func newFoodCoop(b *testing.B, settled int) (*nodetest.House, string) {
 	c.pens = flood.Enrol(people, c.teller.Key, 1, households+1,
 		func(kind string, body []byte) { c.write(c.teller, kind, body) })
 	c.write(c.teller, proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: c.last.ID, Option: proposal.Yes}))
+	return c
+}
+
+// newFoodCoop returns a running node with the given number of settled orders, and the ID of one more that is open.
+func newFoodCoop(b *testing.B, settled int) (*nodetest.House, string) {
+	c := enrolHouseholds(b)
 	for range settled {
 		id, total := c.fillOrder(1)
 		c.write(c.teller, order.KindClose, record.MarshalFields(order.NameBody{Order: id}))
@@ -132,6 +143,43 @@ func BenchmarkTargetOrder(b *testing.B) {
 		})
 		house.Does(wish.DeliverOrder{Order: id})
 		webtest.ReportMilliseconds(b, "settle", 1, func() { house.Does(wish.SettleOrder{Order: id}) })
+	}
+}
+
+// BenchmarkTargetImportIntoOrder measures importing new prices for 20,000 articles while an order with 300 baskets is
+// open (target 5 s and 200 MB).
+func BenchmarkTargetImportIntoOrder(b *testing.B) {
+	priced := func(price string) wish.ImportCatalogue {
+		list := []byte("supplier,code,name,category,price,unit,case\n")
+		for i := range order.MaxLargeCatalogue {
+			list = fmt.Appendf(list, "Wholesale,%d,Organic article %[1]d,Shelf %d,%s,500 g,6\n", 100_000+i, i%40, price)
+		}
+		return wish.ImportCatalogue{SupplierFile: webtest.SupplierFile(string(list))}
+	}
+	for range b.N {
+		c := enrolHouseholds(b, priced("1.25"), wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Wholesale"}})
+		for _, p := range c.pens {
+			body := order.LinesBody{Order: c.order}
+			for _, n := range c.random.Perm(order.MaxLargeCatalogue)[:basketLines] {
+				body.Lines = append(body.Lines, order.SavedLine{Code: fmt.Sprint(100_000 + n), Count: 1, Estimate: 125,
+					Pack: order.Pack{Per: 1, Measure: "500 g"}})
+			}
+			c.write(p, order.KindLines, record.MarshalFields(body))
+			c.write(c.teller, coop.KindAck, nil)
+		}
+		if err := c.Store.Append(c.batch); err != nil {
+			b.Fatal(err)
+		}
+		c.Reopen()
+		cheaper := priced("1.20")
+		b.ReportMetric(webtest.PeakMegabytes(func() {
+			webtest.ReportMilliseconds(b, "import", 1, func() { c.Does(cheaper) })
+		}), "peak-MB")
+		o := webtest.LatestOrder(c.House)
+		lots := c.See().State.Orders.Demand(o).Lots
+		if o.Baskets != households || slices.ContainsFunc(lots, func(l order.Lot) bool { return l.Net != 120 }) {
+			b.Fatalf("the order has %d baskets, or an old price", o.Baskets)
+		}
 	}
 }
 

@@ -22,7 +22,7 @@ var yearSubject = kit.Subject{
 	Tab:    kit.ManageTab,
 	Things: map[string]kit.ThingPages{"year": {Path: yearsPath + "/"}},
 	ErrorFields: kit.ErrorFields{
-		"year/incomplete": {"incomplete"}, "year/unknown": {"year"}, "year/time-zone": {"value"},
+		"year/incomplete": {"incomplete"}, "year/unknown": {"year"}, "year/time-zone": {"value", "zone"},
 		"year/above-surplus": {"amount"},
 	},
 	Parts: map[string]menu.Part{yearsPath: menu.Books},

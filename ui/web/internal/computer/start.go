@@ -2,7 +2,9 @@ package computer
 
 import (
 	"cmp"
+	"fmt"
 	"math"
+	"slices"
 	"strings"
 
 	"coop/crdt/member"
@@ -47,6 +49,17 @@ func showFoundForm(_ *api.View, r *kit.Visit) (kit.Page, error) {
 func foundCoop(v *kit.Visit) (string, error) {
 	units := v.PostForm["unit"]
 	var bylaws []string
+	for _, c := range v.Language.Currencies() {
+		if code := strings.ToLower(c.Code); c.Code == v.Typed("iso") && code != "eur" {
+			units = slices.Insert(units, 0, fmt.Sprint(code, ":", c.Decimals)) // a template uses the first
+			if c.IsWord() {
+				bylaws = append(bylaws, fmt.Sprintf("%s/%s=%s,%[3]s", member.UnitNouns, code, c.Code))
+			}
+		}
+	}
+	if zone := v.Typed("zone"); zone != "" {
+		bylaws = append(bylaws, member.TimeZone+"="+zone)
+	}
 	if own := v.Typed("own"); own != "" {
 		code := strings.ToLower(own)
 		units = append(units, code)

@@ -69,6 +69,7 @@ type Server struct {
 	sessionCookies bool              // whether cookies last only for the browser session
 	tickets        tickets
 	sent           sentForms
+	Unsaved        sync.Map // what was typed and not saved yet, under keys that the pages choose
 	// the node's backend for each language, or nil without a co-op
 	backends atomic.Pointer[map[Translator]*Backend]
 	Beginner atomic.Pointer[Beginner] // nil until [Server.Begin]

@@ -15,6 +15,7 @@ func TestPages(t *testing.T) {
 		"hours":            hoursPages,
 		"order":            orderPages,
 		"order-correction": correctionPages,
+		"order-series":     seriesPages,
 		"order-weekly":     weeklyOrderPages,
 		"sales":            salePages,
 		"shelf":            shelfPages,
@@ -27,6 +28,6 @@ func TestEveryFormSignsOnce(t *testing.T) {
 	tier.Long(t)
 	webtest.CheckEveryForm(t, orders.Area,
 		hoursForms, correctionForms, supplierForms, orderForms, releaseForm, weeklyOrderForms, saleForms, shelfForms,
-		shiftForms,
+		shiftForms, seriesForms,
 	)
 }

@@ -10,6 +10,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -25,7 +26,8 @@ type ordersPage struct {
 	Active, Past []api.Order
 	Next         string // the cursor of the next page of past orders
 	MayManage    bool
-	Repeating    []api.Order // the latest order of each repeating one
+	Repeating    []api.Order        // the latest order of each repeating one
+	Unsaved      map[record.ID]bool // the orders in which the basket has unsaved changes
 	HasPickups   bool
 	HasDates     bool // whether a deadline or a pickup is coming
 }
@@ -41,6 +43,10 @@ func listOrders(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	d.Past = slices.DeleteFunc(all.Orders, func(o api.Order) bool {
 		return slices.ContainsFunc(d.Active, func(a api.Order) bool { return a.ID == o.ID })
 	})
+	d.Unsaved = map[record.ID]bool{}
+	for o := range v.State.Orders.Active() {
+		d.Unsaved[o.ID] = hasUnsaved(v, r, o)
+	}
 	d.Repeating, d.HasDates = v.RepeatingOrders(), len(v.OrderDates()) > 0
 	d.HasPickups = v.SeesAll() && slices.ContainsFunc(slices.Concat(d.Active, d.Past),
 		func(o api.Order) bool { return o.Pickup != nil })
@@ -56,7 +62,8 @@ type newOrderPage struct {
 	Markup, Minimum string    // those of Last, for their fields
 	Categories      []string
 	Funds           []api.Who
-	TooLarge        bool // whether the catalogue has more articles than one order
+	Shown           map[string]string // empty, because a new order does not repeat at first
+	TooLarge        bool              // whether the catalogue has more articles than one order
 }
 
 func showOrderForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
@@ -97,6 +104,9 @@ func openOrder(v *kit.Visit) (string, error) {
 	w := wish.OpenOrder{Title: v.Typed("title"), Note: v.Typed("note"), Categories: v.PostForm["category"],
 		Fund: v.Typed("fund"), Minimum: v.Typed("minimum"), Markup: v.Typed("markup"), Closes: v.Typed("closes"),
 		Pickup: v.Typed("pickup"), Repeat: v.Typed("repeat") != ""}
+	if w.Repeat {
+		w.Every = v.Typed("every")
+	}
 	w.Supplier = v.Typed("supplier")
 	made, err := v.Do(w)
 	if err != nil {

@@ -36,6 +36,7 @@ type basketPage struct {
 	Renew             string // identifies the higher prices that saving accepts, if any; see [renewalDigest]
 	OneMaximum        bool   // whether the co-op's rules have [member.BasketMaximum]
 	MarginPercent     string
+	Doubted           string // see [confirmDoubts]
 
 	OrdersLeft int // how many more orders the user's standing order fills
 }
@@ -56,9 +57,9 @@ func (r basketRow) InCases() bool { return r.Case != r.Step }
 func newBasketPage(v *api.View, r *kit.Visit, all api.OrderA) (d basketPage) {
 	o, _ := v.State.Orders.Orders.Get(all.ID)
 	d.Debts = v.OpenDebts()
-	touched := postedTouchedLines(r)
+	touched := unsavedLines(v, r, o)
 	saved, had := v.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: v.Me.ID})
-	d.ArticlesQ, d.OneMaximum = articleSelection(r, had), v.State.People.Has(member.BasketMaximum)
+	d.ArticlesQ, d.OneMaximum = articleSelection(r, had || len(touched) > 0), v.State.People.Has(member.BasketMaximum)
 	stepped := applyStep(r, v, o, touched)
 	if r.Err != nil && r.Err.Code == codePricesChanged {
 		d.ArticlesQ = api.ArticlesQ{Only: api.OnlyMine, Page: 1} // it shows the new prices
@@ -66,6 +67,8 @@ func newBasketPage(v *api.View, r *kit.Visit, all api.OrderA) (d basketPage) {
 	if codes := touched.dropUnoffered(v, o); codes != nil {
 		r.Err = r.LocalizeError(v.Error(reason.New("order/no-longer-offered", codes)))
 	}
+	keepUnsaved(v, r, o, touched)
+	d.Doubted, _ = r.Result.(string)
 	d.OrderA, d.Also = all, strings.Join(slices.Sorted(maps.Keys(touched)), "\n")
 	_ = v.SelectArticles(&d.OrderA, d.ArticlesQ) // the selection is always valid
 	d.Categories, d.Page, d.Renew = d.Found.Categories, d.Found.Page, renewalDigest(v, o)
@@ -181,8 +184,10 @@ func renewalDigest(v *api.View, o order.Order) string {
 func saveBasket(v *kit.Visit) (string, error) {
 	touched := postedTouchedLines(v)
 	w, unchanged := touched.command(v.PathValue("id"), v.Typed("renew") != ""), false
+	var key string
 	err := v.ReadView(func(at *api.View) error {
 		o, err := desk.FindOrder(at.State, w.Order)
+		key = unsavedKey(at, o)
 		if err != nil || o.Status != order.Open {
 			return err
 		}
@@ -193,17 +198,31 @@ func saveBasket(v *kit.Visit) (string, error) {
 		}
 		draft, err := w.Draft(at.Desk)
 		unchanged = err == nil && !draft.Changed && len(draft.Estimates) > 0
-		return err
+		if err != nil {
+			return err
+		}
+		return confirmDoubts(v, draft.Doubts())
 	})
-	done := v.Say("Your basket is saved. You can change it until the order closes.")
-	switch {
-	case err != nil:
-		return "", err
-	case unchanged:
-		v.SetConfirmation(done)
-		return orderPath(v), nil
+	if err == nil && !unchanged {
+		_, err = v.Do(w)
 	}
-	return changeOrder(v, w, done)
+	if err != nil {
+		return "", err
+	}
+	v.Server.Unsaved.Delete(key)
+	v.SetConfirmation(v.Say("Your basket is saved. You can change it until the order closes."))
+	return orderPath(v), nil
+}
+
+// confirmDoubts fails with the first doubt about a quantity, unless the form confirms exactly these. It leaves the
+// value for that confirmation as the action's result.
+func confirmDoubts(v *kit.Visit, doubts []*reason.Reason) error {
+	digest := digestOf(doubts)
+	if len(doubts) == 0 || v.Typed("sure") == digest {
+		return nil
+	}
+	v.Result = digest
+	return doubts[0]
 }
 
 func repeatBasket(v *kit.Visit) (string, error) {
@@ -223,4 +242,16 @@ func repeatBasket(v *kit.Visit) (string, error) {
 
 func releaseBasket(v *kit.Visit) (string, error) {
 	return changeOrder(v, wish.ReleaseBasket{Order: v.PathValue("id")}, v.Say("Your reservation is released."))
+}
+
+func pauseStanding(v *kit.Visit) (string, error) {
+	if v.Typed("back") == "" {
+		return "", reason.New("order/pause-day", "")
+	}
+	w := wish.PauseStanding{Order: v.PathValue("id"), Until: v.Typed("back")}
+	return changeOrder(v, w, v.Say("Your standing order is paused."))
+}
+
+func resumeStanding(v *kit.Visit) (string, error) {
+	return changeOrder(v, wish.PauseStanding{Order: v.PathValue("id")}, v.Say("Your standing order is saved."))
 }

@@ -29,11 +29,11 @@ const (
 )
 
 // lineFields holds what is typed for one article.
-type lineFields struct{ Want, Extra, Limit string }
+type lineFields struct{ Want, Extra, Highest string }
 
 // was returns the value of a [wasField]: the article's [offerDigest], followed by the saved fields.
 func (l lineFields) was(offer string) string {
-	return strings.Join([]string{offer, l.Want, l.Extra, l.Limit}, "|")
+	return strings.Join([]string{offer, l.Want, l.Extra, l.Highest}, "|")
 }
 
 // savedFields returns the fields of an article as the user last saved them. Older rules give every line a price limit
@@ -44,7 +44,7 @@ func savedFields(v *kit.Visit, a api.OrderArticle, ownLimits bool) (l lineFields
 	}
 	l.Want, l.Extra = v.FormatInputUnlessZero(a.Mine.Count), v.FormatInputUnlessZero(a.Mine.Tolerance)
 	if ownLimits && a.Mine.MaxPrice != "" && !a.Mine.NoLimit {
-		l.Limit = v.FormatInput(a.Mine.MaxPrice)
+		l.Highest = v.FormatInput(a.Mine.MaxPrice)
 	}
 	return l
 }
@@ -109,7 +109,7 @@ func (t touchedLines) command(id string, renew bool) wish.FillBasket {
 	w := wish.FillBasket{Order: id, Add: true, Renew: renew}
 	for _, code := range slices.Sorted(maps.Keys(t)) {
 		l := t[code]
-		w.Lines = append(w.Lines, wish.BasketLine{Code: code, Count: l.Want, Tolerance: l.Extra, MaxPrice: l.Limit})
+		w.Lines = append(w.Lines, wish.BasketLine{Code: code, Count: l.Want, Tolerance: l.Extra, MaxPrice: l.Highest})
 	}
 	return w
 }
@@ -143,7 +143,7 @@ func (t touchedLines) fields() (all []kit.Field) {
 		all = append(all, kit.Field{Name: countField + code, Value: l.Want}, kit.Field{
 			Name: toleranceField + code, Value: l.Extra,
 		},
-			kit.Field{Name: maxPriceField + code, Value: l.Limit}, kit.Field{
+			kit.Field{Name: maxPriceField + code, Value: l.Highest}, kit.Field{
 				Name: wasField + code, Value: l.offer + "|" + l.saved,
 			})
 	}

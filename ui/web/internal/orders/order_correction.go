@@ -65,9 +65,10 @@ const newBasketRows = 4
 // enterPage is the choice of a member, and then the form for their basket.
 type enterPage struct {
 	api.OrderA
-	People  []api.Who
-	Member  *api.OrderMember
-	NewRows []int
+	People   []api.Who
+	Member   *api.OrderMember
+	Customer bool // whether Member is a customer, to whose basket no article can be added
+	NewRows  []int
 }
 
 func showEnteredBasket(v *api.View, r *kit.Visit) (kit.Page, error) {
@@ -81,10 +82,17 @@ func showEnteredBasket(v *api.View, r *kit.Visit) (kit.Page, error) {
 			d.Member = &api.OrderMember{Who: who}
 		}
 	}
-	for _, m := range o.Members {
-		if m.Who.ID.String() == r.FormValue("who") {
-			d.Member = &m
+	for i, m := range withCustomers(v, o).Members {
+		customer := i >= len(o.Members)
+		if customer {
+			d.People = append(d.People, m.Who)
 		}
+		if m.Who.ID.String() == r.FormValue("who") {
+			d.Member, d.Customer = &m, customer
+		}
+	}
+	if d.Customer {
+		d.NewRows = nil
 	}
 	return kit.Page{Template: "order-enter", Title: "Add or change a basket", Data: d, Redirect: to,
 		Style: orderStyle}, err
@@ -119,7 +127,7 @@ type handOutPage struct {
 
 func showHandOut(v *api.View, r *kit.Visit) (kit.Page, error) {
 	o, to, err := correctedOrder(v, r, order.Delivered)
-	d := handOutPage{OrderA: o, Packings: o.ByArticle()}
+	d := handOutPage{OrderA: o, Packings: withCustomers(v, o).ByArticle()}
 	for _, p := range d.Packings {
 		if p.Code == r.FormValue("article") {
 			d.Packing, d.People = &p, slices.DeleteFunc(v.Customers(), func(who api.Who) bool {

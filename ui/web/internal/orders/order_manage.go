@@ -99,11 +99,21 @@ type deliveryPage struct {
 	api.OrderA
 	Packings []api.Packing
 	Weighing *api.Packing // the article whose portions are weighed, or nil
+	Doubted  string       // see [confirmDoubts]
+}
+
+// withCustomers adds the customers to the members of an order, if the rules let a buyer correct their portions.
+func withCustomers(v *api.View, o api.OrderA) api.OrderA {
+	o.Sales = slices.DeleteFunc(slices.Clone(o.Sales), func(x api.Sale) bool {
+		return !v.State.Orders.IsCustomer(o.ID, x.ID)
+	})
+	return o.ForPacking()
 }
 
 func showDelivery(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	o, to, err := managedOrder(v, r, order.Closed, order.Delivered)
-	d := deliveryPage{OrderA: o, Packings: o.ByArticle()}
+	d := deliveryPage{OrderA: o, Packings: withCustomers(v, o).ByArticle()}
+	d.Doubted, _ = r.Result.(string)
 	for _, p := range d.Packings {
 		if p.Weighed && p.Code == r.FormValue("article") {
 			d.Weighing = &p
@@ -132,6 +142,9 @@ func weighPortions(v *kit.Visit) (string, error) {
 		if who, ok := strings.CutPrefix(f.Name, weightField); ok {
 			w.Weights = append(w.Weights, wish.PortionWeight{Code: v.Typed("article"), Who: who, Weight: f.Value})
 		}
+	}
+	if err := v.ReadView(func(at *api.View) error { return confirmDoubts(v, w.Doubts(at.Desk)) }); err != nil {
+		return "", err
 	}
 	return changeOrder(v, w, v.Say("The weights are saved."))
 }

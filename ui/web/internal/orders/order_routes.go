@@ -1,6 +1,7 @@
 package orders
 
 import (
+	"coop/crdt/member"
 	"coop/crdt/menu"
 	"coop/node/desk"
 	"coop/ui/web/internal/kit"
@@ -13,6 +14,7 @@ var orderSubject = kit.Subject{
 		{Path: "/orders", Show: listOrders},
 		{Path: "/orders/new", Show: showOrderForm, Actions: kit.Actions{"open": openOrder}},
 		{Path: "/orders/pickup", Show: showPickup},
+		{Path: emptiesPath, Show: showEmpties, Actions: kit.Actions{"return": returnEmpties}},
 		{Path: "/orders/{id}/edit", Show: showOrderEdit,
 			Actions: kit.Actions{
 				"edit": editOrder, "reopen": reopenOrder, "next": openNextOrder, "stop": stopRepeating,
@@ -31,7 +33,9 @@ var orderSubject = kit.Subject{
 		"order/weight":     {"count", "n:*", "t:*", "q:*", "w:*"},
 
 		"order/pickup": {"pickup"}, "order/pickup-past": {"pickup"}, "order/pickup-early": {"pickup", "until"},
-		"order/repeat-deadline": {"closes", "repeat"},
+		"order/repeat-deadline": {"closes", "repeat"}, "order/every": {"every"}, "order/pause-day": {"back"},
+		"order/doubt-kg": {"n:*"}, "order/doubt-pieces": {"n:*"}, "order/doubt-weight": {"w:*"},
+		"order/empties-count": {"n:*"}, "order/limit-case": {"limit"},
 	},
 	Parts: map[string]menu.Part{"/orders": menu.Orders},
 	Links: func(f kit.Frame) []kit.MenuLink {
@@ -48,6 +52,10 @@ var orderSubject = kit.Subject{
 			},
 			desk.TaskNextOrder: {
 				Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Open the next order"), Suffix: "/edit",
+			},
+			desk.TaskTimeZone: {
+				Heading: heading, Action: f.Say("Propose a time zone"),
+				Path: kit.FixedPath("/decisions/new?what=bylaw&clause=" + member.TimeZone),
 			},
 			desk.TaskSettleOrder: {
 				Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Review and settle"), Suffix: "/review",

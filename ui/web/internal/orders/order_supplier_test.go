@@ -5,12 +5,9 @@ import (
 	"encoding/base64"
 	"fmt"
 	"net/http"
-	"runtime"
-	"runtime/debug"
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"coop/crdt/order"
 	"coop/node/nodetest"
@@ -113,30 +110,6 @@ func wholesalerList(format string) []byte {
 	return list
 }
 
-// peakMegabytes returns the most memory that the process has in use while do runs. It collects garbage as the program
-// does, whatever GOGC is set to for the compiler's sake.
-func peakMegabytes(do func()) float64 {
-	defer debug.SetGCPercent(debug.SetGCPercent(100))
-	debug.FreeOSMemory()
-	done, peak := make(chan bool), make(chan uint64)
-	go func() {
-		var most uint64
-		for running := true; running; {
-			select {
-			case running = <-done:
-			case <-time.After(20 * time.Millisecond):
-			}
-			var stats runtime.MemStats
-			runtime.ReadMemStats(&stats)
-			most = max(most, stats.Sys-stats.HeapReleased)
-		}
-		peak <- most
-	}()
-	do()
-	close(done)
-	return float64(<-peak) / 1e6
-}
-
 // BenchmarkTargetCatalogueImport measures importing 20,000 articles (target 5 s and 200 MB), and the supplier's page
 // (target 50 ms). It also checks that the records reach another node.
 func BenchmarkTargetCatalogueImport(b *testing.B) {
@@ -146,7 +119,7 @@ func BenchmarkTargetCatalogueImport(b *testing.B) {
 				_, house, others := nodetest.Willow(b, true, "Bo")
 				w := wish.ImportCatalogue{SupplierFile: wish.SupplierFile{File: wholesalerList(format)}}
 				w.Supplier, w.Unit = "Mill Farm", "euro"
-				b.ReportMetric(peakMegabytes(func() {
+				b.ReportMetric(webtest.PeakMegabytes(func() {
 					webtest.ReportMilliseconds(b, "import", 1, func() { house.Does(w) })
 				}), "peak-MB")
 				nodetest.AwaitSame(house, others[0])

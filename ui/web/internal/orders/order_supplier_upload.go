@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"coop/crdt/reason"
@@ -49,6 +50,8 @@ func postedCatalogue(v *kit.Visit) (w wish.ImportCatalogue, err error) {
 		return w, reason.New("table/empty")
 	}
 	w.Supplier, w.Keep = v.Typed("supplier"), v.Typed("keep") != ""
+	w.Same, w.SkipOrders = v.PostForm["same"], slices.DeleteFunc(slices.Clone(v.PostForm["listed-order"]),
+		func(id string) bool { return slices.Contains(v.PostForm["update-order"], id) })
 	w.Options = pricelist.Options{Encoding: v.Typed("encoding"), Sheet: v.Typed("sheet"),
 		Decimals: v.Typed("decimals"), Unit: v.Typed("unit")}
 	// A preview's form already has the remembered choices, and the user may have cleared some.

@@ -2,6 +2,7 @@ package orders
 
 import (
 	"html/template"
+	"slices"
 	"time"
 
 	"coop/crdt/member"
@@ -52,7 +53,7 @@ func showOrderEdit(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		d.Shown["pickup"] = timeInput(o.Pickup)
 	}
 	if d.MayRepeat {
-		d.Shown["repeat"] = ""
+		d.Shown["repeat"], d.Shown["every"] = "", o.Every
 	}
 	if o.Repeat != nil {
 		d.Shown["repeat"] = "1"
@@ -75,6 +76,10 @@ func editOrder(v *kit.Visit) (string, error) {
 	if repeat := changed("repeat"); repeat != nil {
 		w.Repeat = new(*repeat != "")
 	}
+	if v.Typed("repeat") != "" {
+		w.Every = changed("every")
+	}
+	w.Once = v.Typed("scope") == "once"
 	return changeOrder(v, w, v.Say("The order is updated."))
 }
 
@@ -131,4 +136,13 @@ func (f orderHelpers) Moment(at time.Time) template.HTML {
 // PickupPath returns the address of the packing list for the day of a pickup.
 func (orderHelpers) PickupPath(at time.Time) string {
 	return "/orders/pickup?day=" + at.Local().Format(time.DateOnly)
+}
+
+// Schedules returns the schedules to choose from, which include an order's present one.
+func (orderHelpers) Schedules(present string) []string {
+	all := []string{"", "2", "3", "4", "month", "month-end"}
+	if !slices.Contains(all, present) {
+		all = append(all, present)
+	}
+	return all
 }

@@ -2,6 +2,7 @@ package orders
 
 import (
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/node/wish"
@@ -14,6 +15,8 @@ type salesPage struct {
 	api.SalesA
 	Show     string // open, unpaid, or "" for all
 	Requests []api.CustomerRequest
+	Plain    []record.ID // those of Requests that need no closer look
+	MayPay   bool
 	Names    map[record.ID]string // by sale, the customers that this device knows
 }
 
@@ -27,6 +30,13 @@ func showSales(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	}
 	waiting, err := api.RequestsR.Answer(v, api.Nothing{})
 	d.Requests, d.Names = waiting.Requests, customerNames(v)
+	for _, r := range d.Requests {
+		if r.Total != "" && r.Problem == nil && r.Notes == nil && r.Cancels == nil {
+			d.Plain = append(d.Plain, r.ID)
+		}
+	}
+	d.MayPay = v.Me.Holds(member.Treasurer) ||
+		v.State.People.Has(member.CustomerBaskets) && v.State.People.MayBuy(v.Me)
 	return kit.Page{Template: "sales", Title: "Customer orders", Data: d, Live: "requests sales"}, err
 }
 

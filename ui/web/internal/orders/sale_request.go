@@ -47,6 +47,9 @@ func customerOf(v *api.View, x api.Sale) (*api.CustomerRequest, error) {
 
 func showCustomerRequest(v *api.View, r *kit.Visit) (kit.Page, error) {
 	d, err := api.RequestR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	if d.Cancels != nil && d.Status == "accepted" && len(d.Lines) > 0 {
+		d.Sale = d.Cancels
+	}
 	if d.Sale != nil {
 		return kit.Page{Redirect: "/sales/" + d.Sale.String()}, err
 	}
@@ -82,4 +85,14 @@ func saveCustomer(v *kit.Visit) (string, error) { return "", setCustomer(v, v.Pa
 func forgetCustomer(v *kit.Visit) (string, error) {
 	return kit.AskAndConfirm(v, api.ForgetCustomerR, api.IDQ{ID: v.Typed("request")},
 		v.Say("The customer’s details are deleted from this device."), salesPath)
+}
+
+// acceptCustomers accepts the requests that the page listed. Any that fails stays there, with its reason.
+func acceptCustomers(v *kit.Visit) (string, error) {
+	if v.PostForm["request"] == nil {
+		return "", reason.New("sale/none-chosen")
+	}
+	_, err := api.Ask(context.WithoutCancel(v.Context()), v.Backend.Client, api.AcceptRequestsR,
+		api.AcceptRequestsQ{IDs: v.PostForm["request"]})
+	return "", err
 }

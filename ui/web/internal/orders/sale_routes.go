@@ -23,7 +23,8 @@ var saleSubject = kit.Subject{
 			"publish": shared.PublishListings, "unpublish": shared.PublishListings,
 		}},
 		{Path: storefrontEditPath, Show: showStorefrontForm, Actions: kit.Actions{"save": editStorefront}},
-		{Path: salesPath, Show: showSales},
+		{Path: salesPath, Show: showSales, Actions: kit.Actions{"accept": acceptCustomers}},
+		{Path: cashPath, Show: showCash, Actions: kit.Actions{"pay": payInCash}},
 		{Path: "/sales/new", Show: showNewSale, Actions: kit.Actions{"add": addSale, "search": kit.Redisplay}},
 		{Path: "/sales/{id}", Show: showSale, Actions: kit.Actions{
 			"complete": closeSale, "cancel": closeSale, "reprice": repriceSale, "pay": paySale, "refund": paySale,
@@ -42,7 +43,7 @@ var saleSubject = kit.Subject{
 	ErrorFields: kit.ErrorFields{
 		"amount": {"total"}, "booking": {"from:*"}, "deal/moment": {"from:*", "until:*"}, "deal/period": {"until:*"},
 		"sale/lines": {"listing"}, "sale/no-price": {"total"}, "sale/nothing-due": {"amount"},
-		"sale/refund": {"amount"}, "request/customer": {"name"},
+		"sale/refund": {"amount"}, "request/customer": {"name"}, "sale/none-chosen": {"sale"},
 		"storefront/address": {"address"}, "storefront/colour": {"colour"}, "storefront/logo": {"logo"},
 		"storefront/too-long": {"name", "tagline", "contact", "pickup", "legal", "privacy", "licence"},
 	},

@@ -26,7 +26,7 @@ func salePages(t *testing.T, ctx context.Context) {
 	s.Request(t, "Yan")
 	webtest.CheckPages(t, ctx, ana, map[string]string{
 		"storefront": "/storefront", "storefront-edit": "/storefront/edit", "sales": "/sales", "sale": sale,
-		"sale-new": "/sales/new", "storefront-propose": "/decisions/new?what=storefront",
+		"sale-cash": "/sales/cash", "sale-new": "/sales/new", "storefront-propose": "/decisions/new?what=storefront",
 	})
 }
 
@@ -56,6 +56,13 @@ func saleForms(t *testing.T, covered map[string]bool) {
 	f.Send(sale, "refund")
 	confirm()
 	webtest.WantText(t, f.Get("/sales?show=unpaid"), "No sales found.")
+
+	second, _ := s.Sell(desk.SaleItem{Product: "Bread", Quantity: 1})
+	third, _ := s.Sell(desk.SaleItem{Product: "Bread", Quantity: 1})
+	f.Send("/sales/cash", "pay", "sale", strings.TrimPrefix(second, "/sales/"))
+	confirm()
+	webtest.WantText(t, f.Get(second), "Handed over · Paid")
+	webtest.WantText(t, f.Get(third), "To hand over · Unpaid")
 }
 
 func TestSaleFormsSignOnce(t *testing.T) { saleForms(t, map[string]bool{}) }

@@ -17,6 +17,7 @@ var shelfSubject = kit.Subject{
 		{Path: "/shop/stock", Show: showShelfStock, Actions: kit.Actions{
 			"save": saveShelfItem, "remove": removeShelfItem, "surplus": kit.SignForm[wish.ShelveSurplus](kit.NoID),
 		}},
+		{Path: "/shop/details", Show: showDetails, Actions: kit.Actions{"save": saveDetails}},
 		{Path: "/shop/labels", Show: showShelfLabels},
 		{Path: "/shop/bookings/{id}", Show: showBooking, Actions: kit.Actions{
 			"pay": kit.SignForm[wish.PayBooking]("booking"), "refund": kit.SignForm[wish.RefundBooking]("booking"),

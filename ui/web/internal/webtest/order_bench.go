@@ -1,6 +1,8 @@
 package webtest
 
 import (
+	"runtime"
+	"runtime/debug"
 	"slices"
 	"testing"
 	"time"
@@ -15,4 +17,28 @@ func ReportMilliseconds(b *testing.B, name string, runs int, do func()) {
 	}
 	slices.Sort(took)
 	b.ReportMetric(took[runs/2].Seconds()*1000, name+"-ms")
+}
+
+// PeakMegabytes returns the most memory that the process has in use while do runs. It collects garbage as the program
+// does, whatever GOGC is set to for the compiler's sake.
+func PeakMegabytes(do func()) float64 {
+	defer debug.SetGCPercent(debug.SetGCPercent(100))
+	debug.FreeOSMemory()
+	done, peak := make(chan bool), make(chan uint64)
+	go func() {
+		var most uint64
+		for running := true; running; {
+			select {
+			case running = <-done:
+			case <-time.After(20 * time.Millisecond):
+			}
+			var stats runtime.MemStats
+			runtime.ReadMemStats(&stats)
+			most = max(most, stats.Sys-stats.HeapReleased)
+		}
+		peak <- most
+	}()
+	do()
+	close(done)
+	return float64(<-peak) / 1e6
 }

@@ -6,6 +6,7 @@ const shownSelection = ['q', 'category'].map(name => [name, form.elements[name]?
 let timer, latest
 
 async function refreshTotals() {
+  timer = undefined
   const body = new URLSearchParams(new FormData(form))
   for (const [name, value] of shownSelection) body.set(name, value) // a search may be typed but not sent
   const request = latest = fetch(form.getAttribute('action'), {method: 'POST', body, headers: {'Coop-Totals': '1'}})
@@ -46,6 +47,12 @@ form.addEventListener('click', event => {
   if (extra && !n) extra.value = ''
   field.dispatchEvent(new Event('input', {bubbles: true}))
 })
+
+// The server keeps what it has been sent, so a change in the last moment must still reach it.
+addEventListener('pagehide', () => {
+  if (timer) navigator.sendBeacon(form.getAttribute('action'), new URLSearchParams(new FormData(form)))
+})
+form.addEventListener('submit', () => { timer = clearTimeout(timer) })
 
 // Enter in a quantity would press the first button of the form, which is Search.
 form.addEventListener('keydown', event => {

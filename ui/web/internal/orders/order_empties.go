@@ -1,0 +1,60 @@
+package orders
+
+import (
+	"slices"
+	"strconv"
+
+	"coop/crdt/member"
+	"coop/crdt/order"
+	"coop/crdt/text"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+const emptiesPath = "/orders/empties"
+
+// emptiesPage is the choice of a member, and then the form for the containers that they bring back.
+type emptiesPage struct {
+	People []api.Who
+	Member *api.Who
+	Rows   []emptiesRow
+}
+
+// emptiesRow has the containers of one article from all orders.
+type emptiesRow struct {
+	Name string
+	Left int64
+}
+
+func showEmpties(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	if err := v.State.People.Need(member.OrderCorrections); err != nil {
+		return out, err
+	}
+	if err := order.CheckBuyer(v.State.People, v.Me); err != nil {
+		return out, err
+	}
+	d := emptiesPage{People: v.Customers()}
+	if i := slices.IndexFunc(d.People, func(w api.Who) bool { return w.ID.String() == r.FormValue("who") }); i >= 0 {
+		d.Member = &d.People[i]
+		for _, e := range v.EmptiesOf(d.Member.ID) {
+			at := slices.IndexFunc(d.Rows, func(row emptiesRow) bool { return text.Same(row.Name, e.Article.Name) })
+			if at < 0 {
+				at, d.Rows = len(d.Rows), append(d.Rows, emptiesRow{Name: e.Article.Name})
+			}
+			d.Rows[at].Left += e.Left()
+		}
+	}
+	return kit.Page{Template: "order-empties", Title: "Returned empties", Data: d, Style: orderStyle}, nil
+}
+
+// Count formats the number of containers.
+func (r emptiesRow) Count() string { return strconv.FormatInt(r.Left, 10) }
+
+func returnEmpties(v *kit.Visit) (string, error) {
+	w := wish.ReturnEmpties{Who: v.FormValue("who")}
+	for _, f := range v.FilledFields(countField) {
+		w.Lines = append(w.Lines, wish.EnteredLine{Code: f.Name, Count: f.Value})
+	}
+	return v.SignAndConfirm(w, v.Say("The refund is recorded."), emptiesPath)
+}

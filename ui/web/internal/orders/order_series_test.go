@@ -1,0 +1,115 @@
+package orders_test
+
+import (
+	"bytes"
+	"context"
+	"encoding/base64"
+	"image"
+	"image/png"
+	"net/http"
+	"strings"
+	"testing"
+
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/webtest"
+)
+
+// settleMillOrder has Bo buy juice with a deposit, and returns the pages for the details of flour and of oil.
+func settleMillOrder(ana, bo *nodetest.House) (flour, oil string) {
+	id := webtest.OpenMillOrder(webtest.MillList, ana, bo)
+	fillMillBaskets(id, ana, bo)
+	ana.Does(wish.CloseOrder{Order: id})
+	ana.Does(wish.DeliverOrder{Order: id})
+	ana.Does(wish.SettleOrder{Order: id})
+	webtest.StockShelf(ana)
+	mill, _ := millCatalogue(ana)
+	return "/suppliers/" + mill + "/details?article=flour", "/shop/details?article=oil"
+}
+
+func seriesPages(t *testing.T, ctx context.Context) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	flour, oil := settleMillOrder(ana, others[0])
+	webtest.CheckPages(t, ctx, webtest.OpenTab(t, ctx, ana).User, map[string]string{
+		"article-details": flour, "shelf-details": oil, "order-empties": "/orders/empties?who=" + ana.Whom("Bo"),
+	})
+}
+
+func seriesForms(t *testing.T, covered map[string]bool) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	f := webtest.FormTrial{User: webtest.OpenAsMember(t, ana), T: t, Covered: covered}
+	flour, oil := settleMillOrder(ana, others[0])
+	f.Send(flour, "save", "description", "Stone-ground", "limit", "12")
+	f.Send(oil, "save", "description", "From Crete")
+	f.Send("/orders/empties?who="+ana.Whom("Bo"), "return", "n:Apple juice", "2")
+	mill, _ := millCatalogue(ana)
+	f.Send("/suppliers/"+mill, "own")
+	id, day := openWeeklyOrder(ana, others[0])
+	fillMillBaskets(id, ana, others[0])
+	ana.Does(wish.RepeatBasket{Order: id})
+	f.Send("/orders/"+id, "pause", "back", day)
+	f.Send("/orders/"+id, "resume")
+	webtest.WantText(t, f.Get("/orders/"+id), "Stone-ground")
+	webtest.WantText(t, f.Get("/shop"), "From Crete")
+}
+
+func TestArticlePhotoIsShownWhenOrdering(t *testing.T) {
+	_, house, others := nodetest.Willow(t, true, "Bo")
+	ana := webtest.OpenAsMember(t, house)
+	flour, oil := settleMillOrder(house, others[0])
+	var picture bytes.Buffer
+	_ = png.Encode(&picture, image.NewGray(image.Rect(0, 0, 64, 64)))
+	for details, shown := range map[string]string{flour: "/orders/" + webtest.OpenMillOrder(webtest.MillList, house), oil: "/shop"} {
+		postWithFile(ana, details, "photo", picture.Bytes(), map[string]string{"do": "save"})
+		if !strings.Contains(ana.Get(shown), `class="thumbnail"`) {
+			t.Errorf("%s has no photo", shown)
+		}
+		form, _ := webtest.FillForm(t, details, ana.Get(details), "save")
+		form.Values.Set("out", form.Values.Get("was-photo"))
+		if ana.Submit(form); strings.Contains(ana.Get(shown), `class="thumbnail"`) {
+			t.Errorf("%s still has the photo", shown)
+		}
+	}
+}
+
+func TestUnsavedBasketIsKeptAndDoubted(t *testing.T) {
+	_, house, _ := nodetest.Willow(t, true)
+	ana, at := webtest.OpenAsMember(t, house), "/orders/"+webtest.OpenMillOrder(webtest.MillList, house)
+	ana.Post(at, "do", "browse", "view", "found:1", "n:juice", "3")
+	webtest.WantText(t, ana.Get("/orders"), "not saved yet")
+	webtest.WantText(t, ana.Get(at), "Not saved yet", "Your basket (1)")
+	webtest.WantNoText(t, ana.Post(at, "do", "discard"), "Not saved yet")
+
+	nodetest.Decide([]string{"bylaw:credit-limit/euro=1000"}, house)
+	page := ana.PostExpecting(at, http.StatusBadRequest, "do", "save", "view", "found:1", "n:cheese", "50")
+	webtest.WantText(t, page, `50 kg of "Farm cheese" would cost €700.00`, "these quantities are correct")
+	_, sure, _ := strings.Cut(page, `name="sure" value="`)
+	sure, _, _ = strings.Cut(sure, `"`)
+	webtest.WantText(t, ana.Post(at, "do", "save", "n:cheese", "50", "sure", sure), "Your basket is saved")
+	webtest.WantNoText(t, ana.Get("/orders"), "not saved yet")
+}
+
+func TestImportPreviewAsksAboutOpenOrders(t *testing.T) {
+	_, house, others := nodetest.Willow(t, true, "Bo")
+	ana := webtest.OpenAsMember(t, house)
+	fillMillBaskets(webtest.OpenMillOrder(webtest.MillList, house, others[0]), house, others[0])
+	list := strings.NewReplacer("Wheat flour", "White flour", "14.00", "13.00").Replace(webtest.MillList)
+	preview := ana.Post("/suppliers/import", "do", "look", "once", api.NewToken(),
+		"table", base64.RawURLEncoding.EncodeToString([]byte(list)))
+	webtest.WantText(t, preview, "“Wheat flour” is now “White flour”", "Update the open order “Week 20”",
+		"“Wheat flour” is taken out of the baskets")
+}
+
+func TestEditIsForOneOrderByDefault(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	id, _ := openWeeklyOrder(ana, others[0])
+	user, at := webtest.OpenAsMember(t, ana), "/orders/"+id+"/edit"
+	form, _ := webtest.FillForm(t, at, user.Get(at), "edit", "note", "Holiday hours", "every", "2")
+	webtest.WantText(t, user.Submit(form), "Holiday hours", "Every 2 weeks")
+	first := webtest.LatestOrder(ana)
+	ana.Does(wish.OpenNextOrder{Order: id})
+	if next := webtest.LatestOrder(ana); next.Note != "" || (next.ClosesAt-first.ClosesAt+3_600_000)/86_400_000 != 14 {
+		t.Errorf("after %+v comes %+v", first, next)
+	}
+}

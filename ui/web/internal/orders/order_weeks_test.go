@@ -1,0 +1,284 @@
+package orders_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/crdt/allowance"
+	"coop/crdt/ledger"
+	"coop/crdt/order"
+	"coop/crdt/record"
+	"coop/internal/tier"
+	"coop/node/customer"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/start"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+// A weeklyGood is what everyone orders each week. Its net price in cents changes by rise from week to week.
+type weeklyGood struct {
+	supplier, code, unit string
+	net, rise, perCase   int64
+	quantity, per        int64
+}
+
+var weeklyGoods = []weeklyGood{
+	{"Farm", "carrots", "kg", 220, -35, 5, 1500, 1000}, {"Farm", "cheese", "kg", 1890, 110, 0, 500, 1000},
+	{"Mill", "flour", "1 kg", 165, 12, 6, 2, 1}, {"Mill", "oil", "750 ml", 745, -20, 12, 2, 1},
+}
+
+// price adds 7% tax and then 5% markup, and rounds each time.
+func (g weeklyGood) price(week int64) int64 { return (((g.net+week*g.rise)*107+50)/100*105 + 50) / 100 }
+
+func (g weeklyGood) cost(price int64) int64 { return (g.quantity*price + g.per/2) / g.per }
+
+func weeklyList(supplier string, week int64) wish.SupplierFile {
+	list := "supplier,code,name,price,unit,case,tax\n"
+	for _, g := range weeklyGoods {
+		if net := g.net + week*g.rise; g.supplier == supplier {
+			list += fmt.Sprintf("%s,%s,%[2]s,%d.%02d,%s,%s,7\n", supplier, g.code, net/100, net%100, g.unit,
+				strings.TrimPrefix(fmt.Sprint(g.perCase), "0"))
+		}
+	}
+	return webtest.SupplierFile(list)
+}
+
+// foodWeeks is a food co-op with the template's bylaws. Ana is its teller and treasurer, and Bo its buyer.
+type foodWeeks struct {
+	*testing.T
+	street     *nodetest.Street
+	ana, bo    *nodetest.House
+	households []*nodetest.House // Ana and Bo are the first
+	mailbox    *customer.Mailbox
+}
+
+func newFoodWeeks(t *testing.T) *foodWeeks {
+	c := &foodWeeks{T: t, street: nodetest.NewStreet()}
+	c.ana = nodetest.FoundWith(t, c.street, start.FoundAs{Name: "Linden", As: "Ana", Units: []string{"euro"}, Template: "food"})
+	c.households = []*nodetest.House{c.ana}
+	var names []string
+	for i := range 39 {
+		names = append(names, fmt.Sprintf("Household %c%c", 'A'+i/10, 'a'+i%10))
+		h := nodetest.Join(t, c.street, c.ana.Code(0), names[i])
+		c.street.Meet(c.ana, h)
+		h.Await("joined", nodetest.Joined)
+		c.households = append(c.households, h)
+	}
+	c.bo = c.households[1]
+	c.sync(c.households...)
+	c.ana.Does(wish.ImportCatalogue{SupplierFile: weeklyList("Farm", 0)})
+	c.ana.Does(wish.ImportCatalogue{SupplierFile: weeklyList("Mill", 0)})
+	c.ana.Votes(c.ana.Does(wish.ProposeBankAccount{Name: "Bank", IBAN: webtest.BankIBAN}), "yes")
+	c.ana.Votes(c.ana.Does(wish.ProposeBankAccount{Name: "Till", Cash: true, Unit: "euro"}), "yes")
+	c.ana.Votes(c.ana.Does(wish.OpenProposal{Title: "Start", Effects: []string{
+		"storefront:supplier=Farm,supplier=Mill", "members:" + strings.Join(names, ","), "office:" + names[0] + ",buyer",
+	}}), "yes")
+	for _, name := range append(names, "Ana") {
+		c.ana.Does(wish.EnterBankLine{Account: "Bank", Amount: "150", Other: name})
+	}
+	c.confirmEntries(c.households[2:4]...)
+	c.mailbox, _ = customer.OpenMailbox(t.TempDir(), func(customer.Letter) bool { return true })
+	return c
+}
+
+// sync connects some computers to the teller's, until they all have its records.
+func (c *foodWeeks) sync(some ...*nodetest.House) {
+	for _, h := range some {
+		if h != c.ana {
+			c.street.Meet(c.ana, h)
+		}
+	}
+	nodetest.AwaitSame(append([]*nodetest.House{c.ana}, some...)...)
+}
+
+// wait lets time pass, after which all computers but the buyer's are on.
+func (c *foodWeeks) wait(d time.Duration) {
+	for _, h := range c.households[1:] {
+		c.street.Part(h)
+	}
+	for _, h := range c.households {
+		h.Sleep(d)
+	}
+	c.sync(c.households[2:]...)
+}
+
+// confirmEntries has each signer confirm the entries that they can.
+func (c *foodWeeks) confirmEntries(signers ...*nodetest.House) {
+	for _, h := range signers {
+		c.sync(h)
+		entries := nodetest.Ask(h, func(d *desk.Desk) (ids []string) {
+			for _, account := range desk.BankAccounts(d.State) {
+				for s := range d.BankSignatures(account.Account) {
+					ids = append(ids, s.ID.String())
+				}
+			}
+			return ids
+		})
+		for _, id := range entries { // nobody can confirm their own top-up
+			_, _ = h.Do(c.Context(), wish.ConfirmBankEntries{Entries: []string{id}})
+		}
+		c.sync(h)
+	}
+}
+
+func (c *foodWeeks) awaitOrders(status order.Status) (all []order.Order) {
+	c.ana.Await("two orders that are "+status.String(), func(d *desk.Desk) bool {
+		all = slices.DeleteFunc(slices.Collect(d.State.Minuted.Orders.Active()), func(o order.Order) bool { return o.Status != status })
+		return len(all) == 2
+	})
+	return all
+}
+
+// fillBaskets has the first half of the households order every week, and the second half once for all weeks.
+func (c *foodWeeks) fillBaskets(week int64, orders []order.Order) {
+	for i, h := range c.households {
+		if h == c.bo && week > 0 || i >= 20 && week > 0 {
+			continue
+		}
+		c.sync(h)
+		for _, o := range orders {
+			w := wish.FillBasket{Order: o.ID.String()}
+			for _, g := range weeklyGoods {
+				if g.supplier == o.Series {
+					w.Lines = append(w.Lines, wish.BasketLine{Code: g.code, Count: fmt.Sprint(float64(g.quantity) / float64(g.per))})
+				}
+			}
+			if h.Does(w); h == c.bo || i >= 20 {
+				h.Does(wish.RepeatBasket{Order: w.Order})
+			}
+		}
+		c.sync(h)
+	}
+}
+
+func (c *foodWeeks) takeRequests() {
+	for i := range 20 {
+		err := nodetest.Ask(c.ana, func(d *desk.Desk) error {
+			r := desk.Request{Customer: desk.Customer{Name: fmt.Sprint("Customer ", i), Contact: "c@example.org"}}
+			for _, g := range weeklyGoods {
+				p, _ := desk.FindProduct(desk.PublicProducts(d.State, d.Now), g.code, d.Sells)
+				r.Items = append(r.Items, desk.SaleItem{Product: p.Key, Quantity: g.quantity})
+			}
+			sealed, err := customer.Seal(d, r)
+			if err != nil {
+				return err
+			}
+			return c.mailbox.Add(sealed)
+		})
+		if err != nil {
+			c.Fatal(err)
+		}
+	}
+}
+
+// acceptRequests returns the sales that the buyer's one click makes.
+func (c *foodWeeks) acceptRequests() (sales []string) {
+	device := c.bo.Home.Device()
+	for range 5 { // they come in batches
+		_, err := c.bo.Customers.Exchange(c.bo.See().State, device, c.bo.Now(), func(b []byte) ([]byte, error) {
+			return c.mailbox.Answer(device.Public(), b)
+		})
+		if err != nil {
+			c.Fatal(err)
+		}
+	}
+	bo := webtest.OpenAsMember(c, c.bo)
+	page := bo.Get("/sales")
+	webtest.WantText(c, page, "Accept 20 requests")
+	fields := []string{"do", "accept"}
+	for _, rest := range strings.Split(page, `name="request" value="`)[1:] {
+		id, _, _ := strings.Cut(rest, `"`)
+		fields = append(fields, "request", id)
+	}
+	bo.Post("/sales", fields...)
+	for x := range c.bo.See().State.Sales.Unfinished() {
+		sales = append(sales, x.ID.String())
+	}
+	return sales
+}
+
+// TestThreeWeeksNeedNoVoteOrReview has 40 households and 20 customers buy for about 2,000 euro a week. The buyer's
+// laptop is on only when the orders close and when they arrive. Each bill is compared with a separate calculation.
+func TestThreeWeeksNeedNoVoteOrReview(t *testing.T) {
+	tier.Long(t)
+	c := newFoodWeeks(t)
+	const day = 24 * time.Hour
+	in := func(d time.Duration) string { return c.ana.Now().Add(d).Format("2006-01-02 15:04") }
+	c.sync(c.bo)
+	for _, supplier := range []string{"Farm", "Mill"} {
+		c.bo.Does(wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: supplier}, Markup: "5", Repeat: true,
+			Closes: in(2 * day), Pickup: in(4 * day)})
+	}
+	c.sync(c.bo)
+	proposals, balance := c.ana.See().State.Proposals.Proposals.Len(), int64(15_000)
+	for week := range int64(3) {
+		orders := c.awaitOrders(order.Open)
+		c.fillBaskets(week, orders)
+		c.takeRequests()
+
+		c.wait(2*day - 6*time.Hour)
+		c.sync(c.bo)
+		sales := c.acceptRequests()
+		for _, o := range orders {
+			c.bo.Does(wish.ImportCatalogue{SupplierFile: weeklyList(o.Series, week+1)})
+		}
+		c.sync(c.bo)
+		c.wait(2 * day)
+		c.awaitOrders(order.Closed)
+
+		c.sync(c.bo)
+		var bill, customersBill int64
+		for _, o := range orders {
+			w := wish.DeliverOrder{Order: o.ID.String()}
+			for _, g := range weeklyGoods {
+				if g.supplier != o.Series {
+					continue
+				}
+				bill, customersBill = bill+g.cost(g.price(week+1)), customersBill+g.cost(min(g.price(week), g.price(week+1)))
+				for i := 0; i < len(sales) && g.per > 1; i++ {
+					w.Weights = append(w.Weights, wish.PortionWeight{Code: g.code, Who: sales[i], Weight: fmt.Sprint(g.quantity, " g")})
+				}
+			}
+			c.bo.Does(w)
+		}
+		c.bo.Does(wish.PaySales{Sales: sales})
+		c.sync(c.bo)
+		c.confirmEntries(c.ana)
+		c.sync(c.bo)
+		for _, o := range orders {
+			c.bo.Does(wish.SettleOrder{Order: o.ID.String()})
+		}
+		c.sync(c.bo)
+
+		s := c.ana.See().State
+		balance -= bill
+		for _, h := range c.households {
+			if a := s.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: h.See().Me.ID}); a.Balance != balance {
+				t.Errorf("week %d: %s has %+v, want a balance of %d", week, h.Name, a, balance)
+			}
+		}
+		for _, id := range sales {
+			parsed, _ := record.ParseID(id)
+			if x, _ := s.Sales.Sales.Get(parsed); x.Amount != customersBill || x.Paid != customersBill {
+				t.Errorf("week %d: a customer paid %d of %d, want %d", week, x.Paid, x.Amount, customersBill)
+			}
+		}
+		for _, cost := range s.Allowances.Costs.All() {
+			if cost.Status == allowance.Waiting {
+				t.Errorf("week %d: %+v waits for a review", week, cost)
+			}
+		}
+		if turnover := 40*bill + 20*customersBill; len(sales) != 20 || turnover < 190_000 || s.Problems().Len() > 0 {
+			t.Fatalf("week %d has %d sales, a turnover of %d and %d rejected records", week, len(sales), turnover, s.Problems().Len())
+		}
+		c.wait(3*day + 7*time.Hour)
+	}
+	if now := c.ana.See().State.Proposals.Proposals.Len(); now != proposals {
+		t.Errorf("the weeks took %d proposals", now-proposals)
+	}
+}

@@ -1,0 +1,82 @@
+package orders_test
+
+import (
+	"fmt"
+	"net/http"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+
+	"coop/internal/tier"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/storefront"
+	"coop/ui/web/internal/webtest"
+	"coop/ui/words"
+)
+
+const marketList = `supplier,code,name,category,price,unit,note
+Linden Bakery,rye,Rye sourdough,Bread,4.80,1 kg loaf,"Proofed overnight, and baked in the stone oven."
+Linden Bakery,spelt,Spelt and honey loaf,Bread,5.20,750 g,Soft crumb with a thin crust.
+Linden Bakery,bun,Cinnamon bun,Bread,1.90,bun,With cardamom and brown butter.
+Mill Farm,cheese,Farm cheese,Dairy and eggs,21.00,kg,"Raw milk, aged for six months."
+Mill Farm,eggs,Free-range eggs,Dairy and eggs,2.90,box of 6,From the hens in the orchard.
+Mill Farm,yoghurt,Whole-milk yoghurt,Dairy and eggs,1.80,500 g,In a returnable jar.
+Mill Farm,carrots,Carrots,Vegetables,2.40,kg,Unwashed.
+`
+
+// marketSite returns the public site of a co-op with two open orders.
+func marketSite(t *testing.T) api.PublicSiteA {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
+	in := func(days int) string { return ana.Now().AddDate(0, 0, days).Format(time.DateOnly) }
+	ana.Does(wish.OpenOrder{SupplierFile: webtest.SupplierFile(marketList), Closes: in(2) + "T19:00:00Z", Pickup: in(4) + "T15:00:00Z"})
+	nodetest.Decide([]string{"bylaw:time-zone=Europe/Berlin", "storefront:supplier=Linden Bakery,supplier=Mill Farm"}, ana)
+	ana.Does(wish.EditStorefront{Name: new("Linden Food Co-op"), Tagline: new("Good food from our neighbours, every week"),
+		Pickup: new("At the old mill"), Contact: new("shop@example.org")})
+	content := nodetest.Ask(ana, func(d *desk.Desk) api.PublicSiteA {
+		site, _ := api.PublicSiteR.Answer(api.ViewOf(d, words.Speaker{Language: words.English}), api.Nothing{})
+		return site
+	})
+	content.Hosted = true
+	return content
+}
+
+// TestPagesOfStorefrontAreUsable orders in a browser, and audits each page on the way.
+func TestPagesOfStorefrontAreUsable(t *testing.T) {
+	tier.Long(t)
+	ctx := webtest.Chromium(t)
+	server := webtest.Serve(t, storefront.Host{
+		Take: func(*http.Request, storefront.Request) error { return nil },
+		Receipts: func(*http.Request, string) []api.PublicReceipt {
+			return []api.PublicReceipt{{Status: "received", Name: "Zoe", Reference: "RF18ABCDEFGHIJ", Total: "€15.30", MayCancel: true,
+				Lines: []api.ReceiptLine{{Goods: "1 × Rye sourdough", Charge: "€4.80"}, {Goods: "0.5 kg Farm cheese", Charge: "€10.50", Weighed: true}}}}
+		},
+	}.Handler(marketSite(t), nil))
+	check := func(name, text string) {
+		t.Helper()
+		webtest.Run(t, ctx, webtest.AwaitText(text), webtest.AwaitLoaded())
+		for _, width := range []int64{320, 1280} {
+			webtest.Run(t, ctx, chromedp.EmulateViewport(width, 900), chromedp.Evaluate[chromedp.Void](`scrollTo(0, 0)`))
+			if webtest.CheckUsable(t, ctx, name, width, true); *webtest.ShotsFolder != "" {
+				webtest.SaveScreenshot(t, ctx, fmt.Sprintf("%s-light-%d-top", name, width), chromedp.CaptureScreenshot())
+			}
+		}
+	}
+	press := func(label string) {
+		webtest.Run(t, ctx, chromedp.Evaluate[chromedp.Void](fmt.Sprintf(
+			`[...document.querySelectorAll('button:not(.unseen)')].find(b => b.textContent.includes(%q)).click()`, label)))
+	}
+	webtest.Run(t, ctx, chromedp.Navigate(server.URL))
+	press("Rye sourdough")
+	webtest.Run(t, ctx, webtest.AwaitText("Your cart (1)"), webtest.AwaitLoaded())
+	press("Farm cheese")
+	check("shop-front", "Go to cart · €15.30")
+	press("Go to cart")
+	check("shop-cart", "Estimated total")
+	webtest.Run(t, ctx, chromedp.SendKeys(chromedp.CSS("[name=name]"), "Zoe"), chromedp.SendKeys(chromedp.CSS("[name=contact]"), "zoe@example.org"))
+	press("Send my order")
+	check("shop-receipt", "Received, not yet confirmed")
+}
