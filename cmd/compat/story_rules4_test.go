@@ -1,6 +1,9 @@
 package compat
 
-import "strings"
+import (
+	"strings"
+	"time"
+)
 
 // A fourthStory makes a co-op of rules version 3 that has an order, a sale, a meeting and a secret poll open. The co-op
 // adopts version 4, finishes them, and writes every kind of record that this version added.
@@ -20,6 +23,7 @@ func tellFourth(l *lab, updated string) *fourthStory {
 	s.adoptRules4(updated)
 	s.finishBusiness()
 	s.disputeCount()
+	s.repeatOrder()
 	s.forgetLeaver()
 	s.disputeLink()
 	s.down("eva", "max")
@@ -77,6 +81,8 @@ func (s *fourthStory) finishBusiness() {
 	s.eva("order", "settle", s.openOrder, "--yes")
 
 	s.eva("sale", "complete", s.sale)
+	s.eva("supplier", "article", "describe", "Mill", "flour", "--text", "Stone-ground", "--max", "12")
+	s.eva("supplier", "own", "Mill")
 
 	s.castSecret(s.secret, "jon", "kim")
 	s.countSecret(s.secret)
@@ -111,6 +117,18 @@ func (s *fourthStory) disputeCount() {
 	s.show("proposal show " + item)
 }
 
+// repeatOrder starts a series with a paused standing order. The teller, who is not the buyer, later continues it.
+func (s *fourthStory) repeatOrder() {
+	s.act("kim", []string{"vote", s.decide("A buyer", "office:Max,buyer"), "yes"})
+	week := s.max("order", "open", "--supplier", "Mill", "--title", "Flour", "--repeat", "--until",
+		time.Now().Add(2*day).Format("2006-01-02 15:04"))
+	s.max("order", "basket", week, "flour=1")
+	s.max("order", "standing", week)
+	s.max("order", "standing", week, "--pause-until", "2099-01-01")
+	s.max("order", "cancel", week)
+	s.show("order list")
+}
+
 // forgetLeaver has a guest leave with money in his account, and later ask for his profile to be erased.
 func (s *fourthStory) forgetLeaver() {
 	s.welcome("tom", "Tom")
@@ -141,7 +159,8 @@ func (s *fourthStory) disputeLink() {
 	s.act("kim", []string{"member", "dispute", "Lind", "--withdraw"})
 	s.down(trusteeHomes...)
 	s.passDeadline("eva", "the time to object is over", func() bool {
-		return firstOfEachKind(s.lab, "eva")["link/lapse"] != ""
+		written := firstOfEachKind(s.lab, "eva")
+		return written["link/lapse"] != "" && written["order/cycle"] != ""
 	})
 	s.show("helper list Lind")
 }

@@ -18,7 +18,7 @@ func addOrderCommands(t *cli.Terminal, root *cobra.Command) {
 	}
 	c.AddCommand(orderListCmd(t), orderShowCmd(t), orderBasketCmd(t), orderStandingCmd(t), orderOpenCmd(t),
 		orderPriceCmd(t), orderCloseCmd(t), orderDeliverCmd(t), orderSettleCmd(t), orderRefundCmd(t),
-		orderCancelCmd(t), orderExportCmd(t), orderReleaseCmd(t))
+		orderCancelCmd(t), orderExportCmd(t), orderReleaseCmd(t), orderEmptiesCmd(t))
 	c.AddCommand(orderCorrectionCmds(t)...)
 	c.AddCommand(orderWeeklyCmds(t)...)
 	root.AddCommand(c, supplierCmd(t))
@@ -62,6 +62,9 @@ price, as in flour=2@1.80.`,
 			if w.Lines, err = parseBasketLines(a[1:]); err != nil {
 				return err
 			}
+			if err := askAboutDoubts(t, c.Context(), api.DoubtsQ{Basket: &w}); err != nil {
+				return err
+			}
 			return changeOrder(t, c.Context(), w, w.Order, func(o api.OrderA) string {
 				if o.Mine == nil {
 					return t.Tr("your basket is now empty")
@@ -81,6 +84,23 @@ price, as in flour=2@1.80.`,
 	c.Flags().BoolVar(&w.Renew, "renew", false, "keep your basket, and accept its present prices")
 	c.Flags().BoolVar(&empty, "clear", false, "empty your basket")
 	return c
+}
+
+// askAboutDoubts warns of quantities that are probably mistyped. It asks for confirmation only on a terminal, because
+// scripts must go on working.
+func askAboutDoubts(t *cli.Terminal, ctx context.Context, q api.DoubtsQ) error {
+	if t.JSON || t.Quiet {
+		return nil
+	}
+	// An older node cannot check, and the command itself reports any other error.
+	out, _ := cli.CallRoute(t, ctx, api.DoubtsR, q)
+	for _, doubt := range out.Doubts {
+		t.Warn(doubt)
+	}
+	if len(out.Doubts) == 0 || !t.CanPrompt() {
+		return nil
+	}
+	return t.Confirm("Are these quantities correct?", "a quantity is unusually large", false)
 }
 
 // changeOrder executes a command, and confirms it with a sentence about the order afterwards.
@@ -105,6 +125,7 @@ func changeOrder(t *cli.Terminal, ctx context.Context, w wish.Wish, id string, d
 
 // printOrderSteps says whether a payment is held back, and tells a buyer what to do next.
 func printOrderSteps(t *cli.Terminal, o api.OrderA) {
+	t.Warn(o.Requests)
 	switch t.Warn(o.Held); {
 	case !o.MayManage:
 	case o.BelowMinimum:
@@ -127,19 +148,30 @@ delivery. If your goods still arrive, you are asked before you pay for them.`,
 
 func orderStandingCmd(t *cli.Terminal) *cobra.Command {
 	var w wish.RepeatBasket
+	var until string
+	var resume bool
 	c := &cobra.Command{
 		Use: "standing ID", Short: "Repeat your basket in later orders", Args: cli.Args(cobra.ExactArgs(1)),
 		Long: `Makes your basket a standing order. It is placed in the next orders of the same series and
 supplier. An article is left out if its measure has changed or its price has risen by more
 than 25%. You can change each basket until its order closes.`,
 		RunE: func(c *cobra.Command, a []string) error {
-			if w.Order = a[0]; w.Stop {
+			switch w.Order = a[0]; {
+			case (resume || until != "") && (w != wish.RepeatBasket{Order: w.Order} || resume && until != ""):
+				return cli.UsageError("usage: %s", "coop order standing ID --pause-until DAY | --resume")
+			case resume:
+				return t.Sign(c.Context(), wish.PauseStanding{Order: w.Order}, "standing order resumed")
+			case until != "":
+				return t.Sign(c.Context(), wish.PauseStanding{Order: w.Order, Until: until}, "standing order paused")
+			case w.Stop:
 				return t.Sign(c.Context(), w, "standing order stopped")
 			}
 			return t.Sign(c.Context(), w, "standing order saved")
 		},
 	}
 	c.Flags().BoolVar(&w.Stop, "stop", false, "stop your standing order")
+	c.Flags().StringVar(&until, "pause-until", "", "skip the orders that are collected before this day")
+	c.Flags().BoolVar(&resume, "resume", false, "end a pause now")
 	c.Flags().Uint32Var(&w.Orders, "orders", 0, "number of orders to fill (default 12)")
 	c.Flags().StringVar(&w.Max, "max", "", "the most that one basket may cost")
 	return c

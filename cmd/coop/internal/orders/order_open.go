@@ -36,6 +36,8 @@ For the columns of a price list, see: coop supplier import --help`,
 	fs.StringVar(&q.Closes, "until", "", `when the order closes automatically, such as "2030-05-14 18:00"`)
 	fs.StringVar(&q.Pickup, "pickup", "", `when members collect the goods, such as "2030-05-17 16:00"`)
 	fs.BoolVar(&q.Repeat, "repeat", false, "open the next order from the catalogue every week; needs --until")
+	fs.StringVar(&q.Every, "every", "",
+		"repeat after this number of weeks, or each month or month-end on the same weekday")
 	fs.StringVar(&q.Minimum, "minimum", "", "least net value; below it, the closed order waits for a buyer")
 	fs.StringVar(&q.Markup, "markup", "", "percentage that the co-op adds to the prices")
 	fs.StringVar(&q.Fund, "fund", "", "fund that the members pay (default: the treasury)")

@@ -85,6 +85,14 @@ func printOrderList(t *cli.Terminal, o api.OrderA, list string) {
 		}
 		printOrderShares(t, shares, o.Unit)
 	}
+	if list == "members" || list == "articles" {
+		for _, m := range o.ForPacking().Members {
+			printCustomerNote(t, m.Who, m.Note)
+		}
+	}
+	if list != "" {
+		t.Warn(o.Requests)
+	}
 }
 
 // articleName returns an article's name with its measure.

@@ -2,6 +2,7 @@ package orders
 
 import (
 	"context"
+	"slices"
 	"strconv"
 
 	"github.com/spf13/cobra"
@@ -29,7 +30,7 @@ func supplierCmd(t *cli.Terminal) *cobra.Command {
 			in.StringVar(&q.Search, "search", "", "only articles that have all these words")
 			in.StringVar(&q.Category, "category", "", "only articles of this category")
 		}),
-		supplierImportCmd(t), supplierAddCmd(t), catalogueArticleCmd(t),
+		supplierImportCmd(t), supplierAddCmd(t), catalogueArticleCmd(t), ownGoodsCmd(t),
 	)
 	return c
 }
@@ -99,6 +100,8 @@ If the heading does not say what a price buys or whether it includes tax, Coop a
 	}
 	file.bind(c)
 	c.Flags().BoolVar(&q.Keep, "keep", false, "keep articles that are missing from the file")
+	c.Flags().StringArrayVar(&q.SkipOrders, "skip-order", nil, "ID of an open order to leave as it is (repeatable)")
+	c.Flags().StringArrayVar(&q.Same, "same", nil, "code of an article that only has a new name (repeatable)")
 	c.Flags().BoolVar(&q.Look, "dry-run", false, "preview the import without changing anything")
 	cli.YesFlag(c, &yes)
 	return c
@@ -129,6 +132,8 @@ func importCatalogue(t *cli.Terminal, ctx context.Context, q api.ImportCatalogue
 	}
 	return t.PrintResult(out, func() {
 		t.Note("✓ price list imported")
-		t.Note("  next: open an order: coop order open --supplier NAME")
+		if !slices.ContainsFunc(out.Catalogues, func(c api.CatalogueChange) bool { return c.Orders != nil }) {
+			t.Note("  next: open an order: coop order open --supplier NAME")
+		}
 	})
 }

@@ -32,6 +32,10 @@ func catalogueArticleCmd(t *cli.Terminal) *cobra.Command {
 			in.Required(&w.Supplier)
 			in.Remaining(&w.Articles, 1)
 		}, "removed from the catalogue"),
+		describeCmd(t, &cobra.Command{
+			Use: "describe SUPPLIER ARTICLE", Short: "Give an article a photo, a description or a limit",
+			Example: `coop supplier article describe Mill oats --text "Rolled at the mill" --max 24`,
+		}, false),
 	)
 	return c
 }

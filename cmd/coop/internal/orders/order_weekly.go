@@ -23,7 +23,7 @@ func orderEditCmd(t *cli.Terminal) *cobra.Command {
 		Use: "edit ID", Short: "Change an order's deadline, pickup time or other terms",
 		Long: `Changes only the terms that you name. An empty value removes the note, the closing time, the
 pickup time or the minimum. Members are told of a new closing time or pickup time. If the
-order repeats, later orders follow the new terms.`,
+order repeats, later orders follow the new terms, unless you add --only-this.`,
 		Example: `coop order edit k3fabcde --until "2030-05-14 18:00"`,
 	}, func(w *wish.EditOrder, in *cli.Inputs) {
 		in.Required(&w.Order)
@@ -35,6 +35,9 @@ order repeats, later orders follow the new terms.`,
 		cli.FlagOrNil(in, in.String, &w.Minimum, "minimum",
 			"least net value; below it, the closed order waits for a buyer")
 		cli.FlagOrNil(in, in.Bool, &w.Repeat, "repeat", "repeat the order every week (--repeat=false stops that)")
+		cli.FlagOrNil(in, in.String, &w.Every, "every",
+			"repeat after this number of weeks, or each month or month-end on the same weekday")
+		in.BoolVar(&w.Once, "only-this", false, "change only this order, and not the later ones")
 	}, func(ctx context.Context, w wish.EditOrder) error {
 		return changeOrder(t, ctx, w, w.Order, func(o api.OrderA) string {
 			if o.Repeat != nil {
@@ -158,9 +161,18 @@ func printPickup(t *cli.Terminal, p api.PickupA) {
 	}
 	t.Note("packing list for %s", p.Day)
 	t.PrintTable([]string{"MEMBER", "ORDER", "CODE", "ARTICLE", "ORDERED", "GETS"}, rows)
+	for _, m := range p.Members {
+		printCustomerNote(t, m.Who, m.Note)
+	}
 	for _, o := range p.Orders {
 		if o.Status == "open" {
 			t.Note("! %q is still open, so this list can change", cli.Line(o.Title))
 		}
+	}
+}
+
+func printCustomerNote(t *cli.Terminal, who api.Who, note string) {
+	if note != "" {
+		t.Note("note from %s: %s", cli.Line(who.Name), cli.Line(note))
 	}
 }

@@ -38,6 +38,12 @@ func addSaleCommands(t *cli.Terminal, root *cobra.Command) {
 			func(w *wish.RepriceSale, in *cli.Inputs) { in.Required(&w.Sale, &w.Amount) }, "total corrected"),
 		cli.SignCmd(t, &cobra.Command{Use: "pay ID [AMOUNT]", Short: "Record a customer's payment"},
 			bindSalePayment, "entry signed. It is booked once a second person confirms it"),
+		cli.SignCmd(t, &cobra.Command{
+			Use: "collect ID...", Short: "Record that customers paid in full and have their goods",
+		}, func(w *wish.PaySales, in *cli.Inputs) {
+			in.Remaining(&w.Sales, 1)
+			in.StringVar(&w.Account, "account", "", "the bank or cash account (default: the cash box)")
+		}, "entry signed. It is booked once a second person confirms it"),
 		cli.SignCmd(t, &cobra.Command{Use: "refund ID [AMOUNT]", Short: "Record a refund to a customer"},
 			func(w *wish.PaySale, in *cli.Inputs) {
 				w.Refund = true
@@ -98,6 +104,9 @@ func printSale(t *cli.Terminal, x api.SaleA) {
 			what += ", " + t.Cell("waiting")
 		}
 		t.PrintFields(p.Day, what)
+	}
+	if x.Estimated {
+		t.Note("the total is an estimate until the delivery and the weights are recorded")
 	}
 	for _, warning := range x.Warnings {
 		t.Warn(warning)

@@ -31,6 +31,10 @@ func customerCommands(t *cli.Terminal) []*cobra.Command {
 				in.Required(&q.ID)
 				in.StringVar(&q.Amount, "total", "", "the total, if not at the listed prices")
 			}),
+		cli.QueryCmd(t, api.AcceptRequestsR, printAcceptedRequests, &cobra.Command{
+			Use: "accept-all [ID]...", Short: "Accept several requests, oldest first",
+			Long: `Accepts the requests that you name, or else all that have a total and no warning.`,
+		}, func(q *api.AcceptRequestsQ, in *cli.Inputs) { in.Remaining(&q.IDs, 0) }),
 		cli.QueryCmd(t, api.DeclineRequestR, printCustomerRequest,
 			&cobra.Command{Use: "decline ID", Short: "Decline a customer's request"}, cli.BindID),
 		cli.Declare(t, &cobra.Command{Use: "customer ID", Short: "Show the customer of a request or a sale"},
@@ -84,6 +88,28 @@ func printCustomerRequests(t *cli.Terminal, out api.RequestsA) {
 		})
 	}
 	t.PrintTable([]string{"ID", "NAME", "TOTAL", "GOODS", "NOTE"}, rows)
+	for _, r := range out.Requests {
+		if r.Cancels != nil {
+			t.Note("! %s asks to cancel this order", cli.Line(r.Customer.Name))
+		}
+	}
+}
+
+func printAcceptedRequests(t *cli.Terminal, out api.RequestsA) {
+	var rows [][]string
+	for _, r := range out.Requests {
+		rows = append(rows, []string{t.ID(r.ID.String()), cli.Line(r.Customer.Name), t.Cell(r.Status)})
+	}
+	if rows == nil {
+		t.Note("No customer is waiting.")
+		return
+	}
+	t.PrintTable([]string{"ID", "NAME", "STATUS"}, rows)
+	for _, r := range out.Requests {
+		if r.Status == "waiting" {
+			t.PrintNextStepsFor(r.ID, "see why it still waits: coop sale customer ID")
+		}
+	}
 }
 
 func printCustomerRequest(t *cli.Terminal, r api.CustomerRequest) {
@@ -95,6 +121,12 @@ func printCustomerRequest(t *cli.Terminal, r api.CustomerRequest) {
 	}
 	if r.Sale != nil {
 		t.PrintFields("sale", t.ID(r.Sale.String()))
+	}
+	if r.Cancels != nil && r.Status == "waiting" {
+		t.Note("! %s asks to cancel this order", cli.Line(r.Customer.Name))
+	}
+	for _, note := range r.Notes {
+		t.Warn(note)
 	}
 	t.Warn(r.Problem)
 	switch r.Reply {

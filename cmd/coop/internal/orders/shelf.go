@@ -24,6 +24,9 @@ func addShelfCommands(t *cli.Terminal, root *cobra.Command) {
 			Use: "list", Short: "List the items on the shelf",
 		}, nil),
 		shelfTakeCmd(t), shelfStockCmd(t), shelfEditCmd(t),
+		describeCmd(t, &cobra.Command{
+			Use: "describe CODE", Short: "Give an item a photo, a description or a limit (buyers only)",
+		}, true),
 		cli.ListCmd(t, api.BookingsR, printBookings, &cobra.Command{
 			Use: "purchases", Short: "List the latest purchases from the shelf",
 		}, func(q *api.BookingsQ, in *cli.Inputs) {

@@ -71,6 +71,7 @@ func PrintCatalogueChanges(t *cli.Terminal, out api.StockedA) {
 		for _, example := range c.Examples {
 			t.Note("  %s", cli.FormatMessage(example))
 		}
+		printOrderUpdates(t, c)
 	}
 	PrintCatalogueNotes(t, out)
 }
@@ -81,4 +82,22 @@ func PrintCatalogueNotes(t *cli.Terminal, out api.StockedA) {
 		t.Note("  %s", cli.FormatMessage(note))
 	}
 	t.WarnIfRejected(out.ShutOut)
+}
+
+// printOrderUpdates says what an import does to open orders and their baskets.
+func printOrderUpdates(t *cli.Terminal, c api.CatalogueChange) {
+	for _, r := range c.Renamed {
+		t.Note("! %q is now %q. It counts as another article, unless you add --same %s", cli.Line(r.Before.Name),
+			cli.Line(r.After.Name), cli.Line(r.After.Code))
+	}
+	for _, o := range c.Orders {
+		if o.Skipped {
+			t.Note("the open order %q stays as it is", cli.Line(o.Title))
+			continue
+		}
+		t.Note("the open order %q follows this list, unless you add --skip-order %s", cli.Line(o.Title), o.ID.Short())
+		for _, a := range o.Removed {
+			t.Note("  - %s is taken out of the baskets", cli.Line(a.Name))
+		}
+	}
 }
