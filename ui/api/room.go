@@ -41,7 +41,7 @@ type (
 		Actions []string `json:"actions"`
 
 		Lapses  bool  `json:"lapses,omitempty"`   // whether it would lapse if the minutes became final now
-		IfEnded *Said `json:"if_ended,omitempty"` // while it waits, the result of ending the vote in the app now
+		IfEnded *Said `json:"if_ended,omitempty"` // the result of ending the vote in the app now; not in tasks
 		// while it waits and the room may decide it, those present who cannot vote in the app
 		WithoutDevice []Who          `json:"without_device,omitempty"`
 		VotesWaiting  []DirectorVote `json:"votes_waiting,omitempty"` // what the other officer of a board has signed
@@ -163,7 +163,9 @@ func (i itemView) fillPreview(out *AgendaItem, m meeting.Meeting) {
 	if out.Meeting.Status != "unsigned" {
 		return
 	}
-	out.IfEnded = i.localize(i.outcome(out.Quorum))
+	if !i.inTasks {
+		out.IfEnded = i.localize(i.outcome(out.Quorum))
+	}
 	for _, id := range i.PresentAt(m) {
 		if _, found := slices.BinarySearchFunc(i.State.People.VotersWithoutDevice(), id, record.ID.Compare); found &&
 			out.AppOnly == nil {

@@ -52,6 +52,8 @@ type (
 
 // fillTasks sets the task list of a status, and the older per-kind fields that repeat parts of it.
 func (v *View) fillTasks(out *Status) {
+	v.inTasks = true
+	defer func() { v.inTasks = false }()
 	for _, list := range v.Tasks() {
 		more := list.Hidden
 		for i, t := range list.Tasks {

@@ -168,7 +168,7 @@ func CheckPages(t testing.TB, ctx context.Context, p *User, pages map[string]str
 }
 
 // templateOfPage is a script that returns the name of the open page's template.
-const templateOfPage = `document.querySelector('meta[name=page]').content`
+const templateOfPage = `(document.querySelector('meta[name=page]')?.content ?? '')`
 
 // OpenPage navigates to a page, and posts the form that follows " with ", if any.
 func OpenPage(t testing.TB, ctx context.Context, p *User, page string) {
