@@ -71,7 +71,7 @@ func TestCustomerSharesCasesAndShortages(t *testing.T) {
 	m.step(order.KindClose)
 	m.deliver(order.Arrival{Quantity: 3, Net: 100})
 	m.costs(zoe, 100, true)
-	m.refused(m.ana, "order/is-delivered", sale.KindOpen, m.wanting(pins, 1))
+	m.refused(m.ana, "order/too-many-pieces", sale.KindOpen, m.wanting(pins, 1))
 	m.do(m.ana, order.KindSettle, m.settlingNow(m.order))
 	equal(t, "Cy's charge, and the supplier's", [2]int64{m.euros(m.cy.id()), m.euros(m.supplier())}, [2]int64{-200, 300})
 	equal(t, "what customers got", m.ana.c.State().Orders.ForCustomers(m.order, 0), 1)

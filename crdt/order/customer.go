@@ -69,17 +69,14 @@ func (s *State) customersIn(order record.ID) iter.Seq2[record.ID, customer] {
 	return Within(s.customers, order)
 }
 
-// PlaceSale gives a new sale its basket in an open or closed order, and returns what each line is. On error the caller
-// must restore s.
+// PlaceSale gives a new sale its basket in an order, and returns what each line is. After the delivery, the goods must
+// be left over, and are handed out at once. On error the caller must restore s.
 func (s *State) PlaceSale(env Env, o Order, sale record.ID, lines []Wanted) (served []Served, err error) {
-	if o.Status == Delivered {
-		return nil, reason.New("order/is-delivered", o.Title)
-	}
 	others := 0
 	for range s.customersIn(o.ID) {
 		others++
 	}
-	if err := o.Require(Open, Closed); err != nil {
+	if err := o.Require(Open, Closed, Delivered); err != nil {
 		return nil, err
 	} else if others >= MaxBaskets {
 		return nil, reason.New("order/too-many-baskets", MaxBaskets)
@@ -109,9 +106,14 @@ func (s *State) PlaceSale(env Env, o Order, sale record.ID, lines []Wanted) (ser
 		if err := cmp.Or(line.CheckSteps(offer.Article), badPrice); err != nil {
 			return nil, err
 		}
+		if o.Status == Delivered {
+			at, _ := b.findWeight(offer.Number)
+			line.Count, b.Weights = 0, putAt(b.Weights, at, false, Portion{Article: offer.Number, Quantity: w.Quantity})
+		}
 		b.Lines, signed = withLine(b.Lines, line), signed.with(Consent{Article: offer.Number, MaxPrice: w.MaxPrice})
 		served = append(served, Served{Article: offer.Article, Number: offer.Number, Quantity: w.Quantity,
-			Charge: offer.Cost(w.Quantity, min(price, w.MaxPrice)), Value: offer.Cost(w.Quantity, price)})
+			Charge: offer.Cost(w.Quantity, min(price, w.MaxPrice)), Value: offer.Cost(w.Quantity, price),
+			Final: o.Status == Delivered})
 	}
 	s.customers.Put(Key{In: o.ID, Of: sale}, c)
 	if err := (act{State: s, Env: env}).putSigned(&o, sale, b, signed); err != nil {

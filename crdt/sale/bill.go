@@ -86,7 +86,7 @@ func (x act) placeBaskets(v *Sale, prices []int64) error {
 				return reason.New("shelf/measure-changed", s.Article.Name)
 			}
 			l.Article, l.Name, l.Value = s.Number, s.Article.Name, s.Value
-			b.Lines[at[j]] = Billed{Quantity: s.Quantity, Charge: s.Charge}
+			b.Lines[at[j]] = Billed{Quantity: s.Quantity, Charge: s.Charge, Final: s.Final}
 		}
 	}
 	x.setAmount(v, b, v.Amount)

@@ -151,6 +151,9 @@ func (b *Book) Exchange(
 	s *coop.State, device *record.Private, now time.Time, ask func([]byte) ([]byte, error),
 ) (changed bool, err error) {
 	out, in := fetch{b.offered(), b.NextLetter(s), b.nextUpdate(s)}, delivery{}
+	if u := b.rewording(s, out.Letter); u != nil {
+		out.Update = u
+	}
 	response, err := ask(encode(out))
 	if err := cmp.Or(err, json.Unmarshal(response, &in)); err != nil {
 		return false, err
@@ -161,7 +164,7 @@ func (b *Book) Exchange(
 	if out.Letter != nil {
 		err = b.noteSent(*out.Letter, in.Emailed)
 	}
-	if out.Update != nil {
+	if u := out.Update; u != nil && (!u.First || in.Updated == updateEmailed) {
 		err = errors.Join(err, b.noteUpdate(*out.Update, in.Updated))
 	}
 	for _, id := range in.Answered {

@@ -24,6 +24,7 @@ const (
 	maxFileBytes  = 1 << 20
 
 	day          = 24 * time.Hour
+	samePickup   = day / 2 // goods that are ready further apart are separate requests
 	keptByHost   = 14 * day
 	keptReceipt  = 45 * day // by the host, from its arrival
 	keptUnsold   = 30 * day // by a seller, from its arrival

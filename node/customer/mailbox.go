@@ -2,6 +2,7 @@ package customer
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/rand"
 	"encoding/json"
 	"errors"
@@ -50,11 +51,13 @@ func Seal(d *desk.Desk, order desk.Request) (all []Envelope, err error) {
 			return nil, errors.New("a product is no longer offered")
 		}
 		r := desk.Request{Received: d.Now, Customer: order.Customer, Language: order.Language, Receipt: order.Receipt}
-		wanted := map[string]int64{}
+		wanted, pickup := map[string]int64{}, first.Pickup
 		left = slices.DeleteFunc(left, func(item desk.SaleItem) bool {
 			p := products[item.Product]
-			together := p.Payee == first.Payee && p.Price.Unit == first.Price.Unit
+			together := p.Payee == first.Payee && p.Price.Unit == first.Price.Unit &&
+				(pickup.IsZero() || p.Pickup.IsZero() || p.Pickup.Sub(pickup).Abs() < samePickup)
 			if together {
+				pickup = cmp.Or(pickup, p.Pickup)
 				r.Items = append(r.Items, p.Show(item))
 			}
 			if together && p.Limited {
@@ -166,10 +169,20 @@ func (m *Mailbox) Answer(from record.Key, message []byte) (_ []byte, err error) 
 	if err := json.Unmarshal(message, &in); err != nil {
 		return nil, err
 	}
+	if u := in.Update; u != nil && u.First {
+		if in.Update = nil; in.Letter != nil && in.Letter.ID == u.ID && m.word != nil {
+			if l, current := m.word(*u); current {
+				in.Letter, out.Updated = &l, updateEmailed
+			}
+		}
+	}
 	if in.Letter != nil {
 		if out.Emailed, err = m.forward(from, *in.Letter); err != nil {
 			return nil, err
 		}
+	}
+	if !out.Emailed {
+		out.Updated = ""
 	}
 	if in.Update != nil {
 		if out.Updated, err = m.sendUpdate(from, *in.Update); err != nil {

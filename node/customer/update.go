@@ -12,10 +12,11 @@ const maxUpdates = 5
 // An Update asks the host to tell a customer that their sale has changed. The host words it from its own records.
 type Update struct {
 	ID       record.ID `json:"id"`    // of the request
-	Stage    string    `json:"stage"` // see [desk.SaleStage]
+	Stage    string    `json:"stage"` // see [desk.Outlook.Stage]
 	To       string    `json:"to"`
 	Language string    `json:"language"`
-	Receipt  string    `json:"receipt"` // its key
+	Receipt  string    `json:"receipt"`         // its key
+	First    bool      `json:"first,omitempty"` // whether it stands in for the confirmation
 }
 
 // The results of an [Update]. A host of release 0.4 gives none.
@@ -29,13 +30,28 @@ func (m *Mailbox) WordUpdatesWith(word func(Update) (Letter, bool)) { m.word = w
 
 // nextUpdate returns a change of a committed sale of which its customer has not been told, or nil.
 func (b *Book) nextUpdate(s *coop.State) *Update {
+	outlook := desk.NewOutlook(s.Minuted)
 	for _, r := range b.All() {
-		stage := desk.SaleStage(s.Minuted, r.ID)
-		if r.Reply.State == desk.ReplyEmailed && r.Reply.Stage != "" && stage != "" && stage != r.Reply.Stage {
-			return &Update{r.ID, stage, r.Customer.Contact, r.Language, r.Receipt}
+		if r.Reply.State != desk.ReplyEmailed || r.Reply.Stage == "" {
+			continue
+		}
+		if stage := outlook.Stage(r.ID); stage != "" && stage != r.Reply.Stage {
+			return &Update{r.ID, stage, r.Customer.Contact, r.Language, r.Receipt, false}
 		}
 	}
 	return nil
+}
+
+// rewording returns the update that replaces a confirmation whose total has changed before it was sent, or nil.
+func (b *Book) rewording(s *coop.State, l *Letter) *Update {
+	if l == nil || l.To != "" {
+		return nil
+	}
+	r, stage := b.entries[l.ID], desk.NewOutlook(s.Minuted).Stage(l.ID)
+	if stage == "" || r.Reply.Declined || r.Customer.Contact == "" {
+		return nil
+	}
+	return &Update{l.ID, stage, r.Customer.Contact, r.Language, r.Receipt, true}
 }
 
 // noteUpdate leaves it to the seller to write if the host did not.
@@ -44,7 +60,7 @@ func (b *Book) noteUpdate(u Update, result string) error {
 	if !ok || result == updateLater {
 		return nil
 	}
-	if e.Reply.Stage = u.Stage; result != updateEmailed {
+	if e.Reply.Stage, e.Reply.State = u.Stage, desk.ReplyEmailed; result != updateEmailed {
 		e.Reply.State = desk.ReplyManual
 	}
 	return b.put(e)

@@ -2,7 +2,6 @@ package desk
 
 import (
 	"cmp"
-	"fmt"
 	"iter"
 	"slices"
 	"strings"
@@ -72,6 +71,7 @@ func SaleLineTitle(s *coop.State, l sale.Line) string {
 // SaleWarnings lists the articles of an open sale that their order will not supply to all customers.
 func (d *Desk) SaleWarnings(x sale.Sale) (all []*reason.Reason) {
 	bill, billed := d.State.Sales.BillOf(x.ID)
+	outlook := NewOutlook(&d.State.Acts)
 	for i, l := range x.Lines {
 		o, ok := d.State.Orders.Orders.Get(l.Goods.Order)
 		if !ok || x.Status != sale.Open {
@@ -79,6 +79,8 @@ func (d *Desk) SaleWarnings(x sale.Sale) (all []*reason.Reason) {
 		}
 		if billed && bill.Lines[i].Quantity == 0 && l.Goods.Quantity > 0 || !billed && d.fallsShort(o, l) {
 			all = append(all, reason.New("sale/undelivered", l.Name, o.Title))
+		} else if _, short := outlook.Expected(x, i); short {
+			all = append(all, reason.New("sale/waiting-list", l.Name))
 		}
 	}
 	return all
@@ -98,24 +100,6 @@ func (d *Desk) fallsShort(o order.Order, l sale.Line) bool {
 		}
 	}
 	return o.Status != order.Settled || left < 0
-}
-
-// SaleStage returns a text that changes whenever the customer of a request should be told. It is empty without a sale,
-// and while its goods are being weighed.
-func SaleStage(a *coop.Acts, request record.ID) string {
-	x, sold := a.Sales.BySource(request)
-	final := a.Sales.IsFinal(x)
-	arrived := func(l sale.Line) bool {
-		o, _ := a.Orders.Orders.Get(l.Goods.Order)
-		return o.Status == order.Delivered
-	}
-	switch {
-	case !sold || !final && slices.ContainsFunc(x.Lines, arrived):
-		return ""
-	case x.Status == sale.Cancelled:
-		return string(sale.Cancelled)
-	}
-	return fmt.Sprint(x.Amount, " ", final)
 }
 
 // PaidByCustomers returns how much of an order's goods its customers have paid for so far, in minor units.

@@ -53,6 +53,7 @@ type Product struct {
 	ClosesAt, Pickup time.Time
 
 	Producer string // the name of its supplier, unless that is the co-op itself
+	Late     bool   // whether its order has closed, so that only a seller can add it
 	Limited  bool   // whether Left applies
 	Left     int64  // of an order's limit; further orders wait for those before them to drop out
 	Most     int64  // the most that one customer gets from the shelf, or 0
@@ -71,7 +72,8 @@ type FreeTime struct {
 // PublicProducts returns what the committed state offers to the public, by category and title.
 func PublicProducts(s *coop.State, now time.Time) []Product {
 	return slices.SortedStableFunc(productsIn(s, s.Minuted, now), func(a, b Product) int {
-		return cmp.Or(strings.Compare(a.Category, b.Category), strings.Compare(a.Title, b.Title))
+		return cmp.Or(strings.Compare(a.Category, b.Category), strings.Compare(a.Title, b.Title),
+			a.Pickup.Compare(b.Pickup))
 	})
 }
 
@@ -100,7 +102,7 @@ func productsIn(s *coop.State, a *coop.Acts, now time.Time) iter.Seq[Product] {
 		}
 		taken := map[record.ID]bool{}
 		offer := func(p Product) bool {
-			p.Key = ledger.PartyOf(p.goods.Listing, p.goods.Order, p.goods.Code, p.goods.Per).String()[:productKeyLen]
+			p.Key = p.ownKey()
 			if p.lasting != (record.ID{}) && !taken[p.lasting] { // of two open orders, the older has that key
 				p.Key, p.formerKey, taken[p.lasting] = p.lasting.String()[:productKeyLen], p.Key, true
 			}
@@ -117,12 +119,39 @@ func productsIn(s *coop.State, a *coop.Acts, now time.Time) iter.Seq[Product] {
 			return
 		}
 		for _, o := range slices.Backward(slices.Collect(a.Orders.Active())) {
-			closed := o.Status != order.Open || o.ClosesAt != 0 && o.ClosesAt <= now.UnixMilli()
-			if !closed && slices.Contains(front.Suppliers, o.Supplier) && !offerOrder(a, o, offer) {
+			if isOpenAt(o, now) && slices.Contains(front.Suppliers, o.Supplier) && !offerOrder(a, o, offer) {
 				return
 			}
 		}
 	}
+}
+
+// LateProducts returns the articles of the public orders that have closed and are not settled. The storefront does not
+// show them.
+func LateProducts(a *coop.Acts, now time.Time) (all []Product) {
+	front, open := a.Sales.Storefront()
+	if !open || !a.People.Has(member.CustomerBaskets) {
+		return nil
+	}
+	for o := range a.Orders.Active() {
+		if o.Status != order.Incomplete && !isOpenAt(o, now) && slices.Contains(front.Suppliers, o.Supplier) {
+			offerOrder(a, o, func(p Product) bool {
+				p.Key, p.Late = p.ownKey(), true
+				all = append(all, p)
+				return true
+			})
+		}
+	}
+	return all
+}
+
+func isOpenAt(o order.Order, now time.Time) bool {
+	return o.Status == order.Open && (o.ClosesAt == 0 || o.ClosesAt > now.UnixMilli())
+}
+
+// ownKey returns the key of p in this one order.
+func (p Product) ownKey() string {
+	return ledger.PartyOf(p.goods.Listing, p.goods.Order, p.goods.Code, p.goods.Per).String()[:productKeyLen]
 }
 
 // Publishable reports whether the storefront shows a listing once its owner has published it.
@@ -244,7 +273,17 @@ func (d *Desk) Sells(p Product) bool {
 
 // FindProduct returns the product that has typed as its key, or else as its title, or else as its code. Of several, it
 // returns the only one that the user sells.
+// One from a closed order is found only if no other is.
 func FindProduct(all []Product, typed string, sells func(Product) bool) (Product, error) {
+	current := slices.DeleteFunc(slices.Clone(all), func(p Product) bool { return p.Late })
+	p, err := findProduct(current, typed, sells)
+	if reason.Is(err, "sale/no-product") && len(current) < len(all) {
+		return findProduct(all, typed, sells)
+	}
+	return p, err
+}
+
+func findProduct(all []Product, typed string, sells func(Product) bool) (Product, error) {
 	typed = text.Line(typed)
 	for _, matches := range []func(Product) bool{
 		func(p Product) bool { return p.Key == typed || p.formerKey != "" && p.formerKey == typed },

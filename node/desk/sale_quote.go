@@ -67,7 +67,7 @@ type Quote struct {
 	Priced bool // whether every product has an exact price
 	Lines  []QuoteLine
 
-	Notes []*reason.Reason // what was left out of a request, and the prices that have risen since
+	Notes []*reason.Reason // what was left out or must wait, and the prices that have risen since
 }
 
 // QuoteLine is one item of a [Quote].
@@ -92,7 +92,7 @@ func (d *Desk) Quote(items []SaleItem) (q Quote, err error) {
 		return q, reason.New("sale/lines", sale.MaxLines)
 	}
 	if d.products == nil {
-		d.products = slices.Collect(productsIn(d.State, &d.State.Acts, d.Now))
+		d.products = slices.AppendSeq(LateProducts(&d.State.Acts, d.Now), productsIn(d.State, &d.State.Acts, d.Now))
 	}
 	var missing error
 	for _, item := range items {
@@ -115,6 +115,9 @@ func (d *Desk) Quote(items []SaleItem) (q Quote, err error) {
 			q.Notes = append(q.Notes, reason.New("sale/lower-price", p.Title, lower, p.Price))
 			p.Price.N = seen.Price
 		}
+		if p.Limited && item.Quantity > p.Left {
+			q.Notes = append(q.Notes, reason.New("sale/waiting-list", p.Title))
+		}
 		l := QuoteLine{p, item, p.Charge(item)}
 		q.Unit, q.Total, q.Priced = p.Price.Unit, q.Total+l.Charge, p.Priced && (len(q.Lines) == 0 || q.Priced)
 		q.Lines = append(q.Lines, l)
@@ -134,12 +137,16 @@ func (d *Desk) productFor(item SaleItem) (Product, error) {
 	}
 	offer, ok := orders.FindOffer(o, seen.Code)
 	switch {
-	case o.Status > order.Closed:
+	case o.Status.Final():
 		return Product{}, o.Require(order.Closed)
 	case !ok || offer.Per != seen.Per || !orders.IsNamed(o.Supplier, offer.Article, order.NameKey(seen.Title)):
 		return Product{}, reason.New("sale/no-product", excerpt(text.Line(seen.Title)))
 	}
-	return orderProduct(&d.State.Acts, o, offer.Article), nil
+	p := orderProduct(&d.State.Acts, o, offer.Article)
+	if p.Limited && offer.Listed {
+		p.Left = max(0, p.Left-orders.Demand(o).Lots[offer.Number].Count)
+	}
+	return p, nil
 }
 
 // Body returns the record that sells the quoted goods at the quoted prices.

@@ -44,7 +44,7 @@ type Reply struct {
 	Amount   int64      `json:"amount"` // the total that Body names, in minor units
 	Subject  string     `json:"subject"`
 	Body     string     `json:"body"`
-	Stage    string     `json:"stage,omitempty"` // the [SaleStage] of which the customer was last told
+	Stage    string     `json:"stage,omitempty"` // the [Outlook.Stage] of which the customer was last told
 }
 
 // ReplyState says how far a [Reply] has got.
@@ -75,7 +75,7 @@ func (d *Desk) WaitingRequests(o order.Order) *reason.Reason {
 		cancelled, _ := d.State.Sales.BySource(r.Cancels)
 		concerns := slices.ContainsFunc(r.Items, func(item SaleItem) bool { return item.Seen.Order == o.ID }) ||
 			d.State.Orders.IsCustomer(o.ID, cancelled.ID)
-		if concerns && o.Status <= order.Closed && d.Awaits(r) {
+		if concerns && o.Status <= order.Delivered && d.Awaits(r) {
 			n++
 		}
 	}
@@ -116,6 +116,7 @@ func (d *Desk) SellersDevices(seller record.ID) (devices []record.Key) {
 
 // requestTasks names no customer, because tasks become reminders.
 func (d *Desk) requestTasks() (list TaskList) {
+	outlook := NewOutlook(&d.State.Acts)
 	for _, r := range d.Requests {
 		switch {
 		case r.Cancels != record.ID{} && d.Awaits(r):
@@ -127,7 +128,7 @@ func (d *Desk) requestTasks() (list TaskList) {
 			what := reason.New("task/send-reply", SaleReference(r.ID))
 			key := dismissKey(TaskRequest, r.ID, r.Reply.Declined)
 			if r.Reply.Stage != "" { // the task returns whenever the customer must be told again
-				key = dismissKey(TaskRequest, r.ID, cmp.Or(SaleStage(&d.State.Acts, r.ID), r.Reply.Stage))
+				key = dismissKey(TaskRequest, r.ID, cmp.Or(outlook.Stage(r.ID), r.Reply.Stage))
 			}
 			list.add(Task{What: what, About: r.ID, Dismiss: key})
 		}

@@ -1,25 +1,27 @@
 package report
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
 	"coop/crdt/arith"
 	"coop/crdt/ledger"
 	"coop/crdt/order"
+	"coop/crdt/sale"
 	"coop/crdt/year"
 )
 
 // Sales divides a year's income by tax rate, as far as the rates are known. The gross amounts, Adjustments and
 // Other add up to the income.
 type Sales struct {
-	Rates []RateSales // the goods of settled orders, lowest rate first
+	Rates []RateSales // the goods of orders, lowest rate first
 	// Adjustments is the rest of the income from orders: delivery charges, refunds, later charges and unpaid amounts.
 	Adjustments int64
 	Other       int64 // income that is not from orders
 }
 
-// RateSales sums the charges to members for goods with one tax rate, including deposits and the markup.
+// RateSales sums what members and customers paid for goods with one tax rate, including deposits and the markup.
 type RateSales struct {
 	Rate       int64 // in millionths
 	Net, Gross int64 // the tax is taken out of the year's total, and so rounded once
@@ -49,6 +51,11 @@ func (b Books) Sales(y year.Year) (s Sales) {
 			}
 		}
 	}
+	for _, x := range b.acts.Sales.Sales.All() {
+		for rate, paid := range b.paidByRate(x, y) {
+			gross[rate], s.Other, s.Adjustments = gross[rate]+paid, s.Other-paid, s.Adjustments+paid
+		}
+	}
 	for _, rate := range slices.Sorted(maps.Keys(gross)) {
 		if sum := gross[rate]; sum != 0 {
 			net, _ := arith.MulDiv(sum, arith.Million, arith.Million+rate, arith.HalfUp)
@@ -66,4 +73,40 @@ func (b Books) chargedIn(o order.Order, y year.Year) bool {
 		}
 	}
 	return false
+}
+
+// paidByRate divides what a customer paid in a year among the rates of their goods from orders. Like the income, it
+// counts when it is paid.
+func (b Books) paidByRate(x sale.Sale, y year.Year) map[int64]int64 {
+	bill, billed := b.acts.Sales.BillOf(x.ID)
+	if !billed || x.Unit != b.unit || x.Amount == 0 {
+		return nil
+	}
+	var paid, goods int64
+	for k := range b.acts.Sales.Payments(x.ID) {
+		if p, ok := b.acts.Ledger.Payments.Get(b.acts.Bank.PaymentOf(k)); ok && y.Contains(b.years.DateOf(p).Counts) {
+			paid += k.Amount
+		}
+	}
+	byRate := map[int64]int64{}
+	for i, l := range x.Lines {
+		if o, ordered := b.acts.Orders.Orders.Get(l.Goods.Order); ordered && paid != 0 {
+			byRate[b.rateOf(o, l)], goods = byRate[b.rateOf(o, l)]+bill.Lines[i].Charge, goods+bill.Lines[i].Charge
+		}
+	}
+	for rate, charge := range byRate { // a discount lowers all rates alike
+		part, _ := arith.MulDiv(charge, min(max(paid, -paid), x.Amount), max(x.Amount, goods), arith.HalfUp)
+		byRate[rate] = part * int64(cmp.Compare(paid, 0))
+	}
+	return byRate
+}
+
+func (b Books) rateOf(o order.Order, l sale.Line) int64 {
+	for _, sold := range b.acts.Orders.Sold(o.ID) {
+		if sold.Number == l.Article {
+			return sold.Tax
+		}
+	}
+	offer, _ := b.acts.Orders.FindOffer(o, l.Goods.Code)
+	return offer.Tax
 }

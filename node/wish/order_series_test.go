@@ -2,6 +2,7 @@ package wish_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -124,5 +125,27 @@ func TestCorrectedWeightLowersDelivery(t *testing.T) {
 	}
 	if got := ana.See().State.Orders.Allocate(newestOrder(ana)).Gross; got != 2100 {
 		t.Errorf("the supplier gets %d", got)
+	}
+}
+
+func TestHouseholdSharesItsNews(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dee")
+	bo, partner, all := others[0], others[1], append(others, ana)
+	bo.Does(wish.AddHelper{Helper: "Chi"})
+	id := ana.Does(weeklyOrder(ana)).String()
+	nodetest.AwaitSame(all...)
+	fillBasket(bo, id, "flour")
+	nodetest.AwaitSame(all...)
+	ana.Does(wish.CloseOrder{Order: id})
+	ana.Does(wish.DeliverOrder{Order: id})
+	nodetest.AwaitSame(all...)
+	for h, want := range map[*nodetest.House]bool{bo: true, partner: true, others[2]: false} {
+		told := nodetest.Ask(h, func(d *desk.Desk) bool {
+			news, _ := d.News()
+			return slices.ContainsFunc(news, func(n desk.News) bool { return n.What.Code == "order/news-ready" })
+		})
+		if told != want {
+			t.Errorf("%s is told of the delivery: %t", h.Name, told)
+		}
 	}
 }

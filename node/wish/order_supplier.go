@@ -95,6 +95,7 @@ func (w ImportCatalogue) Plan(a *Author) (all []Statement, out Stocking, err err
 		var updates []Statement
 		change.Orders, updates = change.updateOrders(a.State, skip)
 		change.Renamed = change.renamedInUse(a.State)
+		out.Notes = append(out.Notes, change.warnings(same[list.supplier.ID])...)
 		all, out.Catalogues = slices.Concat(all, change.statements(), updates), append(out.Catalogues, change)
 	}
 	if err := checkRoom(a.State, out.Catalogues); err != nil {

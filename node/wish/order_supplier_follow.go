@@ -7,6 +7,8 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/member"
 	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/record"
 	"coop/crdt/text"
 )
 
@@ -20,6 +22,7 @@ type OrderUpdate struct {
 
 	put      []order.Article
 	withdraw []string
+	losers   [][]record.ID // for each of Removed, the members who ordered it
 }
 
 // updateOrders returns what c does to the supplier's open orders, and the records that do it. skip names orders to
@@ -98,7 +101,13 @@ func isWanted(lot order.Lot) bool { return len(lot.Claims)+len(lot.Dropped) > 0 
 
 func (u *OrderUpdate) remove(lot order.Lot) {
 	if u.withdraw = append(u.withdraw, lot.Code); isWanted(lot) {
-		u.Removed = append(u.Removed, lot.Article)
+		var members []record.ID
+		for _, c := range slices.Concat(lot.Claims, lot.Dropped) {
+			if !c.Customer {
+				members = append(members, c.Member)
+			}
+		}
+		u.Removed, u.losers = append(u.Removed, lot.Article), append(u.losers, members)
 	}
 }
 
@@ -167,4 +176,31 @@ func (c CatalogueChange) renamedInUse(s *coop.State) (renamed [][2]order.Article
 		}
 	}
 	return renamed
+}
+
+// warnings returns what a buyer should know about the baskets before making the change.
+func (c CatalogueChange) warnings(same []string) (all []*reason.Reason) {
+	net := func(a order.Article) reason.Amount { return reason.Amount{N: a.Net, Unit: c.Supplier.Unit} }
+	for _, u := range c.Orders {
+		if u.Skipped {
+			continue
+		}
+		for _, pair := range u.Changed {
+			if 4*pair[1].Net > 5*pair[0].Net { // as for standing orders
+				all = append(all, reason.New("supplier/price-jumps", pair[1].Name, net(pair[0]), net(pair[1])))
+			}
+		}
+		for i, a := range u.Removed {
+			if len(u.losers[i]) > 0 {
+				all = append(all, reason.New("supplier/leaves-baskets", a.Name, u.losers[i]))
+			}
+		}
+	}
+	for _, code := range same {
+		renamed := func(pair [2]order.Article) bool { return pair[0].Code == code && pair[0].Name != pair[1].Name }
+		if !slices.ContainsFunc(c.Changed, renamed) {
+			all = append(all, reason.New("supplier/not-renamed", code))
+		}
+	}
+	return all
 }

@@ -129,6 +129,8 @@ func (w PaySales) Statements(a *Author) (all []Statement, err error) {
 		entry, err := PaySale{Sale: typed, Account: w.Account}.entry(a)
 		if err != nil {
 			return nil, err
+		} else if !a.State.Sales.IsFinal(x) {
+			return nil, reason.New("sale/not-final", desk.SaleReference(x.Source))
 		} else if paid[x.ID] {
 			continue
 		}

@@ -200,6 +200,7 @@ type (
 		Found       *FoundArticles `json:"found,omitempty"`        // set if articles is one page
 
 		Requests    *Said      `json:"requests,omitempty"`     // says that customers' requests for it wait here
+		Outgrown    *Said      `json:"outgrown,omitempty"`     // for a buyer, names baskets above their maximum
 		PausedUntil *time.Time `json:"paused_until,omitempty"` // when the user's standing order resumes
 	}
 )
@@ -317,6 +318,9 @@ func getOrder(v *View, q OrderQ) (OrderA, error) {
 		out.Held = v.localize(v.UnpaidCost(o.ID))
 	} else {
 		allocation := orders.Allocate(o)
+		if out.MayManage && o.Status <= order.Closed {
+			out.Outgrown = v.localize(outgrownBaskets(o, allocation))
+		}
 		if r.addAllocation(allocation); o.Status == order.Delivered && o.Supplier != (record.ID{}) && out.MayManage {
 			out.Held = v.WouldWait(o.Unit, allocation.Gross-allocation.Charged-v.PaidByCustomers(o.ID))
 		}

@@ -8,6 +8,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/order"
+	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/ui/words"
 )
@@ -208,4 +209,19 @@ func (o OrderA) ByArticle() (all []Packing) {
 		}
 	}
 	return all
+}
+
+// outgrownBaskets names the members whose signed baskets now cost more than their maximum, or returns nil.
+func outgrownBaskets(o order.Order, a order.Allocation) *reason.Reason {
+	var members []record.ID
+	beyond := reason.Amount{Unit: o.Unit}
+	for _, t := range a.Tabs {
+		if t.Maximum > 0 && t.Goods > t.Maximum {
+			members, beyond.N = append(members, t.Member), beyond.N+t.Goods-t.Maximum
+		}
+	}
+	if members == nil {
+		return nil
+	}
+	return reason.New("order/above-maximums", members, beyond)
 }

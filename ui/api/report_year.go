@@ -61,13 +61,13 @@ type (
 	// TaxSalesA divides a year's income by tax rate, as far as the rates are known.
 	TaxSalesA struct {
 		ReportScope
-		Rates []TaxSales `json:"rates"` // the goods of settled orders, lowest rate first
+		Rates []TaxSales `json:"rates"` // the goods of orders, lowest rate first
 		// the rest of the income from orders: delivery charges, refunds, later charges and unpaid amounts
 		Adjustments string `json:"adjustments"`
 		Other       string `json:"other"` // income that is not from orders
 	}
 
-	// TaxSales sums the charges to members for goods with one tax rate, including deposits and the markup.
+	// TaxSales sums what members and customers paid for goods with one tax rate, including deposits and the markup.
 	TaxSales struct {
 		Rate  string `json:"rate"` // percent
 		Net   string `json:"net"`

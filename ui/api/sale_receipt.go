@@ -2,6 +2,8 @@ package api
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 	"time"
 
 	"coop/crdt/order"
@@ -33,6 +35,7 @@ type (
 		Goods   string // the quantity that the customer gets, and its title
 		Ordered string // the quantity that they ordered, if it differs
 		Period  string // of a booking
+		Warning string // says that they will probably get less
 		Charge  string // or empty
 		Weighed bool   // whether the charge is an estimate until the goods are weighed
 	}
@@ -49,8 +52,10 @@ func (v *View) Receipt(r customer.Receipt) PublicReceipt {
 	} else {
 		w.addItems(&out, r.Items)
 	}
+	arrived := false
 	for _, item := range r.Items {
 		o, ordered := v.State.Minuted.Orders.Orders.Get(item.Seen.Order)
+		arrived = arrived || o.Status == order.Delivered || o.Status == order.Settled
 		deadline := item.From
 		if ordered && o.ClosesAt != 0 {
 			deadline = time.UnixMilli(o.ClosesAt)
@@ -71,7 +76,9 @@ func (v *View) Receipt(r customer.Receipt) PublicReceipt {
 		out.Status = "completed"
 	case r.Cancelled:
 		out.Status = "cancelling"
-	case sold && out.Final && !out.Pickup.IsZero():
+	case sold && w.getsNothing(x):
+		out.Status, out.MayCancel = "declined", false
+	case sold && out.Final && arrived:
 		out.Status = "ready"
 	case sold:
 		out.Status = "confirmed"
@@ -79,6 +86,13 @@ func (v *View) Receipt(r customer.Receipt) PublicReceipt {
 		out.Status = "declined"
 	}
 	return out
+}
+
+// getsNothing reports whether all that a customer ordered was withdrawn or did not arrive.
+func (w replyWriter) getsNothing(x sale.Sale) bool {
+	bill, billed := w.State.Sales.BillOf(x.ID)
+	return billed && x.Status == sale.Open && x.Amount == 0 &&
+		!slices.ContainsFunc(bill.Lines, func(b sale.Billed) bool { return b.Quantity > 0 || !b.Final })
 }
 
 func (w replyWriter) money(n int64, unit string) string {
@@ -118,7 +132,7 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleI
 		sales = &w.State.Minuted.Sales
 	}
 	bill, billed := sales.BillOf(x.ID)
-	other, itemized := x.Amount, true
+	other, itemized, outlook := x.Amount, true, desk.NewOutlook(&w.State.Acts)
 	for i, sold := range x.Lines {
 		g := sold.Goods
 		l := ReceiptLine{Goods: w.quantity(g.Per, g.Quantity) + " " + desk.SaleLineTitle(w.State, sold)}
@@ -130,7 +144,15 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleI
 			b := bill.Lines[i]
 			charge, known, l.Weighed = b.Charge, true, g.Per == order.Kilogram && !b.Final && x.Status == sale.Open
 			if b.Quantity != g.Quantity {
-				l.Goods, l.Ordered = w.quantity(g.Per, b.Quantity)+" "+sold.Name, w.quantity(g.Per, g.Quantity)
+				l.Goods = w.quantity(g.Per, b.Quantity) + " " + sold.Name
+				l.Ordered = strings.TrimSuffix(w.quantity(g.Per, g.Quantity), " ×")
+			}
+			expected, short := outlook.Expected(x, i)
+			if b.Quantity == 0 && g.Quantity > 0 && x.Status != sale.Cancelled {
+				l.Warning = w.say(reason.New("reply/unavailable"))
+			} else if short {
+				now := strings.TrimSuffix(w.quantity(g.Per, expected), " ×")
+				l.Warning = w.say(reason.New("reply/waiting-list", now))
 			}
 		}
 		if other, itemized = other-charge, itemized && known; known {
@@ -142,13 +164,17 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleI
 		out.Other = w.money(other, x.Unit)
 	}
 	out.Total, out.Final = w.money(x.Amount, x.Unit), sales.IsFinal(x)
-	switch due := x.Due(); {
+	due := x.Due()
+	for _, k := range desk.WaitingForSale(w.State, x.ID) { // a second person has yet to confirm these
+		due -= k.Amount
+	}
+	switch {
 	case due < 0 && (out.Final || x.Status == sale.Cancelled):
 		out.Payment = w.say(reason.New("reply/refund", reason.Amount{N: -due, Unit: x.Unit})) + "."
 	case !out.Final || x.Status == sale.Cancelled || x.Amount == 0:
 	case due == 0:
 		out.Payment = w.say(reason.New("reply/paid")) + "."
-	case x.Paid > 0:
+	case due < x.Amount:
 		out.Payment = w.say(reason.New("reply/rest", reason.Amount{N: due, Unit: x.Unit})) + ". " + w.payment(x)
 	default:
 		out.Payment = w.payment(x)
@@ -159,7 +185,11 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleI
 func (v *View) UpdateLetter(u customer.Update) (customer.Letter, bool) {
 	x, _ := v.State.Minuted.Sales.BySource(u.ID)
 	w := newReplyWriter(v, desk.Request{ID: u.ID, Language: u.Language, Receipt: u.Receipt})
-	reply := w.reply(x, cmp.Or(w.openingFor(x), reason.New("reply/changed")))
+	opening := reason.New("reply/changed")
+	if u.First {
+		opening = reason.New("reply/confirmed")
+	}
+	reply := w.reply(x, cmp.Or(w.openingFor(x), opening))
 	return customer.Letter{ID: u.ID, To: u.To, Subject: reply.Subject, Body: reply.Body},
-		desk.SaleStage(v.State.Minuted, u.ID) == u.Stage
+		desk.NewOutlook(v.State.Minuted).Stage(u.ID) == u.Stage
 }

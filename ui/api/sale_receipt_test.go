@@ -106,3 +106,59 @@ func TestCustomerCancelsFromReceipt(t *testing.T) {
 	h.Expire(ana.Now().AddDate(0, 0, 46))
 	ana.shows("0", len(h.Receipts(late)))
 }
+
+func TestCustomerIsToldOfWaitingListAndPickup(t *testing.T) {
+	h, ana, _ := newShopHost(t)
+	order := h.openRyeOrder()
+	h.do(h.ana, wish.DescribeArticle{Supplier: "Mill", Article: "rye", Limit: new("5")})
+	h.do(h.ana, wish.OpenSale{Items: []desk.SaleItem{{Product: "Rye", Quantity: 3}}})
+	key := h.orderRye("Zelda")
+	h.exchange(h.ana)
+	waiting := askBank(ana, api.RequestsR, api.Nothing{}).Requests[0]
+	ana.shows("sale/waiting-list", waiting.Notes[0].Code)
+	askBank(ana, api.AcceptRequestR, api.AcceptRequestQ{ID: waiting.ID.String()})
+	h.do(h.ana, wish.ImportCatalogue{SupplierFile: millList("1.00")}) // before the confirmation has gone out
+	h.exchange(h.ana, h.ana)
+	const warning = "Waiting list: at present, you would get 2"
+	ana.shows(warning+" 1", h.receipt(key).Lines[0].Warning, len(h.sent))
+	for _, want := range []string{"is confirmed", warning, "4.00"} {
+		ana.shows("true", strings.Contains(h.sent[0].Body, want))
+	}
+	h.do(h.ana, wish.EditOrder{Order: order, Pickup: new("2099-05-17T16:00:00Z")})
+	h.exchange(h.ana, h.ana)
+	ana.shows("2 true", len(h.sent), strings.Contains(h.sent[len(h.sent)-1].Body, "2099-05-17 16:00 UTC"))
+	h.do(h.ana, wish.AmendOrder{Order: order, Withdraw: []string{"rye"}})
+	h.exchange(h.ana)
+	ana.shows("declined true", h.receipt(key).Status, strings.HasPrefix(h.sent[len(h.sent)-1].Body, "We are sorry"))
+}
+
+func TestEachPickupDayIsItsOwnRequest(t *testing.T) {
+	h, ana, _ := newShopHost(t)
+	h.do(h.ana, wish.EditOrder{Order: h.openRyeOrder(), Pickup: new("2099-05-15T16:00:00Z")})
+	h.do(h.ana, wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Mill"}, Pickup: "2099-05-16T07:00:00Z"})
+	h.view(func(v *api.View) {
+		var r desk.Request
+		for _, p := range desk.PublicProducts(v.State, v.Now) {
+			r.Items = append(r.Items, desk.SaleItem{Product: p.Key, Quantity: 1})
+		}
+		sealed, err := customer.Seal(v.Desk, r)
+		ana.shows("3 2 <nil>", len(r.Items), len(sealed), err)
+	})
+}
+
+func TestLateSalesAreReportedByTaxRate(t *testing.T) {
+	h, ana, bo := newShopHost(t)
+	order := h.openRyeOrder()
+	h.do(h.ana, wish.EditCatalogueArticle{Supplier: "Mill", Article: "rye", CatalogueFields: wish.CatalogueFields{Tax: new("10")}})
+	h.do(h.ana, wish.CloseOrder{Order: order})
+	byPhone := h.do(h.ana, sellOne("Rye"))
+	ana.Refuses(wish.PaySales{Sales: []string{byPhone}}, "sale/not-final")
+	h.do(h.ana, wish.DeliverOrder{Order: order, Arrivals: []wish.ArticleArrival{{Code: "rye", Quantity: "2"}}})
+	walkIn := h.do(h.ana, sellOne("Rye"))
+	ana.Refuses(sellOne("Rye"), "order/too-many-pieces")
+	h.do(h.ana, wish.PaySales{Sales: []string{byPhone, walkIn}})
+	bo.confirmAll(ana)
+	h.do(h.ana, wish.SettleOrder{Order: order})
+	rates := askBank(ana, api.TaxSalesR, api.YearReportQ{}).Rates
+	ana.shows("1 3.00 3.30", len(rates), rates[0].Net, rates[0].Gross)
+}

@@ -42,12 +42,12 @@ func writeReply(v *View, r desk.Request) desk.Reply {
 	return w.reply(x, cmp.Or(w.openingFor(x), reason.New("reply/confirmed")))
 }
 
-// openingFor returns the first sentence about a sale that does not exist or was cancelled, and nil for any other.
+// openingFor returns the first sentence about a sale that does not exist or has come to nothing, and nil for any other.
 func (w replyWriter) openingFor(x sale.Sale) *reason.Reason {
-	switch x.Status {
-	case "":
+	switch {
+	case x.Status == "", w.getsNothing(x):
 		return reason.New("reply/declined")
-	case sale.Cancelled:
+	case x.Status == sale.Cancelled:
 		return reason.New("reply/cancelled")
 	}
 	return nil
@@ -60,10 +60,12 @@ func (w replyWriter) reply(x sale.Sale, opening *reason.Reason) desk.Reply {
 	var receipt PublicReceipt
 	switch w.addSale(&receipt, x, w.request.Items); x.Status {
 	case sale.Cancelled:
-		parts = append(parts, receipt.Payment)
+		goods := appendEach(nil, x.Lines, func(l sale.Line) string { return desk.SaleLineTitle(w.State, l) })
+		parts = append(parts, strings.Join(goods, ", "), receipt.Payment)
 	case sale.Open, sale.Completed:
 		if !receipt.Final {
-			receipt.Payment = w.say(reason.New("reply/not-final")) + "."
+			receipt.Payment = w.say(reason.New("reply/estimate")) + ". " +
+				w.say(reason.New("reply/not-final")) + "."
 		}
 		parts = append(parts, w.goods(x, receipt), receipt.Payment, front.Details.Pickup)
 	}
@@ -73,8 +75,8 @@ func (w replyWriter) reply(x sale.Sale, opening *reason.Reason) desk.Reply {
 	parts = slices.DeleteFunc(append(parts, shop+"\n"+front.Details.Contact), func(s string) bool { return s == "" })
 	return desk.Reply{
 		State: desk.ReplyPending, Declined: x.Status == "", Amount: x.Amount,
-		Stage: desk.SaleStage(&w.State.Acts, x.Source), Subject: w.say(reason.New("reply/subject", shop)),
-		Body: strings.TrimSpace(strings.Join(parts, "\n\n")) + "\n",
+		Stage:   desk.NewOutlook(&w.State.Acts).Stage(x.Source),
+		Subject: w.say(reason.New("reply/subject", shop)), Body: strings.TrimSpace(strings.Join(parts, "\n\n")) + "\n",
 	}
 }
 
@@ -99,6 +101,9 @@ func (w replyWriter) goods(x sale.Sale, r PublicReceipt) string {
 	for i, l := range r.Lines {
 		if lines = append(lines, l.Goods); l.Period != "" {
 			lines = append(lines, "  "+l.Period)
+		}
+		if l.Warning != "" {
+			lines = append(lines, "  "+l.Warning)
 		}
 		if at := w.State.Orders.PlanOf(x.Lines[i].Goods.Order).Pickup; at != 0 {
 			pickups = append(pickups, w.say(reason.New("reply/pickup", w.moment(time.UnixMilli(at)))))

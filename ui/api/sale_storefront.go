@@ -58,6 +58,7 @@ type (
 		Bookable bool       `json:"bookable"`
 		Free     []FreeTime `json:"free,omitempty"` // within the next 60 days
 		Mine     bool       `json:"mine"`           // whether the user sells it
+		Late     bool       `json:"late,omitempty"` // whether its order has closed
 	}
 
 	// FreeTime is a period in which a product can be booked.
@@ -71,6 +72,7 @@ type (
 	ProductsQ struct {
 		Mine   bool   `json:"mine,omitempty"`   // only those that the user sells
 		Search string `json:"search,omitempty"` // words in the title
+		Late   bool   `json:"late,omitempty"`   // also the articles of closed orders, which only a seller can add
 		Page
 	}
 
@@ -102,6 +104,9 @@ func getStorefront(v *View, _ Nothing) (StorefrontA, error) {
 
 func listProducts(v *View, q ProductsQ) (out ProductsA, err error) {
 	all, search := desk.PublicProducts(v.State, v.Now), listing.NewQuery(q.Search, "")
+	if q.Late {
+		all = append(all, desk.LateProducts(&v.State.Acts, v.Now)...)
+	}
 	page, err := newPager(q.Page, cmp.Compare[int], func(key string) (int, error) {
 		if i := slices.IndexFunc(all, func(p desk.Product) bool { return p.Key == key }); i >= 0 {
 			return i, nil
@@ -126,7 +131,7 @@ func listProducts(v *View, q ProductsQ) (out ProductsA, err error) {
 
 func (v *View) product(p desk.Product, mine bool) Product {
 	out := Product{
-		Key: p.Key, Code: p.Code,
+		Key: p.Key, Code: p.Code, Late: p.Late,
 		Kind: p.Kind, Title: p.Title, Category: p.Category, Measure: p.Measure, Order: p.Order,
 		Payee: v.who(p.Payee), Unit: p.Price.Unit, Weighed: p.Weighed, Step: p.Step, Bookable: p.Bookable, Mine: mine,
 	}

@@ -27,6 +27,8 @@ func farmShop() api.PublicSiteA {
 func TestFrontPageHasDatesAndNamesUTC(t *testing.T) {
 	content := farmShop()
 	call(t, New(content, nil), "GET", "/", "", 200, "Wednesday 7 January, 20:00<", "Friday 9 January, 16:00<", "Mill Farm")
+	content.Products[1].Pickup = content.Products[1].Pickup.AddDate(0, 0, 1)
+	call(t, New(content, nil), "GET", "/", "", 200, `"day">Friday 9 January<`, `"day">Saturday 10 January<`)
 	content.TimeZone = "UTC"
 	call(t, New(content, nil), "GET", "/", "", 200, "7 January, 19:00 UTC")
 }

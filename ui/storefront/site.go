@@ -214,3 +214,8 @@ func (s *Site) url(file string) string {
 	}
 	return s.content.Address + "/" + file
 }
+
+// ManyPickups reports whether the products are for different pickup times, so that each must name its own.
+func (p page) ManyPickups() bool {
+	return slices.ContainsFunc(p.Rounds, func(r round) bool { return !r.Pickup.Equal(p.Rounds[0].Pickup) })
+}

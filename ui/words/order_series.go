@@ -62,5 +62,21 @@ var seriesWording = wording{
 			Text: "this price list was valid only until {0}",
 			Hint: "ask the supplier for the current one",
 		},
+		"order/above-maximums": {
+			Text: "these baskets cost {1} more than their members agreed to: {0}",
+			Hint: "check the prices before you order from the supplier, because members can dispute that part",
+		},
+		"supplier/price-jumps": {
+			Text: "{0q} is in baskets, and its price rises from {1} to {2}",
+			Hint: "check that this is no mistake",
+		},
+		"supplier/leaves-baskets": {
+			Text: "{0q} leaves the baskets of {1}",
+			Hint: "they are told, and must order again",
+		},
+		"supplier/not-renamed": {
+			Text: "{0q} has no new name in this file",
+			Hint: "if an earlier import took it out of baskets, their members must order it again",
+		},
 	},
 }

@@ -126,6 +126,7 @@ func changeOrder(t *cli.Terminal, ctx context.Context, w wish.Wish, id string, d
 // printOrderSteps says whether a payment is held back, and tells a buyer what to do next.
 func printOrderSteps(t *cli.Terminal, o api.OrderA) {
 	t.Warn(o.Requests)
+	t.Warn(o.Outgrown)
 	switch t.Warn(o.Held); {
 	case !o.MayManage:
 	case o.BelowMinimum:

@@ -92,6 +92,7 @@ func printOrderList(t *cli.Terminal, o api.OrderA, list string) {
 	}
 	if list != "" {
 		t.Warn(o.Requests)
+		t.Warn(o.Outgrown)
 	}
 }
 

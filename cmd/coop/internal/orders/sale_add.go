@@ -54,7 +54,10 @@ func (s typedSale) record(t *cli.Terminal, ctx context.Context) error {
 
 // items finds each of the goods by its code or title.
 func (s typedSale) items(t *cli.Terminal, ctx context.Context) (items []desk.SaleItem, err error) {
-	all, err := cli.CallAllPages(t, ctx, api.ProductsR, api.ProductsQ{})
+	all, err := cli.CallAllPages(t, ctx, api.ProductsR, api.ProductsQ{Late: true})
+	if err != nil { // an older node refuses that field
+		all, err = cli.CallAllPages(t, ctx, api.ProductsR, api.ProductsQ{})
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -62,7 +65,8 @@ func (s typedSale) items(t *cli.Terminal, ctx context.Context) (items []desk.Sal
 	mine := map[string]bool{}
 	for _, p := range all.Products {
 		products = append(products,
-			desk.Product{Key: p.Key, Title: p.Title, Code: p.Code, Weighed: p.Weighed, Bookable: p.Bookable})
+			desk.Product{Key: p.Key, Title: p.Title, Code: p.Code, Weighed: p.Weighed, Bookable: p.Bookable,
+				Late: p.Late})
 		mine[p.Key] = p.Mine
 	}
 	for _, typed := range s.goods {

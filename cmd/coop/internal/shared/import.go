@@ -59,7 +59,14 @@ func PrintCatalogueChanges(t *cli.Terminal, out api.StockedA) {
 			t.Note("  + %s, %s", cli.Line(c.Added[i].Name), price(c.Added[i]))
 		}
 		for _, change := range c.Changed {
-			if before, after := price(change.Before), price(change.After); before != after {
+			before, after := price(change.Before), price(change.After)
+			if b, a := change.Before, change.After; b.Measure != a.Measure || b.Case != a.Case {
+				pack := func(a api.Article) string {
+					return strings.TrimSuffix(a.Case+" × "+cli.Line(a.Measure), " × ")
+				}
+				before, after = before+" ("+pack(b)+")", after+" ("+pack(a)+")"
+			}
+			if before != after {
 				t.Note("  ~ %s, %s → %s", cli.Line(change.After.Name), before, after)
 			} else {
 				t.Note("  ~ %s (same price, other details)", cli.Line(change.After.Name))

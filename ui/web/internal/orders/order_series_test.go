@@ -98,7 +98,19 @@ func TestImportPreviewAsksAboutOpenOrders(t *testing.T) {
 	preview := ana.Post("/suppliers/import", "do", "look", "once", api.NewToken(),
 		"table", base64.RawURLEncoding.EncodeToString([]byte(list)))
 	webtest.WantText(t, preview, "“Wheat flour” is now “White flour”", "Update the open order “Week 20”",
-		"“Wheat flour” is taken out of the baskets")
+		"“Wheat flour” is taken out of the baskets", `"Wheat flour" leaves the baskets of`)
+}
+
+func TestBuyerIsWarnedOfOutgrownBaskets(t *testing.T) {
+	_, house, others := nodetest.Willow(t, true, "Bo")
+	ana, id := webtest.OpenAsMember(t, house), webtest.OpenMillOrder(webtest.MillList, house, others[0])
+	fillMillBaskets(id, house, others[0])
+	list := strings.Replace(webtest.MillList, "1.00", "10.0", 1)
+	webtest.WantText(t, ana.Post("/suppliers/import", "do", "look", "once", api.NewToken(),
+		"table", base64.RawURLEncoding.EncodeToString([]byte(list))), "its price rises from €1.00 to €10.00")
+	webtest.WantNoText(t, ana.Get("/orders/"+id+"/review"), "agreed to")
+	house.Does(wish.ImportCatalogue{SupplierFile: webtest.SupplierFile(list)})
+	webtest.WantText(t, ana.Get("/orders/"+id+"/review"), "more than their members agreed to: Bo")
 }
 
 func TestEditIsForOneOrderByDefault(t *testing.T) {

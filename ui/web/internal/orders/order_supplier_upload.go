@@ -50,7 +50,12 @@ func postedCatalogue(v *kit.Visit) (w wish.ImportCatalogue, err error) {
 		return w, reason.New("table/empty")
 	}
 	w.Supplier, w.Keep = v.Typed("supplier"), v.Typed("keep") != ""
-	w.Same, w.SkipOrders = v.PostForm["same"], slices.DeleteFunc(slices.Clone(v.PostForm["listed-order"]),
+	for _, f := range v.FilledFields("same:") {
+		if f.Value == "yes" {
+			w.Same = append(w.Same, f.Name)
+		}
+	}
+	w.SkipOrders = slices.DeleteFunc(slices.Clone(v.PostForm["listed-order"]),
 		func(id string) bool { return slices.Contains(v.PostForm["update-order"], id) })
 	w.Options = pricelist.Options{Encoding: v.Typed("encoding"), Sheet: v.Typed("sheet"),
 		Decimals: v.Typed("decimals"), Unit: v.Typed("unit")}

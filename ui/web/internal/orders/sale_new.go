@@ -24,10 +24,15 @@ type productRow struct {
 	Amount string // its price
 }
 
+// sellable returns the storefront's products, and then those of orders that have closed.
+func sellable(v *api.View) []desk.Product {
+	return append(desk.PublicProducts(v.State, v.Now), desk.LateProducts(&v.State.Acts, v.Now)...)
+}
+
 func showNewSale(v *api.View, r *kit.Visit) (kit.Page, error) {
 	d := newSalePage{Customer: postedCustomer(r)}
 	search := listing.NewQuery(r.Typed("words"), "")
-	for _, p := range desk.PublicProducts(v.State, v.Now) {
+	for _, p := range sellable(v) {
 		switch found := v.Sells(p) && search.Finds(p.Title); {
 		case choseItem(r, p), found && len(d.Products) < maxProductRows:
 			unit, _ := v.State.People.Unit(p.Price.Unit)
@@ -47,7 +52,7 @@ func choseItem(v *kit.Visit, p desk.Product) bool {
 
 func chosenItems(v *kit.Visit) (items []desk.SaleItem, err error) {
 	err = v.ReadView(func(at *api.View) error {
-		for _, p := range desk.PublicProducts(at.State, at.Now) {
+		for _, p := range sellable(at) {
 			if !choseItem(v, p) {
 				continue
 			}

@@ -1,0 +1,18 @@
+package computer_test
+
+import (
+	"testing"
+
+	"coop/node/nodetest"
+	"coop/ui/web/internal/webtest"
+)
+
+func TestNewCoopTakesCurrencyAndTimeZone(t *testing.T) {
+	for iso, want := range map[string]string{"GBP": "£0.00", "NZD": "NZ$0.00", "JPY": "¥0", "PEN": "0.00 PEN"} {
+		street := nodetest.NewStreet()
+		ana := webtest.NewBeginner(t, street, nodetest.Found(t, street, "Bo"))
+		ana.Post("/found", "name", "Linden", "as", "Ana", "template", "food", "iso", iso, "zone", "Europe/London")
+		webtest.WantText(t, ana.Get("/money"), want)
+		webtest.WantText(t, ana.Get("/bylaws"), "Europe/London")
+	}
+}
