@@ -1,8 +1,10 @@
 package proposal
 
 import (
+	"encoding/binary"
 	"fmt"
 	"slices"
+	"sort"
 
 	"coop/crdt/member"
 	"coop/crdt/reason"
@@ -252,11 +254,12 @@ func (s *State) countMembers(people *member.State, p Proposal, poll Poll) There 
 	if poll.Simple() && p.Rule.Poll() {
 		t.Quorum = people.Bylaws.Number(member.Quorum)
 	}
+	voteOf := s.counter(poll)
 	for _, voter := range p.Voters {
 		if !contains(members, voter) {
 			t.Away = append(t.Away, voter)
 		} else if poll.Simple() {
-			v, _ := s.counted(poll, voter)
+			v, _ := voteOf(voter)
 			t.Count.add(v.Option, 1)
 		}
 	}
@@ -303,6 +306,11 @@ func (s *State) find(id record.ID) (Proposal, error) {
 }
 
 func contains(ids []record.ID, id record.ID) bool {
-	_, ok := slices.BinarySearchFunc(ids, id, record.ID.Compare)
-	return ok
+	// Counting calls this several times for each voter. Comparing the first bytes in place is much faster.
+	head := binary.BigEndian.Uint64(id[:])
+	i := sort.Search(len(ids), func(i int) bool {
+		other := binary.BigEndian.Uint64(ids[i][:])
+		return other > head || other == head && ids[i].Compare(id) >= 0
+	})
+	return i < len(ids) && ids[i] == id
 }

@@ -37,7 +37,10 @@ func (s *State) MarkingOf(v Vote) Marking {
 // Voted returns the vote of voter that counts on the proposal id, and whether there is one. It
 // leaves out the ballots of proxies.
 func (s *State) Voted(id, voter record.ID) (Vote, bool) {
-	v, ok := s.LastVote(id, voter)
+	return s.unlessLapsed(s.LastVote(id, voter))
+}
+
+func (s *State) unlessLapsed(v Vote, ok bool) (Vote, bool) {
 	if m, _ := s.markings.Get(v.ID); !ok || m.Lapsed {
 		return Vote{}, false
 	}
@@ -76,6 +79,28 @@ func (s *State) counted(poll Poll, voter record.ID) (Vote, bool) {
 		return v, true
 	}
 	return s.RecordedVote(poll, voter)
+}
+
+// counter returns [State.counted] for a pass over all voters of a poll. It reads the ballots once.
+func (s *State) counter(poll Poll) func(voter record.ID) (Vote, bool) {
+	own := map[record.ID]Vote{}
+	for key, b := range s.Ballots.From(BallotKey{Proposal: poll.ID}) {
+		if key.Proposal != poll.ID {
+			break
+		}
+		if v, ok := s.unlessLapsed(b.last(false)); ok {
+			own[key.Voter] = v
+		}
+	}
+	return func(voter record.ID) (Vote, bool) {
+		if _, held := poll.HolderFor(voter); held {
+			return s.counted(poll, voter)
+		}
+		if v, ok := own[voter]; ok {
+			return v, true
+		}
+		return s.RecordedVote(poll, voter)
+	}
 }
 
 // newVote returns the vote that the record r casts with valid marks.

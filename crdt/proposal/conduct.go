@@ -161,8 +161,9 @@ func (c sitting) turnout(item Item) Quorum {
 	if isZero(c.poll.Closed) {
 		c.poll.Proxies = c.proxiesFor(c.people, c.p, c.poll)
 	}
+	voteOf := c.counter(c.poll)
 	for _, voter := range voters {
-		if _, voted := c.counted(c.poll, voter); voted {
+		if _, voted := voteOf(voter); voted {
 			counted++
 		}
 	}

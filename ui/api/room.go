@@ -116,9 +116,12 @@ func describeItem(v *View, shown *Proposal, p proposal.Proposal) *AgendaItem {
 	stage, next := i.stage()
 	out := &AgendaItem{
 		Meeting: v.meetingSummary(m), Stage: stage, Procedure: v.localize(i.procedure()), Next: v.localize(next),
-		Quorum: itemQuorum(v, p, i.poll), SecondCall: item.Repeats != record.ID{},
-		InRoom: i.poll.Procedure.InRoom, Demands: v.whos(item.Demands), DemandsNeeded: item.DemandsNeeded,
+		SecondCall: item.Repeats != record.ID{},
+		InRoom:     i.poll.Procedure.InRoom, Demands: v.whos(item.Demands), DemandsNeeded: item.DemandsNeeded,
 		Lapses: s.Lapses(v.State.People, p), Witnesses: v.whos(i.poll.Conduct.Disputed.Witnesses),
+	}
+	if !v.inTasks || stage != "waiting" || !i.poll.Conduct.Applies {
+		out.Quorum = itemQuorum(v, p, i.poll)
 	}
 	if i.poll.BoardItem(p) && item.Close.Agreed() && i.poll.Type.Motion() && len(p.Effects) > 1 {
 		out.Witnesses = v.whosByName(s.Supporters(v.State.People, p))

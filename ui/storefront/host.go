@@ -42,7 +42,7 @@ func (h Host) Handler(content api.PublicSiteA, photos Photos) http.Handler {
 	s.action, s.cartLink = orderFile, cartFile
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		name := cmp.Or(strings.TrimPrefix(r.URL.Path, "/"), indexFile)
-		p, isPage := s.pages[name]
+		shared, isPage := s.pages[name]
 		switch c := readCart(r); {
 		case r.Method == http.MethodPost && name == orderFile:
 			s.serveForm(w, r, h, c)
@@ -52,6 +52,7 @@ func (h Host) Handler(content api.PublicSiteA, photos Photos) http.Handler {
 			s.serveCart(w, r, c, url.Values{}, "")
 		case isPage && len(c) > 0 && r.Method == http.MethodGet:
 			request, _ := s.readValues(url.Values(c), time.Now())
+			p := *shared
 			p.Lines, p.Cart = c.fill(p.Lines), s.sum(request.Items)
 			s.servePrivate(w, http.StatusOK, p.template, p)
 		default:

@@ -41,7 +41,7 @@ type Site struct {
 	products   map[string]*product
 	categories []link
 	files      map[string]func() ([]byte, error)
-	pages      map[string]page // by file, to render them again with a cart
+	pages      map[string]*page // by file, to render them again with a cart
 	rounds     []round
 	indexed    []string // the pages for the sitemap
 }
@@ -82,7 +82,7 @@ type round struct {
 func New(content api.PublicSiteA, photos Photos) *Site {
 	s := &Site{
 		content: content, language: content.Words(), zone: time.UTC,
-		products: map[string]*product{}, files: map[string]func() ([]byte, error){}, pages: map[string]page{},
+		products: map[string]*product{}, files: map[string]func() ([]byte, error){}, pages: map[string]*page{},
 	}
 	if zone, err := time.LoadLocation(content.TimeZone); err == nil {
 		s.zone = zone
@@ -179,7 +179,9 @@ func (s *Site) addNotices() {
 
 func (s *Site) addPage(name string, p page) {
 	p.template = name
-	s.pages[p.File], s.files[p.File] = p, sync.OnceValues(func() ([]byte, error) { return s.render(name, p) })
+	shared := &p
+	s.pages[p.File] = shared
+	s.files[p.File] = sync.OnceValues(func() ([]byte, error) { return s.render(name, *shared) })
 	if !p.Unlisted {
 		s.indexed = append(s.indexed, p.File)
 	}
