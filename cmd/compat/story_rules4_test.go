@@ -121,7 +121,7 @@ func (s *fourthStory) disputeCount() {
 func (s *fourthStory) repeatOrder() {
 	s.act("kim", []string{"vote", s.decide("A buyer", "office:Max,buyer"), "yes"})
 	week := s.max("order", "open", "--supplier", "Mill", "--title", "Flour", "--repeat", "--until",
-		time.Now().Add(2*day).Format("2006-01-02 15:04"))
+		time.Now().Add(6*day+12*time.Hour).Format("2006-01-02 15:04")) // one is due on almost any later day
 	s.max("order", "basket", week, "flour=1")
 	s.max("order", "standing", week)
 	s.max("order", "standing", week, "--pause-until", "2099-01-01")

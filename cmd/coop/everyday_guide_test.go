@@ -113,7 +113,9 @@ func (e *everyday) order() {
 	e.bo.wantText("€12.00 is reserved", "at most €14.40") // six bags, and 20% more
 	e.bo.fill("Number of orders", "4")
 	e.bo.fill("Maximum for one basket", "15")
-	e.open("Repeat this basket", "Stop standing order")
+	e.open("Repeat this basket", "Pause standing order…")
+	e.bo.fill("First day on which you can collect again", "2099-01-01")
+	e.open("Pause standing order", "Resume standing order", "Stop standing order")
 	e.organize("coop order close $(cat order)", "coop order deliver $(cat order) flour=6")
 	e.bo.waitForText("Your goods")
 	e.organize("coop order settle $(cat order) --yes")

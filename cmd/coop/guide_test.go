@@ -119,10 +119,11 @@ func (p *guideUsers) create() {
 	p.step("Select **Create a co-op**. A template, if you choose one, fits the bylaws, the menus and the checklist " +
 		"to your kind of co-op.")
 	p.ana.press("Create a co-op")
-	p.step("Enter the **Name of the co-op** and **Your name**, and select a **Currency**. " +
+	p.step("Enter the **Name of the co-op** and **Your name**, check the **Time zone**, and select a **Currency**. " +
 		"You can't change the currency later.")
 	p.ana.fill("Name of the co-op", "Willow Street")
 	p.ana.fill("Your name", "Ana")
+	p.ana.fill("Time zone", "UTC")
 	p.ana.wantText("Currency")
 	p.ana.choose("Hours")
 	p.step("Select **Create co-op**.")
