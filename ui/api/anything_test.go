@@ -95,16 +95,15 @@ func TestFloodsCanBeRead(t *testing.T) {
 // TestAddedKindsCanBeRead does the same for the records of rules version 2.
 func TestAddedKindsCanBeRead(t *testing.T) {
 	tier.Long(t)
-	var ana *nodetest.House
-	var some []record.ID
 	added, acted := len(coop.Kinds())-len(nodetest.FirstKinds()), map[string]int{}
-	// The founder's keys decide the order of tables, so a few more or fewer kinds are reached with each seed.
+	// Each seed reaches other kinds. Every co-op is read for the kinds that those before it lacked.
 	for tries := 0; len(acted) < added; tries++ {
 		if tries == 8 {
 			t.Fatalf("these kinds had no effect: %v", slices.DeleteFunc(coop.Kinds(), func(k string) bool { return acted[k] > 0 }))
 		}
-		ana, some, acted = nodetest.FoundSeeded(t, uint64(tries), "Ana", "hour", "euro"), nil, map[string]int{}
-		ana.Busy(1, 900)
+		ana := nodetest.FoundSeeded(t, uint64(tries), "Ana", "hour", "euro")
+		ana.Busy(uint64(1+tries), 900)
+		var some []record.ID
 		problems := ana.See().State.Problems()
 		for i := range ana.Store.Count() {
 			if r, err := ana.Store.Record(i); err == nil && !problems.Has(r.ID) {
@@ -113,14 +112,15 @@ func TestAddedKindsCanBeRead(t *testing.T) {
 				}
 			}
 		}
-	}
-	handler := api.New(ana.Node, words.English, api.Process{})
-	for _, read := range readOnlyQueries(t) {
-		for _, path := range queryEveryRecord(read, some) {
-			checkQuery(t, handler, path)
+		t.Logf("%d kinds have had an effect, and %d must", len(acted), added)
+		handler := api.New(ana.Node, words.English, api.Process{})
+		for _, read := range readOnlyQueries(t) {
+			for _, path := range queryEveryRecord(read, some) {
+				checkQuery(t, handler, path)
+			}
 		}
+		wantAllRetrievable(t, handler, ana.See().State)
 	}
-	wantAllRetrievable(t, handler, ana.See().State)
 }
 
 // readOnlyQueries returns every read-only query, and some with several parameters.
