@@ -149,3 +149,13 @@ func TestHouseholdSharesItsNews(t *testing.T) {
 		}
 	}
 }
+
+func TestVarietyStaysOrderedWhenItsSiblingSellsOut(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, true)
+	const brown, white = "code,name,variety,price\nb,Rice,brown,2\no,Oats,,1\n", "w,Rice,white,2\n"
+	fillBasket(ana, ana.Does(wish.OpenOrder{SupplierFile: euroList(brown + white)}).String(), "b")
+	ana.Does(wish.ImportCatalogue{SupplierFile: euroList(brown)})
+	wantDemand(t, ana, "Rice 200×2")
+	ana.Does(wish.ImportCatalogue{SupplierFile: euroList(brown + white)})
+	wantDemand(t, ana, "Rice, brown 200×2")
+}

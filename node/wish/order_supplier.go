@@ -201,6 +201,11 @@ func (c *CatalogueChange) keepNames(s *coop.State, codes ...string) {
 	for _, code := range codes {
 		c.same[order.CodeKey(text.Line(code))] = true
 	}
+	for _, pair := range c.Changed {
+		if movesVariety(pair) {
+			c.same[order.CodeKey(pair[1].Code)] = true
+		}
+	}
 }
 
 // statements returns the records that make the change. Removals come first, to make room for additions.

@@ -3,6 +3,7 @@ package wish
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"coop/crdt/coop"
 	"coop/crdt/member"
@@ -97,6 +98,18 @@ func (c CatalogueChange) replaces(pair [2]order.Article) bool {
 	return !text.Same(pair[0].Name, pair[1].Name) && !c.same[order.CodeKey(pair[1].Code)]
 }
 
+// movesVariety reports whether a name changes only because the article's variety moves between it and the note. A price
+// list has it in the name only while another article shares that.
+func movesVariety(pair [2]order.Article) bool {
+	for i, short := range pair {
+		variety, longer := strings.CutPrefix(pair[1-i].Name, short.Name+", ")
+		if longer && strings.HasPrefix(short.Note+", ", variety+", ") {
+			return true
+		}
+	}
+	return false
+}
+
 func isWanted(lot order.Lot) bool { return len(lot.Claims)+len(lot.Dropped) > 0 || lot.Promised > 0 }
 
 func (u *OrderUpdate) remove(lot order.Lot) {
@@ -171,6 +184,7 @@ func (c CatalogueChange) renamedInUse(s *coop.State) (renamed [][2]order.Article
 	}
 	for _, pair := range c.Changed {
 		if before := pair[0]; before.Name != pair[1].Name && !text.Same(before.Name, pair[1].Name) &&
+			!movesVariety(pair) &&
 			(used[order.CodeKey(before.Code)] || len(s.Orders.DetailsOf(c.Supplier.ID, before).Names) > 0) {
 			renamed = append(renamed, pair)
 		}
