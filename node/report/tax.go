@@ -91,7 +91,8 @@ func (b Books) paidByRate(x sale.Sale, y year.Year) map[int64]int64 {
 	byRate := map[int64]int64{}
 	for i, l := range x.Lines {
 		if o, ordered := b.acts.Orders.Orders.Get(l.Goods.Order); ordered && paid != 0 {
-			byRate[b.rateOf(o, l)], goods = byRate[b.rateOf(o, l)]+bill.Lines[i].Charge, goods+bill.Lines[i].Charge
+			byRate[b.rateOf(o, l)] += bill.Lines[i].Charge
+			goods += bill.Lines[i].Charge
 		}
 	}
 	for rate, charge := range byRate { // a discount lowers all rates alike
