@@ -66,7 +66,7 @@ const (
 	ExpiringData       Feature = "expiring-data"       // personal data is erased when its purpose ends
 	FairMeetings       Feature = "fair-meetings"       // one procedure for all meetings, and elections that can be lost
 	CustomerBaskets    Feature = "customer-baskets"    // a customer's order is a basket, and a sale is always recorded
-	OrderSeries        Feature = "order-series"        // a series runs by itself, and articles keep their identity
+	OrderSeries        Feature = "order-series"        // a series runs automatically, and articles keep their identity
 	TurnoverOfHelpers  Feature = "turnover-of-helpers" // settled baskets and refunds free a helper's total
 )
 

@@ -30,7 +30,7 @@ type Sales interface {
 	Bill(o Order, sale record.ID, served []Served) (paid int64)
 }
 
-// Served is what a customer gets of one article or, until the delivery, what they ordered. Amounts are in minor units.
+// Served is a customer's portion of one article or, until the delivery, their order of it. Amounts are in minor units.
 type Served struct {
 	Article  Article
 	Number   uint32

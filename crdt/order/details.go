@@ -20,7 +20,7 @@ const (
 	maxNames          = 8      // of one article
 )
 
-// Details are what buyers add to an article or a shelf item. A price list does not change them. Suppliers reuse codes,
+// Details are the buyers' additions to an article or shelf item. Price lists leave them alone. Suppliers reuse codes,
 // so they belong to an article only while it has one of the names.
 type Details struct {
 	_           struct{} `cbor:",toarray"`

@@ -16,7 +16,7 @@ type Update struct {
 	To       string    `json:"to"`
 	Language string    `json:"language"`
 	Receipt  string    `json:"receipt"`         // its key
-	First    bool      `json:"first,omitempty"` // whether it stands in for the confirmation
+	First    bool      `json:"first,omitempty"` // whether it replaces the confirmation
 }
 
 // The results of an [Update]. A host of release 0.4 gives none.

@@ -8,7 +8,7 @@ import (
 	"coop/crdt/record"
 )
 
-// maxHouseholds is of how many shared accounts a user gets the notifications.
+// maxHouseholds limits the shared accounts whose notifications a user gets.
 const maxHouseholds = 2
 
 // households returns the views of the members who share their account with the user without a limit.

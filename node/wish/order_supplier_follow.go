@@ -13,7 +13,7 @@ import (
 	"coop/crdt/text"
 )
 
-// OrderUpdate is what a change of a catalogue does to an open order. Its lists have only the articles that are in a
+// OrderUpdate is the effect of a catalogue change on an open order. Its lists have only the articles that are in a
 // basket.
 type OrderUpdate struct {
 	Order   order.Order

@@ -2,7 +2,7 @@ package api
 
 import "coop/node/wish"
 
-// DoubtsR finds quantities that are probably mistyped. The commands accept them all the same.
+// DoubtsR finds quantities that are probably mistyped. The commands accept them anyway.
 var DoubtsR = query(findDoubts, Route[DoubtsQ, DoubtsA]{Path: "doubt-quantities", Acts: true,
 	Does: "check a basket or a delivery for quantities that are probably mistyped"})
 

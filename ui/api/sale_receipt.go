@@ -14,7 +14,7 @@ import (
 )
 
 type (
-	// PublicReceipt is what a customer sees of one request, worded in their language. It names no member.
+	// PublicReceipt is a customer's view of one request, worded in their language. It names no member.
 	PublicReceipt struct {
 		Status    string // received, confirmed, ready, completed, cancelling, cancelled or declined
 		Name      string // the customer's

@@ -18,7 +18,7 @@ const maxFormBytes = 8 << 10
 // ErrTooFrequent means that a customer's address has sent too many orders.
 var ErrTooFrequent = errors.New("storefront: too many orders")
 
-// Host is what the storefront's host does for customers. They never see its errors, which could name a member.
+// Host has the functions that serve customers. Customers never see their errors, which could name a member.
 type Host struct {
 	// Take stores a valid order. If it fails, the customer is asked to try later.
 	Take func(*http.Request, Request) error
