@@ -1,6 +1,7 @@
 package statement_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -68,4 +69,26 @@ func TestOFXAndQIFAreReadOrRefused(t *testing.T) {
 		expect(t, c[0], statement.Layout{}, c[1])
 	}
 	expect(t, unsigned, statement.Layout{Signs: "ignore"}, january)
+}
+
+// ofxOf returns an OFX file with a transaction for each type and amount, such as "ATM 50", from 14 March 2026 on.
+func ofxOf(entries ...string) string {
+	text := "<OFX><STMTRS>"
+	for i, e := range entries {
+		kind, amount, _ := strings.Cut(e, " ")
+		text += fmt.Sprintf("<STMTTRN><TRNTYPE>%s<DTPOSTED>202603%d<TRNAMT>%s", kind, 14+i, amount)
+	}
+	return text + "</STMTRS></OFX>"
+}
+
+func TestSignOfATMAndPOSCounts(t *testing.T) {
+	ignore := statement.Layout{Signs: "ignore"}
+	expect(t, ofxOf("ATM 50", "POS 20"), statement.Layout{}, "2026-03-14 50.00; 2026-03-15 20.00")
+	expect(t, ofxOf("ATM 50", "POS -20"), ignore, inAndOut)
+	expect(t, ofxOf("POS +50", "DEBIT 20"), ignore, inAndOut)
+
+	// In a file without signs, nothing gives their direction.
+	expect(t, ofxOf("ATM 50", "POS 20"), ignore, "statement/row-sign")
+	ignore.Words = map[string]string{"ATM": "in", "pos": "out"}
+	expect(t, ofxOf("ATM 50", "POS 20"), ignore, inAndOut)
 }

@@ -22,7 +22,10 @@ var (
 	ofxGroups = wordSet("BANKACCTTO CCACCTTO LEDGERBAL AVAILBAL CURRENCY ORIGCURRENCY")
 	ofxFields = wordSet("CURDEF ACCTID DTEND BALAMT DTASOF TRNTYPE DTPOSTED TRNAMT NAME EXTDNAME MEMO REFNUM",
 		"CHECKNUM CURSYM CORRECTFITID")
-	ofxDebits = wordSet("DEBIT FEE SRVCHG CHECK PAYMENT CASH DIRECTDEBIT REPEATPMT POS ATM")
+	ofxDebits = wordSet("DEBIT FEE SRVCHG CHECK PAYMENT CASH DIRECTDEBIT REPEATPMT")
+
+	// ofxEitherWay are the types that can be debits or credits.
+	ofxEitherWay = wordSet("POS ATM")
 )
 
 // ofxReader collects the bank and card statements of an Open Financial Exchange file. Version 1 is SGML, in which
@@ -36,6 +39,7 @@ type ofxReader struct {
 	parts       int               // statements and transactions so far
 
 	anyNegative, positiveDebit bool
+	undirected                 error // the question about the first of ofxEitherWay that has no sign
 }
 
 func readOFX(text string, layout Layout) (File, error) {
@@ -52,7 +56,10 @@ func readOFX(text string, layout Layout) (File, error) {
 		return File{}, reason.New("statement/cut-off")
 	case r.positiveDebit && !r.anyNegative && layout.Signs == "":
 		return r.File, reason.New("statement/positive-debits")
+	case r.undirected != nil && !r.anyNegative:
+		return r.File, r.undirected
 	}
+	r.Unknown = nil
 	return r.File, nil
 }
 
@@ -127,16 +134,29 @@ func (r *ofxReader) endEntry() error {
 		return reason.New("statement/entry", len(r.statement.Lines)+1)
 	}
 	r.anyNegative = r.anyNegative || amount < 0
-	if amount > 0 && ofxDebits[kind] {
-		if r.positiveDebit = true; r.layout.Signs == "ignore" {
-			amount = -amount
-		}
+	if amount > 0 && r.isDebit(kind, e["TRNAMT"]) {
+		amount = -amount
 	}
 	r.statement.Lines = append(r.statement.Lines, Line{
 		Day: day, Amount: amount, Name: first(e["EXTDNAME"], e["NAME"]), Text: e["MEMO"],
 		Account: NormalizeAccount(e["BANKACCTTO.ACCTID"]), extra: joinText(e["REFNUM"], e["CHECKNUM"]),
 	})
 	return r.statement.setCurrency(e["CURRENCY.CURSYM"])
+}
+
+// isDebit reports whether a transaction with a positive amount is money out. That needs a bank whose signs are to be
+// ignored.
+func (r *ofxReader) isDebit(kind, amount string) bool {
+	r.positiveDebit = r.positiveDebit || ofxDebits[kind]
+	if r.layout.Signs != "ignore" || !ofxEitherWay[kind] || strings.HasPrefix(amount, "+") {
+		return r.layout.Signs == "ignore" && ofxDebits[kind]
+	}
+	meaning := r.layout.foldedWords()[foldWord(kind)]
+	if meaning != "in" && meaning != "out" && !slices.Contains(r.Unknown, kind) {
+		r.Unknown = append(r.Unknown, kind)
+		r.undirected = cmp.Or[error](r.undirected, reason.New("statement/row-sign", len(r.statement.Lines)+1, kind))
+	}
+	return meaning == "out"
 }
 
 // endStatement adds the open statement to the file. Many banks give the balance at the time of the download, so it
