@@ -15,7 +15,7 @@ func Roles() []string {
 		"account", "status"}
 }
 
-// columns maps a role to column indexes. Only "text" has more than one.
+// columns maps a role to column indexes. Only "text" and "name" can have more than one.
 type columns map[string][]int
 
 func (c columns) has(role string) bool { return len(c[role]) > 0 }

@@ -70,12 +70,27 @@ var (
 		"availableon availableonutc transferdateutc automaticpayouteffectiveat automaticpayouteffectiveatutc")
 	partHeadings = wordSet("betragdetail betrageinzelzahlung einzelbetrag individualamount sousmontant importosingolo")
 
+	feeHeading     = lazy.Regexp(`fee|gebuhr|entgelt|spesen|comision|commission|frais|charges`)
 	typeHeading    = lazy.Regexp(`typ|tipo|art$|^sens|direction|richtung|indicator|kennzeichen`)
 	cardHeading    = lazy.Regexp(`^card|creditcard|karte|carte|carta$|kaart|tarjeta`)
 	cardTitle      = lazy.Regexp(`creditcard|kreditkarte|tarjeta|cartedecredit|cartadicredito|mastercard`)
-	foreignHeading = lazy.Regexp(`origin|foreign|local|fremd|estero|rate$|kurs|koers|cours|cambio|currency`)
+	foreignHeading = lazy.Regexp(`origin|foreign|local|fremd|estero|rate$|kurs|koers|cours|cambio`)
+	currencyWord   = lazy.Regexp(`currency|wahrung|waehrung`)
 	accountHeading = lazy.Regexp(`^(account|konto|compte|cuenta|conto)(name)?$`)
 )
+
+// partyHeadings pairs the heading of the payer with that of the payee, for tables that name both sides of a payment.
+// A heading that is paired with itself names the other party in both directions.
+var partyHeadings = [][2]string{
+	{"payer", "payee"}, {"sourcename", "targetname"}, {"zahlungspflichtiger", "zahlungsempfangerin"},
+	{"zahlungspflichtiger", "zahlungsempfanger"}, {"auftraggeberbegunstigter", "auftraggeberbegunstigter"},
+	{"auftraggeberbeguenstigter", "auftraggeberbeguenstigter"},
+}
+
+// suggests reports whether banks use a heading for a role.
+func suggests(heading, role string) bool {
+	return heading != "" && strings.Contains(" "+headings[role]+" ", " "+heading+" ")
+}
 
 // Words in the columns of the direction and the status.
 var (

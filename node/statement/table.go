@@ -29,6 +29,7 @@ type table struct {
 	currency     string // from the heading of the amount
 	marksCredits bool   // whether no amount is negative, and only some are marked as positive
 	isNet        bool   // whether the fee is already subtracted from the amount
+	isAfterFees  bool   // whether the amount is what arrived, so that only money out lacks the fee
 	marks        amount.Marks
 	dateOrder    string            // see [Layout.Dates]
 	usualSign    map[string]Amount // how most debits and fees are written; one with the other sign is a refund
@@ -144,6 +145,9 @@ func findTable(s sheet.Sheet, layout Layout) (t table, err error) {
 }
 
 func (t *table) isDated(row sheet.Row) bool { return isDay(t.cell(row.Texts(), "day")) }
+
+// amountColumn returns the column of the amounts, or else that of the credits.
+func (t *table) amountColumn() int { return slices.Concat(t.columns["amount"], t.columns["in"])[0] }
 
 // title returns a column's heading as it is written, or else its number.
 func (t *table) title(column int) string {

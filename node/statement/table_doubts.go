@@ -15,6 +15,7 @@ const maxUnknown = 20
 
 var (
 	amountHeading = lazy.Regexp(`amount|betrag|bedrag|import[eo]|montant|^net|^fee|^charge|^debit|^credit`)
+	maskedCard    = lazy.Regexp(`^[\d -]*[*xX•]{4}[*xX• -]*\d{4}$`)
 	codeOrWord    = lazy.Regexp(`^(\D+|-?\d)$`)
 )
 
@@ -59,10 +60,10 @@ func (t *table) unknownWords() (words []string, err error) {
 // doubt returns a question about what the reading has ignored, or nil. checked says that balances confirm the amounts.
 func (t *table) doubt(checked bool) error {
 	if checked {
-		return cmp.Or(t.doubtDay(), t.doubtCard())
+		return cmp.Or(t.doubtDay(), t.doubtCard(), t.doubtDebits())
 	}
-	return cmp.Or(t.doubtWidth(), t.doubtDay(), t.doubtAmount(), t.doubtDirection(), t.doubtCard(), t.doubtRefunds(),
-		t.doubtAccount())
+	return cmp.Or(t.doubtWidth(), t.doubtDay(), t.doubtAmount(), t.doubtCurrency(), t.doubtFee(), t.doubtDirection(),
+		t.doubtCard(), t.doubtDebits(), t.doubtRefunds(), t.doubtAccount())
 }
 
 // doubtWidth fails for a row that is longer than the header, in which a separator may have split an amount.
@@ -105,10 +106,36 @@ func (t *table) doubtAmount() error {
 	}
 	for _, i := range t.spare {
 		heading, values := t.heading(i), t.values(i)
-		known := foreignHeading().MatchString(heading) || partHeadings[heading]
+		known := foreignHeading().MatchString(heading) || currencyWord().MatchString(heading) || partHeadings[heading]
 		isMoney := amountHeading().MatchString(heading) || slices.ContainsFunc(values, hasDecimals)
 		if !known && isMoney && every(values, isAmount) && t.differs(i, "amount") {
 			return reason.New("statement/which-amount", t.title(t.columns["amount"][0]), t.title(i))
+		}
+	}
+	return nil
+}
+
+// doubtCurrency asks about a column with several currencies, which may be those of the amounts.
+func (t *table) doubtCurrency() error {
+	for _, i := range t.currencyColumns() {
+		if len(t.values(i)) > 1 {
+			return reason.New("statement/which-currency", t.title(i))
+		}
+	}
+	return nil
+}
+
+// doubtFee asks about a column of fees beside amounts that the user has named, unless a balance follows from those.
+// [table.doubtAmount] covers the amounts that were detected.
+func (t *table) doubtFee() error {
+	named := t.layout.chose("amount") || t.layout.chose("in") || t.layout.chose("out")
+	if !named || !t.lacks("fee") || t.isNet || netHeadings[t.heading(t.amountColumn())] ||
+		t.has("balance") && len(t.values(t.columns["balance"][0])) > 1 {
+		return nil
+	}
+	for _, i := range t.spare {
+		if feeHeading().MatchString(t.heading(i)) && every(t.values(i), isAmount) && t.differs(i, "fee") {
+			return reason.New("statement/which-fee", t.title(i))
 		}
 	}
 	return nil
@@ -129,8 +156,11 @@ func (t *table) doubtDirection() error {
 	if t.marksCredits {
 		return reason.New("statement/positive-debits")
 	}
-	for _, i := range slices.Concat(t.spare, t.columns["text"]) {
+	for _, i := range slices.Concat(t.spare, t.columns["text"], t.columns["name"]) {
 		values := t.values(i)
+		if slices.Contains(t.columns["name"], i) && !areDirections(values) { // DB is also a railway
+			continue
+		}
 		sortsRows := slices.Contains(t.spare, i) && every(values, codeOrWord().MatchString) &&
 			(len(values) == 2 || len(values) > 2 && negative == 0 && !every(values, isAmount))
 		if sortsRows || negative == 0 && slices.ContainsFunc(values, isDebit) {
@@ -144,11 +174,39 @@ func (t *table) doubtDirection() error {
 func (t *table) doubtCard() error {
 	namesCard := func(row sheet.Row) bool { return cardTitle().MatchString(foldHeading(joinText(row.Texts()...))) }
 	isCard := slices.ContainsFunc(t.headings, cardHeading().MatchString) || slices.ContainsFunc(t.preamble, namesCard)
-	if !isCard || !t.trustsSigns() || t.has("fee") || t.isNet {
+	isCard = isCard || slices.ContainsFunc(t.spare, t.hasCardNumbers)
+	// A payment service lists its customers' cards, and its own fees.
+	isService := t.isNet || t.has("fee") && suggests(t.heading(t.columns["fee"][0]), "fee")
+	if !isCard || !t.trustsSigns() || isService {
 		return nil
 	}
 	if positive, negative := t.countSigns("amount"); positive >= negative {
 		return reason.New("statement/signs")
+	}
+	return nil
+}
+
+// hasCardNumbers reports whether a column has a masked card number in every row.
+func (t *table) hasCardNumbers(column int) bool {
+	return !slices.ContainsFunc(t.dated, func(row sheet.Row) bool {
+		return !maskedCard().MatchString(row.Cell(column).Text)
+	})
+}
+
+// doubtDebits asks about amounts that are mostly positive in the rows that have a debit.
+func (t *table) doubtDebits() error {
+	for i, heading := range t.headings {
+		if !t.trustsSigns() || !suggests(heading, "out") {
+			continue
+		}
+		debits := *t
+		debits.dated = slices.DeleteFunc(slices.Clone(t.dated), func(row sheet.Row) bool {
+			text := row.Cell(i).Text
+			return !isAmount(text) || !strings.ContainsAny(text, "123456789")
+		})
+		if positive, negative := debits.countSigns("amount"); positive > 0 && positive >= negative {
+			return reason.New("statement/debit-column", t.title(i))
+		}
 	}
 	return nil
 }

@@ -10,7 +10,9 @@ import (
 func (t *table) inferRoles() {
 	t.pickAmount()
 	t.findOwnAccount()
+	t.findParties()
 	t.findSpare()
+	t.findCurrency()
 	for _, i := range t.spare {
 		values := t.values(i)
 		switch {
@@ -61,6 +63,7 @@ func (t *table) pickAmount() {
 	}
 	delete(t.columns, "in")
 	delete(t.columns, "out")
+	t.isAfterFees = strings.HasSuffix(t.heading(t.columns["amount"][0]), "afterfees")
 	if net := slices.IndexFunc(t.headings, func(h string) bool { return netHeadings[h] }); net >= 0 && t.has("fee") {
 		t.columns["amount"], t.isNet = []int{net}, true
 		delete(t.columns, "fee")
@@ -86,6 +89,17 @@ func (t *table) findOwnAccount() {
 	oneSender := len(t.dated) == 1 || t.has("name") && len(t.values(t.columns["name"][0])) == 1
 	if leads || !oneSender {
 		delete(t.columns, "iban")
+	}
+}
+
+// findParties gives the role "name" the columns of the payer and the payee, in this order.
+func (t *table) findParties() {
+	for _, pair := range partyHeadings {
+		payer, payee := slices.Index(t.headings, pair[0]), slices.Index(t.headings, pair[1])
+		if payer >= 0 && payee >= 0 && !t.layout.chose("name") && (payer != payee || !t.has("name")) {
+			t.columns["name"] = slices.Compact([]int{payer, payee})
+			return
+		}
 	}
 }
 

@@ -118,7 +118,7 @@ func (t *table) readRow(row sheet.Row, a *account, f *File) error {
 	if err := cmp.Or(wrongAmount, wrongBalance); err != nil {
 		return err
 	}
-	e := entry{row: row.Number, Line: t.describe(row)}
+	e := entry{row: row.Number, Line: t.describe(row, sum)}
 	if e.Day, e.Amount = day, sum; hasBalance {
 		e.balance = &balance
 	}
@@ -180,10 +180,13 @@ func (a *account) setClosing(b Balance) {
 	}
 }
 
-// describe returns the texts of a row.
-func (t *table) describe(row sheet.Row) Line {
-	cells := row.Texts()
-	return Line{Name: t.cell(cells, "name"), Account: NormalizeAccount(t.cell(cells, "iban")),
+// describe returns the texts of a row with an amount.
+func (t *table) describe(row sheet.Row, sum Amount) Line {
+	cells, party := row.Texts(), t.columns["name"]
+	if len(party) == 2 && (sum < 0) != (t.layout.Signs == "flip") {
+		party = party[1:]
+	}
+	return Line{Name: joinCells(cells, party[:min(1, len(party))]), Account: NormalizeAccount(t.cell(cells, "iban")),
 		Text: t.cell(cells, "text"), extra: joinCells(cells, t.spare)}
 }
 
@@ -208,6 +211,9 @@ func (t *table) amountOf(row sheet.Row, a *account, kind rowKind) (sum Amount, g
 		return 0, false, reason.New("statement/row-sign", row.Number, mark)
 	} else if t.marksCredits && t.layout.Signs == "ignore" && !isMarked(t.cell(row.Texts(), "amount")) {
 		sum = -sum
+	}
+	if t.isAfterFees && (sum > 0) != (t.layout.Signs == "flip") {
+		fee = 0
 	}
 	return sum - fee, true, nil
 }

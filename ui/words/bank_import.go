@@ -18,6 +18,11 @@ var bankImportWording = wording{
 			Hint:   downloadAgain,
 			Status: Usage,
 		},
+		"statement/debit-column": {
+			Text:   "column {0q} lists money out, but the amounts in those rows are positive",
+			Hint:   "add --map in=COLUMN and --map out=COLUMN in place of amount, or --signs flip, or --signs keep",
+			Status: Usage,
+		},
 		"statement/direction": {
 			Text:   "all amounts have the same sign, and column {0q} may say which are money out",
 			Hint:   "if it does, add --map sign=COLUMN. Otherwise add --signs keep or --signs flip",
@@ -82,9 +87,19 @@ var bankImportWording = wording{
 			Hint:   "choose one with --map amount=COLUMN, and add --map fee=COLUMN for a fee",
 			Status: Usage,
 		},
+		"statement/which-currency": {
+			Text:   "column {0q} has several currencies, which may be those of the amounts",
+			Hint:   "if they are, add --map currency=COLUMN. Otherwise add --map currency=none",
+			Status: Usage,
+		},
 		"statement/which-day": {
 			Text:   "the booking date could be in column {0q} or {1q}",
 			Hint:   "choose one with --map day=COLUMN",
+			Status: Usage,
+		},
+		"statement/which-fee": {
+			Text:   "column {0q} has fees, which the amounts may not include",
+			Hint:   "to subtract them, add --map fee=COLUMN. Otherwise add --map fee=none",
 			Status: Usage,
 		},
 		"statement/year-order": {
@@ -95,6 +110,7 @@ var bankImportWording = wording{
 	},
 	pageHints: map[string]string{
 		"statement/accounts":        "choose below which column has the co-op's own account, if any",
+		"statement/debit-column":    "choose the columns with money received and paid out below, or reverse the signs",
 		"statement/direction":       "choose it below as the column that says debit or credit, or confirm the signs",
 		"statement/positive-debits": "if the others are money out, choose below to go by debit and credit only",
 		"statement/refunds":         "if they are, confirm the signs below. Otherwise go by debit and credit only",
@@ -104,6 +120,8 @@ var bankImportWording = wording{
 		"statement/sheets":          "choose the sheet below, or all sheets if they continue each other",
 		"statement/signs":           "choose below whether the signs are correct or reversed",
 		"statement/which-amount":    "choose the column with the amount below, and any column with a fee",
+		"statement/which-currency":  "choose below which column has the currency of the amounts, if any",
+		"statement/which-fee":       "choose below which column has a fee to subtract, if any",
 		"statement/which-day":       "choose the column with the booking date below",
 		"statement/year-order":      "choose the date format below",
 	},
