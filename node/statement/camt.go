@@ -24,7 +24,7 @@ type (
 	camtStatement struct {
 		Account  camtAccount   `xml:"Acct"`
 		Balances []camtBalance `xml:"Bal"`
-		Entries  []camtEntry   `xml:"Ntry"`
+		Entries  []*camtEntry  `xml:"Ntry"`
 	}
 	camtAccount struct {
 		IBAN     string `xml:"Id>IBAN"`
@@ -56,11 +56,11 @@ type (
 			Text string `xml:",chardata"` // before version 7
 			Code string `xml:"Cd"`
 		} `xml:"Sts"`
-		Booked    camtDate      `xml:"BookgDt"`
-		Value     camtDate      `xml:"ValDt"`
-		Details   []camtDetails `xml:"NtryDtls>TxDtls"`
-		DetailsV1 []camtDetails `xml:"TxDtls"`
-		Info      string        `xml:"AddtlNtryInf"`
+		Booked    camtDate       `xml:"BookgDt"`
+		Value     camtDate       `xml:"ValDt"`
+		Details   []*camtDetails `xml:"NtryDtls>TxDtls"`
+		DetailsV1 []*camtDetails `xml:"TxDtls"`
+		Info      string         `xml:"AddtlNtryInf"`
 	}
 	camtDetails struct {
 		camtMoney
@@ -100,8 +100,8 @@ func readCamt(text string) (File, error) {
 			err = d.DecodeElement(&doc, &start)
 		}
 		switch line, _ := in.InputPos(); {
-		case in.exceeded:
-			return f, errTooComplex()
+		case in.exceeded != nil:
+			return f, in.exceeded
 		case errors.Is(err, io.EOF) && len(f.Statements) == 0:
 			return f, reason.New("statement/format")
 		case errors.Is(err, io.EOF):
@@ -127,6 +127,7 @@ func (f *File) addCamt(c camtStatement) error {
 	if err := s.setCamtBalances(c.Balances); err != nil {
 		return err
 	}
+	s.Lines = make([]Line, 0, len(c.Entries))
 	for i, e := range c.Entries {
 		if status := first(e.Status.Code, e.Status.Text); status != "" && status != "BOOK" {
 			f.Pending++

@@ -3,6 +3,7 @@ package statement
 import (
 	"bytes"
 	"encoding/xml"
+	"slices"
 	"strings"
 
 	"coop/crdt/reason"
@@ -13,8 +14,10 @@ import (
 // [sheet.MaxBytes].
 const MaxBytes = 15 << 20
 
-// These limits bound the memory that reading takes. A bank's file reaches [MaxBytes] long before any of them.
+// These limits bound the memory that reading takes. A bank's file reaches [MaxBytes] long before most of them.
 const (
+	maxEntries    = sheet.MaxRows // in a file of any format
+	maxFieldBytes = 128 << 10     // of one text, as in a workbook
 	maxMT940Lines = 600_000
 	maxXMLDepth   = 32
 	maxXMLTags    = 1_000_000
@@ -24,11 +27,42 @@ const (
 
 func errTooComplex() error { return reason.New("statement/too-complex") }
 
+func errManyEntries() error { return reason.New("statement/many-rows", maxEntries) }
+
+// checkLimits fails if a file has too many entries, or an entry has too much text.
+func (f File) checkLimits() error {
+	for _, s := range f.Statements {
+		for _, l := range s.Lines {
+			if max(len(l.Name), len(l.Account), len(l.Reference), len(l.Text), len(l.extra)) > maxFieldBytes {
+				return errTooComplex()
+			}
+		}
+	}
+	if f.countEntries() > maxEntries {
+		return errManyEntries()
+	}
+	return nil
+}
+
+func (f File) countEntries() (n int) {
+	for _, s := range f.Statements {
+		n += len(s.Lines)
+	}
+	return n
+}
+
+// hasHugeCell reports whether a sheet has a text beyond maxFieldBytes.
+func hasHugeCell(s sheet.Sheet) bool {
+	return slices.ContainsFunc(s.Rows, func(r sheet.Row) bool {
+		return slices.ContainsFunc(r.Cells, func(c sheet.Cell) bool { return len(c.Text) > maxFieldBytes })
+	})
+}
+
 // tableLimits has the errors for a table beyond the limits of package sheet.
 func tableLimits() sheet.Options {
 	return sheet.Options{
 		TooLarge:    reason.New("statement/large-table", sheet.MaxBytes>>20),
-		TooManyRows: reason.New("statement/many-rows", sheet.MaxRows),
+		TooManyRows: errManyEntries(),
 	}
 }
 
@@ -49,8 +83,9 @@ func errTooLarge(data []byte) error {
 // boundedXML reads the tokens of a camt file, and fails at the first one beyond a limit.
 type boundedXML struct {
 	*xml.Decoder
-	depth, tags, parts int
-	exceeded           bool
+	depth, tags, parts    int
+	entries, transactions int
+	exceeded              error // the limit that the file has passed, or nil
 }
 
 // Token returns the next token as it is written. A decoder on top matches tags and resolves namespaces.
@@ -60,23 +95,32 @@ func (b *boundedXML) Token() (xml.Token, error) {
 	case xml.StartElement:
 		b.depth, b.tags = b.depth+1, b.tags+1
 		switch t.Name.Local {
-		case "Stmt", "Rpt", "Ntfctn", "Bal", "Ntry", "TxDtls":
+		case "Stmt", "Rpt", "Ntfctn", "Bal":
 			b.parts++
+		case "Ntry":
+			b.parts, b.entries = b.parts+1, b.entries+1
+		case "TxDtls":
+			b.parts, b.transactions = b.parts+1, b.transactions+1
 		}
 	case xml.EndElement:
 		b.depth--
 	}
-	if b.exceeded = b.depth > maxXMLDepth || b.tags > maxXMLTags || b.parts > maxXMLParts; b.exceeded {
-		return nil, errTooComplex()
+	switch {
+	case b.depth > maxXMLDepth || b.tags > maxXMLTags || b.parts > maxXMLParts:
+		b.exceeded = errTooComplex()
+	case max(b.entries, b.transactions) > maxEntries:
+		b.exceeded = errManyEntries()
+	default:
+		return token, err
 	}
-	return token, err
+	return nil, b.exceeded
 }
 
-// hasHugeTag reports whether a tag may have more than maxAttributes. A decoder reads them all before it returns the
-// tag, so this is checked first.
+// hasHugeTag reports whether a tag may have more than maxAttributes, or a text beyond maxFieldBytes. A decoder reads
+// all of that before it returns a token, so this is checked first.
 func hasHugeTag(text string) bool {
 	for tag := range strings.SplitSeq(text, "<") {
-		if len(tag) > maxAttributes && strings.Count(tag, "=") > maxAttributes {
+		if len(tag) > maxFieldBytes || len(tag) > maxAttributes && strings.Count(tag, "=") > maxAttributes {
 			return true
 		}
 	}

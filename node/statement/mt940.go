@@ -1,6 +1,7 @@
 package statement
 
 import (
+	"iter"
 	"strconv"
 	"strings"
 	"time"
@@ -24,31 +25,34 @@ type mtField struct {
 	at    int // the line number of the tag
 }
 
-// mtFields splits a file into fields. It ignores the envelopes that banks put around messages.
-func mtFields(text string) (fields []mtField, err error) {
-	text = strings.NewReplacer("\r\n", "\n", "\r", "\n", "@@", "\n").Replace(text)
-	if strings.Count(text, "\n") > maxMT940Lines {
-		return nil, errTooComplex()
-	}
-	open := false
-	for i, line := range strings.Split(text, "\n") {
-		line = strings.Trim(line, "\x00\x01\x02\x03\x1a")
-		if _, rest, ok := strings.Cut(line, "{4:"); ok {
-			line, open = rest, false
+// mtFields iterates over the fields of a file. It ignores the envelopes that banks put around messages.
+func mtFields(text string) iter.Seq[mtField] {
+	return func(yield func(mtField) bool) {
+		var field mtField
+		open, number := false, 0
+		for line := range strings.SplitSeq(text, "\n") {
+			line, number = strings.Trim(line, "\x00\x01\x02\x03\x1a"), number+1
+			if _, rest, ok := strings.Cut(line, "{4:"); ok {
+				line, open = rest, false
+			}
+			trimmed := strings.TrimSpace(line)
+			switch m := mtTag().FindStringSubmatch(trimmed); {
+			case m != nil && (field.tag != "86" || isMTTag(m[1])):
+				if field.tag != "" && !yield(field) {
+					return
+				}
+				_, value, _ := strings.Cut(line, m[0])
+				field, open = mtField{tag: m[1], lines: []string{value}, at: number}, true
+			case trimmed == "-" || strings.HasPrefix(trimmed, "-}"):
+				open = false
+			case open && trimmed != "":
+				field.lines = append(field.lines, line)
+			}
 		}
-		trimmed := strings.TrimSpace(line)
-		switch m := mtTag().FindStringSubmatch(trimmed); {
-		case m != nil && (len(fields) == 0 || fields[len(fields)-1].tag != "86" || isMTTag(m[1])):
-			_, value, _ := strings.Cut(line, m[0])
-			fields, open = append(fields, mtField{tag: m[1], lines: []string{value}, at: i + 1}), true
-		case trimmed == "-" || strings.HasPrefix(trimmed, "-}"):
-			open = false
-		case open && trimmed != "":
-			last := &fields[len(fields)-1]
-			last.lines = append(last.lines, line)
+		if field.tag != "" {
+			yield(field)
 		}
 	}
-	return fields, nil
 }
 
 // isMTTag reports whether MT940 defines a tag. Free text that wraps at a time of day can resemble one.
@@ -59,18 +63,23 @@ func isMTTag(tag string) bool {
 // readMT940 reads MT940 messages. Each needs an opening and a closing balance.
 func readMT940(text string) (File, error) {
 	f := File{Format: FormatMT940}
-	var s *Statement     // between an opening and a closing balance
-	var details []string // the text of the last entry
-	account := ""
-	fields, err := mtFields(text)
-	if err != nil {
-		return f, err
+	var s *Statement                   // between an opening and a closing balance
+	var details []string               // the text of the last entry
+	account, entries, size := "", 0, 0 // size counts the bytes in details
+	text = lineEnds.Replace(strings.ReplaceAll(text, "@@", "\n"))
+	if strings.Count(text, "\n") > maxMT940Lines {
+		return f, errTooComplex()
 	}
-	for _, field := range fields {
+	for field := range mtFields(text) {
 		value := strings.TrimSpace(field.lines[0])
 		if field.tag != "86" && field.tag != "NS" && field.tag != "20" && len(details) > 0 {
 			s.Lines[len(s.Lines)-1].describeMT(details)
-			details = nil
+			details, size = nil, 0
+		}
+		if size += len(strings.Join(field.lines, "")); size > maxFieldBytes || len(f.Statements) > maxEntries {
+			return f, errTooComplex()
+		} else if len(details) == 0 {
+			size = 0
 		}
 		switch field.tag {
 		case "25":
@@ -97,7 +106,9 @@ func readMT940(text string) (File, error) {
 			}
 		case "61":
 			l, booked, ok := parseMTEntry(value)
-			switch {
+			switch entries++; {
+			case entries > maxEntries:
+				return f, errManyEntries()
 			case !ok:
 				return f, reason.New("statement/line", field.at)
 			case s == nil:

@@ -37,6 +37,7 @@ type ofxReader struct {
 	head, entry map[string]string // the elements of the open statement and transaction; nil if none is open
 	group       string            // the open one of ofxGroups, followed by a dot
 	parts       int               // statements and transactions so far
+	entries     int               // transactions so far
 
 	anyNegative, positiveDebit bool
 	undirected                 error // the question about the first of ofxEitherWay that has no sign
@@ -77,7 +78,7 @@ func ofxTags(text string) iter.Seq2[string, string] {
 			if data, ok := strings.CutPrefix(rest, "<![CDATA["); ok {
 				value, rest, _ = strings.Cut(data, "]]>")
 			}
-			if closed && !yield(strings.ToUpper(strings.TrimSpace(tag)), joinText(value)) {
+			if closed && !yield(strings.ToUpper(strings.TrimSpace(tag)), strings.TrimSpace(value)) {
 				return
 			}
 		}
@@ -86,8 +87,10 @@ func ofxTags(text string) iter.Seq2[string, string] {
 
 func (r *ofxReader) readTag(tag, value string) (err error) {
 	switch {
-	case r.parts > maxXMLParts:
+	case r.parts > maxXMLParts || ofxFields[tag] && len(value) > maxFieldBytes:
 		return errTooComplex()
+	case r.entries > maxEntries:
+		return errManyEntries()
 	case tag == "STMTRS" || tag == "CCSTMTRS":
 		if r.head != nil {
 			return reason.New("statement/cut-off")
@@ -98,7 +101,7 @@ func (r *ofxReader) readTag(tag, value string) (err error) {
 		return cmp.Or(r.endEntry(), r.endStatement())
 	case tag == "STMTTRN":
 		err = r.endEntry()
-		r.entry, r.parts = map[string]string{}, r.parts+1
+		r.entry, r.parts, r.entries = map[string]string{}, r.parts+1, r.entries+1
 	case tag == "/STMTTRN" || tag == "/BANKTRANLIST":
 		return r.endEntry()
 	case tag == "STMTTRNP":
@@ -110,9 +113,9 @@ func (r *ofxReader) readTag(tag, value string) (err error) {
 	case tag == "DTPOSTED" && (r.entry == nil || r.entry[tag] != ""): // the start of a transaction is missing
 		return reason.New("statement/entry", len(r.statement.Lines)+1)
 	case ofxFields[tag] && r.entry != nil:
-		r.entry[r.group+tag] = value
+		r.entry[r.group+tag] = joinText(value)
 	case ofxFields[tag]:
-		r.head[r.group+tag] = value
+		r.head[r.group+tag] = joinText(value)
 	}
 	return err
 }

@@ -40,6 +40,8 @@ func qifRows(text string) (rows []sheet.Row, err error) {
 		number++
 		switch line = strings.TrimSpace(line); {
 		case line == "":
+		case len(line) > maxFieldBytes:
+			return nil, errTooComplex()
 		case line[0] == '!':
 			section = line
 		case strings.EqualFold(section, "!Account") && line[0] == 'N':
@@ -51,8 +53,8 @@ func qifRows(text string) (rows []sheet.Row, err error) {
 			if fields[line[0]] = line[1:]; start == 0 {
 				start = number
 			}
-		case len(rows) == sheet.MaxRows:
-			return nil, tableLimits().TooManyRows
+		case len(rows) == maxEntries:
+			return nil, errManyEntries()
 		case start != 0:
 			day := strings.ReplaceAll(qifYear().ReplaceAllString(fields['D'], "/0$1"), "'", "/")
 			rows = append(rows, sheet.Row{Number: start, Cells: sheet.Texts(day, first(fields['T'], fields['U']),

@@ -14,7 +14,7 @@ var nationalForm = lazy.Regexp(`^[A-Za-z0-9][A-Za-z0-9 ./-]{4,33}$`)
 
 // NormalizeAccount returns an account number or a reference in capitals and without spaces.
 func NormalizeAccount(text string) string {
-	return strings.ToUpper(strings.Join(strings.Fields(text), ""))
+	return strings.ToUpper(strings.ReplaceAll(joinText(text), " ", ""))
 }
 
 // ValidIBAN reports whether a normalized account number is an IBAN with correct check digits.

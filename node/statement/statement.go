@@ -79,7 +79,7 @@ func Read(data []byte, layout Layout) (File, error) {
 		return File{}, errTooLarge(data)
 	}
 	f, err := readAny(data, layout)
-	if err != nil {
+	if err = cmp.Or(err, f.checkLimits()); err != nil {
 		f.Statements = nil
 		return f, err
 	}
@@ -157,8 +157,8 @@ func merge(all []Statement) (merged []Statement) {
 func join(parts []Statement) Statement {
 	slices.SortStableFunc(parts, func(a, b Statement) int { return a.lastDay().Compare(b.lastDay()) })
 	s, last := parts[0], parts[len(parts)-1]
-	s.Lines, s.Closing = nil, last.Closing
-	for _, p := range parts {
+	s.Closing = last.Closing
+	for _, p := range parts[1:] {
 		s.Lines = append(s.Lines, p.Lines...)
 	}
 	s.Lines = slices.DeleteFunc(s.Lines, func(l Line) bool { return l.Amount == 0 })
@@ -181,9 +181,18 @@ func (s Statement) lastDay() time.Time {
 	return time.Time{}
 }
 
-// joinText joins texts with single spaces.
+// joinText joins texts with single spaces. The result shares no memory with them, so it does not keep a file alive.
 func joinText(texts ...string) string {
-	return strings.Join(strings.Fields(strings.Join(texts, " ")), " ")
+	var b strings.Builder
+	all := strings.TrimSpace(strings.Join(texts, " "))
+	b.Grow(len(all))
+	for word := range strings.FieldsSeq(all) {
+		if b.Len() > 0 {
+			b.WriteByte(' ')
+		}
+		b.WriteString(word)
+	}
+	return b.String()
 }
 
 // first returns the first text that is not blank, with single spaces.

@@ -42,6 +42,9 @@ func readTable(data []byte, layout Layout) (File, error) {
 	if err != nil {
 		return File{}, err
 	}
+	if slices.ContainsFunc(file.Sheets, hasHugeCell) {
+		return File{}, errTooComplex()
+	}
 	f := File{Format: FormatTable}
 	sheets, err := f.pickSheets(file.Sheets, layout)
 	if err != nil {

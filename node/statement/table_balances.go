@@ -48,6 +48,7 @@ func (a *account) statement() (Statement, error) {
 		return s, err
 	}
 	var sum Amount
+	s.Lines = make([]Line, 0, len(a.entries))
 	for _, e := range a.entries {
 		s.Lines, sum = append(s.Lines, e.Line), sum+e.Amount
 	}
