@@ -121,7 +121,7 @@ func (p *planner) signedSum(day bank.Day) int64 {
 // expected returns what the account holds after the import, at the end of a day on or after the file's last line.
 func (p *planner) expected(day bank.Day) int64 {
 	sum := p.signedSum(day)
-	for _, l := range p.allLines() {
+	for l := range p.allLines {
 		if _, known := p.State.Bank.Line(l.Key); !known && l.Status != Closed && l.Resembles == "" {
 			sum += l.Key.Amount
 		}

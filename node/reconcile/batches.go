@@ -17,6 +17,9 @@ func (p *planner) rejoinBatches(lines []statement.Line) (joined []statement.Line
 		amount, _ := a.Minor(p.scale)
 		return bank.Key{Account: p.Account.ID, Day: bank.DayOf(l.Day), Amount: amount}
 	}
+	if !slices.ContainsFunc(lines, func(l statement.Line) bool { return l.Batch != 0 }) {
+		return lines
+	}
 	explained := map[bank.Key]int{}
 	for _, l := range lines {
 		explained[keyOf(l, l.Amount)]++

@@ -184,6 +184,7 @@ func (p *planner) matchLines(lines []statement.Line, in Input) error {
 	}
 	m := NewMatcher(p.State, p.Account.Unit, in.Memory)
 	own := []string{p.Number, p.BankDetails(p.Account.Details).IBAN}
+	p.Lines = slices.Grow(p.Lines, len(lines))
 	for i, source := range lines {
 		if slices.Contains(own, source.Account) {
 			source.Account = ""
@@ -270,32 +271,35 @@ func (p *planner) adopt(l *Line, status Status, known bank.Line, version int) {
 	}
 }
 
-// allLines returns the opening balance, if there is one, and the lines.
-func (p Plan) allLines() []Line {
-	if p.Opening == nil {
-		return p.Lines
+// allLines iterates over the opening balance, if there is one, and the lines.
+func (p Plan) allLines(yield func(Line) bool) {
+	if p.Opening == nil || yield(*p.Opening) {
+		slices.Values(p.Lines)(yield)
 	}
-	return append([]Line{*p.Opening}, p.Lines...)
 }
 
 // ToSign returns the lines that the import signs, in order. Those without a counter-account are discarded.
-func (p Plan) ToSign() (lines []Line) {
+func (p Plan) ToSign() []Line { return slices.Collect(p.Signed) }
+
+// Signed iterates over the lines of [Plan.ToSign] without copying them all.
+func (p Plan) Signed(yield func(Line) bool) {
 	for _, k := range p.discard {
-		lines = append(lines, Line{Key: k})
-	}
-	for _, l := range p.allLines() {
-		if l.Sign {
-			lines = append(lines, l)
+		if !yield(Line{Key: k}) {
+			return
 		}
 	}
-	return lines
+	for l := range p.allLines {
+		if l.Sign && !yield(l) {
+			return
+		}
+	}
 }
 
 // Body returns what the import signs, without new descriptions. It may have more lines than fit one record, or
 // nothing at all.
 func (p Plan) Body() bank.BookBody {
 	b := bank.BookBody{Account: p.Account.ID, Closing: p.closing}
-	for _, l := range p.ToSign() {
+	for l := range p.Signed {
 		b.Add(l.Key.Signed(l.Version), l.Purpose())
 	}
 	return b

@@ -36,7 +36,7 @@ func (w *ImportStatement) Statements(a *Author) (all []Statement, err error) {
 		return nil, reason.New("bank/no-accounts")
 	}
 	var lines []lineToBook
-	for _, l := range w.Plan.ToSign() {
+	for l := range w.Plan.Signed {
 		lines = append(lines, lineToBook{l.Key.Signed(l.Version), l.Purpose(), l.Description})
 	}
 	if all, err = a.bookLines(w.Plan.Account.ID, lines, w.Plan.Body().Closing); err != nil {

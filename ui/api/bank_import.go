@@ -235,6 +235,7 @@ func describeBankImport(v *View, w *wish.ImportStatement, reading BankReading) B
 		out.Balance = &DayAmount{p.Lines[n-1].Key.Day.String(), v.amount(p.Balance, p.Account.Unit)}
 	}
 	var received, paid statement.Amount
+	out.Lines = slices.Grow(out.Lines, len(p.Lines))
 	for i, l := range p.Lines {
 		out.Lines = append(out.Lines, describeStatementLine(v, i+1, l, p.Account.Unit))
 		out.Counts[string(l.Status)]++
