@@ -37,7 +37,8 @@ func (p *planner) planOpening(stated *statement.Balance) error {
 func (p *planner) findOpening(stated *statement.Balance) (k bank.Key, found bool, err error) {
 	switch k.Account = p.Account.ID; {
 	case len(p.Lines) > 0:
-		k.Day = p.Lines[0].Key.Day - 1
+		first, _ := p.days()
+		k.Day = first - 1
 	case stated != nil && !stated.Day.IsZero() && p.Account.Opened == 0:
 		k.Day = bank.DayOf(stated.Day)
 	default:

@@ -52,6 +52,8 @@ type Note struct {
 	Other  record.ID `json:"other,omitzero"` // the counter-account when this computer last looked
 
 	Batch statement.Amount `json:"batch,omitempty"` // the total of the batch that it was part of
+	// Reader is the last one that gives the line the day and amount of Key. The notes of release 0.4 lack it.
+	Reader statement.Reader `json:"reader,omitempty"`
 }
 
 func noteText(l statement.Line) string {
@@ -170,7 +172,8 @@ func (m *Memory) learnLines(p Plan) {
 	}
 	for _, l := range p.Lines {
 		n := Note{Payment: l.Key.Payment(), Text: noteText(l.Line), Key: l.Key, Name: shortName(l.Name),
-			Sender: senderKey(l.Line), Format: p.format, Other: cmp.Or(l.Theirs, l.Other), Batch: l.Batch}
+			Sender: senderKey(l.Line), Format: p.format, Other: cmp.Or(l.Theirs, l.Other), Batch: l.Batch,
+			Reader: cmp.Or(l.reader, statement.CurrentReader)}
 		if l.reference != "" {
 			n = n.anonymous(l.reference)
 		}

@@ -17,18 +17,21 @@ func (p *planner) numberLines(continued bank.Day) {
 		groups[p.Lines[i].Key] = append(groups[p.Lines[i].Key], &p.Lines[i])
 	}
 	for k, lines := range groups {
-		g := group{planner: p, lines: lines, known: p.State.Bank.Alike(k), taken: map[uint32]bool{}}
+		g := group{planner: p, lines: lines, known: p.alike(k), taken: map[uint32]bool{}}
 		g.continues = k.Day == continued
 		g.number()
 	}
 }
+
+// alike returns the lines of the books with the day and amount of k.
+func (p *planner) alike(k bank.Key) []bank.Line { return p.State.Bank.Alike(k) }
 
 // continuedDay returns the file's first day if its opening balance includes all known lines of that day, or else 0.
 func (p *planner) continuedDay(opening *statement.Balance) bank.Day {
 	if opening == nil || len(p.Lines) == 0 {
 		return 0
 	}
-	day := p.Lines[0].Key.Day
+	day, _ := p.days()
 	if balance, _ := opening.Amount.Minor(p.scale); balance == p.signedSum(day) && balance != p.signedSum(day-1) {
 		return day
 	}
@@ -69,6 +72,9 @@ func (g group) number() {
 	}
 	for _, l := range g.lines {
 		text := cmp.Or(l.reference, noteText(l.Line))
+		if len(byText[text]) == 0 && l.reference == "" {
+			text = formerText(l.Line)
+		}
 		byText[text] = g.take(l, byText[text])
 	}
 	for _, l := range g.lines {
@@ -102,6 +108,9 @@ func (g group) take(l *Line, candidates []bank.Key) []bank.Key {
 	text, name := noteText(l.Line), shortName(l.Name)
 	for _, k := range candidates {
 		n, noted := g.notes[k]
+		if n.Reader == 0 && n.Text == formerText(l.Line) {
+			n.Text = text
+		}
 		differs := noted && n.Format == g.format && n.Text != text
 		separate := l.typed.Separate && (!noted || n.Text != text || g.continues)
 		if sale := saleOf(&g.State.Bank, k); sale != (record.ID{}) && sale != l.Purpose().Sale {

@@ -6,6 +6,7 @@
 package reconcile
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -66,8 +67,10 @@ type Line struct {
 	Resembles string
 
 	typed     Details
-	reference string        // that of the sale that it concerns, which is then all that is remembered of it
-	purpose   *bank.Purpose // nil if it has none; a pointer, so that lines stay comparable
+	reference string           // that of the sale that it concerns, which is then all that is remembered of it
+	reader    statement.Reader // the earlier one that gave Key its day or amount, or 0
+	misread   bool             // whether the amount of Key is not the line's
+	purpose   *bank.Purpose    // nil if it has none; a pointer, so that lines stay comparable
 }
 
 // Purpose returns what the line's money was for.
@@ -115,6 +118,7 @@ func Make(d *desk.Desk, in Input) (Plan, error) {
 	if err := p.matchLines(p.rejoinBatches(s.Lines), in); err != nil {
 		return Plan{}, err
 	}
+	p.recognize(s.Opening)
 	continued := p.continuedDay(s.Opening)
 	if p.numberLines(continued); continued != 0 {
 		s.Opening = nil // it is no balance at the end of a day
@@ -126,8 +130,8 @@ func Make(d *desk.Desk, in Input) (Plan, error) {
 		p.compare(&p.Lines[i])
 	}
 	p.skipBatchTotals(continued)
-	if n := len(p.Lines); n > 0 {
-		p.Balance = p.expected(p.Lines[n-1].Key.Day)
+	if _, last := p.days(); len(p.Lines) > 0 {
+		p.Balance = p.expected(last)
 	}
 	err = p.planClosing()
 	return p.Plan, err
@@ -165,6 +169,15 @@ func (p *planner) indexNotes(notes []Note) {
 			p.latest[n.Sender] = n.Key
 		}
 	}
+}
+
+// days returns the first and the last day of the lines' keys, or zero if there are no lines.
+func (p *planner) days() (first, last bank.Day) {
+	for i := range p.Lines {
+		day := p.Lines[i].Key.Day
+		first, last = min(cmp.Or(first, day), day), max(last, day)
+	}
+	return first, last
 }
 
 func (p *planner) minor(a statement.Amount) (int64, error) {
@@ -217,6 +230,8 @@ func (p *planner) compare(l *Line) {
 	differs := slices.IndexFunc(known.Versions, func(v bank.Version) bool { return v.By != p.Me.ID && !agrees(v) })
 	signed := mine >= 0 && agrees(known.Versions[mine])
 	switch {
+	case exists && l.misread:
+		p.adopt(l, Known, known, 0)
 	case known.Posted && known.Versions[0].Other != l.Other && (l.Evidence == ByReference || l.Evidence == ByChoice):
 		l.Status, l.Theirs = Conflicting, known.Versions[0].Other
 	case known.Posted:

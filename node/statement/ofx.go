@@ -137,12 +137,16 @@ func (r *ofxReader) endEntry() error {
 		return reason.New("statement/entry", len(r.statement.Lines)+1)
 	}
 	r.anyNegative = r.anyNegative || amount < 0
+	var was former
+	if r.layout.Signs == "ignore" && ofxEitherWay[kind] {
+		was.amounts[0] = min(amount, -amount)
+	}
 	if amount > 0 && r.isDebit(kind, e["TRNAMT"]) {
 		amount = -amount
 	}
 	r.statement.Lines = append(r.statement.Lines, Line{
 		Day: day, Amount: amount, Name: first(e["EXTDNAME"], e["NAME"]), Text: e["MEMO"],
-		Account: NormalizeAccount(e["BANKACCTTO.ACCTID"]), extra: joinText(e["REFNUM"], e["CHECKNUM"]),
+		Account: NormalizeAccount(e["BANKACCTTO.ACCTID"]), extra: joinText(e["REFNUM"], e["CHECKNUM"]), former: was,
 	})
 	return r.statement.setCurrency(e["CURRENCY.CURSYM"])
 }

@@ -67,6 +67,7 @@ type Line struct {
 	Text      string
 	extra     string // other fields, in which a bank may have put a reference
 	Batch     Amount // the total of the batch booking that the line is a part of, or 0
+	former    former
 }
 
 // Read reads a statement file. The layout may be zero, and does not apply to camt and MT940. If the file needs

@@ -25,6 +25,7 @@ type table struct {
 	rows     []sheet.Row // those after the header
 	dated    []sheet.Row // the rows that have a date
 	spare    []int       // the columns without a role
+	former   columns     // those from which earlier releases read the day, the amount and the name
 
 	currency     string // from the heading of the amount
 	marksCredits bool   // whether no amount is negative, and only some are marked as positive
@@ -88,6 +89,7 @@ func (f *File) addSheet(s sheet.Sheet, layout Layout) error {
 	}
 	t.layout, t.words = layout, layout.foldedWords()
 	t.dated = slices.DeleteFunc(slices.Clone(t.rows), func(r sheet.Row) bool { return !t.isDated(r) })
+	t.findFormerColumns()
 	t.inferRoles()
 	f.Columns = map[string]string{}
 	for role, indexes := range t.columns {

@@ -134,6 +134,7 @@ func (t *table) readRow(row sheet.Row, a *account, f *File) error {
 	case !dated:
 		return reason.New("statement/row-date", row.Number, t.cell(cells, "day"))
 	case kind == entryRow || given && hasBalance && sum != balance:
+		e.former = t.formerReading(row, e.Line)
 		e.blank = !given && (!hasBalance || e.Name+e.Account+e.Text != "")
 		a.entries = append(a.entries, e)
 	case kind == balanceRow || !given:
@@ -231,7 +232,12 @@ func (t *table) number(row sheet.Row, role string, a *account) (n Amount, given 
 	if !t.has(role) {
 		return 0, false, nil
 	}
-	cell, marks := row.Cell(t.columns[role][0]), t.marks
+	return t.numberIn(row, t.columns[role][0], a)
+}
+
+// numberIn is like [table.number], for a column.
+func (t *table) numberIn(row sheet.Row, column int, a *account) (n Amount, given bool, err error) {
+	cell, marks := row.Cell(column), t.marks
 	text := joinText(cell.Text, strings.Trim(cell.Unit, "()+- "))
 	if text == "" || text == "-" {
 		return 0, false, nil

@@ -1,0 +1,99 @@
+package reconcile_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"coop/crdt/member"
+	"coop/node/reconcile"
+	"coop/node/statement"
+)
+
+// table reads a file in which | ends a row, and @13 is 13 January 2020.
+func (b bankers) table(text string, layout statement.Layout) reconcile.Input {
+	b.t.Helper()
+	f, err := statement.Read([]byte(strings.NewReplacer("|", "\n", "@", "2020-01-").Replace(text)), layout)
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	return reconcile.Input{File: f}
+}
+
+// booked describes a line's status, and the day of January and the cents of its key.
+func booked(l reconcile.Line) any {
+	return fmt.Sprint(status(l), " ", l.Key.Day.Time().Day(), " ", l.Key.Amount)
+}
+
+func TestLinesThatWereDatedByAnotherColumnAreKnown(t *testing.T) {
+	const header = "Transaction Date,Posted Date,Debit,Credit|"
+	b := newBankersUnder(t, member.Bookkeeping.Since())
+	b.sign(b.ana, linesOf(line(10, -3, ""), line(13, -3, ""), line(17, 40, ""))) // as release 0.3 read them
+	in := b.table(header+"@10,@13,3.00,|@13,@16,3.00,|@17,@18,,40.00|@17,@19,,40.00", statement.Layout{})
+	b.expect(b.bo, in, booked,
+		"confirming signed 10 -300, confirming signed 13 -300, confirming signed 17 4000, unmatched 19 4000")
+	b.learn(&in.Memory, in)
+	for range 2 {
+		in.Memory.Learn(b.plan(b.ana, in), nil, statement.Layout{})
+		b.expect(b.ana, in, booked, "known 10 -300, known 13 -300, known 17 4000, known 19 4000")
+	}
+	if p := b.plan(b.ana, in); p.Balance != 74_00 {
+		t.Errorf("the balance is %d cents, want 7400", p.Balance)
+	}
+}
+
+func TestEqualPaymentOnTheOtherDateIsNew(t *testing.T) {
+	const header = "Transaction Date,Posted Date,Text,Amount,Balance|"
+	b := newBankersUnder(t, member.Bookkeeping.Since())
+	var m reconcile.Memory
+	b.learn(&m, b.table(header+"@10,@13,Tea,-3,97", statement.Layout{}))
+	next := b.table(header+"@13,@16,Tea,-3,", statement.Layout{})
+	b.expect(b.bo, b.table(header+"@13,@16,Tea,-3,94", statement.Layout{}), booked, "unmatched 16 -300")
+	b.expect(b.bo, next, func(l reconcile.Line) any { return l.Resembles }, "2020-01-13 -3.00") // nothing tells
+	next.Details = map[int]reconcile.Details{1: {Separate: true}}
+	b.expect(b.bo, next, booked, "unmatched 16 -300")
+	next.Details, next.Memory = nil, m
+	b.expect(b.ana, next, booked, "unmatched signed 16 -300")
+
+	b = newBankers(t) // release 0.3 cannot open this co-op
+	b.sign(b.ana, linesOf(line(13, -3, "")))
+	b.expect(b.ana, b.table(header+"@13,@16,Tea,-3,", statement.Layout{}), booked, "unmatched signed 16 -300")
+}
+
+func TestLinesThatWereReadWithAnotherAmountAreKnown(t *testing.T) {
+	b := newBankers(t)
+	b.sign(b.ana, linesOf(line(2, -19, ""), line(3, 20, ""), line(4, -50, ""), line(5, 7, ""), line(6, 8, "")))
+	fee := statement.Layout{Columns: map[string]string{"fee": "Our fee"}}
+	inAndOut := statement.Layout{Columns: map[string]string{"in": "Credit", "out": "Debit"}}
+	for want, in := range map[string]reconcile.Input{
+		"known 2 -1900": b.table("Date,Amount,Our fee|@02,-19,1", fee),
+		"known 3 2000":  b.table("Date,Card,Amount|@03,1,20", statement.Layout{Signs: "flip"}),
+		"known 4 -5000": b.table("<OFX><STMTRS><STMTTRN><TRNTYPE>ATM<DTPOSTED>20200104<TRNAMT>+50</STMTRS></OFX>",
+			statement.Layout{Signs: "ignore"}),
+		"known 5 700": b.table("Date,Type,Amount|@05,Debit,7", statement.Layout{}),
+		"known 6 800": b.table("Date,Debit,Credit|@06,8,", inAndOut),
+
+		"unmatched 3 -2000": b.table("Date,Amount|@03,-20", statement.Layout{}), // it was never read otherwise
+	} {
+		b.expect(b.bo, in, booked, want) // he must not confirm the wrong amount
+	}
+}
+
+func TestLinesThatWereReadWithAnotherNameAreKnown(t *testing.T) {
+	b := newBankers(t)
+	old := linesOf(named("Willow", line(2, 10, "gift")), line(3, 10, "gift"))
+	old.File.Format = statement.FormatTable
+	var m reconcile.Memory
+	b.learn(&m, old)
+	for i := range m.Notes {
+		m.Notes[i].Reader = 0 // as release 0.4 wrote them
+	}
+	for text, want := range map[string]string{
+		"Date,Payer,Payee,Text,Amount|@02,Cy,Willow,gift,10":                 "known",
+		"Buchungstag;Auftraggeber / Begünstigter;Text;Betrag|@03;Cy;gift;10": "known",
+	} {
+		in := b.table(text, statement.Layout{})
+		in.Memory = m
+		b.expect(b.ana, in, func(l reconcile.Line) any { return string(l.Status) + l.Resembles }, want)
+	}
+}
