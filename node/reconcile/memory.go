@@ -159,10 +159,14 @@ func (m *Memory) Learn(p Plan, header []string, layout statement.Layout) {
 		m.Layouts = append(m.Layouts, SavedLayout{header, layout, p.Account.ID, p.sheets})
 	}
 	m.Senders = keepNewest(m.Senders, maxSenders, func(s Sender) string { return s.Key })
-	m.Notes = keepNewest(m.Notes, maxNotes, func(n Note) record.ID { return n.Payment })
+	m.dropOldNotes()
 	m.Layouts = keepNewest(m.Layouts, maxLayouts, func(l SavedLayout) string {
 		return l.Account.String() + statement.Shape(l.Header)
 	})
+}
+
+func (m *Memory) dropOldNotes() {
+	m.Notes = keepNewest(m.Notes, maxNotes, func(n Note) record.ID { return n.Payment })
 }
 
 func (m *Memory) learnLines(p Plan) {
@@ -179,6 +183,9 @@ func (m *Memory) learnLines(p Plan) {
 		}
 		if l.Status != Closed && l.Resembles == "" && n.Text != "" {
 			m.Notes = append(m.Notes, n)
+		}
+		if len(m.Notes) > maxNotes+maxNotes/2 { // a large file must not pile them up
+			m.dropOldNotes()
 		}
 		s := n.sender()
 		s.Owner, s.Inferred = l.Other, l.Evidence != ByChoice

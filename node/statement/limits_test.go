@@ -21,6 +21,7 @@ func TestEachFormatNamesItsLimit(t *testing.T) {
 	)
 	many := func(entry string) string { return strings.Repeat(entry, sheet.MaxRows+1) }
 	long := many("a b")
+	camtText := "<AddtlNtryInf>" + long + "</AddtlNtryInf>"
 	padded := func(start string, size int) string { return start + strings.Repeat(" ", size+1-len(start)) }
 	for name, c := range map[string]struct{ text, want string }{
 		"nested":      {inCamt + strings.Repeat("<a>", 40) + strings.Repeat("</a>", 40), tooComplex},
@@ -33,7 +34,7 @@ func TestEachFormatNamesItsLimit(t *testing.T) {
 		"camt entries":  {inCamt + many(camtEntry+"</Ntry>") + camtEnd, manyRows},
 		"MT940 entries": {inMT940 + many(":61:200102C1,N\n") + ":62F:C200102EUR50001,", manyRows},
 		"OFX field":     {inOFX + ofxEntry + "<MEMO>" + long + "</STMTRS></OFX>", tooComplex},
-		"camt field":    {inCamt + camtEntry + "<AddtlNtryInf>" + long + "</AddtlNtryInf></Ntry>" + camtEnd, tooComplex},
+		"camt field":    {inCamt + camtEntry + camtText + "</Ntry>" + camtEnd, tooComplex},
 		"MT940 field":   {inMT940 + ":61:200102C1,N\n" + many(":86:a b\n") + ":62F:C200102EUR1,", tooComplex},
 		"QIF field":     {"!Type:Bank\nD1/13/2020\nT1\nM" + long + "\n^\n", tooComplex},
 		"table field":   {"Date,Amount,Text\n2020-01-02,1," + long, tooComplex},

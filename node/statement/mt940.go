@@ -42,6 +42,7 @@ func mtFields(text string) iter.Seq[mtField] {
 					return
 				}
 				_, value, _ := strings.Cut(line, m[0])
+				value = strings.Clone(value) // or a few characters would keep the whole file in memory
 				field, open = mtField{tag: m[1], lines: []string{value}, at: number}, true
 			case trimmed == "-" || strings.HasPrefix(trimmed, "-}"):
 				open = false
