@@ -68,9 +68,26 @@ func (p *planner) waitingOpening() (bank.Key, bool) {
 	return bank.Key{}, false
 }
 
+// currentOpening returns the opening balance that waits, or else the posted one.
+func (p *planner) currentOpening() (bank.Key, bool) {
+	if waiting, ok := p.waitingOpening(); ok {
+		return waiting, true
+	}
+	return p.State.Bank.Opening(p.Account.ID)
+}
+
+// replacedOpening returns the opening balance that the plan discards or replaces.
+func (p *planner) replacedOpening() (bank.Key, bool) {
+	if len(p.discard) > 0 {
+		return p.discard[0], true
+	}
+	old, posted := p.State.Bank.Opening(p.Account.ID)
+	return old, posted && p.Opening != nil
+}
+
 // admits reports whether a line can be signed after the planned opening balance.
 func (p *planner) admits(k bank.Key) bool {
-	return p.Opening != nil || p.State.Bank.Admits(p.State.People, p.Account.Account, k)
+	return p.Opening != nil || k.Day > p.keptDay && p.State.Bank.Admits(p.State.People, p.Account.Account, k)
 }
 
 // awaitsOpening reports whether a line cannot be posted until an earlier opening balance is confirmed.
@@ -123,7 +140,7 @@ func (p *planner) signedSum(day bank.Day) int64 {
 func (p *planner) expected(day bank.Day) int64 {
 	sum := p.signedSum(day)
 	for l := range p.allLines {
-		if _, known := p.State.Bank.Line(l.Key); !known && l.Status != Closed && l.Resembles == "" {
+		if _, known := p.State.Bank.Line(l.Key); !known && l.Status != Closed && l.Resembles == "" && !l.Reversed {
 			sum += l.Key.Amount
 		}
 	}

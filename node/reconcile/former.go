@@ -110,7 +110,9 @@ func (r *recognizer) count(c reading) int {
 	n, counted := r.held[c]
 	if !counted {
 		for _, l := range r.alike(c.Key) {
-			if note, noted := r.notes[l.Key]; !noted || note.reader() <= c.reader {
+			// A line with a wrong amount is reversed so that it can be imported with the right one.
+			replaceable := c.misread && r.isReversed(l.Key)
+			if note, noted := r.notes[l.Key]; !replaceable && (!noted || note.reader() <= c.reader) {
 				n++
 			}
 		}

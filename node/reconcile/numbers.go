@@ -23,8 +23,23 @@ func (p *planner) numberLines(continued bank.Day) {
 	}
 }
 
-// alike returns the lines of the books with the day and amount of k.
-func (p *planner) alike(k bank.Key) []bank.Line { return p.State.Bank.Alike(k) }
+// alike returns the lines of the books with the day and amount of k, and then the reversed ones, without versions.
+func (p *planner) alike(k bank.Key) []bank.Line {
+	all := p.State.Bank.Alike(k)
+	k.N = 1
+	for live := uint32(len(all)); k.N <= live || p.isReversed(k); k.N++ {
+		if p.isReversed(k) {
+			all, live = append(all, bank.Line{Key: k}), live+1
+		}
+	}
+	return all
+}
+
+// isReversed reports whether a line was posted and reversed, and has not been signed again.
+func (p *planner) isReversed(k bank.Key) bool {
+	books := &p.State.Bank
+	return k.N != 0 && books.LastPaymentOf(k) != books.PaymentOf(k) && !books.Waiting.Has(k)
+}
 
 // continuedDay returns the file's first day if its opening balance includes all known lines of that day, or else 0.
 func (p *planner) continuedDay(opening *statement.Balance) bank.Day {

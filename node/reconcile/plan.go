@@ -26,7 +26,7 @@ const (
 	New         Status = "new"         // it is matched, and will wait for a second signature
 	Unmatched   Status = "unmatched"   // like New, but it goes to suspense
 	Confirming  Status = "confirming"  // the import gives its second signature
-	Known       Status = "known"       // it is posted, or the user has signed it already
+	Known       Status = "known"       // it is posted or reversed, or the user has signed it already
 	toCheck     Status = "waiting"     // someone else signed it, and the user has to check their choice
 	Conflicting Status = "conflicting" // someone else gave it a different counter-account
 	Closed      Status = "closed"      // it is not booked, and its day can no longer change
@@ -40,13 +40,15 @@ type Input struct {
 	Choices map[int]string // counter-accounts by line number, counted from 1
 	Memory  Memory
 	Details map[int]Details // by line number
+	// Confirmed says that the statement is for the account, whatever speaks against it. See [Plan.Questioned].
+	Confirmed bool
 }
 
 // Details holds the choices for a line, besides its counter-account.
 type Details struct {
 	Category    string // its code, name or number
 	Description string
-	Separate    bool // it is not the payment that it resembles; see [Line.Resembles]
+	Separate    bool // it is not the payment that it resembles or that was reversed; see [Line.Resembles]
 }
 
 // Line is a line of a statement with its place in the books.
@@ -65,6 +67,7 @@ type Line struct {
 	// Resembles is the text of an imported line with this day and amount, if the line is taken for that one although
 	// its own text or the file's balance suggests another payment. For the total of a batch, it lists the parts.
 	Resembles string
+	Reversed  bool // whether it is known as a line that the signers have reversed
 
 	typed     Details
 	reference string           // that of the sale that it concerns, which is then all that is remembered of it
@@ -93,6 +96,9 @@ type Plan struct {
 	// Balance is the account's balance on the last day of the file once all lines are posted.
 	Balance int64
 
+	Questioned bool             // whether the statement may be for another account, which the first warning explains
+	Warnings   []*reason.Reason // what the user should know before anything is signed
+
 	format    string
 	sheets    []string
 	corrected []Note // see [Memory.corrections]
@@ -120,12 +126,16 @@ func Make(d *desk.Desk, in Input) (Plan, error) {
 	}
 	p.recognize(s.Opening)
 	continued := p.continuedDay(s.Opening)
-	if p.numberLines(continued); continued != 0 {
+	p.numberLines(continued)
+	doubt := p.doubtAccount(in, s)
+	if continued != 0 {
 		s.Opening = nil // it is no balance at the end of a day
 	}
 	if err := p.planOpening(s.Opening); err != nil {
 		return Plan{}, err
 	}
+	p.question(doubt, in.Confirmed)
+	p.warnOfLines(in)
 	for i := range p.Lines {
 		p.compare(&p.Lines[i])
 	}
@@ -157,16 +167,22 @@ type planner struct {
 	signers bank.Signers
 	scale   int
 	notes   map[bank.Key]Note
-	latest  map[string]bank.Key // each sender's latest posted line
+	latest  map[string][2]bank.Key // each sender's latest posted line, and the one before it
+	keptDay bank.Day               // that of an opening balance which is kept against the file, or 0
 
 	refunded map[record.ID]int64 // the sum of the file's new refunds, by sale
 }
 
 func (p *planner) indexNotes(notes []Note) {
-	p.notes, p.latest = map[bank.Key]Note{}, map[string]bank.Key{}
+	p.notes, p.latest = map[bank.Key]Note{}, map[string][2]bank.Key{}
 	for _, n := range notes {
-		if p.notes[n.Key] = n; n.Key.Day >= p.latest[n.Sender].Day && p.State.Bank.Posted.Has(n.Key) {
-			p.latest[n.Sender] = n.Key
+		p.notes[n.Key] = n
+		switch two := p.latest[n.Sender]; {
+		case n.Key.Day < two[1].Day || n.Key == two[0] || !p.State.Bank.Posted.Has(n.Key):
+		case n.Key.Day >= two[0].Day:
+			p.latest[n.Sender] = [2]bank.Key{n.Key, two[0]}
+		default:
+			p.latest[n.Sender] = [2]bank.Key{two[0], n.Key}
 		}
 	}
 }
@@ -236,6 +252,8 @@ func (p *planner) compare(l *Line) {
 		l.Status, l.Theirs = Conflicting, known.Versions[0].Other
 	case known.Posted:
 		p.adopt(l, Known, known, 0)
+	case p.isReversed(l.Key) && !l.typed.Separate:
+		l.Status, l.Reversed = Known, true
 	case !p.admits(l.Key):
 		l.Status = Closed
 	case mine >= 0 && !signed && !p.revises(l, known.Versions[mine]):
@@ -309,6 +327,9 @@ func (p Plan) Signed(yield func(Line) bool) {
 		}
 	}
 }
+
+// Closes returns the closing balance that the import signs, or zero.
+func (p Plan) Closes() bank.ClosingBody { return p.closing }
 
 // Body returns what the import signs, without new descriptions. It may have more lines than fit one record, or
 // nothing at all.

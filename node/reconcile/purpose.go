@@ -48,10 +48,11 @@ func (p *planner) assign(m *Matcher, l *Line, chosen string) (err error) {
 	return desk.CheckCategoryAllowed(p.State, l.Key, l.Other)
 }
 
-// repeatCategory gives the line of a known sender the category of their latest line. Not so for a supplier with a
-// balance: the line then pays an invoice, which has been counted already.
+// repeatCategory gives the line of a known sender the category of their latest line, as a guess unless the one before
+// had it too. Not so for a supplier with a balance: the line then pays an invoice, which has been counted already.
 func (p *planner) repeatCategory(l *Line) {
-	last, known := p.State.Bank.Line(p.latest[senderKey(l.Line)])
+	latest := p.latest[senderKey(l.Line)]
+	last, known := p.State.Bank.Line(latest[0])
 	if l.Evidence != BySender || !known || last.Versions[0].Other != l.Other {
 		return
 	}
@@ -61,6 +62,8 @@ func (p *planner) repeatCategory(l *Line) {
 		return
 	}
 	if c, _ := p.State.Categories.Get(split[0].Category); !c.Hidden {
+		before := p.State.Bank.PurposeOf(latest[1]).Split
+		l.Guess = l.Guess || len(before) != 1 || before[0].Category != c.Code
 		l.setCategory(c.Code)
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 
 	"coop/crdt/reason"
 )
@@ -37,6 +38,9 @@ type File struct {
 	Columns map[string]string // the heading that was read for each role of a table
 	Sheets  []string          // the sheets that have dates, if there are several
 	Unknown []string          // the words that [Layout.Words] has to explain
+
+	// MentionedIBAN is the first IBAN above a table's header, which is usually that of its account.
+	MentionedIBAN string
 
 	notification bool // whether it is camt.054
 }
@@ -182,10 +186,14 @@ func (s Statement) lastDay() time.Time {
 	return time.Time{}
 }
 
-// joinText joins texts with single spaces. The result shares no memory with them, so it does not keep a file alive.
+// joinText joins texts with single spaces.
 func joinText(texts ...string) string {
-	var b strings.Builder
 	all := strings.TrimSpace(strings.Join(texts, " "))
+	isOtherSpace := func(r rune) bool { return r != ' ' && unicode.IsSpace(r) }
+	if !strings.Contains(all, "  ") && !strings.ContainsFunc(all, isOtherSpace) {
+		return all
+	}
+	var b strings.Builder
 	b.Grow(len(all))
 	for word := range strings.FieldsSeq(all) {
 		if b.Len() > 0 {

@@ -91,6 +91,7 @@ func (f *File) addSheet(s sheet.Sheet, layout Layout) error {
 	t.dated = slices.DeleteFunc(slices.Clone(t.rows), func(r sheet.Row) bool { return !t.isDated(r) })
 	t.findFormerColumns()
 	t.inferRoles()
+	f.MentionedIBAN = cmp.Or(f.MentionedIBAN, t.mentionedIBAN())
 	f.Columns = map[string]string{}
 	for role, indexes := range t.columns {
 		f.Columns[role] = t.title(indexes[0])
@@ -150,6 +151,20 @@ func findTable(s sheet.Sheet, layout Layout) (t table, err error) {
 }
 
 func (t *table) isDated(row sheet.Row) bool { return isDay(t.cell(row.Texts(), "day")) }
+
+// mentionedIBAN returns the first IBAN in the rows before the header, or "".
+func (t *table) mentionedIBAN() string {
+	for _, row := range t.preamble {
+		for _, text := range row.Texts() {
+			for _, number := range []string{mtAccount(text), ibanInText().FindString(text)} {
+				if ValidIBAN(number) {
+					return number
+				}
+			}
+		}
+	}
+	return ""
+}
 
 // amountColumn returns the column of the amounts, or else that of the credits.
 func (t *table) amountColumn() int { return slices.Concat(t.columns["amount"], t.columns["in"])[0] }

@@ -39,7 +39,7 @@ func (w *ImportStatement) Statements(a *Author) (all []Statement, err error) {
 	for l := range w.Plan.Signed {
 		lines = append(lines, lineToBook{l.Key.Signed(l.Version), l.Purpose(), l.Description})
 	}
-	if all, err = a.bookLines(w.Plan.Account.ID, lines, w.Plan.Body().Closing); err != nil {
+	if all, err = a.bookLines(w.Plan.Account.ID, lines, w.Plan.Closes()); err != nil {
 		return nil, err
 	}
 	unsigned := func(l reconcile.Line) bool { return l.Status == reconcile.New || l.Status == reconcile.Unmatched }

@@ -24,6 +24,8 @@ type (
 		DryRun  bool             `json:"dry_run,omitempty"` // only preview the result
 		Forget  bool             `json:"forget,omitempty"`  // ignore and replace the remembered layout
 		Inspect bool             `json:"inspect,omitempty"` // only return the reading, even if it raises a question
+		// the statement is for this account although it is questioned, so it may replace the opening balance
+		Confirmed bool `json:"confirmed,omitempty"`
 	}
 
 	// BankChoice says what a line is. Each field but the line may be empty.
@@ -33,7 +35,7 @@ type (
 
 		Category    string `json:"category,omitempty"`    // its code, name or number
 		Description string `json:"description,omitempty"` // all members can see it
-		Separate    bool   `json:"separate,omitempty"`    // it is not the imported entry with its day and amount
+		Separate    bool   `json:"separate,omitempty"`    // it is not the imported or reversed entry that it is like
 	}
 
 	// BankReading says how a statement file was read.
@@ -66,6 +68,9 @@ type (
 		MoneyOut string      `json:"money_out"`         // the sum of the lines below zero, without its sign
 		Balance  *DayAmount  `json:"balance,omitempty"` // what the account holds once all entries are posted
 		Reading  BankReading `json:"reading"`
+
+		Warnings   []*Said `json:"warnings,omitempty"`   // such as that the opening balance is replaced
+		Questioned bool    `json:"questioned,omitempty"` // whether the statement may be for another account
 	}
 
 	// BankNotesA holds what only this computer knows, from the statements imported on it.
@@ -95,11 +100,12 @@ type (
 
 		PayoutTo *Who `json:"payout_to,omitempty"`
 
-		Guess       bool   `json:"guess,omitempty"` // whether the counter-account rests on weak evidence
+		Guess       bool   `json:"guess,omitempty"` // whether the counter-account or the category is a guess
 		Description string `json:"description,omitempty"`
 		// the text of the imported entry that this line is taken for, if it may be another payment
 		Resembles string        `json:"resembles,omitempty"`
 		Purpose   *EntryPurpose `json:"purpose,omitempty"`
+		Reversed  bool          `json:"reversed,omitempty"` // whether it is known as an entry that was reversed
 	}
 )
 
@@ -143,7 +149,7 @@ func BankNotesOf(m reconcile.Memory) BankNotesA {
 // input returns the user's choices. Several for one line are combined.
 func (q BankImportQ) input() reconcile.Input {
 	in := reconcile.Input{Account: q.Account, Number: q.Number, Choices: map[int]string{},
-		Details: map[int]reconcile.Details{}}
+		Details: map[int]reconcile.Details{}, Confirmed: q.Confirmed}
 	for _, c := range q.Assign {
 		was := in.Details[c.Line]
 		in.Choices[c.Line] = cmp.Or(c.Other, in.Choices[c.Line])
@@ -182,12 +188,13 @@ func (s *Server) readStatement(ctx context.Context, q BankImportQ, in *reconcile
 
 // importStatement imports a bank statement or previews the import. The file is parsed outside the event loop.
 func (s *Server) importStatement(ctx context.Context, q BankImportQ) (out BankImportA, err error) {
+	q.LimitMemory(ctx)
 	w := &wish.ImportStatement{Input: q.input()}
 	if w.Memory, err = s.bankMemory(ctx); err != nil {
 		return out, err
 	}
 	reading, err := s.readStatement(ctx, q, &w.Input)
-	if q.Inspect && (err == nil || len(reading.Header)+len(reading.Sheets) > 0) {
+	if q.File = nil; q.Inspect && (err == nil || len(reading.Header)+len(reading.Sheets) > 0) {
 		return BankImportA{Format: w.File.Format, Lines: []BankLine{}, Counts: map[string]int{}, Reading: reading}, nil
 	}
 	if err != nil {
@@ -202,7 +209,7 @@ func (s *Server) importStatement(ctx context.Context, q BankImportQ) (out BankIm
 		return out, err
 	}
 	_, err = s.node.Do(ctx, w, func(d *desk.Desk, ids []record.ID, refused error) {
-		if refused == nil {
+		if w.File.Statements = nil; refused == nil { // the plan has a copy of the lines
 			out = describeBankImport(s.viewOf(d), w, reading)
 			out.IDs = ids
 		}
@@ -216,9 +223,13 @@ func (s *Server) importStatement(ctx context.Context, q BankImportQ) (out BankIm
 }
 
 func describeBankImport(v *View, w *wish.ImportStatement, reading BankReading) BankImportA {
-	p, body := w.Plan, w.Plan.Body()
+	p := w.Plan
 	out := BankImportA{Format: w.File.Format, Lines: []BankLine{}, Counts: map[string]int{}, Pending: w.File.Pending,
-		Signs: len(body.Lines) > 0 || body.Closing.Day != 0, ShutOut: v.localize(v.ShutOut), Reading: reading}
+		Signs: p.Closes().Day != 0, ShutOut: v.localize(v.ShutOut), Reading: reading}
+	for range p.Signed {
+		out.Signs = true
+	}
+	out.Warnings, out.Questioned = appendEach(nil, p.Warnings, v.localize), p.Questioned
 	if a, err := desk.FindBankAccount(v.State, p.Account.ID.String()); err == nil {
 		out.Account = new(describeBankAccount(v, a))
 	}
@@ -249,7 +260,7 @@ func describeStatementLine(v *View, number int, l reconcile.Line, unit string) B
 	line := BankLine{Line: number, Day: l.Day.Format(time.DateOnly), Amount: l.Amount.String(), Name: l.Name,
 		IBAN: l.Account, Text: cmp.Or(l.Text, l.Reference), Status: string(l.Status), Other: v.optionalWho(l.Other),
 		Match: string(l.Evidence), Theirs: v.optionalWho(l.Theirs), Guess: l.Guess, Resembles: l.Resembles,
-		Purpose: new(v.entryPurpose(l.Purpose(), unit))}
+		Purpose: new(v.entryPurpose(l.Purpose(), unit)), Reversed: l.Reversed}
 	line.Description = cmp.Or(l.Description, line.Purpose.Attached.Text())
 	if l.Payout != (record.ID{}) {
 		line.PayoutTo = payoutRecipient(v, l.Payout)

@@ -107,8 +107,51 @@ var bankImportWording = wording{
 			Hint:   "add --dates ymd, --dates dmy or --dates mdy",
 			Status: Usage,
 		},
+
+		// Warnings about an import, and the reasons in bank/other-account.
+		"bank/balance-apart": {
+			Text: "its balance of {0} does not continue that of {1}, which is {2}, unless a statement is missing",
+		},
+		"bank/left-out": {
+			Text: "entries in {0} are not imported into this account: {1}",
+		},
+		"bank/lines-differ": {
+			Text: "{0} has entries in the same period, and none of them is in the file",
+		},
+		"bank/lines-elsewhere": {
+			Text: "most of its entries are already in {0}",
+		},
+		"bank/misread": {
+			Text: "these lines are already imported with another amount: {0}. " +
+				"Reverse or discard those entries, then import the file again",
+		},
+		"bank/nothing-in-common": {
+			Text: "it has no account number, balance or entry in common with {0}",
+		},
+		"bank/number-elsewhere": {
+			Text: "its account number {0} belongs to {1}",
+		},
+		"bank/opening-kept": {
+			Text: "the opening balance of {0} on {1} is kept, and entries up to that day are skipped",
+			Hint: "if the account is right, import the file again with --yes",
+		},
+		"bank/opening-replaced": {
+			Text: "this import replaces the opening balance of {0} on {1}",
+		},
+		"bank/other-account": {
+			Text: "this statement may not be for {0}: {1}",
+		},
+		"bank/unconfirmed": {
+			Text:   "nothing was imported, because the statement may be for another account",
+			Hint:   "confirm the account below, or choose another one",
+			Status: Usage,
+		},
+		"bank/unknown-number": {
+			Text: "its account number {0} is not the one known for {1}",
+		},
 	},
 	pageHints: map[string]string{
+		"bank/opening-kept":         "",
 		"statement/accounts":        "choose below which column has the co-op's own account, if any",
 		"statement/debit-column":    "choose the columns with money received and paid out below, or reverse the signs",
 		"statement/direction":       "choose it below as the column that says debit or credit, or confirm the signs",

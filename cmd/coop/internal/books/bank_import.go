@@ -1,6 +1,8 @@
 package books
 
 import (
+	"context"
+	"fmt"
 	"strconv"
 	"strings"
 
@@ -26,12 +28,16 @@ Names, account numbers and text from the statement stay on this computer.`,
 		RunE: func(c *cobra.Command, a []string) (err error) {
 			if err = choices.parse(&q); err == nil {
 				q.File, err = t.ReadInput(a[0], statement.MaxBytes)
+				q.LimitMemory(c.Context())
 			}
 			if err == nil && cli.IsLargeInput(q.File) {
 				// The node may remember the answer to a question about the file.
 				if f, unread := statement.Read(q.File, q.Layout); f.Header == nil && f.Sheets == nil {
 					err = unread
 				}
+			}
+			if err == nil && a[0] != "-" {
+				err = confirmAccount(t, c.Context(), &q)
 			}
 			if err != nil {
 				return err
@@ -42,6 +48,7 @@ Names, account numbers and text from the statement stay on this computer.`,
 		},
 	}
 	bankAccountFlag(c, &q.Account)
+	cli.YesFlag(c, &q.Confirmed)
 	fs := c.Flags()
 	fs.BoolVar(&q.DryRun, "dry-run", false, "preview the import without changing anything")
 	fs.StringArrayVar(&choices.others, "assign", nil,
@@ -60,6 +67,33 @@ Names, account numbers and text from the statement stay on this computer.`,
 		"decimal separator: comma or point (default: detected from the file)")
 	fs.StringVar(&q.Number, "number", "", "account number to read from a file that has several")
 	return c
+}
+
+// confirmAccount asks whether to import a statement that may be for another account. Where no one can be asked, the
+// import warns instead.
+func confirmAccount(t *cli.Terminal, ctx context.Context, q *api.BankImportQ) error {
+	if q.Confirmed || q.DryRun || !t.ForPerson() || !t.CanPrompt() {
+		return nil
+	}
+	preview := *q
+	preview.DryRun = true
+	out, err := cli.CallRoute(t, ctx, api.BankImportR, preview)
+	if err != nil || !out.Questioned || !out.Signs && out.Counts["closed"] == 0 {
+		return err
+	}
+	preview.Confirmed, q.Confirmed = true, true // the warnings then say what a yes does
+	if out, err = cli.CallRoute(t, ctx, api.BankImportR, preview); err != nil {
+		return err
+	}
+	printImportWarnings(t, out)
+	return t.Confirm(cli.Msg("Import it into this account anyway?"), "", false)
+}
+
+// printImportWarnings writes the warnings to standard error, even with --quiet.
+func printImportWarnings(t *cli.Terminal, out api.BankImportA) {
+	for _, w := range out.Warnings {
+		fmt.Fprintln(t.Err, t.ColourMark("! "+cli.Line(cli.FormatMessage(w))))
+	}
 }
 
 // bankImportFlags holds the repeatable flags of an import.
@@ -147,6 +181,7 @@ func reportBankImport(t *cli.Terminal, out api.BankImportA, dryRun bool) {
 		t.Note("! the file has no balance to check it against. If money in and out are swapped, add --signs flip")
 	}
 	noteImportDoubts(t, out)
+	printImportWarnings(t, out)
 	if out.Difference != "" {
 		t.Note("! the balance on %s differs from the entries by %s. A statement or an entry may be missing",
 			formatBankDay(t, out.Closing.Day), sum(out.Difference))
@@ -188,11 +223,16 @@ func noteImportDoubts(t *cli.Terminal, out api.BankImportA) {
 		t.Note("  assigned by someone else: %d. Check them, then use `coop bank confirm`", n["waiting"])
 	}
 	for _, l := range out.Lines {
-		if l.Guess {
+		if l.Guess && l.Purpose != nil && len(l.Purpose.Categories) > 0 {
+			t.Note("! line %d: the category %s is a guess. Confirm or change it with --category LINE=CATEGORY", l.Line,
+				cli.Line(l.Purpose.Categories[0].Category.Name))
+		} else if l.Guess {
 			t.Note("! line %d: %s is a guess. Confirm or change it with --assign LINE=WHO", l.Line,
 				counterAccount(t, *l.Other, l.PayoutTo))
 		}
-		if l.Resembles != "" {
+		if l.Reversed {
+			t.Note("  line %d was reversed, and is skipped. To import it again, add --separate %d", l.Line, l.Line)
+		} else if l.Resembles != "" {
 			t.Note("! line %d was taken for the imported entry %q. If it is another payment, add --separate %d",
 				l.Line, cli.Line(l.Resembles), l.Line)
 		}

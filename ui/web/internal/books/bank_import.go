@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"coop/crdt/reason"
 	bankfile "coop/node/statement"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -40,7 +41,7 @@ func showBankImport(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		for _, l := range d.Preview.Lines {
 			list := &d.Matched
 			switch {
-			case l.Resembles != "":
+			case l.Resembles != "" || l.Reversed:
 				list = &d.Check
 			case l.Status == "known" || l.Status == "closed":
 				continue
@@ -60,6 +61,7 @@ func showBankImport(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 // statementRequest returns the import that a form describes.
 func statementRequest(v *kit.Visit) (q api.BankImportQ, err error) {
 	q = api.BankImportQ{Account: v.Typed("account"), Number: v.Typed("number"), Forget: v.Typed("forget") != ""}
+	q.Confirmed = true // the preview shows what a confirmation allows, and checkAccountConfirmed requires it
 	q.Layout = bankfile.Layout{Columns: map[string]string{}, Words: map[string]string{}, Dates: v.Typed("dates"),
 		Decimal: v.Typed("decimals"), Signs: v.Typed("signs"), Sheet: v.PostForm.Get("sheet")}
 	for _, f := range v.PostedFields() {
@@ -72,11 +74,12 @@ func statementRequest(v *kit.Visit) (q api.BankImportQ, err error) {
 		case kind == "word":
 			word, _ := hex.DecodeString(about) // a damaged name explains no word, which is then asked about again
 			q.Layout.Words[string(word)] = value
-		case err == nil:
+		case err == nil && kind != "guessed":
 			q.Assign = append(q.Assign, postedChoice(v, line))
 		}
 	}
 	q.File, err = shared.PostedImportFile(v)
+	q.LimitMemory(v.Context())
 	return q, err
 }
 
@@ -102,7 +105,11 @@ func dropStaleChoices(v *kit.Visit, q *api.BankImportQ) bool {
 // postedChoice returns what the form says about a line. A typed account overrides one that is ticked as correct.
 func postedChoice(v *kit.Visit, line int) api.BankChoice {
 	typed := func(name string) string { return v.Typed(name + "-" + strconv.Itoa(line)) }
-	return api.BankChoice{Line: line, Other: cmp.Or(typed("to"), typed("agree")), Category: typed("category"),
+	category := typed("category")
+	if typed("to") == "" && typed("agree") != "" {
+		category = cmp.Or(category, typed("guessed"))
+	}
+	return api.BankChoice{Line: line, Other: cmp.Or(typed("to"), typed("agree")), Category: category,
 		Description: typed("description"), Separate: typed("separate") != ""}
 }
 
@@ -139,6 +146,16 @@ func previewStatement(v *kit.Visit) (string, error) {
 	return kit.ShowAgain, previewBankImport(v, q)
 }
 
+// checkAccountConfirmed fails if the statement may be for another account, unless the user has ticked that it is not.
+func checkAccountConfirmed(v *kit.Visit, q api.BankImportQ) error {
+	q.DryRun = true
+	preview, err := kit.Ask(v, api.BankImportR, q)
+	if err == nil && preview.Questioned && v.Typed("confirmed") != preview.Account.ID.String() {
+		return reason.New("bank/unconfirmed")
+	}
+	return err
+}
+
 // importStatement signs the import. Repeating it signs nothing, because the lines are then known.
 func importStatement(v *kit.Visit) (string, error) {
 	q, err := statementRequest(v)
@@ -148,7 +165,10 @@ func importStatement(v *kit.Visit) (string, error) {
 	if dropStaleChoices(v, &q) {
 		return kit.ShowAgain, previewBankImport(v, q)
 	}
-	done, err := api.Ask(context.WithoutCancel(v.Context()), v.Backend.Client, api.BankImportR, q)
+	var done api.BankImportA
+	if err = checkAccountConfirmed(v, q); err == nil {
+		done, err = api.Ask(context.WithoutCancel(v.Context()), v.Backend.Client, api.BankImportR, q)
+	}
 	if err != nil {
 		_ = previewBankImport(v, q) // the import's own error is the one to show
 		return "", err

@@ -3,7 +3,9 @@ package books_test
 import (
 	"context"
 	"encoding/hex"
+	"net/http"
 	"os"
+	"path"
 	"path/filepath"
 	"testing"
 
@@ -11,6 +13,7 @@ import (
 
 	"coop/node/nodetest"
 	"coop/node/wish"
+	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -61,4 +64,75 @@ func statementImportPages(t *testing.T, ctx context.Context) {
 	if kept := webtest.Evaluate[string](t, ctx, `document.querySelector('#to-1').value`); kept != "" {
 		t.Errorf("the choice %q outlives the preview for which it was made", kept)
 	}
+}
+
+// importer is a treasurer on the import page of a co-op with one account.
+type importer struct {
+	*webtest.User
+	t       *testing.T
+	ana, bo *nodetest.House
+	account string // the path of its page
+}
+
+func newImporter(t *testing.T) importer {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	ana.Does(wish.ProposeBankAccount{Name: "Current", IBAN: webtest.BankIBAN})
+	return importer{webtest.OpenAsMember(t, ana), t, ana, others[0], webtest.PassOpen("Current", ana, others[0])}
+}
+
+// send submits the form with the rows of a table.
+func (p importer) send(do, rows string, status int, fields ...string) string {
+	p.t.Helper()
+	packed := kit.PackFile([]byte("Date,Name,Amount,Balance\n" + rows))
+	return p.PostExpecting("/books/bank/import", status, append(fields, "do", do, "packed", packed)...)
+}
+
+// book imports rows, and has Bo confirm them.
+func (p importer) book(rows string, fields ...string) {
+	p.send("import", rows, http.StatusOK, fields...)
+	nodetest.AwaitSame(p.ana, p.bo)
+	p.bo.Does(wish.ConfirmBankEntries{Entries: webtest.WaitingEntries(p.bo)})
+	nodetest.AwaitSame(p.ana, p.bo)
+}
+
+func TestImportPageQuestionsAnotherAccountsStatement(t *testing.T) {
+	t.Parallel()
+	p := newImporter(t)
+	p.book("2020-01-10,Cy,10.00,110.00\n")
+	const other = "2020-01-05,Di,30.00,77.00\n2020-01-11,Eve,1.00,78.00\n"
+	webtest.WantText(t, p.send("preview", other, http.StatusOK), "may not be for Current",
+		"replaces the opening balance of 100.00", "This statement is for Current")
+	before := p.SignedRecords()
+	webtest.WantText(t, p.send("import", other, http.StatusBadRequest), "nothing was imported")
+	if p.SignedRecords() != before {
+		t.Error("the statement is imported without a confirmation")
+	}
+	webtest.WantText(t, p.send("import", other, http.StatusOK, "confirmed", path.Base(p.account)), "47.00", "Di")
+}
+
+func TestImportPageKeepsAConfirmedCategory(t *testing.T) {
+	t.Parallel()
+	p := newImporter(t)
+	p.book("2020-01-10,Hall,-10.00,90.00\n", "category-1", "rent")
+	const next = "2020-02-10,Hall,-10.00,80.00\n"
+	page := p.send("preview", next, http.StatusOK)
+	webtest.WantText(t, page, "Guess: Rent")
+	p.book(next, "agree-1", p.ana.See().State.People.Coop.String(), "guessed-1", webtest.HiddenValue(page, "guessed-1"))
+	page = p.send("preview", "2020-03-10,Hall,-10.00,70.00\n", http.StatusOK)
+	webtest.WantText(t, page, "Matched entries", "Rent")
+	webtest.WantNoText(t, page, "Guess")
+}
+
+func TestImportPageOffersAReversedEntry(t *testing.T) {
+	t.Parallel()
+	p := newImporter(t)
+	const rows = "2020-01-10,Cy,10.00,\n"
+	p.book(rows)
+	for k := range p.ana.See().State.Bank.Posted.All() {
+		id := p.ana.Does(wish.ReverseBookEntry{Entry: k.Payment().String()})
+		nodetest.AwaitSame(p.ana, p.bo)
+		p.bo.Does(wish.ReviewBookEntry{ID: id.String()})
+	}
+	nodetest.AwaitSame(p.ana, p.bo)
+	webtest.WantText(t, p.send("preview", rows, http.StatusOK), "then reversed", "Import this entry again")
 }

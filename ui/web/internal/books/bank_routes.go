@@ -40,7 +40,7 @@ var bankSubject = kit.Subject{
 		"bank/day-range": {"day", "on"}, "bank/debits-person": {"other"}, "bank/iban": {"iban"}, "bank/name": {"name"},
 		"bank/name-taken": {"name"}, "bank/payout-short": {"amount"}, "bank/which-currency": {"currency"},
 		"bank/which-other": {"other"}, "member/none": {"other"}, "member/several": {"other"},
-		"statement": {"statement"}, "bank/national-number": {"number"},
+		"statement": {"statement"}, "bank/national-number": {"number"}, "bank/unconfirmed": {"confirmed"},
 	},
 	StreamedFields: map[string]string{bankImportPath: "statement"},
 	Parts:          map[string]menu.Part{TopUpPath: menu.Bank, BankPath: menu.Bank},

@@ -1,0 +1,68 @@
+package reconcile_test
+
+import (
+	"fmt"
+	"testing"
+
+	"coop/node/nodetest"
+	"coop/node/reconcile"
+	"coop/node/statement"
+	"coop/node/wish"
+)
+
+// reverse has Ana and Bo reverse a posted line.
+func (b bankers) reverse(l reconcile.Line) {
+	id := b.ana.Does(wish.ReverseBookEntry{Entry: l.Key.Payment().String()})
+	nodetest.AwaitSame(b.ana, b.bo)
+	b.do(b.bo, wish.ReviewBookEntry{ID: id.String()})
+}
+
+// book has Ana and Bo import a file.
+func (b bankers) book(in reconcile.Input) {
+	b.sign(b.ana, in)
+	b.sign(b.bo, in)
+}
+
+func TestReversedLineDoesNotReturn(t *testing.T) {
+	b := newBankers(t)
+	in := linesOf(line(2, 10, ""), line(2, 10, ""), line(3, 7, ""))
+	b.book(in)
+	lines := b.plan(b.ana, in).Lines
+	b.reverse(lines[0])
+	b.reverse(lines[2])
+	b.expect(b.ana, in, status, "known, known, known")
+	if p := b.plan(b.ana, in); p.Balance != 10_00 {
+		t.Errorf("the balance is %d cents, want 1000", p.Balance)
+	}
+	more := linesOf(line(3, 7, ""), line(3, 7, ""))
+	b.expect(b.ana, more, status, "known, unmatched signed")
+
+	wanted := in
+	wanted.Details = map[int]reconcile.Details{3: {Separate: true}}
+	b.sign(b.ana, wanted)
+	b.expect(b.bo, in, status, "known, known, confirming signed")
+}
+
+func TestMisreadLineIsImportedAfterItsReversal(t *testing.T) {
+	b := newBankers(t)
+	b.book(linesOf(line(2, -19, "")))
+	in := b.table("Date,Amount,Fee|@02,-19,1", statement.Layout{})
+	b.reverse(b.plan(b.ana, in).Lines[0])
+	b.expect(b.ana, in, booked, "unmatched signed 2 -2000")
+}
+
+func TestOneChoiceMakesACategoryAGuess(t *testing.T) {
+	b := newBankers(t)
+	var m reconcile.Memory
+	for day, c := range [][2]string{{"rent", "rent true"}, {"rent", "rent false"}, {"wages", "wages true"}} {
+		in := linesOf(named("Hall", line(2+day, -10, "")))
+		in.Details = map[int]reconcile.Details{1: {Category: c[0]}}
+		b.learn(&m, in)
+		b.sign(b.bo, in)
+		next := linesOf(named("Hall", line(20, -12, "")))
+		next.Memory = m
+		b.expect(b.ana, next, func(l reconcile.Line) any {
+			return fmt.Sprint(l.Purpose().Split[0].Category, " ", l.Guess)
+		}, c[1])
+	}
+}
