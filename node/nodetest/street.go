@@ -78,11 +78,16 @@ func (s *Street) Meet(houses ...*House) {
 	}
 }
 
-// Part cuts all connections of h.
+// Part cuts all connections of h, and waits until both sides have been told. A peer that still listed a cut connection
+// would restore it in [House.Sleep].
 func (s *Street) Part(h *House) {
-	for _, e := range h.port.all() {
+	ends := h.port.all()
+	for _, e := range ends {
 		e.cut()
 	}
+	h.Await("its peers have been told", func(*desk.Desk) bool {
+		return !slices.ContainsFunc(ends, func(e *end) bool { return e.isListed() || e.other.isListed() })
+	})
 	h.Await("nobody is connected", func(v *desk.Desk) bool { return len(v.Peers) == 0 })
 }
 
@@ -127,6 +132,9 @@ func (d *port) end(id replica.SessionID) *end {
 	defer d.mu.Unlock()
 	return d.ends[id]
 }
+
+// isListed reports whether the port still has this end.
+func (e *end) isListed() bool { return e.port.end(e.id) != nil }
 
 // cut ends a session immediately, on both sides.
 func (e *end) cut() {
