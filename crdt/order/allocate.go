@@ -133,11 +133,16 @@ func grossByArticle(lots []Lot) (gross int64) {
 	return gross
 }
 
-// grossByRate adds up the delivered goods as an invoice does: the tax is rounded once for each rate.
+// grossByRate adds up the delivered goods as an invoice does: the tax is rounded once for each rate. Quoted prices
+// already include it.
 func grossByRate(lots []Lot) (gross int64) {
 	net := map[int64]int64{}
 	for _, lot := range lots {
-		net[lot.Tax] += lot.Cost(lot.Delivered, lot.Net+lot.Deposit)
+		if lot.Quote() > 0 {
+			gross += lot.Cost(lot.Delivered, lot.Gross())
+		} else {
+			net[lot.Tax] += lot.Cost(lot.Delivered, lot.Net+lot.Deposit)
+		}
 	}
 	for _, rate := range slices.Sorted(maps.Keys(net)) {
 		gross += addRate(net[rate], rate)

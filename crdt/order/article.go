@@ -36,6 +36,9 @@ type Article struct {
 	Step     int64  `field:"9"` // members order multiples of this quantity
 	Category string `field:"10"`
 	Note     string `field:"11"` // such as the origin
+
+	// Quoted is the price with tax from which Net was rounded, or 0. See [Article.Quote].
+	Quoted int64 `field:"12,since=4" cbor:",omitempty" json:",omitempty"`
 }
 
 // Weighed reports whether a is sold by weight.
@@ -53,6 +56,7 @@ func (a Article) Check() error {
 		checkText("category", a.Category, 0, MaxCategoryLen),
 		checkText("note", a.Note, 0, MaxNoteLen),
 		checkRange("price", a.Net, 0, ledger.MaxAmount),
+		checkRange("price", a.Quoted, 0, ledger.MaxAmount),
 		checkRange("deposit", a.Deposit, 0, ledger.MaxAmount),
 		checkRange("tax", a.Tax, 0, arith.Million),
 		checkRange("step", a.Step, 1, MaxQuantity),
@@ -94,8 +98,29 @@ func addRate(n, rate int64) int64 {
 	return sum
 }
 
+// WithoutTax returns the net part of an amount that includes the article's tax, rounded half up.
+func (a Article) WithoutTax(gross int64) int64 {
+	net, _ := arith.MulDiv(gross, arith.Million, arith.Million+a.Tax, arith.HalfUp)
+	return net
+}
+
+// Quote returns the price with tax that the supplier has named, or 0 if there is none. A net price in cents cannot
+// express every such price: at 7%, 3.64 gives 3.89 and 3.65 gives 3.91. A quote ends when the net price or the rate
+// changes so that they contradict it.
+func (a Article) Quote() int64 {
+	if a.Quoted == 0 || a.WithoutTax(a.Quoted) != a.Net {
+		return 0
+	}
+	return a.Quoted
+}
+
 // Gross returns what the supplier charges for Per: the net price and the deposit, with tax.
-func (a Article) Gross() int64 { return addRate(a.Net+a.Deposit, a.Tax) }
+func (a Article) Gross() int64 {
+	if quote := a.Quote(); quote > 0 {
+		return quote + a.GrossDeposit()
+	}
+	return addRate(a.Net+a.Deposit, a.Tax)
+}
 
 // Price returns what a member pays for Per: the gross price with the markup.
 func (a Article) Price(markup int64) int64 { return addRate(a.Gross(), markup) }

@@ -35,12 +35,14 @@ type Sold struct {
 	Case                   int64
 	Ordered, Delivered     int64
 	ListNet, Surplus       int64 // see [Lot]
+
+	Quoted int64 `cbor:"-"` // see [Article.Quote]; stored in a table of its own
 }
 
 // Article returns the article at its invoiced price, without the fields that were not kept.
 func (s Sold) Article() Article {
 	return Article{Code: s.Code, Name: s.Name, Measure: s.Measure, Net: s.Net, Deposit: s.Deposit, Tax: s.Tax,
-		Per: s.Per, Case: s.Case, Step: 1}
+		Per: s.Per, Case: s.Case, Step: 1, Quoted: s.Quoted}
 }
 
 // decodeRow decodes a row that this package encoded. A missing row yields nil.
@@ -59,7 +61,20 @@ func encodeRow(v any) []byte { return slices.Clone(record.Marshal(v)) }
 // Sold returns the articles of a settled order, sorted by number.
 func (s *State) Sold(order record.ID) []Sold {
 	b, _ := s.sold.Get(order)
-	return decodeRow[Sold](b)
+	all := decodeRow[Sold](b)
+	for i := range all {
+		all[i].Quoted, _ = lookup(s.quotes, articleKey{Order: order, Number: all[i].Number})
+	}
+	return all
+}
+
+func (s *State) putSold(order record.ID, all []Sold) {
+	s.sold.Put(order, encodeRow(all))
+	for _, sold := range all {
+		if sold.Quoted > 0 {
+			s.quotes.Put(articleKey{Order: order, Number: sold.Number}, sold.Quoted)
+		}
+	}
 }
 
 // Receipt returns a member's items in a settled order, sorted by article.
@@ -100,7 +115,7 @@ func (a Allocation) Sold() (all []Sold) {
 		if len(l.Claims)+len(l.Dropped) > 0 || l.Delivered > 0 {
 			all = append(all, Sold{Number: l.Number, Code: l.Code, Name: l.Name, Measure: l.Measure, Net: l.Net,
 				Deposit: l.Deposit, Tax: l.Tax, Per: l.Per, Case: l.Case, Ordered: l.Ordered, Delivered: l.Delivered,
-				ListNet: l.ListNet, Surplus: l.Surplus})
+				ListNet: l.ListNet, Surplus: l.Surplus, Quoted: l.Quote()})
 		}
 	}
 	return all
@@ -145,7 +160,7 @@ func (x act) settle(b SettleBody) error {
 		return err
 	}
 	x.settlePromises(o, allocation)
-	x.sold.Put(o.ID, encodeRow(allocation.Sold()))
+	x.putSold(o.ID, allocation.Sold())
 	o.Charged, o.Gross = allocation.Charged, allocation.Gross
 	x.finish(o, Settled)
 	return nil

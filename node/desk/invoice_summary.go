@@ -113,7 +113,12 @@ func (s *OrderSummary) addArticle(o order.Order, a order.Article, delivered, sur
 		n, _ = arith.MulDiv(n, millionths, arith.Million, arith.HalfUp)
 		return n
 	}
-	gross := func(quantity int64) int64 { return part(a.Cost(quantity, a.Net+a.Deposit), arith.Million+a.Tax) }
+	gross := func(quantity int64) int64 {
+		if a.Quote() > 0 {
+			return a.Cost(quantity, a.Gross())
+		}
+		return part(a.Cost(quantity, a.Net+a.Deposit), arith.Million+a.Tax)
+	}
 	s.goods, s.Surplus, s.Customers = s.goods+gross(delivered), s.Surplus-gross(surplus), s.Customers-gross(customers)
 	s.Markup += part(gross(delivered-surplus-customers), o.Markup)
 }

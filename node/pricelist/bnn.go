@@ -316,7 +316,7 @@ func (b *bnnReader) readArticle(row int, r bnnRecord, price *big.Rat) {
 		a.Measure = ""
 	}
 	a.Measure = cmp.Or(bnnUnits[a.Measure], a.Measure)
-	rounded := setPrice(&a, price, false)
+	rounded := setPrice(&a, price, false, false)
 	if a.Net == 0 {
 		b.skip(row, a.Name, r.text(bnnPrice))
 		return

@@ -39,6 +39,13 @@ func exact(number string, scale int) *big.Rat {
 	return x
 }
 
+// keepQuote keeps a price that includes tax, and reports whether it had to be rounded.
+func keepQuote(a *order.Article, price *big.Rat) (rounded bool) {
+	a.Quoted = round(price)
+	a.Net = a.WithoutTax(a.Quoted)
+	return !price.IsInt()
+}
+
 func times(x *big.Rat, numerator, denominator int64) *big.Rat {
 	return new(big.Rat).Mul(x, big.NewRat(numerator, denominator))
 }
@@ -59,7 +66,7 @@ func withoutTax(gross *big.Rat, rate int64) *big.Rat {
 
 // setPrice sets the net price of an article from the exact price of one piece or kilogram, and reports whether members
 // pay a rounded price. If pieces are so cheap that rounding changes their price by over 5%, they order whole cases.
-func setPrice(a *order.Article, price *big.Rat, gross bool) (rounded bool) {
+func setPrice(a *order.Article, price *big.Rat, gross, quotes bool) (rounded bool) {
 	net := price
 	if gross {
 		net = withoutTax(price, a.Tax)
@@ -70,7 +77,10 @@ func setPrice(a *order.Article, price *big.Rat, gross bool) (rounded bool) {
 		pieces := a.Case
 		a.Measure = strings.TrimSuffix(strconv.FormatInt(pieces, 10)+" × "+a.Measure, " × ")
 		a.Case, a.Step, a.Deposit = 1, 1, round(times(big.NewRat(a.Deposit, 1), pieces, 1))
-		return setPrice(a, times(price, pieces, 1), gross)
+		return setPrice(a, times(price, pieces, 1), gross, quotes)
+	}
+	if gross && quotes && a.Tax > 0 {
+		return keepQuote(a, price)
 	}
 	paid := a.Net
 	if gross {

@@ -169,7 +169,7 @@ func (r *rowReader) readRow(row listing.Row, price listing.Price) error {
 	if r.taxed = r.taxed || a.Tax > 0; r.prices == grossPrices {
 		a.Deposit = round(withoutTax(big.NewRat(a.Deposit, 1), a.Tax))
 	}
-	rounded := setPrice(a, each, r.prices == grossPrices)
+	rounded := setPrice(a, each, r.prices == grossPrices, r.ctx.Quotes)
 	if a.Net == 0 {
 		r.skip(row.Row, a.Name, text.Line(row.Cells["price"]))
 		return nil

@@ -26,6 +26,7 @@ type ArticleCorrection struct {
 	Tax      *string `json:"tax,omitempty"` // in percent
 	Case     *string `json:"case,omitempty"`
 	Step     *string `json:"step,omitempty"`
+	WithTax  bool    `json:"with_tax,omitempty"` // whether the price in net includes tax
 	// how much of it came instead of other goods, which is added to the delivery of a delivered order
 	Arrived string `json:"arrived,omitempty"`
 }
@@ -187,6 +188,7 @@ func (c ArticleCorrection) apply(s *coop.State, unit string, a order.Article) (_
 	set(&a.Tax, c.Tax, readTaxRate)
 	set(&a.Case, c.Case, quantity)
 	set(&a.Step, c.Step, quantity)
+	applyQuote(s, &a, c.Net != nil, c.WithTax)
 	completeSizes(&a)
 	return a, cmp.Or(err, a.Check())
 }

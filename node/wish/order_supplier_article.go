@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"coop/crdt/coop"
+	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/text"
@@ -26,6 +27,8 @@ type CatalogueFields struct {
 	Tax      *string `json:"tax,omitempty"`     // in percent
 	Case     *string `json:"case,omitempty"`    // the pieces or kilograms that the supplier sells together
 	Step     *string `json:"step,omitempty"`    // members order multiples of this
+
+	WithTax bool `json:"with_tax,omitempty"` // whether the given price includes tax
 }
 
 // AddCatalogueArticle adds an article to a supplier's catalogue. It needs a name and a price.
@@ -203,9 +206,24 @@ func (f CatalogueFields) apply(s *coop.State, a order.Article, unit string) (_ o
 			return a, reason.New("supplier/field", number.name, err)
 		}
 	}
+	applyQuote(s, &a, f.Price != nil, f.WithTax)
 	if noCase && f.Case == nil {
 		a.Case = 0
 	}
 	completeSizes(&a)
 	return a, nil
+}
+
+// applyQuote completes an edit of an article. If a price was typed, a.Net has it, with or without tax. Older rules keep
+// only the nearest net price.
+func applyQuote(s *coop.State, a *order.Article, typed, withTax bool) {
+	switch {
+	case typed && withTax:
+		a.Net, a.Quoted = a.WithoutTax(a.Net), a.Net
+	case typed:
+		a.Quoted = 0
+	}
+	if a.Quoted = a.Quote(); a.Tax == 0 || !s.People.Has(member.OrderSeries) {
+		a.Quoted = 0
+	}
 }

@@ -80,7 +80,8 @@ func (f SupplierFile) readLists(s *coop.State, now time.Time, report *Stocking) 
 	f.Unit = cmp.Or(f.Unit, defaultPriceUnit(s, f.Supplier))
 	// Older rules cannot remember an answer, and scripts for them must keep working without one.
 	remembers := s.People.Has(member.CatalogueOrders)
-	ctx := pricelist.Context{Scales: map[string]int{}, Assume: !remembers, Now: now}
+	ctx := pricelist.Context{Scales: map[string]int{}, Assume: !remembers, Now: now,
+		Quotes: s.People.Has(member.OrderSeries)}
 	ctx.Layout = func(sender string) string {
 		known, _ := desk.FindSupplier(s, cmp.Or(text.Line(f.Supplier), sender))
 		return s.Orders.LayoutOf(known.ID)

@@ -152,6 +152,7 @@ func mergeArticle(own, before, after order.Article) order.Article {
 	keep(&after.Category, own.Category, before.Category)
 	keep(&after.Note, own.Note, before.Note)
 	keep(&after.Net, own.Net, before.Net)
+	keep(&after.Quoted, own.Quoted, before.Quoted)
 	keep(&after.Deposit, own.Deposit, before.Deposit)
 	keep(&after.Tax, own.Tax, before.Tax)
 	keep(&after.Per, own.Per, before.Per)

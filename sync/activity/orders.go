@@ -35,6 +35,9 @@ func article(a *Actor, n int) order.Article {
 		Code: fmt.Sprint("a", n), Name: "Beans", Net: 5 + a.Int64N(40), Deposit: 2, Tax: 70_000,
 		Per: 1, Case: 4, Step: 1,
 	}
+	if a.People.Has(member.OrderSeries) && out.Net%3 == 0 {
+		out.Quoted = out.Net + out.Net/10
+	}
 	if n == 0 {
 		out.Per, out.Case, out.Step, out.Deposit = order.Kilogram, 1000, 250, 0
 	}

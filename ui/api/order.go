@@ -64,6 +64,8 @@ type (
 		Case     string `json:"case"` // the quantity that the supplier sells
 		Step     string `json:"step"` // members order multiples of this
 
+		WithTax string `json:"with_tax,omitempty"` // the price with tax, if it was given so; without the deposit
+
 		// A buyer adds these, and a price list does not change them.
 		Description string `json:"description,omitempty"`
 		Photo       *Photo `json:"photo,omitempty"`
@@ -221,9 +223,13 @@ func quantityOf(a order.Article, n int64) string {
 }
 
 func describeArticle(v *View, a order.Article, unit string) Article {
-	return Article{Code: a.Code, Name: a.Name, Measure: a.Measure, Category: a.Category, Note: a.Note,
+	out := Article{Code: a.Code, Name: a.Name, Measure: a.Measure, Category: a.Category, Note: a.Note,
 		Weighed: a.Weighed(), Net: v.amount(a.Net, unit), Deposit: v.amount(a.Deposit, unit), Tax: percentOf(a.Tax),
 		Case: quantityOf(a, a.Case), Step: quantityOf(a, a.Step)}
+	if quote := a.Quote(); quote > 0 {
+		out.WithTax = v.amount(quote, unit)
+	}
+	return out
 }
 
 // addDetails adds what buyers have said about a supplier's article or, for the zero ID, about a shelf item.

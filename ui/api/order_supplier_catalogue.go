@@ -96,7 +96,9 @@ func (v *View) ArticleInWords(a order.Article, unit string) *Said {
 		pack = reason.New("supplier/pack-measure", a.Measure)
 	}
 	cost := reason.New("supplier/cost-untaxed", money(a.Cost(quantity, a.Net)))
-	if a.Tax > 0 {
+	if quote := a.Quote(); quote > 0 {
+		cost = reason.New("supplier/cost-with-tax", money(a.Cost(quantity, quote)), percentOf(a.Tax))
+	} else if a.Tax > 0 {
 		cost = reason.New("supplier/cost", money(a.Cost(quantity, a.Net)), percentOf(a.Tax))
 	}
 	pays := reason.New("supplier/pays-one", money(a.Gross()))

@@ -44,6 +44,7 @@ not change. In a delivered order, --arrived adds goods that came instead of othe
 		cli.FlagOrNil(in, in.String, &a.Category, "category", "category of the article")
 		cli.FlagOrNil(in, in.String, &a.Note, "note", "note about the article, such as its origin")
 		cli.FlagOrNil(in, in.String, &a.Net, "price", "net price of a piece or a kilogram")
+		in.BoolVar(&a.WithTax, "with-tax", false, "the price includes tax")
 		cli.FlagOrNil(in, in.String, &a.Deposit, "deposit", "net deposit for a piece")
 		cli.FlagOrNil(in, in.String, &a.Tax, "tax", "tax rate in percent")
 		cli.FlagOrNil(in, in.String, &a.Case, "case", "pieces or kilograms in a case")

@@ -43,6 +43,7 @@ func catalogueArticleCmd(t *cli.Terminal) *cobra.Command {
 func bindCatalogueFields(f *wish.CatalogueFields, in *cli.Inputs) {
 	cli.FlagOrNil(in, in.String, &f.Code, "code", "the supplier's code for the article")
 	cli.FlagOrNil(in, in.String, &f.Price, "price", "price of one piece or kilogram, without tax")
+	in.BoolVar(&f.WithTax, "with-tax", false, "the price includes tax")
 	cli.FlagOrNil(in, in.String, &f.Tax, "tax", "tax rate in percent")
 	cli.FlagOrNil(in, in.String, &f.Deposit, "deposit", "deposit for one piece, without tax")
 	cli.FlagOrNil(in, in.String, &f.Measure, "measure", "contents of one piece, such as 500 g")

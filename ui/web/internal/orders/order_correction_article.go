@@ -24,7 +24,7 @@ type amendPage struct {
 
 // articleInputs has the initial values of the form for an article.
 type articleInputs struct {
-	Name, Measure, Category, Note, Per, Net, Deposit, Tax, Case, Step string
+	Name, Measure, Category, Note, Per, Net, WithTax, Deposit, Tax, Case, Step string
 }
 
 func showOrderArticles(v *api.View, r *kit.Visit) (out kit.Page, err error) {
@@ -41,6 +41,9 @@ func showOrderArticles(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		d.Editing, d.Fields = &a, articleInputs{Name: a.Name, Measure: a.Measure, Category: a.Category, Note: a.Note,
 			Net: r.FormatInput(a.Net), Deposit: r.FormatInputUnlessZero(a.Deposit), Tax: r.FormatInputUnlessZero(a.Tax),
 			Case: r.FormatInput(a.Case), Step: r.FormatInput(a.Step)}
+		if a.WithTax != "" {
+			d.Fields.Net, d.Fields.WithTax = r.FormatInput(a.WithTax), "1"
+		}
 		if a.Weighed {
 			d.Fields.Per = "kg"
 		}
@@ -60,7 +63,7 @@ func postedArticle(v *kit.Visit) wish.ArticleCorrection {
 	}
 	return wish.ArticleCorrection{Name: posted("name"), Measure: posted("measure"), Category: posted("category"),
 		Note: posted("note"), Weighed: new(v.Typed("per") == "kg"), Net: posted("net"), Deposit: posted("deposit"),
-		Tax: posted("tax"), Case: posted("case"), Step: posted("step")}
+		Tax: posted("tax"), Case: posted("case"), Step: posted("step"), WithTax: v.Typed("with-tax") != ""}
 }
 
 func amendmentOf(v *kit.Visit, c wish.ArticleCorrection) wish.AmendOrder {

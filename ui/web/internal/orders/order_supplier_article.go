@@ -54,6 +54,9 @@ func saveCatalogueArticle(v *kit.Visit) (string, error) {
 	if weighed := changed("weighed"); weighed != nil {
 		f.Weighed = new(*weighed != "")
 	}
+	if f.WithTax = v.Typed("with-tax") != ""; changed("with-tax") != nil || f.WithTax && f.Tax != nil {
+		f.Price = new(v.Typed("price"))
+	}
 	var w wish.Wish = wish.AddCatalogueArticle{Supplier: supplier, CatalogueFields: f}
 	if article != "" {
 		w = wish.EditCatalogueArticle{Supplier: supplier, Article: article, CatalogueFields: f}
