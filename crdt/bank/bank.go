@@ -170,6 +170,14 @@ type State struct {
 	agreed    table.Table[Key, int64]           // the balances that were reconciled, under keys like those of days
 	open      table.Table[record.ID, record.ID] // open corrections by target, and waiting entries by their own ID
 	corrected table.Index                       // Corrections by historyKey
+
+	Imports          table.Table[record.ID, Import]
+	importsByAccount table.Index
+	imported         table.Table[Key, record.ID] // the import that last added each line
+	linesByImport    table.Table[keyPair, bool]  // under a key whose Account is the import
+	parts            table.Table[Key, part]
+	partsByRoot      table.Table[keyPair, bool]
+	objected         table.Table[record.ID, bool] // the claims' payments whose reversal a member objected to
 }
 
 // Tables lists the state's tables, so that package coop can create, clone and serialize it.
@@ -184,6 +192,13 @@ func (s *State) PayoutTables() []table.Any { return []table.Any{&s.paying} }
 func (s *State) EntryTables() []table.Any {
 	return []table.Any{
 		&s.Bookings, &s.Entries, &s.Corrections, &s.proposed, &s.postings, &s.agreed, &s.open, &s.corrected,
+	}
+}
+
+// AnyOrderTables is like [State.Tables], for the tables that [member.BooksInAnyOrder] added.
+func (s *State) AnyOrderTables() []table.Any {
+	return []table.Any{
+		&s.Imports, &s.importsByAccount, &s.imported, &s.linesByImport, &s.parts, &s.partsByRoot, &s.objected,
 	}
 }
 
@@ -207,12 +222,12 @@ func (s *State) Line(k Key) (Line, bool) {
 }
 
 // Alike returns the posted and waiting lines with k's account, day and amount, by number. An opening
-// balance is not among them.
+// balance is not among them, nor is a part. A line that is [State.Divided] is, without versions.
 func (s *State) Alike(k Key) (all []Line) {
-	k.N = 1
+	k.N, all = 1, s.dividedAlike(k)
 	for i, t := range []table.Table[Key, []Version]{s.Waiting, s.Posted} {
 		for l := range linesOf(t.From(k), k.Account, i == 1) {
-			if l.Day != k.Day || l.Amount != k.Amount {
+			if l.Day != k.Day || l.Amount != k.Amount || l.N >= firstPart {
 				break
 			}
 			all = append(all, l)

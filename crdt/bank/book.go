@@ -20,6 +20,8 @@ type BookBody struct {
 	Closing ClosingBody `field:"3"`
 	// Purposes has those of the first lines, in order. See [BookBody.Add].
 	Purposes []Purpose `field:"4,since=3"`
+	// Import names the [Import] that the new lines belong to. Its author chooses it.
+	Import record.ID `field:"5,since=4"`
 }
 
 // LineBody is one line of a [BookBody]. See [Key] and [Version].
@@ -31,6 +33,8 @@ type LineBody struct {
 	Payout record.ID `field:"5"`
 	// Reassign says that the line is posted to suspense, and should move to Other or pay Payout.
 	Reassign bool `field:"6"`
+	// Of is set in the first signature of a part. See [Key.Part].
+	Of Whole `field:"7,since=4"`
 }
 
 // Signed returns the body that signs a version of the line k. The zero version discards the line.
@@ -47,13 +51,14 @@ type ClosingBody struct {
 // booking is the context in which one record changes the lines of an account.
 type booking struct {
 	act
-	account Account
-	unit    string
+	account   Account
+	unit      string
+	importing record.ID // the [Import] that new lines join, or zero
 }
 
 func (x act) bookingFor(account Account) *booking {
 	owner, _ := x.ledger.Owners.Get(account.ID)
-	return &booking{x, account, owner.Unit}
+	return &booking{act: x, account: account, unit: owner.Unit}
 }
 
 func (x act) book(body BookBody) error {
@@ -68,6 +73,7 @@ func (x act) book(body BookBody) error {
 		return reason.New("bank/purposes")
 	}
 	b := x.bookingFor(account)
+	b.beginImport(body)
 	for i, line := range body.Lines {
 		if b.signers = x.signers.For(line.Other); !line.Reassign {
 			k := Key{Account: account.ID, Amount: line.Amount}
@@ -107,7 +113,12 @@ func (b *booking) signLine(line LineBody, p Purpose) error {
 	if line.Reassign {
 		return b.signReassignment(k, mine, p)
 	}
-	if b.Posted.Has(k) {
+	if line.Of != (Whole{}) {
+		if err := b.divide(k, line.Of); err != nil {
+			return err
+		}
+	}
+	if b.Posted.Has(k) || b.superseded(k) {
 		return nil
 	}
 	versions, waiting := b.Waiting.Get(k)
@@ -123,9 +134,12 @@ func (b *booking) signLine(line LineBody, p Purpose) error {
 		return err
 	}
 	if first, ok := b.findAgreeing(k, versions, mine, p); ok {
-		return b.post(k, first, mine, p)
+		return b.postAgreed(k, first, mine, b.agreedPurpose(k, first, p))
 	}
 	if !waiting {
+		if line.Of == (Whole{}) {
+			b.joinImport(b.importing, k)
+		}
 		if b.account.Waiting++; b.account.Waiting > MaxWaiting {
 			return reason.New("bank/many-waiting", MaxWaiting)
 		}
@@ -145,12 +159,18 @@ func (b *booking) checkSigner(discard, waiting bool) error {
 // findAgreeing returns a version that equals the author's, by someone who forms a pair with them.
 func (b *booking) findAgreeing(k Key, versions []Version, mine Version, p Purpose) (Version, bool) {
 	for _, v := range versions {
-		same := v.Other == mine.Other && v.Payout == mine.Payout && b.SignedPurpose(k, v.By).Equal(p)
+		same := v.Other == mine.Other && v.Payout == mine.Payout && b.SignedPurpose(k, v.By).Agrees(b.people, p)
 		if same && b.signers.Pair(v.By, b.by) {
 			return v, true
 		}
 	}
 	return Version{}, false
+}
+
+// agreedPurpose returns the second signer's purpose. Unless it has a document, it gets the first signer's.
+func (b *booking) agreedPurpose(k Key, first Version, p Purpose) Purpose {
+	p.Document = cmp.Or(p.Document, b.SignedPurpose(k, first.By).Document)
+	return p
 }
 
 // addVersion returns a copy of versions with the author's, and without those that it replaces.
@@ -206,24 +226,45 @@ func checkDay(day Day) error {
 }
 
 // CheckOther returns an error unless other can be the counter-account of a line with this amount.
-// Money that leaves the bank is never taken from a person directly: they request a payout.
+// Before [member.BooksInAnyOrder], money that leaves the bank reaches a person only through their request for a
+// payout, and another bank account or cash box only through suspense.
 func CheckOther(people *member.State, l *ledger.State, unit string, amount int64, other record.ID) error {
+	anyOrder := people.Has(member.BooksInAnyOrder)
 	if people.Members.Has(other) {
-		if amount < 0 {
+		if amount < 0 && !anyOrder {
 			return reason.New("bank/debits-person", other)
 		}
 		return nil
 	}
-	if o, _ := l.Owners.Get(other); l.TakesEntries(people, other) && (o.Unit == "" || o.Unit == unit) {
+	o, _ := l.Owners.Get(other)
+	own := anyOrder && (o.Kind == ledger.OwnerBank || o.Kind == ledger.OwnerCash)
+	if (own || l.TakesEntries(people, other)) && (o.Unit == "" || o.Unit == unit) {
 		return nil
 	}
 	return reason.New("bank/counter-account", other)
+}
+
+// postAgreed is like post, but leaves a payout in suspense while it waits for an answer.
+func (b *booking) postAgreed(k Key, first, second Version, p Purpose) error {
+	c, asks := b.payoutToAsk(k, first, second, p)
+	if !asks {
+		return b.post(k, first, second, p)
+	}
+	first.Other, second.Other = c.WasOther, c.WasOther
+	if err := b.post(k, first, second, p); err != nil {
+		return err
+	}
+	b.ask(b.start(c))
+	return nil
 }
 
 // post books a line on which two signers agree. An opening balance of zero only removes the one before it.
 func (b *booking) post(k Key, first, second Version, p Purpose) error {
 	b.stopWaiting(k)
 	if err := b.makeRoom(k); err != nil || k.Amount == 0 {
+		return err
+	}
+	if err := b.makeRoomForPart(k); err != nil {
 		return err
 	}
 	if err := b.move(k, k.derived().Label, k.Account, second.Other, p); err != nil {

@@ -20,7 +20,7 @@ type LapseBody struct {
 // the signers cannot repeat one until the member misses it.
 func (x act) ask(c Correction) {
 	c.Status, c.Asked, c.AskedAt = StatusAsking, x.record.ID, x.record.Time
-	if l, _ := x.LineOf(c.Change.Target); x.postingOf(l.Key).Objected {
+	if l, isLine := x.LineOf(c.Change.Target); x.postingOf(l.Key).Objected || !isLine && x.objected.Has(c.Change.Target) {
 		c.Status = StatusObjected
 	}
 	x.Corrections.Put(c.ID, c)
@@ -31,22 +31,31 @@ func (x act) consent(b AnswerBody) error {
 	switch {
 	case c.Status != StatusAsking && (c.Status != StatusObjected || !b.Agree):
 		return reason.New("entry/not-asking")
-	case c.Debtor != x.by:
+	case !c.MayAnswer(x.people, x.by):
 		return reason.New("entry/not-debtor", c.Debtor)
 	case b.Agree:
 		return x.carryOut(c)
 	}
-	l, _ := x.LineOf(c.Change.Target)
-	p := x.postingOf(l.Key)
-	p.Objected, c.Status = true, StatusObjected
-	x.postings.Put(l.Key, p)
+	if x.by != c.Debtor { // a third signer only declines to sign, and the money stays where it is
+		x.end(c, StatusDiscarded)
+		return nil
+	}
+	if l, isLine := x.LineOf(c.Change.Target); isLine {
+		p := x.postingOf(l.Key)
+		p.Objected = true
+		x.postings.Put(l.Key, p)
+	} else if x.people.Has(member.BooksInAnyOrder) {
+		x.objected.Put(c.Change.Target, true)
+	}
+	c.Status = StatusObjected
 	x.Corrections.Put(c.ID, c)
 	return nil
 }
 
 // Notice returns the debtor's time to object. Its witness neither signed c nor gains from it.
 func (c Correction) Notice(people *member.State) member.Notice {
-	return member.Notice{Running: c.Status == StatusAsking, Closers: c.Closers, Interested: func(id record.ID) bool {
+	running := c.Status == StatusAsking && !c.NeedsThird(people)
+	return member.Notice{Running: running, Closers: c.Closers, Interested: func(id record.ID) bool {
 		return id == c.By || id == c.Second || !people.Independent(id, c.Change.Other) && id != c.Debtor
 	}}
 }

@@ -16,7 +16,7 @@ import (
 // states all that the target should say from now on.
 type CorrectBody struct {
 	_       struct{}  `cbor:",toarray"`
-	Target  record.ID `field:"1"` // a line's [State.PaymentOf], a payment that is [Categorizable], or an [Entry]
+	Target  record.ID `field:"1"` // a line's [State.PaymentOf], a [Categorizable] payment, an [Entry] or an [Import]
 	Reverse bool      `field:"2"`
 	Other   record.ID `field:"3"` // for a line; see [Version]
 	Payout  record.ID `field:"4"` // likewise
@@ -81,7 +81,7 @@ func (s *State) historyKey(target record.ID) record.ID {
 func Categorizable(people *member.State, l *ledger.State, p ledger.Payment) bool {
 	label, _ := l.Labels.Get(p.ID)
 	return p.Status == ledger.StatusAccepted && !p.Asked && l.IsFund(people, p.From) != l.IsFund(people, p.To) &&
-		slices.Contains([]string{"", "expense/payment", "journal/leg", "books/adjust"}, label)
+		slices.Contains([]string{"", labelExpense, "journal/leg", "books/adjust"}, label)
 }
 
 func (x act) correct(b CorrectBody) error {
@@ -93,10 +93,18 @@ func (x act) correct(b CorrectBody) error {
 		return err
 	}
 	x.dropCorrection(b.Target)
-	x.Corrections.Put(c.ID, c)
-	x.open.Put(b.Target, c.ID)
-	x.corrected.Put(table.Link{Under: x.historyKey(b.Target), Rank: int64(x.people.Acts), ID: c.ID}, true)
+	if x.start(c); !x.hasPosted(b.Target) { // a treasurer can discard waiting lines alone
+		return x.carryOut(c)
+	}
 	return nil
+}
+
+// start stores c as the open correction of its target, and returns it.
+func (x act) start(c Correction) Correction {
+	x.Corrections.Put(c.ID, c)
+	x.open.Put(c.Change.Target, c.ID)
+	x.corrected.Put(table.Link{Under: x.historyKey(c.Change.Target), Rank: int64(x.people.Acts), ID: c.ID}, true)
+	return c
 }
 
 func (x act) reviewCorrection(c Correction, agree bool) error {
@@ -115,7 +123,7 @@ func (x act) reviewCorrection(c Correction, agree bool) error {
 	if _, err := x.plan(&c); err != nil {
 		return err
 	}
-	if c.Debtor == (record.ID{}) || c.Debtor == c.By || c.Debtor == c.Second {
+	if !x.needsAnswer(c) {
 		return x.carryOut(c)
 	}
 	x.ask(c)
@@ -163,12 +171,17 @@ func (x act) plan(c *Correction) (book func() error, err error) {
 	if e, ok := x.Entries.Get(b.Target); ok {
 		return x.planEntry(c, e)
 	}
-	p, _ := x.ledger.Payments.Get(b.Target)
+	p, isPayment := x.ledger.Payments.Get(b.Target)
+	if imported, ok := x.findImport(b.Target); ok && !isPayment {
+		return x.planImport(c, imported)
+	}
 	booked, _ := x.Bookings.Get(p.ID)
 	c.Was = Purpose{Split: booked.Split, Document: booked.Document}
 	switch {
 	case booked.Cancelled() || !Categorizable(x.people, x.ledger, p):
 		return nil, reason.New("entry/not-correctable")
+	case b.Reverse && Reversible(x.people, x.ledger, p.ID):
+		return x.planClaimReversal(c, p)
 	case b.Reverse || forLine:
 		return nil, reason.New("entry/category-only")
 	case x.env.Final(p.ID):
@@ -218,23 +231,34 @@ func (x act) planLine(c *Correction, l Line) (func() error, error) {
 		}
 		return func() error { b.describe(l.Key, to.Purpose, c.By); return nil }, nil
 	}
+	signed := func(by record.ID) Version { return Version{By: by, Other: to.Other, Payout: to.Payout} }
+	if c.Debtor = x.debtorOf(l, to); c.IsPayout() && l.Unidentified(SuspenseID(x.people.Coop)) {
+		return func() error { return b.reassign(l.Key, signed(c.By), signed(c.Second), to.Purpose) }, nil
+	}
 	if err := cmp.Or(x.checkCorrectable(l.Key), x.checkDisinterested(*c)); err != nil {
 		return nil, err
 	}
-	if l.Amount > 0 && x.people.Members.Has(was.Other) {
-		c.Debtor = was.Other
-	} else if to.Purpose.Returns != (record.ID{}) {
-		c.Debtor = to.Other
-	}
 	return func() error {
 		err := b.unpost(l)
-		if err == nil && !to.Reverse {
-			signed := func(by record.ID) Version { return Version{By: by, Other: to.Other, Payout: to.Payout} }
+		if imported, _ := x.ImportOf(l.Key); err == nil && to.Reverse {
+			err = b.restoreOpening(*c, imported)
+		} else if err == nil {
 			err = b.post(l.Key, signed(c.By), signed(c.Second), to.Purpose)
 		}
 		b.finish()
 		return err
 	}, nil
+}
+
+// debtorOf returns the person whom a correction that moves the money of the line l debits, or zero.
+func (x act) debtorOf(l Line, to CorrectBody) record.ID {
+	switch was := l.Versions[0].Other; {
+	case l.Amount > 0 && x.people.Members.Has(was):
+		return was
+	case to.Purpose.Returns != record.ID{} || x.paysPerson(l.Key, to.Other, to.Purpose):
+		return to.Other
+	}
+	return record.ID{}
 }
 
 // movesMoney reports whether the correction of a line needs other payments than those of the version was.
@@ -285,16 +309,23 @@ func (x act) checkUntouched(payments []record.ID) error {
 
 // Beneficiaries returns the accounts that gain from moving the money of the line that c corrects: its new side,
 // or whoever the line has debited. None of them may sign c.
-func (s *State) Beneficiaries(l *ledger.State, c Correction) []record.ID {
-	x := act{State: s, ledger: l}
-	line, ok := s.LineOf(c.Change.Target)
-	if !ok || !x.movesMoney(c, line.Versions[0]) {
-		return nil
+func (s *State) Beneficiaries(l *ledger.State, c Correction) (all []record.ID) {
+	x, to := act{State: s, ledger: l}, c.Change
+	addDebited := func(line Line, other record.ID) {
+		if payout, _ := x.payoutPaidBy(line); line.Posted && line.Amount < 0 {
+			all = append(all, other, payout.Member)
+		}
 	}
-	all := []record.ID{c.Change.Other}
-	if line.Amount < 0 {
-		payout, _ := x.payoutPaidBy(line)
-		all = append(all, c.WasOther, payout.Member)
+	if line, ok := s.LineOf(to.Target); ok && x.movesMoney(c, line.Versions[0]) {
+		if line.Amount > 0 || to.Purpose.Returns != (record.ID{}) || to.Purpose.ForSale() {
+			all = append(all, to.Other) // otherwise a person there is paid out, and so debited
+		}
+		addDebited(line, c.WasOther)
+	} else if _, ok := s.findImport(to.Target); ok {
+		for line := range s.ImportedLines(to.Target) {
+			addDebited(line, line.Versions[0].Other)
+		}
+		all = record.SortIDs(all)
 	}
 	return slices.DeleteFunc(all, func(id record.ID) bool { return id == record.ID{} })
 }

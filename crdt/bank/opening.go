@@ -66,9 +66,36 @@ func (b *booking) makeRoom(k Key) error {
 		return nil
 	}
 	old, _ := b.Opening(k.Account)
+	b.noteReplaced(k, old)
 	b.dropCorrection(b.PaymentOf(old))
 	l, _ := b.Line(old)
 	return b.unpost(l)
+}
+
+// Open makes an account hold k.Amount at the end of k.Day, as the effect of a decision. Unless its lines give that
+// balance already, it posts k as the opening balance, which then has no signers.
+func (s *State) Open(env Env, k Key, unit string, time int64) error {
+	x := act{State: s, env: env, people: env.People, ledger: env.Ledger, by: env.People.Coop, record: &record.Record{}}
+	x.record.Time = time
+	account, _ := s.Accounts.Get(k.Account)
+	b := x.bookingFor(account)
+	if b.unit != unit {
+		return reason.New("books/other-unit", k.Account, b.unit)
+	}
+	held := s.Held(env.Ledger, k.Account, k.Day)
+	if held == k.Amount {
+		return nil
+	}
+	if !s.Admits(env.People, account, k) {
+		return reason.New("opening/bank-differs", k.Account, reason.Amount{N: held, Unit: unit}, k.Day.String())
+	}
+	if err := b.checkAdmitted(k); err != nil {
+		return err
+	}
+	b.joinImport(record.ID{}, k)
+	err := b.post(k, Version{Other: b.by}, Version{Other: b.by}, Purpose{})
+	b.finish()
+	return err
 }
 
 // recheck sets the reconciled day to the latest one whose agreed balance the posted lines still give. An earlier

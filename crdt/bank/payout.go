@@ -40,7 +40,11 @@ func (s *State) RequestPayout(people *member.State, l *ledger.State, by member.M
 	if err := people.DecodeBody(r, &b); err != nil {
 		return err
 	}
-	free := Withdrawable(l, ledger.AccountKey{Unit: b.Unit, Owner: by.ID})
+	own := ledger.AccountKey{Unit: b.Unit, Owner: by.ID}
+	free := Withdrawable(l, own)
+	if people.Has(member.BooksInAnyOrder) {
+		free = max(0, free-s.AskedOf(l, own))
+	}
 	switch {
 	case !s.Holds(l, b.Unit):
 		return reason.New("bank/no-account-in", b.Unit)

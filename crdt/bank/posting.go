@@ -110,6 +110,9 @@ type leg struct {
 // legs returns the payments that take the amount of the line k from source to its counter-account.
 func (b *booking) legs(k Key, label string, source, other record.ID, p Purpose) []leg {
 	topUp, returned := b.LineOf(p.Returns)
+	if b.Accounts.Has(other) { // the other account has a line of its own, and the money is in transit between them
+		other = SuspenseID(b.people.Coop)
+	}
 	switch fee := -k.Amount - topUp.Amount; {
 	case returned && fee > 0:
 		return []leg{

@@ -5,6 +5,7 @@ import (
 
 	"coop/crdt/category"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 )
@@ -26,6 +27,14 @@ type Purpose struct {
 func (p Purpose) Equal(o Purpose) bool {
 	return slices.Equal(p.Split, o.Split) && p.Document == o.Document && p.Shares == o.Shares &&
 		p.Returns == o.Returns && p.Sale == o.Sale
+}
+
+// Agrees reports whether two signers with p and o agree. With [member.BooksInAnyOrder], their documents may differ.
+func (p Purpose) Agrees(people *member.State, o Purpose) bool {
+	if people.Has(member.BooksInAnyOrder) {
+		p.Document = o.Document
+	}
+	return p.Equal(o)
 }
 
 // Add appends a line with its purpose. A body whose lines have none is valid under all rules.
@@ -96,6 +105,9 @@ func (b *booking) checkPurpose(k Key, other record.ID, p Purpose) error {
 		if err := b.env.Register.CheckPaid(p.Shares, other, reason.Amount{N: k.Amount, Unit: b.unit}); err != nil {
 			return err
 		}
+	}
+	if other == k.Account {
+		return reason.New("bank/counter-account", other)
 	}
 	if p.Returns == (record.ID{}) {
 		return CheckOther(b.people, b.ledger, b.unit, k.Amount, other)

@@ -54,12 +54,25 @@ func (b *booking) signReassignment(k Key, mine Version, p Purpose) error {
 		b.Reassigning.Put(k, b.addVersion(k, versions, mine, p))
 		return nil
 	}
+	p = b.agreedPurpose(k, first, p)
+	b.dropCorrection(b.PaymentOf(k))
+	if c, asks := b.payoutToAsk(k, first, mine, p); asks {
+		b.Reassigning.Delete(k)
+		b.proposed.Delete(k)
+		b.ask(b.start(c))
+		return nil
+	}
+	return b.reassign(k, first, mine, p)
+}
+
+// reassign moves an unidentified line to the counter-account on which two signers agree.
+func (b *booking) reassign(k Key, first, mine Version, p Purpose) error {
+	suspense := SuspenseID(b.people.Coop)
 	b.Reassigning.Delete(k)
 	b.proposed.Delete(k)
-	b.dropCorrection(b.PaymentOf(k))
 	b.Posted.Put(k, []Version{first, mine})
 	b.people.NoteApproval(mine.Other, first.By, mine.By)
-	if mine.Other == suspense { // the payout's amount is there already
+	if mine.Other == suspense || b.Accounts.Has(mine.Other) { // the amount is where it belongs already
 		b.closePayout(mine.Payout)
 	} else if err := b.move(k, LabelReassigned, suspense, mine.Other, p); err != nil {
 		return err

@@ -4,7 +4,9 @@ import (
 	"cmp"
 
 	"coop/crdt/ledger"
+	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/text"
 )
 
 // The limits of a [BalancesBody]. The longest one fits a proposal's record.
@@ -61,20 +63,63 @@ func (e Env) CarryOver(b BalancesBody) error {
 			continue
 		}
 		d := ledger.Derived{
-			Cause: e.Act, Label: LabelOpening, Party: party, From: e.People.Coop, To: o.Account, Unit: b.Unit,
-			Amount: o.Amount, Note: b.Source + " #" + o.Key, Overdraw: true,
+			Label: LabelOpening, Party: party, To: o.Account, Unit: b.Unit, Amount: o.Amount,
+			Note: b.Source + " #" + o.Key,
 		}
-		if o.Amount < 0 {
-			d.From, d.To, d.Amount = d.To, d.From, -o.Amount
-		}
-		d.By = d.From
 		if err := e.checkAdjustable(o.Account, b.Unit); err != nil {
 			return err
 		}
-		if err := e.post(d); err != nil {
+		if err := e.postSigned(e.People.Coop, d); err != nil {
 			return err
 		}
-		e.Books.carried.Put(party, ledger.DerivedID(d.Cause, d.Label, party))
+		e.Books.carried.Put(party, ledger.DerivedID(e.Act, d.Label, party))
 	}
 	return nil
+}
+
+// BringIn posts a change of the opening balance of d.To, which may be negative. The treasury is the other side.
+func (e Env) BringIn(d ledger.Derived) error {
+	if err := e.checkAdjustable(d.To, d.Unit); err != nil {
+		return err
+	}
+	if d.To == e.People.Coop || e.Ledger.KindOf(d.To) == ledger.OwnerSuspense {
+		return reason.New("opening/account", d.To)
+	}
+	d.Label = LabelOpening
+	return e.postSigned(e.People.Coop, d)
+}
+
+// BringInShares is like [Env.BringIn], for a change of d.Amount in the shares that d.To held when the books began.
+func (e Env) BringInShares(code ShareCode, d ledger.Derived) error {
+	c, err := e.class(ShareCode(text.Begin(string(code), MaxKeyLen)))
+	holder, m := d.To, Movement{Kind: MovementPurchase, Change: d.Amount}
+	switch {
+	case err != nil || m.Change == 0:
+		return err
+	case m.Change > 0:
+		err = cmp.Or(e.checkOwner(holder), checkRange(m.Change, 1, c.maxCount()))
+	default:
+		m.Kind, err = MovementCorrection, e.checkFree(code, holder, -m.Change)
+	}
+	d.Amount *= c.Price
+	if err := cmp.Or(err, e.checkHolds(c.Capital, d.Unit)); err != nil {
+		return err
+	}
+	if err := e.BringIn(d); err != nil {
+		return err
+	}
+	if d.Label, d.To = LabelSharePurchase, c.Capital; m.Change < 0 {
+		d.Label = LabelShareReversal
+	}
+	e.move(code, holder, m)
+	return e.postSigned(holder, d)
+}
+
+// postSigned posts a payment that the current decision orders. If its amount is negative, it goes the other way.
+func (e Env) postSigned(from record.ID, d ledger.Derived) error {
+	if d.Cause, d.From, d.Overdraw = e.Act, from, true; d.Amount < 0 {
+		d.From, d.To, d.Amount = d.To, d.From, -d.Amount
+	}
+	d.By = d.From
+	return e.post(d)
 }

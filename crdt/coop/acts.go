@@ -126,6 +126,8 @@ var additions = []struct {
 	{feature: member.OrderSeries, tables: func(a *Acts) []table.Any {
 		return slices.Concat(a.Orders.SeriesTables(), a.Sales.BillTables())
 	}},
+	{feature: member.BooksInAnyOrder, tables: func(a *Acts) []table.Any { return a.Bank.AnyOrderTables() }},
+	{feature: member.KeptYears, tables: func(a *Acts) []table.Any { return a.Years.KeptTables() }},
 }
 
 // subjectTables returns the added tables that belong to no part.

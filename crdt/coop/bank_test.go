@@ -137,7 +137,7 @@ func TestConcurrentBankImportsPostOnce(t *testing.T) {
 }
 
 func TestBankLinesNeedValidCounterAccounts(t *testing.T) {
-	b := newBankWorld(t)
+	b := newBankWorldIn(t, 3)
 	b.book(b.ana, "bank/debits-person", bankLine(100, -1, b.chi.id()))
 	b.book(b.ana, "bank/counter-account", bankLine(100, 1, b.account))
 	b.book(b.ana, "bank/counter-account", bankLine(100, 1, record.ID{1}))
@@ -203,7 +203,7 @@ func TestBankReassignsUnidentifiedLinesOnce(t *testing.T) {
 		l.Reassign = true
 		return l
 	}
-	b.book(b.ana, "bank/debits-person", reassign(-5, b.chi.id()))
+	b.book(b.ana, "bank/counter-account", reassign(-5, b.account))
 	b.book(b.ana, "bank/in-suspense", reassign(60, b.suspense))
 	b.book(b.ana, "", reassign(60, b.chi.id()), reassign(60, b.chi.id()))
 	b.book(b.bo, "", reassign(60, record.ID{}))

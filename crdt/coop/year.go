@@ -25,6 +25,9 @@ func (yearRules) adopt(s *step, from int64) {
 	if !member.FinancialYears.In(from) {
 		s.YearEnv().Upgrade()
 	}
+	if !member.KeptYears.In(from) && s.People.Has(member.KeptYears) {
+		s.YearEnv().KeepCharts()
+	}
 }
 
 func (yearRules) superseded() []string { return []string{"year/final", "year/not-signed"} }
@@ -33,6 +36,7 @@ func (yearRules) superseded() []string { return []string{"year/final", "year/not
 func (a *Acts) YearEnv() year.Env {
 	return year.Env{
 		People: a.People, Ledger: a.Ledger, Bank: &a.Bank, Books: &a.Books, Orders: &a.Orders, Years: &a.Years,
+		Categories: &a.Categories,
 	}
 }
 

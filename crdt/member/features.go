@@ -68,6 +68,9 @@ const (
 	CustomerBaskets    Feature = "customer-baskets"    // a customer's order is a basket, and a sale is always recorded
 	OrderSeries        Feature = "order-series"        // a series runs automatically, and articles keep their identity
 	TurnoverOfHelpers  Feature = "turnover-of-helpers" // settled baskets and refunds free a helper's total
+	BooksInAnyOrder    Feature = "books-in-any-order"  // a line can pay anyone or several things, and imports can be undone
+	KeptYears          Feature = "kept-years"          // an audited year keeps its figures and names
+	OpeningSheet       Feature = "opening-sheet"       // one decision states the opening balance sheet
 )
 
 // features has the version of the rules that introduced each feature.
@@ -84,6 +87,7 @@ var features = map[Feature]int64{
 
 	BoundConsents: 4, IndependentSigners: 4, ConfirmedLinks: 4, TwoWayCosts: 4, LastVoter: 4, KeptBylaws: 4,
 	ExpiringData: 4, FairMeetings: 4, CustomerBaskets: 4, OrderSeries: 4, TurnoverOfHelpers: 4,
+	BooksInAnyOrder: 4, KeptYears: 4, OpeningSheet: 4,
 }
 
 // Since returns the version of the rules that introduced f. It panics if f is unknown.

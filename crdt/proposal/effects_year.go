@@ -10,8 +10,11 @@ import (
 // EffectAccounts adopts the accounts of a financial year. Its body is a [year.AdoptBody].
 const EffectAccounts = "accounts"
 
+// EffectOpening states the opening balance sheet. Its body is a [year.OpeningBody].
+const EffectOpening = "opening"
+
 // yearEffects are the effects that concern financial years.
-var yearEffects = map[string]effectSpec{EffectAccounts: accountsEffect()}
+var yearEffects = map[string]effectSpec{EffectAccounts: accountsEffect(), EffectOpening: openingEffect()}
 
 func accountsEffect() effectSpec {
 	spec := withBody(effectSpec{
@@ -22,5 +25,22 @@ func accountsEffect() effectSpec {
 		},
 	}, year.AdoptBody.Check)
 	spec.since = member.FinancialYears.Since()
+	return spec
+}
+
+func openingEffect() effectSpec {
+	spec := withBody(effectSpec{
+		rule: Governance,
+		apply: func(on Subjects, p Proposal, e Effect) error {
+			env := on.Years
+			env.Time = on.Time
+			return env.Open(p.ID, BodyOf[year.OpeningBody](e))
+		},
+		describe: func(_ *ledger.State, e Effect) *reason.Reason {
+			b := BodyOf[year.OpeningBody](e)
+			return reason.New("does/opening", b.Day.String(), len(b.Items))
+		},
+	}, year.OpeningBody.Check)
+	spec.since = member.OpeningSheet.Since()
 	return spec
 }

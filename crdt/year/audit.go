@@ -24,6 +24,8 @@ type SignBody struct {
 	Until  books.Month `field:"2"`
 	Digest record.ID   `field:"3"` // the [Env.Digest] that the auditor checked, or zero to withdraw
 	Note   string      `field:"4"`
+	// Lacks lists the kinds of gaps that the auditor was shown, separated by spaces.
+	Lacks string `field:"5,since=4"`
 }
 
 // Year returns the year that b names.
@@ -158,6 +160,9 @@ func (e Env) Sign(by member.Member, r *record.Record) error {
 	}
 	if b.Digest != e.Digest(k.Year) {
 		return reason.New("year/changed", k.Year.Name())
+	}
+	if err := e.keep(k, b.Lacks); err != nil {
+		return err
 	}
 	e.Years.signatures.Put(k, Signature{Auditor: by.ID, Record: r.ID, Digest: b.Digest, Time: r.Time, Note: b.Note})
 	e.Years.cancelled.Delete(k)

@@ -7,6 +7,7 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/books"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/record"
 )
 
@@ -14,7 +15,7 @@ import (
 type Date struct {
 	_      struct{} `cbor:",toarray"`
 	Day    bank.Day // its accounting day
-	Counts bank.Day // Day, or the first day of the open year if Day was in a final year when it was posted
+	Counts bank.Day // Day, or the first open day if the year of Day was closed to it
 }
 
 // Late reports whether the payment belongs to an earlier year than the one that it counts in.
@@ -66,6 +67,9 @@ func (e Env) accountingDay(c *ledger.Change, b bank.Booking, in period) (day ban
 	}
 	recorded := dayAt(cmp.Or(c.Time, e.Time))
 	day = min(max(recorded, in.first), in.last)
+	if c.Label == books.LabelAdjustment && e.People.Has(member.KeptYears) {
+		b.Reverses, _ = e.Books.Corrections.Get(c.Payment.ID)
+	}
 	if b.Reverses != (record.ID{}) {
 		reversed, _ := e.Ledger.Payments.Get(b.Reverses)
 		day = e.DateOf(reversed).Day

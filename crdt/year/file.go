@@ -40,7 +40,7 @@ func (e Env) File() {
 	if !e.Ledger.HasChanges() {
 		return
 	}
-	in, final := e.currentPeriod(), e.Years.FinalThrough()
+	in := e.currentPeriod()
 	e.Ledger.DateChanges(func(c *ledger.Change) int64 {
 		if !c.Posted {
 			e.refile(c.Payment)
@@ -51,7 +51,7 @@ func (e Env) File() {
 			b, _ = e.Bank.Bookings.Get(c.Payment.ID)
 		}
 		day, fixed := e.accountingDay(c, b, in)
-		e.fileNew(c, e.filingFor(b, Date{Day: day, Counts: max(day, final+1)}))
+		e.fileNew(c, e.filingFor(b, Date{Day: day, Counts: max(day, e.firstOpenDay(c, b, day))}))
 		if day < in.first || day > in.last {
 			addTo(e.Years.strays, strayKey{Period: in.number, Month: MonthOf(day)}, 1)
 		}

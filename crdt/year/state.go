@@ -12,6 +12,7 @@ package year
 import (
 	"coop/crdt/bank"
 	"coop/crdt/books"
+	"coop/crdt/category"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/order"
@@ -31,6 +32,8 @@ type State struct {
 	flows      table.Table[Flow, Total]
 	strays     table.Table[strayKey, int64]     // numbers of payments; see [State.Strays]
 	deliveries table.Table[record.ID, bank.Day] // by order, the day of its first delivery record
+
+	kept
 }
 
 // Tables lists the state's tables, so that package coop can create, clone and serialize it.
@@ -51,6 +54,8 @@ type Env struct {
 	Books  *books.State
 	Orders *order.State
 	Years  *State
+
+	Categories *category.State // needed only with [member.KeptYears]
 
 	Act  record.ID // the record that is being applied; zero for a query
 	Time int64     // Unix milliseconds of the record that is being applied

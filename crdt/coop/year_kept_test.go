@@ -1,0 +1,104 @@
+package coop_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"coop/crdt/bank"
+	"coop/crdt/books"
+	"coop/crdt/category"
+	"coop/crdt/fund"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/year"
+)
+
+func TestOnlyTwoSignersReopenAnAuditedYear(t *testing.T) {
+	m, rent := auditedMill(t)
+	m.bookOn("2028-01-02", 900)
+	claim := m.do(m.cy, fund.KindClaim, fund.ClaimBody{Unit: "euro", Amount: 40, Text: "Paint",
+		Purpose: fund.Purpose{Day: calendarDay("2027-12-04")}})
+	m.do(m.ana, fund.KindClaimAnswer, fund.AnswerBody{ID: claim, Yes: true})
+	m.do(m.bo, fund.KindClaimAnswer, fund.AnswerBody{ID: claim, Yes: true})
+	m.countsOn(ledger.DerivedID(claim, fund.LabelExpense, m.cy.id()), "2028-01-01")
+	equal(t, "status after a claim", m.years().Status(year2027), year.Audited)
+
+	m.signTwice(bank.KindCorrect, bank.CorrectBody{Target: rent, Reverse: true})
+	equal(t, "status after a correction", m.years().Status(year2027), year.Open)
+}
+
+func TestAuditOfAYearInProgressDefersNothing(t *testing.T) {
+	m, _ := auditedMill(t)
+	m.do(m.dee, year.KindSign, m.signing(year2028))
+	m.bookOn("2028-01-02", 900)
+	m.do(m.dee, year.KindSign, m.signing(year2028))
+	claim := m.do(m.cy, fund.KindClaim, fund.ClaimBody{Unit: "euro", Amount: 40, Text: "Paint",
+		Purpose: fund.Purpose{Day: calendarDay("2028-01-04")}})
+	m.do(m.ana, fund.KindClaimAnswer, fund.AnswerBody{ID: claim, Yes: true})
+	m.do(m.bo, fund.KindClaimAnswer, fund.AnswerBody{ID: claim, Yes: true})
+	m.countsOn(ledger.DerivedID(claim, fund.LabelExpense, m.cy.id()), "2028-01-04")
+}
+
+func TestAdjustmentTakesItsTargetsDay(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.setDay("2028-01-10")
+	rent := m.bookOn("2027-12-31", -300)
+	p := m.decided(proposal.NewEffect(proposal.EffectAdjust,
+		books.AdjustBody{From: m.cy.id(), To: m.id, Unit: "euro", Amount: 300, Corrects: rent}))
+	m.countsOn(ledger.DerivedID(p.ID, books.LabelAdjustment, ledger.PartyOf(0)), "2027-12-31")
+}
+
+func TestSignedYearKeepsItsNamesAndReservations(t *testing.T) {
+	m, _ := auditedMill(t)
+	sign := m.signing(year2027)
+	sign.Lacks = "reconcile category"
+	m.do(m.dee, year.KindSign, sign)
+	m.do(m.ana, category.KindPut, category.Category{Code: category.Rent, Kind: category.Spending, Name: "Training"})
+	m.decide(m.adopting(year2027))
+	isRent := func(c category.Category) bool { return c.Name == "Rent" }
+	for y, want := range map[year.Year]bool{m.years().Before(year2027): true, year2027: true, year2028: false} {
+		equal(t, "Rent in "+y.Name(), slices.ContainsFunc(m.years().Chart(y), isRent), want)
+	}
+	equal(t, "reservations", fmt.Sprint(m.years().Lacks(year2027, m.dee.id())), "[reconcile category]")
+}
+
+func TestOpeningSheetIsReplacedLineByLine(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.setDay("2028-01-10")
+	m.decide(proposal.NewEffect(proposal.EffectCapital, books.CapitalBody{Code: "basic", Unit: "euro", Price: 50}))
+	sheet := func(day string, items ...year.OpeningItem) proposal.Effect {
+		return proposal.NewEffect(proposal.EffectOpening, year.OpeningBody{Day: calendarDay(day), Unit: "euro", Items: items})
+	}
+	// till, Cy, treasury, Cy's shares, entries between categories
+	want := func(y year.Year, figures string) {
+		t.Helper()
+		balances, entries := m.years().Balances("euro", y.Until), int64(0)
+		for e := range m.years().Bank.PostedEntries() {
+			if e.Debit == "loans" {
+				e.Amount = -e.Amount
+			}
+			entries += e.Amount
+		}
+		held := m.years().Books.Holding("basic", m.cy.id()).Count
+		equal(t, y.Name(), fmt.Sprint(-balances[m.till], balances[m.cy.id()], balances[m.id], held, entries), figures)
+	}
+	m.decide(sheet("2027-12-31", year.OpeningItem{Account: m.till, Amount: 1000}, year.OpeningItem{Account: m.cy.id(), Amount: 70},
+		year.OpeningItem{Account: m.cy.id(), Class: "basic", Amount: 3}, year.OpeningItem{Category: "loans", Amount: 400}))
+	want(year2027, "1000 70 780 3 400")
+
+	m.decide(sheet("2027-12-31", year.OpeningItem{Account: m.till, Amount: 900},
+		year.OpeningItem{Account: m.cy.id(), Class: "basic", Amount: 2}, year.OpeningItem{Category: "loans", Amount: 300}))
+	want(year2027, "900 70 730 2 300")
+	m.decide(sheet("2028-01-01", year.OpeningItem{Account: m.cy.id(), Amount: -5}))
+	want(year2027, "900 0 800 2 300")
+	want(year2028, "900 -5 805 2 300")
+
+	m.bookOn("2028-01-02", -30)
+	m.effectFails(sheet("2028-01-03", year.OpeningItem{Account: m.till, Amount: 1}), "opening/bank-differs")
+	m.effectFails(sheet("2028-01-03", year.OpeningItem{Category: category.Rent, Amount: 1}), "opening/category")
+	m.appoint(m.dee, member.Auditor)
+	m.do(m.dee, year.KindSign, m.signing(year2027))
+	m.effectFails(sheet("2028-01-03", year.OpeningItem{Category: "loans", Amount: 1}), "opening/audited")
+}

@@ -1,0 +1,87 @@
+package year
+
+import (
+	"strings"
+
+	"coop/crdt/bank"
+	"coop/crdt/category"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/table"
+)
+
+// maxLacksLen limits [SignBody.Lacks], in bytes.
+const maxLacksLen = 200
+
+// kept holds the tables that [member.KeptYears] and [member.OpeningSheet] added.
+type kept struct {
+	charts table.Table[Year, []category.Category] // as they were when the year's first standing signature was given
+	lacks  table.Table[signatureKey, string]      // see [SignBody.Lacks]
+	opened table.Table[record.ID, opened]         // by [OpeningItem.key]
+}
+
+// KeptTables is like [State.Tables], for the tables that rules version 4 added.
+func (s *State) KeptTables() []table.Any { return []table.Any{&s.charts, &s.lacks, &s.opened} }
+
+// KeepCharts fixes the categories of the years that are signed when a co-op adopts [member.KeptYears].
+func (e Env) KeepCharts() {
+	for _, y := range e.Years.Signed() {
+		e.Years.charts.Put(y, e.Categories.All())
+	}
+}
+
+// keep stores what a signature is given with, before the signature itself.
+func (e Env) keep(k signatureKey, lacks string) error {
+	if !e.People.Has(member.KeptYears) {
+		return nil
+	}
+	if len(lacks) > maxLacksLen || strings.Trim(lacks, "abcdefghijklmnopqrstuvwxyz ") != "" {
+		return reason.New("year/lacks")
+	}
+	if e.Years.lacks.Put(k, lacks); len(e.Years.SignaturesOf(k.Year)) == 0 {
+		e.Years.charts.Put(k.Year, e.Categories.All())
+	}
+	return nil
+}
+
+// Lacks returns the kinds of gaps that a year had when an auditor last signed it.
+func (e Env) Lacks(y Year, auditor record.ID) []string {
+	if !e.People.Has(member.KeptYears) {
+		return nil
+	}
+	lacks, _ := e.Years.lacks.Get(signatureKey{Year: y, Auditor: auditor})
+	return strings.Fields(lacks)
+}
+
+// Chart returns the categories as they were when a year was signed, or nil if it has today's. A year that became final
+// with a later one has that year's.
+func (e Env) Chart(y Year) []category.Category {
+	if !e.People.Has(member.KeptYears) {
+		return nil
+	}
+	if len(e.Years.SignaturesOf(y)) == 0 {
+		if e.Status(y) != Final {
+			return nil
+		}
+		for y = range e.Years.adoptions.From(Year{Until: y.Until}) {
+			break
+		}
+	}
+	chart, _ := e.Years.charts.Get(y)
+	return chart
+}
+
+// firstOpenDay returns the first day on which a new payment can count. With [member.KeptYears], only what two signers
+// book at the bank reopens an audited year. An audit of a year that has not ended defers nothing.
+func (e Env) firstOpenDay(c *ledger.Change, b bank.Booking, day bank.Day) bank.Day {
+	first, today := e.Years.FinalThrough()+1, dayAt(e.Time)
+	if day >= today || b.Line != (bank.Key{}) || c.Label == bank.LabelReversal || !e.People.Has(member.KeptYears) {
+		return first
+	}
+	if audited := firstDayOf(e.Years.AuditedUntil(e.People)); audited <= today {
+		return max(first, audited)
+	}
+	return first
+}
