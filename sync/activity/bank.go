@@ -4,6 +4,7 @@ import (
 	"iter"
 
 	"coop/crdt/bank"
+	"coop/crdt/ledger"
 	"coop/crdt/member"
 )
 
@@ -60,7 +61,22 @@ func (a *Actor) bookAnything(account bank.Account) bank.BookBody {
 	unidentified, found := pick(a, where(a.Bank.PostedLines(account.ID), func(l bank.Line) bool {
 		return l.Unidentified(suspense)
 	}))
+	anyOrder := a.People.Has(member.BooksInAnyOrder)
+	if anyOrder && a.chance(2) {
+		b.Import = ledger.PartyOf(account.ID, a.Me.ID, a.IntN(3))
+	}
 	switch {
+	case anyOrder && found && unidentified.Magnitude() > 1 && a.chance(3):
+		first := unidentified.Amount / 2
+		for i, amount := range []int64{first, unidentified.Amount - first} {
+			part := unidentified.Part(i, amount).Signed(bank.Version{Other: oneOf(a, line.Other, suspense)})
+			part.Of = bank.Whole{Amount: unidentified.Amount, N: unidentified.N}
+			b.Add(part, bank.Purpose{})
+		}
+		return b
+	case anyOrder && a.chance(6):
+		other, _ := pick(a, values(a.Bank.Accounts.All()))
+		line.Other = oneOf(a, other.ID, suspense)
 	case requested && a.chance(2):
 		line.Amount, line.Other, line.Payout = -payout.Amount, suspense, payout.ID
 	case a.paySale(&b, line):

@@ -78,6 +78,14 @@ func (a *Actor) correctEntry() bank.CorrectBody {
 	if e, ok := pick(a, a.Bank.PostedEntries()); ok && a.chance(6) {
 		return bank.CorrectBody{Target: e.ID, Reverse: true}
 	}
+	if a.People.Has(member.BooksInAnyOrder) {
+		if x, ok := pick(a, values(a.Bank.Imports.All())); ok && a.chance(5) {
+			return bank.CorrectBody{Target: x.ID, Reverse: true}
+		}
+		if c, ok := pick(a, a.Funds.AllClaims()); ok && a.chance(5) {
+			return bank.CorrectBody{Target: c.Payment(), Reverse: true}
+		}
+	}
 	account, _ := pick(a, values(a.Bank.Accounts.All()))
 	lines := a.Bank.PostedLines(account.ID)
 	l, ok := pick(a, where(lines, func(l bank.Line) bool { return a.People.Members.Has(l.Versions[0].Other) }))

@@ -28,6 +28,7 @@ const (
 	faultInventedIncome = "a buyer raises a fund alone"
 	faultUninformedLink = "a link has one informed signer"
 	faultInstantVoter   = "two officers make a voter at once"
+	faultUnaskedDebit   = "two signers take money from a member who had no say"
 	faultUndecided      = "a vote or a role changes without a decision"
 )
 
@@ -127,6 +128,7 @@ func (j *judge) checkPowers(c change) {
 	}
 	for _, p := range c.payments() {
 		need, known := powerOver(c.label(p))
+		j.checkDebit(c, p)
 		switch {
 		case !known:
 			panic("the table of powers lacks the label " + c.label(p))
@@ -193,6 +195,38 @@ func (j *judge) checkPair(c change, account record.ID, signers []record.ID) {
 		j.report(faultInterested, "a %s pays %s", c.act.Kind, account.Short())
 	case len(independent) == 1 && c.before.People.ActsFor(independent[0], account):
 		j.approved[[2]record.ID{independent[0], account}] = true
+	}
+}
+
+// checkDebit demands that a payout or a reversal is signed by the person whom it debits, or follows their time to
+// object. For someone who cannot answer, it demands a third person unless the co-op has none.
+func (j *judge) checkDebit(c change, p ledger.Payment) {
+	payer, isPerson := c.before.People.Members.Get(p.From)
+	booked, _ := c.after.Bank.Bookings.Get(p.ID)
+	was, _ := c.before.Ledger.Payments.Get(booked.Reverses)
+	purpose, label := c.after.Bank.PurposeOf(booked.Line), c.label(p)
+	pays := (label == bank.LabelLine || label == bank.LabelReassigned) && purpose.Returns == record.ID{} && !purpose.ForSale()
+	takesBack := label == bank.LabelReversal && slices.Contains(
+		[]string{bank.LabelLine, bank.LabelReassigned, fund.LabelExpense}, c.label(was))
+	if !isPerson || !pays && !takesBack {
+		return
+	}
+	by, act, _ := c.author()
+	signers := append(lineSigners(c, p), by)
+	if act.Kind == bank.KindReview || act.Kind == bank.KindConsent {
+		x, _ := c.after.Bank.Corrections.Get(fields[bank.AnswerBody](act).ID)
+		signers = append(signers, x.By, x.Second)
+	}
+	signers = record.SortIDs(signers)
+	third := func(id record.ID) bool {
+		m, _ := c.before.People.Members.Get(id)
+		return !slices.Contains(signers, id) && !j.benefits(id, p.From) && !m.Holds(member.Auditor)
+	}
+	switch absent := payer.Gone() || payer.WithoutDevice(); {
+	case slices.Contains(signers, p.From), act.Kind == bank.KindLapse && !(pays && absent):
+	case pays && absent && (len(signers) > 2 || !slices.ContainsFunc(c.before.People.Voters(), third)):
+	default:
+		j.report(faultUnaskedDebit, "a %s debits %s", act.Kind, p.From.Short())
 	}
 }
 

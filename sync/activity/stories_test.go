@@ -111,7 +111,7 @@ var stories = [][]string{
 		books.KindShareBuy, shelf.KindTake, books.KindEnd, books.KindEnd, books.KindEnd, books.KindSign,
 		proposal.EffectAdjust, proposal.EffectDividend,
 	},
-	{year.KindSign, year.KindSign, proposal.EffectAccounts, bank.KindBook, bank.KindBook},
+	{proposal.EffectOpening, year.KindSign, year.KindSign, proposal.EffectAccounts, bank.KindBook, bank.KindBook},
 }
 
 // continueStory takes the next step of a story, sometimes after trying it in a way that the rules reject.

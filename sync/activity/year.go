@@ -7,8 +7,10 @@ import (
 	"time"
 
 	"coop/crdt/bank"
+	"coop/crdt/category"
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/record"
 	"coop/crdt/year"
 )
@@ -36,6 +38,17 @@ func (a *Actor) financialYear() year.Year {
 func adoptAccounts(a *Actor) any {
 	y := a.financialYear()
 	return year.AdoptBody{First: y.First, Until: y.Until, Digest: a.YearEnv().Digest(y)}
+}
+
+func openingSheet(a *Actor) any {
+	b := year.OpeningBody{Day: firstDay - 1 - bank.Day(a.IntN(2)), Unit: a.People.Units[0].Code}
+	b.Items = []year.OpeningItem{
+		{Account: a.somebodyWho(member.Member.Full).ID, Amount: a.signedAmount()}, {Category: category.Stock, Amount: a.amount()},
+	}
+	if a.Books.Classes.Has(shareCode) {
+		b.Items = append(b.Items, year.OpeningItem{Account: b.Items[0].Account, Class: shareCode, Amount: a.Int64N(3)})
+	}
+	return b
 }
 
 // checkYears checks that the monthly totals add up to the payments as they are booked, and that the signatures that
