@@ -102,32 +102,29 @@ func (d *Desk) paySupplierTasks() (list TaskList) {
 	return list
 }
 
-// assignBankTasks has a task for each account with an unidentified line among its latest. There is none while such
-// lines cancel out, as they do when cash is banked.
+// assignBankTasks has a task for each account with an unidentified line among its latest, and for each that lacks its
+// side of a transfer.
 func (d *Desk) assignBankTasks() (list TaskList) {
-	if !d.Me.Holds(member.Treasurer) {
+	inSuspense := func(a BankAccount) bool { return unidentifiedMoney(d.State, a.Unit) != 0 }
+	if !d.Me.Holds(member.Treasurer) || !slices.ContainsFunc(BankAccounts(d.State), inSuspense) {
 		return list
 	}
-	for _, a := range BankAccounts(d.State) {
-		sum := reason.Amount{N: unidentifiedMoney(d.State, a.Unit), Unit: a.Unit}
-		if sum.N != 0 && d.hasUnidentifiedLine(a.ID) {
-			list.add(Task{
-				What: reason.New("task/assign-bank", a.ID), About: a.ID,
-				Dismiss: dismissKey(TaskAssignBank, a.ID, sum.N),
-			})
+	asked := map[record.ID]bool{}
+	for _, l := range slices.Backward(looseLines(d.State, maxTaskScan)) {
+		account, _ := d.State.Ledger.Owners.Get(l.Account)
+		task := Task{What: reason.New("task/assign-bank", l.Account), About: l.Account,
+			Dismiss: dismissKey(TaskAssignBank, l.Account, unidentifiedMoney(d.State, account.Unit))}
+		if l.isTransfer() {
+			sum := reason.Amount{N: l.Magnitude(), Unit: account.Unit}
+			task.What, task.About = reason.New("task/other-side", l.to, sum, l.Day.String()), l.to
+			task.Dismiss = dismissKey(TaskAssignBank, l.Payment())
+		}
+		if l.Posted && !asked[task.About] && !isChanging(d.State, l.Key) {
+			asked[task.About] = true
+			list.add(task)
 		}
 	}
 	return list
-}
-
-func (d *Desk) hasUnidentifiedLine(account record.ID) bool {
-	suspense := bank.SuspenseID(d.State.People.Coop)
-	for l := range firstOf(d.State.Bank.PostedLines(account), maxTaskScan) {
-		if l.Unidentified(suspense) && !d.State.Bank.Reassigning.Has(l.Key) {
-			return true
-		}
-	}
-	return false
 }
 
 // firstBankAccount returns a bank or cash account in a unit, or zero if there is none.
@@ -191,6 +188,8 @@ func (bankSubject) describePayment(d *Desk, p ledger.Payment, label string) *rea
 		return nil
 	case d.State.People.Members.Has(p.To):
 		return reason.New("bank/for-top-up")
+	case d.State.People.Members.Has(p.From) && paysOut(d.State, p.ID):
+		return reason.New("bank/for-payout")
 	case d.State.People.Members.Has(p.From):
 		return reason.New("bank/for-return")
 	case d.State.Ledger.KindOf(p.For) == ledger.OwnerCash:
@@ -199,7 +198,14 @@ func (bankSubject) describePayment(d *Desk, p ledger.Payment, label string) *rea
 	return reason.New("bank/for-transfer")
 }
 
-// readNews tells the user of a top-up or its return at the record that posted it, and of a declined payout.
+// paysOut reports whether a line's payment from a person is a payout, and not a returned top-up or a refund of a sale.
+func paysOut(s *coop.State, payment record.ID) bool {
+	booked, _ := s.Bank.Bookings.Get(payment)
+	purpose := s.Bank.PurposeOf(booked.Line)
+	return !booked.Cancelled() && purpose.Returns == record.ID{} && !purpose.ForSale()
+}
+
+// readNews tells the user of a payout, a top-up or its return at the record that posted it, and of a declined payout.
 func (bankSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	switch kind {
 	case bank.KindBook:
@@ -229,6 +235,11 @@ func (r *newsReader) readBankLine(n News, k bank.Key) {
 		r.readSaleLine(n, k, x)
 		return
 	}
+	for c := range r.State.Bank.CorrectionsOf(r.State.Bank.PaymentOf(k)) {
+		if c.Asked == n.ID && c.Debtor == r.Me.ID {
+			r.notify(n, WhyAccount, c.ID, askDebtor(r.State, c))
+		}
+	}
 	payments := r.State.Bank.PaymentsOf(k)
 	if len(payments) == 0 { // under older rules, or if it was reversed
 		payments = []record.ID{k.Payment(), k.Reassignment()}
@@ -237,6 +248,8 @@ func (r *newsReader) readBankLine(n News, k bank.Key) {
 		p, ok := r.postedBy(n, id)
 		switch sum := (reason.Amount{N: p.Amount, Unit: p.Unit}); {
 		case !ok:
+		case p.From == r.Me.ID && paysOut(r.State, id):
+			r.notify(n, WhyAccount, id, reason.New("news/paid-out", sum))
 		case p.From == r.Me.ID:
 			r.notify(n, WhyAccount, id, reason.New("news/top-up-returned", sum))
 		case p.To == r.Me.ID && r.State.Bank.PurposeOf(k).Shares != "":

@@ -136,7 +136,8 @@ func (d *Desk) lineSignature(signers bank.Signers, a bank.Account, l bank.Line, 
 	}
 	s.Confirmable = signers.Pair(v.By, d.Me.ID) && (l.Posted || d.State.Bank.Admits(d.State.People, a, l.Key))
 	s.Disputed = slices.ContainsFunc(l.Versions, func(o bank.Version) bool {
-		return o.Other != v.Other || o.Payout != v.Payout || !d.State.Bank.SignedPurpose(l.Key, o.By).Equal(purpose)
+		return o.Other != v.Other || o.Payout != v.Payout ||
+			!d.State.Bank.SignedPurpose(l.Key, o.By).Agrees(d.State.People, purpose)
 	})
 	return s
 }

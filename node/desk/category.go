@@ -36,8 +36,21 @@ func CorrectedAmount(s *coop.State, c bank.Correction) reason.Amount {
 	if e, ok := s.Bank.Entries.Get(c.Change.Target); ok {
 		return reason.Amount{N: e.Amount, Unit: e.Unit}
 	}
-	p, _ := s.Ledger.Payments.Get(c.Change.Target)
+	p, isPayment := s.Ledger.Payments.Get(c.Change.Target)
+	if x, ok := s.Bank.Imports.Get(c.Change.Target); ok && !isPayment {
+		account, _ := s.Ledger.Owners.Get(x.Account)
+		_, sum := s.Bank.ImportedSum(x.ID)
+		return reason.Amount{N: max(sum, -sum), Unit: account.Unit}
+	}
 	return reason.Amount{N: p.Amount, Unit: p.Unit}
+}
+
+// askDebtor tells the person whom c debits about it.
+func askDebtor(s *coop.State, c bank.Correction) *reason.Reason {
+	if c.IsPayout() {
+		return reason.New("entry/news-payout", c.By, c.Second, CorrectedAmount(s, c))
+	}
+	return reason.New("entry/news-asked", c.By, c.Second, CorrectedAmount(s, c))
 }
 
 // MayConfirmCorrection reports whether the user can give the second signature for c.
@@ -54,12 +67,17 @@ func (d *Desk) MayConfirmEntry(e bank.Entry) bool {
 
 func (d *Desk) answerCorrectionTasks() (list TaskList) {
 	for c := range d.State.Bank.OpenCorrections() {
-		if c.Status == bank.StatusAsking && c.Debtor == d.Me.ID {
-			sum := CorrectedAmount(d.State, c)
-			list.add(Task{
-				What: reason.New("task/answer-correction", sum), About: c.ID, Amounts: []reason.Amount{sum},
-			})
+		if c.Status != bank.StatusAsking || !c.MayAnswer(d.State.People, d.Me.ID) {
+			continue
 		}
+		sum := CorrectedAmount(d.State, c)
+		task := Task{What: reason.New("task/answer-correction", sum), About: c.ID, Amounts: []reason.Amount{sum}}
+		if c.Debtor != d.Me.ID { // any one member will do
+			task.What, task.Dismiss = reason.New("task/third-signer", c.Debtor, sum), dismissKey(TaskAnswerCorrection, c.ID)
+		} else if c.IsPayout() {
+			task.What = reason.New("task/answer-payout", sum)
+		}
+		list.add(task)
 	}
 	return list
 }
@@ -74,7 +92,11 @@ func (d *Desk) confirmEntryTasks() (list TaskList) {
 		list.add(task)
 	}
 	for c := range d.State.Bank.OpenCorrections() {
-		if d.MayConfirmCorrection(c) {
+		switch x, undoes := d.State.Bank.Imports.Get(c.Change.Target); {
+		case !d.MayConfirmCorrection(c):
+		case undoes:
+			add(c.ID, reason.New("task/confirm-undo", c.By, x.Account))
+		default:
 			add(c.ID, reason.New("task/confirm-correction", c.By, CorrectedAmount(d.State, c)))
 		}
 	}
@@ -144,7 +166,11 @@ func (categorySubject) readNews(r *newsReader, n News, kind string, ref history.
 	signed, ended := me == c.By || me == c.Second, c.Ended == n.ID
 	switch booked := ended && c.Status == bank.StatusBooked; {
 	case c.Asked == n.ID && me == c.Debtor:
-		r.notify(n, WhyAccount, c.ID, reason.New("entry/news-asked", c.By, c.Second, sum))
+		r.notify(n, WhyAccount, c.ID, askDebtor(r.State, c))
+	case ended && r.State.Bank.Imports.Has(c.Change.Target):
+		r.readUndoneImport(n, c)
+	case booked && c.IsPayout() && (signed || me == c.Debtor):
+		r.notify(n, WhyAccount, c.ID, reason.New("entry/news-paid-out", c.Debtor, sum))
 	case kind == bank.KindConsent && !b.Agree && signed:
 		r.notify(n, WhyYours, c.ID, reason.New("entry/news-objected", c.Debtor, sum))
 	case booked && (me == c.WasOther || me == c.Change.Other):
@@ -153,5 +179,21 @@ func (categorySubject) readNews(r *newsReader, n News, kind string, ref history.
 		r.notify(n, WhyYours, c.ID, reason.New("entry/news-corrected", c.By, c.Second, sum))
 	case ended && !booked && (signed || me == c.Debtor && c.Asked != record.ID{}):
 		r.notify(n, WhyYours, c.ID, reason.New("entry/news-discarded", sum))
+	}
+}
+
+// readUndoneImport tells the signers and the auditors how c ended, and each person what it would take back from them.
+func (r *newsReader) readUndoneImport(n News, c bank.Correction) {
+	x, _ := r.State.Bank.Imports.Get(c.Change.Target)
+	signed := r.Me.ID == c.By || r.Me.ID == c.Second
+	if c.Status != bank.StatusBooked && signed {
+		r.notify(n, WhyYours, c.ID, reason.New("entry/news-discarded", CorrectedAmount(r.State, c)))
+	} else if c.Status == bank.StatusBooked && (signed || r.Me.Holds(member.Auditor)) {
+		r.notify(n, WhyYours, c.ID, reason.New("entry/news-undone", c.By, c.Second, x.Account))
+	}
+	for own := range r.State.Bank.OpenCorrections() {
+		if own.Asked == n.ID && own.Debtor == r.Me.ID {
+			r.notify(n, WhyAccount, own.ID, askDebtor(r.State, own))
+		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"coop/crdt/category"
 	"coop/crdt/coop"
+	"coop/crdt/fund"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -52,14 +53,18 @@ func FindEntryOrCorrection(s *coop.State, typed string) (record.ID, error) {
 	return e.ID, err
 }
 
-// FindEntry returns the ID of what an ID prefix names in the books: an entry between categories, or a payment. A
-// correction stands for its target, and every payment of a line for that line's latest posting.
+// FindEntry returns the ID of what an ID prefix names in the books: an entry between categories, a payment or an import.
+// A correction stands for its target, and every payment of a line for that line's latest posting.
 func FindEntry(s *coop.State, typed string) (record.ID, error) {
 	id, err := FindEntryOrCorrection(s, typed)
 	if c, ok := s.Bank.Corrections.Get(id); ok {
 		id = c.Change.Target
 	} else if p, none := FindPayment(s, typed); err != nil && none == nil {
 		id, err = p.ID, nil
+	} else if claim, none := FindExpense(s, typed); err != nil && none == nil && claim.Status == fund.Paid {
+		id, err = claim.Payment(), nil
+	} else if x, none := findRow(s.Bank.Imports, typed, reason.New("entry/none", typed)); err != nil && none == nil {
+		id, err = x.ID, nil
 	}
 	if b, ok := s.Bank.Bookings.Get(id); ok && b.Line.Day != 0 {
 		id = s.Bank.LastPaymentOf(b.Line)

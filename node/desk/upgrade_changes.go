@@ -25,6 +25,9 @@ var upgradeSummaries = []struct {
 	{member.ExpiringData, reason.New("adopt/expiring-data")},
 	{member.FairMeetings, reason.New("adopt/fair-meetings")},
 	{member.FairMeetings, reason.New("adopt/opposed-elections")},
+	{member.OrderSeries, reason.New("adopt/weekly-orders")},
+	{member.BooksInAnyOrder, reason.New("adopt/any-order")},
+	{member.KeptYears, reason.New("adopt/kept-years")},
 	{member.KeptBylaws, reason.New("adopt/kept-bylaws")},
 }
 

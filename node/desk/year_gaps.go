@@ -2,8 +2,8 @@ package desk
 
 import (
 	"cmp"
+	"math"
 	"slices"
-	"time"
 
 	"coop/crdt/allowance"
 	"coop/crdt/bank"
@@ -28,6 +28,7 @@ const (
 	GapReconcile = "reconcile" // an account is not reconciled to the last day
 	GapUnsigned  = "unsigned"  // an account has lines that wait for a second signature
 	GapSuspense  = "suspense"  // an account has lines in suspense
+	GapTransfer  = "transfer"  // an account lacks its side of a transfer from or to another
 	GapCategory  = "category"  // income or spending has no category
 	GapEntry     = "entry"     // a correction or an entry between categories is not booked yet
 	GapClaim     = "claim"     // an expense claim is open
@@ -54,7 +55,7 @@ func (d *Desk) YearGaps(y year.Year) []Gap {
 }
 
 func (d *Desk) bankGaps(last bank.Day) (gaps []Gap) {
-	b, suspense := &d.State.Bank, bank.SuspenseID(d.State.People.Coop)
+	b, loose := &d.State.Bank, looseLines(d.State, math.MaxInt)
 	for id, a := range b.Accounts.All() {
 		add := func(kind string, what *reason.Reason) { gaps = append(gaps, Gap{Kind: kind, What: what, About: id}) }
 		if first := b.FirstDay(id); a.Reconciled < last && (first <= last || first > bank.MaxDay) {
@@ -66,8 +67,13 @@ func (d *Desk) bankGaps(last bank.Day) (gaps []Gap) {
 				waiting++
 			}
 		}
-		for l := range b.PostedLines(id) {
-			if l.Day <= last && l.Unidentified(suspense) {
+		for _, l := range loose {
+			switch owner, _ := d.State.Ledger.Owners.Get(id); {
+			case l.Day > last || !l.Posted:
+			case l.to == id:
+				sum := reason.Amount{N: l.Magnitude(), Unit: owner.Unit}
+				add(GapTransfer, reason.New("gap/transfer", id, sum, l.Day.String()))
+			case l.Account == id && !l.isTransfer():
 				unidentified++
 			}
 		}
@@ -136,7 +142,6 @@ func (d *Desk) entryGaps(last bank.Day) (gaps []Gap) {
 // costGaps lists the spending up to a day that is not posted yet.
 func (d *Desk) costGaps(last bank.Day) (gaps []Gap) {
 	s, e := d.State, d.State.YearEnv()
-	dayAt := func(millis int64) bank.Day { return bank.DayOf(time.UnixMilli(millis).UTC()) }
 	for c := range s.Funds.OpenClaims() {
 		if purpose, _ := s.Funds.Purposes.Get(c.ID); cmp.Or(purpose.Day, dayAt(c.Time)) <= last {
 			what := reason.New("gap/claim", c.By, reason.Amount{N: c.Amount, Unit: c.Unit})

@@ -2,9 +2,11 @@ package report
 
 import (
 	"bufio"
+	"cmp"
 	"io"
 	"time"
 
+	"coop/crdt/bank"
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
 	"coop/crdt/record"
@@ -50,13 +52,29 @@ func (e Export) Write(w io.Writer, format Format) error {
 	return out.Flush()
 }
 
-// describe returns the purpose and the note of a payment.
+// describe returns the purpose and the note of a payment. For a bank line, the note says who was paid.
 func (e Export) describe(p ledger.Payment) string {
 	purpose := e.Purpose(p)
+	if booked, _ := e.State.Bank.Bookings.Get(p.ID); p.Note == "" && booked.Line != (bank.Key{}) {
+		set, _ := e.State.Attached.Get(booked.Document)
+		p.Note = cmp.Or(set.Description, e.partyOf(booked.Line))
+	}
 	if purpose == "" || p.Note == "" {
 		return purpose + p.Note
 	}
 	return purpose + ": " + p.Note
+}
+
+// partyOf names the person, supplier or other account that a posted line was booked to, or returns "".
+func (e Export) partyOf(k bank.Key) string {
+	versions, _ := e.State.Bank.Posted.Get(k)
+	if len(versions) == 0 || e.Name == nil {
+		return ""
+	}
+	if class := ClassOf(&e.State.Acts, versions[0].Other); class.isFund() || class == Suspense {
+		return ""
+	}
+	return e.Name(versions[0].Other)
 }
 
 // latestTime is the end of the year 9997 in Unix milliseconds.

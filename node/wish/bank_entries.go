@@ -56,7 +56,8 @@ type EnterBankLine struct {
 	Account string `json:"account,omitempty"` // its name or ID; may be omitted if there is only one
 	Amount  string `json:"amount"`
 	Out     bool   `json:"out,omitempty"` // whether the money left the account
-	// the counter-account: a person, a supplier, a fund, "treasury" or "suspense"
+	// the counter-account: a person, a supplier, a fund, another account, "treasury" or "suspense"; or the ID of
+	// something unpaid
 	Other   string `json:"other,omitempty"`
 	Day     string `json:"day,omitempty"`     // a date; defaults to today
 	Opening bool   `json:"opening,omitempty"` // whether it is the balance at the end of that day, before any entry
@@ -161,8 +162,9 @@ func (w ConfirmBankEntries) Statements(a *Author) ([]Statement, error) {
 
 // AssignBankEntry signs another counter-account or purpose for an entry that is waiting, or that is booked to suspense.
 type AssignBankEntry struct {
-	Entry string `json:"entry"` // its ID or a prefix of it
-	Other string `json:"other"` // a person, a supplier, a fund, "treasury" or "suspense"; empty keeps it
+	Entry string `json:"entry"`          // its ID or a prefix of it
+	Other string `json:"other"`          // a person, a supplier, a fund, "treasury" or "suspense"; empty keeps it
+	Part  string `json:"part,omitempty"` // assign only this much; the rest becomes an entry of its own
 	EntryPurpose
 }
 
@@ -176,6 +178,16 @@ func (w AssignBankEntry) Statements(a *Author) ([]Statement, error) {
 	}
 	if strings.TrimSpace(w.Other) == "" && w.EntryPurpose == (EntryPurpose{}) {
 		return nil, reason.New("bank/which-other")
+	}
+	if strings.TrimSpace(w.Part) != "" {
+		account, _ := a.State.Ledger.Owners.Get(s.Account)
+		_, amount, err := readPositiveAmount(a.State, w.Part, account.Unit)
+		if err != nil {
+			return nil, err
+		}
+		if amount != s.Magnitude() {
+			return w.divide(a, s, amount)
+		}
 	}
 	to, err := a.readSide(s.Key, side{s.Version, a.SignedPurpose(s)}, w.Other, w.EntryPurpose)
 	if err != nil {

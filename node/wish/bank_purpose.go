@@ -40,6 +40,9 @@ func (a *Author) readSide(k bank.Key, s side, other string, w EntryPurpose) (_ s
 			return s, err
 		}
 	}
+	if payee, ok := desk.FindPayee(a.State, other); ok { // what it pays has its category already
+		other, w.Categories, s.purpose.Split = payee, nil, nil
+	}
 	if _, ok := desk.ReferencedSale(a.State, statement.Line{Reference: other}); ok {
 		w.Sale, other = other, ""
 	}

@@ -2,6 +2,8 @@ package wish
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 
 	"coop/crdt/member"
 	"coop/crdt/proposal"
@@ -31,9 +33,16 @@ func (w SignYear) Statements(a *Author) ([]Statement, error) {
 	if w.Digest != "" && w.Digest != b.Digest.String() {
 		return nil, reason.New("year/changed", y.Name())
 	}
-	if gaps := a.YearGaps(y); len(gaps) > 0 && !w.Incomplete {
-		return nil, reason.New("year/incomplete", y.Name(), gaps[0].What)
+	var kinds []string
+	for _, g := range a.YearGaps(y) {
+		if !w.Incomplete {
+			return nil, reason.New("year/incomplete", y.Name(), g.What)
+		}
+		if !slices.Contains(kinds, g.Kind) && a.State.People.Has(member.KeptYears) {
+			kinds = append(kinds, g.Kind)
+		}
 	}
+	b.Lacks = strings.Join(kinds, " ")
 	return fieldStatement(year.KindSign, b), nil
 }
 

@@ -29,7 +29,7 @@ var bankWording = wording{
 		"bank/cash-has-no-iban": {Text: "a cash box has no IBAN or BIC", Status: Usage},
 		"bank/counter-account": {
 			Text: "this entry cannot be booked to {0}",
-			Hint: "to move money between bank and cash, book both sides to suspense",
+			Hint: "choose a member, a supplier, a fund or suspense",
 		},
 		"bank/currency": {
 			Text:   "the statement is in {0}, but {1} holds {2}",

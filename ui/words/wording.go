@@ -16,7 +16,7 @@ var subjects = mergeWordings(
 	orderRulesWording, shelfWording, shiftWording, pollWording, ballotWording,
 	meetingWording, joiningWording, bankWording, fundWording, booksWording, allowanceWording,
 	categoryWording, yearWording, hoursWording, attachmentWording, bankImportWording, saleWording,
-	requestWording, inputWording,
+	requestWording, inputWording, unpaidWording,
 	helperWording, menuWording, hostingWording, reminderWording, roomWording,
 	conductWording, boardWording, classWording,
 	hearingWording, reportWording, moveinWording, uploadWording, repairWording, phoneWording, bugWording,

@@ -1,0 +1,207 @@
+package desk
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"coop/crdt/bank"
+	"coop/crdt/coop"
+	"coop/crdt/fund"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/sale"
+)
+
+const (
+	maxUnpaid      = 200 // claims and sales that are looked at, newest first
+	maxPaidBefore  = 45  // days before a debt on which its payment is looked for
+	maxPaidAfter   = 90  // days after it
+	maxSimilarPaid = 3   // lines that are offered as its payment
+)
+
+// Unpaid is something that a bank line can pay. Its amounts have the line's sign, so they are negative if the co-op
+// has to pay.
+type Unpaid struct {
+	Kind        string // invoice, order, claim, sale, payout, transfer or balance
+	ID          record.ID
+	Party       record.ID // the counter-account; for a transfer, the account that has booked its side
+	What        *reason.Reason
+	Day         bank.Day
+	Unit        string
+	Total, Left int64
+}
+
+func dayAt(millis int64) bank.Day { return bank.DayOf(time.UnixMilli(millis).UTC()) }
+
+// AllUnpaid returns everything that is waiting for a bank line, oldest first.
+func AllUnpaid(s *coop.State) []Unpaid {
+	all := slices.Concat(unpaidOfSuppliers(s), unpaidSales(s), unpaidOfPeople(s))
+	for _, u := range untransferredClaims(s) { // what the member has spent is no longer owed
+		free := bank.Withdrawable(s.Ledger, ledger.AccountKey{Unit: u.Unit, Owner: u.Party})
+		if free > 0 {
+			all = append(all, u)
+		}
+	}
+	for _, l := range looseLines(s, maxTaskScan) {
+		if l.isTransfer() {
+			account, _ := s.Ledger.Owners.Get(l.Account)
+			all = append(all, Unpaid{"transfer", l.Account, l.Account, reason.New("unpaid/transfer", l.Account, l.to),
+				l.Day, account.Unit, -l.Amount, -l.Amount})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b Unpaid) int { return cmp.Compare(a.Day, b.Day) })
+	return all
+}
+
+func unpaidOfSuppliers(s *coop.State) (all []Unpaid) {
+	ordering := map[record.ID]bool{}
+	for o := range s.Orders.Active() {
+		ordering[o.Supplier] = true
+	}
+	for id, o := range s.Ledger.Owners.All() {
+		if o.Kind != ledger.OwnerSupplier {
+			continue
+		}
+		for _, unit := range Units(s) {
+			if !ordering[id] && OwedTo(s, unit, id) == 0 {
+				continue
+			}
+			for _, owed := range OwedIn(s, ledger.AccountKey{Unit: unit, Owner: id}) {
+				if owed.Left != 0 {
+					all = append(all, unpaidDebt(s, id, unit, owed))
+				}
+			}
+		}
+	}
+	return all
+}
+
+func unpaidDebt(s *coop.State, party record.ID, unit string, o Owed) Unpaid {
+	u := Unpaid{"balance", party, party, reason.New("unpaid/balance", party), o.Day, unit, -o.Total, -o.Left}
+	if v, ok := s.Invoices.Invoices.Get(o.Cause); ok {
+		u.Kind, u.ID, u.What = "invoice", v.ID, reason.New("unpaid/invoice", party, cmp.Or(v.Number, v.Day.String()))
+	} else if c, ok := s.Funds.Claims.Get(o.Cause); ok {
+		u.Kind, u.ID, u.What = "claim", c.ID, reason.New("unpaid/claim", party, c.Text)
+	} else if x, ok := s.Orders.Orders.Get(o.Cause); ok {
+		u.Kind, u.ID, u.What = "order", x.ID, reason.New("unpaid/order", party, x.Title)
+		for v := range s.Invoices.Of(x.ID) {
+			u.What = reason.New("unpaid/invoice", party, cmp.Or(v.Number, x.Title))
+		}
+	}
+	return u
+}
+
+// untransferredClaims returns the latest claims that were credited to people, and not transferred to them in full.
+func untransferredClaims(s *coop.State) (all []Unpaid) {
+	seen := map[ledger.AccountKey]bool{}
+	for c := range firstOf(s.Funds.AllClaims(), maxUnpaid) {
+		k := ledger.AccountKey{Unit: c.Unit, Owner: c.Payee}
+		if c.Status != fund.Paid || seen[k] || !s.People.Members.Has(c.Payee) {
+			continue
+		}
+		seen[k] = true
+		for _, owed := range OwedIn(s, k) {
+			if owed.Left > 0 {
+				all = append(all, unpaidDebt(s, k.Owner, k.Unit, owed))
+			}
+		}
+	}
+	return all
+}
+
+func unpaidSales(s *coop.State) (all []Unpaid) {
+	for x := range firstOf(s.Sales.Unfinished(), maxUnpaid) {
+		if x.Due() != 0 {
+			all = append(all, UnpaidSale(x))
+		}
+	}
+	return all
+}
+
+// UnpaidSale describes what is due for a sale.
+func UnpaidSale(x sale.Sale) Unpaid {
+	what := reason.New("unpaid/sale", SaleReference(x.Source))
+	return Unpaid{"sale", x.ID, x.Payee, what, dayAt(x.Time), x.Unit, x.Amount, x.Due()}
+}
+
+// unpaidOfPeople returns the open payouts, and the balances of those who have left.
+func unpaidOfPeople(s *coop.State) (all []Unpaid) {
+	for _, p := range s.Bank.Payouts.All() {
+		what := reason.New("unpaid/payout", p.Member)
+		all = append(all, Unpaid{"payout", p.ID, p.Member, what, dayAt(p.Time), p.Unit, -p.Amount, -p.Amount})
+	}
+	for id, m := range s.People.Members.All() {
+		if !m.Gone() || !s.People.Has(member.BooksInAnyOrder) {
+			continue
+		}
+		for _, unit := range Units(s) {
+			if n := s.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: id}).Balance; n != 0 {
+				all = append(all, Unpaid{"balance", id, id, reason.New("unpaid/leaver", id), 0, unit, -n, -n})
+			}
+		}
+	}
+	return all
+}
+
+// FindPayee returns what to type as a counter-account in order to pay the invoice, order, claim, sale or payout that
+// has an ID prefix. The result is false for anything else, such as the name of an account.
+func FindPayee(s *coop.State, typed string) (string, bool) {
+	none := reason.New("bank/which-other")
+	if _, err := FindAccount(s, typed); err == nil {
+		return typed, false
+	}
+	if x, err := findRow(s.Sales.Sales, typed, none); err == nil {
+		return SaleReference(x.Source), true
+	}
+	v, _ := findRow(s.Invoices.Invoices, typed, none)
+	o, _ := findRow(s.Orders.Orders, typed, none)
+	c, _ := findRow(s.Funds.Claims, typed, none)
+	p, _ := findRow(s.Bank.Payouts, typed, none)
+	if party := cmp.Or(v.Supplier, o.Supplier, c.Payee, p.Member); party != (record.ID{}) {
+		return party.String(), true
+	}
+	return typed, false
+}
+
+// MaybePaid returns the posted lines that may have paid u before it was entered, nearest first. They have its amount,
+// and are either unidentified or count as income or spending, which u then does a second time.
+func MaybePaid(s *coop.State, u Unpaid) (found []bank.Key) {
+	unavailable := u.Kind == "claim" && s.People.Members.Has(u.Party) && !s.People.Has(member.BooksInAnyOrder)
+	if u.Kind == "transfer" || u.Day == 0 || unavailable || !s.People.Has(member.EntryCorrections) {
+		return nil
+	}
+	for _, a := range BankAccounts(s) {
+		first := max(u.Day-maxPaidBefore, s.Years.FinalThrough()+1)
+		for k, versions := range s.Bank.Posted.From(bank.Key{Account: a.ID, Day: first, Amount: -ledger.MaxAmount}) {
+			if k.Account != a.ID || a.Unit != u.Unit || k.Day > u.Day+maxPaidAfter {
+				break
+			}
+			if k.N != 0 && k.Amount == u.Left && couldPay(s, bank.Line{Key: k, Posted: true, Versions: versions}, u) {
+				found = append(found, k)
+			}
+		}
+	}
+	distance := func(k bank.Key) bank.Day { return max(k.Day-u.Day, u.Day-k.Day) }
+	slices.SortStableFunc(found, func(a, b bank.Key) int { return cmp.Compare(distance(a), distance(b)) })
+	return found[:min(len(found), maxSimilarPaid)]
+}
+
+func couldPay(s *coop.State, l bank.Line, u Unpaid) bool {
+	other, purpose := l.Versions[0].Other, s.Bank.PurposeOf(l.Key)
+	counted := s.Ledger.IsFund(s.People, other) || other == u.Party && len(purpose.Split) > 0
+	return !purpose.ForSale() && !isChanging(s, l.Key) && (counted || l.Unidentified(bank.SuspenseID(s.People.Coop)))
+}
+
+// isChanging reports whether a treasurer has signed something else for a posted line.
+func isChanging(s *coop.State, k bank.Key) bool {
+	if s.Bank.Reassigning.Has(k) || s.Bank.Divided(k) {
+		return true
+	}
+	for c := range s.Bank.CorrectionsOf(s.Bank.PaymentOf(k)) {
+		return c.Open() && c.Status != bank.StatusObjected
+	}
+	return false
+}

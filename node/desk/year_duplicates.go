@@ -1,0 +1,80 @@
+package desk
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/bank"
+	"coop/crdt/fund"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/year"
+)
+
+// gapDuplicate is the kind of what [Desk.YearDuplicates] returns.
+const gapDuplicate = "duplicate"
+
+// YearDuplicates lists what may count twice in a year. None of it is certain, so it keeps no auditor from signing.
+func (d *Desk) YearDuplicates(y year.Year) (all []Gap) {
+	s := d.State
+	if s.YearEnv().Status(y) == year.Final {
+		return nil
+	}
+	for _, u := range slices.Concat(unpaidOfSuppliers(s), untransferredClaims(s), unpaidSales(s)) {
+		if lines := MaybePaid(s, u); len(lines) > 0 && (y.Contains(u.Day) || y.Contains(lines[0].Day)) {
+			sum := reason.Amount{N: lines[0].Magnitude(), Unit: u.Unit}
+			all = append(all, Gap{Kind: gapDuplicate, What: reason.New("gap/maybe-paid", u.What, sum, lines[0].Day.String()),
+				About: cmp.Or(aboutIfThing(d, u.ID), lines[0].Account)})
+		}
+	}
+	return append(all, d.repeatedClaims(y)...)
+}
+
+func aboutIfThing(d *Desk, id record.ID) record.ID {
+	t, _ := Identify(d.State, id)
+	return t.ID
+}
+
+// repeatedClaims lists the paid claims that have the payee, amount and day of a later one.
+func (d *Desk) repeatedClaims(y year.Year) (all []Gap) {
+	type facts struct {
+		payee record.ID
+		sum   reason.Amount
+		day   bank.Day
+	}
+	seen := map[facts]bool{}
+	for c := range d.State.Funds.AllClaims() {
+		booked, _ := d.State.Bank.Bookings.Get(c.Payment())
+		f := facts{c.Payee, reason.Amount{N: c.Amount, Unit: c.Unit}, cmp.Or(booked.Day, dayAt(c.Time))}
+		if c.Status != fund.Paid || booked.Cancelled() || !y.Contains(f.day) {
+			continue
+		}
+		if seen[f] {
+			all = append(all, Gap{Kind: gapDuplicate, What: reason.New("gap/claimed-twice", c.Payee, f.sum, f.day.String()),
+				About: c.ID})
+		}
+		seen[f] = true
+	}
+	return all
+}
+
+// OwnEntries counts the bank lines and the entries between categories of a year that a person has signed.
+func (d *Desk) OwnEntries(y year.Year, who record.ID) (n int) {
+	b := &d.State.Bank
+	for id := range b.Accounts.All() {
+		for k, versions := range b.Posted.Down(bank.Key{Account: id, Day: y.LastDay() + 1, Amount: -1 << 62}) {
+			if k.Account != id || k.Day < y.FirstDay() {
+				break
+			}
+			if slices.ContainsFunc(versions, func(v bank.Version) bool { return v.By == who }) {
+				n++
+			}
+		}
+	}
+	for e := range b.PostedEntries() {
+		if y.Contains(e.Counts) && (e.By == who || e.Second == who) {
+			n++
+		}
+	}
+	return n
+}
