@@ -83,6 +83,8 @@ type (
 		Posted   []BankEntry   `json:"posted"`   // newest first
 		Balances []BankBalance `json:"balances"` // the signed balances that are not reconciled yet
 		Next     string        `json:"next,omitempty"`
+
+		Imports []StatementImport `json:"imports,omitempty"` // the latest, on the first page
 	}
 
 	// BankEntry is a line of a bank statement or cash book.
@@ -108,7 +110,17 @@ type (
 		Uncategorized bool `json:"uncategorized,omitempty"`
 		// whether it has no category, and pays a supplier more than the co-op owes
 		Uninvoiced bool `json:"uninvoiced,omitempty"`
+		// the entry of the statement that it is a part of
+		Whole *WholeEntry `json:"whole,omitempty"`
+		// the person who has yet to answer for a payout; until then it is posted to suspense
+		Asking *Who `json:"asking,omitempty"`
 		EntryPurpose
+	}
+
+	// WholeEntry is an entry of a statement that was divided into parts.
+	WholeEntry struct {
+		Payment record.ID `json:"payment"` // the ID that its payment would have
+		Amount  string    `json:"amount"`
 	}
 
 	// BankBalance is one person's statement of an account's balance at the end of a day.
@@ -191,6 +203,9 @@ func (v *View) bankEntries(q BankEntriesQ) (out BankEntriesA, err error) {
 	}
 	out = BankEntriesA{Account: describeBankAccount(v, a), Waiting: []BankEntry{}, Posted: []BankEntry{},
 		Balances: []BankBalance{}}
+	if skip == 0 {
+		out.Imports = v.latestImports(a)
+	}
 	seen := 0
 	onPage := func() bool {
 		if seen++; seen-skip > size {
@@ -211,13 +226,24 @@ func (v *View) bankEntries(q BankEntriesQ) (out BankEntriesA, err error) {
 	for l := range v.State.Bank.PostedLines(a.ID) {
 		if onPage() {
 			e := describeBankEntry(v, a, l.Key, v.State.Bank.PurposeOf(l.Key), l.Versions...)
-			e.Unidentified = l.Unidentified(suspense)
+			if e.Unidentified = l.Unidentified(suspense); e.Unidentified {
+				e.Asking = askedForPayout(v, e.Payment)
+			}
 			out.Posted = append(out.Posted, e)
 		} else if out.Next != "" {
 			break
 		}
 	}
 	return out, nil
+}
+
+func askedForPayout(v *View, payment record.ID) *Who {
+	for c := range v.State.Bank.CorrectionsOf(payment) {
+		if c.Status == bank.StatusAsking && c.IsPayout() {
+			return new(v.who(c.Debtor))
+		}
+	}
+	return nil
 }
 
 func getBankEntry(v *View, q IDQ) (BankEntry, error) { return v.AssignableEntry(q.ID) }
@@ -248,9 +274,10 @@ func describeBankEntry(v *View, a desk.BankAccount, k bank.Key, p bank.Purpose, 
 	} else if old, ok := s.Bank.Opening(a.ID); ok && old != k && s.People.Has(member.EntryCorrections) {
 		e.Replaces = v.amount(old.Amount, a.Unit)
 	}
-	for _, signed := range versions {
-		e.By = append(e.By, v.who(signed.By))
+	if whole, ok := s.Bank.WholeOf(k); ok {
+		e.Whole = &WholeEntry{whole.Payment(), v.amount(whole.Amount, a.Unit)}
 	}
+	e.By = signedBy(v, convertAll(versions, func(signed bank.Version) record.ID { return signed.By })...)
 	return e
 }
 
@@ -279,7 +306,9 @@ func describeBankBalance(v *View, a desk.BankAccount, s desk.BankSignature) Bank
 		if l.Day > s.Day {
 			break
 		}
-		difference -= l.Amount
+		if whole, _ := v.State.Bank.WholeOf(l.Key); !v.State.Bank.Posted.Has(whole) {
+			difference -= l.Amount
+		}
 		if l.N == 0 && opened && old.Day <= s.Day && v.State.Bank.Admits(v.State.People, a.Account, l.Key) {
 			difference, opened = difference+old.Amount, false // the line replaces it
 		}

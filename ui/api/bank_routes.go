@@ -10,6 +10,8 @@ var (
 		Does: "the waiting and the posted entries of a bank account or cash box"})
 	BankEntryR = query(getBankEntry, Route[IDQ, BankEntry]{Path: "bank/entry",
 		Does: "an entry that is waiting, or that is booked to suspense"})
+	UnpaidR = query(listUnpaid, Route[Nothing, UnpaidA]{Path: "bank/unpaid",
+		Does: "everything that a bank or cash entry can pay, and the entries that may have paid it"})
 	TopUpR = query(getTopUp, Route[TopUpQ, TopUpA]{Path: "bank/top-up",
 		Does: "the bank details and the reference with which the user tops up their balance"})
 	BankNotesR = call((*Server).bankNotes, Route[Nothing, BankNotesA]{Path: "bank/notes",

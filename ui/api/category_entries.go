@@ -20,7 +20,8 @@ type (
 	// BookEntry is an entry of the co-op's books.
 	BookEntry struct {
 		ID record.ID `json:"id"`
-		// line (of a bank account or cash box), opening (its opening balance), payment, or journal (between categories)
+		// line (of a bank account or cash box), opening (its opening balance), payment, journal (between categories) or
+		// import (all that one statement added)
 		Kind   string `json:"kind"`
 		Status string `json:"status"` // waiting, booked, discarded or reversed
 		Day    string `json:"day"`    // its accounting day, as YYYY-MM-DD
@@ -37,6 +38,8 @@ type (
 		By          []Who `json:"by"`          // who signed it
 		Final       bool  `json:"final"`       // whether the members have adopted its year's accounts
 		Confirmable bool  `json:"confirmable"` // whether the user's signature would book it
+
+		Import *StatementImport `json:"import,omitempty"` // set for the kind import
 	}
 
 	// EntryCorrection reverses a booked entry, or states what it should say instead.
@@ -58,6 +61,9 @@ type (
 		Confirmable bool `json:"confirmable"` // whether the user may give the second signature
 		MayDiscard  bool `json:"may_discard"`
 		MayAccept   bool `json:"may_accept"` // whether it waits for the user's consent
+
+		Payout     bool `json:"payout,omitempty"`      // whether it books money that left the bank to the debtor
+		NeedsThird bool `json:"needs_third,omitempty"` // whether a third signer answers, because the debtor cannot
 	}
 
 	// EntrySide is the part of an entry that a correction can change.
@@ -73,6 +79,7 @@ type (
 		Corrections []EntryCorrection `json:"corrections"` // newest first
 		MayCorrect  bool              `json:"may_correct"` // whether the user may start a correction
 		MayDiscard  bool              `json:"may_discard"`
+		MayReverse  bool              `json:"may_reverse"` // whether that correction can be a reversal
 	}
 
 	// BookEntriesQ requests the entries between categories, or searches all entries.
@@ -110,6 +117,7 @@ func getBookEntry(v *View, q IDQ) (out BookEntryA, err error) {
 		out.MayDiscard = out.Status == string(bank.StatusWaiting)
 		out.MayCorrect = out.Status == string(bank.StatusBooked) && !out.Final &&
 			(out.Kind != "payment" || bank.Categorizable(s.People, s.Ledger, p))
+		out.MayReverse = out.MayCorrect && (out.Kind != "payment" || bank.Reversible(s.People, s.Ledger, id))
 	}
 	return out, nil
 }
@@ -120,7 +128,10 @@ func bookEntry(v *View, id record.ID) BookEntry {
 	if e, ok := s.Bank.Entries.Get(id); ok {
 		return v.entryBetweenCategories(e)
 	}
-	p, _ := s.Ledger.Payments.Get(id)
+	p, isPayment := s.Ledger.Payments.Get(id)
+	if x, ok := s.Bank.Imports.Get(id); ok && !isPayment {
+		return v.importEntry(x)
+	}
 	booked, _ := s.Bank.Bookings.Get(id)
 	out := BookEntry{
 		ID: id, Kind: "payment", Status: string(bank.StatusBooked), Day: s.YearEnv().DateOf(p).Day.String(),
@@ -187,9 +198,10 @@ func (v *View) entryCorrection(c bank.Correction) EntryCorrection {
 		After:  EntrySide{v.optionalWho(to.Other), payoutRecipient(v, to.Payout), v.entryPurpose(to.Purpose, sum.Unit)},
 		Debtor: v.optionalWho(c.Debtor), Confirmable: v.MayConfirmCorrection(c),
 		MayDiscard: c.Open() && v.Me.Holds(member.Treasurer),
-		MayAccept:  c.Open() && c.Status != bank.StatusWaiting && c.Debtor == v.Me.ID,
+		MayAccept:  c.Open() && c.Status != bank.StatusWaiting && c.MayAnswer(v.State.People, v.Me.ID),
+		Payout:     c.IsPayout(), NeedsThird: c.Open() && c.NeedsThird(v.State.People),
 	}
-	if c.Status == bank.StatusAsking {
+	if c.Status == bank.StatusAsking && !out.NeedsThird {
 		out.Until = time.UnixMilli(v.sortableTime(c.AskedAt)).UTC().AddDate(0, 0, bank.ObjectionDays)
 	}
 	return out

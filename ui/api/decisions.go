@@ -152,6 +152,7 @@ type (
 		Bank     *BankDetails      `json:"bank,omitempty"`     // where members would send their top-ups
 		Balances []CarriedBalance  `json:"balances,omitempty"` // the balances from another program
 		Accounts *ProposedAccounts `json:"accounts,omitempty"` // the year that it would adopt
+		Opening  *OpeningSheet     `json:"opening,omitempty"`  // the opening balance sheet
 		Upgrade  *Upgrade          `json:"upgrade,omitempty"`  // what it would change, until the co-op has those rules
 	}
 
@@ -604,7 +605,7 @@ func (v *View) effect(e proposal.Effect) Effect {
 	out := Effect{Kind: e.Kind, Does: v.localize(e.Says(v.State.Ledger)), Keys: e.Keys, Name: e.Name, On: e.On,
 		Text: e.Text, Parts: e.Parts, Days: e.Days, Of: v.decision(e.Proposal)}
 	out.Bank, out.Balances = proposedBankDetails(v, e), proposedBalances(v, e)
-	out.Accounts, out.Upgrade = proposedAccounts(v, e), describeUpgrade(v, e)
+	out.Accounts, out.Opening, out.Upgrade = proposedAccounts(v, e), proposedOpening(v, e), describeUpgrade(v, e)
 	if e.Member != (record.ID{}) {
 		out.Who = []Who{v.who(e.Member)}
 	}

@@ -78,6 +78,10 @@ type (
 		Categories []CategoryPart `json:"categories,omitempty"`
 		Attached   *Attached      `json:"attached,omitempty"`
 
+		// A claim with the status paid is credited to its payee. These say what has happened since.
+		Transfer *Settlement `json:"transfer,omitempty"`
+		Reversed bool        `json:"reversed,omitempty"`
+
 		// The remaining fields are set only while it is open.
 		Spendable      string `json:"spendable,omitempty"`       // what claims may take from its fund now
 		TreasurersOnly bool   `json:"treasurers_only,omitempty"` // whether other members cannot answer it
@@ -191,6 +195,12 @@ func describeExpenseClaim(v *View, c fund.Claim, approvers fund.Approvers) Expen
 	case fund.Paid:
 		tally = fund.Tally{Yes: c.PaidOn, Needed: len(c.PaidOn)}
 		out.Payment, out.Receipts = new(c.Payment()), v.photos(c.Receipts)
+		booked, _ := v.State.Bank.Bookings.Get(c.Payment())
+		if out.Reversed = booked.Cancelled(); !out.Reversed {
+			p, _ := v.State.Ledger.Payments.Get(c.Payment())
+			out.Transfer = v.settlement(desk.Unpaid{Kind: "claim", ID: c.ID, Party: c.Payee,
+				Day: v.State.YearEnv().DateOf(p).Day, Unit: c.Unit, Total: -c.Amount}, c.ID)
+		}
 	case fund.Open:
 		out.Receipts = v.photos(c.Receipts)
 		fillOpenClaim(v, &out, c, approvers, tally)

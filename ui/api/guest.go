@@ -154,7 +154,7 @@ func (v *View) seesRecord(id record.ID) bool {
 	case r.Kind == proposal.KindOpen, r.Kind == proposal.KindPoll:
 		p, opened := v.State.Proposals.Proposals.Get(id)
 		return opened && !slices.ContainsFunc(p.Effects, func(e proposal.Effect) bool {
-			return e.Kind == proposal.EffectBalances
+			return e.Kind == proposal.EffectBalances || e.Kind == proposal.EffectOpening
 		})
 	case subject == "proposal", subject == "poll":
 		return true

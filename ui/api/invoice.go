@@ -58,6 +58,8 @@ type (
 		By      Who       `json:"by"`      // that record's author
 		Time    time.Time `json:"time"`
 		Minuted bool      `json:"minuted"` // whether this version is committed
+
+		Payment *Settlement `json:"payment,omitempty"` // absent without a bank account or cash box
 	}
 
 	// InvoicePart is the part of an invoice that concerns one order.
@@ -121,6 +123,7 @@ func (v *View) invoice(in invoice.Invoice) Invoice {
 		DiscountSharing: cmp.Or(string(in.DiscountSharing), wish.SharingFund),
 		Note:            in.Note, Photos: v.photos(in.Photos), Status: "entered", Version: in.Record, By: v.who(in.By),
 		Time: time.UnixMilli(in.Time).UTC(), Minuted: committed, Attached: v.Attached(in.Document),
+		Payment: v.invoiceSettlement(in),
 	}
 	if in.IsDirect() {
 		out.Issued, out.Fund, out.Goods = in.Direct.Issued, new(v.who(in.Direct.Fund)), v.amount(0, in.Unit)

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"coop/crdt/books"
+	"coop/crdt/category"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
@@ -125,7 +126,7 @@ func getReport(v *View, q ReportQ) (out ReportA, err error) {
 	if err != nil {
 		return out, err
 	}
-	r, w := report.Build(v.State.Minuted, unit.Code, span), reportWriter{v, unit.Code}
+	r, w := report.Build(v.State.Minuted, unit.Code, span), reportWriter{v: v, unit: unit.Code}
 	out.Unit, out.Heard, out.Circulation = unit.Code, v.localize(v.HeardOf()), w.circulation(r.Circulation)
 	out.Assets, out.Liabilities = w.side(r.Assets, debtNames), w.side(r.Liabilities, creditNames)
 	out.Equity = w.side(r.Equity, nil)
@@ -182,6 +183,8 @@ func unconfirmedPayments(v *View, unit string) int {
 type reportWriter struct {
 	v    *View
 	unit string
+
+	chart []category.Category // see [year.Env.Chart]
 }
 
 func (w reportWriter) amount(n int64) string { return w.v.amount(n, w.unit) }

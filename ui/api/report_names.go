@@ -68,11 +68,10 @@ func (w reportWriter) title(x report.Account) (number, name string) {
 	title := sectionNames[x.Section]
 	switch {
 	case x.Category != "":
-		c, _ := w.v.State.Categories.Get(x.Category)
+		c := w.category(x.Category)
 		number, title = c.Number, c.Title()
 	case x.Origin == report.Orders || x.Origin == report.Shop:
-		sales, _ := w.v.State.Categories.Get(category.Sales)
-		number, title = sales.Number, categoryNames[x.Origin]
+		number, title = w.category(category.Sales).Number, categoryNames[x.Origin]
 	case x.Origin == report.BankEntries:
 		title = reason.New("report/uncategorized")
 	case x.Origin != "":
@@ -87,6 +86,17 @@ func (w reportWriter) title(x report.Account) (number, name string) {
 		title = creditNames[x.Class]
 	}
 	return number, heading(w.v.speaker, title)
+}
+
+// category returns a category as it was when the report's year was signed, or else as it is now.
+func (w reportWriter) category(code category.Code) category.Category {
+	for _, c := range w.chart {
+		if c.Code == code {
+			return c
+		}
+	}
+	c, _ := w.v.State.Categories.Get(code)
+	return c
 }
 
 // lineName names a line of the report by period: by the treasurers' category that key stands for, if any.

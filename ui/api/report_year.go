@@ -5,6 +5,7 @@ import (
 
 	"coop/crdt/ledger"
 	"coop/crdt/member"
+	"coop/crdt/record"
 	"coop/crdt/year"
 	"coop/node/desk"
 	"coop/node/report"
@@ -96,8 +97,10 @@ func newYearWriter(v *View, q YearReportQ) (yearWriter, error) {
 		Year: v.financialYear(y), Unit: unit.Code, SecondView: !v.State.People.Has(member.FinancialYears),
 		Unconfirmed: unconfirmedPayments(v, unit.Code), Heard: v.localize(v.HeardOf()),
 	}
-	return yearWriter{reportWriter{v, unit.Code}, y, report.BooksOf(v.State.Minuted, unit.Code), scope,
-		report.Export{State: v.State, Purpose: purposeOr(v, v.PaymentPurpose)}.Describe}, nil
+	export := report.Export{State: v.State, Purpose: purposeOr(v, v.PaymentPurpose),
+		Name: func(owner record.ID) string { return desk.NameOf(v.State, owner) }}
+	names := reportWriter{v, unit.Code, v.State.Minuted.YearEnv().Chart(y)}
+	return yearWriter{names, y, report.BooksOf(v.State.Minuted, unit.Code), scope, export.Describe}, nil
 }
 
 // accountingUnit returns the unit of a bank account or cash box, or else the first one in use.

@@ -33,6 +33,9 @@ func (s ReportScope) Notes(l *words.Language) (notes []string) {
 		if signature.Note != "" {
 			add(reason.New("report/signed-note", text.Line(signature.Note)))
 		}
+		for _, remark := range signature.Remarks {
+			notes = append(notes, words.Capitalize(remark.Text))
+		}
 	}
 	if s.Unconfirmed > 0 {
 		add(reason.New("report/unconfirmed", s.Unconfirmed))

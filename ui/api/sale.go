@@ -66,6 +66,8 @@ type (
 		Warnings  []*Said       `json:"warnings,omitempty"`
 		MayManage bool          `json:"may_manage"` // whether the user may complete, reprice and cancel it
 		MayPay    bool          `json:"may_pay"`    // whether the user may enter payments and refunds
+
+		MaybePaid []PossiblePayment `json:"maybe_paid,omitempty"`
 	}
 
 	// SalesQ selects sales.
@@ -159,6 +161,9 @@ func getSale(v *View, q IDQ) (out SaleA, err error) {
 		out.Payments = append(out.Payments, SalePayment{
 			s.Bank.PaymentOf(k), k.Day.String(), v.amount(k.Amount, x.Unit), v.who(k.Account), !s.Bank.Posted.Has(k),
 		})
+	}
+	if x.Due() != 0 {
+		out.MaybePaid = v.possiblePayments(desk.UnpaidSale(x))
 	}
 	out.Warnings = appendEach(out.Warnings, v.SaleWarnings(x), v.localize)
 	return out, nil

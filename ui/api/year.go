@@ -35,6 +35,10 @@ type (
 		Waits       *Said      `json:"waits,omitempty"`        // what its confirmation is waiting for
 		CancelledBy *record.ID `json:"cancelled_by,omitempty"` // the record that changed the figures or withdrew it
 		Withdrawn   bool       `json:"withdrawn,omitempty"`    // whether the auditor took it back
+
+		Lacks      []string `json:"lacks,omitempty"`       // the kinds of what was still to do when they signed
+		OwnEntries int      `json:"own_entries,omitempty"` // how many of the year's entries they had signed themselves
+		Remarks    []*Said  `json:"remarks,omitempty"`     // says both in words
 	}
 
 	// YearsA lists the current financial year and the earlier ones that have entries, latest first.
@@ -60,11 +64,13 @@ type (
 		MaySign     bool            `json:"may_sign"`           // whether the user can sign, and has not done so
 		MayWithdraw bool            `json:"may_withdraw"`       // whether the user can take back a signature
 		MayAdopt    bool            `json:"may_adopt"`          // whether the user can propose to adopt it
+
+		Duplicates []YearGap `json:"duplicates,omitempty"` // what may count twice
 	}
 
 	// YearGap is something that a year's accounts still lack.
 	YearGap struct {
-		// reconcile, unsigned, suspense, category, entry, claim, cost, order, period or pending
+		// reconcile, unsigned, suspense, transfer, category, entry, claim, cost, order, period, pending or duplicate
 		Kind  string     `json:"kind"`
 		What  *Said      `json:"what"`
 		ID    *record.ID `json:"id,omitempty"`    // the account, entry, claim, invoice, order or period
@@ -96,8 +102,36 @@ func (v *View) financialYear(y year.Year) FinancialYear {
 	return FinancialYear{
 		ID: desk.YearID(v.State, y), Name: y.Name(), First: y.FirstDay().String(), Last: y.LastDay().String(),
 		Status: string(v.State.YearEnv().Status(y)), Ended: v.CheckYearOver(y) == nil,
-		Signatures: v.yearSignatures(v.State.Years.SignaturesOf(y)), Decision: v.decision(adoption.Decision),
+		Signatures: v.standingSignatures(y), Decision: v.decision(adoption.Decision),
 	}
+}
+
+// lackNames words the kinds of gaps.
+var lackNames = map[string]*reason.Reason{
+	desk.GapReconcile: reason.New("lack/reconcile"), desk.GapUnsigned: reason.New("lack/unsigned"),
+	desk.GapSuspense: reason.New("lack/suspense"), desk.GapTransfer: reason.New("lack/transfer"),
+	desk.GapCategory: reason.New("lack/category"), desk.GapEntry: reason.New("lack/entry"),
+	desk.GapClaim: reason.New("lack/claim"), desk.GapCost: reason.New("lack/cost"),
+	desk.GapOrder: reason.New("lack/order"), desk.GapPeriod: reason.New("lack/period"),
+	desk.GapPending: reason.New("lack/pending"),
+}
+
+// standingSignatures returns the signatures of a year that stand, with their reservations.
+func (v *View) standingSignatures(y year.Year) []YearSignature {
+	all := v.yearSignatures(v.State.Years.SignaturesOf(y))
+	for i := range all {
+		s := &all[i]
+		s.Lacks, s.OwnEntries = v.State.YearEnv().Lacks(y, s.Auditor.ID), v.OwnEntries(y, s.Auditor.ID)
+		for _, kind := range s.Lacks {
+			if name := lackNames[kind]; name != nil {
+				s.Remarks = append(s.Remarks, v.localize(reason.New("year/signed-despite", s.Auditor.ID, name)))
+			}
+		}
+		if s.OwnEntries > 0 {
+			s.Remarks = append(s.Remarks, v.localize(reason.New("year/own-entries", s.Auditor.ID, s.OwnEntries)))
+		}
+	}
+	return all
 }
 
 func (v *View) yearSignatures(signatures []year.Signature) []YearSignature {
@@ -132,9 +166,10 @@ func getYear(v *View, q YearQ) (out YearA, err error) {
 		MayWithdraw: signed && e.Status(y) != year.Final,
 	}
 	out.MayAdopt = v.Me.Full() && v.MayAdoptYear(y) && out.Proposal == nil
-	for _, g := range v.YearGaps(y) {
-		out.Missing = append(out.Missing, YearGap{g.Kind, v.localize(g.What), idOf(g.About), v.thing(g.About), g.Unit})
+	gap := func(g desk.Gap) YearGap {
+		return YearGap{g.Kind, v.localize(g.What), idOf(g.About), v.thing(g.About), g.Unit}
 	}
+	out.Missing, out.Duplicates = appendEach(out.Missing, v.YearGaps(y), gap), appendEach(nil, v.YearDuplicates(y), gap)
 	return out, nil
 }
 

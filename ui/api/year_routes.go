@@ -6,6 +6,7 @@ import "coop/node/wish"
 var yearCommands = []Wish{
 	declareCommand[wish.SignYear]("sign-year", "approve the accounts of a financial year, as an auditor"),
 	declareCommand[wish.WithdrawYearSignature]("withdraw-year-signature", "take back that approval"),
+	declareCommand[wish.ProposeOpening]("propose-opening", "propose the opening balance sheet"),
 }
 
 // The endpoints for financial years.
@@ -13,4 +14,6 @@ var (
 	YearsR = query(listYears, Route[Nothing, YearsA]{Path: "years", Does: "list the financial years"})
 	YearR  = query(getYear, Route[YearQ, YearA]{Path: "year",
 		Does: "get a financial year, with its totals and what its accounts still lack"})
+	OpeningSheetR = query(previewOpening, Route[wish.ProposeOpening, OpeningSheetA]{Path: "year/opening",
+		Does: "preview an opening balance sheet"})
 )

@@ -4,7 +4,7 @@ import "coop/crdt/proposal"
 
 func yearSubject() subject {
 	return subject{
-		kinds: []string{"year/"}, effects: []string{proposal.EffectAccounts},
+		kinds: []string{"year/"}, effects: []string{proposal.EffectAccounts, proposal.EffectOpening},
 		events: []eventSource{{1, (*iCalWriter).yearEvents}},
 		tables: []subjectTable{{
 			name: "books/years", title: "Financial years", like: FinancialYear{}, read: yearRows,

@@ -1,0 +1,68 @@
+package api
+
+import (
+	"time"
+
+	"coop/crdt/bank"
+	"coop/crdt/member"
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+// maxImports is how many of an account's imports a response lists.
+const maxImports = 10
+
+// StatementImport is the entries that one statement added to an account. Reversing its ID undoes them all.
+type StatementImport struct {
+	ID      record.ID `json:"id"`
+	By      Who       `json:"by"`
+	Time    time.Time `json:"time"`
+	Entries int       `json:"entries"`         // how many of them are still waiting or booked
+	First   string    `json:"first,omitempty"` // the day of the earliest, as YYYY-MM-DD
+	Last    string    `json:"last,omitempty"`
+	Amount  string    `json:"amount"` // their sum, without an opening balance
+	Undone  bool      `json:"undone,omitempty"`
+}
+
+// latestImports returns those of an account's latest imports that still have entries, or were undone.
+func (v *View) latestImports(a desk.BankAccount) (all []StatementImport) {
+	if !v.State.People.Has(member.BooksInAnyOrder) {
+		return nil
+	}
+	seen := 0
+	for x := range v.State.Bank.ImportsOf(a.ID) {
+		if out := v.statementImport(x, a.Unit); out.Entries > 0 || out.Undone {
+			all = append(all, out)
+		}
+		if seen++; seen == maxImports {
+			break
+		}
+	}
+	return all
+}
+
+func (v *View) statementImport(x bank.Import, unit string) StatementImport {
+	count, sum := v.State.Bank.ImportedSum(x.ID)
+	out := StatementImport{ID: x.ID, By: v.who(x.By), Time: time.UnixMilli(v.sortableTime(x.Time)).UTC(), Entries: count,
+		Amount: v.amount(sum, unit), Undone: x.Undone}
+	for l := range v.State.Bank.ImportedLines(x.ID) {
+		if out.First = l.Day.String(); out.Last == "" {
+			out.Last = out.First
+		}
+	}
+	return out
+}
+
+// importEntry describes an import as one entry of the books.
+func (v *View) importEntry(x bank.Import) BookEntry {
+	account, _ := v.State.Ledger.Owners.Get(x.Account)
+	imported := v.statementImport(x, account.Unit)
+	out := BookEntry{
+		ID: x.ID, Kind: "import", Status: string(bank.StatusBooked), Day: imported.Time.Format(time.DateOnly),
+		Amount: imported.Amount, Unit: account.Unit, Account: new(v.who(x.Account)), By: signedBy(v, x.By), Import: &imported,
+	}
+	if x.Undone {
+		out.Status = string(bank.StatusReversed)
+	}
+	return out
+}
