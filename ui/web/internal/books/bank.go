@@ -25,6 +25,7 @@ type bankBase struct {
 	api.BankA
 	api.BankNotesA
 	Others       []string       // what can be typed as a counter-account
+	Unpaid       []api.Unpaid   // what else can be chosen as one
 	Chart        []api.Category // empty under rules that have no categories
 	ShareClasses []string
 	MayReturn    bool // whether the page's form can be about a returned direct debit
@@ -35,7 +36,9 @@ type bankBase struct {
 
 func newBankBase(v *api.View, r *kit.Visit) (d bankBase, err error) {
 	d = bankBase{translator: r.Translator, suspense: bank.SuspenseID(v.State.People.Coop), Others: counterAccounts(v)}
-	d.Chart = v.Categories()
+	if d.Chart = v.Categories(); bank.SignersOf(v.State.People).May(v.Me.ID) {
+		d.Unpaid = v.UnpaidChoices()
+	}
 	for code := range v.State.Books.Classes.All() {
 		d.ShareClasses = append(d.ShareClasses, string(code))
 	}
@@ -50,13 +53,14 @@ func newBankBase(v *api.View, r *kit.Visit) (d bankBase, err error) {
 
 func counterAccounts(v *api.View) []string {
 	var names []string
+	anyOrder := v.State.People.Has(member.BooksInAnyOrder)
 	for id, m := range v.State.People.Members.All() {
 		if !m.Gone() && m.Status != member.StatusArchive {
 			names = append(names, desk.Typed(v.State, id))
 		}
 	}
 	for _, o := range v.State.Ledger.Owners.All() {
-		if o.Kind != ledger.OwnerBank && o.Kind != ledger.OwnerCash && o.Kind != ledger.OwnerCapital {
+		if (anyOrder || !v.State.Bank.Accounts.Has(o.ID)) && o.Kind != ledger.OwnerCapital {
 			names = append(names, o.Name)
 		}
 	}
@@ -68,6 +72,14 @@ func counterAccounts(v *api.View) []string {
 func (bankBase) Date(day string) time.Time { return kit.Frame{}.EntryDay(day) }
 
 func bankAccountPath(id string) string { return BankPath + "/" + url.PathEscape(id) }
+
+// NoteOf returns what the bank's statement says about an entry, if this computer imported it.
+func (d bankBase) NoteOf(e api.BankEntry) string {
+	if e.Whole != nil {
+		return d.Notes[e.Whole.Payment.String()]
+	}
+	return d.Notes[e.Payment.String()]
+}
 
 // Other names the counter-account of an entry.
 func (d bankBase) Other(other api.Who, payoutTo *api.Who) template.HTML {
@@ -82,6 +94,13 @@ func (d bankBase) Other(other api.Who, payoutTo *api.Who) template.HTML {
 
 func showBank(v *api.View, r *kit.Visit) (kit.Page, error) {
 	d, err := newBankBase(v, r)
+	if err != nil {
+		return kit.Page{}, err
+	}
+	unpaid, err := api.UnpaidR.Answer(v, api.Nothing{})
+	d.Unpaid = slices.DeleteFunc(unpaid.Unpaid, func(u api.Unpaid) bool {
+		return u.MaybePaid == nil && (u.Kind == "payout" || u.Kind == "sale") // they have lists of their own
+	})
 	return kit.Page{Template: "bank", Title: "Bank and cash", Data: d, Style: "bank"}, err
 }
 
@@ -110,6 +129,9 @@ type bankAccountPage struct {
 	Entry   api.BankEntry // on the page of one entry, that entry
 }
 
+// Who returns the page's account.
+func (d bankAccountPage) Who() api.Who { return api.Who{ID: d.Account.ID} }
+
 // AnyConfirmable reports whether the user can confirm anything on the page.
 func (d bankAccountPage) AnyConfirmable() bool {
 	return slices.ContainsFunc(d.Waiting, func(e api.BankEntry) bool { return e.Confirmable }) ||
@@ -137,7 +159,7 @@ func confirmBankEntries(v *kit.Visit) (string, error) {
 }
 
 func enterBankLine(v *kit.Visit) (string, error) {
-	w := wish.EnterBankLine{Account: v.PathValue("id"), Amount: v.Typed("amount"), Other: v.Typed("other"),
+	w := wish.EnterBankLine{Account: v.PathValue("id"), Amount: v.Typed("amount"), Other: postedOther(v),
 		Day: v.Typed("day"), Out: v.Typed("direction") == "out", Opening: v.Typed("direction") == "opening",
 		EntryPurpose: postedPurpose(v)}
 	return v.SignAndConfirm(w, v.Say("Entry saved. It is booked once a second person confirms it."), "")
@@ -159,7 +181,8 @@ func showBankEntry(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 }
 
 func assignBankEntry(v *kit.Visit) (string, error) {
-	w := wish.AssignBankEntry{Entry: v.PathValue("entry"), Other: v.Typed("other"), EntryPurpose: postedPurpose(v)}
+	w := wish.AssignBankEntry{Entry: v.PathValue("entry"), Other: postedOther(v), Part: v.Typed("portion"),
+		EntryPurpose: postedPurpose(v)}
 	return v.SignAndConfirm(w, v.Say("Entry reassigned."), bankAccountPath(v.PathValue("id")))
 }
 

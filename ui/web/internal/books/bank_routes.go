@@ -34,7 +34,8 @@ var bankSubject = kit.Subject{
 	ForHelpers: []string{TopUpPath},
 	Things:     map[string]kit.ThingPages{"bank": {Path: "/books/bank/"}},
 	ErrorFields: kit.ErrorFields{
-		"amount": {"balance"}, "bank/amount": {"amount", "balance"}, "bank/bic": {"bic"},
+		"amount": {"balance", "portion"}, "bank/no-part": {"portion"},
+		"bank/amount": {"amount", "balance"}, "bank/bic": {"bic"},
 		"bank/cash-has-no-iban": {"iban*", "bic*", "number*"}, "bank/counter-account": {"other"},
 		"bank/currency-code": {"currency"}, "bank/day": {"day", "on"}, "bank/day-closed": {"day", "on"},
 		"bank/day-range": {"day", "on"}, "bank/debits-person": {"other"}, "bank/iban": {"iban"}, "bank/name": {"name"},

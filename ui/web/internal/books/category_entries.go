@@ -53,7 +53,7 @@ type bookEntryPage struct {
 }
 
 // IsLine reports whether the entry belongs to a bank account or a cash box.
-func (d bookEntryPage) IsLine() bool { return d.Entry.Kind == "line" || d.Entry.Kind == "opening" }
+func (d bookEntryPage) IsLine() bool { return d.Entry.Kind != "payment" && d.Entry.Kind != "journal" }
 
 func showBookEntry(v *api.View, r *kit.Visit) (_ kit.Page, err error) {
 	var d bookEntryPage
@@ -66,7 +66,7 @@ func showBookEntry(v *api.View, r *kit.Visit) (_ kit.Page, err error) {
 }
 
 func correctBookEntry(v *kit.Visit) (string, error) {
-	w := wish.CorrectBookEntry{Entry: v.PathValue("id"), Other: v.Typed("other"), EntryPurpose: postedPurpose(v)}
+	w := wish.CorrectBookEntry{Entry: v.PathValue("id"), Other: postedOther(v), EntryPurpose: postedPurpose(v)}
 	return signCorrection(v, w, "")
 }
 

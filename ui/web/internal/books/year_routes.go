@@ -8,7 +8,10 @@ import (
 	"coop/ui/web/internal/kit"
 )
 
-const yearsPath = "/books/year"
+const (
+	yearsPath   = "/books/year"
+	openingPath = "/books/opening"
+)
 
 // yearSubject declares the pages for financial years.
 var yearSubject = kit.Subject{
@@ -18,19 +21,27 @@ var yearSubject = kit.Subject{
 		{Path: yearsPath + "/{id}", Show: showYear, Actions: kit.Actions{
 			"sign": signYear, "withdraw": kit.SignForm[wish.WithdrawYearSignature]("year"),
 		}},
+		{Path: openingPath, Show: showOpening, Actions: kit.Actions{
+			"read": readOpeningFile, "edit": editOpening, "look": reviewOpening, "propose": proposeOpening,
+		}},
 	},
 	Tab:    kit.ManageTab,
 	Things: map[string]kit.ThingPages{"year": {Path: yearsPath + "/"}},
 	ErrorFields: kit.ErrorFields{
 		"year/incomplete": {"incomplete"}, "year/unknown": {"year"}, "year/time-zone": {"value", "zone"},
-		"year/above-surplus": {"amount"},
+		"year/above-surplus": {"amount"}, "opening/which-day": {"day"}, "opening/audited": {"day"},
+		"opening/unknown": {"name-*"}, "opening/shares": {"shares-*"}, "amount": {"amount-*"},
 	},
-	Parts: map[string]menu.Part{yearsPath: menu.Books},
+	Parts: map[string]menu.Part{yearsPath: menu.Books, openingPath: menu.Books},
 	Links: func(f kit.Frame) []kit.MenuLink {
 		if !f.Supports(member.FinancialYears) {
 			return nil
 		}
-		return []kit.MenuLink{{Menu: kit.ReportsMenu, Path: yearsPath, Label: f.Say("Year end")}}
+		links := []kit.MenuLink{{Menu: kit.ReportsMenu, Path: yearsPath, Label: f.Say("Year end")}}
+		if f.Supports(member.OpeningSheet) {
+			links = append(links, kit.MenuLink{Menu: kit.SetupMenu, Path: openingPath, Label: f.Say("Opening balance sheet")})
+		}
+		return links
 	},
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
 		style := kit.TaskStyle{Tab: kit.ManageTab, Heading: f.Say("Year end"), Action: f.Say("Review the accounts")}

@@ -190,12 +190,15 @@ func yearPages(t *testing.T, ctx context.Context) {
 	b := webtest.OpenAsMember(t, c.Bo)
 	webtest.Run(t, ctx, chromedp.Navigate(b.BaseURL+b.Server.Ticket()))
 	webtest.CheckPages(t, ctx, b, map[string]string{"year": "/books/year", "year-found": "/find?q=2020"})
+	webtest.CheckPages(t, ctx, b, map[string]string{"year-opening": "/books/opening",
+		"year-opening-review": "/books/opening with do=look&day=2019-12-31&name-1=Stock&amount-1=700&name-2=Bo&amount-2=20"})
 	c.Do(c.Bo, wish.SignYear{Year: "2020", Incomplete: true, Note: "Compared with the statements"})
 	webtest.CheckPages(t, ctx, b, map[string]string{"year-audited": "/books/year/2020"})
 }
 
 func yearForms(t *testing.T, covered map[string]bool) {
 	bo := webtest.FormTrial{User: webtest.OpenAsMember(t, newYearCoop(t, 0).Bo), T: t, Covered: covered}
+	bo.Send("/books/opening", "propose", "day", "2019-12-31", "amount-2", "120")
 	bo.Send("/books/year/2020", "sign", "incomplete", "yes")
 	bo.Send("/books/year/2020", "withdraw", "note", "Wrong year")
 }

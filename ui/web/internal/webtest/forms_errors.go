@@ -32,7 +32,7 @@ var unreadFields = []string{
 }
 
 // rowField matches the fields of forms that have any number of like rows. Only the rows in use are checked.
-var rowField = regexp.MustCompile(`^(pledge|owes|amount|reason)-`)
+var rowField = regexp.MustCompile(`^(pledge|owes|amount|reason|name|shares)-`)
 
 // ignores reports whether a field has no effect. key is as in [unreadFields].
 func (form FilledForm) ignores(key, name string) bool {
