@@ -69,9 +69,10 @@ func printBankAccount(t *cli.Terminal, out api.BankEntriesA, notes map[string]st
 				formatBankDay(t, b.Day), t.Sum(b.Difference, a.Unit))
 		}
 	}
-	if slices.ContainsFunc(out.Posted, func(e api.BankEntry) bool { return e.Unidentified }) {
+	if slices.ContainsFunc(out.Posted, func(e api.BankEntry) bool { return e.Unidentified && e.Asking == nil }) {
 		t.Note("  to move an entry out of suspense: coop bank assign ID WHO")
 	}
+	printImports(t, out.Imports)
 	if out.Next != "" {
 		t.Note("  for more entries, add --after %s", out.Next)
 	}
@@ -91,6 +92,9 @@ func printBankEntries(t *cli.Terminal, out api.BankEntriesA, notes map[string]st
 			state := word
 			if e.Reassigning {
 				state = "reassigning"
+			}
+			if e.Whole != nil {
+				e.Payment = e.Whole.Payment
 			}
 			rows = append(rows, []string{t.ID(e.ID.String()), formatBankDay(t, e.Day), t.Amount(e.Amount, unit),
 				counterAccount(t, e.Other, e.PayoutTo), status(state, e.Disputed), cli.JoinNames(e.By),
@@ -115,6 +119,12 @@ func bankEntryNote(t *cli.Terminal, e api.BankEntry, unit, statement string) str
 	what := describePurpose(t, e.EntryPurpose, unit)
 	if e.Uninvoiced {
 		what = t.Tr("supplier overpaid: enter the invoice or a category")
+	}
+	if e.Asking != nil {
+		what = t.Tr("payout to %s, not accepted yet", cli.Line(e.Asking.Name))
+	}
+	if e.Whole != nil {
+		what = joinStated(what, t.Tr("part of %s", t.Sum(e.Whole.Amount, unit)))
 	}
 	if e.Replaces != "" {
 		what = t.Tr("replaces the opening balance of %s", t.Sum(e.Replaces, unit))
@@ -159,7 +169,7 @@ coop bank enter 340 --to treasury --category rent --category utilities=40`,
 	bankDayFlag(c, &w.Day)
 	purpose.add(c)
 	c.Flags().StringVar(&from, "from", "", `who paid in: a person, a supplier, a fund, "treasury" or "suspense"`)
-	c.Flags().StringVar(&to, "to", "", `who was paid: a supplier, a person with a payout, a fund or "treasury"`)
+	c.Flags().StringVar(&to, "to", "", `who was paid: a supplier, a person, another account, a fund or "treasury"`)
 	c.Flags().BoolVar(&w.Opening, "opening", false,
 		"record the opening balance, at the end of the day before any entry")
 	return c
@@ -240,8 +250,10 @@ func reviewBankEntries(t *cli.Terminal, ctx context.Context, account string, yes
 
 func bankAssignCmd(t *cli.Terminal) *cobra.Command {
 	var purpose purposeFlags
+	var part string
 	c := &cobra.Command{
 		Use: "assign ID WHO", Short: "Assign a waiting or unidentified entry to another account",
+		Long: "WHO can also be the ID of something that `coop bank unpaid` lists.",
 		Args: cli.Args(cobra.ExactArgs(2)), Example: "coop bank assign 3f2a treasury --category grants",
 		RunE: func(c *cobra.Command, a []string) (err error) {
 			var was api.BankEntry
@@ -250,13 +262,14 @@ func bankAssignCmd(t *cli.Terminal) *cobra.Command {
 					return err
 				}
 			}
-			w := wish.AssignBankEntry{Entry: a[0], Other: a[1]}
+			w := wish.AssignBankEntry{Entry: a[0], Other: a[1], Part: part}
 			if w.EntryPurpose, err = purpose.read(t, c, was.Attached); err != nil {
 				return err
 			}
 			return t.Sign(c.Context(), w, "new account signed. It applies once a second person agrees")
 		},
 	}
+	c.Flags().StringVar(&part, "amount", "", "assign only this much; the rest becomes an entry of its own")
 	purpose.add(c)
 	return c
 }

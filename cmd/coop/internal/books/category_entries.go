@@ -25,7 +25,7 @@ func entryCmd(t *cli.Terminal) *cobra.Command {
 			Use: "show ID", Short: "Show an entry with its receipts and corrections",
 		}, cli.BindID),
 		entryAddCmd(t), entryCorrectCmd(t),
-		cli.SignCmd(t, &cobra.Command{Use: "reverse ID", Short: "Cancel a booked entry"},
+		cli.SignCmd(t, &cobra.Command{Use: "reverse ID", Short: "Cancel a booked entry, a claim's payment or a whole import"},
 			func(w *wish.ReverseBookEntry, in *cli.Inputs) {
 				in.Required(&w.Entry)
 				in.StringVar(&w.Reason, "note", "", "why it is reversed")
@@ -163,6 +163,9 @@ func printBookEntry(t *cli.Terminal, e api.BookEntryA) {
 		"amount", t.Amount(e.Amount, e.Unit), "account", account, "booked to", describeBooking(t, e.BookEntry),
 		"description", cli.Line(e.Attached.Text()), "attachments", shared.DescribeAttachment(t, e.Attached),
 		"signed by", cli.JoinNames(e.By))
+	if e.Import != nil && e.MayReverse {
+		printImports(t, []api.StatementImport{*e.Import})
+	}
 	for _, c := range e.Corrections {
 		t.PrintFields("correction",
 			joinStated(t.ID(c.ID.String()), entryWord(t, c.Status), describeEntryCorrection(t, c),
@@ -170,6 +173,9 @@ func printBookEntry(t *cli.Terminal, e api.BookEntryA) {
 				shared.DescribeAttachment(t, c.After.Attached))+" ("+cli.JoinNames(c.By)+")")
 		if !c.Until.IsZero() {
 			t.Note("  unless %s objects, it is booked on or after %s", cli.Line(c.Debtor.Name), t.Date(c.Until))
+		}
+		if c.NeedsThird {
+			t.Note("  %s cannot answer, so a third person checks it", cli.Line(c.Debtor.Name))
 		}
 		if c.MayAccept {
 			t.Note("  to answer: coop entry accept %s, or coop entry dispute %s", c.ID.Short(), c.ID.Short())

@@ -78,6 +78,12 @@ func claimProgress(t *cli.Terminal, e api.ExpenseClaim) string {
 	case "open":
 		return e.Awaits.Text
 	case "paid":
+		if e.Reversed {
+			return entryWord(t, "reversed")
+		}
+		if e.Transfer != nil && e.Transfer.Status != "paid" && t.ForPerson() {
+			return t.Tr("credited to %s", e.Payee.Name)
+		}
 		return t.Tr("paid to %s", e.Payee.Name)
 	}
 	return t.Tr("withdrawn")
@@ -135,6 +141,7 @@ func printExpenseClaim(t *cli.Terminal, e api.ExpenseClaim) {
 		}
 		t.PrintFields(label, text)
 	}
+	printSettlement(t, e.Transfer, e.Unit)
 	if e.MayApprove {
 		t.PrintNextStepsFor(e.ID, "coop expense approve ID")
 	}

@@ -86,6 +86,7 @@ func printInvoice(t *cli.Terminal, in api.InvoiceA) {
 		what := fmt.Sprintf("%s, %s, %s", t.When(v.Time), v.By.Name, t.Sum(v.Total, v.Unit))
 		t.PrintFields(t.Cell(v.Status), t.WithPending(what, v.Minuted))
 	}
+	printSettlement(t, in.Payment, in.Unit)
 	printInvoiceBalance(t, in)
 	for _, s := range in.Summaries {
 		fmt.Fprintln(t.Out)

@@ -40,6 +40,7 @@ later entry cancels their signatures. The year is final once the members adopt i
 			in.Required(&w.Year)
 			in.StringVar(&w.Note, "note", "", "what you checked or found")
 		}, "signature withdrawn"),
+		yearOpeningCmd(t),
 		&cobra.Command{
 			Use: "adopt YEAR", Short: "Propose to adopt a year's audited accounts", Args: cli.Args(cobra.ExactArgs(1)),
 			RunE: func(c *cobra.Command, a []string) error {
@@ -80,6 +81,9 @@ func printYear(t *cli.Terminal, y api.YearA) {
 	for _, g := range y.Missing {
 		t.Note("still to do: %s", cli.Line(g.What.Text))
 	}
+	for _, g := range y.Duplicates {
+		t.Note("possible duplicate: %s", cli.Line(g.What.Text))
+	}
 	var rows [][]string
 	for _, x := range y.Totals {
 		rows = append(rows, []string{
@@ -91,6 +95,9 @@ func printYear(t *cli.Terminal, y api.YearA) {
 	t.Note("checksum of the figures: %s", y.Digest.String())
 	for _, s := range y.Signatures {
 		t.Note("✓ signed by %s (%s) %s", cli.Line(s.Auditor.Name), t.When(s.Time), cli.Line(s.Note))
+		for _, remark := range s.Remarks {
+			t.Warn(remark)
+		}
 	}
 	for _, s := range y.Cancelled {
 		if s.Withdrawn {

@@ -217,6 +217,9 @@ func printBooksEffect(t *cli.Terminal, e api.Effect) {
 	if b := e.Bank; b != nil {
 		t.PrintFields("holder", cli.Line(b.Holder), "IBAN", cli.Line(b.IBAN), "BIC", cli.Line(b.BIC))
 	}
+	if e.Opening != nil {
+		shared.PrintOpeningSheet(t, *e.Opening)
+	}
 	for _, b := range e.Balances {
 		t.PrintFields("balance", t.AccountName(b.Who)+" "+t.Sum(b.Amount, b.Unit))
 	}
