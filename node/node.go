@@ -119,6 +119,8 @@ type Node struct {
 
 	Customers   *customer.Book // safe for concurrent use; see [Node.CustomersChanged]
 	requestsDue chan struct{}  // signals that there may be requests to fetch or answers to send
+
+	bankMemory *bankMemory // nil until [Node.BankMemory] has loaded it
 }
 
 // ErrClosed is returned by calls on a node that has been closed.

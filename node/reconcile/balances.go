@@ -129,7 +129,8 @@ func (p *planner) signedSum(day bank.Day) int64 {
 		sum -= old.Amount
 	}
 	for l := range p.State.Bank.WaitingLines(p.Account.ID) {
-		if l.Day <= day && !slices.Contains(p.discard, l.Key) {
+		whole, _ := p.State.Bank.WholeOf(l.Key)
+		if l.Day <= day && !slices.Contains(p.discard, l.Key) && !p.State.Bank.Posted.Has(whole) {
 			sum += l.Amount
 		}
 	}
@@ -140,7 +141,7 @@ func (p *planner) signedSum(day bank.Day) int64 {
 func (p *planner) expected(day bank.Day) int64 {
 	sum := p.signedSum(day)
 	for l := range p.allLines {
-		if _, known := p.State.Bank.Line(l.Key); !known && l.Status != Closed && l.Resembles == "" && !l.Reversed {
+		if !p.isKnown(l.Key) && l.Status != Closed && l.Resembles == "" && !l.Reversed {
 			sum += l.Key.Amount
 		}
 	}

@@ -78,7 +78,7 @@ func (p *planner) countKnown(account record.ID) (n int) {
 	for i := range p.Lines {
 		k := p.Lines[i].Key
 		k.Account = account
-		if _, known := p.State.Bank.Line(k); known || account == p.Account.ID && p.isReversed(k) {
+		if p.isKnown(k) || account == p.Account.ID && p.isReversed(k) {
 			n++
 		}
 	}

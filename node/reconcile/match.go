@@ -24,6 +24,8 @@ const (
 	ByPayout    Evidence = "payout"    // the line pays a member's open payout
 	BySender    Evidence = "sender"    // this computer remembers the sender or payee
 	ByInvoice   Evidence = "invoice"   // the line names a supplier or its invoices, or pays what one is owed
+
+	byUnpaid Evidence = "unpaid" // the line has the amount of a claim or a transfer, or is from an account of the co-op
 )
 
 const (

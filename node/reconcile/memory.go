@@ -12,13 +12,15 @@ import (
 	"coop/node/statement"
 )
 
-// Limits of a [Memory], which is rewritten whole after each import.
+// Limits of a [Memory].
 const (
 	maxSenders = 3000
 	maxNotes   = 10_000
 	maxNameLen = 35  // characters, as in the shortest format
 	maxNoteLen = 160 // characters
 	maxLayouts = 20
+
+	recentNotes = 1000 // how many of the newest notes each import compares with the books
 )
 
 // Memory is one computer's record of the statements imported on it. It holds account numbers
@@ -198,7 +200,7 @@ func (m *Memory) learnLines(p Plan) {
 
 // corrections returns the notes whose lines were posted or moved to another counter-account than the noted one.
 func (m Memory) corrections(books *bank.State) (changed []Note) {
-	for _, n := range m.Notes {
+	for _, n := range m.Notes[max(0, len(m.Notes)-recentNotes):] {
 		versions, posted := books.Posted.Get(n.Key)
 		if posted && n.Sender != "" && versions[0].Other != n.Other && versions[0].Payout == (record.ID{}) {
 			n.Other = versions[0].Other
@@ -210,7 +212,7 @@ func (m Memory) corrections(books *bank.State) (changed []Note) {
 
 // correct remembers the result of [Memory.corrections]. It leaves copies of m unchanged.
 func (m *Memory) correct(changed []Note) {
-	m.Notes, m.Senders = slices.Concat(m.Notes, changed), slices.Clip(m.Senders)
+	m.Notes, m.Senders = append(slices.Clip(m.Notes), changed...), slices.Clip(m.Senders)
 	for _, n := range changed {
 		m.Senders = append(m.Senders, n.sender())
 	}
@@ -218,7 +220,8 @@ func (m *Memory) correct(changed []Note) {
 
 // keepNewest returns the last item for each key, and of those the last n.
 func keepNewest[T any, K comparable](items []T, n int, key func(T) K) (kept []T) {
-	seen := map[K]bool{}
+	seen := make(map[K]bool, len(items))
+	kept = slices.Grow(kept, min(len(items), n))
 	for _, item := range slices.Backward(items) {
 		if k := key(item); !seen[k] && len(kept) < n {
 			seen[k], kept = true, append(kept, item)

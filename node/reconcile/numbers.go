@@ -35,10 +35,21 @@ func (p *planner) alike(k bank.Key) []bank.Line {
 	return all
 }
 
-// isReversed reports whether a line was posted and reversed, and has not been signed again.
+// isKnown reports whether the books have a line, whole or in parts.
+func (p *planner) isKnown(k bank.Key) bool {
+	_, known := p.State.Bank.Line(k)
+	return known || p.State.Bank.Divided(k)
+}
+
+// isReversed reports whether a line was posted and reversed, and has not been signed again. Undoing its import, or
+// dividing it, says nothing against the line itself.
 func (p *planner) isReversed(k bank.Key) bool {
 	books := &p.State.Bank
-	return k.N != 0 && books.LastPaymentOf(k) != books.PaymentOf(k) && !books.Waiting.Has(k)
+	if k.N == 0 || books.LastPaymentOf(k) == books.PaymentOf(k) || books.Waiting.Has(k) {
+		return false
+	}
+	imported, _ := books.ImportOf(k)
+	return !imported.Undone && !books.Divided(k)
 }
 
 // continuedDay returns the file's first day if its opening balance includes all known lines of that day, or else 0.

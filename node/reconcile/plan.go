@@ -12,6 +12,7 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
@@ -40,6 +41,10 @@ type Input struct {
 	Choices map[int]string // counter-accounts by line number, counted from 1
 	Memory  Memory
 	Details map[int]Details // by line number
+
+	Names, Texts    bool              // whether new lines get the other party's name and the bank's text as descriptions
+	Categories      map[string]string // what the folded words in a table's column of categories mean; "-" for nothing
+	MatchCategories bool              // whether such a word also stands for the category of that name
 	// Confirmed says that the statement is for the account, whatever speaks against it. See [Plan.Questioned].
 	Confirmed bool
 }
@@ -48,6 +53,7 @@ type Input struct {
 type Details struct {
 	Category    string // its code, name or number
 	Description string
+	Unnamed     bool // it gets no description from the statement
 	Separate    bool // it is not the payment that it resembles or that was reversed; see [Line.Resembles]
 }
 
@@ -120,7 +126,7 @@ func Make(d *desk.Desk, in Input) (Plan, error) {
 		signers: bank.SignersOf(d.State.People), scale: int(unit.Scale), refunded: map[record.ID]int64{}}
 	p.format, p.sheets, p.corrected = in.File.Format, in.File.Sheets, in.Memory.corrections(&d.State.Bank)
 	in.Memory.correct(p.corrected)
-	p.indexNotes(in.Memory.Notes)
+	p.indexNotes(in.Memory.Notes, s.Lines)
 	if err := p.matchLines(p.rejoinBatches(s.Lines), in); err != nil {
 		return Plan{}, err
 	}
@@ -138,6 +144,7 @@ func Make(d *desk.Desk, in Input) (Plan, error) {
 	p.warnOfLines(in)
 	for i := range p.Lines {
 		p.compare(&p.Lines[i])
+		p.describe(&p.Lines[i], in)
 	}
 	p.skipBatchTotals(continued)
 	if _, last := p.days(); len(p.Lines) > 0 {
@@ -171,15 +178,30 @@ type planner struct {
 	keptDay bank.Day               // that of an opening balance which is kept against the file, or 0
 
 	refunded map[record.ID]int64 // the sum of the file's new refunds, by sale
+
+	earlier  *earlier             // see [planner.earlierLines]
+	unpaid   []desk.Unpaid        // what no line has been matched to; nil until it is needed
+	ownIBANs map[string]record.ID // the co-op's other accounts; set with unpaid
 }
 
-func (p *planner) indexNotes(notes []Note) {
+// indexNotes keeps the notes that can concern the lines of a file.
+func (p *planner) indexNotes(notes []Note, lines []statement.Line) {
+	const maxMovedDays = 31 // by which a release or a format may date a line differently
 	p.notes, p.latest = map[bank.Key]Note{}, map[string][2]bank.Key{}
-	for _, n := range notes {
-		p.notes[n.Key] = n
+	senders, first := map[string]bool{}, bank.Day(bank.MaxDay)
+	for _, l := range lines {
+		senders[senderKey(l)], first = true, min(first, bank.DayOf(l.Day)-maxMovedDays)
+	}
+	for _, n := range slices.Backward(notes) {
+		if _, newer := p.notes[n.Key]; !newer && (n.Key.Day >= first || n.Key.Day == 0) {
+			p.notes[n.Key] = n
+		}
+		if !senders[n.Sender] {
+			continue
+		}
 		switch two := p.latest[n.Sender]; {
-		case n.Key.Day < two[1].Day || n.Key == two[0] || !p.State.Bank.Posted.Has(n.Key):
-		case n.Key.Day >= two[0].Day:
+		case n.Key.Day <= two[1].Day || n.Key == two[0] || !p.State.Bank.Posted.Has(n.Key):
+		case n.Key.Day > two[0].Day:
 			p.latest[n.Sender] = [2]bank.Key{n.Key, two[0]}
 		default:
 			p.latest[n.Sender] = [2]bank.Key{two[0], n.Key}
@@ -211,6 +233,11 @@ func (p *planner) matchLines(lines []statement.Line, in Input) error {
 			return reason.New("bank/line-number", len(lines))
 		}
 	}
+	for _, word := range slices.Sorted(maps.Keys(in.Categories)) {
+		if _, err := desk.FindCategory(p.State, in.Categories[word]); err != nil && in.Categories[word] != "-" {
+			return err
+		}
+	}
 	m := NewMatcher(p.State, p.Account.Unit, in.Memory)
 	own := []string{p.Number, p.BankDetails(p.Account.Details).IBAN}
 	p.Lines = slices.Grow(p.Lines, len(lines))
@@ -226,6 +253,7 @@ func (p *planner) matchLines(lines []statement.Line, in Input) error {
 		if err != nil {
 			return reason.New("bank/in-line", i+1, err)
 		}
+		p.useFileCategory(&l, in)
 		l.Suspense = l.Other == m.suspense
 		p.Lines = append(p.Lines, l)
 	}
@@ -238,15 +266,18 @@ func (p *planner) compare(l *Line) {
 	known, exists := p.State.Bank.Line(l.Key)
 	p.followPurpose(l, known)
 	agrees := func(v bank.Version) bool {
-		return v.Other == l.Other && v.Payout == l.Payout && l.Description == "" &&
-			p.State.Bank.SignedPurpose(l.Key, v.By).Equal(l.Purpose())
+		freeText := l.Description == "" || v.By != p.Me.ID && p.State.People.Has(member.BooksInAnyOrder)
+		return v.Other == l.Other && v.Payout == l.Payout && freeText &&
+			p.State.Bank.SignedPurpose(l.Key, v.By).Agrees(p.State.People, l.Purpose())
 	}
 	confirms := func(v bank.Version) bool { return agrees(v) && p.signers.For(v.Other).Pair(v.By, p.Me.ID) }
 	mine := slices.IndexFunc(known.Versions, func(v bank.Version) bool { return v.By == p.Me.ID })
 	differs := slices.IndexFunc(known.Versions, func(v bank.Version) bool { return v.By != p.Me.ID && !agrees(v) })
 	signed := mine >= 0 && agrees(known.Versions[mine])
 	switch {
-	case exists && l.misread:
+	case !exists && p.State.Bank.Divided(l.Key):
+		l.Status, l.Description = Known, ""
+	case exists && l.misread, known.Posted && p.awaitsAnswer(l):
 		p.adopt(l, Known, known, 0)
 	case known.Posted && known.Versions[0].Other != l.Other && (l.Evidence == ByReference || l.Evidence == ByChoice):
 		l.Status, l.Theirs = Conflicting, known.Versions[0].Other
@@ -275,6 +306,14 @@ func (p *planner) compare(l *Line) {
 		}
 	}
 	l.Guess = l.Guess && l.Status == New
+}
+
+// awaitsAnswer reports whether a posted line is in suspense until the person whom it pays has answered.
+func (p *planner) awaitsAnswer(l *Line) bool {
+	for c := range p.State.Bank.CorrectionsOf(p.State.Bank.PaymentOf(l.Key)) {
+		return c.Open() && c.IsPayout() && c.Debtor == l.Other
+	}
+	return false
 }
 
 // revises reports whether a line replaces the user's own version: by their choice, or by identifying its sender.

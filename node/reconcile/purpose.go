@@ -13,10 +13,14 @@ import (
 
 // assign gives a line its counter-account and its purpose. chosen is the account that the user typed, or "".
 func (p *planner) assign(m *Matcher, l *Line, chosen string) (err error) {
+	if chosen != "" {
+		chosen, _ = desk.FindPayee(p.State, chosen)
+	}
 	switch {
 	case p.assignSale(l, chosen):
 	case chosen == "":
 		l.Version, l.Evidence, l.Guess = m.match(l.Line, l.Key.Amount)
+		p.suggest(m, l)
 	default:
 		l.Evidence = ByChoice
 		l.Version, err = m.Choose(chosen, l.Key.Amount)

@@ -62,13 +62,21 @@ func (n Note) anonymous(reference string) Note {
 }
 
 // ForgetCustomers removes the senders and texts of lines that were assigned to a sale after their import. It reports
-// whether there were any.
-func (m *Memory) ForgetCustomers(s *coop.State) (changed bool) {
-	if s.Sales.Sales.Len() == 0 {
-		return false
-	}
-	for i, n := range m.Notes {
+// whether there were any, and leaves copies of m unchanged.
+func (m *Memory) ForgetCustomers(s *coop.State) bool { return m.forgetCustomers(s, 0) }
+
+// ForgetRecentCustomers is like [Memory.ForgetCustomers], for the newest notes only.
+func (m *Memory) ForgetRecentCustomers(s *coop.State) bool {
+	return m.forgetCustomers(s, max(0, len(m.Notes)-recentNotes))
+}
+
+func (m *Memory) forgetCustomers(s *coop.State, first int) (changed bool) {
+	for i := first; i < len(m.Notes) && s.Sales.Sales.Len() > 0; i++ {
+		n := m.Notes[i]
 		if x, ok := s.Sales.Sales.Get(saleOf(&s.Bank, n.Key)); ok && n.Text != desk.SaleReference(x.Source) {
+			if !changed {
+				m.Senders, m.Notes = slices.Clone(m.Senders), slices.Clone(m.Notes)
+			}
 			m.Senders = slices.DeleteFunc(m.Senders, func(s Sender) bool { return s.Key == n.Sender })
 			m.Notes[i], changed = n.anonymous(desk.SaleReference(x.Source)), true
 		}

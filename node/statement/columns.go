@@ -12,7 +12,7 @@ import (
 // Roles returns the roles that a column can have. A table needs "day", and either "amount" or "in" and "out".
 func Roles() []string {
 	return []string{"day", "amount", "in", "out", "sign", "fee", "balance", "currency", "iban", "name", "text",
-		"account", "status"}
+		"account", "status", "category"}
 }
 
 // columns maps a role to column indexes. Only "text" and "name" can have more than one.

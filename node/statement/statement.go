@@ -69,6 +69,7 @@ type Line struct {
 	Account   string    // the IBAN or account number of the sender or payee
 	Reference string    // the structured creditor reference
 	Text      string
+	Category  string // the word in a table's column of categories
 	extra     string // other fields, in which a bank may have put a reference
 	Batch     Amount // the total of the batch booking that the line is a part of, or 0
 	former    former

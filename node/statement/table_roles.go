@@ -170,3 +170,17 @@ func isMarked(amount string) bool {
 func every(values []string, test func(string) bool) bool {
 	return len(values) > 0 && !slices.ContainsFunc(values, func(v string) bool { return !test(v) })
 }
+
+// categoryColumn returns the column with a spreadsheet's own categories, if there is one. Unless the user has named it,
+// it stays among the spare ones, because it may also raise a doubt.
+func (t *table) categoryColumn() []int {
+	if !t.lacks("category") {
+		return t.columns["category"]
+	}
+	for at, i := range t.spare {
+		if h := t.heading(i); h == "category" || h == "kategorie" || h == "categoria" || h == "categorie" {
+			return t.spare[at : at+1]
+		}
+	}
+	return nil
+}

@@ -188,7 +188,7 @@ func (t *table) describe(row sheet.Row, sum Amount) Line {
 		party = party[1:]
 	}
 	return Line{Name: joinCells(cells, party[:min(1, len(party))]), Account: NormalizeAccount(t.cell(cells, "iban")),
-		Text: t.cell(cells, "text"), extra: joinCells(cells, t.spare)}
+		Text: t.cell(cells, "text"), extra: joinCells(cells, t.spare), Category: joinCells(cells, t.categoryColumn())}
 }
 
 // amountOf returns a row's signed amount, less its fee. given is false if its cells are empty.

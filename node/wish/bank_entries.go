@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"coop/crdt/bank"
+	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -19,7 +20,7 @@ func bookStatements(b bank.BookBody) []Statement {
 	for i, l := range b.Lines {
 		lines = append(lines, lineToBook{LineBody: l, Purpose: b.Purpose(i)})
 	}
-	return packLines(b.Account, lines, b.Closing)
+	return packLines(bank.BookBody{Account: b.Account, Closing: b.Closing}, lines)
 }
 
 // ImportStatement signs the lines and the closing balance of a bank statement that are new to the user.
@@ -39,10 +40,21 @@ func (w *ImportStatement) Statements(a *Author) (all []Statement, err error) {
 	for l := range w.Plan.Signed {
 		lines = append(lines, lineToBook{l.Key.Signed(l.Version), l.Purpose(), l.Description})
 	}
-	if all, err = a.bookLines(w.Plan.Account.ID, lines, w.Plan.Closes()); err != nil {
-		return nil, err
-	}
 	unsigned := func(l reconcile.Line) bool { return l.Status == reconcile.New || l.Status == reconcile.Unmatched }
+	undoable := a.State.People.Has(member.BooksInAnyOrder) && slices.ContainsFunc(w.Plan.Lines, unsigned)
+	for first := 0; first == 0 || first < len(lines); first += bank.MaxImportLines {
+		head, end := bank.BookBody{Account: w.Plan.Account.ID}, min(first+bank.MaxImportLines, len(lines))
+		if end == len(lines) {
+			head.Closing = w.Plan.Closes()
+		}
+		if undoable {
+			head.Import = ledger.PartyOf(a.Device, head.Account, a.State.Records, a.Now.UnixMilli(), first)
+		}
+		signed, err := a.bookLines(head, lines[first:end])
+		if all = append(all, signed...); err != nil {
+			return nil, err
+		}
+	}
 	if err = bank.SignersOf(a.State.People).Check(a.Me.ID); err == nil && all == nil &&
 		slices.ContainsFunc(w.Plan.Lines, unsigned) {
 		err = reason.New("bank/treasurer-first")
@@ -239,7 +251,7 @@ func (a *Author) signEach(typed []string, choose func(desk.BankSignature) (bank.
 		}
 	}
 	for id := range a.State.Bank.Accounts.All() {
-		lines = append(lines, packLines(id, byAccount[id], bank.ClosingBody{})...)
+		lines = append(lines, packLines(bank.BookBody{Account: id}, byAccount[id])...)
 	}
 	return append(lines, balances...), nil
 }

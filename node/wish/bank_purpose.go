@@ -1,7 +1,6 @@
 package wish
 
 import (
-	"slices"
 	"strings"
 
 	"coop/crdt/bank"
@@ -114,37 +113,56 @@ type lineToBook struct {
 	Description string // if set, it goes into a new document for the purpose
 }
 
-// bookLines signs lines in their order, and then a closing balance if it is not zero. A line with a new description
-// takes a record of its own, because a record can only name the new document directly before it.
-func (a *Author) bookLines(account record.ID, lines []lineToBook, closing bank.ClosingBody) ([]Statement, error) {
+// bookLines signs lines under the account and import of head, and then its closing balance if it has one. Lines with
+// the same new description share a document and a record, because a record can only name the document directly before it.
+func (a *Author) bookLines(head bank.BookBody, lines []lineToBook) ([]Statement, error) {
+	const maxDescribed = 100 // lines with a document that fit a record
 	var all []Statement
-	for {
-		i := slices.IndexFunc(lines, func(l lineToBook) bool { return l.Description != "" })
-		if i < 0 {
-			return append(all, packLines(account, lines, closing)...), nil
+	bare, done := bank.BookBody{Account: head.Account, Import: head.Import}, make([]bool, len(lines))
+	var run []lineToBook
+	for i, l := range lines {
+		if l.Description == "" {
+			run = append(run, l)
 		}
-		described, err := a.bookLine(account, lines[i].LineBody, lines[i].Purpose, Described(lines[i].Description))
+		if l.Description == "" || done[i] {
+			continue
+		}
+		var group []lineToBook
+		for j := i; j < len(lines) && len(group) < maxDescribed; j++ {
+			if o := lines[j]; !done[j] && o.Description == l.Description && o.Purpose.Document == l.Purpose.Document {
+				group, done[j] = append(group, o), true
+			}
+		}
+		described, err := a.withAttached(Described(l.Description), l.Purpose.Document, bank.KindBook, func(doc record.ID) any {
+			b := bare
+			for _, o := range group {
+				o.Purpose.Document = doc
+				b.Add(o.LineBody, o.Purpose)
+			}
+			return b
+		})
 		if err != nil {
 			return nil, err
 		}
-		all = append(append(all, packLines(account, lines[:i], bank.ClosingBody{})...), described...)
-		lines = lines[i+1:]
+		all, run = append(append(all, packLines(bare, run)...), described...), nil
 	}
+	return append(all, packLines(head, run)...), nil
 }
 
-// packLines puts lines into as few records as hold them. The closing balance goes into the last one.
-func packLines(account record.ID, lines []lineToBook, closing bank.ClosingBody) (all []Statement) {
+// packLines puts lines into as few records like head as hold them. The closing balance goes into the last one.
+func packLines(head bank.BookBody, lines []lineToBook) (all []Statement) {
 	const maxBytes = member.MaxFieldsLen - 128 // leaves room for the body's other fields
-	b, size := bank.BookBody{Account: account}, 0
+	bare := bank.BookBody{Account: head.Account, Import: head.Import}
+	b, size := bare, 0
 	for _, l := range lines {
 		n := len(record.MarshalFields(l.LineBody)) + len(record.MarshalFields(l.Purpose))
 		if size += n; size > maxBytes || len(b.Lines) == bank.MaxLines {
 			all = append(all, fieldStatement(bank.KindBook, b)...)
-			b, size = bank.BookBody{Account: account}, n
+			b, size = bare, n
 		}
 		b.Add(l.LineBody, l.Purpose)
 	}
-	if b.Closing = closing; len(b.Lines) == 0 && closing == (bank.ClosingBody{}) {
+	if b.Closing = head.Closing; len(b.Lines) == 0 && b.Closing == (bank.ClosingBody{}) {
 		return all
 	}
 	return append(all, fieldStatement(bank.KindBook, b)...)

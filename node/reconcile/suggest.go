@@ -1,0 +1,160 @@
+package reconcile
+
+import (
+	"slices"
+	"strings"
+
+	"coop/crdt/bank"
+	"coop/crdt/category"
+	"coop/crdt/member"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/node/desk"
+	"coop/node/statement"
+)
+
+const (
+	maxEarlierLines   = 1000 // of an account, whose descriptions suggest a counter-account
+	maxTransferDays   = 31   // between the two sides of a transfer that is suggested
+	maxDescriptionLen = 200  // characters of a description that is made from a statement
+)
+
+// earlier holds what an account's latest lines say about their other parties. Every treasurer's computer has that.
+type earlier struct {
+	byName    map[string]bank.Line // the latest, by the direction and the folded name at the start of its description
+	documents map[string]record.ID // those without files, by description
+}
+
+func partyKey(amount int64, name string) string {
+	return senderKey(statement.Line{Amount: statement.Amount(amount), Name: name})
+}
+
+// earlierLines reads the account's latest lines once.
+func (p *planner) earlierLines() *earlier {
+	if p.earlier != nil {
+		return p.earlier
+	}
+	p.earlier = &earlier{map[string]bank.Line{}, map[string]record.ID{}}
+	seen := 0
+	for l := range p.State.Bank.PostedLines(p.Account.ID) {
+		if seen++; seen > maxEarlierLines {
+			break
+		}
+		doc := p.State.Bank.PurposeOf(l.Key).Document
+		set, described := p.State.Attached.Get(doc)
+		if !described || set.Description == "" {
+			continue
+		}
+		if len(set.Files) == 0 {
+			p.earlier.documents[set.Description] = doc
+		}
+		name, _, _ := strings.Cut(set.Description, ": ")
+		key := partyKey(l.Amount, name)
+		if _, later := p.earlier.byName[key]; !later && !l.Unidentified(bank.SuspenseID(p.State.People.Coop)) {
+			p.earlier.byName[key] = l
+		}
+	}
+	return p.earlier
+}
+
+// suggest finds a counter-account from the books, for a line that this computer's memory does not explain or would
+// book as income or spending.
+func (p *planner) suggest(m *Matcher, l *Line) {
+	if l.Evidence != "" && (l.Evidence != BySender || !p.State.Ledger.IsFund(p.State.People, l.Other)) {
+		return
+	}
+	if p.State.People.Has(member.BooksInAnyOrder) && p.suggestUnpaid(m, l) {
+		return
+	}
+	if _, decided := m.senders[senderKey(l.Line)]; decided || l.Evidence != "" || l.Name == "" {
+		return
+	}
+	last, ok := p.earlierLines().byName[partyKey(l.Key.Amount, text.Line(l.Name))]
+	if !ok || p.State.Bank.PurposeOf(last.Key).ForSale() || last.Versions[0].Payout != (record.ID{}) {
+		return
+	}
+	if other := last.Versions[0].Other; bank.CheckOther(p.State.People, p.State.Ledger, m.unit, l.Key.Amount, other) == nil {
+		l.Version, l.Evidence, l.Guess = bank.Version{Other: other}, BySender, true
+		p.latest[senderKey(l.Line)] = [2]bank.Key{last.Key}
+	}
+}
+
+// suggestUnpaid gives a line to another of the co-op's accounts, or to a person whose claim or final balance it has.
+func (p *planner) suggestUnpaid(m *Matcher, l *Line) bool {
+	if p.unpaid == nil {
+		p.unpaid, p.ownIBANs = append([]desk.Unpaid{}, desk.AllUnpaid(p.State)...), map[string]record.ID{}
+		for _, a := range desk.BankAccounts(p.State) {
+			if a.Unit == m.unit && a.ID != p.Account.ID {
+				p.ownIBANs[statement.NormalizeAccount(p.BankDetails(a.Details).IBAN)] = a.ID
+			}
+		}
+	}
+	if other, own := p.ownIBANs[l.Account]; own && l.Account != "" {
+		l.Version, l.Evidence, l.Guess = bank.Version{Other: other}, byUnpaid, false
+		return true
+	}
+	i := slices.IndexFunc(p.unpaid, func(u desk.Unpaid) bool {
+		switch {
+		case u.Left != l.Key.Amount || u.Unit != m.unit || u.Party == p.Account.ID:
+			return false
+		case u.Kind == "transfer":
+			return l.Evidence == "" && max(u.Day-l.Key.Day, l.Key.Day-u.Day) <= maxTransferDays
+		}
+		person, _ := m.referenced(l.Line)
+		return (u.Kind == "claim" || u.Kind == "balance") && p.State.People.Members.Has(u.Party) &&
+			(person == u.Party || shareWord(l.Name, desk.NameOf(p.State, u.Party)))
+	})
+	if i >= 0 {
+		l.Version, l.Evidence, l.Guess = bank.Version{Other: p.unpaid[i].Party}, byUnpaid, true
+		p.unpaid = slices.Delete(p.unpaid, i, i+1)
+	}
+	return i >= 0
+}
+
+// describe gives a new line the other party's name as its description, and the bank's text if that is wanted. Members,
+// wages and anyone who may be a customer get none.
+func (p *planner) describe(l *Line, in Input) {
+	_, exists := p.State.Bank.Line(l.Key)
+	if !in.Names && !in.Texts || exists || !l.Sign || l.Description != "" || l.typed.Unnamed ||
+		!p.State.People.Has(member.EntryCorrections) {
+		return
+	}
+	has := func(code category.Code) bool {
+		return slices.ContainsFunc(l.Purpose().Split, func(part category.Part) bool { return part.Category == code })
+	}
+	customer := l.reference != "" || p.State.Sales.Sales.Len() > 0 && l.Key.Amount > 0 && (l.Suspense || has(category.Sales))
+	if customer || has("wages") || p.State.People.Members.Has(l.Other) || l.Payout != (record.ID{}) {
+		return
+	}
+	var parts []string
+	if name := text.Line(l.Name); in.Names && name != "" {
+		parts = append(parts, name)
+	}
+	if about := text.Line(l.Text); in.Texts && about != "" {
+		parts = append(parts, about)
+	}
+	l.Description = text.Line(text.Begin(strings.Join(parts, ": "), maxDescriptionLen))
+	if doc, ok := p.earlierLines().documents[l.Description]; ok {
+		l.purpose = new(l.Purpose())
+		l.purpose.Document, l.Description = doc, ""
+	}
+}
+
+// useFileCategory gives a line without another explanation the category that its row has.
+func (p *planner) useFileCategory(l *Line, in Input) {
+	typed, mapped := in.Categories[text.Fold(l.Category)]
+	if l.Category == "" || !mapped && !in.MatchCategories || l.typed.Category != "" ||
+		l.Evidence != "" && !p.State.Ledger.IsFund(p.State.People, l.Other) {
+		return
+	}
+	if !mapped {
+		typed = l.Category
+	}
+	if c, err := desk.FindCategory(p.State, typed); err == nil {
+		if l.Evidence == "" {
+			l.Version = bank.Version{Other: p.State.People.Coop}
+		}
+		l.Evidence, l.Guess = ByChoice, false
+		l.setCategory(c.Code)
+	}
+}
