@@ -6,7 +6,10 @@ import (
 	"slices"
 	"time"
 
+	"coop/crdt/category"
+	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/text"
 	"coop/node/desk"
 	"coop/node/reconcile"
 	"coop/node/statement"
@@ -24,6 +27,12 @@ type (
 		DryRun  bool             `json:"dry_run,omitempty"` // only preview the result
 		Forget  bool             `json:"forget,omitempty"`  // ignore and replace the remembered layout
 		Inspect bool             `json:"inspect,omitempty"` // only return the reading, even if it raises a question
+		Names   bool             `json:"names,omitempty"`   // describe new entries with the other party's name, for all members
+		Texts   bool             `json:"texts,omitempty"`   // add the bank's text to that description
+		// the category that each word in a table's column of categories means, or "-" for none
+		Categories      map[string]string `json:"categories,omitempty"`
+		MatchCategories bool              `json:"match_categories,omitempty"` // any other word means the category of that name
+
 		// the statement is for this account although it is questioned, so it may replace the opening balance
 		Confirmed bool `json:"confirmed,omitempty"`
 	}
@@ -31,10 +40,11 @@ type (
 	// BankChoice says what a line is. Each field but the line may be empty.
 	BankChoice struct {
 		Line  int    `json:"line"`  // its number in the preview
-		Other string `json:"other"` // a person, a supplier, a fund, a sale's reference, "treasury" or "suspense"
+		Other string `json:"other"` // a person, a supplier, a fund, "treasury", "suspense", or the ID of what is unpaid
 
 		Category    string `json:"category,omitempty"`    // its code, name or number
 		Description string `json:"description,omitempty"` // all members can see it
+		Unnamed     bool   `json:"unnamed,omitempty"`     // it gets no description from the statement
 		Separate    bool   `json:"separate,omitempty"`    // it is not the imported or reversed entry that it is like
 	}
 
@@ -69,8 +79,16 @@ type (
 		Balance  *DayAmount  `json:"balance,omitempty"` // what the account holds once all entries are posted
 		Reading  BankReading `json:"reading"`
 
+		Words []CategoryWord `json:"words,omitempty"` // those in a table's column of categories
+
 		Warnings   []*Said `json:"warnings,omitempty"`   // such as that the opening balance is replaced
 		Questioned bool    `json:"questioned,omitempty"` // whether the statement may be for another account
+	}
+
+	// CategoryWord is a category as a spreadsheet calls it.
+	CategoryWord struct {
+		Word  string `json:"word"`
+		Match string `json:"match,omitempty"` // the code of the category that has this name
 	}
 
 	// BankNotesA holds what only this computer knows, from the statements imported on it.
@@ -95,7 +113,7 @@ type (
 		Text   string `json:"text,omitempty"`
 		Status string `json:"status"`               // new, unmatched, confirming, waiting, known, conflicting or closed
 		Other  *Who   `json:"other,omitempty"`      // the counter-account
-		Match  string `json:"matched_by,omitempty"` // choice, reference, payout, sender, invoice or sale
+		Match  string `json:"matched_by,omitempty"` // choice, reference, payout, sender, invoice, sale or unpaid
 		Theirs *Who   `json:"theirs,omitempty"`     // for a conflicting line, the account that someone else signed
 
 		PayoutTo *Who `json:"payout_to,omitempty"`
@@ -132,6 +150,26 @@ func (v *View) BankNotes(m reconcile.Memory) BankNotesA {
 	return out
 }
 
+// BankNotesFor is like [View.BankNotes], with only the texts of the entries that have the given payments.
+func (v *View) BankNotesFor(m reconcile.Memory, payments ...record.ID) BankNotesA {
+	wanted := map[record.ID]record.ID{} // by the first payment that the entry had
+	for _, id := range payments {
+		first := id
+		if booked, _ := v.State.Bank.Bookings.Get(id); booked.Line.Day != 0 {
+			first = booked.Line.Payment()
+		}
+		wanted[first] = id
+	}
+	notes := m.Notes
+	m.Notes = nil
+	for i := 0; i < len(notes) && len(wanted) > 0; i++ {
+		if id, ok := wanted[notes[i].Payment]; ok {
+			m.Notes = append(m.Notes, reconcile.Note{Payment: id, Text: notes[i].Text})
+		}
+	}
+	return BankNotesOf(m)
+}
+
 // BankNotesOf returns the parts of m that help a treasurer with open entries and payouts.
 func BankNotesOf(m reconcile.Memory) BankNotesA {
 	out := BankNotesA{Notes: map[string]string{}, IBANs: map[string]string{}}
@@ -149,12 +187,17 @@ func BankNotesOf(m reconcile.Memory) BankNotesA {
 // input returns the user's choices. Several for one line are combined.
 func (q BankImportQ) input() reconcile.Input {
 	in := reconcile.Input{Account: q.Account, Number: q.Number, Choices: map[int]string{},
-		Details: map[int]reconcile.Details{}, Confirmed: q.Confirmed}
+		Details: map[int]reconcile.Details{}, Confirmed: q.Confirmed, Names: q.Names, Texts: q.Texts,
+		Categories: map[string]string{}, MatchCategories: q.MatchCategories}
+	for word, means := range q.Categories {
+		in.Categories[text.Fold(text.Line(word))] = means
+	}
 	for _, c := range q.Assign {
 		was := in.Details[c.Line]
 		in.Choices[c.Line] = cmp.Or(c.Other, in.Choices[c.Line])
 		in.Details[c.Line] = reconcile.Details{Category: cmp.Or(c.Category, was.Category),
-			Description: cmp.Or(c.Description, was.Description), Separate: c.Separate || was.Separate}
+			Description: cmp.Or(c.Description, was.Description), Separate: c.Separate || was.Separate,
+			Unnamed: c.Unnamed || was.Unnamed}
 	}
 	return in
 }
@@ -252,8 +295,21 @@ func describeBankImport(v *View, w *wish.ImportStatement, reading BankReading) B
 		out.Counts[string(l.Status)]++
 		received, paid = received+max(l.Amount, 0), paid-min(l.Amount, 0)
 	}
+	out.Words = categoryWords(v, p.Lines)
 	out.MoneyIn, out.MoneyOut = received.String(), paid.String()
 	return out
+}
+
+// categoryWords returns the first different words in a table's column of categories.
+func categoryWords(v *View, lines []reconcile.Line) (all []CategoryWord) {
+	seen := map[string]bool{"": true}
+	for i := 0; i < len(lines) && len(all) < category.MaxCategories; i++ {
+		if word := lines[i].Category; !seen[word] && v.State.People.Has(member.Categories) {
+			c, _ := desk.FindCategory(v.State, v.EnglishCategory(word))
+			seen[word], all = true, append(all, CategoryWord{word, string(c.Code)})
+		}
+	}
+	return all
 }
 
 func describeStatementLine(v *View, number int, l reconcile.Line, unit string) BankLine {

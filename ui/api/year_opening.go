@@ -42,7 +42,7 @@ type (
 func previewOpening(v *View, w wish.ProposeOpening) (OpeningSheetA, error) {
 	w.Title, w.Lines = cmp.Or(w.Title, heading(v.speaker, reason.New("opening/title"))), slices.Clone(w.Lines)
 	for i, l := range w.Lines {
-		w.Lines[i].Name = v.OpeningName(l.Name)
+		w.Lines[i].Name = v.EnglishCategory(l.Name)
 	}
 	a := &wish.Author{Desk: v.Desk}
 	if _, err := w.Statements(a); err != nil {
@@ -52,9 +52,9 @@ func previewOpening(v *View, w wish.ProposeOpening) (OpeningSheetA, error) {
 	return OpeningSheetA{v.openingSheet(b), w}, err
 }
 
-// OpeningName returns the English name of the category that has this name in the user's language, unless an account
-// has it. Any other name stays as it is.
-func (v *View) OpeningName(typed string) string {
+// EnglishCategory returns the English name of the category that has this name in the user's language, unless an
+// account has it. Any other name stays as it is.
+func (v *View) EnglishCategory(typed string) string {
 	if _, err := wish.FindOpeningItem(v.Desk, typed); err != nil {
 		for _, c := range v.State.Categories.All() {
 			if text.Same(v.localize(c.Title()).Text, text.Line(typed)) {

@@ -56,6 +56,11 @@ Names, account numbers and text from the statement stay on this computer.`,
 	fs.StringArrayVar(&choices.categories, "category", nil, "give a line a category, as LINE=CATEGORY (repeatable)")
 	fs.StringArrayVar(&choices.descriptions, "description", nil,
 		"describe a line for all members, as LINE=TEXT (repeatable)")
+	fs.BoolVar(&q.Names, "names", false, "describe new entries with the other party's name, which all members can read")
+	fs.BoolVar(&q.Texts, "texts", false, "add the bank's text to their descriptions")
+	fs.BoolVar(&q.MatchCategories, "match-categories", false, "use the table's categories that have the name of one in Coop")
+	fs.StringArrayVar(&choices.meanings, "map-category", nil,
+		"say what one of the table's categories means, as WORD=CATEGORY (repeatable)")
 	fs.IntSliceVar(&choices.separate, "separate", nil, "lines to import although an entry has their day and amount")
 	fs.StringArrayVar(&choices.words, "word", nil, "explain a word, as WORD=in, out, booked or skip (repeatable)")
 	fs.StringVar(&q.Layout.Signs, "signs", "", "how to treat the signs of amounts: keep, flip or ignore")
@@ -98,8 +103,8 @@ func printImportWarnings(t *cli.Terminal, out api.BankImportA) {
 
 // bankImportFlags holds the repeatable flags of an import.
 type bankImportFlags struct {
-	columns, words, others, categories, descriptions []string
-	separate                                         []int
+	columns, words, others, categories, descriptions, meanings []string
+	separate                                                   []int
 }
 
 // parse stores the values of the flags in q.
@@ -118,6 +123,14 @@ func (f bankImportFlags) parse(q *api.BankImportQ) error {
 			return cli.UsageError("--word needs WORD=MEANING, such as Held=skip, not %q", typed)
 		}
 		q.Layout.Words[typed[:at]] = typed[at+1:]
+	}
+	q.Categories = map[string]string{}
+	for _, typed := range f.meanings {
+		word, means, err := cli.CutAssignment(typed, "WORD=CATEGORY")
+		if err != nil {
+			return err
+		}
+		q.Categories[word] = means
 	}
 	return f.parseLines(q)
 }
@@ -185,6 +198,9 @@ func reportBankImport(t *cli.Terminal, out api.BankImportA, dryRun bool) {
 	if out.Difference != "" {
 		t.Note("! the balance on %s differs from the entries by %s. A statement or an entry may be missing",
 			formatBankDay(t, out.Closing.Day), sum(out.Difference))
+	}
+	if n["unmatched"] > 0 && len(out.Words) > 0 {
+		t.Note("  the table has categories. To use them, add --match-categories or --map-category WORD=CATEGORY")
 	}
 	if n["unmatched"] > 0 && out.Account != nil {
 		t.Note("  unmatched lines go to suspense. To choose an account, import with --assign LINE=WHO")

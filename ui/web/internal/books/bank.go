@@ -12,6 +12,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/record"
 	"coop/node/desk"
+	"coop/node/reconcile"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -32,6 +33,7 @@ type bankBase struct {
 
 	translator kit.Translator
 	suspense   record.ID
+	memory     reconcile.Memory
 }
 
 func newBankBase(v *api.View, r *kit.Visit) (d bankBase, err error) {
@@ -42,11 +44,10 @@ func newBankBase(v *api.View, r *kit.Visit) (d bankBase, err error) {
 	for code := range v.State.Books.Classes.All() {
 		d.ShareClasses = append(d.ShareClasses, string(code))
 	}
-	memory, err := r.Backend.Node.BankMemory()
-	if err != nil {
+	if d.memory, err = r.Backend.Node.BankMemory(); err != nil {
 		return d, err
 	}
-	d.BankNotesA = v.BankNotes(memory)
+	d.BankNotesA = v.BankNotesFor(d.memory)
 	d.BankA, err = api.BankR.Answer(v, api.Nothing{})
 	return d, err
 }
@@ -73,13 +74,24 @@ func (bankBase) Date(day string) time.Time { return kit.Frame{}.EntryDay(day) }
 
 func bankAccountPath(id string) string { return BankPath + "/" + url.PathEscape(id) }
 
-// NoteOf returns what the bank's statement says about an entry, if this computer imported it.
-func (d bankBase) NoteOf(e api.BankEntry) string {
+// statementPayment returns the payment under which this computer keeps what the bank wrote about an entry.
+func statementPayment(e api.BankEntry) record.ID {
 	if e.Whole != nil {
-		return d.Notes[e.Whole.Payment.String()]
+		return e.Whole.Payment
 	}
-	return d.Notes[e.Payment.String()]
+	return e.Payment
 }
+
+func (d *bankBase) loadNotes(v *api.View, entries ...api.BankEntry) {
+	var payments []record.ID
+	for _, e := range entries {
+		payments = append(payments, statementPayment(e))
+	}
+	d.BankNotesA = v.BankNotesFor(d.memory, payments...)
+}
+
+// NoteOf returns what the bank's statement says about one of the entries of loadNotes, if this computer imported it.
+func (d bankBase) NoteOf(e api.BankEntry) string { return d.Notes[statementPayment(e).String()] }
 
 // Other names the counter-account of an entry.
 func (d bankBase) Other(other api.Who, payoutTo *api.Who) template.HTML {
@@ -151,6 +163,7 @@ func newBankAccountPage(v *api.View, r *kit.Visit, page api.Page) (d bankAccount
 
 func showBankAccount(v *api.View, r *kit.Visit) (kit.Page, error) {
 	d, err := newBankAccountPage(v, r, api.Page{After: r.Query("after"), Limit: maxBankRows})
+	d.loadNotes(v, slices.Concat(d.Waiting, d.Posted)...)
 	return kit.Page{Template: "bank-account", Title: "Bank and cash", Data: d, Style: "bank"}, err
 }
 
@@ -177,6 +190,7 @@ func showBankEntry(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		return out, err
 	}
 	d.Entry, err = v.AssignableEntry(r.PathValue("entry"))
+	d.loadNotes(v, d.Entry)
 	return kit.Page{Template: "bank-entry", Title: "Change entry", Data: d}, err
 }
 

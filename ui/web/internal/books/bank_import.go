@@ -64,6 +64,9 @@ func statementRequest(v *kit.Visit) (q api.BankImportQ, err error) {
 	q.Confirmed = true // the preview shows what a confirmation allows, and checkAccountConfirmed requires it
 	q.Layout = bankfile.Layout{Columns: map[string]string{}, Words: map[string]string{}, Dates: v.Typed("dates"),
 		Decimal: v.Typed("decimals"), Signs: v.Typed("signs"), Sheet: v.PostForm.Get("sheet")}
+	first := !v.PostForm.Has("described") // only a preview has the fields for names and categories
+	q.Names, q.Texts = first || v.Typed("names") != "", v.Typed("texts") != ""
+	q.Categories, q.MatchCategories = map[string]string{}, first
 	for _, f := range v.PostedFields() {
 		kind, about, _ := strings.Cut(f.Name, "-")
 		value := strings.TrimSpace(f.Value)
@@ -74,6 +77,9 @@ func statementRequest(v *kit.Visit) (q api.BankImportQ, err error) {
 		case kind == "word":
 			word, _ := hex.DecodeString(about) // a damaged name explains no word, which is then asked about again
 			q.Layout.Words[string(word)] = value
+		case kind == "means":
+			word, _ := hex.DecodeString(about)
+			q.Categories[string(word)] = value
 		case err == nil && kind != "guessed":
 			q.Assign = append(q.Assign, postedChoice(v, line))
 		}
@@ -97,7 +103,7 @@ func dropStaleChoices(v *kit.Visit, q *api.BankImportQ) bool {
 	q.Assign = nil
 	maps.DeleteFunc(v.PostForm, func(name string, _ []string) bool {
 		kind, _, numbered := strings.Cut(name, "-")
-		return numbered && kind != "column" && kind != "word"
+		return numbered && kind != "column" && kind != "word" && kind != "means"
 	})
 	return true
 }
@@ -106,11 +112,11 @@ func dropStaleChoices(v *kit.Visit, q *api.BankImportQ) bool {
 func postedChoice(v *kit.Visit, line int) api.BankChoice {
 	typed := func(name string) string { return v.Typed(name + "-" + strconv.Itoa(line)) }
 	category := typed("category")
-	if typed("to") == "" && typed("agree") != "" {
+	if typed("pays")+typed("to") == "" && typed("agree") != "" {
 		category = cmp.Or(category, typed("guessed"))
 	}
-	return api.BankChoice{Line: line, Other: cmp.Or(typed("to"), typed("agree")), Category: category,
-		Description: typed("description"), Separate: typed("separate") != ""}
+	return api.BankChoice{Line: line, Other: cmp.Or(typed("pays"), typed("to"), typed("agree")), Category: category,
+		Description: typed("description"), Separate: typed("separate") != "", Unnamed: typed("unnamed") != ""}
 }
 
 // previewBankImport keeps the file and its preview for the page. If only an assignment is wrong, the preview is
@@ -188,13 +194,21 @@ func (bankImportPage) Listing(frame any, lines []api.BankLine) statementLines {
 	return statementLines{frame, lines}
 }
 
-// statementLine is the number of a preview's line, with the page that shows it.
+// statementLine is a preview's line, with the page that shows it.
 type statementLine struct {
 	Frame any
-	Line  int
+	api.BankLine
 }
 
 // Editing returns the argument of the template with a line's fields.
 func (bankImportPage) Editing(frame any, l api.BankLine) statementLine {
-	return statementLine{frame, l.Line}
+	return statementLine{frame, l}
+}
+
+// Importing returns the account of the preview.
+func (d bankImportPage) Importing() api.Who { return api.Who{ID: d.Preview.Account.ID} }
+
+// MeansField returns the name of the field that says what a word in the file's column of categories means.
+func (bankImportPage) MeansField(word string) string {
+	return "means-" + hex.EncodeToString([]byte(word))
 }

@@ -115,6 +115,7 @@ func (d bankImportPage) columnOptions() (all []statementOption) {
 		"text":     v.Say("Column with the reference or text"),
 		"account":  v.Say("Column with the co-op’s own account"),
 		"status":   v.Say("Column with the status"),
+		"category": v.Say("Column with the category"),
 	}
 	for _, role := range bankfile.Roles() {
 		all = append(all, statementOption{"column-" + role, labels[role], columns, d.Columns[role]})

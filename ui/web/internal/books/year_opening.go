@@ -51,7 +51,7 @@ func showOpening(v *api.View, r *kit.Visit) (kit.Page, error) {
 		}
 	}
 	for i, l := range append(w.Lines, make([]wish.OpeningLine, spareOpeningRows)...) {
-		_, err := wish.FindOpeningItem(v.Desk, v.OpeningName(l.Name))
+		_, err := wish.FindOpeningItem(v.Desk, v.EnglishCategory(l.Name))
 		d.Rows = append(d.Rows, openingRow{l, i + 1, err == nil && l.Name != ""})
 	}
 	page := kit.Page{Template: "year-opening", Title: "Opening balance sheet", Data: d, Style: "bank"}

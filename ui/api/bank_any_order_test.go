@@ -1,0 +1,281 @@
+package api_test
+
+import (
+	"bytes"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"slices"
+	"strings"
+	"testing"
+
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/nodetest/machine"
+	"coop/node/statement"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// bookkeeping is a co-op with a bank account, a till and soap on its shelf. Bo signs whatever Ana starts.
+type bookkeeping struct{ ana, bo banker }
+
+func newBookkeeping(t *testing.T) bookkeeping {
+	ana, bo := newBankers(t)
+	nodetest.Decide([]string{"outside:Till,cash", "storefront:shelf=yes", "bylaw:spending-allowance/euro=1000"}, ana.House, bo.House)
+	ana.Does(wish.StockShelf{Unit: "euro", Items: []wish.ShelfItem{{Name: "Soap", Price: "4.50", Add: "9"}}})
+	return bookkeeping{ana, bo}
+}
+
+// do has Ana sign a command, and Bo all that then waits for him.
+func (k bookkeeping) do(w wish.Wish) string {
+	k.ana.t.Helper()
+	id := k.ana.Does(w)
+	k.countersign()
+	return id.String()
+}
+
+func (k bookkeeping) countersign() {
+	nodetest.AwaitSame(k.ana.House, k.bo.House)
+	for _, account := range []string{"Current", "Till"} {
+		var confirm wish.ConfirmBankEntries
+		for _, e := range askBank(k.bo, api.BankEntriesR, api.BankEntriesQ{Account: account}).Waiting {
+			confirm.Entries = append(confirm.Entries, e.ID.String())
+		}
+		if confirm.Entries != nil {
+			k.bo.Does(confirm)
+		}
+	}
+	for _, c := range askBank(k.bo, api.BookEntriesR, api.BookEntriesQ{}).Corrections {
+		if c.Confirmable {
+			k.bo.Does(wish.ReviewBookEntry{ID: c.ID.String()})
+		}
+	}
+	nodetest.AwaitSame(k.ana.House, k.bo.House)
+}
+
+// debt returns the two events of a debt: entering it, and the bank line that pays it. Each takes the true match if Coop
+// offers it. Otherwise the line gets the category.
+func (k bookkeeping) debt(day, amount, category string, enter func() string) []func() {
+	var id string
+	offered := func() (u api.Unpaid, ok bool) {
+		all := askBank(k.ana, api.UnpaidR, api.Nothing{}).Unpaid
+		i := slices.IndexFunc(all, func(u api.Unpaid) bool { return u.ID.String() == id })
+		if i < 0 {
+			return u, false
+		}
+		return all[i], true
+	}
+	return []func(){
+		func() {
+			id = enter()
+			u, _ := offered()
+			for _, p := range u.MaybePaid {
+				if p.Day == day {
+					k.do(wish.CorrectBookEntry{Entry: p.ID.String(), Other: id})
+				}
+			}
+		},
+		func() {
+			choice := api.BankChoice{Line: 1, Category: category}
+			if _, ok := offered(); ok {
+				choice = api.BankChoice{Line: 1, Other: id}
+			}
+			askBank(k.ana, api.BankImportR, api.BankImportQ{File: fmt.Appendf(nil, "Date,Amount\n%s,%s\n", day, amount),
+				Layout: statement.Layout{Signs: "keep"}, Account: "Current", Assign: []api.BankChoice{choice}})
+			k.countersign()
+		},
+	}
+}
+
+func (k bookkeeping) events() []func() {
+	today := k.ana.See().Today()
+	ago := func(days int) string { return today.Time().AddDate(0, 0, -days).Format("2006-01-02") }
+	invoice := func(party, total, category string, days int, issued bool) func() string {
+		return func() string {
+			return k.do(wish.BookInvoice{Party: party, New: true, Unit: "euro", Total: total, Day: ago(days),
+				Category: &category, Issued: issued, Number: new(fmt.Sprint(days))})
+		}
+	}
+	claim := func() string {
+		id := k.bo.Does(wish.ClaimExpense{Amount: "37.20", Unit: "euro", Note: "Paint", Day: ago(9), Categories: []string{"repairs"}})
+		nodetest.AwaitSame(k.ana.House, k.bo.House)
+		k.do(wish.ApproveExpense{Expense: id.String()})
+		return id.String()
+	}
+	sale := func() string { return k.do(wish.OpenSale{Items: []desk.SaleItem{{Product: "Soap", Quantity: 2}}}) }
+	bankCash := func(account, other string, days int) func() {
+		return func() {
+			k.do(wish.EnterBankLine{Account: account, Other: other, Amount: "25", Out: account == "Till", Day: ago(days)})
+		}
+	}
+	return slices.Concat(
+		k.debt(ago(7), "-37.20", "repairs", claim),
+		k.debt(ago(5), "-40.00", "rent", invoice("Hall", "40", "rent", 6, false)),
+		k.debt(ago(4), "-12.00", "office", invoice("Printer", "12", "office", 2, false)),
+		k.debt(ago(3), "120.00", "services", invoice("School", "120", "services", 8, true)),
+		k.debt(ago(0), "9.00", "sales", sale),
+		[]func(){bankCash("Till", "Current", 2), bankCash("Current", "Till", 1)},
+	)
+}
+
+// hledgerBalances returns the balances that hledger finds in the export of all years.
+func (k bookkeeping) hledgerBalances(t *testing.T) string {
+	if _, err := exec.LookPath("hledger"); err != nil {
+		machine.Lacks(t, "hledger is not installed: apt-get install hledger")
+	}
+	var journal bytes.Buffer
+	if _, err := api.Fetch(t.Context(), k.ana.client, api.AccountsFileR, api.AccountsFileQ{}, &journal); err != nil {
+		t.Fatal(err)
+	}
+	c := exec.CommandContext(t.Context(), "hledger", "-f", "-", "balance", "-N", "--format", "%(account) %(total)")
+	c.Stdin, c.Env = &journal, append(os.Environ(), "LC_ALL=C.UTF-8")
+	out, err := c.CombinedOutput()
+	if err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+	return strings.Join(strings.Fields(strings.ReplaceAll(string(out), "euro", "")), " ")
+}
+
+// figures returns the balance sheet, and the income and spending of this year and the last together.
+func (k bookkeeping) figures() (all []string) {
+	r := askBank(k.ana, api.YearReportR, api.YearReportQ{})
+	for i, section := range []api.ReportSection{r.Assets, r.Liabilities, r.Spending, r.Income} {
+		for _, f := range section.Lines {
+			var now, before float64
+			fmt.Sscan(f.Amount+" "+f.Previous, &now, &before)
+			if i >= 2 {
+				now += before
+			}
+			if now != 0 {
+				all = append(all, fmt.Sprintf("%s %.2f", f.Name, now))
+			}
+		}
+	}
+	return all
+}
+
+func TestAccountsAreTheSameInAnyOrder(t *testing.T) {
+	t.Parallel()
+	for seed := range uint64(6) {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
+			k := newBookkeeping(t)
+			events := k.events()
+			if seed == 1 {
+				slices.Reverse(events)
+			} else if seed > 1 {
+				rand.New(rand.NewPCG(seed, 0)).Shuffle(len(events), func(i, j int) { events[i], events[j] = events[j], events[i] })
+			}
+			for _, event := range events {
+				event()
+			}
+			want := "Current 64.80, Till -25.00, Office costs 12.00, Rent 40.00, Repairs 37.20, Sales 9.00, Services sold 120.00"
+			if got := strings.Join(k.figures(), ", "); got != want {
+				t.Errorf("the accounts are\n%s, want\n%s", got, want)
+			}
+			want = "assets:bank:Current 64.80 assets:cash:Till -25.00 expenses:Office_costs 12.00 expenses:Rent 40.00 " +
+				"expenses:Repairs 37.20 income:Sales -9.00 income:Services_sold -120.00"
+			if got := k.hledgerBalances(t); got != want {
+				t.Errorf("hledger finds\n%s, want\n%s", got, want)
+			}
+			if left := askBank(k.ana, api.UnpaidR, api.Nothing{}).Unpaid; len(left) > 0 || k.ana.hasTask(desk.TaskAssignBank) {
+				t.Errorf("something is left to do: %+v", left)
+			}
+		})
+	}
+}
+
+func (k bookkeeping) importLines(by banker, q api.BankImportQ, rows string) api.BankImportA {
+	k.ana.t.Helper()
+	q.File, q.Account = []byte("Date,Amount,Name,Text,Category\n"+rows), "Current"
+	out := askBank(by, api.BankImportR, q)
+	k.countersign()
+	return out
+}
+
+func (k bookkeeping) posted() (all []string) {
+	for _, e := range askBank(k.ana, api.BankEntriesR, api.BankEntriesQ{Account: "Current"}).Posted {
+		line := e.Amount + " " + e.Other.Name
+		for _, part := range e.Categories {
+			line += " " + part.Category.Code
+		}
+		all = append(all, strings.TrimSpace(line+" "+e.Attached.Text()))
+	}
+	return all
+}
+
+func wantStrings(t *testing.T, got []string, want string) {
+	t.Helper()
+	if joined := strings.Join(got, ", "); joined != want {
+		t.Errorf("got  %s\nwant %s", joined, want)
+	}
+}
+
+func TestSuccessorSeesPayeesAndGetsSuggestions(t *testing.T) {
+	t.Parallel()
+	k := newBookkeeping(t)
+	k.importLines(k.ana, api.BankImportQ{Names: true, MatchCategories: true, Categories: map[string]string{"hall": "rent"},
+		Assign: []api.BankChoice{{Line: 4, Other: "Bo"}, {Line: 5, Unnamed: true}}},
+		"2020-01-02,-40.00,Hall Trust,January,Hall\n2020-01-03,-41.00,Hall Trust,Extra,Hall\n2020-01-04,-900.00,Kim Lee,Pay,Wages\n"+
+			"2020-01-05,20.00,B Lindqvist,Top-up,\n2020-01-06,5.00,A Donor,Gift,Donations\n")
+	wantStrings(t, k.posted(), "5.00 treasury donations, 20.00 Bo, -900.00 treasury wages, "+
+		"-41.00 treasury rent Hall Trust, -40.00 treasury rent Hall Trust")
+
+	next := k.importLines(k.bo, api.BankImportQ{DryRun: true}, "2020-02-02,-40.00,HALL TRUST,February,\n2020-02-03,1.00,X,,\n").Lines[0]
+	if !next.Guess || next.Other.Name != "treasury" || len(next.Purpose.Categories) != 1 {
+		t.Errorf("another computer suggests %+v", next)
+	}
+}
+
+func TestDividedLineIsKnownAndItsImportCanBeUndone(t *testing.T) {
+	t.Parallel()
+	k := newBookkeeping(t)
+	const rows = "2020-01-02,100.00,B Lindqvist,Fee and top-up,\n2020-01-03,-4.00,Bank,Fee,\n"
+	k.importLines(k.ana, api.BankImportQ{}, rows)
+	entries := askBank(k.ana, api.BankEntriesR, api.BankEntriesQ{Account: "Current"})
+	k.do(wish.AssignBankEntry{Entry: entries.Posted[1].ID.String(), Other: "Bo", Part: "70"})
+	wantStrings(t, k.posted(), "-4.00 suspense, 70.00 Bo, 30.00 suspense")
+	if again := k.importLines(k.bo, api.BankImportQ{}, rows); again.Counts["known"] != 2 || again.Balance.Amount != "96.00" {
+		t.Errorf("importing it again gives %v and %v", again.Counts, again.Balance)
+	}
+
+	k.do(wish.ReverseBookEntry{Entry: entries.Imports[0].ID.Short()})
+	wantStrings(t, k.posted(), "")
+	if again := k.importLines(k.ana, api.BankImportQ{}, rows); again.Counts["unmatched"] != 2 {
+		t.Errorf("importing it after undoing gives %v", again.Counts)
+	}
+}
+
+func TestInvoicesAndClaimsShowWhatIsPaid(t *testing.T) {
+	t.Parallel()
+	k := newBookkeeping(t)
+	statuses := func() (all []string) {
+		for _, v := range askBank(k.ana, api.InvoicesR, api.InvoicesQ{}).Invoices {
+			all = append(all, v.Payment.Status+" "+v.Payment.Due)
+		}
+		return all
+	}
+	for i, total := range []string{"100", "30", "50"} {
+		k.do(wish.BookInvoice{Party: "Hall", New: true, Unit: "euro", Total: total, Day: fmt.Sprint("2020-01-0", i+1)})
+	}
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "30", Out: true, Other: "Hall", Day: "2020-01-09"})
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "60", Out: true, Other: "Hall", Day: "2020-01-09"})
+	wantStrings(t, statuses(), "unpaid 50.00, paid 0.00, partial 40.00")
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "50", Out: true, Day: "2020-01-10",
+		EntryPurpose: wish.EntryPurpose{Categories: &[]string{"rent"}}})
+	if found := askBank(k.ana, api.YearR, api.YearQ{Year: "2020"}).Duplicates; len(found) != 1 {
+		t.Errorf("the year's possible duplicates are %+v", found)
+	}
+
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "900", Other: "treasury", Day: "2020-01-10"})
+	claim := k.ana.Does(wish.ClaimExpense{Amount: "8", Unit: "euro", Note: "Tape"}).String()
+	nodetest.AwaitSame(k.ana.House, k.bo.House)
+	k.bo.Does(wish.ApproveExpense{Expense: claim})
+	k.countersign()
+	transfer := func() string { return askBank(k.ana, api.ExpenseR, api.IDQ{ID: claim}).Transfer.Status }
+	before := transfer()
+	k.do(wish.EnterBankLine{Account: "Till", Amount: "8", Out: true, Other: claim})
+	wantStrings(t, []string{before, transfer()}, "unpaid, paid")
+}
