@@ -118,6 +118,72 @@ func TestCancellingFollowsTheOrder(t *testing.T) {
 	equal(t, "its refund", m.sale(yan).Due(), -6000)
 }
 
+func TestCancelledSaleTakesNoGoodsFromOthers(t *testing.T) {
+	for name, c := range map[string]struct {
+		own, unordered bool
+		ordered        int64
+	}{"ordered": {ordered: 6}, "own goods": {own: true, ordered: 3}, "in time": {unordered: true, ordered: 3}} {
+		t.Run(name, func(t *testing.T) {
+			m := newMarket(t)
+			if c.own {
+				m.do(m.ana, order.KindOwn, order.OwnBody{Supplier: m.supplier(), Own: true})
+			}
+			ines, lena, few := m.sell(loaves, 3), m.sell(loaves, 3), m.sell(pins, 2)
+			m.sell(pins, 4)
+			m.step(order.KindClose)
+			for _, id := range []record.ID{ines, few} {
+				m.do(m.ana, sale.KindClose, sale.CloseBody{Sale: id, Cancelled: true, Unordered: c.unordered})
+			}
+			equal(t, "the loaves to order", m.allocation().Lots[2].Ordered, c.ordered)
+			equal(t, "the case that another customer needs", m.allocation().Lots[0].Ordered, 6)
+			m.deliver(order.Arrival{Article: 2, Quantity: 3, Net: 3000})
+			m.costs(lena, 9000, true)
+		})
+	}
+}
+
+func TestCancellingKeepsThePortionsThatWereSharedOut(t *testing.T) {
+	m := newMarket(t)
+	ines, yan, lena := m.sell(loaves, 2), m.sell(loaves, 2), m.sell(loaves, 2)
+	m.step(order.KindClose)
+	m.deliver()
+	m.cancel(m.ana, ines)
+	m.deliver(order.Arrival{Article: 2, Quantity: 2, Net: 3000})
+	m.costs(lena, 3000, true)
+	m.cancel(m.ana, yan)
+	equal(t, "left over", m.allocation().Lots[2].Surplus, 1)
+	m.do(m.ana, order.KindSettle, m.settlingNow(m.order))
+	m.costs(lena, 3000, true)
+}
+
+func TestDiscountFollowsTheGoodsAndSurchargeStays(t *testing.T) {
+	m := newMarket(t)
+	agree := func(amount int64) record.ID {
+		b := m.wanting(loaves, 5)
+		b.Amount, b.Prices = amount, []int64{560}
+		return m.do(m.ana, sale.KindOpen, b)
+	}
+	discounted, delivered := agree(2200), agree(2800+300)
+	m.step(order.KindClose)
+	m.deliver()
+	for n, want := range map[int64][2]int64{1: {440, 860}, 4: {1760, 2540}, 5: {2200, 3100}} {
+		m.do(m.ana, order.KindHandOut, order.PortionsBody{Order: m.order, Portions: []order.MemberPortion{
+			{Code: "loaf", Member: discounted, Quantity: n}, {Code: "loaf", Member: delivered, Quantity: n}}})
+		m.costs(discounted, want[0], true)
+		m.costs(delivered, want[1], true)
+	}
+}
+
+func TestBuyerChangesOnlyCustomersInAnOpenOrder(t *testing.T) {
+	m := newMarket(t)
+	zoe := m.sell(loaves, 1)
+	b := order.PortionsBody{Order: m.order, Portions: []order.MemberPortion{{Code: "loaf", Member: zoe, Quantity: 2}}}
+	m.do(m.ana, order.KindEnter, b)
+	m.costs(zoe, 6000, false)
+	b.Portions = append(b.Portions, order.MemberPortion{Code: "loaf", Member: m.cy.id(), Quantity: 1})
+	m.refused(m.ana, "order/is-open", order.KindEnter, b)
+}
+
 func TestOnlyPaidSalesCoverTheSupplier(t *testing.T) {
 	m := newMarket(t)
 	paid, unpaid := m.sell(loaves, 4), m.sell(loaves, 2)

@@ -31,6 +31,8 @@ type Claim struct {
 
 	place            uint64
 	cancelled        bool  // the remaining fields are a customer's
+	yields           bool  // whether it is cancelled and takes no part in sharing the delivery
+	unordered        bool  // see [customer]
 	asked, seenPrice int64 // their count before it was rounded up to a step, and the most that they pay for Per
 }
 
@@ -40,7 +42,7 @@ type Lot struct {
 	Number    uint32  // the position in the order's list
 	Price     int64   // what members pay for Per
 	ListNet   int64   // the net price at which it was ordered
-	Count     int64   // the sum of the claims' counts
+	Count     int64   // the sum of the claims' counts, without those of cancelled sales
 	Tolerance int64   // the sum of the claims' tolerances
 	Ordered   int64   // the quantity in whole cases
 	Delivered int64   // equal to Ordered unless a delivery says otherwise
@@ -55,6 +57,8 @@ type Lot struct {
 
 	Promised  int64 // the quantity that was sold to customers without a basket, before rules version 4
 	Customers int64 // the part of Delivered that all customers get
+
+	spare, unordered int64 // the counts of the claims that yield: those that are still bought, and the others
 }
 
 // Allocation says who gets what from an order, and for how much.
@@ -103,7 +107,7 @@ func (s *State) Demand(o Order) Allocation {
 		}
 		lot.Limit = s.limitOf(o, lot.Number, lot.Article)
 		if lot.Withdrawn, lot.CasesSet = m.Withdrawn, m.CasesSet; !m.CasesSet {
-			if m.Cases = lot.cases(p.Bought); lot.Limit > 0 {
+			if m.Cases = lot.casesAfterCancelling(p.Bought); lot.Limit > 0 {
 				m.Cases = min(m.Cases, lot.Limit/lot.Case)
 			}
 		}
@@ -161,9 +165,26 @@ func (lot *Lot) add(c Claim) {
 		lot.Dropped = append(lot.Dropped, c)
 		return
 	}
-	lot.Count += c.Count
+	switch {
+	case c.unordered:
+		lot.unordered += c.Count
+	case c.yields:
+		lot.spare += c.Count
+	default:
+		lot.Count += c.Count
+	}
 	lot.Tolerance += c.Tolerance
 	lot.Claims = append(lot.Claims, c)
+}
+
+// casesAfterCancelling is [Lot.cases] with the sales that were cancelled after closing. It drops the cases that only
+// their unordered goods need, so that nobody else gets less.
+func (lot Lot) casesAfterCancelling(bought int64) int64 {
+	needed := (lot.Count + lot.spare + bought + lot.Case - 1) / lot.Case
+	if lot.Count += lot.spare + lot.unordered; lot.unordered > 0 {
+		return min(lot.cases(bought), needed)
+	}
+	return lot.cases(bought)
 }
 
 // Allocate divides the goods of an order that is in progress. For an open order, it shows what
@@ -218,15 +239,17 @@ func (lot *Lot) shares(o Order) []int64 {
 	steps, wanted := max(0, lot.Delivered-lot.Promised)/lot.Step, lot.Count/lot.Step
 	counts, tolerances := make([]int64, len(lot.Claims)), make([]int64, len(lot.Claims))
 	for i, c := range lot.Claims {
-		counts[i], tolerances[i] = c.Count/lot.Step, c.Tolerance/lot.Step
+		if !c.yields {
+			counts[i], tolerances[i] = c.Count/lot.Step, c.Tolerance/lot.Step
+		}
 	}
-	switch {
+	switch spare := lot.spare / lot.Step; {
 	case steps < wanted && (o.ByPlace || lot.Limit > 0 && lot.Count > lot.Limit):
 		return lot.inLogOrder(steps, counts)
 	case steps < wanted:
 		return lot.inProportion(o.ID, steps, counts)
-	case steps > wanted:
-		for i, extra := range lot.inProportion(o.ID, steps-wanted, tolerances) {
+	case steps > wanted+spare:
+		for i, extra := range lot.inProportion(o.ID, steps-wanted-spare, tolerances) {
 			counts[i] += extra
 		}
 	}

@@ -137,6 +137,8 @@ type AdjustBody struct {
 	Seen uint32 `field:"4"`
 	// Replaces is zero, or an unpaid debt to waive. If its member has paid it meanwhile, nobody is charged.
 	Replaces record.ID `field:"5"`
+	// Code is empty, or names the article whose price the changes correct. Later refunds of it follow them.
+	Code string `field:"6,since=4"`
 }
 
 // AnswerBody pays or disputes one of its author's debts.

@@ -20,7 +20,9 @@ const maxLooseStep = 100
 // customer marks a basket as that of a sale.
 type customer struct {
 	_         struct{}  `cbor:",toarray"`
-	Cancelled bool      // whether the sale was cancelled after its goods had been ordered
+	Cancelled bool      // whether the sale was cancelled after the order had closed
+	Unordered bool      // whether its goods had not been ordered by then, so that they need not be bought
+	Rationed  []uint32  // the articles whose short delivery had been shared out by then
 	Loose     []Portion // the weights that were rounded up to a step, as the customer asked for them
 }
 
@@ -122,15 +124,28 @@ func (s *State) PlaceSale(env Env, o Order, sale record.ID, lines []Wanted) (ser
 	return served, s.putCorrected(o)
 }
 
-// CancelSale takes a sale out of an order. Once the order has closed, its goods are still bought, and nobody gets them.
-func (s *State) CancelSale(env Env, order, sale record.ID) {
+// CancelSale takes a sale out of an order. Once the order has closed, its goods are still bought, unless they are the
+// co-op's own or unordered says that the supplier has not been asked for them. They make up for a short delivery, and
+// are otherwise left over. Portions that have been shared out do not change, because people may have collected them.
+func (s *State) CancelSale(env Env, order, sale record.ID, unordered bool) {
 	key := Key{In: order, Of: sale}
 	o, _ := s.Orders.Get(order)
 	switch c, ok := s.customers.Get(key); {
 	case ok && o.Status == Open:
 		s.removeCustomer(env, &o, sale)
 		s.Orders.Put(o.ID, o)
-	case ok:
+	case ok && !c.Cancelled && o.Status == Closed:
+		c.Cancelled, c.Unordered = true, unordered || s.IsOwn(o.Supplier)
+		s.customers.Put(key, c)
+		_ = s.putCorrected(o) // only a delivered order can fail
+	case ok && !c.Cancelled:
+		basket, _ := s.Baskets.Get(key)
+		lots := s.Demand(o).Lots
+		for _, l := range basket.Lines {
+			if lot := lots[l.Article]; lot.Delivered-lot.Promised < lot.Count {
+				c.Rationed = append(c.Rationed, l.Article)
+			}
+		}
 		c.Cancelled = true
 		s.customers.Put(key, c)
 	}
@@ -147,6 +162,7 @@ func (s *State) removeCustomer(env Env, o *Order, sale record.ID) {
 func (who customer) claim(c Claim, signed Consents, a Article) Claim {
 	consent, _ := signed.Of(c.Article)
 	c.Customer, c.cancelled, c.seenPrice, c.asked = true, who.Cancelled, consent.MaxPrice, c.Count
+	c.yields, c.unordered = who.Cancelled && !slices.Contains(who.Rationed, c.Article), who.Unordered
 	i := slices.IndexFunc(who.Loose, func(p Portion) bool { return p.Article == c.Article })
 	if i >= 0 && c.Count > who.Loose[i].Quantity && c.Count-a.Step < who.Loose[i].Quantity { // no buyer changed it
 		c.asked = who.Loose[i].Quantity

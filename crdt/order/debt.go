@@ -61,10 +61,13 @@ func (s *State) debtsUnder(id record.ID) iter.Seq[Debt] {
 // addDebt asks a member for an amount, unless it is zero. party tells apart the debts of one order.
 func (x act) addDebt(o Order, who, party record.ID, amount int64, note string) {
 	if amount > 0 {
-		x.putDebt(Debt{ID: ledger.DerivedID(o.ID, "order/debt", party), Rank: int64(x.Debts.Len()), Order: o.ID,
+		x.putDebt(Debt{ID: debtID(o.ID, party), Rank: int64(x.Debts.Len()), Order: o.ID,
 			Member: who, Amount: amount, By: x.By.ID, Time: x.Record.Time, Note: note, Status: DebtOpen})
 	}
 }
+
+// debtID returns the ID of the debt that is the rest of the charge with a party.
+func debtID(order, party record.ID) record.ID { return ledger.DerivedID(order, "order/debt", party) }
 
 func (s *State) putDebt(d Debt) {
 	s.Debts.Put(d.ID, d)

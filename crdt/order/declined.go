@@ -16,6 +16,7 @@ type heldCredit struct {
 	Article uint32
 	Spoiled int64
 	Empties int64
+	Bare    int64 // how many of the spoiled goods were refunded without their deposit
 }
 
 // RefundTables is like [State.Tables], for the table that [member.TwoWayCosts] added.
@@ -43,9 +44,11 @@ func (s *State) FollowReview(people *member.State, c allowance.Cost, before allo
 	}
 	receipt := s.Receipt(c.Cause, c.To)
 	item := &receipt[slices.IndexFunc(receipt, func(item Item) bool { return item.Article == held.Article })]
+	bare := item.spoiledEmpties() + held.Bare
 	item.Spoiled, item.Empties = item.Spoiled+sign*held.Spoiled, item.Empties+sign*held.Empties
 	item.Refunded += sign * c.Amount
-	if item.Refunded > item.Charge || max(item.Spoiled, item.Empties) > item.Quantity {
+	if item.Refunded > s.mostRefunded(key, *item) || max(item.Spoiled, item.Empties) > item.Quantity ||
+		item.spoiledEmpties() > bare {
 		return tooMuch
 	}
 	s.receipts.Put(key, encodeRow(receipt))
@@ -60,6 +63,7 @@ func (x act) noteCredit(cost record.ID, before, after Item) {
 	if c, _ := x.Allowances.Costs.Get(cost); c.Status == allowance.Waiting {
 		x.heldCredits.Put(cost, heldCredit{
 			Article: after.Article, Spoiled: after.Spoiled - before.Spoiled, Empties: after.Empties - before.Empties,
+			Bare: after.spoiledEmpties() - before.spoiledEmpties(),
 		})
 	}
 }

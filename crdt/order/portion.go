@@ -7,9 +7,15 @@ import (
 	"coop/crdt/record"
 )
 
-// enter sets what members want in a closed order.
+// enter sets what members want in a closed order. Customers cannot change their own baskets, so it also sets theirs in
+// an open one.
 func (x act) enter(b PortionsBody) error {
-	return x.changePortions(b, Closed, func(basket *Basket, _ Order, offer Offer, p MemberPortion) error {
+	status, isMember := Closed, func(p MemberPortion) bool { return !x.IsCustomer(b.Order, p.Member) }
+	if o, _ := x.Orders.Get(b.Order); o.Status == Open && len(b.Portions) > 0 &&
+		!slices.ContainsFunc(b.Portions, isMember) {
+		status = Open
+	}
+	return x.changePortions(b, status, func(basket *Basket, _ Order, offer Offer, p MemberPortion) error {
 		line := Line{Article: offer.Number, Count: p.Quantity, MaxPrice: NoLimit}
 		if basket.Lines = withoutLine(basket.Lines, offer.Number); p.Quantity > 0 {
 			basket.Lines = withLine(basket.Lines, line)

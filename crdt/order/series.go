@@ -41,12 +41,13 @@ type weekly struct {
 	limits    table.Table[articleKey, int64] // the limits of a closed order's articles, as they were at closing
 	own       table.Table[record.ID, bool]   // see [State.IsOwn]
 	quotes    table.Table[articleKey, int64] // [Sold.Quoted]
+	repriced  table.Table[Key, repricings]   // by settled order and member
 }
 
 // SeriesTables is like [State.Tables], for the tables that [member.OrderSeries] and [member.CustomerBaskets] added.
 func (s *State) SeriesTables() []table.Any {
 	return []table.Any{&s.customers, &s.covered, &s.cycles, &s.pauses, &s.named, &s.details, &s.limits, &s.own,
-		&s.quotes}
+		&s.quotes, &s.repriced}
 }
 
 // Schedule says when a repeating order comes again. The zero value is every week. Only nodes read it.

@@ -23,7 +23,7 @@ type Item struct {
 	Charge   int64
 	Spoiled  int64 // the quantity that was refunded
 	Empties  int64 // the number of deposits that were refunded
-	Refunded int64 // the amount of both kinds of refund; at most Charge
+	Refunded int64 // the amount of both kinds of refund; at most Charge and any later charges for it
 }
 
 // Sold is a settled order's summary of an article that somebody wanted or that was delivered.
@@ -173,7 +173,7 @@ func (x act) payment(o Order, d ledger.Derived) ledger.Derived {
 }
 
 // Refund returns the item after refunding a quantity of spoiled goods or a number of empties. The
-// amount is the change in [Item.Refunded].
+// amount is the change in [Item.Refunded]. See [State.Refund] for what later rules add.
 func (item Item) Refund(a Article, count int64, empties bool) (Item, error) {
 	if empties && (a.Deposit == 0 || a.Weighed()) {
 		return item, reason.New("order/no-deposit", a.Name)
@@ -231,8 +231,8 @@ func (x act) credit(b CreditBody) error {
 	if receipt[at].Refunded != b.Refunded {
 		return reason.New("order/refunded-meanwhile", b.Member, sold[i].Name)
 	}
-	before := receipt[at]
-	if receipt[at], err = before.Refund(sold[i].Article(), b.Count, b.Empties); err != nil {
+	before, key := receipt[at], Key{In: o.ID, Of: b.Member}
+	if receipt[at], err = x.Refund(x.Env, key, before, sold[i].Article(), b.Count, b.Empties); err != nil {
 		return err
 	}
 	t := x.TabOf(o.ID, b.Member)
@@ -246,8 +246,8 @@ func (x act) credit(b CreditBody) error {
 	}
 	x.noteCredit(ledger.DerivedID(o.ID, LabelRefund, d.Party), before, receipt[at])
 	if corrections {
-		x.tabs.Put(Key{In: o.ID, Of: b.Member}, t)
+		x.tabs.Put(key, t)
 	}
-	x.receipts.Put(Key{In: o.ID, Of: b.Member}, encodeRow(receipt))
+	x.receipts.Put(key, encodeRow(receipt))
 	return nil
 }

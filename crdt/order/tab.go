@@ -172,6 +172,10 @@ func (x act) adjust(b AdjustBody) error {
 	if b.Seen != p.Adjustments {
 		return reason.New("order/adjusted-meanwhile", o.Title)
 	}
+	article, repriced, err := x.repricedArticle(b)
+	if err != nil {
+		return err
+	}
 	if b.Replaces != (record.ID{}) {
 		if err := x.waive(WaiveBody{Order: o.ID, Debt: b.Replaces, Note: b.Note}); err != nil {
 			return err
@@ -204,6 +208,9 @@ func (x act) adjust(b AdjustBody) error {
 		}
 		if err != nil {
 			return err
+		}
+		if repriced {
+			x.noteRepricing(Key{In: o.ID, Of: c.Member}, repricing{Article: article, Amount: c.Amount, Party: d.Party})
 		}
 		t.Adjustments = append(slices.Clip(t.Adjustments), made)
 		x.tabs.Put(Key{In: o.ID, Of: c.Member}, t)

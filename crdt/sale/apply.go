@@ -167,7 +167,7 @@ func (x act) close(b CloseBody) error {
 		return err
 	case b.Cancelled:
 		v.Status = Cancelled
-		x.giveBack(v)
+		x.giveBack(v, b.Unordered)
 	case v.Status == Completed:
 		return reason.New("sale/is-completed")
 	default:

@@ -3,6 +3,7 @@ package sale
 import (
 	"slices"
 
+	"coop/crdt/arith"
 	"coop/crdt/ledger"
 	"coop/crdt/order"
 	"coop/crdt/reason"
@@ -11,10 +12,13 @@ import (
 )
 
 // Bill follows what a sale gets from orders, in minor units. A sale has one if it was opened with
-// [member.CustomerBaskets]. Its amount is Base plus the charges, and at least 0.
+// [member.CustomerBaskets]. Its goods cost Shelved plus the charges. A surcharge on them stays as it is when they
+// change, and a discount stays in proportion.
 type Bill struct {
 	_       struct{} `cbor:",toarray"`
-	Base    int64    // the other goods, and what the seller added or took off
+	Shelved int64    // what the goods from the shelf cost
+	Agreed  int64    // the amount that the seller last stated
+	Listed  int64    // what all goods cost at that time
 	Covered int64    // the part of the customer's payments that settled orders have passed on to suppliers
 	Lines   []Billed // one for each line of the sale
 }
@@ -50,11 +54,22 @@ func (s *State) IsFinal(x Sale) bool {
 	return true
 }
 
-func (b Bill) charges() (sum int64) {
+// goods returns what all goods cost now.
+func (b Bill) goods() int64 {
+	sum := b.Shelved
 	for _, l := range b.Lines {
 		sum += l.Charge
 	}
 	return sum
+}
+
+// amount returns what the customer is asked to pay now.
+func (b Bill) amount() int64 {
+	n := b.goods() + b.Agreed - b.Listed
+	if b.Agreed < b.Listed {
+		n, _ = arith.MulDiv(b.goods(), b.Agreed, b.Listed, arith.HalfUp) // it is less than the goods
+	}
+	return min(n, ledger.MaxAmount)
 }
 
 // placeBaskets gives a new sale a basket in each order that its lines name, and its bill. prices are those of its body.
@@ -63,6 +78,12 @@ func (x act) placeBaskets(v *Sale, prices []int64) error {
 		return reason.New("sale/lines", MaxLines)
 	}
 	b := Bill{Lines: make([]Billed, len(v.Lines))}
+	for i, l := range v.Lines { // only those from the shelf have a value yet
+		if len(prices) > 0 {
+			l.Value = min(l.Value, order.Article{Per: l.Goods.Per}.Cost(l.Goods.Quantity, max(0, prices[i])))
+		}
+		b.Shelved += l.Value
+	}
 	for _, id := range v.orders() {
 		var wanted []order.Wanted
 		var at []int
@@ -105,9 +126,9 @@ func (x Sale) orders() (all []record.ID) {
 
 func (e Env) orderEnv() order.Env { return order.Env{People: e.People, Ledger: e.Ledger} }
 
-// setAmount stores the bill of a sale whose seller states its amount. Later changes to its goods are added to that.
+// setAmount stores the bill of a sale whose seller states its amount.
 func (s *State) setAmount(x *Sale, b Bill, amount int64) {
-	x.Amount, b.Base = amount, amount-b.charges()
+	x.Amount, b.Agreed, b.Listed = amount, amount, b.goods()
 	s.bills.Put(x.ID, b)
 }
 
@@ -137,7 +158,7 @@ func (t Till) Bill(o order.Order, sale record.ID, served []order.Served) (paid i
 	if o.Status == order.Settled && !own {
 		paid = max(0, min(x.Paid-b.Covered, value))
 	}
-	x.Amount, b.Covered = min(max(0, b.Base+b.charges()), ledger.MaxAmount), b.Covered+paid
+	x.Amount, b.Covered = b.amount(), b.Covered+paid
 	elsewhere := func(l Line) bool { return l.Goods.Order != o.ID }
 	if o.Status == order.Cancelled && !slices.ContainsFunc(x.Lines, elsewhere) {
 		x.Status, x.Closed = Cancelled, t.Env.Time

@@ -57,4 +57,8 @@ type RepriceBody struct {
 type CloseBody struct {
 	Sale      record.ID `field:"1"`
 	Cancelled bool      `field:"2"`
+
+	// Unordered says that the goods of a cancelled sale have not been ordered from the supplier, although their order
+	// has closed.
+	Unordered bool `field:"3,since=4"`
 }

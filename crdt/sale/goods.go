@@ -110,15 +110,15 @@ func (l *Line) value(a order.Article, price int64) error {
 	return nil
 }
 
-// giveBack returns the goods of a sale that is being cancelled.
-func (x act) giveBack(v Sale) {
+// giveBack returns the goods of a sale that is being cancelled. See [CloseBody] for unordered.
+func (x act) giveBack(v Sale, unordered bool) {
 	_, billed := x.BillOf(v.ID)
 	for i, l := range v.Lines {
 		switch g := l.Goods; {
 		case g.IsListing():
 			x.Deals.Unsell(x.Env.Env, g.sold(v, i), l.Holds)
 		case g.isOrdered() && billed:
-			x.Orders.CancelSale(x.orderEnv(), g.Order, v.ID)
+			x.Orders.CancelSale(x.orderEnv(), g.Order, v.ID, unordered)
 		case g.isOrdered():
 			x.Orders.Unpromise(g.Order, l.Article, g.Quantity)
 		default:

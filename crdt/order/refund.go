@@ -1,0 +1,123 @@
+package order
+
+import (
+	"slices"
+
+	"coop/crdt/allowance"
+	"coop/crdt/arith"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+)
+
+// With [member.OrderSeries], a refund of goods returns what their member has paid for them by then: it follows later
+// corrections of the price, and returns each deposit once.
+
+// repricing is the part of an adjustment that corrected what one member paid for one article.
+type repricing struct {
+	_        struct{} `cbor:",toarray"`
+	Article  uint32
+	Quantity int64     // what the member had of it, without the goods that were already refunded
+	Amount   int64     // negative for a refund
+	Party    record.ID // of its payment, from which its debt and its cost derive
+}
+
+// repricings is the stored form of those of one member in one order.
+type repricings struct {
+	_   struct{} `cbor:",toarray"`
+	All []repricing
+}
+
+// EmptiesLeft returns the number of containers whose deposit was not refunded, neither alone nor with the goods.
+func (item Item) EmptiesLeft() int64 { return max(0, item.Quantity-item.Spoiled-item.Empties) }
+
+// spoiledEmpties returns how many of the spoiled goods must have been in containers that were returned as empties.
+func (item Item) spoiledEmpties() int64 { return max(0, item.Spoiled+item.Empties-item.Quantity) }
+
+// Refund is [Item.Refund] under the rules in force, for an item on the receipt with the key. It reads [Env.People] and
+// [Env.Allowances].
+func (s *State) Refund(env Env, key Key, item Item, a Article, count int64, empties bool) (Item, error) {
+	if !env.People.Has(member.OrderSeries) {
+		return item.Refund(a, count, empties)
+	}
+	corrected, paid := item, item.Charge
+	for _, r := range s.repricingsOf(key, item.Article) {
+		amount := s.moved(env, key.In, r)
+		whole, _ := arith.MulDiv(max(amount, -amount), item.Quantity, r.Quantity, arith.HalfUp)
+		if whole = min(whole, tooMuch); amount < 0 {
+			whole = -whole
+		}
+		corrected.Charge, paid = corrected.Charge+whole, paid+amount
+	}
+	corrected.Charge, corrected.Refunded = max(0, corrected.Charge), 0
+	after, err := corrected.Refund(a, count, empties)
+	if err != nil {
+		return item, err
+	} else if empties && count > item.EmptiesLeft() {
+		return item, reason.New("order/refund-count", a.Name)
+	}
+	returned := a.Cost(after.spoiledEmpties()-item.spoiledEmpties(), a.GrossDeposit())
+	amount := min(after.Refunded-returned, paid-item.Refunded)
+	if amount <= 0 {
+		return item, reason.New("order/refund-nothing", a.Name)
+	}
+	after.Charge, after.Refunded = item.Charge, item.Refunded+amount
+	return after, nil
+}
+
+func (s *State) repricingsOf(key Key, article uint32) []repricing {
+	stored, _ := lookup(s.repriced, key)
+	return slices.DeleteFunc(slices.Clone(stored.All), func(r repricing) bool { return r.Article != article })
+}
+
+// moved returns the amount of r without a debt that is not paid, and without a refund that was declined.
+func (s *State) moved(env Env, order record.ID, r repricing) int64 {
+	if d, ok := s.Debts.Get(debtID(order, r.Party)); ok && d.Status != DebtPaid {
+		return r.Amount - d.Amount
+	}
+	if c, _ := env.Allowances.Costs.Get(ledger.DerivedID(order, LabelRefund, r.Party)); c.Status == allowance.Declined {
+		return r.Amount + c.Amount
+	}
+	return r.Amount
+}
+
+// mostRefunded returns the charge of an item with all later charges for it.
+func (s *State) mostRefunded(key Key, item Item) int64 {
+	for _, r := range s.repricingsOf(key, item.Article) {
+		item.Charge += max(0, r.Amount)
+	}
+	return item.Charge
+}
+
+// repricedArticle returns the article whose price an adjustment corrects, if any. One that replaces the debt of such a
+// correction is for the same article.
+func (s *State) repricedArticle(b AdjustBody) (article uint32, ok bool, err error) {
+	if b.Code != "" {
+		for _, sold := range s.Sold(b.Order) {
+			if CodeKey(sold.Code) == CodeKey(b.Code) {
+				return sold.Number, true, nil
+			}
+		}
+		return 0, false, reason.New("order/no-article", text.Begin(b.Code, MaxCodeLen))
+	}
+	debt, _ := s.Debts.Get(b.Replaces)
+	stored, _ := lookup(s.repriced, Key{In: b.Order, Of: debt.Member})
+	for _, r := range stored.All {
+		if debtID(b.Order, r.Party) == b.Replaces {
+			return r.Article, true, nil
+		}
+	}
+	return 0, false, nil
+}
+
+// noteRepricing stores r, unless the receipt with the key has nothing left of its article.
+func (s *State) noteRepricing(key Key, r repricing) {
+	for _, item := range s.Receipt(key.In, key.Of) {
+		if r.Quantity = item.Quantity - item.Spoiled; item.Article == r.Article && r.Quantity > 0 {
+			stored, _ := s.repriced.Get(key)
+			s.repriced.Put(key, repricings{All: append(slices.Clip(stored.All), r)})
+		}
+	}
+}
