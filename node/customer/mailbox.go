@@ -61,7 +61,7 @@ func Seal(d *desk.Desk, order desk.Request) (all []Envelope, err error) {
 				r.Items = append(r.Items, p.Show(item))
 			}
 			if together && p.Limited {
-				wanted[p.Key] = item.Quantity
+				wanted[p.CartKey] = item.Quantity
 			}
 			return together
 		})

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"coop/crdt/coop"
 	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
@@ -37,11 +38,12 @@ func (d *Desk) StandingPause(o order.Order) (until time.Time) {
 	return until
 }
 
-// FindBasketOwner returns the ID of a member or, by its reference or its customer's name, of a sale in an order.
+// FindBasketOwner returns the ID of a member or, by its reference or its customer's name, of a sale in an order. See
+// [BasketOwner] for a household.
 func (d *Desk) FindBasketOwner(o order.Order, typed string) (record.ID, error) {
 	m, err := FindMember(d.State, typed)
 	if err == nil || !d.State.People.Has(member.CustomerBaskets) {
-		return m.ID, err
+		return BasketOwner(d.State, o, m), err
 	}
 	if x, unknown := FindSale(d.State, typed); unknown == nil && d.State.Orders.IsCustomer(o.ID, x.ID) {
 		return x.ID, nil
@@ -59,20 +61,47 @@ func (d *Desk) FindBasketOwner(o order.Order, typed string) (record.ID, error) {
 	return m.ID, err
 }
 
+// BasketOwner returns whose account pays for what m gets from an order. That is their household's, unless they take
+// part with their own.
+func BasketOwner(s *coop.State, o order.Order, m member.Member) record.ID {
+	owner, partner := HouseholdOf(s.People, m)
+	tab := s.Orders.TabOf(o.ID, m.ID)
+	if !partner || s.Orders.Baskets.Has(order.Key{In: o.ID, Of: m.ID}) || s.Orders.Receipt(o.ID, m.ID) != nil ||
+		len(tab.Adjustments) > 0 {
+		return m.ID
+	}
+	return owner
+}
+
 // Empties are containers from one order whose deposit a member has not got back.
 type Empties struct {
 	Order   order.Order
 	Article order.Article
 	Item    order.Item
+	Owner   record.ID // whose receipt has the item
 }
 
 // Left returns the number of containers.
-func (e Empties) Left() int64 { return e.Item.Quantity - e.Item.Empties }
+func (e Empties) Left() int64 { return e.Item.EmptiesLeft() }
+
+// Return returns the item after count containers have come back.
+func (e Empties) Return(s *coop.State, count int64) (order.Item, error) {
+	return RefundItem(s, order.Key{In: e.Order.ID, Of: e.Owner}, e.Item, e.Article, count, true)
+}
+
+// RefundItem is [order.State.Refund] in the state s.
+func RefundItem(
+	s *coop.State, receipt order.Key, item order.Item, a order.Article, count int64, empties bool,
+) (order.Item, error) {
+	return s.Orders.Refund(order.Env{People: s.People, Allowances: &s.Allowances}, receipt, item, a, count, empties)
+}
 
 // EmptiesOf returns a member's empties from the latest settled orders, the oldest first.
 func (d *Desk) EmptiesOf(who record.ID) (all []Empties) {
+	m, _ := d.State.People.Members.Get(who)
 	for o := range d.RecentOrders() {
-		receipt := d.State.Orders.Receipt(o.ID, who)
+		owner := BasketOwner(d.State, o, m)
+		receipt := d.State.Orders.Receipt(o.ID, owner)
 		if len(receipt) == 0 {
 			continue
 		}
@@ -81,8 +110,9 @@ func (d *Desk) EmptiesOf(who record.ID) (all []Empties) {
 			if i < 0 {
 				continue
 			}
-			if _, err := receipt[i].Refund(sold.Article(), 1, true); err == nil {
-				all = append(all, Empties{o, sold.Article(), receipt[i]})
+			e := Empties{o, sold.Article(), receipt[i], owner}
+			if _, err := e.Return(d.State, 1); err == nil && e.Left() > 0 {
+				all = append(all, e)
 			}
 		}
 	}

@@ -58,6 +58,10 @@ type Product struct {
 	Left     int64  // of an order's limit; further orders wait for those before them to drop out
 	Most     int64  // the most that one customer gets from the shelf, or 0
 
+	// CartKey is like Key, but an order's article has another in each order. A cart uses it, so that a quantity never
+	// passes to another pickup day.
+	CartKey string
+
 	goods     sale.Goods // without a quantity
 	lasting   record.ID  // what identifies an order's article from week to week, or zero
 	formerKey string     // the key that a host of release 0.4 gives it
@@ -77,15 +81,17 @@ func PublicProducts(s *coop.State, now time.Time) []Product {
 	})
 }
 
-// PublicProductsFor returns those of the [PublicProducts] whose keys the items name, by key.
+// PublicProductsFor returns those of the [PublicProducts] whose keys or cart keys the items name, by those.
 func PublicProductsFor(s *coop.State, now time.Time, items []SaleItem) map[string]Product {
 	found, wanted := map[string]Product{}, map[string]bool{}
 	for _, item := range items {
 		wanted[item.Product] = true
 	}
 	for p := range productsIn(s, s.Minuted, now) {
-		if wanted[p.Key] {
-			found[p.Key] = p
+		for _, key := range []string{p.Key, p.CartKey} {
+			if wanted[key] {
+				found[key] = p
+			}
 		}
 		if len(found) == len(wanted) {
 			break
@@ -103,6 +109,7 @@ func productsIn(s *coop.State, a *coop.Acts, now time.Time) iter.Seq[Product] {
 		taken := map[record.ID]bool{}
 		offer := func(p Product) bool {
 			p.Key = p.ownKey()
+			p.CartKey = cmp.Or(p.CartKey, p.Key)
 			if p.lasting != (record.ID{}) && !taken[p.lasting] { // of two open orders, the older has that key
 				p.Key, p.formerKey, taken[p.lasting] = p.lasting.String()[:productKeyLen], p.Key, true
 			}
@@ -223,8 +230,11 @@ func offerShelf(a *coop.Acts, offer func(Product) bool) bool {
 // offerOrder is like [offerShelf] for the articles of an order.
 func offerOrder(a *coop.Acts, o order.Order, offer func(Product) bool) bool {
 	var lots []order.Lot
+	series := firstOfSeries(a, o)
 	for x := range a.Orders.Offered(o) {
 		p := orderProduct(a, o, x.Article)
+		p.CartKey = ledger.PartyOf(p.lasting, o.ID).String()[:productKeyLen]
+		p.lasting = ledger.PartyOf(p.lasting, series)
 		if p.Limited && x.Listed {
 			if lots == nil {
 				lots = a.Orders.Demand(o).Lots
@@ -236,6 +246,18 @@ func offerOrder(a *coop.Acts, o order.Order, offer func(Product) bool) bool {
 		}
 	}
 	return true
+}
+
+// firstOfSeries returns the order with which the repetition of o began, or zero if o does not repeat.
+func firstOfSeries(a *coop.Acts, o order.Order) (first record.ID) {
+	plan := a.Orders.PlanOf(o.ID)
+	if plan.Repeat {
+		first = o.ID
+	}
+	for ; plan.Follows != (record.ID{}); plan = a.Orders.PlanOf(first) {
+		first = plan.Follows
+	}
+	return first
 }
 
 func orderProduct(a *coop.Acts, o order.Order, x order.Article) Product {
@@ -286,7 +308,9 @@ func FindProduct(all []Product, typed string, sells func(Product) bool) (Product
 func findProduct(all []Product, typed string, sells func(Product) bool) (Product, error) {
 	typed = text.Line(typed)
 	for _, matches := range []func(Product) bool{
-		func(p Product) bool { return p.Key == typed || p.formerKey != "" && p.formerKey == typed },
+		func(p Product) bool {
+			return typed != "" && (p.Key == typed || p.CartKey == typed || p.formerKey == typed)
+		},
 		func(p Product) bool { return text.Same(p.Title, typed) },
 		func(p Product) bool { return p.Code != "" && order.CodeKey(p.Code) == order.CodeKey(typed) },
 	} {

@@ -83,7 +83,8 @@ var pricedPeriods = map[string]time.Duration{
 	"day": 24 * time.Hour, "tag": 24 * time.Hour, "día": 24 * time.Hour,
 }
 
-// Quote prices items as this node has them. Whether they are in stock is for the rules to say.
+// Quote prices items as this node has them. It leaves out what has sold out since a customer asked for it, if anything
+// else remains. Otherwise, whether they are in stock is for the rules to say.
 func (d *Desk) Quote(items []SaleItem) (q Quote, err error) {
 	if _, open := d.State.Sales.Storefront(); !open {
 		return q, reason.New("storefront/none")
@@ -110,6 +111,10 @@ func (d *Desk) Quote(items []SaleItem) (q Quote, err error) {
 		case !first && (p.Payee != q.Lines[0].Product.Payee || p.Price.Unit != q.Unit):
 			return q, reason.New("sale/mixed")
 		}
+		if p.soldOutFor(item) && slices.ContainsFunc(items, d.canSupply) {
+			q.Notes = append(q.Notes, reason.New("sale/sold-out", p.Title))
+			continue
+		}
 		if seen := p.Show(item).Seen; seen.Price < p.Price.N {
 			lower := reason.Amount{N: seen.Price, Unit: seen.Unit}
 			q.Notes = append(q.Notes, reason.New("sale/lower-price", p.Title, lower, p.Price))
@@ -126,6 +131,16 @@ func (d *Desk) Quote(items []SaleItem) (q Quote, err error) {
 		return q, missing
 	}
 	return q, nil
+}
+
+// soldOutFor reports whether the stock of p has fallen below what a customer asked for in the storefront.
+func (p Product) soldOutFor(item SaleItem) bool {
+	return item.Seen.Title != "" && p.Counted && !p.Bookable && p.Stock < item.Quantity
+}
+
+func (d *Desk) canSupply(item SaleItem) bool {
+	p, err := d.productFor(item)
+	return err == nil && !p.soldOutFor(item)
 }
 
 // productFor returns the product of an item. A request stays with the order that its customer saw, also after closing.

@@ -85,6 +85,18 @@ func (d *Desk) WaitingRequests(o order.Order) *reason.Reason {
 	return reason.New("order/requests-wait", n)
 }
 
+// ClosedMeanwhile returns a note for each closed order of a supplier that has goods of a sale. A customer can ask to
+// cancel only before the deadline, so accepting that takes the goods off a list that may have been sent.
+func (d *Desk) ClosedMeanwhile(x sale.Sale) (notes []*reason.Reason) {
+	orders := &d.State.Orders
+	for o := range orders.Active() {
+		if o.Status == order.Closed && orders.IsCustomer(o.ID, x.ID) && !orders.IsOwn(o.Supplier) {
+			notes = append(notes, reason.New("sale/closed-meanwhile", o.Title))
+		}
+	}
+	return notes
+}
+
 // FindRequest returns the request on this device whose ID starts with typed, or that has it as its reference.
 func (d *Desk) FindRequest(typed string) (Request, error) {
 	prefix := parse.Prefix(typed)

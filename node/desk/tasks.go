@@ -240,8 +240,15 @@ func (d *Desk) awaitingAdmission() (cards []Card, hidden int) {
 	if !votes {
 		hidden = 0
 	}
-	mayAnswer := func(c Card) bool { return d.Me.Holds(member.Sponsor) || c.Recovers() && votes }
+	mayAnswer := func(c Card) bool { return d.Me.Holds(member.Sponsor) || c.Recovers() && votes || d.mustForward(c) }
 	return slices.DeleteFunc(cards, func(c Card) bool { return !mayAnswer(c) }), hidden
+}
+
+// mustForward reports whether c is from someone whom the user invited into their household, and has not been forwarded.
+func (d *Desk) mustForward(c Card) bool {
+	people := d.State.People
+	i, known := people.Invites.Get(c.Card.Invite)
+	return known && i.By == d.Me.ID && people.ForHousehold(i) && !people.Carried.Has(c.Card.Member())
 }
 
 func (d *Desk) admitTasks() TaskList {

@@ -24,14 +24,16 @@ type Powers struct {
 }
 
 // UsualTotals returns the default totals of the helper of a member without a device: the credit limit of each unit, or
-// 100 if the co-op gives no credit. Where it orders food, two weeks of baskets take 200.
+// 100 if the co-op gives no credit. Where it orders food, they are at least 200, which two weeks of baskets take.
 func UsualTotals(people *member.State) (all []member.HelperTotal) {
-	usual := int64(100)
+	const withoutCredit = 100
+	var least int64
 	if people.Has(member.TurnoverOfHelpers) && people.Bylaws.Text(member.CategorySet) == "food" {
-		usual = 200
+		least = 200
 	}
 	for _, u := range people.Units {
-		all = append(all, member.HelperTotal{Unit: u.Code, Amount: cmp.Or(people.CreditLimit(u.Code), usual*u.Minor())})
+		usual := cmp.Or(people.CreditLimit(u.Code), withoutCredit*u.Minor())
+		all = append(all, member.HelperTotal{Unit: u.Code, Amount: max(usual, least*u.Minor())})
 	}
 	return all
 }

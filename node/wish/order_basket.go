@@ -40,7 +40,7 @@ type BasketDraft struct {
 	Cost     int64        // the counts at the current prices
 	Reserved int64
 
-	Estimate  int64            // what it is expected to cost
+	Estimate  int64            // what it is expected to cost at the current prices
 	Maximum   int64            // the most that it can cost without asking
 	Estimates map[string]int64 // the parts of Estimate, by article code
 	Changed   bool             // whether it differs from the saved basket
@@ -103,7 +103,7 @@ func (w FillBasket) Draft(d *desk.Desk) (b BasketDraft, err error) {
 				MaxPrice: l.MaxPrice}
 		}
 		if b.Estimates[a.Code] = cost; oneMaximum {
-			b.Estimates[a.Code] = c.Estimate
+			b.Estimates[a.Code] = a.Sign(o, l.Count, l.Tolerance, 0).Estimate
 		}
 		b.Lines, consents = append(b.Lines, l), append(consents, c)
 		b.Cost, b.Estimate = b.Cost+cost, b.Estimate+b.Estimates[a.Code]
@@ -236,7 +236,7 @@ func (w RepeatBasket) Statements(a *Author) ([]Statement, error) {
 	}
 	if w.Max != "" {
 		_, terms.MaxTotal, err = readPositiveAmount(a.State, w.Max, o.Unit)
-		if err == nil && terms.MaxTotal < b.Estimate {
+		if err == nil && terms.MaxTotal < min(b.Estimate, b.Reserved) {
 			err = reason.New("order/standing-max", reason.Amount{N: b.Estimate, Unit: o.Unit})
 		}
 	}

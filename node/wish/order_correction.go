@@ -84,7 +84,8 @@ type EnteredLine struct {
 }
 
 // EnterBasket adds or changes lines of a member's basket in a closed order, and keeps the others. It does not raise
-// the member's maximum, so they are asked to accept whatever the basket costs beyond it.
+// the member's maximum, so they are asked to accept whatever the basket costs beyond it. A customer's basket can also
+// be changed while the order is open.
 type EnterBasket struct {
 	Order string        `json:"order"`
 	Who   string        `json:"who"`
@@ -94,6 +95,9 @@ type EnterBasket struct {
 func (w EnterBasket) Statements(a *Author) ([]Statement, error) {
 	o, err := orderToCorrect(a.Desk, w.Order, order.Closed)
 	who, badWho := a.FindBasketOwner(o, w.Who)
+	if a.State.Orders.IsCustomer(o.ID, who) {
+		_, err = orderToCorrect(a.Desk, w.Order, order.Open, order.Closed)
+	}
 	if err := cmp.Or(err, badWho); err != nil {
 		return nil, err
 	}
@@ -124,7 +128,7 @@ type HandedPortion struct {
 }
 
 // HandOut records what members got of a delivered order. It moves goods between them, or gives out what is left.
-// Everyone else keeps their portion.
+// Everyone else keeps their portion. Those of one household are added up.
 type HandOut struct {
 	Order    string          `json:"order"`
 	Portions []HandedPortion `json:"portions"`
@@ -136,7 +140,7 @@ func (w HandOut) Statements(a *Author) ([]Statement, error) {
 		return nil, err
 	}
 	finder, body := offerFinder(a.State, o), order.PortionsBody{Order: o.ID}
-	seen := map[order.MemberPortion]bool{}
+	seen, at := map[order.MemberPortion]bool{}, map[order.MemberPortion]int{}
 	for _, typed := range w.Portions {
 		i, err := finder.find(typed.Code)
 		who, badWho := a.FindBasketOwner(o, typed.Who)
@@ -144,14 +148,23 @@ func (w HandOut) Statements(a *Author) ([]Statement, error) {
 			return nil, err
 		}
 		p := order.MemberPortion{Code: finder.articles[i].Code, Member: who}
-		if seen[p] {
-			return nil, reason.New("order/member-twice", who)
+		basket, person := p, p
+		if m, err := desk.FindMember(a.State, typed.Who); err == nil {
+			person.Member = m.ID
 		}
-		seen[p], p.Clear = true, strings.TrimSpace(typed.Quantity) == ""
+		if seen[person] {
+			return nil, reason.New("order/member-twice", person.Member)
+		}
+		seen[person], p.Clear = true, strings.TrimSpace(typed.Quantity) == ""
 		if p.Quantity, err = ReadQuantity(finder.articles[i], typed.Quantity); err != nil {
 			return nil, err
 		}
-		body.Portions = append(body.Portions, p)
+		if j, shared := at[basket]; shared {
+			body.Portions[j].Quantity += p.Quantity
+			body.Portions[j].Clear = body.Portions[j].Clear && p.Clear
+			continue
+		}
+		at[basket], body.Portions = len(body.Portions), append(body.Portions, p)
 	}
 	return portionStatements(order.KindHandOut, body)
 }

@@ -8,6 +8,7 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -29,7 +30,7 @@ type AdjustOrder struct {
 	Refunds []MemberAmount `json:"refunds,omitempty"`
 	Charges []MemberAmount `json:"charges,omitempty"`
 	// an article, to refund or charge everyone who got it. An amount in refunds or charges replaces a member's part,
-	// and 0 leaves them out
+	// and 0 leaves them out. Without an amount for each, only those amounts correct its price
 	Article    string `json:"article,omitempty"`
 	RefundEach string `json:"refund_each,omitempty"` // for each piece or kilogram of that article
 	ChargeEach string `json:"charge_each,omitempty"` // like refund_each
@@ -46,11 +47,14 @@ func (w AdjustOrder) Resolve(d *desk.Desk) (o order.Order, body order.AdjustBody
 	if w.Seen != nil && *w.Seen != body.Seen {
 		return o, body, reason.New("order/adjusted-meanwhile", o.Title)
 	}
-	amounts, err := w.byArticle(d.State, o)
+	code, amounts, err := w.byArticle(d.State, o)
 	if err != nil {
 		return o, body, err
 	}
-	named := map[record.ID]bool{}
+	if d.State.People.Has(member.OrderSeries) {
+		body.Code = code
+	}
+	named, stated := map[record.ID]bool{}, map[record.ID]int64{}
 	for i, typed := range slices.Concat(w.Refunds, w.Charges) {
 		who, badWho := desk.FindMember(d.State, typed.Who)
 		_, n, badAmount := ReadAmount(d.State, typed.Amount, o.Unit)
@@ -60,10 +64,12 @@ func (w AdjustOrder) Resolve(d *desk.Desk) (o order.Order, body order.AdjustBody
 		if named[who.ID] {
 			return o, body, reason.New("order/member-twice", who.ID)
 		}
-		if named[who.ID], amounts[who.ID] = true, n; i < len(w.Refunds) {
-			amounts[who.ID] = -n
+		if named[who.ID] = true; i < len(w.Refunds) {
+			n = -n
 		}
+		stated[desk.BasketOwner(d.State, o, who)] += n
 	}
+	maps.Copy(amounts, stated)
 	for _, who := range slices.SortedFunc(maps.Keys(amounts), record.ID.Compare) {
 		if amounts[who] != 0 {
 			body.Changes = append(body.Changes, order.Change{Member: who, Amount: amounts[who]})
@@ -75,21 +81,25 @@ func (w AdjustOrder) Resolve(d *desk.Desk) (o order.Order, body order.AdjustBody
 	return o, body, err
 }
 
-// byArticle returns what each member who got the article is charged or, if negative, refunded. Goods that were already
-// refunded as spoiled do not count.
-func (w AdjustOrder) byArticle(s *coop.State, o order.Order) (map[record.ID]int64, error) {
+// byArticle returns the article's code, and what each member who got it is charged or, if negative, refunded. Goods
+// that were already refunded as spoiled do not count.
+func (w AdjustOrder) byArticle(s *coop.State, o order.Order) (string, map[record.ID]int64, error) {
 	amounts := map[record.ID]int64{}
 	if w.Article+w.RefundEach+w.ChargeEach == "" {
-		return amounts, nil
+		return "", amounts, nil
 	}
-	if w.Article == "" || (w.RefundEach == "") == (w.ChargeEach == "") {
-		return nil, reason.New("order/adjust-each")
+	onlyStated := w.RefundEach+w.ChargeEach == "" && len(w.Refunds)+len(w.Charges) > 0
+	if w.Article == "" || (w.RefundEach == "") == (w.ChargeEach == "") && !onlyStated {
+		return "", nil, reason.New("order/adjust-each")
 	}
 	sold := s.Orders.Sold(o.ID)
 	i, badCode := newArticleFinder(sold, order.Sold.Article).find(w.Article)
+	if badCode == nil && onlyStated {
+		return sold[i].Code, amounts, nil
+	}
 	_, each, badAmount := readPositiveAmount(s, w.RefundEach+w.ChargeEach, o.Unit)
 	if err := cmp.Or(badCode, badAmount); err != nil {
-		return nil, err
+		return "", nil, err
 	}
 	for who, receipt := range s.Orders.Receipts(o.ID) {
 		for _, item := range receipt {
@@ -101,7 +111,7 @@ func (w AdjustOrder) byArticle(s *coop.State, o order.Order) (map[record.ID]int6
 			}
 		}
 	}
-	return amounts, nil
+	return sold[i].Code, amounts, nil
 }
 
 func (w AdjustOrder) Statements(a *Author) ([]Statement, error) {

@@ -295,16 +295,17 @@ func (w RefundOrder) Resolve(s *coop.State) (body order.CreditBody, amount int64
 	if err := cmp.Or(err, badWho, badCode); err != nil {
 		return body, 0, err
 	}
-	body = order.CreditBody{Order: o.ID, Article: sold[i].Number, Member: who.ID, Empties: w.Empties}
+	key := order.Key{In: o.ID, Of: desk.BasketOwner(s, o, who)}
+	body = order.CreditBody{Order: o.ID, Article: sold[i].Number, Member: key.Of, Empties: w.Empties}
 	if s.People.Has(member.OrderCorrections) {
 		body.Code = sold[i].Code
 	}
 	if body.Count, err = ReadQuantity(sold[i].Article(), w.Count); err != nil {
 		return body, 0, err
 	}
-	for _, item := range s.Orders.Receipt(o.ID, who.ID) {
+	for _, item := range s.Orders.Receipt(o.ID, key.Of) {
 		if item.Article == body.Article {
-			after, err := item.Refund(sold[i].Article(), body.Count, body.Empties)
+			after, err := desk.RefundItem(s, key, item, sold[i].Article(), body.Count, body.Empties)
 			body.Refunded = item.Refunded
 			return body, after.Refunded - item.Refunded, err
 		}

@@ -94,10 +94,10 @@ func (w ReturnEmpties) Statements(a *Author) (all []Statement, err error) {
 				continue
 			}
 			all = append(all, fieldStatement(order.KindCredit, order.CreditBody{
-				Order: e.Order.ID, Article: e.Item.Article, Code: e.Article.Code, Member: who.ID, Count: n,
+				Order: e.Order.ID, Article: e.Item.Article, Code: e.Article.Code, Member: e.Owner, Count: n,
 				Empties: true, Refunded: e.Item.Refunded,
 			})...)
-			if out[i].Item, err = e.Item.Refund(e.Article, n, true); err != nil {
+			if out[i].Item, err = e.Return(a.State, n); err != nil {
 				return nil, err
 			}
 			left -= n

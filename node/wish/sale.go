@@ -72,11 +72,16 @@ func (w OpenSale) Statements(a *Author) ([]Statement, error) {
 type CloseSale struct {
 	Sale   string `json:"sale"` // its reference, its ID or a prefix of that
 	Cancel bool   `json:"cancel,omitempty"`
+	// with cancel: take its goods off the supplier's list of a closed order, because they have not been ordered yet
+	Unordered bool `json:"unordered,omitempty"`
 }
 
 func (w CloseSale) Statements(a *Author) ([]Statement, error) {
 	x, err := desk.FindSale(a.State, w.Sale)
-	return fieldStatement(sale.KindClose, sale.CloseBody{Sale: x.ID, Cancelled: w.Cancel}), err
+	if w.Unordered {
+		err = cmp.Or(err, a.State.People.Need(member.CustomerBaskets))
+	}
+	return fieldStatement(sale.KindClose, sale.CloseBody{Sale: x.ID, Cancelled: w.Cancel, Unordered: w.Unordered}), err
 }
 
 // RepriceSale corrects what the customer is asked to pay.

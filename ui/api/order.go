@@ -94,6 +94,7 @@ type (
 		Withdrawn   bool   `json:"withdrawn,omitempty"`    // whether a buyer took it out of the order
 		Recent      bool   `json:"recent,omitempty"`       // whether it is listed first, as ordered last time
 		Customers   string `json:"customers,omitempty"`    // the part of delivered that the storefront's customers get
+		Loose       bool   `json:"loose,omitempty"`        // whether it is sold in any weight, and not in cases
 		WaitingList bool   `json:"waiting_list,omitempty"` // whether the baskets have reached its limit
 	}
 
@@ -126,6 +127,7 @@ type (
 		Refunded string  `json:"refunded"`
 
 		Estimate string `json:"estimate,omitempty"` // what their basket has reserved; absent once it is settled
+		Expected string `json:"expected,omitempty"` // in an open order, its counts and tolerances at today's prices
 		Maximum  string `json:"maximum"`            // the most that they agreed to pay
 		Goods    string `json:"goods"`              // the sum of the shares' charges
 		Delivery string `json:"delivery"`           // their share of delivery charges; negative for a discount

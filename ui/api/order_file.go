@@ -84,6 +84,7 @@ func (o OrderA) Tab(list string) sheet.Tab {
 		tab.Header = []string{"code", "article", "cases", "case size", "quantity", "measure", "net price", "net total",
 			"currency"}
 		for _, a := range o.ToOrder() {
+			a = a.AsOrdered()
 			tab.Rows = append(tab.Rows, []sheet.Cell{text(a.Code), text(a.Name), number(strconv.FormatInt(a.Cases, 10)),
 				number(a.Case), number(a.Ordered), text(measureOf(a.Weighed, a.Measure)), number(a.ListNet),
 				number(a.Value), text(o.Unit)})
@@ -109,6 +110,14 @@ func (o OrderA) Tab(list string) sheet.Tab {
 // ToOrder returns the articles of which at least one case is ordered.
 func (o OrderA) ToOrder() []OrderArticle {
 	return slices.DeleteFunc(slices.Clone(o.Articles), func(a OrderArticle) bool { return a.Cases == 0 })
+}
+
+// AsOrdered returns a for the supplier's list. Loose goods have no cases, so their whole weight counts as one.
+func (a OrderArticle) AsOrdered() OrderArticle {
+	if a.Loose {
+		a.Cases, a.Case = 1, a.Ordered
+	}
+	return a
 }
 
 // measureOf names what the quantities of an article count.

@@ -33,7 +33,7 @@ func (r *orderReport) reports(who record.ID) bool { return r.everyone || who == 
 
 func (r *orderReport) addAllocation(a order.Allocation) {
 	r.net, r.gross, r.charged, r.owed, r.shared = a.Net, a.Gross, a.Charged, a.Owed, a.Shared
-	signed := map[record.ID]order.Consents{}
+	signed, expected := map[record.ID]order.Consents{}, map[record.ID]int64{}
 	for _, t := range a.Tabs {
 		if r.reports(t.Member) {
 			signed[t.Member] = r.v.State.Orders.ConsentsOf(r.o, t.Member)
@@ -50,6 +50,9 @@ func (r *orderReport) addAllocation(a order.Allocation) {
 			s.MaxPrice, s.NoLimit = r.amount(min(c.MaxPrice, ledger.MaxAmount)), c.MaxPrice == order.NoLimit
 			item := order.Item{Wanted: c.Count, Quantity: c.Quantity, Charge: c.Charge}
 			r.addShare(at, lot.Article, c.Member, item, s)
+			if expected[c.Member] += lot.Cost(c.Count+c.Tolerance, lot.Price); r.o.Status == order.Open {
+				r.members[c.Member].Expected = r.amount(expected[c.Member])
+			}
 		}
 		for _, c := range lot.Claims {
 			if c.Customer {
@@ -134,6 +137,7 @@ func (r *orderReport) describeLot(lot order.Lot) OrderArticle {
 	a := lot.Article
 	row := OrderArticle{Article: describeArticle(r.v, a, r.o.Unit), Price: r.amount(lot.Price),
 		ListNet: r.amount(lot.ListNet), CasesSet: lot.CasesSet, Withdrawn: lot.Withdrawn,
+		Loose: order.Article{Per: a.Per, Step: a.Case}.AnyWeight(),
 		Count: quantityOf(a, lot.Count), Tolerance: quantityOf(a, lot.Tolerance), Cases: lot.Ordered / a.Case,
 		Ordered: quantityOf(a, lot.Ordered), Delivered: quantityOf(a, lot.Delivered),
 		Value: r.amount(lot.Cost(lot.Ordered, lot.ListNet)), Surplus: quantityOf(a, lot.Surplus)}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"coop/crdt/arith"
 	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
@@ -44,7 +45,8 @@ type (
 		Order record.ID `json:"order"`
 		Title string    `json:"title"` // of the order
 		Share
-		Unit string `json:"unit"`
+		Unit  string `json:"unit"`
+		Shelf bool   `json:"shelf,omitempty"` // whether a customer gets it from the shelf; order is then zero
 	}
 
 	// PickupFileQ requests the packing list of a pickup day as a spreadsheet.
@@ -55,12 +57,14 @@ type (
 	}
 )
 
+func pickupDay(at time.Time) string { return at.Local().Format(time.DateOnly) }
+
 // pickupDays returns the orders by their local pickup day.
 func pickupDays(v *View) map[string][]order.Order {
 	days := map[string][]order.Order{}
 	for o := range v.State.Orders.Latest() {
 		if at, ok := v.PickupOf(o); ok {
-			day := at.Local().Format(time.DateOnly)
+			day := pickupDay(at)
 			days[day] = append(days[day], o)
 		}
 	}
@@ -102,20 +106,36 @@ func getPickup(v *View, q PickupQ) (out PickupA, err error) {
 	return out, err
 }
 
-// addOrders merges the orders' shares by member.
+// addOrders merges the orders' shares by member, and adds what their customers get from the shelf.
 func (p *PickupA) addOrders(v *View, orders []order.Order) error {
 	p.Orders, p.Members = []Order{}, []PickupMember{}
 	lines, notes := map[Who][]PickupLine{}, map[Who]string{}
+	var sales []Sale
 	for _, o := range orders {
 		full, err := getOrder(v, OrderQ{ID: o.ID.String(), Members: true})
 		if err != nil {
 			return err
 		}
-		p.Orders = append(p.Orders, full.Order)
+		p.Orders, sales = append(p.Orders, full.Order), append(sales, full.Sales...)
 		for _, m := range full.ForPacking().Members {
 			notes[m.Who] = m.Note
 			for _, s := range m.Shares {
-				lines[m.Who] = append(lines[m.Who], PickupLine{o.ID, o.Title, s, o.Unit})
+				lines[m.Who] = append(lines[m.Who], PickupLine{Order: o.ID, Title: o.Title, Share: s, Unit: o.Unit})
+			}
+		}
+	}
+	for _, x := range v.shelfSales(p.Day, sales) {
+		m := x.Packed()
+		sold, _ := v.State.Sales.Sales.Get(x.ID)
+		for i, l := range x.Lines {
+			if l.Order == nil {
+				g, value := sold.Lines[i].Goods, sold.Lines[i].Value
+				price, _ := arith.MulDiv(value, g.Per, g.Quantity, arith.HalfUp)
+				s := Share{Who: m.Who, Code: l.Code, Name: l.Title, Weighed: l.Weighed, Count: l.Quantity,
+					Tolerance: "0", Quantity: l.Quantity, Price: v.amount(price, x.Unit),
+					Charge: v.amount(value, x.Unit), Refunded: "0"}
+				line := PickupLine{Title: v.label(reason.New("order/from-shelf")), Share: s, Unit: x.Unit, Shelf: true}
+				lines[m.Who], notes[m.Who] = append(lines[m.Who], line), m.Note
 			}
 		}
 	}

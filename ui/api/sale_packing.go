@@ -1,13 +1,14 @@
 package api
 
 import (
+	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"coop/crdt/order"
 	"coop/crdt/record"
 	"coop/crdt/sale"
-	"coop/node/desk"
 )
 
 // maxPackedSales is how many sales an order's packing list has.
@@ -15,10 +16,7 @@ const maxPackedSales = 1000
 
 // addSales adds the sales that were not cancelled, each with its lines from the order and what it gets.
 func (r *orderReport) addSales() {
-	known := map[record.ID]desk.Customer{}
-	for _, request := range r.v.Requests {
-		known[request.ID] = request.Customer
-	}
+	known := r.v.knownCustomers()
 	var all []sale.Sale
 	for x := range r.v.State.Sales.Of(r.o.ID) {
 		if x.Status != sale.Cancelled && len(all) < maxPackedSales {
@@ -27,9 +25,7 @@ func (r *orderReport) addSales() {
 	}
 	for _, x := range slices.Backward(all) {
 		out := r.v.sale(x)
-		if c := Customer(known[x.Source]); c != (Customer{}) {
-			out.Customer = &c
-		}
+		out.Customer = known[x.Source]
 		_, billed := r.v.State.Sales.BillOf(x.ID)
 		for i, l := range x.Lines {
 			a, claim := order.Article{Per: l.Goods.Per}, r.claims[customerLine{x.ID, l.Article}]
@@ -50,6 +46,67 @@ func (r *orderReport) addSales() {
 	}
 }
 
+// knownCustomers returns the customers that this device knows, by the source of their sale.
+func (v *View) knownCustomers() map[record.ID]*Customer {
+	known := map[record.ID]*Customer{}
+	for _, r := range v.Requests {
+		if c := Customer(r.Customer); c != (Customer{}) {
+			known[r.ID] = &c
+		}
+	}
+	return known
+}
+
+// Packed returns the heading of a sale on a packing list, without any shares.
+func (x Sale) Packed() OrderMember {
+	m := OrderMember{Who: Who{ID: x.ID, Name: x.Reference}}
+	if c := x.Customer; c != nil {
+		m.Who.Name, m.Note = strings.TrimPrefix(c.Name+" · "+x.Reference, " · "), c.Note
+	}
+	return m
+}
+
+// shelfSales returns the sales whose goods from the shelf are collected on a day: those of the listed sales that have
+// no earlier pickup, and their customers' open sales that have nothing from an order.
+func (v *View) shelfSales(day string, listed []Sale) (all []Sale) {
+	added, customers, known := map[record.ID]bool{}, map[Customer]bool{}, v.knownCustomers()
+	add := func(x sale.Sale) {
+		if !added[x.ID] {
+			out := v.sale(x)
+			out.Customer, added[x.ID] = known[x.Source], true
+			all = append(all, out)
+		}
+	}
+	for _, packed := range listed {
+		x, _ := v.State.Sales.Sales.Get(packed.ID)
+		if pickupDay(v.FirstPickup(x)) == day {
+			add(x)
+		}
+		if c := packed.Customer; c != nil {
+			customers[Customer{Name: c.Name, Contact: c.Contact}] = true
+		}
+	}
+	for x := range v.State.Sales.Unfinished() {
+		c, ordered := known[x.Source], func(l sale.Line) bool { return l.Goods.Order != record.ID{} }
+		if c != nil && customers[Customer{Name: c.Name, Contact: c.Contact}] && x.Status == sale.Open && !x.Own &&
+			!slices.ContainsFunc(x.Lines, ordered) {
+			add(x)
+		}
+	}
+	return all
+}
+
+// FirstPickup returns when the first goods of a sale are collected, or zero if no order says so.
+func (v *View) FirstPickup(x sale.Sale) (first time.Time) {
+	for _, l := range x.Lines {
+		o, _ := v.State.Orders.Orders.Get(l.Goods.Order)
+		if at, ok := v.PickupOf(o); ok && (first.IsZero() || at.Before(first)) {
+			first = at
+		}
+	}
+	return first
+}
+
 // customerLine identifies an article in a sale's basket.
 type customerLine struct {
 	sale    record.ID
@@ -57,7 +114,7 @@ type customerLine struct {
 }
 
 // ForPacking returns o with its sales after its members, each named by its customer and its reference. They have no
-// charges, because the order does not collect a customer's money.
+// totals, because the order does not collect a customer's money.
 func (o OrderA) ForPacking() OrderA {
 	articles := map[string]OrderArticle{}
 	for _, a := range o.Articles {
@@ -65,15 +122,12 @@ func (o OrderA) ForPacking() OrderA {
 	}
 	o.Members = slices.Clip(o.Members)
 	for _, x := range o.Sales {
-		m := OrderMember{Who: Who{ID: x.ID, Name: x.Reference}}
-		if c := x.Customer; c != nil {
-			m.Who.Name, m.Note = strings.TrimPrefix(c.Name+" · "+x.Reference, " · "), c.Note
-		}
+		m := x.Packed()
 		for _, l := range x.Lines {
 			m.Shares = append(m.Shares, Share{
 				Who: m.Who, Code: l.Code, Name: l.Title, Measure: articles[l.Code].Measure, Weighed: l.Weighed,
-				Count: l.Quantity, Tolerance: "0", Quantity: l.Gets, Price: articles[l.Code].Price, Charge: "0",
-				Refunded: "0", Recorded: l.Recorded,
+				Count: l.Quantity, Tolerance: "0", Quantity: l.Gets, Price: articles[l.Code].Price,
+				Charge: cmp.Or(l.Charge, "0"), Refunded: "0", Recorded: l.Recorded,
 			})
 		}
 		o.Members = append(o.Members, m)

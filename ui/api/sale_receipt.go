@@ -23,7 +23,7 @@ type (
 		Other     string // what the seller added or took off, or empty
 		Total     string // empty if the seller has yet to state it
 		Final     bool   // whether the total no longer depends on the delivery
-		Payment   string // how to pay what is due, or that it is paid; empty until the total is final
+		Payment   string // how to pay what is due, or what is paid; empty if it is too early to pay
 		Pickup    time.Time
 
 		MayCancel   bool
@@ -171,6 +171,8 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleI
 	switch {
 	case due < 0 && (out.Final || x.Status == sale.Cancelled):
 		out.Payment = w.say(reason.New("reply/refund", reason.Amount{N: -due, Unit: x.Unit})) + "."
+	case !out.Final && x.Status != sale.Cancelled && due < x.Amount:
+		out.Payment = w.say(reason.New("reply/prepaid", reason.Amount{N: x.Amount - due, Unit: x.Unit})) + "."
 	case !out.Final || x.Status == sale.Cancelled || x.Amount == 0:
 	case due == 0:
 		out.Payment = w.say(reason.New("reply/paid")) + "."

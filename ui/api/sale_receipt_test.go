@@ -4,8 +4,10 @@ import (
 	"crypto/rand"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"coop/node/customer"
 	"coop/node/desk"
@@ -144,6 +146,91 @@ func TestEachPickupDayIsItsOwnRequest(t *testing.T) {
 		sealed, err := customer.Seal(v.Desk, r)
 		ana.shows("3 2 <nil>", len(r.Items), len(sealed), err)
 	})
+}
+
+func TestProductKeysStayWithTheirDay(t *testing.T) {
+	h, ana, _ := newShopHost(t)
+	h.do(h.ana, wish.CancelOrder{Order: h.openRyeOrder()})
+	open := func(days int) string {
+		return h.do(h.ana, wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Mill"}, Repeat: true,
+			Closes: ana.Now().AddDate(0, 0, days).Format(time.RFC3339)})
+	}
+	products := func() (all []desk.Product) {
+		h.view(func(v *api.View) { all = desk.PublicProducts(v.State, v.Now) })
+		return slices.DeleteFunc(all, func(p desk.Product) bool { return p.Title != "Rye" })
+	}
+	thursday := open(2)
+	open(4)
+	before := products()
+	h.do(h.ana, wish.CloseOrder{Order: thursday})
+	h.do(h.ana, wish.OpenNextOrder{Order: thursday})
+	after := products() // Saturday, and next Thursday
+	ana.shows("true true true false", after[0].Key == before[1].Key, after[0].CartKey == before[1].CartKey,
+		after[1].Key == before[0].Key, after[1].CartKey == before[0].CartKey)
+}
+
+func TestCancellationInTimeLeavesTheSuppliersList(t *testing.T) {
+	h, ana, _ := newShopHost(t)
+	order := h.openRyeOrder()
+	key := h.orderRye("Ines")
+	h.orderRye("Lena")
+	h.exchange(h.ana)
+	askBank(ana, api.AcceptRequestsR, api.AcceptRequestsQ{})
+	nodetest.AwaitSame(h.ana, h.bo)
+	h.exchange(h.ana)
+	h.check(h.Cancel(h.Receipts(key)[0], ana.Now()))
+	h.do(h.ana, wish.CloseOrder{Order: order})
+	h.exchange(h.ana)
+	waiting := askBank(ana, api.AcceptRequestsR, api.AcceptRequestsQ{}).Requests[0]
+	ana.shows("waiting sale/closed-meanwhile", waiting.Status, waiting.Notes[0].Code)
+	askBank(ana, api.AcceptRequestR, api.AcceptRequestQ{ID: waiting.ID.String()})
+	ana.shows("4", askBank(ana, api.OrderR, api.OrderQ{ID: order}).Articles[0].Ordered)
+}
+
+func TestPickupListHasCustomersShelfGoods(t *testing.T) {
+	h, ana, _ := newShopHost(t)
+	order := h.openRyeOrder()
+	h.decide("storefront:supplier=Mill,shelf=yes,address=shop.example.org")
+	h.do(h.ana, wish.EditOrder{Order: order, Pickup: new("2099-05-15T12:00:00Z")})
+	h.do(h.ana, wish.StockShelf{Unit: "euro", Items: []wish.ShelfItem{{Name: "Jam", Price: "3", Add: "6"}}})
+	both := h.do(h.ana, wish.OpenSale{Items: []desk.SaleItem{{Product: "Jam", Quantity: 2}, {Product: "Rye", Quantity: 1}}})
+	for _, id := range []string{both, h.do(h.ana, sellOne("Jam"))} {
+		askBank(ana, api.SetCustomerR, api.SetCustomerQ{Sale: id, Customer: api.Customer{Name: "Zoe"}})
+	}
+	h.do(h.ana, sellOne("Jam")) // somebody else's
+	var got []string
+	for _, m := range askBank(ana, api.PickupR, api.PickupQ{}).Members {
+		for _, l := range m.Lines {
+			got = append(got, l.Quantity+" "+l.Name+" "+l.Charge)
+		}
+	}
+	slices.Sort(got)
+	ana.shows("[1 Jam 3.00 1 Rye 1.50 2 Jam 6.00]", got)
+}
+
+func TestRequestIsAcceptedWithoutWhatSoldOut(t *testing.T) {
+	h, ana, _ := newShopHost(t)
+	h.openRyeOrder()
+	h.decide("storefront:supplier=Mill,shelf=yes,address=shop.example.org")
+	h.do(h.ana, wish.StockShelf{Unit: "euro", Items: []wish.ShelfItem{{Name: "Jam", Price: "3", Add: "1"}}})
+	key := rand.Text()
+	h.view(func(v *api.View) {
+		r := desk.Request{Customer: desk.Customer{Name: "Zoe"}, Language: "en", Receipt: key}
+		for _, title := range []string{"Jam", "Rye"} {
+			p, _ := desk.FindProduct(desk.PublicProducts(v.State, v.Now), title, v.Sells)
+			r.Items = append(r.Items, desk.SaleItem{Product: p.CartKey, Quantity: 1})
+		}
+		sealed, _ := customer.Seal(v.Desk, r)
+		_ = h.Add(sealed)
+	})
+	h.do(h.ana, sellOne("Jam"))
+	h.exchange(h.ana)
+	waiting := askBank(ana, api.RequestsR, api.Nothing{}).Requests[0]
+	accepted := askBank(ana, api.AcceptRequestR, api.AcceptRequestQ{ID: waiting.ID.String()})
+	ana.shows("sale/sold-out accepted 1.50", waiting.Notes[0].Code, accepted.Status, accepted.Total)
+
+	h.do(h.ana, wish.PaySale{Sale: accepted.Sale.String()})
+	ana.shows("true", strings.HasPrefix(h.receipt(key).Payment, "We have received"))
 }
 
 func TestLateSalesAreReportedByTaxRate(t *testing.T) {

@@ -65,7 +65,7 @@ func (w replyWriter) reply(x sale.Sale, opening *reason.Reason) desk.Reply {
 	case sale.Open, sale.Completed:
 		if !receipt.Final {
 			receipt.Payment = w.say(reason.New("reply/estimate")) + ". " +
-				w.say(reason.New("reply/not-final")) + "."
+				cmp.Or(receipt.Payment, w.say(reason.New("reply/not-final"))+".")
 		}
 		parts = append(parts, w.goods(x, receipt), receipt.Payment, front.Details.Pickup)
 	}

@@ -114,6 +114,8 @@ func describeRequest(v *View, r desk.Request) CustomerRequest {
 			out.Status = "accepted"
 		} else if !v.Awaits(r) {
 			out.Status = "declined"
+		} else {
+			out.Notes = appendEach(nil, v.ClosedMeanwhile(x), v.localize)
 		}
 		return out
 	}
@@ -165,7 +167,12 @@ func (s *Server) acceptRequest(ctx context.Context, q AcceptRequestQ) (CustomerR
 	r, _, err := s.findRequest(ctx, q.ID)
 	var w wish.Wish = wish.OpenSale{Source: r.ID.String(), Items: r.Items, Amount: q.Amount}
 	if r.Cancels != (record.ID{}) {
-		w = wish.CloseSale{Sale: desk.SaleReference(r.Cancels), Cancel: true}
+		err = s.withView(ctx, func(v *View) error {
+			x, _ := v.State.Sales.BySource(r.Cancels)
+			w = wish.CloseSale{Sale: desk.SaleReference(r.Cancels), Cancel: true,
+				Unordered: v.ClosedMeanwhile(x) != nil}
+			return nil
+		})
 	}
 	if err == nil {
 		_, err = s.node.Do(ctx, w)

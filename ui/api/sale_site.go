@@ -60,6 +60,10 @@ type (
 		ClosesAt time.Time  `json:"closes_at,omitzero"`
 		Pickup   time.Time  `json:"pickup,omitzero"`
 
+		// CartKey is like key, but names the product only in its present order. Forms use it, so that a quantity never
+		// passes to another pickup day.
+		CartKey string `json:"cart_key,omitempty"`
+
 		Minor    int64  `json:"minor"`              // the price in minor units
 		Decimals uint8  `json:"decimals"`           // of its unit
 		Measure  string `json:"measure,omitempty"`  // what the price is for
@@ -140,7 +144,7 @@ func (v *View) publicProduct(p desk.Product) PublicProduct {
 	}
 	unit, _ := v.State.People.Unit(p.Price.Unit)
 	out.Minor, out.Decimals, out.Measure = p.Price.N, unit.Scale, p.Measure
-	out.Producer, out.Ordered, out.Most = p.Producer, p.Kind == "order", p.Most
+	out.Producer, out.Ordered, out.Most, out.CartKey = p.Producer, p.Kind == "order", p.Most, p.CartKey
 	if p.Limited {
 		out.Left = new(p.Left)
 	}

@@ -34,6 +34,13 @@ var requestWording = wording{
 		"reply/unavailable":  {Text: "not available"},
 		"reply/waiting-list": {Text: "waiting list: at present, you would get {0}"},
 		"sale/waiting-list":  {Text: "the order does not buy enough of {0q}, so the customer is on a waiting list"},
+		"reply/prepaid":      {Text: "we have received {0}, and will tell you if the final total differs"},
+		"sale/sold-out":      {Text: "there is not enough of {0q} in stock, so it is left out"},
+		"order/from-shelf":   {Text: "from the shelf"},
+		"sale/closed-meanwhile": {
+			Text: "{0q} has closed since, and cancelling takes these goods off the supplier's list",
+			Hint: "if you have already ordered them, enter what arrives when you record the delivery",
+		},
 		"sale/not-final": {
 			Text: "the total of the sale {0} is not final",
 			Hint: "record the delivery and the weights first",

@@ -128,7 +128,7 @@ func (s *publicSite) subtractRequests(products []api.PublicProduct) {
 	wanted := s.mailbox.Wanted()
 	for _, p := range products {
 		if p.Left != nil {
-			*p.Left = max(0, *p.Left-wanted[p.Key])
+			*p.Left = max(0, *p.Left-wanted[p.CartKey])
 		}
 	}
 }

@@ -1,0 +1,83 @@
+package wish_test
+
+import (
+	"testing"
+
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+const dairyList = "code,name,price,deposit\neggs,Eggs,3.15,\noats,Oats,4.95,\nmilk,Milk,1.24,0.16\n"
+
+// settledBasket returns a buyer who has paid for a count of one article, and the order.
+func settledBasket(t *testing.T, code, count string) (ana *nodetest.House, id string) {
+	_, ana, _ = nodetest.Willow(t, true)
+	id = ana.Does(wish.OpenOrder{SupplierFile: euroList(dairyList)}).String()
+	ana.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: code, Count: count}}})
+	ana.Does(wish.CloseOrder{Order: id})
+	ana.Does(wish.DeliverOrder{Order: id})
+	ana.Does(wish.SettleOrder{Order: id})
+	return ana, id
+}
+
+func wantRefunded(t *testing.T, h *nodetest.House, want int64) {
+	t.Helper()
+	if d := h.See(); d.State.Orders.TabOf(newestOrder(h).ID, d.Me.ID).Refunded != want {
+		t.Errorf("got %+v, want %d refunded", d.State.Orders.TabOf(newestOrder(h).ID, d.Me.ID), want)
+	}
+}
+
+func TestRefundFollowsALaterPrice(t *testing.T) {
+	ana, id := settledBasket(t, "eggs", "2")
+	ana.Does(wish.AdjustOrder{Order: id, Reason: "Cheaper", Article: "eggs", RefundEach: "0.50"})
+	ana.Does(wish.RefundOrder{Order: id, Who: "Ana", Code: "eggs", Count: "1"})
+	wantRefunded(t, ana, 100+265)
+	ana.Does(wish.AdjustOrder{Order: id, Reason: "Small", Article: "eggs",
+		Refunds: []wish.MemberAmount{{Who: "Ana", Amount: "0.10"}}})
+	ana.Does(wish.RefundOrder{Order: id, Who: "Ana", Code: "eggs", Count: "1"})
+	wantRefunded(t, ana, 630)
+
+	ana, id = settledBasket(t, "oats", "4")
+	ana.Does(wish.AdjustOrder{Order: id, Reason: "Dearer", Article: "oats", ChargeEach: "0.30"})
+	ana.Does(wish.RefundOrder{Order: id, Who: "Ana", Code: "oats", Count: "4"})
+	wantRefunded(t, ana, 2100)
+}
+
+func TestRefundLeavesOutAnUnpaidCorrection(t *testing.T) {
+	ana, id := settledBasket(t, "eggs", "2") // with room for 1.26 more
+	ana.Does(wish.AdjustOrder{Order: id, Reason: "Dearer", Article: "eggs", ChargeEach: "2"})
+	ana.Does(wish.RefundOrder{Order: id, Who: "Ana", Code: "eggs", Count: "1"})
+	wantRefunded(t, ana, 315+63)
+}
+
+func TestDepositIsRefundedOnce(t *testing.T) {
+	empties := func(count string) wish.ReturnEmpties {
+		return wish.ReturnEmpties{Who: "Ana", Lines: []wish.EnteredLine{{Code: "milk", Count: count}}}
+	}
+	ana, id := settledBasket(t, "milk", "6")
+	ana.Does(wish.RefundOrder{Order: id, Who: "Ana", Code: "milk", Count: "2"})
+	ana.Refuses(empties("5"), "order/empties-count")
+	ana.Refuses(wish.RefundOrder{Order: id, Who: "Ana", Code: "milk", Count: "5", Empties: true}, "order/refund-count")
+	ana.Does(empties("4"))
+	wantRefunded(t, ana, 344)
+
+	ana, id = settledBasket(t, "milk", "6")
+	ana.Does(empties("6"))
+	ana.Does(wish.RefundOrder{Order: id, Who: "Ana", Code: "milk", Count: "2"})
+	wantRefunded(t, ana, 344)
+}
+
+func TestSavedBasketShowsTodaysPrices(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, true)
+	id := ana.Does(wish.OpenOrder{SupplierFile: euroList(dairyList)}).String()
+	ana.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "eggs", Count: "3"}}})
+	ana.Does(wish.ChangeOrderPrices{Order: id, Prices: []wish.ArticlePrice{{Code: "eggs", Net: "3.20"}}})
+	b := nodetest.Ask(ana, func(d *desk.Desk) wish.BasketDraft {
+		b, _ := wish.FillBasket{Order: id, Add: true}.Draft(d)
+		return b
+	})
+	if b.Estimates["eggs"] != 960 || b.Estimate != 960 || b.Maximum != 1134 || b.Changed {
+		t.Errorf("the basket is %+v", b)
+	}
+}
