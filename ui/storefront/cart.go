@@ -24,8 +24,21 @@ const (
 	cartLifetime = 7 * 24 * time.Hour
 )
 
-// cart has the fields q-KEY, and from-KEY and until-KEY for a booking.
+// cart has the fields q-KEY, and from-KEY and until-KEY for a booking. Each KEY is a product's cart key.
 type cart url.Values
+
+// parseForm parses a posted form. A field that names a product by its lasting key is for the product's present order.
+func (s *Site) parseForm(body string) (url.Values, error) {
+	form, err := url.ParseQuery(body)
+	for name, typed := range maps.Clone(form) {
+		field, key, _ := strings.Cut(name, "-")
+		if p := s.products[key]; p != nil && p.CartKey != key {
+			delete(form, name)
+			form[field+"-"+p.CartKey] = typed
+		}
+	}
+	return form, err
+}
 
 func readCart(r *http.Request) cart {
 	cookie, err := r.Cookie(cartCookie)
@@ -76,8 +89,8 @@ func (c cart) save(w http.ResponseWriter, r *http.Request) bool {
 func (c cart) fill(lines []line) []line {
 	lines = slices.Clone(lines)
 	for i, l := range lines {
-		if v := url.Values(c); v.Has("q-" + l.Key) {
-			l.Quantity, l.From, l.Until, l.InCart = v.Get("q-"+l.Key), v.Get("from-"+l.Key), v.Get("until-"+l.Key), true
+		if v, key := url.Values(c), l.CartKey; v.Has("q-" + key) {
+			l.Quantity, l.From, l.Until, l.InCart = v.Get("q-"+key), v.Get("from-"+key), v.Get("until-"+key), true
 			lines[i] = l
 		}
 	}
@@ -108,7 +121,8 @@ func (s *Site) sum(items []desk.SaleItem) (b bill) {
 	var agreed []any
 	for _, item := range items {
 		p := s.products[item.Product]
-		agreed = append(agreed, p.Key, item.Quantity, item.From.Unix(), item.Until.Unix(), p.Minor, p.ClosesAt.Unix())
+		agreed = append(agreed, p.CartKey, item.Quantity, item.From.Unix(), item.Until.Unix(), p.Minor,
+			p.ClosesAt.Unix(), p.Pickup.Unix())
 		if b.Estimated, b.Unpriced = b.Estimated || p.Weighed && p.Ordered, b.Unpriced || p.Price == ""; p.Price != "" {
 			totals[p.Unit], sample[p.Unit] = totals[p.Unit]+p.charge(item), p
 		}

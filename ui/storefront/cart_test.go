@@ -33,6 +33,26 @@ func TestFrontPageHasDatesAndNamesUTC(t *testing.T) {
 	call(t, New(content, nil), "GET", "/", "", 200, "7 January, 19:00 UTC")
 }
 
+func TestCartKeepsEachQuantityWithItsDay(t *testing.T) {
+	content := farmShop()
+	thursday, saturday := content.Products[0], content.Products[0]
+	thursday.CartKey, saturday.Key, saturday.CartKey = "thu", "other", "sat"
+	content.Products = []api.PublicProduct{thursday, saturday}
+	var taken []Request
+	host := Host{Take: func(_ *http.Request, r Request) error { taken = append(taken, r); return nil }}
+	call(t, host.Handler(content, nil), "GET", "/", "", 200, `name="q-thu"`, `name="q-sat"`)
+
+	saturday.Key = thursday.Key // Thursday's deadline has passed
+	content.Products = []api.PublicProduct{saturday}
+	shop := host.Handler(content, nil)
+	call(t, shop, "POST", "/order", "q-thu=1"+customer, 400, "no longer available", "Your cart is empty.")
+	call(t, shop, "POST", "/order", "q-thu=1&q-sat=2"+customer, 400, "no longer available", `value="2"`)
+	call(t, shop, "POST", "/order", "q-sat=2"+customer, 303)
+	if len(taken) != 1 || taken[0].Items[0].Product != "sat" || taken[0].Items[0].Quantity != 2 {
+		t.Errorf("took %+v", taken)
+	}
+}
+
 func TestCartSpansPagesAndEndsInReceipt(t *testing.T) {
 	var taken []Request
 	receipt := api.PublicReceipt{Status: "received", Name: markup, MayCancel: true}

@@ -67,7 +67,7 @@ func (p page) hasProblems() bool {
 // readForm parses an order form, and returns the page that shows it again. The request is valid only if that page's
 // form has no problem.
 func (s *Site) readForm(body string, now time.Time) (Request, page) {
-	values, malformed := url.ParseQuery(body)
+	values, malformed := s.parseForm(body)
 	r, p := s.readValues(values, now)
 	switch seen := values.Get("seen"); {
 	case p.Form.Problem != "":
@@ -156,7 +156,7 @@ func (s *Site) readItem(typed line, now time.Time) (item desk.SaleItem, problem 
 	} else if typed.Weighed && typed.Ordered && n < minBareGrams {
 		ok = false
 	}
-	item = desk.SaleItem{Product: typed.Key, Quantity: n}
+	item = desk.SaleItem{Product: typed.CartKey, Quantity: n}
 	switch {
 	case typed.SoldOut():
 		return item, l.Say("This has sold out. Enter 0 to order the rest.")

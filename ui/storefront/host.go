@@ -97,15 +97,18 @@ func (s *Site) dropGone(c cart) cart {
 // serveForm changes the cart if the form's button leads to a page, and otherwise takes it as an order.
 func (s *Site) serveForm(w http.ResponseWriter, r *http.Request, h Host, c cart) {
 	body, unread := io.ReadAll(http.MaxBytesReader(w, r.Body, maxFormBytes))
-	form, _ := url.ParseQuery(string(body))
+	form, _ := s.parseForm(string(body))
 	if key := form.Get("remove"); key != "" {
+		if p := s.products[key]; p != nil {
+			key = p.CartKey
+		}
 		form.Set("q-"+key, "")
 		form.Set("go", cartFile)
 	}
 	if to := form.Get("add"); to != "" { // a product's button adds one if no quantity was typed
 		_, key, _ := strings.Cut(to, "#")
-		if p := s.products[key]; p != nil && form.Get("q-"+key) == "" && c["q-"+key] == nil {
-			form.Set("q-"+key, p.usualQuantity())
+		if p := s.products[key]; p != nil && form.Get("q-"+p.CartKey) == "" && c["q-"+p.CartKey] == nil {
+			form.Set("q-"+p.CartKey, p.usualQuantity())
 		}
 		form.Set("go", to)
 	}
@@ -125,7 +128,7 @@ func (s *Site) serveForm(w http.ResponseWriter, r *http.Request, h Host, c cart)
 	case !known || changed.hasProblems():
 		http.Redirect(w, r, cartFile, http.StatusSeeOther)
 	case s.products[key] != nil:
-		http.Redirect(w, r, file+"#"+key, http.StatusSeeOther)
+		http.Redirect(w, r, file+"#"+s.products[key].Key, http.StatusSeeOther)
 	default:
 		http.Redirect(w, r, file, http.StatusSeeOther)
 	}
@@ -150,7 +153,7 @@ func (s *Site) serveOrder(w http.ResponseWriter, r *http.Request, h Host, body s
 			for _, item := range request.Items {
 				sent.Set("q-"+item.Product, "")
 			}
-			form, _ := url.ParseQuery(body)
+			form, _ := s.parseForm(body)
 			s.dropGone(c).with(form).with(sent).save(w, r)
 			http.Redirect(w, r, next, http.StatusSeeOther)
 			return

@@ -1,6 +1,7 @@
 package storefront
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
@@ -29,6 +30,7 @@ func (s *Site) newProduct(public api.PublicProduct, photos Photos) *product {
 		s.files[name] = func() ([]byte, error) { return photos(id) }
 		return name
 	}
+	public.CartKey = cmp.Or(public.CartKey, public.Key)
 	p := &product{PublicProduct: public, Summary: sync.OnceValue(func() string { return summary(public.Text) })}
 	for _, photo := range public.Photos {
 		if !photo.LargeHere {

@@ -38,7 +38,7 @@ type Site struct {
 	cartLink  string
 	preview   bool
 
-	products   map[string]*product
+	products   map[string]*product // by key, and by cart key
 	categories []link
 	files      map[string]func() ([]byte, error)
 	pages      map[string]*page // by file, to render them again with a cart
@@ -113,7 +113,7 @@ func (s *Site) addProducts(photos Photos) {
 	byCategory := map[link][]line{}
 	for _, public := range s.content.Products {
 		l := line{product: s.newProduct(public, photos)}
-		s.products[l.Key], all = l.product, append(all, l)
+		s.products[l.Key], s.products[l.CartKey], all = l.product, l.product, append(all, l)
 		if l.Category != "" {
 			c := link{"category-" + shortHash(l.Category) + ".html", l.Category}
 			if byCategory[c] = append(byCategory[c], l); len(byCategory[c]) == 1 {
