@@ -113,6 +113,7 @@ func describeCause(t *cli.Terminal, cause string) string {
 	return map[string]string{
 		"markup": t.Tr("markup"), "rounding": t.Tr("rounding"), "surplus": t.Tr("surplus goods"),
 		"limits": t.Tr("prices above members' limits"), "owed": t.Tr("still owed by members"),
+		"customers": t.Tr("goods for customers"), "own": t.Tr("the co-op's own goods"),
 		"waived": t.Tr("waived amounts"), "corrections": t.Tr("later charges and refunds"),
 		"deposits": t.Tr("crates and deposits"), "shelf": t.Tr("goods for the shelf"),
 		"delivery": t.Tr("delivery charge and discount, not shared"), "credits": t.Tr("credit notes for goods"),

@@ -1,6 +1,7 @@
 package orders
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
@@ -75,8 +76,8 @@ price, as in flour=2@1.80.`,
 						"basket saved with %d articles, %s reserved"), n, t.Sum(o.Reserved, o.Unit))
 				}
 				return t.Tr(cli.Pluralize(n, "basket saved with %d article: about %s, at most %s",
-					"basket saved with %d articles: about %s, at most %s"), n, t.Sum(o.Mine.Estimate, o.Unit),
-					t.Sum(o.Mine.Maximum, o.Unit))
+					"basket saved with %d articles: about %s, at most %s"), n,
+					t.Sum(cmp.Or(o.Mine.Expected, o.Mine.Estimate), o.Unit), t.Sum(o.Mine.Maximum, o.Unit))
 			})
 		},
 	}

@@ -68,6 +68,7 @@ func printOrderList(t *cli.Terminal, o api.OrderA, list string) {
 	case "supplier":
 		var rows [][]string
 		for _, a := range o.ToOrder() {
+			a = a.AsOrdered()
 			rows = append(rows, []string{cli.Line(a.Code), articleName(a.Article), strconv.FormatInt(a.Cases, 10),
 				t.Quantity(a.Ordered, a.Weighed), t.Amount(a.Value, o.Unit)})
 		}
@@ -204,7 +205,7 @@ func printBasketTotals(t *cli.Terminal, o api.OrderA) {
 		t.Note("at most %s", sum(m.Maximum))
 		return
 	case o.Status == "open":
-		t.Note("about %s, at most %s", sum(m.Estimate), sum(m.Maximum))
+		t.Note("about %s, at most %s", sum(cmp.Or(m.Expected, m.Estimate)), sum(m.Maximum))
 		return
 	case isZero(m.Delivery):
 		t.Note("total: %s", sum(m.Total))

@@ -32,6 +32,7 @@ func addSaleCommands(t *cli.Terminal, root *cobra.Command) {
 		cli.SignCmd(t, &cobra.Command{Use: "cancel ID", Short: "Cancel a sale, and make its goods available again"},
 			func(w *wish.CloseSale, in *cli.Inputs) {
 				w.Cancel = true
+				in.BoolVar(&w.Unordered, "unordered", false, "also take its goods off a closed order's supplier list")
 				in.Required(&w.Sale)
 			}, "sale cancelled"),
 		cli.SignCmd(t, &cobra.Command{Use: "reprice ID AMOUNT", Short: "Correct the total of a sale"},

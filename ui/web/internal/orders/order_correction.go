@@ -72,13 +72,18 @@ type enterPage struct {
 }
 
 func showEnteredBasket(v *api.View, r *kit.Visit) (kit.Page, error) {
-	o, to, err := correctedOrder(v, r, order.Closed)
-	d := enterPage{OrderA: o, People: v.Customers()}
+	o, to, err := correctedOrder(v, r, order.Open, order.Closed)
+	d, chosen := enterPage{OrderA: o}, r.FormValue("who")
+	if o.Status == order.Closed.String() {
+		d.People, chosen = v.Customers(), basketOwner(v, o, chosen)
+	} else if o.Members = nil; to == "" && len(withCustomers(v, o).Members) == 0 { // members change their own
+		to = orderPath(r)
+	}
 	for i := range newBasketRows {
 		d.NewRows = append(d.NewRows, i)
 	}
 	for _, who := range d.People {
-		if who.ID.String() == r.FormValue("who") {
+		if who.ID.String() == chosen {
 			d.Member = &api.OrderMember{Who: who}
 		}
 	}
@@ -87,7 +92,7 @@ func showEnteredBasket(v *api.View, r *kit.Visit) (kit.Page, error) {
 		if customer {
 			d.People = append(d.People, m.Who)
 		}
-		if m.Who.ID.String() == r.FormValue("who") {
+		if m.Who.ID.String() == chosen {
 			d.Member, d.Customer = &m, customer
 		}
 	}
@@ -96,6 +101,15 @@ func showEnteredBasket(v *api.View, r *kit.Visit) (kit.Page, error) {
 	}
 	return kit.Page{Template: "order-enter", Title: "Add or change a basket", Data: d, Redirect: to,
 		Style: orderStyle}, err
+}
+
+// basketOwner returns the ID under which an order has the goods of the person with an ID, such as their household's.
+func basketOwner(v *api.View, o api.OrderA, id string) string {
+	stored, _ := v.State.Orders.Orders.Get(o.ID)
+	if owner, err := v.FindBasketOwner(stored, id); err == nil {
+		return owner.String()
+	}
+	return id
 }
 
 // enterBasket stays on the basket, which then shows whether the cases cover it.
@@ -131,7 +145,8 @@ func showHandOut(v *api.View, r *kit.Visit) (kit.Page, error) {
 	for _, p := range d.Packings {
 		if p.Code == r.FormValue("article") {
 			d.Packing, d.People = &p, slices.DeleteFunc(v.Customers(), func(who api.Who) bool {
-				return slices.ContainsFunc(p.Shares, func(s api.Share) bool { return s.Who.ID == who.ID })
+				owner := basketOwner(v, o, who.ID.String())
+				return slices.ContainsFunc(p.Shares, func(s api.Share) bool { return s.Who.ID.String() == owner })
 			})
 		}
 	}

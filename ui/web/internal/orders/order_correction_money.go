@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/node/wish"
@@ -26,6 +27,7 @@ type adjustPage struct {
 	Money   api.SettlementA
 	People  []api.Who               // those who have no tab
 	Filled  map[string]string       // the initial values of the fields, when they were worked out from an article
+	Article *api.OrderArticle       // the article that they were worked out from
 	Preview *api.AdjustmentPreviewA // set for the review
 	Posted  []kit.Field             // what the review passes on
 }
@@ -43,6 +45,9 @@ func adjustmentOf(v *kit.Visit) (wish.AdjustOrder, error) {
 		w.Charges = append(w.Charges, wish.MemberAmount{Who: who, Amount: amount})
 	} else if amount != "" {
 		err = reason.New("order/whose-portion", amount)
+	}
+	if len(w.Refunds)+len(w.Charges) > 0 {
+		w.Article = v.Typed("article")
 	}
 	return w, err
 }
@@ -72,6 +77,10 @@ func showAdjustment(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		if d.Filled, err = amountsByArticle(v, r); err != nil {
 			r.Err = r.LocalizeError(v.Error(err))
 		}
+	}
+	chosen := slices.IndexFunc(o.Articles, func(a api.OrderArticle) bool { return a.Code == r.Typed("article") })
+	if chosen >= 0 && err == nil && v.State.People.Has(member.OrderSeries) {
+		d.Article = &o.Articles[chosen]
 	}
 	return kit.Page{Template: "order-adjust", Title: "Refund or charge members", Data: d, Style: orderStyle}, nil
 }

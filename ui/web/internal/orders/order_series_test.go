@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -123,5 +124,46 @@ func TestEditIsForOneOrderByDefault(t *testing.T) {
 	ana.Does(wish.OpenNextOrder{Order: id})
 	if next := webtest.LatestOrder(ana); next.Note != "" || (next.ClosesAt-first.ClosesAt+3_600_000)/86_400_000 != 14 {
 		t.Errorf("after %+v comes %+v", first, next)
+	}
+}
+
+func TestRefundPageFollowsACorrectedPrice(t *testing.T) {
+	_, house, others := nodetest.Willow(t, true, "Bo")
+	list := webtest.SupplierFile("supplier,code,name,price\nMill,eggs,Eggs,3.15\n")
+	id := house.Does(wish.OpenOrder{SupplierFile: list}).String()
+	nodetest.AwaitSame(house, others[0])
+	others[0].Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "eggs", Count: "2"}}})
+	nodetest.AwaitSame(house, others[0])
+	house.Does(wish.CloseOrder{Order: id})
+	house.Does(wish.DeliverOrder{Order: id})
+	house.Does(wish.SettleOrder{Order: id})
+	ana, at := webtest.OpenAsMember(t, house), "/orders/"+id+"/adjust"
+	page := ana.Post(at, "do", "fill", "article", "eggs", "kind", "refund", "each", "0.50")
+	webtest.WantText(t, page, "These amounts correct the price of Eggs")
+	form, _ := webtest.FillForm(t, at, page, "look", "reason", "Cheaper")
+	form, _ = webtest.FillForm(t, at, ana.Submit(form), "sign")
+	ana.Submit(form)
+	webtest.WantText(t, ana.Post("/orders/"+id+"/refund", "do", "look", "who", house.Whom("Bo"), "article", "eggs",
+		"count", "2"), "refund €5.30")
+}
+
+func TestCustomersAreOnTheBuyersLists(t *testing.T) {
+	_, house, _ := nodetest.Willow(t, true)
+	list := webtest.SupplierFile("code,name,price,unit\nrye,Rye,5.60,\ncheese,Cheese,20,kg\n")
+	list.Supplier = "Mill"
+	id := house.Does(wish.OpenOrder{SupplierFile: list, Pickup: "2099-05-15T12:00:00Z"}).String()
+	nodetest.Decide([]string{"storefront:supplier=Mill"}, house)
+	sale := house.Does(wish.OpenSale{Items: []desk.SaleItem{{Product: "Rye", Quantity: 1},
+		{Product: "Cheese", Quantity: 1100}}}).String()
+	ana, at := webtest.OpenAsMember(t, house), "/orders/"+id
+	webtest.WantText(t, ana.Get(at+"/lists?list=members"), "Change a customer’s basket")
+	webtest.WantNoText(t, ana.Get(at+"/baskets?who="+house.Whom("Ana")), "Basket of")
+	ana.Post(at+"/baskets?who="+sale, "do", "enter", "n:rye", "2")
+	webtest.WantText(t, ana.Get(at+"/lists?list=amounts"), "€33.20 still to pay")
+	webtest.WantText(t, ana.Get("/sales/cash"), "2099", "About €33.20 to collect")
+	for list, want := range map[string]string{"members": "11.20", "supplier": "Cheese,1,1.1,1.1,kg"} {
+		if file := ana.Get(at + "/lists?save=csv&list=" + list); !strings.Contains(file, want) {
+			t.Errorf("the list lacks %s:\n%s", want, file)
+		}
 	}
 }

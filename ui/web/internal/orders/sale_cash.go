@@ -2,7 +2,9 @@ package orders
 
 import (
 	"slices"
+	"time"
 
+	"coop/crdt/ledger"
 	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/node/wish"
@@ -14,16 +16,46 @@ const cashPath = "/sales/cash"
 
 // cashPage is the list on which the customers who pay at pickup are ticked.
 type cashPage struct {
-	Sales []api.Sale // oldest first
+	Days  []cashDay // earliest first, and then the sales without a pickup day
 	Names map[record.ID]string
+}
+
+// cashDay has the sales of one pickup day in one unit.
+type cashDay struct {
+	Day       time.Time  // or zero
+	Sales     []api.Sale // oldest first
+	Due, Unit string
+	Estimated bool // whether Due can still change
+
+	due int64
 }
 
 func showCash(v *api.View, _ *kit.Visit) (kit.Page, error) {
 	unpaid, err := api.SalesR.Whole(v, api.SalesQ{Unpaid: true})
-	d := cashPage{Names: customerNames(v), Sales: slices.DeleteFunc(unpaid.Sales, func(x api.Sale) bool {
-		return x.Payment == "refund" || len(desk.WaitingForSale(v.State, x.ID)) > 0
-	})}
-	slices.Reverse(d.Sales)
+	d := cashPage{Names: customerNames(v)}
+	for _, x := range slices.Backward(unpaid.Sales) {
+		if x.Payment == "refund" || len(desk.WaitingForSale(v.State, x.ID)) > 0 {
+			continue
+		}
+		sold, _ := v.State.Sales.Sales.Get(x.ID)
+		at := v.FirstPickup(sold)
+		i := slices.IndexFunc(d.Days, func(c cashDay) bool {
+			return c.Day.Local().Format(time.DateOnly) == at.Local().Format(time.DateOnly) && c.Unit == x.Unit
+		})
+		if i < 0 {
+			i, d.Days = len(d.Days), append(d.Days, cashDay{Day: at, Unit: x.Unit})
+		}
+		c := &d.Days[i]
+		unit, _ := v.State.People.Unit(x.Unit)
+		c.Sales, c.due, c.Estimated = append(c.Sales, x), c.due+sold.Due(), c.Estimated || x.Estimated
+		c.Due = ledger.FormatAmount(c.due, unit)
+	}
+	slices.SortStableFunc(d.Days, func(a, b cashDay) int {
+		if a.Day.IsZero() || b.Day.IsZero() {
+			return b.Day.Compare(a.Day)
+		}
+		return a.Day.Compare(b.Day)
+	})
 	return kit.Page{Template: "sale-cash", Title: "Cash at pickup", Data: d, Style: "sales"}, err
 }
 
