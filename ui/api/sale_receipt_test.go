@@ -193,7 +193,8 @@ func TestPickupListHasCustomersShelfGoods(t *testing.T) {
 	h.decide("storefront:supplier=Mill,shelf=yes,address=shop.example.org")
 	h.do(h.ana, wish.EditOrder{Order: order, Pickup: new("2099-05-15T12:00:00Z")})
 	h.do(h.ana, wish.StockShelf{Unit: "euro", Items: []wish.ShelfItem{{Name: "Jam", Price: "3", Add: "6"}}})
-	both := h.do(h.ana, wish.OpenSale{Items: []desk.SaleItem{{Product: "Jam", Quantity: 2}, {Product: "Rye", Quantity: 1}}})
+	items := []desk.SaleItem{{Product: "Jam", Quantity: 2}, {Product: "Rye", Quantity: 1}}
+	both := h.do(h.ana, wish.OpenSale{Items: items})
 	for _, id := range []string{both, h.do(h.ana, sellOne("Jam"))} {
 		askBank(ana, api.SetCustomerR, api.SetCustomerQ{Sale: id, Customer: api.Customer{Name: "Zoe"}})
 	}
