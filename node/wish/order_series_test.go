@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/node/desk"
 	"coop/node/nodetest"
@@ -158,4 +159,12 @@ func TestVarietyStaysOrderedWhenItsSiblingSellsOut(t *testing.T) {
 	wantDemand(t, ana, "Rice 200×2")
 	ana.Does(wish.ImportCatalogue{SupplierFile: euroList(brown + white)})
 	wantDemand(t, ana, "Rice, brown 200×2")
+}
+
+func TestLowCreditLimitLeavesAHelperTwoWeeksOfFood(t *testing.T) {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
+	nodetest.Decide([]string{"bylaw:" + member.CategorySet + "=food", "bylaw:credit-limit/euro=50"}, ana)
+	if got := wish.UsualTotals(ana.See().State.People); got[0].Amount != 20_000 {
+		t.Errorf("the totals are %+v", got)
+	}
 }
