@@ -94,7 +94,7 @@ type (
 		Withdrawn   bool   `json:"withdrawn,omitempty"`    // whether a buyer took it out of the order
 		Recent      bool   `json:"recent,omitempty"`       // whether it is listed first, as ordered last time
 		Customers   string `json:"customers,omitempty"`    // the part of delivered that the storefront's customers get
-		Loose       bool   `json:"loose,omitempty"`        // whether it is sold in any weight, and not in cases
+		Loose       bool   `json:"loose,omitempty"`        // from rules version 4, whether it has no cases
 		WaitingList bool   `json:"waiting_list,omitempty"` // whether the baskets have reached its limit
 	}
 

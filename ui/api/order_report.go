@@ -137,10 +137,11 @@ func (r *orderReport) describeLot(lot order.Lot) OrderArticle {
 	a := lot.Article
 	row := OrderArticle{Article: describeArticle(r.v, a, r.o.Unit), Price: r.amount(lot.Price),
 		ListNet: r.amount(lot.ListNet), CasesSet: lot.CasesSet, Withdrawn: lot.Withdrawn,
-		Loose: order.Article{Per: a.Per, Step: a.Case}.AnyWeight(),
 		Count: quantityOf(a, lot.Count), Tolerance: quantityOf(a, lot.Tolerance), Cases: lot.Ordered / a.Case,
 		Ordered: quantityOf(a, lot.Ordered), Delivered: quantityOf(a, lot.Delivered),
 		Value: r.amount(lot.Cost(lot.Ordered, lot.ListNet)), Surplus: quantityOf(a, lot.Surplus)}
+	// Under older rules, the supplier's file stays as their releases wrote it.
+	row.Loose = r.v.State.People.Has(member.CustomerBaskets) && order.Article{Per: a.Per, Step: a.Case}.AnyWeight()
 	if r.o.Supplier != (record.ID{}) {
 		r.v.addDetails(&row.Article, r.o.Supplier, a)
 	}
