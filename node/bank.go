@@ -59,7 +59,10 @@ func (n *Node) loadBankMemory() (*bankMemory, error) {
 			loaded.whole = notesByPayment(m.Notes)
 		}
 		newer := notesByPayment(m.Notes)
-		older := slices.DeleteFunc(loaded.Notes, func(note reconcile.Note) bool { _, ok := newer[note.Payment]; return ok })
+		older := slices.DeleteFunc(loaded.Notes, func(note reconcile.Note) bool {
+			_, replaced := newer[note.Payment]
+			return replaced
+		})
 		m.Notes = append(older, m.Notes...)
 		loaded.Memory = m
 	}

@@ -20,7 +20,8 @@ type LapseBody struct {
 // the signers cannot repeat one until the member misses it.
 func (x act) ask(c Correction) {
 	c.Status, c.Asked, c.AskedAt = StatusAsking, x.record.ID, x.record.Time
-	if l, isLine := x.LineOf(c.Change.Target); x.postingOf(l.Key).Objected || !isLine && x.objected.Has(c.Change.Target) {
+	l, isLine := x.LineOf(c.Change.Target)
+	if x.postingOf(l.Key).Objected || !isLine && x.objected.Has(c.Change.Target) {
 		c.Status = StatusObjected
 	}
 	x.Corrections.Put(c.ID, c)

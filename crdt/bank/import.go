@@ -1,6 +1,7 @@
 package bank
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 
@@ -147,7 +148,7 @@ func (x act) undo(c Correction, imported Import, lines []Line) (err error) {
 	b := x.bookingFor(account)
 	imported.Undone = true
 	x.Imports.Put(imported.ID, imported)
-	slices.SortStableFunc(lines, func(a, o Line) int { return int(min(a.Amount, 1) - min(o.Amount, 1)) }) // refunds first
+	slices.SortStableFunc(lines, func(a, o Line) int { return cmp.Compare(a.Amount, o.Amount) }) // refunds first
 	for _, l := range lines {
 		if !l.Posted {
 			b.stopWaiting(l.Key)
@@ -156,7 +157,8 @@ func (x act) undo(c Correction, imported Import, lines []Line) (err error) {
 		if err := x.checkCorrectable(l.Key); err != nil {
 			return err
 		}
-		own := x.derivedCorrection(CorrectBody{Target: x.PaymentOf(l.Key), Reverse: true, Purpose: c.Change.Purpose}, c.By)
+		c.Change.Target = x.PaymentOf(l.Key)
+		own := x.derivedCorrection(c.Change, c.By)
 		own.WasOther, own.Was, own.Debtor = l.Versions[0].Other, x.PurposeOf(l.Key), x.debtorOf(l, own.Change)
 		if x.dropCorrection(own.Change.Target); x.needsAnswer(own) {
 			x.ask(x.start(own))

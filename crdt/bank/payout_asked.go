@@ -17,7 +17,8 @@ func (x act) paysPerson(k Key, other record.ID, p Purpose) bool {
 // IsPayout reports whether c books money that left the bank to the person who received it.
 func (c Correction) IsPayout() bool {
 	to := c.Change
-	return c.Debtor != record.ID{} && c.Debtor == to.Other && c.Debtor != c.WasOther && to.Purpose.Returns == record.ID{}
+	return c.Debtor != record.ID{} && c.Debtor == to.Other && c.Debtor != c.WasOther &&
+		to.Purpose.Returns == record.ID{}
 }
 
 // NeedsThird reports whether c is a payout to someone who cannot answer, so that a third signer answers for them.

@@ -68,7 +68,7 @@ const (
 	CustomerBaskets    Feature = "customer-baskets"    // a customer's order is a basket, and a sale is always recorded
 	OrderSeries        Feature = "order-series"        // a series runs automatically, and articles keep their identity
 	TurnoverOfHelpers  Feature = "turnover-of-helpers" // settled baskets and refunds free a helper's total
-	BooksInAnyOrder    Feature = "books-in-any-order"  // a line can pay anyone or several things, and imports can be undone
+	BooksInAnyOrder    Feature = "books-in-any-order"  // lines pay anyone or several things; imports can be undone
 	KeptYears          Feature = "kept-years"          // an audited year keeps its figures and names
 	OpeningSheet       Feature = "opening-sheet"       // one decision states the opening balance sheet
 )

@@ -106,7 +106,8 @@ func (e Env) openItem(decision record.ID, b OpeningBody, i OpeningItem, was open
 	carry := books.Env{People: e.People, Ledger: e.Ledger, Books: e.Books, Act: decision, Time: e.Time}
 	for _, c := range changes {
 		d := ledger.Derived{
-			Party: ledger.PartyOf(i.key(b.Unit), c.Day), To: i.Account, Unit: b.Unit, Amount: c.Amount, Day: int64(c.Day),
+			Party: ledger.PartyOf(i.key(b.Unit), c.Day), To: i.Account, Unit: b.Unit, Amount: c.Amount,
+			Day: int64(c.Day),
 		}
 		var err error
 		switch {

@@ -57,7 +57,9 @@ func looseLines(s *coop.State, limit int) (all []looseLine) {
 	unpaired, paired := map[int64][]int{}, map[bank.Key]bool{}
 	for i, l := range all {
 		others := unpaired[-l.Amount]
-		j := slices.IndexFunc(others, func(j int) bool { return units[l.Account] == units[all[j].Account] && l.pairs(all[j]) })
+		j := slices.IndexFunc(others, func(j int) bool {
+			return units[l.Account] == units[all[j].Account] && l.pairs(all[j])
+		})
 		if j < 0 {
 			unpaired[l.Amount] = append(unpaired[l.Amount], i)
 			continue

@@ -73,7 +73,8 @@ func (d *Desk) answerCorrectionTasks() (list TaskList) {
 		sum := CorrectedAmount(d.State, c)
 		task := Task{What: reason.New("task/answer-correction", sum), About: c.ID, Amounts: []reason.Amount{sum}}
 		if c.Debtor != d.Me.ID { // any one member will do
-			task.What, task.Dismiss = reason.New("task/third-signer", c.Debtor, sum), dismissKey(TaskAnswerCorrection, c.ID)
+			task.What = reason.New("task/third-signer", c.Debtor, sum)
+			task.Dismiss = dismissKey(TaskAnswerCorrection, c.ID)
 		} else if c.IsPayout() {
 			task.What = reason.New("task/answer-payout", sum)
 		}

@@ -53,8 +53,9 @@ func FindEntryOrCorrection(s *coop.State, typed string) (record.ID, error) {
 	return e.ID, err
 }
 
-// FindEntry returns the ID of what an ID prefix names in the books: an entry between categories, a payment or an import.
-// A correction stands for its target, and every payment of a line for that line's latest posting.
+// FindEntry returns the ID of what an ID prefix names in the books: an entry between categories, a payment or an
+// import. A correction stands for its target, a claim for its payment, and every payment of a line for that line's
+// latest posting.
 func FindEntry(s *coop.State, typed string) (record.ID, error) {
 	id, err := FindEntryOrCorrection(s, typed)
 	if c, ok := s.Bank.Corrections.Get(id); ok {

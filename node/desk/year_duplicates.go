@@ -23,16 +23,12 @@ func (d *Desk) YearDuplicates(y year.Year) (all []Gap) {
 	for _, u := range slices.Concat(unpaidOfSuppliers(s), untransferredClaims(s), unpaidSales(s)) {
 		if lines := MaybePaid(s, u); len(lines) > 0 && (y.Contains(u.Day) || y.Contains(lines[0].Day)) {
 			sum := reason.Amount{N: lines[0].Magnitude(), Unit: u.Unit}
-			all = append(all, Gap{Kind: gapDuplicate, What: reason.New("gap/maybe-paid", u.What, sum, lines[0].Day.String()),
-				About: cmp.Or(aboutIfThing(d, u.ID), lines[0].Account)})
+			what := reason.New("gap/maybe-paid", u.What, sum, lines[0].Day.String())
+			thing, _ := Identify(s, u.ID)
+			all = append(all, Gap{Kind: gapDuplicate, What: what, About: cmp.Or(thing.ID, lines[0].Account)})
 		}
 	}
 	return append(all, d.repeatedClaims(y)...)
-}
-
-func aboutIfThing(d *Desk, id record.ID) record.ID {
-	t, _ := Identify(d.State, id)
-	return t.ID
 }
 
 // repeatedClaims lists the paid claims that have the payee, amount and day of a later one.
@@ -50,8 +46,8 @@ func (d *Desk) repeatedClaims(y year.Year) (all []Gap) {
 			continue
 		}
 		if seen[f] {
-			all = append(all, Gap{Kind: gapDuplicate, What: reason.New("gap/claimed-twice", c.Payee, f.sum, f.day.String()),
-				About: c.ID})
+			what := reason.New("gap/claimed-twice", c.Payee, f.sum, f.day.String())
+			all = append(all, Gap{Kind: gapDuplicate, What: what, About: c.ID})
 		}
 		seen[f] = true
 	}

@@ -42,7 +42,7 @@ type Input struct {
 	Memory  Memory
 	Details map[int]Details // by line number
 
-	Names, Texts    bool              // whether new lines get the other party's name and the bank's text as descriptions
+	Names, Texts    bool              // whether descriptions get the other party's name and the bank's text
 	Categories      map[string]string // what the folded words in a table's column of categories mean; "-" for nothing
 	MatchCategories bool              // whether such a word also stands for the category of that name
 	// Confirmed says that the statement is for the account, whatever speaks against it. See [Plan.Questioned].

@@ -73,7 +73,8 @@ func (p *planner) suggest(m *Matcher, l *Line) {
 	if !ok || p.State.Bank.PurposeOf(last.Key).ForSale() || last.Versions[0].Payout != (record.ID{}) {
 		return
 	}
-	if other := last.Versions[0].Other; bank.CheckOther(p.State.People, p.State.Ledger, m.unit, l.Key.Amount, other) == nil {
+	other := last.Versions[0].Other
+	if bank.CheckOther(p.State.People, p.State.Ledger, m.unit, l.Key.Amount, other) == nil {
 		l.Version, l.Evidence, l.Guess = bank.Version{Other: other}, BySender, true
 		p.latest[senderKey(l.Line)] = [2]bank.Key{last.Key}
 	}
@@ -122,8 +123,9 @@ func (p *planner) describe(l *Line, in Input) {
 	has := func(code category.Code) bool {
 		return slices.ContainsFunc(l.Purpose().Split, func(part category.Part) bool { return part.Category == code })
 	}
-	customer := l.reference != "" || p.State.Sales.Sales.Len() > 0 && l.Key.Amount > 0 && (l.Suspense || has(category.Sales))
-	if customer || has("wages") || p.State.People.Members.Has(l.Other) || l.Payout != (record.ID{}) {
+	mayBeCustomer := p.State.Sales.Sales.Len() > 0 && l.Key.Amount > 0 && (l.Suspense || has(category.Sales))
+	isPerson := p.State.People.Members.Has(l.Other) || l.Payout != record.ID{}
+	if l.reference != "" || mayBeCustomer || has("wages") || isPerson {
 		return
 	}
 	var parts []string

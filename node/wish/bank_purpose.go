@@ -114,7 +114,8 @@ type lineToBook struct {
 }
 
 // bookLines signs lines under the account and import of head, and then its closing balance if it has one. Lines with
-// the same new description share a document and a record, because a record can only name the document directly before it.
+// the same new description share a document and a record, because a record can only name the document directly
+// before it.
 func (a *Author) bookLines(head bank.BookBody, lines []lineToBook) ([]Statement, error) {
 	const maxDescribed = 100 // lines with a document that fit a record
 	var all []Statement
@@ -133,14 +134,15 @@ func (a *Author) bookLines(head bank.BookBody, lines []lineToBook) ([]Statement,
 				group, done[j] = append(group, o), true
 			}
 		}
-		described, err := a.withAttached(Described(l.Description), l.Purpose.Document, bank.KindBook, func(doc record.ID) any {
+		body := func(doc record.ID) any {
 			b := bare
 			for _, o := range group {
 				o.Purpose.Document = doc
 				b.Add(o.LineBody, o.Purpose)
 			}
 			return b
-		})
+		}
+		described, err := a.withAttached(Described(l.Description), l.Purpose.Document, bank.KindBook, body)
 		if err != nil {
 			return nil, err
 		}

@@ -14,10 +14,10 @@ import (
 
 // The headings of the columns of an opening balance sheet.
 var (
-	openingNames    = []string{"name", "account", "member", "item", "konto", "mitglied", "posten", "cuenta", "nombre", "socio"}
-	openingBalances = []string{"balance", "amount", "saldo", "betrag", "guthaben", "importe"}
-	openingShares   = []string{"shares", "anteile", "participaciones"}
-	openingClasses  = []string{"class", "klasse", "clase"}
+	openingNames    = strings.Fields("name account member item konto mitglied posten cuenta nombre socio")
+	openingBalances = strings.Fields("balance amount saldo betrag guthaben importe")
+	openingShares   = strings.Fields("shares anteile participaciones")
+	openingClasses  = strings.Fields("class klasse clase")
 )
 
 // ReadOpeningFile returns the lines of a table with a column of names, and one of balances or shares. encoding may be

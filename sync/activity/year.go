@@ -43,7 +43,8 @@ func adoptAccounts(a *Actor) any {
 func openingSheet(a *Actor) any {
 	b := year.OpeningBody{Day: firstDay - 1 - bank.Day(a.IntN(2)), Unit: a.People.Units[0].Code}
 	b.Items = []year.OpeningItem{
-		{Account: a.somebodyWho(member.Member.Full).ID, Amount: a.signedAmount()}, {Category: category.Stock, Amount: a.amount()},
+		{Account: a.somebodyWho(member.Member.Full).ID, Amount: a.signedAmount()},
+		{Category: category.Stock, Amount: a.amount()},
 	}
 	if a.Books.Classes.Has(shareCode) {
 		b.Items = append(b.Items, year.OpeningItem{Account: b.Items[0].Account, Class: shareCode, Amount: a.Int64N(3)})

@@ -27,11 +27,11 @@ type (
 		DryRun  bool             `json:"dry_run,omitempty"` // only preview the result
 		Forget  bool             `json:"forget,omitempty"`  // ignore and replace the remembered layout
 		Inspect bool             `json:"inspect,omitempty"` // only return the reading, even if it raises a question
-		Names   bool             `json:"names,omitempty"`   // describe new entries with the other party's name, for all members
+		Names   bool             `json:"names,omitempty"`   // describe new entries with the other party's name
 		Texts   bool             `json:"texts,omitempty"`   // add the bank's text to that description
 		// the category that each word in a table's column of categories means, or "-" for none
 		Categories      map[string]string `json:"categories,omitempty"`
-		MatchCategories bool              `json:"match_categories,omitempty"` // any other word means the category of that name
+		MatchCategories bool              `json:"match_categories,omitempty"` // match the other words by name
 
 		// the statement is for this account although it is questioned, so it may replace the opening balance
 		Confirmed bool `json:"confirmed,omitempty"`

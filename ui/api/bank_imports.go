@@ -43,8 +43,9 @@ func (v *View) latestImports(a desk.BankAccount) (all []StatementImport) {
 
 func (v *View) statementImport(x bank.Import, unit string) StatementImport {
 	count, sum := v.State.Bank.ImportedSum(x.ID)
-	out := StatementImport{ID: x.ID, By: v.who(x.By), Time: time.UnixMilli(v.sortableTime(x.Time)).UTC(), Entries: count,
-		Amount: v.amount(sum, unit), Undone: x.Undone}
+	out := StatementImport{ID: x.ID, By: v.who(x.By), Time: time.UnixMilli(v.sortableTime(x.Time)).UTC(),
+		Entries: count,
+		Amount:  v.amount(sum, unit), Undone: x.Undone}
 	for l := range v.State.Bank.ImportedLines(x.ID) {
 		if out.First = l.Day.String(); out.Last == "" {
 			out.Last = out.First
@@ -59,7 +60,8 @@ func (v *View) importEntry(x bank.Import) BookEntry {
 	imported := v.statementImport(x, account.Unit)
 	out := BookEntry{
 		ID: x.ID, Kind: "import", Status: string(bank.StatusBooked), Day: imported.Time.Format(time.DateOnly),
-		Amount: imported.Amount, Unit: account.Unit, Account: new(v.who(x.Account)), By: signedBy(v, x.By), Import: &imported,
+		Amount: imported.Amount, Unit: account.Unit, Account: new(v.who(x.Account)), By: signedBy(v, x.By),
+		Import: &imported,
 	}
 	if x.Undone {
 		out.Status = string(bank.StatusReversed)

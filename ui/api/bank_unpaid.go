@@ -29,8 +29,8 @@ type (
 		MaybePaid []PossiblePayment `json:"maybe_paid,omitempty"`
 	}
 
-	// PossiblePayment is a booked entry that may have paid a debt before that was entered. To join them, correct the entry
-	// with the debt's ID as its counter-account.
+	// PossiblePayment is a booked entry that may have paid a debt before that was entered. To join them, correct the
+	// entry with the debt's ID as its counter-account.
 	PossiblePayment struct {
 		BookEntry
 		Debt    record.ID `json:"debt"`

@@ -58,7 +58,8 @@ Names, account numbers and text from the statement stay on this computer.`,
 		"describe a line for all members, as LINE=TEXT (repeatable)")
 	fs.BoolVar(&q.Names, "names", false, "describe new entries with the other party's name, which all members can read")
 	fs.BoolVar(&q.Texts, "texts", false, "add the bank's text to their descriptions")
-	fs.BoolVar(&q.MatchCategories, "match-categories", false, "use the table's categories that have the name of one in Coop")
+	fs.BoolVar(&q.MatchCategories, "match-categories", false,
+		"use the table's categories that have the name of one in Coop")
 	fs.StringArrayVar(&choices.meanings, "map-category", nil,
 		"say what one of the table's categories means, as WORD=CATEGORY (repeatable)")
 	fs.IntSliceVar(&choices.separate, "separate", nil, "lines to import although an entry has their day and amount")

@@ -25,7 +25,8 @@ func entryCmd(t *cli.Terminal) *cobra.Command {
 			Use: "show ID", Short: "Show an entry with its receipts and corrections",
 		}, cli.BindID),
 		entryAddCmd(t), entryCorrectCmd(t),
-		cli.SignCmd(t, &cobra.Command{Use: "reverse ID", Short: "Cancel a booked entry, a claim's payment or a whole import"},
+		cli.SignCmd(t, &cobra.Command{Use: "reverse ID",
+			Short: "Cancel a booked entry, a claim's payment or a whole import"},
 			func(w *wish.ReverseBookEntry, in *cli.Inputs) {
 				in.Required(&w.Entry)
 				in.StringVar(&w.Reason, "note", "", "why it is reversed")

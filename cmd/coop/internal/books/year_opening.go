@@ -23,7 +23,8 @@ func yearOpeningCmd(t *cli.Terminal) *cobra.Command {
 		Long: `The table has the columns Name, Balance and Shares. A name is that of a member, supplier, fund,
 bank account or cash box, or of a category of assets or liabilities. The treasury gets what is
 left. A later sheet replaces the lines that it has.`,
-		Args: cli.Args(cobra.ExactArgs(1)), Example: "coop year opening 2026.csv --day 2026-12-31 --assign Van=equipment",
+		Args:    cli.Args(cobra.ExactArgs(1)),
+		Example: "coop year opening 2026.csv --day 2026-12-31 --assign Van=equipment",
 		RunE: func(c *cobra.Command, a []string) error {
 			file, err := t.ReadInput(a[0], sheet.MaxBytes)
 			if err != nil {

@@ -12,7 +12,6 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/record"
 	"coop/node/desk"
-	"coop/node/reconcile"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -33,7 +32,7 @@ type bankBase struct {
 
 	translator kit.Translator
 	suspense   record.ID
-	memory     reconcile.Memory
+	notesFor   func(payments ...record.ID) api.BankNotesA
 }
 
 func newBankBase(v *api.View, r *kit.Visit) (d bankBase, err error) {
@@ -44,10 +43,12 @@ func newBankBase(v *api.View, r *kit.Visit) (d bankBase, err error) {
 	for code := range v.State.Books.Classes.All() {
 		d.ShareClasses = append(d.ShareClasses, string(code))
 	}
-	if d.memory, err = r.Backend.Node.BankMemory(); err != nil {
+	memory, err := r.Backend.Node.BankMemory()
+	if err != nil {
 		return d, err
 	}
-	d.BankNotesA = v.BankNotesFor(d.memory)
+	d.notesFor = func(payments ...record.ID) api.BankNotesA { return v.BankNotesFor(memory, payments...) }
+	d.BankNotesA = d.notesFor()
 	d.BankA, err = api.BankR.Answer(v, api.Nothing{})
 	return d, err
 }
@@ -82,12 +83,12 @@ func statementPayment(e api.BankEntry) record.ID {
 	return e.Payment
 }
 
-func (d *bankBase) loadNotes(v *api.View, entries ...api.BankEntry) {
+func (d *bankBase) loadNotes(entries ...api.BankEntry) {
 	var payments []record.ID
 	for _, e := range entries {
 		payments = append(payments, statementPayment(e))
 	}
-	d.BankNotesA = v.BankNotesFor(d.memory, payments...)
+	d.BankNotesA = d.notesFor(payments...)
 }
 
 // NoteOf returns what the bank's statement says about one of the entries of loadNotes, if this computer imported it.
@@ -163,8 +164,11 @@ func newBankAccountPage(v *api.View, r *kit.Visit, page api.Page) (d bankAccount
 
 func showBankAccount(v *api.View, r *kit.Visit) (kit.Page, error) {
 	d, err := newBankAccountPage(v, r, api.Page{After: r.Query("after"), Limit: maxBankRows})
-	d.loadNotes(v, slices.Concat(d.Waiting, d.Posted)...)
-	return kit.Page{Template: "bank-account", Title: "Bank and cash", Data: d, Style: "bank"}, err
+	if err != nil {
+		return kit.Page{}, err
+	}
+	d.loadNotes(slices.Concat(d.Waiting, d.Posted)...)
+	return kit.Page{Template: "bank-account", Title: "Bank and cash", Data: d, Style: "bank"}, nil
 }
 
 func confirmBankEntries(v *kit.Visit) (string, error) {
@@ -190,7 +194,7 @@ func showBankEntry(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		return out, err
 	}
 	d.Entry, err = v.AssignableEntry(r.PathValue("entry"))
-	d.loadNotes(v, d.Entry)
+	d.loadNotes(d.Entry)
 	return kit.Page{Template: "bank-entry", Title: "Change entry", Data: d}, err
 }
 

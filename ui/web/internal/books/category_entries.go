@@ -61,7 +61,7 @@ func showBookEntry(v *api.View, r *kit.Visit) (_ kit.Page, err error) {
 		return kit.Page{}, err
 	}
 	d.Entry, err = api.BookEntryR.Answer(v, api.IDQ{ID: r.PathValue("id")})
-	d.BankNotesA = v.BankNotesFor(d.memory, d.Entry.ID)
+	d.BankNotesA = d.notesFor(d.Entry.ID)
 	d.Note, d.MayReturn = d.Notes[d.Entry.ID.String()], strings.HasPrefix(d.Entry.Amount, "-")
 	return kit.Page{Template: "category-entry", Title: "Entry in the books", Data: d}, err
 }

@@ -79,7 +79,8 @@ func postedOpening(v *kit.Visit) wish.ProposeOpening {
 	w := wish.ProposeOpening{Day: v.Typed("day"), Title: v.Typed("title")}
 	for i := 1; v.PostForm.Has("name-" + strconv.Itoa(i)); i++ {
 		typed := func(field string) string { return v.Typed(field + "-" + strconv.Itoa(i)) }
-		l := wish.OpeningLine{Name: typed("name"), Balance: typed("amount"), Shares: typed("shares"), Class: typed("class")}
+		l := wish.OpeningLine{Name: typed("name"), Balance: typed("amount"), Shares: typed("shares"),
+			Class: typed("class")}
 		if cmp.Or(l.Name, l.Balance, l.Shares) != "" {
 			w.Lines = append(w.Lines, l)
 		}

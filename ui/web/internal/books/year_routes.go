@@ -39,7 +39,8 @@ var yearSubject = kit.Subject{
 		}
 		links := []kit.MenuLink{{Menu: kit.ReportsMenu, Path: yearsPath, Label: f.Say("Year end")}}
 		if f.Supports(member.OpeningSheet) {
-			links = append(links, kit.MenuLink{Menu: kit.SetupMenu, Path: openingPath, Label: f.Say("Opening balance sheet")})
+			links = append(links, kit.MenuLink{Menu: kit.SetupMenu, Path: openingPath,
+				Label: f.Say("Opening balance sheet")})
 		}
 		return links
 	},
