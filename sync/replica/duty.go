@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"coop/crdt/books"
 	"coop/crdt/coop"
 	"coop/crdt/lookalike"
 	"coop/crdt/member"
@@ -19,7 +20,8 @@ const maxCoverDelay = 2 * time.Second
 
 // duePause is the minimum interval between writes of due records. A member who
 // opens a thousand proposals with staggered deadlines then costs each teller
-// only a few records. A vote that a meeting has ended does not wait for it.
+// only a few records. A vote that a meeting has ended does not wait for it, nor does
+// an accounting period, of which several can be overdue.
 const duePause = 10 * time.Minute
 
 // dueCheckInterval is the minimum interval between checks for due records that are
@@ -223,7 +225,7 @@ func (r *Replica) closeOver(now time.Time) {
 	over, next := r.coop.DueWithKey(r.cfg.Key, now)
 	if again := r.duty.closed.Add(duePause); len(over) > 0 && !due(again, now, duePause) &&
 		!r.coop.RoomAwaitsClose(r.cfg.Device, now) {
-		over, next = nil, again
+		over, next = slices.DeleteFunc(over, func(a coop.Automatic) bool { return a.Kind != books.KindEnd }), again
 	}
 	if len(over) > 0 {
 		if again, wait := r.catchingUp(now); wait {

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/crdt/books"
 	"coop/crdt/coop"
 	"coop/crdt/document"
 	"coop/crdt/listing"
@@ -351,6 +352,25 @@ func TestStaggeredClosesAreBatched(t *testing.T) {
 		}
 	}
 	wantSame(t, ana, bo, chi)
+}
+
+func TestOverduePeriodsCloseWithoutPause(t *testing.T) {
+	w := newWorld(t, "Ana")
+	ana := w.nodes[0]
+	first := w.now.UTC().AddDate(-1, 0, 0)
+	for _, e := range []proposal.Effect{
+		{Kind: proposal.EffectRules, Amount: member.Rules},
+		{Kind: proposal.EffectBylaw, Name: member.PeriodFirst, Amount: int64(100*first.Year() + int(first.Month()))},
+	} {
+		b := proposal.OpenBody{Version: []record.ID{}, Title: "Change", Effects: []proposal.Effect{e}}
+		b.Rule, b.ClosesAt = proposal.RuleFor(b.Effects), w.now.Add(48*time.Hour).UnixMilli()
+		opened := ana.write(proposal.KindOpen, must(proposal.Open(ana.coop.People(), ana.member(), b)))
+		ana.write(proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: opened.ID, Option: proposal.Yes}))
+	}
+	w.pass(time.Minute)
+	if got := ana.count(books.KindEnd); got != 12 {
+		t.Errorf("%d of 12 overdue periods were closed within a minute", got)
+	}
 }
 
 // TestClockCorrectionDoesNotDelayClosing checks that correcting a clock that was ahead does not delay the next
