@@ -55,6 +55,7 @@ func TestUnpaidInvoicesAreNotCountedTwice(t *testing.T) {
 	in.Memory = memory
 	b.expect(b.ana, in, b.certainty,
 		"Hall by invoice?, treasury by sender, School by invoice, School by invoice?, -, -")
+	b.expect(b.ana, linesOf(named("School", line(6, 8, ""))), b.certainty, "School by unpaid?")
 	for number, category := range map[int]string{1: "rent", 4: "sales"} {
 		in.Details = map[int]reconcile.Details{number: {Category: category}}
 		_, err := tryPlan(b.ana, in)

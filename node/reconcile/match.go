@@ -25,7 +25,7 @@ const (
 	BySender    Evidence = "sender"    // this computer remembers the sender or payee
 	ByInvoice   Evidence = "invoice"   // the line names a supplier or its invoices, or pays what one is owed
 
-	byUnpaid Evidence = "unpaid" // the line has the amount of a claim or a transfer, or is from an account of the co-op
+	byUnpaid Evidence = "unpaid" // the line fits something unpaid, or is from another account of the co-op
 )
 
 const (

@@ -11,7 +11,11 @@ import (
 )
 
 func TestLinesMatchByReferenceOrSender(t *testing.T) {
-	b := newBankers(t)
+	checkMatches(newBankersUnder(t, 3), "-") // money reaches a person only through their request for a payout
+	checkMatches(newBankers(t), "Bo by sender")
+}
+
+func checkMatches(b bankers, transferToBo string) {
 	ana, bo := reference(b.ana), reference(b.bo)
 	from := func(l statement.Line) statement.Line {
 		l.Account = otherIBAN
@@ -24,7 +28,7 @@ func TestLinesMatchByReferenceOrSender(t *testing.T) {
 	in.Memory.Senders = []reconcile.Sender{
 		{Key: "+" + otherIBAN, Owner: b.bo.See().Me.ID}, {Key: "-" + otherIBAN, Owner: b.bo.See().Me.ID},
 	}
-	b.expect(b.ana, in, b.match, "Bo by reference, -, Bo by reference, -, Bo by sender, Ana by reference, -")
+	b.expect(b.ana, in, b.match, "Bo by reference, -, Bo by reference, -, Bo by sender, Ana by reference, "+transferToBo)
 }
 
 func TestPayoutMatchesOneLaterLine(t *testing.T) {
@@ -64,7 +68,7 @@ func TestSuppliersMatchByInvoice(t *testing.T) {
 }
 
 func TestWrongLinesAreRefused(t *testing.T) {
-	b := newBankers(t)
+	b := newBankersUnder(t, 3)
 	in := linesOf(line(2, 10, ""), line(2, -10, ""))
 	for _, c := range []struct {
 		in          reconcile.Input

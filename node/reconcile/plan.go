@@ -181,6 +181,7 @@ type planner struct {
 
 	earlier  *earlier             // see [planner.earlierLines]
 	unpaid   []desk.Unpaid        // what no line has been matched to; nil until it is needed
+	invoiced []record.ID          // the customers whose invoices earlier lines pay
 	ownIBANs map[string]record.ID // the co-op's other accounts; set with unpaid
 }
 

@@ -60,6 +60,9 @@ func (p *planner) earlierLines() *earlier {
 // suggest finds a counter-account from the books, for a line that this computer's memory does not explain or would
 // book as income or spending.
 func (p *planner) suggest(m *Matcher, l *Line) {
+	if l.Evidence == ByInvoice && l.Key.Amount > 0 {
+		p.invoiced = append(p.invoiced, l.Other)
+	}
 	if l.Evidence != "" && (l.Evidence != BySender || !p.State.Ledger.IsFund(p.State.People, l.Other)) {
 		return
 	}
@@ -80,7 +83,8 @@ func (p *planner) suggest(m *Matcher, l *Line) {
 	}
 }
 
-// suggestUnpaid gives a line to another of the co-op's accounts, or to a person whose claim or final balance it has.
+// suggestUnpaid gives a line to another of the co-op's accounts, to a customer who owes more, or to a person whose
+// claim or final balance it has.
 func (p *planner) suggestUnpaid(m *Matcher, l *Line) bool {
 	if p.unpaid == nil {
 		p.unpaid, p.ownIBANs = append([]desk.Unpaid{}, desk.AllUnpaid(p.State)...), map[string]record.ID{}
@@ -96,7 +100,12 @@ func (p *planner) suggestUnpaid(m *Matcher, l *Line) bool {
 	}
 	i := slices.IndexFunc(p.unpaid, func(u desk.Unpaid) bool {
 		switch {
-		case u.Left != l.Key.Amount || u.Unit != m.unit || u.Party == p.Account.ID:
+		case u.Unit != m.unit || u.Party == p.Account.ID:
+			return false
+		case u.Kind == "invoice": // a customer pays a part of it
+			return l.Evidence == "" && 0 < l.Key.Amount && l.Key.Amount < u.Left &&
+				!slices.Contains(p.invoiced, u.Party) && sameName(l.Name, desk.NameOf(p.State, u.Party))
+		case u.Left != l.Key.Amount:
 			return false
 		case u.Kind == "transfer":
 			return l.Evidence == "" && max(u.Day-l.Key.Day, l.Key.Day-u.Day) <= maxTransferDays
