@@ -56,6 +56,9 @@ func askDebtor(s *coop.State, c bank.Correction) *reason.Reason {
 // MayConfirmCorrection reports whether the user can give the second signature for c.
 func (d *Desk) MayConfirmCorrection(c bank.Correction) bool {
 	gain := d.State.Bank.Beneficiaries(d.State.Ledger, c)
+	if d.State.YearEnv().IsFinal(c.Change.Target) && !c.IsPayout() {
+		return false
+	}
 	return c.Status == bank.StatusWaiting && bank.SignersOf(d.State.People).For(gain...).Pair(c.By, d.Me.ID) &&
 		!slices.Contains(gain, d.Me.ID)
 }

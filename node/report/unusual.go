@@ -90,7 +90,8 @@ func (r review) check(e Entry) (flags []Flag) {
 	}
 	booking, _ := r.state.Minuted.Bank.Bookings.Get(e.ID)
 	if e.Postings == nil {
-		flag(Reversed, booking.ReversedBy != record.ID{})
+		corrected := r.state.Minuted.Bank.Posted.Has(booking.Line) || r.state.Minuted.Bank.Divided(booking.Line)
+		flag(Reversed, booking.ReversedBy != record.ID{} && !corrected)
 		return flags
 	}
 	amounts := r.amounts[e.kind()]

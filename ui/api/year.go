@@ -92,8 +92,9 @@ type (
 
 	// ProposedAccounts describes the accounts that a proposal adopts.
 	ProposedAccounts struct {
-		Year    string `json:"year"`
-		Warning *Said  `json:"warning,omitempty"` // why they cannot or should not be adopted as proposed
+		Year    string  `json:"year"`
+		Warning *Said   `json:"warning,omitempty"` // why they cannot or should not be adopted as proposed
+		Remarks []*Said `json:"remarks,omitempty"` // those of its signatures
 	}
 )
 
@@ -196,6 +197,9 @@ func proposedAccounts(v *View, effect proposal.Effect) *ProposedAccounts {
 	}
 	b, e := proposal.BodyOf[year.AdoptBody](effect), v.State.YearEnv()
 	out := &ProposedAccounts{Year: b.Year().Name()}
+	for _, s := range v.standingSignatures(b.Year()) {
+		out.Remarks = append(out.Remarks, s.Remarks...)
+	}
 	if err := cmp.Or(v.CheckYearOver(b.Year()), e.MayAdopt(b)); err != nil && e.Status(b.Year()) != year.Final {
 		out.Warning = v.localize(reason.Of(err))
 	}

@@ -217,6 +217,11 @@ func printBooksEffect(t *cli.Terminal, e api.Effect) {
 	if b := e.Bank; b != nil {
 		t.PrintFields("holder", cli.Line(b.Holder), "IBAN", cli.Line(b.IBAN), "BIC", cli.Line(b.BIC))
 	}
+	if e.Accounts != nil {
+		for _, remark := range e.Accounts.Remarks {
+			t.Warn(remark)
+		}
+	}
 	if e.Opening != nil {
 		shared.PrintOpeningSheet(t, *e.Opening)
 	}
