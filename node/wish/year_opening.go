@@ -30,7 +30,7 @@ type OpeningLine struct {
 // ProposeOpening opens a proposal to state the balance sheet with which the books begin. Lines with the same name add
 // up. A line for the treasury is only checked, because the treasury gets what is left.
 type ProposeOpening struct {
-	Day   string        `json:"day"`            // the balances are those at its end
+	Day   string        `json:"day,omitempty"`  // the balances are at its end; defaults to an earlier sheet's
 	Unit  string        `json:"unit,omitempty"` // defaults to that of the bank account
 	Lines []OpeningLine `json:"lines"`
 	Title string        `json:"title,omitempty"`
@@ -54,7 +54,9 @@ func (w ProposeOpening) Body(a *Author) (b year.OpeningBody, err error) {
 		w.Unit = accounts[0].Unit
 	}
 	unit, wrongUnit := desk.FindUnit(a.State, w.Unit)
-	if strings.TrimSpace(w.Day) == "" {
+	if earlier := StatedOpening(a.Desk, unit.Code); strings.TrimSpace(w.Day) == "" && earlier.Day != 0 {
+		w.Day = earlier.Day.String()
+	} else if strings.TrimSpace(w.Day) == "" {
 		return b, reason.New("opening/which-day")
 	}
 	b.Day, err = a.readEntryDay(w.Day)
@@ -75,7 +77,7 @@ func (w ProposeOpening) Body(a *Author) (b year.OpeningBody, err error) {
 
 func addOpeningItem(all []year.OpeningItem, item year.OpeningItem) []year.OpeningItem {
 	for i, o := range all {
-		if o.Account == item.Account && o.Category == item.Category && o.Class == item.Class {
+		if sameOpeningItem(o, item) {
 			all[i].Amount += item.Amount
 			return all
 		}
@@ -83,13 +85,57 @@ func addOpeningItem(all []year.OpeningItem, item year.OpeningItem) []year.Openin
 	return append(all, item)
 }
 
+func sameOpeningItem(a, b year.OpeningItem) bool {
+	a.Amount = b.Amount
+	return a == b
+}
+
+// StatedOpening returns the opening balance sheet in a unit as decisions have stated it so far, without items that are
+// zero. Its day is zero if there is none.
+func StatedOpening(d *desk.Desk, unit string) year.OpeningBody {
+	s, b := d.State, year.OpeningBody{Unit: unit}
+	add := func(i year.OpeningItem) {
+		if day, amount := s.Years.Opened(unit, i); amount != 0 {
+			i.Amount = amount
+			b.Day, b.Items = day, append(b.Items, i)
+		}
+	}
+	for id := range s.Ledger.Owners.All() {
+		add(year.OpeningItem{Account: id})
+	}
+	for _, c := range s.Categories.All() {
+		add(year.OpeningItem{Category: c.Code})
+	}
+	for id := range s.People.Members.All() {
+		add(year.OpeningItem{Account: id})
+		for class := range s.Books.Classes.All() {
+			add(year.OpeningItem{Account: id, Class: class})
+		}
+	}
+	return b
+}
+
+// unchangedOpening returns the earlier items that b does not replace.
+func unchangedOpening(d *desk.Desk, b year.OpeningBody) year.OpeningBody {
+	earlier := StatedOpening(d, b.Unit)
+	earlier.Items = slices.DeleteFunc(earlier.Items, func(was year.OpeningItem) bool {
+		return slices.ContainsFunc(b.Items, func(i year.OpeningItem) bool { return sameOpeningItem(i, was) })
+	})
+	return earlier
+}
+
 // checkOpening compares the treasury's item with what is left, and removes it and the items that change nothing.
 func checkOpening(a *Author, b year.OpeningBody) (year.OpeningBody, error) {
+	if rest := unchangedOpening(a.Desk, b); len(rest.Items) > 0 && rest.Day != b.Day {
+		return b, reason.New("opening/other-day", rest.Day.String())
+	}
 	isTreasury := func(i year.OpeningItem) bool { return i.Account == a.State.People.Coop && i.Class == "" }
 	stated := slices.DeleteFunc(slices.Clone(b.Items), func(i year.OpeningItem) bool { return !isTreasury(i) })
 	b.Items = slices.DeleteFunc(b.Items, func(i year.OpeningItem) bool {
-		_, was := a.State.Years.Opened(b.Unit, i)
-		return isTreasury(i) || i.Amount == 0 && was == 0 && !a.State.Bank.Accounts.Has(i.Account)
+		day, was := a.State.Years.Opened(b.Unit, i)
+		differs := a.State.Bank.Accounts.Has(i.Account) &&
+			a.State.Bank.Held(a.State.Ledger, i.Account, b.Day) != i.Amount
+		return isTreasury(i) || i.Amount == was && (was == 0 || day == b.Day) && !differs
 	})
 	for _, i := range b.Items {
 		if c, _ := a.State.Categories.Get(i.Category); i.Category != "" && i.Amount < 0 {
@@ -99,6 +145,9 @@ func checkOpening(a *Author, b year.OpeningBody) (year.OpeningBody, error) {
 	if left := OpeningEquity(a.Desk, b); len(stated) > 0 && stated[0].Amount != left {
 		return b, reason.New("opening/unbalanced", reason.Amount{N: stated[0].Amount, Unit: b.Unit},
 			reason.Amount{N: left, Unit: b.Unit})
+	}
+	if len(b.Items) == 0 {
+		return b, reason.New("opening/unchanged")
 	}
 	return b, b.Check()
 }
@@ -112,9 +161,9 @@ func OpeningValue(d *desk.Desk, i year.OpeningItem) (value int64, asset bool) {
 	return i.Amount, c.Kind == category.Asset || d.State.Bank.Accounts.Has(i.Account)
 }
 
-// OpeningEquity returns what the items of an opening balance sheet leave for the treasury.
+// OpeningEquity returns what the opening balance sheet leaves for the treasury once b is part of it.
 func OpeningEquity(d *desk.Desk, b year.OpeningBody) (left int64) {
-	for _, i := range b.Items {
+	for _, i := range slices.Concat(b.Items, unchangedOpening(d, b).Items) {
 		value, asset := OpeningValue(d, i)
 		if !asset {
 			value = -value

@@ -175,8 +175,8 @@ func TestAccountsAreTheSameInAnyOrder(t *testing.T) {
 			if got := strings.Join(k.figures(), ", "); got != want {
 				t.Errorf("the accounts are\n%s, want\n%s", got, want)
 			}
-			want = "assets:bank:Current 64.80 assets:cash:Till -25.00 expenses:Office_costs 12.00 expenses:Rent 40.00 " +
-				"expenses:Repairs 37.20 income:Sales -9.00 income:Services_sold -120.00"
+			want = "assets:bank:Current 64.80 assets:cash:Till -25.00 expenses:Office costs 12.00 expenses:Rent 40.00 " +
+				"expenses:Repairs 37.20 income:Sales -9.00 income:Services sold -120.00"
 			if got := k.hledgerBalances(t); got != want {
 				t.Errorf("hledger finds\n%s, want\n%s", got, want)
 			}

@@ -1,13 +1,17 @@
 package api
 
 import (
+	"bytes"
 	"cmp"
+	"context"
 	"slices"
+	"strconv"
 
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/text"
 	"coop/crdt/year"
+	"coop/node/desk"
 	"coop/node/wish"
 )
 
@@ -24,7 +28,7 @@ type (
 		Unit        string       `json:"unit"`
 		Assets      []OpeningRow `json:"assets"`
 		Liabilities []OpeningRow `json:"liabilities"`      // including the funds and the shares
-		Equity      string       `json:"equity,omitempty"` // what the rows leave for the treasury
+		Equity      string       `json:"equity,omitempty"` // what the whole sheet leaves for the treasury
 	}
 
 	// OpeningRow is a line of an opening balance sheet.
@@ -39,7 +43,16 @@ type (
 	}
 )
 
-func previewOpening(v *View, w wish.ProposeOpening) (OpeningSheetA, error) {
+func (s *Server) previewOpening(ctx context.Context, w wish.ProposeOpening) (out OpeningSheetA, err error) {
+	err = s.readKnown(ctx, func(d *desk.Desk) (err error) {
+		out, err = s.viewOf(d).PreviewOpening(w)
+		return err
+	})
+	return out, err
+}
+
+// PreviewOpening returns the balance sheet that w would propose.
+func (v *View) PreviewOpening(w wish.ProposeOpening) (OpeningSheetA, error) {
 	w.Title, w.Lines = cmp.Or(w.Title, heading(v.speaker, reason.New("opening/title"))), slices.Clone(w.Lines)
 	for i, l := range w.Lines {
 		w.Lines[i].Name = v.EnglishCategory(l.Name)
@@ -49,7 +62,7 @@ func previewOpening(v *View, w wish.ProposeOpening) (OpeningSheetA, error) {
 		return OpeningSheetA{}, err
 	}
 	b, err := w.Body(a)
-	return OpeningSheetA{v.openingSheet(b), w}, err
+	return OpeningSheetA{v.openingSheet(b, true), w}, err
 }
 
 // EnglishCategory returns the English name of the category that has this name in the user's language, unless an
@@ -65,10 +78,11 @@ func (v *View) EnglishCategory(typed string) string {
 	return typed
 }
 
-// openingSheet lists a person's or a supplier's debt among the assets.
-func (v *View) openingSheet(b year.OpeningBody) OpeningSheet {
+// openingSheet lists a person's or a supplier's debt among the assets. Only a sheet that is undecided can be compared
+// with what is stated now.
+func (v *View) openingSheet(b year.OpeningBody, undecided bool) OpeningSheet {
 	out := OpeningSheet{Day: b.Day.String(), Unit: b.Unit, Assets: []OpeningRow{}, Liabilities: []OpeningRow{}}
-	if v.Sees(v.State.People.Coop) {
+	if undecided && v.Sees(v.State.People.Coop) {
 		out.Equity = v.amount(wish.OpeningEquity(v.Desk, b), b.Unit)
 	}
 	for _, i := range b.Items {
@@ -90,7 +104,7 @@ func (v *View) openingSheet(b year.OpeningBody) OpeningSheet {
 		if row.Amount = v.amount(sign*value, b.Unit); i.Class != "" {
 			row.Shares = i.Amount
 		}
-		if _, was.Amount = v.State.Years.Opened(b.Unit, i); was.Amount != 0 && was.Amount != i.Amount {
+		if _, was.Amount = v.State.Years.Opened(b.Unit, i); undecided && was.Amount != 0 && was.Amount != i.Amount {
 			before, _ := wish.OpeningValue(v.Desk, was)
 			row.Replaces = v.amount(sign*before, b.Unit)
 		}
@@ -108,5 +122,30 @@ func proposedOpening(v *View, e proposal.Effect) *OpeningSheet {
 	if e.Kind != proposal.EffectOpening {
 		return nil
 	}
-	return new(v.openingSheet(proposal.BodyOf[year.OpeningBody](e)))
+	undecided := slices.ContainsFunc(v.Open(), func(p *proposal.Proposal) bool {
+		return slices.ContainsFunc(p.Effects, func(o proposal.Effect) bool { return bytes.Equal(o.Card, e.Card) })
+	})
+	return new(v.openingSheet(proposal.BodyOf[year.OpeningBody](e), undecided))
+}
+
+// StatedOpening returns the day and the lines of the opening balance sheet that is in force, as a form takes them.
+func (v *View) StatedOpening() (w wish.ProposeOpening) {
+	b := wish.StatedOpening(v.Desk, v.accountingUnit())
+	for _, i := range b.Items {
+		l := wish.OpeningLine{Name: desk.NameOf(v.State, i.Account), Balance: v.amount(i.Amount, b.Unit)}
+		switch {
+		case i.Category != "":
+			l.Name = v.category(i.Category).Name
+		case v.State.People.Members.Has(i.Account):
+			l.Name = desk.Typed(v.State, i.Account)
+		}
+		if i.Class != "" {
+			l.Balance, l.Shares, l.Class = "", strconv.FormatInt(i.Amount, 10), string(i.Class)
+		}
+		if n := len(w.Lines) - 1; i.Class != "" && n >= 0 && w.Lines[n].Name == l.Name && w.Lines[n].Shares == "" {
+			l.Balance, w.Lines = w.Lines[n].Balance, w.Lines[:n]
+		}
+		w.Day, w.Lines = b.Day.String(), append(w.Lines, l)
+	}
+	return w
 }

@@ -14,6 +14,6 @@ var (
 	YearsR = query(listYears, Route[Nothing, YearsA]{Path: "years", Does: "list the financial years"})
 	YearR  = query(getYear, Route[YearQ, YearA]{Path: "year",
 		Does: "get a financial year, with its totals and what its accounts still lack"})
-	OpeningSheetR = query(previewOpening, Route[wish.ProposeOpening, OpeningSheetA]{Path: "year/opening",
-		Does: "preview an opening balance sheet"})
+	OpeningSheetR = call((*Server).previewOpening, Route[wish.ProposeOpening, OpeningSheetA]{Path: "year/opening",
+		Acts: true, Does: "preview an opening balance sheet, which signs nothing"})
 )

@@ -21,6 +21,7 @@ var actionsWithoutInput = []string{
 	"/sync/stick save", "/sync/pictures ", "/sync/pictures take", "/sync/others replace",
 	"/settings/reminders desktop", "/settings/reminders push",
 	"/requests/{id} decline", "/requests/{id} forget", "/sales accept", "/orders/{id} discard",
+	"/books/opening edit", // it only shows the form again
 	"/sync/others sign", "/sync/connect ",
 	"/homes open", "/homes upgrade", // these show an error in the row of its account
 }
@@ -64,6 +65,7 @@ func TestRejectedFormsMarkTheWrongField(t *testing.T) {
 		{member, "/suppliers/import", "look", "", "table"},
 		{member, "/books/move-in", "preview", "from=foodsoft", "table"},
 		{member, "/books/move-in", "import", "from=foodsoft", "table"},
+		{member, "/books/opening", "read", "", "file"},
 		{member, "/books/bank/import", "preview", "", "statement"},
 		{member, "/books/bank/import", "import", "", "statement"},
 		{member, "/settings/reminders", "topics", "from=22:00", "from"},

@@ -89,6 +89,16 @@ var unpaidWording = wording{
 			Text: "the co-op has no class of shares yet",
 			Hint: "propose one first, with the price of a share",
 		},
+		"opening/other-day": {
+			Text:   "the opening balance sheet is for {0}, and this would move only some of its lines",
+			Hint:   "keep that day, or state all lines again",
+			Status: Usage,
+		},
+		"opening/unchanged": {
+			Text:   "no line changes the opening balance sheet",
+			Hint:   "enter at least one new amount",
+			Status: Usage,
+		},
 		"opening/shares": {
 			Text:   "{0q} is not a whole number of shares",
 			Status: Usage,

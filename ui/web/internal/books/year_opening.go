@@ -24,7 +24,7 @@ type openingPage struct {
 	Preview *api.OpeningSheetA
 	Names   []string // the accounts and categories to suggest
 	Classes []string // of shares
-	Day     string   // the last day of the previous year
+	Day     string   // that of the sheet in force, or else the last day of the previous year
 }
 
 type openingRow struct {
@@ -34,16 +34,17 @@ type openingRow struct {
 }
 
 func showOpening(v *api.View, r *kit.Visit) (kit.Page, error) {
-	d := openingPage{Names: openingNames(v), Day: (v.State.YearEnv().Of(v.Today()).FirstDay() - 1).String()}
+	stated, lastYear := v.StatedOpening(), v.State.YearEnv().Of(v.Today()).FirstDay()-1
+	d := openingPage{Names: openingNames(v), Day: cmp.Or(stated.Day, lastYear.String())}
 	for code := range v.State.Books.Classes.All() {
 		d.Classes = append(d.Classes, string(code))
 	}
 	w, posted := r.Result.(wish.ProposeOpening)
-	for i := 0; !posted && i < min(len(d.Names), year.MaxOpeningItems); i++ {
-		w.Lines = append(w.Lines, wish.OpeningLine{Name: d.Names[i]})
+	if !posted {
+		w.Lines = initialOpening(r, stated.Lines, d.Names)
 	}
 	if r.Reviewing {
-		preview, err := api.OpeningSheetR.Answer(v, w)
+		preview, err := v.PreviewOpening(w)
 		if err != nil {
 			r.Err = r.LocalizeError(v.Error(err))
 		} else {
@@ -56,6 +57,22 @@ func showOpening(v *api.View, r *kit.Visit) (kit.Page, error) {
 	}
 	page := kit.Page{Template: "year-opening", Title: "Opening balance sheet", Data: d, Style: "bank"}
 	return page, v.State.People.Need(member.OpeningSheet)
+}
+
+// initialOpening returns the lines that are in force, and an empty one for each other name.
+func initialOpening(r *kit.Visit, lines []wish.OpeningLine, names []string) []wish.OpeningLine {
+	for i, l := range lines {
+		if l.Balance != "" {
+			lines[i].Balance = r.FormatInput(l.Balance)
+		}
+	}
+	for _, name := range names {
+		stated := slices.ContainsFunc(lines, func(l wish.OpeningLine) bool { return l.Name == name })
+		if !stated && len(lines) < year.MaxOpeningItems {
+			lines = append(lines, wish.OpeningLine{Name: name})
+		}
+	}
+	return lines
 }
 
 // openingNames returns the names of all that an opening balance sheet can state.

@@ -30,9 +30,12 @@ var yearSubject = kit.Subject{
 	ErrorFields: kit.ErrorFields{
 		"year/incomplete": {"incomplete"}, "year/unknown": {"year"}, "year/time-zone": {"value", "zone"},
 		"year/above-surplus": {"amount"}, "opening/which-day": {"day"}, "opening/audited": {"day"},
+		"opening/other-day": {"day"},
+		"table":             {"file"}, "import/row": {"file"}, "opening/columns": {"file"},
 		"opening/unknown": {"name-*"}, "opening/shares": {"shares-*"}, "amount": {"amount-*"},
 	},
-	Parts: map[string]menu.Part{yearsPath: menu.Books, openingPath: menu.Books},
+	StreamedFields: map[string]string{openingPath: "file"},
+	Parts:          map[string]menu.Part{yearsPath: menu.Books, openingPath: menu.Books},
 	Links: func(f kit.Frame) []kit.MenuLink {
 		if !f.Supports(member.FinancialYears) {
 			return nil

@@ -3,6 +3,8 @@ package books_test
 import (
 	"context"
 	"encoding/json"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -192,6 +194,14 @@ func yearPages(t *testing.T, ctx context.Context) {
 	webtest.CheckPages(t, ctx, b, map[string]string{"year": "/books/year", "year-found": "/find?q=2020"})
 	webtest.CheckPages(t, ctx, b, map[string]string{"year-opening": "/books/opening",
 		"year-opening-review": "/books/opening with do=look&day=2019-12-31&name-1=Stock&amount-1=700&name-2=Bo&amount-2=20"})
+	file := filepath.Join(t.TempDir(), "opening.csv")
+	if err := os.WriteFile(file, []byte("Name,Balance\nVan,700\nBo,20\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	webtest.Run(t, ctx, webtest.PreferLanguage("en"), chromedp.Navigate(b.BaseURL+"/books/opening"),
+		chromedp.Click(chromedp.CSS("main summary")), chromedp.SetUploadFiles(chromedp.CSS("#file"), []string{file}))
+	webtest.PressLabelled(t, ctx, "Fill in")
+	webtest.Run(t, ctx, chromedp.WaitVisible(chromedp.CSS(`#name-1[value="Van"]`)))
 	c.Do(c.Bo, wish.SignYear{Year: "2020", Incomplete: true, Note: "Compared with the statements"})
 	webtest.CheckPages(t, ctx, b, map[string]string{"year-audited": "/books/year/2020"})
 }
