@@ -36,7 +36,7 @@ func mustDecMode() cbor.DecMode {
 		DupMapKey:        cbor.DupMapKeyEnforcedAPF,
 		IndefLength:      cbor.IndefLengthForbidden,
 		TagsMd:           cbor.TagsForbidden,
-		MaxNestedLevels:  16,
+		MaxNestedLevels:  maxNesting,
 		MaxArrayElements: MaxBodyLen,
 		MaxMapPairs:      16,
 		UTF8:             cbor.UTF8RejectInvalid,
@@ -61,6 +61,13 @@ func Marshal(v any) []byte {
 // Unmarshal decodes b into the pointer v. It accepts only the bytes that [Marshal] would produce,
 // and so rejects overlong integers, arrays in place of byte strings, nulls and trailing data.
 func Unmarshal(b []byte, v any) error {
+	if decodeDirectly(b, v, false, 0) {
+		return nil
+	}
+	return unmarshalByLibrary(b, v)
+}
+
+func unmarshalByLibrary(b []byte, v any) error {
 	if err := decMode.Unmarshal(b, v); err != nil {
 		return err
 	}

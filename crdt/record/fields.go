@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/fxamacker/cbor/v2"
+
+	"coop/crdt/lazy"
 )
 
 // A field list encodes a struct so that later rules can add fields to it:
@@ -25,6 +27,13 @@ func MarshalFields(v any) []byte { return Marshal(toFieldList(reflect.Indirect(r
 // UnmarshalFields decodes a field list into the zero struct that v points to. It accepts only the
 // bytes that [MarshalFields] would produce, and no field that is newer than the given rules version.
 func UnmarshalFields(b []byte, v any, rules int64) error {
+	if decodeDirectly(b, v, true, rules) {
+		return nil
+	}
+	return unmarshalFieldsByLibrary(b, v, rules)
+}
+
+func unmarshalFieldsByLibrary(b []byte, v any, rules int64) error {
 	if err := decodeValue(b, reflect.ValueOf(v).Elem(), rules); err != nil {
 		return err
 	}
@@ -43,7 +52,9 @@ type numberedField struct {
 
 // numberedFields returns the tagged fields of t, or nil if t is not a struct with any. It panics if
 // a tag is malformed or the numbers do not ascend.
-func numberedFields(t reflect.Type) (all []numberedField) {
+var numberedFields = lazy.Func(readFieldTags)
+
+func readFieldTags(t reflect.Type) (all []numberedField) {
 	if t.Kind() != reflect.Struct {
 		return nil
 	}
