@@ -44,7 +44,7 @@ func (s *State) Refund(env Env, key Key, item Item, a Article, count int64, empt
 	}
 	corrected, paid := item, item.Charge
 	for _, r := range s.repricingsOf(key, item.Article) {
-		amount := s.moved(env, key.In, r)
+		amount := s.moved(env, key, r)
 		whole, _ := arith.MulDiv(max(amount, -amount), item.Quantity, r.Quantity, arith.HalfUp)
 		if whole = min(whole, tooMuch); amount < 0 {
 			whole = -whole
@@ -73,7 +73,11 @@ func (s *State) repricingsOf(key Key, article uint32) []repricing {
 }
 
 // moved returns the amount of r without a debt that is not paid, and without a refund that was declined.
-func (s *State) moved(env Env, order record.ID, r repricing) int64 {
+func (s *State) moved(env Env, key Key, r repricing) int64 {
+	order := key.In
+	if r.Party == key.Of {
+		return -s.waivedOf(env, key, -r.Amount)
+	}
 	if d, ok := s.Debts.Get(debtID(order, r.Party)); ok && d.Status != DebtPaid {
 		return r.Amount - d.Amount
 	}
@@ -105,9 +109,12 @@ func (s *State) repricedArticle(b AdjustBody) (article uint32, ok bool, err erro
 	debt, _ := s.Debts.Get(b.Replaces)
 	stored, _ := lookup(s.repriced, Key{In: b.Order, Of: debt.Member})
 	for _, r := range stored.All {
-		if debtID(b.Order, r.Party) == b.Replaces {
-			return r.Article, true, nil
+		if debtID(b.Order, r.Party) != b.Replaces {
+			continue
+		} else if r.Party == debt.Member {
+			return wholeBasket, true, nil
 		}
+		return r.Article, true, nil
 	}
 	return 0, false, nil
 }
@@ -115,9 +122,12 @@ func (s *State) repricedArticle(b AdjustBody) (article uint32, ok bool, err erro
 // noteRepricing stores r, unless the receipt with the key has nothing left of its article.
 func (s *State) noteRepricing(key Key, r repricing) {
 	for _, item := range s.Receipt(key.In, key.Of) {
-		if r.Quantity = item.Quantity - item.Spoiled; item.Article == r.Article && r.Quantity > 0 {
-			stored, _ := s.repriced.Get(key)
-			s.repriced.Put(key, repricings{All: append(slices.Clip(stored.All), r)})
+		if item.Article == r.Article {
+			r.Quantity = item.Quantity - item.Spoiled
 		}
+	}
+	if r.Quantity > 0 || r.Article == wholeBasket {
+		stored, _ := s.repriced.Get(key)
+		s.repriced.Put(key, repricings{All: append(slices.Clip(stored.All), r)})
 	}
 }

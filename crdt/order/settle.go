@@ -150,6 +150,9 @@ func (x act) settle(b SettleBody) error {
 		if x.receipts.Put(key, encodeRow(receipts[t.Member])); x.correctable(o) {
 			x.openTab(o, t)
 		}
+		if t.Owed > 0 && x.People.Has(member.OrderSeries) {
+			x.noteOwedLines(o, t, allocation)
+		}
 	}
 	o.Status = Settled
 	covered := x.billCustomers(o)

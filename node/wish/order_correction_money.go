@@ -82,7 +82,7 @@ func (w AdjustOrder) Resolve(d *desk.Desk) (o order.Order, body order.AdjustBody
 }
 
 // byArticle returns the article's code, and what each member who got it is charged or, if negative, refunded. Goods
-// that were already refunded as spoiled do not count.
+// that were already refunded as spoiled do not count, and a refund is less by what was waived of the price.
 func (w AdjustOrder) byArticle(s *coop.State, o order.Order) (string, map[record.ID]int64, error) {
 	amounts := map[record.ID]int64{}
 	if w.Article+w.RefundEach+w.ChargeEach == "" {
@@ -107,7 +107,8 @@ func (w AdjustOrder) byArticle(s *coop.State, o order.Order) (string, map[record
 				continue
 			}
 			if amounts[who] = sold[i].Article().Cost(item.Quantity-item.Spoiled, each); w.RefundEach != "" {
-				amounts[who] = -amounts[who]
+				waived := s.Orders.Waived(order.Env{Allowances: &s.Allowances}, order.Key{In: o.ID, Of: who}, item)
+				amounts[who] = -max(0, amounts[who]-waived)
 			}
 		}
 	}

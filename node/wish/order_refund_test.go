@@ -51,6 +51,45 @@ func TestRefundLeavesOutAnUnpaidCorrection(t *testing.T) {
 	wantRefunded(t, ana, 315+63)
 }
 
+// owingBasket returns a buyer who has paid 3.50 for eggs that cost 5.00 and 4.95 for oats, her order and her debt.
+func owingBasket(t *testing.T) (ana *nodetest.House, id, debt string) {
+	_, ana, _ = nodetest.Willow(t, true)
+	id = ana.Does(wish.OpenOrder{SupplierFile: euroList(dairyList)}).String()
+	ana.Does(wish.FillBasket{Order: id,
+		Lines: []wish.BasketLine{{Code: "eggs", Count: "1", MaxPrice: "3.50"}, {Code: "oats", Count: "1"}}})
+	ana.Does(wish.CloseOrder{Order: id})
+	ana.Does(wish.DeliverOrder{Order: id, Arrivals: []wish.ArticleArrival{{Code: "eggs", Net: "5.00"}}})
+	ana.Does(wish.SettleOrder{Order: id})
+	for d := range ana.See().State.Orders.DebtsIn(newestOrder(ana).ID) {
+		debt = d.ID.String()
+	}
+	return ana, id, debt
+}
+
+func TestRefundLeavesOutAWaivedAmount(t *testing.T) {
+	ana, id, debt := owingBasket(t)
+	ana.Does(wish.WaiveDebt{Debt: debt})
+	ana.Does(wish.RefundOrder{Order: id, Who: "Ana", Code: "eggs", Count: "1"})
+	wantRefunded(t, ana, 350)
+	ana.Does(wish.RefundOrder{Order: id, Who: "Ana", Code: "oats", Count: "1"})
+	wantRefunded(t, ana, 350+495)
+
+	ana, id, debt = owingBasket(t)
+	ana.Does(wish.WaiveDebt{Debt: debt})
+	ana.Does(wish.AdjustOrder{Order: id, Reason: "Cheaper", Article: "eggs", RefundEach: "2"})
+	wantRefunded(t, ana, 50)
+	ana.Does(wish.AdjustOrder{Order: id, Reason: "Cheaper still", Article: "eggs", RefundEach: "0.10"})
+	wantRefunded(t, ana, 60)
+
+	ana, id, debt = owingBasket(t)
+	ana.Does(wish.RenewDebt{Debt: debt, Amount: "1", Reason: "Meet halfway"})
+	for d := range ana.See().State.Orders.UnpaidDebts(ana.See().Me.ID) {
+		ana.Does(wish.AcceptDebt{Debt: d.ID.String()})
+	}
+	ana.Does(wish.RefundOrder{Order: id, Who: "Ana", Code: "eggs", Count: "1"})
+	wantRefunded(t, ana, 450)
+}
+
 func TestDepositIsRefundedOnce(t *testing.T) {
 	empties := func(count string) wish.ReturnEmpties {
 		return wish.ReturnEmpties{Who: "Ana", Lines: []wish.EnteredLine{{Code: "milk", Count: count}}}
