@@ -34,7 +34,7 @@ func (c Correction) MayAnswer(people *member.State, who record.ID) bool {
 	}
 	m, _ := people.Members.Get(who)
 	return c.Status == StatusAsking && c.NeedsThird(people) && who != c.By && who != c.Second &&
-		(Signers{people: people}).maySecond(m) && people.Independent(who, c.Debtor)
+		people.InGoodStanding(m) && people.Independent(who, c.Debtor)
 }
 
 // needsAnswer reports whether c must wait after its second signature. In a co-op that has no third signer, two suffice.

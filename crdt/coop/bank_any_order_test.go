@@ -75,6 +75,13 @@ func TestPayoutToWhoCannotAnswerNeedsAThirdSigner(t *testing.T) {
 	}
 }
 
+func TestAuditorChecksAPayoutToWhoCannotAnswer(t *testing.T) {
+	m, _ := auditedMill(t)
+	c := bank.Correction{Status: bank.StatusAsking, By: m.ana.id(), Second: m.bo.id(), Debtor: m.onPaper(1)[0]}
+	c.Change.Other = c.Debtor
+	equal(t, "the auditor may answer", c.MayAnswer(m.ana.c.People(), m.dee.id()), true)
+}
+
 func TestRules3RefuseWhatRules4Book(t *testing.T) {
 	b := newBookkeepers(t, 3)
 	b.refused(b.ana, "bank/debits-person", bank.KindBook, lineBody(b.key(1, -5, 1), b.cy.id(), noPurpose))

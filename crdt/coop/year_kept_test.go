@@ -9,9 +9,11 @@ import (
 	"coop/crdt/books"
 	"coop/crdt/category"
 	"coop/crdt/fund"
+	"coop/crdt/invoice"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
+	"coop/crdt/record"
 	"coop/crdt/year"
 )
 
@@ -27,6 +29,22 @@ func TestOnlyTwoSignersReopenAnAuditedYear(t *testing.T) {
 
 	m.signTwice(bank.KindCorrect, bank.CorrectBody{Target: rent, Reverse: true})
 	equal(t, "status after a correction", m.years().Status(year2027), year.Open)
+}
+
+func TestWithdrawnAuditKeepsAnInvoiceWithItsCorrection(t *testing.T) {
+	m, _ := auditedMill(t)
+	m.bookOn("2028-01-02", 900)
+	late := m.rentInvoice(40)
+	late.Day = calendarDay("2027-12-10")
+	posted := func(by record.ID, cause record.ID) record.ID {
+		return ledger.DerivedID(cause, invoice.LabelReceived, ledger.PartyOf(by, "difference"))
+	}
+	id := m.do(m.ana, invoice.KindEnter, late)
+	m.countsOn(posted(id, id), "2028-01-01")
+	m.do(m.dee, year.KindSign, year.SignBody{First: year2027.First, Until: year2027.Until})
+	m.countsOn(posted(m.do(m.ana, invoice.KindWithdraw, m.withdrawing(id)), id), "2028-01-01")
+	again := m.do(m.ana, invoice.KindEnter, late)
+	m.countsOn(posted(again, again), "2027-12-10")
 }
 
 func TestAuditOfAYearInProgressDefersNothing(t *testing.T) {

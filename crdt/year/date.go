@@ -67,17 +67,22 @@ func (e Env) accountingDay(c *ledger.Change, b bank.Booking, in period) (day ban
 	}
 	recorded := dayAt(cmp.Or(c.Time, e.Time))
 	day = min(max(recorded, in.first), in.last)
-	if c.Label == books.LabelAdjustment && e.People.Has(member.KeptYears) {
-		b.Reverses, _ = e.Books.Corrections.Get(c.Payment.ID)
-	}
-	if b.Reverses != (record.ID{}) {
-		reversed, _ := e.Ledger.Payments.Get(b.Reverses)
+	if id := e.reversedBy(c, b); id != (record.ID{}) {
+		reversed, _ := e.Ledger.Payments.Get(id)
 		day = e.DateOf(reversed).Day
 	} else if strings.HasPrefix(c.Label, "order/") {
 		day = cmp.Or(e.DeliveryDay(c.Payment.For), day)
 	}
 	early := day == in.first && in.opened <= recorded && recorded < day // a statement shows no day in the future
 	return day, day != recorded && !early
+}
+
+// reversedBy returns the payment that a new one reverses or adjusts, or zero.
+func (e Env) reversedBy(c *ledger.Change, b bank.Booking) record.ID {
+	if c.Label == books.LabelAdjustment && e.People.Has(member.KeptYears) {
+		b.Reverses, _ = e.Books.Corrections.Get(c.Payment.ID)
+	}
+	return b.Reverses
 }
 
 // Delivered notes that the current act recorded the delivery of an order.

@@ -51,7 +51,7 @@ func (e Env) File() {
 			b, _ = e.Bank.Bookings.Get(c.Payment.ID)
 		}
 		day, fixed := e.accountingDay(c, b, in)
-		e.fileNew(c, e.filingFor(b, Date{Day: day, Counts: max(day, e.firstOpenDay(c, b, day))}))
+		e.fileNew(c, e.filingFor(b, Date{Day: day, Counts: e.countingDay(c, b, day)}))
 		if day < in.first || day > in.last {
 			addTo(e.Years.strays, strayKey{Period: in.number, Month: MonthOf(day)}, 1)
 		}

@@ -1,6 +1,7 @@
 package year
 
 import (
+	"strconv"
 	"strings"
 
 	"coop/crdt/bank"
@@ -20,10 +21,14 @@ type kept struct {
 	charts table.Table[Year, []category.Category] // as they were when the year's first standing signature was given
 	lacks  table.Table[signatureKey, string]      // see [SignBody.Lacks]
 	opened table.Table[record.ID, opened]         // by [OpeningItem.key]
+
+	deferred table.Table[record.ID, Date] // of the payments that an audit deferred, by [deferralKey]
 }
 
 // KeptTables is like [State.Tables], for the tables that rules version 4 added.
-func (s *State) KeptTables() []table.Any { return []table.Any{&s.charts, &s.lacks, &s.opened} }
+func (s *State) KeptTables() []table.Any {
+	return []table.Any{&s.charts, &s.lacks, &s.opened, &s.deferred}
+}
 
 // KeepCharts fixes the categories of the years that are signed when a co-op adopts [member.KeptYears].
 func (e Env) KeepCharts() {
@@ -84,4 +89,32 @@ func (e Env) firstOpenDay(c *ledger.Change, b bank.Booking, day bank.Day) bank.D
 		return max(first, audited)
 	}
 	return first
+}
+
+// deferralKey identifies the payments that have one cause, such as an invoice, and one accounting day.
+func deferralKey(cause record.ID, day bank.Day) record.ID {
+	return ledger.DerivedID(cause, "year/deferred", ledger.PartyOf(cause, strconv.FormatInt(int64(day), 10)))
+}
+
+// countingDay returns the day on which a new payment counts. With [member.KeptYears], that is never before a payment
+// that it undoes or revises, also if the audit that deferred that one has been withdrawn.
+func (e Env) countingDay(c *ledger.Change, b bank.Booking, day bank.Day) bank.Day {
+	counts := max(day, e.firstOpenDay(c, b, day))
+	if !e.People.Has(member.KeptYears) {
+		return counts
+	}
+	if reversed, ok := e.Ledger.Payments.Get(e.reversedBy(c, b)); ok {
+		counts = max(counts, e.DateOf(reversed).Counts)
+	}
+	if c.Payment.For == (record.ID{}) || b.Line != (bank.Key{}) {
+		return counts
+	}
+	if e.Years.deferred.Len() > 0 {
+		earlier, _ := e.Years.deferred.Get(deferralKey(c.Payment.For, day))
+		counts = max(counts, earlier.Counts)
+	}
+	if counts > max(day, e.Years.FinalThrough()+1) {
+		e.Years.deferred.Put(deferralKey(c.Payment.For, day), Date{Day: day, Counts: counts})
+	}
+	return counts
 }
