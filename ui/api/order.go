@@ -178,7 +178,7 @@ type (
 		Net      string         `json:"net"`     // the delivered goods at net prices
 		Gross    string         `json:"gross"`   // the same with deposit and tax, which the supplier is owed
 		Charged  string         `json:"charged"` // what the members pay
-		Margin   string         `json:"margin"`  // charged less gross, which the fund keeps; may be negative
+		Margin   string         `json:"margin"`  // what the fund keeps unless an invoice differs; may be negative
 		Owed     string         `json:"owed"`    // the sum of what members owe beyond that
 		Mine     *OrderMember   `json:"mine,omitempty"`
 		Members  []OrderMember  `json:"members,omitempty"` // sorted by name

@@ -111,9 +111,9 @@ func orderSettleCmd(t *cli.Terminal) *cobra.Command {
 		RunE: func(c *cobra.Command, a []string) error {
 			w := wish.SettleOrder{Order: a[0]}
 			asks := !yes && !t.JSON && !t.Quiet && t.CanPrompt()
-			o, err := reviewSettlement(t, c.Context(), &w)
+			o, cost, err := reviewSettlement(t, c.Context(), &w)
 			if err == nil && (look || asks) {
-				err = printSettlement(t, o)
+				err = printSettlement(t, o, cost)
 			}
 			if noteOwedAmounts(t, o); err != nil || look {
 				return err
@@ -138,8 +138,10 @@ func orderSettleCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-// reviewSettlement returns the order as it would be settled, and binds w to its totals.
-func reviewSettlement(t *cli.Terminal, ctx context.Context, w *wish.SettleOrder) (o api.OrderA, err error) {
+// reviewSettlement returns the order as it would be settled, and what its supplier gets. It binds w to its totals.
+func reviewSettlement(
+	t *cli.Terminal, ctx context.Context, w *wish.SettleOrder,
+) (o api.OrderA, cost string, err error) {
 	err = t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
 		if err := c.Try(ctx, *w); err != nil {
 			return err
@@ -149,9 +151,14 @@ func reviewSettlement(t *cli.Terminal, ctx context.Context, w *wish.SettleOrder)
 			o, err = api.Ask(ctx, c, api.OrderR, api.OrderQ{ID: w.Order, Members: true})
 		}
 		w.Charged, w.Gross, w.Owed, w.Invoiced = o.Charged, o.Gross, o.Owed, money.Invoiced
+		if err != nil {
+			return err
+		}
+		summary, err := api.Ask(ctx, c, api.InvoiceSummaryR, api.IDQ{ID: w.Order})
+		cost, o.Margin = summary.SupplierGets, summary.Difference
 		return err
 	})
-	return o, err
+	return o, cost, err
 }
 
 // noteOwedAmounts lists what members would be asked to accept.
@@ -164,11 +171,11 @@ func noteOwedAmounts(t *cli.Terminal, o api.OrderA) {
 	}
 }
 
-func printSettlement(t *cli.Terminal, o api.OrderA) error {
+func printSettlement(t *cli.Terminal, o api.OrderA, cost string) error {
 	return t.PrintResult(o, func() {
 		printOrderAmounts(t, o)
 		t.Note("the members pay %s, the goods cost %s, and the co-op keeps %s",
-			t.Sum(o.Charged, o.Unit), t.Sum(o.Gross, o.Unit), t.Sum(o.Margin, o.Unit))
+			t.Sum(o.Charged, o.Unit), t.Sum(cost, o.Unit), t.Sum(o.Margin, o.Unit))
 		t.Warn(o.Held)
 	})
 }
