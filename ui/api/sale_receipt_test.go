@@ -109,6 +109,19 @@ func TestCustomerCancelsFromReceipt(t *testing.T) {
 	ana.shows("0", len(h.Receipts(late)))
 }
 
+func TestAcceptingAllLeavesARequestWhoseGoodsAnEarlierOneTook(t *testing.T) {
+	h, ana, _ := newShopHost(t)
+	h.openRyeOrder()
+	h.do(h.ana, wish.DescribeArticle{Supplier: "Mill", Article: "rye", Limit: new("5")})
+	h.orderRye("Kay")
+	h.orderRye("Lee")
+	h.exchange(h.ana)
+	all := askBank(ana, api.AcceptRequestsR, api.AcceptRequestsQ{}).Requests
+	ana.shows("accepted waiting 1", all[0].Status, all[1].Status, len(all[1].Notes))
+	again := api.AcceptRequestsQ{IDs: []string{all[1].ID.String()}, NoNotes: true}
+	ana.shows("waiting", askBank(ana, api.AcceptRequestsR, again).Requests[0].Status)
+}
+
 func TestCustomerIsToldOfWaitingListAndPickup(t *testing.T) {
 	h, ana, _ := newShopHost(t)
 	order := h.openRyeOrder()

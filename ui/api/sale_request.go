@@ -77,7 +77,8 @@ type (
 
 	// AcceptRequestsQ accepts requests at their totals. Those that cannot be accepted go on waiting.
 	AcceptRequestsQ struct {
-		IDs []string `json:"ids,omitempty"` // by default all that wait and have no notes
+		IDs     []string `json:"ids,omitempty"`      // by default all that wait and have no notes
+		NoNotes bool     `json:"no_notes,omitempty"` // leave those of ids waiting that have notes
 	}
 
 	// SetCustomerQ replaces the details of a sale's customer.
@@ -199,7 +200,14 @@ func (s *Server) acceptRequests(ctx context.Context, q AcceptRequestsQ) (out Req
 		return nil
 	})
 	for i, r := range out.Requests {
-		if err != nil || len(q.IDs) == 0 && r.Notes != nil || r.Total == "" {
+		listed := r
+		err = cmp.Or(err, s.withView(ctx, func(v *View) (err error) { // an earlier one may have taken its goods
+			r, err = getRequest(v, IDQ{ID: r.ID.String()})
+			return err
+		}))
+		changed := r.Total != listed.Total || len(r.Notes) > len(listed.Notes)
+		if out.Requests[i] = r; err != nil || changed || r.Total == "" ||
+			r.Notes != nil && (len(q.IDs) == 0 || q.NoNotes) {
 			continue
 		}
 		// After a retry, the idempotency key of ctx would stand for another request. The rules prevent a second sale.

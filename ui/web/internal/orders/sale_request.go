@@ -93,6 +93,6 @@ func acceptCustomers(v *kit.Visit) (string, error) {
 		return "", reason.New("sale/none-chosen")
 	}
 	_, err := api.Ask(context.WithoutCancel(v.Context()), v.Backend.Client, api.AcceptRequestsR,
-		api.AcceptRequestsQ{IDs: v.PostForm["request"]})
+		api.AcceptRequestsQ{IDs: v.PostForm["request"], NoNotes: true})
 	return "", err
 }
