@@ -5,6 +5,7 @@ package store
 import (
 	"errors"
 	"io/fs"
+	"runtime"
 	"slices"
 	"strings"
 	"syscall"
@@ -14,6 +15,23 @@ import (
 	"coop/crdt/reason"
 	"coop/node/files"
 )
+
+// Error numbers of Windows. Package syscall gives the names of Unix to invented numbers there.
+const (
+	accessDenied     syscall.Errno = 5
+	writeProtected   syscall.Errno = 19
+	sharingViolation syscall.Errno = 32
+	lockViolation    syscall.Errno = 33
+	userMappedFile   syscall.Errno = 1224
+)
+
+// windowsErrors returns its arguments on Windows, and nothing on systems where the numbers mean something else.
+func windowsErrors(numbers ...syscall.Errno) []syscall.Errno {
+	if runtime.GOOS != "windows" {
+		return nil
+	}
+	return numbers
+}
 
 // classify maps an error of the system to a reason code. Any other error that
 // Badger reports about its files counts as damage.
@@ -26,11 +44,13 @@ func classify(dir string, err error) error {
 	switch {
 	case err == nil:
 		return nil
-	case reason.Is(err, failed), reason.Is(err, Damaged):
+	case reason.Is(err, failed), reason.Is(err, Damaged), reason.Is(err, Busy):
 		return err
-	case is(syscall.EROFS):
+	case is(syscall.EBUSY), is(windowsErrors(sharingViolation, lockViolation, userMappedFile)...):
+		return reason.New(Busy, dir, err)
+	case is(syscall.EROFS), is(windowsErrors(writeProtected)...):
 		return reason.New(ReadOnly, dir, err)
-	case is(syscall.EACCES, syscall.EPERM), errors.Is(err, fs.ErrPermission):
+	case is(syscall.EACCES, syscall.EPERM), is(windowsErrors(accessDenied)...), errors.Is(err, fs.ErrPermission):
 		return reason.New(Forbidden, dir, err)
 	case is(files.FullErrors...):
 		return reason.New(Full, dir, err)

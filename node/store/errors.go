@@ -6,6 +6,7 @@ import "coop/crdt/reason"
 // directory and the cause. See also [OtherVersion].
 const (
 	InUse     = "store/in-use"
+	Busy      = "store/busy"
 	Damaged   = "store/damaged"
 	Full      = "store/full"
 	ReadOnly  = "store/read-only"

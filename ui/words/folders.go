@@ -148,6 +148,12 @@ var folderMessages = mergeTables(damageMessages, Table{
 			"start, move the folder {0} elsewhere first. If no one else has the records, restore a backup",
 		Status: Failed,
 	},
+	"store/busy": {
+		Text: "another program is using a file of the database {0}: {1}",
+		Hint: "wait until your backup program or virus scanner has finished, and try again. Nothing is " +
+			"damaged",
+		Status: Unavailable,
+	},
 	"store/failed": {Text: "the database {0} cannot be used: {1}", Status: Failed},
 	"store/forbidden": {
 		Text:   "you do not have permission to use {0}: {1}",

@@ -112,18 +112,24 @@ func (h *Host) Connect(ctx context.Context, dir string, unlock Unlocker) (_ *api
 // node that is still starting.
 const maxLockWait = 20 * time.Second
 
-// awaitLock retries open while another command holds the folder's lock. It does
-// not wait for a running node.
+// awaitLock retries open while another command holds the folder's lock, or another
+// program one of its files. It does not wait for a running node.
 func awaitLock(ctx context.Context, dir string, open func() error) error {
 	for end := time.Now().Add(maxLockWait); ; {
 		err := open()
-		if !reason.Is(err, keys.InUse) || IsRunning(dir) || time.Now().After(end) {
+		pause := 5 * time.Millisecond
+		if reason.Is(err, store.Busy) {
+			pause = time.Second
+		} else if !reason.Is(err, keys.InUse) || IsRunning(dir) {
+			return err
+		}
+		if time.Now().After(end) {
 			return err
 		}
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
-		case <-time.After(5 * time.Millisecond):
+		case <-time.After(pause):
 		}
 	}
 }
