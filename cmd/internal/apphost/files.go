@@ -9,16 +9,8 @@ import (
 	"strings"
 
 	"coop/crdt/reason"
+	"coop/internal/filetype"
 )
-
-// contentTypes lists the kinds of file that are served. The system's own table is not used, because some systems map
-// scripts to a type that browsers refuse.
-var contentTypes = map[string]string{
-	".html": "text/html; charset=utf-8", ".js": "text/javascript; charset=utf-8", ".css": "text/css; charset=utf-8",
-	".webmanifest": "application/manifest+json", ".json": "application/json", ".wasm": "application/wasm",
-	".svg": "image/svg+xml", ".png": "image/png", ".woff2": "font/woff2", ".txt": "text/plain; charset=utf-8",
-	".gz": "application/octet-stream", ".br": "application/octet-stream",
-}
 
 // checksumsFile is the only file of the app without an extension.
 const checksumsFile = "SHA256SUMS"
@@ -65,9 +57,9 @@ func Files(dir string) http.Handler {
 	mux := http.NewServeMux()
 	serve := func(w http.ResponseWriter, r *http.Request) {
 		name := cmp.Or(r.PathValue("name"), "index.html")
-		kind := contentTypes[path.Ext(name)]
+		kind := filetype.Of(name)
 		if name == checksumsFile {
-			kind = contentTypes[".txt"]
+			kind = filetype.Of(".txt")
 		}
 		if kind == "" || strings.HasPrefix(name, ".") || strings.ContainsAny(name, `/\`) {
 			http.NotFound(w, r)

@@ -8,7 +8,6 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"io/fs"
-	"mime"
 	"net/http"
 	"path"
 	"regexp"
@@ -16,6 +15,7 @@ import (
 	"strings"
 	"sync"
 
+	"coop/internal/filetype"
 	"coop/ui/api"
 )
 
@@ -38,7 +38,7 @@ var assets = sync.OnceValues(func() (all map[string]asset, below string) {
 		sum.Write([]byte(name))
 		sum.Write(b)
 		small := sync.OnceValue(func() []byte { return gzipIfSmaller(b) })
-		all[strings.TrimPrefix(name, "static/")] = asset{mime.TypeByExtension(path.Ext(name)), b, small}
+		all[strings.TrimPrefix(name, "static/")] = asset{filetype.Of(name), b, small}
 	}
 	add("style.css", styleSheet("styles/*.css"))
 	sheets, _ := fs.Glob(staticFiles, "styles/pages/*.css")
