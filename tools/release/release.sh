@@ -24,7 +24,10 @@ build() {
 	local flags=() link="-s -w -funcalign=4 -X main.version=$VERSION"
 	# The linker derives LC_UUID from the build ID, and macOS ties the permission for the local network to that UUID.
 	[ "$GOOS" = darwin ] || link+=" -buildid="
-	$EXACT && flags=(-trimpath -tags netgo,osusergo,nethttpomithttp2 "${lean[@]}")
+	# A static program cannot use glibc's resolver. Windows and macOS keep theirs, which know VPNs and local names.
+	local tags=osusergo,nethttpomithttp2
+	[ "$GOOS" = linux ] && tags+=,netgo
+	$EXACT && flags=(-trimpath -tags "$tags" "${lean[@]}")
 	[ "$GOOS" = linux ] && link+=" -linkmode external -extldflags '-static -Wl,--gc-sections'"
 	$GO build -buildvcs=false "${flags[@]}" -ldflags "$link" -o "$1" ./cmd/coop 2>"$work/log" || fail "$(cat "$work/log")"
 }
