@@ -49,6 +49,11 @@ func (a Account) Send(ctx context.Context, m Message) error {
 	return a.send(ctx, m, new(net.Dialer).DialContext, nil)
 }
 
+// Try logs in at the account's server, and sends nothing.
+func (a Account) Try(ctx context.Context) error {
+	return a.inSession(ctx, new(net.Dialer).DialContext, nil, func(*smtp.Client) error { return nil })
+}
+
 type dialFunc func(ctx context.Context, network, address string) (net.Conn, error)
 
 // send is [Account.Send] with a dialer and the trusted authorities, or nil for those of the system.
@@ -60,6 +65,13 @@ func (a Account) send(ctx context.Context, m Message, dial dialFunc, roots *x509
 	if err != nil {
 		return err
 	}
+	return a.inSession(ctx, dial, roots, func(c *smtp.Client) error { return submit(c, a.From, m.To, text) })
+}
+
+// inSession logs in and calls use.
+func (a Account) inSession(
+	ctx context.Context, dial dialFunc, roots *x509.CertPool, use func(*smtp.Client) error,
+) error {
 	ctx, cancel := context.WithTimeout(ctx, sendTimeout)
 	defer cancel()
 	conn, err := dial(ctx, "tcp", a.Server)
@@ -74,7 +86,7 @@ func (a Account) send(ctx context.Context, m Message, dial dialFunc, roots *x509
 	if err := a.logIn(c); err != nil {
 		return reason.New(LoginRefused, a.User, err)
 	}
-	if err := submit(c, a.From, m.To, text); err != nil {
+	if err := use(c); err != nil {
 		return reason.New("mail/refused", err)
 	}
 	_ = c.Quit() // the server has accepted the message
@@ -89,17 +101,34 @@ func (a Account) host() string {
 // greet starts an SMTP session, which is encrypted unless the server is on this machine.
 func (a Account) greet(conn net.Conn, roots *x509.CertPool) (*smtp.Client, error) {
 	config := &tls.Config{ServerName: a.host(), RootCAs: roots}
-	if strings.HasSuffix(a.Server, ":465") {
-		return smtp.NewClient(tls.Client(conn, config), a.host())
+	name, encrypted := a.ownName(conn.LocalAddr()), strings.HasSuffix(a.Server, ":465")
+	if encrypted {
+		conn = tls.Client(conn, config)
 	}
 	c, err := smtp.NewClient(conn, a.host())
-	if err != nil || slices.Contains([]string{"localhost", "127.0.0.1", "::1"}, a.host()) {
+	if err == nil {
+		err = c.Hello(name)
+	}
+	if err != nil || encrypted || slices.Contains([]string{"localhost", "127.0.0.1", "::1"}, a.host()) {
 		return c, err
 	}
 	if offered, _ := c.Extension("STARTTLS"); !offered {
 		return nil, reason.New("mail/no-tls")
 	}
 	return c, c.StartTLS(config)
+}
+
+// ownName returns the name to greet with: the sender's domain, or else an address literal (RFC 5321, 4.1.4). Some
+// servers hang up on "localhost".
+func (a Account) ownName(local net.Addr) string {
+	if domain := a.From[strings.LastIndexByte(a.From, '@')+1:]; strings.Contains(domain, ".") {
+		return domain
+	}
+	ip, _, _ := net.SplitHostPort(local.String())
+	if strings.Contains(ip, ":") {
+		return "[IPv6:" + ip + "]"
+	}
+	return "[" + ip + "]"
 }
 
 func (a Account) logIn(c *smtp.Client) error {

@@ -43,9 +43,10 @@ func (r Received) Link(part string) string {
 
 // Server is a running SMTP server. It requires a login.
 type Server struct {
-	Addr      string
-	Refuse    atomic.Bool // whether it refuses all recipients
-	LoginOnly atomic.Bool // whether it offers the LOGIN method in place of PLAIN
+	Addr        string
+	Refuse      atomic.Bool // whether it refuses all recipients
+	RefuseLogin atomic.Bool // whether it refuses the right password too
+	LoginOnly   atomic.Bool // whether it offers the LOGIN method in place of PLAIN
 
 	mu       sync.Mutex
 	received []Received
@@ -63,7 +64,12 @@ func Listen(t testing.TB) net.Listener {
 // Serve runs a server until the test ends. It offers STARTTLS if startTLS is not nil.
 func Serve(t testing.TB, l net.Listener, startTLS *tls.Config) *Server {
 	s := &Server{Addr: l.Addr().String()}
-	server := smtp.NewServer(smtp.BackendFunc(func(*smtp.Conn) (smtp.Session, error) { return &session{s: s}, nil }))
+	server := smtp.NewServer(smtp.BackendFunc(func(c *smtp.Conn) (smtp.Session, error) {
+		if c.Hostname() == "localhost" { // as strict providers do
+			return nil, &smtp.SMTPError{Code: 421, Message: "greet with your real name"}
+		}
+		return &session{s: s}, nil
+	}))
 	server.TLSConfig, server.AllowInsecureAuth, server.ErrorLog = startTLS, startTLS == nil, log.New(io.Discard, "", 0)
 	go server.Serve(l)
 	t.Cleanup(func() { server.Close(); l.Close() })
@@ -111,7 +117,7 @@ func (s *session) Next(answer []byte) (challenge []byte, done bool, err error) {
 }
 
 func (s *session) logIn(_, user, password string) error {
-	if s.loggedIn = user == User && password == Password; !s.loggedIn {
+	if s.loggedIn = user == User && password == Password && !s.s.RefuseLogin.Load(); !s.loggedIn {
 		return smtp.ErrAuthFailed
 	}
 	return nil
