@@ -73,10 +73,10 @@ func newSender(secret [32]byte, contact string, dialer publicDialer, roots *x509
 	s := &Sender{contact: contact, client: &http.Client{
 		Timeout:       sendTimeout,
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-		Transport: &http.Transport{
+		Transport: &tokenReuser{RoundTripper: &http.Transport{
 			DialContext: dialer.dialContext, TLSClientConfig: &tls.Config{RootCAs: roots}, ForceAttemptHTTP2: true,
 			TLSHandshakeTimeout: sendTimeout, DisableKeepAlives: true, MaxResponseHeaderBytes: 16 << 10,
-		},
+		}},
 	}}
 	for s.key == nil { // one hash in 2³² is not a valid key
 		secret = sha256.Sum256(append([]byte("coop/push-key"), secret[:]...))
@@ -92,6 +92,17 @@ func (s *Sender) PublicKey() string {
 
 // Send hands a message to the push service, which drops it if the browser stays offline for longer than lifetime.
 func (s *Sender) Send(ctx context.Context, to Subscription, payload []byte, lifetime time.Duration) error {
+	return s.send(ctx, to, payload, lifetime, webpush.UrgencyNormal)
+}
+
+// SendUrgent is like [Sender.Send], and asks the service to wake a phone that is saving power.
+func (s *Sender) SendUrgent(ctx context.Context, to Subscription, payload []byte, lifetime time.Duration) error {
+	return s.send(ctx, to, payload, lifetime, webpush.UrgencyHigh)
+}
+
+func (s *Sender) send(
+	ctx context.Context, to Subscription, payload []byte, lifetime time.Duration, urgency webpush.Urgency,
+) error {
 	if !to.Valid() {
 		return errInvalid
 	}
@@ -100,6 +111,7 @@ func (s *Sender) Send(ctx context.Context, to Subscription, payload []byte, life
 		&webpush.Options{
 			HTTPClient: s.client, RecordSize: recordLen, Subscriber: s.contact, TTL: int(lifetime.Seconds()),
 			VAPIDPublicKey: s.PublicKey(), VAPIDPrivateKey: base64.RawURLEncoding.EncodeToString(s.key.Bytes()),
+			Urgency: urgency,
 		})
 	if failed, ok := errors.AsType[*url.Error](err); ok {
 		err = failed.Err // the endpoint is a secret, and errors get logged

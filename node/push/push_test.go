@@ -109,6 +109,19 @@ func TestBrowserReadsMessage(t *testing.T) {
 	}
 }
 
+func TestTokenIsReusedAndUrgencyIsStated(t *testing.T) {
+	s := newService(t, http.StatusCreated, "11.0.0.1")
+	ctx := t.Context()
+	if err := errors.Join(s.sender.Send(ctx, s.to, nil, time.Hour), s.sender.SendUrgent(ctx, s.to, nil, time.Hour)); err != nil {
+		t.Fatal(err)
+	}
+	first, second := (<-s.posts).header, (<-s.posts).header
+	if first.Get("Authorization") != second.Get("Authorization") || first.Get("Urgency") != "normal" ||
+		second.Get("Urgency") != "high" {
+		t.Errorf("got %v and %v", first, second)
+	}
+}
+
 func TestFailuresAreClassifiedWithoutRetry(t *testing.T) {
 	for status, gone := range map[int]bool{404: true, 410: true, 307: false, 429: false, 500: false} {
 		s := newService(t, status, "11.0.0.1")
