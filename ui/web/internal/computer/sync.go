@@ -48,7 +48,7 @@ func showSync(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	}
 	all, err := api.MembersR.Whole(v, api.MembersQ{})
 	for _, m := range all.Members {
-		if m.Standing != "awaited" && (m.Heard == nil || v.Now.Sub(*m.Heard) > silentAfter) {
+		if !v.Sample && m.Standing != "awaited" && (m.Heard == nil || v.Now.Sub(*m.Heard) > silentAfter) {
 			d.Silent = append(d.Silent, m)
 		}
 	}

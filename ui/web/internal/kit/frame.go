@@ -42,6 +42,8 @@ func (f Frame) Sync() syncStatus {
 		return attention("/sync", f.Say("some data on this computer is damaged"))
 	case f.NewProblems > 0:
 		return attention("/trouble", f.SayCount("1 new problem", "{0} new problems", f.NewProblems))
+	case f.Sample:
+		return syncStatus{Icon: "circle-check", Word: f.Say("Up to date"), To: "/sync"}
 	case s.ShutOut != nil:
 		return attention("/sync", f.Say("another computer refused to sync"))
 	case peers.count == 0 && len(s.Connecting) > 0:

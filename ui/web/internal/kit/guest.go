@@ -31,7 +31,10 @@ func (s *Site) checkOpen(view *api.View, p Route) error {
 }
 
 // pageView returns the view from which pages are built.
-func (v *Visit) pageView(d *desk.Desk) *api.View { return api.ViewOf(d.ForPages(), v.Speaker()) }
+func (v *Visit) pageView(d *desk.Desk) *api.View {
+	d.Sample = v.Server.Sample
+	return api.ViewOf(d.ForPages(), v.Speaker())
+}
 
 // checkOpenForm is [Site.checkOpen] for a posted form, since some of them download the books.
 func (v *Visit) checkOpenForm(p Route) error {
