@@ -22,7 +22,7 @@ import (
 
 // layers lists the packages of this module that each package may import. An
 // entry that ends in a slash allows everything below it. All may import crdt/lazy,
-// and those below node, ui and cmd may import internal/parse.
+// and those below node, ui and cmd may import internal/parse and internal/health.
 var layers = map[string][]string{
 	"crdt/record":     {},
 	"crdt/reason":     {"crdt/record"},
@@ -95,7 +95,7 @@ var layers = map[string][]string{
 	"node/vigil":                      {"node/keys", "crdt/"},
 	"node/backup":                     {"node/files", "node/album", "node/desk", "node/keys", "node/store", "sync/bundle", "crdt/"},
 	"node/internal/trustee":           {"node/keys", "crdt/"},
-	"node":                            {"node/customer", "node/internal/trustee", "node/reminder", "node/zone", "node/reconcile", "node/attention", "node/backup", "node/cacher", "node/clock", "node/courier", "node/eraser", "node/desk", "node/once", "node/oracle", "node/past", "node/vigil", "node/wish", "node/store", "node/keys", "node/photos", "node/picture", "node/places", "sync/replica", "sync/wire", "crdt/"},
+	"node":                            {"internal/health", "node/customer", "node/internal/trustee", "node/reminder", "node/zone", "node/reconcile", "node/attention", "node/backup", "node/cacher", "node/clock", "node/courier", "node/eraser", "node/desk", "node/once", "node/oracle", "node/past", "node/vigil", "node/wish", "node/store", "node/keys", "node/photos", "node/picture", "node/places", "sync/replica", "sync/wire", "crdt/"},
 	"node/charset":                    {"crdt/reason"},
 	"node/pricelist":                  {"crdt/amount", "crdt/arith", "crdt/ledger", "crdt/listing", "crdt/order", "crdt/reason", "crdt/text", "node/charset", "node/sheet"},
 	"node/reconcile":                  {"node/desk", "node/statement", "crdt/"},
@@ -130,7 +130,7 @@ var layers = map[string][]string{
 	"cmd/internal/desktop":            {"node/keys", "crdt/reason"},
 	"cmd/internal/host": {
 		"cmd/internal/apphost", "cmd/internal/hosting",
-		"cmd/internal/remind", "node/push", "sync/replica", "node/customer", "node/mail", "ui/storefront",
+		"cmd/internal/remind", "node/push", "sync/replica", "node/customer", "node/mail", "node/files", "ui/storefront",
 		"cmd/internal/desktop", "ui/api", "ui/apiv1", "ui/web", "ui/words", "node", "node/carry", "node/desk", "node/format0",
 		"node/keys", "node/oracle", "node/start", "node/store", "node/wish", "sync/p2p", "crdt/",
 	},
@@ -140,7 +140,7 @@ var layers = map[string][]string{
 	"cmd/internal/runtests":  {},
 	"cmd/internal/mesh":      {},
 	"cmd/internal/release":   {},
-	"cmd/internal/apphost":   {"crdt/reason"},
+	"cmd/internal/apphost":   {"crdt/reason", "internal/filetype"},
 	"cmd/phone":              {"node/files", "cmd/phone/site", "node", "node/keys", "node/kvfs", "node/start", "node/store", "sync/p2p", "ui/api", "ui/web", "ui/words"},
 	"cmd/phone/site":         {"cmd/phone/site/pack", "sync/pipe"},
 	"cmd/phone/site/pack":    {},
@@ -175,7 +175,7 @@ var layers = map[string][]string{
 
 	// The same holds for the pages. Home gathers from all areas, and computer shows invitations.
 	"ui/web":                   {"node", "node/start", "ui/api", "ui/web/internal/books", "ui/web/internal/computer", "ui/web/internal/decide", "ui/web/internal/home", "ui/web/internal/kit", "ui/web/internal/market", "ui/web/internal/orders", "ui/web/internal/people", "ui/web/internal/shared"},
-	"ui/web/internal/kit":      {"crdt/", "node", "node/desk", "node/start", "node/wish", "ui/api", "ui/internal/markdown", "ui/words"},
+	"ui/web/internal/kit":      {"crdt/", "internal/filetype", "node", "node/desk", "node/start", "node/wish", "ui/api", "ui/internal/markdown", "ui/words"},
 	"ui/web/internal/shared":   {"crdt/", "node/charset", "node/desk", "node/picture", "node/pricelist", "node/sheet", "node/statement", "node/wish", "ui/api", "ui/web/internal/kit", "ui/words"},
 	"ui/web/internal/webtest":  {"crdt/", "internal/parse/parsetest", "node/desk", "node/keys", "node/nodetest", "node/nodetest/machine", "node/start", "node/wish", "ui/api", "ui/web", "ui/web/internal/kit", "ui/words"},
 	"ui/web/internal/market":   pageArea("node/pricelist", "ui/internal/markdown"),
@@ -187,6 +187,8 @@ var layers = map[string][]string{
 	"ui/web/internal/home":     pageArea("ui/web/internal/books", "ui/web/internal/computer", "ui/web/internal/decide", "ui/web/internal/market", "ui/web/internal/orders", "ui/web/internal/people"),
 
 	"internal/parse/parsetest": {"crdt/", "node/desk", "node/nodetest", "node/wish", "ui/api", "ui/words"},
+	"internal/health":          {"crdt/reason"},
+	"internal/filetype":        {},
 	"internal/parse":           {"crdt/amount", "crdt/arith", "crdt/listing", "crdt/reason"},
 
 	"crdt/internal/consent": {"crdt/reason", "crdt/record"},
@@ -318,7 +320,7 @@ func TestImportsFollowLayers(t *testing.T) {
 		}
 		for _, path := range imports(f) {
 			own, ours := strings.CutPrefix(path, "coop/")
-			common := own == "crdt/lazy" || own == "internal/parse" && names([]string{"node/", "ui/", "cmd/"}, f.dir)
+			common := own == "crdt/lazy" || names([]string{"internal/parse", "internal/health"}, own) && names([]string{"node/", "ui/", "cmd/"}, f.dir)
 			if ours && !f.test && !common && !names(allowed, own) {
 				t.Errorf("%s imports %s, which layers does not allow", f.path, path)
 			}

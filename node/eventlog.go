@@ -7,6 +7,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/health"
 	"coop/node/desk"
 )
 
@@ -20,6 +21,7 @@ type eventLog struct {
 	entries []eventEntry // oldest first
 
 	appDiffers *reason.Reason // a warning that stays until it is cleared; see [Node.SetAppDiffers]
+	hostHealth health.Report  // see [Node.SetHostHealth]
 }
 
 type eventEntry struct {

@@ -48,6 +48,9 @@ func (n *Node) Attach(network Network) error {
 	if _, ok := network.(reminderNetwork); ok {
 		go n.Reminders.keepHandingOver()
 	}
+	if asks, ok := network.(healthNetwork); ok {
+		go n.keepAskingHealth(asks)
+	}
 	if sells, ok := network.(storefrontNetwork); ok {
 		go n.keepFetchingRequests(sells)
 	}

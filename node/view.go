@@ -56,7 +56,7 @@ func (n *Node) localStatus() desk.Here {
 		HasPhoto: n.photos.Has, HasAttachment: n.photos.Attachments.Has,
 		Differ: n.Oracle.Found(), Backup: n.Backups.Last(),
 	}
-	h.AppDiffers = n.events.appDiffers
+	h.AppDiffers, h.HostHealth = n.events.appDiffers, n.events.hostHealth
 	n.Attention.Lay(&h)
 	if n.replica != nil {
 		doubt := n.clock.Check()

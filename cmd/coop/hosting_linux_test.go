@@ -169,6 +169,7 @@ func TestAlwaysOnNodeServesUntilRemoved(t *testing.T) {
 	bo.awaitHost(server.IP)
 	bo.awaitOutput("✓ host", "doctor")
 	bo.awaitOutput("as a teller", "host", "show")
+	ana.awaitOutput("less than 1 GB of free disk space", "status")
 
 	t.Log("Cy joins from home, and saves a basket while the laptops are off")
 	cy.run("join", ana.run("invite"), "--as", "Cy", "--wait", "90s")
@@ -192,7 +193,7 @@ func TestAlwaysOnNodeServesUntilRemoved(t *testing.T) {
 
 	t.Log("the basket survives a crash of the node, and one laptop confirms it")
 	server.kill()
-	server.start(server.coop("", host...))
+	server.start(server.coop("", host[:3]...))
 	ana.up()
 	ana.awaitOutput("40.00", "order", "show", order, "--list", "members")
 	ana.run("order", "close", order)

@@ -266,5 +266,5 @@ func (d *Desk) confirmChangeTasks() (list TaskList) {
 func (d *Desk) needsNoMembership(guest member.Member) bool {
 	_, partner := HouseholdOf(d.State.People, guest)
 	_, claims := d.State.People.Claims(guest)
-	return partner || claims
+	return partner || claims || d.awaitsHosting(guest)
 }

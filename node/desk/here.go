@@ -8,6 +8,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/health"
 )
 
 // Here is the local state of a node, which is not derived from the co-op's records.
@@ -21,6 +22,9 @@ type Here struct {
 	Bugs   []*reason.Reason // warnings about bugs that this program has survived
 
 	AppDiffers *reason.Reason // a warning that the served phone app is not this release's, or nil
+	HostHealth health.Report  // the always-on node's latest report
+
+	Sample bool // whether this is the sample co-op, whose other members have no computers to sync with
 
 	Waits   *reason.Reason // what the join request waits for, as a peer last reported
 	ShutOut *reason.Reason // which peer rejected this node since it was last admitted and why, or nil

@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"fmt"
 	"slices"
 
 	"coop/crdt/member"
@@ -15,6 +16,12 @@ const TaskCheckApp TaskKind = "check-app"
 // TaskExpelHost asks a member to propose expelling an archive that is no longer the always-on node.
 const TaskExpelHost TaskKind = "expel-host"
 
+// TaskFixHost tells an admin that something fails on the always-on node.
+const TaskFixHost TaskKind = "fix-host"
+
+// HostDeviceName is the name of the device in the join request of a computer that is to become the always-on node.
+const HostDeviceName = "always-on node"
+
 // safeTellers is the smallest number of tellers that tolerates a dishonest one.
 const safeTellers = 4
 
@@ -22,7 +29,36 @@ const safeTellers = 4
 type hostingSubject struct{ noSubject }
 
 func (hostingSubject) taskSources() []taskSource {
-	return []taskSource{{TaskCheckApp, (*Desk).checkAppTasks}, {TaskExpelHost, (*Desk).expelHostTasks}}
+	return []taskSource{
+		{TaskCheckApp, (*Desk).checkAppTasks}, {TaskExpelHost, (*Desk).expelHostTasks},
+		{TaskFixHost, (*Desk).fixHostTasks},
+	}
+}
+
+// HostFaults returns what fails on the always-on node. Only that node and the admins' devices know.
+func (d *Desk) HostFaults() []*reason.Reason {
+	name := d.State.People.Bylaws.Text(member.HostName)
+	if name == "" || !d.Me.Holds(member.Sponsor) && d.Me.Status != member.StatusArchive {
+		return nil
+	}
+	return d.HostHealth.Faults(name, d.Now)
+}
+
+// fixHostTasks lets each fault be dismissed for the rest of the week.
+func (d *Desk) fixHostTasks() (list TaskList) {
+	year, week := d.Now.ISOWeek()
+	for _, fault := range d.HostFaults() {
+		list.add(Task{What: fault, Dismiss: dismissKey(TaskFixHost, fmt.Sprint(fault.Code, year, week))})
+	}
+	return list
+}
+
+// awaitsHosting reports whether a guest is a computer that was set up as an always-on node.
+func (d *Desk) awaitsHosting(guest member.Member) bool {
+	return slices.ContainsFunc(guest.Devices, func(key record.Key) bool {
+		device, _ := d.State.People.Devices.Get(key)
+		return device.Name == HostDeviceName
+	})
 }
 
 func (d *Desk) expelHostTasks() (list TaskList) {

@@ -116,6 +116,9 @@ const maxKept = 99
 // Kept returns the records that the user signed on this device and that no other device is known to hold, latest
 // first. Its cost is linear in the co-op's devices.
 func (d *Desk) Kept() (ids []record.ID) {
+	if d.Sample {
+		return nil
+	}
 	h := d.Coop.History()
 	tips := h.TipsOf(d.Device)
 	if len(tips) != 1 {
@@ -193,6 +196,9 @@ func (d *Desk) HeardFrom(devices ...record.Key) (last time.Time) {
 
 // HeardOf says how many other people were heard from in the last day. It returns nil if there are no others.
 func (d *Desk) HeardOf() *reason.Reason {
+	if d.Sample {
+		return nil
+	}
 	heard, others := 0, 0
 	for _, m := range d.State.People.Members.All() {
 		if m.Gone() || m.Status == member.StatusArchive || m.WithoutDevice() || m.ID == d.Me.ID {

@@ -37,7 +37,8 @@ func (d *Desk) OfDevice(device record.Key, ignored []record.ID) *Desk {
 	other := &Desk{Coop: d.Coop, State: d.State, Device: device, Now: d.Now, Others: d.Others, Lately: new(Lately),
 		Load: d.Load, Panics: d.Panics}
 	other.Me, _ = d.State.People.Author(device)
-	other.Here = Here{Joined: true, Known: true, HasPhoto: d.HasPhoto, HasAttachment: d.HasAttachment}
+	other.Here = Here{Joined: true, Known: true, HasPhoto: d.HasPhoto, HasAttachment: d.HasAttachment,
+		HostHealth: d.HostHealth}
 	for _, id := range slices.SortedFunc(slices.Values(ignored), record.ID.Compare) {
 		if id != (record.ID{}) {
 			other.Hidden, other.Threads = append(other.Hidden, id), append(other.Threads, Thread{ID: id})
@@ -64,7 +65,7 @@ func (d *Desk) Reminders(say func(reason.Reason) string) (items []reminder.Item)
 			}
 			// A deadline that moves is told again. So is a vote on its last day, since it can be due from its first.
 			lastDay := n.What.Code == "due/vote" && n.Until.Sub(d.Now) <= day
-			add(reminder.Deadline, n.About, what, n.ID, *n.What, n.Until.Unix(), lastDay)
+			add(reminder.Deadline, n.About, what, n.ID, *n.What, n.Until.Unix(), lastDay).Until = n.Until
 		}
 	}
 	for _, list := range d.Tasks() {

@@ -1,6 +1,10 @@
 package reminder
 
-import "coop/crdt/record"
+import (
+	"time"
+
+	"coop/crdt/record"
+)
 
 // Kind says where an [Item] comes from.
 type Kind int
@@ -20,4 +24,5 @@ type Item struct {
 	About   record.ID // its subject, or zero
 	General bool      // whether it is an event that is announced to everyone
 	Text    string
+	Until   time.Time // when a deadline ends, or zero
 }

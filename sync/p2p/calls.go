@@ -18,6 +18,7 @@ import (
 const (
 	remindersProtocol  = "/coop/reminders/1"
 	storefrontProtocol = "/coop/storefront/1"
+	healthProtocol     = "/coop/health/1"
 	maxCallBytes       = 64 << 10
 	callTimeout        = 15 * time.Second
 )
@@ -30,6 +31,11 @@ func (n *Net) ServeReminders(answer func(from replica.SessionID, request []byte)
 // ServeStorefront is like [Net.ServeReminders], for sellers who fetch and answer their customers' requests.
 func (n *Net) ServeStorefront(answer func(from replica.SessionID, request []byte) ([]byte, error)) {
 	n.serveCalls(storefrontProtocol, answer)
+}
+
+// ServeHealth is like [Net.ServeReminders], for admins who ask what fails in the background.
+func (n *Net) ServeHealth(answer func(from replica.SessionID, request []byte) ([]byte, error)) {
+	n.serveCalls(healthProtocol, answer)
 }
 
 func (n *Net) serveCalls(id protocol.ID, answer func(replica.SessionID, []byte) ([]byte, error)) {
@@ -92,6 +98,12 @@ func (n *Net) AskStorefront(ctx context.Context, to replica.SessionID, request [
 	return n.callAlwaysOn(ctx, storefrontProtocol, to, request)
 }
 
+// AskHealth returns what a peer's [Net.ServeHealth] answers. The question discloses nothing, so the peer need not prove
+// its name, which it cannot do once its certificate has expired.
+func (n *Net) AskHealth(ctx context.Context, to replica.SessionID) ([]byte, error) {
+	return n.callAlwaysOn(ctx, healthProtocol, to, nil)
+}
+
 func (n *Net) callAlwaysOn(ctx context.Context, id protocol.ID, to replica.SessionID, request []byte) ([]byte, error) {
 	n.mu.Lock()
 	s := n.sessions[to]
@@ -101,8 +113,10 @@ func (n *Net) callAlwaysOn(ctx context.Context, id protocol.ID, to replica.Sessi
 	}
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
-	if err := n.checkAlwaysOn(ctx, s.peer); err != nil {
-		return nil, err
+	if id != healthProtocol {
+		if err := n.checkAlwaysOn(ctx, s.peer); err != nil {
+			return nil, err
+		}
 	}
 	stream, err := guarded{n.host, n}.NewStream(ctx, s.peer, id)
 	if err != nil {

@@ -26,6 +26,9 @@ func (n *Net) Examine(ctx context.Context) *reason.Reason {
 	if inBrowser {
 		return nil // nobody dials or discovers a browser
 	}
+	if why := n.ListenFault(); why != nil {
+		return why
+	}
 	if why := n.examineLinks(ctx); why != nil {
 		return why
 	}

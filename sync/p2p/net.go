@@ -91,6 +91,9 @@ type Config struct {
 	Relay    bool     // whether to relay between members who cannot reach each other
 	Announce []string // host:port pairs that a router forwards to this node
 	Name     string   // of an always-on node: the domain name, and port unless 443, of [Net.SocketHandler]
+
+	// AnyPort makes [Net.Start] use another port for an address in Listen that fails, or else leave that address out.
+	AnyPort bool
 }
 
 // Net is a node's network. Its methods are safe for concurrent use.
@@ -106,6 +109,7 @@ type Net struct {
 	relayRedials *bucket.Limiter    // limits redials after a new relay appears, which a member can repeat
 	guesses      *bucket.Limiter    // limits brief dials of peers without a recent contact
 	listen       []ma.Multiaddr
+	listenFault  atomic.Pointer[reason.Reason]
 	gossip       *pubsub.PubSub
 	topic        *pubsub.Topic
 	unrelay      pubsub.RelayCancelFunc
@@ -196,13 +200,7 @@ func (n *Net) Start() error {
 		ConnectedF:    func(_ network.Network, c network.Conn) { n.connected(c) },
 		DisconnectedF: func(_ network.Network, c network.Conn) { n.left(c); n.lost(c) },
 	})
-	for _, a := range n.listen {
-		// One at a time, because libp2p reports success if any of several addresses works.
-		if err := n.host.Network().Listen(a); err != nil {
-			return reason.New("network/cannot-listen", a.String(), err)
-		}
-	}
-	if err := n.listenForPipes(); err != nil {
+	if err := n.listenOnAll(); err != nil {
 		return err
 	}
 	n.spawn(n.keepDialling)

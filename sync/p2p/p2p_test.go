@@ -458,6 +458,14 @@ func TestListenUsesBothTransportsOrSaysWhyNot(t *testing.T) {
 			t.Errorf("%s: error %v, want %s", c.name, err, c.want)
 		}
 	}
+	for listen, want := range map[string]string{"127.0.0.1:" + port: "network/other-port", "/ip4/192.0.2.1/udp/1/quic-v1": "network/no-udp"} {
+		n := must(p2p.New(t.Context(), p2p.Config{Handler: ana, Listen: []string{listen}, AnyPort: true,
+			Addrs: func() []string { return nil }, Log: slog.New(slog.DiscardHandler)}))
+		if err := n.Start(); err != nil || n.ListenFault() == nil || n.Examine(t.Context()).Code != want {
+			t.Errorf("%s with any port: got %v and %v, want %s", listen, err, n.ListenFault(), want)
+		}
+		n.Stop()
+	}
 }
 
 // portOf returns the first TCP address of a node, without its peer id.

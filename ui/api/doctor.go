@@ -53,6 +53,7 @@ var checks = []struct {
 	{"clock", checkInView(checkClock)},
 	{"store", (*Server).checkStore},
 	{"host", (*Server).checkHost},
+	{"upkeep", checkInView(checkUpkeep)},
 	{"app", (*Server).checkApp},
 	{"link", checkInView(checkLinks)},
 	{"backlog", checkInView(checkBacklog)},

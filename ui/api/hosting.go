@@ -24,6 +24,8 @@ type (
 		Proposal  *record.ID `json:"proposal,omitempty"` // an open proposal to add, replace or remove it
 		// a warning that the served phone app is not the one that came with this program
 		AppDiffers *Said `json:"app_differs,omitempty"`
+		// what fails in its background, as it last reported to this device; only admins are told
+		Faults []*Said `json:"faults,omitempty"`
 	}
 
 	// ConnectHostQ names a computer that was set up as an always-on node.
@@ -43,6 +45,7 @@ type (
 func getHost(v *View, _ Nothing) (HostA, error) {
 	people := v.State.People
 	out := HostA{Name: people.Bylaws.Text(member.HostName), AppDiffers: v.localize(v.AppDiffers)}
+	out.Faults = appendEach(nil, v.HostFaults(), v.localize)
 	out.App = people.Bylaws.Text(member.AppAddress) == desk.AppAddressAt(out.Name)
 	if m, ok := v.AlwaysOn(); ok {
 		out.Node, out.Teller = new(v.who(m.ID)), people.IsTeller(m.ID)
@@ -113,10 +116,24 @@ func (s *Server) checkHost(ctx context.Context) (string, *reason.Reason) {
 	if name == "" {
 		return "", nil
 	}
-	if err := s.process.Hosting.CheckHost(ctx, name); err != nil {
+	switch err := s.process.Hosting.CheckHost(ctx, name); {
+	case reason.Is(err, "host/forward"): // they may have been forwarded by hand
+		return CheckUnknown, reason.Of(err)
+	case err != nil:
 		return CheckIll, reason.Of(err)
 	}
 	return CheckWell, reason.New("host/answers", name)
+}
+
+// checkUpkeep names the most urgent failure that the always-on node has reported.
+func checkUpkeep(d *desk.Desk) (string, *reason.Reason) {
+	if d.State == nil {
+		return "", nil
+	}
+	if faults := d.HostFaults(); faults != nil {
+		return CheckIll, faults[0]
+	}
+	return "", nil
 }
 
 func (s *Server) checkApp(ctx context.Context) (string, *reason.Reason) {

@@ -137,6 +137,11 @@ var hostingWording = wording{
 			Hint:   "check that the name leads here, and that your firewall or router forwards these ports: {1}",
 			Status: Unavailable,
 		},
+		"host/rate-limited": {
+			Text:   "the certificate authority refuses further requests for {0} for now: {1}",
+			Hint:   "wait for an hour, or as long as it says, and try again",
+			Status: Unavailable,
+		},
 		"host/forward": {
 			Text:   "the router did not open these ports: {0}",
 			Hint:   "forward them to this computer in the router's settings",
@@ -178,6 +183,37 @@ var hostingWording = wording{
 			Status: Unavailable,
 		},
 		"host/command": {Text: "{0} failed: {1}", Status: Unavailable},
+		"health/not-renewed": {
+			Text: "the certificate of {0} has not been renewed. Phones and the storefront stop working when it " +
+				"expires ({1})",
+			Hint: "check that the name still leads to the server, and that port 443 is open. If you supplied " +
+				"the certificate yourself, replace its file",
+		},
+		"health/expired": {
+			Text: "the certificate of {0} has expired ({1}), so phones and customers cannot connect",
+			Hint: "check that the name still leads to the server, and that port 443 is open. If you supplied " +
+				"the certificate yourself, replace its file",
+		},
+		"health/disk": {
+			Text: "{0} has less than 1 GB of free disk space",
+			Hint: "free some space on the server. It stops accepting changes when its disk is full",
+		},
+		"health/mail-login": {
+			Text: "{0} cannot send email, because the mail server refuses its login (since {1})",
+			Hint: "set the mail account on the server again, with its current password",
+		},
+		"health/mail-server": {
+			Text: "{0} cannot send email, because it cannot reach the mail server (since {1})",
+			Hint: "check that the mail provider works, and that your hosting company allows outgoing mail",
+		},
+		"health/mail-refused": {
+			Text: "the mail server keeps refusing reminders from {0} (members affected: {1})",
+			Hint: "the log on the server has the reason",
+		},
+		"health/push": {
+			Text: "{0} keeps failing to send reminders to phones (members affected: {1})",
+			Hint: "check that the server can reach the internet. Its log has the reason",
+		},
 		"network/stale": {
 			Text: "this computer announces {0}, which does not lead here. Its address is now {1}",
 			Hint: "update the DNS record or the announced address. A name with dynamic DNS follows such changes",

@@ -138,6 +138,16 @@ var syncMessages = Table{
 		Text: "only computers on the same cable or switch can reach this one, because its only address is {0}",
 		Hint: "to connect phones or other networks, give it an IPv4 address",
 	},
+	"network/other-port": {
+		Text: "Coop's usual port ({0} {1}) is taken or reserved, so it uses another for now",
+		Hint: "other devices find it again automatically. If you have forwarded that port, free it and " +
+			"restart Coop",
+	},
+	"network/no-udp": {
+		Text: "other computers can connect, but phones on this network cannot, because UDP cannot be used: " +
+			"{0}",
+		Hint: "allow Coop in your firewall or security software, and restart it",
+	},
 	"network/port-taken": {
 		Text: "another program is using Coop's address, {0}",
 		Hint: "close that program, or choose another port with `coop up --listen`",

@@ -12,6 +12,7 @@ import (
 	"coop/cmd/internal/hosting"
 	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/internal/health"
 	"coop/node/desk"
 	"coop/sync/p2p"
 )
@@ -77,8 +78,13 @@ func (i *Instance) checkPublic(ctx context.Context) error {
 	if err := i.Public.CheckName(ctx); err != nil {
 		return err
 	}
-	if err := i.Public.Certify(ctx); err != nil {
+	now := i.host.Now()
+	expires, err := i.Public.Overdue(ctx, now)
+	if err != nil {
 		return err
+	}
+	if faults := (health.Report{Expires: expires}).Faults(i.hosting.Name, now); faults != nil {
+		return faults[0]
 	}
 	if why := i.Public.CheckRouter(); why != nil {
 		return why

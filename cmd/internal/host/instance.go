@@ -118,18 +118,15 @@ func (i *Instance) Client() *api.Client { return api.Direct(i.handler) }
 func (i *Instance) Address() string { return i.ui.address("") }
 
 func (i *Instance) startNetwork(n Network) (err error) {
-	if len(n.Listen) == 0 {
-		port, err := ownPort(i.home)
-		if err != nil {
-			return err
-		}
-		n.Listen = allInterfaces(port)
+	anyPort := len(n.Listen) == 0
+	if anyPort {
+		n.Listen = allInterfaces(i.ownPort())
 	}
 	secrets := i.home.Secrets()
 	i.Net, err = p2p.New(i.ctx, p2p.Config{
 		Seed: secrets.Transport, Secret: secrets.Network, Handler: i.Node, Listen: n.Listen, MDNS: !n.NoMDNS,
 		Log: i.host.Log, Addrs: i.Node.KnownAddrs, Relay: n.Relay || secrets.Relay, Announce: n.Announce,
-		Name: i.hosting.Name,
+		Name: i.hosting.Name, AnyPort: anyPort,
 	})
 	if err != nil {
 		return err
@@ -149,19 +146,22 @@ func (i *Instance) setRelay(on bool) error {
 	return i.Net.SetRelay(on)
 }
 
-// ownPort returns the port of a data folder. It is chosen once and then kept,
-// because peers remember it.
-func ownPort(home *keys.Home) (int, error) {
-	if port := home.Secrets().Port; port != 0 {
-		return port, nil
+// ownPort returns the port of the data folder, or 0 if none is free. It is chosen once and then kept, because peers
+// remember it.
+func (i *Instance) ownPort() int {
+	if port := i.home.Secrets().Port; port != 0 {
+		return port
 	}
 	l, err := net.Listen("tcp", ":0")
 	if err != nil {
-		return 0, err
+		return 0
 	}
 	l.Close()
 	port := l.Addr().(*net.TCPAddr).Port
-	return port, home.SetPort(port)
+	if err := i.home.SetPort(port); err != nil {
+		i.host.Log.Warn("the port was not saved", "error", err)
+	}
+	return port
 }
 
 // allInterfaces returns the IPv4 and IPv6 wildcard addresses with a port.
@@ -236,8 +236,7 @@ func (h *Host) serveUI(home *keys.Home, c web.Computer) (*webUI, error) {
 	if port := l.Addr().(*net.TCPAddr).Port; port != saved.Port {
 		saved.Port = port
 		if err := home.SetWindow(saved); err != nil {
-			l.Close()
-			return nil, err
+			h.Log.Warn("the port of the pages was not saved", "error", err)
 		}
 	}
 	return newWebUI(l, web.New(saved.Key, h.Log), c), nil

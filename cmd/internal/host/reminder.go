@@ -1,6 +1,7 @@
 package host
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -40,6 +41,7 @@ func (i *Instance) startReminders() {
 			return service.Answer(device.Member, device.Key, request)
 		})
 		running.Go(func() { service.Run(ctx) })
+		running.Go(func() { i.watchHealth(ctx, service) })
 	}
 	desktop := &remind.Desktop{Folder: folder, Settings: i.Node.Reminders.Settings, List: i.ownReminders,
 		Show: i.host.Session.Notify, Now: i.host.Now, Log: i.host.Log}
@@ -53,7 +55,8 @@ func (i *Instance) ownReminders(ctx context.Context, l *words.Language) (remind.
 
 func listReminders(d *desk.Desk, l *words.Language) remind.List {
 	items := api.ViewOf(d, words.Speaker{Language: l}).ReminderItems()
-	return remind.List{Coop: d.State.People.Name, Member: d.Me.Name, Items: items}
+	people := d.State.People
+	return remind.List{Coop: people.Name, Member: d.Me.Name, Items: items, App: people.Bylaws.Text(member.AppAddress)}
 }
 
 // readJoined returns what read makes of a node's view. It fails unless the node is in its co-op.
@@ -92,17 +95,22 @@ func (c hostedCoop) checkAppointed(d *desk.Desk) error {
 	return nil
 }
 
-// deviceOf returns the authorized device at the other end of a session.
+// deviceOf returns the authorized device at the other end of a session, if this node may serve its reminders.
 func (c hostedCoop) deviceOf(ctx context.Context, session replica.SessionID) (member.Device, error) {
 	return readJoined(ctx, c.node, func(d *desk.Desk) (member.Device, error) {
-		for _, p := range d.Peers {
-			if p.Session == session && d.State.People.Stands(p.Device) {
-				device, _ := d.State.People.Devices.Get(p.Device)
-				return device, c.checkAppointed(d)
-			}
-		}
-		return member.Device{}, errors.New("the peer is not a member's device")
+		device, err := authorizedPeer(d, session)
+		return device, cmp.Or(err, c.checkAppointed(d))
 	})
+}
+
+func authorizedPeer(d *desk.Desk, session replica.SessionID) (member.Device, error) {
+	for _, p := range d.Peers {
+		if p.Session == session && d.State.People.Stands(p.Device) {
+			device, _ := d.State.People.Devices.Get(p.Device)
+			return device, nil
+		}
+	}
+	return member.Device{}, errors.New("the peer is not a member's device")
 }
 
 func (c hostedCoop) Devices(ctx context.Context, id record.ID) ([]record.Key, error) {

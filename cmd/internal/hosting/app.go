@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
+	"errors"
 	"io"
 	"net/http"
 	"net/url"
@@ -23,6 +24,8 @@ const (
 	compareTimeout  = 10 * time.Minute
 )
 
+var errNotFound = errors.New("the file is not served")
+
 // CompareApp downloads the phone app from address, and compares it with the checksums of the copy in dir. That
 // detects files that were swapped for everyone, but not those served to a single phone.
 func CompareApp(ctx context.Context, client *http.Client, address, dir string) error {
@@ -32,6 +35,9 @@ func CompareApp(ctx context.Context, client *http.Client, address, dir string) e
 	}
 	ctx, cancel := context.WithTimeout(ctx, compareTimeout)
 	defer cancel()
+	if _, err := hashOf(ctx, client, address); err == errNotFound {
+		return reason.New("host/no-app", address)
+	}
 	for line := range strings.Lines(string(sums)) {
 		want, name, _ := strings.Cut(strings.TrimSpace(line), "  ")
 		path := url.PathEscape(name)
@@ -39,7 +45,7 @@ func CompareApp(ctx context.Context, client *http.Client, address, dir string) e
 			path = "" // what phones ask for
 		}
 		switch got, err := hashOf(ctx, client, address+path); {
-		case err != nil:
+		case err != nil && err != errNotFound:
 			return explainFailure(address, err)
 		case got != want:
 			return reason.New(AppDiffers, address, name)
@@ -56,6 +62,9 @@ func hashOf(ctx context.Context, client *http.Client, url string) (string, error
 	defer response.Body.Close()
 	if response.StatusCode >= http.StatusInternalServerError || response.StatusCode == http.StatusTooManyRequests {
 		return "", io.ErrUnexpectedEOF // an outage is not a different file
+	}
+	if response.StatusCode == http.StatusNotFound {
+		return "", errNotFound
 	}
 	hash := sha256.New()
 	_, err = io.Copy(hash, io.LimitReader(response.Body, maxAppFileBytes))

@@ -5,9 +5,13 @@ import (
 	"context"
 	"crypto/sha256"
 	"crypto/tls"
+	"crypto/x509"
+	"errors"
 	"fmt"
+	"net/http"
 	"path/filepath"
 	"sync/atomic"
+	"time"
 
 	"golang.org/x/crypto/acme"
 	"golang.org/x/crypto/acme/autocert"
@@ -32,9 +36,19 @@ func newCertificateSource(dir string, s Settings) (certificateSource, error) {
 	m := &autocert.Manager{
 		Prompt: autocert.AcceptTOS, HostPolicy: autocert.HostWhitelist(s.domains()...), Email: s.Email,
 		Cache:  autocert.DirCache(filepath.Join(dir, certificatesDir, fmt.Sprintf("%x", hash[:4]))),
-		Client: &acme.Client{DirectoryURL: directory},
+		Client: &acme.Client{DirectoryURL: directory, RetryBackoff: retryBriefly},
 	}
 	return m.GetCertificate, nil
+}
+
+// retryBriefly returns the pause before the nth repetition of a request, or 0 to give up. By default, the client waits
+// out a rate limit in silence.
+func retryBriefly(n int, _ *http.Request, response *http.Response) time.Duration {
+	const maxRetries = 4
+	if n > maxRetries || response.StatusCode == http.StatusTooManyRequests {
+		return 0
+	}
+	return time.Duration(n) * time.Second
 }
 
 // certificateFile reads a file for each handshake, so that another program can renew it. While the file is invalid,
@@ -60,31 +74,45 @@ func certificateFile(path string, domains ...string) (certificateSource, error) 
 	}, load()
 }
 
-// Certify returns once the server has a certificate for each name, and asks the authority if necessary.
-func (s *Server) Certify(ctx context.Context) error {
+// maxWarningTime is how long before the end of a certificate its renewal is overdue. For one that lasts less than
+// twelve weeks, it is a quarter of its lifetime. Renewal starts with the last third, or 30 days before the end.
+const maxWarningTime = 21 * 24 * time.Hour
+
+// Overdue returns the end of a certificate that should have been renewed by now, or zero. It asks the authority if the
+// server has no certificate for one of its names, and returns an error if that fails.
+func (s *Server) Overdue(ctx context.Context, now time.Time) (expires time.Time, err error) {
 	for _, domain := range s.settings.domains() {
-		if err := s.certify(ctx, domain); err != nil {
-			return err
+		leaf, err := s.certify(ctx, domain)
+		if err != nil {
+			return time.Time{}, err
+		}
+		end := leaf.NotAfter
+		if end.Sub(now) < min(end.Sub(leaf.NotBefore)/4, maxWarningTime) && (expires.IsZero() || end.Before(expires)) {
+			expires = end
 		}
 	}
-	return nil
+	return expires, nil
 }
 
-func (s *Server) certify(ctx context.Context, domain string) error {
+func (s *Server) certify(ctx context.Context, domain string) (*x509.Certificate, error) {
+	var certificate *tls.Certificate
 	done := make(chan error, 1)
 	go func() { // autocert takes no context, and gives up after five minutes
-		_, err := s.certificate(&tls.ClientHelloInfo{
+		var err error
+		certificate, err = s.certificate(&tls.ClientHelloInfo{
 			ServerName: domain, CipherSuites: []uint16{tls.TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256},
 		})
 		done <- err
 	}()
 	select {
 	case <-ctx.Done():
-		return ctx.Err()
+		return nil, ctx.Err()
 	case err := <-done:
-		if err != nil {
-			return reason.New("host/no-certificate", domain, describePorts(s.settings.ports()), err)
+		if refusal, ok := errors.AsType[*acme.Error](err); ok && refusal.StatusCode == http.StatusTooManyRequests {
+			return nil, reason.New("host/rate-limited", domain, refusal.Detail)
+		} else if err != nil {
+			return nil, reason.New("host/no-certificate", domain, describePorts(s.settings.ports()), err)
 		}
-		return nil
+		return certificate.Leaf, nil
 	}
 }

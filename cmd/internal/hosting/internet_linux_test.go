@@ -8,6 +8,7 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"time"
 
 	"coop/node/nodetest/internet"
 )
@@ -32,7 +33,7 @@ func serveUntilEOF(dir string) {
 	if why := s.CheckRouter(); why != nil {
 		err = why
 	} else if err = s.CheckName(context.Background()); err == nil {
-		err = s.Certify(context.Background())
+		_, err = s.Overdue(context.Background(), time.Now())
 	}
 	fmt.Println(err)
 	_, _ = io.Copy(io.Discard, os.Stdin)

@@ -3,6 +3,7 @@ package hosting
 import (
 	"context"
 	"net/netip"
+	"slices"
 	"time"
 
 	"coop/crdt/reason"
@@ -25,11 +26,15 @@ type mapping struct {
 // CheckRouter returns why the router does not forward the ports. It returns nil if it does, or was not to be asked.
 func (s *Server) CheckRouter() *reason.Reason {
 	<-s.mapped
-	switch m := s.mapping.Load(); {
+	m := s.mapping.Load()
+	refused := slices.DeleteFunc(slices.Clone(m.refused), func(p port) bool {
+		return p == port{"TCP", s.settings.httpsPort()} && s.sawOutside.Load() // it was forwarded by hand
+	})
+	switch {
 	case m.outside.IsValid() && !m.outside.IsUnspecified() && !isPublic(m.outside):
 		return reason.New("host/shared-address", m.outside.String())
-	case m.refused != nil:
-		return reason.New("host/forward", describePorts(m.refused))
+	case len(refused) > 0:
+		return reason.New("host/forward", describePorts(refused))
 	}
 	return nil
 }

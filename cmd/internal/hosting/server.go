@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"net/netip"
 	"strconv"
 	"strings"
 	"sync"
@@ -27,6 +28,8 @@ type Server struct {
 
 	ownName string      // a random server name, by which the server recognizes its own call
 	sawOwn  atomic.Bool // whether such a call has arrived
+
+	sawOutside atomic.Bool // whether a call has come from the internet, so that the HTTPS port must be forwarded
 
 	stopMapping func()
 	mapped      chan struct{}           // closed once the router has been asked, or at once if it is not to be
@@ -91,6 +94,9 @@ func (s *Server) getCertificate(hello *tls.ClientHelloInfo) (*tls.Certificate, e
 	if hello.ServerName == s.ownName {
 		s.sawOwn.Store(true)
 		return nil, nil // fails the handshake
+	}
+	if from, err := netip.ParseAddrPort(hello.Conn.RemoteAddr().String()); err == nil && isPublic(from.Addr().Unmap()) {
+		s.sawOutside.Store(true)
 	}
 	return s.certificate(hello)
 }

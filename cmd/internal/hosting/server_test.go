@@ -169,6 +169,47 @@ func TestCarrierGradeNATIsReported(t *testing.T) {
 	wantCode(t, s.CheckRouter(), "host/shared-address")
 }
 
+func TestPortThatWasForwardedByHandIsNotReported(t *testing.T) {
+	s, _ := serveLocally(t, publicLimits)
+	s.mapping.Store(&mapping{refused: s.settings.ports()})
+	wantCode(t, s.CheckRouter(), "host/forward")
+	s.sawOutside.Store(true)
+	if why := s.CheckRouter(); why != nil {
+		t.Error(why)
+	}
+}
+
+func TestRenewalIsOverdueWellBeforeTheEnd(t *testing.T) {
+	const day = 24 * time.Hour
+	end := time.Date(2027, 4, 1, 0, 0, 0, 0, time.UTC)
+	for _, c := range []struct {
+		lifetime, left time.Duration
+		want           time.Time
+	}{
+		{90 * day, 29 * day, time.Time{}}, {90 * day, 20 * day, end}, {90 * day, -2 * day, end},
+		{6 * day, 2 * day, time.Time{}}, {6 * day, day, end},
+	} {
+		s := &Server{certificate: func(*tls.ClientHelloInfo) (*tls.Certificate, error) {
+			return &tls.Certificate{Leaf: &x509.Certificate{NotBefore: end.Add(-c.lifetime), NotAfter: end}}, nil
+		}}
+		if got, err := s.Overdue(t.Context(), end.Add(-c.left)); !got.Equal(c.want) || err != nil {
+			t.Errorf("with %v of %v left: got %v, %v", c.left, c.lifetime, got, err)
+		}
+	}
+}
+
+func TestRateLimitIsReportedAtOnce(t *testing.T) {
+	authority := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Retry-After", "3600")
+		http.Error(w, `{"detail": "too many failed authorizations"}`, http.StatusTooManyRequests)
+	}))
+	defer authority.Close()
+	s := &Server{settings: Settings{Name: "coop.test", ACME: authority.URL}}
+	s.certificate, _ = newCertificateSource(t.TempDir(), s.settings)
+	_, err := s.Overdue(t.Context(), time.Now())
+	wantCode(t, err, "host/rate-limited")
+}
+
 func TestChangedAppIsDetected(t *testing.T) {
 	dir := t.TempDir()
 	site := httptest.NewTLSServer(http.FileServer(http.Dir(dir)))
@@ -184,6 +225,9 @@ func TestChangedAppIsDetected(t *testing.T) {
 	wantCode(t, compare(), "")
 	write(t, filepath.Join(dir, "shell.js"), "changed")
 	wantCode(t, compare(), AppDiffers)
+	empty := httptest.NewTLSServer(http.NotFoundHandler())
+	defer empty.Close()
+	wantCode(t, CompareApp(t.Context(), empty.Client(), empty.URL+"/", dir), "host/no-app")
 	_, err := Probe(t.Context(), site.Client(), site.Listener.Addr().String())
 	wantCode(t, err, "host/not-coop")
 }

@@ -1,6 +1,7 @@
 package remind
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -16,6 +17,9 @@ const (
 	maxAlerts      = 12
 	deadlineAlerts = 4
 
+	// maxLifetime is how long a push service keeps a message for a phone that is off.
+	maxLifetime = 3 * 24 * time.Hour
+
 	// maxEventsKept is how many events are remembered as told. A member's list is far shorter, but an old event can
 	// return to it.
 	maxEventsKept = 300
@@ -26,6 +30,8 @@ type pace struct {
 	Tried  time.Time `json:"tried,omitzero"`   // when the last attempt was made
 	Failed bool      `json:"failed,omitempty"` // whether it failed
 	Sent   int       `json:"sent,omitempty"`   // the number of messages on the day of Tried
+
+	FailingSince time.Time `json:"failing_since,omitzero"` // the first of the failures since the last success
 }
 
 func (p pace) sentToday(now time.Time) int {
@@ -44,8 +50,10 @@ func (p pace) allows(now time.Time, perDay int) bool {
 }
 
 func (p *pace) count(now time.Time, sent bool) {
-	if *p = (pace{now, !sent, p.sentToday(now)}); sent {
-		p.Sent++
+	if sent {
+		*p = pace{Tried: now, Sent: p.sentToday(now) + 1}
+	} else {
+		*p = pace{now, true, p.sentToday(now), cmp.Or(p.FailingSince, now)}
 	}
 }
 
@@ -105,8 +113,24 @@ func (c channel) mayAlert(now time.Time, choices reminder.Choices) bool {
 // alert passes what is new in a list to send, if the time and the limits allow.
 func (c *channel) alert(now time.Time, list List, choices reminder.Choices, send func(alert) bool) {
 	fresh := c.untold(list.Items, choices)
-	urgent := slices.ContainsFunc(fresh, func(item reminder.Item) bool { return item.Kind == reminder.Deadline })
-	if fresh != nil && c.mayAlert(now, choices) && (urgent || c.sentToday(now) < maxAlerts-deadlineAlerts) {
-		c.attempted(now, fresh, send(writerFor(choices.Language).alert(list.Coop, fresh)))
+	if fresh == nil || !c.mayAlert(now, choices) {
+		return
 	}
+	a := writerFor(choices.Language).alert(list.Coop, fresh)
+	a.Quiet, a.lifetime = choices.Quiet, lifetimeOf(fresh, now)
+	a.urgent = slices.ContainsFunc(fresh, func(item reminder.Item) bool { return item.Kind == reminder.Deadline })
+	if a.urgent || c.sentToday(now) < maxAlerts-deadlineAlerts {
+		c.attempted(now, fresh, send(a))
+	}
+}
+
+// lifetimeOf returns for how long a message about items is worth delivering.
+func lifetimeOf(items []reminder.Item, now time.Time) (longest time.Duration) {
+	for _, item := range items {
+		if !item.Until.After(now) {
+			return maxLifetime
+		}
+		longest = max(longest, item.Until.Sub(now))
+	}
+	return min(longest, maxLifetime)
 }

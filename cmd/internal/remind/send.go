@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/mail"
 	"coop/node/push"
@@ -18,8 +17,10 @@ const (
 	// checkInterval is the time between two looks at a member's reminders, each of which reads many records.
 	checkInterval = 5 * time.Minute
 
-	// pushLifetime is how long a push service keeps a message for a phone that is off.
-	pushLifetime = 12 * time.Hour
+	// maxDigests is the limit of emails a day. All but the first need a deadline that ends within deadlineNotice, and
+	// so could pass before the next day's email is read.
+	maxDigests     = 3
+	deadlineNotice = 36 * time.Hour
 )
 
 // Run sends reminders until ctx ends. Call it only once.
@@ -52,6 +53,7 @@ func (s *Service) sendDue(ctx context.Context) {
 	if err != nil && due != nil {
 		s.cfg.Log.Warn("no email is sent", "error", err)
 	}
+	s.checkLogin(ctx, account)
 	for _, id := range due {
 		if err := s.serve(ctx, id, account); err != nil {
 			s.cfg.Log.Debug("no reminders", "member", id, "error", err)
@@ -84,7 +86,7 @@ func (s *Service) serve(ctx context.Context, id record.ID, account mail.Account)
 		return err
 	}
 	if pushes {
-		m.Pushes.alert(now, list, m.Choices, func(a alert) bool { return s.push(ctx, m, a, now) })
+		m.Pushes.alert(now, list, m.Choices, func(a alert) bool { return s.push(ctx, m, a) })
 		s.note(id, func(current *subscriber) { current.Pushes = m.Pushes })
 	}
 	if asks {
@@ -99,17 +101,20 @@ func (s *Service) serve(ctx context.Context, id record.ID, account mail.Account)
 func (m *subscriber) writer() writer { return writerFor(m.Choices.Language) }
 
 func (m *subscriber) mayDigest(now time.Time) bool {
-	return !m.Choices.Quiet.Contains(now) && m.Digests.allows(now, 1)
+	return !m.Choices.Quiet.Contains(now) && m.Digests.allows(now, maxDigests)
 }
 
 // push sends an alert to each of a member's phones, and reports whether any service took it.
-func (s *Service) push(ctx context.Context, m subscriber, a alert, now time.Time) (sent bool) {
-	lifetime := min(pushLifetime, m.Choices.Quiet.NextStart(now))
+func (s *Service) push(ctx context.Context, m subscriber, a alert) (sent bool) {
+	send := s.cfg.Pusher.Send
+	if a.urgent {
+		send = s.cfg.Pusher.SendUrgent
+	}
 	for _, d := range m.Devices {
 		if !d.takesPushes() {
 			continue
 		}
-		switch err := s.cfg.Pusher.Send(ctx, push.Subscription(d.Push), encode(a), lifetime); {
+		switch err := send(ctx, push.Subscription(d.Push), encode(a), a.lifetime); {
 		case err == nil:
 			d.State, sent = reminder.On, true
 		case errors.Is(err, push.ErrGone):
@@ -138,7 +143,11 @@ func (s *Service) askToConfirm(ctx context.Context, account mail.Account, m subs
 }
 
 func (s *Service) sendDigest(ctx context.Context, account mail.Account, m subscriber, list List, now time.Time) {
-	if fresh := m.Digests.untold(list.Items, m.Choices); fresh != nil && m.mayDigest(now) {
+	fresh := m.Digests.untold(list.Items, m.Choices)
+	pressing := slices.ContainsFunc(fresh, func(item reminder.Item) bool {
+		return item.Until.After(now) && item.Until.Sub(now) < deadlineNotice
+	})
+	if fresh != nil && m.mayDigest(now) && (m.Digests.sentToday(now) == 0 || pressing && m.Digests.rested(now)) {
 		waiting := slices.DeleteFunc(slices.Clone(list.Items), func(item reminder.Item) bool {
 			return item.Kind == reminder.Event || !m.Digests.told(item) || !m.Choices.Wants(item.Topic)
 		})
@@ -148,25 +157,15 @@ func (s *Service) sendDigest(ctx context.Context, account mail.Account, m subscr
 	s.note(m.ID, func(current *subscriber) { current.Digests = m.Digests })
 }
 
-// A mailOutage is a failure that would repeat for every member. Trying each of them would hold up the pushes, and could
-// make the provider lock the account.
-type mailOutage struct {
-	account mail.Account
-	pace
-}
-
 // mail sends a message to a member, and reports whether the server took it.
 func (s *Service) mail(ctx context.Context, a mail.Account, m subscriber, message mail.Message, now time.Time) bool {
-	if s.outage.account == a && !s.outage.rested(now) {
+	if s.login.account == a && s.login.Failed && !s.login.rested(now) {
 		return false
 	}
 	message.To, message.Date = m.Email.Address, now
 	err := a.Send(ctx, message)
-	if err == nil {
+	if s.noteLogin(a, err); err == nil {
 		return true
-	}
-	if reason.Is(err, mail.Unreachable) || reason.Is(err, mail.LoginRefused) {
-		s.outage = mailOutage{a, pace{Tried: now}}
 	}
 	private := strings.NewReplacer(m.Email.Address, "ADDRESS", m.Email.Token, "TOKEN") // servers quote what they refuse
 	s.cfg.Log.Warn("an email was not sent", "member", m.ID, "error", private.Replace(err.Error()))

@@ -29,6 +29,7 @@ import (
 type List struct {
 	Coop, Member string          // their names
 	Items        []reminder.Item // deadlines, then tasks, then events
+	App          string          // the address of the phone app, or ""
 }
 
 // A Source reads the co-op for a [Service]. Its methods fail while this node is not the co-op's always-on node.
@@ -43,6 +44,7 @@ type Source interface {
 type Pusher interface {
 	PublicKey() string
 	Send(ctx context.Context, to push.Subscription, payload []byte, lifetime time.Duration) error
+	SendUrgent(ctx context.Context, to push.Subscription, payload []byte, lifetime time.Duration) error
 }
 
 // Config holds the arguments of [Open]. All are required.
@@ -65,15 +67,17 @@ var errTooManyRequests = errors.New("too many requests about reminders")
 
 // A Service keeps the members' choices and sends their reminders. It is safe for concurrent use.
 type Service struct {
-	cfg     Config
-	wake    chan struct{}
-	outage  mailOutage   // belongs to [Service.Run]
-	account mail.Account // the one that [Service.Run] last read
+	cfg  Config
+	wake chan struct{}
 
 	mu       sync.Mutex // guards the fields below and the members' files; never held while sending
 	members  map[record.ID]subscriber
 	checked  map[record.ID]time.Time // when each member's reminders were last looked at
 	requests map[record.ID]*rate.Limiter
+
+	// Only [Service.Run] writes these, so it reads them without the lock.
+	account mail.Account // the one that was last read
+	login   mailStatus
 }
 
 // Open reads the stored choices. It skips a damaged file, since the member's devices hand theirs over again.

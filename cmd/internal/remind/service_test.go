@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"coop/crdt/record"
+	"coop/internal/health"
 	"coop/node/push"
 	"coop/node/reminder"
 	"coop/ui/words"
@@ -53,6 +54,52 @@ func TestDigestIsMailedDailyIfThereIsNews(t *testing.T) {
 	w.add(reminder.Task, reminder.Orders, "another basket")
 	w.wait(day)
 	w.noMail("after unsubscribing")
+}
+
+func TestDeadlinesArriveWhileTheyMatter(t *testing.T) {
+	w := newWorld(t)
+	w.subscribeByEmail()
+	w.subscribeByPush()
+	w.add(reminder.Task, reminder.Orders, "basket")
+	w.wait(time.Hour)
+	w.oneMail("Basket")
+	w.pushes("Basket")
+
+	w.now = w.now.Add(7*time.Hour + 33*time.Minute) // 20:33, shortly before the quiet hours
+	w.items = append(w.items, reminder.Item{Key: "due", Kind: reminder.Deadline, Topic: reminder.Orders, About: bo,
+		Text: "the order closes", Until: w.now.Add(14 * time.Hour)})
+	w.wait(0)
+	w.oneMail("https://app.example.org/news?about=" + bo.String())
+	w.equal("the quiet hours in the push", w.pushed[0].Quiet.String(), "21:00-08:00")
+	w.equal("lifetime and urgency", []any{w.lifetime, w.urgent}, []any{14 * time.Hour, 1})
+}
+
+func TestLastingFailuresAreReportedUntilTheyEnd(t *testing.T) {
+	w := newWorld(t)
+	w.subscribeByEmail()
+	w.subscribeByPush()
+	pass := func(d time.Duration) health.Report {
+		for range d / time.Hour {
+			w.wait(time.Hour)
+		}
+		return w.service.Health()
+	}
+	w.smtp.RefuseLogin.Store(true) // nothing is due, so only the daily login can notice
+	w.equal("after a day", pass(25*time.Hour).LoginRefused, true)
+	since := w.service.Health().MailFails
+	w.equal("after a month", pass(30*day), health.Report{MailFails: since, LoginRefused: true})
+	w.smtp.RefuseLogin.Store(false)
+	w.equal("once the login works", pass(time.Hour), health.Report{})
+
+	w.smtp.Refuse.Store(true)
+	w.pushErr = errors.New("refused")
+	w.add(reminder.Task, reminder.Orders, "basket")
+	w.equal("after the first failure", pass(time.Hour), health.Report{})
+	w.equal("after two days", pass(2*day), health.Report{MailRefused: 1, PushRefused: 1})
+	w.smtp.Refuse.Store(false)
+	w.pushErr = nil
+	w.equal("once they work", pass(time.Hour), health.Report{})
+	w.oneMail("Basket")
 }
 
 func TestMistypedAddressesGetLimitedMail(t *testing.T) {
@@ -99,7 +146,7 @@ func TestPushesGoOutUntilSubscriptionEnds(t *testing.T) {
 	w.add(reminder.Task, reminder.Decisions, "vote")
 	w.subscribeByPush()
 	w.pushes("Vote")
-	w.equal("lifetime until the quiet hours", w.lifetime, 9*time.Hour)
+	w.equal("lifetime and urgency", []any{w.lifetime, w.urgent}, []any{maxLifetime, 0})
 	w.add(reminder.Task, reminder.Orders, "basket")
 	w.add(reminder.Event, reminder.Money, "paid")
 	w.wait(checkInterval)
@@ -199,8 +246,9 @@ func TestAlertTextFitsPayload(t *testing.T) {
 		{Kind: reminder.Event, About: bo, General: true, Text: "Ana proposed it"},
 		{Kind: reminder.Event, About: bo, Text: "Chi commented"},
 	}
-	if got := writerFor("").alert("Willow", items); got != (alert{"Willow", "Vote on it\nChi commented", "en"}) {
-		t.Errorf("got %q", got)
+	if got := writerFor("").alert("Willow", items); got != (alert{Title: "Willow", Body: "Vote on it\nChi commented",
+		Language: "en", Path: "/news?about=" + bo.String()}) {
+		t.Errorf("got %+v", got)
 	}
 	long := strings.Repeat("<", 5000)
 	items = nil
@@ -208,7 +256,7 @@ func TestAlertTextFitsPayload(t *testing.T) {
 		items = append(items, reminder.Item{Text: fmt.Sprint(long, i)})
 	}
 	if a := writerFor("es").alert(long, items); len(encode(a)) > push.MaxPayloadLen || !strings.Contains(a.Body, "2\nY 7 más") {
-		t.Errorf("%d bytes: %q", len(encode(a)), a)
+		t.Errorf("%d bytes: %+v", len(encode(a)), a)
 	}
 }
 

@@ -3,6 +3,7 @@ package remind
 import (
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 
 	"coop/crdt/reason"
@@ -26,6 +27,12 @@ type alert struct {
 	Title    string `json:"title"`
 	Body     string `json:"body"`
 	Language string `json:"lang"`
+
+	Path  string         `json:"path"`           // the page of the app that it opens
+	Quiet reminder.Hours `json:"quiet,omitzero"` // when a phone shows it without a sound
+
+	lifetime time.Duration
+	urgent   bool
 }
 
 // A writer words messages in one language.
@@ -73,7 +80,16 @@ func (w writer) lines(items []reminder.Item, maxLines, maxRunes int) (lines []st
 
 func (w writer) alert(coop string, items []reminder.Item) alert {
 	body := strings.Join(w.lines(items, maxAlertLines, maxAlertRunes), "\n")
-	return alert{oneLine(coop, maxTitleRunes), body, w.language.Tag}
+	return alert{Title: oneLine(coop, maxTitleRunes), Body: body, Language: w.language.Tag, Path: pathOf(items)}
+}
+
+// pathOf returns the page of the app for items: that of their subject if they have only one, and otherwise Home.
+func pathOf(items []reminder.Item) string {
+	about := items[0].About
+	if about == (record.ID{}) || slices.ContainsFunc(items, func(i reminder.Item) bool { return i.About != about }) {
+		return "/"
+	}
+	return "/news?about=" + about.String()
 }
 
 // digest returns the email with what is new, and with the tasks that an earlier one has already named.
@@ -85,8 +101,11 @@ func (w writer) digest(list List, fresh, waiting []reminder.Item, unsubscribe st
 	if len(waiting) > 0 {
 		parts = append(parts, w.say(reason.New("reminder/digest-waiting")), bullets(waiting))
 	}
-	parts = append(parts, w.say(reason.New("reminder/digest-open"))+".",
-		"-- \n"+w.say(reason.New("reminder/digest-stop"))+"\n"+unsubscribe+"\n")
+	open := w.say(reason.New("reminder/digest-open")) + "."
+	if list.App != "" {
+		open += "\n" + strings.TrimSuffix(list.App, "/") + pathOf(fresh)
+	}
+	parts = append(parts, open, "-- \n"+w.say(reason.New("reminder/digest-stop"))+"\n"+unsubscribe+"\n")
 	return mail.Message{FromName: list.Coop, Subject: w.lines(fresh, 1, maxAlertRunes)[0],
 		Body: strings.Join(parts, "\n\n"), Unsubscribe: unsubscribe}
 }

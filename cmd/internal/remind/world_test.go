@@ -41,6 +41,7 @@ type world struct {
 
 	pushed   []alert
 	lifetime time.Duration // of the last push
+	urgent   int           // the number of urgent pushes
 	pushErr  error
 }
 
@@ -75,7 +76,7 @@ func (w *world) Devices(context.Context, record.ID) ([]record.Key, error) {
 }
 
 func (w *world) List(context.Context, record.Key, []record.ID, *words.Language) (List, error) {
-	return List{"Willow", "Bo", w.items}, w.sourceErr
+	return List{"Willow", "Bo", w.items, "https://app.example.org/"}, w.sourceErr
 }
 
 func (*world) PublicKey() string { return "key" }
@@ -85,6 +86,11 @@ func (w *world) Send(_ context.Context, _ push.Subscription, payload []byte, lif
 	w.equal("the payload", json.Unmarshal(payload, &a), nil)
 	w.pushed, w.lifetime = append(w.pushed, a), lifetime
 	return w.pushErr
+}
+
+func (w *world) SendUrgent(ctx context.Context, to push.Subscription, payload []byte, lifetime time.Duration) error {
+	w.urgent++
+	return w.Send(ctx, to, payload, lifetime)
 }
 
 func (w *world) equal(what string, got, want any) {

@@ -73,6 +73,7 @@ var doctorWords = cli.WordTable{
 	"network":   cli.Msg("network"),
 	"store":     cli.Msg("database"),
 	"host":      cli.Msg("always-on node"),
+	"upkeep":    cli.Msg("server upkeep"),
 	"app":       cli.Msg("phone app"),
 	"link":      cli.Msg("connection"),
 	"backlog":   cli.Msg("sync progress"),

@@ -93,6 +93,9 @@ func printHost(t *cli.Terminal, h api.HostA) {
 		t.PrintFields("warning", cli.Line(power.Text))
 	}
 	t.Warn(h.AppDiffers)
+	for _, fault := range h.Faults {
+		t.Warn(fault)
+	}
 	if h.Proposal != nil {
 		t.Note("  next: %s", "coop proposal show "+h.Proposal.Short())
 	}

@@ -8,16 +8,17 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/cmd/internal/apphost"
 	"coop/cmd/internal/host"
 	"coop/cmd/internal/hosting"
 	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/internal/health"
 	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/start"
@@ -32,16 +33,8 @@ node in Settings, and the members vote on it. It stores and relays the co-op's r
 cannot vote or pay.
 
 The certificate comes from Let's Encrypt, whose subscriber agreement you accept by running
-this command. To change a setting, run it again with all the flags that you want.`
-
-// hostFlags holds the flags of "coop host".
-type hostFlags struct {
-	hosting.Settings
-	port                             uint16
-	user                             string
-	app, noService, setUpOnly, again bool
-	storefront                       bool
-}
+this command. To change a setting, run it again with that flag. The others keep their values.
+Turn one off with a value such as --app=false.`
 
 func hostCmd(t *cli.Terminal) *cobra.Command {
 	var f hostFlags
@@ -49,69 +42,32 @@ func hostCmd(t *cli.Terminal) *cobra.Command {
 		Use: "host NAME", Short: "Make this computer your co-op's always-on node", Long: hostHelp,
 		Example: "coop host coop.example.org", Args: cli.Args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
+			dir := cmp.Or(t.Home, t.Getenv("COOP_HOME"), hosting.ServiceDir)
+			if f.noService || f.setUpOnly {
+				dir, _ = t.HomeDir() // runHost reports an error
+			}
+			if saved, err := hosting.Load(dir); err == nil && dir != "" { // damaged settings are replaced
+				f.keep(saved, c.Flags())
+			}
 			if err := f.resolve(a[0]); err != nil {
 				return err
 			}
 			if f.noService || f.setUpOnly {
 				return runHost(t, c.Context(), f)
 			}
-			return installHost(t, c.Context(), f, c.Flags())
+			return installHost(t, c.Context(), dir, f, c.Flags())
 		},
 	}
-	fs := c.Flags()
-	fs.BoolVar(&f.app, "app", false, "also serve the phone app (this computer could then take phones' keys)")
-	fs.StringVar(&f.App, "files", "", "the folder with the app (default: the one installed with this program)")
-	fs.BoolVar(&f.storefront, "storefront", false, "also serve the public storefront")
-	fs.StringVar(&f.Storefront, "storefront-name", "", "the storefront's domain name (default: shop.NAME)")
-	fs.BoolVar(&f.Router, "router", false, "ask your router to forward the ports, by UPnP or NAT-PMP")
-	fs.Uint16Var(&f.port, "port", hosting.DefaultPort, "the TCP and UDP port for members' devices, besides 443")
-	fs.StringVar(&f.Email, "email", "", "a contact address for the certificate authority")
-	fs.StringVar(&f.ACME, "acme", "", "the ACME directory URL of another certificate authority")
-	fs.StringVar(&f.Certificate, "certificate", "", "a PEM file with your own certificate and its key")
-	fs.StringVar(&f.user, "user", hosting.ServiceUser, "the system user of the service; created if missing")
-	fs.BoolVar(&f.again, "new-invitation", false, "ask for an invitation again, because the first no longer works")
-	fs.BoolVar(&f.noService, "no-service", false, "run in the foreground instead of installing a service")
-	fs.BoolVar(&f.setUpOnly, "no-start", false, "only set up the data folder, which \"coop up --archive\" then runs")
+	f.add(c.Flags())
 	cli.AtMostOne(c, "acme", "certificate")
 	cli.AtMostOne(c, "no-service", "no-start", "user")
 	return c
 }
 
-// resolve checks the flags, and completes the settings.
-func (f *hostFlags) resolve(name string) (err error) {
-	if f.Name, err = member.TidyHostName(name); err != nil {
-		return err
-	}
-	if f.Port = int(f.port); f.Port == 0 {
-		return cli.UsageError("--port must be between 1 and 65535")
-	}
-	if f.App != "" && !f.app {
-		return cli.UsageError("--files needs --app")
-	}
-	if f.storefront || f.Storefront != "" {
-		if f.Storefront, err = member.TidyHostName(cmp.Or(f.Storefront, "shop."+f.Domain())); err != nil {
-			return err
-		}
-	}
-	if f.app {
-		program, err := os.Executable()
-		f.App = cmp.Or(f.App, apphost.FindFiles(program))
-		if err := cmp.Or(err, apphost.CheckFiles(f.App)); err != nil {
-			return err
-		}
-	}
-	for _, path := range []*string{&f.App, &f.Certificate} {
-		if *path != "" && err == nil {
-			*path, err = filepath.Abs(*path)
-		}
-	}
-	return cmp.Or(err, f.Check())
-}
-
 // installHost repeats the command with --no-start as the service's user, and then installs the service.
-func installHost(t *cli.Terminal, ctx context.Context, f hostFlags, flags *pflag.FlagSet) error {
+func installHost(t *cli.Terminal, ctx context.Context, dir string, f hostFlags, flags *pflag.FlagSet) error {
 	program, errProgram := os.Executable()
-	dir, errDir := filepath.Abs(cmp.Or(t.Home, t.Getenv("COOP_HOME"), hosting.ServiceDir))
+	dir, errDir := filepath.Abs(dir)
 	service := hosting.Service{User: f.user, Program: program, Dir: dir}
 	if err := cmp.Or(errProgram, errDir, service.Check()); err != nil {
 		return err
@@ -172,6 +128,9 @@ func runHost(t *cli.Terminal, ctx context.Context, f hostFlags) error {
 			return err
 		}
 	}
+	if f.kept != nil {
+		t.Note("  kept from the earlier set-up: %s", strings.Join(f.kept, " "))
+	}
 	t.Note("  verification code: %s", code)
 	if status.Standing != member.StatusArchive.String() {
 		t.Note("  On your computer, open Settings, choose Always-on node, and enter %s", f.Name)
@@ -192,15 +151,30 @@ func joinAsHost(t *cli.Terminal, ctx context.Context, dir string, f hostFlags) (
 	defer home.Close()
 	if home.Empty() || f.again {
 		err = readHostInvitation(t, home, f)
+	} else {
+		renameHost(t, home, f.Domain())
 	}
 	return desk.WordsOf(home.Secrets().Card), err
+}
+
+// renameHost corrects the name in a join request that has not been approved yet. If the invitation has expired, the
+// request stays as it is, and a new invitation replaces it.
+func renameHost(t *cli.Terminal, home *keys.Home, name string) {
+	secrets := home.Secrets()
+	card, err := member.ParseCard(secrets.Card)
+	if err != nil || secrets.Kept.Joined || card.DeviceName != desk.HostDeviceName || card.Name == name {
+		return
+	}
+	_, _ = host.Fill(home, func(home *keys.Home, s *store.Store) (string, error) {
+		return "", start.JoinAgain(home, s, start.JoinAs{Code: secrets.Invite, As: name}, t.Now())
+	})
 }
 
 // readHostInvitation reads an invitation and prepares the join request. It does not show the recovery phrase, because
 // the node has nothing to recover.
 func readHostInvitation(t *cli.Terminal, home *keys.Home, f hostFlags) (err error) {
 	t.Note("  this computer needs an invitation from your co-op")
-	in := start.JoinAs{As: f.Domain()}
+	in := start.JoinAs{As: f.Domain(), Device: desk.HostDeviceName}
 	if in.Code, err = readInviteCode(t, "-"); err != nil {
 		return err
 	}
@@ -233,9 +207,13 @@ func trySettings(t *cli.Terminal, ctx context.Context, dir string, s hosting.Set
 	if err := server.CheckName(ctx); err != nil {
 		return err
 	}
-	if err := server.Certify(ctx); err != nil {
+	expires, err := server.Overdue(ctx, t.Now())
+	if err != nil {
 		return err
 	}
 	t.Note("✓ %s has a certificate", s.Domain())
+	for _, fault := range (health.Report{Expires: expires}).Faults(s.Domain(), t.Now()) {
+		t.Warn(&t.Localize(fault).Said)
+	}
 	return s.Save(dir)
 }

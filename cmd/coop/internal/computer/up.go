@@ -189,6 +189,9 @@ func printReady(t *cli.Terminal, s *runningNode, dir string, archive bool) error
 			t.Note("  listening on %s", a)
 		}
 		t.Warn(out.Unreachable)
+		if why := s.Net.ListenFault(); why != nil {
+			t.Warn(&t.Localize(why).Said)
+		}
 		if status, err := s.status(); err == nil {
 			t.Warn(status.Clock)
 			if archive && s.Public == nil && status.Joined && status.Standing != member.StatusArchive.String() {

@@ -25,6 +25,8 @@ var hostingSubject = kit.Subject{
 		return map[desk.TaskKind]kit.TaskStyle{desk.TaskCheckApp: {
 			Heading: f.Say("Check the phone app"), Action: f.Say("See what to do"),
 			Path: kit.FixedPath(hostPath),
+		}, desk.TaskFixHost: {
+			Heading: f.Say("Always-on node"), Action: f.Say("See what to do"), Path: kit.FixedPath(hostPath),
 		}, desk.TaskExpelHost: {
 			Heading: f.Say("Always-on node"), Action: f.Say("Propose ending its access"),
 			Path: func(t api.Task) string { return "/decisions/new?what=expel&who=" + t.People[0].ID.String() },

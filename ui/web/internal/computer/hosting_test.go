@@ -2,12 +2,14 @@ package computer_test
 
 import (
 	"context"
+	"errors"
 	"strings"
 	"testing"
 	"time"
 
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/internal/health"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -144,4 +146,26 @@ func TestDifferingHostedAppIsReported(t *testing.T) {
 	user := webtest.OpenAsMember(t, ana)
 	webtest.WantText(t, user.Get("/"), "does not match your release")
 	webtest.WantText(t, user.Get(hostPage), "which release they installed")
+}
+
+func TestAdminsAreToldWhatFailsOnTheHost(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, false, "Bo")
+	nodetest.Decide([]string{"bylaw:host-name=coop.test"}, ana)
+	nodetest.AwaitSame(ana, others[0])
+	report := health.Report{Expires: ana.See().Now.AddDate(0, 0, 20), DiskLow: true}
+	if err := errors.Join(ana.Node.SetHostHealth(t.Context(), report), others[0].Node.SetHostHealth(t.Context(), report)); err != nil {
+		t.Fatal(err)
+	}
+	user := webtest.OpenAsMember(t, ana)
+	webtest.WantText(t, user.Get("/"), "has not been renewed", "free disk space")
+	webtest.WantText(t, user.Get(hostPage), "port 443 is open", "Free some space")
+	if faults := others[0].See().HostFaults(); faults != nil {
+		t.Errorf("a guest is told %v", faults)
+	}
+}
+
+func TestReminderLinksLeadToTheirSubject(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, false)
+	user, id := webtest.OpenAsMember(t, ana), ana.Does(wish.OpenProposal{Title: "A bell"})
+	webtest.WantText(t, user.Get("/news?about="+id.String()), "A bell", "Withdraw")
 }

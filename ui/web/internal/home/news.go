@@ -29,8 +29,17 @@ type newsGroup struct {
 	News    []api.News
 }
 
-// showNews shows reminders and unread notifications by their cause, followed by those that were read.
+// showNews shows reminders and unread notifications by their cause, followed by those that were read. The
+// link in a reminder names a subject, and leads on to its page.
 func showNews(v *api.View, r *kit.Visit) (kit.Page, error) {
+	if id, err := record.ParseID(r.URL.Query().Get("about")); err == nil {
+		kind := desk.AboutWhat(v.State, id)
+		pages := kit.Frame{Site: r.Server.Site}.PageOf(kind)
+		if pages.Path == "" || kind == "member" && !v.State.People.Members.Has(id) { // it may not have synced yet
+			return kit.Page{Redirect: "/"}, nil
+		}
+		return kit.Page{Redirect: pages.Path + id.String()}, nil
+	}
 	all, err := api.NewsR.Answer(v, api.Nothing{})
 	d := newsPage{NewsA: all}
 	const read desk.Why = ""

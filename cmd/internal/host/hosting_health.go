@@ -1,0 +1,58 @@
+package host
+
+import (
+	"context"
+	"encoding/json"
+	"sync/atomic"
+	"time"
+
+	"coop/cmd/internal/remind"
+	"coop/crdt/member"
+	"coop/internal/health"
+	"coop/node/desk"
+	"coop/node/files"
+	"coop/sync/replica"
+)
+
+const (
+	healthInterval = time.Minute
+
+	// certificateInterval is the time between two attempts to get a missing certificate. Let's Encrypt allows five
+	// failures an hour.
+	certificateInterval = 30 * time.Minute
+
+	// lowDiskBytes is ten times what the store needs in order to write.
+	lowDiskBytes = 1 << 30
+)
+
+// watchHealth checks an always-on node's certificates, disk and reminders until ctx ends. It tells its own
+// node the result, and the members' devices that ask.
+func (i *Instance) watchHealth(ctx context.Context, reminders *remind.Service) {
+	var latest atomic.Pointer[health.Report]
+	latest.Store(new(health.Report))
+	i.Net.ServeHealth(func(from replica.SessionID, _ []byte) ([]byte, error) {
+		asker := func(d *desk.Desk) (member.Device, error) { return authorizedPeer(d, from) }
+		if _, err := readJoined(ctx, i.Node, asker); err != nil {
+			return nil, err
+		}
+		return json.Marshal(latest.Load())
+	})
+	var missing time.Time // when a certificate last could not be had
+	for {
+		r := reminders.Health()
+		free, err := files.Free(i.home.Dir())
+		r.DiskLow = err == nil && free < lowDiskBytes
+		if r.NoCertificate = time.Since(missing) < certificateInterval; !r.NoCertificate {
+			if r.Expires, err = i.Public.Overdue(ctx, i.host.Now()); err != nil {
+				r.NoCertificate, missing = true, time.Now()
+			}
+		}
+		latest.Store(&r)
+		_ = i.Node.SetHostHealth(ctx, r) // fails only if the node is stopping
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(healthInterval):
+		}
+	}
+}
