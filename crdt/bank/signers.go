@@ -32,7 +32,7 @@ func (s Signers) For(payees ...record.ID) Signers {
 		return s
 	}
 	for id, m := range s.people.Members.All() {
-		if s.people.TwoSigners(s.treasurers[0], id, payees...) && (s.IsTreasurer(id) || s.maySecond(m)) {
+		if (s.IsTreasurer(id) || s.maySecond(m)) && s.people.TwoSigners(s.treasurers[0], id, payees...) {
 			s.payees = payees
 			break
 		}

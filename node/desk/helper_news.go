@@ -28,11 +28,13 @@ func (helperSubject) readNews(r *newsReader, n News, kind string, ref history.Re
 // readOnBehalf tells the owner what a helper did, and the helper if it failed. Everyone else is notified as if the
 // owner had acted, with the helper's name added.
 func (r *newsReader) readOnBehalf(n News, ref history.Ref) {
-	act, owner := coop.Unwrap(r.Desk.Load(ref))
-	switch problem, rejected := r.State.Problem(n.ID); {
-	case rejected && n.by == r.Me.ID:
+	problem, rejected := r.State.Problem(n.ID)
+	if rejected != (n.by == r.Me.ID) || !rejected && !r.State.People.Acted.Has(n.ID) {
+		return
+	}
+	switch act, owner := coop.Unwrap(r.Desk.Load(ref)); {
+	case rejected:
 		r.notify(n, WhyAccount, owner, reason.New("helper/news-rejected", owner, problem.Reason))
-	case rejected || n.by == r.Me.ID || !r.State.People.Acted.Has(n.ID):
 	case owner == r.Me.ID:
 		about := owner
 		if AboutWhat(r.State, n.ID) != "member" {

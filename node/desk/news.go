@@ -42,6 +42,9 @@ const (
 	maxBulkRecords        = 1800
 	maxScannedRecords     = 50_000
 
+	// maxKeptActBytes bounds the memory of [Desk.keepingActs] to a few megabytes.
+	maxKeptActBytes = 2 << 10
+
 	// maxNews bounds the result of [Desk.News].
 	maxNews = 100
 
@@ -106,6 +109,7 @@ type Lately struct {
 	news      []News
 	ending    []listing.Listing // the user's open listings that have an expiry date
 	unsettled []Unsettled
+	acts      map[record.ID]*record.Record // see [Desk.keepingActs]
 }
 
 // News returns the user's notifications and how many of them are new. Reminders come first, then events from the
@@ -192,6 +196,7 @@ func (d *Desk) scanNews() Lately {
 	if !in {
 		return out
 	}
+	d = d.keepingActs(&out)
 	r := &newsReader{Desk: d, ended: map[record.ID]bool{}, decided: map[record.ID][]record.ID{}}
 	for _, p := range d.State.Proposals.Proposals.All() {
 		if p.Status != proposal.StatusOpen {
@@ -228,6 +233,24 @@ func (d *Desk) scanNews() Lately {
 	}
 	out.news = r.news
 	return out
+}
+
+// keepingActs returns a view that loads acts from the previous scan if it can, and keeps them in next. Each scan reads
+// nearly the same records, and the store is the slowest part of that. Documents can be erased, so they are not kept.
+func (d *Desk) keepingActs(next *Lately) *Desk {
+	view, previous := *d, d.Lately.acts
+	next.acts = make(map[record.ID]*record.Record, len(previous))
+	view.Load = func(ref history.Ref) *record.Record {
+		r := previous[d.Coop.History().At(ref).ID]
+		if r == nil {
+			r = d.Load(ref)
+		}
+		if len(r.Body) > 0 && len(r.Body) <= maxKeptActBytes && !document.Creates(r.Kind) && !document.Edits(r.Kind) {
+			next.acts[r.ID] = r
+		}
+		return r
+	}
+	return &view
 }
 
 // isMe reports whether an owner ID from the history is the user's.
