@@ -126,7 +126,8 @@ func (h *House) JoinAgainAs(in start.JoinAs) error {
 }
 
 func house(t testing.TB, street *Street, who string) *House {
-	return &House{Name: who, Automerge: inProcess, t: t, dir: filepath.Join(t.TempDir(), who), street: street}
+	return &House{Name: who, Automerge: inProcess, t: t, dir: filepath.Join(t.TempDir(), who), street: street,
+		off: street.ClockOffset}
 }
 
 func (h *House) fill(fill func() (words string, err error)) {

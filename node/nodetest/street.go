@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -21,6 +22,8 @@ import (
 // A Street is a network without sockets. Nodes on it connect through
 // [Street.Meet] or by dialing.
 type Street struct {
+	ClockOffset time.Duration // of the houses that are made after it is set
+
 	last atomic.Uint64 // the last session ID
 	// guarded by mu; by address
 	mu    sync.Mutex

@@ -1,0 +1,107 @@
+package compat
+
+import (
+	"cmp"
+	"flag"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/cmd/internal/release"
+	"coop/crdt/member"
+)
+
+var historyDir = flag.String("history", "", "keep the data folders of BenchmarkTargetHistory here, and use them again")
+
+// BenchmarkTargetHistory measures what members feel in a co-op that is five years old. Release 0.4 and this program
+// get the same records under rules 3, and this program also those of the latest rules.
+func BenchmarkTargetHistory(b *testing.B) {
+	previous, err := release.Program("89b9a16")
+	check(b, err)
+	kept := cmp.Or(*historyDir, b.TempDir())
+	for _, c := range []struct {
+		name, program string
+		rules         int64
+	}{{"0.4", previous, 3}, {"rules-3", currentProgram(b), 3}, {"latest", currentProgram(b), member.Rules}} {
+		b.Run(c.name, func(b *testing.B) {
+			source := filepath.Join(kept, fmt.Sprint("rules-", c.rules))
+			if _, err := os.Stat(source); err != nil {
+				writeHistory(b, source, c.rules)
+			}
+			for b.Loop() {
+				l := newLab(b, only(c.program))
+				l.copyHistory(source, "ana")
+				b.ReportMetric(l.applyingTime("ana").Seconds(), "apply-s")
+				l.start("ana")
+				idle, afterPayment := l.homeTimes("ana")
+				b.ReportMetric(idle.Seconds()*1000, "home-ms")
+				b.ReportMetric(afterPayment.Seconds()*1000, "home-after-payment-ms")
+				b.ReportMetric(l.joiningMemory("ana")/1e6, "join-MB")
+				b.Log("records:", l.field("records", "ana", "status"))
+			}
+		})
+	}
+}
+
+// copyHistory copies a data folder, and allows the copy to sign.
+func (l *lab) copyHistory(source, home string) {
+	if out, err := exec.Command("cp", "-a", "--sparse=always", source, l.path(home)).CombinedOutput(); err != nil {
+		l.t.Fatalf("%v\n%s", err, out)
+	}
+	l.do(home, "device", "trust", "--yes")
+}
+
+// applyingTime returns the least processor time of three starts without a cache.
+func (l *lab) applyingTime(home string) time.Duration {
+	var times []time.Duration
+	for range 3 {
+		caches, _ := filepath.Glob(l.path(home + "/*/cache"))
+		if len(caches) != 1 {
+			l.t.Fatalf("want one folder of caches, got %q", caches)
+		}
+		check(l.t, os.RemoveAll(caches[0]))
+		c := l.command(l.t.Context(), home, "member", "show", "Bo")
+		check(l.t, c.Run())
+		times = append(times, c.ProcessState.UserTime()+c.ProcessState.SystemTime())
+	}
+	return slices.Min(times)
+}
+
+// homeTimes returns the median time for Home if nothing has changed, and after a payment.
+func (l *lab) homeTimes(home string) (idle, afterPayment time.Duration) {
+	const runs = 11
+	client, origin := l.browser(home)
+	var times [2][]time.Duration
+	for range runs {
+		l.do(home, "pay", "Bo", "0.01", "--unit", "euro")
+		for i := range times {
+			began := time.Now()
+			l.get(client, origin+"/")
+			times[i] = append(times[i], time.Since(began))
+		}
+	}
+	return slices.Sorted(slices.Values(times[1]))[runs/2], slices.Sorted(slices.Values(times[0]))[runs/2]
+}
+
+// joiningMemory returns the peak resident memory, in bytes, of a newcomer's join. The figure that the system reports at
+// the exit would include this process's memory.
+func (l *lab) joiningMemory(inviter string) float64 {
+	args := append([]string{"join", l.do(inviter, "invite", "--quiet"), "--as", "Cy", "--wait", "80s"}, loopback...)
+	c := l.command(l.t.Context(), "cy", args...)
+	check(l.t, c.Start())
+	var kB float64
+	for ; ; time.Sleep(5 * time.Millisecond) {
+		status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", c.Process.Pid))
+		_, peak, running := strings.Cut(string(status), "VmHWM:")
+		if _, err := fmt.Sscan(peak, &kB); !running || err != nil {
+			break
+		}
+	}
+	check(l.t, c.Wait())
+	return kB * 1024
+}
