@@ -87,6 +87,16 @@ func (s *State) moved(env Env, key Key, r repricing) int64 {
 	return r.Amount
 }
 
+// OwedFor returns the unpaid debts from later charges for an article on the receipt with the key.
+func (s *State) OwedFor(key Key, article uint32) (all []Debt) {
+	for _, r := range s.repricingsOf(key, article) {
+		if d, ok := s.Debts.Get(debtID(key.In, r.Party)); ok && d.Status.Unpaid() && r.Party != key.Of {
+			all = append(all, d)
+		}
+	}
+	return all
+}
+
 // mostRefunded returns the charge of an item with all later charges for it.
 func (s *State) mostRefunded(key Key, item Item) int64 {
 	for _, r := range s.repricingsOf(key, item.Article) {

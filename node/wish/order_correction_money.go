@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"coop/crdt/arith"
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
@@ -151,6 +152,30 @@ type WaiveDebt struct {
 func (w WaiveDebt) Statements(a *Author) ([]Statement, error) {
 	d, err := desk.FindDebt(a.State, w.Debt)
 	return fieldStatement(order.KindWaive, order.WaiveBody{Order: d.Order, Debt: d.ID, Note: text.Line(w.Note)}), err
+}
+
+// dropOwed returns the records that stop asking a member for a higher price of the goods that a credit refunds. The
+// refund has only what they paid. They are asked again for the part that falls on the goods they keep.
+func dropOwed(orders *order.State, credit order.CreditBody) (all []Statement) {
+	var had int64
+	for _, item := range orders.Receipt(credit.Order, credit.Member) {
+		if item.Article == credit.Article {
+			had = item.Quantity - item.Spoiled
+		}
+	}
+	seen := orders.PlanOf(credit.Order).Adjustments
+	for _, d := range orders.OwedFor(order.Key{In: credit.Order, Of: credit.Member}, credit.Article) {
+		switch left, _ := arith.MulDiv(d.Amount, had-credit.Count, had, arith.HalfUp); left {
+		case d.Amount:
+		case 0:
+			all = append(all, fieldStatement(order.KindWaive, order.WaiveBody{Order: d.Order, Debt: d.ID})...)
+		default:
+			all = append(all, fieldStatement(order.KindAdjust, order.AdjustBody{Order: d.Order, Note: d.Note,
+				Seen: seen, Changes: []order.Change{{Member: d.Member, Amount: left}}, Replaces: d.ID})...)
+			seen++
+		}
+	}
+	return all
 }
 
 // RenewDebt asks a member again for an unpaid amount, or for another one. It waives the debt, and makes a new charge

@@ -315,5 +315,8 @@ func (w RefundOrder) Resolve(s *coop.State) (body order.CreditBody, amount int64
 
 func (w RefundOrder) Statements(a *Author) ([]Statement, error) {
 	body, _, err := w.Resolve(a.State)
-	return fieldStatement(order.KindCredit, body), err
+	if err != nil || body.Empties {
+		return fieldStatement(order.KindCredit, body), err
+	}
+	return append(fieldStatement(order.KindCredit, body), dropOwed(&a.State.Orders, body)...), nil
 }

@@ -1,8 +1,10 @@
 package wish_test
 
 import (
+	"slices"
 	"testing"
 
+	"coop/crdt/order"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -49,6 +51,27 @@ func TestRefundLeavesOutAnUnpaidCorrection(t *testing.T) {
 	ana.Does(wish.AdjustOrder{Order: id, Reason: "Dearer", Article: "eggs", ChargeEach: "2"})
 	ana.Does(wish.RefundOrder{Order: id, Who: "Ana", Code: "eggs", Count: "1"})
 	wantRefunded(t, ana, 315+63)
+}
+
+func TestRefundEndsTheRequestForAHigherPrice(t *testing.T) {
+	ana, id := settledBasket(t, "eggs", "2") // with room for 1.26 more
+	owed := func() []order.Debt { return slices.Collect(ana.See().State.Orders.UnpaidDebts(ana.See().Me.ID)) }
+	refundOne := wish.RefundOrder{Order: id, Who: "Ana", Code: "eggs", Count: "1"}
+	ana.Does(wish.AdjustOrder{Order: id, Reason: "Dearer", Article: "eggs", ChargeEach: "2"})
+	ana.Does(refundOne)
+	if debts := owed(); len(debts) != 1 || debts[0].Amount != 200-63 {
+		t.Fatalf("for the egg that she keeps, Ana owes %+v", debts)
+	}
+	ana.Does(wish.AcceptDebt{Debt: owed()[0].ID.String()})
+	ana.Does(refundOne)
+	wantRefunded(t, ana, 630+126+137)
+
+	ana, id = settledBasket(t, "eggs", "2")
+	ana.Does(wish.AdjustOrder{Order: id, Reason: "Dearer", Article: "eggs", ChargeEach: "2"})
+	ana.Does(wish.RefundOrder{Order: id, Who: "Ana", Code: "eggs", Count: "2"})
+	if wantRefunded(t, ana, 630+126); owed() != nil {
+		t.Errorf("without any eggs, Ana owes %+v", owed())
+	}
 }
 
 // owingBasket returns a buyer who has paid 3.50 for eggs that cost 5.00 and 4.95 for oats, her order and her debt.
