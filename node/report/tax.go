@@ -1,7 +1,6 @@
 package report
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 
@@ -76,28 +75,35 @@ func (b Books) chargedIn(o order.Order, y year.Year) bool {
 }
 
 // paidByRate divides what a customer paid in a year among the rates of their goods from orders. Like the income, it
-// counts when it is paid.
+// counts when it is paid. An overpayment and its refund do not count, in whichever years they are.
 func (b Books) paidByRate(x sale.Sale, y year.Year) map[int64]int64 {
 	bill, billed := b.acts.Sales.BillOf(x.ID)
 	if !billed || x.Unit != b.unit || x.Amount == 0 {
 		return nil
 	}
-	var paid, goods int64
+	var before, through, goods int64 // paid before the year, and until its end
 	for k := range b.acts.Sales.Payments(x.ID) {
-		if p, ok := b.acts.Ledger.Payments.Get(b.acts.Bank.PaymentOf(k)); ok && y.Contains(b.years.DateOf(p).Counts) {
-			paid += k.Amount
+		if p, ok := b.acts.Ledger.Payments.Get(b.acts.Bank.PaymentOf(k)); !ok {
+			continue
+		} else if day := b.years.DateOf(p).Counts; day < y.FirstDay() {
+			before, through = before+k.Amount, through+k.Amount
+		} else if y.Contains(day) {
+			through += k.Amount
 		}
 	}
 	byRate := map[int64]int64{}
 	for i, l := range x.Lines {
-		if o, ordered := b.acts.Orders.Orders.Get(l.Goods.Order); ordered && paid != 0 {
+		if o, ordered := b.acts.Orders.Orders.Get(l.Goods.Order); ordered && before != through {
 			byRate[b.rateOf(o, l)] += bill.Lines[i].Charge
 			goods += bill.Lines[i].Charge
 		}
 	}
 	for rate, charge := range byRate { // a discount lowers all rates alike
-		part, _ := arith.MulDiv(charge, min(max(paid, -paid), x.Amount), max(x.Amount, goods), arith.HalfUp)
-		byRate[rate] = part * int64(cmp.Compare(paid, 0))
+		part := func(paid int64) int64 {
+			n, _ := arith.MulDiv(charge, min(max(paid, 0), x.Amount), max(x.Amount, goods), arith.HalfUp)
+			return n
+		}
+		byRate[rate] = part(through) - part(before)
 	}
 	return byRate
 }

@@ -263,3 +263,17 @@ func TestLateSalesAreReportedByTaxRate(t *testing.T) {
 	rates := askBank(ana, api.TaxSalesR, api.YearReportQ{}).Rates
 	ana.shows("1 3.00 3.30", len(rates), rates[0].Net, rates[0].Gross)
 }
+
+func TestRefundedOverpaymentIsTaxedInNeitherYear(t *testing.T) {
+	h, ana, bo := newShopHost(t)
+	order := h.openRyeOrder()
+	x := h.do(h.ana, sellOne("Rye"))
+	h.do(h.ana, wish.CloseOrder{Order: order})
+	h.do(h.ana, wish.DeliverOrder{Order: order})
+	h.do(h.ana, wish.PaySale{Sale: x, Amount: "2", Date: "2020-12-29"})
+	bo.confirmAll(ana)
+	h.do(h.ana, wish.PaySale{Sale: x, Refund: true})
+	bo.confirmAll(ana)
+	paid := askBank(ana, api.TaxSalesR, api.YearReportQ{Year: "2020"}).Rates
+	ana.shows("1.50 0", paid[0].Gross, len(askBank(ana, api.TaxSalesR, api.YearReportQ{}).Rates))
+}
