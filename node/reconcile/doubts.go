@@ -167,3 +167,21 @@ func (p *planner) warnOfLines(in Input) {
 		}
 	}
 }
+
+// warnOfReversals counts the file's lines that are booked now, and that a waiting correction would reverse. Importing
+// them again does not keep them.
+func (p *planner) warnOfReversals() {
+	reversing := map[record.ID]bool{}
+	for c := range p.State.Bank.OpenCorrections() {
+		reversing[c.Change.Target] = reversing[c.Change.Target] || c.Change.Reverse
+	}
+	count := 0
+	for i := 0; i < len(p.Lines) && len(reversing) > 0; i++ {
+		if reversing[p.State.Bank.PaymentOf(p.Lines[i].Key)] {
+			count++
+		}
+	}
+	if count > 0 {
+		p.Warnings = append(p.Warnings, reason.New("bank/being-reversed", count))
+	}
+}

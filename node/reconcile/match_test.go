@@ -118,3 +118,14 @@ func TestSendersAreGuessedUntilConfirmed(t *testing.T) {
 		b.learn(&m, from("Bo Lind", day, ""))
 	}
 }
+
+func TestImportWarnsOfAWaitingReversal(t *testing.T) {
+	b := newBankers(t)
+	in := linesOf(line(2, 50, reference(b.bo)))
+	b.sign(b.ana, in)
+	b.sign(b.bo, in)
+	b.do(b.ana, wish.ReverseBookEntry{Entry: b.plan(b.ana, in).Lines[0].Key.Payment().String()})
+	if got := b.plan(b.ana, in).Warnings; len(got) != 1 || got[0].Code != "bank/being-reversed" {
+		t.Errorf("got the warnings %v", got)
+	}
+}

@@ -142,6 +142,7 @@ func Make(d *desk.Desk, in Input) (Plan, error) {
 	}
 	p.question(doubt, in.Confirmed)
 	p.warnOfLines(in)
+	p.warnOfReversals()
 	for i := range p.Lines {
 		p.compare(&p.Lines[i])
 		p.describe(&p.Lines[i], in)

@@ -99,6 +99,11 @@ var unpaidWording = wording{
 			Hint:   "enter at least one new amount",
 			Status: Usage,
 		},
+		"bank/being-reversed": {
+			Text: "some entries in this file are booked, but a correction is waiting to reverse them ({0})",
+			Hint: "this import does not keep them. Discard those corrections, or import the file again once " +
+				"they are booked",
+		},
 		"opening/shares": {
 			Text:   "{0q} is not a whole number of shares",
 			Status: Usage,
