@@ -2,6 +2,7 @@ package words
 
 import (
 	"math/big"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -130,6 +131,12 @@ func (l *Language) FormatPrice(from, to, unit, per string) string {
 	return price
 }
 
+// namesCurrency reports whether a unit is a word for a currency with cents, such as "pound".
+func namesCurrency(unit string) bool {
+	return slices.ContainsFunc([]string{"eur", "usd", "gbp", "chf", "sek", "nok", "pln", "czk"},
+		func(code string) bool { return amount.Same(unit, code) })
+}
+
 // normalizePrice gives n the decimals that are usual for a currency, and otherwise removes trailing zeros.
 func (l *Language) normalizePrice(n, unit string) string {
 	whole, fraction, _ := strings.Cut(n, ".")
@@ -137,6 +144,8 @@ func (l *Language) normalizePrice(n, unit string) string {
 	if iso, ok := l.currencyOf(unit); ok {
 		scale, _ := currency.Standard.Rounding(iso)
 		fraction += strings.Repeat("0", max(0, scale-len(fraction)))
+	} else if len(fraction) == 1 && namesCurrency(unit) {
+		fraction += "0"
 	}
 	return strings.TrimSuffix(whole+"."+fraction, ".")
 }

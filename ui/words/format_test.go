@@ -44,6 +44,7 @@ func TestFormatPriceShowsUnitAndMeasure(t *testing.T) {
 		{"2.5", "", "euro", "kg", "€2.50/kg"}, {"2", "", "euro", "", "€2.00"}, {"2.5000", "3", "euro", "", "€2.50–€3.00"},
 		{"0.125", "", "euro", "g", "€0.125/g"}, {"0.5", "", "hour", "", "30 min"}, {"3.00", "", "token", "", "3 tokens"},
 		{"12", "", "euro", "hour", "€12.00/hour"}, {"500", "", "jpy", "", "¥500"},
+		{"6.5", "", "pound", "", "6.50 pounds"},
 	} {
 		if got := words.Window.FormatPrice(test[0], test[1], test[2], test[3]); got != test[4] {
 			t.Errorf("%q is shown as %q", test, got)
