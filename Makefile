@@ -57,7 +57,7 @@ COMPILE = -gcflags=all=-dwarf=false $(foreach layer,sync node ui cmd,'-gcflags=c
 export GOFLAGS := $(filter-out $(COMPILE),$(shell $(GO) env GOFLAGS)) $(COMPILE)
 
 .PHONY: help build run demo install uninstall test sweep quick lint race vuln pin sim fuzz mutate bench assets \
-	screenshots axe phone release clean
+	screenshots axe windows phone release clean
 
 build: bin/coop ## build the program
 
@@ -114,6 +114,10 @@ lint: ## check the formatting, and run go vet and staticcheck for this system an
 
 race: ## test the concurrent packages under the race detector
 	$(RUNTESTS) -packages '$(RACY) $(RACY_REST)' $(TEST) $(RACE) -short -p 3
+
+windows: ## run a Windows node under Wine, in a co-op with a Linux node
+	@command -v wine >/dev/null || { echo "The test needs Wine (Debian: apt-get install wine wine64)"; exit 1; }
+	$(TEST) ./cmd/compat -run '^TestWindowsNodeTakesPart$$' -count 1
 
 VULNCHECK = $(GO) tool -modfile=tools/go.mod govulncheck -db '$(VULNDB)'
 

@@ -30,6 +30,7 @@ small: ## run every other target once, on a small workload
 	$(STEP) timeout 60 sh -ec '$(MAKE) uninstall DESTDIR=$(TRIAL); ! find $(TRIAL) -type f | grep .'
 	$(STEP) timeout 300 sh -c '$(MAKE) vuln VULNDB=file:///no-such-database 2>&1 | grep "Nothing was checked"'
 	$(STEP) timeout 300 sh -c '$(MAKE) pin RELEASE=056cc02 2>&1 | grep "never replaced"'
+	$(STEP) timeout 60 sh -c '$(MAKE) windows PATH=/no-such-folder 2>&1 | grep "needs Wine"'
 	$(STEP) timeout 300 $(MAKE) sim SEEDS=3
 	$(STEP) timeout 480 $(MAKE) bench BENCH='-small -runs 2'
 	$(STEP) timeout 240 $(MAKE) mutate RULES='^crdt/blob '
