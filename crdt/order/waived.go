@@ -69,8 +69,14 @@ func (s *State) waivedOf(env Env, key Key, share int64) int64 {
 }
 
 // Waived returns how much less than its charge a member has paid for an item because of a waiver. It returns 0 once
-// a refund has corrected the price, since that has taken the waiver into account. It reads [Env.Allowances].
+// a refund has corrected the price, since that has taken the waiver into account. It also returns 0 if the member was
+// asked again for a part of a debt with several causes, because only the buyer knows which of them was waived.
 func (s *State) Waived(env Env, key Key, item Item) (amount int64) {
+	stored, _ := lookup(s.repriced, key)
+	other := func(r repricing) bool { return r.Party == key.Of && r.Article != item.Article }
+	if len(s.repricingsOf(key, wholeBasket)) > 0 && slices.ContainsFunc(stored.All, other) {
+		return 0
+	}
 	for _, r := range s.repricingsOf(key, item.Article) {
 		switch moved := s.moved(env, key, r); {
 		case r.Party == key.Of:
