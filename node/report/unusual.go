@@ -90,8 +90,7 @@ func (r review) check(e Entry) (flags []Flag) {
 	}
 	booking, _ := r.state.Minuted.Bank.Bookings.Get(e.ID)
 	if e.Postings == nil {
-		corrected := r.state.Minuted.Bank.Posted.Has(booking.Line) || r.state.Minuted.Bank.Divided(booking.Line)
-		flag(Reversed, booking.ReversedBy != record.ID{} && !corrected)
+		flag(Reversed, booking.ReversedBy != record.ID{})
 		return flags
 	}
 	amounts := r.amounts[e.kind()]
