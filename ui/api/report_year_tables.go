@@ -33,8 +33,10 @@ func (s ReportScope) Notes(l *words.Language) (notes []string) {
 		if signature.Note != "" {
 			add(reason.New("report/signed-note", text.Line(signature.Note)))
 		}
-		for _, remark := range signature.Remarks {
-			notes = append(notes, words.Capitalize(remark.Text))
+		if signature.Remarks != nil {
+			for _, remark := range *signature.Remarks {
+				notes = append(notes, words.Capitalize(remark.Text))
+			}
 		}
 	}
 	if s.Unconfirmed > 0 {

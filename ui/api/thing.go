@@ -40,7 +40,7 @@ func (c Cause) Bought() string {
 }
 
 // optionalList returns a list for a struct that a release made comparable, and so cannot hold a slice.
-func optionalList(all []string) *[]string {
+func optionalList[T any](all []T) *[]T {
 	if len(all) == 0 {
 		return nil
 	}

@@ -36,9 +36,9 @@ type (
 		CancelledBy *record.ID `json:"cancelled_by,omitempty"` // the record that changed the figures or withdrew it
 		Withdrawn   bool       `json:"withdrawn,omitempty"`    // whether the auditor took it back
 
-		Lacks      []string `json:"lacks,omitempty"`       // the kinds of what was still to do when they signed
-		OwnEntries int      `json:"own_entries,omitempty"` // how many of the year's entries they had signed themselves
-		Remarks    []*Said  `json:"remarks,omitempty"`     // says both in words
+		Lacks      *[]string `json:"lacks,omitempty"`       // the kinds of what was still to do when they signed
+		OwnEntries int       `json:"own_entries,omitempty"` // how many of the year's entries they had signed themselves
+		Remarks    *[]*Said  `json:"remarks,omitempty"`     // says both in words
 	}
 
 	// YearsA lists the current financial year and the earlier ones that have entries, latest first.
@@ -92,9 +92,9 @@ type (
 
 	// ProposedAccounts describes the accounts that a proposal adopts.
 	ProposedAccounts struct {
-		Year    string  `json:"year"`
-		Warning *Said   `json:"warning,omitempty"` // why they cannot or should not be adopted as proposed
-		Remarks []*Said `json:"remarks,omitempty"` // those of its signatures
+		Year    string   `json:"year"`
+		Warning *Said    `json:"warning,omitempty"` // why they cannot or should not be adopted as proposed
+		Remarks *[]*Said `json:"remarks,omitempty"` // those of its signatures
 	}
 )
 
@@ -122,15 +122,17 @@ func (v *View) standingSignatures(y year.Year) []YearSignature {
 	all := v.yearSignatures(v.State.Years.SignaturesOf(y))
 	for i := range all {
 		s := &all[i]
-		s.Lacks, s.OwnEntries = v.State.YearEnv().Lacks(y, s.Auditor.ID), v.OwnEntries(y, s.Auditor.ID)
-		for _, kind := range s.Lacks {
+		var remarks []*Said
+		lacks := v.State.YearEnv().Lacks(y, s.Auditor.ID)
+		for _, kind := range lacks {
 			if name := lackNames[kind]; name != nil {
-				s.Remarks = append(s.Remarks, v.localize(reason.New("year/signed-despite", s.Auditor.ID, name)))
+				remarks = append(remarks, v.localize(reason.New("year/signed-despite", s.Auditor.ID, name)))
 			}
 		}
-		if s.OwnEntries > 0 {
-			s.Remarks = append(s.Remarks, v.localize(reason.New("year/own-entries", s.Auditor.ID, s.OwnEntries)))
+		if s.OwnEntries = v.OwnEntries(y, s.Auditor.ID); s.OwnEntries > 0 {
+			remarks = append(remarks, v.localize(reason.New("year/own-entries", s.Auditor.ID, s.OwnEntries)))
 		}
+		s.Lacks, s.Remarks = optionalList(lacks), optionalList(remarks)
 	}
 	return all
 }
@@ -197,9 +199,13 @@ func proposedAccounts(v *View, effect proposal.Effect) *ProposedAccounts {
 	}
 	b, e := proposal.BodyOf[year.AdoptBody](effect), v.State.YearEnv()
 	out := &ProposedAccounts{Year: b.Year().Name()}
+	var remarks []*Said
 	for _, s := range v.standingSignatures(b.Year()) {
-		out.Remarks = append(out.Remarks, s.Remarks...)
+		if s.Remarks != nil {
+			remarks = append(remarks, *s.Remarks...)
+		}
 	}
+	out.Remarks = optionalList(remarks)
 	if err := cmp.Or(v.CheckYearOver(b.Year()), e.MayAdopt(b)); err != nil && e.Status(b.Year()) != year.Final {
 		out.Warning = v.localize(reason.Of(err))
 	}

@@ -70,12 +70,12 @@ func (y badYear) mistypeOpeningBalance() {
 	y.confirm(y.account)
 }
 
-// importSpring imports March before February. Chi's top-up goes to Dee at first.
+// importSpring imports March before February, so its balance is questioned. Chi's top-up goes to Dee at first.
 func (y badYear) importSpring() {
 	y.importMonth([]string{
 		"03-01,Village Hall,Rent,-300.00,1600.00", "03-05,Cool Ltd,Fridge,-600.00,1000.00",
 		"03-09,C Nguyen,Groceries,50.00,1050.00", "03-10,Bo," + reconcile.Reference(y.bo.See().Me.ID) + ",80.00,1130.00",
-	}, "category-1", "rent", "category-2", "equipment", "to-3", "Dee")
+	}, "category-1", "rent", "category-2", "equipment", "to-3", "Dee", "confirmed", "tick")
 	y.importMonth([]string{"02-03,Council,Grant,400.00,900.00", "02-10,Credit Union,Loan,1000.00,1900.00"},
 		"category-1", "grants", "category-2", "loans")
 	topUp := y.openEntry(50_00)

@@ -36,6 +36,7 @@ const fillFields = `(pairs => {
 		const all = [...document.querySelectorAll('main [name="' + pairs[i] + '"]')], value = pairs[i + 1]
 		const radio = all.find(e => e.type == 'radio' && e.value == value), field = all.find(e => e.type != 'radio')
 		if (radio) radio.checked = true
+		else if (field?.type == 'checkbox' && value == 'tick') field.checked = true
 		else if (!field || (field.value = value, field.value != value)) failed.push(pairs[i])
 	}
 	return failed.join(' ')

@@ -95,8 +95,10 @@ func printYear(t *cli.Terminal, y api.YearA) {
 	t.Note("checksum of the figures: %s", y.Digest.String())
 	for _, s := range y.Signatures {
 		t.Note("✓ signed by %s (%s) %s", cli.Line(s.Auditor.Name), t.When(s.Time), cli.Line(s.Note))
-		for _, remark := range s.Remarks {
-			t.Warn(remark)
+		if s.Remarks != nil {
+			for _, remark := range *s.Remarks {
+				t.Warn(remark)
+			}
 		}
 	}
 	for _, s := range y.Cancelled {

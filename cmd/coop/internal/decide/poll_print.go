@@ -217,8 +217,8 @@ func printBooksEffect(t *cli.Terminal, e api.Effect) {
 	if b := e.Bank; b != nil {
 		t.PrintFields("holder", cli.Line(b.Holder), "IBAN", cli.Line(b.IBAN), "BIC", cli.Line(b.BIC))
 	}
-	if e.Accounts != nil {
-		for _, remark := range e.Accounts.Remarks {
+	if e.Accounts != nil && e.Accounts.Remarks != nil {
+		for _, remark := range *e.Accounts.Remarks {
 			t.Warn(remark)
 		}
 	}
