@@ -42,8 +42,8 @@ const (
 	maxBulkRecords        = 1800
 	maxScannedRecords     = 50_000
 
-	// maxKeptActBytes bounds the memory of [Desk.keepingActs] to a few megabytes.
-	maxKeptActBytes = 2 << 10
+	// maxKeptActBytes bounds the bodies that [Desk.keepingActs] holds together.
+	maxKeptActBytes = 4 << 20
 
 	// maxNews bounds the result of [Desk.News].
 	maxNews = 100
@@ -238,15 +238,16 @@ func (d *Desk) scanNews() Lately {
 // keepingActs returns a view that loads acts from the previous scan if it can, and keeps them in next. Each scan reads
 // nearly the same records, and the store is the slowest part of that. Documents can be erased, so they are not kept.
 func (d *Desk) keepingActs(next *Lately) *Desk {
-	view, previous := *d, d.Lately.acts
+	view, previous, room := *d, d.Lately.acts, maxKeptActBytes
 	next.acts = make(map[record.ID]*record.Record, len(previous))
 	view.Load = func(ref history.Ref) *record.Record {
 		r := previous[d.Coop.History().At(ref).ID]
 		if r == nil {
 			r = d.Load(ref)
 		}
-		if len(r.Body) > 0 && len(r.Body) <= maxKeptActBytes && !document.Creates(r.Kind) && !document.Edits(r.Kind) {
-			next.acts[r.ID] = r
+		isAct := !document.Creates(r.Kind) && !document.Edits(r.Kind)
+		if isAct && len(r.Body) > 0 && len(r.Body) <= room && next.acts[r.ID] == nil {
+			next.acts[r.ID], room = r, room-len(r.Body)
 		}
 		return r
 	}
