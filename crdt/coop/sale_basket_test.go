@@ -138,6 +138,8 @@ func TestCancelledSaleTakesNoGoodsFromOthers(t *testing.T) {
 			equal(t, "the case that another customer needs", m.allocation().Lots[0].Ordered, 6)
 			m.deliver(order.Arrival{Article: 2, Quantity: 3, Net: 3000})
 			m.costs(lena, 9000, true)
+			m.deliver(order.Arrival{Article: 2, Quantity: 2, Net: 3000})
+			m.costs(lena, 6000, true)
 		})
 	}
 }
