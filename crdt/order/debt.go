@@ -31,7 +31,7 @@ type Debt struct {
 	Rank   int64 // its position among all debts
 	Order  record.ID
 	Member record.ID
-	Amount int64     // minor units
+	Amount int64     // minor units, less the refunds that were set off against a part of it
 	By     record.ID // the buyer who caused it
 	Time   int64     // Unix milliseconds, by that buyer's clock
 	Note   string    // the buyer's reason; empty for a debt from the settlement

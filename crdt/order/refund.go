@@ -22,6 +22,8 @@ type repricing struct {
 	Quantity int64     // what the member had of it, without the goods that were already refunded
 	Amount   int64     // negative for a refund
 	Party    record.ID // of its payment, from which its debt and its cost derive
+
+	AfterWaiver bool // whether the member's debt from the settlement had been waived by then
 }
 
 // repricings is the stored form of those of one member in one order.
@@ -76,7 +78,7 @@ func (s *State) repricingsOf(key Key, article uint32) []repricing {
 func (s *State) moved(env Env, key Key, r repricing) int64 {
 	order := key.In
 	if r.Party == key.Of {
-		return -s.waivedOf(env, key, -r.Amount)
+		return -s.waivedOf(key, -r.Amount, func(r repricing) int64 { return s.moved(env, key, r) })
 	}
 	if d, ok := s.Debts.Get(debtID(order, r.Party)); ok && d.Status != DebtPaid {
 		return r.Amount - d.Amount

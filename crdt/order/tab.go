@@ -33,7 +33,7 @@ type Tab struct {
 type Adjustment struct {
 	_      struct{} `cbor:",toarray"`
 	Amount int64
-	Owed   int64 // the part of a charge that became a [Debt]
+	Owed   int64 // the part of a charge that became a [Debt] or, if negative, of a refund that reduced debts
 	Note   string
 	By     record.ID
 	Time   int64 // Unix milliseconds, by the buyer's clock
@@ -200,17 +200,20 @@ func (x act) adjust(b AdjustBody) error {
 			err = x.Ledger.PostDerived(x.People, x.payment(o, d))
 		} else {
 			var covered int64
-			if d.Amount = -c.Amount; c.Member != x.By.ID {
+			made.Owed = -x.setOff(b, &t, -c.Amount)
+			if d.Amount = made.Owed - c.Amount; c.Member != x.By.ID {
 				covered = min(collected, d.Amount)
 			}
-			collected -= covered
-			err = x.refund(o, &t, d, covered)
+			if collected -= covered; d.Amount > 0 {
+				err = x.refund(o, &t, d, covered)
+			}
 		}
 		if err != nil {
 			return err
 		}
-		if repriced {
-			x.noteRepricing(Key{In: o.ID, Of: c.Member}, repricing{Article: article, Amount: c.Amount, Party: d.Party})
+		if waived, _ := x.Debts.Get(debtID(o.ID, c.Member)); repriced {
+			x.noteRepricing(Key{In: o.ID, Of: c.Member},
+				repricing{Article: article, Amount: c.Amount, Party: d.Party, AfterWaiver: waived.Status == DebtWaived})
 		}
 		t.Adjustments = append(slices.Clip(t.Adjustments), made)
 		x.tabs.Put(Key{In: o.ID, Of: c.Member}, t)

@@ -54,34 +54,41 @@ func lineParty(article uint32) (id record.ID) {
 	return id
 }
 
-// waivedOf returns how much of a line's share of the settlement's debt was waived and not paid in another form.
-func (s *State) waivedOf(env Env, key Key, share int64) int64 {
+// waivedOf returns how much of a line's share of the settlement's debt was waived and not paid in another form. paid
+// returns how much counts as paid of a charge that asked again for the debt.
+func (s *State) waivedOf(key Key, share int64, paid func(repricing) int64) int64 {
 	d, _ := s.Debts.Get(debtID(key.In, key.Of))
 	if d.Status != DebtWaived {
 		return 0
 	}
 	forgone := d.Amount
 	for _, r := range s.repricingsOf(key, wholeBasket) {
-		forgone -= s.moved(env, key, r)
+		forgone -= paid(r)
 	}
-	share, _ = arith.MulDiv(share, min(max(forgone, 0), d.Amount), d.Amount, arith.HalfUp)
+	share, _ = arith.MulDiv(share, min(max(forgone, 0), d.Amount), s.TabOf(key.In, key.Of).Owed, arith.HalfUp)
 	return share
 }
 
-// Waived returns how much less than its charge a member has paid for an item because of a waiver. It returns 0 once
-// a refund has corrected the price, since that has taken the waiver into account. It also returns 0 if the member was
-// asked again for a part of a debt with several causes, because only the buyer knows which of them was waived.
+// Waived returns how much less than its charge a member pays for an item because of a waiver. It returns 0 once a
+// later refund has corrected the price, since that has taken the waiver into account. It also returns 0 if the member
+// was asked again for a part of a debt with several causes, because only the buyer knows which of them was waived.
 func (s *State) Waived(env Env, key Key, item Item) (amount int64) {
 	stored, _ := lookup(s.repriced, key)
 	other := func(r repricing) bool { return r.Party == key.Of && r.Article != item.Article }
 	if len(s.repricingsOf(key, wholeBasket)) > 0 && slices.ContainsFunc(stored.All, other) {
 		return 0
 	}
+	paidOrAsked := func(r repricing) int64 {
+		if d, _ := s.Debts.Get(debtID(key.In, r.Party)); d.Status.Unpaid() {
+			return r.Amount
+		}
+		return s.moved(env, key, r)
+	}
 	for _, r := range s.repricingsOf(key, item.Article) {
-		switch moved := s.moved(env, key, r); {
-		case r.Party == key.Of:
-			amount, _ = arith.MulDiv(-moved, item.Quantity-item.Spoiled, item.Quantity, arith.HalfUp)
-		case moved < 0:
+		if r.Party == key.Of {
+			waived := s.waivedOf(key, -r.Amount, paidOrAsked)
+			amount, _ = arith.MulDiv(waived, item.Quantity-item.Spoiled, item.Quantity, arith.HalfUp)
+		} else if r.AfterWaiver && s.moved(env, key, r) < 0 {
 			return 0
 		}
 	}

@@ -200,13 +200,15 @@ func (r *newsReader) readAdjustment(n News, b order.AdjustBody) {
 		switch c, held := r.HeldRefund(o.ID, r.Me.ID, a); {
 		case held:
 			tell(reason.New("news/refund-held", n.by, costAmount(c)))
-		case a.Amount < 0:
-			tell(reason.New("order/news-refunded", n.by, amount(-a.Amount), o.Title, a.Note))
+		case a.Amount < a.Owed:
+			tell(reason.New("order/news-refunded", n.by, amount(a.Owed-a.Amount), o.Title, a.Note))
 		case a.Amount > a.Owed:
 			tell(reason.New("order/news-extra", n.by, amount(a.Amount-a.Owed), o.Title, a.Note))
 		}
 		if a.Owed > 0 {
 			tell(reason.New("order/news-asked", n.by, amount(a.Owed), o.Title, a.Note))
+		} else if a.Owed < 0 {
+			tell(reason.New("order/news-set-off", n.by, amount(-a.Owed), o.Title, a.Note))
 		}
 		return
 	}

@@ -113,6 +113,55 @@ func TestRefundLeavesOutAWaivedAmount(t *testing.T) {
 	wantRefunded(t, ana, 450)
 }
 
+func TestRefundFirstLowersWhatAMemberOwes(t *testing.T) {
+	want := func(h *nodetest.House, net int64, owed ...int64) {
+		t.Helper()
+		d := h.See()
+		var got []int64
+		for debt := range d.State.Orders.UnpaidDebts(d.Me.ID) {
+			got = append(got, debt.Amount)
+		}
+		o := newestOrder(h)
+		if paid := -d.State.Ledger.Account(o.Account(d.Me.ID)).Balance; paid != net || !slices.Equal(got, owed) {
+			t.Errorf("Ana has paid %d and owes %v, want %d and %v", paid, got, net, owed)
+		}
+	}
+	cheaper := func(id, code, each string) wish.AdjustOrder {
+		return wish.AdjustOrder{Order: id, Reason: "Cheaper", Article: code, RefundEach: each}
+	}
+	ana, id, _ := owingBasket(t)
+	ana.Does(cheaper(id, "oats", "0.45")) // the debt is for the eggs
+	want(ana, 800, 150)
+	ana.Does(cheaper(id, "eggs", "1"))
+	want(ana, 800, 50)
+	ana.Does(cheaper(id, "eggs", "0.85"))
+	want(ana, 765)
+	ana.Does(wish.RefundOrder{Order: id, Who: "Ana", Code: "eggs", Count: "1"})
+	want(ana, 450)
+
+	ana, id, _ = owingBasket(t)
+	ana.Does(wish.AdjustOrder{Order: id, Reason: "Gift", Refunds: []wish.MemberAmount{{Who: "Ana", Amount: "9.95"}}})
+	want(ana, 0)
+
+	ana, id, debt := owingBasket(t)
+	ana.Does(cheaper(id, "eggs", "1"))
+	ana.Refuses(wish.AdjustOrder{Order: id, Reason: "Gift", Refunds: []wish.MemberAmount{{Who: "Ana", Amount: "8.96"}}},
+		"order/refund-too-much")
+	ana.Does(wish.WaiveDebt{Debt: debt})
+	ana.Does(cheaper(id, "eggs", "1")) // to 3.00
+	want(ana, 795)
+
+	ana, id, debt = owingBasket(t)
+	ana.Does(wish.RenewDebt{Debt: debt, Reason: "Please pay"})
+	ana.Does(cheaper(id, "eggs", "1"))
+	want(ana, 845, 50)
+
+	ana, id = settledBasket(t, "eggs", "2") // with room for 1.26 more
+	ana.Does(wish.AdjustOrder{Order: id, Reason: "Dearer", Article: "eggs", ChargeEach: "20"})
+	ana.Does(cheaper(id, "eggs", "19.80"))
+	want(ana, 670)
+}
+
 func TestDepositIsRefundedOnce(t *testing.T) {
 	empties := func(count string) wish.ReturnEmpties {
 		return wish.ReturnEmpties{Who: "Ana", Lines: []wish.EnteredLine{{Code: "milk", Count: count}}}

@@ -61,6 +61,8 @@ type (
 		By     Who       `json:"by"`
 		Time   time.Time `json:"time"`
 		Held   bool      `json:"held,omitempty"` // whether the refund awaits a second signer, or was declined
+		// the part of a refund that reduced the member's debts instead of being paid back
+		SetOff string `json:"set_off,omitempty"`
 	}
 
 	// OrderTab sums one member's payments for a settled order.
@@ -94,6 +96,8 @@ type (
 		Refunded string `json:"refunded"`
 		Charged  string `json:"charged"` // what is taken from their account at once
 		Owed     string `json:"owed"`    // what they are asked to accept
+		// the part of a refund that reduces their debts, and is not in refunded
+		SetOff string `json:"set_off,omitempty"`
 	}
 )
 
@@ -162,14 +166,23 @@ func (v *View) adjustments(o order.Order) (all []Adjustment) {
 		for _, a := range slices.Backward(t.Adjustments) {
 			_, held := v.HeldRefund(o.ID, t.Member, a)
 			all = append(all, Adjustment{Order: o.ID, Title: o.Title, Who: v.who(t.Member),
-				Amount: v.amount(a.Amount, o.Unit), Owed: v.amount(a.Owed, o.Unit), Unit: o.Unit, Reason: a.Note,
-				By: v.who(a.By), Time: time.UnixMilli(a.Time).UTC(), Held: held})
+				Amount: v.amount(a.Amount, o.Unit), Owed: v.amount(max(0, a.Owed), o.Unit), Unit: o.Unit,
+				Reason: a.Note, By: v.who(a.By), Time: time.UnixMilli(a.Time).UTC(), Held: held,
+				SetOff: v.setOff(-a.Owed, o.Unit)})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b Adjustment) int {
 		return cmp.Or(b.Time.Compare(a.Time), compareNames(a.Who, b.Who))
 	})
 	return all
+}
+
+// setOff formats the part of a refund that reduces debts. It returns "" if there is none.
+func (v *View) setOff(amount int64, unit string) string {
+	if amount <= 0 {
+		return ""
+	}
+	return v.amount(amount, unit)
 }
 
 func previewAdjustment(v *View, w wish.AdjustOrder) (out AdjustmentPreviewA, err error) {
@@ -180,7 +193,8 @@ func previewAdjustment(v *View, w wish.AdjustOrder) (out AdjustmentPreviewA, err
 	env := order.Env{People: v.State.People, Ledger: v.State.Ledger}
 	var collected, toOthers, toSelf int64
 	for _, c := range body.Changes {
-		charged, refunded := v.State.Orders.Chargeable(env, o, c.Member, c.Amount), max(0, -c.Amount)
+		setOff := v.State.Orders.SetOff(env, body, c)
+		charged, refunded := v.State.Orders.Chargeable(env, o, c.Member, c.Amount), max(0, -c.Amount)-setOff
 		if collected += charged; c.Member == v.Me.ID {
 			toSelf += refunded
 		} else {
@@ -188,7 +202,7 @@ func previewAdjustment(v *View, w wish.AdjustOrder) (out AdjustmentPreviewA, err
 		}
 		out.Lines = append(out.Lines, AdjustmentLine{Who: v.who(c.Member), Amount: v.amount(c.Amount, o.Unit),
 			Refunded: v.amount(refunded, o.Unit), Charged: v.amount(charged, o.Unit),
-			Owed: v.amount(max(0, c.Amount)-charged, o.Unit)})
+			Owed: v.amount(max(0, c.Amount)-charged, o.Unit), SetOff: v.setOff(setOff, o.Unit)})
 	}
 	slices.SortStableFunc(out.Lines, func(a, b AdjustmentLine) int { return compareNames(a.Who, b.Who) })
 	out.Unit, out.Seen, out.Held = o.Unit, body.Seen, v.WouldWait(o.Unit, toSelf+max(0, toOthers-collected))

@@ -73,6 +73,7 @@ var correctionWording = wording{
 		"order/news-cases":      {Text: "{0} changed the number of cases of {2q}, which you ordered in {1q}"},
 		"order/news-entered":    {Text: "{0} changed your basket in the order {1q}"},
 		"order/news-handed-out": {Text: "{0} changed what you got from the order {1q}"},
+		"order/news-set-off":    {Text: "{0} took {1} off what you were asked to pay for the order {2q}: {3q}"},
 		"order/news-refunded":   {Text: "{0} refunded you {1} for the order {2q}: {3q}"},
 		"order/news-extra":      {Text: "{0} charged you {1} more for the order {2q}: {3q}"},
 		"order/news-asked":      {Text: "{0} asks you to accept {1} more for the order {2q}: {3q}"},

@@ -189,6 +189,9 @@ func adjustOrder(t *cli.Terminal, ctx context.Context, w wish.AdjustOrder, look,
 					t.Amount(l.Charged, preview.Unit), t.Amount(l.Owed, preview.Unit)})
 			}
 			t.PrintTable([]string{"MEMBER", "REFUNDED", "CHARGED", "OWED"}, rows)
+			for _, l := range preview.Lines {
+				noteSetOff(t, l, preview.Unit)
+			}
 			t.Warn(preview.Held)
 		})
 	}
@@ -205,6 +208,8 @@ func adjustOrder(t *cli.Terminal, ctx context.Context, w wish.AdjustOrder, look,
 func noteAdjustment(t *cli.Terminal, preview api.AdjustmentPreviewA) {
 	for _, l := range preview.Lines {
 		switch name := cli.Line(l.Who.Name); {
+		case l.SetOff != "":
+			noteSetOff(t, l, preview.Unit)
 		case strings.HasPrefix(l.Amount, "-"):
 			t.Note("%s gets %s back", name, t.Sum(l.Refunded, preview.Unit))
 		case l.Amount == l.Charged:
@@ -215,6 +220,13 @@ func noteAdjustment(t *cli.Terminal, preview api.AdjustmentPreviewA) {
 		}
 	}
 	t.Warn(preview.Held)
+}
+
+func noteSetOff(t *cli.Terminal, l api.AdjustmentLine, unit string) {
+	if l.SetOff != "" {
+		t.Note("%s is asked to pay %s less, and gets %s back", cli.Line(l.Who.Name), t.Sum(l.SetOff, unit),
+			t.Sum(l.Refunded, unit))
+	}
 }
 
 func printAdjustments(t *cli.Terminal, out api.SettlementA) {
