@@ -66,3 +66,21 @@ func TestOneChoiceMakesACategoryAGuess(t *testing.T) {
 		}, c[1])
 	}
 }
+
+func TestLineThatWasTypedWithAnotherDayIsKnown(t *testing.T) {
+	b := newBankers(t)
+	topUp := func(day string) string { return "|@" + day + "," + reconcile.Reference(b.bo.See().Me.ID) + ",20" }
+	b.do(b.ana, wish.EnterBankLine{Amount: "20", Day: "2020-01-15", Other: "Bo"})
+	in := b.table("Date,Text,Amount"+topUp("08")+topUp("13")+topUp("14")+"|@14,Someone,20", statement.Layout{})
+	day := func(l reconcile.Line) any { return l.Key.Day.Time().Day() }
+	b.expect(b.ana, in, day, "8, 15, 14, 14")
+	b.expect(b.ana, in, func(l reconcile.Line) any { return l.Resembles }, ", 2020-01-15 20.00, , ")
+	b.expect(b.ana, b.table("Date,Text,Amount"+topUp("13")+topUp("15"), statement.Layout{}), day, "13, 15")
+
+	one := b.table("Date,Text,Amount"+topUp("13"), statement.Layout{})
+	one.Details = map[int]reconcile.Details{1: {Separate: true}}
+	b.expect(b.ana, one, day, "13")
+	b.sign(b.ana, in)
+	b.expect(b.ana, in, status, "known, known, known, known")
+	b.expect(b.ana, b.table("Date,Text,Amount"+topUp("07"), statement.Layout{}), day, "7") // the 8th was imported
+}

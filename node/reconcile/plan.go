@@ -71,7 +71,8 @@ type Line struct {
 	Guess       bool   // whether the evidence is weak, so that the user should check it
 	Description string // a new one, which needs a document
 	// Resembles is the text of an imported line with this day and amount, if the line is taken for that one although
-	// its own text or the file's balance suggests another payment. For the total of a batch, it lists the parts.
+	// its own text or the file's balance suggests another payment. For the total of a batch, it lists the parts, and
+	// for a line of another day, it has that day and the amount.
 	Resembles string
 	Reversed  bool // whether it is known as a line that the signers have reversed
 
@@ -131,6 +132,7 @@ func Make(d *desk.Desk, in Input) (Plan, error) {
 		return Plan{}, err
 	}
 	p.recognize(s.Opening)
+	p.recognizeTyped(s.Opening)
 	continued := p.continuedDay(s.Opening)
 	p.numberLines(continued)
 	doubt := p.doubtAccount(in, s)
