@@ -295,3 +295,13 @@ func WaitingForSale(s *coop.State, id record.ID) (all []bank.Key) {
 	}
 	return all
 }
+
+// StillDue returns what a customer has to pay once the lines of [WaitingForSale] are confirmed. It is negative
+// for a refund.
+func StillDue(s *coop.State, x sale.Sale) int64 {
+	due := x.Due()
+	for _, k := range WaitingForSale(s, x.ID) {
+		due -= k.Amount
+	}
+	return due
+}

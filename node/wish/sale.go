@@ -157,10 +157,7 @@ func (w PaySale) entry(a *Author) (EnterBankLine, error) {
 		return EnterBankLine{}, err
 	}
 	if strings.TrimSpace(w.Amount) == "" {
-		due := x.Due()
-		for _, k := range desk.WaitingForSale(a.State, x.ID) {
-			due -= k.Amount
-		}
+		due := desk.StillDue(a.State, x)
 		if due == 0 || due < 0 != w.Refund {
 			return EnterBankLine{}, reason.New("sale/nothing-due")
 		}

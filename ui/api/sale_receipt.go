@@ -164,10 +164,7 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleI
 		out.Other = w.money(other, x.Unit)
 	}
 	out.Total, out.Final = w.money(x.Amount, x.Unit), sales.IsFinal(x)
-	due := x.Due()
-	for _, k := range desk.WaitingForSale(w.State, x.ID) { // a second person has yet to confirm these
-		due -= k.Amount
-	}
+	due := desk.StillDue(w.State, x)
 	switch {
 	case due < 0 && (out.Final || x.Status == sale.Cancelled):
 		out.Payment = w.say(reason.New("reply/refund", reason.Amount{N: -due, Unit: x.Unit})) + "."

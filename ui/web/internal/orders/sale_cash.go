@@ -34,10 +34,11 @@ func showCash(v *api.View, _ *kit.Visit) (kit.Page, error) {
 	unpaid, err := api.SalesR.Whole(v, api.SalesQ{Unpaid: true})
 	d := cashPage{Names: customerNames(v)}
 	for _, x := range slices.Backward(unpaid.Sales) {
-		if x.Payment == "refund" || len(desk.WaitingForSale(v.State, x.ID)) > 0 {
+		sold, _ := v.State.Sales.Sales.Get(x.ID)
+		due := desk.StillDue(v.State, sold)
+		if due <= 0 {
 			continue
 		}
-		sold, _ := v.State.Sales.Sales.Get(x.ID)
 		at := v.FirstPickup(sold)
 		i := slices.IndexFunc(d.Days, func(c cashDay) bool {
 			return c.Day.Local().Format(time.DateOnly) == at.Local().Format(time.DateOnly) && c.Unit == x.Unit
@@ -47,7 +48,8 @@ func showCash(v *api.View, _ *kit.Visit) (kit.Page, error) {
 		}
 		c := &d.Days[i]
 		unit, _ := v.State.People.Unit(x.Unit)
-		c.Sales, c.due, c.Estimated = append(c.Sales, x), c.due+sold.Due(), c.Estimated || x.Estimated
+		x.Due = ledger.FormatAmount(due, unit)
+		c.Sales, c.due, c.Estimated = append(c.Sales, x), c.due+due, c.Estimated || x.Estimated
 		c.Due = ledger.FormatAmount(c.due, unit)
 	}
 	slices.SortStableFunc(d.Days, func(a, b cashDay) int {

@@ -63,6 +63,8 @@ func saleForms(t *testing.T, covered map[string]bool) {
 	confirm()
 	webtest.WantText(t, f.Get(second), "Handed over · Paid")
 	webtest.WantText(t, f.Get(third), "To hand over · Unpaid")
+	f.Send(third, "pay", "amount", "1") // of 4.00, and nobody has confirmed it
+	webtest.WantText(t, f.Get("/sales/cash"), "€3.00 to collect")
 }
 
 func TestSaleFormsSignOnce(t *testing.T) { saleForms(t, map[string]bool{}) }
