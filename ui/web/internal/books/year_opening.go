@@ -43,7 +43,7 @@ func showOpening(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if !posted {
 		w.Lines = initialOpening(r, stated.Lines, d.Names)
 	}
-	if r.Reviewing {
+	if r.Reviewing && r.Typed("do") == "look" { // any action that succeeds sets Reviewing
 		preview, err := v.PreviewOpening(w)
 		if err != nil {
 			r.Err = r.LocalizeError(v.Error(err))

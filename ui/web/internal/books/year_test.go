@@ -190,7 +190,7 @@ func yearPages(t *testing.T, ctx context.Context) {
 	c := newYearCoop(t, 0)
 	leaveGaps(c)
 	b := webtest.OpenAsMember(t, c.Bo)
-	webtest.Run(t, ctx, chromedp.Navigate(b.BaseURL+b.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(b.BaseURL+b.Server.Ticket()))
 	webtest.CheckPages(t, ctx, b, map[string]string{"year": "/books/year", "year-found": "/find?q=2020"})
 	webtest.CheckPages(t, ctx, b, map[string]string{"year-opening": "/books/opening",
 		"year-opening-review": "/books/opening with do=look&day=2019-12-31&name-1=Stock&amount-1=700&name-2=Bo&amount-2=20"})
@@ -198,10 +198,15 @@ func yearPages(t *testing.T, ctx context.Context) {
 	if err := os.WriteFile(file, []byte("Name,Balance\nVan,700\nBo,20\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	webtest.Run(t, ctx, webtest.PreferLanguage("en"), chromedp.Navigate(b.BaseURL+"/books/opening"),
+	webtest.Run(t, ctx, webtest.PreferLanguage("en"), webtest.Navigate(b.BaseURL+"/books/opening"),
 		chromedp.Click(chromedp.CSS("main summary")), chromedp.SetUploadFiles(chromedp.CSS("#file"), []string{file}))
 	webtest.PressLabelled(t, ctx, "Fill in")
 	webtest.Run(t, ctx, chromedp.WaitVisible(chromedp.CSS(`#name-1[value="Van"]`)))
+	if webtest.Evaluate[bool](t, ctx, `document.querySelector('#errors-h') != null`) {
+		t.Error("the form shows an error after reading a file")
+	}
+	webtest.WantText(t, b.Post("/books/opening", "do", "edit", "day", "2019-12-31", "name-1", "Bo", "amount-1", "20"),
+		"Empty rows change nothing")
 	c.Do(c.Bo, wish.SignYear{Year: "2020", Incomplete: true, Note: "Compared with the statements"})
 	webtest.CheckPages(t, ctx, b, map[string]string{"year-audited": "/books/year/2020"})
 }
