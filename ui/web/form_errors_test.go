@@ -78,7 +78,7 @@ func TestErrorWithoutArgumentsCausesNoPanic(t *testing.T) {
 func TestErrorsTakeTheFocus(t *testing.T) {
 	ctx := webtest.Chromium(t)
 	a := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	for _, scripts := range []bool{true, false} {
 		webtest.Run(t, ctx, chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
 			_, err := chromedp.Call(ctx, emulation.SetScriptExecutionDisabled,
@@ -89,7 +89,7 @@ func TestErrorsTakeTheFocus(t *testing.T) {
 			return err
 		}))
 		for _, at := range []string{"/computer", "/computer#leave-h"} {
-			webtest.Run(t, ctx, chromedp.Navigate("about:blank"), chromedp.Navigate(a.BaseURL+at),
+			webtest.Run(t, ctx, webtest.Navigate("about:blank"), webtest.Navigate(a.BaseURL+at),
 				chromedp.SendKeys(chromedp.CSS("#name"), ","), chromedp.Focus(chromedp.CSS(`button[value="rename"]`)),
 				chromedp.KeyEvent(" "), // a click would miss while the page scrolls
 				chromedp.WaitVisible(chromedp.CSS("#errors")), chromedp.WaitVisible(chromedp.CSS("#errors:focus")),

@@ -72,7 +72,7 @@ var (
 // review fills in the form and waits for its review.
 func (f reviewedForm) review(t *testing.T, ctx context.Context, p *webtest.User) {
 	t.Helper()
-	webtest.Run(t, ctx, chromedp.Navigate(p.BaseURL+f.path), chromedp.SendKeys(chromedp.CSS(`main [name=`+f.field+`]`), f.text),
+	webtest.Run(t, ctx, webtest.Navigate(p.BaseURL+f.path), chromedp.SendKeys(chromedp.CSS(`main [name=`+f.field+`]`), f.text),
 		webtest.Activate(`button[value=look]`), chromedp.WaitVisible(chromedp.CSS(`button[value=`+f.sign+`]`)))
 }
 
@@ -146,7 +146,7 @@ func bringToFront() chromedp.Action[chromedp.Void] {
 func serveThrough(t *testing.T, ctx context.Context, p *webtest.User, serve func(http.Handler, http.ResponseWriter, *http.Request)) *httptest.Server {
 	pages := p.Server.Handler()
 	server := webtest.Serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { serve(pages, w, r) }))
-	webtest.Run(t, ctx, chromedp.Navigate(server.URL+p.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(server.URL+p.Server.Ticket()))
 	return server
 }
 
@@ -160,7 +160,7 @@ func testStoppedNode(t *testing.T, ctx context.Context) {
 			pages.ServeHTTP(w, r)
 		})
 	for _, path := range []string{"/", "/offers/new"} { // with live regions, and without
-		webtest.Run(t, ctx, chromedp.Navigate(server.URL+path))
+		webtest.Run(t, ctx, webtest.Navigate(server.URL+path))
 		down.Store(true)
 		server.CloseClientConnections()
 		webtest.Run(t, ctx, webtest.AwaitText("Coop is not running"), webtest.AwaitText("Start Coop from your applications menu"))
@@ -190,7 +190,7 @@ func testOlderBrowser(t *testing.T, ctx context.Context) {
 			}
 			pages.ServeHTTP(w, r)
 		})
-	webtest.Run(t, ctx, webtest.Activate(`.languages [value=de]`), webtest.AwaitText("Erste Schritte"), chromedp.Navigate(server.URL+"/news"),
+	webtest.Run(t, ctx, webtest.Activate(`.languages [value=de]`), webtest.AwaitText("Erste Schritte"), webtest.Navigate(server.URL+"/news"),
 		webtest.Activate(`.languages [value=en]`), webtest.AwaitText("Notifications"))
 	foreign.Store(true)
 	webtest.Run(t, ctx, webtest.Activate(`.languages [value=es]`), webtest.AwaitText("This form was not accepted"), webtest.AwaitText("nothing was changed"))
@@ -199,7 +199,7 @@ func testOlderBrowser(t *testing.T, ctx context.Context) {
 func testTabsFit(t *testing.T, ctx context.Context) {
 	p := webtest.SignIn(t, ctx, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	for _, l := range words.Languages() {
-		webtest.Run(t, ctx, webtest.PreferLanguage(l.Tag), chromedp.Navigate(p.BaseURL))
+		webtest.Run(t, ctx, webtest.PreferLanguage(l.Tag), webtest.Navigate(p.BaseURL))
 		for _, width := range []int64{320, 375, 736, 1280} {
 			webtest.Run(t, ctx, chromedp.EmulateViewport(width, 700), chromedp.WaitVisible(chromedp.CSS(`#nav a[href="/money"]`)))
 			if cut := webtest.Evaluate[[]string](t, ctx, `document.fonts.ready.then(() => `+webtest.CutTabs+`)`); len(cut) > 0 {
@@ -228,7 +228,7 @@ func testTaskCards(t *testing.T, ctx context.Context) {
 		{"pay-expense", "Pay €12.00 to Bo", "treasury-pay", "Paint for the shed"},
 		{"propose-members", "They cannot vote, and they start without credit", "decision", "Dilnoza"},
 	} {
-		webtest.Run(t, ctx, chromedp.Navigate(p.BaseURL), webtest.AwaitText(card.says),
+		webtest.Run(t, ctx, webtest.Navigate(p.BaseURL), webtest.AwaitText(card.says),
 			webtest.Activate(`[aria-labelledby=task-`+card.kind+`] .btn.soft`), webtest.AwaitPage(card.page), webtest.AwaitText(card.then))
 	}
 }
@@ -261,11 +261,11 @@ func TestTwentyTabsShareTwoStreams(t *testing.T) {
 		_, err := chromedp.Call(ctx, browser.SetPermission, browser.SetPermissionParams{
 			Permission: &browser.PermissionDescriptor{Name: "notifications"}, Setting: browser.PermissionSettingGranted})
 		return err
-	}), chromedp.Navigate(server.URL+"/news"), webtest.Activate(`#notices [value=on]`))
+	}), webtest.Navigate(server.URL+"/news"), webtest.Activate(`#notices [value=on]`))
 	tabs := []context.Context{ctx}
 	for range 19 {
 		tabs = append(tabs, newTab(t, ctx))
-		webtest.Run(t, tabs[len(tabs)-1], chromedp.Navigate(server.URL+"/news"))
+		webtest.Run(t, tabs[len(tabs)-1], webtest.Navigate(server.URL+"/news"))
 	}
 	awaitStreams("1 live, 1 notifications")
 	webtest.Run(t, tabs[19], webtest.Activate(`#nav a[href="/money"]`), webtest.AwaitPage("money"))

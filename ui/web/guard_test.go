@@ -195,7 +195,7 @@ func TestHostileRecordsStayText(t *testing.T) {
 			t.Errorf("%s opens a dialog: %s", ev.URL, ev.Message)
 		}
 	})
-	webtest.Run(t, ctx, chromedp.EmulateViewport(320, 900), chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	webtest.Run(t, ctx, chromedp.EmulateViewport(320, 900), webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	for _, of := range all {
 		for _, path := range of[:min(len(of), 2)] {
 			fitsPhone(t, ctx, a.BaseURL+path)
@@ -218,7 +218,7 @@ func TestJoinedEmojiDoNotWidenAPage(t *testing.T) {
 	nodetest.AwaitSame(ana, others[0])
 	others[0].Does(wish.Decline{Payment: unpaid})
 	nodetest.AwaitSame(ana, others[0])
-	webtest.Run(t, ctx, chromedp.EmulateViewport(320, 900), chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	webtest.Run(t, ctx, chromedp.EmulateViewport(320, 900), webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	for _, path := range []string{"/", "/offers", "/offers/" + offer, "/decisions/" + poll, "/money", "/money/unpaid"} {
 		fitsPhone(t, ctx, a.BaseURL+path)
 	}
@@ -226,7 +226,7 @@ func TestJoinedEmojiDoNotWidenAPage(t *testing.T) {
 
 func fitsPhone(t *testing.T, ctx context.Context, address string) {
 	t.Helper()
-	webtest.Run(t, ctx, chromedp.Navigate(address))
+	webtest.Run(t, ctx, webtest.Navigate(address))
 	wide, err := chromedp.Run(ctx, chromedp.Evaluate[int](`document.querySelectorAll('details').forEach(d => d.open = true), document.documentElement.scrollWidth`))
 	if err != nil || wide > 320 {
 		t.Errorf("%s is %d wide: %v", address, wide, err)

@@ -21,7 +21,7 @@ func TestLiveUpdatesKeepTypedText(t *testing.T) {
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
 	bread := webtest.PagePath(b.Post("/offers/new", "kind", "offer", "title", "Bread"))
 	nodetest.AwaitSame(ana, others[0])
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()), chromedp.Navigate(a.BaseURL+bread),
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()), webtest.Navigate(a.BaseURL+bread),
 		chromedp.SendKeys(chromedp.CSS("#text"), "Is there"))
 	b.Post(bread, "do", "say", "text", "Two are left.")
 	webtest.Run(t, ctx, chromedp.WaitVisible(`//*[contains(text(), "Two are left.")]`), chromedp.SendKeys(chromedp.CSS("#text"), " rye?"),
@@ -36,7 +36,7 @@ func TestLiveUpdatesWaitForThePointer(t *testing.T) {
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
 	bread := webtest.PagePath(b.Post("/offers/new", "kind", "offer", "title", "Bread"))
 	nodetest.AwaitSame(ana, others[0])
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()), chromedp.Navigate(a.BaseURL+bread), chromedp.Evaluate[chromedp.Void](`
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()), webtest.Navigate(a.BaseURL+bread), chromedp.Evaluate[chromedp.Void](`
 		window.swaps = 0
 		addEventListener('htmx:before:swap', event => { if (event.detail.tasks) window.swaps++ })
 		window.move = () => dispatchEvent(new Event('pointermove'))
@@ -63,7 +63,7 @@ func TestClickMissesAButtonThatJustMovedIn(t *testing.T) {
 		payers[h.Does(wish.Pay{Who: "Ana", Amount: "1"}).String()] = h
 	}
 	nodetest.AwaitSame(append(others, ana)...)
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()), chromedp.Navigate(a.BaseURL+"/money"))
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()), webtest.Navigate(a.BaseURL+"/money"))
 	first, err := chromedp.Run(ctx, chromedp.Evaluate[string](`(() => {
 		const button = () => document.querySelector('[value=decline]'), id = () => button().form.elements.id.value
 		const first = id(), {x, y} = button().getBoundingClientRect()
@@ -94,7 +94,7 @@ func TestResultsFollowTheTypedQuery(t *testing.T) {
 	for _, title := range []string{"Bread", "Plums"} {
 		a.Post("/offers/new", "kind", "offer", "title", title)
 	}
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()), chromedp.Navigate(a.BaseURL+"/offers"), chromedp.WaitVisible(`//h2[contains(., "Plums")]`),
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()), webtest.Navigate(a.BaseURL+"/offers"), chromedp.WaitVisible(`//h2[contains(., "Plums")]`),
 		chromedp.SendKeys(chromedp.CSS("#s"), "brea"), chromedp.WaitNotPresent(`//h2[contains(., "Plums")]`))
 	for _, title := range []string{"More plums", "Rye bread"} {
 		a.Post("/offers/new", "kind", "offer", "title", title)
@@ -104,7 +104,7 @@ func TestResultsFollowTheTypedQuery(t *testing.T) {
 	if err != nil || strings.Contains(strings.ToLower(shown), "plums") || !strings.HasSuffix(shown, "?q=breabrea") {
 		t.Errorf("who looks for bread sees %q: %v", shown, err)
 	}
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+"/find"), chromedp.SendKeys(chromedp.CSS("#s"), "plu"), chromedp.WaitVisible(`//a[contains(., "More plums")]`))
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+"/find"), chromedp.SendKeys(chromedp.CSS("#s"), "plu"), chromedp.WaitVisible(`//a[contains(., "More plums")]`))
 }
 
 // TestLiveVotesKeepTheTypedReason checks that other people's votes and comments appear while the user types the reason for a vote.
@@ -115,7 +115,7 @@ func TestLiveVotesKeepTheTypedReason(t *testing.T) {
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
 	at := "/decisions/" + ana.Does(wish.OpenProposal{Title: "Bo pays", Effects: []string{"office:Bo,treasurer"}}).String()
 	nodetest.AwaitSame(append(others, ana)...)
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()), chromedp.Navigate(a.BaseURL+at),
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()), webtest.Navigate(a.BaseURL+at),
 		chromedp.SendKeys(chromedp.CSS("#reason"), "He can"))
 	b.Post(at, "do", "vote", "option", "abstain", "reason", "It is me.")
 	b.Post(at, "do", "say", "text", "Ask me anything.")

@@ -35,8 +35,8 @@ func TestPagesPrintWholeWithoutControls(t *testing.T) {
 	bo.Does(wish.Vote{Proposal: bike.String(), Option: "yes"})
 	nodetest.AwaitSame(ana, bo, chiara)
 
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()), webtest.PreferTheme("light"))
-	opens := func(path string) { webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+path)) }
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()), webtest.PreferTheme("light"))
+	opens := func(path string) { webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+path)) }
 	opens("/money/statement")
 	checkPrinted(t, ctx, "statement", 2, "Statement", "Ana · Willow Street · hours", "Balance\n", "Dues", "−11 h",
 		"Includes confirmed entries")

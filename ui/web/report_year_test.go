@@ -47,7 +47,7 @@ func (y *treasurersYear) submit(tab webtest.Tab, do string, fields ...string) {
 	y.t.Helper()
 	pairs, _ := json.Marshal(append([]string{}, fields...))
 	if failed := webtest.Evaluate[string](y.t, tab.Ctx, fillFields+"("+string(pairs)+")"); failed != "" {
-		y.t.Fatalf("cannot set %s in:\n%s", failed, webtest.Evaluate[string](y.t, tab.Ctx, `document.body.innerText`))
+		y.t.Fatalf("the page says:\n%s\ncannot set %s", webtest.Evaluate[string](y.t, tab.Ctx, `document.body.innerText`), failed)
 	}
 	tab.Press(`//main//button[@value="` + do + `"]`)
 	nodetest.AwaitSame(y.houses...)

@@ -4,8 +4,6 @@ import (
 	"context"
 	"testing"
 
-	"github.com/chromedp/chromedp"
-
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
@@ -47,7 +45,7 @@ func allowancePages(t *testing.T, ctx context.Context) {
 	b := webtest.OpenAsMember(t, others[0])
 	form, _ := webtest.FillForm(t, "/books/costs", b.Get("/books/costs"), "decline", "note", "It was not spoiled")
 	b.Submit(form)
-	webtest.Run(t, ctx, chromedp.Navigate(b.BaseURL+b.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(b.BaseURL+b.Server.Ticket()))
 	webtest.CheckPages(t, ctx, b, map[string]string{"costs": "/books/costs"})
 }
 

@@ -11,8 +11,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/chromedp"
-
 	"coop/crdt/proposal"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -27,7 +25,7 @@ func attachmentPages(t *testing.T, ctx context.Context) {
 	ana.Does(wish.Attach{To: id.String(), Attached: attached})
 	papers, _ := ana.See().State.Attachments.Papers.Get(id)
 	a := webtest.OpenAsMember(t, ana)
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{
 		"attachment-new": "/attach/" + id.String(), "attachment": "/attachments/" + papers[0].Doc.String(),
 		"attachment-decision": "/decisions/" + id.String(),

@@ -22,7 +22,7 @@ import (
 func statementImportPages(t *testing.T, ctx context.Context) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a := webtest.OpenAsMember(t, ana)
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	ana.Does(wish.ProposeBankAccount{Name: "Current", IBAN: webtest.BankIBAN})
 	account := webtest.PassOpen("Current", ana, others[0])
 	ana.Does(wish.AddSupplier{Name: "Farm", Unit: "euro"})
@@ -32,7 +32,7 @@ func statementImportPages(t *testing.T, ctx context.Context) {
 		if err := os.WriteFile(file, []byte("Date,Name,Status,Amount\n"+rows), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		webtest.Run(t, ctx, webtest.PreferLanguage("en"), chromedp.Navigate(a.BaseURL+"/books/bank/import"),
+		webtest.Run(t, ctx, webtest.PreferLanguage("en"), webtest.Navigate(a.BaseURL+"/books/bank/import"),
 			chromedp.SetUploadFiles(chromedp.CSS("#statement"), []string{file}))
 		webtest.PressLabelled(t, ctx, "Preview")
 		webtest.Run(t, ctx, chromedp.WaitVisible(chromedp.CSS(awaited)))

@@ -21,7 +21,7 @@ import (
 func bankPages(t *testing.T, ctx context.Context) {
 	_, ana, others := nodetest.Willow(t, true, "Bo Lindqvist")
 	bo, a := others[0], webtest.OpenAsMember(t, ana)
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{"bank-new": "/books/bank/new"})
 	proposed := ana.Does(wish.ProposeBankAccount{Name: "Current account", IBAN: webtest.BankIBAN})
 	webtest.WantText(t, a.Get("/decisions/"+proposed.String()), "DE89 3704 0044 0532 0130 00")
@@ -35,7 +35,7 @@ func bankPages(t *testing.T, ctx context.Context) {
 		t.Fatal(err)
 	}
 	upload := func() {
-		webtest.Run(t, ctx, webtest.PreferLanguage("en"), chromedp.Navigate(a.BaseURL+"/books/bank/import"),
+		webtest.Run(t, ctx, webtest.PreferLanguage("en"), webtest.Navigate(a.BaseURL+"/books/bank/import"),
 			chromedp.SetUploadFiles(chromedp.CSS("#statement"), []string{file}))
 		webtest.PressLabelled(t, ctx, "Preview")
 		webtest.Run(t, ctx, chromedp.WaitVisible(chromedp.CSS("#to-2")))

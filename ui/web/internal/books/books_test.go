@@ -8,8 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
-
 	"coop/crdt/books"
 	"coop/crdt/record"
 	"coop/node/desk"
@@ -117,7 +115,7 @@ func TestBooksPagesShowAYearsFigures(t *testing.T) {
 func booksPages(t *testing.T, ctx context.Context) {
 	c := newBooksCoop(t)
 	b := webtest.OpenAsMember(t, c.Bo)
-	webtest.Run(t, ctx, chromedp.Navigate(b.BaseURL+b.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(b.BaseURL+b.Server.Ticket()))
 	webtest.CheckPages(t, ctx, b, map[string]string{"periods": "/books/periods"})
 	dividend := playYear(c)
 	webtest.CheckPages(t, ctx, b, map[string]string{

@@ -4,8 +4,6 @@ import (
 	"context"
 	"testing"
 
-	"github.com/chromedp/chromedp"
-
 	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
@@ -45,7 +43,7 @@ func entryPages(t *testing.T, ctx context.Context) {
 	nodetest.AwaitSame(ana, bo)
 	bo.Does(wish.ReviewBookEntry{ID: id.String()})
 	nodetest.AwaitSame(ana, bo)
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{
 		"category-list": "/books/categories", "category-edit": "/books/categories/rent", "category-entries": "/entries",
 		"category-entry": "/entries/" + topUp, "category-account": account,

@@ -10,8 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/chromedp"
-
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -97,7 +95,7 @@ func TestFundPagesFollowApprovalsAndPledges(t *testing.T) {
 func fundPages(t *testing.T, ctx context.Context) {
 	c := newFundCoop(t)
 	b := webtest.OpenAsMember(t, c.bo)
-	webtest.Run(t, ctx, chromedp.Navigate(b.BaseURL+b.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(b.BaseURL+b.Server.Ticket()))
 	webtest.CheckPages(t, ctx, b, map[string]string{
 		"expenses": "/expenses", "expense-new": "/expenses/new", "expense": "/expenses/" + c.claim,
 		"funds": "/books/funds", "fund": "/books/funds/Garden", "rounds": "/rounds", "round": "/rounds/" + c.round,

@@ -4,8 +4,6 @@ import (
 	"context"
 	"testing"
 
-	"github.com/chromedp/chromedp"
-
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
@@ -16,7 +14,7 @@ func guestPages(t *testing.T, ctx context.Context) {
 	ana.Does(wish.Pay{Who: "Gil", Amount: "4 euro", Note: "Jam"})
 	nodetest.AwaitSame(ana, others[0])
 	gil := webtest.OpenAsMember(t, others[0])
-	webtest.Run(t, ctx, chromedp.Navigate(gil.BaseURL+gil.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(gil.BaseURL+gil.Server.Ticket()))
 	webtest.CheckPages(t, ctx, gil, map[string]string{
 		"guest-members-only": "/treasury", "guest-money": "/money", "guest-person": webtest.PageOfPerson(ana),
 		"guest-manage": "/manage", "guest-bills": "/bills",

@@ -321,11 +321,11 @@ func TestLivePaymentsKeepTheSearch(t *testing.T) {
 	ctx := webtest.Chromium(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	a := webtest.OpenAsMember(t, ana)
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()), chromedp.Navigate(a.BaseURL+"/money"))
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()), webtest.Navigate(a.BaseURL+"/money"))
 	others[0].Does(wish.Pay{Who: "Ana", Amount: "2", Note: "Wheel trued"})
 	webtest.Run(t, ctx, chromedp.WaitVisible(`//*[contains(text(), "Wheel trued")]`),
 		chromedp.Click(chromedp.CSS(`button[value="accept"]`)),
-		chromedp.WaitVisible(`//td//*[contains(text(), "Wheel trued")]`), chromedp.Navigate(a.BaseURL+"/money?with=Bo"))
+		chromedp.WaitVisible(`//td//*[contains(text(), "Wheel trued")]`), webtest.Navigate(a.BaseURL+"/money?with=Bo"))
 	for _, h := range []*nodetest.House{others[1], others[0]} {
 		ask := ana.Does(wish.Request{Who: h.Name, Amount: "1", Note: "Soup for " + h.Name})
 		nodetest.AwaitSame(ana, others[0], others[1])
@@ -343,7 +343,7 @@ func TestLivePaymentsKeepTheSearch(t *testing.T) {
 func moneyPages(t *testing.T, ctx context.Context) {
 	street, ana, others := nodetest.Willow(t, true, "Bo Lindqvist", "Chiara Ferrò", "Fatou Ndiaye")
 	a := webtest.OpenAsMember(t, ana)
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{"money-empty": "/money"})
 	for _, h := range others {
 		h.Does(wish.AcceptAlways{Max: "20", Unit: "hour"})
@@ -416,7 +416,7 @@ func moneyPages(t *testing.T, ctx context.Context) {
 	webtest.CheckPages(t, ctx, b, map[string]string{"payment-void": void})
 	leaveWillow(others[2], ana)
 	former := webtest.OpenAsMember(t, others[2])
-	webtest.Run(t, ctx, chromedp.Navigate(former.BaseURL+former.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(former.BaseURL+former.Server.Ticket()))
 	webtest.CheckPages(t, ctx, former, map[string]string{"statement-final": "/money/statement"})
 }
 

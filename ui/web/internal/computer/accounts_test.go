@@ -115,7 +115,7 @@ func TestShortcutsWorkOutsideTextFields(t *testing.T) {
 	at := func(path string) chromedp.Action[chromedp.Void] {
 		return chromedp.WaitReady(`//meta[@name="path"][@content="` + path + `"]`)
 	}
-	webtest.Run(t, ctx, chromedp.Navigate(ana.BaseURL+ana.Server.Ticket()), at("/"), chromedp.KeyEvent("g"), chromedp.KeyEvent("o"), at("/offers"),
+	webtest.Run(t, ctx, webtest.Navigate(ana.BaseURL+ana.Server.Ticket()), at("/"), chromedp.KeyEvent("g"), chromedp.KeyEvent("o"), at("/offers"),
 		chromedp.KeyEvent("j"), chromedp.KeyEvent("\r"), chromedp.WaitVisible(chromedp.CSS("#text")),
 		chromedp.SendKeys(chromedp.CSS("#text"), "go?/n"), chromedp.WaitVisible(`//h1[contains(., "Bread")]`))
 	typed, err := chromedp.Run(ctx, chromedp.Evaluate[string](`document.querySelector('#text').value`))
@@ -153,7 +153,7 @@ func TestCameraReadsAnInvitation(t *testing.T) {
 	}
 	ctx := camera(t, frame.Bytes())
 	bo := webtest.OpenAsNewcomer(t)
-	webtest.Run(t, ctx, chromedp.Navigate(bo.BaseURL+bo.Server.Ticket()), chromedp.Navigate(bo.BaseURL+"/join"), chromedp.Click(chromedp.CSS("#camera")),
+	webtest.Run(t, ctx, webtest.Navigate(bo.BaseURL+bo.Server.Ticket()), webtest.Navigate(bo.BaseURL+"/join"), chromedp.Click(chromedp.CSS("#camera")),
 		chromedp.WaitVisible(`//h1[contains(., "Join Willow Street")]`))
 }
 
@@ -161,12 +161,12 @@ func TestCameraReadsAnInvitation(t *testing.T) {
 func accountPages(t *testing.T, ctx context.Context) {
 	bo := webtest.OpenAsNewcomer(t)
 	bo.Server.On(&fakeComputer{})
-	webtest.Run(t, ctx, chromedp.Navigate(bo.BaseURL+bo.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(bo.BaseURL+bo.Server.Ticket()))
 	webtest.CheckPages(t, ctx, bo, map[string]string{"welcome-another": "/welcome", "homes": "/homes", "sample": "/sample",
 		"homes-refused": "/homes with do=open&home=/old"})
 	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	ana.Server.On(&fakeComputer{habits: web.Habits{Menu: true, May: true}})
-	webtest.Run(t, ctx, chromedp.Navigate(ana.BaseURL+ana.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(ana.BaseURL+ana.Server.Ticket()))
 	webtest.CheckPages(t, ctx, ana, map[string]string{"begun": "", "remove": "/remove", "this-computer": "/computer",
 		"leave-refused": "/computer with do=leave&coop=x", "remove-refused": "/remove with coop=x",
 		"guard": "/computer/guard", "lost-no-device": "/computer/lost", "spare": "/words/spare"})

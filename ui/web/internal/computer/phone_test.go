@@ -242,7 +242,7 @@ func fitsThumb(t *testing.T, ctx context.Context, p *webtest.User, pages map[str
 	t.Helper()
 	const width = 360
 	language, _, _ := strings.Cut(*webtest.Languages, ",")
-	webtest.Run(t, ctx, chromedp.Navigate(p.BaseURL+p.Server.Ticket()), webtest.PreferLanguage(cmp.Or(language, "de")), webtest.PreferTheme("light"))
+	webtest.Run(t, ctx, webtest.Navigate(p.BaseURL+p.Server.Ticket()), webtest.PreferLanguage(cmp.Or(language, "de")), webtest.PreferTheme("light"))
 	for _, name := range slices.Sorted(maps.Keys(pages)) {
 		webtest.Run(t, ctx, chromedp.EmulateViewport(width, 640))
 		webtest.OpenPage(t, ctx, p, pages[name])
@@ -284,7 +284,7 @@ func phonePages(t *testing.T, ctx context.Context) {
 			"shop-review": "/shop with do=look&take:rice=1.5", "connect": "/sync/connect",
 		})
 		a := webtest.OpenAsMember(t, ana)
-		webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+		webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 		webtest.CheckPages(t, ctx, a, map[string]string{"phone-poster": "/invites with do=poster&code=" + code})
 	}
 	webtest.CheckPages(t, ctx, b, map[string]string{"phone-connect": "/sync/connect"})

@@ -85,7 +85,7 @@ func withoutTeller(t *testing.T) *nodetest.House {
 // collapses it unless the element preserves white space.
 func copyReplacement(t *testing.T, ctx context.Context) {
 	b := webtest.SignIn(t, ctx, withoutTeller(t))
-	webtest.Run(t, ctx, chromedp.Navigate(b.BaseURL+"/sync/others"), webtest.Activate(`button[value=replace]`), webtest.AwaitText("You have signed"))
+	webtest.Run(t, ctx, webtest.Navigate(b.BaseURL+"/sync/others"), webtest.Activate(`button[value=replace]`), webtest.AwaitText("You have signed"))
 	copied := webtest.Evaluate[string](t, ctx,
 		`getSelection().selectAllChildren(document.querySelector('.codebox')), getSelection().toString()`)
 	webtest.WantText(t, b.Post("/sync/others", "do", "look", "text", copied), "Signed by Bo")

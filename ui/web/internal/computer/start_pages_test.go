@@ -6,8 +6,6 @@ import (
 	"net/http/httptest"
 	"testing"
 
-	"github.com/chromedp/chromedp"
-
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/ui/web"
@@ -17,7 +15,7 @@ import (
 // startPages visits the pages of a user who is not in a co-op yet.
 func startPages(t *testing.T, ctx context.Context) {
 	p := webtest.OpenAsNewcomer(t)
-	webtest.Run(t, ctx, chromedp.Navigate(p.BaseURL+p.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(p.BaseURL+p.Server.Ticket()))
 	webtest.CheckPages(t, ctx, p, map[string]string{"welcome": "/welcome", "found": "/found", "join": "/join", "back": "/join?back=1",
 		"restore": "/restore", "join-refused": "/join with do=look&code=coop1",
 		"found-refused": "/found with name=x&unit=hour&own=Hours"})
@@ -32,7 +30,7 @@ func startPages(t *testing.T, ctx context.Context) {
 	bo := nodetest.Join(t, street, invite.Code, "Bo")
 	street.Meet(ana, bo)
 	b := webtest.OpenAsMember(t, bo)
-	webtest.Run(t, ctx, chromedp.Navigate(b.BaseURL+b.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(b.BaseURL+b.Server.Ticket()))
 	webtest.CheckPages(t, ctx, b, map[string]string{"wait": "/wait", "wait-stick": "/sync/stick"})
 	ana.Await("Bo's request", func(d *desk.Desk) bool { return len(d.Cards) > 0 })
 	webtest.OpenAsMember(t, ana).Post("/people", "do", "refuse", "id", bo.See().Device.String())

@@ -109,7 +109,7 @@ func TestCameraReadsASequenceOfCodes(t *testing.T) {
 	for _, picture := range cameraImages(scanImages(b, http.StatusOK, cameraImages(a.Post(pictures)))) {
 		film = append(film, bytes.Repeat(picture, 10)...) // the camera runs at 30 frames per second
 	}
-	webtest.Run(t, camera(t, film), chromedp.Navigate(a.BaseURL+a.Server.Ticket()), chromedp.Navigate(a.BaseURL+pictures),
+	webtest.Run(t, camera(t, film), webtest.Navigate(a.BaseURL+a.Server.Ticket()), webtest.Navigate(a.BaseURL+pictures),
 		chromedp.WaitVisible(chromedp.CSS("#camera")), chromedp.Focus(chromedp.CSS("#camera")), chromedp.KeyEvent(" "),
 		chromedp.WaitVisible(chromedp.CSS("#film:has(> :first-child[hidden])")))
 	webtest.WantText(t, a.Get("/offers"), "Eggs")

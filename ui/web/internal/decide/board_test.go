@@ -7,8 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/chromedp"
-
 	"coop/crdt/member"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -109,7 +107,7 @@ func boardPages(t *testing.T, ctx context.Context) {
 	c.sync()
 	c.sayYes(decision, 0, 1)
 	c.sayYes(poll, 1)
-	webtest.Run(t, ctx, chromedp.Navigate(b.BaseURL+b.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(b.BaseURL+b.Server.Ticket()))
 	webtest.CheckPages(t, ctx, b, map[string]string{
 		"boards": "/boards", "board": "/boards/" + member.NameID("Board").String(), "board-decision": decision,
 		"board-form": "/decisions/new?what=board", "board-budget": "/decisions/new?what=budget&board=Board",

@@ -4,8 +4,6 @@ import (
 	"context"
 	"testing"
 
-	"github.com/chromedp/chromedp"
-
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
@@ -37,7 +35,7 @@ func decisionPages(t *testing.T, ctx context.Context) {
 	bell := ana.Does(wish.OpenProposal{Title: "A bell for the door"}).String()
 	ana.Does(wish.WithdrawProposal{Proposal: bell})
 	nodetest.AwaitSame(all...)
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{
 		"decisions": "/decisions", "decision": "/decisions/" + bike.String(), "passed": "/decisions/" + flour.String(),
 		"decision-new": "/decisions/new", "budget": "/decisions/new?what=budget", "tellers": "/decisions/new?what=tellers",

@@ -8,8 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/chromedp"
-
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
@@ -131,7 +129,7 @@ func historyPages(t *testing.T, ctx context.Context) {
 	a.Post(jam+"/edit", "kind", "offer", "title", "Jam of elderberries", "price", "2.50 euro/jar", "text", "Bring back the jar.")
 	nodetest.AwaitSame(all...)
 	text := versionsOf(a.Get("/drafts/" + draft + "/history"))
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{
 		"history": "/drafts/" + draft + "/history", "version": text[2], "latest": text[0],
 		"versions": text[1] + "?with=" + text[2][strings.LastIndex(text[2], "/")+1:],

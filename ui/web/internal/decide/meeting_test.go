@@ -9,8 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
-
 	"coop/crdt/coop"
 	"coop/crdt/proposal"
 	"coop/node/desk"
@@ -46,7 +44,7 @@ func meetingPages(t *testing.T, ctx context.Context) {
 	bo.Does(wish.SignMinutes{Meeting: id, Present: []string{"Ana", "Bo"}})
 	nodetest.AwaitSame(ana, bo)
 	a := webtest.OpenAsMember(t, ana)
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{
 		"meetings": "/meetings", "meeting-new": "/meetings/new", "meeting": "/meetings/" + id,
 		"meeting-minutes": "/meetings/" + id + "/minutes", "outcomes": "/outcomes", "outcome": "/outcomes/" + decision,

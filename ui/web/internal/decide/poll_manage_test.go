@@ -77,7 +77,7 @@ func uploadTemplate(p *webtest.User, status int, once, content string) string {
 
 // checkDragging drags the third option of a ballot above the two that are ranked.
 func checkDragging(t *testing.T, ctx context.Context, url string) {
-	webtest.Run(t, ctx, chromedp.Navigate(url), chromedp.WaitVisible(chromedp.CSS(".grip")))
+	webtest.Run(t, ctx, webtest.Navigate(url), chromedp.WaitVisible(chromedp.CSS(".grip")))
 	at := webtest.Evaluate[[]float64](t, ctx, `{
 		const grips = document.querySelectorAll('.grip')
 		grips[1].scrollIntoView({block: 'center', behavior: 'instant'})

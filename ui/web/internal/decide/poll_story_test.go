@@ -31,7 +31,7 @@ type workerCoop struct {
 func (w workerCoop) visit(p *webtest.User, page string) {
 	w.t.Helper()
 	w.sync()
-	webtest.Run(w.t, w.ctx, chromedp.Navigate(p.BaseURL+page), chromedp.WaitVisible(chromedp.CSS(".languages")))
+	webtest.Run(w.t, w.ctx, webtest.Navigate(p.BaseURL+page), chromedp.WaitVisible(chromedp.CSS(".languages")))
 }
 
 // fill sets the fields with the given labels. The arguments alternate labels and values. A radio button is selected.
@@ -77,7 +77,7 @@ func TestWorkerCoopGetsFromDraftToMinutes(t *testing.T) {
 	ctx := webtest.SlowBrowser(t)
 	c := newPollCoop(t, "Bo", "Chiara", "Dilnoza", "Emeka", "Farah", "Goran", "Hana", "Ivo")
 	w := workerCoop{c, t, ctx, c.people[0], c.people[1]}
-	webtest.Run(t, ctx, chromedp.Navigate(w.ana.BaseURL+w.ana.Server.Ticket()), chromedp.Navigate(w.bo.BaseURL+w.bo.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(w.ana.BaseURL+w.ana.Server.Ticket()), webtest.Navigate(w.bo.BaseURL+w.bo.Server.Ticket()))
 
 	motion := w.agreeOnHours(w.draftTogether())
 	date := w.findDate()

@@ -9,8 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
-
 	"coop/crdt/tally/blt"
 	"coop/node/desk"
 	"coop/node/nodetest"
@@ -276,7 +274,7 @@ func pollPages(t *testing.T, ctx context.Context) {
 	logo := cast(c.open("rank", "title", "Our logo", "options", "Leaf\nBasket\nSun"), "mark-1=1&mark-2=2", "mark-1=1")
 	ana.Does(wish.SetProxy{Holder: "Bo"})
 	c.sync()
-	webtest.Run(t, ctx, chromedp.Navigate(ana.BaseURL+ana.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(ana.BaseURL+ana.Server.Ticket()))
 	pages := map[string]string{
 		"poll-menu": "/decisions/ask", "poll-dates": "/decisions/ask?for=time", "poll-election": election,
 		"poll-time": date, "poll-rank": logo, "poll-amend": motion + "/amend", "poll-amendment": amendment,

@@ -7,8 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
-
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/start"
@@ -245,7 +243,7 @@ func conductPages(t *testing.T, ctx context.Context) {
 	c.do(c.houses[2], wish.CastBallot{Proposal: election, Choices: []string{"Chi"}})
 	c.both(wish.CorrectMinutes{Meeting: c.meeting, Text: "Chi attended too."})
 	c.do(c.bo, wish.CorrectMinutes{Meeting: c.meeting, Text: "The roof is 30 years old."})
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{
 		"board-meeting": "/meetings/" + board, "board-end": "/items/" + c.motion + "/end",
 		"board-confirm": "/items/" + second + "/end", "board-call": "/meetings/new", "opposed": "/decisions/" + election,

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/chromedp/cdproto/emulation"
-	"github.com/chromedp/chromedp"
 
 	"coop/internal/tier"
 	"coop/node/desk"
@@ -33,7 +32,7 @@ func TestGeneralMeetingElectsAWorkingBoard(t *testing.T) {
 	p := c.people
 	g := &generalMeeting{workerCoop: workerCoop{c, t, ctx, p[0], p[1]}, chiara: p[2], dilnoza: p[3], emeka: p[4], farah: p[5]}
 	for _, p := range p[:6] {
-		webtest.Run(t, ctx, chromedp.Navigate(p.BaseURL+p.Server.Ticket()))
+		webtest.Run(t, ctx, webtest.Navigate(p.BaseURL+p.Server.Ticket()))
 	}
 	g.prepare()
 	start := g.callAndMove()

@@ -6,8 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
-
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -81,7 +79,7 @@ func roomPages(t *testing.T, ctx context.Context) {
 	c.both(wish.SignCount{Proposal: counted, Papers: "1 2\n2\n1"})
 	c.do(c.bo, wish.SignCount{Proposal: c.motion, Totals: []string{"yes=3"}})
 	a, at := c.people[0], "/meetings/"+c.meeting
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{
 		"meeting-edit": at + "/edit", "meeting-notice": at + "/notice", "meeting-election": at + "/election",
 		"room-empty": "/meetings/" + webtest.BeginMeeting(c.ana) + "/chair", "room": "/items/" + c.motion,

@@ -4,8 +4,6 @@ import (
 	"context"
 	"testing"
 
-	"github.com/chromedp/chromedp"
-
 	"coop/node/nodetest"
 	"coop/ui/web/internal/webtest"
 )
@@ -21,7 +19,7 @@ func everydayPages(t *testing.T, ctx context.Context) {
 		"home-founder": nodetest.Found(t, nodetest.NewStreet(), "Ana"), "home-tasks": webtest.MemberWithTasks(t),
 	} {
 		p := webtest.OpenAsMember(t, h)
-		webtest.Run(t, ctx, chromedp.Navigate(p.BaseURL+p.Server.Ticket()))
+		webtest.Run(t, ctx, webtest.Navigate(p.BaseURL+p.Server.Ticket()))
 		webtest.CheckPages(t, ctx, p, map[string]string{name: "/"})
 	}
 }

@@ -63,7 +63,7 @@ func TestDesktopNoticesNeedConsentAndGiveOnlyACount(t *testing.T) {
 	if err := ana.Saw(t.Context(), 0); err != nil {
 		t.Fatal(err)
 	}
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()), chromedp.Navigate(a.BaseURL+"/news"))
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()), webtest.Navigate(a.BaseURL+"/news"))
 	// A headless browser shows no notifications, so the script records them and pretends that the tab is hidden.
 	told := func(js string) string {
 		t.Helper()

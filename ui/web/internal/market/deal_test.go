@@ -75,14 +75,14 @@ func dealPages(t *testing.T, ctx context.Context) {
 		t.Fatal(err)
 	}
 	bo := webtest.OpenAsMember(t, tr.bo)
-	webtest.Run(t, ctx, chromedp.Navigate(bo.BaseURL+bo.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(bo.BaseURL+bo.Server.Ticket()))
 	webtest.CheckPages(t, ctx, bo, map[string]string{
 		"deal": "/deals/" + booked, "deals": "/deals?which=all", "deal-request": "/offers/" + van + "/request",
 		"deal-calendar": "/calendar?listing=" + van + "&month=" + day.Format("2006-01"), "deal-searches": "/searches",
 		"deal-reviews": "/people/" + tr.ana.See().Me.ID.String() + "/reviews",
 	})
 	ana := webtest.OpenAsMember(t, tr.ana)
-	webtest.Run(t, ctx, chromedp.Navigate(ana.BaseURL+ana.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(ana.BaseURL+ana.Server.Ticket()))
 	webtest.CheckPages(t, ctx, ana, map[string]string{"deal-stock": "/offers/" + van + "/stock"})
 }
 
@@ -149,7 +149,7 @@ func TestTimeBankExchangeEndsInReviews(t *testing.T) {
 	people := map[*nodetest.House]*webtest.User{tr.ana: webtest.OpenAsMember(t, tr.ana), tr.bo: webtest.OpenAsMember(t, tr.bo)}
 	turnOf := func(h *nodetest.House) webtest.Tab {
 		nodetest.AwaitSame(tr.ana, tr.bo)
-		webtest.Run(t, ctx, chromedp.Navigate(people[h].BaseURL+people[h].Server.Ticket()))
+		webtest.Run(t, ctx, webtest.Navigate(people[h].BaseURL+people[h].Server.Ticket()))
 		return webtest.Tab{T: t, Ctx: ctx, User: people[h]}
 	}
 	link := func(text string) string { return `//main//a[contains(., "` + text + `")]` }

@@ -60,7 +60,7 @@ func helperIsPaid(t *testing.T, ctx context.Context) {
 		{ana, offer, "Request payment", "/money/ask?for=" + offer},
 	} {
 		p := webtest.SignIn(t, ctx, test.who)
-		webtest.Run(t, ctx, chromedp.Navigate(p.BaseURL+"/offers/"+test.listing))
+		webtest.Run(t, ctx, webtest.Navigate(p.BaseURL+"/offers/"+test.listing))
 		label := webtest.Evaluate[string](t, ctx, `document.querySelector('#payment').innerText.trim()`)
 		webtest.Run(t, ctx, webtest.Activate("#payment"), webtest.AwaitPage("pay"))
 		if form := webtest.Evaluate[string](t, ctx, `location.pathname + location.search`); label != test.label || form != test.form {
@@ -72,7 +72,7 @@ func helperIsPaid(t *testing.T, ctx context.Context) {
 func priceNeedsNoUnit(t *testing.T, ctx context.Context) {
 	a := webtest.SignIn(t, ctx, nodetest.FoundWith(t, nodetest.NewStreet(),
 		start.FoundAs{Name: "Shop", As: "Ana", Device: "laptop", Units: []string{"euro"}}))
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+"/offers/new"))
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+"/offers/new"))
 	if hint := webtest.Evaluate[string](t, ctx, `document.querySelector('#price-h').innerText`); !strings.Contains(hint, "“2.50”") ||
 		strings.Contains(hint, "hour") {
 		t.Errorf("the hint is %q", hint)
@@ -88,7 +88,7 @@ func priceListDoesNotBuryOffers(t *testing.T, ctx context.Context) {
 	nodetest.AwaitSame(ana, others[0])
 	importPriceList(ana, 122)
 	a := webtest.SignIn(t, ctx, ana)
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+"/offers"))
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+"/offers"))
 	cards := webtest.Evaluate[[]string](t, ctx, `[...document.querySelectorAll('.card')].map(c => c.innerText.replace(/\s+/g, ' '))`)
 	if len(cards) != 1 || !strings.Contains(cards[0], "Bread Rye Fresh on Fridays €2.00") {
 		t.Errorf("the cards are %q", cards)
@@ -110,7 +110,7 @@ func ballotIsOnFirstScreen(t *testing.T, ctx context.Context) {
 		at := ana.Does(wish.OpenProposal{Title: "A second cargo bike for the Thursday round", Text: text,
 			Effects: []string{"budget:Bo,480 euro,a used cargo bike"}})
 		nodetest.AwaitSame(append(others, ana)...)
-		webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+"/decisions/"+at.String()))
+		webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+"/decisions/"+at.String()))
 		hidden := webtest.Evaluate[[]string](t, ctx, `['h1', '.effect', '.result.large', '.choices', '[value=vote]'].filter(s =>
 			document.querySelector(s).getBoundingClientRect().bottom > document.querySelector('#nav').getBoundingClientRect().top)`)
 		if len(hidden) > 0 {

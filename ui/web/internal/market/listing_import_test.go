@@ -10,7 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/chromedp"
 	"golang.org/x/net/html"
 
 	"coop/node/nodetest"
@@ -26,7 +25,7 @@ func uploadPages(t *testing.T, ctx context.Context) {
 	ana.Does(wish.Import{File: []byte("SKU;Name;Price\n1;Honey;3,10\n2;Apples;2,90\n"), Unit: "euro"})
 	file := "SKU;Name;Menge;Einheit;Preis (EUR);Regal\nHof\n1;Honey;500;g;6,90;A\n2;K\x8ase;250;g;4,50;B\n"
 	a := webtest.OpenAsMember(t, ana)
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{
 		"import":         importPath,
 		"import-preview": importPath + " with table=" + base64.RawURLEncoding.EncodeToString([]byte(file)),

@@ -11,8 +11,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/chromedp"
-
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/ui/web/internal/webtest"
@@ -152,7 +150,7 @@ func photoPages(t *testing.T, ctx context.Context) {
 	street.Meet(ana, others[0])
 	nodetest.AwaitSame(ana, others[0])
 	a := webtest.OpenAsMember(t, ana)
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{
 		"offers-photos": "/offers", "offer-photos": "/offers/" + bread.String(), "offer-photo-2": "/offers/" + bread.String() + "?photo=2",
 		"offer-photos-edit": "/offers/" + bread.String() + "/edit", "offer-photo-away": "/offers/" + eggs.String(),

@@ -70,7 +70,7 @@ func TestPagesOfStorefrontAreUsable(t *testing.T) {
 		webtest.Run(t, ctx, chromedp.Evaluate[chromedp.Void](fmt.Sprintf(
 			`[...document.querySelectorAll('button:not(.unseen)')].find(b => b.textContent.includes(%q)).click()`, label)))
 	}
-	webtest.Run(t, ctx, chromedp.Navigate(server.URL))
+	webtest.Run(t, ctx, webtest.Navigate(server.URL))
 	press("Rye sourdough")
 	webtest.Run(t, ctx, webtest.AwaitText("Go to cart · €4.80"), webtest.AwaitLoaded())
 	press("Farm cheese")

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/chromedp"
 	go_qr "github.com/piglig/go-qr"
 
 	"coop/crdt/order"
@@ -23,7 +22,7 @@ func shelfPages(t *testing.T, ctx context.Context) {
 	webtest.StockShelf(ana)
 	id := ana.Does(wish.TakeFromShelf{Items: []wish.TakenItem{{Code: "rice", Quantity: "750 g"}, {Code: "oil", Quantity: "1"}}})
 	a := webtest.OpenAsMember(t, ana)
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{
 		"shop": "/shop", "shop-review": "/shop with do=look&take:rice=1.5", "shop-stock": "/shop/stock",
 		"shop-item":   "/shop/stock?item=rice",

@@ -5,8 +5,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
-
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
@@ -19,7 +17,7 @@ func shiftPages(t *testing.T, ctx context.Context) {
 	others[0].Does(wish.JoinShift{Shift: id, Date: 2})
 	nodetest.AwaitSame(ana, others[0])
 	a := webtest.OpenAsMember(t, ana)
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{
 		"shifts": "/shifts", "shift-new": "/shifts/new", "shift": "/shifts/" + id,
 		"shift-edit": "/shifts/" + id + "/edit", "shift-move": "/shifts/" + id + "/edit?date=2",

@@ -7,8 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
-
 	"coop/crdt/member"
 	"coop/node/desk"
 	"coop/node/nodetest"
@@ -33,7 +31,7 @@ func joiningPages(t *testing.T, ctx context.Context) {
 	bo.Does(wish.AnswerQuestions{Text: "I like bread."})
 	nodetest.AwaitSame(ana, bo)
 	b := webtest.OpenAsMember(t, bo)
-	webtest.Run(t, ctx, chromedp.Navigate(b.BaseURL+b.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(b.BaseURL+b.Server.Ticket()))
 	webtest.CheckPages(t, ctx, b, map[string]string{
 		"agreement": "/agreement", "profiles": "/people/profiles", "profile": "/people/profile",
 		"applicant": webtest.PageOfPerson(bo),

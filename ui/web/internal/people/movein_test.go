@@ -23,8 +23,8 @@ func moveInPages(t *testing.T, ctx context.Context) {
 	if err := os.WriteFile(file, []byte(rows), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
-	webtest.Run(t, ctx, webtest.PreferLanguage("en"), chromedp.Navigate(a.BaseURL+"/books/move-in"),
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.PreferLanguage("en"), webtest.Navigate(a.BaseURL+"/books/move-in"),
 		chromedp.SetValue(chromedp.CSS("#from"), "TimeOverflow"),
 		chromedp.SetUploadFiles(chromedp.CSS("#export"), []string{file}))
 	webtest.PressLabelled(t, ctx, "Preview")

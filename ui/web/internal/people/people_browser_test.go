@@ -45,7 +45,7 @@ func refuseJoinRequest(t *testing.T, ctx context.Context) {
 		applicant = nodetest.Join(t, street, code, "Bo")
 		street.Meet(ana, applicant)
 		ana.Await("the request", func(d *desk.Desk) bool { return len(d.Cards) == 1 })
-		webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+page))
+		webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+page))
 		webtest.PressLabelled(t, ctx, "They don’t match: refuse")
 		webtest.AwaitMainText(t, ctx, "You refused the request from Bo.")
 		webtest.WantNoText(t, a.Get(page), "Bo wants to join")
@@ -68,7 +68,7 @@ func recoveryOffersRemoval(t *testing.T, ctx context.Context) {
 		}
 		street.Part(lost)
 		bo := webtest.NewBeginner(t, street, ana)
-		webtest.Run(t, ctx, chromedp.Navigate(bo.BaseURL+bo.Server.Ticket()))
+		webtest.Run(t, ctx, webtest.Navigate(bo.BaseURL+bo.Server.Ticket()))
 		if way == "backup" {
 			webtest.PressLabelled(t, ctx, "Restore a backup")
 			webtest.Run(t, ctx, chromedp.SetValue(chromedp.CSS("#words"), phrase),
@@ -106,7 +106,7 @@ func leftOwing(t *testing.T) (ana, former *nodetest.House, formerID string) {
 
 func formerMemberBalance(t *testing.T, ctx context.Context) {
 	ana, former, formerID := leftOwing(t)
-	webtest.Run(t, ctx, chromedp.Navigate(webtest.SignIn(t, ctx, ana).BaseURL+"/people/"+formerID))
+	webtest.Run(t, ctx, webtest.Navigate(webtest.SignIn(t, ctx, ana).BaseURL+"/people/"+formerID))
 	webtest.AwaitMainText(t, ctx, "Final balance", "−3 h 30 min", "Bo still owes this amount.")
 	if webtest.Evaluate[bool](t, ctx, `[...document.querySelectorAll('main .box, main ul')].some(e => !e.innerText.trim())`) {
 		t.Error("the page has an empty box or list")
@@ -123,7 +123,7 @@ func formerMemberBalance(t *testing.T, ctx context.Context) {
 func invitationPageIsLive(t *testing.T, ctx context.Context) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
-	webtest.Run(t, ctx, chromedp.Navigate(webtest.SignIn(t, ctx, ana).BaseURL+"/invites"), chromedp.SetValue(chromedp.CSS("#uses"), "2"))
+	webtest.Run(t, ctx, webtest.Navigate(webtest.SignIn(t, ctx, ana).BaseURL+"/invites"), chromedp.SetValue(chromedp.CSS("#uses"), "2"))
 	webtest.PressLabelled(t, ctx, "Create invitation")
 	webtest.AwaitMainText(t, ctx, "Invitation for 2 people")
 	const shownCode = `document.querySelector('#invitation [name=code]').value`
@@ -156,7 +156,7 @@ func guestRights(t *testing.T, ctx context.Context) {
 	b := webtest.SignIn(t, ctx, bo)
 	visit := func(page string, texts ...string) {
 		t.Helper()
-		webtest.Run(t, ctx, chromedp.Navigate(b.BaseURL+page))
+		webtest.Run(t, ctx, webtest.Navigate(b.BaseURL+page))
 		webtest.AwaitMainText(t, ctx, texts...)
 	}
 	const spend = "They can spend only what they have received"

@@ -13,7 +13,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
 	go_qr "github.com/piglig/go-qr"
 
 	"coop/crdt/member"
@@ -370,7 +369,7 @@ func problemPages(t *testing.T, ctx context.Context) {
 	lost := nodetest.Join(t, street, ana.RecoveryCode("Hà Nguyễn"), "new desk")
 	street.Meet(ana, second, lost)
 	ana.Await("two at the door", func(d *desk.Desk) bool { return len(d.AtDoor()) == 2 })
-	webtest.Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{"door": "/people", "late": "/trouble/" + late, "record": "/records/" + late,
 		"troubles": "/trouble", "home-door": "/", "recover": "/decisions/new?what=recover"})
 	street.Part(ana)

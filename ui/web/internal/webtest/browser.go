@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os/exec"
 	"regexp"
+	"strings"
 	"testing"
 	"time"
 
@@ -97,7 +98,7 @@ func Run(t testing.TB, ctx context.Context, steps ...chromedp.Action[chromedp.Vo
 	if err := chromedp.Do(end, steps...); err != nil {
 		page, _ := chromedp.Run(ctx, chromedp.Evaluate[string](`location.href + "\n" + document.body.innerText + "\n" +
 			[...document.querySelectorAll('textarea')].map(t => t.value).join("\n")`))
-		t.Fatalf("%v; the page says:\n%s", err, page)
+		t.Fatalf("the page says:\n%s\nthe step failed: %v", page, err)
 	}
 }
 
@@ -124,11 +125,31 @@ func AwaitLoaded() chromedp.Action[chromedp.Void] {
 	})
 }
 
+// Navigate opens a URL, and waits until its page has loaded. [chromedp.Navigate] alone can return earlier, on a late
+// event of the previous page.
+func Navigate(url string) chromedp.Action[chromedp.Void] {
+	return chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
+		if !strings.Contains(url, "#") { // a fragment can keep the page
+			// This fails only if the page is being replaced already.
+			chromedp.Run(ctx, chromedp.Evaluate[bool](`document.previous = true`))
+		}
+		err := chromedp.Do(ctx, chromedp.Navigate(url))
+		for ; err == nil; err = ctx.Err() {
+			const isLoaded = `!document.previous && document.readyState == 'complete'`
+			if loaded, _ := chromedp.Run(ctx, chromedp.Evaluate[bool](isLoaded)); loaded {
+				break
+			}
+			time.Sleep(10 * time.Millisecond)
+		}
+		return err
+	})
+}
+
 // SignIn gives the browser access to the pages of a node, and opens Home.
 func SignIn(t *testing.T, ctx context.Context, h *nodetest.House) *User {
 	t.Helper()
 	p := OpenAsMember(t, h)
-	Run(t, ctx, chromedp.Navigate(p.BaseURL+p.Server.Ticket()))
+	Run(t, ctx, Navigate(p.BaseURL+p.Server.Ticket()))
 	return p
 }
 

@@ -6,8 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/chromedp"
-
 	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/node/nodetest"
@@ -92,7 +90,7 @@ func NewEveryday(t *testing.T, ctx context.Context) Everyday {
 	jam := ana.Does(wish.AddListing{Listing: ListingCalled("Jam")}).String()
 	ana.Does(wish.CloseListing{ID: jam})
 	nodetest.AwaitSame(append(others, ana)...)
-	Run(t, ctx, chromedp.Navigate(a.BaseURL+a.Server.Ticket()))
+	Run(t, ctx, Navigate(a.BaseURL+a.Server.Ticket()))
 	return Everyday{a, others[0], bread, mine, jam}
 }
 

@@ -174,7 +174,7 @@ const templateOfPage = `(document.querySelector('meta[name=page]')?.content ?? '
 func OpenPage(t testing.TB, ctx context.Context, p *User, page string) {
 	t.Helper()
 	path, form, posted := strings.Cut(page, " with ")
-	Run(t, ctx, chromedp.Navigate(p.BaseURL+path))
+	Run(t, ctx, Navigate(p.BaseURL+path))
 	if posted {
 		Run(t, ctx, chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
 			_, err := chromedp.Run(ctx, chromedp.Evaluate[bool](fmt.Sprintf(`(() => {

@@ -21,14 +21,14 @@ type Tab struct {
 // OpenTab serves the pages of h, and signs the browser in.
 func OpenTab(t *testing.T, ctx context.Context, h *nodetest.House) Tab {
 	p := OpenAsMember(t, h)
-	Run(t, ctx, chromedp.Navigate(p.BaseURL+p.Server.Ticket()))
+	Run(t, ctx, Navigate(p.BaseURL+p.Server.Ticket()))
 	return Tab{t, ctx, p}
 }
 
 // Open navigates to a page.
 func (m Tab) Open(path string) {
 	m.T.Helper()
-	Run(m.T, m.Ctx, chromedp.Navigate(m.BaseURL+path))
+	Run(m.T, m.Ctx, Navigate(m.BaseURL+path))
 }
 
 // Press clicks the element that an XPath selects, and waits for the next page.
