@@ -12,8 +12,8 @@ import (
 	"coop/crdt/text"
 )
 
-// With [member.OrderSeries], a refund of goods returns what their member has paid for them by then: it follows later
-// corrections of the price, and returns each deposit once.
+// With [member.OrderSeries], a refund of goods returns what their member has paid for them by then: it follows
+// discounts and later corrections of the price, and returns each deposit once.
 
 // repricing is the part of an adjustment that corrected what one member paid for one article.
 type repricing struct {
@@ -44,7 +44,9 @@ func (s *State) Refund(env Env, key Key, item Item, a Article, count int64, empt
 	if !env.People.Has(member.OrderSeries) {
 		return item.Refund(a, count, empties)
 	}
-	corrected, paid := item, item.Charge
+	corrected := item
+	corrected.Charge -= s.discountOf(key, item)
+	paid := corrected.Charge
 	for _, r := range s.repricingsOf(key, item.Article) {
 		amount := s.moved(env, key, r)
 		whole, _ := arith.MulDiv(max(amount, -amount), item.Quantity, r.Quantity, arith.HalfUp)
@@ -67,6 +69,22 @@ func (s *State) Refund(env Env, key Key, item Item, a Article, count int64, empt
 	}
 	after.Charge, after.Refunded = item.Charge, item.Refunded+amount
 	return after, nil
+}
+
+// discountOf returns an item's part of its member's share of the supplier's discounts. It is rounded up, so that the
+// refunds of all items stay within what the member has paid.
+func (s *State) discountOf(key Key, item Item) int64 {
+	t := s.TabOf(key.In, key.Of)
+	discount := -t.Share
+	if bill, _ := s.BillOf(key.In); bill.ByValue < 0 && bill.Equally > 0 { // the share is net of a delivery charge
+		var goods int64
+		for other := range s.Tabs(key.In) {
+			goods += other.Goods
+		}
+		discount, _ = arith.MulDiv(min(-bill.ByValue, goods), t.Goods, goods, arith.HalfUp)
+	}
+	part, _ := arith.MulDiv(max(0, discount), item.Charge, t.Goods, arith.Up)
+	return part
 }
 
 func (s *State) repricingsOf(key Key, article uint32) []repricing {

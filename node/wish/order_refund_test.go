@@ -162,6 +162,24 @@ func TestRefundFirstLowersWhatAMemberOwes(t *testing.T) {
 	want(ana, 670)
 }
 
+func TestRefundLeavesOutADiscount(t *testing.T) {
+	for delivery, sharing := range map[string]string{"0": "value", "4": "equally"} {
+		_, ana, _ := nodetest.Willow(t, true)
+		id := ana.Does(wish.OpenOrder{SupplierFile: euroList(dairyList)}).String()
+		ana.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "eggs", Count: "2"}, {Code: "oats", Count: "2"}}})
+		ana.Does(wish.CloseOrder{Order: id})
+		ana.Does(wish.DeliverOrder{Order: id})
+		ana.Does(wish.EnterInvoice{Orders: []wish.InvoicedOrder{{Order: id}}, Discount: new("3.24"), // of 16.20
+			Total: new(map[string]string{"0": "12.96", "4": "16.96"}[delivery]), Delivery: &delivery, DeliverySharing: sharing})
+		ana.Does(wish.SettleOrder{Order: id})
+		ana.Does(wish.RefundOrder{Order: id, Who: "Ana", Code: "eggs", Count: "1"})
+		wantRefunded(t, ana, 252)
+		ana.Does(wish.RefundOrder{Order: id, Who: "Ana", Code: "eggs", Count: "1"})
+		ana.Does(wish.RefundOrder{Order: id, Who: "Ana", Code: "oats", Count: "2"})
+		wantRefunded(t, ana, 1296)
+	}
+}
+
 func TestDepositIsRefundedOnce(t *testing.T) {
 	empties := func(count string) wish.ReturnEmpties {
 		return wish.ReturnEmpties{Who: "Ana", Lines: []wish.EnteredLine{{Code: "milk", Count: count}}}
