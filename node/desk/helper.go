@@ -1,9 +1,12 @@
 package desk
 
 import (
+	"slices"
 	"strings"
 
+	"coop/crdt/bank"
 	"coop/crdt/coop"
+	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
@@ -80,6 +83,25 @@ func HouseholdOf(people *member.State, m member.Member) (record.ID, bool) {
 		return owners[0], true
 	}
 	return record.ID{}, false
+}
+
+// TopUpOwner returns whose account gets the money that a person pays in with the line k. That is their household's,
+// unless their own has a balance or the books already have such a line for it.
+func TopUpOwner(s *coop.State, k bank.Key, person record.ID) record.ID {
+	m, _ := s.People.Members.Get(person)
+	owner, partner := HouseholdOf(s.People, m)
+	if !partner || k.Amount < 0 || !s.People.Has(member.BooksInAnyOrder) {
+		return person
+	}
+	account, _ := s.Ledger.Owners.Get(k.Account)
+	forPerson := func(l bank.Line) bool {
+		return slices.ContainsFunc(l.Versions, func(v bank.Version) bool { return v.Other == person })
+	}
+	if s.Ledger.Account(ledger.AccountKey{Unit: account.Unit, Owner: person}).Balance != 0 ||
+		slices.ContainsFunc(s.Bank.Alike(k), forPerson) {
+		return person
+	}
+	return owner
 }
 
 // Nominee is someone whom an open proposal would admit without a device.

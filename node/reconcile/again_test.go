@@ -84,3 +84,21 @@ func TestLineThatWasTypedWithAnotherDayIsKnown(t *testing.T) {
 	b.expect(b.ana, in, status, "known, known, known, known")
 	b.expect(b.ana, b.table("Date,Text,Amount"+topUp("07"), statement.Layout{}), day, "7") // the 8th was imported
 }
+
+func TestPartnersTopUpGoesToTheHousehold(t *testing.T) {
+	b := newBankers(t)
+	eve := nodetest.Join(t, b.street, b.ana.Code(0), "Eve")
+	b.street.Meet(b.ana, eve)
+	eve.Await("joined", nodetest.Joined)
+	nodetest.AwaitSame(b.ana, b.bo, eve)
+	topUp := func(day string) reconcile.Input {
+		return b.table("Date,Text,Amount|@"+day+","+reconcile.Reference(eve.See().Me.ID)+",20", statement.Layout{})
+	}
+	b.sign(b.ana, topUp("01"))
+	b.do(b.bo, wish.AddHelper{Helper: "Eve"})
+	b.expect(b.ana, topUp("01"), b.match, "Eve by reference")
+	b.expect(b.ana, topUp("10"), b.match, "Bo by reference")
+	b.do(b.ana, wish.EnterBankLine{Amount: "20", Day: "2020-01-20", Other: "Eve"})
+	b.expect(b.ana, topUp("20"), b.match, "Bo by reference")
+	b.expect(b.ana, topUp("20"), status, "known")
+}

@@ -28,6 +28,9 @@ func (p *planner) assign(m *Matcher, l *Line, chosen string) (err error) {
 	if err != nil {
 		return err
 	}
+	if l.purpose == nil {
+		l.Other = desk.TopUpOwner(p.State, l.Key, l.Other)
+	}
 	l.Description = text.Line(l.typed.Description)
 	if err := p.State.People.Need(member.EntryCorrections); err != nil && l.typed.Category+l.Description != "" {
 		return err

@@ -31,6 +31,7 @@ const (
 type bankers struct {
 	t       *testing.T
 	ana, bo *nodetest.House
+	street  *nodetest.Street
 }
 
 func newBankers(t *testing.T) bankers { return newBankersUnder(t, 0) }
@@ -40,7 +41,7 @@ func newBankersUnder(t *testing.T, rules int64) bankers {
 	street := nodetest.NewStreet()
 	ana := nodetest.FoundWith(t, street,
 		start.FoundAs{Name: "Willow", As: "Ana", Units: []string{"euro"}, Rules: rules})
-	b := bankers{t, ana, nodetest.Join(t, street, ana.Code(0), "Bo")}
+	b := bankers{t, ana, nodetest.Join(t, street, ana.Code(0), "Bo"), street}
 	street.Meet(ana, b.bo)
 	b.bo.Await("joined", nodetest.Joined)
 	nodetest.Decide([]string{"members:Bo"}, ana)

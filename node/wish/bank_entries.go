@@ -100,6 +100,9 @@ func (w EnterBankLine) statementsAfter(a *Author, taken []bank.Key) (all []State
 	if err != nil {
 		return nil, k, err
 	}
+	if s.purpose.Shares == "" && s.purpose.Sale == (record.ID{}) {
+		s.Other = desk.TopUpOwner(a.State, k, s.Other)
+	}
 	all, err = a.bookLine(account.ID, k.Signed(s.Version), s.purpose, w.Attached)
 	return all, k, err
 }
