@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"io"
+	"os"
 	"strings"
 	"time"
 
@@ -58,4 +59,11 @@ func ExecuteAt(now func() time.Time, home string, args ...string) (out, errs str
 // AskSecret prompts on errs and reads a secret from in.
 func AskSecret(in io.Reader, errs io.Writer) (string, error) {
 	return cli.NewTerminal(in, io.Discard, errs, func(string) string { return "" }).ReadSecret("Secret: ")
+}
+
+// RunAt is like Run with a given clock.
+func RunAt(now func() time.Time) int {
+	t := cli.NewTerminal(os.Stdin, os.Stdout, os.Stderr, os.Getenv)
+	t.Now = now
+	return execute(context.Background(), t, os.Args[1:])
 }

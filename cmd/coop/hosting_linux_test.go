@@ -30,6 +30,7 @@ type onlineComputer struct {
 	home string
 	link string // into the web UI of its running node
 	kill func() // ends that node without warning
+	env  []string
 }
 
 func newOnlineComputer(t *testing.T, in *internet.Internet, m *internet.Machine) *onlineComputer {
@@ -38,7 +39,7 @@ func newOnlineComputer(t *testing.T, in *internet.Internet, m *internet.Machine)
 
 func (c *onlineComputer) coop(input string, args ...string) *exec.Cmd {
 	command := c.Command(program(c.t), append([]string{"--home", c.home}, args...)...)
-	command.Stdin = strings.NewReader(input + "\n")
+	command.Stdin, command.Env = strings.NewReader(input+"\n"), append(command.Env, c.env...)
 	return command
 }
 

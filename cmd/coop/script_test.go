@@ -41,7 +41,22 @@ func newBackoff() func() {
 
 // TestMain lets the test binary also act as the program, so "coop" in a script is a real process.
 func TestMain(m *testing.M) {
-	testscript.Main(inRunDir{m}, map[string]func(){"coop": func() { os.Exit(coop.Run()) }})
+	testscript.Main(inRunDir{m}, map[string]func(){"coop": func() { os.Exit(runCoop()) }})
+}
+
+// clockLink is the variable that can name a symbolic link, whose target is a duration to add to the program's clock.
+const clockLink = "COOP_TEST_CLOCK"
+
+func runCoop() int {
+	link := os.Getenv(clockLink)
+	if link == "" {
+		return coop.Run()
+	}
+	return coop.RunAt(func() time.Time {
+		text, _ := os.Readlink(link)
+		offset, _ := time.ParseDuration(text)
+		return time.Now().Round(0).Add(offset)
+	})
 }
 
 // inRunDir gives the tests their own XDG_RUNTIME_DIR.

@@ -18,6 +18,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"testing"
 	"time"
 
@@ -167,6 +168,14 @@ func startLargeShop(b *testing.B) (s hostedShop, paths []string) {
 		b.Fatalf("%d products are public", len(paths))
 	}
 	return s, paths
+}
+
+// The variable COOP_TEST_PROGRAM names a build that runs in place of the test binary's own command, so that a benchmark
+// can measure the program as it is shipped.
+func init() {
+	if other := os.Getenv("COOP_TEST_PROGRAM"); other != "" && filepath.Base(os.Args[0]) == "coop" {
+		panic(syscall.Exec(other, os.Args, os.Environ()))
+	}
 }
 
 // BenchmarkTargetStorefrontBuild times the whole command.

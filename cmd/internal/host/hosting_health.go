@@ -15,10 +15,10 @@ import (
 )
 
 const (
-	healthInterval = time.Minute
+	healthInterval = 10 * time.Second
 
-	// certificateInterval is the time between two attempts to get a missing certificate. Let's Encrypt allows five
-	// failures an hour.
+	// certificateInterval is the time between two attempts to get or renew a certificate. Let's Encrypt allows five
+	// failures an hour, and the library makes up to two attempts of its own.
 	certificateInterval = 30 * time.Minute
 
 	// lowDiskBytes is ten times what the store needs in order to write.
@@ -37,7 +37,7 @@ func (i *Instance) watchHealth(ctx context.Context, reminders *remind.Service) {
 		}
 		return json.Marshal(latest.Load())
 	})
-	var missing time.Time // when a certificate last could not be had
+	var missing, renewed time.Time // when a certificate last could not be had, and when a renewal was last tried
 	for {
 		r := reminders.Health()
 		free, err := files.Free(i.home.Dir())
@@ -49,6 +49,11 @@ func (i *Instance) watchHealth(ctx context.Context, reminders *remind.Service) {
 		}
 		latest.Store(&r)
 		_ = i.Node.SetHostHealth(ctx, r) // fails only if the node is stopping
+		if now := i.host.Now().Round(0); !r.Expires.IsZero() && now.Sub(renewed).Abs() >= certificateInterval {
+			if renewed, err = now, i.Public.Renew(ctx, now); err != nil && ctx.Err() == nil {
+				i.host.Log.Warn("the certificate was not renewed", "error", err)
+			}
+		}
 		select {
 		case <-ctx.Done():
 			return

@@ -21,24 +21,34 @@ import (
 
 type certificateSource func(*tls.ClientHelloInfo) (*tls.Certificate, error)
 
-// newCertificateSource returns the owner's certificate, or one that is obtained and renewed by ACME. The challenge is
-// TLS-ALPN-01, so port 80 stays closed.
-func newCertificateSource(dir string, s Settings) (certificateSource, error) {
-	if err := s.Check(); err != nil {
-		return nil, err
+// openCertificates makes the server use the owner's certificate, or one that is obtained and renewed by ACME.
+func (s *Server) openCertificates(dir string) (err error) {
+	if err := s.settings.Check(); err != nil {
+		return err
 	}
-	if s.Certificate != "" {
-		return certificateFile(s.Certificate, s.domains()...)
+	if s.settings.Certificate != "" {
+		s.certificate, err = certificateFile(s.settings.Certificate, s.settings.domains()...)
+		return err
 	}
-	directory := cmp.Or(s.ACME, autocert.DefaultACMEDirectory)
 	// Each authority has its own cache, or a certificate from a trial would stay in use.
-	hash := sha256.Sum256([]byte(directory))
-	m := &autocert.Manager{
-		Prompt: autocert.AcceptTOS, HostPolicy: autocert.HostWhitelist(s.domains()...), Email: s.Email,
-		Cache:  autocert.DirCache(filepath.Join(dir, certificatesDir, fmt.Sprintf("%x", hash[:4]))),
-		Client: &acme.Client{DirectoryURL: directory, RetryBackoff: retryBriefly},
+	hash := sha256.Sum256([]byte(s.settings.directory()))
+	s.cache = autocert.DirCache(filepath.Join(dir, certificatesDir, fmt.Sprintf("%x", hash[:4])))
+	s.manager.Store(s.newManager(s.cache))
+	s.certificate = func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
+		return s.manager.Load().GetCertificate(hello)
 	}
-	return m.GetCertificate, nil
+	return nil
+}
+
+func (s Settings) directory() string { return cmp.Or(s.ACME, autocert.DefaultACMEDirectory) }
+
+// newManager returns a client of the authority. The challenge is TLS-ALPN-01, so port 80 stays closed.
+func (s *Server) newManager(cache autocert.Cache) *autocert.Manager {
+	return &autocert.Manager{
+		Prompt: autocert.AcceptTOS, HostPolicy: autocert.HostWhitelist(s.settings.domains()...),
+		Email: s.settings.Email, Cache: cache,
+		Client: &acme.Client{DirectoryURL: s.settings.directory(), RetryBackoff: retryBriefly},
+	}
 }
 
 // retryBriefly returns the pause before the nth repetition of a request, or 0 to give up. By default, the client waits
@@ -82,24 +92,63 @@ const maxWarningTime = 21 * 24 * time.Hour
 // server has no certificate for one of its names, and returns an error if that fails.
 func (s *Server) Overdue(ctx context.Context, now time.Time) (expires time.Time, err error) {
 	for _, domain := range s.settings.domains() {
-		leaf, err := s.certify(ctx, domain)
+		leaf, err := s.certify(ctx, s.certificate, domain)
 		if err != nil {
 			return time.Time{}, err
 		}
-		end := leaf.NotAfter
-		if end.Sub(now) < min(end.Sub(leaf.NotBefore)/4, maxWarningTime) && (expires.IsZero() || end.Before(expires)) {
-			expires = end
+		if isOverdue(leaf, now) && (expires.IsZero() || leaf.NotAfter.Before(expires)) {
+			expires = leaf.NotAfter
 		}
 	}
 	return expires, nil
 }
 
-func (s *Server) certify(ctx context.Context, domain string) (*x509.Certificate, error) {
+func isOverdue(c *x509.Certificate, now time.Time) bool {
+	return c.NotAfter.Sub(now) < min(c.NotAfter.Sub(c.NotBefore)/4, maxWarningTime)
+}
+
+// Renew asks the authority to replace the certificates that are overdue. The library's own timer stands still while the
+// machine is suspended, and never says why it fails. Renew does nothing for the owner's certificate.
+func (s *Server) Renew(ctx context.Context, now time.Time) error {
+	if s.cache == nil {
+		return nil
+	}
+	for _, domain := range s.settings.domains() {
+		leaf, err := s.certify(ctx, s.certificate, domain)
+		if err == nil && isOverdue(leaf, now) {
+			// The manager in use answers the new one's challenge from their common cache.
+			m := s.newManager(&cacheWithout{Cache: s.cache, name: domain})
+			if _, err = s.certify(ctx, m.GetCertificate, domain); err == nil {
+				s.manager.Store(m)
+			}
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// cacheWithout misses one name the first time, so that a manager asks for a new certificate.
+type cacheWithout struct {
+	autocert.Cache
+	name   string
+	missed atomic.Bool
+}
+
+func (c *cacheWithout) Get(ctx context.Context, name string) ([]byte, error) {
+	if name == c.name && !c.missed.Swap(true) {
+		return nil, autocert.ErrCacheMiss
+	}
+	return c.Cache.Get(ctx, name)
+}
+
+func (s *Server) certify(ctx context.Context, source certificateSource, domain string) (*x509.Certificate, error) {
 	var certificate *tls.Certificate
 	done := make(chan error, 1)
 	go func() { // autocert takes no context, and gives up after five minutes
 		var err error
-		certificate, err = s.certificate(&tls.ClientHelloInfo{
+		certificate, err = source(&tls.ClientHelloInfo{
 			ServerName: domain, CipherSuites: []uint16{tls.TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256},
 		})
 		done <- err

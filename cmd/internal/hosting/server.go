@@ -15,6 +15,7 @@ import (
 	"sync/atomic"
 
 	"golang.org/x/crypto/acme"
+	"golang.org/x/crypto/acme/autocert"
 
 	"coop/crdt/reason"
 )
@@ -25,6 +26,10 @@ type Server struct {
 	mux         *http.ServeMux
 	http        *http.Server
 	certificate certificateSource
+
+	// These are set if the certificates come from an authority.
+	cache   autocert.Cache
+	manager atomic.Pointer[autocert.Manager]
 
 	ownName string      // a random server name, by which the server recognizes its own call
 	sawOwn  atomic.Bool // whether such a call has arrived
@@ -48,7 +53,7 @@ func listen(dir string, settings Settings, limits limits) (_ *Server, err error)
 		settings: settings, mux: http.NewServeMux(), mapped: make(chan struct{}),
 		ownName: strings.ToLower(rand.Text()) + ".invalid",
 	}
-	if s.certificate, err = newCertificateSource(dir, settings); err != nil {
+	if err = s.openCertificates(dir); err != nil {
 		return nil, err
 	}
 	number := strconv.Itoa(settings.httpsPort())

@@ -205,7 +205,9 @@ func TestRateLimitIsReportedAtOnce(t *testing.T) {
 	}))
 	defer authority.Close()
 	s := &Server{settings: Settings{Name: "coop.test", ACME: authority.URL}}
-	s.certificate, _ = newCertificateSource(t.TempDir(), s.settings)
+	if err := s.openCertificates(t.TempDir()); err != nil {
+		t.Fatal(err)
+	}
 	_, err := s.Overdue(t.Context(), time.Now())
 	wantCode(t, err, "host/rate-limited")
 }

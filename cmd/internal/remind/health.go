@@ -53,9 +53,12 @@ func (s *Service) checkLogin(ctx context.Context, a mail.Account) {
 	}
 }
 
-// keepsFailing reports whether attempts have failed for some time, and are still being made.
+// hasFailedLong reports whether attempts have failed for some time.
+func (p pace) hasFailedLong() bool { return p.Failed && p.Tried.Sub(p.FailingSince) >= patience }
+
+// keepsFailing is like [pace.hasFailedLong], but only while there is something to send.
 func (p pace) keepsFailing(now time.Time) bool {
-	return p.Failed && p.Tried.Sub(p.FailingSince) >= patience && now.Sub(p.Tried) < loginInterval
+	return p.hasFailedLong() && now.Sub(p.Tried) < loginInterval
 }
 
 // Health returns the part of a report that concerns email and push.
@@ -63,7 +66,7 @@ func (s *Service) Health() (r health.Report) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	now := s.cfg.Now()
-	if s.login.account == s.account && s.login.keepsFailing(now) {
+	if s.login.account == s.account && s.login.hasFailedLong() {
 		r.MailFails, r.LoginRefused = s.login.FailingSince, s.login.loginRefused
 	}
 	for _, m := range s.members {
