@@ -125,6 +125,15 @@ func (w replyWriter) addItems(out *PublicReceipt, items []desk.SaleItem) {
 	}
 }
 
+// wasLeftOut reports whether a sale was accepted without one of the items that its customer asked for.
+func (w replyWriter) wasLeftOut(x sale.Sale, items []desk.SaleItem, seen desk.SeenItem) bool {
+	sells := func(l sale.Line) bool {
+		return seen.Code != "" && l.Goods.Order == seen.Order && l.Goods.Code == seen.Code ||
+			desk.SaleLineTitle(w.State, l) == seen.Title
+	}
+	return seen.Title != "" && len(x.Lines) < len(items) && !slices.ContainsFunc(x.Lines, sells)
+}
+
 // addSale adds the lines of a sale. items has the prices of the goods that are not from an order.
 func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleItem) {
 	sales := &w.State.Sales
@@ -159,6 +168,13 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleI
 			l.Charge = w.money(charge, x.Unit)
 		}
 		out.Lines = append(out.Lines, l)
+	}
+	for _, item := range items {
+		if w.wasLeftOut(x, items, item.Seen) {
+			out.Lines = append(out.Lines, ReceiptLine{Goods: w.quantity(item.Seen.Per, 0) + " " + item.Seen.Title,
+				Ordered: strings.TrimSuffix(w.quantity(item.Seen.Per, item.Quantity), " ×"),
+				Warning: w.say(reason.New("reply/unavailable"))})
+		}
 	}
 	if itemized && other != 0 {
 		out.Other = w.money(other, x.Unit)

@@ -242,6 +242,9 @@ func TestRequestIsAcceptedWithoutWhatSoldOut(t *testing.T) {
 	waiting := askBank(ana, api.RequestsR, api.Nothing{}).Requests[0]
 	accepted := askBank(ana, api.AcceptRequestR, api.AcceptRequestQ{ID: waiting.ID.String()})
 	ana.shows("sale/sold-out accepted 1.50", waiting.Notes[0].Code, accepted.Status, accepted.Total)
+	if !strings.Contains(accepted.Message, "1 × Rye\n0 × Jam\n  Not available\n") {
+		t.Errorf("the customer is not told of the jam:\n%s", accepted.Message)
+	}
 
 	h.do(h.ana, wish.PaySale{Sale: accepted.Sale.String()})
 	ana.shows("true", strings.HasPrefix(h.receipt(key).Payment, "We have received"))

@@ -98,14 +98,16 @@ func (w replyWriter) period(from, until time.Time) string {
 
 func (w replyWriter) goods(x sale.Sale, r PublicReceipt) string {
 	var lines, pickups []string
-	for i, l := range r.Lines {
+	for _, l := range r.Lines {
 		if lines = append(lines, l.Goods); l.Period != "" {
 			lines = append(lines, "  "+l.Period)
 		}
 		if l.Warning != "" {
 			lines = append(lines, "  "+l.Warning)
 		}
-		if at := w.State.Orders.PlanOf(x.Lines[i].Goods.Order).Pickup; at != 0 {
+	}
+	for _, l := range x.Lines {
+		if at := w.State.Orders.PlanOf(l.Goods.Order).Pickup; at != 0 {
 			pickups = append(pickups, w.say(reason.New("reply/pickup", w.moment(time.UnixMilli(at)))))
 		}
 	}
