@@ -102,7 +102,9 @@ func (w FillBasket) Draft(d *desk.Desk) (b BasketDraft, err error) {
 			c = order.Consent{Article: n, Estimate: line.Estimate, Margin: order.Margin(d.State.People),
 				MaxPrice: l.MaxPrice}
 		}
-		if b.Estimates[a.Code] = cost; oneMaximum {
+		if b.Estimates[a.Code] = cost; oneMaximum && l.MaxPrice < a.Price(o.Markup) {
+			b.Estimates[a.Code] = 0 // the member does not get it at this price
+		} else if oneMaximum {
 			b.Estimates[a.Code] = a.Sign(o, l.Count, l.Tolerance, 0).Estimate
 		}
 		b.Lines, consents = append(b.Lines, l), append(consents, c)

@@ -14,7 +14,7 @@ const (
 	doubtedGrams  = 30 * order.Kilogram
 	doubtedPieces = 100
 	doubtedCases  = 4
-	// A portion is doubted if it weighs this many times what was ordered.
+	// A portion, a delivery or its price is doubted if it is this many times what was ordered.
 	doubtedFactor = 3
 )
 
@@ -34,7 +34,8 @@ func (b BasketDraft) Doubts() (all []*reason.Reason) {
 	return all
 }
 
-// Doubts returns a question about each weight that is far above what was ordered. It has none if w is invalid.
+// Doubts returns a question about each new weight, quantity and price that is far above what was ordered. It has none
+// if w is invalid.
 func (w DeliverOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
 	o, finder, err := orderIn(d.State, w.Order, order.Closed, order.Delivered)
 	if err != nil {
@@ -42,6 +43,20 @@ func (w DeliverOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
 	}
 	weights, _ := w.readWeights(d, o, finder)
 	lots := d.State.Orders.Demand(o).Lots
+	arrivals, _, _ := w.readArrivals(d.State, o, finder, lots)
+	for _, a := range sortedArrivals(arrivals) {
+		switch lot := lots[a.Article]; {
+		case a.Quantity == lot.Delivered || lot.Ordered == 0 || a.Quantity <= doubtedFactor*lot.Ordered:
+		case lot.Weighed():
+			all = append(all, reason.New("order/doubt-arrived-grams", lot.Name, a.Quantity, lot.Ordered))
+		default:
+			all = append(all, reason.New("order/doubt-arrived", lot.Name, a.Quantity, lot.Ordered))
+		}
+		if lot := lots[a.Article]; a.Net != lot.Net && lot.ListNet > 0 && a.Net > doubtedFactor*lot.ListNet {
+			all = append(all, reason.New("order/doubt-price", lot.Name,
+				reason.Amount{N: a.Net, Unit: o.Unit}, reason.Amount{N: lot.ListNet, Unit: o.Unit}))
+		}
+	}
 	for _, weight := range weights {
 		for _, c := range lots[weight.Article].Claims {
 			ordered, known := c.Count+c.Tolerance, c.Weighed && c.Quantity == weight.Grams

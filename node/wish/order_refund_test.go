@@ -2,6 +2,7 @@ package wish_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"coop/crdt/order"
@@ -208,5 +209,16 @@ func TestSavedBasketShowsTodaysPrices(t *testing.T) {
 	})
 	if b.Estimates["eggs"] != 960 || b.Estimate != 960 || b.Maximum != 1134 || b.Changed {
 		t.Errorf("the basket is %+v", b)
+	}
+}
+
+func TestEstimateLeavesOutALineAboveItsLimit(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, true)
+	id := ana.Does(wish.OpenOrder{SupplierFile: euroList(dairyList)}).String()
+	ana.Does(wish.FillBasket{Order: id,
+		Lines: []wish.BasketLine{{Code: "eggs", Count: "1", MaxPrice: "3.50"}, {Code: "oats", Count: "1"}}})
+	ana.Does(wish.ImportCatalogue{SupplierFile: euroList(strings.Replace(dairyList, "3.15", "9", 1))})
+	if b, err := (wish.FillBasket{Order: id, Add: true}).Draft(ana.See()); err != nil || b.Estimate != 495 {
+		t.Errorf("the estimate is %d, %v; want that of the oats", b.Estimate, err)
 	}
 }

@@ -168,3 +168,22 @@ func TestLowCreditLimitLeavesAHelperTwoWeeksOfFood(t *testing.T) {
 		t.Errorf("the totals are %+v", got)
 	}
 }
+
+func TestImplausibleArrivalIsDoubtedOnce(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, true)
+	id := ana.Does(wish.OpenOrder{SupplierFile: euroList(dairyList)}).String()
+	ana.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "eggs", Count: "2"}}})
+	ana.Does(wish.CloseOrder{Order: id})
+	deliver := func(quantity, net string, want int) wish.DeliverOrder {
+		t.Helper()
+		w := wish.DeliverOrder{Order: id, Arrivals: []wish.ArticleArrival{{Code: "eggs", Quantity: quantity, Net: net}}}
+		if got := nodetest.Ask(ana, w.Doubts); len(got) != want {
+			t.Errorf("%q at %q: got the doubts %v, want %d", quantity, net, got, want)
+		}
+		return w
+	}
+	deliver("6", "9.45", 0)
+	deliver("7", "", 1)
+	ana.Does(deliver("22", "31.50", 2))
+	deliver("22", "31.50", 0)
+}

@@ -50,7 +50,10 @@ func (r *orderReport) addAllocation(a order.Allocation) {
 			s.MaxPrice, s.NoLimit = r.amount(min(c.MaxPrice, ledger.MaxAmount)), c.MaxPrice == order.NoLimit
 			item := order.Item{Wanted: c.Count, Quantity: c.Quantity, Charge: c.Charge}
 			r.addShare(at, lot.Article, c.Member, item, s)
-			if expected[c.Member] += lot.Cost(c.Count+c.Tolerance, lot.Price); r.o.Status == order.Open {
+			if !dropped {
+				expected[c.Member] += lot.Cost(c.Count+c.Tolerance, lot.Price)
+			}
+			if r.o.Status == order.Open {
 				r.members[c.Member].Expected = r.amount(expected[c.Member])
 			}
 		}

@@ -48,6 +48,21 @@ var seriesWording = wording{
 			Hint:   "check the quantity",
 			Status: Usage,
 		},
+		"order/doubt-arrived": {
+			Text:   "{1} pieces of {0q} would be delivered, but {2} were ordered",
+			Hint:   "check the quantity",
+			Status: Usage,
+		},
+		"order/doubt-arrived-grams": {
+			Text:   "{1} g of {0q} would be delivered, but {2} g were ordered",
+			Hint:   "if you meant grams, add g to the number",
+			Status: Usage,
+		},
+		"order/doubt-price": {
+			Text:   "{0q} would cost {1}, but it was ordered at {2}",
+			Hint:   "enter the price of one piece or kilogram",
+			Status: Usage,
+		},
 		"order/doubt-weight": {
 			Text:   "a portion of {0q} would weigh {1} g, but {2} g were ordered",
 			Hint:   "if you meant grams, add g to the number",

@@ -96,6 +96,7 @@ func newBasketPage(v *api.View, r *kit.Visit, all api.OrderA) (d basketPage) {
 			row.Total = ledger.FormatAmount(n, unit)
 		}
 		row.Open = row.InCases() && (a.Code == stepped || d.Only == api.OnlyMine && a.Filling != "" && row.Extra == "")
+		row.Open = row.Open || a.Mine != nil && a.Mine.Dropped // to show its highest price
 		if row.Heading = articleHeading(r, a, d.Categories); i > 0 &&
 			row.Heading == articleHeading(r, d.Articles[i-1], d.Categories) {
 			row.Heading = ""

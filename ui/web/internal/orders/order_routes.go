@@ -35,6 +35,7 @@ var orderSubject = kit.Subject{
 		"order/pickup": {"pickup"}, "order/pickup-past": {"pickup"}, "order/pickup-early": {"pickup", "until"},
 		"order/repeat-deadline": {"closes", "repeat"}, "order/every": {"every"}, "order/pause-day": {"back"},
 		"order/doubt-kg": {"n:*"}, "order/doubt-pieces": {"n:*"}, "order/doubt-weight": {"w:*"},
+		"order/doubt-arrived": {"q:*"}, "order/doubt-arrived-grams": {"q:*"}, "order/doubt-price": {"p:*"},
 		"order/empties-count": {"n:*"}, "order/limit-case": {"limit"},
 	},
 	Parts: map[string]menu.Part{"/orders": menu.Orders},
