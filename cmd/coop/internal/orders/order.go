@@ -63,6 +63,7 @@ price, as in flour=2@1.80.`,
 			if w.Lines, err = parseBasketLines(a[1:]); err != nil {
 				return err
 			}
+			noteHousehold(t, c.Context())
 			if err := askAboutDoubts(t, c.Context(), api.DoubtsQ{Basket: &w}); err != nil {
 				return err
 			}
@@ -85,6 +86,21 @@ price, as in flour=2@1.80.`,
 	c.Flags().BoolVar(&w.Renew, "renew", false, "keep your basket, and accept its present prices")
 	c.Flags().BoolVar(&empty, "clear", false, "empty your basket")
 	return c
+}
+
+// noteHousehold tells a partner that the command uses their own account. The pages start in the household's.
+func noteHousehold(t *cli.Terminal, ctx context.Context) {
+	if t.JSON || t.Quiet || t.OnBehalfOf != "" {
+		return
+	}
+	// The command itself reports any error.
+	status, _ := cli.CallRoute(t, ctx, api.StatusR, api.StatusQ{})
+	if status.Me == nil {
+		return
+	}
+	if me, _ := cli.CallRoute(t, ctx, api.MemberR, api.WhoQ{Who: status.Me.ID.String()}); me.Household != nil {
+		t.Note("! this is your own basket. For your household's, add --on-behalf-of %s", me.Household.ID.Short())
+	}
 }
 
 // askAboutDoubts warns of quantities that are probably mistyped. It asks for confirmation only on a terminal, because
