@@ -12,7 +12,8 @@ export TZ=UTC LC_ALL=C SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --for
 # the names of generic functions and inlines only in the packages where a node spends its time.
 lean=("-gcflags=all=-d=maxshapelen=64,noopendefer=1 -l")
 for hot in runtime internal/... sync/... math/bits encoding/binary crypto/internal/... golang.org/x/crypto/... \
-	github.com/oasisprotocol/... filippo.io/edwards25519/... github.com/klauspost/... image/...; do
+	github.com/oasisprotocol/... filippo.io/edwards25519/... github.com/klauspost/... image/... \
+	coop/crdt/... github.com/tidwall/btree github.com/fxamacker/cbor/...; do
 	lean+=("-gcflags=$hot=-d=maxshapelen=64")
 done
 
@@ -34,7 +35,7 @@ build() {
 
 copy_sources() {
 	mkdir -p "$work/else/where"
-	cp -R go.mod go.sum cmd crdt node sync ui "$work/else/where"
+	cp -R go.mod go.sum cmd crdt internal node sync ui "$work/else/where"
 }
 
 # again FILE checks that the build is reproducible: a rebuild in another directory, with no cache, must be identical.
