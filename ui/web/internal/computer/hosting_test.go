@@ -81,7 +81,14 @@ func hostingPages(t *testing.T, ctx context.Context) {
 	c := newHostedCoop(t)
 	vote := webtest.PagePath(c.add(t, "teller", "1", "app", "1"))
 	c.pass(t)
-	webtest.CheckPages(t, ctx, webtest.OpenTab(t, ctx, c.House).User, map[string]string{"host": hostPage, "host-vote": vote})
+	user := webtest.OpenTab(t, ctx, c.House).User
+	webtest.CheckPages(t, ctx, user, map[string]string{"host": hostPage, "host-vote": vote})
+	now := c.See().Now
+	failing := health.Report{Expires: now.AddDate(0, 0, 20), MailFails: now.Add(-2 * time.Hour), LoginRefused: true}
+	if err := c.Node.SetHostHealth(ctx, failing); err != nil {
+		t.Fatal(err)
+	}
+	webtest.CheckPages(t, ctx, user, map[string]string{"host-faults": hostPage, "host-faults-home": "/"})
 }
 
 func hostingForms(t *testing.T, covered map[string]bool) {
