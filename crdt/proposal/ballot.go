@@ -60,8 +60,10 @@ func (s *State) Asked(p Proposal, voter record.ID) bool {
 		return false
 	}
 	poll := s.PollOf(p.ID)
-	return (!poll.Procedure.InRoom || s.JoinsRoom(poll, voter)) && !s.votedOnLatest(poll, voter) &&
-		!s.AfterConclusion(p, poll, voter)
+	if poll.Procedure.InRoom { // the count has set earlier ballots aside, until one reopens it
+		return s.JoinsRoom(poll, voter) && (!poll.Conduct.Reopened || !s.votedOnLatest(poll, voter))
+	}
+	return !s.votedOnLatest(poll, voter) && !s.AfterConclusion(p, poll, voter)
 }
 
 func (s *State) votedOnLatest(poll Poll, voter record.ID) bool {

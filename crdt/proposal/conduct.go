@@ -39,6 +39,16 @@ type Conduct struct {
 	Present     []record.ID // who was in the room for its count, sorted
 	Represented []record.ID // for whom they voted too, sorted
 	Disputed    DisputedCount
+
+	LateOptions []int          // the candidates who were nominated after its count
+	Absentees   []AbsenteeVote // the ballots that had joined its count when the notice had run
+}
+
+// An AbsenteeVote is a signed ballot that is added to a count in the room.
+type AbsenteeVote struct {
+	_     struct{} `cbor:",toarray"`
+	Voter record.ID
+	Marks []int
 }
 
 // DisputedCount is a count in the room that demands have suspended.

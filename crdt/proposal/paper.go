@@ -72,7 +72,7 @@ func (s *State) putCounted(p Proposal, poll Poll) {
 // countSimple totals the votes that count in a simple poll.
 func (s *State) countSimple(p Proposal, poll Poll) (c Count) {
 	if poll.Procedure.InRoom {
-		for _, paper := range s.papersOf(p, poll) {
+		for _, paper := range s.withAbsentees(p, poll).Procedure.Papers {
 			c.add(simpleOptions[paper.Marks[0]], paper.Copies)
 		}
 		return c

@@ -106,7 +106,13 @@ func (s *State) conclude(
 	switch {
 	case len(first.Tied) > 0 && poll.Clauses.Tie == tally.TieAgain:
 		poll.End, poll.Next = EndRunOff, s.openRunOff(people, p, poll, first.Tied, at)
-		p.Effects = nil // the run-off has them now
+		// The run-off has the effects now. It can be lost, so those who have won take their seats at once.
+		fill, _ := FillOf(p.Effects)
+		seated := poll.Conduct.Opposable && len(first.Winners) > 0 &&
+			checkSeats(people, fill.Role, len(poll.Chosen)) == nil
+		if p.Effects = nil; seated {
+			p.Effects = []Effect{NewEffect(EffectFill, fill)}
+		}
 	case len(first.Tied) > 0:
 		poll.End = EndTied
 	}

@@ -222,12 +222,17 @@ func (meetingForum) opened(c sitting) {
 		}
 	}
 	c.Items.Put(c.p.ID, item)
-	if first := c.PollOf(c.poll.Follows); c.repeats(first) {
+	first := c.PollOf(c.poll.Follows)
+	if !c.repeats(first) {
+		return
+	}
+	if !c.inForce(first.Next) {
 		first.Next = c.p.ID
 		c.updatePoll(first)
-		c.poll.Conduct.Repeated = c.poll.Conduct.Applies && (first.End == EndReferred || first.Conduct.Repeated)
-		c.updatePoll(c.poll)
 	}
+	// Any repetition counts, or an opponent's copy could take the place of the real one.
+	c.poll.Conduct.Repeated = c.poll.Conduct.Applies && (first.End == EndReferred || first.Conduct.Repeated)
+	c.updatePoll(c.poll)
 }
 
 // LeftUndecided reports whether the poll is an item that ended without a decision, and can go to another meeting.
@@ -235,14 +240,14 @@ func (poll Poll) LeftUndecided() bool {
 	return slices.Contains([]End{EndLapsed, EndInquorate, EndUnconfirmed, EndReferred, EndUnsigned}, poll.End)
 }
 
-// repeats reports whether a new item is the first to take up an undecided one, with the same title and effects.
+// repeats reports whether a new item takes up an undecided one, with the same title and effects.
 func (c sitting) repeats(first Poll) bool {
 	substance := func(p Proposal, poll Poll) []byte {
 		effects := encodeEffects(AllEffects(p.Effects, poll.Choices))
 		return record.Marshal([]any{p.Title, p.Rule, poll.Type, poll.Seats, effects})
 	}
 	p, _ := c.Proposals.Get(first.ID)
-	return first.LeftUndecided() && !c.inForce(first.Next) && bytes.Equal(substance(p, first), substance(c.p, c.poll))
+	return first.LeftUndecided() && bytes.Equal(substance(p, first), substance(c.p, c.poll))
 }
 
 // isSecondCall reports whether a new item repeats one of a meeting whose signed minutes show that it had no quorum.

@@ -141,9 +141,7 @@ func (meetingForum) count(s *State, p Proposal, poll Poll) (Counting, bool) {
 	if !poll.Procedure.InRoom {
 		return Counting{}, false
 	}
-	b := s.StandingCount(p, poll)
-	poll.Procedure.Papers = s.papersOf(p, poll)
-	return b.count(p, poll), true
+	return s.StandingCount(p, poll).count(p, s.withAbsentees(p, poll)), true
 }
 
 // StandingCount returns the signed count of the item p. It has no run-off if absentees have changed who is tied.
@@ -153,8 +151,9 @@ func (s *State) StandingCount(p Proposal, poll Poll) CountBody {
 	if !poll.Conduct.Reopened || b.RunOff == nil {
 		return b
 	}
-	tiedInRoom := b.firstRound(p, poll).Tied
-	if poll.Procedure.Papers = s.papersOf(p, poll); !slices.Equal(tiedInRoom, b.firstRound(p, poll).Tied) {
+	inRoom := poll
+	inRoom.Withdrawn = slices.Concat(poll.Withdrawn, poll.Conduct.LateOptions)
+	if !slices.Equal(b.firstRound(p, inRoom).Tied, b.firstRound(p, s.withAbsentees(p, poll)).Tied) {
 		b.RunOff = nil
 	}
 	return b

@@ -78,6 +78,8 @@ func (s *State) CheckWitness(people *member.State, id record.ID, p Proposal) err
 		return reason.New("room/no-witness")
 	case slices.Contains(poll.Conduct.Disputed.Witnesses, id):
 		return reason.New("room/signed")
+	case slices.ContainsFunc(poll.Conduct.Disputed.Witnesses, tied):
+		return reason.New("room/no-witness")
 	}
 	return nil
 }

@@ -133,6 +133,12 @@ func (a *roomAct) nominate(b NominateBody) error {
 	if a.item.Concluded() {
 		a.poll.Conduct.Reopened, a.poll.Conduct.Nominated = true, a.r.ID
 	}
+	if a.poll.Procedure.InRoom {
+		if option < 0 {
+			option = len(a.poll.Choices) - 1
+		}
+		a.poll.Conduct.LateOptions = append(slices.Clip(a.poll.Conduct.LateOptions), option)
+	}
 	a.updatePoll(a.poll)
 	a.Items.Put(b.Poll, a.item)
 	return nil
@@ -146,7 +152,7 @@ func (a *roomAct) addCandidate(person record.ID, option int) error {
 		return reason.New("room/not-officer", a.meeting.Chair, a.meeting.Secretary)
 	case !a.poll.MayStand(a.people, a.p, person):
 		return reason.New("poll/candidate", person)
-	case stoodDown >= 0 && slices.Contains(a.item.Count.Signers, person):
+	case (stoodDown >= 0 || a.poll.Conduct.Applies) && slices.Contains(a.item.Count.Signers, person):
 		return reason.New("room/concerned")
 	case stoodDown >= 0:
 		a.poll.Procedure.StoodDown = slices.Delete(slices.Clone(a.poll.Procedure.StoodDown), stoodDown, stoodDown+1)

@@ -30,6 +30,9 @@ func (s *State) StateNotice(people *member.State, r *record.Record) error {
 		a, _ := s.Assemblies.Get(poll.Meeting)
 		stated, notTeller := poll.Conduct.Notice.With(people, r.Device)
 		if notTeller == nil && s.awaitsNotice(poll) && a.Notice().Record == b.Notice {
+			if p, _ := s.Proposals.Get(id); stated.Majority(people) {
+				poll.Conduct.Absentees = s.absenteeVotes(p, poll)
+			}
 			poll.Conduct.Notice, poll.Conduct.NoticeRun, err = stated, stated.Majority(people), nil
 			s.updatePoll(poll)
 		}
@@ -62,7 +65,7 @@ func (s *State) NoticeDue(
 // Provisional reports whether an item was concluded before its notice had run, so that members can still reopen it.
 func (s *State) Provisional(poll Poll) bool {
 	item, _ := s.Items.Get(poll.ID)
-	return item.Concluded() && isZero(item.Demanded) && s.awaitsNotice(poll)
+	return item.Concluded() && !s.Suspended(poll) && s.awaitsNotice(poll)
 }
 
 // AfterConclusion reports whether a ballot by voter would come too late because the officers have ended the vote.
@@ -87,27 +90,48 @@ func (c Conduct) WasAbsent(voter record.ID) bool {
 	return !contains(c.Present, voter) && !contains(c.Represented, voter)
 }
 
-// reopen notes that a ballot in time or a nomination has followed a provisional conclusion.
+// reopen notes that a ballot in time has followed a provisional conclusion, even one that demands have suspended.
 func (s *State) reopen(poll *Poll) {
-	if !poll.Conduct.Reopened && s.Provisional(*poll) {
+	if item, _ := s.Items.Get(poll.ID); !poll.Conduct.Reopened && item.Concluded() && s.awaitsNotice(*poll) {
 		poll.Conduct.Reopened = true
 		s.updatePoll(*poll)
 	}
 }
 
-// papersOf returns the votes of a poll that is counted in the room. Once it is reopened, they include the ballots of
-// those who were absent.
-func (s *State) papersOf(p Proposal, poll Poll) []Paper {
-	if !poll.Conduct.Reopened || poll.Procedure.Secret {
-		return poll.Procedure.Papers
+// absenteeVotes returns the ballots that are added to a count once it is reopened. They are fixed when the notice has
+// run, because a demand lets people vote after that.
+func (s *State) absenteeVotes(p Proposal, poll Poll) (all []AbsenteeVote) {
+	switch item, _ := s.Items.Get(p.ID); {
+	case !poll.Conduct.Reopened || poll.Procedure.Secret || !item.Count.Agreed():
+		return nil
+	case poll.Conduct.NoticeRun:
+		present := func(v AbsenteeVote) bool { return !poll.Conduct.WasAbsent(v.Voter) } // by a corrected count
+		return slices.DeleteFunc(slices.Clone(poll.Conduct.Absentees), present)
 	}
-	all := slices.Clone(poll.Procedure.Papers)
 	for _, voter := range p.Voters {
 		if v, ok := s.Voted(p.ID, voter); ok && poll.Conduct.WasAbsent(voter) {
-			all = append(all, Paper{Marks: s.MarkingOf(v).Marks, Copies: 1})
+			all = append(all, AbsenteeVote{Voter: voter, Marks: s.MarkingOf(v).Marks})
 		}
 	}
 	return all
+}
+
+// withAbsentees returns a poll that is counted in the room, with the absentees' ballots among its papers. The room
+// could not oppose a late candidate, so one who lacks [Conduct.Least] of those ballots is withdrawn.
+func (s *State) withAbsentees(p Proposal, poll Poll) Poll {
+	support := map[int]int{}
+	for _, v := range s.absenteeVotes(p, poll) {
+		poll.Procedure.Papers = append(slices.Clip(poll.Procedure.Papers), Paper{Marks: v.Marks, Copies: 1})
+		for _, option := range v.Marks {
+			support[option]++
+		}
+	}
+	for _, option := range poll.Conduct.LateOptions {
+		if support[option] < max(1, poll.Conduct.Least) && !slices.Contains(poll.Withdrawn, option) {
+			poll.Withdrawn = append(slices.Clip(poll.Withdrawn), option)
+		}
+	}
+	return poll
 }
 
 // noticeWaived reports whether every member who has a vote on an item has cast their own ballot on its latest version.
