@@ -54,6 +54,9 @@ func (s *step) actOnBehalf(by member.Member, r *record.Record) error {
 	if err != nil {
 		return err
 	}
+	if err := s.People.CheckLinkConfirmed(helper.ID); err != nil && authorization.Terms.Role != "" {
+		return err
+	}
 	if authorization.Terms.May&d.scope == 0 {
 		return reason.New("helper/scope", b.Owner, authorization.Terms.May.Says())
 	}

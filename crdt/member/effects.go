@@ -106,10 +106,10 @@ func (s *State) RoleSigns(role string) bool {
 }
 
 // CheckDeviceFor returns an error if a person lacks the confirmed device that a role needs. From [FairMeetings] on,
-// only a role that signs needs one.
+// only a built-in role needs one. Otherwise an officer could void an election by authorizing its role as a helper.
 func (s *State) CheckDeviceFor(id record.ID, role string) error {
 	switch {
-	case s.Has(FairMeetings) && !s.RoleSigns(role):
+	case s.Has(FairMeetings) && !slices.Contains(OfficesIn(s.Rules), role):
 		return nil
 	case s.WithoutDevice(id):
 		return reason.New("deviceless/cannot", id)

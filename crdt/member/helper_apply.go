@@ -1,6 +1,7 @@
 package member
 
 import (
+	"bytes"
 	"cmp"
 
 	"coop/crdt/reason"
@@ -78,7 +79,7 @@ func (s *State) CheckAuthorizes(by, owner Member, t HelperTerms) error {
 		return nil
 	case !owner.WithoutDevice():
 		return reason.New("helper/of-another", owner.ID)
-	case !s.IsOfficer(by):
+	case !s.IsOfficer(by) && !s.anyMemberRenews(by, owner.ID, t):
 		return reason.New("helper/no-officer")
 	case t.Covers(by):
 		return reason.New("helper/own-renewal", owner.ID)
@@ -86,6 +87,21 @@ func (s *State) CheckAuthorizes(by, owner Member, t HelperTerms) error {
 		return reason.New("helper/guest", helper.ID)
 	}
 	return nil
+}
+
+// anyMemberRenews reports whether by can renew an authorization unchanged because it covers every officer.
+func (s *State) anyMemberRenews(by Member, owner record.ID, t HelperTerms) bool {
+	a, exists := s.Authorized(owner, t.Key())
+	if !s.Has(IndependentSigners) || !exists || !s.InGoodStanding(by) ||
+		!bytes.Equal(record.Marshal(a.Terms), record.Marshal(t)) {
+		return false
+	}
+	for _, m := range s.Members.All() {
+		if s.IsOfficer(m) && !t.Covers(m) {
+			return false
+		}
+	}
+	return true
 }
 
 // authorize stores an authorization with nothing spent. t must have passed [HelperTerms.check].

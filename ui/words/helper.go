@@ -30,7 +30,7 @@ var helperWording = wording{
 		"helper/no-officer": {Text: "only a membership admin, a treasurer or an auditor can do this"},
 		"helper/own-renewal": {
 			Text: "you can't give or renew your own access to the account of {0}",
-			Hint: "ask another membership admin, treasurer or auditor",
+			Hint: "ask another membership admin, treasurer or auditor. If there is none, any member can renew it",
 		},
 		"helper/guest":       {Text: "{0} is a guest, and an officer can appoint only members as helpers"},
 		"helper/needs-total": {Text: "the helper of a member without a device needs a total", Status: Usage},
