@@ -161,8 +161,8 @@ func (a *Acts) checkExpired(h *history.History, b ExpireBody, doc record.ID) err
 func (a *Acts) refusedAfter(h *history.History, refusal, guest record.ID, application history.Ref) bool {
 	p, _ := a.Proposals.Proposals.Get(refusal)
 	decided, held := h.Find(p.Decided)
-	return p.Status == proposal.StatusRejected && slices.Contains(candidatesOf(p), guest) && held &&
-		h.InPast(application, decided)
+	return p.Status == proposal.StatusRejected && !a.Proposals.PollOf(refusal).LeftUndecided() &&
+		slices.Contains(candidatesOf(p), guest) && held && h.InPast(application, decided)
 }
 
 // candidatesOf returns the guests whom a proposal would make members.

@@ -37,8 +37,14 @@ func (c *Coop) dueExpiries(device record.Key) (due []Automatic) {
 		_, err := c.layer.statedWith(doc, device)
 		return err != nil
 	}
+	formerIDs := map[record.ID][]record.ID{}
+	for id, now := range c.committed.People.Persons.All() {
+		if id != now {
+			formerIDs[now] = append(formerIDs[now], id)
+		}
+	}
 	for _, m := range c.committed.People.Members.All() {
-		for _, b := range c.expiredOf(m, said) {
+		for _, b := range c.expiredOf(m, formerIDs[m.ID], said) {
 			due = append(due, Automatic{KindExpire, record.MarshalFields(b)})
 		}
 		if len(due) >= maxDueErasures {
@@ -54,7 +60,7 @@ func (c *Coop) dueOwnErasures(device record.Key) (due []Automatic) {
 		return nil
 	}
 	ofOtherDevice := func(doc record.ID) bool { return c.h.At(c.find(doc)).Device != device }
-	for _, b := range c.expiredOf(m, ofOtherDevice) {
+	for _, b := range c.expiredOf(m, nil, ofOtherDevice) {
 		for _, doc := range b.Docs {
 			due = append(due, Automatic{KindErase, record.Marshal(EraseBody{Doc: doc})})
 		}
@@ -63,13 +69,15 @@ func (c *Coop) dueOwnErasures(device record.Key) (due []Automatic) {
 }
 
 // expiredOf returns statements about those of a person's documents that have expired in both the committed and the
-// provisional state, except the ones to skip.
-func (c *Coop) expiredOf(m member.Member, skip func(doc record.ID) bool) (all []ExpireBody) {
+// provisional state, except the ones to skip. A member who was linked to a guest wrote some under a former ID.
+func (c *Coop) expiredOf(m member.Member, formerIDs []record.ID, skip func(doc record.ID) bool) (all []ExpireBody) {
 	add := func(schema string, b ExpireBody) bool {
-		for doc := range c.contents.DocumentsAbout(schema, m.ID) {
-			if len(b.Docs) < maxExpired && !c.layer.Erasures.Has(doc.ID) && !skip(doc.ID) &&
-				c.committed.checkExpired(c.h, b, doc.ID) == nil && c.layer.checkExpired(c.h, b, doc.ID) == nil {
-				b.Docs = append(b.Docs, doc.ID)
+		for _, id := range append(formerIDs, m.ID) {
+			for doc := range c.contents.DocumentsAbout(schema, id) {
+				if len(b.Docs) < maxExpired && !c.layer.Erasures.Has(doc.ID) && !skip(doc.ID) &&
+					c.committed.checkExpired(c.h, b, doc.ID) == nil && c.layer.checkExpired(c.h, b, doc.ID) == nil {
+					b.Docs = append(b.Docs, doc.ID)
+				}
 			}
 		}
 		if b.Docs != nil {

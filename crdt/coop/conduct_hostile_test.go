@@ -1,0 +1,241 @@
+package coop_test
+
+import (
+	"testing"
+
+	"coop/crdt/coop"
+	"coop/crdt/hours"
+	"coop/crdt/meeting"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/crdt/tally"
+)
+
+func (h *hall) stands(id record.ID, d *testDevice) {
+	h.do(d, proposal.KindNominate, proposal.NominateBody{Poll: id, Person: d.id()})
+}
+
+func TestLateNomineeNeedsVotesForASpareSeat(t *testing.T) {
+	for _, c := range []struct {
+		name  string
+		votes bool
+		who   int
+	}{{"no vote", false, 11}, {"own vote", true, 11}} {
+		t.Run(c.name, func(t *testing.T) {
+			h := newHall(t, 12)
+			h.seatBoard(idsOf(h.bo, h.cy, h.dee)...)
+			id := h.opens(h.bo, h.electionTerms(tally.TypeElect, 3, h.bo, h.cy), fill("board"))
+			h.count(idsOf(h.all[:10]...), proposal.CountBody{Poll: id, Ranked: []proposal.RankedPaper{
+				{Marks: []uint16{0, 1}, Copies: 5}, {Marks: []uint16{1, 0}, Copies: 5}}})
+			late := h.all[c.who]
+			scrutineer := proposal.NominateBody{Poll: id, Person: h.all[4].id()}
+			equal(t, "a scrutineer stands", h.all[4].tries(proposal.KindNominate, record.MarshalFields(scrutineer)), "room/concerned")
+			h.stands(id, late)
+			if c.votes {
+				h.cast(id, []*testDevice{late}, 2)
+			}
+			h.tellerAfter(20)
+			h.ends(id, passed, "")
+			equal(t, "the late nominee is a director", h.ana.member(late).Holds("board"), false)
+		})
+	}
+}
+
+func TestLateNominationElectsNoRejectedCandidate(t *testing.T) {
+	for _, name := range []string{"control", "nomination"} {
+		t.Run(name, func(t *testing.T) {
+			h := newHall(t, 12)
+			id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 2, h.bo, h.dee), fill("cook"))
+			h.count(idsOf(h.all[:10]...), proposal.CountBody{Poll: id, Totals: []uint32{10, 1}, Voters: 10})
+			if name != "control" {
+				h.stands(id, h.all[11])
+			}
+			h.tellerAfter(20)
+			h.ends(id, passed, "")
+			equal(t, "Dee, with 1 of 10, is elected", h.ana.member(h.dee).Holds("cook"), false)
+		})
+	}
+}
+
+func TestAbsenteesAreAskedAgainAfterAProvisionalCount(t *testing.T) {
+	for _, name := range []string{"control", "before", "concurrent"} {
+		t.Run(name, func(t *testing.T) {
+			h := newHall(t, 9)
+			id := h.motion(budgetFor(h.bo, 900_000))
+			if name == "before" {
+				h.cast(id, h.all[5:], no)
+			} else if name == "concurrent" {
+				for _, d := range h.all[5:] {
+					d.signs(d.ballot(id, no))
+				}
+			}
+			h.count(idsOf(h.all[:5]...), hands(id, 3, 2))
+			if name == "control" {
+				h.cast(id, h.all[5:], no)
+			}
+			if name != "control" {
+				equal(t, "asked again", h.ana.c.State().Proposals.Asked(h.ana.proposal(id), h.all[8].id()), true)
+				h.cast(id, h.all[8:], no)
+			}
+			equal(t, "still asked", h.ana.c.State().Proposals.Asked(h.ana.proposal(id), h.all[7].id()), false)
+			h.tellerAfter(20)
+			h.ends(id, rejected, "")
+		})
+	}
+}
+
+func TestWitnessesDoNotEndTheNotice(t *testing.T) {
+	h := newHall(t, 12)
+	id := h.motion(budgetFor(h.bo, 900_000))
+	h.count(idsOf(h.all[:5]...), hands(id, 5, 0))
+	h.demand(id, h.all[10:]...)
+	h.cast(id, h.all[5:11], no)
+	h.do(h.cy, proposal.KindWitness, h.witnessing(id))
+	h.do(h.dee, proposal.KindWitness, h.witnessing(id))
+	equal(t, "an absentee's ballot", h.all[11].tries(h.all[11].ballot(id, no)), "")
+	h.tellerAfter(20)
+	h.ends(id, rejected, "")
+}
+
+func TestBallotsAfterTheNoticeJoinNoRestoredCount(t *testing.T) {
+	h := newHall(t, 12)
+	id := h.motion(budgetFor(h.bo, 900_000))
+	h.count(idsOf(h.all[:7]...), hands(id, 2, 5))
+	h.cast(id, h.all[7:8], yes)
+	h.clock += 10 * 24 * 3600_000
+	h.do(h.ana, proposal.KindNotice, proposal.NoticeBody{Notice: h.at, Polls: []record.ID{id}})
+	equal(t, "a ballot after the notice", h.all[8].tries(h.all[8].ballot(id, yes)), "vote/in-room")
+	h.demand(id, h.all[8:10]...)
+	h.cast(id, h.all[8:11], yes)
+	h.do(h.cy, proposal.KindWitness, h.witnessing(id))
+	h.do(h.dee, proposal.KindWitness, h.witnessing(id))
+	h.tellerAfter(20)
+	h.ends(id, rejected, "")
+}
+
+func TestCopyOfAnItemAllowsNoSecondReferral(t *testing.T) {
+	h := newHall(t, 12)
+	id, foe := h.motion(), h.all[11]
+	h.count(idsOf(h.all...), hands(id, 8, 4))
+	h.demand(id, h.all[8:]...)
+	elsewhere := h.do(foe, meeting.KindCall, meetingCall(foe, h.dee))
+	h.opens(foe, proposal.Terms{Type: tally.TypeSimple, Meeting: elsewhere, Follows: id})
+	h.at = h.do(h.bo, meeting.KindCall, meetingCall(h.bo, h.cy))
+	id = h.opens(h.bo, proposal.Terms{Type: tally.TypeSimple, Meeting: h.at, Follows: id})
+	h.count(idsOf(h.all...), hands(id, 8, 4))
+	h.demand(id, h.all[8:]...)
+	if h.ana.pollOf(id).End == proposal.EndReferred {
+		t.Error("a third referred it again")
+	}
+}
+
+func TestLapsedAdmissionErasesNoApplication(t *testing.T) {
+	m := newMill(t, member.Rules)
+	guest := m.ana.join("Gus")
+	m.all = append(m.all, guest)
+	guest.writeApplication("My answers")
+	m.expire()
+	equal(t, "before", m.ana.has("My answers"), true)
+	at := m.do(m.dee, meeting.KindCall, meetingCall(m.dee, m.cy))
+	m.opens(m.dee, proposal.Terms{Type: tally.TypeSimple, Meeting: at}, promotion(guest))
+	m.do(m.dee, meeting.KindCancel, meeting.CancelBody{Meeting: at})
+	m.expire()
+	equal(t, "the application is kept", m.ana.has("My answers"), true)
+}
+
+func TestLinkedMembersDataExpires(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.appoint(m.bo, member.Sponsor)
+	id := m.onPaper(1)[0]
+	guest := m.bo.join("Neighbour 0")
+	m.all = append(m.all, guest)
+	guest.writeApplication("I was ill")
+	guest.writeProfile("14 Alder Row")
+	m.settle()
+	m.signedBy(member.DevicelessChange{Member: id, What: member.ChangeLink, Guest: guest.id()}, m.ana, m.bo)
+	m.afterDays(15, m.ana, m.cy)
+	m.expire()
+	m.leave(guest)
+	m.expire()
+	left, _ := m.ana.c.People().Members.Get(id)
+	equal(t, "gone", left.Gone(), true)
+	equal(t, "the application remains", m.ana.has("I was ill"), false)
+	equal(t, "the profile remains", m.ana.has("14 Alder Row"), false)
+}
+
+func TestLostRunOffKeepsTheFirstRoundsWinner(t *testing.T) {
+	for _, name := range []string{"control", "none", "two ballots"} {
+		t.Run(name, func(t *testing.T) {
+			h := newHall(t, 9)
+			h.bylaw(member.PollClause("approve", member.PollTie), 0, string(tally.TieAgain))
+			id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 2, h.bo, h.cy, h.dee), fill("cook"))
+			h.cast(id, h.all[:4], 0, 1)
+			h.cast(id, h.all[4:8], 0, 2)
+			h.conclude(id)
+			h.ends(id, passed, proposal.EndRunOff)
+			next := h.ana.pollOf(id).Next
+			h.cast(next, h.all[:2], 0)
+			switch name {
+			case "control":
+				h.cast(next, h.all[2:4], 0)
+			case "none":
+				h.cast(next, h.all[2:8])
+			}
+			h.closePoll(next)
+			equal(t, "Bo, with 8 of 8, holds the role", h.ana.member(h.bo).Holds("cook"), true)
+		})
+	}
+}
+
+func TestAuthorizingARoleVoidsNoElection(t *testing.T) {
+	for _, name := range []string{"control", "authorization"} {
+		t.Run(name, func(t *testing.T) {
+			h := newHall(t, 7)
+			pat := h.onPaper(1)[0]
+			h.seatBoard(idsOf(h.all[4:7]...)...)
+			id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 3, h.bo, h.cy), fill("board"))
+			h.do(h.bo, proposal.KindNominate, proposal.NominateBody{Poll: id, Person: pat})
+			h.cast(id, h.all, 0, 1, 2)
+			h.end(id)
+			if name != "control" {
+				h.do(h.ana, member.KindAuthorize, member.AuthorizeBody{Owner: pat,
+					Terms: member.HelperTerms{Role: "board", May: member.ScopeShifts}})
+			}
+			h.closePoll(id)
+			h.ends(id, passed, "")
+			equal(t, "Bo is a director", h.ana.member(h.bo).Holds("board"), true)
+			equal(t, "an old director stays", h.ana.member(h.eli).Holds("board"), false)
+		})
+	}
+}
+
+func TestMemberRenewsTheHelperWhoIsTheOnlyOfficer(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.decide(proposal.NewEffect(proposal.EffectDeviceless,
+		member.DevicelessBody{Names: []string{"Pat"}, Helpers: []member.HelperTerms{euroHelper(m.ana, 1000)}}))
+	pat := member.DevicelessID(m.id, "Pat")
+	pay := paymentFor(pat, m.id, record.ID{}, 100)
+	equal(t, "before", m.ana.tries(coop.KindOnBehalf, pay), "")
+	b := work(m.bo, 20_000, 60)
+	b.Lines[0].Worker = pat
+	m.do(m.ana, hours.KindAdd, b)
+	renew := member.AuthorizeBody{Owner: pat, Terms: euroHelper(m.ana, 1000)}
+	m.refused(m.bo, "helper/no-officer", member.KindAuthorize, member.AuthorizeBody{Owner: pat, Terms: euroHelper(m.ana, 1001)})
+	m.do(m.bo, member.KindAuthorize, renew)
+	m.appoint(m.cy, member.Sponsor)
+	m.refused(m.bo, "helper/no-officer", member.KindAuthorize, renew)
+	equal(t, "after entering Pat's hours", m.ana.tries(coop.KindOnBehalf, pay), "")
+}
+
+func TestWitnessesAreOfTwoHouseholds(t *testing.T) {
+	h := newHall(t, 12)
+	h.household(h.cy, h.dee)
+	id := h.motion()
+	h.count(idsOf(h.all[:10]...), hands(id, 8, 2))
+	h.demand(id, h.all[8:10]...)
+	h.do(h.cy, proposal.KindWitness, h.witnessing(id))
+	if h.dee.tries(proposal.KindWitness, h.witnessing(id)) == "" {
+		t.Error("both witnesses use one account")
+	}
+}
