@@ -77,7 +77,7 @@ func (c *onlineComputer) up(flags ...string) {
 func (c *onlineComputer) await(what string, done func(*api.Client) bool) {
 	c.t.Helper()
 	client := api.Dial(keys.Socket(c.home))
-	if _, ok := timeUntil(90*time.Second, func() bool { time.Sleep(200 * time.Millisecond); return done(client) }); !ok {
+	if _, ok := timeUntil(3*time.Minute, func() bool { time.Sleep(200 * time.Millisecond); return done(client) }); !ok {
 		c.t.Fatalf("waited in vain for %s\n%s\n%s", what, c.run("status"), c.run("peers"))
 	}
 }

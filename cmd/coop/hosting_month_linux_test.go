@@ -57,7 +57,8 @@ func TestAlwaysOnNodeOutlastsAMonthWithoutAuthorityAndMail(t *testing.T) {
 	certificate, key := internet.Expiring(t, hostName, time.Now().Add(5*day))
 	must(os.WriteFile(cached[0], []byte(key+certificate), 0o600))
 	server.Shell(`nft 'add table inet block; add chain inet block out { type filter hook output priority 0; };
-		add rule inet block out tcp dport { 14000, 2525 } counter reject with tcp reset'`)
+		add rule inet block out tcp dport 14000 reject with tcp reset;
+		add rule inet block out tcp dport 2525 counter reject with tcp reset'`)
 	server.start(server.coop("", host...))
 
 	// told waits until a computer's tasks and warnings have exactly the given faults.
@@ -76,6 +77,10 @@ func TestAlwaysOnNodeOutlastsAMonthWithoutAuthorityAndMail(t *testing.T) {
 		told(ana, mail, certificate)
 		ana.kill()
 	}
+	server.await("the first attempt to log in", func(*api.Client) bool {
+		return !strings.Contains(server.Shell("nft list table inet block"), "packets 0 ")
+	})
+	told(server, false, false)
 	after(2 * time.Hour)
 	anaIsTold(true, false)
 	after(15 * day) // the certificate has 20 days left
