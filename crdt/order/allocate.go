@@ -72,6 +72,8 @@ type Allocation struct {
 	Owed     int64 // what the members are asked for beyond Charged
 	Shared   int64 // the delivery charges and discounts in Charged and Owed
 	Invoiced int64 // [Bill.Total], or 0 without an invoice
+
+	customerGoods int64 // the value of the customers' baskets, at the members' prices
 }
 
 // Reservation returns the most that the line can cost.

@@ -26,6 +26,13 @@ type customer struct {
 	Loose     []Portion // the weights that were rounded up to a step, as the customer asked for them
 }
 
+// customerTotals sums up the customers' baskets of an order at its settlement, in minor units.
+type customerTotals struct {
+	_       struct{} `cbor:",toarray"`
+	Goods   int64    // their value at the members' prices
+	Covered int64    // see [State.CoveredByCustomers]
+}
+
 // Sales keeps the customers' bills in step with their baskets.
 type Sales interface {
 	// Bill replaces what a sale gets from an order. For a settled order, it returns how much of that is paid for.
@@ -60,8 +67,8 @@ func (s *State) IsCustomer(order, sale record.ID) bool {
 
 // CoveredByCustomers returns how much the customers had paid for their goods when an order was settled.
 func (s *State) CoveredByCustomers(order record.ID) int64 {
-	paid, _ := lookup(s.covered, order)
-	return paid
+	totals, _ := lookup(s.served, order)
+	return totals.Covered
 }
 
 func (s *State) customersIn(order record.ID) iter.Seq2[record.ID, customer] {

@@ -77,7 +77,8 @@ func (s *State) discountOf(key Key, item Item) int64 {
 	t := s.TabOf(key.In, key.Of)
 	discount := -t.Share
 	if bill, _ := s.BillOf(key.In); bill.ByValue < 0 && bill.Equally > 0 { // the share is net of a delivery charge
-		var goods int64
+		customers, _ := lookup(s.served, key.In)
+		goods := customers.Goods
 		for other := range s.Tabs(key.In) {
 			goods += other.Goods
 		}

@@ -32,11 +32,11 @@ const (
 
 // weekly holds the tables that rules version 4 added for weekly work.
 type weekly struct {
-	customers table.Table[Key, customer]    // under the keys of Baskets
-	covered   table.Table[record.ID, int64] // see [State.CoveredByCustomers]
-	cycles    table.Table[record.ID, cycle] // by order, unless it is zero
-	pauses    table.Table[Key, int64]       // under the keys of Standing
-	named     table.Table[Key, nameKeys]    // likewise
+	customers table.Table[Key, customer]             // under the keys of Baskets
+	served    table.Table[record.ID, customerTotals] // by settled order, unless they are zero
+	cycles    table.Table[record.ID, cycle]          // by order, unless it is zero
+	pauses    table.Table[Key, int64]                // under the keys of Standing
+	named     table.Table[Key, nameKeys]             // likewise
 	details   table.Table[catalogueKey, Details]
 	limits    table.Table[articleKey, int64] // the limits of a closed order's articles, as they were at closing
 	own       table.Table[record.ID, bool]   // see [State.IsOwn]
@@ -46,7 +46,7 @@ type weekly struct {
 
 // SeriesTables is like [State.Tables], for the tables that [member.OrderSeries] and [member.CustomerBaskets] added.
 func (s *State) SeriesTables() []table.Any {
-	return []table.Any{&s.customers, &s.covered, &s.cycles, &s.pauses, &s.named, &s.details, &s.limits, &s.own,
+	return []table.Any{&s.customers, &s.served, &s.cycles, &s.pauses, &s.named, &s.details, &s.limits, &s.own,
 		&s.quotes, &s.repriced}
 }
 

@@ -156,8 +156,8 @@ func (x act) settle(b SettleBody) error {
 	}
 	o.Status = Settled
 	covered := x.billCustomers(o)
-	if covered > 0 {
-		x.covered.Put(o.ID, covered)
+	if totals := (customerTotals{Goods: allocation.customerGoods, Covered: covered}); totals != (customerTotals{}) {
+		x.served.Put(o.ID, totals)
 	}
 	if err := x.paySupplier(o, allocation.Gross, allocation.Charged+covered); err != nil {
 		return err

@@ -95,9 +95,11 @@ func (s *State) addTabs(o Order, a *Allocation, capped bool) {
 		}
 	}
 	bill, _ := s.BillOf(o.ID)
+	members := len(a.Tabs)
+	a.addCustomerTabs()
 	a.share(o, bill.ByValue, func(t Tab) int64 { return t.Goods })
 	a.share(o, bill.Equally, func(t Tab) int64 { return min(t.Goods, 1) })
-	a.Invoiced = bill.Total
+	a.Tabs, a.Invoiced = a.Tabs[:members], bill.Total // the customers' shares stay with the fund
 	for i := range a.Tabs {
 		t := &a.Tabs[i]
 		if t.Charged = max(0, min(agreed[i]+t.Share, t.Maximum)); capped {
@@ -105,6 +107,25 @@ func (s *State) addTabs(o Order, a *Allocation, capped bool) {
 		}
 		t.Owed = t.Goods + t.Share - t.Charged
 		a.Charged, a.Owed, a.Shared = a.Charged+t.Charged, a.Owed+t.Owed, a.Shared+t.Share
+	}
+}
+
+// addCustomerTabs appends a tab for each customer's basket, so that it takes its part of the shared charges. Its goods
+// count at the members' prices, because the seller chooses the customer's.
+func (a *Allocation) addCustomerTabs() {
+	index := map[record.ID]int{}
+	for _, lot := range a.Lots {
+		for _, c := range lot.Claims {
+			if !c.Customer {
+				continue
+			}
+			if _, ok := index[c.Member]; !ok {
+				index[c.Member], a.Tabs = len(a.Tabs), append(a.Tabs, Tab{Member: c.Member})
+			}
+			value := lot.Cost(c.Quantity, lot.Price)
+			a.Tabs[index[c.Member]].Goods += value
+			a.customerGoods += value
+		}
 	}
 }
 
@@ -120,7 +141,7 @@ func (a *Allocation) share(o Order, amount int64, weight func(Tab) int64) {
 			parties[i].Cap = t.Goods + t.Share
 		}
 	}
-	shares, _ := arith.Split(sign*amount, parties, o.ID) // MaxBaskets × MaxLines × tooMuch fits
+	shares, _ := arith.Split(sign*amount, parties, o.ID) // 2 × MaxBaskets × MaxLines × tooMuch fits
 	for i, n := range shares {
 		a.Tabs[i].Share += sign * n
 	}

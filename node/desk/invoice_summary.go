@@ -27,7 +27,7 @@ type OrderSummary struct {
 	Corrections int64 // charges and refunds after the settlement
 	Deposits    int64
 	Shelf       int64
-	Delivery    int64 // delivery charges and discounts that baskets do not share
+	Delivery    int64 // delivery charges and discounts that members do not share
 	Credits     int64 // credit notes for goods
 	Cancelled   int64 // invoiced goods of an order that was not carried out
 	Unexplained int64 // the estimate less the invoiced goods

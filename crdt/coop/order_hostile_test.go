@@ -1,0 +1,34 @@
+package coop_test
+
+import (
+	"testing"
+
+	"coop/crdt/invoice"
+	"coop/crdt/order"
+)
+
+func TestCustomersBasketsWeighInSharedCharges(t *testing.T) {
+	for name, c := range map[string]struct{ delivery, charge int64 }{
+		"discount": {0, 2700}, "discount and delivery": {400, 2700 + 200},
+	} {
+		t.Run(name, func(t *testing.T) {
+			m := newMarket(t)
+			zoe := m.sell(loaves, 9)
+			m.cancel(m.ana, m.sell(loaves, 1))
+			m.do(m.cy, order.KindBasket,
+				order.BasketBody{Order: m.order, Lines: []order.Line{{Article: 2, Count: 1, MaxPrice: 3000}}})
+			m.step(order.KindClose)
+			m.deliver()
+			b := m.farmInvoice("1", m.order,
+				invoice.Amounts{Total: 27_000 + c.delivery, Delivery: c.delivery, Discount: 3000})
+			b.DeliverySharing, b.DiscountSharing = invoice.Equally, invoice.ByValue
+			m.do(m.ana, invoice.KindEnter, b)
+			m.pay(zoe, 27_000)
+			m.do(m.ana, order.KindSettle, m.settlingNow(m.order))
+			equal(t, "Cy's charge", -m.euros(m.cy.id()), c.charge)
+			m.costs(zoe, 27_000, true)
+			m.do(m.ana, order.KindCredit, order.CreditBody{Order: m.order, Member: m.cy.id(), Article: 2, Count: 1})
+			equal(t, "Cy's refund", m.ana.c.State().Orders.TabOf(m.order, m.cy.id()).Refunded, 2700)
+		})
+	}
+}
