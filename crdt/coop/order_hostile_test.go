@@ -3,8 +3,12 @@ package coop_test
 import (
 	"testing"
 
+	"coop/crdt/allowance"
 	"coop/crdt/invoice"
+	"coop/crdt/member"
 	"coop/crdt/order"
+	"coop/crdt/sale"
+	"coop/crdt/shelf"
 )
 
 func TestCustomersBasketsWeighInSharedCharges(t *testing.T) {
@@ -31,4 +35,16 @@ func TestCustomersBasketsWeighInSharedCharges(t *testing.T) {
 			equal(t, "Cy's refund", m.ana.c.State().Orders.TabOf(m.order, m.cy.id()).Refunded, 2700)
 		})
 	}
+}
+
+func TestBuyerCannotDeclineGoodsTheyGaveAway(t *testing.T) {
+	t.Parallel()
+	s := newStall(t, member.Rules)
+	s.stock(shelf.StockLine{Price: 1000, Change: 100})
+	s.appoint(s.bo, member.Buyer)
+	id := s.do(s.bo, sale.KindOpen, s.request(0, oilFor(100)))
+	s.refused(s.bo, "allowance/not-reviewer", allowance.KindReview, review(true, s.latestCost(id)))
+	s.do(s.bo, sale.KindClose, sale.CloseBody{Sale: id})
+	equal(t, "the cost", s.latestCost(id).Status, allowance.Waiting)
+	s.do(s.ana, allowance.KindReview, review(true, s.latestCost(id)))
 }
