@@ -20,8 +20,8 @@ func (s *State) CheckAdvance(people *member.State, c Cost) error {
 }
 
 // Advance sets the cost of goods that were given out before they were paid for. It has no payment and no payee. An
-// amount of 0 removes it. Once it is approved it no longer changes. If it does not fit the allowance, it waits for a
-// review, although the goods are gone.
+// amount of 0 removes it. If it does not fit the allowance, it waits for a review, although the goods are gone. Once it
+// is approved it no longer changes, except that with [member.CustomerBaskets] a rise undoes any review.
 func (s *State) Advance(people *member.State, c Cost) {
 	old, known := s.Costs.Get(c.ID)
 	if c.Rank, c.Status = old.Rank, Spent; !known {
@@ -31,13 +31,14 @@ func (s *State) Advance(people *member.State, c Cost) {
 	if old.Status == Spent {
 		room += old.Amount
 	}
-	if old.Status == Declined {
+	grown := c.Amount > old.Amount && people.Has(member.CustomerBaskets)
+	if old.Status == Declined && !grown {
 		c.Status, c.Reviewer, c.Answer = Declined, old.Reviewer, old.Answer
 	} else if c.Amount > room && people.Has(member.CustomerBaskets) {
 		c.Status = Waiting
 	}
 	switch {
-	case old.Status == Approved:
+	case old.Status == Approved && !grown:
 	case c.Amount > 0:
 		s.put(c)
 	case known:

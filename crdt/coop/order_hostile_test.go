@@ -7,6 +7,7 @@ import (
 	"coop/crdt/invoice"
 	"coop/crdt/member"
 	"coop/crdt/order"
+	"coop/crdt/record"
 	"coop/crdt/sale"
 	"coop/crdt/shelf"
 )
@@ -47,4 +48,24 @@ func TestBuyerCannotDeclineGoodsTheyGaveAway(t *testing.T) {
 	s.do(s.bo, sale.KindClose, sale.CloseBody{Sale: id})
 	equal(t, "the cost", s.latestCost(id).Status, allowance.Waiting)
 	s.do(s.ana, allowance.KindReview, review(true, s.latestCost(id)))
+}
+
+func TestReviewedSaleIsReviewedAgainWhenItGrows(t *testing.T) {
+	for name, decline := range map[string]bool{"approved": false, "declined": true} {
+		t.Run(name, func(t *testing.T) {
+			m := newMarket(t)
+			m.set(sale.Storefront{Shelf: true, Suppliers: []record.ID{m.supplier()}})
+			m.do(m.ana, order.KindOwn, order.OwnBody{Supplier: m.supplier(), Own: true})
+			m.stock(shelf.StockLine{Price: 6000, Change: 1})
+			bread := sale.Goods{Order: m.order, Code: "loaf", Per: 1, Quantity: 20}
+			id := m.do(m.ana, sale.KindOpen, m.request(66_000, oilFor(1), bread))
+			m.do(m.cy, allowance.KindReview, review(decline, m.latestCost(id)))
+			m.step(order.KindClose)
+			m.deliver()
+			equal(t, "open before it grows", m.latestCost(id).Status.Open(), false)
+			m.do(m.ana, order.KindSettle, m.settlingNow(m.order))
+			equal(t, "the cost", m.latestCost(id).Amount, 66_000)
+			equal(t, "its status", m.latestCost(id).Status, allowance.Waiting)
+		})
+	}
 }
