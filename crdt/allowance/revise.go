@@ -82,3 +82,13 @@ func (s *State) Unchecked(cause, payee, by record.ID) (sum int64) {
 	}
 	return sum
 }
+
+// Approved returns how many minor units of costs to the payee were approved for a cause.
+func (s *State) Approved(cause, payee record.ID) (sum int64) {
+	for c := range s.Of(cause) {
+		if c.Status == Approved && c.To == payee {
+			sum += c.Amount
+		}
+	}
+	return sum
+}

@@ -123,7 +123,8 @@ func TestInvoiceCanBeCorrectedWhileCostWaits(t *testing.T) {
 	m.books("with what the members paid", 1000, 0)
 	m.do(m.ana, allowance.KindReview, review(false, m.latestCost(pins)))
 	m.books("after the approval", 90_000, -89_000)
-	m.do(m.bo, invoice.KindWithdraw, m.withdrawing(id))
+	m.refused(m.bo, "invoice/approved", invoice.KindWithdraw, m.withdrawing(id))
+	m.do(m.ana, invoice.KindWithdraw, m.withdrawing(id))
 	m.books("after the withdrawal", 1000, 0)
 }
 

@@ -69,3 +69,26 @@ func TestReviewedSaleIsReviewedAgainWhenItGrows(t *testing.T) {
 		})
 	}
 }
+
+func TestBuyerCannotUndoAnApprovedOrderInvoice(t *testing.T) {
+	lastRules(t, func(t *testing.T, m *mill, closed bool) {
+		pins := m.settledPins(10)
+		total := func(n int64) invoice.EnterBody { return m.farmInvoice("1", pins, invoice.Amounts{Total: n}) }
+		id := m.do(m.bo, invoice.KindEnter, total(120_000))
+		m.refused(m.ana, "order/not-buyer", invoice.KindWithdraw, m.withdrawing(id))
+		m.do(m.ana, allowance.KindReview, review(false, m.latestCost(pins)))
+		if !closed {
+			m.do(m.bo, invoice.KindWithdraw, m.withdrawing(id))
+			return
+		}
+		m.refused(m.bo, "invoice/approved", invoice.KindWithdraw, m.withdrawing(id))
+		m.do(m.bo, invoice.KindEnter, m.correcting(id, total(115_000)))
+		m.refused(m.bo, "invoice/approved", invoice.KindEnter, m.correcting(id, total(114_999)))
+		typo := m.do(m.bo, invoice.KindEnter, m.farmInvoice("2", pins, invoice.Amounts{Total: 9000, Deposits: 9000}))
+		m.do(m.bo, invoice.KindWithdraw, m.withdrawing(typo))
+		m.books("after the buyer's changes", 115_000, -114_000)
+		m.refused(m.cy, "order/not-buyer", invoice.KindWithdraw, m.withdrawing(id))
+		m.do(m.ana, invoice.KindWithdraw, m.withdrawing(id))
+		m.books("after the treasurer's withdrawal", 1000, 0)
+	})
+}

@@ -100,7 +100,11 @@ func (x act) withdraw() error {
 		return err
 	}
 	old, err := x.retire(b.Invoice, b.Replaces)
-	if err := cmp.Or(err, CheckAuthor(x.People, x.by, old.Direct), checkNote(b.Note)); err != nil {
+	badAuthor := CheckAuthor(x.People, x.by, old.Direct)
+	if x.by.Holds(member.Treasurer) && x.undoesOrderReview(old) { // they need not be a buyer, who cannot do it
+		badAuthor = nil
+	}
+	if err := cmp.Or(err, badAuthor, checkNote(b.Note)); err != nil {
 		return err
 	}
 	v := old
@@ -184,6 +188,9 @@ func (x act) put(v, old Invoice) error {
 	if v.IsDirect() {
 		return x.post(v, old)
 	}
+	if !x.by.Holds(member.Treasurer) && x.undoesOrderReview(old) {
+		return reason.New("invoice/approved")
+	}
 	var orders []record.ID
 	for _, p := range slices.Concat(old.Parts, v.Parts) {
 		orders = append(orders, p.Order)
@@ -196,6 +203,19 @@ func (x act) put(v, old Invoice) error {
 		}
 	}
 	return nil
+}
+
+// undoesOrderReview reports whether the invoices, now that the version old is retired, take back more than an allowance
+// of the approved costs of one of its orders. It must be called before the orders get their new bills.
+func (x act) undoesOrderReview(old Invoice) bool {
+	return x.People.Has(member.TwoWayCosts) && slices.ContainsFunc(old.Parts, func(p Part) bool {
+		o, _ := x.Orders.Orders.Get(p.Order)
+		before, _ := x.Orders.BillOf(o.ID)
+		after, _ := x.billOf(o.ID)
+		posted, owed := before.Owed(o.Gross)-x.Allowances.Held(o.ID, o.Supplier), after.Owed(o.Gross)
+		uncovered := max(0, owed-o.Charged-x.Orders.CoveredByCustomers(o.ID))
+		return owed < posted && x.Allowances.Approved(o.ID, o.Supplier)-uncovered > x.People.SpendingAllowance(o.Unit)
+	})
 }
 
 // billOf adds up the invoices of an order.
