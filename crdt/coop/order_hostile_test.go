@@ -92,3 +92,27 @@ func TestBuyerCannotUndoAnApprovedOrderInvoice(t *testing.T) {
 		m.books("after the treasurer's withdrawal", 1000, 0)
 	})
 }
+
+func TestTellerCannotRunASeriesAheadOfItsDeliveries(t *testing.T) {
+	for name, c := range map[string]struct{ leadDays, cycles int }{"two days": {2, 4}, "three weeks": {21, 7}} {
+		t.Run(name, func(t *testing.T) {
+			w := newWeeks(t, order.Schedule{})
+			w.do(w.bo, order.KindEdit, order.EditBody{Order: w.first, Changed: order.TermPickup,
+				Pickup: w.closes.AddDate(0, 0, c.leadDays).UnixMilli()})
+			var last order.Order
+			for range c.cycles {
+				last = w.next()
+			}
+			w.do(w.ana, order.KindExpire, order.DeadlineBody{Order: last.ID})
+			at := w.closes.AddDate(0, 0, 7*(c.cycles+1))
+			w.refused(w.ana, "order/undelivered", order.KindCycle, order.CycleBody{Follows: last.ID,
+				ClosesAt: at.UnixMilli(), Pickup: at.AddDate(0, 0, c.leadDays).UnixMilli(), Day: "2031-03-04"})
+			due, _ := w.ana.c.Due(w.ana.device(), at.AddDate(0, 0, -1))
+			for _, r := range due {
+				equal(t, "a cycle is due", r.Kind == order.KindCycle, false)
+			}
+			w.do(w.bo, order.KindDeliver, order.DeliverBody{Order: w.first})
+			equal(t, "the standing order is placed after a delivery", w.placed(w.next()), true)
+		})
+	}
+}

@@ -25,6 +25,8 @@ const (
 	MaxWeeksApart = 12
 	LastInMonth   = 5 // the [Schedule.InMonth] of a month's last such weekday
 
+	maxUndelivered = 4 // orders in a row that a teller can continue, plus one for each week until the pickup
+
 	minCycleGap = 6 * day
 	maxCycleGap = 400 * day
 	summerShift = 2 * 60 * 60 * 1000 // by how much a change of clocks can move a pickup against its deadline
@@ -151,12 +153,26 @@ func (x act) continueSeries(b CycleBody) error {
 		return reason.New("order/no-deadline", b.Follows)
 	}
 	err := cmp.Or(checkRange("closes", b.ClosesAt, u.ClosesAt+minCycleGap, u.ClosesAt+maxCycleGap),
-		checkRange("pickup", b.Pickup, earliest, latest))
+		checkRange("pickup", b.Pickup, earliest, latest), x.checkDeliveries(before, u))
 	if err != nil {
 		return err
 	}
 	x.By, _ = x.People.Members.Get(before.By)
 	return x.open(x.Successor(before, b))
+}
+
+// checkDeliveries returns an error if too many orders in a row, up to o, wait for their delivery. Otherwise a sole
+// teller could close and continue a series until its standing orders are used up. u has the usual terms of o.
+func (s *State) checkDeliveries(o Order, u Usual) error {
+	leadWeeks := min(max(0, u.Pickup-u.ClosesAt), maxWait) / (7 * day)
+	for range maxUndelivered + leadWeeks {
+		earlier, ok := s.Orders.Get(s.PlanOf(o.ID).Follows)
+		if !ok || earlier.Status > Closed {
+			return nil
+		}
+		o = earlier
+	}
+	return reason.New("order/undelivered", o.Title)
 }
 
 // putCycle stores an order's place in its series.
