@@ -4,6 +4,7 @@ import (
 	"coop/crdt/invoice"
 	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/sale"
 )
 
 // invoiceRules is the [subject] for suppliers' invoices.
@@ -12,7 +13,9 @@ type invoiceRules struct{ noRules }
 func (invoiceRules) kinds() map[string]kind {
 	const scans = 16 // the weight of an act that can visit every invoice of several orders
 	act := func(s *step, by member.Member, r *record.Record) error {
-		return s.Invoices.Apply(s.invoiceEnv(), by, r)
+		env := s.invoiceEnv()
+		env.Sales = sale.Till{State: &s.Sales, Env: s.saleEnv(r)}
+		return s.Invoices.Apply(env, by, r)
 	}
 	return map[string]kind{
 		invoice.KindEnter:    {act: act, body: invoice.EnterBody{}, weight: scans},

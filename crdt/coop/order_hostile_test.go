@@ -116,3 +116,20 @@ func TestTellerCannotRunASeriesAheadOfItsDeliveries(t *testing.T) {
 		})
 	}
 }
+
+func TestRefundedCustomerCoversNoInvoice(t *testing.T) {
+	m := newMarket(t)
+	zoe := m.sell(loaves, 20)
+	m.step(order.KindClose)
+	m.deliver()
+	m.appoint(m.bo, member.Buyer)
+	m.pay(zoe, 60_000)
+	m.do(m.bo, order.KindSettle, m.settlingNow(m.order))
+	note := m.do(m.bo, invoice.KindEnter, m.farmInvoice("C1", m.order, invoice.Amounts{Total: -60_000}))
+	m.cancel(m.bo, zoe)
+	m.pay(zoe, -50_000)
+	m.books("after the refund", 0, 10_000)
+	m.do(m.bo, invoice.KindWithdraw, m.withdrawing(note))
+	m.books("after the withdrawal", 10_000, 0)
+	equal(t, "the cost", m.latestCost(m.order).Status, allowance.Waiting)
+}

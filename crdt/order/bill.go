@@ -82,9 +82,18 @@ func (x act) collected(o Order) (sum int64) {
 		sum += t.Paid - t.Refunded
 	}
 	if x.People.Has(member.TwoWayCosts) {
-		return sum + x.CoveredByCustomers(o.ID)
+		return sum + x.stillCovered(o.ID)
 	}
 	return max(sum, o.Charged)
+}
+
+// stillCovered is [State.CoveredByCustomers] less what those customers were refunded since.
+func (x act) stillCovered(order record.ID) int64 {
+	covered := x.CoveredByCustomers(order)
+	if covered == 0 || x.Sales == nil {
+		return covered
+	}
+	return max(0, covered-x.Sales.Refunded(order))
 }
 
 func (x act) toSupplier(o Order, label string, party record.ID, amount int64) ledger.Derived {

@@ -37,6 +37,9 @@ type customerTotals struct {
 type Sales interface {
 	// Bill replaces what a sale gets from an order. For a settled order, it returns how much of that is paid for.
 	Bill(o Order, sale record.ID, served []Served) (paid int64)
+
+	// Refunded returns how much the customers of an order got back of the payments that settlements counted.
+	Refunded(order record.ID) int64
 }
 
 // Served is a customer's portion of one article or, until the delivery, their order of it. Amounts are in minor units.

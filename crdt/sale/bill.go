@@ -167,3 +167,12 @@ func (t Till) Bill(o order.Order, sale record.ID, served []order.Served) (paid i
 	t.State.put(t.Env, x)
 	return paid
 }
+
+// Refunded implements [order.Sales]. The refund of a sale from several orders counts in full for each.
+func (t Till) Refunded(order record.ID) (sum int64) {
+	for x := range t.State.Of(order) {
+		b, _ := t.State.BillOf(x.ID)
+		sum += max(0, b.Covered-x.Paid)
+	}
+	return sum
+}
