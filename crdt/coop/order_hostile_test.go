@@ -133,3 +133,15 @@ func TestRefundedCustomerCoversNoInvoice(t *testing.T) {
 	m.books("after the withdrawal", 10_000, 0)
 	equal(t, "the cost", m.latestCost(m.order).Status, allowance.Waiting)
 }
+
+func TestLimitHoldsForAnArticleListedAfterClosing(t *testing.T) {
+	m := newMarket(t)
+	m.do(m.ana, order.KindCatalogue, order.CatalogueBody{Supplier: m.supplier(), Put: []order.Article{loaves}})
+	m.do(m.ana, order.KindDetails,
+		order.DetailsBody{Supplier: m.supplier(), Code: "loaf", Name: order.NameKey("Loaf"), Limit: 3})
+	m.order = m.do(m.ana, order.KindOpen,
+		order.OpenBody{Title: "Next", Unit: "euro", Supplier: m.supplier(), Catalogue: true})
+	m.step(order.KindClose)
+	m.sell(loaves, 10)
+	equal(t, "ordered", m.allocation().Lots[0].Ordered, 3)
+}

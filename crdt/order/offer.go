@@ -100,6 +100,9 @@ func (s *State) appendArticle(o *Order, a Article) {
 	if s.correctable(*o) {
 		s.codes.Put(codeKeyOf(o.ID, a.Code), o.Articles)
 	}
+	if o.Status > Open && o.Supplier != (record.ID{}) { // closing fixed only the limits of the listed articles
+		s.putLimit(articleKey{Order: o.ID, Number: o.Articles}, s.DetailsOf(o.Supplier, a).Limit)
+	}
 	o.Articles++
 }
 
