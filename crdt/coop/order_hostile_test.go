@@ -145,3 +145,16 @@ func TestLimitHoldsForAnArticleListedAfterClosing(t *testing.T) {
 	m.sell(loaves, 10)
 	equal(t, "ordered", m.allocation().Lots[0].Ordered, 3)
 }
+
+func TestCancellingAnOrderKeepsASaleThatWasHandedOver(t *testing.T) {
+	m := newMarket(t)
+	zoe, yan := m.sell(loaves, 1), m.sell(loaves, 1)
+	m.step(order.KindClose)
+	m.deliver()
+	m.pay(zoe, 3000)
+	m.do(m.ana, sale.KindClose, sale.CloseBody{Sale: zoe})
+	m.step(order.KindCancel)
+	equal(t, "the sales", [2]sale.Status{m.sale(zoe).Status, m.sale(yan).Status},
+		[2]sale.Status{sale.Completed, sale.Cancelled})
+	equal(t, "due", m.sale(zoe).Due(), 0)
+}

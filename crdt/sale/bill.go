@@ -135,6 +135,10 @@ func (s *State) setAmount(x *Sale, b Bill, amount int64) {
 // Bill implements [order.Sales]. What a buyer gave the customer beyond their order becomes a new line.
 func (t Till) Bill(o order.Order, sale record.ID, served []order.Served) (paid int64) {
 	x, _ := t.State.Sales.Get(sale)
+	before, _ := t.Env.Orders.Orders.Get(o.ID)
+	if o.Status == order.Cancelled && before.Status == order.Delivered && x.Status == Completed {
+		return 0 // the customer has the goods
+	}
 	b, _ := t.State.bills.Get(sale)
 	x.Lines, b.Lines = slices.Clone(x.Lines), slices.Clone(b.Lines)
 	for i, l := range x.Lines {
