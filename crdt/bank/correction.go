@@ -171,10 +171,10 @@ func (x act) plan(c *Correction) (book func() error, err error) {
 	if e, ok := x.Entries.Get(b.Target); ok {
 		return x.planEntry(c, e)
 	}
-	p, isPayment := x.ledger.Payments.Get(b.Target)
-	if imported, ok := x.findImport(b.Target); ok && !isPayment {
+	if imported, ok := x.TargetImport(x.ledger, b.Target); ok {
 		return x.planImport(c, imported)
 	}
+	p, _ := x.ledger.Payments.Get(b.Target)
 	booked, _ := x.Bookings.Get(p.ID)
 	c.Was = Purpose{Split: booked.Split, Document: booked.Document}
 	switch {
@@ -321,7 +321,7 @@ func (s *State) Beneficiaries(l *ledger.State, c Correction) (all []record.ID) {
 			all = append(all, to.Other) // otherwise a person there is paid out, and so debited
 		}
 		addDebited(line, c.WasOther)
-	} else if _, ok := s.findImport(to.Target); ok {
+	} else if _, ok := s.TargetImport(l, to.Target); ok {
 		for line := range s.ImportedLines(to.Target) {
 			addDebited(line, line.Versions[0].Other)
 		}

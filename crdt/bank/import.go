@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 
+	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/table"
@@ -64,6 +65,15 @@ func (s *State) ImportedSum(id record.ID) (count int, sum int64) {
 // ImportOf returns the import that last added a line.
 func (s *State) ImportOf(k Key) (Import, bool) { return s.findImport(s.importOf(k)) }
 
+// TargetImport returns the import that the target of a correction names. An importer chooses the ID, so a payment or
+// an [Entry] can get the same one later. The target then names that instead.
+func (s *State) TargetImport(l *ledger.State, target record.ID) (Import, bool) {
+	if l.Payments.Has(target) || s.Entries.Has(target) {
+		return Import{}, false
+	}
+	return s.findImport(target)
+}
+
 func (s *State) findImport(id record.ID) (Import, bool) {
 	if id == (record.ID{}) || s.Imports == (table.Table[record.ID, Import]{}) {
 		return Import{}, false
@@ -117,11 +127,11 @@ func (b *booking) noteReplaced(k, old Key) {
 }
 
 // hasPosted reports whether the target of a correction is anything but an import whose lines are all waiting.
-func (s *State) hasPosted(target record.ID) bool {
-	if _, ok := s.findImport(target); !ok {
+func (x act) hasPosted(target record.ID) bool {
+	if _, ok := x.TargetImport(x.ledger, target); !ok {
 		return true
 	}
-	for l := range s.ImportedLines(target) {
+	for l := range x.ImportedLines(target) {
 		if l.Posted {
 			return true
 		}

@@ -41,7 +41,7 @@ func correctionTerms(a *Acts, b bank.AnswerBody) []consent.Term {
 	if !ok || !b.Agree {
 		return nil
 	}
-	if x, ok := a.Bank.Imports.Get(c.Change.Target); ok {
+	if x, ok := a.Bank.TargetImport(a.Ledger, c.Change.Target); ok {
 		count, sum := a.Bank.ImportedSum(x.ID)
 		account, _ := a.Ledger.Owners.Get(x.Account)
 		return []consent.Term{consent.NewTerm(c.ID, reason.Amount{N: sum, Unit: account.Unit}, x.Account, count)}

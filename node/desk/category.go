@@ -96,7 +96,7 @@ func (d *Desk) confirmEntryTasks() (list TaskList) {
 		list.add(task)
 	}
 	for c := range d.State.Bank.OpenCorrections() {
-		switch x, undoes := d.State.Bank.Imports.Get(c.Change.Target); {
+		switch x, undoes := d.State.Bank.TargetImport(d.State.Ledger, c.Change.Target); {
 		case !d.MayConfirmCorrection(c):
 		case undoes:
 			add(c.ID, reason.New("task/confirm-undo", c.By, x.Account))
@@ -168,10 +168,11 @@ func (categorySubject) readNews(r *newsReader, n News, kind string, ref history.
 	}
 	me, sum := r.Me.ID, CorrectedAmount(r.State, c)
 	signed, ended := me == c.By || me == c.Second, c.Ended == n.ID
+	_, undoes := r.State.Bank.TargetImport(r.State.Ledger, c.Change.Target)
 	switch booked := ended && c.Status == bank.StatusBooked; {
 	case c.Asked == n.ID && me == c.Debtor:
 		r.notify(n, WhyAccount, c.ID, askDebtor(r.State, c))
-	case ended && r.State.Bank.Imports.Has(c.Change.Target):
+	case ended && undoes:
 		r.readUndoneImport(n, c)
 	case booked && c.IsPayout() && (signed || me == c.Debtor):
 		r.notify(n, WhyAccount, c.ID, reason.New("entry/news-paid-out", c.Debtor, sum))
