@@ -81,14 +81,36 @@ func (e Env) Chart(y Year) []category.Category {
 // firstOpenDay returns the first day on which a new payment can count. With [member.KeptYears], only what two signers
 // book at the bank reopens an audited year. An audit of a year that has not ended defers nothing.
 func (e Env) firstOpenDay(c *ledger.Change, b bank.Booking, day bank.Day) bank.Day {
-	first, today := e.Years.FinalThrough()+1, dayAt(e.Time)
-	if day >= today || b.Line != (bank.Key{}) || c.Label == bank.LabelReversal || !e.People.Has(member.KeptYears) {
+	first := e.Years.FinalThrough() + 1
+	reopens := b.Line != (bank.Key{}) || c.Label == bank.LabelReversal
+	if e.Years.signatures.Len() == 0 || reopens || !e.People.Has(member.KeptYears) {
 		return first
 	}
-	if audited := firstDayOf(e.Years.AuditedUntil(e.People)); audited <= today {
+	if audited := firstDayOf(e.Years.AuditedUntil(e.People)); day < audited && e.hasBegun(audited) {
 		return max(first, audited)
 	}
 	return first
+}
+
+// hasBegun reports whether a day has begun, by the time of the act or by what several people have signed: a closed
+// period, a reconciled balance or a posted line. The act's author can set their clock back. The times of an audit's
+// signatures do not count, because an auditor can set theirs forward.
+func (e Env) hasBegun(day bank.Day) bool {
+	closed, ok := e.Books.Periods.Get(e.Books.Closed())
+	if day <= dayAt(e.Time) || ok && day <= firstDayOf(closed.Until) {
+		return true
+	}
+	for id, account := range e.Bank.Accounts.All() {
+		latest := account.Reconciled + 1 // a balance is that at the end of its day
+		for l := range e.Bank.PostedLines(id) {
+			latest = max(latest, l.Day)
+			break
+		}
+		if day <= latest {
+			return true
+		}
+	}
+	return false
 }
 
 // deferralKey identifies the payments that have one cause, such as an invoice, and one accounting day.
