@@ -200,6 +200,8 @@ func (x act) planEntry(c *Correction, e Entry) (func() error, error) {
 	switch {
 	case e.Status != StatusBooked:
 		return nil, reason.New("entry/not-correctable")
+	case e.By == (record.ID{}): // it is of the opening balance sheet, whose next version posts only the difference
+		return nil, reason.New("entry/needs-decision")
 	case !c.Change.Reverse:
 		return nil, reason.New("entry/enter-again")
 	case e.Counts <= x.env.FinalThrough:

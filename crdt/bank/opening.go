@@ -73,7 +73,8 @@ func (b *booking) makeRoom(k Key) error {
 }
 
 // Open makes an account hold k.Amount at the end of k.Day, as the effect of a decision. Unless its lines give that
-// balance already, it posts k as the opening balance, which then has no signers.
+// balance already, it posts k as the opening balance, which then has no signers. Such an opening balance
+// moves to k.Day even if the amount stays, unless a line would precede it.
 func (s *State) Open(env Env, k Key, unit string, time int64) error {
 	x := act{State: s, env: env, people: env.People, ledger: env.Ledger, by: env.People.Coop, record: &record.Record{}}
 	x.record.Time = time
@@ -82,11 +83,12 @@ func (s *State) Open(env Env, k Key, unit string, time int64) error {
 	if b.unit != unit {
 		return reason.New("books/other-unit", k.Account, b.unit)
 	}
-	held := s.Held(env.Ledger, k.Account, k.Day)
-	if held == k.Amount {
+	held, admitted := s.Held(env.Ledger, k.Account, k.Day), s.Admits(env.People, account, k)
+	moves := admitted && account.Opened != k.Day && s.openedByDecision(k.Account)
+	if held == k.Amount && !moves {
 		return nil
 	}
-	if !s.Admits(env.People, account, k) {
+	if !admitted {
 		return reason.New("opening/bank-differs", k.Account, reason.Amount{N: held, Unit: unit}, k.Day.String())
 	}
 	if err := b.checkAdmitted(k); err != nil {
@@ -96,6 +98,13 @@ func (s *State) Open(env Env, k Key, unit string, time int64) error {
 	err := b.post(k, Version{Other: b.by}, Version{Other: b.by}, Purpose{})
 	b.finish()
 	return err
+}
+
+// openedByDecision reports whether an account has an opening balance that [State.Open] posted.
+func (s *State) openedByDecision(account record.ID) bool {
+	k, ok := s.Opening(account)
+	l, _ := s.Line(k)
+	return ok && l.Versions[0].By == record.ID{}
 }
 
 // recheck sets the reconciled day to the latest one whose agreed balance the posted lines still give. An earlier

@@ -1,11 +1,14 @@
 package coop_test
 
 import (
+	"slices"
 	"testing"
 
 	"coop/crdt/bank"
 	"coop/crdt/invoice"
 	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
 	"coop/crdt/year"
 )
 
@@ -81,4 +84,39 @@ func TestAuditorsClockEndsNoYear(t *testing.T) {
 	m.do(m.dee, year.KindSign, m.signing(year2028))
 	m.setDay("2028-01-11")
 	m.countsOn(m.eli.pay(m.id, 1), "2028-01-11")
+}
+
+func booksSheet(day string, items ...year.OpeningItem) proposal.Effect {
+	body := year.OpeningBody{Day: calendarDay(day), Unit: "euro", Items: items}
+	return proposal.NewEffect(proposal.EffectOpening, body)
+}
+
+func TestOnlyADecisionChangesAnOpeningEntry(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.setDay("2028-01-10")
+	m.decide(booksSheet("2027-12-31", year.OpeningItem{Category: "loans", Amount: 400}))
+	reversal := bank.CorrectBody{Target: slices.Collect(m.years().Bank.PostedEntries())[0].ID, Reverse: true}
+	err := m.ana.c.Try(m.ana.device(), bank.KindCorrect, record.MarshalFields(reversal))
+	refuse(t, errorText(err), "entry/needs-decision")
+	m.decide(booksSheet("2027-12-31", year.OpeningItem{Category: "loans", Amount: 300}))
+	var loans int64
+	for e := range m.years().Bank.PostedEntries() {
+		if e.Debit == "loans" {
+			e.Amount = -e.Amount
+		}
+		loans += e.Amount
+	}
+	equal(t, "loans", loans, 300)
+}
+
+func TestOpeningSheetMovesToALaterDay(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.setDay("2028-01-10")
+	items := []year.OpeningItem{{Account: m.till, Amount: 1000}, {Account: m.cy.id(), Amount: 700}}
+	m.decide(booksSheet("2026-12-31", items...))
+	m.decide(booksSheet("2027-12-31", items...))
+	for y, want := range map[year.Year][2]int64{m.years().Before(year2027): {}, year2027: {1000, 700}} {
+		balances := m.years().Balances("euro", y.Until)
+		equal(t, "till and Cy at the end of "+y.Name(), [2]int64{-balances[m.till], balances[m.cy.id()]}, want)
+	}
 }
