@@ -177,7 +177,7 @@ type State struct {
 	linesByImport    table.Table[keyPair, bool]  // under a key whose Account is the import
 	parts            table.Table[Key, part]
 	partsByRoot      table.Table[keyPair, bool]
-	objected         table.Table[record.ID, bool] // the claims' payments whose reversal a member objected to
+	objected         table.Table[record.ID, bool] // objections to payouts and to reversals of claims, by objectionKey
 }
 
 // Tables lists the state's tables, so that package coop can create, clone and serialize it.

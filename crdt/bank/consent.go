@@ -3,6 +3,7 @@ package bank
 import (
 	"slices"
 
+	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -20,11 +21,29 @@ type LapseBody struct {
 // the signers cannot repeat one until the member misses it.
 func (x act) ask(c Correction) {
 	c.Status, c.Asked, c.AskedAt = StatusAsking, x.record.ID, x.record.Time
-	l, isLine := x.LineOf(c.Change.Target)
-	if x.postingOf(l.Key).Objected || !isLine && x.objected.Has(c.Change.Target) {
+	l, _ := x.LineOf(c.Change.Target)
+	key, kept := x.objectionKey(c)
+	if x.postingOf(l.Key).Objected || kept && x.objected.Has(key) {
 		c.Status = StatusObjected
 	}
 	x.Corrections.Put(c.ID, c)
+}
+
+// objectionKey returns the key in [State.objected] of an objection to c, or false if the line's posting holds it.
+// Money that left the bank can be booked to anyone, also after its line is reversed or divided. An objection to that
+// therefore belongs to the line of the statement and the debtor.
+func (x act) objectionKey(c Correction) (record.ID, bool) {
+	l, isLine := x.LineOf(c.Change.Target)
+	switch {
+	case !x.people.Has(member.BooksInAnyOrder) || l.Amount > 0:
+		return record.ID{}, false
+	case !isLine:
+		return c.Change.Target, true
+	}
+	if root, isPart := x.WholeOf(l.Key); isPart {
+		l.Key = root
+	}
+	return ledger.PartyOf(l.Key, c.Debtor), true
 }
 
 func (x act) consent(b AnswerBody) error {
@@ -41,12 +60,12 @@ func (x act) consent(b AnswerBody) error {
 		x.end(c, StatusDiscarded)
 		return nil
 	}
-	if l, isLine := x.LineOf(c.Change.Target); isLine {
+	if key, kept := x.objectionKey(c); kept {
+		x.objected.Put(key, true)
+	} else if l, isLine := x.LineOf(c.Change.Target); isLine {
 		p := x.postingOf(l.Key)
 		p.Objected = true
 		x.postings.Put(l.Key, p)
-	} else if x.people.Has(member.BooksInAnyOrder) {
-		x.objected.Put(c.Change.Target, true)
 	}
 	c.Status = StatusObjected
 	x.Corrections.Put(c.ID, c)

@@ -120,3 +120,27 @@ func TestOpeningSheetMovesToALaterDay(t *testing.T) {
 		equal(t, "till and Cy at the end of "+y.Name(), [2]int64{-balances[m.till], balances[m.cy.id()]}, want)
 	}
 }
+
+func TestObjectionToAPayoutBindsNobodyElse(t *testing.T) {
+	b := newBookkeepers(t, member.Rules)
+	paper := b.onPaper(1)[0]
+	k := b.key(1, -300, 1)
+	b.post(k, b.cy.id(), noPurpose)
+	b.do(b.cy, bank.KindConsent, bank.AnswerBody{ID: b.asked(k).ID})
+	again := lineBody(k, paper, noPurpose)
+	again.Lines[0].Reassign = true
+	b.both(again)
+	equal(t, "status", b.asked(k).Status, bank.StatusAsking)
+	b.do(b.dee, bank.KindConsent, agreeTo(b.asked(k).ID))
+	b.holds(paper, -300)
+}
+
+func TestObjectionToAPayoutOutlastsRebooking(t *testing.T) {
+	b := newBookkeepers(t, member.Rules)
+	k := b.key(1, -300, 1)
+	payment := b.post(k, b.cy.id(), noPurpose)
+	b.do(b.cy, bank.KindConsent, bank.AnswerBody{ID: b.asked(k).ID})
+	b.correct(bank.CorrectBody{Target: payment, Reverse: true})
+	b.post(k, b.cy.id(), noPurpose)
+	equal(t, "status", b.asked(k).Status, bank.StatusObjected)
+}
