@@ -118,6 +118,9 @@ func (b *booking) signLine(line LineBody, p Purpose) error {
 			return err
 		}
 	}
+	if b.takenByOtherSale(k, p.Sale) {
+		return reason.New("bank/other-sale")
+	}
 	if b.Posted.Has(k) || b.superseded(k) {
 		return nil
 	}

@@ -1,6 +1,8 @@
 package bank
 
 import (
+	"encoding/binary"
+
 	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -18,6 +20,31 @@ type Till interface {
 
 // ForSale reports whether the line pays or refunds a sale.
 func (p Purpose) ForSale() bool { return p.Sale != record.ID{} }
+
+// SaleNumber returns the lowest [Key.N] that nodes give to a sale's lines in a cash box. People who take equal amounts
+// for different sales while offline thus sign different lines. It is far from both counted lines and parts.
+func SaleNumber(sale record.ID) uint32 { return firstPart/2 | binary.BigEndian.Uint32(sale[:])>>3 }
+
+// takenByOtherSale reports whether a buyer signs cash for a sale under a key that others have used only for another
+// sale. The signature would replace theirs or do nothing, and one of the two payments would be lost.
+func (b *booking) takenByOtherSale(k Key, sale record.ID) (taken bool) {
+	if b.signers.IsTreasurer(b.by) || !b.signers.MayStart(b.by) {
+		return false
+	}
+	l, _ := b.Line(k)
+	if l.Posted {
+		p := b.PurposeOf(k)
+		return p.ForSale() && p.Sale != sale
+	}
+	for _, v := range l.Versions {
+		p := b.SignedPurpose(k, v.By)
+		if p.Sale == sale {
+			return false
+		}
+		taken = taken || p.ForSale() && v.By != b.by
+	}
+	return taken
+}
 
 // checkSale is the part of checkPurpose for a line that names a sale.
 func (b *booking) checkSale(k Key, other record.ID, p Purpose) error {

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/sale"
 	"coop/crdt/year"
 )
 
@@ -143,4 +144,23 @@ func TestObjectionToAPayoutOutlastsRebooking(t *testing.T) {
 	b.correct(bank.CorrectBody{Target: payment, Reverse: true})
 	b.post(k, b.cy.id(), noPurpose)
 	equal(t, "status", b.asked(k).Status, bank.StatusObjected)
+}
+
+func TestBuyersCashReplacesNoOtherSales(t *testing.T) {
+	m := newMarket(t)
+	m.appoint(m.bo, member.Buyer)
+	m.appoint(m.dee, member.Buyer)
+	zoe, yan := m.do(m.bo, sale.KindOpen, m.wanting(loaves, 1)), m.do(m.bo, sale.KindOpen, m.wanting(loaves, 1))
+	k, first := m.line(zoe, 3000)
+	second := lineBody(k, m.id, bank.Purpose{Sale: yan})
+	for _, signer := range []*testDevice{m.bo, m.ana} { // the line waits, and then it is posted
+		m.do(signer, bank.KindBook, first)
+		_, problem := m.force(m.dee, bank.KindBook, record.MarshalFields(second))
+		refuse(t, problem, "bank/other-sale")
+	}
+	second.Lines[0].N = bank.SaleNumber(yan)
+	m.do(m.dee, bank.KindBook, second)
+	m.do(m.ana, bank.KindBook, second)
+	equal(t, "due", [2]int64{m.sale(zoe).Due(), m.sale(yan).Due()}, [2]int64{})
+	equal(t, "lines", len(m.ana.c.State().Bank.Alike(k)), 2)
 }

@@ -12,6 +12,7 @@ import (
 	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/node/reconcile"
+	"coop/node/statement"
 )
 
 // bookStatements splits a body into records. The closing balance goes into the last one.
@@ -127,13 +128,28 @@ func (w EnterBankLine) key(a *Author, account desk.BankAccount) (k bank.Key, err
 	case w.Opening:
 		return k, nil
 	}
-	k.N = 1
+	k.N = w.firstNumber(a, account.ID)
 	for _, l := range a.State.Bank.Alike(k) {
 		if l.N == k.N {
 			k.N++
 		}
 	}
 	return k, nil
+}
+
+// firstNumber returns the lowest number that the line can have. See [bank.SaleNumber].
+func (w EnterBankLine) firstNumber(a *Author, account record.ID) uint32 {
+	if !a.State.People.Has(member.CustomerBaskets) || a.State.Ledger.KindOf(account) != ledger.OwnerCash {
+		return 1
+	}
+	if _, ok := desk.ReferencedSale(a.State, statement.Line{Reference: w.Other}); ok {
+		w.Sale = w.Other
+	}
+	if w.Sale == "" {
+		return 1
+	}
+	x, _ := desk.FindSale(a.State, w.Sale) // readSide reports an unknown one
+	return bank.SaleNumber(x.ID)
 }
 
 // StateBankBalance signs how much money an account held at the end of a day, for reconciliation.

@@ -21,6 +21,10 @@ var unpaidWording = wording{
 			Hint:   "enter less than the whole amount",
 			Status: Usage,
 		},
+		"bank/other-sale": {
+			Text: "this cash entry already belongs to another sale",
+			Hint: "record the payment again",
+		},
 		"bank/parts-exceed": {
 			Text: "the parts would add up to more than the transfer of {0}",
 			Hint: "discard the parts that are too many",
