@@ -51,6 +51,7 @@ type account struct {
 	opening, closing int64
 	first, end       uint64 // its entries have the numbers first to end-1
 	spent            int64  // the sum of the debits
+	imported         uint64 // how many of those entries [account.withoutImported] has taken out of spent
 }
 
 // during returns the account's sums for one period. It reads entries only for the open one.
@@ -58,18 +59,31 @@ func (x account) during(a *coop.Acts, n books.PeriodNumber) account {
 	closed := a.Books.Closed()
 	f, used := a.Books.Figures.Get(books.FiguresKey{Period: min(n, closed), Account: x.AccountKey})
 	if n <= closed {
-		return account{x.AccountKey, x.class, f.Opening, f.Closing, f.FirstEntry, f.EndEntry, f.Out}
+		return account{x.AccountKey, x.class, f.Opening, f.Closing, f.FirstEntry, f.EndEntry, f.Out, 0}
 	}
 	if !used {
 		f.Closing = foundingBalance(a.Ledger, x.AccountKey)
 	}
 	now := a.Ledger.Account(x.AccountKey)
-	x = account{x.AccountKey, x.class, f.Closing, now.Balance, f.EndEntry, now.Entries, 0}
+	x = account{x.AccountKey, x.class, f.Closing, now.Balance, f.EndEntry, now.Entries, 0, 0}
 	for at, e := range a.Ledger.Entries.From(ledger.EntryKey{Account: x.AccountKey, Number: x.first}) {
 		if at.Account != x.AccountKey {
 			break
 		}
 		x.spent -= min(e.Change, 0)
+	}
+	return x
+}
+
+// withoutImported leaves out the entries with which a person's account began, if they are imported balances.
+func (x account) withoutImported(l *ledger.State) account {
+	for at, e := range l.Entries.From(ledger.EntryKey{Account: x.AccountKey}) {
+		label, _ := l.Labels.Get(e.Payment)
+		if at.Account != x.AccountKey || at.Number >= x.end || label != books.LabelOpening || !x.class.isPerson() {
+			break
+		} else if at.Number >= x.first {
+			x.imported, x.spent = x.imported+1, x.spent+min(e.Change, 0)
+		}
 	}
 	return x
 }

@@ -6,7 +6,7 @@ import (
 	"coop/crdt/books"
 )
 
-// Circulation says how much credit people hold and how much they use it.
+// Circulation says how much credit people hold and how much they use it. Imported balances are no payments.
 type Circulation struct {
 	Period   books.PeriodNumber // the last period that it covers
 	Credit   int64              // the sum of people's positive balances at the end
@@ -18,7 +18,7 @@ type Circulation struct {
 }
 
 func circulationOf(last books.PeriodNumber, accounts []account) Circulation {
-	c, entries := Circulation{Period: last}, uint64(0)
+	c, entries, imported := Circulation{Period: last}, uint64(0), uint64(0)
 	var credits []int64
 	for _, x := range accounts {
 		entries += x.end - x.first
@@ -26,14 +26,14 @@ func circulationOf(last books.PeriodNumber, accounts []account) Circulation {
 			continue
 		}
 		c.Turnover += x.spent
-		if x.end > x.first {
+		if imported += x.imported; x.end > x.first+x.imported {
 			c.Active++
 		}
 		if x.closing > 0 {
 			credits, c.Credit = append(credits, x.closing), c.Credit+x.closing
 		}
 	}
-	c.Payments, c.Holders = int64(entries/2), len(credits)
+	c.Payments, c.Holders = int64(entries/2-imported), len(credits)
 	slices.Sort(credits)
 	for _, credit := range credits[len(credits)*9/10:] {
 		c.TopTenth += credit

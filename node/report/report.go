@@ -61,11 +61,12 @@ func Build(a *coop.Acts, unit string, span Span) (r Report) {
 		}
 		whole := account{AccountKey: k, class: ClassOf(a, k.Owner)}
 		for n := span.First; n <= span.Last; n++ {
-			part := whole.during(a, n)
+			part := whole.during(a, n).withoutImported(a.Ledger)
 			if n == span.First {
 				whole.opening, whole.first = part.opening, part.first
 			}
 			whole.closing, whole.end, whole.spent = part.closing, part.end, whole.spent+part.spent
+			whole.imported += part.imported
 			if n >= oldest {
 				history[n-oldest] = append(history[n-oldest], part)
 			}

@@ -12,6 +12,7 @@ import (
 	"coop/crdt/order"
 	"coop/node/desk"
 	"coop/node/nodetest"
+	"coop/node/report"
 	"coop/node/wish"
 )
 
@@ -113,5 +114,18 @@ func TestMoveInCarriesListingsArticlesAndHistory(t *testing.T) {
 		"Paint Home true", "TimeOverflow 2023", "TimeOverflow 2023 (2)"}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestImportedBalancesAreNoTurnover(t *testing.T) {
+	t.Parallel()
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
+	id := ana.Does(wish.MoveIn{From: "komunitin", File: []byte("code,name,balance\nA,Ana,-5\n"),
+		Assign: map[string]string{"A": "Ana"}})
+	ana.Votes(id, "yes")
+	a := &ana.See().State.Acts
+	unit := a.People.Units[0].Code
+	if r := report.Build(a, unit, report.ToDate(a)); len(r.Debtors) != 1 || r.Circulation != (report.Circulation{Period: 1}) {
+		t.Errorf("the debtors are %v, and the circulation is %+v", r.Debtors, r.Circulation)
 	}
 }
