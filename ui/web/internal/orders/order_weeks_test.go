@@ -90,6 +90,7 @@ func newFoodWeeks(t *testing.T) *foodWeeks {
 func (c *foodWeeks) sync(some ...*nodetest.House) {
 	for _, h := range some {
 		if h != c.ana {
+			c.street.Part(h) // of two handshakes at once, each side can keep another, and a street does not dial again
 			c.street.Meet(c.ana, h)
 		}
 	}
