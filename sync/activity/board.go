@@ -90,6 +90,30 @@ type boardBounds struct {
 	majority                        int   // the smallest that it has had
 }
 
+// votesInFavour counts the directors who agreed to a motion, or voted for any candidate.
+func votesInFavour(s *coop.Acts, p proposal.Proposal) (n int) {
+	poll := s.Proposals.PollOf(p.ID)
+	if poll.Simple() {
+		return p.Count.Yes
+	}
+	papers := slices.Clone(poll.Procedure.Papers)
+	for _, voter := range p.Voters {
+		v, ok := s.Proposals.Voted(p.ID, voter)
+		if !ok {
+			v, ok = s.Proposals.RecordedVote(poll, voter)
+		}
+		if ok && !poll.Procedure.InRoom {
+			papers = append(papers, proposal.Paper{Marks: s.Proposals.MarkingOf(v).Marks, Copies: 1})
+		}
+	}
+	for _, paper := range papers {
+		if len(paper.Marks) > 0 && (!poll.Type.Motion() || poll.Type.Stance(paper.Marks) == tally.InFavour) {
+			n += paper.Copies
+		}
+	}
+	return n
+}
+
 // CheckBoards checks the decisions of boards against those of the members. It does not use the rules' own accounts.
 func CheckBoards(s *coop.Acts) error {
 	bounds := boundsOfBoards(s)
@@ -99,9 +123,9 @@ func CheckBoards(s *coop.Acts) error {
 			continue
 		}
 		sum, err := grantedBy(p)
-		b := bounds[member.NameID(d.Board)]
-		if b.granted += sum; sum > b.ceiling || b.granted > b.total*b.totals || p.Count.Yes < b.majority {
-			err = fmt.Errorf("it grants %d with %d votes, and the bounds are %+v", sum, p.Count.Yes, b)
+		b, votes := bounds[member.NameID(d.Board)], votesInFavour(s, p)
+		if b.granted += sum; sum > b.ceiling || b.granted > b.total*b.totals || votes < b.majority {
+			err = fmt.Errorf("it grants %d with %d votes, and the bounds are %+v", sum, votes, b)
 		}
 		if bounds[member.NameID(d.Board)] = b; err != nil {
 			return fmt.Errorf("the decision %s of %s: %w", p.ID.Short(), d.Board, err)

@@ -268,9 +268,12 @@ func (j *judge) checkTransfer(c change, p ledger.Payment) {
 
 // gainsFrom reports whether a helper of the payer can take a payment out of its payee's account.
 func (j *judge) gainsFrom(c change, p ledger.Payment) bool {
-	return !c.before.People.WithoutDevice(p.To) && slices.ContainsFunc(c.before.People.Voters(), func(id record.ID) bool {
-		return j.benefits(id, p.To) && c.before.People.ActsFor(id, p.From)
-	})
+	for id := range c.before.People.Members.All() { // a helper need not have a vote
+		if j.benefits(id, p.To) && c.before.People.ActsFor(id, p.From) {
+			return !c.before.People.WithoutDevice(p.To)
+		}
+	}
+	return false
 }
 
 // checkCost bounds what a buyer adds to a fund. The holes bound what they take from it.
