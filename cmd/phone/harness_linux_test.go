@@ -318,7 +318,7 @@ func (b *tab) tap(label string) {
 // press is like [tab.tap] for a control that leads to another page, and waits for that page.
 func (b *tab) press(label string) {
 	b.t.Helper()
-	b.run(`page.left = true`)
+	b.awaitTrue("the page that was opened", `document.body.dataset.state !== 'leaving' && (page.left = true)`)
 	b.tap(label)
 	b.awaitNextPage()
 }
