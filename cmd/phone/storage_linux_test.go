@@ -196,14 +196,20 @@ func (s *storageTest) fillQuota() {
 		return err
 	}
 	p.eventually("a full quota", func() bool { err = publish(randomText(7000)); return err != nil })
-	if api.AsError(err).Code != "storage/full" {
+	// If a write meets the quota before the check for room does, the node stops writing, with that as its cause.
+	refusal := api.AsError(err)
+	stoppedByIt := refusal.Code == "node/stopped-writing" && strings.Contains(refusal.Text, "storage is full")
+	if refusal.Code != "storage/full" && !stoppedByIt {
 		s.t.Fatalf("with a full quota, a command returns %v", err)
 	}
 	p.visit("/")
 	p.await("storage is full")
 	p.screenshot("storage-full")
 
-	setQuota(nil)
+	if setQuota(nil); stoppedByIt { // its message says to reopen the app
+		s.restartOffline(func() {})
+		s.reconnect()
+	}
 	p.eventually("room to write", func() bool { return publish("") == nil })
 	s.expectAgreement()
 	s.restartOffline(func() { setQuota(new(1.0)) }) // it also starts with no room at all
