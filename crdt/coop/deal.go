@@ -37,6 +37,14 @@ func (dealRules) superseded() []string {
 		"booking/taken", "review/twice"}
 }
 
+func (dealRules) adopt(s *step, from int64) {
+	if !member.UnseenSales.In(from) && s.People.Has(member.UnseenSales) {
+		for listing := range s.Deals.Stocks.All() {
+			s.Deals.Taken.Put(listing, 0)
+		}
+	}
+}
+
 func (dealRules) depart(s *step, who record.ID) {
 	s.Deals.Depart(deal.Env{People: s.People, Ledger: s.Ledger, Act: s.at, Time: s.time}, who)
 }

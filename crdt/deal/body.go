@@ -100,6 +100,7 @@ type StockBody struct {
 	Unit    string    `field:"4"`
 	Price   int64     `field:"5"` // minor units per item
 	Loan    bool      `field:"6"`
+	Taken   int64     `field:"7,since=4"` // the listing's row in [State.Taken], as the author saw it
 }
 
 // body is implemented by the record bodies above. Its method checks the rules that need no state.
@@ -141,6 +142,9 @@ func (b *ReviewBody) check() error { return nil }
 func (b *StockBody) check() error {
 	if b.Mode > Unlimited {
 		return reason.New("stock/mode", int64(b.Mode))
+	}
+	if b.Taken < -ledger.MaxAmount || b.Taken > ledger.MaxAmount {
+		return reason.New("deal/count", b.Taken, 0, MaxCount)
 	}
 	return cmp.Or(checkCount(b.Count, 0), CheckAmount(b.Price))
 }

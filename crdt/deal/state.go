@@ -23,6 +23,10 @@ type State struct {
 
 	bookings  table.Table[table.Link, Booking] // under their listing, by the end of the period
 	requested table.Table[record.ID, int64]    // number of unfinished deals, by requester
+
+	// Taken has, by listing, the items that deals and sales took from its stock and did not give back. It has rows
+	// only under [member.UnseenSales].
+	Taken table.Table[record.ID, int64]
 }
 
 // Tables lists the state's tables, so that package coop can create, clone and serialize it.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"coop/crdt/arith"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/table"
@@ -43,6 +44,13 @@ func (c change) setStock(b StockBody) error {
 		return err
 	}
 	stock := Stock{Count: b.Count, Mode: b.Mode, Unit: b.Unit, Price: b.Price, Loan: b.Loan}
+	if c.People.Has(member.UnseenSales) {
+		taken, _ := c.Taken.Get(b.Listing)
+		c.Taken.Put(b.Listing, taken)
+		if b.Mode != Bookable { // the author counted without knowing of concurrent deals and sales
+			stock.Count = min(max(b.Count-(taken-b.Taken), 0), MaxCount)
+		}
+	}
 	if b.Mode == Unlimited {
 		c.Stocks.Delete(b.Listing)
 	} else {
@@ -79,6 +87,9 @@ func (s *State) addStock(listing record.ID, n int64) {
 	if stock, ok := s.Stocks.Get(listing); ok && stock.Mode != Bookable {
 		stock.Count += n
 		s.Stocks.Put(listing, stock)
+		if taken, ok := s.Taken.Get(listing); ok {
+			s.Taken.Put(listing, taken-n)
+		}
 	}
 }
 

@@ -185,3 +185,22 @@ func TestBookingsAreLimited(t *testing.T) {
 	w.refuses(ana, deal.KindAccept, deal.AnswerBody{Deal: w.must(chi, deal.KindRequest, booking(1, 1, 2))}, "booking/many")
 	w.must(ana, deal.KindAccept, deal.AnswerBody{Deal: w.must(chi, deal.KindRequest, booking(1, 5000, 5001))})
 }
+
+func TestNewCountIsLoweredByUnseenSales(t *testing.T) {
+	for rules, want := range map[int64][4]int64{3: {15, 15, 15, 1}, 4: {12, 12, 15, 0}} {
+		w := newWorld(t)
+		w.people.Rules = rules
+		w.must(ana, deal.KindStock, firstCome(10, 1))
+		w.must(bo, deal.KindRequest, request(3, 3))
+		w.must(ana, deal.KindStock, firstCome(15, 1))
+		w.wantStock(want[0], 0)
+		w.must(ana, deal.KindStock, firstCome(15, 1)) // the same count from her other device
+		w.wantStock(want[1], 0)
+		informed := firstCome(15, 1)
+		informed.Taken, _ = w.Taken.Get(bread)
+		w.must(ana, deal.KindStock, informed)
+		w.wantStock(want[2], 0)
+		w.must(ana, deal.KindStock, firstCome(1, 1))
+		w.wantStock(want[3], 0)
+	}
+}

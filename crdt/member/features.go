@@ -71,6 +71,7 @@ const (
 	BooksInAnyOrder    Feature = "books-in-any-order"  // lines pay anyone or several things; imports can be undone
 	KeptYears          Feature = "kept-years"          // an audited year keeps its figures and names
 	OpeningSheet       Feature = "opening-sheet"       // one decision states the opening balance sheet
+	UnseenSales        Feature = "unseen-sales"        // a new stock count is lowered by concurrent sales
 )
 
 // features has the version of the rules that introduced each feature.
@@ -87,7 +88,7 @@ var features = map[Feature]int64{
 
 	BoundConsents: 4, IndependentSigners: 4, ConfirmedLinks: 4, TwoWayCosts: 4, LastVoter: 4, KeptBylaws: 4,
 	ExpiringData: 4, FairMeetings: 4, CustomerBaskets: 4, OrderSeries: 4, TurnoverOfHelpers: 4,
-	BooksInAnyOrder: 4, KeptYears: 4, OpeningSheet: 4,
+	BooksInAnyOrder: 4, KeptYears: 4, OpeningSheet: 4, UnseenSales: 4,
 }
 
 // Since returns the version of the rules that introduced f. It panics if f is unknown.

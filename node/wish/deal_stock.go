@@ -41,8 +41,9 @@ func (w SetStock) Statements(a *Author) ([]Statement, error) {
 	case !exact:
 		price = reason.Amount{}
 	}
+	taken, _ := a.State.Deals.Taken.Get(l.ID)
 	return fieldStatement(deal.KindStock, deal.StockBody{
 		Listing: l.ID, Count: *cmp.Or(w.Count, &stock.Count), Mode: deal.Mode(mode), Unit: price.Unit, Price: price.N,
-		Loan: *cmp.Or(w.Loan, &stock.Loan),
+		Loan: *cmp.Or(w.Loan, &stock.Loan), Taken: taken,
 	}), nil
 }

@@ -38,8 +38,10 @@ func stockOf(a *Actor, l listing.Listing) deal.StockBody {
 	if a.Varied {
 		unit = a.People.Units[int(l.ID[1])%len(a.People.Units)].Code
 	}
+	taken, _ := a.Deals.Taken.Get(l.ID)
 	return deal.StockBody{
 		Listing: l.ID, Count: stockCount, Mode: mode, Unit: unit, Price: stockPrice, Loan: mode == deal.Bookable,
+		Taken: taken,
 	}
 }
 

@@ -155,6 +155,13 @@ func saveStock(v *kit.Visit) (string, error) {
 		return "", err
 	}
 	id := v.PathValue("id")
+	if shown, ok := parse.Int[int64](v.Typed("shown")); ok && count != nil && *count > 0 && v.Typed("mode") != "bookable" {
+		now, err := kit.Ask(v, api.StockR, api.IDQ{ID: id})
+		if err != nil {
+			return "", err
+		}
+		*count = max(*count-max(shown-now.Count, 0), 0) // less what was sold while the form was open
+	}
 	_, err = v.Do(wish.SetStock{Listing: id, Count: count, Mode: v.Typed("mode"), Loan: new(v.Typed("loan") != "")})
 	return "/offers/" + id, err
 }
