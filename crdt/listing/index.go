@@ -30,7 +30,7 @@ func (x Index) Add(l *Listing, places []Place) {
 		keys[p.Shelf] = string(p.Key)
 	}
 	traits := append(append(make([]byte, 0, 128), l.Owner[:]...), byte(l.Price.Kind))
-	traits = appendStrings(traits, string(l.Kind), string(l.Status), l.Category, l.List, l.Price.Unit)
+	traits = appendStrings(traits, string(l.Kind), string(l.Status), l.Category, l.List, l.Price.Unit, l.Price.Per)
 	row := binary.AppendUvarint(make([]byte, 0, 1024), uint64(l.Expires))
 	row = appendStrings(row, keys[ByTitle], keys[ByTime], l.Price.From, string(appendStrings(traits, l.Tags...)),
 		string(appendSearchText(make([]byte, 0, 1024), l.searched())))
@@ -74,6 +74,7 @@ func decodeTraits(b []byte) *Listing {
 	l.Price.Kind, b = PriceKind(b[len(l.Owner)]), b[len(l.Owner)+1:]
 	next := func() string { return string(cutString(&b)) }
 	l.Kind, l.Status, l.Category, l.List, l.Price.Unit = Kind(next()), Status(next()), next(), next(), next()
+	l.Price.Per = next()
 	for len(b) > 0 {
 		l.Tags = append(l.Tags, next())
 	}

@@ -20,7 +20,7 @@ func TestIndexAgreesWithMatch(t *testing.T) {
 		l := listing.Listing{ID: record.ID{byte(i)}, Owner: record.ID{byte(i % 3)}, Kind: listing.Need,
 			Status: listing.Closed, Title: word(), Text: word() + "\n" + word(), Place: word(), Code: word(),
 			Category: word(), List: word(), Tags: []string{word(), word()}, Expires: r.Int64N(listing.MaxExpires),
-			Price: listing.Price{Kind: listing.PriceAmount, From: word(), Unit: word()}}
+			Price: listing.Price{Kind: listing.PriceAmount, From: word(), Unit: word(), Per: word()}}
 		x.Add(&l, sorter.Places(&l, int64(i)))
 		all = append(all, l)
 	}

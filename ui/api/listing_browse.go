@@ -17,7 +17,9 @@ import (
 const (
 	SortTitle  = "title"
 	SortNewest = "newest"
-	SortPrice  = "price" // gifts, then amounts by unit from low to high, then all other listings
+	// SortPrice has gifts first, then amounts from low to high, then all other listings. Within a unit, prices of items
+	// come before those by weight and by volume, which are compared per kilogram and litre.
+	SortPrice = "price"
 )
 
 // maxFacetValues bounds each list in a [FacetsA].

@@ -86,3 +86,20 @@ func TestSearchWarnsOnlyWhileReceiving(t *testing.T) {
 		t.Errorf("warns while receiving: %v, when up to date: %v, without a search: %v", a, b, c)
 	}
 }
+
+func TestPricesAreComparedForTheSameQuantity(t *testing.T) {
+	ana, _ := startPair(t)
+	for title, price := range map[string]string{
+		"Tea": "1 euro/100 g", "Rice": "4 euro/kg", "Oats": "3 euro per 2,5 kg", "Salt": "2 euro/1000g",
+		"Oil": "2 euro/250ml", "Milk": "3 euro/litre", "Cake": "9 euro", "Herbs": "5 euro/bunch",
+	} {
+		ana.do(t, wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: &title, Price: &price}})
+	}
+	var titles []string
+	for _, l := range ask(t, ana, api.ListingsR, api.ListingsQ{Sort: api.SortPrice}).Listings {
+		titles = append(titles, l.Title)
+	}
+	if got, want := strings.Join(titles, " "), "Herbs Cake Oats Salt Rice Tea Milk Oil"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
