@@ -2,6 +2,7 @@ package reconcile
 
 import (
 	"iter"
+	"math/bits"
 	"slices"
 	"strings"
 
@@ -69,7 +70,7 @@ func (p *planner) absentBatches() map[batch][]bank.Key {
 // skipBatchTotals marks a new line as known if it is the total of lines that the books have and the file lacks. Some
 // banks list a batch's payments in a notification, and only their total in the statement.
 func (p *planner) skipBatchTotals(continued bank.Day) {
-	absent := p.absentBatches()
+	absent, unexplained := p.absentBatches(), map[batch][]int{}
 	for i := range p.Lines {
 		l := &p.Lines[i]
 		if _, exists := p.State.Bank.Line(l.Key); exists || l.typed.Separate || l.Key.Day == continued {
@@ -81,6 +82,38 @@ func (p *planner) skipBatchTotals(continued bank.Day) {
 				l.Status, l.Sign, l.Guess, l.Resembles = Known, false, false, p.describeParts(parts)
 				delete(absent, b)
 			}
+		}
+		if b := (batch{day: l.Key.Day, out: l.Amount < 0}); l.Resembles == "" {
+			unexplained[b] = append(unexplained[b], i)
+		}
+	}
+	for b, lines := range unexplained {
+		p.skipSharedTotals(lines, absent[b])
+	}
+}
+
+// maxSharedTotals is the number of a day's new lines among which the totals of its batches are looked for.
+const maxSharedTotals = 12
+
+// skipSharedTotals handles the batches of a day on a computer that does not know which parts belong together. It marks
+// the only choice of the given lines whose sum is that of all parts.
+func (p *planner) skipSharedTotals(lines []int, parts []bank.Key) {
+	if len(lines) > maxSharedTotals {
+		return
+	}
+	var found []uint
+	for choice, want := uint(1), sumOf(parts); choice < 1<<len(lines); choice++ {
+		var sum int64
+		for bit, i := range lines {
+			sum += int64(choice>>bit&1) * p.Lines[i].Key.Amount
+		}
+		if sum == want && 2*bits.OnesCount(choice) <= len(parts) {
+			found = append(found, choice)
+		}
+	}
+	for bit, i := range lines {
+		if l := &p.Lines[i]; len(found) == 1 && found[0]>>bit&1 == 1 {
+			l.Status, l.Sign, l.Guess, l.Resembles = Known, false, false, p.describeParts(parts)
 		}
 	}
 }

@@ -37,10 +37,8 @@ func (p *planner) recognize(opening *statement.Balance) {
 	}
 	r := recognizer{planner: p, held: map[reading]int{}}
 	first, _ := p.days()
-	if r.settled = p.continuedDay(opening); r.settled == 0 && opening != nil {
-		if balance, _ := opening.Amount.Minor(p.scale); balance == p.signedSum(first-1) {
-			r.settled = first - 1
-		}
+	if r.settled = p.continuedDay(opening); r.settled == 0 && p.opensAsBooked(opening) {
+		r.settled = first - 1
 	}
 	if redated {
 		r.until03 = p.lastDayOf03()
@@ -54,11 +52,26 @@ func (p *planner) recognize(opening *statement.Balance) {
 		if l := &p.Lines[i]; found.Key != l.Key {
 			// The file may begin with another payment of the same amount.
 			if found.misread || found.Day <= first && !r.wasAdopted(found) {
-				l.Resembles = found.Day.String() + " " + statement.FromMinor(found.Amount, p.scale).String()
+				l.Resembles = p.describeKey(found.Key)
 			}
 			l.misread, l.Key, l.reader = found.misread, found.Key, found.reader
 		}
 	}
+}
+
+// opensAsBooked reports whether a file has an opening balance, and it is that of the books before the file's first day.
+func (p *planner) opensAsBooked(opening *statement.Balance) bool {
+	if opening == nil {
+		return false
+	}
+	first, _ := p.days()
+	balance, _ := opening.Amount.Minor(p.scale)
+	return balance == p.signedSum(first-1)
+}
+
+// describeKey returns the day and amount of a line, for [Line.Resembles].
+func (p *planner) describeKey(k bank.Key) string {
+	return k.Day.String() + " " + statement.FromMinor(k.Amount, p.scale).String()
 }
 
 // find returns the readings that the books have, by the index of their line. It tries the former day or today's as

@@ -185,6 +185,8 @@ func TestTotalOfABookedBatchIsNotBookedAgain(t *testing.T) {
 		t.Errorf("the balance is %d, and the first total resembles %q", p.Balance, p.Lines[0].Resembles)
 	}
 	b.expect(b.bo, linesOf(line(3, 3, "")), status, "known") // his computer has not seen the parts' file
+	b.expect(b.bo, linesOf(line(2, 80, ""), line(2, 7, ""), line(2, 11, "")), status, "known, unmatched, known")
+	b.expect(b.bo, linesOf(line(2, 80, ""), line(2, 7, "")), status, "unmatched, unmatched")
 	b.expect(b.ana, linesOf(parts[4], parts[5], line(3, 3, "")), status, "known, known, unmatched signed")
 	totals.Details = map[int]reconcile.Details{1: {Separate: true}}
 	b.expect(b.ana, totals, status, "unmatched signed, known, unmatched signed, known")

@@ -17,12 +17,9 @@ func (p *planner) recognizeTyped(opening *statement.Balance) {
 	if !p.State.People.Has(member.BooksInAnyOrder) { // earlier rules do not say which lines were imported
 		return
 	}
-	first, _ := p.days()
 	var earliest bank.Day
-	if opening != nil {
-		if balance, _ := opening.Amount.Minor(p.scale); balance == p.signedSum(first-1) {
-			earliest = first
-		}
+	if p.opensAsBooked(opening) {
+		earliest, _ = p.days()
 	}
 	inFile := map[bank.Key]int{} // by day and amount
 	for i := range p.Lines {
@@ -42,7 +39,7 @@ func (p *planner) recognizeTyped(opening *statement.Balance) {
 			if known := p.State.Bank.Alike(k); len(known) > inFile[k] && slices.ContainsFunc(known, typed) {
 				inFile[l.Key]--
 				inFile[k]++
-				l.Key, l.Resembles = k, k.Day.String()+" "+statement.FromMinor(k.Amount, p.scale).String()
+				l.Key, l.Resembles = k, p.describeKey(k)
 				break
 			}
 		}
