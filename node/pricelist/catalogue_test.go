@@ -272,3 +272,12 @@ func FuzzReadCatalogue(f *testing.F) {
 		checkCatalogue(t, supplier{layout: layout, assume: true}, file)
 	})
 }
+
+func TestOneKilogramInTwoColumnsIsPointedOut(t *testing.T) {
+	supplier{}.expect(t, map[string]string{
+		"name,contents,unit,price\nFlour,1,kg,1.00":  "Flour 100g/100g 100+0 0%; supplier/one-kilogram(1)",
+		"name,contents,unit,price\nFlour,1 kg,,1.00": "Flour 1×1 kg 100+0 0%",
+		"name,contents,unit,price\nFlour,2,kg,1.00":  "Flour 1×2 kg 100+0 0%",
+		"name,contents,unit,price\nCarrots,,kg,1.00": "Carrots 100g/100g 100+0 0%",
+	})
+}

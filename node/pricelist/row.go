@@ -29,6 +29,7 @@ type rowReader struct {
 	doubted int
 
 	soldOut, wholePieces, rounded int
+	loosePacks                    int    // articles by weight that may be packs of one kilogram
 	unclearBasis                  string // the first article whose price could be for a piece or a case
 	hasCases, hasContents, taxed  bool
 }
@@ -77,6 +78,7 @@ func (r *rowReader) readRows() {
 	r.count("supplier/more-doubts", r.doubted-maxDoubts)
 	r.count("supplier/sold-out", r.soldOut)
 	r.count("supplier/case-weight", r.wholePieces)
+	r.count("supplier/one-kilogram", r.loosePacks)
 	r.count("supplier/rounded", r.rounded)
 }
 
@@ -173,6 +175,9 @@ func (r *rowReader) readRow(row listing.Row, price listing.Price) error {
 	if a.Net == 0 {
 		r.skip(row.Row, a.Name, text.Line(row.Cells["price"]))
 		return nil
+	}
+	if a.Weighed() && basis != perKilogram && row.Cells["step"] == "" && startsWithDigit(text.Line(row.Cells["measure"])) {
+		r.loosePacks++
 	}
 	if r.add(e); rounded {
 		r.rounded++

@@ -49,7 +49,7 @@ var built = map[string][]string{
 	"node/pricelist/bnn.go code": {"supplier/bnn-partial", "supplier/bnn-no-end"},
 	"node/pricelist/catalogue.go code": {
 		"supplier/bnn-deposits", "supplier/bnn-specials", "supplier/case-weight", "supplier/hidden-rows",
-		"supplier/more-doubts", "supplier/rounded", "supplier/sold-out",
+		"supplier/more-doubts", "supplier/one-kilogram", "supplier/rounded", "supplier/sold-out",
 	},
 	"node/vigil/vigil.go code": {
 		"home/moved", "home/records-gone", "home/put-back", "home/unasked", "home/copy-signed",

@@ -280,6 +280,10 @@ var orderWording = wording{
 				"members order single pieces",
 			Hint: "to order by the case, give the number of pieces in a \"case\" column",
 		},
+		"supplier/one-kilogram": {
+			Text: "the contents of {0 article articles} are given as \"1\" and \"kg\", so members order by weight",
+			Hint: "for a pack, write \"1 kg\" in one cell",
+		},
 		"order/prices-changed": {
 			Text: "prices changed while you were ordering",
 			Hint: "check them, then save your basket again",
