@@ -3,6 +3,7 @@ package desk
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"coop/crdt/bank"
@@ -13,6 +14,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/sale"
+	"coop/crdt/text"
 )
 
 const (
@@ -166,20 +168,23 @@ func FindPayee(s *coop.State, typed string) (string, bool) {
 	return typed, false
 }
 
-// MaybePaid returns the posted lines that may have paid u before it was entered, nearest first. They have its amount,
-// and are either unidentified or count as income or spending, which u then does a second time.
+// MaybePaid returns the posted lines that may have paid u before it was entered, nearest first. They are either
+// unidentified or count as income or spending, which u then does a second time. They have its amount, or else are no
+// older than u and pay its supplier; see [paysSupplier].
 func MaybePaid(s *coop.State, u Unpaid) (found []bank.Key) {
 	unavailable := u.Kind == "claim" && s.People.Members.Has(u.Party) && !s.People.Has(member.BooksInAnyOrder)
 	if u.Kind == "transfer" || u.Day == 0 || unavailable || !s.People.Has(member.EntryCorrections) {
 		return nil
 	}
+	pays := paysSupplier(s, u)
 	for _, a := range BankAccounts(s) {
 		first := max(u.Day-maxPaidBefore, s.Years.FinalThrough()+1)
 		for k, versions := range s.Bank.Posted.From(bank.Key{Account: a.ID, Day: first, Amount: -ledger.MaxAmount}) {
 			if k.Account != a.ID || a.Unit != u.Unit || k.Day > u.Day+maxPaidAfter {
 				break
 			}
-			if k.N != 0 && k.Amount == u.Left && couldPay(s, bank.Line{Key: k, Posted: true, Versions: versions}, u) {
+			fits := k.Amount == u.Left || k.Day >= u.Day && k.Amount < 0 == (u.Left < 0) && pays(k)
+			if k.N != 0 && fits && couldPay(s, bank.Line{Key: k, Posted: true, Versions: versions}, u) {
 				found = append(found, k)
 			}
 		}
@@ -187,6 +192,29 @@ func MaybePaid(s *coop.State, u Unpaid) (found []bank.Key) {
 	distance := func(k bank.Key) bank.Day { return max(k.Day-u.Day, u.Day-k.Day) }
 	slices.SortStableFunc(found, func(a, b bank.Key) int { return cmp.Compare(distance(a), distance(b)) })
 	return found[:min(len(found), maxSimilarPaid)]
+}
+
+// paysSupplier returns a test for lines that may pay a part of a supplier's debt u, or u with its neighbours. Such a line
+// has the supplier's name as its description, or the sum of consecutive debts as its amount.
+func paysSupplier(s *coop.State, u Unpaid) func(bank.Key) bool {
+	if owner, _ := s.Ledger.Owners.Get(u.Party); owner.Kind != ledger.OwnerSupplier {
+		return func(bank.Key) bool { return false }
+	}
+	debts := OwedIn(s, ledger.AccountKey{Unit: u.Unit, Owner: u.Party})
+	debts = slices.DeleteFunc(debts, func(o Owed) bool { return o.Left == 0 })
+	sums := map[int64]bool{}
+	for first := range slices.IndexFunc(debts, func(o Owed) bool { return -o.Left == u.Left }) + 1 {
+		sum, covered := int64(0), false
+		for _, o := range debts[first:] {
+			sum, covered = sum-o.Left, covered || -o.Left == u.Left
+			sums[sum] = sums[sum] || covered
+		}
+	}
+	name := text.Fold(NameOf(s, u.Party))
+	return func(k bank.Key) bool {
+		attached, _ := s.Attached.Get(s.Bank.PurposeOf(k).Document)
+		return sums[k.Amount] || strings.HasPrefix(text.Fold(attached.Description)+" ", name+" ")
+	}
 }
 
 func couldPay(s *coop.State, l bank.Line, u Unpaid) bool {

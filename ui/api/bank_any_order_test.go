@@ -279,3 +279,27 @@ func TestInvoicesAndClaimsShowWhatIsPaid(t *testing.T) {
 	k.do(wish.EnterBankLine{Account: "Till", Amount: "8", Out: true, Other: claim})
 	wantStrings(t, []string{before, transfer()}, "unpaid, paid")
 }
+
+func TestPartAndJointPaymentsBookedAsSpendingAreOffered(t *testing.T) {
+	t.Parallel()
+	k := newBookkeeping(t)
+	day, rent := k.ana.See().Today().String(), "rent"
+	for i, total := range []string{"40", "25"} {
+		k.do(wish.BookInvoice{Party: "Hall", New: i == 0, Unit: "euro", Total: total, Day: day, Category: &rent})
+	}
+	offered := func() (amounts []string) {
+		for _, p := range askBank(k.ana, api.UnpaidR, api.Nothing{}).Unpaid[0].MaybePaid {
+			amounts = append(amounts, p.Amount)
+		}
+		slices.Sort(amounts)
+		return amounts
+	}
+	for amount, description := range map[string]string{"65": "", "10": "Hall Ltd", "11": "Hallam", "12": ""} {
+		line := wish.EnterBankLine{Account: "Current", Amount: amount, Out: true, Day: day}
+		line.Categories, line.Description = &[]string{rent}, &description
+		k.do(line)
+	}
+	if got := offered(); !slices.Equal(got, []string{"-10.00", "-65.00"}) {
+		t.Errorf("offered as payments: %v", got)
+	}
+}
