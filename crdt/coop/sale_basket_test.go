@@ -244,3 +244,27 @@ func TestBuyerEntersOnlyCustomersCash(t *testing.T) {
 	m.do(m.ana, bank.KindBook, paid)
 	equal(t, "paid", m.sale(zoe).Paid, 3000)
 }
+
+func TestConcurrentDeliveryKeepsWhatWasHandedOut(t *testing.T) {
+	for _, to := range []string{"a customer", "a member"} {
+		t.Run(to, func(t *testing.T) {
+			m := newMarket(t)
+			phone := m.ana.addDevice("Ana's phone")
+			m.step(order.KindClose)
+			phone.pull(m.ana)
+			delivery := order.DeliverBody{Order: m.order, Arrivals: []order.Arrival{{Quantity: 6, Net: 100}}}
+			m.do(m.ana, order.KindDeliver, delivery)
+			if to == "a customer" {
+				m.sell(pins, 2)
+			} else {
+				m.do(m.ana, order.KindHandOut, order.PortionsBody{Order: m.order,
+					Portions: []order.MemberPortion{{Code: "pin", Member: m.cy.id(), Quantity: 2}}})
+			}
+			late := phone.signs(order.KindDeliver, delivery)
+			m.ana.pull(phone)
+			m.settle()
+			refuse(t, m.ana.problem(late), "order/handed-out")
+			equal(t, "the charge", m.allocation().Lots[0].Claims[0].Charge, 200)
+		})
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/table"
 	"coop/crdt/text"
@@ -20,6 +21,9 @@ func (x act) deliver(b DeliverBody) error {
 	if err != nil {
 		return err
 	}
+	if !b.Amend && x.People.Has(member.CustomerBaskets) && x.hasHandOuts(o) {
+		return reason.New("order/handed-out", o.Title)
+	}
 	if err := next.Allocate(o).checkSurplus(); err != nil {
 		return err
 	}
@@ -27,8 +31,17 @@ func (x act) deliver(b DeliverBody) error {
 	return nil
 }
 
-// WithDelivery returns a copy of the state with a delivery recorded, and the order in it. It checks
-// everything except that the portions weigh no more than what was delivered.
+// hasHandOuts reports whether an order has a recorded portion that is not just the weight of what somebody ordered.
+func (s *State) hasHandOuts(o Order) bool {
+	return slices.ContainsFunc(s.Demand(o).Lots, func(lot Lot) bool {
+		return slices.ContainsFunc(lot.Claims, func(c Claim) bool {
+			return c.Weighed && (!lot.Weighed() || c.Count+c.Tolerance == 0)
+		})
+	})
+}
+
+// WithDelivery returns a copy of the state with a delivery recorded, and the order in it. It does not
+// check that the portions weigh no more than what was delivered, or that it discards no hand-out.
 func (s *State) WithDelivery(b DeliverBody) (next *State, o Order, err error) {
 	o, err = s.find(b.Order, Closed, Delivered)
 	sorted := checkSorted(b.Arrivals, func(a, b Arrival) int { return cmp.Compare(a.Article, b.Article) })
