@@ -62,7 +62,11 @@ func (s *step) dealEnv(r *record.Record) deal.Env {
 		maker, _ := s.People.Person(made.Owner)
 		return maker.ID, nil
 	}
-	return deal.Env{People: s.People, Ledger: s.Ledger, Act: r.ID, Time: r.Time, Owner: owner}
+	seen := func(act record.ID) bool {
+		ref, signed := s.h.Find(act)
+		return !signed || s.actOrigin().hasSeen(s.h, ref)
+	}
+	return deal.Env{People: s.People, Ledger: s.Ledger, Act: r.ID, Time: r.Time, Owner: owner, Seen: seen}
 }
 
 // ConfirmedReviews returns the number of commitments to reviews in the committed log. It is much

@@ -162,3 +162,48 @@ func TestDealKeepsItsProviderFromBecomingAnArchive(t *testing.T) {
 	ana.dealAct(deal.KindSettle, deal.AmountBody{Deal: id, Amount: 100})
 	equal(t, "after paying in full", ana.dealByID(id).Status, deal.Settled)
 }
+
+func TestCancellationCannotUndoADeliveryThatItHasNotSeen(t *testing.T) {
+	for rules, want := range map[int64]deal.Status{rules3: deal.Cancelled, member.Rules: deal.Delivered} {
+		m := newMill(t, rules)
+		bread, phone := m.cy.offer("Bread"), m.cy.addDevice("Cy's phone")
+		m.settle()
+		id := m.do(m.bo, deal.KindRequest, requestOf(m.cy, bread, 300))
+		m.do(m.cy, deal.KindAccept, deal.AnswerBody{Deal: id})
+		phone.pull(m.cy)
+		m.do(m.cy, deal.KindDeliver, deal.DeliverBody{Deal: id, Amount: 300})
+		phone.signs(deal.KindCancel, deal.AnswerBody{Deal: id})
+		m.ana.pull(phone)
+		m.settle()
+		if equal(t, "the deal", m.ana.dealByID(id).Status, want); want == deal.Delivered {
+			m.do(m.cy, deal.KindCancel, deal.AnswerBody{Deal: id})
+		}
+	}
+}
+
+func TestDeliveryCountsDespiteAWithdrawalThatItHasNotSeen(t *testing.T) {
+	for rules, want := range map[int64]deal.Status{rules3: deal.Cancelled, member.Rules: deal.Delivered} {
+		m := newMill(t, rules)
+		bread := m.cy.offer("Bread")
+		m.do(m.cy, deal.KindStock, deal.StockBody{Listing: bread, Count: 5})
+		known := m.do(m.bo, deal.KindRequest, requestOf(m.cy, bread, 300))
+		m.do(m.bo, deal.KindCancel, deal.AnswerBody{Deal: known})
+		m.refused(m.cy, "deal/status", deal.KindDeliver, deal.DeliverBody{Deal: known, Amount: 300})
+
+		id := m.do(m.bo, deal.KindRequest, requestOf(m.cy, bread, 300))
+		m.cy.signs(deal.KindAccept, deal.AnswerBody{Deal: id})
+		m.cy.signs(deal.KindDeliver, deal.DeliverBody{Deal: id, Amount: 300})
+		m.bo.signs(deal.KindCancel, deal.AnswerBody{Deal: id})
+		commitAll(m.ana.pull(m.bo))
+		m.settle()
+		if equal(t, "the deal", m.ana.dealByID(id).Status, want); want != deal.Delivered {
+			continue
+		}
+		stock, _ := m.ana.c.State().Deals.Stocks.Get(bread)
+		equal(t, "the stock, and what is reserved", [2]int64{stock.Count, m.ana.dealByID(id).Held()}, [2]int64{4, 0})
+		m.do(m.bo, deal.KindReceive, deal.AmountBody{Deal: id, Amount: 300})
+		equal(t, "the provider's balance", m.ana.balance(m.cy.id()), 300)
+		checkDealReservations(t, m.ana.c.State())
+		same(m.ana, m.desk("Ana", "replay", m.ana.held))
+	}
+}

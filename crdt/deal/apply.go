@@ -2,6 +2,7 @@ package deal
 
 import (
 	"cmp"
+	"slices"
 
 	"coop/crdt/ledger"
 	"coop/crdt/member"
@@ -19,6 +20,9 @@ type Env struct {
 	// Owner returns the member who created a listing. It fails unless the listing is an erasable
 	// document among the record's ancestors that has not been erased.
 	Owner func(listing record.ID) (record.ID, error)
+
+	// Seen reports whether an act is among the record's ancestors. If it is nil, every act is.
+	Seen func(act record.ID) bool
 }
 
 // change is the context in which one record is applied.
@@ -84,6 +88,12 @@ func (c change) signed(amount int64, note string) Step {
 
 // automatic returns a step that neither party signed.
 func (c change) automatic(why Cause) Step { return Step{Cause: why, Act: c.Act, Time: c.Time} }
+
+// unseen returns the step that gave a deal a status, if it still has that and the record's author did not know.
+func (c change) unseen(d Deal, status Status) (Step, bool) {
+	step, _ := d.Step(Event(status))
+	return step, d.Status == status && c.People.Has(member.BoundConsents) && c.Seen != nil && !c.Seen(step.Act)
+}
 
 // find returns a deal to which the author is a party.
 func (c change) find(id record.ID) (Deal, error) {
@@ -213,9 +223,11 @@ func (c change) cancel(b AnswerBody) error {
 		return err
 	}
 	step := c.signed(0, b.Note)
-	switch {
+	switch _, missed := c.unseen(d, Delivered); {
 	case d.Status == Requested && c.by == d.Owner:
 		return reason.New("deal/decline-instead")
+	case missed && c.by == d.Provider():
+		return d.expect(Accepted)
 	case d.Status == Requested, c.by == d.Provider():
 		c.end(d, Cancelled, step)
 	default:
@@ -241,16 +253,36 @@ func (c change) end(d Deal, status Status, step Step) {
 
 func (c change) deliver(b DeliverBody) error {
 	d, err := c.findAs(b.Deal, Deal.Provider, Accepted, Delivered)
+	withdrawal, crossed := c.unseen(d, Cancelled)
+	if crossed = crossed && withdrawal.By == d.Recipient() && c.by == d.Provider(); crossed {
+		err = c.checkCounterpart(d.Recipient())
+	}
 	if err != nil {
 		return err
 	}
 	if d.Unit == "" && b.Amount != 0 {
 		return reason.New("deal/free")
 	}
+	if crossed {
+		c.resume(&d, withdrawal)
+	}
 	d.Amount, d.Day = b.Amount, b.Day
 	d.advance(Delivered, c.signed(b.Amount, b.Note))
 	c.put(d)
 	return nil
+}
+
+// resume turns the withdrawal of a request that was delivered meanwhile into a request to cancel. It reserves nothing,
+// because an owner can pretend not to have seen the withdrawal.
+func (c change) resume(d *Deal, withdrawal Step) {
+	d.Steps = slices.DeleteFunc(slices.Clone(d.Steps), func(s Step) bool { return s == withdrawal })
+	withdrawal.Event = CancelAsked
+	d.addStep(withdrawal)
+	if hold, err := c.Available(*d); err == nil {
+		if d.Holds = hold; hold == HoldsStock {
+			c.addStock(d.Listing, -d.Count)
+		}
+	}
 }
 
 func (c change) receive(b AmountBody) error {
