@@ -50,7 +50,12 @@ func (dealRules) depart(s *step, who record.ID) {
 }
 
 func (s *step) applyDeal(by member.Member, r *record.Record) error {
-	return s.Deals.Apply(s.dealEnv(r), by, r)
+	err := s.Deals.Apply(s.dealEnv(r), by, r)
+	ends := r.Kind == deal.KindDecline || r.Kind == deal.KindCancel
+	if err == nil && ends && s.People.Has(member.TurnoverOfHelpers) {
+		s.releaseDeal(r)
+	}
+	return err
 }
 
 func (s *step) dealEnv(r *record.Record) deal.Env {

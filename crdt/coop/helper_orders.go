@@ -1,11 +1,14 @@
 package coop
 
 import (
+	"coop/crdt/allowance"
+	"coop/crdt/deal"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/shelf"
 )
 
 // With [member.TurnoverOfHelpers], a helper's total limits what nobody else has checked, and not a household's
@@ -31,35 +34,48 @@ func (s helperTotals) CountBasket(standing order.Key, o order.Order, most int64)
 
 type helperTotals struct{ people *member.State }
 
+// releaseAll gives the helpers of an account back whatever they have spent on a thing.
+func (s *step) releaseAll(k ledger.AccountKey, thing record.ID) {
+	s.People.ReturnSpending(k.Owner, thing, reason.Amount{N: ledger.MaxAmount, Unit: k.Unit})
+}
+
 // releaseBaskets gives the helpers of members without a device back what an order has used of their totals. by has just
 // settled or cancelled it. A settlement is no check of the settler's own baskets.
-func (s *step) releaseBaskets(by member.Member, id record.ID, owners []record.ID) {
+func (s *step) releaseBaskets(by member.Member, id record.ID) {
 	o, _ := s.Orders.Orders.Get(id)
-	for _, owner := range owners {
-		if o.Status == order.Cancelled || o.Status == order.Settled && s.People.Independent(by.ID, owner) {
-			s.People.ReturnSpending(owner, o.ID, reason.Amount{N: ledger.MaxAmount, Unit: o.Unit})
+	for owner := range s.People.Helped.Clone().All() { // a buyer may have removed their basket
+		if s.People.WithoutDevice(owner) && (o.Status == order.Cancelled || s.People.Independent(by.ID, owner)) {
+			s.releaseAll(o.Account(owner), o.ID)
 		}
 	}
 }
 
-// helpedBaskets returns the members without a device who have a basket in an order.
-func (a *Acts) helpedBaskets(id record.ID) (owners []record.ID) {
-	for who := range order.Within(a.Orders.Baskets, id) {
-		if a.countsEachBasket(who) {
-			owners = append(owners, who)
+// releasePayment runs after an act of the ledger. If that declined or refunded a payment, the helper who made it gets
+// as much of their total back.
+func (s *step) releasePayment(r *record.Record) {
+	if r.Kind == ledger.KindDecline {
+		p, _ := s.Ledger.Payments.Get(arrayBody[ledger.AnswerBody](r).ID)
+		s.releaseAll(ledger.AccountKey{Unit: p.Unit, Owner: p.From}, p.ID)
+	} else if p, _ := s.Ledger.Payments.Get(r.ID); p.Reverses != (record.ID{}) {
+		thing := p.Reverses
+		if was, _ := s.Ledger.Payments.Get(thing); thing == ledger.DerivedID(was.For, deal.PaymentLabel, was.From) {
+			thing = was.For
 		}
+		s.People.ReturnSpending(p.To, thing, reason.Amount{N: p.Amount, Unit: p.Unit})
 	}
-	return owners
 }
 
-// releaseRefund runs after an act of the ledger. If that posted a refund, the helper who made the payment gets as much
-// of their total back.
-func (s *step) releaseRefund(r *record.Record) {
-	id := r.ID
-	if r.Kind == ledger.KindAccept {
-		id = arrayBody[ledger.AnswerBody](r).ID
+// releaseDeal runs after an act that declines or cancels a deal, or asks to cancel it.
+func (s *step) releaseDeal(r *record.Record) {
+	if d, _ := s.Deals.Deals.Get(fieldsBody[deal.AnswerBody](r).Deal); d.Is(deal.Declined, deal.Cancelled) {
+		s.releaseAll(d.Account(), d.ID)
 	}
-	if p, _ := s.Ledger.Payments.Get(id); p.Reverses != (record.ID{}) && p.Status == ledger.StatusAccepted {
-		s.People.ReturnSpending(p.To, p.Reverses, reason.Amount{N: p.Amount, Unit: p.Unit})
+}
+
+// releasePurchase runs after a refund from the shelf. One that waits for a review has returned no money.
+func (s *step) releasePurchase(r *record.Record) {
+	b, _ := s.Shop.Bookings.Get(fieldsBody[shelf.BookingBody](r).Booking)
+	if c, _ := s.Allowances.Costs.Get(ledger.DerivedID(b.ID, shelf.RefundLabel, b.By)); c.Status != allowance.Waiting {
+		s.releaseAll(ledger.AccountKey{Unit: b.Unit, Owner: b.By}, b.ID)
 	}
 }

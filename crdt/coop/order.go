@@ -59,14 +59,11 @@ func (s *step) applyOrder(by member.Member, r *record.Record) error {
 	if s.People.Has(member.CustomerBaskets) && r.Kind != order.KindLines { // baskets arrive in bursts
 		env.Sales, env.Helpers = sale.Till{State: &s.Sales, Env: s.saleEnv(r)}, helperTotals{s.People}
 	}
-	if r.Kind != order.KindSettle && r.Kind != order.KindCancel {
-		return s.Orders.Apply(env, by, r)
-	}
-	id, _ := order.NamedBy(r)
-	helped := s.helpedBaskets(id)
 	err := s.Orders.Apply(env, by, r)
-	if err == nil {
-		s.releaseBaskets(by, id, helped)
+	ends := r.Kind == order.KindSettle || r.Kind == order.KindCancel
+	if err == nil && ends && s.People.Has(member.TurnoverOfHelpers) {
+		id, _ := order.NamedBy(r)
+		s.releaseBaskets(by, id)
 	}
 	return err
 }

@@ -25,5 +25,9 @@ func (shelfRules) superseded() []string {
 }
 
 func (s *step) applyShelf(by member.Member, r *record.Record) error {
-	return s.Shop.ApplyIn(s.orderEnv(), by, r)
+	err := s.Shop.ApplyIn(s.orderEnv(), by, r)
+	if err == nil && r.Kind == shelf.KindRefund && s.People.Has(member.TurnoverOfHelpers) {
+		s.releasePurchase(r)
+	}
+	return err
 }

@@ -87,7 +87,7 @@ func (s *step) run(r *record.Record) error {
 func (s *step) applyLedger(by member.Member, r *record.Record) error {
 	err := s.Ledger.Apply(s.People, by, r)
 	if err == nil && s.People.Has(member.TurnoverOfHelpers) {
-		s.releaseRefund(r)
+		s.releasePayment(r)
 	}
 	return err
 }

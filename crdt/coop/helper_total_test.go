@@ -1,0 +1,75 @@
+package coop_test
+
+import (
+	"testing"
+
+	"coop/crdt/coop"
+	"coop/crdt/deal"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/order"
+	"coop/crdt/record"
+	"coop/crdt/shelf"
+)
+
+// spentFor returns what a helper has spent for someone, in all units together.
+func (m *mill) spentFor(owner record.ID, helper *testDevice) (sum int64) {
+	a, _ := m.ana.c.People().Authorized(owner, helper.id())
+	for _, n := range a.Spent {
+		sum += n
+	}
+	return sum
+}
+
+func TestUndoneSpendingFreesAHelpersTotal(t *testing.T) {
+	m := newHelpedMill(t)
+	bread := m.cy.offer("Bread")
+	m.settle()
+	var before int64
+	frees := func(what string, want int64) {
+		t.Helper()
+		spent := m.spentFor(m.lind, m.bo)
+		equal(t, "still spent on "+what, spent-before, want)
+		before = spent
+	}
+	helps := func(kind string, body any) record.ID { return m.do(m.bo, coop.KindOnBehalf, m.wrap(kind, body)) }
+
+	m.force(m.cy, ledger.KindDecline, answer(helps(ledger.KindTransfer, transfer(m.cy.id(), 100))))
+	frees("a declined payment", 0)
+	m.do(m.cy, deal.KindDecline, deal.AnswerBody{Deal: helps(deal.KindRequest, requestOf(m.cy, bread, 100))})
+	frees("a declined deal", 0)
+
+	accepted := func() record.ID {
+		id := helps(deal.KindRequest, requestOf(m.cy, bread, 100))
+		m.do(m.cy, deal.KindAccept, deal.AnswerBody{Deal: id})
+		return id
+	}
+	m.do(m.cy, deal.KindCancel, deal.AnswerBody{Deal: accepted()})
+	frees("a cancelled deal", 0)
+	id := accepted()
+	helps(deal.KindCancel, deal.AnswerBody{Deal: id})
+	frees("a deal that the provider was only asked to cancel", 100)
+	helps(deal.KindReceive, deal.AmountBody{Deal: id, Amount: 100})
+	m.force(m.cy, ledger.KindTransfer,
+		record.Marshal(ledger.TransferBody{To: m.lind, Unit: "hour", Amount: 60, Reverses: m.ana.dealByID(id).Payment}))
+	frees("a refunded deal", -60)
+
+	m.stock(shelf.StockLine{Price: 200, Change: 5})
+	oil := shelf.TakeBody{Lines: []shelf.TakeLine{{Code: "oil", Quantity: 1, Price: 200}}}
+	m.do(m.ana, shelf.KindRefund, shelf.BookingBody{Booking: helps(shelf.KindTake, oil)})
+	frees("a refunded purchase", 0)
+
+	week := m.do(m.ana, order.KindOpen, order.OpenBody{Title: "Week", Unit: "euro", Articles: []order.Article{potatoes}})
+	helps(order.KindLines, order.LinesBody{Order: week, Lines: []order.SavedLine{potatoes.Sign(order.Order{}, 2, 0, 0)}})
+	m.do(m.ana, order.KindAmend, order.AmendBody{Order: week, Withdraw: []string{potatoes.Code}})
+	m.do(m.ana, order.KindCancel, order.NameBody{Order: week})
+	frees("a basket whose article was withdrawn", 0)
+
+	m.appoint(m.dee, member.Buyer)
+	m.do(m.dee, shelf.KindStock, shelf.StockBody{Unit: "euro",
+		Lines: []shelf.StockLine{{Code: "jar", Name: "Jar", Per: 1, Price: 4900, Change: 1}}})
+	jar := m.do(m.cy, shelf.KindTake, shelf.TakeBody{Lines: []shelf.TakeLine{{Code: "jar", Quantity: 1, Price: 4900}}})
+	m.do(m.dee, shelf.KindRefund, shelf.BookingBody{Booking: jar})
+	m.do(m.dee, shelf.KindRefund, shelf.BookingBody{Booking: helps(shelf.KindTake, oil)})
+	frees("a purchase whose refund waits for a review", 200)
+}
