@@ -73,6 +73,7 @@ func (s *step) actOnBehalf(by member.Member, r *record.Record) error {
 		}
 	}
 	before, payments := s.uncommitted(owner.ID, st), s.Ledger.Payments.Len()
+	spentForOther := s.spentFor(helper, st.other)
 	if err := d.act(s, owner, act); err != nil {
 		return err
 	}
@@ -83,14 +84,28 @@ func (s *step) actOnBehalf(by member.Member, r *record.Record) error {
 		}
 		s.People.NoteApproval(after.other, by.ID)
 	}
+	var undone int64 // how much of their own payment the helper has refunded
+	if b.Kind == ledger.KindTransfer && s.countsEachBasket(owner.ID) {
+		undone = spentForOther - s.spentFor(helper, st.other)
+	}
 	for i, left := range s.uncommitted(owner.ID, after) {
 		cost := reason.Amount{N: before[i] - left, Unit: s.People.Units[i].Code}
+		cost.N -= min(undone, max(0, cost.N))
 		if err := s.People.CountSpending(helper, owner.ID, after.thing, cost); err != nil {
 			return err
 		}
 	}
 	s.noteHelper(by.ID, owner.ID, act, after.thing, ledger.Number(payments))
 	return nil
+}
+
+// spentFor returns what a helper has spent for an account, in all units together.
+func (a *Acts) spentFor(helper member.Member, owner record.ID) (sum int64) {
+	authorization, _ := a.People.AuthorizationOf(helper, owner)
+	for _, n := range authorization.Spent {
+		sum += n
+	}
+	return sum
 }
 
 // mayGain reports whether a person can take money out of an account. Nobody can take it from a member without a device.

@@ -73,3 +73,21 @@ func TestUndoneSpendingFreesAHelpersTotal(t *testing.T) {
 	m.do(m.dee, shelf.KindRefund, shelf.BookingBody{Booking: helps(shelf.KindTake, oil)})
 	frees("a purchase whose refund waits for a review", 200)
 }
+
+func TestHelperUndoesTheirOwnPaymentWithoutUsingATotal(t *testing.T) {
+	m := newMill(t, member.Rules)
+	ids := m.onPaper(2)
+	lind, otto := ids[0], ids[1]
+	pay := func(from, to record.ID, amount int64, reverses record.ID) coop.OnBehalfBody {
+		return coop.OnBehalfBody{Owner: from, Kind: ledger.KindTransfer,
+			Body: record.Marshal(ledger.TransferBody{To: to, Unit: "euro", Amount: amount, Reverses: reverses})}
+	}
+	m.do(m.eli, coop.KindOnBehalf, pay(otto, m.id, 500, record.ID{}))
+	typo := m.do(m.eli, coop.KindOnBehalf, pay(lind, otto, 900, record.ID{}))
+	m.do(m.eli, coop.KindOnBehalf, pay(otto, lind, 810, typo))
+	equal(t, "the totals used", [2]int64{m.spentFor(lind, m.eli), m.spentFor(otto, m.eli)}, [2]int64{90, 500})
+
+	m.do(m.ana, member.KindAuthorize, member.AuthorizeBody{Owner: lind, Terms: euroHelper(m.eli, 1000)})
+	m.do(m.eli, coop.KindOnBehalf, pay(otto, lind, 90, typo))
+	equal(t, "used after refunding a payment from before the renewal", m.spentFor(otto, m.eli), 590)
+}
