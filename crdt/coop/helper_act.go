@@ -77,6 +77,7 @@ func (s *step) actOnBehalf(by member.Member, r *record.Record) error {
 	if err := d.act(s, owner, act); err != nil {
 		return err
 	}
+	s.noteHelper(by.ID, owner.ID, act, st.thing, ledger.Number(payments))
 	after := d.stake(s.Acts, owner.ID, act)
 	if owner.WithoutDevice() && helper.ID == by.ID && s.mayGain(by.ID, after.other) {
 		if !s.People.Independent(by.ID, after.other) {
@@ -95,7 +96,6 @@ func (s *step) actOnBehalf(by member.Member, r *record.Record) error {
 			return err
 		}
 	}
-	s.noteHelper(by.ID, owner.ID, act, after.thing, ledger.Number(payments))
 	return nil
 }
 

@@ -88,8 +88,9 @@ func basketStake(a *Acts, owner record.ID, r *record.Record) stake {
 func standingStake(a *Acts, owner record.ID, r *record.Record) stake {
 	b := fieldsBody[order.StandingBody](r)
 	series := order.SeriesID(a.People.Coop, b.Series, b.Unit)
-	terms := a.Orders.TermsOf(order.Key{In: series, Of: owner})
-	if a.countsEachBasket(owner) {
+	key := order.Key{In: series, Of: owner}
+	terms := a.Orders.TermsOf(key)
+	if a.countsEachBasket(owner) && a.People.Acted.Has(standingID(key)) { // one from older rules was counted whole
 		terms.Orders = 0
 	}
 	return stake{thing: series, promised: reason.Amount{N: terms.MaxTotal * int64(terms.Orders), Unit: b.Unit}}

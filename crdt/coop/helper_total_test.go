@@ -8,6 +8,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/order"
+	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/crdt/shelf"
 )
@@ -90,4 +91,20 @@ func TestHelperUndoesTheirOwnPaymentWithoutUsingATotal(t *testing.T) {
 	m.do(m.ana, member.KindAuthorize, member.AuthorizeBody{Owner: lind, Terms: euroHelper(m.eli, 1000)})
 	m.do(m.eli, coop.KindOnBehalf, pay(otto, lind, 90, typo))
 	equal(t, "used after refunding a payment from before the renewal", m.spentFor(otto, m.eli), 590)
+}
+
+func TestStandingOrderFromOlderRulesIsNotCountedTwice(t *testing.T) {
+	m := newMill(t, rules3)
+	lind := m.onPaper(1)[0]
+	standing := coop.OnBehalfBody{Owner: lind, Kind: order.KindStanding, Body: record.MarshalFields(order.StandingBody{
+		Series: "Farm", Unit: "euro", Lines: []order.StandingLine{{Code: "p", Count: 2, MaxPrice: 150}},
+		Terms: order.StandingTerms{Packs: []order.Pack{potatoes.Pack()}, MaxTotal: 300, Orders: 3},
+	})}
+	m.do(m.eli, coop.KindOnBehalf, standing)
+	m.decide(proposal.Effect{Kind: proposal.EffectRules, Amount: member.Rules})
+	m.do(m.eli, coop.KindOnBehalf, standing)
+	id := m.do(m.ana, order.KindOpen,
+		order.OpenBody{Title: "Week", Unit: "euro", Series: "Farm", Articles: []order.Article{potatoes}})
+	equal(t, "a basket is placed", m.ana.c.State().Orders.Baskets.Has(order.Key{In: id, Of: lind}), true)
+	equal(t, "spent", m.spentFor(lind, m.eli), 300)
 }
