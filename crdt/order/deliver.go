@@ -21,7 +21,7 @@ func (x act) deliver(b DeliverBody) error {
 	if err != nil {
 		return err
 	}
-	if !b.Amend && x.People.Has(member.CustomerBaskets) && x.hasHandOuts(o) {
+	if !b.Amend && x.People.Has(member.CustomerBaskets) && x.HasHandOuts(o) {
 		return reason.New("order/handed-out", o.Title)
 	}
 	if err := next.Allocate(o).checkSurplus(); err != nil {
@@ -31,8 +31,8 @@ func (x act) deliver(b DeliverBody) error {
 	return nil
 }
 
-// hasHandOuts reports whether an order has a recorded portion that is not just the weight of what somebody ordered.
-func (s *State) hasHandOuts(o Order) bool {
+// HasHandOuts reports whether an order has a recorded portion that is not just the weight of what somebody ordered.
+func (s *State) HasHandOuts(o Order) bool {
 	return slices.ContainsFunc(s.Demand(o).Lots, func(lot Lot) bool {
 		return slices.ContainsFunc(lot.Claims, func(c Claim) bool {
 			return c.Weighed && (!lot.Weighed() || c.Count+c.Tolerance == 0)

@@ -112,10 +112,12 @@ func (w DeliverOrder) Statements(a *Author) (all []Statement, err error) {
 	if err != nil {
 		return nil, err
 	}
-	if !w.Add && hasHandOuts(a.State, o) {
+	if !w.Add && a.State.Orders.HasHandOuts(o) {
 		return nil, reason.New("order/handed-out", o.Title)
 	}
-	body := order.DeliverBody{Order: o.ID, Amend: w.Add}
+	// A first delivery has nothing to replace, except what another buyer is entering concurrently.
+	first := o.Status == order.Closed && a.State.People.Has(member.CustomerBaskets)
+	body := order.DeliverBody{Order: o.ID, Amend: w.Add || first}
 	base, _, err := a.State.Orders.WithDelivery(body)
 	if err != nil {
 		return nil, err
@@ -159,15 +161,6 @@ func (w DeliverOrder) Statements(a *Author) (all []Statement, err error) {
 		}
 	}
 	return deliveryStatements(body, arrivals), nil
-}
-
-// hasHandOuts reports whether an order has portions that a delivery would erase and cannot state again.
-func hasHandOuts(s *coop.State, o order.Order) bool {
-	return slices.ContainsFunc(s.Orders.Demand(o).Lots, func(lot order.Lot) bool {
-		return slices.ContainsFunc(lot.Claims, func(c order.Claim) bool {
-			return c.Weighed && (!lot.Weighed() || c.Count+c.Tolerance == 0)
-		})
-	})
 }
 
 // readArrivals returns the arrivals by article, and the articles whose quantity the user stated.

@@ -129,3 +129,28 @@ func FuzzReadQuantity(f *testing.F) {
 		}
 	})
 }
+
+func TestTwoFirstDeliveriesAreBothKept(t *testing.T) {
+	street, ana, rest := nodetest.Willow(t, true, "Bo")
+	bo := rest[0]
+	nodetest.Decide([]string{"office:Ana,buyer", "office:Bo,buyer"}, ana, bo)
+	list := millFile("Mill", "code,name,price\noats,Oats,1 euro\nrye,Rye,1 euro")
+	ana.Does(wish.OpenOrder{SupplierFile: list, Title: "Week 20"})
+	var o order.Order
+	for o = range ana.See().State.Orders.Latest() {
+	}
+	id := o.ID.String()
+	ana.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "oats", Count: "4"}, {Code: "rye", Count: "4"}}})
+	ana.Does(wish.CloseOrder{Order: id})
+	nodetest.AwaitSame(ana, bo)
+	street.Part(bo)
+	ana.Does(wish.DeliverOrder{Order: id, Arrivals: []wish.ArticleArrival{{Code: "oats", Quantity: "3"}}})
+	bo.Does(wish.DeliverOrder{Order: id, Arrivals: []wish.ArticleArrival{{Code: "rye", Quantity: "2"}}})
+	street.Meet(ana, bo)
+	nodetest.AwaitSame(ana, bo)
+	orders := &ana.See().State.Orders
+	o, _ = orders.Orders.Get(o.ID)
+	if lots := orders.Allocate(o).Lots; lots[0].Delivered != 3 || lots[1].Delivered != 2 {
+		t.Errorf("%d oats and %d rye were delivered, want 3 and 2", lots[0].Delivered, lots[1].Delivered)
+	}
+}
