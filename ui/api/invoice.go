@@ -100,6 +100,8 @@ type (
 		Summaries []InvoiceSummary `json:"summaries"` // of its orders
 		MayChange bool             `json:"may_change"`
 
+		MayWithdraw bool `json:"may_withdraw,omitempty"` // a treasurer may be able to withdraw what they cannot correct
+
 		// Only an invoice without an order has these.
 		Balance *PartyBalance `json:"balance,omitempty"` // over all invoices and payments
 		Held    *Said         `json:"held,omitempty"`    // what is not booked yet, and why
@@ -221,7 +223,12 @@ func getInvoice(v *View, q IDQ) (InvoiceA, error) {
 	if err != nil {
 		return InvoiceA{}, err
 	}
-	return wholeInvoice(v, v.Coop.Trial(v.Device), in.ID), nil
+	out := wholeInvoice(v, v.Coop.Trial(v.Device), in.ID)
+	if out.MayWithdraw = out.MayChange; !out.MayChange && !in.Withdrawn {
+		trial, b := v.Coop.Trial(v.Device), invoice.WithdrawBody{Invoice: in.ID, Replaces: in.Record}
+		out.MayWithdraw = trial.Apply(trial.NextID(), invoice.KindWithdraw, record.MarshalFields(b)) == nil
+	}
+	return out, nil
 }
 
 func previewInvoice(v *View, w wish.EnterInvoice) (InvoiceA, error) {

@@ -100,3 +100,21 @@ func TestInvoiceNeedsNoOrder(t *testing.T) {
 	save("/invoices/issued", "name", "Elm School", "total", "120", "number", "7")
 	webtest.WantText(t, ana.Get("/invoices"), "Issued invoice 7", "Elm School owes the co-op €120.00")
 }
+
+func TestTreasurerWhoIsNoBuyerCanWithdrawAnApprovedOrderInvoice(t *testing.T) {
+	t.Parallel()
+	_, ana, rest := nodetest.Willow(t, true, "Bo")
+	bo := rest[0]
+	nodetest.Decide([]string{"office:Bo,buyer"}, ana, bo)
+	id := deliveredRolls(bo)
+	bo.Does(wish.SettleOrder{Order: id})
+	bo.Does(wish.EnterInvoice{Orders: []wish.InvoicedOrder{{Order: id}}, Total: new("3000")})
+	nodetest.AwaitSame(ana, bo)
+	treasurer, at := webtest.OpenAsMember(t, ana), latestInvoicePath(ana)
+	for c := range ana.See().State.Allowances.Unreviewed() {
+		ana.Does(wish.ApproveCosts{Costs: []string{c.ID.String()}})
+	}
+	webtest.WantOnPage(t, treasurer, at, "Withdraw invoice")
+	treasurer.Post(at, "do", "withdraw")
+	webtest.WantOnPage(t, treasurer, at, "This invoice was withdrawn")
+}
