@@ -158,6 +158,7 @@ func (x act) undo(c Correction, imported Import, lines []Line) (err error) {
 	b := x.bookingFor(account)
 	imported.Undone = true
 	x.Imports.Put(imported.ID, imported)
+	x.passOnReplaced(imported)
 	slices.SortStableFunc(lines, func(a, o Line) int { return cmp.Compare(a.Amount, o.Amount) }) // refunds first
 	for _, l := range lines {
 		if !l.Posted {
@@ -185,6 +186,17 @@ func (x act) undo(c Correction, imported Import, lines []Line) (err error) {
 	}
 	b.finish()
 	return err
+}
+
+// passOnReplaced gives the opening balance that an undone import had replaced to those that replaced its own in turn.
+// Undoing them must not bring its own back.
+func (s *State) passOnReplaced(undone Import) {
+	for later := range s.ImportsOf(undone.Account) {
+		if s.importOf(later.Replaced) == undone.ID {
+			later.Replaced = undone.Replaced
+			s.Imports.Put(later.ID, later)
+		}
+	}
 }
 
 // restoreOpening posts the opening balance that an undone import had replaced, once no earlier line is left.

@@ -164,3 +164,23 @@ func TestBuyersCashReplacesNoOtherSales(t *testing.T) {
 	equal(t, "due", [2]int64{m.sale(zoe).Due(), m.sale(yan).Due()}, [2]int64{})
 	equal(t, "lines", len(m.ana.c.State().Bank.Alike(k)), 2)
 }
+
+func TestImportsCanBeUndoneInEitherOrder(t *testing.T) {
+	for _, order := range [][]record.ID{{{1}, {2}}, {{2}, {1}}} {
+		b := newBookkeepers(t, member.Rules)
+		right := b.key(50, 1000, 0)
+		b.post(right, b.id, noPurpose)
+		for i, wrong := range []bank.Key{b.key(30, 77, 0), b.key(10, 55, 0)} {
+			body := lineBody(wrong, b.id, noPurpose)
+			body.Add(b.key(bank.Day(40+i), -5, 1).Signed(bank.Version{Other: b.id}), noPurpose)
+			body.Import = record.ID{byte(i + 1)}
+			b.both(body)
+		}
+		for _, id := range order {
+			b.correct(bank.CorrectBody{Target: id, Reverse: true})
+		}
+		b.holds(b.account, -1000)
+		opening, _ := b.bank().Opening(b.account)
+		equal(t, "opening balance", opening, right)
+	}
+}
