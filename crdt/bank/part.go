@@ -153,7 +153,7 @@ func (b *booking) checkDivisible(k Key) error {
 	return b.checkCorrectable(k)
 }
 
-// makeRoomForPart reverses the line that the part k replaces. It fails if the parts would exceed their whole.
+// makeRoomForPart removes the line that the part k replaces. It fails if the parts would exceed their whole.
 func (b *booking) makeRoomForPart(k Key) error {
 	root, isPart := b.WholeOf(k)
 	if !isPart {
@@ -164,6 +164,7 @@ func (b *booking) makeRoomForPart(k Key) error {
 		if err := b.checkDivisible(replaced); err != nil {
 			return err
 		}
+		b.stopWaiting(replaced) // it can have been signed again while its parts were discarded
 		if l, _ := b.Line(replaced); l.Posted {
 			b.dropCorrection(b.PaymentOf(replaced))
 			if err := b.unpost(l); err != nil {

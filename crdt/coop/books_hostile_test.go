@@ -184,3 +184,26 @@ func TestImportsCanBeUndoneInEitherOrder(t *testing.T) {
 		equal(t, "opening balance", opening, right)
 	}
 }
+
+func TestPostedPartEndsTheWaitOfItsLine(t *testing.T) {
+	b := newBookkeepers(t, member.Rules)
+	b.appoint(b.bo, member.Treasurer)
+	whole := b.key(1, 100, 1)
+	parts := partsOf(whole, 60, b.cy.id(), b.dee.id())
+	b.do(b.ana, bank.KindBook, parts)
+	discard, late := bank.BookBody{Account: b.account}, bank.BookBody{Account: b.account}
+	for _, l := range parts.Lines {
+		l.Of = bank.Whole{}
+		late.Add(l, noPurpose)
+		l.Other = record.ID{}
+		discard.Add(l, noPurpose)
+	}
+	b.do(b.ana, bank.KindBook, discard)
+	b.do(b.ana, bank.KindBook, lineBody(whole, b.cy.id(), noPurpose))
+	b.do(b.bo, bank.KindBook, late) // he has not seen that
+	b.do(b.ana, bank.KindBook, late)
+	b.both(bank.BookBody{Account: b.account, Closing: bank.ClosingBody{Day: whole.Day, Balance: 100}})
+	b.holds(b.account, -100)
+	account, _ := b.bank().Accounts.Get(b.account)
+	equal(t, "reconciled through", account.Reconciled, whole.Day)
+}
