@@ -21,6 +21,9 @@ func (n PeriodNumber) Compare(o PeriodNumber) int { return cmp.Compare(n, o) }
 // Month is a calendar month, counted from January of the year 0.
 type Month int64
 
+// Compare orders months by time.
+func (m Month) Compare(o Month) int { return cmp.Compare(m, o) }
+
 // MonthOf returns the month of a clause value such as 202701. A month outside 1 to 12 counts as the nearer
 // of the two.
 func MonthOf(yyyymm int64) Month { return Month(yyyymm/100*12 + min(max(yyyymm%100, 1), 12) - 1) }

@@ -50,8 +50,12 @@ func TestBackdatedActLeavesAYearAudited(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			m, _ := auditedMill(t)
+			m := newMill(t, member.Rules)
+			m.appoint(m.dee, member.Auditor)
 			m.appoint(m.bo, member.Buyer)
+			m.setDay("2027-12-31") // no clock shows the new year
+			m.bookOn("2027-12-31", -300)
+			m.do(m.dee, year.KindSign, m.signing(year2027))
 			endYear(m)
 			m.setDay("2027-12-30")
 			m.countsOn(m.eli.pay(m.id, 1), "2028-01-01")
@@ -68,7 +72,7 @@ func TestClosedPeriodEndsAnAuditedYear(t *testing.T) {
 	m := newMill(t, member.Rules)
 	m.appoint(m.dee, member.Auditor)
 	m.startPeriods()
-	m.setDay("2028-01-10")
+	m.setDay("2027-12-31") // no clock shows the new year
 	for m.closeOpenPeriod().Until < year2027.Until {
 	}
 	m.do(m.dee, year.KindSign, m.signing(year2027))
@@ -206,4 +210,35 @@ func TestPostedPartEndsTheWaitOfItsLine(t *testing.T) {
 	b.holds(b.account, -100)
 	account, _ := b.bank().Accounts.Get(b.account)
 	equal(t, "reconciled through", account.Reconciled, whole.Day)
+}
+
+func TestBackdatedActCannotStopAnAdoption(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.appoint(m.dee, member.Auditor)
+	m.setDay("2028-01-10")
+	m.do(m.dee, year.KindSign, m.signing(year2027))
+	m.countsOn(m.bo.pay(m.id, 1), "2028-01-10")
+	m.setDay("2028-02-10")
+	m.countsOn(m.cy.pay(m.id, 1), "2028-02-10")
+	adoption := m.adopting(year2027)
+	m.setDay("2027-12-30")
+	m.countsOn(m.eli.pay(m.id, 1), "2028-01-01")
+	m.setDay("2028-02-11")
+	m.decide(adoption)
+	equal(t, "status", m.years().Status(year2027), year.Final)
+}
+
+func TestTwoMembersAndAGuestEndNoYear(t *testing.T) {
+	m, _ := auditedMill(t)
+	guest := m.ana.join("Gus")
+	m.all = append(m.all, guest)
+	m.settle()
+	for _, day := range []string{"2029-01-10", "2029-02-10"} {
+		m.setDay(day)
+		m.do(m.dee, year.KindSign, m.signing(year2028))
+		m.bo.pay(guest.id(), 1)
+		m.do(guest, member.KindAuthorize, member.AuthorizeBody{Owner: guest.id(), Terms: euroHelper(m.bo, 1)})
+	}
+	m.setDay("2028-01-11")
+	m.countsOn(m.eli.pay(m.id, 1), "2028-01-11")
 }

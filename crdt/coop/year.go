@@ -43,11 +43,13 @@ func (a *Acts) YearEnv() year.Env {
 func (s *step) yearAct() year.Env {
 	e := s.YearEnv()
 	e.Act, e.Time = s.at, s.time
-	if e.Time == 0 { // a re-seating, or a trial, whose payments must not seem to change a past year
-		e.Time = math.MaxInt64
-		if ref, ok := s.h.Find(s.at); ok {
-			e.Time = s.h.At(ref).Time
+	if ref, ok := s.h.Find(s.at); ok {
+		n := s.h.At(ref)
+		if e.Time = cmp.Or(e.Time, n.Time); n.Kind != member.KindReseat { // a re-seating is no act of its device
+			e.Device = n.Device
 		}
+	} else if e.Time == 0 { // a trial, whose payments must not seem to change a past year
+		e.Time = math.MaxInt64
 	}
 	return e
 }

@@ -35,8 +35,9 @@ func (e Env) filingOf(p ledger.Payment) filing {
 }
 
 // File dates the payments that were posted since its last call and adds them to the totals. It also updates the
-// totals for those that were touched, and cancels the signatures of the years that change.
+// totals for those that were touched, and cancels the signatures of the years that change. Every act must call it.
 func (e Env) File() {
+	e.noteClock()
 	if !e.Ledger.HasChanges() {
 		return
 	}

@@ -1,10 +1,12 @@
 package year
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
 	"coop/crdt/bank"
+	"coop/crdt/books"
 	"coop/crdt/category"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
@@ -16,6 +18,9 @@ import (
 // maxLacksLen limits [SignBody.Lacks], in bytes.
 const maxLacksLen = 200
 
+// clockWitnesses is how many members' clocks show that a month has begun. An auditor and one other are too few.
+const clockWitnesses = 3
+
 // kept holds the tables that [member.KeptYears] and [member.OpeningSheet] added.
 type kept struct {
 	charts table.Table[Year, []category.Category] // as they were when the year's first standing signature was given
@@ -23,11 +28,13 @@ type kept struct {
 	opened table.Table[record.ID, opened]         // by [OpeningItem.key]
 
 	deferred table.Table[record.ID, Date] // of the payments that an audit deferred, by [deferralKey]
+
+	witnesses table.Table[books.Month, []record.ID] // the first members whose acts have a time in the month
 }
 
 // KeptTables is like [State.Tables], for the tables that rules version 4 added.
 func (s *State) KeptTables() []table.Any {
-	return []table.Any{&s.charts, &s.lacks, &s.opened, &s.deferred}
+	return []table.Any{&s.charts, &s.lacks, &s.opened, &s.deferred, &s.witnesses}
 }
 
 // KeepCharts fixes the categories of the years that are signed when a co-op adopts [member.KeptYears].
@@ -92,12 +99,38 @@ func (e Env) firstOpenDay(c *ledger.Change, b bank.Booking, day bank.Day) bank.D
 	return first
 }
 
-// hasBegun reports whether a day has begun, by the time of the act or by what several people have signed: a closed
-// period, a reconciled balance or a posted line. The act's author can set their clock back. The times of an audit's
-// signatures do not count, because an auditor can set theirs forward.
+// noteClock notes the author of the current act as a witness of the month of its time.
+func (e Env) noteClock() {
+	if e.Device == (record.Key{}) || !e.People.Has(member.KeptYears) {
+		return
+	}
+	month := MonthOf(dayAt(e.Time))
+	known, _ := e.Years.witnesses.Get(month)
+	if len(known) == clockWitnesses {
+		return
+	}
+	if m, err := e.People.Author(e.Device); err == nil && !slices.Contains(known, m.ID) && e.People.InGoodStanding(m) {
+		e.Years.witnesses.Put(month, append(slices.Clone(known), m.ID))
+	}
+}
+
+// isWitnessed reports whether enough members have signed acts with a time in a month or after it.
+func (s *State) isWitnessed(month books.Month) bool {
+	var all []record.ID
+	for _, known := range s.witnesses.From(month) {
+		if all = record.SortIDs(slices.Concat(all, known)); len(all) >= clockWitnesses {
+			return true
+		}
+	}
+	return false
+}
+
+// hasBegun reports whether the first day of a month has begun, by the time of the act or by what several people have
+// signed: the times of their acts, a closed period, a reconciled balance or a posted line. The act's author can set
+// their clock back, and an auditor can set theirs forward.
 func (e Env) hasBegun(day bank.Day) bool {
 	closed, ok := e.Books.Periods.Get(e.Books.Closed())
-	if day <= dayAt(e.Time) || ok && day <= firstDayOf(closed.Until) {
+	if day <= dayAt(e.Time) || ok && day <= firstDayOf(closed.Until) || e.Years.isWitnessed(MonthOf(day)) {
 		return true
 	}
 	for id, account := range e.Bank.Accounts.All() {
