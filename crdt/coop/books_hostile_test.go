@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"coop/crdt/allowance"
 	"coop/crdt/bank"
 	"coop/crdt/invoice"
 	"coop/crdt/member"
@@ -241,4 +242,20 @@ func TestTwoMembersAndAGuestEndNoYear(t *testing.T) {
 	}
 	m.setDay("2028-01-11")
 	m.countsOn(m.eli.pay(m.id, 1), "2028-01-11")
+}
+
+func TestCreditNoteFreesNoMoneyForItsBuyer(t *testing.T) {
+	m := newMill(t, member.Rules)
+	pins := m.settledPins(10)
+	enter := func(number string, a invoice.Amounts) invoice.EnterBody { return m.farmInvoice(number, pins, a) }
+	m.do(m.bo, invoice.KindEnter, enter("1", invoice.Amounts{Total: 31_000, Deposits: 30_000}))
+	m.do(m.ana, allowance.KindReview, review(false, m.latestCost(pins)))
+	m.refused(m.bo, "allowance/income", invoice.KindEnter, enter("C1", invoice.Amounts{Total: -36_001}))
+	crates := m.do(m.bo, invoice.KindEnter, enter("C1", invoice.Amounts{Total: -30_000, Returned: 30_000}))
+	m.books("after the crates went back", 1000, 0)
+	m.refused(m.bo, "allowance/income", invoice.KindEnter, enter("C2", invoice.Amounts{Total: -6001}))
+	m.do(m.bo, invoice.KindWithdraw, m.withdrawing(crates))
+	m.books("until the withdrawal is approved", 1000, 0)
+	m.do(m.ana, allowance.KindReview, review(false, m.latestCost(pins)))
+	m.books("after the approval", 31_000, -30_000)
 }
