@@ -239,3 +239,44 @@ func TestWitnessesAreOfTwoHouseholds(t *testing.T) {
 		t.Error("both witnesses use one account")
 	}
 }
+
+func TestLateNominationInTheAppElectsNoRejectedCandidate(t *testing.T) {
+	h := newHall(t, 12)
+	id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 2, h.bo, h.dee), fill("cook"))
+	h.cast(id, h.all[:3], 0, 1)
+	h.cast(id, h.all[3:10], 0)
+	h.end(id)
+	h.stands(id, h.all[11])
+	h.cast(id, h.all[11:], 2)
+	h.tellerAfter(20)
+	h.ends(id, passed, "")
+	equal(t, "Dee, with 3 of 11, is elected", h.ana.member(h.dee).Holds("cook"), false)
+}
+
+func TestNomineeOfWhomTheRoomHadNotHeardChangesNoResult(t *testing.T) {
+	for _, kind := range []tally.Type{tally.TypeApprove, tally.TypeElect} {
+		for _, when := range []string{"during the count", "before a correction"} {
+			h := newHall(t, 12)
+			seats, late := 2, h.all[11]
+			b := proposal.CountBody{Totals: []uint32{9, 1}, Voters: 9}
+			if kind == tally.TypeElect {
+				seats, b = 3, proposal.CountBody{Ranked: []proposal.RankedPaper{{Marks: []uint16{0, 1}, Copies: 9}}}
+			}
+			b.Poll = h.opens(h.bo, h.electionTerms(kind, seats, h.bo, h.dee), fill("cook"))
+			if when == "before a correction" {
+				h.count(idsOf(h.all[:10]...), b)
+			}
+			h.stands(b.Poll, late)
+			if b.OnPaper = true; kind == tally.TypeApprove {
+				b.Totals = []uint32{9, 1, 0} // as a count that was bound to two candidates resolves
+			}
+			h.count(idsOf(h.all[:10]...), b)
+			h.cast(b.Poll, []*testDevice{late}, 2)
+			h.tellerAfter(20)
+			h.ends(b.Poll, passed, "")
+			if h.ana.member(late).Holds("cook") || h.ana.member(h.dee).Holds("cook") != (kind == tally.TypeElect) {
+				t.Errorf("%s, nominated %s: the winners are %v", kind, when, h.ana.pollOf(b.Poll).Winners)
+			}
+		}
+	}
+}

@@ -40,7 +40,7 @@ type Conduct struct {
 	Represented []record.ID // for whom they voted too, sorted
 	Disputed    DisputedCount
 
-	LateOptions []int          // the candidates who were nominated after its count
+	LateOptions []int          // the candidates whom the voters may not have had before them
 	Absentees   []AbsenteeVote // the ballots that had joined its count when the notice had run
 }
 

@@ -69,6 +69,9 @@ func (poll Poll) contest(rule Rule) tally.Contest {
 			Name: o.Text, Person: o.Person, From: o.From, Withdrawn: slices.Contains(poll.Withdrawn, i),
 		})
 	}
+	for _, option := range poll.Conduct.LateOptions {
+		c.Options[option].Needs = max(1, poll.Conduct.Least)
+	}
 	return c
 }
 

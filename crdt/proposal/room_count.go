@@ -110,8 +110,23 @@ func (b CountBody) dealApprovals() (all []Paper) {
 // withPapers returns the poll as it would be with a count.
 func (c sitting) withPapers(present Quorum, papers []Paper) Poll {
 	c.poll.Procedure.Papers, c.poll.Procedure.RoomVoters = papers, present.Members
+	c.poll.Conduct.LateOptions = c.unheardOf(papers)
 	c.poll.markIneligible(c.people, c.p)
 	return c.poll
+}
+
+// unheardOf returns the candidates whom no paper marks, and who came late or nominated themselves. The room may not
+// have known of them, so it could not oppose them.
+func (c sitting) unheardOf(papers []Paper) (options []int) {
+	item, _ := c.Items.Get(c.p.ID)
+	for option, sponsor := range item.Sponsors {
+		late := sponsor == c.poll.Choices[option].Person || slices.Contains(c.poll.Conduct.LateOptions, option)
+		marks := func(paper Paper) bool { return slices.Contains(paper.Marks, option) }
+		if c.poll.Conduct.Opposable && late && !slices.ContainsFunc(papers, marks) {
+			options = append(options, option)
+		}
+	}
+	return options
 }
 
 func (c sitting) checkRunOff(b CountBody, present Quorum, papers []Paper) error {
@@ -151,9 +166,7 @@ func (s *State) StandingCount(p Proposal, poll Poll) CountBody {
 	if !poll.Conduct.Reopened || b.RunOff == nil {
 		return b
 	}
-	inRoom := poll
-	inRoom.Withdrawn = slices.Concat(poll.Withdrawn, poll.Conduct.LateOptions)
-	if !slices.Equal(b.firstRound(p, inRoom).Tied, b.firstRound(p, s.withAbsentees(p, poll)).Tied) {
+	if !slices.Equal(b.firstRound(p, poll).Tied, b.firstRound(p, s.withAbsentees(p, poll)).Tied) {
 		b.RunOff = nil
 	}
 	return b

@@ -132,8 +132,6 @@ func (a *roomAct) nominate(b NominateBody) error {
 	}
 	if a.item.Concluded() {
 		a.poll.Conduct.Reopened, a.poll.Conduct.Nominated = true, a.r.ID
-	}
-	if a.poll.Procedure.InRoom {
 		if option < 0 {
 			option = len(a.poll.Choices) - 1
 		}

@@ -116,20 +116,10 @@ func (s *State) absenteeVotes(p Proposal, poll Poll) (all []AbsenteeVote) {
 	return all
 }
 
-// withAbsentees returns a poll that is counted in the room, with the absentees' ballots among its papers. The room
-// could not oppose a late candidate, so one who lacks [Conduct.Least] of those ballots is withdrawn.
+// withAbsentees returns a poll that is counted in the room, with the absentees' ballots among its papers.
 func (s *State) withAbsentees(p Proposal, poll Poll) Poll {
-	support := map[int]int{}
 	for _, v := range s.absenteeVotes(p, poll) {
 		poll.Procedure.Papers = append(slices.Clip(poll.Procedure.Papers), Paper{Marks: v.Marks, Copies: 1})
-		for _, option := range v.Marks {
-			support[option]++
-		}
-	}
-	for _, option := range poll.Conduct.LateOptions {
-		if support[option] < max(1, poll.Conduct.Least) && !slices.Contains(poll.Withdrawn, option) {
-			poll.Withdrawn = append(slices.Clip(poll.Withdrawn), option)
-		}
 	}
 	return poll
 }

@@ -124,7 +124,7 @@ func (a *roomAct) signCount(b CountBody) error {
 		}
 		a.item.Present, a.item.Close, a.poll.Procedure.RoomVoters = present, Pair{}, present.Members
 		a.noteRoom(b.Roll)
-		a.poll.Conduct.LateOptions = nil // this count has them all
+		a.poll.Conduct.LateOptions = a.unheardOf(papers)
 		a.updatePoll(a.poll)
 		a.showDeadline(DemandDays)
 		err = a.RecordPapers(b.Poll, papers, a.r.ID, DemandDays)

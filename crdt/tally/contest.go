@@ -50,6 +50,10 @@ type Candidate struct {
 	Person    record.ID // the person whom the option stands for, or zero
 	From      int64     // the start of a time slot, in Unix milliseconds
 	Withdrawn bool      // whether the option cannot win; ballots that mark it stay valid
+
+	// Needs is the number of own ballots without which a late candidate does not count as standing. See
+	// [Contest.Opposable].
+	Needs int
 }
 
 // Vote is one voter's ballot.

@@ -19,14 +19,20 @@ func (c Contest) countOpposable(votes []Vote, o *Outcome) {
 			first[v.Marks[i]] += int64(v.copies())
 		}
 	}
-	standing, unopposed := c.standing(), c.Unopposed()
 	c.Options = slices.Clone(c.Options)
-	for _, option := range standing {
+	for _, option := range c.standing() {
+		if own[option] < c.Options[option].Needs && !c.earnsSeat(votes, option) {
+			c.Options[option].Withdrawn, o.Rejected = true, append(o.Rejected, option)
+		}
+	}
+	unopposed := c.Unopposed()
+	for _, option := range c.standing() {
 		beaten := o.None > 0 && support[option] <= o.None
 		if beaten || own[option] < c.Least && !c.earnsSeat(votes, option) || unopposed && 2*support[option] < o.Cast {
 			c.Options[option].Withdrawn, o.Rejected = true, append(o.Rejected, option)
 		}
 	}
+	slices.Sort(o.Rejected)
 	if c.Type.spec().count(c, votes, o); c.Type == TypeElect {
 		o.Totals = first
 	}
