@@ -280,3 +280,23 @@ func TestNomineeOfWhomTheRoomHadNotHeardChangesNoResult(t *testing.T) {
 		}
 	}
 }
+
+func TestCandidatesHouseholdDoesNotCountTheElection(t *testing.T) {
+	for _, scrutineerHelps := range []bool{true, false} {
+		h := newHall(t, 7)
+		if scrutineerHelps {
+			h.household(h.dee, h.ana)
+		} else {
+			h.household(h.ana, h.dee)
+		}
+		id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 1, h.cy, h.dee), fill("cook"))
+		err := h.ana.c.State().Proposals.CheckScrutineer(h.ana.c.People(), h.ana.id(), h.ana.proposal(id))
+		equal(t, "while Dee stands", errorText(err), "room/concerned")
+
+		nomination := proposal.NominateBody{Poll: id, Person: h.dee.id(), Withdraw: true}
+		h.do(h.dee, proposal.KindNominate, nomination)
+		h.count(idsOf(h.all...), proposal.CountBody{Poll: id, Totals: []uint32{3, 4}, Voters: 7})
+		nomination.Withdraw = false
+		h.refused(h.dee, "room/concerned", proposal.KindNominate, nomination)
+	}
+}

@@ -68,7 +68,7 @@ func (c sitting) confirmsRoom(passed bool) bool {
 func (s *State) CheckWitness(people *member.State, id record.ID, p Proposal) error {
 	poll := s.PollOf(p.ID)
 	item, _ := s.Items.Get(p.ID)
-	tied := func(signer record.ID) bool { return people.Interested(id, signer) || people.Interested(signer, id) }
+	tied := func(signer record.ID) bool { return poll.tied(people, id, signer) }
 	switch who, _ := people.Members.Get(id); {
 	case !s.Suspended(poll) || !s.Unclosed(p.ID):
 		return reason.New("room/not-suspended")

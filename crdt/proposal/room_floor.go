@@ -145,12 +145,14 @@ func (a *roomAct) nominate(b NominateBody) error {
 // addCandidate nominates a person. Their option is -1 unless they were nominated before.
 func (a *roomAct) addCandidate(person record.ID, option int) error {
 	stoodDown := slices.Index(a.poll.Procedure.StoodDown, option)
+	tied := func(signer record.ID) bool { return a.poll.tied(a.people, signer, person) }
 	switch {
 	case person != a.by.ID && !a.isOfficer(a.by.ID):
 		return reason.New("room/not-officer", a.meeting.Chair, a.meeting.Secretary)
 	case !a.poll.MayStand(a.people, a.p, person):
 		return reason.New("poll/candidate", person)
-	case (stoodDown >= 0 || a.poll.Conduct.Applies) && slices.Contains(a.item.Count.Signers, person):
+	case stoodDown >= 0 && slices.ContainsFunc(a.item.Count.Signers, tied), // the count may have votes for them
+		a.poll.Conduct.Applies && slices.Contains(a.item.Count.Signers, person):
 		return reason.New("room/concerned")
 	case stoodDown >= 0:
 		a.poll.Procedure.StoodDown = slices.Delete(slices.Clone(a.poll.Procedure.StoodDown), stoodDown, stoodDown+1)

@@ -24,12 +24,21 @@ func (s *State) CheckScrutineer(people *member.State, id record.ID, p Proposal) 
 	return nil
 }
 
-// concerns reports whether a person is a candidate in the poll of p, or the subject of one of its effects.
+// concerns reports whether a person is a candidate in the poll of p or tied to one, or the subject of an effect.
 func (poll Poll) concerns(people *member.State, p Proposal, who member.Member) bool {
-	option := slices.IndexFunc(poll.Choices, func(c Choice) bool { return c.Person == who.ID })
-	withdrawn := poll.Conduct.Applies && slices.Contains(poll.Procedure.StoodDown, option)
-	return option >= 0 && !withdrawn ||
-		slices.ContainsFunc(AllEffects(p.Effects, poll.Choices), func(e Effect) bool { return e.isAbout(people, who) })
+	for option, c := range poll.Choices {
+		withdrawn := poll.Conduct.Applies && slices.Contains(poll.Procedure.StoodDown, option)
+		if poll.tied(people, who.ID, c.Person) && !withdrawn {
+			return true
+		}
+	}
+	isAbout := func(e Effect) bool { return e.isAbout(people, who) }
+	return slices.ContainsFunc(AllEffects(p.Effects, poll.Choices), isAbout)
+}
+
+// tied reports whether a and b are one person or, if the poll has a [Conduct], one has acted for the other's account.
+func (poll Poll) tied(people *member.State, a, b record.ID) bool {
+	return a == b || poll.Conduct.Applies && (people.Interested(a, b) || people.Interested(b, a))
 }
 
 // CheckCountable returns why the item p cannot be voted on in the room.
