@@ -300,3 +300,17 @@ func TestCandidatesHouseholdDoesNotCountTheElection(t *testing.T) {
 		h.refused(h.dee, "room/concerned", proposal.KindNominate, nomination)
 	}
 }
+
+func TestAdmissionThatNobodyCouldVoteOnErasesNoApplication(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.withTrustees()
+	guest := m.ana.join("Gus")
+	m.all = append(m.all, guest)
+	guest.writeApplication("My answers")
+	m.settle()
+	id := m.opens(m.dee, proposal.Terms{Type: tally.TypeSimple, Secret: true}, promotion(guest))
+	m.closePoll(id)
+	m.ends(id, rejected, proposal.EndNoKey)
+	m.expire()
+	equal(t, "the application is kept", m.ana.has("My answers"), true)
+}

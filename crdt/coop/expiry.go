@@ -161,7 +161,9 @@ func (a *Acts) checkExpired(h *history.History, b ExpireBody, doc record.ID) err
 func (a *Acts) refusedAfter(h *history.History, refusal, guest record.ID, application history.Ref) bool {
 	p, _ := a.Proposals.Proposals.Get(refusal)
 	decided, held := h.Find(p.Decided)
-	return p.Status == proposal.StatusRejected && !a.Proposals.PollOf(refusal).LeftUndecided() &&
+	poll := a.Proposals.PollOf(refusal)
+	uncounted := poll.End == proposal.EndNoKey || poll.End == proposal.EndUnopened
+	return p.Status == proposal.StatusRejected && !poll.LeftUndecided() && !uncounted &&
 		slices.Contains(candidatesOf(p), guest) && held && h.InPast(application, decided)
 }
 
