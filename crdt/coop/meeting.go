@@ -2,6 +2,7 @@ package coop
 
 import (
 	"coop/crdt/document"
+	"coop/crdt/history"
 	"coop/crdt/meeting"
 	"coop/crdt/member"
 	"coop/crdt/record"
@@ -34,7 +35,7 @@ func (s *step) applyMeeting(by member.Member, r *record.Record) error {
 		return err
 	}
 	if signed, _ := m.Latest(); m.Final {
-		s.CountAttendance(&m, signed.Present)
+		s.Proposals.CountAttendanceAmong(s.People, &m, s.votersAt(s.h, m.ID), signed.Present)
 		s.Meetings.Meetings.Put(m.ID, m)
 	}
 	if m.Open() {
@@ -53,6 +54,36 @@ func (s *step) applyMeeting(by member.Member, r *record.Record) error {
 
 // CountAttendance sets the members, proxies and count of m from the sorted list of those present. A member who is
 // present represents their earliest grantors, up to the limit in the bylaws.
+func (c *Coop) CountAttendance(m *meeting.Meeting, present []record.ID) {
+	c.settle()
+	c.layer.Proposals.CountAttendanceAmong(c.layer.People, m, c.layer.votersAt(c.h, m.ID), present)
+}
+
+// votersAt returns the sorted members who had a vote when a meeting ended, by the clocks of those who changed the
+// register. Before [member.FairMeetings] it returns those who have one now.
+func (a *Acts) votersAt(h *history.History, id record.ID) (voters []record.ID) {
+	call, held := h.Find(id)
+	if !held || !a.People.Has(member.FairMeetings) {
+		return a.People.RoomVoters()
+	}
+	assembly, _ := a.Proposals.Assemblies.Get(id)
+	then := map[record.ID]member.Status{}
+	for _, c := range a.People.Register.All() {
+		if act, ok := h.Find(c.Act); !ok || h.At(act).Time <= assembly.Notice().End || h.InPast(act, call) {
+			then[c.Member] = c.Status
+		}
+	}
+	for person, status := range then {
+		if status == member.StatusMember && !a.People.Voteless(person) {
+			voters = append(voters, person)
+		}
+	}
+	return record.SortIDs(voters)
+}
+
+// CountAttendance is like [Coop.CountAttendance] among those who have a vote now.
+//
+// Deprecated: Use [Coop.CountAttendance], which counts as the meeting's minutes do.
 func (a *Acts) CountAttendance(m *meeting.Meeting, present []record.ID) {
 	a.Proposals.CountAttendance(a.People, m, present)
 }

@@ -322,3 +322,22 @@ func TestAddendumNeedsBothOfficersAndFinalMinutes(t *testing.T) {
 	h.do(h.cy, meeting.KindAddendum, typo)
 	equal(t, "signed", signed(), 1)
 }
+
+func TestMinutesCountTheMembersOfTheMeetingsDay(t *testing.T) {
+	for rules, members := range map[int64]uint32{rules3: 8, member.Rules: 6} {
+		h := &hall{mill: newMill(t, rules)}
+		h.at = h.do(h.bo, meeting.KindCall, meetingCall(h.bo, h.cy))
+		h.grow(6)
+		h.clock += 7 * 24 * 3600_000
+		h.grow(9)
+		h.leave(h.dee)
+		preview, minutes := meeting.Meeting{ID: h.at}, meetingMinutes(h.at, 1, h.bo, h.cy, h.dee)
+		h.ana.c.CountAttendance(&preview, minutes.Present)
+		h.do(h.bo, meeting.KindSign, minutes)
+		h.do(h.cy, meeting.KindSign, minutes)
+		m, _ := h.ana.c.State().Meetings.Meetings.Get(h.at)
+		equal(t, "members", m.Members, members)
+		equal(t, "Dee, who has left since, is counted", m.Counted == 3, rules == member.Rules)
+		equal(t, "members before the signatures", preview.Members, members)
+	}
+}

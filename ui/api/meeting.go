@@ -229,7 +229,7 @@ func fillAttendance(v *View, out *Meeting, m meeting.Meeting) {
 	out.Attendees = v.whosByName(v.State.Meetings.Attendees(m.ID))
 	out.Proxies = v.State.People.Bylaws.Number(member.ProxyMax) > 0 && out.Board == ""
 	if !m.Final {
-		v.State.CountAttendance(&m, present)
+		v.Coop.CountAttendance(&m, present)
 	}
 	out.Present, out.Members, out.Counted = v.whosByName(present), int(m.Members), int(m.Counted)
 	fillRoom(v, out, m, present)
