@@ -566,6 +566,9 @@ func (v *View) fillVotes(out *Proposal, p proposal.Proposal, abridged bool) {
 		return writer.poll.BoardItem(p) && len(p.Effects) > 1 &&
 			writer.poll.Type.Stance(v.State.Proposals.MarkingOf(late).Marks) == tally.InFavour
 	}
+	if writer.poll.Encrypted() && v.State.Proposals.Unclosed(p.ID) { // as in its turnout
+		_, writer.poll.Proxies = v.State.Proposals.Forecast(v.State.People, p)
+	}
 	for _, voter := range p.Voters {
 		if c := writer.poll.Conduct; writer.poll.Procedure.InRoom && !(c.Reopened && c.WasAbsent(voter)) {
 			continue // papers have no names, and replace the signed ballots

@@ -99,7 +99,11 @@ func (v *View) fillSecrecy(out *Proposal, p proposal.Proposal, poll proposal.Pol
 	if x.Decrypted() {
 		return
 	}
-	r, c := out.Result, s.Recount(v.State.People, p).First
+	counts := s.Recount(v.State.People, p)
+	if s.Unclosed(p.ID) && s.Grants.Len() > 0 { // a proxy's ballot is a separate one, so it has been cast
+		counts, _ = s.Forecast(v.State.People, p)
+	}
+	r, c := out.Result, counts.First
 	for i := range r.Options {
 		r.Options[i].Place = 0
 	}

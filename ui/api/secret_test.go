@@ -1,0 +1,37 @@
+package api_test
+
+import (
+	"testing"
+
+	"coop/crdt/proposal"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+func TestSecretTurnoutIncludesProxiesBeforeTheClose(t *testing.T) {
+	t.Parallel()
+	_, ana, rest := nodetest.Willow(t, true, "Bo", "Chi", "Dee", "Eli")
+	all, bo, chi := append([]*nodetest.House{ana}, rest...), rest[0], rest[1]
+	nodetest.Decide([]string{"trustees:Ana,Dee,Eli", "bylaw:proxy-max=1"}, all...)
+	chi.Does(wish.SetProxy{Holder: "Bo"})
+	id := ana.Does(wish.OpenProposal{Title: "Van", Secret: true})
+	nodetest.AwaitSame(all...)
+	bo.Does(wish.SupportProposal{Proposal: id.String()})
+	bo.Await("the key", func(d *desk.Desk) bool { return d.State.Minuted.Proposals.CheckSecretVoting(id) == nil })
+	bo.Does(wish.VoteByProxy{Proposal: id.String(), Grantor: "Chi", Choices: []string{string(proposal.No)}})
+
+	var p api.Proposal
+	var err error
+	unread := bo.Read(t.Context(), func(d *desk.Desk) {
+		p, err = api.ProposalR.Answer(api.ViewOf(d, words.Speaker{Language: words.English}), api.IDQ{ID: id.String()})
+	})
+	if unread != nil || err != nil {
+		t.Fatal(unread, err)
+	}
+	if r := p.Result; r.Cast != 1 || r.Outstanding != 4 || len(p.Silent) != 4 {
+		t.Errorf("%d cast, %d outstanding and %d silent, want 1, 4 and 4", r.Cast, r.Outstanding, len(p.Silent))
+	}
+}
