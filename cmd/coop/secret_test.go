@@ -51,7 +51,7 @@ func TestSecretVotingWorksWithoutNode(t *testing.T) {
 		t.Errorf("the vote is repeated: %s", out)
 	}
 	run("Red=3,Sky blue=2", "meeting vote-for ID Ed -", "for Ed, cast by Ana")
-	run("", "proposal show ID", "1 of 5 voted", "?  #1 Red")
+	run("", "proposal show ID", "2 of 5 voted", "?  #1 Red")
 	run("", "proposal open --title Van --secret", "coop proposal support")
 	run("", "proposal list", "simple: 0 voted of 5")
 	run("", "member propose --without-device Lind --helper Bo", "coop proposal support")

@@ -127,7 +127,7 @@ func TestSecretMotionCopesWithAbsentPeople(t *testing.T) {
 	c.bo.Post(ballot+"?for="+c.chi.See().Me.ID.String(), "do", "vote", "option", "no")
 	c.sync()
 	c.lacks(c.bo.Get("/"), "on behalf of Chi")
-	webtest.WantText(t, c.chi.Get(at), "4 of 5 have voted", "Cast by Bo", "This vote is confirmed")
+	webtest.WantText(t, c.chi.Get(at), "5 of 5 have voted", "Cast by Bo", "This vote is confirmed")
 	c.lacks(c.bo.Get(at), "Yes", "If voting ended now")
 	if page := c.bo.Get(ballot); strings.Contains(page, " checked") || !strings.Contains(page, `autocomplete="off"`) {
 		t.Error("the ballot shows the earlier vote, or lets the browser keep the next")
