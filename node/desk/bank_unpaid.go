@@ -194,8 +194,8 @@ func MaybePaid(s *coop.State, u Unpaid) (found []bank.Key) {
 	return found[:min(len(found), maxSimilarPaid)]
 }
 
-// paysSupplier returns a test for lines that may pay a part of a supplier's debt u, or u with its neighbours. Such a line
-// has the supplier's name as its description, or the sum of consecutive debts as its amount.
+// paysSupplier returns a test for lines that may pay a part of a supplier's debt u, or u with its neighbours. Such a
+// line has the supplier's name as its description, or the sum of consecutive debts as its amount.
 func paysSupplier(s *coop.State, u Unpaid) func(bank.Key) bool {
 	if owner, _ := s.Ledger.Owners.Get(u.Party); owner.Kind != ledger.OwnerSupplier {
 		return func(bank.Key) bool { return false }

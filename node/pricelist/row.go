@@ -176,7 +176,8 @@ func (r *rowReader) readRow(row listing.Row, price listing.Price) error {
 		r.skip(row.Row, a.Name, text.Line(row.Cells["price"]))
 		return nil
 	}
-	if a.Weighed() && basis != perKilogram && row.Cells["step"] == "" && startsWithDigit(text.Line(row.Cells["measure"])) {
+	hasQuantity := startsWithDigit(text.Line(row.Cells["measure"]))
+	if hasQuantity && a.Weighed() && basis != perKilogram && row.Cells["step"] == "" {
 		r.loosePacks++
 	}
 	if r.add(e); rounded {

@@ -52,8 +52,8 @@ var measures = map[string]struct {
 	"l": {"ml", 1000}, "liter": {"ml", 1000}, "litre": {"ml", 1000}, "litro": {"ml", 1000},
 }
 
-// pricedQuantity returns the weight or volume that a price buys, such as 250 g for "0,25 kg". Anything else is one item,
-// with an empty measure.
+// pricedQuantity returns the weight or volume that a price buys, such as 250 g for "0,25 kg". Anything else is one
+// item, with an empty measure.
 func pricedQuantity(per string) (measure string, quantity float64) {
 	word := strings.TrimLeft(per, "0123456789.,")
 	number := cmp.Or(strings.Replace(per[:len(per)-len(word)], ",", ".", 1), "1")

@@ -155,7 +155,8 @@ func saveStock(v *kit.Visit) (string, error) {
 		return "", err
 	}
 	id := v.PathValue("id")
-	if shown, ok := parse.Int[int64](v.Typed("shown")); ok && count != nil && *count > 0 && v.Typed("mode") != "bookable" {
+	shown, wasCounted := parse.Int[int64](v.Typed("shown"))
+	if wasCounted && count != nil && *count > 0 && v.Typed("mode") != "bookable" {
 		now, err := kit.Ask(v, api.StockR, api.IDQ{ID: id})
 		if err != nil {
 			return "", err
