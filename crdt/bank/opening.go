@@ -77,7 +77,7 @@ func (b *booking) makeRoom(k Key) error {
 // moves to k.Day even if the amount stays, unless a line would precede it.
 func (s *State) Open(env Env, k Key, unit string, time int64) error {
 	x := act{State: s, env: env, people: env.People, ledger: env.Ledger, by: env.People.Coop, record: &record.Record{}}
-	x.record.Time = time
+	x.signers, x.record.Time = SignersOf(env.People), time
 	account, _ := s.Accounts.Get(k.Account)
 	b := x.bookingFor(account)
 	if b.unit != unit {

@@ -259,3 +259,16 @@ func TestCreditNoteFreesNoMoneyForItsBuyer(t *testing.T) {
 	m.do(m.ana, allowance.KindReview, review(false, m.latestCost(pins)))
 	m.books("after the approval", 31_000, -30_000)
 }
+
+func TestOpeningSheetReconcilesASignedBalance(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.setDay("2028-01-10")
+	m.bookOn("2028-01-02", -30)
+	closing := bank.ClosingBody{Day: calendarDay("2028-01-02"), Balance: 970}
+	for _, signer := range []*testDevice{m.ana, m.cy} {
+		m.do(signer, bank.KindBook, bank.BookBody{Account: m.till, Closing: closing})
+	}
+	m.decide(booksSheet("2027-12-31", year.OpeningItem{Account: m.till, Amount: 1000}))
+	account, _ := m.years().Bank.Accounts.Get(m.till)
+	equal(t, "reconciled through", account.Reconciled, closing.Day)
+}
