@@ -17,7 +17,8 @@ func (x act) paysPerson(k Key, other record.ID, p Purpose) bool {
 // IsPayout reports whether c books money that left the bank to the person who received it.
 func (c Correction) IsPayout() bool {
 	to := c.Change
-	return c.Debtor != record.ID{} && c.Debtor == to.Other && c.Debtor != c.WasOther &&
+	wasReturn := c.Was.Returns != record.ID{} // it debited them only their top-up
+	return c.Debtor != record.ID{} && c.Debtor == to.Other && (c.Debtor != c.WasOther || wasReturn) &&
 		to.Purpose.Returns == record.ID{}
 }
 

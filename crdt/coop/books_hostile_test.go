@@ -272,3 +272,16 @@ func TestOpeningSheetReconcilesASignedBalance(t *testing.T) {
 	account, _ := m.years().Bank.Accounts.Get(m.till)
 	equal(t, "reconciled through", account.Reconciled, closing.Day)
 }
+
+func TestReturnThatBecomesAPayoutNeedsAThirdSigner(t *testing.T) {
+	b := newBookkeepers(t, member.Rules)
+	paper := b.onPaper(1)[0]
+	topUp := b.post(b.key(1, 100, 1), paper, noPurpose)
+	k := b.key(2, -50_000, 1)
+	returned := b.post(k, paper, bank.Purpose{Returns: topUp})
+	id := b.correct(bank.CorrectBody{Target: returned, Other: paper})
+	b.refused(b.ana, "entry/no-lapse", bank.KindLapse, bank.LapseBody{Correction: id})
+	b.holds(paper, 0)
+	b.do(b.dee, bank.KindConsent, agreeTo(id))
+	b.holds(paper, -49_900)
+}
