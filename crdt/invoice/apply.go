@@ -213,8 +213,11 @@ func (x act) undoesOrderReview(old Invoice) bool {
 		before, _ := x.Orders.BillOf(o.ID)
 		after, _ := x.billOf(o.ID)
 		posted, owed := before.Owed(o.Gross)-x.Allowances.Held(o.ID, o.Supplier), after.Owed(o.Gross)
-		uncovered := max(0, owed-o.Charged-x.Orders.CoveredByCustomers(o.ID))
-		return owed < posted && x.Allowances.Approved(o.ID, o.Supplier)-uncovered > x.People.SpendingAllowance(o.Unit)
+		covered, limit := o.Charged+x.Orders.CoveredByCustomers(o.ID), x.People.SpendingAllowance(o.Unit)
+		if owed >= posted || posted-covered <= limit { // a cost stays approved when it leaves the books
+			return false
+		}
+		return x.Allowances.Approved(o.ID, o.Supplier)-max(0, owed-covered) > limit
 	})
 }
 
