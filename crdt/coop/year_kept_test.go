@@ -120,3 +120,40 @@ func TestOpeningSheetIsReplacedLineByLine(t *testing.T) {
 	m.do(m.dee, year.KindSign, m.signing(year2027))
 	m.effectFails(sheet("2028-01-03", year.OpeningItem{Category: "loans", Amount: 1}), "opening/audited")
 }
+
+func TestAuditCoversOnlyTheNamesShown(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.appoint(m.dee, member.Auditor)
+	m.setDay("2028-01-10")
+	rent := category.Category{Code: category.Rent, Kind: category.Spending, Name: "Training"}
+	shown := m.signing(year2027)
+	m.do(m.ana, category.KindPut, rent)
+	m.refused(m.dee, "year/changed", year.KindSign, shown)
+
+	shown, rent.Hidden = m.signing(year2027), true
+	m.do(m.ana, category.KindPut, rent)
+	m.do(m.dee, year.KindSign, shown)
+	adoption := m.adopting(year2027)
+	rent.Name = "Hall"
+	m.do(m.ana, category.KindPut, rent)
+	m.decide(adoption)
+	equal(t, "status", m.years().Status(year2027), year.Final)
+	equal(t, "digest", m.years().Digest(year2027), shown.Digest)
+}
+
+func TestAuditUnderOlderRulesKeepsItsDigest(t *testing.T) {
+	for _, signedFirst := range []bool{true, false} {
+		m := newMill(t, 3)
+		m.appoint(m.dee, member.Auditor)
+		m.setDay("2028-01-10")
+		sign, adoption := m.signing(year2027), m.adopting(year2027)
+		if signedFirst {
+			m.do(m.dee, year.KindSign, sign)
+		}
+		if m.adopt(member.Rules); !signedFirst {
+			m.do(m.dee, year.KindSign, sign)
+		}
+		m.decide(adoption)
+		equal(t, "status", m.years().Status(year2027), year.Final)
+	}
+}

@@ -98,7 +98,9 @@ func (s *State) HasSigned(who record.ID, y Year) bool {
 }
 
 // Digest computes the hash of everything that a year's balance sheet and income statement are derived from.
-func (e Env) Digest(y Year) record.ID {
+func (e Env) Digest(y Year) record.ID { return e.withNames(y, e.hashFigures(y)) }
+
+func (e Env) hashFigures(y Year) record.ID {
 	balances, flows, entries := [][3]any{}, [][2]any{}, []record.ID{}
 	for _, unit := range e.People.Units {
 		closing := e.Balances(unit.Code, y.Until)
@@ -158,7 +160,8 @@ func (e Env) Sign(by member.Member, r *record.Record) error {
 	if err := e.MaySign(by, k.Year); err != nil {
 		return err
 	}
-	if b.Digest != e.Digest(k.Year) {
+	unnamed := len(e.Years.SignaturesOf(k.Year)) == 0 && b.Digest == e.hashFigures(k.Year) // signed under older rules
+	if !unnamed && b.Digest != e.Digest(k.Year) {
 		return reason.New("year/changed", k.Year.Name())
 	}
 	if err := e.keep(k, b.Lacks); err != nil {

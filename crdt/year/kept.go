@@ -85,6 +85,26 @@ func (e Env) Chart(y Year) []category.Category {
 	return chart
 }
 
+// withNames adds the names and numbers of a year's categories to the hash of its figures, so that a signature covers
+// them. A year that was signed without them keeps its digest, as does one that became final without a signature.
+func (e Env) withNames(y Year, figures record.ID) record.ID {
+	if !e.People.Has(member.KeptYears) {
+		return figures
+	}
+	chart, signed := e.Chart(y), e.Years.SignaturesOf(y)
+	switch {
+	case len(signed) > 0 && signed[0].Digest == figures, len(signed) == 0 && e.Status(y) == Final:
+		return figures
+	case chart == nil:
+		chart = e.Categories.All()
+	}
+	var names [][3]any
+	for _, c := range chart {
+		names = append(names, [3]any{c.Code, c.Name, c.Number})
+	}
+	return record.DomainBooks.Hash(record.Marshal([]any{figures, names}))
+}
+
 // firstOpenDay returns the first day on which a new payment can count. With [member.KeptYears], only what two signers
 // book at the bank reopens an audited year. An audit of a year that has not ended defers nothing.
 func (e Env) firstOpenDay(c *ledger.Change, b bank.Booking, day bank.Day) bank.Day {
