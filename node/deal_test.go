@@ -264,3 +264,21 @@ func TestMatchesAndSavedSearchesFindListings(t *testing.T) {
 		t.Errorf("the matches are %q, want the rare word first", titles)
 	}
 }
+
+func TestStockThatIsSavedOfflineKeepsSales(t *testing.T) {
+	street, ana, rest := nodetest.Willow(t, true, "Bo")
+	bo := rest[0]
+	jam := postListing(bo, "offer", "Jam", "gift")
+	bo.Does(wish.SetStock{Listing: jam, Count: new(int64(10)), Mode: "first-come"})
+	nodetest.AwaitSame(ana, bo)
+	street.Part(bo)
+	ana.Does(wish.RequestDeal{Listing: jam, Count: new(int64(3))})
+	ana.Await("the sale is confirmed", func(d *desk.Desk) bool { return len(d.State.Pending) == 0 })
+	bo.Does(wish.SetStock{Listing: jam, Count: new(int64(15))})
+	street.Meet(ana, bo)
+	nodetest.AwaitSame(ana, bo)
+	l, _ := desk.FindListing(bo.See().State, jam)
+	if stock, _ := bo.See().State.Deals.Stocks.Get(l.ID); stock.Count != 12 {
+		t.Errorf("%d are left, want 12", stock.Count)
+	}
+}

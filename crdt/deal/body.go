@@ -100,7 +100,9 @@ type StockBody struct {
 	Unit    string    `field:"4"`
 	Price   int64     `field:"5"` // minor units per item
 	Loan    bool      `field:"6"`
-	Taken   int64     `field:"7,since=4"` // the listing's row in [State.Taken], as the author saw it
+
+	Taken    int64 `field:"7,since=4"` // the listing's row in [State.Taken], as the author saw it
+	HasTaken bool  `field:"8,since=4"` // whether Taken is stated; otherwise Count is final
 }
 
 // body is implemented by the record bodies above. Its method checks the rules that need no state.

@@ -47,7 +47,7 @@ func (c change) setStock(b StockBody) error {
 	if c.People.Has(member.UnseenSales) {
 		taken, _ := c.Taken.Get(b.Listing)
 		c.Taken.Put(b.Listing, taken)
-		if b.Mode != Bookable { // the author counted without knowing of concurrent deals and sales
+		if b.HasTaken && b.Mode != Bookable { // the author counted without knowing of concurrent deals and sales
 			stock.Count = min(max(b.Count-(taken-b.Taken), 0), MaxCount)
 		}
 	}

@@ -187,20 +187,21 @@ func TestBookingsAreLimited(t *testing.T) {
 }
 
 func TestNewCountIsLoweredByUnseenSales(t *testing.T) {
-	for rules, want := range map[int64][4]int64{3: {15, 15, 15, 1}, 4: {12, 12, 15, 0}} {
-		w := newWorld(t)
-		w.people.Rules = rules
-		w.must(ana, deal.KindStock, firstCome(10, 1))
-		w.must(bo, deal.KindRequest, request(3, 3))
-		w.must(ana, deal.KindStock, firstCome(15, 1))
-		w.wantStock(want[0], 0)
-		w.must(ana, deal.KindStock, firstCome(15, 1)) // the same count from her other device
-		w.wantStock(want[1], 0)
-		informed := firstCome(15, 1)
-		informed.Taken, _ = w.Taken.Get(bread)
-		w.must(ana, deal.KindStock, informed)
-		w.wantStock(want[2], 0)
-		w.must(ana, deal.KindStock, firstCome(1, 1))
-		w.wantStock(want[3], 0)
+	w := newWorld(t)
+	w.people.Rules = 4
+	set := func(count, taken, want int64) {
+		t.Helper()
+		b := firstCome(count, 1)
+		b.Taken, b.HasTaken = taken, true
+		w.must(ana, deal.KindStock, b)
+		w.wantStock(want, 0)
 	}
+	set(10, 0, 10)
+	w.must(bo, deal.KindRequest, request(3, 3))
+	set(15, 0, 12)
+	set(15, 0, 12) // the same count from her other device
+	set(15, 3, 15)
+	set(1, 0, 0)
+	w.must(ana, deal.KindStock, firstCome(5, 1))
+	w.wantStock(5, 0)
 }

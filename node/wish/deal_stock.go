@@ -6,6 +6,7 @@ import (
 
 	"coop/crdt/deal"
 	"coop/crdt/listing"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/node/desk"
 )
@@ -44,6 +45,6 @@ func (w SetStock) Statements(a *Author) ([]Statement, error) {
 	taken, _ := a.State.Deals.Taken.Get(l.ID)
 	return fieldStatement(deal.KindStock, deal.StockBody{
 		Listing: l.ID, Count: *cmp.Or(w.Count, &stock.Count), Mode: deal.Mode(mode), Unit: price.Unit, Price: price.N,
-		Loan: *cmp.Or(w.Loan, &stock.Loan), Taken: taken,
+		Loan: *cmp.Or(w.Loan, &stock.Loan), Taken: taken, HasTaken: a.State.People.Has(member.UnseenSales),
 	}), nil
 }

@@ -5,6 +5,7 @@ import (
 
 	"coop/crdt/deal"
 	"coop/crdt/listing"
+	"coop/crdt/member"
 	"coop/crdt/record"
 )
 
@@ -41,7 +42,7 @@ func stockOf(a *Actor, l listing.Listing) deal.StockBody {
 	taken, _ := a.Deals.Taken.Get(l.ID)
 	return deal.StockBody{
 		Listing: l.ID, Count: stockCount, Mode: mode, Unit: unit, Price: stockPrice, Loan: mode == deal.Bookable,
-		Taken: taken,
+		Taken: taken, HasTaken: a.People.Has(member.UnseenSales),
 	}
 }
 
