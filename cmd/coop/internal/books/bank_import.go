@@ -68,7 +68,7 @@ Names, account numbers and text from the statement stay on this computer.`,
 	fs.StringVar(&q.Layout.Sheet, "sheet", "", "name of the sheet to read, or all")
 	fs.BoolVar(&q.Forget, "forget", false, "forget earlier choices about how to read such files")
 	fs.StringArrayVar(&choices.columns, "map", nil, "read a field from a column, as FIELD=COLUMN (repeatable)")
-	fs.StringVar(&q.Layout.Dates, "dates", "", "order of a date such as 01/02/2027: dmy or mdy")
+	fs.StringVar(&q.Layout.Dates, "dates", "", "order of a date such as 01/02/27: dmy, mdy or ymd")
 	fs.StringVar(&q.Layout.Decimal, "decimals", "",
 		"decimal separator: comma or point (default: detected from the file)")
 	fs.StringVar(&q.Number, "number", "", "account number to read from a file that has several")

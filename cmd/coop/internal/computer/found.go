@@ -65,7 +65,7 @@ coop create --from OLD-FOLDER --yes`,
 	fs.StringVar(&in.Name, "name", "", "name of the co-op")
 	fs.StringVar(&in.As, "as", "", "your name")
 	deviceNameFlag(c, &in.Device)
-	fs.Int64Var(&in.Rules, "rules", 0, "version of the rules; 1 lets older versions of Coop join (default: the latest)")
+	fs.Int64Var(&in.Rules, "rules", 0, "version of the rules; lower ones admit older releases (default: the latest)")
 	fs.StringVar(&in.Purpose, "purpose", "", "what the co-op is for")
 	fs.StringVar(&in.Template, "template", "",
 		"start from the currency and bylaws for a kind of co-op: food, worker, time-bank or housing")
