@@ -314,3 +314,23 @@ func TestAdmissionThatNobodyCouldVoteOnErasesNoApplication(t *testing.T) {
 	m.expire()
 	equal(t, "the application is kept", m.ana.has("My answers"), true)
 }
+
+func TestAdmissionWithTooFewSecretBallotsErasesNoApplication(t *testing.T) {
+	m := newMill(t, member.Rules)
+	work := m.withTrustees()
+	guest := m.ana.join("Gus")
+	m.all = append(m.all, guest)
+	guest.writeApplication("My answers")
+	m.settle()
+	id := m.opens(m.dee, proposal.Terms{Type: tally.TypeSimple, Secret: true}, promotion(guest))
+	m.do(m.bo, proposal.KindSupport, proposal.SupportBody{Poll: id})
+	work()
+	for _, d := range m.all[:3] {
+		d.seals(id, d.id(), yes)
+	}
+	m.settle()
+	m.closePoll(id)
+	m.ends(id, rejected, proposal.EndTooFew)
+	m.expire()
+	equal(t, "the application is kept", m.ana.has("My answers"), true)
+}

@@ -162,7 +162,7 @@ func (a *Acts) refusedAfter(h *history.History, refusal, guest record.ID, applic
 	p, _ := a.Proposals.Proposals.Get(refusal)
 	decided, held := h.Find(p.Decided)
 	poll := a.Proposals.PollOf(refusal)
-	uncounted := poll.End == proposal.EndNoKey || poll.End == proposal.EndUnopened
+	uncounted := poll.End == proposal.EndNoKey || poll.End == proposal.EndUnopened || poll.End == proposal.EndTooFew
 	return p.Status == proposal.StatusRejected && !poll.LeftUndecided() && !uncounted &&
 		slices.Contains(candidatesOf(p), guest) && held && h.InPast(application, decided)
 }
