@@ -115,12 +115,14 @@ func (c sitting) withPapers(present Quorum, papers []Paper) Poll {
 	return c.poll
 }
 
-// unheardOf returns the candidates whom no paper marks, and who came late or nominated themselves. The room may not
-// have known of them, so it could not oppose them.
+// unheardOf returns the candidates whom no paper marks, and who came late, nominated themselves or have withdrawn. The
+// room may not have had them before it, so it could not oppose them.
 func (c sitting) unheardOf(papers []Paper) (options []int) {
 	item, _ := c.Items.Get(c.p.ID)
+	c.poll.markIneligible(c.people, c.p)
 	for option, sponsor := range item.Sponsors {
-		late := sponsor == c.poll.Choices[option].Person || slices.Contains(c.poll.Conduct.LateOptions, option)
+		late := sponsor == c.poll.Choices[option].Person || slices.Contains(c.poll.Conduct.LateOptions, option) ||
+			slices.Contains(c.poll.Withdrawn, option)
 		marks := func(paper Paper) bool { return slices.Contains(paper.Marks, option) }
 		if c.poll.Conduct.Opposable && late && !slices.ContainsFunc(papers, marks) {
 			options = append(options, option)

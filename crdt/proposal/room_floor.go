@@ -177,5 +177,8 @@ func (a *roomAct) withdrawCandidate(person record.ID, option int) error {
 		return reason.New("room/not-sponsor", person)
 	}
 	a.poll.Procedure.StoodDown = append(slices.Clone(a.poll.Procedure.StoodDown), option)
+	if a.poll.Conduct.Opposable && !a.othersVoted(a.p) {
+		a.poll.Conduct.LateOptions = append(slices.Clip(a.poll.Conduct.LateOptions), option)
+	}
 	return nil
 }

@@ -51,8 +51,8 @@ type Candidate struct {
 	From      int64     // the start of a time slot, in Unix milliseconds
 	Withdrawn bool      // whether the option cannot win; ballots that mark it stay valid
 
-	// Needs is the number of own ballots without which a late candidate does not count as standing. See
-	// [Contest.Opposable].
+	// Needs is the number of own ballots without which a candidate who came late or withdrew early does not count as
+	// having stood. See [Contest.Opposable].
 	Needs int
 }
 

@@ -20,8 +20,10 @@ func (c Contest) countOpposable(votes []Vote, o *Outcome) {
 		}
 	}
 	c.Options = slices.Clone(c.Options)
-	for _, option := range c.standing() {
-		if own[option] < c.Options[option].Needs && !c.earnsSeat(votes, option) {
+	for option, candidate := range c.Options {
+		if own[option] >= candidate.Needs || c.earnsSeat(votes, option) {
+			c.Options[option].Needs = 0
+		} else if !candidate.Withdrawn {
 			c.Options[option].Withdrawn, o.Rejected = true, append(o.Rejected, option)
 		}
 	}
@@ -54,9 +56,15 @@ func (c Contest) earnsSeat(votes []Vote, option int) bool {
 }
 
 // Unopposed reports whether all candidates could win, and each voter could approve them all. Leaving one out can then
-// only mean no, so each needs half of the ballots.
+// only mean no, so each needs half of the ballots. A withdrawn candidate counts unless they have [Candidate.Needs], so
+// that a loser cannot raise the bar for votes that are already cast.
 func (c Contest) Unopposed() bool {
-	n := len(c.standing())
+	n := 0
+	for _, candidate := range c.Options {
+		if !candidate.Withdrawn || candidate.Needs == 0 {
+			n++
+		}
+	}
 	return c.Type == TypeApprove && n <= c.seats() && (c.Top == 0 || c.Top >= n)
 }
 

@@ -1,0 +1,64 @@
+package coop_test
+
+import (
+	"testing"
+
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/crdt/tally"
+)
+
+func (h *hall) withdraws(id record.ID, d *testDevice) {
+	h.do(d, proposal.KindNominate, proposal.NominateBody{Poll: id, Person: d.id(), Withdraw: true})
+}
+
+func TestLoserWhoWithdrawsChangesNoResult(t *testing.T) {
+	for _, where := range []string{"app", "room"} {
+		for _, how := range []string{"stays", "withdraws", "leaves"} {
+			h := newHall(t, 12)
+			loser := h.all[11]
+			id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 2, h.bo, h.dee, loser), fill("cook"))
+			if where == "app" {
+				h.cast(id, h.all[:4], 0, 1)
+				h.cast(id, h.all[4:9], 0)
+				h.cast(id, h.all[9:10], 0, 2)
+			}
+			if how == "withdraws" {
+				h.withdraws(id, loser)
+			}
+			if where == "app" {
+				h.end(id)
+			} else {
+				h.count(idsOf(h.all[:10]...), proposal.CountBody{Poll: id, Totals: []uint32{10, 4, 1}, Voters: 10})
+			}
+			if how == "leaves" {
+				h.leave(loser)
+			}
+			h.closePoll(id)
+			if !h.ana.member(h.dee).Holds("cook") {
+				t.Errorf("in the %s, the loser %s: Dee is not elected", where, how)
+			}
+		}
+	}
+}
+
+func TestWithdrawalBeforeTheVoteLeavesAnElectionUnopposed(t *testing.T) {
+	for _, where := range []string{"app", "room"} {
+		h := newHall(t, 12)
+		id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 2, h.bo, h.dee, h.cy), fill("cook"))
+		if where == "app" {
+			h.withdraws(id, h.cy)
+			h.cast(id, h.all[:4], 0, 1)
+			h.cast(id, h.all[4:10], 0)
+			h.end(id)
+		} else {
+			h.cast(id, h.all[:1], 2) // the count replaces it
+			h.withdraws(id, h.cy)
+			h.count(idsOf(h.all[:10]...), proposal.CountBody{Poll: id, Totals: []uint32{10, 4, 0}, Voters: 10})
+		}
+		h.cast(id, h.all[11:], 2)
+		h.closePoll(id)
+		h.ends(id, passed, "")
+		equal(t, "Dee, with 4 of 11 in the "+where+", is elected", h.ana.member(h.dee).Holds("cook"), false)
+	}
+}
