@@ -62,3 +62,14 @@ func TestWithdrawalBeforeTheVoteLeavesAnElectionUnopposed(t *testing.T) {
 		equal(t, "Dee, with 4 of 11 in the "+where+", is elected", h.ana.member(h.dee).Holds("cook"), false)
 	}
 }
+
+func TestAppConfirmsACountFromWhichACandidateHadWithdrawn(t *testing.T) {
+	h := newHall(t, 12)
+	id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 1, h.bo, h.dee), fill("cook"))
+	h.withdraws(id, h.dee)
+	h.count(idsOf(h.all[:10]...), proposal.CountBody{Poll: id, Totals: []uint32{6, 7}, Voters: 10})
+	h.demand(id, h.all[8:10]...)
+	h.cast(id, h.all[:8], 0)
+	h.closePoll(id)
+	h.ends(id, passed, "")
+}

@@ -41,7 +41,7 @@ func (s *State) DemandsToRefer(p Proposal) int {
 // dispute applies a demand that has been added to the item.
 func (a *roomAct) dispute() {
 	if isZero(a.item.Demanded) && len(a.item.Demands) >= a.item.DemandsNeeded {
-		room, _ := a.countBoth(a.p, a.poll)
+		room := a.recount(a.people, a.p, a.poll).First
 		a.poll.Conduct.Disputed = DisputedCount{Papers: a.poll.Procedure.Papers, Carried: decisive(room.Outcome)}
 		if a.poll.Conduct.Disputed.Carried {
 			a.poll.Conduct.Disputed.Winners = slices.Sorted(slices.Values(room.Winners))
