@@ -3,6 +3,7 @@ package coop_test
 import (
 	"testing"
 
+	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/crdt/tally"
@@ -72,4 +73,33 @@ func TestAppConfirmsACountFromWhichACandidateHadWithdrawn(t *testing.T) {
 	h.cast(id, h.all[:8], 0)
 	h.closePoll(id)
 	h.ends(id, passed, "")
+}
+
+func TestConfirmedTieOpensItsRunOff(t *testing.T) {
+	for _, seats := range []int{1, 2} {
+		for _, by := range []string{"witnesses", "the app", "another tie"} {
+			h := newHall(t, 12)
+			h.bylaw(member.PollClause("approve", member.PollTie), 0, string(tally.TieAgain))
+			id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, seats, h.bo, h.cy, h.dee, h.all[11]), fill("cook"))
+			b, sure := proposal.CountBody{Poll: id, Totals: []uint32{0, 5, 5, 0}, Voters: 10}, []int{}
+			if seats == 2 {
+				b.Totals[0], sure = 10, []int{0}
+			}
+			h.count(idsOf(h.all[:10]...), b)
+			h.demand(id, h.all[8:10]...)
+			if by == "witnesses" {
+				h.do(h.all[5], proposal.KindWitness, h.witnessing(id))
+				h.do(h.all[6], proposal.KindWitness, h.witnessing(id))
+			} else {
+				h.cast(id, h.all[:4], append(sure, 1)...)
+				h.cast(id, h.all[4:8], append(sure, map[string]int{"the app": 2, "another tie": 3}[by])...)
+			}
+			h.closePoll(id)
+			poll, opened := h.ana.pollOf(id), h.ana.c.State().Proposals.Proposals.Has(proposal.RunOffID(id))
+			if want := by != "another tie"; opened != want || (poll.End == proposal.EndRunOff) != want {
+				t.Errorf("%d seats, %s: it ends as %q; a run-off is open: %v", seats, by, poll.End, opened)
+			}
+			equal(t, "Bo is elected", h.ana.member(h.bo).Holds("cook"), seats == 2)
+		}
+	}
 }

@@ -57,6 +57,7 @@ type DisputedCount struct {
 	Papers    []Paper
 	Carried   bool
 	Winners   []int       // sorted
+	Tied      []int       // sorted
 	Witnesses []record.ID // who has confirmed it, in log order
 }
 

@@ -104,7 +104,7 @@ func (s *State) conclude(
 		}
 	}
 	switch {
-	case len(first.Tied) > 0 && poll.Clauses.Tie == tally.TieAgain:
+	case len(first.Tied) > 0 && poll.Clauses.Tie == tally.TieAgain && s.tieStands(poll, first.Outcome):
 		poll.End, poll.Next = EndRunOff, s.openRunOff(people, p, poll, first.Tied, at)
 		// The run-off has the effects now. It can be lost, so those who have won take their seats at once.
 		fill, _ := FillOf(p.Effects)

@@ -45,8 +45,11 @@ func (a *roomAct) dispute() {
 		a.poll.Conduct.Disputed = DisputedCount{Papers: a.poll.Procedure.Papers, Carried: decisive(room.Outcome)}
 		if a.poll.Conduct.Disputed.Carried {
 			a.poll.Conduct.Disputed.Winners = slices.Sorted(slices.Values(room.Winners))
+			a.poll.Conduct.Disputed.Tied = slices.Sorted(slices.Values(room.Tied))
 		}
-		a.poll.Clauses.Tie = tally.TieNone
+		if a.poll.Clauses.Tie != tally.TieAgain { // a lot must not confirm the room by chance
+			a.poll.Clauses.Tie = tally.TieNone
+		}
 		a.updatePoll(a.poll)
 		a.voteInApp()
 	}
@@ -59,9 +62,16 @@ func (a *roomAct) dispute() {
 func (c sitting) confirmsRoom(passed bool) bool {
 	room := c.poll.Conduct.Disputed
 	if !passed {
-		return !room.Carried && c.poll.End == ""
+		return !room.Carried && c.poll.End == "" || c.poll.End == EndRunOff // see [State.tieStands]
 	}
 	return room.Carried && slices.Equal(room.Winners, slices.Sorted(slices.Values(c.poll.Winners)))
+}
+
+// tieStands reports whether the tie in o may open a run-off. While a count is suspended, it must be that count's tie.
+func (s *State) tieStands(poll Poll, o tally.Outcome) bool {
+	room := poll.Conduct.Disputed
+	return !s.Suspended(poll) || slices.Equal(room.Winners, slices.Sorted(slices.Values(o.Winners))) &&
+		slices.Equal(room.Tied, slices.Sorted(slices.Values(o.Tied)))
 }
 
 // CheckWitness returns why a person cannot confirm the count of p.

@@ -102,7 +102,7 @@ func (c sitting) concludeSecret(at record.ID) Proposal {
 		c.p.There.Count = c.p.Count
 		return c.end(c.people, c.p, c.poll, c.p.verdict(c.poll, c.p.There, true), at)
 	}
-	if c.poll.Clauses.Tie == tally.TieAgain && !c.hasKeyFor(c.p) {
+	if c.poll.Clauses.Tie == tally.TieAgain && !c.Suspended(c.poll) && !c.hasKeyFor(c.p) {
 		c.poll.Clauses.Tie = tally.TieLot
 	}
 	first, second := c.countBoth(c.p, c.poll)
