@@ -1,6 +1,7 @@
 package coop_test
 
 import (
+	"slices"
 	"testing"
 
 	"coop/crdt/member"
@@ -102,4 +103,20 @@ func TestConfirmedTieOpensItsRunOff(t *testing.T) {
 			equal(t, "Bo is elected", h.ana.member(h.bo).Holds("cook"), seats == 2)
 		}
 	}
+}
+
+func TestAuthorizingAPostVoidsNoBoardsElection(t *testing.T) {
+	h := newBoardroom(t)
+	pat := h.onPaper(1)[0]
+	id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 1, h.bo, h.dee), fill("chair"), byBoard)
+	for _, role := range []string{"chair", "carer"} {
+		terms := member.HelperTerms{Role: role, May: member.ScopeShifts}
+		h.do(h.ana, member.KindAuthorize, member.AuthorizeBody{Owner: pat, Terms: terms})
+	}
+	h.end(id, named(1, h.bo, h.cy, h.dee)...)
+	noneFailed(t, h.ana.proposal(id))
+	people := h.ana.c.People()
+	equal(t, "Dee is the chair", slices.Equal(people.Holders("chair"), idsOf(h.dee)), true)
+	equal(t, "the board has made her Pat's helper", people.ActsFor(h.dee.id(), pat), false)
+	equal(t, "another role still helps", people.RoleSigns("carer"), true)
 }

@@ -209,6 +209,14 @@ func (s *State) endHelpersOf(owner record.ID) {
 	}
 }
 
+// EndRoleAsHelper ends every authorization that names a role.
+func (s *State) EndRoleAsHelper(role string) {
+	key := HelperTerms{Role: role}.Key()
+	for _, owner := range s.ownersUnder(key) {
+		s.endAuthorization(owner, key)
+	}
+}
+
 // endHelping ends the authorizations that name a person as owner or as helper.
 func (s *State) endHelping(id record.ID) {
 	s.endHelpersOf(id)

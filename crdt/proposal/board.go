@@ -128,10 +128,7 @@ func (d Delegation) act(on Subjects, p Proposal, e Effect) error {
 	}
 	c := sitting{on.Proposals, on.People, p, on.Proposals.PollOf(p.ID)}
 	if e.Kind == EffectFill && on.People.Has(member.FairMeetings) { // only an item can have been opened with it
-		if err := checkPost(on.People, BodyOf[Fill](e).Role); err != nil {
-			return err
-		}
-		return fillRole(on, p, e)
+		return fillPost(on, p, e)
 	}
 	if err := checkPower(b, e); err != nil {
 		return err

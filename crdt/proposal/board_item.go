@@ -70,6 +70,19 @@ func checkPost(people *member.State, role string) error {
 	return nil
 }
 
+// fillPost applies a board's election. It ends the authorizations that have named the post since the item was opened,
+// so that they can neither void the election nor let the board choose a helper.
+func fillPost(on Subjects, p Proposal, e Effect) error {
+	role := BodyOf[Fill](e).Role
+	if p.Status == StatusPassed { // and not a trial
+		on.People.EndRoleAsHelper(role)
+	}
+	if err := checkPost(on.People, role); err != nil {
+		return err
+	}
+	return fillRole(on, p, e)
+}
+
 // recordVotes stores the directors' votes on which both officers agree. A director's own ballot comes before it.
 func (a *roomAct) recordVotes(votes []NamedVote) {
 	for _, named := range votes {
