@@ -24,6 +24,10 @@ type (
 		Signers []Who       `json:"signers"`
 		Present []Who       `json:"present"`
 		Proxies []ProxyVote `json:"proxies"` // the written ones
+
+		// Only the list in force at an open meeting has these. They leave out whoever has left the room.
+		Counted int            `json:"counted,omitempty"` // how many members are present or represented
+		Quorum  *MeetingQuorum `json:"quorum,omitempty"`
 	}
 )
 
@@ -61,6 +65,11 @@ func fillRoom(v *View, out *Meeting, m meeting.Meeting, present []record.ID) {
 	out.Quorum, out.Scrutineers = describeQuorum(v, q), v.whosByName(v.State.People.Holders(member.Scrutineer))
 	if a.Roll.Agreed() {
 		out.List = new(attendanceList(v, a.Roll.Record, a.Roll.Body, a.Roll.Signers...))
+		if s, people := v.State.Proposals, v.State.People; m.Open() {
+			inRoom := s.RollOf(m.ID).Present
+			q.Counted = len(inRoom) + len(s.Represented(people, m.ID, people.RoomVoters(), inRoom))
+			out.List.Counted, out.List.Quorum = q.Counted, describeQuorum(v, q)
+		}
 	}
 	for _, s := range a.Roll.Waiting {
 		out.ListsWaiting = append(out.ListsWaiting, attendanceList(v, s.Record, s.Body, s.By))

@@ -77,6 +77,9 @@ func warnOfWaitingCounts(t *cli.Terminal, m api.Meeting) (warned bool) {
 
 // printRoom prints a meeting's quorum, and the attendance lists that need a second signature.
 func printRoom(t *cli.Terminal, m api.Meeting) {
+	if m.List != nil && m.List.Quorum != nil {
+		m.Quorum = m.List.Quorum
+	}
 	if m.Quorum != nil && m.Status != "upcoming" {
 		t.PrintFields("quorum", cli.FormatMessage(m.Quorum.Sentence))
 	}
