@@ -157,3 +157,22 @@ func TestBoardWithTooFewDevicesIsToldSo(t *testing.T) {
 	kind, body, _ := terms.Record(h.bo.c.People(), h.bo.id())
 	equal(t, "a budget", h.bo.tries(kind, body), "board/too-few-devices(Board, 2, 1)")
 }
+
+func TestLaterElectionLeavesABoardsDecision(t *testing.T) {
+	h := newBoardroom(t)
+	id := h.boardBudget()
+	h.end(id, slices.SortedFunc(slices.Values(append(named(yes, h.cy, h.dee), named(no, h.bo)...)), byDirector)...)
+	h.cast(id, h.all[3:4], yes)
+	h.decide(proposal.Effect{Kind: proposal.EffectOffice, Member: h.dee.id(), Name: "board"},
+		proposal.Effect{Kind: proposal.EffectOffice, Member: h.ana.id(), Name: "board", On: true})
+	h.ends(id, open, "")
+	refuse(t, h.ana.tries(proposal.KindCast, vote(id, proposal.Yes)), "vote/not-asked")
+	h.cast(id, h.all[2:3], yes)
+	h.ends(id, passed, "")
+	noneFailed(t, h.ana.proposal(id))
+	for _, d := range []*testDevice{h.bo, h.cy} {
+		h.do(d, meeting.KindSign, meetingMinutes(h.at, 1, h.bo, h.cy, h.dee))
+	}
+	a, _ := h.ana.c.State().Proposals.Assemblies.Get(h.at)
+	equal(t, "the quorum", a.Final, proposal.Quorum{Applies: true, Members: 3, Counted: 3, Needed: 2})
+}

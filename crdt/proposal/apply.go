@@ -246,7 +246,7 @@ func (s *State) markDeparted(people *member.State, p *Proposal, departed []recor
 
 // countMembers returns the input of p's second count for the given membership.
 func (s *State) countMembers(people *member.State, p Proposal, poll Poll) There {
-	members := poll.electorate(people, p)
+	members := s.electorate(people, p, poll)
 	t := There{Members: len(members)}
 	if poll.Conduct.Applies && s.Items.Has(p.ID) { // someone who joins after the conclusion does not raise the bar
 		t.Members = countAmong(members, p.Voters)

@@ -174,6 +174,6 @@ func (c sitting) closedByBoard() bool {
 
 // MayConfirm reports whether a person is a director whose signature the carried item p still lacks.
 func (s *State) MayConfirm(people *member.State, p Proposal, id record.ID) bool {
-	return s.AwaitsSignatures(people, p) && contains(p.Voters, id) && contains(Electorate(people, p.Effects), id) &&
+	return s.AwaitsSignatures(people, p) && contains(s.mayBack(people, p, s.PollOf(p.ID)), id) &&
 		!contains(s.Supporters(people, p), id)
 }

@@ -3,6 +3,7 @@ package proposal
 import (
 	"slices"
 
+	"coop/crdt/meeting"
 	"coop/crdt/member"
 	"coop/crdt/record"
 	"coop/crdt/table"
@@ -36,8 +37,8 @@ type Conduct struct {
 	Reopened  bool           // whether a nomination or a first ballot followed a provisional conclusion
 	Nominated record.ID      // the latest such nomination, or zero
 
-	Present     []record.ID // who was in the room for its count, sorted
-	Represented []record.ID // for whom they voted too, sorted
+	Present     []record.ID     // who was in the room for its count, sorted
+	Represented []meeting.Proxy // for whom they voted too
 	Disputed    DisputedCount
 
 	LateOptions []int          // the candidates whom the voters may not have had before them
@@ -91,7 +92,7 @@ func (s *State) ReviewItems(people *member.State) {
 // admitVoters adds the present electorate to an item's voters, and reports whether they changed. A director who has
 // lost their seat loses their vote. It stores nothing.
 func (c *sitting) admitVoters() bool {
-	before, now := c.p.Voters, c.poll.electorate(c.people, c.p)
+	before, now := c.p.Voters, c.electorate(c.people, c.p, c.poll)
 	if c.p.Voters = record.SortIDs(slices.Concat(before, now)); c.poll.BoardItem(c.p) {
 		c.p.Voters, c.p.Gone = now, nil
 	}
@@ -106,9 +107,29 @@ func (c *sitting) admitVoters() bool {
 
 // electorate is [Electorate] for an open poll. A board's item includes the directors who have no device, because its
 // officers can record their votes.
-func (poll Poll) electorate(people *member.State, p Proposal) []record.ID {
+func (s *State) electorate(people *member.State, p Proposal, poll Poll) []record.ID {
 	if poll.BoardItem(p) {
-		return Entitled(people, p.Effects, people.RoomVoters())
+		return s.entitledTo(people, p, poll, people.RoomVoters())
+	}
+	return Electorate(people, p.Effects)
+}
+
+// entitledTo is [Entitled] for p. A board's item that is concluded keeps the directors of that moment, so that a later
+// election does not undo it.
+func (s *State) entitledTo(people *member.State, p Proposal, poll Poll, voters []record.ID) []record.ID {
+	if item, _ := s.Items.Get(p.ID); !poll.BoardItem(p) || !item.Concluded() {
+		return Entitled(people, p.Effects, voters)
+	}
+	d, _ := DelegationOf(p.Effects)
+	return slices.DeleteFunc(slices.Clone(p.Voters), func(id record.ID) bool {
+		return !contains(voters, id) || d.Recuses(people, id)
+	})
+}
+
+// mayBack returns those whose signatures can support p.
+func (s *State) mayBack(people *member.State, p Proposal, poll Poll) []record.ID {
+	if poll.BoardItem(p) {
+		return s.entitledTo(people, p, poll, people.Voters())
 	}
 	return Electorate(people, p.Effects)
 }
@@ -125,7 +146,7 @@ func (c sitting) ownVotesInFavour() int {
 // a late one will do: it confirms what the board decided, and changes no count.
 func (s *State) Supporters(people *member.State, p Proposal) (all []record.ID) {
 	poll := s.PollOf(p.ID)
-	for _, voter := range Electorate(people, p.Effects) {
+	for _, voter := range s.mayBack(people, p, poll) {
 		v, ok := s.Voted(p.ID, voter)
 		if late, confirms := s.lateVote(p.ID, voter); confirms && poll.BoardItem(p) && !s.inFavour(poll, v, ok) {
 			v, ok = late, true
@@ -166,7 +187,7 @@ func (s *State) Overruled(people *member.State, p Proposal, carried tally.Outcom
 // turnout is the quorum of a vote in the app, towards which only its own ballots count.
 func (c sitting) turnout(item Item) Quorum {
 	withDevice, counted := c.people.Voters(), 0
-	voters := slices.DeleteFunc(Entitled(c.people, c.p.Effects, c.people.RoomVoters()), func(id record.ID) bool {
+	voters := slices.DeleteFunc(c.entitledTo(c.people, c.p, c.poll, c.people.RoomVoters()), func(id record.ID) bool {
 		return contains(withDevice, id) && !contains(c.p.Voters, id)
 	})
 	if isZero(c.poll.Closed) {

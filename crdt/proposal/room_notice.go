@@ -87,7 +87,7 @@ func (s *State) JoinsRoom(poll Poll, voter record.ID) bool {
 
 // WasAbsent reports whether a voter was neither present nor represented at the count in the room.
 func (c Conduct) WasAbsent(voter record.ID) bool {
-	return !contains(c.Present, voter) && !contains(c.Represented, voter)
+	return !contains(c.Present, voter) && !represents(c.Represented, voter)
 }
 
 // reopen notes that a ballot in time has followed a provisional conclusion, even one that demands have suspended.

@@ -67,11 +67,41 @@ func (s *State) CountAttendance(people *member.State, m *meeting.Meeting, presen
 // CountAttendanceAmong is like [State.CountAttendance] for the sorted list of the members who had a vote.
 func (s *State) CountAttendanceAmong(people *member.State, m *meeting.Meeting, voters, present []record.ID) {
 	if name := s.BoardOfMeeting(m.ID); name != "" {
-		voters = Entitled(people, []Effect{NewEffect(EffectByBoard, Delegation{Board: name})}, voters)
+		voters = s.directorsAt(people, m.ID, name, voters)
 	} else {
 		m.Proxies = s.Represented(people, m.ID, voters, present)
+		for _, id := range s.PollsOfMeeting(m.ID) { // a holder who has left since is not on the latest list
+			for _, p := range s.PollOf(id).Conduct.Represented {
+				absent := contains(voters, p.Member) && !contains(present, p.Member)
+				if absent && contains(present, p.Holder) && !represents(m.Proxies, p.Member) {
+					m.Proxies = append(m.Proxies, p)
+				}
+			}
+		}
 	}
 	m.Members, m.Counted = uint32(len(voters)), uint32(countAmong(voters, present)+len(m.Proxies))
+}
+
+func represents(proxies []meeting.Proxy, id record.ID) bool {
+	return slices.ContainsFunc(proxies, func(p meeting.Proxy) bool { return p.Member == id })
+}
+
+// directorsAt returns the voters who sat on a board when its meeting concluded its items, or else those who do now.
+func (s *State) directorsAt(people *member.State, id record.ID, board string, voters []record.ID) (then []record.ID) {
+	now := Entitled(people, []Effect{NewEffect(EffectByBoard, Delegation{Board: board})}, voters)
+	for _, poll := range s.PollsOfMeeting(id) {
+		p, _ := s.Proposals.Get(poll)
+		item, _ := s.Items.Get(poll)
+		d, delegated := DelegationOf(p.Effects)
+		if b, _ := people.Board(d.Board); delegated && b.Name == board && (item.Concluded() || p.Status == StatusPassed) {
+			recused := slices.DeleteFunc(slices.Clone(now), func(id record.ID) bool { return !d.Recuses(people, id) })
+			then = slices.Concat(then, p.Voters, recused)
+		}
+	}
+	if then == nil {
+		return now
+	}
+	return record.SortIDs(then)
 }
 
 func countAmong(voters, ids []record.ID) (n int) {

@@ -147,11 +147,9 @@ func (a *roomAct) noteRoom(roll record.ID) {
 	if assembly, _ := a.Assemblies.Get(a.meeting.ID); !a.poll.Conduct.Applies || roll != assembly.Roll.Record {
 		return
 	}
-	present, absent := a.RollOf(a.meeting.ID).Present, []record.ID(nil)
-	for _, p := range a.Represented(a.people, a.meeting.ID, a.people.RoomVoters(), present) {
-		absent = append(absent, p.Member)
-	}
-	a.poll.Conduct.Present, a.poll.Conduct.Represented = present, record.SortIDs(absent)
+	present := a.RollOf(a.meeting.ID).Present
+	a.poll.Conduct.Present = present
+	a.poll.Conduct.Represented = a.Represented(a.people, a.meeting.ID, a.people.RoomVoters(), present)
 }
 
 // demandsNeeded returns how many of the voters with a device can demand a vote in the app: a tenth, and at least two.

@@ -191,3 +191,14 @@ func TestElectionIgnoresOtherFields(t *testing.T) {
 		t.Errorf("got the title %q, the rule %q and the text %q", p.Title, p.Rule, p.Text)
 	}
 }
+
+func TestLeavingLowersTheQuorumButNotTheMinutes(t *testing.T) {
+	t.Parallel()
+	c := newRoomCoop(t)
+	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Chi"}, Proxies: []string{"Dee=Chi"}})
+	c.both(wish.SignCount{Proposal: c.motion, Totals: []string{"yes=4"}})
+	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Bo"}})
+	at := "/meetings/" + c.meeting
+	webtest.WantText(t, c.people[0].Get(at+"/chair"), "1 of 4 present or represented")
+	webtest.WantText(t, c.people[0].Get(at), "present or represented: 4 of 4", "Chi holds the proxy of Dee")
+}
