@@ -88,6 +88,30 @@ func (x account) withoutImported(l *ledger.State) account {
 	return x
 }
 
+// withoutRefunds takes refunds out of what a person spent: those that they made, and those that undid their payments.
+func (x account) withoutRefunds(l *ledger.State) account {
+	for at, e := range l.Entries.From(ledger.EntryKey{Account: x.AccountKey, Number: x.first}) {
+		if at.Account != x.AccountKey || at.Number >= x.end {
+			break
+		}
+		if p, _ := l.Payments.Get(e.Payment); p.Reverses != (record.ID{}) {
+			x.spent -= max(e.Change, -e.Change)
+		}
+	}
+	return x
+}
+
+// refunded returns the people who have made or received a refund in a unit. Only their entries need to be read.
+func refunded(a *coop.Acts, unit string) map[record.ID]bool {
+	people := map[record.ID]bool{}
+	for id := range a.Ledger.Returned.All() {
+		if p, _ := a.Ledger.Payments.Get(id); p.Unit == unit {
+			people[p.From], people[p.To] = true, true
+		}
+	}
+	return people
+}
+
 // foundingBalance returns an account's balance before its first entry.
 func foundingBalance(l *ledger.State, k ledger.AccountKey) int64 {
 	if first, ok := l.Entries.Get(ledger.EntryKey{Account: k}); ok {

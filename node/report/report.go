@@ -55,6 +55,7 @@ func Build(a *coop.Acts, unit string, span Span) (r Report) {
 	oldest := max(span.First, span.Last-min(span.Last, maxHistory-1))
 	history := make([][]account, span.Last-oldest+1)
 	var accounts []account
+	hasRefunds := refunded(a, unit)
 	for k := range a.Ledger.Accounts.From(ledger.AccountKey{Unit: unit}) {
 		if k.Unit != unit {
 			break
@@ -62,6 +63,9 @@ func Build(a *coop.Acts, unit string, span Span) (r Report) {
 		whole := account{AccountKey: k, class: ClassOf(a, k.Owner)}
 		for n := span.First; n <= span.Last; n++ {
 			part := whole.during(a, n).withoutImported(a.Ledger)
+			if hasRefunds[k.Owner] && whole.class.isPerson() {
+				part = part.withoutRefunds(a.Ledger)
+			}
 			if n == span.First {
 				whole.opening, whole.first = part.opening, part.first
 			}

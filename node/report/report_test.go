@@ -176,3 +176,22 @@ func parseMinorUnits(decimal string) (n int64) {
 	fmt.Sscanf(strings.Replace(decimal, ".", "", 1), "%d", &n)
 	return n
 }
+
+func TestRefundsLowerTheTurnover(t *testing.T) {
+	a := randomCoop(1).Minuted
+	turnover := func() int64 { return report.Build(a, "hour", report.ToDate(a)).Circulation.Turnover }
+	before, people := turnover(), a.People.Voters()
+	for _, p := range []ledger.Payment{
+		{ID: record.ID{1}, From: people[0], To: people[1], Amount: 1500},
+		{ID: record.ID{2}, From: people[1], To: people[0], Amount: 1350, Reverses: record.ID{1}},
+	} {
+		p.Unit = "hour"
+		if err := a.Ledger.Post(a.People, ledger.Posting{Payment: p, Overdraw: true}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	a.Ledger.Returned.Put(record.ID{1}, 1350)
+	if got := turnover() - before; got != 150 {
+		t.Errorf("the turnover grew by %d, want 150", got)
+	}
+}

@@ -109,7 +109,7 @@ type (
 	Circulation struct {
 		Period   int    `json:"period"`    // the last period that it covers
 		Credit   string `json:"credit"`    // the sum of people's positive balances at the end
-		Turnover string `json:"turnover"`  // everything that people paid, to each other or to the co-op
+		Turnover string `json:"turnover"`  // what people paid to each other or to the co-op, less refunds
 		Payments int64  `json:"payments"`  // number of payments between any accounts
 		Active   int    `json:"active"`    // number of people who paid or were paid
 		Holders  int    `json:"holders"`   // number of people with a positive balance
