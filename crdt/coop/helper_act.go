@@ -78,6 +78,9 @@ func (s *step) actOnBehalf(by member.Member, r *record.Record) error {
 		return err
 	}
 	s.noteHelper(by.ID, owner.ID, act, st.thing, ledger.Number(payments))
+	if b.Kind == order.KindStanding && s.countsEachBasket(owner.ID) {
+		s.People.Acted.Put(standingID(order.Key{In: st.thing, Of: owner.ID}), authorization.Terms.Key())
+	}
 	after := d.stake(s.Acts, owner.ID, act)
 	if owner.WithoutDevice() && helper.ID == by.ID && s.mayGain(by.ID, after.other) {
 		if !s.People.Independent(by.ID, after.other) {
@@ -192,10 +195,6 @@ func (s *step) noteHelper(helper, owner record.ID, act *record.Record, thing rec
 	switch act.Kind {
 	case order.KindLines:
 		s.People.Acted.Put(BasketID(thing, owner), helper)
-	case order.KindStanding:
-		if s.countsEachBasket(owner) {
-			s.People.Acted.Put(standingID(order.Key{In: thing, Of: owner}), helper)
-		}
 	case shift.KindJoin:
 		s.People.Acted.Put(signUpOf(act, owner), helper)
 	}

@@ -14,7 +14,8 @@ import (
 // With [member.TurnoverOfHelpers], a helper's total limits what nobody else has checked, and not a household's
 // turnover.
 
-// standingID returns the key in [member.Helping.Acted] of the helper whose total a standing order's baskets use.
+// standingID returns the key in [member.Helping.Acted] that has the [member.HelperTerms.Key] of the authorization
+// whose total a standing order's baskets use. That of a role outlasts the holder who signed.
 func standingID(key order.Key) record.ID { return ledger.DerivedID(key.In, order.KindStanding, key.Of) }
 
 // countsEachBasket reports whether the standing orders that a helper signs for someone count as they are placed.
@@ -24,11 +25,11 @@ func (a *Acts) countsEachBasket(owner record.ID) bool {
 
 // CountBasket implements [order.Helpers].
 func (s helperTotals) CountBasket(standing order.Key, o order.Order, most int64) bool {
-	id, helped := s.people.Acted.Get(standingID(standing))
+	key, helped := s.people.Acted.Get(standingID(standing))
 	if !helped || !s.people.WithoutDevice(standing.Of) {
 		return true
 	}
-	helper, _ := s.people.Members.Get(id)
+	helper := member.Member{ID: key} // has only the authorization with that key
 	return s.people.CountSpending(helper, standing.Of, o.ID, reason.Amount{N: most, Unit: o.Unit}) == nil
 }
 

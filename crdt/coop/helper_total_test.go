@@ -108,3 +108,30 @@ func TestStandingOrderFromOlderRulesIsNotCountedTwice(t *testing.T) {
 	equal(t, "a basket is placed", m.ana.c.State().Orders.Baskets.Has(order.Key{In: id, Of: lind}), true)
 	equal(t, "spent", m.spentFor(lind, m.eli), 300)
 }
+
+func TestStandingOrderUsesTheAuthorizationItWasSignedUnder(t *testing.T) {
+	m := newMill(t, member.Rules)
+	lind := m.onPaper(1)[0]
+	buyers := member.HelperTerms{Role: member.Buyer, May: member.ScopeOrder,
+		Totals: []member.HelperTotal{{Unit: "euro", Amount: 1000}}}
+	m.do(m.ana, member.KindAuthorize, member.AuthorizeBody{Owner: lind, Terms: buyers})
+	m.appoint(m.bo, member.Buyer)
+	m.appoint(m.dee, member.Buyer)
+	m.do(m.bo, coop.KindOnBehalf, onBehalf(lind, order.KindStanding, record.MarshalFields(order.StandingBody{
+		Series: "Farm", Unit: "euro", Lines: []order.StandingLine{{Code: "p", Count: 2, MaxPrice: 150}},
+		Terms: order.StandingTerms{Packs: []order.Pack{potatoes.Pack()}, MaxTotal: 300, Orders: 3},
+	})))
+	placed := func() bool {
+		id := m.do(m.dee, order.KindOpen,
+			order.OpenBody{Title: "Week", Unit: "euro", Series: "Farm", Articles: []order.Article{potatoes}})
+		return m.ana.c.State().Orders.Baskets.Has(order.Key{In: id, Of: lind})
+	}
+
+	m.decide(proposal.Effect{Kind: proposal.EffectOffice, Member: m.bo.id(), Name: member.Buyer})
+	equal(t, "placed after its signer lost the role", placed(), true)
+	a, _ := m.ana.c.People().Authorized(lind, buyers.Key())
+	equal(t, "spent of the role's total", a.Spent[0], 300)
+
+	m.do(m.ana, member.KindUnauthorize, member.UnauthorizeBody{Owner: lind, Key: buyers.Key()})
+	equal(t, "placed under another helper's total", placed(), false)
+}
