@@ -97,7 +97,7 @@ func (s *State) repricingsOf(key Key, article uint32) []repricing {
 func (s *State) moved(env Env, key Key, r repricing) int64 {
 	order := key.In
 	if r.Party == key.Of {
-		return -s.waivedOf(key, -r.Amount, func(r repricing) int64 { return s.moved(env, key, r) })
+		return -s.waivedOf(env, key, -r.Amount)
 	}
 	if d, ok := s.Debts.Get(debtID(order, r.Party)); ok && d.Status != DebtPaid {
 		return r.Amount - d.Amount

@@ -244,10 +244,12 @@ func (x act) credit(b CreditBody) error {
 	if x.People.Has(member.TwoWayCosts) { // after a declined refund, b.Refunded repeats
 		d.Party = x.Record.ID
 	}
+	debts := x.debtsForGoods(key, b.Article)
+	d.Amount -= x.setOff(debts, &t, d.Amount, d.Note)
 	if err := x.refund(o, &t, d, 0); err != nil {
 		return err
 	}
-	x.noteCredit(ledger.DerivedID(o.ID, LabelRefund, d.Party), before, receipt[at])
+	x.noteCredit(ledger.DerivedID(o.ID, LabelRefund, d.Party), before, receipt[at], debts)
 	if corrections {
 		x.tabs.Put(key, t)
 	}

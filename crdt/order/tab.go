@@ -221,7 +221,7 @@ func (x act) adjust(b AdjustBody) error {
 			err = x.Ledger.PostDerived(x.People, x.payment(o, d))
 		} else {
 			var covered int64
-			made.Owed = -x.setOff(b, &t, -c.Amount)
+			made.Owed = -x.setOff(x.debtsToSetOff(x.Env, b, c.Member), &t, -c.Amount, b.Note)
 			if d.Amount = made.Owed - c.Amount; c.Member != x.By.ID {
 				covered = min(collected, d.Amount)
 			}

@@ -54,16 +54,20 @@ func lineParty(article uint32) (id record.ID) {
 	return id
 }
 
-// waivedOf returns how much of a line's share of the settlement's debt was waived and not paid in another form. paid
-// returns how much counts as paid of a charge that asked again for the debt.
-func (s *State) waivedOf(key Key, share int64, paid func(repricing) int64) int64 {
+// waivedOf returns how much of a line's share of the settlement's debt was waived, and is neither paid nor asked for in
+// another form.
+func (s *State) waivedOf(env Env, key Key, share int64) int64 {
 	d, _ := s.Debts.Get(debtID(key.In, key.Of))
 	if d.Status != DebtWaived {
 		return 0
 	}
 	forgone := d.Amount
 	for _, r := range s.repricingsOf(key, wholeBasket) {
-		forgone -= paid(r)
+		if again, _ := s.Debts.Get(debtID(key.In, r.Party)); again.Status.Unpaid() {
+			forgone -= r.Amount
+		} else {
+			forgone -= s.moved(env, key, r)
+		}
 	}
 	share, _ = arith.MulDiv(share, min(max(forgone, 0), d.Amount), s.TabOf(key.In, key.Of).Owed, arith.HalfUp)
 	return share
@@ -78,15 +82,9 @@ func (s *State) Waived(env Env, key Key, item Item) (amount int64) {
 	if len(s.repricingsOf(key, wholeBasket)) > 0 && slices.ContainsFunc(stored.All, other) {
 		return 0
 	}
-	paidOrAsked := func(r repricing) int64 {
-		if d, _ := s.Debts.Get(debtID(key.In, r.Party)); d.Status.Unpaid() {
-			return r.Amount
-		}
-		return s.moved(env, key, r)
-	}
 	for _, r := range s.repricingsOf(key, item.Article) {
 		if r.Party == key.Of {
-			waived := s.waivedOf(key, -r.Amount, paidOrAsked)
+			waived := s.waivedOf(env, key, -r.Amount)
 			amount, _ = arith.MulDiv(waived, item.Quantity-item.Spoiled, item.Quantity, arith.HalfUp)
 		} else if r.AfterWaiver && s.moved(env, key, r) < 0 {
 			return 0
