@@ -233,6 +233,10 @@ func (x act) planLine(c *Correction, l Line) (func() error, error) {
 		}
 		return func() error { b.describe(l.Key, to.Purpose, c.By); return nil }, nil
 	}
+	wasRefund := c.Was.ForSale() && to.Other == was.Other // no third would sign, and the sale could be refunded again
+	if wasRefund && x.paysPerson(l.Key, to.Other, to.Purpose) && cannotAnswer(x.people, to.Other) {
+		return nil, reason.New("bank/debits-person", to.Other)
+	}
 	signed := func(by record.ID) Version { return Version{By: by, Other: to.Other, Payout: to.Payout} }
 	if c.Debtor = x.debtorOf(l, to); c.IsPayout() && l.Unidentified(SuspenseID(x.people.Coop)) {
 		return func() error { return b.reassign(l.Key, signed(c.By), signed(c.Second), to.Purpose) }, nil

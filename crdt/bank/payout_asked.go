@@ -24,8 +24,12 @@ func (c Correction) IsPayout() bool {
 
 // NeedsThird reports whether c is a payout to someone who cannot answer, so that a third signer answers for them.
 func (c Correction) NeedsThird(people *member.State) bool {
-	m, _ := people.Members.Get(c.Debtor)
-	return c.IsPayout() && (m.Gone() || m.WithoutDevice())
+	return c.IsPayout() && cannotAnswer(people, c.Debtor)
+}
+
+func cannotAnswer(people *member.State, who record.ID) bool {
+	m, _ := people.Members.Get(who)
+	return m.Gone() || m.WithoutDevice()
 }
 
 // MayAnswer reports whether a person can accept or dispute c on behalf of its debtor.

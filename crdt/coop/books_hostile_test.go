@@ -285,3 +285,27 @@ func TestReturnThatBecomesAPayoutNeedsAThirdSigner(t *testing.T) {
 	b.do(b.dee, bank.KindConsent, agreeTo(id))
 	b.holds(paper, -49_900)
 }
+
+func TestRefundBecomesNoPayoutWithoutAThirdSigner(t *testing.T) {
+	s := newStall(t, member.Rules)
+	seller := s.bo.id()
+	id := s.do(s.bo, sale.KindOpen, s.request(1, s.bread))
+	s.cancel(s.bo, id)
+	s.pay(id, 900)
+	answered, refund := s.pay(id, -400), s.pay(id, -500)
+	correct := func(target, other record.ID) record.ID {
+		correction := s.do(s.ana, bank.KindCorrect, bank.CorrectBody{Target: target, Other: other})
+		s.do(s.cy, bank.KindReview, agreeTo(correction))
+		return correction
+	}
+	s.do(s.bo, bank.KindConsent, agreeTo(correct(answered, seller)))
+	s.leave(s.bo)
+	s.refused(s.ana, "bank/debits-person", bank.KindCorrect, bank.CorrectBody{Target: refund, Other: seller})
+
+	line, _ := s.years().Bank.LineOf(refund)
+	correct(refund, bank.SuspenseID(s.id))
+	payout := correct(s.years().Bank.PaymentOf(line.Key), seller)
+	equal(t, "the seller before a third signature", s.euros(seller), 500)
+	s.do(s.dee, bank.KindConsent, agreeTo(payout))
+	equal(t, "the seller after it", s.euros(seller), 0)
+}
