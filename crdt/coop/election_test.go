@@ -44,6 +44,26 @@ func TestLoserWhoWithdrawsChangesNoResult(t *testing.T) {
 	}
 }
 
+func TestCandidateWhoStandsAgainIsLateOnlyAfterTheConclusion(t *testing.T) {
+	for _, inTime := range []bool{true, false} {
+		h := newHall(t, 12)
+		loser := h.all[11]
+		id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 2, h.bo, h.dee, loser), fill("cook"))
+		if h.withdraws(id, loser); inTime {
+			h.stands(id, loser)
+		}
+		h.cast(id, h.all[:4], 0, 1)
+		h.cast(id, h.all[4:9], 0)
+		h.cast(id, h.all[9:10], 0, 2)
+		if h.end(id); !inTime {
+			h.stands(id, loser)
+		}
+		h.closePoll(id)
+		h.ends(id, passed, "")
+		equal(t, "Dee, with 4 of 10, is elected", h.ana.member(h.dee).Holds("cook"), inTime)
+	}
+}
+
 func TestWithdrawalBeforeTheVoteLeavesAnElectionUnopposed(t *testing.T) {
 	for _, where := range []string{"app", "room"} {
 		h := newHall(t, 12)

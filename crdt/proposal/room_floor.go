@@ -157,6 +157,8 @@ func (a *roomAct) addCandidate(person record.ID, option int) error {
 	case stoodDown >= 0:
 		a.poll.Procedure.StoodDown = slices.Delete(slices.Clone(a.poll.Procedure.StoodDown), stoodDown, stoodDown+1)
 		a.item.Sponsors = slices.Replace(slices.Clone(a.item.Sponsors), option, option+1, a.by.ID)
+		restored := func(late int) bool { return late == option }
+		a.poll.Conduct.LateOptions = slices.DeleteFunc(slices.Clone(a.poll.Conduct.LateOptions), restored)
 		return nil
 	case option >= 0:
 		return reason.New("room/nominated", person)
