@@ -153,7 +153,7 @@ func (b *booking) signLine(line LineBody, p Purpose) error {
 
 // checkSigner fails if someone who is not a treasurer discards a line, or starts one without being allowed to.
 func (b *booking) checkSigner(discard, waiting bool) error {
-	if discard && !b.signers.IsTreasurer(b.by) || !waiting && !b.signers.MayStart(b.by) {
+	if discard && !b.signers.IsTreasurer(b.by) || !waiting && !b.signers.mayStart(b.by) {
 		return reason.New("bank/treasurer-first")
 	}
 	return nil

@@ -43,7 +43,7 @@ func (s *State) RequestPayout(people *member.State, l *ledger.State, by member.M
 	own := ledger.AccountKey{Unit: b.Unit, Owner: by.ID}
 	free := Withdrawable(l, own)
 	if people.Has(member.BooksInAnyOrder) {
-		free = max(0, free-s.AskedOf(l, own))
+		free = max(0, free-s.askedOf(l, own))
 	}
 	switch {
 	case !s.Holds(l, b.Unit):

@@ -74,8 +74,8 @@ func (x act) derivedCorrection(change CorrectBody, first record.ID) Correction {
 	return Correction{ID: id, Change: change, By: first, Second: x.by, Time: x.record.Time}
 }
 
-// AskedOf returns the sum of the payouts in a unit that a person has not answered yet.
-func (s *State) AskedOf(l *ledger.State, k ledger.AccountKey) (sum int64) {
+// askedOf returns the sum of the payouts in a unit that a person has not answered yet.
+func (s *State) askedOf(l *ledger.State, k ledger.AccountKey) (sum int64) {
 	for c := range s.OpenCorrections() {
 		if c.Status == StatusAsking && c.Debtor == k.Owner && c.IsPayout() {
 			if p, _ := l.Payments.Get(c.Change.Target); p.Unit == k.Unit {

@@ -28,7 +28,7 @@ func SaleNumber(sale record.ID) uint32 { return firstPart/2 | binary.BigEndian.U
 // takenByOtherSale reports whether a buyer signs cash for a sale under a key that others have used only for another
 // sale. The signature would replace theirs or do nothing, and one of the two payments would be lost.
 func (b *booking) takenByOtherSale(k Key, sale record.ID) (taken bool) {
-	if b.signers.IsTreasurer(b.by) || !b.signers.MayStart(b.by) {
+	if b.signers.IsTreasurer(b.by) || !b.signers.mayStart(b.by) {
 		return false
 	}
 	l, _ := b.Line(k)

@@ -51,8 +51,8 @@ func (s Signers) ForLine(l *ledger.State, k Key, other record.ID, p Purpose) Sig
 	return s
 }
 
-// MayStart reports whether a person can be the first signer of a line.
-func (s Signers) MayStart(who record.ID) bool {
+// mayStart reports whether a person can be the first signer of a line.
+func (s Signers) mayStart(who record.ID) bool {
 	if s.IsTreasurer(who) {
 		return true
 	}
@@ -76,7 +76,7 @@ func (s Signers) IsTreasurer(who record.ID) bool { return slices.Contains(s.trea
 
 // May reports whether a person can be one of the two signers.
 func (s Signers) May(who record.ID) bool {
-	if s.MayStart(who) {
+	if s.mayStart(who) {
 		return true
 	}
 	m, _ := s.people.Members.Get(who)

@@ -153,8 +153,8 @@ func (c sitting) carries() bool {
 	return r.First.Carried && r.Second.Carried
 }
 
-// AwaitsSignatures reports whether a board has carried p, which still needs more [State.Supporters].
-func (s *State) AwaitsSignatures(people *member.State, p Proposal) bool {
+// awaitsSignatures reports whether a board has carried p, which still needs more [State.Supporters].
+func (s *State) awaitsSignatures(people *member.State, p Proposal) bool {
 	c := sitting{s, people, p, s.PollOf(p.ID)}
 	item, _ := s.Items.Get(p.ID)
 	return c.poll.BoardItem(p) && item.Close.Agreed() && s.Unclosed(p.ID) && c.carries() && c.lacksSignatures()
@@ -167,13 +167,13 @@ func (c sitting) closedByBoard() bool {
 		return false
 	}
 	if item, _ := c.Items.Get(c.p.ID); item.Close.Agreed() {
-		return !c.AwaitsSignatures(c.people, c.p)
+		return !c.awaitsSignatures(c.people, c.p)
 	}
 	return c.everyoneVoted() && c.carries()
 }
 
 // MayConfirm reports whether a person is a director whose signature the carried item p still lacks.
 func (s *State) MayConfirm(people *member.State, p Proposal, id record.ID) bool {
-	return s.AwaitsSignatures(people, p) && contains(s.mayBack(people, p, s.PollOf(p.ID)), id) &&
+	return s.awaitsSignatures(people, p) && contains(s.mayBack(people, p, s.PollOf(p.ID)), id) &&
 		!contains(s.Supporters(people, p), id)
 }

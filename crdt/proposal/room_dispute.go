@@ -14,8 +14,8 @@ import (
 // [WitnessBody].
 const KindWitness = "room/witness"
 
-// WitnessesNeeded is how many members must confirm a suspended count.
-const WitnessesNeeded = 2
+// witnessesNeeded is how many members must confirm a suspended count.
+const witnessesNeeded = 2
 
 // WitnessBody is the body of a [KindWitness] record.
 type WitnessBody struct {
@@ -107,7 +107,7 @@ func (a *roomAct) witness(b WitnessBody) error {
 	}
 	count := &a.poll.Conduct.Disputed
 	count.Witnesses = append(slices.Clone(count.Witnesses), a.by.ID)
-	if a.updatePoll(a.poll); len(count.Witnesses) < WitnessesNeeded {
+	if a.updatePoll(a.poll); len(count.Witnesses) < witnessesNeeded {
 		return nil
 	}
 	a.showDeadline(DemandDays)

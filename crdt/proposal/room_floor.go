@@ -106,8 +106,8 @@ func (s *State) TakesNominations(p Proposal) bool {
 		(s.AwaitsMeeting(p.ID) && len(item.Count.Waiting) == 0 || s.Provisional(s.PollOf(p.ID)))
 }
 
-// MayStand reports whether a person can be nominated in the election p.
-func (poll Poll) MayStand(people *member.State, p Proposal, id record.ID) bool {
+// mayStand reports whether a person can be nominated in the election p.
+func (poll Poll) mayStand(people *member.State, p Proposal, id record.ID) bool {
 	m, _ := people.Members.Get(id)
 	fill, _ := FillOf(p.Effects)
 	return people.InGoodStanding(m) ||
@@ -149,7 +149,7 @@ func (a *roomAct) addCandidate(person record.ID, option int) error {
 	switch {
 	case person != a.by.ID && !a.isOfficer(a.by.ID):
 		return reason.New("room/not-officer", a.meeting.Chair, a.meeting.Secretary)
-	case !a.poll.MayStand(a.people, a.p, person):
+	case !a.poll.mayStand(a.people, a.p, person):
 		return reason.New("poll/candidate", person)
 	case stoodDown >= 0 && slices.ContainsFunc(a.item.Count.Signers, tied), // the count may have votes for them
 		a.poll.Conduct.Applies && slices.Contains(a.item.Count.Signers, person):

@@ -32,7 +32,7 @@ func (c sitting) awaitShares(first, second Counting, at record.ID) Proposal {
 	switch {
 	case isZero(x.Key):
 		c.poll.End = EndNoKey
-	case quorate && c.SecretTurnout(c.p, c.poll) < c.poll.LeastSecretTurnout():
+	case quorate && c.secretTurnout(c.p, c.poll) < c.poll.LeastSecretTurnout():
 		c.poll.End = EndTooFew
 	case quorate && c.poll.Conduct.Applies && !(c.couldPass(first) && c.couldPass(second)):
 		c.poll.End = EndHopeless
@@ -47,7 +47,7 @@ func (c sitting) awaitShares(first, second Counting, at record.ID) Proposal {
 	return c.wait(at, ShareDays)
 }
 
-// LeastSecretTurnout returns the least [State.SecretTurnout] at which the poll is decrypted.
+// LeastSecretTurnout returns the least [State.secretTurnout] at which the poll is decrypted.
 func (poll Poll) LeastSecretTurnout() int {
 	if poll.Conduct.Applies {
 		return minSecretAuthors
@@ -55,9 +55,9 @@ func (poll Poll) LeastSecretTurnout() int {
 	return MinSecretBallots
 }
 
-// SecretTurnout returns how many different people cast the encrypted ballots that count. For a poll from before
+// secretTurnout returns how many different people cast the encrypted ballots that count. For a poll from before
 // [member.FairMeetings] it is the number of ballots.
-func (s *State) SecretTurnout(p Proposal, poll Poll) int {
+func (s *State) secretTurnout(p Proposal, poll Poll) int {
 	if !poll.Conduct.Applies {
 		return len(s.sealedVotes(p, poll))
 	}

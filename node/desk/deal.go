@@ -18,7 +18,7 @@ type dealSubject struct{ noSubject }
 
 func (dealSubject) identify(s *coop.State, id record.ID) Thing {
 	if x, ok := s.Deals.Deals.Get(id); ok {
-		return Thing{Kind: "deal", ID: id, Title: DealTitle(s, x)}
+		return Thing{Kind: "deal", ID: id, Title: dealTitle(s, x)}
 	}
 	return Thing{}
 }
@@ -28,7 +28,7 @@ func (dealSubject) kinds() []thingKind { return []thingKind{{"deal", menu.Offers
 func (dealSubject) comingDates(d *Desk) (all []UpcomingDate) {
 	for x := range d.State.Deals.OpenOf(d.Me.ID, d.State.Deals.Next()) {
 		if x.Status == deal.Accepted && x.Until > d.Now.UnixMilli() {
-			all = append(all, dateOf("booking", x.From, Thing{"deal", x.ID, DealTitle(d.State, x)}))
+			all = append(all, dateOf("booking", x.From, Thing{"deal", x.ID, dealTitle(d.State, x)}))
 		}
 	}
 	return all

@@ -22,9 +22,9 @@ func FindDeal(s *coop.State, typed string) (deal.Deal, error) {
 	return findRow(s.Deals.Deals, typed, reason.New("deal/none", typed))
 }
 
-// DealTitle returns a short name for a deal: the title that its request copied under older rules, or else its
+// dealTitle returns a short name for a deal: the title that its request copied under older rules, or else its
 // listing's current title. If the listing was erased, that leaves only its ID.
-func DealTitle(s *coop.State, x deal.Deal) string {
+func dealTitle(s *coop.State, x deal.Deal) string {
 	if x.Title != "" {
 		return x.Title
 	}
@@ -32,7 +32,7 @@ func DealTitle(s *coop.State, x deal.Deal) string {
 	return cmp.Or(l.Title, x.Listing.Short())
 }
 
-// RequestedTitle is like [DealTitle], but reads the version of the listing that the requester saw.
+// RequestedTitle is like [dealTitle], but reads the version of the listing that the requester saw.
 func (d *Desk) RequestedTitle(x deal.Deal) string {
 	library := d.Coop.Library()
 	if x.Title == "" && d.State.Listings.Has(x.Listing) && !slices.Equal(x.Version, library.Version(x.Listing)) {
@@ -40,7 +40,7 @@ func (d *Desk) RequestedTitle(x deal.Deal) string {
 			x.Title = listing.FromValue(x.Listing, v).Title
 		}
 	}
-	return DealTitle(d.State, x)
+	return dealTitle(d.State, x)
 }
 
 // ItemPrice returns the price of one item of a listing, which is zero for a gift or a swap. It returns false if the
@@ -169,5 +169,5 @@ func (d *Desk) Clash(x deal.Deal) *reason.Reason {
 }
 
 func (d *Desk) clashBetween(winner, loser deal.Deal) *reason.Reason {
-	return reason.New("deal/clash", winner.Requester, loser.Requester, DealTitle(d.State, loser))
+	return reason.New("deal/clash", winner.Requester, loser.Requester, dealTitle(d.State, loser))
 }

@@ -109,14 +109,14 @@ func (n *Node) writeToDrive() {
 		return
 	}
 	if _, owed := n.coop.Minutes().Due(n.device()); owed && n.coop.Provisional() > 0 {
-		n.w.fail(RuleContact, "the file of %s leaves without its acknowledgement", n.name)
+		n.w.fail(ruleContact, "the file of %s leaves without its acknowledgement", n.name)
 	}
 	if due, _ := n.coop.DueWithKey(n.key, n.clock()); len(due) > 0 && n.skew == 0 {
-		n.w.fail(RuleContact, "the file of %s leaves without %s", n.name, due[0].Kind)
+		n.w.fail(ruleContact, "the file of %s leaves without %s", n.name, due[0].Kind)
 	}
 	for _, p := range n.coop.OpenProposals() {
 		if held := n.replica.HeldSince(p.ID, n.clock()); n.skew == 0 && held.After(n.w.now) {
-			n.w.fail(RuleContact, "%s would count the days of %s from %v", n.name, p.ID.Short(), held)
+			n.w.fail(ruleContact, "%s would count the days of %s from %v", n.name, p.ID.Short(), held)
 		}
 	}
 }
@@ -144,7 +144,7 @@ func (w *World) meetByRadio() {
 	w.run(w.now.Add(contact), func() bool { return false })
 	if !slices.ContainsFunc(to.disk[had:], func(r *record.Record) bool { return r.Device != to.device() }) &&
 		knows(from, to) {
-		w.fail(RuleContact, "%s kept nothing of %v at %d bytes a second", to.name, contact, l.rate)
+		w.fail(ruleContact, "%s kept nothing of %v at %d bytes a second", to.name, contact, l.rate)
 	}
 	if to.misses([]record.ID{sent}) {
 		w.Stats.Remote.CutContacts++
