@@ -1,6 +1,7 @@
 package activity_test
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -18,7 +19,9 @@ import (
 	"coop/crdt/order"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/shelf"
 	"coop/crdt/tally"
+	"coop/crdt/year"
 	"coop/sync/activity"
 )
 
@@ -63,7 +66,8 @@ var episodes = []episode{
 		before: byKinds(order.KindSupplier, order.KindOpen, order.KindArticles, order.KindLines, order.KindClose),
 		apart: append([]move{deliverMore}, byKinds(order.KindSettle, order.KindSettle, allowance.KindReview,
 			order.KindAdjust, order.KindAnswer)...),
-		after: byKinds(invoice.KindEnter, order.KindCredit, allowance.KindReview, invoice.KindWithdraw),
+		after: append(byKinds(invoice.KindEnter, order.KindCredit, allowance.KindReview, invoice.KindWithdraw),
+			overbill, approveAll, withdrawOverbill),
 	},
 	{
 		before: byKinds(invoice.KindEnter, invoice.KindEnter),
@@ -98,6 +102,32 @@ var episodes = []episode{
 			byKinds(deal.KindRequest, deal.KindAccept, deal.KindDeliver, deal.KindDispute)...),
 		apart: byKinds(ledger.KindTransfer, ledger.KindAccept, books.KindShareBuy),
 		after: []move{settleForNothing, settleForNothing},
+	},
+	{
+		before: append([]move{byKind(meeting.KindCall), race(3, 2, tally.TypeApprove, tally.TypeElect)},
+			byKinds(proposal.KindRoll, proposal.KindRoll)...),
+		apart: []move{countUnevenly, stand, countUnevenly},
+		after: []move{countUnevenly, countUnevenly, stand, authorizeRole},
+	},
+	{
+		before: []move{byKind(meeting.KindCall), race(2, 3, tally.TypeApprove), voteForMost, voteForMost},
+		apart:  []move{voteForMost, authorizeRole},
+		after:  append([]move{voteForMost, voteForMost}, byKinds(proposal.KindConclude, proposal.KindConclude)...),
+	},
+	{
+		before: nextYear(append(slices.Repeat(byKinds(ledger.KindRule), 5), byKind(year.KindSign))...),
+		apart:  byKinds(ledger.KindTransfer, ledger.KindAccept, invoice.KindEnter),
+	},
+	{
+		before: []move{byKind(shelf.KindStock), forOwner(ledger.KindTransfer), forOwner(ledger.KindTransfer),
+			forOwner(deal.KindRequest), forOwner(shelf.KindTake)},
+		apart: byKinds(ledger.KindDecline, ledger.KindAccept, deal.KindDecline, shelf.KindRefund),
+		after: byKinds(ledger.KindTransfer, ledger.KindTransfer, deal.KindCancel),
+	},
+	{
+		before: slices.Concat(importEarlier(10), importEarlier(20), importEarlier(30)),
+		apart:  []move{undoImport, byKind(bank.KindReview)},
+		after:  slices.Repeat([]move{undoImport, byKind(bank.KindReview)}, 2),
 	},
 }
 
@@ -192,7 +222,7 @@ func settleForNothing(a *activity.Actor) (string, any) {
 
 func opening(a *activity.Actor, t proposal.Terms, effect proposal.Effect) (string, any) {
 	t.Effects = []proposal.Effect{effect}
-	t.Title, t.Rule, t.ClosesAt = "An item", proposal.RuleFor(t.Effects), a.Now+1
+	t.Title, t.Rule, t.ClosesAt = cmp.Or(t.Title, "An item"), proposal.RuleFor(t.Effects), a.Now+1
 	kind, body, err := t.Record(a.People, a.Me.ID)
 	if err != nil {
 		return "", nil
@@ -222,14 +252,19 @@ func dividend(a *activity.Actor) (string, any) {
 	return opening(a, proposal.Terms{Type: tally.TypeSimple}, proposal.NewEffect(proposal.EffectDividend, b))
 }
 
-// support votes for the newest open poll.
-func support(a *activity.Actor) (kind string, fields any) {
-	var newest proposal.Proposal
+func newestPoll(a *activity.Actor) (newest proposal.Proposal) {
 	for id := range a.Proposals.Undecided.All() {
 		if p, _ := a.Proposals.Proposals.Get(id); p.Since >= newest.Since {
 			newest = p
-			kind, fields = activity.Support(a.Proposals.PollOf(id))
 		}
 	}
-	return kind, fields
+	return newest
+}
+
+// support votes for the newest open poll.
+func support(a *activity.Actor) (kind string, fields any) {
+	if p := newestPoll(a); p.Status == proposal.StatusOpen {
+		return activity.Support(a.Proposals.PollOf(p.ID))
+	}
+	return "", nil
 }

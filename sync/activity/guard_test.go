@@ -21,6 +21,7 @@ var guarded = flag.Uint64("guarded", 40, "the number of co-ops that TestSignersA
 
 // TestSignersAreInformedAndIndependent runs random co-ops under each template. Every accepted consent must mean what it
 // meant on its own ancestors, and every change of money, votes or roles must have the signers that [powers] demands.
+// No single act may overturn an election, an audit or an approval, and undoing must restore what was there before.
 func TestSignersAreInformedAndIndependent(t *testing.T) {
 	t.Parallel()
 	compared := map[string]int{}
@@ -42,7 +43,8 @@ func TestGuardFindsTheHolesOfRules3(t *testing.T) {
 	const maxSeeds = 200
 	missing := []string{
 		faultOtherChoice, faultOtherMotion, faultOtherCost, faultOtherDividend, faultUninformedLink, faultOwnCountersign,
-		faultBothSides, faultInstantVoter, faultInterested, faultInventedIncome,
+		faultBothSides, faultInstantVoter, faultInterested, faultInventedIncome, faultCancelsAudit,
+		faultUndoesApproval, faultHelperTotal,
 	}
 	for seed := uint64(0); seed < maxSeeds && len(missing) > 0 && !t.Failed(); seed++ {
 		g := runGuard(t, seed, member.Helpers.Since())
@@ -79,6 +81,7 @@ func runGuard(t *testing.T, seed uint64, rules int64) (g *guard) {
 		g.play(episodes[i])
 	}
 	g.passTime()
+	g.checkSeated(g.State())
 	must(activity.CheckState(&g.State().Acts))
 	return g
 }
@@ -107,7 +110,7 @@ func (g *guard) begin(rules int64, template start.Template) {
 	for i := range 6 {
 		paper.Names = append(paper.Names, fmt.Sprint("Neighbour ", i))
 	}
-	g.decide(role(member.Buyer), role(member.Sponsor), role(member.Treasurer),
+	g.decide(role(member.Buyer), role(member.Sponsor), role(member.Treasurer), role(member.Auditor),
 		proposal.NewEffect(proposal.EffectDeviceless, paper))
 	g.setUp()
 	g.passTime()
@@ -191,11 +194,13 @@ func (w *world) take(moves ...move) {
 	for _, m := range moves {
 		for _, a := range slices.Repeat(w.actors(w.State()), 6) {
 			if kind, fields := m(a); fields != nil {
+				w.now = a.Now
 				if _, ok := w.writeIfAllowed(a.Key.Public(), kind, activity.Encode(fields)); ok {
 					break
 				}
 			}
 		}
+		w.now = founded
 	}
 }
 

@@ -115,14 +115,19 @@ func proxyBallotFacts(c change) []fact {
 	return c.markFacts(fields[proposal.ProxyBallotBody](c.act).Poll, c.after.Proposals.MarkingOf(proposal.Vote{ID: c.act.ID}))
 }
 
-func countFacts(c change) []fact {
-	id := fields[proposal.CountBody](c.act).Poll
-	item, _ := c.after.Proposals.Items.Get(id)
-	body, all := item.Count.Body, c.motionFacts(id)
+// resolvedCount returns the count that the act signed, as the rules have stored it.
+func (c change) resolvedCount() proposal.CountBody {
+	item, _ := c.after.Proposals.Items.Get(fields[proposal.CountBody](c.act).Poll)
+	body := item.Count.Body
 	if n := len(item.Count.Waiting); n > 0 {
 		body = item.Count.Waiting[n-1].Body
 	}
-	totals := proposal.SignedBody[proposal.CountBody](body).Totals
+	return proposal.SignedBody[proposal.CountBody](body)
+}
+
+func countFacts(c change) []fact {
+	id := fields[proposal.CountBody](c.act).Poll
+	all, totals := c.motionFacts(id), c.resolvedCount().Totals
 	for i, choice := range c.after.Proposals.PollOf(id).Choices {
 		if i < len(totals) && totals[i] > 0 {
 			all = append(all, fact{faultOtherChoice, fmt.Sprint(choice, totals[i])})
@@ -168,6 +173,7 @@ func journalFacts(c change) []fact {
 // noteMeaning remembers what an act means on its own ancestors.
 func (j *judge) noteMeaning(c change) {
 	j.meant[c.act.ID] = append(c.facts(), lateBallotFacts(c)...)
+	j.counts[c.act.ID] = c.countResult()
 	j.noteAdmission(c)
 }
 

@@ -85,6 +85,12 @@ type judge struct {
 	approved map[[2]record.ID]bool   // likewise, if the helper was the only independent signer of money for the owner
 	linkers  map[member.DevicelessChange][]record.ID
 	knowing  map[record.ID]bool // the admissions whose author saw a namesake
+
+	counts    map[record.ID]countResult     // by act, on its own ancestors
+	latestDay map[record.ID]bank.Day        // by voter, the latest that their clock has shown
+	undone    map[record.ID]int64           // by order or invoice, the approved cost that buyers took back
+	imports   map[bank.Key]record.ID        // the import that started each line
+	totals    map[[3]record.ID]*helperTotal // by authorizing act, owner and helper
 }
 
 func newJudge() judge {
@@ -92,6 +98,8 @@ func newJudge() judge {
 		faults: map[string]string{}, compared: map[string]int{}, meant: map[record.ID][]fact{},
 		authors: map[record.ID]record.ID{}, acted: map[[2]record.ID]bool{}, approved: map[[2]record.ID]bool{},
 		linkers: map[member.DevicelessChange][]record.ID{}, knowing: map[record.ID]bool{},
+		counts: map[record.ID]countResult{}, latestDay: map[record.ID]bank.Day{}, undone: map[record.ID]int64{},
+		imports: map[bank.Key]record.ID{}, totals: map[[3]record.ID]*helperTotal{},
 	}
 }
 
@@ -107,6 +115,7 @@ func (j *judge) judgeTogether(c change) {
 
 func (j *judge) judgeAct(c change) {
 	j.compareMeaning(c)
+	j.compareCount(c)
 	j.checkPowers(c)
 }
 
@@ -147,6 +156,11 @@ func (j *judge) checkPowers(c change) {
 		j.checkLink(c, by)
 	}
 	j.checkMembers(c, by)
+	j.checkResults(c)
+	j.checkAudits(c, by)
+	j.checkApprovals(c, by)
+	j.checkTotals(c)
+	j.checkImports(c)
 	j.followHelpers(c, by, owner)
 }
 

@@ -18,7 +18,7 @@ import (
 	"coop/sync/flood"
 )
 
-// founded is the time of all records, in Unix milliseconds.
+// founded is the time of most records, in Unix milliseconds.
 const founded = 1_800_000_000_000
 
 // world is a random co-op, with everyone's keys and one node that holds all records. Its methods panic at a broken
@@ -31,6 +31,7 @@ type world struct {
 	written []*record.Record // with their bodies, even if those were erased
 	recent  []*coop.State    // what members who are not up to date see
 	story   []string         // the remaining steps of the [stories]
+	now     int64            // the time of the next record, in Unix milliseconds
 
 	accepted, violated, decided map[string]int // by kind, for favouring what is rare
 	holesUsed                   map[member.Feature]int
@@ -70,7 +71,7 @@ func newWorld(seed uint64, rules int64) *world {
 
 func emptyWorld(seed uint64, rules int64) *world {
 	return &world{Rand: rand.New(rand.NewPCG(seed, uint64(rules))), node: newNode(), keys: activity.Keyring{},
-		pens: map[record.Key]*flood.Pen{}, holesUsed: map[member.Feature]int{},
+		now: founded, pens: map[record.Key]*flood.Pen{}, holesUsed: map[member.Feature]int{},
 		accepted: map[string]int{}, violated: map[string]int{}, decided: map[string]int{}}
 }
 
@@ -138,7 +139,13 @@ func (w *world) sign(device record.Key, seen *coop.State, kind string, body []by
 		parents = append(parents, w.written[ref])
 	}
 	pen := *w.pen(device)
-	return pen.Write(kind, body, parents...), &pen
+	if h := pen.Write(kind, body, parents...).Header; h.Time != w.now { // a pen takes the time of the parents
+		var err error
+		h.Time = w.now
+		pen.Last, err = record.New(h, body, pen.Key)
+		must(err)
+	}
+	return pen.Last, &pen
 }
 
 // deliver adds a record, and reports whether the history admitted it.
