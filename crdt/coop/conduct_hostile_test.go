@@ -334,3 +334,14 @@ func TestAdmissionWithTooFewSecretBallotsErasesNoApplication(t *testing.T) {
 	m.expire()
 	equal(t, "the application is kept", m.ana.has("My answers"), true)
 }
+
+func TestOfficersNomineeTakesNoSpareSeatWithoutAVote(t *testing.T) {
+	h := newHall(t, 12)
+	id, late := h.opens(h.bo, h.electionTerms(tally.TypeElect, 3, h.bo, h.dee), fill("cook")), h.all[11]
+	h.do(h.bo, proposal.KindNominate, proposal.NominateBody{Poll: id, Person: late.id()})
+	papers := []proposal.RankedPaper{{Marks: []uint16{0, 1}, Copies: 9}}
+	h.count(idsOf(h.all[:10]...), proposal.CountBody{Poll: id, Ranked: papers, OnPaper: true})
+	h.tellerAfter(20)
+	h.ends(id, passed, "")
+	equalSlices(t, "the winners", h.ana.pollOf(id).Winners, []int{0, 1})
+}

@@ -181,12 +181,18 @@ func resolveProxyBallot(a *Acts, b *proposal.ProxyBallotBody, shown, present []c
 }
 
 // resolveCount gives no votes to a candidate of whom the room had not heard. The options that it had must all remain,
-// and in their order, on which a run-off relies.
+// and in their order, on which a run-off relies. A lot relies on their very indexes.
 func resolveCount(a *Acts, b *proposal.CountBody, shown, present []consent.Term) error {
 	c := a.comparePoll(b.Poll, shown, present)
+	moved := false
+	for was, is := range c.options {
+		moved = moved || was != is
+	}
 	switch {
 	case c.question != nil:
 		return c.question
+	case b.Lot != 0 && moved:
+		return reason.New(consent.OtherTerms, b.Poll)
 	case slices.Contains(c.options, -1) || len(b.RunOff) > 0 && !slices.IsSorted(c.options):
 		return reason.New(consent.OtherTerms, b.Poll)
 	case len(c.poll.Choices) > 0 && len(b.Totals) > 0:

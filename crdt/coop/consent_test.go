@@ -105,6 +105,20 @@ func TestCountFollowsItsCandidates(t *testing.T) {
 	equalSlices(t, "votes for Ana, Dee and Eli", proposal.SignedBody[proposal.CountBody](item.Count.Body).Totals, []uint32{1, 0, 4})
 }
 
+func TestLotIsNotDrawnAgainForRenumberedCandidates(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.appoint(m.bo, member.Scrutineer)
+	m.appoint(m.cy, member.Scrutineer)
+	id := m.crossedNominations()
+	roll := proposal.RollBody{Meeting: m.bo.pollOf(id).Meeting, Present: m.bo.c.People().Voters()}
+	m.bo.signs(proposal.KindRoll, roll)
+	count := proposal.CountBody{Poll: id, Revision: 1, Totals: []uint32{2, 2}, Voters: 4, Lot: 7}
+	count.Roll = m.cy.pull(m.bo).signs(proposal.KindRoll, roll)
+	signed := m.cy.signs(proposal.KindCount, count)
+	m.settle()
+	refuse(t, m.ana.problem(signed), "consent/changed")
+}
+
 // crossedAmendments returns a budget of 9,000 that Cy lowered to 8,900 while out of reach, and Bo to 100.
 func (m *mill) crossedAmendments() record.ID {
 	budget := proposal.Effect{Kind: proposal.EffectBudget, Member: m.cy.id(), Unit: "euro", Amount: 900_000}

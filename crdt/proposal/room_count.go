@@ -116,13 +116,14 @@ func (c sitting) withPapers(present Quorum, papers []Paper) Poll {
 }
 
 // unheardOf returns the candidates whom no paper marks, and who came late, nominated themselves or have withdrawn. The
-// room may not have had them before it, so it could not oppose them.
+// room may not have had them before it, so it could not oppose them. In a ranked election that can be any candidate,
+// because one without a single vote would otherwise take a spare seat.
 func (c sitting) unheardOf(papers []Paper) (options []int) {
 	item, _ := c.Items.Get(c.p.ID)
 	c.poll.markIneligible(c.people, c.p)
 	for option, sponsor := range item.Sponsors {
 		late := sponsor == c.poll.Choices[option].Person || slices.Contains(c.poll.Conduct.LateOptions, option) ||
-			slices.Contains(c.poll.Withdrawn, option)
+			slices.Contains(c.poll.Withdrawn, option) || c.poll.Type == tally.TypeElect
 		marks := func(paper Paper) bool { return slices.Contains(paper.Marks, option) }
 		if c.poll.Conduct.Opposable && late && !slices.ContainsFunc(papers, marks) {
 			options = append(options, option)

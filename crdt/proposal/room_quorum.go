@@ -93,7 +93,8 @@ func (s *State) directorsAt(people *member.State, id record.ID, board string, vo
 		p, _ := s.Proposals.Get(poll)
 		item, _ := s.Items.Get(poll)
 		d, delegated := DelegationOf(p.Effects)
-		if b, _ := people.Board(d.Board); delegated && b.Name == board && (item.Concluded() || p.Status == StatusPassed) {
+		b, _ := people.Board(d.Board)
+		if delegated && b.Name == board && (item.Concluded() || p.Status == StatusPassed) {
 			recused := slices.DeleteFunc(slices.Clone(now), func(id record.ID) bool { return !d.Recuses(people, id) })
 			then = slices.Concat(then, p.Voters, recused)
 		}
