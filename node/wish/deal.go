@@ -61,6 +61,9 @@ func (w RequestDeal) Body(d *desk.Desk) (b deal.RequestBody, err error) {
 	if l.Over(d.Now.UnixMilli()) {
 		return b, reason.New("deal/listing-over", l.ID)
 	}
+	if person, ok := desk.ListedFor(d.State, &l); ok { // the deal would be with their helper
+		return b, reason.New("deal/listed-for", person)
+	}
 	stock, _ := d.State.Deals.Stocks.Get(l.ID)
 	b = deal.RequestBody{
 		Listing: l.ID, Version: d.Coop.Library().Version(l.ID), Title: l.Title, With: desk.OwnerOf(d.State, l),

@@ -61,7 +61,10 @@ func (l Listing) hasField(field string) bool {
 }
 
 // AddListing publishes an offer or a need.
-type AddListing struct{ Listing }
+type AddListing struct {
+	Listing
+	For string `json:"for,omitempty"` // a member without a device whom the user helps, and who is to pay or be paid
+}
 
 func (w AddListing) Statements(a *Author) (_ []Statement, err error) {
 	d := w.applyTo(listing.Draft{})
@@ -70,6 +73,15 @@ func (w AddListing) Statements(a *Author) (_ []Statement, err error) {
 	}
 	if d.Photos, err = a.readPhotos(w.Photos, nil); err != nil {
 		return nil, err
+	}
+	if w.For != "" {
+		m, err := desk.FindMember(a.State, w.For)
+		if err != nil {
+			return nil, err
+		} else if !m.WithoutDevice() || !a.State.People.ActsFor(a.Me.ID, m.ID) {
+			return nil, reason.New("listing/not-helped", m.ID)
+		}
+		d.Tags = append(slices.Clip(d.Tags), desk.TagFor(m.ID))
 	}
 	return a.createListing(d)
 }
@@ -153,6 +165,9 @@ func (w EditListing) Statements(a *Author) ([]Statement, error) {
 		}
 		was := l.Draft()
 		d := w.applyTo(was)
+		if person, ok := desk.ListedFor(a.State, &l); ok && !slices.Contains(d.Tags, desk.TagFor(person)) {
+			d.Tags = append(slices.Clip(d.Tags), desk.TagFor(person))
+		}
 		if d.Price != was.Price {
 			if d.Price, err = a.readPrice(d.Price); err != nil {
 				return nil, err

@@ -1,6 +1,8 @@
 package api
 
 import (
+	"cmp"
+	"slices"
 	"time"
 
 	"coop/crdt/listing"
@@ -37,6 +39,8 @@ type (
 		MoreComments int `json:"more_comments,omitempty"`
 
 		Public bool `json:"public,omitempty"` // whether its owner has published it in the storefront
+
+		For *Who `json:"for,omitempty"` // the member for whom its owner posted it; one of its tags says so
 	}
 
 	// Apart is a field or a passage with conflicting concurrent edits. Until it is edited again, a field shows one
@@ -142,5 +146,18 @@ func (v *View) listing(l listing.Listing) Listing {
 	if v.Coop.Library().Branched(l.ID) {
 		out.Text, out.Apart = v.readText(l.ID)
 	}
+	if person, ok := desk.ListedFor(v.State, &l); ok {
+		out.For = new(v.who(person))
+	}
 	return out
+}
+
+// Party returns who offers or needs it: the member for whom it was posted, or else its owner.
+func (l Listing) Party() Who { return *cmp.Or(l.For, &l.Owner) }
+
+// ShownTags returns its tags without the one that names [Listing.For].
+func (l Listing) ShownTags() []string {
+	return slices.DeleteFunc(slices.Clone(l.Tags), func(tag string) bool {
+		return l.For != nil && tag == desk.TagFor(l.For.ID)
+	})
 }

@@ -57,7 +57,8 @@ func (v *View) listings(q ListingsQ) (out ListingsA, err error) {
 		return out, err
 	}
 	wanted := func(l *listing.Listing) bool {
-		return passesFilters(v, l, &q) && (q.Owner == "" || v.isOwnedBy(l.Owner, owner))
+		party, _ := desk.ListedFor(v.State, l)
+		return passesFilters(v, l, &q) && (q.Owner == "" || v.isOwnedBy(party, owner))
 	}
 	order := q.Sort
 	if order == "" && q.Newest {
@@ -188,12 +189,13 @@ func countFacets(v *View, q ListingsQ) (out FacetsA, err error) {
 		if !passesFilters(v, l, &q) {
 			return
 		}
-		inCategory, ofOwner := category.Match(*l), q.Owner == "" || v.isOwnedBy(l.Owner, owner)
+		party, _ := desk.ListedFor(v.State, l)
+		inCategory, ofOwner := category.Match(*l), q.Owner == "" || v.isOwnedBy(party, owner)
 		if ofOwner && l.Category != "" {
 			bySpelling[l.Category]++
 		}
 		if inCategory {
-			byAuthor[l.Owner]++
+			byAuthor[party]++
 		}
 		if inCategory && ofOwner {
 			out.Total++

@@ -6,6 +6,7 @@ import (
 
 	"coop/crdt/listing"
 	"coop/crdt/record"
+	"coop/node/desk"
 )
 
 type (
@@ -77,12 +78,13 @@ func scanStorefront(v *View, q StorefrontQ, out *Storefront, posted, imported hi
 			return
 		}
 		inCategory, inList := category.Match(*l), q.List == "" || q.List == l.List
-		ofOwner := q.Owner == "" || v.isOwnedBy(l.Owner, owner)
+		party, _ := desk.ListedFor(v.State, l)
+		ofOwner := q.Owner == "" || v.isOwnedBy(party, owner)
 		if ofOwner && inList && l.Category != "" {
 			bySpelling[l.Category]++
 		}
 		if inCategory && inList {
-			byAuthor[l.Owner]++
+			byAuthor[party]++
 		}
 		if inCategory && ofOwner && l.List != "" {
 			byList[l.List]++

@@ -14,6 +14,11 @@ var dealWording = wording{
 		"deal/not-owner":    {Text: "the listing does not belong to {0}"},
 		"deal/own-listing":  {Text: "you cannot make a deal on your own listing"},
 		"deal/listing-over": {Text: "{0} is closed or has expired", Hint: "ask its owner to reopen it"},
+		"deal/listed-for": {
+			Text: "this listing was posted for {0}, and has no deals",
+			Hint: "arrange it in the comments, and make or request a payment afterwards",
+		},
+		"listing/not-helped": {Text: "you can post only for a member without a device whom you help, and not for {0}"},
 		"deal/no-price": {
 			Text:   "{0} has no exact price in one of the co-op's currencies",
 			Hint:   "give the total with --amount, or --amount 0 if it is free",

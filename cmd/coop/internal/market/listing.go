@@ -122,6 +122,7 @@ func parseExpiry(t *cli.Terminal, s string) (int64, error) {
 
 func listingAddCmd(t *cli.Terminal) *cobra.Command {
 	var f listingFlags
+	var person string
 	c := &cobra.Command{
 		Use: "add --offer|--need --title T", Short: "Post an offer or a request", Aliases: []string{"create", "post"},
 		Example: `coop listing add --offer --title "Brown bread" --price "2.20 euro/piece" --category Bakery`,
@@ -137,10 +138,12 @@ func listingAddCmd(t *cli.Terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return t.Sign(c.Context(), wish.AddListing{Listing: l}, "listing published", "coop listing list --mine")
+			w := wish.AddListing{Listing: l, For: person}
+			return t.Sign(c.Context(), w, "listing published", "coop listing list --mine")
 		},
 	}
 	f.bind(c)
+	c.Flags().StringVar(&person, "for", "", "the member without a device for whom you post it")
 	return c
 }
 
@@ -206,7 +209,7 @@ func PrintListings(t *cli.Terminal, all []api.Listing) {
 		rows = append(rows, []string{
 			t.ID(l.ID.String()), t.Cell(l.Kind), cli.Line(l.Title), cli.Line(formatPrice(t, l.Price)),
 			cli.Line(l.Category),
-			cli.Line(l.Owner.Name), listingStatus(l, t.Cell),
+			cli.Line(l.Party().Name), listingStatus(l, t.Cell),
 		})
 	}
 	t.PrintTable([]string{"ID", "KIND", "TITLE", "PRICE", "CATEGORY", "BY", "STATUS"}, rows)
@@ -238,10 +241,13 @@ func listingStatus(l api.Listing, word func(string) string) string {
 func PrintListing(t *cli.Terminal, l api.Listing) {
 	fmt.Fprintf(t.Out, "%s: %s\n", t.Word(l.Kind), cli.Line(l.Title))
 	t.PrintFields("price", formatPrice(t, l.Price), "quantity", l.Quantity, "category", l.Category,
-		"tags", strings.Join(l.Tags, ", "), "place", l.Place, "photos", shared.DescribePhotos(t, l),
+		"tags", strings.Join(l.ShownTags(), ", "), "place", l.Place, "photos", shared.DescribePhotos(t, l),
 		"code", l.Code, "list", l.List, "by", l.Owner.Name, "status", listingStatus(l, t.Word),
 		"", shared.DescribeHiding(t, l.Hidden), "expires", t.OptionalTime(l.Expires),
 		"id", l.ID.String())
+	if l.For != nil {
+		t.PrintFields("posted for", l.For.Name)
+	}
 	for _, a := range l.Apart {
 		t.PrintFields("conflict", shared.DescribeConflict(t, a))
 	}

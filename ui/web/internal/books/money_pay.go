@@ -95,8 +95,8 @@ func (d *payPage) prefill(v *api.View, r *kit.Visit) {
 	if l == nil {
 		return
 	}
-	if fresh && d.To == "" && !l.Mine && shared.OwnerPays(l) == d.IsRequest {
-		d.To = l.Owner.ID.String()
+	if fresh && d.To == "" && (!l.Mine || l.For != nil) && shared.OwnerPays(l) == d.IsRequest {
+		d.To = l.Party().ID.String()
 	}
 	d.Price = l.Price
 	price, err := listing.ParsePrice(l.Price, "")

@@ -40,7 +40,7 @@ func (s *paymentSubject) reversedBy(payer, payee record.ID) *api.Listing {
 	if shared.OwnerPays(s.Listing) {
 		unexpected = payee
 	}
-	if s.Listing.Owner.ID != unexpected {
+	if s.Listing.Party().ID != unexpected {
 		return nil
 	}
 	return s.Listing

@@ -22,7 +22,7 @@ type listingPage struct {
 	api.Listing
 	Photo    int
 	Activity shared.ListingActivity
-	Deals    *listingDeals // nil under rules version 1
+	Deals    *listingDeals // nil under rules version 1, and if it was posted for someone else
 }
 
 // PaymentLink returns the address of the payment form for the listing. Whoever does the work is paid: the owner of
@@ -32,14 +32,17 @@ func (p listingPage) PaymentLink() string {
 	if p.IsPayee() {
 		form = "/money/ask?"
 	}
-	if !p.Mine {
-		q.Set("to", p.Owner.ID.String())
+	if !p.IsOwn() {
+		q.Set("to", p.Party().ID.String())
 	}
 	return form + q.Encode()
 }
 
+// IsOwn reports whether the user posted the listing for themselves.
+func (p listingPage) IsOwn() bool { return p.Mine && p.For == nil }
+
 // IsPayee reports whether the user is the one to be paid for the listing.
-func (p listingPage) IsPayee() bool { return p.Mine == (p.Kind == string(listing.Offer)) }
+func (p listingPage) IsPayee() bool { return p.IsOwn() == (p.Kind == string(listing.Offer)) }
 
 // HasOpenDeal reports whether the user has an unfinished deal on the listing. That makes its own payment, so the page
 // then offers no separate one.
@@ -60,7 +63,7 @@ func showListing(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if d.Activity, err = shared.FindListingActivity(v, l.ID, record.ID{}); err != nil {
 		return kit.Page{}, err
 	}
-	if v.State.People.Has(member.Trading) {
+	if v.State.People.Has(member.Trading) && l.For == nil {
 		deals, err := findListingDeals(v, l)
 		if err != nil {
 			return kit.Page{}, err
@@ -85,6 +88,7 @@ type listingForm struct {
 	Expires  string // the last day as YYYY-MM-DD, or empty
 	Photos   []api.Photo
 	Examples [2]string // prices in the co-op's units
+	Helped   []api.Who // the members without a device for whom the user can post it
 
 	Base      string           // the version that the form edits
 	Meanwhile []shared.Excerpt // the changes made since the version that was submitted
@@ -93,6 +97,9 @@ type listingForm struct {
 func showNewListing(v *api.View, r *kit.Visit) (kit.Page, error) {
 	d := listingForm{
 		New: true, Photos: shared.PhotosForForm(v, r, nil), Examples: priceExamples(r.Translator, desk.Units(v.State)),
+	}
+	for _, m := range v.HelpedWithoutDevice() {
+		d.Helped = append(d.Helped, api.Who{ID: m.ID, Name: desk.NameOf(v.State, m.ID)})
 	}
 	return kit.Page{Template: "offer-edit", Title: "Post an offer or request", Data: d}, nil
 }
@@ -145,7 +152,7 @@ func addListing(v *kit.Visit) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return v.SignAndOpen("/offers/", wish.AddListing{Listing: l})
+	return v.SignAndOpen("/offers/", wish.AddListing{Listing: l, For: v.Typed("who")})
 }
 
 func saveListing(v *kit.Visit) (string, error) {
