@@ -18,7 +18,8 @@ var helperWording = wording{
 		},
 		"helper/own-benefit": {
 			Text: "paying yourself from the account of {0}, or trading with it, needs a second signer",
-			Hint: "switch to your own account and request the payment; another officer then approves it",
+			Hint: "in a deal, ask another of their helpers to take this step. Without a deal, switch to your own " +
+				"account and request the payment; another officer then approves it",
 		},
 		"helper/terms": {
 			Text: "an authorization needs one helper, something that they may do, and at most one total for " +

@@ -56,7 +56,7 @@ var signerWording = wording{
 		"link/not-objected": {Text: "you have no objection to withdraw"},
 		"link/no-lapse":     {Text: "this computer can't end the time to object now"},
 		"link/news-open": {
-			Text: "{0} now has their own device. It can vote from {1}, unless a member objects",
+			Text: "{0} now has their own device. It can start voting {1}, unless a member objects",
 		},
 		"link/has-objections": {Text: "the first device of {0} needs a vote, because of objections by {1}"},
 		"link/news":           {Text: "{0} {1}"},
