@@ -143,19 +143,6 @@ func (d *Desk) ToCountersign(owner record.ID) []ledger.Payment {
 	})
 }
 
-// overseen calls do for the user's own account and, if the user is an officer, for all others that have helpers.
-func (d *Desk) overseen(do func(owner record.ID, h member.Helped)) {
-	people := d.State.People
-	if !people.IsOfficer(d.Me) {
-		h, _ := people.Helped.Get(d.Me.ID)
-		do(d.Me.ID, h)
-		return
-	}
-	for owner, h := range people.Helped.All() {
-		do(owner, h)
-	}
-}
-
 func (d *Desk) countersignTasks() (list TaskList) {
 	if !d.State.People.InGoodStanding(d.Me) {
 		return list
@@ -181,13 +168,13 @@ func nearlySpent(a member.Authorization) bool {
 
 func (d *Desk) renewHelperTasks() (list TaskList) {
 	people := d.State.People
-	d.overseen(func(id record.ID, h member.Helped) {
+	for id, h := range people.Helped.All() { // any member renews a total that covers every officer
 		add := func(what *reason.Reason, facts ...any) {
 			key := dismissKey(TaskRenewHelper, id, facts)
 			list.add(Task{What: what, People: []record.ID{id}, Dismiss: key})
 		}
 		if len(h.Authorizations) > 0 && !slices.ContainsFunc(h.Authorizations, nearlySpent) {
-			return
+			continue
 		}
 		owner, _ := people.Members.Get(id)
 		for _, a := range h.Authorizations {
@@ -195,10 +182,11 @@ func (d *Desk) renewHelperTasks() (list TaskList) {
 				add(reason.New("task/renew-helper", a.Terms.Who(), id), a.Act, a.Terms.Key())
 			}
 		}
-		if len(h.Authorizations) == 0 && owner.WithoutDevice() && owner.Status == member.StatusMember {
+		unhelped := len(h.Authorizations) == 0 && owner.WithoutDevice() && owner.Status == member.StatusMember
+		if unhelped && people.IsOfficer(d.Me) {
 			add(reason.New("task/no-helper", id))
 		}
-	})
+	}
 	return list
 }
 

@@ -376,9 +376,13 @@ func (r *newsReader) readDocument(n News) {
 		if l.Kind == listing.Need {
 			code = "news/needs"
 		}
-		why, what := WhyAll, reason.New(code, n.by, l.ID)
+		who := n.by
+		if person, ok := ListedFor(r.State, &l); ok {
+			who = person
+		}
+		why, what := WhyAll, reason.New(code, who, l.ID)
 		if s, found := r.searchFor(l); found {
-			why, what = WhySearch, reason.New("news/search", n.by, l.ID, s.Words)
+			why, what = WhySearch, reason.New("news/search", who, l.ID, s.Words)
 		}
 		r.notify(n, why, l.ID, what)
 	}

@@ -11,7 +11,9 @@ import (
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
+	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
+	"coop/ui/words"
 )
 
 // helpedCoop returns a co-op in which Bo helps Mrs Lind. He has paid for her, and has asked her for an hour.
@@ -105,4 +107,26 @@ func TestHouseholdsGetNoAdviceForGuests(t *testing.T) {
 	invitation := a.Post("/invites", "do", "household")
 	webtest.WantText(t, invitation, "share your basket and balance")
 	webtest.WantNoText(t, invitation, "Make a poster")
+}
+
+func TestAnyMemberIsAskedToRenewWhatCoversEveryOfficer(t *testing.T) {
+	t.Parallel()
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	bo := others[0]
+	ana.Does(wish.ProposeWithoutDevice{Title: "Lind", Names: []string{"Mrs Lind"}, Helpers: []string{"role:sponsor"}})
+	webtest.PassOpen("Lind", ana, bo)
+	ana.Does(wish.OnBehalfOf("Mrs Lind", wish.Pay{Who: "treasury", Amount: "45 hour"}))
+	nodetest.AwaitSame(ana, bo)
+	webtest.WantText(t, webtest.OpenAsMember(t, bo).Get("/"), "nearly used up")
+}
+
+func TestHelperIsNotToldToRequestWhatADealPays(t *testing.T) {
+	t.Parallel()
+	ana, bo, lind := helpedCoop(t)
+	listing := bo.Does(wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: new("Help"), Price: new("1 hour")}})
+	nodetest.AwaitSame(ana, bo)
+	_, err := bo.Do(t.Context(), wish.OnBehalfOf(lind, wish.RequestDeal{Listing: listing.String()}))
+	if hint := api.ErrorIn(err, words.Speaker{Language: words.English}).Hint; !strings.Contains(hint, "n a deal, ask another of their helpers") {
+		t.Errorf("%v has the hint %q", err, hint)
+	}
 }
