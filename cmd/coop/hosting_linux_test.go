@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"io"
+	"net"
 	"net/http/cookiejar"
 	"net/url"
 	"os/exec"
@@ -95,13 +96,15 @@ func (c *onlineComputer) awaitOutput(want string, args ...string) {
 	})
 }
 
-// awaitHost waits for a session with the always-on node at an address that contains part.
+// awaitHost waits for a session with the always-on node at an address that contains part. A session over HTTPS shows
+// only the node's name, and can win the race against the other transports, so it stands for any IP address.
 func (c *onlineComputer) awaitHost(part string) {
 	c.t.Helper()
 	c.await("the node at "+part, func(client *api.Client) bool {
 		s, _ := api.Ask(c.t.Context(), client, api.StatusR, api.StatusQ{})
 		return slices.ContainsFunc(s.Peers, func(p api.Peer) bool {
-			return p.Live && p.Member.Name == hostName && strings.Contains(p.Addr, part)
+			byName := net.ParseIP(part) != nil && strings.HasPrefix(p.Addr, "/dns/"+hostName+"/")
+			return p.Live && p.Member.Name == hostName && (byName || strings.Contains(p.Addr, part))
 		})
 	})
 }
