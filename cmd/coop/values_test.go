@@ -187,6 +187,10 @@ func (u valueUser) respell(t *testing.T, marked []string, how string) {
 				args := slices.Clone(marked)
 				args[i] = strings.Replace(arg, mark[0], typed, 1)
 				got, ok := u.result(withoutMarks(args))
+				if got != want && how == "same" && typed != parsetest.Unreadable { // a time in them may have moved on
+					want, _ = u.result(withoutMarks(marked))
+					got, ok = u.result(withoutMarks(args))
+				}
 				alike, wrong := got == want || how == "works" && ok, typed == parsetest.Unreadable
 				if alike == wrong || wrong && ok && mark[1] != "price" {
 					t.Errorf("coop %q with %q for %s: %s\nas written: %s", marked[:2], typed, mark[0], got, want)
