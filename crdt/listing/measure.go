@@ -9,20 +9,20 @@ import (
 	"coop/crdt/amount"
 	"coop/crdt/lazy"
 	"coop/crdt/reason"
+	"coop/internal/measure"
 )
 
-// Units of weight, volume and length. Hardly anything is priced by a single small one.
-var (
-	smallMeasures = strings.Fields("mg g gr gram grams gramm gramme grammes gramos grammi ml cl dl oz")
-	largeMeasures = strings.Fields("kg kilo kilogram kilogramm t lb lbs l lt ltr liter litre litres litro m")
-	pieceWords    = strings.Fields("piece pieces pc pcs stück stk pièce dozen")
-)
+var pieceWords = strings.Fields("piece pieces pc pcs stück stk pièce dozen")
 
-func isSmallMeasure(word string) bool { return slices.Contains(smallMeasures, plainName(word)) }
+func isSmallMeasure(word string) bool {
+	u, _ := measure.Find(plainName(word))
+	return u.Small
+}
 
 // isPhysical reports whether word is a unit of weight, volume or length.
 func isPhysical(word string) bool {
-	return isSmallMeasure(word) || slices.Contains(largeMeasures, plainName(word))
+	_, known := measure.Find(plainName(word))
+	return known
 }
 
 func isMeasure(word string) bool { return isPhysical(word) || slices.Contains(pieceWords, word) }

@@ -92,6 +92,7 @@ func TestPricesAreComparedForTheSameQuantity(t *testing.T) {
 	for title, price := range map[string]string{
 		"Tea": "1 euro/100 g", "Rice": "4 euro/kg", "Oats": "3 euro per 2,5 kg", "Salt": "2 euro/1000g",
 		"Oil": "2 euro/250ml", "Milk": "3 euro/litre", "Cake": "9 euro", "Herbs": "5 euro/bunch",
+		"Figs": "3 euro/500 grammes", "Juice": "5 euro/2 ltr",
 	} {
 		ana.do(t, wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: &title, Price: &price}})
 	}
@@ -99,7 +100,7 @@ func TestPricesAreComparedForTheSameQuantity(t *testing.T) {
 	for _, l := range ask(t, ana, api.ListingsR, api.ListingsQ{Sort: api.SortPrice}).Listings {
 		titles = append(titles, l.Title)
 	}
-	if got, want := strings.Join(titles, " "), "Herbs Cake Oats Salt Rice Tea Milk Oil"; got != want {
+	if got, want := strings.Join(titles, " "), "Herbs Cake Oats Salt Rice Figs Tea Juice Milk Oil"; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }

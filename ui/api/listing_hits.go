@@ -7,6 +7,7 @@ import (
 
 	"coop/crdt/listing"
 	"coop/crdt/record"
+	"coop/internal/measure"
 	"coop/node/desk"
 )
 
@@ -33,42 +34,31 @@ func priceKey(h *listing.Hit) sortKey {
 		return sortKey{id: h.ID}
 	case listing.PriceAmount, listing.PriceRange:
 		if amount, err := strconv.ParseFloat(h.Price.From, 64); err == nil {
-			measure, quantity := pricedQuantity(h.Price.Per)
-			return sortKey{group: 1, text: h.Price.Unit + " " + measure, amount: amount / quantity, id: h.ID}
+			base, quantity := pricedQuantity(h.Price.Per)
+			return sortKey{group: 1, text: h.Price.Unit + " " + base, amount: amount / quantity, id: h.ID}
 		}
 	}
 	return sortKey{group: 2, id: h.ID}
 }
 
-// measures converts units of weight to grams, and units of volume to millilitres.
-var measures = map[string]struct {
-	base   string
-	factor float64
-}{
-	"g": {"g", 1}, "gr": {"g", 1}, "gram": {"g", 1}, "gramm": {"g", 1}, "gramo": {"g", 1},
-	"kg": {"g", 1000}, "kilo": {"g", 1000}, "kilogram": {"g", 1000}, "kilogramm": {"g", 1000},
-	"oz": {"g", 28.35}, "lb": {"g", 453.6},
-	"ml": {"ml", 1}, "cl": {"ml", 10}, "dl": {"ml", 100},
-	"l": {"ml", 1000}, "liter": {"ml", 1000}, "litre": {"ml", 1000}, "litro": {"ml", 1000},
-}
-
-// pricedQuantity returns the weight or volume that a price buys, such as 250 g for "0,25 kg". Anything else is one
-// item, with an empty measure.
-func pricedQuantity(per string) (measure string, quantity float64) {
+// pricedQuantity returns the weight, volume or length that a price buys, such as 250 g for "0,25 kg". Anything else
+// is one item, with an empty base.
+func pricedQuantity(per string) (base string, quantity float64) {
 	word := strings.TrimLeft(per, "0123456789.,")
 	number := cmp.Or(strings.Replace(per[:len(per)-len(word)], ",", ".", 1), "1")
-	m, known := measures[strings.TrimSuffix(strings.ToLower(strings.Trim(word, " .")), "s")]
+	word = strings.ToLower(strings.Trim(word, " ."))
+	unit, known := measure.Find(word)
 	if !known {
-		return "", 1
+		unit, known = measure.Find(strings.TrimSuffix(word, "s"))
 	}
 	n, err := strconv.ParseFloat(number, 64)
-	if _, decimals, _ := strings.Cut(number, "."); m.factor == 1 && len(decimals) == 3 {
-		n *= 1000 // "1.000 g"
-	}
-	if err != nil || n == 0 {
+	if !known || err != nil || n == 0 {
 		return "", 1
 	}
-	return m.base, n * m.factor
+	if _, decimals, _ := strings.Cut(number, "."); unit.Small && unit.Size <= 1000 && n >= 1 && len(decimals) == 3 {
+		n *= 1000 // "1.000 g"
+	}
+	return unit.Base, n * float64(unit.Size)
 }
 
 // sortKeys returns the function that positions listings in an order. Titles and times sort as in
