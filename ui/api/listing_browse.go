@@ -57,8 +57,8 @@ func (v *View) listings(q ListingsQ) (out ListingsA, err error) {
 		return out, err
 	}
 	wanted := func(l *listing.Listing) bool {
-		party, _ := desk.ListedFor(v.State, l)
-		return passesFilters(v, l, &q) && (q.Owner == "" || v.isOwnedBy(party, owner))
+		_, ofOwner := v.listedBy(l, owner)
+		return ofOwner && passesFilters(v, l, &q)
 	}
 	order := q.Sort
 	if order == "" && q.Newest {
@@ -106,6 +106,12 @@ func findOwner(v *View, typed string) (record.ID, error) {
 	}
 	m, err := desk.FindMember(v.State, typed)
 	return m.ID, err
+}
+
+// listedBy returns whose offer or need a listing is, and whether that matches a result of [findOwner].
+func (v *View) listedBy(l *listing.Listing, owner record.ID) (party record.ID, matches bool) {
+	party, _ = desk.ListedFor(v.State, l)
+	return party, owner == record.ID{} || v.isOwnedBy(party, owner)
 }
 
 // passesFilters applies all filters of q except search, category and owner.
@@ -189,8 +195,8 @@ func countFacets(v *View, q ListingsQ) (out FacetsA, err error) {
 		if !passesFilters(v, l, &q) {
 			return
 		}
-		party, _ := desk.ListedFor(v.State, l)
-		inCategory, ofOwner := category.Match(*l), q.Owner == "" || v.isOwnedBy(party, owner)
+		party, ofOwner := v.listedBy(l, owner)
+		inCategory := category.Match(*l)
 		if ofOwner && l.Category != "" {
 			bySpelling[l.Category]++
 		}

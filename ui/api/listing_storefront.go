@@ -6,7 +6,6 @@ import (
 
 	"coop/crdt/listing"
 	"coop/crdt/record"
-	"coop/node/desk"
 )
 
 type (
@@ -78,8 +77,7 @@ func scanStorefront(v *View, q StorefrontQ, out *Storefront, posted, imported hi
 			return
 		}
 		inCategory, inList := category.Match(*l), q.List == "" || q.List == l.List
-		party, _ := desk.ListedFor(v.State, l)
-		ofOwner := q.Owner == "" || v.isOwnedBy(party, owner)
+		party, ofOwner := v.listedBy(l, owner)
 		if ofOwner && inList && l.Category != "" {
 			bySpelling[l.Category]++
 		}
