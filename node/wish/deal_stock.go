@@ -21,6 +21,8 @@ type SetStock struct {
 	Count   *int64 `json:"count,omitempty"` // the unsold items, or how many can be booked at once; at first 1
 	Mode    string `json:"mode,omitempty"`  // manual, first-come, bookable or unlimited; at first manual
 	Loan    *bool  `json:"loan,omitempty"`  // whether the items are lent and must be returned
+	// "taken" of the stock when the items were counted. What was sold since then is subtracted from the count.
+	Taken *int64 `json:"taken,omitempty"`
 }
 
 func (w SetStock) Statements(a *Author) ([]Statement, error) {
@@ -43,6 +45,9 @@ func (w SetStock) Statements(a *Author) ([]Statement, error) {
 		price = reason.Amount{}
 	}
 	taken, _ := a.State.Deals.Taken.Get(l.ID)
+	if w.Count != nil {
+		setIfGiven(&taken, w.Taken)
+	}
 	return fieldStatement(deal.KindStock, deal.StockBody{
 		Listing: l.ID, Count: *cmp.Or(w.Count, &stock.Count), Mode: deal.Mode(mode), Unit: price.Unit, Price: price.N,
 		Loan: *cmp.Or(w.Loan, &stock.Loan), Taken: taken, HasTaken: a.State.People.Has(member.UnseenSales),

@@ -25,6 +25,8 @@ type (
 		Price   *Amount   `json:"price,omitempty"` // per item, as of when the stock was set
 		// whether the listing's price has changed since then, so that requests are no longer accepted automatically
 		Outdated bool `json:"outdated,omitempty"`
+		// a running total of the items that were taken from the count, to pass on when setting a new count
+		Taken int64 `json:"taken"`
 	}
 
 	// CalendarQ requests the accepted deals with dates in one month.
@@ -55,6 +57,7 @@ func getStock(v *View, q IDQ) (Stock, error) {
 		Listing: l.ID, Mode: wish.StockModes[stock.Mode], Count: stock.Count, Loan: stock.Loan,
 		Queue: v.State.Deals.QueueLen(l.ID),
 	}
+	out.Taken, _ = v.State.Deals.Taken.Get(l.ID)
 	if stock.Unit != "" {
 		out.Price = new(v.amountOf(stock.Price, stock.Unit))
 	}

@@ -154,15 +154,10 @@ func saveStock(v *kit.Visit) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	id := v.PathValue("id")
-	shown, wasCounted := parse.Int[int64](v.Typed("shown"))
-	if wasCounted && count != nil && *count > 0 && v.Typed("mode") != "bookable" {
-		now, err := kit.Ask(v, api.StockR, api.IDQ{ID: id})
-		if err != nil {
-			return "", err
-		}
-		*count = max(*count-max(shown-now.Count, 0), 0) // less what was sold while the form was open
+	w := wish.SetStock{Listing: v.PathValue("id"), Count: count, Mode: v.Typed("mode"), Loan: new(v.Typed("loan") != "")}
+	if taken, ok := parse.Int[int64](v.Typed("taken")); ok {
+		w.Taken = &taken
 	}
-	_, err = v.Do(wish.SetStock{Listing: id, Count: count, Mode: v.Typed("mode"), Loan: new(v.Typed("loan") != "")})
-	return "/offers/" + id, err
+	_, err = v.Do(w)
+	return "/offers/" + w.Listing, err
 }

@@ -223,8 +223,11 @@ func TestStockFormKeepsSalesMadeWhileItWasOpen(t *testing.T) {
 	jam := tr.postListing(tr.ana, "offer", "Jam", "1 euro")
 	tr.do(tr.ana, wish.SetStock{Listing: jam, Count: new(int64(10)), Mode: "first-come"})
 	a, form := webtest.OpenAsMember(t, tr.ana), "/offers/"+jam+"/stock"
+	tr.do(tr.bo, wish.RequestDeal{Listing: jam, Count: new(int64(1))})
+	taken := webtest.HiddenValue(a.Get(form), "taken")
 	tr.do(tr.bo, wish.RequestDeal{Listing: jam, Count: new(int64(3))})
-	a.Post(form, "mode", "first-come", "shown", "10", "count", "15")
+	tr.do(tr.ana, wish.SetStock{Listing: jam, Count: new(int64(2))}) // a lower count is no sale
+	a.Post(form, "mode", "first-come", "taken", taken, "count", "15")
 	for _, stock := range tr.ana.See().State.Deals.Stocks.All() {
 		if stock.Count != 12 {
 			t.Errorf("%d are left, want 12", stock.Count)
