@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/http"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -16,8 +17,10 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
+var photoField = regexp.MustCompile(`name="photo" value="([^"]*)"`)
+
 func names(page string) (all []string) {
-	for _, m := range webtest.DisplayName.FindAllStringSubmatch(page, -1) {
+	for _, m := range photoField.FindAllStringSubmatch(page, -1) {
 		all = append(all, m[1])
 	}
 	return all

@@ -40,10 +40,7 @@ func (p *User) PostPictures(path string, status int, pictures [][]byte, fields .
 	return p.Read(resp, err, status)
 }
 
-var (
-	picture     = regexp.MustCompile(`<img[^>]* src="(/photos/[^"]*)"[^>]*>`)
-	DisplayName = regexp.MustCompile(`name="photo" value="([^"]*)"`)
-)
+var picture = regexp.MustCompile(`<img[^>]* src="(/photos/[^"]*)"[^>]*>`)
 
 // Images returns the addresses of the photos on a page.
 func Images(page string) (all []string) {
