@@ -2,6 +2,7 @@ package api
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"coop/crdt/ledger"
@@ -92,7 +93,9 @@ func (v *View) accounts(q AccountQ) (out AccountsA, err error) {
 		return out, err
 	}
 	for id := range v.State.People.Members.All() {
-		page.offer(id)
+		if !v.isUnusedLink(id) {
+			page.offer(id)
+		}
 	}
 	for id := range v.State.People.Awaited.All() {
 		page.offer(id)
@@ -109,6 +112,13 @@ func (v *View) accounts(q AccountQ) (out AccountsA, err error) {
 		out.Totals = v.totals()
 	}
 	return out, nil
+}
+
+// isUnusedLink reports whether id is that of a guest who had no payments before becoming a member's first device.
+func (v *View) isUnusedLink(id record.ID) bool {
+	return v.State.People.Linked(id) && !slices.ContainsFunc(v.State.People.Units, func(u member.Unit) bool {
+		return v.State.Ledger.Account(ledger.AccountKey{Unit: u.Code, Owner: id}).Entries > 0
+	})
 }
 
 // compareAccounts orders people first, then awaited people, then the treasury.

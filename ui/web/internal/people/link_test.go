@@ -7,7 +7,9 @@ import (
 	"coop/crdt/member"
 	"coop/node/nodetest"
 	"coop/node/wish"
+	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
+	"coop/ui/words"
 )
 
 // linkedCoop returns a co-op in which Ana and Bo have given Mrs Lind her first device, and the page about it.
@@ -48,3 +50,16 @@ func linkForms(t *testing.T, covered map[string]bool) {
 }
 
 func TestLinkFormsSignOnce(t *testing.T) { linkForms(t, map[string]bool{}) }
+
+func TestLinkedMemberHasOneBalance(t *testing.T) {
+	t.Parallel()
+	chi, _, _ := linkedCoop(t)
+	accounts, err := api.AccountsR.Whole(api.ViewOf(chi.See(), words.Speaker{Language: words.English}), api.AccountQ{})
+	listed := map[string]bool{}
+	for _, b := range accounts.Balances {
+		listed[b.Who.Name] = true
+	}
+	if err != nil || !listed["Mrs Lind"] || listed["Eva"] {
+		t.Errorf("the balances list %v, %v", listed, err)
+	}
+}
