@@ -268,3 +268,36 @@ func TestConcurrentDeliveryKeepsWhatWasHandedOut(t *testing.T) {
 		})
 	}
 }
+
+func TestBuyerDoesNotReviewGoodsThatTheyAddedToASale(t *testing.T) {
+	for name, c := range map[string]struct {
+		byAna, byDee int64 // the loaves that each adds to Bo's sale of one
+		anaReviews   bool
+	}{"unchanged": {anaReviews: true}, "enlarged": {byAna: 9}, "and by another buyer": {byAna: 9, byDee: 1}} {
+		t.Run(name, func(t *testing.T) {
+			m := newMarket(t)
+			for _, buyer := range []*testDevice{m.ana, m.bo, m.dee} {
+				m.appoint(buyer, member.Buyer)
+			}
+			m.do(m.ana, order.KindOwn, order.OwnBody{Supplier: m.supplier(), Own: true})
+			zoe, total := m.do(m.bo, sale.KindOpen, m.wanting(loaves, 1)), 1+c.byAna+c.byDee
+			enter := func(buyer *testDevice, n int64) {
+				m.do(buyer, order.KindEnter, order.PortionsBody{Order: m.order,
+					Portions: []order.MemberPortion{{Code: "loaf", Member: zoe, Quantity: n}}})
+			}
+			enter(m.ana, 1+c.byAna)
+			enter(m.dee, total)
+			m.step(order.KindClose)
+			m.deliver()
+			m.do(m.ana, order.KindSettle, m.settlingNow(m.order))
+			m.do(m.ana, sale.KindReprice, sale.RepriceBody{Sale: zoe})
+			cost, reviewer := m.latestCost(zoe), m.ana
+			equal(t, "the cost", cost.Amount, total*3000)
+			if !c.anaReviews {
+				m.refused(m.ana, "allowance/not-reviewer", allowance.KindReview, review(false, cost))
+				reviewer = m.cy
+			}
+			m.do(reviewer, allowance.KindReview, review(false, cost))
+		})
+	}
+}

@@ -35,8 +35,9 @@ type customerTotals struct {
 
 // Sales keeps the customers' bills in step with their baskets.
 type Sales interface {
-	// Bill replaces what a sale gets from an order. For a settled order, it returns how much of that is paid for.
-	Bill(o Order, sale record.ID, served []Served) (paid int64)
+	// Bill replaces what a sale gets from an order, after an act of the buyer by. For a settled order, it returns how
+	// much of that is paid for.
+	Bill(o Order, sale, by record.ID, served []Served) (paid int64)
 
 	// Refunded returns how much the customers of an order got back of the payments that settlements counted.
 	Refunded(order record.ID) int64
@@ -219,7 +220,7 @@ func (x act) billCustomers(o Order) (paid int64) {
 		}
 	}
 	for _, sale := range sales {
-		paid += x.Sales.Bill(o, sale, served[sale])
+		paid += x.Sales.Bill(o, sale, x.By.ID, served[sale])
 	}
 	return paid
 }

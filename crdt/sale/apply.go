@@ -120,7 +120,7 @@ func (s *State) cost(x Sale) allowance.Cost {
 				c.Amount += l.Value
 			}
 		}
-		c.Amount = max(0, c.Amount-max(0, x.Paid-b.Covered))
+		c.Amount, c.With = max(0, c.Amount-max(0, x.Paid-b.Covered)), b.coauthor()
 	}
 	return c
 }

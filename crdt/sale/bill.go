@@ -1,6 +1,7 @@
 package sale
 
 import (
+	"cmp"
 	"slices"
 
 	"coop/crdt/arith"
@@ -21,6 +22,15 @@ type Bill struct {
 	Listed  int64    // what all goods cost at that time
 	Covered int64    // the part of the customer's payments that settled orders have passed on to suppliers
 	Lines   []Billed // one for each line of the sale
+
+	Added []Addition // one for each buyer other than the seller who raised the value of its goods
+}
+
+// Addition sums up how much one buyer's acts have raised the value of a sale's goods, in minor units.
+type Addition struct {
+	_     struct{} `cbor:",toarray"`
+	By    record.ID
+	Value int64
 }
 
 // Billed is the state of one line of a sale. It is zero unless the line is from an order.
@@ -70,6 +80,25 @@ func (b Bill) amount() int64 {
 		n, _ = arith.MulDiv(b.goods(), b.Agreed, b.Listed, arith.HalfUp) // it is less than the goods
 	}
 	return min(n, ledger.MaxAmount)
+}
+
+// noteAddition adds a value to the [Addition] of a buyer.
+func (b *Bill) noteAddition(by record.ID, value int64) {
+	b.Added = slices.Clone(b.Added)
+	i := slices.IndexFunc(b.Added, func(a Addition) bool { return a.By == by })
+	if i < 0 {
+		i, b.Added = len(b.Added), append(b.Added, Addition{By: by})
+	}
+	b.Added[i].Value = min(b.Added[i].Value+value, ledger.MaxAmount)
+}
+
+// coauthor returns the buyer who has added the most to the co-op's own goods in a sale, or zero. Taking the latest one
+// instead would let a colleague's small correction hide a large addition.
+func (b Bill) coauthor() record.ID {
+	if len(b.Added) == 0 || !slices.ContainsFunc(b.Lines, func(l Billed) bool { return l.Own }) {
+		return record.ID{}
+	}
+	return slices.MaxFunc(b.Added, func(a, b Addition) int { return cmp.Compare(a.Value, b.Value) }).By
 }
 
 // placeBaskets gives a new sale a basket in each order that its lines name, and its bill. prices are those of its body.
@@ -133,7 +162,7 @@ func (s *State) setAmount(x *Sale, b Bill, amount int64) {
 }
 
 // Bill implements [order.Sales]. What a buyer gave the customer beyond their order becomes a new line.
-func (t Till) Bill(o order.Order, sale record.ID, served []order.Served) (paid int64) {
+func (t Till) Bill(o order.Order, sale, by record.ID, served []order.Served) (paid int64) {
 	x, _ := t.State.Sales.Get(sale)
 	before, _ := t.Env.Orders.Orders.Get(o.ID)
 	if o.Status == order.Cancelled && before.Status == order.Delivered && x.Status == Completed {
@@ -141,13 +170,13 @@ func (t Till) Bill(o order.Order, sale record.ID, served []order.Served) (paid i
 	}
 	b, _ := t.State.bills.Get(sale)
 	x.Lines, b.Lines = slices.Clone(x.Lines), slices.Clone(b.Lines)
+	var value, formerValue int64
 	for i, l := range x.Lines {
 		if l.Goods.Order == o.ID {
-			x.Lines[i].Value, b.Lines[i] = 0, Billed{Final: true}
+			x.Lines[i].Value, b.Lines[i], formerValue = 0, Billed{Final: true}, formerValue+l.Value
 		}
 	}
 	own := o.Status == order.Settled && t.Env.Orders.IsOwn(o.Supplier)
-	var value int64
 	for _, s := range served {
 		i := slices.IndexFunc(x.Lines, func(l Line) bool { return l.Goods.Order == o.ID && l.Article == s.Number })
 		if i < 0 && len(x.Lines) >= MaxLines+order.MaxLines {
@@ -158,6 +187,9 @@ func (t Till) Bill(o order.Order, sale record.ID, served []order.Served) (paid i
 		}
 		x.Lines[i].Name, x.Lines[i].Value, x.Lines[i].Goods.Per = s.Article.Name, s.Value, s.Article.Per
 		b.Lines[i], value = Billed{Quantity: s.Quantity, Charge: s.Charge, Final: s.Final, Own: own}, value+s.Value
+	}
+	if value > formerValue && by != x.By {
+		b.noteAddition(by, value-formerValue)
 	}
 	if o.Status == order.Settled && !own {
 		paid = max(0, min(x.Paid-b.Covered, value))
