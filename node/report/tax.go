@@ -14,7 +14,7 @@ import (
 // Sales divides a year's income by tax rate, as far as the rates are known. The gross amounts, Adjustments and
 // Other add up to the income.
 type Sales struct {
-	Rates []RateSales // the goods of orders, lowest rate first
+	Rates []RateSales // the goods of orders, including their surplus on the shelf, lowest rate first
 	// Adjustments is the rest of the income from orders: delivery charges, refunds, later charges and unpaid amounts.
 	Adjustments int64
 	Other       int64 // income that is not from orders
@@ -50,10 +50,15 @@ func (b Books) Sales(y year.Year) (s Sales) {
 			}
 		}
 	}
-	for _, x := range b.acts.Sales.Sales.All() {
-		for rate, paid := range b.paidByRate(x, y) {
+	moveFromOther := func(byRate map[int64]int64) {
+		for rate, paid := range byRate {
 			gross[rate], s.Other, s.Adjustments = gross[rate]+paid, s.Other-paid, s.Adjustments+paid
 		}
+	}
+	shelved := b.shelfRates()
+	moveFromOther(b.bookedByRate(shelved, y))
+	for _, x := range b.acts.Sales.Sales.All() {
+		moveFromOther(b.paidByRate(x, shelved, y))
 	}
 	for _, rate := range slices.Sorted(maps.Keys(gross)) {
 		if sum := gross[rate]; sum != 0 {
@@ -76,12 +81,12 @@ func (b Books) chargedIn(o order.Order, y year.Year) bool {
 
 // paidByRate divides what a customer paid in a year among the rates of their goods from orders. Like the income, it
 // counts when it is paid. An overpayment and its refund do not count, in whichever years they are.
-func (b Books) paidByRate(x sale.Sale, y year.Year) map[int64]int64 {
+func (b Books) paidByRate(x sale.Sale, shelved shelfRates, y year.Year) map[int64]int64 {
 	bill, billed := b.acts.Sales.BillOf(x.ID)
 	if !billed || x.Unit != b.unit || x.Amount == 0 {
 		return nil
 	}
-	var before, through, goods int64 // paid before the year, and until its end
+	var before, through int64 // paid before the year, and until its end
 	for k := range b.acts.Sales.Payments(x.ID) {
 		if p, ok := b.acts.Ledger.Payments.Get(b.acts.Bank.PaymentOf(k)); !ok {
 			continue
@@ -91,9 +96,12 @@ func (b Books) paidByRate(x sale.Sale, y year.Year) map[int64]int64 {
 			through += k.Amount
 		}
 	}
-	byRate := map[int64]int64{}
+	if before == through {
+		return nil
+	}
+	byRate, goods := shelved.chargedByRate(x, bill.Shelved), bill.Shelved
 	for i, l := range x.Lines {
-		if o, ordered := b.acts.Orders.Orders.Get(l.Goods.Order); ordered && before != through {
+		if o, ordered := b.acts.Orders.Orders.Get(l.Goods.Order); ordered {
 			byRate[b.rateOf(o, l)] += bill.Lines[i].Charge
 			goods += bill.Lines[i].Charge
 		}

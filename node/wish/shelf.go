@@ -157,14 +157,11 @@ func (w ShelveSurplus) Statements(a *Author) ([]Statement, error) {
 	}
 	b := shelf.StockBody{Unit: o.Unit, Fund: o.Fund, Source: o.ID}
 	for _, sold := range desk.Surplus(a.State, o.ID) {
-		article := sold.Article()
-		l := shelf.StockLine{
-			Code: article.Code, Name: text.Begin(text.Line(article.Name+" "+article.Measure), order.MaxNameLen-1),
-			Per: article.Per, Price: article.Price(o.Markup), Change: sold.Surplus,
-		}
-		// Suppliers may use one code for different goods.
-		for tries := 0; tries < maxCodeTries && usedOtherwise(a.State, l, o.Unit); tries++ {
-			l.Code = shelf.ItemID(l.Code + l.Name).Short()
+		var l shelf.StockLine
+		for _, l = range shelf.SurplusLines(o, sold) {
+			if !usedOtherwise(a.State, l, o.Unit) {
+				break
+			}
 		}
 		b.Lines = append(b.Lines, l)
 	}
@@ -173,9 +170,6 @@ func (w ShelveSurplus) Statements(a *Author) ([]Statement, error) {
 	}
 	return stockStatements(b), nil
 }
-
-// maxCodeTries is how many other codes are tried for a surplus whose own code is in use.
-const maxCodeTries = 8
 
 // usedOtherwise reports whether the code of a line belongs to an item with another name, measure or unit.
 func usedOtherwise(s *coop.State, l shelf.StockLine, unit string) bool {

@@ -280,3 +280,38 @@ func TestRefundedOverpaymentIsTaxedInNeitherYear(t *testing.T) {
 	paid := askBank(ana, api.TaxSalesR, api.YearReportQ{Year: "2020"}).Rates
 	ana.shows("1.50 0", paid[0].Gross, len(askBank(ana, api.TaxSalesR, api.YearReportQ{}).Rates))
 }
+
+func TestSurplusOnTheShelfKeepsItsTaxRate(t *testing.T) {
+	h, ana, bo := newShopHost(t)
+	order := h.openRyeOrder()
+	h.decide("storefront:supplier=Mill,shelf=yes,address=shop.example.org")
+	h.do(h.ana, wish.EditCatalogueArticle{Supplier: "Mill", Article: "rye", CatalogueFields: wish.CatalogueFields{Tax: new("10")}})
+	h.do(h.ana, wish.CloseOrder{Order: order})
+	h.do(h.ana, wish.DeliverOrder{Order: order, Arrivals: []wish.ArticleArrival{{Code: "rye", Quantity: "8"}}})
+	h.do(h.ana, wish.SettleOrder{Order: order})
+	h.do(h.ana, wish.StockShelf{Unit: "euro", Items: []wish.ShelfItem{{Code: "rye", Name: "Whisky", Price: "3", Add: "6"}}})
+	h.do(h.ana, wish.ShelveSurplus{Order: order}) // under another code
+	reports := func(want string) {
+		t.Helper()
+		nodetest.AwaitSame(h.ana, h.bo)
+		r := askBank(ana, api.TaxSalesR, api.YearReportQ{})
+		ana.shows(want, r.Rates, r.Adjustments, r.Other)
+	}
+	var rye string
+	for _, item := range askBank(ana, api.ShelfR, api.Nothing{}).Items {
+		if item.Name == "Rye" {
+			rye = item.Code
+		}
+	}
+
+	nodetest.AwaitSame(h.ana, h.bo)
+	taken := h.do(h.bo, wish.TakeFromShelf{Items: []wish.TakenItem{{Code: rye, Quantity: "2"}, {Code: "Whisky", Quantity: "1"}}})
+	reports("[{10 3.00 0.30 3.30}] 0.00 3.00")
+	h.do(h.ana, wish.RefundBooking{Booking: taken})
+	reports("[] 0.00 0.00")
+
+	items := []desk.SaleItem{{Product: "Rye", Quantity: 4}, {Product: "Whisky", Quantity: 1}}
+	h.do(h.ana, wish.PaySale{Sale: h.do(h.ana, wish.OpenSale{Items: items, Amount: "4.80"})}) // at half price
+	bo.confirmAll(ana)
+	reports("[{10 3.00 0.30 3.30}] 0.00 1.50")
+}

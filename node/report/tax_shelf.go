@@ -1,0 +1,109 @@
+package report
+
+import (
+	"coop/crdt/allowance"
+	"coop/crdt/arith"
+	"coop/crdt/ledger"
+	"coop/crdt/order"
+	"coop/crdt/record"
+	"coop/crdt/sale"
+	"coop/crdt/shelf"
+	"coop/crdt/text"
+	"coop/crdt/year"
+)
+
+// shelfRates has the tax rates of the goods that came to the shelf as the surplus of orders, the newest order first.
+// The shelf itself stores no rates.
+type shelfRates map[shelfGoods][]datedRate
+
+// shelfGoods identifies an item. It includes the name, because a code can pass to other goods.
+type shelfGoods struct {
+	code, name string
+	per        int64
+}
+
+type datedRate struct{ since, rate int64 } // when an order was opened, and its article's rate
+
+func shelfGoodsOf(code, name string, per int64) shelfGoods {
+	return shelfGoods{order.CodeKey(code), text.Fold(name), per}
+}
+
+func (b Books) shelfRates() shelfRates {
+	all := shelfRates{}
+	for o := range b.acts.Orders.Latest() {
+		if o.Unit != b.unit || !b.acts.Shop.Sources.Has(o.ID) {
+			continue
+		}
+		for _, sold := range b.acts.Orders.Sold(o.ID) {
+			if sold.Surplus == 0 {
+				continue
+			}
+			for _, l := range shelf.SurplusLines(o, sold) {
+				g := shelfGoodsOf(l.Code, l.Name, l.Per)
+				all[g] = append(all[g], datedRate{o.Time, sold.Tax})
+			}
+		}
+	}
+	return all
+}
+
+// at returns the rate of goods that were sold at a time in Unix milliseconds. Later orders do not change it.
+func (r shelfRates) at(sold int64, g shelfGoods) (rate int64, known bool) {
+	for _, d := range r[g] {
+		if d.since <= sold {
+			return d.rate, true
+		}
+	}
+	return 0, false
+}
+
+// bookedByRate sums what members paid in a year for goods from the shelf whose rate is known, less that year's refunds.
+func (b Books) bookedByRate(rates shelfRates, y year.Year) map[int64]int64 {
+	count := func(payment record.ID) int64 {
+		if p, ok := b.acts.Ledger.Payments.Get(payment); ok && y.Contains(b.years.DateOf(p).Counts) {
+			return 1
+		}
+		return 0
+	}
+	byRate := map[int64]int64{}
+	for _, booking := range b.acts.Shop.Bookings.All() {
+		if booking.Unit != b.unit || len(rates) == 0 {
+			continue
+		}
+		sign := count(ledger.DerivedID(booking.ID, shelf.TakeLabel, booking.By))
+		if booking.Status == shelf.Reversed {
+			refund := allowance.Cost{ID: ledger.DerivedID(booking.ID, shelf.RefundLabel, booking.By),
+				Cause: booking.ID, Label: shelf.RefundLabel}
+			sign -= count(refund.ID) + count(refund.LatePayment())
+		}
+		if sign == 0 {
+			continue
+		}
+		for _, l := range booking.Lines {
+			if rate, known := rates.at(booking.Time, shelfGoodsOf(l.Code, l.Name, l.Per)); known {
+				byRate[rate] += sign * l.Charge
+			}
+		}
+	}
+	return byRate
+}
+
+// chargedByRate divides a sale's charge for goods from the shelf by their values, and returns the parts whose rate is
+// known.
+func (r shelfRates) chargedByRate(x sale.Sale, charge int64) map[int64]int64 {
+	byRate := map[int64]int64{}
+	var total int64
+	for _, l := range x.Lines {
+		if l.Goods.Order != (record.ID{}) || l.Value == 0 {
+			continue
+		}
+		total += l.Value
+		if rate, known := r.at(x.Time, shelfGoodsOf(l.Goods.Code, l.Name, l.Goods.Per)); known {
+			byRate[rate] += l.Value
+		}
+	}
+	for rate, value := range byRate {
+		byRate[rate], _ = arith.MulDiv(charge, value, total, arith.HalfUp)
+	}
+	return byRate
+}
