@@ -7,6 +7,7 @@ import (
 	"coop/crdt/category"
 	"coop/crdt/internal/consent"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
@@ -95,10 +96,21 @@ func (x act) checkFirst() error {
 	switch {
 	case !x.signers.IsTreasurer(x.by):
 		return reason.New("entry/treasurer-first")
-	case x.open.Len() >= MaxOpen:
+	case x.open.Len() >= MaxOpen && x.open.Len()-x.countAsked() >= MaxOpen:
 		return reason.New("entry/many-open", MaxOpen)
 	}
 	return nil
+}
+
+// countAsked returns how many open corrections do not count towards [MaxOpen]. With [member.BooksInAnyOrder], those are
+// the ones that have both signatures, because undoing one import can start more than the limit.
+func (x act) countAsked() (n int) {
+	for c := range x.OpenCorrections() {
+		if c.Status != StatusWaiting && x.people.Has(member.BooksInAnyOrder) {
+			n++
+		}
+	}
+	return n
 }
 
 func (x act) enter(b EntryBody) error {

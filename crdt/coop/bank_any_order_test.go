@@ -177,6 +177,28 @@ func TestUndoneImportRestoresTheOpeningBalance(t *testing.T) {
 	b.refused(b.bo, "entry/own-benefit", bank.KindReview, agreeTo(id))
 }
 
+func TestUndoneTopUpsLeaveRoomForOtherCorrections(t *testing.T) {
+	b := newBookkeepers(t, member.Rules)
+	rent := b.post(b.key(1, -7, 1), b.id, noPurpose)
+	wrong := bank.BookBody{Account: b.account, Import: record.ID{1}}
+	for n := range uint32(bank.MaxOpen) {
+		if wrong.Add(b.key(2, 30, n+1).Signed(bank.Version{Other: b.cy.id()}), noPurpose); len(wrong.Lines) == 100 {
+			b.both(wrong)
+			wrong.Lines = nil
+		}
+	}
+	b.correct(bank.CorrectBody{Target: wrong.Import, Reverse: true})
+	b.holds(b.cy.id(), 30*bank.MaxOpen)
+	b.correct(bank.CorrectBody{Target: rent, Reverse: true})
+	b.holds(b.id, 0)
+
+	entry := bank.EntryBody{Day: 20_000, Unit: "euro", Debit: category.Rent, Credit: category.Sales, Amount: 1}
+	for range bank.MaxOpen {
+		b.do(b.ana, bank.KindEntry, entry)
+	}
+	b.refused(b.ana, "entry/many-open", bank.KindEntry, entry)
+}
+
 func TestReversedClaimLeavesItsYear(t *testing.T) {
 	b := newBookkeepers(t, member.Rules)
 	b.setDay("2028-01-10")
