@@ -74,12 +74,17 @@ func (x act) derivedCorrection(change CorrectBody, first record.ID) Correction {
 	return Correction{ID: id, Change: change, By: first, Second: x.by, Time: x.record.Time}
 }
 
-// askedOf returns the sum of the payouts in a unit that a person has not answered yet.
+// askedOf returns how much the payouts in a unit that a person has not answered yet would take from them.
 func (s *State) askedOf(l *ledger.State, k ledger.AccountKey) (sum int64) {
 	for c := range s.OpenCorrections() {
 		if c.Status == StatusAsking && c.Debtor == k.Owner && c.IsPayout() {
-			if p, _ := l.Payments.Get(c.Change.Target); p.Unit == k.Unit {
-				sum += p.Amount
+			line, _ := s.LineOf(c.Change.Target)
+			p, _ := l.Payments.Get(c.Change.Target)
+			if p.Unit != k.Unit {
+				continue
+			}
+			if sum += line.Magnitude(); c.WasOther == c.Debtor { // as a return, the line has debited them p already
+				sum -= p.Amount
 			}
 		}
 	}

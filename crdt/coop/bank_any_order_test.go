@@ -59,6 +59,17 @@ func TestPayoutWithoutRequestWaitsForItsMember(t *testing.T) {
 	b.holds(b.cy.id(), 195)
 }
 
+func TestReturnThatBecomesAPayoutHoldsTheRestOfItsLine(t *testing.T) {
+	b := newBookkeepers(t, member.Rules)
+	b.post(b.key(1, 900, 1), b.cy.id(), noPurpose)
+	topUp := b.post(b.key(1, 100, 1), b.cy.id(), noPurpose)
+	returned := b.post(b.key(2, -500, 1), b.cy.id(), bank.Purpose{Returns: topUp})
+	b.correct(bank.CorrectBody{Target: returned, Other: b.cy.id()})
+	b.holds(b.cy.id(), 900)
+	b.refused(b.cy, "bank/payout-short", bank.KindPayout, bank.PayoutBody{Unit: "euro", Amount: 501})
+	b.do(b.cy, bank.KindPayout, bank.PayoutBody{Unit: "euro", Amount: 500})
+}
+
 func TestPayoutToWhoCannotAnswerNeedsAThirdSigner(t *testing.T) {
 	b := newBookkeepers(t, member.Rules)
 	onPaper := b.onPaper(1)[0]

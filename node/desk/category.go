@@ -36,11 +36,14 @@ func CorrectedAmount(s *coop.State, c bank.Correction) reason.Amount {
 	if e, ok := s.Bank.Entries.Get(c.Change.Target); ok {
 		return reason.Amount{N: e.Amount, Unit: e.Unit}
 	}
-	p, isPayment := s.Ledger.Payments.Get(c.Change.Target)
-	if x, ok := s.Bank.Imports.Get(c.Change.Target); ok && !isPayment {
+	if x, ok := s.Bank.TargetImport(s.Ledger, c.Change.Target); ok {
 		account, _ := s.Ledger.Owners.Get(x.Account)
 		_, sum := s.Bank.ImportedSum(x.ID)
 		return reason.Amount{N: max(sum, -sum), Unit: account.Unit}
+	}
+	p, _ := s.Ledger.Payments.Get(c.Change.Target)
+	if booked, _ := s.Bank.Bookings.Get(p.ID); c.IsPayout() { // as a return, the line had another payment for its fee
+		p.Amount = booked.Line.Magnitude()
 	}
 	return reason.Amount{N: p.Amount, Unit: p.Unit}
 }

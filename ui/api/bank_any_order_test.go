@@ -303,3 +303,16 @@ func TestPartAndJointPaymentsBookedAsSpendingAreOffered(t *testing.T) {
 		t.Errorf("offered as payments: %v", got)
 	}
 }
+
+func TestReturnThatBecomesAPayoutShowsAllThatItTakes(t *testing.T) {
+	t.Parallel()
+	k := newBookkeeping(t)
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "1", Other: "Bo", Day: "2020-01-02"})
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "500", Out: true, Other: "Bo", Day: "2020-01-03",
+		EntryPurpose: wish.EntryPurpose{Returned: true}})
+	returned := askBank(k.ana, api.BankEntriesR, api.BankEntriesQ{Account: "Current"}).Posted[0]
+	k.ana.Does(wish.CorrectBookEntry{Entry: returned.Payment.String(), Other: "Bo"})
+	if c := askBank(k.ana, api.BookEntriesR, api.BookEntriesQ{}).Corrections[0]; !c.Payout || c.Amount != "500.00" {
+		t.Errorf("the correction is %+v, want a payout of 500.00", c)
+	}
+}
