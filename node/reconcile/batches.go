@@ -48,7 +48,7 @@ type batch struct {
 	total statement.Amount // zero unless this computer imported them as parts of a batch
 }
 
-// absentBatches groups the lines of the books that the file does not have.
+// absentBatches groups the lines of the books that the file does not have. If it has a divided line, it has its parts.
 func (p *planner) absentBatches() map[batch][]bank.Key {
 	inFile, days := map[bank.Key]bool{}, map[bank.Day]bool{}
 	for _, l := range p.Lines {
@@ -58,7 +58,7 @@ func (p *planner) absentBatches() map[batch][]bank.Key {
 	books, account := &p.State.Bank, p.Account.ID
 	for _, lines := range []iter.Seq[bank.Line]{books.PostedLines(account), books.WaitingLines(account)} {
 		for l := range lines {
-			if l.N != 0 && days[l.Day] && !inFile[l.Key] {
+			if whole, _ := books.WholeOf(l.Key); l.N != 0 && days[l.Day] && !inFile[l.Key] && !inFile[whole] {
 				b := batch{l.Day, l.Amount < 0, p.notes[l.Key].Batch}
 				all[b] = append(all[b], l.Key)
 			}
@@ -73,7 +73,7 @@ func (p *planner) skipBatchTotals(continued bank.Day) {
 	absent, unexplained := p.absentBatches(), map[batch][]int{}
 	for i := range p.Lines {
 		l := &p.Lines[i]
-		if _, exists := p.State.Bank.Line(l.Key); exists || l.typed.Separate || l.Key.Day == continued {
+		if p.isKnown(l.Key) || l.typed.Separate || l.Key.Day == continued {
 			continue
 		}
 		for _, total := range []statement.Amount{l.Amount, 0} {
@@ -98,7 +98,7 @@ const maxSharedTotals = 12
 // skipSharedTotals handles the batches of a day on a computer that does not know which parts belong together. It marks
 // the only choice of the given lines whose sum is that of all parts.
 func (p *planner) skipSharedTotals(lines []int, parts []bank.Key) {
-	if len(lines) > maxSharedTotals {
+	if len(parts) < 2 || len(lines) > maxSharedTotals {
 		return
 	}
 	var found []uint

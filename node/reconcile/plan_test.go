@@ -1,6 +1,7 @@
 package reconcile_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -8,8 +9,11 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/member"
+	"coop/node/desk"
+	"coop/node/nodetest"
 	"coop/node/reconcile"
 	"coop/node/statement"
+	"coop/node/wish"
 )
 
 func number(l reconcile.Line) any { return l.Key.N }
@@ -190,4 +194,35 @@ func TestTotalOfABookedBatchIsNotBookedAgain(t *testing.T) {
 	b.expect(b.ana, linesOf(parts[4], parts[5], line(3, 3, "")), status, "known, known, unmatched signed")
 	totals.Details = map[int]reconcile.Details{1: {Separate: true}}
 	b.expect(b.ana, totals, status, "unmatched signed, known, unmatched signed, known")
+}
+
+// resemblance is like status, with what the preview says that the line was taken for.
+func resemblance(l reconcile.Line) any {
+	return strings.TrimSpace(fmt.Sprint(status(l), " ", l.Resembles))
+}
+
+func TestLinesThatOnlyAddUpToAbsentOnesAreShownAndCanBeImported(t *testing.T) {
+	b := newBankers(t)
+	b.sign(b.ana, linesOf(line(2, 1, "a"), line(2, 2, "b"), line(2, 4, "c"), line(2, 8, "d")))
+	in := linesOf(line(2, 5, "e"), line(2, 10, "f"), line(2, 7, "g"))
+	const taken = "known 1.00 + 2.00 + 4.00 + 8.00"
+	b.expect(b.ana, in, resemblance, taken+", "+taken+", unmatched signed")
+	in.Details = map[int]reconcile.Details{1: {Separate: true}}
+	b.expect(b.ana, in, resemblance, "unmatched signed, unmatched signed, unmatched signed")
+}
+
+func TestPartsOfALineInTheFileAreNoBatch(t *testing.T) {
+	b := newBankers(t)
+	divided := []statement.Line{line(2, 100, "a"), line(2, 50, "b")}
+	b.sign(b.ana, linesOf(divided...))
+	for _, id := range nodetest.Ask(b.ana, func(d *desk.Desk) (ids []string) {
+		for s := range d.BankSignatures(desk.BankAccounts(d.State)[0].Account) {
+			ids = append(ids, s.ID.String())
+		}
+		return ids
+	}) {
+		b.do(b.ana, wish.AssignBankEntry{Entry: id, Other: "treasury", Part: "20"})
+	}
+	b.expect(b.ana, linesOf(divided...), resemblance, "known, known")
+	b.expect(b.ana, linesOf(append(divided, line(2, 150, "c"))...), resemblance, "known, known, unmatched signed")
 }
