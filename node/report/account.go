@@ -79,7 +79,7 @@ func (x account) during(a *coop.Acts, n books.PeriodNumber) account {
 func (x account) withoutImported(l *ledger.State) account {
 	for at, e := range l.Entries.From(ledger.EntryKey{Account: x.AccountKey}) {
 		label, _ := l.Labels.Get(e.Payment)
-		if at.Account != x.AccountKey || at.Number >= x.end || label != books.LabelOpening || !x.class.isPerson() {
+		if at.Account != x.AccountKey || at.Number >= x.end || label != books.LabelOpening {
 			break
 		} else if at.Number >= x.first {
 			x.imported, x.spent = x.imported+1, x.spent+min(e.Change, 0)
@@ -88,13 +88,17 @@ func (x account) withoutImported(l *ledger.State) account {
 	return x
 }
 
-// withoutRefunds takes refunds out of what a person spent: those that they made, and those that undid their payments.
+// withoutRefunds takes refunds out of what a person spent: those that they made, and those that undid a payment among
+// the same entries. An earlier payment was never part of the sum.
 func (x account) withoutRefunds(l *ledger.State) account {
+	paid := map[record.ID]bool{}
 	for at, e := range l.Entries.From(ledger.EntryKey{Account: x.AccountKey, Number: x.first}) {
 		if at.Account != x.AccountKey || at.Number >= x.end {
 			break
 		}
-		if p, _ := l.Payments.Get(e.Payment); p.Reverses != (record.ID{}) {
+		if p, _ := l.Payments.Get(e.Payment); p.Reverses == (record.ID{}) {
+			paid[p.ID] = e.Change < 0
+		} else if e.Change < 0 || paid[p.Reverses] {
 			x.spent -= max(e.Change, -e.Change)
 		}
 	}

@@ -10,7 +10,7 @@ import (
 type Circulation struct {
 	Period   books.PeriodNumber // the last period that it covers
 	Credit   int64              // the sum of people's positive balances at the end
-	Turnover int64              // what people paid to each other or to the co-op, less refunds
+	Turnover int64              // what people paid to each other or to the co-op, less the refunds of those payments
 	Payments int64              // number of payments between any accounts
 	Active   int                // number of people who paid or were paid
 	Holders  int                // number of people with a positive balance

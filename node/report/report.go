@@ -56,26 +56,31 @@ func Build(a *coop.Acts, unit string, span Span) (r Report) {
 	history := make([][]account, span.Last-oldest+1)
 	var accounts []account
 	hasRefunds := refunded(a, unit)
+	net := func(x account) account {
+		if !x.class.isPerson() {
+			return x
+		}
+		if hasRefunds[x.Owner] {
+			x = x.withoutRefunds(a.Ledger)
+		}
+		return x.withoutImported(a.Ledger)
+	}
 	for k := range a.Ledger.Accounts.From(ledger.AccountKey{Unit: unit}) {
 		if k.Unit != unit {
 			break
 		}
 		whole := account{AccountKey: k, class: ClassOf(a, k.Owner)}
 		for n := span.First; n <= span.Last; n++ {
-			part := whole.during(a, n).withoutImported(a.Ledger)
-			if hasRefunds[k.Owner] && whole.class.isPerson() {
-				part = part.withoutRefunds(a.Ledger)
-			}
+			part := whole.during(a, n)
 			if n == span.First {
 				whole.opening, whole.first = part.opening, part.first
 			}
 			whole.closing, whole.end, whole.spent = part.closing, part.end, whole.spent+part.spent
-			whole.imported += part.imported
 			if n >= oldest {
-				history[n-oldest] = append(history[n-oldest], part)
+				history[n-oldest] = append(history[n-oldest], net(part))
 			}
 		}
-		accounts = append(accounts, whole)
+		accounts = append(accounts, net(whole))
 	}
 	for i, period := range history {
 		r.History = append(r.History, circulationOf(oldest+books.PeriodNumber(i), period))

@@ -195,3 +195,30 @@ func TestRefundsLowerTheTurnover(t *testing.T) {
 		t.Errorf("the turnover grew by %d, want 150", got)
 	}
 }
+
+func TestRefundOfAnEarlierPeriodLowersOnlySpansWithItsPayment(t *testing.T) {
+	a := randomCoop(1).Minuted
+	whole := report.ToDate(a)
+	turnovers := func() (all [3]int64) {
+		for i, span := range []report.Span{{First: 1, Last: 1}, {First: whole.Last, Last: whole.Last}, whole} {
+			all[i] = report.Build(a, "hour", span).Circulation.Turnover
+		}
+		return all
+	}
+	want, payer := turnovers(), ledger.AccountKey{Unit: "hour", Owner: a.People.Voters()[0]}
+	closed, _ := a.Books.Figures.Get(books.FiguresKey{Period: whole.Last - 1, Account: payer})
+	for n := range closed.EndEntry {
+		e, _ := a.Ledger.Entries.Get(ledger.EntryKey{Account: payer, Number: n})
+		if p, _ := a.Ledger.Payments.Get(e.Payment); e.Change < 0 && a.People.Members.Has(p.To) {
+			p.ID, p.From, p.To, p.Reverses = record.ID{1, byte(n)}, p.To, p.From, p.ID
+			if err := a.Ledger.Post(a.People, ledger.Posting{Payment: p, Overdraw: true}); err != nil {
+				t.Fatal(err)
+			}
+			a.Ledger.Returned.Put(p.Reverses, p.Amount)
+			want[2] -= p.Amount
+		}
+	}
+	if got := turnovers(); got != want || a.Ledger.Returned.Len() == 0 {
+		t.Errorf("the turnovers of the first period, the open one and all are %v, want %v", got, want)
+	}
+}
