@@ -30,9 +30,23 @@ type Owed struct {
 	Total, Left int64
 }
 
-// OwedIn returns the debts in a supplier's account since it was last settled, or the claims in a person's, oldest
-// first. Earlier debts are paid.
-func OwedIn(s *coop.State, k ledger.AccountKey) []Owed {
+// OwedCache computes the debts of each account once. Its zero value is empty, and it must be used with only one state.
+type OwedCache struct{ byAccount map[ledger.AccountKey][]Owed }
+
+// In returns the debts in a supplier's account since it was last settled, or the claims in a person's, oldest first.
+// Earlier debts are paid. The caller must not change the result.
+func (c *OwedCache) In(s *coop.State, k ledger.AccountKey) []Owed {
+	if c.byAccount == nil {
+		c.byAccount = map[ledger.AccountKey][]Owed{}
+	}
+	if _, ok := c.byAccount[k]; !ok {
+		c.byAccount[k] = owedIn(s, k)
+	}
+	return c.byAccount[k]
+}
+
+// owedIn is [OwedCache.In] without the cache.
+func owedIn(s *coop.State, k ledger.AccountKey) []Owed {
 	isPerson := s.People.Members.Has(k.Owner)
 	var all []Owed
 	add := func(cause record.ID, day bank.Day, n int64) {

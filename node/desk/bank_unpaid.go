@@ -71,7 +71,7 @@ func unpaidOfSuppliers(s *coop.State) (all []Unpaid) {
 			if !ordering[id] && OwedTo(s, unit, id) == 0 {
 				continue
 			}
-			for _, owed := range OwedIn(s, ledger.AccountKey{Unit: unit, Owner: id}) {
+			for _, owed := range owedIn(s, ledger.AccountKey{Unit: unit, Owner: id}) {
 				if owed.Left != 0 {
 					all = append(all, unpaidDebt(s, id, unit, owed))
 				}
@@ -105,7 +105,7 @@ func untransferredClaims(s *coop.State) (all []Unpaid) {
 			continue
 		}
 		seen[k] = true
-		for _, owed := range OwedIn(s, k) {
+		for _, owed := range owedIn(s, k) {
 			if owed.Left > 0 {
 				all = append(all, unpaidDebt(s, k.Owner, k.Unit, owed))
 			}
@@ -171,12 +171,12 @@ func FindPayee(s *coop.State, typed string) (string, bool) {
 // MaybePaid returns the posted lines that may have paid u before it was entered, nearest first. They are either
 // unidentified or count as income or spending, which u then does a second time. They have its amount, or else are no
 // older than u and pay its supplier; see [paysSupplier].
-func MaybePaid(s *coop.State, u Unpaid) (found []bank.Key) {
+func MaybePaid(s *coop.State, owed *OwedCache, u Unpaid) (found []bank.Key) {
 	unavailable := u.Kind == "claim" && s.People.Members.Has(u.Party) && !s.People.Has(member.BooksInAnyOrder)
 	if u.Kind == "transfer" || u.Day == 0 || unavailable || !s.People.Has(member.EntryCorrections) {
 		return nil
 	}
-	pays := paysSupplier(s, u)
+	pays := paysSupplier(s, owed, u)
 	for _, a := range BankAccounts(s) {
 		first := max(u.Day-maxPaidBefore, s.Years.FinalThrough()+1)
 		for k, versions := range s.Bank.Posted.From(bank.Key{Account: a.ID, Day: first, Amount: -ledger.MaxAmount}) {
@@ -196,11 +196,11 @@ func MaybePaid(s *coop.State, u Unpaid) (found []bank.Key) {
 
 // paysSupplier returns a test for lines that may pay a part of a supplier's debt u, or u with its neighbours. Such a
 // line has the supplier's name as its description, or the sum of consecutive debts as its amount.
-func paysSupplier(s *coop.State, u Unpaid) func(bank.Key) bool {
+func paysSupplier(s *coop.State, owed *OwedCache, u Unpaid) func(bank.Key) bool {
 	if owner, _ := s.Ledger.Owners.Get(u.Party); owner.Kind != ledger.OwnerSupplier {
 		return func(bank.Key) bool { return false }
 	}
-	debts := OwedIn(s, ledger.AccountKey{Unit: u.Unit, Owner: u.Party})
+	debts := slices.Clone(owed.In(s, ledger.AccountKey{Unit: u.Unit, Owner: u.Party}))
 	debts = slices.DeleteFunc(debts, func(o Owed) bool { return o.Left == 0 })
 	sums := map[int64]bool{}
 	for first := range slices.IndexFunc(debts, func(o Owed) bool { return -o.Left == u.Left }) + 1 {

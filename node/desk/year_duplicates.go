@@ -20,8 +20,9 @@ func (d *Desk) YearDuplicates(y year.Year) (all []Gap) {
 	if s.YearEnv().Status(y) == year.Final {
 		return nil
 	}
+	var owed OwedCache
 	for _, u := range slices.Concat(unpaidOfSuppliers(s), untransferredClaims(s), unpaidSales(s)) {
-		if lines := MaybePaid(s, u); len(lines) > 0 && (y.Contains(u.Day) || y.Contains(lines[0].Day)) {
+		if lines := MaybePaid(s, &owed, u); len(lines) > 0 && (y.Contains(u.Day) || y.Contains(lines[0].Day)) {
 			sum := reason.Amount{N: lines[0].Magnitude(), Unit: u.Unit}
 			what := reason.New("gap/maybe-paid", u.What, sum, lines[0].Day.String())
 			thing, _ := Identify(s, u.ID)

@@ -69,22 +69,11 @@ func (v *View) possiblePayments(u desk.Unpaid) (all []PossiblePayment) {
 	if !v.Sees(v.State.People.Coop) {
 		return nil
 	}
-	for _, k := range desk.MaybePaid(v.State, u) {
+	for _, k := range desk.MaybePaid(v.State, &v.owed, u) {
 		mayJoin := bank.SignersOf(v.State.People).IsTreasurer(v.Me.ID)
 		all = append(all, PossiblePayment{bookEntry(v, v.State.Bank.PaymentOf(k)), u.ID, mayJoin})
 	}
 	return all
-}
-
-// owedIn is [desk.OwedIn], computed once for each account.
-func (v *View) owedIn(k ledger.AccountKey) []desk.Owed {
-	if v.owed == nil {
-		v.owed = map[ledger.AccountKey][]desk.Owed{}
-	}
-	if _, ok := v.owed[k]; !ok {
-		v.owed[k] = desk.OwedIn(v.State, k)
-	}
-	return v.owed[k]
 }
 
 // settlement describes a debt u of which all but Left is filled in. It consists of the causes in its party's account.
@@ -93,7 +82,7 @@ func (v *View) settlement(u desk.Unpaid, causes ...record.ID) *Settlement {
 	if !v.State.Bank.Holds(v.State.Ledger, u.Unit) {
 		return nil
 	}
-	for _, o := range v.owedIn(ledger.AccountKey{Unit: u.Unit, Owner: u.Party}) {
+	for _, o := range v.owed.In(v.State, ledger.AccountKey{Unit: u.Unit, Owner: u.Party}) {
 		if slices.Contains(causes, o.Cause) {
 			u.Left -= o.Left
 		}

@@ -26,7 +26,7 @@ type View struct {
 	language      *words.Language                   // the language of the speaker, without the co-op's own nouns
 	titleSpeakers map[*words.Language]words.Speaker // cache of [View.titleSpeaker]
 	inTasks       bool                              // tasks leave out a vote's turnout and forecast
-	owed          map[ledger.AccountKey][]desk.Owed // cache of [View.owedIn]
+	owed          desk.OwedCache
 }
 
 // ViewOf returns a view of d that words messages with speaker. It is valid for as long as d is.
