@@ -128,10 +128,10 @@ func bookEntry(v *View, id record.ID) BookEntry {
 	if e, ok := s.Bank.Entries.Get(id); ok {
 		return v.entryBetweenCategories(e)
 	}
-	p, isPayment := s.Ledger.Payments.Get(id)
-	if x, ok := s.Bank.Imports.Get(id); ok && !isPayment {
+	if x, ok := s.Bank.TargetImport(s.Ledger, id); ok {
 		return v.importEntry(x)
 	}
+	p, _ := s.Ledger.Payments.Get(id)
 	booked, _ := s.Bank.Bookings.Get(id)
 	out := BookEntry{
 		ID: id, Kind: "payment", Status: string(bank.StatusBooked), Day: s.YearEnv().DateOf(p).Day.String(),
