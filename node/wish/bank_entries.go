@@ -142,13 +142,12 @@ func (w EnterBankLine) firstNumber(a *Author, account record.ID) uint32 {
 	if !a.State.People.Has(member.CustomerBaskets) || a.State.Ledger.KindOf(account) != ledger.OwnerCash {
 		return 1
 	}
-	if _, ok := desk.ReferencedSale(a.State, statement.Line{Reference: w.Other}); ok {
-		w.Sale = w.Other
-	}
-	if w.Sale == "" {
+	x, referenced := desk.ReferencedSale(a.State, statement.Line{Reference: w.Other})
+	if !referenced && w.Sale == "" {
 		return 1
+	} else if !referenced {
+		x, _ = desk.FindSale(a.State, w.Sale) // readSide reports an unknown one
 	}
-	x, _ := desk.FindSale(a.State, w.Sale) // readSide reports an unknown one
 	return bank.SaleNumber(x.ID)
 }
 
