@@ -89,31 +89,31 @@ func TestBallotFollowsItsCandidate(t *testing.T) {
 	equalSlices(t, "elected", m.ana.c.People().Holders("delegate"), []record.ID{m.eli.id()})
 }
 
-func TestCountFollowsItsCandidates(t *testing.T) {
-	m := newMill(t, member.Rules)
+// crossedCount returns an empty count of [mill.crossedNominations], whose list Bo and Cy have signed as scrutineers.
+func (m *mill) crossedCount() proposal.CountBody {
 	m.appoint(m.bo, member.Scrutineer)
 	m.appoint(m.cy, member.Scrutineer)
 	id := m.crossedNominations()
 	roll := proposal.RollBody{Meeting: m.bo.pollOf(id).Meeting, Present: m.bo.c.People().Voters()}
 	m.bo.signs(proposal.KindRoll, roll)
-	count := proposal.CountBody{Poll: id, Revision: 1, Totals: []uint32{1, 4}, Voters: 5}
-	count.Roll = m.cy.pull(m.bo).signs(proposal.KindRoll, roll)
+	return proposal.CountBody{Poll: id, Revision: 1, Roll: m.cy.pull(m.bo).signs(proposal.KindRoll, roll)}
+}
+
+func TestCountFollowsItsCandidates(t *testing.T) {
+	m := newMill(t, member.Rules)
+	count := m.crossedCount()
+	count.Totals, count.Voters = []uint32{1, 4}, 5
 	m.cy.signs(proposal.KindCount, count)
 	m.bo.pull(m.cy).signs(proposal.KindCount, count)
 	m.settle()
-	item, _ := m.ana.c.State().Proposals.Items.Get(id)
+	item, _ := m.ana.c.State().Proposals.Items.Get(count.Poll)
 	equalSlices(t, "votes for Ana, Dee and Eli", proposal.SignedBody[proposal.CountBody](item.Count.Body).Totals, []uint32{1, 0, 4})
 }
 
 func TestLotIsNotDrawnAgainForRenumberedCandidates(t *testing.T) {
 	m := newMill(t, member.Rules)
-	m.appoint(m.bo, member.Scrutineer)
-	m.appoint(m.cy, member.Scrutineer)
-	id := m.crossedNominations()
-	roll := proposal.RollBody{Meeting: m.bo.pollOf(id).Meeting, Present: m.bo.c.People().Voters()}
-	m.bo.signs(proposal.KindRoll, roll)
-	count := proposal.CountBody{Poll: id, Revision: 1, Totals: []uint32{2, 2}, Voters: 4, Lot: 7}
-	count.Roll = m.cy.pull(m.bo).signs(proposal.KindRoll, roll)
+	count := m.crossedCount()
+	count.Totals, count.Voters, count.Lot = []uint32{2, 2}, 4, 7
 	signed := m.cy.signs(proposal.KindCount, count)
 	m.settle()
 	refuse(t, m.ana.problem(signed), "consent/changed")
