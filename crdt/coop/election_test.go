@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"coop/crdt/meeting"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
@@ -139,4 +140,68 @@ func TestAuthorizingAPostVoidsNoBoardsElection(t *testing.T) {
 	equal(t, "Dee is the chair", slices.Equal(people.Holders("chair"), idsOf(h.dee)), true)
 	equal(t, "the board has made her Pat's helper", people.ActsFor(h.dee.id(), pat), false)
 	equal(t, "another role still helps", people.RoleSigns("carer"), true)
+}
+
+// The totals of a secret vote or a count cannot show how many ballots approved nothing, so no result may depend on it.
+func TestApprovalOfNoOptionIsAVoteCast(t *testing.T) {
+	for _, where := range []string{"app", "secret", "room"} {
+		for inFavour, want := range map[int]proposal.Status{5: rejected, 6: passed} {
+			h := newHall(t, 12)
+			terms := proposal.Terms{Type: tally.TypeApprove, Meeting: h.at, Secret: where == "secret"}
+			terms.Choices = []proposal.Choice{{Text: "Oven"}, {Text: "Freezer"}, {Text: "Van"}}
+			ballots := make([][]int, 10)
+			copy(ballots, append(slices.Repeat([][]int{{0, 1, 2}}, 3), slices.Repeat([][]int{{0}}, inFavour-3)...))
+			work := func() {}
+			if terms.Secret {
+				work = h.withTrustees()
+			}
+			id := h.opens(h.bo, terms, budgetFor(h.dee, 1000))
+			switch where {
+			case "app":
+				for i, marks := range ballots {
+					h.cast(id, h.all[i:i+1], marks...)
+				}
+				h.end(id)
+			case "secret":
+				h.do(h.cy, proposal.KindSupport, proposal.SupportBody{Poll: id})
+				work()
+				for i, marks := range ballots {
+					h.all[i].seals(id, h.all[i].id(), marks...)
+				}
+				h.settle()
+				h.end(id)
+			case "room":
+				totals := []uint32{uint32(inFavour), 3, 3}
+				h.count(idsOf(h.all[:10]...), proposal.CountBody{Poll: id, Totals: totals, Voters: 10})
+			}
+			h.closePoll(id)
+			if work(); h.ana.proposal(id).Status != want {
+				t.Errorf("%s, %d of 10: it is %s, want %s", where, inFavour, h.ana.proposal(id).Status, want)
+			}
+		}
+	}
+}
+
+// Otherwise a candidate's voters could lower the bar by also ticking none on their secret ballots.
+func TestVotesForNoneLowerNoMajority(t *testing.T) {
+	h := newHall(t, 12)
+	id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 1, h.bo, h.dee), fill("cook"), budgetFor(h.cy, 1000))
+	h.cast(id, h.all[:4], 0)
+	h.cast(id, h.all[4:7], 1)
+	h.cast(id, h.all[7:10])
+	h.end(id)
+	h.closePoll(id)
+	h.ends(id, rejected, "")
+}
+
+func TestApprovalOfNoOptionAbstainsUnderRules3(t *testing.T) {
+	h := &hall{mill: newMill(t, rules3)}
+	h.bylaw(member.MeetingDecides, 0, member.ByVotesCast)
+	h.at = h.do(h.bo, meeting.KindCall, meetingCall(h.bo, h.cy))
+	terms := proposal.Terms{Type: tally.TypeApprove, Meeting: h.at, Choices: []proposal.Choice{{Text: "Oven"}, {Text: "Van"}}}
+	id := h.opens(h.bo, terms, budgetFor(h.dee, 1000))
+	h.cast(id, h.all[:2], 0)
+	h.cast(id, h.all[2:5])
+	h.conclude(id)
+	h.ends(id, passed, "")
 }

@@ -158,7 +158,9 @@ func (meetingForum) prepare(c *sitting, t Terms) error {
 	listed := MeetingMayDecide(c.people, AllEffects(t.Effects, t.Choices))
 	if listed && laws.Text(member.MeetingDecides) == member.ByVotesCast && t.Type != tally.TypeDraw {
 		c.poll.Procedure.Bar = meetingMajorities[laws.Text(member.MeetingMajority(string(t.Rule)))]
-		c.poll.Procedure.Bar.Abstentions = laws.Text(member.MeetingAbstentions) == member.AbstentionsCounted
+		// An empty approval ballot opposes every option. Totals could not show how many there were.
+		c.poll.Procedure.Bar.Abstentions = laws.Text(member.MeetingAbstentions) == member.AbstentionsCounted ||
+			c.poll.Conduct.Applies && t.Type == tally.TypeApprove
 	}
 	return nil
 }
