@@ -566,8 +566,8 @@ func (v *View) fillVotes(out *Proposal, p proposal.Proposal, abridged bool) {
 		return writer.poll.BoardItem(p) && len(p.Effects) > 1 &&
 			writer.poll.Type.Stance(v.State.Proposals.MarkingOf(late).Marks) == tally.InFavour
 	}
-	if writer.poll.Encrypted() && v.State.Proposals.Unclosed(p.ID) { // as in its turnout
-		_, writer.poll.Proxies = v.State.Proposals.Forecast(v.State.People, p)
+	if s := v.State.Proposals; writer.poll.Encrypted() && s.Unclosed(p.ID) && s.Grants.Len() > 0 { // as in its turnout
+		_, writer.poll.Proxies = s.Forecast(v.State.People, p)
 	}
 	for _, voter := range p.Voters {
 		if c := writer.poll.Conduct; writer.poll.Procedure.InRoom && !(c.Reopened && c.WasAbsent(voter)) {

@@ -42,10 +42,7 @@ func (c minutesCopy) poll(id record.ID) (minutedPoll, bool) {
 func describeMinutedPoll(v *View, id record.ID) minutedPoll {
 	s := v.State.Proposals
 	p, _ := s.Proposals.Get(id)
-	poll, r := s.PollOf(id), s.Recount(v.State.People, p)
-	if s.Unclosed(id) {
-		r, _ = s.Forecast(v.State.People, p)
-	}
+	poll, r := s.PollOf(id), v.currentCount(p)
 	hash := func(facts ...any) record.ID { return record.DomainDerived.Hash(record.Marshal(facts)) }
 	return minutedPoll{
 		id: id, part: minutesPoll(v, v.fullProposal(p)), votes: hash(r.First.Votes, r.First.Totals, poll.Revision),

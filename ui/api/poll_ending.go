@@ -25,6 +25,15 @@ func explainEnding(v *View, out *Result, p proposal.Proposal, poll proposal.Poll
 	}
 }
 
+// currentCount returns the count of p. While votes are taken, it includes the ballots that proxies would add.
+func (v *View) currentCount(p proposal.Proposal) proposal.Recount {
+	if !v.State.Proposals.Unclosed(p.ID) {
+		return v.State.Proposals.Recount(v.State.People, p)
+	}
+	r, _ := v.State.Proposals.Forecast(v.State.People, p)
+	return r
+}
+
 // forecastAnew replaces the forecast of the first count by one that includes proxies and the second count.
 func forecastAnew(v *View, out *Result, p proposal.Proposal, poll proposal.Poll) {
 	r, proxies := v.State.Proposals.Forecast(v.State.People, p)

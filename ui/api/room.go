@@ -262,10 +262,7 @@ func (i itemView) outcome(quorum *MeetingQuorum) *reason.Reason {
 	case i.isSealed(i.poll):
 		return reason.New("secrecy/no-result")
 	}
-	r := i.State.Proposals.Recount(i.State.People, i.p)
-	if i.State.Proposals.Unclosed(i.p.ID) {
-		r, _ = i.State.Proposals.Forecast(i.State.People, i.p)
-	}
+	r := i.currentCount(i.p)
 	why := withNames(r.First.Contest, optionLabels(i.View, i.poll)).Explain(r.First.Outcome)
 	carried := i.p.Status == proposal.StatusPassed ||
 		i.p.Status == proposal.StatusOpen && r.First.Carried && r.Second.Carried

@@ -99,11 +99,7 @@ func (v *View) fillSecrecy(out *Proposal, p proposal.Proposal, poll proposal.Pol
 	if x.Decrypted() {
 		return
 	}
-	counts := s.Recount(v.State.People, p)
-	if s.Unclosed(p.ID) && s.Grants.Len() > 0 { // a proxy's ballot is a separate one, so it has been cast
-		counts, _ = s.Forecast(v.State.People, p)
-	}
-	r, c := out.Result, counts.First
+	r, c := out.Result, v.currentCount(p).First // a proxy's ballot is a separate one, so it has been cast
 	for i := range r.Options {
 		r.Options[i].Place = 0
 	}
