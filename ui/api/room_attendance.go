@@ -1,6 +1,8 @@
 package api
 
 import (
+	"slices"
+
 	"coop/crdt/meeting"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
@@ -28,6 +30,8 @@ type (
 		// Only the list in force at an open meeting has these. They leave out whoever has left the room.
 		Counted int            `json:"counted,omitempty"` // how many members are present or represented
 		Quorum  *MeetingQuorum `json:"quorum,omitempty"`
+		// one for each proxy that does not count, because its holder has more than the bylaws allow
+		Warnings []*Said `json:"warnings,omitempty"`
 	}
 )
 
@@ -57,7 +61,8 @@ func itemQuorum(v *View, p proposal.Proposal, poll proposal.Poll) *MeetingQuorum
 func fillRoom(v *View, out *Meeting, m meeting.Meeting, present []record.ID) {
 	a, _ := v.State.Proposals.Assemblies.Get(m.ID)
 	q := a.Final
-	if ofBoard, ok := boardQuorum(v, m, present); ok && out.Board == "" {
+	ofBoard, onlyBoard := boardQuorum(v, m, present)
+	if onlyBoard && out.Board == "" {
 		q = ofBoard
 	} else if m.Open() {
 		q = v.State.Proposals.QuorumOfMeeting(v.State.People, m)
@@ -65,14 +70,41 @@ func fillRoom(v *View, out *Meeting, m meeting.Meeting, present []record.ID) {
 	out.Quorum, out.Scrutineers = describeQuorum(v, q), v.whosByName(v.State.People.Holders(member.Scrutineer))
 	if a.Roll.Agreed() {
 		out.List = new(attendanceList(v, a.Roll.Record, a.Roll.Body, a.Roll.Signers...))
-		if s, people := v.State.Proposals, v.State.People; m.Open() {
-			inRoom := s.RollOf(m.ID).Present
-			q.Counted = len(inRoom) + len(s.Represented(people, m.ID, people.RoomVoters(), inRoom))
-			out.List.Counted, out.List.Quorum = q.Counted, describeQuorum(v, q)
+		if m.Open() && !onlyBoard && out.Board == "" {
+			fillListInForce(v, out.List, m.ID, q)
 		}
 	}
 	for _, s := range a.Roll.Waiting {
 		out.ListsWaiting = append(out.ListsWaiting, attendanceList(v, s.Record, s.Body, s.By))
+	}
+}
+
+// fillListInForce counts those whom the scrutineers list now at a meeting of the members, whose quorum is q.
+func fillListInForce(v *View, out *AttendanceList, id record.ID, q proposal.Quorum) {
+	s, voters := v.State.Proposals, v.State.People.RoomVoters()
+	roll := s.RollOf(id)
+	represented := s.Represented(v.State.People, id, voters, roll.Present)
+	q.Counted = len(roll.Present) + len(represented)
+	out.Counted, out.Quorum = q.Counted, describeQuorum(v, q)
+
+	holders := map[record.ID]record.ID{} // by grantor
+	for grantor, g := range s.Grants.All() {
+		if g.Scope == id || g.Scope == (record.ID{}) {
+			holders[grantor] = g.Holder
+		}
+	}
+	for _, p := range roll.Proxies {
+		holders[p.Member] = p.Holder
+	}
+	for _, p := range represented {
+		delete(holders, p.Member)
+	}
+	for _, voter := range voters {
+		holder, unused := holders[voter]
+		if unused && !slices.Contains(roll.Present, voter) && slices.Contains(roll.Present, holder) &&
+			slices.Contains(voters, holder) {
+			out.Warnings = append(out.Warnings, v.localize(reason.New("room/proxy-dropped", holder, voter)))
+		}
 	}
 }
 

@@ -126,6 +126,9 @@ var conductWording = wording{messages: Table{
 	"room/label-witnesses": {Text: "confirmed by"},
 	"room/label-seats":     {Text: "seats"},
 	"room/label-cast":      {Text: "people who voted"},
+	"room/proxy-dropped": {
+		Text: "{0} holds more proxies than the bylaws allow, so {1} is not represented",
+	},
 	"room/scrutineers-concerned": {
 		Text: "it concerns so many scrutineers that the room can't vote on it, unless the members appoint another",
 	},

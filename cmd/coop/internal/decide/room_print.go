@@ -83,6 +83,11 @@ func printRoom(t *cli.Terminal, m api.Meeting) {
 	if m.Quorum != nil && m.Status != "upcoming" {
 		t.PrintFields("quorum", cli.FormatMessage(m.Quorum.Sentence))
 	}
+	if m.List != nil {
+		for _, w := range m.List.Warnings {
+			t.Note("! %s", cli.FormatMessage(w))
+		}
+	}
 	for _, list := range m.ListsWaiting {
 		t.PrintFields("to confirm", t.ID(list.Record.String())+" "+cli.JoinNames(list.Signers),
 			"present", cli.JoinNames(list.Present))

@@ -202,3 +202,22 @@ func TestLeavingLowersTheQuorumButNotTheMinutes(t *testing.T) {
 	webtest.WantText(t, c.people[0].Get(at+"/chair"), "1 of 4 present or represented")
 	webtest.WantText(t, c.people[0].Get(at), "present or represented: 4 of 4", "Chi holds the proxy of Dee")
 }
+
+func TestChairIsWarnedOfAProxyBeyondTheLimit(t *testing.T) {
+	t.Parallel()
+	c := newRoomCoop(t)
+	chair, warning := "/meetings/"+c.meeting+"/chair", "Ana holds more proxies than the bylaws allow, so Dee is not represented"
+	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo"}, Proxies: []string{"Dee=Ana"}})
+	webtest.CheckPageTexts(t, c.people[0], chair, "4 of 4 present or represented", "!more proxies")
+	c.do(c.bo, wish.SetProxy{Holder: "Ana", Meeting: c.meeting})
+	webtest.CheckPageTexts(t, c.people[0], chair, "3 of 4 present or represented", warning)
+	webtest.CheckPageTexts(t, c.people[0], "/meetings/"+c.meeting+"/roll", warning)
+}
+
+func TestAttendanceListAddsNobodyToABoardsQuorum(t *testing.T) {
+	t.Parallel()
+	c := newBoardMeeting(t)
+	nodetest.Decide([]string{"office:Ana,scrutineer", "office:Bo,scrutineer"}, c.houses...)
+	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Dee"}})
+	webtest.CheckPageTexts(t, c.people[0], "/meetings/"+c.meeting+"/chair", "1 of 3 present")
+}
