@@ -232,3 +232,39 @@ func TestJoinRequestMayPrecedeItsInvitation(t *testing.T) {
 		t.Errorf("the request, then the invitation: status %d, %s", status, errs)
 	}
 }
+
+// TestImportReportsJoinRequestThatNeedsApproval reads a request after its invitation has expired.
+func TestImportReportsJoinRequestThatNeedsApproval(t *testing.T) {
+	t.Parallel()
+	v := newOfflineCoop(t)
+	v.try("cleo", "join", v.run("ana", "invite"), "--as", "Cleo", "--wait", "0s")
+	request := filepath.Join(v.drive, "request.bundle")
+	v.run("cleo", "bundle", "write", request)
+	v.day = 20
+	for _, args := range [][]string{{"bundle", "sync", v.drive}, {"bundle", "read", request}} {
+		_, errs, status := v.try("ana", args...)
+		if status != 0 || !strings.Contains(errs, "! Cleo wants to join, but the invitation has expired") ||
+			!strings.Contains(errs, "coop up") {
+			t.Errorf("%s: status %d, %s", args[1], status, errs)
+		}
+	}
+}
+
+// TestImportOmitsJoinRequestThatALaterFileApproves reads a request alone, and then before the file with its approval.
+func TestImportOmitsJoinRequestThatALaterFileApproves(t *testing.T) {
+	t.Parallel()
+	v := newOfflineCoop(t)
+	v.try("cleo", "join", v.run("ana", "invite"), "--as", "Cleo", "--wait", "0s")
+	request := filepath.Join(v.dir, "request.bundle")
+	v.run("cleo", "bundle", "write", request)
+	v.sync("ana")
+	v.sync("bo")
+	if _, errs, _ := v.try("bo", "bundle", "read", request); !strings.Contains(errs, "! Cleo wants to join\n") {
+		t.Errorf("the request alone: %s", errs)
+	}
+	v.run("ana", "bundle", "read", request)
+	v.sync("ana")
+	if _, errs, status := v.try("bo", "bundle", "read", request, v.file("ana")); status != 0 || strings.Contains(errs, "!") {
+		t.Errorf("the request, then its approval: status %d, %s", status, errs)
+	}
+}

@@ -29,6 +29,8 @@ type Came struct {
 	Why     *reason.Reason // why the file was not fully accepted, or nil; earlier records are kept
 
 	Attachments int // like Photos, for attached files
+
+	Card []byte // the file's join request, or nil; a preview leaves it out
 }
 
 // Read imports a sync file, or only previews it if look is true. An error means that the file is
@@ -99,7 +101,8 @@ func (u *fileImport) message(ctx context.Context, m wire.Message) error {
 		if _, says := m.(wire.Pull); u.previewOnly && !says {
 			return nil
 		}
-		if _, joins := m.(wire.Vouch); joins { // approving a join request needs a signature
+		if request, joins := m.(wire.Vouch); joins { // approving a join request needs a signature
+			u.result.Card = request.Card
 			call(u.FileRead)
 			call(u.Resume)
 		}

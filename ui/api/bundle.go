@@ -1,6 +1,7 @@
 package api
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"io"
@@ -44,6 +45,9 @@ type ReadBundleA struct {
 	Premature bool `json:"premature,omitempty"`
 
 	Attachments int `json:"attachments,omitempty"` // number of attached files stored
+
+	// JoinRequest is set if the file has a join request that needs approval. Only a running node keeps the request.
+	JoinRequest *Said `json:"join_request,omitempty"`
 }
 
 // HaveA tells those who write sync files for this computer which records it has.
@@ -123,7 +127,27 @@ func (s *Server) readBundle(ctx context.Context, q ReadBundleQ, from io.Reader) 
 	if came.Said {
 		out.Holds = s.node.Courier().Note(came.Holds)
 	}
-	return out, nil
+	if came.Card != nil {
+		err = s.node.Read(ctx, func(d *desk.Desk) { out.JoinRequest = s.viewOf(d).describePending(came.Card) })
+	}
+	return out, err
+}
+
+// describePending describes an encoded join request if it is waiting for approval, and otherwise returns nil.
+func (v *View) describePending(card []byte) *Said {
+	if v.State == nil {
+		return nil
+	}
+	for _, c := range v.AtDoor() {
+		if c.Recovers() || !bytes.Equal(c.Bytes, card) {
+			continue
+		}
+		if i, _ := v.State.People.Invites.Get(c.Card.Invite); v.inviteState(i) == "ended" {
+			return v.localize(reason.New("bundle/invitation-expired", c.Card.Name))
+		}
+		return v.localize(v.Wants(c))
+	}
+	return nil
 }
 
 // lacksInvitation reports whether a join request was refused because its invitation is unknown here.

@@ -68,6 +68,10 @@ var damageMessages = Table{
 		Text:   "it was not unlocked within {0 second seconds}",
 		Status: Failed,
 	},
+	"bundle/invitation-expired": {
+		Text: "{0} wants to join, but the invitation has expired",
+		Hint: "approve the request anyway, or send a new invitation",
+	},
 	"bundle/invitation-not-here": {
 		Text: "this join request uses an invitation that this computer had not received",
 		Hint: "sync with the person who sent the invitation, then import the request again",

@@ -186,7 +186,7 @@ func (f importedBundle) failure() *api.Error {
 }
 
 // importBundles imports sync files in any order. It retries a file with missing dependencies until no retry adds a
-// record.
+// record. It also retries one with a pending join request, which a later file may have approved.
 func importBundles(
 	t *cli.Terminal, ctx context.Context, c *api.Client, q api.ReadBundleQ, paths []string,
 ) []importedBundle {
@@ -197,7 +197,7 @@ func importBundles(
 	for again := !q.Look; again; {
 		again = false
 		for i, f := range all {
-			if !f.Premature {
+			if !f.Premature && f.JoinRequest == nil {
 				continue
 			}
 			next := importBundle(t, ctx, c, q, f.File)
@@ -244,10 +244,23 @@ func reportBundle(t *cli.Terminal, f importedBundle, look bool) {
 	}
 	if !look {
 		t.Note("✓ %s: %s", f.File, contents)
+		reportJoinRequest(t, f.JoinRequest)
 		return
 	}
 	t.Note("✓ %s: %s (preview, nothing imported)", f.File, contents)
 	for _, kind := range slices.Sorted(maps.Keys(f.Kinds)) {
 		fmt.Fprintln(t.Out, cli.JoinTabSeparated([]string{kind, fmt.Sprint(f.Kinds[kind])}))
+	}
+}
+
+// reportJoinRequest says how to answer a join request from a sync file. It does nothing for nil.
+func reportJoinRequest(t *cli.Terminal, request *api.Said) {
+	if request == nil {
+		return
+	}
+	if t.Warn(request); t.IsRunning() {
+		t.Note("  to review the request: coop member waiting")
+	} else { // the request is forgotten when this command ends
+		t.Note("  to approve it, run `coop up`, repeat this command, and then run `coop member waiting`")
 	}
 }
