@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"bytes"
 	"io"
-	"net"
 	"net/http/cookiejar"
 	"net/url"
 	"os/exec"
@@ -96,15 +95,25 @@ func (c *onlineComputer) awaitOutput(want string, args ...string) {
 	})
 }
 
-// awaitHost waits for a session with the always-on node at an address that contains part. A session over HTTPS shows
-// only the node's name, and can win the race against the other transports, so it stands for any IP address.
+// awaitHost waits for a session with the always-on node at an address that contains part.
 func (c *onlineComputer) awaitHost(part string) {
 	c.t.Helper()
-	c.await("the node at "+part, func(client *api.Client) bool {
+	c.awaitHostSession("the node at "+part, func(p api.Peer) bool { return strings.Contains(p.Addr, part) })
+}
+
+// awaitHostAfter waits for a message from the always-on node that arrives after it has moved, and so comes from its new
+// address. The session's own address cannot tell: over HTTPS it has only the name, before and after.
+func (c *onlineComputer) awaitHostAfter(moved time.Time) {
+	c.t.Helper()
+	c.awaitHostSession("the node at its new address", func(p api.Peer) bool { return p.Heard.After(moved) })
+}
+
+func (c *onlineComputer) awaitHostSession(what string, matches func(api.Peer) bool) {
+	c.t.Helper()
+	c.await(what, func(client *api.Client) bool {
 		s, _ := api.Ask(c.t.Context(), client, api.StatusR, api.StatusQ{})
 		return slices.ContainsFunc(s.Peers, func(p api.Peer) bool {
-			byName := net.ParseIP(part) != nil && strings.HasPrefix(p.Addr, "/dns/"+hostName+"/")
-			return p.Live && p.Member.Name == hostName && (byName || strings.Contains(p.Addr, part))
+			return p.Live && p.Member.Name == hostName && matches(p)
 		})
 	})
 }
@@ -170,7 +179,7 @@ func TestAlwaysOnNodeServesUntilRemoved(t *testing.T) {
 	host := []string{"host", hostName, "--no-service", "--acme", internet.ACME}
 	server.start(server.coop(ana.run("invite"), host...))
 	voteFor(ana.addHostOnPage(), ana, bo)
-	bo.awaitHost(server.IP)
+	bo.awaitHost("")
 	bo.awaitOutput("✓ host", "doctor")
 	bo.awaitOutput("as a teller", "host", "show")
 	ana.awaitOutput("less than 1 GB of free disk space", "status")
@@ -208,12 +217,13 @@ func TestAlwaysOnNodeServesUntilRemoved(t *testing.T) {
 	cy.up()
 	cy.awaitHost("/wss/")
 	server.Move()
+	moved := time.Now()
 	server.awaitOutput("Its address is now "+server.IP, "doctor")
 	in.SetName(hostName, server.IP)
 	bo.up()
 	cy.run("listing", "add", "--offer", "--title", "Eggs")
-	ana.awaitHost(server.IP)
-	bo.awaitHost(server.IP)
+	ana.awaitHostAfter(moved)
+	bo.awaitHostAfter(moved)
 	awaitAgreement(ana, bo, cy)
 
 	payInShop := func() {
