@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/netlab"
 	"coop/internal/tier"
 	"coop/node/mail/mailtest"
 	"coop/node/nodetest/internet"
@@ -27,12 +28,9 @@ func TestAlwaysOnNodeOutlastsAMonthWithoutAuthorityAndMail(t *testing.T) {
 	}
 	in := internet.New(t)
 	clock := filepath.Join(in.TempDir(), "clock")
-	after := func(d time.Duration) {
-		must(os.Symlink((d - 30*day).String(), clock+".new"))
-		must(os.Rename(clock+".new", clock))
-	}
+	after := func(d time.Duration) { must(netlab.SetClock(clock, d-30*day)) }
 	ana, server := newOnlineComputer(t, in, in.Router().Computer()), newOnlineComputer(t, in, in.Server())
-	ana.env = []string{clockLink + "=" + clock}
+	ana.env = []string{netlab.ClockEnv + "=" + clock}
 	server.env = ana.env
 	in.SetName(hostName, server.IP)
 	after(0)

@@ -22,6 +22,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	coop "coop/cmd/coop"
+	"coop/internal/netlab"
 	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/nodetest/machine"
@@ -44,19 +45,11 @@ func TestMain(m *testing.M) {
 	testscript.Main(inRunDir{m}, map[string]func(){"coop": func() { os.Exit(runCoop()) }})
 }
 
-// clockLink is the variable that can name a symbolic link, whose target is a duration to add to the program's clock.
-const clockLink = "COOP_TEST_CLOCK"
-
 func runCoop() int {
-	link := os.Getenv(clockLink)
-	if link == "" {
+	if os.Getenv(netlab.ClockEnv) == "" {
 		return coop.Run()
 	}
-	return coop.RunAt(func() time.Time {
-		text, _ := os.Readlink(link)
-		offset, _ := time.ParseDuration(text)
-		return time.Now().Round(0).Add(offset)
-	})
+	return coop.RunAt(netlab.Now)
 }
 
 // inRunDir gives the tests their own XDG_RUNTIME_DIR.

@@ -55,14 +55,13 @@ func (c *computer) path(name string) string { return filepath.Join(c.dir, name) 
 func (c *computer) command(args ...string) *exec.Cmd {
 	cmd := c.Command(c.program, args...)
 	cmd.Env = []string{"HOME=" + c.dir, "XDG_RUNTIME_DIR=" + c.dir, "COOP_HOME=" + c.path("data"), "TZ=UTC", "LC_ALL=C",
-		"CLOCK_OFFSET=" + c.path("clock"), "PATH=" + os.Getenv("PATH")}
+		netlab.ClockEnv + "=" + c.path("clock"), "PATH=" + os.Getenv("PATH")}
 	return cmd
 }
 
 // setClock puts the clock ahead of the real one, also for a running node.
 func (c *computer) setClock(offset time.Duration) {
-	check(c.t, os.Symlink(offset.String(), c.path("clock.new")))
-	check(c.t, os.Rename(c.path("clock.new"), c.path("clock")))
+	check(c.t, netlab.SetClock(c.path("clock"), offset))
 }
 
 func (c *computer) setClockTo1970() { c.setClock(time.Until(time.Unix(60, 0))) }

@@ -22,15 +22,6 @@ func TestMain(m *testing.M) {
 	m.Run()
 }
 
-// shiftClock is source text for the program's main function. It adds to the time the duration that a symbolic link
-// names, so a test can set the clock of a running program. Libraries keep the real clock.
-const shiftClock = `t.Now = func() time.Time {
-	text, _ := os.Readlink(os.Getenv("CLOCK_OFFSET"))
-	offset, _ := time.ParseDuration(text)
-	return time.Now().Round(0).Add(offset)
-}
-`
-
 var buildOnce = sync.OnceValue(func() error {
 	const main, start = "../../coop/main.go", "return execute(ctx, t,"
 	source, err := os.ReadFile(main)
@@ -39,7 +30,8 @@ var buildOnce = sync.OnceValue(func() error {
 	} else if strings.Count(string(source), start) != 1 {
 		return fmt.Errorf("%s does not say %q once", main, start)
 	}
-	text := strings.NewReplacer("import (", `import ("time"`, start, shiftClock+start).Replace(string(source))
+	text := strings.NewReplacer("import (", `import ("coop/internal/netlab"`, start, "t.Now = netlab.Now\n"+start).
+		Replace(string(source))
 	shifted, overlay := filepath.Join(buildDir, "main.go"), filepath.Join(buildDir, "overlay")
 	if err := errors.Join(os.WriteFile(shifted, []byte(text), 0o644),
 		os.WriteFile(overlay, fmt.Appendf(nil, `{"Replace": {%q: %q}}`, main, shifted), 0o644)); err != nil {
@@ -52,7 +44,7 @@ var buildOnce = sync.OnceValue(func() error {
 	return nil
 })
 
-// buildProgram returns the working tree's program with [shiftClock]. Only its main package is compiled again.
+// buildProgram returns the working tree's program with a movable clock. Only its main package is compiled again.
 func buildProgram(t *testing.T) string {
 	t.Helper()
 	check(t, buildOnce())
