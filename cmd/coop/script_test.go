@@ -22,6 +22,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	coop "coop/cmd/coop"
+	"coop/cmd/internal/host"
 	"coop/internal/netlab"
 	"coop/internal/tier"
 	"coop/node/nodetest"
@@ -49,6 +50,7 @@ func runCoop() int {
 	if os.Getenv(netlab.ClockEnv) == "" {
 		return coop.Run()
 	}
+	host.HealthInterval = time.Second // or each move of the clock would cost a minute
 	return coop.RunAt(netlab.Now)
 }
 

@@ -14,9 +14,10 @@ import (
 	"coop/sync/replica"
 )
 
-const (
-	healthInterval = 10 * time.Second
+// HealthInterval is the time between two checks that an always-on node makes of itself. Only tests change it.
+var HealthInterval = time.Minute
 
+const (
 	// certificateInterval is the time between two attempts to get or renew a certificate. Let's Encrypt allows five
 	// failures an hour, and the library makes up to two attempts of its own.
 	certificateInterval = 30 * time.Minute
@@ -57,7 +58,7 @@ func (i *Instance) watchHealth(ctx context.Context, reminders *remind.Service) {
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(healthInterval):
+		case <-time.After(HealthInterval):
 		}
 	}
 }
