@@ -102,6 +102,8 @@ func (h Hours) Contains(t time.Time) bool {
 }
 
 // NextStart returns how long after t the hours next begin, or a day if they are empty.
+//
+// Deprecated: Coop no longer uses it.
 func (h Hours) NextStart(t time.Time) time.Duration {
 	if h.From == h.Until {
 		return minutesPerDay * time.Minute
