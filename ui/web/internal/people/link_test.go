@@ -54,12 +54,13 @@ func TestLinkFormsSignOnce(t *testing.T) { linkForms(t, map[string]bool{}) }
 func TestLinkedMemberHasOneBalance(t *testing.T) {
 	t.Parallel()
 	chi, _, _ := linkedCoop(t)
-	accounts, err := api.AccountsR.Whole(api.ViewOf(chi.See(), words.Speaker{Language: words.English}), api.AccountQ{})
-	listed := map[string]bool{}
+	client := api.Direct(api.New(chi.Node, words.English, api.Process{}))
+	accounts, err := api.Ask(t.Context(), client, api.AccountsR, api.AccountQ{})
+	rows := map[string]int{} // one for each unit
 	for _, b := range accounts.Balances {
-		listed[b.Who.Name] = true
+		rows[b.Who.Name]++
 	}
-	if err != nil || !listed["Mrs Lind"] || listed["Eva"] {
-		t.Errorf("the balances list %v, %v", listed, err)
+	if err != nil || len(rows) != 5 || rows["Mrs Lind"] != rows["Chi"] {
+		t.Errorf("want Ana, Bo, Chi, Mrs Lind and the treasury once each, got %v, %v", rows, err)
 	}
 }
