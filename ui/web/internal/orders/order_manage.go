@@ -7,6 +7,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/order"
+	"coop/crdt/record"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -155,6 +156,7 @@ type orderRefundPage struct {
 	Member *api.OrderMember
 	Share  *api.Share // what is refunded; set for the review
 	Amount string
+	SetOff string // the part of Amount that lowers what the member owes, or empty
 }
 
 func refundOf(v *kit.Visit) wish.RefundOrder {
@@ -173,16 +175,34 @@ func showRefund(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		d.Member = &o.Members[at]
 	}
 	if d.Member != nil && r.Err == nil && r.Typed("do") == "look" {
-		_, amount, err := w.Resolve(v.State)
+		body, amount, err := w.Resolve(v.State)
 		unit, _ := v.State.People.Unit(o.Unit)
 		if at := slices.IndexFunc(d.Member.Shares, func(s api.Share) bool { return s.Code == w.Code }); err != nil {
 			r.Err = r.LocalizeError(v.Error(err))
 		} else if at >= 0 {
 			d.Share, d.Amount = &d.Member.Shares[at], ledger.FormatAmount(amount, unit)
-			d.Held = v.WouldWait(o.Unit, amount)
+			setOff := refundSetOff(v, body)
+			if d.Held = v.WouldWait(o.Unit, amount-setOff); setOff > 0 {
+				d.SetOff = ledger.FormatAmount(setOff, unit)
+			}
 		}
 	}
 	return kit.Page{Template: "order-refund", Title: "Refund goods", Data: d, Redirect: to, Style: orderStyle}, err
+}
+
+// refundSetOff returns by how much a refund would lower its member's debts.
+func refundSetOff(v *api.View, b order.CreditBody) (amount int64) {
+	trial := v.Coop.Trial(v.Device)
+	if trial.Apply(trial.NextID(), order.KindCredit, record.MarshalFields(b)) != nil {
+		return 0 // signing it gives the reason
+	}
+	for d := range v.State.Orders.UnpaidDebts(b.Member) {
+		amount += d.Amount
+	}
+	for d := range trial.Acts().Orders.UnpaidDebts(b.Member) {
+		amount -= d.Amount
+	}
+	return amount
 }
 
 func refundOrder(v *kit.Visit) (string, error) {

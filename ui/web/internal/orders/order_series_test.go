@@ -147,6 +147,24 @@ func TestRefundPageFollowsACorrectedPrice(t *testing.T) {
 		"count", "2"), "refund €5.30")
 }
 
+func TestRefundPageSaysWhatIsSetOff(t *testing.T) {
+	_, house, others := nodetest.Willow(t, true, "Bo")
+	list := "supplier,code,name,price\nMill,eggs,Eggs,3.00\n"
+	id := house.Does(wish.OpenOrder{SupplierFile: webtest.SupplierFile(list)}).String()
+	nodetest.AwaitSame(house, others[0])
+	others[0].Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "eggs", Count: "2"}}})
+	nodetest.AwaitSame(house, others[0])
+	house.Does(wish.ImportCatalogue{SupplierFile: webtest.SupplierFile(strings.Replace(list, "3.00", "9.00", 1))})
+	house.Does(wish.CloseOrder{Order: id})
+	house.Does(wish.DeliverOrder{Order: id})
+	house.Does(wish.SettleOrder{Order: id})
+	ana, at := webtest.OpenAsMember(t, house), "/orders/"+id+"/refund"
+	page := ana.Post(at, "do", "look", "who", house.Whom("Bo"), "article", "eggs", "count", "1")
+	webtest.WantText(t, page, "refund €9.00", "Bo is asked to pay €9.00 less")
+	form, _ := webtest.FillForm(t, at, page, "sign")
+	webtest.WantText(t, ana.Submit(form), "The refund is recorded.")
+}
+
 func TestCustomersAreOnTheBuyersLists(t *testing.T) {
 	_, house, _ := nodetest.Willow(t, true)
 	list := webtest.SupplierFile("code,name,price,unit\nrye,Rye,5.60,\ncheese,Cheese,20,kg\n")
