@@ -149,7 +149,16 @@ func renewHelper(v *kit.Visit) (string, error) {
 
 func removeHelper(v *kit.Visit) (string, error) {
 	w := wish.RemoveHelper{Helper: v.Typed("key"), Of: v.PathValue("id")}
-	return v.SignAndConfirm(w, v.Say("The helper was removed. Their baskets, standing orders and deals remain."), "")
+	done := v.Say("The helper was removed. Their baskets, standing orders and deals remain.")
+	_ = v.ReadView(func(view *api.View) error { // the command reports the same errors
+		owner, _ := view.FindPerson(w.Of)
+		if people := view.State.People; people.WithoutDevice(owner.ID) && people.Has(member.TurnoverOfHelpers) {
+			done = v.Say("The helper was removed. Their baskets and deals remain, " +
+				"but another helper must save their standing orders again.")
+		}
+		return nil
+	})
+	return v.SignAndConfirm(w, done, "")
 }
 
 func countersign(v *kit.Visit) (string, error) {

@@ -58,6 +58,13 @@ func helperForms(t *testing.T, covered map[string]bool) {
 
 func TestHelperFormsSignOnce(t *testing.T) { helperForms(t, map[string]bool{}) }
 
+func TestRemovingAHelperSaysThatStandingOrdersStop(t *testing.T) {
+	t.Parallel()
+	ana, bo, lind := helpedCoop(t)
+	page := webtest.OpenAsMember(t, ana).Post("/helpers/"+lind, "do", "remove", "key", bo.See().Me.ID.String())
+	webtest.WantText(t, page, "another helper must save their standing orders again")
+}
+
 // TestHelperFormKeepsItsAccount checks that neither a switch in another tab nor a removal changes who pays.
 func TestHelperFormKeepsItsAccount(t *testing.T) {
 	ana, house, lind := helpedCoop(t)
