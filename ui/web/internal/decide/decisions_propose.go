@@ -233,7 +233,7 @@ func previewProposal(v *kit.Visit) (string, error) {
 	return kit.ShowAgain, v.Backend.Client.Try(v.Context(), w)
 }
 
-// titleSuggested is the value of visit.result after a title was generated.
+// titleSuggested is the value of [kit.Visit.Result] after a title was generated.
 const titleSuggested = "title suggested"
 
 // automaticTitle returns a title that says what w changes, or "" for a poll.

@@ -40,6 +40,5 @@ func (v *Visit) SeenProblems() int {
 
 // SetSeenProblems records that this browser has shown n serious problems.
 func (v *Visit) SetSeenProblems(n int) {
-	http.SetCookie(v.Writer, &http.Cookie{Name: v.Server.problemsCookie(), Value: strconv.Itoa(n), Path: "/",
-		MaxAge: int(cookieLifetime.Seconds()), HttpOnly: true, SameSite: http.SameSiteStrictMode})
+	http.SetCookie(v.Writer, v.Server.NewCookie(v.Server.problemsCookie(), strconv.Itoa(n)))
 }

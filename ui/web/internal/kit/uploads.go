@@ -110,13 +110,9 @@ func (s *Server) photo(w http.ResponseWriter, r *http.Request) {
 	_, _ = w.Write(b) // fails only if the browser disconnected
 }
 
-// This file serves the templates in pages/shared/attachments.html.
-
 // AttachmentField is the form field for files. [Visit.readParts] replaces each upload with its reference.
 const AttachmentField = "attachment"
 
-// This file serves the templates in pages/shared/upload.html, with which a page uploads a table and previews how it
-// was read. The server keeps nothing between the steps: the preview's form carries the file.
-
-// TableField is the form field for a table. It is a file in the first step, and base64 text in later ones.
+// TableField is the form field for a table. It is a file in the first step, and base64 text in later ones,
+// because the server keeps nothing between the steps of an import.
 const TableField = "table"

@@ -247,7 +247,7 @@ func (v *Visit) Do(w wish.Wish) (api.Made, error) {
 
 // IdempotentContext returns the request's context with the form's token as its idempotency key.
 func (v *Visit) IdempotentContext() context.Context {
-	if token := v.PostFormValue("once"); token != "" {
+	if token := v.PostFormValue(TokenField); token != "" {
 		v.usedToken = true
 		return api.WithOnce(v.Context(), token)
 	}
