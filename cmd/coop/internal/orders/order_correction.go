@@ -67,6 +67,12 @@ func parseAssignments[T any](typed []string, form string, item func(name, value 
 	return all, nil
 }
 
+func parseEnteredLines(typed []string) ([]wish.EnteredLine, error) {
+	return parseAssignments(typed, "CODE=COUNT", func(code, n string) wish.EnteredLine {
+		return wish.EnteredLine{Code: code, Count: n}
+	})
+}
+
 func orderCasesCmd(t *cli.Terminal) *cobra.Command {
 	return &cobra.Command{
 		Use: "cases ID CODE=CASES…", Short: "Set the number of cases in a closed order",
@@ -98,9 +104,7 @@ func orderEnterCmd(t *cli.Terminal) *cobra.Command {
 settlement, the member is asked to accept whatever goes beyond the maximum that they agreed to.`,
 		Example: "coop order enter k3fabcde Bo flour=2 cheese=300g",
 		RunE: func(c *cobra.Command, a []string) error {
-			lines, err := parseAssignments(a[2:], "CODE=COUNT", func(code, n string) wish.EnteredLine {
-				return wish.EnteredLine{Code: code, Count: n}
-			})
+			lines, err := parseEnteredLines(a[2:])
 			if err != nil {
 				return err
 			}

@@ -69,10 +69,9 @@ settled, you can run the command again to replace the delivery, or with --add to
 			if err != nil {
 				return err
 			}
-			if w.Order, w.Add = a[0], add; w.Weights != nil {
-				if err := askAboutDoubts(t, c.Context(), api.DoubtsQ{Delivery: &w}); err != nil {
-					return err
-				}
+			w.Order, w.Add = a[0], add
+			if err := askAboutDoubts(t, c.Context(), api.DoubtsQ{Delivery: &w}); err != nil {
+				return err
 			}
 			return changeOrder(t, c.Context(), w, w.Order, func(o api.OrderA) string {
 				return t.Tr("delivery recorded. The members will pay %s", t.Sum(o.Charged, o.Unit))
@@ -203,15 +202,11 @@ func orderEmptiesCmd(t *cli.Terminal) *cobra.Command {
 		Use: "empties WHO CODE=COUNT…", Short: "Refund the deposit of containers from any recent order",
 		Args: cli.Args(cobra.MinimumNArgs(2)), Example: "coop order empties Bo juice=6",
 		RunE: func(c *cobra.Command, a []string) error {
-			w := wish.ReturnEmpties{Who: a[0]}
-			for _, typed := range a[1:] {
-				code, count, err := cli.CutAssignment(typed, "CODE=COUNT")
-				if err != nil {
-					return err
-				}
-				w.Lines = append(w.Lines, wish.EnteredLine{Code: code, Count: count})
+			lines, err := parseEnteredLines(a[1:])
+			if err != nil {
+				return err
 			}
-			return t.Sign(c.Context(), w, "refund recorded")
+			return t.Sign(c.Context(), wish.ReturnEmpties{Who: a[0], Lines: lines}, "refund recorded")
 		},
 	}
 }
