@@ -70,6 +70,8 @@ func describeShareMovement(t *cli.Terminal, m api.ShareMovement) string {
 		return t.Tr("bought")
 	case m.Kind == "dividend":
 		return t.Tr("from a dividend")
+	case m.Kind == "correction":
+		return t.Tr("correction")
 	}
 	return t.Tr("returned to the co-op")
 }
