@@ -107,4 +107,6 @@ func TestCartSpansPagesAndEndsInReceipt(t *testing.T) {
 	visit("GET", "/cart", "", "Your cart is empty.")
 	visit("GET", "/receipt?key=another", "", "Order not found")
 	visit("POST", "/receipt?key="+taken[0].Receipt, "", "Order cancelled")
+	host.Cancel = nil
+	visit("POST", "/receipt?key="+taken[0].Receipt, "", "can no longer be cancelled here")
 }

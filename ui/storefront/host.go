@@ -24,7 +24,7 @@ type Host struct {
 	Take func(*http.Request, Request) error
 	// Receipts returns the parts of the order that has a key. Without it, customers get no receipt.
 	Receipts func(r *http.Request, key string) []api.PublicReceipt
-	// Cancel asks the sellers to cancel those parts that still can be.
+	// Cancel asks the sellers to cancel those parts that still can be. Without it, every cancellation is refused.
 	Cancel func(r *http.Request, key string) error
 }
 
@@ -174,7 +174,7 @@ func (s *Site) serveReceipt(w http.ResponseWriter, r *http.Request, h Host) {
 		Unlisted: true}
 	status := http.StatusOK
 	if r.Method == http.MethodPost {
-		if h.Cancel(r, key) == nil {
+		if h.Cancel != nil && h.Cancel(r, key) == nil {
 			http.Redirect(w, r, p.File, http.StatusSeeOther)
 			return
 		}
