@@ -23,7 +23,7 @@ func bankImportCmd(t *cli.Terminal) *cobra.Command {
 Entries without a match go to the suspense account. An entry is booked once a second person
 imports or confirms it. Overlapping files book nothing twice.
 
-Names, account numbers and text from the statement stay on this computer.`,
+Account numbers stay on this computer. So do names and texts, unless you add --names or --texts.`,
 		Example: "coop bank import january.xml --dry-run",
 		RunE: func(c *cobra.Command, a []string) (err error) {
 			if err = choices.parse(&q); err == nil {
