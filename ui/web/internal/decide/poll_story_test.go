@@ -99,7 +99,7 @@ func TestWorkerCoopGetsFromDraftToMinutes(t *testing.T) {
 		h.Sleep(start.Add(time.Hour).Sub(h.Now()))
 	}
 	for _, officer := range w.people[:2] {
-		officer.Post(strings.Replace(election, "decisions", "items", 1)+"/end", "do", "close")
+		officer.Post(strings.Replace(election, "decisions", "items", 1), "do", "close")
 	}
 	w.closeAfter(time.Minute)
 	w.checkBoard(election)

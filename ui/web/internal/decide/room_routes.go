@@ -19,11 +19,12 @@ var roomSubject = kit.Subject{
 			"sign": signRoll, "confirm": kit.SignForm[wish.SignAttendance]("meeting"),
 		}},
 		{Path: "/items/{id}", Show: showItem, Actions: kit.Actions{
-			"proxy": voteByProxy, "amend": amendItem, "nominate": nominateCandidate, "stand-down": nominateCandidate,
+			"close": endVote, "proxy": voteByProxy,
+			"amend": amendItem, "nominate": nominateCandidate, "stand-down": nominateCandidate,
 			"witness":  kit.SignForm[wish.WitnessCount]("proposal"),
 			"demand":   kit.SignForm[wish.DemandVote]("proposal"),
 			"postpone": kit.SignForm[wish.PostponeItem]("proposal"),
-		}, Consents: []string{"proxy"}},
+		}, Consents: []string{"close", "proxy"}},
 		{Path: "/items/{id}/end", Show: showEndOfVote, Actions: kit.Actions{"close": endVote, "confirm": endVote},
 			Consents: []string{"close", "confirm"}},
 		{Path: "/items/{id}/count", Show: showRoomCount, Actions: kit.Actions{

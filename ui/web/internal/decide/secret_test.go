@@ -198,7 +198,7 @@ func TestMeetingVotesInSecret(t *testing.T) {
 	}
 	for _, officer := range c.people[:2] {
 		c.sync()
-		officer.Post(item+"/end", "do", "close")
+		officer.Post(item, "do", "close")
 	}
 	c.sync()
 	for _, h := range slices.Backward(c.houses) {
@@ -209,7 +209,7 @@ func TestMeetingVotesInSecret(t *testing.T) {
 
 	c.lacks(c.ana.Get(second), "Close voting")
 	for _, officer := range c.people[:2] {
-		officer.Post(strings.Replace(second, "decisions", "items", 1)+"/end", "do", "close")
+		officer.Post(strings.Replace(second, "decisions", "items", 1), "do", "close")
 		c.sync()
 	}
 	c.awaitResult(second) // her node closes it without its usual pause
