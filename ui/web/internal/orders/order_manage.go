@@ -1,6 +1,7 @@
 package orders
 
 import (
+	"html/template"
 	"slices"
 	"strings"
 
@@ -134,7 +135,15 @@ func deliverOrder(v *kit.Visit) (string, error) {
 			w.Arrivals = append(w.Arrivals, arrival)
 		}
 	}
-	return changeOrder(v, w, v.Say("The delivery is recorded. You can correct it until you settle the order."))
+	return saveDelivery(v, w, v.Say("The delivery is recorded. You can correct it until you settle the order."))
+}
+
+// saveDelivery signs w once the user has confirmed any unusually large values in it.
+func saveDelivery(v *kit.Visit, w wish.DeliverOrder, done template.HTML) (string, error) {
+	if err := v.ReadView(func(at *api.View) error { return confirmDoubts(v, w.Doubts(at.Desk)) }); err != nil {
+		return "", err
+	}
+	return changeOrder(v, w, done)
 }
 
 func weighPortions(v *kit.Visit) (string, error) {
@@ -144,10 +153,7 @@ func weighPortions(v *kit.Visit) (string, error) {
 			w.Weights = append(w.Weights, wish.PortionWeight{Code: v.Typed("article"), Who: who, Weight: f.Value})
 		}
 	}
-	if err := v.ReadView(func(at *api.View) error { return confirmDoubts(v, w.Doubts(at.Desk)) }); err != nil {
-		return "", err
-	}
-	return changeOrder(v, w, v.Say("The weights are saved."))
+	return saveDelivery(v, w, v.Say("The weights are saved."))
 }
 
 // orderRefundPage is the form for a refund: the choice of a member, then of their goods, and then the review.

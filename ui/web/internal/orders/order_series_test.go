@@ -147,6 +147,19 @@ func TestRefundPageFollowsACorrectedPrice(t *testing.T) {
 		"count", "2"), "refund €5.30")
 }
 
+func TestImplausibleDeliveryNeedsConfirmation(t *testing.T) {
+	_, house, others := nodetest.Willow(t, true, "Bo")
+	ana, id := webtest.OpenAsMember(t, house), webtest.OpenMillOrder(webtest.MillList, house, others[0])
+	fillMillBaskets(id, house, others[0])
+	house.Does(wish.CloseOrder{Order: id})
+	at := "/orders/" + id + "/delivery"
+	page := ana.PostExpecting(at, http.StatusBadRequest, "do", "deliver", "q:cheese", "800")
+	webtest.WantText(t, page, "Farm cheese", "Yes, these quantities are correct")
+	_, sure, _ := strings.Cut(page, `name="sure" value="`)
+	sure, _, _ = strings.Cut(sure, `"`)
+	webtest.WantText(t, ana.Post(at, "do", "deliver", "q:cheese", "800", "sure", sure), "The delivery is recorded")
+}
+
 func TestRefundPageSaysWhatIsSetOff(t *testing.T) {
 	_, house, others := nodetest.Willow(t, true, "Bo")
 	list := "supplier,code,name,price\nMill,eggs,Eggs,3.00\n"
