@@ -103,7 +103,8 @@ type (
 		Amount string `json:"amount"` // a signed decimal
 	}
 
-	// BankLine is one entry of a statement. Its name, IBAN and text stay on this computer.
+	// BankLine is one entry of a statement. Its IBAN stays on this computer. So do its name and text, unless they
+	// become its description.
 	BankLine struct {
 		Line   int    `json:"line"`   // its number, from 1
 		Day    string `json:"day"`    // the booking day, as YYYY-MM-DD

@@ -56,7 +56,7 @@ type (
 
 	// ShareMovement is a change of a holding.
 	ShareMovement struct {
-		Kind   string    `json:"kind"` // purchase, transfer, dividend or redemption
+		Kind   string    `json:"kind"` // purchase, transfer, dividend, redemption or correction
 		Change int64     `json:"change"`
 		Count  int64     `json:"count"`           // the holding afterwards
 		Other  *Who      `json:"other,omitempty"` // the other party of a transfer
