@@ -154,7 +154,8 @@ func saveStock(v *kit.Visit) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	w := wish.SetStock{Listing: v.PathValue("id"), Count: count, Mode: v.Typed("mode"), Loan: new(v.Typed("loan") != "")}
+	w := wish.SetStock{Listing: v.PathValue("id"), Count: count, Mode: v.Typed("mode")}
+	w.Loan = new(v.Typed("loan") != "")
 	if taken, ok := parse.Int[int64](v.Typed("taken")); ok {
 		w.Taken = &taken
 	}
