@@ -215,13 +215,20 @@ func noise(i int) (text string) {
 	return text
 }
 
+// writeJoinRequest has Cleo use an invitation from Ana, and returns the sync file with her request, which is in dir.
+func (v *offlineCoop) writeJoinRequest(dir string) string {
+	v.t.Helper()
+	v.try("cleo", "join", v.run("ana", "invite"), "--as", "Cleo", "--wait", "0s")
+	request := filepath.Join(dir, "request.bundle")
+	v.run("cleo", "bundle", "write", request)
+	return request
+}
+
 // TestJoinRequestMayPrecedeItsInvitation reads a newcomer's file before the file that has their invitation.
 func TestJoinRequestMayPrecedeItsInvitation(t *testing.T) {
 	t.Parallel()
 	v := newOfflineCoop(t)
-	v.try("cleo", "join", v.run("ana", "invite"), "--as", "Cleo", "--wait", "0s")
-	request := filepath.Join(v.dir, "request.bundle")
-	v.run("cleo", "bundle", "write", request)
+	request := v.writeJoinRequest(v.dir)
 	v.run("ana", "bundle", "read", request)
 	v.sync("ana")
 
@@ -237,9 +244,7 @@ func TestJoinRequestMayPrecedeItsInvitation(t *testing.T) {
 func TestImportReportsJoinRequestThatNeedsApproval(t *testing.T) {
 	t.Parallel()
 	v := newOfflineCoop(t)
-	v.try("cleo", "join", v.run("ana", "invite"), "--as", "Cleo", "--wait", "0s")
-	request := filepath.Join(v.drive, "request.bundle")
-	v.run("cleo", "bundle", "write", request)
+	request := v.writeJoinRequest(v.drive)
 	v.day = 20
 	for _, args := range [][]string{{"bundle", "sync", v.drive}, {"bundle", "read", request}} {
 		_, errs, status := v.try("ana", args...)
@@ -254,9 +259,7 @@ func TestImportReportsJoinRequestThatNeedsApproval(t *testing.T) {
 func TestImportOmitsJoinRequestThatALaterFileApproves(t *testing.T) {
 	t.Parallel()
 	v := newOfflineCoop(t)
-	v.try("cleo", "join", v.run("ana", "invite"), "--as", "Cleo", "--wait", "0s")
-	request := filepath.Join(v.dir, "request.bundle")
-	v.run("cleo", "bundle", "write", request)
+	request := v.writeJoinRequest(v.dir)
 	v.sync("ana")
 	v.sync("bo")
 	if _, errs, _ := v.try("bo", "bundle", "read", request); !strings.Contains(errs, "! Cleo wants to join\n") {
