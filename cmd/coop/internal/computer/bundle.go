@@ -197,7 +197,8 @@ func importBundles(
 	for again := !q.Look; again; {
 		again = false
 		for i, f := range all {
-			if !f.Premature && f.JoinRequest == nil {
+			mayBeApproved := f.JoinRequest != nil && len(all) > 1 && isRegularFile(f.File)
+			if !f.Premature && !mayBeApproved {
 				continue
 			}
 			next := importBundle(t, ctx, c, q, f.File)
@@ -207,6 +208,12 @@ func importBundles(
 		}
 	}
 	return all
+}
+
+// isRegularFile reports whether path can be read a second time, unlike a pipe.
+func isRegularFile(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.Mode().IsRegular()
 }
 
 func importBundle(
