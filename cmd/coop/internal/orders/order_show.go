@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"path/filepath"
 	"strconv"
 	"strings"
 
@@ -243,24 +242,19 @@ func orderExportCmd(t *cli.Terminal) *cobra.Command {
 the supplier's. An xlsx file holds all four unless you choose one. Only the supplier's list
 is free of members' names.`,
 		Example: "coop order export k3fabcde packing.xlsx --list members",
-		RunE: func(c *cobra.Command, a []string) error {
-			if q.ID = a[0]; len(a) == 2 && q.Format == "" && strings.EqualFold(filepath.Ext(a[1]), ".xlsx") {
-				q.Format = "xlsx"
+		RunE: func(c *cobra.Command, a []string) (err error) {
+			path := ""
+			if q.ID = a[0]; len(a) == 2 {
+				path = a[1]
 			}
-			if len(a) == 1 && q.Format == "xlsx" && t.TTY {
-				return cli.UsageError("usage: %s", "coop order export ID FILE.xlsx")
+			if q.Format, err = listFormat(t, q.Format, path, "coop order export ID FILE.xlsx"); err != nil {
+				return err
 			}
-			out, err := cli.CallRoute(t, c.Context(), api.OrderFileR, q)
+			list, err := cli.CallRoute(t, c.Context(), api.OrderFileR, q)
 			if err != nil {
 				return err
 			}
-			if len(a) == 1 {
-				return t.PrintResult(out, func() { _, _ = t.Out.Write(out.File) })
-			}
-			if err := cli.WriteNew(a[1], out.File); err != nil {
-				return err
-			}
-			return t.PrintResult(api.Nothing{}, func() { t.Note("✓ list saved to %s", a[1]) })
+			return saveList(t, list, path)
 		},
 	}
 	orderListFlag(c, &q.List)

@@ -2,8 +2,6 @@ package orders
 
 import (
 	"context"
-	"path/filepath"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -126,24 +124,15 @@ func orderPickupCmd(t *cli.Terminal) *cobra.Command {
 }
 
 // savePickup writes the packing list to a new file, or to standard output if path is empty.
-func savePickup(t *cli.Terminal, ctx context.Context, q api.PickupFileQ, path string) error {
-	if q.Format == "" && strings.EqualFold(filepath.Ext(path), ".xlsx") {
-		q.Format = "xlsx"
+func savePickup(t *cli.Terminal, ctx context.Context, q api.PickupFileQ, path string) (err error) {
+	if q.Format, err = listFormat(t, q.Format, path, "coop order pickup [DAY] --output FILE.xlsx"); err != nil {
+		return err
 	}
-	if path == "" && q.Format == "xlsx" && t.TTY {
-		return cli.UsageError("usage: %s", "coop order pickup [DAY] --output FILE.xlsx")
-	}
-	out, err := cli.CallRoute(t, ctx, api.PickupFileR, q)
+	list, err := cli.CallRoute(t, ctx, api.PickupFileR, q)
 	if err != nil {
 		return err
 	}
-	if path == "" {
-		return t.PrintResult(out, func() { _, _ = t.Out.Write(out.File) })
-	}
-	if err := cli.WriteNew(path, out.File); err != nil {
-		return err
-	}
-	return t.PrintResult(api.Nothing{}, func() { t.Note("✓ list saved to %s", path) })
+	return saveList(t, list, path)
 }
 
 func printPickup(t *cli.Terminal, p api.PickupA) {
