@@ -221,3 +221,20 @@ func TestAttendanceListAddsNobodyToABoardsQuorum(t *testing.T) {
 	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Dee"}})
 	webtest.CheckPageTexts(t, c.people[0], "/meetings/"+c.meeting+"/chair", "1 of 3 present")
 }
+
+func TestInquorateMeetingExplainsTheQuorumOfTheApp(t *testing.T) {
+	t.Parallel()
+	c := newRoomCoop(t)
+	nodetest.Decide([]string{"bylaw:meeting-quorum=75"}, c.houses...)
+	c.meeting = webtest.BeginMeeting(c.ana)
+	c.sync()
+	at, hint := "/meetings/"+c.meeting, "A vote in the app has its own quorum"
+	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana"}})
+	for _, page := range []string{at, at + "/chair"} {
+		webtest.CheckPageTexts(t, c.people[0], page, "Not quorate", hint)
+	}
+	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Chi", "Dee"}})
+	for _, page := range []string{at, at + "/chair"} {
+		webtest.CheckPageTexts(t, c.people[0], page, "Quorate: 4 of 4", "!"+hint)
+	}
+}
