@@ -55,6 +55,8 @@ type (
 		// its accounting day, if the statement goes by that and not by its time, as for a bank entry
 		Day   string `json:"day,omitempty"`
 		Acted *Acted `json:"acted,omitempty"` // set if a helper made it
+
+		Reverses *record.ID `json:"reverses,omitempty"` // the payment that it refunds, in whole or in part
 	}
 )
 
@@ -219,7 +221,7 @@ func (v *View) movements(
 		all = append(all, Movement{
 			Number: int(e.End), ID: p.ID, Time: at.UTC(), Other: v.who(other), Change: v.amount(change, k.Unit),
 			Balance: v.amount(after, k.Unit), Note: p.Note, Minuted: e.First < minuted, Purpose: v.PaymentPurpose(p),
-			Cause: v.cause(p), Acted: v.acted(p.ID, p.From),
+			Cause: v.cause(p), Acted: v.acted(p.ID, p.From), Reverses: idOf(p.Reverses),
 		})
 		if day := v.State.Ledger.DayOf(p.ID); day != 0 {
 			all[len(all)-1].Day = bank.Day(day).String()

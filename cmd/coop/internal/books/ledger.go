@@ -123,6 +123,9 @@ func printStatement(t *cli.Terminal, s api.StatementA, from string) {
 				m.Note = c.What.Text
 			}
 		}
+		if m.Reverses != nil && t.ForPerson() {
+			m.Note = t.Tr("refund of %s", t.ID(m.Reverses.String())) + cli.NoteSuffix(m.Note)
+		}
 		m.Note = shared.WithActed(t, m.Note, m.Acted)
 		when := t.When(m.Time)
 		if m.Day != "" && t.ForPerson() {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"coop/crdt/record"
 	"coop/crdt/text"
 	"coop/node/sheet"
 	"coop/ui/api"
@@ -24,15 +25,18 @@ func statementCSV(v kit.Translator, s api.StatementA) []byte {
 // of the documented import rules for the ledger. Unconfirmed transactions are marked as pending.
 func statementJournal(s api.StatementA, from time.Time) []byte {
 	var out bytes.Buffer
-	entry := func(at time.Time, mark, id, description, other, change string) {
+	entry := func(at time.Time, mark, id, description, other, change string, refunds *record.ID) {
 		day := at.Local().Format(time.DateOnly)
 		description = strings.ReplaceAll(text.Line(description), ";", ",") // a semicolon starts a comment
+		if refunds != nil {
+			description += "  ; refunds:" + refunds.String()
+		}
 		fmt.Fprintf(&out, "\n%s %s (%s) %s\n    members:%s  %s \"%s\"\n    %s\n",
 			day, mark, id, description, s.Who.Name, change, s.Unit, other)
 	}
 	out.WriteString("decimal-mark .\n")
 	if kit.IsNonzero(s.Before) {
-		entry(from, "*", "before", "balance before", "equity:before", s.Before)
+		entry(from, "*", "before", "balance before", "equity:before", s.Before, nil)
 	}
 	for _, m := range s.Movements {
 		mark, description := "*", m.Purpose+m.Note
@@ -42,7 +46,7 @@ func statementJournal(s api.StatementA, from time.Time) []byte {
 		if m.Purpose != "" && m.Note != "" {
 			description = m.Purpose + ": " + m.Note
 		}
-		entry(m.Date(), mark, m.ID.String(), description, "members:"+m.Other.Name, m.Change)
+		entry(m.Date(), mark, m.ID.String(), description, "members:"+m.Other.Name, m.Change, m.Reverses)
 	}
 	return out.Bytes()
 }

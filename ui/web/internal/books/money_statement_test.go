@@ -1,0 +1,28 @@
+package books_test
+
+import (
+	"strings"
+	"testing"
+
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+func TestStatementNamesRefunds(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	bo := others[0]
+	paid := bo.Does(wish.Pay{Who: "Ana", Amount: "2"}).String()
+	nodetest.AwaitSame(ana, bo)
+	ana.Does(wish.Accept{Payment: paid})
+	ana.Does(wish.Reverse{Payment: paid, Amount: "1"})
+	nodetest.AwaitSame(ana, bo)
+	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)
+	for _, page := range []string{"/money/statement", "/money"} {
+		webtest.WantText(t, a.Get(page), "Payment from Bo", "Refund to Bo")
+		webtest.WantText(t, b.Get(page), "Payment to Ana", "Refund from Ana")
+	}
+	if journal := a.Get("/money/statement?save=journal"); strings.Count(journal, "; refunds:"+paid) != 1 {
+		t.Errorf("the journal does not tag the refund:\n%s", journal)
+	}
+}
