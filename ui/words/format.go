@@ -64,11 +64,12 @@ func parseDecimal(n string) (d decimal, ok bool) {
 	return d, true
 }
 
-// minutes returns the fraction of d in sixtieths, and whether that is exact.
+// minutes returns the fraction of d in sixtieths, rounded half up to a number from 0 to 60, and whether that is exact.
 func (d decimal) minutes() (n int64, exact bool) {
 	fraction, _ := new(big.Rat).SetString("0." + d.fraction + "0")
 	fraction.Mul(fraction, big.NewRat(60, 1))
-	return fraction.Num().Int64(), fraction.IsInt()
+	n, _ = strconv.ParseInt(fraction.FloatString(0), 10, 64)
+	return n, fraction.IsInt()
 }
 
 // digits formats d without its sign.
@@ -96,9 +97,19 @@ func (l *Language) FormatNumber(n string) string {
 func (l *Language) FormatInput(n string) string { return l.Number(amount.Plain(n)) }
 
 // FormatAmount formats a decimal number of a unit for display: "€1,234.50", "1.234,50 €", "1 h 30 min" or
-// "3 loaves". It never rounds, so hours that are not whole minutes stay decimal. The co-op's own nouns take
+// "3 loaves". Hours are shown to the nearest minute, and nothing else is rounded. The co-op's own nouns take
 // precedence over currency symbols and minutes; see [Language.Calling].
 func (l *Language) FormatAmount(n, unit string) string { return l.formatAmount(n, unit, l.Unit) }
+
+// RoundsAmount reports whether n is a number of hours that [Language.FormatAmount] cannot show as whole minutes.
+func (l *Language) RoundsAmount(n, unit string) bool {
+	d, ok := parseDecimal(n)
+	if !ok || !l.countsHours(unit) {
+		return false
+	}
+	_, exact := d.minutes()
+	return !exact
+}
 
 // formatAmount is [Language.FormatAmount] with a choice of noun, either [Language.Unit] or [Language.Short].
 func (l *Language) formatAmount(n, unit string, noun func(n, unit string) string) string {
@@ -118,9 +129,15 @@ func (l *Language) formatAmount(n, unit string, noun func(n, unit string) string
 // FormatPrice formats the price of a listing, such as "€2.50/kg" or "1 h–2 h". to is the upper end of a range and per
 // is the quantity that the price buys; both may be empty. Equal prices look the same however they were typed.
 func (l *Language) FormatPrice(from, to, unit, per string) string {
-	price := l.formatAmount(l.normalizePrice(from, unit), unit, l.Short)
+	format := func(n string) string {
+		if n = l.normalizePrice(n, unit); per != "" && l.RoundsAmount(n, unit) {
+			return l.Say("{0} h", l.FormatNumber(n)) // the quantity would multiply the rounding error
+		}
+		return l.formatAmount(n, unit, l.Short)
+	}
+	price := format(from)
 	if to != "" {
-		price += "–" + l.formatAmount(l.normalizePrice(to, unit), unit, l.Short)
+		price += "–" + format(to)
 	}
 	if _, own := l.own[per]; own || per == "hour" {
 		per = l.Short("1", per)
@@ -166,12 +183,16 @@ func (l *Language) countsHours(unit string) bool {
 	return !own && amount.IsHour(unit)
 }
 
-// hours formats d as a duration, without its sign.
+// hours formats d to the nearest minute, without its sign. Less than half a minute stays decimal, so that it does not
+// look like zero.
 func (l *Language) hours(d decimal) string {
 	minutes, exact := d.minutes()
+	if minutes == 60 {
+		d.whole, minutes = d.whole+1, 0
+	}
 	hours := l.digits(decimal{whole: d.whole})
 	switch {
-	case !exact:
+	case !exact && d.whole == 0 && minutes == 0:
 		return l.Say("{0} h", l.digits(d))
 	case minutes == 0:
 		return l.Say("{0} h", hours)

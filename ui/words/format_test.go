@@ -8,6 +8,9 @@ import (
 	"testing"
 
 	"coop/crdt/amount"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/reason"
 	"coop/ui/words"
 )
 
@@ -23,7 +26,11 @@ func TestFormatAmountFollowsLanguage(t *testing.T) {
 		{"-0.75", "hour", "−45 min", "−45 min", "−45 min"},
 		{"1200.00", "hour", "1,200 h", "1.200 h", "1.200 h"},
 		{"0.00", "hour", "0 h", "0 h", "0 h"},
-		{"0.33", "hour", "0.33 h", "0,33 h", "0,33 h"},
+		{"0.33", "hour", "20 min", "20 min", "20 min"},
+		{"-18.67", "hour", "−18 h 40 min", "−18 h 40 min", "−18 h 40 min"},
+		{"0.01", "hour", "1 min", "1 min", "1 min"},
+		{"1.999", "hour", "2 h", "2 h", "2 h"},
+		{"0.004", "hour", "0.004 h", "0,004 h", "0,004 h"},
 		{"1", "loaf", "1 loaf", "1 loaf", "1 loaf"},
 		{"1.0", "loaf", "1.0 loaves", "1,0 loaves", "1,0 loaf"},
 		{"1000", "loaf", "1,000 loaves", "1.000 loaves", "1.000 loaves"},
@@ -45,6 +52,7 @@ func TestFormatPriceShowsUnitAndMeasure(t *testing.T) {
 		{"0.125", "", "euro", "g", "€0.125/g"}, {"0.5", "", "hour", "", "30 min"}, {"3.00", "", "token", "", "3 tokens"},
 		{"12", "", "euro", "hour", "€12.00/hour"}, {"500", "", "jpy", "", "¥500"},
 		{"6.5", "", "pound", "", "6.50 pounds"},
+		{"0.33", "0.75", "hour", "", "20 min–45 min"}, {"0.01", "", "hour", "g", "0.01 h/g"},
 	} {
 		if got := words.Window.FormatPrice(test[0], test[1], test[2], test[3]); got != test[4] {
 			t.Errorf("%q is shown as %q", test, got)
@@ -73,6 +81,20 @@ func TestFormatsAreExact(t *testing.T) {
 					t.Fatalf("%s is prefilled as %s in %s, which is read as %d, %v", n, l.FormatInput(n), l.Name, got, err)
 				}
 			}
+		}
+	}
+}
+
+func TestMessageTellsCloseTimesApart(t *testing.T) {
+	s := words.Speaker{Language: words.Window}
+	s.Decimals = func(a reason.Amount) string { return ledger.FormatAmount(a.N, member.Unit{Scale: 2}) }
+	s.Amount = func(a reason.Amount) string { return s.Language.Amount(s.Decimals(a), a.Unit) }
+	for reserved, want := range map[int64]string{
+		33: "40 min is more than the 20 min", 66: "0.67 hours is more than the 0.66 hours",
+	} {
+		asked, has := reason.Amount{N: 67, Unit: "hour"}, reason.Amount{N: reserved, Unit: "hour"}
+		if got := s.Text(*reason.New("deal/settle-too-much", asked, has)); !strings.Contains(got, want) {
+			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }

@@ -118,7 +118,32 @@ func (s Speaker) entry(r reason.Reason) Entry {
 
 // fill replaces the placeholders of a sentence with args.
 func (s Speaker) fill(sentence string, args []reason.Arg) string {
+	if s.confusesAmounts(args) {
+		s.Amount = func(a reason.Amount) string {
+			n := s.Decimals(a)
+			return s.Language.FormatNumber(n) + " " + s.Language.Unit(n, a.Unit)
+		}
+	}
 	return fill(sentence, func(place string) string { return s.place(place, args) })
+}
+
+// confusesAmounts reports whether two different amounts among args round to the same minute. The sentence then needs
+// decimals, or it would read "40 min is more than the 40 min available".
+func (s Speaker) confusesAmounts(args []reason.Arg) bool {
+	if s.Amount == nil || s.Decimals == nil {
+		return false
+	}
+	for i, a := range args {
+		if a.Kind != reason.KindAmount || !s.Language.countsHours(a.Amount().Unit) {
+			continue
+		}
+		for _, b := range args[:i] {
+			if b.Kind == reason.KindAmount && a.Amount() != b.Amount() && s.Arg(a) == s.Arg(b) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // place renders the argument that a placeholder refers to.

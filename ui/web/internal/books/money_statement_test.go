@@ -9,6 +9,17 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
+func TestStatementShowsAllTimesInMinutes(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, true)
+	a := webtest.OpenAsMember(t, ana)
+	ana.Does(wish.Pay{Who: "treasury", Amount: "15.75"})
+	webtest.WantNoText(t, a.Get("/money/statement"), "nearest minute")
+	ana.Does(wish.Pay{Who: "treasury", Amount: "2.58"})
+	page := a.Get("/money/statement")
+	webtest.WantText(t, page, "−15 h 45 min", "−2 h 35 min", "−18 h 20 min", "nearest minute")
+	webtest.WantNoText(t, page, "2.58", "18.33")
+}
+
 func TestStatementNamesRefunds(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]

@@ -103,3 +103,11 @@ func (d *StatementPage) periodURL(from, to time.Time) string {
 func StartOfMonth(t time.Time) time.Time {
 	return time.Date(t.Year(), t.Month(), 1, 0, 0, 0, 0, time.Local)
 }
+
+// RoundsTimes reports whether a statement shows any time rounded to the minute.
+func (f paymentHelpers) RoundsTimes(d StatementPage) bool {
+	rounds := func(n string) bool { return f.Language.RoundsAmount(n, d.Unit) }
+	return rounds(d.Before) || slices.ContainsFunc(d.Movements, func(m api.Movement) bool {
+		return rounds(m.Change) || rounds(m.Balance)
+	})
+}
