@@ -1,8 +1,11 @@
 package wish_test
 
 import (
+	"fmt"
 	"testing"
 
+	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/node/wish"
 )
 
@@ -44,6 +47,35 @@ func TestDurationsAreAcceptedAsAmounts(t *testing.T) {
 		}
 		if _, err := ana.tryRun(wish.Pay{Who: "Bo", Amount: typed, Unit: "euro"}); err == nil {
 			t.Errorf("%q was paid in euros", typed)
+		}
+	}
+}
+
+func TestPaymentsRoundMinutesToTheNearestAmount(t *testing.T) {
+	w, ana := foundWith(t, "euro", "hour")
+	w.join(ana, "Bo")
+	w.commitAll()
+	for typed, want := range map[string]int64{"20 min": 33, "40 min": 67, "1:20": 133, "1 h 10 min": 117, "1 min": 2} {
+		for _, command := range []wish.Wish{wish.Pay{Who: "Bo", Amount: typed}, wish.Request{Who: "Bo", Amount: typed}} {
+			id := ana.mustRun(command)
+			if p, _ := w.state().Ledger.Payments.Get(id); p.Amount != want || p.Unit != "hour" {
+				t.Errorf("%+v is %d of %s, want %d", command, p.Amount, p.Unit, want)
+			}
+		}
+	}
+	ana.refused(wish.Pay{Who: "Bo", Amount: "1/3 euro"}, "amount/endless")
+	ana.refused(wish.Pay{Who: "Bo", Amount: "20 min", Unit: "euro"}, "amount/other-unit")
+	ana.refused(wish.Pay{Who: "Bo", Amount: "0 min"}, "amount/nothing")
+}
+
+func TestRoundedTimeIsWithinHalfAMinute(t *testing.T) {
+	for scale, perHour := range []int64{1, 10, 100, 1000} {
+		u := member.Unit{Code: "hour", Scale: uint8(scale)}
+		for minutes := range int64(200) {
+			n, ok := wish.RoundTime(fmt.Sprint(minutes, " min"), u)
+			if ok != (scale >= 2 && minutes%3 != 0) || ok && (n*60+perHour/2)/perHour != minutes {
+				t.Errorf("%d min is rounded to %s: %v", minutes, ledger.FormatAmount(n, u), ok)
+			}
 		}
 	}
 }

@@ -69,6 +69,36 @@ func readPositiveAmount(s *coop.State, typed, code string) (u member.Unit, n int
 	return u, n, err
 }
 
+// RoundTime returns the nearest amount of u for a time such as "20 min", which no decimal
+// number of hours holds exactly. ok is false for any other input, and if u has fewer than
+// two decimals, because the result would then not read back as the same minutes.
+func RoundTime(typed string, u member.Unit) (n int64, ok bool) {
+	_, _, err := amount.ReadDuration(typed, u.Code, int(u.Scale))
+	if u.Scale < 2 || !reason.Is(err, "amount/endless") {
+		return 0, false
+	}
+	n, err = ledger.ParseAmount(reason.Of(err).Args[1].String(), u)
+	return n, err == nil
+}
+
+// ReadPaymentAmount is like [ReadAmount], but also accepts the times that [RoundTime]
+// rounds. The caller must tell the user of that rounding.
+func ReadPaymentAmount(s *coop.State, typed, code string) (u member.Unit, n int64, err error) {
+	u, n, err = ReadAmount(s, typed, code)
+	if nearest, ok := RoundTime(typed, u); ok {
+		return u, nearest, nil
+	}
+	return u, n, err
+}
+
+// readPositivePayment is like [ReadPaymentAmount] but refuses zero.
+func readPositivePayment(s *coop.State, typed, code string) (u member.Unit, n int64, err error) {
+	if u, n, err = ReadPaymentAmount(s, typed, code); n == 0 {
+		return readPositiveAmount(s, typed, code) // for its error
+	}
+	return u, n, err
+}
+
 // payment holds the resolved fields that [Pay] and [Request] share.
 type payment struct {
 	who    record.ID
@@ -82,7 +112,7 @@ func (a *Author) readPayment(who, typed, code, about string) (p payment, err err
 	if p.who, err = desk.FindAccount(s, who); err != nil {
 		return p, err
 	}
-	u, n, err := readPositiveAmount(s, typed, code)
+	u, n, err := readPositivePayment(s, typed, code)
 	if err != nil {
 		return p, err
 	}
@@ -215,7 +245,7 @@ func (w Reverse) Statements(a *Author) ([]Statement, error) {
 		back = left
 	}
 	if w.Amount != "" {
-		if _, back, err = readPositiveAmount(a.State, w.Amount, p.Unit); err != nil {
+		if _, back, err = readPositivePayment(a.State, w.Amount, p.Unit); err != nil {
 			return nil, err
 		}
 	}
@@ -297,7 +327,7 @@ func (w PayInstalment) Statements(a *Author) ([]Statement, error) {
 	}
 	n := budget.Next()
 	if w.Amount != "" {
-		if _, n, err = readPositiveAmount(a.State, w.Amount, budget.Line.Unit); err != nil {
+		if _, n, err = readPositivePayment(a.State, w.Amount, budget.Line.Unit); err != nil {
 			return nil, err
 		}
 	}

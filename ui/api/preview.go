@@ -31,6 +31,7 @@ type (
 		Levies  *[]LevyCharge `json:"levies,omitempty"`  // what the payer pays on top
 		Total   string        `json:"total"`             // the amount with those levies
 		Warning *Said         `json:"warning,omitempty"` // set if the user's account would be near a limit
+		Rounded *Said         `json:"rounded,omitempty"` // set if the amount is a time that had to be rounded
 	}
 )
 
@@ -39,7 +40,7 @@ func previewPayment(v *View, q PreviewQ) (out PreviewA, err error) {
 	if err != nil {
 		return out, err
 	}
-	unit, n, err := wish.ReadAmount(v.State, q.Amount, q.Unit)
+	unit, n, err := wish.ReadPaymentAmount(v.State, q.Amount, q.Unit)
 	if err != nil {
 		return out, err
 	}
@@ -60,6 +61,7 @@ func previewPayment(v *View, q PreviewQ) (out PreviewA, err error) {
 		change -= charges.Total()
 	}
 	out.Warning = v.localize(v.LimitWarning(mine, change))
+	out.Rounded = v.describeRounding(q.Amount, unit.Code)
 	account := v.State.Ledger.Account(mine)
 	out.Then = out.Now
 	out.Then.Balance = ledger.FormatAmount(account.Balance+change, unit)

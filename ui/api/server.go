@@ -345,6 +345,7 @@ func (s *Server) do(ctx context.Context, w wish.Wish) (out Made, err error) {
 			said = v.Error(refused)
 		} else {
 			out = v.describeResult(ids)
+			v.warnOfRounding(w, &out)
 		}
 	})
 	return out, cmp.Or(said, err)

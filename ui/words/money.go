@@ -41,6 +41,7 @@ var moneyMessages = Table{
 		Hint:   "enter a number, such as 12.50",
 		Status: Usage,
 	},
+	"amount/rounded":  {Text: "{0q} is rounded to {1n} h, because time is recorded in decimal hours"},
 	"amount/too-much": {Text: "{0} is more than the maximum of {1}", Status: Usage},
 	"amount/unclear": {
 		Text:   "{0q} could mean {1} or {2n}",

@@ -52,6 +52,7 @@ func previewPayment(t *cli.Terminal, ctx context.Context, w wish.Pay) error {
 	}
 	return t.PrintResult(api.Nothing{}, func() {
 		t.Note("✓ you can pay %s to %s. Nothing was sent (--dry-run)", t.Sum(p.Amount, p.Unit), t.AccountName(p.Who))
+		t.Warn(p.Rounded)
 		if p.Levies != nil {
 			noteLevies(t, *p.Levies, p.Unit)
 		}

@@ -5,8 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"coop/crdt/amount"
 	"coop/crdt/listing"
 	"coop/crdt/record"
+	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -103,10 +105,15 @@ func (d *payPage) prefill(v *api.View, r *kit.Visit) {
 	if err != nil || price.Kind != listing.PriceAmount {
 		return
 	}
-	if _, known := v.State.People.Unit(price.Unit); !known {
+	typed, unit := r.AmountInput(price.From, price.Unit), price.Unit
+	if _, known := v.State.People.Unit(unit); !known { // a price such as "20 min" is stored in minutes
+		typed = price.From + " " + price.Unit
+		unit = amount.DurationUnit(typed, desk.Units(v.State))
+	}
+	if unit == "" {
 		d.ForeignPrice = true
 	} else if fresh && d.Amount == "" {
-		d.Amount, d.Unit = r.AmountInput(price.From, price.Unit), price.Unit
+		d.Amount, d.Unit = typed, unit
 	}
 }
 

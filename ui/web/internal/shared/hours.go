@@ -12,7 +12,7 @@ import (
 )
 
 // Hours are stored as decimal numbers, but many people write 1.30 for an hour and a half. No form moves money for such
-// an input before it has shown how the input was read.
+// an input, or for a time that must be rounded, before it has shown how the input was read.
 
 // clockLike matches a decimal number whose two decimals could also be minutes, with or without a unit after it.
 var clockLike = regexp.MustCompile(`^(\d*)[.,](0[1-9]|[1-5]\d)(\D|$)`)
@@ -35,31 +35,34 @@ type HoursEcho struct {
 	Typed string     // the user's input
 	Read  api.Amount // the amount that would be paid
 	Clock string     // what to type if the decimals were meant as minutes, or empty if they cannot be
+
+	Rounded bool // whether Read is only the nearest amount to the typed time
 }
 
 // EchoHours returns how typed is read in unit. It returns nil if unit does not count hours or typed is invalid.
 func EchoHours(v *api.View, typed, unit string) *HoursEcho {
 	typed = strings.TrimSpace(typed)
-	u, n, err := wish.ReadAmount(v.State, typed, unit)
+	u, n, err := wish.ReadPaymentAmount(v.State, typed, unit)
 	if err != nil || !amount.IsHour(u.Code) {
 		return nil
 	}
 	read := api.Amount{Amount: ledger.FormatAmount(n, u), Unit: u.Code}
-	return &HoursEcho{Typed: typed, Read: read, Clock: clockSpelling(typed, u.Code)}
+	_, rounded := wish.RoundTime(typed, u)
+	return &HoursEcho{Typed: typed, Read: read, Clock: clockSpelling(typed, u.Code), Rounded: rounded}
 }
 
 // NeedsHoursEcho reports whether a form without a review page must be shown again before it signs: its amount could be
-// hours and minutes, and the user has not yet seen how it is read. The partial "confirm-hours" supplies the field
-// "echoed".
+// hours and minutes or must be rounded, and the user has not yet seen how it is read. The partial "confirm-hours"
+// supplies the field "echoed".
 func NeedsHoursEcho(v *kit.Visit) bool {
 	typed := v.Typed("amount")
-	if typed == v.Typed("echoed") || clockSpelling(typed, v.Typed("unit")) == "" {
+	if typed == v.Typed("echoed") || !amount.IsHour(v.Typed("unit")) {
 		return false
 	}
-	valid := false // for an invalid amount, the command's error is more useful
+	var echo *HoursEcho // nil for an invalid amount, for which the command's error is more useful
 	_ = v.ReadView(func(view *api.View) error {
-		valid = EchoHours(view, typed, v.Typed("unit")) != nil
+		echo = EchoHours(view, typed, v.Typed("unit"))
 		return nil
 	})
-	return valid
+	return echo != nil && (echo.Clock != "" || echo.Rounded)
 }
