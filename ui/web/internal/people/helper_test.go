@@ -28,6 +28,12 @@ func helpedCoop(t *testing.T) (ana, bo *nodetest.House, lind string) {
 	return ana, bo, member.DevicelessID(ana.See().State.People.Coop, "Mrs Lind").String()
 }
 
+func TestPrintedStatementIsDated(t *testing.T) {
+	_, bo, _ := helpedCoop(t)
+	page := webtest.OpenAsMember(t, bo).Get("/helpers/statements")
+	webtest.WantText(t, page, "Statement for Mrs Lind", "Printed by Bo on "+bo.Now().Local().Format("2 January 2006"))
+}
+
 func helperPages(t *testing.T, ctx context.Context) {
 	ana, bo, lind := helpedCoop(t)
 	ana.Does(wish.CallMeeting{Title: "AGM", Start: ana.Now().AddDate(0, 1, 0).Format(time.RFC3339), Agenda: "All", Secretary: "Bo"})
