@@ -205,3 +205,20 @@ func TestApprovalOfNoOptionAbstainsUnderRules3(t *testing.T) {
 	h.conclude(id)
 	h.ends(id, passed, "")
 }
+
+func TestLateNomineesOwnBallotWinsNoRoleThatTheRoomCannotFill(t *testing.T) {
+	for _, role := range []string{member.Sponsor, member.Scrutineer} {
+		h := newHall(t, 12)
+		terms, late := h.electionTerms(tally.TypeElect, 2, h.dee), h.all[11]
+		mandate := proposal.MandateBody{Role: role, Seats: 2, Type: tally.TypeElect, Convener: h.bo.id()}
+		terms.Mandate = h.decided(proposal.NewEffect(proposal.EffectMandate, mandate)).ID
+		id := h.opens(h.bo, terms, fill(role))
+		h.cast(id, h.all[:10], 0)
+		h.end(id)
+		h.stands(id, late)
+		h.cast(id, h.all[11:], 1)
+		h.closePoll(id)
+		h.ends(id, passed, "")
+		equalSlices(t, "the winners for "+role, h.ana.pollOf(id).Winners, []int{0})
+	}
+}

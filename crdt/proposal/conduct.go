@@ -99,7 +99,8 @@ func (c *sitting) admitVoters() bool {
 	c.p.Electorate = member.Roll(c.p.Voters)
 	effects := AllEffects(c.p.Effects, c.poll.Choices)
 	binds := slices.ContainsFunc(effects, func(e Effect) bool { return e.Kind != EffectTask })
-	if binds && MeetingMayDecide(c.people, effects) {
+	elects := c.poll.Conduct.Opposable && !c.poll.BoardItem(c.p) // no quorum stops a candidate for a spare seat
+	if elects || binds && MeetingMayDecide(c.people, effects) {
 		c.poll.Conduct.Least = min(leastOwnVotes, len(c.p.Voters)/2+1)
 	}
 	return !slices.Equal(c.p.Voters, before)
