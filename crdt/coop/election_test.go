@@ -222,3 +222,22 @@ func TestLateNomineesOwnBallotWinsNoRoleThatTheRoomCannotFill(t *testing.T) {
 		equalSlices(t, "the winners for "+role, h.ana.pollOf(id).Winners, []int{0})
 	}
 }
+
+func TestLoserWhoWithdrawsAndStandsAgainChangesNoResult(t *testing.T) {
+	for _, where := range []string{"app", "room"} {
+		h := newHall(t, 12)
+		loser := h.all[11]
+		id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 2, h.bo, h.dee, loser), fill("cook"))
+		h.cast(id, h.all[:4], 0, 1)
+		h.cast(id, h.all[4:9], 0)
+		h.cast(id, h.all[9:10], 0, 2)
+		if h.withdraws(id, loser); where == "app" {
+			h.end(id)
+		} else {
+			h.count(idsOf(h.all[:10]...), proposal.CountBody{Poll: id, Totals: []uint32{10, 4, 1}, Voters: 10})
+		}
+		h.stands(id, loser)
+		h.closePoll(id)
+		equal(t, "Dee is elected in the "+where, h.ana.member(h.dee).Holds("cook"), true)
+	}
+}

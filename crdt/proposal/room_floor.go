@@ -7,6 +7,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/tally"
 )
 
 // isOfficer reports whether a person is the chair or the secretary, and in good standing.
@@ -132,14 +133,27 @@ func (a *roomAct) nominate(b NominateBody) error {
 	}
 	if a.item.Concluded() {
 		a.poll.Conduct.Reopened, a.poll.Conduct.Nominated = true, a.r.ID
-		if option < 0 {
-			option = len(a.poll.Choices) - 1
-		}
-		a.poll.Conduct.LateOptions = append(slices.Clip(a.poll.Conduct.LateOptions), option)
+	}
+	if !b.Withdraw {
+		a.noteLateness(option)
 	}
 	a.updatePoll(a.poll)
 	a.Items.Put(b.Poll, a.item)
 	return nil
+}
+
+// noteLateness updates [Conduct.LateOptions] after a nomination. The option is -1 for a new candidate. Standing again
+// during or after an approval vote changes nothing, so that a loser cannot choose whether it was contested.
+func (a *roomAct) noteLateness(option int) {
+	options, concluded := &a.poll.Conduct.LateOptions, a.item.Concluded()
+	switch {
+	case option < 0 && concluded:
+		*options = append(slices.Clip(*options), len(a.poll.Choices)-1)
+	case concluded && a.poll.Type == tally.TypeElect:
+		*options = append(slices.Clip(*options), option)
+	case !concluded && !a.othersVoted(a.p):
+		*options = slices.DeleteFunc(slices.Clone(*options), func(late int) bool { return late == option })
+	}
 }
 
 // addCandidate nominates a person. Their option is -1 unless they were nominated before.
@@ -157,8 +171,6 @@ func (a *roomAct) addCandidate(person record.ID, option int) error {
 	case stoodDown >= 0:
 		a.poll.Procedure.StoodDown = slices.Delete(slices.Clone(a.poll.Procedure.StoodDown), stoodDown, stoodDown+1)
 		a.item.Sponsors = slices.Replace(slices.Clone(a.item.Sponsors), option, option+1, a.by.ID)
-		restored := func(late int) bool { return late == option }
-		a.poll.Conduct.LateOptions = slices.DeleteFunc(slices.Clone(a.poll.Conduct.LateOptions), restored)
 		return nil
 	case option >= 0:
 		return reason.New("room/nominated", person)
