@@ -241,3 +241,39 @@ func TestLoserWhoWithdrawsAndStandsAgainChangesNoResult(t *testing.T) {
 		equal(t, "Dee is elected in the "+where, h.ana.member(h.dee).Holds("cook"), true)
 	}
 }
+
+func TestNominationAfterTheBallotsElectsNoRejectedCandidate(t *testing.T) {
+	for how, elected := range map[string]bool{
+		"stands": false, "is nominated": false, "stands twice": false,
+		"stands before the quorum": true, "is nominated before a count": true,
+	} {
+		h := newHall(t, 12)
+		rival := h.all[11]
+		id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 2, h.bo, h.dee), fill("cook"))
+		if h.cast(id, h.all[:1], 0, 1); how == "stands before the quorum" {
+			h.stands(id, rival)
+		}
+		h.cast(id, h.all[1:3], 0, 1)
+		h.cast(id, h.all[3:10], 0)
+		switch how {
+		case "stands":
+			h.stands(id, rival)
+		case "stands twice":
+			h.stands(id, rival)
+			h.withdraws(id, rival)
+			h.stands(id, rival)
+		case "is nominated", "is nominated before a count":
+			h.do(h.bo, proposal.KindNominate, proposal.NominateBody{Poll: id, Person: rival.id()})
+		}
+		if h.cast(id, h.all[11:], 2); how == "is nominated before a count" {
+			h.count(idsOf(h.all[:10]...), proposal.CountBody{Poll: id, Totals: []uint32{10, 3, 0}, Voters: 10})
+		} else {
+			h.end(id)
+		}
+		h.closePoll(id)
+		h.ends(id, passed, "")
+		if got := h.ana.member(h.dee).Holds("cook"); got != elected {
+			t.Errorf("a rival %s: Dee, with 3 votes, is elected: %v", how, got)
+		}
+	}
+}

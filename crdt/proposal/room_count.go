@@ -122,7 +122,9 @@ func (c sitting) unheardOf(papers []Paper) (options []int) {
 	item, _ := c.Items.Get(c.p.ID)
 	c.poll.markIneligible(c.people, c.p)
 	for option, sponsor := range item.Sponsors {
-		late := sponsor == c.poll.Choices[option].Person || slices.Contains(c.poll.Conduct.LateOptions, option) ||
+		// The first count replaces the ballots, so it does not matter who came too late for those.
+		wasLate := item.Count.Agreed() && slices.Contains(c.poll.Conduct.LateOptions, option)
+		late := sponsor == c.poll.Choices[option].Person || wasLate ||
 			slices.Contains(c.poll.Withdrawn, option) || c.poll.Type == tally.TypeElect
 		marks := func(paper Paper) bool { return slices.Contains(paper.Marks, option) }
 		if c.poll.Conduct.Opposable && late && !slices.ContainsFunc(papers, marks) {

@@ -147,13 +147,19 @@ func (a *roomAct) nominate(b NominateBody) error {
 func (a *roomAct) noteLateness(option int) {
 	options, concluded := &a.poll.Conduct.LateOptions, a.item.Concluded()
 	switch {
-	case option < 0 && concluded:
+	case option < 0 && (concluded || a.hasEnoughBallots()):
 		*options = append(slices.Clip(*options), len(a.poll.Choices)-1)
 	case concluded && a.poll.Type == tally.TypeElect:
 		*options = append(slices.Clip(*options), option)
 	case !concluded && !a.othersVoted(a.p):
 		*options = slices.DeleteFunc(slices.Clone(*options), func(late int) bool { return late == option })
 	}
+}
+
+// hasEnoughBallots reports whether the ballots so far give an election its quorum.
+func (a *roomAct) hasEnoughBallots() bool {
+	return a.poll.Conduct.Opposable && a.othersVoted(a.p) && a.quorum().Met() &&
+		a.Recount(a.people, a.p).First.Quorate()
 }
 
 // addCandidate nominates a person. Their option is -1 unless they were nominated before.
