@@ -277,3 +277,18 @@ func TestNominationAfterTheBallotsElectsNoRejectedCandidate(t *testing.T) {
 		}
 	}
 }
+
+func TestRunOffInTheRoomOutlastsALosersDeparture(t *testing.T) {
+	for _, lot := range []uint32{0, 1, 2, 3} {
+		h := newHall(t, 9)
+		loser := h.all[8]
+		id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 1, loser, h.bo, h.cy), fill("cook"))
+		b := proposal.CountBody{Poll: id, Totals: []uint32{3, 3, 3}, Voters: 9, RunOff: []uint32{1, 2, 6}, Lot: lot}
+		h.count(idsOf(h.all...), b)
+		h.leave(loser)
+		h.closePoll(id)
+		if winners := h.ana.pollOf(id).Winners; !slices.Equal(winners, []int{2}) {
+			t.Errorf("with the lot %d, the winners are %v", lot, winners)
+		}
+	}
+}

@@ -165,16 +165,32 @@ func (meetingForum) count(s *State, p Proposal, poll Poll) (Counting, bool) {
 }
 
 // StandingCount returns the signed count of the item p. It has no run-off if absentees have changed who is tied.
+// Its run-off leaves out the candidates who have left since.
 func (s *State) StandingCount(p Proposal, poll Poll) CountBody {
 	item, _ := s.Items.Get(p.ID)
 	b := SignedBody[CountBody](item.Count.Body)
-	if !poll.Conduct.Reopened || b.RunOff == nil {
+	if !poll.Conduct.Applies || b.RunOff == nil {
 		return b
 	}
-	if !slices.Equal(b.firstRound(p, poll).Tied, b.firstRound(p, s.withAbsentees(p, poll)).Tied) {
+	switch tied := b.firstRound(p, poll).Tied; {
+	case poll.Conduct.Reopened && !slices.Equal(tied, b.firstRound(p, s.withAbsentees(p, poll)).Tied):
 		b.RunOff = nil
+	case len(tied) != len(b.RunOff):
+		b.RunOff = b.runOffAmong(p, poll, tied)
 	}
 	return b
+}
+
+// runOffAmong returns the run-off's votes for those of its candidates who are still tied.
+func (b CountBody) runOffAmong(p Proposal, poll Poll, tied []int) (votes []uint32) {
+	poll.Withdrawn = poll.Procedure.StoodDown
+	before := b.firstRound(p, poll).Tied
+	for i, option := range before {
+		if len(before) == len(b.RunOff) && slices.Contains(tied, option) {
+			votes = append(votes, b.RunOff[i])
+		}
+	}
+	return votes
 }
 
 // firstRound is like [CountBody.count], but breaks no tie.
