@@ -78,13 +78,13 @@ func (x act) derivedCorrection(change CorrectBody, first record.ID) Correction {
 func (s *State) askedOf(l *ledger.State, k ledger.AccountKey) (sum int64) {
 	for c := range s.OpenCorrections() {
 		if c.Status == StatusAsking && c.Debtor == k.Owner && c.IsPayout() {
-			line, _ := s.LineOf(c.Change.Target)
-			p, _ := l.Payments.Get(c.Change.Target)
-			if p.Unit != k.Unit {
+			if p, _ := l.Payments.Get(c.Change.Target); p.Unit != k.Unit {
 				continue
 			}
-			if sum += line.Magnitude(); c.WasOther == c.Debtor { // as a return, the line has debited them p already
-				sum -= p.Amount
+			line, _ := s.LineOf(c.Change.Target)
+			if sum += line.Magnitude(); c.WasOther == c.Debtor { // as a return, the line has debited them already
+				topUp, _ := s.LineOf(c.Was.Returns)
+				sum -= min(topUp.Amount, line.Magnitude())
 			}
 		}
 	}

@@ -70,6 +70,22 @@ func TestReturnThatBecomesAPayoutHoldsTheRestOfItsLine(t *testing.T) {
 	b.do(b.cy, bank.KindPayout, bank.PayoutBody{Unit: "euro", Amount: 500})
 }
 
+func TestReassignedReturnThatBecomesAPayoutHoldsTheRestOfItsLine(t *testing.T) {
+	b := newBookkeepers(t, member.Rules)
+	b.post(b.key(1, 900, 1), b.cy.id(), noPurpose)
+	topUp, k := b.post(b.key(1, 100, 1), b.cy.id(), noPurpose), b.key(2, -500, 1)
+	returned := b.post(k, bank.SuspenseID(b.id), noPurpose)
+	reassign := lineBody(k, b.cy.id(), bank.Purpose{Returns: topUp})
+	reassign.Lines[0].Reassign = true
+	b.both(reassign)
+	id := b.correct(bank.CorrectBody{Target: returned, Other: b.cy.id()})
+	b.holds(b.cy.id(), 900)
+	b.refused(b.cy, "bank/payout-short", bank.KindPayout, bank.PayoutBody{Unit: "euro", Amount: 501})
+	b.do(b.cy, bank.KindPayout, bank.PayoutBody{Unit: "euro", Amount: 500})
+	b.do(b.cy, bank.KindConsent, agreeTo(id))
+	b.holds(b.cy.id(), 0)
+}
+
 func TestPayoutToWhoCannotAnswerNeedsAThirdSigner(t *testing.T) {
 	b := newBookkeepers(t, member.Rules)
 	onPaper := b.onPaper(1)[0]
