@@ -19,3 +19,19 @@ func TestUndoneApprovalHindersNoLaterCorrection(t *testing.T) {
 	m.do(m.bo, invoice.KindEnter, m.correcting(id, total(800)))
 	m.books("after the correction", 800, 200)
 }
+
+func TestTreasurerRestoresADebtThatACreditNoteOffset(t *testing.T) {
+	m := newMill(t, member.Rules)
+	pins := m.settledPins(10)
+	m.do(m.bo, invoice.KindEnter, m.farmInvoice("1", pins, invoice.Amounts{Total: 120_000}))
+	m.do(m.ana, allowance.KindReview, review(false, m.latestCost(pins)))
+	m.refused(m.bo, "allowance/income", invoice.KindEnter, m.farmInvoice("C1", pins, invoice.Amounts{Total: -125_001}))
+	note := m.do(m.bo, invoice.KindEnter, m.farmInvoice("C1", pins, invoice.Amounts{Total: -119_000}))
+	m.books("after the credit note", 1000, 0)
+	m.refused(m.ana, "order/not-buyer", invoice.KindWithdraw, m.withdrawing(note))
+	id := m.do(m.ana, invoice.KindEnter, invoice.EnterBody{
+		Supplier: m.supplier(), Unit: "euro", Day: 20_000, Direct: invoice.Direct{Total: 119_000, Fund: m.id},
+	})
+	m.do(m.cy, allowance.KindReview, review(false, m.latestCost(id)))
+	m.books("after the treasurer's invoice", 120_000, -119_000)
+}
