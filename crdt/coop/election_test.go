@@ -292,3 +292,21 @@ func TestRunOffInTheRoomOutlastsALosersDeparture(t *testing.T) {
 		}
 	}
 }
+
+func TestCandidateWithoutTheBoardsMajorityFailsAlone(t *testing.T) {
+	for _, onPaper := range []bool{false, true} {
+		h := newBoardroom(t)
+		id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 2, h.bo, h.cy, h.dee), fill("delegate"), byBoard)
+		votes := named(0, h.bo, h.cy, h.dee)
+		votes[0].Marks = []uint16{0, 1}
+		for i := range votes {
+			if onPaper {
+				votes[i].Director, votes[i].Reason = record.ID{}, ""
+			}
+		}
+		h.end(id, votes...)
+		if got := h.ana.c.People().Holders("delegate"); !slices.Equal(got, idsOf(h.bo)) {
+			t.Errorf("on paper: %v; %d are elected, want only Bo", onPaper, len(got))
+		}
+	}
+}

@@ -208,7 +208,8 @@ func (b CountBody) count(p Proposal, poll Poll) Counting {
 	}
 	c := poll.contestAmong(p, nil, poll.Procedure.RoomVoters, 0, p.Quorum)
 	c.Seed, c.Clauses.Tie = new(tally.NewSeed(poll.ID, binary.BigEndian.AppendUint32(nil, b.Lot))), tally.TieNone
-	if c.Least = 0; c.Opposable {
+	c.Least = poll.Procedure.Bar.Least // papers need no own votes in the app, but a board's majority still applies
+	if c.Opposable {
 		c.Blank = int(b.unmarked())
 	}
 	first := count(p, poll, c, votes)
