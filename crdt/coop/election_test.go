@@ -310,3 +310,28 @@ func TestCandidateWithoutTheBoardsMajorityFailsAlone(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyAProxyOfTheElectingClassReplacesAnAbsentee(t *testing.T) {
+	h := newHall(t, 9)
+	workers := h.all[5:]
+	h.bylaw(member.ProxyMax, 1, "")
+	h.decide(proposal.NewEffect(proposal.EffectClass, member.Class{Name: "Customers"})) // the default class
+	h.decide(proposal.NewEffect(proposal.EffectClass, member.Class{Name: "Workers"}))
+	h.decide(proposal.Effect{Kind: proposal.EffectClassMove, Name: "Workers", Members: idsOf(workers...)})
+	h.decide(proposal.NewEffect(proposal.EffectBoard, member.Charter{
+		Name: "Board", Seats: []member.SeatGroup{{Role: "staff", Class: "Workers", Count: 1}}, Months: 12, Unit: "euro",
+	}))
+	h.do(h.cy, proposal.KindProxy, proposal.ProxyBody{Holder: workers[0].id(), Scope: h.at}) // does not count here
+	h.do(workers[3], proposal.KindProxy, proposal.ProxyBody{Holder: h.dee.id(), Scope: h.at})
+	id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 1, workers[:2]...), fill("staff"))
+	roll := proposal.RollBody{Meeting: h.at, Present: idsOf(h.all[:7]...)}
+	roll.Proxies = []proposal.WrittenProxy{{Member: workers[2].id(), Holder: workers[0].id()}}
+	h.do(h.ana, proposal.KindRoll, roll)
+	h.do(h.eli, proposal.KindRoll, roll)
+	h.count(nil, proposal.CountBody{Poll: id, Totals: []uint32{2, 1}, Voters: 3})
+	item, _ := h.ana.c.State().Proposals.Items.Get(id)
+	equal(t, "present or represented", item.Present.Counted, 3)
+	kind, body := h.ana.pollOf(id).BallotRecord(1, []int{1}, "")
+	equal(t, "a worker's grantor votes", workers[2].tries(kind, body), "vote/in-room")
+	equal(t, "Dee's grantor votes", workers[3].tries(kind, body), "")
+}

@@ -147,9 +147,9 @@ func (a *roomAct) noteRoom(roll record.ID) {
 	if assembly, _ := a.Assemblies.Get(a.meeting.ID); !a.poll.Conduct.Applies || roll != assembly.Roll.Record {
 		return
 	}
-	present := a.RollOf(a.meeting.ID).Present
+	present, voters := a.RollOf(a.meeting.ID).Present, Entitled(a.people, a.p.Effects, a.people.RoomVoters())
 	a.poll.Conduct.Present = present
-	a.poll.Conduct.Represented = a.Represented(a.people, a.meeting.ID, a.people.RoomVoters(), present)
+	a.poll.Conduct.Represented = a.Represented(a.people, a.meeting.ID, voters, present)
 }
 
 // demandsNeeded returns how many of the voters with a device can demand a vote in the app: a tenth, and at least two.
