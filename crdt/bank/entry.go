@@ -105,8 +105,11 @@ func (x act) checkFirst() error {
 // countAsked returns how many open corrections do not count towards [MaxOpen]. With [member.BooksInAnyOrder], those are
 // the ones that have both signatures, because undoing one import can start more than the limit.
 func (x act) countAsked() (n int) {
+	if !x.people.Has(member.BooksInAnyOrder) {
+		return 0
+	}
 	for c := range x.OpenCorrections() {
-		if c.Status != StatusWaiting && x.people.Has(member.BooksInAnyOrder) {
+		if c.Status != StatusWaiting {
 			n++
 		}
 	}
