@@ -335,3 +335,34 @@ func TestOnlyAProxyOfTheElectingClassReplacesAnAbsentee(t *testing.T) {
 	equal(t, "a worker's grantor votes", workers[2].tries(kind, body), "vote/in-room")
 	equal(t, "Dee's grantor votes", workers[3].tries(kind, body), "")
 }
+
+func TestOptionThatMovesMoneyNeedsThreeOwnVotesInTheApp(t *testing.T) {
+	for how, want := range map[string]proposal.Status{
+		"two": rejected, "two and a proxy": rejected, "two for a tie": rejected, "three": passed, "two in the room": passed,
+	} {
+		h := newHall(t, 12)
+		h.bylaw(member.ProxyMax, 1, "")
+		terms := proposal.Terms{Type: tally.TypeApprove, Meeting: h.at, Choices: []proposal.Choice{
+			{Text: "Oven", Effects: []proposal.Effect{budgetFor(h.bo, 900_000)}}, {Text: "Van"},
+		}}
+		id, officers := h.opens(h.bo, terms, budgetFor(h.cy, 1000)), h.all[1:3]
+		switch how {
+		case "two and a proxy":
+			h.do(h.dee, proposal.KindProxy, proposal.ProxyBody{Holder: h.bo.id()})
+			fallthrough
+		case "two":
+			h.cast(id, officers, 0)
+		case "two for a tie":
+			h.cast(id, officers, 0, 1)
+		case "three":
+			h.cast(id, h.all[:3], 0)
+		}
+		if how == "two in the room" {
+			h.count(idsOf(h.all[:5]...), proposal.CountBody{Poll: id, Totals: []uint32{2, 1}, Voters: 3})
+		} else {
+			h.end(id)
+		}
+		h.closePoll(id)
+		equal(t, how, h.ana.proposal(id).Status, want)
+	}
+}

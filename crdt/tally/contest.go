@@ -36,10 +36,13 @@ type Contest struct {
 	Excluded []record.ID // people whom an opt-in or a draw must not choose, for example because they left
 
 	// Opposable makes an empty ballot of [TypeApprove] or [TypeElect] a vote for none of the candidates, which each
-	// winner must beat. Each also needs Least ballots that were not cast by proxy, or a seat's share of the electorate.
+	// winner must beat.
 	Opposable bool
-	Least     int
 	Blank     int // blank and spoiled papers in such an election, which count only towards its quorum
+
+	// Least is how many ballots that were not cast by proxy must mark each winner of [TypeApprove] or of an opposable
+	// [TypeElect]. In the latter, a seat's share of the electorate will do.
+	Least int
 
 	Seed *Seed // decides lots; nil until it is known
 }
