@@ -366,3 +366,42 @@ func TestOptionThatMovesMoneyNeedsThreeOwnVotesInTheApp(t *testing.T) {
 		equal(t, how, h.ana.proposal(id).Status, want)
 	}
 }
+
+// The withdrawal can be ordered before the votes of a hall that had not seen it.
+func TestWhoeverNominatedTheWinnerCannotElectALoser(t *testing.T) {
+	for _, where := range []string{"app", "room", "board"} {
+		h, effects := newBoardroom(t), []proposal.Effect{fill("cook"), byBoard}
+		if where != "board" {
+			h, effects = newHall(t, 12), effects[:1]
+		}
+		id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 1, h.bo, h.dee, h.cy), effects...)
+		h.cast(id, h.all[1:2], 0, 2) // the author's own ballot prevents no withdrawal
+		for _, d := range []*testDevice{h.dee, h.cy} {
+			h.do(h.bo, proposal.KindNominate, proposal.NominateBody{Poll: id, Person: d.id(), Withdraw: true})
+		}
+		signers, kind := h.all[1:3], proposal.KindConclude
+		var body any = proposal.ConclusionBody{Poll: id, Revision: 1}
+		switch where {
+		case "app":
+			h.cast(id, h.all[2:4], 0)
+			h.cast(id, h.all[4:], 1)
+		case "board":
+			body = proposal.ConclusionBody{Poll: id, Revision: 1, Votes: named(1, h.cy, h.dee)}
+		case "room":
+			roll := proposal.RollBody{Meeting: h.at, Present: idsOf(h.all[:10]...)}
+			h.do(h.ana, proposal.KindRoll, roll)
+			signers, kind = []*testDevice{h.ana, h.eli}, proposal.KindCount
+			body = proposal.CountBody{
+				Poll: id, Revision: 1, Roll: h.do(h.eli, proposal.KindRoll, roll), Totals: []uint32{1, 9, 0}, Voters: 10,
+			}
+		}
+		h.refused(signers[0], "room/has-votes", kind, body)
+
+		h.stands(id, h.dee)
+		for _, d := range signers {
+			h.do(d, kind, body)
+		}
+		h.tellerAfter(20)
+		equalSlices(t, "the winners in the "+where, h.ana.pollOf(id).Winners, []int{1})
+	}
+}

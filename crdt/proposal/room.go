@@ -71,7 +71,7 @@ type Item struct {
 	Repeats record.ID // for a second call, the item that lapsed for lack of a quorum
 	Amounts []int64   // the amount of each effect in the notice; see [Effect.AmendableAmount]
 
-	Sponsors []record.ID // who nominated each candidate
+	Sponsors []record.ID // who nominated each candidate or, if the poll has a [Conduct], who withdrew them
 
 	Close   Pair   // on a [ConclusionBody]
 	Count   Pair   // on a [CountBody]

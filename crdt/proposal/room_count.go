@@ -1,6 +1,7 @@
 package proposal
 
 import (
+	"cmp"
 	"encoding/binary"
 	"slices"
 
@@ -33,7 +34,24 @@ func (c sitting) readCount(b CountBody) (present Quorum, papers []Paper, err err
 	if papers, err = b.papers(c.poll); err != nil {
 		return present, nil, err
 	}
-	return present, papers, c.checkRunOff(b, present, papers)
+	return present, papers, cmp.Or(c.checkWithdrawals(item, papers), c.checkRunOff(b, present, papers))
+}
+
+// checkWithdrawals refuses votes for a candidate whom someone else has withdrawn, and who could stand again. Whoever
+// nominated the winner could otherwise elect a loser, with a withdrawal that is ordered before the votes.
+func (c sitting) checkWithdrawals(item Item, papers []Paper) error {
+	for _, option := range c.poll.Procedure.StoodDown {
+		person := c.poll.Choices[option].Person
+		byAnother := c.poll.Conduct.Applies && item.Sponsors[option] != person
+		if byAnother && !item.Concluded() && anyMarks(papers, option) && c.poll.mayStand(c.people, c.p, person) {
+			return reason.New("room/has-votes", person)
+		}
+	}
+	return nil
+}
+
+func anyMarks(papers []Paper, option int) bool {
+	return slices.ContainsFunc(papers, func(paper Paper) bool { return slices.Contains(paper.Marks, option) })
 }
 
 // Cast returns how many people voted.
@@ -126,8 +144,7 @@ func (c sitting) unheardOf(papers []Paper) (options []int) {
 		wasLate := item.Count.Agreed() && slices.Contains(c.poll.Conduct.LateOptions, option)
 		late := sponsor == c.poll.Choices[option].Person || wasLate ||
 			slices.Contains(c.poll.Withdrawn, option) || c.poll.Type == tally.TypeElect
-		marks := func(paper Paper) bool { return slices.Contains(paper.Marks, option) }
-		if c.poll.Conduct.Opposable && late && !slices.ContainsFunc(papers, marks) {
+		if c.poll.Conduct.Opposable && late && !anyMarks(papers, option) {
 			options = append(options, option)
 		}
 	}

@@ -32,7 +32,7 @@ func (a *roomAct) requestClose(b ConclusionBody) error {
 	if a.item.Count.Agreed() {
 		return reason.New("room/concluded")
 	}
-	if err := a.checkNamedVotes(b.Votes); err != nil {
+	if err := cmp.Or(a.checkNamedVotes(b.Votes), a.checkWithdrawals(a.item, a.votesOfOthers(b.Votes))); err != nil {
 		return err
 	}
 	if a.item.Close.sign(a.by.ID, a.r, a.isOfficer) {
@@ -44,6 +44,19 @@ func (a *roomAct) requestClose(b ConclusionBody) error {
 	}
 	a.Items.Put(b.Poll, a.item)
 	return nil
+}
+
+// votesOfOthers returns a board's recorded votes, and the ballots of all voters but the item's author.
+func (a *roomAct) votesOfOthers(recorded []NamedVote) (all []Paper) {
+	for _, v := range recorded {
+		all = append(all, Paper{Marks: widenMarks(v.Marks)})
+	}
+	for _, voter := range a.p.Voters {
+		if v, ok := a.Voted(a.p.ID, voter); ok && voter != a.p.Author {
+			all = append(all, Paper{Marks: a.MarkingOf(v).Marks})
+		}
+	}
+	return all
 }
 
 func (a *roomAct) drop(b ItemBody) error {
@@ -197,6 +210,9 @@ func (a *roomAct) withdrawCandidate(person record.ID, option int) error {
 		return reason.New("room/not-sponsor", person)
 	}
 	a.poll.Procedure.StoodDown = append(slices.Clone(a.poll.Procedure.StoodDown), option)
+	if a.poll.Conduct.Applies {
+		a.item.Sponsors = slices.Replace(slices.Clone(a.item.Sponsors), option, option+1, a.by.ID)
+	}
 	if a.poll.Conduct.Opposable && !a.othersVoted(a.p) {
 		a.poll.Conduct.LateOptions = append(slices.Clip(a.poll.Conduct.LateOptions), option)
 	}

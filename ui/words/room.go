@@ -52,6 +52,7 @@ var roomWording = wording{messages: Table{
 	"room/no-nominations": {Text: "this vote isn't taking nominations"},
 	"room/nominated":      {Text: "{0} is already a candidate"},
 	"room/not-nominated":  {Text: "{0} isn't a candidate"},
+	"room/has-votes":      {Text: "{0} has votes but was withdrawn", Hint: "nominate them again first"},
 	"room/not-sponsor":    {Text: "ask {0} to withdraw their own nomination"},
 	"room/no-proxy":       {Text: "you don't hold the proxy of {0} for this vote"},
 	"room/not-scrutineer": {
