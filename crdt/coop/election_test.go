@@ -405,3 +405,20 @@ func TestWhoeverNominatedTheWinnerCannotElectALoser(t *testing.T) {
 		equalSlices(t, "the winners in the "+where, h.ana.pollOf(id).Winners, []int{1})
 	}
 }
+
+func TestStrayPaperForAWithdrawnNomineeStopsNoCount(t *testing.T) {
+	for _, kind := range []tally.Type{tally.TypeApprove, tally.TypeElect} {
+		h := newHall(t, 12)
+		id := h.opens(h.bo, h.electionTerms(kind, 1, h.cy, h.dee), fill("cook"))
+		h.do(h.bo, proposal.KindNominate, proposal.NominateBody{Poll: id, Person: h.dee.id(), Withdraw: true})
+		count := proposal.CountBody{Poll: id, Totals: []uint32{8, 2}, Voters: 10}
+		if kind == tally.TypeElect {
+			count = proposal.CountBody{Poll: id, Ranked: []proposal.RankedPaper{
+				{Marks: []uint16{0, 1}, Copies: 8}, {Marks: []uint16{1}, Copies: 2},
+			}}
+		}
+		h.count(idsOf(h.all[:10]...), count)
+		h.closePoll(id)
+		equalSlices(t, "the winners of "+string(kind), h.ana.pollOf(id).Winners, []int{0})
+	}
+}

@@ -34,20 +34,32 @@ func (c sitting) readCount(b CountBody) (present Quorum, papers []Paper, err err
 	if papers, err = b.papers(c.poll); err != nil {
 		return present, nil, err
 	}
-	return present, papers, cmp.Or(c.checkWithdrawals(item, papers), c.checkRunOff(b, present, papers))
+	elects := func(option int) bool {
+		return anyMarks(papers, option) && slices.Contains(c.leadersIfRestored(item, b, present, papers), option)
+	}
+	return present, papers, cmp.Or(c.checkWithdrawals(item, elects), c.checkRunOff(b, present, papers))
 }
 
-// checkWithdrawals refuses votes for a candidate whom someone else has withdrawn, and who could stand again. Whoever
-// nominated the winner could otherwise elect a loser, with a withdrawal that is ordered before the votes.
-func (c sitting) checkWithdrawals(item Item, papers []Paper) error {
+// checkWithdrawals fails if someone else has withdrawn a candidate whose votes matter, and who could stand again.
+// Whoever nominated the winner could otherwise elect a loser, with a withdrawal that is ordered before the votes.
+func (c sitting) checkWithdrawals(item Item, matters func(option int) bool) error {
 	for _, option := range c.poll.Procedure.StoodDown {
 		person := c.poll.Choices[option].Person
 		byAnother := c.poll.Conduct.Applies && item.Sponsors[option] != person
-		if byAnother && !item.Concluded() && anyMarks(papers, option) && c.poll.mayStand(c.people, c.p, person) {
+		if byAnother && !item.Concluded() && c.poll.mayStand(c.people, c.p, person) && matters(option) {
 			return reason.New("room/has-votes", person)
 		}
 	}
 	return nil
+}
+
+// leadersIfRestored returns the options that would win or tie in a count if only candidates' own withdrawals applied.
+func (c sitting) leadersIfRestored(item Item, b CountBody, present Quorum, papers []Paper) []int {
+	c.poll.Procedure.StoodDown = slices.DeleteFunc(slices.Clone(c.poll.Procedure.StoodDown), func(option int) bool {
+		return item.Sponsors[option] != c.poll.Choices[option].Person
+	})
+	first := b.firstRound(c.p, c.withPapers(present, papers))
+	return slices.Concat(first.Winners, first.Tied)
 }
 
 func anyMarks(papers []Paper, option int) bool {

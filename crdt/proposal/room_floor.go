@@ -32,7 +32,8 @@ func (a *roomAct) requestClose(b ConclusionBody) error {
 	if a.item.Count.Agreed() {
 		return reason.New("room/concluded")
 	}
-	if err := cmp.Or(a.checkNamedVotes(b.Votes), a.checkWithdrawals(a.item, a.votesOfOthers(b.Votes))); err != nil {
+	marked := func(option int) bool { return anyMarks(a.votesOfOthers(b.Votes), option) }
+	if err := cmp.Or(a.checkNamedVotes(b.Votes), a.checkWithdrawals(a.item, marked)); err != nil {
 		return err
 	}
 	if a.item.Close.sign(a.by.ID, a.r, a.isOfficer) {
