@@ -112,6 +112,8 @@ func describePollCount(v *View, p proposal.Proposal, poll proposal.Poll, c propo
 	}
 	if c.Contest.Opposable {
 		out.None, out.Summary = new(c.None), v.localize(opposedSummary(c.Contest))
+	} else if c.Contest.Type == tally.TypeApprove && c.Contest.Least > 1 {
+		out.Summary = v.localize(reason.New("summary/least", summaryOf(c.Contest), c.Contest.Least))
 	}
 	if len(poll.Choices) > 0 {
 		out.Winners, out.Tied = numberOptions(c.Winners), numberOptions(c.Tied)

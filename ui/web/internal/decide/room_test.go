@@ -238,3 +238,15 @@ func TestInquorateMeetingExplainsTheQuorumOfTheApp(t *testing.T) {
 		webtest.CheckPageTexts(t, c.people[0], page, "Quorate: 4 of 4", "!"+hint)
 	}
 }
+
+func TestApprovalOfABudgetNamesTheOwnVotesThatItNeeds(t *testing.T) {
+	t.Parallel()
+	c := newRoomCoop(t)
+	poll := wish.OpenProposal{
+		Title: "Equipment", Type: "approve", Meeting: c.meeting, Options: []wish.PollOption{{Text: "Oven"}, {Text: "Van"}},
+	}
+	needs := "At least 3 people must vote for each winner themselves."
+	webtest.WantNoText(t, c.people[0].Get("/decisions/"+c.do(c.ana, poll)), needs)
+	poll.Effects = []string{"budget:Dee,900 euro,Equipment"}
+	webtest.WantText(t, c.people[0].Get("/decisions/"+c.do(c.ana, poll)), needs)
+}
