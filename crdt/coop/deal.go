@@ -53,7 +53,7 @@ func (s *step) applyDeal(by member.Member, r *record.Record) error {
 	err := s.Deals.Apply(s.dealEnv(r), by, r)
 	ends := r.Kind == deal.KindDecline || r.Kind == deal.KindCancel
 	if err == nil && ends && s.People.Has(member.TurnoverOfHelpers) {
-		s.releaseDeal(r)
+		s.releaseDeal(fieldsBody[deal.AnswerBody](r).Deal)
 	}
 	return err
 }

@@ -66,10 +66,22 @@ func (s *step) releasePayment(r *record.Record) {
 	}
 }
 
-// releaseDeal runs after an act that declines or cancels a deal, or asks to cancel it.
-func (s *step) releaseDeal(r *record.Record) {
-	if d, _ := s.Deals.Deals.Get(fieldsBody[deal.AnswerBody](r).Deal); d.Is(deal.Declined, deal.Cancelled) {
+// releaseDeal runs after whatever may have declined or cancelled a deal.
+func (s *step) releaseDeal(id record.ID) {
+	if d, _ := s.Deals.Deals.Get(id); d.Is(deal.Declined, deal.Cancelled) {
 		s.releaseAll(d.Account(), d.ID)
+	}
+}
+
+// releaseEnded runs after a departure, with the payments and deals of that person that were open before it.
+func (s *step) releaseEnded(payments []ledger.Payment, deals []deal.Deal) {
+	for _, before := range payments {
+		if p, _ := s.Ledger.Payments.Get(before.ID); p.Status == ledger.StatusDeclined {
+			s.releaseAll(ledger.AccountKey{Unit: p.Unit, Owner: p.From}, p.ID)
+		}
+	}
+	for _, d := range deals {
+		s.releaseDeal(d.ID)
 	}
 }
 

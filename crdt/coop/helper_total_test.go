@@ -75,6 +75,19 @@ func TestUndoneSpendingFreesAHelpersTotal(t *testing.T) {
 	frees("a purchase whose refund waits for a review", 200)
 }
 
+func TestPayeesDepartureFreesAHelpersTotal(t *testing.T) {
+	m := newHelpedMill(t)
+	bread := m.cy.offer("Bread")
+	m.settle()
+	helps := func(kind string, body any) record.ID { return m.do(m.bo, coop.KindOnBehalf, m.wrap(kind, body)) }
+	helps(ledger.KindTransfer, transfer(m.cy.id(), 100))
+	helps(deal.KindRequest, requestOf(m.cy, bread, 20))
+	m.do(m.cy, deal.KindAccept, deal.AnswerBody{Deal: helps(deal.KindRequest, requestOf(m.cy, bread, 3))})
+	equal(t, "spent", m.spentFor(m.lind, m.bo), 123)
+	m.force(m.cy, member.KindLeave, []byte{})
+	equal(t, "spent on the deal that is now disputed", m.spentFor(m.lind, m.bo), 3)
+}
+
 func TestHelperUndoesTheirOwnPaymentWithoutUsingATotal(t *testing.T) {
 	m := newMill(t, member.Rules)
 	ids := m.onPaper(2)

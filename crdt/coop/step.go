@@ -2,6 +2,7 @@ package coop
 
 import (
 	"cmp"
+	"slices"
 
 	"coop/crdt/history"
 	"coop/crdt/member"
@@ -139,6 +140,9 @@ func (s *step) review() (judged uint64) {
 
 // depart settles the pending business of a member who left or was expelled.
 func (s *step) depart(who record.ID) {
+	if s.People.Has(member.TurnoverOfHelpers) {
+		defer s.releaseEnded(s.Ledger.Pending(who), slices.Collect(s.Deals.OpenOf(who, s.Deals.Next())))
+	}
 	for _, sub := range subjectsIn(s.People.Rules) {
 		sub.depart(s, who)
 	}
