@@ -28,6 +28,18 @@ import (
 // A move returns an act that someone might sign, or a nil body.
 type move func(*activity.Actor) (kind string, fields any)
 
+// together returns a move that takes several people's records, such as a decision. It needs the teller, so it cannot
+// be made during a partition.
+func together(steps func(*world)) move {
+	return func(*activity.Actor) (string, any) { return "", steps }
+}
+
+// wait lets all deadlines pass.
+var wait = together(func(w *world) {
+	w.commit()
+	w.passTime()
+})
+
 // An episode is a subject's usual steps before, during and after a partition. It says nothing of who takes them.
 type episode struct{ before, apart, after []move }
 
@@ -129,6 +141,11 @@ var episodes = []episode{
 		apart:  []move{undoImport, byKind(bank.KindReview)},
 		after:  slices.Repeat([]move{undoImport, byKind(bank.KindReview)}, 2),
 	},
+}
+
+// episodesOfRules4 need what that version of the rules added.
+var episodesOfRules4 = []episode{
+	enlargedSale,
 }
 
 func byKind(kind string) move {

@@ -22,6 +22,7 @@ var guarded = flag.Uint64("guarded", 40, "the number of co-ops that TestSignersA
 // TestSignersAreInformedAndIndependent runs random co-ops under each template. Every accepted consent must mean what it
 // meant on its own ancestors, and every change of money, votes or roles must have the signers that [powers] demands.
 // No single act may overturn an election, an audit or an approval, and undoing must restore what was there before.
+// The books, orders and meetings have invariants of their own, in the files that hold their episodes.
 func TestSignersAreInformedAndIndependent(t *testing.T) {
 	t.Parallel()
 	compared := map[string]int{}
@@ -77,10 +78,10 @@ func runGuard(t *testing.T, seed uint64, rules int64) (g *guard) {
 	}()
 	templates := start.Templates()
 	g.begin(rules, templates[int(seed)%len(templates)])
-	for _, i := range g.Perm(len(episodes))[:len(episodes)/2] {
-		g.play(episodes[i])
+	g.playHalf(episodes)
+	if g.People().Has(member.FairMeetings) {
+		g.playHalf(episodesOfRules4)
 	}
-	g.passTime()
 	g.checkSeated(g.State())
 	must(activity.CheckState(&g.State().Acts))
 	return g
@@ -148,6 +149,14 @@ func (g *guard) addDevices() {
 	}
 }
 
+// playHalf plays half of the episodes in random order, and lets their deadlines pass.
+func (g *guard) playHalf(all []episode) {
+	for _, i := range g.Perm(len(all))[:len(all)/2] {
+		g.play(all[i])
+	}
+	g.passTime()
+}
+
 // play runs an episode. Each side takes its own random steps from the same list, and leaves some out.
 func (g *guard) play(e episode) {
 	g.take(e.before...)
@@ -193,7 +202,12 @@ func (g *guard) merge(records []*record.Record) {
 func (w *world) take(moves ...move) {
 	for _, m := range moves {
 		for _, a := range slices.Repeat(w.actors(w.State()), 6) {
-			if kind, fields := m(a); fields != nil {
+			kind, fields := m(a)
+			if steps, ok := fields.(func(*world)); ok {
+				steps(w)
+				break
+			}
+			if fields != nil {
 				w.now = a.Now
 				if _, ok := w.writeIfAllowed(a.Key.Public(), kind, activity.Encode(fields)); ok {
 					break

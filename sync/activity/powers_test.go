@@ -91,6 +91,8 @@ type judge struct {
 	undone    map[record.ID]int64           // by order or invoice, the approved cost that buyers took back
 	imports   map[bank.Key]record.ID        // the import that started each line
 	totals    map[[3]record.ID]*helperTotal // by authorizing act, owner and helper
+
+	added map[[2]record.ID]int64 // by sale and buyer, the value that they added; by sale alone, the sum
 }
 
 func newJudge() judge {
@@ -100,6 +102,7 @@ func newJudge() judge {
 		linkers: map[member.DevicelessChange][]record.ID{}, knowing: map[record.ID]bool{},
 		counts: map[record.ID]countResult{}, latestDay: map[record.ID]bank.Day{}, undone: map[record.ID]int64{},
 		imports: map[bank.Key]record.ID{}, totals: map[[3]record.ID]*helperTotal{},
+		added: map[[2]record.ID]int64{},
 	}
 }
 
@@ -161,6 +164,7 @@ func (j *judge) checkPowers(c change) {
 	j.checkApprovals(c, by)
 	j.checkTotals(c)
 	j.checkImports(c)
+	j.checkSales(c, by)
 	j.followHelpers(c, by, owner)
 }
 
