@@ -146,6 +146,7 @@ var episodes = []episode{
 // episodesOfRules4 need what that version of the rules added.
 var episodesOfRules4 = []episode{
 	enlargedSale,
+	returnAsPayout,
 }
 
 func byKind(kind string) move {

@@ -81,6 +81,9 @@ func runGuard(t *testing.T, seed uint64, rules int64) (g *guard) {
 	g.playHalf(episodes)
 	if g.People().Has(member.FairMeetings) {
 		g.playHalf(episodesOfRules4)
+		if g.chance(2) { // the other episodes need everyone
+			g.play(departure)
+		}
 	}
 	g.checkSeated(g.State())
 	must(activity.CheckState(&g.State().Acts))

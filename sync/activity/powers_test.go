@@ -165,6 +165,7 @@ func (j *judge) checkPowers(c change) {
 	j.checkTotals(c)
 	j.checkImports(c)
 	j.checkSales(c, by)
+	j.checkPayout(c)
 	j.followHelpers(c, by, owner)
 }
 
@@ -242,6 +243,8 @@ func (j *judge) checkDebit(c change, p ledger.Payment) {
 	}
 	switch absent := payer.Gone() || payer.WithoutDevice(); {
 	case slices.Contains(signers, p.From), act.Kind == bank.KindLapse && !(pays && absent):
+	case act.Kind == bank.KindLapse: // stating the time is no signature
+		j.report(faultUnaskedDebit, "silence debits %s", p.From.Short())
 	case pays && absent && (len(signers) > 2 || !slices.ContainsFunc(c.before.People.Voters(), third)):
 	default:
 		j.report(faultUnaskedDebit, "a %s debits %s", act.Kind, p.From.Short())
