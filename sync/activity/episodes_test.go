@@ -147,6 +147,8 @@ var episodes = []episode{
 var episodesOfRules4 = []episode{
 	enlargedSale,
 	returnAsPayout,
+	dividedLine,
+	restatedSheet,
 }
 
 func byKind(kind string) move {

@@ -135,6 +135,7 @@ func (c change) decides() bool {
 func (j *judge) checkPowers(c change) {
 	by, act, owner := c.author()
 	j.authors[act.ID] = by
+	j.checkSheet(c)
 	if c.decides() {
 		return
 	}
@@ -166,6 +167,7 @@ func (j *judge) checkPowers(c change) {
 	j.checkImports(c)
 	j.checkSales(c, by)
 	j.checkPayout(c)
+	j.checkParts(c)
 	j.followHelpers(c, by, owner)
 }
 
