@@ -84,6 +84,9 @@ func runGuard(t *testing.T, seed uint64, rules int64) (g *guard) {
 		if g.chance(2) { // the other episodes need everyone
 			g.play(departure)
 		}
+		if g.chance(8) { // all that follows it is slow
+			g.play(largeImport)
+		}
 	}
 	g.checkSeated(g.State())
 	must(activity.CheckState(&g.State().Acts))
@@ -181,6 +184,7 @@ func (g *guard) play(e episode) {
 	}
 	g.take(e.after...)
 	g.commit()
+	g.checkProgress()
 	if g.chance(3) {
 		g.passTime()
 	}
