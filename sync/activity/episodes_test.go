@@ -149,6 +149,7 @@ var episodesOfRules4 = []episode{
 	returnAsPayout,
 	dividedLine,
 	restatedSheet,
+	correctedOrder,
 }
 
 func byKind(kind string) move {

@@ -168,6 +168,9 @@ func (j *judge) checkPowers(c change) {
 	j.checkSales(c, by)
 	j.checkPayout(c)
 	j.checkParts(c)
+	j.checkTabs(c)
+	j.checkRefund(c)
+	j.checkHandOuts(c)
 	j.followHelpers(c, by, owner)
 }
 
