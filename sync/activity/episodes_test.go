@@ -150,6 +150,9 @@ var episodesOfRules4 = []episode{
 	dividedLine,
 	restatedSheet,
 	correctedOrder,
+	householdCount,
+	witnessedCount,
+	earlyConclusion,
 }
 
 func byKind(kind string) move {
@@ -223,9 +226,8 @@ func deliverMore(a *activity.Actor) (string, any) {
 }
 
 func useAccount(a *activity.Actor) (string, any) {
-	b := ledger.RequestBody{From: anyOf(a, a.People.Voters()), Unit: "euro", Amount: 1}
-	owner := anyOf(a, a.People.HelpedBy(a.Me))
-	return coop.KindOnBehalf, coop.OnBehalfBody{Owner: owner, Kind: ledger.KindRequest, Body: activity.Encode(b)}
+	payer := anyOf(a, a.People.Voters())
+	return coop.KindOnBehalf, actFor(anyOf(a, a.People.HelpedBy(a.Me)), payer)
 }
 
 // settleForNothing offers to end a dispute at 0, for the actor or for someone whom they help.
@@ -242,7 +244,7 @@ func settleForNothing(a *activity.Actor) (string, any) {
 }
 
 func opening(a *activity.Actor, t proposal.Terms, effect proposal.Effect) (string, any) {
-	t.Effects = []proposal.Effect{effect}
+	t.Effects = append(t.Effects, effect)
 	t.Title, t.Rule, t.ClosesAt = cmp.Or(t.Title, "An item"), proposal.RuleFor(t.Effects), a.Now+1
 	kind, body, err := t.Record(a.People, a.Me.ID)
 	if err != nil {

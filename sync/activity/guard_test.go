@@ -185,6 +185,7 @@ func (g *guard) play(e episode) {
 	g.take(e.after...)
 	g.commit()
 	g.checkProgress()
+	g.checkNotice()
 	if g.chance(3) {
 		g.passTime()
 	}

@@ -92,7 +92,9 @@ type judge struct {
 	imports   map[bank.Key]record.ID        // the import that started each line
 	totals    map[[3]record.ID]*helperTotal // by authorizing act, owner and helper
 
-	added map[[2]record.ID]int64 // by sale and buyer, the value that they added; by sale alone, the sum
+	added      map[[2]record.ID]int64 // by sale and buyer, the value that they added; by sale alone, the sum
+	households map[[2]record.ID]bool  // helper and owner; see [judge.followHouseholds]
+	noticed    map[record.ID]bool     // the items whose notice a teller has stated
 }
 
 func newJudge() judge {
@@ -102,7 +104,9 @@ func newJudge() judge {
 		linkers: map[member.DevicelessChange][]record.ID{}, knowing: map[record.ID]bool{},
 		counts: map[record.ID]countResult{}, latestDay: map[record.ID]bank.Day{}, undone: map[record.ID]int64{},
 		imports: map[bank.Key]record.ID{}, totals: map[[3]record.ID]*helperTotal{},
-		added: map[[2]record.ID]int64{},
+		added:      map[[2]record.ID]int64{},
+		households: map[[2]record.ID]bool{},
+		noticed:    map[record.ID]bool{},
 	}
 }
 
@@ -171,7 +175,11 @@ func (j *judge) checkPowers(c change) {
 	j.checkTabs(c)
 	j.checkRefund(c)
 	j.checkHandOuts(c)
+	j.checkScrutiny(c, by)
+	j.checkThresholds(c)
+	j.checkItems(c, by)
 	j.followHelpers(c, by, owner)
+	j.followHouseholds(c)
 }
 
 func (j *judge) followHelpers(c change, by, owner record.ID) {

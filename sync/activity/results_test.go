@@ -112,13 +112,18 @@ const racePrefix = "post-"
 // has one can count it or stand later.
 func race(seats, candidates int, types ...tally.Type) move {
 	return func(a *activity.Actor) (string, any) {
-		t := proposal.Terms{Type: types[a.IntN(len(types))], Meeting: openMeeting(a), Seats: seats}
-		t.Title = fmt.Sprint(racePrefix, a.Proposals.Proposals.Len())
-		for _, id := range a.People.VotersWithoutDevice()[:candidates] {
-			t.Choices = append(t.Choices, proposal.Choice{Person: id})
-		}
-		return opening(a, t, proposal.NewEffect(proposal.EffectFill, proposal.Fill{Role: t.Title}))
+		t, fill := raceTerms(a, seats, candidates, types[a.IntN(len(types))])
+		return opening(a, t, fill)
 	}
+}
+
+func raceTerms(a *activity.Actor, seats, candidates int, method tally.Type) (t proposal.Terms, fill proposal.Effect) {
+	t = proposal.Terms{Type: method, Meeting: openMeeting(a), Seats: seats}
+	t.Title = fmt.Sprint(racePrefix, a.Proposals.Proposals.Len())
+	for _, id := range a.People.VotersWithoutDevice()[:candidates] {
+		t.Choices = append(t.Choices, proposal.Choice{Person: id})
+	}
+	return t, proposal.NewEffect(proposal.EffectFill, proposal.Fill{Role: t.Title})
 }
 
 // inRace returns a move that acts on the newest open poll, if that is a [race].
