@@ -153,6 +153,7 @@ var episodesOfRules4 = []episode{
 	householdCount,
 	witnessedCount,
 	earlyConclusion,
+	uncountedApplication,
 }
 
 func byKind(kind string) move {

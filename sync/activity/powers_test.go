@@ -178,6 +178,7 @@ func (j *judge) checkPowers(c change) {
 	j.checkScrutiny(c, by)
 	j.checkThresholds(c)
 	j.checkItems(c, by)
+	j.checkErasure(c)
 	j.followHelpers(c, by, owner)
 	j.followHouseholds(c)
 }
