@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"coop/crdt/bank"
+	"coop/crdt/deal"
 	"coop/crdt/document"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
@@ -147,7 +148,8 @@ var letLapse = append([]move{wait}, byKinds(bank.KindLapse, bank.KindLapse, bank
 var departure = episode{
 	before: slices.Concat(
 		[]move{byKind(document.KindCreate), onOwnListing(sale.KindPublish), onOwnListing(sale.KindOpen)},
-		salePayment.post(forLatestSale), saleRefund.post(forLatestSale), []move{leaveAsSeller}),
+		salePayment.post(forLatestSale), saleRefund.post(forLatestSale),
+		[]move{forOwner(ledger.KindTransfer), forOwner(deal.KindRequest), leaveAsSeller}),
 	apart: []move{saleRefund.makePayout, secondCorrection},
 	after: letLapse,
 }
@@ -169,16 +171,9 @@ func onOwnListing(kind string) move {
 	}
 }
 
-// leaveAsSeller has the seller of the latest sale leave, unless that may end a helper's payment or deal.
 var leaveAsSeller = onSale(member.KindLeave, func(a *activity.Actor, x sale.Sale) any {
-	helped := func(p ledger.Payment) bool { return p.From != a.Me.ID && a.People.Helped.Has(p.From) }
-	if x.Payee != a.Me.ID || slices.ContainsFunc(a.Ledger.Pending(a.Me.ID), helped) {
+	if x.Payee != a.Me.ID {
 		return nil
-	}
-	for d := range a.Deals.AllOpen() {
-		if d.Provider() == a.Me.ID && a.People.Helped.Has(d.Recipient()) {
-			return nil
-		}
 	}
 	return []byte{}
 })
