@@ -105,7 +105,8 @@ func (i agendaItem) unfairness(s *coop.Acts) string {
 	if i.poll.Type == tally.TypeElect { // a minority gets its share of the seats
 		least = min(least, len(i.p.Voters)/(max(1, i.poll.Seats)+1)+1)
 	}
-	binds := slices.ContainsFunc(i.p.Effects, func(e effect) bool {
+	effects := proposal.AllEffects(i.p.Effects, i.poll.Choices)
+	binds := slices.ContainsFunc(effects, func(e effect) bool {
 		return e.Kind != proposal.EffectTask && e.Kind != proposal.EffectByBoard
 	})
 	room := proposal.SignedBody[proposal.CountBody](i.Count.Body)
@@ -116,8 +117,8 @@ func (i agendaItem) unfairness(s *coop.Acts) string {
 	case byBoard, i.inRoom():
 	case defeated && !i.poll.Conduct.Reopened:
 		return "passed after a demand, although the room defeated it"
-	case !i.poll.Type.Motion() && !i.poll.Conduct.Opposable:
-	case binds && !slices.ContainsFunc(i.p.Effects, beyondMeetings) && inFavour < least:
+	case !i.poll.Type.Motion() && !i.poll.Conduct.Opposable && i.poll.Type != tally.TypeApprove:
+	case binds && !slices.ContainsFunc(effects, beyondMeetings) && inFavour < least:
 		return "moved money or a role with too few votes"
 	case i.poll.Conduct.Opposable && len(i.poll.Proxies) == 0 && inFavour <= none:
 		return "elected someone whom more voters opposed"
