@@ -422,3 +422,23 @@ func TestStrayPaperForAWithdrawnNomineeStopsNoCount(t *testing.T) {
 		equalSlices(t, "the winners of "+string(kind), h.ana.pollOf(id).Winners, []int{0})
 	}
 }
+
+func TestRunOffInTheRoomAppliesOnlyToItsCandidates(t *testing.T) {
+	for _, how := range []string{"both leave", "one left before the count"} {
+		h := newHall(t, 12)
+		first, second := h.all[10], h.all[11]
+		id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 1, first, second, h.bo, h.cy), fill("cook"))
+		b := proposal.CountBody{Poll: id, Totals: []uint32{5, 5, 4, 4}, Voters: 10, RunOff: []uint32{2, 8}}
+		var want []int
+		if how == "one left before the count" {
+			b.Totals, b.RunOff, want = []uint32{6, 4, 4, 4}, []uint32{1, 2, 7}, []int{3}
+			h.leave(first)
+		}
+		h.count(idsOf(h.all[:10]...), b)
+		if h.leave(second); how == "both leave" {
+			h.leave(first)
+		}
+		h.closePoll(id)
+		equalSlices(t, how+": the winners", h.ana.pollOf(id).Winners, want)
+	}
+}

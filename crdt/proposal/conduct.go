@@ -39,6 +39,7 @@ type Conduct struct {
 
 	Present     []record.ID     // who was in the room for its count, sorted
 	Represented []meeting.Proxy // for whom they voted too
+	TiedAtCount []int           // the options to which [CountBody.RunOff] refers, in its order
 	Disputed    DisputedCount
 
 	LateOptions []int          // the candidates whom the voters may not have had before them

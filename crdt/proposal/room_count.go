@@ -193,31 +193,30 @@ func (meetingForum) count(s *State, p Proposal, poll Poll) (Counting, bool) {
 	return s.StandingCount(p, poll).count(p, s.withAbsentees(p, poll)), true
 }
 
-// StandingCount returns the signed count of the item p. It has no run-off if absentees have changed who is tied.
-// Its run-off leaves out the candidates who have left since.
+// StandingCount returns the signed count of the item p, with the run-off's votes for those who are tied now. It has no
+// run-off if one of them was not in it, or if absentees have changed who is tied.
 func (s *State) StandingCount(p Proposal, poll Poll) CountBody {
 	item, _ := s.Items.Get(p.ID)
 	b := SignedBody[CountBody](item.Count.Body)
-	if !poll.Conduct.Applies || b.RunOff == nil {
+	if !poll.Conduct.Applies || len(b.RunOff) == 0 {
 		return b
 	}
-	switch tied := b.firstRound(p, poll).Tied; {
-	case poll.Conduct.Reopened && !slices.Equal(tied, b.firstRound(p, s.withAbsentees(p, poll)).Tied):
-		b.RunOff = nil
-	case len(tied) != len(b.RunOff):
-		b.RunOff = b.runOffAmong(p, poll, tied)
+	tied := b.firstRound(p, poll).Tied
+	if poll.Conduct.Reopened && !slices.Equal(tied, b.firstRound(p, s.withAbsentees(p, poll)).Tied) {
+		tied = nil
 	}
+	b.RunOff = b.runOffAmong(poll.Conduct.TiedAtCount, tied)
 	return b
 }
 
-// runOffAmong returns the run-off's votes for those of its candidates who are still tied.
-func (b CountBody) runOffAmong(p Proposal, poll Poll, tied []int) (votes []uint32) {
-	poll.Withdrawn = poll.Procedure.StoodDown
-	before := b.firstRound(p, poll).Tied
-	for i, option := range before {
-		if len(before) == len(b.RunOff) && slices.Contains(tied, option) {
-			votes = append(votes, b.RunOff[i])
+// runOffAmong returns the votes for each tied option in a run-off among the given options, or nil if one has no entry.
+func (b CountBody) runOffAmong(options, tied []int) (votes []uint32) {
+	for _, option := range tied {
+		i := slices.Index(options, option)
+		if i < 0 {
+			return nil
 		}
+		votes = append(votes, b.RunOff[i])
 	}
 	return votes
 }

@@ -133,6 +133,7 @@ func (a *roomAct) signCount(b CountBody) error {
 		}
 		a.item.Present, a.item.Close, a.poll.Procedure.RoomVoters = present, Pair{}, present.Members
 		a.noteRoom(b.Roll)
+		a.poll.Conduct.TiedAtCount = b.firstRound(a.p, a.withPapers(present, papers)).Tied
 		a.poll.Conduct.LateOptions = a.unheardOf(papers)
 		a.updatePoll(a.poll)
 		a.showDeadline(DemandDays)
