@@ -442,3 +442,24 @@ func TestRunOffInTheRoomAppliesOnlyToItsCandidates(t *testing.T) {
 		equalSlices(t, how+": the winners", h.ana.pollOf(id).Winners, want)
 	}
 }
+
+// Only motions and approval polls can move money. A draw can fill a role, but keeps its own quorum at a meeting.
+func TestTwoOfficersTakeNothingByAnyTypeOfPoll(t *testing.T) {
+	for _, kind := range tally.Types() {
+		if !kind.Motion() && kind != tally.TypeApprove {
+			for _, effect := range proposal.EffectKinds() {
+				if proposal.MayCarry(kind, effect) && effect != proposal.EffectTask && effect != proposal.EffectFill {
+					t.Errorf("a poll of the type %s may carry %s", kind, effect)
+				}
+			}
+		}
+	}
+	for _, top := range []int{0, 1} {
+		h := newHall(t, 5)
+		id := h.opens(h.bo, proposal.Terms{Type: tally.TypeDraw, Meeting: h.at, Top: top}, fill("cook"))
+		h.cast(id, h.all[1:3], tally.MarkIn)
+		h.end(id)
+		h.closePoll(id)
+		h.ends(id, rejected, "")
+	}
+}
