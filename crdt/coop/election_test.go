@@ -463,3 +463,27 @@ func TestTwoOfficersTakeNothingByAnyTypeOfPoll(t *testing.T) {
 		h.ends(id, rejected, "")
 	}
 }
+
+func TestMinutesGiveNoHolderTooManyProxies(t *testing.T) {
+	h := newHall(t, 9)
+	workers := h.all[5:]
+	h.bylaw(member.ProxyMax, 1, "")
+	h.decide(proposal.NewEffect(proposal.EffectClass, member.Class{Name: "Customers"})) // the default class
+	h.decide(proposal.NewEffect(proposal.EffectClass, member.Class{Name: "Workers"}))
+	h.decide(proposal.Effect{Kind: proposal.EffectClassMove, Name: "Workers", Members: idsOf(workers...)})
+	h.decide(proposal.NewEffect(proposal.EffectBoard, member.Charter{
+		Name: "Board", Seats: []member.SeatGroup{{Role: "staff", Class: "Workers", Count: 1}}, Months: 12, Unit: "euro",
+	}))
+	h.do(h.dee, proposal.KindProxy, proposal.ProxyBody{Holder: workers[0].id(), Scope: h.at})
+	id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 1, workers[:2]...), fill("staff"))
+	roll := proposal.RollBody{Meeting: h.at, Present: idsOf(h.ana, h.bo, h.cy, h.eli, workers[0], workers[1])}
+	roll.Proxies = []proposal.WrittenProxy{{Member: workers[2].id(), Holder: workers[0].id()}}
+	h.do(h.ana, proposal.KindRoll, roll)
+	h.do(h.eli, proposal.KindRoll, roll)
+	h.count(nil, proposal.CountBody{Poll: id, Totals: []uint32{2, 1}, Voters: 3})
+
+	m := meeting.Meeting{ID: h.at}
+	h.ana.c.State().Proposals.CountAttendance(h.ana.c.People(), &m, roll.Present)
+	equalSlices(t, "the proxies", m.Proxies, []meeting.Proxy{{Member: workers[2].id(), Holder: workers[0].id()}})
+	equal(t, "present or represented", m.Counted, 7)
+}

@@ -69,17 +69,28 @@ func (s *State) CountAttendanceAmong(people *member.State, m *meeting.Meeting, v
 	if name := s.BoardOfMeeting(m.ID); name != "" {
 		voters = s.directorsAt(people, m.ID, name, voters)
 	} else {
-		m.Proxies = s.Represented(people, m.ID, voters, present)
-		for _, id := range s.PollsOfMeeting(m.ID) { // a holder who has left since is not on the latest list
-			for _, p := range s.PollOf(id).Conduct.Represented {
-				absent := contains(voters, p.Member) && !contains(present, p.Member)
-				if absent && contains(present, p.Holder) && !represents(m.Proxies, p.Member) {
-					m.Proxies = append(m.Proxies, p)
-				}
-			}
-		}
+		m.Proxies = s.minutesProxies(people, m.ID, voters, present)
 	}
 	m.Members, m.Counted = uint32(len(voters)), uint32(countAmong(voters, present)+len(m.Proxies))
+}
+
+// minutesProxies is like [State.Represented], but begins with the proxies of the meeting's counts. A holder who has
+// left since is not on the latest list.
+func (s *State) minutesProxies(people *member.State, id record.ID, voters, present []record.ID) (all []meeting.Proxy) {
+	var used []meeting.Proxy
+	limit, held := int(people.Bylaws.Number(member.ProxyMax)), map[record.ID]int{}
+	for _, item := range s.PollsOfMeeting(id) {
+		poll := s.PollOf(item)
+		used, limit = append(used, poll.Conduct.Represented...), max(limit, poll.Clauses.ProxyMax)
+	}
+	for _, p := range append(used, s.Represented(people, id, voters, present)...) {
+		absent := contains(voters, p.Member) && !contains(present, p.Member)
+		if absent && contains(present, p.Holder) && held[p.Holder] < limit && !represents(all, p.Member) {
+			all = append(all, p)
+			held[p.Holder]++
+		}
+	}
+	return all
 }
 
 func represents(proxies []meeting.Proxy, id record.ID) bool {
