@@ -487,3 +487,36 @@ func TestMinutesGiveNoHolderTooManyProxies(t *testing.T) {
 	equalSlices(t, "the proxies", m.Proxies, []meeting.Proxy{{Member: workers[2].id(), Holder: workers[0].id()}})
 	equal(t, "present or represented", m.Counted, 7)
 }
+
+func TestWhoeverNominatedTheWinnerOfASecretVoteCannotElectALoser(t *testing.T) {
+	for how, want := range map[string]int{"withdrawn": 1, "withdraws": 0, "withdrawn and loses": 0} {
+		h := newHall(t, 12)
+		work := h.withTrustees()
+		terms := h.electionTerms(tally.TypeApprove, 1, h.bo, h.dee)
+		terms.Secret = true
+		id := h.opens(h.bo, terms, fill("cook"))
+		h.do(h.cy, proposal.KindSupport, proposal.SupportBody{Poll: id})
+		work()
+		by, forBo := h.bo, 3
+		if how == "withdraws" {
+			by = h.dee
+		} else if how == "withdrawn and loses" {
+			forBo = 7
+		}
+		h.do(by, proposal.KindNominate, proposal.NominateBody{Poll: id, Person: h.dee.id(), Withdraw: true})
+		for i, d := range h.all[:10] {
+			marks := []int{1}
+			if i < forBo {
+				marks = []int{0}
+			}
+			d.seals(id, d.id(), marks...)
+		}
+		h.settle()
+		h.end(id)
+		h.closePoll(id)
+		work()
+		equalSlices(t, how+": the winners", h.ana.pollOf(id).Winners, []int{want})
+		equal(t, how+": Dee is the cook", h.ana.member(h.dee).Holds("cook"), want == 1)
+		equal(t, how+": Dee stays withdrawn", len(h.ana.pollOf(id).Withdrawn) == 1, want == 0)
+	}
+}

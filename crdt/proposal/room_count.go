@@ -43,14 +43,24 @@ func (c sitting) readCount(b CountBody) (present Quorum, papers []Paper, err err
 // checkWithdrawals fails if someone else has withdrawn a candidate whose votes matter, and who could stand again.
 // Whoever nominated the winner could otherwise elect a loser, with a withdrawal that is ordered before the votes.
 func (c sitting) checkWithdrawals(item Item, matters func(option int) bool) error {
-	for _, option := range c.poll.Procedure.StoodDown {
-		person := c.poll.Choices[option].Person
-		byAnother := c.poll.Conduct.Applies && item.Sponsors[option] != person
-		if byAnother && !item.Concluded() && c.poll.mayStand(c.people, c.p, person) && matters(option) {
-			return reason.New("room/has-votes", person)
+	for _, option := range c.withdrawnByOthers(item) {
+		if !item.Concluded() && matters(option) {
+			return reason.New("room/has-votes", c.poll.Choices[option].Person)
 		}
 	}
 	return nil
+}
+
+// withdrawnByOthers returns the candidates whom someone else has withdrawn, and who could stand again.
+func (c sitting) withdrawnByOthers(item Item) (options []int) {
+	for _, option := range c.poll.Procedure.StoodDown {
+		person := c.poll.Choices[option].Person
+		byAnother := c.poll.Conduct.Applies && item.Sponsors[option] != person
+		if byAnother && c.poll.mayStand(c.people, c.p, person) {
+			options = append(options, option)
+		}
+	}
+	return options
 }
 
 // leadersIfRestored returns the options that would win or tie in a count if only candidates' own withdrawals applied.

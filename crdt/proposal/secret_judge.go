@@ -105,12 +105,34 @@ func (c sitting) concludeSecret(at record.ID) Proposal {
 	if c.poll.Clauses.Tie == tally.TieAgain && !c.Suspended(c.poll) && !c.hasKeyFor(c.p) {
 		c.poll.Clauses.Tie = tally.TieLot
 	}
+	c.poll = c.withLeadersRestored()
 	first, second := c.countBoth(c.p, c.poll)
 	if first.NeedsLot {
 		c.poll.Lot = x.Closers
 		return c.wait(at, RevealDays)
 	}
 	return c.conclude(c.people, c.p, c.poll, first, second, at)
+}
+
+// withLeadersRestored returns a decrypted poll in which nobody who would win or tie is withdrawn by someone else.
+// [sitting.checkWithdrawals] cannot see secret votes.
+func (c sitting) withLeadersRestored() Poll {
+	item, _ := c.Items.Get(c.p.ID)
+	options := c.withdrawnByOthers(item)
+	if len(options) == 0 {
+		return c.poll
+	}
+	all, _ := c.countBoth(c.p, c.poll.restoring(options))
+	leaders := slices.Concat(all.Winners, all.Tied)
+	return c.poll.restoring(slices.DeleteFunc(options, func(o int) bool { return !slices.Contains(leaders, o) }))
+}
+
+// restoring returns a closed poll in which the options are not withdrawn.
+func (poll Poll) restoring(options []int) Poll {
+	restored := func(option int) bool { return slices.Contains(options, option) }
+	poll.Withdrawn = slices.DeleteFunc(slices.Clone(poll.Withdrawn), restored)
+	poll.Procedure.StoodDown = slices.DeleteFunc(slices.Clone(poll.Procedure.StoodDown), restored)
+	return poll
 }
 
 // sealedVotes returns the ballots that count for the voters who are members in p.There.
