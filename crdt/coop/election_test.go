@@ -66,7 +66,7 @@ func TestCandidateWhoStandsAgainIsLateOnlyAfterTheConclusion(t *testing.T) {
 }
 
 func TestWithdrawalBeforeTheVoteLeavesAnElectionUnopposed(t *testing.T) {
-	for _, where := range []string{"app", "room"} {
+	for _, where := range []string{"app", "room", "room, by their nominator"} {
 		h := newHall(t, 12)
 		id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 2, h.bo, h.dee, h.cy), fill("cook"))
 		if where == "app" {
@@ -75,8 +75,12 @@ func TestWithdrawalBeforeTheVoteLeavesAnElectionUnopposed(t *testing.T) {
 			h.cast(id, h.all[4:10], 0)
 			h.end(id)
 		} else {
-			h.cast(id, h.all[:1], 2) // the count replaces it
-			h.withdraws(id, h.cy)
+			if where == "room" {
+				h.cast(id, h.all[:1], 2) // the count replaces it
+				h.withdraws(id, h.cy)
+			} else {
+				h.do(h.bo, proposal.KindNominate, proposal.NominateBody{Poll: id, Person: h.cy.id(), Withdraw: true})
+			}
 			h.count(idsOf(h.all[:10]...), proposal.CountBody{Poll: id, Totals: []uint32{10, 4, 0}, Voters: 10})
 		}
 		h.cast(id, h.all[11:], 2)
