@@ -315,7 +315,8 @@ func TestCandidateWithoutTheBoardsMajorityFailsAlone(t *testing.T) {
 	}
 }
 
-func TestOnlyAProxyOfTheElectingClassReplacesAnAbsentee(t *testing.T) {
+// newHallWithWorkers returns nine members who may each hold one proxy. Four are workers, who elect the seat "staff".
+func newHallWithWorkers(t *testing.T) (*hall, []*testDevice) {
 	h := newHall(t, 9)
 	workers := h.all[5:]
 	h.bylaw(member.ProxyMax, 1, "")
@@ -325,6 +326,11 @@ func TestOnlyAProxyOfTheElectingClassReplacesAnAbsentee(t *testing.T) {
 	h.decide(proposal.NewEffect(proposal.EffectBoard, member.Charter{
 		Name: "Board", Seats: []member.SeatGroup{{Role: "staff", Class: "Workers", Count: 1}}, Months: 12, Unit: "euro",
 	}))
+	return h, workers
+}
+
+func TestOnlyAProxyOfTheElectingClassReplacesAnAbsentee(t *testing.T) {
+	h, workers := newHallWithWorkers(t)
 	h.do(h.cy, proposal.KindProxy, proposal.ProxyBody{Holder: workers[0].id(), Scope: h.at}) // does not count here
 	h.do(workers[3], proposal.KindProxy, proposal.ProxyBody{Holder: h.dee.id(), Scope: h.at})
 	id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 1, workers[:2]...), fill("staff"))
@@ -469,15 +475,7 @@ func TestTwoOfficersTakeNothingByAnyTypeOfPoll(t *testing.T) {
 }
 
 func TestMinutesGiveNoHolderTooManyProxies(t *testing.T) {
-	h := newHall(t, 9)
-	workers := h.all[5:]
-	h.bylaw(member.ProxyMax, 1, "")
-	h.decide(proposal.NewEffect(proposal.EffectClass, member.Class{Name: "Customers"})) // the default class
-	h.decide(proposal.NewEffect(proposal.EffectClass, member.Class{Name: "Workers"}))
-	h.decide(proposal.Effect{Kind: proposal.EffectClassMove, Name: "Workers", Members: idsOf(workers...)})
-	h.decide(proposal.NewEffect(proposal.EffectBoard, member.Charter{
-		Name: "Board", Seats: []member.SeatGroup{{Role: "staff", Class: "Workers", Count: 1}}, Months: 12, Unit: "euro",
-	}))
+	h, workers := newHallWithWorkers(t)
 	h.do(h.dee, proposal.KindProxy, proposal.ProxyBody{Holder: workers[0].id(), Scope: h.at})
 	id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 1, workers[:2]...), fill("staff"))
 	roll := proposal.RollBody{Meeting: h.at, Present: idsOf(h.ana, h.bo, h.cy, h.eli, workers[0], workers[1])}
