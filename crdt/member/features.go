@@ -81,6 +81,9 @@ const (
 	DeclaredResults     Feature = "declared-results"     // scrutineers declare the result of a vote at a meeting
 	SettledBooks        Feature = "settled-books"        // a payment names what it pays, and audits and payouts stand
 	DatedPayments       Feature = "dated-payments"       // a payment can state the day on which it happened
+	SealedTexts         Feature = "sealed-texts"         // private messages and details, and the bylaw on privacy
+	SettledOrders       Feature = "settled-orders"       // collected goods stay collected, and every term can be corrected
+	ClientWork          Feature = "client-work"          // jobs and hours for clients, numbered invoices, tax and pay
 )
 
 // features has the version of the rules that introduced each feature.
@@ -100,6 +103,7 @@ var features = map[Feature]int64{
 	BooksInAnyOrder: 4, KeptYears: 4, OpeningSheet: 4, UnseenSales: 4,
 
 	PlainRejections: 5, LastingReplacements: 5, DeclaredResults: 5, SettledBooks: 5, DatedPayments: 5,
+	SealedTexts: 5, SettledOrders: 5, ClientWork: 5,
 }
 
 // Since returns the version of the rules that introduced f. It panics if f is unknown.
