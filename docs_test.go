@@ -76,7 +76,7 @@ func TestOnlyUpgradingDescribesOlderVersions(t *testing.T) {
 	for pattern, alsoIn := range map[string][]string{
 		`(?i)\brules,? (in |older than )?(version )?\d|version \d of the rules|(with|under|on) (older|earlier) rules`: nil,
 		// These pages describe the first release's API, and the tests against earlier releases.
-		`(?i)\b(releases?|Coop) \[?\d\.\d`: {"docs/scripting/api-v1.md", "docs/scripting/cli.md", "docs/internals/testing.md"},
+		`(?i)\b(releases?|Coop) \[?\d\.\d`: {"docs/reference/api-v1.md", "docs/reference/cli.md", "docs/internals/testing.md"},
 	} {
 		version := regexp.MustCompile(pattern)
 		if !version.MatchString(pages[upgrading]) {

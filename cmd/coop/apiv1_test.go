@@ -341,7 +341,7 @@ func normalizeV1Value(parent, field string, v any) any {
 }
 
 // allowV1Differences removes from an object what depends on timing, and the
-// differences that docs/scripting/api-v1.md lists.
+// differences that docs/reference/api-v1.md lists.
 func allowV1Differences(field string, object map[string]any) {
 	switch field {
 	case "error": // more errors have a hint

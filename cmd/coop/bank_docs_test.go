@@ -11,7 +11,7 @@ import (
 	"coop/internal/tier"
 )
 
-// TestBankGuideWorks runs the commands of docs/organizers/bank.md on two computers.
+// TestBankGuideWorks runs the commands of docs/reference/bank.md on two computers.
 func TestBankGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
@@ -34,7 +34,7 @@ func TestBankGuideWorks(t *testing.T) {
 	await("Bo", "status", "Bo, member")
 
 	reference, out := "", ""
-	for _, b := range blocks(readTextFile(t, "docs/organizers/bank.md")) {
+	for _, b := range blocks(readTextFile(t, "docs/reference/bank.md")) {
 		if b.lines[0] == "csv" {
 			file := strings.ReplaceAll(strings.Join(b.lines[1:], "\n"), "BO-REFERENCE", reference)
 			if err := os.WriteFile(filepath.Join(s.dir, "january.csv"), []byte(file), 0o600); err != nil {

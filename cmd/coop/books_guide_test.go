@@ -9,7 +9,7 @@ import (
 	"coop/internal/tier"
 )
 
-// TestPeriodsGuideWorks runs the commands of docs/organizers/periods.md. Both members vote for each proposal, and Bo
+// TestPeriodsGuideWorks runs the commands of docs/reference/periods.md. Both members vote for each proposal, and Bo
 // has bought something from Ana before the period closes.
 func TestPeriodsGuideWorks(t *testing.T) {
 	tier.Long(t)
@@ -36,7 +36,7 @@ func TestPeriodsGuideWorks(t *testing.T) {
 
 	now := time.Now().UTC() // a period can be closed only once it has begun
 	month := time.Date(now.Year(), now.Month(), 1, 0, 0, 0, 0, time.UTC)
-	for _, b := range blocks(readTextFile(t, "docs/organizers/periods.md")) {
+	for _, b := range blocks(readTextFile(t, "docs/reference/periods.md")) {
 		who := s.computerOf(b)
 		for _, l := range b.lines {
 			l = strings.Replace(strings.TrimPrefix(l, "$ "), "2027-01", month.Format("2006-01"), 1)

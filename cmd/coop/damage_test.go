@@ -32,7 +32,7 @@ type damageFixture struct {
 	words map[string]string // the recovery phrases of Ana, Bo and Chi, by folder
 }
 
-// damages maps each row of the table in docs/admin/operations.md to a function that causes the damage, checks the
+// damages maps each row of the table in docs/reference/operations.md to a function that causes the damage, checks the
 // message and follows the recovery steps.
 var damages = map[string]func(h damageCase, sees string){
 	"the folder `store` is lost":                damageCase.storeLost,
@@ -45,7 +45,7 @@ var damages = map[string]func(h damageCase, sees string){
 	"the disk is read-only":                     damageCase.diskReadOnly,
 }
 
-// TestDamagedFoldersRecoverAsDocumented applies each damage in the table in docs/admin/operations.md to each kind of
+// TestDamagedFoldersRecoverAsDocumented applies each damage in the table in docs/reference/operations.md to each kind of
 // data folder. It expects the documented message, and no loss after the documented recovery.
 func TestDamagedFoldersRecoverAsDocumented(t *testing.T) {
 	tier.Long(t)
@@ -53,7 +53,7 @@ func TestDamagedFoldersRecoverAsDocumented(t *testing.T) {
 		t.Skip("short")
 	}
 	row := regexp.MustCompile("(?m)^\\| (the [^|]+) \\| `([^`]+)` \\| ([^|]+) \\|$")
-	rows := row.FindAllStringSubmatch(readTextFile(t, "docs/admin/operations.md"), -1)
+	rows := row.FindAllStringSubmatch(readTextFile(t, "docs/reference/operations.md"), -1)
 	if len(rows) != len(damages) {
 		t.Fatalf("the table has %d rows, and there are %d harms", len(rows), len(damages))
 	}

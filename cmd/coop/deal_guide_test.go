@@ -7,13 +7,13 @@ import (
 	"coop/internal/tier"
 )
 
-// TestTimeBankGuideWorks runs the commands of docs/organizers/time-bank.md, each block on the computer that the text
+// TestTimeBankGuideWorks runs the commands of docs/reference/time-bank.md, each block on the computer that the text
 // names.
 func TestTimeBankGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)
-	for i, b := range blocks(readTextFile(t, "docs/organizers/time-bank.md")) {
+	for i, b := range blocks(readTextFile(t, "docs/reference/time-bank.md")) {
 		s.runBlock(s.computerOf(b), b)
 		if i >= 2 { // Bo joins in the third block
 			s.awaitSync("Ana", "Bo")

@@ -172,12 +172,12 @@ func newDocRunner(t *testing.T) *docRunner {
 	return &docRunner{t: t, dir: shortDir(t)}
 }
 
-// TestBackupGuideWorks creates a backup as docs/admin/operations.md describes, and restores it on a new computer.
+// TestBackupGuideWorks creates a backup as docs/reference/operations.md describes, and restores it on a new computer.
 func TestBackupGuideWorks(t *testing.T) {
 	t.Parallel()
 	s := newDocRunner(t)
 	s.run("Ana", `coop found --name "Willow Street" --as Ana --device laptop --unit hour > words`)
-	all := blocks(section(t, readTextFile(t, "docs/admin/operations.md"), "Backups"))
+	all := blocks(section(t, readTextFile(t, "docs/reference/operations.md"), "Backups"))
 	if len(all) != 2 {
 		t.Fatalf("found %d blocks, want 2", len(all))
 	}
@@ -194,13 +194,13 @@ func TestBackupGuideWorks(t *testing.T) {
 
 var onComputer = regexp.MustCompile(`On\s+(\w+)'s\s+computer`)
 
-// TestTerminalGuideWorks runs the first session of docs/scripting/terminal.md, each block on the computer that the text
+// TestTerminalGuideWorks runs the first session of docs/reference/terminal.md, each block on the computer that the text
 // names.
 func TestTerminalGuideWorks(t *testing.T) {
 	t.Parallel()
 	s := newDocRunner(t)
 	who, played := "Ana", 0
-	for _, b := range blocks(section(t, readTextFile(t, "docs/scripting/terminal.md"), "Start a co-op")) {
+	for _, b := range blocks(section(t, readTextFile(t, "docs/reference/terminal.md"), "Start a co-op")) {
 		if on := onComputer.FindStringSubmatch(b.before); on != nil {
 			who = on[1]
 		}
@@ -261,12 +261,12 @@ func TestLANAndArchiveGuidesWork(t *testing.T) {
 	}
 }
 
-// TestSingleComputerGuideWorks runs the single-computer session of docs/scripting/terminal.md in one shell.
+// TestSingleComputerGuideWorks runs the single-computer session of docs/reference/terminal.md in one shell.
 func TestSingleComputerGuideWorks(t *testing.T) {
 	t.Parallel()
 	s := newDocRunner(t)
 	var lines []string
-	for _, l := range blocks(section(t, readTextFile(t, "docs/scripting/terminal.md"), "Try it on one computer"))[0].lines {
+	for _, l := range blocks(section(t, readTextFile(t, "docs/reference/terminal.md"), "Try it on one computer"))[0].lines {
 		l, _, _ = strings.Cut(strings.TrimPrefix(l, "$ "), " #")
 		l = strings.TrimSpace(l)
 		if command, background := strings.CutSuffix(l, " up &"); background {
@@ -350,11 +350,11 @@ func TestNoTextPutsCodesInArguments(t *testing.T) {
 	}
 }
 
-// TestExitStatusTableMatchesHelp compares the table in docs/scripting/cli.md with the text of "coop exit-codes".
+// TestExitStatusTableMatchesHelp compares the table in docs/reference/cli.md with the text of "coop exit-codes".
 func TestExitStatusTableMatchesHelp(t *testing.T) {
 	var documented [][]string
 	row := regexp.MustCompile(`(?m)^\| ([0-9]+) \| (.*) \|$`)
-	for _, m := range row.FindAllStringSubmatch(readTextFile(t, "docs/scripting/cli.md"), -1) {
+	for _, m := range row.FindAllStringSubmatch(readTextFile(t, "docs/reference/cli.md"), -1) {
 		documented = append(documented, m[1:])
 	}
 	var told [][]string
@@ -363,7 +363,7 @@ func TestExitStatusTableMatchesHelp(t *testing.T) {
 		told = append(told, []string{status, strings.TrimSpace(meaning)})
 	}
 	if !slices.EqualFunc(documented, told, slices.Equal[[]string]) {
-		t.Errorf("docs/scripting/cli.md says\n%q, the program\n%q", documented, told)
+		t.Errorf("docs/reference/cli.md says\n%q, the program\n%q", documented, told)
 	}
 }
 
@@ -378,16 +378,16 @@ func effectSyntaxes(effects string) (all []string) {
 	return all
 }
 
-// TestEffectsTableMatchesProgram compares the effects in docs/scripting/cli.md with the help, and opens a proposal with
+// TestEffectsTableMatchesProgram compares the effects in docs/reference/cli.md with the help, and opens a proposal with
 // each.
 func TestEffectsTableMatchesProgram(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
-	documented := strings.Join(blocks(section(t, readTextFile(t, "docs/scripting/cli.md"), "Effects of proposals"))[0].lines, "\n")
+	documented := strings.Join(blocks(section(t, readTextFile(t, "docs/reference/cli.md"), "Effects of proposals"))[0].lines, "\n")
 	s := newDocRunner(t)
 	help := s.run("Ana", "coop proposal open --help")
 	if !slices.Contains(strings.Split(help, "\n\n"), documented) {
-		t.Errorf("docs/scripting/cli.md lists\n%s\nthe program\n%s", documented, help)
+		t.Errorf("docs/reference/cli.md lists\n%s\nthe program\n%s", documented, help)
 	}
 	s.run("Ana", `coop found --name "Willow Street" --as Ana --unit hour --quiet`)
 	s.runBlock("Ana", block{lines: []string{"$ coop up"}})
@@ -447,12 +447,12 @@ func TestEffectsTableMatchesProgram(t *testing.T) {
 	}
 }
 
-// TestStatusHasDocumentedFields checks that the status has every field that docs/scripting/cli.md promises.
+// TestStatusHasDocumentedFields checks that the status has every field that docs/reference/cli.md promises.
 func TestStatusHasDocumentedFields(t *testing.T) {
 	t.Parallel()
 	s := newDocRunner(t)
 	s.run("Ana", `coop found --name "Willow Street" --as Ana --quiet`)
-	_, rest, ok := strings.Cut(readTextFile(t, "docs/scripting/cli.md"), "`coop status --full --json` has at least ")
+	_, rest, ok := strings.Cut(readTextFile(t, "docs/reference/cli.md"), "`coop status --full --json` has at least ")
 	list, _, _ := strings.Cut(rest, ";")
 	fields := regexp.MustCompile("`(\\w+)`").FindAllStringSubmatch(list, -1)
 	if !ok || len(fields) < 5 {

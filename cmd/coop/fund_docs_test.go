@@ -11,7 +11,7 @@ import (
 	"coop/node/nodetest"
 )
 
-// TestExpensesGuideWorks runs docs/organizers/expenses.md on two connected computers.
+// TestExpensesGuideWorks runs docs/reference/expenses.md on two connected computers.
 func TestExpensesGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
@@ -30,7 +30,7 @@ func TestExpensesGuideWorks(t *testing.T) {
 	up("Bo")
 	s.run("Ana", `coop vote "$(coop member propose Bo)" yes`)
 
-	for _, b := range blocks(readTextFile(t, "docs/organizers/expenses.md")) {
+	for _, b := range blocks(readTextFile(t, "docs/reference/expenses.md")) {
 		s.awaitSync("Ana", "Bo")
 		for _, l := range b.lines {
 			s.enter(s.computerOf(b), l)

@@ -8,7 +8,7 @@ import (
 	"coop/internal/tier"
 )
 
-// TestMembershipGuideWorks runs docs/organizers/membership.md on two connected computers.
+// TestMembershipGuideWorks runs docs/reference/membership.md on two connected computers.
 func TestMembershipGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
@@ -17,7 +17,7 @@ func TestMembershipGuideWorks(t *testing.T) {
 		s.runBlock(who, block{lines: []string{"$ coop up"}})
 		s.run(who, `until [ -n "$(find "$COOP_HOME" -type s)" ]; do sleep 0.1; done`)
 	}
-	for _, b := range blocks(readTextFile(t, "docs/organizers/membership.md")) {
+	for _, b := range blocks(readTextFile(t, "docs/reference/membership.md")) {
 		who := s.computerOf(b)
 		if who == "Bo" && !joined {
 			start("Ana")

@@ -75,7 +75,7 @@ func wantDocumented(t *testing.T, path string, documented, actual map[string]str
 // TestTasksTableMatchesProgram compares the kinds of task in the CLI reference with the constants of package desk. A
 // kind can be dismissed if a key is derived from it.
 func TestTasksTableMatchesProgram(t *testing.T) {
-	const path = "docs/scripting/cli.md"
+	const path = "docs/reference/cli.md"
 	documented, actual := map[string]string{}, map[string]string{}
 	_, rows := tableRows(section(t, readTextFile(t, path), "Status and tasks"), "Kind")
 	for _, row := range rows {
@@ -106,10 +106,10 @@ func bylawsOfNewCoop(t *testing.T, flags ...string) (bylaws api.BylawsA) {
 	return bylaws
 }
 
-// TestBylawsTablesMatchProgram compares the names and defaults in docs/organizers/bylaws.md with those of a new co-op.
+// TestBylawsTablesMatchProgram compares the names and defaults in docs/reference/bylaws.md with those of a new co-op.
 func TestBylawsTablesMatchProgram(t *testing.T) {
 	t.Parallel()
-	const path = "docs/organizers/bylaws.md"
+	const path = "docs/reference/bylaws.md"
 	documented, actual := map[string]string{}, map[string]string{}
 	_, rows := tableRows(readTextFile(t, path), "Bylaw")
 	for _, row := range rows {
@@ -129,11 +129,11 @@ func TestBylawsTablesMatchProgram(t *testing.T) {
 	wantDocumented(t, path, documented, actual)
 }
 
-// TestTemplatesTableMatchesProgram founds a co-op from each template in docs/organizers/membership.md, and compares its
+// TestTemplatesTableMatchesProgram founds a co-op from each template in docs/reference/membership.md, and compares its
 // bylaws.
 func TestTemplatesTableMatchesProgram(t *testing.T) {
 	t.Parallel()
-	const path = "docs/organizers/membership.md"
+	const path = "docs/reference/membership.md"
 	_, rows := tableRows(readTextFile(t, path), "Template")
 	if len(rows) == 0 {
 		t.Fatal("found no templates")
@@ -190,10 +190,10 @@ func headingsIn(n ast.Node) (headings string, ok bool) {
 	return strings.Join(all, ", "), named >= 2
 }
 
-// TestColumnsTablesMatchProgram compares docs/scripting/columns.md with the headings of the tables in all areas. It
+// TestColumnsTablesMatchProgram compares docs/reference/columns.md with the headings of the tables in all areas. It
 // cannot check the tables that have no headings at all.
 func TestColumnsTablesMatchProgram(t *testing.T) {
-	const path = "docs/scripting/columns.md"
+	const path = "docs/reference/columns.md"
 	documented, actual := map[string]string{}, map[string]string{}
 	_, rows := tableRows(readTextFile(t, path), "Command")
 	for _, row := range rows {

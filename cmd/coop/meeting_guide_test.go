@@ -12,7 +12,7 @@ import (
 	"coop/internal/tier"
 )
 
-// TestMeetingGuideWorks runs the commands of docs/organizers/meetings.md on two computers.
+// TestMeetingGuideWorks runs the commands of docs/reference/meetings.md on two computers.
 func TestMeetingGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
@@ -25,7 +25,7 @@ func TestMeetingGuideWorks(t *testing.T) {
 	s.run("Bo", "until coop status | grep -q 'Bo, member'; do sleep 0.1; done")
 
 	yesterday := time.Now().AddDate(0, 0, -1).Format(time.DateOnly)
-	page, out := readTextFile(t, "docs/organizers/meetings.md"), ""
+	page, out := readTextFile(t, "docs/reference/meetings.md"), ""
 	for _, b := range blocks(strings.ReplaceAll(page, "2026-03-04 18:00", yesterday+" 10:00")) {
 		for _, l := range b.lines[1:] {
 			out += s.enter(s.computerOf(b), l)

@@ -10,14 +10,14 @@ import (
 	"coop/internal/tier"
 )
 
-// TestMovingInGuideWorks runs the commands of docs/organizers/moving-in.md twice, and checks that they have their
+// TestMovingInGuideWorks runs the commands of docs/reference/moving-in.md twice, and checks that they have their
 // effect once.
 func TestMovingInGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	s, files := newDocRunner(t), []string{"members.csv", "articles.csv", "group.json"}
 	var commands []string
-	for _, b := range blocks(readTextFile(t, "docs/organizers/moving-in.md")) {
+	for _, b := range blocks(readTextFile(t, "docs/reference/moving-in.md")) {
 		if b.lines[0] == "console" {
 			for _, l := range b.lines[1:] {
 				commands = append(commands, strings.TrimPrefix(l, "$ "))

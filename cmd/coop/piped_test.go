@@ -93,17 +93,17 @@ func column(t *testing.T, table string, width, at int) (cells []string) {
 	return cells
 }
 
-// hledgerRules returns the import rules that docs/organizers/import-export.md gives for hledger.
+// hledgerRules returns the import rules that docs/reference/import-export.md gives for hledger.
 func hledgerRules(t *testing.T) string {
 	t.Helper()
-	found := regexp.MustCompile("(?s)```hledger\n(.+?)```").FindStringSubmatch(readTextFile(t, "docs/organizers/import-export.md"))
+	found := regexp.MustCompile("(?s)```hledger\n(.+?)```").FindStringSubmatch(readTextFile(t, "docs/reference/import-export.md"))
 	if found == nil {
-		t.Fatal("docs/organizers/import-export.md has no rules for hledger")
+		t.Fatal("docs/reference/import-export.md has no rules for hledger")
 	}
 	return found[1]
 }
 
-// TestHledgerComputesSameBalances checks that hledger, with the rules in docs/organizers/import-export.md, computes the
+// TestHledgerComputesSameBalances checks that hledger, with the rules in docs/reference/import-export.md, computes the
 // balances of "coop ledger" for payments and requests in every state.
 func TestHledgerComputesSameBalances(t *testing.T) {
 	street := nodetest.NewStreet()

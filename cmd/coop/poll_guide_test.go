@@ -22,7 +22,7 @@ func wantQuoted(t *testing.T, example, out string) {
 	}
 }
 
-// TestDecidingGuideWorks runs the polls in docs/organizers/deciding.md on three computers.
+// TestDecidingGuideWorks runs the polls in docs/reference/deciding.md on three computers.
 func TestDecidingGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
@@ -39,7 +39,7 @@ func TestDecidingGuideWorks(t *testing.T) {
 	s.run("Ana", "coop vote $(coop proposal open --title Members --effect members:Bo,Chiara) yes")
 
 	ballot, polls := regexp.MustCompile("(?m)^\\| (\\w+) \\| `(.+)` \\|$"), 0
-	for example := range strings.SplitSeq(readTextFile(t, "docs/organizers/deciding.md"), "\n## ") {
+	for example := range strings.SplitSeq(readTextFile(t, "docs/reference/deciding.md"), "\n## ") {
 		ballots := ballot.FindAllStringSubmatch(example, -1)
 		if ballots == nil {
 			continue
@@ -58,11 +58,11 @@ func TestDecidingGuideWorks(t *testing.T) {
 	}
 }
 
-// TestDecidingGuideElectionMatchesRecount recounts the BLT file in docs/organizers/deciding.md, and compares each stage
+// TestDecidingGuideElectionMatchesRecount recounts the BLT file in docs/reference/deciding.md, and compares each stage
 // with the guide's table.
 func TestDecidingGuideElectionMatchesRecount(t *testing.T) {
 	t.Parallel()
-	s, example := newDocRunner(t), section(t, readTextFile(t, "docs/organizers/deciding.md"), "Elect a board")
+	s, example := newDocRunner(t), section(t, readTextFile(t, "docs/reference/deciding.md"), "Elect a board")
 	file, command := blocks(example)[0].lines[1:], strings.TrimPrefix(blocks(example)[1].lines[1], "$ ")
 	if err := os.WriteFile(filepath.Join(s.dir, "board.blt"), []byte(strings.Join(file, "\n")), 0o600); err != nil {
 		t.Fatal(err)

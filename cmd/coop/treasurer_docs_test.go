@@ -9,7 +9,7 @@ import (
 	"coop/node/nodetest/machine"
 )
 
-// TestTreasurersGuideWorks runs the commands of docs/organizers/treasurer.md in a co-op with one closed period.
+// TestTreasurersGuideWorks runs the commands of docs/reference/reports.md in a co-op with one closed period.
 func TestTreasurersGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
@@ -23,7 +23,7 @@ func TestTreasurersGuideWorks(t *testing.T) {
 		"coop vote $(coop period start $(date -u +%Y-%m) --months 12) yes", "coop pay treasury 8",
 		"coop period close --early", "coop pay treasury 1.50")
 	out := ""
-	for _, b := range blocks(readTextFile(t, "docs/organizers/treasurer.md")) {
+	for _, b := range blocks(readTextFile(t, "docs/reference/reports.md")) {
 		for _, l := range b.lines[1:] {
 			out += s.run("Ana", "export LC_ALL=C.UTF-8", l[len("$ "):])
 		}

@@ -1,6 +1,6 @@
 // Package parse reads the values that people type into commands and forms: dates, times, months, durations, whole
 // numbers, percentages and IDs. Each kind has one function, so that every field accepts the same forms.
-// docs/scripting/input.md lists those forms.
+// docs/reference/input.md lists those forms.
 //
 // Values that depend on a co-op's state have their one reader beside that state: wish.ReadAmount, wish.ReadQuantity,
 // desk.FindMember and desk.FindAccount. desk.Desk.Today says which day it is.

@@ -8,7 +8,7 @@ import (
 )
 
 func TestDocumentedFormsOfAValueAgree(t *testing.T) {
-	page, err := os.ReadFile("../../docs/scripting/input.md")
+	page, err := os.ReadFile("../../docs/reference/input.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -75,7 +75,7 @@ func checkClaims(t *testing.T, what string, claims, existing []string) {
 
 // TestTablesAreDeclaredAndDocumented checks each declaration, and that the manual lists its file.
 func TestTablesAreDeclaredAndDocumented(t *testing.T) {
-	manual, err := os.ReadFile("../../docs/organizers/import-export.md")
+	manual, err := os.ReadFile("../../docs/reference/import-export.md")
 	if err != nil {
 		t.Fatal(err)
 	}

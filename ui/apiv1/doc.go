@@ -10,5 +10,5 @@
 // functions and [Marshal] to print the same shapes.
 //
 // The request and response types are frozen: fields are never added, removed or
-// renamed. docs/scripting/api-v1.md lists the differences in behavior.
+// renamed. docs/reference/api-v1.md lists the differences in behavior.
 package apiv1
