@@ -55,11 +55,11 @@ func TestGuidesNameExistingLabels(t *testing.T) {
 	}
 }
 
-// TestGuidesShowEveryStoredPicture checks that docs/pictures holds exactly the pictures of the members' pages.
+// TestGuidesShowEveryStoredPicture checks that docs/pictures holds exactly the pictures of the guides.
 func TestGuidesShowEveryStoredPicture(t *testing.T) {
 	const maxPictureBytes = 150_000
 	var shown []string
-	for _, page := range readMatching(t, docsFolder+"members/*.md") {
+	for _, page := range readMatching(t, docsFolder+"*/*.md") {
 		for _, m := range regexp.MustCompile(`\]\(\.\./(pictures/[^)]+)\)`).FindAllStringSubmatch(page, -1) {
 			file := filepath.Join(docsFolder, m[1])
 			shown = append(shown, file)
@@ -73,7 +73,7 @@ func TestGuidesShowEveryStoredPicture(t *testing.T) {
 	stored, _ := filepath.Glob(docsFolder + "pictures/*")
 	for _, file := range stored {
 		if !slices.Contains(shown, file) {
-			t.Errorf("no page for members shows %s", file)
+			t.Errorf("no guide shows %s", file)
 		}
 	}
 	if len(shown) < 3 {
