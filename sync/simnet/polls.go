@@ -100,7 +100,8 @@ func (n *Node) writeBackdated(kind string, body []byte) record.ID {
 }
 
 // checkBallots checks that each poll counts one ballot at most for each voter: the last that came in time, unless an
-// amendment came after the text that it supports. An added option leaves ballots as they are.
+// amendment came after the text that it supports. An added option gets no marks from earlier ballots. A director
+// without a ballot has the vote that the board's officers recorded.
 func checkBallots(s *coop.Acts) error {
 	for id, poll := range s.Proposals.Polls.All() {
 		p, _ := s.Proposals.Proposals.Get(id)
@@ -122,6 +123,12 @@ func checkBallots(s *coop.Acts) error {
 			want, votes := expectedMarks(s.Proposals, poll, holder)
 			if v, separate := s.Proposals.ProxyBallot(poll, voter, holder); separate {
 				want, votes = s.Proposals.MarkingOf(v).Marks, true
+			}
+			if v, recorded := s.Proposals.RecordedVote(poll, voter); recorded && !votes {
+				want, votes = s.Proposals.MarkingOf(v).Marks, true
+			}
+			if votes && (poll.Type == tally.TypeRank || poll.Type.Shape() == tally.Numbers) {
+				want = slices.Concat(want, make([]int, max(0, len(poll.Choices)-len(want))))
 			}
 			if got, counts := counted[voter]; counts != votes || !slices.Equal(got, want) {
 				return fmt.Errorf("poll %s counts %v for %s, not %v", id.Short(), got, voter.Short(), want)
