@@ -13,6 +13,9 @@ const (
 	MeetingAbstentions = "meeting-abstentions"
 )
 
+// BoardDecides is the clause that lets a board's meeting decide [ByVotesCast] wherever it uses no power.
+const BoardDecides = "board-decides"
+
 // Values of those clauses, and of each [MeetingMajority].
 const (
 	ByVotesCast        = "votes-cast"
@@ -50,5 +53,9 @@ func thresholdClauses() []Clause {
 		choice(MeetingMajority("constitutional"), reason.New("room/constitutional"), quarters, thirds, half),
 		choice(MeetingAbstentions, reason.New("room/abstentions"),
 			Choice{"ignored", reason.New("room/ignored")}, Choice{AbstentionsCounted, reason.New("room/as-against")}),
+		{Name: BoardDecides, Kind: ClauseChoice, Added: &Addition{
+			DeclaredResults.Since(), reason.New("meeting/bylaws"), reason.New("board/decides"),
+			[]Choice{{"seats", reason.New("board/by-seats")}, {ByVotesCast, reason.New("board/by-votes-cast")}},
+		}},
 	}
 }

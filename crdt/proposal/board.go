@@ -106,6 +106,10 @@ func (boardForum) prepare(c *sitting, t Terms) error {
 		return reason.New("board/too-few", b.Name, b.Majority(), voters)
 	}
 	c.poll.Procedure.Bar = tally.Bar{Least: b.Majority()}
+	if c.poll.Declared.Applies && !c.p.usesPower() && c.people.Bylaws.Text(member.BoardDecides) == member.ByVotesCast {
+		c.poll.Procedure.Bar = tally.Bar{Num: 1, Den: 2, Least: 1, Abstentions: t.Type == tally.TypeApprove}
+		c.poll.Declared.Directors = b.Majority()
+	}
 	c.poll.Clauses.ProxyMax, c.poll.Clauses.Early = 0, tally.WhenDecided
 	if atMeeting { // a lot would need the tellers
 		c.poll.Clauses.Early, c.poll.Clauses.Tie = tally.AtClose, tally.TieNone

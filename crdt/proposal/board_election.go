@@ -25,7 +25,7 @@ func BoardNeedsMandate(people *member.State, t Terms, role string) bool {
 	return isSeat && (t.Type == tally.TypeDraw || isZero(t.Meeting) && len(people.Appointed(role)) > 0)
 }
 
-// checkBoardElection checks that an election to a board is for all seats of its group.
+// checkBoardElection checks that an election to a board is for all seats of its group, or says whose it fills.
 func checkBoardElection(people *member.State, t Terms) error {
 	fill, _ := FillOf(t.Effects)
 	b, g, isSeat := people.SeatsOf(fill.Role)
@@ -34,10 +34,12 @@ func checkBoardElection(people *member.State, t Terms) error {
 		return nil
 	case g.Class != "" && len(AllEffects(t.Effects, t.Choices)) > 1:
 		return reason.New("proposal/not-alone", EffectFill) // or one class would decide for all
-	case cmp.Or(t.Seats, 1) != int(g.Count):
+	case !fill.Partial && cmp.Or(t.Seats, 1) != int(g.Count):
 		return reason.New("board/election-seats", b.Name, g.Count)
 	case isZero(t.Mandate) && BoardNeedsMandate(people, t, g.Role):
 		return reason.New("board/needs-mandate", b.Name)
+	case fill.Partial:
+		return fill.checkPartOfBoard(people, b, cmp.Or(t.Seats, 1))
 	}
 	return nil
 }

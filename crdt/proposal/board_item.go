@@ -28,6 +28,9 @@ func (poll Poll) BoardItem(p Proposal) bool {
 	return poll.Conduct.Applies && !isZero(poll.Meeting) && slices.ContainsFunc(p.Effects, isDelegation)
 }
 
+// BoardQuorum returns how many directors must take part in a board's item.
+func (poll Poll) BoardQuorum() int { return max(poll.Procedure.Bar.Least, poll.Declared.Directors) }
+
 // noteBoard stores which board a new meeting is for. One of the two who sign its minutes must be a director.
 func (s *State) noteBoard(people *member.State, id record.ID, name string, officers ...record.ID) error {
 	if name == "" {

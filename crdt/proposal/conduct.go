@@ -208,7 +208,7 @@ func (c sitting) turnout(item Item) Quorum {
 		if c.poll.Procedure.InRoom {
 			counted = len(c.poll.Procedure.Papers)
 		}
-		return Quorum{Applies: true, Members: len(voters), Counted: counted, Needed: c.poll.Procedure.Bar.Least}
+		return Quorum{Applies: true, Members: len(voters), Counted: counted, Needed: c.poll.BoardQuorum()}
 	}
 	return newQuorum(c.poll.Procedure.Bar.Set(), item.Percent, len(voters), counted)
 }

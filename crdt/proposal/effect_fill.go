@@ -1,9 +1,12 @@
 package proposal
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/fxamacker/cbor/v2"
 
 	"coop/crdt/ledger"
 	"coop/crdt/member"
@@ -18,6 +21,9 @@ const EffectFill = "fill"
 type Fill struct {
 	Role  string `field:"1"`
 	Until int64  `field:"2"` // the end of the term in Unix milliseconds, or 0 if it has none
+
+	Partial  bool            `field:"3,since=5"` // whether all holders but the outgoing keep their seats
+	Outgoing cbor.ByteString `field:"4,since=5"` // their IDs, sorted and joined; see [Fill.Replacing]
 }
 
 // RoleName is the key of a [Term].
@@ -47,7 +53,12 @@ var fillEffect = withBody(effectSpec{
 	apply: fillRole,
 	describe: func(_ *ledger.State, e Effect) *reason.Reason {
 		b := BodyOf[Fill](e)
-		if b.Until == 0 {
+		switch {
+		case b.Partial && b.Until == 0:
+			return b.describePart()
+		case b.Partial:
+			return reason.New("does/fill-part-until", b.describePart(), time.UnixMilli(b.Until))
+		case b.Until == 0:
 			return reason.New("does/fill", b.Role)
 		}
 		return reason.New("does/fill-until", b.Role, time.UnixMilli(b.Until))
@@ -56,7 +67,7 @@ var fillEffect = withBody(effectSpec{
 	if b.Until < 0 || b.Until > record.MaxTime {
 		return reason.New("option/period")
 	}
-	return member.CheckRole(b.Role, 2)
+	return cmp.Or(member.CheckRole(b.Role, 2), b.checkPart())
 })
 
 func fillRole(on Subjects, p Proposal, e Effect) error {
@@ -71,17 +82,18 @@ func fillRole(on Subjects, p Proposal, e Effect) error {
 	if len(winners) == 0 {
 		return reason.New("election/winners-gone")
 	}
-	if err := checkSeats(on.People, b.Role, len(winners)); err != nil {
+	after := on.Proposals.holdersAfter(on.People, b, poll, winners)
+	if err := checkSeats(on.People, b.Role, max(len(winners), len(after))); err != nil {
 		return err
 	}
 	holders := on.People.Appointed(b.Role)
 	for _, id := range slices.Concat(holders, winners) {
-		if wins := slices.Contains(winners, id); wins != contains(holders, id) {
+		if wins := contains(after, id); wins != contains(holders, id) {
 			if err := on.People.SetOffice(id, b.Role, wins); err != nil {
 				return err
 			}
 		}
 	}
-	on.Proposals.Terms.Put(RoleName(b.Role), Term{Election: p.ID, Until: b.Until})
+	on.Proposals.noteTerms(b, p.ID, holders, winners, after)
 	return nil
 }

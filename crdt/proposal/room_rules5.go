@@ -23,11 +23,12 @@ type declaredState struct {
 	offers       table.Table[record.ID, declared.Offer] // by ballot, in elections
 	shelved      table.Index                            // see [State.Shelved]; by deadline, under the zero ID
 	agendas      table.Table[record.ID, []record.ID]    // by meeting; see [State.Agenda]
+	holderTerms  table.Table[record.ID, Term]           // by [holderKey], after an election of some seats
 }
 
 // DeclaredTables is like [State.AddedTables] for rules version 5.
 func (s *State) DeclaredTables() []table.Any {
-	return []table.Any{&s.declarations, &s.offers, &s.shelved, &s.agendas}
+	return []table.Any{&s.declarations, &s.offers, &s.shelved, &s.agendas, &s.holderTerms}
 }
 
 func (declaredRule) signCount(a *roomAct, b CountBody) error {

@@ -90,6 +90,5 @@ func (a *Author) completeBoardElection(t *proposal.Terms) {
 		start = time.UnixMilli(m.Start)
 	}
 	fill.Until = cmp.Or(fill.Until, start.AddDate(0, int(b.Months), 0).UnixMilli())
-	i := slices.IndexFunc(t.Effects, func(e proposal.Effect) bool { return e.Kind == proposal.EffectFill })
-	t.Effects[i] = proposal.NewEffect(proposal.EffectFill, fill)
+	setFill(t, fill)
 }

@@ -47,6 +47,8 @@ type OpenProposal struct {
 	Template string `json:"template,omitempty"` // the name or id of a template that fills in what is left out
 	// whether the ballots are secret. Only simple, check, approve, score and time can be. The bylaws may require it
 	Secret bool `json:"secret,omitempty"`
+	// the names or ids of the role's holders who keep their seats; the election fills only the others
+	Stay []string `json:"stay,omitempty"`
 }
 
 func (w OpenProposal) Statements(a *Author) ([]Statement, error) {

@@ -111,6 +111,9 @@ func (a *Author) readElection(w OpenProposal, t *proposal.Terms) error {
 		}
 		t.Effects = append(t.Effects, proposal.NewEffect(proposal.EffectFill, proposal.Fill{Role: role, Until: until}))
 	}
+	if err := a.keepSeats(w.Stay, t); err != nil {
+		return err
+	}
 	if fill, fills := proposal.FillOf(t.Effects); fills {
 		return a.completeElection(t, fill.Role)
 	}

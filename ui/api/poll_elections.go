@@ -29,6 +29,14 @@ type (
 		Mandate     *Mandate  `json:"mandate,omitempty"`     // a mandate that has not been used
 
 		Seats int `json:"seats,omitempty"` // the seats on a board that it stands for
+
+		Terms []HolderTerm `json:"terms,omitempty"` // set if the holders' terms differ; until is then the earliest
+	}
+
+	// HolderTerm is the end of one holder's term.
+	HolderTerm struct {
+		Holder Who        `json:"holder"`
+		Until  *time.Time `json:"until,omitempty"`
 	}
 
 	// Mandate allows one member to open one election to a role.
@@ -48,6 +56,13 @@ func listElectedRoles(v *View, _ Nothing) (out RolesA, err error) {
 			Name: name, BuiltIn: slices.Contains(member.OfficesIn(people.Rules), name),
 			Holders: v.whos(people.Holders(name)), Election: v.decision(term.Election), Until: timeOf(term.Until),
 			Expired: term.Until != 0 && term.Until < v.Now.UnixMilli(),
+		}
+		for _, id := range people.Holders(name) {
+			role.Terms = append(role.Terms, HolderTerm{v.who(id), timeOf(proposals.TermOf(name, id).Until)})
+		}
+		differs := func(id record.ID) bool { return proposals.TermOf(name, id).Until != term.Until }
+		if !slices.ContainsFunc(people.Holders(name), differs) {
+			role.Terms = nil
 		}
 		if p := v.UnderElection(name); p != nil {
 			role.Open = &Decision{ID: p.ID, Title: p.Title}

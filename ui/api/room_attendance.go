@@ -121,7 +121,7 @@ func boardQuorum(v *View, m meeting.Meeting, present []record.ID) (q proposal.Qu
 		if !delegated || board != "" && board != d.Board {
 			return q, false
 		}
-		board, q.Needed = d.Board, v.State.Proposals.PollOf(id).Procedure.Bar.Least
+		board, q.Needed = d.Board, v.State.Proposals.PollOf(id).BoardQuorum()
 		for _, voter := range p.Voters {
 			seated[voter] = true
 		}

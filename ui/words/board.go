@@ -61,8 +61,11 @@ var boardWording = wording{messages: Table{
 		Text: "{1q} is not among the powers of {0q}",
 		Hint: "ask all members instead",
 	},
-	"board/undeclared":     {Text: "the proposal did not disclose that it concerns {0}"},
-	"board/election-seats": {Text: "this election to {0q} must be for {1 seat seats}", Status: Usage},
+	"board/undeclared": {Text: "the proposal did not disclose that it concerns {0}"},
+	"board/election-seats": {
+		Text: "this election to {0q} must be for {1 seat seats}", Status: Usage,
+		Hint: "to elect fewer, say which of its members stay",
+	},
 	"board/needs-mandate": {
 		Text: "the members have not agreed to this election to {0q}",
 		Hint: "hold it at a meeting, or first propose holding an election",

@@ -103,7 +103,7 @@ var manageWording = wording{messages: Table{
 	},
 	"ending/quorum-raised": {Text: "the minimum turnout was raised after it started"},
 	"ending/not-concluded": {Text: "Nothing was decided, because the meeting did not vote on it."},
-	"ending/inquorate":     {Text: "Nothing was decided, because too few attended the meeting."},
+	"ending/inquorate":     {Text: "Nothing was decided, because too few took part in the vote."},
 
 	"date/no-winner": {
 		Text: "this poll has not chosen a date",

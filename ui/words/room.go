@@ -130,7 +130,7 @@ var roomWording = wording{messages: Table{
 	"room/next-ballots":      {Text: "members can vote in the app until {0}"},
 	"room/next-early":        {Text: "that was before the meeting began, so voting continues"},
 	"room/lapsed":            {Text: "not decided, because the meeting did not vote on it"},
-	"room/no-quorum":         {Text: "not decided, because too few members attended"},
+	"room/no-quorum":         {Text: "not decided, because too few members took part"},
 	"room/carried":           {Text: "carried: {0} for, {1} against, {2} abstaining"},
 	"room/defeated":          {Text: "not carried: {0} for, {1} against, {2} abstaining"},
 	"room/won-run-off":       {Text: "chosen after a run-off: {0}"},

@@ -131,6 +131,7 @@ var conductWording = wording{messages: Table{
 	},
 	"room/scrutineers-concerned": {
 		Text: "it concerns so many scrutineers that the room can't vote on it, unless the members appoint another",
+		Hint: "before the meeting, propose a scrutineer who is not standing. A phone is enough for the role",
 	},
 	"task/board-confirm": {Text: "your board carried {0}, which takes effect once enough of you confirm it"},
 }}

@@ -3,6 +3,17 @@ package words
 // resultWording has the sentences about declared results, amendments at meetings and their minutes.
 var resultWording = wording{messages: Table{
 	"room/winners": {Text: "the declared winners don't fit the seats or the candidates"},
+
+	"does/fill-vacant":     {Text: "give the role {0t} to the winners, in addition to its current holders"},
+	"does/fill-part":       {Text: "give the role {0t} to the winners, in place of {1}"},
+	"does/fill-part-until": {Text: "{0}, until {1d}"},
+	"election/stays-without-seat": {
+		Text: "{0} can't stay, because they don't have the role {1t}", Status: Usage,
+	},
+	"board/decides":       {Text: "Majority at a board's meeting, except for money and tasks"},
+	"board/by-seats":      {Text: "more than half of the seats"},
+	"board/by-votes-cast": {Text: "more yes than no, if more than half of the seats take part"},
+
 	"room/one-household": {
 		Text: "you and {0} count as one scrutineer, because one of you has used the other's account",
 		Hint: "ask another scrutineer",

@@ -19,6 +19,8 @@ type Item struct {
 	Amends  uint32      // the revision of the motion that it proposes to amend, or 0; no rule reads it
 	Repeats []record.ID // the items that it takes up again, oldest first
 
+	Directors int // the quorum of a board that decides it by the votes cast, or 0
+
 	Declined []int // the candidates who withdrew themselves, and take no seat
 	Quorum   int   // the ballots that made a quorum at the latest nomination or result
 	Fixed    bool  // whether a conclusion has fixed Out

@@ -37,6 +37,7 @@ func (f *pollFlags) add(fs *pflag.FlagSet, w *wish.OpenProposal) {
 	fs.IntVar(&w.Top, "top", 0, "the most options to approve, the highest score, or the number of dots")
 	fs.StringVar(&w.Meeting, "meeting", "", "the ID of the meeting that the poll belongs to")
 	fs.StringVar(&w.Closes, "until", "", `when voting ends, such as "2027-01-14 18:00"`)
+	fs.StringArrayVar(&w.Stay, "stay", nil, "a holder of the role whose seat is not up for election (repeatable)")
 	fs.BoolVar(&w.Secret, "secret", false, secretFlagHelp)
 	fs.StringVar(&w.Template, "template", "", "the name of a template that fills in what you leave out")
 }

@@ -77,6 +77,7 @@ func electionOpenCmd(t *cli.Terminal) *cobra.Command {
 	fs.IntVar(&w.Seats, "seats", 0, "how many options or people win (default: 1)")
 	fs.StringVar(&w.Until, "until", "", "the last day of the term, as YYYY-MM-DD")
 	fs.StringVar(&w.Follows, "nominations", "", "the ID of the nominations (default: the latest)")
+	fs.StringArrayVar(&w.Stay, "stay", nil, "a holder of the role whose seat is not up for election (repeatable)")
 	fs.BoolVar(&w.Secret, "secret", false, secretFlagHelp)
 	fs.BoolVar(&everyone, "everyone", false, "draw among all members who do not opt out")
 	return c

@@ -69,6 +69,9 @@ coop proposal open --title "Paint" --type rank --option Red --option Green --opt
 			if len(w.Effects) > 0 || w.Draft != "" || w.Template != "" {
 				next = shared.HintAfterOpening(t, c.Context(), m, next)
 			}
+			if w.Meeting != "" {
+				warnOfFewScrutineers(t, c.Context(), m.ID)
+			}
 			if err := t.PrintSigned(m, "proposal opened", next); err != nil || w.Type != string(tally.TypeTime) {
 				return err
 			}

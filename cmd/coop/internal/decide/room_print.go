@@ -1,11 +1,13 @@
 package decide
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
 
 	"coop/cmd/coop/internal/cli"
+	"coop/crdt/record"
 	"coop/ui/api"
 )
 
@@ -42,6 +44,14 @@ func printItemWarnings(t *cli.Terminal, i *api.AgendaItem) {
 	}
 	for _, w := range slices.Concat(i.Doubts, i.Warnings) {
 		t.Note("! %s", cli.FormatMessage(w))
+	}
+}
+
+// warnOfFewScrutineers tells the author of an item if too few scrutineers could count it, while there is time to act.
+func warnOfFewScrutineers(t *cli.Terminal, ctx context.Context, item record.ID) {
+	p, err := cli.CallRoute(t, ctx, api.ProposalR, api.IDQ{ID: item.String()})
+	if err == nil && p.Item != nil && p.Item.AppOnly != nil && p.Item.AppOnly.Code == "room/scrutineers-concerned" {
+		t.Note("! %s", cli.FormatMessage(p.Item.AppOnly))
 	}
 }
 

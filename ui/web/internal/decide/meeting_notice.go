@@ -67,11 +67,12 @@ type meetingElectionPage struct {
 	Roles      []string
 	Role       string         // a suggestion
 	Seats      map[string]int // see [severalSeats]
+	Shared     []api.Role     // see [sharedRoles]
 }
 
 func showMeetingElection(v *api.View, r *kit.Visit) (kit.Page, error) {
 	m, err := votingMeeting(v, r)
-	d := meetingElectionPage{m, possibleCandidates(v, ""), v.Roles(), "", severalSeats(v)}
+	d := meetingElectionPage{m, possibleCandidates(v, ""), v.Roles(), "", severalSeats(v), sharedRoles(v)}
 	for _, board := range v.State.People.Boards.All() {
 		d.Role = board.Seats[0].Role
 		break
@@ -86,7 +87,7 @@ func addMeetingElection(v *kit.Visit) (string, error) {
 	seats, err := postedSeats(v)
 	w := wish.OpenProposal{
 		Meeting: v.PathValue("id"), Title: v.Typed("title"), Type: v.Typed("type"), Role: v.Typed("role"),
-		Seats: seats, Until: v.Typed("until"),
+		Seats: seats, Until: v.Typed("until"), Stay: postedStay(v, v.Typed("role")),
 	}
 	for _, id := range v.PostForm["candidate"] {
 		w.Options = append(w.Options, wish.PollOption{Person: id})

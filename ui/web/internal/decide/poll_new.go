@@ -163,6 +163,7 @@ func pollCommand(v *kit.Visit) (w wish.OpenProposal, err error) {
 		Options: pollOptions(v), Role: strings.Join(strings.Fields(v.Typed("role")), "-"), Until: v.Typed("until"),
 		Meeting: v.Typed("meeting"), Closes: v.Typed("closes"), Secret: v.Typed("secret") != "",
 	}
+	w.Stay = postedStay(v, w.Role)
 	switch {
 	case purpose.Name != forNominations && purpose.Name != forElection:
 	case w.Role == "":

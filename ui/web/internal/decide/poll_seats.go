@@ -36,8 +36,22 @@ func postedSeats(v *kit.Visit) (int, error) {
 	all, err := kit.Ask(v, api.RolesR, api.Nothing{})
 	for _, role := range all.Roles {
 		if strings.EqualFold(role.Name, v.Typed("role")) {
-			return usualSeats(role), nil
+			return max(1, usualSeats(role)-len(postedStay(v, role.Name))), nil
 		}
 	}
 	return 1, err
 }
+
+// sharedRoles returns the roles that have holders and several seats, of which an election can fill some.
+func sharedRoles(v *api.View) (shared []api.Role) {
+	all, _ := api.RolesR.Answer(v, api.Nothing{})
+	for _, role := range all.Roles {
+		if len(role.Holders) > 0 && max(role.Seats, len(role.Holders)) > 1 {
+			shared = append(shared, role)
+		}
+	}
+	return shared
+}
+
+// postedStay returns the holders of a role who were ticked to keep their seats.
+func postedStay(v *kit.Visit, role string) []string { return v.PostForm["stay-"+strings.ToLower(role)] }

@@ -1,0 +1,73 @@
+package coop_test
+
+import (
+	"slices"
+	"testing"
+
+	"coop/crdt/meeting"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/crdt/tally"
+)
+
+func replacing(until int64, outgoing ...*testDevice) proposal.Effect {
+	return proposal.NewEffect(proposal.EffectFill, proposal.Fill{Role: "board", Until: until}.Replacing(idsOf(outgoing...)))
+}
+
+// Bo stays. Cy loses her seat to Dee, and wins the vacant one for a shorter term.
+func TestStaggeredElectionsInEitherOrder(t *testing.T) {
+	for _, reversed := range []bool{false, true} {
+		h := newHallIn(t, 7, member.Rules)
+		h.seatBoard(idsOf(h.bo, h.cy, h.all[6])...)
+		h.leave(h.all[6])
+		for code, c := range map[string]struct {
+			seats int
+			fill  proposal.Effect
+		}{"board/election-seats": {1, replacing(0, h.bo, h.cy)}, "board/overfull": {2, replacing(0)}} {
+			terms := h.electionTerms(tally.TypeApprove, c.seats, h.dee, h.cy)
+			terms.Title, terms.Rule, terms.Effects, terms.ClosesAt = "Board", proposal.Ordinary, []proposal.Effect{c.fill}, h.clock+1e9
+			kind, body, err := terms.Record(h.bo.c.People(), h.bo.id())
+			equal(t, "the terms", errorText(err), "")
+			h.hole(true, h.bo, code, kind, body)
+		}
+		ids := []record.ID{
+			h.opens(h.bo, h.electionTerms(tally.TypeApprove, 1, h.dee, h.cy), replacing(3000, h.cy)),
+			h.opens(h.bo, h.electionTerms(tally.TypeApprove, 1, h.cy, h.all[5]), replacing(1000)),
+		}
+		if reversed {
+			slices.Reverse(ids)
+		}
+		for _, id := range ids {
+			h.count(idsOf(h.all[:6]...), proposal.CountBody{Poll: h.noticeRuns(id), Totals: []uint32{5, 1}, Voters: 6})
+			h.closePoll(id)
+			noneFailed(t, h.ana.proposal(id))
+		}
+		s := h.ana.c.State()
+		equalSlices(t, "the board", s.People.Holders("board"), idsOf(h.bo, h.cy, h.dee))
+		next, _ := s.Proposals.Terms.Get("board")
+		equal(t, "the first term to end", next.Until, 1000)
+		equal(t, "Dee's term", s.Proposals.TermOf("board", h.dee.id()).Until, 3000)
+		equal(t, "Bo's term", s.Proposals.TermOf("board", h.bo.id()).Until, 0)
+	}
+}
+
+func TestBoardDecidesByTheVotesCast(t *testing.T) {
+	h := newHallIn(t, 7, member.Rules)
+	h.seatBoard(idsOf(h.bo, h.cy, h.dee, h.all[5], h.all[6])...)
+	call := meetingCall(h.bo, h.cy)
+	call.Board = "board"
+	h.at = h.do(h.bo, meeting.KindCall, call)
+	bySeats := h.motion(byBoard)
+	h.bylaw(member.BoardDecides, 0, member.ByVotesCast)
+	carried, money, thin := h.motion(byBoard), h.boardBudget(), h.motion(byBoard)
+	for _, id := range []record.ID{bySeats, carried, money} {
+		h.cast(id, h.all[3:4], no)
+		h.end(id, named(yes, h.bo, h.cy)...)
+	}
+	h.end(thin, named(yes, h.bo, h.cy)...)
+	h.ends(bySeats, rejected, "")
+	h.ends(carried, passed, "")
+	h.ends(money, rejected, "")
+	h.ends(thin, rejected, proposal.EndInquorate)
+}

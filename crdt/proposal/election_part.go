@@ -1,0 +1,109 @@
+package proposal
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// Replacing returns f as an election of some seats: those of the given holders, and any that are vacant.
+func (f Fill) Replacing(outgoing []record.ID) Fill {
+	f.Partial, f.Outgoing = true, ""
+	for _, id := range record.SortIDs(slices.Clone(outgoing)) {
+		f.Outgoing += cbor.ByteString(id[:])
+	}
+	return f
+}
+
+// outgoing decodes [Fill.Outgoing].
+func (f Fill) outgoing() (all []record.ID) {
+	for id := range slices.Chunk([]byte(f.Outgoing), len(record.ID{})) {
+		if len(id) == len(record.ID{}) {
+			all = append(all, record.ID(id))
+		}
+	}
+	return all
+}
+
+// checkPart checks the encoding of the outgoing holders.
+func (f Fill) checkPart() error {
+	if outgoing := f.outgoing(); len(outgoing) > MaxMembers || f.Outgoing != "" && f != f.Replacing(outgoing) {
+		return reason.New("effect/people-unsorted")
+	}
+	return nil
+}
+
+// staying returns the holders whose seats the election does not fill.
+func (f Fill) staying(people *member.State) []record.ID {
+	outgoing := f.outgoing()
+	return slices.DeleteFunc(slices.Clone(people.Appointed(f.Role)), func(id record.ID) bool {
+		return !f.Partial || contains(outgoing, id)
+	})
+}
+
+// checkPartOfBoard checks that an election replaces everyone whom it unseats, and that the board has room for its
+// winners. Its author could otherwise shrink a board to their friends.
+func (f Fill) checkPartOfBoard(people *member.State, b member.Board, seats int) error {
+	if outgoing := len(f.outgoing()); seats < outgoing {
+		return reason.New("board/election-seats", b.Name, outgoing)
+	}
+	return checkSeats(people, f.Role, len(f.staying(people))+seats)
+}
+
+// holdersAfter returns, sorted, who has the role once the winners of a poll take their seats. An outgoing holder
+// keeps a seat that they have won in another election of the same meeting.
+func (s *State) holdersAfter(people *member.State, f Fill, poll Poll, winners []record.ID) []record.ID {
+	after := append(f.staying(people), winners...)
+	for _, id := range f.outgoing() {
+		won := s.PollOf(s.TermOf(f.Role, id).Election)
+		if !isZero(poll.Meeting) && won.Meeting == poll.Meeting && slices.Contains(won.Chosen, id) &&
+			contains(people.Appointed(f.Role), id) {
+			after = append(after, id)
+		}
+	}
+	return record.SortIDs(after)
+}
+
+func holderKey(role string, person record.ID) record.ID {
+	return record.DomainDerived.Hash(record.Marshal([]any{person, "term", role}))
+}
+
+// TermOf returns the term of one holder of a role.
+func (s *State) TermOf(role string, person record.ID) Term {
+	term, own := s.holderTerms.Get(holderKey(role, person))
+	if !own {
+		term, _ = s.Terms.Get(RoleName(role))
+	}
+	return term
+}
+
+// noteTerms stores the terms of a role's holders after an election. The role's term ends with the first of them.
+func (s *State) noteTerms(f Fill, election record.ID, before, winners, after []record.ID) {
+	first := Term{Election: election, Until: f.Until}
+	for _, id := range record.SortIDs(slices.Concat(before, after)) {
+		term := s.TermOf(f.Role, id)
+		if slices.Contains(winners, id) {
+			term = Term{Election: election, Until: f.Until}
+		}
+		if !f.Partial || !contains(after, id) {
+			s.holderTerms.Delete(holderKey(f.Role, id))
+			continue
+		}
+		s.holderTerms.Put(holderKey(f.Role, id), term)
+		first.Until = cmp.Or(min(first.Until, term.Until), first.Until, term.Until)
+	}
+	s.Terms.Put(RoleName(f.Role), first)
+}
+
+// describePart describes an election of some seats.
+func (f Fill) describePart() *reason.Reason {
+	if f.Outgoing == "" {
+		return reason.New("does/fill-vacant", f.Role)
+	}
+	return reason.New("does/fill-part", f.Role, f.outgoing())
+}

@@ -1,0 +1,57 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+// keepSeats limits the election t to the seats of the holders who do not stay. If it is for no more seats than a board
+// has vacant, everyone stays.
+func (a *Author) keepSeats(stay []string, t *proposal.Terms) error {
+	people := a.State.People
+	fill, fills := proposal.FillOf(t.Effects)
+	holders := people.Appointed(fill.Role)
+	_, group, isSeat := people.SeatsOf(fill.Role)
+	size, allowed := int(group.Count), people.Need(member.DeclaredResults)
+	var staying []record.ID
+	switch {
+	case len(stay) > 0 && !fills:
+		return reason.New("election/no-role")
+	case len(stay) > 0 && allowed != nil:
+		return allowed
+	case len(stay) > 0:
+	case allowed != nil || t.Seats == 0 || t.Seats >= size || t.Seats > size-len(holders):
+		return nil
+	default:
+		staying = holders
+	}
+	for _, typed := range stay {
+		m, err := desk.FindMember(a.State, typed)
+		if err != nil {
+			return err
+		} else if !slices.Contains(holders, m.ID) {
+			return reason.New("election/stays-without-seat", m.ID, fill.Role)
+		}
+		staying = append(staying, m.ID)
+	}
+	outgoing := slices.DeleteFunc(slices.Clone(holders), func(id record.ID) bool { return slices.Contains(staying, id) })
+	free := len(outgoing)
+	if isSeat {
+		free += size - len(holders)
+	}
+	t.Seats = cmp.Or(t.Seats, free, 1)
+	setFill(t, fill.Replacing(outgoing))
+	return nil
+}
+
+// setFill replaces the effect by which t fills a role.
+func setFill(t *proposal.Terms, fill proposal.Fill) {
+	i := slices.IndexFunc(t.Effects, func(e proposal.Effect) bool { return e.Kind == proposal.EffectFill })
+	t.Effects[i] = proposal.NewEffect(proposal.EffectFill, fill)
+}
