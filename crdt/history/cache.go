@@ -26,6 +26,21 @@ type place struct {
 
 func idPrefix(id record.ID) uint32 { return binary.BigEndian.Uint32(id[:]) }
 
+// Between returns the IDs of the admitted records from first to last, in no particular order. It visits only the
+// matches, and the records that were added since the cache was loaded.
+func (h *History) Between(first, last record.ID) (found []record.ID) {
+	at, _ := slices.BinarySearchFunc(h.places, first, h.comparePlace)
+	for ; at < len(h.places) && h.comparePlace(h.places[at], last) <= 0; at++ {
+		found = append(found, h.ID(h.places[at].ref))
+	}
+	for id := range h.byID {
+		if id.Compare(first) >= 0 && id.Compare(last) <= 0 {
+			found = append(found, id)
+		}
+	}
+	return found
+}
+
 func (h *History) comparePlace(p place, id record.ID) int {
 	if order := cmp.Compare(p.begins, idPrefix(id)); order != 0 {
 		return order

@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"bytes"
 	"strings"
 	"time"
 
@@ -55,10 +56,8 @@ func (d *Desk) FindRecord(typed string) (record.ID, error) {
 		return record.ID{}, reason.New("record/short-id", typed, parse.MinPrefix)
 	}
 	var found []record.ID
-	for i := range h.Len() {
-		if id := h.ID(history.Ref(i)); strings.HasPrefix(id.String(), typed) {
-			found = append(found, id)
-		}
+	if first, last, ok := idsStartingWith(typed); ok {
+		found = h.Between(first, last)
 	}
 	switch len(found) {
 	case 0:
@@ -67,4 +66,13 @@ func (d *Desk) FindRecord(typed string) (record.ID, error) {
 		return found[0], nil
 	}
 	return record.ID{}, reason.New("record/several", typed, len(found))
+}
+
+// idsStartingWith returns the lowest and the highest ID whose text has a prefix, and whether there is any.
+func idsStartingWith(prefix string) (first, last record.ID, ok bool) {
+	lowest, highest := first.String(), record.ID(bytes.Repeat([]byte{0xff}, len(last))).String()
+	rest := min(len(prefix), len(lowest))
+	first, _ = record.ParseID(prefix + lowest[rest:])
+	last, err := record.ParseID(prefix + highest[rest:])
+	return first, last, err == nil
 }
