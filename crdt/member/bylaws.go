@@ -209,17 +209,14 @@ func (b Bylaws) With(s Setting) Bylaws {
 // clauseOf resolves a setting's name to its clause and unit code.
 func clauseOf(name string, rules int64) (c Clause, unit string, err error) {
 	clause, unit, perUnit := strings.Cut(name, "/")
-	for _, c := range allClauses {
-		if !c.existsIn(rules) {
-			continue
-		}
-		if c.Name == clause && perUnit == c.PerUnit() {
-			return c, unit, nil
-		}
-		if c.Name == clause && perUnit {
+	for i := range allClauses {
+		switch c := &allClauses[i]; {
+		case c.Name != clause || !c.existsIn(rules):
+		case perUnit == c.PerUnit():
+			return *c, unit, nil
+		case perUnit:
 			return Clause{}, "", reason.New("clause/for-all-units", clause, unit)
-		}
-		if c.Name == clause {
+		default:
 			return Clause{}, "", reason.New("clause/for-one-unit", clause)
 		}
 	}

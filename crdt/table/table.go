@@ -39,6 +39,10 @@ type Table[K Ordered[K], V any] struct{ untyped }
 // noticeably to the time of a build. Keep them few and small, and prefer a function such as [Scan].
 type untyped struct{ head *head }
 
+// Identity returns a value that is equal for a table and its clones until one of them is written to. It lets a
+// caller keep what it has derived from a snapshot.
+func (t untyped) Identity() any { return t.head.tree }
+
 // New returns an empty table.
 func New[K Ordered[K], V any]() (t Table[K, V]) {
 	t.begin()

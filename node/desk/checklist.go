@@ -65,6 +65,9 @@ func (d *Desk) foundingSteps() []Step {
 		if m.Full() {
 			members++
 		}
+		if members >= tellersWanted { // more would change no step
+			break
+		}
 	}
 	enoughTellers := len(d.State.People.Tellers) >= tellersWanted
 	steps := []Step{

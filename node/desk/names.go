@@ -19,12 +19,12 @@ import (
 type Labels struct {
 	Word     func(string) string // translates words that are not names; nil leaves them in English
 	state    *coop.State
-	alike    lookalike.Names[member.Member] // built on first use
-	nominees map[record.ID]Nominee          // built on first use
+	roster   lazyRoster
+	nominees map[record.ID]Nominee // built on first use
 }
 
 // NewLabels returns the labels for the people in s.
-func NewLabels(s *coop.State) *Labels { return &Labels{state: s} }
+func NewLabels(s *coop.State) *Labels { return &Labels{state: s, roster: newLazyRoster(s.People)} }
 
 // Of is like [Labels.Name], but also notes if the person left or was expelled.
 func (l *Labels) Of(id record.ID) string { return l.label(id, true) }
@@ -34,6 +34,9 @@ func (l *Labels) Of(id record.ID) string { return l.label(id, true) }
 func (l *Labels) Name(id record.ID) string { return l.label(id, false) }
 
 func (l *Labels) label(id record.ID, gone bool) string {
+	if name, ok := l.roster.get().plain[id]; ok && !l.likeOwnTreasury(name) {
+		return name
+	}
 	name := NameOf(l.state, id)
 	if id == l.state.People.Coop {
 		return l.translate(name)
@@ -49,7 +52,7 @@ func (l *Labels) label(id record.ID, gone bool) string {
 		return cmp.Or(l.nominees[id].Name, name)
 	}
 	var marks []string
-	if l.Alike(m) != nil || l.likeTreasury(m.Name) {
+	if l.Alike(m) != nil || lookalike.Contains(m.Name, member.Treasury) || l.likeOwnTreasury(m.Name) {
 		marks = append(marks, m.ID.Short())
 	}
 	if gone && m.Gone() {
@@ -61,10 +64,10 @@ func (l *Labels) label(id record.ID, gone bool) string {
 	return name + " (" + strings.Join(marks, ", ") + ")"
 }
 
-// likeTreasury reports whether a name resembles the treasury's in English or in the reader's language.
-func (l *Labels) likeTreasury(name string) bool {
+// likeOwnTreasury reports whether a name resembles the treasury's in the reader's language, unless that is English.
+func (l *Labels) likeOwnTreasury(name string) bool {
 	own := l.translate(member.Treasury)
-	return lookalike.Contains(name, member.Treasury) || own != member.Treasury && lookalike.Contains(name, own)
+	return own != member.Treasury && lookalike.Contains(name, own)
 }
 
 func (l *Labels) translate(english string) string {
@@ -77,25 +80,7 @@ func (l *Labels) translate(english string) string {
 // Alike returns the other people, including awaited ones, whose current or former name equals or resembles that of m.
 // Former members are left out unless m is one.
 func (l *Labels) Alike(m member.Member) (others []member.Member) {
-	if l.alike == nil {
-		l.alike = lookalike.Names[member.Member]{}
-		for _, o := range l.state.People.Members.All() {
-			for _, name := range o.Names() {
-				l.alike.Add(name, o)
-			}
-		}
-		for _, a := range l.state.People.Awaited.All() {
-			l.alike.Add(a.Name, member.Member{ID: a.ID, Name: a.Name})
-		}
-	}
-	seen := map[record.ID]bool{m.ID: true}
-	for _, o := range l.alike.Like(m.Name) {
-		if !seen[o.ID] && (m.Gone() || !o.Gone()) {
-			others = append(others, o)
-		}
-		seen[o.ID] = true
-	}
-	return others
+	return l.roster.get().like(m)
 }
 
 // NameOf returns the plain name of an account's owner.

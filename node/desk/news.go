@@ -110,6 +110,7 @@ type Lately struct {
 	ending    []listing.Listing // the user's open listings that have an expiry date
 	unsettled []Unsettled
 	acts      map[record.ID]*record.Record // see [Desk.keepingActs]
+	roster    lazyRoster                   // see [Desk.Labels]
 }
 
 // News returns the user's notifications and how many of them are new. Reminders come first, then events from the
@@ -185,7 +186,7 @@ func (d *Desk) cachedNews() *Lately {
 
 // scanNews reads the latest records, but none older than the one that added this device.
 func (d *Desk) scanNews() Lately {
-	out := Lately{changed: d.Coop.Changed(), unsettled: d.findUnsettled()}
+	out := Lately{changed: d.Coop.Changed(), unsettled: d.findUnsettled(), roster: d.Lately.roster}
 	for l := range d.State.Shelf(listing.Ending) {
 		if d.isMe(l.Owner) && !ListingOver(d.State, &l, time.Time{}) { // whatever its expiry
 			out.ending = append(out.ending, l)

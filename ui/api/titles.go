@@ -46,7 +46,7 @@ func (v *View) describeEffects(language *words.Language, effects []proposal.Effe
 	var parts []string
 	for _, e := range effects {
 		if e.Kind == proposal.EffectMembers { // further names would be cut off
-			e.Members = e.Members[:min(len(e.Members), proposal.MaxTitleLen/len("A, ")+2)]
+			e.Members = e.Members[:min(len(e.Members), v.namesInTitle(e.Members)+2)]
 		}
 		parts = append(parts, strings.TrimRight(speaker.Text(*e.Says(v.State.Ledger)), "."))
 	}
@@ -55,6 +55,14 @@ func (v *View) describeEffects(language *words.Language, effects []proposal.Effe
 		title = text.Begin(title, proposal.MaxTitleLen-1)
 	}
 	return title
+}
+
+// namesInTitle returns how many of the people a title can name at most.
+func (v *View) namesInTitle(people []record.ID) (n int) {
+	for length := 0; n < len(people) && length <= proposal.MaxTitleLen; n++ {
+		length += utf8.RuneCountInString(v.labels.Name(people[n])) + len(", ")
+	}
+	return n
 }
 
 // titleSpeaker returns a speaker whose text is the same for every reader of a language. It never says "your
@@ -66,7 +74,6 @@ func (v *View) titleSpeaker(language *words.Language) words.Speaker {
 		return speaker
 	}
 	called := language.Calling(v.Nouns)
-	v.labels.Alike(v.Me) // builds the index of names, so that the copies share it
 	labels := *v.labels
 	labels.Word = called.Sentence
 	speaker = coopSpeaker(v.Desk, &labels, words.Speaker{Language: called})

@@ -35,7 +35,7 @@ func ViewOf(d *desk.Desk, speaker words.Speaker) *View {
 	if d.State != nil {
 		v.Nouns = nounsOf(d.State.People)
 		speaker.Language = speaker.Language.Calling(v.Nouns)
-		v.labels = desk.NewLabels(d.State)
+		v.labels = d.Labels()
 		v.labels.Word = speaker.Language.Sentence
 		v.speaker = coopSpeaker(d, v.labels, speaker)
 		v.titleSpeakers = map[*words.Language]words.Speaker{}
@@ -102,6 +102,9 @@ func nounsOf(people *member.State) map[string]words.Nouns {
 
 // nameOf returns the name of a person, or the quoted title of a proposal, a listing or a [Thing].
 func nameOf(s *coop.State, labels *desk.Labels, language *words.Language, id record.ID) string {
+	if s.People.Members.Has(id) {
+		return labels.Name(id)
+	}
 	if p, ok := s.Proposals.Proposals.Get(id); ok {
 		return language.Say(`"{0}"`, p.Title)
 	}

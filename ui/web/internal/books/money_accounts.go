@@ -8,6 +8,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/ui/api"
+	"coop/ui/words"
 )
 
 // findAccount resolves the owner of an account from a name, an ID, or a name as the pages display it. Pages translate
@@ -41,23 +42,17 @@ const maxSuggestedPayees = 300
 // payeeNames returns the names of those whom the user can pay, with the treasury last. [findAccount] resolves each of
 // them.
 func payeeNames(v *api.View) (names []string, err error) {
-	found, err := api.MembersR.Answer(v, api.MembersQ{Page: api.Page{Limit: maxSuggestedPayees}})
-	if err != nil {
-		return nil, err
-	}
-	for _, m := range found.Members {
-		name := m.Name
-		if len(m.Alike) > 0 {
-			who, err := findAccount(v, m.ID.String())
-			if err != nil {
-				return nil, err
-			}
-			name = who.Name
-		}
-		if m.ID != v.Me.ID && m.Standing != "archive" {
-			names = append(names, name)
+	labels := v.Labels()
+	for id, m := range v.State.People.Members.All() {
+		if id != v.Me.ID && !m.Gone() && m.Status != member.StatusArchive {
+			names = append(names, labels.Of(id))
 		}
 	}
+	for _, awaited := range v.State.People.Awaited.All() {
+		names = append(names, awaited.Name)
+	}
+	slices.SortFunc(names, words.Order())
+	names = names[:min(len(names), maxSuggestedPayees)]
 	treasury, err := findAccount(v, member.Treasury)
 	return append(names, treasury.Name), err
 }
