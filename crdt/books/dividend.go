@@ -26,6 +26,18 @@ type DividendBody struct {
 	// A [Dividend] stores the body, so these fields are left out of its row unless they are set.
 	Hours        bool `field:"8,since=3" cbor:",omitempty"` // whether it is divided by hours worked
 	AboveSurplus bool `field:"9,since=3" cbor:",omitempty"` // whether it may exceed the surplus
+
+	// These say whose time counts in a dividend by hours, and which besides work.
+	Leavers bool `field:"10,since=5" cbor:",omitempty"` // people who have left; they get no shares
+	Voters  bool `field:"11,since=5" cbor:",omitempty"` // only people whose class has a vote
+	Travel  bool `field:"12,since=5" cbor:",omitempty"`
+	Leave   bool `field:"13,since=5" cbor:",omitempty"`
+	Sick    bool `field:"14,since=5" cbor:",omitempty"`
+}
+
+// Includes reports whether a person can have a part in the dividend.
+func (b DividendBody) Includes(people *member.State, m member.Member) bool {
+	return (m.Full() || b.Leavers && m.Gone()) && !(b.Voters && people.Voteless(m.ID))
 }
 
 // Timesheet has the members' hours worked.
@@ -33,6 +45,23 @@ type Timesheet interface {
 	// Worked returns a member's minutes from the day of from and before that of until, as they were confirmed when
 	// the co-op's count of acts was asOf.
 	Worked(member record.ID, from, until time.Time, asOf uint64) int64
+}
+
+// fullTimesheet is a [Timesheet] that also has the kinds of time other than work.
+type fullTimesheet interface {
+	Spent(member record.ID, kind string, from, until time.Time, asOf uint64) int64
+}
+
+// minutesIn returns a person's time that counts for a dividend by hours.
+func (e Env) minutesIn(b DividendBody, who record.ID, from, until time.Time) int64 {
+	spent := func(counts bool, kind string) int64 {
+		if sheet, ok := e.Hours.(fullTimesheet); ok && counts {
+			return sheet.Spent(who, kind, from, until, e.Opened)
+		}
+		return 0
+	}
+	other := spent(b.Travel, "travel") + spent(b.Leave, "leave") + spent(b.Sick, "sick")
+	return e.Hours.Worked(who, from, until, e.Opened) + other
 }
 
 // Check validates b without any state.
@@ -44,7 +73,7 @@ func (b DividendBody) Check() error {
 		return reason.New("dividend/cash")
 	case (b.Cash < 100) != (b.Shares != ""):
 		return reason.New("dividend/shares")
-	case b.Hours && b.Deals:
+	case b.Hours && b.Deals, !b.Hours && (b.Leavers || b.Voters || b.Travel || b.Leave || b.Sick):
 		return reason.New("dividend/two-bases")
 	}
 	return checkRange(b.Amount, 1, ledger.MaxAmount)
@@ -94,7 +123,7 @@ func (b DividendBody) Weight(f Figures) int64 {
 func (e Env) WeightIn(b DividendBody, n PeriodNumber, who record.ID) int64 {
 	if b.Hours {
 		p, _ := e.Books.Periods.Get(n)
-		return e.Hours.Worked(who, p.First.Start(), p.Until.Start(), e.Opened)
+		return e.minutesIn(b, who, p.First.Start(), p.Until.Start())
 	}
 	f, _ := e.Books.Figures.Get(FiguresKey{Period: n, Account: ledger.AccountKey{Unit: b.Unit, Owner: who}})
 	return b.Weight(f)
@@ -121,7 +150,7 @@ func (e Env) Plan(b DividendBody) (d Dividend, portions []Portion, err error) {
 	}
 	for i, party := range parties {
 		p := Portion{Member: party.ID, Weight: party.Weight, Amount: amounts[i]}
-		if d.Price > 0 {
+		if m, _ := e.People.Members.Get(p.Member); d.Price > 0 && !m.Gone() {
 			p.Shares = (p.Amount - p.Amount*b.Cash/100) / d.Price
 		}
 		d.Weight, portions = d.Weight+p.Weight, append(portions, p)
@@ -140,11 +169,11 @@ func (e Env) sharePrice(b DividendBody) (int64, error) {
 	return c.Price, err
 }
 
-// patrons returns the full members whose weight is positive.
+// patrons returns the people whom b includes and whose weight is positive.
 func (e Env) patrons(b DividendBody) (parties []arith.Party) {
 	for id, m := range e.People.Members.All() {
 		weight := int64(0)
-		for n := b.From; m.Full() && n <= b.To; n++ {
+		for n := b.From; b.Includes(e.People, m) && n <= b.To; n++ {
 			weight = addCapped(weight, e.WeightIn(b, n, id))
 		}
 		if weight > 0 {

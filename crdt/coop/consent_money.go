@@ -30,7 +30,11 @@ func hoursTerms(a *Acts, b hours.ReviewBody) (terms []consent.Term) {
 		if !ok || b.Decline || len(b.Entries) > hours.MaxLines {
 			return nil
 		}
-		terms = append(terms, consent.NewTerm(e.Worker, reason.Amount{N: e.Minutes}, e.Worker, e.Day))
+		facts := []any{e.Worker, e.Day}
+		if p := a.Hours.PurposeOf(e); p != (hours.Purpose{}) {
+			facts = append(facts, p)
+		}
+		terms = append(terms, consent.NewTerm(e.Worker, reason.Amount{N: e.Minutes}, facts...))
 	}
 	return terms
 }

@@ -12,7 +12,7 @@ type hoursRules struct{ noRules }
 func (hoursRules) kinds() map[string]kind {
 	const scans = 16 // the weight of an act that visits every person
 	act := func(s *step, by member.Member, r *record.Record) error {
-		return s.Hours.Apply(s.People, &s.Shifts, by, r)
+		return s.Hours.ApplyWith(s.People, &s.Shifts, &s.Clients, by, r)
 	}
 	return map[string]kind{
 		hours.KindAdd:     {act: act, body: hours.AddBody{}, weight: scans},

@@ -52,7 +52,7 @@ var subjects = []struct {
 	{roomRules{}, member.MeetingVotes}, {classRules{}, member.Classes},
 	{secretRules{}, member.SecretBallots}, {consentRules{}, member.BoundConsents}, {linkRules{}, member.ConfirmedLinks},
 	{expiryRules{}, member.ExpiringData}, {conductRules{}, member.FairMeetings},
-	{datedRules{}, member.DatedPayments},
+	{datedRules{}, member.DatedPayments}, {clientRules{}, member.ClientWork},
 }
 
 // noRules provides a subject with defaults that do nothing.

@@ -5,6 +5,7 @@ import (
 
 	"coop/crdt/allowance"
 	"coop/crdt/bank"
+	"coop/crdt/client"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/reason"
@@ -25,11 +26,17 @@ func (c Confirmers) May(who, worker record.ID) bool {
 	return who != worker && c.reviewers.MayApprove(allowance.Cost{By: worker, To: worker}, who)
 }
 
+// MayHave reports whether hours can be recorded for m. With [member.ClientWork], that includes a leaver's last hours.
+func MayHave(people *member.State, m member.Member) bool {
+	return m.Full() || m.Gone() && people.Has(member.ClientWork)
+}
+
 // act is the context in which one record is applied.
 type act struct {
 	*State
 	people     *member.State
 	shifts     *shift.State
+	clients    *client.State // or nil
 	confirmers Confirmers
 	by         record.ID
 	record     *record.Record
@@ -38,7 +45,14 @@ type act struct {
 // Apply applies one record. The caller has checked that its device may act for the member by. An error is the
 // reason for rejecting the record, and the caller must then restore s.
 func (s *State) Apply(people *member.State, shifts *shift.State, by member.Member, r *record.Record) error {
-	x := act{s, people, shifts, ConfirmersOf(people), by.ID, r}
+	return s.ApplyWith(people, shifts, nil, by, r)
+}
+
+// ApplyWith is [State.Apply] for a co-op that can have clients.
+func (s *State) ApplyWith(
+	people *member.State, shifts *shift.State, clients *client.State, by member.Member, r *record.Record,
+) error {
+	x := act{s, people, shifts, clients, ConfirmersOf(people), by.ID, r}
 	switch r.Kind {
 	case KindAdd:
 		return decodeAndRun(x, x.add)
@@ -66,7 +80,11 @@ func (x act) add(b AddBody) error {
 			ID: EntryID(x.record.ID, i), Rank: int64(x.Entries.Len()), Worker: l.Worker, Day: l.Day, Minutes: l.Minutes,
 			Note: l.Note, Slot: shift.SlotKey{Shift: l.Shift, Number: l.Slot},
 		}
-		if e.Slot != (shift.SlotKey{}) {
+		if x.clients != nil && x.clients.Jobs.Has(l.Shift) {
+			if err := x.claimVisit(e); err != nil {
+				return err
+			}
+		} else if e.Slot != (shift.SlotKey{}) {
 			if slot, _ := x.shifts.Slots.Get(e.Slot); !slot.HasAttended(e.Worker) {
 				return reason.New("hours/not-attended", e.Worker)
 			}
@@ -75,7 +93,7 @@ func (x act) add(b AddBody) error {
 			}
 			x.slots.Put(attendanceID(e.Worker, e.Slot), true)
 		}
-		if err := x.enter(e); err != nil {
+		if err := x.enter(e, l.Purpose); err != nil {
 			return err
 		}
 	}
@@ -91,13 +109,16 @@ func (x act) correct(b CorrectBody) error {
 		return err
 	}
 	e.Day, e.Minutes, e.Note, e.Answer, e.Version = b.Day, b.Minutes, b.Note, "", e.Version+1
-	return x.enter(e)
+	return x.enter(e, b.Purpose)
 }
 
 // enter stores an entry whose terms the act states.
-func (x act) enter(e Entry) error {
+func (x act) enter(e Entry, p Purpose) error {
+	if err := x.setPurpose(e, p); err != nil {
+		return err
+	}
 	switch worker, _ := x.people.Members.Get(e.Worker); {
-	case !worker.Full():
+	case !MayHave(x.people, worker):
 		return reason.New("hours/not-member", e.Worker)
 	case e.Day < 1 || e.Day > bank.MaxDay:
 		return reason.New("hours/day")
@@ -171,6 +192,12 @@ func (x act) find(seen Seen) (Entry, error) {
 func (x act) put(e Entry) error {
 	if e.Record, e.By, e.Time = x.record.ID, x.by, x.record.Time; e.Status == Confirmed {
 		x.people.NoteApproval(e.Worker, x.by)
+	}
+	if x.people.Has(member.ClientWork) {
+		if old, ok := x.Entries.Get(e.ID); ok {
+			x.file(old, -1)
+		}
+		x.file(e, 1)
 	}
 	x.store(e, x.people.Acts)
 	var entries, minutes int64

@@ -24,8 +24,10 @@ type Line struct {
 	Day     bank.Day  `field:"2"`
 	Minutes int64     `field:"3"`
 	Note    string    `field:"4"`
-	Shift   record.ID `field:"5"` // a shift that the worker attended, or zero
-	Slot    uint32    `field:"6"`
+	Shift   record.ID `field:"5"` // a shift that the worker attended, a job, or zero
+	Slot    uint32    `field:"6"` // for a job, the day that identifies the visit
+
+	Purpose Purpose `field:"7,since=5"`
 }
 
 // Seen names an entry as the author of an act saw it.
@@ -40,6 +42,8 @@ type CorrectBody struct {
 	Day     bank.Day `field:"2"`
 	Minutes int64    `field:"3"`
 	Note    string   `field:"4"`
+
+	Purpose Purpose `field:"5,since=5"`
 }
 
 // ReviewBody confirms or declines entries. Declining one's own withdraws it.

@@ -48,7 +48,7 @@ type Entry struct {
 	Day     bank.Day
 	Minutes int64
 	Note    string
-	Slot    shift.SlotKey // the shift that it is for, or zero
+	Slot    shift.SlotKey // the shift or the visit of a job that it is for, or zero
 	Status  Status
 	Version uint32 // how often it was corrected
 
@@ -93,6 +93,13 @@ type State struct {
 	all     table.Index                    // entries by worker, and all of them under the zero ID
 	active  table.Index                    // waiting and confirmed entries by worker, ranked by day
 	waiting table.Index                    // waiting entries, under the zero ID
+
+	Unbilled Backlog // confirmed work, by client
+	Unpaid   Backlog // confirmed time of all kinds, by worker
+
+	purposes table.Table[table.Link, Purpose]  // those that are not zero, under their entry and ranked by Version
+	byDay    table.Table[table.Link, Row]      // waiting and confirmed entries, ranked by day
+	visits   table.Table[record.ID, record.ID] // the entries for visits of jobs, by attendanceID
 }
 
 // Tables lists the state's tables, so that package coop can create, clone and serialize it.
@@ -137,7 +144,7 @@ func (s *State) History(e Entry) iter.Seq[Entry] {
 }
 
 // Worked returns a person's confirmed minutes from the day of from and before that of until, as they were when
-// the co-op's count of acts was asOf.
+// the co-op's count of acts was asOf. It counts only [Work].
 func (s *State) Worked(worker record.ID, from, until time.Time, asOf uint64) (minutes int64) {
 	for k, change := range s.changes.From(changeKey{Worker: worker, Day: bank.DayOf(from)}) {
 		if k.Worker != worker || k.Day >= bank.DayOf(until) {
@@ -187,7 +194,7 @@ func (s *State) tally(e Entry, sign int64, acts uint64) {
 		s.count.Put(e.Worker, n+sign)
 		set(s.waiting, table.Link{Rank: e.Rank, ID: e.ID})
 	case Confirmed:
-		k := changeKey{Worker: e.Worker, Day: e.Day, Acts: acts}
+		k := changeKey{Worker: s.PurposeOf(e).Kind.account(e.Worker), Day: e.Day, Acts: acts}
 		n, _ := s.changes.Get(k)
 		s.changes.Put(k, n+sign*e.Minutes)
 	default:

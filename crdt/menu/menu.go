@@ -22,11 +22,13 @@ const (
 	maxNameLen = 24
 )
 
-// Choice says which parts a co-op uses. The zero Choice uses all of them. It may name parts that this program does
+// Choice says which parts a co-op uses. The zero Choice uses all [Parts]. It may name parts that this program does
 // not know, so that a new part needs no new rules.
 type Choice struct {
 	Main   Part   `field:"1"` // see [Choice.Job]
 	Hidden []Part `field:"2"` // in ascending order
+
+	Added []Part `field:"3,since=5"` // the parts in use that are off by default, such as [Clients]
 }
 
 // Job returns the co-op's main job, which is one of the [Jobs].
@@ -38,10 +40,16 @@ func (c Choice) Job() Part {
 }
 
 // Uses reports whether the co-op uses a part.
-func (c Choice) Uses(p Part) bool { return p == c.Job() || !slices.Contains(c.Hidden, p) }
+func (c Choice) Uses(p Part) bool {
+	if p == Clients {
+		return slices.Contains(c.Added, p)
+	}
+	return p == c.Job() || !slices.Contains(c.Hidden, p)
+}
 
 func (c Choice) check() error {
-	if !c.Main.wellFormed() || len(c.Hidden) > maxHidden {
+	malformed := func(p Part) bool { return !p.wellFormed() }
+	if malformed(c.Main) || len(c.Hidden)+len(c.Added) > maxHidden || slices.ContainsFunc(c.Added, malformed) {
 		return reason.New("parts/malformed")
 	}
 	for i, p := range c.Hidden {
@@ -61,7 +69,8 @@ func (p Part) wellFormed() bool {
 
 // State holds the choice at one position in the log.
 type State struct {
-	names table.Table[record.ID, string] // under the zero ID, the main part and the hidden ones, separated by spaces
+	// names has, under the zero ID and separated by spaces, the main part, the hidden ones, and "+" with each added one.
+	names table.Table[record.ID, string]
 }
 
 // Tables lists the state's tables, so that package coop can create, clone and serialize it.
@@ -73,7 +82,11 @@ func (s *State) Choice() (c Choice) {
 	main, hidden, _ := strings.Cut(row, " ")
 	c.Main = Part(main)
 	for name := range strings.FieldsSeq(hidden) {
-		c.Hidden = append(c.Hidden, Part(name))
+		if name, added := strings.CutPrefix(name, "+"); added {
+			c.Added = append(c.Added, Part(name))
+		} else {
+			c.Hidden = append(c.Hidden, Part(name))
+		}
 	}
 	return c
 }
@@ -98,6 +111,9 @@ func (s *State) Set(people *member.State, by member.Member, r *record.Record) er
 	names := []string{string(c.Main)}
 	for _, p := range c.Hidden {
 		names = append(names, string(p))
+	}
+	for _, p := range c.Added {
+		names = append(names, "+"+string(p))
 	}
 	s.names.Put(record.ID{}, strings.Join(names, " "))
 	return nil

@@ -15,17 +15,17 @@ func TestChoiceIsChecked(t *testing.T) {
 	for name, c := range map[string]Choice{
 		"no main part":     {},
 		"a long name":      {Main: Part(strings.Repeat("a", maxNameLen+1))},
-		"a space":          {Orders, []Part{"bank shop"}},
-		"a repeated part":  {Orders, []Part{Bank, Bank}},
-		"unsorted parts":   {Orders, []Part{Shop, Bank}},
-		"too many parts":   {Orders, many},
-		"main part hidden": {Orders, []Part{Orders}},
+		"a space":          {Main: Orders, Hidden: []Part{"bank shop"}},
+		"a repeated part":  {Main: Orders, Hidden: []Part{Bank, Bank}},
+		"unsorted parts":   {Main: Orders, Hidden: []Part{Shop, Bank}},
+		"too many parts":   {Main: Orders, Hidden: many},
+		"main part hidden": {Main: Orders, Hidden: []Part{Orders}},
 	} {
 		if c.check() == nil {
 			t.Errorf("a choice with %s is accepted", name)
 		}
 	}
-	for _, c := range []Choice{Only(Hours), {"rooms", many[1:]}} {
+	for _, c := range []Choice{Only(Hours), {Main: "rooms", Hidden: many[1:]}} {
 		if err := c.check(); err != nil {
 			t.Errorf("%v: %v", c, err)
 		}
@@ -33,7 +33,7 @@ func TestChoiceIsChecked(t *testing.T) {
 }
 
 func TestUnknownJobFallsBack(t *testing.T) {
-	if c := (Choice{"rooms", []Part{Offers, Shop}}); c.Job() != Offers || !c.Uses(Offers) || c.Uses(Shop) {
+	if c := (Choice{Main: "rooms", Hidden: []Part{Offers, Shop}}); c.Job() != Offers || !c.Uses(Offers) || c.Uses(Shop) {
 		t.Errorf("job %s, uses offers: %v, uses the shop: %v", c.Job(), c.Uses(Offers), c.Uses(Shop))
 	}
 }

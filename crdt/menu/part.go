@@ -23,7 +23,10 @@ const (
 	Books     Part = "books"
 )
 
-// Parts returns the parts that this program has, in display order.
+// Clients is the part for clients, jobs, billing and pay. Unlike the [Parts], it is off until a co-op turns it on.
+const Clients Part = "clients"
+
+// Parts returns the parts that a co-op has until it hides them, in display order.
 func Parts() []Part {
 	return []Part{
 		Orders, Shop, Shifts, Offers, Hours, Meetings, Rounds, Bank, Expenses, Bills, Dues, Shares, Dividends, Books,
@@ -37,5 +40,5 @@ func Jobs() []Part { return []Part{Orders, Shop, Shifts, Offers, Hours} }
 func Only(main Part, others ...Part) Choice {
 	hidden := slices.DeleteFunc(Parts(), func(p Part) bool { return p == main || slices.Contains(others, p) })
 	slices.Sort(hidden)
-	return Choice{main, hidden}
+	return Choice{Main: main, Hidden: hidden}
 }

@@ -73,7 +73,7 @@ func describeDividend(b books.DividendBody) *reason.Reason {
 	if b.Deals {
 		basis = reason.New("does/dividend-deals", uint32(b.From), uint32(b.To))
 	} else if b.Hours {
-		basis = reason.New("does/dividend-hours", uint32(b.From), uint32(b.To))
+		basis = describeHoursBasis(b)
 	}
 	sum := reason.Amount{N: b.Amount, Unit: b.Unit}
 	does := reason.New("does/dividend", sum, basis)
@@ -84,6 +84,26 @@ func describeDividend(b books.DividendBody) *reason.Reason {
 		return reason.New("does/dividend-excess", does)
 	}
 	return does
+}
+
+func describeHoursBasis(b books.DividendBody) *reason.Reason {
+	basis := reason.New("does/dividend-hours", uint32(b.From), uint32(b.To))
+	if b.Travel {
+		basis = reason.New("does/dividend-travel", basis)
+	}
+	if b.Leave {
+		basis = reason.New("does/dividend-leave", basis)
+	}
+	if b.Sick {
+		basis = reason.New("does/dividend-sick", basis)
+	}
+	if b.Leavers {
+		basis = reason.New("does/dividend-leavers", basis)
+	}
+	if b.Voters {
+		basis = reason.New("does/dividend-voters", basis)
+	}
+	return basis
 }
 
 func describeEstate(b books.EstateBody) *reason.Reason {

@@ -1,0 +1,57 @@
+package coop
+
+import (
+	"coop/crdt/client"
+	"coop/crdt/document"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// clientRules is the [subject] for clients and their jobs.
+type clientRules struct{ noRules }
+
+func (clientRules) kinds() map[string]kind {
+	const copiesPlans = 4 // the weight of an act that goes through a job's plans or a client's rates
+	act := func(s *step, by member.Member, r *record.Record) error {
+		return s.Clients.Apply(client.Env{
+			People: s.People, Ledger: s.Ledger,
+			CheckOwn: func(doc record.ID) error {
+				if !s.actOrigin().signed {
+					return nil
+				}
+				owner, err := s.dealEnv(r).Owner(doc)
+				if err == nil && owner != by.ID {
+					return reason.New("erase/of-another", doc)
+				}
+				return err
+			},
+			Erase: func(doc record.ID) {
+				if owner, err := s.dealEnv(r).Owner(doc); err == nil && !s.ReliedOn(doc, owner) {
+					_ = s.erase(doc, r.ID, s.actOrigin())
+				}
+			},
+		}, by, r)
+	}
+	return map[string]kind{
+		client.KindAdd:     {act: act, body: client.AddBody{}},
+		client.KindEdit:    {act: act, body: client.EditBody{}, weight: copiesPlans},
+		client.KindNotes:   {act: act, body: client.NotesBody{}},
+		client.KindService: {act: act, body: client.ServiceBody{}},
+		client.KindJob:     {act: act, body: client.JobBody{}, weight: copiesPlans},
+		client.KindVisit:   {act: act, body: client.VisitBody{}, weight: copiesPlans},
+		client.KindDecline: {act: act, body: client.DeclineBody{}, weight: copiesPlans},
+	}
+}
+
+func (clientRules) schemas() []document.Schema { return []document.Schema{client.Schema()} }
+
+func (clientRules) superseded() []string {
+	return []string{"client/twice", "job/booked", "job/no-visit", "job/not-assigned", "hours/visit-recorded"}
+}
+
+func (clientRules) adopt(s *step, from int64) {
+	if !member.ClientWork.In(from) {
+		s.Hours.FileAll()
+	}
+}
