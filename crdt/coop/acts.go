@@ -9,6 +9,7 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/books"
 	"coop/crdt/category"
+	"coop/crdt/client"
 	"coop/crdt/deal"
 	"coop/crdt/fund"
 	"coop/crdt/hours"
@@ -57,6 +58,8 @@ type Acts struct {
 	Attachments attachment.State
 	Menus       menu.State
 	Sales       sale.State
+
+	Clients client.State // of rules version 5
 
 	expiries expiries // of rules version 4
 
@@ -131,6 +134,9 @@ var additions = []struct {
 	{feature: member.UnseenSales, tables: func(a *Acts) []table.Any { return []table.Any{&a.Deals.Taken} }},
 	{member.DeclaredResults, func(a *Acts) []table.Any { return a.Proposals.DeclaredTables() }, true},
 	{feature: member.SettledBooks, tables: func(a *Acts) []table.Any { return a.Bank.SettledTables() }},
+	{feature: member.ClientWork, tables: func(a *Acts) []table.Any {
+		return slices.Concat(a.Clients.Tables(), a.Hours.PurposeTables())
+	}},
 	{member.DatedPayments, func(a *Acts) []table.Any { return a.Ledger.DatedTables() }, true},
 }
 
