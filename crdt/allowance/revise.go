@@ -84,9 +84,12 @@ func (s *State) Unchecked(cause, payee, by record.ID) (sum int64) {
 }
 
 // Approved returns how many minor units of costs to the payee were approved for a cause.
-func (s *State) Approved(cause, payee record.ID) (sum int64) {
+func (s *State) Approved(cause, payee record.ID) (sum int64) { return s.ApprovedSince(cause, payee, 0) }
+
+// ApprovedSince is like [State.Approved], for the costs from a position in log order on.
+func (s *State) ApprovedSince(cause, payee record.ID, rank int64) (sum int64) {
 	for c := range s.Of(cause) {
-		if c.Status == Approved && c.To == payee {
+		if c.Status == Approved && c.To == payee && c.Rank >= rank {
 			sum += c.Amount
 		}
 	}

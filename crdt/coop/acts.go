@@ -132,6 +132,7 @@ var additions = []struct {
 	{feature: member.BooksInAnyOrder, tables: func(a *Acts) []table.Any { return a.Bank.AnyOrderTables() }},
 	{feature: member.KeptYears, tables: func(a *Acts) []table.Any { return a.Years.KeptTables() }},
 	{feature: member.UnseenSales, tables: func(a *Acts) []table.Any { return []table.Any{&a.Deals.Taken} }},
+	{feature: member.SettledOrders, tables: func(a *Acts) []table.Any { return a.Orders.SettledTables() }},
 	{member.DeclaredResults, func(a *Acts) []table.Any { return a.Proposals.DeclaredTables() }, true},
 	{feature: member.SettledBooks, tables: func(a *Acts) []table.Any { return a.Bank.SettledTables() }},
 	{feature: member.ClientWork, tables: func(a *Acts) []table.Any {

@@ -47,6 +47,8 @@ func (orderRules) kinds() map[string]kind {
 		order.KindPause:   {act: act, body: order.PauseBody{}, since: series},
 		order.KindDetails: {act: act, body: order.DetailsBody{}, since: series},
 		order.KindOwn:     {act: act, body: order.OwnBody{}, since: series},
+
+		order.KindCollect: {act: act, body: order.CollectBody{}, since: member.SettledOrders.Since(), weight: scans},
 	}
 }
 
@@ -74,6 +76,14 @@ func (orderRules) adopt(s *step, from int64) {
 	}
 	if s.People.Has(member.OrderSeries) && !member.OrderSeries.In(from) {
 		s.Orders.NameStandingLines()
+	}
+	if s.People.Has(member.SettledOrders) && !member.SettledOrders.In(from) {
+		s.Orders.AdoptSettled()
+		for o := range s.Orders.Active() {
+			for x := range s.Sales.Of(o.ID) {
+				s.Orders.Collect(o.ID, x.ID, x.Status == sale.Completed)
+			}
+		}
 	}
 }
 

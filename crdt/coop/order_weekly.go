@@ -68,6 +68,11 @@ func (a *Acts) NextOrder(o order.Order, now time.Time) (next NextOrder, ok bool)
 		if closes = later(deadline, weeks); !isScheduled(a.Orders.ScheduleOf(o.ID), weeks, closes) {
 			continue
 		}
+		day := later(cmp.Or(a.Orders.UsualOf(o).Pickup, deadline), weeks).Format(time.DateOnly)
+		skips := func(b order.Break) bool { return b.First <= day && day <= b.Last }
+		if slices.ContainsFunc(a.Orders.BreaksOf(o.ID), skips) {
+			continue
+		}
 		n := max(weeksBetween(a.usualDeadline(first), closes.UnixMilli()),
 			weeksBetween(first.Time, closes.UnixMilli())-maxOpenWeeks)
 		for next.Opens = later(first.Time, n); !next.Opens.Before(closes); next.Opens = later(first.Time, n) {

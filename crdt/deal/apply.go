@@ -204,6 +204,7 @@ func (c change) commit(d Deal, step Step) (err error) {
 	if d.Holds == HoldsStock {
 		c.addStock(d.Listing, -d.Count)
 	}
+	c.NoteUncounted(c.Env, d.Listing, d.Count)
 	d.advance(Accepted, step)
 	c.put(d)
 	return nil
@@ -241,6 +242,9 @@ func (c change) cancel(b AnswerBody) error {
 // end finishes a deal without a further payment, and gives back what it holds.
 func (c change) end(d Deal, status Status, step Step) {
 	c.Ledger.Release(d.Account(), d.Held())
+	if status == Cancelled && d.Status != Requested {
+		c.NoteUncounted(c.Env, d.Listing, -d.Count)
+	}
 	held := d.Holds
 	d.Reserved, d.Levies, d.Holds = 0, nil, HoldsNothing
 	d.advance(status, step)

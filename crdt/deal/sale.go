@@ -34,6 +34,7 @@ func (s *State) Sell(x Sold) (Hold, error) {
 
 // Unsell gives back what [State.Sell] took, and serves the members who wait for it.
 func (s *State) Unsell(env Env, x Sold, hold Hold) {
+	s.NoteUncounted(env, x.Listing, -x.Count)
 	switch hold {
 	case HoldsStock:
 		s.addStock(x.Listing, x.Count)

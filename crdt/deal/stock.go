@@ -93,6 +93,15 @@ func (s *State) addStock(listing record.ID, n int64) {
 	}
 }
 
+// NoteUncounted notes that n items were taken from a listing, if it has no stock. Its owner may be entering the first
+// count on another device.
+func (s *State) NoteUncounted(env Env, listing record.ID, n int64) {
+	if env.People.Has(member.SettledOrders) && !s.Stocks.Has(listing) {
+		taken, _ := s.Taken.Get(listing)
+		s.Taken.Put(listing, taken+n)
+	}
+}
+
 // QueueLen returns the number of requests that wait for a listing's stock.
 func (s *State) QueueLen(listing record.ID) (n int) {
 	for range table.Linked(s.queues, listing) {

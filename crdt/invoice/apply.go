@@ -214,6 +214,10 @@ func (x act) undoesOrderReview(old Invoice) bool {
 		after, _ := x.billOf(o.ID)
 		posted, owed := before.Owed(o.Gross)-x.Allowances.Held(o.ID, o.Supplier), after.Owed(o.Gross)
 		covered, limit := o.Charged+x.Orders.CoveredByCustomers(o.ID), x.People.SpendingAllowance(o.Unit)
+		if x.People.Has(member.SettledOrders) && owed < before.Owed(o.Gross) &&
+			x.Allowances.ApprovedSince(o.ID, o.Supplier, old.Rank) > 0 {
+			posted = max(posted, p.Amounts.Total) // whatever credit notes have taken off it since
+		}
 		if owed >= posted || posted-covered <= limit { // a cost stays approved when it leaves the books
 			return false
 		}

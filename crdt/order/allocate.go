@@ -29,6 +29,13 @@ type Claim struct {
 
 	Customer bool // whether Member is a sale, which then gets the charge in place of a tab
 
+	Collected bool  // whether its owner has the goods, so that the delivery no longer changes Quantity
+	Measured  int64 // the grams or millilitres by which pieces are billed, or 0
+
+	taken, supply int64 // see [collectedPortion]
+	excess        int64 // its part of [Lot.Excess]
+	onlyMeasured  bool  // whether Quantity was recorded by a measurement, and not by a hand-out
+
 	place            uint64
 	cancelled        bool  // the remaining fields are a customer's
 	yields           bool  // whether it is cancelled and takes no part in sharing the delivery
@@ -54,6 +61,8 @@ type Lot struct {
 	CasesSet  bool // whether a buyer set Ordered
 
 	Limit int64 // the most that the order buys unless a buyer sets the cases, or 0
+
+	Excess int64 // the grams or millilitres by which the measured pieces exceed their size; may be negative
 
 	Promised  int64 // the quantity that was sold to customers without a basket, before rules version 4
 	Customers int64 // the part of Delivered that all customers get
@@ -90,6 +99,8 @@ func (s *State) Demand(o Order) Allocation {
 	}
 	for who, b := range Within(s.Baskets, o.ID) {
 		buyer, isCustomer := lookup(s.customers, Key{In: o.ID, Of: who})
+		taken, collected := lookup(s.collections, Key{In: o.ID, Of: who})
+		measured, _ := lookup(s.measured, Key{In: o.ID, Of: who})
 		for _, line := range b.Lines {
 			c := Claim{Member: who, Line: line, place: b.Place}
 			if at, ok := b.findWeight(line.Article); ok {
@@ -97,6 +108,12 @@ func (s *State) Demand(o Order) Allocation {
 			}
 			if isCustomer {
 				c = buyer.claim(c, s.ConsentsOf(o, who), listed[line.Article].Article)
+			}
+			if m := measured.of(line.Article); m.Actual > 0 {
+				c.Measured, c.excess, c.onlyMeasured = m.Actual, m.excess(listed[line.Article].Article), !m.HandedOut
+			}
+			if collected {
+				c = taken.claim(c)
 			}
 			out.Lots[line.Article].add(c)
 		}
@@ -119,13 +136,13 @@ func (s *State) Demand(o Order) Allocation {
 			lot.Delivered, lot.Net = l.Quantity, l.Net
 			lot.Price = lot.Article.Price(o.Markup)
 		}
-		out.Net += lot.Cost(lot.Delivered, lot.Net)
+		out.Net += lot.CostByMeasure(lot.Delivered, lot.Excess, lot.Net, 0)
 	}
 	sum := grossByArticle
 	if s.correctable(o) {
 		sum = grossByRate
 	}
-	if !s.IsOwn(o.Supplier) {
+	if !s.SellsOwn(o) {
 		out.Gross = sum(out.Lots)
 	}
 	return out
@@ -145,9 +162,9 @@ func grossByRate(lots []Lot) (gross int64) {
 	net := map[int64]int64{}
 	for _, lot := range lots {
 		if lot.Quote() > 0 {
-			gross += lot.Cost(lot.Delivered, lot.Gross())
+			gross += lot.CostByMeasure(lot.Delivered, lot.Excess, lot.Gross(), lot.GrossDeposit())
 		} else {
-			net[lot.Tax] += lot.Cost(lot.Delivered, lot.Net+lot.Deposit)
+			net[lot.Tax] += lot.CostByMeasure(lot.Delivered, lot.Excess, lot.Net+lot.Deposit, lot.Deposit)
 		}
 	}
 	for _, rate := range slices.Sorted(maps.Keys(net)) {
@@ -176,6 +193,7 @@ func (lot *Lot) add(c Claim) {
 		lot.Count += c.Count
 	}
 	lot.Tolerance += c.Tolerance
+	lot.Excess += c.excess
 	lot.Claims = append(lot.Claims, c)
 }
 
@@ -193,19 +211,23 @@ func (lot Lot) casesAfterCancelling(bought int64) int64 {
 // closing and a delivery as ordered would yield.
 func (s *State) Allocate(o Order) Allocation {
 	out, capped := s.Demand(o), !s.correctable(o)
+	reshares := s.KeepsSettled(o) && o.Status == Delivered
 	for i := range out.Lots {
 		lot := &out.Lots[i]
 		lot.Surplus = lot.Delivered
 		for j, steps := range lot.shares(o) {
+			lot.Claims[j].give(steps * lot.Step)
+		}
+		if reshares && lot.isDisturbed() {
+			lot.shareRest(o)
+		}
+		for j := range lot.Claims {
 			c := &lot.Claims[j]
-			if !c.Weighed {
-				c.Quantity = steps * lot.Step
-			}
-			if c.Charge = lot.Cost(c.Quantity, lot.Price); capped {
+			if c.Charge = lot.costOf(*c, lot.Price); capped {
 				c.Charge = min(lot.Cost(c.Quantity, min(lot.Price, c.MaxPrice)), c.Reservation(lot.Article))
 			}
 			if c.Customer {
-				lot.serveCustomer(c)
+				c.Charge = lot.costOf(*c, min(lot.Price, c.seenPrice))
 				lot.Customers += c.Quantity
 			}
 			lot.Surplus -= c.Quantity
@@ -217,9 +239,32 @@ func (s *State) Allocate(o Order) Allocation {
 	return out
 }
 
+// give sets the quantity of a claim to its share, unless that was recorded.
+func (c *Claim) give(share int64) {
+	switch {
+	case c.cancelled:
+		c.Quantity = 0
+	case c.Weighed:
+	case c.Customer:
+		c.Quantity = min(share, c.asked)
+	default:
+		c.Quantity = share
+	}
+}
+
 // checkSurplus returns an error if the members get more of an article than was delivered.
 func (a Allocation) checkSurplus() error {
+	collected := func(c Claim) bool { return c.Collected }
 	for _, lot := range a.Lots {
+		if lot.Surplus < 0 && lot.Delivered < lot.Ordered && slices.ContainsFunc(lot.Claims, collected) {
+			return reason.New("order/collected", lot.Name)
+		}
+	}
+	return checkLeftOver(a.Lots)
+}
+
+func checkLeftOver(lots []Lot) error {
+	for _, lot := range lots {
 		switch {
 		case lot.Surplus >= 0:
 		case lot.Weighed():
@@ -246,7 +291,7 @@ func (lot *Lot) shares(o Order) []int64 {
 		}
 	}
 	switch spare := lot.spare / lot.Step; {
-	case steps < wanted && (o.ByPlace || lot.Limit > 0 && lot.Count > lot.Limit):
+	case steps < wanted && lot.servesInLogOrder(o):
 		return lot.inLogOrder(steps, counts)
 	case steps < wanted:
 		return lot.inProportion(o.ID, steps, counts)
@@ -256,6 +301,10 @@ func (lot *Lot) shares(o Order) []int64 {
 		}
 	}
 	return counts
+}
+
+func (lot *Lot) servesInLogOrder(o Order) bool {
+	return o.ByPlace || lot.Limit > 0 && lot.Count > lot.Limit
 }
 
 // inProportion splits steps with each claim's limit as its weight and its cap.

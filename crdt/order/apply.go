@@ -57,9 +57,7 @@ func (s *State) Apply(env Env, by member.Member, r *record.Record) error {
 		return err
 	}
 	if id, ok := NamedBy(r); ok {
-		if o, _ := s.Orders.Get(id); !o.Status.Final() {
-			x.billCustomers(o)
-		}
+		s.Rebill(env, by, id)
 	}
 	return nil
 }
@@ -68,6 +66,8 @@ func (x act) applyAsBuyer() error {
 	switch x.Record.Kind {
 	case KindDetails:
 		return decodeAndRun(x, x.describe)
+	case KindCollect:
+		return decodeAndRun(x, x.collect)
 	case KindOwn:
 		return decodeAndRun(x, x.setOwn)
 	case KindSupplier:

@@ -153,6 +153,7 @@ type Weight struct {
 	Grams   int64     `field:"3"`
 	Clear   bool      `field:"4"`         // removes the recorded weight instead
 	Code    string    `field:"5,since=3"` // if set, names the article instead of its number
+	Pieces  int64     `field:"6,since=5"` // for an article with a [Size], how many were measured; Grams may be a volume
 }
 
 // DeliverBody records how a delivery differs from the order.
@@ -219,6 +220,8 @@ func NamedBy(r *record.Record) (id record.ID, ok bool) {
 		return named(r, func(b CasesBody) record.ID { return b.Order })
 	case KindEnter, KindHandOut:
 		return named(r, func(b PortionsBody) record.ID { return b.Order })
+	case KindCollect:
+		return named(r, func(b CollectBody) record.ID { return b.Order })
 	case KindAdjust:
 		return named(r, func(b AdjustBody) record.ID { return b.Order })
 	case KindAnswer:

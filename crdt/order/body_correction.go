@@ -64,8 +64,15 @@ const (
 	TermMarkup
 	TermSchedule // from rules version 4 on; it lasts like the first three
 
-	allTerms     = TermSchedule<<1 - 1
-	lastingTerms = TermTitle | TermNote | TermRepeat | TermSchedule
+	// From rules version 5 on. All but the first last, and later orders take them even if an edit is for one alone.
+	TermFund
+	TermSeries
+	TermCategories
+	TermBreaks
+
+	allTerms     = TermBreaks<<1 - 1
+	addedTerms   = TermFund | TermSeries | TermCategories | TermBreaks
+	lastingTerms = TermTitle | TermNote | TermRepeat | TermSchedule | addedTerms&^TermFund
 )
 
 // EditBody changes the terms in Changed, and ignores the fields of the others. See [OpenBody].
@@ -85,6 +92,11 @@ type EditBody struct {
 
 	Schedule Schedule `field:"11,since=4"`
 	Once     bool     `field:"12,since=4"` // later orders of the series keep the earlier terms
+
+	Fund       record.ID `field:"13,since=5"`
+	Series     string    `field:"14,since=5"`
+	Categories string    `field:"15,since=5"` // each followed by a line feed
+	Breaks     string    `field:"16,since=5"` // each a [Break.String], separated by spaces
 }
 
 // AmendBody changes the articles of an order that is in progress.

@@ -182,10 +182,17 @@ func (b LinesBody) check() error {
 
 func (l SavedLine) removes() bool { return l.Count == 0 && l.Tolerance == 0 }
 
-// fits reports whether a is still sold as the member saw it, at a price that their margin covers.
+// numbered returns l as a basket holds it.
+func (l SavedLine) numbered(article uint32, margin int64) (Line, Consent) {
+	limit := cmp.Or(l.MaxPrice, NoLimit)
+	return Line{Article: article, Count: l.Count, Tolerance: l.Tolerance, MaxPrice: limit},
+		Consent{Article: article, Estimate: l.Estimate, Margin: margin, MaxPrice: limit}
+}
+
+// fits reports whether a is still sold in the steps that the member saw, at a price that their margin covers.
 func (l SavedLine) fits(o Order, a Article, margin int64) bool {
 	price := min(a.Price(o.Markup), cmp.Or(l.MaxPrice, NoLimit))
-	return l.Pack.matches(a) && Line{Count: l.Count, Tolerance: l.Tolerance}.CheckSteps(a) == nil &&
+	return Line{Count: l.Count, Tolerance: l.Tolerance}.CheckSteps(a) == nil &&
 		a.Cost(l.Count+l.Tolerance, price) <= Consents{{Estimate: l.Estimate, Margin: margin}}.Maximum()
 }
 
@@ -202,24 +209,37 @@ func (x act) saveLines(b LinesBody) error {
 	if b.Replace {
 		lines = nil
 		x.Missed.Delete(key)
+		remove(&x.suspended, key)
 	}
 	var touched, lost []string
 	for _, l := range b.Lines {
 		touched = append(touched, CodeKey(l.Code))
-		switch offer, ok := x.FindOffer(o, l.Code); {
+		offer, ok := x.FindOffer(o, l.Code)
+		if offer.Listed {
+			x.dropSuspended(key, offer.Number)
+		}
+		switch {
 		case l.removes() && offer.Listed:
 			lines = withoutLine(lines, offer.Number)
 		case l.removes():
-		case !ok || !l.fits(o, offer.Article, margin) || !x.IsNamed(o.Supplier, offer.Article, l.Name):
+		case !ok && !offer.Listed || !x.Matches(o, l.Pack, offer.Article) || !l.fits(o, offer.Article, margin) ||
+			!x.IsNamed(o.Supplier, offer.Article, l.Name):
 			lost = append(lost, l.Code)
+		case !ok:
+			lost = append(lost, l.Code)
+			signer, _ := x.People.Devices.Get(x.Record.Device)
+			if x.KeepsSettled(o) && signer.Member == x.By.ID { // a helper's total would not count it
+				line, consent := l.numbered(offer.Number, margin)
+				x.suspend(o, x.By.ID, Basket{Place: o.Placed}, line, Consents{consent})
+				o.Placed++
+			}
 		default:
 			number, err := x.list(&o, offer)
 			if err != nil {
 				return err
 			}
-			limit := cmp.Or(l.MaxPrice, NoLimit)
-			lines = withLine(lines, Line{Article: number, Count: l.Count, Tolerance: l.Tolerance, MaxPrice: limit})
-			signed = signed.with(Consent{Article: number, Estimate: l.Estimate, Margin: margin, MaxPrice: limit})
+			line, consent := l.numbered(number, margin)
+			lines, signed = withLine(lines, line), signed.with(consent)
 		}
 	}
 	if err := x.putSigned(&o, x.By.ID, Basket{Lines: lines}, signed.within(lines)); err != nil {

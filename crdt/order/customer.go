@@ -51,6 +51,7 @@ type Served struct {
 	Charge   int64 // at no higher price than the customer saw
 	Value    int64 // what a member would pay
 	Final    bool  // whether it was delivered and, if it is sold by weight, weighed
+	Measured int64 // see [Claim.Measured]
 }
 
 // Wanted is one line of a customer's order.
@@ -94,6 +95,10 @@ func (s *State) PlaceSale(env Env, o Order, sale record.ID, lines []Wanted) (ser
 	} else if others >= MaxBaskets {
 		return nil, reason.New("order/too-many-baskets", MaxBaskets)
 	}
+	var before []Lot
+	if o.Status == Delivered && s.KeepsSettled(o) {
+		before = s.Allocate(o).Lots
+	}
 	var (
 		b      Basket
 		c      customer
@@ -119,6 +124,9 @@ func (s *State) PlaceSale(env Env, o Order, sale record.ID, lines []Wanted) (ser
 		if err := cmp.Or(line.CheckSteps(offer.Article), badPrice); err != nil {
 			return nil, err
 		}
+		if int(offer.Number) < len(before) { // otherwise those who have not collected would make up for it
+			before[offer.Number].Surplus -= w.Quantity
+		}
 		if o.Status == Delivered {
 			at, _ := b.findWeight(offer.Number)
 			line.Count, b.Weights = 0, putAt(b.Weights, at, false, Portion{Article: offer.Number, Quantity: w.Quantity})
@@ -132,7 +140,7 @@ func (s *State) PlaceSale(env Env, o Order, sale record.ID, lines []Wanted) (ser
 	if err := (act{State: s, Env: env}).putSigned(&o, sale, b, signed); err != nil {
 		return nil, err
 	}
-	return served, s.putCorrected(o)
+	return served, cmp.Or(checkLeftOver(before), s.putCorrected(o))
 }
 
 // CancelSale takes a sale out of an order. Once the order has closed, its goods are still bought, unless they are the
@@ -141,12 +149,15 @@ func (s *State) PlaceSale(env Env, o Order, sale record.ID, lines []Wanted) (ser
 func (s *State) CancelSale(env Env, order, sale record.ID, unordered bool) {
 	key := Key{In: order, Of: sale}
 	o, _ := s.Orders.Get(order)
+	if !o.Status.Final() {
+		s.forgetPortions(key)
+	}
 	switch c, ok := s.customers.Get(key); {
 	case ok && o.Status == Open:
 		s.removeCustomer(env, &o, sale)
 		s.Orders.Put(o.ID, o)
 	case ok && !c.Cancelled && o.Status == Closed:
-		c.Cancelled, c.Unordered = true, unordered || s.IsOwn(o.Supplier)
+		c.Cancelled, c.Unordered = true, unordered || s.SellsOwn(o)
 		s.customers.Put(key, c)
 		_ = s.putCorrected(o) // only a delivered order can fail
 	case ok && !c.Cancelled:
@@ -181,17 +192,6 @@ func (who customer) claim(c Claim, signed Consents, a Article) Claim {
 	return c
 }
 
-// serveCustomer completes the claim of a customer, whose quantity has been allocated like a member's.
-func (lot *Lot) serveCustomer(c *Claim) {
-	switch {
-	case c.cancelled:
-		c.Quantity = 0
-	case !c.Weighed:
-		c.Quantity = min(c.Quantity, c.asked)
-	}
-	c.Charge = lot.Cost(c.Quantity, min(lot.Price, c.seenPrice))
-}
-
 // billCustomers passes each customer's goods to [Env.Sales], and returns the sum of its results. o has the status that
 // the act gives it.
 func (x act) billCustomers(o Order) (paid int64) {
@@ -214,8 +214,8 @@ func (x act) billCustomers(o Order) (paid int64) {
 				c.Quantity = c.asked
 			}
 			served[c.Member] = append(served[c.Member], Served{Article: lot.Article, Number: lot.Number,
-				Quantity: c.Quantity, Charge: lot.Cost(c.Quantity, min(lot.Price, c.seenPrice)),
-				Value: lot.Cost(c.Quantity, lot.Price),
+				Quantity: c.Quantity, Charge: lot.costOf(c, min(lot.Price, c.seenPrice)),
+				Value: lot.costOf(c, lot.Price), Measured: c.Measured,
 				Final: o.Status == Settled || delivered && (c.Weighed || !lot.Weighed() || c.Quantity == 0)})
 		}
 	}

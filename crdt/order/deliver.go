@@ -35,7 +35,7 @@ func (x act) deliver(b DeliverBody) error {
 func (s *State) HasHandOuts(o Order) bool {
 	return slices.ContainsFunc(s.Demand(o).Lots, func(lot Lot) bool {
 		return slices.ContainsFunc(lot.Claims, func(c Claim) bool {
-			return c.Weighed && (!lot.Weighed() || c.Count+c.Tolerance == 0)
+			return c.Weighed && !c.onlyMeasured && (!lot.Weighed() || c.Count+c.Tolerance == 0)
 		})
 	})
 }
@@ -49,7 +49,9 @@ func (s *State) WithDelivery(b DeliverBody) (next *State, o Order, err error) {
 		return nil, o, err
 	}
 	next = new(*s)
-	table.Part(next.Tables())
+	if table.Part(next.Tables()); s.KeepsSettled(o) {
+		table.Part(next.SettledTables())
+	}
 	if !b.Amend {
 		next.clearDelivery(o)
 	}
@@ -75,7 +77,8 @@ func (s *State) clearDelivery(o Order) {
 		}
 	}
 	for who, b := range Within(s.Baskets, o.ID) {
-		if len(b.Weights) > 0 {
+		if len(b.Weights) > 0 && !s.IsCollected(o.ID, who) {
+			remove(&s.measured, Key{In: o.ID, Of: who})
 			b.Weights = nil
 			s.Baskets.Put(Key{In: o.ID, Of: who}, b)
 		}
@@ -112,7 +115,7 @@ func (s *State) putWeight(o Order, w Weight) error {
 	if err := cmp.Or(err, checkRange("weight", w.Grams, 0, MaxQuantity)); err != nil {
 		return err
 	}
-	if !l.Article.Weighed() {
+	if !l.Article.Weighed() && s.MeasuredSize(o, l.Article).N == 0 {
 		return reason.New("order/not-weighed", l.Article.Name)
 	}
 	key := Key{In: o.ID, Of: w.Member}
@@ -120,6 +123,11 @@ func (s *State) putWeight(o Order, w Weight) error {
 	price := l.Article.Price(o.Markup)
 	if !slices.ContainsFunc(b.Lines, func(l Line) bool { return l.Article == w.Article && l.MaxPrice >= price }) {
 		return reason.New("order/no-portion", w.Member, l.Article.Name)
+	}
+	if !l.Article.Weighed() {
+		if w, err = s.measure(key, b, w); err != nil {
+			return err
+		}
 	}
 	at, had := b.findWeight(w.Article)
 	if b.Weights = slices.Clone(b.Weights); had {

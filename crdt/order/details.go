@@ -131,6 +131,7 @@ func (x act) setOwn(b OwnBody) error {
 	if x.own.Delete(b.Supplier); b.Own {
 		x.own.Put(b.Supplier, true)
 	}
+	x.followOwn(b)
 	_, err := x.supplier(b.Supplier)
 	return err
 }

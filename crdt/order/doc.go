@@ -1,6 +1,5 @@
 // Package order holds the rules for suppliers, their catalogues, and collective orders, in which
-// members pool their baskets to buy whole cases. docs/protocol/order.md and order-corrections.md
-// specify them.
+// members pool their baskets to buy whole cases. docs/protocol/order.md specifies them.
 //
 // An order goes through these stages:
 //
@@ -16,7 +15,7 @@
 // maximum. The rest is a [Debt], which only they can pay. Every reservation ends exactly once: when
 // its line is replaced, withdrawn or released, or when the order is settled, fails or is cancelled.
 //
-// Who gets what is not stored while an order is in progress. [State.Allocate] computes it from the
-// baskets and the delivery, for settlement and for previews alike. A settled order keeps only what
-// refunds and receipts need, in encoded form.
+// Who gets what is stored only once it is weighed, handed out or collected. [State.Allocate] computes
+// the rest from the baskets and the delivery, for settlement and for previews alike. A settled order
+// keeps only what refunds and receipts need, in encoded form.
 package order

@@ -139,6 +139,7 @@ func (x act) amend(b AmendBody) error {
 			return err
 		}
 	}
+	x.restore(&o, b.Put)
 	if err := x.keepClaims(&o, before); err != nil {
 		return err
 	}
@@ -148,7 +149,7 @@ func (x act) amend(b AmendBody) error {
 // correctArticle replaces an article, provided that the quantities which members ordered keep their meaning. While
 // they can still be asked again, that includes a measure that they saw.
 func (x act) correctArticle(o Order, lot Lot, a Article) error {
-	repacked := a.Per != lot.Per || o.Status == Open && lot.Measure != "" && !lot.Pack().matches(a)
+	repacked := a.Per != lot.Per || o.Status == Open && lot.Measure != "" && !x.Matches(o, lot.Pack(), a)
 	if repacked && lot.Promised > 0 {
 		return reason.New("order/article-in-use", lot.Name)
 	}
@@ -190,6 +191,7 @@ func (x act) withdraw(o *Order, codes []string) error {
 		signed := x.ConsentsOf(*o, who)
 		for _, l := range b.Lines {
 			if code := gone[l.Article]; code != "" {
+				x.suspend(*o, who, b, l, signed)
 				lost, b.Lines = append(lost, code), withoutLine(b.Lines, l.Article)
 			}
 		}

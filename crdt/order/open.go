@@ -186,6 +186,7 @@ func (s *State) abandon(env Env, o Order, status Status) {
 // finish gives an order a final status and deletes what it needed while in progress. The
 // reservations must have ended.
 func (s *State) finish(o Order, status Status) {
+	s.finishPortions(o)
 	for who := range Within(s.Baskets, o.ID) {
 		s.deleteBasket(o, who)
 	}

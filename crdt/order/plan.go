@@ -8,6 +8,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/table"
+	"coop/crdt/text"
 )
 
 // Plan holds what rules version 3 added to an [Order]. Every order that was in progress under those rules has one.
@@ -110,6 +111,9 @@ func (x act) beginPlan(o Order, b OpenBody) error {
 			return err
 		}
 	}
+	if x.People.Has(member.SettledOrders) {
+		x.beginChoices(o, b.Follows)
+	}
 	return x.putPlan(o,
 		Plan{Pickup: b.Pickup, Catalogue: b.Catalogue, Categories: b.Categories, Repeat: b.Repeat, Follows: b.Follows})
 }
@@ -119,6 +123,9 @@ func (x act) edit(b EditBody) error {
 	known := allTerms
 	if !x.People.Has(member.OrderSeries) {
 		known &^= TermSchedule
+	}
+	if !x.People.Has(member.SettledOrders) {
+		known &^= addedTerms
 	}
 	if o.Status.Final() && b.Changed&^(lastingTerms&known) == 0 && !b.Reopen {
 		err = nil
@@ -155,8 +162,15 @@ func (x act) edit(b EditBody) error {
 		o.Status, o.Net, p.Overdue = Open, 0, nil
 		x.removeLeavers(&o)
 	}
+	joins := b.Changed&TermSeries != 0 && !text.Same(b.Series, o.Series)
+	if err := x.editAddedTerms(&o, &p, b); err != nil {
+		return err
+	}
 	if err := cmp.Or(o.checkTerms(), x.putPlan(o, p)); err != nil {
 		return err
+	}
+	if joins && o.Status == Open {
+		x.placeStanding(&o)
 	}
 	if err := x.keepClaims(&o, before); err != nil {
 		return err

@@ -16,6 +16,7 @@ func (x act) enter(b PortionsBody) error {
 		status = Open
 	}
 	return x.changePortions(b, status, func(basket *Basket, _ Order, offer Offer, p MemberPortion) error {
+		x.dropSuspended(Key{In: b.Order, Of: p.Member}, offer.Number)
 		line := Line{Article: offer.Number, Count: p.Quantity, MaxPrice: NoLimit}
 		if basket.Lines = withoutLine(basket.Lines, offer.Number); p.Quantity > 0 {
 			basket.Lines = withLine(basket.Lines, line)
@@ -27,8 +28,31 @@ func (x act) enter(b PortionsBody) error {
 // handOut sets what members got of a delivered order. Someone who had no claim gets an empty line, which changes
 // nobody else's share.
 func (x act) handOut(b PortionsBody) error {
+	o, _ := x.Orders.Get(b.Order)
+	if !x.KeepsSettled(o) {
+		return x.recordPortions(b)
+	}
+	before := x.Allocate(o).Lots
+	if err := x.recordPortions(b); err != nil {
+		return err
+	}
+	after := x.Allocate(o).Lots
+	for i, lot := range before {
+		for _, was := range lot.Claims {
+			if is, _ := after[i].ClaimOf(was.Member); !was.Weighed && !is.Weighed {
+				after[i].Surplus -= max(0, was.Quantity-is.Quantity) // the buyer must say who gets less
+			}
+		}
+	}
+	return checkLeftOver(after)
+}
+
+func (x act) recordPortions(b PortionsBody) error {
 	return x.changePortions(b, Delivered, func(basket *Basket, o Order, offer Offer, p MemberPortion) error {
 		at, had := basket.findWeight(offer.Number)
+		if had && (p.Clear || p.Quantity != basket.Weights[at].Quantity) {
+			x.putMeasurement(Key{In: o.ID, Of: p.Member}, measurement{Article: offer.Number})
+		}
 		if p.Clear {
 			if had {
 				basket.Weights = slices.Delete(slices.Clone(basket.Weights), at, at+1)

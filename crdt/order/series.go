@@ -107,8 +107,11 @@ func (s *State) UsualOf(o Order) Usual {
 
 // Successor returns the body that continues o with the times of b.
 func (s *State) Successor(o Order, b CycleBody) OpenBody {
-	u := s.UsualOf(o)
-	return OpenBody{Title: nextTitle(u.Title, o.Series, b.Day), Note: u.Note, Unit: o.Unit, Fund: o.Fund,
+	u, name := s.UsualOf(o), o.Series
+	if base, ok := strings.CutSuffix(strings.TrimRightFunc(name, isDigit), " #"); ok && s.KeepsSettled(o) {
+		name = base // the number only tells apart the series of one supplier
+	}
+	return OpenBody{Title: nextTitle(u.Title, name, b.Day), Note: u.Note, Unit: o.Unit, Fund: o.Fund,
 		Supplier: o.Supplier, Minimum: u.Minimum, Markup: u.Markup, ClosesAt: b.ClosesAt, Series: o.Series,
 		Pickup: b.Pickup, Catalogue: true, Categories: s.PlanOf(o.ID).Categories, Repeat: true, Follows: o.ID,
 		Schedule: s.ScheduleOf(o.ID)}

@@ -37,6 +37,7 @@ type Sold struct {
 	ListNet, Surplus       int64 // see [Lot]
 
 	Quoted int64 `cbor:"-"` // see [Article.Quote]; stored in a table of its own
+	Excess int64 `cbor:"-"` // see [Lot]; derived from the measurements
 }
 
 // Article returns the article at its invoiced price, without the fields that were not kept.
@@ -65,6 +66,7 @@ func (s *State) Sold(order record.ID) []Sold {
 	for i := range all {
 		all[i].Quoted, _ = lookup(s.quotes, articleKey{Order: order, Number: all[i].Number})
 	}
+	s.addExcess(order, all)
 	return all
 }
 
@@ -115,7 +117,7 @@ func (a Allocation) Sold() (all []Sold) {
 		if len(l.Claims)+len(l.Dropped) > 0 || l.Delivered > 0 {
 			all = append(all, Sold{Number: l.Number, Code: l.Code, Name: l.Name, Measure: l.Measure, Net: l.Net,
 				Deposit: l.Deposit, Tax: l.Tax, Per: l.Per, Case: l.Case, Ordered: l.Ordered, Delivered: l.Delivered,
-				ListNet: l.ListNet, Surplus: l.Surplus, Quoted: l.Quote()})
+				ListNet: l.ListNet, Surplus: l.Surplus, Quoted: l.Quote(), Excess: l.Excess})
 		}
 	}
 	return all
@@ -137,6 +139,9 @@ func (x act) settle(b SettleBody) error {
 	allocation := x.Allocate(o)
 	if b != allocation.Settlement(o) {
 		return reason.New("order/totals-changed", o.Title)
+	}
+	if err := allocation.checkSurplus(); err != nil && x.KeepsSettled(o) { // a sale's collection may have been undone
+		return err
 	}
 	receipts := allocation.Receipts()
 	for _, t := range allocation.Tabs {

@@ -109,6 +109,9 @@ func (x act) placeStanding(o *Order) {
 	var queue []owned
 	series := SeriesID(x.People.Coop, o.Series, o.Unit)
 	for who, standing := range Within(x.Standing, series) {
+		if x.Baskets.Has(Key{In: o.ID, Of: who}) || len(x.Suspended(o.ID, who)) > 0 { // o has joined the series late
+			continue
+		}
 		if until := x.PausedUntil(Key{In: series, Of: who}); until == 0 || until <= x.CollectedAt(*o) {
 			queue = append(queue, owned{who, standing})
 		}

@@ -9,7 +9,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/table"
-	"coop/crdt/text"
 )
 
 // MaxStandingOrders is the most orders that one standing order can fill. It is a protocol constant.
@@ -34,8 +33,6 @@ type Pack struct {
 
 // Pack returns what the quantities and prices of a refer to.
 func (a Article) Pack() Pack { return Pack{Per: a.Per, Measure: a.Measure} }
-
-func (p Pack) matches(a Article) bool { return p.Per == a.Per && text.Same(p.Measure, a.Measure) }
 
 // StandingTables is like [State.Tables], for the tables that [member.StandingTerms] added.
 func (s *State) StandingTables() []table.Any { return []table.Any{&s.terms} }
@@ -122,7 +119,7 @@ func (x act) fillWithinTerms(o *Order, key Key, lines []StandingLine) (missed Mi
 		offer, ok := x.FindOffer(*o, l.Code)
 		line, price := Line{Count: l.Count, Tolerance: l.Tolerance, MaxPrice: l.MaxPrice}, offer.Price(o.Markup)
 		var estimate int64
-		if ok = ok && terms.Supplier == o.Supplier && terms.Packs[i].matches(offer.Article); ok {
+		if ok = ok && terms.Supplier == o.Supplier && x.Matches(*o, terms.Packs[i], offer.Article); ok {
 			estimate = offer.Cost(l.Count+l.Tolerance, price)
 			ok = price <= l.MaxPrice && line.CheckSteps(offer.Article) == nil && estimate <= left &&
 				x.IsNamed(o.Supplier, offer.Article, x.NameInStanding(key, i))

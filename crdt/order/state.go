@@ -146,6 +146,7 @@ type State struct {
 	billing
 	corrections
 	weekly
+	settled
 }
 
 // lookup reads a table that came with later rules. A state that was made only from [State.Tables] lacks those.
@@ -154,6 +155,13 @@ func lookup[K table.Ordered[K], V any](t table.Table[K, V], key K) (v V, ok bool
 		return v, false
 	}
 	return t.Get(key)
+}
+
+// remove deletes a row from a table that came with later rules. See [lookup].
+func remove[K table.Ordered[K], V any](t *table.Table[K, V], key K) {
+	if _, ok := lookup(*t, key); ok {
+		t.Delete(key)
+	}
 }
 
 // Tables lists the state's tables, so that package coop can create, clone and serialize it.

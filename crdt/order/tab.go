@@ -91,7 +91,7 @@ func (s *State) addTabs(o Order, a *Allocation, capped bool) {
 			i := index[c.Member]
 			consent, _ := signed[i].Of(lot.Number)
 			a.Tabs[i].Goods += c.Charge
-			agreed[i] += min(c.Charge, lot.Cost(c.Quantity, consent.MaxPrice))
+			agreed[i] += min(c.Charge, lot.costOf(c, consent.MaxPrice))
 		}
 	}
 	bill, _ := s.BillOf(o.ID)
@@ -122,7 +122,7 @@ func (a *Allocation) addCustomerTabs() {
 			if _, ok := index[c.Member]; !ok {
 				index[c.Member], a.Tabs = len(a.Tabs), append(a.Tabs, Tab{Member: c.Member})
 			}
-			value := lot.Cost(c.Quantity, lot.Price)
+			value := lot.costOf(c, lot.Price)
 			a.Tabs[index[c.Member]].Goods += value
 			a.customerGoods += value
 		}

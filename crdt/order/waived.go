@@ -27,7 +27,7 @@ func (x act) noteOwedLines(o Order, t Tab, a Allocation) {
 				continue
 			}
 			consent, _ := signed.Of(lot.Number)
-			agreed := min(c.Charge, lot.Cost(c.Quantity, consent.MaxPrice))
+			agreed := min(c.Charge, lot.costOf(c, consent.MaxPrice))
 			party := func(excess int64) arith.Party {
 				return arith.Party{ID: lineParty(lot.Number), Weight: max(0, excess), Cap: max(0, excess)}
 			}

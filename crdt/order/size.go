@@ -1,0 +1,103 @@
+package order
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"coop/crdt/text"
+)
+
+// Size is the weight or the volume of one piece.
+type Size struct {
+	N    int64  // or 0 if it is unknown
+	Unit string // g or ml
+}
+
+// sizeUnits has the size of a million of each unit. It is a protocol constant.
+var sizeUnits = map[string]Size{
+	"g": {1e6, "g"}, "gr": {1e6, "g"}, "gram": {1e6, "g"}, "grams": {1e6, "g"}, "gramm": {1e6, "g"},
+	"gramos": {1e6, "g"}, "kg": {1e9, "g"}, "kilo": {1e9, "g"}, "kilos": {1e9, "g"},
+	"oz": {28_349_523, "g"}, "lb": {453_592_370, "g"}, "lbs": {453_592_370, "g"},
+	"ml": {1e6, "ml"}, "cl": {1e7, "ml"}, "dl": {1e8, "ml"}, "l": {1e9, "ml"}, "lt": {1e9, "ml"}, "ltr": {1e9, "ml"},
+	"liter": {1e9, "ml"}, "litre": {1e9, "ml"}, "litres": {1e9, "ml"}, "litro": {1e9, "ml"}, "litros": {1e9, "ml"},
+}
+
+// SizeOf returns the size that a measure states, such as "100 g" or "head, about 1,5 kg". It is zero unless the
+// measure has exactly one number, which a unit follows, or is only a unit.
+func SizeOf(measure string) Size {
+	words, size := readMeasure(measure)
+	if len(slices.DeleteFunc(words, func(w string) bool { return !isDigit(rune(w[0])) })) != 1 {
+		return Size{}
+	}
+	return size
+}
+
+// SameMeasure reports whether two measures differ only in spelling, as "0,5 kg jar" and "500g Jar" do.
+func SameMeasure(a, b string) bool {
+	if a == b {
+		return true
+	}
+	first, _ := readMeasure(a)
+	second, _ := readMeasure(b)
+	return slices.Equal(first, second)
+}
+
+// readMeasure returns the words of a measure, with each size as one word in grams or millilitres, and the last size.
+func readMeasure(measure string) (words []string, last Size) {
+	parts := splitMeasure(strings.ReplaceAll(text.Fold(measure), "×", "x"))
+	if len(parts) == 1 && sizeUnits[parts[0]].N > 0 {
+		parts = []string{"1", parts[0]}
+	}
+	for i, part := range parts {
+		if i > 0 {
+			if size := readSize(parts[i-1], sizeUnits[part]); size.N > 0 {
+				words[len(words)-1], last = strconv.FormatInt(size.N, 10)+size.Unit, size
+				continue
+			}
+		}
+		words = append(words, part)
+	}
+	return words, last
+}
+
+// splitMeasure splits a text at spaces and around numbers. A point or a comma counts only before a digit.
+func splitMeasure(s string) []string {
+	var spaced strings.Builder
+	var before rune
+	for i, r := range s {
+		if r == '.' || r == ',' {
+			if r = ' '; i+1 < len(s) && isDigit(rune(s[i+1])) && !isLetter(before) {
+				r = '.'
+			}
+		}
+		if (isDigit(r) || r == '.') != (isDigit(before) || before == '.') || isLetter(r) != isLetter(before) {
+			spaced.WriteByte(' ')
+		}
+		spaced.WriteRune(r)
+		before = r
+	}
+	return strings.FieldsFunc(spaced.String(), unicode.IsSpace)
+}
+
+func isDigit(r rune) bool  { return '0' <= r && r <= '9' }
+func isLetter(r rune) bool { return 'a' <= r && r <= 'z' }
+
+// readSize returns a number of units, or zero. Grams and millilitres have no decimals, since "1.000 g" is ambiguous.
+func readSize(number string, million Size) Size {
+	whole, decimals, _ := strings.Cut(number, ".")
+	if len(whole) > 6 || len(decimals) > 3 || decimals != "" && million.N == 1e6 {
+		return Size{}
+	}
+	thousandths, err := strconv.ParseUint(whole+(decimals + "000")[:3], 10, 63)
+	if err != nil {
+		return Size{}
+	}
+	return Size{(int64(thousandths)*million.N + 5e8) / 1e9, million.Unit}
+}
+
+// Matches reports whether the quantities of an article in an order mean what they did for the pack p.
+func (s *State) Matches(o Order, p Pack, a Article) bool {
+	return p.Per == a.Per && (text.Same(p.Measure, a.Measure) || s.KeepsSettled(o) && SameMeasure(p.Measure, a.Measure))
+}
