@@ -189,10 +189,16 @@ func (n *Node) checkMandates(s *coop.State) {
 			continue // and what a meeting may decide
 		}
 		decided, _ := h.Find(p.Decided)
+		item, _ := s.Minuted.Proposals.Items.Get(p.ID)
+		conclusion, concluded := h.Find(item.Close.Record)
 		members := map[record.ID]bool{}
 		for _, row := range s.Minuted.People.Register.All() {
-			if act, _ := h.Find(row.Act); act != decided && !n.coop.Precedes(act, decided) {
+			act, _ := h.Find(row.Act)
+			if act != decided && !n.coop.Precedes(act, decided) {
 				break
+			}
+			if concluded && n.coop.Precedes(conclusion, act) && !members[row.Member] {
+				continue // they joined after the meeting had ended the vote
 			}
 			if delete(members, row.Member); row.Status == member.StatusMember && row.Act != p.Decided {
 				members[row.Member] = true
