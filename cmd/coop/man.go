@@ -77,7 +77,7 @@ func (m *manual) item(term, description string) {
 
 // write adds the whole page. The commands must already be translated.
 func (m *manual) write(root *cobra.Command) {
-	fmt.Fprintf(m, ".TH COOP 1 \"\" \"coop %s\" \"%s\"\n", roff(version), m.tr("User Commands"))
+	fmt.Fprintf(m, ".TH COOP 1 \"\" \"coop %s\" \"%s\"\n", releaseName, m.tr("User Commands"))
 	m.section(m.tr("NAME"), `coop \- `+roff(root.Short)+"\n")
 	m.section(m.tr("SYNOPSIS"), fmt.Sprintf(".B coop\n.I %s\n.RI [ %s ]\n", m.tr("command"), m.tr("arguments")))
 	m.section(m.tr("DESCRIPTION"), roffText(root.Long)+"\n")

@@ -36,6 +36,7 @@ Join a co-op:    coop join - --as Bo`,
 		SilenceErrors: true,
 		Version:       version,
 	}
+	root.SetVersionTemplate("coop version {{.Version}} (release " + releaseName + ")\n")
 	root.SetOut(t.Out)
 	root.SetErr(t.Err)
 	root.SetFlagErrorFunc(explainFlagError)

@@ -2,8 +2,11 @@ package main
 
 import "runtime/debug"
 
-// version is the program's version. The Makefile sets it at link time.
+// version identifies the build, usually by its commit. The Makefile sets it at link time.
 var version string
+
+// releaseName is the release that this source belongs to. The changelog's first section has the same name.
+const releaseName = "0.6"
 
 // lastRelease is the commit of the latest release that this source includes, which is 0.5.
 const lastRelease = "e1b0c19"

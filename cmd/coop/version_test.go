@@ -36,3 +36,10 @@ func TestLastReleaseIsTheLastPinned(t *testing.T) {
 		t.Errorf("lastRelease is %s, but %s was pinned last", lastRelease, last)
 	}
 }
+
+func TestChangelogBeginsWithThisRelease(t *testing.T) {
+	changelog, err := os.ReadFile("../../CHANGELOG.md")
+	if _, first, _ := strings.Cut(string(changelog), "\n## "); !strings.HasPrefix(first, releaseName) {
+		t.Errorf("the changelog begins with %.20q, want %s (%v)", first, releaseName, err)
+	}
+}
