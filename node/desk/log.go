@@ -2,7 +2,6 @@ package desk
 
 import (
 	"bytes"
-	"strings"
 	"time"
 
 	"coop/crdt/history"

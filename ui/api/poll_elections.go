@@ -6,6 +6,7 @@ import (
 
 	"coop/crdt/member"
 	"coop/crdt/proposal"
+	"coop/crdt/record"
 )
 
 type (
