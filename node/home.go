@@ -27,7 +27,7 @@ func (n *Node) replicaConfig() (replica.Config, error) {
 		Transport: transport, TransportKey: transportKey, Secret: secrets.Network,
 		Card: secrets.Card, Agent: n.cfg.Agent, Random: newRandom(n.cfg.Seed), Load: n.commits.record,
 		Stage: func() (replica.Area, error) { return n.cfg.Store.Stage() }, StagedMost: n.cfg.StagedMost,
-		Refused: n.refusals.has, Announce: true, CatchUp: true, Phone: n.cfg.Phone,
+		Refused: n.refusals.has, Announce: true, CatchUp: true, Phone: n.cfg.Phone, SealedKeys: n.dueDeliveries,
 		Trustee: (&trustee.Trustee{Home: home, Coop: n.coop, Warn: n.events.say}).Next,
 	}
 	c.ShowSig = key.Sign(record.DomainTransport, wire.TransportClaim(secrets.Coop, transport))

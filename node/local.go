@@ -54,5 +54,8 @@ func (n *Node) Allow(ctx context.Context, who string) error {
 // ForgetWords removes the recovery phrase from this computer; see
 // [keys.Home.ForgetWords].
 func (n *Node) ForgetWords(ctx context.Context, paper string) error {
+	if err := n.PassKeys(ctx); err != nil { // some texts may open only with the root key so far
+		return err
+	}
 	return n.do(ctx, func() error { return n.cfg.Home.ForgetWords(paper) })
 }

@@ -101,6 +101,7 @@ func (n *Node) shutDown() {
 		n.resumeWithoutPeer() // so that the next sync file acknowledges what was read
 	}
 	n.commit()
+	n.passKeysBeforeClosing()
 	n.flush()
 	n.repairStore()
 	n.eraser.Scrub()

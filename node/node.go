@@ -11,6 +11,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/seal"
 	"coop/node/attention"
 	"coop/node/backup"
 	"coop/node/cacher"
@@ -107,6 +108,9 @@ type Node struct {
 	photos     *photos.Photos // safe for concurrent use
 	Oracle     *oracle.Oracle // cross-checks documents; safe for concurrent use
 	*attention.Attention
+
+	keyring        *seal.Keyring
+	recordsAtStart int
 
 	photosAwaitJoin bool // whether the last scan for photos came before the node had joined
 
@@ -209,6 +213,7 @@ func loadNode(cfg Config) (*Node, error) {
 	if err != nil {
 		return nil, err
 	}
+	n.keyring, n.recordsAtStart = n.newKeyring(), n.coop.History().Len()
 	n.vigil = &vigil.Vigil{Home: cfg.Home, Coop: n.coop, Log: cfg.Log,
 		Say:  func(why *reason.Reason) { n.events.say(why); n.followers.wake() },
 		Sign: func(key *record.Private) { n.replica.Unlock(key) }}

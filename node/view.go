@@ -18,7 +18,7 @@ import (
 // view returns a read view of the node's current state.
 func (n *Node) view() *desk.Desk {
 	d := &desk.Desk{Coop: n.coop, Device: n.cfg.Home.Device().Public(), Now: n.cfg.Now(), Load: n.load,
-		Here: n.localStatus(), Lately: &n.lately, Panics: n.panics}
+		Here: n.localStatus(), Lately: &n.lately, Panics: n.panics, Keyring: n.keyring}
 	d.Refused, d.Searches = n.refusals.snapshot().has, n.Attention.Searches()
 	if n.Customers != nil {
 		d.Requests = n.Customers.All()

@@ -88,12 +88,17 @@ func (c Contents) WithFiles() iter.Seq2[Document, []attachment.File] {
 	}
 }
 
-// putAttached stores the first version of an attachment document, whose current value is v.
-func (c *Coop) putAttached(doc record.ID, v document.Value) {
+// firstVersion returns the first version of a document whose current value is v.
+func (c *Coop) firstVersion(doc record.ID, v document.Value) document.Value {
 	if len(c.library.History(doc)) > 1 {
 		v, _ = c.library.ValueAt(doc, []record.ID{doc}) // a document always has its first version
 	}
-	set := attachment.FromValue(v)
+	return v
+}
+
+// putAttached stores the first version of an attachment document, whose current value is v.
+func (c *Coop) putAttached(doc record.ID, v document.Value) {
+	set := attachment.FromValue(c.firstVersion(doc, v))
 	c.contents.Attached.Put(doc, set)
 	if len(set.Files) > 0 {
 		c.contents.withFiles.Put(c.filesLink(doc), true)

@@ -14,6 +14,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/table"
+	"coop/internal/sealed"
 )
 
 // Contents holds the current value of every document, with one row per document.
@@ -33,6 +34,10 @@ type Contents struct {
 	Attached  table.Table[record.ID, attachment.Set] // the first version of each attachment document
 	withFiles table.Index                            // those that have files, by depth in the graph
 
+	Sealed      table.Table[record.ID, sealed.Text] // what is in the clear of each sealed text
+	Deliveries  table.Table[record.ID, sealed.Delivery]
+	sealedIndex table.Index // both of them
+
 	threads table.Index // Comments by subject
 
 	headerOnly index // header-only records, by owner
@@ -41,7 +46,7 @@ type Contents struct {
 
 func (c *Contents) tables() []table.Any {
 	return append(c.agreed(), &c.Catalog.Table, &c.Index.Table, &c.Documents, &c.about, &c.Attached, &c.withFiles,
-		&c.threads)
+		&c.threads, &c.Sealed, &c.Deliveries, &c.sealedIndex)
 }
 
 // agreed returns the tables that are identical on all nodes. The catalog and the
@@ -127,6 +132,9 @@ func (c *Coop) showDocument(doc record.ID) {
 	case attachment.SchemaName:
 		c.putDocument(doc, v)
 		c.putAttached(doc, v)
+	case sealed.SchemaName, sealed.KeysSchemaName:
+		c.putDocument(doc, v)
+		c.putSealed(doc, v)
 	default:
 		c.putDocument(doc, v)
 	}
@@ -136,6 +144,7 @@ func (c *Coop) showDocument(doc record.ID) {
 func (c *Coop) unlist(doc record.ID) {
 	c.deleteDocument(doc)
 	c.deleteAttached(doc)
+	c.deleteSealed(doc)
 	if l, ok := c.contents.Listings.Get(doc); ok {
 		c.contents.Listings.Delete(doc)
 		c.contents.Index.Delete(doc)

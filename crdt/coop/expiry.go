@@ -146,11 +146,17 @@ func (a *Acts) checkExpired(h *history.History, b ExpireBody, doc record.ID) err
 		return reason.New("document/unseen", doc)
 	}
 	m, known := a.People.Person(h.At(made).Owner)
+	author := m.ID
+	person, isDetails := a.details.whose.Get(doc)
+	if isDetails {
+		m, known = a.People.Person(person)
+	}
 	switch {
 	case !known || m.ID != b.Person:
 		return reason.New("erase/of-another", doc)
-	case a.ReliedOn(doc, m.ID):
+	case a.ReliedOn(doc, author):
 		return reason.New("attachment/relied-on")
+	case isDetails && !b.Profile:
 	case b.Profile && !a.KeepsProfile(m), !b.Profile && m.Gone():
 		return nil
 	case !b.Profile && m.Status == member.StatusAssociate && a.refusedAfter(h, b.Refusal, m.ID, made):

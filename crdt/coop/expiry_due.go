@@ -6,6 +6,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/sealed"
 )
 
 // maxDueErasures is about how many records one call of [Coop.DueErasures] returns. Writing them changes the state,
@@ -73,10 +74,10 @@ func (c *Coop) dueOwnErasures(device record.Key) (due []Automatic) {
 func (c *Coop) expiredOf(m member.Member, formerIDs []record.ID, skip func(doc record.ID) bool) (all []ExpireBody) {
 	add := func(schema string, b ExpireBody) bool {
 		for _, id := range append(formerIDs, m.ID) {
-			for doc := range c.contents.DocumentsAbout(schema, id) {
-				if len(b.Docs) < maxExpired && !c.layer.Erasures.Has(doc.ID) && !skip(doc.ID) &&
-					c.committed.checkExpired(c.h, b, doc.ID) == nil && c.layer.checkExpired(c.h, b, doc.ID) == nil {
-					b.Docs = append(b.Docs, doc.ID)
+			for _, doc := range c.personalDocuments(schema, id) {
+				if len(b.Docs) < maxExpired && !c.layer.Erasures.Has(doc) && !skip(doc) &&
+					c.committed.checkExpired(c.h, b, doc) == nil && c.layer.checkExpired(c.h, b, doc) == nil {
+					b.Docs = append(b.Docs, doc)
 				}
 			}
 		}
@@ -88,7 +89,9 @@ func (c *Coop) expiredOf(m member.Member, formerIDs []record.ID, skip func(doc r
 	switch {
 	case m.Gone():
 		add(member.ApplicationSchemaName, ExpireBody{Person: m.ID})
-		add(member.ProfileSchemaName, ExpireBody{Person: m.ID, Profile: true})
+		if !c.committed.KeepsProfile(m) { // spares a scan of their messages
+			add(member.ProfileSchemaName, ExpireBody{Person: m.ID, Profile: true})
+		}
 	case m.Status == member.StatusAssociate && c.hasApplied(m.ID):
 		for _, refusal := range c.refusalsOf(m.ID) {
 			if add(member.ApplicationSchemaName, ExpireBody{Person: m.ID, Refusal: refusal}) {
@@ -100,10 +103,29 @@ func (c *Coop) expiredOf(m member.Member, formerIDs []record.ID, skip func(doc r
 }
 
 func (c *Coop) hasApplied(guest record.ID) bool {
-	for range c.contents.DocumentsAbout(member.ApplicationSchemaName, guest) {
-		return true
+	return len(c.personalDocuments(member.ApplicationSchemaName, guest)) > 0
+}
+
+// personalDocuments returns the applications or the profiles under one of a person's IDs, and the sealed texts that
+// expire with them.
+func (c *Coop) personalDocuments(schema string, id record.ID) (docs []record.ID) {
+	for doc := range c.contents.DocumentsAbout(schema, id) {
+		docs = append(docs, doc.ID)
 	}
-	return false
+	if schema == member.ApplicationSchemaName {
+		return slices.AppendSeq(docs, c.contents.sealedUnder(sealedAbout+sealed.Application, id))
+	}
+	if doc, ok := c.committed.DetailsOf(id); ok {
+		docs = append(docs, doc)
+	}
+	for _, purpose := range []string{sealed.Message, sealed.Details} {
+		for doc := range c.contents.sealedUnder(sealedBy+purpose, id) {
+			if !c.committed.details.whose.Has(doc) {
+				docs = append(docs, doc)
+			}
+		}
+	}
+	return docs
 }
 
 // refusals caches the rejected proposals to admit guests. No table lists them.

@@ -12,6 +12,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/seal"
 	"coop/sync/replica"
 )
 
@@ -36,6 +37,7 @@ type Desk struct {
 	Searches []Search                         // the user's saved searches, oldest first
 	Requests []Request                        // the customers' requests on this device, oldest first
 	Lately   *Lately                          // the cache of [Desk.News], which the node keeps between desks
+	Keyring  *seal.Keyring                    // opens sealed texts, or is nil; like Coop, it belongs to the loop
 	Load     func(history.Ref) *record.Record // reads a stored record with its body
 	Panics   func(do func()) bool             // calls do and reports whether it panicked; see [Desk.Section]
 

@@ -30,7 +30,7 @@ func (w onBehalf) Statements(a *Author) (all []Statement, err error) {
 // asSigned returns s as this device signs it, which is wrapped while the user acts for someone else.
 func (a *Author) asSigned(s Statement) (Statement, error) {
 	switch {
-	case a.Own() == a.Desk:
+	case a.Own() == a.Desk, s.inOwnName:
 		return s, nil
 	case coop.ScopeOf(s.Kind) == 0 || s.Naming != nil:
 		return s, reason.New("helper/personal")

@@ -34,6 +34,8 @@ type Statement struct {
 	// Naming, if set, builds the final body from the id of the preceding statement, which is known
 	// only once that is signed. Until then Body stands in for it, with a zero id.
 	Naming func(before record.ID) []byte
+
+	inOwnName bool // whether a helper signs it as themselves, also while acting for someone else
 }
 
 // Permitted returns the statements of w if the rules allow each in turn, so that a

@@ -56,6 +56,7 @@ var (
 	// addedWriters has the kinds that were added after rules version 1.
 	addedWriters = merge(
 		dealWriters, orderWriters, shopWriters, pollWriters, meetingWriters, booksWriters, allowanceWriters,
+		sealedWriters,
 		invoiceWriters, categoryWriters, yearWriters, hoursWriters, attachmentWriters, saleWriters, slipWriters,
 		helperWriters, menuWriters, roomWriters, classWriters, secretWriters, expiryWriters, conductWriters,
 	)

@@ -40,6 +40,7 @@ type duty struct {
 	epoch, wave   int       // the epoch and wave in which an ack was last possible
 	since         time.Time // when an ack first became possible in that wave
 	closeAt       time.Time // when to call coop.Due next, or zero for no deadline
+	deliveryAt    time.Time // when to call Config.SealedKeys again, or zero
 	lastDueCheck  time.Time // when coop.Due was last called
 	closed        time.Time // when due records were last written
 	nextPull      time.Time
@@ -109,7 +110,7 @@ func (r *Replica) runDuties(now time.Time) {
 		// The node cannot write. Clear the timers, or NextTick would keep
 		// returning a time in the past.
 		r.duty.planned, r.duty.coveringAckAt, r.duty.ackAt, r.duty.closeAt = 0, time.Time{}, time.Time{}, time.Time{}
-		r.duty.receiptDue = false
+		r.duty.receiptDue, r.duty.deliveryAt = false, time.Time{}
 		return
 	}
 	if r.duty.planned != r.duty.seen {
@@ -129,6 +130,7 @@ func (r *Replica) runDuties(now time.Time) {
 	}
 	r.ack(now)
 	r.writeAsTrustee(now)
+	r.writeDeliveries(now, false)
 	r.announceRules(now)
 	r.checkpointIfOverdue(now)
 	r.duty.pings.answer(r, now)
@@ -158,6 +160,7 @@ func (r *Replica) NextTick(now time.Time) time.Time {
 	}
 	earlier(r.duty.ackAt)
 	earlier(r.duty.closeAt)
+	earlier(r.duty.deliveryAt)
 	if due(r.duty.nextPull, now, pullEvery) || due(r.duty.clockAt, now, clockEvery) {
 		next = now
 	}

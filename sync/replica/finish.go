@@ -32,6 +32,7 @@ func (r *Replica) Finish(now time.Time, byFile bool) {
 				r.writeDuty(now, a.Kind, a.Body)
 			}
 		}
+		r.PassKeys(now)
 		r.settleDuties(now)
 		if d := &r.duty; r.exportNeedsAck() || d.receiptDue || len(r.coop.Uncovered(r.cfg.Device)) > 0 {
 			d.receiptDue = false

@@ -57,6 +57,9 @@ type Config struct {
 	// Trustee returns the next record that the device owes as a trustee of secret ballots, and whether
 	// there is one. It may be nil.
 	Trustee func(now time.Time) (coop.Automatic, bool)
+	// SealedKeys returns the deliveries of keys to sealed texts that are due, and when to ask again. If urgent is set,
+	// none may wait. It may be nil.
+	SealedKeys func(now time.Time, urgent bool) (due []coop.Automatic, next time.Time)
 	// Random supplies nonces and jitter. The driver seeds it from the system or from a simulation.
 	Random *rand.Rand
 

@@ -10,7 +10,7 @@ type wording struct {
 
 // subjects combines the wording of the subjects that have one.
 var subjects = mergeWordings(
-	rulesWording, secretRulesWording, secretWording, secretExportWording,
+	rulesWording, secretRulesWording, secretWording, secretExportWording, sealedWording,
 	dealWording, orderWording, basketWording, correctionWording, weeklyWording, seriesWording, supplierWording,
 	invoiceWording, driveWording, slipWording,
 	orderRulesWording, shelfWording, shiftWording, pollWording, ballotWording,

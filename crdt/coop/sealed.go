@@ -1,0 +1,91 @@
+package coop
+
+import (
+	"coop/crdt/document"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/table"
+	"coop/internal/sealed"
+)
+
+// KindDetails is the act that makes a document a person's private details (docs/protocol/sealed.md).
+const KindDetails = "personal/details"
+
+// DetailsBody is the body of [KindDetails], which the person or a membership admin signs.
+type DetailsBody struct {
+	Person record.ID `field:"1"`
+	Doc    record.ID `field:"2"` // the author's own document, or zero to leave the person without details
+}
+
+// privateDetails is the state of [sealedRules].
+type privateDetails struct {
+	current table.Table[record.ID, record.ID] // by person, the document
+	whose   table.Table[record.ID, record.ID] // for every document that was ever named, the person
+}
+
+func (d *privateDetails) tables() []table.Any { return []table.Any{&d.current, &d.whose} }
+
+// sealedRules is the [subject] for sealed texts.
+type sealedRules struct{ noRules }
+
+func (sealedRules) kinds() map[string]kind {
+	return map[string]kind{KindDetails: {act: (*step).setDetails, body: DetailsBody{}}}
+}
+
+func (sealedRules) schemas() []document.Schema { return sealed.Schemas() }
+
+// DetailsOf returns the document with a person's private details, unless they have none or it was erased.
+func (a *Acts) DetailsOf(person record.ID) (doc record.ID, ok bool) {
+	doc, ok = a.details.current.Get(person)
+	return doc, ok && !a.Erasures.Has(doc)
+}
+
+func (s *step) setDetails(by member.Member, r *record.Record) error {
+	var b DetailsBody
+	if err := s.People.DecodeBody(r, &b); err != nil {
+		return err
+	}
+	switch {
+	case by.ID != b.Person && !by.Holds(member.Sponsor):
+		return reason.New("details/not-admin")
+	case !s.People.Members.Has(b.Person):
+		return reason.New("member/unknown", b.Person)
+	case s.details.whose.Has(b.Doc):
+		return reason.New("details/named-before")
+	}
+	previous, _ := s.details.current.Get(b.Person)
+	if b.Doc == (record.ID{}) {
+		s.details.current.Delete(b.Person)
+	} else if err := s.checkOwnDocument(by, b.Doc); err != nil {
+		return err
+	} else {
+		s.details.current.Put(b.Person, b.Doc)
+		s.details.whose.Put(b.Doc, b.Person)
+	}
+	s.eraseReplaced(previous, r.ID)
+	return nil
+}
+
+// checkOwnDocument returns an error unless doc is an erasable document of by among the act's ancestors. In a trial it
+// may also be one that the same command has yet to sign.
+func (s *step) checkOwnDocument(by member.Member, doc record.ID) error {
+	from := s.actOrigin()
+	if _, held := s.h.Find(doc); !held && !from.signed {
+		return nil
+	}
+	made, err := s.erasable(doc, from)
+	if maker, _ := s.People.Person(made.Owner); err == nil && maker.ID != by.ID {
+		return reason.New("sealed/of-another")
+	}
+	return err
+}
+
+// eraseReplaced erases a document that passed checkOwnDocument in an earlier act, which need not be an ancestor of
+// the act by. It skips one that is zero, already erased or relied on.
+func (s *step) eraseReplaced(doc, by record.ID) {
+	made, err := s.erasable(doc, origin{})
+	if maker, _ := s.People.Person(made.Owner); err == nil && !s.ReliedOn(doc, maker.ID) {
+		_ = s.erase(doc, by, origin{}) // it is erasable
+	}
+}

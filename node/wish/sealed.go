@@ -1,0 +1,16 @@
+package wish
+
+import (
+	"coop/crdt/document"
+	"coop/internal/seal"
+	"coop/internal/sealed"
+)
+
+// seal returns the statement that creates a sealed text. A helper signs it in their own name.
+func (a *Author) seal(to sealed.Address, text string) ([]Statement, error) {
+	body, err := seal.Text(a.Coop, a.Device, to, text)
+	if err != nil {
+		return nil, err
+	}
+	return []Statement{{Kind: document.KindCreate, Body: body, inOwnName: true}}, nil
+}
