@@ -63,6 +63,8 @@ type Acts struct {
 
 	expiries expiries // of rules version 4
 
+	details privateDetails // of rules version 5
+
 	tallies tallies
 	erased  []record.ID // keys added to Erasures since the last settleErased or clone
 }
@@ -134,6 +136,7 @@ var additions = []struct {
 	{feature: member.UnseenSales, tables: func(a *Acts) []table.Any { return []table.Any{&a.Deals.Taken} }},
 	{feature: member.SettledOrders, tables: func(a *Acts) []table.Any { return a.Orders.SettledTables() }},
 	{member.DeclaredResults, func(a *Acts) []table.Any { return a.Proposals.DeclaredTables() }, true},
+	{feature: member.SealedTexts, tables: func(a *Acts) []table.Any { return a.details.tables() }},
 	{feature: member.SettledBooks, tables: func(a *Acts) []table.Any { return a.Bank.SettledTables() }},
 	{feature: member.ClientWork, tables: func(a *Acts) []table.Any {
 		return slices.Concat(a.Clients.Tables(), a.Hours.PurposeTables())

@@ -32,6 +32,7 @@ var unbound = map[string]string{
 		client/add client/edit client/notes client/service job/plan job/visit
 		attachment/add category/put coop/found deal/return deal/review device/add doc/create doc/edit doc/erase doc/hide
 		doc/show entry/enter expense/claim hours/add invoice/enter ledger/bill ledger/journal ledger/request ledger/rule
+		personal/details
 		listing/publish meeting/appoint meeting/attend meeting/call meeting/move member/introduce member/invite
 		member/rename member/rotate member/spare menu/set order/adjust order/amend order/articles order/cases
 		order/close order/credit order/deliver order/edit order/enter order/hand-out order/open order/price poll/extend
