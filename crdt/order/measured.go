@@ -40,6 +40,12 @@ func (s *State) Measured(order, who record.ID, article uint32) int64 {
 	return all.of(article).Actual
 }
 
+// Excess returns a portion's part of [Lot.Excess]. a is the article with that number.
+func (s *State) Excess(order, who record.ID, article uint32, a Article) int64 {
+	all, _ := lookup(s.measured, Key{In: order, Of: who})
+	return all.of(article).excess(a)
+}
+
 // MeasuredSize returns the size by which an order can bill the pieces of an article, or zero.
 func (s *State) MeasuredSize(o Order, a Article) Size {
 	if a.Weighed() || a.Measure == "" || !s.KeepsSettled(o) {

@@ -50,6 +50,14 @@ func newWorld3(t testing.TB) *world {
 	return w
 }
 
+// newWorld5 is like newWorld3, for rules version 5.
+func newWorld5(t testing.TB) *world {
+	w := newWorld3(t)
+	w.People.Rules = 5
+	table.Make(w.laterTables(w.State))
+	return w
+}
+
 func (w *world) upgrade() {
 	w.People.Rules, w.Allowances = 3, &allowance.State{}
 	table.Make(slices.Concat(w.laterTables(w.State), w.Allowances.Tables()))
@@ -61,7 +69,11 @@ func (w *world) laterTables(s *order.State) []table.Any {
 	if !w.People.Has(member.OrderCorrections) {
 		return nil
 	}
-	return slices.Concat(s.StandingTables(), s.CorrectionTables(), s.BillTables())
+	all := slices.Concat(s.StandingTables(), s.CorrectionTables(), s.BillTables())
+	if w.People.Has(member.SettledOrders) {
+		all = slices.Concat(all, s.SaleTables(), s.RefundTables(), s.SeriesTables(), s.SettledTables())
+	}
+	return all
 }
 
 // snapshot returns a copy of the state, and a function that restores it with the ledger and the allowances.

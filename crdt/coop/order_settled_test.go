@@ -1,0 +1,56 @@
+package coop_test
+
+import (
+	"testing"
+
+	"coop/crdt/allowance"
+	"coop/crdt/deal"
+	"coop/crdt/invoice"
+	"coop/crdt/member"
+	"coop/crdt/order"
+)
+
+func TestBuyerCannotTurnASuppliersDebtIntoIncome(t *testing.T) {
+	for rules, owed := range map[int64]int64{4: 0, member.Rules: 90_000} {
+		m := newMill(t, rules)
+		m.topUp(m.cy, 100_000)
+		id := m.delivered(900, 900).Order
+		m.do(m.bo, order.KindOwn, order.OwnBody{Supplier: m.supplier(), Own: true})
+		m.do(m.bo, order.KindSettle, m.settlingNow(id))
+		equal(t, "the supplier's balance", m.euros(m.supplier()), owed)
+	}
+}
+
+func TestCreditNoteDoesNotFreeAnApprovedInvoice(t *testing.T) {
+	m := newMill(t, member.Rules)
+	id := m.settledPins(10)
+	bill := m.do(m.bo, invoice.KindEnter, m.farmInvoice("1", id, invoice.Amounts{Total: 120_000}))
+	m.do(m.ana, allowance.KindReview, review(false, m.latestCost(id)))
+	note := m.do(m.bo, invoice.KindEnter, m.farmInvoice("C1", id, invoice.Amounts{Total: -119_000}))
+	m.do(m.bo, invoice.KindWithdraw, m.withdrawing(note))
+	m.refused(m.bo, "invoice/approved", invoice.KindWithdraw, m.withdrawing(bill))
+	m.do(m.ana, allowance.KindReview, review(false, m.latestCost(id)))
+	equal(t, "the supplier's balance", m.euros(m.supplier()), 120_000)
+}
+
+func TestFirstStockCountFollowsAConcurrentDeal(t *testing.T) {
+	m := newMill(t, member.Rules)
+	bread, phone := m.cy.offer("Bread"), m.cy.addDevice("Cy's phone")
+	m.settle()
+	phone.pull(m.cy).signs(deal.KindStock, deal.StockBody{Listing: bread, Count: 5, HasTaken: true})
+	m.do(m.cy, deal.KindAccept, deal.AnswerBody{Deal: m.do(m.bo, deal.KindRequest, requestOf(m.cy, bread, 300))})
+	commitAll(m.ana.pull(phone))
+	stock, _ := m.ana.c.State().Deals.Stocks.Get(bread)
+	equal(t, "the stock", stock.Count, 4)
+}
+
+func TestTellerSkipsTheBreaksOfASeries(t *testing.T) {
+	w := newWeeks(t, order.Schedule{})
+	w.next()
+	skip := order.EditBody{Order: w.first, Changed: order.TermBreaks, Breaks: "2031-01-30..2031-02-06"}
+	w.do(w.bo, order.KindEdit, skip)
+	equal(t, "the third order", w.next().Title, "Veg, 2031-01-21")
+	equal(t, "the fourth order", w.next().Title, "Veg, 2031-02-11")
+	skip.Breaks = "2031-01-30..9999-01-01"
+	w.refused(w.bo, "order/break", order.KindEdit, skip)
+}

@@ -1,0 +1,90 @@
+package order_test
+
+import (
+	"math/rand/v2"
+	"testing"
+
+	"coop/crdt/order"
+	"coop/crdt/record"
+)
+
+func (w *world) tick(id, who record.ID) order.CollectBody {
+	return order.CollectBody{Order: id, Member: who, Taken: w.Allocate(w.order(id)).TakenBy(who)}
+}
+
+// deliveredBread returns an order in which Ana, Bo and Chi want 1, 3 and 2 loaves.
+func deliveredBread(t *testing.T) (w *world, id record.ID, gets func(...int64)) {
+	w = newWorld5(t)
+	id = w.openAtMill(piece("rye", 500, 1))
+	for i, who := range []record.ID{ana, bo, chi} {
+		w.save(who, id, w.want(id, "rye", []int64{1, 3, 2}[i]))
+	}
+	w.close(id)
+	w.deliver(id)
+	return w, id, func(want ...int64) {
+		t.Helper()
+		equal(t, "the loaves", []int64{w.gets(id, 0, ana), w.gets(id, 0, bo), w.gets(id, 0, chi)}, want)
+	}
+}
+
+func loaves(n int64) order.Arrival { return order.Arrival{Quantity: n, Net: 500} }
+
+func TestShortageFallsOnThoseWhoHaveNotCollected(t *testing.T) {
+	w, id, gets := deliveredBread(t)
+	w.refuse(bo, order.KindCollect, w.tick(id, bo), "order/not-buyer")
+	w.refuse(ana, order.KindCollect, w.tick(id, mill), "order/no-basket")
+	w.do(ana, order.KindCollect, w.tick(id, bo))
+	w.deliver(id, loaves(5))
+	gets(1, 3, 1)
+	w.refuse(ana, order.KindHandOut, portions(id, portion(chi, "rye", 2)), "order/too-many-pieces")
+	w.refuse(ana, order.KindDeliver, order.DeliverBody{Order: id, Arrivals: []order.Arrival{loaves(2)}}, "order/collected")
+	w.do(ana, order.KindCollect, order.CollectBody{Order: id, Member: bo, Undo: true})
+	gets(1, 2, 2)
+}
+
+func TestLateGoodsGoToTheOthersUpToTheirOrder(t *testing.T) {
+	w, id, gets := deliveredBread(t)
+	w.deliver(id, loaves(4))
+	w.do(ana, order.KindCollect, w.tick(id, bo))
+	w.deliver(id, loaves(6))
+	gets(1, 2, 2)
+	w.do(ana, order.KindHandOut, portions(id, portion(bo, "rye", 3)))
+	w.settle(id)
+	w.expect(bo, -1500, 0)
+}
+
+func TestTickKeepsWhatItsSignerSaw(t *testing.T) {
+	w, id, gets := deliveredBread(t)
+	seen := w.tick(id, bo)
+	w.deliver(id, loaves(3))
+	w.do(ana, order.KindCollect, seen)
+	gets(0, 3, 0)
+}
+
+// TestCollectingChangesNoPortion mixes ticks with corrections of the delivery.
+func TestCollectingChangesNoPortion(t *testing.T) {
+	for seed := range uint64(60) {
+		w, r := newWorld5(t), rand.New(rand.NewPCG(seed, 0))
+		id, people := w.openAtMill(piece("rye", 500, 1)), w.households(7)
+		for _, who := range people {
+			w.save(who, id, piece("rye", 500, 1).Sign(w.order(id), 1+r.Int64N(9), r.Int64N(3), 0))
+		}
+		w.close(id)
+		w.deliver(id)
+		got := map[record.ID]int64{}
+		for _, who := range people {
+			if r.IntN(2) == 0 { // it is refused if more was collected
+				_, _ = w.try(ana, order.KindDeliver, order.DeliverBody{Order: id, Arrivals: []order.Arrival{loaves(r.Int64N(50))}})
+			}
+			before := w.Allocate(w.order(id)).Lots[0]
+			got[who] = w.gets(id, 0, who)
+			w.do(ana, order.KindCollect, w.tick(id, who))
+			for i, c := range w.Allocate(w.order(id)).Lots[0].Claims {
+				if c.Quantity != before.Claims[i].Quantity || c.Collected && c.Quantity != got[c.Member] ||
+					c.Quantity > c.Count+c.Tolerance || !c.Collected && c.Quantity < c.Count && before.Surplus != 0 {
+					t.Fatalf("seed %d: %+v became %+v", seed, before.Claims[i], c)
+				}
+			}
+		}
+	}
+}
