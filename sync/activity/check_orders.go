@@ -48,6 +48,7 @@ type agreements struct {
 	lines    map[order.Key]map[string]int64 // by order, member and code, in millionths of a minor unit
 	accepted map[order.Key]int64            // the debts that they paid
 	standing map[order.Key]int64            // by series and member, the most that one basket may cost
+	series   map[record.ID]string           // by order, as of the record that is being read
 }
 
 // CheckCharges returns an error if an order charged a member more than their own records signed or accepted.
@@ -55,7 +56,7 @@ func CheckCharges(c *coop.Coop) error {
 	s := c.State()
 	var refs []history.Ref
 	for _, kind := range []string{order.KindOpen, order.KindArticles, order.KindStanding, order.KindBasket,
-		order.KindCycle, order.KindLines, order.KindRelease, order.KindAnswer, coop.KindOnBehalf} {
+		order.KindCycle, order.KindEdit, order.KindLines, order.KindRelease, order.KindAnswer, coop.KindOnBehalf} {
 		for _, ref := range c.History().OfKind(kind) {
 			if id := c.Record(ref).ID; !s.Acts.Problems.Has(id) && !s.Deferred.Has(id) {
 				refs = append(refs, ref)
@@ -68,7 +69,8 @@ func CheckCharges(c *coop.Coop) error {
 		}
 		return 1
 	})
-	all := agreements{&s.Orders, map[order.Key]map[string]int64{}, map[order.Key]int64{}, map[order.Key]int64{}}
+	all := agreements{&s.Orders, map[order.Key]map[string]int64{}, map[order.Key]int64{}, map[order.Key]int64{},
+		map[record.ID]string{}}
 	for _, ref := range refs {
 		r, owner := coop.Unwrap(c.Record(ref))
 		device, _ := s.People.Devices.Get(r.Device)
@@ -117,9 +119,12 @@ func (g agreements) add(coopID, who record.ID, r *record.Record) {
 	case order.KindStanding:
 		b := bodyOf[order.StandingBody](r)
 		g.standing[order.Key{In: order.SeriesID(coopID, b.Series, b.Unit), Of: who}] = standingTotal(b)
-	case order.KindOpen, order.KindArticles, order.KindCycle:
+	case order.KindOpen, order.KindArticles, order.KindCycle, order.KindEdit:
+		if !g.joinsSeries(k.In, r) {
+			return
+		}
 		o, _ := g.orders.Orders.Get(k.In)
-		series := order.SeriesID(coopID, o.Series, o.Unit)
+		series := order.SeriesID(coopID, g.series[o.ID], o.Unit)
 		for standing, total := range g.standing {
 			if standing.In == series {
 				g.raise(order.Key{In: o.ID, Of: standing.Of}, "", total, 0)
@@ -147,6 +152,23 @@ func (g agreements) add(coopID, who record.ID, r *record.Record) {
 			g.accepted[k] += b.Amount
 		}
 	}
+}
+
+// joinsSeries notes the series that a record gives an order, and reports whether it can place standing orders.
+func (g agreements) joinsSeries(id record.ID, r *record.Record) bool {
+	switch r.Kind {
+	case order.KindOpen:
+		g.series[id] = bodyOf[order.OpenBody](r).Series
+	case order.KindCycle:
+		g.series[id] = g.series[bodyOf[order.CycleBody](r).Follows]
+	case order.KindEdit:
+		b := bodyOf[order.EditBody](r)
+		if b.Changed&order.TermSeries == 0 {
+			return false
+		}
+		g.series[id] = b.Series
+	}
+	return true
 }
 
 // lineTotal returns the cost of a quantity at a price for per, rounded up.

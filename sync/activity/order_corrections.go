@@ -54,6 +54,10 @@ func editedTerms(a *Actor, o order.Order) any {
 		body.Changed |= 1 << a.IntN(7)
 	}
 	body.Once = a.People.Has(member.OrderSeries) && a.chance(3)
+	if a.People.Has(member.SettledOrders) && a.chance(3) {
+		body.Changed |= order.TermFund << a.IntN(4)
+		body.Fund, body.Series, body.Breaks = a.fund(), oneOf(a, series, "Saturday"), "2030-12-24..2031-01-06"
+	}
 	return body
 }
 

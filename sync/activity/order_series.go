@@ -8,7 +8,7 @@ import (
 
 func repeatingOrders(a *Actor) iter.Seq[order.Order] { return a.Orders.Repeating() }
 
-// seriesWriters has the kinds that rules version 4 added to orders.
+// seriesWriters has the kinds that rules versions 4 and 5 added to orders.
 var seriesWriters = map[string]writer{
 	order.KindCycle: rarely(on(repeatingOrders, func(a *Actor, o order.Order) any {
 		u, later := a.Orders.UsualOf(o), 7*day*a.Int64N(3)
@@ -25,6 +25,10 @@ var seriesWriters = map[string]writer{
 		return order.DetailsBody{Supplier: s.ID, Code: goods.Code, Name: order.NameKey(goods.Name),
 			Description: oneOf(a, "", "From the valley"), Limit: goods.Case * a.Int64N(3)}
 	})),
+	order.KindCollect: on(ordersThatAre(order.Delivered), func(a *Actor, o order.Order) any {
+		who := a.customer(o)
+		return order.CollectBody{Order: o.ID, Member: who, Taken: a.Orders.Allocate(o).TakenBy(who), Undo: a.chance(6)}
+	}),
 	order.KindOwn: rarely(on(suppliers, func(a *Actor, s order.Supplier) any {
 		return order.OwnBody{Supplier: s.ID, Own: a.chance(4)}
 	})),

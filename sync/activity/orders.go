@@ -38,6 +38,9 @@ func article(a *Actor, n int) order.Article {
 	if a.People.Has(member.OrderSeries) && out.Net%3 == 0 {
 		out.Quoted = out.Net + out.Net/10
 	}
+	if n == 1 && a.People.Has(member.SettledOrders) {
+		out.Measure = []string{"500 g", "0,5kg"}[out.Net%2]
+	}
 	if n == 0 {
 		out.Per, out.Case, out.Step, out.Deposit = order.Kilogram, 1000, 250, 0
 	}
@@ -111,6 +114,8 @@ var orderWriters = merge(correctionWriters, seriesWriters, map[string]writer{
 		}
 		if a.chance(3) {
 			b.Weights = []order.Weight{{Member: a.randomPerson(), Grams: 1 + a.Int64N(1500)}}
+		} else if a.People.Has(member.SettledOrders) && a.chance(4) {
+			b.Weights = []order.Weight{{Article: 1, Member: a.customer(o), Grams: 400 + a.Int64N(200), Pieces: 1}}
 		}
 		return b
 	}),

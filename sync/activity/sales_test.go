@@ -27,7 +27,7 @@ func (j *judge) checkSales(c change, by record.ID) {
 		}
 		for _, l := range x.Lines {
 			o, ordered := c.after.Orders.Orders.Get(l.Goods.Order)
-			if rise += l.Value; !ordered || o.Status == order.Settled && c.after.Orders.IsOwn(o.Supplier) {
+			if rise += l.Value; !ordered || o.Status == order.Settled && c.after.Orders.SellsOwn(o) {
 				uncounted += l.Value
 			}
 		}

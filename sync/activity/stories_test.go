@@ -66,6 +66,10 @@ var stories = [][]string{
 		order.KindHandOut, order.KindAmend, order.KindSettle, order.KindAdjust, order.KindAnswer, order.KindAdjust,
 		order.KindWaive,
 	}),
+	slices.Concat(placeOrder, []string{
+		order.KindLines, order.KindLines, order.KindClose, order.KindDeliver, order.KindCollect, order.KindDeliver,
+		order.KindCollect, order.KindDeliver, order.KindHandOut, order.KindSettle,
+	}),
 	{
 		shelf.KindStock, shelf.KindStock, shelf.KindTake, shelf.KindStock, shelf.KindStock, shelf.KindTake,
 		shelf.KindPay, shelf.KindRefund,
