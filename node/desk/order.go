@@ -116,8 +116,13 @@ func (d *Desk) fillBasketTask(o order.Order) (t Task) {
 	return Task{What: reason.New("task/fill-basket", o.Title), Dismiss: dismissKey(TaskFillBasket, o.ID)}
 }
 
+// buysFor reports whether the user deals with an order's supplier. A day of the co-op's own goods has another task.
+func (d *Desk) buysFor(o order.Order) bool {
+	return d.State.People.MayBuy(d.Me) && !(d.State.Orders.KeepsSettled(o) && d.State.Orders.SellsOwn(o))
+}
+
 func (d *Desk) deliverOrderTask(o order.Order) (t Task) {
-	if o.Status == order.Closed && !o.BelowMinimum() && d.State.People.MayBuy(d.Me) {
+	if o.Status == order.Closed && !o.BelowMinimum() && d.buysFor(o) {
 		t.What = reason.New("task/deliver-order", o.Title)
 	}
 	return t
@@ -132,7 +137,7 @@ func (d *Desk) orderMinimumTask(o order.Order) (t Task) {
 }
 
 func (d *Desk) settleOrderTask(o order.Order) (t Task) {
-	if o.Status == order.Delivered && d.State.People.MayBuy(d.Me) {
+	if o.Status == order.Delivered && d.buysFor(o) {
 		t.What = reason.New("task/settle-order", o.Title)
 	}
 	return t

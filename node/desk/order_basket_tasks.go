@@ -148,7 +148,7 @@ func (d *Desk) whyLeftOut(o order.Order, code string) *reason.Reason {
 		return reason.New("order/left-out-supplier", offer.Name)
 	case !orders.IsNamed(o.Supplier, offer.Article, orders.NameInStanding(key, i)):
 		return reason.New("order/left-out-replaced", code, offer.Name)
-	case pack.Per != offer.Per || !text.Same(pack.Measure, offer.Measure),
+	case !orders.Matches(o, pack, offer.Article),
 		order.Line{Count: l.Count, Tolerance: l.Tolerance}.CheckSteps(offer.Article) != nil:
 		return reason.New("order/left-out-size", offer.Name)
 	case price.N > l.MaxPrice:

@@ -88,6 +88,8 @@ func (correctionSubject) describeRecord(d *Desk, r *record.Record) *reason.Reaso
 		return reason.New("order/says-cases", title)
 	case order.KindEnter:
 		return reason.New("order/says-enter", title)
+	case order.KindCollect:
+		return reason.New("order/says-collect", title)
 	case order.KindHandOut:
 		return reason.New("order/says-hand-out", title)
 	case order.KindAdjust:

@@ -136,3 +136,41 @@ func (d *Desk) describeSeriesRecord(r *record.Record) *reason.Reason {
 	}
 	return nil
 }
+
+// SharesSeries returns another repeating order that fills the standing orders of o's series, if there is one.
+func (d *Desk) SharesSeries(o order.Order) (order.Order, bool) {
+	latest := d.State.Orders.LatestOf(o).ID
+	for other := range d.State.Orders.Repeating() {
+		if other.ID != latest && other.Supplier == o.Supplier && o.Series != "" && text.Same(other.Series, o.Series) {
+			return other, true
+		}
+	}
+	return order.Order{}, false
+}
+
+// ComingBreaks returns the breaks of a repeating order that are not over.
+func (d *Desk) ComingBreaks(o order.Order) []order.Break {
+	return slices.DeleteFunc(slices.Clone(d.State.Orders.BreaksOf(o.ID)), func(b order.Break) bool {
+		return b.Last < d.Today().String()
+	})
+}
+
+// BuyerWarnings returns what a buyer may have overlooked in the terms of an order in progress.
+func (d *Desk) BuyerWarnings(o order.Order) (all []*reason.Reason) {
+	orders := &d.State.Orders
+	if o.Status.Final() || !orders.KeepsSettled(o) || !d.State.People.MayBuy(d.Me) {
+		return nil
+	}
+	if other, ok := d.SharesSeries(o); ok && o.Status == order.Open && orders.PlanOf(o.ID).Repeat {
+		all = append(all, reason.New("order/shared-series", other.Title))
+	}
+	day := time.UnixMilli(orders.CollectedAt(o)).In(d.SeriesNow().Location()).Format(time.DateOnly)
+	skips := func(b order.Break) bool { return b.First <= day && day <= b.Last }
+	if o.Status <= order.Closed && slices.ContainsFunc(d.ComingBreaks(orders.LatestOf(o)), skips) {
+		all = append(all, reason.New("order/in-break", o.Title))
+	}
+	if orders.IsOwn(o.Supplier) && !orders.SellsOwn(o) {
+		all = append(all, reason.New("order/still-owed", o.Supplier))
+	}
+	return all
+}

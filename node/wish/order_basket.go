@@ -112,6 +112,9 @@ func (w FillBasket) Draft(d *desk.Desk) (b BasketDraft, err error) {
 	}
 	b.Reserved, b.Maximum = consents.Estimate(), consents.Maximum()
 	b.Changed = !slices.Equal(b.Lines, saved.Lines) || !slices.Equal(consents, signed)
+	for _, n := range d.State.Orders.Suspended(o.ID, d.Me.ID) {
+		b.Changed = b.Changed || !w.Add || touched[n]
+	}
 	return b, nil
 }
 

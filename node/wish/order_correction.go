@@ -32,7 +32,7 @@ func offerFinder(s *coop.State, o order.Order) *articleFinder {
 // ArticleCases says how many cases of an article to buy.
 type ArticleCases struct {
 	Code  string `json:"code"`
-	Cases string `json:"cases"` // empty returns to the number that the baskets fill
+	Cases string `json:"cases"` // or a weight such as "2 kg"; empty returns to the number that the baskets fill
 }
 
 // SetOrderCases sets the number of cases of some articles in a closed order. The fund pays for what nobody gets, and
@@ -55,10 +55,9 @@ func (w SetOrderCases) Statements(a *Author) (all []Statement, err error) {
 			return nil, err
 		}
 		article, number := finder.articles[i], strings.TrimSpace(typed.Cases)
-		cases, ok := parse.Int[int64](cmp.Or(number, "0"))
-		c := order.CaseCount{Code: article.Code, Cases: cases, Clear: number == ""}
-		if !ok || c.Cases < 0 || c.Cases > order.MaxQuantity/article.Case {
-			return nil, reason.New("order/cases-number", article.Name, number)
+		c := order.CaseCount{Code: article.Code, Clear: number == ""}
+		if c.Cases, err = readCases(article, cmp.Or(number, "0"), a.State.Orders.KeepsSettled(o)); err != nil {
+			return nil, err
 		}
 		var lot order.Lot
 		if offer, _ := a.State.Orders.FindOffer(o, c.Code); offer.Listed {
@@ -75,6 +74,23 @@ func (w SetOrderCases) Statements(a *Author) (all []Statement, err error) {
 		all = append(all, fieldStatement(order.KindCases, order.CasesBody{Order: o.ID, Cases: run})...)
 	}
 	return all, nil
+}
+
+// readCases parses a number of cases, or their weight with its unit. With strict, loose goods need the weight, because
+// nobody thinks of them as cases of 100 g.
+func readCases(a order.Article, typed string, strict bool) (int64, error) {
+	asCase := order.Article{Name: a.Name, Per: a.Per, Step: a.Case}
+	switch n, ok := parse.Int[int64](typed); {
+	case a.Weighed() && strings.HasSuffix(strings.ToLower(typed), "g"):
+		grams, err := ReadQuantity(a, typed)
+		return grams / a.Case, cmp.Or(err, order.Line{Count: grams}.CheckSteps(asCase))
+	case strict && asCase.AnyWeight() && typed != "0":
+		return 0, reason.New("order/loose", a.Name)
+	case !ok || n < 0 || n > order.MaxQuantity/a.Case:
+		return 0, reason.New("order/cases-number", a.Name, typed)
+	default:
+		return n, nil
+	}
 }
 
 // EnteredLine is the quantity of an article that a buyer enters for a member.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"coop/crdt/coop"
+	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/text"
@@ -171,6 +172,9 @@ func (c ArticleCorrection) apply(s *coop.State, unit string, a order.Article) (_
 		per = map[bool]int64{false: 1, true: order.Kilogram}[*c.Weighed]
 	}
 	if per != a.Per {
+		if per == order.Kilogram && s.People.Has(member.SettledOrders) {
+			priceByKilogram(&a)
+		}
 		a.Per, a.Case, a.Step = per, 0, 0
 	}
 	set := func(field *int64, typed *string, read func(string) (int64, error)) {

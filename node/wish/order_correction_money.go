@@ -107,7 +107,9 @@ func (w AdjustOrder) byArticle(s *coop.State, o order.Order) (string, map[record
 			if item.Article != sold[i].Number {
 				continue
 			}
-			if amounts[who] = sold[i].Article().Cost(item.Quantity-item.Spoiled, each); w.RefundEach != "" {
+			a, kept := sold[i].Article(), item.Quantity-item.Spoiled
+			excess := s.Orders.Excess(o.ID, who, item.Article, a) * kept / max(1, item.Quantity)
+			if amounts[who] = a.CostByMeasure(kept, excess, each, 0); w.RefundEach != "" {
 				waived := s.Orders.Waived(order.Env{Allowances: &s.Allowances}, order.Key{In: o.ID, Of: who}, item)
 				amounts[who] = -max(0, amounts[who]-waived)
 			}

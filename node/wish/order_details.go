@@ -85,7 +85,7 @@ func detailsStatement(supplier record.ID, a order.Article, d order.Details) []St
 }
 
 // SetOwnGoods says whether a supplier stands for the co-op itself, such as its bakery. Orders that are settled from
-// then on owe it nothing.
+// then on owe it nothing. From rules version 5 on, those that have closed still do, unless the user is a treasurer.
 type SetOwnGoods struct {
 	Supplier string `json:"supplier"`
 	Own      bool   `json:"own"`
@@ -96,7 +96,12 @@ func (w SetOwnGoods) Statements(a *Author) ([]Statement, error) {
 	if err := cmp.Or(a.State.People.Need(member.OrderSeries), err); err != nil {
 		return nil, err
 	}
-	if a.State.Orders.IsOwn(supplier.ID) == w.Own {
+	changes := a.State.Orders.IsOwn(supplier.ID) != w.Own
+	for o := range a.State.Orders.Active() {
+		differs := o.Supplier == supplier.ID && a.State.Orders.SellsOwn(o) != w.Own
+		changes = changes || differs && a.Me.Holds(member.Treasurer)
+	}
+	if !changes {
 		return nil, reason.New("document/nothing-changed")
 	}
 	return fieldStatement(order.KindOwn, order.OwnBody{Supplier: supplier.ID, Own: w.Own}), nil

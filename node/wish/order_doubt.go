@@ -58,6 +58,15 @@ func (w DeliverOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
 		}
 	}
 	for _, weight := range weights {
+		if lot := &lots[weight.Article]; !lot.Weighed() {
+			c, _ := lot.ClaimOf(weight.Member)
+			size := order.SizeOf(lot.Measure)
+			n := max(1, c.Count+c.Tolerance, c.Quantity) * size.N
+			if weight.Grams > doubtedFactor*n && weight.Grams != c.Measured {
+				all = append(all, reason.New("order/doubt-measure", lot.Name, weight.Grams, n, size.Unit))
+			}
+			continue
+		}
 		for _, c := range lots[weight.Article].Claims {
 			ordered, known := c.Count+c.Tolerance, c.Weighed && c.Quantity == weight.Grams
 			if c.Member == weight.Member && ordered > 0 && weight.Grams > doubtedFactor*ordered && !known {

@@ -28,11 +28,16 @@ func (w CloseOrder) Statements(a *Author) ([]Statement, error) {
 // CancelOrder cancels an order that is not settled, and releases what its baskets have reserved.
 type CancelOrder struct {
 	Order string `json:"order"`
+	Later bool   `json:"later,omitempty"` // also stop repeating it, and cancel the open orders that continue it
 }
 
 func (w CancelOrder) Statements(a *Author) ([]Statement, error) {
 	o, err := desk.FindOrder(a.State, w.Order)
-	return fieldStatement(order.KindCancel, order.NameBody{Order: o.ID}), err
+	all := fieldStatement(order.KindCancel, order.NameBody{Order: o.ID})
+	if w.Later {
+		all = append(endSeries(&a.State.Orders, o), all...)
+	}
+	return all, err
 }
 
 // ArticlePrice is a new net price.
@@ -90,7 +95,8 @@ type ArticleArrival struct {
 	Net      string `json:"net,omitempty"`      // the invoiced net price; empty if it does not differ
 }
 
-// PortionWeight states what a member's portion of a weighed article weighs.
+// PortionWeight states what a member's portion weighs. From rules version 5 on, it can also be the weight or the
+// volume of pieces whose measure is one, such as "100 g".
 type PortionWeight struct {
 	Code   string `json:"code"`
 	Who    string `json:"who"`
@@ -131,7 +137,7 @@ func (w DeliverOrder) Statements(a *Author) (all []Statement, err error) {
 	}
 	for _, lot := range base.Allocate(o).Lots {
 		weighs := slices.ContainsFunc(body.Weights, func(w order.Weight) bool { return w.Article == lot.Number })
-		if weighs && !counted[lot.Number] && followsWeights(a.Desk, o.ID, lot) {
+		if weighs && lot.Weighed() && !counted[lot.Number] && followsWeights(a.Desk, o.ID, lot) {
 			arrival, stated := arrivals[lot.Number]
 			if !stated {
 				arrival = order.Arrival{Article: lot.Number, Net: lot.Net}
@@ -141,6 +147,9 @@ func (w DeliverOrder) Statements(a *Author) (all []Statement, err error) {
 		}
 	}
 	body.Arrivals = sortedArrivals(arrivals)
+	if err := countMeasuredPieces(&a.State.Orders, body, finder.articles); err != nil {
+		return nil, err
+	}
 	next, _, err := a.State.Orders.WithDelivery(body)
 	if err != nil {
 		return nil, err
@@ -196,10 +205,8 @@ func (w DeliverOrder) readWeights(
 			return nil, err
 		}
 		who, badWho := d.FindBasketOwner(o, typed.Who)
-		grams, badWeight := ReadQuantity(finder.articles[i], typed.Weight)
-		if !finder.articles[i].Weighed() {
-			badWeight = reason.New("order/not-weighed", finder.articles[i].Name)
-		}
+		a := finder.articles[i]
+		grams, badWeight := readMeasured(a, d.State.Orders.MeasuredSize(o, a), typed.Weight)
 		if err := cmp.Or(badWho, badWeight); err != nil {
 			return nil, err
 		}

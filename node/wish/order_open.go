@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
@@ -26,7 +25,7 @@ type OpenOrder struct {
 	Minimum    string   `json:"minimum,omitempty"`    // the least net value of each order
 	Markup     string   `json:"markup,omitempty"`     // in percent
 	Closes     string   `json:"closes,omitempty"`     // a local time such as "2030-05-14 18:00"
-	Series     string   `json:"series,omitempty"`     // the name for standing orders; by default the supplier's
+	Series     string   `json:"series,omitempty"`     // for standing orders; by default the supplier's, or a new one
 	Pickup     string   `json:"pickup,omitempty"`     // a local time such as "2030-05-17 16:00"
 	Repeat     bool     `json:"repeat,omitempty"`     // open the next order from the catalogue every week
 	// makes it repeat after this number of weeks, on the same weekday of each "month", or on the last: "month-end"
@@ -61,6 +60,10 @@ func (w OpenOrder) Plan(a *Author) (all []Statement, out Stocking, err error) {
 		body, err := w.body(a, list, len(lists) > 1)
 		if err != nil {
 			return nil, out, err
+		}
+		name := list.supplier.Name
+		if isBlank(w.Series) && body.Series != name && hasStandingOrders(a.State, name, body.Unit) {
+			out.Notes = append(out.Notes, reason.New("order/own-series", body.Series, name))
 		}
 		if len(body.Articles) > 0 || len(lists) == 1 {
 			all, out.Orders = append(all, w.opening(a, list, body)...), append(out.Orders, body)
@@ -139,6 +142,9 @@ func (w OpenOrder) body(a *Author, list supplierList, several bool) (b order.Ope
 	if several && name != "" && b.Series != name {
 		b.Series += ": " + name
 	}
+	if w.Repeat && isBlank(w.Series) && name != "" && a.State.People.Has(member.SettledOrders) {
+		b.Series = newSeriesName(a.State, b.Title, name)
+	}
 	b.Articles, b.Repeat = w.inCategories(list.articles), w.Repeat
 	large := len(b.Articles) > order.MaxArticles
 	b.Catalogue = (large || w.Repeat) && name != "" && len(b.Articles) > 0 && a.State.People.Has(member.CatalogueOrders)
@@ -160,11 +166,7 @@ func (w OpenOrder) body(a *Author, list supplierList, several bool) (b order.Ope
 	b.Markup, errs[0] = readMarkup(w.Markup)
 	b.ClosesAt, errs[1] = readClosingTime(w.Closes, a.Now)
 	_, b.Minimum, errs[2] = ReadAmount(a.State, cmp.Or(strings.TrimSpace(w.Minimum), "0"), b.Unit)
-	if fund, ok := desk.FindOwner(a.State, w.Fund, ledger.OwnerFund); ok && w.Fund != "" {
-		b.Fund = fund.ID
-	} else {
-		b.Fund, errs[3] = desk.FindAccount(a.State, cmp.Or(w.Fund, member.Treasury))
-	}
+	b.Fund, errs[3] = readOrderFund(a.State, w.Fund)
 	b.Pickup, errs[4] = readPickup(w.Pickup)
 	b.Schedule, errs[5] = a.readSchedule(w.Every, b.ClosesAt)
 	switch err := cmp.Or(errs[:]...); {

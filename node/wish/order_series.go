@@ -61,7 +61,8 @@ func (w PauseStanding) Statements(a *Author) ([]Statement, error) {
 	for open := range a.State.Orders.Active() {
 		basket, _ := a.State.Orders.Baskets.Get(order.Key{In: open.ID, Of: a.Me.ID})
 		inTime := open.Status == order.Open && (open.ClosesAt == 0 || open.ClosesAt > a.Now.UnixMilli())
-		if basket.Standing && inTime && open.Unit == o.Unit && text.Same(open.Series, o.Series) &&
+		waits := len(basket.Lines) == 0 && len(a.State.Orders.Suspended(open.ID, a.Me.ID)) > 0
+		if (basket.Standing || waits) && inTime && open.Unit == o.Unit && text.Same(open.Series, o.Series) &&
 			a.State.Orders.CollectedAt(open) < b.Until {
 			all = append(all, fieldStatement(order.KindLines, order.LinesBody{Order: open.ID, Replace: true})...)
 		}

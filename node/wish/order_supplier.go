@@ -42,8 +42,9 @@ type CatalogueChange struct {
 	Same           int
 	Examples       []order.Article // a few articles of the list that are packed or taxed differently
 
-	Orders  []OrderUpdate      // the open orders that follow it
-	Renamed [][2]order.Article // those of Changed that have a new name and are in use
+	Orders    []OrderUpdate      // the open orders that follow it
+	Renamed   [][2]order.Article // those of Changed that have a new name and are in use
+	Respelled []string           // the codes of those of Renamed that seem to correct a typing mistake
 
 	layout string          // the choices to remember, if they have changed
 	same   map[string]bool // the keys of the codes whose articles stay the same under a new name
@@ -91,10 +92,18 @@ func (w ImportCatalogue) Plan(a *Author) (all []Statement, out Stocking, err err
 			return nil, out, reason.New("supplier/unnamed", list.firstRow)
 		}
 		change := list.compare(a.State, w.Keep)
+		if list.matchRespelled(a.State, change) {
+			change = list.compare(a.State, w.Keep)
+		}
 		change.keepNames(a.State, same[list.supplier.ID]...)
 		var updates []Statement
 		change.Orders, updates = change.updateOrders(a.State, skip)
 		change.Renamed = change.renamedInUse(a.State)
+		for _, pair := range change.Renamed {
+			if isRespelled(pair[0], pair[1]) {
+				change.Respelled = append(change.Respelled, pair[1].Code)
+			}
+		}
 		out.Notes = append(out.Notes, change.warnings(same[list.supplier.ID])...)
 		all, out.Catalogues = slices.Concat(all, change.statements(), updates), append(out.Catalogues, change)
 	}
@@ -141,7 +150,8 @@ func (list supplierList) compare(s *coop.State, keep bool) CatalogueChange {
 	for _, article := range list.articles {
 		key := order.CodeKey(article.Code)
 		before, ok := unmatched[key]
-		if pricelist.Abbreviates(before.Measure, article.Measure) { // another measure would end standing orders
+		respelled := ok && order.SameMeasure(before.Measure, article.Measure)
+		if respelled || pricelist.Abbreviates(before.Measure, article.Measure) { // another measure would end standing orders
 			article.Measure = before.Measure
 		}
 		switch {

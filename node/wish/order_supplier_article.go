@@ -174,7 +174,9 @@ func (f CatalogueFields) apply(s *coop.State, a order.Article, unit string) (_ o
 	setLineIfGiven(&a.Note, f.Note)
 	if f.Weighed != nil && *f.Weighed != a.Weighed() {
 		if a.Per, a.Case, a.Step = 1, 0, 0; *f.Weighed {
-			a.Per = order.Kilogram
+			if a.Per = order.Kilogram; s.People.Has(member.SettledOrders) {
+				priceByKilogram(&a)
+			}
 		}
 	}
 	if a.Name == "" {

@@ -33,6 +33,7 @@ type supplierList struct {
 	articles []order.Article
 	firstRow int
 
+	codeless  bool            // whether [supplierList.reuseCodes] found articles without a code
 	partial   bool            // whether the file says that it is only a part of the catalogue
 	withdrawn map[string]bool // the keys of the codes that it marks as unavailable
 	layout    string          // the choices to remember, or empty
@@ -197,7 +198,13 @@ func readList(s *coop.State, name string, entries []pricelist.Entry, report *Sto
 		}
 		seen[a], codes[key], list.articles = e.Row, e.Row, append(list.articles, a)
 	}
-	deriveCodes(list.articles, codes)
+	follows := s.People.Has(member.SettledOrders)
+	if follows {
+		list.reuseCodes(s, codes)
+	}
+	if deriveCodes(list.articles, codes); follows {
+		list.keepWeighed(s)
+	}
 	return list, nil
 }
 

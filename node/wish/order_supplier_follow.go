@@ -21,6 +21,8 @@ type OrderUpdate struct {
 	Changed [][2]order.Article // before and after
 	Removed []order.Article    // taken out of the baskets, because they are gone, repacked or replaced
 
+	suspends bool     // whether lines return when their article does
+	restored []string // the names of such articles
 	put      []order.Article
 	withdraw []string
 	losers   [][]record.ID // for each of Removed, the members who ordered it
@@ -54,12 +56,13 @@ func (c CatalogueChange) update(s *coop.State, o order.Order) OrderUpdate {
 	for _, lot := range s.Orders.Demand(o).Lots {
 		lots[order.CodeKey(lot.Code)] = lot
 	}
+	u.suspends = s.Orders.KeepsSettled(o)
 	offers := func(a order.Article) bool {
 		return len(plan.Categories) == 0 || hasCategory(plan.Categories, a.Category)
 	}
 	for _, pair := range c.Changed {
 		if lot, listed := lots[order.CodeKey(pair[0].Code)]; listed {
-			u.change(lot, pair[0], pair[1], c.replaces(pair), offers(pair[1]))
+			u.change(&s.Orders, lot, pair[0], pair[1], c.replaces(pair), offers(pair[1]))
 		}
 	}
 	var gone []order.Lot
@@ -74,10 +77,19 @@ func (c CatalogueChange) update(s *coop.State, o order.Order) OrderUpdate {
 			u.remove(lot)
 		}
 	}
+	awaited := map[uint32]bool{}
+	for who := range order.Within(s.Orders.Missed, o.ID) {
+		for _, n := range s.Orders.Suspended(o.ID, who) {
+			awaited[n] = true
+		}
+	}
 	for _, a := range c.Added {
 		lot, listed := lots[order.CodeKey(a.Code)]
 		if (lot.Withdrawn || !listed && whole && !plan.Catalogue) && offers(a) {
 			u.put = append(u.put, a)
+			if listed && awaited[lot.Number] && text.Same(lot.Name, a.Name) && s.Orders.Matches(o, lot.Pack(), a) {
+				u.restored = append(u.restored, a.Name)
+			}
 		}
 	}
 	return u
@@ -124,16 +136,20 @@ func (u *OrderUpdate) remove(lot order.Lot) {
 	}
 }
 
-func (u *OrderUpdate) change(lot order.Lot, before, after order.Article, replaced, offered bool) {
+func (u *OrderUpdate) change(s *order.State, lot order.Lot, before, after order.Article, replaced, offered bool) {
 	a := mergeArticle(lot.Article, before, after)
 	if replaced || a.Check() != nil {
 		a = after
 	}
 	offStep := func(c order.Claim) bool { return c.CheckSteps(a) != nil }
-	repacked := a.Per != lot.Per || lot.Measure != "" && !text.Same(a.Measure, lot.Measure) ||
+	repacked := a.Per != lot.Per || lot.Measure != "" && !s.Matches(u.Order, lot.Pack(), a) ||
 		slices.ContainsFunc(slices.Concat(lot.Claims, lot.Dropped), offStep)
 	switch {
 	case a == lot.Article, lot.Withdrawn && !replaced:
+	case lot.Withdrawn:
+		if offered && lot.Promised == 0 {
+			u.put = append(u.put, a)
+		}
 	case replaced || repacked:
 		if u.remove(lot); offered && lot.Promised == 0 {
 			u.put = append(u.put, a)
@@ -167,9 +183,8 @@ func keep[T comparable](field *T, own, before T) {
 	}
 }
 
-// renamedInUse returns the changes of name that matter to somebody: those of articles in a basket or a standing order,
-// or with details.
-func (c CatalogueChange) renamedInUse(s *coop.State) (renamed [][2]order.Article) {
+// codesInUse returns the keys of the supplier's codes that are in a basket or a standing order.
+func (c CatalogueChange) codesInUse(s *coop.State) map[string]bool {
 	used := map[string]bool{}
 	for o := range s.Orders.Active() {
 		if o.Status == order.Open && o.Supplier == c.Supplier.ID {
@@ -183,6 +198,12 @@ func (c CatalogueChange) renamedInUse(s *coop.State) (renamed [][2]order.Article
 			used[order.CodeKey(standing.Lines[i].Code)] = true
 		}
 	}
+	return used
+}
+
+// renamedInUse returns the changes of name that matter to somebody: those of articles in use, or with details.
+func (c CatalogueChange) renamedInUse(s *coop.State) (renamed [][2]order.Article) {
+	used := c.codesInUse(s)
 	for _, pair := range c.Changed {
 		if before := pair[0]; before.Name != pair[1].Name && !text.Same(before.Name, pair[1].Name) &&
 			!movesVariety(pair) &&
@@ -196,6 +217,7 @@ func (c CatalogueChange) renamedInUse(s *coop.State) (renamed [][2]order.Article
 // warnings returns what a buyer should know about the baskets before making the change.
 func (c CatalogueChange) warnings(same []string) (all []*reason.Reason) {
 	net := func(a order.Article) reason.Amount { return reason.Amount{N: a.Net, Unit: c.Supplier.Unit} }
+	doubted := false
 	for _, u := range c.Orders {
 		if u.Skipped {
 			continue
@@ -204,6 +226,12 @@ func (c CatalogueChange) warnings(same []string) (all []*reason.Reason) {
 			if 4*pair[1].Net > 5*pair[0].Net { // as for standing orders
 				all = append(all, reason.New("supplier/price-jumps", pair[1].Name, net(pair[0]), net(pair[1])))
 			}
+		}
+		if len(u.restored) > 0 {
+			all = append(all, reason.New("supplier/restores", u.Order.Title, u.restored))
+		}
+		if u.suspends && len(u.Removed) > 0 && len(c.Removed) > c.Same+len(c.Changed) && !doubted {
+			all, doubted = append(all, reason.New("supplier/mostly-gone", c.Supplier.Name)), true
 		}
 		for i, a := range u.Removed {
 			if len(u.losers[i]) > 0 {

@@ -14,8 +14,8 @@ import (
 )
 
 // EditOrder changes the terms of an order. It signs only those that are given and differ, so it does not undo a
-// concurrent change of others. An empty text removes a term. Once an order is over, only the title, the note and
-// Repeat can change.
+// concurrent change of others. An empty text removes a term. Once an order is over, only its title, its note and
+// what concerns later orders can change.
 type EditOrder struct {
 	Order   string  `json:"order"`
 	Title   *string `json:"title,omitempty"`
@@ -26,6 +26,13 @@ type EditOrder struct {
 	Repeat  *bool   `json:"repeat,omitempty"`  // whether another order follows
 	Every   *string `json:"every,omitempty"`   // see [OpenOrder]
 	Once    bool    `json:"once,omitempty"`    // later orders of the series keep the earlier terms
+
+	Markup *string `json:"markup,omitempty"` // in percent
+
+	// These need rules version 5, and later orders always take them.
+	Fund       *string   `json:"fund,omitempty"`       // the fund that members pay
+	Series     *string   `json:"series,omitempty"`     // the name of the series whose standing orders it fills
+	Categories *[]string `json:"categories,omitempty"` // offer only these; an empty list offers all
 }
 
 func (w EditOrder) Statements(a *Author) ([]Statement, error) {
@@ -35,12 +42,20 @@ func (w EditOrder) Statements(a *Author) ([]Statement, error) {
 	}
 	plan := a.State.Orders.PlanOf(o.ID)
 	before := order.EditBody{Title: o.Title, Note: o.Note, ClosesAt: o.ClosesAt, Pickup: plan.Pickup,
-		Minimum: o.Minimum, Repeat: plan.Repeat, Schedule: a.State.Orders.ScheduleOf(o.ID)}
+		Minimum: o.Minimum, Repeat: plan.Repeat, Schedule: a.State.Orders.ScheduleOf(o.ID),
+		Markup: o.Markup, Fund: o.Fund, Series: o.Series, Categories: categoryLines(plan.Categories)}
 	after, err := w.applyTo(a, before, o.Unit)
 	if err != nil {
 		return nil, err
 	}
+	if after.Repeat && !before.Repeat && w.Series == nil {
+		after.Series = a.seriesWhenRepeated(o, after.Title)
+	}
 	b := order.EditBody{Order: o.ID}
+	noteChange(&b, order.TermMarkup, &b.Markup, before.Markup, after.Markup)
+	noteChange(&b, order.TermFund, &b.Fund, before.Fund, after.Fund)
+	noteChange(&b, order.TermSeries, &b.Series, before.Series, after.Series)
+	noteChange(&b, order.TermCategories, &b.Categories, before.Categories, after.Categories)
 	noteChange(&b, order.TermTitle, &b.Title, before.Title, after.Title)
 	noteChange(&b, order.TermNote, &b.Note, before.Note, after.Note)
 	noteChange(&b, order.TermClosesAt, &b.ClosesAt, before.ClosesAt, after.ClosesAt)
@@ -73,12 +88,29 @@ func (w EditOrder) Statements(a *Author) ([]Statement, error) {
 	}
 	// The tellers may be closing the order at the old time, and an extension must win against that.
 	b.Reopen = changes(order.TermClosesAt) && o.ClosesAt != 0 && (b.ClosesAt == 0 || b.ClosesAt > o.ClosesAt)
-	return fieldStatement(order.KindEdit, b), err
+	var articles []Statement
+	if err == nil && changes(order.TermCategories) {
+		articles, err = offerCategories(a.State, o, *w.Categories)
+	}
+	return append(fieldStatement(order.KindEdit, b), articles...), err
 }
 
 // applyTo returns terms with the values that w gives.
 func (w EditOrder) applyTo(a *Author, terms order.EditBody, unit string) (order.EditBody, error) {
-	var errs [4]error
+	var errs [7]error
+	if w.Fund != nil || w.Series != nil || w.Categories != nil {
+		errs[4] = a.State.People.Need(member.SettledOrders)
+	}
+	if w.Markup != nil {
+		terms.Markup, errs[5] = readMarkup(*w.Markup)
+	}
+	if w.Fund != nil {
+		terms.Fund, errs[6] = readOrderFund(a.State, *w.Fund)
+	}
+	if w.Categories != nil {
+		terms.Categories = categoryLines(*w.Categories)
+	}
+	setLineIfGiven(&terms.Series, w.Series)
 	setLineIfGiven(&terms.Title, w.Title)
 	setLineIfGiven(&terms.Note, w.Note)
 	if w.Closes != nil {

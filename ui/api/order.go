@@ -47,6 +47,10 @@ type (
 		Follows    *record.ID   `json:"follows,omitempty"`     // the repeating order that it continues
 		FollowedBy *record.ID   `json:"followed_by,omitempty"` // the order that continues it
 		Every      string       `json:"every,omitempty"`       // the weeks from 2, month or month-end
+
+		Own       bool          `json:"own,omitempty"`        // from rules version 5, whether it sells own goods
+		Breaks    *[]OrderBreak `json:"breaks,omitempty"`     // the coming days that its series skips
+		DeliverBy string        `json:"deliver_by,omitempty"` // from rules version 5, the day on the supplier's list
 	}
 
 	// Article is an entry of a catalogue or an order. Quantities are pieces or, for weighed goods, kilograms, and
@@ -96,6 +100,8 @@ type (
 		Customers   string `json:"customers,omitempty"`    // the part of delivered that the storefront's customers get
 		Loose       bool   `json:"loose,omitempty"`        // from rules version 4, whether it has no cases
 		WaitingList bool   `json:"waiting_list,omitempty"` // whether the baskets have reached its limit
+
+		MeasuredIn string `json:"measured_in,omitempty"` // kg or l, if its pieces can be billed by what they measure
 	}
 
 	// Share is one member's order and allocation of an article. Until delivery, it assumes that all arrives as ordered.
@@ -117,6 +123,11 @@ type (
 
 		Price   string `json:"price"`             // for one piece or one kilogram
 		Entered bool   `json:"entered,omitempty"` // whether a buyer added it; absent once the order is settled
+
+		Collected  bool   `json:"collected,omitempty"`   // whether they have the goods; absent once the order is settled
+		Measured   string `json:"measured,omitempty"`    // the weight or volume by which pieces are billed
+		MeasuredIn string `json:"measured_in,omitempty"` // kg or l
+		Reference  string `json:"reference,omitempty"`   // of the sale, for a customer
 	}
 
 	// OrderMember is one member's part of an order.
@@ -135,6 +146,8 @@ type (
 		Owed     string `json:"owed"`               // the part of total beyond charge, which they are asked to accept
 		Entered  bool   `json:"entered,omitempty"`  // whether a buyer added to their basket
 		Note     string `json:"note,omitempty"`     // on a packing list, a customer's note
+
+		Collected bool `json:"collected,omitempty"` // whether they have their goods; absent once it is settled
 
 		// The remaining fields are set once the order is settled.
 		Paid        string           `json:"paid,omitempty"`   // charge, and what they paid later
@@ -206,6 +219,10 @@ type (
 		Requests    *Said      `json:"requests,omitempty"`     // says that customers' requests for it wait here
 		Outgrown    *Said      `json:"outgrown,omitempty"`     // for a buyer, names baskets above their maximum
 		PausedUntil *time.Time `json:"paused_until,omitempty"` // when the user's standing order resumes
+
+		BuyerWarnings []*Said       `json:"buyer_warnings,omitempty"` // what a buyer may have overlooked in its terms
+		Suspended     []Article     `json:"suspended,omitempty"`      // withdrawn from the user's basket, until offered again
+		Portions      []SalePortion `json:"sale_portions,omitempty"`  // with members, what is recorded about the sales
 	}
 )
 
@@ -261,6 +278,10 @@ func (v *View) order(o order.Order) Order {
 	out.Supplier = v.optionalWho(o.Supplier)
 	plan := v.State.Orders.PlanOf(o.ID)
 	out.Pickup, out.Catalogue, out.Categories = timeOf(plan.Pickup), plan.Catalogue, optionalList(plan.Categories)
+	current := v.State.Orders.KeepsSettled(o)
+	if out.Own = current && v.State.Orders.SellsOwn(o); current && out.Pickup != nil {
+		out.DeliverBy = pickupDay(*out.Pickup)
+	}
 	addRepetition(v, &out, o)
 	out.BelowMinimum, out.Overdue = o.BelowMinimum(), v.State.Orders.Overdue(v.State.People, o)
 	if b, ok := v.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: v.Me.ID}); ok {
@@ -304,6 +325,7 @@ func getOrder(v *View, q OrderQ) (OrderA, error) {
 		out.PausedUntil = new(until.UTC())
 	}
 	out.Requests = v.localize(v.WaitingRequests(o))
+	out.BuyerWarnings = appendEach(out.BuyerWarnings, v.BuyerWarnings(o), v.localize)
 	for _, why := range v.BasketWarnings(o) {
 		out.Warnings = append(out.Warnings, v.localize(why))
 		out.Warning = out.Warnings[0]
@@ -326,6 +348,11 @@ func getOrder(v *View, q OrderQ) (OrderA, error) {
 		out.Held = v.localize(v.UnpaidCost(o.ID))
 	} else {
 		allocation := orders.Allocate(o)
+		for _, n := range orders.Suspended(o.ID, v.Me.ID) {
+			if lot := allocation.Lots[n]; lot.Withdrawn {
+				out.Suspended = append(out.Suspended, describeArticle(v, lot.Article, o.Unit))
+			}
+		}
 		if out.MayManage && o.Status <= order.Closed {
 			out.Outgrown = v.localize(outgrownBaskets(o, allocation))
 		}

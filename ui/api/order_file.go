@@ -89,6 +89,12 @@ func (o OrderA) Tab(list string) sheet.Tab {
 				number(a.Case), number(a.Ordered), text(measureOf(a.Weighed, a.Measure)), number(a.ListNet),
 				number(a.Value), text(o.Unit)})
 		}
+		if o.DeliverBy != "" {
+			tab.Header = append(tab.Header, "deliver by")
+			for i := range tab.Rows {
+				tab.Rows[i] = append(tab.Rows[i], text(o.DeliverBy))
+			}
+		}
 	case "members":
 		for _, m := range o.ForPacking().Members {
 			addShares(m.Shares)

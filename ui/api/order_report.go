@@ -48,7 +48,7 @@ func (r *orderReport) addAllocation(a order.Allocation) {
 			s := Share{Tolerance: quantityOf(lot.Article, c.Tolerance), Dropped: dropped, Recorded: c.Weighed,
 				Entered: !own && (len(signed[c.Member]) > 0 || !wasOverdue)}
 			s.MaxPrice, s.NoLimit = r.amount(min(c.MaxPrice, ledger.MaxAmount)), c.MaxPrice == order.NoLimit
-			item := order.Item{Wanted: c.Count, Quantity: c.Quantity, Charge: c.Charge}
+			item := order.Item{Article: lot.Number, Wanted: c.Count, Quantity: c.Quantity, Charge: c.Charge}
 			r.addShare(at, lot.Article, c.Member, item, s)
 			if !dropped {
 				expected[c.Member] += lot.Cost(c.Count+c.Tolerance, lot.Price)
@@ -82,7 +82,7 @@ func (r *orderReport) addSettled() {
 		index[s.Number] = r.addArticle(order.Lot{Article: a, Price: a.Price(r.o.Markup), ListNet: s.ListNet,
 			Ordered: s.Ordered, Delivered: s.Delivered, Surplus: s.Surplus,
 			Customers: orders.ForCustomers(r.o.ID, s.Number)})
-		r.net += a.Cost(s.Delivered, s.Net)
+		r.net += a.CostByMeasure(s.Delivered, s.Excess, s.Net, 0)
 	}
 	unpaid := map[record.ID]int64{}
 	if r.v.State.People.Has(member.OrderCorrections) {
@@ -114,6 +114,7 @@ func (r *orderReport) addTab(t order.Tab) *OrderMember {
 		m.Corrections = append(m.Corrections,
 			LateCorrection{r.amount(a.Amount), a.Note, r.v.who(a.By), time.UnixMilli(a.Time).UTC()})
 	}
+	m.Collected = r.v.State.Orders.IsCollected(r.o.ID, t.Member)
 	r.members[t.Member] = m
 	return m
 }
@@ -136,6 +137,17 @@ func missingFromCase(lot order.Lot) int64 {
 	return lot.Ordered + lot.Case - lot.Count - lot.Promised - lot.Tolerance
 }
 
+// largeUnits names a thousand of each unit of an [order.Size].
+var largeUnits = map[string]string{"g": "kg", "ml": "l"}
+
+// measured returns what a portion of pieces measured in kilograms or litres, or "".
+func (r *orderReport) measured(who record.ID, article uint32) string {
+	if n := r.v.State.Orders.Measured(r.o.ID, who, article); n > 0 {
+		return trimmedDecimal(n, 3)
+	}
+	return ""
+}
+
 func (r *orderReport) describeLot(lot order.Lot) OrderArticle {
 	a := lot.Article
 	row := OrderArticle{Article: describeArticle(r.v, a, r.o.Unit), Price: r.amount(lot.Price),
@@ -149,6 +161,7 @@ func (r *orderReport) describeLot(lot order.Lot) OrderArticle {
 		r.v.addDetails(&row.Article, r.o.Supplier, a)
 	}
 	if r.o.Status != order.Open {
+		row.MeasuredIn = largeUnits[r.v.State.Orders.MeasuredSize(r.o, a).Unit]
 		row.Limit = "" // the lot has the one that it closed with
 	}
 	if lot.Limit > 0 {
@@ -170,6 +183,9 @@ func (r *orderReport) addShare(at int, a order.Article, who record.ID, item orde
 	s.Who, s.Code, s.Name, s.Measure, s.Weighed = m.Who, a.Code, a.Name, a.Measure, a.Weighed()
 	s.Count, s.Quantity = quantityOf(a, item.Wanted), quantityOf(a, item.Quantity)
 	s.Price, s.Charge, s.Refunded = r.out.Articles[at].Price, r.amount(item.Charge), r.amount(item.Refunded)
+	if s.Collected, s.Measured = m.Collected, r.measured(who, item.Article); s.Measured != "" {
+		s.MeasuredIn = r.out.Articles[at].MeasuredIn
+	}
 	m.Shares, m.Entered = append(m.Shares, s), m.Entered || s.Entered
 	if who == r.v.Me.ID {
 		r.out.Articles[at].Mine = new(s)

@@ -19,6 +19,8 @@ var orderCommands = []Wish{
 	declareCommand[wish.CloseOrder]("close-order", "close an order, as a buyer"),
 	declareCommand[wish.CancelOrder]("cancel-order", "cancel an order that is not settled, as a buyer"),
 	declareCommand[wish.DeliverOrder]("deliver-order", "record the delivery of an order, as a buyer"),
+	declareCommand[wish.CollectOrder]("collect-order", "record that members have collected their goods, as a buyer"),
+	declareCommand[wish.SkipOrderDates]("skip-order-dates", "make a repeating order skip holidays, as a buyer"),
 	declareCommand[wish.SettleOrder]("settle-order", "charge the members for a delivered order, as a buyer"),
 	declareCommand[wish.RefundOrder]("refund-order",
 		"refund spoiled goods or deposits from a settled order, as a buyer"),

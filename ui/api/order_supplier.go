@@ -78,8 +78,9 @@ type (
 		Same     int             `json:"same"`
 		Examples []*Said         `json:"examples,omitempty"` // a few articles in words, before markup
 
-		Orders  []OrderUpdate   `json:"orders,omitempty"`  // the open orders that follow the list
-		Renamed []ArticleChange `json:"renamed,omitempty"` // the articles in use that have a new name; see same
+		Orders    []OrderUpdate   `json:"orders,omitempty"`    // the open orders that follow the list
+		Renamed   []ArticleChange `json:"renamed,omitempty"`   // the articles in use that have a new name; see same
+		Respelled []string        `json:"respelled,omitempty"` // the codes of those that are probably the same
 	}
 
 	// OrderUpdate says what an import does to the baskets of an open order.
@@ -187,7 +188,8 @@ func describeCatalogueImport(v *View, plan wish.Stocking, ids []record.ID) Stock
 		unit := c.Supplier.Unit
 		change := CatalogueChange{Supplier: Who{c.Supplier.ID, c.Supplier.Name}, New: c.New, Unit: unit, Same: c.Same,
 			Added: describeArticles(v, c.Added, unit), Removed: describeArticles(v, c.Removed, unit),
-			Changed: describeArticleChanges(v, c.Changed, unit), Renamed: describeArticleChanges(v, c.Renamed, unit)}
+			Changed: describeArticleChanges(v, c.Changed, unit), Renamed: describeArticleChanges(v, c.Renamed, unit),
+			Respelled: c.Respelled}
 		for _, u := range c.Orders {
 			change.Orders = append(change.Orders, OrderUpdate{u.Order.ID, u.Order.Title, u.Skipped,
 				describeArticleChanges(v, u.Changed, unit), describeArticles(v, u.Removed, unit)})

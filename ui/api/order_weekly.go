@@ -19,6 +19,12 @@ type (
 		Pickup *time.Time `json:"pickup,omitempty"`
 	}
 
+	// OrderBreak is a range of days that a repeating order skips.
+	OrderBreak struct {
+		First string `json:"first"` // such as 2030-12-24
+		Last  string `json:"last"`
+	}
+
 	// OrderDate is a coming deadline or pickup.
 	OrderDate struct {
 		Order record.ID `json:"order"`
@@ -62,6 +68,9 @@ func addRepetition(v *View, out *Order, o order.Order) {
 	case s.Weeks > 1:
 		out.Every = strconv.Itoa(int(s.Weeks))
 	}
+	out.Breaks = optionalList(convertAll(v.ComingBreaks(o), func(b order.Break) OrderBreak {
+		return OrderBreak{b.First, b.Last}
+	}))
 	if next, ok := v.State.NextOrder(o, v.SeriesNow()); ok {
 		out.Repeat = &OrderRepeat{next.Body.Title, next.Opens.UTC(), *timeOf(next.Body.ClosesAt),
 			timeOf(next.Body.Pickup)}

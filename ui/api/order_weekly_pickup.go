@@ -133,7 +133,7 @@ func (p *PickupA) addOrders(v *View, orders []order.Order) error {
 				price, _ := arith.MulDiv(value, g.Per, g.Quantity, arith.HalfUp)
 				s := Share{Who: m.Who, Code: l.Code, Name: l.Title, Weighed: l.Weighed, Count: l.Quantity,
 					Tolerance: "0", Quantity: l.Quantity, Price: v.amount(price, x.Unit),
-					Charge: v.amount(value, x.Unit), Refunded: "0"}
+					Charge: v.amount(value, x.Unit), Refunded: "0", Reference: x.Reference}
 				line := PickupLine{Title: v.label(reason.New("order/from-shelf")), Share: s, Unit: x.Unit, Shelf: true}
 				lines[m.Who], notes[m.Who] = append(lines[m.Who], line), m.Note
 			}

@@ -14,6 +14,14 @@ import (
 // maxPackedSales is how many sales an order's packing list has.
 const maxPackedSales = 1000
 
+// SalePortion is a customer's portion of an article that was collected or measured. See [Share].
+type SalePortion struct {
+	Sale      record.ID `json:"sale"`
+	Code      string    `json:"code"`
+	Collected bool      `json:"collected,omitempty"`
+	Measured  string    `json:"measured,omitempty"`
+}
+
 // addSales adds the sales that were not cancelled, each with its lines from the order and what it gets.
 func (r *orderReport) addSales() {
 	known := r.v.knownCustomers()
@@ -29,6 +37,10 @@ func (r *orderReport) addSales() {
 		_, billed := r.v.State.Sales.BillOf(x.ID)
 		for i, l := range x.Lines {
 			a, claim := order.Article{Per: l.Goods.Per}, r.claims[customerLine{x.ID, l.Article}]
+			p := SalePortion{x.ID, l.Goods.Code, claim.Collected, r.measured(x.ID, l.Article)}
+			if l.Goods.Order == r.o.ID && (p.Collected || p.Measured != "") {
+				r.out.Portions = append(r.out.Portions, p)
+			}
 			switch g := l.Goods; {
 			case g.Order != r.o.ID || billed && r.o.Status.Final():
 			case billed:
@@ -120,14 +132,21 @@ func (o OrderA) ForPacking() OrderA {
 	for _, a := range o.Articles {
 		articles[a.Code] = a
 	}
+	portions := map[SalePortion]SalePortion{}
+	for _, p := range o.Portions {
+		portions[SalePortion{Sale: p.Sale, Code: p.Code}] = p
+	}
 	o.Members = slices.Clip(o.Members)
 	for _, x := range o.Sales {
 		m := x.Packed()
 		for _, l := range x.Lines {
+			p := portions[SalePortion{Sale: x.ID, Code: l.Code}]
+			m.Collected = m.Collected || p.Collected
 			m.Shares = append(m.Shares, Share{
 				Who: m.Who, Code: l.Code, Name: l.Title, Measure: articles[l.Code].Measure, Weighed: l.Weighed,
 				Count: l.Quantity, Tolerance: "0", Quantity: l.Gets, Price: articles[l.Code].Price,
-				Charge: cmp.Or(l.Charge, "0"), Refunded: "0", Recorded: l.Recorded,
+				Charge: cmp.Or(l.Charge, "0"), Refunded: "0", Recorded: l.Recorded, Reference: x.Reference,
+				Collected: p.Collected, Measured: p.Measured, MeasuredIn: articles[l.Code].MeasuredIn,
 			})
 		}
 		o.Members = append(o.Members, m)

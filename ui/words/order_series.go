@@ -1,6 +1,7 @@
 package words
 
-// seriesWording has the messages about schedules, pauses, empties, the details of articles and doubtful quantities.
+// seriesWording has the messages about schedules, pauses, collected goods, empties, the details of articles and
+// doubtful quantities.
 var seriesWording = wording{
 	messages: Table{
 		"task/time-zone": {
@@ -18,6 +19,76 @@ var seriesWording = wording{
 		"order/requests-wait": {
 			Text: "customers' requests for this order that are still unanswered: {0}",
 			Hint: "answer them before you send the order to the supplier",
+		},
+		"adopt/settled-orders": {
+			Text: "collected goods stay collected, each repeating order has its own standing orders, " +
+				"and a wrong price list loses no baskets",
+		},
+		"order/says-collect": {
+			Text: "records who has collected their goods from {0q}",
+		},
+		"order/no-basket": {
+			Text: "{0} has no basket in {1q}",
+		},
+		"order/collected": {
+			Text: "more of {0q} would be collected or handed out than was delivered",
+			Hint: "check the delivered quantity, undo a wrong tick, or change who got what",
+		},
+		"order/collect-sale": {
+			Text:   "{0q} is a customer",
+			Hint:   "hand over their sale instead",
+			Status: Usage,
+		},
+		"order/portions-changed": {
+			Text: "what {0} gets has changed since this list was shown",
+			Hint: "check their goods, and tick them off again",
+		},
+		"order/volume": {
+			Text:   "{1q} is not a volume of {0q}",
+			Hint:   "enter litres or millilitres, such as 1.5 or 750 ml",
+			Status: Usage,
+		},
+		"order/doubt-measure": {
+			Text:   "a portion of {0q} would measure {1} {3}, but {2} {3} were ordered",
+			Hint:   "if you meant {3}, add that to the number",
+			Status: Usage,
+		},
+		"order/loose": {
+			Text:   "{0q} is sold loose, and has no cases",
+			Hint:   "enter a weight with its unit, such as 2kg",
+			Status: Usage,
+		},
+		"order/break": {
+			Text:   "{0q} is not a range of coming days",
+			Hint:   "enter days such as 2030-12-24, the earlier one first and at most a year apart",
+			Status: Usage,
+		},
+		"order/in-break": {
+			Text: "{0q} is on a day that its series skips",
+			Hint: "it was already open, so cancel it if it should not take place",
+		},
+		"order/fund-sold": {
+			Text: "the customers of {0q} pay into {1}, so its account can no longer change",
+			Hint: "change it in the next order, before you accept any customers",
+		},
+		"order/own-series": {
+			Text: "this order starts the series {0q}, so the standing orders for {1q} are not placed in it",
+			Hint: "to place them, edit the order and set its series to {1q}",
+		},
+		"order/shared-series": {
+			Text: "the standing orders of this order are also placed in {0q}",
+			Hint: "to keep them apart, edit one of the two and give it another series",
+		},
+		"order/still-owed": {
+			Text: "{0} is owed for this order, which closed before its goods were marked as the co-op's own",
+			Hint: "a buyer who is also a treasurer can mark them again, which includes this order",
+		},
+		"supplier/restores": {
+			Text: "these articles return to the baskets of {0q}: {1}",
+		},
+		"supplier/mostly-gone": {
+			Text: "this list removes most articles of {0q}",
+			Hint: "if it is only a supplement, keep the articles that are missing from the file",
 		},
 		"order/every": {
 			Text:   "{0q} is not a schedule",
@@ -87,7 +158,7 @@ var seriesWording = wording{
 		},
 		"supplier/leaves-baskets": {
 			Text: "{0q} leaves the baskets of {1}",
-			Hint: "they are told, and must order again",
+			Hint: "they are told",
 		},
 		"supplier/not-renamed": {
 			Text: "{0q} has no new name in this file",

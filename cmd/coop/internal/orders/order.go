@@ -19,7 +19,7 @@ func addOrderCommands(t *cli.Terminal, root *cobra.Command) {
 	}
 	c.AddCommand(orderListCmd(t), orderShowCmd(t), orderBasketCmd(t), orderStandingCmd(t), orderOpenCmd(t),
 		orderPriceCmd(t), orderCloseCmd(t), orderDeliverCmd(t), orderSettleCmd(t), orderRefundCmd(t),
-		orderCancelCmd(t), orderExportCmd(t), orderReleaseCmd(t), orderEmptiesCmd(t))
+		orderCancelCmd(t), orderExportCmd(t), orderReleaseCmd(t), orderEmptiesCmd(t), orderCollectCmd(t))
 	c.AddCommand(orderCorrectionCmds(t)...)
 	c.AddCommand(orderWeeklyCmds(t)...)
 	root.AddCommand(c, supplierCmd(t))
@@ -144,6 +144,9 @@ func changeOrder(t *cli.Terminal, ctx context.Context, w wish.Wish, id string, d
 func printOrderSteps(t *cli.Terminal, o api.OrderA) {
 	t.Warn(o.Requests)
 	t.Warn(o.Outgrown)
+	for _, warning := range o.BuyerWarnings {
+		t.Warn(warning)
+	}
 	switch t.Warn(o.Held); {
 	case !o.MayManage:
 	case o.BelowMinimum:

@@ -50,8 +50,20 @@ func orderCloseCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func orderCancelCmd(t *cli.Terminal) *cobra.Command {
-	return cli.SignCmd(t, &cobra.Command{Use: "cancel ID", Short: "Cancel an order without charging anyone"},
-		func(w *wish.CancelOrder, in *cli.Inputs) { in.Required(&w.Order) }, "order cancelled")
+	return cli.Declare(t, &cobra.Command{
+		Use: "cancel ID", Short: "Cancel an order without charging anyone",
+	}, func(w *wish.CancelOrder, in *cli.Inputs) {
+		in.Required(&w.Order)
+		in.BoolVar(&w.Later, "later", false, "also stop repeating it, and cancel its later orders that are open")
+	}, func(ctx context.Context, w wish.CancelOrder) error {
+		return changeOrder(t, ctx, w, w.Order, func(o api.OrderA) string {
+			if o.Repeat != nil {
+				return t.Tr("order cancelled. It still repeats; to stop that: coop order edit %s --repeat=false",
+					o.ID.Short())
+			}
+			return t.Tr("order cancelled")
+		})
+	})
 }
 
 func orderDeliverCmd(t *cli.Terminal) *cobra.Command {

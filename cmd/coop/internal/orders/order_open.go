@@ -41,7 +41,8 @@ For the columns of a price list, see: coop supplier import --help`,
 	fs.StringVar(&q.Minimum, "minimum", "", "least net value; below it, the closed order waits for a buyer")
 	fs.StringVar(&q.Markup, "markup", "", "percentage that the co-op adds to the prices")
 	fs.StringVar(&q.Fund, "fund", "", "fund that the members pay (default: the treasury)")
-	fs.StringVar(&q.Series, "series", "", "name that standing orders refer to (default: the supplier's name)")
+	fs.StringVar(&q.Series, "series", "",
+		"name for standing orders (default: the supplier's, or a new one if it repeats)")
 	fs.StringArrayVar(&q.Categories, "category", nil, "offer only the articles of this category (repeatable)")
 	fs.BoolVar(&q.Look, "dry-run", false, "preview the orders without opening them")
 	return c

@@ -72,6 +72,9 @@ func printOrderList(t *cli.Terminal, o api.OrderA, list string) {
 				t.Quantity(a.Ordered, a.Weighed), t.Amount(a.Value, o.Unit)})
 		}
 		t.PrintTable([]string{"CODE", "ARTICLE", "CASES", "QUANTITY", "NET"}, rows)
+		if o.DeliverBy != "" {
+			t.Note("to be delivered by %s", o.DeliverBy)
+		}
 	case "amounts":
 		printOrderAmounts(t, o)
 	case "members":
@@ -147,6 +150,9 @@ func printOrder(t *cli.Terminal, o api.OrderA) {
 			t.Quantity(a.Case, a.Weighed), t.Quantity(a.Ordered, a.Weighed), filling, mine})
 	}
 	t.PrintTable([]string{"CODE", "ARTICLE", "PRICE", "CASE", "ORDERED", "NEXT CASE", "YOU"}, rows)
+	for _, b := range *cmp.Or(o.Breaks, &[]api.OrderBreak{}) {
+		t.Note("the series skips the days from %s to %s", b.First, b.Last)
+	}
 	switch printBasketWarnings(t, o); {
 	case o.Found != nil && o.Found.Pages > 1:
 		t.Note("page %d of %d; choose another with --page", o.Found.Page, o.Found.Pages)
@@ -159,14 +165,39 @@ func printOrder(t *cli.Terminal, o api.OrderA) {
 	printOrderSteps(t, o)
 }
 
+// shareOwner returns a member's name or a sale's reference, and a customer's name if it is known.
+func shareOwner(s api.Share) (key, customer string) {
+	if name, named := strings.CutSuffix(s.Who.Name, " · "+s.Reference); named && s.Reference != "" {
+		return s.Reference, cli.Line(name)
+	}
+	return cli.Line(s.Who.Name), ""
+}
+
+// shareQuantity formats what somebody gets. A terminal also shows what it measured, and whether it was collected.
+func shareQuantity(t *cli.Terminal, s api.Share) string {
+	quantity := t.Quantity(s.Quantity, s.Weighed)
+	if t.TTY && s.Measured != "" {
+		quantity += " (" + t.Number(s.Measured) + " " + s.MeasuredIn + ")"
+	}
+	if t.TTY && s.Collected {
+		quantity += " ✓"
+	}
+	return quantity
+}
+
 func printOrderShares(t *cli.Terminal, shares []api.Share, unit string) {
 	var rows [][]string
 	for _, s := range shares {
-		rows = append(rows, []string{cli.Line(s.Who.Name), cli.Line(s.Code), cli.Line(s.Name),
-			formatWantedQuantity(t, s.Count, s.Tolerance, s.Weighed), t.Quantity(s.Quantity, s.Weighed),
-			t.Amount(s.Charge, unit), shared.ArticlePrice(t, s.Price, unit, s.Weighed)})
+		key, customer := shareOwner(s)
+		name := cli.Line(s.Name)
+		if t.TTY {
+			name = articleName(api.Article{Name: s.Name, Measure: s.Measure})
+		}
+		rows = append(rows, []string{key, cli.Line(s.Code), name,
+			formatWantedQuantity(t, s.Count, s.Tolerance, s.Weighed), shareQuantity(t, s),
+			t.Amount(s.Charge, unit), shared.ArticlePrice(t, s.Price, unit, s.Weighed), customer})
 	}
-	t.PrintTable([]string{"MEMBER", "CODE", "ARTICLE", "ORDERED", "GETS", "AMOUNT", "PRICE"}, rows)
+	t.PrintTable([]string{"MEMBER", "CODE", "ARTICLE", "ORDERED", "GETS", "AMOUNT", "PRICE", "CUSTOMER"}, rows)
 }
 
 func printOrderAmounts(t *cli.Terminal, o api.OrderA) {

@@ -107,11 +107,45 @@ If the heading does not say what a price buys or whether it includes tax, Coop a
 	return c
 }
 
+// askAboutNewNames asks which of the renamed articles are still the same, and returns the preview with those answers.
+func askAboutNewNames(
+	t *cli.Terminal, ctx context.Context, q *api.ImportCatalogueQ, out api.StockedA,
+) (api.StockedA, error) {
+	if len(q.Same) > 0 { // the flags have decided
+		return out, nil
+	}
+	for _, c := range out.Catalogues {
+		for _, r := range c.Renamed {
+			t.Note("%q is now %q", cli.Line(r.Before.Name), cli.Line(r.After.Name))
+			if slices.Contains(c.Respelled, r.After.Code) {
+				t.Note("  this looks like a corrected spelling")
+			}
+			if t.Confirm("Is it the same article?", "the import would change existing articles", false) == nil {
+				q.Same = append(q.Same, r.After.Code)
+			}
+		}
+	}
+	var err error
+	if len(q.Same) > 0 {
+		out, err = cli.CallRoute(t, ctx, api.ImportCatalogueR,
+			api.ImportCatalogueQ{ImportCatalogue: q.ImportCatalogue, Look: true})
+	}
+	for i := range out.Catalogues {
+		out.Catalogues[i].Renamed = nil
+	}
+	return out, err
+}
+
 func importCatalogue(t *cli.Terminal, ctx context.Context, q api.ImportCatalogueQ, yes, fromInput bool) error {
 	out, err := cli.CallRoute(t, ctx, api.ImportCatalogueR,
 		api.ImportCatalogueQ{ImportCatalogue: q.ImportCatalogue, Look: true})
 	if err != nil {
 		return err
+	}
+	if !q.Look && !yes && !fromInput && !t.JSON && t.CanPrompt() {
+		if out, err = askAboutNewNames(t, ctx, &q, out); err != nil {
+			return err
+		}
 	}
 	if !t.JSON {
 		if q.Look {

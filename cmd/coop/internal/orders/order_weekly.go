@@ -13,7 +13,8 @@ import (
 
 // orderWeeklyCmds returns the commands that concern an order's terms, repeating orders and pickup days.
 func orderWeeklyCmds(t *cli.Terminal) []*cobra.Command {
-	return []*cobra.Command{orderEditCmd(t), orderReopenCmd(t), orderNextCmd(t), orderDatesCmd(t), orderPickupCmd(t)}
+	return []*cobra.Command{orderEditCmd(t), orderReopenCmd(t), orderNextCmd(t), orderDatesCmd(t), orderPickupCmd(t),
+		orderSkipCmd(t)}
 }
 
 func orderEditCmd(t *cli.Terminal) *cobra.Command {
@@ -35,15 +36,36 @@ order repeats, later orders follow the new terms, unless you add --only-this.`,
 		cli.FlagOrNil(in, in.Bool, &w.Repeat, "repeat", "repeat the order every week (--repeat=false stops that)")
 		cli.FlagOrNil(in, in.String, &w.Every, "every",
 			"repeat after this number of weeks, or each month or month-end on the same weekday")
+		cli.FlagOrNil(in, in.String, &w.Markup, "markup", "percentage that the co-op adds to the prices")
+		cli.FlagOrNil(in, in.String, &w.Fund, "fund", "fund that the members pay, also in later orders")
+		cli.FlagOrNil(in, in.String, &w.Series, "series", "move it and later orders to the series with this name")
+		cli.FlagOrNil(in, in.StringArray, &w.Categories, "category",
+			"offer only this category, also in later orders (repeatable; empty offers all)")
 		in.BoolVar(&w.Once, "only-this", false, "change only this order, and not the later ones")
 	}, func(ctx context.Context, w wish.EditOrder) error {
-		return changeOrder(t, ctx, w, w.Order, func(o api.OrderA) string {
-			if o.Repeat != nil {
-				return t.Tr("order updated. The next one opens %s and closes %s", orderTime(t, o.Repeat.Opens),
-					orderTime(t, o.Repeat.Closes))
-			}
-			return t.Tr("order updated")
-		})
+		return changeOrder(t, ctx, w, w.Order, func(o api.OrderA) string { return orderUpdated(t, o) })
+	})
+}
+
+func orderUpdated(t *cli.Terminal, o api.OrderA) string {
+	if o.Repeat != nil {
+		return t.Tr("order updated. The next one opens %s and closes %s", orderTime(t, o.Repeat.Opens),
+			orderTime(t, o.Repeat.Closes))
+	}
+	return t.Tr("order updated")
+}
+
+func orderSkipCmd(t *cli.Terminal) *cobra.Command {
+	return cli.Declare(t, &cobra.Command{
+		Use: "skip ID DAY", Short: "Make a repeating order skip holidays",
+		Long:    `No order opens whose pickup, or else whose deadline, is on one of these days.`,
+		Example: "coop order skip k3fabcde 2030-12-24 --until 2031-01-06",
+	}, func(w *wish.SkipOrderDates, in *cli.Inputs) {
+		in.Required(&w.Order, &w.First)
+		in.StringVar(&w.Last, "until", "", "the last day to skip")
+		in.BoolVar(&w.Undo, "undo", false, "remove the break that has this day")
+	}, func(ctx context.Context, w wish.SkipOrderDates) error {
+		return changeOrder(t, ctx, w, w.Order, func(o api.OrderA) string { return orderUpdated(t, o) })
 	})
 }
 
@@ -140,8 +162,9 @@ func printPickup(t *cli.Terminal, p api.PickupA) {
 	for _, m := range p.Members {
 		for _, l := range m.Lines {
 			name := articleName(api.Article{Name: l.Name, Measure: l.Measure})
-			rows = append(rows, []string{cli.Line(m.Who.Name), cli.Line(l.Title), cli.Line(l.Code), name,
-				t.Quantity(l.Count, l.Weighed), t.Quantity(l.Quantity, l.Weighed)})
+			key, customer := shareOwner(l.Share)
+			rows = append(rows, []string{key, cli.Line(l.Title), cli.Line(l.Code), name,
+				t.Quantity(l.Count, l.Weighed), shareQuantity(t, l.Share), customer})
 		}
 	}
 	if rows == nil {
@@ -149,7 +172,7 @@ func printPickup(t *cli.Terminal, p api.PickupA) {
 		return
 	}
 	t.Note("packing list for %s", p.Day)
-	t.PrintTable([]string{"MEMBER", "ORDER", "CODE", "ARTICLE", "ORDERED", "GETS"}, rows)
+	t.PrintTable([]string{"MEMBER", "ORDER", "CODE", "ARTICLE", "ORDERED", "GETS", "CUSTOMER"}, rows)
 	for _, m := range p.Members {
 		printCustomerNote(t, m.Who, m.Note)
 	}

@@ -1,6 +1,7 @@
 package shared
 
 import (
+	"slices"
 	"strings"
 
 	"coop/cmd/coop/internal/cli"
@@ -96,6 +97,9 @@ func printOrderUpdates(t *cli.Terminal, c api.CatalogueChange) {
 	for _, r := range c.Renamed {
 		t.Note("! %q is now %q. It counts as another article, unless you add --same %s", cli.Line(r.Before.Name),
 			cli.Line(r.After.Name), cli.Line(r.After.Code))
+		if slices.Contains(c.Respelled, r.After.Code) {
+			t.Note("  this looks like a corrected spelling")
+		}
 	}
 	for _, o := range c.Orders {
 		if o.Skipped {

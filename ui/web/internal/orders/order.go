@@ -60,10 +60,37 @@ type newOrderPage struct {
 	Title           string
 	Last            api.Order // the supplier's previous order, whose terms are offered again
 	Markup, Minimum string    // those of Last, for their fields
-	Categories      []string
-	Funds           []api.Who
-	Shown           map[string]string // empty, because a new order does not repeat at first
-	TooLarge        bool              // whether the catalogue has more articles than one order
+	orderChoices
+	Shown    map[string]string // empty, because a new order does not repeat at first
+	TooLarge bool              // whether the catalogue has more articles than one order
+}
+
+// orderChoices has what the forms that open and edit an order let a buyer choose from.
+type orderChoices struct {
+	AllCategories []string
+	Funds         []api.Who
+	AllSeries     []string // those with standing orders for the supplier
+}
+
+func choicesFor(v *api.View, supplier record.ID, unit string) (c orderChoices) {
+	categories, series := map[string]bool{}, map[string]bool{}
+	for a := range v.State.Orders.Catalogue(supplier) {
+		categories[a.Category] = true
+	}
+	for key, standing := range v.State.Orders.Standing.All() {
+		if v.State.Orders.TermsOf(key).Supplier == supplier {
+			series[standing.Series] = true
+		}
+	}
+	delete(categories, "")
+	c.AllCategories = slices.SortedFunc(maps.Keys(categories), words.Order())
+	c.AllSeries = slices.SortedFunc(maps.Keys(series), words.Order())
+	for id, o := range v.State.Ledger.Owners.All() {
+		if o.Kind == ledger.OwnerFund && (o.Unit == "" || o.Unit == unit) {
+			c.Funds = append(c.Funds, api.Who{ID: id, Name: o.Name})
+		}
+	}
+	return c
 }
 
 func showOrderForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
@@ -77,19 +104,8 @@ func showOrderForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if d.Supplier, err = desk.FindSupplier(v.State, r.FormValue("supplier")); err != nil {
 		return out, err
 	}
-	categories := map[string]bool{}
-	for a := range v.State.Orders.Catalogue(d.Supplier.ID) {
-		categories[a.Category] = true
-	}
-	delete(categories, "")
-	d.Categories = slices.SortedFunc(maps.Keys(categories), words.Order())
-	d.Articles = int(d.Supplier.Articles)
+	d.orderChoices, d.Articles = choicesFor(v, d.Supplier.ID, d.Supplier.Unit), int(d.Supplier.Articles)
 	d.TooLarge = d.Articles > order.MaxArticles && !v.State.People.Has(member.CatalogueOrders)
-	for id, o := range v.State.Ledger.Owners.All() {
-		if o.Kind == ledger.OwnerFund && (o.Unit == "" || o.Unit == d.Supplier.Unit) {
-			d.Funds = append(d.Funds, api.Who{ID: id, Name: o.Name})
-		}
-	}
 	d.Title = d.Supplier.Name + ", " + r.FormatShortDay(v.Now)
 	recent, err := api.OrdersR.Answer(v, api.OrdersQ{})
 	for _, o := range slices.Backward(recent.Orders) {
@@ -103,7 +119,7 @@ func showOrderForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 func openOrder(v *kit.Visit) (string, error) {
 	w := wish.OpenOrder{Title: v.Typed("title"), Note: v.Typed("note"), Categories: v.PostForm["category"],
 		Fund: v.Typed("fund"), Minimum: v.Typed("minimum"), Markup: v.Typed("markup"), Closes: v.Typed("closes"),
-		Pickup: v.Typed("pickup"), Repeat: v.Typed("repeat") != ""}
+		Pickup: v.Typed("pickup"), Repeat: v.Typed("repeat") != "", Series: v.Typed("series")}
 	if w.Repeat {
 		w.Every = v.Typed("every")
 	}
@@ -129,6 +145,12 @@ func showOrder(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if err != nil {
 		return out, err
 	}
+	if r.Query("step") != "" && o.MayManage && o.Status == order.Closed.String() && o.DeliverBy != "" { // from a task
+		if o.DeliverBy > v.Today().String() {
+			return kit.Page{Redirect: orderPath(r) + "/lists"}, nil
+		}
+		return kit.Page{Redirect: orderPath(r) + "/delivery"}, nil
+	}
 	out = kit.Page{Template: "order", Title: "Order {0}", TitleArg: o.Title, Data: o, Live: "order-state order-receipt",
 		Style: orderStyle}
 	if o.Status == order.Open.String() {
@@ -137,10 +159,20 @@ func showOrder(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	return out, nil
 }
 
+// dropSuspended keeps withdrawn articles from returning to the user's basket.
+func dropSuspended(v *kit.Visit) (string, error) {
+	w := wish.FillBasket{Order: v.PathValue("id"), Add: true}
+	for _, code := range v.PostForm["code"] {
+		w.Lines = append(w.Lines, wish.BasketLine{Code: code})
+	}
+	return changeOrder(v, w, v.Say("These articles will not return to your basket."))
+}
+
 // orderListsPage shows one list of an order for printing.
 type orderListsPage struct {
 	api.OrderA
-	List string // one of [api.OrderLists]
+	List  string // one of [api.OrderLists]
+	Ticks map[record.ID]*tick
 }
 
 func showOrderLists(v *api.View, r *kit.Visit) (out kit.Page, err error) {
@@ -154,6 +186,9 @@ func showOrderLists(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		return out, reason.New("order/list", d.List, api.OrderLists())
 	}
 	d.OrderA, err = api.OrderR.Answer(v, api.OrderQ{ID: r.PathValue("id"), Members: d.List != "supplier"})
+	if d.List == "members" {
+		d.Ticks = ticksOf(v, d.ID)
+	}
 	return kit.Page{Template: "order-lists", Title: "Lists for {0}", TitleArg: d.Title, Data: d, Style: orderStyle}, err
 }
 
@@ -171,10 +206,19 @@ func (f orderHelpers) Status(o api.Order) template.HTML {
 		if o.BelowMinimum {
 			return f.Say("Closed below its minimum, waiting for a buyer")
 		}
+		if o.Own {
+			return f.Say("Closed, being made")
+		}
 		return f.Say("Closed, waiting for delivery")
 	case order.Delivered.String():
+		if o.Own {
+			return f.Say("Ready to hand over")
+		}
 		return f.Say("Delivered, not charged yet")
 	case order.Settled.String():
+		if o.Own {
+			return f.Say("Made and charged")
+		}
 		return f.Say("Delivered and charged")
 	case order.Failed.String():
 		return f.Say("Minimum not reached")

@@ -8,7 +8,7 @@ var basketSubject = kit.Subject{
 	Routes: []kit.Route{
 		{Path: "/orders/{id}", Show: showOrder, Actions: kit.Actions{
 			"browse": kit.Redisplay, "save": saveBasket, "repeat": repeatBasket, "release": releaseBasket,
-			"pause": pauseStanding, "resume": resumeStanding, "discard": discardBasket,
+			"pause": pauseStanding, "resume": resumeStanding, "discard": discardBasket, "drop": dropSuspended,
 		}},
 	},
 	Tab:        kit.OffersMenu,

@@ -47,6 +47,9 @@ func setCases(v *kit.Visit) (string, error) {
 	w := wish.SetOrderCases{Order: v.PathValue("id")}
 	for _, f := range v.PostedFields() {
 		if code, ok := strings.CutPrefix(f.Name, "c:"); ok && v.Typed(f.Name) != v.Typed("had:"+code) {
+			if v.Typed("loose:"+code) != "" && v.Typed(f.Name) != "" && !strings.ContainsAny(f.Value, "gG") {
+				f.Value += " kg"
+			}
 			w.Cases = append(w.Cases, wish.ArticleCases{Code: code, Cases: f.Value})
 		}
 	}

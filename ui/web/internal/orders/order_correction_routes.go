@@ -16,6 +16,7 @@ var correctionSubject = kit.Subject{
 		{Path: "/orders/{id}/review", Show: showOrderReview,
 			Actions: kit.Actions{
 				"close": closeOrder, "price": changeOrderPrice, "settle": settleOrder, "cancel": cancelOrder,
+				"invoice": enterPlainInvoice,
 			}},
 		{Path: "/orders/{id}/delivery", Show: showDelivery, Actions: kit.Actions{
 			"deliver": deliverOrder, "weigh": weighPortions,

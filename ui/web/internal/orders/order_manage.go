@@ -68,7 +68,7 @@ func closeOrder(v *kit.Visit) (string, error) {
 }
 
 func cancelOrder(v *kit.Visit) (string, error) {
-	return changeOrder(v, wish.CancelOrder{Order: v.PathValue("id")},
+	return changeOrder(v, wish.CancelOrder{Order: v.PathValue("id"), Later: v.Typed("scope") == "all"},
 		v.Say("The order is cancelled. Nobody is charged."))
 }
 
@@ -76,6 +76,13 @@ func changeOrderPrice(v *kit.Visit) (string, error) {
 	prices := []wish.ArticlePrice{{Code: v.Typed("article"), Net: v.Typed("amount")}}
 	return changeOrder(v, wish.ChangeOrderPrices{Order: v.PathValue("id"), Prices: prices},
 		v.Say("The price is changed."))
+}
+
+// enterPlainInvoice enters an invoice that is only for the goods, and stays on the review, which shows any difference.
+func enterPlainInvoice(v *kit.Visit) (string, error) {
+	w := wish.EnterInvoice{Orders: []wish.InvoicedOrder{{Order: v.PathValue("id")}}, Total: new(v.Typed("amount")),
+		Number: new(v.Typed("number"))}
+	return v.SignAndConfirm(w, v.Say("The invoice is saved."), v.URL.Path)
 }
 
 func settleOrder(v *kit.Visit) (string, error) {
@@ -89,7 +96,7 @@ func settleOrder(v *kit.Visit) (string, error) {
 }
 
 // The prefixes of the fields of a delivery. The first two are followed by an article's code, and the last by a member's
-// ID.
+// ID and, if the form has several articles, a colon and the code.
 const (
 	arrivedField  = "q:"
 	invoicedField = "p:"
@@ -102,6 +109,14 @@ type deliveryPage struct {
 	Packings []api.Packing
 	Weighing *api.Packing // the article whose portions are weighed, or nil
 	Doubted  string       // see [confirmDoubts]
+
+	portions int // of goods that are sold by weight
+}
+
+// WeighsAll reports whether the form for the delivery has room for the weights of all portions.
+func (d deliveryPage) WeighsAll() bool {
+	const maxPortions = 200
+	return d.portions <= maxPortions
 }
 
 // withCustomers adds the customers to the members of an order, if the rules let a buyer correct their portions.
@@ -117,7 +132,10 @@ func showDelivery(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	d := deliveryPage{OrderA: o, Packings: withCustomers(v, o).ByArticle()}
 	d.Doubted, _ = r.Result.(string)
 	for _, p := range d.Packings {
-		if p.Weighed && p.Code == r.FormValue("article") {
+		if p.Weighed {
+			d.portions += len(p.Shares)
+		}
+		if (p.Weighed || p.MeasuredIn != "") && p.Code == r.FormValue("article") {
 			d.Weighing = &p
 		}
 	}
@@ -134,6 +152,10 @@ func deliverOrder(v *kit.Visit) (string, error) {
 		if ok && arrival.Quantity+arrival.Net != "" {
 			w.Arrivals = append(w.Arrivals, arrival)
 		}
+	}
+	for _, f := range v.FilledFields(weightField) {
+		who, code, _ := strings.Cut(f.Name, ":")
+		w.Weights = append(w.Weights, wish.PortionWeight{Code: code, Who: who, Weight: f.Value})
 	}
 	return saveDelivery(v, w, v.Say("The delivery is recorded. You can correct it until you settle the order."))
 }

@@ -13,13 +13,14 @@ var orderSubject = kit.Subject{
 	Routes: []kit.Route{
 		{Path: "/orders", Show: listOrders},
 		{Path: "/orders/new", Show: showOrderForm, Actions: kit.Actions{"open": openOrder}},
-		{Path: "/orders/pickup", Show: showPickup},
+		{Path: "/orders/pickup", Show: showPickup, Actions: kit.Actions{"collect": collectGoods}},
 		{Path: emptiesPath, Show: showEmpties, Actions: kit.Actions{"return": returnEmpties}},
 		{Path: "/orders/{id}/edit", Show: showOrderEdit,
 			Actions: kit.Actions{
 				"edit": editOrder, "reopen": reopenOrder, "next": openNextOrder, "stop": stopRepeating,
+				"skip": skipDates, "unskip": skipDates,
 			}},
-		{Path: "/orders/{id}/lists", Show: showOrderLists},
+		{Path: "/orders/{id}/lists", Show: showOrderLists, Actions: kit.Actions{"collect": collectGoods}},
 	},
 	Tab:        kit.OffersMenu,
 	ForHelpers: []string{"/orders"},
@@ -37,6 +38,8 @@ var orderSubject = kit.Subject{
 		"order/doubt-kg": {"n:*"}, "order/doubt-pieces": {"n:*"}, "order/doubt-weight": {"w:*"},
 		"order/doubt-arrived": {"q:*"}, "order/doubt-arrived-grams": {"q:*"}, "order/doubt-price": {"p:*"},
 		"order/empties-count": {"n:*"}, "order/limit-case": {"limit"},
+		"order/break": {"first"}, "order/fund-sold": {"fund"}, "order/volume": {"w:*"},
+		"order/doubt-measure": {"w:*"}, "order/collected": {"q:*", "g:*"}, "order/loose": {"cases"},
 	},
 	Parts: map[string]menu.Part{"/orders": menu.Orders},
 	Links: func(f kit.Frame) []kit.MenuLink {
@@ -45,9 +48,11 @@ var orderSubject = kit.Subject{
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
 		heading := f.Say("Orders")
 		return map[desk.TaskKind]kit.TaskStyle{
-			desk.TaskCheckBasket:  {Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Check your basket")},
-			desk.TaskFillBasket:   {Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Fill your basket")},
-			desk.TaskDeliverOrder: {Tab: kit.OffersMenu, Heading: heading, Action: f.Say("View order")},
+			desk.TaskCheckBasket: {Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Check your basket")},
+			desk.TaskFillBasket:  {Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Fill your basket")},
+			desk.TaskDeliverOrder: {
+				Tab: kit.OffersMenu, Heading: heading, Action: f.Say("View order"), Suffix: "?step=next",
+			},
 			desk.TaskOrderMinimum: {
 				Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Edit or reopen"), Suffix: "/edit",
 			},

@@ -61,6 +61,11 @@ type shortenedChange struct {
 	MoreAdded, MoreChanged, MoreRemoved int
 }
 
+// Respelled reports whether the new name of an article seems to correct a typing mistake.
+func (orderHelpers) Respelled(c api.CatalogueChange, code string) bool {
+	return slices.Contains(c.Respelled, code)
+}
+
 // Shorten cuts the lists of a change to what a page can show.
 func (catalogueImportPage) Shorten(c api.CatalogueChange) (s shortenedChange) {
 	s.CatalogueChange = c

@@ -3,10 +3,13 @@ package orders
 import (
 	"html/template"
 	"slices"
+	"strings"
 	"time"
 
 	"coop/crdt/member"
 	"coop/crdt/order"
+	"coop/crdt/record"
+	"coop/crdt/text"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -19,7 +22,9 @@ const shownField = "shown-"
 // orderEditPage is the form for the terms of an order.
 type orderEditPage struct {
 	api.Order
-	Shown     map[string]string // the first values of the fields that the order's status allows
+	Shown map[string]string // the first values of the fields that the order's status allows
+	orderChoices
+	Offered   map[string]bool // the categories that it is limited to
 	MayRepeat bool
 	Until     string // the closing time that a reopened order keeps, if it is still ahead
 }
@@ -51,6 +56,10 @@ func showOrderEdit(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		fallthrough
 	case order.Delivered.String():
 		d.Shown["pickup"] = timeInput(o.Pickup)
+		d.Shown["markup"] = r.FormatInputUnlessZero(o.Markup)
+	}
+	if stored, _ := v.State.Orders.Orders.Get(o.ID); v.State.Orders.KeepsSettled(stored) {
+		d.addChoices(v, stored)
 	}
 	if d.MayRepeat {
 		d.Shown["repeat"], d.Shown["every"] = "", o.Every
@@ -64,6 +73,46 @@ func showOrderEdit(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	return kit.Page{Template: "order-edit", Title: "Edit {0}", TitleArg: o.Title, Data: d, Style: orderStyle}, err
 }
 
+// addChoices adds the fields for the fund, the series and the categories, where they still have an effect.
+func (d *orderEditPage) addChoices(v *api.View, o order.Order) {
+	all := choicesFor(v, o.Supplier, o.Unit)
+	if len(all.Funds) > 0 && !o.Status.Final() {
+		if d.Funds, d.Shown["fund"] = all.Funds, ""; o.Fund != v.State.People.Coop {
+			d.Shown["fund"] = o.Fund.String()
+		}
+	}
+	if o.Status != order.Open && d.Repeat == nil {
+		return
+	}
+	d.AllCategories, d.AllSeries, d.Offered = all.AllCategories, all.AllSeries, map[string]bool{}
+	var offered []string
+	for _, c := range d.AllCategories {
+		same := func(other string) bool { return text.Same(c, other) }
+		if d.Offered[c] = slices.ContainsFunc(v.State.Orders.PlanOf(o.ID).Categories, same); d.Offered[c] {
+			offered = append(offered, c)
+		}
+	}
+	d.Shown["series"], d.Shown["category"] = o.Series, strings.Join(offered, "|")
+}
+
+// Shows reports whether the form has a field.
+func (d orderEditPage) Shows(name string) bool {
+	_, ok := d.Shown[name]
+	return ok
+}
+
+// Noon returns the middle of a local day that is written as YYYY-MM-DD.
+func (orderHelpers) Noon(day string) time.Time {
+	at, _ := time.ParseInLocation(time.DateOnly+" 15", day+" 12", time.Local)
+	return at
+}
+
+func skipDates(v *kit.Visit) (string, error) {
+	w := wish.SkipOrderDates{Order: v.PathValue("id"), First: v.Typed("first"), Last: v.Typed("last"),
+		Undo: v.Typed("do") == "unskip"}
+	return changeOrder(v, w, v.Say("The order is updated."))
+}
+
 func editOrder(v *kit.Visit) (string, error) {
 	changed := func(name string) *string {
 		if !v.PostForm.Has(shownField+name) || v.Typed(name) == v.Typed(shownField+name) {
@@ -72,7 +121,11 @@ func editOrder(v *kit.Visit) (string, error) {
 		return new(v.Typed(name))
 	}
 	w := wish.EditOrder{Order: v.PathValue("id"), Title: changed("title"), Note: changed("note"),
-		Closes: changed("closes"), Pickup: changed("pickup"), Minimum: changed("minimum")}
+		Closes: changed("closes"), Pickup: changed("pickup"), Minimum: changed("minimum"),
+		Markup: changed("markup"), Fund: changed("fund"), Series: changed("series")}
+	if chosen := v.PostForm["category"]; strings.Join(chosen, "|") != v.Typed(shownField+"category") {
+		w.Categories = new(append([]string{}, chosen...))
+	}
 	if repeat := changed("repeat"); repeat != nil {
 		w.Repeat = new(*repeat != "")
 	}
@@ -104,8 +157,8 @@ func stopRepeating(v *kit.Visit) (string, error) {
 // pickupPage is the packing list of a pickup day.
 type pickupPage struct {
 	api.PickupA
-	Date time.Time
-	Open bool // whether one of the orders is still open
+	Ticks map[record.ID]*tick
+	Open  bool // whether one of the orders is still open
 }
 
 func showPickup(v *api.View, r *kit.Visit) (out kit.Page, err error) {
@@ -117,10 +170,12 @@ func showPickup(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	}
 	var d pickupPage
 	d.PickupA, err = api.PickupR.Answer(v, q)
-	d.Date, _ = time.ParseInLocation(time.DateOnly+" 15", d.Day+" 12", time.Local)
+	var ids []record.ID
 	for _, o := range d.Orders {
 		d.Open = d.Open || o.Status == order.Open.String()
+		ids = append(ids, o.ID)
 	}
+	d.Ticks = ticksOf(v, ids...)
 	return kit.Page{Template: "order-pickup", Title: "Packing list for the day", Data: d, Style: orderStyle}, err
 }
 

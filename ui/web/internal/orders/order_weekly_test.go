@@ -25,8 +25,10 @@ func weeklyOrderPages(t *testing.T, ctx context.Context) {
 	id, _ := openWeeklyOrder(house, others[0])
 	fillMillBaskets(id, house, others[0])
 	house.Does(wish.CloseOrder{Order: id})
-	webtest.CheckPages(t, ctx, ana,
-		map[string]string{"order-edit": "/orders/" + id + "/edit", "order-pickup": "/orders/pickup"})
+	house.Does(wish.SkipOrderDates{Order: id, First: "2090-12-24", Last: "2091-01-06"})
+	webtest.CheckPages(t, ctx, ana, map[string]string{"order-edit": "/orders/" + id + "/edit"})
+	house.Does(wish.CollectOrder{Order: id, Who: []string{"Ana"}})
+	webtest.CheckPages(t, ctx, ana, map[string]string{"order-pickup": "/orders/pickup"})
 }
 
 func weeklyOrderForms(t *testing.T, covered map[string]bool) {
@@ -35,9 +37,20 @@ func weeklyOrderForms(t *testing.T, covered map[string]bool) {
 	id, day := openWeeklyOrder(ana, others[0])
 	at := "/orders/" + id + "/edit"
 	f.Send(at, "edit", "pickup", day+"T17:00")
+	holiday := ana.Now().AddDate(0, 0, 11).Format("2006-01-02")
+	f.Send(at, "skip", "first", holiday, "last", holiday)
+	f.Send(at, "unskip")
+	fillMillBaskets(id, ana, others[0])
+	ana.Does(wish.AmendOrder{Order: id, Withdraw: []string{"cheese"}})
+	f.Send("/orders/"+id, "drop")
 	ana.Does(wish.CloseOrder{Order: id})
 	f.Send(at, "reopen")
 	f.Send(f.Send(at, "next")+"/edit", "stop")
+	ana.Does(wish.CloseOrder{Order: id})
+	ana.Does(wish.DeliverOrder{Order: id})
+	f.Send("/orders/pickup?day="+day, "collect")
+	f.Send("/orders/"+id+"/lists?list=members", "collect")
+	f.Send("/orders/"+id+"/review", "invoice", "amount", "18.50")
 }
 
 func TestStaleOrderFormKeepsOtherChanges(t *testing.T) {

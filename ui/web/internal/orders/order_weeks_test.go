@@ -54,6 +54,7 @@ type foodWeeks struct {
 	street     *nodetest.Street
 	ana, bo    *nodetest.House
 	households []*nodetest.House // Ana and Bo are the first
+	bakes      []order.Order     // the bakery's two days, as awaitOrders last found them
 	mailbox    *customer.Mailbox
 }
 
@@ -128,11 +129,48 @@ func (c *foodWeeks) confirmEntries(signers ...*nodetest.House) {
 }
 
 func (c *foodWeeks) awaitOrders(status order.Status) (all []order.Order) {
-	c.ana.Await("two orders that are "+status.String(), func(d *desk.Desk) bool {
+	c.ana.Await("four orders that are "+status.String(), func(d *desk.Desk) bool {
 		all = slices.DeleteFunc(slices.Collect(d.State.Minuted.Orders.Active()), func(o order.Order) bool { return o.Status != status })
-		return len(all) == 2
+		return len(all) == 4
 	})
-	return all
+	c.bakes = slices.DeleteFunc(slices.Clone(all), func(o order.Order) bool { return c.supplierOf(o) != "Bakery" })
+	slices.SortFunc(c.bakes, func(a, b order.Order) int { return strings.Compare(a.Title, b.Title) })
+	return slices.DeleteFunc(all, func(o order.Order) bool { return c.supplierOf(o) == "Bakery" })
+}
+
+func (c *foodWeeks) supplierOf(o order.Order) string {
+	s, _ := c.ana.See().State.Orders.Suppliers.Get(o.Supplier)
+	return s.Name
+}
+
+// breadList has one loaf in two sizes and no codes. The baker spells the sizes differently each week.
+func breadList(week int64) wish.SupplierFile {
+	return webtest.SupplierFile(fmt.Sprintf("supplier,name,price,unit\nBakery,Rye,3.00,%s\nBakery,Rye,5.00,%s\nBakery,Bun,0.8%d,\n",
+		[]string{"500 g", "500g", "0.5 kg", "500 G"}[week], []string{"1 kg", "1000 g", "1kg", "1 kg"}[week], week))
+}
+
+// orderBread gives two households a standing order for the early day, and a third one for the late day.
+func (c *foodWeeks) orderBread() {
+	for i, l := range []wish.BasketLine{{Code: "rye-500-g", Count: "3"}, {Code: "rye-500-g", Count: "1"}, {Code: "rye-1-kg", Count: "1"}} {
+		h, id := c.households[2+i], c.bakes[i/2].ID.String()
+		h.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{l}})
+		h.Does(wish.RepeatBasket{Order: id})
+		c.sync(h)
+	}
+}
+
+// handOutBread adds what the households pay to spent. A small loaf turns out to be missing when the first has collected
+// theirs, and the large one weighs 1,060 g.
+func (c *foodWeeks) handOutBread(spent map[*nodetest.House]int64) {
+	early, late := c.bakes[0].ID.String(), c.bakes[1].ID.String()
+	c.bo.Does(wish.CollectOrder{Order: early, Who: []string{webtest.IDOf(c.households[2])}})
+	c.bo.Does(wish.DeliverOrder{Order: early, Arrivals: []wish.ArticleArrival{{Code: "rye-500-g", Quantity: "3"}}})
+	c.bo.Does(wish.DeliverOrder{Order: late,
+		Weights: []wish.PortionWeight{{Code: "rye-1-kg", Who: webtest.IDOf(c.households[4]), Weight: "1060 g"}}})
+	c.bo.Does(wish.SettleOrder{Order: early})
+	c.bo.Does(wish.SettleOrder{Order: late})
+	spent[c.households[2]] += 900
+	spent[c.households[4]] += 530
 }
 
 // fillBaskets has the first half of the households order every week, and the second half once for all weeks.
@@ -145,7 +183,7 @@ func (c *foodWeeks) fillBaskets(week int64, orders []order.Order) {
 		for _, o := range orders {
 			w := wish.FillBasket{Order: o.ID.String()}
 			for _, g := range weeklyGoods {
-				if g.supplier == o.Series {
+				if g.supplier == c.supplierOf(o) {
 					w.Lines = append(w.Lines, wish.BasketLine{Code: g.code, Count: fmt.Sprint(float64(g.quantity) / float64(g.per))})
 				}
 			}
@@ -215,29 +253,40 @@ func TestThreeWeeksNeedNoVoteOrReview(t *testing.T) {
 		c.bo.Does(wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: supplier}, Markup: "5", Repeat: true,
 			Closes: in(2 * day), Pickup: in(4 * day)})
 	}
+	for i, title := range []string{"Early bread", "Late bread"} {
+		c.bo.Does(wish.OpenOrder{SupplierFile: breadList(0), Title: title, Repeat: true, Closes: in(2 * day),
+			Pickup: in(time.Duration(3+i) * day)})
+	}
 	c.sync(c.bo)
+	bread := map[*nodetest.House]int64{}
 	proposals, balance := c.ana.See().State.Proposals.Proposals.Len(), int64(15_000)
 	for week := range int64(3) {
 		orders := c.awaitOrders(order.Open)
-		c.fillBaskets(week, orders)
+		if c.fillBaskets(week, orders); week == 0 {
+			c.orderBread()
+		}
 		c.takeRequests()
 
 		c.wait(2*day - 6*time.Hour)
 		c.sync(c.bo)
 		sales := c.acceptRequests()
+		if c.bo.Does(wish.ImportCatalogue{SupplierFile: breadList(week + 1)}); week == 1 { // a supplement, taken for the whole list
+			c.bo.Does(wish.ImportCatalogue{SupplierFile: webtest.SupplierFile("supplier,code,name,price\nFarm,kale,Kale,2.20\n")})
+		}
 		for _, o := range orders {
-			c.bo.Does(wish.ImportCatalogue{SupplierFile: weeklyList(o.Series, week+1)})
+			c.bo.Does(wish.ImportCatalogue{SupplierFile: weeklyList(c.supplierOf(o), week+1)})
 		}
 		c.sync(c.bo)
 		c.wait(2 * day)
 		c.awaitOrders(order.Closed)
 
 		c.sync(c.bo)
+		c.handOutBread(bread)
 		var bill, customersBill int64
 		for _, o := range orders {
 			w := wish.DeliverOrder{Order: o.ID.String()}
 			for _, g := range weeklyGoods {
-				if g.supplier != o.Series {
+				if g.supplier != c.supplierOf(o) {
 					continue
 				}
 				bill, customersBill = bill+g.cost(g.price(week+1)), customersBill+g.cost(min(g.price(week), g.price(week+1)))
@@ -259,8 +308,8 @@ func TestThreeWeeksNeedNoVoteOrReview(t *testing.T) {
 		s := c.ana.See().State
 		balance -= bill
 		for _, h := range c.households {
-			if a := s.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: h.See().Me.ID}); a.Balance != balance {
-				t.Errorf("week %d: %s has %+v, want a balance of %d", week, h.Name, a, balance)
+			if a := s.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: h.See().Me.ID}); a.Balance != balance-bread[h] {
+				t.Errorf("week %d: %s has %+v, want a balance of %d", week, h.Name, a, balance-bread[h])
 			}
 		}
 		for _, id := range sales {

@@ -1,0 +1,26 @@
+package orders
+
+import (
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/wish"
+)
+
+func orderCollectCmd(t *cli.Terminal) *cobra.Command {
+	var w wish.CollectOrder
+	c := &cobra.Command{
+		Use: "collect ID WHO…", Short: "Record that members have collected their goods",
+		Args:    cli.Args(cobra.MinimumNArgs(2)),
+		Long:    `Fixes what they get. If you correct the delivery afterwards, only the others get less or more.`,
+		Example: "coop order collect k3fabcde Bo Chi",
+		RunE: func(c *cobra.Command, a []string) error {
+			if w.Order, w.Who = a[0], a[1:]; w.Undo {
+				return t.Sign(c.Context(), w, "their goods no longer count as collected")
+			}
+			return t.Sign(c.Context(), w, "their goods count as collected")
+		},
+	}
+	c.Flags().BoolVar(&w.Undo, "undo", false, "they have not collected after all")
+	return c
+}

@@ -1,0 +1,70 @@
+package orders
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"net/url"
+	"slices"
+
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// A tick says on a packing list whether someone has collected their goods.
+type tick struct {
+	Who       api.Who
+	Orders    []string // the delivered orders that it is about
+	Collected bool     // from all of them
+	Customer  bool     // whether Who is a sale, which is handed over on its own page
+	MayChange bool
+	Seen      string // a digest of the goods, by which a tick on an outdated list is noticed
+}
+
+// ticksOf returns the ticks for those of the orders that are delivered, by member or sale.
+func ticksOf(v *api.View, ids ...record.ID) map[record.ID]*tick {
+	orders, all, buyer := &v.State.Orders, map[record.ID]*tick{}, v.State.People.MayBuy(v.Me)
+	for _, id := range ids {
+		o, _ := orders.Orders.Get(id)
+		if o.Status != order.Delivered || !orders.KeepsSettled(o) {
+			continue
+		}
+		allocation := orders.Allocate(o)
+		for who := range order.Within(orders.Baskets, id) {
+			if all[who] == nil {
+				m, _ := v.State.People.Members.Get(who)
+				all[who] = &tick{Who: api.Who{ID: who, Name: m.Name}, Collected: true,
+					Customer: orders.IsCustomer(id, who), MayChange: buyer}
+			}
+			t := all[who]
+			t.Orders, t.Collected = append(t.Orders, id.String()), t.Collected && orders.IsCollected(id, who)
+			t.Seen = fmt.Sprintf("%.8x", sha256.Sum256(fmt.Append(nil, t.Seen, allocation.TakenBy(who))))
+		}
+	}
+	return all
+}
+
+// collectGoods sets or removes a tick, and returns to its place on the list.
+func collectGoods(v *kit.Visit) (string, error) {
+	orders := v.PostForm["order"]
+	w := wish.CollectOrder{Order: v.Typed("order"), Also: slices.Clone(orders[min(1, len(orders)):]),
+		Who: []string{v.Typed("who")}, Undo: v.Typed("undo") != ""}
+	err := v.ReadView(func(at *api.View) error {
+		ids := make([]record.ID, min(len(orders), order.MaxActive))
+		for i := range ids {
+			ids[i], _ = record.ParseID(orders[i]) // the command reports a wrong one
+		}
+		who, _ := record.ParseID(w.Who[0])
+		if t := ticksOf(at, ids...)[who]; t != nil && !w.Undo && t.Seen != v.Typed("seen") {
+			return reason.New("order/portions-changed", who)
+		}
+		return nil
+	})
+	if err == nil {
+		_, err = v.Do(w)
+	}
+	return v.URL.RequestURI() + "#for-" + url.QueryEscape(w.Who[0]), err
+}

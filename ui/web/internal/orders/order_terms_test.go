@@ -1,0 +1,94 @@
+package orders_test
+
+import (
+	"net/http"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/crdt/order"
+	"coop/internal/tier"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/webtest"
+)
+
+// TestWhateverOpensAnOrderCanBeEdited compares the records, the commands and the forms. The supplier and its unit are
+// what the baskets are for, and articles have corrections of their own.
+func TestWhateverOpensAnOrderCanBeEdited(t *testing.T) {
+	exempt := []string{"SupplierFile", "Supplier", "Unit", "Articles", "Parts", "Catalogue", "Follows"}
+	for _, pair := range [][2]any{{order.OpenBody{}, order.EditBody{}}, {wish.OpenOrder{}, wish.EditOrder{}}} {
+		for f := range reflect.TypeOf(pair[0]).Fields() {
+			if _, ok := reflect.TypeOf(pair[1]).FieldByName(f.Name); !ok && !slices.Contains(exempt, f.Name) {
+				t.Errorf("%T lacks %s", pair[1], f.Name)
+			}
+		}
+	}
+
+	_, house, _ := nodetest.Willow(t, true)
+	nodetest.Decide([]string{"fund:name=Garden"}, house)
+	id, _ := openWeeklyOrder(house, house)
+	house.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "juice", Count: "1"}}})
+	house.Does(wish.RepeatBasket{Order: id})
+	ana, at := webtest.OpenAsMember(t, house), "/orders/"+id+"/edit"
+	editing := ana.Get(at)
+	for _, field := range regexp.MustCompile(` name="\w+"`).FindAllString(ana.Get("/orders/new?supplier=Mill+Farm"), -1) {
+		if !strings.Contains(editing, field) && field != ` name="supplier"` {
+			t.Errorf("the form for editing lacks%s", field)
+		}
+	}
+	form, _ := webtest.FillForm(t, at, editing, "edit", "markup", "10", "series", "Friday")
+	form.Values.Set("fund", "Garden")
+	form.Values.Set("category", "Drinks")
+	ana.Submit(form)
+	o, s := webtest.LatestOrder(house), house.See().State
+	if offered := slices.Collect(s.Orders.Offered(o)); o.Markup != 100_000 || o.Series != "Friday" ||
+		o.Fund == s.People.Coop || len(offered) != 1 || o.Baskets != 1 {
+		t.Errorf("the order is %+v, and offers %v", o, offered)
+	}
+}
+
+func TestTickOnAnOutdatedListIsRefused(t *testing.T) {
+	_, house, others := nodetest.Willow(t, true, "Bo")
+	id, _ := openWeeklyOrder(house, others[0])
+	fillMillBaskets(id, house, others[0])
+	house.Does(wish.CloseOrder{Order: id})
+	house.Does(wish.DeliverOrder{Order: id})
+	ana := webtest.OpenAsMember(t, house)
+	seen := webtest.HiddenValue(ana.Get("/orders/pickup"), "seen")
+	house.Does(wish.DeliverOrder{Order: id, Arrivals: []wish.ArticleArrival{{Code: "flour", Quantity: "0"}}})
+	webtest.WantText(t, ana.PostExpecting("/orders/pickup", http.StatusConflict, "do", "collect", "once", api.NewToken(),
+		"order", id, "who", webtest.IDOf(house), "seen", seen), "has changed since this list was shown")
+}
+
+// TestSuppliersWeekTakesTenClicks starts each of two days on Home. Saving the supplier's list, opening the weights and
+// printing the packing list are three clicks more than it makes.
+func TestSuppliersWeekTakesTenClicks(t *testing.T) {
+	tier.Long(t)
+	ctx := webtest.Chromium(t)
+	_, house, _ := nodetest.Willow(t, true)
+	id, _ := openWeeklyOrder(house, house)
+	house.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "juice", Count: "2"}, {Code: "cheese", Count: "0.5"}}})
+	house.Does(wish.CloseOrder{Order: id})
+	ana := webtest.OpenTab(t, ctx, house)
+	ana.Open("/")
+	ana.Click("View order")
+	ana.WantText("Order for the supplier", "Please deliver before", "Excel")
+
+	house.Sleep(4*24*time.Hour + time.Hour)
+	ana.Open("/")
+	ana.Click("View order")
+	webtest.Evaluate[bool](t, ctx, `document.querySelector("main details").open = true`)
+	ana.Enter("q:juice", "1", "w:"+webtest.IDOf(house)+":cheese", "520 g")
+	ana.Click("Save delivery")
+	ana.Click("Packing lists")
+	ana.Click("Review and settle")
+	ana.Enter("amount", "8.48")
+	ana.Click("Save invoice")
+	ana.Click("Charge €8.48")
+	ana.WantText("The order is settled")
+}
