@@ -41,7 +41,7 @@ func SummarizeOrder(a *coop.Acts, o order.Order) (s OrderSummary) {
 	case o.Status == order.Settled:
 		s.addSettled(a, o)
 	case !o.Status.Final():
-		s.addAllocation(o, a.Orders.Allocate(o))
+		s.addAllocation(&a.Orders, o)
 	}
 	if s.Estimate == 0 {
 		s.Own = s.goods
@@ -63,29 +63,38 @@ func SummarizeOrder(a *coop.Acts, o order.Order) (s OrderSummary) {
 	return s
 }
 
-func (s *OrderSummary) addAllocation(o order.Order, all order.Allocation) {
+func (s *OrderSummary) addAllocation(orders *order.State, o order.Order) {
+	all := orders.Allocate(o)
 	s.Members, s.Estimate, s.Owed, s.Delivery = all.Charged, all.Gross, -all.Owed, all.Shared
 	for _, lot := range all.Lots {
-		s.addArticle(o, lot.Article, lot.Delivered, lot.Surplus, lot.Customers)
+		var ofMembers int64
 		for _, c := range lot.Claims {
 			if !c.Customer {
-				s.addPortion(o, lot.Article, c.Quantity, c.Charge)
+				excess := orders.Excess(o.ID, c.Member, lot.Number, lot.Article)
+				s.addPortion(o, lot.Article, c.Quantity, excess, c.Charge)
+				ofMembers += excess
 			}
 		}
+		s.addArticle(o, lot, ofMembers)
 	}
 }
 
 func (s *OrderSummary) addSettled(a *coop.Acts, o order.Order) {
 	s.Estimate = o.Gross
-	articles := map[uint32]order.Article{}
-	for _, sold := range a.Orders.Sold(o.ID) {
+	all, articles, ofMembers := a.Orders.Sold(o.ID), map[uint32]order.Article{}, map[uint32]int64{}
+	for _, sold := range all {
 		articles[sold.Number] = sold.Article()
-		s.addArticle(o, sold.Article(), sold.Delivered, sold.Surplus, a.Orders.ForCustomers(o.ID, sold.Number))
 	}
-	for _, receipt := range a.Orders.Receipts(o.ID) {
+	for who, receipt := range a.Orders.Receipts(o.ID) {
 		for _, item := range receipt {
-			s.addPortion(o, articles[item.Article], item.Quantity, item.Charge)
+			excess := a.Orders.Excess(o.ID, who, item.Article, articles[item.Article])
+			s.addPortion(o, articles[item.Article], item.Quantity, excess, item.Charge)
+			ofMembers[item.Article] += excess
 		}
+	}
+	for _, sold := range all {
+		s.addArticle(o, order.Lot{Article: sold.Article(), Delivered: sold.Delivered, Surplus: sold.Surplus,
+			Excess: sold.Excess, Customers: a.Orders.ForCustomers(o.ID, sold.Number)}, ofMembers[sold.Number])
 	}
 	for t := range a.Orders.Tabs(o.ID) {
 		s.Members += t.Paid - t.Refunded
@@ -107,27 +116,28 @@ func (s *OrderSummary) addSettled(a *coop.Acts, o order.Order) {
 }
 
 // addArticle adds the surplus and the markup of an article. It adds the tax to each total and not to the price,
-// so that rounded prices count as rounding.
-func (s *OrderSummary) addArticle(o order.Order, a order.Article, delivered, surplus, customers int64) {
+// so that rounded prices count as rounding. ofMembers is the members' part of [order.Lot.Excess].
+func (s *OrderSummary) addArticle(o order.Order, a order.Lot, ofMembers int64) {
 	part := func(n, millionths int64) int64 {
 		n, _ = arith.MulDiv(n, millionths, arith.Million, arith.HalfUp)
 		return n
 	}
-	gross := func(quantity int64) int64 {
+	gross := func(quantity, excess int64) int64 {
 		if a.Quote() > 0 {
-			return a.Cost(quantity, a.Gross())
+			return a.CostByMeasure(quantity, excess, a.Gross(), a.GrossDeposit())
 		}
-		return part(a.Cost(quantity, a.Net+a.Deposit), arith.Million+a.Tax)
+		return part(a.CostByMeasure(quantity, excess, a.Net+a.Deposit, a.Deposit), arith.Million+a.Tax)
 	}
-	s.goods, s.Surplus, s.Customers = s.goods+gross(delivered), s.Surplus-gross(surplus), s.Customers-gross(customers)
-	s.Markup += part(gross(delivered-surplus-customers), o.Markup)
+	s.goods, s.Surplus = s.goods+gross(a.Delivered, a.Excess), s.Surplus-gross(a.Surplus, 0)
+	s.Customers -= gross(a.Customers, a.Excess-ofMembers)
+	s.Markup += part(gross(a.Delivered-a.Surplus-a.Customers, ofMembers), o.Markup)
 }
 
 // addPortion adds one member's portion. Rounding collects the charges, until the other causes are taken off.
-func (s *OrderSummary) addPortion(o order.Order, a order.Article, quantity, charge int64) {
+func (s *OrderSummary) addPortion(o order.Order, a order.Article, quantity, excess, charge int64) {
 	s.Rounding += charge
 	if quantity > 0 {
-		s.Limits += charge - a.Cost(quantity, a.Price(o.Markup))
+		s.Limits += charge - a.CostByMeasure(quantity, excess, a.Price(o.Markup), a.GrossDeposit())
 	}
 }
 

@@ -33,6 +33,7 @@ var upgradeSummaries = []struct {
 	{member.SealedTexts, reason.New("adopt/sealed-texts")},
 	{member.DatedPayments, reason.New("adopt/dated-payments")},
 	{member.KeptBylaws, reason.New("adopt/kept-bylaws")},
+	{member.SettledOrders, reason.New("adopt/settled-orders")},
 	{member.SettledBooks, reason.New("adopt/settled-books")},
 }
 
