@@ -84,7 +84,7 @@ func TestOnlyUpgradingDescribesOlderVersions(t *testing.T) {
 		}
 		for doc, text := range pages {
 			if found := version.FindString(text); found != "" && doc != upgrading && !slices.Contains(alsoIn, doc) {
-				t.Errorf("%s has %q: say what differs between versions in %s", doc, found, upgrading)
+				t.Errorf("%s has %q: say what differs between versions in CHANGELOG.md", doc, found)
 			}
 		}
 	}

@@ -17,7 +17,7 @@ type correction struct {
 	needed  bool       // whether the story has run into it
 }
 
-// corrections lists the only differences that a frozen story may meet. docs/admin/upgrading.md explains each.
+// corrections lists the only differences that a frozen story may meet. CHANGELOG.md explains each.
 var corrections = []*correction{
 	{release: "056cc02", command: "period close 1 --early", code: "period/not-begun", instead: closeCurrentPeriod},
 	{release: "89b9a16", wait: "the delivery is overdue", code: "clock/set-back"},
@@ -72,9 +72,13 @@ func checkCorrectionsWereNeeded(t *testing.T) {
 	}
 }
 
-func TestCorrectionsAreInTheUpgradeGuide(t *testing.T) {
-	_, list, _ := strings.Cut(string(readFile(t, "../../docs/admin/upgrading.md")), "\n## Corrected results\n")
-	list, _, _ = strings.Cut(list, "\n## ")
+func TestCorrectionsAreInTheChangelog(t *testing.T) {
+	list := ""
+	for section := range strings.SplitSeq(string(readFile(t, "../../CHANGELOG.md")), "\n#") {
+		if strings.HasPrefix(section, "## Corrected results in ") {
+			list += section
+		}
+	}
 	for _, c := range corrections {
 		if !strings.Contains(list, "`"+c.code+"`") {
 			t.Errorf("the list of corrected results lacks %s", c.code)
