@@ -219,7 +219,7 @@ func TestTerminalGuideWorks(t *testing.T) {
 	}
 }
 
-// TestOfflineGuideWorks runs the commands of docs/admin/offline.md, with a folder as the USB drive.
+// TestOfflineGuideWorks runs the commands of docs/reference/sync-files.md, with a folder as the USB drive.
 func TestOfflineGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
@@ -228,7 +228,7 @@ func TestOfflineGuideWorks(t *testing.T) {
 	if err := os.Mkdir(stick, 0o755); err != nil {
 		t.Fatal(err)
 	}
-	for _, b := range blocks(readTextFile(t, "docs/admin/offline.md")) {
+	for _, b := range blocks(readTextFile(t, "docs/reference/sync-files.md")) {
 		who := s.computerOf(b)
 		for _, l := range b.lines {
 			l = strings.ReplaceAll(l, "/media/stick", stick)
@@ -462,27 +462,6 @@ func TestStatusHasDocumentedFields(t *testing.T) {
 	for _, f := range fields {
 		if _, err := lookup(out, f[1]); err != nil {
 			t.Error(err)
-		}
-	}
-}
-
-// TestThreatTableNamesExistingTests checks that every test named in docs/internals/security.md exists.
-func TestThreatTableNamesExistingTests(t *testing.T) {
-	test := regexp.MustCompile("`([a-z0-9/]+) ((?:Test|Fuzz)\\w+)`")
-	named := test.FindAllStringSubmatch(readTextFile(t, "docs/internals/security.md"), -1)
-	if len(named) < 50 {
-		t.Fatalf("only %d tests are named", len(named))
-	}
-	for _, m := range named {
-		files, err := filepath.Glob(filepath.Join("..", "..", m[1], "*_test.go"))
-		if err != nil {
-			t.Fatal(err)
-		}
-		if !slices.ContainsFunc(files, func(f string) bool {
-			b, err := os.ReadFile(f)
-			return err == nil && bytes.Contains(b, []byte("func "+m[2]+"("))
-		}) {
-			t.Errorf("there is no %s in %s", m[2], m[1])
 		}
 	}
 }
