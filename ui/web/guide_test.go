@@ -27,7 +27,7 @@ func readMatching(t *testing.T, patterns ...string) map[string]string {
 	return all
 }
 
-// TestGuidesNameExistingLabels checks that every bold label in the docs for members and organizers begins a text of the app. Bold
+// TestGuidesNameExistingLabels checks that every bold label in the guides and the reference begins a text of the app. Bold
 // text that ends with a full stop is emphasis. Tests in cmd/coop follow the steps of the members' pages.
 func TestGuidesNameExistingLabels(t *testing.T) {
 	var app strings.Builder
@@ -38,7 +38,8 @@ func TestGuidesNameExistingLabels(t *testing.T) {
 		app.WriteString(strings.ReplaceAll(source, "'", `"`))
 	}
 	bold, labels := regexp.MustCompile(`\*\*([^*]+)\*\*`), 0
-	for file, page := range readMatching(t, docsFolder+"members/*.md", docsFolder+"organizers/*.md") {
+	for file, page := range readMatching(t, docsFolder+"members/*.md", docsFolder+"organizers/*.md",
+		docsFolder+"reference/*.md", docsFolder+"admin/recovery.md", docsFolder+"admin/tellers.md") {
 		for _, m := range bold.FindAllStringSubmatch(page, -1) {
 			if strings.HasSuffix(m[1], ".") {
 				continue

@@ -29,7 +29,10 @@ func newEuroCoop(t *testing.T, others ...string) (c pollCoop) {
 	return c
 }
 
-func newRoomCoop(t *testing.T) roomCoop {
+func newRoomCoop(t *testing.T) roomCoop { return newRoomCoopWith(t, "A <b>freezer") }
+
+// newRoomCoopWith is like newRoomCoop, with the given title for the motion.
+func newRoomCoopWith(t *testing.T, motion string) roomCoop {
 	c := roomCoop{pollCoop: newEuroCoop(t, "Bo", "Chi", "Dee")}
 	c.ana, c.bo = c.houses[0], c.houses[1]
 	nodetest.Decide([]string{
@@ -37,7 +40,7 @@ func newRoomCoop(t *testing.T) roomCoop {
 	}, c.houses...)
 	c.meeting = webtest.BeginMeeting(c.ana)
 	c.motion = c.do(c.ana, wish.OpenProposal{
-		Title: "A <b>freezer", Text: "The old one leaks.", Effects: []string{"budget:Dee,900 euro,Freezer"}, Meeting: c.meeting,
+		Title: motion, Text: "The old one leaks.", Effects: []string{"budget:Dee,900 euro,Freezer"}, Meeting: c.meeting,
 	})
 	c.election = c.addElection("elect")
 	c.do(c.houses[2], wish.SetProxy{Holder: "Ana", Meeting: c.meeting})
@@ -73,7 +76,7 @@ func (c roomCoop) roll() wish.SignAttendance {
 }
 
 func roomPages(t *testing.T, ctx context.Context) {
-	c := newRoomCoop(t)
+	c := newRoomCoopWith(t, "Buy a freezer") // the secretary's guide shows these pages
 	c.both(c.roll())
 	counted := c.addElection("elect")
 	c.both(wish.SignCount{Proposal: counted, Papers: "1 2\n2\n1"})
