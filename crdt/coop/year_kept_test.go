@@ -167,3 +167,21 @@ func TestAuditUnderOlderRulesKeepsItsDigest(t *testing.T) {
 		equal(t, "status", m.years().Status(year2027), year.Final)
 	}
 }
+
+func TestInvoiceCountsOnceInAReopenedYear(t *testing.T) {
+	m, _ := auditedMill(t)
+	m.bookOn("2028-01-02", 900)
+	withdraw := func() { m.do(m.dee, year.KindSign, year.SignBody{First: year2027.First, Until: year2027.Until}) }
+	withdraw()
+	b := m.rentInvoice(18)
+	b.Day = calendarDay("2027-12-10")
+	b.Invoice = m.do(m.ana, invoice.KindEnter, b)
+	m.do(m.dee, year.KindSign, m.signing(year2027))
+	b.Replaces, b.Direct.Total = b.Invoice, 11
+	b.Replaces = m.do(m.ana, invoice.KindEnter, b)
+	withdraw()
+	b.Day++
+	m.do(m.ana, invoice.KindEnter, b)
+	equal(t, "owed after 2027", m.years().Balances("euro", year2027.Until)[b.Supplier], 18)
+	equal(t, "owed after 2028", m.years().Balances("euro", year2028.Until)[b.Supplier], 11)
+}

@@ -194,6 +194,15 @@ func deferralKey(cause record.ID, day bank.Day) record.ID {
 	return ledger.DerivedID(cause, "year/deferred", ledger.PartyOf(cause, strconv.FormatInt(int64(day), 10)))
 }
 
+// DeferredTo returns the latest day to which an audit has deferred a payment with a cause, such as an invoice, or 0.
+func (s *State) DeferredTo(cause record.ID) bank.Day {
+	if s.deferred.Len() == 0 {
+		return 0
+	}
+	date, _ := s.deferred.Get(deferralKey(cause, 0))
+	return date.Counts
+}
+
 // countingDay returns the day on which a new payment counts. With [member.KeptYears], that is never before a payment
 // that it undoes or revises, also if the audit that deferred that one has been withdrawn.
 func (e Env) countingDay(c *ledger.Change, b bank.Booking, day bank.Day) bank.Day {
@@ -211,7 +220,15 @@ func (e Env) countingDay(c *ledger.Change, b bank.Booking, day bank.Day) bank.Da
 		earlier, _ := e.Years.deferred.Get(deferralKey(c.Payment.For, day))
 		counts = max(counts, earlier.Counts)
 	}
+	// A correction can change the day, and then posts on two. They must not end up on either side of a year's end.
+	anyDay := b.Day != 0 && b.Reverses == record.ID{} && e.People.Has(member.SettledBooks)
+	if anyDay {
+		counts = max(counts, e.Years.DeferredTo(c.Payment.For))
+	}
 	if counts > max(day, e.Years.FinalThrough()+1) {
+		if anyDay {
+			e.Years.deferred.Put(deferralKey(c.Payment.For, 0), Date{Counts: counts})
+		}
 		e.Years.deferred.Put(deferralKey(c.Payment.For, day), Date{Day: day, Counts: counts})
 	}
 	return counts

@@ -41,8 +41,8 @@ const maxUsualAge = 300
 
 // DayWarning returns what someone should know before they date a payment on a day, or nil.
 func (d *Desk) DayWarning(day bank.Day) *reason.Reason {
-	switch open := bank.DayOf(d.State.Years.AuditedUntil(d.State.People).Start()); {
-	case day < open && open <= d.Today():
+	switch open := d.firstOpenDay(); {
+	case day < open:
 		return reason.New("slip/audited", day.String(), open.String())
 	case day < d.Today()-maxUsualAge:
 		return reason.New("slip/old", day.String())

@@ -54,6 +54,7 @@ var yearWording = wording{
 		"gap/entry":           {Text: "an entry of {0} needs a second signature"},
 		"gap/correction":      {Text: "the correction of an entry of {0} is not booked yet"},
 		"gap/claim":           {Text: "an expense claim by {0} for {1} is still open"},
+		"year/counts-later":   {Text: "because of the audit of {0}, this change counts in {1}"},
 		"gap/order":           {Text: "the order {0q} was delivered but is not settled"},
 		"gap/period":          {Text: "period {0} is not closed yet"},
 		"gap/pending":         {Text: "some entries are pending confirmation, so the report does not show them yet"},
