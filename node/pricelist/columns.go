@@ -8,10 +8,8 @@ import (
 	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/node/internal/tabular"
+	"coop/node/sheet"
 )
-
-// maxHeaderRow is how many rows are searched for the header.
-const maxHeaderRow = 30
 
 // header is the row of a supplier's table that names its columns.
 type header struct {
@@ -21,15 +19,11 @@ type header struct {
 }
 
 // findHeader returns the first row that has a name and a price column, or else the likeliest one.
-func findHeader(rows []listing.SourceRow, o listing.TableOptions) (best header) {
-	most := -1
-	for i, row := range rows {
-		if o.HeaderRow != 0 && row.Number != o.HeaderRow || o.HeaderRow == 0 && i >= maxHeaderRow {
-			continue
-		}
-		h := header{row: row.Number, fields: map[string]bool{}}
+func findHeader(rows []sheet.Row, o listing.TableOptions) header {
+	best, _, _ := tabular.FindHeader(rows, o.HeaderRow, func(i int) (header, tabular.Fit) { // reading reports a wrong row
+		h := header{row: rows[i].Number, fields: map[string]bool{}}
 		// The next row may continue the headings.
-		joined := listing.ReadRows(rows[i:min(i+2, len(rows))], 0, listing.TableOptions{HeaderRow: row.Number})
+		joined := listing.ReadRows(sourceRows(rows[i:min(i+2, len(rows))]), 0, listing.TableOptions{HeaderRow: h.row})
 		for _, c := range joined.Columns {
 			h.headings, h.fields[c.Field] = append(h.headings, parseHeading(c.Heading)), true
 		}
@@ -37,12 +31,10 @@ func findHeader(rows []listing.SourceRow, o listing.TableOptions) (best header) 
 		columns, _ := h.chooseColumns(o.Columns)
 		has := func(field string) bool { return h.fields[field] || h.index(columns[field]) >= 0 }
 		if has("title") && has("price") {
-			return h
+			return h, tabular.Certain
 		}
-		if known := len(h.fields) + len(h.matching(heading.isPrice)); known > most {
-			best, most = h, known
-		}
-	}
+		return h, tabular.Fit(len(h.fields) + len(h.matching(heading.isPrice)))
+	})
 	return best
 }
 
@@ -157,17 +149,18 @@ func rolesOf(t listing.Table) (roles []string) {
 
 // nameColumns returns the user's choices with headings in place of the numbers of columns, and "" in place of "none".
 // A heading that is itself such a word keeps its meaning.
-func nameColumns(rows []listing.SourceRow, o listing.TableOptions) map[string]string {
+func nameColumns(rows []sheet.Row, o listing.TableOptions) map[string]string {
 	if len(o.Columns) == 0 {
 		return o.Columns
 	}
 	named, h := maps.Clone(o.Columns), findHeader(rows, o)
 	for field, choice := range named {
-		switch at := tabular.FindColumn(h.allTexts(), choice); {
-		case h.index(choice) >= 0:
-		case tabular.IsNone(choice):
+		chosen, err := tabular.ChosenColumns(h.allTexts(), []string{field}, o.Columns)
+		switch at, has := chosen[field]; {
+		case h.index(choice) >= 0 || err != nil:
+		case !has:
 			named[field] = ""
-		case at >= 0 && h.index(h.headings[at].text) == at:
+		case h.index(h.headings[at].text) == at:
 			named[field] = h.headings[at].text
 		}
 	}

@@ -4,7 +4,6 @@
 package pricelist
 
 import (
-	"bytes"
 	"cmp"
 	"slices"
 	"strings"
@@ -56,29 +55,18 @@ func Read(file []byte, units []string, o Options) (List, error) {
 		return List{}, err
 	}
 	limits := sheet.Options{Encoding: o.Encoding, TooManyRows: reason.New("table/many-rows", listing.MaxFileRows)}
-	return readAnySeparator(file, limits, o.Sheet, func(s sheet.Sheet, separator rune) listing.Table {
+	return read(file, limits, o.Sheet, func(s sheet.Sheet, separator rune) listing.Table {
 		rows, named := sourceRows(s.Rows), options
-		named.Columns = nameColumns(rows, options)
+		named.Columns = nameColumns(s.Rows, options)
+		if h := findHeader(s.Rows, named); h.fields["title"] && h.fields["price"] && named.Roles == nil {
+			named.HeaderRow = h.row
+		}
 		return readRounded(rows, separator, named)
 	}), nil
 }
 
 // interpreter turns the cells of a sheet into a table.
 type interpreter func(s sheet.Sheet, separator rune) listing.Table
-
-// readAnySeparator is like [read], and tries every separator if it finds no header in a CSV file.
-func readAnySeparator(file []byte, o sheet.Options, name string, interpret interpreter) List {
-	l := read(file, o, name, interpret)
-	if l.Format != sheet.CSV || l.HasHeader() {
-		return l
-	}
-	for _, o.Separator = range sheet.Separators { // the one that splits the most rows may not be the header's
-		if other := read(file, o, name, interpret); other.HasHeader() {
-			return other
-		}
-	}
-	return l
-}
 
 // Check returns an error if the list must not be imported as it is: it has errors, or the user has yet to confirm its
 // encoding by naming it in [Options].
@@ -111,27 +99,26 @@ func (o Options) forTable(units []string) (t listing.TableOptions, err error) {
 
 // read reads the sheet with the given name or, if that is empty, the only one that has a price list.
 func read(file []byte, o sheet.Options, name string, interpret interpreter) (l List) {
-	f, err := sheet.Read(bytes.NewReader(file), o)
-	if err != nil {
-		return l.refuse(err)
+	tables := map[string]listing.Table{}
+	tableOf := func(s sheet.Sheet, separator rune) listing.Table {
+		key := s.Name + string(separator)
+		if _, done := tables[key]; !done {
+			tables[key] = interpret(s, separator)
+		}
+		return tables[key]
 	}
-	l.Format, l.Doubt, l.Encoding = f.Format, f.Doubt, cmp.Or(f.Encoding, "UTF-8")
+	fits := func(s sheet.Sheet, separator rune) bool { return tableOf(s, separator).HasHeader() }
+	f, err := tabular.Open(file, sheet.Layout{Sheet: name, Encoding: o.Encoding}, o, fits)
+	if f.Sheets != nil {
+		l.Format, l.Doubt, l.Encoding = f.Format, f.Doubt, cmp.Or(f.Encoding, "UTF-8")
+	}
 	if l.Format != sheet.CSV {
 		l.Sheets = tabular.Names(f.Sheets)
 	}
-	tables := map[string]listing.Table{}
-	fits := func(s sheet.Sheet) bool {
-		if _, done := tables[s.Name]; !done {
-			tables[s.Name] = interpret(s, f.Separator)
-		}
-		return tables[s.Name].HasHeader()
-	}
-	picked, err := tabular.PickSheets(f.Sheets, name, fits)
 	if err != nil {
 		return l.refuse(err)
 	}
-	fits(picked[0])
-	table := tables[picked[0].Name]
+	picked, table := f.Picked, tableOf(f.Picked[0], f.Separator)
 	table.Encoding = l.Encoding
 	if l.Table, l.Sheet = table, picked[0].Name; len(picked) > 1 {
 		return l.refuse(reason.New("table/several-sheets", tabular.Names(picked)))

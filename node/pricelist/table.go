@@ -33,7 +33,7 @@ func (c *Catalogue) readTable(file []byte, units []string, ctx Context) {
 		return one.Table
 	}
 	limits := sheet.Options{Encoding: c.Options.Encoding, MaxBytes: MaxCatalogueBytes}
-	list := readAnySeparator(file, limits, c.Options.Sheet, interpret)
+	list := read(file, limits, c.Options.Sheet, interpret)
 	if len(list.Bad) > 0 && reason.Is(list.Bad[0].Why, "table/several-sheets") && sheets[earlier.Sheet] != nil {
 		list = read(file, limits, earlier.Sheet, interpret)
 	}
@@ -67,10 +67,10 @@ func (s *supplierSheet) read(source sheet.Sheet, separator rune, units []string,
 	}
 	s.rows = sourceRows(shown)
 	o, _ := s.Options.forTable(units) // see [ReadCatalogue]
-	o.Columns = nameColumns(s.rows, o)
-	s.Options.Columns, s.header = o.Columns, findHeader(s.rows, o)
+	o.Columns = nameColumns(shown, o)
+	s.Options.Columns, s.header = o.Columns, findHeader(shown, o)
 	if earlier.Headings != "" && s.header.digest() != earlier.Headings && o.HeaderRow == 0 {
-		if h := findHeader(s.rows, listing.TableOptions{HeaderRow: earlier.HeaderRow}); h.digest() == earlier.Headings {
+		if h := findHeader(shown, listing.TableOptions{HeaderRow: earlier.HeaderRow}); h.digest() == earlier.Headings {
 			s.header = h
 		}
 	}

@@ -35,22 +35,17 @@ func joinCells(row []string, indexes []int) string {
 }
 
 // matchColumns assigns roles to the cells of a possible header row. The layout's choices come first.
-// missing is a chosen column that the row does not have.
-func matchColumns(header []string, layout Layout) (c columns, missing string) {
-	c = columns{}
+func matchColumns(header []string, layout Layout) (columns, error) {
+	chosen, err := tabular.ChosenColumns(header, Roles(), layout.Columns)
+	if err != nil {
+		return nil, err
+	}
+	c := columns{}
 	folded := make([]string, len(header))
 	for i, h := range header {
 		folded[i], _ = tabular.SplitHeading(h)
 	}
-	for _, role := range Roles() {
-		choice := layout.Columns[role]
-		if tabular.IsNone(choice) {
-			continue
-		}
-		i := tabular.FindColumn(header, choice)
-		if i < 0 {
-			return c, choice
-		}
+	for role, i := range chosen {
 		c[role], folded[i] = []int{i}, ""
 	}
 	for _, role := range Roles() {
@@ -65,5 +60,5 @@ func matchColumns(header []string, layout Layout) (c columns, missing string) {
 			}
 		}
 	}
-	return c, ""
+	return c, nil
 }

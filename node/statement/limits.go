@@ -66,10 +66,12 @@ func tableLimits() sheet.Options {
 	}
 }
 
-// errTooLarge returns the error for a file beyond [MaxBytes], with the limit of its format. The file may have been cut
-// off, so only its start is examined.
-func errTooLarge(data []byte) error {
-	head := bytes.ReplaceAll(data[:4096], []byte{0}, nil) // UTF-16 then reads as ASCII
+// TooLarge returns the error for a file beyond [MaxBytes], with the limit of its format. It needs only the start.
+func TooLarge(data []byte) error {
+	if bytes.HasPrefix(data, []byte("%PDF")) {
+		return reason.New("statement/pdf")
+	}
+	head := bytes.ReplaceAll(data[:min(len(data), 4096)], []byte{0}, nil) // UTF-16 then reads as ASCII
 	isArchive := bytes.HasPrefix(head, []byte("PK\x03\x04"))
 	isWorkbook := bytes.Contains(head, []byte("[Content_Types].xml")) || bytes.Contains(head, []byte("mimetype")) ||
 		bytes.Contains(head, []byte("xl/"))

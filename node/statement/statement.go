@@ -86,7 +86,7 @@ func Read(data []byte, layout Layout) (File, error) {
 	case bytes.HasPrefix(data, []byte("%PDF")):
 		return File{}, reason.New("statement/pdf")
 	case len(data) > MaxBytes:
-		return File{}, errTooLarge(data)
+		return File{}, TooLarge(data)
 	}
 	f, err := readAny(data, layout)
 	if err = cmp.Or(err, f.checkLimits()); err != nil {

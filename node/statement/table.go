@@ -1,7 +1,6 @@
 package statement
 
 import (
-	"bytes"
 	"cmp"
 	"maps"
 	"slices"
@@ -37,15 +36,16 @@ type table struct {
 
 // readTable reads a CSV file or a spreadsheet.
 func readTable(data []byte, layout Layout) (File, error) {
-	file, err := sheet.Read(bytes.NewReader(data), tableLimits())
-	if err != nil {
+	file, err := tabular.Open(data, sheet.Layout{Sheet: layout.Sheet, Encoding: layout.Encoding}, tableLimits(),
+		hasEntries)
+	if file.Sheets == nil {
 		return File{}, err
 	}
 	if slices.ContainsFunc(file.Sheets, hasHugeCell) {
 		return File{}, errTooComplex()
 	}
 	f := File{Format: FormatTable}
-	sheets, err := f.pickSheets(file.Sheets, layout)
+	sheets, err := f.checkSheets(file, layout)
 	if err != nil {
 		return f, err
 	}
@@ -57,24 +57,28 @@ func readTable(data []byte, layout Layout) (File, error) {
 	return f, nil
 }
 
-// pickSheets returns the sheets to read. If only one has entries, it is read whatever the layout says.
-func (f *File) pickSheets(all []sheet.Sheet, layout Layout) ([]sheet.Sheet, error) {
-	dated, _ := tabular.PickSheets(all, "", hasEntries) // only a name can be wrong
-	picked, err := tabular.PickSheets(dated, layout.Sheet, hasEntries)
+// checkSheets returns the sheets to read. If only one has entries, it is read whatever the layout says.
+func (f *File) checkSheets(file tabular.Source, layout Layout) ([]sheet.Sheet, error) {
+	dated := slices.DeleteFunc(slices.Clone(file.Sheets), func(s sheet.Sheet) bool { return !hasEntries(s, 0) })
+	if len(dated) == 0 {
+		dated = file.Sheets[:1]
+	}
+	wrong := file.Picked == nil || !slices.Contains(tabular.Names(dated), file.Picked[0].Name)
 	if len(dated) == 1 {
-		if err != nil {
+		if wrong {
 			f.Doubts = append(f.Doubts, reason.New("table/other-sheet", layout.Sheet, dated[0].Name))
 		}
 		return dated, nil
 	}
-	if f.Sheets = tabular.Names(dated); err != nil || layout.Sheet == "" {
+	if f.Sheets = tabular.Names(dated); wrong || layout.Sheet == "" {
 		return nil, reason.New("statement/sheets", f.Sheets)
 	}
-	return picked, nil
+	return file.Picked, nil
 }
 
-func hasEntries(s sheet.Sheet) bool {
-	return slices.ContainsFunc(s.Rows, func(r sheet.Row) bool {
+// hasEntries reports whether a sheet may be a statement. One with a huge cell is refused later, so it is not searched.
+func hasEntries(s sheet.Sheet, _ rune) bool {
+	return hasHugeCell(s) || slices.ContainsFunc(s.Rows, func(r sheet.Row) bool {
 		return slices.ContainsFunc(r.Texts(), tabular.IsDay) && slices.ContainsFunc(r.Texts(), isAmount)
 	})
 }
@@ -105,47 +109,47 @@ func (f *File) addSheet(s sheet.Sheet, layout Layout) error {
 }
 
 // findTable finds the header row, or the first entry of a table without one.
-func findTable(s sheet.Sheet, layout Layout) (t table, err error) {
-	missing := ""
-	for i, row := range s.Rows[:min(len(s.Rows), tabular.MaxPreamble)] {
-		cells := row.Texts()
-		dated := slices.ContainsFunc(cells, tabular.IsDay)
-		if len(cells) > len(t.header) && (!dated || len(t.header) < 2) {
-			t.header = cells
+func findTable(s sheet.Sheet, layout Layout) (table, error) {
+	var missing error
+	t, fit, err := tabular.FindHeader(s.Rows, layout.HeaderRow, func(i int) (table, tabular.Fit) {
+		t, ok, absent := tableAt(s.Rows, i, layout)
+		switch missing = cmp.Or(missing, absent); {
+		case ok:
+			return t, tabular.Certain
+		case slices.ContainsFunc(t.header, tabular.IsDay): // an entry is shown only if no row looks like a header
+			return t, tabular.Fit(min(len(t.header), 2))
 		}
-		padded := append(slices.Clone(cells), make([]string, max(0, row.Width-len(cells)))...)
-		c, absent := matchColumns(padded, layout)
-		if missing = cmp.Or(missing, absent); absent != "" || !c.complete() {
-			continue
-		}
-		found := table{columns: c, header: cells, preamble: s.Rows[:i], rows: s.Rows[i+1:]}
-		if found.isDated(row) {
-			found.rows = s.Rows[i:]
-			maps.DeleteFunc(c, func(role string, _ []int) bool { return !layout.chose(role) })
-			if !c.complete() {
-				continue
-			}
-			return found, nil
-		}
-		// Numbers fit any row, so the header is the one with known headings, or else the one above the first entry.
-		known, _ := matchColumns(padded, Layout{})
-		aboveEntry := len(found.rows) > 0 && found.isDated(found.rows[0])
-		if layout.numbered() && !aboveEntry && !known.complete() {
-			continue
-		}
-		for _, cell := range padded {
-			heading, _ := tabular.SplitHeading(cell)
-			found.headings = append(found.headings, heading)
-		}
-		return found, nil
-	}
-	if len(t.header) < 2 {
+		return t, tabular.Fit(len(t.header))
+	})
+	switch {
+	case err != nil || fit == tabular.Certain:
+		return t, err
+	case len(t.header) < 2:
 		return table{}, reason.New("statement/format")
 	}
-	if missing != "" {
-		return t, reason.New("statement/column", missing)
+	return t, cmp.Or[error](missing, reason.New("statement/columns"))
+}
+
+// tableAt returns the table that begins with the row i, and whether it has the columns that it needs.
+func tableAt(rows []sheet.Row, i int, layout Layout) (t table, ok bool, err error) {
+	t = table{header: rows[i].Texts(), preamble: rows[:i], rows: rows[i+1:]}
+	padded := append(slices.Clone(t.header), make([]string, max(0, rows[i].Width-len(t.header)))...)
+	if t.columns, err = matchColumns(padded, layout); err != nil || !t.complete() {
+		return t, false, err
 	}
-	return t, reason.New("statement/columns")
+	if t.isDated(rows[i]) {
+		t.rows = rows[i:]
+		maps.DeleteFunc(t.columns, func(role string, _ []int) bool { return !layout.chose(role) })
+		return t, t.complete(), nil
+	}
+	for _, cell := range padded {
+		heading, _ := tabular.SplitHeading(cell)
+		t.headings = append(t.headings, heading)
+	}
+	// Numbers fit any row, so the header is the one with known headings, or else the one above the first entry.
+	known, _ := matchColumns(padded, Layout{})
+	aboveEntry := len(t.rows) > 0 && t.isDated(t.rows[0])
+	return t, !layout.numbered() || aboveEntry || known.complete() || layout.HeaderRow != 0, nil
 }
 
 func (t *table) isDated(row sheet.Row) bool { return tabular.IsDay(t.cell(row.Texts(), "day")) }

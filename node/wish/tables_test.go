@@ -47,7 +47,8 @@ var (
 )
 
 func importStatement(_ *desk.Desk, file []byte, l sheet.Layout) (cents []int64, warns bool, err error) {
-	f, err := statement.Read(file, statement.Layout{Sheet: l.Sheet, Columns: l.Columns, Decimal: l.Decimals})
+	f, err := statement.Read(file, statement.Layout{Sheet: l.Sheet, Columns: l.Columns, Decimal: l.Decimals,
+		Encoding: l.Encoding, HeaderRow: l.HeaderRow})
 	for _, s := range f.Statements {
 		for _, line := range s.Lines {
 			cents = append(cents, centsOf(line.Amount.String()))
@@ -64,7 +65,7 @@ func centsOf(number string) int64 {
 
 func priceOptions(l sheet.Layout) pricelist.Options {
 	return pricelist.Options{Sheet: l.Sheet, Columns: l.Columns, Decimals: l.Decimals, Encoding: l.Encoding,
-		Unit: "euro"}
+		HeaderRow: l.HeaderRow, Unit: "euro"}
 }
 
 func importListings(d *desk.Desk, file []byte, l sheet.Layout) (cents []int64, warns bool, err error) {
@@ -207,6 +208,7 @@ func (c importerCheck) resavedFiles() {
 		"spaces":          replaced(";", " ; "),
 		"capitals":        replaced(header, strings.ToUpper(header)),
 		"title":           "Willow Street\n\n" + plain,
+		"long title":      strings.Repeat("Willow Street\n", 35) + plain,
 		"repeated header": replaced("1250.00\n", "1250.00\n"+header+"\n"),
 		"total":           plain + "Total" + strings.Repeat(";", strings.Count(header, ";")) + "1262.40\n",
 		"decimal commas":  c.csv("#", "1.250", "12,40"),
@@ -247,6 +249,7 @@ func (c importerCheck) ambiguousFiles() {
 			"decimals": {Decimals: answer},
 		}[option], 125000, 1200)
 	}
+	c.expect("second table", c.csv("#", "1", "2")+c.csv("#", "1250", "12"), sheet.Layout{HeaderRow: 4}, 125000, 1200)
 	c.expect("lower case", sheets, sheet.Layout{Sheet: "june"}, 125000, 1200)
 	last := strconv.Itoa(strings.Count(c.others[0], "|") + 3)
 	for _, column := range []string{last, strings.ToLower(c.heading) + " 2025"} {
@@ -254,6 +257,7 @@ func (c importerCheck) ambiguousFiles() {
 	}
 	for file, l := range map[string]sheet.Layout{
 		sheets: {Sheet: "July"}, years: {Columns: map[string]string{c.field: "Other"}},
+		c.csv("#", "1", "3"): {HeaderRow: 9},
 		c.csv("#", "1", "2"): {Columns: map[string]string{"colour": "1"}},
 	} {
 		if _, _, err := c.run(file, l); err == nil {

@@ -1,6 +1,7 @@
 package tabular
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -11,9 +12,6 @@ import (
 	"coop/crdt/text"
 	"coop/node/sheet"
 )
-
-// MaxPreamble is how many rows are searched for a header before a table counts as having none.
-const MaxPreamble = 40
 
 // part is a sheet whose header is known.
 type part struct {
@@ -59,11 +57,8 @@ func (p part) spare() (all []int) {
 	return all
 }
 
-// IsNone reports whether a choice in [sheet.Layout.Columns] leaves its field without a column.
-func IsNone(choice string) bool { return choice == "" || choice == "none" }
-
-// FindColumn returns the index of the column that the user has named by its number or heading, or -1.
-func FindColumn(header []string, choice string) int {
+// findColumn returns the index of the column that the user has named by its number or heading, or -1.
+func findColumn(header []string, choice string) int {
 	if n, err := strconv.Atoi(choice); err == nil && n >= 1 && n <= len(header) {
 		return n - 1
 	}
@@ -76,33 +71,25 @@ func sameText(a, b string) bool {
 
 // findHeader returns the part that begins at the first row with all required headings. If there is none, the error is
 // about the row that comes closest.
-func (r *reader) findHeader(s sheet.Sheet) (best part, err error) {
-	most := -1
-	err = reason.New("table/no-such-row", r.layout.HeaderRow)
-	for i, row := range s.Rows {
-		if r.layout.HeaderRow != 0 && row.Number != r.layout.HeaderRow || r.layout.HeaderRow == 0 && i >= MaxPreamble {
-			continue
-		}
-		p, wrong := r.matchRow(s.Rows, i)
-		// Numbers of columns fit any row, so the best is then the one with the most known headings.
-		if wrong == nil && !r.isNumbered() {
-			return p, nil
-		}
-		score := r.countKnown(p.header)*sheet.MaxColumns + min(len(row.Cells), 2)
-		if wrong == nil {
-			score += sheet.MaxColumns * sheet.MaxColumns
-		}
-		if score > most {
-			best, err, most = p, wrong, score
+func (r *reader) findHeader(s sheet.Sheet) (part, error) {
+	type reading struct {
+		part
+		wrong error
+	}
+	pastTitles := false
+	found, fit, err := FindHeader(s.Rows, r.layout.HeaderRow, func(i int) (reading, Fit) {
+		if pastTitles {
+			return reading{}, -1
 		}
 		// Any row may have the shape of an export's header, so only titles can precede that.
-		if r.Export != nil && len(row.Cells) > 2 ||
-			r.Positional > 0 && r.isEntry(row) && i == 0 && len(r.layout.Columns) == 0 {
-			break
-		}
-	}
+		pastTitles = r.Export != nil && len(s.Rows[i].Cells) > 2 ||
+			r.Positional > 0 && r.isEntry(s.Rows[i]) && i == 0 && len(r.layout.Columns) == 0
+		p, wrong := r.matchRow(s.Rows, i)
+		return reading{p, wrong}, r.fitOf(p, wrong == nil)
+	})
+	best, err := found.part, cmp.Or(err, found.wrong)
 	switch {
-	case r.layout.HeaderRow != 0:
+	case r.layout.HeaderRow != 0 || fit == Certain:
 	case err == nil && r.countKnown(best.header) == 0 && r.hasAmount(best, s.Rows[len(best.above)]):
 		best.header, best.rows = nil, s.Rows[len(best.above):]
 	case err != nil && r.Positional > 0 && len(r.layout.Columns) == 0 &&
@@ -115,24 +102,30 @@ func (r *reader) findHeader(s sheet.Sheet) (best part, err error) {
 	return best, err
 }
 
+// fitOf rates a header. Numbers of columns fit any row, so the best is then the one with the most known headings.
+func (r *reader) fitOf(p part, complete bool) Fit {
+	switch fit := Fit(r.countKnown(p.header)*sheet.MaxColumns + min(len(p.header), 2)); {
+	case !complete:
+		return fit
+	case r.isNumbered():
+		return fit + sheet.MaxColumns*sheet.MaxColumns
+	}
+	return Certain
+}
+
 // matchRow takes row i for the header. The user's choices come first, then exact headings.
 func (r *reader) matchRow(rows []sheet.Row, i int) (p part, err error) {
-	p = part{above: rows[:i], rows: rows[i+1:], columns: map[string]int{}, candidates: map[string][]int{}}
+	p = part{above: rows[:i], rows: rows[i+1:], candidates: map[string][]int{}}
 	for _, c := range rows[i].Cells {
 		p.header = append(p.header, text.Line(c.Text))
 	}
-	var open []Field
-	for _, f := range r.Fields {
-		switch choice, chosen := r.layout.Columns[f.Name]; {
-		case !chosen:
-			open = append(open, f)
-		case IsNone(choice):
-		case FindColumn(p.header, choice) < 0:
-			return p, reason.New("statement/column", choice)
-		default:
-			p.columns[f.Name] = FindColumn(p.header, choice)
-		}
+	if p.columns, err = ChosenColumns(p.header, r.names(), r.layout.Columns); err != nil {
+		return p, err
 	}
+	open := filter(r.Fields, func(f Field) bool {
+		_, chosen := r.layout.Columns[f.Name]
+		return !chosen
+	})
 	r.matchHeadings(p, open, r.Positional > 0 && r.isEntry(rows[i]))
 	isExport := r.matchExport(p)
 	for _, f := range r.Fields {

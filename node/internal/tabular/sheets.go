@@ -12,9 +12,8 @@ import (
 // AllSheets is the answer that selects every sheet that fits.
 const AllSheets = "all"
 
-// PickSheets returns the sheet with the chosen name. Without a choice, or with [AllSheets], it returns the sheets that
-// fit, or else the first. Several may be months, accounts or copies, so the caller must ask before it reads them.
-func PickSheets(all []sheet.Sheet, chosen string, fits func(sheet.Sheet) bool) ([]sheet.Sheet, error) {
+// pickSheets returns [Source.Picked] for a workbook.
+func pickSheets(all []sheet.Sheet, chosen string, fits func(sheet.Sheet) bool) ([]sheet.Sheet, error) {
 	if chosen != "" && all[0].Name != "" {
 		i := slices.Index(Names(all), chosen)
 		if i < 0 && chosen != AllSheets {
@@ -41,17 +40,14 @@ func Names(sheets []sheet.Sheet) (names []string) {
 	return names
 }
 
+func (r *reader) fits(s sheet.Sheet, _ rune) bool {
+	p, err := r.findHeader(s)
+	return err == nil && (p.header != nil || slices.ContainsFunc(p.rows, r.hasPositionalAmount))
+}
+
 // pickParts returns the sheets to read, with their headers.
-func (r *reader) pickParts(all []sheet.Sheet) (parts []part, err error) {
-	fits := func(s sheet.Sheet) bool {
-		p, err := r.findHeader(s)
-		return err == nil && (p.header != nil || slices.ContainsFunc(p.rows, r.hasPositionalAmount))
-	}
-	picked, err := PickSheets(all, r.layout.Sheet, fits)
-	if err != nil {
-		return nil, err
-	}
-	if len(all) > 1 && r.layout.Sheet == "" && !fits(picked[0]) {
+func (r *reader) pickParts(all, picked []sheet.Sheet) (parts []part, err error) {
+	if len(all) > 1 && r.layout.Sheet == "" && !r.fits(picked[0], 0) {
 		return nil, reason.New("table/which-sheet", Names(all))
 	}
 	for _, s := range picked {

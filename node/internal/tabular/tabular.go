@@ -4,12 +4,11 @@
 // has it with a warning. If none is, or the user can be asked, the error is a question that a field of [sheet.Layout]
 // answers.
 //
-// Bank statements and price lists also infer columns from their contents. They call the steps of Read themselves,
-// such as [PickSheets] and [FindColumn].
+// Bank statements and price lists have vocabularies of their own, and also infer columns from their contents. They
+// pass that knowledge to the steps of Read: [Open], [FindHeader] and [ChosenColumns].
 package tabular
 
 import (
-	"bytes"
 	"cmp"
 	"maps"
 	"slices"
@@ -95,16 +94,16 @@ func Read(data []byte, l sheet.Layout, s Spec) (Table, error) {
 	if err := s.check(l); err != nil {
 		return Table{}, err
 	}
-	s.Limits.Encoding = l.Encoding
-	file, err := sheet.Read(bytes.NewReader(data), s.Limits)
+	r := &reader{Spec: s, layout: l}
+	file, err := Open(data, l, s.Limits, r.fits)
 	if file.Encoding != s.UsualEncoding {
 		err = cmp.Or(err, file.Doubt)
 	}
 	if err != nil {
 		return Table{}, err
 	}
-	r := &reader{Spec: s, layout: l, separator: file.Separator}
-	parts, err := r.pickParts(file.Sheets)
+	r.separator = file.Separator
+	parts, err := r.pickParts(file.Sheets, file.Picked)
 	if err != nil {
 		return Table{}, err
 	}
@@ -123,12 +122,16 @@ func Read(data []byte, l sheet.Layout, s Spec) (Table, error) {
 	return t, nil
 }
 
+func (s Spec) names() (all []string) {
+	for _, f := range s.Fields {
+		all = append(all, f.Name)
+	}
+	return all
+}
+
 // check rejects a layout with an unknown field or option.
 func (s Spec) check(l sheet.Layout) error {
-	var names []string
-	for _, f := range s.Fields {
-		names = append(names, f.Name)
-	}
+	names := s.names()
 	for _, name := range slices.Sorted(maps.Keys(l.Columns)) {
 		if !slices.Contains(names, name) {
 			return reason.New("table/no-such-field", name, names)
