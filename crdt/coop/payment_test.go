@@ -108,3 +108,31 @@ func TestRefundBeyondTheLimitReturnsOnlyWhatWasUnspendable(t *testing.T) {
 		refunds(ledger.Short, large, 1)
 	}
 }
+
+func TestSlipToTheTreasuryIsRefundedBySomeoneElse(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.setDay("2027-02-03")
+	refund := func(id record.ID, to *testDevice, amount int64) ledger.DatedBody {
+		b := slipOf("2027-02-01", m.id, to.id(), amount)
+		b.Reverses = id
+		return b
+	}
+	bos := m.do(m.bo, ledger.KindDated, slipOf("2027-01-12", m.bo.id(), m.id, 15))
+	m.refused(m.bo, "slip/not-refunder", ledger.KindDated, refund(bos, m.bo, 5))
+	m.refused(m.cy, "slip/not-refunder", ledger.KindDated, refund(bos, m.bo, 5))
+	m.refused(m.ana, "reversal/differs", ledger.KindDated, refund(bos, m.ana, 5))
+	m.countsOn(m.do(m.ana, ledger.KindDated, refund(bos, m.bo, 10)), "2027-01-12")
+	m.refused(m.ana, "reversal/too-much", ledger.KindDated, refund(bos, m.bo, 6))
+
+	anas := m.do(m.ana, ledger.KindDated, slipOf("2027-01-12", m.ana.id(), m.id, 15))
+	m.refused(m.ana, "slip/not-refunder", ledger.KindDated, refund(anas, m.ana, 5))
+	m.do(m.cy, ledger.KindDated, refund(anas, m.ana, 5))
+
+	undated := m.sendsHours(m.bo, "", ledger.TransferBody{To: m.id, Amount: 3})
+	m.refused(m.ana, "treasury/undecided", ledger.KindDated, refund(undated, m.bo, 3))
+	toCy := m.do(m.bo, ledger.KindDated, slipOf("2027-01-12", m.bo.id(), m.cy.id(), 3))
+	m.force(m.cy, ledger.KindAccept, answer(toCy))
+	fromCy := refund(toCy, m.bo, 3)
+	fromCy.From = m.cy.id()
+	m.refused(m.ana, "treasury/undecided", ledger.KindDated, fromCy)
+}

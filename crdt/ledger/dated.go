@@ -21,6 +21,9 @@ type DatedBody struct {
 	Amount int64     `field:"5"` // minor units, 1 to MaxAmount
 	Note   string    `field:"6"`
 	For    record.ID `field:"7"` // the listing or proposal that it relates to, or zero
+
+	// Reverses makes it the refund of a payment to the treasury or a fund. The caller must check who may do that.
+	Reverses record.ID `field:"8"`
 }
 
 const (
@@ -61,6 +64,12 @@ func (a act) dated() error {
 	}
 	p := a.newPayment(b.Unit, b.Amount, b.Note)
 	p.From, p.To, p.For = b.From, b.To, b.For
+	if p.Reverses = b.Reverses; p.Reverses != (record.ID{}) {
+		if err := a.checkReverses(p); err != nil {
+			return err
+		}
+		return a.pay(Posting{Payment: p, Overdraw: true}, nil)
+	}
 	begin := a.send
 	if p.From != a.by.ID {
 		begin = a.requestFor

@@ -273,6 +273,11 @@ func (w Reverse) Statements(a *Author) ([]Statement, error) {
 			return nil, err
 		}
 	}
+	if day := a.State.Ledger.StatedDay(p); day != 0 && a.State.Ledger.IsFund(a.State.People, p.To) {
+		return fieldStatement(ledger.KindDated, ledger.DatedBody{
+			Day: day, From: p.To, To: p.From, Unit: p.Unit, Amount: back, Note: text.Line(w.Note), Reverses: p.ID,
+		}), nil
+	}
 	if err := a.Offline(p.Unit, back); err != nil {
 		return nil, err
 	}

@@ -42,14 +42,16 @@ type SlipPlan struct {
 	Warnings []*reason.Reason
 
 	statements []Statement
+	respelled  map[string]record.ID // the people whose names were written differently
 }
 
 // PlannedSlip is a row of a [SlipPlan].
 type PlannedSlip struct {
 	ledger.DatedBody
-	Row     int
-	Earlier record.ID // the equal payment because of which it is skipped, or zero
-	Awaits  record.ID // the account for which someone must still accept it, or zero
+	Row      int
+	Earlier  record.ID // the equal payment because of which it is skipped, or zero
+	Awaits   record.ID // the account for which someone must still accept it, or zero
+	Corrects bool      // whether Earlier has another amount
 }
 
 func (w EnterSlips) Statements(a *Author) ([]Statement, error) {
@@ -78,7 +80,7 @@ func (w EnterSlips) Plan(d *desk.Desk) (plan SlipPlan, err error) {
 		return plan, err
 	}
 	if !w.Again {
-		plan.skipEarlier(d.State.Ledger, len(w.Table) > 0)
+		plan.skipEarlier(d.State, len(w.Table) > 0)
 	}
 	err = plan.try(d)
 	return plan, err
@@ -92,41 +94,84 @@ func (p *SlipPlan) warn(row int, what *reason.Reason) {
 type paymentOnDay struct {
 	ledger.Payment
 	day int64
+	net int64 // its amount after refunds and corrections
 }
 
 // skipEarlier marks the slips that equal a payment or an open request in people, amount and day. Each of those accounts
 // for one slip, so a sheet can be entered again after it has grown. A file still has the slips that were undone since,
 // while someone who types such a slip means to enter it again.
-func (p *SlipPlan) skipEarlier(l *ledger.State, fromFile bool) {
+func (p *SlipPlan) skipEarlier(state *coop.State, fromFile bool) {
+	l, adjusted := state.Ledger, adjustments(state)
 	first := slices.MinFunc(p.Slips, func(a, b PlannedSlip) int { return cmp.Compare(a.Day, b.Day) }).Day
 	unmatched := map[ledger.AccountKey][]paymentOnDay{}
 	for i, s := range p.Slips {
 		k := ledger.AccountKey{Unit: s.Unit, Owner: s.From}
 		if _, read := unmatched[k]; !read {
-			unmatched[k] = paymentsSince(l, k, bank.Day(first))
+			unmatched[k] = paymentsSince(l, k, bank.Day(first), adjusted)
 			if fromFile {
 				unmatched[k] = append(unmatched[k], undoneSince(l, k, bank.Day(first))...)
 			}
 		}
-		alike := func(o paymentOnDay) bool {
-			return o.To == s.To && (o.Amount == s.Amount || l.Reversible(o.Payment) == s.Amount)
-		}
-		equal := func(o paymentOnDay) bool { return alike(o) && o.day == s.Day }
-		mayBeIt := func(o paymentOnDay) bool { return alike(o) && o.day > s.Day && l.StatedDay(o.Payment) == 0 }
+		equal := func(o paymentOnDay) bool { return o.isLike(s) && o.day == s.Day && (fromFile || o.net > 0) }
 		if at := slices.IndexFunc(unmatched[k], equal); at >= 0 {
 			p.Slips[i].Earlier = unmatched[k][at].ID
 			unmatched[k] = slices.Delete(unmatched[k], at, at+1)
-		} else if at := slices.IndexFunc(unmatched[k], mayBeIt); at >= 0 {
-			p.warn(s.Row, reason.New("slip/similar", bank.Day(unmatched[k][at].day).String()))
+		}
+	}
+	for i, s := range p.Slips {
+		if s.Earlier == (record.ID{}) {
+			p.doubtSlip(&p.Slips[i], l, unmatched[ledger.AccountKey{Unit: s.Unit, Owner: s.From}], fromFile)
 		}
 	}
 }
 
-// paymentsSince returns what an account has paid since a day and not got back, and what it is about to pay.
-func paymentsSince(l *ledger.State, k ledger.AccountKey, first bank.Day) (all []paymentOnDay) {
+func (o paymentOnDay) isLike(s PlannedSlip) bool {
+	return o.To == s.To && (o.Amount == s.Amount || o.net == s.Amount)
+}
+
+// doubtSlip compares a new slip with its payer's payments that no row accounts for. A file's row that differs from one
+// only in its amount was probably corrected in the file, and is skipped. One with another payee gets a warning.
+func (p *SlipPlan) doubtSlip(s *PlannedSlip, l *ledger.State, others []paymentOnDay, fromFile bool) {
+	for _, o := range others {
+		isSlip, sum := l.StatedDay(o.Payment) != 0, reason.Amount{N: o.net, Unit: o.Unit}
+		switch sameRow := isSlip && o.net > 0 && o.day == s.Day && o.Note == s.Note; {
+		case sameRow && o.To == s.To && fromFile:
+			s.Earlier, s.Corrects = o.ID, true
+			p.warn(s.Row, reason.New("slip/corrected", sum, o.ID.Short()))
+		case sameRow && (o.To == s.To || o.net == s.Amount):
+			p.warn(s.Row, reason.New("slip/resembles", sum, o.To, o.ID.Short()))
+		case !isSlip && o.isLike(*s) && o.day > s.Day:
+			p.warn(s.Row, reason.New("slip/similar", bank.Day(o.day).String()))
+		default:
+			continue
+		}
+		return
+	}
+}
+
+// adjustments returns how much decisions have added to what the payer of each payment paid.
+func adjustments(s *coop.State) map[record.ID]int64 {
+	sums := map[record.ID]int64{}
+	for id, target := range s.Books.Corrections.All() {
+		p, _ := s.Ledger.Payments.Get(id)
+		switch was, _ := s.Ledger.Payments.Get(target); was.From {
+		case p.From:
+			sums[target] += p.Amount
+		case p.To:
+			sums[target] -= p.Amount
+		}
+	}
+	return sums
+}
+
+// paymentsSince returns what an account has paid since a day and was not refunded, and what it is about to pay.
+func paymentsSince(l *ledger.State, k ledger.AccountKey, first bank.Day, adjusted map[record.ID]int64) []paymentOnDay {
+	var all []paymentOnDay
 	add := func(p ledger.Payment) {
 		if p.From == k.Owner && p.Unit == k.Unit && p.Reverses == (record.ID{}) {
-			all = append(all, paymentOnDay{p, cmp.Or(l.StatedDay(p), int64(bank.DayOf(time.UnixMilli(p.Time))))})
+			day := cmp.Or(l.StatedDay(p), int64(bank.DayOf(time.UnixMilli(p.Time))))
+			refunded, _ := l.Returned.Get(p.ID)
+			all = append(all, paymentOnDay{p, day, p.Amount - refunded + adjusted[p.ID]})
 		}
 	}
 	for _, p := range l.Between(k, time.UTC, (first - 1).Time().UnixMilli(), math.MaxInt64) {
@@ -151,7 +196,7 @@ func undoneSince(l *ledger.State, k ledger.AccountKey, first bank.Day) (all []pa
 		refunded, _ := l.Returned.Get(p.ID)
 		undone := p.Status == ledger.StatusDeclined || p.Status == ledger.StatusCancelled || refunded == p.Amount
 		if undone && day != 0 && p.From == k.Owner && p.Unit == k.Unit && p.Reverses == (record.ID{}) {
-			all = append(all, paymentOnDay{p, day})
+			all = append(all, paymentOnDay{p, day, 0})
 		}
 	}
 	return all
@@ -166,12 +211,15 @@ const maxSlipPasses = 3
 // try finds the statements for the slips that are not skipped, the earliest first.
 func (p *SlipPlan) try(d *desk.Desk) error {
 	var left []*PlannedSlip
+	skipped := 0
 	for i, s := range p.Slips {
 		if s.Earlier == (record.ID{}) {
 			left = append(left, &p.Slips[i])
+		} else if !s.Corrects {
+			skipped++
 		}
 	}
-	if skipped := len(p.Slips) - len(left); skipped > 0 {
+	if skipped > 0 {
 		p.Warnings = append(p.Warnings, reason.New("slip/skipped", skipped))
 	}
 	slices.SortStableFunc(left, func(a, b *PlannedSlip) int { return cmp.Compare(a.Day, b.Day) })
@@ -185,13 +233,23 @@ func (p *SlipPlan) try(d *desk.Desk) error {
 			case reason.Is(err, coop.BugTrial):
 				return err
 			case err != nil:
-				left, wrong = append(left, s), append(wrong, reason.New("import/row", s.Row, err))
+				left, wrong = append(left, s), append(wrong, reason.New("import/row", s.Row, s.explain(d.State, err)))
 			default:
 				p.statements = append(p.statements, statement)
 			}
 		}
 	}
 	return sheet.JoinErrors(wrong)
+}
+
+// explain adds the next step to the refusal of a slip whose payer or payee has left or died.
+func (s *PlannedSlip) explain(state *coop.State, err error) error {
+	for _, id := range []record.ID{s.From, s.To} {
+		if m, ok := state.People.Members.Get(id); ok && m.Gone() {
+			return reason.New("slip/gone", id)
+		}
+	}
+	return err
 }
 
 // try applies a slip in the name of its payer, or else of its payee, or else of the user.

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/amount"
 	"coop/crdt/ledger"
 	"coop/crdt/reason"
+	"coop/crdt/record"
 	"coop/crdt/text"
 	"coop/node/desk"
 	"coop/node/internal/tabular"
@@ -73,6 +74,7 @@ func (w EnterSlips) read(a *Author) (plan SlipPlan, err error) {
 		return plan, reason.New("slip/count", maxSlips)
 	}
 	var wrong []error
+	plan.respelled = map[string]record.ID{}
 	for _, r := range rows {
 		err := plan.addRow(a, r, w.Unit)
 		if err != nil && w.Table != nil {
@@ -93,8 +95,8 @@ func (p *SlipPlan) addRow(a *Author, r slipRow, unit string) error {
 		r.unit = cmp.Or(desk.UnitCalled(a.State, r.unit), r.unit)
 	}
 	day, badDay := a.readPaymentDay(r.Day)
-	from, noPayer := desk.FindAccount(a.State, r.From)
-	to, noPayee := desk.FindAccount(a.State, r.To)
+	from, noPayer := p.findAccount(a, r.From)
+	to, noPayee := p.findAccount(a, r.To)
 	u, n, badAmount := readPositivePayment(a.State, r.Amount, cmp.Or(r.unit, namedUnit(a.State, r.Amount), unit))
 	if err := r.firstError(badDay, noPayer, noPayee, badAmount); err != nil {
 		return err
@@ -116,6 +118,22 @@ func (p *SlipPlan) addRow(a *Author, r slipRow, unit string) error {
 	}
 	p.Slips = append(p.Slips, PlannedSlip{DatedBody: b, Row: r.number})
 	return nil
+}
+
+// findAccount is [desk.FindAccount], and also takes a name that fits one person apart from accents and punctuation.
+func (p *SlipPlan) findAccount(a *Author, typed string) (record.ID, error) {
+	if id, known := p.respelled[typed]; known {
+		return id, nil
+	}
+	id, err := desk.FindAccount(a.State, typed)
+	if !reason.Is(err, "member/none") && !reason.Is(err, "member/resembles") {
+		return id, err
+	}
+	if id, ok := desk.Respelled(a.State, typed); ok {
+		p.respelled[typed], p.Warnings = id, append(p.Warnings, reason.New("slip/respelled", typed, id))
+		return id, nil
+	}
+	return id, err
 }
 
 // firstError chooses among the errors of a slip's day, payer, payee and amount. A wrong field comes before a blank one.

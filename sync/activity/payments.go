@@ -54,8 +54,14 @@ func (a *Actor) transfer() any {
 
 var slipWriters = map[string]writer{ledger.KindDated: (*Actor).slip}
 
-// slip returns a payment or a request, often of the last few days and sometimes of last year.
+// slip returns a payment or a request, often of the last few days and sometimes of last year. It also refunds
+// those that went to the treasury.
 func (a *Actor) slip() any {
+	if p, ok := pick(a, a.Ledger.LatestOf(a.People.Coop, math.MaxInt64)); ok && a.Ledger.StatedDay(p) != 0 {
+		return ledger.DatedBody{
+			Day: a.Ledger.StatedDay(p), From: p.To, To: p.From, Unit: p.Unit, Amount: 1 + p.Amount/2, Reverses: p.ID,
+		}
+	}
 	age := a.Int64N(oneOf[int64](a, 5, 40, 400))
 	return ledger.DatedBody{
 		Day:  int64(bank.DayOf(time.UnixMilli(a.Now).UTC())) - age,

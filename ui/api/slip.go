@@ -81,6 +81,8 @@ func previewSlips(v *View, w wish.EnterSlips) (SlipsA, error) {
 
 func slipOutcome(v *View, s wish.PlannedSlip) (string, *reason.Reason) {
 	switch {
+	case s.Corrects:
+		return "skipped", reason.New("slip/other-amount")
 	case s.Earlier != record.ID{}:
 		return "skipped", reason.New("slip/earlier")
 	case s.Awaits == record.ID{}:

@@ -31,6 +31,22 @@ var slipWording = wording{
 			Text: "slips skipped because an earlier payment has the same date, people and amount: {0}",
 			Hint: "if they are separate exchanges, enter them with --again",
 		},
+		"slip/not-refunder": {
+			Text: "you can't refund this slip from the co-op's account",
+			Hint: "ask a treasurer who did not pay it or, if there is none, another member",
+		},
+		"slip/corrected": {
+			Text: "skipped: it was entered with {0} as payment {1}. Refund that first, or type this as a separate slip",
+		},
+		"slip/other-amount": {Text: "skipped, because it was entered with another amount"},
+		"slip/resembles": {
+			Text: "payment {2} of that day has {0} for {1}. If this slip corrects it, refund that payment",
+		},
+		"slip/respelled": {Text: "{0q} is read as {1}"},
+		"slip/gone": {
+			Text: "{0} is no longer in the co-op. Leave this slip out, and propose it as a correction of the books",
+		},
+		"report/exchanged":        {Text: "exchanged between members"},
 		"slip/earlier":            {Text: "skipped, because it equals an earlier payment"},
 		"slip/paid":               {Text: "will be paid at once"},
 		"slip/awaits":             {Text: "{0} will be asked to accept it"},

@@ -2,6 +2,7 @@ package books
 
 import (
 	"coop/crdt/member"
+	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -16,6 +17,7 @@ type paymentPage struct {
 	CanAnswer bool              // whether it awaits the user's answer
 	CanCancel bool              // whether the user made it and it is still unanswered
 	CanRefund bool              // whether the user received it and has not refunded all of it
+	AskRefund bool              // whether it is a slip to the co-op that someone else can refund
 	Preview   *api.PreviewA     // the effect of paying it, if it is a request that the user can pay; otherwise nil
 	Reversed  *api.Listing      // the subject's listing if paying the request would go the unusual way, or nil
 	Echo      *shared.HoursEcho // how the amount of a posted refund was read, or nil
@@ -54,7 +56,9 @@ func showPayment(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		d.Corrector = who
 	}
 	refused := d.Reverses != nil && v.State.People.Has(member.Bookkeeping) // also under rules that would accept it
-	d.CanRefund = d.Left != "" && d.To.ID == me && !refused
+	forFund := v.State.CheckSlipRefund(v.Me, stored)
+	d.CanRefund = d.Left != "" && (d.To.ID == me || forFund == nil && v.Own() == v.Desk) && !refused
+	d.AskRefund = d.Left != "" && reason.Is(forFund, "slip/not-refunder")
 	d.Echo = shared.EchoHours(v, r.Typed("amount"), d.Unit)
 	if d.CanAnswer && d.Asked {
 		d.Reversed = d.Subject.reversedBy(d.From.ID, d.To.ID)

@@ -62,7 +62,7 @@ func TestSlipsCountOnceAndOnTheirDay(t *testing.T) {
 	rows := []string{jose + "," + maeve + ",1:30", jose + ",Ana,1", "Ana," + maeve + ",2", maeve + ",Bo,0.5"}
 	before := c.bo.SignedRecords()
 	webtest.WantText(t, c.bo.PostExpecting("/slips/import", http.StatusBadRequest, "do", "enter",
-		kit.TableField, c.sheet(rows[0], "jose nunez,Ana,1", "Ana,José,1")),
+		kit.TableField, c.sheet(rows[0], "jose nunes,Ana,1", "Ana,José,1")),
 		"row 3", "Similar names: "+jose+" choose", "row 4", otherJose)
 	if c.bo.SignedRecords() != before {
 		t.Error("a sheet with a wrong row signed something")

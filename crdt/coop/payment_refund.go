@@ -1,0 +1,37 @@
+package coop
+
+import (
+	"slices"
+
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// CheckSlipRefund returns an error unless a person may refund a dated payment out of the treasury or the fund that got
+// it. That is up to the treasurers who gain nothing from it or, if there are none, to any such member.
+func (a *Acts) CheckSlipRefund(by member.Member, p ledger.Payment) error {
+	independent := func(who record.ID) bool { return a.People.Independent(who, p.From) || a.People.WithoutDevice(p.From) }
+	switch {
+	case a.Ledger.StatedDay(p) == 0 || !a.Ledger.IsFund(a.People, p.To) || a.YearEnv().IsFinal(p.ID):
+		return reason.New("treasury/undecided")
+	case !independent(by.ID) || !a.People.InGoodStanding(by),
+		!by.Holds(member.Treasurer) && slices.ContainsFunc(a.People.Holders(member.Treasurer), independent):
+		return reason.New("slip/not-refunder")
+	}
+	return nil
+}
+
+// checkDatedRefund checks the author of a dated payment that refunds another. Nobody does that as a helper.
+func (s *step) checkDatedRefund(by member.Member, r *record.Record) error {
+	refunded := fieldsBody[ledger.DatedBody](r).Reverses
+	if refunded == (record.ID{}) {
+		return nil
+	}
+	if device, _ := s.People.Devices.Get(r.Device); device.Member != by.ID {
+		return reason.New("helper/personal")
+	}
+	p, _ := s.Ledger.Payments.Get(refunded)
+	return s.CheckSlipRefund(by, p)
+}
