@@ -17,6 +17,7 @@ const (
 	OwnerCash     OwnerKind = "cash"     // its balance is minus the money in the cash box
 	OwnerSuspense OwnerKind = "suspense" // money that is in transit or not identified yet
 	OwnerCapital  OwnerKind = "capital"  // what the members paid for one class of shares
+	OwnerPay      OwnerKind = "pay"      // its balance is the pay that the co-op owes a worker, or the deductions from it
 )
 
 // Owner is the owner of an account that belongs neither to a person nor to the treasury. Its
@@ -55,7 +56,7 @@ func (s *State) takesTransfers(people *member.State, id record.ID) bool {
 // may post. The other accounts must agree with a statement, a cash count or the share register.
 func (s *State) TakesEntries(people *member.State, id record.ID) bool {
 	switch s.KindOf(id) {
-	case OwnerFund, OwnerSupplier, OwnerSuspense:
+	case OwnerFund, OwnerSupplier, OwnerSuspense, OwnerPay:
 		return true
 	case OwnerCapital:
 		return !people.Enforces(member.ShareRegister)

@@ -21,6 +21,7 @@ const (
 	Members       = Class("members") // includes guests, and people who have an opening balance but have not joined
 	FormerMembers = Class("former-members")
 	Suppliers     = Class(ledger.OwnerSupplier)
+	Pay           = Class(ledger.OwnerPay)
 	Suspense      = Class(ledger.OwnerSuspense)
 	Capital       = Class(ledger.OwnerCapital)
 	Treasury      = Class("treasury")
@@ -28,7 +29,7 @@ const (
 )
 
 // classes lists the classes in the order of the balance sheet.
-var classes = []Class{Bank, Cash, Members, FormerMembers, Suppliers, Suspense, Capital, Treasury, Funds}
+var classes = []Class{Bank, Cash, Members, FormerMembers, Suppliers, Pay, Suspense, Capital, Treasury, Funds}
 
 // ClassOf returns the class of an owner's accounts.
 func ClassOf(a *coop.Acts, owner record.ID) Class {
@@ -56,6 +57,8 @@ type account struct {
 	runs             []run  // its entries in that time, in order
 	spent            int64  // the sum of the debits
 	imported         uint64 // how many of those entries [account.withoutImported] has taken out of spent
+	brought          int64  // their sum
+	collected        int64  // what people paid into an account of the co-op; see [netting]
 }
 
 // run is a range of an account's entries, with the numbers first to end-1.
@@ -116,13 +119,13 @@ func (x account) during(a *coop.Acts, n books.PeriodNumber) account {
 	closed := a.Books.Closed()
 	f, used := a.Books.Figures.Get(books.FiguresKey{Period: min(n, closed), Account: x.AccountKey})
 	if n <= closed {
-		return account{x.AccountKey, x.class, f.Opening, f.Closing, []run{{f.FirstEntry, f.EndEntry}}, f.Out, 0}
+		return account{x.AccountKey, x.class, f.Opening, f.Closing, []run{{f.FirstEntry, f.EndEntry}}, f.Out, 0, 0, 0}
 	}
 	if !used {
 		f.Closing = foundingBalance(a.Ledger, x.AccountKey)
 	}
 	now := a.Ledger.Account(x.AccountKey)
-	x = account{x.AccountKey, x.class, f.Closing, now.Balance, []run{{f.EndEntry, now.Entries}}, 0, 0}
+	x = account{x.AccountKey, x.class, f.Closing, now.Balance, []run{{f.EndEntry, now.Entries}}, 0, 0, 0, 0}
 	for at, e := range a.Ledger.Entries.From(ledger.EntryKey{Account: x.AccountKey, Number: f.EndEntry}) {
 		if at.Account != x.AccountKey {
 			break
@@ -130,58 +133,6 @@ func (x account) during(a *coop.Acts, n books.PeriodNumber) account {
 		x.spent -= min(e.Change, 0)
 	}
 	return x
-}
-
-// netting returns a function that takes imported balances and refunds out of what people spent in a unit.
-func netting(a *coop.Acts, unit string) func(account) account {
-	hasRefunds := refunded(a, unit)
-	return func(x account) account {
-		if !x.class.isPerson() {
-			return x
-		}
-		if hasRefunds[x.Owner] {
-			x = x.withoutRefunds(a.Ledger)
-		}
-		return x.withoutImported(a.Ledger)
-	}
-}
-
-// withoutImported leaves out the entries with which a person's account began, if they are imported balances.
-func (x account) withoutImported(l *ledger.State) account {
-	for at, e := range l.Entries.From(ledger.EntryKey{Account: x.AccountKey}) {
-		label, _ := l.Labels.Get(e.Payment)
-		if at.Account != x.AccountKey || label != books.LabelOpening {
-			break
-		} else if x.has(at.Number) {
-			x.imported, x.spent = x.imported+1, x.spent+min(e.Change, 0)
-		}
-	}
-	return x
-}
-
-// withoutRefunds takes refunds out of what a person spent: those that they made, and those that undid a payment among
-// the same entries. An earlier payment was never part of the sum.
-func (x account) withoutRefunds(l *ledger.State) account {
-	paid := map[record.ID]bool{}
-	for e, p := range x.entries(l) {
-		if p.Reverses == (record.ID{}) {
-			paid[p.ID] = e.Change < 0
-		} else if e.Change < 0 || paid[p.Reverses] {
-			x.spent -= max(e.Change, -e.Change)
-		}
-	}
-	return x
-}
-
-// refunded returns the people who have made or received a refund in a unit. Only their entries need to be read.
-func refunded(a *coop.Acts, unit string) map[record.ID]bool {
-	people := map[record.ID]bool{}
-	for id := range a.Ledger.Returned.All() {
-		if p, _ := a.Ledger.Payments.Get(id); p.Unit == unit {
-			people[p.From], people[p.To] = true, true
-		}
-	}
-	return people
 }
 
 // foundingBalance returns an account's balance before its first entry.

@@ -15,6 +15,8 @@ type Circulation struct {
 	Active   int                // number of people who paid or were paid
 	Holders  int                // number of people with a positive balance
 	TopTenth int64              // the part of Credit that belongs to the richest tenth of the holders, rounded up
+
+	Collected int64 // in a unit of time, the part of Turnover that went to the co-op, such as dues and donations
 }
 
 func circulationOf(last books.PeriodNumber, accounts []account) Circulation {
@@ -23,6 +25,7 @@ func circulationOf(last books.PeriodNumber, accounts []account) Circulation {
 	for _, x := range accounts {
 		entries += x.count()
 		if !x.class.isPerson() {
+			c.Collected += x.collected
 			continue
 		}
 		c.Turnover += x.spent

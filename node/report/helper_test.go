@@ -114,10 +114,9 @@ func imported(a *coop.Acts) map[record.ID]bool {
 	all := map[record.ID]bool{}
 	for id := range a.People.Members.All() {
 		for _, p := range a.Ledger.Statement(ledger.AccountKey{Unit: "hour", Owner: id}, 0) {
-			if label, _ := a.Ledger.Labels.Get(p.ID); label != books.LabelOpening {
-				break
+			if label, _ := a.Ledger.Labels.Get(p.ID); label == books.LabelOpening {
+				all[p.ID] = true
 			}
-			all[p.ID] = true
 		}
 	}
 	return all

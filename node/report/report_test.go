@@ -222,3 +222,29 @@ func TestRefundOfAnEarlierPeriodLowersOnlySpansWithItsPayment(t *testing.T) {
 		t.Errorf("the turnovers of the first period, the open one and all are %v, want %v", got, want)
 	}
 }
+
+func TestOnlyWhatPeopleChoseToPayEachOtherIsExchanged(t *testing.T) {
+	a := randomCoop(1).Minuted
+	circulation := func() report.Circulation { return report.Build(a, "hour", report.ToDate(a)).Circulation }
+	before, ana, bo, treasury := circulation(), a.People.Voters()[0], a.People.Voters()[1], a.People.Coop
+	for i, x := range []struct {
+		from, to record.ID
+		amount   int64
+		label    string
+		corrects byte
+	}{
+		{ana, bo, 200, "", 0}, {ana, treasury, 1500, "", 0}, {treasury, ana, 1350, books.LabelAdjustment, 2},
+		{bo, ana, 30, books.LabelAdjustment, 1}, {ana, bo, 7000, books.LabelEstate, 0},
+	} {
+		p := ledger.Payment{ID: record.ID{byte(i + 1)}, From: x.from, To: x.to, Amount: x.amount, Unit: "hour"}
+		if err := a.Ledger.Post(a.People, ledger.Posting{Payment: p, Overdraw: true}); err != nil {
+			t.Fatal(err)
+		}
+		if a.Ledger.Labels.Put(p.ID, x.label); x.corrects != 0 {
+			a.Books.Corrections.Put(p.ID, record.ID{x.corrects})
+		}
+	}
+	if c := circulation(); c.Turnover-before.Turnover != 320 || c.Collected-before.Collected != 150 {
+		t.Errorf("the circulation went from %+v to %+v, want 320 more, of which 150 for the co-op", before, c)
+	}
+}

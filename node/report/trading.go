@@ -15,7 +15,7 @@ import (
 	"coop/crdt/shelf"
 )
 
-// Trader has the totals of one person's statement, and says whether they traded.
+// Trader has the totals of one person's statement, and says whether they traded. Imported balances are in Opening.
 type Trader struct {
 	Person                    record.ID
 	Opening, In, Out, Closing int64
@@ -27,12 +27,14 @@ type Trader struct {
 // Traders returns a row for everyone who can trade, and for any former member with a payment in the days.
 // It reads each person's payments only back to their last trade.
 func Traders(a *coop.Acts, unit string, d Days) (all []Trader) {
+	imports := importsIn(a, unit)
 	for id := range a.People.Members.All() {
 		x := d.sum(a.Ledger, account{AccountKey: ledger.AccountKey{Unit: unit, Owner: id}})
 		if x.count() == 0 && ledger.CheckPerson(a.People, id) != nil {
 			continue
 		}
-		t := Trader{Person: id, Opening: x.opening, Out: x.spent, Closing: x.closing}
+		x = x.withoutImported(a.Ledger, imports[id])
+		t := Trader{Person: id, Opening: x.opening + x.brought, Out: x.spent, Closing: x.closing}
 		t.In = t.Closing - t.Opening + t.Out
 		if at, ok := d.lastTrade(a.Ledger, x.AccountKey); ok {
 			t.Traded, t.LastTrade = at >= d.From, bank.DayOf(time.UnixMilli(at).In(d.Zone))

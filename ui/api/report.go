@@ -3,6 +3,7 @@ package api
 import (
 	"strconv"
 
+	"coop/crdt/amount"
 	"coop/crdt/books"
 	"coop/crdt/category"
 	"coop/crdt/reason"
@@ -120,6 +121,8 @@ type (
 		Active   int    `json:"active"`    // number of people who paid or were paid
 		Holders  int    `json:"holders"`   // number of people with a positive balance
 		TopTenth string `json:"top_tenth"` // the credit of the richest tenth of the holders, rounded up
+		// in a unit of time, what people paid to each other: the turnover without dues and donations to the co-op
+		Exchanged string `json:"exchanged,omitempty"`
 	}
 )
 
@@ -287,7 +290,12 @@ func (w reportWriter) debts(all []report.Debt, limit int) DebtList {
 }
 
 func (w reportWriter) circulation(c report.Circulation) Circulation {
+	exchanged := ""
+	if amount.IsHour(w.unit) {
+		exchanged = w.amount(c.Turnover - c.Collected)
+	}
 	return Circulation{
 		int(c.Period), w.amount(c.Credit), w.amount(c.Turnover), c.Payments, c.Active, c.Holders, w.amount(c.TopTenth),
+		exchanged,
 	}
 }

@@ -147,9 +147,12 @@ func (t reportTables) circulation() sheet.Tab {
 	tab := t.table(reason.New("report/circulation"), reason.New("report/period"), reason.New("report/member-credit"),
 		reason.New("report/top-tenth"), reason.New("report/turnover"), reason.New("report/payments"),
 		reason.New("report/active"))
+	if t.Circulation.Exchanged != "" {
+		tab.Header = append(tab.Header, t.word(reason.New("report/exchanged")))
+	}
 	add := func(period string, c Circulation) {
 		tab.Rows = append(tab.Rows, reportRow([]string{period}, c.Credit, c.TopTenth, c.Turnover,
-			strconv.FormatInt(c.Payments, 10), strconv.Itoa(c.Active)))
+			strconv.FormatInt(c.Payments, 10), strconv.Itoa(c.Active), c.Exchanged)[:len(tab.Header)])
 	}
 	if len(t.History) > 1 {
 		for _, c := range t.History {

@@ -1,0 +1,98 @@
+package report
+
+import (
+	"coop/crdt/amount"
+	"coop/crdt/books"
+	"coop/crdt/coop"
+	"coop/crdt/ledger"
+	"coop/crdt/record"
+)
+
+// netting returns a function that reduces what people spent in a unit to what they chose to pay and did not get back.
+// In a unit of time, it also finds how much of that the co-op's accounts received.
+func netting(a *coop.Acts, unit string) func(account) account {
+	irregular, imports := corrected(a, unit), importsIn(a, unit)
+	return func(x account) account {
+		switch {
+		case x.class.isPerson():
+			if x = x.withoutImported(a.Ledger, imports[x.Owner]); irregular[x.Owner] || x.class == FormerMembers {
+				x.spent = x.netPaid(a, func(payer record.ID) bool { return payer == x.Owner })
+			}
+		case amount.IsHour(unit):
+			x.collected = x.netPaid(a, a.People.Members.Has)
+		}
+		return x
+	}
+}
+
+// netPaid adds up those of an account's payments that some payers made, less what undid them among the same entries.
+// Imported balances and estates are no payments.
+func (x account) netPaid(a *coop.Acts, counts func(payer record.ID) bool) (sum int64) {
+	left := map[record.ID]int64{}
+	for _, p := range x.entries(a.Ledger) {
+		label, _ := a.Ledger.Labels.Get(p.ID)
+		target := p.Reverses
+		if label == books.LabelAdjustment {
+			target, _ = a.Books.Corrections.Get(p.ID)
+		}
+		switch was, corrects := a.Ledger.Payments.Get(target); {
+		case label == books.LabelOpening || label == books.LabelEstate:
+		case corrects && p.To == was.From:
+			back := min(p.Amount, left[target])
+			sum, left[target] = sum-back, left[target]-back
+		case counts(p.From) && (!corrects || p.From == was.From):
+			sum, left[p.ID] = sum+p.Amount, p.Amount
+		}
+	}
+	return sum
+}
+
+// corrected returns the parties of refunds and of decided corrections in a unit. Only their entries need to be read.
+func corrected(a *coop.Acts, unit string) map[record.ID]bool {
+	parties := map[record.ID]bool{}
+	add := func(payment record.ID) {
+		if p, _ := a.Ledger.Payments.Get(payment); p.Unit == unit {
+			parties[p.From], parties[p.To] = true, true
+		}
+	}
+	for id := range a.Ledger.Returned.All() {
+		add(id)
+	}
+	for id := range a.Books.Corrections.All() {
+		add(id)
+	}
+	return parties
+}
+
+// importsIn counts the imported balances of each account in a unit.
+func importsIn(a *coop.Acts, unit string) map[record.ID]int {
+	counts, seen := map[record.ID]int{}, map[ledger.Number]bool{}
+	for flow, total := range a.Years.Flows(unit, 0, endOfTime) {
+		for n := total.First; flow.Label == books.LabelOpening && n <= total.Last; n++ {
+			id, _ := a.Ledger.Numbers.Get(n)
+			if label, _ := a.Ledger.Labels.Get(id); label != books.LabelOpening || seen[n] {
+				continue
+			}
+			if p, _ := a.Ledger.Payments.Get(id); p.Unit == unit {
+				counts[p.From], counts[p.To], seen[n] = counts[p.From]+1, counts[p.To]+1, true
+			}
+		}
+	}
+	return counts
+}
+
+// withoutImported takes an account's imported balances, of which it has count in all, out of its movements.
+func (x account) withoutImported(l *ledger.State, count int) account {
+	for at, e := range l.Entries.From(ledger.EntryKey{Account: x.AccountKey}) {
+		if at.Account != x.AccountKey || count == 0 {
+			break
+		}
+		if label, _ := l.Labels.Get(e.Payment); label != books.LabelOpening {
+			continue
+		}
+		if count--; x.has(at.Number) {
+			x.imported, x.brought, x.spent = x.imported+1, x.brought+e.Change, x.spent+min(e.Change, 0)
+		}
+	}
+	return x
+}
