@@ -70,9 +70,6 @@ const maxLoomioLines = 100_000
 
 // readLoomio reads a group's export, which has one JSON object on each line.
 func (e *Export) readLoomio(data []byte) error {
-	if len(data) > MaxBytes {
-		return reason.New("movein/large", MaxBytes>>20)
-	}
 	if bytes.Count(data, []byte("\n")) > maxLoomioLines {
 		return reason.New("movein/many-lines", maxLoomioLines)
 	}

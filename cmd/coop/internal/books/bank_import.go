@@ -29,7 +29,7 @@ Account numbers stay on this computer. So do names and texts, unless you add --n
 		RunE: func(c *cobra.Command, a []string) (err error) {
 			q := q // the command runs again after a question
 			if err = choices.parse(&q); err == nil {
-				q.File, err = t.ReadInput(a[0], statement.MaxBytes)
+				q.File, err = t.ReadWithin(a[0], statement.MaxBytes, statement.TooLarge)
 				q.LimitMemory(c.Context())
 			}
 			if err == nil && cli.IsLargeInput(q.File) {
@@ -52,7 +52,7 @@ Account numbers stay on this computer. So do names and texts, unless you add --n
 				printGuesses(t, out)
 				printImportWarnings(t, out)
 			}
-			return t.PrintResult(out, func() { reportBankImport(t, out, q.DryRun) })
+			return t.PrintResult(out, func() { reportBankImport(t, out, q) })
 		},
 	}
 	bankAccountFlag(c, &q.Account)
@@ -74,6 +74,8 @@ Account numbers stay on this computer. So do names and texts, unless you add --n
 	fs.StringArrayVar(&choices.words, "word", nil, "explain a word, as WORD=in, out, booked or skip (repeatable)")
 	fs.StringVar(&q.Layout.Signs, "signs", "", "how to treat the signs of amounts: keep, flip or ignore")
 	fs.StringVar(&q.Layout.Sheet, "sheet", "", "name of the sheet to read, or all")
+	fs.IntVar(&q.Layout.HeaderRow, "header-row", 0, "number of the row with the headings (default: detected)")
+	cli.EncodingFlag(c, &q.Layout.Encoding)
 	fs.BoolVar(&q.Forget, "forget", false, "forget earlier choices about how to read such files")
 	fs.StringArrayVar(&choices.columns, "map", nil, "read a field from a column, as FIELD=COLUMN (repeatable)")
 	fs.StringVar(&q.Layout.Dates, "dates", "", "order of a date such as 01/02/27: dmy, mdy or ymd")
@@ -216,7 +218,7 @@ func cutLineNumber(typed string) (n int, value string, ok bool) {
 	return n, value, ok && value != ""
 }
 
-func reportBankImport(t *cli.Terminal, out api.BankImportA, dryRun bool) {
+func reportBankImport(t *cli.Terminal, out api.BankImportA, q api.BankImportQ) {
 	sum := func(decimal string) string {
 		if out.Account == nil || !t.ForPerson() {
 			return decimal
@@ -245,16 +247,18 @@ func reportBankImport(t *cli.Terminal, out api.BankImportA, dryRun bool) {
 		t.Note("! the balance on %s differs from the entries by %s. A statement or an entry may be missing",
 			formatBankDay(t, out.Closing.Day), sum(out.Difference))
 	}
-	if n["unmatched"] > 0 && len(out.Words) > 0 {
+	if unused := n["unmatched"] > 0 && len(out.Words) > 0; unused && q.MatchCategories {
+		t.Note("  if the table calls a category something else, add --map-category WORD=CATEGORY")
+	} else if unused {
 		t.Note("  the table has categories. To use them, add --match-categories or --map-category WORD=CATEGORY")
 	}
 	if n["unmatched"] > 0 && out.Account != nil {
 		t.Note("  unmatched lines go to suspense. To choose an account, import with --assign LINE=WHO")
 	}
 	switch {
-	case out.Account == nil && dryRun:
+	case out.Account == nil && q.DryRun:
 		t.Note("the co-op has no bank account or cash box. Propose one: coop bank add NAME --iban IBAN")
-	case dryRun:
+	case q.DryRun:
 		t.Note("nothing was imported (--dry-run)")
 	case len(out.IDs) == 0:
 		t.Note("✓ there was nothing new to sign")

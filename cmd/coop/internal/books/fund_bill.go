@@ -6,7 +6,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/crdt/listing"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -51,7 +50,7 @@ func (b *batchFlags) read(t *cli.Terminal, file *wish.BatchFile) (err error) {
 	if b.path == "" {
 		return nil
 	}
-	if file.Table, err = t.ReadInput(b.path, listing.MaxFileLen); err == nil && len(file.Table) == 0 {
+	if file.Table, err = t.ReadTable(b.path); err == nil && len(file.Table) == 0 {
 		return cli.UsageError("%s is empty", b.path)
 	}
 	return err

@@ -6,7 +6,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/crdt/listing"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -79,7 +78,7 @@ entered before are skipped. If any row is wrong, nothing is entered.`,
 		Example: "coop slip import january.csv --dry-run",
 		RunE: func(c *cobra.Command, a []string) (err error) {
 			if f.Table == nil { // a question runs this again, and standard input can be read only once
-				if f.Table, err = t.ReadInput(a[0], listing.MaxFileLen); err != nil {
+				if f.Table, err = t.ReadTable(a[0]); err != nil {
 					return err
 				}
 			}

@@ -11,7 +11,6 @@ import (
 	"coop/cmd/coop/internal/shared"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/sheet"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -54,7 +53,7 @@ left. A later sheet replaces the lines that it has.`,
 func previewOpening(
 	t *cli.Terminal, ctx context.Context, q wish.ProposeOpening, file string, choices []string,
 ) (out api.OpeningSheetA, err error) {
-	if q.Table, err = t.ReadInput(file, sheet.MaxBytes); err != nil {
+	if q.Table, err = t.ReadTable(file); err != nil {
 		return out, err
 	}
 	if len(q.Table) == 0 {

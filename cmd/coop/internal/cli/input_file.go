@@ -39,12 +39,23 @@ func (t *Terminal) ReadInputWith(name string, read func(io.Reader) ([]byte, erro
 	return data, err
 }
 
-// ReadPriceList is like [Terminal.ReadInput], but refuses an oversize file itself, with the node's error. Sending it
-// there would take many times its size in memory.
-func (t *Terminal) ReadPriceList(name string, maxBytes int64) ([]byte, error) {
-	tooLarge := reason.New("table/bad", []*reason.Reason{reason.New("table/large", maxBytes>>20)})
+// ReadWithin is like [Terminal.ReadInput], but refuses an oversize file by its size, with the error that the node
+// would give. tooLarge gets the start of the file, which is all that is read of it.
+func (t *Terminal) ReadWithin(name string, maxBytes int64, tooLarge func(head []byte) error) ([]byte, error) {
 	return t.ReadInputWith(name, func(in io.Reader) ([]byte, error) {
-		return files.ReadWithin(in, func([]byte) (int64, error) { return maxBytes, tooLarge })
+		return files.ReadWithin(in, func(head []byte) (int64, error) { return maxBytes, tooLarge(head) })
+	})
+}
+
+// ReadTable is [Terminal.ReadWithin] for a CSV file or a workbook.
+func (t *Terminal) ReadTable(name string) ([]byte, error) {
+	return t.ReadWithin(name, sheet.MaxBytes, func([]byte) error { return reason.New("table/large", sheet.MaxBytes>>20) })
+}
+
+// ReadPriceList is [Terminal.ReadWithin] for a price list.
+func (t *Terminal) ReadPriceList(name string, maxBytes int64) ([]byte, error) {
+	return t.ReadWithin(name, maxBytes, func([]byte) error {
+		return reason.New("table/bad", []*reason.Reason{reason.New("table/large", maxBytes>>20)})
 	})
 }
 

@@ -1,6 +1,7 @@
 package people
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -37,10 +38,13 @@ Nothing is imported twice, and nothing at all if a row has an error.`,
 				}
 				q.Assign[key] = who
 			}
-			if q.File, err = t.ReadInput(a[1], movein.MaxBytes); err != nil {
+			source, unknown := movein.ParseSource(q.From)
+			limit, tooLarge := source.Limit()
+			refuse := func([]byte) error { return cmp.Or(unknown, tooLarge) }
+			if q.File, err = t.ReadWithin(a[1], int64(limit), refuse); err != nil {
 				return err
 			}
-			if source, err := movein.ParseSource(q.From); err == nil && cli.IsLargeInput(q.File) {
+			if cli.IsLargeInput(q.File) {
 				if _, err := movein.Read(q.File, movein.Options{Source: source}); err != nil {
 					return err
 				}
