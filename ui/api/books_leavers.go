@@ -16,6 +16,8 @@ type (
 		// what is reserved for anything else, such as deals and orders
 		Committed []Amount  `json:"committed"`
 		Shares    []Holding `json:"shares"`
+		// what the bank has paid them already, while that waits for a last signature
+		PaidOut []Amount `json:"paid_out,omitempty"`
 	}
 
 	// LeaversA lists the former members with whom anything is unsettled, by name.
@@ -57,6 +59,11 @@ func describeUnsettled(v *View, who record.ID) Unsettled {
 	for _, p := range v.State.Ledger.Pending(who) {
 		if out.Payments = append(out.Payments, v.payment(p)); !p.Asked && p.From == who {
 			pending[p.Unit] += p.Amount + v.State.Ledger.ChargesOn(p.ID).Total()
+		}
+	}
+	for k, n := range v.State.Bank.Reservations() {
+		if k.Owner == who {
+			out.PaidOut, pending[k.Unit] = append(out.PaidOut, v.amountOf(n, k.Unit)), pending[k.Unit]+n
 		}
 	}
 	for _, u := range v.State.People.Units {

@@ -90,6 +90,9 @@ func printUnsettled(t *cli.Terminal, all ...api.Unsettled) {
 		for _, a := range u.Committed {
 			add("reserved", t.Tr("reserved for deals and orders"), a.Amount, a.Unit)
 		}
+		for _, a := range u.PaidOut {
+			add("reserved", t.Tr("paid out by the bank, awaiting approval"), a.Amount, a.Unit)
+		}
 		for _, h := range u.Shares {
 			add("shares", t.Tr("shares (%s)", h.Class), h.Value, h.Unit)
 		}
