@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode"
 
+	"coop/crdt/listing"
 	"coop/crdt/text"
 )
 
@@ -18,11 +19,20 @@ func spaced(s string) string {
 	return " " + strings.Join(words, " ") + " "
 }
 
+var withinWords = strings.NewReplacer(".", "", "'", "", "’", "", "ʼ", "", "`", "")
+
+// spellings returns the words of a name with the other ways in which banks write them, such as D ARCY and MUELLER.
+func spellings(name string) []string {
+	return append(nameWords(name), nameWords(respelled.Replace(text.Fold(name)))...)
+}
+
+var respelled = strings.NewReplacer("'", " ", "’", " ", "-", "", "ä", "ae", "ö", "oe", "ü", "ue")
+
 func shortName(name string) string { return text.Begin(name, maxNameLen) }
 
-// nameWords returns the sorted words of a name, without its legal form.
+// nameWords returns the sorted words of a name, without its legal form. Banks also drop accents and apostrophes.
 func nameWords(name string) []string {
-	words := strings.Fields(spaced(strings.ReplaceAll(name, ".", "")))
+	words := strings.Fields(spaced(listing.Fold(withinWords.Replace(name))))
 	slices.Sort(words)
 	return slices.DeleteFunc(words, func(w string) bool { return slices.Contains(legalForms, w) })
 }
@@ -35,8 +45,8 @@ func sameName(a, b string) bool {
 
 // shareWord reports whether two names have more than an initial in common.
 func shareWord(a, b string) bool {
-	others := nameWords(b)
-	return slices.ContainsFunc(nameWords(a), func(w string) bool { return len(w) > 1 && slices.Contains(others, w) })
+	others := spellings(b)
+	return slices.ContainsFunc(spellings(a), func(w string) bool { return len(w) > 1 && slices.Contains(others, w) })
 }
 
 // otherName reports whether two names are known, and have nothing in common.

@@ -87,7 +87,29 @@ func movedBalanceWarnings(d *desk.Desk, unit string, rows []MovedRow) []*reason.
 		}
 		delete(sums, r.Account)
 	}
-	return w.list()
+	return append(w.list(), similarNames(d, rows)...)
+}
+
+// similarNames warns of the people whom an import admits although a member or an earlier row has nearly their name.
+func similarNames(d *desk.Desk, rows []MovedRow) (all []*reason.Reason) {
+	var names, plain []string
+	for _, m := range d.State.People.Members.All() {
+		names, plain = append(names, m.Name), append(plain, desk.PlainName(m.Name))
+	}
+	for _, r := range rows {
+		if !r.Admits {
+			continue
+		}
+		own := desk.PlainName(r.Name)
+		if i := slices.IndexFunc(plain, func(other string) bool { return desk.NearlySame(own, other) }); i >= 0 {
+			all = append(all, reason.New("import/row", r.Row, reason.New("movein/similar-name", r.Who, names[i])))
+		}
+		names, plain = append(names, r.Who), append(plain, own)
+	}
+	if len(all) > maxNamed {
+		return append(all[:maxNamed], reason.New("table/more-errors", len(all)-maxNamed))
+	}
+	return all
 }
 
 // OpeningWarnings says which balances of an undecided sheet exceed a limit or may count twice, and whether it needs

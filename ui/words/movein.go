@@ -106,6 +106,9 @@ var moveinWording = wording{
 			Text: "balances beyond the limits in the bylaws: {0}",
 			Hint: "propose higher limits, or these members cannot trade as usual",
 		},
+		"movein/similar-name": {
+			Text: "{0q} is very like {1q}, and gets a separate account. Check that they are two people",
+		},
 		"movein/below-limit": {
 			Text: "{0} would have {1} with a credit limit of {2}, and could not pay",
 		},

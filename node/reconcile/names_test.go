@@ -1,0 +1,14 @@
+package reconcile
+
+import "testing"
+
+func TestBanksSpellingsOfANameAreRecognized(t *testing.T) {
+	for written, name := range map[string]string{
+		"T DARCY": "T. D'Arcy", "T D ARCY": "T. D’Arcy", "J NUNEZ": "José Núñez", "MUELLER Z": "Zoë Müller",
+		"A MEIERWEISS": "Ana Meier-Weiß",
+	} {
+		if !shareWord(written, name) || shareWord(written, "T. D. Jones") {
+			t.Errorf("%q does not suggest only %q", written, name)
+		}
+	}
+}
