@@ -44,8 +44,12 @@ later entry cancels their signatures. The year is final once the members adopt i
 		&cobra.Command{
 			Use: "adopt YEAR", Short: "Propose to adopt a year's audited accounts", Args: cli.Args(cobra.ExactArgs(1)),
 			RunE: func(c *cobra.Command, a []string) error {
+				name := a[0] // if it is wrong, the proposal says so
+				if y, err := cli.CallRoute(t, c.Context(), api.YearR, api.YearQ{Year: name}); err == nil {
+					name = y.Name
+				}
 				return t.Sign(c.Context(), wish.OpenProposal{
-					Title:   t.Tr("Accounts for %s", a[0]),
+					Title:   t.Tr("Accounts for %s", name),
 					Changes: []wish.Change{{Kind: proposal.EffectAccounts, Fields: wish.Values{"year": a}}},
 				}, "proposal opened", shared.VoteHint)
 			},
