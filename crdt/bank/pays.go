@@ -108,3 +108,6 @@ func (p *Purpose) UnmarshalCBOR(b []byte) error {
 	*p = Purpose{Split: s.Split, Document: s.Document, Shares: s.Shares, Returns: s.Returns, Sale: s.Sale}
 	return err
 }
+
+// WasReturned reports whether the bank took back the top-up k, so that it no longer pays what it names.
+func (s *State) WasReturned(k Key) bool { return s.postingOf(k).ReturnedBy != Key{} }

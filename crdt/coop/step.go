@@ -171,7 +171,7 @@ func (s *step) effect(p proposal.Proposal, e proposal.Effect) error {
 	on := proposal.Subjects{
 		People: s.People, Ledger: s.Ledger, Depart: s.depart, Erase: s.eraseDecided, Proposals: s.Proposals,
 		Deals: &s.Deals, Orders: &s.Orders, Meetings: &s.Meetings, Bank: &s.Bank, Funds: &s.Funds, Books: &s.Books,
-		Hours: &s.Hours, Years: s.yearAct(), Sales: &s.Sales, Time: s.time,
+		Hours: &s.Hours, Years: s.yearAct(), Sales: &s.Sales, Wages: &s.Wages, Time: s.time,
 	}
 	if e.Since() > 1 {
 		return s.atomically(func() error { return e.Act(on, p) })

@@ -18,6 +18,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/sale"
 	"coop/crdt/year"
+	"coop/internal/wage"
 )
 
 // Effect is a change that a proposal makes when it passes. The constant of each kind,
@@ -83,6 +84,7 @@ type effectSpec struct {
 var effectSpecs = mergeEffects(
 	firstEffects, dealEffects, pollEffects, joiningEffects, meetingEffects, bankEffects, fundEffects, booksEffects,
 	yearEffects, devicelessEffects, boardEffects, classEffects, hearingEffects, secretEffects, saleEffects,
+	wageEffects,
 )
 
 func mergeEffects(lists ...map[string]effectSpec) map[string]effectSpec {
@@ -138,6 +140,7 @@ type Subjects struct {
 	Hours     books.Timesheet
 	Years     year.Env
 	Sales     *sale.State
+	Wages     *wage.State
 	Time      int64 // Unix milliseconds of the record that decided the proposal; for display only
 }
 

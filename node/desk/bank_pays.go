@@ -15,6 +15,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/year"
+	"coop/internal/wage"
 )
 
 // Debt describes something that a line can name, paid or not, without [Unpaid.Left]. See [bank.Paid].
@@ -33,6 +34,9 @@ func Debt(s *coop.State, id record.ID) (Unpaid, bool) {
 		day, amount := s.Years.Opened(o.Unit, year.OpeningItem{Account: id})
 		return unpaidDebt(s, id, o.Unit, Owed{Cause: id, Day: day, Total: amount}), amount != 0
 	}
+	if w, ok := s.Wages.Debts.Get(id); ok {
+		return unpaidDebt(s, wage.AccountID(w.Worker), w.Unit, Owed{Cause: id, Day: w.Day, Total: w.Amount}), true
+	}
 	return chargedDues(s, id)
 }
 
@@ -49,8 +53,9 @@ func FindDebts(s *coop.State, typed string) (all []Unpaid, err error) {
 		o, _ := findRow(s.Orders.Orders, prefix, none)
 		c, _ := findRow(s.Funds.Claims, prefix, none)
 		p, _ := findRow(s.Ledger.Payments, prefix, none)
+		w, _ := findRow(s.Wages.Debts, prefix, none)
 		opened, _ := findRow(s.Ledger.Owners, prefix, none)
-		switch u, ok := Debt(s, cmp.Or(v.ID, o.ID, c.ID, p.ID, opened.ID)); {
+		switch u, ok := Debt(s, cmp.Or(v.ID, o.ID, c.ID, p.ID, w.ID, opened.ID)); {
 		case !ok || u.Party == record.ID{}:
 			return nil, nil
 		case len(all) > 0 && u.Party != all[0].Party:
@@ -76,6 +81,9 @@ func LatestDebts(s *coop.State, k ledger.AccountKey) (all []Unpaid) {
 	for v := range firstOf(s.Invoices.From(k.Owner), maxOwedInvoices) {
 		add(v.ID)
 	}
+	for _, w := range slices.Backward(slices.Collect(s.Wages.DebtsOf(k.Owner))) {
+		add(w.ID)
+	}
 	scanned := 0
 	for at, e := range s.Ledger.Entries.Down(ledger.EntryKey{Account: k, Number: math.MaxUint64}) {
 		if scanned++; at.Account != k || scanned > maxOwedScan || s.Ledger.IsFund(s.People, k.Owner) {
@@ -97,7 +105,7 @@ func linesPaying(s *coop.State, party record.ID, debts ...record.ID) iter.Seq2[b
 	return func(yield func(bank.Key, int64) bool) {
 		for _, debt := range debts {
 			for l, amount := range s.Bank.LinesNaming(debt) {
-				if l.Versions[0].Other == party && !yield(l.Key, amount) {
+				if l.Versions[0].Other == party && !s.Bank.WasReturned(l.Key) && !yield(l.Key, amount) {
 					return
 				}
 			}
@@ -125,9 +133,10 @@ type Settlement struct {
 
 // Settlement returns how far an invoice or a claim is paid. It consists of the causes in its party's account.
 func (c *OwedCache) Settlement(s *coop.State, u Unpaid, causes ...record.ID) (x Settlement) {
+	var returned int64
 	for _, o := range c.In(s, ledger.AccountKey{Unit: u.Unit, Owner: u.Party}) {
 		if slices.Contains(causes, o.Cause) {
-			x.Left, x.Assumed = x.Left-o.Left, x.Assumed || o.assumed
+			x.Left, x.Assumed, returned = x.Left-o.Left, x.Assumed || o.assumed, returned-o.returned
 		}
 	}
 	for k := range linesPaying(s, u.Party, causes...) {
@@ -141,8 +150,8 @@ func (c *OwedCache) Settlement(s *coop.State, u Unpaid, causes ...record.ID) (x 
 		open += uncovered(s, whole, bank.Key{})
 	}
 	own := uncovered(s, u, bank.Key{})
-	x.Left, open = within(x.Left, own), within(open, own)
-	x.Assumed = open != 0 && (x.Assumed || x.Left != open)
+	x.Left, open = within(x.Left, within(own+returned, u.Total)), within(open, own)
+	x.Assumed = returned != 0 || open != 0 && (x.Assumed || x.Left != open)
 	return x
 }
 
@@ -195,7 +204,7 @@ func (p *Pairer) open(party record.ID, amount int64) (all []Unpaid) {
 	switch isPerson := s.People.Members.Has(party); {
 	case isPerson && amount > 0:
 		all = unpaidDues(s, k)
-	case isPerson || s.Ledger.KindOf(party) == ledger.OwnerSupplier:
+	case isPerson || s.Ledger.KindOf(party) == ledger.OwnerSupplier || s.Ledger.KindOf(party) == ledger.OwnerPay:
 		for _, o := range p.owed.In(s, k) {
 			if o.Left != 0 {
 				all = append(all, unpaidDebt(s, party, p.unit, o))
@@ -216,7 +225,7 @@ func (p *Pairer) Pair(k bank.Key, party record.ID, chosen []Unpaid) (pays []bank
 		return nil, false
 	}
 	amount := k.Amount
-	open := slices.DeleteFunc(p.open(party, amount), func(u Unpaid) bool { return u.Day > k.Day })
+	open := slices.DeleteFunc(p.open(party, amount), func(u Unpaid) bool { return u.PayableFrom() > k.Day })
 	chosen = slices.Clone(chosen)
 	for i, u := range chosen {
 		chosen[i].Left = p.untaken(u.ID, uncovered(p.state, u, p.except))
@@ -225,8 +234,8 @@ func (p *Pairer) Pair(k bank.Key, party record.ID, chosen []Unpaid) (pays []bank
 	isInstalment := func(u Unpaid) bool { return within(amount, u.Left) == amount }
 	switch isPerson := p.state.People.Members.Has(party); {
 	case len(chosen) > 0:
-	case len(equal) == 1:
-		chosen = equal
+	case len(equal) == 1, len(equal) > 1 && equal[0].Kind == "wage": // a salary is the same every month
+		chosen = equal[:1]
 	case sumLeft(open) == amount && len(open) <= bank.MaxPays:
 		chosen = open
 	case isPerson: // they also move money for other reasons
@@ -236,7 +245,9 @@ func (p *Pairer) Pair(k bank.Key, party record.ID, chosen []Unpaid) (pays []bank
 	default:
 		return nil, len(open) > 1
 	}
-	pays = shareAmong(chosen, amount)
+	if pays = shareReturned(chosen, amount); pays == nil {
+		pays = shareAmong(chosen, amount)
+	}
 	p.take(pays)
 	return pays, false
 }

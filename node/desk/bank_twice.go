@@ -23,6 +23,7 @@ func (c *OwedCache) CountsTwice(s *coop.State, k bank.Key, other record.ID, p ba
 	}
 	if c.unpaid == nil {
 		c.unpaid = append([]Unpaid{}, slices.Concat(unpaidOfSuppliers(s), untransferredClaims(s), unpaidSales(s))...)
+		c.unpaid = append(c.unpaid, UnpaidWages(s)...)
 	}
 	for _, u := range c.unpaid {
 		if u.Left == k.Amount && u.Unit == account.Unit && k.Day >= u.Day-maxPaidBefore {

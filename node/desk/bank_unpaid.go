@@ -2,6 +2,7 @@ package desk
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -27,7 +28,7 @@ const (
 // Unpaid is something that a bank line can pay. Its amounts have the line's sign, so they are negative if the co-op
 // has to pay.
 type Unpaid struct {
-	Kind        string // invoice, order, claim, dues, sale, payout, transfer or balance
+	Kind        string // invoice, order, claim, dues, wage, sale, payout, transfer or balance
 	ID          record.ID
 	Party       record.ID // the counter-account; for a transfer, the account that has booked its side
 	What        *reason.Reason
@@ -40,7 +41,7 @@ func dayAt(millis int64) bank.Day { return bank.DayOf(time.UnixMilli(millis).UTC
 
 // AllUnpaid returns everything that is waiting for a bank line, oldest first.
 func AllUnpaid(s *coop.State) []Unpaid {
-	all := slices.Concat(unpaidOfSuppliers(s), unpaidSales(s), unpaidOfPeople(s), allUnpaidDues(s))
+	all := slices.Concat(unpaidOfSuppliers(s), unpaidSales(s), unpaidOfPeople(s), allUnpaidDues(s), UnpaidWages(s))
 	for _, u := range untransferredClaims(s) { // what the member has spent is no longer owed
 		free := bank.Withdrawable(s.Ledger, ledger.AccountKey{Unit: u.Unit, Owner: u.Party})
 		if free > 0 {
@@ -58,20 +59,22 @@ func AllUnpaid(s *coop.State) []Unpaid {
 	return all
 }
 
-func unpaidOfSuppliers(s *coop.State) (all []Unpaid) {
+func unpaidOfSuppliers(s *coop.State) []Unpaid { return unpaidOfOwners(s, ledger.OwnerSupplier) }
+
+func unpaidOfOwners(s *coop.State, kind ledger.OwnerKind) (all []Unpaid) {
 	ordering := map[record.ID]bool{}
 	for o := range s.Orders.Active() {
 		ordering[o.Supplier] = true
 	}
 	for id, o := range s.Ledger.Owners.All() {
-		if o.Kind != ledger.OwnerSupplier {
+		if o.Kind != kind {
 			continue
 		}
 		for _, unit := range Units(s) {
 			if !ordering[id] && OwedTo(s, unit, id) == 0 {
 				continue
 			}
-			for _, owed := range owedIn(s, ledger.AccountKey{Unit: unit, Owner: id}) {
+			for _, owed := range owedIn(s, ledger.AccountKey{Unit: unit, Owner: id}, math.MaxInt) {
 				if owed.Left != 0 {
 					all = append(all, unpaidDebt(s, id, unit, owed))
 				}
@@ -87,6 +90,8 @@ func unpaidDebt(s *coop.State, party record.ID, unit string, o Owed) Unpaid {
 		u.Kind, u.ID, u.What = "invoice", v.ID, reason.New("unpaid/invoice", party, cmp.Or(v.Number, v.Day.String()))
 	} else if c, ok := s.Funds.Claims.Get(o.Cause); ok {
 		u.Kind, u.ID, u.What = "claim", c.ID, reason.New("unpaid/claim", party, c.Text)
+	} else if debt, ok := s.Wages.Debts.Get(o.Cause); ok {
+		u.Kind, u.ID, u.What = "wage", debt.ID, describeWage(debt)
 	} else if x, ok := s.Orders.Orders.Get(o.Cause); ok {
 		u.Kind, u.ID, u.What = "order", x.ID, reason.New("unpaid/order", party, x.Title)
 		for v := range s.Invoices.Of(x.ID) {
@@ -105,7 +110,7 @@ func untransferredClaims(s *coop.State) (all []Unpaid) {
 			continue
 		}
 		seen[k] = true
-		for _, owed := range owedIn(s, k) {
+		for _, owed := range owedIn(s, k, maxOwedScan) {
 			if owed.Left > 0 {
 				all = append(all, unpaidDebt(s, k.Owner, k.Unit, owed))
 			}
@@ -135,12 +140,17 @@ func unpaidOfPeople(s *coop.State) (all []Unpaid) {
 		what := reason.New("unpaid/payout", p.Member)
 		all = append(all, Unpaid{"payout", p.ID, p.Member, what, dayAt(p.Time), p.Unit, -p.Amount, -p.Amount})
 	}
+	paidOut := map[ledger.AccountKey]int64{}
+	for k, n := range s.Bank.Reservations() {
+		paidOut[k] += n
+	}
 	for id, m := range s.People.Members.All() {
 		if !m.Gone() || !s.People.Has(member.BooksInAnyOrder) {
 			continue
 		}
 		for _, unit := range Units(s) {
-			if n := s.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: id}).Balance; n != 0 {
+			k := ledger.AccountKey{Unit: unit, Owner: id}
+			if n := s.Ledger.Account(k).Balance - paidOut[k]; n != 0 {
 				all = append(all, Unpaid{"balance", id, id, reason.New("unpaid/leaver", id), 0, unit, -n, -n})
 			}
 		}

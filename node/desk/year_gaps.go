@@ -48,6 +48,7 @@ func (d *Desk) YearGaps(y year.Year) []Gap {
 	if open, ok := d.State.Books.Open(d.State.People); ok && open.Until <= y.Until {
 		gaps = append(gaps, Gap{Kind: GapPeriod, What: reason.New("gap/period", uint32(open.Number)), About: open.ID})
 	}
+	gaps = append(gaps, d.wageGaps(y)...)
 	if len(d.State.Pending) > 0 && d.State.Minuted.YearEnv().Digest(y) != d.State.YearEnv().Digest(y) {
 		gaps = append(gaps, Gap{Kind: GapPending, What: reason.New("gap/pending")})
 	}

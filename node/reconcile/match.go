@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"sync"
 
 	"coop/crdt/bank"
 	"coop/crdt/coop"
@@ -51,6 +52,7 @@ type Matcher struct {
 	senders   map[string]Sender
 	payouts   []bank.Payout // those not assigned yet, oldest first
 	suppliers []supplier
+	wages     func() []desk.Unpaid
 }
 
 type supplier struct {
@@ -66,6 +68,7 @@ type supplier struct {
 func NewMatcher(s *coop.State, unit string, memory Memory) *Matcher {
 	m := &Matcher{state: s, unit: unit, suspense: bank.SuspenseID(s.People.Coop),
 		people: map[string]record.ID{}, cut: map[string]record.ID{}, senders: map[string]Sender{}}
+	m.wages = sync.OnceValue(func() []desk.Unpaid { return desk.UnpaidWages(s) })
 	for id := range s.People.Members.All() {
 		m.people[referencePayload(id)] = id
 		for start := Reference(id); len(start) > shortestCut; {

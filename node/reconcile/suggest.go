@@ -6,6 +6,7 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/category"
+	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/record"
 	"coop/crdt/text"
@@ -63,7 +64,12 @@ func (p *planner) suggest(m *Matcher, l *Line) {
 	if l.Evidence == ByInvoice && l.Key.Amount > 0 {
 		p.invoiced = append(p.invoiced, l.Other)
 	}
-	if l.Evidence != "" && (l.Evidence != BySender || !p.State.Ledger.IsFund(p.State.People, l.Other)) {
+	if p.suggestWage(m, l) {
+		return
+	}
+	defer m.doubtWage(l)
+	isSpending := p.State.Ledger.IsFund(p.State.People, l.Other) || m.isPay(l.Other)
+	if l.Evidence != "" && (l.Evidence != BySender || !isSpending) {
 		return
 	}
 	if p.State.People.Has(member.BooksInAnyOrder) && p.suggestUnpaid(m, l) {
@@ -134,7 +140,8 @@ func (p *planner) describe(l *Line, in Input) {
 	}
 	mayBeCustomer := p.State.Sales.Sales.Len() > 0 && l.Key.Amount > 0 && (l.Suspense || has(category.Sales))
 	isPerson := p.State.People.Members.Has(l.Other) || l.Payout != record.ID{}
-	if l.reference != "" || mayBeCustomer || has("wages") || isPerson {
+	if l.reference != "" || mayBeCustomer ||
+		has("wages") || isPerson || p.State.Ledger.KindOf(l.Other) == ledger.OwnerPay {
 		return
 	}
 	var parts []string

@@ -46,7 +46,7 @@ var (
 // and the one that [OpenProposal.Board] adds.
 var effectSpecs = byGroup(slices.Concat(
 	firstEffects, dealEffects, pollEffects, joiningEffects, meetingEffects, bankEffects, fundEffects, booksEffects,
-	yearEffects, boardEffects, classEffects, hearingEffects, secretEffects, saleEffects, linkEffects,
+	yearEffects, boardEffects, classEffects, hearingEffects, secretEffects, saleEffects, linkEffects, wageEffects,
 ))
 
 // byGroup sorts effects so that those of one group are adjacent, in the order of the groups' first effects.

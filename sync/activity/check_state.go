@@ -15,7 +15,7 @@ import (
 var stateChecks = []func(*coop.Acts) error{
 	checkBookings, checkPaymentIndex,
 	CheckMoney, checkStatements, checkRefunds, checkOrders, checkBankLines, checkShares, checkPeriods, checkCosts,
-	checkItems, checkSecrecy,
+	checkItems, checkSecrecy, checkPaidHours, checkWages,
 	checkYears, CheckBoards,
 	checkInvoices, checkHours, checkOrderCosts, checkSales,
 }

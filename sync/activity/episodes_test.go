@@ -89,6 +89,7 @@ var episodes = []episode{
 		before: byKinds(hours.KindAdd, hours.KindAdd),
 		apart:  append(byKinds(hours.KindCorrect, hours.KindReview, hours.KindAdd, hours.KindAdd), dividend, support),
 	},
+	payApart,
 	{
 		before: []move{invite},
 		apart:  []move{renameDeviceless, admitAs("Pat Ruiz")},

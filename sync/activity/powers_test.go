@@ -17,6 +17,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/crdt/shelf"
+	"coop/internal/wage"
 )
 
 const (
@@ -61,6 +62,8 @@ var powers = map[string]power{
 	bank.LabelReassigned: {pair: lineSigners},
 	fund.LabelExpense:    {pair: claimSigners},
 	fund.LabelLeg:        {pair: journalSigners},
+
+	wage.Label: {alone: (*judge).checkPay},
 
 	"bank/": {}, "levy/": {}, "share/": {}, "round/": {}, "sale/": {},
 }

@@ -26,6 +26,8 @@ type (
 		Suppliers []SupplierDebt        `json:"suppliers"` // those to whom the co-op owes money
 		MayEnter  bool                  `json:"may_enter"` // whether the user may give a first signature
 		MaySign   bool                  `json:"may_sign"`  // whether the user may give a second signature
+
+		Wages []Unpaid `json:"wages,omitempty"` // the pay and deductions to transfer
 	}
 
 	// BankAccount is a bank account or a cash box.
@@ -140,7 +142,7 @@ type (
 func getBank(v *View, _ Nothing) (BankA, error) {
 	signers := bank.SignersOf(v.State.People)
 	out := BankA{Accounts: []BankAccount{}, Proposed: proposedBankAccounts(v), Suspense: []Amount{},
-		Payouts: []Payout{}, Suppliers: []SupplierDebt{},
+		Payouts: []Payout{}, Suppliers: []SupplierDebt{}, Wages: v.wageTransfers(),
 		MayEnter: signers.IsTreasurer(v.Me.ID), MaySign: signers.May(v.Me.ID)}
 	for _, a := range desk.BankAccounts(v.State) {
 		out.Accounts = append(out.Accounts, describeBankAccount(v, a))

@@ -12,13 +12,14 @@ type (
 	// UnpaidA lists what is waiting for a bank or cash entry, oldest first.
 	UnpaidA struct {
 		Unpaid []Unpaid `json:"unpaid"`
-		Dues   []Unpaid `json:"dues,omitempty"` // members' dues, which are not in Unpaid
+		Dues   []Unpaid `json:"dues,omitempty"`  // members' dues, which are not in Unpaid
+		Wages  []Unpaid `json:"wages,omitempty"` // pay and deductions, which are not in Unpaid either
 	}
 
 	// Unpaid is something that a bank or cash entry can pay.
 	Unpaid struct {
 		ID   record.ID `json:"id"`   // give it as the entry's counter-account
-		Kind string    `json:"kind"` // invoice, order, claim, dues, sale, payout, transfer or balance
+		Kind string    `json:"kind"` // invoice, order, claim, dues, wage, sale, payout, transfer or balance
 		What *Said     `json:"what"`
 		Who  Who       `json:"who"`           // the counter-account
 		Day  string    `json:"day,omitempty"` // YYYY-MM-DD
@@ -61,6 +62,8 @@ func listUnpaid(v *View, _ Nothing) (UnpaidA, error) {
 		row, list := v.unpaid(u), &out.Unpaid
 		if row.MaybePaid = v.possiblePayments(u); u.Kind == "dues" {
 			list = &out.Dues
+		} else if u.Kind == "wage" {
+			list = &out.Wages
 		}
 		*list = append(*list, row)
 	}

@@ -12,6 +12,7 @@ import (
 var debtNames = map[report.Class]*reason.Reason{
 	report.Members:       reason.New("report/member-debts"),
 	report.FormerMembers: reason.New("report/former-debts"),
+	report.Pay:           reason.New("wage/advances"),
 	report.Suppliers:     reason.New("report/supplier-advances"),
 	report.Suspense:      reason.New("report/suspense"),
 }
@@ -20,6 +21,7 @@ var debtNames = map[report.Class]*reason.Reason{
 var creditNames = map[report.Class]*reason.Reason{
 	report.Members:       reason.New("report/member-credit"),
 	report.FormerMembers: reason.New("report/former-credit"),
+	report.Pay:           reason.New("wage/owed"),
 	report.Suppliers:     reason.New("report/supplier-invoices"),
 	report.Suspense:      reason.New("report/suspense"),
 }

@@ -26,6 +26,10 @@ func (v *View) addWarnings(out *Made) {
 			}
 		}
 	}
+	v.warnOfWages(out)
+	if late := v.PostedLate(out.ID); late != nil {
+		out.Warnings = append(out.Warnings, v.localize(late))
+	}
 	for _, what := range v.lossesOf(out.ID) {
 		out.Warnings = append(out.Warnings, v.localize(what))
 	}

@@ -111,6 +111,7 @@ func (v *View) financialYear(y year.Year) FinancialYear {
 var lackNames = map[string]*reason.Reason{
 	desk.GapReconcile: reason.New("lack/reconcile"), desk.GapUnsigned: reason.New("lack/unsigned"),
 	desk.GapSuspense: reason.New("lack/suspense"), desk.GapTransfer: reason.New("lack/transfer"),
+	desk.GapPay:      reason.New("lack/pay"),
 	desk.GapCategory: reason.New("lack/category"), desk.GapEntry: reason.New("lack/entry"),
 	desk.GapClaim: reason.New("lack/claim"), desk.GapCost: reason.New("lack/cost"),
 	desk.GapOrder: reason.New("lack/order"), desk.GapPeriod: reason.New("lack/period"),

@@ -19,6 +19,7 @@ func Area() cli.Area {
 
 func addCommands(t *cli.Terminal, root *cobra.Command) {
 	root.AddCommand(payCmd(t), requestCmd(t), acceptCmd(t), declineCmd(t), cancelCmd(t), ledgerCmd(t), slipCmd(t))
+	root.AddCommand(wageCmd(t))
 	addBankCommands(t, root)
 	addFundCommands(t, root)
 	addOrderInvoiceCommands(t, root)

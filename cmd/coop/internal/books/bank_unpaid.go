@@ -11,14 +11,18 @@ import (
 )
 
 func bankUnpaidCmd(t *cli.Terminal) *cobra.Command {
-	var dues bool
+	var dues, wages bool
 	c := cli.ListCmd(t, api.UnpaidR, func(t *cli.Terminal, out api.UnpaidA) {
 		if dues {
-			out = api.UnpaidA{Unpaid: append(out.Unpaid, out.Dues...)}
+			out.Unpaid, out.Dues = append(out.Unpaid, out.Dues...), nil
+		}
+		if wages || t.ForPerson() {
+			out.Unpaid, out.Wages = append(out.Unpaid, out.Wages...), nil
 		}
 		printUnpaid(t, out)
 	}, &cobra.Command{Use: "unpaid", Short: "List everything that a bank or cash entry can pay"}, nil)
 	c.Flags().BoolVar(&dues, "dues", false, "also list members' unpaid dues")
+	c.Flags().BoolVar(&wages, "wages", false, "also list pay and deductions in piped output")
 	return c
 }
 
@@ -34,7 +38,7 @@ func printUnpaid(t *cli.Terminal, out api.UnpaidA) {
 	}
 	if len(out.Dues) > 0 {
 		t.Note("unpaid dues: %d. To list them, add --dues", len(out.Dues))
-	} else if rows == nil {
+	} else if rows == nil && len(out.Wages) == 0 {
 		t.Note("nothing is unpaid")
 	}
 	for _, u := range append(out.Unpaid, out.Dues...) {

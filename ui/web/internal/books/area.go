@@ -17,7 +17,7 @@ var templates embed.FS
 var Area = &kit.Area{
 	Subjects: []kit.Subject{
 		moneySubject, bankSubject, invoiceSubject, reportSubject, fundSubject, allowanceSubject, categorySubject,
-		booksSubject, yearSubject, attachmentSubject, slipSubject,
+		booksSubject, yearSubject, attachmentSubject, slipSubject, wageSubject,
 	},
 	Uses:      []*kit.Area{shared.Area},
 	Templates: templates,

@@ -25,6 +25,7 @@ func TestPages(t *testing.T) {
 		"report-annual":    annualPages,
 		"slip":             slipPages,
 		"statement-import": statementImportPages,
+		"wage":             wagePages,
 		"year":             yearPages,
 	})
 }
@@ -33,6 +34,6 @@ func TestEveryFormSignsOnce(t *testing.T) {
 	tier.Long(t)
 	webtest.CheckEveryForm(t, books.Area,
 		paymentForms, allowanceForms, attachmentForms, bankForms, booksForms, entryForms, fundForms, invoiceForms,
-		yearForms, slipForms,
+		yearForms, slipForms, wageForms,
 	)
 }

@@ -113,8 +113,9 @@ func showBank(v *api.View, r *kit.Visit) (kit.Page, error) {
 		return kit.Page{}, err
 	}
 	unpaid, err := api.UnpaidR.Answer(v, api.Nothing{})
-	d.Unpaid = slices.DeleteFunc(append(unpaid.Unpaid, unpaid.Dues...), func(u api.Unpaid) bool {
-		return u.MaybePaid == nil && (u.Kind == "payout" || u.Kind == "sale" || u.Kind == "dues") // listed elsewhere
+	d.Unpaid = slices.DeleteFunc(slices.Concat(unpaid.Unpaid, unpaid.Dues, unpaid.Wages), func(u api.Unpaid) bool {
+		listedElsewhere := slices.Contains([]string{"payout", "sale", "dues", "wage"}, u.Kind)
+		return u.MaybePaid == nil && listedElsewhere
 	})
 	return kit.Page{Template: "bank", Title: "Bank and cash", Data: d, Style: "bank"}, err
 }

@@ -49,6 +49,8 @@ func (d yearPage) ReportPath(unit string) string {
 // GapPath returns the path of the page on which something that a year lacks can be put right.
 func (f booksHelpers) GapPath(d yearPage, g api.YearGap) string {
 	switch {
+	case g.Kind == desk.GapPay:
+		return wagesPath
 	case g.Kind == desk.GapCost:
 		return costsPath
 	case g.Kind == desk.GapEntry:

@@ -1,0 +1,114 @@
+package coop_test
+
+import (
+	"slices"
+	"testing"
+
+	"coop/crdt/bank"
+	"coop/crdt/hours"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/internal/wage"
+)
+
+func (m *mill) unpaidHours(who *testDevice) []hours.Item {
+	return slices.Collect(m.ana.c.State().Hours.Unpaid.Between(who.id(), 0, bank.MaxDay))
+}
+
+// payList returns a list that gives each worker 1000 gross, and has all their unpaid hours.
+func (m *mill) payList(day bank.Day, net int64, workers ...*testDevice) wage.EnterBody {
+	latest, _ := m.ana.c.State().Wages.Latest(wage.List{Day: day}.ID())
+	b := wage.EnterBody{Day: day, Unit: "euro", Replaces: latest.Record}
+	for _, w := range workers {
+		slip := wage.Slip{Worker: w.id(), Gross: 1000, Net: net, Employer: 200}
+		b.Lines = append(b.Lines, wage.Line{Slip: slip, Hours: hours.Select(m.unpaidHours(w))})
+	}
+	slices.SortFunc(b.Lines, func(x, y wage.Line) int { return x.Slip.Worker.Compare(y.Slip.Worker) })
+	return b
+}
+
+// enterPay has Ana enter a list, and returns the body of its second signature.
+func (m *mill) enterPay(b wage.EnterBody) wage.ReviewBody {
+	return wage.ReviewBody{List: wage.List{Day: b.Day}.ID(), Version: m.do(m.ana, wage.KindEnter, b), Agree: true}
+}
+
+// payOwed returns what is owed to Bo, and in deductions.
+func (m *mill) payOwed() (owed [2]int64) {
+	for i, worker := range []record.ID{m.bo.id(), {}} {
+		owed[i] = m.years().Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: wage.AccountID(worker)}).Balance
+	}
+	return owed
+}
+
+func TestPayListNeedsAnIndependentSigner(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.refused(m.bo, "wage/not-treasurer", wage.KindEnter, m.payList(100, 700, m.bo))
+	m.refused(m.ana, "wage/figures", wage.KindEnter, m.payList(100, 1001, m.bo))
+	m.refused(m.ana, "wage/count", wage.KindEnter, m.payList(100, 700, m.bo, m.bo))
+	seen := m.enterPay(m.payList(100, 700, m.ana, m.bo))
+	m.refused(m.ana, "wage/second-signer", wage.KindReview, seen)
+	m.refused(m.bo, "wage/second-signer", wage.KindReview, seen)
+	m.refused(m.cy, "wage/not-treasurer", wage.KindReview, wage.ReviewBody{List: seen.List, Version: seen.Version})
+
+	raised := m.enterPay(m.payList(100, 900, m.ana, m.bo))
+	m.refused(m.cy, "wage/changed", wage.KindReview, seen)
+	equal(t, "owed before the second signature", m.payOwed(), [2]int64{})
+	m.do(m.cy, wage.KindReview, raised)
+	m.refused(m.cy, "wage/not-waiting", wage.KindReview, raised)
+	equal(t, "owed", m.payOwed(), [2]int64{900, 600})
+	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Minutes().Anchors())
+	equal(t, "digest from the caches", restored.State().Digest(), m.ana.c.State().Digest())
+}
+
+func TestNoHourIsPaidTwice(t *testing.T) {
+	m := newMill(t, member.Rules)
+	id := m.do(m.ana, hours.KindAdd, work(m.bo, 100, 450))
+	salary, nextMonth := m.payList(100, 700, m.cy), m.payList(130, 700, m.bo) // written while apart
+	m.do(m.cy, wage.KindReview, m.enterPay(m.payList(100, 700, m.bo)))
+	m.refused(m.ana, "wage/changed", wage.KindEnter, salary)
+	m.refused(m.ana, "hours/not-as-seen", wage.KindEnter, nextMonth)
+
+	m.do(m.cy, wage.KindReview, m.enterPay(m.payList(100, 650, m.bo)))
+	equal(t, "owed after a correction", m.payOwed(), [2]int64{650, 550})
+	discarded := m.enterPay(m.payList(100, 0))
+	discarded.Agree = false
+	m.do(m.ana, wage.KindReview, discarded)
+	equal(t, "unpaid entries", len(m.unpaidHours(m.bo)), 0)
+
+	m.do(m.ana, hours.KindCorrect, hours.CorrectBody{Seen: hours.Seen{Entry: id}, Day: 100, Minutes: 420})
+	equal(t, "the difference", m.unpaidHours(m.bo)[0].Minutes, -30)
+	m.refused(m.ana, "wage/changed", wage.KindEnter, m.payList(100, 650, m.bo))
+	m.do(m.cy, wage.KindReview, m.enterPay(m.payList(100, 0)))
+	equal(t, "unpaid after cancelling", m.unpaidHours(m.bo)[0].Minutes, 420)
+	equal(t, "owed after cancelling", m.payOwed(), [2]int64{})
+}
+
+func TestWorkKeepsTheRateOfItsClassAndDay(t *testing.T) {
+	m := newMill(t, member.Rules)
+	rate := func(r wage.Rate, from string) {
+		r.Unit, r.From = "euro", calendarDay(from)
+		m.decided(proposal.NewEffect(proposal.EffectPayRate, r))
+	}
+	move := func(day, class string) {
+		m.setDay(day)
+		m.decided(proposal.Effect{Kind: proposal.EffectClassMove, Members: []record.ID{m.bo.id()}, Name: class})
+	}
+	for _, name := range []string{"Members", "New"} {
+		m.decided(proposal.NewEffect(proposal.EffectClass, member.Class{Name: name}))
+	}
+	rate(wage.Rate{Amount: 15}, "2027-01-01")
+	rate(wage.Rate{Amount: 12, Class: "New"}, "2027-01-01")
+	rate(wage.Rate{Amount: 20, Worker: m.bo.id()}, "2027-06-01")
+	rate(wage.Rate{Worker: m.bo.id()}, "2027-07-01")
+	move("2027-02-10", "New")
+	move("2027-05-01", "Members")
+	s := m.ana.c.State()
+	for day, want := range map[string]int64{
+		"2026-12-31": 0, "2027-02-01": 12, "2027-04-30": 12, "2027-05-01": 15, "2027-06-30": 20, "2027-07-01": 15,
+	} {
+		r, _ := s.Wages.RateOn(s.People, m.bo.id(), calendarDay(day))
+		equal(t, day, r.Amount, want)
+	}
+}

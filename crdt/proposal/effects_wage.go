@@ -1,0 +1,33 @@
+package proposal
+
+import (
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/internal/wage"
+)
+
+// EffectPayRate sets a rate of pay. Its body is a [wage.Rate].
+const EffectPayRate = "pay-rate"
+
+var wageEffects = addedBy(member.ClientWork, map[string]effectSpec{
+	EffectPayRate: withBody(effectSpec{rule: Governance, apply: setPayRate, describe: describePayRate}, wage.Rate.Check),
+})
+
+func setPayRate(on Subjects, p Proposal, e Effect) error {
+	r := BodyOf[wage.Rate](e)
+	r.Decision, r.Time = p.ID, on.Time
+	return on.Wages.SetRate(on.People, on.Ledger, r)
+}
+
+func describePayRate(_ *ledger.State, e Effect) *reason.Reason { return BodyOf[wage.Rate](e).Says() }
+
+// changeClass runs move, which gives a person another class, and keeps their rates of pay in step.
+func (on Subjects) changeClass(who record.ID, move func() error) error {
+	if on.Wages != nil && on.People.Has(member.ClientWork) {
+		on.Wages.NoteMove(on.People, who, on.Time)
+		defer on.Wages.OpenAccounts(on.People, on.Ledger)
+	}
+	return move()
+}

@@ -1,0 +1,128 @@
+package desk
+
+import (
+	"slices"
+
+	"coop/crdt/coop"
+	"coop/crdt/history"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/menu"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/year"
+	"coop/internal/wage"
+	"coop/node/reminder"
+)
+
+// TaskWages is the task of entering a month's pay list, signing it, or making its transfers.
+const TaskWages TaskKind = "wages"
+
+// GapPay is the kind of [Gap] for a month whose pay is not booked.
+const GapPay = "pay"
+
+// wageSubject is the [subject] for workers' pay.
+type wageSubject struct{ noSubject }
+
+func (wageSubject) taskSources() []taskSource { return []taskSource{{TaskWages, (*Desk).wageTasks}} }
+
+func (d *Desk) wageTasks() (list TaskList) {
+	s := d.State
+	for id, l := range s.Wages.Waiting.All() {
+		if l.MaySign(s.People, d.Me.ID) {
+			what := reason.New("task/sign-wages", MonthName(l.Month()))
+			list.add(Task{What: what, About: id, Dismiss: dismissKey(TaskWages, l.Record)})
+		}
+	}
+	if !d.Me.Holds(member.Treasurer) {
+		return list
+	}
+	const remindedMonths = 3
+	now := year.MonthOf(d.Today())
+	for _, m := range d.monthsWithoutPay(now-remindedMonths, now) {
+		if id := wage.ListID(m); !s.Wages.Waiting.Has(id) {
+			list.add(Task{What: reason.New("task/enter-wages", MonthName(m)), Dismiss: dismissKey(TaskWages, id)})
+		}
+	}
+	asked := map[record.ID]bool{}
+	for _, u := range UnpaidWages(s) {
+		m := year.MonthOf(u.Day)
+		if id := wage.ListID(m); !asked[id] && s.Wages.Booked.Has(id) {
+			asked[id] = true
+			what := reason.New("task/send-wages", MonthName(m))
+			list.add(Task{What: what, About: id, Dismiss: dismissKey(TaskWages, u.ID, u.Left)})
+		}
+	}
+	return list
+}
+
+func (d *Desk) wageGaps(y year.Year) (gaps []Gap) {
+	for _, m := range d.monthsWithoutPay(y.First, y.Until) {
+		gaps = append(gaps, Gap{Kind: GapPay, What: reason.New("gap/pay", MonthName(m))})
+	}
+	return gaps
+}
+
+// identify also takes a debt for its list, so that payments link there.
+func (wageSubject) identify(s *coop.State, id record.ID) Thing {
+	if debt, ok := s.Wages.Debts.Get(id); ok {
+		id = wage.ListID(year.MonthOf(debt.Day))
+	}
+	if l, ok := s.Wages.Latest(id); ok {
+		return Thing{Kind: "pay-list", ID: id, Title: MonthName(l.Month())}
+	}
+	return Thing{}
+}
+
+func (wageSubject) kinds() []thingKind {
+	return []thingKind{{"pay-list", menu.Clients, reminder.Money}}
+}
+
+func (wageSubject) hasHistoryIn(d *Desk, p menu.Part) bool {
+	return p == menu.Clients && d.State.Ledger.Owners.Has(wage.AccountID(d.Me.ID))
+}
+
+func (wageSubject) searchable(d *Desk) (ids []record.ID) {
+	for _, m := range slices.Backward(listedMonths(d.State)) {
+		ids = append(ids, wage.ListID(m))
+	}
+	return ids
+}
+
+func (wageSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+	switch r.Kind {
+	case wage.KindEnter:
+		return reason.New("wage/says-enter")
+	case wage.KindReview:
+		return reason.New("wage/says-review")
+	}
+	return nil
+}
+
+func (wageSubject) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
+	if label != wage.Label {
+		return nil
+	}
+	debt, _ := d.State.Wages.Debts.Get(p.For)
+	return describeWage(debt)
+}
+
+// readNews tells workers of pay that was booked or changed, and a signer of a rejection.
+func (wageSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+	if kind != wage.KindEnter && kind != wage.KindReview {
+		return
+	}
+	problem, rejected := r.State.Problem(n.ID)
+	if rejected && n.by == r.Me.ID && problem.Reason.Code != "wage/not-waiting" {
+		r.notify(n, WhyYours, r.Me.ID, reason.New("wage/news-rejected", problem.Reason))
+	}
+	if rejected || kind == wage.KindEnter || n.by == r.Me.ID {
+		return
+	}
+	b, _ := decodeFields[wage.ReviewBody](r.Load(ref))
+	debt, _ := r.State.Wages.Debts.Get(wage.DebtID(b.List, r.Me.ID))
+	if r.State.Ledger.Payments.Has(ledger.DerivedID(debt.ID, wage.Label, b.Version)) {
+		sum := reason.Amount{N: debt.Amount, Unit: debt.Unit}
+		r.notify(n, WhyYours, b.List, reason.New("wage/news", MonthName(year.MonthOf(debt.Day)), sum))
+	}
+}

@@ -1,0 +1,261 @@
+package desk
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"coop/crdt/bank"
+	"coop/crdt/books"
+	"coop/crdt/coop"
+	"coop/crdt/hours"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/crdt/year"
+	"coop/internal/parse"
+	"coop/internal/wage"
+)
+
+// PayList is the latest version of a month's list or, if Record is zero, its draft.
+type PayList struct {
+	wage.List
+
+	state  *coop.State
+	listed []books.Month // the months that have a list, oldest first
+	salary bool          // whether any rate is monthly
+}
+
+// Work is what one worker's slip is for.
+type Work struct {
+	Items                []hours.Item
+	Minutes              int64
+	Leave, Sick, Earlier int64 // the parts of Minutes that are leave, sickness, and of earlier months
+	Earned               int64 // the gross pay by the rates, in minor units
+	Unrated              bool  // whether some of the hours have no rate
+}
+
+// MonthName formats a month as YYYY-MM.
+func MonthName(m books.Month) string { return m.Start().Format("2006-01") }
+
+func daysOf(m books.Month) (first, last bank.Day) {
+	return bank.DayOf(m.Start()), bank.DayOf((m + 1).Start()) - 1
+}
+
+// FindPayList returns the list of a month that has begun, given as YYYY-MM or by the ID of its list.
+func (d *Desk) FindPayList(typed string) (PayList, error) {
+	if err := d.State.People.Need(member.ClientWork); err != nil {
+		return PayList{}, err
+	}
+	now := year.MonthOf(d.Today())
+	start, ok := parse.Month(typed)
+	for _, m := range d.PayMonths() {
+		if !ok && parse.MatchesID(wage.ListID(m), typed) {
+			return d.PayList(m), nil
+		}
+	}
+	if day := bank.DayOf(start); !ok || day < 1 || day > d.Today() {
+		return PayList{}, reason.New("wage/month", text.Begin(strings.TrimSpace(typed), 40), MonthName(now))
+	}
+	l := d.PayList(year.MonthOf(bank.DayOf(start)))
+	if l.Unit == "" {
+		return l, reason.New("wage/no-rates")
+	}
+	return l, nil
+}
+
+// PayList returns a month's list. A draft is in the unit of the latest rate, and has everyone who has earned anything.
+func (d *Desk) PayList(m books.Month) PayList {
+	s := d.State
+	l, latest := PayList{state: s, listed: listedMonths(s)}, wage.Rate{}
+	for _, r := range s.Wages.Rates.All() {
+		if l.salary = l.salary || r.Monthly; r.Rank >= latest.Rank {
+			latest = r
+		}
+	}
+	if entered, ok := s.Wages.Latest(wage.ListID(m)); ok {
+		l.List = entered
+		return l
+	}
+	first, last := daysOf(m)
+	l.Day, l.Unit = min(max(d.Today(), first), last), latest.Unit
+	for id, worker := range s.People.Members.All() {
+		if !worker.Full() && !s.Ledger.Owners.Has(wage.AccountID(id)) && !notEmpty(s.Hours.Of(id)) {
+			continue
+		}
+		if w := l.WorkOf(id); w.Earned > 0 && (worker.Full() || len(w.Items) > 0) {
+			l.Slips = append(l.Slips, l.Deduct(wage.Slip{Worker: id, Gross: w.Earned, Net: w.Earned}))
+		}
+	}
+	return l
+}
+
+// Deduct fills in the advance of a slip. A correction keeps the one that was booked.
+func (l PayList) Deduct(slip wage.Slip) wage.Slip {
+	booked, _ := l.state.Wages.Booked.Get(l.ID())
+	if was, ok := booked.SlipOf(slip.Worker); ok {
+		slip.Advance = min(was.Advance, slip.Net)
+		return slip
+	}
+	advance := AdvanceOf(l.state, slip.Worker, l.Unit)
+	for id, other := range l.state.Wages.Waiting.All() {
+		if id != l.ID() && other.Unit == l.Unit {
+			booked, _ := l.state.Wages.Booked.Get(id)
+			was, _ := booked.SlipOf(slip.Worker)
+			is, _ := other.SlipOf(slip.Worker)
+			advance -= max(0, is.Advance-was.Advance)
+		}
+	}
+	slip.Advance = within(advance, slip.Net)
+	return slip
+}
+
+// WorkOf returns the work that a worker's slip has, or would get. It is rounded once, half up.
+func (l PayList) WorkOf(worker record.ID) (w Work) {
+	var listed bool
+	if w.Items, listed = l.state.Wages.HoursOf(l.ID(), worker); !listed {
+		w.Items = l.unpaidHours(worker)
+	}
+	first, last := daysOf(l.Month())
+	var hourly, monthly int64 // the sums of the rates of all minutes, and of all days
+	for _, item := range w.Items {
+		e, _ := l.state.Hours.Entries.Get(item.Entry)
+		w.count(item, l.state.Hours.PurposeOf(e).Kind, first)
+		r, ok := l.rateOn(worker, item.Day)
+		if w.Unrated = w.Unrated || !ok; ok && !r.Monthly {
+			hourly += item.Minutes * r.Amount
+		}
+	}
+	m, _ := l.state.People.Members.Get(worker)
+	for day := first; day <= last && l.salary; day++ {
+		if r, ok := l.rateOn(worker, day); ok && r.Monthly && (m.Since <= r.Time || dayAt(m.Since) <= day) {
+			monthly += r.Amount
+		}
+	}
+	days := int64(last - first + 1)
+	w.Earned = (hourly*days + monthly*60 + 30*days) / (60 * days)
+	return w
+}
+
+// count adds an item's time to the sums of a month that begins on the day first.
+func (w *Work) count(item hours.Item, kind hours.Kind, first bank.Day) {
+	if w.Minutes += item.Minutes; item.Day < first {
+		w.Earlier += item.Minutes
+	}
+	switch kind {
+	case hours.Leave:
+		w.Leave += item.Minutes
+	case hours.Sick:
+		w.Sick += item.Minutes
+	}
+}
+
+func (l PayList) rateOn(worker record.ID, day bank.Day) (wage.Rate, bool) {
+	r, ok := l.state.Wages.RateOn(l.state.People, worker, day)
+	return r, ok && r.Unit == l.Unit
+}
+
+// unpaidHours returns the month's hours, and those that earlier lists have missed. An earlier month without a list
+// keeps its hours, because it may have been paid outside Coop.
+func (l PayList) unpaidHours(worker record.ID) (items []hours.Item) {
+	first, last := daysOf(l.Month())
+	since := first
+	if len(l.listed) > 0 {
+		since = min(since, bank.DayOf(l.listed[0].Start()))
+	}
+	for item := range l.state.Hours.Unpaid.Between(worker, since, last) {
+		if item.Day < first {
+			if _, rated := l.rateOn(worker, item.Day); !rated || !slices.Contains(l.listed, year.MonthOf(item.Day)) {
+				continue
+			}
+		}
+		items = append(items, item)
+	}
+	return items
+}
+
+// Version identifies what a user saw of l.
+func (l PayList) Version() record.ID {
+	if l.Record != (record.ID{}) {
+		return l.Record
+	}
+	return ledger.PartyOf(l.Slips)
+}
+
+// Doubts returns what the signers of a draft or a waiting version should check.
+func (l PayList) Doubts() (all []*reason.Reason) {
+	if l.Second != (record.ID{}) || l.Record != (record.ID{}) && len(l.Slips) == 0 {
+		return nil
+	}
+	first, last := daysOf(l.Month())
+	sum := func(n int64) reason.Amount { return reason.Amount{N: n, Unit: l.Unit} }
+	for id := range l.state.People.Members.All() {
+		slip, listed := l.SlipOf(id)
+		if !listed && !notEmpty(l.state.Hours.Unpaid.Between(id, first, last)) {
+			continue
+		}
+		if w := l.WorkOf(id); w.Unrated {
+			all = append(all, reason.New("wage/unrated", id))
+		} else if w.Earned != slip.Gross {
+			all = append(all, reason.New("wage/differs", id, sum(slip.Gross), sum(w.Earned)))
+		}
+	}
+	waiting := 0
+	for e := range l.state.Hours.Unconfirmed() {
+		if first <= e.Day && e.Day <= last {
+			waiting++
+		}
+	}
+	if waiting > 0 {
+		all = append(all, reason.New("wage/unconfirmed", waiting))
+	}
+	return all
+}
+
+// listedMonths returns the months with a booked or waiting list, oldest first.
+func listedMonths(s *coop.State) []books.Month {
+	months := map[books.Month]bool{}
+	for debt := range s.Wages.DebtsOf(wage.AccountID(record.ID{})) { // far smaller than the lists
+		if m := year.MonthOf(debt.Day); s.Wages.Booked.Has(wage.ListID(m)) {
+			months[m] = true
+		}
+	}
+	for _, l := range s.Wages.Waiting.All() {
+		months[l.Month()] = true
+	}
+	return slices.Sorted(maps.Keys(months))
+}
+
+// PayMonths returns the months that have a list or, within the last two years, a rate. The newest comes first.
+func (d *Desk) PayMonths() []books.Month {
+	const maxDrafts = 24
+	all, now := listedMonths(d.State), year.MonthOf(d.Today())
+	for m := max(d.firstPayMonth(), now-maxDrafts); m <= now; m++ {
+		all = append(all, m)
+	}
+	slices.Sort(all)
+	slices.Reverse(all)
+	return slices.Compact(all)
+}
+
+// firstPayMonth returns the month of the earliest rate, or the last possible one if there is none.
+func (d *Desk) firstPayMonth() books.Month {
+	first := bank.Day(bank.MaxDay)
+	for _, r := range d.State.Wages.Rates.All() {
+		first = min(first, r.From)
+	}
+	return year.MonthOf(first)
+}
+
+// monthsWithoutPay returns the months of a span that have ended, and whose pay is not booked, oldest first.
+func (d *Desk) monthsWithoutPay(first, until books.Month) (all []books.Month) {
+	wages := &d.State.Wages
+	for m := max(first, d.firstPayMonth()); m < min(until, year.MonthOf(d.Today())); m++ {
+		if id := wage.ListID(m); wages.Waiting.Has(id) || !wages.Booked.Has(id) && len(d.PayList(m).Slips) > 0 {
+			all = append(all, m)
+		}
+	}
+	return all
+}

@@ -1,0 +1,88 @@
+package desk
+
+import (
+	"slices"
+
+	"coop/crdt/bank"
+	"coop/crdt/coop"
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/year"
+	"coop/internal/wage"
+)
+
+// isWorkersPay reports whether an account holds one worker's pay.
+func isWorkersPay(s *coop.State, account record.ID) bool {
+	return s.Ledger.KindOf(account) == ledger.OwnerPay && account != wage.AccountID(record.ID{})
+}
+
+// wagesIn is [owedIn] for a worker's pay. It also returns the advance: what they have received beyond the transfers
+// that their slips call for.
+func wagesIn(s *coop.State, k ledger.AccountKey) (all []Owed, advance int64) {
+	if advance = -s.Ledger.Account(k).Balance; advance == 0 {
+		return nil, 0
+	}
+	for debt := range s.Wages.DebtsOf(k.Owner) {
+		if debt.Unit == k.Unit && debt.Amount > 0 {
+			left := -uncovered(s, Unpaid{ID: debt.ID, Party: k.Owner, Total: -debt.Amount}, bank.Key{})
+			all, advance = append(all, Owed{Cause: debt.ID, Day: debt.Day, Total: debt.Amount, Left: left}), advance+left
+		}
+	}
+	if advance < 0 {
+		reopen(all, Owed{Day: bank.MaxDay, Left: -advance})
+		return all, 0
+	}
+	// Pay that was transferred before its list was signed names nothing.
+	for i, o := range slices.Backward(all) {
+		if o.Left > 0 && paidUnnamed(s, k, o, advance) {
+			all[i].Left, all[i].assumed, advance = 0, true, advance-o.Left
+		}
+	}
+	return all, advance
+}
+
+// paidUnnamed reports whether an advance includes a line that names no debt, and has exactly what is left of o.
+func paidUnnamed(s *coop.State, k ledger.AccountKey, o Owed, advance int64) bool {
+	if advance <= o.Left {
+		return advance == o.Left
+	}
+	for e := range s.Ledger.Statement(k, 0) {
+		l, ok := s.Bank.LineOf(e.Payment)
+		if ok && l.Amount == -o.Left && year.MonthOf(l.Day) >= year.MonthOf(o.Day) &&
+			len(s.Bank.PurposeOf(l.Key).Pays) == 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// AdvanceOf returns what a worker's next slip has to deduct, in minor units.
+func AdvanceOf(s *coop.State, worker record.ID, unit string) int64 {
+	_, advance := wagesIn(s, ledger.AccountKey{Unit: unit, Owner: wage.AccountID(worker)})
+	return advance
+}
+
+// UnpaidWages returns the transfers that booked pay lists still call for, oldest first within each account.
+func UnpaidWages(s *coop.State) (all []Unpaid) {
+	if s.Wages.Debts.Len() == 0 {
+		return nil
+	}
+	return unpaidOfOwners(s, ledger.OwnerPay)
+}
+
+func describeWage(debt wage.Debt) *reason.Reason {
+	month := MonthName(year.MonthOf(debt.Day))
+	if debt.Worker == (record.ID{}) {
+		return reason.New("wage/deductions-for", month)
+	}
+	return reason.New("wage/pay-for", month, debt.Worker)
+}
+
+// PayableFrom returns the first day on which a line is expected to pay u. Pay is often sent before its month ends.
+func (u Unpaid) PayableFrom() bank.Day {
+	if u.Kind == "wage" {
+		return bank.DayOf(year.MonthOf(u.Day).Start())
+	}
+	return u.Day
+}

@@ -1,0 +1,151 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"coop/crdt/hours"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/internal/parse"
+	"coop/internal/wage"
+	"coop/node/desk"
+)
+
+// EnterWages gives the first signature for a month's pay list, or for its correction. Workers who are not named keep
+// the figures that the list or its draft has.
+type EnterWages struct {
+	Month   string        `json:"month"`             // such as "2027-01"
+	Version string        `json:"version,omitempty"` // if given, the list must still have this version
+	Slips   []WageFigures `json:"slips,omitempty"`
+	Cancel  bool          `json:"cancel,omitempty"` // whether to cancel the booked list, which frees its hours
+}
+
+// WageFigures are one worker's figures from the payroll office. An empty one stays as it is, except that net pay
+// follows gross pay while nothing is deducted.
+type WageFigures struct {
+	Who      string `json:"who"`
+	Gross    string `json:"gross,omitempty"` // 0 takes the worker off the list
+	Net      string `json:"net,omitempty"`   // before advances are deducted
+	Employer string `json:"employer,omitempty"`
+}
+
+func (w EnterWages) Statements(a *Author) ([]Statement, error) {
+	l, err := a.findPayList(w.Month, w.Version)
+	if err != nil {
+		return nil, err
+	}
+	slips, err := w.slips(a, l)
+	switch {
+	case err != nil:
+		return nil, err
+	case w.Cancel && !a.State.Wages.Booked.Has(l.ID()):
+		return nil, reason.New("wage/not-booked")
+	case l.Record != record.ID{} && slices.Equal(slips, l.Slips):
+		return nil, reason.New("wage/unchanged")
+	case len(slips) == 0 && !w.Cancel:
+		return nil, reason.New("wage/nobody")
+	}
+	b := wage.EnterBody{Day: l.Day, Unit: l.Unit, Replaces: l.Record}
+	for _, slip := range slips {
+		line := wage.Line{Slip: slip}
+		if _, listed := a.State.Wages.HoursOf(l.ID(), slip.Worker); !listed {
+			line.Hours = hours.Select(l.WorkOf(slip.Worker).Items)
+		}
+		b.Lines = append(b.Lines, line)
+	}
+	return fieldStatement(wage.KindEnter, b), nil
+}
+
+// slips applies the typed figures to those of l.
+func (w EnterWages) slips(a *Author, l desk.PayList) (all []wage.Slip, err error) {
+	if w.Cancel {
+		return nil, nil
+	}
+	named := map[record.ID]bool{}
+	for _, figures := range w.Slips {
+		m, err := desk.FindMember(a.State, figures.Who)
+		if err != nil {
+			return nil, err
+		}
+		if named[m.ID] {
+			return nil, reason.New("wage/twice", m.ID)
+		}
+		slip, err := figures.read(a, l, m.ID)
+		if err != nil {
+			return nil, reason.New("wage/row", m.ID, err)
+		}
+		if named[m.ID] = true; slip.Gross > 0 {
+			all = append(all, l.Deduct(slip))
+		}
+	}
+	for _, slip := range l.Slips {
+		if !named[slip.Worker] {
+			all = append(all, l.Deduct(slip))
+		}
+	}
+	slices.SortFunc(all, func(x, y wage.Slip) int { return x.Worker.Compare(y.Worker) })
+	return all, nil
+}
+
+func (f WageFigures) read(a *Author, l desk.PayList, worker record.ID) (slip wage.Slip, err error) {
+	read := func(typed string, into *int64) {
+		if strings.TrimSpace(typed) != "" && err == nil {
+			_, *into, err = ReadAmount(a.State, typed, l.Unit)
+		}
+	}
+	slip, listed := l.SlipOf(worker)
+	follows := slip.Net == slip.Gross
+	if !listed {
+		slip.Gross = l.WorkOf(worker).Earned
+	}
+	if read(f.Gross, &slip.Gross); follows {
+		slip.Net = slip.Gross
+	}
+	read(f.Net, &slip.Net)
+	read(f.Employer, &slip.Employer)
+	return slip, err
+}
+
+func (a *Author) findPayList(month, version string) (desk.PayList, error) {
+	l, err := a.FindPayList(month)
+	if err == nil && version != "" && !parse.MatchesID(l.Version(), version) {
+		err = reason.New("wage/changed")
+	}
+	return l, err
+}
+
+// ReviewWages gives the second signature for a month's waiting pay list, or discards it.
+type ReviewWages struct {
+	Month   string `json:"month"`             // such as "2027-01"
+	Version string `json:"version,omitempty"` // if given, the list must still have this version
+	Discard bool   `json:"discard,omitempty"`
+}
+
+func (w ReviewWages) Statements(a *Author) ([]Statement, error) {
+	l, err := a.findPayList(w.Month, w.Version)
+	return fieldStatement(wage.KindReview, wage.ReviewBody{List: l.ID(), Version: l.Record, Agree: !w.Discard}), err
+}
+
+// AdvanceWage gives the first signature for a bank or cash entry that pays a worker in advance. Their next slip
+// deducts it.
+type AdvanceWage struct {
+	Who     string `json:"who"`
+	Amount  string `json:"amount"`
+	Account string `json:"account,omitempty"` // the bank account or cash box; may be omitted if there is only one
+	Day     string `json:"day,omitempty"`     // a date; defaults to today
+}
+
+func (w AdvanceWage) Statements(a *Author) ([]Statement, error) {
+	m, err := desk.FindMember(a.State, w.Who)
+	if err := cmp.Or(a.State.People.Need(member.ClientWork), err); err != nil {
+		return nil, err
+	}
+	if !a.State.Ledger.Owners.Has(wage.AccountID(m.ID)) {
+		return nil, reason.New("wage/no-rate", m.ID)
+	}
+	other := wage.AccountID(m.ID).String()
+	return EnterBankLine{Account: w.Account, Amount: w.Amount, Out: true, Other: other, Day: w.Day}.Statements(a)
+}

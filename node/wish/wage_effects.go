@@ -1,0 +1,108 @@
+package wish
+
+import (
+	"cmp"
+	"strings"
+
+	"coop/crdt/bank"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/text"
+	"coop/internal/parse"
+	"coop/internal/wage"
+	"coop/node/desk"
+)
+
+// ProposePayRate opens a vote on the gross pay of a person, of a class or, if it names neither, of everyone.
+type ProposePayRate struct {
+	Title   string `json:"title"`
+	Amount  string `json:"amount"` // for an hour; 0 ends the earlier rate
+	Unit    string `json:"unit,omitempty"`
+	Monthly bool   `json:"monthly,omitempty"` // whether the amount is for a month
+	From    string `json:"from,omitempty"`    // a date; defaults to the start of this month
+	Who     string `json:"who,omitempty"`
+	Class   string `json:"class,omitempty"`
+}
+
+func (w ProposePayRate) Statements(a *Author) ([]Statement, error) {
+	fields := Values{"amount": {w.Amount}, "unit": {w.Unit}, "per": {"hour"}, "who": {w.Who},
+		"from": {cmp.Or(w.From, a.Today().Time().Format("2006-01")+"-01")}}
+	if w.Monthly {
+		fields.set("per", "month")
+	}
+	if w.Class != "" {
+		if w.Who != "" {
+			return nil, reason.New("wage/two-scopes")
+		}
+		fields.set("who", classScope+w.Class)
+	}
+	return OpenProposal{Title: w.Title, Changes: []Change{{Kind: proposal.EffectPayRate, Fields: fields}}}.Statements(a)
+}
+
+// classScope precedes the name of a class where a person's is also possible. No person's name has a slash.
+const classScope = "class/"
+
+// wageEffects describes the effect that sets a rate of pay. Only the page about pay offers it.
+var wageEffects = []effectSpec{{
+	kind: proposal.EffectPayRate, title: reason.New("propose/pay-rate"),
+	fields: []field{
+		scannedBy(scanLeadingAmount, bodyField(
+			FormField{Name: "amount", Input: InputAmount, Label: reason.New("form/pay-amount")}, ",AMOUNT", readPayAmount)),
+		offering(payPeriods, bodyField(
+			FormField{Name: "per", Input: InputOne, Label: reason.New("form/pay-per")}, ",PER", readPayPeriod)),
+		bodyField(FormField{Name: "from", Input: InputLine, Label: reason.New("form/pay-from")}, ",DAY", readPayStart),
+		offering(payScopes, scannedBy(scanOptionalRest, bodyField(
+			FormField{Name: "who", Input: InputOne, Optional: true, Label: reason.New("form/pay-who")}, "[,WHO]",
+			readPayScope))),
+	},
+}}
+
+func readPayAmount(a *Author, typed string, v Values, r *wage.Rate) error {
+	u, n, err := ReadAmount(a.State, typed, v.get("unit"))
+	r.Unit, r.Amount = u.Code, n
+	return err
+}
+
+func payPeriods(*desk.Desk) []Choice {
+	return []Choice{
+		{Value: "hour", Label: reason.New("form/pay-hourly"), Selected: true},
+		{Value: "month", Label: reason.New("form/pay-monthly")},
+	}
+}
+
+func readPayPeriod(_ *Author, typed string, _ Values, r *wage.Rate) error {
+	if r.Monthly = typed == "month"; !r.Monthly && typed != "hour" {
+		return reason.New("wage/per", typed)
+	}
+	return nil
+}
+
+func readPayStart(_ *Author, typed string, _ Values, r *wage.Rate) error {
+	day, err := parse.Day(typed)
+	r.From = bank.DayOf(day)
+	return err
+}
+
+func payScopes(d *desk.Desk) []Choice {
+	choices := []Choice{{Label: reason.New("form/pay-everyone"), Selected: true}}
+	for _, c := range d.Classes() {
+		choices = append(choices, Choice{Value: classScope + c.Name, Label: reason.New("form/pay-class", c.Name)})
+	}
+	return append(choices, personChoices(d, member.Member.Full)...)
+}
+
+// readPayScope accepts a class that an earlier effect of the same proposal may create.
+func readPayScope(a *Author, typed string, _ Values, r *wage.Rate) error {
+	if name, ok := strings.CutPrefix(typed, classScope); ok {
+		c, _ := a.State.People.Class(text.Line(name))
+		r.Class = cmp.Or(c.Name, text.Line(name))
+		return member.CheckGroupName(r.Class)
+	}
+	if typed == "" {
+		return nil
+	}
+	m, err := desk.FindMember(a.State, typed)
+	r.Worker = m.ID
+	return err
+}

@@ -1,0 +1,88 @@
+package api
+
+import (
+	"math/big"
+
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/internal/wage"
+	"coop/node/desk"
+	"coop/node/sheet"
+	"coop/ui/words"
+)
+
+func wageSubject() subject {
+	return subject{
+		kinds: []string{"wage/"}, effects: []string{proposal.EffectPayRate},
+		tables: []subjectTable{
+			{name: "books/pay-rates", title: "Rates of pay", like: PayRate{},
+				read:      func(v *View, p *rowPage) error { return addPage(p, v.payRates(), "", nil) },
+				successor: func(p Predecessor) leftItems { return leftItems{count: p.Wages.Rates.Len()} }},
+			{name: "books/wages", title: "Pay lists", like: wageRow{}, read: wageRows,
+				successor: func(p Predecessor) leftItems { return leftItems{count: p.Wages.Booked.Len()} }},
+		},
+	}
+}
+
+// wageRow is a slip of a booked list.
+type wageRow struct {
+	Month string `json:"month"`
+	Unit  string `json:"unit"`
+	By    []Who  `json:"by"`
+	PaySlip
+}
+
+func wageRows(v *View, p *rowPage) error {
+	rank := func(l wage.List) int64 { return int64(l.Day) }
+	return eachInPage(p, v.State.Wages.Booked, rank, func(_ record.ID, booked wage.List) error {
+		l := v.PayList(booked.Month())
+		l.List = booked
+		slips, _ := v.paySlips(l)
+		for _, slip := range slips {
+			slip.Credit = ""
+			p.add(wageRow{desk.MonthName(l.Month()), l.Unit, []Who{v.who(l.By), v.who(l.Second)}, slip})
+		}
+		return nil
+	})
+}
+
+func (r wageRow) cells() []cell {
+	return []cell{
+		personColumn.with(r.Who), column{name: "month", title: "Month"}.with(r.Month), forPrograms("minutes", r.Minutes),
+		column{name: "gross", title: "Gross pay"}.with(r.Gross), column{name: "net", title: "Net pay"}.with(r.Net),
+		forPrograms("employer", r.Employer), forPrograms("advance", r.Advance), forPrograms("unit", r.Unit),
+		signersColumn.with(r.By), idColumn.with(r.ID),
+	}
+}
+
+func (r PayRate) cells() []cell {
+	return []cell{
+		column{name: "from", title: "Start date"}.with(r.From), personColumn.with(r.Who), forPrograms("class", r.Class),
+		column{name: "amount", title: "Gross pay"}.with(r.Amount), forPrograms("unit", r.Unit), forPrograms("per", r.Per),
+		decisionColumn.with(r.Decision),
+	}
+}
+
+// Rows returns the list as a table for the payroll office, with decimal hours and with headings in a language.
+func (l PayListA) Rows(language *words.Language) [][]sheet.Cell {
+	var header []sheet.Cell
+	for _, name := range []*reason.Reason{
+		reason.New("wage/head-month"), reason.New("report/name"), reason.New("wage/head-hours"),
+		reason.New("wage/head-leave"), reason.New("wage/head-sick"), reason.New("wage/head-earlier"),
+		reason.New("wage/head-gross"), reason.New("wage/head-net"), reason.New("wage/head-employer"),
+		reason.New("wage/head-advance"), reason.New("wage/head-transfer"),
+	} {
+		header = append(header, sheet.Text(heading(words.Speaker{Language: language}, name)))
+	}
+	rows := [][]sheet.Cell{header}
+	decimal := func(w Worked) string { return big.NewRat(w.Minutes, 60).FloatString(2) }
+	for _, s := range l.Slips {
+		if l.Status == "draft" { // the office works these out
+			s.Net, s.Employer, s.Transfer = "", "", ""
+		}
+		rows = append(rows, reportRow([]string{l.Month, s.Who.Name}, decimal(s.Worked), decimal(s.Leave),
+			decimal(s.Sick), decimal(s.Earlier), s.Gross, s.Net, s.Employer, s.Advance, s.Transfer))
+	}
+	return rows
+}

@@ -1,0 +1,82 @@
+package api_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func (k bookkeeping) payList(month string) api.PayListA {
+	return askBank(k.ana, api.PayListR, api.PayListQ{Month: month})
+}
+
+// slips returns each slip's name, hours, gross pay and advance, and what is left to transfer.
+func (k bookkeeping) slips(month string) (all []string) {
+	for _, s := range k.payList(month).Slips {
+		all = append(all, strings.TrimSpace(fmt.Sprintln(s.Who.Name, s.Hours, s.Gross, s.Advance, s.Left)))
+	}
+	return all
+}
+
+func (k bookkeeping) bookPay(month string, figures ...wish.WageFigures) {
+	k.do(wish.EnterWages{Month: month, Slips: figures})
+	k.bo.Does(wish.ReviewWages{Month: month})
+	nodetest.AwaitSame(k.ana.House, k.bo.House)
+}
+
+func TestPayFromHoursToTheBank(t *testing.T) {
+	t.Parallel()
+	k := newBookkeeping(t)
+	k.pass(wish.ProposePayRate{Title: "Pay", Amount: "15.01 euro", From: "2020-01-01"})
+	k.pass(wish.ProposePayRate{Title: "Rise", Amount: "18 euro", From: "2020-01-20"})
+	first := k.do(wish.AddHours{Who: "Bo", Hours: "6:20", Day: "2020-01-10"})
+	k.do(wish.AddHours{Who: "Bo", Hours: "0:10", Day: "2020-01-11"})
+	k.do(wish.AddHours{Who: "Bo", Hours: "2", Day: "2020-01-20"})
+	k.do(wish.AddHours{Who: "Bo", Hours: "5", Day: "2020-02-03"})
+	k.do(wish.AdvanceWage{Who: "Bo", Amount: "20", Account: "Current", Day: "2020-01-15"})
+	wantStrings(t, k.slips("2020-01"), "Bo 8:30 133.57 20.00")
+	wantStrings(t, k.slips("2020-02"), "Bo 5:00 90.00 20.00")
+
+	k.bookPay("2020-01", wish.WageFigures{Who: "Bo", Net: "100", Employer: "26.43"})
+	wantStrings(t, k.slips("2020-01"), "Bo 8:30 133.57 20.00 80.00")
+	if l := k.importLine("2020-01-29,-80.00,BO,January,", ""); l.Guess || l.Other.Name != "Pay: Bo" {
+		t.Errorf("the wage goes to %v, as a guess: %t", l.Other, l.Guess)
+	}
+	if l := k.importLine("2020-02-10,-60.00,Tax office,,", ""); !l.Guess || k.payList("2020-01").DeductionsLeft != "0.00" {
+		t.Errorf("the deductions go to %v, as a guess: %t", l.Other, l.Guess)
+	}
+	wantStrings(t, k.slips("2020-01"), "Bo 8:30 133.57 20.00 0.00")
+	k.importLine("2020-02-11,80.00,Bo,Account closed,", "Pay: Bo")
+	wantStrings(t, k.slips("2020-01"), "Bo 8:30 133.57 20.00 80.00")
+	k.importLine("2020-02-12,-80.00,Bo,January,", "")
+
+	// What was paid too much, in hours or in money, comes off the next list.
+	k.do(wish.CorrectHours{Entry: first, Hours: "5:20"})
+	k.bookPay("2020-01", wish.WageFigures{Who: "Bo", Net: "95"})
+	wantStrings(t, k.slips("2020-02"), "Bo 4:00 74.99 5.00")
+}
+
+func TestSalaryFollowsTheDaysOfItsRates(t *testing.T) {
+	t.Parallel()
+	k := newBookkeeping(t)
+	k.pass(wish.ProposePayRate{Title: "Pay", Amount: "3000 euro", Monthly: true, Who: "Bo", From: "2020-04-11"})
+	k.do(wish.AddHours{Who: "Bo", Hours: "8", Day: "2020-04-14"})
+	wantStrings(t, k.slips("2020-04"), "Bo 8:00 2000.00 0.00")
+	k.bookPay("2020-05")
+	k.bookPay("2020-06")
+	k.importLine("2020-06-30,-3000.00,Bo,,", "")
+	wantStrings(t, append(k.slips("2020-05"), k.slips("2020-06")...),
+		"Bo 0:00 3000.00 0.00 0.00, Bo 0:00 3000.00 0.00 3000.00")
+
+	var missing []string
+	for _, gap := range askBank(k.ana, api.YearR, api.YearQ{Year: "2020"}).Gaps {
+		if gap.Kind == "pay" {
+			missing = append(missing, fmt.Sprint(gap.What.Args[0])[5:])
+		}
+	}
+	wantStrings(t, missing, "04, 07, 08, 09, 10, 11, 12")
+}

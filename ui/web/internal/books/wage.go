@@ -1,0 +1,108 @@
+package books
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/menu"
+	"coop/internal/parse"
+	"coop/node/desk"
+	"coop/node/sheet"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+const wagesPath = "/wages"
+
+// wageSubject declares the pages for workers' pay.
+var wageSubject = kit.Subject{
+	Name: "wage",
+	Routes: []kit.Route{
+		{Path: wagesPath, Show: showWages, Actions: kit.Actions{"advance": advanceWage}},
+		{Path: "/wages/{id}", Show: showPayList, Actions: kit.Actions{
+			"enter": enterWages, "cancel": enterWages, "sign": reviewWages, "discard": reviewWages,
+		}},
+	},
+	Tab:    kit.MoneyMenu,
+	Things: map[string]kit.ThingPages{"pay-list": {Path: "/wages/", Icon: "calendar"}},
+	ErrorFields: kit.ErrorFields{
+		"wage/figures": {"net-*"}, "wage/row": {"gross-*", "net-*", "employer-*"}, "wage/no-rate": {"who"},
+	},
+	Parts: map[string]menu.Part{wagesPath: menu.Clients},
+	Links: func(f kit.Frame) []kit.MenuLink {
+		return []kit.MenuLink{{Menu: kit.MoneyMenu, Path: wagesPath, Label: f.Say("Wages")}}
+	},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		return map[desk.TaskKind]kit.TaskStyle{desk.TaskWages: {
+			Tab: wagesPath, Heading: f.Say("Wages"), Action: f.Say("Open pay lists"), Path: kit.FixedPath(wagesPath),
+		}}
+	},
+}
+
+// wagesPage lists the months, the rates and the advances.
+type wagesPage struct {
+	api.WagesA
+	Accounts []desk.BankAccount
+	Today    string
+}
+
+func showWages(v *api.View, r *kit.Visit) (kit.Page, error) {
+	all, err := api.WagesR.Answer(v, api.Nothing{})
+	d := wagesPage{all, desk.BankAccounts(v.State), r.Today()}
+	return kit.Page{Template: "wages", Title: "Wages", Style: "wages", Data: d}, err
+}
+
+// payListPage has a month's list, and the form for its figures.
+type payListPage struct {
+	api.PayListA
+	Others []api.Who // the members and former members who can be added
+}
+
+// IsZero reports whether an amount is zero or absent.
+func (payListPage) IsZero(amount string) bool { return strings.Trim(amount, "0.") == "" }
+
+// PayMonth returns a time within a month that is given as YYYY-MM.
+func (booksHelpers) PayMonth(month string) time.Time {
+	start, _ := parse.Month(month)
+	return start.AddDate(0, 0, 14)
+}
+
+func showPayList(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	var d payListPage
+	if d.PayListA, err = api.PayListR.Answer(v, api.PayListQ{Month: r.PathValue("id")}); err != nil {
+		return out, err
+	}
+	if r.Query("save") == "csv" {
+		var file bytes.Buffer
+		err = sheet.WriteCSV(&file, d.Rows(r.Language), r.WritesDecimalComma())
+		return kit.Page{Download: &kit.Download{Name: "pay-" + d.Month + ".csv", Body: file.Bytes()}}, err
+	}
+	d.Others = slices.DeleteFunc(v.PaidWorkers(), func(who api.Who) bool {
+		return slices.ContainsFunc(d.Slips, func(s api.PaySlip) bool { return s.Who.ID == who.ID })
+	})
+	return kit.Page{Template: "wage-list", Title: "Wages", Style: "wages", Data: d}, nil
+}
+
+func enterWages(v *kit.Visit) (string, error) {
+	w := wish.EnterWages{Month: v.PathValue("id"), Version: v.Typed("version"), Cancel: v.Typed("do") == "cancel"}
+	for _, row := range v.FilledFields("worker-") {
+		w.Slips = append(w.Slips, wish.WageFigures{Who: row.Value, Gross: v.Typed("gross-" + row.Name),
+			Net: v.Typed("net-" + row.Name), Employer: v.Typed("employer-" + row.Name)})
+	}
+	return v.SignAndConfirm(w, v.Say("Saved. A second person needs to sign it."), v.URL.Path)
+}
+
+func reviewWages(v *kit.Visit) (string, error) {
+	return v.Sign(wish.ReviewWages{
+		Month: v.PathValue("id"), Version: v.Typed("version"), Discard: v.Typed("do") == "discard",
+	})
+}
+
+func advanceWage(v *kit.Visit) (string, error) {
+	return v.SignAndConfirm(wish.AdvanceWage{
+		Who: v.Typed("who"), Amount: v.Typed("amount"), Account: v.Typed("account"), Day: v.Typed("day"),
+	}, v.Say("Saved. A second person needs to sign it."), wagesPath)
+}

@@ -1,0 +1,75 @@
+package books_test
+
+import (
+	"context"
+	"net/http"
+	"strings"
+	"testing"
+
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+// newPayroll returns a co-op in which two members worked last month, and that month.
+func newPayroll(t *testing.T) (paperBank, string) {
+	c := newPaperBank(t)
+	day := c.daysAgo(c.ana.Now().Day() + 3)
+	nodetest.Decide([]string{"pay-rate:15 euro,hour," + day}, c.ana.House, c.bo.House)
+	till := c.ana.Does(wish.ProposeBankAccount{Title: "Till", Name: "Till", Cash: true, Unit: "euro"})
+	c.sync()
+	c.ana.Votes(till, "yes")
+	c.bo.Votes(till, "yes")
+	c.ana.Does(wish.AddHours{Who: jose, Hours: "6:20", Day: day})
+	c.ana.Does(wish.AddHours{Who: maeve, Hours: "8", Day: day, Kind: "sick"})
+	c.sync()
+	return c, day[:7]
+}
+
+func TestPayListIsEnteredSignedAndListedToTransfer(t *testing.T) {
+	c, month := newPayroll(t)
+	path := "/wages/" + month
+	webtest.WantText(t, c.ana.Get("/"), "pay list for "+month)
+	if file := c.ana.Get(path + "?save=csv"); !strings.Contains(file, maeve+",8.00,0.00,8.00,0.00,120.00,") {
+		t.Errorf("the file for the payroll office is %s", file)
+	}
+	typed := []string{"do", "enter", "worker-new", jose, "gross-new", "96", "employer-new", "20", "net-new"}
+	if page := c.ana.PostExpecting(path, http.StatusBadRequest, append(typed, "700")...); !strings.Contains(page, `"700"`) {
+		t.Error("the form has lost a wrong figure")
+	}
+	c.ana.Post(path, append(typed, "70")...)
+	c.sync()
+	page := c.bo.Get(path)
+	webtest.WantText(t, page, "the rates give €95.00")
+	form, _ := webtest.FillForm(t, path, page, "sign")
+	c.bo.Submit(form)
+	c.sync()
+	webtest.WantText(t, c.ana.Get("/books/bank"), "Transfers to make", jose+"€70.00", "€46.00")
+	webtest.WantText(t, c.ana.Get("/books?unit=euro"), "Pay and deductions owed", "Wages€236.00")
+}
+
+func wagePages(t *testing.T, ctx context.Context) {
+	c, month := newPayroll(t)
+	c.ana.Does(wish.AddHours{Who: jose, Hours: "4"})
+	c.ana.Does(wish.EnterWages{Month: month, Slips: []wish.WageFigures{{Who: jose, Net: "70", Employer: "20"}}})
+	c.sync()
+	c.bo.Does(wish.ReviewWages{Month: month})
+	c.sync()
+	webtest.Run(t, ctx, webtest.Navigate(c.ana.BaseURL+c.ana.Server.Ticket()))
+	webtest.CheckPages(t, ctx, c.ana, map[string]string{
+		"wages": "/wages", "wage-list": "/wages/" + month, "wage-draft": "/wages/" + c.daysAgo(0)[:7],
+	})
+}
+
+func wageForms(t *testing.T, covered map[string]bool) {
+	c, month := newPayroll(t)
+	ana := webtest.FormTrial{User: c.ana, T: t, Covered: covered}
+	bo := webtest.FormTrial{User: c.bo, T: t, Covered: covered}
+	ana.Send("/wages", "advance", "amount", "20")
+	ana.Send("/wages/"+month, "enter")
+	c.sync()
+	bo.Send("/wages/"+month, "sign")
+	c.sync()
+	ana.Send("/wages/"+month, "cancel")
+	ana.Send("/wages/"+month, "discard")
+}
