@@ -38,7 +38,8 @@ func unpaidDues(s *coop.State, k ledger.AccountKey) (all []Unpaid) {
 			if u.Left = min(uncovered(s, u, bank.Key{}), debt); u.Left > 0 {
 				all, debt = append(all, u), debt-u.Left
 			}
-		} else if booked, _ := s.Bank.Bookings.Get(e.Payment); e.Change < 0 && !booked.Cancelled() {
+		} else if booked, _ := s.Bank.Bookings.Get(e.Payment); e.Change < 0 && !booked.Cancelled() &&
+			s.Bank.PurposeOf(booked.Line).Returns == (record.ID{}) {
 			debt = max(0, debt+e.Change) // that much of the debt is for something else
 		}
 	}

@@ -20,7 +20,7 @@ import (
 // much, the pairing is assumed: equal amounts pair up first, and the rest goes to the oldest debts.
 
 const (
-	maxOwedScan     = 500 // entries of an account
+	maxOwedScan     = 500 // entries of an account, for suggestions
 	maxOwedInvoices = 50  // a supplier's latest invoices, among which those of unsettled orders are looked for
 	maxEarlyDays    = 60  // how long before the day of a claim a transfer of its amount can be for it
 )
@@ -33,7 +33,8 @@ type Owed struct {
 	Day         bank.Day
 	Total, Left int64
 
-	assumed bool // whether a payment that names no debt may have been for it
+	assumed  bool  // whether a payment that names no debt may have been for it
+	returned int64 // the part of Left that was paid, and is assumed to have come back
 }
 
 // OwedCache computes the debts of each account once. Its zero value is empty, and it must be used with only one state.
@@ -50,31 +51,35 @@ func (c *OwedCache) In(s *coop.State, k ledger.AccountKey) []Owed {
 		c.byAccount = map[ledger.AccountKey][]Owed{}
 	}
 	if _, ok := c.byAccount[k]; !ok {
-		c.byAccount[k] = owedIn(s, k)
+		c.byAccount[k] = owedIn(s, k, math.MaxInt)
 	}
 	return c.byAccount[k]
 }
 
-// owedIn is [OwedCache.In] without the cache.
-func owedIn(s *coop.State, k ledger.AccountKey) []Owed {
+// owedIn is [OwedCache.In] without the cache. It reads at most limit entries.
+func owedIn(s *coop.State, k ledger.AccountKey, limit int) []Owed {
+	if isWorkersPay(s, k.Owner) {
+		all, _ := wagesIn(s, k)
+		return all
+	}
 	x := debtScan{State: s, account: k, isPerson: s.People.Members.Has(k.Owner), awaited: map[record.ID]bool{}}
 	if !x.isPerson {
 		visitUnposted(s, k, x.add)
 	}
-	earlier := x.readEntries()
+	x.readEntries(limit)
 	for _, paid := range x.named {
-		rest, found := x.pay(paid)
-		switch {
-		case !found && earlier != 0: // the debt is among the entries that were not read
-			earlier += rest
-		case rest != 0 && (found || !x.isPerson):
+		if rest, found := x.pay(paid); rest != 0 && (found || !x.isPerson) {
 			x.add(record.ID{}, paid.Day, rest)
 		}
 	}
-	x.add(record.ID{}, 0, earlier)
 	slices.Reverse(x.all)
 	slices.SortStableFunc(x.all, func(a, b Owed) int { return cmp.Compare(a.Day, b.Day) })
-	offset(x.all, x.isPerson)
+	if offset(x.all, x.isPerson); !x.isPerson {
+		x.reopenReturned()
+	}
+	for i, o := range x.all {
+		x.all[i].Left = within(o.Left, o.Total)
+	}
 	return slices.DeleteFunc(x.all, func(o Owed) bool { return o.Cause == record.ID{} || o.Total == 0 })
 }
 
@@ -90,12 +95,11 @@ type debtScan struct {
 	awaited map[record.ID]bool
 }
 
-// readEntries reads back to where the account was settled and no pairing reaches further. If it stops before that, it
-// returns the balance of the remaining entries.
-func (x *debtScan) readEntries() (earlier int64) {
+// readEntries reads back to where the account was settled and no pairing reaches further.
+func (x *debtScan) readEntries(limit int) {
 	earlier, scanned := x.Ledger.Account(x.account).Balance, 0
 	for at, e := range x.Ledger.Entries.Down(ledger.EntryKey{Account: x.account, Number: math.MaxUint64}) {
-		if scanned++; at.Account != x.account || scanned > maxOwedScan || !x.isPerson && earlier == 0 && !x.awaits() {
+		if scanned++; at.Account != x.account || scanned > limit || !x.isPerson && earlier == 0 && !x.awaits() {
 			break
 		}
 		p, _ := x.Ledger.Payments.Get(e.Payment)
@@ -116,10 +120,6 @@ func (x *debtScan) readEntries() (earlier int64) {
 			}
 		}
 	}
-	if x.isPerson {
-		return 0
-	}
-	return earlier
 }
 
 func (x *debtScan) await(id record.ID) {
@@ -170,6 +170,9 @@ func (x *debtScan) pay(paid Owed) (rest int64, found bool) {
 			continue
 		}
 		n := within(-rest, cmp.Or(part.Amounts.Total, x.all[i].Left))
+		if within(rest, x.all[i].Total) != 0 { // more came back than was paid by name
+			n = -within(rest, x.all[i].Total)
+		}
 		x.all[i].Left, rest, found = x.all[i].Left-n, rest+n, true
 	}
 	return rest, found
@@ -198,7 +201,7 @@ func debtCause(s *coop.State, p ledger.Payment, owner record.ID) (cause record.I
 		return cause, false
 	case label == bank.LabelLine || label == bank.LabelReassigned || label == bank.LabelSupplierCost:
 		plain := len(purpose.Split) == 0 && purpose.Returns == record.ID{} && !purpose.ForSale()
-		return cause, plain && (!ofPerson || s.People.Members.Has(p.From))
+		return cause, plain && (!ofPerson || s.People.Members.Has(p.From) || len(purpose.Pays) > 0)
 	case label == books.LabelOpening: // its corrections belong to it
 		return owner, !ofPerson
 	case label == bank.LabelPayout:

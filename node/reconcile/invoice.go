@@ -81,7 +81,7 @@ func numbersIn(l statement.Line) map[string]bool {
 }
 
 // cited returns the only supplier whose invoices and credit notes a line names by number, if they add up to its
-// amount.
+// amount. A payment that comes back must also have the name.
 func (m *Matcher) cited(l statement.Line, amount int64) (record.ID, bool) {
 	numbers := numbersIn(l)
 	var found []record.ID
@@ -92,7 +92,7 @@ func (m *Matcher) cited(l statement.Line, amount int64) (record.ID, bool) {
 				sum += v.total
 			}
 		}
-		if sum != 0 && sum == -amount {
+		if sum != 0 && (sum == -amount || sum == amount && shareWord(l.Name+" "+l.Text, s.name)) {
 			found = append(found, s.id)
 		}
 	}

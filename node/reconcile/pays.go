@@ -59,7 +59,7 @@ func (m *Matcher) supplier(id record.ID) (supplier, bool) {
 }
 
 // citedDebts returns the invoices of a line's counter-account whose numbers it has, oldest first. They add up to its
-// amount, or are one invoice of which it pays a part.
+// amount, or are one invoice of which it pays a part. With the opposite sign, the line returns their payment.
 func (m *Matcher) citedDebts(l *Line) (all []desk.Unpaid) {
 	s, _ := m.supplier(l.Other)
 	if len(s.entered) == 0 {
@@ -72,7 +72,7 @@ func (m *Matcher) citedDebts(l *Line) (all []desk.Unpaid) {
 			all, sum, distinct = append(all, u), sum+u.Total, len(v.number) >= minLoneNumber
 		}
 	}
-	if n := l.Key.Amount; sum == n || len(all) == 1 && distinct && min(sum, 0) < n && n < max(sum, 0) {
+	if n := l.Key.Amount; sum == n || sum == -n && s.owed != -n || len(all) == 1 && distinct && min(sum, 0) < n && n < max(sum, 0) {
 		return all
 	}
 	return nil

@@ -81,7 +81,7 @@ func (a *Author) readSide(k bank.Key, s side, other string, w EntryPurpose) (_ s
 	if w.Shares != "" {
 		s.purpose.Shares = strings.ToLower(strings.TrimSpace(w.Shares))
 	}
-	if w.Returned {
+	if w.Returned && l.KindOf(s.Other) != ledger.OwnerSupplier && l.KindOf(s.Other) != ledger.OwnerPay {
 		var ok bool
 		if s.purpose.Returns, ok = a.State.Bank.Returnable(k, s.Other); !ok {
 			return s, reason.New("bank/no-top-up", s.Other)
