@@ -26,6 +26,7 @@ import (
 	"coop/crdt/shift"
 	"coop/crdt/table"
 	"coop/crdt/year"
+	"coop/internal/wage"
 )
 
 // Acts is the state that results from applying the acts (ordered operations) up to
@@ -59,6 +60,7 @@ type Acts struct {
 	Menus       menu.State
 	Sales       sale.State
 
+	Wages   wage.State
 	Clients client.State // of rules version 5
 
 	expiries expiries // of rules version 4
@@ -141,6 +143,7 @@ var additions = []struct {
 	{feature: member.ClientWork, tables: func(a *Acts) []table.Any {
 		return slices.Concat(a.Clients.Tables(), a.Hours.PurposeTables())
 	}},
+	{feature: member.ClientWork, tables: func(a *Acts) []table.Any { return a.Wages.Tables() }},
 	{member.DatedPayments, func(a *Acts) []table.Any { return a.Ledger.DatedTables() }, true},
 }
 

@@ -49,7 +49,7 @@ var subjects = []struct {
 	{categoryRules{}, member.Categories}, {yearRules{}, member.FinancialYears}, {hoursRules{}, member.HoursWorked},
 	{attachmentRules{}, member.Attachments}, {managedPollRules{}, member.ManagedPolls},
 	{helperRules{}, member.Helpers}, {menuRules{}, member.Menus}, {saleRules{}, member.Storefront},
-	{roomRules{}, member.MeetingVotes}, {classRules{}, member.Classes},
+	{roomRules{}, member.MeetingVotes}, {classRules{}, member.Classes}, {wageRules{}, member.ClientWork},
 	{secretRules{}, member.SecretBallots}, {consentRules{}, member.BoundConsents}, {linkRules{}, member.ConfirmedLinks},
 	{expiryRules{}, member.ExpiringData}, {conductRules{}, member.FairMeetings},
 	{sealedRules{}, member.SealedTexts},

@@ -38,6 +38,14 @@ func ParseSource(name string) (Source, error) {
 	return Source(Sources()[i]), nil
 }
 
+// Limit returns the size of the largest export of s that is read, and the error for a larger one.
+func (s Source) Limit() (maxBytes int, tooLarge error) {
+	if s == Loomio {
+		return MaxBytes, reason.New("movein/large", MaxBytes>>20)
+	}
+	return sheet.MaxBytes, reason.New("movein/large-table", sheet.MaxBytes>>20)
+}
+
 // Kind says what an export holds.
 type Kind string
 
@@ -98,7 +106,9 @@ func Read(data []byte, o Options) (Export, error) { return ReadWith(data, o, she
 // ReadWith is like [Read], with the user's answers about a table. The fields of a list of accounts are key, name and
 // balance.
 func ReadWith(data []byte, o Options, l sheet.Layout) (e Export, err error) {
-	if o.Source == Loomio {
+	if limit, tooLarge := o.Source.Limit(); len(data) > limit {
+		err = tooLarge
+	} else if o.Source == Loomio {
 		err = e.readLoomio(data)
 	} else {
 		err = e.readTable(data, o, l)

@@ -42,10 +42,7 @@ func (f format) spec() tabular.Spec {
 			{Name: "key", Headings: f.keys, Required: true}, {Name: "name", Headings: f.names},
 			{Name: "balance", Headings: f.balances, Kind: tabular.Amount, Required: true},
 		},
-		Limits: sheet.Options{
-			TooLarge:    reason.New("movein/large-table", sheet.MaxBytes>>20),
-			TooManyRows: reason.New("movein/many-rows", sheet.MaxRows),
-		},
+		Limits:        sheet.Options{TooManyRows: reason.New("movein/many-rows", sheet.MaxRows)},
 		UsualEncoding: f.encoding,
 		Export: func(header []string) (map[string]int, bool) {
 			read, columns := f.recognize(&table{header: header})

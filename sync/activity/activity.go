@@ -58,6 +58,7 @@ var (
 		dealWriters, orderWriters, shopWriters, pollWriters, meetingWriters, booksWriters, allowanceWriters,
 		sealedWriters,
 		invoiceWriters, categoryWriters, yearWriters, hoursWriters, attachmentWriters, saleWriters, slipWriters,
+		wageWriters,
 		helperWriters, menuWriters, roomWriters, classWriters, secretWriters, expiryWriters, conductWriters,
 	)
 

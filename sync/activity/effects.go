@@ -181,6 +181,7 @@ var effectWriters = merge(helperEffectWriters, boardEffectWriters, classEffectWr
 		return b
 	},
 	proposal.EffectAccounts: adoptAccounts,
+	proposal.EffectPayRate:  payRate,
 	proposal.EffectOpening:  openingSheet,
 	proposal.EffectDividend: func(a *Actor) any {
 		audited := a.Books.Audited()

@@ -22,6 +22,7 @@ import (
 	"coop/crdt/shelf"
 	"coop/crdt/shift"
 	"coop/crdt/year"
+	"coop/internal/wage"
 )
 
 // placeOrder is how the stories about orders begin.
@@ -88,6 +89,10 @@ var stories = [][]string{
 		order.KindDetails, order.KindOwn, order.KindPause, order.KindEdit, order.KindClose, order.KindCycle,
 	}),
 	meetingStory,
+	{
+		proposal.EffectPayRate, hours.KindAdd, hours.KindReview, wage.KindEnter, wage.KindReview, hours.KindCorrect,
+		wage.KindEnter, wage.KindReview,
+	},
 	{meeting.KindCall, attachment.KindAdd, attachment.KindAdd},
 	{meeting.KindCall, meeting.KindAttend, meeting.KindAppoint, meeting.KindSign, meeting.KindSign, meeting.KindCancel},
 	{meeting.KindCall, meeting.KindSign, meeting.KindSign, meeting.KindSign, meeting.KindAddendum, meeting.KindAddendum},

@@ -13,7 +13,7 @@ var Wanted = slices.Concat(
 	coreCommands,
 	dealCommands, orderCommands, supplierCommands, correctionCommands, invoiceCommands, shelfCommands, shiftCommands,
 	pollCommands, meetingCommands, joiningCommands, bankCommands, fundCommands, booksCommands, allowanceCommands,
-	tellerCommands,
+	tellerCommands, wageCommands,
 	categoryCommands, yearCommands, hoursCommands, attachmentCommands, saleCommands,
 	helperCommands, menuCommands, hostingCommands, roomCommands, classCommands, slipCommands,
 )

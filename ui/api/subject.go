@@ -43,7 +43,7 @@ func allSubjects() []subject {
 	return []subject{
 		memberSubject(), joiningSubject(), listingSubject(), dealSubject(), orderSubject(), shelfSubject(),
 		shiftSubject(), pollSubject(), meetingSubject(), ledgerSubject(), bankSubject(), fundSubject(), booksSubject(),
-		allowanceSubject(), invoiceSubject(), correctionSubject(),
+		allowanceSubject(), invoiceSubject(), correctionSubject(), wageSubject(),
 		categorySubject(), yearSubject(), hoursSubject(), attachmentSubject(),
 		helperSubject(), menuSubject(), saleSubject(),
 		boardSubject(), classSubject(),

@@ -12,7 +12,7 @@ type wording struct {
 var subjects = mergeWordings(
 	rulesWording, secretRulesWording, secretWording, secretExportWording, sealedWording,
 	dealWording, orderWording, basketWording, correctionWording, weeklyWording, seriesWording, supplierWording,
-	invoiceWording, driveWording, slipWording,
+	invoiceWording, driveWording, slipWording, wageWording,
 	orderRulesWording, shelfWording, shiftWording, pollWording, ballotWording,
 	meetingWording, joiningWording, bankWording, fundWording, booksWording, allowanceWording,
 	categoryWording, yearWording, hoursWording, attachmentWording, bankImportWording, saleWording,
