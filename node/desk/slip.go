@@ -41,7 +41,7 @@ const maxUsualAge = 300
 
 // DayWarning returns what someone should know before they date a payment on a day, or nil.
 func (d *Desk) DayWarning(day bank.Day) *reason.Reason {
-	switch open := d.firstOpenDay(); {
+	switch open := d.afterAudits(); {
 	case day < open:
 		return reason.New("slip/audited", day.String(), open.String())
 	case day < d.Today()-maxUsualAge:

@@ -8,8 +8,8 @@ import (
 	"coop/crdt/record"
 )
 
-// firstOpenDay returns the day after the audited years that have ended, or 0.
-func (d *Desk) firstOpenDay() bank.Day {
+// afterAudits returns the day after the audited years that have ended, or 0.
+func (d *Desk) afterAudits() bank.Day {
 	if open := bank.DayOf(d.State.Years.AuditedUntil(d.State.People).Start()); open <= d.Today() {
 		return max(open, 0)
 	}
@@ -18,7 +18,7 @@ func (d *Desk) firstOpenDay() bank.Day {
 
 // LateWarning returns a warning if something that is booked for a day would count in a later year.
 func (d *Desk) LateWarning(day bank.Day) *reason.Reason {
-	if years, open := d.State.YearEnv(), d.firstOpenDay(); day < open {
+	if years, open := d.State.YearEnv(), d.afterAudits(); day < open {
 		return reason.New("year/counts-later", years.Of(day).Name(), years.Of(open).Name())
 	}
 	return nil
@@ -44,7 +44,7 @@ func (d *Desk) PostedLate(act record.ID) *reason.Reason {
 // ChangesLate returns a warning if changes to an invoice count in a later year than that of its day.
 func (d *Desk) ChangesLate(cause record.ID, day bank.Day) *reason.Reason {
 	years := d.State.YearEnv()
-	if counts := d.State.Years.DeferredTo(cause); counts > max(day, d.firstOpenDay()) {
+	if counts := d.State.Years.DeferredTo(cause); counts > max(day, d.afterAudits()) {
 		return reason.New("year/counts-later", years.Of(day).Name(), years.Of(counts).Name())
 	}
 	return d.LateWarning(day)

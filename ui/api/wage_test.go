@@ -73,7 +73,7 @@ func TestSalaryFollowsTheDaysOfItsRates(t *testing.T) {
 		"Bo 0:00 3000.00 0.00 0.00, Bo 0:00 3000.00 0.00 3000.00")
 
 	var missing []string
-	for _, gap := range askBank(k.ana, api.YearR, api.YearQ{Year: "2020"}).Gaps {
+	for _, gap := range askBank(k.ana, api.YearR, api.YearQ{Year: "2020"}).Missing {
 		if gap.Kind == "pay" {
 			missing = append(missing, fmt.Sprint(gap.What.Args[0])[5:])
 		}
