@@ -56,6 +56,7 @@ var layers = map[string][]string{
 	"crdt/meeting":    {"crdt/document", "crdt/member", "crdt/reason", "crdt/record", "crdt/text", "crdt/table"},
 	"crdt/order":      {"crdt/allowance", "crdt/arith", "crdt/ledger", "crdt/listing", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/shelf":      {"crdt/allowance", "crdt/arith", "crdt/ledger", "crdt/member", "crdt/order", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
+	"internal/wage":   {"crdt/bank", "crdt/books", "crdt/category", "crdt/hours", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/year"},
 	"crdt/menu":       {"crdt/member", "crdt/reason", "crdt/record", "crdt/table"},
 	"crdt/shift":      {"crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/year":       {"crdt/bank", "crdt/books", "crdt/category", "crdt/ledger", "crdt/member", "crdt/order", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
@@ -334,7 +335,9 @@ func TestImportsFollowLayers(t *testing.T) {
 		}
 		for _, path := range imports(f) {
 			own, ours := strings.CutPrefix(path, "coop/")
-			common := own == "crdt/lazy" || names([]string{"internal/parse", "internal/health", "internal/iso4217"}, own) && names([]string{"node/", "ui/", "cmd/"}, f.dir)
+			common := own == "crdt/lazy" ||
+				own == "internal/wage" && names([]string{"crdt/proposal", "crdt/coop", "sync/activity", "node/desk", "node/wish", "ui/api"}, f.dir) ||
+				names([]string{"internal/parse", "internal/health", "internal/iso4217"}, own) && names([]string{"node/", "ui/", "cmd/"}, f.dir)
 			if ours && !f.test && !common && !names(allowed, own) {
 				t.Errorf("%s imports %s, which layers does not allow", f.path, path)
 			}
@@ -361,7 +364,7 @@ func TestLargeLibrariesHaveOneImporter(t *testing.T) {
 
 func TestDeterministicPackagesDoNoIO(t *testing.T) {
 	for _, f := range parseAll(t) {
-		pure := strings.HasPrefix(f.dir, "crdt/")
+		pure := f.dir == "internal/wage" || strings.HasPrefix(f.dir, "crdt/")
 		if f.test || !pure && f.dir != "sync/replica" && f.dir != "sync/wire" {
 			continue
 		}
