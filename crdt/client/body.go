@@ -61,6 +61,8 @@ type JobBody struct {
 	Plan    Plan      `field:"4"` // replaces the job's plans from its day Since on
 	Last    bank.Day  `field:"5"` // the day after which there are no visits; [bank.MaxDay] for no end
 	Booking Booking   `field:"6"` // only for a new job
+
+	Told []record.ID `field:"7"` // who was assigned as the author saw it; only for notifications
 }
 
 // VisitBody changes one visit, and keeps whatever is zero.
@@ -75,6 +77,8 @@ type VisitBody struct {
 	SetCancelled bool        `field:"8"`
 	Cancelled    bool        `field:"9"`
 	Again        []record.ID `field:"10"` // people who are assigned although the author saw that they had declined
+
+	Told []record.ID `field:"11"` // see [JobBody]
 }
 
 // DeclineBody says that its author cannot come to a visit, or takes that back.

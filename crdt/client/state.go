@@ -28,12 +28,9 @@ const (
 	dayMinutes = 24 * 60
 )
 
-// Planner is the role that adds clients and plans their jobs. Treasurers can too.
-const Planner = "planner"
-
 // MayPlan reports whether m may add clients, and plan jobs.
 func MayPlan(people *member.State, m member.Member) bool {
-	return people.InGoodStanding(m) && m.Holds(Planner) || MayEdit(people, m)
+	return people.InGoodStanding(m) && m.Holds(member.Planner) || MayEdit(people, m)
 }
 
 // MayEdit reports whether m may change a client's terms and billing details.

@@ -4,7 +4,6 @@ import (
 	"coop/crdt/client"
 	"coop/crdt/document"
 	"coop/crdt/member"
-	"coop/crdt/reason"
 	"coop/crdt/record"
 )
 
@@ -16,21 +15,8 @@ func (clientRules) kinds() map[string]kind {
 	act := func(s *step, by member.Member, r *record.Record) error {
 		return s.Clients.Apply(client.Env{
 			People: s.People, Ledger: s.Ledger,
-			CheckOwn: func(doc record.ID) error {
-				if !s.actOrigin().signed {
-					return nil
-				}
-				owner, err := s.dealEnv(r).Owner(doc)
-				if err == nil && owner != by.ID {
-					return reason.New("erase/of-another", doc)
-				}
-				return err
-			},
-			Erase: func(doc record.ID) {
-				if owner, err := s.dealEnv(r).Owner(doc); err == nil && !s.ReliedOn(doc, owner) {
-					_ = s.erase(doc, r.ID, s.actOrigin())
-				}
-			},
+			CheckOwn: func(doc record.ID) error { return s.checkOwnDocument(by, doc) },
+			Erase:    func(doc record.ID) { s.eraseReplaced(doc, r.ID) },
 		}, by, r)
 	}
 	return map[string]kind{
@@ -54,4 +40,9 @@ func (clientRules) adopt(s *step, from int64) {
 	if !member.ClientWork.In(from) {
 		s.Hours.FileAll()
 	}
+}
+
+func (clientRules) readerRoles() map[string]readerRole {
+	readers := func(a *Acts, of record.ID) []record.ID { return a.Clients.Readers(a.People, of) }
+	return map[string]readerRole{client.ReaderRole: readers}
 }

@@ -13,6 +13,9 @@ const (
 	Auditor = "auditor" // signs closed periods
 )
 
+// Planner is the role of rules version 5 that adds clients and plans their jobs. Treasurers can too.
+const Planner = "job-planner"
+
 // MaxRoleLen is the maximum length in bytes of a role's name.
 const MaxRoleLen = 24
 
@@ -22,6 +25,9 @@ func OfficesIn(rules int64) []string {
 		return Offices()
 	}
 	all := slices.Concat([]string{Auditor, Buyer}, Offices())
+	if ClientWork.In(rules) {
+		all = append(all, Planner)
+	}
 	if MeetingVotes.In(rules) {
 		all = append(all, Scrutineer)
 		slices.Sort(all)

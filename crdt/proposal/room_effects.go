@@ -19,7 +19,7 @@ var (
 		EffectAdjust, EffectCapital, EffectDividend, EffectEstate, EffectAccounts, EffectTask,
 		EffectBoardRenew, EffectBoardRecall,
 	}
-	meetingOffices  = []string{member.Treasurer, member.Auditor, member.Buyer, member.Moderator}
+	meetingOffices  = []string{member.Treasurer, member.Auditor, member.Buyer, member.Moderator, member.Planner}
 	ordinaryClauses = []string{
 		member.CreditLimit, member.OfflineLimit, member.Purpose, member.UnitNouns, member.OfferNouns, member.NeedNouns,
 		member.MemberNouns, member.OrderShort, member.OrderMargin, member.ShiftPoints, member.PeriodFirst,

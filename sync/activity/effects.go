@@ -191,6 +191,9 @@ var effectWriters = merge(helperEffectWriters, boardEffectWriters, classEffectWr
 		if a.varies(2) {
 			b.From, b.Deals, b.Cash, b.Shares = 1, a.chance(2), a.Int64N(100), shareCode
 			b.Hours = !b.Deals && a.People.Has(member.HoursWorked) && a.chance(2)
+			if b.Hours && a.People.Has(member.ClientWork) {
+				b.Leavers, b.Voters, b.Travel = a.chance(2), a.chance(2), a.chance(2)
+			}
 		}
 		return b
 	},

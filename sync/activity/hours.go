@@ -8,6 +8,7 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/coop"
 	"coop/crdt/hours"
+	"coop/crdt/member"
 	"coop/crdt/record"
 )
 
@@ -22,10 +23,16 @@ var hoursWriters = map[string]writer{
 		if slot, ok := pick(a, a.Shifts.AttendedBy(l.Worker, 0)); ok && a.chance(2) {
 			l.Shift, l.Slot = slot.Key.Shift, slot.Key.Number
 		}
+		l.Purpose = a.hoursPurpose()
+		if v, ok := pick(a, recentVisits(a)); ok && a.varies(2) {
+			l.Shift, l.Slot = v.Job.ID, uint32(v.Date)
+		}
 		return hours.AddBody{Lines: []hours.Line{l}}
 	}),
 	hours.KindCorrect: rarely(on(hoursEntries, func(a *Actor, e hours.Entry) any {
-		return hours.CorrectBody{Seen: e.Seen(), Day: oneOf(a, e.Day, a.recentDay()), Minutes: 1 + a.Int64N(900)}
+		return hours.CorrectBody{
+			Seen: e.Seen(), Day: oneOf(a, e.Day, a.recentDay()), Minutes: 1 + a.Int64N(900), Purpose: a.hoursPurpose(),
+		}
 	})),
 	hours.KindReview: rarely(on(hoursEntries, func(a *Actor, e hours.Entry) any {
 		return hours.ReviewBody{Entries: []hours.Seen{e.Seen()}, Decline: a.chance(3)}
@@ -37,13 +44,35 @@ func checkHours(s *coop.Acts) error {
 	for id := range s.People.Members.All() {
 		var sum int64
 		for e := range s.Hours.Of(id) {
-			if e.Status == hours.Confirmed && e.By != id {
+			if e.Status == hours.Confirmed && e.By != id && s.Hours.PurposeOf(e).Kind == hours.Work {
 				sum += e.Minutes
 			}
 		}
 		if got := s.Hours.Worked(id, bank.Day(0).Time(), bank.Day(bank.MaxDay+1).Time(), math.MaxUint64); got != sum {
 			return fmt.Errorf("%s has %d minutes, and entries for %d", id.Short(), got, sum)
 		}
+	}
+	return checkHoursByDay(s)
+}
+
+// checkHoursByDay checks that the index by day has exactly the active entries, and that no visit or shift counts twice.
+func checkHoursByDay(s *coop.Acts) error {
+	rows, slots := map[record.ID]hours.Row{}, map[[2]any]bool{}
+	for r := range s.Hours.During(0, bank.MaxDay) {
+		if e, _ := s.Hours.Entries.Get(r.ID); r != s.Hours.RowOf(e) {
+			return fmt.Errorf("the index has an earlier state of the hours %s", r.ID.Short())
+		}
+		rows[r.ID] = r
+	}
+	for id, e := range s.Hours.Entries.All() {
+		if _, filed := rows[id]; filed != (e.Status.Active() && s.People.Has(member.ClientWork)) {
+			return fmt.Errorf("the hours %s are %s, and filed: %v", id.Short(), e.Status, filed)
+		}
+		slot := [2]any{e.Worker, e.Slot}
+		if slots[slot] {
+			return fmt.Errorf("%s has two entries for one visit or shift", e.Worker.Short())
+		}
+		slots[slot] = e.Slot.Shift != record.ID{}
 	}
 	return nil
 }

@@ -1,0 +1,162 @@
+package coop_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"coop/crdt/bank"
+	"coop/crdt/books"
+	"coop/crdt/client"
+	"coop/crdt/document"
+	"coop/crdt/hours"
+	"coop/crdt/member"
+	"coop/crdt/order"
+	"coop/crdt/record"
+)
+
+// firstMonday is 5 January 1970.
+const firstMonday bank.Day = 4
+
+func (m *mill) newClient(name string) record.ID {
+	m.do(m.ana, client.KindAdd, client.AddBody{Name: name, Unit: "euro", Rate: 2000})
+	return order.SupplierID(m.id, name)
+}
+
+func onMondays(who *testDevice) client.Plan {
+	return client.Plan{First: firstMonday, Every: 1, Weekdays: 1, Minutes: 60, Workers: []record.ID{who.id()}}
+}
+
+// visitDays lists the days of a worker's visits in the first four weeks.
+func (m *mill) visitDays(who *testDevice) string {
+	var days []int
+	for _, v := range m.ana.c.State().Clients.Visits(who.id(), firstMonday, firstMonday+27) {
+		days = append(days, int(v.Day))
+	}
+	return fmt.Sprint(days)
+}
+
+func TestClientsNeedARole(t *testing.T) {
+	m := newMill(t, member.Rules)
+	id := m.newClient("School")
+	job := client.JobBody{Client: id, Plan: onMondays(m.cy), Booking: client.Booking{Sale: id}}
+	m.refused(m.bo, "client/not-planner", client.KindJob, job)
+	m.appoint(m.bo, member.Planner)
+	m.do(m.bo, client.KindJob, job)
+	m.refused(m.ana, "job/booked", client.KindJob, job)
+	m.refused(m.bo, "client/twice", client.KindAdd, client.AddBody{Name: "school", Unit: "euro", Rate: 1})
+
+	raise := client.EditBody{Client: id, Rates: []client.Rate{{From: 20, Amount: 4000}, {From: 10, Amount: 3000}}}
+	m.refused(m.bo, "client/not-treasurer", client.KindEdit, raise)
+	m.do(m.ana, client.KindEdit, raise)
+	c, _ := m.ana.c.State().Clients.Find(id)
+	equal(t, "rates", [3]int64{c.RateOn(9), c.RateOn(10), c.RateOn(20)}, [3]int64{2000, 3000, 4000})
+	m.refused(m.ana, "client/rate", client.KindEdit, client.EditBody{Client: id, Rates: []client.Rate{{Amount: -1}}})
+}
+
+func TestClientDetailsEraseOnlyThemselves(t *testing.T) {
+	m := newMill(t, member.Rules)
+	id := m.newClient("School")
+	details := document.Create{Schema: client.SchemaName, Ops: client.Details{Name: "Elm"}.Ops()}.Encode()
+	anas, _ := m.force(m.ana, document.KindCreate, details)
+	bos, _ := m.force(m.bo, document.KindCreate, details)
+	set := client.EditBody{Client: id, SetDetails: true, Details: bos}
+	_, problem := m.force(m.ana, client.KindEdit, record.MarshalFields(set))
+	equal(t, "another's document is rejected", problem != "", true)
+	_, problem = m.force(m.ana, client.KindService, record.MarshalFields(client.ServiceBody{Listing: bos}))
+	equal(t, "another's listing", problem, "client/not-own-offer")
+
+	set.Details = anas
+	m.do(m.ana, client.KindEdit, set)
+	m.appoint(m.cy, member.Treasurer)
+	m.do(m.cy, client.KindEdit, client.EditBody{Client: id, SetDetails: true})
+	equal(t, "the replaced details are erased", m.ana.c.State().Erasures.Has(anas), true)
+}
+
+func TestJobKeepsItsPastAndItsExceptions(t *testing.T) {
+	m := newMill(t, member.Rules)
+	id := m.newClient("School")
+	job := m.do(m.ana, client.KindJob, client.JobBody{Client: id, Plan: onMondays(m.bo)})
+	m.do(m.ana, client.KindVisit, client.VisitBody{Job: job, Date: 25, Day: 27})
+	m.do(m.ana, client.KindVisit, client.VisitBody{Job: job, Date: 25, Day: 26})
+	m.refused(m.ana, "job/no-visit", client.KindVisit, client.VisitBody{Job: job, Date: 5, Day: 6})
+	m.refused(m.cy, "job/not-assigned", client.KindDecline, client.DeclineBody{Job: job, Date: 11})
+	m.do(m.bo, client.KindDecline, client.DeclineBody{Job: job, Date: 11})
+	m.do(m.ana, client.KindVisit, client.VisitBody{Job: job, Date: 11, SetWorkers: true, Workers: onMondays(m.bo).Workers})
+	equal(t, "after a refusal that the planner had not seen", m.visitDays(m.bo), "[4 18 26]")
+
+	later := onMondays(m.cy)
+	later.Since = 18
+	m.do(m.ana, client.KindJob, client.JobBody{Job: job, Plan: later})
+	equal(t, "after the handover", m.visitDays(m.bo)+m.visitDays(m.cy), "[4][18 26]")
+	reads := func(who *testDevice, day bank.Day) bool {
+		s := m.ana.c.State()
+		return slices.Contains(s.Clients.Readers(s.People, client.ReadersID(id, day)), who.id())
+	}
+	equal(t, "readers", fmt.Sprint(reads(m.bo, 17), reads(m.bo, 18), reads(m.cy, 18), reads(m.dee, 1), reads(m.ana, 1)),
+		"true false true false true")
+	m.do(m.ana, client.KindJob, client.JobBody{Job: job, Last: 18})
+	equal(t, "after the end", m.visitDays(m.cy), "[18]")
+
+	fortnightly := onMondays(m.dee)
+	fortnightly.First, fortnightly.Every, fortnightly.Weekdays = 7, 2, 1|1<<3
+	m.do(m.ana, client.KindJob, client.JobBody{Client: id, Plan: fortnightly})
+	equal(t, "Mondays and Thursdays of every other week", m.visitDays(m.dee), "[7 18 21]")
+	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Minutes().Anchors())
+	equal(t, "digest from the caches", restored.State().Digest(), m.ana.c.State().Digest())
+}
+
+func TestHoursOfAVisitCountOnceForTheirClient(t *testing.T) {
+	m := newMill(t, member.Rules)
+	school, surgery := m.newClient("School"), m.newClient("Surgery")
+	job := m.do(m.ana, client.KindJob, client.JobBody{Client: school, Plan: onMondays(m.bo)})
+	m.do(m.ana, client.KindVisit, client.VisitBody{Job: job, Date: firstMonday, SetCancelled: true, Cancelled: true})
+	b := work(m.bo, firstMonday, 60)
+	b.Lines[0].Shift, b.Lines[0].Slot, b.Lines[0].Purpose.Client = job, uint32(firstMonday), school
+	fix := hours.CorrectBody{Seen: hours.Seen{Entry: m.do(m.ana, hours.KindAdd, b)}, Day: 5, Minutes: 90}
+	m.refused(m.bo, "hours/visit-recorded", hours.KindAdd, b)
+	unbilled := func() (sums [2]int64) {
+		for i, id := range []record.ID{school, surgery} {
+			for item := range m.ana.c.State().Hours.Unbilled.Between(id, 0, bank.MaxDay) {
+				sums[i] += item.Minutes
+			}
+		}
+		return sums
+	}
+	equal(t, "to bill", unbilled(), [2]int64{60, 0})
+	fix.Purpose.Client = job
+	m.refused(m.ana, "client/none", hours.KindCorrect, fix)
+	fix.Purpose.Client = surgery
+	m.do(m.ana, hours.KindCorrect, fix)
+	equal(t, "to bill after correcting the client", unbilled(), [2]int64{0, 90})
+	fix.Seen.Version, fix.Purpose.Kind = 1, hours.Travel
+	m.do(m.ana, hours.KindCorrect, fix)
+	equal(t, "to bill for travel", unbilled(), [2]int64{})
+}
+
+func TestDividendByHoursSaysWhoAndWhatCounts(t *testing.T) {
+	m := newMill(t, 4)
+	m.startPeriods()
+	m.do(m.ana, books.KindEnd, books.EndBody{Period: 1})
+	m.do(m.bo, books.KindEnd, books.EndBody{Period: 1})
+	p, _ := m.ana.c.State().Books.Periods.Get(1)
+	day := bank.DayOf(p.First.Start())
+	m.do(m.ana, hours.KindAdd, work(m.bo, day, 100))
+	m.leave(m.eli)
+	m.refused(m.ana, "hours/not-member", hours.KindAdd, work(m.eli, day, 200))
+	m.adopt(member.Rules)
+	m.do(m.ana, hours.KindAdd, work(m.eli, day, 200))
+	for i, kind := range []hours.Kind{hours.Travel, hours.Leave, hours.Sick} {
+		b := work(m.bo, day, 1<<i)
+		b.Lines[0].Purpose.Kind = kind
+		m.do(m.ana, hours.KindAdd, b)
+	}
+	equal(t, "entries of the day", len(slices.Collect(m.ana.c.State().Hours.During(day, day))), 5)
+	for want, b := range map[int64]books.DividendBody{
+		100: {}, 101: {Travel: true}, 102: {Leave: true}, 104: {Sick: true}, 300: {Leavers: true},
+	} {
+		b.Unit, b.Amount, b.From, b.To, b.Cash, b.Hours = "euro", 900, 1, 1, 100, true
+		d, _, err := m.ana.c.State().BooksEnv().Plan(b)
+		equal(t, fmt.Sprintf("minutes of %+v (%v)", b, err), d.Weight, want)
+	}
+}
