@@ -96,6 +96,9 @@ func (d *Desk) hasExchanged() bool {
 }
 
 func isEverydayProposal(_ record.ID, p proposal.Proposal) bool {
-	setup := []string{proposal.EffectRules, proposal.EffectBylaw, proposal.EffectMembers, proposal.EffectTellers}
+	setup := []string{
+		proposal.EffectRules, proposal.EffectBylaw, proposal.EffectMembers, proposal.EffectTellers,
+		proposal.EffectClass,
+	}
 	return len(p.Effects) == 0 || !slices.Contains(setup, p.Effects[0].Kind)
 }

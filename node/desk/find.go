@@ -153,15 +153,7 @@ func membersNamed(people *member.State, name string) (found []member.Member) {
 func similarlyNamed(people *member.State, typed string) (ids []record.ID) {
 	words := nameWords(typed)
 	for id, m := range people.Members.All() {
-		known := nameWords(m.Name)
-		known = append(known, strings.Join(known, ""))
-		unknown := func(typed string) bool {
-			return !slices.ContainsFunc(known, func(word string) bool {
-				return strings.HasPrefix(word, typed) || levenshtein.ComputeDistance(word, typed) <= maxTypos(typed)
-			})
-		}
-		if len(words) > 0 && !m.Gone() && len(ids) < maxNamesakes &&
-			(!slices.ContainsFunc(words, unknown) || !unknown(strings.Join(words, ""))) {
+		if !m.Gone() && len(ids) < maxNamesakes && resembles(words, m.Name) {
 			ids = append(ids, id)
 		}
 	}
@@ -420,4 +412,16 @@ func (d *Desk) PeersCalled(typed string) (ids []replica.SessionID) {
 		}
 	}
 	return ids
+}
+
+// resembles reports whether typed words are the starts or misspellings of the words of a name.
+func resembles(words []string, name string) bool {
+	known := nameWords(name)
+	known = append(known, strings.Join(known, ""))
+	unknown := func(typed string) bool {
+		return !slices.ContainsFunc(known, func(word string) bool {
+			return strings.HasPrefix(word, typed) || levenshtein.ComputeDistance(word, typed) <= maxTypos(typed)
+		})
+	}
+	return len(words) > 0 && (!slices.ContainsFunc(words, unknown) || !unknown(strings.Join(words, "")))
 }

@@ -14,6 +14,8 @@ func PartOfFounding(s *coop.State, p proposal.Proposal) bool {
 		return false
 	}
 	founder, _ := s.People.Members.Get(p.Author)
-	other := func(e proposal.Effect) bool { return e.Kind != proposal.EffectRules && e.Kind != proposal.EffectBylaw }
+	other := func(e proposal.Effect) bool {
+		return e.Kind != proposal.EffectRules && e.Kind != proposal.EffectBylaw && e.Kind != proposal.EffectClass
+	}
 	return founder.Admitted == s.People.Coop && p.Opened == founder.Since && !slices.ContainsFunc(p.Effects, other)
 }

@@ -11,8 +11,14 @@ import (
 )
 
 // ShiftHours returns the entries that the user can add for shifts that were attended, by member and time. If who is
-// not empty, it names the only member.
-func (d *Desk) ShiftHours(who string) (lines []hours.Line, err error) {
+// not empty, it names the only member. It leaves out the shifts that someone has typed as hours.
+func (d *Desk) ShiftHours(who string) ([]hours.Line, error) {
+	lines, err := d.AllShiftHours(who)
+	return d.withoutTyped(lines), err
+}
+
+// AllShiftHours is like [Desk.ShiftHours], and includes the shifts that seem to have been typed.
+func (d *Desk) AllShiftHours(who string) (lines []hours.Line, err error) {
 	var only member.Member
 	if err = d.State.People.Need(member.HoursWorked); err == nil && who != "" {
 		only, err = FindMember(d.State, who)

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -93,7 +92,7 @@ func (d *Desk) UnderElection(role string) *proposal.Proposal {
 
 // Roles returns, sorted, the built-in roles and all others that are held, or that an election is about.
 func (d *Desk) Roles() []string {
-	roles := append(d.SeatRoles(), member.OfficesIn(d.State.People.Rules)...)
+	roles := append(d.SeatRoles(), d.OfferedOffices()...)
 	for _, m := range d.State.People.Members.All() {
 		roles = append(roles, m.Offices...)
 	}

@@ -53,7 +53,7 @@ var subjects = []subject{
 	shiftSubject{}, pollSubject{}, meetingSubject{}, joiningSubject{}, saleSubject{}, bankSubject{}, fundSubject{},
 	booksSubject{}, allowanceSubject{}, categorySubject{}, yearSubject{}, hoursSubject{}, attachmentSubject{},
 	helperSubject{}, menuSubject{}, hostingSubject{}, roomSubject{}, boardSubject{}, classSubject{},
-	upgradeSubject{}, secretSubject{}, consentSubject{}, linkSubject{},
+	upgradeSubject{}, secretSubject{}, consentSubject{}, linkSubject{}, clientSubject{},
 }
 
 // thingKind says where one result of [AboutWhat] belongs.

@@ -20,6 +20,7 @@ type adoption struct {
 	rules   int64
 	clauses []member.Setting // clauses that the founding record cannot have
 	parts   menu.Choice      // zero if the co-op uses all
+	classes []member.Class   // the first is the default
 }
 
 // take moves the clauses that need later rules from terms to a.
@@ -51,6 +52,12 @@ func (a adoption) records(founding *record.Record, device *record.Private) ([]*r
 		err = cmp.Or(err, people.NeedRules(clause.Added.Since), people.CheckClause(s.Name, s.Number, s.Text))
 		e := proposal.Effect{Kind: proposal.EffectBylaw, Name: s.Name, Amount: s.Number, Text: s.Text}
 		effects = append(effects, e)
+	}
+	for _, c := range a.classes {
+		effects = append(effects, proposal.NewEffect(proposal.EffectClass, c))
+	}
+	if !member.ClientWork.In(a.rules) { // a successor may have older rules than its predecessor
+		a.parts.Added = nil
 	}
 	for some := range slices.Chunk(effects, proposal.MaxEffects) {
 		if err == nil {

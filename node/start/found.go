@@ -70,7 +70,7 @@ func Found(home *keys.Home, append func(*record.Record) error, in FoundAs, now t
 			terms.Bylaws = terms.Bylaws.With(clause)
 		}
 	}
-	later := adoption{rules: in.Rules, parts: template.parts}
+	later := template.adoption(in.Rules)
 	return found(home, append, terms, later, keys.NewPhrase(), in.As, in.Device, now)
 }
 

@@ -1,6 +1,7 @@
 package start
 
 import (
+	"cmp"
 	"slices"
 
 	"coop/crdt/member"
@@ -57,6 +58,16 @@ func FindTemplate(name string) (Template, error) {
 		return Template{}, nil
 	}
 	return Template{}, reason.New("founding/no-template", name, names)
+}
+
+// adoption returns what a co-op with this template decides right after its founding.
+func (t Template) adoption(rules int64) adoption {
+	a := adoption{rules: rules, parts: t.parts}
+	if t.parts.Main == menu.Hours && member.ClientWork.In(cmp.Or(rules, member.Rules)) {
+		a.parts.Added = []menu.Part{menu.Clients}
+		a.classes = []member.Class{{Name: "Members"}, {Name: "Probation", NoVote: true}}
+	}
+	return a
 }
 
 // bylawsFor returns the template's bylaws for a co-op with the given units.

@@ -7,6 +7,7 @@ import (
 
 	"coop/crdt/books"
 	"coop/crdt/member"
+	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/internal/parse"
 	"coop/node/desk"
@@ -34,9 +35,7 @@ func dividendFields() []field {
 			func(b *books.DividendBody) *books.PeriodNumber { return &b.From }),
 		period("to", ",LAST", reason.New("form/last-period"),
 			func(b *books.DividendBody) *books.PeriodNumber { return &b.To }),
-		offering(basisChoices, bodyField(
-			FormField{Name: "basis", Input: InputOne, Optional: true, Label: reason.New("form/basis")}, "[,BASIS",
-			readBasis)),
+		basisField(),
 		bodyField(FormField{Name: "cash", Input: InputNumber, Optional: true, Label: reason.New("form/dividend-cash")},
 			"[,CASH", func(_ *Author, typed string, _ Values, b *books.DividendBody) error {
 				cash, ok := parse.Int[int32](cmp.Or(strings.TrimRight(typed, " %"), "100"))
@@ -72,19 +71,56 @@ func auditedChoices(d *desk.Desk) (choices []Choice) {
 	return choices
 }
 
+// basisField says what a dividend is divided by. In text, the options of "hours" follow it, each after a plus sign.
+func basisField() field {
+	form := FormField{Name: "basis", Input: InputOne, Optional: true, Label: reason.New("form/basis")}
+	f := offering(basisChoices, bodyField(form, "[,BASIS", readBasis))
+	f.family = func(d *desk.Desk) []FormField {
+		if !d.State.People.Has(member.ClientWork) || d.State.Hours.Entries.Len() == 0 {
+			return nil
+		}
+		return []FormField{{
+			Name: "basis-with", Input: InputMany, Optional: true, Label: reason.New("form/basis-with"),
+			Choices: []Choice{
+				{Value: "travel", Label: reason.New("form/basis-travel")},
+				{Value: "leave", Label: reason.New("form/basis-leave")},
+				{Value: "sick", Label: reason.New("form/basis-sick")},
+				{Value: "leavers", Label: reason.New("form/basis-leavers")},
+				{Value: "voters", Label: reason.New("form/basis-voters")},
+			},
+		}}
+	}
+	return f
+}
+
 func basisChoices(d *desk.Desk) []Choice {
+	byHours := d.State.Menus.Choice().Job() == menu.Hours
 	choices := []Choice{
-		{Value: "orders", Label: reason.New("form/basis-orders"), Selected: true},
+		{Value: "orders", Label: reason.New("form/basis-orders"), Selected: !byHours},
 		{Value: "deals", Label: reason.New("form/basis-deals")},
 	}
 	if d.State.People.Has(member.HoursWorked) {
-		choices = append(choices, Choice{Value: "hours", Label: reason.New("form/basis-hours")})
+		choices = append(choices, Choice{Value: "hours", Label: reason.New("form/basis-hours"), Selected: byHours})
 	}
 	return choices
 }
 
-func readBasis(a *Author, typed string, _ Values, b *books.DividendBody) error {
-	switch typed {
+func readBasis(a *Author, typed string, v Values, b *books.DividendBody) error {
+	options := map[string]*bool{
+		"travel": &b.Travel, "leave": &b.Leave, "sick": &b.Sick, "leavers": &b.Leavers, "voters": &b.Voters,
+	}
+	words := strings.Split(typed, "+")
+	for _, word := range append(words[1:], v["basis-with"]...) {
+		option := options[strings.TrimSpace(word)]
+		if option == nil || strings.TrimSpace(words[0]) != "hours" {
+			return reason.New("dividend/option", word)
+		}
+		if err := a.State.People.Need(member.ClientWork); err != nil {
+			return err
+		}
+		*option = true
+	}
+	switch strings.TrimSpace(words[0]) {
 	case "", "orders":
 	case "deals":
 		b.Deals = true

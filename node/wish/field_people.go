@@ -54,8 +54,9 @@ func officeField() field {
 				member.Auditor:   reason.New("form/office-auditor"),
 
 				member.Scrutineer: reason.New("form/office-scrutineer"),
+				member.Planner:    reason.New("form/office-planner"),
 			}
-			for _, office := range member.OfficesIn(d.State.People.Rules) {
+			for _, office := range d.OfferedOffices() {
 				choices = append(choices, Choice{Value: office, Label: labels[office]})
 			}
 			return append(choices, seatRoleChoices(d)...)

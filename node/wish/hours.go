@@ -24,14 +24,21 @@ type AddHours struct {
 	Day   string `json:"day,omitempty"` // a date; defaults to today
 	Who   string `json:"who,omitempty"` // defaults to the user
 	Note  string `json:"note,omitempty"`
+
+	Client string `json:"client,omitempty"` // its name or an ID prefix
+	Kind   string `json:"kind,omitempty"`   // work, travel, leave or sick; defaults to work
+	Until  string `json:"until,omitempty"`  // for leave and sickness: repeat it from Monday to Friday until this date
 }
 
 func (w AddHours) Statements(a *Author) ([]Statement, error) {
 	worker, noWorker := desk.FindMember(a.State, cmp.Or(strings.TrimSpace(w.Who), a.Me.ID.String()))
 	minutes, badTime := readMinutes(w.Hours)
-	day, badDay := a.readEntryDay(w.Day)
-	b := hours.AddBody{Lines: []hours.Line{{Worker: worker.ID, Day: day, Minutes: minutes, Note: text.Line(w.Note)}}}
-	return fieldStatement(hours.KindAdd, b), cmp.Or(a.State.People.Need(member.HoursWorked), noWorker, badTime, badDay)
+	p, badPurpose := a.readHoursPurpose(hours.Purpose{}, &w.Client, w.Kind)
+	day, badDay := a.readHoursDay(w.Day, p.Kind)
+	lines, badEnd := a.repeatOnWeekdays(
+		hours.Line{Worker: worker.ID, Day: day, Minutes: minutes, Note: text.Line(w.Note), Purpose: p}, w.Until)
+	err := cmp.Or(a.State.People.Need(member.HoursWorked), noWorker, badTime, badPurpose, badDay, badEnd)
+	return fieldStatement(hours.KindAdd, hours.AddBody{Lines: lines}), err
 }
 
 var (
@@ -63,18 +70,26 @@ type CorrectHours struct {
 	Hours string  `json:"hours,omitempty"`
 	Day   string  `json:"day,omitempty"`
 	Note  *string `json:"note,omitempty"`
+
+	Client *string `json:"client,omitempty"` // empty for none
+	Kind   string  `json:"kind,omitempty"`
 }
 
 func (w CorrectHours) Statements(a *Author) ([]Statement, error) {
 	e, err := findHoursVersion(a.Desk, w.Entry)
 	b := hours.CorrectBody{Seen: e.Seen(), Day: e.Day, Minutes: e.Minutes, Note: text.Line(*cmp.Or(w.Note, &e.Note))}
+	was := a.State.Hours.PurposeOf(e)
+	if err == nil {
+		b.Purpose, err = a.readHoursPurpose(was, w.Client, w.Kind)
+	}
 	if err == nil && w.Hours != "" {
 		b.Minutes, err = readMinutes(w.Hours)
 	}
-	if err == nil && w.Day != "" {
-		b.Day, err = a.readEntryDay(w.Day)
+	if err == nil && (w.Day != "" || b.Purpose.Kind != was.Kind) {
+		b.Day, err = a.readHoursDay(cmp.Or(w.Day, e.Day.String()), b.Purpose.Kind)
 	}
-	if err == nil && e.Status.Active() && b.Day == e.Day && b.Minutes == e.Minutes && b.Note == e.Note {
+	if err == nil && e.Status.Active() && b.Day == e.Day && b.Minutes == e.Minutes && b.Note == e.Note &&
+		b.Purpose == was {
 		err = reason.New("hours/unchanged")
 	}
 	return fieldStatement(hours.KindCorrect, b), err
@@ -125,10 +140,16 @@ func (w ReviewHours) Statements(a *Author) (all []Statement, err error) {
 // whose hours they may confirm.
 type AddShiftHours struct {
 	Who string `json:"who,omitempty"` // only this member's
+	All bool   `json:"all,omitempty"` // also those whose title is the note of a typed entry on their day
 }
 
 func (w AddShiftHours) Statements(a *Author) (all []Statement, err error) {
 	lines, err := a.ShiftHours(w.Who)
+	if every, _ := a.AllShiftHours(w.Who); w.All {
+		lines = every
+	} else if len(lines) == 0 && len(every) > 0 {
+		err = reason.New("hours/typed-already", every[0].Worker, every[0].Note)
+	}
 	if err == nil && len(lines) == 0 {
 		err = reason.New("hours/no-shifts")
 	}

@@ -20,8 +20,8 @@ func (w ChooseParts) Statements(a *Author) ([]Statement, error) {
 		return nil, err
 	}
 	for _, name := range slices.Concat(w.Show, w.Hide) {
-		if !slices.Contains(menu.Parts(), menu.Part(name)) {
-			return nil, reason.New("parts/unknown", name, partNames(menu.Parts()))
+		if !slices.Contains(a.Parts(), menu.Part(name)) {
+			return nil, reason.New("parts/unknown", name, partNames(a.Parts()))
 		}
 		if slices.Contains(w.Show, name) && slices.Contains(w.Hide, name) {
 			return nil, reason.New("parts/both", name)
@@ -40,10 +40,19 @@ func (w ChooseParts) Statements(a *Author) ([]Statement, error) {
 		}
 	}
 	for _, name := range w.Hide {
-		c.Hidden = append(c.Hidden, menu.Part(name))
+		if p := menu.Part(name); p != menu.Clients {
+			c.Hidden = append(c.Hidden, p)
+		}
+	}
+	c.Added = slices.DeleteFunc(slices.Clone(old.Added), func(p menu.Part) bool {
+		return slices.Contains(w.Hide, string(p))
+	})
+	if slices.Contains(w.Show, string(menu.Clients)) && !old.Uses(menu.Clients) {
+		c.Added = append(c.Added, menu.Clients)
 	}
 	slices.Sort(c.Hidden)
-	if c.Hidden = slices.Compact(c.Hidden); c.Main == old.Job() && slices.Equal(c.Hidden, old.Hidden) {
+	c.Hidden = slices.Compact(c.Hidden)
+	if c.Main == old.Job() && slices.Equal(c.Hidden, old.Hidden) && slices.Equal(c.Added, old.Added) {
 		return nil, reason.New("parts/unchanged")
 	}
 	return fieldStatement(menu.KindSet, c), nil

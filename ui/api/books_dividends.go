@@ -64,6 +64,8 @@ type (
 		Who       Who               `json:"who"`
 		Purchases []PeriodPurchases `json:"purchases"` // that person's, by period
 		Portions  []Portion         `json:"portions"`  // everyone's, by name
+
+		LeftOut *Said `json:"left_out,omitempty"` // in a proposal, the leavers who worked and get nothing
 	}
 
 	// PeriodPurchases is one period's contribution to a member's weight.
@@ -180,6 +182,9 @@ func getDividend(v *View, q DividendQ) (out DividendA, err error) {
 	decision, _ := v.State.Proposals.Proposals.Get(d.Decision)
 	env := v.State.BooksEnv()
 	env.Opened = decision.Since
+	if d.planned != nil {
+		out.LeftOut = v.leftOutOf(d.Terms, decision.Since)
+	}
 	for n := d.Terms.From; n <= d.Terms.To; n++ {
 		p, _ := v.State.Books.Periods.Get(n)
 		weight, exact := describeWeight(v, d.Terms, env.WeightIn(d.Terms, n, who))

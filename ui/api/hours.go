@@ -2,6 +2,7 @@ package api
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 	"strings"
 	"time"
@@ -40,6 +41,11 @@ type (
 		Answer  string    `json:"answer,omitempty"` // their reason
 		Time    time.Time `json:"time"`
 		Minuted bool      `json:"minuted"` // whether that is committed
+
+		Client *Thing     `json:"client,omitempty"`
+		Job    *Thing     `json:"job,omitempty"`
+		Kind   string     `json:"kind,omitempty"` // travel, leave or sick; empty for work
+		Twin   *record.ID `json:"twin,omitempty"` // another entry of that day that may be for the same work
 	}
 
 	// HoursQ selects entries of hours worked.
@@ -47,6 +53,8 @@ type (
 		Who       string `json:"who,omitempty"`        // a name or an ID prefix; empty for everyone
 		ToConfirm bool   `json:"to_confirm,omitempty"` // only the waiting ones that the user may confirm
 		Search    string `json:"search,omitempty"`     // text in the note
+		Client    string `json:"client,omitempty"`     // a name or an ID prefix
+		Month     string `json:"month,omitempty"`      // YYYY-MM; only its waiting and confirmed entries
 		Page
 	}
 
@@ -76,7 +84,7 @@ type (
 		Totals []HoursTotal `json:"totals"`
 	}
 
-	// HoursTotal is the sum of one person's entries.
+	// HoursTotal is the sum of one person's entries for work.
 	HoursTotal struct {
 		Who       Who    `json:"who"`
 		Confirmed Worked `json:"confirmed"`
@@ -88,27 +96,74 @@ func worked(minutes int64) Worked { return Worked{minutes, desk.FormatMinutes(mi
 
 func (v *View) hoursEntry(e hours.Entry) HoursEntry {
 	committed, ok := v.State.Minuted.Hours.Entries.Get(e.ID)
-	return HoursEntry{
+	p := v.State.Hours.PurposeOf(e)
+	out := HoursEntry{
 		ID: e.ID, Who: v.who(e.Worker), Day: e.Day.String(), Worked: worked(e.Minutes), Note: e.Note,
 		Shift: v.thing(e.Slot.Shift), Status: string(e.Status), Version: e.Version, By: v.who(e.By), Answer: e.Answer,
 		Time: time.UnixMilli(e.Time).UTC(), Minuted: ok && committed.Changes >= e.Changes,
+		Client: v.clientThing(p.Client), Kind: string(p.Kind),
 	}
+	if v.State.Clients.Jobs.Has(e.Slot.Shift) {
+		out.Job, out.Shift = out.Shift, nil
+	}
+	if twin, ok := v.TwinOf(e); ok {
+		out.Twin = &twin.ID
+	}
+	return out
+}
+
+// hoursFilter selects the hours of one worker and one client. A zero ID selects all.
+type hoursFilter struct{ worker, client record.ID }
+
+func (f hoursFilter) has(worker, client record.ID) bool {
+	return cmp.Or(f.worker, worker) == worker && cmp.Or(f.client, client) == client
+}
+
+func (v *View) hoursFilter(worker, client string) (f hoursFilter, err error) {
+	if worker != "" {
+		m, unknown := desk.FindMember(v.State, worker)
+		f.worker, err = m.ID, unknown
+	}
+	if client != "" {
+		c, unknown := desk.FindClient(v.State, client)
+		f.client, err = c.ID, cmp.Or(err, unknown)
+	}
+	return f, cmp.Or(v.State.People.Need(member.HoursWorked), err)
+}
+
+// hoursOfMonth returns a month's waiting and confirmed entries, the one added last first.
+func (v *View) hoursOfMonth(month string, only hoursFilter) (iter.Seq[hours.Entry], error) {
+	first, last, err := daysOfMonth(month)
+	var all []hours.Entry
+	for r := range v.State.Hours.During(first, last) {
+		if only.has(r.Worker, r.Client) {
+			e, _ := v.State.Hours.Entries.Get(r.ID)
+			all = append(all, e)
+		}
+	}
+	slices.SortFunc(all, func(a, b hours.Entry) int { return cmp.Compare(b.Rank, a.Rank) })
+	return slices.Values(all), cmp.Or(v.State.People.Need(member.ClientWork), err)
 }
 
 func listHours(v *View, q HoursQ) (out HoursA, err error) {
-	var who member.Member
-	if err = v.State.People.Need(member.HoursWorked); err == nil && q.Who != "" {
-		who, err = desk.FindMember(v.State, q.Who)
+	only, err := v.hoursFilter(q.Who, q.Client)
+	all, search := v.State.Hours.Of(only.worker), text.Fold(strings.TrimSpace(q.Search))
+	if err == nil && q.Month != "" {
+		all, err = v.hoursOfMonth(q.Month, only)
+	} else if q.ToConfirm {
+		all = slices.Values(v.HoursToConfirm())
 	}
 	if err != nil {
 		return out, err
 	}
-	all, search := v.State.Hours.Of(who.ID), text.Fold(strings.TrimSpace(q.Search))
-	if q.ToConfirm {
-		all = slices.Values(v.HoursToConfirm())
+	if q.ToConfirm && q.Month != "" {
+		confirmers := hours.ConfirmersOf(v.State.People)
+		all = filter(all, func(e hours.Entry) bool {
+			return e.Status == hours.Waiting && confirmers.May(v.Me.ID, e.Worker)
+		})
 	}
 	matching := filter(all, func(e hours.Entry) bool {
-		return (q.Who == "" || e.Worker == who.ID) && strings.Contains(text.Fold(e.Note), search)
+		return strings.Contains(text.Fold(e.Note), search) && only.has(e.Worker, v.State.Hours.PurposeOf(e).Client)
 	})
 	out.Entries, out.Next, err = pageByRank(v, q.Page, matching, desk.FindHours,
 		func(e hours.Entry) (int64, record.ID) { return e.Rank, e.ID }, v.hoursEntry)
@@ -149,7 +204,9 @@ func totalHours(v *View, q HoursTotalsQ) (out HoursTotalsA, err error) {
 	for id := range v.State.People.Members.All() {
 		sum := map[hours.Status]int64{}
 		for e := range v.State.Hours.Between(id, bank.DayOf(first), bank.DayOf(last)) {
-			sum[e.Status] += e.Minutes
+			if v.State.Hours.PurposeOf(e).Kind == hours.Work {
+				sum[e.Status] += e.Minutes
+			}
 		}
 		if len(sum) > 0 {
 			total := HoursTotal{v.who(id), worked(sum[hours.Confirmed]), worked(sum[hours.Waiting])}

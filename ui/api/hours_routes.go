@@ -16,6 +16,8 @@ var (
 		Does: "list entries of hours worked, the one added last first"})
 	HoursEntryR = query(getHoursEntry, Route[IDQ, HoursEntryA]{Path: "hours-entry",
 		Does: "get an entry of hours worked with its history"})
+	HoursMonthR = query(sumMonth, Route[HoursMonthQ, HoursMonthA]{Path: "hours-month",
+		Does: "total a month's hours by worker and by client"})
 	HoursTotalsR = query(totalHours, Route[HoursTotalsQ, HoursTotalsA]{Path: "hours-totals",
 		Does: "total each member's hours worked"})
 )

@@ -1,6 +1,8 @@
 package api
 
 import (
+	"cmp"
+
 	"coop/crdt/hours"
 )
 
@@ -24,5 +26,6 @@ func (e HoursEntry) cells() []cell {
 		personColumn.with(e.Who), dayColumn.with(e.Day),
 		column{name: "hours", title: "Hours worked"}.with(e.Hours), forPrograms("minutes", e.Minutes),
 		noteColumn.with(e.Note), statusColumn.with(e.Status), forPrograms("by", e.By), idColumn.with(e.ID),
+		forPrograms("client", cmp.Or(e.Client, &Thing{}).Title), forPrograms("kind", e.Kind),
 	}
 }

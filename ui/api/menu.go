@@ -33,6 +33,7 @@ type (
 		Endorses bool     `json:"endorses,omitempty"` // whether endorsements can make a guest a member now
 
 		Storefront bool `json:"storefront,omitempty"` // whether the co-op sells to the public
+		Clients    bool `json:"clients,omitempty"`    // whether it works for clients
 	}
 )
 
@@ -43,12 +44,13 @@ var partLabels = map[menu.Part]*reason.Reason{
 	menu.Expenses: reason.New("part/expenses"), menu.Bills: reason.New("part/bills"),
 	menu.Dues: reason.New("part/dues"), menu.Shares: reason.New("part/shares"),
 	menu.Dividends: reason.New("part/dividends"), menu.Books: reason.New("part/books"),
+	menu.Clients: reason.New("part/clients"),
 }
 
 func listParts(v *View, _ Nothing) (PartsA, error) {
 	people, choice := v.State.People, v.State.Menus.Choice()
 	out := PartsA{MayChange: people.Has(member.Menus) && menu.MaySet(people, v.Me)}
-	for _, p := range menu.Parts() {
+	for _, p := range v.Parts() {
 		out.Parts = append(out.Parts, Part{
 			Name: string(p), Label: v.localize(partLabels[p]), Used: choice.Uses(p), Main: p == choice.Job(),
 			Job: slices.Contains(menu.Jobs(), p),
@@ -60,6 +62,7 @@ func listParts(v *View, _ Nothing) (PartsA, error) {
 func (v *View) setup(tasks []Task) Setup {
 	out := Setup{Main: string(v.State.Menus.Choice().Job()), TopUp: v.TopUpUnits(), Endorses: v.AdmitsByEndorsement()}
 	_, out.Storefront = v.State.Sales.Storefront()
+	out.Clients = v.UsesClients()
 	var kinds []string
 	for _, t := range tasks {
 		if t.About != nil {

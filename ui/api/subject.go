@@ -46,7 +46,7 @@ func allSubjects() []subject {
 		allowanceSubject(), invoiceSubject(), correctionSubject(), wageSubject(),
 		categorySubject(), yearSubject(), hoursSubject(), attachmentSubject(),
 		helperSubject(), menuSubject(), saleSubject(),
-		boardSubject(), classSubject(),
+		boardSubject(), classSubject(), clientSubject(),
 	}
 }
 

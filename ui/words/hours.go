@@ -26,7 +26,10 @@ var hoursWording = wording{
 		"hours/many-waiting": {
 			Text: "{0} of your entries are already waiting", Hint: "ask a treasurer to confirm them",
 		},
-		"hours/not-member":    {Text: "only members have hours, and {0} is not a member"},
+		"hours/not-member": {
+			Text: "only members have hours, and {0} is not a member",
+			Hint: "propose them as a member; for probation, use a class without a vote",
+		},
 		"hours/not-confirmer": {Text: "you can't confirm or change the hours of {0}", Hint: "ask a treasurer"},
 		"hours/own":           {Text: "you can't confirm your own hours", Hint: "ask a second person"},
 		"hours/not-attended":  {Text: "nobody has confirmed that {0} attended this shift"},

@@ -1,0 +1,132 @@
+package desk
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"coop/crdt/client"
+	"coop/crdt/coop"
+	"coop/crdt/member"
+	"coop/crdt/menu"
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/node/reminder"
+)
+
+// clientSubject is the [subject] for clients and their jobs.
+type clientSubject struct{ noSubject }
+
+// UsesClients reports whether the co-op works for clients: it has turned that part on, or has a client.
+func (d *Desk) UsesClients() bool {
+	return d.State.People.Has(member.ClientWork) && (d.State.Menus.Choice().Uses(menu.Clients) ||
+		mayHave(d.State.Clients.Clients.All(), func(_ record.ID, c client.Client) bool { return !c.Archived }))
+}
+
+// Parts returns the parts that the co-op's rules let it choose from, in display order.
+func (d *Desk) Parts() []menu.Part {
+	if d.State.People.Has(member.ClientWork) {
+		return append(menu.Parts(), menu.Clients)
+	}
+	return menu.Parts()
+}
+
+// OfferedOffices returns the built-in roles for which the co-op has a use.
+func (d *Desk) OfferedOffices() []string {
+	return slices.DeleteFunc(member.OfficesIn(d.State.People.Rules), func(role string) bool {
+		return role == member.Planner && !d.UsesClients()
+	})
+}
+
+// FindClient returns the client with a name, or whose ID starts with typed.
+func FindClient(s *coop.State, typed string) (client.Client, error) {
+	if err := s.People.Need(member.ClientWork); err != nil {
+		return client.Client{}, err
+	}
+	if typed = strings.TrimSpace(typed); typed == "" {
+		return client.Client{}, reason.New("client/which")
+	}
+	if c, ok := s.Clients.Clients.Get(order.SupplierID(s.People.Coop, typed)); ok {
+		return c, nil
+	}
+	none := reason.New("client/none", typed)
+	if c, err := findRow(s.Clients.Clients, typed, none); err == nil {
+		return c, nil
+	}
+	var similar []string
+	for _, c := range s.Clients.Clients.All() {
+		if len(similar) < maxNamesakes && resembles(nameWords(typed), c.Name) {
+			similar = append(similar, c.Name)
+		}
+	}
+	if similar != nil {
+		none = reason.New("client/resembles", typed, similar)
+	}
+	return client.Client{}, none
+}
+
+// Clients returns all clients, including archived ones, by name.
+func (d *Desk) Clients() (all []client.Client) {
+	folded := map[record.ID]string{}
+	for id, c := range d.State.Clients.Clients.All() {
+		all, folded[id] = append(all, c), text.Fold(c.Name)
+	}
+	slices.SortStableFunc(all, func(a, b client.Client) int { return cmp.Compare(folded[a.ID], folded[b.ID]) })
+	return all
+}
+
+// ClientDetails returns a client's billing details. They are empty if there are none, or they were erased.
+func (d *Desk) ClientDetails(c client.Client) client.Details {
+	if !d.State.Documents.Has(c.Details) || d.State.Erasures.Has(c.Details) {
+		return client.Details{}
+	}
+	first, _ := d.Coop.Library().ValueAt(c.Details, []record.ID{c.Details}) // a document has its first version
+	return client.DetailsFrom(first)
+}
+
+func (clientSubject) identify(s *coop.State, id record.ID) Thing {
+	if !s.People.Has(member.ClientWork) {
+		return Thing{}
+	}
+	if c, ok := s.Clients.Clients.Get(id); ok {
+		return Thing{Kind: "client", ID: id, Title: c.Name}
+	}
+	if j, ok := s.Clients.Jobs.Get(id); ok {
+		return Thing{Kind: "job", ID: id, Title: JobTitle(s, j)}
+	}
+	return Thing{}
+}
+
+func (clientSubject) kinds() []thingKind {
+	return []thingKind{{"client", menu.Clients, reminder.Shifts}, {"job", menu.Clients, reminder.Shifts}}
+}
+
+func (clientSubject) searchable(d *Desk) (ids []record.ID) {
+	for _, c := range d.Clients() {
+		ids = append(ids, c.ID)
+	}
+	for j := range d.State.Clients.JobsOf(record.ID{}, d.Today()) {
+		if j.Title != "" {
+			ids = append(ids, j.ID)
+		}
+	}
+	return ids
+}
+
+func (clientSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+	switch r.Kind {
+	case client.KindAdd:
+		return reason.New("client/says-add")
+	case client.KindEdit, client.KindNotes:
+		return reason.New("client/says-edit")
+	case client.KindService:
+		return reason.New("client/says-service")
+	case client.KindJob, client.KindVisit:
+		return reason.New("job/says-plan")
+	case client.KindDecline:
+		return reason.New("job/says-decline")
+	}
+	return nil
+}

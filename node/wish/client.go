@@ -1,0 +1,168 @@
+package wish
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+	"strings"
+
+	"coop/crdt/bank"
+	"coop/crdt/client"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/internal/parse"
+	"coop/node/desk"
+)
+
+// DefaultDaysToPay is how long a new client has to pay an invoice.
+const DefaultDaysToPay = 14
+
+// SaveClient adds a client, or changes one and keeps whatever it leaves out.
+type SaveClient struct {
+	Client   string  `json:"client"`              // its name, which is permanent, or an ID prefix
+	New      bool    `json:"new,omitempty"`       // whether to add it
+	Rate     string  `json:"rate,omitempty"`      // the price of an hour; 0 if hours are not billed
+	From     string  `json:"from,omitempty"`      // the rate's first day; without one, it corrects the latest rate
+	DropRate string  `json:"drop_rate,omitempty"` // the first day of a rate to remove
+	Days     *int    `json:"days,omitempty"`      // to pay; 14 for a new client
+	Language *string `json:"language,omitempty"`  // of its invoices: en, de or es
+	Archived *bool   `json:"archived,omitempty"`
+
+	BillingName *string `json:"billing_name,omitempty"`
+	Address     *string `json:"address,omitempty"`
+	TaxNumber   *string `json:"tax_number,omitempty"`
+	Email       *string `json:"email,omitempty"`
+	Reference   *string `json:"reference,omitempty"` // what the client wants on every invoice
+}
+
+func (w SaveClient) Statements(a *Author) ([]Statement, error) {
+	switch err := a.State.People.Need(member.ClientWork); {
+	case err != nil:
+		return nil, err
+	case w.Language != nil && !slices.Contains([]string{"", "en", "de", "es"}, *w.Language):
+		return nil, reason.New("client/language")
+	case w.From != "" && (w.Rate == "" || w.New):
+		return nil, reason.New("client/from")
+	case w.New:
+		return w.add(a)
+	}
+	return w.edit(a)
+}
+
+func (w SaveClient) add(a *Author) ([]Statement, error) {
+	unit, rate, err := ReadAmount(a.State, cmp.Or(w.Rate, "0"), "")
+	b := client.AddBody{
+		Name: strings.TrimSpace(text.Line(w.Client)), Unit: unit.Code, Rate: rate,
+		Days: int64(*cmp.Or(w.Days, new(DefaultDaysToPay))), Language: *cmp.Or(w.Language, new("")),
+	}
+	return withClientDetails(w.details(client.Details{}), client.KindAdd, &b, &b.Details), err
+}
+
+func (w SaveClient) edit(a *Author) ([]Statement, error) {
+	c, err := desk.FindClient(a.State, w.Client)
+	if err != nil {
+		return nil, err
+	}
+	b := client.EditBody{Client: c.ID}
+	if err := w.readRates(a, c, &b); err != nil {
+		return nil, err
+	}
+	if b.SetDays = w.Days != nil && int64(*w.Days) != c.Days; b.SetDays {
+		b.Days = int64(*w.Days)
+	}
+	if b.SetLanguage = w.Language != nil && *w.Language != c.Language; b.SetLanguage {
+		b.Language = *w.Language
+	}
+	if b.SetArchived = w.Archived != nil && *w.Archived != c.Archived; b.SetArchived {
+		b.Archived = *w.Archived
+	}
+	was := a.ClientDetails(c)
+	switch b.SetDetails = w.details(was) != was; {
+	case b.Archived && len(slices.Collect(a.State.Clients.JobsOf(c.ID, a.Today()+1))) > 0:
+		return nil, reason.New("client/has-jobs", c.Name)
+	case b.SetDetails:
+		return withClientDetails(w.details(was), client.KindEdit, &b, &b.Details), nil
+	case reflect.DeepEqual(b, client.EditBody{Client: c.ID}):
+		return nil, reason.New("client/unchanged")
+	}
+	return fieldStatement(client.KindEdit, b), nil
+}
+
+func (w SaveClient) readRates(a *Author, c client.Client, b *client.EditBody) error {
+	if w.DropRate != "" {
+		day, err := readPlannedDay(w.DropRate, 0)
+		if !slices.ContainsFunc(c.Rates, func(r client.Rate) bool { return r.From == day }) || err != nil {
+			return cmp.Or[error](err, reason.New("client/no-rate", w.DropRate))
+		}
+		b.Dropped = []bank.Day{day}
+	}
+	if w.Rate == "" {
+		return nil
+	}
+	var r client.Rate
+	if n := len(c.Rates); n > 0 {
+		r = c.Rates[n-1]
+	}
+	var badDay, badAmount error
+	r.From, badDay = readPlannedDay(w.From, r.From)
+	_, r.Amount, badAmount = ReadAmount(a.State, w.Rate, c.Unit)
+	b.Rates = []client.Rate{r}
+	return cmp.Or(badAmount, badDay)
+}
+
+// readPlannedDay reads a day that may lie ahead. It returns the default if nothing was typed.
+func readPlannedDay(typed string, byDefault bank.Day) (bank.Day, error) {
+	if strings.TrimSpace(typed) == "" {
+		return byDefault, nil
+	}
+	at, err := parse.Day(typed)
+	if day := bank.DayOf(at); err == nil && day >= 1 && day <= bank.MaxDay {
+		return day, nil
+	}
+	return 0, cmp.Or[error](parse.Or(err, reason.New("job/day")), reason.New("job/day"))
+}
+
+func (w SaveClient) details(d client.Details) client.Details {
+	return client.Details{
+		Name: *cmp.Or(w.BillingName, &d.Name), Address: *cmp.Or(w.Address, &d.Address),
+		TaxNumber: *cmp.Or(w.TaxNumber, &d.TaxNumber), Email: *cmp.Or(w.Email, &d.Email),
+		Reference: *cmp.Or(w.Reference, &d.Reference),
+	}.Clean()
+}
+
+// withClientDetails returns a document with d, unless that is empty, and an act whose body names it in field.
+func withClientDetails(d client.Details, kind string, body any, field *record.ID) []Statement {
+	if d == (client.Details{}) {
+		return fieldStatement(kind, body)
+	}
+	return append(createDocument(client.SchemaName, d.Ops()), namingInField(kind, body, field))
+}
+
+// namingInField returns an act whose body gets the ID of the preceding statement in field.
+func namingInField(kind string, body any, field *record.ID) Statement {
+	return Statement{Kind: kind, Body: record.MarshalFields(body), Naming: func(doc record.ID) []byte {
+		*field = doc
+		return record.MarshalFields(body)
+	}}
+}
+
+// OfferService makes one of the user's listings the co-op's own offer. Its bookings in the storefront then become jobs,
+// and are invoiced.
+type OfferService struct {
+	Listing string `json:"listing"`       // an ID prefix
+	Off     bool   `json:"off,omitempty"` // make it its owner's offer again
+}
+
+func (w OfferService) Statements(a *Author) ([]Statement, error) {
+	l, err := desk.FindListing(a.State, w.Listing)
+	switch owner, _ := a.State.People.Person(l.Owner); {
+	case err != nil:
+	case a.State.Clients.Services.Has(l.ID) != w.Off:
+		err = reason.New("client/unchanged")
+	case !w.Off && owner.ID != a.Me.ID:
+		err = reason.New("client/not-own-offer")
+	}
+	return fieldStatement(client.KindService, client.ServiceBody{Listing: l.ID, Off: w.Off}), err
+}

@@ -1,0 +1,49 @@
+package wish
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/client"
+	"coop/crdt/reason"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// Booked is what a customer's booking says about its job.
+type Booked struct {
+	Booking  client.Booking
+	Job      PlanJob       // its title and times, and the only client with the customer's contact, if any
+	Customer desk.Customer // zero if this device does not have the request
+}
+
+// FindBooking returns the first line of a sale that has yet to become a job.
+func FindBooking(d *desk.Desk, typed string) (out Booked, err error) {
+	x, err := desk.FindSale(d.State, typed)
+	if err != nil {
+		return out, err
+	}
+	open := d.UnplannedBookings()
+	i := slices.IndexFunc(open, func(b client.Booking) bool { return b.Sale == x.ID })
+	if i < 0 {
+		return out, reason.New("job/booked")
+	}
+	const titleLen = 36 // characters that always fit a job's title
+	line := x.Lines[open[i].Line]
+	out.Booking, out.Job.Title = open[i], text.Begin(desk.SaleLineTitle(d.State, line), titleLen)
+	if from, until := time.UnixMilli(line.Goods.From), time.UnixMilli(line.Goods.Until); line.Goods.From != 0 {
+		if out.Job.From = from.Format("2006-01-02 15:04"); until.Sub(from) < 24*time.Hour {
+			out.Job.Until = until.Format("15:04")
+		}
+	}
+	request, _ := d.FindRequest(x.Source.String())
+	out.Customer = request.Customer
+	known := slices.DeleteFunc(d.Clients(), func(c client.Client) bool {
+		return out.Customer.Contact == "" || !strings.EqualFold(d.ClientDetails(c).Email, out.Customer.Contact)
+	})
+	if len(known) == 1 {
+		out.Job.Client = known[0].ID.String()
+	}
+	return out, nil
+}

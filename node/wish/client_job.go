@@ -1,0 +1,205 @@
+package wish
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/bank"
+	"coop/crdt/client"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/internal/parse"
+	"coop/node/desk"
+)
+
+// PlanJob adds a job for a client, or changes one and keeps whatever it leaves out.
+type PlanJob struct {
+	Job      string    `json:"job,omitempty"` // the one to change: an ID prefix, or its client's name
+	Client   string    `json:"client,omitempty"`
+	Title    string    `json:"title,omitempty"`
+	From     string    `json:"from,omitempty"`     // the first date and time; for a change, a time of day is enough
+	Until    string    `json:"until,omitempty"`    // the time of day at which a visit ends
+	Every    *int      `json:"every,omitempty"`    // weeks between visits; 0 for one visit
+	Weekdays []string  `json:"weekdays,omitempty"` // such as mon; defaults to that of the first date
+	Workers  *[]string `json:"workers,omitempty"`
+	Since    string    `json:"since,omitempty"`   // the day from which a change applies; defaults to today
+	Last     *string   `json:"last,omitempty"`    // its last day; empty for no end
+	Booking  string    `json:"booking,omitempty"` // a sale of the co-op's own offer, which gives the title and times
+}
+
+func (w PlanJob) Statements(a *Author) (all []Statement, err error) {
+	var b client.JobBody
+	j := client.Job{Last: bank.MaxDay}
+	if w.Job != "" {
+		j, err = a.FindJob(w.Job)
+	} else if w.Booking != "" {
+		var booked Booked
+		booked, err = FindBooking(a.Desk, w.Booking)
+		b.Booking, w.Title = booked.Booking, cmp.Or(w.Title, booked.Job.Title)
+		w.From, w.Until = cmp.Or(w.From, booked.Job.From), cmp.Or(w.Until, booked.Job.Until)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if err := cmp.Or(w.readHead(a, j, &b), w.readPlan(a, j, &b)); err != nil {
+		return nil, err
+	}
+	switch {
+	case w.Job == "" && b.Last != 0 && b.Last < b.Plan.First:
+		return nil, reason.New("job/ends-early")
+	case sameFields(b, client.JobBody{}):
+		return nil, reason.New("client/unchanged")
+	}
+	b.Job = j.ID
+	b.Told = record.SortIDs(slices.Concat(j.PlanOn(max(b.Plan.Since, a.Today())).Workers, j.PlanOn(bank.MaxDay).Workers))
+	return append(fieldStatement(client.KindJob, b), a.followPlan(j, b.Plan)...), nil
+}
+
+func sameFields(a, b any) bool { return bytes.Equal(record.MarshalFields(a), record.MarshalFields(b)) }
+
+// readHead stores in b the client, title and last day that differ from j's.
+func (w PlanJob) readHead(a *Author, j client.Job, b *client.JobBody) (err error) {
+	if w.Job == "" || w.Client != "" {
+		switch c, err := desk.FindClient(a.State, w.Client); {
+		case err != nil:
+			return err
+		case c.ID != j.Client && c.Archived:
+			return reason.New("client/archived", c.Name)
+		case c.ID != j.Client:
+			b.Client = c.ID
+		}
+	}
+	if title := strings.TrimSpace(text.Line(w.Title)); title != j.Title {
+		b.Title = title
+	}
+	if w.Last != nil {
+		if b.Last, err = readPlannedDay(*w.Last, bank.MaxDay); b.Last == j.Last {
+			b.Last = 0
+		}
+	}
+	return err
+}
+
+// readPlan stores in b the plan that w states, unless j has it already.
+func (w PlanJob) readPlan(a *Author, j client.Job, b *client.JobBody) error {
+	was := j.PlanOn(bank.MaxDay)
+	p := was
+	since, badSince := readPlannedDay(w.Since, max(a.Today(), was.Since))
+	if err := cmp.Or(badSince, readVisitTimes(w.From, w.Until, &p), a.readWorkers(w.Workers, &p.Workers)); err != nil {
+		return err
+	}
+	if err := w.readPattern(&p, p.First != was.First); err != nil {
+		return err
+	}
+	switch {
+	case sameFields(p, was) && since >= was.Since:
+		return nil
+	case was.Every != 0 && since > j.Plans[0].First: // earlier visits keep their plan
+		p.Since = since
+	case was.Every != 0:
+		p.Since = 0
+	}
+	if b.Plan = p; p.Every == 0 && p.First < p.Since {
+		return reason.New("job/before-change")
+	}
+	return nil
+}
+
+// readPattern reads how p repeats. If its first day was moved, a single weekday moves with it.
+func (w PlanJob) readPattern(p *client.Plan, moved bool) error {
+	if len(w.Weekdays) > 0 {
+		p.Weekdays, p.Every = 0, max(p.Every, 1)
+	} else if p.Weekdays == 0 || moved && p.Weekdays&(p.Weekdays-1) == 0 {
+		p.Weekdays = 1 << client.Weekday(p.First)
+	}
+	for _, typed := range w.Weekdays {
+		day, ok := readWeekday(typed)
+		if !ok {
+			return reason.New("job/weekday", typed)
+		}
+		p.Weekdays |= 1 << day
+	}
+	if w.Every != nil {
+		p.Every = int64(*w.Every)
+	}
+	if p.Every == 0 {
+		if p.Weekdays = 0; len(w.Weekdays) > 0 {
+			return reason.New("job/once-weekdays")
+		}
+	}
+	return nil
+}
+
+// readWeekday reads the start of a weekday's English name, and returns its [client.Weekday].
+func readWeekday(typed string) (int, bool) {
+	typed = strings.ToLower(strings.TrimSpace(typed))
+	for day := range 7 {
+		if len(typed) >= 2 && strings.HasPrefix(strings.ToLower(time.Weekday((day+1)%7).String()), typed) {
+			return day, true
+		}
+	}
+	return 0, false
+}
+
+// readVisitTimes reads a start and an end into p. If p has them already, the start may be only a day or only a time of
+// day, and without an end its length stays.
+func readVisitTimes(from, until string, p *client.Plan) error {
+	const dayMinutes = 24 * 60
+	minute := func(t time.Time) int64 { return int64(t.Hour()*60 + t.Minute()) }
+	start, err := readShiftStart(from)
+	day, badDay := readPlannedDay(from, p.First)
+	switch clock, isClock := parse.Clock(from); {
+	case err == nil:
+		p.First, p.Start = bank.DayOf(start), minute(start)
+	case p.First == 0 || !isClock && badDay != nil:
+		return err
+	case isClock:
+		p.Start = minute(clock)
+	default:
+		p.First = day
+	}
+	if until == "" && p.Minutes != 0 {
+		return nil
+	}
+	end, err := readShiftEnd(until)
+	if p.Minutes = (minute(end) - p.Start + dayMinutes) % dayMinutes; err == nil && p.Minutes == 0 {
+		return reason.New("job/time")
+	}
+	return err
+}
+
+// readWorkers replaces the workers, unless names is nil. Those who are added must be able to record hours.
+func (a *Author) readWorkers(names *[]string, workers *[]record.ID) error {
+	if names == nil {
+		return nil
+	}
+	ids, err := a.findMembers(slices.DeleteFunc(slices.Clone(*names), func(s string) bool { return s == "" }))
+	for _, id := range ids {
+		if m, _ := a.State.People.Members.Get(id); !m.Full() && !slices.Contains(*workers, id) {
+			return reason.New("hours/not-member", id)
+		}
+	}
+	*workers = slices.Compact(ids)
+	return err
+}
+
+// followPlan returns the act that applies a new plan to a job's only visit, whose own changes would otherwise prevail.
+func (a *Author) followPlan(j client.Job, p client.Plan) []Statement {
+	was := j.PlanOn(bank.MaxDay)
+	v, ok := a.State.Clients.VisitOf(j, p.First)
+	if !ok || was.Every != 0 || j.Edits == 0 {
+		return nil
+	}
+	b := client.VisitBody{Job: j.ID, Date: v.Date, Told: v.Workers}
+	if p.Start != was.Start || p.Minutes != was.Minutes {
+		b.Start, b.Minutes = p.Start, p.Minutes
+	}
+	if b.SetWorkers = !slices.Equal(p.Workers, was.Workers); b.SetWorkers {
+		b.Workers = p.Workers
+	}
+	return fieldStatement(client.KindVisit, b)
+}

@@ -1,0 +1,26 @@
+package wish
+
+import (
+	"strings"
+
+	"coop/crdt/client"
+	"coop/internal/sealed"
+	"coop/node/desk"
+)
+
+// SetClientNotes replaces the notes that only the planners and a client's workers can read, such as a door code.
+type SetClientNotes struct {
+	Client string `json:"client"`
+	Text   string `json:"text"` // empty to erase them
+}
+
+func (w SetClientNotes) Statements(a *Author) ([]Statement, error) {
+	c, err := desk.FindClient(a.State, w.Client)
+	b := client.NotesBody{Client: c.ID}
+	if err != nil || strings.TrimSpace(w.Text) == "" {
+		return fieldStatement(client.KindNotes, b), err
+	}
+	readers := sealed.Role{Name: client.ReaderRole, Of: client.ReadersID(c.ID, a.Today())}
+	doc, err := a.seal(sealed.Address{Purpose: client.ReaderRole, About: c.ID, Roles: []sealed.Role{readers}}, w.Text)
+	return append(doc, namingInField(client.KindNotes, &b, &b.Notes)), err
+}

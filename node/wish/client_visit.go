@@ -1,0 +1,108 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"coop/crdt/bank"
+	"coop/crdt/client"
+	"coop/crdt/hours"
+	"coop/crdt/reason"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// JobVisit names one visit of a job.
+type JobVisit struct {
+	Job  string `json:"job"`            // an ID prefix, or its client's name
+	Date string `json:"date,omitempty"` // the visit's date; defaults to today, or to the job's only visit
+}
+
+// Find returns the visit that w names.
+func (w JobVisit) Find(d *desk.Desk) (client.Visit, error) {
+	j, err := d.FindJob(w.Job)
+	date := d.Today()
+	if p := j.PlanOn(bank.MaxDay); p.Every == 0 {
+		date = p.First
+	}
+	date, badDate := readPlannedDay(w.Date, date)
+	if err := cmp.Or(err, badDate); err != nil {
+		return client.Visit{}, err
+	}
+	return d.Visit(j, date)
+}
+
+// ChangeVisit moves, reassigns, cancels or restores one visit, and keeps whatever it leaves out.
+type ChangeVisit struct {
+	JobVisit
+	From      string    `json:"from,omitempty"`  // a date, a time of day, or both
+	Until     string    `json:"until,omitempty"` // a time of day; by default the length stays
+	Workers   *[]string `json:"workers,omitempty"`
+	Cancelled *bool     `json:"cancelled,omitempty"`
+}
+
+func (w ChangeVisit) Statements(a *Author) ([]Statement, error) {
+	v, err := w.Find(a.Desk)
+	p := client.Plan{First: v.Day, Start: v.Start, Minutes: v.Minutes, Workers: v.Workers}
+	if err := cmp.Or(err, readVisitTimes(w.From, w.Until, &p), a.readWorkers(w.Workers, &p.Workers)); err != nil {
+		return nil, err
+	}
+	var b client.VisitBody
+	if p.First != v.Day {
+		b.Day = p.First
+	}
+	if p.Start != v.Start || p.Minutes != v.Minutes {
+		b.Start, b.Minutes = p.Start, p.Minutes
+	}
+	if b.SetWorkers = !slices.Equal(p.Workers, v.Workers) || w.Workers != nil && len(v.Declined) > 0; b.SetWorkers {
+		b.Workers, b.Again = p.Workers, v.Declined
+	}
+	if b.SetCancelled = w.Cancelled != nil && *w.Cancelled != v.Cancelled; b.SetCancelled {
+		b.Cancelled = *w.Cancelled
+	}
+	if sameFields(b, client.VisitBody{}) {
+		return nil, reason.New("client/unchanged")
+	}
+	b.Job, b.Date, b.Told = v.Job.ID, v.Date, v.Workers
+	return fieldStatement(client.KindVisit, b), nil
+}
+
+// DeclineVisit tells the planners that the user cannot come to a visit.
+type DeclineVisit struct {
+	JobVisit
+	Undo bool `json:"undo,omitempty"` // they can come after all
+}
+
+func (w DeclineVisit) Statements(a *Author) ([]Statement, error) {
+	v, err := w.Find(a.Desk)
+	return fieldStatement(client.KindDecline, client.DeclineBody{Job: v.Job.ID, Date: v.Date, Undo: w.Undo}), err
+}
+
+// RecordVisit records a worker's hours for a visit. See [AddHours].
+type RecordVisit struct {
+	JobVisit
+	Hours string `json:"hours,omitempty"` // defaults to the planned length
+	Who   string `json:"who,omitempty"`   // defaults to the user
+	Note  string `json:"note,omitempty"`  // defaults to the job's title
+}
+
+func (w RecordVisit) Statements(a *Author) ([]Statement, error) {
+	v, err := w.Find(a.Desk)
+	worker, noWorker := desk.FindMember(a.State, cmp.Or(w.Who, a.Me.ID.String()))
+	from, until := desk.VisitTimes(v)
+	l := hours.Line{
+		Worker: worker.ID, Day: v.Day, Minutes: int64(until.Sub(from) / time.Minute), Shift: v.Job.ID,
+		Slot: uint32(v.Date), Note: cmp.Or(text.Line(w.Note), v.Job.Title), Purpose: hours.Purpose{Client: v.Job.Client},
+	}
+	switch err = cmp.Or(err, noWorker); {
+	case err != nil:
+	case v.Day > a.Today():
+		err = reason.New("job/not-begun", from)
+	case w.Hours != "":
+		l.Minutes, err = readMinutes(w.Hours)
+	case v.Cancelled:
+		err = reason.New("job/cancelled")
+	}
+	return fieldStatement(hours.KindAdd, hours.AddBody{Lines: []hours.Line{l}}), err
+}

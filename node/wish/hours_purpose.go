@@ -1,0 +1,57 @@
+package wish
+
+import (
+	"cmp"
+	"strings"
+
+	"coop/crdt/bank"
+	"coop/crdt/client"
+	"coop/crdt/hours"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+// readHoursPurpose applies a typed client and kind to p. A nil client and an empty kind change nothing.
+func (a *Author) readHoursPurpose(p hours.Purpose, name *string, kind string) (_ hours.Purpose, err error) {
+	if kind = strings.ToLower(strings.TrimSpace(kind)); kind == "work" {
+		p.Kind = hours.Work
+	} else if kind != "" {
+		p.Kind, err = hours.Kind(kind), a.State.People.Need(member.ClientWork)
+	}
+	if name != nil && *name != "" {
+		c, unknown := desk.FindClient(a.State, *name)
+		p.Client, err = c.ID, cmp.Or(err, unknown)
+	} else if name != nil || p.Kind.Absent() {
+		p.Client = record.ID{}
+	}
+	return p, err
+}
+
+// readHoursDay reads the day of an entry. Only an absence can be known in advance, by up to a year.
+func (a *Author) readHoursDay(typed string, kind hours.Kind) (bank.Day, error) {
+	if day, err := readPlannedDay(typed, 0); kind.Absent() && err == nil && day > a.Today() && day <= a.Today()+366 {
+		return day, nil
+	}
+	return a.readEntryDay(typed)
+}
+
+// repeatOnWeekdays returns l and, if a last day is typed, a copy for each later Monday to Friday until then.
+func (a *Author) repeatOnWeekdays(l hours.Line, until string) ([]hours.Line, error) {
+	lines := []hours.Line{l}
+	if until == "" {
+		return lines, nil
+	}
+	last, err := a.readHoursDay(until, l.Purpose.Kind)
+	if err != nil || !l.Purpose.Kind.Absent() || last < l.Day || last-l.Day >= hours.MaxLines {
+		return nil, cmp.Or[error](err, reason.New("hours/until", hours.MaxLines))
+	}
+	const saturday = 5
+	for l.Day++; l.Day <= last; l.Day++ {
+		if client.Weekday(l.Day) < saturday {
+			lines = append(lines, l)
+		}
+	}
+	return lines, nil
+}

@@ -1,0 +1,70 @@
+package api
+
+import (
+	"strconv"
+	"strings"
+
+	"coop/crdt/bank"
+	"coop/crdt/client"
+	"coop/node/desk"
+)
+
+func clientSubject() subject {
+	return subject{
+		kinds:   []string{"client/", "job/"},
+		schemas: []string{client.SchemaName},
+		tables: []subjectTable{
+			{name: "books/clients", title: "Clients", like: ClientAccount{}, read: clientRows,
+				successor: func(p Predecessor) leftItems { return leftItems{count: p.Clients.Clients.Len()} }},
+			{name: "jobs", title: "Jobs", like: Job{}, read: jobRows, successor: func(p Predecessor) leftItems {
+				return countItems(p.Clients.Jobs.All(), func(j client.Job) bool { return j.End() == bank.MaxDay })
+			}},
+		},
+		events: []eventSource{{2, (*iCalWriter).visits}},
+	}
+}
+
+func clientRows(v *View, p *rowPage) error {
+	return addRows(p, v.State.Clients.Clients, func(client.Client) int64 { return 0 }, v.clientAccount)
+}
+
+func jobRows(v *View, p *rowPage) error {
+	return addRows(p, v.State.Clients.Jobs, func(j client.Job) int64 { return int64(j.Plans[0].First) }, v.job)
+}
+
+func (c ClientAccount) cells() []cell {
+	return []cell{
+		nameColumn.with(c.Name), column{name: "rate", title: "Hourly rate"}.with(c.Rate), forPrograms("unit", c.Unit),
+		column{name: "billing_name", title: "Name on invoices"}.with(c.BillingName),
+		column{name: "address", title: "Billing address"}.with(c.Address), forPrograms("tax_number", c.TaxNumber),
+		forPrograms("email", c.Email), forPrograms("reference", c.Reference), forPrograms("days", c.Days),
+		forPrograms("language", c.Language), forPrograms("archived", c.Archived), idColumn.with(c.ID),
+	}
+}
+
+func (j Job) cells() []cell {
+	return []cell{
+		column{name: "client", title: "Client"}.with(j.Client.Title), titleColumn.with(j.Title),
+		dayColumn.with(j.First), forPrograms("last", j.Last), forPrograms("start", j.Start), forPrograms("end", j.End),
+		forPrograms("every", j.Every), forPrograms("weekdays", strings.Join(j.Weekdays, " ")),
+		column{name: "workers", title: "Assigned"}.with(j.Workers), idColumn.with(j.ID),
+	}
+}
+
+// visits writes the user's visits. A job has no end, so it stops after a quarter of a year.
+func (w *iCalWriter) visits(v *View) {
+	const daysAhead = 92
+	if !v.Me.Full() {
+		return
+	}
+	for _, x := range v.Visits(v.Me.ID, bank.DayOf(w.oldest()), v.Today()+daysAhead) {
+		status := "CONFIRMED"
+		if x.Cancelled {
+			status = "CANCELLED"
+		}
+		from, until := desk.VisitTimes(x)
+		w.event("visit-"+x.Date.String(), x.Job.ID, iCalMoment("DTSTART", from.UnixMilli()),
+			desk.JobTitle(v.State, x.Job), iCalMoment("DTEND", until.UnixMilli()), "STATUS:"+status,
+			"SEQUENCE:"+strconv.Itoa(int(x.Job.Edits)))
+	}
+}

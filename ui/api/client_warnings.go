@@ -1,0 +1,111 @@
+package api
+
+import (
+	"cmp"
+
+	"coop/crdt/bank"
+	"coop/crdt/books"
+	"coop/crdt/client"
+	"coop/crdt/hours"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+// longVisit is the length in minutes above which a visit's start and end may have been swapped.
+const longVisit = 14 * 60
+
+// workWarnings says what is doubtful about acts that record hours, change a rate, plan work or propose a dividend.
+func (v *View) workWarnings(acts []record.ID) []*Said {
+	var all []*reason.Reason
+	for _, act := range acts {
+		ref, held := v.Coop.History().Find(act)
+		if !held {
+			continue
+		}
+		switch v.Coop.History().At(ref).Kind {
+		case hours.KindAdd, hours.KindCorrect, hours.KindReview:
+			all = append(all, v.HoursTwins(v.Load(ref))...)
+		case client.KindJob:
+			j, known := v.State.Clients.Jobs.Get(cmp.Or(proposal.SignedBody[client.JobBody](v.Load(ref).Body).Job, act))
+			if known {
+				first, last := v.daysShown(j)
+				all = append(all, v.visitWarnings(j.ID, max(first, v.Today()), last)...)
+			}
+		case client.KindVisit:
+			b := proposal.SignedBody[client.VisitBody](v.Load(ref).Body)
+			j, _ := v.State.Clients.Jobs.Get(b.Job)
+			if x, err := v.Visit(j, b.Date); err == nil {
+				all = append(all, v.visitWarnings(j.ID, x.Day, x.Day)...)
+			}
+		case client.KindEdit:
+			all = append(all, v.rateWarnings(proposal.SignedBody[client.EditBody](v.Load(ref).Body))...)
+		}
+	}
+	return append(appendEach(nil, all, v.localize), v.dividendWarnings(acts[len(acts)-1])...)
+}
+
+func (v *View) dividendWarnings(id record.ID) (all []*Said) {
+	p, _ := v.State.Proposals.Proposals.Get(id)
+	for _, e := range p.Effects {
+		if e.Kind != proposal.EffectDividend {
+			continue
+		}
+		if said := v.leftOutOf(proposal.BodyOf[books.DividendBody](e), p.Since); said != nil {
+			all = append(all, said)
+		}
+	}
+	return all
+}
+
+// visitWarnings describes the first of a job's visits between two days that clashes or is very long.
+func (v *View) visitWarnings(job record.ID, first, last bank.Day) []*reason.Reason {
+	all := v.Visits(record.ID{}, first-1, last+1)
+	for i, clashes := range v.Clashes(all) {
+		switch from, _ := desk.VisitTimes(all[i]); {
+		case all[i].Job.ID != job || all[i].Day < first || all[i].Day > last || all[i].Cancelled:
+		case all[i].Minutes > longVisit:
+			return []*reason.Reason{reason.New("job/long", desk.FormatMinutes(all[i].Minutes))}
+		case len(clashes) > 0:
+			return []*reason.Reason{reason.New("job/clash-on", from, clashes[0])}
+		}
+	}
+	return nil
+}
+
+// rateWarnings says how much past work a new rate applies to.
+func (v *View) rateWarnings(b client.EditBody) (all []*reason.Reason) {
+	c, _ := v.State.Clients.Clients.Get(b.Client)
+	for _, r := range b.Rates {
+		var minutes int64
+		for item := range v.State.Hours.Unbilled.Between(c.ID, r.From, v.Today()) {
+			if c.RateOn(item.Day) == r.Amount {
+				minutes += item.Minutes
+			}
+		}
+		if minutes > 0 {
+			all = append(all, reason.New("client/rate-applies", desk.FormatMinutes(minutes)))
+		}
+	}
+	return all
+}
+
+// leftOutOf names the people who have left, and get no part of a dividend although they worked in its periods.
+func (v *View) leftOutOf(b books.DividendBody, asOf uint64) *Said {
+	env := v.State.BooksEnv()
+	env.Opened = asOf
+	var leavers []record.ID
+	for id, m := range v.State.People.Members.All() {
+		for n := b.From; b.Hours && !b.Leavers && m.Gone() && n <= min(b.To, v.State.Books.Closed()); n++ {
+			if env.WeightIn(b, n, id) > 0 {
+				leavers = append(leavers, id)
+				break
+			}
+		}
+	}
+	if leavers == nil {
+		return nil
+	}
+	return v.localize(reason.New("dividend/left-out", leavers))
+}

@@ -1,0 +1,144 @@
+package api
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"coop/crdt/bank"
+	"coop/crdt/client"
+	"coop/crdt/hours"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/internal/parse"
+)
+
+type (
+	// HoursMonthQ selects a month, and optionally one worker or client.
+	HoursMonthQ struct {
+		Month  string `json:"month,omitempty"` // YYYY-MM; defaults to this one
+		Who    string `json:"who,omitempty"`
+		Client string `json:"client,omitempty"`
+	}
+
+	// HoursMonthA sums a month's hours. Its lists are sorted by name.
+	HoursMonthA struct {
+		Month   string     `json:"month"`
+		Total   HoursSum   `json:"total"`
+		Workers []HoursSum `json:"workers"`
+		Clients []HoursSum `json:"clients"` // the first has no client, if there are such hours
+		Missing []Visit    `json:"missing"` // the first 20 visits that lack someone's hours
+	}
+
+	// HoursSum has confirmed time by its kind, and the time of all kinds that waits for confirmation.
+	HoursSum struct {
+		Who     *Who   `json:"who,omitempty"`
+		Client  *Thing `json:"client,omitempty"`
+		Work    Worked `json:"work"`
+		Travel  Worked `json:"travel"`
+		Leave   Worked `json:"leave"`
+		Sick    Worked `json:"sick"`
+		Waiting Worked `json:"waiting"`
+	}
+)
+
+const maxMissingVisits = 20
+
+// minuteSums is an [HoursSum] while it is added up.
+type minuteSums struct{ work, travel, leave, sick, waiting int64 }
+
+func (s minuteSums) plus(r hours.Row) minuteSums {
+	switch {
+	case r.Status == hours.Waiting:
+		s.waiting += r.Minutes
+	case r.Kind == hours.Travel:
+		s.travel += r.Minutes
+	case r.Kind == hours.Leave:
+		s.leave += r.Minutes
+	case r.Kind == hours.Sick:
+		s.sick += r.Minutes
+	default:
+		s.work += r.Minutes
+	}
+	return s
+}
+
+func (s minuteSums) of(who *Who, c *Thing) HoursSum {
+	return HoursSum{who, c, worked(s.work), worked(s.travel), worked(s.leave), worked(s.sick), worked(s.waiting)}
+}
+
+// daysOfMonth returns the first and last day of a typed month.
+func daysOfMonth(typed string) (first, last bank.Day, err error) {
+	start, ok := parse.Month(typed)
+	if !ok {
+		return 0, 0, reason.New("hours/month", typed)
+	}
+	return bank.DayOf(start), bank.DayOf(start.AddDate(0, 1, -1)), nil
+}
+
+// workday identifies the work of one person for one client on one day.
+type workday struct {
+	worker, client record.ID
+	day            bank.Day
+}
+
+func sumMonth(v *View, q HoursMonthQ) (out HoursMonthA, err error) {
+	first, last, badMonth := daysOfMonth(cmp.Or(q.Month, v.Now.In(time.Local).Format("2006-01")))
+	only, err := v.hoursFilter(q.Who, q.Client)
+	if err := cmp.Or(v.State.People.Need(member.ClientWork), badMonth, err); err != nil {
+		return out, err
+	}
+	var total minuteSums
+	workers, clients, entries := map[record.ID]minuteSums{}, map[record.ID]minuteSums{}, map[workday]int{}
+	for r := range v.State.Hours.During(first, last) {
+		if !only.has(r.Worker, r.Client) {
+			continue
+		}
+		if total, workers[r.Worker] = total.plus(r), workers[r.Worker].plus(r); !r.Kind.Absent() {
+			clients[r.Client] = clients[r.Client].plus(r)
+		}
+		if r.Kind == hours.Work {
+			entries[workday{r.Worker, r.Client, r.Day}]++
+		}
+	}
+	out = HoursMonthA{
+		Month: first.Time().Format("2006-01"), Workers: []HoursSum{}, Clients: []HoursSum{},
+		Total: total.of(nil, v.clientThing(only.client)), Missing: v.missingVisits(only, first, last, entries),
+	}
+	if q.Who != "" {
+		out.Total.Who = new(v.who(only.worker))
+	}
+	for id := range v.State.People.Members.All() {
+		if sum, ok := workers[id]; ok {
+			out.Workers = append(out.Workers, sum.of(new(v.who(id)), nil))
+		}
+	}
+	slices.SortStableFunc(out.Workers, func(a, b HoursSum) int { return compareNames(*a.Who, *b.Who) })
+	for _, c := range append([]client.Client{{}}, v.Clients()...) {
+		if sum, ok := clients[c.ID]; ok {
+			out.Clients = append(out.Clients, sum.of(nil, v.clientThing(c.ID)))
+		}
+	}
+	return out, nil
+}
+
+// missingVisits returns visits that lack hours. It looks only at the workdays with fewer entries than visits, because
+// reading each entry of a large co-op would take longer than the rest of the page.
+func (v *View) missingVisits(only hoursFilter, first, last bank.Day, entries map[workday]int) []Visit {
+	all := v.Visits(only.worker, first, min(last, v.Today()))
+	for _, x := range all {
+		for _, who := range x.Workers {
+			entries[workday{who, x.Job.Client, x.Day}]--
+		}
+	}
+	for i, x := range all {
+		all[i].Workers = slices.DeleteFunc(slices.Clone(x.Workers), func(who record.ID) bool {
+			return !only.has(who, x.Job.Client) || entries[workday{who, x.Job.Client, x.Day}] >= 0
+		})
+	}
+	open := v.WithoutHours(all)
+	return convertAll(open[:min(len(open), maxMissingVisits)], func(x client.Visit) Visit {
+		return v.visit(x, x.Workers)
+	})
+}
