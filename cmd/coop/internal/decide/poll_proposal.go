@@ -104,7 +104,7 @@ Values for --effect:`
 // placeholderHelp explains the placeholders in [effectsHelp] that are not obvious.
 const placeholderHelp = `NAME         a member; a teller may also be given as NAME/COMPUTER
 OFFICE       sponsor (membership admin), treasurer, moderator, buyer, auditor, scrutineer,
-             or a role of your own; -OFFICE removes the role
+             job-planner, or a role of your own; -OFFICE removes the role
 CARD         the verification code with hyphens, or an ID from coop member waiting
 FOR          the purpose, which may contain commas
 PARTS,DAYS   pay in PARTS instalments, DAYS apart, instead of as needed
@@ -114,7 +114,7 @@ TYPE         elect, approve or draw
 KIND         dues, trade, turnover, demurrage, debit, or end to end the levy
 RATE         for dues an amount such as "5 euro", otherwise a rate such as "1.5% euro"
 FIRST,LAST   the numbers of audited periods
-BASIS        orders, or deals to count those too
+BASIS        orders, deals to count those too, or hours[+travel+leave+sick+leavers+voters]
 CASH,CLASS   the percentage paid as credit, and the class of shares that the rest buys`
 
 // effectsHelp lists the syntax of every effect, with its title and description.

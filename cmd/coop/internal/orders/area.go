@@ -13,7 +13,7 @@ func Area() cli.Area {
 		Name:        "orders",
 		Summary:     cli.Msg("Orders, suppliers, the shelf, shifts, hours and sales"),
 		AddCommands: addCommands,
-		Words:       []cli.WordTable{shelfWords, shiftWords},
+		Words:       []cli.WordTable{shelfWords, shiftWords, clientWords},
 	}
 }
 
@@ -22,5 +22,6 @@ func addCommands(t *cli.Terminal, root *cobra.Command) {
 	addShelfCommands(t, root)
 	addShiftCommands(t, root)
 	addHoursCommands(t, root)
+	addClientCommands(t, root)
 	addSaleCommands(t, root)
 }

@@ -1,7 +1,9 @@
 package orders
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -22,9 +24,15 @@ func addHoursCommands(t *cli.Terminal, root *cobra.Command) {
 			in.StringVar(&w.Day, "day", "", "the day of the work, as YYYY-MM-DD")
 			in.StringVar(&w.Who, "who", "", "record and confirm someone else's hours")
 			in.StringVar(&w.Note, "note", "", "what the work was")
+			in.StringVar(&w.Client, "client", "", "the client that the work was for")
+			bindHoursKind(&w.Kind, in)
+			in.StringVar(&w.Until, "until", "", "repeat leave or sickness from Monday to Friday until this day")
 		}, "hours recorded"),
 		cli.SignCmd(t, &cobra.Command{Use: "from-shifts [WHO]", Short: "Record attended shifts as hours worked"},
-			func(w *wish.AddShiftHours, in *cli.Inputs) { in.Optional(&w.Who) }, "hours recorded"),
+			func(w *wish.AddShiftHours, in *cli.Inputs) {
+				in.Optional(&w.Who)
+				in.BoolVar(&w.All, "all", false, "also the shifts that seem to be recorded already")
+			}, "hours recorded"),
 		cli.SignCmd(t, &cobra.Command{Use: "confirm [ID...]", Short: "Confirm other members' hours"},
 			func(w *wish.ReviewHours, in *cli.Inputs) {
 				in.Remaining(&w.Entries, 0)
@@ -37,12 +45,14 @@ func addHoursCommands(t *cli.Terminal, root *cobra.Command) {
 			in.Remaining(&w.Entries, 1)
 			in.StringVar(&w.Note, "note", "", "what you checked or found")
 		}, "these hours no longer count"),
-		hoursCorrectCmd(t),
+		hoursCorrectCmd(t), hoursMonthCmd(t),
 		cli.ListCmd(t, api.HoursR, printHours, &cobra.Command{Use: "list [WHO]", Short: "List hours worked"},
 			func(q *api.HoursQ, in *cli.Inputs) {
 				in.Optional(&q.Who)
 				in.BoolVar(&q.ToConfirm, "to-confirm", false, "all entries that wait for your confirmation")
 				in.StringVar(&q.Search, "search", "", "text in the note")
+				in.StringVar(&q.Client, "client", "", "the client that the work was for")
+				in.StringVar(&q.Month, "month", "", "only the hours that count in this month, as YYYY-MM")
 			}),
 		cli.QueryCmd(t, api.HoursEntryR, printHoursEntry, &cobra.Command{
 			Use: "show ID", Short: "Show an entry of hours and its history",
@@ -64,8 +74,17 @@ func hoursCorrectCmd(t *cli.Terminal) *cobra.Command {
 		in.Optional(&w.Hours)
 		in.StringVar(&w.Day, "day", "", "the day of the work, as YYYY-MM-DD")
 		cli.FlagOrNil(in, in.String, &w.Note, "note", "what the work was")
+		cli.FlagOrNil(in, in.String, &w.Client, "client", "the client that the work was for")
+		bindHoursKind(&w.Kind, in)
 	}, "hours corrected")
 }
+
+func bindHoursKind(kind *string, in *cli.Inputs) {
+	in.StringVar(kind, "kind", "", "work, travel, leave or sick")
+	in.OneOf("kind", "work", "travel", "leave", "sick")
+}
+
+func clientName(c *api.Thing) string { return cli.Line(cmp.Or(c, &api.Thing{}).Title) }
 
 func printHours(t *cli.Terminal, out api.HoursA) {
 	if len(out.Entries) == 0 {
@@ -76,14 +95,20 @@ func printHours(t *cli.Terminal, out api.HoursA) {
 	for _, e := range out.Entries {
 		rows = append(rows, []string{
 			t.ID(e.ID.String()), e.Day, cli.Line(e.Who.Name), e.Hours, t.Cell(e.Status), cli.Line(e.Note),
+			clientName(e.Client), t.Cell(e.Kind),
 		})
 	}
-	t.PrintTable([]string{"ID", "DATE", "NAME", "HOURS", "STATUS", "NOTE"}, rows)
+	if slices.ContainsFunc(out.Entries, func(e api.HoursEntry) bool { return e.Client != nil || e.Kind != "" }) {
+		t.PrintTable([]string{"ID", "DATE", "NAME", "HOURS", "STATUS", "NOTE", "CLIENT", "KIND"}, rows)
+	} else {
+		t.PrintTable([]string{"ID", "DATE", "NAME", "HOURS", "STATUS", "NOTE", cli.PipeOnly, cli.PipeOnly}, rows)
+	}
 }
 
 func printHoursEntry(t *cli.Terminal, e api.HoursEntryA) {
 	fmt.Fprintln(t.Out, cli.Line(e.Who.Name))
-	t.PrintFields(t.Tr("date"), e.Day, t.Tr("worked"), e.Hours, t.Tr("note"), e.Note)
+	t.PrintFields(t.Tr("date"), e.Day, t.Tr("worked"), e.Hours, t.Tr("note"), e.Note,
+		t.Tr("client"), clientName(e.Client), t.Tr("kind"), t.Cell(e.Kind))
 	for _, h := range e.History {
 		what := fmt.Sprintf("%s, %s: %s, %s", t.When(h.Time), h.By.Name, h.Day, h.Hours)
 		t.PrintFields(t.Cell(h.Status), t.WithPending(what, h.Minuted), "", h.Answer)

@@ -18,6 +18,7 @@ Everyone starts in the class that was created first.`,
 coop proposal open --title Workers --effect class-move:Workers,Bo`,
 	}
 	c.AddCommand(
+		probationCmd(t),
 		cli.ListCmd(t, api.ClassesR, printClasses, &cobra.Command{
 			Use: "list", Short: "List the classes with their terms and members",
 		}, nil),

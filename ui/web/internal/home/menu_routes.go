@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"coop/crdt/member"
-	"coop/crdt/menu"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -47,8 +46,12 @@ func showParts(v *api.View, _ *kit.Visit) (kit.Page, error) {
 // saveParts hides the parts that are not ticked, except the main job.
 func saveParts(v *kit.Visit) (string, error) {
 	w := wish.ChooseParts{Main: v.Typed("main"), Show: v.PostForm["show"]}
-	for _, p := range menu.Parts() {
-		if name := string(p); name != w.Main && !slices.Contains(w.Show, name) {
+	parts, err := kit.Ask(v, api.PartsR, api.Nothing{})
+	if err != nil {
+		return "", err
+	}
+	for _, p := range parts.Parts {
+		if name := p.Name; name != w.Main && !slices.Contains(w.Show, name) {
 			w.Hide = append(w.Hide, name)
 		}
 	}

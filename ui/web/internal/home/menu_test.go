@@ -37,7 +37,7 @@ func TestMenuFormsSignOnce(t *testing.T) { menuForms(t, map[string]bool{}) }
 func TestTemplatesChooseMenus(t *testing.T) {
 	for _, test := range []struct{ template, menu, steps, tool, noTool string }{
 		{"food", "/orders /shop /shifts", "/books/bank/new /suppliers /invites /words /boards", "/suppliers", "/offers/import"},
-		{"worker", "/hours /shifts", "/invites /words /decisions/new?what=poll /hours /boards", "/invoices", "/suppliers"},
+		{"worker", "/hours /jobs /hours/month /clients /shifts", "/invites /words /decisions/new?what=poll /hours /boards", "/invoices", "/suppliers"},
 		{"time-bank", "/offers /deals /searches", "/offers/new /invites /words", "/books", "/books/bank"},
 	} {
 		p, job := webtest.OpenAsMember(t, webtest.NewTemplateCoop(t, test.template).Ana), strings.Fields(test.menu)[0]

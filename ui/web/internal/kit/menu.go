@@ -42,7 +42,12 @@ func (l MenuLink) tab() string {
 }
 
 // Uses reports whether the user's menus show a part.
-func (f Frame) Uses(p menu.Part) bool { return !slices.Contains(f.Status.Setup.Hidden, string(p)) }
+func (f Frame) Uses(p menu.Part) bool {
+	if p == menu.Clients {
+		return f.Status.Setup.Clients
+	}
+	return !slices.Contains(f.Status.Setup.Hidden, string(p))
+}
 
 // allLinks returns the entries of all menus, including those of hidden parts. The main job's entry comes first.
 func (f Frame) allLinks() []MenuLink {
@@ -187,7 +192,10 @@ func (f Frame) ToolGroups() []toolGroup {
 	}, func(g toolGroup) bool { return g.Links == nil })
 }
 
-// HiddenLinks returns the entries that the user's menus leave out.
+// HiddenLinks returns the entries that the user's menus leave out, except for a part that must be turned on.
 func (f Frame) HiddenLinks() []MenuLink {
-	return slices.DeleteFunc(f.allLinks(), func(l MenuLink) bool { return f.Uses(f.Site.merged.Parts[l.Path]) })
+	return slices.DeleteFunc(f.allLinks(), func(l MenuLink) bool {
+		part := f.Site.merged.Parts[l.Path]
+		return f.Uses(part) || part == menu.Clients
+	})
 }

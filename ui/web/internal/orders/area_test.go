@@ -12,6 +12,7 @@ import (
 func TestPages(t *testing.T) {
 	tier.Long(t)
 	webtest.CheckEveryPage(t, orders.Area, webtest.PageGroups{
+		"client":           clientPages,
 		"hours":            hoursPages,
 		"order":            orderPages,
 		"order-correction": correctionPages,
@@ -28,6 +29,6 @@ func TestEveryFormSignsOnce(t *testing.T) {
 	tier.Long(t)
 	webtest.CheckEveryForm(t, orders.Area,
 		hoursForms, correctionForms, supplierForms, orderForms, releaseForm, weeklyOrderForms, saleForms, shelfForms,
-		shiftForms, seriesForms,
+		shiftForms, seriesForms, clientForms,
 	)
 }

@@ -13,11 +13,19 @@ import (
 	"coop/ui/web/internal/shared"
 )
 
+const (
+	hoursPerPage = 15
+	maxToConfirm = 400
+)
+
 // hoursPage has the form for hours worked, the entries to confirm, a page of all entries, and the totals.
 type hoursPage struct {
 	api.HoursA
 	Query     api.HoursQ
-	ToConfirm []api.HoursEntry
+	ToConfirm [][]api.HoursEntry // by worker
+	Many      bool               // whether they are too many to show at once
+	Visits    []api.Visit        // those that lack the user's hours
+	Clients   []api.Who
 	Totals    api.HoursTotalsA
 	Today     string
 	MayAdd    bool
@@ -34,17 +42,51 @@ type shiftHours struct {
 func showHours(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	query := r.URL.Query()
 	d := hoursPage{Today: r.Today(), MayAdd: v.Me.Full(), Query: api.HoursQ{
-		Who: query.Get("who"), Search: query.Get("q"), Page: api.Page{After: query.Get("after")},
+		Who: query.Get("who"), Search: query.Get("q"), Page: api.Page{After: query.Get("after"), Limit: hoursPerPage},
 	}}
 	if d.HoursA, err = api.HoursR.Answer(v, d.Query); err != nil {
 		return out, err
 	}
-	waiting, waitingErr := api.HoursR.Answer(v, api.HoursQ{ToConfirm: true, Page: api.Page{Limit: hours.MaxLines}})
-	d.ToConfirm = waiting.Entries
-	slices.Reverse(d.ToConfirm)
+	waiting, waitingErr := api.HoursR.Answer(v, api.HoursQ{ToConfirm: true, Page: api.Page{Limit: maxToConfirm}})
+	d.ToConfirm, d.Many = byWorker(waiting.Entries), len(waiting.Entries) > hoursPerPage
+	if v.UsesClients() {
+		week, _ := api.WeekR.Answer(v, api.WeekQ{ToRecord: true}) // fails only for a bad filter
+		d.Visits, d.Clients = week.Visits, clientOptions(v, nil)
+		slices.Reverse(d.Visits)
+	}
 	d.Totals, err = api.HoursTotalsR.Answer(v, api.HoursTotalsQ{From: query.Get("from"), To: query.Get("to")})
 	err = cmp.Or(err, waitingErr, d.addPeople(v))
 	return kit.Page{Template: "hours", Title: "Hours worked", Data: d, Style: "hours"}, err
+}
+
+// byWorker groups entries by the worker's name, and sorts them by day.
+func byWorker(all []api.HoursEntry) (groups [][]api.HoursEntry) {
+	slices.Reverse(all)
+	slices.SortStableFunc(all, func(a, b api.HoursEntry) int {
+		return cmp.Or(cmp.Compare(a.Who.Name, b.Who.Name), a.Who.ID.Compare(b.Who.ID), cmp.Compare(a.Day, b.Day))
+	})
+	for i, e := range all {
+		if i == 0 || e.Who.ID != all[i-1].Who.ID {
+			groups = append(groups, nil)
+		}
+		groups[len(groups)-1] = append(groups[len(groups)-1], e)
+	}
+	return groups
+}
+
+// confirmable returns the people whose hours the user may record. Those who have left come last.
+func confirmable(v *api.View) []api.Who {
+	people, all := v.State.People, shared.TradingPeople(v, true)
+	for id, m := range people.Members.All() {
+		if m.Gone() {
+			all = append(all, api.Who{ID: id, Name: m.Name})
+		}
+	}
+	confirmers := hours.ConfirmersOf(people)
+	return slices.DeleteFunc(all, func(who api.Who) bool {
+		m, _ := people.Members.Get(who.ID)
+		return !hours.MayHave(people, m) || !confirmers.May(v.Me.ID, who.ID)
+	})
 }
 
 // addPeople fills Others and Shifts.
@@ -54,11 +96,8 @@ func (d *hoursPage) addPeople(v *api.View) error {
 	for _, l := range lines {
 		minutes[l.Worker] += l.Minutes
 	}
-	confirmers := hours.ConfirmersOf(v.State.People)
+	d.Others = confirmable(v)
 	for _, who := range shared.TradingPeople(v, true) {
-		if m, _ := v.State.People.Members.Get(who.ID); m.Full() && confirmers.May(v.Me.ID, who.ID) {
-			d.Others = append(d.Others, who)
-		}
 		if n := minutes[who.ID]; n > 0 {
 			d.Shifts = append(d.Shifts, shiftHours{who, desk.FormatMinutes(n)})
 		}
@@ -66,23 +105,32 @@ func (d *hoursPage) addPeople(v *api.View) error {
 	return err
 }
 
+// hoursEntryPage is one entry, with the clients that a correction can choose from.
+type hoursEntryPage struct {
+	api.HoursEntryA
+	Clients []api.Who
+}
+
 func showHoursEntry(v *api.View, r *kit.Visit) (kit.Page, error) {
 	e, err := api.HoursEntryR.Answer(v, api.IDQ{ID: r.PathValue("id")})
-	return kit.Page{Template: "hours-entry", Title: "Hours worked", Data: e, Style: "hours"}, err
+	d := hoursEntryPage{e, clientOptions(v, e.Client)}
+	return kit.Page{Template: "hours-entry", Title: "Hours worked", Data: d, Style: "hours"}, err
 }
 
 func addHours(v *kit.Visit) (string, error) {
 	w := wish.AddHours{Hours: v.Typed("hours"), Day: v.Typed("day"), Who: v.Typed("who"), Note: v.Typed("note")}
-	return v.SignAndConfirm(w, v.Say("The hours are saved."), HoursPath)
+	w.Client, w.Kind, w.Until = v.Typed("client"), v.Typed("kind"), v.Typed("until")
+	return signAndWarn(v, w, v.Say("The hours are saved."), HoursPath)
 }
 
 func addShiftHours(v *kit.Visit) (string, error) {
-	return v.SignAndConfirm(wish.AddShiftHours{}, v.Say("The hours are saved."), HoursPath)
+	return signAndWarn(v, wish.AddShiftHours{}, v.Say("The hours are saved."), HoursPath)
 }
 
 func correctHours(v *kit.Visit) (string, error) {
-	return v.SignAndConfirm(wish.CorrectHours{
+	return signAndWarn(v, wish.CorrectHours{
 		Entry: v.Typed("entry"), Hours: v.Typed("hours"), Day: v.Typed("day"), Note: new(v.Typed("note")),
+		Client: v.Edited("client"), Kind: v.Typed("kind"),
 	}, v.Say("The hours are saved."), v.URL.Path)
 }
 

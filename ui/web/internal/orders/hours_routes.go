@@ -14,8 +14,9 @@ var hoursSubject = kit.Subject{
 	Name: "hours",
 	Routes: []kit.Route{
 		{Path: HoursPath, Show: showHours, Actions: kit.Actions{
-			"add": addHours, "shifts": addShiftHours, "confirm": reviewHours,
+			"add": addHours, "shifts": addShiftHours, "confirm": reviewHours, "visit": recordVisit,
 		}},
+		{Path: monthPath, Show: showMonth},
 		{Path: "/hours/{id}", Show: showHoursEntry, Actions: kit.Actions{
 			"correct": correctHours, "confirm": reviewHours, "decline": reviewHours,
 		}},
@@ -26,6 +27,7 @@ var hoursSubject = kit.Subject{
 		"hours/day": {"day"}, "hours/full-day": {"hours"}, "hours/none-selected": {"entry"},
 		"hours/not-confirmer": {"who"}, "hours/not-member": {"who"}, "hours/range": {"hours"},
 		"hours/unchanged": {"hours"}, "hours/unreadable": {"hours"}, "note": {"reason"},
+		"hours/absent": {"client"}, "hours/kind": {"kind"}, "hours/until": {"until"},
 	},
 	Parts: map[string]menu.Part{HoursPath: menu.Hours},
 	Links: func(f kit.Frame) []kit.MenuLink {

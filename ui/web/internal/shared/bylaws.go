@@ -92,6 +92,8 @@ func roleName(v kit.Translator, name string) template.HTML {
 		return v.Say("buyer")
 	case "auditor":
 		return v.Say("auditor")
+	case "job-planner":
+		return v.Say("job planner")
 	case "scrutineer":
 		return v.Say("scrutineer")
 	}

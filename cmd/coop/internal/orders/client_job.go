@@ -1,0 +1,170 @@
+package orders
+
+import (
+	"cmp"
+	"context"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func jobCmd(t *cli.Terminal) *cobra.Command {
+	c := &cobra.Command{Use: "job", Short: "Plan work for clients"}
+	c.AddCommand(
+		cli.SignCmd(t, &cobra.Command{
+			Use: "add CLIENT", Short: "Plan a job, once or repeating",
+			Example: `coop client job add "Elm School" --from "2027-01-04 16:00" --until 19:00 --on mon,thu --who Bo`,
+		}, func(w *wish.PlanJob, in *cli.Inputs) {
+			in.Required(&w.Client)
+			bindJob(w, in)
+			in.StringVar(&w.Booking, "booking", "", "take the title and times from this sale in the storefront")
+		}, "job saved"),
+		cli.SignCmd(t, &cobra.Command{Use: "edit JOB", Short: "Change all coming visits of a job"},
+			func(w *wish.PlanJob, in *cli.Inputs) {
+				in.Required(&w.Job)
+				bindJob(w, in)
+				in.StringVar(&w.Client, "client", "", "the client that the job is for")
+				in.StringVar(&w.Since, "starting", "", "the day from which the change applies (default: today)")
+			}, "job saved"),
+		cli.Declare(t, &cobra.Command{Use: "end JOB [DAY]", Short: "End a job after today, or after another day"},
+			bindVisit,
+			func(ctx context.Context, w wish.JobVisit) error {
+				last := cmp.Or(w.Date, time.Now().Format(time.DateOnly))
+				return t.Sign(ctx, wish.PlanJob{Job: w.Job, Last: &last}, "job saved")
+			}),
+		cli.ListCmd(t, api.JobsR, printJobs, &cobra.Command{Use: "list [CLIENT]", Short: "List the jobs"},
+			func(q *api.JobsQ, in *cli.Inputs) {
+				in.Optional(&q.Client)
+				in.BoolVar(&q.All, "all", false, "include jobs that have ended")
+			}),
+		cli.QueryCmd(t, api.JobR, func(t *cli.Terminal, j api.JobA) { printVisits(t, api.WeekA{Visits: j.Visits}) },
+			&cobra.Command{Use: "show JOB", Short: "Show a job's next visits"}, cli.BindID),
+	)
+	return c
+}
+
+func bindJob(w *wish.PlanJob, in *cli.Inputs) {
+	bindTimesAndWorkers(&w.From, &w.Until, &w.Workers, in)
+	in.StringVar(&w.Title, "title", "", "what is to be done")
+	cli.FlagOrNil(in, in.Int, &w.Every, "every", "weeks between visits, or 0 for a single visit")
+	in.StringSliceVar(&w.Weekdays, "on", nil, "the weekdays on which it repeats, such as mon,thu")
+	cli.FlagOrNil(in, in.String, &w.Last, "last-day", "the job's last day, or empty for no end")
+}
+
+func bindTimesAndWorkers(from, until *string, workers **[]string, in *cli.Inputs) {
+	in.StringVar(from, "from", "", "the date and time at which the visit starts")
+	in.StringVar(until, "until", "", "the time of day at which the visit ends")
+	cli.FlagOrNil(in, in.StringArray, workers, "who", "who is assigned; repeat it for several people")
+}
+
+func bindVisit(w *wish.JobVisit, in *cli.Inputs) {
+	in.Required(&w.Job)
+	in.Optional(&w.Date)
+}
+
+func visitCmd(t *cli.Terminal) *cobra.Command {
+	c := &cobra.Command{
+		Use: "visit", Short: "Record, move or cancel one visit of a job",
+		Long: "JOB is a job's ID, or the name of a client that has one job. DAY defaults to today.",
+	}
+	cancels := func(cancelled bool) func(*wish.ChangeVisit, *cli.Inputs) {
+		return func(w *wish.ChangeVisit, in *cli.Inputs) {
+			w.Cancelled = &cancelled
+			bindVisit(&w.JobVisit, in)
+		}
+	}
+	c.AddCommand(
+		cli.SignCmd(t, &cobra.Command{Use: "done JOB [DAY]", Short: "Record the hours of a visit"},
+			func(w *wish.RecordVisit, in *cli.Inputs) {
+				bindVisit(&w.JobVisit, in)
+				in.StringVar(&w.Hours, "hours", "", "the time worked, if it differs from the plan")
+				in.StringVar(&w.Who, "who", "", "record and confirm someone else's hours")
+				in.StringVar(&w.Note, "note", "", "what the work was")
+			}, "hours recorded"),
+		cli.SignCmd(t, &cobra.Command{
+			Use: "edit JOB [DAY]", Aliases: []string{"change"}, Short: "Move a visit, or assign other people to it",
+		}, func(w *wish.ChangeVisit, in *cli.Inputs) {
+			bindVisit(&w.JobVisit, in)
+			bindTimesAndWorkers(&w.From, &w.Until, &w.Workers, in)
+		}, "visit saved"),
+		cli.SignCmd(t, &cobra.Command{Use: "cancel JOB [DAY]", Short: "Cancel a visit"}, cancels(true), "visit saved"),
+		cli.SignCmd(t, &cobra.Command{Use: "restore JOB [DAY]", Short: "Restore a cancelled visit"}, cancels(false),
+			"visit saved"),
+		cli.SignCmd(t, &cobra.Command{Use: "decline JOB [DAY]", Short: "Tell the planners that you can't come"},
+			func(w *wish.DeclineVisit, in *cli.Inputs) {
+				bindVisit(&w.JobVisit, in)
+				in.BoolVar(&w.Undo, "undo", false, "say that you can come after all")
+			}, "visit saved"),
+	)
+	return c
+}
+
+func weekCmd(t *cli.Terminal) *cobra.Command {
+	return cli.ListCmd(t, api.WeekR, printVisits, &cobra.Command{Use: "week [DAY]", Short: "List a week's visits"},
+		func(q *api.WeekQ, in *cli.Inputs) {
+			in.Optional(&q.Day)
+			in.StringVar(&q.Who, "who", "", "only this worker")
+			in.BoolVar(&q.ToRecord, "to-record", false, "your recent visits that have no hours")
+		})
+}
+
+func workerNames(workers []api.Who) string {
+	var names []string
+	for _, who := range workers {
+		names = append(names, who.Name)
+	}
+	return cli.Line(strings.Join(names, ", "))
+}
+
+func printJobs(t *cli.Terminal, out api.JobsA) {
+	if len(out.Jobs) == 0 {
+		t.Note("No jobs are planned.")
+		return
+	}
+	var rows [][]string
+	for _, j := range out.Jobs {
+		var days []string
+		for _, day := range j.Weekdays {
+			days = append(days, t.Cell(day))
+		}
+		rows = append(rows, []string{
+			t.ID(j.ID.String()), clientName(&j.Client), cmp.Or(strings.Join(days, ", "), j.First),
+			j.Start + "-" + j.End, t.WholeNumber(j.Every), j.Last, workerNames(j.Workers), cli.Line(j.Title),
+		})
+	}
+	t.PrintTable([]string{"ID", "CLIENT", "WHEN", "TIME", "WEEKS APART", "UNTIL", "WHO", "TITLE"}, rows)
+}
+
+func printVisits(t *cli.Terminal, out api.WeekA) {
+	if len(out.Visits) == 0 {
+		t.Note("No visits found.")
+		return
+	}
+	var rows [][]string
+	for _, v := range out.Visits {
+		status := "planned"
+		switch {
+		case v.Cancelled:
+			status = "cancelled"
+		case len(v.Missing) > 0:
+			status = "no-hours"
+		case len(v.Workers) == 0 || len(v.Declined) > 0:
+			status = "unstaffed"
+		}
+		rows = append(rows, []string{
+			t.ID(v.Job.String()), v.Day, v.Start + "-" + v.End, clientName(&v.Client), workerNames(v.Workers),
+			t.Cell(status), cli.Line(v.Title), v.Date,
+		})
+	}
+	t.PrintTable([]string{"ID", "DATE", "TIME", "CLIENT", "WHO", "STATUS", "TITLE", cli.PipeOnly}, rows)
+	for _, v := range out.Visits {
+		for _, clash := range v.Clashes {
+			t.Note("! clash on %s at %s: %s", v.Day, clientName(&v.Client), cli.Line(clash.Text))
+		}
+	}
+}

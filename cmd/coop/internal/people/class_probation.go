@@ -1,0 +1,32 @@
+package people
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/shared"
+	"coop/node/wish"
+)
+
+func probationCmd(t *cli.Terminal) *cobra.Command {
+	return cli.Declare(t, &cobra.Command{
+		Use: "probation NAME", Short: "Propose a guest as a member without a vote",
+		ValidArgsFunction: t.CompleteWith(shared.CompletePeople),
+	}, func(w *wish.ProposeProbation, in *cli.Inputs) {
+		in.Required(&w.Who)
+		in.StringVar(&w.Class, "class", "", "the class, if several have no vote")
+		in.BoolVar(&w.End, "passed", false, "propose that they get a vote")
+	}, func(ctx context.Context, w wish.ProposeProbation) error {
+		if w.Title = fmt.Sprintf(t.Tr("Probation for %s"), w.Who); w.End {
+			w.Title = fmt.Sprintf(t.Tr("Full membership for %s"), w.Who)
+		}
+		m, err := t.Do(ctx, w)
+		if err != nil {
+			return err
+		}
+		return t.PrintSigned(m, "proposal opened", shared.HintAfterOpening(t, ctx, m, shared.VoteHint))
+	})
+}

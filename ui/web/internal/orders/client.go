@@ -1,0 +1,150 @@
+package orders
+
+import (
+	"cmp"
+	"html/template"
+	"net/url"
+	"strings"
+
+	"coop/crdt/client"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// signAndWarn is like [kit.Visit.SignAndConfirm], and adds the command's warnings to the confirmation.
+func signAndWarn(v *kit.Visit, w wish.Wish, done template.HTML, next string) (string, error) {
+	made, err := v.Do(w)
+	for _, warning := range made.Warnings {
+		done += "<br><b>" + kit.Isolated(v.Sentence(warning.Text)) + "</b>"
+	}
+	if err == nil {
+		v.SetConfirmation(done)
+	}
+	return next, err
+}
+
+// clientOptions returns the clients that a form offers. The chosen one, if any, may be archived.
+func clientOptions(v *api.View, chosen *api.Thing) (all []api.Who) {
+	for _, c := range v.Clients() {
+		if !c.Archived || chosen != nil && c.ID == chosen.ID {
+			all = append(all, api.Who{ID: c.ID, Name: c.Name})
+		}
+	}
+	return all
+}
+
+// checkPlanner keeps people from filling in a form that would be refused.
+func checkPlanner(v *api.View) error {
+	if err := v.State.People.Need(member.ClientWork); err != nil || client.MayPlan(v.State.People, v.Me) {
+		return err
+	}
+	return reason.New("client/not-planner")
+}
+
+// clientsPage lists the clients, and the listings that are or can become the co-op's own offers.
+type clientsPage struct {
+	api.ClientsA
+	Offers []serviceOffer
+}
+
+type serviceOffer struct {
+	ID     record.ID
+	Title  string
+	OfCoop bool
+}
+
+func showClients(v *api.View, r *kit.Visit) (_ kit.Page, err error) {
+	var d clientsPage
+	d.ClientsA, err = api.ClientsR.Answer(v, api.ClientsQ{All: r.Query("all") != ""})
+	for id := range v.State.Sales.Public.All() {
+		l, listed := v.State.Listings.Get(id)
+		owner, _ := v.State.People.Person(l.Owner)
+		if ofCoop := v.State.Clients.Services.Has(id); listed && (ofCoop || owner.ID == v.Me.ID) {
+			d.Offers = append(d.Offers, serviceOffer{id, l.Title, ofCoop})
+		}
+	}
+	return kit.Page{Template: "clients", Title: "Clients", Data: d, Style: "hours"}, err
+}
+
+func offerService(v *kit.Visit) (string, error) {
+	return v.Sign(wish.OfferService{Listing: v.Typed("listing"), Off: v.Typed("do") == "own"})
+}
+
+func showClient(v *api.View, r *kit.Visit) (kit.Page, error) {
+	c, err := api.ClientR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	return kit.Page{Template: "client", Title: "{0}", TitleArg: c.Name, Data: c, Style: "hours"}, err
+}
+
+// clientForm adds or edits a client.
+type clientForm struct {
+	api.ClientAccount
+	New  bool
+	Note string // what a customer wrote with their booking
+}
+
+func showClientForm(v *api.View, r *kit.Visit) (kit.Page, error) {
+	if id := r.PathValue("id"); id != "" {
+		c, err := api.ClientR.Answer(v, api.IDQ{ID: id})
+		d := clientForm{ClientAccount: c.ClientAccount}
+		return kit.Page{Template: "client-form", Title: "Edit client", Data: d, Style: "hours"}, err
+	}
+	d := clientForm{New: true}
+	d.Days = wish.DefaultDaysToPay
+	if booked, err := wish.FindBooking(v.Desk, r.Query("booking")); err == nil {
+		d.BillingName, d.Email, d.Note = booked.Customer.Name, booked.Customer.Contact, booked.Customer.Note
+		for word := range strings.FieldsSeq(d.BillingName) {
+			d.Name += string([]rune(word)[:1]) + "."
+		}
+	}
+	return kit.Page{Template: "client-form", Title: "New client", Data: d, Style: "hours"}, checkPlanner(v)
+}
+
+func saveClient(v *kit.Visit) (string, error) {
+	w := wish.SaveClient{
+		Client: cmp.Or(v.PathValue("id"), v.Typed("name")), New: v.PathValue("id") == "", Rate: v.Typed("amount"),
+		Language: v.Edited("invoice-language"), BillingName: v.Edited("billing-name"), Address: v.Edited("address"),
+		TaxNumber: v.Edited("tax-number"), Email: v.Edited("email"), Reference: v.Edited("reference"),
+	}
+	days, err := v.OptionalNumber("days")
+	if v.EditedText("days") != "" {
+		w.Days = &days
+	}
+	if err == nil {
+		_, err = v.SignAndConfirm(w, v.Say("The client is saved."), "")
+	}
+	if err != nil {
+		return "", err
+	}
+	c, err := kit.Ask(v, api.ClientR, api.IDQ{ID: w.Client})
+	if booking := v.Query("booking"); booking != "" {
+		return "/jobs/new?" + url.Values{"booking": {booking}, "client": {c.ID.String()}}.Encode(), err
+	}
+	return "/clients/" + c.ID.String(), err
+}
+
+func setClientRate(v *kit.Visit) (string, error) {
+	return signAndWarn(v, wish.SaveClient{
+		Client: v.PathValue("id"), Rate: v.Typed("amount"), From: v.Typed("from"), DropRate: v.Typed("drop"),
+	}, v.Say("The client is saved."), "")
+}
+
+func setClientNotes(v *kit.Visit) (string, error) {
+	w := wish.SetClientNotes{Client: v.PathValue("id"), Text: v.Typed("text")}
+	return v.SignAndConfirm(w, v.Say("The client is saved."), "")
+}
+
+func archiveClient(v *kit.Visit) (string, error) {
+	return v.Sign(wish.SaveClient{Client: v.PathValue("id"), Archived: new(v.Typed("archived") == "true")})
+}
+
+// FormOf returns the frame for the fields of one of a page's forms. It has what was posted only if that form was sent.
+func (f orderHelpers) FormOf(action string) kit.Frame {
+	if f.Form.Get("do") != action {
+		f.Form = nil
+	}
+	return f.Frame
+}

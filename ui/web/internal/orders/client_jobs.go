@@ -1,0 +1,213 @@
+package orders
+
+import (
+	"cmp"
+	"html/template"
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/client"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// weekPage is the plan of one week.
+type weekPage struct {
+	Days                  []planDay
+	Previous, Next, Today string
+	Who                   string
+	Workers               []workerOption
+	MayPlan               bool
+}
+
+type planDay struct {
+	Day    string
+	Visits []api.Visit
+}
+
+// workerOption is someone who can be assigned.
+type workerOption struct {
+	api.Who
+	Initial string // their ID if they are assigned
+}
+
+func workerOptions(v *api.View, assigned []api.Who) (all []workerOption) {
+	for _, who := range shared.TradingPeople(v, true) {
+		option := workerOption{Who: who}
+		if slices.ContainsFunc(assigned, func(a api.Who) bool { return a.ID == who.ID }) {
+			option.Initial = who.ID.String()
+		}
+		if m, _ := v.State.People.Members.Get(who.ID); m.Full() {
+			all = append(all, option)
+		}
+	}
+	return all
+}
+
+func showWeek(v *api.View, r *kit.Visit) (kit.Page, error) {
+	week, err := api.WeekR.Answer(v, api.WeekQ{Day: r.Query("day"), Who: r.Query("who")})
+	monday := kit.Frame{}.EntryDay(week.Monday)
+	after := func(days int) string { return monday.AddDate(0, 0, days).Format(time.DateOnly) }
+	d := weekPage{
+		Previous: after(-7), Next: after(7), Today: r.Today(), Who: r.Query("who"), Workers: workerOptions(v, nil),
+		MayPlan: client.MayPlan(v.State.People, v.Me),
+	}
+	const workdays = 5
+	for i := range 7 {
+		day := planDay{Day: after(i)}
+		day.Visits = slices.DeleteFunc(slices.Clone(week.Visits), func(x api.Visit) bool { return x.Day != day.Day })
+		if i < workdays || len(day.Visits) > 0 {
+			d.Days = append(d.Days, day)
+		}
+	}
+	return kit.Page{Template: "job-week", Title: "Week plan", Data: d, Style: "hours", Live: "week"}, err
+}
+
+// jobPage is a job with the form that plans it.
+type jobPage struct {
+	api.JobA
+	New      bool
+	MayPlan  bool
+	Starting string // the day from which a change applies by default
+	ClientID string
+	Clients  []api.Who
+	Options  []workerOption
+	Sale     string // the booking for which a job is being planned
+	Customer desk.Customer
+}
+
+// weekdayOption is a day on which a job can repeat.
+type weekdayOption struct{ Name, Initial string }
+
+// WeekdayOptions returns the days from Monday to Sunday.
+func (d jobPage) WeekdayOptions() (all []weekdayOption) {
+	for i := range 7 {
+		option := weekdayOption{Name: time.Weekday((i + 1) % 7).String()}
+		if slices.Contains(d.Weekdays, option.Name) {
+			option.Initial = option.Name
+		}
+		all = append(all, option)
+	}
+	return all
+}
+
+// Intervals returns the numbers of weeks between visits that the form offers.
+func (d jobPage) Intervals() []int64 { return slices.Compact([]int64{0, 1, 2, 3, 4, max(4, d.Every)}) }
+
+// Weekday translates the English name of a weekday.
+func (f orderHelpers) Weekday(name string) template.HTML {
+	return kit.Isolated(f.Language.Sentence(name))
+}
+
+func showNewJob(v *api.View, r *kit.Visit) (kit.Page, error) {
+	d := jobPage{New: true, Clients: clientOptions(v, nil), Options: workerOptions(v, nil), Sale: r.Query("booking")}
+	err := checkPlanner(v)
+	var booked wish.Booked
+	if err == nil && d.Sale != "" {
+		booked, err = wish.FindBooking(v.Desk, d.Sale)
+	}
+	d.ClientID, d.Customer = cmp.Or(r.Query("client"), booked.Job.Client), booked.Customer
+	d.First, d.Start, _ = strings.Cut(booked.Job.From, " ")
+	d.Title, d.End = booked.Job.Title, booked.Job.Until
+	return kit.Page{Template: "job", Title: "Plan job", Data: d, Style: "hours"}, err
+}
+
+func showJob(v *api.View, r *kit.Visit) (kit.Page, error) {
+	j, err := api.JobR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	d := jobPage{
+		JobA: j, MayPlan: client.MayPlan(v.State.People, v.Me), Starting: max(r.Today(), j.Since),
+		ClientID: j.Client.ID.String(), Clients: clientOptions(v, &j.Client), Options: workerOptions(v, j.Workers),
+	}
+	return kit.Page{Template: "job", Title: "{0}", TitleArg: j.Client.Title, Data: d, Style: "hours"}, err
+}
+
+// tickedWorkers returns the people who are ticked. It is never nil, because that would keep the present ones.
+func tickedWorkers(v *kit.Visit) *[]string { return new(append([]string{}, v.PostForm["workers"]...)) }
+
+func saveJob(v *kit.Visit) (string, error) {
+	every, err := v.OptionalNumber("every")
+	if err != nil {
+		return "", err
+	}
+	w := wish.PlanJob{
+		Job: v.PathValue("id"), Client: v.Typed("client"), Title: v.Typed("title"), Booking: v.Query("booking"),
+		From: v.Typed("day") + " " + v.Typed("start"), Until: v.Typed("end"), Every: &every,
+		Weekdays: v.PostForm["on"], Workers: tickedWorkers(v), Since: v.Typed("since"), Last: new(v.Typed("last")),
+	}
+	next := ""
+	if w.Job == "" {
+		next = weekPath + "?day=" + template.URLQueryEscaper(v.Typed("day"))
+	}
+	return signAndWarn(v, w, v.Say("The job is saved."), next)
+}
+
+// visitPage is one visit, with what its workers need to know and the forms for them and for planners.
+type visitPage struct {
+	api.VisitA
+	Account         api.ClientA
+	Options         []workerOption
+	Recordable      []api.Who // those for whom the user can record hours, the likeliest first
+	Mine, IDeclined bool
+}
+
+func showVisit(v *api.View, r *kit.Visit) (kit.Page, error) {
+	x, err := api.VisitR.Answer(v, api.VisitQ{Job: r.PathValue("id"), Date: r.PathValue("day")})
+	if err != nil {
+		return kit.Page{}, err
+	}
+	me := api.Who{ID: v.Me.ID, Name: v.Me.Name}
+	among := func(all []api.Who, who api.Who) bool {
+		return slices.ContainsFunc(all, func(o api.Who) bool { return o.ID == who.ID })
+	}
+	recorded := func(who api.Who) bool {
+		return slices.ContainsFunc(x.Entries, func(e api.HoursEntry) bool { return e.Who.ID == who.ID })
+	}
+	d := visitPage{
+		VisitA: x, Options: workerOptions(v, x.Workers), Mine: among(x.Workers, me) && !recorded(me),
+		IDeclined: among(x.Declined, me),
+	}
+	var others []api.Who
+	for _, who := range append([]api.Who{me}, confirmable(v)...) {
+		switch {
+		case x.Day > r.Today() || recorded(who):
+		case among(x.Workers, who):
+			d.Recordable = append(d.Recordable, who)
+		default:
+			others = append(others, who)
+		}
+	}
+	d.Recordable = append(d.Recordable, others...)
+	d.Account, err = api.ClientR.Answer(v, api.IDQ{ID: x.Client.ID.String()})
+	return kit.Page{Template: "job-visit", Title: "{0}", TitleArg: x.Client.Title, Data: d, Style: "hours"}, err
+}
+
+// postedVisit returns the visit that the address or the form names.
+func postedVisit(v *kit.Visit) wish.JobVisit {
+	return wish.JobVisit{
+		Job: cmp.Or(v.PathValue("id"), v.Typed("job")), Date: cmp.Or(v.PathValue("day"), v.Typed("date")),
+	}
+}
+
+func recordVisit(v *kit.Visit) (string, error) {
+	w := wish.RecordVisit{JobVisit: postedVisit(v), Hours: v.Typed("hours"), Who: v.Typed("who"), Note: v.Typed("note")}
+	return signAndWarn(v, w, v.Say("The hours are saved."), "")
+}
+
+func changeVisit(v *kit.Visit) (string, error) {
+	return signAndWarn(v, wish.ChangeVisit{
+		JobVisit: postedVisit(v), From: v.Typed("day") + " " + v.Typed("start"), Until: v.Typed("end"),
+		Workers: tickedWorkers(v),
+	}, v.Say("The visit is saved."), "")
+}
+
+func cancelVisit(v *kit.Visit) (string, error) {
+	return v.Sign(wish.ChangeVisit{JobVisit: postedVisit(v), Cancelled: new(v.Typed("undo") == "")})
+}
+
+func declineVisit(v *kit.Visit) (string, error) {
+	return v.Sign(wish.DeclineVisit{JobVisit: postedVisit(v), Undo: v.Typed("undo") != ""})
+}

@@ -1,0 +1,36 @@
+package orders
+
+import (
+	"slices"
+
+	"coop/crdt/member"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// probationPage lists the guests who can be taken on, and the members without a vote.
+type probationPage struct {
+	Guests, Voteless []api.Who
+	Classes          []member.Class // those without a vote
+}
+
+func showProbation(v *api.View, _ *kit.Visit) (kit.Page, error) {
+	people := v.State.People
+	d := probationPage{Classes: slices.DeleteFunc(v.Classes(), func(c member.Class) bool { return !c.NoVote })}
+	for _, who := range shared.TradingPeople(v, true) {
+		if m, _ := people.Members.Get(who.ID); !m.Full() {
+			d.Guests = append(d.Guests, who)
+		} else if people.Voteless(who.ID) {
+			d.Voteless = append(d.Voteless, who)
+		}
+	}
+	return kit.Page{Template: "probation", Title: "Probation", Data: d, Style: "hours"}, people.Need(member.Classes)
+}
+
+func proposeProbation(v *kit.Visit) (string, error) {
+	return v.SignAndOpen("/decisions/", wish.ProposeProbation{
+		Who: v.Typed("who"), Title: v.Typed("title"), Class: v.Typed("class"), End: v.Typed("class") == "",
+	})
+}

@@ -1,0 +1,72 @@
+package orders
+
+import (
+	"coop/crdt/menu"
+	"coop/node/desk"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+const (
+	clientsPath   = "/clients"
+	weekPath      = "/jobs"
+	monthPath     = HoursPath + "/month"
+	probationPath = "/probation"
+)
+
+// clientSubject declares the pages for clients and their jobs.
+var clientSubject = kit.Subject{
+	Name: "client",
+	Routes: []kit.Route{
+		{Path: clientsPath, Show: showClients, Actions: kit.Actions{"offer": offerService, "own": offerService}},
+		{Path: "/clients/new", Show: showClientForm, Actions: kit.Actions{"save": saveClient}},
+		{Path: "/clients/{id}", Show: showClient, Actions: kit.Actions{
+			"rate": setClientRate, "drop": setClientRate, "notes": setClientNotes, "archive": archiveClient,
+		}},
+		{Path: "/clients/{id}/edit", Show: showClientForm, Actions: kit.Actions{"save": saveClient}},
+		{Path: weekPath, Show: showWeek},
+		{Path: "/jobs/new", Show: showNewJob, Actions: kit.Actions{"save": saveJob}},
+		{Path: "/jobs/{id}", Show: showJob, Actions: kit.Actions{"save": saveJob}},
+		{Path: "/jobs/{id}/{day}", Show: showVisit, Actions: kit.Actions{
+			"visit": recordVisit, "save": changeVisit, "cancel": cancelVisit, "decline": declineVisit,
+		}},
+		{Path: probationPath, Show: showProbation, Actions: kit.Actions{"propose": proposeProbation}},
+	},
+	Tab:       kit.OffersMenu,
+	OtherTabs: map[string]string{probationPath: kit.PeopleMenu},
+	Things: map[string]kit.ThingPages{
+		"client": {Path: "/clients/", Icon: "users"}, "job": {Path: "/jobs/", Icon: "calendar"},
+	},
+	ErrorFields: kit.ErrorFields{
+		"client/name": {"name"}, "client/twice": {"name"}, "client/days": {"days"},
+		"client/language": {"invoice-language"},
+		"client/rate":     {"amount"}, "client/from": {"amount"}, "client/which": {"client"}, "client/none": {"client"},
+		"client/archived": {"client"}, "job/title": {"title"}, "job/day": {"day", "from"}, "job/time": {"end"},
+		"job/repeat": {"every"}, "job/once-weekdays": {"every"}, "job/weekday": {"on"}, "job/workers": {"workers"},
+		"job/ends-early": {"last"}, "job/before-change": {"day"}, "dividend/option": {"basis"},
+	},
+	Parts: map[string]menu.Part{
+		weekPath: menu.Clients, monthPath: menu.Clients, clientsPath: menu.Clients, probationPath: menu.Clients,
+	},
+	Links: func(f kit.Frame) []kit.MenuLink {
+		return []kit.MenuLink{
+			{Menu: kit.OffersMenu, Path: weekPath, Label: f.Say("Week plan")},
+			{Menu: kit.OffersMenu, Path: monthPath, Label: f.Say("Hours by month")},
+			{Menu: kit.OffersMenu, Path: clientsPath, Label: f.Say("Clients")},
+			{Menu: kit.PeopleMenu, Path: probationPath, Label: f.Say("Probation")},
+		}
+	},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		return map[desk.TaskKind]kit.TaskStyle{
+			desk.TaskRecordVisit: {
+				Tab: HoursPath, Heading: f.Say("Your visits without hours"), Action: f.Say("Record hours"),
+				Path: kit.FixedPath(HoursPath),
+			},
+			desk.TaskStaffVisit: {Tab: weekPath, Heading: f.Say("Jobs"), Action: f.Say("View job"), MorePath: weekPath},
+			desk.TaskPlanBooking: {
+				Tab: weekPath, Heading: f.Say("Bookings to plan"), Action: f.Say("Plan job"),
+				Path: func(t api.Task) string { return "/jobs/new?booking=" + t.About.ID.String() },
+			},
+		}
+	},
+}

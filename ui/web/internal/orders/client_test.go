@@ -1,0 +1,129 @@
+package orders_test
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+// cleaners is a co-op in which Ana and Bo have cleaned a school every day since yesterday. Chi is a guest.
+type cleaners struct {
+	webtest.BooksCoop
+	street      *nodetest.Street
+	client, job string // their pages
+}
+
+func daysFromNow(n int) string { return time.Now().AddDate(0, 0, n).Format(time.DateOnly) }
+
+func newCleaners(t *testing.T) cleaners {
+	street, ana, others := nodetest.Willow(t, false, "Bo", "Chi")
+	nodetest.Decide([]string{"class:Members,voting", "class:Probation,non-voting", "members:Bo"}, ana)
+	c := cleaners{BooksCoop: webtest.BooksCoop{Ana: ana, Bo: others[0], Chi: others[1]}, street: street}
+	c.Do(ana, wish.SaveClient{New: true, Client: "Elm School", Rate: "28.50 euro", Address: new("1 Elm Road\nLeeds")})
+	c.client = "/clients/" + ana.See().Clients()[0].ID.String()
+	c.job = "/jobs/" + c.Do(ana, wish.PlanJob{
+		Client: "Elm School", Title: "Classrooms", From: daysFromNow(-1) + " 16:00", Until: "19:00",
+		Weekdays: strings.Fields("mon tue wed thu fri sat sun"), Workers: &[]string{"Ana", "Bo"},
+	})
+	c.Do(ana, wish.SetClientNotes{Client: "Elm School", Text: "Door code <b>4711"})
+	return c
+}
+
+func schoolVisit(days int) wish.JobVisit {
+	return wish.JobVisit{Job: "Elm School", Date: daysFromNow(days)}
+}
+
+func clientPages(t *testing.T, ctx context.Context) {
+	c := newCleaners(t)
+	c.Do(c.Ana, wish.SaveClient{New: true, Client: "Mill Lane Surgery", Rate: "31 euro"})
+	c.Do(c.Ana, wish.PlanJob{
+		Client: "Mill Lane Surgery", From: daysFromNow(0) + " 18:00", Until: "20:00", Workers: &[]string{"Bo"},
+	})
+	c.Do(c.Ana, wish.RecordVisit{JobVisit: schoolVisit(-1), Who: "Bo"})
+	c.Do(c.Bo, wish.AddHours{Hours: "0:40", Kind: "travel"})
+	webtest.CheckPages(t, ctx, webtest.OpenTab(t, ctx, c.Ana).User, map[string]string{
+		"clients": "/clients", "client": c.client, "client-new": "/clients/new", "client-edit": c.client + "/edit",
+		"job-week": "/jobs", "job-new": "/jobs/new", "job": c.job, "job-visit": c.job + "/" + daysFromNow(-1),
+		"hours-month": "/hours/month", "hours-visits": "/hours", "probation": "/probation",
+	})
+}
+
+func clientForms(t *testing.T, covered map[string]bool) {
+	c := newCleaners(t)
+	f := webtest.FormTrial{User: webtest.OpenAsMember(t, c.Ana), T: t, Covered: covered}
+	f.Send("/clients/new", "save", "name", "Studio")
+	f.Send("/clients/Studio", "archive")
+	f.Send(c.client+"/edit", "save", "days", "30")
+	f.Send(c.client, "rate", "amount", "30", "from", "2090-05-17")
+	f.Send(c.client, "drop")
+	f.Send(c.client, "notes", "text", "")
+	f.Send(c.job+"/"+daysFromNow(0), "visit", "hours", "2")
+	f.Send("/hours", "visit")
+	f.Send(c.job+"/"+daysFromNow(1), "save", "end", "20:00")
+	f.Send(c.job+"/"+daysFromNow(2), "decline")
+	f.Send(c.job+"/"+daysFromNow(2), "cancel")
+	f.Send(c.job, "save", "title", "Gym")
+	f.Send("/jobs/new", "save", "client", "Elm School", "day", "2090-05-17", "start", "08:00", "end", "10:00")
+	f.Send("/probation", "propose")
+	f.User = webtest.OpenAsMember(t, webtest.NewPublicShop(t).Ana)
+	f.Send("/clients", "offer")
+	f.Send("/clients", "own")
+}
+
+func TestClientFormsSignOnce(t *testing.T) { clientForms(t, map[string]bool{}) }
+
+func TestVisitRecordedOfflineCountsOnce(t *testing.T) {
+	t.Parallel()
+	c := newCleaners(t)
+	ana, bo := webtest.OpenAsMember(t, c.Ana), webtest.OpenAsMember(t, c.Bo)
+	c.Do(c.Ana, wish.ChangeVisit{JobVisit: schoolVisit(0), Cancelled: new(true)})
+	webtest.WantText(t, bo.Get("/news"), "Ana assigned you to a job for Elm School", "Ana cancelled your visit")
+	webtest.WantText(t, bo.Get("/"), "Record your hours for 1 visit", "Elm School · Classrooms")
+	webtest.WantInCalendar(t, c.Bo, "SUMMARY:Elm School · Classrooms", "STATUS:CANCELLED")
+	webtest.WantText(t, bo.Get("/find?q=classrooms"), "Elm School")
+
+	c.street.Part(c.Bo)
+	c.Ana.Does(wish.RecordVisit{JobVisit: schoolVisit(-1), Who: "Bo"})
+	c.Ana.Await("the hours are committed", func(d *desk.Desk) bool { return d.State.Minuted.Hours.Entries.Len() == 1 })
+	tap, _ := webtest.FillForm(t, "/hours", bo.Get("/hours"), "visit")
+	webtest.WantNoText(t, bo.Submit(tap), "Your visits without hours")
+	c.street.Meet(c.Ana, c.Bo)
+	c.Sync()
+	webtest.WantText(t, bo.Get("/news"), "Bo already has hours for this visit")
+
+	again, _ := webtest.FillForm(t, "/hours", bo.Get("/hours"), "add", "hours", "3", "day", daysFromNow(-1))
+	webtest.WantText(t, bo.Submit(again), "does not count twice")
+	c.Sync()
+	review, _ := webtest.FillForm(t, "/hours", ana.Get("/hours"), "confirm")
+	webtest.WantText(t, ana.Submit(review), "May be a duplicate")
+	webtest.WantText(t, ana.Get("/hours/month?month="+daysFromNow(-1)[:7]), "Working time3:00", "Visits without hours")
+}
+
+func TestNewcomerGetsClientNotesOnceAssigned(t *testing.T) {
+	t.Parallel()
+	c := newCleaners(t)
+	ana, chi := webtest.OpenAsMember(t, c.Ana), webtest.OpenAsMember(t, c.Chi)
+	webtest.WantText(t, chi.Get("/hours"), "Guests can’t record hours")
+	id := c.Do(c.Ana, wish.ProposeProbation{Who: "Chi", Title: "Chi"})
+	c.Do(c.Ana, wish.Vote{Proposal: id, Option: "yes"})
+	c.Do(c.Bo, wish.Vote{Proposal: id, Option: "yes"})
+	webtest.WantText(t, ana.Get("/probation"), "Propose full membership")
+	c.Do(c.Chi, wish.AddHours{Hours: "2", Client: "elm school"})
+	webtest.WantNoText(t, chi.Get(c.client), "Door code")
+
+	c.Do(c.Bo, wish.DeclineVisit{JobVisit: schoolVisit(1)})
+	webtest.WantText(t, ana.Get("/"), "Find someone for Elm School")
+	c.Do(c.Ana, wish.ChangeVisit{JobVisit: schoolVisit(1), Workers: &[]string{"Ana", "Chi"}})
+	webtest.WantNoText(t, ana.Get("/"), "Find someone")
+	if err := c.Ana.PassKeys(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	c.Sync()
+	webtest.WantText(t, chi.Get(c.job+"/"+daysFromNow(1)), "Door code <b>4711")
+}

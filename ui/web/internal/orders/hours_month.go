@@ -1,0 +1,33 @@
+package orders
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// monthPage has a month's totals and, for one worker or client, its entries.
+type monthPage struct {
+	api.HoursMonthA
+	Query          api.HoursMonthQ
+	Start          time.Time
+	Previous, Next string
+	Entries        []api.HoursEntry
+}
+
+func showMonth(v *api.View, r *kit.Visit) (_ kit.Page, err error) {
+	q := api.HoursMonthQ{Month: r.Query("month"), Who: r.Query("who"), Client: r.Query("client")}
+	d := monthPage{Query: q}
+	if d.HoursMonthA, err = api.HoursMonthR.Answer(v, q); err == nil && q.Who+q.Client != "" {
+		var list api.HoursA
+		list, err = api.HoursR.Whole(v, api.HoursQ{Month: d.Month, Who: q.Who, Client: q.Client})
+		d.Entries = list.Entries
+		slices.SortStableFunc(d.Entries, func(a, b api.HoursEntry) int { return cmp.Compare(a.Day, b.Day) })
+	}
+	d.Start = kit.Frame{}.EntryDay(d.Month + "-01")
+	d.Previous, d.Next = d.Start.AddDate(0, -1, 0).Format("2006-01"), d.Start.AddDate(0, 1, 0).Format("2006-01")
+	return kit.Page{Template: "hours-month", Title: "Hours by month", Data: d, Style: "hours"}, err
+}
