@@ -48,8 +48,8 @@ var layers = map[string][]string{
 	"crdt/bank":       {"crdt/internal/consent", "crdt/category", "crdt/document", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/books":      {"crdt/arith", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/category":   {"crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
-	"crdt/client":     {"crdt/bank", "crdt/document", "crdt/ledger", "crdt/member", "crdt/order", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
-	"crdt/hours":      {"crdt/client", "crdt/internal/consent", "crdt/allowance", "crdt/bank", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/shift", "crdt/table", "crdt/text"},
+	"internal/client": {"crdt/bank", "crdt/document", "crdt/ledger", "crdt/member", "crdt/order", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
+	"crdt/hours":      {"internal/client", "crdt/internal/consent", "crdt/allowance", "crdt/bank", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/shift", "crdt/table", "crdt/text"},
 	"crdt/deal":       {"crdt/arith", "crdt/document", "crdt/ledger", "crdt/listing", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/fund":       {"crdt/internal/consent", "crdt/arith", "crdt/attachment", "crdt/bank", "crdt/category", "crdt/ledger", "crdt/listing", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/invoice":    {"crdt/attachment", "crdt/bank", "crdt/category", "crdt/ledger", "crdt/listing", "crdt/member", "crdt/order", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
@@ -63,7 +63,7 @@ var layers = map[string][]string{
 	"node/zone":       {},
 	"crdt/tally/blt":  {"crdt/reason", "crdt/tally"},
 	"crdt/coop": {"crdt/sale", "crdt/category", "crdt/hours", "crdt/year", "crdt/allowance", "crdt/invoice",
-		"crdt/attachment", "crdt/client", "crdt/menu", "crdt/tally", "crdt/internal/consent",
+		"crdt/attachment", "internal/client", "crdt/menu", "crdt/tally", "crdt/internal/consent",
 		"crdt/bank", "crdt/books", "crdt/deal", "crdt/fund", "crdt/meeting", "crdt/order", "crdt/shelf", "crdt/shift",
 		"crdt/column", "crdt/document", "crdt/history", "crdt/ledger", "crdt/listing", "crdt/member", "crdt/minutes", "crdt/proposal", "crdt/reason", "crdt/record", "crdt/table",
 		"crdt/text",
@@ -338,6 +338,7 @@ func TestImportsFollowLayers(t *testing.T) {
 			common := own == "crdt/lazy" ||
 				own == "internal/wage" && names([]string{"crdt/proposal", "crdt/coop", "sync/activity", "node/desk", "node/wish", "ui/api"}, f.dir) ||
 				names([]string{"internal/parse", "internal/health", "internal/iso4217"}, own) && names([]string{"node/", "ui/", "cmd/"}, f.dir)
+			common = common || own == "internal/client" && slices.Contains(allowed, "crdt/") // it holds rules too
 			if ours && !f.test && !common && !names(allowed, own) {
 				t.Errorf("%s imports %s, which layers does not allow", f.path, path)
 			}

@@ -11,6 +11,6 @@ func (s *fifthStory) planJobs() {
 	s.eva("client", "visit", "edit", job, "2026-03-09", "--from", "2026-03-10")
 	s.max("client", "visit", "decline", job, "2026-03-09")
 	s.eva("client", "job", "end", job, "2026-03-31")
-	s.eva("client", "offer", s.eva("listing", "add", "--kind", "offer", "--title", "Cleaning"))
+	s.eva("client", "offer", s.eva("listing", "add", "--offer", "--title", "Cleaning"))
 	s.show("client list", "client week 2026-03-09", "hours month 2026-03")
 }

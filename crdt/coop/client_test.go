@@ -7,12 +7,12 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/books"
-	"coop/crdt/client"
 	"coop/crdt/document"
 	"coop/crdt/hours"
 	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/internal/client"
 )
 
 // firstMonday is 5 January 1970.

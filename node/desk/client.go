@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/client"
 	"coop/crdt/coop"
 	"coop/crdt/member"
 	"coop/crdt/menu"
@@ -13,6 +12,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
+	"coop/internal/client"
 	"coop/node/reminder"
 )
 

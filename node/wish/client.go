@@ -7,11 +7,11 @@ import (
 	"strings"
 
 	"coop/crdt/bank"
-	"coop/crdt/client"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
+	"coop/internal/client"
 	"coop/internal/parse"
 	"coop/node/desk"
 )

@@ -3,7 +3,7 @@ package wish
 import (
 	"strings"
 
-	"coop/crdt/client"
+	"coop/internal/client"
 	"coop/internal/sealed"
 	"coop/node/desk"
 )

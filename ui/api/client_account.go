@@ -2,10 +2,10 @@ package api
 
 import (
 	"coop/crdt/bank"
-	"coop/crdt/client"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/client"
 	"coop/node/desk"
 )
 

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"coop/crdt/bank"
-	"coop/crdt/client"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/client"
 	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/wish"

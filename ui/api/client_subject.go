@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"coop/crdt/bank"
-	"coop/crdt/client"
+	"coop/internal/client"
 	"coop/node/desk"
 )
 

@@ -6,11 +6,11 @@ import (
 	"time"
 
 	"coop/crdt/bank"
-	"coop/crdt/client"
 	"coop/crdt/hours"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/client"
 	"coop/internal/parse"
 )
 

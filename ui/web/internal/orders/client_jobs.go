@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/client"
+	"coop/internal/client"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
