@@ -56,7 +56,7 @@ var (
 	// addedWriters has the kinds that were added after rules version 1.
 	addedWriters = merge(
 		dealWriters, orderWriters, shopWriters, pollWriters, meetingWriters, booksWriters, allowanceWriters,
-		sealedWriters,
+		sealedWriters, clientWriters,
 		invoiceWriters, categoryWriters, yearWriters, hoursWriters, attachmentWriters, saleWriters, slipWriters,
 		wageWriters,
 		helperWriters, menuWriters, roomWriters, classWriters, secretWriters, expiryWriters, conductWriters,

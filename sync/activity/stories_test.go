@@ -22,6 +22,7 @@ import (
 	"coop/crdt/shelf"
 	"coop/crdt/shift"
 	"coop/crdt/year"
+	"coop/internal/client"
 	"coop/internal/wage"
 )
 
@@ -60,6 +61,7 @@ var stories = [][]string{
 		member.KindDevicelessChange, member.KindLinkObject, member.KindLinkObject, member.KindLinkLapse,
 		proposal.EffectLinks,
 	},
+	{client.KindAdd, client.KindJob, client.KindDecline, client.KindVisit, client.KindEdit, client.KindNotes},
 	{hours.KindAdd, hours.KindReview, hours.KindCorrect, hours.KindReview},
 	slices.Concat(placeOrder, []string{
 		order.KindLines, order.KindLines, order.KindAmend, order.KindEdit, order.KindClose, order.KindCases,

@@ -59,6 +59,8 @@ func coopWithEverything(t *testing.T) *nodetest.House {
 	c.trade()
 	c.order()
 	c.keepBooks()
+	c.do(ana, wish.SaveClient{New: true, Client: "Surgery", Rate: "30 euro"})
+	c.do(ana, wish.PlanJob{Client: "Surgery", From: "2020-02-03 09:00", Until: "11:00"})
 	c.deliberate()
 	c.admit()
 	return ana

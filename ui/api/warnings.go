@@ -30,6 +30,7 @@ func (v *View) addWarnings(out *Made) {
 	if late := v.PostedLate(out.ID); late != nil {
 		out.Warnings = append(out.Warnings, v.localize(late))
 	}
+	out.Warnings = append(out.Warnings, v.workWarnings(out.IDs)...)
 	for _, what := range v.lossesOf(out.ID) {
 		out.Warnings = append(out.Warnings, v.localize(what))
 	}

@@ -15,6 +15,7 @@ var subjects = mergeWordings(
 	invoiceWording, driveWording, slipWording, wageWording,
 	orderRulesWording, shelfWording, shiftWording, pollWording, ballotWording,
 	meetingWording, joiningWording, bankWording, fundWording, booksWording, allowanceWording,
+	clientWording,
 	categoryWording, yearWording, hoursWording, attachmentWording, bankImportWording, saleWording,
 	currencyWording, titleWording, paperWording,
 	requestWording, inputWording, unpaidWording,
