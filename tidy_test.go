@@ -365,7 +365,7 @@ func TestLargeLibrariesHaveOneImporter(t *testing.T) {
 
 func TestDeterministicPackagesDoNoIO(t *testing.T) {
 	for _, f := range parseAll(t) {
-		pure := f.dir == "internal/wage" || strings.HasPrefix(f.dir, "crdt/")
+		pure := f.dir == "internal/wage" || f.dir == "internal/client" || strings.HasPrefix(f.dir, "crdt/")
 		if f.test || !pure && f.dir != "sync/replica" && f.dir != "sync/wire" {
 			continue
 		}

@@ -9,7 +9,6 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/books"
 	"coop/crdt/category"
-	"coop/crdt/client"
 	"coop/crdt/deal"
 	"coop/crdt/fund"
 	"coop/crdt/hours"
@@ -26,6 +25,7 @@ import (
 	"coop/crdt/shift"
 	"coop/crdt/table"
 	"coop/crdt/year"
+	"coop/internal/client"
 	"coop/internal/wage"
 )
 
