@@ -30,7 +30,7 @@ func TestWhateverOpensAnOrderCanBeEdited(t *testing.T) {
 	}
 
 	_, house, _ := nodetest.Willow(t, true)
-	nodetest.Decide([]string{"fund:Garden,0 euro"}, house)
+	nodetest.Decide([]string{"fund:Garden,5 euro"}, house)
 	id, _ := openWeeklyOrder(house, house)
 	house.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "juice", Count: "1"}}})
 	house.Does(wish.RepeatBasket{Order: id})
