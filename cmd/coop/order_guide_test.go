@@ -9,12 +9,12 @@ import (
 	"coop/internal/tier"
 )
 
-// TestFoodCoopGuideWorks runs the commands of docs/organizers/food-coop.md on its price list, and checks the amounts
+// TestFoodCoopGuideWorks runs the commands of docs/reference/orders.md on its price list, and checks the amounts
 // that it states.
 func TestFoodCoopGuideWorks(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
-	s, guide := newDocRunner(t), readTextFile(t, "docs/organizers/food-coop.md")
+	s, guide := newDocRunner(t), readTextFile(t, "docs/reference/orders.md")
 	script := []string{`coop found --name "Willow Street" --as Ana --unit euro > words`}
 	for _, b := range blocks(guide) {
 		if b.lines[0] == "csv" {
