@@ -40,9 +40,17 @@ func appendFramed(b, encoded []byte) []byte {
 func (c *Coop) Evidence(subject string) []byte { return c.EvidenceUpTo(subject, c.h.Len()) }
 
 // EvidenceUpTo returns what [Coop.Evidence] returned when this node held n
-// records, unless some of them were erased since.
+// records, unless some of them were erased since. Sealed texts and their keys
+// are reduced to their headers, because the file may outlive the readers' keys.
 func (c *Coop) EvidenceUpTo(subject string, n int) []byte {
-	return c.writeEvidence(subject, n, c.load)
+	sealing := c.HasSealed()
+	return c.writeEvidence(subject, n, func(ref history.Ref) *record.Record {
+		r := c.load(ref)
+		if sealing && c.contents.isSealed(r.ID) {
+			return r.Erase()
+		}
+		return r
+	})
 }
 
 // Excerpt is like [Coop.EvidenceUpTo] for an outsider. The records of erasable
@@ -58,7 +66,7 @@ func (c *Coop) Excerpt(subject string, n int, keep ...record.ID) []byte {
 	}
 	return c.writeEvidence(subject, n, func(ref history.Ref) *record.Record {
 		r := c.load(ref)
-		if document.Erasable(r.Kind) && !kept[r.ID] {
+		if document.Erasable(r.Kind) && !kept[r.ID] || c.contents.isSealed(r.ID) {
 			return r.Erase()
 		}
 		return r

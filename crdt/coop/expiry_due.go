@@ -29,6 +29,7 @@ func (c *Coop) DueErasures(device record.Key) (due []Automatic) {
 		case slices.Contains(people.Tellers, device):
 			due = c.dueExpiries(device)
 		}
+		due = append(due, c.dueUnusedDetails(device)...)
 	})
 	return due
 }

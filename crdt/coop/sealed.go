@@ -41,17 +41,24 @@ func (a *Acts) DetailsOf(person record.ID) (doc record.ID, ok bool) {
 	return doc, ok && !a.Erasures.Has(doc)
 }
 
+// CheckSetsDetails returns an error unless by may change a person's private details. The person need not be a member
+// yet, so that an import can bring details along with the proposal to admit them.
+func CheckSetsDetails(by member.Member, person record.ID) error {
+	if by.ID != person && !by.Holds(member.Sponsor) {
+		return reason.New("details/not-admin")
+	}
+	return nil
+}
+
 func (s *step) setDetails(by member.Member, r *record.Record) error {
 	var b DetailsBody
 	if err := s.People.DecodeBody(r, &b); err != nil {
 		return err
 	}
-	switch {
-	case by.ID != b.Person && !by.Holds(member.Sponsor):
-		return reason.New("details/not-admin")
-	case !s.People.Members.Has(b.Person):
-		return reason.New("member/unknown", b.Person)
-	case s.details.whose.Has(b.Doc):
+	if err := CheckSetsDetails(by, b.Person); err != nil {
+		return err
+	}
+	if s.details.whose.Has(b.Doc) {
 		return reason.New("details/named-before")
 	}
 	previous, _ := s.details.current.Get(b.Person)

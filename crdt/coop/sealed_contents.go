@@ -68,6 +68,8 @@ func (c Contents) DeliveriesOf(text record.ID) iter.Seq[record.ID] {
 	return c.sealedUnder(sealedKeyOf, text)
 }
 
+func (c *Contents) isSealed(doc record.ID) bool { return c.Sealed.Has(doc) || c.Deliveries.Has(doc) }
+
 // HasSealed reports whether the co-op has adopted sealed texts, and has any.
 func (c *Coop) HasSealed() bool {
 	return c.contents.Sealed.Len() > 0 && c.People().Has(member.SealedTexts)
@@ -96,7 +98,7 @@ func (c *Coop) putSealed(doc record.ID, v document.Value) {
 
 // deleteSealed undoes putSealed, if doc is a text or a delivery.
 func (c *Coop) deleteSealed(doc record.ID) {
-	if !c.contents.Sealed.Has(doc) && !c.contents.Deliveries.Has(doc) {
+	if !c.contents.isSealed(doc) {
 		return
 	}
 	for _, l := range c.sealedLinks(doc) {

@@ -50,6 +50,11 @@ const (
 	Account = "account" // the person [Role.Of], or their helpers while they have no device
 )
 
+// DetailsRoles returns the readers of a person's private details.
+func DetailsRoles(person record.ID) []Role {
+	return []Role{{Name: Admins}, {Name: Account, Of: person}}
+}
+
 // An Address says what a new text is, and who may read it apart from its author.
 type Address struct {
 	Purpose   string

@@ -22,12 +22,13 @@ const (
 
 	// Limits on hidden items and on followed or muted discussions. Each change
 	// rewrites the whole list.
-	maxHidden  = 4096
-	maxThreads = 4096
+	maxHidden    = 4096
+	maxThreads   = 4096
+	maxReadMarks = 1024
 )
 
 // Names lists the small values of this package that a backup includes.
-var Names = []string{hiddenName, seenName, threadsName, searchesName}
+var Names = []string{hiddenName, seenName, threadsName, searchesName, readMarksName}
 
 // A Loop runs a function with a view in the node's event loop, and returns when
 // its effects are durable. It fails if the node has no co-op to show.
@@ -46,6 +47,7 @@ type Attention struct {
 	threads   []desk.Thread
 	dismissed []record.ID
 	searches  []desk.Search
+	readMarks []desk.ReadMark
 }
 
 // Read loads the preferences from s. The function news is called when pages
@@ -57,7 +59,8 @@ func Read(s *store.Store, do Loop, news func()) (*Attention, error) {
 	_, noThreads := s.ReadSmall(threadsName, &a.threads)
 	_, noDismissed := s.ReadSmall(dismissedName, &a.dismissed)
 	_, noSearches := s.ReadSmall(searchesName, &a.searches)
-	return a, errors.Join(noHidden, noSeen, noThreads, noDismissed, noSearches)
+	_, noMarks := s.ReadSmall(readMarksName, &a.readMarks)
+	return a, errors.Join(noHidden, noSeen, noThreads, noDismissed, noSearches, noMarks)
 }
 
 // Hidden returns the sorted IDs of the hidden items. It may only be called from
@@ -67,7 +70,7 @@ func (a *Attention) Hidden() []record.ID { return a.hidden }
 // Lay copies the preferences into a view. It may only be called from the event
 // loop.
 func (a *Attention) Lay(h *desk.Here) {
-	h.Hidden, h.Seen, h.Threads, h.Dismissed = a.hidden, a.seen, a.threads, a.dismissed
+	h.Hidden, h.Seen, h.Threads, h.Dismissed, h.ReadMarks = a.hidden, a.seen, a.threads, a.dismissed, a.readMarks
 }
 
 // Hide hides the listing or comment named by typed on this device, or shows it
@@ -122,8 +125,12 @@ func (a *Attention) Saw(ctx context.Context, place int) error {
 // for every comment, "quiet" for none, or "normal" for those that concern the
 // user.
 func (a *Attention) Hear(ctx context.Context, typed, how string) error {
+	return a.hear(ctx, how, func(d *desk.Desk) (record.ID, error) { return desk.FindAbout(d.State, typed) })
+}
+
+func (a *Attention) hear(ctx context.Context, how string, find func(*desk.Desk) (record.ID, error)) error {
 	return a.do(ctx, func(d *desk.Desk) error {
-		id, err := desk.FindAbout(d.State, typed)
+		id, err := find(d)
 		if err != nil {
 			return err
 		}

@@ -46,6 +46,7 @@ type Desk struct {
 	helped   *[]member.Member     // the cache of [Desk.HelpedWithoutDevice]
 	products []Product            // the cache of [Desk.Quote]
 	usable   []record.ID          // the only accounts to show, or nil for all; see [Desk.ForPages]
+	discreet discretion           // what the bylaw privacy hides; see [Desk.ForPages]
 	own      *Desk                // the user's own view, if this one is from [Desk.OnBehalfOf]
 }
 

@@ -12,6 +12,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/sealed"
 )
 
 // Explain describes a conflict or misbehaviour report: what happened, what it means, and what to do.
@@ -267,6 +268,12 @@ func describeDocument(r *record.Record) *reason.Reason {
 		return withNote("record/shows", hide.Why, hide.Doc)
 	}
 	if c, err := document.DecodeCreate(r.Body); document.Creates(r.Kind) && err == nil {
+		switch c.Schema {
+		case sealed.SchemaName:
+			return reason.New("sealed/says-text")
+		case sealed.KeysSchemaName:
+			return reason.New("sealed/says-keys")
+		}
 		return reason.New("record/writes", c.Schema, titleInOps(c.Ops))
 	}
 	if e, err := document.DecodeEdit(r.Body); document.Edits(r.Kind) && err == nil {

@@ -52,6 +52,8 @@ type Here struct {
 	Seen    Seen     // how far the user has read the notifications
 	Threads []Thread // the user's notification settings, sorted by ID
 
+	ReadMarks []ReadMark // the most recently read conversation comes last
+
 	Refused   func(member.Card) bool // whether the user refused a join request; nil if none was refused
 	Dismissed []record.ID            // keys of the tasks that the user dismissed, oldest first
 

@@ -11,6 +11,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/sealed"
 )
 
 // The kinds of tasks about membership.
@@ -25,8 +26,16 @@ const (
 type joiningSubject struct{ noSubject }
 
 // PersonalDocuments iterates over a person's own profiles or applications that are not erased, newest first.
+// Sealed applications come before the others.
 func PersonalDocuments(s *coop.State, schema string, person record.ID) iter.Seq[record.ID] {
 	return func(yield func(record.ID) bool) {
+		if schema == member.ApplicationSchemaName {
+			for t := range s.SealedAbout(sealed.Application, person) {
+				if owner, _ := s.People.Person(t.Owner); owner.ID == person && !yield(t.ID) {
+					return
+				}
+			}
+		}
 		for doc := range s.DocumentsAbout(schema, person) {
 			owner, _ := s.People.Person(doc.Owner)
 			if owner.ID == person && !s.Erasures.Has(doc.ID) && !yield(doc.ID) {

@@ -110,7 +110,10 @@ type Lately struct {
 	ending    []listing.Listing // the user's open listings that have an expiry date
 	unsettled []Unsettled
 	acts      map[record.ID]*record.Record // see [Desk.keepingActs]
-	roster    lazyRoster                   // see [Desk.Labels]
+
+	inbox   *inbox     // outlasts changes that leave the messages as they are
+	inboxOf record.Key // the root key of the user for whom it was read
+	roster  lazyRoster // see [Desk.Labels]
 }
 
 // News returns the user's notifications and how many of them are new. Reminders come first, then events from the

@@ -22,7 +22,7 @@ const (
 // Ignored returns the subjects that the user has hidden or muted, and the keys of the tasks that they have dismissed.
 func (d *Desk) Ignored() []record.ID {
 	const maxDismissals = 128 // older ones are about tasks that have ended
-	ids := slices.Clone(d.Hidden)
+	ids := slices.Concat(d.Hidden, d.readMessageTasks())
 	for _, t := range d.Threads {
 		if !t.Loud {
 			ids = append(ids, t.ID)

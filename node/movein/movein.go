@@ -62,6 +62,7 @@ type Options struct {
 	Source   Source
 	Encoding string // of a CSV file; empty detects it
 	Scale    int    // the number of decimals to which balances and prices are rounded
+	Details  bool   // whether to read the [Contact] of each balance
 }
 
 // Export is the content of one file. Only the field for its Kind is set.
@@ -87,8 +88,9 @@ type Holder struct {
 // Balance is the balance of one account.
 type Balance struct {
 	Holder
-	Row    int
-	Amount int64 // minor units; negative for a debt
+	Row     int
+	Amount  int64 // minor units; negative for a debt
+	Contact Contact
 }
 
 // Post is an offer or a request.

@@ -192,12 +192,13 @@ func (t *table) readBalances(columns map[string]int, value func(*table, sheet.Ro
 			names = append(names, column)
 		}
 	}
-	t.each(KindBalances, append(names, key, balance), func(row sheet.Row) (err error) {
+	contact := t.contactColumns(balance)
+	t.each(KindBalances, slices.Concat(names, contact.used(), []int{key, balance}), func(row sheet.Row) (err error) {
 		if label := cell(row, key); isOneOf(label, "total", "sum", "summe", "gesamt", "suma") {
 			t.LeftOut = append(t.LeftOut, reason.New("import/sum", row.Number, label))
 			return nil
 		}
-		b := Balance{Row: row.Number}
+		b := Balance{Row: row.Number, Contact: contact.read(row)}
 		if b.Key, err = t.key(row, key); err != nil {
 			return err
 		}

@@ -39,6 +39,14 @@ func Redact(ctx context.Context, kind string, wish [32]byte) {
 	}
 }
 
+// Salt mixes a secret that is never stored into the remembered hash of the command in ctx. A short private text could
+// otherwise be guessed from that hash.
+func Salt(ctx context.Context, secret string) {
+	if s, ok := ctx.Value(key{}).(*request); ok {
+		s.salt = secret
+	}
+}
+
 // Rewind makes the next step of the command in ctx reuse the key of the previous
 // one. Call it before retrying a step that was rejected. Otherwise a repeat of
 // the command that succeeds on its first attempt would be executed twice.
@@ -58,6 +66,14 @@ type request struct {
 
 	secretKind string // see [Redact]
 	redacted   [32]byte
+	salt       string // see [Salt]
+}
+
+func (s *request) salted(hash [32]byte) [32]byte {
+	if s.salt == "" {
+		return hash
+	}
+	return sha256.Sum256(append(hash[:], s.salt...))
 }
 
 // nextKey returns the key of the next step.
@@ -135,7 +151,8 @@ func (all *Wishes) Do(ctx context.Context, h *history.History, write func() ([]r
 	}
 	w := entry{Token: s.nextKey()}
 	if done, ok := all.byKey[w.Token]; ok {
-		if done.Wish != s.hashFor(h, done.First) {
+		// Earlier releases stored the hash without a salt.
+		if hash := s.hashFor(h, done.First); done.Wish != s.salted(hash) && done.Wish != hash {
 			return nil, reason.New("once/said-before")
 		}
 		return done.recordIDs(h), nil
@@ -144,7 +161,7 @@ func (all *Wishes) Do(ctx context.Context, h *history.History, write func() ([]r
 	if err != nil || len(ids) == 0 {
 		return ids, err
 	}
-	w.Number, w.Wish, w.First, w.Count = all.next, s.hashFor(h, ids[0]), ids[0], len(ids)
+	w.Number, w.Wish, w.First, w.Count = all.next, s.salted(s.hashFor(h, ids[0])), ids[0], len(ids)
 	all.add(w)
 	all.unstored = append(all.unstored, store.Small{Name: w.slot(), Value: record.Marshal(w)})
 	return ids, nil

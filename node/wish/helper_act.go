@@ -20,7 +20,7 @@ func (w onBehalf) Statements(a *Author) (all []Statement, err error) {
 	if helper.Desk, err = a.OnBehalfOf(w.owner); err != nil {
 		return nil, err
 	}
-	all, err = w.wish.Statements(&helper)
+	all, err = helper.statementsOf(w.wish)
 	for i := 0; err == nil && i < len(all); i++ {
 		all[i], err = helper.asSigned(all[i])
 	}

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/text"
+	"coop/internal/sealed"
 	"coop/node/desk"
 )
 
@@ -52,6 +53,8 @@ func (w SaveProfile) Statements(a *Author) ([]Statement, error) {
 // AnswerQuestions publishes the user's answers to the questions for joining, and erases earlier answers.
 type AnswerQuestions struct {
 	Text string `json:"text"` // up to 4,000 characters
+	// whether only the membership admins can read them. The bylaw privacy implies it
+	Private bool `json:"private,omitempty"`
 }
 
 func (w AnswerQuestions) Statements(a *Author) ([]Statement, error) {
@@ -60,6 +63,13 @@ func (w AnswerQuestions) Statements(a *Author) ([]Statement, error) {
 		return nil, reason.New("application/no-questions")
 	case strings.TrimSpace(w.Text) == "":
 		return nil, reason.New("application/empty")
+	case w.Private || a.State.People.Bylaws.Discreet():
+		if a.Own() != a.Desk {
+			return nil, reason.New("helper/personal")
+		}
+		to := sealed.Address{Purpose: sealed.Application, About: a.Me.ID, Roles: []sealed.Role{{Name: sealed.Admins}}}
+		answers, err := a.seal(to, strings.TrimSpace(text.Lines(w.Text)))
+		return append(a.erasePersonal(member.ApplicationSchemaName), answers...), err
 	}
 	return a.replacePersonal(member.ApplicationSchemaName, member.MaxApplicationLen, personalField{"text", &w.Text})
 }

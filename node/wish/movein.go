@@ -34,6 +34,9 @@ type MoveIn struct {
 
 	Layout sheet.Layout `json:"layout,omitzero"` // a list of accounts has the fields key, name and balance
 
+	// whether addresses, phone numbers and emails become private details; it is for membership admins
+	Details bool `json:"details,omitempty"`
+
 	WithoutDevice bool     `json:"without_device,omitempty"` // admit those who match nobody, without a device
 	Helpers       []string `json:"helpers,omitempty"`        // their helpers, as names or roles; default: the user
 	Powers
@@ -74,6 +77,7 @@ type Move struct {
 	Treasury  int64             // how the treasury's balance changes if they pass
 	Documents []movein.Document // the drafts that it creates
 	Known     int               // entries of the history that were imported before
+	Details   int               // how many people get private details
 	Stocking  Stocking
 	LeftOut   []*reason.Reason
 	Warnings  []*reason.Reason // guesses, and balances that exceed a limit or may count twice
@@ -92,7 +96,7 @@ func (w MoveIn) Plan(a *Author) (all []Statement, out Move, err error) {
 		return nil, out, err
 	}
 	unit, noUnit := w.unit(a.State, source) // history and listings need none
-	options := movein.Options{Source: source, Encoding: w.Encoding, Scale: int(unit.Scale)}
+	options := movein.Options{Source: source, Encoding: w.Encoding, Scale: int(unit.Scale), Details: w.Details}
 	e, err := movein.ReadWith(w.File, options, w.Layout)
 	if err != nil {
 		return nil, out, err
@@ -110,7 +114,11 @@ func (w MoveIn) Plan(a *Author) (all []Statement, out Move, err error) {
 	out = Move{Kind: e.Kind, Unit: unit.Code, LeftOut: e.LeftOut, Warnings: e.Warnings}
 	switch e.Kind {
 	case movein.KindBalances:
-		all, err = w.moveBalances(a, source, e.Balances, &out)
+		if all, err = w.moveBalances(a, source, e.Balances, &out); err == nil && w.Details {
+			var details []Statement
+			details, err = a.moveDetails(e.Balances, &out)
+			all = append(all, details...)
+		}
 	case movein.KindListings:
 		all, err = w.moveListings(a, source, e.Posts, &out)
 	case movein.KindArticles:

@@ -103,7 +103,7 @@ func (w Leave) Statements(a *Author) ([]Statement, error) {
 	}
 	all := a.erasePersonal(member.ApplicationSchemaName)
 	if w.EraseProfile || a.leavesSettled() {
-		all = append(all, a.erasePersonal(member.ProfileSchemaName)...)
+		all = slices.Concat(all, a.erasePersonal(member.ProfileSchemaName), a.eraseDetails(a.Me.ID))
 	}
 	return append(all, Statement{Kind: member.KindLeave}), nil
 }

@@ -41,7 +41,7 @@ type Statement struct {
 // Permitted returns the statements of w if the rules allow each in turn, so that a
 // record that would be rejected is never signed. It binds each consent to what the user sees.
 func (a *Author) Permitted(w Wish) ([]Statement, error) {
-	statements, err := w.Statements(a)
+	statements, err := a.statementsOf(w)
 	if err != nil {
 		return nil, err
 	}

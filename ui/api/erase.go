@@ -43,6 +43,8 @@ func getErasure(v *View, q IDQ) (out ErasureA, err error) {
 		out.Attachment = true
 		author, _ := v.State.People.Person(owner)
 		out.Text, out.ReliedOn = v.Attached(out.ID).summary(), v.State.ReliedOn(out.ID, author.ID)
+	} else if v.State.Sealed.Has(out.ID) {
+		out.Text, _ = v.Unseal(out.ID) // it stays empty for anyone but a reader
 	} else if doc, ok := v.Coop.Library().Value(out.ID); ok { // a review, which has no text while it is sealed
 		out.Text = text.Lines(doc.Text("text"))
 	}

@@ -1,11 +1,13 @@
 package api
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"coop/crdt/attachment"
 	"coop/crdt/coop"
+	"coop/crdt/deal"
 	"coop/crdt/document"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
@@ -19,19 +21,21 @@ import (
 const MembersOnly = "guest/members-only"
 
 // screen removes from an answer what a limited view may not show, and fails if that is all of it. It knows the answers
-// that the pages for guests ask for. The other pages are closed to them as a whole.
+// that the pages for guests and the discreet pages ask for. The other pages are closed as a whole.
 func (v *View) screen(answer any) error {
 	shown := true
 	switch a := answer.(type) {
 	case *AccountsA: // names are resolved with it, so the rows stay
-		a.Totals = nil
+		if !v.SeesAll() {
+			a.Totals = nil
+		}
 		for i, b := range a.Balances {
-			if !v.Sees(b.Who.ID) {
+			if !v.SeesBalance(b.Who.ID) {
 				a.Balances[i] = Balance{Who: b.Who, Standing: b.Standing, Unit: b.Unit}
 			}
 		}
 	case *StatementA:
-		shown = v.Sees(a.Who.ID)
+		shown = v.SeesTrade(a.Who.ID)
 	case *Payment:
 		shown = v.seesPayment(*a)
 	case *PaymentsA:
@@ -39,18 +43,36 @@ func (v *View) screen(answer any) error {
 	case *HelpersA:
 		shown = v.Sees(a.Who.ID)
 	case *Deal:
-		shown = v.Sees(a.Provider.ID, a.Recipient.ID)
+		shown = v.seesDeal(a.ID)
+	case *DealsA:
+		a.Deals = keep(a.Deals, func(d Deal) bool { return v.seesDeal(d.ID) })
 	case *CalendarA: // everyone needs to know when an item is taken
 		for i, d := range a.Bookings {
-			if !v.Sees(d.Provider.ID, d.Recipient.ID) {
+			if !v.seesDeal(d.ID) {
 				d.Amount, d.Estimate, d.Reserved, d.Levy = "0", "0", "0", ""
+				if v.Discretion() != "" {
+					someone := Who{Name: v.localize(reason.New("privacy/someone")).Text}
+					d.Provider, d.Recipient, d.Requester, d.Steps = someone, someone, someone, nil
+				}
 				a.Bookings[i] = d
 			}
 		}
+	case *ReportA:
+		for _, list := range []*DebtList{&a.Debtors, &a.Creditors} {
+			list.Lines = keep(list.Lines, func(l DebtLine) bool { return v.SeesBalance(l.Who.ID) })
+		}
+	case *PeriodA:
+		a.Accounts = keep(a.Accounts, func(x PeriodAccount) bool { return a.MaySign || v.SeesBalance(x.Who.ID) })
+	case *ReportEntriesA:
+		a.Entries = keep(a.Entries, v.seesReportEntry)
+	case *UnusualA:
+		a.Entries = keep(a.Entries, v.seesReportEntry)
 	case *ShelfBooking:
 		shown = v.Sees(a.By.ID)
 	case *ExpenseClaim:
-		shown, a.Spendable = v.seesClaim(*a), ""
+		if shown = v.seesClaim(*a); !v.SeesAll() {
+			a.Spendable = ""
+		}
 	case *ExpensesA:
 		a.Expenses = keep(a.Expenses, v.seesClaim)
 	case *Bill:
@@ -62,7 +84,7 @@ func (v *View) screen(answer any) error {
 	case *JournalEntriesA:
 		a.Entries = keep(a.Entries, v.seesJournalEntry)
 	case *BookEntryA:
-		shown = v.seesBookEntry(*a)
+		shown = v.SeesAll() || v.seesBookEntry(*a)
 	case *Attachment:
 		shown = v.seesAttachment(a.ID)
 	case *AttachmentsA:
@@ -86,16 +108,34 @@ func keep[T any](rows []T, wanted func(T) bool) []T {
 	return slices.DeleteFunc(rows, func(row T) bool { return !wanted(row) })
 }
 
-func (v *View) seesPayment(p Payment) bool { return v.Sees(p.From.ID, p.To.ID) }
+func (v *View) seesPayment(p Payment) bool { return v.seesStoredPayment(p.ID) }
+
+// seesStoredPayment includes, for a member, the payments that they entered or have to countersign.
+func (v *View) seesStoredPayment(id record.ID) bool {
+	p, _ := v.State.Ledger.Payments.Get(id)
+	me := v.Own().Me
+	return v.SeesTrade(p.From, p.To) || v.SeesAll() && (p.By == me.ID || v.State.Countersigns(me, p))
+}
+
+func (v *View) seesReportEntry(e ReportEntry) bool {
+	return !v.State.Ledger.Payments.Has(e.ID) || v.seesStoredPayment(e.ID)
+}
+
+// seesDeal includes disputed deals for members, who may have to mediate or vote on them.
+func (v *View) seesDeal(id record.ID) bool {
+	d, _ := v.State.Deals.Deals.Get(id)
+	return v.SeesTrade(d.Owner, d.Requester) || v.SeesAll() && d.Status == deal.Disputed
+}
 
 func (v *View) seesClaim(c ExpenseClaim) bool { return v.Sees(c.By.ID, c.Payee.ID) }
 
 // seesBill is false for a mere payer, who has their own line as a payment request.
-func (v *View) seesBill(b Bill) bool { return v.Sees(b.By.ID, b.To.ID) }
+func (v *View) seesBill(b Bill) bool { return v.SeesTrade(b.By.ID, b.To.ID) }
 
 // seesJournalEntry shows all legs to anyone who is in one, because a payer accepts them together.
 func (v *View) seesJournalEntry(j JournalEntry) bool {
-	return v.Sees(j.By.ID) || slices.ContainsFunc(j.Legs, func(l JournalLeg) bool { return v.Sees(l.From.ID, l.To.ID) })
+	return v.SeesTrade(j.By.ID) ||
+		slices.ContainsFunc(j.Legs, func(l JournalLeg) bool { return v.SeesTrade(l.From.ID, l.To.ID) })
 }
 
 // seesBookEntry includes the entries whose correction would charge the user, who may object to that.
@@ -125,7 +165,7 @@ func (v *View) seesAttachment(id record.ID) bool {
 }
 
 func (v *View) seesTrouble(t Trouble) bool {
-	if t.Member != nil && v.Sees(t.Member.ID) {
+	if t.Member != nil && v.SeesTrade(t.Member.ID) {
 		return true
 	}
 	return !slices.ContainsFunc(slices.Concat(t.Evidence, t.Others), func(s Signed) bool { return !v.seesRecord(s.ID) })
@@ -146,11 +186,14 @@ func (v *View) seesRecord(id record.ID) bool {
 	}
 	author, _ := v.State.People.Person(v.Coop.History().At(ref).Owner)
 	r, owner := coop.Unwrap(v.Load(ref))
+	_, rejected := v.State.Problem(id) // the reason can name a balance
 	switch subject, _, _ := strings.Cut(r.Kind, "/"); {
-	case v.Sees(author.ID, owner), slices.Contains(moneylessKinds, subject):
+	case v.SeesTrade(author.ID, cmp.Or(owner, author.ID)), slices.Contains(moneylessKinds, subject):
 		return true
 	case r.Kind == member.KindFound: // that of a successor has everyone's opening balances
-		return v.State.People.Succeeds == member.Succession{}
+		return v.State.People.Succeeds == member.Succession{} || v.SeesBalance(author.ID)
+	case v.SeesAll() && subject != "ledger" && subject != "deal":
+		return !rejected || v.SeesBalance(author.ID)
 	case r.Kind == proposal.KindOpen, r.Kind == proposal.KindPoll:
 		p, opened := v.State.Proposals.Proposals.Get(id)
 		return opened && !slices.ContainsFunc(p.Effects, func(e proposal.Effect) bool {
@@ -163,9 +206,8 @@ func (v *View) seesRecord(id record.ID) bool {
 		return !v.State.Attached.Has(doc) || v.seesAttachment(doc)
 	}
 	if p, ok := v.paymentOfRecord(id); ok {
-		return v.Sees(p.From, p.To)
+		return v.seesStoredPayment(p.ID)
 	}
 	named, _ := desk.DealNamedBy(r)
-	d, ok := v.State.Deals.Deals.Get(named)
-	return ok && v.Sees(d.Owner, d.Requester)
+	return v.State.Deals.Deals.Has(named) && v.seesDeal(named)
 }

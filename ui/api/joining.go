@@ -18,6 +18,7 @@ type (
 		// how many members can promote a guest without a decision, or 0 if only a decision can
 		Endorsements int          `json:"endorsements"`
 		Answers      *Application `json:"answers,omitempty"` // the user's
+		Private      bool         `json:"private,omitempty"` // whether only the membership admins can read new answers
 	}
 
 	// Agreement is the text that guests accept before they become members.
@@ -33,6 +34,9 @@ type (
 	Application struct {
 		ID   record.ID `json:"id"`
 		Text string    `json:"text"`
+
+		Private    bool  `json:"private,omitempty"`    // whether only its author and the membership admins can read it
+		Unreadable *Said `json:"unreadable,omitempty"` // why the text is empty on this device
 	}
 
 	// Admission is a guest's progress towards membership.
@@ -76,6 +80,7 @@ type (
 func getJoining(v *View, _ Nothing) (out JoiningA, err error) {
 	people := v.State.People
 	out.Questions, out.Answers = people.Bylaws.Text(member.JoinQuestions), describeApplication(v, v.Me.ID)
+	out.Private = people.Bylaws.Discreet()
 	out.Endorsements = int(people.Bylaws.Number(member.EndorsementsNeeded))
 	if current, ok := people.CurrentAgreement(); ok {
 		p, _ := v.State.Proposals.Proposals.Get(current.Decision)
@@ -93,7 +98,15 @@ func describeApplication(v *View, person record.ID) *Application {
 	if !ok {
 		return nil
 	}
-	return &Application{ID: id, Text: doc.Text("text")}
+	if !v.State.Sealed.Has(id) {
+		return &Application{ID: id, Text: doc.Text("text")}
+	}
+	answers, err := v.Unseal(id)
+	out := &Application{ID: id, Text: answers, Private: true}
+	if err != nil {
+		out.Unreadable = v.localize(reason.Of(err))
+	}
+	return out
 }
 
 func describeProfile(v *View, person record.ID) *Profile {

@@ -33,6 +33,7 @@ type (
 		ShutOut    *Said             `json:"shut_out,omitempty"`
 		// what was guessed, and the balances that exceed a limit or may count twice
 		Warnings []*Said `json:"warnings,omitempty"`
+		Details  int     `json:"details,omitempty"` // how many people get private details
 	}
 
 	// MovedRow is a balance or a listing from another program.
@@ -107,7 +108,7 @@ func describeMoveIn(v *View, m wish.Move, ids []record.ID) MoveInA {
 	out := MoveInA{
 		Kind: string(m.Kind), Rows: []MovedRow{}, Counts: map[string]int{}, Proposals: m.Proposals,
 		Documents: []MovedDocument{}, Catalogues: describeCatalogueImport(v, m.Stocking, nil).Catalogues,
-		LeftOut: []*Said{}, IDs: append([]record.ID{}, ids...), ShutOut: v.localize(v.ShutOut),
+		LeftOut: []*Said{}, IDs: append([]record.ID{}, ids...), ShutOut: v.localize(v.ShutOut), Details: m.Details,
 	}
 	if m.Kind == movein.KindBalances {
 		out.Unit, out.Treasury = m.Unit, v.amount(m.Treasury, m.Unit)

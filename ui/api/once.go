@@ -67,6 +67,7 @@ func (s *Server) withIdempotencyKey(h http.Handler) http.Handler {
 		call := sha256.Sum256([]byte(token + "\x00" + r.URL.Path))
 		wish := sha256.Sum256(append([]byte(r.URL.RawQuery+r.Header.Get(BehalfHeader)+"\x00"), body...))
 		ctx := once.With(r.Context(), call, wish)
+		once.Salt(ctx, token)
 		once.Redact(ctx, proposal.KindSecretBallot, hashWithoutMarks(body))
 		h.ServeHTTP(w, r.WithContext(ctx))
 	})

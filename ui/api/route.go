@@ -36,7 +36,7 @@ func (r Route[Q, A]) Answer(v *View, q Q) (out A, err error) {
 	if r.Guarded && v.Locked {
 		return out, reason.New("keys/locked")
 	}
-	if out, err = r.read(v, q); err != nil || v.SeesAll() {
+	if out, err = r.read(v, q); err != nil || v.SeesAll() && v.Discretion() == "" {
 		return out, err
 	}
 	if err := v.screen(&out); err != nil {

@@ -74,7 +74,7 @@ func (v *View) reversal(r desk.Reversal) Reversal {
 	out := Reversal{Time: time.UnixMilli(r.Time).UTC(), What: v.localize(r.Summary()), Count: r.Count,
 		Payments: []RevertedPayment{}, Decisions: []RevertedDecision{}, Rejected: []RevertedRecord{}}
 	for i, fate := range v.PaymentFates(r) {
-		if p := r.Payments[i]; fate != desk.FateConfirmed && v.Sees(p.From, p.To) {
+		if p := r.Payments[i]; fate != desk.FateConfirmed && v.SeesTrade(p.From, p.To) {
 			out.Payments = append(out.Payments, v.revertedPayment(p, fate))
 		}
 	}
@@ -89,7 +89,7 @@ func (v *View) reversal(r desk.Reversal) Reversal {
 			continue
 		}
 		ref, _ := v.Coop.History().Find(id)
-		if author := v.who(v.Coop.History().At(ref).Owner).ID; v.Sees(author) {
+		if author := v.who(v.Coop.History().At(ref).Owner).ID; v.SeesTrade(author) {
 			what := reason.New("reversal/other", author, v.Says(v.Load(ref)))
 			out.Rejected = append(out.Rejected, v.revertedRecord(id, what, desk.FateLost))
 		}
@@ -99,7 +99,8 @@ func (v *View) reversal(r desk.Reversal) Reversal {
 
 func (v *View) revertedRecord(id record.ID, what *reason.Reason, fate desk.Fate) RevertedRecord {
 	out := RevertedRecord{ID: id, What: v.localize(what), Fate: string(fate)}
-	if p, rejected := v.State.Problem(id); rejected && v.SeesAll() { // a reason can name someone else's balance
+	// A reason can name someone else's balance.
+	if p, rejected := v.State.Problem(id); rejected && v.SeesAll() && v.Discretion() == "" {
 		out.Why = v.describeRejection(p.Reason)
 	}
 	return out

@@ -32,8 +32,48 @@ var sealedWording = wording{
 		"bylaw/privacy-trades":   {Text: "Hide other people's trades"},
 		"bylaw/privacy-balances": {Text: "Hide other people's trades and balances"},
 		"adopt/sealed-texts": {
-			Text: "Members can send private messages and give private details to the membership admins. A new " +
-				"bylaw can hide other people's trades and balances; it starts turned off.",
+			Text: "members can send private messages and give private details to the membership admins. A new " +
+				"bylaw can hide other people's trades and balances; it starts turned off",
 		},
+
+		"privacy/someone":  {Text: "someone"},
+		"sealed/says-text": {Text: "wrote a private text"},
+		"sealed/says-keys": {Text: "passed the keys of private texts to their readers"},
+		"sealed/removed-device": {
+			Text: "the device keeps the private messages that it has. If your recovery phrase is on it, it " +
+				"could read new ones too",
+			Hint: "in that case, switch to a spare recovery phrase",
+		},
+		"task/message":       {Text: "you have a new message"},
+		"message/none":       {Text: "no message has the ID {0q}", Status: NotFound},
+		"message/no-subject": {Text: "no listing, deal or payment has the ID {0q}", Status: NotFound},
+		"message/empty":      {Text: "the message is empty", Status: Usage},
+		"message/to-self":    {Text: "you can't send a message to yourself", Status: Usage},
+		"message/coop-account": {
+			Text: "the co-op's own accounts can't receive private messages, so nothing was sent",
+			Hint: "use a note that everyone can read, or leave it out",
+		},
+		"message/no-helper": {
+			Text: "{0} has no device, and no helper who could read a message",
+			Hint: "ask a membership admin how to reach them",
+		},
+		"message/unreachable": {
+			Text: "{0} can't receive messages, because only the co-op's current members and guests can",
+		},
+		"message/of-another": {Text: "only its author can erase a message", Hint: "you can mute the sender"},
+		"details/none":       {Text: "{0} has no private details", Status: NotFound},
+		"details/not-reader": {Text: "only {0} and the membership admins can read these details"},
+		"details/cannot-keep": {
+			Text: "the other fields can't be kept: {0}",
+			Hint: "try again later, or give all fields to replace them",
+		},
+		"details/kept": {Text: "this person already has other private details, which are kept"},
+		"details/sole-admin": {
+			Text: "you are the only membership admin, so private details could be lost with your devices and " +
+				"your recovery phrase",
+			Hint: "propose a second membership admin",
+		},
+		"details/says": {Text: "changed the private details of {0}"},
+		"details/news": {Text: "{0} changed your private details"},
 	},
 }

@@ -285,6 +285,7 @@ func reverseCmd(t *cli.Terminal) *cobra.Command {
 	}
 	c.Flags().StringVar(&w.Amount, "amount", "", "amount to refund (default: the full amount)")
 	noteFlag(c, &w.Note)
+	shared.MessageFlag(c, &w.Message)
 	return c
 }
 

@@ -30,6 +30,7 @@ func payCmd(t *cli.Terminal) *cobra.Command {
 		},
 	}
 	paymentFlags(c, &w.Unit, &w.For, &w.Note, &w.Day)
+	shared.MessageFlag(c, &w.Message)
 	c.Flags().BoolVar(&look, "dry-run", false, "check the payment and show your new balance without sending it")
 	return c
 }
@@ -118,6 +119,7 @@ func requestCmd(t *cli.Terminal) *cobra.Command {
 		},
 	}
 	paymentFlags(c, &w.Unit, &w.For, &w.Note, &w.Day)
+	shared.MessageFlag(c, &w.Message)
 	return c
 }
 
@@ -208,6 +210,7 @@ func declineCmd(t *cli.Terminal) *cobra.Command {
 	}, func(w *wish.Decline, in *cli.Inputs) {
 		in.Required(&w.Payment)
 		noteFlag(in.Cmd, &w.Note)
+		shared.MessageFlag(in.Cmd, &w.Message)
 	}, "declined")
 }
 
@@ -231,5 +234,5 @@ func completePayments(t *cli.Terminal, ctx context.Context) (out []cobra.Complet
 }
 
 func noteFlag(c *cobra.Command, note *string) {
-	c.Flags().StringVar(note, "note", "", "note for the other person")
+	c.Flags().StringVar(note, "note", "", "a note, which everyone can read and which cannot be erased")
 }

@@ -22,7 +22,8 @@ import (
 const evidenceFile = "evidence"
 
 func exportAllCmd(t *cli.Terminal) *cobra.Command {
-	return &cobra.Command{
+	var private bool
+	c := &cobra.Command{
 		Use: "all FOLDER", Short: "Export everything in open formats", Args: cli.Args(cobra.ExactArgs(1)),
 		Long: `Exports all of the co-op's data on this computer to a new folder. No keys are included.
 For a consistent snapshot, run "coop down" first.
@@ -53,7 +54,9 @@ reports.
 				e := exporter{ctx: ctx, client: c, Folder: a[0], Lacks: []string{}, seen: map[string]bool{}}
 				e.progress = &exportProgress{}
 				stop := cli.ReportPeriodically(ctx, func(context.Context) { noteExportProgress(t, e.progress) })
-				e.writeAll()
+				if e.writeAll(); private {
+					e.writePrivate()
+				}
 				if stop(); e.err != nil {
 					_ = os.RemoveAll(a[0]) // a partial export must not be mistaken for a complete one
 					return e.err
@@ -62,6 +65,8 @@ reports.
 			})
 		},
 	}
+	c.Flags().BoolVar(&private, "private", false, "add your messages, and the private details that you can read")
+	return c
 }
 
 // exportProgress counts the listings of a full export, which take most of its time.
@@ -113,6 +118,14 @@ func (e *exporter) writeAll() {
 		writeRows(e, "books/"+a.Kind+"-"+a.ID.Short(), entries.Posted)
 	}
 	e.writeDocument("ledger")
+}
+
+// writePrivate adds the sealed texts that the user can read, in the clear.
+func (e *exporter) writePrivate() {
+	writeRows(e, "private/messages", fetchAll(e, api.MessagesR, api.MessagesQ{}).Messages)
+	register := fetchAll(e, api.PrivateRegisterR, api.PrivateRegisterQ{})
+	writeRows(e, "private/register", register.People)
+	e.writeFile("private/register.csv", register.CSV())
 }
 
 // writeTable writes a table as JSON Lines and as CSV, and then the files of its rows.

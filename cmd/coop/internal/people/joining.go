@@ -125,6 +125,7 @@ func printMembership(t *cli.Terminal, m api.Member) {
 	}
 	if m.Application != nil {
 		t.PrintFields("answers", m.Application.Text)
+		t.Warn(m.Application.Unreadable)
 	}
 	if a := m.Admission; a != nil && a.MustAgree {
 		t.PrintFields("agreement", t.Tr("not accepted yet"))

@@ -83,7 +83,7 @@ type shortPayer struct {
 // findShortPayer returns the payer's account if it cannot cover a previewed request now, and nil otherwise
 // or if the user may not see it.
 func findShortPayer(v *api.View, request *api.PreviewA) (*shortPayer, error) {
-	if !v.Sees(request.Who.ID) {
+	if !v.SeesBalance(request.Who.ID) {
 		return nil, nil
 	}
 	accounts, err := api.AccountsR.Answer(v, api.AccountQ{Who: request.Who.ID.String()})

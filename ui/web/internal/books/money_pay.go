@@ -1,6 +1,7 @@
 package books
 
 import (
+	"cmp"
 	"net/url"
 	"slices"
 	"strings"
@@ -23,16 +24,17 @@ const (
 
 // payPage is the form for a payment or a payment request, and the review that follows it.
 type payPage struct {
-	IsRequest bool            // whether the user requests money instead of sending it
-	To        string          // the other party's name: the recipient of a payment, or the payer of a request
-	Amount    string          // as typed
-	Unit      string          // the currency's code
-	For       string          // the ID of Subject
-	Note      string          // as typed
-	Day       string          // as typed; empty for today
-	Subject   *paymentSubject // the listing or proposal that it is for, or nil
-	Reversed  *api.Listing    // the subject's listing if the money would go the unusual way, or nil
-	Requests  []api.Payment   // the open requests for the subject's listing that the user could pay instead
+	IsRequest bool             // whether the user requests money instead of sending it
+	To        string           // the other party's name: the recipient of a payment, or the payer of a request
+	Amount    string           // as typed
+	Unit      string           // the currency's code
+	For       string           // the ID of Subject
+	Note      string           // as typed
+	Talk      shared.TradeTalk // whether Note is private
+	Day       string           // as typed; empty for today
+	Subject   *paymentSubject  // the listing or proposal that it is for, or nil
+	Reversed  *api.Listing     // the subject's listing if the money would go the unusual way, or nil
+	Requests  []api.Payment    // the open requests for the subject's listing that the user could pay instead
 
 	// The form only.
 	Today        string           // the latest day to offer, or "" if the co-op's payments cannot state one
@@ -68,6 +70,7 @@ func showPayForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if unknown == nil {
 		d.To = other.Name // links name people by ID
 	}
+	d.Talk, d.Note = shared.NewTradeTalk(v, r, other.ID), cmp.Or(r.Typed("message"), d.Note)
 	d.Reversed = d.Subject.reversedBy(d.parties(v.Me.ID, other.ID))
 	listings, err := d.loadRequests(v, other.ID)
 	if err != nil {
@@ -235,7 +238,7 @@ func (d payPage) formURL(path, to string) string {
 // paymentCommand returns the payment or the request that the posted form describes.
 func paymentCommand(v *kit.Visit) (wish.Wish, error) {
 	w := wish.Pay{Who: v.Typed("to"), Amount: v.Typed("amount"), Unit: v.Typed("unit"), For: v.Typed("for"),
-		Note: v.Typed("note"), Day: v.Typed("day")}
+		Note: v.Typed("note"), Message: v.Typed("message"), Day: v.Typed("day")}
 	err := v.ReadView(func(view *api.View) error {
 		who, err := findAccount(view, w.Who)
 		w.Who = who.ID.String()

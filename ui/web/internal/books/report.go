@@ -32,7 +32,7 @@ func showFinancialReport(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	}
 	if asked.Get("save") != "" {
 		file, err := api.ReportFileR.Answer(v, q)
-		if err != nil {
+		if err := cmp.Or(kit.CheckShowsEveryone(v), err); err != nil {
 			return out, err
 		}
 		return kit.Page{Download: &kit.Download{Name: file.Name, Body: file.File}}, nil
@@ -61,6 +61,9 @@ func (d financialReportPage) TradingURL() string {
 
 // downloadLedger streams the whole ledger to the browser.
 func downloadLedger(v *kit.Visit) (string, error) {
+	if err := v.ReadView(kit.CheckShowsEveryone); err != nil {
+		return "", err
+	}
 	q := api.LedgerFileQ{Format: v.Typed("format")}
 	to := &kit.DownloadWriter{Visit: v, Name: q.FileName()}
 	_, err := api.Fetch(v.Context(), v.Backend.Client, api.LedgerFileR, q, to)

@@ -100,6 +100,9 @@ func (d annualTable) Cells(f api.ReportFigure) []annualCell {
 
 // downloadAccounts streams a year's books to the browser.
 func downloadAccounts(v *kit.Visit) (string, error) {
+	if err := v.ReadView(kit.CheckShowsEveryone); err != nil {
+		return "", err
+	}
 	q := api.AccountsFileQ{Format: v.Typed("format"), Year: v.Typed("year"), Unit: v.Typed("unit")}
 	to := &kit.DownloadWriter{Visit: v, Name: q.FileName()}
 	_, err := api.Fetch(v.Context(), v.Backend.Client, api.AccountsFileR, q, to)

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"coop/crdt/member"
+	"coop/crdt/reason"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -39,7 +40,9 @@ func showSlips(v *api.View, _ *kit.Visit) (out kit.Page, err error) {
 			continue
 		}
 		slip, err := api.PaymentR.Answer(v, api.IDQ{ID: p.ID.String()})
-		if err != nil {
+		if reason.Is(err, api.MembersOnly) {
+			continue
+		} else if err != nil {
 			return out, err
 		}
 		if slip.PaidBy == nil && slip.Reverses == nil { // a paid request is listed as its payment

@@ -35,6 +35,12 @@ type foundPage struct {
 	Chosen      start.Template // zero if there is none
 }
 
+// Privacy describes the bylaw of that name.
+func (foundPage) Privacy() *member.Addition {
+	clause, _ := member.FindClause(member.Privacy)
+	return clause.Added
+}
+
 // Unit returns the currency that is preselected.
 func (d foundPage) Unit() string { return cmp.Or(d.Chosen.Unit, "hour") }
 
@@ -59,6 +65,9 @@ func foundCoop(v *kit.Visit) (string, error) {
 	}
 	if zone := v.Typed("zone"); zone != "" {
 		bylaws = append(bylaws, member.TimeZone+"="+zone)
+	}
+	if level := v.Typed(member.Privacy); level != "" && level != member.PrivacyOff {
+		bylaws = append(bylaws, member.Privacy+"="+level)
 	}
 	if own := v.Typed("own"); own != "" {
 		code := strings.ToLower(own)

@@ -3,6 +3,7 @@ package kit
 import (
 	"slices"
 
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/node/desk"
 	"coop/ui/api"
@@ -10,6 +11,7 @@ import (
 
 // A guest's pages show only the accounts that they use. Every route is closed to guests unless it is listed in
 // [Site.OpenToGuests], and the others are built from a view that screens its answers; see [desk.Desk.ForPages].
+// The bylaw privacy limits the pages of most members in the same way; see [Site.OpenUnder].
 
 // OpenToGuests names the routes that guests and former members may open, and returns s.
 func (s *Site) OpenToGuests(paths []string) *Site {
@@ -22,9 +24,33 @@ func (s *Site) OpenToGuests(paths []string) *Site {
 	return s
 }
 
+// OpenUnder names, for each value of the bylaw privacy, the routes that it is the strictest to leave open. It returns s.
+func (s *Site) OpenUnder(routes map[string][]string) *Site {
+	s.openUnder = map[string]string{}
+	for level, paths := range routes {
+		for _, path := range paths {
+			s.openUnder[path] = level
+		}
+	}
+	return s
+}
+
+// viewLimits says what a page's view hides.
+type viewLimits struct {
+	guest      bool
+	discretion string // see [desk.Desk.Discretion]
+}
+
+func limitsOf(view *api.View) viewLimits { return viewLimits{!view.SeesAll(), view.Discretion()} }
+
+func (s *Site) isClosed(path string, to viewLimits) bool {
+	hidden := to.discretion != "" && s.openUnder[path] != to.discretion && s.openUnder[path] != member.PrivacyBalances
+	return s.closed[path] && (to.guest || hidden)
+}
+
 // checkOpen fails if a route is closed to the user of a view.
 func (s *Site) checkOpen(view *api.View, p Route) error {
-	if s.closed[p.Path] && !view.SeesAll() {
+	if s.isClosed(p.Path, limitsOf(view)) {
 		return reason.New(api.MembersOnly)
 	}
 	return nil
@@ -44,19 +70,35 @@ func (v *Visit) checkOpenForm(p Route) error {
 	return v.ReadView(func(view *api.View) error { return v.Server.Site.checkOpen(view, p) })
 }
 
-// membersOnlyPage stands in for a page that the user may not see. It is not an error, because links lead to it.
-var membersOnlyPage = Page{Template: "members-only", Title: "For members only"}
+// CheckShowsEveryone fails if the bylaw privacy limits a view. It guards the downloads that list everyone's money.
+func CheckShowsEveryone(view *api.View) error {
+	if view.Discretion() != "" {
+		return reason.New(api.MembersOnly)
+	}
+	return nil
+}
 
-// SeesAll reports whether the user's pages may show every account.
-func (f Frame) SeesAll() bool { return !f.limited }
+// closedPage stands in for a page that the user may not see. It is not an error, because links lead to it.
+func (l viewLimits) closedPage() Page {
+	if l.guest {
+		return Page{Template: "members-only", Title: "For members only"}
+	}
+	return Page{Template: "members-only", Title: "Hidden for privacy"}
+}
+
+// SeesAll reports whether the user's pages may show the co-op's books.
+func (f Frame) SeesAll() bool { return !f.limits.guest }
+
+// Discretion returns the value of the bylaw privacy if that limits the user's pages, and otherwise "".
+func (f Frame) Discretion() string { return f.limits.discretion }
 
 // openLinks removes the entries whose pages are closed to the user.
 func (f Frame) openLinks(all []MenuLink) []MenuLink {
-	return slices.DeleteFunc(all, func(l MenuLink) bool { return f.limited && f.Site.closed[l.Path] })
+	return slices.DeleteFunc(all, func(l MenuLink) bool { return f.Site.isClosed(l.Path, f.limits) })
 }
 
 // MayOpenThing reports whether the user may open the pages of a kind of [api.Thing].
 func (v *Visit) MayOpenThing(kind string) bool {
 	site := v.Server.Site
-	return !v.limited || !site.closed[site.merged.Things[kind].Path+"{id}"]
+	return !site.isClosed(site.merged.Things[kind].Path+"{id}", v.limits)
 }

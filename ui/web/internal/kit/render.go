@@ -38,8 +38,8 @@ type Frame struct {
 	Form        url.Values // the posted form, or nil
 	Site        *Site
 	token       formToken
-	limited     bool // see [Frame.SeesAll]
-	Related     any  // see [Page]
+	limits      viewLimits
+	Related     any // see [Page]
 	Time        time.Time
 	NewProblems int // number of problems that need attention and that this browser has not shown
 }
@@ -90,7 +90,7 @@ func (v *Visit) NewFrame(title string, status api.Status) Frame {
 		Site: v.Server.Site, Translator: v.Translator, Form: v.PostForm, Time: v.Now, Keys: keys == nil ||
 			keys.Value != "off",
 		Theme: v.theme(), Sample: v.Server.Sample, token: v.formToken(), ShowsResult: v.usedToken && v.Err == nil,
-		limited: v.limited,
+		limits: v.limits,
 	}
 }
 

@@ -44,6 +44,9 @@ type Page struct {
 	Redirect string    // if not empty, an address to redirect to instead
 	Download *Download // if not nil, a file to download instead
 
+	// Opened, if set, runs outside the event loop once the user has opened the page. A live update does not run it.
+	Opened func()
+
 	Related any // what partials look up besides their own data, such as the listings of the payments on the page
 }
 

@@ -30,6 +30,7 @@ type Site struct {
 	merged    Subject           // the lists and maps of all subjects
 	tabs      map[string]string // by the first segment of a path
 	closed    map[string]bool   // the routes that guests may not open
+	openUnder map[string]string // for those, the strictest value of the bylaw privacy that leaves them open
 	templates sync.Map          // a *templateSet for each language
 }
 

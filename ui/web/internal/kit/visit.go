@@ -38,7 +38,7 @@ type Visit struct {
 
 	Tasks   []api.Task    // the user's tasks, set before a page is built
 	account accountSwitch // see [Visit.useAccount]
-	limited bool          // whether the page's view sees only some accounts
+	limits  viewLimits    // those of the page's view
 }
 
 // Show renders a page. It answers a GET, or a POST that was rejected or needs review.
@@ -57,7 +57,7 @@ func (v *Visit) Show(p Route) {
 		}
 		asked := v.Backend.Node.Read(v.Context(), func(d *desk.Desk) {
 			view := v.pageView(d)
-			v.limited = !view.SeesAll()
+			v.limits = limitsOf(view)
 			v.Translator = v.Server.withNouns(v.Translator, view.Nouns)
 			v.Now = d.Now
 			status, _ = api.StatusR.Answer(view, api.StatusQ{})
@@ -84,7 +84,7 @@ func (v *Visit) Show(p Route) {
 	switch {
 	case err != nil && api.AsError(err).Code == api.MembersOnly:
 		v.Err = nil
-		v.render(status, membersOnlyPage)
+		v.render(status, v.limits.closedPage())
 	case err != nil:
 		v.ShowError(status, v.LocalizeError(err))
 	case out.Redirect != "":
@@ -92,6 +92,9 @@ func (v *Visit) Show(p Route) {
 	case out.Download != nil:
 		v.SendAttachment(*out.Download)
 	default:
+		if out.Opened != nil && v.Header.Get("HX-Request") == "" {
+			out.Opened()
+		}
 		v.render(status, out)
 	}
 }
@@ -194,6 +197,8 @@ func (v *Visit) handleForm(p Route) {
 			p.Show = showUnlock
 		} else if v.Err.Code == codeUnsynced {
 			p.Show = showUnsynced
+		} else if v.Err.Code == api.MembersOnly {
+			p.Show = func(*api.View, *Visit) (Page, error) { return Page{}, err }
 		}
 		v.Show(p)
 		return

@@ -46,6 +46,7 @@ func listDeals(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 // dealPage shows one deal, with the steps that the user can take.
 type dealPage struct {
 	api.Deal
+	Talk        shared.TradeTalk
 	Party       bool              // whether the user is one of its parties
 	Other       api.Who           // the user's counterpart
 	Provides    bool              // whether the user is its provider
@@ -78,11 +79,12 @@ func showDeal(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	p := dealPage{
 		Party: d.HasParty(v.Me.ID), Provides: d.Provider() == v.Me.ID, Listed: v.State.Listings.Has(d.Listing),
 		NeedMet: v.NeedMet(d), WorkDay: v.Now, Echo: shared.EchoHours(v, r.Typed("amount"), d.Unit),
+		Talk: shared.FindTradeTalk(v, r, d.ID),
 	}
 	if p.Deal, err = api.DealR.Answer(v, q); err != nil {
 		return out, err
 	}
-	if r.Err != nil && strings.HasSuffix(r.Err.Code, "short") && !v.Sees(d.Recipient()) {
+	if r.Err != nil && strings.HasSuffix(r.Err.Code, "short") && !v.SeesBalance(d.Recipient()) {
 		r.Err = v.Error(reason.New("deal/not-covered", d.Recipient())) // the command's own error has their balance
 	}
 	if p.Other = p.Provider; p.Provides {

@@ -15,7 +15,7 @@ var templates embed.FS
 // Area holds the package's part of the site.
 var Area = &kit.Area{
 	Subjects: []kit.Subject{
-		peopleSubject, joiningSubject, moveinSubject, helperSubject, classSubject,
+		peopleSubject, joiningSubject, moveinSubject, helperSubject, classSubject, sealedSubject,
 	},
 	Uses:      []*kit.Area{shared.Area},
 	Templates: templates,

@@ -11,6 +11,11 @@ func showJoining(v *api.View, _ *kit.Visit) (kit.Page, error) {
 	return kit.Page{Template: "agreement", Title: "Becoming a member", Data: d}, err
 }
 
+// answerQuestions keeps the promise of the form that was shown, even if the bylaws have changed since.
+func answerQuestions(v *kit.Visit) (string, error) {
+	return v.Sign(wish.AnswerQuestions{Text: v.Typed("text"), Private: v.Typed("private") != ""})
+}
+
 // profilesPage is a page of the profiles that match a search.
 type profilesPage struct {
 	api.ProfilesA

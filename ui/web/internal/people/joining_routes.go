@@ -13,7 +13,7 @@ var joiningSubject = kit.Subject{
 	Routes: []kit.Route{
 		{Path: "/agreement", Show: showJoining, Actions: kit.Actions{
 			"accept": kit.SignForm[wish.AcceptAgreement](kit.NoID),
-			"answer": kit.SignForm[wish.AnswerQuestions](kit.NoID),
+			"answer": answerQuestions,
 		}},
 		{Path: "/people/profiles", Show: listProfiles},
 		{Path: "/people/profile", Show: editProfile, Actions: kit.Actions{

@@ -55,7 +55,7 @@ func previewMove(v *kit.Visit) (string, error) {
 	}
 	w := wish.MoveIn{
 		From: v.Typed("from"), File: file, Layout: shared.PostedLayout(v), Unit: v.Typed("unit"),
-		Supplier: v.Typed("supplier"), Assign: map[string]string{},
+		Supplier: v.Typed("supplier"), Assign: map[string]string{}, Details: v.Typed("details") != "",
 	}
 	nobody := "-"
 	if w.WithoutDevice = v.Typed("without-device") != ""; w.WithoutDevice {
@@ -95,6 +95,7 @@ func importMove(v *kit.Visit) (string, error) {
 	v.SetConfirmation(v.Say("The file is imported."))
 	return map[movein.Kind]string{
 		movein.KindHistory: kit.DecisionsMenu, movein.KindListings: kit.OffersMenu, movein.KindArticles: "/suppliers",
+		movein.KindBalances: allDetailsPath,
 	}[movein.Kind(done.Kind)], nil
 }
 

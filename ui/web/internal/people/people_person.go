@@ -23,6 +23,7 @@ type personPage struct {
 	Who               api.Who
 	Mine              bool // whether it is the user's own page
 	ShowsAccount      bool // whether the user may see the person's balances and helpers
+	ReadsDetails      bool // whether the user may read the person's private details
 	MayForget         bool // whether the user can record a former member's request to erase their profile
 	Listings          []api.Listing
 	Balances          []api.Balance
@@ -71,13 +72,14 @@ func showPerson(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if o, ok := v.State.Ledger.Owners.Get(id); ok { // names of funds and other accounts link here too
 		return kit.Page{Redirect: "/money/statement?who=" + id.String() + "&unit=" + o.Unit}, nil
 	}
-	d := personPage{Mine: id == v.Me.ID, ShowsAccount: v.Sees(id)}
+	d := personPage{Mine: id == v.Me.ID, ShowsAccount: v.SeesBalance(id), ReadsDetails: v.ReadsDetailsOf(id)}
 	if d.Member, err = api.MemberR.Answer(v, api.WhoQ{Who: id.String()}); err != nil {
 		return out, err
 	}
 	d.Who = shared.DisplayName(d.Member)
 	if m, _ := v.State.People.Members.Get(id); m.Gone() && v.State.People.Has(member.ExpiringData) {
-		d.MayForget = d.Profile != nil && v.Me.Holds(member.Sponsor) && v.State.KeepsProfile(m)
+		hasTexts := d.Profile != nil || v.State.People.Has(member.SealedTexts)
+		d.MayForget = hasTexts && v.Me.Holds(member.Sponsor) && v.State.KeepsProfile(m)
 	}
 	accounts, err := api.AccountsR.Answer(v, api.AccountQ{Who: id.String()})
 	if err != nil {

@@ -25,10 +25,11 @@ type ListingActivity struct {
 	Others []api.Payment // payments in either direction, and the user's own open requests
 }
 
-// paymentListing is the listing that a payment or a request is for.
+// paymentListing is the listing that a payment or a request is for, with the payment's private notes.
 type paymentListing struct {
 	Title   string       // empty if the listing is hidden, erased or not synced yet
 	Earlier *api.Payment // for an open request, the latest payment between its parties for that listing, or nil
+	Notes   []api.Message
 }
 
 // PaymentListings maps the IDs of the payments and requests on a page to their listings.
@@ -107,7 +108,20 @@ func FindPaymentListings(v *api.View, movements []api.Movement, payments ...api.
 		}
 		found[p.ID] = l
 	}
+	for _, m := range movements {
+		found.addNotes(v, m.ID)
+	}
+	for _, p := range payments {
+		found.addNotes(v, p.ID)
+	}
 	return found, nil
+}
+
+func (all PaymentListings) addNotes(v *api.View, payment record.ID) {
+	l := all[payment]
+	if l.Notes = v.PrivateNotes(payment); len(l.Notes) > 0 {
+		all[payment] = l
+	}
 }
 
 // paymentRoute identifies the payments from one account to another for one listing.

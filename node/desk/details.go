@@ -1,0 +1,86 @@
+package desk
+
+import (
+	"encoding/json"
+	"slices"
+
+	"coop/crdt/coop"
+	"coop/crdt/history"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/internal/seal"
+	"coop/internal/sealed"
+)
+
+// PrivateDetails are what the membership admins know about a person. They are sealed as JSON.
+type PrivateDetails struct {
+	LegalName string `json:"legal_name,omitempty"`
+	Address   string `json:"address,omitempty"`
+	Phone     string `json:"phone,omitempty"`
+	Email     string `json:"email,omitempty"`
+	Notes     string `json:"notes,omitempty"`
+}
+
+// Tidy returns p without control characters and stray spaces.
+func (p PrivateDetails) Tidy() PrivateDetails {
+	return PrivateDetails{
+		text.Line(p.LegalName), text.Lines(p.Address), text.Line(p.Phone), text.Line(p.Email), text.Lines(p.Notes),
+	}
+}
+
+// ReadsDetailsOf reports whether the user is among the readers of a person's private details.
+func (d *Desk) ReadsDetailsOf(person record.ID) bool {
+	me := d.Own().Me
+	return d.State.People.Has(member.SealedTexts) && (me.ID == person || me.Holds(member.Sponsor) ||
+		slices.Contains(d.State.RoleHolders(sealed.Role{Name: sealed.Account, Of: person}), me.ID))
+}
+
+// PrivateDetails opens a person's details, which are zero if they have none. See [Desk.Unseal].
+func (d *Desk) PrivateDetails(person record.ID) (p PrivateDetails, err error) {
+	doc, ok := d.State.DetailsOf(person)
+	if !ok {
+		return p, nil
+	}
+	encoded, err := d.Unseal(doc)
+	if err == nil && json.Unmarshal([]byte(encoded), &p) != nil {
+		return PrivateDetails{}, reason.New(seal.Damaged)
+	}
+	return p.Tidy(), err
+}
+
+// SoleAdmin warns the only membership admin that details could be lost with their keys. It is nil for anyone else.
+func (d *Desk) SoleAdmin() *reason.Reason {
+	if d.Own().Me.Holds(member.Sponsor) && len(d.State.People.Holders(member.Sponsor)) == 1 {
+		return reason.New("details/sole-admin")
+	}
+	return nil
+}
+
+// sealedSubject is the [subject] for messages and private details.
+type sealedSubject struct{ noSubject }
+
+func (sealedSubject) taskSources() []taskSource {
+	return []taskSource{{TaskMessage, (*Desk).messageTasks}}
+}
+
+func (sealedSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+	if r.Kind != coop.KindDetails {
+		return nil
+	}
+	if b, ok := decodeFields[coop.DetailsBody](r); ok {
+		return reason.New("details/says", b.Person)
+	}
+	return nil
+}
+
+func (sealedSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+	if kind != coop.KindDetails || n.by == r.Me.ID || r.Own() != r.Desk {
+		return
+	}
+	b, _ := decodeFields[coop.DetailsBody](r.Load(ref))
+	if _, rejected := r.State.Problem(n.ID); !rejected && b.Person == r.Me.ID {
+		r.notify(n, WhyYours, b.Person, reason.New("details/news", n.by))
+	}
+}

@@ -1,0 +1,246 @@
+package desk
+
+import (
+	"slices"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/history"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/internal/seal"
+	"coop/internal/sealed"
+)
+
+// TaskMessage says that one person has sent messages which the user has not read.
+const TaskMessage TaskKind = "message"
+
+// maxMessageTasks bounds the senders who are listed as tasks. The others are only counted.
+const maxMessageTasks = 20
+
+// Message is what is in the clear of a private message that names the user as a reader. [Desk.Unseal] has its text.
+type Message struct {
+	ID, From, To, About record.ID
+
+	With  record.ID // whose conversation it is in: the recipient of the user's own message, and otherwise its author
+	Time  time.Time // by the author's clock
+	Place int       // its position in this node's order of arrival, from 1
+
+	settled bool // whether it is the user's, was answered, or is older than this device
+}
+
+// ReadMark says how far the user has read one conversation on this device.
+type ReadMark struct {
+	_     struct{} `cbor:",toarray"`
+	With  record.ID
+	Place int       // that of the last message to have arrived
+	Last  record.ID // that message
+}
+
+// inbox caches the user's messages, without their texts. All its lists are newest first.
+type inbox struct {
+	version     [4]int // see [Desk.inbox]
+	all         []*Message
+	people      []record.ID
+	with, about map[record.ID][]*Message
+}
+
+func (d *Desk) inbox() *inbox {
+	d = d.Own()
+	s := d.State
+	if s.Sealed.Len() == 0 || d.Lately == nil {
+		return &inbox{}
+	}
+	version := [...]int{s.Sealed.Len(), s.Erased.Len(), s.Erasures.Len(), s.People.Register.Len()}
+	if d.Lately.inbox == nil || d.Lately.inbox.version != version || d.Lately.inboxOf != d.Me.Root {
+		d.Lately.inbox, d.Lately.inboxOf = d.scanMessages(), d.Me.Root
+		d.Lately.inbox.version = version
+	}
+	return d.Lately.inbox
+}
+
+// scanMessages finds the messages that name any root key which the user has had.
+func (d *Desk) scanMessages() *inbox {
+	in := &inbox{with: map[record.ID][]*Message{}, about: map[record.ID][]*Message{}}
+	h, refs := d.Coop.History(), []history.Ref{}
+	for root, person := range d.State.People.Persons.All() {
+		if person != d.Me.ID {
+			continue
+		}
+		for id := range d.State.SealedNaming(sealed.Message, root) {
+			if ref, held := h.Find(id); held && !d.State.Erasures.Has(id) {
+				refs = append(refs, ref)
+			}
+		}
+	}
+	slices.SortStableFunc(refs, func(a, b history.Ref) int { return int(h.At(b).Depth) - int(h.At(a).Depth) })
+	came, _ := h.IntroducedBy(d.Device)
+	replies := map[record.ID]history.Ref{} // the user's latest in each conversation, apart from notes
+	for _, ref := range slices.Compact(refs) {
+		t, _ := d.State.Sealed.Get(h.ID(ref))
+		from, known := d.State.People.Persons.Get(t.Owner)
+		to, addressed := d.State.People.Person(t.Header.To)
+		if !known || !addressed {
+			continue
+		}
+		m := &Message{ID: t.ID, From: from, To: to.ID, About: t.Header.About, With: from,
+			Time: time.UnixMilli(t.Created), Place: int(ref) + 1}
+		if from == d.Me.ID {
+			if m.With = to.ID; replies[to.ID] == 0 && m.About == (record.ID{}) {
+				replies[to.ID] = ref
+			}
+		}
+		m.settled = from == d.Me.ID || h.InPast(ref, came) || h.InPast(ref, replies[from])
+		if len(in.with[m.With]) == 0 {
+			in.people = append(in.people, m.With)
+		}
+		in.all, in.with[m.With] = append(in.all, m), append(in.with[m.With], m)
+		in.about[m.About] = append(in.about[m.About], m)
+	}
+	return in
+}
+
+// Correspondents returns the people with whom the user has a conversation, the latest first.
+func (d *Desk) Correspondents() []record.ID { return d.inbox().people }
+
+// Messages returns the user's conversation with a person, or all their messages if that is zero, newest first. The
+// caller must not modify them.
+func (d *Desk) Messages(with record.ID) []*Message {
+	if with == (record.ID{}) {
+		return d.inbox().all
+	}
+	return d.inbox().with[with]
+}
+
+// TradeMessages returns what the parties of a payment or a deal, and their helpers, have written about it for the user
+// to read, oldest first. A payment also has the messages about the request that it settles.
+func (d *Desk) TradeMessages(trade record.ID) []*Message {
+	about := d.inbox().about
+	if len(about) == 0 {
+		return nil
+	}
+	all := slices.Clone(about[trade])
+	if p, _ := d.State.Ledger.Payments.Get(trade); !p.Asked && p.Request != (record.ID{}) {
+		all = append(all, about[p.Request]...)
+	}
+	slices.Reverse(all)
+	return slices.DeleteFunc(all, func(m *Message) bool { return !d.actsForAny(m.From, d.TradeParties(trade)) })
+}
+
+// TradeParties returns the two accounts of a payment or a deal, and nothing for any other ID.
+func (d *Desk) TradeParties(id record.ID) []record.ID {
+	if p, ok := d.State.Ledger.Payments.Get(id); ok {
+		return []record.ID{p.From, p.To}
+	}
+	if x, ok := d.State.Deals.Deals.Get(id); ok {
+		return []record.ID{x.Owner, x.Requester}
+	}
+	return nil
+}
+
+func (d *Desk) actsForAny(person record.ID, accounts []record.ID) bool {
+	return slices.ContainsFunc(accounts, func(account record.ID) bool {
+		return account == person || d.State.People.ActsFor(person, account)
+	})
+}
+
+// MessageReaders returns who would read a message to a person, apart from the user. If it is about a trade of theirs
+// with an account that the user uses, parties are the trade's accounts, and their helpers read it too.
+func (d *Desk) MessageReaders(to record.ID, parties []record.ID) ([]record.ID, error) {
+	people, me := d.State.People, d.Own().Me.ID
+	cannotRead := func(id record.ID) bool { m, _ := people.Members.Get(id); return !seal.CanRead(m) }
+	readers := []record.ID{to}
+	switch m, isPerson := people.Members.Get(to); {
+	case !isPerson && !people.Awaited.Has(to):
+		return nil, reason.New("message/coop-account")
+	case to == d.Me.ID:
+		return nil, reason.New("message/to-self")
+	case isPerson && m.WithoutDevice() && !m.Gone():
+		if readers = d.State.HelpersOf(to); len(readers) == 0 {
+			return nil, reason.New("message/no-helper", to)
+		}
+	case cannotRead(to):
+		return nil, reason.New("message/unreachable", to)
+	}
+	if slices.Contains(parties, to) && d.actsForAny(me, parties) {
+		for _, party := range parties {
+			readers = append(append(readers, party), d.State.HelpersOf(party)...)
+		}
+	}
+	return slices.DeleteFunc(record.SortIDs(readers), func(id record.ID) bool { return id == me || cannotRead(id) }), nil
+}
+
+// FindMessage returns the message that has an ID prefix.
+func FindMessage(s *coop.State, typed string) (record.ID, error) {
+	none := reason.New("message/none", typed)
+	t, err := findRow(s.Sealed, typed, none)
+	if err == nil && t.Header.Purpose != sealed.Message {
+		err = none
+	}
+	return t.ID, orErased(s, typed, err)
+}
+
+// FindMessageSubject returns the listing, deal or payment that has an ID prefix, or zero if typed is empty.
+func FindMessageSubject(s *coop.State, typed string) (record.ID, error) {
+	if typed == "" {
+		return record.ID{}, nil
+	}
+	l, _ := FindListing(s, typed)
+	x, _ := FindDeal(s, typed)
+	p, _ := FindPayment(s, typed)
+	switch found := record.SortIDs([]record.ID{{}, l.ID, x.ID, p.ID})[1:]; len(found) {
+	case 0:
+		return record.ID{}, reason.New("message/no-subject", typed)
+	case 1:
+		return found[0], nil
+	default:
+		return record.ID{}, reason.New("id/several", typed, len(found))
+	}
+}
+
+// ConversationThread returns the ID under which a person's messages are muted. See [Desk.Hears].
+func ConversationThread(with record.ID) record.ID { return dismissKey(TaskMessage, "thread", with) }
+
+func (d *Desk) readUpTo(with record.ID) int {
+	if i := slices.IndexFunc(d.ReadMarks, func(r ReadMark) bool { return r.With == with }); i >= 0 {
+		return d.ReadMarks[i].Place
+	}
+	return 0
+}
+
+// IsUnread reports whether the user has neither seen a message on this device nor answered it on any.
+func (d *Desk) IsUnread(m *Message) bool { return !m.settled && m.Place > d.readUpTo(m.With) }
+
+// Unread counts the unread messages of a conversation, and returns the mark with which they would be read.
+func (d *Desk) Unread(with record.ID) (n int, mark ReadMark) {
+	upTo := d.readUpTo(with)
+	for _, m := range d.inbox().with[with] {
+		if m.settled || m.Place <= upTo {
+			continue
+		}
+		if n++; m.Place > mark.Place {
+			mark = ReadMark{With: with, Place: m.Place, Last: m.ID}
+		}
+	}
+	return n, mark
+}
+
+// messageTasks has one task for each sender. Its sentence names nobody, because tasks become reminders.
+func (d *Desk) messageTasks() (list TaskList) {
+	for _, with := range d.Correspondents() {
+		if n, mark := d.Unread(with); n > 0 && d.Hears(ConversationThread(with)) != Quiet {
+			list.addUpTo(maxMessageTasks, Task{
+				What: reason.New("task/message"), People: []record.ID{with}, Dismiss: dismissKey(TaskMessage, mark.Last),
+			})
+		}
+	}
+	return list
+}
+
+// readMessageTasks returns the keys of the latest tasks that reading has ended, for [Desk.Ignored].
+func (d *Desk) readMessageTasks() (keys []record.ID) {
+	for _, mark := range d.ReadMarks[max(0, len(d.ReadMarks)-maxMessageTasks):] {
+		keys = append(keys, dismissKey(TaskMessage, mark.Last))
+	}
+	return keys
+}

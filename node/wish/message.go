@@ -1,0 +1,137 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"coop/crdt/coop"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/internal/sealed"
+	"coop/node/desk"
+)
+
+// SendMessage sends a private message. The helpers of a member without a device read it for them, and a message about
+// a payment or a deal is also read by the helpers of both parties.
+type SendMessage struct {
+	To    string `json:"to"`              // a name or an ID prefix
+	Text  string `json:"text"`            // up to 4,000 characters
+	About string `json:"about,omitempty"` // the ID of a listing, a deal or a payment
+}
+
+func (w SendMessage) Statements(a *Author) ([]Statement, error) {
+	to, nobody := desk.FindAccount(a.State, w.To)
+	about, err := desk.FindMessageSubject(a.State, w.About)
+	if err := cmp.Or(a.State.People.Need(member.SealedTexts), nobody, err); err != nil {
+		return nil, err
+	}
+	return a.message(to, about, a.TradeParties(about), w.Text)
+}
+
+func (a *Author) message(to, about record.ID, parties []record.ID, typed string) ([]Statement, error) {
+	readers, err := a.MessageReaders(to, parties)
+	if err != nil {
+		return nil, err
+	}
+	if typed = strings.TrimSpace(text.Lines(typed)); typed == "" {
+		return nil, reason.New("message/empty")
+	}
+	return a.seal(sealed.Address{Purpose: sealed.Message, To: to, About: about, People: readers}, typed)
+}
+
+// EraseMessage permanently erases one of the user's messages from all computers.
+type EraseMessage struct {
+	ID string `json:"id"`
+}
+
+func (w EraseMessage) Statements(a *Author) ([]Statement, error) {
+	id, err := desk.FindMessage(a.State, w.ID)
+	if t, _ := a.State.Sealed.Get(id); err == nil {
+		if author, _ := a.State.People.Person(t.Owner); author.ID != a.Me.ID {
+			err = reason.New("message/of-another")
+		}
+	}
+	return singleStatement(coop.KindErase, coop.EraseBody{Doc: id}), err
+}
+
+// A privateNote is the message that goes with a step in a payment or a deal.
+type privateNote struct {
+	text string
+
+	// One of these names the other party, as typed.
+	account, listing, payment, deal string
+
+	answers bool // whether it is about that payment or deal, and not about the one that the command starts
+}
+
+func privateNoteOf(w Wish) privateNote {
+	onDeal := func(w DealNote) privateNote { return privateNote{text: w.Message, deal: w.Deal, answers: true} }
+	switch w := w.(type) {
+	case Pay:
+		return privateNote{text: w.Message, account: w.Who}
+	case Request:
+		return privateNote{text: w.Message, account: w.Who}
+	case Reverse:
+		return privateNote{text: w.Message, payment: w.Payment}
+	case Decline:
+		return privateNote{text: w.Message, payment: w.Payment, answers: true}
+	case RequestDeal:
+		return privateNote{text: w.Message, listing: w.Listing}
+	case AcceptDeal:
+		return onDeal(DealNote(w))
+	case DeclineDeal:
+		return onDeal(DealNote(w))
+	case CancelDeal:
+		return onDeal(DealNote(w))
+	case ReturnLoan:
+		return onDeal(DealNote(w))
+	case DisputeDeal:
+		return onDeal(DealNote(w))
+	}
+	return privateNote{}
+}
+
+// resolve returns the parties, and the payment or deal that n names. The command has checked what was typed.
+func (n privateNote) resolve(a *Author) (parties []record.ID, named record.ID) {
+	switch {
+	case n.payment != "":
+		p, _ := desk.FindPayment(a.State, n.payment)
+		return []record.ID{p.To, p.From}, p.ID
+	case n.deal != "":
+		d, _ := desk.FindDeal(a.State, n.deal)
+		return a.TradeParties(d.ID), d.ID
+	case n.listing != "":
+		l, _ := desk.FindListing(a.State, n.listing)
+		return []record.ID{desk.OwnerOf(a.State, l), a.Me.ID}, named
+	}
+	other, _ := desk.FindAccount(a.State, n.account)
+	return []record.ID{other, a.Me.ID}, named
+}
+
+// statementsOf returns the statements of w, followed by its private note if it has one. If that cannot be sealed,
+// the whole command is refused.
+func (a *Author) statementsOf(w Wish) ([]Statement, error) {
+	all, err := w.Statements(a)
+	n := privateNoteOf(w)
+	if err != nil || strings.TrimSpace(n.text) == "" {
+		return all, err
+	}
+	parties, about := n.resolve(a)
+	to := parties[max(0, slices.IndexFunc(parties, func(id record.ID) bool { return id != a.Me.ID }))]
+	note, err := a.message(to, about, parties, n.text)
+	if err != nil {
+		return nil, err
+	}
+	if unlinked := note[0].Body; !n.answers {
+		note[0].Naming = func(trade record.ID) []byte {
+			if linked, err := a.message(to, trade, parties, n.text); err == nil {
+				return linked[0].Body
+			}
+			return unlinked
+		}
+	}
+	return append(all, note...), nil
+}

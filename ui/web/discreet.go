@@ -1,0 +1,36 @@
+package web
+
+import "coop/crdt/member"
+
+// discreetPages classifies the routes for the members whom the bylaw privacy limits. Each list is under the strictest
+// value of the bylaw with which its routes stay open. The [guestPages] always do, and a route that is in no list is
+// closed and fails a test. Package api screens the answers that open pages use, in guest.go.
+var discreetPages = map[string][]string{
+	// They list payments between other people.
+	member.PrivacyOff: {"/books/leavers", "/computer/past"},
+
+	// They list what other people have.
+	member.PrivacyTrades: {"/books/trading", "/shares/register", "/books/opening", "/books/move-in"},
+
+	// They have the co-op's own books, or work that any member may have to do or to approve.
+	member.PrivacyBalances: {
+		"/treasury", "/treasury/pay", "/books", "/books/report", "/books/report/entries", "/books/report/tax",
+		"/books/report/unusual", "/books/periods", "/books/periods/{id}", "/books/year", "/books/year/{id}",
+		"/books/costs", "/books/funds", "/books/funds/{id}", "/books/categories", "/books/categories/{id}", "/entries",
+		"/books/bank", "/books/bank/new", "/books/bank/import", "/books/bank/{id}", "/books/bank/{id}/{entry}",
+		"/dividends", "/dividends/{id}", "/rounds", "/rounds/{id}", "/slips", "/slips/new", "/slips/import",
+		"/invoices", "/invoices/new", "/invoices/issued", "/invoices/{id}", "/invoices/{id}/edit",
+
+		"/orders/new", "/orders/pickup", "/orders/empties", "/orders/{id}/edit", "/orders/{id}/lists",
+		"/orders/{id}/review", "/orders/{id}/delivery", "/orders/{id}/refund", "/orders/{id}/articles",
+		"/orders/{id}/cases", "/orders/{id}/baskets", "/orders/{id}/hand-out", "/orders/{id}/adjust",
+		"/orders/{id}/invoice", "/suppliers", "/suppliers/import", "/suppliers/{id}", "/suppliers/{id}/details",
+		"/suppliers/{id}/article", "/shop/stock", "/shop/details",
+		"/storefront", "/storefront/edit", "/sales", "/sales/new", "/sales/cash", "/sales/{id}", "/requests/{id}",
+
+		"/clients", "/clients/new", "/clients/{id}", "/clients/{id}/edit", "/jobs", "/jobs/new", "/jobs/{id}",
+		"/jobs/{id}/{day}", "/hours/month",
+
+		"/items/{id}/end", "/people/details",
+	},
+}

@@ -1,0 +1,54 @@
+package people
+
+import (
+	"coop/crdt/member"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+const (
+	messagesPath   = "/messages"
+	allDetailsPath = "/people/details"
+)
+
+// sealedSubject has the pages for messages and private details.
+var sealedSubject = kit.Subject{
+	Name: "sealed",
+	Routes: []kit.Route{
+		{Path: messagesPath, Show: listConversations},
+		{Path: messagesPath + "/{id}", Show: showConversation, Actions: kit.Actions{
+			"send": kit.SignForm[wish.SendMessage]("to"), "erase": kit.SignForm[wish.EraseMessage](kit.NoID),
+			"mute": muteMessages, "unmute": muteMessages,
+		}},
+		{Path: allDetailsPath, Show: listPrivateDetails},
+		{Path: "/people/{id}/details", Show: showPrivateDetails, Actions: kit.Actions{
+			"save": savePrivateDetails, "erase": kit.SignForm[wish.ErasePrivateDetails]("who"),
+		}},
+	},
+	Tab: kit.PeopleMenu,
+	ErrorFields: kit.ErrorFields{
+		"sealed/long": {"text", "message", "legal-name", "address", "phone", "email", "notes"},
+		"message":     {"text", "message", "note"},
+	},
+	Links: func(f kit.Frame) []kit.MenuLink {
+		if !f.Supports(member.SealedTexts) || f.Archive() {
+			return nil
+		}
+		links := []kit.MenuLink{{Menu: kit.PeopleMenu, Path: messagesPath, Label: f.Say("Messages")}}
+		if f.Holds(member.Sponsor) {
+			links = append(links, kit.MenuLink{Menu: kit.PeopleMenu, Path: allDetailsPath, Label: f.Say("Private details")})
+		}
+		return links
+	},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		return map[desk.TaskKind]kit.TaskStyle{desk.TaskMessage: {
+			Tab: kit.PeopleMenu, Heading: f.Say("Messages"), Action: f.Say("Read message"), MorePath: messagesPath,
+			Path: func(t api.Task) string { return messagesPath + "/" + t.People[0].ID.String() },
+			Describe: func(f kit.Frame, c *kit.TaskCard) {
+				c.Title, c.Text = f.Say("{0} has written to you", kit.PlainName(c.People[0])), ""
+			},
+		}}
+	},
+}

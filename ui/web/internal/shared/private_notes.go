@@ -1,0 +1,52 @@
+package shared
+
+import (
+	"slices"
+
+	"coop/crdt/member"
+	"coop/crdt/record"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// TradeTalk is what the page of a payment or a deal shows of private messages.
+type TradeTalk struct {
+	About   record.ID
+	Notes   []api.Message
+	With    *api.Who  // the other party, if the user can write to them
+	Readers []api.Who // who would read a message, apart from the user
+	Private bool      // whether the note of the page's forms is sent as a message
+}
+
+// NewTradeTalk describes a trade that the user is about to start with an account, which is zero until it is chosen.
+// A note that was posted as private stays so, even if the bylaws have changed since.
+func NewTradeTalk(v *api.View, r *kit.Visit, other record.ID) (t TradeTalk) {
+	people := v.State.People
+	if !people.Has(member.SealedTexts) || other == people.Coop || v.State.Ledger.Owners.Has(other) {
+		return t
+	}
+	t.Private = people.Bylaws.Discreet() || r.Typed("message") != ""
+	if readers, err := v.MessageReaders(other, []record.ID{v.Me.ID, other}); err == nil && other != v.Own().Me.ID {
+		t.With, t.Readers = &v.People([]record.ID{other})[0], v.People(readers)
+	}
+	return t
+}
+
+// FindTradeTalk describes a payment or a deal that exists.
+func FindTradeTalk(v *api.View, r *kit.Visit, trade record.ID) (t TradeTalk) {
+	parties := v.TradeParties(trade)
+	if mine := slices.Index(parties, v.Me.ID); mine >= 0 {
+		t = NewTradeTalk(v, r, parties[1-mine])
+	}
+	t.About, t.Notes = trade, v.PrivateNotes(trade)
+	return t
+}
+
+// Field returns the name of the note's input, given its name as a public note. The name alone decides how a posted note
+// is sent, so one that was typed as private never becomes public.
+func (t TradeTalk) Field(public string) string {
+	if t.Private {
+		return "message"
+	}
+	return public
+}
