@@ -18,6 +18,7 @@ import (
 	"coop/crdt/table"
 	"coop/crdt/text"
 	"coop/internal/parse"
+	"coop/internal/sealed"
 	"coop/sync/replica"
 )
 
@@ -289,18 +290,23 @@ var moderated = map[string]bool{
 func FindContent(s *coop.State, typed string) (record.ID, error) {
 	id, err := findEither(s.Listings, s.Comments, "content", typed)
 	if reason.Is(err, "content/none") {
-		if doc, none := findByID(s.Documents, "content", typed); none == nil && moderated[doc.Schema] {
+		doc, none := findByID(s.Documents, "content", typed)
+		t, _ := s.Sealed.Get(doc.ID)
+		if none == nil && (moderated[doc.Schema] || t.Header.Purpose == sealed.Application) {
 			return doc.ID, nil
 		}
 	}
 	return id, orErased(s, typed, err)
 }
 
-// FindErasable is like [FindContent], but also finds attachments, and explains that drafts and proposals cannot be
-// erased.
+// FindErasable is like [FindContent], but also finds attachments and messages, and explains that drafts and proposals
+// cannot be erased.
 func FindErasable(s *coop.State, typed string) (record.ID, error) {
 	id, err := FindContent(s, typed)
 	if doc, none := FindAttached(s, typed); reason.Is(err, "content/none") && none == nil {
+		return doc, nil
+	}
+	if doc, none := FindMessage(s, typed); reason.Is(err, "content/none") && none == nil {
 		return doc, nil
 	}
 	if _, none := findEither(s.Texts, s.Proposals.Proposals, "about", typed); err != nil && none == nil {

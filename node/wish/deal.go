@@ -30,6 +30,8 @@ type RequestDeal struct {
 	Note   string `json:"note,omitempty"`  // permanent, and visible to everyone in the co-op
 	// if given, the command is refused unless the total is this, as when the price changed after a preview
 	Expect string `json:"expect,omitempty"`
+
+	Message string `json:"message,omitempty"` // a private note, which only both parties and their helpers can read
 }
 
 func (w RequestDeal) Statements(a *Author) ([]Statement, error) {
@@ -153,6 +155,8 @@ func readDealPeriod(from, until string, now time.Time) (start, end int64, err er
 type DealNote struct {
 	Deal string `json:"deal"` // its ID or a prefix of it
 	Note string `json:"note,omitempty"`
+
+	Message string `json:"message,omitempty"` // a private note, which only both parties and their helpers can read
 }
 
 func (w DealNote) statements(a *Author, kind string) ([]Statement, error) {

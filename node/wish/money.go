@@ -134,6 +134,8 @@ type Pay struct {
 	For  string `json:"for,omitempty"`  // the id of a related listing or proposal
 	Note string `json:"note,omitempty"` // a note for the recipient
 	Day  string `json:"day,omitempty"`  // the day on which it happened, such as 2027-01-31; default: when it is paid
+
+	Message string `json:"message,omitempty"` // a private note, which only both parties and their helpers can read
 }
 
 func (w Pay) Statements(a *Author) ([]Statement, error) {
@@ -180,6 +182,8 @@ type Request struct {
 	For  string `json:"for,omitempty"`  // the id of a related listing or proposal
 	Note string `json:"note,omitempty"` // a note for the payer
 	Day  string `json:"day,omitempty"`  // the day on which it happened, such as 2027-01-31; default: when it is paid
+
+	Message string `json:"message,omitempty"` // a private note, which only both parties and their helpers can read
 }
 
 func (w Request) Statements(a *Author) ([]Statement, error) {
@@ -225,6 +229,8 @@ func (w Accept) Statements(a *Author) ([]Statement, error) {
 type Decline struct {
 	Payment string `json:"payment"`
 	Note    string `json:"note,omitempty"`
+
+	Message string `json:"message,omitempty"` // a private note, which only both parties and their helpers can read
 }
 
 func (w Decline) Statements(a *Author) ([]Statement, error) {
@@ -254,6 +260,8 @@ type Reverse struct {
 	Payment string `json:"payment"`
 	Amount  string `json:"amount,omitempty"` // defaults to everything not yet refunded
 	Note    string `json:"note,omitempty"`
+
+	Message string `json:"message,omitempty"` // a private note, which only both parties and their helpers can read
 }
 
 func (w Reverse) Statements(a *Author) ([]Statement, error) {

@@ -10,7 +10,7 @@ import (
 
 // Wanted lists the commands, each with its name in the path and its summary in the API reference.
 var Wanted = slices.Concat(
-	coreCommands,
+	coreCommands, sealedCommands,
 	dealCommands, orderCommands, supplierCommands, correctionCommands, invoiceCommands, shelfCommands, shiftCommands,
 	pollCommands, meetingCommands, joiningCommands, bankCommands, fundCommands, booksCommands, allowanceCommands,
 	tellerCommands, wageCommands,

@@ -28,6 +28,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/sealed"
 	"coop/node"
 	"coop/node/desk"
 	"coop/node/wish"
@@ -347,6 +348,7 @@ func (s *Server) do(ctx context.Context, w wish.Wish) (out Made, err error) {
 		} else {
 			out = v.describeResult(ids)
 			v.warnOfRounding(w, &out)
+			warnOfKeys(v, w, &out)
 			out.Warnings = append(out.Warnings, v.tableWarnings(w)...)
 			warnOfDays(v, doubts, &out)
 		}
@@ -415,6 +417,9 @@ func (v *View) describeResult(ids []record.ID) Made {
 		return out
 	}
 	out.ID = ids[len(ids)-1]
+	if t, _ := v.State.Sealed.Get(out.ID); t.Header.Purpose == sealed.Message && len(ids) > 1 {
+		out.ID = ids[len(ids)-2] // a private note follows the step that is the result
+	}
 	out.Waits = v.pendingReason(out.ID)
 	if ref, held := v.Coop.History().Find(out.ID); held && v.Load(ref).Kind == member.KindDevicelessChange {
 		out.ID = ids[0] // a link follows the admission that is the result

@@ -42,6 +42,7 @@ var allTables = sync.OnceValue(func() (all []subjectTable) {
 func allSubjects() []subject {
 	return []subject{
 		memberSubject(), joiningSubject(), listingSubject(), dealSubject(), orderSubject(), shelfSubject(),
+		sealedSubject(),
 		shiftSubject(), pollSubject(), meetingSubject(), ledgerSubject(), bankSubject(), fundSubject(), booksSubject(),
 		allowanceSubject(), invoiceSubject(), correctionSubject(), wageSubject(),
 		categorySubject(), yearSubject(), hoursSubject(), attachmentSubject(),

@@ -63,6 +63,7 @@ func coopWithEverything(t *testing.T) *nodetest.House {
 	c.do(ana, wish.PlanJob{Client: "Surgery", From: "2020-02-03 09:00", Until: "11:00"})
 	c.deliberate()
 	c.admit()
+	c.do(c.ana, wish.SendMessage{To: "Bo", Text: "Welcome"})
 	return ana
 }
 

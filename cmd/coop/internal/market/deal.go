@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
+	"coop/cmd/coop/internal/shared"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -91,7 +92,10 @@ func dealNoteCmd[W interface {
 	wish.Wish
 }](t *cli.Terminal, verb, short string) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{Use: verb + " ID", Short: short},
-		func(w *wish.DealNote, in *cli.Inputs) { bindDealStep(in, &w.Deal, &w.Note) },
+		func(w *wish.DealNote, in *cli.Inputs) {
+			bindDealStep(in, &w.Deal, &w.Note)
+			shared.MessageFlag(in.Cmd, &w.Message)
+		},
 		func(ctx context.Context, w wish.DealNote) error { return stepDeal(t, ctx, W(w), w.Deal) })
 }
 
@@ -104,6 +108,7 @@ coop deal request k3fabcde --from "2027-01-31 09:00" --until "2027-01-31 13:00"`
 	}, func(w *wish.RequestDeal, in *cli.Inputs) {
 		w.Count = new(int64)
 		bindDealStep(in, &w.Listing, &w.Note)
+		shared.MessageFlag(in.Cmd, &w.Message)
 		in.Int64Var(w.Count, "count", 1, "the number of items")
 		in.StringVar(&w.Amount, "amount", "", "the total (default: the listing's price for each item)")
 		in.StringVar(&w.Unit, "unit", "", "currency of the total (default: that of the price)")

@@ -57,6 +57,7 @@ Nothing is imported twice, and nothing at all if a row has an error.`,
 	fs := c.Flags()
 	bindWithoutDevice(&q.WithoutDevice, &q.Helpers, &q.Powers, &cli.Inputs{FlagSet: fs})
 	fs.BoolVar(&q.DryRun, "dry-run", false, "preview the import without changing anything")
+	fs.BoolVar(&q.Details, "details", false, "save addresses, phone numbers and emails as private details")
 	fs.StringArrayVar(&choices, "assign", nil, "say whose an account is, as KEY=WHO; KEY=- skips it (repeatable)")
 	fs.StringVar(&q.Unit, "unit", "", "currency of the balances or prices")
 	fs.StringVar(&q.Supplier, "supplier", "", "supplier whose articles the file lists")
@@ -85,6 +86,9 @@ func reportMoveIn(t *cli.Terminal, out api.MoveInA, dryRun bool) {
 	if n["admitted"] > 0 {
 		t.Note("  new members without a device: %d", n["admitted"])
 	}
+	if out.Details > 0 {
+		t.Note("  people who get private details: %d", out.Details)
+	}
 	if n["others"] > 0 {
 		t.Note("  listings that their owners must import themselves: %d", n["others"])
 	}
@@ -98,7 +102,7 @@ func reportMoveIn(t *cli.Terminal, out api.MoveInA, dryRun bool) {
 	case len(out.IDs) == 0:
 		t.Note("✓ there was nothing new to sign")
 	case out.Proposals > 0:
-		for _, id := range out.IDs {
+		for _, id := range out.IDs[:min(out.Proposals, len(out.IDs))] {
 			t.Note("✓ proposed. The balances move once it passes: coop vote %s yes", id.Short())
 		}
 	default:

@@ -23,6 +23,7 @@ type paymentPage struct {
 	Echo      *shared.HoursEcho // how the amount of a posted refund was read, or nil
 	Record    *record.ID        // the signed record that made it, or nil if the rules derived it
 	Corrector *api.Who          // another account that the user can use, and that can cancel or refund it, or nil
+	Talk      shared.TradeTalk
 	Tellers   api.TellersA
 }
 
@@ -47,6 +48,7 @@ func showPayment(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	} else if _, ok := v.Coop.History().Find(d.ID); ok {
 		d.Record = &d.ID
 	}
+	d.Talk = shared.FindTradeTalk(v, r, d.ID)
 	me := v.Me.ID
 	open := d.Status == "pending" && (d.From.ID == me || d.To.ID == me)
 	d.CanAnswer = open && mustAnswer(d.Payment, me)
@@ -106,7 +108,7 @@ func acceptShown(v *kit.Visit) (string, error) {
 }
 
 func declineShown(v *kit.Visit) (string, error) {
-	return v.Sign(wish.Decline{Payment: v.PathValue("id"), Note: v.Typed("why")})
+	return v.Sign(wish.Decline{Payment: v.PathValue("id"), Note: v.Typed("why"), Message: v.Typed("message")})
 }
 
 func cancelShown(v *kit.Visit) (string, error) {
@@ -118,6 +120,7 @@ func refundPayment(v *kit.Visit) (string, error) {
 	if shared.NeedsHoursEcho(v) {
 		return kit.ShowAgain, nil
 	}
-	w := wish.Reverse{Payment: v.PathValue("id"), Amount: v.Typed("amount"), Note: v.Typed("why")}
+	w := wish.Reverse{Payment: v.PathValue("id"), Amount: v.Typed("amount"), Note: v.Typed("why"),
+		Message: v.Typed("message")}
 	return v.SignAndOpen("/payments/", w)
 }

@@ -24,6 +24,8 @@ type requestPage struct {
 	Unit    string   // the currency to preselect
 	Units   []string // the currencies to choose from
 
+	Talk shared.TradeTalk // whether the note is private
+
 	// The review only.
 	Reviewing   bool
 	Fields      []kit.Field // what the form posted
@@ -50,6 +52,7 @@ func showDealRequest(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		return out, err
 	}
 	p.IsHelp = shared.OwnerPays(&p.Listing)
+	p.Talk = shared.NewTradeTalk(v, r, p.Listing.Owner.ID)
 	if r.Err == nil && r.PostFormValue("do") == "look" {
 		err = p.loadReview(v, r)
 	}
@@ -89,7 +92,7 @@ func (p *requestPage) loadReview(v *api.View, r *kit.Visit) error {
 		said := v.Error(short)
 		p.Short, p.ShortHint = said.Text, said.Hint
 	}
-	for _, name := range strings.Fields("count amount unit from from-time until until-time loan note") {
+	for _, name := range strings.Fields("count amount unit from from-time until until-time loan note message") {
 		p.Fields = append(p.Fields, kit.Field{Name: name, Value: r.Typed(name)})
 	}
 	return nil
@@ -118,6 +121,7 @@ func requestCommand(v *kit.Visit) (w wish.RequestDeal, err error) {
 		From:  strings.TrimSpace(v.Typed("from") + " " + v.Typed("from-time")),
 		Until: strings.TrimSpace(lastDay + " " + v.Typed("until-time")), Note: v.Typed("note"),
 	}
+	w.Message = v.Typed("message")
 	w.Count, err = typedQuantity(v)
 	return w, err
 }
