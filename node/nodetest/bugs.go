@@ -13,14 +13,19 @@ type bugLog struct {
 	house *House
 }
 
-func (bugLog) Enabled(_ context.Context, level slog.Level) bool { return level >= slog.LevelError }
+func (l bugLog) Enabled(_ context.Context, level slog.Level) bool {
+	return level >= slog.LevelError || l.house.OnLog != nil
+}
 
 func (l bugLog) Handle(_ context.Context, r slog.Record) error {
+	text := r.Message
+	r.Attrs(func(a slog.Attr) bool { text += " " + a.String(); return true })
+	if l.house.OnLog != nil {
+		l.house.OnLog(text)
+	}
 	if r.Message != node.BugLogMessage {
 		return nil
 	}
-	text := r.Message
-	r.Attrs(func(a slog.Attr) bool { text += " " + a.String(); return true })
 	if l.house.OnBug != nil {
 		l.house.OnBug(text)
 	} else {

@@ -46,6 +46,8 @@ type House struct {
 
 	// OnBug, if not nil, is told of each panic that the node logs. Otherwise a panic fails the test.
 	OnBug func(entry string)
+	// OnLog, if not nil, is told of every entry of the log. Set it while the house is closed.
+	OnLog func(entry string)
 
 	t      testing.TB
 	dir    string

@@ -12,7 +12,9 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"fmt"
+	"slices"
 
+	"coop/crdt/document"
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -39,8 +41,8 @@ func Redact(ctx context.Context, kind string, wish [32]byte) {
 	}
 }
 
-// Salt mixes a secret that is never stored into the remembered hash of the command in ctx. A short private text could
-// otherwise be guessed from that hash.
+// Salt mixes a secret that is never stored into the remembered hash of the command in ctx, if it creates a document.
+// A short text that is sealed or erased could otherwise be guessed from that hash.
 func Salt(ctx context.Context, secret string) {
 	if s, ok := ctx.Value(key{}).(*request); ok {
 		s.salt = secret
@@ -151,7 +153,6 @@ func (all *Wishes) Do(ctx context.Context, h *history.History, write func() ([]r
 	}
 	w := entry{Token: s.nextKey()}
 	if done, ok := all.byKey[w.Token]; ok {
-		// Earlier releases stored the hash without a salt.
 		if hash := s.hashFor(h, done.First); done.Wish != s.salted(hash) && done.Wish != hash {
 			return nil, reason.New("once/said-before")
 		}
@@ -161,7 +162,14 @@ func (all *Wishes) Do(ctx context.Context, h *history.History, write func() ([]r
 	if err != nil || len(ids) == 0 {
 		return ids, err
 	}
-	w.Number, w.Wish, w.First, w.Count = all.next, s.salted(s.hashFor(h, ids[0])), ids[0], len(ids)
+	w.Number, w.Wish, w.First, w.Count = all.next, s.hashFor(h, ids[0]), ids[0], len(ids)
+	createsDocument := func(id record.ID) bool {
+		ref, ok := h.Find(id)
+		return ok && h.At(ref).Kind == document.KindCreate
+	}
+	if slices.ContainsFunc(ids, createsDocument) {
+		w.Wish = s.salted(w.Wish)
+	}
 	all.add(w)
 	all.unstored = append(all.unstored, store.Small{Name: w.slot(), Value: record.Marshal(w)})
 	return ids, nil

@@ -184,6 +184,10 @@ func (w *World) live(n *Node) {
 }
 
 func (w *World) act(n *Node) {
+	if w.cfg.Sealing && w.chance(0.5) {
+		w.confide(n)
+		return
+	}
 	if w.cfg.Trading && w.chance(0.7) {
 		w.trade(n)
 		return

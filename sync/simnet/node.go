@@ -226,6 +226,9 @@ func (n *Node) start() {
 	if n.w.cfg.Flooded && n.w.cfg.Fault != NoAllowance {
 		cfg.Burst, cfg.Refill = burst, refill
 	}
+	if n.w.cfg.Sealing {
+		cfg.SealedKeys = n.keyring(n.coop).Due
+	}
 	n.replica = replica.New(cfg)
 	n.replica.DoubtClock(n.w.cfg.Remote && n.skew != 0)
 	n.replica.LearnAddrs(n.clock(), n.places)

@@ -67,6 +67,10 @@ type Config struct {
 	// Rotating makes all nodes but one tellers, who begin by exchanging only sync files, in a fixed rotation.
 	Rotating bool `json:",omitempty"`
 
+	// Sealing makes users write sealed texts, appoint admins and remove devices. Keys come from crypto/rand, so such a
+	// run repeats only if that is seeded too.
+	Sealing bool `json:",omitempty"`
+
 	// Only restricts the run to the named actions and faults (see World.Happened). Nil allows all of them.
 	Only  []string                         `json:",omitempty"`
 	Trace func(format string, args ...any) `json:"-"`
@@ -104,6 +108,7 @@ type World struct {
 	opened   map[record.ID]time.Time           // when any node first stored each proposal
 	check    checks
 	life     life
+	sealing  sealing
 	Happened []string // names of all user actions and faults, including those that Config.Only skipped
 	Stats    Stats
 }
@@ -276,6 +281,9 @@ func (w *World) Run() error {
 	w.nextRound()
 	w.heal()
 	w.awaitConvergence()
+	if w.cfg.Sealing {
+		w.checkSealed()
+	}
 	if w.cfg.Idle {
 		w.checkIdle()
 	}

@@ -189,6 +189,9 @@ func (v *View) member(m member.Member) Member {
 }
 
 func (v *View) debtsOf(id record.ID) (all []Amount) {
+	if !v.SeesBalance(id) {
+		return nil
+	}
 	for _, a := range desk.Owes(v.State, id) {
 		all = append(all, v.amountOf(a.N, a.Unit))
 	}

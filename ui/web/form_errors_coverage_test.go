@@ -22,7 +22,7 @@ var actionsWithoutInput = []string{
 	"/settings/reminders desktop", "/settings/reminders push",
 	"/requests/{id} decline", "/requests/{id} forget", "/sales accept", "/orders/{id} discard",
 	"/books/opening edit", // it only shows the form again
-	"/sync/others sign", "/sync/connect ",
+	"/sync/others sign", "/sync/connect ", "/messages/{id} mute",
 	"/homes open", "/homes upgrade", // these show an error in the row of its account
 }
 

@@ -18,6 +18,7 @@ func TestPages(t *testing.T) {
 		"link":    linkPages,
 		"movein":  moveInPages,
 		"people":  peoplePages,
+		"sealed":  sealedPages,
 		"trouble": problemPages,
 	})
 }
@@ -25,6 +26,6 @@ func TestPages(t *testing.T) {
 func TestEveryFormSignsOnce(t *testing.T) {
 	tier.Long(t)
 	webtest.CheckEveryForm(t, people.Area,
-		invitationForms, classForms, helperForms, linkForms, joiningForms, forgetForms,
+		invitationForms, classForms, helperForms, linkForms, joiningForms, forgetForms, sealedForms,
 	)
 }

@@ -4,7 +4,6 @@ import (
 	"coop/crdt/member"
 	"coop/node/desk"
 	"coop/node/wish"
-	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
 
@@ -44,10 +43,10 @@ var sealedSubject = kit.Subject{
 	},
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
 		return map[desk.TaskKind]kit.TaskStyle{desk.TaskMessage: {
-			Tab: kit.PeopleMenu, Heading: f.Say("Messages"), Action: f.Say("Read message"), MorePath: messagesPath,
-			Path: func(t api.Task) string { return messagesPath + "/" + t.People[0].ID.String() },
+			Tab: kit.PeopleMenu, Heading: f.Say("Messages"), MorePath: messagesPath,
 			Describe: func(f kit.Frame, c *kit.TaskCard) {
-				c.Title, c.Text = f.Say("{0} has written to you", kit.PlainName(c.People[0])), ""
+				c.Title, c.Action = f.Say("{0} has written to you", kit.PlainName(c.People[0])), f.Say("Read message")
+				c.Path = messagesPath + "/" + c.People[0].ID.String()
 			},
 		}}
 	},

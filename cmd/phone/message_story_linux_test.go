@@ -1,0 +1,29 @@
+package main_test
+
+import (
+	"slices"
+	"testing"
+
+	"coop/internal/tier"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func TestPhoneTalksPrivatelyWithALaptop(t *testing.T) {
+	tier.Long(t)
+	ana := newShop(t)
+	bo := newPhone(t, newAppHost(t))
+	bo.join(ana, "Bo")
+	bo.dismissNotices()
+	ana.do(wish.SendMessage{To: "Bo", Text: "Where do you live?"})
+	bo.awaitSame(ana)
+	bo.visit("/")
+	bo.press("Read message")
+	bo.await("Where do you live?")
+	bo.fill("#text", "14 Alder Row")
+	bo.press("Send message")
+	bo.eventually("the answer on the laptop", func() bool {
+		all := ask(t, ana.Client(), api.MessagesR, api.MessagesQ{}).Messages
+		return slices.ContainsFunc(all, func(m api.Message) bool { return m.Text == "14 Alder Row" })
+	})
+}

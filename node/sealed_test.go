@@ -1,0 +1,172 @@
+package node_test
+
+import (
+	"slices"
+	"testing"
+
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/internal/seal"
+	"coop/internal/tier"
+	"coop/node/desk"
+	"coop/node/keys"
+	"coop/node/nodetest"
+	"coop/node/start"
+	"coop/node/wish"
+)
+
+// wantUnsealed checks the words of a text, or else the code of the error.
+func wantUnsealed(t *testing.T, h *nodetest.House, doc record.ID, want string) {
+	t.Helper()
+	got := nodetest.Ask(h, func(d *desk.Desk) string {
+		words, err := d.Unseal(doc)
+		if err != nil {
+			return reason.Of(err).Code
+		}
+		return words
+	})
+	if got != want {
+		t.Errorf("%s reads %q, want %q", h.Name, got, want)
+	}
+}
+
+func hasDeliveries(d *desk.Desk) bool { return d.State != nil && d.State.Deliveries.Len() > 0 }
+
+func TestSealedKeysFollowAPhoneUntilItIsRemoved(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	bo := others[0]
+	before := ana.Does(wish.SendMessage{To: "Bo", Text: "before"})
+	nodetest.AwaitSame(ana, bo)
+	phone := nodetest.JoinByPhone(t, street, bo.DeviceCode(0), "phone")
+	street.Meet(bo, phone)
+	phone.Await("joined", nodetest.Joined)
+	phone.Await("the keys", hasDeliveries)
+	wantUnsealed(t, phone, before, "before")
+	street.Meet(ana, phone)
+	reply := phone.Does(wish.SendMessage{To: "Ana", Text: "reply"})
+	nodetest.AwaitSame(ana, bo, phone)
+	wantUnsealed(t, ana, reply, "reply")
+	wantUnsealed(t, bo, reply, "reply")
+
+	street.Part(ana) // the teller, so that the removal stays pending
+	bo.Does(wish.RevokeDevice{Device: "phone"})
+	after := bo.Does(wish.SendMessage{To: "Ana", Text: "after"})
+	if err := bo.PassKeys(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	opened := nodetest.Ask(bo, func(d *desk.Desk) (all []string) {
+		ring := seal.NewKeyring(d.Coop, phone.Home.Device(), func() *record.Private { return nil }, nil)
+		for _, id := range []record.ID{before, after} {
+			text, _ := d.State.Sealed.Get(id)
+			words, _ := ring.Open(d.State, text)
+			all = append(all, words)
+		}
+		return all
+	})
+	if !slices.Equal(opened, []string{"before", ""}) {
+		t.Errorf("with all records, the removed phone reads %q", opened)
+	}
+}
+
+func TestSealedTextsTravelByDriveToANewAdminAndABackup(t *testing.T) {
+	v := newValley(t, true)
+	question := v.ana.Does(wish.SendMessage{To: "Bo", Text: "Where?"})
+	v.ana.Does(wish.SavePrivateDetails{Phone: new("555 0134")})
+	details, _ := v.ana.See().State.DetailsOf(v.ana.See().Me.ID)
+	carryDrive(t, v.ana, v.bo)
+	wantUnsealed(t, v.bo, question, "Where?")
+	wantUnsealed(t, v.bo, details, seal.NoKey)
+	answer := v.bo.Does(wish.SendMessage{To: "Ana", Text: "At the mill"})
+	carryDrive(t, v.bo, v.ana)
+	wantUnsealed(t, v.ana, answer, "At the mill")
+
+	nodetest.Decide([]string{"members:Bo", "office:Bo,sponsor"}, v.ana)
+	carryDrive(t, v.ana, v.bo)
+	const phone = `{"phone":"555 0134"}`
+	wantUnsealed(t, v.bo, details, phone)
+
+	restored := nodetest.Restore(t, v.street(), v.bo.Backup(), v.bo.Phrase(), "new")
+	wantUnsealed(t, restored, question, "Where?")
+	if err := restored.ForgetWords(t.Context(), ""); err != nil {
+		t.Fatal(err)
+	}
+	restored.Reopen()
+	wantUnsealed(t, restored, question, "Where?")
+	wantUnsealed(t, restored, details, phone)
+}
+
+func TestSealedMessagesStayClosedAfterRecoveryByVote(t *testing.T) {
+	v := newValley(t, true)
+	earlier := v.ana.Does(wish.SendMessage{To: "Bo", Text: "earlier"})
+	h := v.join(start.JoinAs{Code: v.ana.RecoveryCode("Bo"), As: "Bo"})
+	v.until(v.ana, h, "the request", requests(1))
+	v.pass("recover:Bo," + h.See().Device.String())
+	v.awaitResults(h)
+	v.wantIn(h, "Bo")
+	later := v.ana.Does(wish.SendMessage{To: "Bo", Text: "later"})
+	carryDrive(t, v.ana, h)
+	wantUnsealed(t, h, earlier, "sealed/old-root")
+	wantUnsealed(t, h, later, "later")
+}
+
+func TestSealedTextsStayClosedWhileLocked(t *testing.T) {
+	tier.Long(t)
+	_, ana, _ := nodetest.Willow(t, false, "Bo")
+	id := ana.Does(wish.SendMessage{To: "Bo", Text: "Hello"})
+	wantUnsealed(t, ana, id, "Hello")
+	if err := ana.Latch.Protect(keys.GuardPassphrase, "a long enough passphrase", ""); err != nil {
+		t.Fatal(err)
+	}
+	if err := ana.Latch.Lock(); err != nil {
+		t.Fatal(err)
+	}
+	wantUnsealed(t, ana, id, "sealed/locked")
+}
+
+func TestSealedMessagesReachHelpers(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, false, "Bo", "Chi", "Dee")
+	bo, chi, dee, all := others[0], others[1], others[2], append(others, ana)
+	nodetest.Decide([]string{"members:Bo"}, ana)
+	id := ana.Does(wish.ProposeWithoutDevice{Names: []string{"Paz"}, Helpers: []string{"Bo"}})
+	ana.Votes(id, proposal.Yes)
+	bo.Votes(id, proposal.Yes)
+	ana.Does(wish.AddHelper{Helper: "Chi"})
+	nodetest.AwaitSame(all...)
+
+	toPaz, toAna := dee.Does(wish.SendMessage{To: "Paz", Text: "Paz"}), dee.Does(wish.SendMessage{To: "Ana", Text: "Ana"})
+	note := chi.Does(wish.OnBehalfOf("Ana", wish.Pay{Who: "Dee", Amount: "1", Message: "note"}))
+	ana.Does(wish.SavePrivateDetails{Who: "Paz", Phone: new("555")})
+	nodetest.AwaitSame(all...)
+	paz, _ := desk.FindMember(ana.See().State, "Paz")
+	details, _ := ana.See().State.DetailsOf(paz.ID)
+	wantUnsealed(t, bo, toPaz, "Paz")
+	wantUnsealed(t, bo, details, `{"phone":"555"}`)
+	wantUnsealed(t, ana, toPaz, seal.NoKey)
+	wantUnsealed(t, chi, toAna, seal.NoKey)
+	wantUnsealed(t, ana, note, "note")
+	wantUnsealed(t, dee, note, "note")
+	wantUnsealed(t, bo, note, seal.NoKey)
+
+	text, _ := dee.See().State.Sealed.Get(note)
+	bo.Does(wish.SendMessage{To: "Dee", Text: "not a party", About: text.Header.About.String()})
+	bo.Does(wish.RemoveHelper{Helper: "Bo", Of: "Paz"})
+	nodetest.AwaitSame(all...)
+	notes := nodetest.Ask(dee, func(d *desk.Desk) []*desk.Message { return d.TradeMessages(text.Header.About) })
+	if len(notes) != 1 || notes[0].ID != note {
+		t.Errorf("the payment has %d notes, want only the helper's", len(notes))
+	}
+	dee.Refuses(wish.SendMessage{To: "Paz", Text: "Hello"}, "message/no-helper")
+}
+
+func TestSealedDetailsOfAnImportGoIfItIsRejected(t *testing.T) {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
+	ana.Does(wish.MoveIn{From: "timeoverflow", File: []byte("N,Name,Phone,Balance\n1,Paz,555,0\n"), WithoutDevice: true,
+		Details: true})
+	if due := nodetest.Ask(ana, func(d *desk.Desk) int { return len(d.Coop.DueErasures(d.Device)) }); due > 0 ||
+		ana.See().State.Sealed.Len() != 1 {
+		t.Fatal("the details do not wait for the vote")
+	}
+	ana.Votes(ana.See().Open()[0].ID, proposal.No)
+	ana.Await("the erasure", func(d *desk.Desk) bool { return d.State.Sealed.Len() == 0 })
+}

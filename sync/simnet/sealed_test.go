@@ -1,0 +1,39 @@
+package simnet
+
+import (
+	"testing"
+	"testing/cryptotest"
+	"time"
+
+	"coop/internal/tier"
+)
+
+func runSealing(t *testing.T, first, last uint64) {
+	var sum [4]int
+	for seed := first; seed <= last; seed++ {
+		cryptotest.SetGlobalRandom(t, seed) // the IDs of records depend on their ciphertexts
+		w := New(Config{Seed: seed, Nodes: 6, Active: 2 * time.Minute, Days: 5, Sealing: true, Idle: seed%4 == 0})
+		if err := w.Run(); err != nil {
+			t.Errorf("seed %d: %v", seed, err)
+		}
+		s := w.sealing
+		saw := [...]int{s.passed, s.passedToAdmins, s.keptFromRemoved, s.keptFromOthers}
+		t.Logf("seed %d: %d texts; passed to devices and admins, kept from removed and others: %v", seed, len(s.secrets), saw)
+		for i, n := range saw {
+			sum[i] += n
+		}
+	}
+	if min(sum[0], sum[1], sum[2], sum[3]) == 0 {
+		t.Errorf("the simulation is too tame: %v", sum)
+	}
+}
+
+func TestKeysReachExactlyTheReaders(t *testing.T) {
+	tier.Long(t)
+	runSealing(t, 1, 8)
+}
+
+func TestKeysReachTheReadersOfMoreCoops(t *testing.T) {
+	tier.Repetition(t)
+	runSealing(t, 9, 40)
+}

@@ -1,0 +1,25 @@
+package web
+
+import (
+	"maps"
+	"slices"
+	"testing"
+)
+
+func TestEveryRouteIsClassifiedForPrivacy(t *testing.T) {
+	listed := map[string]int{}
+	for _, path := range slices.Concat(append(slices.Collect(maps.Values(discreetPages)), guestPages)...) {
+		listed[path]++
+	}
+	for _, s := range site.Subjects {
+		for _, route := range s.Routes {
+			if n := listed[route.Path]; n != 1 {
+				t.Errorf("%s is listed %d times: add it once to discreetPages or guestPages", route.Path, n)
+			}
+			delete(listed, route.Path)
+		}
+	}
+	for path := range listed {
+		t.Errorf("%s is not a route", path)
+	}
+}

@@ -1,0 +1,93 @@
+package web_test
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"coop/crdt/ledger"
+	"coop/internal/tier"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+func (c guestCoop) decide(effects ...string) {
+	nodetest.Decide(effects, c.ana, c.bo, c.chi)
+	nodetest.AwaitSame(c.ana, c.bo, c.chi, c.gil)
+}
+
+// TestDiscreetPagesHideTradesAndBalances opens as an ordinary member everything that a treasurer can reach.
+func TestDiscreetPagesHideTradesAndBalances(t *testing.T) {
+	tier.Long(t)
+	c := newGuestCoop(t)
+	// These keep the totals of the co-op's books from equalling one person's figure.
+	c.do(c.ana, wish.Pay{Who: "treasury", Amount: "1.11 euro"})
+	c.decide("members:Gil", "bylaw:privacy=balances")
+	c.do(c.gil, wish.Accept{Payment: c.do(c.ana, wish.Pay{Who: "Gil", Amount: "2.22 euro"})})
+	marks := []string{"HUSH therapy", "HUSH stall", "HUSH moving", "13.37", "3.89"}
+	s := c.ana.See().State
+	euro, _ := s.People.Unit("euro")
+	debt := -s.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: c.bo.See().Me.ID}).Balance
+	marks = append(marks, ledger.FormatAmount(debt, euro))
+
+	treasurer, member := webtest.OpenAsMember(t, c.ana), webtest.OpenAsMember(t, c.gil)
+	webtest.CheckPageTexts(t, treasurer, "/money/statement?unit=euro&who=Bo", marks[0], marks[len(marks)-1])
+	addresses, _ := c.everyAddress(t, treasurer)
+	for _, path := range addresses {
+		if strings.HasPrefix(path, "/treasury?save=") { // every member may audit the books
+			continue
+		}
+		page := answerTo(t, member, path)
+		for _, mark := range marks {
+			if strings.Contains(page, mark) {
+				t.Errorf("%s shows %q to another member", path, mark)
+			}
+		}
+	}
+}
+
+func TestDiscreetPagesKeepWhatMembersNeed(t *testing.T) {
+	c := newGuestCoop(t)
+	c.decide("members:Gil", "bylaw:privacy=trades")
+	gil, bo := webtest.OpenAsMember(t, c.gil), webtest.OpenAsMember(t, c.bo)
+	const hidden = "Hidden for privacy"
+	for _, path := range []string{
+		"/payments/" + c.payment, "/records/" + c.payment, "/money/statement?who=Bo", "/books/leavers", "/books?save=xlsx",
+	} {
+		webtest.CheckPageTexts(t, gil, path, hidden)
+	}
+	webtest.WantText(t, gil.Post("/books", "do", "export", "format", "hledger"), hidden)
+	webtest.CheckPageTexts(t, bo, "/payments/"+c.payment, "HUSH therapy")
+	webtest.CheckPageTexts(t, gil, webtest.PageOfPerson(c.chi), "13.37")
+	webtest.CheckPageTexts(t, gil, "/treasury?unit=hour", "HUSH fine", "All accounts")
+
+	c.decide("bylaw:privacy=balances")
+	webtest.CheckPageTexts(t, gil, webtest.PageOfPerson(c.chi), "!13.37", "The bylaws hide")
+	webtest.CheckPageTexts(t, gil, "/treasury?unit=hour", "HUSH fine", "!All accounts")
+	webtest.CheckPageTexts(t, gil, "/expenses", "HUSH plasters")
+	webtest.CheckPageTexts(t, gil, "/orders/"+c.order+"/lists?list=members", "Chi")
+	c.decide("office:Gil,auditor")
+	webtest.CheckPageTexts(t, gil, "/payments/"+c.payment, "HUSH therapy")
+}
+
+func TestPrivateNoteNeverBecomesPublic(t *testing.T) {
+	c := webtest.NewTemplateCoop(t, "", "privacy=trades")
+	c.Guest("Bo")
+	ana := webtest.OpenAsMember(t, c.Ana)
+	webtest.CheckPageTexts(t, ana, "/money/pay", "Only the two of you")
+	webtest.CheckPageTexts(t, ana, "/money/pay?to=treasury", "Everyone in the co-op can read this")
+	refusal := ana.PostExpecting("/money/pay", http.StatusConflict, "do", "sign", "to", "treasury", "amount", "1", "message", "HUSH")
+	webtest.WantText(t, refusal, "nothing was sent", "Everyone in the co-op can read this")
+
+	nodetest.Decide([]string{"bylaw:privacy=off"}, c.Ana) // while the form is open
+	review := ana.Post("/money/pay", "do", "look", "to", "Bo", "amount", "1", "message", "HUSH")
+	form, _ := webtest.FillForm(t, "/money/pay", review, "sign")
+	webtest.WantText(t, ana.Submit(form), "HUSH")
+	payments := c.Ana.See().State.Ledger.Payments
+	for _, p := range payments.All() {
+		if p.Note != "" || payments.Len() != 1 {
+			t.Errorf("one of %d payments has the public note %q", payments.Len(), p.Note)
+		}
+	}
+}

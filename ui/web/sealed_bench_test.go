@@ -1,0 +1,82 @@
+package web_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+// manyMessages is a command that sends 50 messages to a person.
+type manyMessages string
+
+func (to manyMessages) Statements(a *wish.Author) (all []wish.Statement, err error) {
+	for i := 0; i < 50 && err == nil; i++ {
+		var one []wish.Statement
+		one, err = wish.SendMessage{To: string(to), Text: fmt.Sprint("Could you bring the ladder on day ", i)}.Statements(a)
+		all = append(all, one...)
+	}
+	return all, err
+}
+
+// talkativeCoop returns the founder of a co-op with 500 messages for each round, of which a tenth are to her.
+func talkativeCoop(b *testing.B, rounds int) (*nodetest.Street, *nodetest.House) {
+	street, ana, others := nodetest.Willow(b, true, "Bo", "Chi")
+	others[0].Does(wish.SendMessage{To: "Ana", Text: "Hello"}) // so that Home always has the same row
+	for range rounds {
+		others[0].Does(manyMessages("Ana"))
+		for i := range 9 {
+			others[i%2].Does(manyMessages(others[1-i%2].Name))
+		}
+		nodetest.AwaitSame(append(others, ana)...)
+	}
+	nodetest.AwaitSame(append(others, ana)...)
+	for _, h := range others {
+		h.Close()
+	}
+	ana.Reopen()
+	return street, ana
+}
+
+// BenchmarkTargetMessages measures a co-op with 10,000 messages, of which 1,000 are the user's: how much slower Home is
+// than with one (target 10%), a conversation whose keys are not cached (target 30 ms), and the time from a new device's
+// first connection until it has all records and keys (target 5 s).
+func BenchmarkTargetMessages(b *testing.B) {
+	for b.Loop() {
+		_, quiet := talkativeCoop(b, 0)
+		street, ana := talkativeCoop(b, 20)
+		users := []*webtest.User{webtest.OpenAsMember(b, quiet), webtest.OpenAsMember(b, ana)}
+		var took [2][]time.Duration
+		for i := range 402 {
+			began := time.Now()
+			users[i%2].Get("/")
+			took[i%2] = append(took[i%2], time.Since(began))
+		}
+		median := func(all []time.Duration) float64 { slices.Sort(all); return all[len(all)/2].Seconds() }
+		b.ReportMetric(100*(median(took[1])/median(took[0])-1), "home-%-slower")
+
+		messages := nodetest.Ask(ana, func(d *desk.Desk) []*desk.Message { return d.Messages(d.Correspondents()[0]) })
+		page := 0
+		webtest.ReportMilliseconds(b, "conversation", 11, func() {
+			page++
+			users[1].Get("/messages/Bo?after=" + messages[25*page].ID.String())
+		})
+
+		ana.Reopen()
+		phone := nodetest.JoinByPhone(b, street, ana.DeviceCode(0), "phone")
+		webtest.ReportMilliseconds(b, "new-device", 1, func() {
+			street.Meet(ana, phone)
+			phone.Await("the keys", func(d *desk.Desk) bool { return d.State != nil && d.State.Deliveries.Len() >= 5 })
+		})
+		if nodetest.Ask(phone, func(d *desk.Desk) bool {
+			return slices.ContainsFunc(messages, func(m *desk.Message) bool { _, err := d.Unseal(m.ID); return err != nil })
+		}) {
+			b.Error("the new device cannot open every message")
+		}
+	}
+}
