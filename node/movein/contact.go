@@ -64,6 +64,7 @@ func (c contactColumns) read(row sheet.Row) Contact {
 	}
 	join := func(field int) string { return strings.Join(parts[field], ", ") }
 	return Contact{
-		LegalName: join(contactName), Address: join(contactAddress), Phone: join(contactPhone), Email: join(contactEmail),
+		LegalName: join(contactName), Address: join(contactAddress), Phone: join(contactPhone),
+		Email: join(contactEmail),
 	}
 }

@@ -61,7 +61,9 @@ func messageReadCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "read PERSON", Short: "Show a whole conversation, and mark it as read",
 		ValidArgsFunction: t.CompleteWith(shared.CompletePeople),
-	}, func(q *api.MessagesQ, in *cli.Inputs) { in.Required(&q.With) }, func(ctx context.Context, q api.MessagesQ) error {
+	}, func(q *api.MessagesQ, in *cli.Inputs) {
+		in.Required(&q.With)
+	}, func(ctx context.Context, q api.MessagesQ) error {
 		return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
 			out, err := cli.FetchAllPages(ctx, c, api.MessagesR, q)
 			if err == nil {
@@ -110,7 +112,8 @@ func confirmedCmd[W wish.Wish](t *cli.Terminal, c *cobra.Command, bind func(*W, 
 	yes := c.Flags().Bool("yes", false, "confirm that you want to erase it")
 	return cli.Declare(t, c, bind, func(ctx context.Context, w W) error {
 		if !*yes {
-			return cli.WithHint(cli.UsageError("erasing is permanent, but backups and copies that people made may remain"),
+			return cli.WithHint(
+				cli.UsageError("erasing is permanent, but backups and copies that people made may remain"),
 				"to erase it, add --yes")
 		}
 		return t.Sign(ctx, w, "each computer erases it once this is confirmed")

@@ -24,7 +24,8 @@ func (s *Site) OpenToGuests(paths []string) *Site {
 	return s
 }
 
-// OpenUnder names, for each value of the bylaw privacy, the routes that it is the strictest to leave open. It returns s.
+// OpenUnder names, for each value of the bylaw privacy, the routes that it is the strictest to leave open.
+// It returns s.
 func (s *Site) OpenUnder(routes map[string][]string) *Site {
 	s.openUnder = map[string]string{}
 	for level, paths := range routes {

@@ -36,7 +36,8 @@ func listPrivateDetails(v *api.View, r *kit.Visit) (kit.Page, error) {
 		all, err := api.PrivateRegisterR.Whole(v, api.PrivateRegisterQ{})
 		return kit.Page{Download: &kit.Download{Name: "register-private.csv", Body: all.CSV()}}, err
 	}
-	d, err := api.PrivateRegisterR.Answer(v, api.PrivateRegisterQ{Page: api.Page{After: r.Query("after"), Limit: perPage}})
+	page := api.Page{After: r.Query("after"), Limit: perPage}
+	d, err := api.PrivateRegisterR.Answer(v, api.PrivateRegisterQ{Page: page})
 	return kit.Page{Template: "private-register", Title: "Private details", Data: d, Style: "messages", Live: "details"},
 		cmp.Or(v.State.People.Need(member.SealedTexts), err)
 }

@@ -37,7 +37,8 @@ var sealedSubject = kit.Subject{
 		}
 		links := []kit.MenuLink{{Menu: kit.PeopleMenu, Path: messagesPath, Label: f.Say("Messages")}}
 		if f.Holds(member.Sponsor) {
-			links = append(links, kit.MenuLink{Menu: kit.PeopleMenu, Path: allDetailsPath, Label: f.Say("Private details")})
+			links = append(links,
+				kit.MenuLink{Menu: kit.PeopleMenu, Path: allDetailsPath, Label: f.Say("Private details")})
 		}
 		return links
 	},
