@@ -48,7 +48,7 @@ type subject interface {
 }
 
 var subjects = []subject{
-	tellerSubject{}, wageSubject{},
+	tellerSubject{}, sealedSubject{}, wageSubject{},
 	dealSubject{}, correctionSubject{}, orderSubject{}, basketSubject{}, invoiceSubject{}, shelfSubject{},
 	shiftSubject{}, pollSubject{}, meetingSubject{}, joiningSubject{}, saleSubject{}, bankSubject{}, fundSubject{},
 	booksSubject{}, allowanceSubject{}, categorySubject{}, yearSubject{}, hoursSubject{}, attachmentSubject{},
