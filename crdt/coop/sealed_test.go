@@ -25,7 +25,7 @@ func messageTo(d *testDevice) sealed.Address {
 	return sealed.Address{Purpose: sealed.Message, To: d.id(), People: []record.ID{d.id()}}
 }
 
-func (d *testDevice) seals(to sealed.Address, words string) record.ID {
+func (d *testDevice) confides(to sealed.Address, words string) record.ID {
 	d.w.t.Helper()
 	body, err := seal.Text(d.c, d.device(), to, words)
 	if err != nil {
@@ -71,7 +71,7 @@ func appointAdmin(d *testDevice) proposal.Effect {
 func TestSealedTextOpensOnlyForItsReaders(t *testing.T) {
 	m := newMill(t, member.Rules)
 	longest := strings.Repeat("🥕", sealed.MaxLen-5) + "Alder"
-	doc := m.bo.seals(messageTo(m.cy), longest)
+	doc := m.bo.confides(messageTo(m.cy), longest)
 	m.bo.act(document.KindEdit, document.Edit{Doc: doc, Ops: []document.Op{document.Put("text", "AAAA")}}.Encode())
 	m.settle()
 	equal(t, "for its author, after an edit", m.bo.unseals(doc), longest)
@@ -90,7 +90,7 @@ func TestSealedTextOpensOnlyForItsReaders(t *testing.T) {
 
 func TestSealedCopiesAndDamageOpenNothing(t *testing.T) {
 	m := newMill(t, member.Rules)
-	doc := m.bo.seals(messageTo(m.cy), "14 Alder Row")
+	doc := m.bo.confides(messageTo(m.cy), "14 Alder Row")
 	m.settle()
 	original, _ := m.dee.c.State().Sealed.Get(doc)
 	dee, _ := m.dee.c.People().Members.Get(m.dee.id())
@@ -154,7 +154,7 @@ func TestSealedDocumentsFitTheirSchemasAtTheLimits(t *testing.T) {
 
 func TestSealedKeysFollowOnlyACommittedRole(t *testing.T) {
 	m := newMill(t, member.Rules)
-	details, message := m.bo.seals(toAdmins, "14 Alder Row"), m.bo.seals(messageTo(m.ana), "Hello")
+	details, message := m.bo.confides(toAdmins, "14 Alder Row"), m.bo.confides(messageTo(m.ana), "Hello")
 	m.settle()
 	id := m.bo.open(appointAdmin(m.cy))
 	for _, d := range []*testDevice{m.bo, m.cy, m.dee, m.eli} {
@@ -181,7 +181,7 @@ func TestSealedKeysFollowOnlyACommittedRole(t *testing.T) {
 
 func TestSealedDetailsAreSetByThePersonOrAnAdmin(t *testing.T) {
 	m := newMill(t, member.Rules)
-	own, others := m.bo.seals(toAdmins, "own"), m.cy.seals(toAdmins, "of Cy")
+	own, others := m.bo.confides(toAdmins, "own"), m.cy.confides(toAdmins, "of Cy")
 	m.bo.refusedWith("document/unseen", coop.KindDetails, detailsAct(m.bo.id(), others))
 	m.settle()
 	m.cy.refusedWith("details/not-admin", coop.KindDetails, detailsAct(m.bo.id(), others))
@@ -189,7 +189,7 @@ func TestSealedDetailsAreSetByThePersonOrAnAdmin(t *testing.T) {
 
 	m.bo.act(coop.KindDetails, detailsAct(m.bo.id(), own))
 	m.bo.refusedWith("details/named-before", coop.KindDetails, detailsAct(m.bo.id(), own))
-	m.ana.act(coop.KindDetails, detailsAct(m.bo.id(), m.ana.seals(toAdmins, "concurrent")))
+	m.ana.act(coop.KindDetails, detailsAct(m.bo.id(), m.ana.confides(toAdmins, "concurrent")))
 	m.settle()
 	current, _ := m.ana.c.State().DetailsOf(m.bo.id())
 	equal(t, "of two concurrent versions, the erased", m.ana.c.State().Erased.Len(), 1)
@@ -202,7 +202,7 @@ func TestSealedDetailsAreSetByThePersonOrAnAdmin(t *testing.T) {
 
 func TestSealedDetailsEraseNothingThatIsReliedOn(t *testing.T) {
 	m := newMill(t, member.Rules)
-	paper, poll := m.bo.seals(toAdmins, "paper"), m.bo.open(appointAdmin(m.cy))
+	paper, poll := m.bo.confides(toAdmins, "paper"), m.bo.open(appointAdmin(m.cy))
 	m.bo.act(attachment.KindAdd, record.MarshalFields(attachment.AddBody{To: poll, Doc: paper}))
 	m.cy.pull(m.bo).vote(poll, proposal.Yes)
 	m.settle()
@@ -215,11 +215,11 @@ func TestSealedDetailsEraseNothingThatIsReliedOn(t *testing.T) {
 func TestSealedTextsExpireWithTheProfile(t *testing.T) {
 	m := newMill(t, member.Rules)
 	m.decide(appointAdmin(m.dee))
-	ofDee, ofBo := m.ana.seals(toAdmins, "of Dee"), m.dee.seals(toAdmins, "of Bo")
+	ofDee, ofBo := m.ana.confides(toAdmins, "of Dee"), m.dee.confides(toAdmins, "of Bo")
 	m.ana.act(coop.KindDetails, detailsAct(m.dee.id(), ofDee))
 	m.dee.act(coop.KindDetails, detailsAct(m.bo.id(), ofBo))
-	sent, received := m.dee.seals(messageTo(m.ana), "sent"), m.ana.seals(messageTo(m.dee), "received")
-	answers := m.dee.seals(sealed.Address{Purpose: sealed.Application, About: m.dee.id(), Roles: toAdmins.Roles}, "answers")
+	sent, received := m.dee.confides(messageTo(m.ana), "sent"), m.ana.confides(messageTo(m.dee), "received")
+	answers := m.dee.confides(sealed.Address{Purpose: sealed.Application, About: m.dee.id(), Roles: toAdmins.Roles}, "answers")
 	left := func() string {
 		var all []string
 		for _, doc := range []record.ID{ofDee, ofBo, sent, received, answers} {

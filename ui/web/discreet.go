@@ -29,7 +29,9 @@ var discreetPages = map[string][]string{
 		"/storefront", "/storefront/edit", "/sales", "/sales/new", "/sales/cash", "/sales/{id}", "/requests/{id}",
 
 		"/clients", "/clients/new", "/clients/{id}", "/clients/{id}/edit", "/jobs", "/jobs/new", "/jobs/{id}",
-		"/jobs/{id}/{day}", "/hours/month",
+		"/jobs/{id}/{day}", "/hours/month", "/wages", "/wages/{id}", "/invoices/tax", "/billing", "/billing/setup",
+		"/billing/terms/{id}", "/billing/draft/{id}", "/billing/credit/{id}", "/billing/print",
+		"/billing/reminder/{id}",
 
 		"/items/{id}/end", "/people/details",
 	},
