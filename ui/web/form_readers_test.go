@@ -56,7 +56,8 @@ func TestEveryFormSaysWhoReadsItsText(t *testing.T) {
 			}
 			for _, m := range typedField.FindAllStringSubmatch(whole, -1) {
 				name, isArea := m[2]+m[4], strings.EqualFold(m[1]+m[3], "textarea")
-				if isArea && !notFreeText.MatchString(name) || freeText.MatchString(name) && !strings.Contains(m[0], "type=") {
+				isPlain := !strings.Contains(m[0], "type=") && !strings.Contains(m[0], "inputmode=")
+				if isArea && !notFreeText.MatchString(name) || isPlain && freeText.MatchString(name) {
 					t.Errorf(`%s: the form with the field %q lacks a notice such as {{template "readers-all"}}`, file, name)
 					break
 				}
