@@ -95,7 +95,7 @@ func (a *Author) replaceDetails(person record.ID, p desk.PrivateDetails) ([]Stat
 	encoder.SetEscapeHTML(false) // escapes count towards the length
 	_ = encoder.Encode(p)        // strings always encode
 	to := sealed.Address{Purpose: sealed.Details, About: person, Roles: sealed.DetailsRoles(person)}
-	all, err := a.seal(to, encoded.String())
+	all, err := a.seal(to, strings.TrimSpace(encoded.String()))
 	body := func(doc record.ID) []byte { return record.MarshalFields(coop.DetailsBody{Person: person, Doc: doc}) }
 	return append(all, Statement{Kind: coop.KindDetails, Body: body(record.ID{}), Naming: body}), err
 }

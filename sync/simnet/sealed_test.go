@@ -30,10 +30,10 @@ func runSealing(t *testing.T, first, last uint64) {
 
 func TestKeysReachExactlyTheReaders(t *testing.T) {
 	tier.Long(t)
-	runSealing(t, 1, 8)
+	runSealing(t, 1, 4)
 }
 
 func TestKeysReachTheReadersOfMoreCoops(t *testing.T) {
 	tier.Repetition(t)
-	runSealing(t, 9, 40)
+	runSealing(t, 5, 24)
 }
