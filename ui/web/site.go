@@ -14,12 +14,13 @@ import (
 
 // site has the pages of all areas.
 var site = kit.NewSite(menuOrder, shared.Area, home.Area,
-	market.Area, orders.Area, decide.Area, books.Area, people.Area, computer.Area).OpenToGuests(guestPages)
+	market.Area, orders.Area, decide.Area, books.Area, people.Area, computer.Area).
+	OpenToGuests(guestPages).OpenUnder(discreetPages)
 
 // menuOrder orders the subjects, because most menus have entries from several areas. A subject that is not listed
 // comes last.
 var menuOrder = []string{
-	"home", "listing", "decision", "money", "people", "settings", "menu", "bank", "deal", "order", "basket",
+	"home", "listing", "decision", "money", "people", "sealed", "settings", "menu", "bank", "deal", "order", "basket",
 	"correction", "supplier", "invoice", "shelf", "client", "shift", "poll", "meeting", "proxy", "joining", "report",
 	"fund", "allowance", "movein", "upload", "category", "books", "year", "hours", "attachment", "helper",
 	"hosting", "reminder", "room", "board", "class", "sale", "rules", "start", "account",
