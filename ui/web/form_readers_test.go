@@ -12,7 +12,8 @@ import (
 var (
 	postedForm    = regexp.MustCompile(`(?s)<form[^>]*method="post".*?</form>`)
 	calledPartial = regexp.MustCompile(`template "([^"]+)"`)
-	readersNotice = regexp.MustCompile(`class="readers|(can|will) (read|see)|visible to`)
+	pageLede      = regexp.MustCompile(`\| lede .*`)
+	readersNotice = regexp.MustCompile(`class="readers|(can|cannot|will) (read|see)|visible to`)
 	typedField    = regexp.MustCompile(`(TextArea|Input) ["$]([\w-]+)|<(textarea|input)[^>]* name="[{$]*([\w-]+)[^>]*>`)
 
 	// freeText has the names of one-line fields for a user's own words. Every text area is one too, unless it is for
@@ -51,7 +52,8 @@ func TestEveryFormSaysWhoReadsItsText(t *testing.T) {
 	for file, source := range sources {
 		for _, form := range postedForm.FindAllString(source, -1) {
 			whole := expand(file, form, 4)
-			if readersNotice.MatchString(whole) || strings.HasSuffix(file, "reseat.html") { // its text is a pasted file
+			if readersNotice.MatchString(pageLede.FindString(source)+whole) ||
+				strings.HasSuffix(file, "reseat.html") { // its text is a pasted file
 				continue
 			}
 			for _, m := range typedField.FindAllStringSubmatch(whole, -1) {
