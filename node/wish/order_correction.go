@@ -85,7 +85,7 @@ func readCases(a order.Article, typed string, strict bool) (int64, error) {
 		grams, err := ReadQuantity(a, typed)
 		return grams / a.Case, cmp.Or(err, order.Line{Count: grams}.CheckSteps(asCase))
 	case strict && asCase.AnyWeight() && typed != "0":
-		return 0, reason.New("order/loose", a.Name)
+		return 0, reason.New("order/loose", a.Name, typed)
 	case !ok || n < 0 || n > order.MaxQuantity/a.Case:
 		return 0, reason.New("order/cases-number", a.Name, typed)
 	default:

@@ -125,8 +125,8 @@ func (w SkipOrderDates) Statements(a *Author) ([]Statement, error) {
 	o, err := a.editableOrder(w.Order)
 	first, badFirst := parse.Day(w.First)
 	last, badLast := parse.Day(cmp.Or(strings.TrimSpace(w.Last), w.First))
-	invalid := reason.New("order/break", order.Break{First: w.First, Last: cmp.Or(w.Last, w.First)}.String())
-	badDays := parse.Or(cmp.Or(badFirst, badLast), invalid)
+	invalid := reason.New("order/break", cmp.Or(w.Last, w.First))
+	badDays := cmp.Or(parse.Or(badFirst, reason.New("order/break", w.First)), parse.Or(badLast, invalid))
 	if err := cmp.Or(a.State.People.Need(member.SettledOrders), err, badDays); err != nil {
 		return nil, err
 	}

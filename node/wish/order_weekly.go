@@ -53,6 +53,9 @@ func (w EditOrder) Statements(a *Author) ([]Statement, error) {
 	}
 	b := order.EditBody{Order: o.ID}
 	noteChange(&b, order.TermMarkup, &b.Markup, before.Markup, after.Markup)
+	if w.Markup != nil && !w.Once { // an earlier correction may have been for this order alone
+		noteChange(&b, order.TermMarkup, &b.Markup, a.State.Orders.UsualOf(o).Markup, after.Markup)
+	}
 	noteChange(&b, order.TermFund, &b.Fund, before.Fund, after.Fund)
 	noteChange(&b, order.TermSeries, &b.Series, before.Series, after.Series)
 	noteChange(&b, order.TermCategories, &b.Categories, before.Categories, after.Categories)

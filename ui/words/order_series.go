@@ -54,7 +54,7 @@ var seriesWording = wording{
 			Status: Usage,
 		},
 		"order/loose": {
-			Text:   "{0q} is sold loose, and has no cases",
+			Text:   "{0q} is sold loose, and {1q} is not a weight",
 			Hint:   "enter a weight with its unit, such as 2kg",
 			Status: Usage,
 		},

@@ -47,7 +47,7 @@ func setCases(v *kit.Visit) (string, error) {
 	w := wish.SetOrderCases{Order: v.PathValue("id")}
 	for _, f := range v.PostedFields() {
 		if code, ok := strings.CutPrefix(f.Name, "c:"); ok && v.Typed(f.Name) != v.Typed("had:"+code) {
-			if v.Typed("loose:"+code) != "" && v.Typed(f.Name) != "" && !strings.ContainsAny(f.Value, "gG") {
+			if v.Typed("loose:"+code) != "" && isBareWeight(f.Value) {
 				f.Value += " kg"
 			}
 			w.Cases = append(w.Cases, wish.ArticleCases{Code: code, Cases: f.Value})
@@ -60,6 +60,12 @@ func setCases(v *kit.Visit) (string, error) {
 		w.Cases = append(w.Cases, wish.ArticleCases{Code: v.Typed("article"), Cases: v.Typed("cases")})
 	}
 	return changeOrder(v, w, v.Say("The cases are saved. Send the supplier the new order."))
+}
+
+// isBareWeight reports whether typed is a number of kilograms without its unit.
+func isBareWeight(typed string) bool {
+	_, err := wish.ReadQuantity(order.Article{Per: order.Kilogram}, typed)
+	return err == nil && strings.TrimSpace(typed) != "" && !strings.ContainsAny(typed, "gG")
 }
 
 // newBasketRows is how many articles one form adds to a basket.

@@ -69,5 +69,5 @@ var correctionSubject = kit.Subject{
 // The fields of these forms that name an article, and those that hold a quantity of one.
 var (
 	articleFields  = []string{"other", "article-*"}
-	quantityFields = []string{"arrived", "case", "step", "count-*", "g:*"}
+	quantityFields = []string{"arrived", "case", "step", "count-*", "g:*", "c:*"}
 )

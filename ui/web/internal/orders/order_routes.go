@@ -38,8 +38,8 @@ var orderSubject = kit.Subject{
 		"order/doubt-kg": {"n:*"}, "order/doubt-pieces": {"n:*"}, "order/doubt-weight": {"w:*"},
 		"order/doubt-arrived": {"q:*"}, "order/doubt-arrived-grams": {"q:*"}, "order/doubt-price": {"p:*"},
 		"order/empties-count": {"n:*"}, "order/limit-case": {"limit"},
-		"order/break": {"first"}, "order/fund-sold": {"fund"}, "order/volume": {"w:*"},
-		"order/doubt-measure": {"w:*"}, "order/collected": {"q:*", "g:*"}, "order/loose": {"cases"},
+		"order/break": {"first", "last"}, "order/fund-sold": {"fund"}, "order/volume": {"w:*"},
+		"order/doubt-measure": {"w:*"}, "order/collected": {"q:*", "g:*"}, "order/loose": {"c:*", "cases"},
 	},
 	Parts: map[string]menu.Part{"/orders": menu.Orders},
 	Links: func(f kit.Frame) []kit.MenuLink {

@@ -50,6 +50,10 @@ func TestWhateverOpensAnOrderCanBeEdited(t *testing.T) {
 		o.Fund == s.People.Coop || len(offered) != 1 || o.Baskets != 1 {
 		t.Errorf("the order is %+v, and offers %v", o, offered)
 	}
+	house.Does(wish.EditOrder{Order: id, Markup: new("10")})
+	if usual := house.See().State.Orders.UsualOf(o); usual.Markup != o.Markup {
+		t.Errorf("later orders have the terms %+v", usual)
+	}
 }
 
 func TestTickOnAnOutdatedListIsRefused(t *testing.T) {

@@ -133,6 +133,12 @@ func editOrder(v *kit.Visit) (string, error) {
 		w.Every = changed("every")
 	}
 	w.Once = v.Typed("scope") == "once"
+	if w.Once && w.Markup != nil {
+		return changeOrder(v, w, v.Say("The order is updated. Later orders keep the previous markup."))
+	}
+	if v.Typed("scope") == "all" && v.PostForm.Has("markup") {
+		w.Markup = new(v.Typed("markup"))
+	}
 	return changeOrder(v, w, v.Say("The order is updated."))
 }
 
