@@ -1,5 +1,6 @@
 // Package order holds the rules for suppliers, their catalogues, and collective orders, in which
-// members pool their baskets to buy whole cases. docs/protocol/order.md specifies them.
+// members pool their baskets to buy whole cases. docs/protocol/order.md and the pages that it links
+// to specify them.
 //
 // An order goes through these stages:
 //

@@ -151,8 +151,8 @@ func (list supplierList) compare(s *coop.State, keep bool) CatalogueChange {
 		key := order.CodeKey(article.Code)
 		before, ok := unmatched[key]
 		respelled := ok && order.SameMeasure(before.Measure, article.Measure)
-		if respelled || pricelist.Abbreviates(before.Measure, article.Measure) { // another measure would end standing orders
-			article.Measure = before.Measure
+		if respelled || pricelist.Abbreviates(before.Measure, article.Measure) {
+			article.Measure = before.Measure // another one would end standing orders
 		}
 		switch {
 		case !ok:

@@ -124,7 +124,7 @@ type (
 		Price   string `json:"price"`             // for one piece or one kilogram
 		Entered bool   `json:"entered,omitempty"` // whether a buyer added it; absent once the order is settled
 
-		Collected  bool   `json:"collected,omitempty"`   // whether they have the goods; absent once the order is settled
+		Collected  bool   `json:"collected,omitempty"`   // whether they have the goods; absent once it is settled
 		Measured   string `json:"measured,omitempty"`    // the weight or volume by which pieces are billed
 		MeasuredIn string `json:"measured_in,omitempty"` // kg or l
 		Reference  string `json:"reference,omitempty"`   // of the sale, for a customer
@@ -221,7 +221,7 @@ type (
 		PausedUntil *time.Time `json:"paused_until,omitempty"` // when the user's standing order resumes
 
 		BuyerWarnings []*Said       `json:"buyer_warnings,omitempty"` // what a buyer may have overlooked in its terms
-		Suspended     []Article     `json:"suspended,omitempty"`      // withdrawn from the user's basket, until offered again
+		Suspended     []Article     `json:"suspended,omitempty"`      // withdrawn from the user's basket for now
 		Portions      []SalePortion `json:"sale_portions,omitempty"`  // with members, what is recorded about the sales
 	}
 )
