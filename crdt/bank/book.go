@@ -75,6 +75,9 @@ func (x act) book(body BookBody) error {
 	b := x.bookingFor(account)
 	b.beginImport(body)
 	for i, line := range body.Lines {
+		if b.retractSale(line) {
+			continue
+		}
 		if b.signers = x.signers.For(line.Other); !line.Reassign {
 			k := Key{Account: account.ID, Amount: line.Amount}
 			b.signers = x.signers.ForLine(x.ledger, k, line.Other, body.Purpose(i))

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 )
@@ -44,6 +45,21 @@ func (b *booking) takenByOtherSale(k Key, sale record.ID) (taken bool) {
 		taken = taken || p.ForSale() && v.By != b.by
 	}
 	return taken
+}
+
+// retractSale carries out a line that discards what its author alone has signed for a sale, and reports whether it is
+// one. That lets a seller take back a wrong tick.
+func (b *booking) retractSale(line LineBody) bool {
+	k := Key{Account: b.account.ID, Day: line.Day, Amount: line.Amount, N: line.N}
+	if line != k.Signed(Version{}) || !b.people.Has(member.SettledOrders) {
+		return false
+	}
+	versions, _ := b.Waiting.Get(k)
+	own := len(versions) == 1 && b.SignedPurpose(k, b.by).ForSale()
+	if own {
+		b.stopWaiting(k)
+	}
+	return own
 }
 
 // checkSale is the part of checkPurpose for a line that names a sale.

@@ -18,13 +18,27 @@ func (saleRules) kinds() map[string]kind {
 		sale.KindOpen:    {act: act, body: sale.OpenBody{}, weight: scans},
 		sale.KindReprice: {act: act, body: sale.RepriceBody{}},
 		sale.KindClose:   {act: act, body: sale.CloseBody{}, weight: scans},
+
+		sale.KindHandOver: {act: act, body: sale.HandOverBody{}, weight: scans, since: member.SettledOrders.Since()},
 	}
 }
 
 func (s *step) saleEnv(r *record.Record) sale.Env {
-	return sale.Env{Env: s.dealEnv(r), Deals: &s.Deals, Shelf: &s.Shop, Orders: &s.Orders, Allowances: &s.Allowances}
+	return sale.Env{Env: s.dealEnv(r), Deals: &s.Deals, Shelf: &s.Shop, Orders: &s.Orders, Allowances: &s.Allowances,
+		Services: &s.Clients.Services}
 }
 
 func (saleRules) superseded() []string {
-	return []string{"sale/twice", "sale/is-cancelled", "sale/is-completed"}
+	return []string{"sale/twice", "sale/is-cancelled", "sale/is-completed", "sale/is-open"}
+}
+
+func (saleRules) readerRoles() map[string]readerRole {
+	return map[string]readerRole{sale.Sellers: func(a *Acts, _ record.ID) (all []record.ID) {
+		for id, m := range a.People.Members.All() {
+			if a.People.MayBuy(m) && sale.MaySell(a.People, m) {
+				all = append(all, id)
+			}
+		}
+		return all
+	}}
 }

@@ -20,7 +20,11 @@ type Env struct {
 	Shelf      *shelf.State
 	Orders     *order.State
 	Allowances *allowance.State
+	Services   Services // may be nil
 }
+
+// Services says which listings the co-op itself provides. See [Sale.Invoiced].
+type Services interface{ Has(listing record.ID) bool }
 
 // act is the context in which one record is applied.
 type act struct {
@@ -40,6 +44,8 @@ func (s *State) Apply(env Env, by member.Member, r *record.Record) error {
 		return withBody(x, r, x.open)
 	case KindReprice:
 		return withBody(x, r, x.reprice)
+	case KindHandOver:
+		return withBody(x, r, x.handOver)
 	default:
 		return withBody(x, r, x.close)
 	}
@@ -77,6 +83,9 @@ func (x act) open(b OpenBody) error {
 		if err := x.take(&v, front, g); err != nil {
 			return err
 		}
+	}
+	if v.Invoiced() {
+		v.Amount = 0
 	}
 	for _, l := range x.Ledger.Levies.All() {
 		if v.Own && l.Kind == ledger.LevyTrade && l.Unit == v.Unit {
@@ -152,6 +161,9 @@ func (x act) reprice(b RepriceBody) error {
 	if err := cmp.Or(err, deal.CheckAmount(b.Amount)); err != nil {
 		return err
 	}
+	if v.Invoiced() {
+		return reason.New("sale/invoiced")
+	}
 	v.Amount = b.Amount
 	if bill, ok := x.BillOf(v.ID); ok {
 		x.setAmount(&v, bill, b.Amount)
@@ -161,19 +173,16 @@ func (x act) reprice(b RepriceBody) error {
 }
 
 func (x act) close(b CloseBody) error {
-	v, err := x.find(b.Sale)
-	switch {
-	case err != nil:
-		return err
-	case b.Cancelled:
-		v.Status = Cancelled
-		x.giveBack(v, b.Unordered)
-	case v.Status == Completed:
-		return reason.New("sale/is-completed")
-	default:
-		v.Status = Completed
+	if !b.Cancelled {
+		return x.handOver(HandOverBody{Sale: b.Sale})
 	}
-	v.Closed = x.Time
+	v, err := x.find(b.Sale)
+	if err != nil {
+		return err
+	}
+	v.Status, v.Closed = Cancelled, x.Time
+	x.giveBack(v, b.Unordered)
 	x.put(x.Env, v)
+	x.rebill(v)
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 
 	"coop/crdt/arith"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -80,6 +81,12 @@ func (b Bill) amount() int64 {
 		n, _ = arith.MulDiv(b.goods(), b.Agreed, b.Listed, arith.HalfUp) // it is less than the goods
 	}
 	return min(n, ledger.MaxAmount)
+}
+
+// isEmpty reports whether the customer has lost all the goods for which the seller stated the amount.
+func (b Bill) isEmpty(x Sale) bool {
+	return b.Listed > 0 && !slices.ContainsFunc(b.Lines, func(l Billed) bool { return l.Quantity > 0 }) &&
+		!slices.ContainsFunc(x.Lines, func(l Line) bool { return !l.Goods.isOrdered() })
 }
 
 // noteAddition adds a value to the [Addition] of a buyer.
@@ -176,7 +183,7 @@ func (t Till) Bill(o order.Order, sale, by record.ID, served []order.Served) (pa
 			x.Lines[i].Value, b.Lines[i], formerValue = 0, Billed{Final: true}, formerValue+l.Value
 		}
 	}
-	own := o.Status == order.Settled && t.Env.Orders.IsOwn(o.Supplier)
+	own := o.Status == order.Settled && t.Env.Orders.SellsOwn(o)
 	for _, s := range served {
 		i := slices.IndexFunc(x.Lines, func(l Line) bool { return l.Goods.Order == o.ID && l.Article == s.Number })
 		if i < 0 && len(x.Lines) >= MaxLines+order.MaxLines {
@@ -195,7 +202,14 @@ func (t Till) Bill(o order.Order, sale, by record.ID, served []order.Served) (pa
 		paid = max(0, min(x.Paid-b.Covered, value))
 	}
 	x.Amount, b.Covered = b.amount(), b.Covered+paid
-	elsewhere := func(l Line) bool { return l.Goods.Order != o.ID }
+	strict := t.Env.People.Has(member.SettledOrders)
+	if strict && b.isEmpty(x) {
+		x.Amount = 0
+	}
+	elsewhere := func(l Line) bool {
+		other, _ := t.Env.Orders.Orders.Get(l.Goods.Order)
+		return l.Goods.Order != o.ID && !(strict && other.Status == order.Cancelled && l.Value == 0)
+	}
 	if o.Status == order.Cancelled && !slices.ContainsFunc(x.Lines, elsewhere) {
 		x.Status, x.Closed = Cancelled, t.Env.Time
 	}

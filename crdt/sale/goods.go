@@ -42,11 +42,17 @@ func checkLines(lines []Goods) error {
 // take adds goods to v, and takes them from where they are offered.
 func (x act) take(v *Sale, front Storefront, g Goods) (err error) {
 	l, to := Line{Goods: g}, ledger.AccountKey{Unit: v.Unit, Owner: x.by.ID}
+	own := g.IsListing() && (x.Services == nil || !x.Services.Has(g.Listing))
 	switch {
-	case g.IsListing():
-		l.Holds, err = x.takeListing(*v, g)
+	case own:
+		if err = x.checkOwner(g.Listing); err == nil {
+			l.Holds, err = x.takeListing(*v, g)
+		}
 	case !x.People.MayBuy(x.by):
 		err = reason.New("sale/not-buyer")
+	case g.IsListing():
+		to.Owner = x.People.Coop
+		l.Holds, err = x.takeListing(*v, g)
 	case g.isOrdered():
 		to, err = x.takeOrdered(&l, front)
 		x.all.Put(v.link(g.Order), true)
@@ -56,17 +62,18 @@ func (x act) take(v *Sale, front Storefront, g Goods) (err error) {
 	if err == nil && (to.Unit != v.Unit || len(v.Lines) > 0 && to.Owner != v.Payee) {
 		return reason.New("sale/mixed")
 	}
-	v.Payee, v.Own, v.Lines = to.Owner, g.IsListing(), append(v.Lines, l)
+	if err == nil && len(v.Lines) > 0 && v.Lines[0].Goods.IsListing() != g.IsListing() {
+		return reason.New("sale/mixed")
+	}
+	v.Payee, v.Own, v.Lines = to.Owner, own, append(v.Lines, l)
 	return err
 }
 
 func (x act) takeListing(v Sale, g Goods) (deal.Hold, error) {
-	if err := x.checkOwner(g.Listing); err != nil {
-		return deal.HoldsNothing, err
-	}
 	if stock, _ := x.Deals.Stocks.Get(g.Listing); !x.Public.Has(g.Listing) || stock.Loan {
 		return deal.HoldsNothing, reason.New("sale/not-public")
 	}
+	x.Deals.NoteUncounted(x.Env.Env, g.Listing, g.Quantity)
 	return x.Deals.Sell(g.sold(v, len(v.Lines)))
 }
 

@@ -63,6 +63,12 @@ func (x Sale) Due() int64 {
 	return x.Amount - x.Paid
 }
 
+// Invoiced reports whether x books a service of the co-op. It then has no amount, because the work is invoiced later.
+func (x Sale) Invoiced() bool { return !x.Own && len(x.Lines) > 0 && x.Lines[0].Goods.IsListing() }
+
+// Sellers names the readers of sealed documents who sell the co-op's goods.
+const Sellers = "sellers"
+
 // CodeLen is the length of a [Code].
 const CodeLen = 10
 

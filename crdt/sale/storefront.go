@@ -55,6 +55,9 @@ type Details struct {
 	Legal    string `field:"7"`
 	Privacy  string `field:"8"`
 	Logo     []byte `field:"9"` // a PNG file, or nil
+
+	// Prepay asks customers to pay fixed prices on acceptance. Buyers may change it too, and an effect does not.
+	Prepay bool `field:"10,since=5"`
 }
 
 // Check validates f without any state.
@@ -99,7 +102,7 @@ func (d Details) or(old Details) Details {
 	return Details{
 		cmp.Or(d.Name, old.Name), cmp.Or(d.Tagline, old.Tagline), cmp.Or(d.Colour, old.Colour),
 		cmp.Or(d.Language, old.Language), cmp.Or(d.Contact, old.Contact), cmp.Or(d.Pickup, old.Pickup),
-		cmp.Or(d.Legal, old.Legal), cmp.Or(d.Privacy, old.Privacy), d.Logo,
+		cmp.Or(d.Legal, old.Legal), cmp.Or(d.Privacy, old.Privacy), d.Logo, old.Prepay,
 	}
 }
 
@@ -125,12 +128,18 @@ func MayEdit(people *member.State, m member.Member) bool {
 	return people.InGoodStanding(m) && m.Holds(member.Sponsor)
 }
 
+// switchesPrepay reports whether d differs from old in Prepay, and in nothing else.
+func (d Details) switchesPrepay(old Details) bool {
+	old.Prepay = !old.Prepay
+	return bytes.Equal(record.MarshalFields(d), record.MarshalFields(old))
+}
+
 func (x act) edit(d Details) error {
 	f, open := x.Storefront()
 	switch {
 	case !open:
 		return reason.New("storefront/none")
-	case !MayEdit(x.People, x.by):
+	case !MayEdit(x.People, x.by) && !(x.People.MayBuy(x.by) && d.switchesPrepay(f.Details)):
 		return reason.New("storefront/not-admin")
 	}
 	f.Details = d

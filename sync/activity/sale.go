@@ -55,6 +55,12 @@ var saleWriters = map[string]writer{
 	sale.KindClose: rarely(on(sales, func(a *Actor, x sale.Sale) any {
 		return sale.CloseBody{Sale: x.ID, Cancelled: a.chance(2)}
 	})),
+	sale.KindHandOver: rarely(on(sales, func(a *Actor, x sale.Sale) any {
+		if x.Status == sale.Completed {
+			return sale.HandOverBody{Sale: x.ID, Undo: true}
+		}
+		return x.HandOver(&a.Orders)
+	})),
 }
 
 // goods returns something that may be for sale, and the unit of its price.

@@ -1,0 +1,90 @@
+package sale
+
+import (
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// KindHandOver is the kind of record by which a seller says that a customer has their goods, or takes that back. Its
+// body is a [HandOverBody].
+const KindHandOver = "sale/hand-over"
+
+// HandOverBody completes a sale. It repeats the quantities that its author saw, so that a concurrent correction of a
+// delivery does not change them.
+type HandOverBody struct {
+	Sale   record.ID `field:"1"`
+	Handed []Handed  `field:"2"` // from an order that it omits, the customer keeps their present portions
+	Undo   bool      `field:"3"` // opens a completed sale again instead
+}
+
+// Handed is what a customer carried home from one delivered order.
+type Handed struct {
+	Order record.ID     `field:"1"`
+	Taken []order.Taken `field:"2"`
+}
+
+// HandOver returns the body that completes x with what it gets now.
+func (x Sale) HandOver(orders *order.State) HandOverBody {
+	b := HandOverBody{Sale: x.ID}
+	for _, id := range x.orders() {
+		if o, _ := orders.Orders.Get(id); o.Status == order.Delivered {
+			b.Handed = append(b.Handed, Handed{id, orders.Allocate(o).TakenBy(x.ID)})
+		}
+	}
+	return b
+}
+
+func (x act) handOver(b HandOverBody) error {
+	v, err := x.find(b.Sale)
+	switch {
+	case err != nil:
+		return err
+	case b.Undo && v.Status == Open:
+		return reason.New("sale/is-open")
+	case b.Undo:
+		v.Status, v.Closed = Open, 0
+	case v.Status == Completed:
+		return reason.New("sale/is-completed")
+	default:
+		v.Status, v.Closed = Completed, x.Time
+	}
+	x.put(x.Env, v)
+	for _, id := range x.keptOrders(v) {
+		if err := x.collect(id, b); err != nil {
+			return err
+		}
+	}
+	x.rebill(v)
+	return nil
+}
+
+// collect fixes or frees what a sale gets from one order.
+func (x act) collect(from record.ID, b HandOverBody) error {
+	for _, h := range b.Handed {
+		if h.Order == from && !b.Undo {
+			return x.Orders.CollectSeen(from, b.Sale, h.Taken)
+		}
+	}
+	x.Orders.Collect(from, b.Sale, !b.Undo)
+	return nil
+}
+
+// keptOrders returns the orders of v that are in progress, and whose rules keep collected portions.
+func (x act) keptOrders(v Sale) (ids []record.ID) {
+	for _, id := range v.orders() {
+		if o, _ := x.Orders.Orders.Get(id); !o.Status.Final() && x.Orders.KeepsSettled(o) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+// rebill updates the bills of everyone who shares an order with v, once its portions were fixed or freed.
+func (x act) rebill(v Sale) {
+	env := x.orderEnv()
+	env.Sales = Till{x.State, x.Env}
+	for _, id := range x.keptOrders(v) {
+		x.Orders.Rebill(env, x.by, id)
+	}
+}
