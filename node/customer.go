@@ -8,6 +8,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/sale"
 	"coop/node/desk"
+	"coop/node/wish"
 	"coop/sync/replica"
 )
 
@@ -26,6 +27,27 @@ type storefrontNetwork interface {
 // CustomersChanged updates open pages after a change to [Node.Customers], and sends any answer that is ready.
 func (n *Node) CustomersChanged(ctx context.Context) error { return n.read(ctx, n.followers.wake) }
 
+// ShareCustomers takes in the requests that other sellers have passed on, and passes on those that they may lack. What
+// fails, as on a locked node, is tried again by the next call.
+func (n *Node) ShareCustomers() {
+	ctx := context.Background() // a caller's idempotency key is not for these commands
+	received := false
+	if n.read(ctx, func() { received = n.coop.HasSealed() }) != nil || !received && len(n.Customers.All()) == 0 {
+		return
+	}
+	read := func(f func(*desk.Desk)) error { return n.Read(ctx, f) }
+	changed, err := n.Customers.Share(read, func(w wish.Wish) error {
+		_, err := n.Do(ctx, w)
+		return err
+	})
+	if err != nil {
+		n.cfg.Log.Debug("customers' requests were not shared", "error", err)
+	}
+	if changed {
+		_ = n.CustomersChanged(ctx) // fails only if the node has stopped
+	}
+}
+
 // keepFetchingRequests exchanges requests and answers with the storefront's host until the node stops.
 func (n *Node) keepFetchingRequests(network storefrontNetwork) {
 	ctx := context.Background()
@@ -33,6 +55,7 @@ func (n *Node) keepFetchingRequests(network storefrontNetwork) {
 	var next time.Time      // when a seller asks without a reason
 	var idleUntil time.Time // when anyone else does
 	for n.pauseRequests() {
+		n.ShareCustomers()
 		var s *coop.State
 		var host replica.SessionID
 		var connected bool

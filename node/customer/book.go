@@ -1,7 +1,6 @@
 package customer
 
 import (
-	"bytes"
 	"cmp"
 	"encoding/json"
 	"errors"
@@ -15,9 +14,9 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/sale"
 	"coop/crdt/text"
+	"coop/internal/seal"
 	"coop/node/desk"
 	"coop/node/files"
-	"coop/sync/bundle"
 )
 
 // maxOffered bounds the requests that a device takes from a host: the user's own, and those for the buyers.
@@ -27,15 +26,32 @@ const maxOffered = 2 * maxWaiting
 type entry struct {
 	desk.Request
 	Offered bool `json:"offered"` // whether the host may still have it
+
+	Revision int64       `json:"revision,omitempty"` // rises when a seller corrects, declines or purges it
+	Purged   bool        `json:"purged,omitempty"`   // whether all sellers are to forget it
+	Copies   []knownCopy `json:"copies,omitempty"`
 }
+
+// knownCopy is a sealed document that an entry has taken in.
+type knownCopy struct {
+	Doc      record.ID `json:"doc"`
+	Revision int64     `json:"revision"`
+	Named    bool      `json:"named"` // whether it has the customer
+}
+
+// revise gives e a later revision. The clock orders those of sellers who have not seen each other's.
+func (e *entry) revise() { e.Revision = max(e.Revision+1, time.Now().UnixMilli()) }
 
 // A Book holds the requests on a seller's device. It is safe for concurrent use.
 type Book struct {
 	folder   folder
 	snapshot atomic.Pointer[[]desk.Request] // so that the node's event loop never waits for a write
+	useless  sync.Map                       // the IDs of the copies that need not be opened again
 
-	mu      sync.Mutex
-	entries map[record.ID]entry
+	sharing    sync.Mutex // held by [Book.Share], so that no copy is written twice
+	mu         sync.Mutex
+	entries    map[record.ID]entry
+	unreadable []record.ID // as the host last listed them
 }
 
 // OpenBook reads the folder dir. The book is usable even if some files could not be read.
@@ -56,6 +72,11 @@ func (b *Book) publish() {
 	var all []desk.Request
 	for _, e := range b.entries {
 		all = append(all, e.Request)
+	}
+	for _, id := range b.unreadable {
+		if _, known := b.entries[id]; !known {
+			all = append(all, desk.Request{ID: id, Unreadable: true})
+		}
 	}
 	slices.SortFunc(all, func(x, y desk.Request) int {
 		return cmp.Or(x.Received.Compare(y.Received), x.ID.Compare(y.ID))
@@ -83,20 +104,38 @@ func (b *Book) remove(id record.ID) error {
 
 // Change edits a request durably, and creates it if necessary.
 func (b *Book) Change(id record.ID, edit func(*desk.Request)) error {
+	return b.change(id, func(e *entry) {
+		before := e.Request
+		if edit(&e.Request); e.Customer != before.Customer || e.Reply.Declined != before.Reply.Declined {
+			e.Purged = false
+			e.revise()
+		}
+	})
+}
+
+func (b *Book) change(id record.ID, edit func(*entry)) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	e := b.entries[id]
 	e.ID = id
-	if edit(&e.Request); e.Reply.State == desk.ReplyPending && !e.Offered {
+	if edit(&e); e.Reply.State == desk.ReplyPending && !e.Offered {
 		e.Reply.State = desk.ReplyManual
 	}
 	return b.put(e)
 }
 
 // Forget deletes a customer's details. If the host still has the request, it is told to drop it without an email.
-func (b *Book) Forget(id record.ID) error {
-	err := b.Change(id, func(r *desk.Request) {
-		*r = desk.Request{ID: id, Received: r.Received, Reply: desk.Reply{State: desk.ReplyPending, Declined: true}}
+func (b *Book) Forget(id record.ID) error { return b.forget(id, false) }
+
+// Purge is like [Book.Forget], and has the next [Book.Share] ask the other sellers' devices to do the same.
+func (b *Book) Purge(id record.ID) error { return b.forget(id, true) }
+
+func (b *Book) forget(id record.ID, everywhere bool) error {
+	err := b.change(id, func(e *entry) {
+		e.Request, e.Purged = anonymous(e.Request), everywhere
+		if e.Reply.State = desk.ReplyPending; everywhere {
+			e.revise()
+		}
 	})
 	return errors.Join(err, files.Purge())
 }
@@ -106,15 +145,19 @@ func (b *Book) Expire(s *coop.State, now time.Time) (err error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for id, e := range b.entries {
-		x, sold := s.Sales.BySource(id)
 		switch age := now.Sub(e.Received); {
-		case !sold && age > keptUnsold, x.Closed != 0 && now.Sub(time.UnixMilli(x.Closed)) > keptAfterEnd:
+		case isExpired(s, e.Request, now):
 			err = errors.Join(err, b.remove(id))
 		case e.Offered && age > keptByHost+day: // the day allows for clocks that differ
 			err = errors.Join(err, b.put(e.withdrawn()))
 		}
 	}
 	return err
+}
+
+func isExpired(s *coop.State, r desk.Request, now time.Time) bool {
+	x, sold := s.Sales.BySource(r.ID)
+	return !sold && now.Sub(r.Received) > keptUnsold || x.Closed != 0 && now.Sub(time.UnixMilli(x.Closed)) > keptAfterEnd
 }
 
 // withdrawn returns e as it is once the host no longer has it.
@@ -132,7 +175,7 @@ func (b *Book) NextLetter(s *coop.State) *Letter {
 		if r.Reply.State != desk.ReplyPending {
 			continue
 		}
-		l := &Letter{r.ID, r.Reply.Declined, r.Customer.Contact, r.Reply.Subject, r.Reply.Body}
+		l := &Letter{r.ID, r.Reply.Declined, r.Customer.Contact, r.Reply.Subject, r.Reply.Body, r.Reply.Stage}
 		x, sold := s.Sales.BySource(r.ID)
 		switch _, committed := s.Minuted.Sales.BySource(r.ID); {
 		case !l.Declined && !committed:
@@ -172,13 +215,20 @@ func (b *Book) Exchange(
 		switch e := b.entries[id]; {
 		case !e.Offered || e.Reply.State != "":
 		case sold:
+			if stage := in.Told[id.String()]; stage != "" { // any seller's device can now have later changes emailed
+				e.Reply = desk.Reply{State: desk.ReplyEmailed, Stage: stage}
+			}
 			err = errors.Join(err, b.put(e.withdrawn()))
-		default:
+		case len(e.Copies) == 0: // otherwise the sale, or a copy that declines it, is on its way
 			err = errors.Join(err, b.remove(id))
 		}
 	}
 	for _, sealed := range in.Sealed[:min(len(in.Sealed), max(0, maxOffered-len(out.Have)))] {
 		err = errors.Join(err, b.receive(sealed, device, now))
+	}
+	if ids := in.Unreadable[:min(len(in.Unreadable), maxWaiting)]; !slices.Equal(ids, b.unreadable) {
+		b.unreadable = ids
+		b.publish()
 	}
 	return b.snapshot.Load() != before, err
 }
@@ -208,9 +258,9 @@ func (b *Book) noteSent(l Letter, emailed bool) error {
 // receive stores a new request. The host wrote it, so only what a customer could have typed is kept.
 func (b *Book) receive(sealed []byte, device *record.Private, now time.Time) error {
 	var r desk.Request
-	plain, err := bundle.Open(bytes.NewReader(sealed), "", device)
+	plain, err := seal.Unbox(sealed, device)
 	if err == nil {
-		err = json.NewDecoder(plain).Decode(&r)
+		err = json.Unmarshal(plain, &r)
 	}
 	if err != nil {
 		return err
@@ -222,7 +272,7 @@ func (b *Book) receive(sealed []byte, device *record.Private, now time.Time) err
 		r.Received = now
 	}
 	r.Customer, r.Reply = Clean(r.Customer), desk.Reply{}
-	return b.put(entry{r, true})
+	return b.put(entry{Request: r, Offered: true})
 }
 
 // Clean removes control characters and stray spaces from a customer's details.

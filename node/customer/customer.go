@@ -1,8 +1,8 @@
 // Package customer carries customers' requests from the storefront's host to the sellers' devices, and their answers
-// back. A request is never a record. The host keeps it encrypted in a [Mailbox], and a seller keeps it in a [Book].
+// back. The host keeps a request encrypted in a [Mailbox], and a seller keeps it in a [Book].
 //
-// Both use plain files beside the store, so that deleting one leaves no copy, and no backup or sync file has one. See
-// docs/protocol/requests.md.
+// Both use plain files beside the store, which no backup or sync file includes. Sellers pass requests to one another
+// as sealed documents, through [Book.Share]. See docs/protocol/requests.md.
 package customer
 
 import (
@@ -21,10 +21,10 @@ const (
 	maxWaiting    = 200      // unanswered requests of one seller
 	maxReaders    = 64       // devices to which one request is encrypted
 	maxBatchBytes = 16 << 10 // a response takes no further request once it has this many bytes of them
+	maxTold       = 50       // stages in one response
 	maxFileBytes  = 1 << 20
 
 	day          = 24 * time.Hour
-	samePickup   = day / 2 // goods that are ready further apart are separate requests
 	keptByHost   = 14 * day
 	keptReceipt  = 45 * day // by the host, from its arrival
 	keptUnsold   = 30 * day // by a seller, from its arrival
@@ -45,6 +45,7 @@ type Letter struct {
 	To       string    `json:"to"` // empty if nothing is to be sent
 	Subject  string    `json:"subject"`
 	Body     string    `json:"body"`
+	Stage    string    `json:"stage,omitempty"` // the [desk.Outlook.Stage] that it describes
 }
 
 // delivery is the host's response to a [fetch].
@@ -53,6 +54,9 @@ type delivery struct {
 	Answered []record.ID `json:"answered"`          // those in Have that some seller has answered
 	Emailed  bool        `json:"emailed"`           // whether the mail server took the letter
 	Updated  string      `json:"updated,omitempty"` // the result of the update
+
+	Told       map[string]string `json:"told,omitempty"`       // by answered request, the stage that was last emailed
+	Unreadable []record.ID       `json:"unreadable,omitempty"` // those that wait from before the device was a seller's
 }
 
 func encode(v any) []byte {

@@ -2,7 +2,6 @@ package customer
 
 import (
 	"bytes"
-	"cmp"
 	"crypto/rand"
 	"encoding/json"
 	"errors"
@@ -12,8 +11,8 @@ import (
 	"time"
 
 	"coop/crdt/record"
+	"coop/internal/seal"
 	"coop/node/desk"
-	"coop/sync/bundle"
 )
 
 var errFull = errors.New("the seller has too many unanswered requests")
@@ -42,33 +41,28 @@ func (e Envelope) waitsFor(device record.Key) bool {
 	return e.Sealed != nil && slices.Contains(e.Readers, device)
 }
 
-// Seal splits an order into one request for each payee and unit, and encrypts each to its sellers' devices.
+// Seal splits an order into one request for each payee, unit and day, and encrypts each to its sellers' devices.
 func Seal(d *desk.Desk, order desk.Request) (all []Envelope, err error) {
 	products := desk.PublicProductsFor(d.State, d.Now, order.Items)
-	for left := slices.Clone(order.Items); len(left) > 0; {
-		first, offered := products[left[0].Product]
+	var lines []desk.QuoteLine
+	for _, item := range order.Items {
+		p, offered := products[item.Product]
 		if !offered {
 			return nil, errors.New("a product is no longer offered")
 		}
+		lines = append(lines, desk.QuoteLine{Product: p, Item: item})
+	}
+	for _, part := range desk.SplitCart(d.State, lines) {
 		r := desk.Request{Received: d.Now, Customer: order.Customer, Language: order.Language, Receipt: order.Receipt}
-		wanted, pickup := map[string]int64{}, first.Pickup
-		left = slices.DeleteFunc(left, func(item desk.SaleItem) bool {
-			p := products[item.Product]
-			together := p.Payee == first.Payee && p.Price.Unit == first.Price.Unit &&
-				(pickup.IsZero() || p.Pickup.IsZero() || p.Pickup.Sub(pickup).Abs() < samePickup)
-			if together {
-				pickup = cmp.Or(pickup, p.Pickup)
-				r.Items = append(r.Items, p.Show(item))
+		first, wanted := part[0].Product, map[string]int64{}
+		for _, l := range part {
+			if r.Items = append(r.Items, l.Product.Show(l.Item)); l.Product.Limited {
+				wanted[l.Product.CartKey] = l.Item.Quantity
 			}
-			if together && p.Limited {
-				wanted[p.CartKey] = item.Quantity
-			}
-			return together
-		})
+		}
 		rand.Read(r.ID[:])
-		readers := d.SellersDevices(first.Seller)
-		e := Envelope{ID: r.ID, Seller: first.Seller, Readers: readers[:min(len(readers), maxReaders)], Received: d.Now}
-		if e.Sealed, err = encrypt(r, e.Readers); err != nil {
+		e := Envelope{ID: r.ID, Seller: first.Seller, Readers: d.SellersDevices(first.Seller), Received: d.Now}
+		if err := e.seal(r); err != nil {
 			return nil, err
 		}
 		if e.Wanted = wanted; r.Receipt != "" {
@@ -79,21 +73,20 @@ func Seal(d *desk.Desk, order desk.Request) (all []Envelope, err error) {
 	return all, nil
 }
 
-func encrypt(r desk.Request, readers []record.Key) ([]byte, error) {
-	var sealed bytes.Buffer
-	w, err := bundle.Seal(&sealed, readers)
-	if err != nil {
-		return nil, err
-	}
-	err = errors.Join(json.NewEncoder(w).Encode(r), w.Close())
-	return sealed.Bytes(), err
+// seal encrypts r to the readers of e.
+func (e *Envelope) seal(r desk.Request) (err error) {
+	e.Readers = e.Readers[:min(len(e.Readers), maxReaders)]
+	r.Readers, r.Pooled = e.Readers, e.Seller == record.ID{}
+	e.Sealed, err = seal.Box(encode(r), e.Readers)
+	return err
 }
 
 // A Mailbox holds the requests on the host. It is safe for concurrent use.
 type Mailbox struct {
-	folder folder
-	send   func(Letter) bool
-	word   func(Update) (Letter, bool)
+	folder  folder
+	send    func(Letter) bool
+	word    func(Update) (Letter, bool)
+	sellers func(record.ID) []record.Key
 
 	sending sync.Mutex // held while a letter is handled, so that it causes at most one email
 	mu      sync.Mutex
@@ -107,10 +100,14 @@ func OpenMailbox(dir string, send func(Letter) bool) (*Mailbox, error) {
 	return &Mailbox{folder: folder(dir), send: send, all: all}, err
 }
 
-// Add stores all of one customer's envelopes durably, or none.
+// Add stores all of one customer's envelopes durably, or none. It ignores an order whose receipt it has.
 func (m *Mailbox) Add(envelopes []Envelope) (err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	if len(envelopes) > 0 && len(envelopes[0].Finder) > 0 &&
+		slices.ContainsFunc(m.all, func(e Envelope) bool { return bytes.Equal(e.Finder, envelopes[0].Finder) }) {
+		return nil
+	}
 	waiting, all := map[record.ID]int{}, slices.Concat(m.all, envelopes)
 	for _, e := range all {
 		if e.Sealed != nil {
@@ -165,14 +162,14 @@ func (m *Mailbox) Waiting(devices []record.Key) (all []desk.Request) {
 // Answer responds to the message that [Book.Exchange] sent from an authorized device.
 func (m *Mailbox) Answer(from record.Key, message []byte) (_ []byte, err error) {
 	var in fetch
-	var out delivery
+	out := delivery{Told: map[string]string{}}
 	if err := json.Unmarshal(message, &in); err != nil {
 		return nil, err
 	}
 	if u := in.Update; u != nil && u.First {
 		if in.Update = nil; in.Letter != nil && in.Letter.ID == u.ID && m.word != nil {
 			if l, current := m.word(*u); current {
-				in.Letter, out.Updated = &l, updateEmailed
+				l.Stage, in.Letter, out.Updated = u.Stage, &l, updateEmailed
 			}
 		}
 	}
@@ -189,13 +186,18 @@ func (m *Mailbox) Answer(from record.Key, message []byte) (_ []byte, err error) 
 			return nil, err
 		}
 	}
+	sells := m.sellers != nil && slices.Contains(m.sellers(record.ID{}), from)
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	size := 0
 	for _, e := range m.all {
 		switch held := slices.Contains(in.Have, e.ID); {
-		case held && e.Sealed == nil && !e.Lapsed:
-			out.Answered = append(out.Answered, e.ID)
+		case held && e.Sealed == nil && !e.Lapsed && len(out.Told) < maxTold:
+			if out.Answered = append(out.Answered, e.ID); e.Emailed {
+				out.Told[e.ID.String()] = e.Told
+			}
+		case !held && sells && e.Sealed != nil && e.Seller == record.ID{} && !e.waitsFor(from):
+			out.Unreadable = append(out.Unreadable, e.ID)
 		case !held && e.waitsFor(from) && size < maxBatchBytes:
 			out.Sealed, size = append(out.Sealed, e.Sealed), size+len(e.Sealed)
 		}
@@ -217,15 +219,34 @@ func (m *Mailbox) forward(from record.Key, l Letter) (emailed bool, err error) {
 	if err != nil || !first || l.To == "" || !m.send(l) {
 		return emailed, err
 	}
-	return true, m.update(l.ID, from, func(e *Envelope) { e.Emailed = true })
+	return true, m.update(l.ID, from, func(e *Envelope) { e.Emailed, e.Told = true, l.Stage })
 }
 
-// update changes an envelope durably. It does nothing unless the envelope is for the reader.
+// FindSellersWith sets how the host learns the present devices of an [Envelope.Seller]. They may answer a request that
+// arrived before they were sellers.
+func (m *Mailbox) FindSellersWith(devices func(seller record.ID) []record.Key) { m.sellers = devices }
+
+// sellersOf returns the present devices of a request's sellers. The caller must not hold m.mu.
+func (m *Mailbox) sellersOf(id record.ID) []record.Key {
+	m.mu.Lock()
+	var seller record.ID
+	if i := slices.IndexFunc(m.all, func(e Envelope) bool { return e.ID == id }); i >= 0 {
+		seller = m.all[i].Seller
+	}
+	m.mu.Unlock()
+	if m.sellers == nil {
+		return nil
+	}
+	return m.sellers(seller)
+}
+
+// update changes an envelope durably. It does nothing unless the device is one of its readers or sellers.
 func (m *Mailbox) update(id record.ID, reader record.Key, change func(*Envelope)) error {
+	sells := slices.Contains(m.sellersOf(id), reader)
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for i, e := range m.all {
-		if e.ID == id && slices.Contains(e.Readers, reader) {
+		if e.ID == id && (sells || slices.Contains(e.Readers, reader)) {
 			change(&e)
 			if err := m.folder.write(id, e); err != nil {
 				return err

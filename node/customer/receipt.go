@@ -2,7 +2,6 @@ package customer
 
 import (
 	"bytes"
-	"crypto/aes"
 	"crypto/cipher"
 	"crypto/rand"
 	"crypto/sha256"
@@ -12,6 +11,7 @@ import (
 	"time"
 
 	"coop/crdt/record"
+	"coop/internal/seal"
 	"coop/node/desk"
 )
 
@@ -29,11 +29,7 @@ func derive(label, key string) []byte {
 	return sum[:]
 }
 
-func receiptCipher(key string) cipher.AEAD {
-	block, _ := aes.NewCipher(derive("key", key))  // the length is valid
-	aead, _ := cipher.NewGCMWithRandomNonce(block) // as is the block size
-	return aead
-}
+func receiptCipher(key string) cipher.AEAD { return seal.Cipher([32]byte(derive("key", key))) }
 
 // addReceipt stores r in e for whoever has its key.
 func (e *Envelope) addReceipt(r desk.Request) {
@@ -64,6 +60,7 @@ func (m *Mailbox) Receipts(key string) (all []Receipt) {
 // Cancel withdraws a request, and asks its sellers to cancel its sale. They are asked even if none has answered,
 // because one may have accepted it offline.
 func (m *Mailbox) Cancel(r Receipt, now time.Time) error {
+	sellers := m.sellersOf(r.ID)
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	i := slices.IndexFunc(m.all, func(e Envelope) bool { return e.ID == r.ID })
@@ -73,11 +70,15 @@ func (m *Mailbox) Cancel(r Receipt, now time.Time) error {
 	original, id := m.all[i], record.ID{}
 	rand.Read(id[:])
 	e := Envelope{ID: id, Seller: original.Seller, Readers: original.Readers, Received: now, Cancels: r.ID}
-	sealed, err := encrypt(desk.Request{ID: id, Received: now, Customer: r.Customer, Cancels: r.ID}, e.Readers)
-	if err != nil {
+	for _, device := range sellers {
+		if !slices.Contains(e.Readers, device) {
+			e.Readers = append([]record.Key{device}, e.Readers...)
+		}
+	}
+	if err := e.seal(desk.Request{ID: id, Received: now, Customer: r.Customer, Cancels: r.ID}); err != nil {
 		return err
 	}
-	e.Sealed, original.Cancelled, original.Sealed = sealed, true, nil
+	original.Cancelled, original.Sealed = true, nil
 	if err := errors.Join(m.folder.write(id, e), m.folder.write(r.ID, original)); err != nil {
 		return err
 	}

@@ -47,6 +47,8 @@ func (b *Book) rewording(s *coop.State, l *Letter) *Update {
 	if l == nil || l.To != "" {
 		return nil
 	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
 	r, stage := b.entries[l.ID], desk.NewOutlook(s.Minuted).Stage(l.ID)
 	if stage == "" || r.Reply.Declined || r.Customer.Contact == "" {
 		return nil

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"coop/crdt/arith"
 	"coop/crdt/coop"
 	"coop/crdt/deal"
 	"coop/crdt/ledger"
@@ -102,11 +101,15 @@ func (d *Desk) differences(x deal.Deal) (all []*reason.Reason) {
 	if stock, _ := d.State.Deals.Stocks.Get(l.ID); stock.Loan && !x.Loan {
 		all = append(all, reason.New("differs/loan"))
 	}
-	price, exact := ItemPrice(d.State, l)
-	total, fits := arith.MulDiv(price.N, x.Count, 1, arith.Down)
-	switch listed := (reason.Amount{N: total, Unit: price.Unit}); {
-	case !exact || !fits || listed == x.Sum(x.Estimate) || total == 0 && x.Estimate == 0:
-	case total == 0:
+	switch listed, err := ListedTotal(d.State, l, x); {
+	case err != nil || listed.N == 0 && x.Estimate == 0:
+	case listed == x.Sum(x.Estimate):
+		if doubt := PeriodDoubt(d.State, l, x); doubt != nil {
+			all = append(all, doubt)
+		}
+	case !BookingRate(d.State, l).Known(): // the requester was asked for the total
+		all = append(all, reason.New("booking/stated-total", l.Price.String()))
+	case listed.N == 0:
 		all = append(all, reason.New("differs/free"))
 	default:
 		all = append(all, reason.New("differs/price", listed))

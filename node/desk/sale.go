@@ -77,6 +77,7 @@ func (d *Desk) SaleWarnings(x sale.Sale) (all []*reason.Reason) {
 		if !ok || x.Status != sale.Open {
 			continue
 		}
+		l.Name = WithSize(l.Name, SizeOf(d.State, l.Goods))
 		if billed && bill.Lines[i].Quantity == 0 && l.Goods.Quantity > 0 || !billed && d.fallsShort(o, l) {
 			all = append(all, reason.New("sale/undelivered", l.Name, o.Title))
 		} else if _, short := outlook.Expected(x, i); short {
@@ -136,7 +137,7 @@ func (saleSubject) identify(s *coop.State, id record.ID) Thing {
 	}
 	var names []string
 	for _, l := range x.Lines {
-		names = append(names, SaleLineTitle(s, l))
+		names = append(names, WithSize(SaleLineTitle(s, l), SizeOf(s, l.Goods)))
 	}
 	return Thing{Kind: "sale", ID: id, Title: excerpt(SaleReference(x.Source) + ": " + strings.Join(names, ", "))}
 }
@@ -164,7 +165,7 @@ func (saleSubject) searchable(d *Desk) (ids []record.ID) {
 func (saleSubject) taskSources() []taskSource {
 	return []taskSource{
 		{TaskRequest, (*Desk).requestTasks}, {TaskRefundSale, (*Desk).refundSaleTasks},
-		{TaskUnpaidSale, (*Desk).unpaidSaleTasks},
+		{TaskUnpaidSale, (*Desk).unpaidSaleTasks}, {TaskSaleDay, orderTasks((*Desk).saleDayTask)},
 	}
 }
 
@@ -223,6 +224,12 @@ func (saleSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	case sale.KindReprice:
 		b, _ := decodeFields[sale.RepriceBody](r)
 		return reason.New("record/sale-reprice", b.Sale.Short())
+	case sale.KindHandOver:
+		b, _ := decodeFields[sale.HandOverBody](r)
+		if b.Undo {
+			return reason.New("record/sale-reopen", b.Sale.Short())
+		}
+		return reason.New("record/sale-complete", b.Sale.Short())
 	case sale.KindClose:
 		b, _ := decodeFields[sale.CloseBody](r)
 		if b.Cancelled {

@@ -70,3 +70,18 @@ func (w Outlook) Stage(request record.ID) string {
 	}
 	return fmt.Sprint(stage, " ", slices.Compact(pickups))
 }
+
+// DueInAdvance reports whether the storefront asks for the payment of a sale before its total is final. It does so only
+// for fixed prices, and not while the customer is on a waiting list.
+func (w Outlook) DueInAdvance(x sale.Sale) bool {
+	front, _ := w.acts.Sales.Storefront()
+	if !front.Details.Prepay || w.acts.Sales.IsFinal(x) {
+		return false
+	}
+	for i, l := range x.Lines {
+		if _, short := w.Expected(x, i); short || l.Goods.Per != 1 && l.Goods.Order != (record.ID{}) {
+			return false
+		}
+	}
+	return true
+}

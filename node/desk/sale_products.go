@@ -62,6 +62,8 @@ type Product struct {
 	// passes to another pickup day.
 	CartKey string
 
+	Invoiced bool // whether it is a service of the co-op; see [sale.Sale.Invoiced]
+
 	goods     sale.Goods // without a quantity
 	lasting   record.ID  // what identifies an order's article from week to week, or zero
 	formerKey string     // the key that a host of release 0.4 gives it
@@ -178,8 +180,11 @@ func listingProduct(s *coop.State, a *coop.Acts, l listing.Listing, now time.Tim
 	}
 	p.Price, p.Priced = ItemPrice(s, l)
 	p.Payee, p.Priced = p.Seller, p.Priced && l.Price.Kind != listing.PriceBarter
+	if p.Invoiced = a.Clients.Services.Has(l.ID); p.Invoiced {
+		p.Seller, p.Payee = record.ID{}, s.People.Coop
+	}
 	if p.Price.Unit == "" {
-		p.Price.Unit = customersUnit(s)
+		p.Price.Unit = CustomersUnit(s)
 	}
 	if p.Bookable {
 		p.Free = freeTimes(a, l.ID, stock.Count, now.Truncate(time.Hour).Add(time.Hour))
@@ -187,8 +192,8 @@ func listingProduct(s *coop.State, a *coop.Acts, l listing.Listing, now time.Tim
 	return p
 }
 
-// customersUnit returns the unit in which customers pay for a listing that names none.
-func customersUnit(s *coop.State) string {
+// CustomersUnit returns the unit in which customers pay for a listing that names none.
+func CustomersUnit(s *coop.State) string {
 	if accounts := BankAccounts(s); len(accounts) > 0 {
 		return accounts[0].Unit
 	}
@@ -276,7 +281,7 @@ func orderProduct(a *coop.Acts, o order.Order, x order.Article) Product {
 	if a.People.Has(member.CustomerBaskets) && x.AnyWeight() {
 		p.Step = 1
 	}
-	if supplier, _ := a.Orders.Suppliers.Get(o.Supplier); !a.Orders.IsOwn(o.Supplier) {
+	if supplier, _ := a.Orders.Suppliers.Get(o.Supplier); !a.Orders.SellsOwn(o) {
 		p.Producer = supplier.Name
 	}
 	if o.ClosesAt != 0 {
@@ -293,8 +298,8 @@ func (d *Desk) Sells(p Product) bool {
 	return p.Payee == d.Me.ID || p.Seller == record.ID{} && d.State.People.MayBuy(d.Me)
 }
 
-// FindProduct returns the product that has typed as its key, or else as its title, or else as its code. Of several, it
-// returns the only one that the user sells.
+// FindProduct returns the product that has typed as its key, title, code, or title and size, in that order. Of several,
+// it returns the only one that the user sells.
 // One from a closed order is found only if no other is.
 func FindProduct(all []Product, typed string, sells func(Product) bool) (Product, error) {
 	current := slices.DeleteFunc(slices.Clone(all), func(p Product) bool { return p.Late })
@@ -313,6 +318,9 @@ func findProduct(all []Product, typed string, sells func(Product) bool) (Product
 		},
 		func(p Product) bool { return text.Same(p.Title, typed) },
 		func(p Product) bool { return p.Code != "" && order.CodeKey(p.Code) == order.CodeKey(typed) },
+		func(p Product) bool {
+			return text.Same(p.Title+" "+p.Size(), typed) || text.Same(WithSize(p.Title, p.Size()), typed)
+		},
 	} {
 		var found, own []Product
 		for _, p := range all {

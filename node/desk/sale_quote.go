@@ -2,7 +2,6 @@ package desk
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"coop/crdt/deal"
@@ -33,6 +32,7 @@ type SeenItem struct {
 	Per    int64     `json:"per"`            // 1, or 1000 if the quantity is in grams
 	Order  record.ID `json:"order,omitzero"` // the order that offered it
 	Code   string    `json:"code,omitempty"`
+	Size   string    `json:"size,omitempty"` // of one piece
 }
 
 // IsOrdered reports whether the product is an article of an order.
@@ -43,8 +43,9 @@ func (p Product) Show(item SaleItem) SaleItem {
 	if item.Seen.Priced {
 		p.Price.N = min(p.Price.N, max(0, item.Seen.Price))
 	}
-	item.Seen = SeenItem{Title: p.Title, Priced: p.Priced, Price: p.Price.N, Charge: p.Charge(item), Unit: p.Price.Unit,
-		Per: p.goods.Per, Order: p.goods.Order, Code: p.goods.Code}
+	item.Seen = SeenItem{Title: p.Title, Price: p.Price.N, Charge: p.Charge(item), Unit: p.Price.Unit,
+		Per: p.goods.Per, Order: p.goods.Order, Code: p.goods.Code, Size: p.Size()}
+	item.Seen.Priced = p.Priced && !p.HasUnknownRate()
 	return item
 }
 
@@ -75,12 +76,6 @@ type QuoteLine struct {
 	Product Product
 	Item    SaleItem
 	Charge  int64
-}
-
-// pricedPeriods has the measures for which a booking costs the price once for each period that it begins.
-var pricedPeriods = map[string]time.Duration{
-	"h": time.Hour, "hour": time.Hour, "stunde": time.Hour, "hora": time.Hour,
-	"day": 24 * time.Hour, "tag": 24 * time.Hour, "día": 24 * time.Hour,
 }
 
 // Quote prices items as this node has them. It leaves out what has sold out since a customer asked for it, if anything
@@ -117,11 +112,14 @@ func (d *Desk) Quote(items []SaleItem) (q Quote, err error) {
 		}
 		if seen := p.Show(item).Seen; seen.Price < p.Price.N {
 			lower := reason.Amount{N: seen.Price, Unit: seen.Unit}
-			q.Notes = append(q.Notes, reason.New("sale/lower-price", p.Title, lower, p.Price))
+			q.Notes = append(q.Notes, reason.New("sale/lower-price", WithSize(p.Title, p.Size()), lower, p.Price))
 			p.Price.N = seen.Price
 		}
 		if p.Limited && item.Quantity > p.Left {
-			q.Notes = append(q.Notes, reason.New("sale/waiting-list", p.Title))
+			q.Notes = append(q.Notes, reason.New("sale/waiting-list", WithSize(p.Title, p.Size())))
+		}
+		if p.HasUnknownRate() {
+			q.Notes = append(q.Notes, reason.New("booking/check-total", p.Title, p.Measure))
 		}
 		l := QuoteLine{p, item, p.Charge(item)}
 		q.Unit, q.Total, q.Priced = p.Price.Unit, q.Total+l.Charge, p.Priced && (len(q.Lines) == 0 || q.Priced)
@@ -129,6 +127,9 @@ func (d *Desk) Quote(items []SaleItem) (q Quote, err error) {
 	}
 	if len(q.Lines) == 0 {
 		return q, missing
+	}
+	if q.Lines[0].Product.Invoiced {
+		q.Total, q.Priced = 0, true
 	}
 	return q, nil
 }
@@ -181,14 +182,13 @@ func (q Quote) Body(people *member.State, source record.ID) sale.OpenBody {
 	return b
 }
 
+// HasUnknownRate reports whether p is booked at a price whose period Coop cannot count.
+func (p Product) HasUnknownRate() bool { return p.Priced && p.Bookable && !RateOf(p.Measure).Known() }
+
 // Charge returns what an item of p costs, in minor units.
 func (p Product) Charge(item SaleItem) int64 {
-	if period, timed := pricedPeriods[strings.ToLower(p.Measure)]; timed && p.Bookable {
-		length := item.Until.Sub(item.From)
-		if period > time.Hour { // a day has 25 hours when the clocks go back
-			length -= time.Hour
-		}
-		item.Quantity *= int64((length-1)/period) + 1
+	if p.Bookable {
+		item.Quantity *= RateOf(p.Measure).Periods(item.From, item.Until)
 	}
 	a := order.Article{Per: 1}
 	if p.Weighed {

@@ -16,7 +16,7 @@ import (
 // TaskRequest asks a seller to answer a customer, or to send an answer that could not be emailed.
 const TaskRequest TaskKind = "answer-request"
 
-// Customer has the personal details of someone who orders in the storefront. They must never reach a record.
+// Customer has the personal details of someone who orders in the storefront. No record has them in the clear.
 type Customer struct {
 	Name    string `json:"name"`
 	Contact string `json:"contact"` // an email address or a phone number
@@ -35,7 +35,14 @@ type Request struct {
 
 	Receipt string    `json:"receipt,omitempty"` // the key of the customer's link
 	Cancels record.ID `json:"cancels,omitzero"`  // if set, the customer only asks to cancel that request
+
+	Pooled     bool         `json:"pooled,omitempty"`  // see [Request.IsPooled]
+	Readers    []record.Key `json:"readers,omitempty"` // the devices to which the host encrypted it
+	Unreadable bool         `json:"-"`                 // whether this device knows only that the host has it
 }
+
+// IsPooled reports whether r is for all who sell the co-op's goods, and not for the owner of a listing.
+func (r Request) IsPooled() bool { return r.Pooled || len(r.Items) > 0 && r.Items[0].Seen.Code != "" }
 
 // Reply is the answer that a seller gave on this device.
 type Reply struct {
@@ -65,21 +72,53 @@ func (d *Desk) Awaits(r Request) bool {
 	}
 	_, accepted := d.State.Sales.BySource(r.ID)
 	cancels := func(c Request) bool { return c.Cancels == r.ID }
-	return !accepted && !r.Reply.Declined && !slices.ContainsFunc(d.Requests, cancels)
+	return !accepted && !r.Unreadable && !r.Reply.Declined && !slices.ContainsFunc(d.Requests, cancels)
 }
 
-// WaitingRequests says that requests on this device would change an order, or returns nil.
-func (d *Desk) WaitingRequests(o order.Order) *reason.Reason {
-	n := 0
+// RequestsFor returns the unanswered requests on this device that would change an order.
+func (d *Desk) RequestsFor(order record.ID) (all []Request) {
 	for _, r := range d.Requests {
 		cancelled, _ := d.State.Sales.BySource(r.Cancels)
-		concerns := slices.ContainsFunc(r.Items, func(item SaleItem) bool { return item.Seen.Order == o.ID }) ||
-			d.State.Orders.IsCustomer(o.ID, cancelled.ID)
-		if concerns && o.Status <= order.Delivered && d.Awaits(r) {
+		concerns := slices.ContainsFunc(r.Items, func(item SaleItem) bool { return item.Seen.Order == order }) ||
+			d.State.Orders.IsCustomer(order, cancelled.ID)
+		if concerns && d.Awaits(r) {
+			all = append(all, r)
+		}
+	}
+	return all
+}
+
+// Repeats reports whether the customer of r sent the same order in the hour before, and has not cancelled that.
+func (d *Desk) Repeats(r Request) bool {
+	same := func(a, b SaleItem) bool {
+		return a.Seen == b.Seen && a.Seen.Title != "" && a.Quantity == b.Quantity && a.From.Equal(b.From)
+	}
+	return slices.ContainsFunc(d.Requests, func(first Request) bool {
+		gap := r.Received.Sub(first.Received)
+		return gap > 0 && gap < time.Hour && first.Customer == r.Customer && !first.Reply.Declined &&
+			slices.EqualFunc(first.Items, r.Items, same) &&
+			!slices.ContainsFunc(d.Requests, func(c Request) bool { return c.Cancels == first.ID })
+	})
+}
+
+// UnreadableRequests says that the host has requests that this device cannot open yet, or returns nil.
+func (d *Desk) UnreadableRequests() *reason.Reason {
+	n := 0
+	for _, r := range d.Requests {
+		if r.Unreadable {
 			n++
 		}
 	}
 	if n == 0 {
+		return nil
+	}
+	return reason.New("request/no-key", n)
+}
+
+// WaitingRequests says that requests on this device would change an order, or returns nil.
+func (d *Desk) WaitingRequests(o order.Order) *reason.Reason {
+	n := len(d.RequestsFor(o.ID))
+	if n == 0 || o.Status > order.Delivered {
 		return nil
 	}
 	return reason.New("order/requests-wait", n)
@@ -90,7 +129,7 @@ func (d *Desk) WaitingRequests(o order.Order) *reason.Reason {
 func (d *Desk) ClosedMeanwhile(x sale.Sale) (notes []*reason.Reason) {
 	orders := &d.State.Orders
 	for o := range orders.Active() {
-		if o.Status == order.Closed && orders.IsCustomer(o.ID, x.ID) && !orders.IsOwn(o.Supplier) {
+		if o.Status == order.Closed && orders.IsCustomer(o.ID, x.ID) && !orders.SellsOwn(o) {
 			notes = append(notes, reason.New("sale/closed-meanwhile", o.Title))
 		}
 	}
@@ -102,7 +141,7 @@ func (d *Desk) FindRequest(typed string) (Request, error) {
 	prefix := parse.Prefix(typed)
 	found := slices.DeleteFunc(slices.Clone(d.Requests), func(r Request) bool {
 		named := parse.MatchesID(r.ID, prefix) || strings.EqualFold(SaleReference(r.ID), prefix)
-		return !named || r.Customer == Customer{}
+		return !named || r.Customer == Customer{} && !r.Unreadable
 	})
 	switch {
 	case len(prefix) < parse.MinPrefix:
@@ -111,6 +150,8 @@ func (d *Desk) FindRequest(typed string) (Request, error) {
 		return Request{}, reason.New("request/none", typed)
 	case len(found) > 1:
 		return Request{}, reason.New("id/several", typed, len(found))
+	case found[0].Unreadable:
+		return Request{}, d.UnreadableRequests()
 	}
 	return found[0], nil
 }
@@ -128,6 +169,10 @@ func (d *Desk) SellersDevices(seller record.ID) (devices []record.Key) {
 
 // requestTasks names no customer, because tasks become reminders.
 func (d *Desk) requestTasks() (list TaskList) {
+	if i := slices.IndexFunc(d.Requests, func(r Request) bool { return r.Unreadable }); i >= 0 {
+		id := d.Requests[i].ID
+		list.add(Task{What: d.UnreadableRequests(), About: id, Dismiss: dismissKey(TaskRequest, id)})
+	}
 	outlook := NewOutlook(&d.State.Acts)
 	for _, r := range d.Requests {
 		switch {

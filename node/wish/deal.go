@@ -5,7 +5,6 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/arith"
 	"coop/crdt/coop"
 	"coop/crdt/deal"
 	"coop/crdt/ledger"
@@ -21,7 +20,7 @@ import (
 type RequestDeal struct {
 	Listing string `json:"listing"`
 	Count   *int64 `json:"count,omitempty"` // the number of items; defaults to 1
-	// the total for all items; defaults to count times the listing's price, if that is exact
+	// the total for all items; defaults to the listing's price, if that is exact, for each item and booked period
 	Amount string `json:"amount,omitempty"`
 	Unit   string `json:"unit,omitempty"`  // defaults to the unit named in the amount, or else in the price
 	From   string `json:"from,omitempty"`  // a day or a local time, such as "2027-01-31 14:00"
@@ -84,31 +83,23 @@ func (w RequestDeal) Body(d *desk.Desk) (b deal.RequestBody, err error) {
 	if w.From == "" && w.Until != "" && d.ClockBlocked { // the period would start now
 		return b, d.Clock
 	}
-	if b.From, b.Until, err = readDealPeriod(w.From, w.Until, d.Now); err != nil {
+	if b.From, b.Until, err = readDealPeriod(w.From, w.Until, desk.BookingRate(d.State, l), d.Now); err != nil {
 		return b, err
 	}
 	if _, err := d.State.Deals.Available(b.Deal(d.Me.ID)); err != nil && stock.Mode == deal.Bookable {
 		return b, err // the owner could not accept it
 	}
-	total, err := w.total(d.State, l, b.Count)
+	total, err := w.total(d.State, l, b.Deal(d.Me.ID))
 	b.Unit, b.Amount = total.Unit, total.N
 	return b, err
 }
 
-// total returns the amount of a request for count items.
-func (w RequestDeal) total(s *coop.State, l listing.Listing, count int64) (reason.Amount, error) {
+// total returns the amount of a request.
+func (w RequestDeal) total(s *coop.State, l listing.Listing, x deal.Deal) (reason.Amount, error) {
 	if w.Amount != "" {
 		return ReadDealAmount(s, w.Amount, cmp.Or(w.Unit, namedUnit(s, w.Amount), desk.UnitCalled(s, l.Price.Unit)))
 	}
-	price, exact := desk.ItemPrice(s, l)
-	if !exact {
-		return price, reason.New("deal/no-price", l.ID)
-	}
-	total, ok := arith.MulDiv(price.N, count, 1, arith.Down)
-	if !ok || total > ledger.MaxAmount {
-		return price, reason.New("deal/too-dear", count, price)
-	}
-	return reason.Amount{N: total, Unit: price.Unit}, nil
+	return desk.ListedTotal(s, l, x)
 }
 
 // ReadDealAmount is like [ReadAmount], but rounds a time such as "20 min" to the unit's decimals.
@@ -122,7 +113,7 @@ func ReadDealAmount(s *coop.State, typed, code string) (reason.Amount, error) {
 }
 
 // readDealPeriod parses the dates of a deal. Both results are 0 if it has none.
-func readDealPeriod(from, until string, now time.Time) (start, end int64, err error) {
+func readDealPeriod(from, until string, rate desk.Rate, now time.Time) (start, end int64, err error) {
 	if from == "" && until == "" {
 		return 0, 0, nil
 	}
@@ -140,7 +131,7 @@ func readDealPeriod(from, until string, now time.Time) (start, end int64, err er
 		if err != nil {
 			return 0, 0, parse.Or(err, reason.New("deal/moment", strings.TrimSpace(until)))
 		}
-		last = m.End()
+		last = rate.End(first, m)
 	}
 	switch {
 	case !last.After(first):

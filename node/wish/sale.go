@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"coop/crdt/arith"
 	"coop/crdt/bank"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
@@ -42,7 +43,7 @@ func (w PublishListings) Statements(a *Author) (all []Statement, err error) {
 	return all, nil
 }
 
-// OpenSale records a sale to a customer, and takes its goods.
+// OpenSale records a sale to a customer, and takes its goods. Without a source, it records one for each pickup day.
 type OpenSale struct {
 	Source string          `json:"source,omitempty"` // the ID of the customer's request, if there is one
 	Items  []desk.SaleItem `json:"items"`
@@ -65,7 +66,27 @@ func (w OpenSale) Statements(a *Author) ([]Statement, error) {
 	} else if !q.Priced {
 		err = reason.New("sale/no-price")
 	}
+	days := desk.SplitCart(a.State, q.Lines)
+	if len(days) > 1 && w.Source == "" && a.State.People.Has(member.SettledOrders) {
+		return a.openEach(days, q, b.Amount), err
+	}
 	return fieldStatement(sale.KindOpen, b), err
+}
+
+// openEach returns a sale for each part of a quote. They share the total in proportion to their goods.
+func (a *Author) openEach(parts [][]desk.QuoteLine, whole desk.Quote, total int64) (all []Statement) {
+	for _, lines := range parts {
+		var goods int64
+		for _, l := range lines {
+			goods += l.Charge
+		}
+		b := desk.Quote{Unit: whole.Unit, Total: total, Lines: lines}.Body(a.State.People, record.ID{})
+		if rand.Read(b.Source[:]); goods < whole.Total {
+			b.Amount, _ = arith.MulDiv(total, goods, whole.Total, arith.HalfUp) // it is at most the total
+		}
+		all, total, whole.Total = append(all, fieldStatement(sale.KindOpen, b)...), total-b.Amount, whole.Total-goods
+	}
+	return all
 }
 
 // CloseSale says that the customer has the goods, or cancels the sale and puts them back.
@@ -78,6 +99,9 @@ type CloseSale struct {
 
 func (w CloseSale) Statements(a *Author) ([]Statement, error) {
 	x, err := desk.FindSale(a.State, w.Sale)
+	if !w.Cancel && !w.Unordered {
+		return a.completeSale(x), err
+	}
 	if w.Unordered {
 		err = cmp.Or(err, a.State.People.Need(member.CustomerBaskets))
 	}
@@ -145,7 +169,7 @@ func (w PaySales) Statements(a *Author) (all []Statement, err error) {
 		}
 		all, taken, paid[x.ID] = append(all, line...), append(taken, k), true
 		if x.Status == sale.Open && x.MayManage(a.State.People, a.Me) {
-			all = append(all, fieldStatement(sale.KindClose, sale.CloseBody{Sale: x.ID})...)
+			all = append(all, a.completeSale(x)...)
 		}
 	}
 	return all, nil
@@ -164,9 +188,7 @@ func (w PaySale) entry(a *Author) (EnterBankLine, error) {
 		unit, _ := a.State.People.Unit(x.Unit)
 		w.Amount = ledger.FormatAmount(max(due, -due), unit)
 	}
-	boxes := slices.DeleteFunc(desk.BankAccounts(a.State), func(b desk.BankAccount) bool {
-		return b.Unit != x.Unit || a.State.Ledger.KindOf(b.ID) != ledger.OwnerCash
-	})
+	boxes := desk.CashBoxes(a.State, x.Unit)
 	if w.Account == "" && len(boxes) == 1 {
 		w.Account = boxes[0].ID.String()
 	}

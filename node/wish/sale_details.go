@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"strings"
 
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/sale"
@@ -22,7 +23,8 @@ type EditStorefront struct {
 	Pickup   *string `json:"pickup,omitempty"`
 	Legal    *string `json:"legal,omitempty"`
 	Privacy  *string `json:"privacy,omitempty"`
-	Logo     *[]byte `json:"logo,omitempty"` // a JPEG, PNG, GIF or WebP of up to 5 megapixels
+	Logo     *[]byte `json:"logo,omitempty"`   // a JPEG, PNG, GIF or WebP of up to 5 megapixels
+	Prepay   *bool   `json:"prepay,omitempty"` // ask customers to pay fixed prices on acceptance; any buyer may set it
 }
 
 func (w EditStorefront) Statements(a *Author) (_ []Statement, err error) {
@@ -36,6 +38,11 @@ func (w EditStorefront) Statements(a *Author) (_ []Statement, err error) {
 	setIfGiven(&d.Pickup, w.Pickup)
 	setIfGiven(&d.Legal, w.Legal)
 	setIfGiven(&d.Privacy, w.Privacy)
+	if setIfGiven(&d.Prepay, w.Prepay); d.Prepay {
+		if err := a.State.People.Need(member.SettledOrders); err != nil {
+			return nil, err
+		}
+	}
 	if tidyDetails(&d); w.Logo != nil {
 		if d.Logo = nil; len(*w.Logo) > 0 {
 			d.Logo, err = picture.Logo(*w.Logo, sale.MaxLogoLen)

@@ -19,7 +19,7 @@ func ReadSaleItem(p desk.Product, quantity, from, until string, now time.Time) (
 	if err != nil || !p.Bookable {
 		return item, err
 	}
-	start, end, err := readDealPeriod(from, until, now)
+	start, end, err := readDealPeriod(from, until, desk.RateOf(p.Measure), now)
 	if start != 0 {
 		item.From, item.Until = time.UnixMilli(start), time.UnixMilli(end)
 	}

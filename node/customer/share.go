@@ -1,0 +1,229 @@
+package customer
+
+import (
+	"bytes"
+	"compress/flate"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/member"
+	"coop/crdt/record"
+	"coop/crdt/sale"
+	"coop/internal/sealed"
+	"coop/node/desk"
+	"coop/node/files"
+	"coop/node/wish"
+)
+
+// Sellers pass requests to one another as sealed documents, called copies here. The latest revision of a request wins.
+
+const (
+	copyPurpose  = "customer"
+	maxCopyBytes = 64 << 10 // once it is decompressed
+	maxOpened    = 200      // copies that one pass decrypts or writes on the event loop
+	maxPasses    = 20
+
+	// unvouched is the revision of a copy whose author is not a seller now. It can add a request, but replaces none.
+	unvouched = -1
+)
+
+// sharedRequest is the content of a copy. Without a customer, it says that the request was declined or forgotten.
+type sharedRequest struct {
+	desk.Request
+	Revision int64 `json:"revision"`
+	Purged   bool  `json:"purged,omitempty"`
+}
+
+// pack returns the text of a copy of e. It is compressed, so that an order of fifty lines fits a document.
+func (e entry) pack() string {
+	c := sharedRequest{e.Request, e.Revision, e.Purged}
+	if c.Reply, c.Readers, c.Items = (desk.Reply{}), nil, slices.Clone(e.Items); e.Reply.Declined {
+		c.Request = anonymous(e.Request)
+	}
+	for i, item := range c.Items {
+		if item.Seen.IsOrdered() { // its order and code identify it
+			c.Items[i].Product = ""
+		}
+	}
+	var packed bytes.Buffer
+	w, _ := flate.NewWriter(&packed, flate.BestCompression) // the level is valid, and a buffer takes every write
+	_, _ = w.Write(encode(c))
+	_ = w.Close()
+	return base64.RawStdEncoding.EncodeToString(packed.Bytes())
+}
+
+func unpack(text string) (c sharedRequest, err error) {
+	plain := flate.NewReader(base64.NewDecoder(base64.RawStdEncoding, strings.NewReader(text)))
+	err = json.NewDecoder(io.LimitReader(plain, maxCopyBytes)).Decode(&c)
+	if c.Customer, c.Reply, c.Unreadable = Clean(c.Customer), (desk.Reply{}), false; c.Customer == (desk.Customer{}) {
+		c.Request = anonymous(c.Request)
+	}
+	return c, err
+}
+
+// anonymous returns what remains of a request that was declined elsewhere, or forgotten.
+func anonymous(r desk.Request) desk.Request {
+	return desk.Request{ID: r.ID, Received: r.Received, Cancels: r.Cancels, Pooled: r.IsPooled(),
+		Reply: desk.Reply{State: desk.ReplyManual, Declined: true}}
+}
+
+// Share takes in the new copies, writes those that other sellers need, and erases the user's outdated ones. It reports
+// whether the book has changed. read runs a function on the node's event loop, and sign executes a command.
+func (b *Book) Share(read func(func(*desk.Desk)) error, sign func(wish.Wish) error) (changed bool, err error) {
+	b.sharing.Lock()
+	defer b.sharing.Unlock()
+	for range maxPasses {
+		b.mu.Lock()
+		s := sharing{book: b, entries: maps.Clone(b.entries), opened: map[record.ID]sharedRequest{}}
+		b.mu.Unlock()
+		if err := read(s.read); err != nil {
+			return changed, err
+		}
+		if len(s.opened) == 0 {
+			for _, w := range s.due {
+				err = errors.Join(err, sign(w))
+			}
+		} else {
+			changed, err = true, s.store()
+		}
+		if err != nil || len(s.opened)+len(s.due) == 0 {
+			break
+		}
+	}
+	return changed, err
+}
+
+// A sharing is one pass of comparing a book with the copies in the co-op's records.
+type sharing struct {
+	book    *Book
+	entries map[record.ID]entry
+	opened  map[record.ID]sharedRequest // by document
+	due     []wish.Wish                 // valid only if nothing was opened
+	blind   bool                        // whether this device cannot open a copy that it wrote, and so would write it again
+}
+
+// read opens the new copies or, if there are none, decides which to write and erase. It waits for no file.
+func (s *sharing) read(d *desk.Desk) {
+	if d.State == nil || !d.State.People.Has(member.SealedTexts) {
+		return
+	}
+	people, requestOf, shared := d.State.People, map[record.ID]record.ID{}, map[record.ID]int64{}
+	for id, e := range s.entries {
+		for _, c := range e.Copies {
+			requestOf[c.Doc] = id
+		}
+	}
+	for t := range d.State.SealedAbout(copyPurpose, people.Coop) {
+		author, _ := people.Person(t.Owner)
+		id, known := requestOf[t.ID]
+		if !known {
+			s.open(d, t, author)
+			continue
+		}
+		e := s.entries[id]
+		c := e.Copies[slices.IndexFunc(e.Copies, func(c knownCopy) bool { return c.Doc == t.ID })]
+		if before, ok := shared[id]; !ok || before < c.Revision {
+			shared[id] = c.Revision
+		}
+		if author.ID == d.Me.ID && (c.Revision < e.Revision || c.Named && e.Customer == desk.Customer{} ||
+			isExpired(d.State, e.Request, d.Now)) {
+			s.due = append(s.due, wish.EraseRequest(t.ID))
+		}
+	}
+	if len(s.opened) > 0 || len(s.entries) == 0 || s.blind {
+		return
+	}
+	sellers, own := d.SellersDevices(record.ID{}), d.SellersDevices(d.Me.ID)
+	for id, e := range s.entries {
+		if revision, ok := shared[id]; ok && revision >= e.Revision {
+			continue
+		}
+		to, devices := sealed.Address{Purpose: copyPurpose, About: people.Coop}, own
+		if x, sold := d.State.Sales.BySource(id); e.IsPooled() || sold && !x.Own {
+			to.Roles, devices = []sealed.Role{{Name: sale.Sellers}}, sellers
+		}
+		if len(s.due) < maxOpened && e.isNeededBy(d, devices) {
+			s.due = append(s.due, wish.CopyRequest(to, e.pack()))
+		}
+	}
+}
+
+// open decrypts a copy that the book does not know, if the user has its key.
+func (s *sharing) open(d *desk.Desk, t sealed.Text, author member.Member) {
+	if _, useless := s.book.useless.Load(t.ID); useless || len(s.opened) == maxOpened || !d.Reads(t) {
+		return
+	}
+	text, err := d.Unseal(t.ID)
+	if err != nil {
+		s.blind = s.blind || t.Device == d.Device
+		return
+	}
+	c, err := unpack(text)
+	if c.Received.After(d.Now) {
+		c.Received = d.Now
+	}
+	mine, people := author.ID == d.Me.ID, d.State.People
+	x, sold := d.State.Sales.BySource(c.ID)
+	if !mine && (!people.MayBuy(author) || x.Own) {
+		c.Revision = unvouched
+	}
+	nameless, stale := c.Customer == desk.Customer{}, err != nil || isExpired(d.State, c.Request, d.Now)
+	switch {
+	case stale && mine:
+		s.due = append(s.due, wish.EraseRequest(t.ID))
+	case stale, c.Revision == unvouched && (nameless || x.By != author.ID && !sale.MaySell(people, author)),
+		nameless && sold && !c.Purged && !mine: // it was accepted after all
+		s.book.useless.Store(t.ID, true)
+	default:
+		s.opened[t.ID] = c
+	}
+}
+
+// isNeededBy reports whether one of the sellers' devices may lack the present revision of e. The host offers a request
+// to its readers until someone answers it, so that unwanted orders normally reach no record.
+func (e entry) isNeededBy(d *desk.Desk, devices []record.Key) bool {
+	x, sold := d.State.Sales.BySource(e.ID)
+	switch {
+	case isExpired(d.State, e.Request, d.Now):
+		return false
+	case e.Reply.Declined && len(e.Copies) > 0:
+		return !slices.ContainsFunc(e.Copies, func(c knownCopy) bool { return c.Revision >= e.Revision })
+	case e.Reply.Declined && !e.Purged:
+		return false
+	case len(e.Copies) == 0 && !e.Purged && x.Closed != 0 && x.Due() == 0 &&
+		d.Now.Sub(time.UnixMilli(x.Closed)) > keptUnsold: // no new seller has to deal with it
+		return false
+	}
+	return slices.ContainsFunc(devices, func(key record.Key) bool {
+		return key != d.Device && (e.Revision > 0 || sold && x.By == d.Me.ID || !slices.Contains(e.Readers, key))
+	})
+}
+
+// store adds the opened copies to the book.
+func (s *sharing) store() (err error) {
+	b := s.book
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for doc, c := range s.opened {
+		e, known := b.entries[c.ID]
+		named := c.Customer != desk.Customer{}
+		switch {
+		case !known, c.Revision > e.Revision && (!named || e.Reply.Declined || e.Revision == unvouched):
+			e.Request, e.Revision, e.Purged = c.Request, c.Revision, c.Purged
+			e.Offered = named && (len(c.Items) > 0 || c.Cancels != record.ID{})
+		case c.Revision > e.Revision:
+			e.Customer, e.Revision = c.Customer, c.Revision
+		}
+		e.Copies = append(slices.Clip(e.Copies), knownCopy{doc, c.Revision, named})
+		if err = errors.Join(err, b.put(e)); !named {
+			err = errors.Join(err, files.Purge())
+		}
+	}
+	return err
+}

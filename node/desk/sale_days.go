@@ -1,0 +1,117 @@
+package desk
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/sale"
+	"coop/node/zone"
+)
+
+// TaskSaleDay asks a seller to make, hand over or finish the co-op's own goods for a pickup day.
+const TaskSaleDay TaskKind = "sale-day"
+
+// SaleDays returns the orders of the co-op's own goods that are in progress, earliest pickup first.
+func (d *Desk) SaleDays() []order.Order {
+	orders := &d.State.Orders
+	all := slices.DeleteFunc(slices.Collect(orders.Active()), func(o order.Order) bool { return !orders.SellsOwn(o) })
+	slices.SortFunc(all, func(a, b order.Order) int {
+		return cmp.Or(cmp.Compare(orders.CollectedAt(a), orders.CollectedAt(b)), cmp.Compare(a.Number, b.Number))
+	})
+	return all
+}
+
+func (d *Desk) saleDayTask(o order.Order) (t Task) {
+	switch orders := &d.State.Orders; {
+	case !orders.KeepsSettled(o) || !orders.SellsOwn(o) || !d.State.People.MayBuy(d.Me):
+	case o.Status == order.Closed && !o.BelowMinimum():
+		t.What = reason.New("task/make-goods", o.Title)
+	case o.Status == order.Delivered:
+		t.What = reason.New("task/hand-over", o.Title)
+	}
+	return t
+}
+
+// CashBoxes returns the co-op's cash boxes in a unit.
+func CashBoxes(s *coop.State, unit string) []BankAccount {
+	return slices.DeleteFunc(BankAccounts(s), func(b BankAccount) bool {
+		return b.Unit != unit || s.Ledger.KindOf(b.ID) != ledger.OwnerCash
+	})
+}
+
+// WithSize returns the title of some goods with their size, unless it has that already.
+func WithSize(title, size string) string {
+	if strings.Contains(" "+strings.NewReplacer("(", " ", ")", " ").Replace(title)+" ", " "+size+" ") || size == "" {
+		return title
+	}
+	return title + " (" + size + ")"
+}
+
+// Size returns what one piece of p is, or "" if it is weighed or booked.
+func (p Product) Size() string {
+	if p.Weighed || p.Bookable {
+		return ""
+	}
+	return p.Measure
+}
+
+// IsFrom reports whether p is an article of an order.
+func (p Product) IsFrom(order record.ID) bool { return p.goods.Order == order }
+
+// SizeOf is [Product.Size] for goods that were sold.
+func SizeOf(s *coop.State, g sale.Goods) string {
+	o, ordered := s.Orders.Orders.Get(g.Order)
+	switch {
+	case g.Per != 1 || g.From != 0:
+		return ""
+	case !ordered:
+		l, _ := s.Listings.Get(g.Listing)
+		return l.Price.Per
+	case o.Status == order.Settled:
+		for _, sold := range s.Orders.Sold(o.ID) {
+			if order.CodeKey(sold.Code) == order.CodeKey(g.Code) {
+				return sold.Measure
+			}
+		}
+	}
+	offer, _ := s.Orders.FindOffer(o, g.Code)
+	if offer.Code == "" { // a cancelled order keeps no articles
+		offer.Article, _ = s.Orders.CatalogueArticle(o.Supplier, g.Code)
+	}
+	return offer.Measure
+}
+
+// SplitCart divides lines into those of separate sales: one for each payee, unit and pickup day, earliest first. Goods
+// without a day are collected with the first that have one.
+func SplitCart(s *coop.State, lines []QuoteLine) (parts [][]QuoteLine) {
+	local := cmp.Or(zone.Find(s.People.Bylaws.Text(member.TimeZone)), time.UTC)
+	day := func(l QuoteLine) string {
+		if l.Product.Pickup.IsZero() {
+			return "none" // sorts after all dates
+		}
+		return l.Product.Pickup.In(local).Format(time.DateOnly)
+	}
+	for left := slices.Clone(lines); len(left) > 0; {
+		first := slices.MinFunc(left, func(a, b QuoteLine) int { return strings.Compare(day(a), day(b)) })
+		var part []QuoteLine
+		left = slices.DeleteFunc(left, func(l QuoteLine) bool {
+			p := l.Product
+			together := p.Payee == first.Product.Payee && p.Price.Unit == first.Product.Price.Unit &&
+				p.Invoiced == first.Product.Invoiced && (p.Pickup.IsZero() || day(l) == day(first))
+			if together {
+				part = append(part, l)
+			}
+			return together
+		})
+		parts = append(parts, part)
+	}
+	return parts
+}

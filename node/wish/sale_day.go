@@ -1,0 +1,103 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/sale"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// AddOwnGoods starts a list of products that the co-op makes itself.
+type AddOwnGoods AddSupplier
+
+func (w AddOwnGoods) Statements(a *Author) ([]Statement, error) {
+	all, err := AddSupplier(w).Statements(a)
+	own := order.OwnBody{Supplier: order.SupplierID(a.State.People.Coop, text.Line(w.Name)), Own: true}
+	if a.State.Orders.Suppliers.Has(own.Supplier) {
+		return nil, reason.New("sale/goods-exist", text.Line(w.Name))
+	}
+	return append(all, fieldStatement(order.KindOwn, own)...), err
+}
+
+// HandOver records that several customers and members have collected their goods.
+type HandOver struct {
+	Sales   []string `json:"sales,omitempty"`
+	Cash    bool     `json:"cash,omitempty"`    // whether those customers who still owed something paid it in cash
+	Account string   `json:"account,omitempty"` // the cash box, if there are several
+	Order   string   `json:"order,omitempty"`   // from which the members collected
+	Members []string `json:"members,omitempty"`
+	// for each sale, what the user saw as still to pay; if that has changed, no cash is recorded
+	Seen []string `json:"seen,omitempty"`
+}
+
+func (w HandOver) Statements(a *Author) (all []Statement, err error) {
+	if len(w.Sales)+len(w.Members) == 0 {
+		return nil, reason.New("sale/none-chosen")
+	}
+	paying := PaySales{Account: w.Account}
+	for i, typed := range w.Sales {
+		x, err := desk.FindSale(a.State, typed)
+		unit, _ := a.State.People.Unit(x.Unit)
+		switch due := desk.StillDue(a.State, x); {
+		case err != nil:
+			return nil, err
+		case slices.Contains(w.Sales[:i], typed):
+		case w.Cash && i < len(w.Seen) && w.Seen[i] != ledger.FormatAmount(due, unit):
+			return nil, reason.New("sale/due-changed", desk.SaleReference(x.Source), reason.Amount{N: due, Unit: x.Unit})
+		case w.Cash && due > 0:
+			if paying.Sales = append(paying.Sales, typed); len(desk.CashBoxes(a.State, x.Unit)) == 0 {
+				return nil, reason.New("sale/no-cash-box")
+			}
+		case x.Status != sale.Completed: // a colleague may have ticked it meanwhile
+			all = append(all, a.completeSale(x)...)
+		}
+	}
+	var paid, collected []Statement
+	if len(paying.Sales) > 0 {
+		paid, err = paying.Statements(a)
+	}
+	if len(w.Members) > 0 && err == nil {
+		collected, err = CollectOrder{Order: w.Order, Who: w.Members}.Statements(a)
+	}
+	if all = slices.Concat(all, paid, collected); len(all) == 0 && err == nil {
+		err = reason.New("sale/is-completed")
+	}
+	return all, err
+}
+
+// completeSale returns the statement that a customer has what the user now sees for them.
+func (a *Author) completeSale(x sale.Sale) []Statement {
+	if a.State.People.Has(member.SettledOrders) {
+		return fieldStatement(sale.KindHandOver, x.HandOver(&a.State.Orders))
+	}
+	return fieldStatement(sale.KindClose, sale.CloseBody{Sale: x.ID})
+}
+
+// ReopenSale takes back that a customer has their goods. It also discards their cash entries that nobody has confirmed
+// yet, if the user may.
+type ReopenSale struct {
+	Sale string `json:"sale"` // its reference, its ID or a prefix of that
+}
+
+func (w ReopenSale) Statements(a *Author) (all []Statement, err error) {
+	x, err := desk.FindSale(a.State, w.Sale)
+	if err := cmp.Or(a.State.People.Need(member.SettledOrders), err); err != nil {
+		return nil, err
+	}
+	for _, k := range desk.WaitingForSale(a.State, x.ID) {
+		if a.State.Ledger.KindOf(k.Account) != ledger.OwnerCash || k.Amount < 0 {
+			continue
+		}
+		discard, err := DiscardBankEntries{Entries: []string{a.State.Bank.PaymentOf(k).String()}}.Statements(a)
+		if err == nil && a.checkStatement(discard[0]) == nil {
+			all = append(all, discard...)
+		}
+	}
+	return append(all, fieldStatement(sale.KindHandOver, sale.HandOverBody{Sale: x.ID, Undo: true})...), nil
+}
