@@ -147,11 +147,11 @@ func (s *storefrontStory) order(product string, fields ...string) {
 		s.customer.fill("[name^="+pair[0]+"-]", pair[1])
 	}
 	s.customer.press("Add to cart")
-	s.customer.await("Send my order")
+	s.customer.await("Order with obligation to pay")
 	s.customer.fill("[name=name]", customerName)
 	s.customer.fill("[name=contact]", customerEmail)
 	s.customer.fill("[name=note]", "<b>Ring twice")
-	s.customer.press("Send my order")
+	s.customer.press("Order with obligation to pay")
 	s.customer.await("Received, not yet confirmed")
 	s.seller.await(customerName)
 	s.seller.await("<b>Ring twice")

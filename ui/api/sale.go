@@ -31,6 +31,7 @@ type (
 		Closed    *time.Time `json:"closed,omitempty"`
 		Minuted   bool       `json:"minuted"`             // whether its status is committed
 		Estimated bool       `json:"estimated,omitempty"` // whether amount still depends on a delivery or a weight
+		Invoiced  bool       `json:"invoiced,omitempty"`  // whether it books work that is invoiced later
 		// on a packing list, its customer if this device knows them
 		Customer *Customer `json:"customer,omitempty"`
 	}
@@ -48,6 +49,8 @@ type (
 		Code     string     `json:"code,omitempty"` // of an article, or an item on the shelf
 		From     *time.Time `json:"from,omitempty"` // for a booking
 		Until    *time.Time `json:"until,omitempty"`
+		Size     string     `json:"size,omitempty"` // of one piece
+		Pickup   *time.Time `json:"pickup,omitempty"`
 	}
 
 	// SalePayment is a bank or cash entry that names a sale.
@@ -67,6 +70,7 @@ type (
 		MayManage bool          `json:"may_manage"` // whether the user may complete, reprice and cancel it
 		MayPay    bool          `json:"may_pay"`    // whether the user may enter payments and refunds
 
+		Advance   bool              `json:"advance,omitempty"` // whether the customer is asked to pay an estimate now
 		MaybePaid []PossiblePayment `json:"maybe_paid,omitempty"`
 	}
 
@@ -84,6 +88,22 @@ type (
 		Next  string `json:"next,omitempty"`
 	}
 )
+
+// Name returns the title of a line with its size.
+func (l SaleLine) Name() string { return desk.WithSize(l.Title, l.Size) }
+
+// Pickup returns when the first of its goods that have a day are collected, or nil.
+func (x Sale) Pickup() *time.Time {
+	for _, l := range x.Lines {
+		if l.Pickup != nil {
+			return l.Pickup
+		}
+	}
+	return nil
+}
+
+// Pickup is like [Sale.Pickup].
+func (r CustomerRequest) Pickup() *time.Time { return Sale{Lines: r.Lines}.Pickup() }
 
 func salePayment(x sale.Sale) string {
 	switch due := x.Due(); {
@@ -105,7 +125,7 @@ func (v *View) sale(x sale.Sale) Sale {
 		ID: x.ID, Reference: desk.SaleReference(x.Source), Source: x.Source, Time: time.UnixMilli(x.Time).UTC(),
 		Status: string(x.Status), Payment: salePayment(x), By: v.who(x.By), Payee: v.who(x.Payee), Unit: x.Unit,
 		Amount: v.amount(x.Amount, x.Unit), Paid: v.amount(x.Paid, x.Unit), Due: v.amount(x.Due(), x.Unit),
-		Closed: timeOf(x.Closed), Minuted: committed.Status == x.Status,
+		Closed: timeOf(x.Closed), Minuted: committed.Status == x.Status, Invoiced: x.Invoiced(),
 	}
 	out.Lines, out.Estimated = appendEach(out.Lines, x.Lines, v.saleLine), !v.State.Sales.IsFinal(x)
 	bill, _ := v.State.Sales.BillOf(x.ID)
@@ -124,6 +144,7 @@ func (v *View) saleLine(l sale.Line) SaleLine {
 	out := SaleLine{
 		Title: desk.SaleLineTitle(v.State, l), Quantity: quantityOf(a, g.Quantity), Weighed: a.Weighed(),
 		Order: v.thing(g.Order), Code: g.Code, From: timeOf(g.From), Until: timeOf(g.Until),
+		Size: desk.SizeOf(v.State, g), Pickup: timeOf(v.State.Orders.PlanOf(g.Order).Pickup),
 	}
 	if g.IsListing() {
 		out.Listing = &g.Listing
@@ -156,6 +177,7 @@ func getSale(v *View, q IDQ) (out SaleA, err error) {
 	out = SaleA{
 		Sale: v.sale(x), Payments: []SalePayment{}, MayPay: bank.SignersOf(s.People).IsTreasurer(v.Me.ID),
 		MayManage: x.Status != sale.Cancelled && x.MayManage(s.People, v.Me),
+		Advance:   desk.NewOutlook(&s.Acts).DueInAdvance(x),
 	}
 	for _, k := range append(slices.Collect(s.Sales.Payments(x.ID)), desk.WaitingForSale(s, x.ID)...) {
 		out.Payments = append(out.Payments, SalePayment{

@@ -23,6 +23,7 @@ type (
 		Other     string // what the seller added or took off, or empty
 		Total     string // empty if the seller has yet to state it
 		Final     bool   // whether the total no longer depends on the delivery
+		Advance   bool   // whether it is to be paid before that
 		Payment   string // how to pay what is due, or what is paid; empty if it is too early to pay
 		Pickup    time.Time
 
@@ -112,7 +113,7 @@ func (w replyWriter) addItems(out *PublicReceipt, items []desk.SaleItem) {
 	priced := true
 	for _, item := range items {
 		seen := item.Seen
-		l := ReceiptLine{Goods: w.quantity(seen.Per, item.Quantity) + " " + seen.Title}
+		l := ReceiptLine{Goods: w.quantity(seen.Per, item.Quantity) + " " + desk.WithSize(seen.Title, seen.Size)}
 		if !item.From.IsZero() {
 			l.Period = w.period(item.From, item.Until)
 		}
@@ -125,11 +126,23 @@ func (w replyWriter) addItems(out *PublicReceipt, items []desk.SaleItem) {
 	}
 }
 
+// measured returns the weight or volume by which the pieces of a line are billed, after a comma, or "".
+func (w replyWriter) measured(x sale.Sale, l sale.Line) string {
+	orders, g := &w.State.Orders, l.Goods
+	n := orders.Measured(g.Order, x.ID, l.Article)
+	if n == 0 {
+		return ""
+	}
+	o, _ := orders.Orders.Get(g.Order)
+	size := orders.MeasuredSize(o, order.Article{Per: 1, Measure: desk.SizeOf(w.State, g)})
+	return ", " + w.language.Number(trimmedDecimal(n, 3)) + " " + largeUnits[size.Unit]
+}
+
 // wasLeftOut reports whether a sale was accepted without one of the items that its customer asked for.
 func (w replyWriter) wasLeftOut(x sale.Sale, items []desk.SaleItem, seen desk.SeenItem) bool {
 	sells := func(l sale.Line) bool {
 		return seen.Code != "" && l.Goods.Order == seen.Order && l.Goods.Code == seen.Code ||
-			desk.SaleLineTitle(w.State, l) == seen.Title
+			seen.Code == "" && desk.SaleLineTitle(w.State, l) == seen.Title
 	}
 	return seen.Title != "" && len(x.Lines) < len(items) && !slices.ContainsFunc(x.Lines, sells)
 }
@@ -143,8 +156,8 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleI
 	bill, billed := sales.BillOf(x.ID)
 	other, itemized, outlook := x.Amount, true, desk.NewOutlook(&w.State.Acts)
 	for i, sold := range x.Lines {
-		g := sold.Goods
-		l := ReceiptLine{Goods: w.quantity(g.Per, g.Quantity) + " " + desk.SaleLineTitle(w.State, sold)}
+		g, name := sold.Goods, w.saleLine(sold).Name()
+		l := ReceiptLine{Goods: w.quantity(g.Per, g.Quantity) + " " + name}
 		if g.From != 0 {
 			l.Period = w.period(time.UnixMilli(g.From), time.UnixMilli(g.Until))
 		}
@@ -153,9 +166,10 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleI
 			b := bill.Lines[i]
 			charge, known, l.Weighed = b.Charge, true, g.Per == order.Kilogram && !b.Final && x.Status == sale.Open
 			if b.Quantity != g.Quantity {
-				l.Goods = w.quantity(g.Per, b.Quantity) + " " + sold.Name
+				l.Goods = w.quantity(g.Per, b.Quantity) + " " + name
 				l.Ordered = strings.TrimSuffix(w.quantity(g.Per, g.Quantity), " ×")
 			}
+			l.Goods += w.measured(x, sold)
 			expected, short := outlook.Expected(x, i)
 			if b.Quantity == 0 && g.Quantity > 0 && x.Status != sale.Cancelled {
 				l.Warning = w.say(reason.New("reply/unavailable"))
@@ -171,17 +185,27 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleI
 	}
 	for _, item := range items {
 		if w.wasLeftOut(x, items, item.Seen) {
-			out.Lines = append(out.Lines, ReceiptLine{Goods: w.quantity(item.Seen.Per, 0) + " " + item.Seen.Title,
+			name := desk.WithSize(item.Seen.Title, item.Seen.Size)
+			out.Lines = append(out.Lines, ReceiptLine{Goods: w.quantity(item.Seen.Per, 0) + " " + name,
 				Ordered: strings.TrimSuffix(w.quantity(item.Seen.Per, item.Quantity), " ×"),
 				Warning: w.say(reason.New("reply/unavailable"))})
 		}
+	}
+	if x.Invoiced() {
+		if out.Final = true; x.Status != sale.Cancelled {
+			out.Payment = w.say(reason.New("reply/invoiced")) + "."
+		}
+		return
 	}
 	if itemized && other != 0 {
 		out.Other = w.money(other, x.Unit)
 	}
 	out.Total, out.Final = w.money(x.Amount, x.Unit), sales.IsFinal(x)
 	due := desk.StillDue(w.State, x)
-	switch {
+	switch out.Advance = outlook.DueInAdvance(x); {
+	case out.Advance && due > 0:
+		out.Payment = w.say(reason.New("reply/advance", reason.Amount{N: due, Unit: x.Unit})) + ". " +
+			w.payment(x, true)
 	case due < 0 && (out.Final || x.Status == sale.Cancelled):
 		out.Payment = w.say(reason.New("reply/refund", reason.Amount{N: -due, Unit: x.Unit})) + "."
 	case !out.Final && x.Status != sale.Cancelled && due < x.Amount:
@@ -190,9 +214,10 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleI
 	case due == 0:
 		out.Payment = w.say(reason.New("reply/paid")) + "."
 	case due < x.Amount:
-		out.Payment = w.say(reason.New("reply/rest", reason.Amount{N: due, Unit: x.Unit})) + ". " + w.payment(x)
+		out.Payment = w.say(reason.New("reply/rest", reason.Amount{N: due, Unit: x.Unit})) + ". " +
+			w.payment(x, false)
 	default:
-		out.Payment = w.payment(x)
+		out.Payment = w.payment(x, false)
 	}
 }
 

@@ -59,11 +59,16 @@ func (w replyWriter) reply(x sale.Sale, opening *reason.Reason) desk.Reply {
 	parts := []string{w.say(opening) + "."}
 	var receipt PublicReceipt
 	switch w.addSale(&receipt, x, w.request.Items); x.Status {
+	case "": // one of several days may be declined
+		for _, item := range w.request.Items {
+			x.Lines = append(x.Lines, sale.Line{Goods: sale.Goods{Order: item.Seen.Order}})
+		}
+		parts = append(parts, w.pickups(x)...)
 	case sale.Cancelled:
-		goods := appendEach(nil, x.Lines, func(l sale.Line) string { return desk.SaleLineTitle(w.State, l) })
-		parts = append(parts, strings.Join(goods, ", "), receipt.Payment)
+		goods := appendEach(nil, x.Lines, func(l sale.Line) string { return w.saleLine(l).Name() })
+		parts = append(parts, strings.Join(goods, ", "), strings.Join(w.pickups(x), "\n"), receipt.Payment)
 	case sale.Open, sale.Completed:
-		if !receipt.Final {
+		if !receipt.Final && !receipt.Advance {
 			receipt.Payment = w.say(reason.New("reply/estimate")) + ". " +
 				cmp.Or(receipt.Payment, w.say(reason.New("reply/not-final"))+".")
 		}
@@ -97,7 +102,7 @@ func (w replyWriter) period(from, until time.Time) string {
 }
 
 func (w replyWriter) goods(x sale.Sale, r PublicReceipt) string {
-	var lines, pickups []string
+	var lines []string
 	for _, l := range r.Lines {
 		if lines = append(lines, l.Goods); l.Period != "" {
 			lines = append(lines, "  "+l.Period)
@@ -106,21 +111,33 @@ func (w replyWriter) goods(x sale.Sale, r PublicReceipt) string {
 			lines = append(lines, "  "+l.Warning)
 		}
 	}
+	if x.Invoiced() {
+		return strings.Join(lines, "\n")
+	}
+	total := w.say(reason.New("reply/total", reason.Amount{N: x.Amount, Unit: x.Unit}))
+	return strings.Join(slices.Concat(lines, []string{total}, w.pickups(x)), "\n")
+}
+
+func (w replyWriter) pickups(x sale.Sale) (pickups []string) {
 	for _, l := range x.Lines {
 		if at := w.State.Orders.PlanOf(l.Goods.Order).Pickup; at != 0 {
 			pickups = append(pickups, w.say(reason.New("reply/pickup", w.moment(time.UnixMilli(at)))))
 		}
 	}
 	slices.Sort(pickups)
-	total := w.say(reason.New("reply/total", reason.Amount{N: x.Amount, Unit: x.Unit}))
-	return strings.Join(slices.Concat(lines, []string{total}, slices.Compact(pickups)), "\n")
+	return slices.Compact(pickups)
 }
 
-func (w replyWriter) payment(x sale.Sale) string {
+// payment says how to pay for x, at the pickup or in advance.
+func (w replyWriter) payment(x sale.Sale, advance bool) string {
 	reference := desk.SaleReference(x.Source)
+	transfer := reason.New("reply/transfer", reference)
+	if advance {
+		transfer = reason.New("reply/transfer-now", reference)
+	}
 	for _, a := range desk.BankAccounts(w.State) {
 		if d := w.BankDetails(a.Details); a.Unit == x.Unit && d.IBAN != "" {
-			return w.say(reason.New("reply/transfer", reference)) + ":\n" +
+			return w.say(transfer) + ":\n" +
 				strings.TrimSpace(text.Line(d.Holder)+"\n"+text.Line(d.IBAN)+"\n"+text.Line(d.BIC))
 		}
 	}

@@ -18,7 +18,7 @@ import (
 // maxCustomerRunes limits each detail of a customer that a seller types.
 const maxCustomerRunes = 1000
 
-// The endpoints for customers' requests. Each device has only those that it has fetched.
+// The endpoints for customers' requests. Each device has only those that it has fetched or was passed.
 var (
 	RequestsR = query(listRequests, Route[Nothing, RequestsA]{Path: "customer-requests",
 		Does: "list the customers' requests that wait for an answer"})
@@ -32,13 +32,15 @@ var (
 	DeclineRequestR = call((*Server).declineRequest, Route[IDQ, CustomerRequest]{
 		Path: "decline-customer-request", Acts: true, Guarded: true, Does: "decline a customer's request"})
 	SetCustomerR = call((*Server).setCustomer, Route[SetCustomerQ, CustomerRequest]{
-		Path: "set-customer", Acts: true, Guarded: true, Does: "enter or correct a sale's customer on this device"})
+		Path: "set-customer", Acts: true, Guarded: true, Does: "enter or correct a sale's customer"})
 	ForgetCustomerR = call((*Server).forgetCustomer, Route[IDQ, Nothing]{
 		Path: "forget-customer", Acts: true, Guarded: true, Does: "delete a request's customer from this device"})
+	PurgeCustomerR = call((*Server).purgeCustomer, Route[IDQ, Nothing]{
+		Path: "purge-customer", Acts: true, Guarded: true, Does: "delete a request's customer for all sellers"})
 )
 
 type (
-	// Customer has the personal details of a customer. They stay on sellers' devices.
+	// Customer has the personal details of a customer. Only sellers can read them.
 	Customer struct {
 		Name    string `json:"name"`
 		Contact string `json:"contact"` // an email address or a phone number
@@ -60,13 +62,15 @@ type (
 		Subject  string     `json:"subject,omitempty"`
 		Message  string     `json:"message,omitempty"` // the answer, in the customer's language
 
-		Notes   []*Said    `json:"notes,omitempty"`   // what accepting leaves out, and prices below the present ones
-		Cancels *record.ID `json:"cancels,omitempty"` // if set, the customer asks to cancel this sale
+		Notes    []*Said    `json:"notes,omitempty"`    // what accepting leaves out, and prices below the present ones
+		Cancels  *record.ID `json:"cancels,omitempty"`  // if set, the customer asks to cancel this sale
+		Invoiced bool       `json:"invoiced,omitempty"` // whether it asks for work that is invoiced later
 	}
 
 	// RequestsA lists requests, oldest first.
 	RequestsA struct {
-		Requests []CustomerRequest `json:"requests"`
+		Requests   []CustomerRequest `json:"requests"`
+		Unreadable *Said             `json:"unreadable,omitempty"` // says that more wait, which this device cannot open yet
 	}
 
 	// AcceptRequestQ accepts a request, even one that was declined.
@@ -89,7 +93,7 @@ type (
 )
 
 func listRequests(v *View, _ Nothing) (RequestsA, error) {
-	out := RequestsA{Requests: []CustomerRequest{}}
+	out := RequestsA{Requests: []CustomerRequest{}, Unreadable: v.localize(v.UnreadableRequests())}
 	for _, r := range v.Requests {
 		if v.Awaits(r) {
 			out.Requests = append(out.Requests, describeRequest(v, r))
@@ -136,12 +140,15 @@ func describeRequest(v *View, r desk.Request) CustomerRequest {
 // fillQuote prices a request that has no sale, and tries whether the rules would accept one.
 func (out *CustomerRequest) fillQuote(v *View, r desk.Request) {
 	q, err := v.Quote(r.Items)
+	if v.Repeats(r) {
+		q.Notes = append(q.Notes, reason.New("request/repeated"))
+	}
 	body := q.Body(v.State.People, r.ID)
 	out.Lines, out.Unit, out.Notes = []SaleLine{}, q.Unit, appendEach(nil, q.Notes, v.localize)
 	for _, l := range q.Lines {
 		out.Lines = append(out.Lines, v.saleLine(sale.Line{Goods: l.Goods(), Name: l.Product.Title}))
 	}
-	if err == nil && q.Priced {
+	if out.Invoiced = len(q.Lines) > 0 && q.Lines[0].Product.Invoiced; err == nil && q.Priced {
 		out.Total, err = v.amount(q.Total, q.Unit), v.Coop.Try(v.Device, sale.KindOpen, record.MarshalFields(body))
 	}
 	if err != nil {
@@ -250,6 +257,7 @@ func (s *Server) changeRequest(
 	if err := cmp.Or(s.node.Customers.Change(id, edit), s.node.CustomersChanged(ctx)); err != nil {
 		return out, err
 	}
+	s.node.ShareCustomers()
 	err = s.withView(ctx, func(v *View) (err error) {
 		out, err = getRequest(v, IDQ{id.String()})
 		return err
@@ -283,6 +291,7 @@ func (s *Server) setCustomer(ctx context.Context, q SetCustomerQ) (out CustomerR
 		return out, err
 	}
 	return s.changeRequest(ctx, x.Source, func(r *desk.Request) {
+		r.Reply.Declined = false // it is if the customer was forgotten
 		if r.Customer = c; r.Received.IsZero() {
 			r.Received, r.Reply.State = time.UnixMilli(x.Time), desk.ReplyManual
 		}
@@ -290,9 +299,28 @@ func (s *Server) setCustomer(ctx context.Context, q SetCustomerQ) (out CustomerR
 }
 
 func (s *Server) forgetCustomer(ctx context.Context, q IDQ) (Nothing, error) {
-	r, _, err := s.findRequest(ctx, q.ID)
+	return Nothing{}, s.deleteCustomer(ctx, q.ID, false)
+}
+
+func (s *Server) purgeCustomer(ctx context.Context, q IDQ) (Nothing, error) {
+	return Nothing{}, s.deleteCustomer(ctx, q.ID, true)
+}
+
+// deleteCustomer forgets a request. One without a sale is dropped for all sellers, as it is by the host.
+func (s *Server) deleteCustomer(ctx context.Context, typed string, everywhere bool) error {
+	r, sold, err := s.findRequest(ctx, typed)
 	if err != nil {
-		return Nothing{}, err
+		return err
 	}
-	return Nothing{}, cmp.Or(s.node.Customers.Forget(r.ID), s.node.CustomersChanged(ctx))
+	forget := s.node.Customers.Forget
+	if everywhere || !sold {
+		forget = s.node.Customers.Purge
+	}
+	for _, other := range s.node.Customers.All() {
+		if other.ID == r.ID || everywhere && other.Cancels == r.ID {
+			err = cmp.Or(err, forget(other.ID))
+		}
+	}
+	s.node.ShareCustomers()
+	return cmp.Or(err, s.node.CustomersChanged(ctx))
 }

@@ -11,6 +11,9 @@ var saleCommands = []Wish{
 	declareCommand[wish.CloseSale]("close-sale", "complete or cancel a sale"),
 	declareCommand[wish.PaySale]("pay-sale", "enter a customer's payment or refund"),
 	declareCommand[wish.PaySales]("pay-sales", "enter that several customers paid in full and have their goods"),
+	declareCommand[wish.HandOver]("hand-over", "record who has collected their goods, and who paid in cash"),
+	declareCommand[wish.ReopenSale]("reopen-sale", "take back that a customer has their goods"),
+	declareCommand[wish.AddOwnGoods]("add-own-goods", "start a list of products that the co-op makes itself"),
 }
 
 // The endpoints for the storefront and its sales.
@@ -19,6 +22,8 @@ var (
 		Does: "get the settings of the public storefront"})
 	ProductsR = query(listProducts, Route[ProductsQ, ProductsA]{Path: "products",
 		Does: "list what the storefront offers"})
-	SalesR = query(listSales, Route[SalesQ, SalesA]{Path: "sales", Does: "list sales to customers, newest first"})
-	SaleR  = query(getSale, Route[IDQ, SaleA]{Path: "sale", Does: "get a sale with its payments"})
+	SalesR   = query(listSales, Route[SalesQ, SalesA]{Path: "sales", Does: "list sales to customers, newest first"})
+	SaleR    = query(getSale, Route[IDQ, SaleA]{Path: "sale", Does: "get a sale with its payments"})
+	SaleDayR = query(getSaleDay, Route[SaleDayQ, SaleDayA]{Path: "sale-day",
+		Does: "get what to make and hand over on a pickup day, and its takings"})
 )

@@ -39,6 +39,7 @@ type (
 		Products []PublicProduct `json:"products"` // by category and title
 		About    *PublicAbout    `json:"about,omitempty"`
 
+		Prepay  bool      `json:"prepay,omitempty"` // whether fixed prices are paid on acceptance
 		Reopens time.Time `json:"reopens,omitzero"` // when the next repeating order opens, while none is open
 	}
 
@@ -119,7 +120,7 @@ func getPublicSite(v *View, _ Nothing) (out PublicSiteA, err error) {
 		Address: front.Address, Hosted: front.Host != record.ID{}, Language: d.Language,
 		TimeZone: cmp.Or(people.Bylaws.Text(member.TimeZone), "UTC"), Name: cmp.Or(d.Name, people.Name),
 		Tagline: d.Tagline, Colour: d.Colour, Logo: d.Logo, Contact: d.Contact, Pickup: d.Pickup, Legal: d.Legal,
-		Privacy: d.Privacy,
+		Privacy: d.Privacy, Prepay: d.Prepay,
 	}
 	v = ViewOf(v.Desk, words.Speaker{Language: out.Words()})
 	out.Language = v.language.Tag
@@ -152,7 +153,7 @@ func (v *View) publicProduct(p desk.Product) PublicProduct {
 		p.Measure = "kg"
 	}
 	switch {
-	case p.Priced:
+	case p.Priced && !p.HasUnknownRate():
 		out.Price = v.amount(p.Price.N, p.Price.Unit)
 		out.Label = l.FormatPrice(out.Price, "", out.Unit, p.Measure)
 	case p.Asked.From != "":

@@ -34,7 +34,8 @@ type (
 		Pickup   string `json:"pickup,omitempty"`
 		Legal    string `json:"legal,omitempty"`
 		Privacy  string `json:"privacy,omitempty"`
-		Logo     []byte `json:"logo,omitempty"` // a PNG
+		Logo     []byte `json:"logo,omitempty"`   // a PNG
+		Prepay   bool   `json:"prepay,omitempty"` // whether customers are asked to pay fixed prices on acceptance
 
 		MayEdit bool `json:"may_edit"` // whether the user may correct the name and what follows it
 		MaySell bool `json:"may_sell"` // whether the user may publish their listings
@@ -59,6 +60,7 @@ type (
 		Free     []FreeTime `json:"free,omitempty"` // within the next 60 days
 		Mine     bool       `json:"mine"`           // whether the user sells it
 		Late     bool       `json:"late,omitempty"` // whether its order has closed
+		Pickup   time.Time  `json:"pickup,omitzero"`
 	}
 
 	// FreeTime is a period in which a product can be booked.
@@ -90,7 +92,7 @@ func getStorefront(v *View, _ Nothing) (StorefrontA, error) {
 		Open: open, Address: f.Address, Shelf: f.Shelf, Suppliers: v.whosByName(f.Suppliers), About: f.About,
 		Bylaws: f.Bylaws, Totals: f.Totals, Decisions: []Thing{}, Licence: f.Licence,
 		Name: d.Name, Tagline: d.Tagline, Colour: d.Colour, Language: d.Language, Contact: d.Contact, Pickup: d.Pickup,
-		Legal: d.Legal, Privacy: d.Privacy, Logo: d.Logo,
+		Legal: d.Legal, Privacy: d.Privacy, Logo: d.Logo, Prepay: d.Prepay,
 		MayEdit: open && sale.MayEdit(people, v.Me), MaySell: open && sale.MaySell(people, v.Me),
 	}
 	out.Host = v.optionalWho(f.Host)
@@ -131,7 +133,7 @@ func listProducts(v *View, q ProductsQ) (out ProductsA, err error) {
 
 func (v *View) product(p desk.Product, mine bool) Product {
 	out := Product{
-		Key: p.Key, Code: p.Code, Late: p.Late,
+		Key: p.Key, Code: p.Code, Late: p.Late, Pickup: p.Pickup.UTC(),
 		Kind: p.Kind, Title: p.Title, Category: p.Category, Measure: p.Measure, Order: p.Order,
 		Payee: v.who(p.Payee), Unit: p.Price.Unit, Weighed: p.Weighed, Step: p.Step, Bookable: p.Bookable, Mine: mine,
 	}

@@ -51,7 +51,7 @@ func saleRows(v *View, p *rowPage) error {
 func (x Sale) cells() []cell {
 	var items []string
 	for _, l := range x.Lines {
-		items = append(items, l.Quantity+" × "+l.Title)
+		items = append(items, l.Quantity+" × "+l.Name())
 	}
 	return []cell{
 		timeColumn.with(x.Time), column{name: "reference", title: "Reference"}.with(x.Reference), byColumn.with(x.By),

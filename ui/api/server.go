@@ -348,6 +348,7 @@ func (s *Server) do(ctx context.Context, w wish.Wish) (out Made, err error) {
 		} else {
 			out = v.describeResult(ids)
 			v.warnOfRounding(w, &out)
+			warnOfSale(v, w, &out)
 			warnOfKeys(v, w, &out)
 			out.Warnings = append(out.Warnings, v.tableWarnings(w)...)
 			warnOfDays(v, doubts, &out)

@@ -73,6 +73,9 @@ func isWanted(quantity string) bool { return strings.Trim(quantity, " 0") != "" 
 func (c cart) save(w http.ResponseWriter, r *http.Request) bool {
 	cookie := &http.Cookie{Name: cartCookie, Value: url.Values(c).Encode(), Path: "/",
 		MaxAge: int(cartLifetime.Seconds()), HttpOnly: true, Secure: r.TLS != nil, SameSite: http.SameSiteLaxMode}
+	if cookie.Secure { // a copy of the site on another domain posts its forms here; the cookie authorizes nothing
+		cookie.SameSite = http.SameSiteNoneMode
+	}
 	if len(cookie.Value) > maxCartBytes {
 		return false
 	}
@@ -106,10 +109,9 @@ type bill struct {
 	Digest    string // changes with anything that the customer agrees to
 }
 
-// charge returns what an item of p costs, in minor units.
-func (p *product) charge(item desk.SaleItem) int64 {
-	return desk.Product{Price: reason.Amount{N: p.Minor}, Measure: p.Measure, Weighed: p.Weighed, Bookable: p.Bookable}.
-		Charge(item)
+// terms returns as much of p as decides what an item costs.
+func (p *product) terms() desk.Product {
+	return desk.Product{Price: reason.Amount{N: p.Minor}, Measure: p.Measure, Weighed: p.Weighed, Bookable: p.Bookable}
 }
 
 func (s *Site) money(n int64, p *product) string {
@@ -124,7 +126,7 @@ func (s *Site) sum(items []desk.SaleItem) (b bill) {
 		agreed = append(agreed, p.CartKey, item.Quantity, item.From.Unix(), item.Until.Unix(), p.Minor,
 			p.ClosesAt.Unix(), p.Pickup.Unix())
 		if b.Estimated, b.Unpriced = b.Estimated || p.Weighed && p.Ordered, b.Unpriced || p.Price == ""; p.Price != "" {
-			totals[p.Unit], sample[p.Unit] = totals[p.Unit]+p.charge(item), p
+			totals[p.Unit], sample[p.Unit] = totals[p.Unit]+p.terms().Charge(item), p
 		}
 	}
 	var parts []string

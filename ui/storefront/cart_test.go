@@ -28,7 +28,7 @@ func TestFrontPageHasDatesAndNamesUTC(t *testing.T) {
 	content := farmShop()
 	call(t, New(content, nil), "GET", "/", "", 200, "Wednesday 7 January, 20:00<", "Friday 9 January, 16:00<", "Mill Farm")
 	content.Products[1].Pickup = content.Products[1].Pickup.AddDate(0, 0, 1)
-	call(t, New(content, nil), "GET", "/", "", 200, `"day">Friday 9 January<`, `"day">Saturday 10 January<`)
+	call(t, New(content, nil), "GET", "/", "", 200, "<b>Friday 9 January, 16:00<", "<b>Saturday 10 January, 16:00<")
 	content.TimeZone = "UTC"
 	call(t, New(content, nil), "GET", "/", "", 200, "7 January, 19:00 UTC")
 }

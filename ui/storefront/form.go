@@ -2,6 +2,9 @@ package storefront
 
 import (
 	"cmp"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/base32"
 	"maps"
 	"net/mail"
 	"net/url"
@@ -79,6 +82,26 @@ func (s *Site) readForm(body string, now time.Time) (Request, page) {
 	return r, p
 }
 
+// tokenLen is the length of a [rand.Text].
+const tokenLen = 26
+
+// tokenOf returns the random token of a posted order form, or a new one if it has none.
+func tokenOf(form url.Values) string {
+	if token := form.Get("token"); len(token) == tokenLen {
+		return token
+	}
+	return rand.Text()
+}
+
+// receiptKey derives the key of an order from its form and token, so that sending it again names the same order.
+func receiptKey(form url.Values) string {
+	form = maps.Clone(form)
+	form.Set("token", tokenOf(form))
+	form.Del("seen")
+	sum := sha256.Sum256([]byte(form.Encode()))
+	return base32.StdEncoding.EncodeToString(sum[:])[:tokenLen]
+}
+
 // readValues is [Site.readForm] for parsed fields. The request has only the valid items.
 func (s *Site) readValues(values url.Values, now time.Time) (Request, page) {
 	l := s.language
@@ -101,7 +124,7 @@ func (s *Site) readValues(values url.Values, now time.Time) (Request, page) {
 			var item desk.SaleItem
 			if item, typed.Problem = s.readItem(typed, now); typed.Problem == "" {
 				if item.Seen.Priced, item.Seen.Price = typed.Price != "", typed.Minor; item.Seen.Priced {
-					typed.Charge = s.money(typed.charge(item), typed.product)
+					typed.Charge = s.money(typed.terms().Charge(item), typed.product)
 				}
 				r.Items, typed.count = append(r.Items, item), item.Quantity
 			}
@@ -119,7 +142,9 @@ func (s *Site) readValues(values url.Values, now time.Time) (Request, page) {
 	case wrong != "":
 		p.Form.Problem = l.Say("Please check the details below and send it again.")
 	}
-	slices.SortStableFunc(p.Lines, func(a, b line) int { return strings.Compare(a.Title, b.Title) })
+	slices.SortStableFunc(p.Lines, func(a, b line) int {
+		return cmp.Or(a.Pickup.Compare(b.Pickup), strings.Compare(a.Title, b.Title), cmp.Compare(a.Minor, b.Minor))
+	})
 	return r, p
 }
 
@@ -171,7 +196,7 @@ func (s *Site) readItem(typed line, now time.Time) (item desk.SaleItem, problem 
 	}
 	first, badFrom := parse.TimeIn(typed.From, s.zone)
 	last, badUntil := parse.TimeIn(typed.Until, s.zone)
-	from, until := first.Start, last.End()
+	from, until := first.Start, desk.RateOf(typed.Measure).End(first.Start, last)
 	switch item.From, item.Until = from, until; {
 	case cmp.Or(badFrom, badUntil) != nil || !until.After(from):
 		return item, l.Say("Enter a start and a later end.")

@@ -23,7 +23,7 @@ func (s *Site) funcs() template.FuncMap {
 		"period": s.language.In(s.zone).Period,
 		"zone":   s.zone.String,
 		"has":    func(file string) bool { return s.files[file] != nil },
-		"moment": s.moment, "aisles": aisles,
+		"moment": s.moment, "aisles": aisles, "cards": cards,
 		"way": func(keeps bool, file, title string, current bool) way { return way{link{file, title}, keeps, current} },
 		"orderable": func(lines []line) bool {
 			return slices.ContainsFunc(lines, func(l line) bool { return !l.Bookable && !l.SoldOut() })
@@ -45,22 +45,6 @@ func (s *Site) moment(at time.Time) string {
 		text += " UTC"
 	}
 	return text
-}
-
-// An aisle is the products of one category on a page.
-type aisle struct {
-	Title string
-	Lines []line
-}
-
-func aisles(lines []line) (all []aisle) {
-	for _, l := range lines {
-		if len(all) == 0 || all[len(all)-1].Title != l.Category {
-			all = append(all, aisle{Title: l.Category})
-		}
-		all[len(all)-1].Lines = append(all[len(all)-1].Lines, l)
-	}
-	return all
 }
 
 // withoutBidi removes the characters that would reorder the text after them, where no markup can isolate it.

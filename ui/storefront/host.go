@@ -2,11 +2,12 @@ package storefront
 
 import (
 	"cmp"
-	"crypto/rand"
 	"errors"
 	"io"
+	"maps"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -20,12 +21,24 @@ var ErrTooFrequent = errors.New("storefront: too many orders")
 
 // Host has the functions that serve customers. Customers never see their errors, which could name a member.
 type Host struct {
-	// Take stores a valid order. If it fails, the customer is asked to try later.
+	// Take stores a valid order. If it fails, the customer is asked to try later. Orders with the same
+	// [Request.Receipt] are one order that was sent twice.
 	Take func(*http.Request, Request) error
 	// Receipts returns the parts of the order that has a key. Without it, customers get no receipt.
 	Receipts func(r *http.Request, key string) []api.PublicReceipt
 	// Cancel asks the sellers to cancel those parts that still can be. Without it, every cancellation is refused.
 	Cancel func(r *http.Request, key string) error
+	// CancelPart replaces Cancel. It is for the part that has a reference or, if that is empty, for all.
+	CancelPart func(r *http.Request, key, reference string) error
+}
+
+// cancel reports whether the sellers are asked to cancel what a posted form names.
+func (h Host) cancel(r *http.Request, key string) bool {
+	part := r.URL.Query().Get("part")
+	if h.CancelPart != nil {
+		return h.CancelPart(r, key, part) == nil
+	}
+	return h.Cancel != nil && part == "" && h.Cancel(r, key) == nil
 }
 
 // Hosted is [Host.Handler] for a host that only takes orders.
@@ -79,6 +92,7 @@ func (s *Site) serveCart(w http.ResponseWriter, r *http.Request, c cart, form ur
 	if p.Form.Problem = cmp.Or(problem, p.Notice); len(p.Lines) == 0 || request.Items == nil && !p.hasProblems() {
 		p.Lines = nil
 	}
+	p.Token = tokenOf(form)
 	s.dropGone(c).save(w, r)
 	s.servePrivate(w, http.StatusOK, "order", p)
 }
@@ -98,6 +112,9 @@ func (s *Site) dropGone(c cart) cart {
 func (s *Site) serveForm(w http.ResponseWriter, r *http.Request, h Host, c cart) {
 	body, unread := io.ReadAll(http.MaxBytesReader(w, r.Body, maxFormBytes))
 	form, _ := s.parseForm(string(body))
+	if form.Has("copy") { // its page could not show the cart, so an empty field removes nothing
+		maps.DeleteFunc(form, func(_ string, typed []string) bool { return typed[0] == "" })
+	}
 	if key := form.Get("remove"); key != "" {
 		if p := s.products[key]; p != nil {
 			key = p.CartKey
@@ -124,7 +141,9 @@ func (s *Site) serveForm(w http.ResponseWriter, r *http.Request, h Host, c cart)
 		s.serveCart(w, r, c, url.Values{},
 			s.language.Say("This order is too long. Shorten the note or choose fewer products."))
 	case form.Has("name"): // a redirect would lose what was typed
-		s.serveCart(w, r, next, url.Values{"name": form["name"], "contact": form["contact"], "note": form["note"]}, "")
+		s.serveCart(w, r, next, url.Values{
+			"name": form["name"], "contact": form["contact"], "note": form["note"], "token": form["token"],
+		}, "")
 	case !known || changed.hasProblems():
 		http.Redirect(w, r, cartFile, http.StatusSeeOther)
 	case s.products[key] != nil:
@@ -141,21 +160,28 @@ func (s *Site) serveOrder(w http.ResponseWriter, r *http.Request, h Host, body s
 		status = http.StatusRequestEntityTooLarge
 		p.Form.Problem = l.Say("This order is too long. Shorten the note or choose fewer products.")
 	}
-	if p.Form.Problem == "" {
-		next := thanksFile
-		if h.Receipts != nil {
-			request.Receipt = rand.Text()
-			next = receiptFile + "?key=" + request.Receipt
+	posted, _ := url.ParseQuery(body)
+	next := thanksFile
+	if p.Token = tokenOf(posted); h.Receipts != nil {
+		request.Receipt = receiptKey(posted)
+		next = receiptFile + "?key=" + request.Receipt
+	}
+	thank := func() { // reloading the next page does not order again
+		sent, _ := s.parseForm(body)
+		for name := range sent {
+			sent.Set(name, "")
 		}
+		s.dropGone(c).with(sent).save(w, r)
+		http.Redirect(w, r, next, http.StatusSeeOther)
+	}
+	if h.Receipts != nil && posted.Has("token") && h.Receipts(r, request.Receipt) != nil {
+		thank() // even if its goods have sold out since
+		return
+	}
+	if p.Form.Problem == "" {
 		switch err := h.Take(r, request); {
-		case err == nil: // reloading the next page does not order again
-			sent := url.Values{}
-			for _, item := range request.Items {
-				sent.Set("q-"+item.Product, "")
-			}
-			form, _ := s.parseForm(body)
-			s.dropGone(c).with(form).with(sent).save(w, r)
-			http.Redirect(w, r, next, http.StatusSeeOther)
+		case err == nil:
+			thank()
 			return
 		case errors.Is(err, ErrTooFrequent):
 			status = http.StatusTooManyRequests
@@ -174,7 +200,7 @@ func (s *Site) serveReceipt(w http.ResponseWriter, r *http.Request, h Host) {
 		Unlisted: true}
 	status := http.StatusOK
 	if r.Method == http.MethodPost {
-		if h.Cancel != nil && h.Cancel(r, key) == nil {
+		if h.cancel(r, key) {
 			http.Redirect(w, r, p.File, http.StatusSeeOther)
 			return
 		}
@@ -187,6 +213,7 @@ func (s *Site) serveReceipt(w http.ResponseWriter, r *http.Request, h Host) {
 		s.servePrivate(w, http.StatusNotFound, "notice", p)
 		return
 	}
+	slices.SortStableFunc(p.Receipts, func(a, b api.PublicReceipt) int { return a.Pickup.Compare(b.Pickup) })
 	if p.Receipts[0].Status != "received" {
 		p.Title = l.Say("Your order")
 	}

@@ -8,11 +8,13 @@ import (
 	"sync"
 
 	"coop/crdt/record"
+	"coop/node/desk"
 	"coop/ui/api"
 )
 
 type product struct {
 	api.PublicProduct
+	Family   *family
 	Pictures []picture
 	Summary  func() string // the start of its text
 }
@@ -44,6 +46,12 @@ func (s *Site) newProduct(public api.PublicProduct, photos Photos) *product {
 }
 
 func (p *product) File() string { return "product-" + p.Key + ".html" }
+
+// Size returns what one piece is, or "".
+func (p *product) Size() string { return p.terms().Size() }
+
+// Name returns the title with the size.
+func (p *product) Name() string { return desk.WithSize(p.Title, p.Size()) }
 
 // usualQuantity returns what a customer gets who types none.
 func (p *product) usualQuantity() string {

@@ -6,11 +6,8 @@ package storefront
 
 import (
 	"bytes"
-	"cmp"
 	"embed"
-	"fmt"
 	"html/template"
-	"slices"
 	"sync"
 	"time"
 
@@ -18,9 +15,6 @@ import (
 	"coop/ui/api"
 	"coop/ui/words"
 )
-
-// productsPerPage is small enough for one sale to hold a whole page.
-const productsPerPage = 48
 
 //go:embed pages
 var sources embed.FS
@@ -38,12 +32,11 @@ type Site struct {
 	cartLink  string
 	preview   bool
 
-	products   map[string]*product // by key, and by cart key
-	categories []link
-	files      map[string]func() ([]byte, error)
-	pages      map[string]*page // by file, to render them again with a cart
-	rounds     []round
-	indexed    []string // the pages for the sitemap
+	products map[string]*product // by key, and by cart key
+	files    map[string]func() ([]byte, error)
+	pages    map[string]*page // by file, to render them again with a cart
+	days     []pickupDay      // nil unless there are several
+	indexed  []string         // the pages for the sitemap
 }
 
 type link struct{ File, Title string }
@@ -64,18 +57,15 @@ type page struct {
 	Notice         string // what was taken out of the cart
 	Receipts       []api.PublicReceipt
 
+	Start    string // the first page of its catalogue
+	Days     []pickupDay
+	Token    string // see [receiptKey]
 	Rounds   []round
 	Cart     bill
 	CartLink string
 	Own      bool // whether the host itself serves the page
 
 	template string
-}
-
-// A round is the dates that one or more open orders share.
-type round struct {
-	ClosesAt, Pickup time.Time
-	Producers        []string
 }
 
 // New returns the site for any web server. Its forms post to the storefront's address, if that has a host.
@@ -108,56 +98,6 @@ func Preview(content api.PublicSiteA, photos Photos) *Site {
 	return s
 }
 
-func (s *Site) addProducts(photos Photos) {
-	var all []line
-	byCategory := map[link][]line{}
-	for _, public := range s.content.Products {
-		l := line{product: s.newProduct(public, photos)}
-		s.products[l.Key], s.products[l.CartKey], all = l.product, l.product, append(all, l)
-		if l.Category != "" {
-			c := link{"category-" + shortHash(l.Category) + ".html", l.Category}
-			if byCategory[c] = append(byCategory[c], l); len(byCategory[c]) == 1 {
-				s.categories = append(s.categories, c)
-			}
-		}
-		s.addRound(public)
-		l.Quantity = l.usualQuantity()
-		s.addPage("product", page{link: link{l.File(), l.Title}, Lines: []line{l}})
-	}
-	s.addCatalogue(link{File: indexFile}, all)
-	for _, c := range s.categories {
-		s.addCatalogue(c, byCategory[c])
-	}
-}
-
-func (s *Site) addRound(p api.PublicProduct) {
-	if p.ClosesAt.IsZero() && p.Pickup.IsZero() && p.Producer == "" {
-		return
-	}
-	i, known := slices.BinarySearchFunc(s.rounds, p, func(r round, p api.PublicProduct) int {
-		return cmp.Or(r.ClosesAt.Compare(p.ClosesAt), r.Pickup.Compare(p.Pickup))
-	})
-	if !known {
-		s.rounds = slices.Insert(s.rounds, i, round{ClosesAt: p.ClosesAt, Pickup: p.Pickup})
-	}
-	if r := &s.rounds[i]; p.Producer != "" && !slices.Contains(r.Producers, p.Producer) {
-		r.Producers = append(r.Producers, p.Producer)
-	}
-}
-
-// addCatalogue adds a list of products, on as many pages as it needs.
-func (s *Site) addCatalogue(first link, lines []line) {
-	p := page{link: first}
-	for number := 2; p.File != ""; number++ {
-		p.Lines = slices.Clip(lines[:min(len(lines), productsPerPage)])
-		if lines = lines[len(p.Lines):]; len(lines) > 0 {
-			p.Next = fmt.Sprintf("page-%d-%s", number, first.File)
-		}
-		s.addPage("catalogue", p)
-		p = page{link: link{p.Next, first.Title}, Previous: p.File}
-	}
-}
-
 func (s *Site) addNotices() {
 	l, c := s.language, s.content
 	for _, p := range []page{
@@ -188,8 +128,8 @@ func (s *Site) addPage(name string, p page) {
 }
 
 func (s *Site) render(name string, p page) ([]byte, error) {
-	p.Shop, p.Categories, p.Action, p.Preview = &s.content, s.categories, s.action, s.preview
-	p.Rounds, p.CartLink, p.Own = s.rounds, s.cartLink, s.action == orderFile
+	p.Shop, p.Days, p.Action, p.Preview = &s.content, s.days, s.action, s.preview
+	p.CartLink, p.Own = s.cartLink, s.action == orderFile
 	var b bytes.Buffer
 	err := s.templates.ExecuteTemplate(&b, name+".html", p)
 	return bytes.Clone(b.Bytes()), err
@@ -215,9 +155,4 @@ func (s *Site) url(file string) string {
 		file = ""
 	}
 	return s.content.Address + "/" + file
-}
-
-// ManyPickups reports whether the products are for different pickup times, so that each must name its own.
-func (p page) ManyPickups() bool {
-	return slices.ContainsFunc(p.Rounds, func(r round) bool { return !r.Pickup.Equal(p.Rounds[0].Pickup) })
 }

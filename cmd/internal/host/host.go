@@ -166,6 +166,7 @@ type folder struct {
 // close closes the parts that are open, each before the one it depends on.
 func (f folder) close() {
 	if f.node != nil {
+		f.node.ShareCustomers() // without a network, nothing else does
 		f.node.Close()
 	}
 	if f.store != nil {

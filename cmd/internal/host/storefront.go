@@ -83,7 +83,7 @@ func (s *publicSite) refresh(ctx context.Context) error {
 	s.subtractRequests(content.Products)
 	if s.handler.Load() == nil || !reflect.DeepEqual(content, s.content) {
 		s.content = content
-		host := storefront.Host{Take: s.take, Receipts: s.receipts, Cancel: s.cancel}
+		host := storefront.Host{Take: s.take, Receipts: s.receipts, CancelPart: s.cancel}
 		s.handler.Store(new(host.Handler(content, s.node.Photo)))
 	}
 	return nil
@@ -154,10 +154,13 @@ func (s *publicSite) receipts(r *http.Request, key string) []api.PublicReceipt {
 	return shown
 }
 
-func (s *publicSite) cancel(r *http.Request, key string) error {
+func (s *publicSite) cancel(r *http.Request, key, reference string) error {
 	parts, shown := s.readReceipts(r, key)
 	err := errors.New("too late to cancel")
 	for i, receipt := range shown {
+		if reference != "" && reference != receipt.Reference {
+			continue
+		}
 		if parts[i].Cancelled {
 			err = nil // the button was pressed twice
 		} else if receipt.MayCancel {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"coop/cmd/internal/remind"
+	"coop/crdt/record"
 	"coop/node/customer"
 	"coop/node/desk"
 	"coop/node/keys"
@@ -30,6 +31,12 @@ func (i *Instance) serveRequests() {
 			l, current = api.ViewOf(d, words.Speaker{Language: words.English}).UpdateLetter(u)
 		})
 		return l, current
+	})
+	i.mailbox.FindSellersWith(func(seller record.ID) []record.Key {
+		devices, _ := readJoined(i.ctx, i.Node, func(d *desk.Desk) ([]record.Key, error) {
+			return d.SellersDevices(seller), nil
+		})
+		return devices // none if the node has stopped
 	})
 	source := hostedCoop{i.Node, i.hosting.Name, i.mailbox}
 	i.Net.ServeStorefront(func(from replica.SessionID, message []byte) ([]byte, error) {

@@ -1,0 +1,143 @@
+package api
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/ledger"
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/sale"
+	"coop/node/desk"
+	"coop/ui/words"
+)
+
+type (
+	// SaleDayQ selects a pickup day of the co-op's own goods.
+	SaleDayQ struct {
+		ID string `json:"id,omitempty"` // of its order; defaults to the earliest that is not finished
+	}
+
+	// SaleDayA is an order as those who make and sell its goods see it.
+	SaleDayA struct {
+		Order      Order             `json:"order"`
+		Requests   []CustomerRequest `json:"requests"`             // those for this day that wait
+		Unreadable *Said             `json:"unreadable,omitempty"` // see [RequestsA]
+		Make       []DayProduct      `json:"make"`
+		Customers  []DayCustomer     `json:"customers"` // by name
+		Members    []OrderMember     `json:"members"`
+		Takings    Takings           `json:"takings"`
+	}
+
+	// DayProduct is a line of the list of what to make. Quantities are pieces or kilograms.
+	DayProduct struct {
+		Code       string `json:"code"`
+		Name       string `json:"name"` // with its size
+		Weighed    bool   `json:"weighed"`
+		ToMake     string `json:"to_make"`
+		Made       string `json:"made"` // equal to to_make until it is recorded
+		Spare      string `json:"spare"`
+		Measurable bool   `json:"measurable,omitempty"` // whether its pieces can be billed by weight or volume
+	}
+
+	// DayCustomer is a sale with all its lines.
+	DayCustomer struct {
+		Sale
+		ToPay string `json:"to_pay"` // due, less the entries that wait for a second signature
+	}
+
+	// Takings sums up a day. Total is members, cash, transfers and unpaid, less to_refund. Payments count from their
+	// first signature, and a sale with goods from several orders counts for the first of the co-op's own.
+	Takings struct {
+		Total     string `json:"total"`
+		Members   string `json:"members"` // charged to their accounts when the day is finished
+		Cash      string `json:"cash"`
+		Transfers string `json:"transfers"`
+		Unpaid    string `json:"unpaid"`
+		ToRefund  string `json:"to_refund"`
+	}
+)
+
+func getSaleDay(v *View, q SaleDayQ) (out SaleDayA, err error) {
+	if days := v.SaleDays(); q.ID == "" && len(days) == 0 {
+		return out, reason.New("sale/no-day")
+	} else if q.ID == "" {
+		q.ID = days[0].ID.String()
+	}
+	o, err := getOrder(v, OrderQ{ID: q.ID, Members: true})
+	if err != nil {
+		return out, err
+	}
+	out = SaleDayA{Order: o.Order, Requests: []CustomerRequest{}, Make: dayProducts(o), Members: nonNil(o.Members),
+		Customers: dayCustomers(v, o.ID), Takings: takingsOf(v, o), Unreadable: v.localize(v.UnreadableRequests())}
+	for _, r := range v.RequestsFor(o.ID) {
+		out.Requests = append(out.Requests, describeRequest(v, r))
+	}
+	return out, nil
+}
+
+func dayProducts(o OrderA) []DayProduct {
+	all, byName := []DayProduct{}, words.Order()
+	for _, a := range o.Articles {
+		if a.Ordered != "0" || a.Delivered != "0" || a.Count != "0" {
+			name := desk.WithSize(a.Name, desk.Product{Measure: a.Measure, Weighed: a.Weighed}.Size())
+			all = append(all, DayProduct{a.Code, name, a.Weighed, a.Ordered, a.Delivered, a.Surplus, a.MeasuredIn != ""})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b DayProduct) int { return byName(a.Name, b.Name) })
+	return all
+}
+
+// dayCustomers lists the sales of an order. One that was cancelled stays for as long as a refund is due.
+func dayCustomers(v *View, id record.ID) []DayCustomer {
+	all, known, byName := []DayCustomer{}, v.knownCustomers(), words.Order()
+	outlook := desk.NewOutlook(&v.State.Acts)
+	for x := range v.State.Sales.Of(id) {
+		due := desk.StillDue(v.State, x)
+		if x.Status == sale.Cancelled && due == 0 {
+			continue
+		}
+		c := DayCustomer{v.sale(x), v.amount(due, x.Unit)}
+		for i, l := range x.Lines {
+			if quantity, short := outlook.Expected(x, i); short {
+				c.Lines[i].Gets = quantityOf(order.Article{Per: l.Goods.Per}, quantity)
+			}
+		}
+		c.Customer = known[x.Source]
+		all = append(all, c)
+	}
+	slices.SortStableFunc(all, func(a, b DayCustomer) int { return byName(a.Name(), b.Name()) })
+	return all
+}
+
+// Name returns the customer's name or, if this device lacks it, the reference.
+func (c DayCustomer) Name() string { return cmp.Or(cmp.Or(c.Customer, &Customer{}).Name, c.Reference) }
+
+func takingsOf(v *View, o OrderA) Takings {
+	s := v.State
+	unit, _ := s.People.Unit(o.Unit)
+	members, _ := ledger.ParseAmount(o.Charged, unit) // the view formatted it
+	var cash, transfers, unpaid, toRefund int64
+	for x := range s.Sales.Of(o.ID) {
+		first := slices.IndexFunc(x.Lines, func(l sale.Line) bool {
+			from, ordered := s.Orders.Orders.Get(l.Goods.Order)
+			return ordered && (from.ID == o.ID || s.Orders.SellsOwn(from))
+		})
+		if x.Lines[first].Goods.Order != o.ID {
+			continue
+		}
+		for _, k := range slices.AppendSeq(desk.WaitingForSale(s, x.ID), s.Sales.Payments(x.ID)) {
+			if s.Ledger.KindOf(k.Account) == ledger.OwnerCash {
+				cash += k.Amount
+			} else {
+				transfers += k.Amount
+			}
+		}
+		due := desk.StillDue(s, x)
+		unpaid, toRefund = unpaid+max(0, due), toRefund+max(0, -due)
+	}
+	in := func(n int64) string { return v.amount(n, o.Unit) }
+	total := members + cash + transfers + unpaid - toRefund
+	return Takings{in(total), in(members), in(cash), in(transfers), in(unpaid), in(toRefund)}
+}

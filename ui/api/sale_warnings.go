@@ -1,0 +1,42 @@
+package api
+
+import (
+	"coop/crdt/reason"
+	"coop/node/desk"
+	"coop/node/wish"
+)
+
+// warnOfSale says what is doubtful or unfinished about a sale or a booking that a command has made or changed.
+func warnOfSale(v *View, w wish.Wish, out *Made) {
+	var all []*reason.Reason
+	switch w := w.(type) {
+	case wish.RequestDeal:
+		x, _ := v.State.Deals.Deals.Get(out.ID)
+		l, _ := v.State.Listings.Get(x.Listing)
+		if doubt := desk.PeriodDoubt(v.State, l, x); doubt != nil && w.Amount == "" {
+			all = append(all, doubt)
+		}
+	case wish.OpenSale:
+		var references []string
+		for _, id := range out.IDs {
+			x, _ := v.State.Sales.Sales.Get(id)
+			references = append(references, desk.SaleReference(x.Source))
+		}
+		if len(references) > 1 {
+			all = append(all, reason.New("sale/split", references))
+		}
+		x, _ := v.State.Sales.Sales.Get(out.ID)
+		for _, line := range x.Lines {
+			l, _ := v.State.Listings.Get(line.Goods.Listing)
+			if w.Amount == "" && x.Own && !desk.BookingRate(v.State, l).Known() {
+				all = append(all, reason.New("booking/check-total", l.Title, l.Price.Per))
+			}
+		}
+	case wish.ReopenSale:
+		x, _ := desk.FindSale(v.State, w.Sale)
+		if paid := x.Amount - desk.StillDue(v.State, x); paid > 0 {
+			all = append(all, reason.New("sale/payment-stays", reason.Amount{N: paid, Unit: x.Unit}))
+		}
+	}
+	out.Warnings = appendEach(out.Warnings, all, v.localize)
+}

@@ -1,0 +1,188 @@
+package storefront
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+)
+
+// productsPerPage is small enough for one sale to hold a whole page.
+const productsPerPage = 48
+
+// A round is the dates that one or more open orders share.
+type round struct {
+	ClosesAt, Pickup time.Time
+	Producers        []string
+}
+
+// A pickupDay has a catalogue of its own, in a shop with several of them.
+type pickupDay struct {
+	File             string
+	Pickup, ClosesAt time.Time // the earliest of its orders
+}
+
+// dayFile returns the first page of the catalogue for the day of a pickup.
+func (s *Site) dayFile(pickup time.Time) string {
+	return "day-" + pickup.In(s.zone).Format(time.DateOnly) + ".html"
+}
+
+func (s *Site) addProducts(photos Photos) {
+	var all []line
+	for _, public := range s.content.Products {
+		p := s.newProduct(public, photos)
+		s.products[p.Key], s.products[p.CartKey], all = p, p, append(all, line{product: p})
+	}
+	s.days, all = s.pickupDays(roundsOf(all)), joinSizes(all)
+	for _, l := range all {
+		p := page{link: link{l.File(), l.Name()}, Start: indexFile}
+		if s.days != nil && !l.Pickup.IsZero() {
+			p.Start = s.dayFile(l.Pickup)
+		}
+		l.Quantity = l.usualQuantity()
+		p.Lines = []line{l}
+		s.addPage("product", p)
+	}
+	s.addCatalogue(indexFile, all)
+	for _, d := range s.days {
+		s.addCatalogue(d.File, all)
+	}
+}
+
+func roundsOf(lines []line) (all []round) {
+	for _, l := range lines {
+		if l.ClosesAt.IsZero() && l.Pickup.IsZero() && l.Producer == "" {
+			continue
+		}
+		i, known := slices.BinarySearchFunc(all, l, func(r round, l line) int {
+			return cmp.Or(r.ClosesAt.Compare(l.ClosesAt), r.Pickup.Compare(l.Pickup))
+		})
+		if !known {
+			all = slices.Insert(all, i, round{ClosesAt: l.ClosesAt, Pickup: l.Pickup})
+		}
+		if r := &all[i]; l.Producer != "" && !slices.Contains(r.Producers, l.Producer) {
+			r.Producers = append(r.Producers, l.Producer)
+		}
+	}
+	return all
+}
+
+// pickupDays returns the days between which a customer chooses, or nil if there is no choice.
+func (s *Site) pickupDays(rounds []round) (days []pickupDay) {
+	for _, r := range rounds {
+		file := s.dayFile(r.Pickup)
+		if !r.Pickup.IsZero() && !slices.ContainsFunc(days, func(d pickupDay) bool { return d.File == file }) {
+			days = append(days, pickupDay{file, r.Pickup, r.ClosesAt})
+		}
+	}
+	if slices.SortFunc(days, func(a, b pickupDay) int { return a.Pickup.Compare(b.Pickup) }); len(days) < 2 {
+		return nil
+	}
+	return days
+}
+
+// addCatalogue adds the list that begins on the page start, and one for each category. In a shop with several days,
+// it has only the products of that page's day and those without one.
+func (s *Site) addCatalogue(start string, all []line) {
+	prefix := ""
+	if start != indexFile {
+		prefix = strings.TrimSuffix(start, ".html") + "-"
+	}
+	var lines []line
+	var categories []link
+	byCategory := map[string][]line{}
+	for _, l := range all {
+		if _, seen := byCategory[l.Category]; !seen && l.Category != "" {
+			byCategory[l.Category] = nil
+			categories = append(categories, link{prefix + "category-" + shortHash(l.Category) + ".html", l.Category})
+		}
+		if s.days == nil || l.Pickup.IsZero() || s.dayFile(l.Pickup) == start {
+			lines, byCategory[l.Category] = append(lines, l), append(byCategory[l.Category], l)
+		}
+	}
+	p := page{link: link{File: start}, Start: start, Rounds: roundsOf(lines)}
+	p.Categories = slices.DeleteFunc(slices.Clone(categories), func(c link) bool { return byCategory[c.Title] == nil })
+	s.addList(p, lines)
+	for _, p.link = range categories { // an empty one asks for the day, so that links to it keep working
+		s.addList(p, byCategory[p.Title])
+	}
+}
+
+// addList adds a list of products, on as many pages as it needs. It keeps the sizes of a product on one page.
+func (s *Site) addList(p page, lines []line) {
+	first := p.File
+	for number := 2; p.File != ""; number++ {
+		n := min(len(lines), productsPerPage)
+		for n < len(lines) && n > productsPerPage/2 && lines[n].Family == lines[n-1].Family {
+			n--
+		}
+		if p.Lines, lines = slices.Clip(lines[:n]), lines[n:]; len(lines) > 0 {
+			p.Next = fmt.Sprintf("page-%d-%s", number, first)
+		}
+		s.addPage("catalogue", p)
+		p.Previous, p.File, p.Next = p.File, p.Next, ""
+	}
+}
+
+// A family is the sizes of one product, cheapest first.
+type family struct {
+	Title string
+	Sizes []*product
+}
+
+// joinSizes gives each product its family, and moves its sizes together. Those are the articles of one order that
+// differ in their size but not in their name. One that lacks a text or photos shows those of another.
+func joinSizes(lines []line) (sorted []line) {
+	type key struct {
+		title, category, producer string
+		closes, pickup            int64
+	}
+	var families []*family
+	byKey := map[key]*family{}
+	for _, l := range lines {
+		title := l.Title
+		if rest, ok := strings.CutSuffix(strings.TrimSuffix(title, ")"), l.Size()); ok && l.Size() != "" {
+			title = cmp.Or(strings.TrimRight(rest, " ,(-–"), title)
+		}
+		k := key{strings.ToLower(title), l.Category, l.Producer, l.ClosesAt.Unix(), l.Pickup.Unix()}
+		f := byKey[k]
+		if f == nil || !l.Ordered || slices.ContainsFunc(f.Sizes, func(p *product) bool { return p.Size() == l.Size() }) {
+			f, title = &family{}, l.Title
+			families = append(families, f)
+		}
+		if f.Title, f.Sizes, l.Family = title, append(f.Sizes, l.product), f; l.Ordered {
+			byKey[k] = f
+		}
+	}
+	for _, f := range families {
+		slices.SortStableFunc(f.Sizes, func(a, b *product) int { return cmp.Compare(a.Minor, b.Minor) })
+		for _, p := range f.Sizes {
+			for _, other := range f.Sizes {
+				if p.Text == "" {
+					p.Text, p.Summary = other.Text, other.Summary
+				}
+				if p.Pictures == nil {
+					p.Pictures = other.Pictures
+				}
+			}
+			sorted = append(sorted, line{product: p})
+		}
+	}
+	return sorted
+}
+
+// runs splits lines wherever their key changes.
+func runs[K comparable](lines []line, key func(line) K) (all [][]line) {
+	for i, l := range lines {
+		if i == 0 || key(lines[i-1]) != key(l) {
+			all = append(all, nil)
+		}
+		all[len(all)-1] = append(all[len(all)-1], l)
+	}
+	return all
+}
+
+func aisles(lines []line) [][]line { return runs(lines, func(l line) string { return l.Category }) }
+
+func cards(lines []line) [][]line { return runs(lines, func(l line) *family { return l.Family }) }

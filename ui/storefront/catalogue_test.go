@@ -1,0 +1,64 @@
+package storefront
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"regexp"
+	"strings"
+	"testing"
+
+	"coop/ui/api"
+)
+
+func TestShopAsksForTheDayAndJoinsSizes(t *testing.T) {
+	content := farmShop()
+	large := content.Products[0]
+	large.Measure, large.Text = "1 kg", "Contains sesame"
+	small, later := large, large
+	small.Key, small.Title, small.Measure, small.Minor, small.Text = "small", "Bread, 500 g", "500 g", 250, ""
+	later.Key, later.Pickup = "later", large.Pickup.AddDate(0, 0, 4)
+	content.Products = []api.PublicProduct{{Key: "jam", Title: "Jam", Step: 1}, large, later, small}
+	s, shown := New(content, nil), regexp.MustCompile(`<h3>[^<]*|q-\w+`)
+	for path, want := range map[string]string{
+		"/":                    "<h3>Jam q-jam",
+		"/day-2099-01-09.html": "<h3>Jam q-jam <h3>Bread q-small q-bread",
+		"/day-2099-01-13.html": "<h3>Jam q-jam <h3>Bread q-later",
+	} {
+		page := call(t, s, "GET", path, "", 200, `href="day-2099-01-09.html"`, `href="day-2099-01-13.html"`)
+		if got := strings.Join(shown.FindAllString(page, -1), " "); got != want {
+			t.Errorf("%s has %s, want %s", path, got, want)
+		}
+	}
+	call(t, s, "GET", "/product-small.html", "", 200, "Contains sesame", `href="product-bread.html">1 kg<`)
+	call(t, Hosted(content, nil, nil), "POST", "/order", "q-later=1", 400, "Bread (1 kg)", "Tuesday 13 January")
+}
+
+func TestOrderThatIsSentTwiceIsTakenOnce(t *testing.T) {
+	taken, receipts := 0, map[string][]api.PublicReceipt{}
+	host := Host{
+		Take: func(_ *http.Request, r Request) error {
+			taken, receipts[r.Receipt] = taken+1, []api.PublicReceipt{{}}
+			return nil
+		},
+		Receipts: func(_ *http.Request, key string) []api.PublicReceipt { return receipts[key] },
+	}
+	shop, form := host.Handler(farmShop(), nil), customer+"&token="+tokenOf(nil)
+	call(t, shop, "POST", "/order", "q-bread=1"+form, 303)
+	call(t, shop, "POST", "/order", "q-bread=1"+form, 303)
+	call(t, host.Handler(api.PublicSiteA{Hosted: true}, nil), "POST", "/order", "q-bread=1"+form, 303)
+	call(t, shop, "POST", "/order", "q-cheese=500"+form, 303)
+	if taken != 2 {
+		t.Errorf("took %d orders, want one of bread and one of cheese", taken)
+	}
+}
+
+func TestCopyOnAnotherDomainAddsToTheCart(t *testing.T) {
+	call(t, New(bakery(), nil), "GET", "/", "", 200, `name="copy"`)
+	form := strings.NewReader("copy=1&q-bread=&q-cheese=250&go=cart")
+	w, r := httptest.NewRecorder(), httptest.NewRequest("POST", "https://shop.example.org/order", form)
+	r.AddCookie(&http.Cookie{Name: cartCookie, Value: "q-bread=2"})
+	Hosted(bakery(), nil, nil).ServeHTTP(w, r)
+	if c := w.Result().Cookies()[0]; c.Value != "q-bread=2&q-cheese=250" || c.SameSite != http.SameSiteNoneMode {
+		t.Errorf("the cookie is %v", c)
+	}
+}
