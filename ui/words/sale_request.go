@@ -45,5 +45,48 @@ var requestWording = wording{
 			Text: "the total of the sale {0} is not final",
 			Hint: "record the delivery and the weights first",
 		},
+		"booking/check-total": {
+			Text: "{0q} is priced per {1q}, and the total does not take the dates into account",
+			Hint: "check the total, and enter another if it is wrong",
+		},
+		"booking/stated-total": {Text: "the total was entered by hand, and the listed price is {0}"},
+		"record/sale-reopen":   {Text: "reopened the sale {0}"},
+		"reply/advance":        {Text: "please pay {0} in advance, and we will refund anything that we can't supply"},
+		"reply/invoiced":       {Text: "you will receive an invoice after the work"},
+		"request/no-key": {
+			Text: "customers' requests that this device can't read yet: {0}",
+			Hint: "ask anyone who was a seller when they arrived to open Coop for a minute",
+		},
+		"request/repeated": {
+			Text: "this customer sent the same order shortly before",
+			Hint: "ask whether they want both",
+		},
+		"sale/due-changed": {
+			Text: "the amount to pay for the sale {0} has changed to {1}",
+			Hint: "check the list, and try again",
+		},
+		"sale/goods-exist": {
+			Text: "there is already a product list or a supplier called {0q}",
+			Hint: "choose another name",
+		},
+		"sale/invoiced": {Text: "this booking has no total, because the work is invoiced later"},
+		"sale/is-open":  {Text: "this sale has not been handed over"},
+		"sale/no-cash-box": {
+			Text: "the co-op has no cash box in this currency",
+			Hint: "add one under the bank accounts, or hand the goods over without payment",
+		},
+		"sale/no-day": {
+			Text:   "no order of the co-op's own goods is in progress",
+			Hint:   "name an earlier order, or open a new one",
+			Status: NotFound,
+		},
+		"sale/payment-stays": {
+			Text: "the customer's payment of {0} stays recorded",
+			Hint: "if they did not pay, ask a treasurer to correct that entry",
+		},
+		"sale/split":         {Text: "each pickup day has its own sale: {0}"},
+		"task/hand-over":     {Text: "hand over the goods of {0q}, and count the cash"},
+		"task/make-goods":    {Text: "make the goods for {0q}"},
+		"reply/transfer-now": {Text: "transfer it to this account with the reference {0}"},
 	},
 }

@@ -2,6 +2,7 @@ package orders
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -17,6 +18,7 @@ func addSaleCommands(t *cli.Terminal, root *cobra.Command) {
 		Use: "sale", Aliases: []string{"sales"}, Short: "Sell to people who are not members",
 	}
 	c.AddCommand(customerCommands(t)...)
+	c.AddCommand(dayCommands(t)...)
 	c.AddCommand(
 		saleAddCmd(t),
 		cli.ListCmd(t, api.SalesR, printSales, &cobra.Command{Use: "list", Short: "List sales, newest first"},
@@ -79,6 +81,32 @@ func describeSaleLines(t *cli.Terminal, lines ...api.SaleLine) string {
 	return strings.Join(all, ", ")
 }
 
+// describeGoods is [describeSaleLines] with the sizes and the pickup.
+func describeGoods(t *cli.Terminal, lines []api.SaleLine) string {
+	var sized []api.SaleLine
+	for _, l := range lines {
+		l.Title = l.Name()
+		sized = append(sized, l)
+	}
+	if at := (api.Sale{Lines: lines}).Pickup(); at != nil {
+		return describeSaleLines(t, sized...) + " · " + t.When(*at)
+	}
+	return describeSaleLines(t, sized...)
+}
+
+// printWithGoods prints a table whose rows end with the result of [describeGoods]. On a terminal, that replaces the
+// column GOODS, which has only the titles.
+func printWithGoods(t *cli.Terminal, head []string, rows [][]string) {
+	if !t.TTY {
+		t.PrintTable(append(head, "GOODS"), rows)
+		return
+	}
+	for i, row := range rows {
+		row[slices.Index(head, "GOODS")], rows[i] = row[len(head)], row[:len(head)]
+	}
+	t.PrintTable(head, rows)
+}
+
 func printSales(t *cli.Terminal, out api.SalesA) {
 	if len(out.Sales) == 0 {
 		t.Note("No sales found.")
@@ -88,14 +116,14 @@ func printSales(t *cli.Terminal, out api.SalesA) {
 	for _, x := range out.Sales {
 		rows = append(rows, []string{
 			t.ID(x.ID.String()), x.Reference, t.Cell(x.Status), t.Amount(x.Amount, x.Unit), t.Amount(x.Paid, x.Unit),
-			describeSaleLines(t, x.Lines...),
+			describeSaleLines(t, x.Lines...), describeGoods(t, x.Lines),
 		})
 	}
-	t.PrintTable([]string{"ID", "REFERENCE", "STATUS", "TOTAL", "PAID", "GOODS"}, rows)
+	printWithGoods(t, []string{"ID", "REFERENCE", "STATUS", "TOTAL", "PAID", "GOODS"}, rows)
 }
 
 func printSale(t *cli.Terminal, x api.SaleA) {
-	fmt.Fprintln(t.Out, describeSaleLines(t, x.Lines...))
+	fmt.Fprintln(t.Out, describeGoods(t, x.Lines))
 	t.PrintFields(t.Tr("reference"), x.Reference, t.Tr("status"), t.WithPending(t.Cell(x.Status), x.Minuted),
 		t.Tr("date"), t.When(x.Time), t.Tr("seller"), x.By.Name, t.Tr("total"), t.Sum(x.Amount, x.Unit),
 		t.Tr("paid"), t.Sum(x.Paid, x.Unit))
@@ -106,7 +134,9 @@ func printSale(t *cli.Terminal, x api.SaleA) {
 		}
 		t.PrintFields(p.Day, what)
 	}
-	if x.Estimated {
+	if x.Advance {
+		t.Note("the customer is asked to pay in advance")
+	} else if x.Estimated {
 		t.Note("the total is an estimate until the delivery and the weights are recorded")
 	}
 	for _, warning := range x.Warnings {

@@ -3,10 +3,13 @@ package orders
 import (
 	"cmp"
 	"context"
+	"time"
 
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
+	"coop/crdt/reason"
+	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -14,9 +17,9 @@ import (
 
 // typedSale is the input of "coop sale add".
 type typedSale struct {
-	goods              []string
-	from, until, total string
-	customer           api.Customer
+	goods                   []string
+	from, until, total, day string
+	customer                api.Customer
 }
 
 func saleAddCmd(t *cli.Terminal) *cobra.Command {
@@ -29,6 +32,7 @@ func saleAddCmd(t *cli.Terminal) *cobra.Command {
 		bindCustomer(&s.customer, in)
 		in.StringVar(&s.from, "from", "", "when the booking starts")
 		in.StringVar(&s.until, "until", "", "when the booking ends")
+		in.StringVar(&s.day, "day", "", "the pickup day, if the goods are offered for several")
 		in.StringVar(&s.total, "total", "", "the total, if not at the listed prices")
 	}, func(ctx context.Context, s typedSale) error { return s.record(t, ctx) })
 }
@@ -46,8 +50,10 @@ func (s typedSale) record(t *cli.Terminal, ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if named {
-		_, err = cli.CallRoute(t, ctx, api.SetCustomerR, api.SetCustomerQ{Sale: made.ID.String(), Customer: s.customer})
+	for _, id := range made.IDs {
+		if named && err == nil {
+			_, err = cli.CallRoute(t, ctx, api.SetCustomerR, api.SetCustomerQ{Sale: id.String(), Customer: s.customer})
+		}
 	}
 	return cmp.Or(t.PrintSigned(made, "sale recorded"), err)
 }
@@ -61,12 +67,20 @@ func (s typedSale) items(t *cli.Terminal, ctx context.Context) (items []desk.Sal
 	if err != nil {
 		return nil, err
 	}
+	day, err := parse.Time(s.day)
+	if err != nil && s.day != "" {
+		return nil, parse.Or(err, reason.New("deal/moment", s.day))
+	}
+	date := func(at time.Time) string { return at.Local().Format(time.DateOnly) }
 	var products []desk.Product
 	mine := map[string]bool{}
 	for _, p := range all.Products {
+		if s.day != "" && !p.Pickup.IsZero() && date(p.Pickup) != date(day.Start) {
+			continue
+		}
 		products = append(products,
 			desk.Product{Key: p.Key, Title: p.Title, Code: p.Code, Weighed: p.Weighed, Bookable: p.Bookable,
-				Late: p.Late})
+				Late: p.Late, Measure: p.Measure})
 		mine[p.Key] = p.Mine
 	}
 	for _, typed := range s.goods {

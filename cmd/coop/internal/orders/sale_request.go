@@ -18,10 +18,14 @@ var SaleTasks = shared.TaskFormats{
 	desk.TaskRequest: {Command: func(_ api.Status, task api.Task) string {
 		return "coop sale customer " + task.About.ID.Short()
 	}},
+	desk.TaskSaleDay: {Command: func(_ api.Status, task api.Task) string {
+		return "coop sale day " + task.About.ID.Short()
+	}},
 }
 
-// customerCommands returns the commands for customers' requests and details, which only the seller's device has.
+// customerCommands returns the commands for customers' requests and details, which only sellers can read.
 func customerCommands(t *cli.Terminal) []*cobra.Command {
+	var everywhere bool
 	return []*cobra.Command{
 		cli.ListCmd(t, api.RequestsR, printCustomerRequests,
 			&cobra.Command{Use: "requests", Short: "List the customers' requests that wait for you"}, nil),
@@ -50,16 +54,23 @@ func customerCommands(t *cli.Terminal) []*cobra.Command {
 				bindCustomer(&q.Customer, in)
 			}),
 		cli.Declare(t, &cobra.Command{Use: "forget ID", Short: "Delete a customer's details from this device"},
-			cli.BindID,
+			func(q *api.IDQ, in *cli.Inputs) {
+				in.Required(&q.ID)
+				in.BoolVar(&everywhere, "everywhere", false, "also from the other sellers' devices")
+			},
 			func(ctx context.Context, q api.IDQ) error {
-				return cli.CallAndPrint(t, ctx, api.ForgetCustomerR, requestOf(t, ctx, q),
+				route := api.ForgetCustomerR
+				if everywhere {
+					route = api.PurgeCustomerR
+				}
+				return cli.CallAndPrint(t, ctx, route, requestOf(t, ctx, q),
 					func(api.Nothing) { t.Note("✓ customer's details deleted") })
 			}),
 	}
 }
 
 func bindCustomer(c *api.Customer, in *cli.Inputs) {
-	in.StringVar(&c.Name, "name", "", "the customer's name, which stays on this device")
+	in.StringVar(&c.Name, "name", "", "the customer's name, which only sellers can read")
 	in.StringVar(&c.Contact, "contact", "", "the customer's email address or phone number")
 	in.StringVar(&c.Note, "note", "", "the customer's note")
 }
@@ -73,8 +84,10 @@ func requestOf(t *cli.Terminal, ctx context.Context, q api.IDQ) api.IDQ {
 }
 
 func printCustomerRequests(t *cli.Terminal, out api.RequestsA) {
-	if len(out.Requests) == 0 {
-		t.Note("No customer is waiting.")
+	if t.Warn(out.Unreadable); len(out.Requests) == 0 {
+		if out.Unreadable == nil {
+			t.Note("No customer is waiting.")
+		}
 		return
 	}
 	var rows [][]string
@@ -84,10 +97,10 @@ func printCustomerRequests(t *cli.Terminal, out api.RequestsA) {
 		}
 		rows = append(rows, []string{
 			t.ID(r.ID.String()), cli.Line(r.Customer.Name), r.Total, describeSaleLines(t, r.Lines...),
-			cli.Line(r.Customer.Note),
+			cli.Line(r.Customer.Note), describeGoods(t, r.Lines),
 		})
 	}
-	t.PrintTable([]string{"ID", "NAME", "TOTAL", "GOODS", "NOTE"}, rows)
+	printWithGoods(t, []string{"ID", "NAME", "TOTAL", "GOODS", "NOTE"}, rows)
 	for _, r := range out.Requests {
 		if r.Cancels != nil {
 			t.Note("! %s asks to cancel this order", cli.Line(r.Customer.Name))
@@ -113,7 +126,7 @@ func printAcceptedRequests(t *cli.Terminal, out api.RequestsA) {
 }
 
 func printCustomerRequest(t *cli.Terminal, r api.CustomerRequest) {
-	fmt.Fprintln(t.Out, describeSaleLines(t, r.Lines...))
+	fmt.Fprintln(t.Out, describeGoods(t, r.Lines))
 	t.PrintFields("status", t.Cell(r.Status), "name", r.Customer.Name, "contact", r.Customer.Contact,
 		"note", r.Customer.Note)
 	if r.Total != "" {

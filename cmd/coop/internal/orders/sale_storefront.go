@@ -47,6 +47,7 @@ func bindStorefrontDetails(w *wish.EditStorefront, in *cli.Inputs) {
 	text(&w.Pickup, "pickup", cli.Msg("where and when customers collect their goods"))
 	text(&w.Legal, "legal", cli.Msg("the legal notice, or - for standard input"))
 	text(&w.Privacy, "privacy", cli.Msg("the privacy notice, or - for standard input"))
+	cli.FlagOrNil(in, in.Bool, &w.Prepay, "prepay", cli.Msg("ask customers to pay fixed prices in advance"))
 	logo := in.String("logo", "", "a picture file, or an empty value to remove the logo")
 	in.Checks = append(in.Checks, func(t *cli.Terminal) (err error) {
 		if in.Changed("logo") {
@@ -71,7 +72,7 @@ func printStorefront(t *cli.Terminal, f api.StorefrontA) {
 	}
 	shown := map[bool]string{true: t.Word("yes"), false: t.Word("no")}
 	t.PrintFields("shelf", shown[f.Shelf], "about", shown[f.About], "bylaws", shown[f.Bylaws],
-		"totals", shown[f.Totals], "licence", f.Licence)
+		"totals", shown[f.Totals], "licence", f.Licence, "prepay", shown[f.Prepay])
 	for _, s := range f.Suppliers {
 		t.PrintFields("supplier", s.Name)
 	}
@@ -83,13 +84,18 @@ func printStorefront(t *cli.Terminal, f api.StorefrontA) {
 func printProducts(t *cli.Terminal, out api.ProductsA) {
 	var rows [][]string
 	for _, p := range out.Products {
-		stock := ""
+		stock, pickup := "", ""
+		if !p.Pickup.IsZero() {
+			pickup = t.When(p.Pickup)
+		}
 		if p.Stock != nil {
 			if stock = strconv.FormatInt(*p.Stock, 10); p.Weighed {
 				stock += " g"
 			}
 		}
-		rows = append(rows, []string{p.Key, cli.Line(p.Title), p.Price, p.Unit, stock, cli.Line(p.Payee.Name)})
+		rows = append(rows, []string{
+			p.Key, cli.Line(p.Title), p.Price, p.Unit, stock, cli.Line(p.Payee.Name), cli.Line(p.Measure), pickup,
+		})
 	}
-	t.PrintTable([]string{"CODE", "TITLE", "PRICE", "CURRENCY", "STOCK", "ACCOUNT"}, rows)
+	t.PrintTable([]string{"CODE", "TITLE", "PRICE", "CURRENCY", "STOCK", "ACCOUNT", "SIZE", "PICKUP"}, rows)
 }

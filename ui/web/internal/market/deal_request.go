@@ -32,6 +32,7 @@ type requestPage struct {
 	Terms       deal.RequestBody
 	Total, Levy api.Amount
 	From, Until *time.Time
+	Periods     int64 // how often each item costs the listed price, or 0
 	Echo        *shared.HoursEcho
 	Automatic   bool   // whether the request needs no answer from the owner
 	Short       string // why the payer cannot cover it now, or empty
@@ -48,6 +49,8 @@ func showDealRequest(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	}
 	p := requestPage{Units: desk.Units(v.State), Unit: desk.UnitCalled(v.State, l.Price.Unit)}
 	_, p.Priced = desk.ItemPrice(v.State, l)
+	rate := desk.BookingRate(v.State, l)
+	p.Priced = p.Priced && rate.Known()
 	if p.Listing, p.Stock, err = listingWithStock(v, l.ID.String()); err != nil {
 		return out, err
 	}
@@ -55,6 +58,9 @@ func showDealRequest(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	p.Talk = shared.NewTradeTalk(v, r, p.Listing.Owner.ID)
 	if r.Err == nil && r.PostFormValue("do") == "look" {
 		err = p.loadReview(v, r)
+	}
+	if p.From != nil && r.Typed("amount") == "" {
+		p.Periods = rate.Periods(*p.From, *p.Until)
 	}
 	return kit.Page{Template: "deal-request", Title: "{0}", TitleArg: l.Title, Data: p}, err
 }

@@ -13,11 +13,11 @@ import (
 // salesPage has the requests that wait for the user, and a page of all sales.
 type salesPage struct {
 	api.SalesA
-	Show     string // open, unpaid, or "" for all
-	Requests []api.CustomerRequest
-	Plain    []record.ID // those of Requests that need no closer look
-	MayPay   bool
-	Names    map[record.ID]string // by sale, the customers that this device knows
+	Show    string // open, unpaid, or "" for all
+	Waiting requestList
+	Days    []api.Order // of the co-op's own goods, if the user sells them
+	MayPay  bool
+	Names   map[record.ID]string // by sale, the customers that this device knows
 }
 
 func showSales(v *api.View, r *kit.Visit) (out kit.Page, err error) {
@@ -29,10 +29,10 @@ func showSales(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		return out, err
 	}
 	waiting, err := api.RequestsR.Answer(v, api.Nothing{})
-	d.Requests, d.Names = waiting.Requests, customerNames(v)
-	for _, r := range d.Requests {
-		if r.Total != "" && r.Problem == nil && r.Notes == nil && r.Cancels == nil {
-			d.Plain = append(d.Plain, r.ID)
+	d.Waiting, d.Names = newRequestList(waiting.Requests, waiting.Unreadable), customerNames(v)
+	for _, o := range v.SaleDays() {
+		if day, err := v.OrderTerms(o.ID.String()); err == nil && v.State.People.MayBuy(v.Me) {
+			d.Days = append(d.Days, day)
 		}
 	}
 	d.MayPay = v.Me.Holds(member.Treasurer) ||

@@ -3,6 +3,8 @@ package orders
 import (
 	"coop/crdt/ledger"
 	"coop/crdt/listing"
+	"coop/crdt/reason"
+	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -16,7 +18,8 @@ const maxProductRows = 30
 type newSalePage struct {
 	Customer api.Customer
 	Products []productRow
-	More     bool // whether some are left out
+	Day      string // the ID of the only order whose articles it offers, or ""
+	More     bool   // whether some are left out
 }
 
 type productRow struct {
@@ -30,10 +33,11 @@ func sellable(v *api.View) []desk.Product {
 }
 
 func showNewSale(v *api.View, r *kit.Visit) (kit.Page, error) {
-	d := newSalePage{Customer: postedCustomer(r)}
+	d := newSalePage{Customer: postedCustomer(r), Day: r.FormValue("day")}
+	day, _ := record.ParseID(d.Day)
 	search := listing.NewQuery(r.Typed("words"), "")
 	for _, p := range sellable(v) {
-		switch found := v.Sells(p) && search.Finds(p.Title); {
+		switch found := v.Sells(p) && search.Finds(p.Title) && (d.Day == "" || p.Kind == "shelf" || p.IsFrom(day)); {
 		case choseItem(r, p), found && len(d.Products) < maxProductRows:
 			unit, _ := v.State.People.Unit(p.Price.Unit)
 			d.Products = append(d.Products, productRow{p, ledger.FormatAmount(p.Price.N, unit)})
@@ -55,6 +59,9 @@ func chosenItems(v *kit.Visit) (items []desk.SaleItem, err error) {
 		for _, p := range sellable(at) {
 			if !choseItem(v, p) {
 				continue
+			}
+			if p.HasUnknownRate() && !p.Invoiced && v.Typed("total") == "" {
+				return reason.New("booking/check-total", p.Title, p.Measure)
 			}
 			from, until := v.Typed("from:"+p.Key), v.Typed("until:"+p.Key)
 			item, err := wish.ReadSaleItem(p, v.Typed("n:"+p.Key), from, until, at.Now)
@@ -78,8 +85,16 @@ func addSale(v *kit.Visit) (string, error) {
 		return "", err
 	}
 	made, err := v.Do(wish.OpenSale{Items: items, Amount: v.Typed("total")})
-	if err == nil && named {
-		err = setCustomer(v, made.ID.String())
+	for _, id := range made.IDs {
+		if err == nil && named {
+			err = setCustomer(v, id.String())
+		}
+	}
+	if day, other := record.ParseID(v.Typed("day")); other == nil {
+		return dayPath + day.String(), err
+	} else if len(made.IDs) > 1 {
+		v.SetConfirmation(v.Say("Each pickup day has its own sale."))
+		return salesPath, err
 	}
 	return "/sales/" + made.ID.String(), err
 }

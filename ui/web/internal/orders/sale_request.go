@@ -2,6 +2,7 @@ package orders
 
 import (
 	"context"
+	"strings"
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -11,6 +12,23 @@ import (
 
 // maxRequestCards is how many customers' requests Home shows.
 const maxRequestCards = 5
+
+// requestList has the requests that wait for the user.
+type requestList struct {
+	Requests   []api.CustomerRequest
+	Plain      []record.ID // those that need no closer look
+	Unreadable *api.Said
+}
+
+func newRequestList(all []api.CustomerRequest, unreadable *api.Said) requestList {
+	list := requestList{Requests: all, Unreadable: unreadable}
+	for _, r := range all {
+		if r.Total != "" && r.Problem == nil && r.Notes == nil && r.Cancels == nil {
+			list.Plain = append(list.Plain, r.ID)
+		}
+	}
+	return list
+}
 
 // FirstRequests returns the oldest requests that the user can answer, for Home. It prices only those.
 func FirstRequests(v *api.View) (first []api.CustomerRequest) {
@@ -62,6 +80,9 @@ func showCustomerRequest(v *api.View, r *kit.Visit) (kit.Page, error) {
 func acceptCustomer(v *kit.Visit) (string, error) {
 	_, err := api.Ask(context.WithoutCancel(v.Context()), v.Backend.Client, api.AcceptRequestR,
 		api.AcceptRequestQ{ID: v.PathValue("id"), Amount: v.Typed("total")})
+	if day, other := record.ParseID(strings.TrimPrefix(v.Typed("page"), dayPath)); other == nil {
+		return dayPath + day.String(), err
+	}
 	return "", err
 }
 
@@ -83,8 +104,8 @@ func setCustomer(v *kit.Visit, sale string) error {
 func saveCustomer(v *kit.Visit) (string, error) { return "", setCustomer(v, v.PathValue("id")) }
 
 func forgetCustomer(v *kit.Visit) (string, error) {
-	return kit.AskAndConfirm(v, api.ForgetCustomerR, api.IDQ{ID: v.Typed("request")},
-		v.Say("The customer’s details are deleted from this device."), salesPath)
+	return kit.AskAndConfirm(v, api.PurgeCustomerR, api.IDQ{ID: v.Typed("request")},
+		v.Say("The customer’s details are deleted."), salesPath)
 }
 
 // acceptCustomers accepts the requests that the page listed. Any that fails stays there, with its reason.

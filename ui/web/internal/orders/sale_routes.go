@@ -3,6 +3,7 @@ package orders
 import (
 	"coop/crdt/member"
 	"coop/node/desk"
+	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -20,15 +21,20 @@ var saleSubject = kit.Subject{
 	Handlers: servePreview,
 	Routes: []kit.Route{
 		{Path: storefrontPath, Show: showStorefront, Actions: kit.Actions{
-			"publish": shared.PublishListings, "unpublish": shared.PublishListings,
+			"publish": shared.PublishListings, "unpublish": shared.PublishListings, "prepay": setPrepay,
 		}},
 		{Path: storefrontEditPath, Show: showStorefrontForm, Actions: kit.Actions{"save": editStorefront}},
 		{Path: salesPath, Show: showSales, Actions: kit.Actions{"accept": acceptCustomers}},
 		{Path: cashPath, Show: showCash, Actions: kit.Actions{"pay": payInCash}},
+		{Path: "/sales/goods", Show: showOwnGoods, Actions: kit.Actions{"add": addOwnGoods}},
+		{Path: dayPath + "{id}", Show: showDay, Actions: kit.Actions{
+			"accept": acceptCustomers, "close": closeDay, "made": recordMade, "cash": handOver, "hand-over": handOver,
+			"undo": undoHandOver, "finish": finishDay,
+		}},
 		{Path: "/sales/new", Show: showNewSale, Actions: kit.Actions{"add": addSale, "search": kit.Redisplay}},
 		{Path: "/sales/{id}", Show: showSale, Actions: kit.Actions{
 			"complete": closeSale, "cancel": closeSale, "reprice": repriceSale, "pay": paySale, "refund": paySale,
-			"customer": saveCustomer, "forget": forgetCustomer,
+			"customer": saveCustomer, "forget": forgetCustomer, "undo": undoHandOver,
 		}},
 		{Path: "/requests/{id}", Show: showCustomerRequest, Actions: kit.Actions{
 			"accept": acceptCustomer, "decline": declineCustomer, "forget": forgetCustomer,
@@ -44,6 +50,7 @@ var saleSubject = kit.Subject{
 		"amount": {"total"}, "booking": {"from:*"}, "deal/moment": {"from:*", "until:*"}, "deal/period": {"until:*"},
 		"sale/lines": {"listing"}, "sale/no-price": {"total"}, "sale/nothing-due": {"amount"},
 		"sale/refund": {"amount"}, "request/customer": {"name"}, "sale/none-chosen": {"sale"},
+		"booking/check-total": {"total"}, "sale/goods-exist": {"name"},
 		"storefront/address": {"address"}, "storefront/colour": {"colour"}, "storefront/logo": {"logo"},
 		"storefront/too-long": {"name", "tagline", "contact", "pickup", "legal", "privacy", "licence"},
 	},
@@ -60,6 +67,10 @@ var saleSubject = kit.Subject{
 		style := kit.TaskStyle{Tab: salesPath, Heading: f.Say("Customer orders"), MorePath: salesPath}
 		return map[desk.TaskKind]kit.TaskStyle{
 			desk.TaskRefundSale: style, desk.TaskUnpaidSale: style,
+			desk.TaskSaleDay: {
+				Tab: salesPath, Heading: f.Say("Pickup days"), Action: f.Say("Open this day’s list"),
+				Path: func(t api.Task) string { return dayPath + t.About.ID.String() },
+			},
 			desk.TaskRequest: {Tab: salesPath, Heading: f.Say("Customers’ requests"), MorePath: salesPath},
 		}
 	},

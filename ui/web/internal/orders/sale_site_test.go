@@ -3,6 +3,7 @@ package orders_test
 import (
 	"fmt"
 	"net/http"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -20,6 +21,7 @@ import (
 
 const marketList = `supplier,code,name,category,price,unit,note
 Linden Bakery,rye,Rye sourdough,Bread,4.80,1 kg loaf,"Proofed overnight, and baked in the stone oven."
+Linden Bakery,ryes,Rye sourdough,Bread,2.90,500 g,
 Linden Bakery,spelt,Spelt and honey loaf,Bread,5.20,750 g,Soft crumb with a thin crust.
 Linden Bakery,bun,Cinnamon bun,Bread,1.90,bun,With cardamom and brown butter.
 Mill Farm,cheese,Farm cheese,Dairy and eggs,21.00,kg,"Raw milk, aged for six months."
@@ -28,11 +30,13 @@ Mill Farm,yoghurt,Whole-milk yoghurt,Dairy and eggs,1.80,500 g,In a returnable j
 Mill Farm,carrots,Carrots,Vegetables,2.40,kg,Unwashed.
 `
 
-// marketSite returns the public site of a co-op with two open orders.
+// marketSite returns the public site of a co-op with two pickup days.
 func marketSite(t *testing.T) api.PublicSiteA {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
 	in := func(days int) string { return ana.Now().AddDate(0, 0, days).Format(time.DateOnly) }
 	ana.Does(wish.OpenOrder{SupplierFile: webtest.SupplierFile(marketList), Closes: in(2) + "T19:00:00Z", Pickup: in(4) + "T15:00:00Z"})
+	ana.Does(wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Linden Bakery"}, Closes: in(5) + "T19:00:00Z",
+		Pickup: in(7) + "T08:00:00Z"})
 	nodetest.Decide([]string{"bylaw:time-zone=Europe/Berlin", "storefront:supplier=Linden Bakery,supplier=Mill Farm"}, ana)
 	ana.Does(wish.EditStorefront{Name: new("Linden Food Co-op"), Tagline: new("Good food from our neighbours, every week"),
 		Pickup: new("At the old mill"), Contact: new("shop@example.org")})
@@ -48,9 +52,13 @@ func marketSite(t *testing.T) api.PublicSiteA {
 func TestPagesOfStorefrontAreUsable(t *testing.T) {
 	tier.Long(t)
 	ctx := webtest.Chromium(t)
+	placed := new(atomic.Bool)
 	server := webtest.Serve(t, storefront.Host{
-		Take: func(*http.Request, storefront.Request) error { return nil },
+		Take: func(*http.Request, storefront.Request) error { placed.Store(true); return nil },
 		Receipts: func(*http.Request, string) []api.PublicReceipt {
+			if !placed.Load() {
+				return nil
+			}
 			return []api.PublicReceipt{{Status: "received", Name: "Zoe", Reference: "RF18ABCDEFGHIJ", Total: "€15.30", MayCancel: true,
 				Lines: []api.ReceiptLine{{Goods: "1 × Rye sourdough", Charge: "€4.80"}, {Goods: "0.5 kg Farm cheese", Charge: "€10.50", Weighed: true}}}}
 		},
@@ -71,13 +79,16 @@ func TestPagesOfStorefrontAreUsable(t *testing.T) {
 			`[...document.querySelectorAll('button:not(.unseen)')].find(b => b.textContent.includes(%q)).click()`, label)))
 	}
 	webtest.Run(t, ctx, webtest.Navigate(server.URL))
-	press("Rye sourdough")
+	check("shop-days", "When would you like to collect?")
+	webtest.Run(t, ctx, chromedp.Evaluate[chromedp.Void](`document.querySelector('.days a').click()`),
+		webtest.AwaitText("Farm cheese"), webtest.AwaitLoaded())
+	press("Rye sourdough (1 kg loaf)")
 	webtest.Run(t, ctx, webtest.AwaitText("Go to cart · €4.80"), webtest.AwaitLoaded())
 	press("Farm cheese")
 	check("shop-front", "Go to cart · €15.30")
 	press("Go to cart")
 	check("shop-cart", "Estimated total")
 	webtest.Run(t, ctx, chromedp.SendKeys(chromedp.CSS("[name=name]"), "Zoe"), chromedp.SendKeys(chromedp.CSS("[name=contact]"), "zoe@example.org"))
-	press("Send my order")
+	press("Order with obligation to pay")
 	check("shop-receipt", "Received, not yet confirmed")
 }

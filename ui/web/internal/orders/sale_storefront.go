@@ -13,6 +13,7 @@ import (
 type storefrontPage struct {
 	api.StorefrontA
 	Public, Private []api.Listing // a page of the user's offers
+	MayBuy          bool
 	Next            string
 }
 
@@ -21,7 +22,7 @@ func showStorefront(v *api.View, r *kit.Visit) (kit.Page, error) {
 	mine, listErr := api.ListingsR.Answer(v, api.ListingsQ{
 		Mine: true, Kind: "offer", Page: api.Page{Limit: sale.MaxPublished, After: r.Query("after")},
 	})
-	d := storefrontPage{StorefrontA: front, Next: mine.Next}
+	d := storefrontPage{StorefrontA: front, Next: mine.Next, MayBuy: v.State.People.MayBuy(v.Me)}
 	for _, l := range mine.Listings {
 		if l.Public {
 			d.Public = append(d.Public, l)
@@ -47,5 +48,10 @@ func editStorefront(v *kit.Visit) (string, error) {
 		w.Logo = new(append([]byte{}, v.Picture...)) // nil would be sent as no change
 	}
 	next, err := v.SignAndConfirm(w, v.Say("Saved. The storefront changes once this is confirmed."), storefrontPath)
+	return next, kit.IgnoreUnchanged(err)
+}
+
+func setPrepay(v *kit.Visit) (string, error) {
+	next, err := v.Sign(wish.EditStorefront{Prepay: new(v.Typed("prepay") != "")})
 	return next, kit.IgnoreUnchanged(err)
 }

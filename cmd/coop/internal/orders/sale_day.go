@@ -1,0 +1,102 @@
+package orders
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// dayCommands returns the commands for a pickup day of the co-op's own goods.
+func dayCommands(t *cli.Terminal) []*cobra.Command {
+	return []*cobra.Command{
+		cli.QueryCmd(t, api.SaleDayR, printSaleDay,
+			&cobra.Command{Use: "day [ORDER]", Short: "Show what to make and hand over, and the takings"},
+			func(q *api.SaleDayQ, in *cli.Inputs) { in.Optional(&q.ID) }),
+		saleMadeCmd(t),
+		cli.SignCmd(t, &cobra.Command{Use: "hand-over ID...", Short: "Record that several customers have their goods"},
+			func(w *wish.HandOver, in *cli.Inputs) {
+				in.Remaining(&w.Sales, 1)
+				in.BoolVar(&w.Cash, "cash", false, "they paid what was still due in cash")
+			}, "sale completed"),
+		cli.SignCmd(t, &cobra.Command{Use: "reopen ID", Short: "Take back that a customer has their goods"},
+			func(w *wish.ReopenSale, in *cli.Inputs) { in.Required(&w.Sale) }, "sale reopened"),
+		cli.SignCmd(t, &cobra.Command{Use: "finish ORDER", Short: "Finish a pickup day, and charge its members"},
+			func(w *wish.SettleOrder, in *cli.Inputs) { in.Required(&w.Order) }, "day finished"),
+	}
+}
+
+func saleMadeCmd(t *cli.Terminal) *cobra.Command {
+	var made []string
+	return cli.Declare(t, &cobra.Command{
+		Use: "made ORDER [CODE=QUANTITY]...", Short: "Mark a day's goods as ready, with any quantities that differ",
+	}, func(w *wish.DeliverOrder, in *cli.Inputs) {
+		w.Add = true
+		in.Required(&w.Order)
+		in.Remaining(&made, 0)
+	}, func(ctx context.Context, w wish.DeliverOrder) error {
+		for _, typed := range made {
+			code, quantity, _ := cli.CutLastEquals(typed)
+			w.Arrivals = append(w.Arrivals, wish.ArticleArrival{Code: code, Quantity: cmp.Or(quantity, typed)})
+		}
+		m, err := t.Do(ctx, w)
+		if err != nil {
+			return err
+		}
+		return t.PrintSigned(m, "goods marked as ready")
+	})
+}
+
+func printSaleDay(t *cli.Terminal, d api.SaleDayA) {
+	o := d.Order
+	t.PrintFields(t.Tr("order"), o.Title+" ("+o.ID.Short()+")")
+	if o.Pickup != nil {
+		t.PrintFields(t.Tr("pickup"), t.When(*o.Pickup))
+	}
+	var products, people [][]string
+	for _, p := range d.Make {
+		if p.Weighed {
+			p.Name += " (kg)"
+		}
+		if o.Status != "delivered" && o.Status != "settled" {
+			p.Made = ""
+		}
+		products = append(products, []string{cli.Line(p.Code), cli.Line(p.Name), p.ToMake, p.Made})
+	}
+	for _, c := range d.Customers {
+		for i, l := range c.Lines {
+			c.Lines[i].Quantity, c.Lines[i].Pickup = cmp.Or(l.Gets, l.Quantity), nil
+		}
+		people = append(people, []string{
+			t.ID(c.ID.String()), cli.Line(c.Name()), t.Cell(c.Status), t.Amount(c.ToPay, c.Unit), describeGoods(t, c.Lines),
+		})
+	}
+	for _, m := range d.Members {
+		status, lines := "open", []api.SaleLine(nil)
+		if m.Collected || o.Status == "settled" {
+			status = "completed"
+		}
+		for _, s := range m.Shares {
+			lines = append(lines, api.SaleLine{Title: s.Name, Size: s.Measure, Quantity: s.Quantity, Weighed: s.Weighed})
+		}
+		people = append(people,
+			[]string{t.ID(m.Who.ID.String()), cli.Line(m.Who.Name), t.Cell(status), "", describeGoods(t, lines)})
+	}
+	fmt.Fprintln(t.Out)
+	t.PrintTable([]string{"CODE", "ARTICLE", "ORDERED", "MADE"}, products)
+	fmt.Fprintln(t.Out)
+	t.PrintTable([]string{"ID", "NAME", "STATUS", "TO PAY", "GOODS"}, people)
+	fmt.Fprintln(t.Out)
+	k := d.Takings
+	t.PrintFields(t.Tr("in cash"), t.Sum(k.Cash, o.Unit), t.Tr("by transfer"), t.Sum(k.Transfers, o.Unit),
+		t.Tr("from members"), t.Sum(k.Members, o.Unit), t.Tr("unpaid"), t.Sum(k.Unpaid, o.Unit),
+		t.Tr("to refund"), t.Sum(k.ToRefund, o.Unit), t.Tr("total"), t.Sum(k.Total, o.Unit))
+	if t.Warn(d.Unreadable); len(d.Requests) > 0 {
+		t.Note("! customers are waiting for an answer: coop sale requests")
+	}
+}

@@ -1,0 +1,126 @@
+package orders
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"coop/crdt/order"
+	"coop/crdt/sale"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+const dayPath = "/sales/day/"
+
+// dayPage leads through a pickup day of the co-op's own goods: accept, make, hand over and count the cash.
+type dayPage struct {
+	api.SaleDayA
+	Waiting   requestList
+	Made      bool // whether the goods are ready
+	ToTick    int  // how many have not collected theirs
+	OwesCash  bool // whether a customer has yet to pay
+	CashBoxes []api.Who
+	Doubted   string // see [confirmDoubts]
+}
+
+func showDay(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	var d dayPage
+	d.SaleDayA, err = api.SaleDayR.Answer(v, api.SaleDayQ{ID: r.PathValue("id")})
+	if err := cmp.Or(order.CheckBuyer(v.State.People, v.Me), err); err != nil {
+		return out, err
+	}
+	o, _ := v.State.Orders.Orders.Get(d.Order.ID)
+	if !v.State.Orders.SellsOwn(o) {
+		return kit.Page{Redirect: orderPath(r)}, nil
+	}
+	d.Waiting, d.Made = newRequestList(d.Requests, d.Unreadable), o.Status == order.Delivered || o.Status == order.Settled
+	d.Doubted, _ = r.Result.(string)
+	for _, c := range d.Customers {
+		if d.OwesCash = d.OwesCash || kit.ToFloat(c.ToPay) > 0; c.Status == string(sale.Open) {
+			d.ToTick++
+		}
+	}
+	for _, m := range d.Members {
+		if !m.Collected && o.Status == order.Delivered && v.State.Orders.KeepsSettled(o) {
+			d.ToTick++
+		}
+	}
+	for _, box := range desk.CashBoxes(v.State, o.Unit) {
+		d.CashBoxes = append(d.CashBoxes, api.Who{ID: box.ID, Name: box.Name})
+	}
+	return kit.Page{Template: "sale-day", Title: "{0}", TitleArg: o.Title, Data: d, Live: "requests", Style: "sales"}, nil
+}
+
+func closeDay(v *kit.Visit) (string, error) { return v.Sign(wish.CloseOrder{Order: v.PathValue("id")}) }
+
+// recordMade records the quantities that were filled in. The others stay as they are.
+func recordMade(v *kit.Visit) (string, error) {
+	w := wish.DeliverOrder{Order: v.PathValue("id"), Add: true}
+	for _, f := range v.PostedFields() {
+		if code, ok := strings.CutPrefix(f.Name, arrivedField); ok && v.Typed(f.Name) != "" {
+			w.Arrivals = append(w.Arrivals, wish.ArticleArrival{Code: code, Quantity: v.Typed(f.Name)})
+		}
+	}
+	if err := v.ReadView(func(at *api.View) error { return confirmDoubts(v, w.Doubts(at.Desk)) }); err != nil {
+		return "", err
+	}
+	return v.Sign(w)
+}
+
+func handOver(v *kit.Visit) (string, error) {
+	w := wish.HandOver{Order: v.PathValue("id"), Sales: v.PostForm["sale"], Members: v.PostForm["member"],
+		Cash: v.Typed("do") == "cash", Account: v.Typed("account")}
+	for _, id := range w.Sales {
+		w.Seen = append(w.Seen, v.Typed("due:"+id))
+	}
+	return v.Sign(w)
+}
+
+// undoHandOver takes back the tick of the member or the sale that the form names, or else of the page's sale.
+func undoHandOver(v *kit.Visit) (string, error) {
+	if who := v.Typed("member"); who != "" {
+		return v.Sign(wish.CollectOrder{Order: v.PathValue("id"), Who: []string{who}, Undo: true})
+	}
+	made, err := v.Do(wish.ReopenSale{Sale: cmp.Or(v.Typed("sale"), v.PathValue("id"))})
+	if slices.ContainsFunc(made.Warnings, func(w *api.Said) bool { return w.Code == "sale/payment-stays" }) {
+		v.SetConfirmation(v.Say("The order is open again, and its payment stays. A treasurer can correct that."))
+	}
+	return "", err
+}
+
+func finishDay(v *kit.Visit) (string, error) {
+	w := wish.SettleOrder{Order: v.PathValue("id"), Charged: v.Typed("charged")}
+	return v.SignAndConfirm(w, v.Say("The day is finished."), dayPath+w.Order)
+}
+
+// ownGoodsPage lists what the co-op makes itself, and the steps that remain before customers can order it.
+type ownGoodsPage struct {
+	Lists    []ownGoods
+	Units    []string
+	Currency string
+	HasTill  bool
+}
+
+type ownGoods struct {
+	order.Supplier
+	Public bool
+}
+
+func showOwnGoods(v *api.View, _ *kit.Visit) (kit.Page, error) {
+	d := ownGoodsPage{Units: desk.Units(v.State), Currency: desk.CustomersUnit(v.State)}
+	d.HasTill = len(desk.CashBoxes(v.State, d.Currency)) > 0
+	front, open := v.State.Sales.Storefront()
+	for id, s := range v.State.Orders.Suppliers.All() {
+		if v.State.Orders.IsOwn(id) {
+			d.Lists = append(d.Lists, ownGoods{s, open && slices.Contains(front.Suppliers, id)})
+		}
+	}
+	return kit.Page{Template: "sale-goods", Title: "What we make", Data: d}, order.CheckBuyer(v.State.People, v.Me)
+}
+
+func addOwnGoods(v *kit.Visit) (string, error) {
+	return v.Sign(wish.AddOwnGoods{Name: v.Typed("name"), Unit: v.Typed("unit")})
+}
