@@ -116,7 +116,7 @@ var layers = map[string][]string{
 	"node/mail":                       {"crdt/reason"},
 	"node/mail/mailtest":              {},
 	"node/push":                       {},
-	"node/customer":                   {"internal/seal", "internal/sealed", "node/desk", "node/files", "sync/bundle", "crdt/"},
+	"node/customer":                   {"internal/seal", "internal/sealed", "node/desk", "node/files", "node/wish", "crdt/"},
 	"node/reminder":                   {"node/zone", "crdt/reason", "crdt/record"},
 	"cmd/internal/remind":             {"node/files", "node/mail", "node/push", "node/reminder", "ui/words", "crdt/reason", "crdt/record"},
 	"node/kv":                         {},

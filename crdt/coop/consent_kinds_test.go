@@ -38,6 +38,7 @@ var unbound = map[string]string{
 		member/rename member/rotate member/spare menu/set order/adjust order/amend order/articles order/cases
 		order/close order/credit order/deliver order/edit order/enter order/hand-out order/open order/price poll/extend
 		poll/open poll/option poll/remind proposal/open room/nominate round/propose sale/close sale/open sale/reprice
+		sale/hand-over
 		seat/pass share/return share/transfer shelf/refund shelf/stock shift/edit shift/open stock/set storefront/edit
 		supplier/add supplier/catalogue supplier/details supplier/own order/pause text/create text/edit room/order`,
 }

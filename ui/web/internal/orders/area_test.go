@@ -18,6 +18,7 @@ func TestPages(t *testing.T) {
 		"order-correction": correctionPages,
 		"order-series":     seriesPages,
 		"order-weekly":     weeklyOrderPages,
+		"sale-day":         saleDayPages,
 		"sales":            salePages,
 		"shelf":            shelfPages,
 		"shift":            shiftPages,
@@ -29,6 +30,6 @@ func TestEveryFormSignsOnce(t *testing.T) {
 	tier.Long(t)
 	webtest.CheckEveryForm(t, orders.Area,
 		hoursForms, correctionForms, supplierForms, orderForms, releaseForm, weeklyOrderForms, saleForms, shelfForms,
-		shiftForms, seriesForms, clientForms,
+		shiftForms, seriesForms, clientForms, saleDayForms,
 	)
 }
