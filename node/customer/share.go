@@ -105,7 +105,8 @@ type sharing struct {
 	entries map[record.ID]entry
 	opened  map[record.ID]sharedRequest // by document
 	due     []wish.Wish                 // valid only if nothing was opened
-	blind   bool                        // whether this device cannot open a copy that it wrote, and so would write it again
+
+	blind bool // whether this device cannot open a copy that it wrote, and so would write it again
 }
 
 // read opens the new copies or, if there are none, decides which to write and erase. It waits for no file.

@@ -49,7 +49,8 @@ func (w HandOver) Statements(a *Author) (all []Statement, err error) {
 			return nil, err
 		case slices.Contains(w.Sales[:i], typed):
 		case w.Cash && i < len(w.Seen) && w.Seen[i] != ledger.FormatAmount(due, unit):
-			return nil, reason.New("sale/due-changed", desk.SaleReference(x.Source), reason.Amount{N: due, Unit: x.Unit})
+			now := reason.Amount{N: due, Unit: x.Unit}
+			return nil, reason.New("sale/due-changed", desk.SaleReference(x.Source), now)
 		case w.Cash && due > 0:
 			if paying.Sales = append(paying.Sales, typed); len(desk.CashBoxes(a.State, x.Unit)) == 0 {
 				return nil, reason.New("sale/no-cash-box")

@@ -82,7 +82,8 @@ func dayProducts(o OrderA) []DayProduct {
 	for _, a := range o.Articles {
 		if a.Ordered != "0" || a.Delivered != "0" || a.Count != "0" {
 			name := desk.WithSize(a.Name, desk.Product{Measure: a.Measure, Weighed: a.Weighed}.Size())
-			all = append(all, DayProduct{a.Code, name, a.Weighed, a.Ordered, a.Delivered, a.Surplus, a.MeasuredIn != ""})
+			all = append(all,
+				DayProduct{a.Code, name, a.Weighed, a.Ordered, a.Delivered, a.Surplus, a.MeasuredIn != ""})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b DayProduct) int { return byName(a.Name, b.Name) })

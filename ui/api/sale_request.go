@@ -70,7 +70,7 @@ type (
 	// RequestsA lists requests, oldest first.
 	RequestsA struct {
 		Requests   []CustomerRequest `json:"requests"`
-		Unreadable *Said             `json:"unreadable,omitempty"` // says that more wait, which this device cannot open yet
+		Unreadable *Said             `json:"unreadable,omitempty"` // counts those that it cannot open yet
 	}
 
 	// AcceptRequestQ accepts a request, even one that was declined.

@@ -146,8 +146,8 @@ func joinSizes(lines []line) (sorted []line) {
 			title = cmp.Or(strings.TrimRight(rest, " ,(-–"), title)
 		}
 		k := key{strings.ToLower(title), l.Category, l.Producer, l.ClosesAt.Unix(), l.Pickup.Unix()}
-		f := byKey[k]
-		if f == nil || !l.Ordered || slices.ContainsFunc(f.Sizes, func(p *product) bool { return p.Size() == l.Size() }) {
+		f, sameSize := byKey[k], func(p *product) bool { return p.Size() == l.Size() }
+		if f == nil || !l.Ordered || slices.ContainsFunc(f.Sizes, sameSize) {
 			f, title = &family{}, l.Title
 			families = append(families, f)
 		}

@@ -73,7 +73,8 @@ func printSaleDay(t *cli.Terminal, d api.SaleDayA) {
 			c.Lines[i].Quantity, c.Lines[i].Pickup = cmp.Or(l.Gets, l.Quantity), nil
 		}
 		people = append(people, []string{
-			t.ID(c.ID.String()), cli.Line(c.Name()), t.Cell(c.Status), t.Amount(c.ToPay, c.Unit), describeGoods(t, c.Lines),
+			t.ID(c.ID.String()), cli.Line(c.Name()), t.Cell(c.Status), t.Amount(c.ToPay, c.Unit),
+			describeGoods(t, c.Lines),
 		})
 	}
 	for _, m := range d.Members {
@@ -82,7 +83,8 @@ func printSaleDay(t *cli.Terminal, d api.SaleDayA) {
 			status = "completed"
 		}
 		for _, s := range m.Shares {
-			lines = append(lines, api.SaleLine{Title: s.Name, Size: s.Measure, Quantity: s.Quantity, Weighed: s.Weighed})
+			lines = append(lines,
+				api.SaleLine{Title: s.Name, Size: s.Measure, Quantity: s.Quantity, Weighed: s.Weighed})
 		}
 		people = append(people,
 			[]string{t.ID(m.Who.ID.String()), cli.Line(m.Who.Name), t.Cell(status), "", describeGoods(t, lines)})

@@ -36,7 +36,8 @@ func showDay(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if !v.State.Orders.SellsOwn(o) {
 		return kit.Page{Redirect: orderPath(r)}, nil
 	}
-	d.Waiting, d.Made = newRequestList(d.Requests, d.Unreadable), o.Status == order.Delivered || o.Status == order.Settled
+	d.Waiting = newRequestList(d.Requests, d.Unreadable)
+	d.Made = o.Status == order.Delivered || o.Status == order.Settled
 	d.Doubted, _ = r.Result.(string)
 	for _, c := range d.Customers {
 		if d.OwesCash = d.OwesCash || kit.ToFloat(c.ToPay) > 0; c.Status == string(sale.Open) {
@@ -51,7 +52,8 @@ func showDay(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	for _, box := range desk.CashBoxes(v.State, o.Unit) {
 		d.CashBoxes = append(d.CashBoxes, api.Who{ID: box.ID, Name: box.Name})
 	}
-	return kit.Page{Template: "sale-day", Title: "{0}", TitleArg: o.Title, Data: d, Live: "requests", Style: "sales"}, nil
+	return kit.Page{Template: "sale-day", Title: "{0}", TitleArg: o.Title, Data: d, Live: "requests",
+		Style: "sales"}, nil
 }
 
 func closeDay(v *kit.Visit) (string, error) { return v.Sign(wish.CloseOrder{Order: v.PathValue("id")}) }
