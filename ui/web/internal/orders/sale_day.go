@@ -107,8 +107,9 @@ type ownGoodsPage struct {
 }
 
 type ownGoods struct {
-	order.Supplier
-	Public bool
+	api.Who
+	Articles int
+	Public   bool
 }
 
 func showOwnGoods(v *api.View, _ *kit.Visit) (kit.Page, error) {
@@ -117,7 +118,8 @@ func showOwnGoods(v *api.View, _ *kit.Visit) (kit.Page, error) {
 	front, open := v.State.Sales.Storefront()
 	for id, s := range v.State.Orders.Suppliers.All() {
 		if v.State.Orders.IsOwn(id) {
-			d.Lists = append(d.Lists, ownGoods{s, open && slices.Contains(front.Suppliers, id)})
+			public := open && slices.Contains(front.Suppliers, id)
+			d.Lists = append(d.Lists, ownGoods{api.Who{ID: id, Name: s.Name}, int(s.Articles), public})
 		}
 	}
 	return kit.Page{Template: "sale-goods", Title: "What we make", Data: d}, order.CheckBuyer(v.State.People, v.Me)

@@ -211,7 +211,7 @@ func (c *bakeryWeeks) standIn(first customer.Receipt) {
 	}
 	nodetest.Decide([]string{"office:Chi,buyer"}, c.households...)
 	c.catchUp(c.chi)
-	webtest.WantText(c, webtest.OpenAsMember(c, c.chi).Get("/"), "read yet: 7")
+	webtest.WantText(c, webtest.OpenAsMember(c, c.chi).Get("/"), "read yet: 8") // with last week's cancellation
 	c.catchUp(c.bo)
 }
 
@@ -294,7 +294,7 @@ func TestBakeryBillsThreeWeeks(t *testing.T) {
 				}
 			}
 			b.press("finish", nil)
-			webtest.WantText(t, b.page, "The day is finished.", "Cash to count €"+euros(cash), "Sourdough (500 g)")
+			webtest.WantText(t, b.page, "The day is finished.", "Cash to count€"+euros(cash), "Sourdough (500 g)")
 			if b.clicks != 7-2*day {
 				t.Errorf("the day took %d clicks", b.clicks)
 			}
@@ -316,6 +316,18 @@ func TestBakeryBillsThreeWeeks(t *testing.T) {
 		}
 		c.wait(67 * time.Hour)
 	}
+}
+
+func TestOnlySellersChangeACustomer(t *testing.T) {
+	c := newBakery(t)
+	id := c.order("Zoë", 1, 0)[0].ID
+	c.catchUp(c.bo)
+	c.check(c.chi.Customers.Change(id, func(r *desk.Request) {
+		r.Received, r.Pooled, r.Customer.Name = c.chi.Now(), true, "Someone else"
+	}))
+	c.catchUp(c.chi)
+	c.catchUp(c.bo)
+	webtest.WantText(t, webtest.OpenAsMember(t, c.bo).Get("/requests/"+id.String()), "Zoë")
 }
 
 func saleDayPages(t *testing.T, ctx context.Context) {
@@ -348,9 +360,9 @@ func saleDayForms(t *testing.T, covered map[string]bool) {
 	f.Send(day, "close")
 	f.Send(day, "made")
 	f.Send(day, "cash", "sale", sold)
-	webtest.WantNoText(t, f.Get(day), "Cash to count €0.00")
+	webtest.WantNoText(t, f.Get(day), "Cash to count€0.00")
 	f.Send(day, "undo", "sale", sold)
-	webtest.WantText(t, f.Get(day), "Cash to count €0.00", "Not collected yet: 1")
+	webtest.WantText(t, f.Get(day), "Cash to count€0.00", "Not collected yet: 1")
 	c.sync(c.bo)
 	c.ana.Does(wish.PaySale{Sale: sold, Amount: "1"})
 	c.sync(c.bo)
