@@ -70,9 +70,9 @@ func TestBuyerChangesOnlyWhenCustomersPay(t *testing.T) {
 
 func TestSellerDiscardsOnlyTheirOwnCashEntry(t *testing.T) {
 	m := newMarket(t)
+	k, paid := m.line(m.sell(loaves, 1), 3000)
 	m.appoint(m.bo, member.Buyer)
 	m.appoint(m.cy, member.Buyer)
-	k, paid := m.line(m.sell(loaves, 1), 3000)
 	m.do(m.bo, bank.KindBook, paid)
 	discard := lineBody(k, record.ID{}, bank.Purpose{})
 	m.refused(m.cy, "bank/treasurer-first", bank.KindBook, discard)
