@@ -18,6 +18,7 @@ func TestShopAsksForTheDayAndJoinsSizes(t *testing.T) {
 	small.Key, small.Title, small.Measure, small.Minor, small.Text = "small", "Bread, 500 g", "500 g", 250, ""
 	later.Key, later.Pickup = "later", large.Pickup.AddDate(0, 0, 4)
 	content.Products = []api.PublicProduct{{Key: "jam", Title: "Jam", Step: 1}, large, later, small}
+	content.Address = "https://shop.example.org"
 	s, shown := New(content, nil), regexp.MustCompile(`<h3>[^<]*|q-\w+`)
 	for path, want := range map[string]string{
 		"/":                    "<h3>Jam q-jam",

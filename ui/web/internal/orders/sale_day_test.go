@@ -100,8 +100,11 @@ func (c *bakeryWeeks) view(read func(*api.View)) {
 
 // days returns the week's two orders once they are open.
 func (c *bakeryWeeks) days() (all []order.Order) {
-	c.awaitOrders(order.Open)
-	c.view(func(v *api.View) { all = v.SaleDays() })
+	c.ana.Await("two baking days", func(d *desk.Desk) bool {
+		all = d.SaleDays()
+		return len(all) == 2
+	})
+	c.sync(c.chi)
 	return all
 }
 
