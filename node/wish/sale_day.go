@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"coop/crdt/bank"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/order"
@@ -95,8 +96,8 @@ func (w ReopenSale) Statements(a *Author) (all []Statement, err error) {
 		if a.State.Ledger.KindOf(k.Account) != ledger.OwnerCash || k.Amount < 0 {
 			continue
 		}
-		discard, err := DiscardBankEntries{Entries: []string{a.State.Bank.PaymentOf(k).String()}}.Statements(a)
-		if err == nil && a.checkStatement(discard[0]) == nil {
+		discard := bookStatements(bank.BookBody{Account: k.Account, Lines: []bank.LineBody{k.Signed(bank.Version{})}})
+		if a.checkStatement(discard[0]) == nil {
 			all = append(all, discard...)
 		}
 	}

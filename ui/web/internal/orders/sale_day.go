@@ -126,5 +126,5 @@ func showOwnGoods(v *api.View, _ *kit.Visit) (kit.Page, error) {
 }
 
 func addOwnGoods(v *kit.Visit) (string, error) {
-	return v.Sign(wish.AddOwnGoods{Name: v.Typed("name"), Unit: v.Typed("unit")})
+	return v.Sign(wish.AddOwnGoods{Name: v.Typed("supplier"), Unit: v.Typed("unit")})
 }

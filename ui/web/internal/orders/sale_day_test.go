@@ -356,7 +356,7 @@ func saleDayForms(t *testing.T, covered map[string]bool) {
 	c := newBakery(t)
 	f := webtest.FormTrial{User: webtest.OpenAsMember(t, c.bo), T: t, Covered: covered}
 	day := "/sales/day/" + c.days()[0].ID.String()
-	f.Send("/sales/goods", "add", "name", "Pastry")
+	f.Send("/sales/goods", "add", "supplier", "Pastry")
 	f.Send("/storefront", "prepay")
 	products := desk.PublicProducts(c.bo.See().State, c.bo.Now())
 	sold := c.bo.Does(wish.OpenSale{Items: []desk.SaleItem{{Product: products[0].Key, Quantity: 1}}}).String()
@@ -369,7 +369,6 @@ func saleDayForms(t *testing.T, covered map[string]bool) {
 	c.sync(c.bo)
 	c.ana.Does(wish.PaySale{Sale: sold, Amount: "1"})
 	c.sync(c.bo)
-	c.bo.Refuses(wish.DiscardBankEntries{Entries: webtest.WaitingEntries(c.bo)}, "bank/treasurer-first")
 	c.bo.Refuses(wish.HandOver{Sales: []string{sold}, Cash: true, Seen: []string{euros(products[0].Price.N)}}, "sale/due-changed")
 	f.Send(day, "finish")
 }

@@ -50,7 +50,7 @@ var saleSubject = kit.Subject{
 		"amount": {"total"}, "booking": {"from:*"}, "deal/moment": {"from:*", "until:*"}, "deal/period": {"until:*"},
 		"sale/lines": {"listing"}, "sale/no-price": {"total"}, "sale/nothing-due": {"amount"},
 		"sale/refund": {"amount"}, "request/customer": {"name"}, "sale/none-chosen": {"sale"},
-		"booking/check-total": {"total"}, "sale/goods-exist": {"name"},
+		"booking/check-total": {"total"}, "sale/goods-exist": {"supplier"},
 		"storefront/address": {"address"}, "storefront/colour": {"colour"}, "storefront/logo": {"logo"},
 		"storefront/too-long": {"name", "tagline", "contact", "pickup", "legal", "privacy", "licence"},
 	},
