@@ -211,7 +211,7 @@ func (lot Lot) casesAfterCancelling(bought int64) int64 {
 // closing and a delivery as ordered would yield.
 func (s *State) Allocate(o Order) Allocation {
 	out, capped := s.Demand(o), !s.correctable(o)
-	reshares := s.KeepsSettled(o) && o.Status == Delivered
+	reshares := s.KeepsSettled(o) && (o.Status == Delivered || o.Status == Settled) // settling bills the customers
 	for i := range out.Lots {
 		lot := &out.Lots[i]
 		lot.Surplus = lot.Delivered
