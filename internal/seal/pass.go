@@ -134,7 +134,7 @@ func (k *Keyring) collect(urgent bool) (batches []*batch, more bool) {
 	return batches, false
 }
 
-// unsettled iterates over the texts whose keys were sent to this device or its root key, except settled and erased ones.
+// unsettled iterates over the texts whose keys were sent to this device or its root key, unless settled or erased.
 func (k *Keyring) unsettled(all deliveries, root record.Key) iter.Seq[sealed.Text] {
 	return func(yield func(sealed.Text) bool) {
 		seen := map[record.ID]bool{}

@@ -167,7 +167,8 @@ func (d *Desk) MessageReaders(to record.ID, parties []record.ID) ([]record.ID, e
 			readers = append(append(readers, party), d.State.HelpersOf(party)...)
 		}
 	}
-	return slices.DeleteFunc(record.SortIDs(readers), func(id record.ID) bool { return id == me || cannotRead(id) }), nil
+	readers = slices.DeleteFunc(readers, func(id record.ID) bool { return id == me || cannotRead(id) })
+	return record.SortIDs(readers), nil
 }
 
 // FindMessage returns the message that has an ID prefix.
@@ -230,7 +231,8 @@ func (d *Desk) messageTasks() (list TaskList) {
 	for _, with := range d.Correspondents() {
 		if n, mark := d.Unread(with); n > 0 && d.Hears(ConversationThread(with)) != Quiet {
 			list.addUpTo(maxMessageTasks, Task{
-				What: reason.New("task/message"), People: []record.ID{with}, Dismiss: dismissKey(TaskMessage, mark.Last),
+				What: reason.New("task/message"), People: []record.ID{with},
+				Dismiss: dismissKey(TaskMessage, mark.Last),
 			})
 		}
 	}

@@ -38,6 +38,6 @@ func listPrivateDetails(v *api.View, r *kit.Visit) (kit.Page, error) {
 	}
 	page := api.Page{After: r.Query("after"), Limit: perPage}
 	d, err := api.PrivateRegisterR.Answer(v, api.PrivateRegisterQ{Page: page})
-	return kit.Page{Template: "private-register", Title: "Private details", Data: d, Style: "messages", Live: "details"},
-		cmp.Or(v.State.People.Need(member.SealedTexts), err)
+	return kit.Page{Template: "private-register", Title: "Private details", Data: d, Style: "messages",
+		Live: "details"}, cmp.Or(v.State.People.Need(member.SealedTexts), err)
 }

@@ -66,8 +66,8 @@ func showConversation(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if d.Readers = v.People(readers); refusal != nil {
 		d.Refusal = v.Error(refusal)
 	}
-	out = kit.Page{Template: "conversation", Title: "Messages with {0}", TitleArg: with.Name, Data: d, Style: "messages",
-		Live: "conversation"}
+	out = kit.Page{Template: "conversation", Title: "Messages with {0}", TitleArg: with.Name, Data: d,
+		Style: "messages", Live: "conversation"}
 	if unread, _ := v.Unread(with.ID); unread > 0 {
 		out.Opened = func() {
 			_, _ = kit.Ask(r, api.ReadMessagesR, api.WhoQ{Who: q.With}) // if that fails, they only stay on Home
