@@ -19,9 +19,11 @@ import (
 // clientSubject is the [subject] for clients and their jobs.
 type clientSubject struct{ noSubject }
 
-// UsesClients reports whether the co-op works for clients: it has turned that part on, or has a client.
+// UsesClients reports whether the co-op works for clients: it has turned that part on, or has a client or an
+// offer of its own.
 func (d *Desk) UsesClients() bool {
 	return d.State.People.Has(member.ClientWork) && (d.State.Menus.Choice().Uses(menu.Clients) ||
+		d.State.Clients.Services.Len() > 0 ||
 		mayHave(d.State.Clients.Clients.All(), func(_ record.ID, c client.Client) bool { return !c.Archived }))
 }
 

@@ -127,3 +127,28 @@ func TestNewcomerGetsClientNotesOnceAssigned(t *testing.T) {
 	c.Sync()
 	webtest.WantText(t, chi.Get(c.job+"/"+daysFromNow(1)), "Door code <b>4711")
 }
+
+func TestBookingBecomesAClientsJob(t *testing.T) {
+	t.Parallel()
+	s := webtest.NewPublicShop(t)
+	ana := webtest.OpenAsMember(t, s.Ana)
+	send := func(path, do string, fields ...string) string {
+		form, _ := webtest.FillForm(t, path, ana.Get(path), do, fields...)
+		return ana.Submit(form)
+	}
+	send("/clients", "offer")
+	send("/clients", "offer")
+	send(s.Request(t, "Zoë Lind"), "accept")
+	webtest.WantText(t, ana.Get("/"), "Plan a job for the booking")
+	d := s.Ana.See()
+	sale, _ := d.State.Sales.Sales.Get(d.UnplannedBookings()[0].Sale)
+	if sale.Payee != d.State.People.Coop || sale.Due() != 0 {
+		t.Errorf("the booking is credited to someone: %+v", sale)
+	}
+	query := "?booking=" + sale.ID.String()
+	webtest.WantText(t, send("/clients/new"+query, "save"), "Booked by Zoë Lind")
+	webtest.WantText(t, send("/jobs/new"+query, "save"), "10:00–11:00", "Z.L.", "Repair")
+	webtest.WantNoText(t, ana.Get("/"), "Plan a job for the booking")
+	s.Do(s.Ana, wish.CloseSale{Sale: sale.ID.String(), Cancel: true})
+	webtest.WantText(t, ana.Get("/jobs?day=2090-05-17"), "Cancelled")
+}
