@@ -20,6 +20,10 @@ func (b *sampleBuilder) playWorkerCoop() {
 	b.decideAlone(alex, wish.ProposeProbation{
 		Who: newcomerName, Title: b.text("Probation for Noor", "Probezeit für Noor", "Periodo de prueba de Noor"),
 	})
+	b.decideAlone(alex, wish.ProposePayRate{
+		Title: b.text("Our pay", "Unser Lohn", "Nuestro salario"), Amount: "16.50",
+		From: b.host.Now().Local().Format("2006-01") + "-01",
+	})
 	b.makeMembers(alex, "euro", ana, bo, meier)
 	b.confirmBankEntries(ana)
 

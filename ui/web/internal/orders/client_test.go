@@ -68,7 +68,7 @@ func clientForms(t *testing.T, covered map[string]bool) {
 	f.Send(c.job+"/"+daysFromNow(1), "save", "end", "20:00")
 	f.Send(c.job+"/"+daysFromNow(2), "decline")
 	f.Send(c.job+"/"+daysFromNow(2), "cancel")
-	f.Send(c.job, "save", "title", "Gym")
+	f.Send(c.job, "save", "title", "Gym", "every", "1")
 	f.Send("/jobs/new", "save", "client", "Elm School", "day", "2090-05-17", "start", "08:00", "end", "10:00")
 	f.Send("/probation", "propose")
 	f.User = webtest.OpenAsMember(t, webtest.NewPublicShop(t).Ana)
@@ -141,13 +141,16 @@ func TestBookingBecomesAClientsJob(t *testing.T) {
 	send(s.Request(t, "Zoë Lind"), "accept")
 	webtest.WantText(t, ana.Get("/"), "Plan a job for the booking")
 	d := s.Ana.See()
+	if n := len(d.UnplannedBookings()); n != 1 {
+		t.Fatalf("%d bookings wait for a job", n)
+	}
 	sale, _ := d.State.Sales.Sales.Get(d.UnplannedBookings()[0].Sale)
 	if sale.Payee != d.State.People.Coop || sale.Due() != 0 {
 		t.Errorf("the booking is credited to someone: %+v", sale)
 	}
 	query := "?booking=" + sale.ID.String()
 	webtest.WantText(t, send("/clients/new"+query, "save"), "Booked by Zoë Lind")
-	webtest.WantText(t, send("/jobs/new"+query, "save"), "10:00–11:00", "Z.L.", "Repair")
+	webtest.WantText(t, send("/jobs/new"+query, "save", "client", "Z.L."), "10:00–11:00", "Z.L.", "Repair")
 	webtest.WantNoText(t, ana.Get("/"), "Plan a job for the booking")
 	s.Do(s.Ana, wish.CloseSale{Sale: sale.ID.String(), Cancel: true})
 	webtest.WantText(t, ana.Get("/jobs?day=2090-05-17"), "Cancelled")
