@@ -214,10 +214,18 @@ func (c *Coop) applyWaiting(upTo []*waiting) {
 		c.work.Copies++
 	}
 	for _, w := range todo {
-		if !w.leftOut {
+		if !w.leftOut && !c.repeatsNumber(w.ref) {
 			c.apply(c.lenient, w)
 		}
 	}
+}
+
+// repeatsNumber reports whether the lenient state has passed a record's sequence number. It excludes nobody for that,
+// so the record cannot change it. Most of what an equivocating device writes is like this.
+func (c *Coop) repeatsNumber(ref history.Ref) bool {
+	n := c.h.At(ref)
+	d, known := c.lenient.People.Devices.Get(n.Device)
+	return known && n.Seq <= d.LastSeq
 }
 
 // Backlogged returns an error if another act by the device would be deferred until
