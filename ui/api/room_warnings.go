@@ -1,10 +1,13 @@
 package api
 
 import (
+	"regexp"
 	"slices"
+	"strconv"
 
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/node/desk"
 )
 
 // fillWarnings adds what people should know before their next step on an open item.
@@ -28,6 +31,9 @@ func (i itemView) fillWarnings(out *AgendaItem) {
 	warn(floor.Carried > 0 && !floor.Conflict, reason.New("room/amendment-carried"))
 	warn(floor.Undecided > 0, reason.New("room/amendment-first"))
 	warn(s.Superseded(i.poll), reason.New("room/superseded"))
+	for _, lowered := range i.amountsStillNamed() {
+		warn(!i.item.Concluded(), reason.New("room/old-amount", lowered))
+	}
 	out.AmendedText = floor.Text
 	out.Unfixed = countable && !i.poll.Procedure.Secret && !i.poll.Conduct.NoticeRun && !i.item.Count.Agreed() &&
 		!i.BeforeNotice(i.p)
@@ -35,6 +41,29 @@ func (i itemView) fillWarnings(out *AgendaItem) {
 		n, inRoom := s.AppVoters(i.State.People, i.p)
 		out.AppBallots, out.VotedInApp = n, i.whosByName(inRoom)
 	}
+}
+
+// amountsStillNamed returns the amounts that the meeting has lowered, but that the item's wording still seems to state.
+func (i itemView) amountsStillNamed() (all []reason.Amount) {
+	for n, e := range i.p.Effects[:min(len(i.p.Effects), len(i.item.Amounts))] {
+		now := e.AmendableAmount()
+		if unit, ok := i.State.People.Unit(now.Unit); ok && now.N != i.item.Amounts[n] {
+			text, _ := desk.TextOf(i.Coop, i.p)
+			if statesNumber(i.p.Title+"\n"+text, i.item.Amounts[n]/unit.Minor()) {
+				all = append(all, reason.Amount{N: i.item.Amounts[n], Unit: now.Unit})
+			}
+		}
+	}
+	return all
+}
+
+// statesNumber reports whether a text has a whole number, with or without separators between its thousands.
+func statesNumber(text string, n int64) bool {
+	digits := strconv.FormatInt(n, 10)
+	for at := len(digits) - 3; at > 0; at -= 3 {
+		digits = digits[:at] + `[.,'\pZ]?` + digits[at:]
+	}
+	return regexp.MustCompile(`(^|\D)` + digits + `(\D|$)`).MatchString(text)
 }
 
 // olderRuleCautions names the steps that can still change a result which the scrutineers do not declare.

@@ -14,6 +14,9 @@ var resultWording = wording{messages: Table{
 	"board/by-seats":      {Text: "more than half of the seats"},
 	"board/by-votes-cast": {Text: "more yes than no, if more than half of the seats take part"},
 
+	"room/old-amount": {
+		Text: "the amount was lowered, but the title or text still says {0}", Hint: "amend the wording too",
+	},
 	"room/one-household": {
 		Text: "you and {0} count as one scrutineer, because one of you has used the other's account",
 		Hint: "ask another scrutineer",
