@@ -75,11 +75,11 @@ func readPositiveAmount(s *coop.State, typed, code string) (u member.Unit, n int
 // number of hours holds exactly. ok is false for any other input, and if u has fewer than
 // two decimals, because the result would then not read back as the same minutes.
 func RoundTime(typed string, u member.Unit) (n int64, ok bool) {
-	_, _, err := amount.ReadDuration(typed, u.Code, int(u.Scale))
-	if u.Scale < 2 || !reason.Is(err, "amount/endless") {
+	nearest, ok := parse.NearestTime(typed, u.Code, int(u.Scale))
+	if !ok || u.Scale < 2 {
 		return 0, false
 	}
-	n, err = ledger.ParseAmount(reason.Of(err).Args[1].String(), u)
+	n, err := ledger.ParseAmount(nearest, u)
 	return n, err == nil
 }
 

@@ -3,6 +3,7 @@ package api
 import (
 	"coop/crdt/ledger"
 	"coop/crdt/reason"
+	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/wish"
 )
@@ -45,8 +46,9 @@ func (v *View) warnOfRounding(w wish.Wish, out *Made) {
 // describeRounding says to what a typed time is rounded in a unit. It returns nil if nothing is rounded.
 func (v *View) describeRounding(typed, code string) *Said {
 	unit, _ := v.State.People.Unit(code)
-	n, ok := wish.RoundTime(typed, unit)
-	if !ok {
+	nearest, ok := parse.NearestTime(typed, unit.Code, int(unit.Scale))
+	n, err := ledger.ParseAmount(nearest, unit)
+	if !ok || err != nil {
 		return nil
 	}
 	return v.localize(reason.New("amount/rounded", typed, ledger.FormatAmount(n, unit)))
