@@ -131,7 +131,7 @@ func (s *State) Put(people *member.State, by member.Member, r *record.Record) er
 	if !by.Holds(member.Treasurer) {
 		return reason.New("category/not-treasurer")
 	}
-	if err := c.check(); err != nil {
+	if err := c.check(s.changed.Has(c.Code)); err != nil {
 		return err
 	}
 	switch was, exists := s.Get(c.Code); {
@@ -155,11 +155,12 @@ func (s *State) Put(people *member.State, by member.Member, r *record.Record) er
 	return nil
 }
 
-func (c Category) check() error {
+// check validates c. The code of a known category may be one of those for tax.
+func (c Category) check(known bool) error {
 	switch {
 	case c.Name == "" || len(c.Name) > MaxNameLen:
 		return reason.New("category/name", MaxNameLen)
-	case !c.Code.Valid():
+	case !known && !c.Code.Valid():
 		return reason.New("category/code", MaxCodeLen)
 	case len(c.Number) > MaxNumberLen || !numberPattern().MatchString(c.Number):
 		return reason.New("category/number", MaxNumberLen)

@@ -90,6 +90,8 @@ type EnterBody struct {
 	Document        record.ID `field:"13"` // has its description and attachments, or zero
 	Direct          Direct    `field:"14"` // replaces Parts if it has no order
 	Name            string    `field:"15"` // with Direct, opens Supplier's account if there is none
+
+	Taxes []Taxed `field:"16,since=5"` // divides the total by rate, the lowest first; may be empty
 }
 
 // WithdrawBody takes back an invoice that should not have been entered.

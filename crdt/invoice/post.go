@@ -2,9 +2,9 @@ package invoice
 
 import (
 	"cmp"
+	"slices"
 
 	"coop/crdt/bank"
-	"coop/crdt/category"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/reason"
@@ -28,7 +28,7 @@ func (x act) post(v, old Invoice) (err error) {
 		err = reason.New("invoice/approved")
 	case v.Supplier != old.Supplier || v.Unit != old.Unit || v.Direct.Fund != old.Direct.Fund:
 		err, before = x.takeBack(old), 0
-	case v.Day != old.Day || v.Direct.Category != old.Direct.Category:
+	case v.Day != old.Day || v.Direct.Category != old.Direct.Category || x.changesTax(v, old):
 		err = x.move(v, old)
 	}
 	if err != nil {
@@ -51,9 +51,11 @@ func (x act) undoesReview(v, old Invoice) bool {
 	posted := old.Owed() - x.Allowances.Held(old.ID, old.Supplier)
 	checked := max(posted, -posted) - x.Allowances.Unchecked(old.ID, old.Supplier, x.by.ID)
 	moved := v.Supplier != old.Supplier || v.Unit != old.Unit || v.Day != old.Day ||
-		v.Direct.Fund != old.Direct.Fund || v.Direct.Category != old.Direct.Category
+		v.Direct.Fund != old.Direct.Fund || v.Direct.Category != old.Direct.Category || x.changesTax(v, old)
 	return checked > x.People.SpendingAllowance(old.Unit) && (moved || v.Owed() < posted)
 }
+
+func (x act) changesTax(v, old Invoice) bool { return !slices.Equal(x.TaxesOf(v), x.TaxesOf(old)) }
 
 // payment describes one step of the act, which goes from v's fund to its other party.
 func (x act) payment(v Invoice, step string, amount int64) ledger.Derived {
@@ -86,7 +88,7 @@ func (x act) takeBack(old Invoice) error {
 	return err
 }
 
-// move gives what is posted for old the day and category of v. It costs the co-op nothing.
+// move gives what is posted for old the day, category and tax of v. It costs the co-op nothing.
 func (x act) move(v, old Invoice) error {
 	posted := old.Owed() - x.Allowances.Held(old.ID, old.Supplier)
 	post := func(as Invoice, d ledger.Derived) error {
@@ -112,8 +114,8 @@ func (s *State) BookApproved(env Env, cost record.ID) {
 // book stores the booking of a payment of v, if the payment exists and has none.
 func (s *State) book(env Env, v Invoice, payment record.ID) {
 	if p, ok := env.Ledger.Payments.Get(payment); ok && !env.Bank.Bookings.Has(payment) {
-		split := category.Whole(v.Direct.Category, p.Amount)
-		env.Bank.Bookings.Put(payment, bank.Booking{Day: v.Day, Split: split, Document: v.Document})
+		split := s.splitOf(env, v, p)
+		env.Bank.Bookings.Put(payment, bank.Booking{Day: s.AccountingDay(v), Split: split, Document: v.Document})
 		s.payments.Put(table.Link{Under: v.ID, ID: payment}, true)
 	}
 }

@@ -2,7 +2,8 @@
 //
 // An invoice is an outside document that a buyer copies. It has a [Part] for each order that it covers. The parts
 // of an order's invoices add up to its [order.Bill], and package order posts what the supplier is owed. An invoice
-// without an order, received or issued, has [Direct] terms instead, and is posted at once.
+// without an order, received or issued, has [Direct] terms instead, and is posted at once. One that Coop writes
+// for a client also has a [Bill], and never changes once it has its number. See docs/protocol/billing.md.
 //
 // # Invariant
 //
@@ -77,6 +78,8 @@ type State struct {
 	twins    table.Index                       // those of them that have no order, by twinKey
 	payments table.Index                       // the payments of invoices without an order, by invoice
 	parties  table.Table[record.ID, bool]      // the accounts that invoices opened
+
+	billing
 }
 
 // Tables lists the state's tables, so that package coop can create, clone and serialize it.

@@ -19,10 +19,13 @@ import (
 // invoiceSubject is the [subject] of suppliers' invoices.
 type invoiceSubject struct{ noSubject }
 
-// FindInvoice returns the invoice whose ID starts with typed.
+// FindInvoice returns the invoice that Coop gave the number typed, or else the one whose ID starts with it.
 func FindInvoice(s *coop.State, typed string) (invoice.Invoice, error) {
 	if err := s.People.Need(member.Invoices); err != nil {
 		return invoice.Invoice{}, err
+	}
+	if v, _ := s.Invoices.WithNumber(typed); s.Invoices.Bills.Has(v.ID) {
+		return v, nil
 	}
 	return findRow(s.Invoices.Invoices, typed, reason.New("invoice/none", typed))
 }
@@ -32,7 +35,7 @@ func (invoiceSubject) identify(s *coop.State, id record.ID) Thing {
 		return Thing{}
 	}
 	if v, ok := s.Invoices.Invoices.Get(id); ok {
-		return Thing{Kind: "invoice", ID: id, Title: cmp.Or(v.Number, v.Day.String())}
+		return Thing{Kind: "invoice", ID: id, Title: cmp.Or(InvoiceNumber(s, v), v.Day.String())}
 	}
 	return Thing{}
 }
@@ -48,8 +51,11 @@ func invoiceTotal(v invoice.Invoice) reason.Amount {
 // describeInvoice names an invoice without an order.
 func (d *Desk) describeInvoice(id record.ID) *reason.Reason {
 	v, _ := d.State.Invoices.Invoices.Get(id)
+	if of, _ := d.State.Invoices.Invoices.Get(d.State.Invoices.DebtOf(id)); of.ID != v.ID {
+		return reason.New("billing/reduction-of", cmp.Or(InvoiceNumber(d.State, of), of.Day.String()), v.Supplier)
+	}
 	if v.Direct.Issued {
-		return reason.New("invoice/to", v.Number, v.Supplier)
+		return reason.New("invoice/to", cmp.Or(InvoiceNumber(d.State, v), v.Day.String()), v.Supplier)
 	}
 	return reason.New("invoice/from", cmp.Or(v.Number, v.Day.String()), v.Supplier)
 }

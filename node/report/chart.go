@@ -112,7 +112,11 @@ func (b Books) ownerAccount(owner record.ID) Account {
 	return x
 }
 
+// categoryAccount returns the account of a category. All tax is one debt to the tax office, whatever its rate.
 func (b Books) categoryAccount(code category.Code) Account {
+	if code.IsTax() {
+		code = category.TaxOffice
+	}
 	c, _ := b.acts.Categories.Get(code)
 	return Account{Section: sectionOfKind[c.Kind], Category: code}.merged()
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"coop/crdt/arith"
+	"coop/crdt/bank"
 	"coop/crdt/ledger"
 	"coop/crdt/order"
 	"coop/crdt/sale"
@@ -35,6 +36,17 @@ func (b Books) Sales(y year.Year) (s Sales) {
 			s.Other -= p.Debit
 		}
 	}
+	b.addRates(&s, dayRange{y.FirstDay(), y.LastDay()})
+	return s
+}
+
+// dayRange is the days from first through last.
+type dayRange struct{ first, last bank.Day }
+
+func (r dayRange) Contains(day bank.Day) bool { return r.first <= day && day <= r.last }
+
+// addRates moves the income of some days whose rates are known to s.Rates.
+func (b Books) addRates(s *Sales, y dayRange) {
 	gross := map[int64]int64{}
 	for _, o := range b.acts.Orders.Orders.All() {
 		if o.Unit != b.unit || o.Status != order.Settled || !b.chargedIn(o, y) {
@@ -66,11 +78,10 @@ func (b Books) Sales(y year.Year) (s Sales) {
 			s.Rates, s.Adjustments = append(s.Rates, RateSales{rate, net, sum}), s.Adjustments-sum
 		}
 	}
-	return s
 }
 
-// chargedIn reports whether the charges of a settled order count in a year. They all have the same day.
-func (b Books) chargedIn(o order.Order, y year.Year) bool {
+// chargedIn reports whether the charges of a settled order count in some days. They all have the same day.
+func (b Books) chargedIn(o order.Order, y dayRange) bool {
 	for who := range b.acts.Orders.Receipts(o.ID) {
 		if p, ok := b.acts.Ledger.Payments.Get(ledger.DerivedID(o.ID, order.LabelCharge, who)); ok {
 			return y.Contains(b.years.DateOf(p).Counts)
@@ -79,18 +90,18 @@ func (b Books) chargedIn(o order.Order, y year.Year) bool {
 	return false
 }
 
-// paidByRate divides what a customer paid in a year among the rates of their goods from orders. Like the income, it
+// paidByRate divides what a customer paid in some days among the rates of their goods from orders. Like the income, it
 // counts when it is paid. An overpayment and its refund do not count, in whichever years they are.
-func (b Books) paidByRate(x sale.Sale, shelved shelfRates, y year.Year) map[int64]int64 {
+func (b Books) paidByRate(x sale.Sale, shelved shelfRates, y dayRange) map[int64]int64 {
 	bill, billed := b.acts.Sales.BillOf(x.ID)
 	if !billed || x.Unit != b.unit || x.Amount == 0 {
 		return nil
 	}
-	var before, through int64 // paid before the year, and until its end
+	var before, through int64 // paid before those days, and until their end
 	for k := range b.acts.Sales.Payments(x.ID) {
 		if p, ok := b.acts.Ledger.Payments.Get(b.acts.Bank.PaymentOf(k)); !ok {
 			continue
-		} else if day := b.years.DateOf(p).Counts; day < y.FirstDay() {
+		} else if day := b.years.DateOf(p).Counts; day < y.first {
 			before, through = before+k.Amount, through+k.Amount
 		} else if y.Contains(day) {
 			through += k.Amount

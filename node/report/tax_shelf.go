@@ -9,7 +9,6 @@ import (
 	"coop/crdt/sale"
 	"coop/crdt/shelf"
 	"coop/crdt/text"
-	"coop/crdt/year"
 )
 
 // shelfRates has the tax rates of the goods that came to the shelf as the surplus of orders, the newest order first.
@@ -57,8 +56,8 @@ func (r shelfRates) at(sold int64, g shelfGoods) (rate int64, known bool) {
 	return 0, false
 }
 
-// bookedByRate sums what members paid in a year for goods from the shelf whose rate is known, less that year's refunds.
-func (b Books) bookedByRate(rates shelfRates, y year.Year) map[int64]int64 {
+// bookedByRate sums what members paid in some days for goods from the shelf whose rate is known, less refunds.
+func (b Books) bookedByRate(rates shelfRates, y dayRange) map[int64]int64 {
 	count := func(payment record.ID) int64 {
 		if p, ok := b.acts.Ledger.Payments.Get(payment); ok && y.Contains(b.years.DateOf(p).Counts) {
 			return 1

@@ -71,9 +71,9 @@ func (w EditCategory) Statements(a *Author) ([]Statement, error) {
 	return fieldStatement(category.KindPut, c), nil
 }
 
-// readSplit divides total among categories that are typed as "rent" or "rent=300". The one without an amount
+// readCategories divides total among categories that are typed as "rent" or "rent=300". The one without an amount
 // gets the rest.
-func (a *Author) readSplit(typed []string, unit string, total int64) (split category.Split, err error) {
+func (a *Author) readCategories(typed []string, unit string, total int64) (split category.Split, err error) {
 	if len(typed) > category.MaxParts {
 		return nil, reason.New("category/many-parts", category.MaxParts)
 	}

@@ -40,6 +40,9 @@ type EnterInvoice struct {
 	Photos     *[]string `json:"photos,omitempty"`     // the names of photos that were added before
 	Additional bool      `json:"additional,omitempty"` // whether it comes on top of a similar invoice of its orders
 	Attached
+
+	// the tax that the total includes: a rate such as "19", or amounts such as "19=3.80 7=0.70"
+	Tax *string `json:"tax,omitempty"`
 }
 
 // InvoicedOrder is an order that an invoice covers.
@@ -99,6 +102,9 @@ func (w EnterInvoice) Body(d *desk.Desk) (b invoice.EnterBody, err error) {
 	}
 	b.DeliverySharing = readSharing(w.DeliverySharing, sum.Delivery, old.DeliverySharing, old.Sum().Delivery, orders)
 	b.DiscountSharing = readSharing(w.DiscountSharing, sum.Discount, old.DiscountSharing, old.Sum().Discount, orders)
+	if b.Taxes, err = a.readInvoiceTaxes(w.Tax, old, b.Unit, sum.Total); err != nil {
+		return b, err
+	}
 	b.Parts, err = divideInvoice(sum, b.Unit, orders)
 	return b, err
 }
@@ -111,6 +117,8 @@ func findInvoiceVersion(d *desk.Desk, typed, version string) (invoice.Invoice, e
 		return v, err
 	case v.Withdrawn:
 		return v, reason.New("invoice/withdrawn")
+	case v.Number != "" && d.State.Invoices.Bills.Has(v.ID):
+		return v, reason.New("billing/final")
 	case version != "" && version != v.Record.String():
 		return v, reason.New("invoice/changed", v.By)
 	}

@@ -33,6 +33,9 @@ type BookInvoice struct {
 	Fund       string  `json:"fund,omitempty"`       // defaults to the treasury
 	Additional bool    `json:"additional,omitempty"` // whether it comes on top of one with the same day and total
 	Attached
+
+	// the tax that the total includes: a rate such as "19", or amounts such as "19=3.80 7=0.70"
+	Tax *string `json:"tax,omitempty"`
 }
 
 func (w BookInvoice) Statements(a *Author) (_ []Statement, err error) {
@@ -51,6 +54,9 @@ func (w BookInvoice) Statements(a *Author) (_ []Statement, err error) {
 		Direct: old.Direct, Additional: w.Additional, Invoice: old.ID, Replaces: old.Record, Document: old.Document,
 	}
 	if err := cmp.Or(w.readParty(a, &b), w.readTerms(a, &b)); err != nil {
+		return nil, err
+	}
+	if b.Taxes, err = a.readInvoiceTaxes(w.Tax, old, b.Unit, b.Direct.Total); err != nil {
 		return nil, err
 	}
 	return invoiceStatements(a, w.Attached, b)

@@ -7,6 +7,7 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/text"
 	"coop/node/desk"
@@ -41,6 +42,7 @@ type (
 // Limits of an EPC069-12 code.
 const (
 	maxEPCBytes = 331
+	maxEPCText  = 140
 	maxEPCCents = 99_999_999_999
 )
 
@@ -65,11 +67,11 @@ func getTopUp(v *View, q TopUpQ) (out TopUpA, err error) {
 		if err != nil {
 			return out, err
 		}
-		cents := n * 100 / u.Minor()
-		if out.Amount = v.amount(n, a.Unit); cents < 1 || cents > maxEPCCents || n*100%u.Minor() != 0 {
+		var ok bool
+		if sum, ok = epcAmount(n, u); !ok {
 			return out, reason.New("bank/top-up-amount", q.Amount)
 		}
-		sum = fmt.Sprintf("EUR%d.%02d", cents/100, cents%100)
+		out.Amount = v.amount(n, a.Unit)
 	}
 	details := v.BankDetails(a.Details)
 	// Another program may have written the details, and a line break in them would shift the fields of the code.
@@ -79,13 +81,28 @@ func getTopUp(v *View, q TopUpQ) (out TopUpA, err error) {
 		return out, nil
 	}
 	out.IBAN = details.IBAN
-	out.NeedsBIC = a.Currency == "EUR" && out.BIC == "" && !slices.Contains(eeaCountries, out.IBAN[:2])
-	fields := []string{"BCD", "002", "1", "SCT", out.BIC, out.Holder, out.IBAN, sum, "", out.Reference}
-	code := strings.Join(fields, "\n")
-	if a.Currency == "EUR" && !out.NeedsBIC && len(code) <= maxEPCBytes {
-		out.Code = code
+	if to := (BankDetails{Holder: out.Holder, IBAN: out.IBAN, BIC: out.BIC}); a.Currency == "EUR" {
+		out.NeedsBIC, out.Code = to.needsBIC(), epcCode(to, sum, out.Reference)
 	}
 	return out, nil
+}
+
+func (b BankDetails) needsBIC() bool { return b.BIC == "" && !slices.Contains(eeaCountries, b.IBAN[:2]) }
+
+// epcAmount formats minor units for an EPC069-12 code. The result is false if they are no valid amount of cents.
+func epcAmount(n int64, u member.Unit) (string, bool) {
+	cents := n * 100 / u.Minor()
+	return fmt.Sprintf("EUR%d.%02d", cents/100, cents%100), cents >= 1 && cents <= maxEPCCents && n*100%u.Minor() == 0
+}
+
+// epcCode returns the text of an EPC069-12 code for an account with an IBAN, or "" if there can be none. remittance is
+// either a structured reference, or an empty one and a text.
+func epcCode(to BankDetails, sum string, remittance ...string) string {
+	fields := append([]string{"BCD", "002", "1", "SCT", to.BIC, to.Holder, to.IBAN, sum, ""}, remittance...)
+	if code := strings.Join(fields, "\n"); !to.needsBIC() && len(code) <= maxEPCBytes {
+		return code
+	}
+	return ""
 }
 
 // topUpAccount returns the named account, or else the first with bank details, or else the first.

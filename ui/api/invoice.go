@@ -32,7 +32,7 @@ type (
 		Discount string `json:"discount"` // it reduces the total
 	}
 
-	// Invoice is a supplier's invoice or credit note, or one that the co-op issued elsewhere.
+	// Invoice is a supplier's invoice or credit note, or one that the co-op issued.
 	Invoice struct {
 		ID       record.ID `json:"id"`
 		Supplier Who       `json:"supplier"` // or the customer
@@ -60,6 +60,10 @@ type (
 		Minuted bool      `json:"minuted"` // whether this version is committed
 
 		Payment *Settlement `json:"payment,omitempty"` // absent without a bank account or cash box
+
+		Taxes  []TaxedAmount `json:"taxes,omitempty"`  // the total by rate, if it states tax
+		Billed string        `json:"billed,omitempty"` // if Coop wrote it: invoice, credit-note, write-off or waiver
+		Cancelled bool `json:"cancelled,omitempty"` // whether all of it was credited or written off
 	}
 
 	// InvoicePart is the part of an invoice that concerns one order.
@@ -130,6 +134,15 @@ func (v *View) invoice(in invoice.Invoice) Invoice {
 	if in.IsDirect() {
 		out.Issued, out.Fund, out.Goods = in.Direct.Issued, new(v.who(in.Direct.Fund)), v.amount(0, in.Unit)
 		out.Orders = []InvoicePart{}
+	}
+	if taxes := v.State.Invoices.TaxesOf(in); len(taxes) > 0 && taxes[len(taxes)-1].Rate > 0 {
+		out.Taxes = taxedAmounts(v, taxes, in.Unit)
+	}
+	if b, ok := v.State.Invoices.Bills.Get(in.ID); ok {
+		out.Billed, out.Number = billKind(b), desk.InvoiceNumber(v.State, in)
+		if left := desk.OwedAfterCredits(v.State, in); left == 0 || b.Corrects != (record.ID{}) { // nothing to pay
+			out.Payment, out.Cancelled = nil, left != in.Owed()
+		}
 	}
 	if in.Direct.Category != "" {
 		out.Category = new(v.category(in.Direct.Category))
@@ -251,7 +264,7 @@ func previewInvoice(v *View, w wish.EnterInvoice) (InvoiceA, error) {
 func wholeInvoice(v *View, trial *coop.Trial, id record.ID) InvoiceA {
 	in, _ := trial.Acts().Invoices.Invoices.Get(id)
 	out := InvoiceA{Invoice: v.invoice(in), Earlier: []Invoice{}}
-	out.MayChange = !in.Withdrawn && invoice.CheckAuthor(v.State.People, v.Me, in.Direct) == nil
+	out.MayChange = !in.Withdrawn && invoice.CheckAuthor(v.State.People, v.Me, in.Direct) == nil && out.Billed == ""
 	if in.IsDirect() {
 		out.Summaries, out.Balance = []InvoiceSummary{}, new(partyBalance(v, in.Supplier, in.Unit))
 		out.Held = v.localize(desk.HeldBack(trial.Acts(), in.ID, in.Supplier, in.Unit))

@@ -1,0 +1,69 @@
+package invoice
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/crdt/text"
+)
+
+// A Series is a run of invoice numbers, such as 2027-0042, 2027-0043 and so on.
+type Series struct {
+	Prefix string
+	Digits int   // a serial is padded with zeros to this length
+	First  int64 // the first serial
+}
+
+// ParseSeries returns the series that starts with a number, which must end in a digit.
+func ParseSeries(number string) (Series, error) {
+	s := Series{Prefix: strings.TrimRight(number, "0123456789")}
+	s.Digits = len(number) - len(s.Prefix)
+	if s.Digits == 0 || s.Digits > maxSerialLen || len(number) > MaxNumberLen/2 || text.CheckLine(number) != nil {
+		return s, reason.New("billing/series", text.Begin(number, MaxNumberLen))
+	}
+	s.First, _ = strconv.ParseInt(number[len(s.Prefix):], 10, 64)
+	return s, nil
+}
+
+// Number returns the number with a serial.
+func (s Series) Number(serial int64) string { return fmt.Sprintf("%s%0*d", s.Prefix, s.Digits, serial) }
+
+// NextNumber returns the next number of the series that starts with first. It skips those that are taken.
+func (s *State) NextNumber(first string) (number string, serial int64, err error) {
+	series, err := ParseSeries(first)
+	if err != nil {
+		return "", 0, err
+	}
+	if last, used := s.serials.Get(ledger.PartyOf(first)); used {
+		series.First = last + 1
+	}
+	for serial = series.First; serial <= series.First+maxSkipped; serial++ {
+		if _, taken := s.WithNumber(series.Number(serial)); !taken {
+			return series.Number(serial), serial, nil
+		}
+	}
+	return "", 0, reason.New("billing/numbers-taken", first)
+}
+
+// WithNumber returns the invoice that the co-op issued under a number, in Coop or elsewhere.
+func (s *State) WithNumber(number string) (Invoice, bool) {
+	key, _ := Invoice{Number: number, Direct: Direct{Issued: true}}.numberKey()
+	id, _ := s.numbers.Get(key)
+	return s.Invoices.Get(id)
+}
+
+// number gives v the next number of a series.
+func (s *State) number(v Invoice, first string) error {
+	number, serial, err := s.NextNumber(first)
+	if err != nil {
+		return err
+	}
+	v.Number = number
+	s.serials.Put(ledger.PartyOf(first), serial)
+	s.Invoices.Put(v.ID, v)
+	s.setListed(v, true)
+	return nil
+}

@@ -1,0 +1,218 @@
+package desk
+
+import (
+	"cmp"
+	"strconv"
+
+	"coop/crdt/bank"
+	"coop/crdt/client"
+	"coop/crdt/coop"
+	"coop/crdt/history"
+	"coop/crdt/invoice"
+	"coop/crdt/lazy"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// The kinds of tasks about billing. Only treasurers have them.
+const (
+	TaskBillClients       TaskKind = "bill-clients"       // bill the work of past months
+	TaskOverdueInvoice    TaskKind = "overdue-invoice"    // remind a client
+	TaskRenumberedInvoice TaskKind = "renumbered-invoice" // tell a client that a [Reversal] changed their invoice
+)
+
+// GapUnbilled is the kind of [Gap] for a client's work that no invoice covers.
+const GapUnbilled = "unbilled"
+
+const maxOverdueTasks = 5
+
+// billingSubject is the [subject] of the invoices that Coop writes.
+type billingSubject struct{ noSubject }
+
+// InvoiceDetails returns the texts of a bill. They are zero if a decision erased them, or if they have not arrived.
+func (d *Desk) InvoiceDetails(b invoice.Bill) invoice.Details {
+	if !d.State.Documents.Has(b.Details) {
+		return invoice.Details{}
+	}
+	v, _ := d.Coop.Library().ValueAt(b.Details, []record.ID{b.Details}) // a document always has its first version
+	return invoice.DetailsFrom(v)
+}
+
+// InvoiceParties returns the texts that an invoice to a client would have today.
+func (d *Desk) InvoiceParties(c client.Client) invoice.Details {
+	setup, to := d.State.Invoices.Setup(), d.ClientDetails(c)
+	terms, _ := d.State.Invoices.Terms.Get(c.ID)
+	name := cmp.Or(setup.Name, d.State.People.Name)
+	return invoice.Details{
+		Seller:    invoice.Party{Name: name, Address: setup.Address, TaxNumber: setup.TaxNumber},
+		Buyer:     invoice.Party{Name: cmp.Or(to.Name, c.Name), Address: to.Address, TaxNumber: to.TaxNumber},
+		Reference: to.Reference, Exemption: cmp.Or(terms.Exemption, setup.Exemption), Footer: setup.Footer,
+		Language: c.Language, TaxName: d.State.Invoices.Tax().Name,
+	}
+}
+
+// InvoiceNumber returns the number of an invoice. One that Coop gives out is empty until it is committed, because
+// another treasurer's invoice may still take it.
+func InvoiceNumber(s *coop.State, v invoice.Invoice) string {
+	if s.Invoices.Bills.Has(v.ID) {
+		v, _ = s.Minuted.Invoices.Invoices.Get(v.ID)
+	}
+	return v.Number
+}
+
+var yearInSeries = lazy.Regexp(`20\d\d`)
+
+// InvoiceSeries returns the first number of the series for an invoice date. A series with a year before its serial
+// starts again at 1 in each later year.
+func (d *Desk) InvoiceSeries(day bank.Day) string {
+	now := strconv.Itoa(day.Time().Year())
+	series, err := invoice.ParseSeries(d.State.Invoices.Setup().Series)
+	if err != nil {
+		return now + "-0001"
+	}
+	if at := yearInSeries().FindStringIndex(series.Prefix); at != nil && series.Prefix[at[0]:at[1]] < now {
+		series.Prefix, series.First = series.Prefix[:at[0]]+now+series.Prefix[at[1]:], 1
+	}
+	return series.Number(series.First)
+}
+
+// InvoiceAccount returns the first bank account in a unit whose details are published, or zero.
+func (d *Desk) InvoiceAccount(unit string) BankAccount {
+	for _, a := range BankAccounts(d.State) {
+		if a.Unit == unit && d.BankDetails(a.Details).IBAN != "" {
+			return a
+		}
+	}
+	return BankAccount{}
+}
+
+func (billingSubject) taskSources() []taskSource {
+	return []taskSource{
+		{TaskRenumberedInvoice, (*Desk).renumberedInvoiceTasks}, {TaskOverdueInvoice, (*Desk).overdueInvoiceTasks},
+		{TaskBillClients, (*Desk).billClientsTasks},
+	}
+}
+
+func (d *Desk) billsClients() bool { return d.Me.Holds(member.Treasurer) && d.UsesClients() }
+
+// billClientsTasks drafts only until it finds work, because every page computes the tasks.
+func (d *Desk) billClientsTasks() (list TaskList) {
+	if !d.billsClients() {
+		return list
+	}
+	month, _ := MonthAround(d.Today())
+	for _, c := range d.State.Clients.Clients.All() {
+		if d.isDue(d.DraftInvoice(c, month-1)) {
+			what := reason.New("task/bill-clients", (month - 1).String())
+			list.add(Task{What: what, Dismiss: dismissKey(TaskBillClients, month)})
+			break
+		}
+	}
+	return list
+}
+
+// overdueInvoiceTasks has a task for each invoice. A dismissed one returns every two weeks.
+func (d *Desk) overdueInvoiceTasks() (list TaskList) {
+	if !d.billsClients() {
+		return list
+	}
+	for _, o := range d.Overdue() {
+		left := reason.Amount{N: o.Left, Unit: o.Unit}
+		t := Task{
+			What:  reason.New("task/overdue-invoice", o.Supplier, left, o.Number, o.Due.String()),
+			About: o.ID, Dismiss: dismissKey(TaskOverdueInvoice, o.ID, (d.Today()-o.Due)/14),
+		}
+		if len(d.withoutDismissed([]Task{t})) > 0 {
+			list.addUpTo(maxOverdueTasks, t)
+		}
+	}
+	return list
+}
+
+// RevertedInvoice is an invoice as it was numbered before a [Reversal].
+type RevertedInvoice struct {
+	_          struct{} `cbor:",toarray"`
+	ID, Client record.ID
+	Number     string
+}
+
+// revertedInvoices returns the invoices whose numbers are no longer committed.
+func (d *Desk) revertedInvoices(lost *coop.Reversal) (all []RevertedInvoice) {
+	for v := range lost.Before.Invoices.From(record.ID{}) {
+		now, _ := d.State.Minuted.Invoices.Invoices.Get(v.ID)
+		if v.Number != "" && now.Number != v.Number && lost.Before.Invoices.Bills.Has(v.ID) && len(all) < maxReverted {
+			all = append(all, RevertedInvoice{ID: v.ID, Client: v.Supplier, Number: v.Number})
+		}
+	}
+	return all
+}
+
+func (d *Desk) renumberedInvoiceTasks() (list TaskList) {
+	for _, r := range d.recentReversals() {
+		for _, was := range r.Invoices {
+			now, _ := d.State.Minuted.Invoices.Invoices.Get(was.ID)
+			if !d.Me.Holds(member.Treasurer) || now.Number == was.Number || !d.isReordered(r, was.ID) {
+				continue
+			}
+			what := reason.New("task/renumbered-invoice", was.Number, was.Client, now.Number)
+			if now.Number == "" {
+				what = reason.New("task/lost-invoice", was.Number, was.Client)
+			}
+			list.add(Task{What: what, About: now.ID, Dismiss: dismissKey(TaskRenumberedInvoice, was, now.Number)})
+		}
+	}
+	return list
+}
+
+// unbilledGaps lists the clients whose work up to the last day of a year is not billed.
+func (d *Desk) unbilledGaps(last bank.Day) (gaps []Gap) {
+	for _, x := range d.InvoiceDrafts(min(last, d.Today())) {
+		if len(x.Lines)+len(x.Hours) > 0 {
+			gaps = append(gaps, Gap{Kind: GapUnbilled, What: reason.New("gap/unbilled", x.Client.ID), About: x.Client.ID})
+		}
+	}
+	return gaps
+}
+
+func (billingSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+	switch r.Kind {
+	case invoice.KindIssue:
+		b, _ := decodeFields[invoice.IssueBody](r)
+		return reason.New("billing/says-issue", b.Client)
+	case invoice.KindTerms:
+		b, _ := decodeFields[invoice.Terms](r)
+		return reason.New("billing/says-terms", b.Client)
+	case invoice.KindSetup:
+		return reason.New("billing/says-setup")
+	case invoice.KindTax:
+		return reason.New("billing/says-tax")
+	}
+	return nil
+}
+
+// readNews tells the other treasurers of each invoice and change of settings, and an author of a rejected invoice.
+func (billingSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+	if kind != invoice.KindIssue && kind != invoice.KindTerms && kind != invoice.KindSetup && kind != invoice.KindTax {
+		return
+	}
+	v, _ := r.State.Invoices.Invoices.Get(n.ID)
+	switch problem, rejected := r.State.Problem(n.ID); {
+	case rejected && n.by == r.Me.ID && kind == invoice.KindIssue:
+		b, _ := decodeFields[invoice.IssueBody](r.Load(ref))
+		r.notify(n, WhyYours, b.Client, reason.New("billing/news-rejected", b.Client, problem.Reason))
+	case rejected || n.by == r.Me.ID || !r.Me.Holds(member.Treasurer):
+	case kind == invoice.KindTerms:
+		b, _ := decodeFields[invoice.Terms](r.Load(ref))
+		r.notify(n, WhyTreasurer, b.Client, reason.New("billing/news-terms", n.by, b.Client))
+	case kind != invoice.KindIssue:
+		r.notify(n, WhyTreasurer, n.by, reason.New("billing/news-settings", n.by))
+	case v.Direct.Total == 0:
+		r.notify(n, WhyTreasurer, v.ID, reason.New("billing/news-waived", n.by, v.Supplier))
+	case v.Direct.Total < 0:
+		credited := reason.Amount{N: -v.Direct.Total, Unit: v.Unit}
+		r.notify(n, WhyTreasurer, v.ID, reason.New("billing/news-credited", n.by, v.Supplier, credited))
+	default:
+		r.notify(n, WhyTreasurer, v.ID, reason.New("billing/news-issued", n.by, v.Supplier, invoiceTotal(v)))
+	}
+}

@@ -1,0 +1,195 @@
+package desk
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/bank"
+	"coop/crdt/category"
+	"coop/crdt/client"
+	"coop/crdt/hours"
+	"coop/crdt/invoice"
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/crdt/year"
+)
+
+// InvoiceDraft is what a client can be billed for up to a day. Nothing stores it.
+type InvoiceDraft struct {
+	Client  client.Client
+	Terms   invoice.Terms
+	Through bank.Day
+	After   record.ID // see [invoice.IssueBody]
+
+	Lines   []invoice.Line
+	Counted []invoice.Line // the client's prices by quantity, with the quantity 0
+	Hours   []hours.Item
+	Months  []bank.Day
+	Problem *reason.Reason // why the lines cannot be issued as they are, or nil
+}
+
+// Digest identifies all that the draft proposes, so that a form can tell whether it is out of date.
+func (x InvoiceDraft) Digest() record.ID {
+	return ledger.PartyOf(x.Client.ID, x.After, x.Lines, x.Hours, x.Months, x.Terms.Inclusive)
+}
+
+// MonthAround returns the first and the last day of a day's month.
+func MonthAround(day bank.Day) (first, last bank.Day) {
+	m := year.MonthOf(day)
+	return bank.DayOf(m.Start()), bank.DayOf((m + 1).Start()) - 1
+}
+
+// UsualBillingDay returns the last day of the month that is billed by default: the previous one, and from the 25th on
+// the current one.
+func (d *Desk) UsualBillingDay() bank.Day {
+	first, last := MonthAround(d.Today())
+	if d.Today() < first+24 {
+		return first - 1
+	}
+	return last
+}
+
+// TaxRateOn returns the rate for work on a day. choice is that of a price or a client, or "" for the usual rate.
+func (d *Desk) TaxRateOn(day bank.Day, choice category.Code) int64 {
+	tax := d.State.Invoices.Tax()
+	if len(tax.Rates) == 0 || day < tax.From {
+		return 0
+	}
+	if rate, ok := choice.TaxRate(); ok {
+		return rate
+	}
+	return tax.Rates[0]
+}
+
+// pricesOn returns the prices that hold on a day.
+func pricesOn(t invoice.Terms, day bank.Day) (all []invoice.Price) {
+	for _, p := range t.Prices {
+		replaces := func(o invoice.Price) bool { return p.From < o.From && o.From <= day && text.Same(o.Text, p.Text) }
+		if p.From <= day && p.Amount != 0 && !slices.ContainsFunc(t.Prices, replaces) {
+			all = append(all, p)
+		}
+	}
+	return all
+}
+
+// DraftInvoice drafts a client's invoice for the work up to a day. The entries in later wait for another invoice.
+func (d *Desk) DraftInvoice(c client.Client, through bank.Day, later ...record.ID) InvoiceDraft {
+	x := InvoiceDraft{Client: c, Through: through, After: d.State.Invoices.LatestBill(c.ID)}
+	x.Terms, _ = d.State.Invoices.Terms.Get(c.ID)
+	for item := range d.State.Hours.Unbilled.Between(c.ID, 1, through) {
+		if !slices.Contains(later, item.Entry) {
+			x.Hours = append(x.Hours, item)
+			d.draftTime(&x, item)
+		}
+	}
+	d.draftFees(&x)
+	for _, p := range pricesOn(x.Terms, through) {
+		if !p.Monthly && !c.Archived {
+			rate := d.TaxRateOn(through, cmp.Or(p.Tax, x.Terms.Tax))
+			x.Counted = append(x.Counted, invoice.Line{Text: p.Text, Price: p.Amount, Rate: rate})
+		}
+	}
+	return x
+}
+
+// draftTime adds an item to the line for its month and rates, unless another price pays for it. Reductions of time that
+// was billed get lines of their own, at the rates that were charged.
+func (d *Desk) draftTime(x *InvoiceDraft, item hours.Item) {
+	l := invoice.Line{
+		Text: x.Terms.Service, Time: true, Quantity: item.Minutes, Price: x.Client.RateOn(item.Day),
+		Rate: d.TaxRateOn(item.Day, x.Terms.Tax), First: item.Day, Last: item.Day,
+	}
+	switch prices := pricesOn(x.Terms, item.Day); {
+	case item.Minutes < 0:
+		_, charged := d.ChargeOf(x.Client.ID, item)
+		if l.Price, l.Rate = charged.Price, charged.Rate; l.Price == 0 {
+			return
+		}
+	case slices.ContainsFunc(prices, func(p invoice.Price) bool { return p.Covers || l.Price == 0 }):
+		return
+	case l.Price == 0:
+		x.Problem = cmp.Or(x.Problem, reason.New("billing/no-rate", x.Client.ID, item.Day.String()))
+	}
+	month, _ := MonthAround(item.Day)
+	for i, o := range slices.Backward(x.Lines) {
+		if o.First >= month && o.Price == l.Price && o.Rate == l.Rate && (o.Quantity < 0) == (l.Quantity < 0) {
+			x.Lines[i].Quantity, x.Lines[i].Last = o.Quantity+l.Quantity, item.Day
+			return
+		}
+	}
+	x.Lines = append(x.Lines, l)
+}
+
+// ChargeOf returns the latest invoice that billed the entry and day of an item, and its line for them. The line is zero
+// if that time was not charged by the hour.
+func (d *Desk) ChargeOf(client record.ID, item hours.Item) (invoice.Invoice, invoice.Line) {
+	all := &d.State.Invoices
+	same := func(o hours.Item) bool { return o.Entry == item.Entry && o.Day == item.Day && o.Minutes > 0 }
+	for v := range all.From(client) {
+		b, _ := all.Bills.Get(v.ID)
+		if b.Freed || !slices.ContainsFunc(all.HoursOf(v.ID), same) {
+			continue
+		}
+		for _, l := range b.Lines {
+			if l.Time && l.Quantity > 0 && (l.First == 0 || l.First <= item.Day && item.Day <= l.Last) {
+				return v, l
+			}
+		}
+		return v, invoice.Line{}
+	}
+	return invoice.Invoice{}, invoice.Line{}
+}
+
+// draftFees adds the fixed fees of the months that have begun and are not billed. An archived client has none.
+func (d *Desk) draftFees(x *InvoiceDraft) {
+	next := x.Through + 1
+	for _, p := range x.Terms.Prices {
+		if p.Monthly && !x.Client.Archived {
+			next = min(next, p.From)
+		}
+	}
+	for next <= x.Through && len(x.Months) < invoice.MaxMonths {
+		first, last := MonthAround(next)
+		if next = last + 1; d.State.Invoices.HasBilled(x.Client.ID, first) {
+			continue
+		}
+		for _, p := range pricesOn(x.Terms, first) {
+			if p.Monthly {
+				x.Months = slices.Compact(append(x.Months, first))
+				x.Lines = append(x.Lines, invoice.Line{
+					Text: p.Text, Quantity: invoice.One, Price: p.Amount, First: first, Last: last,
+					Rate: d.TaxRateOn(last, cmp.Or(p.Tax, x.Terms.Tax)),
+				})
+			}
+		}
+	}
+}
+
+// InvoiceDrafts returns the drafts that have anything to bill, by the client's name.
+func (d *Desk) InvoiceDrafts(through bank.Day) (all []InvoiceDraft) {
+	for _, c := range d.Clients() {
+		if x := d.DraftInvoice(c, through); d.isDue(x) {
+			all = append(all, x)
+		}
+	}
+	return all
+}
+
+// isDue reports whether a draft has anything to bill. A client who pays by quantity has, until an invoice covers the
+// draft's month.
+func (d *Desk) isDue(x InvoiceDraft) bool {
+	return len(x.Lines) > 0 || len(x.Counted) > 0 && !d.hasInvoiceFor(x.Client.ID, x.Through)
+}
+
+// hasInvoiceFor reports whether a client has an invoice for a day's month or a later one.
+func (d *Desk) hasInvoiceFor(client record.ID, day bank.Day) bool {
+	month, _ := MonthAround(day)
+	for v := range firstOf(d.State.Invoices.From(client), maxOwedInvoices) {
+		if b, _ := d.State.Invoices.Bills.Get(v.ID); b.Last >= month && !b.Freed && v.Direct.Total >= 0 {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,97 @@
+package desk
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/bank"
+	"coop/crdt/coop"
+	"coop/crdt/invoice"
+	"coop/crdt/ledger"
+	"coop/crdt/record"
+)
+
+// defaultDaysToPay applies to an invoice that was written elsewhere, for a customer who is not a client.
+const defaultDaysToPay = 30
+
+// OverdueInvoice is an issued invoice that is not paid in full after its due date.
+type OverdueInvoice struct {
+	invoice.Invoice
+	Due     bank.Day
+	Left    int64
+	Assumed bool // see [Settlement]
+}
+
+// Overdue returns the overdue invoices, the earliest due first.
+func (d *Desk) Overdue() (all []OverdueInvoice) {
+	s := d.State
+	for id, party := range s.Ledger.Owners.All() {
+		if party.Kind != ledger.OwnerSupplier || OwedTo(s, party.Unit, id) >= 0 {
+			continue
+		}
+		for _, o := range owedIn(s, ledger.AccountKey{Unit: party.Unit, Owner: id}) {
+			v, _ := s.Invoices.Invoices.Get(o.Cause)
+			if due := dueDay(s, v); o.Left < 0 && v.Direct.Issued && !v.Withdrawn && due < d.Today() {
+				all = append(all, OverdueInvoice{v, due, -o.Left, o.assumed})
+			}
+		}
+	}
+	slices.SortFunc(all, func(a, b OverdueInvoice) int {
+		return cmp.Or(cmp.Compare(a.Due, b.Due), cmp.Compare(a.Rank, b.Rank))
+	})
+	return all
+}
+
+func dueDay(s *coop.State, v invoice.Invoice) bank.Day {
+	if b, ok := s.Invoices.Bills.Get(v.ID); ok {
+		return b.Due
+	}
+	if c, ok := s.Clients.Clients.Get(v.Supplier); ok {
+		return v.Day + bank.Day(c.Days)
+	}
+	return v.Day + defaultDaysToPay
+}
+
+// OwedAfterCredits is like [invoice.Invoice.Owed], less the credit notes and write-offs that name v and are posted.
+func OwedAfterCredits(s *coop.State, v invoice.Invoice) int64 {
+	owed := v.Owed()
+	for c := range s.Invoices.CreditsOf(v.ID) {
+		owed += c.Owed() - s.Allowances.Held(c.ID, c.Supplier)
+	}
+	return owed
+}
+
+// PaidByDay returns what was paid for an invoice on each day, with the sign of its total. assumed is the day of a part
+// that no line names, or 0.
+func (c *OwedCache) PaidByDay(s *coop.State, v invoice.Invoice) (paid map[bank.Day]int64, assumed bank.Day) {
+	causes, sign := []record.ID{v.ID}, int64(-1)
+	for _, p := range v.Parts {
+		causes = append(causes, p.Order)
+	}
+	if v.Direct.Issued {
+		sign = 1
+	}
+	u, _ := Debt(s, v.ID)
+	unnamed, paid := u.Total-c.Settlement(s, u, causes...).Left, map[bank.Day]int64{}
+	for k, amount := range linesPaying(s, v.Supplier, causes...) {
+		paid[k.Day], unnamed, assumed = paid[k.Day]+sign*amount, unnamed-amount, max(assumed, k.Day)
+	}
+	if unnamed = within(unnamed, u.Total); unnamed == 0 {
+		return paid, 0
+	}
+	assumed = cmp.Or(likelyPayday(s, v, unnamed), assumed, v.Day)
+	paid[assumed] += sign * unnamed
+	return paid, assumed
+}
+
+// likelyPayday returns the day of the first line since an invoice that names no debt, preferring one with the given
+// amount. It returns 0 if there is none.
+func likelyPayday(s *coop.State, v invoice.Invoice, amount int64) bank.Day {
+	first := map[bool]bank.Day{} // by whether the amount is equal
+	for _, p := range s.Ledger.Statement(ledger.AccountKey{Unit: v.Unit, Owner: v.Supplier}, 0) {
+		if l, ok := s.Bank.LineOf(p.ID); ok && l.Day >= v.Day && len(s.Bank.PurposeOf(l.Key).Pays) == 0 {
+			first[l.Amount == amount] = min(cmp.Or(first[l.Amount == amount], l.Day), l.Day)
+		}
+	}
+	return cmp.Or(first[true], first[false])
+}

@@ -1,0 +1,65 @@
+package desk
+
+import (
+	"slices"
+	"strings"
+
+	"coop/crdt/category"
+	"coop/crdt/coop"
+	"coop/crdt/invoice"
+	"coop/crdt/reason"
+	"coop/crdt/text"
+	"coop/internal/parse"
+)
+
+// FindTaxRate reads a percentage, which must be 0 or a rate that the co-op has or had. It returns millionths.
+func FindTaxRate(s *coop.State, typed string) (int64, error) {
+	rate, ok := parse.Percent(typed)
+	switch {
+	case !ok:
+		return 0, reason.New("tax/unreadable", text.Begin(strings.TrimSpace(typed), 40))
+	case rate != 0 && s.Categories.Check(category.TaxAt(rate)) != nil:
+		return 0, reason.New("tax/unknown-rate", category.Percent(rate))
+	}
+	return rate, nil
+}
+
+// WithTax takes the tax that they include out of each part of a split, and adds it as a last part.
+func WithTax(split category.Split, rate int64) category.Split {
+	split = slices.Clone(split)
+	var gross, tax int64
+	for i, p := range split { // the running sum keeps the whole tax rounded once
+		gross += p.Amount
+		n := invoice.Including(gross, rate).Tax - tax
+		split[i].Amount, tax = p.Amount-n, tax+n
+	}
+	split = append(split, category.Part{Category: category.TaxAt(rate), Amount: tax})
+	return slices.DeleteFunc(split, func(p category.Part) bool { return p.Amount == 0 })
+}
+
+// SoleCategory returns the category of a split that has one, and the rate of the tax beside it, if any.
+func SoleCategory(split category.Split) (code category.Code, rate int64, ok bool) {
+	if ok = len(split) == 1; len(split) == 2 {
+		rate, ok = split[1].Category.TaxRate()
+	}
+	if !ok {
+		return "", 0, false
+	}
+	return split[0].Category, rate, true
+}
+
+// FindTaxedCategory is like [FindCategory], and also reads a tax rate after a plus sign, as in "rent+19%".
+func FindTaxedCategory(s *coop.State, typed string) (c category.Category, rate int64, err error) {
+	c, err = FindCategory(s, typed)
+	at := strings.LastIndex(typed, "+")
+	if err == nil || at < 0 || !strings.HasSuffix(typed, "%") {
+		return c, 0, err
+	}
+	if c, err = FindCategory(s, typed[:at]); at == 0 || c.Code.IsTax() {
+		return c, 0, reason.New("tax/no-category")
+	}
+	if err == nil {
+		rate, err = FindTaxRate(s, typed[at+1:])
+	}
+	return c, rate, err
+}

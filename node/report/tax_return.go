@@ -1,0 +1,214 @@
+package report
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"coop/crdt/arith"
+	"coop/crdt/bank"
+	"coop/crdt/category"
+	"coop/crdt/invoice"
+	"coop/crdt/record"
+	"coop/crdt/table"
+)
+
+// TaxItem is what one invoice or entry adds to the tax at one rate.
+type TaxItem struct {
+	invoice.Taxed
+	ID       record.ID // an invoice, a payment or an entry between categories; zero for the sales of goods
+	Day      bank.Day
+	Purchase bool
+	Assumed  bool // whether the day of its payment is a guess
+}
+
+// Tax has the figures for a tax return.
+type Tax struct {
+	Items []TaxItem // by day
+	Paid  int64     // to the tax office in those days, less refunds
+	Owed  int64     // the liability in the books, over all time
+
+	// The tax of orders and the shop, from the start through the last day, that no entry has moved to the liability.
+	InIncome, InSpending int64
+}
+
+// PaidByDay returns what was paid for an invoice on each day, with the sign of its total, and the one of those days
+// that is a guess, or 0.
+type PaidByDay func(invoice.Invoice) (paid map[bank.Day]int64, assumed bank.Day)
+
+// Tax returns the tax from one day through another. Invoices count on their dates or, if paid is not nil, as far as
+// they are paid.
+func (b Books) Tax(first, last bank.Day, paid PaidByDay) (r Tax) {
+	during, start := dayRange{first, last}, b.acts.Invoices.Tax().From
+	for v := range b.acts.Invoices.From(record.ID{}) {
+		switch {
+		case v.Unit != b.unit:
+		case paid == nil && during.Contains(v.Day):
+			r.add(TaxItem{ID: v.ID, Day: v.Day, Purchase: !v.Direct.Issued}, b.postedTaxes(v), 1)
+		case paid != nil && len(b.postedTaxes(v)) > 0 && b.acts.Invoices.DebtOf(v.ID) == v.ID:
+			b.addPaidTax(&r, v, during, paid)
+		}
+	}
+	slices.Reverse(r.Items)
+	b.addBookedTax(&r, during)
+	b.addEnteredTax(&r, during)
+	r.add(TaxItem{Day: last}, b.goodsTaxes(dayRange{max(first, start), last}), 1)
+	slices.SortStableFunc(r.Items, func(x, y TaxItem) int { return cmp.Compare(x.Day, y.Day) })
+	r.InIncome, r.InSpending = b.unmovedTax(dayRange{start, last})
+	r.Owed = -b.balances(endOfTime)[b.categoryAccount(category.TaxOffice)]
+	return r
+}
+
+func (r *Tax) add(item TaxItem, taxes []invoice.Taxed, sign int64) {
+	for _, t := range taxes {
+		if item.Taxed = (invoice.Taxed{Rate: t.Rate, Net: sign * t.Net, Tax: sign * t.Tax}); t.Net != 0 || t.Tax != 0 {
+			r.Items = append(r.Items, item)
+		}
+	}
+}
+
+// postedTaxes returns the taxes of as much of an invoice as is in the books. Work before the tax began has none.
+func (b Books) postedTaxes(v invoice.Invoice) (all []invoice.Taxed) {
+	posted, invoices := v.Owed()-b.acts.Allowances.Held(v.ID, v.Supplier), &b.acts.Invoices
+	if v.Direct.Issued {
+		posted = -posted
+	}
+	for _, t := range invoices.TaxesOf(v) {
+		if posted != 0 && (t.Rate > 0 || invoices.AccountingDay(v) >= invoices.Tax().From) {
+			all = append(all, t.Share(posted, v.Sum().Total))
+		}
+	}
+	return all
+}
+
+// addPaidTax adds how much the paid share of an invoice changed on each day, through payments or credit notes. Each
+// day depends only on earlier ones, so nothing changes a return that was filed.
+func (b Books) addPaidTax(r *Tax, v invoice.Invoice, during dayRange, paidByDay PaidByDay) {
+	paid, assumed := paidByDay(v)
+	credits := slices.Collect(b.acts.Invoices.CreditsOf(v.ID))
+	days := slices.Collect(maps.Keys(paid))
+	for _, c := range credits {
+		days = append(days, c.Day)
+	}
+	slices.Sort(days)
+	owed, total, sum, counted := b.postedTaxes(v), v.Sum().Total, int64(0), map[int64]invoice.Taxed{}
+	for _, day := range slices.Compact(days) {
+		for _, c := range credits {
+			if c.Day == day && b.acts.Allowances.Held(c.ID, c.Supplier) == 0 {
+				owed, total = SumByRate(append(owed, b.postedTaxes(c)...)), total+c.Direct.Total
+			}
+		}
+		sum += paid[day]
+		for _, t := range owed {
+			was, now := counted[t.Rate], t.Share(min(max(sum, min(total, 0)), max(total, 0)), total)
+			if counted[t.Rate] = now; during.Contains(day) {
+				item := TaxItem{ID: v.ID, Day: day, Purchase: !v.Direct.Issued, Assumed: day == assumed}
+				r.add(item, []invoice.Taxed{{Rate: t.Rate, Net: now.Net - was.Net, Tax: now.Tax - was.Tax}}, 1)
+			}
+		}
+	}
+}
+
+// SumByRate adds up the amounts of each rate, the lowest first.
+func SumByRate(all []invoice.Taxed) []invoice.Taxed {
+	sums := map[int64]invoice.Taxed{}
+	for _, t := range all {
+		sums[t.Rate] = invoice.Taxed{Rate: t.Rate, Net: sums[t.Rate].Net + t.Net, Tax: sums[t.Rate].Tax + t.Tax}
+	}
+	return slices.SortedFunc(maps.Values(sums), func(x, y invoice.Taxed) int { return cmp.Compare(x.Rate, y.Rate) })
+}
+
+// addBookedTax adds the tax that bank lines and claims state. One that has nothing else pays the tax office.
+func (b Books) addBookedTax(r *Tax, during dayRange) {
+	isTax := func(p category.Part) bool { return p.Category.IsTax() }
+	for id, booking := range table.Scan(b.acts.Bank.Bookings) {
+		if booking.Cancelled() || !slices.ContainsFunc(booking.Split, isTax) {
+			continue
+		}
+		p, _ := b.acts.Ledger.Payments.Get(id)
+		day, out := b.years.DateOf(p).Day, int64(1)
+		if p.Unit != b.unit || !during.Contains(day) || b.acts.Invoices.Invoices.Has(p.For) {
+			continue
+		}
+		if b.acts.Ledger.IsFund(b.acts.People, p.To) {
+			out = -1
+		}
+		others := slices.DeleteFunc(slices.Clone(booking.Split), isTax)
+		for _, part := range booking.Split {
+			if len(others) == 0 || part.Category == category.TaxOffice {
+				r.Paid += out * part.Amount
+			}
+		}
+		if len(others) > 0 {
+			b.addBeside(r, TaxItem{ID: id, Day: day}, others[0].Category, invoice.TaxesIn(booking.Split, p.Amount), out)
+		}
+	}
+}
+
+// addBeside adds taxes that were booked beside a category, as debits if sign is 1. With income, they are on sales.
+func (b Books) addBeside(r *Tax, item TaxItem, beside category.Code, taxes []invoice.Taxed, sign int64) {
+	if item.Purchase = b.categoryAccount(beside).Section != Income; !item.Purchase {
+		sign = -sign
+	}
+	r.add(item, taxes, sign)
+}
+
+// addEnteredTax adds the entries between the tax at a rate and a category that is neither tax nor equity.
+func (b Books) addEnteredTax(r *Tax, during dayRange) {
+	for e := range b.acts.Bank.PostedEntries() {
+		tax, other, sign := taxSides(e)
+		rate, _ := tax.TaxRate()
+		if rate > 0 && !other.IsTax() && other != category.Opening && e.Unit == b.unit && during.Contains(e.Day) {
+			net, _ := arith.MulDiv(e.Amount, arith.Million, rate, arith.HalfUp)
+			b.addBeside(r, TaxItem{ID: e.ID, Day: e.Day}, other, []invoice.Taxed{{Rate: rate, Net: net, Tax: e.Amount}}, sign)
+		}
+	}
+}
+
+// taxSides returns the side of an entry that may be tax, and 1 if that is its debit.
+func taxSides(e bank.Entry) (tax, other category.Code, sign int64) {
+	if e.Debit.IsTax() {
+		return e.Debit, e.Credit, 1
+	}
+	return e.Credit, e.Debit, -1
+}
+
+// goodsTaxes returns the sales of goods whose rates are known from price lists.
+func (b Books) goodsTaxes(during dayRange) (all []invoice.Taxed) {
+	if during.first > during.last {
+		return nil
+	}
+	var s Sales
+	b.addRates(&s, during)
+	for _, r := range s.Rates {
+		all = append(all, invoice.Taxed{Rate: r.Rate, Net: r.Net, Tax: r.Gross - r.Net})
+	}
+	return all
+}
+
+// unmovedTax returns [Tax.InIncome] and [Tax.InSpending]. Entries that await their second signature count as moved,
+// and one after the last day has moved everything before it.
+func (b Books) unmovedTax(during dayRange) (inIncome, inSpending int64) {
+	left := map[category.Code]int64{} // as a debit of the tax
+	for _, t := range b.goodsTaxes(during) {
+		left[category.Sales] -= t.Tax
+	}
+	for v := range b.acts.Invoices.From(record.ID{}) {
+		if !v.IsDirect() && v.Unit == b.unit && v.Day <= during.last {
+			for _, t := range b.postedTaxes(v) {
+				left[category.Goods] += t.Tax
+			}
+		}
+	}
+	for _, e := range slices.AppendSeq(slices.Collect(b.acts.Bank.PostedEntries()), b.acts.Bank.OpenEntries()) {
+		tax, other, sign := taxSides(e)
+		switch _, open := left[other]; {
+		case !open || tax != category.TaxOffice || e.Unit != b.unit:
+		case e.Day > during.last:
+			delete(left, other)
+		default:
+			left[other] -= sign * e.Amount
+		}
+	}
+	return -left[category.Sales], left[category.Goods]
+}

@@ -1,0 +1,315 @@
+package wish
+
+import (
+	"cmp"
+	"crypto/rand"
+	"slices"
+	"strings"
+
+	"coop/crdt/amount"
+	"coop/crdt/bank"
+	"coop/crdt/hours"
+	"coop/crdt/invoice"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/internal/parse"
+	"coop/node/desk"
+)
+
+// IssueInvoice bills a client. By default the invoice has their confirmed hours and fixed fees that are not billed yet.
+// It gets its number when it is confirmed, and then never changes.
+type IssueInvoice struct {
+	Client string `json:"client"`
+	// the last day or month of the work; defaults to last month, and from the 25th on to this one
+	Through string   `json:"through,omitempty"`
+	Seen    string   `json:"seen,omitempty"`  // if set, it fails unless this is still the draft's digest
+	Later   []string `json:"later,omitempty"` // entries of hours that wait for a later invoice
+
+	Lines   []InvoiceLine `json:"lines,omitempty"`   // are added to those of the draft
+	Replace bool          `json:"replace,omitempty"` // the lines replace the draft's, whose work still counts as billed
+	Extra   bool          `json:"extra,omitempty"`   // it has only the lines, and leaves hours and fees for later
+	Waive   bool          `json:"waive,omitempty"`   // settles the hours and fees without charging anything
+
+	Day      string `json:"day,omitempty"`      // the invoice date; defaults to today
+	Due      string `json:"due,omitempty"`      // defaults to the client's days to pay
+	From     string `json:"from,omitempty"`     // the first day of the period of service; defaults to that of the lines
+	Until    string `json:"until,omitempty"`    // its last day
+	Category string `json:"category,omitempty"` // defaults to services
+	Note     string `json:"note,omitempty"`     // printed below the totals
+}
+
+// InvoiceLine is a line of an invoice as the user types it.
+type InvoiceLine struct {
+	Text     string `json:"text"`
+	Quantity string `json:"quantity,omitempty"` // a number, or a time such as 6:20; defaults to 1, and 0 omits the line
+	Price    string `json:"price,omitempty"`    // defaults to the client's price with this text, or their hourly rate
+	Tax      string `json:"tax,omitempty"`      // a percentage; defaults to that of the price or the client
+	From     string `json:"from,omitempty"`     // the first day of its work
+	Until    string `json:"until,omitempty"`    // the last
+}
+
+// PreparedInvoice is an invoice or a credit note before it is signed.
+type PreparedInvoice struct {
+	Draft   desk.InvoiceDraft // of a credit note, only the client is set
+	Body    invoice.IssueBody
+	Details invoice.Details
+	Problem *reason.Reason // why it cannot be issued yet, or nil
+}
+
+func (p PreparedInvoice) statements() ([]Statement, error) {
+	if p.Problem != nil {
+		return nil, p.Problem
+	}
+	act := fieldStatement(invoice.KindIssue, p.Body)
+	act[0].Naming = func(doc record.ID) []byte {
+		p.Body.Bill.Details = doc
+		return record.MarshalFields(p.Body)
+	}
+	p.Details.Salt = rand.Text()
+	return append(createDocument(invoice.DetailsSchemaName, p.Details.Ops()), act...), nil
+}
+
+func (w IssueInvoice) Statements(a *Author) ([]Statement, error) {
+	p, err := w.Prepare(a.Desk)
+	if err := cmp.Or(a.checkBiller(), err); err != nil {
+		return nil, err
+	}
+	return p.statements()
+}
+
+func (a *Author) checkBiller() error {
+	err := a.State.People.Need(member.ClientWork)
+	if err == nil && !a.Me.Holds(member.Treasurer) {
+		return reason.New("billing/not-treasurer")
+	}
+	return err
+}
+
+// Prepare returns the invoice that w would issue. It fails only for what the user typed.
+func (w IssueInvoice) Prepare(d *desk.Desk) (p PreparedInvoice, err error) {
+	c, unknown := desk.FindClient(d.State, w.Client)
+	through := d.UsualBillingDay()
+	if w.Extra {
+		through = d.Today()
+	}
+	through, err = readDayOrMonth(w.Through, through)
+	if err := cmp.Or(unknown, err); err != nil {
+		return p, err
+	}
+	var later []record.ID
+	for _, typed := range w.Later {
+		e, err := desk.FindHours(d.State, typed)
+		if err != nil {
+			return p, err
+		}
+		later = append(later, e.ID)
+	}
+	x := d.DraftInvoice(c, through, later...)
+	if w.Extra {
+		x.Lines, x.Hours, x.Months, x.Problem = nil, nil, nil, nil
+	}
+	if w.Seen != "" && w.Seen != x.Digest().String() {
+		return p, reason.New("billing/draft-changed")
+	}
+	return w.prepare(&Author{Desk: d}, x)
+}
+
+func (w IssueInvoice) prepare(a *Author, x desk.InvoiceDraft) (p PreparedInvoice, err error) {
+	p = a.newInvoice(x, w.Note)
+	b := &p.Body.Bill
+	if !w.Replace && !w.Waive {
+		b.Lines, p.Problem = slices.Clone(x.Lines), x.Problem
+	}
+	for i := 0; i < len(w.Lines) && !w.Waive; i++ {
+		if l, err := w.Lines[i].read(a, x); err != nil {
+			return p, err
+		} else if l.Quantity != 0 {
+			b.Lines = append(b.Lines, l)
+		}
+	}
+	chosen, err := desk.FindCategory(a.State, cmp.Or(w.Category, "services"))
+	if err := cmp.Or(err, w.readDays(a, x, &p.Body)); err != nil {
+		return p, err
+	}
+	p.Body.Category, b.Series = chosen.Code, a.InvoiceSeries(p.Body.Day)
+	switch total := b.Total(); {
+	case total == 0 && (!w.Waive || len(x.Hours)+len(x.Months) == 0):
+		p.Problem = cmp.Or(p.Problem, reason.New("billing/nothing", x.Client.ID, x.Through.String()))
+	case total < 0:
+		b.Corrects = a.invoiceReducedBy(x, -total)
+	}
+	if !w.Waive {
+		p.Problem = cmp.Or(p.Problem, a.billingSetupProblem())
+	}
+	return p, nil
+}
+
+// billingSetupProblem says what the co-op's own details lack, because an invoice cannot be completed afterwards.
+func (a *Author) billingSetupProblem() *reason.Reason {
+	switch setup := a.State.Invoices.Setup(); {
+	case setup.Address == "":
+		return reason.New("billing/no-address")
+	case setup.TaxNumber == "" && len(a.State.Invoices.Tax().Rates) > 0:
+		return reason.New("billing/no-tax-number")
+	}
+	return nil
+}
+
+// newInvoice fills in all that follows from a draft, apart from its lines and days.
+func (a *Author) newInvoice(x desk.InvoiceDraft, note string) PreparedInvoice {
+	c := x.Client
+	p := PreparedInvoice{Draft: x, Details: a.InvoiceParties(c), Body: invoice.IssueBody{
+		Client: c.ID, After: a.State.Invoices.LatestBill(c.ID), Account: a.InvoiceAccount(c.Unit).ID,
+		Hours: hours.Select(x.Hours), Bill: invoice.Bill{Inclusive: x.Terms.Inclusive, Months: x.Months},
+	}}
+	setBlockIfGiven(&p.Details.Note, &note)
+	return p
+}
+
+// readDays sets the dates of an invoice that has its lines.
+func (w IssueInvoice) readDays(a *Author, x desk.InvoiceDraft, body *invoice.IssueBody) (err error) {
+	if body.Day, err = a.readEntryDay(w.Day); err != nil {
+		return err
+	}
+	var days []bank.Day
+	for _, l := range body.Bill.Lines {
+		if l.First != 0 {
+			days = append(days, l.First, l.Last)
+		}
+	}
+	if month, _ := desk.MonthAround(x.Through); w.Extra && w.Through == "" && len(days) == 0 {
+		days = append(days, body.Day)
+	} else if len(days) == 0 || len(x.Counted) > 0 && !w.Extra {
+		days = append(days, month, x.Through)
+	}
+	var errs [3]error
+	b := &body.Bill
+	b.First, errs[0] = readDayOr(w.From, slices.Min(days))
+	b.Last, errs[1] = readDayOr(w.Until, max(b.First, slices.Max(days)))
+	b.Due, errs[2] = readDayOr(w.Due, body.Day+bank.Day(x.Client.Days))
+	switch err := cmp.Or(errs[:]...); {
+	case err != nil:
+		return err
+	case b.First > b.Last:
+		return reason.New("billing/period")
+	case b.Due < body.Day:
+		return reason.New("billing/due")
+	}
+	return nil
+}
+
+// read returns the line, with the defaults of a draft.
+func (w InvoiceLine) read(a *Author, x desk.InvoiceDraft) (l invoice.Line, err error) {
+	l = invoice.Line{Text: text.Line(w.Text), Rate: a.TaxRateOn(x.Through, x.Terms.Tax)}
+	if i := slices.IndexFunc(x.Counted, func(o invoice.Line) bool { return text.Same(o.Text, l.Text) }); i >= 0 {
+		l = x.Counted[i]
+	}
+	if l.Quantity, l.Time, err = readBilledQuantity(w.Quantity); err != nil || l.Quantity == 0 {
+		return l, err
+	}
+	var errs [4]error
+	l.First, errs[0] = readDayOr(w.From, 0)
+	l.Last, errs[1] = readDayOr(w.Until, l.First)
+	if l.First = cmp.Or(l.First, l.Last); l.Time {
+		l.Price = cmp.Or(l.Price, x.Client.RateOn(cmp.Or(l.First, x.Through)))
+	}
+	switch {
+	case l.Text == "" && !l.Time:
+		return l, reason.New("billing/no-text")
+	case strings.TrimSpace(w.Price) != "":
+		l.Price, errs[2] = a.readSignedAmount(w.Price, x.Client.Unit)
+	case l.Price == 0:
+		return l, reason.New("billing/no-price", x.Client.ID, cmp.Or(l.Text, w.Quantity))
+	}
+	if strings.TrimSpace(w.Tax) != "" {
+		l.Rate, errs[3] = desk.FindTaxRate(a.State, w.Tax)
+	}
+	return l, cmp.Or(errs[:]...)
+}
+
+// readBilledQuantity reads an [invoice.Line.Quantity].
+func readBilledQuantity(typed string) (n int64, isTime bool, err error) {
+	typed = cmp.Or(strings.TrimSpace(typed), "1")
+	size, negative := strings.CutPrefix(strings.ReplaceAll(typed, "−", "-"), "-")
+	if whole, rest, found := strings.Cut(size, ":"); found {
+		h, hoursOK := parse.Int[uint32](whole)
+		m, minutesOK := parse.Int[uint16](rest)
+		n, isTime = int64(h)*60+int64(m), hoursOK && minutesOK && len(rest) == 2 && m < 60
+	}
+	if !isTime {
+		if n, err = amount.Parse(size, "", 3, ledger.MaxAmount); err != nil {
+			return 0, false, reason.New("billing/quantity", text.Begin(typed, 40))
+		}
+	}
+	if negative {
+		n = -n
+	}
+	return n, isTime, nil
+}
+
+// IssueInvoices issues every draft that needs nothing typed. It leaves out clients who pay by quantity or lack a rate,
+// and drafts that would be credit notes.
+type IssueInvoices struct {
+	Through string `json:"through,omitempty"` // as for issue-invoice
+	Day     string `json:"day,omitempty"`     // the invoice date; defaults to today
+	Seen    string `json:"seen,omitempty"`    // if set, it fails unless this is still the digest of the drafts
+}
+
+// PreparedInvoices has the drafts of all clients.
+type PreparedInvoices struct {
+	Through bank.Day
+	All     []PreparedInvoice
+	Digest  record.ID      // of those without a problem
+	Problem *reason.Reason // what keeps all of them from being issued, or nil
+}
+
+// Prepare returns all drafts. Those that w leaves out have a problem.
+func (w IssueInvoices) Prepare(d *desk.Desk) (out PreparedInvoices, err error) {
+	a := &Author{Desk: d}
+	out.Through, err = readDayOrMonth(w.Through, d.UsualBillingDay())
+	_, wrongDay := a.readEntryDay(w.Day)
+	if err := cmp.Or(d.State.People.Need(member.ClientWork), err, wrongDay); err != nil {
+		return out, err
+	}
+	for _, x := range d.InvoiceDrafts(out.Through) {
+		p, err := IssueInvoice{Day: w.Day}.prepare(a, x)
+		switch p.Problem = x.Problem; {
+		case err != nil:
+			return out, err
+		case p.Problem != nil:
+		case len(x.Counted) > 0:
+			p.Problem = reason.New("billing/needs-quantities")
+		case p.Body.Bill.Total() <= 0:
+			p.Problem = reason.New("billing/only-corrections")
+		default:
+			out.Digest = ledger.PartyOf(out.Digest, x.Digest())
+		}
+		out.All = append(out.All, p)
+	}
+	out.Problem = a.billingSetupProblem()
+	return out, nil
+}
+
+func (w IssueInvoices) Statements(a *Author) (all []Statement, err error) {
+	drafts, err := w.Prepare(a.Desk)
+	switch err := cmp.Or(a.checkBiller(), err); {
+	case err != nil:
+		return nil, err
+	case drafts.Problem != nil:
+		return nil, drafts.Problem
+	case w.Seen != "" && w.Seen != drafts.Digest.String():
+		return nil, reason.New("billing/draft-changed")
+	}
+	for _, p := range drafts.All {
+		if statements, problem := p.statements(); problem == nil {
+			all = append(all, statements...)
+		}
+	}
+	if len(all) == 0 {
+		return nil, reason.New("billing/none-ready", drafts.Through.String())
+	}
+	return all, nil
+}

@@ -1,0 +1,136 @@
+package wish
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"coop/crdt/category"
+	"coop/crdt/invoice"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+// CreditInvoice issues a credit note for an invoice that Coop numbered, or writes it off as a bad debt. Beyond the
+// user's allowance, it takes effect once a second person approves it.
+type CreditInvoice struct {
+	Invoice string `json:"invoice"`          // its number, or an ID prefix
+	Amount  string `json:"amount,omitempty"` // with tax; defaults to all of it or, for a write-off, to what is unpaid
+	Tax     string `json:"tax,omitempty"`    // the amount's rate; by default the invoice's rates share it
+	Note    string `json:"note,omitempty"`   // the reason, which the client sees
+	Day     string `json:"day,omitempty"`    // defaults to today
+
+	Rebill   bool `json:"rebill,omitempty"`    // frees its hours and fees for a new invoice
+	WriteOff bool `json:"write_off,omitempty"` // books it as spending, without a document for the client
+}
+
+func (w CreditInvoice) Statements(a *Author) ([]Statement, error) {
+	p, err := w.Prepare(a.Desk)
+	if err := cmp.Or(a.checkBiller(), err); err != nil {
+		return nil, err
+	}
+	return p.statements()
+}
+
+// Prepare returns the credit note that w would issue.
+func (w CreditInvoice) Prepare(d *desk.Desk) (p PreparedInvoice, err error) {
+	a := &Author{Desk: d}
+	v, unknown := desk.FindInvoice(d.State, w.Invoice)
+	day, wrongDay := a.readEntryDay(w.Day)
+	of, isBill := d.State.Invoices.Bills.Get(v.ID)
+	switch err := cmp.Or(unknown, wrongDay); {
+	case err != nil:
+		return p, err
+	case !isBill || v.Direct.Total <= 0:
+		return p, reason.New("billing/not-creditable")
+	case day < v.Day:
+		return p, reason.New("billing/credit-day", v.Day.String())
+	case w.Rebill && w.WriteOff:
+		return p, reason.New("billing/frees-part")
+	}
+	c, _ := d.State.Clients.Clients.Get(v.Supplier)
+	c.ID, c.Unit = v.Supplier, v.Unit
+	p = a.newInvoice(desk.InvoiceDraft{Client: c}, w.Note)
+	if was := d.InvoiceDetails(of); was.Buyer.Name != "" { // it must name whom the invoice named
+		p.Details.Buyer, p.Details.Reference, p.Details.Exemption = was.Buyer, was.Reference, was.Exemption
+	}
+	b := invoice.Bill{First: of.First, Last: of.Last, Due: day, Series: d.InvoiceSeries(day), Corrects: v.ID}
+	if p.Body.Day, p.Body.Category, b.Frees = day, v.Direct.Category, w.Rebill; w.WriteOff {
+		p.Body.Category, b.First, b.Last, b.Series = category.OtherSpending, day, day, ""
+	}
+	b.Lines, b.Inclusive, err = w.readLines(a, v, of)
+	p.Body.Bill = b
+	return p, err
+}
+
+// readLines mirrors the lines of an invoice that is credited whole. Otherwise it returns one line for each rate.
+func (w CreditInvoice) readLines(
+	a *Author, v invoice.Invoice, of invoice.Bill,
+) (lines []invoice.Line, inclusive bool, err error) {
+	byRate, rest := a.uncredited(v)
+	if strings.TrimSpace(w.Tax) != "" {
+		rate, err := desk.FindTaxRate(a.State, w.Tax)
+		if err != nil {
+			return nil, false, err
+		}
+		byRate, rest = map[int64]int64{rate: byRate[rate]}, byRate[rate]
+	}
+	n, most := rest, rest
+	if w.WriteOff {
+		debt, _ := desk.Debt(a.State, v.ID)
+		most = min(rest, new(desk.OwedCache).Settlement(a.State, debt, v.ID).Left)
+		n = most
+	}
+	if strings.TrimSpace(w.Amount) != "" {
+		n, err = a.readSignedAmount(w.Amount, v.Unit)
+	}
+	switch n = max(n, -n); {
+	case err != nil:
+		return nil, false, err
+	case most <= 0:
+		return nil, false, reason.New("billing/nothing-left")
+	case n == 0 || n > most:
+		return nil, false, reason.New("billing/credit-range", reason.Amount{N: most, Unit: v.Unit})
+	case n == v.Direct.Total:
+		for _, l := range of.Lines {
+			l.Quantity = -l.Quantity
+			lines = append(lines, l)
+		}
+		return lines, of.Inclusive, nil
+	}
+	var sum, credited int64
+	for _, rate := range slices.Sorted(maps.Keys(byRate)) { // the running sum makes the shares add up
+		sum += byRate[rate]
+		if share := (invoice.Taxed{Net: sum}).Share(n, rest).Net - credited; share != 0 {
+			lines, credited = append(lines, invoice.Line{Quantity: -invoice.One, Price: share, Rate: rate}), credited+share
+		}
+	}
+	return lines, true, nil
+}
+
+// uncredited returns what can still be credited of an invoice, with tax.
+func (a *Author) uncredited(v invoice.Invoice) (byRate map[int64]int64, sum int64) {
+	byRate = map[int64]int64{}
+	for _, part := range append(slices.Collect(a.State.Invoices.CreditsOf(v.ID)), v) {
+		for _, t := range a.State.Invoices.TaxesOf(part) {
+			byRate[t.Rate], sum = byRate[t.Rate]+t.Gross(), sum+t.Gross()
+		}
+	}
+	return byRate, sum
+}
+
+// invoiceReducedBy returns the invoice that billed the hours which a draft takes back, if it has that much left.
+func (a *Author) invoiceReducedBy(x desk.InvoiceDraft, amount int64) record.ID {
+	for _, item := range x.Hours {
+		if item.Minutes > 0 {
+			continue
+		}
+		v, _ := a.ChargeOf(x.Client.ID, item)
+		if _, rest := a.uncredited(v); rest >= amount {
+			return v.ID
+		}
+	}
+	return record.ID{}
+}

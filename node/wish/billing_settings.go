@@ -1,0 +1,163 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"coop/crdt/bank"
+	"coop/crdt/category"
+	"coop/crdt/invoice"
+	"coop/crdt/reason"
+	"coop/crdt/text"
+	"coop/internal/parse"
+	"coop/node/desk"
+)
+
+// SetUpBilling changes what the co-op prints on its future invoices. What is omitted stays as it is.
+type SetUpBilling struct {
+	Name      *string `json:"name,omitempty"` // its legal name
+	Address   *string `json:"address,omitempty"`
+	TaxNumber *string `json:"tax_number,omitempty"`
+	Footer    *string `json:"footer,omitempty"`
+	Exemption *string `json:"exemption,omitempty"` // printed on invoices that have a line without tax
+	Next      *string `json:"next,omitempty"`      // the number of the next invoice, such as 2027-0042
+	Paper     string  `json:"paper,omitempty"`     // a4 or letter
+}
+
+func (w SetUpBilling) Statements(a *Author) ([]Statement, error) {
+	s := a.State.Invoices.Setup()
+	setLineIfGiven(&s.Name, w.Name)
+	setLineIfGiven(&s.TaxNumber, w.TaxNumber)
+	setLineIfGiven(&s.Series, w.Next)
+	setBlockIfGiven(&s.Address, w.Address)
+	setBlockIfGiven(&s.Footer, w.Footer)
+	setBlockIfGiven(&s.Exemption, w.Exemption)
+	switch paper := strings.ToLower(strings.TrimSpace(w.Paper)); paper {
+	case "":
+	case "a4", "letter":
+		s.Letter = paper == "letter"
+	default:
+		return nil, reason.New("request/field", "paper")
+	}
+	return fieldStatement(invoice.KindSetup, s), nil
+}
+
+func setBlockIfGiven(field, given *string) {
+	if given != nil {
+		*field = strings.TrimSpace(text.Lines(*given))
+	}
+}
+
+// SetBillingTerms changes how a client is billed. What is omitted stays as it is.
+type SetBillingTerms struct {
+	Client    string  `json:"client"`
+	Service   *string `json:"service,omitempty"`   // the description of their hours, such as "Office cleaning"
+	Tax       *string `json:"tax,omitempty"`       // a percentage, or empty for the co-op's usual rate
+	Inclusive *bool   `json:"inclusive,omitempty"` // whether their prices include tax
+	Exemption *string `json:"exemption,omitempty"` // why they pay no tax
+}
+
+func (w SetBillingTerms) Statements(a *Author) ([]Statement, error) {
+	t, _, err := a.findBillingTerms(w.Client)
+	if err == nil && w.Tax != nil {
+		t.Tax, err = a.readTaxChoice(*w.Tax)
+	}
+	setLineIfGiven(&t.Service, w.Service)
+	setIfGiven(&t.Inclusive, w.Inclusive)
+	setBlockIfGiven(&t.Exemption, w.Exemption)
+	return fieldStatement(invoice.KindTerms, t), err
+}
+
+func (a *Author) findBillingTerms(typed string) (t invoice.Terms, unit string, err error) {
+	c, err := desk.FindClient(a.State, typed)
+	t, _ = a.State.Invoices.Terms.Get(c.ID)
+	t.Client = c.ID
+	return t, c.Unit, err
+}
+
+// readTaxChoice reads a rate for [invoice.Terms]. An empty text chooses none.
+func (a *Author) readTaxChoice(typed string) (category.Code, error) {
+	if strings.TrimSpace(typed) == "" {
+		return "", nil
+	}
+	rate, err := desk.FindTaxRate(a.State, typed)
+	return category.TaxAt(rate), err
+}
+
+// SetClientPrice sets a client's fixed monthly fee, or their price for something that is counted. It replaces the price
+// with the same text from its month on.
+type SetClientPrice struct {
+	Client string `json:"client"`
+	Text   string `json:"text"`             // as the invoice shows it
+	Amount string `json:"amount,omitempty"` // 0 ends it
+	// each, month, or retainer for a monthly fee that covers the hours; defaults to what it was, or else each
+	Per string `json:"per,omitempty"`
+	// a month; defaults to the current one, but a first price for each also applies to the past
+	From   string `json:"from,omitempty"`
+	Tax    string `json:"tax,omitempty"`    // a percentage; defaults to what it was, or else the client's
+	Remove bool   `json:"remove,omitempty"` // removes it for all months that are not billed
+}
+
+func (w SetClientPrice) Statements(a *Author) ([]Statement, error) {
+	t, unit, err := a.findBillingTerms(w.Client)
+	if err != nil {
+		return nil, err
+	}
+	var p invoice.Price
+	same := func(o invoice.Price) bool { return text.Same(o.Text, text.Line(w.Text)) }
+	for _, o := range t.Prices {
+		if same(o) {
+			p = o
+		}
+	}
+	if t.Prices = slices.Clone(t.Prices); w.Remove {
+		if t.Prices = slices.DeleteFunc(t.Prices, same); p.Text == "" {
+			err = reason.New("billing/no-price", t.Client, text.Line(w.Text))
+		}
+		return fieldStatement(invoice.KindTerms, t), err
+	}
+	if err := w.read(a, &p, unit); err != nil {
+		return nil, err
+	}
+	if p.Monthly && a.State.Invoices.HasBilled(t.Client, p.From) {
+		return nil, reason.New("billing/month-billed", p.From.Time().Format("2006-01"))
+	}
+	t.Prices = append(slices.DeleteFunc(t.Prices, func(o invoice.Price) bool { return same(o) && o.From >= p.From }), p)
+	return fieldStatement(invoice.KindTerms, t), nil
+}
+
+// read changes p, which is the latest price with the same text, or zero.
+func (w SetClientPrice) read(a *Author, p *invoice.Price, unit string) (err error) {
+	switch w.Per {
+	case "":
+	case "each", "month", "retainer":
+		p.Monthly, p.Covers = w.Per != "each", w.Per == "retainer"
+	default:
+		return reason.New("request/field", "per")
+	}
+	from := a.Today()
+	if p.Text == "" && !p.Monthly {
+		from = 1
+	}
+	if from, err = readDayOrMonth(w.From, from); err != nil {
+		return err
+	}
+	from, _ = desk.MonthAround(from)
+	if p.Text, p.From = text.Line(w.Text), max(from, 1); p.Text == "" {
+		return reason.New("billing/no-text")
+	}
+	tax, wrongTax := a.readTaxChoice(w.Tax)
+	p.Tax = cmp.Or(tax, p.Tax)
+	p.Amount, err = a.readSignedAmount(w.Amount, unit)
+	return cmp.Or(err, wrongTax)
+}
+
+// readDayOrMonth is like [readDayOr], and reads a month as its last day.
+func readDayOrMonth(typed string, otherwise bank.Day) (bank.Day, error) {
+	if month, ok := parse.Month(typed); ok {
+		_, last := desk.MonthAround(bank.DayOf(month))
+		return last, nil
+	}
+	return readDayOr(typed, otherwise)
+}

@@ -1,0 +1,292 @@
+package api
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"coop/crdt/bank"
+	"coop/crdt/category"
+	"coop/crdt/hours"
+	"coop/crdt/invoice"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/node/desk"
+	"coop/node/statement"
+)
+
+type (
+	// ClientInvoice is all that is printed on an invoice or a credit note that Coop writes. Dates are YYYY-MM-DD.
+	ClientInvoice struct {
+		ID     record.ID `json:"id,omitzero"` // absent from a draft
+		Client Who       `json:"client"`
+		Kind   string    `json:"kind"`             // invoice, credit-note, write-off or waiver
+		Number string    `json:"number,omitempty"` // absent until it is confirmed; only the first two kinds get one
+		Day    string    `json:"day"`
+		Due    string    `json:"due"`
+		From   string    `json:"from"` // the first day of the period of service
+		Until  string    `json:"until"`
+
+		Seller    InvoiceParty `json:"seller"` // empty if a decision erased the details
+		Buyer     InvoiceParty `json:"buyer"`
+		Reference string       `json:"reference,omitempty"` // the client's own
+		Note      string       `json:"note,omitempty"`
+		Exemption string       `json:"exemption,omitempty"`
+		Footer    string       `json:"footer,omitempty"`
+		Language  string       `json:"language,omitempty"`
+
+		Unit      string        `json:"unit"`
+		Lines     []InvoiceLine `json:"lines"`
+		Inclusive bool          `json:"inclusive"` // whether the lines include tax
+		TaxName   string        `json:"tax_name,omitempty"`
+		Taxes     []TaxedAmount `json:"taxes"` // empty if no line has tax
+		Net       string        `json:"net"`
+		Tax       string        `json:"tax"`
+		Total     string        `json:"total"`
+		Time      []BilledDay   `json:"time,omitempty"` // the hours behind the lines, if they add up to them
+
+		Corrects *InvoiceLink  `json:"corrects,omitempty"`
+		Credits  []InvoiceLink `json:"credits,omitempty"` // its credit notes and write-offs, newest first
+		PayTo    *PayTo        `json:"pay_to,omitempty"`
+	}
+
+	// InvoiceParty is the co-op or its client, as an invoice names them.
+	InvoiceParty struct {
+		Name      string `json:"name"`
+		Address   string `json:"address,omitempty"`
+		TaxNumber string `json:"tax_number,omitempty"`
+	}
+
+	// InvoiceLine is one line of a [ClientInvoice].
+	InvoiceLine struct {
+		Text     string `json:"text"`     // may be empty for time, and on a credit note
+		Quantity string `json:"quantity"` // a decimal, or a time such as 6:20
+		IsTime   bool   `json:"is_time,omitempty"`
+		Price    string `json:"price"` // of one, or of an hour
+		Tax      string `json:"tax"`   // a percentage
+		Amount   string `json:"amount"`
+		From     string `json:"from,omitempty"`
+		Until    string `json:"until,omitempty"`
+	}
+
+	// BilledDay is the time that an invoice bills for one day.
+	BilledDay struct {
+		Day   string `json:"day"`
+		Hours string `json:"hours"` // such as 6:20; negative for a correction
+	}
+
+	// InvoiceLink names a related invoice.
+	InvoiceLink struct {
+		ID     record.ID `json:"id"`
+		Number string    `json:"number,omitempty"`
+		Day    string    `json:"day"`
+		Total  string    `json:"total"`
+	}
+
+	// PayTo is the bank account that a client is asked to pay.
+	PayTo struct {
+		BankDetails
+		Code string `json:"code,omitempty"` // the text of an EPC069-12 QR code; only for euro accounts
+	}
+
+	// OverdueA lists the overdue invoices, the earliest due first.
+	OverdueA struct {
+		Invoices []OverdueInvoice `json:"invoices"`
+	}
+
+	// OverdueInvoice is an issued invoice that is not paid in full after its due date.
+	OverdueInvoice struct {
+		InvoiceLink
+		Client  Who    `json:"client"`
+		Due     string `json:"due"`
+		Days    int    `json:"days"` // since it was due
+		Left    string `json:"left"`
+		Unit    string `json:"unit"`
+		Assumed bool   `json:"assumed,omitempty"` // whether that depends on payments which name no invoice
+	}
+
+	// PaymentReminder is all that is printed on a reminder to one client.
+	PaymentReminder struct {
+		Seller, Buyer    InvoiceParty
+		Footer, Language string
+		Invoices         []OverdueInvoice
+		Total, Unit      string
+		Reference        string // for the transfer
+		PayTo            *PayTo
+	}
+)
+
+func getClientInvoice(v *View, q IDQ) (ClientInvoice, error) {
+	in, err := desk.FindInvoice(v.State, q.ID)
+	if err == nil && !v.State.Invoices.Bills.Has(in.ID) {
+		err = reason.New("billing/written-elsewhere")
+	}
+	if err != nil {
+		return ClientInvoice{}, err
+	}
+	return clientInvoice(v, in), nil
+}
+
+func clientInvoice(v *View, in invoice.Invoice) ClientInvoice {
+	b, _ := v.State.Invoices.Bills.Get(in.ID)
+	out := describeBill(v, in, b, v.InvoiceDetails(b), v.State.Invoices.HoursOf(in.ID))
+	for c := range v.State.Invoices.CreditsOf(in.ID) {
+		out.Credits = append(out.Credits, invoiceLink(v, c))
+	}
+	return out
+}
+
+func invoiceLink(v *View, in invoice.Invoice) InvoiceLink {
+	return InvoiceLink{in.ID, desk.InvoiceNumber(v.State, in), in.Day.String(), v.amount(in.Direct.Total, in.Unit)}
+}
+
+// billKind returns [ClientInvoice.Kind].
+func billKind(b invoice.Bill) string {
+	switch total := b.Total(); {
+	case b.WritesOff():
+		return "write-off"
+	case total < 0:
+		return "credit-note"
+	case total == 0:
+		return "waiver"
+	}
+	return "invoice"
+}
+
+func describeBill(v *View, in invoice.Invoice, b invoice.Bill, d invoice.Details, items []hours.Item) ClientInvoice {
+	out := ClientInvoice{
+		ID: in.ID, Client: v.who(in.Supplier), Kind: billKind(b), Number: desk.InvoiceNumber(v.State, in),
+		Day: in.Day.String(), Due: b.Due.String(), From: b.First.String(), Until: b.Last.String(),
+		Seller: InvoiceParty(d.Seller), Buyer: InvoiceParty(d.Buyer), Reference: d.Reference, Note: d.Note,
+		Footer: d.Footer, Language: d.Language, Unit: in.Unit, Lines: invoiceLines(v, b.Lines, in.Unit),
+		Inclusive: b.Inclusive, TaxName: d.TaxName, Taxes: []TaxedAmount{}, Time: billedDays(b, items),
+	}
+	var net, tax int64
+	taxes := b.Taxes()
+	for _, t := range taxes {
+		if net, tax = net+t.Net, tax+t.Tax; t.Rate == 0 {
+			out.Exemption = d.Exemption
+		} else {
+			out.Taxes = taxedAmounts(v, taxes, in.Unit)
+		}
+	}
+	out.Net, out.Tax, out.Total = v.amount(net, in.Unit), v.amount(tax, in.Unit), v.amount(net+tax, in.Unit)
+	if of, ok := v.State.Invoices.Invoices.Get(b.Corrects); ok {
+		out.Corrects = new(invoiceLink(v, of))
+	}
+	if net+tax > 0 {
+		out.PayTo = payTo(v, b.Bank, in.Unit, net+tax, out.Number)
+	}
+	return out
+}
+
+func invoiceLines(v *View, lines []invoice.Line, unit string) []InvoiceLine {
+	all := make([]InvoiceLine, len(lines))
+	for i, l := range lines {
+		quantity := ledger.FormatAmount(l.Quantity, member.Unit{Scale: 3})
+		all[i] = InvoiceLine{
+			Text: l.Text, Quantity: strings.TrimSuffix(strings.TrimRight(quantity, "0"), "."), IsTime: l.Time,
+			Price: v.amount(l.Price, unit), Tax: category.Percent(l.Rate), Amount: v.amount(l.Amount(), unit),
+		}
+		if l.Time {
+			all[i].Quantity = formatBilledTime(l.Quantity)
+		}
+		if l.First != 0 {
+			all[i].From, all[i].Until = l.First.String(), l.Last.String()
+		}
+	}
+	return all
+}
+
+func formatBilledTime(minutes int64) string {
+	if minutes < 0 {
+		return "-" + desk.FormatMinutes(-minutes)
+	}
+	return desk.FormatMinutes(minutes)
+}
+
+// billedDays sums by day the hours that the dated lines of b charge. It returns nil if the treasurer changed their
+// time, because the client could then not check one against the other.
+func billedDays(b invoice.Bill, items []hours.Item) (all []BilledDay) {
+	lines := slices.DeleteFunc(slices.Clone(b.Lines), func(l invoice.Line) bool { return !l.Time || l.First == 0 })
+	var unexplained, sum int64
+	for _, l := range lines {
+		unexplained += l.Quantity
+	}
+	var day bank.Day
+	for _, item := range items {
+		if !slices.ContainsFunc(lines, func(l invoice.Line) bool { return l.First <= item.Day && item.Day <= l.Last }) {
+			continue
+		}
+		if item.Day != day {
+			all, day, sum = append(all, BilledDay{Day: item.Day.String()}), item.Day, 0
+		}
+		sum, unexplained = sum+item.Minutes, unexplained-item.Minutes
+		all[len(all)-1].Hours = formatBilledTime(sum)
+	}
+	if unexplained != 0 {
+		return nil
+	}
+	return all
+}
+
+// payTo describes the bank details in a document or, if it has none, today's. Without a reference there is no code.
+func payTo(v *View, doc record.ID, unit string, amount int64, reference string) *PayTo {
+	account := v.InvoiceAccount(unit)
+	details := cmp.Or(v.BankDetails(doc), v.BankDetails(account.Details))
+	if details.IBAN == "" {
+		return nil
+	}
+	out := &PayTo{BankDetails: BankDetails{
+		Holder: text.Line(details.Holder), IBAN: text.Line(details.IBAN), BIC: statement.NormalizeAccount(details.BIC),
+	}}
+	u, _ := v.State.People.Unit(unit)
+	if sum, ok := epcAmount(amount, u); ok && reference != "" && account.Currency == "EUR" && out.HasIBAN() {
+		out.Code = epcCode(out.BankDetails, sum, "", text.Begin(reference, maxEPCText-1))
+	}
+	return out
+}
+
+func listOverdue(v *View, _ Nothing) (OverdueA, error) {
+	out := OverdueA{Invoices: []OverdueInvoice{}}
+	for _, o := range v.Overdue() {
+		out.Invoices = append(out.Invoices, overdueInvoice(v, o))
+	}
+	return out, nil
+}
+
+func overdueInvoice(v *View, o desk.OverdueInvoice) OverdueInvoice {
+	return OverdueInvoice{
+		InvoiceLink: invoiceLink(v, o.Invoice), Client: v.who(o.Supplier), Due: o.Due.String(),
+		Days: int(v.Today() - o.Due), Left: v.amount(o.Left, o.Unit), Unit: o.Unit, Assumed: o.Assumed,
+	}
+}
+
+// PaymentReminder returns a reminder of all that is overdue from the client of an invoice. It has today's addresses.
+func (v *View) PaymentReminder(typed string) (out PaymentReminder, err error) {
+	in, err := desk.FindInvoice(v.State, typed)
+	if err != nil {
+		return out, err
+	}
+	c, _ := v.State.Clients.Clients.Get(in.Supplier)
+	c.Name = desk.NameOf(v.State, in.Supplier)
+	d := v.InvoiceParties(c)
+	out = PaymentReminder{
+		Seller: InvoiceParty(d.Seller), Buyer: InvoiceParty(d.Buyer), Footer: d.Footer, Language: d.Language,
+	}
+	var sum int64
+	for _, o := range v.Overdue() {
+		if row := overdueInvoice(v, o); o.Supplier == in.Supplier && row.Number != "" {
+			out.Invoices, sum = append(out.Invoices, row), sum+o.Left
+			out.Reference = strings.TrimSpace(out.Reference + " " + row.Number)
+		}
+	}
+	if sum == 0 {
+		return out, reason.New("billing/not-overdue", in.Supplier)
+	}
+	out.Total, out.Unit, out.PayTo = v.amount(sum, in.Unit), in.Unit, payTo(v, record.ID{}, in.Unit, sum, out.Reference)
+	return out, nil
+}

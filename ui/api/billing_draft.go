@@ -1,0 +1,143 @@
+package api
+
+import (
+	"slices"
+
+	"coop/crdt/bank"
+	"coop/crdt/hours"
+	"coop/crdt/invoice"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/wish"
+)
+
+type (
+	// InvoiceDraftsQ selects the work to bill.
+	InvoiceDraftsQ struct {
+		// the last day or month of the work; defaults to last month, and from the 25th on to this one
+		Through string `json:"through,omitempty"`
+	}
+
+	// InvoiceDraftsA has the drafts of all clients who have anything to be billed for, by name.
+	InvoiceDraftsA struct {
+		Through string         `json:"through"`
+		Drafts  []InvoiceDraft `json:"drafts"`
+		Ready   int            `json:"ready"`             // how many have no problem
+		Digest  record.ID      `json:"digest"`            // for issue-invoices
+		Problem *Said          `json:"problem,omitempty"` // what keeps all of them from being issued
+		Notes   []*Said        `json:"notes,omitempty"`   // about work that the drafts leave out
+	}
+
+	// InvoiceDraft is an invoice or a credit note before it is issued.
+	InvoiceDraft struct {
+		ClientInvoice
+		Through  string        `json:"through,omitempty"`
+		Digest   record.ID     `json:"digest"`            // for issue-invoice
+		Counted  []InvoiceLine `json:"counted,omitempty"` // the client's prices by quantity
+		Hours    []DraftHours  `json:"hours,omitempty"`   // all that it settles; absent from the list of drafts
+		Problem  *Said         `json:"problem,omitempty"` // why it cannot be issued as it is
+		Warnings []*Said       `json:"warnings,omitempty"`
+	}
+
+	// DraftHours is an entry of hours that a draft settles, or the correction of one.
+	DraftHours struct {
+		BilledDay
+		Entry record.ID `json:"entry"`
+		Who   Who       `json:"who"`
+	}
+)
+
+func listInvoiceDrafts(v *View, q InvoiceDraftsQ) (out InvoiceDraftsA, err error) {
+	drafts, err := wish.IssueInvoices{Through: q.Through}.Prepare(v.Desk)
+	if err != nil {
+		return out, err
+	}
+	out = InvoiceDraftsA{
+		Through: drafts.Through.String(), Drafts: []InvoiceDraft{}, Digest: drafts.Digest,
+		Problem: v.localize(drafts.Problem),
+	}
+	waiting := unconfirmedWork(v, drafts.Through)
+	for _, p := range drafts.All {
+		if out.Drafts = append(out.Drafts, invoiceDraft(v, p, waiting)); p.Problem == nil {
+			out.Ready++
+		}
+		delete(waiting, p.Body.Client)
+	}
+	var later int64
+	for _, c := range v.Clients() {
+		if n := waiting[c.ID]; n > 0 {
+			out.Notes = append(out.Notes, v.localize(reason.New("billing/unconfirmed", formatBilledTime(n), c.ID)))
+		}
+		for item := range v.State.Hours.Unbilled.Between(c.ID, drafts.Through+1, bank.MaxDay) {
+			later += item.Minutes
+		}
+	}
+	if later > 0 {
+		out.Notes = append(out.Notes, v.localize(reason.New("billing/later", formatBilledTime(later), out.Through)))
+	}
+	return out, nil
+}
+
+// unconfirmedWork sums by client the minutes up to a day that wait for confirmation.
+func unconfirmedWork(v *View, through bank.Day) map[record.ID]int64 {
+	sums := map[record.ID]int64{}
+	for e := range v.State.Hours.Unconfirmed() {
+		if p := v.State.Hours.PurposeOf(e.ID); e.Day <= through && p.Kind == hours.Work {
+			sums[p.Client] += e.Minutes
+		}
+	}
+	return sums
+}
+
+func getInvoiceDraft(v *View, w wish.IssueInvoice) (InvoiceDraft, error) {
+	p, err := w.Prepare(v.Desk)
+	if err != nil {
+		return InvoiceDraft{}, err
+	}
+	out := invoiceDraft(v, p, unconfirmedWork(v, p.Draft.Through))
+	for _, item := range p.Draft.Hours {
+		e, _ := v.State.Hours.Entries.Get(item.Entry)
+		day := BilledDay{item.Day.String(), formatBilledTime(item.Minutes)}
+		out.Hours = append(out.Hours, DraftHours{day, e.ID, v.who(e.Worker)})
+	}
+	return out, nil
+}
+
+func getCreditDraft(v *View, w wish.CreditInvoice) (InvoiceDraft, error) {
+	p, err := w.Prepare(v.Desk)
+	if err != nil {
+		return InvoiceDraft{}, err
+	}
+	out := invoiceDraft(v, p, nil)
+	out.Through = ""
+	return out, nil
+}
+
+func invoiceDraft(v *View, p wish.PreparedInvoice, unconfirmed map[record.ID]int64) InvoiceDraft {
+	c, b := p.Draft.Client, p.Body.Bill
+	in := invoice.Invoice{Supplier: c.ID, Unit: c.Unit, Day: p.Body.Day}
+	out := InvoiceDraft{
+		ClientInvoice: describeBill(v, in, b, p.Details, p.Draft.Hours), Through: p.Draft.Through.String(),
+		Digest: p.Draft.Digest(), Counted: invoiceLines(v, p.Draft.Counted, c.Unit), Problem: v.localize(p.Problem),
+	}
+	warn := func(applies bool, why *reason.Reason) {
+		if applies && why != nil {
+			out.Warnings = append(out.Warnings, v.localize(why))
+		}
+	}
+	warn(b.Total() < 0, v.AllowanceWarning(c.Unit, -b.Total()))
+	if b.Total() <= 0 {
+		return out
+	}
+	years := v.State.YearEnv()
+	untaxed := slices.ContainsFunc(b.Lines, func(l invoice.Line) bool { return l.Rate == 0 })
+	warn(unconfirmed[c.ID] > 0, reason.New("billing/unconfirmed", formatBilledTime(unconfirmed[c.ID]), c.ID))
+	warn(p.Details.Buyer.Address == "", reason.New("billing/no-client-address", c.ID))
+	warn(out.PayTo == nil, reason.New("billing/no-account"))
+	warn(untaxed && out.Exemption == "" && v.TaxRateOn(b.First, "") > 0, reason.New("billing/no-exemption"))
+	warn(years.Of(b.First) != years.Of(b.Last), reason.New("billing/two-years", years.Of(b.First).LastDay().String()))
+	latest, _ := v.State.Invoices.Bills.Get(p.Body.After)
+	warn(!latest.Freed && latest.First == b.First && latest.Last == b.Last && latest.Total() == b.Total(),
+		reason.New("billing/same-again", c.ID))
+	return out
+}

@@ -1,0 +1,34 @@
+package api
+
+import "coop/node/wish"
+
+// billingCommands lists the commands for billing clients, and for tax.
+var billingCommands = []Wish{
+	declareCommand[wish.IssueInvoice]("issue-invoice", "bill a client, as a treasurer"),
+	declareCommand[wish.IssueInvoices]("issue-invoices", "issue all drafts that are ready, as a treasurer"),
+	declareCommand[wish.CreditInvoice]("credit-invoice", "issue a credit note or write off a debt, as a treasurer"),
+	declareCommand[wish.SetUpBilling]("set-up-billing", "set the co-op's details and the next invoice number"),
+	declareCommand[wish.SetBillingTerms]("set-billing-terms", "set a client's tax rate and description of work"),
+	declareCommand[wish.SetClientPrice]("set-client-price", "set a client's monthly fee or price by quantity"),
+	declareCommand[wish.SetTax]("set-tax", "start, change or stop the tax on invoices, as a treasurer"),
+}
+
+// The endpoints for billing clients, and for tax.
+var (
+	InvoiceDraftsR = query(listInvoiceDrafts, Route[InvoiceDraftsQ, InvoiceDraftsA]{Path: "billing/drafts",
+		Does: "draft the invoices of all clients"})
+	InvoiceDraftR = query(getInvoiceDraft, Route[wish.IssueInvoice, InvoiceDraft]{Path: "billing/draft", Acts: true,
+		Does: "show the invoice that issue-invoice would issue"})
+	CreditDraftR = query(getCreditDraft, Route[wish.CreditInvoice, InvoiceDraft]{Path: "billing/credit-draft",
+		Acts: true, Does: "show the credit note that credit-invoice would issue"})
+	ClientInvoiceR = query(getClientInvoice, Route[IDQ, ClientInvoice]{Path: "billing/invoice",
+		Does: "get all that is printed on an invoice that Coop wrote, by its number or ID"})
+	OverdueR = query(listOverdue, Route[Nothing, OverdueA]{Path: "billing/overdue",
+		Does: "list the issued invoices that are overdue"})
+	BillingSetupR = query(getBillingSetup, Route[Nothing, BillingSetup]{Path: "billing/setup",
+		Does: "get the co-op's details for invoices, and its tax"})
+	BillingTermsR = query(getBillingTerms, Route[IDQ, BillingTerms]{Path: "billing/terms",
+		Does: "get a client's fees, prices and tax rate, by their name or ID"})
+	TaxReportR = query(getTaxReport, Route[TaxReportQ, TaxReportA]{Path: "tax/report",
+		Does: "get the tax on sales and purchases by rate, for a range of days"})
+)

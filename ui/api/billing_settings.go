@@ -1,0 +1,91 @@
+package api
+
+import (
+	"cmp"
+
+	"coop/crdt/category"
+	"coop/crdt/invoice"
+	"coop/crdt/member"
+	"coop/node/desk"
+)
+
+type (
+	// BillingSetup has what the co-op prints on its invoices, and its tax.
+	BillingSetup struct {
+		InvoiceParty
+		Footer    string   `json:"footer,omitempty"`
+		Exemption string   `json:"exemption,omitempty"`
+		Next      string   `json:"next"`  // the number that an invoice of today would get
+		Paper     string   `json:"paper"` // a4 or letter
+		TaxName   string   `json:"tax_name,omitempty"`
+		TaxFrom   string   `json:"tax_from,omitempty"`  // absent if the co-op never charged tax
+		TaxRates  []string `json:"tax_rates,omitempty"` // percentages, the usual one first
+	}
+
+	// BillingTerms says how one client is billed, apart from their hourly rate.
+	BillingTerms struct {
+		Client    Who           `json:"client"`
+		Unit      string        `json:"unit"`
+		Service   string        `json:"service,omitempty"` // the description of their hours
+		Tax       string        `json:"tax,omitempty"`     // a percentage; absent for the usual rate
+		Inclusive bool          `json:"inclusive"`         // whether their prices include tax
+		Exemption string        `json:"exemption,omitempty"`
+		Prices    []ClientPrice `json:"prices"`
+	}
+
+	// ClientPrice is a fixed monthly fee or a price by quantity. It holds until a later one has the same text.
+	ClientPrice struct {
+		Text   string `json:"text"`
+		Amount string `json:"amount"`         // 0 ends it
+		Per    string `json:"per"`            // each, month, or retainer for a monthly fee that covers the hours
+		From   string `json:"from,omitempty"` // the first day of a month; absent if it always applied
+		Tax    string `json:"tax,omitempty"`  // a percentage; absent for the client's rate
+	}
+)
+
+func getBillingSetup(v *View, _ Nothing) (BillingSetup, error) {
+	s, tax := v.State.Invoices.Setup(), v.State.Invoices.Tax()
+	out := BillingSetup{
+		InvoiceParty: InvoiceParty{cmp.Or(s.Name, v.State.People.Name), s.Address, s.TaxNumber}, Footer: s.Footer,
+		Exemption: s.Exemption, Paper: "a4", TaxName: tax.Name, TaxRates: convertAll(tax.Rates, category.Percent),
+	}
+	out.Next, _, _ = v.State.Invoices.NextNumber(v.InvoiceSeries(v.Today())) // issuing says why there is none
+	if s.Letter {
+		out.Paper = "letter"
+	}
+	if tax.From != 0 {
+		out.TaxFrom = tax.From.String()
+	}
+	return out, v.State.People.Need(member.ClientWork)
+}
+
+func getBillingTerms(v *View, q IDQ) (BillingTerms, error) {
+	c, err := desk.FindClient(v.State, q.ID)
+	t, _ := v.State.Invoices.Terms.Get(c.ID)
+	t.Client = c.ID
+	return billingTerms(v, t), err
+}
+
+func billingTerms(v *View, t invoice.Terms) BillingTerms {
+	percent := func(choice category.Code) string {
+		if rate, ok := choice.TaxRate(); ok {
+			return category.Percent(rate)
+		}
+		return ""
+	}
+	account, _ := v.State.Ledger.Owners.Get(t.Client)
+	out := BillingTerms{v.who(t.Client), account.Unit, t.Service, percent(t.Tax), t.Inclusive, t.Exemption, []ClientPrice{}}
+	for _, p := range t.Prices {
+		row := ClientPrice{Text: p.Text, Amount: v.amount(p.Amount, account.Unit), Per: "each", Tax: percent(p.Tax)}
+		if p.Covers {
+			row.Per = "retainer"
+		} else if p.Monthly {
+			row.Per = "month"
+		}
+		if p.From > 1 {
+			row.From = p.From.String()
+		}
+		out.Prices = append(out.Prices, row)
+	}
+	return out
+}

@@ -1,0 +1,62 @@
+package api
+
+import (
+	"coop/crdt/invoice"
+	"coop/crdt/record"
+)
+
+func billingSubject() subject {
+	return subject{
+		kinds:   []string{"billing/"},
+		schemas: []string{invoice.DetailsSchemaName},
+		tables: []subjectTable{
+			{name: "books/client-invoices", title: "Invoices to clients", like: ClientInvoice{}, read: clientInvoiceRows,
+				successor: countedWithParent},
+			{name: "books/client-prices", title: "Fees and prices", like: BillingTerms{}, read: billingTermsRows,
+				successor: countedWithParent},
+		},
+	}
+}
+
+func clientInvoiceRows(v *View, p *rowPage) error {
+	rank := func(in invoice.Invoice) int64 { return in.Rank }
+	return eachInPage(p, v.State.Invoices.Invoices, rank, func(id record.ID, in invoice.Invoice) error {
+		if v.State.Invoices.Bills.Has(id) && !in.Withdrawn {
+			p.add(clientInvoice(v, in))
+		}
+		return nil
+	})
+}
+
+func (in ClientInvoice) cells() []cell {
+	var lines, taxes []string
+	for _, l := range in.Lines {
+		lines = append(lines, l.Quantity+" × "+l.Price+" "+l.Text)
+	}
+	for _, t := range in.Taxes {
+		taxes = append(taxes, t.Rate+"%: "+t.Tax)
+	}
+	return []cell{
+		column{name: "number", title: "Invoice number"}.with(in.Number),
+		column{name: "day", title: "Invoice date"}.with(in.Day), column{name: "client", title: "Client"}.with(in.Client),
+		amountColumn.with(in.Total), unitColumn.with(in.Unit), itemsColumn.with(lines), forPrograms("kind", in.Kind),
+		forPrograms("net", in.Net), forPrograms("tax", in.Tax), forPrograms("taxes", taxes), forPrograms("from", in.From),
+		forPrograms("until", in.Until), forPrograms("due", in.Due), idColumn.with(in.ID),
+	}
+}
+
+func billingTermsRows(v *View, p *rowPage) error {
+	show := func(t invoice.Terms) BillingTerms { return billingTerms(v, t) }
+	return addRows(p, v.State.Invoices.Terms, func(invoice.Terms) int64 { return 0 }, show)
+}
+
+func (t BillingTerms) cells() []cell {
+	var prices []string
+	for _, p := range t.Prices {
+		prices = append(prices, p.Text+": "+p.Amount)
+	}
+	return []cell{
+		column{name: "client", title: "Client"}.with(t.Client), itemsColumn.with(prices), unitColumn.with(t.Unit),
+		forPrograms("tax", t.Tax), forPrograms("inclusive", t.Inclusive),
+	}
+}

@@ -1,0 +1,185 @@
+package api
+
+import (
+	"cmp"
+	"strings"
+
+	"coop/crdt/allowance"
+	"coop/crdt/bank"
+	"coop/crdt/category"
+	"coop/crdt/invoice"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/year"
+	"coop/internal/parse"
+	"coop/node/desk"
+	"coop/node/report"
+	"coop/node/wish"
+)
+
+type (
+	// TaxedAmount is the part of an amount that has one tax rate.
+	TaxedAmount struct {
+		Rate  string `json:"rate"` // a percentage
+		Net   string `json:"net"`
+		Tax   string `json:"tax"`
+		Gross string `json:"gross"`
+	}
+
+	// TaxReportQ selects the days of a tax report. The default is the quarter of the month that is usually billed.
+	TaxReportQ struct {
+		From  string `json:"from,omitempty"`  // the first day
+		Until string `json:"until,omitempty"` // the last day
+		Basis string `json:"basis,omitempty"` // invoice (the default) or payment: the day on which an invoice counts
+		Unit  string `json:"unit,omitempty"`  // defaults to that of the bank account
+	}
+
+	// TaxReportA has the figures for a tax return.
+	TaxReportA struct {
+		TaxReportQ
+		Name      string        `json:"name"` // of the tax
+		Sales     []TaxedAmount `json:"sales"`
+		Purchases []TaxedAmount `json:"purchases"`
+		Due       string        `json:"due"`  // the tax on sales less that on purchases
+		Paid      string        `json:"paid"` // to the tax office in these days, less refunds
+		Owed      string        `json:"owed"` // the liability in the books, over all time
+		Items     []TaxItem     `json:"items"`
+		Warnings  []*Said       `json:"warnings,omitempty"`
+		// the entries that would move the tax of orders and the shop out of income and spending
+		Moves []wish.AddBookEntry `json:"moves,omitempty"`
+	}
+
+	// TaxItem is what one invoice or entry adds to the tax at one rate.
+	TaxItem struct {
+		TaxedAmount
+		ID       record.ID `json:"id,omitzero"`
+		Kind     string    `json:"kind"` // invoice, entry, or goods for all sales from orders and the shop
+		Text     string    `json:"text,omitempty"`
+		Day      string    `json:"day"`
+		Purchase bool      `json:"purchase"`
+		Assumed  bool      `json:"assumed,omitempty"` // whether the day of its payment is a guess
+	}
+)
+
+func taxedAmount(v *View, t invoice.Taxed, unit string) TaxedAmount {
+	return TaxedAmount{category.Percent(t.Rate), v.amount(t.Net, unit), v.amount(t.Tax, unit), v.amount(t.Gross(), unit)}
+}
+
+func taxedAmounts(v *View, taxes []invoice.Taxed, unit string) []TaxedAmount {
+	all := make([]TaxedAmount, len(taxes))
+	for i, t := range taxes {
+		all[i] = taxedAmount(v, t, unit)
+	}
+	return all
+}
+
+// complete fills in the defaults of q, and returns its days.
+func (q *TaxReportQ) complete(v *View) (first, last bank.Day, err error) {
+	quarter := year.MonthOf(v.UsualBillingDay()) / 3 * 3
+	start, end := bank.DayOf(quarter.Start()), bank.DayOf((quarter+3).Start())-1
+	if q.From+q.Until != "" {
+		start, end = max(1, v.State.Invoices.Tax().From), v.Today()
+	}
+	from, wrongFrom := parse.Day(cmp.Or(q.From, start.String()))
+	until, wrongUntil := parse.Day(cmp.Or(q.Until, end.String()))
+	if accounts := desk.BankAccounts(v.State); q.Unit == "" && len(accounts) > 0 {
+		q.Unit = accounts[0].Unit
+	}
+	unit, wrongUnit := desk.FindUnit(v.State, cmp.Or(q.Unit, desk.Units(v.State)[0]))
+	first, last = bank.DayOf(from), bank.DayOf(until)
+	*q = TaxReportQ{first.String(), last.String(), cmp.Or(q.Basis, "invoice"), unit.Code}
+	switch err = cmp.Or(v.State.People.Need(member.ClientWork), wrongFrom, wrongUntil, wrongUnit); {
+	case err != nil:
+	case v.State.Invoices.Tax().From == 0:
+		err = reason.New("tax/not-started")
+	case first > last:
+		err = reason.New("billing/period")
+	case q.Basis != "invoice" && q.Basis != "payment":
+		err = reason.New("request/field", "basis")
+	}
+	return first, last, err
+}
+
+func getTaxReport(v *View, q TaxReportQ) (out TaxReportA, err error) {
+	first, last, err := q.complete(v)
+	if err != nil {
+		return out, err
+	}
+	var paid report.PaidByDay
+	if q.Basis == "payment" {
+		paid = func(in invoice.Invoice) (map[bank.Day]int64, bank.Day) { return v.owed.PaidByDay(v.State, in) }
+	}
+	r := report.BooksOf(v.State.Acts, q.Unit).Tax(first, last, paid)
+	out = TaxReportA{
+		TaxReportQ: q, Name: v.State.Invoices.Tax().Name, Paid: v.amount(r.Paid, q.Unit), Owed: v.amount(r.Owed, q.Unit),
+		Items: []TaxItem{}, Moves: taxMoves(v, r, q.Unit, min(last, v.Today())), Warnings: taxWarnings(v, r, q.Unit),
+	}
+	var sales, purchases []invoice.Taxed
+	var due int64
+	for _, item := range r.Items {
+		if out.Items = append(out.Items, taxItem(v, item, q.Unit)); item.Purchase {
+			purchases, due = append(purchases, item.Taxed), due-item.Tax
+		} else {
+			sales, due = append(sales, item.Taxed), due+item.Tax
+		}
+	}
+	out.Sales = taxedAmounts(v, report.SumByRate(sales), q.Unit)
+	out.Purchases, out.Due = taxedAmounts(v, report.SumByRate(purchases), q.Unit), v.amount(due, q.Unit)
+	return out, nil
+}
+
+// taxWarnings says why the figures may still change.
+func taxWarnings(v *View, r report.Tax, unit string) (all []*Said) {
+	var assumed, pending, held bool
+	for _, item := range r.Items {
+		in, isInvoice := v.State.Invoices.Invoices.Get(item.ID)
+		_, committed := v.State.Minuted.Invoices.Version(in.ID, in.Record)
+		assumed, pending = assumed || item.Assumed, pending || isInvoice && !committed
+	}
+	for c := range v.State.Allowances.Unreviewed() {
+		in, _ := v.State.Invoices.Invoices.Get(c.Cause)
+		held = held || c.Status == allowance.Waiting && c.Unit == unit && len(v.State.Invoices.TaxesOf(in)) > 0
+	}
+	if assumed {
+		all = append(all, v.localize(reason.New("tax/assumed")))
+	}
+	if pending || v.State.Bank.Bookings.Len() != v.State.Minuted.Bank.Bookings.Len() {
+		all = append(all, v.localize(reason.New("tax/pending")))
+	}
+	if held {
+		all = append(all, v.localize(reason.New("tax/held")))
+	}
+	return all
+}
+
+func taxItem(v *View, item report.TaxItem, unit string) TaxItem {
+	out := TaxItem{
+		TaxedAmount: taxedAmount(v, item.Taxed, unit), ID: item.ID, Kind: "goods", Day: item.Day.String(),
+		Purchase: item.Purchase, Assumed: item.Assumed,
+	}
+	if in, ok := v.State.Invoices.Invoices.Get(item.ID); ok {
+		out.Kind, out.Text = "invoice", strings.TrimSpace(v.name(in.Supplier)+" "+desk.InvoiceNumber(v.State, in))
+	} else if item.ID != (record.ID{}) {
+		booking, _ := v.State.Bank.Bookings.Get(item.ID)
+		entry, _ := v.State.Bank.Entries.Get(item.ID)
+		out.Kind, out.Text = "entry", v.Attached(cmp.Or(booking.Document, entry.Document)).Text()
+	}
+	return out
+}
+
+func taxMoves(v *View, r report.Tax, unit string, day bank.Day) (all []wish.AddBookEntry) {
+	add := func(n int64, credit, debit category.Code) {
+		if n < 0 {
+			n, credit, debit = -n, debit, credit
+		}
+		if n > 0 {
+			all = append(all, wish.AddBookEntry{
+				Amount: v.amount(n, unit), Unit: unit, From: string(credit), To: string(debit), Day: day.String(),
+			})
+		}
+	}
+	add(r.InIncome, category.TaxOffice, category.Sales)
+	add(r.InSpending, category.Goods, category.TaxOffice)
+	return all
+}
