@@ -25,13 +25,13 @@ const (
 
 // Limits of billing. They are part of the protocol.
 const (
-	MaxLines     = 100 // of an invoice, and prices of a client
-	MaxMonths    = 24  // whose fixed fees one invoice charges
-	maxTextLen   = 200 // bytes in a line's description or a name
-	maxBlockLen  = 600 // bytes in a text of several lines
-	maxCredits   = 20  // of one invoice
+	MaxLines     = 100  // of an invoice, and prices of a client
+	MaxMonths    = 24   // whose fixed fees one invoice charges
+	maxTextLen   = 200  // bytes in a line's description or a name
+	maxBlockLen  = 600  // bytes in a text of several lines
+	maxCredits   = 20   // of one invoice
 	maxSkipped   = 5000 // taken numbers in a row
-	maxSerialLen = 15 // digits
+	maxSerialLen = 15   // digits
 )
 
 // One is the [Line.Quantity] of one piece.

@@ -87,7 +87,9 @@ func getTopUp(v *View, q TopUpQ) (out TopUpA, err error) {
 	return out, nil
 }
 
-func (b BankDetails) needsBIC() bool { return b.BIC == "" && !slices.Contains(eeaCountries, b.IBAN[:2]) }
+func (b BankDetails) needsBIC() bool {
+	return b.BIC == "" && !slices.Contains(eeaCountries, b.IBAN[:2])
+}
 
 // epcAmount formats minor units for an EPC069-12 code. The result is false if they are no valid amount of cents.
 func epcAmount(n int64, u member.Unit) (string, bool) {

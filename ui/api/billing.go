@@ -70,6 +70,7 @@ type (
 		Amount   string `json:"amount"`
 		From     string `json:"from,omitempty"`
 		Until    string `json:"until,omitempty"`
+		NetPrice string `json:"net_price,omitempty"` // the price without tax, rounded, if it includes any
 	}
 
 	// BilledDay is the time that an invoice bills for one day.
@@ -163,6 +164,11 @@ func describeBill(v *View, in invoice.Invoice, b invoice.Bill, d invoice.Details
 		Seller: InvoiceParty(d.Seller), Buyer: InvoiceParty(d.Buyer), Reference: d.Reference, Note: d.Note,
 		Footer: d.Footer, Language: d.Language, Unit: in.Unit, Lines: invoiceLines(v, b.Lines, in.Unit),
 		Inclusive: b.Inclusive, TaxName: d.TaxName, Taxes: []TaxedAmount{}, Time: billedDays(b, items),
+	}
+	for i, l := range b.Lines {
+		if b.Inclusive && l.Rate > 0 {
+			out.Lines[i].NetPrice = v.amount(invoice.Including(l.Price, l.Rate).Net, in.Unit)
+		}
 	}
 	var net, tax int64
 	taxes := b.Taxes()

@@ -61,9 +61,9 @@ type (
 
 		Payment *Settlement `json:"payment,omitempty"` // absent without a bank account or cash box
 
-		Taxes  []TaxedAmount `json:"taxes,omitempty"`  // the total by rate, if it states tax
-		Billed string        `json:"billed,omitempty"` // if Coop wrote it: invoice, credit-note, write-off or waiver
-		Cancelled bool `json:"cancelled,omitempty"` // whether all of it was credited or written off
+		Taxes     []TaxedAmount `json:"taxes,omitempty"`     // the total by rate, if it states tax
+		Billed    string        `json:"billed,omitempty"`    // if Coop wrote it: invoice, credit-note, write-off or waiver
+		Cancelled bool          `json:"cancelled,omitempty"` // whether all of it was credited or written off
 	}
 
 	// InvoicePart is the part of an invoice that concerns one order.

@@ -78,6 +78,7 @@ func (f *purposeFlags) add(c *cobra.Command) {
 	fs.StringArrayVar(&f.categories, "category", nil, "what it was for; to split it, repeat this with NAME=AMOUNT")
 	fs.StringVar(&f.purpose.Shares, "shares", "", "the class of shares that the member buys with the money")
 	fs.BoolVar(&f.purpose.Returned, "returned", false, "the bank took back the member's direct debit")
+	bindIncludedTax(c)
 	f.attached.add(c)
 }
 
@@ -85,6 +86,9 @@ func (f *purposeFlags) add(c *cobra.Command) {
 func (f *purposeFlags) read(t *cli.Terminal, c *cobra.Command, was *api.Attached) (w wish.EntryPurpose, err error) {
 	w = f.purpose
 	w.Categories = cli.IfGiven(c, "category", &f.categories)
+	if tax := includedTax(c); len(tax) > 0 {
+		w.Categories = new(append(tax, f.categories...))
+	}
 	w.Attached, err = f.attached.read(t, c, was)
 	return w, err
 }

@@ -60,6 +60,7 @@ coop expense claim 30 --note Seeds --fund Garden`,
 	fs.StringArrayVar(&files, "receipt", nil, "a photo of a receipt, which every member can see; repeat for more")
 	fs.StringVar(&w.Day, "day", "", "the date on the receipt, as YYYY-MM-DD")
 	fs.StringArrayVar(&w.Categories, "category", nil, "the expense's category; repeat as NAME=AMOUNT to split it")
+	bindIncludedTax(c)
 	attached.add(c)
 	return c
 }

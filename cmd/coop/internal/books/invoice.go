@@ -136,6 +136,7 @@ func (f *invoiceFlags) bind(c *cobra.Command) {
 	fs.BoolVar(&f.wish.Credit, "credit", false, "it is a credit note, so the total is negative")
 	fs.BoolVar(&f.wish.Additional, "additional", false, "it comes on top of an invoice that the order already has")
 	fs.BoolVar(&f.dryRun, "dry-run", false, "show what it would do, and save nothing")
+	bindIncludedTax(c)
 	f.attached.add(c)
 	fs.VisitAll(func(flag *pflag.Flag) { f.names = append(f.names, flag.Name) })
 }
@@ -146,7 +147,7 @@ func (f *invoiceFlags) enter(t *cli.Terminal, c *cobra.Command, photos []string,
 	w := f.wish
 	w.Number, w.Day, w.Note, w.Shelf = given("number"), given("day"), given("note"), given("shelf")
 	w.Delivery, w.Discount = given("delivery"), given("discount")
-	w.Deposits, w.Returned = given("deposits"), given("returned")
+	w.Deposits, w.Returned, w.Tax = given("deposits"), given("returned"), invoiceTax(c)
 	for _, typed := range f.orders {
 		id, goods, _ := strings.Cut(typed, "=")
 		w.Orders = append(w.Orders, wish.InvoicedOrder{Order: id, Goods: goods})

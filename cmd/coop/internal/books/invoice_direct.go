@@ -22,7 +22,7 @@ func invoiceCmd(t *cli.Terminal) *cobra.Command {
 		}),
 		newInvoiceCmd(t, true, &cobra.Command{
 			Use: "issued CUSTOMER TOTAL", Short: "Record an invoice that the co-op issued elsewhere",
-			Long:    "Coop issues no tax invoices and files no tax returns. Write the invoice elsewhere.",
+			Long:    "To have Coop write and number an invoice, use coop billing.",
 			Example: `coop invoice issued "Elm School" 120 --new --number 2027-04 --category sales`,
 		}),
 		correctDirectInvoiceCmd(t),
@@ -80,12 +80,14 @@ func (f *directInvoiceFlags) bind(c *cobra.Command) {
 	fs.BoolVar(&f.wish.New, "new", false, "open an account for a new supplier or customer")
 	fs.BoolVar(&f.wish.Credit, "credit", false, "it is a credit note, so the total is negative")
 	fs.BoolVar(&f.wish.Additional, "additional", false, "it comes on top of one with the same date and total")
+	bindIncludedTax(c)
 	f.attached.add(c)
 }
 
 // book signs the invoice, whose attachments so far are was.
 func (f *directInvoiceFlags) book(t *cli.Terminal, c *cobra.Command, was *api.Attached, done string) (err error) {
 	w := f.wish
+	w.Tax = invoiceTax(c)
 	w.Number, w.Category = cli.IfGiven(c, "number", &f.number), cli.IfGiven(c, "category", &f.category)
 	if w.Attached, err = f.attached.read(t, c, was); err != nil {
 		return err

@@ -76,6 +76,7 @@ func printInvoice(t *cli.Terminal, in api.InvoiceA) {
 		t.Tr("photos"), shared.DescribePhotos(t, api.Listing{Photos: in.Photos}),
 		t.Tr("description"), in.Attached.Text(), t.Tr("attachments"), shared.DescribeAttachment(t, in.Attached),
 	)
+	printTaxes(t, in.Taxes, in.Unit)
 	if in.Category != nil {
 		t.PrintFields(t.Tr("category"), in.Category.Name)
 	}

@@ -56,7 +56,8 @@ func (f booksHelpers) CategoryChoice(all []api.Category, field, before string) c
 type splitForm struct {
 	Main  categoryChoice // gets what the rows leave
 	Rows  []splitRow
-	InUse bool // whether any row has a category
+	InUse bool           // whether any row has a category
+	Tax   *kit.FormInput // nil in a co-op without tax
 }
 
 type splitRow struct {
@@ -72,7 +73,7 @@ func (f booksHelpers) SplitForm(all []api.Category, before []api.CategoryPart) (
 		main = before[i].Category.Code
 		before = slices.Delete(slices.Clone(before), i, i+1)
 	}
-	form.Main = f.CategoryChoice(all, "category", main)
+	form.Main, form.Tax = f.CategoryChoice(all, "category", main), f.TaxField(all, "tax")
 	rows := slices.Concat(before, make([]api.CategoryPart, spareSplitRows))
 	for i, p := range rows[:min(len(rows), category.MaxParts-1)] {
 		n := strconv.Itoa(i + 1)
@@ -101,6 +102,9 @@ func postedCategories(v *kit.Visit) *[]string {
 		} else if code != "" {
 			all = append(all, code)
 		}
+	}
+	if rate := v.Typed("tax"); rate != "" {
+		all = append(all, rate+"%")
 	}
 	return &all
 }

@@ -33,6 +33,7 @@ type invoicesPage struct {
 	Query              api.InvoicesQ
 	Suppliers          []api.Who
 	MayEnter, MayIssue bool // whether the user may enter a received or an issued invoice without an order
+	HasTax             bool
 }
 
 func showInvoices(v *api.View, r *kit.Visit) (out kit.Page, err error) {
@@ -40,7 +41,7 @@ func showInvoices(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	d := invoicesPage{Query: api.InvoicesQ{
 		Supplier: query.Get("supplier"), Search: query.Get("q"), Page: api.Page{After: query.Get("after")},
 	}}
-	d.Suppliers = ownersOfKind(v, ledger.OwnerSupplier)
+	d.Suppliers, d.HasTax = ownersOfKind(v, ledger.OwnerSupplier), v.State.Invoices.Tax().From != 0
 	d.MayEnter, d.MayIssue = checkInvoiceAuthor(v, false) == nil, checkInvoiceAuthor(v, true) == nil
 	d.InvoicesA, err = api.InvoicesR.Answer(v, d.Query)
 	return kit.Page{Template: "invoices", Title: "Invoices", Data: d, Style: invoiceStyle}, err
@@ -48,6 +49,9 @@ func showInvoices(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 
 func showInvoice(v *api.View, r *kit.Visit) (kit.Page, error) {
 	in, err := api.InvoiceR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	if err == nil && in.Billed != "" {
+		return showClientInvoice(v, r, in)
+	}
 	return kit.Page{Template: "invoice", Title: "Invoice", Data: in, Style: invoiceStyle, Live: "invoice"}, err
 }
 
@@ -57,6 +61,7 @@ type invoiceForm struct {
 	Orders []invoiceOrderChoice
 	Shared bool // whether one of Orders is in progress, so that its baskets can share charges
 	Photos []api.Photo
+	HasTax bool
 
 	AskAdditional bool // whether the form was refused because it seems to repeat another invoice
 	Review        *api.InvoiceA
@@ -106,6 +111,8 @@ func showInvoiceCorrection(v *api.View, r *kit.Visit) (out kit.Page, err error) 
 		return out, err
 	case in.Status == "withdrawn":
 		return out, reason.New("invoice/withdrawn")
+	case in.Billed != "":
+		return out, reason.New("billing/final")
 	case len(in.Orders) == 0:
 		return showDirectInvoiceForm(v, r, in.Invoice)
 	case !in.MayChange:
@@ -124,6 +131,7 @@ func (f *invoiceForm) fill(v *api.View, r *kit.Visit, supplier record.ID) error 
 		return err
 	}
 	f.Photos = shared.PhotosForForm(v, r, f.Before.Photos)
+	f.HasTax = v.State.Invoices.Tax().From != 0
 	if r.Err != nil {
 		code := api.AsError(r.Err).Code
 		f.AskAdditional = code == "invoice/second" || code == "invoice/total-twice"
@@ -155,7 +163,7 @@ func typedInvoice(v *kit.Visit) wish.EnterInvoice {
 		Deposits: typed("deposits"), Returned: typed("returned"), Shelf: typed("shelf"), Delivery: typed("delivery"),
 		Discount: typed("discount"), DeliverySharing: v.Typed("delivery_sharing"),
 		DiscountSharing: v.Typed("discount_sharing"), Note: typed("note"), Photos: shared.PhotosToKeep(v),
-		Additional: v.Typed("additional") != "", Attached: postedAttached(v),
+		Additional: v.Typed("additional") != "", Attached: postedAttached(v), Tax: v.Edited("tax"),
 	}
 	orders := v.PostForm["order"]
 	if strings.HasPrefix(v.URL.Path, "/invoices/") {

@@ -1,0 +1,191 @@
+package books
+
+import (
+	"context"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// billingCmd returns the commands for the invoices that Coop writes.
+func billingCmd(t *cli.Terminal) *cobra.Command {
+	c := &cobra.Command{Use: "billing", Short: "Write invoices and credit notes for clients"}
+	c.AddCommand(
+		cli.ListCmd(t, api.InvoiceDraftsR, printInvoiceDrafts, &cobra.Command{
+			Use: "list", Short: "List the drafts of all clients", Annotations: cli.ListOf("Drafts"),
+		}, func(q *api.InvoiceDraftsQ, in *cli.Inputs) { bindThrough(in, &q.Through) }),
+		issueInvoiceCmd(t),
+		cli.Declare(t, &cobra.Command{Use: "issue-all", Short: "Issue all drafts that are ready"},
+			func(w *wish.IssueInvoices, in *cli.Inputs) {
+				bindThrough(in, &w.Through)
+				in.StringVar(&w.Day, "day", "", "the invoice date, as YYYY-MM-DD (default: today)")
+			}, func(ctx context.Context, w wish.IssueInvoices) error { return issueAll(t, ctx, w) }),
+		cli.QueryCmd(t, api.ClientInvoiceR, printClientInvoice, &cobra.Command{
+			Use: "show INVOICE", Short: "Show an invoice as its client gets it, by its number or ID",
+		}, cli.BindID),
+		creditInvoiceCmd(t),
+		cli.ListCmd(t, api.OverdueR, printOverdue, &cobra.Command{Use: "overdue", Short: "List overdue invoices"}, nil),
+		billingSetupCmd(t), billingTermsCmd(t), clientPriceCmd(t),
+	)
+	return c
+}
+
+func bindThrough(in *cli.Inputs, through *string) {
+	in.StringVar(through, "through", "", "the last day or month of the work (default: last month, until the 24th)")
+}
+
+func issueInvoiceCmd(t *cli.Terminal) *cobra.Command {
+	var lines []string
+	var dryRun bool
+	return cli.Declare(t, &cobra.Command{
+		Use: "issue CLIENT", Short: "Issue one client's invoice, with any changes to its draft",
+		Example: `coop billing issue "Elm School" --through 2027-01 --dry-run
+coop billing issue Bakery --line "Delivery=42" --line "Window cleaning=2:30 x 32.00 +19%"`,
+	}, func(w *wish.IssueInvoice, in *cli.Inputs) {
+		in.Required(&w.Client)
+		bindThrough(in, &w.Through)
+		in.StringArrayVar(&lines, "line", nil, "add a line, as TEXT=QUANTITY [x PRICE] [+RATE]; repeat for more")
+		in.StringArrayVar(&w.Later, "later", nil, "keep this entry of hours for a later invoice; repeat for more")
+		in.BoolVar(&w.Replace, "replace", false, "bill the draft's work with your lines instead of its own")
+		in.BoolVar(&w.Extra, "extra", false, "bill only your lines, and keep hours and fees for later")
+		in.BoolVar(&w.Waive, "waive", false, "mark the draft's work as not to be billed")
+		in.StringVar(&w.Day, "day", "", "the invoice date, as YYYY-MM-DD (default: today)")
+		in.StringVar(&w.Due, "due", "", "the due date (default: after the client's days to pay)")
+		in.StringVar(&w.From, "from", "", "the first day of the period of service")
+		in.StringVar(&w.Until, "until", "", "the last day of the period of service")
+		in.StringVar(&w.Category, "category", "", "the invoice's category in the books")
+		in.StringVar(&w.Note, "note", "", "a note on the invoice")
+		in.BoolVar(&dryRun, "dry-run", false, "show what it would do, and save nothing")
+		cli.AtMostOne(in.Cmd, "replace", "extra", "waive")
+		cli.AtMostOne(in.Cmd, "line", "waive")
+	}, func(ctx context.Context, w wish.IssueInvoice) error {
+		for _, typed := range lines {
+			text, rest, err := cli.CutAssignment(typed, "TEXT=QUANTITY")
+			if err != nil {
+				return err
+			}
+			rest, tax, _ := strings.Cut(rest, "+")
+			quantity, price, _ := strings.Cut(strings.Replace(rest, "×", "x", 1), "x")
+			w.Lines = append(w.Lines, wish.InvoiceLine{Text: text, Quantity: quantity, Price: price, Tax: tax})
+		}
+		return signDraft(t, ctx, api.InvoiceDraftR, w, dryRun)
+	})
+}
+
+func creditInvoiceCmd(t *cli.Terminal) *cobra.Command {
+	var dryRun bool
+	return cli.Declare(t, &cobra.Command{
+		Use: "credit INVOICE [AMOUNT]", Short: "Issue a credit note, or write off a bad debt",
+		Long: "AMOUNT includes tax. If hours were wrong, correct only the hours: the next draft has the difference.",
+		Example: `coop billing credit 2027-0004 20 --note "Missed the stairs"
+coop billing credit 2027-0004 --rebill`,
+	}, func(w *wish.CreditInvoice, in *cli.Inputs) {
+		in.Required(&w.Invoice)
+		in.Optional(&w.Amount)
+		in.StringVar(&w.Tax, "tax", "", "the tax rate in percent")
+		in.StringVar(&w.Day, "day", "", "the invoice date, as YYYY-MM-DD (default: today)")
+		in.StringVar(&w.Note, "note", "", "a note on the invoice")
+		in.BoolVar(&w.Rebill, "rebill", false, "return its hours and fees to the draft")
+		in.BoolVar(&w.WriteOff, "write-off", false, "give up what is unpaid, without a document for the client")
+		in.BoolVar(&dryRun, "dry-run", false, "show what it would do, and save nothing")
+	}, func(ctx context.Context, w wish.CreditInvoice) error {
+		return signDraft(t, ctx, api.CreditDraftR, w, dryRun)
+	})
+}
+
+// signDraft signs w with the warnings of its draft, or only shows that.
+func signDraft[W wish.Wish](
+	t *cli.Terminal, ctx context.Context, preview api.Route[W, api.InvoiceDraft], w W, dryRun bool,
+) error {
+	draft, err := cli.CallRoute(t, ctx, preview, w)
+	if err != nil {
+		return err
+	}
+	for _, warning := range draft.Warnings {
+		t.Warn(warning)
+	}
+	if dryRun {
+		t.Warn(draft.Problem)
+		return t.PrintResult(draft, func() { printClientInvoice(t, draft.ClientInvoice) })
+	}
+	done := t.Tr("%s billed to %s", t.Sum(draft.Total, draft.Unit), cli.Line(draft.Client.Name))
+	if sum, negative := strings.CutPrefix(draft.Total, "-"); negative {
+		done = t.Tr("%s credited to %s", t.Sum(sum, draft.Unit), cli.Line(draft.Client.Name))
+	}
+	return t.Sign(ctx, w, done, "coop billing show ID")
+}
+
+func issueAll(t *cli.Terminal, ctx context.Context, w wish.IssueInvoices) error {
+	drafts, err := cli.CallRoute(t, ctx, api.InvoiceDraftsR, api.InvoiceDraftsQ{Through: w.Through})
+	if err != nil {
+		return err
+	}
+	for _, d := range drafts.Drafts {
+		if d.Problem != nil {
+			t.Note("%s is left out: %s", cli.Line(d.Client.Name), d.Problem.Text)
+		}
+	}
+	printDraftWarnings(t, drafts)
+	return t.Sign(ctx, w, t.Tr("invoices issued: %d", drafts.Ready), "coop invoice list")
+}
+
+func billingSetupCmd(t *cli.Terminal) *cobra.Command {
+	return cli.Declare(t, &cobra.Command{
+		Use: "setup", Short: "Show or change the co-op's details and the next invoice number",
+	}, func(w *wish.SetUpBilling, in *cli.Inputs) {
+		cli.FlagOrNil(in, in.String, &w.Name, "name", "the co-op's legal name")
+		in.OrStdin(cli.FlagOrNil(in, in.String, &w.Address, "address", "the co-op's postal address"))
+		cli.FlagOrNil(in, in.String, &w.TaxNumber, "tax-number", "the co-op's tax ID")
+		cli.FlagOrNil(in, in.String, &w.Footer, "footer", "the text at the bottom of each invoice")
+		cli.FlagOrNil(in, in.String, &w.Exemption, "exemption", "the reason for charging no tax")
+		cli.FlagOrNil(in, in.String, &w.Next, "next", "the number of the next invoice, such as 2027-0042")
+		in.StringVar(&w.Paper, "paper", "", "the paper size: a4 or letter")
+	}, func(ctx context.Context, w wish.SetUpBilling) error {
+		if w != (wish.SetUpBilling{}) {
+			return t.Sign(ctx, w, t.Tr("saved for future invoices"))
+		}
+		return cli.CallAndPrint(t, ctx, api.BillingSetupR, api.Nothing{}, func(s api.BillingSetup) {
+			printInvoiceParty(t, s.InvoiceParty)
+			t.PrintFields(t.Tr("next"), s.Next, t.Tr("tax rate"), strings.Join(s.TaxRates, " "))
+			printTexts(t, s.Exemption, s.Footer)
+		})
+	})
+}
+
+func billingTermsCmd(t *cli.Terminal) *cobra.Command {
+	return cli.Declare(t, &cobra.Command{
+		Use: "terms CLIENT", Short: "Show a client's prices, or change their tax and description of work",
+	}, func(w *wish.SetBillingTerms, in *cli.Inputs) {
+		in.Required(&w.Client)
+		cli.FlagOrNil(in, in.String, &w.Service, "service", "how invoices describe the hours")
+		cli.FlagOrNil(in, in.String, &w.Tax, "tax", "the tax rate in percent")
+		cli.FlagOrNil(in, in.Bool, &w.Inclusive, "inclusive", "the prices include tax")
+		cli.FlagOrNil(in, in.String, &w.Exemption, "exemption", "the reason for charging no tax")
+	}, func(ctx context.Context, w wish.SetBillingTerms) error {
+		if w != (wish.SetBillingTerms{Client: w.Client}) {
+			return t.Sign(ctx, w, t.Tr("saved for future invoices"))
+		}
+		return cli.CallAndPrint(t, ctx, api.BillingTermsR, api.IDQ{ID: w.Client}, func(terms api.BillingTerms) {
+			printBillingTerms(t, terms)
+		})
+	})
+}
+
+func clientPriceCmd(t *cli.Terminal) *cobra.Command {
+	return cli.SignCmd(t, &cobra.Command{
+		Use: "price CLIENT TEXT [AMOUNT]", Short: "Set a client's monthly fee or price by quantity; 0 ends it",
+		Example: `coop billing price Bakery Delivery 6.50
+coop billing price "Elm School" "Daily cleaning" 1200 --per retainer --from 2027-01`,
+	}, func(w *wish.SetClientPrice, in *cli.Inputs) {
+		in.Required(&w.Client, &w.Text)
+		in.Optional(&w.Amount)
+		in.StringVar(&w.Per, "per", "", "each, month, or retainer for a monthly fee that covers the hours")
+		in.StringVar(&w.From, "from", "", "its first month, as YYYY-MM (default: this month)")
+		in.StringVar(&w.Tax, "tax", "", "the tax rate in percent")
+		in.BoolVar(&w.Remove, "remove", false, "remove it for all months that are not billed")
+	}, t.Tr("saved for future invoices"))
+}

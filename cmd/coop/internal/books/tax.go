@@ -1,0 +1,73 @@
+package books
+
+import (
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// taxCmd returns the commands for VAT and sales tax.
+func taxCmd(t *cli.Terminal) *cobra.Command {
+	c := &cobra.Command{Use: "tax", Short: "Charge VAT or sales tax, and report it"}
+	c.AddCommand(
+		cli.SignCmd(t, &cobra.Command{
+			Use: "set [RATE...]", Short: "Set the tax rates in percent, the usual one first; 0 stops the tax",
+			Example: "coop tax set 19 7 --from 2027-01-01",
+		}, func(w *wish.SetTax, in *cli.Inputs) {
+			in.Remaining(&w.Rates, 0)
+			in.StringVar(&w.From, "from", "", "the first day whose work is taxed")
+			in.StringVar(&w.Name, "name", "", "what invoices call the tax (default: VAT)")
+		}, t.Tr("saved for future invoices")),
+		cli.QueryCmd(t, api.TaxReportR, printTaxReport, &cobra.Command{
+			Use: "report", Short: "Show the tax on sales and purchases by rate",
+		}, func(q *api.TaxReportQ, in *cli.Inputs) {
+			in.StringVar(&q.From, "from", "", "the report's first day")
+			in.StringVar(&q.Until, "until", "", "the report's last day")
+			in.StringVar(&q.Basis, "basis", "invoice", "the day on which an invoice counts: invoice or payment")
+			in.OneOf("basis", "invoice", "payment")
+			cli.UnitFlag(in.Cmd, &q.Unit)
+		}),
+	)
+	return c
+}
+
+func printTaxReport(t *cli.Terminal, r api.TaxReportA) {
+	printTexts(t, r.Name+" "+r.From+" – "+r.Until, t.Tr("Sales"))
+	printTaxes(t, r.Sales, r.Unit)
+	printTexts(t, t.Tr("Purchases"))
+	printTaxes(t, r.Purchases, r.Unit)
+	printTexts(t, t.Tr("Tax on sales less tax on purchases: %s", t.Sum(r.Due, r.Unit)),
+		t.Tr("Paid to the tax office in these days: %s", t.Sum(r.Paid, r.Unit)),
+		t.Tr("Owed today, over all time: %s", t.Sum(r.Owed, r.Unit)))
+	for _, warning := range r.Warnings {
+		t.Warn(warning)
+	}
+	for _, e := range r.Moves {
+		t.Note("Tax from orders and the shop still counts in the surplus. To book it: %s",
+			strings.Join([]string{"coop entry add", e.Amount, "--from", e.From, "--to", e.To, "--day", e.Day}, " "))
+	}
+}
+
+// bindIncludedTax adds the flag for the tax that an amount includes.
+func bindIncludedTax(c *cobra.Command) {
+	c.Flags().StringArray("tax", nil, "the tax that it includes, as RATE, or as RATE=AMOUNT for each rate")
+}
+
+// includedTax returns the values of that flag as they are written among categories, such as "19%=3.80".
+func includedTax(c *cobra.Command) (all []string) {
+	given, _ := c.Flags().GetStringArray("tax")
+	for _, typed := range given {
+		rate, _, _ := strings.Cut(typed, "=")
+		all = append(all, strings.TrimRight(rate, " %")+"%"+typed[len(rate):])
+	}
+	return all
+}
+
+// invoiceTax returns the value of that flag for an invoice, or nil if it is not given.
+func invoiceTax(c *cobra.Command) *string {
+	return cli.IfGiven(c, "tax", new(strings.Join(includedTax(c), " ")))
+}

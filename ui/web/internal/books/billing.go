@@ -1,0 +1,162 @@
+package books
+
+import (
+	"cmp"
+	"html/template"
+	"net/url"
+	"strconv"
+	"strings"
+
+	"coop/crdt/invoice"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// billingPage has the drafts of all clients, and what is overdue.
+type billingPage struct {
+	api.InvoiceDraftsA
+	Overdue []api.OverdueInvoice
+	Clients []api.Who
+	Today   string
+}
+
+func showBilling(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	overdue, _ := api.OverdueR.Answer(v, api.Nothing{}) // it cannot fail
+	d := billingPage{Overdue: overdue.Invoices, Today: r.Today()}
+	d.InvoiceDraftsA, err = api.InvoiceDraftsR.Answer(v, api.InvoiceDraftsQ{Through: r.FormValue("through")})
+	for _, c := range v.Clients() {
+		if !c.Archived {
+			d.Clients = append(d.Clients, api.Who{ID: c.ID, Name: c.Name})
+		}
+	}
+	return kit.Page{Template: "billing", Title: "Bill clients", Data: d, Style: billingStyle}, err
+}
+
+func issueInvoices(v *kit.Visit) (string, error) {
+	w := wish.IssueInvoices{Through: v.Typed("through"), Day: v.Typed("day"), Seen: v.Typed("seen")}
+	_, err := v.Do(w)
+	return "/billing/print?day=" + url.QueryEscape(w.Day), err
+}
+
+// draftPage is the form for one invoice or credit note, or the review of what was posted in it.
+type draftPage struct {
+	api.InvoiceDraft
+	Rows  []api.InvoiceLine
+	Rates []rateOption
+	Chart []api.Category
+	Extra bool     // see [wish.IssueInvoice]
+	Later []string // likewise
+
+	Sheet  template.HTML // only a review has it
+	Posted []kit.Field
+}
+
+// draftQuery returns the draft that the address selects.
+func draftQuery(v *kit.Visit) wish.IssueInvoice {
+	return wish.IssueInvoice{
+		Client: v.PathValue("id"), Through: v.Query("through"), Extra: v.Query("extra") != "",
+		Later: v.URL.Query()["later"],
+	}
+}
+
+func showInvoiceDraft(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	w := draftQuery(r)
+	if r.Reviewing {
+		return showReview(v, r, api.InvoiceDraftR, typedDraft(r))
+	}
+	d := draftPage{Extra: w.Extra, Later: w.Later, Chart: v.Categories()}
+	if d.InvoiceDraft, err = api.InvoiceDraftR.Answer(v, w); err != nil {
+		return out, err
+	}
+	if d.Rates = taxRateOptions(r.Translator, d.Chart); d.Problem != nil && d.Problem.Code == "billing/nothing" {
+		d.Problem = nil // the form can add lines
+	}
+	for _, l := range append(d.Lines, d.Counted...) {
+		if !l.IsTime {
+			l.Quantity = r.FormatInputUnlessZero(l.Quantity)
+		}
+		l.Price = r.FormatInputUnlessZero(l.Price)
+		d.Rows = append(d.Rows, l)
+	}
+	rows := len(d.Rows) + 1
+	if r.PostForm.Has("text-0") {
+		rows = len(typedRows(r)) + 1
+		d.Rows = nil // the posted fields have them all, and the draft may have changed since
+	}
+	for len(d.Rows) < min(rows, invoice.MaxLines) {
+		d.Rows = append(d.Rows, api.InvoiceLine{Quantity: "1"})
+	}
+	return kit.Page{Template: "billing-draft", Title: "Invoice for {0}", TitleArg: d.Client.Name, Data: d,
+		Style: billingStyle}, nil
+}
+
+// showReview shows a draft as its client would get it.
+func showReview[W any](v *api.View, r *kit.Visit, route api.Route[W, api.InvoiceDraft], w W) (out kit.Page, err error) {
+	d := draftPage{Posted: r.InputFields()}
+	if d.InvoiceDraft, err = route.Answer(v, w); err == nil {
+		d.Sheet, err = renderInvoice(v, r, d.ClientInvoice)
+	}
+	return kit.Page{Template: "billing-review", Title: "Check before you issue", Data: d, Style: billingStyle}, err
+}
+
+// typedRows returns the rows of the form, up to the last one that is in use.
+func typedRows(v *kit.Visit) (all []wish.InvoiceLine) {
+	used := 0
+	for i := 0; i < invoice.MaxLines && v.PostForm.Has("text-"+strconv.Itoa(i)); i++ {
+		typed := func(name string) string { return v.Typed(name + "-" + strconv.Itoa(i)) }
+		l := wish.InvoiceLine{
+			Text: typed("text"), Quantity: cmp.Or(typed("quantity"), "0"), Price: typed("price"), Tax: typed("tax"),
+			From: typed("from"), Until: typed("until"),
+		}
+		if l.Text+l.Price == "" && !strings.Contains(l.Quantity, ":") {
+			l.Quantity = "0"
+		} else {
+			used = i + 1
+		}
+		all = append(all, l)
+	}
+	return all[:used]
+}
+
+func typedDraft(v *kit.Visit) wish.IssueInvoice {
+	w := draftQuery(v)
+	w.Seen, w.Lines, w.Replace, w.Note = v.Typed("seen"), typedRows(v), true, v.Typed("note")
+	w.Day, w.Due, w.From, w.Until = v.Typed("day"), v.Typed("due"), v.Typed("from"), v.Typed("until")
+	w.Category = v.Typed("category")
+	return w
+}
+
+func reviewInvoiceDraft(v *kit.Visit) (string, error) { return v.Review(typedDraft(v), nil) }
+
+func issueInvoice(v *kit.Visit) (string, error) { return v.SignAndOpen("/invoices/", typedDraft(v)) }
+
+func waiveInvoice(v *kit.Visit) (string, error) {
+	w := draftQuery(v)
+	w.Seen, w.Waive = v.Typed("seen"), true
+	return v.SignAndOpen("/invoices/", w)
+}
+
+func showCreditForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	if r.Reviewing {
+		return showReview(v, r, api.CreditDraftR, typedCredit(r))
+	}
+	var d draftPage
+	d.ClientInvoice, err = api.ClientInvoiceR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	for _, t := range d.Taxes {
+		d.Rates = append(d.Rates, newRateOption(r.Translator, t.Rate))
+	}
+	d.Day = r.Today()
+	return kit.Page{Template: "billing-credit", Title: "Correct invoice", Data: d, Style: billingStyle}, err
+}
+
+func typedCredit(v *kit.Visit) wish.CreditInvoice {
+	return wish.CreditInvoice{
+		Invoice: v.PathValue("id"), Amount: v.Typed("amount"), Tax: v.Typed("tax"), Note: v.Typed("note"),
+		Day: v.Typed("day"), Rebill: v.Typed("how") == "rebill", WriteOff: v.Typed("how") == "write-off",
+	}
+}
+
+func reviewCredit(v *kit.Visit) (string, error) { return v.Review(typedCredit(v), nil) }
+
+func creditInvoice(v *kit.Visit) (string, error) { return v.SignAndOpen("/invoices/", typedCredit(v)) }

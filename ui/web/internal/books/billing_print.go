@@ -1,0 +1,111 @@
+package books
+
+import (
+	"cmp"
+	"html/template"
+	"slices"
+
+	"coop/crdt/bank"
+	"coop/crdt/record"
+	"coop/internal/parse"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+const (
+	printTemplate = "billing-print"
+
+	maxPrinted = 200 // invoices on one page
+)
+
+// printPage has documents for clients, each in its reader's language.
+type printPage struct {
+	Heading template.HTML
+	Sheets  []template.HTML
+	Day     string // set if it has the invoices of a day
+	Drafts  bool   // whether any lacks its number so far
+	Assumed bool   // see [api.OverdueInvoice]
+
+	// Only the page of one invoice has these.
+	Invoice *api.InvoiceA
+	Printed api.ClientInvoice
+}
+
+// letter is the data of a document for a client.
+type letter[T any] struct {
+	Of      T
+	Letter  bool // whether the paper is US Letter
+	Account string
+	Code    template.HTML // the QR code, or ""
+}
+
+func renderLetter[T any](v *api.View, r *kit.Visit, name, language string, of T, to *api.PayTo) (template.HTML, error) {
+	d := letter[T]{Of: of, Letter: v.State.Invoices.Setup().Letter}
+	if to != nil {
+		d.Account = to.IBAN
+		for i := (len(to.IBAN) - 1) / 4 * 4; i > 0 && to.HasIBAN(); i -= 4 {
+			d.Account = d.Account[:i] + " " + d.Account[i:]
+		}
+	}
+	if to != nil && to.Code != "" {
+		var err error
+		if d.Code, err = shared.DrawPaymentCode(to.Code, r.Say("QR code for your banking app")); err != nil {
+			return "", err
+		}
+	}
+	return r.RenderIn(v, language, printTemplate, name, d)
+}
+
+func renderInvoice(v *api.View, r *kit.Visit, in api.ClientInvoice) (template.HTML, error) {
+	return renderLetter(v, r, "invoice-sheet", in.Language, in, in.PayTo)
+}
+
+// add appends an invoice, unless it is a write-off or a waiver, which are not for the client.
+func (d *printPage) add(v *api.View, r *kit.Visit, id record.ID) (err error) {
+	d.Printed, err = api.ClientInvoiceR.Answer(v, api.IDQ{ID: id.String()})
+	if err != nil || d.Printed.Kind != "invoice" && d.Printed.Kind != "credit-note" {
+		return err
+	}
+	sheet, err := renderInvoice(v, r, d.Printed)
+	d.Sheets, d.Drafts = append(d.Sheets, sheet), d.Drafts || d.Printed.Number == ""
+	return err
+}
+
+// showClientInvoice is the page of an invoice that Coop wrote. Its title becomes the name of a saved PDF file.
+func showClientInvoice(v *api.View, r *kit.Visit, in api.InvoiceA) (kit.Page, error) {
+	d := printPage{Invoice: &in}
+	err := d.add(v, r, in.ID)
+	page := kit.Page{Template: printTemplate, Title: "Invoice {0}", TitleArg: in.Number, Data: d, Style: billingStyle}
+	if page.Live = "invoice sheets"; in.Billed == "credit-note" {
+		page.Title = "Credit note {0}"
+	}
+	return page, err
+}
+
+func showInvoicesOfDay(v *api.View, r *kit.Visit) (kit.Page, error) {
+	day, err := parse.Day(cmp.Or(r.Query("day"), r.Today()))
+	d := printPage{Heading: r.Say("Invoices of {0}", r.FormatDay(day)), Day: bank.DayOf(day).String()}
+	for in := range v.State.Invoices.From(record.ID{}) {
+		if in.Day == bank.DayOf(day) && !in.Withdrawn && v.State.Invoices.Bills.Has(in.ID) && len(d.Sheets) < maxPrinted {
+			err = cmp.Or(err, d.add(v, r, in.ID))
+		}
+	}
+	slices.Reverse(d.Sheets)
+	page := kit.Page{Template: printTemplate, Title: "Invoices", Data: d, Style: billingStyle}
+	if d.Drafts {
+		page.Live = "invoice sheets"
+	}
+	return page, err
+}
+
+func showPaymentReminder(v *api.View, r *kit.Visit) (kit.Page, error) {
+	reminder, err := v.PaymentReminder(r.PathValue("id"))
+	if err != nil {
+		return kit.Page{}, err
+	}
+	sheet, err := renderLetter(v, r, "reminder-sheet", reminder.Language, reminder, reminder.PayTo)
+	d := printPage{Heading: r.Say("Payment reminder"), Sheets: []template.HTML{sheet}}
+	d.Assumed = slices.ContainsFunc(reminder.Invoices, func(o api.OverdueInvoice) bool { return o.Assumed })
+	return kit.Page{Template: printTemplate, Title: "Payment reminder", Data: d, Style: billingStyle}, err
+}

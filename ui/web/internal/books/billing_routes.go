@@ -1,0 +1,68 @@
+package books
+
+import (
+	"time"
+
+	"coop/crdt/menu"
+	"coop/node/desk"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+const (
+	billingPath  = "/billing"
+	billingStyle = "billing"
+	taxPath      = "/invoices/tax"
+)
+
+// billingSubject has the pages for billing clients, and for tax.
+var billingSubject = kit.Subject{
+	Name: "billing",
+	Routes: []kit.Route{
+		{Path: billingPath, Show: showBilling, Actions: kit.Actions{"issue": issueInvoices}},
+		{Path: "/billing/setup", Show: showBillingSetup, Actions: kit.Actions{"save": saveBillingSetup}},
+		{Path: "/billing/terms/{id}", Show: showBillingTerms, Actions: kit.Actions{
+			"save": saveBillingTerms, "price": setClientPrice, "remove": removeClientPrice,
+		}},
+		{Path: "/billing/draft/{id}", Show: showInvoiceDraft, Actions: kit.Actions{
+			"look": reviewInvoiceDraft, "change": kit.Redisplay, "sign": issueInvoice, "waive": waiveInvoice,
+		}},
+		{Path: "/billing/credit/{id}", Show: showCreditForm, Actions: kit.Actions{
+			"look": reviewCredit, "change": kit.Redisplay, "sign": creditInvoice,
+		}},
+		{Path: "/billing/print", Show: showInvoicesOfDay},
+		{Path: "/billing/reminder/{id}", Show: showPaymentReminder},
+		{Path: taxPath, Show: showTax, Actions: kit.Actions{"save": saveTax, "move": moveTax}},
+	},
+	Tab: kit.ManageTab,
+	ErrorFields: kit.ErrorFields{
+		"amount": {"price-*"}, "billing/quantity": {"quantity-*"}, "billing/no-text": {"text"},
+		"billing/no-price": {"text-*"}, "billing/long-text": {"text", "text-*", "address", "footer", "exemption"},
+		"billing/period": {"until"}, "billing/due": {"due"}, "billing/series": {"next"},
+		"billing/credit-range": {"amount"}, "billing/credit-day": {"day"}, "billing/frees-part": {"amount"},
+		"billing/month-billed": {"from"}, "tax/no-start": {"from"}, "tax/no-category": {"category"},
+		"tax": {"tax", "rates"},
+	},
+	Parts: map[string]menu.Part{billingPath: menu.Clients},
+	Links: func(f kit.Frame) []kit.MenuLink {
+		return []kit.MenuLink{{Menu: kit.BooksMenu, Path: billingPath, Label: f.Say("Bill clients")}}
+	},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		return map[desk.TaskKind]kit.TaskStyle{
+			desk.TaskBillClients: {
+				Tab: billingPath, Heading: f.Say("Bill clients"), Action: f.Say("Review drafts"),
+				Path: func(api.Task) string {
+					return billingPath + "?through=" + f.Time.AddDate(0, 0, -f.Time.Day()).Format(time.DateOnly)
+				},
+			},
+			desk.TaskOverdueInvoice: {
+				Tab: billingPath, Heading: f.Say("Overdue invoices"), Action: f.Say("Print reminder"), MorePath: billingPath,
+				Path: func(t api.Task) string { return "/billing/reminder/" + t.About.ID.String() },
+			},
+			desk.TaskRenumberedInvoice: {
+				Tab: billingPath, Heading: f.Say("Invoices"), Action: f.Say("Show invoices"),
+				Path: kit.FixedPath("/invoices"),
+			},
+		}
+	},
+}

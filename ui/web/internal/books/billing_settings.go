@@ -1,0 +1,62 @@
+package books
+
+import (
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+func showBillingSetup(v *api.View, _ *kit.Visit) (kit.Page, error) {
+	d, err := api.BillingSetupR.Answer(v, api.Nothing{})
+	return kit.Page{Template: "billing-setup", Title: "Invoice settings", Data: d}, err
+}
+
+func saveBillingSetup(v *kit.Visit) (string, error) {
+	w := wish.SetUpBilling{
+		Name: v.Edited("name"), Address: v.Edited("address"), TaxNumber: v.Edited("tax_number"),
+		Footer: v.Edited("footer"), Exemption: v.Edited("exemption"), Next: v.Edited("next"), Paper: v.Typed("paper"),
+	}
+	return v.SignAndConfirm(w, v.Say("Saved. This applies to future invoices."), billingPath)
+}
+
+// termsPage has a client's fees, prices and tax.
+type termsPage struct {
+	api.BillingTerms
+	Rates []rateOption
+}
+
+func showBillingTerms(v *api.View, r *kit.Visit) (kit.Page, error) {
+	terms, err := api.BillingTermsR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	d := termsPage{terms, taxRateOptions(r.Translator, v.Categories())}
+	return kit.Page{Template: "billing-terms", Title: "Fees and prices", Data: d, Style: billingStyle}, err
+}
+
+// FormOf returns the frame for one of a page's forms, which forgets what was posted in another.
+func (f booksHelpers) FormOf(action string) kit.Frame {
+	if f.Form.Get("do") != action {
+		f.Form = nil
+	}
+	return f.Frame
+}
+
+func saveBillingTerms(v *kit.Visit) (string, error) {
+	w := wish.SetBillingTerms{
+		Client: v.PathValue("id"), Service: v.Edited("service"), Tax: v.Edited("tax"), Exemption: v.Edited("exemption"),
+	}
+	if w.Tax != nil {
+		w.Inclusive = new(v.Typed("inclusive") != "")
+	}
+	return v.SignAndConfirm(w, v.Say("Saved. This applies to future invoices."), "")
+}
+
+func setClientPrice(v *kit.Visit) (string, error) {
+	w := wish.SetClientPrice{
+		Client: v.PathValue("id"), Text: v.Typed("text"), Amount: v.Typed("amount"), Per: v.Typed("per"),
+		From: v.Typed("from"), Tax: v.Typed("tax"),
+	}
+	return v.SignAndConfirm(w, v.Say("Saved. This applies to future invoices."), "")
+}
+
+func removeClientPrice(v *kit.Visit) (string, error) {
+	return v.Sign(wish.SetClientPrice{Client: v.PathValue("id"), Text: v.Typed("text"), Remove: true})
+}

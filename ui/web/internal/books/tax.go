@@ -1,0 +1,104 @@
+package books
+
+import (
+	"cmp"
+	"strings"
+
+	"coop/crdt/category"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// rateOption is a tax rate in a select.
+type rateOption struct{ ID, Name string }
+
+func newRateOption(v kit.Translator, percent string) rateOption {
+	return rateOption{percent, v.Language.Say("{0}%", v.FormatNumber(percent))}
+}
+
+// taxRateOptions returns the rates that a chart has categories for, and then 0. It is empty in a co-op without tax.
+func taxRateOptions(v kit.Translator, chart []api.Category) (all []rateOption) {
+	for _, c := range chart {
+		if rate, ok := category.Code(c.Code).TaxRate(); ok {
+			all = append(all, newRateOption(v, category.Percent(rate)))
+		}
+	}
+	if len(all) == 0 {
+		return nil
+	}
+	return append(all, newRateOption(v, "0"))
+}
+
+// TaxField returns the select for the tax that an entry includes, or nil in a co-op without tax.
+func (f booksHelpers) TaxField(chart []api.Category, name string) *kit.FormInput {
+	rates := taxRateOptions(f.Translator, chart)
+	if len(rates) == 0 {
+		return nil
+	}
+	in := f.Input(name, f.Say("Tax included"), "")
+	in.Options, in.EmptyOption = rates[:len(rates)-1], "–"
+	return &in
+}
+
+// TypedTaxes returns the tax of an invoice as its form shows it.
+func (f booksHelpers) TypedTaxes(taxes []api.TaxedAmount) string {
+	var all []string
+	for _, t := range taxes {
+		if kit.IsNonzero(t.Tax) {
+			all = append(all, f.FormatInput(t.Rate)+"%="+f.FormatInput(t.Tax))
+		}
+	}
+	return strings.Join(all, " ")
+}
+
+// TypedCategory returns a category with the tax beside it, as an import reads them.
+func (booksHelpers) TypedCategory(parts []api.CategoryPart) string {
+	if rate, ok := category.Code(parts[len(parts)-1].Category.Code).TaxRate(); ok && len(parts) == 2 {
+		return withTaxRate(parts[0].Category.Code, category.Percent(rate))
+	}
+	return parts[0].Category.Code
+}
+
+// withTaxRate gives a category of an import another rate, unless percent is empty.
+func withTaxRate(typed, percent string) string {
+	if code, _, _ := strings.Cut(typed, "+"); percent != "" {
+		return code + "+" + percent + "%"
+	}
+	return typed
+}
+
+// taxPage has the tax report, if the co-op has started to charge tax, and the settings.
+type taxPage struct {
+	api.BillingSetup
+	Rates  string
+	Report *api.TaxReportA
+}
+
+func showTax(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	var d taxPage
+	d.BillingSetup, err = api.BillingSetupR.Answer(v, api.Nothing{})
+	for _, rate := range d.TaxRates {
+		d.Rates = strings.TrimSpace(d.Rates + " " + r.FormatInput(rate))
+	}
+	if err == nil && d.TaxFrom != "" {
+		d.Report = new(api.TaxReportA)
+		*d.Report, err = api.TaxReportR.Answer(v, api.TaxReportQ{
+			From: r.Query("first"), Until: r.Query("last"), Basis: r.Query("basis"), Unit: r.Query("unit"),
+		})
+	}
+	return kit.Page{Template: "tax", Title: "Tax", Data: d, Style: billingStyle}, err
+}
+
+func saveTax(v *kit.Visit) (string, error) {
+	rates := strings.Fields(strings.NewReplacer(", ", " ", ";", " ").Replace(cmp.Or(v.Typed("rates"), "0")))
+	w := wish.SetTax{Name: v.Typed("name"), From: v.Typed("from"), Rates: rates}
+	return v.SignAndConfirm(w, v.Say("Saved. This applies to future invoices."), "")
+}
+
+func moveTax(v *kit.Visit) (string, error) {
+	return v.SignAndOpen("/entries/", wish.AddBookEntry{
+		Amount: v.Typed("amount"), Unit: v.Typed("unit"), From: v.Typed("credit"), To: v.Typed("debit"),
+		Day: v.Typed("day"),
+	})
+}

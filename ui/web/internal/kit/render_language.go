@@ -1,0 +1,22 @@
+package kit
+
+import (
+	"html/template"
+	"strings"
+
+	"coop/ui/api"
+)
+
+// RenderIn executes one template of a page in the language with a tag, or else in the user's. It is for a document that
+// someone else will read, such as an invoice. The template gets a frame with the data, and without a status.
+func (v *Visit) RenderIn(view *api.View, tag, file, name string, data any) (template.HTML, error) {
+	f := Frame{Translator: v.Translator, Time: v.Now, D: data}
+	for _, l := range v.Server.deviceLanguages() {
+		if l.Tag == tag {
+			f.Translator = v.Server.withNouns(Translator{l}, view.Nouns)
+		}
+	}
+	var out strings.Builder
+	err := v.Server.Site.Template(f.Translator, file).ExecuteTemplate(&out, name, f)
+	return template.HTML(out.String()), err
+}
