@@ -120,7 +120,7 @@ func (d *Desk) overdueInvoiceTasks() (list TaskList) {
 	for _, o := range d.Overdue() {
 		left := reason.Amount{N: o.Left, Unit: o.Unit}
 		t := Task{
-			What:  reason.New("task/overdue-invoice", o.Supplier, left, o.Number, o.Due.String()),
+			What:  reason.New("task/overdue-invoice", o.Supplier, left, o.Number, int(d.Today()-o.Due)),
 			About: o.ID, Dismiss: dismissKey(TaskOverdueInvoice, o.ID, (d.Today()-o.Due)/14),
 		}
 		if len(d.withoutDismissed([]Task{t})) > 0 {

@@ -29,7 +29,7 @@ func (d *Desk) Overdue() (all []OverdueInvoice) {
 		if party.Kind != ledger.OwnerSupplier || OwedTo(s, party.Unit, id) >= 0 {
 			continue
 		}
-		for _, o := range owedIn(s, ledger.AccountKey{Unit: party.Unit, Owner: id}) {
+		for _, o := range new(OwedCache).In(s, ledger.AccountKey{Unit: party.Unit, Owner: id}) {
 			v, _ := s.Invoices.Invoices.Get(o.Cause)
 			if due := dueDay(s, v); o.Left < 0 && v.Direct.Issued && !v.Withdrawn && due < d.Today() {
 				all = append(all, OverdueInvoice{v, due, -o.Left, o.assumed})

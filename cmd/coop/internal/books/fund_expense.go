@@ -39,6 +39,7 @@ func expenseClaimCmd(t *cli.Terminal) *cobra.Command {
 		Example: `coop expense claim "12.50 euro" --note "Bin bags" --receipt receipt.jpg
 coop expense claim 30 --note Seeds --fund Garden`,
 		RunE: func(c *cobra.Command, a []string) error {
+			w.Categories = append(w.Categories, includedTax(c)...)
 			receipts, err := shared.AddPhotos(t, c.Context(), nil, files)
 			if err != nil {
 				return err
