@@ -61,6 +61,9 @@ func OwedAfterCredits(s *coop.State, v invoice.Invoice) int64 {
 	return owed
 }
 
+// isCredit reports whether id is a credit note or a write-off that counts as part of the invoice that it reduces.
+func isCredit(s *coop.State, id record.ID) bool { return s.Invoices.DebtOf(id) != id }
+
 // PaidByDay returns what was paid for an invoice on each day, with the sign of its total. assumed is the day of a part
 // that no line names, or 0.
 func (c *OwedCache) PaidByDay(s *coop.State, v invoice.Invoice) (paid map[bank.Day]int64, assumed bank.Day) {

@@ -64,6 +64,9 @@ func directInvoice(a *Actor) any {
 			Category: oneOf(a, "", category.Rent, category.Sales, category.Equipment), Issued: a.chance(3),
 		},
 	}
+	if len(a.Invoices.Tax().Rates) > 0 && b.Direct.Category != "" && a.chance(2) {
+		b.Taxes = []invoice.Taxed{invoice.Including(b.Direct.Total, a.taxRate())}
+	}
 	if old, ok := pick(a, where(invoices(a), invoice.Invoice.IsDirect)); ok && a.chance(2) {
 		b.Invoice, b.Replaces, b.Direct.Issued = old.ID, old.Record, old.Direct.Issued
 	}
@@ -116,11 +119,11 @@ func checkInvoices(s *coop.Acts) error {
 			return fmt.Errorf("the supplier of order %s is owed %d, and got %d", id.Short(), owed, paid[id])
 		}
 	}
-	return checkDirectInvoices(s)
+	return cmp.Or(checkDirectInvoices(s), checkBills(s), checkBilledHours(s))
 }
 
 // checkDirectInvoices checks that the payments of each invoice without an order add up to its current version on its
-// day, in its category and between its accounts, and to nothing anywhere else.
+// day, in its category and taxes and between its accounts, and to nothing anywhere else.
 func checkDirectInvoices(s *coop.Acts) error {
 	type place struct {
 		invoice, fund, party record.ID
@@ -129,8 +132,14 @@ func checkDirectInvoices(s *coop.Acts) error {
 	}
 	missing := map[place]int64{}
 	for v := range where(s.Invoices.From(record.ID{}), invoice.Invoice.IsDirect) {
-		at := place{v.ID, v.Direct.Fund, v.Supplier, v.Day, v.Direct.Category}
-		missing[at] = v.Owed() - s.Allowances.Held(v.ID, v.Supplier)
+		at := place{v.ID, v.Direct.Fund, v.Supplier, s.Invoices.AccountingDay(v), v.Direct.Category}
+		posted := v.Owed() - s.Allowances.Held(v.ID, v.Supplier)
+		missing[at] = posted
+		for _, t := range s.Invoices.TaxesOf(v) {
+			tax, n := at, t.Share(posted, v.Direct.Total).Tax
+			tax.category = category.TaxAt(t.Rate)
+			missing[at], missing[tax] = missing[at]-n, n
+		}
 	}
 	for id, label := range s.Ledger.Labels.All() {
 		if label != invoice.LabelReceived && label != invoice.LabelIssued {
@@ -142,10 +151,13 @@ func checkDirectInvoices(s *coop.Acts) error {
 		}
 		booking, _ := s.Bank.Bookings.Get(id)
 		at := place{invoice: p.For, fund: p.From, party: p.To, day: booking.Day}
-		if len(booking.Split) > 0 {
-			at.category = booking.Split[0].Category
+		if len(booking.Split) == 0 {
+			missing[at] -= p.Amount
 		}
-		missing[at] -= p.Amount
+		for _, part := range booking.Split {
+			at.category = part.Category
+			missing[at] -= part.Amount * int64(cmp.Compare(p.Amount, 0))
+		}
 	}
 	for at, n := range missing {
 		if n != 0 {

@@ -1,0 +1,209 @@
+package api_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// newBilling returns a co-op with two treasurers, two tax rates and the client Elm, who pays 30 an hour.
+func newBilling(t *testing.T) bookkeeping {
+	ana, bo := newBankers(t)
+	k := bookkeeping{ana, bo}
+	nodetest.Decide([]string{"outside:Till,cash", "office:Bo,treasurer", "bylaw:spending-allowance/euro=100"},
+		ana.House, bo.House)
+	ana.Does(wish.SaveClient{Client: "Elm", New: true, Rate: "30 euro", Address: new("2 Elm Road")})
+	ana.Refuses(extraInvoice("1"), "billing/no-address")
+	ana.Does(wish.SetUpBilling{Address: new("1 Mill Lane"), Next: new("R-8")})
+	ana.Does(wish.SetTax{Rates: []string{"19", "7"}, From: "2024-01-01"})
+	ana.Refuses(extraInvoice("1"), "billing/no-tax-number")
+	k.do(wish.SetUpBilling{TaxNumber: new("DE123456789")})
+	return k
+}
+
+func extraInvoice(price string) wish.IssueInvoice {
+	return wish.IssueInvoice{Client: "Elm", Extra: true, Day: "2024-03-01", Lines: []wish.InvoiceLine{
+		{Text: "Windows", Price: price},
+	}}
+}
+
+func (k bookkeeping) workForElm(hours, day string) string {
+	return k.do(wish.AddHours{Hours: hours, Day: day, Who: "Bo", Client: "Elm"})
+}
+
+func (k bookkeeping) printed(invoice string) api.ClientInvoice {
+	k.ana.t.Helper()
+	return askBank(k.ana, api.ClientInvoiceR, api.IDQ{ID: invoice})
+}
+
+func (k bookkeeping) wantBilled(what string, got any, want string) {
+	if k.ana.t.Helper(); fmt.Sprint(got) != want {
+		k.ana.t.Errorf("%s:\n got %v\nwant %s", what, got, want)
+	}
+}
+
+func (k bookkeeping) draftTotal(through string) string {
+	return askBank(k.ana, api.InvoiceDraftR, wish.IssueInvoice{Client: "Elm", Through: through}).Total
+}
+
+func (k bookkeeping) taxOf(month, basis string) string {
+	first, _ := time.Parse("2006-01", month)
+	last := first.AddDate(0, 1, -1).Format(time.DateOnly)
+	r := askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: month + "-01", Until: last, Basis: basis})
+	return fmt.Sprint(r.Sales, r.Purchases)
+}
+
+func (k bookkeeping) approveCosts() {
+	k.bo.Does(wish.ApproveCosts{All: true})
+	k.countersign()
+}
+
+func (k bookkeeping) overdue() (all []string) {
+	for _, o := range askBank(k.ana, api.OverdueR, api.Nothing{}).Invoices {
+		if all = append(all, o.Number+" "+o.Left); o.Assumed {
+			all = append(all, "assumed")
+		}
+	}
+	return all
+}
+
+func TestBillingRoundsEachLineOnceAndTaxByRate(t *testing.T) {
+	k := newBilling(t)
+	k.do(wish.SaveClient{Client: "Elm", Rate: "28.55", From: "2024-02-10"})
+	for _, day := range []string{"2023-12-31", "2024-02-09", "2024-02-10", "2024-02-11"} {
+		k.workForElm("0:10", day)
+	}
+	cent := wish.InvoiceLine{Text: "Bag", Quantity: "0.5", Price: "0.13", Tax: "7"}
+	w := wish.IssueInvoice{Client: "Elm", Through: "2024-02", Lines: []wish.InvoiceLine{cent, cent}}
+	draft := askBank(k.ana, api.InvoiceDraftR, w)
+	k.wantBilled("the warning", draft.Warnings[0].Code, "billing/two-years")
+	k.wantBilled("the taxes", draft.Taxes, "[{0 5.00 0.00 5.00} {7 0.14 0.01 0.15} {19 14.52 2.76 17.28}]")
+	k.do(wish.SetBillingTerms{Client: "Elm", Inclusive: new(true)})
+	k.ana.Refuses(wish.IssueInvoice{Client: "Elm", Through: "2024-02", Seen: draft.Digest.String()}, "billing/draft-changed")
+	in := k.printed(k.do(w))
+	k.wantBilled("the included taxes", in.Taxes, "[{0 5.00 0.00 5.00} {7 0.13 0.01 0.14} {19 12.20 2.32 14.52}]")
+	k.wantBilled("the end of the code", strings.Split(in.PayTo.Code, "\n")[7:], "[EUR19.66   R-8]")
+}
+
+func TestBillingNeverChangesANumberedInvoice(t *testing.T) {
+	k := newBilling(t)
+	entry := k.workForElm("3", "2024-02-05")
+	id := k.do(wish.IssueInvoice{Client: "Elm"})
+	was, _ := json.Marshal(k.printed("R-8"))
+	k.ana.Refuses(wish.IssueInvoice{Client: "Elm"}, "billing/nothing")
+	k.ana.Refuses(wish.WithdrawInvoice{Invoice: id}, "billing/final")
+	k.ana.Refuses(wish.BookInvoice{Corrects: id, Total: "1"}, "billing/final")
+	k.do(wish.SaveClient{Client: "Elm", Rate: "50", Address: new("Elsewhere")})
+	k.do(wish.SetUpBilling{Address: new("Moved")})
+	k.do(wish.SetTax{Rates: []string{"20"}})
+	k.do(wish.CorrectHours{Entry: entry, Hours: "2"})
+	is, _ := json.Marshal(k.printed(id))
+	k.wantBilled("the invoice", string(is), string(was))
+	credit := k.printed(k.do(wish.IssueInvoice{Client: "Elm"}))
+	k.wantBilled("the hour, as it was charged", credit.Total+" "+credit.Corrects.Number, "-35.70 R-8")
+	k.do(wish.CreditInvoice{Invoice: "R-8", Rebill: true})
+	k.approveCosts()
+	k.wantBilled("two hours at the new rates", k.draftTotal(""), "120.00")
+}
+
+func TestBillingApartLeavesNoGapAndBillsNothingTwice(t *testing.T) {
+	k := newBilling(t)
+	k.do(wish.SaveClient{Client: "Oak", New: true, Rate: "10 euro"})
+	k.do(wish.AddHours{Hours: "1", Day: "2024-02-05", Who: "Bo", Client: "Oak"})
+	k.bill("r 9", "5", "2024-01-01")
+	k.ana.street.Part(k.bo.House)
+	twice, other := k.bo.Does(extraInvoice("10")), k.bo.Does(wish.IssueInvoice{Client: "Oak"})
+	k.wantBilled("an unconfirmed number", askBank(k.bo, api.ClientInvoiceR, api.IDQ{ID: other.String()}).Number, "")
+	first := k.ana.Does(extraInvoice("10"))
+	k.ana.Does(wish.AddHours{Hours: "2", Day: "2024-02-05", Who: "Bo", Client: "Oak"})
+	k.ana.street.Meet(k.ana.House, k.bo.House)
+	k.countersign()
+	k.wantBilled("the numbers", k.printed(first.String()).Number+" "+k.printed(other.String()).Number, "R-8 R-10")
+	problem, _ := k.bo.See().State.Problem(twice)
+	k.wantBilled("the second invoice", problem.Reason.Code, "billing/billed-meanwhile")
+	k.wantBilled("the concurrent hours", k.printed(k.do(wish.IssueInvoice{Client: "Oak"})).Net, "20.00")
+}
+
+func TestBillingCreditWaitsForASecondPerson(t *testing.T) {
+	k := newBilling(t)
+	k.do(wish.SetClientPrice{Client: "Elm", Text: "Cleaning", Amount: "500", Per: "retainer", From: "2024-02"})
+	k.workForElm("3", "2024-02-05")
+	k.do(wish.IssueInvoices{Through: "2024-02", Day: "2024-03-01"})
+	k.ana.Refuses(wish.SetClientPrice{Client: "Elm", Text: "Cleaning", Amount: "400", From: "2024-02"}, "billing/month-billed")
+	k.ana.Refuses(wish.CreditInvoice{Invoice: "R-8", Amount: "595.01"}, "billing/credit-range")
+	k.ana.Refuses(wish.CreditInvoice{Invoice: "R-8", Amount: "1", Rebill: true}, "billing/frees-part")
+	k.do(wish.WithdrawInvoice{Invoice: k.do(wish.CreditInvoice{Invoice: "R-8"})})
+	credit := k.do(wish.CreditInvoice{Invoice: "R-8", Rebill: true})
+	state := func() []any { return []any{k.printed(credit).Number, k.overdue(), k.draftTotal("2024-02")} }
+	k.wantBilled("while it waits", state(), "[ [R-8 595.00] 0.00]")
+	k.approveCosts()
+	k.wantBilled("once it is approved", state(), "[R-9 [] 595.00]")
+	waiver := k.do(wish.IssueInvoice{Client: "Elm", Through: "2024-02", Waive: true})
+	k.wantBilled("after a waiver", k.printed(waiver).Number+k.draftTotal("2024-02"), "0.00")
+	k.do(wish.WithdrawInvoice{Invoice: waiver})
+	k.do(wish.SetClientPrice{Client: "Elm", Text: "cleaning", Amount: "600", From: "2024-03"})
+	k.do(wish.SetClientPrice{Client: "Elm", Text: "cleaning", Amount: "0", From: "2024-04"})
+	k.wantBilled("a fee that rose and ended", k.draftTotal("2024-06"), "1309.00")
+}
+
+func TestBillingCreditReducesItsOwnInvoice(t *testing.T) {
+	k := newBilling(t)
+	k.do(extraInvoice("100"))
+	k.do(extraInvoice("100"))
+	k.do(wish.CreditInvoice{Invoice: "R-9", Amount: "19", Day: "2024-03-02"})
+	k.wantBilled("overdue", k.overdue(), "[R-8 119.00 R-9 100.00]")
+	k.importLine("2024-03-20,100.00,Elm Holdings Ltd,Invoice R-9,", "")
+	k.wantBilled("after the payment", k.overdue(), "[R-8 119.00]")
+}
+
+func TestTaxOfInstalmentsAndBadDebts(t *testing.T) {
+	k := newBilling(t)
+	w := extraInvoice("100")
+	w.Lines = append(w.Lines, wish.InvoiceLine{Text: "Flowers", Price: "100", Tax: "7"})
+	id := k.do(w)
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "169.50", Other: id, Day: "2024-04-02"})
+	lost := k.do(wish.CreditInvoice{Invoice: id, WriteOff: true, Day: "2024-05-02"})
+	k.wantBilled("March", k.taxOf("2024-03", "invoice"), "[{7 100.00 7.00 107.00} {19 100.00 19.00 119.00}] []")
+	k.wantBilled("May", k.taxOf("2024-05", "invoice"), "[{7 -25.00 -1.75 -26.75} {19 -25.00 -4.75 -29.75}] []")
+	k.wantBilled("April by payment", k.taxOf("2024-04", "payment"), "[{7 75.00 5.25 80.25} {19 75.00 14.25 89.25}] []")
+	k.wantBilled("other months by payment", k.taxOf("2024-03", "payment")+k.taxOf("2024-05", "payment"), "[] [][] []")
+	k.wantBilled("the surplus", askBank(k.ana, api.YearReportR, api.YearReportQ{Year: "2024"}).Surplus.Amount, "150.00")
+	k.do(wish.WithdrawInvoice{Invoice: lost})
+	k.wantBilled("after undoing it", k.overdue(), "[R-8 56.50]")
+}
+
+func TestTaxOfPurchasesCountsOnce(t *testing.T) {
+	k := newBilling(t)
+	spend := func(amount string, categories ...string) wish.EnterBankLine {
+		return wish.EnterBankLine{Account: "Current", Amount: amount, Out: true, Other: "treasury", Day: "2024-03-05",
+			EntryPurpose: wish.EntryPurpose{Categories: &categories}}
+	}
+	id := k.do(wish.BookInvoice{Party: "Soap Ltd", New: true, Unit: "euro", Total: "53.50", Day: "2024-02-20",
+		Category: new("goods"), Tax: new("7")})
+	k.do(wish.BookInvoice{Corrects: id, Tax: new("19 %")})
+	k.do(wish.BookInvoice{Corrects: id, Total: "238"})
+	k.approveCosts()
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "238", Out: true, Other: id, Day: "2024-04-02"})
+	k.do(spend("39.50", "office", "19%=3.80", "7%=0.70"))
+	k.importLines(k.ana, api.BankImportQ{Assign: []api.BankChoice{{Line: 1, Category: "rent+19%"}}},
+		"2024-03-06,-119.00,Hall,Rent,\n")
+	k.do(spend("10", "VAT"))
+	for code, categories := range map[string][]string{
+		"tax/no-category": {"19%"}, "tax/unknown-rate": {"rent", "16%"}, "tax/too-much": {"rent", "19%=9"},
+		"tax/which-amount": {"rent", "19%", "7%"}, "tax/twice": {"VAT", "19%"},
+	} {
+		k.ana.Refuses(spend("11", categories...), code)
+	}
+	k.wantBilled("February", k.taxOf("2024-02", "invoice"), "[] [{19 200.00 38.00 238.00}]")
+	k.wantBilled("April by payment", k.taxOf("2024-04", "payment"), "[] [{19 200.00 38.00 238.00}]")
+	k.wantBilled("March", k.taxOf("2024-03", "invoice"), "[] [{0 5.00 0.00 5.00} {7 10.00 0.70 10.70} {19 120.00 22.80 142.80}]")
+	r := askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: "2024-01-01"})
+	k.wantBilled("due, paid and owed", []string{r.Due, r.Paid, r.Owed}, "[-61.50 10.00 -71.50]")
+	k.wantBilled("spending", askBank(k.ana, api.YearReportR, api.YearReportQ{Year: "2024"}).Spending.Amount, "335.00")
+}
