@@ -109,6 +109,7 @@ type (
 		// Only an invoice without an order has these.
 		Balance *PartyBalance `json:"balance,omitempty"` // over all invoices and payments
 		Held    *Said         `json:"held,omitempty"`    // what is not booked yet, and why
+		Late    *Said         `json:"late,omitempty"`    // set if a correction would count in a later year
 	}
 )
 
@@ -268,6 +269,7 @@ func wholeInvoice(v *View, trial *coop.Trial, id record.ID) InvoiceA {
 	if in.IsDirect() {
 		out.Summaries, out.Balance = []InvoiceSummary{}, new(partyBalance(v, in.Supplier, in.Unit))
 		out.Held = v.localize(desk.HeldBack(trial.Acts(), in.ID, in.Supplier, in.Unit))
+		out.Late = v.localize(v.ChangesLate(in.ID, in.Day))
 	}
 	for version := range trial.Acts().Invoices.Versions(in) {
 		if len(out.Earlier) == maxInvoiceVersions {

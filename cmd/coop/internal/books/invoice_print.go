@@ -1,6 +1,7 @@
 package books
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -27,12 +28,15 @@ func printInvoices(t *cli.Terminal, out api.InvoicesA) {
 			t.ID(in.ID.String()), in.Day, cli.Line(in.Supplier.Name), cli.Line(in.Number), t.Number(in.Total),
 			t.Unit(in.Unit),
 			t.Cell(in.Status), strings.Join(titles, ", "), t.Cell(kind),
+			t.Cell(cmp.Or(in.Payment, &api.Settlement{}).Status),
 		})
 	}
 	if len(rows) == 0 {
 		t.Note("No invoices.")
 	} else {
-		t.PrintTable([]string{"ID", "DATE", "SUPPLIER", "NUMBER", "AMOUNT", "CURRENCY", "STATUS", "FOR", "TYPE"}, rows)
+		t.PrintTable([]string{
+			"ID", "DATE", "SUPPLIER", "NUMBER", "AMOUNT", "CURRENCY", "STATUS", "FOR", "TYPE", "PAYMENT",
+		}, rows)
 	}
 	for _, b := range out.Unpaid {
 		printPartyBalance(t, b)

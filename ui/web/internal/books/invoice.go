@@ -114,7 +114,7 @@ func showInvoiceCorrection(v *api.View, r *kit.Visit) (out kit.Page, err error) 
 	case in.Billed != "":
 		return out, reason.New("billing/final")
 	case len(in.Orders) == 0:
-		return showDirectInvoiceForm(v, r, in.Invoice)
+		return showDirectInvoiceForm(v, r, in.Invoice, in.Late)
 	case !in.MayChange:
 		return out, order.CheckBuyer(v.State.People, v.Me)
 	}

@@ -21,6 +21,7 @@ type directInvoiceForm struct {
 	Parties       []api.Who
 	Funds         []api.Fund
 	Categories    []api.Category
+	Late *api.Said // see [api.InvoiceA]
 	AskAdditional bool // whether the form was refused because it seems to repeat another invoice
 }
 
@@ -35,14 +36,14 @@ func showNewInvoice(v *api.View, r *kit.Visit) (kit.Page, error) {
 	return showDirectInvoiceForm(v, r, api.Invoice{
 		Issued: r.URL.Path == issuedInvoicePath, Day: r.Today(), Unit: shared.LikeliestCurrency(desk.Units(v.State)),
 		Fund: &api.Who{ID: v.State.People.Coop},
-	})
+	}, nil)
 }
 
-func showDirectInvoiceForm(v *api.View, r *kit.Visit, before api.Invoice) (kit.Page, error) {
+func showDirectInvoiceForm(v *api.View, r *kit.Visit, before api.Invoice, late *api.Said) (kit.Page, error) {
 	funds, err := api.FundsR.Answer(v, api.Nothing{})
 	d := directInvoiceForm{
 		Invoice: before, Parties: ownersOfKind(v, ledger.OwnerSupplier), Funds: funds.Funds,
-		Categories:    v.Categories(),
+		Categories:    v.Categories(), Late: late,
 		AskAdditional: r.Typed("additional") != "" || r.Err != nil && api.AsError(r.Err).Code == "invoice/twice",
 	}
 	err = cmp.Or(checkInvoiceAuthor(v, before.Issued), err)

@@ -96,7 +96,7 @@ func TestInvoiceNeedsNoOrder(t *testing.T) {
 	}
 	webtest.WantText(t, save("/invoices/new", "name", "<b>hall", "total", "40"), "already entered", "It comes on top")
 	webtest.WantText(t, save(latestInvoicePath(house)+"/edit", "total", "41"), "Rent", "March", "€41.00 in total")
-	webtest.WantText(t, ana.Get("/invoices/issued"), "Coop issues no tax invoices")
+	webtest.WantText(t, ana.Get("/invoices/issued"), "an invoice that you wrote elsewhere")
 	save("/invoices/issued", "name", "Elm School", "total", "120", "number", "7")
 	webtest.WantText(t, ana.Get("/invoices"), "Issued invoice 7", "Elm School owes the co-op €120.00")
 }

@@ -1,0 +1,76 @@
+package coop_test
+
+import (
+	"math"
+	"testing"
+
+	"coop/crdt/allowance"
+	"coop/crdt/category"
+	"coop/crdt/hours"
+	"coop/crdt/invoice"
+	"coop/crdt/member"
+	"coop/crdt/record"
+)
+
+// billFor returns an invoice of 4 October 2024 for work until 24 September. Its total includes 19%.
+func (m *mill) billFor(total int64, corrects record.ID) invoice.IssueBody {
+	return invoice.IssueBody{
+		Client: m.supplier(), After: m.ana.c.State().Invoices.LatestBill(m.supplier()), Day: 20_000, Category: category.Sales,
+		Bill: invoice.Bill{
+			Lines: []invoice.Line{{Quantity: invoice.One, Price: total, Rate: 190_000}}, Inclusive: true,
+			First: 19_980, Last: 19_990, Due: 20_014, Series: "A-1", Corrects: corrects,
+		},
+	}
+}
+
+func (m *mill) numberOf(id record.ID) string {
+	v, _ := m.ana.c.State().Invoices.Invoices.Get(id)
+	return v.Number
+}
+
+func TestBillingLimitsADishonestTreasurer(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.do(m.ana, invoice.KindEnter, m.issuedInvoice("a1", 100))
+	b := m.billFor(119_000, record.ID{})
+	m.refused(m.ana, "tax/unknown-rate", invoice.KindIssue, b)
+	m.do(m.ana, invoice.KindTax, invoice.Tax{Name: "VAT", From: 1, Rates: []int64{190_000}})
+	m.refused(m.cy, "billing/not-treasurer", invoice.KindIssue, b)
+	id := m.do(m.ana, invoice.KindIssue, b)
+	equal(t, "the number", m.numberOf(id), "A-2")
+	m.refused(m.ana, "billing/billed-meanwhile", invoice.KindIssue, b)
+	m.refused(m.ana, "billing/final", invoice.KindWithdraw, m.withdrawing(id))
+	m.refused(m.ana, "billing/final", invoice.KindEnter, m.correcting(id, m.issuedInvoice("A-2", 1)))
+	for code, change := range map[string]func(*invoice.IssueBody){
+		"billing/credit-range":   func(b *invoice.IssueBody) { b.Bill.Lines[0].Price = -119_001 },
+		"billing/frees-part":     func(b *invoice.IssueBody) { b.Bill.Frees = true },
+		"billing/not-creditable": func(b *invoice.IssueBody) { b.Bill.Corrects = m.id },
+		"billing/series":         func(b *invoice.IssueBody) { b.Bill.Corrects, b.Bill.Series = record.ID{}, "" },
+		"invoice/range":          func(b *invoice.IssueBody) { b.Bill.Lines[0].Quantity = math.MinInt64 },
+		"hours/not-as-seen":      func(b *invoice.IssueBody) { b.Hours = hours.Select([]hours.Item{{Day: 1, Minutes: 1}}) },
+	} {
+		b := m.billFor(-1, id)
+		change(&b)
+		m.refused(m.ana, code, invoice.KindIssue, b)
+	}
+	credit := m.do(m.ana, invoice.KindIssue, m.billFor(-119_000, id))
+	equal(t, "the number of a waiting credit note", m.numberOf(credit), "")
+	m.spentOn(map[string]int64{"2024-10-04 sales": -100, "2024-09-24 sales": -100_000, "2024-09-24 tax.19": -19_000})
+	m.do(m.bo, allowance.KindReview, review(false, m.latestCost(credit)))
+	equal(t, "its number after approval", m.numberOf(credit), "A-3")
+	m.spentOn(map[string]int64{"2024-10-04 sales": -100})
+}
+
+func TestBillingMovesCorrectedTax(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.do(m.ana, invoice.KindTax, invoice.Tax{Name: "VAT", From: 1, Rates: []int64{190_000, 55_000}})
+	b := m.rentInvoice(1190)
+	b.Taxes = []invoice.Taxed{{Rate: 190_000, Net: 1000, Tax: 191}}
+	m.refused(m.ana, "tax/parts", invoice.KindEnter, b)
+	b.Taxes[0].Tax = 190
+	id := m.do(m.ana, invoice.KindEnter, b)
+	b.Direct.Total, b.Taxes[0] = 2110, invoice.Including(2110, 55_000)
+	m.do(m.ana, invoice.KindEnter, m.correcting(id, b))
+	m.spentOn(map[string]int64{"2024-10-04 rent": 2000, "2024-10-04 tax.5.5": 110})
+	m.do(m.ana, invoice.KindWithdraw, m.withdrawing(id))
+	m.spentOn(nil)
+}

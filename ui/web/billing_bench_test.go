@@ -1,0 +1,60 @@
+package web_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"coop/crdt/bank"
+	"coop/crdt/hours"
+	"coop/crdt/order"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+// BenchmarkTargetInvoiceDrafts drafts a month's invoices for 100 clients. Eighty workers have an entry for each weekday
+// of five years, and all earlier months are billed. The targets are 2 s and 200 MB.
+func BenchmarkTargetInvoiceDrafts(b *testing.B) {
+	const workers, clients, months = 80, 100, 60
+	h := nodetest.Found(b, nodetest.NewStreet(), "Ana", "euro")
+	var names []string
+	for i := range workers {
+		names = append(names, fmt.Sprint("Worker ", i))
+	}
+	h.Votes(h.Does(wish.ProposeDeviceless{Names: names}), "yes")
+	h.Does(wish.SetTax{Rates: []string{"19"}, From: "2000-01-01"})
+	h.Does(wish.SetUpBilling{Address: new("1 Mill Lane"), TaxNumber: new("DE123456789")})
+	for i := range clients {
+		h.Does(wish.SaveClient{Client: fmt.Sprint("Client ", i), New: true, Rate: "28.50", Address: new("2 Elm Road")})
+	}
+	d := h.See()
+	var through string
+	for m := range months {
+		if m > 0 {
+			h.Does(wish.IssueInvoices{Through: through})
+		}
+		first, last := desk.MonthAround(bank.DayOf(d.Now.AddDate(0, m-months, 1-d.Now.Day())))
+		var lines []hours.Line
+		for day := first; day <= last; day++ {
+			for id := range d.State.People.Members.All() {
+				if client := fmt.Sprint("Client ", len(lines)%clients); id != d.Me.ID && day%7 < 5 {
+					purpose := hours.Purpose{Client: order.SupplierID(d.State.People.Coop, client)}
+					lines = append(lines, hours.Line{Worker: id, Day: day, Minutes: 380, Purpose: purpose})
+				}
+			}
+		}
+		for some := range slices.Chunk(lines, hours.MaxLines) {
+			h.Does(webtest.SignedAsIs{{Kind: hours.KindAdd, Body: record.MarshalFields(hours.AddBody{Lines: some})}})
+		}
+		through = last.String()
+	}
+	h.Reopen()
+	ana := webtest.OpenAsMember(b, h)
+	draft := func() { webtest.WantText(b, ana.Get("/billing?through="+through), "Issue 100 invoices") }
+	b.ReportMetric(webtest.PeakMegabytes(draft), "drafts-MB")
+	webtest.ReportMilliseconds(b, "drafts", 5, draft)
+	webtest.ReportMilliseconds(b, "issue", 1, func() { h.Does(wish.IssueInvoices{Through: through}) })
+}

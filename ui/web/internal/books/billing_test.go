@@ -1,0 +1,133 @@
+package books_test
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+// billingCoop is a worker co-op in which Bo has worked for a surgery, and a bakery pays by delivery.
+type billingCoop struct {
+	*nodetest.House
+	month time.Time // the first day of the month of that work
+}
+
+func newBillingCoop(t *testing.T) billingCoop {
+	founded := webtest.NewTemplateCoop(t, "worker")
+	founded.AddBankAccount()
+	founded.Guest("Bo")
+	now := founded.Ana.Now()
+	c := billingCoop{founded.Ana, now.AddDate(0, -3, 1-now.Day())}
+	nodetest.Decide([]string{"members:Bo"}, c.House)
+	c.Does(wish.SetTax{Rates: []string{"19", "7"}, From: c.day(0)})
+	c.Does(wish.SetUpBilling{Address: new("12 Willow Street\n10115 Berlin"), TaxNumber: new("DE123456789"),
+		Next: new("W-0041"), Footer: new("Willow Street eG · Register no. 1234 · office@willow.example")})
+	c.Does(wish.SaveClient{Client: "Surgery", New: true, Rate: "28.50", BillingName: new("Park Road Surgery"),
+		Address: new("4 Park Road\n10117 Berlin"), Reference: new("PO 7731")})
+	c.Does(wish.SetBillingTerms{Client: "Surgery", Service: new("Office cleaning")})
+	c.Does(wish.SaveClient{Client: "Bakery", New: true, Address: new("Markt 1\n10119 Berlin"), Language: new("de")})
+	c.Does(wish.SetClientPrice{Client: "Bakery", Text: "Lieferung", Amount: "6.50", Tax: "7"})
+	c.work("3:00", 2)
+	c.work("3:20", 16)
+	return c
+}
+
+func (c billingCoop) day(n int) string { return c.month.AddDate(0, 0, n).Format(time.DateOnly) }
+
+func (c billingCoop) work(hours string, day int) {
+	c.Does(wish.AddHours{Hours: hours, Day: c.day(day), Who: "Bo", Client: "Surgery"})
+}
+
+func billingPages(t *testing.T, ctx context.Context) {
+	c := newBillingCoop(t)
+	ana := webtest.OpenTab(t, ctx, c.House).User
+	id := c.Does(wish.IssueInvoice{Client: "Surgery", Day: c.day(32), Lines: []wish.InvoiceLine{
+		{Text: "Flowers", Quantity: "2", Price: "12.50", Tax: "7"},
+	}}).String()
+	c.work("4:15", 40)
+	webtest.CheckPages(t, ctx, ana, map[string]string{
+		"billing": "/billing", "billing-draft": "/billing/draft/Surgery", "billing-invoice": "/invoices/" + id,
+		"billing-setup": "/billing/setup", "billing-terms": "/billing/terms/Bakery", "tax": "/invoices/tax?first=" + c.day(0),
+		"billing-credit": "/billing/credit/" + id, "billing-review": "/billing/credit/" + id + " with do=look&amount=20",
+		"billing-reminder": "/billing/reminder/" + id, "billing-print": "/billing/print",
+	})
+}
+
+func billingForms(t *testing.T, covered map[string]bool) {
+	c := newBillingCoop(t)
+	f := webtest.FormTrial{User: webtest.OpenAsMember(t, c.House), T: t, Covered: covered}
+	f.Send("/billing/setup", "save", "footer", "Thank you")
+	f.Send("/invoices/tax", "save", "rates", "19 7 5.5")
+	f.Send("/billing/terms/Bakery", "save", "service", "Cleaning")
+	f.Send("/billing/draft/Bakery", "sign", "quantity-0", "12")
+	f.Send("/billing/terms/Bakery", "remove")
+	f.Send("/billing/terms/Bakery", "price", "text", "Tour", "amount", "9.50", "per", "each")
+	f.Send("/billing", "issue")
+	f.Send("/billing/credit/W-0042", "sign", "amount", "5")
+	c.work("1", 20)
+	f.Send("/billing/draft/Surgery", "waive")
+	f.User = webtest.OpenAsMember(t, taxedFoodCoop(t))
+	f.Send("/invoices/tax?first=2020-01-01", "move")
+}
+
+// taxedFoodCoop has sold rolls for 37.00, and has an invoice of 37.45 for them. Both include 7%.
+func taxedFoodCoop(t *testing.T) *nodetest.House {
+	house := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
+	house.Does(wish.SetTax{Rates: []string{"7"}, From: "2020-01-01"})
+	id := deliveredRolls(house)
+	house.Does(wish.EnterInvoice{Orders: []wish.InvoicedOrder{{Order: id}}, Total: new("37.45"), Tax: new("7")})
+	house.Does(wish.SettleOrder{Order: id})
+	return house
+}
+
+func sendBillingForm(t *testing.T, user *webtest.User, at, page, do string, fields ...string) string {
+	t.Helper()
+	form, ok := webtest.FillForm(t, at, page, do, fields...)
+	if !ok {
+		t.Fatalf("%s has no form %q:\n%s", at, do, webtest.MainText(page))
+	}
+	return user.Submit(form)
+}
+
+func TestTaxOfOrdersIsOfferedOnce(t *testing.T) {
+	const at = "/invoices/tax?first=2020-01-01"
+	ana := webtest.OpenAsMember(t, taxedFoodCoop(t))
+	webtest.WantText(t, ana.Get(at), "Sales at 7% €34.58 €2.42", "Purchases at 7% €35.00 €2.45", "€2.42 of tax", "€2.45 of tax")
+	sendBillingForm(t, ana, at, ana.Get(at), "move")
+	sendBillingForm(t, ana, at, ana.Get(at), "move")
+	webtest.WantNoText(t, ana.Get(at), "still counts in the surplus")
+	webtest.WantText(t, ana.Get(at), "Sales at 7% €34.58 €2.42")
+}
+
+func TestBillingDraftKeepsInputAndPrintsInTheClientsLanguage(t *testing.T) {
+	const at = "/billing/draft/Bakery"
+	ana := webtest.OpenAsMember(t, newBillingCoop(t).House)
+	page := sendBillingForm(t, ana, at, ana.Get(at), "look", "quantity-0", "lots", "text-1", "<b>Kisten", "price-1", "10")
+	webtest.WantText(t, page, "is not a quantity")
+	page = sendBillingForm(t, ana, at, page, "look", "quantity-0", "200")
+	webtest.WantText(t, page, "Check before you issue", "Entwurf, keine gültige Rechnung")
+	page = sendBillingForm(t, ana, at, page, "sign")
+	webtest.WantText(t, page, "Correct invoice", "Rechnung W-0041", "<b>Kisten", "1.402,90", "DE123456789", "Markt 1")
+	if strings.Contains(page, "<b>Kisten") || !strings.Contains(page, `class="qr"`) {
+		t.Error("the line is not escaped, or the code is missing")
+	}
+}
+
+func TestBillingRemindsOfUnbilledAndOverdueWork(t *testing.T) {
+	c := newBillingCoop(t)
+	ana, year := webtest.OpenAsMember(t, c.House), fmt.Sprint("/years/", c.month.Year())
+	webtest.WantText(t, ana.Get("/"), "Bill the work of past months")
+	webtest.WantText(t, ana.Get(year), "Work for Surgery is not billed")
+	page := sendBillingForm(t, ana, "/billing", ana.Get("/billing"), "issue", "day", c.day(32))
+	webtest.WantText(t, page, "Invoice W-0041", "6:20", "€180.50", "€34.30", "€214.80", "3:20", "PO 7731")
+	webtest.WantNoText(t, ana.Get(year), "is not billed")
+	webtest.WantText(t, ana.Get("/"), "Surgery still owes €214.80", "Print reminder")
+	webtest.WantText(t, ana.Get("/billing/reminder/W-0041"), "Park Road Surgery", "Please pay €214.80")
+	webtest.WantText(t, ana.Get("/find?q=W-0041"), "Surgery")
+}
