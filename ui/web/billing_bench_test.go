@@ -24,7 +24,7 @@ func BenchmarkTargetInvoiceDrafts(b *testing.B) {
 	for i := range workers {
 		names = append(names, fmt.Sprint("Worker ", i))
 	}
-	h.Votes(h.Does(wish.ProposeDeviceless{Names: names}), "yes")
+	h.Votes(h.Does(wish.ProposeWithoutDevice{Names: names, Helpers: []string{"Ana"}}), "yes")
 	h.Does(wish.SetTax{Rates: []string{"19"}, From: "2000-01-01"})
 	h.Does(wish.SetUpBilling{Address: new("1 Mill Lane"), TaxNumber: new("DE123456789")})
 	for i := range clients {
@@ -47,7 +47,7 @@ func BenchmarkTargetInvoiceDrafts(b *testing.B) {
 			}
 		}
 		for some := range slices.Chunk(lines, hours.MaxLines) {
-			h.Does(webtest.SignedAsIs{{Kind: hours.KindAdd, Body: record.MarshalFields(hours.AddBody{Lines: some})}})
+			h.Does(webtest.SignedAsIs{Kind: hours.KindAdd, Body: record.MarshalFields(hours.AddBody{Lines: some})})
 		}
 		through = last.String()
 	}

@@ -7,7 +7,7 @@ import (
 )
 
 // billClient sets up invoices with tax, and bills a client's work until today. An older invoice of theirs is overdue.
-func (b *sampleBuilder) billClient(treasurer SAMPLE, client string) {
+func (b *sampleBuilder) billClient(treasurer *samplePerson, client string) {
 	day := func(days int) string { return b.inDays(days, "12:00")[:len(time.DateOnly)] }
 	b.do(treasurer, wish.SetTax{Name: b.text("VAT", "USt.", "IVA"), Rates: []string{b.text("23", "19", "21")}, From: day(-60)})
 	b.do(treasurer, wish.SetUpBilling{

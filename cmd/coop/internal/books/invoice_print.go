@@ -129,5 +129,6 @@ func describeCause(t *cli.Terminal, cause string) string {
 // invoiceWords are the words on screen for invoices.
 var invoiceWords = cli.WordTable{
 	"issued":  cli.Msg("issued"),
+	"partial": cli.Msg("partly paid"),
 	"entered": cli.Msg("recorded"), // the translation of "entered" is about a draw
 }

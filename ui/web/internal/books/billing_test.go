@@ -121,7 +121,7 @@ func TestBillingDraftKeepsInputAndPrintsInTheClientsLanguage(t *testing.T) {
 
 func TestBillingRemindsOfUnbilledAndOverdueWork(t *testing.T) {
 	c := newBillingCoop(t)
-	ana, year := webtest.OpenAsMember(t, c.House), fmt.Sprint("/years/", c.month.Year())
+	ana, year := webtest.OpenAsMember(t, c.House), fmt.Sprint("/books/year/", c.month.Year())
 	webtest.WantText(t, ana.Get("/"), "Bill the work of past months")
 	webtest.WantText(t, ana.Get(year), "Work for Surgery is not billed")
 	page := sendBillingForm(t, ana, "/billing", ana.Get("/billing"), "issue", "day", c.day(32))
