@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"coop/crdt/bank"
-	"coop/crdt/client"
 	"coop/crdt/coop"
 	"coop/crdt/history"
 	"coop/crdt/invoice"
@@ -13,6 +12,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/client"
 )
 
 // The kinds of tasks about billing. Only treasurers have them.

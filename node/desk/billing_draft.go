@@ -6,7 +6,6 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/category"
-	"coop/crdt/client"
 	"coop/crdt/hours"
 	"coop/crdt/invoice"
 	"coop/crdt/ledger"
@@ -14,6 +13,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/text"
 	"coop/crdt/year"
+	"coop/internal/client"
 )
 
 // InvoiceDraft is what a client can be billed for up to a day. Nothing stores it.

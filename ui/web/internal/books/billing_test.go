@@ -131,3 +131,28 @@ func TestBillingRemindsOfUnbilledAndOverdueWork(t *testing.T) {
 	webtest.WantText(t, ana.Get("/billing/reminder/W-0041"), "Park Road Surgery", "Please pay €214.80")
 	webtest.WantText(t, ana.Get("/find?q=W-0041"), "Surgery")
 }
+
+func TestBillingTellsOfARenumberedInvoice(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
+	bo, chi := others[0], others[1]
+	ana.Does(wish.SetUpBilling{Address: new("1 Mill Lane"), Next: new("R-1")})
+	nodetest.Decide([]string{"office:Bo,treasurer"}, ana, bo, chi)
+	bill := func(h *nodetest.House, client string) {
+		h.Does(wish.SaveClient{Client: client, New: true, Rate: "30 euro"})
+		h.Does(wish.IssueInvoice{Client: client, Lines: []wish.InvoiceLine{{Quantity: "1:00"}}})
+	}
+	street.Part(ana)
+	bill(ana, "Elm")
+	made, err := bo.Reseat(t.Context(), wish.ReplaceTellers{Tellers: []string{"Bo"}, Force: true})
+	if err == nil {
+		_, err = chi.Reseat(t.Context(), wish.SignReseat{File: made.File})
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	nodetest.AwaitSame(bo, chi)
+	bill(bo, "Oak")
+	street.Meet(ana, bo)
+	nodetest.AwaitSame(ana, bo)
+	webtest.WantText(t, webtest.OpenAsMember(t, ana).Get("/"), "R-1", "to Elm was confirmed anew", "R-2")
+}

@@ -21,8 +21,8 @@ type directInvoiceForm struct {
 	Parties       []api.Who
 	Funds         []api.Fund
 	Categories    []api.Category
-	Late *api.Said // see [api.InvoiceA]
-	AskAdditional bool // whether the form was refused because it seems to repeat another invoice
+	Late          *api.Said // see [api.InvoiceA]
+	AskAdditional bool      // whether the form was refused because it seems to repeat another invoice
 }
 
 // checkInvoiceAuthor returns an error unless the user may enter an invoice without an order.
@@ -43,7 +43,7 @@ func showDirectInvoiceForm(v *api.View, r *kit.Visit, before api.Invoice, late *
 	funds, err := api.FundsR.Answer(v, api.Nothing{})
 	d := directInvoiceForm{
 		Invoice: before, Parties: ownersOfKind(v, ledger.OwnerSupplier), Funds: funds.Funds,
-		Categories:    v.Categories(), Late: late,
+		Categories: v.Categories(), Late: late,
 		AskAdditional: r.Typed("additional") != "" || r.Err != nil && api.AsError(r.Err).Code == "invoice/twice",
 	}
 	err = cmp.Or(checkInvoiceAuthor(v, before.Issued), err)

@@ -1,0 +1,168 @@
+package words
+
+// billingWording has the messages about billing clients, and about tax.
+var billingWording = wording{
+	messages: Table{
+		"hours/not-as-seen": {
+			Text: "the hours of {0} have changed, or were already billed or paid",
+			Hint: "check the new draft, and sign again",
+		},
+		"billing/not-treasurer": {Text: "only treasurers can bill clients and change how they are billed"},
+		"billing/many-lines":    {Text: "there can be at most {0} lines", Status: Usage},
+		"billing/period":        {Text: "the period must not end before it begins", Status: Usage},
+		"billing/due":           {Text: "the due date can't be before the invoice date", Status: Usage},
+		"billing/long-text":     {Text: "the text {0q} is longer than {1} bytes", Status: Usage},
+		"billing/no-text":       {Text: "enter a description for each line or price", Status: Usage},
+		"billing/no-price": {
+			Text: "{0} has no price for {1q}", Hint: "check the spelling, or enter a price", Status: Usage,
+		},
+		"billing/quantity": {
+			Text: "{0q} is not a quantity", Hint: "enter a number such as 12, or a time such as 6:20", Status: Usage,
+		},
+		"billing/series": {
+			Text:   "{0q} can't start a series of invoice numbers",
+			Hint:   "use up to 30 characters that end in a digit, such as 2027-0042",
+			Status: Usage,
+		},
+		"billing/numbers-taken": {
+			Text: "too many numbers after {0q} are taken", Hint: "set a higher next number in the invoice settings",
+		},
+		"billing/billed-meanwhile": {
+			Text: "{0} was billed or credited in the meantime",
+			Hint: "check their invoices, and bill only what is still missing",
+		},
+		"billing/draft-changed": {
+			Text: "the hours, prices or invoices have changed since you opened the draft",
+			Hint: "check the new draft",
+		},
+		"billing/final": {
+			Text: "an invoice that Coop has issued can't be changed or withdrawn",
+			Hint: "correct it with a credit note",
+		},
+		"billing/written-elsewhere": {Text: "this invoice was written elsewhere, so Coop has only its total"},
+		"billing/not-creditable": {
+			Text: "only an invoice that Coop wrote can be credited in this way",
+			Hint: "correct any other invoice directly. To undo a credit note, issue a new invoice",
+		},
+		"billing/many-credits": {Text: "an invoice can have at most {0} credit notes"},
+		"billing/credit-range": {Text: "enter an amount above zero and up to {0}", Status: Usage},
+		"billing/credit-day":   {Text: "the date can't be before that of the invoice, {0}", Status: Usage},
+		"billing/nothing-left": {
+			Text: "nothing is left of this invoice",
+			Hint: "if a credit note for it is waiting or was declined, withdraw that first",
+		},
+		"billing/frees-part": {
+			Text:   "to bill its work again, all of an invoice must be credited",
+			Hint:   "leave out the amount, and withdraw any write-off or waiting credit note",
+			Status: Usage,
+		},
+		"billing/month-billed": {
+			Text: "the fees for {0} are already billed", Hint: "start in a later month, or cancel that invoice first",
+		},
+		"billing/nothing": {
+			Text: "there is nothing to bill {0} for up to {1}",
+			Hint: "confirm their hours, choose a later day, or add a line",
+		},
+		"billing/none-ready": {Text: "no draft for the work up to {0} is ready"},
+		"billing/no-rate": {
+			Text: "{0} has no hourly rate for {1}", Hint: "give the client a rate or a monthly fee from that day",
+		},
+		"billing/needs-quantities": {Text: "enter the quantities for this invoice"},
+		"billing/only-corrections": {
+			Text: "corrections outweigh the new work. Issue a credit note, or wait for more work",
+		},
+		"billing/no-address": {
+			Text: "invoices need the co-op's postal address", Hint: "coop billing setup --address ADDRESS",
+		},
+		"billing/no-tax-number": {
+			Text: "invoices with tax need the co-op's tax ID", Hint: "coop billing setup --tax-number NUMBER",
+		},
+		"billing/not-overdue": {Text: "{0} has no overdue invoice"},
+		"billing/unconfirmed": {
+			Text: "{0} hours for {1} are not confirmed yet, and are left for a later invoice",
+		},
+		"billing/later":             {Text: "the drafts leave out {0} hours that were worked after {1}"},
+		"billing/no-client-address": {Text: "{0} has no billing address"},
+		"billing/no-account": {
+			Text: "the invoice names no bank account, because the co-op has published none",
+		},
+		"billing/no-exemption": {
+			Text: "the invoice gives no reason for charging no tax",
+			Hint: "enter one with the client's fees and prices",
+		},
+		"billing/two-years": {
+			Text: "this work is from two financial years, but would all count in one",
+			Hint: "bill the work up to {0} first",
+		},
+		"billing/same-again":    {Text: "the last invoice to {0} has the same period and total"},
+		"billing/reduction-of":  {Text: "a reduction of the invoice {0q} to {1}"},
+		"billing/says-issue":    {Text: "bills or credits {0}"},
+		"billing/says-terms":    {Text: "changes the fees and prices of {0}"},
+		"billing/says-setup":    {Text: "changes the invoice settings"},
+		"billing/says-tax":      {Text: "sets the tax rates"},
+		"billing/news-rejected": {Text: "your invoice or credit note for {0} was not issued: {1}"},
+		"billing/news-terms":    {Text: "{0} changed the fees and prices of {1}"},
+		"billing/news-settings": {Text: "{0} changed the settings for invoices or tax"},
+		"billing/news-waived":   {Text: "{0} marked work for {1} as not to be billed"},
+		"billing/news-credited": {Text: "{0} entered a credit or write-off of {2} for {1}"},
+		"billing/news-issued":   {Text: "{0} issued an invoice to {1} for {2}"},
+		"task/bill-clients":     {Text: "bill the work of past months", Hint: "coop billing list --through {0}"},
+		"task/overdue-invoice": {
+			Text: "{0} still owes {1} for the invoice {2q}, which is {3 day days} overdue",
+			Hint: "coop billing overdue",
+		},
+		"task/renumbered-invoice": {
+			Text: "the invoice {0q} to {1} was confirmed anew, and now has the number {2q}",
+			Hint: "if you have sent it, send it again",
+		},
+		"task/lost-invoice": {
+			Text: "the invoice {0q} to {1} lost its confirmation, and no longer counts",
+			Hint: "tell the client, and check whether the work must be billed again",
+		},
+		"gap/unbilled":  {Text: "work for {0} is not billed"},
+		"lack/unbilled": {Text: "some work was not billed"},
+		"tax/rates":     {Text: "enter 1 to {0} different tax rates", Status: Usage},
+		"tax/unreadable": {
+			Text: "{0q} is not a tax rate", Hint: "enter a percentage, such as 19", Status: Usage,
+		},
+		"tax/unknown-rate": {
+			Text:   "the co-op has no tax rate of {0}%",
+			Hint:   "a treasurer can add it in the tax settings",
+			Status: Usage,
+		},
+		"tax/no-start": {
+			Text: "enter the day from which the co-op charges tax", Hint: "add --from YYYY-MM-DD", Status: Usage,
+		},
+		"tax/not-started": {Text: "the co-op charges no tax", Hint: "coop tax set RATE --from DAY"},
+		"tax/parts":       {Text: "the amounts by tax rate don't add up to the total", Status: Usage},
+		"tax/no-category": {
+			Text:   "tax needs a category that says what was bought or sold",
+			Hint:   "the payment of an invoice needs no tax, because the invoice has it",
+			Status: Usage,
+		},
+		"tax/twice": {
+			Text:   "one of the categories is already tax",
+			Hint:   "remove either that category or the rate",
+			Status: Usage,
+		},
+		"tax/which-amount": {
+			Text: "with several rates, enter the tax for each one, as in 19%=3.80", Status: Usage,
+		},
+		"tax/too-much": {Text: "that is more tax than {0} can include", Status: Usage},
+		"tax/assumed": {
+			Text: "some days of payment are assumed, because their entries name no invoice",
+		},
+		"tax/pending": {
+			Text: "some invoices or entries are not confirmed yet, so these figures may change",
+		},
+		"tax/held": {Text: "invoices and credit notes that wait for approval are left out"},
+	},
+	pageHints: map[string]string{
+		"billing/no-address":    "",
+		"billing/no-tax-number": "",
+		"task/bill-clients":     "",
+		"task/overdue-invoice":  "",
+		"tax/no-start":          "",
+		"tax/not-started":       "",
+	},
+}
