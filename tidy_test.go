@@ -52,7 +52,7 @@ var layers = map[string][]string{
 	"crdt/hours":      {"internal/client", "crdt/internal/consent", "crdt/allowance", "crdt/bank", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/shift", "crdt/table", "crdt/text"},
 	"crdt/deal":       {"crdt/arith", "crdt/document", "crdt/ledger", "crdt/listing", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/fund":       {"crdt/internal/consent", "crdt/arith", "crdt/attachment", "crdt/bank", "crdt/category", "crdt/ledger", "crdt/listing", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
-	"crdt/invoice":    {"crdt/attachment", "crdt/bank", "crdt/category", "crdt/ledger", "crdt/listing", "crdt/member", "crdt/order", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
+	"crdt/invoice":    {"crdt/arith", "crdt/document", "crdt/hours", "crdt/attachment", "crdt/bank", "crdt/category", "crdt/ledger", "crdt/listing", "crdt/member", "crdt/order", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/meeting":    {"crdt/document", "crdt/member", "crdt/reason", "crdt/record", "crdt/text", "crdt/table"},
 	"crdt/order":      {"crdt/allowance", "crdt/arith", "crdt/ledger", "crdt/listing", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/shelf":      {"crdt/allowance", "crdt/arith", "crdt/ledger", "crdt/member", "crdt/order", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},

@@ -139,6 +139,7 @@ var additions = []struct {
 	{feature: member.SettledOrders, tables: func(a *Acts) []table.Any { return a.Orders.SettledTables() }},
 	{member.DeclaredResults, func(a *Acts) []table.Any { return a.Proposals.DeclaredTables() }, true},
 	{feature: member.SealedTexts, tables: func(a *Acts) []table.Any { return a.details.tables() }},
+	{feature: member.ClientWork, tables: func(a *Acts) []table.Any { return a.Invoices.BillingTables() }},
 	{feature: member.SettledBooks, tables: func(a *Acts) []table.Any { return a.Bank.SettledTables() }},
 	{feature: member.ClientWork, tables: func(a *Acts) []table.Any {
 		return slices.Concat(a.Clients.Tables(), a.Hours.PurposeTables())

@@ -52,6 +52,7 @@ var subjects = []struct {
 	{roomRules{}, member.MeetingVotes}, {classRules{}, member.Classes}, {wageRules{}, member.ClientWork},
 	{secretRules{}, member.SecretBallots}, {consentRules{}, member.BoundConsents}, {linkRules{}, member.ConfirmedLinks},
 	{expiryRules{}, member.ExpiringData}, {conductRules{}, member.FairMeetings},
+	{billingRules{}, member.ClientWork},
 	{sealedRules{}, member.SealedTexts},
 	{datedRules{}, member.DatedPayments}, {clientRules{}, member.ClientWork},
 }

@@ -7,6 +7,7 @@ import (
 	"coop/crdt/attachment"
 	"coop/crdt/bank"
 	"coop/crdt/category"
+	"coop/crdt/hours"
 	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
@@ -21,6 +22,7 @@ type Env struct {
 	Bank        *bank.State
 	Categories  *category.State
 	Attachments *attachment.State
+	Unbilled    *hours.Backlog
 }
 
 // act is the context in which one record is applied.
@@ -72,6 +74,9 @@ func (x act) enter() error {
 			return reason.New("invoice/issued-twice", v.Number, other.Short())
 		}
 		return reason.New("invoice/number-twice", v.Number, v.Supplier, other.Short())
+	}
+	if err := x.putTaxes(v, b.Taxes); err != nil {
+		return err
 	}
 	if v.Document != old.Document {
 		x.Attachments.Book(v.Document, x.by.ID, v.ID)
@@ -125,7 +130,7 @@ func (x act) retire(id, seen record.ID) (Invoice, error) {
 	}
 	x.setListed(v, false)
 	x.earlier.Put(v.Record, v)
-	return v, nil
+	return v, x.retireBill(v)
 }
 
 // CheckOrder returns an error unless an invoice can be entered for o.

@@ -202,6 +202,8 @@ func debtCause(s *coop.State, p ledger.Payment, owner record.ID) (cause record.I
 	case label == bank.LabelLine || label == bank.LabelReassigned || label == bank.LabelSupplierCost:
 		plain := len(purpose.Split) == 0 && purpose.Returns == record.ID{} && !purpose.ForSale()
 		return cause, plain && (!ofPerson || s.People.Members.Has(p.From) || len(purpose.Pays) > 0)
+	case label == invoice.LabelIssued:
+		return s.Invoices.DebtOf(p.For), true
 	case label == books.LabelOpening: // its corrections belong to it
 		return owner, !ofPerson
 	case label == bank.LabelPayout:
@@ -224,7 +226,7 @@ func visitUnposted(s *coop.State, k ledger.AccountKey, visit func(cause record.I
 		}
 	}
 	for c := range s.Allowances.Unreviewed() {
-		if c.Status == allowance.Waiting && c.To == k.Owner && c.Unit == k.Unit {
+		if c.Status == allowance.Waiting && c.To == k.Owner && c.Unit == k.Unit && !isCredit(s, c.Cause) {
 			v, _ := s.Invoices.Invoices.Get(c.Cause)
 			visit(c.Cause, cmp.Or(v.Day, s.YearEnv().DeliveryDay(c.Cause)), c.Amount)
 		}

@@ -30,6 +30,7 @@ type Reversal struct {
 
 	Payments  []RevertedPayment
 	Decisions []RevertedDecision
+	Invoices  []RevertedInvoice
 	Others    []record.ID // the remaining operations
 }
 
@@ -88,7 +89,7 @@ func (d *Desk) NoteReversal(lost *coop.Reversal) (Reversal, bool) {
 	if r.Count == 0 {
 		return r, len(r.Undone) > 0
 	}
-	r.Payments, r.Decisions = d.revertedPayments(lost), d.revertedDecisions(lost)
+	r.Payments, r.Decisions, r.Invoices = d.revertedPayments(lost), d.revertedDecisions(lost), d.revertedInvoices(lost)
 	others := slices.DeleteFunc(slices.Clone(lost.Acts), func(id record.ID) bool {
 		return slices.ContainsFunc(r.Payments, func(p RevertedPayment) bool { return p.ID == id })
 	})

@@ -8,6 +8,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/node/desk"
 	"coop/node/statement"
 )
 
@@ -30,10 +31,10 @@ func (m *Matcher) enteredInvoices(supplier record.ID) (all []enteredInvoice) {
 		return nil
 	}
 	for v := range m.state.Invoices.From(supplier) {
-		if v.Withdrawn || v.Unit != m.unit {
+		if v.Withdrawn || v.Unit != m.unit || m.state.Invoices.DebtOf(v.ID) != v.ID {
 			continue
 		}
-		entered := enteredInvoice{v.ID, plainNumber(v.Number), v.Owed(), m.unposted(v)}
+		entered := enteredInvoice{v.ID, plainNumber(v.Number), desk.OwedAfterCredits(m.state, v), m.unposted(v)}
 		if all = append(all, entered); len(all) == maxInvoices {
 			break
 		}

@@ -40,7 +40,7 @@ func (p *planner) assign(m *Matcher, l *Line, chosen string) (err error) {
 		p.repeatCategory(l)
 		return nil
 	}
-	c, err := desk.FindCategory(p.State, l.typed.Category)
+	c, rate, err := desk.FindTaxedCategory(p.State, l.typed.Category)
 	if err != nil {
 		return err
 	}
@@ -52,7 +52,7 @@ func (p *planner) assign(m *Matcher, l *Line, chosen string) (err error) {
 		return reason.New("bank/takes-no-category")
 	}
 	l.Evidence, l.Guess = ByChoice, false
-	l.setCategory(c.Code)
+	l.setCategory(c.Code, rate)
 	return desk.CheckCategoryAllowed(p.State, l.Key, l.Other)
 }
 
@@ -65,20 +65,20 @@ func (p *planner) repeatCategory(l *Line) {
 		return
 	}
 	owed := desk.OwedTo(p.State, p.Account.Unit, l.Other)
-	split := p.State.Bank.PurposeOf(last.Key).Split
-	if len(split) != 1 || owed != 0 && p.State.Ledger.KindOf(l.Other) == ledger.OwnerSupplier {
+	code, rate, single := desk.SoleCategory(p.State.Bank.PurposeOf(last.Key).Split)
+	if !single || owed != 0 && p.State.Ledger.KindOf(l.Other) == ledger.OwnerSupplier {
 		return
 	}
-	if c, _ := p.State.Categories.Get(split[0].Category); !c.Hidden {
-		before := p.State.Bank.PurposeOf(latest[1]).Split
-		l.Guess = l.Guess || len(before) != 1 || before[0].Category != c.Code
-		l.setCategory(c.Code)
+	if c, _ := p.State.Categories.Get(code); !c.Hidden {
+		before, rateBefore, _ := desk.SoleCategory(p.State.Bank.PurposeOf(latest[1]).Split)
+		l.Guess = l.Guess || before != c.Code || rateBefore != rate
+		l.setCategory(c.Code, rate)
 	}
 }
 
-func (l *Line) setCategory(code category.Code) {
+func (l *Line) setCategory(code category.Code, taxRate int64) {
 	l.purpose = new(l.Purpose())
-	l.purpose.Split = category.Whole(code, l.Key.Magnitude())
+	l.purpose.Split = desk.WithTax(category.Whole(code, l.Key.Magnitude()), taxRate)
 }
 
 // followPurpose completes a line's purpose from a waiting version with the same counter-account, so that the second

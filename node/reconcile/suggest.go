@@ -168,11 +168,11 @@ func (p *planner) useFileCategory(l *Line, in Input) {
 	if !mapped {
 		typed = l.Category
 	}
-	if c, err := desk.FindCategory(p.State, typed); err == nil {
+	if c, rate, err := desk.FindTaxedCategory(p.State, typed); err == nil {
 		if l.Evidence == "" {
 			l.Version = bank.Version{Other: p.State.People.Coop}
 		}
 		l.Evidence, l.Guess = ByChoice, false
-		l.setCategory(c.Code)
+		l.setCategory(c.Code, rate)
 	}
 }

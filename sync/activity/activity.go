@@ -57,6 +57,7 @@ var (
 	addedWriters = merge(
 		dealWriters, orderWriters, shopWriters, pollWriters, meetingWriters, booksWriters, allowanceWriters,
 		sealedWriters, clientWriters,
+		billingWriters,
 		invoiceWriters, categoryWriters, yearWriters, hoursWriters, attachmentWriters, saleWriters, slipWriters,
 		wageWriters,
 		helperWriters, menuWriters, roomWriters, classWriters, secretWriters, expiryWriters, conductWriters,

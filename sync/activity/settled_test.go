@@ -32,6 +32,7 @@ var settledFacts = []settledFact{
 	decidedProposals,
 	declaredResults,
 	erasures,
+	numberedInvoices,
 }
 
 var acceptedPayments = settledFact{name: "the accepted payment", list: func(a *coop.Acts, fact func(key, value any)) {

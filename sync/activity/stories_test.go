@@ -90,6 +90,7 @@ var stories = [][]string{
 	slices.Concat(placeOrder, []string{
 		order.KindDetails, order.KindOwn, order.KindPause, order.KindEdit, order.KindClose, order.KindCycle,
 	}),
+	billingStory,
 	meetingStory,
 	{
 		proposal.EffectPayRate, hours.KindAdd, hours.KindReview, wage.KindEnter, wage.KindReview, hours.KindCorrect,

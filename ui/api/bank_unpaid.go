@@ -123,7 +123,8 @@ func (v *View) invoiceSettlement(in invoice.Invoice) *Settlement {
 	for _, p := range in.Parts {
 		causes = append(causes, p.Order)
 	}
-	u := desk.Unpaid{Kind: "invoice", ID: in.ID, Party: in.Supplier, Day: in.Day, Unit: in.Unit, Total: -in.Owed()}
+	total := -desk.OwedAfterCredits(v.State, in)
+	u := desk.Unpaid{Kind: "invoice", ID: in.ID, Party: in.Supplier, Day: in.Day, Unit: in.Unit, Total: total}
 	out := v.settlement(u, causes...)
 	if out != nil {
 		out.Warning = v.localize(desk.InOpeningBalance(v.State, in))

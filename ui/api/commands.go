@@ -15,7 +15,7 @@ var Wanted = slices.Concat(
 	pollCommands, meetingCommands, joiningCommands, bankCommands, fundCommands, booksCommands, allowanceCommands,
 	tellerCommands, wageCommands,
 	clientCommands,
-	categoryCommands, yearCommands, hoursCommands, attachmentCommands, saleCommands,
+	categoryCommands, yearCommands, hoursCommands, billingCommands, attachmentCommands, saleCommands,
 	helperCommands, menuCommands, hostingCommands, roomCommands, classCommands, slipCommands,
 )
 

@@ -44,7 +44,7 @@ func allSubjects() []subject {
 		memberSubject(), joiningSubject(), listingSubject(), dealSubject(), orderSubject(), shelfSubject(),
 		sealedSubject(),
 		shiftSubject(), pollSubject(), meetingSubject(), ledgerSubject(), bankSubject(), fundSubject(), booksSubject(),
-		allowanceSubject(), invoiceSubject(), correctionSubject(), wageSubject(),
+		allowanceSubject(), invoiceSubject(), billingSubject(), correctionSubject(), wageSubject(),
 		categorySubject(), yearSubject(), hoursSubject(), attachmentSubject(),
 		helperSubject(), menuSubject(), saleSubject(),
 		boardSubject(), classSubject(), clientSubject(),

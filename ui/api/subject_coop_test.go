@@ -107,6 +107,10 @@ func (c fullCoop) order() {
 	c.do(c.ana, wish.SettleOrder{Order: first})
 	c.do(c.ana, wish.RefundOrder{Order: first, Who: "Bo", Code: "rye", Count: "1"})
 	c.do(c.ana, wish.EnterInvoice{Orders: []wish.InvoicedOrder{{Order: first}}, Total: new("1")})
+	c.do(c.ana, wish.SaveClient{Client: "Library", New: true, Rate: "30 euro"})
+	c.do(c.ana, wish.SetUpBilling{Address: new("1 Mill Lane")})
+	c.do(c.ana, wish.SetClientPrice{Client: "Library", Text: "Delivery", Amount: "6"})
+	c.do(c.ana, wish.IssueInvoice{Client: "Library", Extra: true, Lines: []wish.InvoiceLine{{Text: "Delivery"}}})
 	c.do(c.ana, wish.AddHelper{Helper: "Bo"})
 	c.do(c.ana, wish.AddHours{Hours: "2"})
 	crate := []wish.MemberAmount{{Who: "Bo", Amount: "3"}}

@@ -113,7 +113,8 @@ var lackNames = map[string]*reason.Reason{
 	desk.GapSuspense: reason.New("lack/suspense"), desk.GapTransfer: reason.New("lack/transfer"),
 	desk.GapPay:      reason.New("lack/pay"),
 	desk.GapCategory: reason.New("lack/category"), desk.GapEntry: reason.New("lack/entry"),
-	desk.GapClaim: reason.New("lack/claim"), desk.GapCost: reason.New("lack/cost"),
+	desk.GapUnbilled: reason.New("lack/unbilled"),
+	desk.GapClaim:    reason.New("lack/claim"), desk.GapCost: reason.New("lack/cost"),
 	desk.GapOrder: reason.New("lack/order"), desk.GapPeriod: reason.New("lack/period"),
 	desk.GapPending: reason.New("lack/pending"),
 }

@@ -21,7 +21,8 @@ var site = kit.NewSite(menuOrder, shared.Area, home.Area,
 // comes last.
 var menuOrder = []string{
 	"home", "listing", "decision", "money", "people", "sealed", "settings", "menu", "bank", "deal", "order", "basket",
-	"correction", "supplier", "invoice", "shelf", "client", "shift", "poll", "meeting", "proxy", "joining", "report",
+	"correction", "supplier", "billing", "invoice",
+	"shelf", "client", "shift", "poll", "meeting", "proxy", "joining", "report",
 	"fund", "allowance", "movein", "upload", "category", "books", "year", "hours", "attachment", "helper",
 	"hosting", "reminder", "room", "board", "class", "sale", "rules", "start", "account",
 }

@@ -12,7 +12,7 @@ type wording struct {
 var subjects = mergeWordings(
 	rulesWording, secretRulesWording, secretWording, secretExportWording, sealedWording,
 	dealWording, orderWording, basketWording, correctionWording, weeklyWording, seriesWording, supplierWording,
-	invoiceWording, driveWording, slipWording, wageWording,
+	invoiceWording, billingWording, driveWording, slipWording, wageWording,
 	orderRulesWording, shelfWording, shiftWording, pollWording, ballotWording,
 	meetingWording, joiningWording, bankWording, fundWording, booksWording, allowanceWording,
 	clientWording,

@@ -41,7 +41,7 @@ func (b *sampleBuilder) playWorkerCoop() {
 	}
 	b.do(ana, wish.ReviewHours{All: true})
 	b.do(alex, wish.ReviewHours{All: true})
-	b.do(alex, wish.BookInvoice{Issued: true, Party: couriers, Total: "640", Number: new("17")})
+	b.billClient(alex, couriers)
 
 	b.nextDay()
 	b.do(meier, wish.AddHours{Hours: "7:45", Note: repairs})

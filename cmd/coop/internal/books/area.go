@@ -22,6 +22,7 @@ func addCommands(t *cli.Terminal, root *cobra.Command) {
 	root.AddCommand(wageCmd(t))
 	addBankCommands(t, root)
 	addFundCommands(t, root)
+	root.AddCommand(billingCmd(t), taxCmd(t))
 	addOrderInvoiceCommands(t, root)
 	addBooksCommands(t, root)
 	addAllowanceCommands(t, root)

@@ -16,6 +16,7 @@ var templates embed.FS
 // Area holds the package's part of the site.
 var Area = &kit.Area{
 	Subjects: []kit.Subject{
+		billingSubject,
 		moneySubject, bankSubject, invoiceSubject, reportSubject, fundSubject, allowanceSubject, categorySubject,
 		booksSubject, yearSubject, attachmentSubject, slipSubject, wageSubject,
 	},

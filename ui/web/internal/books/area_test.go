@@ -15,6 +15,7 @@ func TestPages(t *testing.T) {
 		"allowance":        allowancePages,
 		"attachment":       attachmentPages,
 		"bank":             bankPages,
+		"billing":          billingPages,
 		"books":            booksPages,
 		"entries":          entryPages,
 		"fund":             fundPages,
@@ -33,6 +34,7 @@ func TestPages(t *testing.T) {
 func TestEveryFormSignsOnce(t *testing.T) {
 	tier.Long(t)
 	webtest.CheckEveryForm(t, books.Area,
+		billingForms,
 		paymentForms, allowanceForms, attachmentForms, bankForms, booksForms, entryForms, fundForms, invoiceForms,
 		yearForms, slipForms, wageForms,
 	)

@@ -116,6 +116,7 @@ func postedChoice(v *kit.Visit, line int) api.BankChoice {
 	if typed("pays")+typed("to") == "" && typed("agree") != "" {
 		category = cmp.Or(category, typed("guessed"))
 	}
+	category = withTaxRate(category, typed("tax"))
 	return api.BankChoice{Line: line, Other: cmp.Or(typed("pays"), typed("to"), typed("agree")), Category: category,
 		Description: typed("description"), Separate: typed("separate") != "", Unnamed: typed("unnamed") != ""}
 }
