@@ -117,7 +117,7 @@ func (d *Desk) overdueInvoiceTasks() (list TaskList) {
 	if !d.billsClients() {
 		return list
 	}
-	for _, o := range d.Overdue() {
+	for _, o := range d.OverdueInvoices() {
 		left := reason.Amount{N: o.Left, Unit: o.Unit}
 		t := Task{
 			What:  reason.New("task/overdue-invoice", o.Supplier, left, o.Number, int(d.Today()-o.Due)),

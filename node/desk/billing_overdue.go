@@ -22,8 +22,8 @@ type OverdueInvoice struct {
 	Assumed bool // see [Settlement]
 }
 
-// Overdue returns the overdue invoices, the earliest due first.
-func (d *Desk) Overdue() (all []OverdueInvoice) {
+// OverdueInvoices returns the overdue invoices, the earliest due first.
+func (d *Desk) OverdueInvoices() (all []OverdueInvoice) {
 	s := d.State
 	for id, party := range s.Ledger.Owners.All() {
 		if party.Kind != ledger.OwnerSupplier || OwedTo(s, party.Unit, id) >= 0 {

@@ -68,7 +68,7 @@ func checkBilledHours(s *coop.Acts) error {
 	}
 	missing := map[[2]record.ID]int64{} // by client and entry
 	for e := range s.Hours.Of(record.ID{}) {
-		if p := s.Hours.PurposeOf(e.ID); e.Status == hours.Confirmed && p.Kind == hours.Work && p.Client != (record.ID{}) {
+		if p := s.Hours.PurposeOf(e); e.Status == hours.Confirmed && p.Kind == hours.Work && p.Client != (record.ID{}) {
 			missing[[2]record.ID{p.Client, e.ID}] = e.Minutes
 		}
 	}

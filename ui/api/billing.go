@@ -258,7 +258,7 @@ func payTo(v *View, doc record.ID, unit string, amount int64, reference string) 
 
 func listOverdue(v *View, _ Nothing) (OverdueA, error) {
 	out := OverdueA{Invoices: []OverdueInvoice{}}
-	for _, o := range v.Overdue() {
+	for _, o := range v.OverdueInvoices() {
 		out.Invoices = append(out.Invoices, overdueInvoice(v, o))
 	}
 	return out, nil
@@ -284,7 +284,7 @@ func (v *View) PaymentReminder(typed string) (out PaymentReminder, err error) {
 		Seller: InvoiceParty(d.Seller), Buyer: InvoiceParty(d.Buyer), Footer: d.Footer, Language: d.Language,
 	}
 	var sum int64
-	for _, o := range v.Overdue() {
+	for _, o := range v.OverdueInvoices() {
 		if row := overdueInvoice(v, o); o.Supplier == in.Supplier && row.Number != "" {
 			out.Invoices, sum = append(out.Invoices, row), sum+o.Left
 			out.Reference = strings.TrimSpace(out.Reference + " " + row.Number)

@@ -82,7 +82,7 @@ func listInvoiceDrafts(v *View, q InvoiceDraftsQ) (out InvoiceDraftsA, err error
 func unconfirmedWork(v *View, through bank.Day) map[record.ID]int64 {
 	sums := map[record.ID]int64{}
 	for e := range v.State.Hours.Unconfirmed() {
-		if p := v.State.Hours.PurposeOf(e.ID); e.Day <= through && p.Kind == hours.Work {
+		if p := v.State.Hours.PurposeOf(e); e.Day <= through && p.Kind == hours.Work {
 			sums[p.Client] += e.Minutes
 		}
 	}

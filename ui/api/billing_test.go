@@ -60,7 +60,9 @@ func (k bookkeeping) taxOf(month, basis string) string {
 }
 
 func (k bookkeeping) approveCosts() {
-	k.bo.Does(wish.ApproveCosts{All: true})
+	for c := range k.bo.See().State.Allowances.Unreviewed() {
+		k.bo.Does(wish.ApproveCosts{Costs: []string{c.ID.String()}})
+	}
 	k.countersign()
 }
 
