@@ -169,7 +169,8 @@ func (d *Desk) renumberedInvoiceTasks() (list TaskList) {
 func (d *Desk) unbilledGaps(last bank.Day) (gaps []Gap) {
 	for _, x := range d.InvoiceDrafts(min(last, d.Today())) {
 		if len(x.Lines)+len(x.Hours) > 0 {
-			gaps = append(gaps, Gap{Kind: GapUnbilled, What: reason.New("gap/unbilled", x.Client.ID), About: x.Client.ID})
+			what := reason.New("gap/unbilled", x.Client.ID)
+			gaps = append(gaps, Gap{Kind: GapUnbilled, What: what, About: x.Client.ID})
 		}
 	}
 	return gaps

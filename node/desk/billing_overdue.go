@@ -26,10 +26,11 @@ type OverdueInvoice struct {
 func (d *Desk) OverdueInvoices() (all []OverdueInvoice) {
 	s := d.State
 	for id, party := range s.Ledger.Owners.All() {
-		if party.Kind != ledger.OwnerSupplier || OwedTo(s, party.Unit, id) >= 0 {
+		k := ledger.AccountKey{Unit: party.Unit, Owner: id}
+		if party.Kind != ledger.OwnerSupplier || s.Ledger.Account(k).Balance >= 0 {
 			continue
 		}
-		for _, o := range new(OwedCache).In(s, ledger.AccountKey{Unit: party.Unit, Owner: id}) {
+		for _, o := range new(OwedCache).In(s, k) {
 			v, _ := s.Invoices.Invoices.Get(o.Cause)
 			if due := dueDay(s, v); o.Left < 0 && v.Direct.Issued && !v.Withdrawn && due < d.Today() {
 				all = append(all, OverdueInvoice{v, due, -o.Left, o.assumed})

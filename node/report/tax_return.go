@@ -160,7 +160,8 @@ func (b Books) addEnteredTax(r *Tax, during dayRange) {
 		rate, _ := tax.TaxRate()
 		if rate > 0 && !other.IsTax() && other != category.Opening && e.Unit == b.unit && during.Contains(e.Day) {
 			net, _ := arith.MulDiv(e.Amount, arith.Million, rate, arith.HalfUp)
-			b.addBeside(r, TaxItem{ID: e.ID, Day: e.Day}, other, []invoice.Taxed{{Rate: rate, Net: net, Tax: e.Amount}}, sign)
+			taxes := []invoice.Taxed{{Rate: rate, Net: net, Tax: e.Amount}}
+			b.addBeside(r, TaxItem{ID: e.ID, Day: e.Day}, other, taxes, sign)
 		}
 	}
 }

@@ -104,7 +104,8 @@ func (w CreditInvoice) readLines(
 	for _, rate := range slices.Sorted(maps.Keys(byRate)) { // the running sum makes the shares add up
 		sum += byRate[rate]
 		if share := (invoice.Taxed{Net: sum}).Share(n, rest).Net - credited; share != 0 {
-			lines, credited = append(lines, invoice.Line{Quantity: -invoice.One, Price: share, Rate: rate}), credited+share
+			lines = append(lines, invoice.Line{Quantity: -invoice.One, Price: share, Rate: rate})
+			credited += share
 		}
 	}
 	return lines, true, nil

@@ -60,7 +60,8 @@ func (a *Author) readTaxParts(typed []string, unit string, total int64) (rate in
 			return rate, nil, err
 		}
 		code := category.TaxAt(rate)
-		if !stated || rate == 0 || slices.ContainsFunc(parts, func(p category.Part) bool { return p.Category == code }) {
+		repeated := slices.ContainsFunc(parts, func(p category.Part) bool { return p.Category == code })
+		if !stated || rate == 0 || repeated {
 			return 0, nil, reason.New("tax/which-amount")
 		}
 		n, err := a.readSignedAmount(amount, unit)
@@ -108,7 +109,9 @@ func (a *Author) readSplit(typed []string, unit string, total int64) (category.S
 }
 
 // readInvoiceTaxes returns the taxes of an invoice with a total. If typed is nil, it keeps those of the version old.
-func (a *Author) readInvoiceTaxes(typed *string, old invoice.Invoice, unit string, total int64) ([]invoice.Taxed, error) {
+func (a *Author) readInvoiceTaxes(
+	typed *string, old invoice.Invoice, unit string, total int64,
+) ([]invoice.Taxed, error) {
 	switch had := a.State.Invoices.TaxesOf(old); {
 	case typed != nil:
 	case len(had) == 0 || total == old.Sum().Total:

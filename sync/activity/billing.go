@@ -21,7 +21,8 @@ func billedParties(a *Actor) iter.Seq[record.ID] {
 	if a.Clients.Clients.Len() > 0 {
 		return keys(a.Clients.Clients.All())
 	}
-	return where(keys(a.Ledger.Owners.All()), func(id record.ID) bool { return a.Ledger.KindOf(id) == ledger.OwnerSupplier })
+	isParty := func(id record.ID) bool { return a.Ledger.KindOf(id) == ledger.OwnerSupplier }
+	return where(keys(a.Ledger.Owners.All()), isParty)
 }
 
 func (a *Actor) taxRate() int64 { return oneOf(a, append([]int64{0}, a.Invoices.Tax().Rates...)...) }
@@ -56,8 +57,8 @@ func billClient(a *Actor, client record.ID) any {
 	for _, item := range items {
 		work.Quantity += item.Minutes
 	}
-	deliveries := invoice.Line{Text: "Delivery", Quantity: a.Int64N(3) * invoice.One, Price: a.amount(), Rate: a.taxRate()}
-	b.Hours, b.Bill.Lines = hours.Select(items), []invoice.Line{work, deliveries}
+	tours := invoice.Line{Text: "Tour", Quantity: a.Int64N(3) * invoice.One, Price: a.amount(), Rate: a.taxRate()}
+	b.Hours, b.Bill.Lines = hours.Select(items), []invoice.Line{work, tours}
 	return b
 }
 
@@ -97,7 +98,9 @@ func checkBills(s *coop.Acts) error {
 	held, everUsed, series := map[string]bool{}, map[string]bool{}, map[string]int{}
 	for v := range s.Invoices.From(record.ID{}) {
 		for version := range s.Invoices.Versions(v) {
-			everUsed[invoice.PlainNumber(version.Number)] = everUsed[invoice.PlainNumber(version.Number)] || v.Direct.Issued
+			if v.Direct.Issued {
+				everUsed[invoice.PlainNumber(version.Number)] = true
+			}
 		}
 		if v.Direct.Issued && !v.Withdrawn && v.Number != "" {
 			if held[v.Number] {

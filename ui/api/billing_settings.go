@@ -74,7 +74,9 @@ func billingTerms(v *View, t invoice.Terms) BillingTerms {
 		return ""
 	}
 	account, _ := v.State.Ledger.Owners.Get(t.Client)
-	out := BillingTerms{v.who(t.Client), account.Unit, t.Service, percent(t.Tax), t.Inclusive, t.Exemption, []ClientPrice{}}
+	out := BillingTerms{
+		v.who(t.Client), account.Unit, t.Service, percent(t.Tax), t.Inclusive, t.Exemption, []ClientPrice{},
+	}
 	for _, p := range t.Prices {
 		row := ClientPrice{Text: p.Text, Amount: v.amount(p.Amount, account.Unit), Per: "each", Tax: percent(p.Tax)}
 		if p.Covers {

@@ -204,10 +204,17 @@ func (c *cleaners) payMonth(month time.Time) {
 		c.spending[month.Year()] += gross + employer
 		rows += c.row(day, -net, name, "Wage")
 	}
+	second := c.bo.House
+	for _, name := range c.names {
+		if c.worked[name] == 0 { // a member who is not on the list has to sign it
+			second = c.workers[name]
+		}
+	}
 	clear(c.worked)
 	c.do(w)
-	c.bo.Does(wish.ReviewWages{Month: w.Month})
-	c.countersign()
+	nodetest.AwaitSame(c.houses()...)
+	second.Does(wish.ReviewWages{Month: w.Month})
+	nodetest.AwaitSame(c.houses()...)
 	c.statement(rows + c.row(day, -deductions, "Social insurance", "Payroll"))
 }
 

@@ -10,8 +10,8 @@ func billingSubject() subject {
 		kinds:   []string{"billing/"},
 		schemas: []string{invoice.DetailsSchemaName},
 		tables: []subjectTable{
-			{name: "books/client-invoices", title: "Invoices to clients", like: ClientInvoice{}, read: clientInvoiceRows,
-				successor: countedWithParent},
+			{name: "books/client-invoices", title: "Invoices to clients", like: ClientInvoice{},
+				read: clientInvoiceRows, successor: countedWithParent},
 			{name: "books/client-prices", title: "Fees and prices", like: BillingTerms{}, read: billingTermsRows,
 				successor: countedWithParent},
 		},
@@ -38,10 +38,11 @@ func (in ClientInvoice) cells() []cell {
 	}
 	return []cell{
 		column{name: "number", title: "Invoice number"}.with(in.Number),
-		column{name: "day", title: "Invoice date"}.with(in.Day), column{name: "client", title: "Client"}.with(in.Client),
+		column{name: "day", title: "Invoice date"}.with(in.Day),
+		column{name: "client", title: "Client"}.with(in.Client),
 		amountColumn.with(in.Total), unitColumn.with(in.Unit), itemsColumn.with(lines), forPrograms("kind", in.Kind),
-		forPrograms("net", in.Net), forPrograms("tax", in.Tax), forPrograms("taxes", taxes), forPrograms("from", in.From),
-		forPrograms("until", in.Until), forPrograms("due", in.Due), idColumn.with(in.ID),
+		forPrograms("net", in.Net), forPrograms("tax", in.Tax), forPrograms("taxes", taxes),
+		forPrograms("from", in.From), forPrograms("until", in.Until), forPrograms("due", in.Due), idColumn.with(in.ID),
 	}
 }
 

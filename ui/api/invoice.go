@@ -62,7 +62,7 @@ type (
 		Payment *Settlement `json:"payment,omitempty"` // absent without a bank account or cash box
 
 		Taxes     []TaxedAmount `json:"taxes,omitempty"`     // the total by rate, if it states tax
-		Billed    string        `json:"billed,omitempty"`    // if Coop wrote it: invoice, credit-note, write-off or waiver
+		Billed    string        `json:"billed,omitempty"`    // its kind in billing/invoice, if Coop wrote it
 		Cancelled bool          `json:"cancelled,omitempty"` // whether all of it was credited or written off
 	}
 

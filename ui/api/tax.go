@@ -63,7 +63,9 @@ type (
 )
 
 func taxedAmount(v *View, t invoice.Taxed, unit string) TaxedAmount {
-	return TaxedAmount{category.Percent(t.Rate), v.amount(t.Net, unit), v.amount(t.Tax, unit), v.amount(t.Gross(), unit)}
+	return TaxedAmount{
+		category.Percent(t.Rate), v.amount(t.Net, unit), v.amount(t.Tax, unit), v.amount(t.Gross(), unit),
+	}
 }
 
 func taxedAmounts(v *View, taxes []invoice.Taxed, unit string) []TaxedAmount {
@@ -112,7 +114,8 @@ func getTaxReport(v *View, q TaxReportQ) (out TaxReportA, err error) {
 	}
 	r := report.BooksOf(&v.State.Acts, q.Unit).Tax(first, last, paid)
 	out = TaxReportA{
-		TaxReportQ: q, Name: v.State.Invoices.Tax().Name, Paid: v.amount(r.Paid, q.Unit), Owed: v.amount(r.Owed, q.Unit),
+		TaxReportQ: q, Name: v.State.Invoices.Tax().Name,
+		Paid: v.amount(r.Paid, q.Unit), Owed: v.amount(r.Owed, q.Unit),
 		Items: []TaxItem{}, Moves: taxMoves(v, r, q.Unit, min(last, v.Today())), Warnings: taxWarnings(v, r, q.Unit),
 	}
 	var sales, purchases []invoice.Taxed

@@ -117,7 +117,8 @@ func printBillingTerms(t *cli.Terminal, terms api.BillingTerms) {
 		if p.Tax != "" {
 			p.Text += " (" + t.Number(p.Tax) + "%)"
 		}
-		t.PrintFields(t.Tr("price"), fmt.Sprintf("%s: %s, --per %s %s", p.Text, t.Sum(p.Amount, terms.Unit), p.Per, p.From))
+		sum := t.Sum(p.Amount, terms.Unit)
+		t.PrintFields(t.Tr("price"), fmt.Sprintf("%s: %s, --per %s %s", p.Text, sum, p.Per, p.From))
 	}
 	if terms.Inclusive {
 		printTexts(t, t.Tr("the prices include tax"))

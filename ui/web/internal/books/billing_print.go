@@ -87,7 +87,8 @@ func showInvoicesOfDay(v *api.View, r *kit.Visit) (kit.Page, error) {
 	day, err := parse.Day(cmp.Or(r.Query("day"), r.Today()))
 	d := printPage{Heading: r.Say("Invoices of {0}", r.FormatDay(day)), Day: bank.DayOf(day).String()}
 	for in := range v.State.Invoices.From(record.ID{}) {
-		if in.Day == bank.DayOf(day) && !in.Withdrawn && v.State.Invoices.Bills.Has(in.ID) && len(d.Sheets) < maxPrinted {
+		wanted := in.Day == bank.DayOf(day) && !in.Withdrawn && v.State.Invoices.Bills.Has(in.ID)
+		if wanted && len(d.Sheets) < maxPrinted {
 			err = cmp.Or(err, d.add(v, r, in.ID))
 		}
 	}

@@ -56,8 +56,9 @@ var billingSubject = kit.Subject{
 				},
 			},
 			desk.TaskOverdueInvoice: {
-				Tab: billingPath, Heading: f.Say("Overdue invoices"), Action: f.Say("Print reminder"), MorePath: billingPath,
-				Path: func(t api.Task) string { return "/billing/reminder/" + t.About.ID.String() },
+				Tab: billingPath, Heading: f.Say("Overdue invoices"), Action: f.Say("Print reminder"),
+				MorePath: billingPath,
+				Path:     func(t api.Task) string { return "/billing/reminder/" + t.About.ID.String() },
 			},
 			desk.TaskRenumberedInvoice: {
 				Tab: billingPath, Heading: f.Say("Invoices"), Action: f.Say("Show invoices"),
