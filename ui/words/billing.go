@@ -156,6 +156,9 @@ var billingWording = wording{
 			Text: "some invoices or entries are not confirmed yet, so these figures may change",
 		},
 		"tax/held": {Text: "invoices and credit notes that wait for approval are left out"},
+		"adopt/billing": {
+			Text: "treasurers can write numbered invoices in Coop, and keep tax out of the surplus",
+		},
 	},
 	pageHints: map[string]string{
 		"billing/no-address":    "",
