@@ -18,7 +18,7 @@ func OwedTo(s *coop.State, unit string, supplier record.ID) int64 {
 		return owed
 	}
 	for c := range s.Allowances.Unreviewed() {
-		if c.Status == allowance.Waiting && c.To == supplier && c.Unit == unit {
+		if c.Status == allowance.Waiting && c.To == supplier && c.Unit == unit && !isCredit(s, c.Cause) {
 			owed += c.Amount
 		}
 	}

@@ -34,6 +34,7 @@ var upgradeSummaries = []struct {
 	{member.DatedPayments, reason.New("adopt/dated-payments")},
 	{member.KeptBylaws, reason.New("adopt/kept-bylaws")},
 	{member.SettledOrders, reason.New("adopt/settled-orders")},
+	{member.ClientWork, reason.New("adopt/billing")},
 	{member.SettledBooks, reason.New("adopt/settled-books")},
 }
 
