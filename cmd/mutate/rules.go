@@ -14,7 +14,7 @@ const ruleFiles = "cmd/mutate/rules/*/*.txt"
 
 // A mutation is one way to break a rule, and the test that must notice.
 type mutation struct {
-	section string   // section of PROTOCOL.md that states the rule
+	section string   // section of the specification that states the rule
 	rule    string   // what goes wrong once the rule is broken; unique
 	file    string   // source file to edit
 	old     []string // text to replace; it must occur exactly once, ignoring differences in white space

@@ -1,5 +1,5 @@
 // Package blob implements content addressing for data that is too large for a record, namely photos
-// (PROTOCOL.md 17.10).
+// (docs/protocol/sync.md 17.10).
 //
 // A record holds only a blob's [Name]. The data is fetched in pieces from any node that has it. The
 // name is a hash of the pieces' hashes, so each [Piece] can be verified alone and the sender need

@@ -9,7 +9,7 @@ import (
 	"coop/crdt/table"
 )
 
-// Limits on the uncommitted acts that are applied provisionally (PROTOCOL.md 9.7).
+// Limits on the uncommitted acts that are applied provisionally (docs/protocol/log.md 9.7).
 // They are protocol constants. A record that sorts earlier forces all later acts
 // to be reapplied, and the limit keeps that to a few milliseconds per [Party].
 const (

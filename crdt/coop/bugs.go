@@ -33,7 +33,7 @@ type bugs struct {
 	inexact  bool               // whether a panic left the state different from that of a fixed program
 }
 
-// Survive makes the co-op contain panics in its rules, as PROTOCOL.md 11.1 specifies. Without it
+// Survive makes the co-op contain panics in its rules, as docs/protocol/state.md 11.1 specifies. Without it
 // they reach the caller, so that tests and simulations fail.
 //
 // The co-op calls report with the value of each panic, while its stack is still intact. If the

@@ -11,7 +11,7 @@ import (
 	"coop/crdt/table"
 )
 
-// Digest returns a hash of the whole state (PROTOCOL.md 15). It is equal on nodes
+// Digest returns a hash of the whole state (docs/protocol/digest.md 15). It is equal on nodes
 // that hold the same records and bodies.
 func (s *State) Digest() [32]byte {
 	if s.Minuted.People.Has(member.PlainRejections) {

@@ -70,5 +70,5 @@
 // Released programs reject unknown kinds, and nodes must agree. A new kind must
 // therefore stay rejected until the co-op adopts a later rules version
 // ([member.Rules]), and must not introduce keys, which would change admission.
-// Existing bodies and rules never change. See PROTOCOL.md 11.
+// Existing bodies and rules never change. See docs/protocol/state.md 11.
 package coop

@@ -99,7 +99,7 @@ func (c *Coop) heldBy(device record.Key) proposal.Held {
 }
 
 // dueProposalCloses returns one record that closes up to [proposal.MaxClosed]
-// proposals whose voting period has ended. See PROTOCOL.md 13.5.
+// proposals whose voting period has ended. See docs/protocol/decisions.md 13.5.
 func (c *Coop) dueProposalCloses(device record.Key, now time.Time) (due []Automatic, next time.Time) {
 	polls, next := c.dueCloses(device, now, proposal.MaxClosed, proposal.Poll.ClosesInBatch)
 	var ids []record.ID

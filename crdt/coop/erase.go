@@ -10,7 +10,7 @@ import (
 )
 
 // KindErase is the act by which members erase their own listing or comment
-// (PROTOCOL.md 10.7).
+// (docs/protocol/documents.md 10.7).
 const KindErase = "doc/erase"
 
 // EraseBody is the body of [KindErase]. It has no field for a reason, because that

@@ -8,7 +8,7 @@ import (
 )
 
 // The acts by which a moderator hides a document from everyone or shows it again
-// (PROTOCOL.md 10.5). Both have a [HideBody].
+// (docs/protocol/documents.md 10.5). Both have a [HideBody].
 const (
 	KindHide = "doc/hide"
 	KindShow = "doc/show"

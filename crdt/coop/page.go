@@ -9,7 +9,7 @@ import (
 )
 
 // Page returns the committed ledger as an Automerge document for other programs
-// (PROTOCOL.md 14.8). Nodes with the same committed log produce the same page.
+// (docs/protocol/ledger.md 14.8). Nodes with the same committed log produce the same page.
 //
 // Each payment has one line with its immutable fields, in ledger order. All
 // mutable fields are in the last line. Merging an older page with a newer one

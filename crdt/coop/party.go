@@ -9,7 +9,7 @@ import (
 	"coop/crdt/record"
 )
 
-// Party identifies whose quotas a record is charged to (PROTOCOL.md 7.1). Anyone
+// Party identifies whose quotas a record is charged to (docs/protocol/accepting.md 7.1). Anyone
 // can introduce invented people, so only a person in the committed log is a party
 // of their own. All uncommitted people whom that person introduced, directly or
 // not, share a second party with Newcomers set.

@@ -15,7 +15,7 @@ import (
 // branch is one branch of the committed log, with the state that its acts produce.
 // The first of Coop.branches follows from the tellers' records alone. Each later
 // one branches off the previous one at a re-seating, which is a forced change of
-// tellers (PROTOCOL.md 9.8). The last is the current one.
+// tellers (docs/protocol/log.md 9.8). The last is the current one.
 type branch struct {
 	minutes   *minutes.Minutes
 	committed *Acts // the state after the last batch

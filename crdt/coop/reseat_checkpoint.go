@@ -39,7 +39,7 @@ func (c *Coop) supports(ack history.Ref, branch record.ID, leader history.Ref) b
 }
 
 // DueCheckpoint is a checkpoint that a device has yet to write. A checkpoint is a [KindAck] that names the log which
-// its node follows, and so makes it harder for anyone to displace that log (PROTOCOL.md 9.9).
+// its node follows, and so makes it harder for anyone to displace that log (docs/protocol/log.md 9.9).
 type DueCheckpoint struct {
 	Body   []byte
 	Since  time.Time // when the record that calls for it was written, by its author's clock

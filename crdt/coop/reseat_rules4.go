@@ -9,7 +9,7 @@ import (
 	"coop/crdt/reason"
 )
 
-// This file judges re-seatings under the rules before [member.LastingReplacements] (PROTOCOL.md 9.10).
+// This file judges re-seatings under the rules before [member.LastingReplacements] (docs/protocol/log.md 9.10).
 
 // checkSignaturesAtEnd checks a re-seating's signatures and tellers.
 //

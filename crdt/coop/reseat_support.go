@@ -9,7 +9,7 @@ import (
 	"coop/crdt/table"
 )
 
-// A headcount judges the re-seatings of one branch under [member.LastingReplacements] (PROTOCOL.md 9.9).
+// A headcount judges the re-seatings of one branch under [member.LastingReplacements] (docs/protocol/log.md 9.9).
 //
 // Records cannot prove when they were written. So the old tellers' word that the voters have changed counts only if
 // the voters themselves went on under it, and rivals are ranked by how many went on under each.

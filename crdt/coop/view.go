@@ -192,7 +192,7 @@ func (c *Coop) introduced(device record.Key) bool {
 
 // Stands reports whether a device is authorized, which means that this node
 // accepts its records. It must be [Coop.Introduced], not removed by the committed
-// log, and not known to have forked. See PROTOCOL.md 7.
+// log, and not known to have forked. See docs/protocol/accepting.md 7.
 func (c *Coop) Stands(device record.Key) bool {
 	return c.Introduced(device) && !c.committed.removed(device) && !c.forked(device)
 }

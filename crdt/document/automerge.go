@@ -51,7 +51,7 @@ const (
 // schemaKey is the Automerge key that holds the schema's name. No field has this name.
 const schemaKey = "@schema"
 
-// build is a document under construction in Automerge (PROTOCOL.md 10.4). Besides the edits so far,
+// build is a document under construction in Automerge (docs/protocol/documents.md 10.4). Besides the edits so far,
 // it keeps old versions on which the next concurrent edit is likely to be based.
 type build struct {
 	g        *edits

@@ -1,5 +1,5 @@
 // Package document implements a co-op's collaboratively edited documents, such as listings,
-// comments and proposal texts (PROTOCOL.md 10).
+// comments and proposal texts (docs/protocol/documents.md 10).
 //
 // A doc/create record creates a document and doc/edit records change it. The kinds text/create and
 // text/edit do the same for documents that are never erased. Each record carries typed operations

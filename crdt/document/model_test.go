@@ -16,7 +16,7 @@ import (
 )
 
 // This file holds document test vectors for other implementations, and a slow, independent model of
-// PROTOCOL.md 10.4 that builds documents from the vectors alone.
+// docs/protocol/documents.md 10.4 that builds documents from the vectors alone.
 
 const vectorsPath = "../../testdata/vectors/documents.json"
 
@@ -175,7 +175,7 @@ func checkModel(t *testing.T, rng *rand.Rand, d vectorDoc) {
 	}
 }
 
-// model is a literal, unoptimized implementation of "The same without Automerge" in PROTOCOL.md
+// model is a literal, unoptimized implementation of "The same without Automerge" in docs/protocol/documents.md
 // 10.4.
 type model struct {
 	edits []vectorEdit

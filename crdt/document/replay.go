@@ -22,7 +22,7 @@ const (
 	valueBytes = 80 // estimated overhead of a scalar value, excluding its text
 )
 
-// replay represents all versions of a document at once (PROTOCOL.md 10.4). Deleted content stays,
+// replay represents all versions of a document at once (docs/protocol/documents.md 10.4). Deleted content stays,
 // tagged with the edits that inserted and deleted it, so any version can be read by filtering and
 // without copying.
 //

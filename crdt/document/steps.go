@@ -9,7 +9,7 @@ import (
 	"coop/crdt/record"
 )
 
-// Steps holds everything that Automerge needs to build a document (PROTOCOL.md 10.4), and this
+// Steps holds everything that Automerge needs to build a document (docs/protocol/documents.md 10.4), and this
 // program's result for comparison. It consists of plain values so that it can be sent to a child
 // process, because Automerge aborts its process on unexpected input.
 type Steps struct {

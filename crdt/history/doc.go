@@ -12,7 +12,7 @@
 // Admission checks only structure. It depends on nothing but a record and its
 // ancestors, so every node reaches the same verdict, permanently. Whether a
 // record has any effect is for package coop to decide. The rules are those of
-// PROTOCOL.md 6:
+// docs/protocol/records.md 6:
 //
 //	A1  sizes are within limits; the body is present and matches its hash, except
 //	    that erasable kinds may be header-only (hollow)

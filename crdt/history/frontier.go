@@ -27,7 +27,7 @@ func (h *History) sortHeads() {
 }
 
 // Tips returns the last record of every branch, most recently admitted first.
-// Together they form the frontier (PROTOCOL.md 8).
+// Together they form the frontier (docs/protocol/accepting.md 8).
 func (h *History) Tips() []Ref {
 	tips := make([]Ref, len(h.branches))
 	for i, b := range h.branches {

@@ -286,7 +286,7 @@ func (a act) answer() error {
 	return nil
 }
 
-// Depart settles the affairs of a member who leaves or is expelled (PROTOCOL.md
+// Depart settles the affairs of a member who leaves or is expelled (docs/protocol/ledger.md
 // 14.7). Payments to them and requests in either direction are declined. Their
 // auto-accept rule and personal limits end, and stay ended if they rejoin.
 // Payments from them remain pending, because they were signed and reserved in

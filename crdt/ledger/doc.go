@@ -2,7 +2,7 @@
 // credit limits and the treasury, in each of the co-op's units.
 //
 // [State.Apply] applies one ledger record. Package coop calls it in log order,
-// and the outcome depends only on the state at that position. See PROTOCOL.md 14.
+// and the outcome depends only on the state at that position. See docs/protocol/ledger.md 14.
 //
 // # Invariants
 //

@@ -1,5 +1,5 @@
 // Package listing implements members' offers and needs, and comments on them. It defines their
-// document schemas (PROTOCOL.md 10.3), builds their edits, and provides prices, photos, search,
+// document schemas (docs/protocol/documents.md 10.3), builds their edits, and provides prices, photos, search,
 // sorted indexes and CSV import and export.
 //
 // Input is strict and reading is lenient. A [Draft] is validated before it becomes a record.

@@ -19,7 +19,7 @@ type CardTerms struct {
 	Agreement  [32]byte // SHA-256 of the accepted agreement, or zero if none
 }
 
-// Card is a signed join request or, if Recovers is set, a recovery request (PROTOCOL.md 16.2). All
+// Card is a signed join request or, if Recovers is set, a recovery request (docs/protocol/invites.md 16.2). All
 // signatures cover the encoded [CardTerms].
 type Card struct {
 	_ struct{} `cbor:",toarray"`
@@ -137,7 +137,7 @@ type DeviceTerms struct {
 	Name   string
 }
 
-// DeviceCard adds a device to an existing person (PROTOCOL.md 16.3).
+// DeviceCard adds a device to an existing person (docs/protocol/invites.md 16.3).
 type DeviceCard struct {
 	_ struct{} `cbor:",toarray"`
 	DeviceTerms

@@ -8,7 +8,7 @@ import (
 	"coop/crdt/record"
 )
 
-// This file holds the effects of decisions (PROTOCOL.md 13.2), which package coop calls when a
+// This file holds the effects of decisions (docs/protocol/decisions.md 13.2), which package coop calls when a
 // proposal passes. Unless documented otherwise, an effect that returns an error leaves the state
 // unchanged.
 

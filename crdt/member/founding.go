@@ -22,7 +22,7 @@ type Founder struct {
 	DeviceName string
 }
 
-// Founding holds the terms of a new co-op, which every founder signs (PROTOCOL.md 12.2).
+// Founding holds the terms of a new co-op, which every founder signs (docs/protocol/people.md 12.2).
 type Founding struct {
 	_         struct{} `cbor:",toarray"`
 	Name      string

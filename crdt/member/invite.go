@@ -33,7 +33,7 @@ var laterInvite = lazy.Regexp(`^coop[2-9][a-z2-7]{20,}`)
 
 var inviteText = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567").WithPadding(base32.NoPadding)
 
-// Invite is the content of an invite code (PROTOCOL.md 16.1): how to reach the co-op, how to
+// Invite is the content of an invite code (docs/protocol/invites.md 16.1): how to reach the co-op, how to
 // authenticate it, and the secret needed to ask to join. Anyone who has the code can use it.
 type Invite struct {
 	_         struct{} `cbor:",toarray"`

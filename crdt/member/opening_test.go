@@ -77,7 +77,8 @@ func TestAwaitedPersonIsIdentifiedByKeys(t *testing.T) {
 	}
 }
 
-// TestOpeningHoldsAsManyAsSpecified carries over as many people as PROTOCOL.md says will fit, and then too many.
+// TestOpeningHoldsAsManyAsSpecified carries over as many people as docs/protocol/limits.md says will fit, and then too
+// many.
 func TestOpeningHoldsAsManyAsSpecified(t *testing.T) {
 	f := succeeding()
 	f.Opening = nil

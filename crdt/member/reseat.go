@@ -10,7 +10,7 @@ import (
 )
 
 // KindReseat is the kind of record that forces a change of tellers when the committed log has
-// stalled (PROTOCOL.md 9.8). Package coop decides when one takes effect.
+// stalled (docs/protocol/log.md 9.8). Package coop decides when one takes effect.
 const KindReseat = "seat/reseat"
 
 // Reseat is the body of a [KindReseat] record. Members pass it around until it has enough

@@ -7,7 +7,7 @@ import (
 	"coop/crdt/record"
 )
 
-// The kinds of operation that rotate a root key (PROTOCOL.md 12.12). A person commits to their next
+// The kinds of operation that rotate a root key (docs/protocol/people.md 12.12). A person commits to their next
 // root in advance and stores it separately, so a thief of the current root cannot choose its
 // successor. This is pre-rotation, as in KERI.
 const (

@@ -1,5 +1,5 @@
 // Package member is the membership part of a co-op's state machine: founding, invites, admission,
-// devices, voting rights, roles, tellers and bylaws (PROTOCOL.md 12 and 16). Tellers are the
+// devices, voting rights, roles, tellers and bylaws (docs/protocol/people.md and invites.md). Tellers are the
 // validators, the devices that commit operations to the log (the minutes).
 //
 // Each person has a root key and a number of devices. The root key adds devices and transfers a

@@ -6,7 +6,7 @@
 // ordinary records serve as votes through the ancestors that they name. The
 // algorithm follows Cordial Miners (Keidar, Naor, Poupko, Shapiro, DISC 2023)
 // and Mysticeti (Babel et al. 2023), adapted to 1 to 10 tellers that may be
-// offline for weeks. PROTOCOL.md 9 is the specification.
+// offline for weeks. docs/protocol/log.md 9 is the specification.
 //
 // # Use
 //

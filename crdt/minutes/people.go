@@ -48,7 +48,7 @@ type Turn struct {
 }
 
 // Due returns when a device that holds an uncommitted act should write an
-// acknowledgement (PROTOCOL.md 9.6). It returns false if the device is not a
+// acknowledgement (docs/protocol/log.md 9.6). It returns false if the device is not a
 // teller, or if the acknowledgement would not reach a higher round than its last
 // block.
 func (m *Minutes) Due(device record.Key) (Turn, bool) {

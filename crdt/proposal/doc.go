@@ -1,5 +1,5 @@
 // Package proposal is the part of the state machine that handles proposals and
-// votes (PROTOCOL.md 13). Package coop passes each committed or provisional
+// votes (docs/protocol/decisions.md 13). Package coop passes each committed or provisional
 // operation to [State.Apply], calls [State.Judge] for the proposals that it
 // returns, and applies the effects of those that pass with [Effect.Act].
 //

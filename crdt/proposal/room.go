@@ -25,7 +25,7 @@ const (
 	EndInquorate End = "inquorate" // too few members were present or represented
 )
 
-// RoomState holds what rules version 3 adds for votes at meetings. See docs/protocol/room.md.
+// RoomState holds what rules version 3 adds for votes at meetings. See docs/protocol/results.md.
 type RoomState struct {
 	Assemblies table.Table[record.ID, Assembly] // by meeting
 	Items      table.Table[record.ID, Item]     // by poll

@@ -8,7 +8,7 @@ import (
 	"coop/crdt/tally"
 )
 
-// This file has the parts of [recountedRule] that apply only under rules version 4. See docs/protocol/conduct.md.
+// This file has the parts of [recountedRule] that apply only under rules version 4. See docs/protocol/results.md.
 
 // noteRoom stores who took part in a count. A correction that names an earlier list keeps those of its first version.
 func (a *roomAct) noteRoom(roll record.ID) {

@@ -1,6 +1,6 @@
 package record
 
-// Certificate binds a device to its owner (PROTOCOL.md 16.6). It is signed by the owner's root key
+// Certificate binds a device to its owner (docs/protocol/invites.md 16.6). It is signed by the owner's root key
 // or by the device that admitted the owner. It contains no names, so a node can show it to any peer
 // that asks how the device joined.
 type Certificate struct {

@@ -240,7 +240,7 @@ func VerifyAll(rs []*Record) (bad *Record) {
 }
 
 // Domain is a prefix for hashed or signed bytes, so that a hash or signature made for one purpose
-// cannot be replayed for another (PROTOCOL.md 4). No domain is a prefix of another.
+// cannot be replayed for another (docs/protocol/records.md 4). No domain is a prefix of another.
 type Domain string
 
 // The domains of the protocol.

@@ -1,5 +1,5 @@
 // Package record defines the record, a statement signed by one device, with its encoding, ID and
-// signature (PROTOCOL.md 3 to 5). A co-op's data is a set of records.
+// signature (docs/protocol/records.md 3 to 5). A co-op's data is a set of records.
 //
 // [New] signs a record. [Decode] parses one from untrusted bytes, and [Record.Verify] or
 // [VerifyAll] then checks its signature. The package also provides the keys, the hash domains and

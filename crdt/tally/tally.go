@@ -6,7 +6,7 @@
 // Counting is a pure function: it reads no state and no clock, and the order of
 // the ballots does not matter.
 //
-// Each method has its own file. Methods are part of the protocol (PROTOCOL.md
+// Each method has its own file. Methods are part of the protocol (docs/protocol/decisions.md
 // 13.6 and docs/protocol/counting.md), so the outcome of an existing method must
 // never change.
 package tally

@@ -19,7 +19,7 @@ var write = flag.Bool("write", false, "write tables.go anew")
 // blank lists symbols that are invisible or are placeholders for missing content.
 var blank = map[rune]bool{0x2800: true, 0xfffc: true, 0xfffd: true, 0x1d159: true}
 
-// TestTablesAreOfTheirVersion generates the tables by the rule in PROTOCOL.md and compares them
+// TestTablesAreOfTheirVersion generates the tables by the rule in docs/protocol/people.md and compares them
 // with tables.go. It needs a Go release with the protocol's Unicode version. With a later release,
 // the tables cannot be generated and stay as they are.
 func TestTablesAreOfTheirVersion(t *testing.T) {

@@ -1,5 +1,5 @@
 // Package oracle cross-checks the node's documents against Automerge, and
-// exports them in its format. PROTOCOL.md 10.4 requires both to produce the same
+// exports them in its format. docs/protocol/documents.md 10.4 requires both to produce the same
 // content.
 //
 // Automerge aborts the process on unexpected input, so it runs in a child

@@ -1,7 +1,7 @@
 // Package vigil detects that a data directory was copied or rolled back, so that
 // the device may have signed more records than it holds. Reusing a sequence
 // number would count as equivocation and get the device excluded from the co-op.
-// PROTOCOL.md, section 18, says which cases can be detected.
+// docs/protocol/node.md, section 18, says which cases can be detected.
 //
 // A node calls [Vigil.ReadFork] and [Vigil.Begin] when it starts, [Vigil.Mark]
 // after each commit, and the other methods as events occur.

@@ -1,5 +1,5 @@
-// Package model is a small executable model of PROTOCOL.md section 7: which records a node accepts, which it delays,
-// and which it acknowledges. It shares no code with the program and has no bytes, keys or messages.
+// Package model is a small executable model of docs/protocol/accepting.md section 7: which records a node accepts,
+// which it delays, and which it acknowledges. It shares no code with the program and has no bytes, keys or messages.
 //
 // Try a change to those rules here first. The tests run random worlds and check that nodes converge, that no flood
 // exceeds the quotas, and that no honest member starves. They also omit each rule in turn to show that it is needed.

@@ -33,7 +33,7 @@ import (
 	"coop/sync/wire"
 )
 
-// The limits on strangers in PROTOCOL.md 17.8.
+// The limits on strangers in docs/protocol/network.md 17.8.
 const (
 	places         = 64 // connections
 	streamsAtOnce  = 4

@@ -7,7 +7,7 @@
 // with Noise.
 //
 // [Dial] opens a pipe. In a browser it does so through pipe.js, and elsewhere over a UDP socket.
-// Only computers can listen. PROTOCOL.md section 17.13 is the specification.
+// Only computers can listen. docs/protocol/network.md section 17.13 is the specification.
 package pipe
 
 import (

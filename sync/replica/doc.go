@@ -17,7 +17,7 @@
 //
 // # Sessions
 //
-// There is one session with each peer at a time, on one stream (PROTOCOL.md 17). It starts with a
+// There is one session with each peer at a time, on one stream (docs/protocol/sync.md 17). It starts with a
 // handshake, which exported names call the door:
 //
 //	hello, proof    Both sides prove that they know the co-op's network secret, with an

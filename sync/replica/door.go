@@ -10,7 +10,7 @@ import (
 	"coop/sync/wire"
 )
 
-// Reason codes with which a node ends a session (PROTOCOL.md 17.3). Both sides display the same
+// Reason codes with which a node ends a session (docs/protocol/sync.md 17.3). Both sides display the same
 // sentence, so none of them may refer to "this" computer.
 const (
 	DoorLate        = "door/late"         // the peer timed out

@@ -512,7 +512,7 @@ func (p *peer) listen() []wire.Message {
 	return ms
 }
 
-// mac computes the proof independently, as PROTOCOL.md 17.2 specifies it.
+// mac computes the proof independently, as docs/protocol/sync.md 17.2 specifies it.
 func mac(secret [32]byte, opener bool, nonce [32]byte, own []byte, theirs [32]byte, other []byte) [32]byte {
 	role := byte(2)
 	if opener {

@@ -8,7 +8,8 @@ import (
 )
 
 // A teller's timer cannot wait for a leader whose block travels by file, and a teller who never waits can leave every
-// wave just before that block arrives. So once waves keep failing, tellers count exports instead (PROTOCOL.md 9.6).
+// wave just before that block arrives. So once waves keep failing, tellers count exports instead (docs/protocol/log.md
+// 9.6).
 const (
 	// eagerAfterWaves is the number of failed waves from which an export carries the teller's vote for a late leader.
 	eagerAfterWaves = 2

@@ -15,7 +15,7 @@ import (
 	"coop/sync/wire"
 )
 
-// The limits of PROTOCOL.md 7.
+// The limits of docs/protocol/accepting.md 7.
 const (
 	stagedFirst     = 32 << 20
 	floodMin        = 1 << 20

@@ -1,5 +1,5 @@
 // Package wire defines the messages that two nodes exchange, and their canonical encoding
-// (PROTOCOL.md 17). It has no protocol logic; that is in package replica.
+// (docs/protocol/sync.md 17). It has no protocol logic; that is in package replica.
 //
 // A message is a one-byte number followed by a CBOR array in the deterministic encoding of package
 // record. On a stream or in a sync file, each message is sent in a frame:
