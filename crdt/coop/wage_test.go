@@ -112,3 +112,14 @@ func TestWorkKeepsTheRateOfItsClassAndDay(t *testing.T) {
 		equal(t, day, r.Amount, want)
 	}
 }
+
+func TestPayListOfEightyWorkersFitsOneRecord(t *testing.T) {
+	line := wage.Line{
+		Slip:  wage.Slip{Worker: record.ID{1}, Gross: 400_000, Net: 300_000, Employer: 80_000, Advance: 70_000},
+		Hours: hours.Select(slices.Repeat([]hours.Item{{Day: 21_000}}, 60)),
+	}
+	b := wage.EnterBody{Day: 21_000, Unit: "euro", Lines: slices.Repeat([]wage.Line{line}, 80)}
+	if n := len(record.MarshalFields(b)); n > member.MaxFieldsLen {
+		t.Errorf("the list has %d bytes", n)
+	}
+}
