@@ -37,13 +37,10 @@ func TestReportsOfDaysAgreeWithEachEntry(t *testing.T) {
 			x := want[k.Account.Owner]
 			if k.Account.Unit != "hour" || e.Time >= days.Until {
 				continue
-			} else if x.Closing += e.Change; e.Time < days.From {
+			} else if x.Closing += e.Change; e.Time < days.From || isImported[e.Payment] {
 				x.Opening += e.Change
 			} else {
-				x.In, x.Out = x.In+max(e.Change, 0), x.Out-min(e.Change, 0)
-				if !isImported[e.Payment] {
-					entries++
-				}
+				x.In, x.Out, entries = x.In+max(e.Change, 0), x.Out-min(e.Change, 0), entries+1
 			}
 			want[k.Account.Owner] = x
 		}

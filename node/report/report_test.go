@@ -32,7 +32,11 @@ func TestReportsAddUp(t *testing.T) {
 		want, isImported := report.Circulation{}, imported(a)
 		for _, p := range a.Ledger.Payments.All() {
 			if p.Status == ledger.StatusAccepted && !p.Asked && !isImported[p.ID] {
-				if want.Payments++; a.People.Members.Has(p.From) {
+				target, corrects := a.Books.Corrections.Get(p.ID)
+				was, _ := a.Ledger.Payments.Get(target)
+				label, _ := a.Ledger.Labels.Get(p.ID)
+				chosen := label != books.LabelEstate && (!corrects || was.From == p.From)
+				if want.Payments++; a.People.Members.Has(p.From) && chosen {
 					want.Turnover += p.Amount
 				}
 			}

@@ -120,6 +120,10 @@ func (c fullCoop) order() {
 
 func (c fullCoop) keepBooks() {
 	c.do(c.bo, wish.Pay{Who: "treasury", Amount: "20", Unit: "euro"})
+	month := c.ana.Now().Format("2006-01")
+	c.decide(wish.ProposePayRate{Title: "Pay", Amount: "2 euro", Monthly: true, Who: "Bo"})
+	c.do(c.ana, wish.EnterWages{Month: month})
+	c.do(c.bo, wish.ReviewWages{Month: month})
 	wear := c.do(c.ana, wish.AddBookEntry{Amount: "1", Unit: "euro", From: "equipment", To: "depreciation"})
 	c.do(c.bo, wish.ReviewBookEntry{ID: wear})
 	c.do(c.ana, wish.ReverseBookEntry{Entry: wear})
@@ -134,10 +138,6 @@ func (c fullCoop) keepBooks() {
 	c.decide(effects("dividend:1 euro,1,1"))
 	c.decide(wish.ProposeBankAccount{Name: "Till", Cash: true, Unit: "euro"})
 	c.do(c.ana, wish.EnterBankLine{Amount: "5", Other: "Ana"})
-	month := c.ana.Now().Format("2006-01")
-	c.decide(wish.ProposePayRate{Title: "Pay", Amount: "2 euro", Monthly: true, Who: "Bo"})
-	c.do(c.ana, wish.EnterWages{Month: month})
-	c.do(c.bo, wish.ReviewWages{Month: month})
 	c.do(c.ana, wish.RequestPayout{Amount: "1", Unit: "euro"})
 	c.do(c.bo, wish.ClaimExpense{Amount: "1", Unit: "euro", Note: "Stamps"})
 	c.do(c.ana, wish.SendBill{Note: "Party", To: "treasury", Unit: "euro",

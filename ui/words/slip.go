@@ -44,7 +44,7 @@ var slipWording = wording{
 		},
 		"slip/respelled": {Text: "{0q} is read as {1}"},
 		"slip/gone": {
-			Text: "{0} is no longer in the co-op. Leave this slip out, and propose it as a correction of the books",
+			Text: "{0} is no longer in the co-op. Leave this slip out, and propose it with “Correct the books”",
 		},
 		"report/exchanged":        {Text: "exchanged between members"},
 		"slip/earlier":            {Text: "skipped, because it equals an earlier payment"},
