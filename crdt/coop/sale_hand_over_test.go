@@ -29,6 +29,10 @@ func TestHandOverKeepsWhatItsSignerSaw(t *testing.T) {
 	m.costs(zoe, 6000, true)
 	m.costs(yan, 3000, true)
 	m.refused(m.ana, "sale/is-open", sale.KindHandOver, undo)
+
+	m.do(m.ana, sale.KindHandOver, seen)
+	m.do(m.ana, order.KindSettle, m.settlingNow(m.order))
+	m.costs(zoe, 9000, true)
 }
 
 func TestCustomerOwesNoSurchargeForNothing(t *testing.T) {
