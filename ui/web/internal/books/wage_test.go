@@ -21,7 +21,7 @@ func newPayroll(t *testing.T) (paperBank, string) {
 	c.ana.Votes(till, "yes")
 	c.bo.Votes(till, "yes")
 	c.ana.Does(wish.AddHours{Who: jose, Hours: "6:20", Day: day})
-	c.ana.Does(wish.AddHours{Who: maeve, Hours: "8", Day: day})
+	c.ana.Does(wish.AddHours{Who: maeve, Hours: "8", Day: day, Kind: "sick"})
 	c.sync()
 	return c, day[:7]
 }
@@ -30,7 +30,7 @@ func TestPayListIsEnteredSignedAndListedToTransfer(t *testing.T) {
 	c, month := newPayroll(t)
 	path := "/wages/" + month
 	webtest.WantText(t, c.ana.Get("/"), "pay list for "+month)
-	if file := c.ana.Get(path + "?save=csv"); !strings.Contains(file, maeve+",8.00,0.00,0.00,0.00,120.00,") {
+	if file := c.ana.Get(path + "?save=csv"); !strings.Contains(file, maeve+",8.00,0.00,8.00,0.00,120.00,") {
 		t.Errorf("the file for the payroll office is %s", file)
 	}
 	typed := []string{"do", "enter", "worker-new", jose, "gross-new", "96", "employer-new", "20", "net-new"}
