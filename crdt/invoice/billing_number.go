@@ -51,8 +51,10 @@ func (s *State) NextNumber(first string) (number string, serial int64, err error
 // WithNumber returns the invoice that the co-op issued under a number, in Coop or elsewhere.
 func (s *State) WithNumber(number string) (Invoice, bool) {
 	key, _ := Invoice{Number: number, Direct: Direct{Issued: true}}.numberKey()
-	id, _ := s.numbers.Get(key)
-	return s.Invoices.Get(id)
+	if id, ok := s.numbers.Get(key); ok {
+		return s.Invoices.Get(id)
+	}
+	return Invoice{}, false
 }
 
 // number gives v the next number of a series.
