@@ -13,6 +13,9 @@
 // The package does no I/O and reads no clock: the time is [Desk.Now]. It writes no sentences either. Its messages
 // are [reason.Reason] codes, which ui/words turns into text.
 //
+// A query belongs here if it derives facts that commands, tasks or several responses need. Shaping and wording one
+// response belongs to ui/api.
+//
 // A Desk is valid only during the call in which the node provides it, and is not safe for concurrent use. Callers
 // may keep its State, which is immutable, but nothing that they obtained from its Coop.
 package desk

@@ -7,6 +7,7 @@ import (
 	"coop/crdt/bank"
 	"coop/internal/client"
 	"coop/node/desk"
+	"coop/ui/api/internal/ical"
 )
 
 func clientSubject() subject {
@@ -20,7 +21,7 @@ func clientSubject() subject {
 				return countItems(p.Clients.Jobs.All(), func(j client.Job) bool { return j.End() == bank.MaxDay })
 			}},
 		},
-		events: []eventSource{{2, (*iCalWriter).visits}},
+		events: []eventSource{{2, writeVisitEvents}},
 	}
 }
 
@@ -51,20 +52,20 @@ func (j Job) cells() []cell {
 	}
 }
 
-// visits writes the user's visits. A job has no end, so it stops after a quarter of a year.
-func (w *iCalWriter) visits(v *View) {
+// writeVisitEvents writes the user's visits. A job has no end, so it stops after a quarter of a year.
+func writeVisitEvents(w *ical.Writer, v *View) {
 	const daysAhead = 92
 	if !v.Me.Full() {
 		return
 	}
-	for _, x := range v.Visits(v.Me.ID, bank.DayOf(w.oldest()), v.Today()+daysAhead) {
+	for _, x := range v.Visits(v.Me.ID, bank.DayOf(w.Oldest()), v.Today()+daysAhead) {
 		status := "CONFIRMED"
 		if x.Cancelled {
 			status = "CANCELLED"
 		}
 		from, until := desk.VisitTimes(x)
-		w.event("visit-"+x.Date.String(), x.Job.ID, iCalMoment("DTSTART", from.UnixMilli()),
-			desk.JobTitle(v.State, x.Job), iCalMoment("DTEND", until.UnixMilli()), "STATUS:"+status,
+		w.Event("visit-"+x.Date.String(), x.Job.ID, ical.Moment("DTSTART", from.UnixMilli()),
+			desk.JobTitle(v.State, x.Job), ical.Moment("DTEND", until.UnixMilli()), "STATUS:"+status,
 			"SEQUENCE:"+strconv.Itoa(int(x.Job.Edits)))
 	}
 }

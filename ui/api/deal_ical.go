@@ -4,17 +4,18 @@ import (
 	"time"
 
 	"coop/crdt/deal"
+	"coop/ui/api/internal/ical"
 	"coop/ui/words"
 )
 
-// bookings writes the user's accepted deals that have dates. A booking of whole days is an all-day event.
-func (w *iCalWriter) bookings(v *View) {
-	oldest := w.oldest().UnixMilli()
+// writeBookingEvents writes the user's accepted deals that have dates. A booking of whole days is an all-day event.
+func writeBookingEvents(w *ical.Writer, v *View) {
+	oldest := w.Oldest().UnixMilli()
 	for d := range v.State.Deals.OfParty(v.Me.ID, v.State.Deals.Next()) {
 		if _, accepted := d.Step(deal.Event(deal.Accepted)); !accepted || d.From == 0 || d.Until < oldest {
 			continue
 		}
-		start, more := iCalMoment("DTSTART", d.From), []string{iCalMoment("DTEND", d.Until)}
+		start, more := ical.Moment("DTSTART", d.From), []string{ical.Moment("DTEND", d.Until)}
 		if from, until := time.UnixMilli(d.From), time.UnixMilli(d.Until); words.WholeDays(from, until) {
 			start = "DTSTART;VALUE=DATE:" + from.Format("20060102")
 			more[0] = "DTEND;VALUE=DATE:" + until.Format("20060102") // exclusive, as RFC 5545 requires
@@ -22,6 +23,6 @@ func (w *iCalWriter) bookings(v *View) {
 		if d.Status == deal.Cancelled {
 			more = append(more, "STATUS:CANCELLED", "SEQUENCE:1")
 		}
-		w.event("booking", d.ID, start, v.dealTitle(d), more...)
+		w.Event("booking", d.ID, start, v.dealTitle(d), more...)
 	}
 }

@@ -11,7 +11,7 @@ func dealSubject() subject {
 		kinds:   []string{"deal/", "stock/"},
 		schemas: []string{deal.ReviewSchemaName},
 		effects: []string{proposal.EffectSettle},
-		events:  []eventSource{{3, (*iCalWriter).bookings}},
+		events:  []eventSource{{3, writeBookingEvents}},
 		tables: []subjectTable{
 			{name: "deals", title: "Deals", like: Deal{}, read: dealRows,
 				successor: func(p Predecessor) leftItems { return countItems(p.Deals.Deals.All(), deal.Deal.Open) }},

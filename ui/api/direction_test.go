@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"unicode"
+
+	"coop/ui/api/internal/ical"
 )
 
 func isDirectionControl(r rune) bool { return unicode.Is(unicode.Bidi_Control, r) }
@@ -26,7 +28,7 @@ func TestExportsCannotChangeTheDirection(t *testing.T) {
 		if strings.Contains(markdown, "![") || strings.Contains(markdown, "&#") {
 			t.Errorf("the minutes have an image or a character reference: %+q", markdown)
 		}
-		for _, out := range []string{markdown, iCalText(text), string(encoded)} {
+		for _, out := range []string{markdown, ical.Text(text), string(encoded)} {
 			if strings.ContainsFunc(out, isDirectionControl) {
 				t.Errorf("%U is still in %+q", r, out)
 			}

@@ -11,6 +11,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
+	"coop/ui/api/internal/mdfile"
 )
 
 type (
@@ -222,7 +223,7 @@ func fillMeetingTexts(v *View, out *Meeting, m meeting.Meeting) {
 	}
 	describe := func(a meeting.Addendum) MeetingAddendum {
 		signed := time.UnixMilli(v.recordTime(a.Record)).UTC()
-		return MeetingAddendum{a.Record, signed, visible(a.Text), v.whos(a.Signers)}
+		return MeetingAddendum{a.Record, signed, mdfile.Visible(a.Text), v.whos(a.Signers)}
 	}
 	all, _ := v.State.Meetings.Addenda.Get(m.ID)
 	out.Addenda, out.AddendaWaiting = appendEach(nil, all.Signed, describe), appendEach(nil, all.Waiting, describe)

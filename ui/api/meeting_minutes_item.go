@@ -11,6 +11,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/tally"
 	"coop/node/desk"
+	"coop/ui/api/internal/mdfile"
 )
 
 // minutesDeclaredItem returns the minutes of an item under [member.DeclaredResults]. It gives each figure once.
@@ -60,7 +61,7 @@ func (v *View) originalWording(p proposal.Proposal) string {
 	}
 	now, _ := desk.TextOf(v.Coop, p) // one that cannot be read is left out
 	if text, _ := v.TextOfRevision(p, 1); text != now {
-		parts = append(parts, cmp.Or(strings.Join(strings.Fields(visible(text)), " "), "–"))
+		parts = append(parts, cmp.Or(strings.Join(strings.Fields(mdfile.Visible(text)), " "), "–"))
 	}
 	item, _ := v.State.Proposals.Items.Get(p.ID)
 	for n, noticed := range item.Amounts {

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"coop/crdt/reason"
+	"coop/ui/api/internal/mdfile"
 )
 
 // MeetingNotice is the invitation to a meeting, worded in the reader's language.
@@ -42,7 +43,7 @@ func getMeetingNotice(v *View, q IDQ) (out MeetingNotice, err error) {
 		for _, f := range p.Facts {
 			lines = append(lines, f.Label+": "+f.Value)
 		}
-		out.Text += "\n" + visible(strings.TrimSpace(strings.Join(lines, "\n"))) + "\n"
+		out.Text += "\n" + mdfile.Visible(strings.TrimSpace(strings.Join(lines, "\n"))) + "\n"
 	}
 	return out, nil
 }

@@ -13,6 +13,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/tally"
 	"coop/node/desk"
+	"coop/ui/api/internal/mdfile"
 	"coop/ui/words"
 )
 
@@ -42,7 +43,7 @@ func (f PaperForm) withText() PaperForm {
 	for _, label := range f.Blanks {
 		all = append(all, "\n"+strings.Repeat("_", blankWidth)+"\n"+label)
 	}
-	f.Text = visible(strings.Join(all, "\n\n")) + "\n"
+	f.Text = mdfile.Visible(strings.Join(all, "\n\n")) + "\n"
 	return f
 }
 

@@ -11,7 +11,7 @@ func meetingSubject() subject {
 		kinds:   []string{"meeting/", "room/"},
 		schemas: []string{meeting.OutcomeSchema},
 		effects: []string{proposal.EffectTask},
-		events:  []eventSource{{5, (*iCalWriter).meetingEvents}},
+		events:  []eventSource{{5, writeMeetingEvents}},
 		tables: []subjectTable{
 			{name: "meetings", title: "Meetings", like: Meeting{}, read: meetingRows,
 				successor: func(p Predecessor) leftItems {

@@ -8,7 +8,7 @@ import (
 func orderSubject() subject {
 	return subject{
 		kinds:  []string{"order/", "supplier/"},
-		events: []eventSource{{7, (*iCalWriter).orderEvents}},
+		events: []eventSource{{7, writeOrderEvents}},
 		tables: []subjectTable{
 			{name: "suppliers", title: "Suppliers", like: Supplier{}, read: supplierRows,
 				successor: func(p Predecessor) leftItems { return leftItems{count: p.Orders.Suppliers.Len()} }},

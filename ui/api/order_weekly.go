@@ -8,6 +8,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
+	"coop/ui/api/internal/ical"
 )
 
 type (
@@ -89,17 +90,17 @@ func listOrderDates(v *View, _ Nothing) (OrderDatesA, error) {
 	return out, nil
 }
 
-// orderEvents writes the deadlines and pickups of recent orders. Those of a cancelled order are marked as such, so that
+// writeOrderEvents writes the deadlines and pickups of recent orders. Those of a cancelled order are marked as such, so that
 // importing the file again removes them.
-func (w *iCalWriter) orderEvents(v *View) {
+func writeOrderEvents(w *ical.Writer, v *View) {
 	for o := range v.RecentOrders() {
-		more := []string{"DESCRIPTION:" + iCalText(o.Note)}
+		more := []string{"DESCRIPTION:" + ical.Text(o.Note)}
 		if o.Status == order.Cancelled || o.Status == order.Failed {
 			more = append(more, "STATUS:CANCELLED", "SEQUENCE:1")
 		}
 		add := func(kind string, millis int64, label *reason.Reason) {
-			if at := time.UnixMilli(millis).UTC(); at.After(w.oldest()) {
-				w.event(kind, o.ID, "DTSTART:"+at.Format(iCalTime), v.label(label)+": "+o.Title, more...)
+			if at := time.UnixMilli(millis).UTC(); at.After(w.Oldest()) {
+				w.Event(kind, o.ID, "DTSTART:"+at.Format(ical.TimeFormat), v.label(label)+": "+o.Title, more...)
 			}
 		}
 		add("order", o.ClosesAt, reason.New("order/event-closes"))

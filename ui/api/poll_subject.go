@@ -12,7 +12,7 @@ func pollSubject() subject {
 		kinds:   []string{"proposal/", "vote/", "poll/", "proxy/", "text/", "secret/", "key/"},
 		schemas: []string{proposal.TextSchemaName, proposal.AmendmentSchemaName, proposal.TemplateSchemaName},
 		effects: []string{proposal.EffectFill, proposal.EffectMandate, proposal.EffectTrustees},
-		events:  []eventSource{{6, (*iCalWriter).proposalEvents}, {8, (*iCalWriter).termEvents}},
+		events:  []eventSource{{6, writeProposalEvents}, {8, writeTermEvents}},
 		tables: []subjectTable{
 			{name: "proposals", title: "Proposals", like: Proposal{}, read: proposalRows, hasSection: true,
 				successor: func(p Predecessor) (l leftItems) {

@@ -1,17 +1,15 @@
 package api
 
 import (
-	"archive/zip"
-	"cmp"
 	"fmt"
 	"io"
 	"io/fs"
 	"strings"
-	"time"
 
 	"coop/crdt/reason"
 	"coop/node/report"
 	"coop/node/sheet"
+	"coop/ui/api/internal/zipfile"
 )
 
 // receiptFile is a receipt in the auditor's download.
@@ -47,20 +45,20 @@ func (f accountsFile) receiptsOf(e report.Entry) (all []receiptFile) {
 // writeZip writes a year's reports, entries and receipts. Its about.txt lists what the accounts still lack, and
 // the receipts that are not on this node.
 func (f accountsFile) writeZip(to io.Writer) error {
-	z := &zipFile{Writer: zip.NewWriter(to), now: f.writer.v.Now}
+	z := zipfile.NewWriter(to, f.writer.v.Now)
 	for i, tab := range f.tables() {
 		rows := append([][]sheet.Cell{sheet.Texts(tab.Header...)}, tab.Rows...)
-		z.add("reports/"+YearReportParts()[i]+".csv", func(w io.Writer) error { return sheet.WriteCSV(w, rows, false) })
+		z.Add("reports/"+YearReportParts()[i]+".csv", func(w io.Writer) error { return sheet.WriteCSV(w, rows, false) })
 	}
-	z.add("entries.csv", f.writeCSV)
-	z.add("entries.journal", f.WriteHledger)
+	z.Add("entries.csv", f.writeCSV)
+	z.Add("entries.journal", f.WriteHledger)
 	about, speaker := append(f.about(), f.gaps()...), f.writer.v.speaker
 	about = append(about, "", heading(speaker, reason.New("report/zip-contents")))
 	if missing := f.addReceipts(z); missing != nil {
 		about = append(append(about, "", heading(speaker, reason.New("report/zip-missing"))), missing...)
 	}
-	z.addBytes("about.txt", []byte(strings.Join(about, "\n")+"\n"))
-	return cmp.Or(z.err, z.Close())
+	z.AddBytes("about.txt", []byte(strings.Join(about, "\n")+"\n"))
+	return z.Close()
 }
 
 // gaps returns a paragraph that lists what the year's accounts still lack, or nil.
@@ -79,44 +77,20 @@ func (f accountsFile) gaps() (lines []string) {
 }
 
 // addReceipts adds each receipt once, and returns the paths of those that cannot be read.
-func (f accountsFile) addReceipts(z *zipFile) (missing []string) {
+func (f accountsFile) addReceipts(z *zipfile.Writer) (missing []string) {
 	added := map[string]bool{}
 	for e := range f.Entries() {
 		for _, r := range f.receiptsOf(e) {
-			if added[r.path] || z.err != nil {
+			if added[r.path] || z.Err() != nil {
 				continue
 			}
 			added[r.path] = true
 			if content, err := r.read(); err != nil {
 				missing = append(missing, r.path)
 			} else {
-				z.addBytes(r.path, content)
+				z.AddBytes(r.path, content)
 			}
 		}
 	}
 	return missing
-}
-
-// zipFile is a zip writer that keeps its first error.
-type zipFile struct {
-	*zip.Writer
-	now time.Time
-	err error
-}
-
-func (z *zipFile) add(path string, write func(io.Writer) error) {
-	if z.err != nil {
-		return
-	}
-	var w io.Writer
-	if w, z.err = z.CreateHeader(&zip.FileHeader{Name: path, Method: zip.Deflate, Modified: z.now}); z.err == nil {
-		z.err = write(w)
-	}
-}
-
-func (z *zipFile) addBytes(path string, content []byte) {
-	z.add(path, func(w io.Writer) error {
-		_, err := w.Write(content)
-		return err
-	})
 }

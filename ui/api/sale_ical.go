@@ -8,6 +8,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/sale"
 	"coop/node/desk"
+	"coop/ui/api/internal/ical"
 )
 
 // SaleBooking is a period that a customer has booked.
@@ -49,17 +50,17 @@ func salesBooking(v *View, on record.ID, after int64) (all []sale.Sale) {
 	return all
 }
 
-// sales writes the periods that customers have booked with the user.
-func (w *iCalWriter) sales(v *View) {
-	oldest := w.oldest().UnixMilli()
+// writeSaleEvents writes the periods that customers have booked with the user.
+func writeSaleEvents(w *ical.Writer, v *View) {
+	oldest := w.Oldest().UnixMilli()
 	for _, x := range v.BookedSales() {
 		for i, l := range x.Lines {
-			more := []string{iCalMoment("DTEND", l.Goods.Until), "DESCRIPTION:" + desk.SaleReference(x.Source)}
+			more := []string{ical.Moment("DTEND", l.Goods.Until), "DESCRIPTION:" + desk.SaleReference(x.Source)}
 			if x.Status == sale.Cancelled {
 				more = append(more, "STATUS:CANCELLED", "SEQUENCE:1")
 			}
-			if start := iCalMoment("DTSTART", l.Goods.From); l.Goods.Until >= oldest {
-				w.event("sale-"+strconv.Itoa(i), x.ID, start, desk.SaleLineTitle(v.State, l), more...)
+			if start := ical.Moment("DTSTART", l.Goods.From); l.Goods.Until >= oldest {
+				w.Event("sale-"+strconv.Itoa(i), x.ID, start, desk.SaleLineTitle(v.State, l), more...)
 			}
 		}
 	}

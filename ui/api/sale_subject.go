@@ -12,7 +12,7 @@ func saleSubject() subject {
 	return subject{
 		kinds:   []string{"sale/", sale.KindEdit, sale.KindPublish},
 		effects: []string{proposal.EffectStorefront},
-		events:  []eventSource{{4, (*iCalWriter).sales}},
+		events:  []eventSource{{4, writeSaleEvents}},
 		tables: []subjectTable{
 			{name: "storefront", title: "Storefront", like: StorefrontA{}, read: storefrontRows,
 				successor: storefrontLeft},

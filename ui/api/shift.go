@@ -12,6 +12,7 @@ import (
 	"coop/crdt/shift"
 	"coop/internal/parse"
 	"coop/node/desk"
+	"coop/ui/api/internal/ical"
 )
 
 type (
@@ -184,10 +185,10 @@ func getParticipation(v *View, q ParticipationQ) (out ParticipationA, err error)
 	return out, nil
 }
 
-// shifts writes the dates of shifts that the user organizes or has a place on. An edit raises their sequence
+// writeShiftEvents writes the dates of shifts that the user organizes or has a place on. An edit raises their sequence
 // number, so that calendar programs replace what they imported before.
-func (w *iCalWriter) shifts(v *View) {
-	for slot := range v.State.Shifts.Schedule(w.oldest().UnixMilli()) {
+func writeShiftEvents(w *ical.Writer, v *View) {
+	for slot := range v.State.Shifts.Schedule(w.Oldest().UnixMilli()) {
 		s, _, _ := v.State.Shifts.Find(slot.Key.Shift, slot.Key.Number)
 		placed, _ := slot.Split(s.Places)
 		if s.Organizer != v.Me.ID && !slices.Contains(slot.SignUps, v.Me.ID) {
@@ -200,8 +201,8 @@ func (w *iCalWriter) shifts(v *View) {
 		} else if s.Organizer != v.Me.ID && !slices.Contains(placed, v.Me.ID) {
 			status = "TENTATIVE" // on the waiting list
 		}
-		w.event("shift-"+strconv.Itoa(int(slot.Key.Number)), s.ID, iCalMoment("DTSTART", slot.From), s.Title,
-			iCalMoment("DTEND", slot.Until), "DESCRIPTION:"+iCalText(details.Note), "STATUS:"+status,
+		w.Event("shift-"+strconv.Itoa(int(slot.Key.Number)), s.ID, ical.Moment("DTSTART", slot.From), s.Title,
+			ical.Moment("DTEND", slot.Until), "DESCRIPTION:"+ical.Text(details.Note), "STATUS:"+status,
 			"SEQUENCE:"+strconv.Itoa(sequence))
 	}
 }

@@ -12,7 +12,7 @@ func shiftSubject() subject {
 			{name: "shifts", title: "Shifts", like: ShiftDate{}, read: shiftRows,
 				successor: func(p Predecessor) leftItems { return countItems(p.Shifts.Slots.All(), shift.Slot.Open) }},
 		},
-		events: []eventSource{{2, (*iCalWriter).shifts}},
+		events: []eventSource{{2, writeShiftEvents}},
 	}
 }
 

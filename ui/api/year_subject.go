@@ -5,7 +5,7 @@ import "coop/crdt/proposal"
 func yearSubject() subject {
 	return subject{
 		kinds: []string{"year/"}, effects: []string{proposal.EffectAccounts, proposal.EffectOpening},
-		events: []eventSource{{1, (*iCalWriter).yearEvents}},
+		events: []eventSource{{1, writeYearEvents}},
 		tables: []subjectTable{{
 			name: "books/years", title: "Financial years", like: FinancialYear{}, read: yearRows,
 			successor: func(p Predecessor) leftItems { return leftItems{count: len(p.Years.Signed())} },

@@ -1,4 +1,4 @@
-package api
+package ical
 
 import (
 	"strings"
@@ -10,11 +10,11 @@ import (
 func FuzzICalLine(f *testing.F) {
 	f.Add(strings.Repeat("Größe; 🎉,\\", 30) + "\r\nEND:VEVENT\xff")
 	f.Fuzz(func(t *testing.T, text string) {
-		var w iCalWriter
-		want := "SUMMARY:" + iCalText(text)
+		var w Writer
+		want := "SUMMARY:" + Text(text)
 		w.line(want)
 		for line := range strings.SplitSeq(w.out.String(), "\r\n") {
-			if len(line) > maxICalLine || !utf8.ValidString(line) || strings.ContainsAny(line, "\r\n") {
+			if len(line) > maxLine || !utf8.ValidString(line) || strings.ContainsAny(line, "\r\n") {
 				t.Errorf("bad line %q", line)
 			}
 		}
