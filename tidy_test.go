@@ -147,8 +147,8 @@ var layers = map[string][]string{
 		"node/keys", "node/oracle", "node/start", "node/store", "node/wish", "sync/p2p", "crdt/",
 	},
 	"cmd/internal/hosting":   {"crdt/reason", "node/files"},
-	"node/nodetest/internet": {"internal/netlab", "node/nodetest/machine"},
-	"internal/netlab":        {"node/nodetest/machine"},
+	"node/nodetest/internet": {"internal/lab/netlab", "node/nodetest/machine"},
+	"internal/lab/netlab":    {"node/nodetest/machine"},
 	"cmd/internal/runtests":  {},
 	"cmd/internal/mesh":      {},
 	"cmd/internal/release":   {},
@@ -190,7 +190,7 @@ var layers = map[string][]string{
 	"ui/web":                   {"node", "node/start", "ui/api", "ui/web/internal/books", "ui/web/internal/computer", "ui/web/internal/decide", "ui/web/internal/home", "ui/web/internal/kit", "ui/web/internal/market", "ui/web/internal/orders", "ui/web/internal/people", "ui/web/internal/shared"},
 	"ui/web/internal/kit":      {"crdt/", "internal/filetype", "node", "node/desk", "node/start", "node/wish", "ui/api", "ui/internal/markdown", "ui/words"},
 	"ui/web/internal/shared":   {"crdt/", "node/charset", "node/desk", "node/picture", "node/pricelist", "node/sheet", "node/statement", "node/wish", "ui/api", "ui/web/internal/kit", "ui/words"},
-	"ui/web/internal/webtest":  {"crdt/", "internal/parse/parsetest", "node/desk", "node/keys", "node/nodetest", "node/nodetest/machine", "node/start", "node/wish", "ui/api", "ui/web", "ui/web/internal/kit", "ui/words"},
+	"ui/web/internal/webtest":  {"crdt/", "internal/lab/parsetest", "node/desk", "node/keys", "node/nodetest", "node/nodetest/machine", "node/start", "node/wish", "ui/api", "ui/web", "ui/web/internal/kit", "ui/words"},
 	"ui/web/internal/market":   pageArea("node/pricelist", "ui/internal/markdown"),
 	"ui/web/internal/orders":   pageArea("node/pricelist", "ui/storefront"),
 	"ui/web/internal/decide":   pageArea("node/charset"),
@@ -199,12 +199,12 @@ var layers = map[string][]string{
 	"ui/web/internal/computer": pageArea("node/carry", "node/past", "node/reminder", "node/start", "ui/web/internal/people"),
 	"ui/web/internal/home":     pageArea("ui/web/internal/books", "ui/web/internal/computer", "ui/web/internal/decide", "ui/web/internal/market", "ui/web/internal/orders", "ui/web/internal/people"),
 
-	"internal/parse/parsetest": {"crdt/", "node/desk", "node/nodetest", "node/wish", "ui/api", "ui/words"},
-	"internal/health":          {"crdt/reason"},
-	"internal/filetype":        {},
-	"internal/iso4217":         {},
-	"internal/measure":         {},
-	"internal/parse":           {"crdt/amount", "crdt/arith", "crdt/listing", "crdt/reason"},
+	"internal/lab/parsetest": {"crdt/", "node/desk", "node/nodetest", "node/wish", "ui/api", "ui/words"},
+	"internal/health":        {"crdt/reason"},
+	"internal/filetype":      {},
+	"internal/iso4217":       {},
+	"internal/measure":       {},
+	"internal/parse":         {"crdt/amount", "crdt/arith", "crdt/listing", "crdt/reason"},
 
 	"crdt/internal/declared": {"crdt/reason", "crdt/record", "crdt/tally"},
 
@@ -349,6 +349,21 @@ func TestImportsFollowLayers(t *testing.T) {
 	}
 }
 
+// TestInternalIsBelowTheNode checks the table of layers itself. Only internal/lab, the equipment that the tests of
+// several layers share, may use a node, and the program never imports it.
+func TestInternalIsBelowTheNode(t *testing.T) {
+	for dir, allowed := range layers {
+		forTests := strings.Contains(dir, "test") || strings.HasPrefix(dir, "internal/lab/")
+		for _, path := range allowed {
+			top, _, _ := strings.Cut(path, "/")
+			upwards := strings.HasPrefix(dir, "internal/") && slices.Contains([]string{"node", "ui", "cmd"}, top)
+			if !forTests && (upwards || strings.HasPrefix(path, "internal/lab/")) {
+				t.Errorf("%s must not import %s", dir, path)
+			}
+		}
+	}
+}
+
 func TestLargeLibrariesHaveOneImporter(t *testing.T) {
 	for _, f := range parseAll(t) {
 		for _, path := range imports(f) {
@@ -462,7 +477,7 @@ func TestEveryPackageHasComment(t *testing.T) {
 func TestLowerLayersNameNoCommands(t *testing.T) {
 	typed := regexp.MustCompile(`\bcoop [a-z]| coop"$|--[a-z]`) // "update coop" too
 	for _, f := range parseAll(t) {
-		if f.test || f.dir == "ui/words" || f.dir == "node/nodetest/internet" || f.dir == "internal/netlab" || strings.HasPrefix(f.dir, "cmd/") {
+		if f.test || f.dir == "ui/words" || f.dir == "node/nodetest/internet" || f.dir == "internal/lab/netlab" || strings.HasPrefix(f.dir, "cmd/") {
 			continue
 		}
 		ast.Inspect(f.ast, func(n ast.Node) bool {

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/netlab"
+	"coop/internal/lab/netlab"
 	"coop/internal/tier"
 	"coop/node/mail/mailtest"
 	"coop/node/nodetest/internet"

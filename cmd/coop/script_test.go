@@ -23,7 +23,7 @@ import (
 
 	coop "coop/cmd/coop"
 	"coop/cmd/internal/host"
-	"coop/internal/netlab"
+	"coop/internal/lab/netlab"
 	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/nodetest/machine"

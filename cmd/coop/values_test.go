@@ -22,7 +22,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/proposal"
-	"coop/internal/parse/parsetest"
+	"coop/internal/lab/parsetest"
 	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/keys"

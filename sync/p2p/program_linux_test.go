@@ -17,7 +17,7 @@ import (
 	"github.com/libp2p/go-libp2p/core/transport"
 
 	"coop/crdt/record"
-	"coop/internal/netlab"
+	"coop/internal/lab/netlab"
 	"coop/internal/tier"
 	"coop/sync/wire"
 )

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/parse/parsetest"
+	"coop/internal/lab/parsetest"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"

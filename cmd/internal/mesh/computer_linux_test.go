@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/netlab"
+	"coop/internal/lab/netlab"
 	"coop/node/nodetest/machine"
 )
 

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/netlab"
+	"coop/internal/lab/netlab"
 )
 
 var (

@@ -30,7 +30,7 @@ var buildOnce = sync.OnceValue(func() error {
 	} else if strings.Count(string(source), start) != 1 {
 		return fmt.Errorf("%s does not say %q once", main, start)
 	}
-	text := strings.NewReplacer("import (", `import ("coop/internal/netlab"`, start, "t.Now = netlab.Now\n"+start).
+	text := strings.NewReplacer("import (", `import ("coop/internal/lab/netlab"`, start, "t.Now = netlab.Now\n"+start).
 		Replace(string(source))
 	shifted, overlay := filepath.Join(buildDir, "main.go"), filepath.Join(buildDir, "overlay")
 	if err := errors.Join(os.WriteFile(shifted, []byte(text), 0o644),

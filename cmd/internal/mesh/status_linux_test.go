@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/netlab"
+	"coop/internal/lab/netlab"
 	"coop/internal/tier"
 )
 

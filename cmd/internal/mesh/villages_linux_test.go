@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/netlab"
+	"coop/internal/lab/netlab"
 	"coop/internal/tier"
 )
 

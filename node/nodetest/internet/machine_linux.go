@@ -6,7 +6,7 @@ import (
 	"os/exec"
 	"sync"
 
-	"coop/internal/netlab"
+	"coop/internal/lab/netlab"
 )
 
 // A Machine has its own network and mounts. It shares the test's files.

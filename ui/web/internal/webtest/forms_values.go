@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"coop/internal/parse/parsetest"
+	"coop/internal/lab/parsetest"
 	"coop/ui/api"
 )
 
