@@ -6,5 +6,5 @@
 //
 // The package makes the decisions and reads no table: whether a result is well formed ([Result.Check]), who must sign
 // it ([Panel]), who stands ([Item.Withdraw]) and whom a ballot opposes ([Item.Weigh]). Package proposal stores them, in
-// its files named room_rules5.
+// its files named meeting_rules5.
 package declared

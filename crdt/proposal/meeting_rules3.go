@@ -10,7 +10,7 @@ import (
 )
 
 // recountedRule is the [itemRule] of rules versions 3 and 4, which count the scrutineers' figures again whenever they
-// are read. See docs/protocol/results.md. The file room_rules4.go has what version 4 added.
+// are read. See docs/protocol/results.md. The file meeting_rules4.go has what version 4 added.
 type recountedRule struct{}
 
 func (recountedRule) countRoom(s *State, p Proposal, poll Poll) Counting {

@@ -50,7 +50,7 @@ func showRoll(v *api.View, r *kit.Visit) (kit.Page, error) {
 		d.Rows = append(d.Rows, rollRow{who, ticked[who.ID], holders[who.ID]})
 	}
 	d.Unlisted = slices.DeleteFunc(slices.Clone(m.Attendees), func(w api.Who) bool { return ticked[w.ID] })
-	return kit.Page{Template: "room-roll", Title: "Attendance list", Data: d, Style: "room"}, err
+	return kit.Page{Template: "meeting-vote-roll", Title: "Attendance list", Data: d, Style: "meeting-vote"}, err
 }
 
 // postedPairs returns NAME=VALUE for each filled field whose name is prefix and NAME.
@@ -84,7 +84,7 @@ func showRoomCount(v *api.View, r *kit.Visit) (kit.Page, error) {
 		d.Last = p.Item.CountsWaiting[n-1]
 	}
 	return kit.Page{
-		Template: "room-count", Title: "Count the votes", Data: d, Style: "room", Shown: kit.Shown(v, p.ID),
+		Template: "meeting-vote-count", Title: "Count the votes", Data: d, Style: "meeting-vote", Shown: kit.Shown(v, p.ID),
 	}, nil
 }
 

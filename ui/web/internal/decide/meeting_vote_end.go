@@ -35,7 +35,7 @@ func showEndOfVote(v *api.View, r *kit.Visit) (kit.Page, error) {
 		d.fillRoom(r)
 	}
 	return kit.Page{
-		Template: "room-end", Title: "End the vote in the app", Data: d, Style: "room", Shown: kit.Shown(v, p.ID),
+		Template: "meeting-vote-end", Title: "End the vote in the app", Data: d, Style: "meeting-vote", Shown: kit.Shown(v, p.ID),
 	}, nil
 }
 
