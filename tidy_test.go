@@ -187,7 +187,7 @@ var layers = map[string][]string{
 	),
 
 	// The same holds for the pages. Home gathers from all areas, and computer shows invitations.
-	"ui/web":                   {"node", "node/start", "ui/api", "ui/web/internal/books", "ui/web/internal/computer", "ui/web/internal/decide", "ui/web/internal/home", "ui/web/internal/kit", "ui/web/internal/market", "ui/web/internal/orders", "ui/web/internal/people", "ui/web/internal/shared"},
+	"ui/web":                   {"crdt/member", "node", "node/start", "ui/api", "ui/web/internal/books", "ui/web/internal/computer", "ui/web/internal/decide", "ui/web/internal/home", "ui/web/internal/kit", "ui/web/internal/market", "ui/web/internal/orders", "ui/web/internal/people", "ui/web/internal/shared"},
 	"ui/web/internal/kit":      {"crdt/", "internal/filetype", "node", "node/desk", "node/start", "node/wish", "ui/api", "ui/internal/markdown", "ui/words"},
 	"ui/web/internal/shared":   {"crdt/", "node/charset", "node/desk", "node/picture", "node/pricelist", "node/sheet", "node/statement", "node/wish", "ui/api", "ui/web/internal/kit", "ui/words"},
 	"ui/web/internal/webtest":  {"crdt/", "internal/lab/parsetest", "node/desk", "node/keys", "node/nodetest", "node/nodetest/machine", "node/start", "node/wish", "ui/api", "ui/web", "ui/web/internal/kit", "ui/words"},

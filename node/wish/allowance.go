@@ -1,10 +1,7 @@
 package wish
 
 import (
-	"cmp"
-
 	"coop/crdt/allowance"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
@@ -21,7 +18,7 @@ type ApproveCosts struct {
 
 func (w ApproveCosts) Statements(a *Author) ([]Statement, error) {
 	b, err := reviewBody(a, w.Costs, w.Note)
-	if err := cmp.Or(a.State.People.Need(member.Allowances), err); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	if w.Spent {

@@ -9,7 +9,6 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/document"
 	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -37,9 +36,6 @@ func (w ProposeBankAccount) Statements(a *Author) ([]Statement, error) {
 	kind := ledger.OwnerBank
 	if w.Cash {
 		kind = ledger.OwnerCash
-	}
-	if err := a.State.People.Need(member.Bookkeeping); err != nil {
-		return nil, err
 	}
 	if w.Unit == "" && w.Currency != "" {
 		w.Unit = a.firstUnit(func(unit string) bool { return strings.EqualFold(a.currencyOf(unit), w.Currency) })

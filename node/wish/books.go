@@ -51,9 +51,6 @@ type ClosePeriod struct {
 }
 
 func (w ClosePeriod) Statements(a *Author) ([]Statement, error) {
-	if err := a.State.People.Need(member.Bookkeeping); err != nil {
-		return nil, err
-	}
 	open, ok := a.State.Books.Open(a.State.People)
 	if !ok {
 		return nil, reason.New("period/unset")

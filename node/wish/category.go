@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"coop/crdt/category"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
@@ -21,9 +20,6 @@ type AddCategory struct {
 }
 
 func (w AddCategory) Statements(a *Author) ([]Statement, error) {
-	if err := a.State.People.Need(member.Categories); err != nil {
-		return nil, err
-	}
 	c := category.Category{Kind: category.Kind(w.Kind), Name: text.Line(w.Name), Number: strings.TrimSpace(w.Number)}
 	c.Code = a.newCategoryCode(c.Name)
 	if was, err := desk.FindCategory(a.State, c.Name); err == nil && text.Same(was.Name, c.Name) {

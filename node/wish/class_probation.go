@@ -1,7 +1,6 @@
 package wish
 
 import (
-	"cmp"
 	"slices"
 
 	"coop/crdt/member"
@@ -20,7 +19,7 @@ type ProposeProbation struct {
 
 func (w ProposeProbation) Statements(a *Author) ([]Statement, error) {
 	m, err := desk.FindMember(a.State, w.Who)
-	if err := cmp.Or(a.State.People.Need(member.Classes), err); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	classes := slices.DeleteFunc(a.Classes(), func(c member.Class) bool {

@@ -77,7 +77,7 @@ type ChangeMember struct {
 
 func (w ChangeMember) Statements(a *Author) ([]Statement, error) {
 	m, err := a.FindPerson(w.Who)
-	if err := cmp.Or(a.State.People.Need(member.Helpers), err); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	c := member.DevicelessChange{Member: m.ID, What: w.What, Name: text.Line(w.Name)}

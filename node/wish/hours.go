@@ -37,7 +37,7 @@ func (w AddHours) Statements(a *Author) ([]Statement, error) {
 	day, badDay := a.readHoursDay(w.Day, p.Kind)
 	lines, badEnd := a.repeatOnWeekdays(
 		hours.Line{Worker: worker.ID, Day: day, Minutes: minutes, Note: text.Line(w.Note), Purpose: p}, w.Until)
-	err := cmp.Or(a.State.People.Need(member.HoursWorked), noWorker, badTime, badPurpose, badDay, badEnd)
+	err := cmp.Or(noWorker, badTime, badPurpose, badDay, badEnd)
 	return fieldStatement(hours.KindAdd, hours.AddBody{Lines: lines}), err
 }
 

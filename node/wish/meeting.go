@@ -29,7 +29,7 @@ type CallMeeting struct {
 
 func (w CallMeeting) Statements(a *Author) ([]Statement, error) {
 	b := meeting.CallBody{Title: text.Line(w.Title), Place: text.Line(w.Place)}
-	if err := cmp.Or(a.State.People.Need(member.Meetings), meeting.CheckTitle(b.Title)); err != nil {
+	if err := meeting.CheckTitle(b.Title); err != nil {
 		return nil, err
 	}
 	start, err := readMeetingTime(w.Start)
@@ -188,7 +188,7 @@ type CorrectMinutes struct {
 
 func (w CorrectMinutes) Statements(a *Author) ([]Statement, error) {
 	m, err := desk.FindMeeting(a.State, w.Meeting)
-	if err := cmp.Or(a.State.People.Need(member.FairMeetings), err); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	typed := text.Lines(strings.ReplaceAll(w.Text, "\r\n", "\n"))

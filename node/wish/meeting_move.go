@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"coop/crdt/meeting"
-	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -29,7 +28,7 @@ type MoveMeeting struct {
 
 func (w MoveMeeting) Statements(a *Author) ([]Statement, error) {
 	m, err := desk.FindMeeting(a.State, w.Meeting)
-	if err := cmp.Or(a.State.People.Need(member.MeetingVotes), err); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	b := meeting.MoveBody{

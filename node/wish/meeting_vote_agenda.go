@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -22,7 +21,7 @@ type ReorderItem struct {
 func (w ReorderItem) Statements(a *Author) ([]Statement, error) {
 	s := a.State.Proposals
 	p, err := desk.FindProposal(a.State, w.Proposal)
-	if err := cmp.Or(a.State.People.Need(member.DeclaredResults), err); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	b := proposal.OrderBody{Meeting: s.PollOf(p.ID).Meeting}

@@ -3,7 +3,6 @@ package wish
 import (
 	"slices"
 
-	"coop/crdt/member"
 	"coop/crdt/menu"
 	"coop/crdt/reason"
 )
@@ -16,9 +15,6 @@ type ChooseParts struct {
 }
 
 func (w ChooseParts) Statements(a *Author) ([]Statement, error) {
-	if err := a.State.People.Need(member.Menus); err != nil {
-		return nil, err
-	}
 	for _, name := range slices.Concat(w.Show, w.Hide) {
 		if !slices.Contains(a.Parts(), menu.Part(name)) {
 			return nil, reason.New("parts/unknown", name, partNames(a.Parts()))

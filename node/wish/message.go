@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"coop/crdt/coop"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
@@ -25,7 +24,7 @@ type SendMessage struct {
 func (w SendMessage) Statements(a *Author) ([]Statement, error) {
 	to, nobody := desk.FindAccount(a.State, w.To)
 	about, err := desk.FindMessageSubject(a.State, w.About)
-	if err := cmp.Or(a.State.People.Need(member.SealedTexts), nobody, err); err != nil {
+	if err := cmp.Or(nobody, err); err != nil {
 		return nil, err
 	}
 	return a.message(to, about, a.TradeParties(about), w.Text)
@@ -114,7 +113,7 @@ func (n privateNote) resolve(a *Author) (parties []record.ID, named record.ID) {
 // statementsOf returns the statements of w, followed by its private note if it has one. If that cannot be sealed,
 // the whole command is refused.
 func (a *Author) statementsOf(w Wish) ([]Statement, error) {
-	all, err := w.Statements(a)
+	all, err := a.read(w)
 	n := privateNoteOf(w)
 	if err != nil || strings.TrimSpace(n.text) == "" {
 		return all, err

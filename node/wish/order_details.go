@@ -93,7 +93,7 @@ type SetOwnGoods struct {
 
 func (w SetOwnGoods) Statements(a *Author) ([]Statement, error) {
 	supplier, err := a.supplierToEdit(w.Supplier)
-	if err := cmp.Or(a.State.People.Need(member.OrderSeries), err); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	changes := a.State.Orders.IsOwn(supplier.ID) != w.Own

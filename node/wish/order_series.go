@@ -41,7 +41,7 @@ type PauseStanding struct {
 
 func (w PauseStanding) Statements(a *Author) ([]Statement, error) {
 	o, err := desk.FindOrder(a.State, w.Order)
-	if err := cmp.Or(a.State.People.Need(member.OrderSeries), err); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	b := order.PauseBody{Series: o.Series, Unit: o.Unit}
@@ -78,7 +78,7 @@ type ReturnEmpties struct {
 
 func (w ReturnEmpties) Statements(a *Author) (all []Statement, err error) {
 	who, err := desk.FindMember(a.State, w.Who)
-	if err := cmp.Or(a.State.People.Need(member.OrderCorrections), a.checkBuyer(), err); err != nil {
+	if err := cmp.Or(a.checkBuyer(), err); err != nil {
 		return nil, err
 	}
 	out := a.EmptiesOf(who.ID)

@@ -127,7 +127,7 @@ func (w SkipOrderDates) Statements(a *Author) ([]Statement, error) {
 	last, badLast := parse.Day(cmp.Or(strings.TrimSpace(w.Last), w.First))
 	invalid := reason.New("order/break", cmp.Or(w.Last, w.First))
 	badDays := cmp.Or(parse.Or(badFirst, reason.New("order/break", w.First)), parse.Or(badLast, invalid))
-	if err := cmp.Or(a.State.People.Need(member.SettledOrders), err, badDays); err != nil {
+	if err := cmp.Or(err, badDays); err != nil {
 		return nil, err
 	}
 	o = a.State.Orders.LatestOf(o)

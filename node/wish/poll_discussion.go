@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"coop/crdt/listing"
-	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/text"
 	"coop/node/desk"
@@ -21,6 +20,6 @@ func (w StartDiscussion) Statements(a *Author) ([]Statement, error) {
 	title := text.Line(w.Title)
 	whole := strings.TrimSpace(title + "\n\n" + desk.StoreMentions(a.State, w.Text))
 	ops, err := listing.NewComment(a.State.People.Coop, whole)
-	err = cmp.Or(a.State.People.Need(member.ManagedPolls), proposal.CheckTitle(title), err)
+	err = cmp.Or(proposal.CheckTitle(title), err)
 	return createDocument(listing.CommentSchemaName, ops), err
 }

@@ -64,7 +64,7 @@ func (w SecondChange) Statements(a *Author) ([]Statement, error) {
 		err = reason.New("manage/no-request")
 	}
 	b := proposal.SecondBody{Poll: p.ID, Request: request, Cancel: w.Cancel}
-	return fieldStatement(proposal.KindSecond, b), cmp.Or(a.State.People.Need(member.ManagedPolls), err)
+	return fieldStatement(proposal.KindSecond, b), err
 }
 
 // AddOption adds an option to one of this member's open polls. See [PollOption] for its fields.

@@ -8,7 +8,6 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/document"
-	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/tally"
@@ -25,7 +24,7 @@ type SavePollTemplate struct {
 
 func (w SavePollTemplate) Statements(a *Author) ([]Statement, error) {
 	o, err := w.outline(a)
-	if err := cmp.Or(a.State.People.Need(member.ManagedPolls), err, checkOutline(o)); err != nil {
+	if err := cmp.Or(err, checkOutline(o)); err != nil {
 		return nil, err
 	}
 	ops := func(old document.Value) ([]document.Op, error) {

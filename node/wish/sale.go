@@ -52,7 +52,7 @@ type OpenSale struct {
 
 func (w OpenSale) Statements(a *Author) ([]Statement, error) {
 	q, err := a.Quote(w.Items)
-	if err := cmp.Or(a.State.People.Need(member.Storefront), err); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	b := q.Body(a.State.People, record.ID{})

@@ -1,7 +1,6 @@
 package wish
 
 import (
-	"cmp"
 	"slices"
 
 	"coop/crdt/bank"
@@ -89,7 +88,7 @@ type ReopenSale struct {
 
 func (w ReopenSale) Statements(a *Author) (all []Statement, err error) {
 	x, err := desk.FindSale(a.State, w.Sale)
-	if err := cmp.Or(a.State.People.Need(member.SettledOrders), err); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	for _, k := range desk.WaitingForSale(a.State, x.ID) {

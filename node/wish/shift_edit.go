@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"coop/crdt/bank"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/shift"
 	"coop/crdt/text"
@@ -33,7 +32,7 @@ type EditShift struct {
 
 func (w EditShift) Statements(a *Author) ([]Statement, error) {
 	s, err := desk.FindShift(a.State, w.Shift)
-	if err := cmp.Or(a.State.People.Need(member.ShopEdits), err); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	details, _ := a.State.Shifts.Details.Get(s.ID)

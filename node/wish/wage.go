@@ -1,12 +1,10 @@
 package wish
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
 	"coop/crdt/hours"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/parse"
@@ -140,7 +138,7 @@ type AdvanceWage struct {
 
 func (w AdvanceWage) Statements(a *Author) ([]Statement, error) {
 	m, err := desk.FindMember(a.State, w.Who)
-	if err := cmp.Or(a.State.People.Need(member.ClientWork), err); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	if !a.State.Ledger.Owners.Has(wage.AccountID(m.ID)) {

@@ -5,7 +5,6 @@ import (
 
 	"coop/crdt/category"
 	"coop/crdt/invoice"
-	"coop/crdt/member"
 	"coop/node/desk"
 )
 
@@ -56,7 +55,7 @@ func getBillingSetup(v *View, _ Nothing) (BillingSetup, error) {
 	if tax.From != 0 {
 		out.TaxFrom = tax.From.String()
 	}
-	return out, v.State.People.Need(member.ClientWork)
+	return out, nil
 }
 
 func getBillingTerms(v *View, q IDQ) (BillingTerms, error) {

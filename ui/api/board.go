@@ -92,7 +92,7 @@ func (b Board) PowerKinds() (kinds []string) {
 
 func listBoards(v *View, _ Nothing) (BoardsA, error) {
 	out := BoardsA{Boards: convertAll(v.Boards(), v.Board)}
-	return out, v.State.People.Need(member.Boards)
+	return out, nil
 }
 
 // Board converts a board for a response.

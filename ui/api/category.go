@@ -51,7 +51,7 @@ func (p EntryPurpose) IsStated() bool {
 }
 
 func listCategories(v *View, _ Nothing) (CategoriesA, error) {
-	return CategoriesA{v.Categories(), v.Me.Holds(member.Treasurer)}, v.State.People.Need(member.Categories)
+	return CategoriesA{v.Categories(), v.Me.Holds(member.Treasurer)}, nil
 }
 
 // Categories returns the categories by kind, including hidden ones. There are none under older rules.

@@ -209,7 +209,7 @@ func (v *View) entryCorrection(c bank.Correction) EntryCorrection {
 
 func listBookEntries(v *View, q BookEntriesQ) (out BookEntriesA, err error) {
 	page, err := newPager(q.Page, rankedID.compare, parseRankedID)
-	if err := cmp.Or(v.State.People.Need(member.Categories), err); err != nil {
+	if err != nil {
 		return out, err
 	}
 	out = BookEntriesA{Corrections: []EntryCorrection{}, MayEnter: v.Me.Holds(member.Treasurer)}

@@ -45,7 +45,7 @@ type (
 )
 
 func listClasses(v *View, _ Nothing) (ClassesA, error) {
-	return ClassesA{describeClasses(v)}, v.State.People.Need(member.Classes)
+	return ClassesA{describeClasses(v)}, nil
 }
 
 func describeClasses(v *View) []MemberClass {

@@ -2,7 +2,6 @@ package api
 
 import (
 	"coop/crdt/bank"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/client"
@@ -94,7 +93,7 @@ func listClients(v *View, q ClientsQ) (ClientsA, error) {
 			out.Clients = append(out.Clients, v.clientAccount(c))
 		}
 	}
-	return out, v.State.People.Need(member.ClientWork)
+	return out, nil
 }
 
 func getClient(v *View, q IDQ) (out ClientA, err error) {

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/sealed"
@@ -49,7 +48,7 @@ type (
 
 func getPrivateDetails(v *View, q WhoQ) (out PersonDetailsA, err error) {
 	person, err := v.FindPerson(q.Who)
-	if err := cmp.Or(v.State.People.Need(member.SealedTexts), err); err != nil {
+	if err != nil {
 		return out, err
 	}
 	if !v.ReadsDetailsOf(person.ID) {

@@ -185,9 +185,6 @@ func getHoursEntry(v *View, q IDQ) (out HoursEntryA, err error) {
 }
 
 func totalHours(v *View, q HoursTotalsQ) (out HoursTotalsA, err error) {
-	if err := v.State.People.Need(member.HoursWorked); err != nil {
-		return out, err
-	}
 	invalid := reason.New("hours/days")
 	last, err := parse.Day(cmp.Or(q.To, v.Today().String()))
 	if err != nil {

@@ -7,7 +7,6 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/hours"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/client"
@@ -86,7 +85,7 @@ type workday struct {
 func sumMonth(v *View, q HoursMonthQ) (out HoursMonthA, err error) {
 	first, last, badMonth := daysOfMonth(cmp.Or(q.Month, v.Now.In(time.Local).Format("2006-01")))
 	only, err := v.hoursFilter(q.Who, q.Client)
-	if err := cmp.Or(v.State.People.Need(member.ClientWork), badMonth, err); err != nil {
+	if err := cmp.Or(badMonth, err); err != nil {
 		return out, err
 	}
 	var total minuteSums

@@ -164,9 +164,6 @@ func (v *View) invoice(in invoice.Invoice) Invoice {
 }
 
 func listInvoices(v *View, q InvoicesQ) (out InvoicesA, err error) {
-	if err := v.State.People.Need(member.Invoices); err != nil {
-		return out, err
-	}
 	var supplier record.ID
 	if q.Supplier != "" {
 		s, ok := desk.FindOwner(v.State, q.Supplier, ledger.OwnerSupplier)

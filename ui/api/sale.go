@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"coop/crdt/bank"
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/record"
 	"coop/crdt/sale"
@@ -153,9 +152,6 @@ func (v *View) saleLine(l sale.Line) SaleLine {
 }
 
 func listSales(v *View, q SalesQ) (out SalesA, err error) {
-	if err := v.State.People.Need(member.Storefront); err != nil {
-		return out, err
-	}
 	all := v.State.Sales.Of(record.ID{})
 	if q.Unpaid || q.Open {
 		all = v.State.Sales.Unfinished()

@@ -160,7 +160,7 @@ func getYear(v *View, q YearQ) (out YearA, err error) {
 	if q.Year != "" {
 		y, err = v.FindYear(q.Year)
 	}
-	if err := cmp.Or(v.State.People.Need(member.FinancialYears), err); err != nil {
+	if err != nil {
 		return out, err
 	}
 	e, signed := v.State.YearEnv(), v.State.Years.HasSigned(v.Me.ID, y)

@@ -1,14 +1,12 @@
 package books
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"time"
 
 	"coop/crdt/invoice"
 	"coop/crdt/ledger"
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -88,7 +86,7 @@ func (invoiceForm) MaxPhotos() int { return invoice.MaxPhotos }
 
 func showOrderInvoices(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	o, err := desk.FindOrder(v.State, r.PathValue("id"))
-	if err := cmp.Or(v.State.People.Need(member.Invoices), err); err != nil {
+	if err != nil {
 		return out, err
 	}
 	summary := v.InvoiceSummary(o.ID)

@@ -71,9 +71,6 @@ type slipReview struct {
 }
 
 func showSlipForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	if err := v.State.People.Need(member.DatedPayments); err != nil {
-		return out, err
-	}
 	switch {
 	case r.Err == nil && r.Typed("do") == "look":
 		w, err := slipsCommand(r)

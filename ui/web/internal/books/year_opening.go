@@ -77,7 +77,7 @@ func showOpening(v *api.View, r *kit.Visit) (kit.Page, error) {
 		d.Rows = append(d.Rows, row)
 	}
 	page := kit.Page{Template: "year-opening", Title: "Opening balance sheet", Data: d, Style: "bank"}
-	return page, v.State.People.Need(member.OpeningSheet)
+	return page, nil
 }
 
 // initialOpening returns the lines that are in force, and an empty one for each other name.

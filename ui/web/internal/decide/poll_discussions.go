@@ -1,16 +1,12 @@
 package decide
 
 import (
-	"coop/crdt/member"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
 
 func showDiscussions(v *api.View, r *kit.Visit) (kit.Page, error) {
-	if err := v.State.People.Need(member.ManagedPolls); err != nil {
-		return kit.Page{}, err
-	}
 	page := api.Page{After: r.Query("after"), Limit: proposalsPerPage}
 	all, err := api.DiscussionsR.Answer(v, api.DiscussionsQ{Page: page})
 	return kit.Page{Template: "poll-discussions", Title: "Discussions", Data: all, Live: "discussions"}, err

@@ -3,7 +3,6 @@ package decide
 import (
 	"slices"
 
-	"coop/crdt/member"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -19,9 +18,6 @@ type managePage struct {
 }
 
 func showManagement(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	if err := v.State.People.Need(member.ManagedPolls); err != nil {
-		return out, err
-	}
 	var p managePage
 	if p.Proposal, _, err = v.AbridgedProposal(api.IDQ{ID: r.PathValue("id")}, 0); err != nil {
 		return out, err

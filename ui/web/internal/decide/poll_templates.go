@@ -5,7 +5,6 @@ import (
 	"strconv"
 	"strings"
 
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/node/desk"
 	"coop/node/wish"
@@ -16,9 +15,6 @@ import (
 const templatesPath = "/poll-templates"
 
 func showPollTemplates(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	if err := v.State.People.Need(member.ManagedPolls); err != nil {
-		return kit.Page{}, err
-	}
 	all, err := api.PollTemplatesR.Answer(v, api.Nothing{})
 	return kit.Page{Template: "poll-templates", Title: "Poll templates", Data: all}, err
 }

@@ -67,7 +67,7 @@ func (v *Visit) Show(p Route) {
 				out.Redirect = "/wait"
 				return
 			}
-			if err = v.Server.Site.checkOpen(view, p); err == nil {
+			if err = cmp.Or(v.Server.Site.checkOpen(view, p), v.Server.Site.checkRules(view, p)); err == nil {
 				out, err = p.Show(view, v)
 			}
 			if reason.Is(err, CodeLocked) {

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strconv"
 
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/text"
 	"coop/node/wish"
@@ -28,9 +27,6 @@ type emptiesRow struct {
 }
 
 func showEmpties(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	if err := v.State.People.Need(member.OrderCorrections); err != nil {
-		return out, err
-	}
 	if err := order.CheckBuyer(v.State.People, v.Me); err != nil {
 		return out, err
 	}

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/record"
 	"coop/crdt/text"
@@ -38,9 +37,6 @@ func timeInput(at *time.Time) string {
 }
 
 func showOrderEdit(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	if err := v.State.People.Need(member.OrderCorrections); err != nil {
-		return out, err
-	}
 	if err := order.CheckBuyer(v.State.People, v.Me); err != nil {
 		return out, err
 	}
