@@ -1,9 +1,12 @@
 package compat
 
 import (
+	"flag"
 	"go/types"
 	"math/big"
+	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -25,12 +28,45 @@ func TestGoAPIRemains(t *testing.T) {
 	t.Parallel()
 	c := newTypeChecker()
 	current := importable(c.check(t, "../..", "./..."))
+	var added []string // since the last release
 	for _, commit := range pinnedReleases(t) {
+		added = nil
 		released := importable(c.check(t, releasedSource(t, commit), "./..."))
 		for _, change := range apidiff.ModuleChanges(released, current).Changes {
 			if !change.Compatible && !constantMayChange(change.Message) {
 				t.Errorf("since %s: %s", commit, change.Message)
 			}
+			if name, ok := strings.CutSuffix(change.Message, ": added"); ok {
+				added = append(added, strings.TrimPrefix(name, "./"))
+			}
+		}
+	}
+	checkAddedNames(t, added)
+}
+
+var listNames = flag.Bool("list-names", false, "have TestGoAPIRemains rewrite "+addedNames)
+
+// addedNames lists the exported names that the next release will promise.
+const addedNames = "testdata/added-names.txt"
+
+// checkAddedNames makes each new exported name a deliberate change to that list.
+func checkAddedNames(t *testing.T, added []string) {
+	slices.Sort(added)
+	if *listNames {
+		if err := os.WriteFile(addedNames, []byte(strings.Join(added, "\n")+"\n"), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	content, err := os.ReadFile(addedNames)
+	if err != nil {
+		t.Fatal(err)
+	}
+	listed := strings.FieldsFunc(string(content), func(r rune) bool { return r == '\n' || r == '\r' })
+	for _, name := range slices.Concat(added, listed) {
+		if !slices.Contains(listed, name) {
+			t.Errorf("%s is exported, and a release keeps it for ever: unexport it, or add it to %s", name, addedNames)
+		} else if !slices.Contains(added, name) {
+			t.Errorf("%s is not new: remove it from %s", name, addedNames)
 		}
 	}
 }
