@@ -69,7 +69,8 @@ func (p Part) wellFormed() bool {
 
 // State holds the choice at one position in the log.
 type State struct {
-	// names has, under the zero ID and separated by spaces, the main part, the hidden ones, and "+" with each added one.
+	// names has, under the zero ID and separated by spaces, the main part, the hidden ones, and "+" with each
+	// added one.
 	names table.Table[record.ID, string]
 }
 

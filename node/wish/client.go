@@ -52,7 +52,11 @@ func (w SaveClient) Statements(a *Author) ([]Statement, error) {
 }
 
 func (w SaveClient) add(a *Author) ([]Statement, error) {
-	unit, rate, err := ReadAmount(a.State, cmp.Or(w.Rate, "0"), "")
+	code := namedUnit(a.State, w.Rate)
+	if banked := a.TopUpUnits(); code == "" && len(banked) > 0 { // clients pay money, whichever unit comes first
+		code = banked[0]
+	}
+	unit, rate, err := ReadAmount(a.State, cmp.Or(w.Rate, "0"), code)
 	b := client.AddBody{
 		Name: strings.TrimSpace(text.Line(w.Client)), Unit: unit.Code, Rate: rate,
 		Days: int64(*cmp.Or(w.Days, new(DefaultDaysToPay))), Language: *cmp.Or(w.Language, new("")),

@@ -54,8 +54,8 @@ func (w PlanJob) Statements(a *Author) (all []Statement, err error) {
 	case sameFields(b, client.JobBody{}):
 		return nil, reason.New("client/unchanged")
 	}
-	b.Job = j.ID
-	b.Told = record.SortIDs(slices.Concat(j.PlanOn(max(b.Plan.Since, a.Today())).Workers, j.PlanOn(bank.MaxDay).Workers))
+	replaced := j.PlanOn(max(b.Plan.Since, a.Today()))
+	b.Job, b.Told = j.ID, record.SortIDs(slices.Concat(replaced.Workers, j.PlanOn(bank.MaxDay).Workers))
 	return append(fieldStatement(client.KindJob, b), a.followPlan(j, b.Plan)...), nil
 }
 

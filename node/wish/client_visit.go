@@ -93,7 +93,8 @@ func (w RecordVisit) Statements(a *Author) ([]Statement, error) {
 	from, until := desk.VisitTimes(v)
 	l := hours.Line{
 		Worker: worker.ID, Day: v.Day, Minutes: int64(until.Sub(from) / time.Minute), Shift: v.Job.ID,
-		Slot: uint32(v.Date), Note: cmp.Or(text.Line(w.Note), v.Job.Title), Purpose: hours.Purpose{Client: v.Job.Client},
+		Slot: uint32(v.Date), Note: cmp.Or(text.Line(w.Note), v.Job.Title),
+		Purpose: hours.Purpose{Client: v.Job.Client},
 	}
 	switch err = cmp.Or(err, noWorker); {
 	case err != nil:

@@ -146,6 +146,8 @@ var clientWording = wording{
 		"form/basis-voters":   {Text: "Leave out members without a vote"},
 		"form/office-planner": {Text: "Job planner", Hint: "Adds clients and plans their jobs."},
 
+		"adopt/clients": {Text: "treasurers and job planners can plan jobs for clients, and hours can name a client"},
+
 		"part/clients": {
 			Text: "Work for clients", Hint: "Plan jobs, bill clients for the hours, and pay wages.",
 		},

@@ -116,8 +116,14 @@ func showNewJob(v *api.View, r *kit.Visit) (kit.Page, error) {
 	return kit.Page{Template: "job", Title: "Plan job", Data: d, Style: "hours"}, err
 }
 
+// showJob lists a job's first visits, and the later ones that need attention.
 func showJob(v *api.View, r *kit.Visit) (kit.Page, error) {
 	j, err := api.JobR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	const alwaysShown = 10
+	later := j.Visits[min(len(j.Visits), alwaysShown):]
+	j.Visits = append(j.Visits[:len(j.Visits)-len(later)], slices.DeleteFunc(later, func(x api.Visit) bool {
+		return len(x.Workers) > 0 && len(x.Declined)+len(x.Clashes) == 0 && !x.Cancelled
+	})...)
 	d := jobPage{
 		JobA: j, MayPlan: client.MayPlan(v.State.People, v.Me), Starting: max(r.Today(), j.Since),
 		ClientID: j.Client.ID.String(), Clients: clientOptions(v, &j.Client), Options: workerOptions(v, j.Workers),
