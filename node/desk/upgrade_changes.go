@@ -35,6 +35,7 @@ var upgradeSummaries = []struct {
 	{member.KeptBylaws, reason.New("adopt/kept-bylaws")},
 	{member.SettledOrders, reason.New("adopt/settled-orders")},
 	{member.ClientWork, reason.New("adopt/billing")},
+	{member.ClientWork, reason.New("adopt/clients")},
 	{member.SettledBooks, reason.New("adopt/settled-books")},
 }
 
