@@ -12,7 +12,9 @@ import (
 // CheckSlipRefund returns an error unless a person may refund a dated payment out of the treasury or the fund that got
 // it. That is up to the treasurers who gain nothing from it or, if there are none, to any such member.
 func (a *Acts) CheckSlipRefund(by member.Member, p ledger.Payment) error {
-	independent := func(who record.ID) bool { return a.People.Independent(who, p.From) || a.People.WithoutDevice(p.From) }
+	independent := func(who record.ID) bool {
+		return a.People.Independent(who, p.From) || a.People.WithoutDevice(p.From)
+	}
 	switch {
 	case a.Ledger.StatedDay(p) == 0 || !a.Ledger.IsFund(a.People, p.To) || a.YearEnv().IsFinal(p.ID):
 		return reason.New("treasury/undecided")

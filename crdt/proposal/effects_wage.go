@@ -12,7 +12,8 @@ import (
 const EffectPayRate = "pay-rate"
 
 var wageEffects = addedBy(member.ClientWork, map[string]effectSpec{
-	EffectPayRate: withBody(effectSpec{rule: Governance, apply: setPayRate, describe: describePayRate}, wage.Rate.Check),
+	EffectPayRate: withBody(effectSpec{rule: Governance, apply: setPayRate, describe: describePayRate},
+		wage.Rate.Check),
 })
 
 func setPayRate(on Subjects, p Proposal, e Effect) error {

@@ -21,7 +21,8 @@ import (
 // Debt describes something that a line can name, paid or not, without [Unpaid.Left]. See [bank.Paid].
 func Debt(s *coop.State, id record.ID) (Unpaid, bool) {
 	if v, ok := s.Invoices.Invoices.Get(id); ok {
-		return unpaidDebt(s, v.Supplier, v.Unit, Owed{Cause: id, Day: v.Day, Total: OwedAfterCredits(s, v)}), !isCredit(s, id)
+		owed := Owed{Cause: id, Day: v.Day, Total: OwedAfterCredits(s, v)}
+		return unpaidDebt(s, v.Supplier, v.Unit, owed), !isCredit(s, id)
 	}
 	if o, ok := s.Orders.Orders.Get(id); ok {
 		bill, _ := s.Orders.BillOf(id)

@@ -42,7 +42,8 @@ func (x *debtScan) settledDebts() (all []Owed) {
 	for p := range firstOf(x.Ledger.LatestOf(x.account.Owner, math.MaxUint64), maxOwedScan) {
 		cause, counts := debtCause(x.State, p, x.account.Owner)
 		isKnown := func(o Owed) bool { return o.Cause == cause }
-		if !counts || cause == (record.ID{}) || slices.ContainsFunc(all, isKnown) || slices.ContainsFunc(x.all, isKnown) {
+		if !counts || cause == (record.ID{}) ||
+			slices.ContainsFunc(all, isKnown) || slices.ContainsFunc(x.all, isKnown) {
 			continue
 		}
 		if u, ok := Debt(x.State, cause); ok && u.Party == x.account.Owner && u.Unit == x.account.Unit {

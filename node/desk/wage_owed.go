@@ -26,7 +26,8 @@ func wagesIn(s *coop.State, k ledger.AccountKey) (all []Owed, advance int64) {
 	for debt := range s.Wages.DebtsOf(k.Owner) {
 		if debt.Unit == k.Unit && debt.Amount > 0 {
 			left := -uncovered(s, Unpaid{ID: debt.ID, Party: k.Owner, Total: -debt.Amount}, bank.Key{})
-			all, advance = append(all, Owed{Cause: debt.ID, Day: debt.Day, Total: debt.Amount, Left: left}), advance+left
+			all = append(all, Owed{Cause: debt.ID, Day: debt.Day, Total: debt.Amount, Left: left})
+			advance += left
 		}
 	}
 	if advance < 0 {

@@ -20,7 +20,8 @@ type header struct {
 
 // findHeader returns the first row that has a name and a price column, or else the likeliest one.
 func findHeader(rows []sheet.Row, o listing.TableOptions) header {
-	best, _, _ := tabular.FindHeader(rows, o.HeaderRow, func(i int) (header, tabular.Fit) { // reading reports a wrong row
+	// Reading the rows reports a chosen one that does not exist.
+	best, _, _ := tabular.FindHeader(rows, o.HeaderRow, func(i int) (header, tabular.Fit) {
 		h := header{row: rows[i].Number, fields: map[string]bool{}}
 		// The next row may continue the headings.
 		joined := listing.ReadRows(sourceRows(rows[i:min(i+2, len(rows))]), 0, listing.TableOptions{HeaderRow: h.row})

@@ -72,7 +72,8 @@ func (m *Matcher) citedDebts(l *Line) (all []desk.Unpaid) {
 			all, sum, distinct = append(all, u), sum+u.Total, len(v.number) >= minLoneNumber
 		}
 	}
-	if n := l.Key.Amount; sum == n || sum == -n && s.owed != -n || len(all) == 1 && distinct && min(sum, 0) < n && n < max(sum, 0) {
+	if n := l.Key.Amount; sum == n || sum == -n && s.owed != -n ||
+		len(all) == 1 && distinct && min(sum, 0) < n && n < max(sum, 0) {
 		return all
 	}
 	return nil

@@ -48,7 +48,8 @@ var wageEffects = []effectSpec{{
 	kind: proposal.EffectPayRate, title: reason.New("propose/pay-rate"),
 	fields: []field{
 		scannedBy(scanLeadingAmount, bodyField(
-			FormField{Name: "amount", Input: InputAmount, Label: reason.New("form/pay-amount")}, ",AMOUNT", readPayAmount)),
+			FormField{Name: "amount", Input: InputAmount, Label: reason.New("form/pay-amount")}, ",AMOUNT",
+			readPayAmount)),
 		offering(payPeriods, bodyField(
 			FormField{Name: "per", Input: InputOne, Label: reason.New("form/pay-per")}, ",PER", readPayPeriod)),
 		bodyField(FormField{Name: "from", Input: InputLine, Label: reason.New("form/pay-from")}, ",DAY", readPayStart),

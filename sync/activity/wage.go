@@ -72,7 +72,8 @@ func checkPaidHours(s *coop.Acts) error {
 				e.Minutes = 0
 			}
 			if minutes[e.ID] != e.Minutes {
-				return fmt.Errorf("of the %d minutes of %s, %d are paid or unpaid", e.Minutes, e.ID.Short(), minutes[e.ID])
+				return fmt.Errorf("of the %d minutes of %s, %d are paid or unpaid",
+					e.Minutes, e.ID.Short(), minutes[e.ID])
 			}
 		}
 	}

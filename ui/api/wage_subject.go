@@ -49,7 +49,8 @@ func wageRows(v *View, p *rowPage) error {
 
 func (r wageRow) cells() []cell {
 	return []cell{
-		personColumn.with(r.Who), column{name: "month", title: "Month"}.with(r.Month), forPrograms("minutes", r.Minutes),
+		personColumn.with(r.Who), column{name: "month", title: "Month"}.with(r.Month),
+		forPrograms("minutes", r.Minutes),
 		column{name: "gross", title: "Gross pay"}.with(r.Gross), column{name: "net", title: "Net pay"}.with(r.Net),
 		forPrograms("employer", r.Employer), forPrograms("advance", r.Advance), forPrograms("unit", r.Unit),
 		signersColumn.with(r.By), idColumn.with(r.ID),
@@ -59,8 +60,8 @@ func (r wageRow) cells() []cell {
 func (r PayRate) cells() []cell {
 	return []cell{
 		column{name: "from", title: "Start date"}.with(r.From), personColumn.with(r.Who), forPrograms("class", r.Class),
-		column{name: "amount", title: "Gross pay"}.with(r.Amount), forPrograms("unit", r.Unit), forPrograms("per", r.Per),
-		decisionColumn.with(r.Decision),
+		column{name: "amount", title: "Gross pay"}.with(r.Amount), forPrograms("unit", r.Unit),
+		forPrograms("per", r.Per), decisionColumn.with(r.Decision),
 	}
 }
 

@@ -49,7 +49,9 @@ func (t *Terminal) ReadWithin(name string, maxBytes int64, tooLarge func(head []
 
 // ReadTable is [Terminal.ReadWithin] for a CSV file or a workbook.
 func (t *Terminal) ReadTable(name string) ([]byte, error) {
-	return t.ReadWithin(name, sheet.MaxBytes, func([]byte) error { return reason.New("table/large", sheet.MaxBytes>>20) })
+	return t.ReadWithin(name, sheet.MaxBytes, func([]byte) error {
+		return reason.New("table/large", sheet.MaxBytes>>20)
+	})
 }
 
 // ReadPriceList is [Terminal.ReadWithin] for a price list.
