@@ -14,7 +14,7 @@ import (
 )
 
 // maxCoverDelay bounds the random delay before a node covers records, that is,
-// acknowledges them so that other nodes accept them (PROTOCOL.md 7). The first
+// acknowledges them so that other nodes accept them (docs/protocol/accepting.md 7). The first
 // acknowledgement usually makes those of the other nodes unnecessary.
 const maxCoverDelay = 2 * time.Second
 
@@ -192,7 +192,7 @@ func (r *Replica) writeCoveringAck(now time.Time) {
 }
 
 // ack writes the acknowledgement by which a teller advances the committed log,
-// once its turn has come (PROTOCOL.md 9.6).
+// once its turn has come (docs/protocol/log.md 9.6).
 func (r *Replica) ack(now time.Time) {
 	r.duty.ackAt = time.Time{}
 	turn, ok := r.coop.Minutes().Due(r.cfg.Device)
