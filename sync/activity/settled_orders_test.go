@@ -61,6 +61,10 @@ func orderBody[B any](r *record.Record) (b B) {
 
 func correctsPortion(_, _ *coop.Acts, act *record.Record, key any) bool {
 	k := key.(portionKey)
+	if act.Kind == sale.KindHandOver {
+		b := orderBody[sale.HandOverBody](act)
+		return b.Undo && b.Sale == k.who
+	}
 	if id, _ := order.NamedBy(act); id != k.order {
 		return act.Kind == sale.KindClose && orderBody[sale.CloseBody](act).Sale == k.who
 	}
