@@ -78,7 +78,7 @@ func (w ChangeOrderPrices) Statements(a *Author) ([]Statement, error) {
 			amended = append(amended, article)
 		}
 	}
-	if body.Prices == nil {
+	if len(body.Prices) == 0 {
 		return nil, reason.New("order/same-prices")
 	}
 	if correctable {
