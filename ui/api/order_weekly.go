@@ -90,8 +90,8 @@ func listOrderDates(v *View, _ Nothing) (OrderDatesA, error) {
 	return out, nil
 }
 
-// writeOrderEvents writes the deadlines and pickups of recent orders. Those of a cancelled order are marked as such, so that
-// importing the file again removes them.
+// writeOrderEvents writes the deadlines and pickups of recent orders. Those of a cancelled order are marked as such,
+// so that importing the file again removes them.
 func writeOrderEvents(w *ical.Writer, v *View) {
 	for o := range v.RecentOrders() {
 		more := []string{"DESCRIPTION:" + ical.Text(o.Note)}
