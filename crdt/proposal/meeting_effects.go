@@ -9,6 +9,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/wage"
 )
 
 // A thin meeting must not be able to take over the co-op, so these lists name what it can decide. Anything that is
@@ -17,7 +18,7 @@ var (
 	meetingEffectKinds = []string{
 		EffectBudget, EffectBudgetEnd, EffectCreditLimit, EffectFund, EffectRound, EffectOutside, EffectLevy,
 		EffectAdjust, EffectCapital, EffectDividend, EffectEstate, EffectAccounts, EffectTask,
-		EffectBoardRenew, EffectBoardRecall,
+		EffectBoardRenew, EffectBoardRecall, EffectPayRate,
 	}
 	meetingOffices  = []string{member.Treasurer, member.Auditor, member.Buyer, member.Moderator, member.Planner}
 	ordinaryClauses = []string{
@@ -70,6 +71,8 @@ func (e Effect) accounts() []record.ID {
 		return []record.ID{b.From, b.To}
 	case EffectEstate:
 		return []record.ID{BodyOf[books.EstateBody](e).PayTo}
+	case EffectPayRate:
+		return []record.ID{BodyOf[wage.Rate](e).Worker}
 	}
 	return []record.ID{e.Member}
 }
