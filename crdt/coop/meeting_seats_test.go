@@ -71,3 +71,20 @@ func TestBoardDecidesByTheVotesCast(t *testing.T) {
 	h.ends(money, rejected, "")
 	h.ends(thin, rejected, proposal.EndInquorate)
 }
+
+func TestConvenerCannotChooseWhoStays(t *testing.T) {
+	h := newHallIn(t, 7, member.Rules)
+	terms := h.electionTerms(tally.TypeApprove, 1, h.dee)
+	h.decide(proposal.NewEffect(proposal.EffectMandate,
+		proposal.MandateBody{Role: member.Treasurer, Seats: 1, Type: tally.TypeApprove, Convener: h.bo.id()}))
+	for key := range h.bo.c.State().Proposals.Mandates.All() {
+		terms.Mandate = key.Decision
+	}
+	terms.Title, terms.Rule, terms.ClosesAt = "Treasurer", proposal.Ordinary, h.clock+1e9
+	terms.Effects = []proposal.Effect{
+		proposal.NewEffect(proposal.EffectFill, proposal.Fill{Role: member.Treasurer}.Replacing(nil)),
+	}
+	kind, body, err := terms.Record(h.bo.c.People(), h.bo.id())
+	equal(t, "the terms", errorText(err), "")
+	h.hole(true, h.bo, "election/part-with-mandate", kind, body)
+}

@@ -6,8 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/fxamacker/cbor/v2"
-
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/reason"
@@ -22,8 +20,8 @@ type Fill struct {
 	Role  string `field:"1"`
 	Until int64  `field:"2"` // the end of the term in Unix milliseconds, or 0 if it has none
 
-	Partial  bool            `field:"3,since=5"` // whether all holders but the outgoing keep their seats
-	Outgoing cbor.ByteString `field:"4,since=5"` // their IDs, sorted and joined; see [Fill.Replacing]
+	Partial  bool         `field:"3,since=5"` // whether all holders but the outgoing keep their seats
+	Outgoing record.Bytes `field:"4,since=5"` // their IDs, sorted and joined; see [Fill.Replacing]
 }
 
 // RoleName is the key of a [Term].

@@ -114,6 +114,8 @@ func (s *State) checkMandate(people *member.State, by member.Member, t Terms, ro
 		return reason.New("election/convener", m.Convener)
 	case m.TypeFor(people, t) != t.Type || int(m.Seats) != cmp.Or(t.Seats, 1):
 		return reason.New("election/other-mandate")
+	case t.choosesWhoStays(people):
+		return reason.New("election/part-with-mandate")
 	}
 	return nil
 }

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/fxamacker/cbor/v2"
-
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -15,7 +13,7 @@ import (
 func (f Fill) Replacing(outgoing []record.ID) Fill {
 	f.Partial, f.Outgoing = true, ""
 	for _, id := range record.SortIDs(slices.Clone(outgoing)) {
-		f.Outgoing += cbor.ByteString(id[:])
+		f.Outgoing += record.Bytes(id[:])
 	}
 	return f
 }
@@ -53,6 +51,14 @@ func (f Fill) checkPartOfBoard(people *member.State, b member.Board, seats int) 
 		return reason.New("board/election-seats", b.Name, outgoing)
 	}
 	return checkSeats(people, f.Role, len(f.staying(people))+seats)
+}
+
+// choosesWhoStays reports whether an election keeps some holders, other than by filling only a board's vacant seats. A
+// mandate does not say who stays, so its convener could keep someone whom the members meant to replace.
+func (t Terms) choosesWhoStays(people *member.State) bool {
+	fill, _ := FillOf(t.Effects)
+	_, _, isSeat := people.SeatsOf(fill.Role)
+	return fill.Partial && (!isSeat || fill.Outgoing != "")
 }
 
 // holdersAfter returns, sorted, who has the role once the winners of a poll take their seats. An outgoing holder

@@ -133,7 +133,8 @@ func (s *State) QuorumOfMeeting(people *member.State, m meeting.Meeting) Quorum 
 	}
 	var percents []int64
 	for _, id := range s.PollsOfMeeting(m.ID) {
-		if item, ok := s.Items.Get(id); ok && s.PollOf(id).Procedure.Bar.Den > 0 {
+		poll := s.PollOf(id)
+		if item, ok := s.Items.Get(id); ok && poll.Procedure.Bar.Den > 0 && poll.Declared.Directors == 0 {
 			percents = append(percents, item.Percent)
 		}
 	}

@@ -150,6 +150,9 @@ func (a *Author) completeElection(t *proposal.Terms, role string) error {
 // mandateOf returns the user's latest mandate that fits the election t, whose type and seats may still be open. Without
 // one, it returns none if the meeting's notice will do, and otherwise one with which the rules say what is wrong.
 func (a *Author) mandateOf(t proposal.Terms, role string) (record.ID, proposal.Mandate, error) {
+	if fill, _ := proposal.FillOf(t.Effects); fill.Partial && t.NoticeIsMandate(a.State.People) {
+		return record.ID{}, proposal.Mandate{}, member.CheckRole(role, member.Rules)
+	}
 	decision, m, ok := a.LatestMandate(role, func(m proposal.Mandate) bool {
 		return m.Convener == a.Me.ID && (t.Seats == 0 || t.Seats == int(m.Seats)) &&
 			(t.Type == "" || t.Type == m.TypeFor(a.State.People, t))

@@ -10,6 +10,10 @@ var resultWording = wording{messages: Table{
 	"election/stays-without-seat": {
 		Text: "{0} can't stay, because they don't have the role {1t}", Status: Usage,
 	},
+	"election/part-with-mandate": {
+		Text: "the members agreed to an election of all holders of this role",
+		Hint: "let everyone stand again, or hold the election at a meeting that decides by the votes cast",
+	},
 	"board/decides":       {Text: "Majority at a board's meeting, except for money and tasks"},
 	"board/by-seats":      {Text: "more than half of the seats"},
 	"board/by-votes-cast": {Text: "more yes than no, if more than half of the seats take part"},
