@@ -77,7 +77,7 @@ func (s *step) erasable(doc record.ID, from origin) (made history.Vertex, err er
 // the bodies, whatever becomes of the acts in the new order.
 func (c *Coop) finalActs() (all []*Acts) {
 	for _, l := range c.branches[1:] {
-		all = append(all, c.stateAt(l.below, l.below.minutes.LastWithout(c.find(l.by.After), l.by.ref)))
+		all = append(all, c.stateAt(l.below, c.lastCommittedBelow(l)))
 	}
 	return append(all, c.committed)
 }

@@ -418,16 +418,22 @@ func (c *Coop) findReseat(id record.ID) *reseat {
 	return nil
 }
 
+// lastCommittedBelow returns the last leader that a node could have seen committed on the branch below l, without
+// knowing of the re-seating.
+func (c *Coop) lastCommittedBelow(l *branch) history.Ref {
+	if l.by.lasting {
+		return l.below.minutes.CommittedWithout(c.find(l.by.After), l.by.ref)
+	}
+	return l.below.minutes.LastWithout(c.find(l.by.After), l.by.ref)
+}
+
 // noteReverted updates l.took with the acts that a node could have seen committed
 // on the branch below without knowing of the re-seating. What the old tellers
 // commit after seeing it was never final for anyone. The cost is proportional to
 // the new batches.
 func (c *Coop) noteReverted(l *branch) {
 	below, after := l.below.minutes, c.find(l.by.After)
-	last := below.LastWithout(after, l.by.ref)
-	if l.by.lasting {
-		last = below.CommittedWithout(after, l.by.ref)
-	}
+	last := c.lastCommittedBelow(l)
 	if _, stands := below.Place(l.tookTo); !stands || !c.h.InPast(l.tookTo, last) {
 		l.took, l.tookTo = nil, after
 	}
