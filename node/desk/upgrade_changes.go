@@ -36,6 +36,7 @@ var upgradeSummaries = []struct {
 	{member.SettledOrders, reason.New("adopt/settled-orders")},
 	{member.ClientWork, reason.New("adopt/billing")},
 	{member.ClientWork, reason.New("adopt/clients")},
+	{member.ClientWork, reason.New("adopt/wages")},
 	{member.SettledBooks, reason.New("adopt/settled-books")},
 }
 

@@ -42,6 +42,7 @@ func (b *sampleBuilder) playWorkerCoop() {
 	b.do(ana, wish.ReviewHours{All: true})
 	b.do(alex, wish.ReviewHours{All: true})
 	b.billClient(alex, couriers)
+	b.payWages(alex, meier)
 
 	b.nextDay()
 	b.do(meier, wish.AddHours{Hours: "7:45", Note: repairs})
