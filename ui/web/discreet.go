@@ -27,6 +27,7 @@ var discreetPages = map[string][]string{
 		"/orders/{id}/invoice", "/suppliers", "/suppliers/import", "/suppliers/{id}", "/suppliers/{id}/details",
 		"/suppliers/{id}/article", "/shop/stock", "/shop/details",
 		"/storefront", "/storefront/edit", "/sales", "/sales/new", "/sales/cash", "/sales/{id}", "/requests/{id}",
+		"/sales/day/{id}", "/sales/goods",
 
 		"/clients", "/clients/new", "/clients/{id}", "/clients/{id}/edit", "/jobs", "/jobs/new", "/jobs/{id}",
 		"/jobs/{id}/{day}", "/hours/month", "/wages", "/wages/{id}", "/invoices/tax", "/billing", "/billing/setup",
