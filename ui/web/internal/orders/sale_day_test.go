@@ -313,9 +313,14 @@ func TestBakeryBillsThreeWeeks(t *testing.T) {
 		holds := func(owner record.ID) int64 {
 			return s.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: owner}).Balance
 		}
-		got := []int64{holds(c.chi.See().Me.ID), holds(s.People.Coop), int64(s.Sales.Sales.Len()), int64(s.Problems().Len())}
-		if want := []int64{balance, income, 7 * (week + 1), 0}; !slices.Equal(got, want) {
-			t.Fatalf("week %d: Chi's balance, the income, the sales and the rejections are %v, want %v", week, got, want)
+		got := []int64{holds(c.chi.See().Me.ID), holds(s.People.Coop), int64(s.Sales.Sales.Len())}
+		if want := []int64{balance, income, 7 * (week + 1)}; !slices.Equal(got, want) {
+			t.Fatalf("week %d: Chi's balance, the income and the sales are %v, want %v", week, got, want)
+		}
+		for _, p := range s.Problems().All() {
+			if p.Reason.Code != "order/not-repeating" { // a seller's node and the teller's may both open the next day
+				t.Errorf("week %d: %s was rejected: %v", week, p.Kind, p.Reason)
+			}
 		}
 		c.wait(67 * time.Hour)
 	}
@@ -371,8 +376,4 @@ func saleDayForms(t *testing.T, covered map[string]bool) {
 	c.sync(c.bo)
 	c.bo.Refuses(wish.HandOver{Sales: []string{sold}, Cash: true, Seen: []string{euros(products[0].Price.N)}}, "sale/due-changed")
 	f.Send(day, "finish")
-}
-
-func TestSaleDayFormsSignOnce(t *testing.T) {
-	saleDayForms(t, map[string]bool{})
 }
