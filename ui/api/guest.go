@@ -64,6 +64,8 @@ func (v *View) screen(answer any) error {
 	case *PeriodA:
 		a.Accounts = keep(a.Accounts, func(x PeriodAccount) bool { return a.MaySign || v.SeesBalance(x.Who.ID) })
 	case *ReportEntriesA:
+		shown = v.SeesTrade(ownerOfFigure(a.Figure.ReportFigure))
+		a.Figure.Lines = keep(a.Figure.Lines, func(f ReportFigure) bool { return v.SeesBalance(ownerOfFigure(f)) })
 		a.Entries = keep(a.Entries, v.seesReportEntry)
 	case *UnusualA:
 		a.Entries = keep(a.Entries, v.seesReportEntry)
@@ -84,7 +86,9 @@ func (v *View) screen(answer any) error {
 	case *JournalEntriesA:
 		a.Entries = keep(a.Entries, v.seesJournalEntry)
 	case *BookEntryA:
-		shown = v.SeesAll() || v.seesBookEntry(*a)
+		shown = v.SeesAll() && v.seesEntryID(a.ID) || !v.SeesAll() && v.seesBookEntry(*a)
+	case *BookEntriesA:
+		a.Entries = keep(a.Entries, func(e BookEntry) bool { return v.seesEntryID(e.ID) })
 	case *Attachment:
 		shown = v.seesAttachment(a.ID)
 	case *AttachmentsA:
@@ -117,8 +121,17 @@ func (v *View) seesStoredPayment(id record.ID) bool {
 	return v.SeesTrade(p.From, p.To) || v.SeesAll() && (p.By == me.ID || v.State.Countersigns(me, p))
 }
 
-func (v *View) seesReportEntry(e ReportEntry) bool {
-	return !v.State.Ledger.Payments.Has(e.ID) || v.seesStoredPayment(e.ID)
+func (v *View) seesReportEntry(e ReportEntry) bool { return v.seesEntryID(e.ID) }
+
+// seesEntryID is false for an entry of the books that is a hidden payment.
+func (v *View) seesEntryID(id record.ID) bool {
+	return !v.State.Ledger.Payments.Has(id) || v.seesStoredPayment(id)
+}
+
+// ownerOfFigure returns the account with which a figure's key ends, or zero for a total or a category.
+func ownerOfFigure(f ReportFigure) record.ID {
+	id, _ := record.ParseID(f.Key[strings.LastIndex(f.Key, "/")+1:])
+	return id
 }
 
 // seesDeal includes disputed deals for members, who may have to mediate or vote on them.

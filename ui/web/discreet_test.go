@@ -59,11 +59,11 @@ func TestDiscreetPagesKeepWhatMembersNeed(t *testing.T) {
 	}
 	webtest.WantText(t, gil.Post("/books", "do", "export", "format", "hledger"), hidden)
 	webtest.CheckPageTexts(t, bo, "/payments/"+c.payment, "HUSH therapy")
-	webtest.CheckPageTexts(t, gil, webtest.PageOfPerson(c.chi), "13.37")
+	webtest.CheckPageTexts(t, gil, webtest.PageOfPerson(c.chi), "10.44")
 	webtest.CheckPageTexts(t, gil, "/treasury?unit=hour", "HUSH fine", "All accounts")
 
 	c.decide("bylaw:privacy=balances")
-	webtest.CheckPageTexts(t, gil, webtest.PageOfPerson(c.chi), "!13.37", "The bylaws hide")
+	webtest.CheckPageTexts(t, gil, webtest.PageOfPerson(c.chi), "!10.44", "The bylaws hide")
 	webtest.CheckPageTexts(t, gil, "/treasury?unit=hour", "HUSH fine", "!All accounts")
 	webtest.CheckPageTexts(t, gil, "/expenses", "HUSH plasters")
 	webtest.CheckPageTexts(t, gil, "/orders/"+c.order+"/lists?list=members", "Chi")
