@@ -23,7 +23,6 @@ type Details struct {
 	Exemption, Footer string
 	TaxName           string
 	Language          string // a tag, or "" for the reader's
-	Salt              string // keeps anyone from confirming a guess at an erased document
 }
 
 type detailField struct {
@@ -36,7 +35,7 @@ func (d *Details) fields() []detailField {
 		{"seller", &d.Seller.Name}, {"seller-address", &d.Seller.Address}, {"seller-tax", &d.Seller.TaxNumber},
 		{"buyer", &d.Buyer.Name}, {"buyer-address", &d.Buyer.Address}, {"buyer-tax", &d.Buyer.TaxNumber},
 		{"reference", &d.Reference}, {"note", &d.Note}, {"exemption", &d.Exemption}, {"footer", &d.Footer},
-		{"tax", &d.TaxName}, {"language", &d.Language}, {"salt", &d.Salt},
+		{"tax", &d.TaxName}, {"language", &d.Language},
 	}
 }
 

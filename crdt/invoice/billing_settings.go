@@ -71,8 +71,13 @@ func (s *State) Tax() Tax {
 }
 
 func (x act) putSetup(b Setup) error {
-	_, badSeries := ParseSeries(cmp.Or(b.Series, "1"))
 	x.setup.Put(record.ID{}, b)
+	return b.Check()
+}
+
+// Check returns an error if a text or the series is invalid.
+func (b Setup) Check() error {
+	_, badSeries := ParseSeries(cmp.Or(b.Series, "1"))
 	return cmp.Or(badSeries, checkText(b.Name), checkBlock(b.Address), checkText(b.TaxNumber), checkBlock(b.Footer),
 		checkBlock(b.Exemption))
 }

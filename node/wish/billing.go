@@ -2,7 +2,6 @@ package wish
 
 import (
 	"cmp"
-	"crypto/rand"
 	"slices"
 	"strings"
 
@@ -68,7 +67,6 @@ func (p PreparedInvoice) statements() ([]Statement, error) {
 		p.Body.Bill.Details = doc
 		return record.MarshalFields(p.Body)
 	}
-	p.Details.Salt = rand.Text()
 	return append(createDocument(invoice.DetailsSchemaName, p.Details.Ops()), act...), nil
 }
 
@@ -210,15 +208,13 @@ func (w InvoiceLine) read(a *Author, x desk.InvoiceDraft) (l invoice.Line, err e
 	if l.Quantity, l.Time, err = readBilledQuantity(w.Quantity); err != nil || l.Quantity == 0 {
 		return l, err
 	}
-	var errs [4]error
+	var errs [5]error
 	l.First, errs[0] = readDayOr(w.From, 0)
 	l.Last, errs[1] = readDayOr(w.Until, l.First)
 	if l.First = cmp.Or(l.First, l.Last); l.Time {
 		l.Price = cmp.Or(l.Price, x.Client.RateOn(cmp.Or(l.First, x.Through)))
 	}
 	switch {
-	case l.Text == "" && !l.Time:
-		return l, reason.New("billing/no-text")
 	case strings.TrimSpace(w.Price) != "":
 		l.Price, errs[2] = a.readSignedAmount(w.Price, x.Client.Unit)
 	case l.Price == 0:
@@ -226,6 +222,9 @@ func (w InvoiceLine) read(a *Author, x desk.InvoiceDraft) (l invoice.Line, err e
 	}
 	if strings.TrimSpace(w.Tax) != "" {
 		l.Rate, errs[3] = desk.FindTaxRate(a.State, w.Tax)
+	}
+	if l.Text == "" && !l.Time {
+		errs[4] = reason.New("billing/no-text")
 	}
 	return l, cmp.Or(errs[:]...)
 }
@@ -241,7 +240,7 @@ func readBilledQuantity(typed string) (n int64, isTime bool, err error) {
 	}
 	if !isTime {
 		if n, err = amount.Parse(size, "", 3, ledger.MaxAmount); err != nil {
-			return 0, false, reason.New("billing/quantity", text.Begin(typed, 40))
+			return 0, false, reason.New("billing/quantity", text.Begin(typed, 30))
 		}
 	}
 	if negative {

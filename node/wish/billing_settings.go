@@ -40,7 +40,7 @@ func (w SetUpBilling) Statements(a *Author) ([]Statement, error) {
 	default:
 		return nil, reason.New("request/field", "paper")
 	}
-	return fieldStatement(invoice.KindSetup, s), nil
+	return fieldStatement(invoice.KindSetup, s), s.Check()
 }
 
 func setBlockIfGiven(field, given *string) {

@@ -143,7 +143,7 @@ func billingSetupCmd(t *cli.Terminal) *cobra.Command {
 		cli.FlagOrNil(in, in.String, &w.Footer, "footer", "the text at the bottom of each invoice")
 		cli.FlagOrNil(in, in.String, &w.Exemption, "exemption", "the reason for charging no tax")
 		cli.FlagOrNil(in, in.String, &w.Next, "next", "the number of the next invoice, such as 2027-0042")
-		in.StringVar(&w.Paper, "paper", "", "the paper size: a4 or letter")
+		in.StringVar(&w.Paper, "page-size", "", "the paper size: a4 or letter")
 	}, func(ctx context.Context, w wish.SetUpBilling) error {
 		if w != (wish.SetUpBilling{}) {
 			return t.Sign(ctx, w, t.Tr("saved for future invoices"))

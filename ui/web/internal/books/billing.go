@@ -5,7 +5,6 @@ import (
 	"html/template"
 	"net/url"
 	"strconv"
-	"strings"
 
 	"coop/crdt/invoice"
 	"coop/node/wish"
@@ -48,6 +47,8 @@ type draftPage struct {
 	Extra bool     // see [wish.IssueInvoice]
 	Later []string // likewise
 
+	WaivePath string // of the page that asks whether to waive the work, or "" on that page
+
 	Sheet  template.HTML // only a review has it
 	Posted []kit.Field
 }
@@ -66,6 +67,10 @@ func showInvoiceDraft(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		return showReview(v, r, api.InvoiceDraftR, typedDraft(r))
 	}
 	d := draftPage{Extra: w.Extra, Later: w.Later, Chart: v.Categories()}
+	if query := r.URL.Query(); !query.Has("waive") {
+		query.Set("waive", "1")
+		d.WaivePath = "?" + query.Encode()
+	}
 	if d.InvoiceDraft, err = api.InvoiceDraftR.Answer(v, w); err != nil {
 		return out, err
 	}
@@ -109,7 +114,7 @@ func typedRows(v *kit.Visit) (all []wish.InvoiceLine) {
 			Text: typed("text"), Quantity: cmp.Or(typed("quantity"), "0"), Price: typed("price"), Tax: typed("tax"),
 			From: typed("from"), Until: typed("until"),
 		}
-		if l.Text+l.Price == "" && !strings.Contains(l.Quantity, ":") {
+		if l.Text+l.Price == "" && (l.Quantity == "1" || l.Quantity == "0") {
 			l.Quantity = "0"
 		} else {
 			used = i + 1

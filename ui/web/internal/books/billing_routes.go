@@ -37,8 +37,9 @@ var billingSubject = kit.Subject{
 	Tab: kit.ManageTab,
 	ErrorFields: kit.ErrorFields{
 		"amount": {"price-*"}, "billing/quantity": {"quantity-*"}, "billing/no-text": {"text"},
-		"billing/no-price": {"text-*"}, "billing/long-text": {"text", "text-*", "address", "footer", "exemption"},
-		"billing/period": {"until"}, "billing/due": {"due"}, "billing/series": {"next"},
+		"billing/no-price": {"text-*"}, "date/unreadable": {"from", "until", "due"},
+		"billing/long-text": {"text", "text-*", "name", "tax_number", "service", "address", "footer", "exemption"},
+		"billing/period":    {"until"}, "billing/due": {"due"}, "billing/series": {"next"},
 		"billing/credit-range": {"amount"}, "billing/credit-day": {"day"}, "billing/frees-part": {"amount"},
 		"billing/month-billed": {"from"}, "tax/no-start": {"from"}, "tax/no-category": {"category"},
 		"tax": {"tax", "rates"},

@@ -71,7 +71,7 @@ func billingForms(t *testing.T, covered map[string]bool) {
 	f.Send("/billing", "issue")
 	f.Send("/billing/credit/W-0042", "sign", "amount", "5")
 	c.work("1", 20)
-	f.Send("/billing/draft/Surgery", "waive")
+	f.Send("/billing/draft/Surgery?waive=1", "waive")
 	f.User = webtest.OpenAsMember(t, taxedFoodCoop(t))
 	f.Send("/invoices/tax?first=2020-01-01", "move")
 }
@@ -98,11 +98,11 @@ func sendBillingForm(t *testing.T, user *webtest.User, at, page, do string, fiel
 func TestTaxOfOrdersIsOfferedOnce(t *testing.T) {
 	const at = "/invoices/tax?first=2020-01-01"
 	ana := webtest.OpenAsMember(t, taxedFoodCoop(t))
-	webtest.WantText(t, ana.Get(at), "Sales at 7% €34.58 €2.42", "Purchases at 7% €35.00 €2.45", "€2.42 of tax", "€2.45 of tax")
+	webtest.WantText(t, ana.Get(at), "Sales at 7%€34.58€2.42", "Purchases at 7%€35.00€2.45", "€2.42 of tax", "€2.45 of tax")
 	sendBillingForm(t, ana, at, ana.Get(at), "move")
 	sendBillingForm(t, ana, at, ana.Get(at), "move")
 	webtest.WantNoText(t, ana.Get(at), "still counts in the surplus")
-	webtest.WantText(t, ana.Get(at), "Sales at 7% €34.58 €2.42")
+	webtest.WantText(t, ana.Get(at), "Sales at 7%€34.58€2.42")
 }
 
 func TestBillingDraftKeepsInputAndPrintsInTheClientsLanguage(t *testing.T) {

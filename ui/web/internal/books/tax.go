@@ -2,6 +2,7 @@ package books
 
 import (
 	"cmp"
+	"html/template"
 	"strings"
 
 	"coop/crdt/category"
@@ -39,6 +40,19 @@ func (f booksHelpers) TaxField(chart []api.Category, name string) *kit.FormInput
 	in := f.Input(name, f.Say("Tax included"), "")
 	in.Options, in.EmptyOption = rates[:len(rates)-1], "–"
 	return &in
+}
+
+// TaxName returns what an invoice calls its tax. The usual names for VAT follow the reader's language.
+func (f booksHelpers) TaxName(name string) template.HTML {
+	if name == "" {
+		return f.Say("Tax")
+	}
+	for _, l := range f.Languages() {
+		if l.Sentence("VAT") == name {
+			return f.Say("VAT")
+		}
+	}
+	return kit.Isolated(name)
 }
 
 // TypedTaxes returns the tax of an invoice as its form shows it.
@@ -79,7 +93,7 @@ func showTax(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	var d taxPage
 	d.BillingSetup, err = api.BillingSetupR.Answer(v, api.Nothing{})
 	for _, rate := range d.TaxRates {
-		d.Rates = strings.TrimSpace(d.Rates + " " + r.FormatInput(rate))
+		d.Rates = strings.TrimSpace(d.Rates + " " + r.FormatInput(rate) + "%")
 	}
 	if err == nil && d.TaxFrom != "" {
 		d.Report = new(api.TaxReportA)
@@ -91,7 +105,7 @@ func showTax(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 }
 
 func saveTax(v *kit.Visit) (string, error) {
-	rates := strings.Fields(strings.NewReplacer(", ", " ", ";", " ").Replace(cmp.Or(v.Typed("rates"), "0")))
+	rates := strings.Fields(strings.NewReplacer(", ", " ", ";", " ", "%,", " ", "%", " ").Replace(cmp.Or(v.Typed("rates"), "0")))
 	w := wish.SetTax{Name: v.Typed("name"), From: v.Typed("from"), Rates: rates}
 	return v.SignAndConfirm(w, v.Say("Saved. This applies to future invoices."), "")
 }
