@@ -15,6 +15,7 @@ var wageWording = wording{
 			Text:   "the net pay of {0} must be between zero and their gross pay",
 			Status: Usage,
 		},
+		"wage/who":       {Text: "choose the worker whom these figures are for", Status: Usage},
 		"wage/twice":     {Text: "{0} is named twice", Status: Usage},
 		"wage/row":       {Text: "check the figures of {0}: {1}", Status: Usage},
 		"wage/unchanged": {Text: "the list already has these figures", Status: Usage},

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"coop/crdt/menu"
+	"coop/crdt/reason"
 	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/sheet"
@@ -30,6 +31,7 @@ var wageSubject = kit.Subject{
 	Things: map[string]kit.ThingPages{"pay-list": {Path: "/wages/", Icon: "calendar"}},
 	ErrorFields: kit.ErrorFields{
 		"wage/figures": {"net-*"}, "wage/row": {"gross-*", "net-*", "employer-*"}, "wage/no-rate": {"who"},
+		"wage/who": {"worker-new"},
 	},
 	Parts: map[string]menu.Part{wagesPath: menu.Clients},
 	Links: func(f kit.Frame) []kit.MenuLink {
@@ -88,6 +90,9 @@ func showPayList(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 
 func enterWages(v *kit.Visit) (string, error) {
 	w := wish.EnterWages{Month: v.PathValue("id"), Version: v.Typed("version"), Cancel: v.Typed("do") == "cancel"}
+	if v.Typed("worker-new") == "" && v.Typed("gross-new")+v.Typed("net-new")+v.Typed("employer-new") != "" {
+		return "", reason.New("wage/who")
+	}
 	for _, row := range v.FilledFields("worker-") {
 		w.Slips = append(w.Slips, wish.WageFigures{Who: row.Value, Gross: v.Typed("gross-" + row.Name),
 			Net: v.Typed("net-" + row.Name), Employer: v.Typed("employer-" + row.Name)})

@@ -37,6 +37,7 @@ func TestPayListIsEnteredSignedAndListedToTransfer(t *testing.T) {
 	if page := c.ana.PostExpecting(path, http.StatusBadRequest, append(typed, "700")...); !strings.Contains(page, `"700"`) {
 		t.Error("the form has lost a wrong figure")
 	}
+	c.ana.PostExpecting(path, http.StatusBadRequest, "do", "enter", "gross-new", "96")
 	c.ana.Post(path, append(typed, "70")...)
 	c.sync()
 	page := c.bo.Get(path)
@@ -66,7 +67,7 @@ func wageForms(t *testing.T, covered map[string]bool) {
 	ana := webtest.FormTrial{User: c.ana, T: t, Covered: covered}
 	bo := webtest.FormTrial{User: c.bo, T: t, Covered: covered}
 	ana.Send("/wages", "advance", "amount", "20")
-	ana.Send("/wages/"+month, "enter")
+	ana.Send("/wages/"+month, "enter", "worker-new", c.ana.Whom(otherJose), "gross-new", "50")
 	c.sync()
 	bo.Send("/wages/"+month, "sign")
 	c.sync()
