@@ -45,7 +45,7 @@ func wageRateCmd(t *cli.Terminal) *cobra.Command {
 		Use: "rate AMOUNT", Short: "Propose the gross pay for an hour or a month", Args: cli.Args(cobra.ExactArgs(1)),
 		Example: "coop wage rate 14.50 --class Probation --from 2027-01-01",
 		RunE: func(c *cobra.Command, a []string) error {
-			w.Amount, w.Title = a[0], strings.TrimSuffix(t.Tr("Rate of pay")+": "+w.Who+w.Class, ": ")
+			w.Amount, w.Title = a[0], t.Tr("Rate of pay")
 			return t.Sign(c.Context(), w, "proposal opened", shared.VoteHint)
 		},
 	}
