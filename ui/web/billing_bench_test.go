@@ -8,7 +8,6 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/hours"
 	"coop/crdt/order"
-	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -47,7 +46,7 @@ func BenchmarkTargetInvoiceDrafts(b *testing.B) {
 			}
 		}
 		for some := range slices.Chunk(lines, hours.MaxLines) {
-			h.Does(webtest.SignedAsIs{Kind: hours.KindAdd, Body: record.MarshalFields(hours.AddBody{Lines: some})})
+			h.Does(webtest.SignedAsIs{Kind: hours.KindAdd, Body: hours.AddBody{Lines: some}})
 		}
 		through = last.String()
 	}
