@@ -55,10 +55,11 @@ func TestEveryCommandIsInTheHelpOfOneArea(t *testing.T) {
 
 // otherMeanings lists the commands in which the name of one of [olderFlags] means something else.
 var otherMeanings = map[string]string{
-	"to":    "bank enter,bill send,entry add",                                                           // a recipient
-	"since": "history",                                                                                  // an edit
-	"paper": "meeting conclude,meeting count",                                                           // paper ballots
-	"all":   "bank confirm,help,hours confirm,invite list,listing list,news,order owed list,service,up", // things, not people
+	"to":    "bank enter,bill send,entry add", // a recipient
+	"since": "history",                        // an edit
+	"paper": "meeting conclude,meeting count", // paper ballots
+	"all": "bank confirm,client job list,client list,help,hours confirm,hours from-shifts," +
+		"invite list,listing list,news,order owed list,service,up", // things, not people
 }
 
 func TestOneSpellingIsShownForEachMeaning(t *testing.T) {
