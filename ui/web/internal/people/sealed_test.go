@@ -89,8 +89,8 @@ func TestPersonIsToldOfChangedPrivateDetails(t *testing.T) {
 	webtest.WantText(t, a.Post(page, "do", "save", "phone", "=555"), "only membership admin")
 	nodetest.AwaitSame(ana, others[0])
 	webtest.CheckPageTexts(t, b, "/news", "changed your private details")
-	if got := webtest.FilledValue(t, b.Get(page), "phone"); got != "=555" {
-		t.Errorf("Bo sees the number %q", got)
+	if !strings.Contains(b.Get(page), `name="phone" value="=555"`) {
+		t.Error("Bo's form lacks the number")
 	}
 	if file, _ := a.Fetch("/people/details?save=csv"); !strings.Contains(file, "'=555") {
 		t.Errorf("the register lacks the number, or has it as a formula:\n%s", file)
