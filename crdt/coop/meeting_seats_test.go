@@ -88,3 +88,18 @@ func TestConvenerCannotChooseWhoStays(t *testing.T) {
 	equal(t, "the terms", errorText(err), "")
 	h.hole(true, h.bo, "election/part-with-mandate", kind, body)
 }
+
+func TestBoardCorrectsItsVotesUntilTheyTakeEffect(t *testing.T) {
+	h := newHallIn(t, 7, member.Rules)
+	h.seatBoard(idsOf(h.bo, h.cy, h.dee, h.all[5], h.all[6])...)
+	id := h.boardBudget()
+	h.end(id, named(yes, h.bo, h.cy, h.dee, h.all[5])...)
+	h.refused(h.bo, "room/concluded", proposal.KindConclude, proposal.ConclusionBody{Poll: id, Revision: 1})
+	right := append(named(yes, h.bo, h.cy, h.dee), named(no, h.all[6])...)
+	slices.SortFunc(right, func(a, b proposal.NamedVote) int { return a.Director.Compare(b.Director) })
+	h.end(id, right...)
+	h.ends(id, open, "")
+	h.cast(id, h.all[3:4], yes)
+	h.ends(id, passed, "")
+	equal(t, "the count", h.ana.proposal(id).Count, proposal.Count{Yes: 3, No: 1})
+}

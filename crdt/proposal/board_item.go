@@ -1,6 +1,7 @@
 package proposal
 
 import (
+	"bytes"
 	"cmp"
 	"slices"
 
@@ -88,6 +89,11 @@ func fillPost(on Subjects, p Proposal, e Effect) error {
 
 // recordVotes stores the directors' votes on which both officers agree. A director's own ballot comes before it.
 func (a *roomAct) recordVotes(votes []NamedVote) {
+	if a.poll.Declared.Applies && a.poll.BoardItem(a.p) { // it may be a correction
+		for _, director := range a.p.Voters {
+			a.proxyBallots.Delete(proxyKey(a.p.ID, director, record.ID{}))
+		}
+	}
 	for _, named := range votes {
 		marks := widenMarks(named.Marks)
 		if room := &a.poll.Procedure; isZero(named.Director) {
@@ -106,8 +112,9 @@ func (a *roomAct) recordVotes(votes []NamedVote) {
 func (a *roomAct) checkNamedVotes(votes []NamedVote) error {
 	d, _ := DelegationOf(a.p.Effects)
 	board, err := a.people.Board(d.Board)
+	corrects := a.poll.Declared.Applies && len(votes) > 0 && !bytes.Equal(a.r.Body, a.item.Close.Body)
 	switch {
-	case a.poll.BoardItem(a.p) && a.item.Close.Agreed():
+	case a.poll.BoardItem(a.p) && a.item.Close.Agreed() && !corrects:
 		return reason.New("room/concluded")
 	case len(votes) == 0:
 		return nil

@@ -45,7 +45,9 @@ func (a *roomAct) requestClose(b ConclusionBody) error {
 			a.poll.Conduct.Proxies = a.proxiesFor(a.people, a.p, a.poll)
 			a.recordVotes(b.Votes)
 		}
-		a.item.Present = a.quorum()
+		if a.item.Present = a.quorum(); a.poll.Declared.Applies && a.poll.BoardItem(a.p) {
+			a.item.Present = a.turnout(a.item) // a correction counts it again
+		}
 		a.discardCounts()
 	}
 	a.Items.Put(b.Poll, a.item)

@@ -12,7 +12,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/tally"
-	"coop/node/desk"
 )
 
 type (
@@ -45,8 +44,9 @@ type (
 		IfEnded *Said `json:"if_ended,omitempty"` // the result of ending the vote in the app now; not in tasks
 		// while it waits and the room may decide it, those present who cannot vote in the app
 		WithoutDevice []Who          `json:"without_device,omitempty"`
-		VotesWaiting  []DirectorVote `json:"votes_waiting,omitempty"` // what the other officer of a board has signed
-		VotesRecord   *record.ID     `json:"votes_record,omitempty"`  // the record that has those votes
+		VotesWaiting  []DirectorVote `json:"votes_waiting,omitempty"`  // what the other officer of a board has signed
+		VotesRecorded []DirectorVote `json:"votes_recorded,omitempty"` // what both signed, while they can correct it
+		VotesRecord   *record.ID     `json:"votes_record,omitempty"`   // the record that has those votes
 
 		Witnesses      []Who `json:"witnesses,omitempty"`        // who confirmed a disputed count or a board's vote
 		DemandsToRefer int   `json:"demands_to_refer,omitempty"` // how many demands send it to the next meeting
@@ -171,6 +171,9 @@ func describeItem(v *View, shown *Proposal, p proposal.Proposal) *AgendaItem {
 	if out.Outcome != nil || out.IfEnded != nil {
 		out.WithProxies = i.withProxies(shown.Result)
 	}
+	if stage == "waiting" && out.Meeting.Status == "unsigned" || i.votesCorrectable() {
+		i.fillDirectorVotes(out)
+	}
 	i.fillSeats(out)
 	i.fillSignatures(out, m)
 	i.fillProxies(out)
@@ -208,12 +211,6 @@ func (i itemView) fillPreview(out *AgendaItem, m meeting.Meeting) {
 			out.AppOnly == nil {
 			out.WithoutDevice = append(out.WithoutDevice, i.who(id))
 		}
-	}
-	request, votes := desk.VotesToConfirm(i.item, i.Me.ID)
-	for _, vote := range votes {
-		marks := widenMarks(vote.Marks)
-		shown := DirectorVote{i.optionalWho(vote.Director), marks, i.ballotText(i.poll.Type, marks), vote.Reason}
-		out.VotesWaiting, out.VotesRecord = append(out.VotesWaiting, shown), &request
 	}
 }
 
@@ -435,9 +432,10 @@ func (i itemView) actions(out *AgendaItem) []string {
 			proposal.Notice(people, i.p.Effects) == 0,
 		"close": presides && (len(out.Closing) > 1 || i.poll.BoardItem(i.p) ||
 			!slices.ContainsFunc(out.Closing, func(w Who) bool { return w.ID == me })),
-		"count":   counts,
-		"reorder": m.Signs(me) && m.Open() && people.Has(member.DeclaredResults),
-		"decline": !nominations && len(i.Declinable(i.p)) > 0,
+		"correct-votes": sitting && m.Signs(me) && i.votesCorrectable(),
+		"count":         counts,
+		"reorder":       m.Signs(me) && m.Open() && people.Has(member.DeclaredResults),
+		"decline":       !nominations && len(i.Declinable(i.p)) > 0,
 		"witness": i.item.Count.Agreed() && s.CheckWitness(people, me, i.p) == nil ||
 			i.item.Close.Agreed() && s.MayConfirm(people, i.p, me),
 		"demand": (out.Stage == "counted" || out.Stage == "voting" && s.Suspended(i.poll)) &&

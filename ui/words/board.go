@@ -55,7 +55,8 @@ var boardWording = wording{messages: Table{
 	},
 	"board/too-few-devices": {
 		Text: "{0q} needs the signatures of {1} of its members, but only {2} with a vote can sign on a device",
-		Hint: "ask all members instead, or help another board member to set up a device",
+		Hint: "ask all members instead, or help another board member to set up a device. " +
+			"To repay a receipt, use an expense claim",
 	},
 	"board/no-power": {
 		Text: "{1q} is not among the powers of {0q}",

@@ -35,7 +35,8 @@ func showEndOfVote(v *api.View, r *kit.Visit) (kit.Page, error) {
 		d.fillRoom(r)
 	}
 	return kit.Page{
-		Template: "meeting-vote-end", Title: "End the vote in the app", Data: d, Style: "meeting-vote", Shown: kit.Shown(v, p.ID),
+		Template: "meeting-vote-end", Title: "End the vote in the app", Data: d, Style: "meeting-vote",
+		Shown: kit.Shown(v, p.ID),
 	}, nil
 }
 
@@ -45,7 +46,7 @@ func (d *endVotePage) fillRoom(r *kit.Visit) {
 		d.Answers = append(d.Answers, countRow{Name: "none", Label: string(r.Say("None of these"))})
 	}
 	recorded, papers := map[record.ID]api.DirectorVote{}, map[string]int{}
-	for _, vote := range d.Item.VotesWaiting {
+	for _, vote := range slices.Concat(d.Item.VotesRecorded, d.Item.VotesWaiting) {
 		if vote.Director == nil {
 			papers[d.choiceOf(vote)]++
 		} else {
@@ -57,7 +58,13 @@ func (d *endVotePage) fillRoom(r *kit.Visit) {
 			d.Answers[i].Votes = strconv.Itoa(papers[a.Name])
 		}
 	}
-	for _, who := range d.Silent {
+	directors := slices.Clone(d.Silent)
+	for _, vote := range d.Item.VotesRecorded {
+		if vote.Director != nil && !slices.Contains(directors, *vote.Director) {
+			directors = append(directors, *vote.Director)
+		}
+	}
+	for _, who := range directors {
 		row := directorRow{Who: who}
 		if vote, ok := recorded[who.ID]; ok {
 			row.Choice, row.Reason = d.choiceOf(vote), vote.Reason
