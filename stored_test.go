@@ -33,6 +33,7 @@ func TestStoredSlicesAreNotComparedWithNil(t *testing.T) {
 	// These are fields of requests that merely share a name with a stored one.
 	requests := map[string]bool{
 		"node/wish/meeting.go Present": true, "node/wish/meeting_vote_named.go Votes": true, "ui/api/client.go Body": true,
+		"crdt/listing/columns.go Roles": true, "crdt/listing/refine.go Roles": true,
 	}
 	for _, f := range files {
 		if f.test || !names([]string{"crdt/", "node/desk", "node/wish", "ui/api"}, f.dir) || f.dir == "crdt/record" {

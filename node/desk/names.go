@@ -171,13 +171,14 @@ func distinguish(s *coop.State, m member.Member) *reason.Reason {
 	return reason.New("member/apart-founder", m.ID, m.Name, m.Status.String(), time.UnixMilli(m.Since))
 }
 
-// describeDeparture says whether a former member left or was expelled, and what they owe.
+// describeDeparture says whether a former member left or was expelled, and what they owe unless the
+// bylaws keep balances private.
 func describeDeparture(s *coop.State, m member.Member) *reason.Reason {
 	code := "gone/left"
 	if m.Status == member.StatusExpelled {
 		code = "gone/expelled"
 	}
-	if debts := Owes(s, m.ID); debts != nil {
+	if debts := Owes(s, m.ID); debts != nil && s.People.Bylaws.Text(member.Privacy) != member.PrivacyBalances {
 		return reason.New(code+"-owing", debts)
 	}
 	return reason.New(code)

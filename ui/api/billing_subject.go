@@ -13,7 +13,7 @@ func billingSubject() subject {
 			{name: "books/client-invoices", title: "Invoices to clients", like: ClientInvoice{},
 				read: clientInvoiceRows, successor: countedWithParent},
 			{name: "books/client-prices", title: "Fees and prices", like: BillingTerms{}, read: billingTermsRows,
-				successor: countedWithParent},
+				successor: func(p Predecessor) leftItems { return leftItems{count: p.Invoices.Terms.Len()} }},
 		},
 	}
 }

@@ -136,6 +136,7 @@ var keywords = []column{
 	{name: "sponsor", title: "Membership admin"}, {name: "treasurer", title: "Treasurer"},
 	{name: "moderator", title: "Moderator"}, {name: "buyer", title: "Buyer"}, {name: "auditor", title: "Auditor"},
 	{name: "scrutineer", title: "Scrutineer"}, {name: "board", title: "Board"},
+	{name: "job-planner", title: "Job planner"},
 }
 
 // KeywordTitle returns the English wording of a cell of the kind [ColumnKeyword], which is also the key of its

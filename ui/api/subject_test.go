@@ -165,7 +165,7 @@ var continuing = map[string]int{
 	"people": 4, "listings": 1, "proposals": 1, "payments": 1, "budgets": 1,
 	"bylaws": -1, "drafts": -1, "roles": -1, "balances": -1, "auto-accept": -1,
 	"baskets": -1, "votes": -1, "polls": -1, "outcomes": -1, "books/share-movements": -1,
-	"order-adjustments": -1, "parts": -1,
+	"order-adjustments": -1, "parts": -1, "books/client-invoices": -1,
 }
 
 func checkCells(t *testing.T, table Table, rows []TableRow) {

@@ -47,7 +47,7 @@ var clientSubject = kit.Subject{
 		"job/ends-early": {"last"}, "job/before-change": {"day"}, "dividend/option": {"basis"},
 	},
 	Parts: map[string]menu.Part{
-		weekPath: menu.Clients, monthPath: menu.Clients, clientsPath: menu.Clients, probationPath: menu.Clients,
+		weekPath: menu.Clients, clientsPath: menu.Clients, probationPath: menu.Clients,
 	},
 	Links: func(f kit.Frame) []kit.MenuLink {
 		return []kit.MenuLink{

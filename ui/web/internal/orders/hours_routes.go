@@ -29,7 +29,7 @@ var hoursSubject = kit.Subject{
 		"hours/unchanged": {"hours"}, "hours/unreadable": {"hours"}, "note": {"reason"},
 		"hours/absent": {"client"}, "hours/kind": {"kind"}, "hours/until": {"until"},
 	},
-	Parts: map[string]menu.Part{HoursPath: menu.Hours},
+	Parts: map[string]menu.Part{HoursPath: menu.Hours, monthPath: menu.Clients},
 	Links: func(f kit.Frame) []kit.MenuLink {
 		return []kit.MenuLink{{Menu: kit.MoneyMenu, Path: HoursPath, Label: f.Say("Hours worked")}}
 	},
