@@ -69,6 +69,7 @@ func TestCommandsAndFlagsRemain(t *testing.T) {
 // TestReasonCodesRemain checks the codes and their statuses, which determine
 // exit statuses and HTTP statuses.
 func TestReasonCodesRemain(t *testing.T) {
+	tier.Long(t)
 	forEachFixture(t, func(t *testing.T, _ *lab, m manifest) {
 		for code, status := range m.Codes {
 			entry, ok := words.English.Says[code]

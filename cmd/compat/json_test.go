@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"coop/internal/tier"
 )
 
 // lost lists what the JSON value was has and is lacks. Objects may gain fields.
@@ -62,6 +64,7 @@ func decodeAll(t *testing.T, text string) (all []any) {
 // the current one, which ui/api generates from its routes and types. This is
 // stricter than the usual OpenAPI differs, which let an optional field go.
 func TestOpenAPIRemains(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	read := func(root string) any {
 		return keyLists(decodeAll(t, string(readFile(t, filepath.Join(root, "docs", "openapi.json"))))[0])
@@ -102,6 +105,7 @@ func keyLists(v any) any {
 // TestCommandFieldsRemain covers the JSON that commands build themselves,
 // which is not in the OpenAPI reference.
 func TestCommandFieldsRemain(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	current := countJSONTags(t, "../..")
 	for _, commit := range pinnedReleases(t) {

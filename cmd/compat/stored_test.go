@@ -150,6 +150,7 @@ func rows(table string, loose []int) (all []any) {
 
 // TestReleasedFilesStillOpen uses the photo, the backup, the sync file and the exports of each release.
 func TestReleasedFilesStillOpen(t *testing.T) {
+	tier.Long(t)
 	forEachFixture(t, func(t *testing.T, l *lab, m manifest) {
 		l.do("restored", "backup", "restore", "files/backup", "--words", "files/words", "--device", "another")
 		if was, is := l.do("ana", "ledger", "payments"), l.do("restored", "ledger", "payments"); is != was {

@@ -44,6 +44,7 @@ var liveRoutes = []string{
 }
 
 func TestRoutesAnswerTheSame(t *testing.T) {
+	tier.Long(t)
 	forEachRecording(t, func(t *testing.T, l *lab, m manifest) {
 		for home, v := range m.Visits {
 			l.start(home)

@@ -126,6 +126,7 @@ func startV1Node(t *testing.T) *v1Player {
 
 // TestAPIV1HonoursKeysAndLocks checks that idempotency keys and key locking cover /v1.
 func TestAPIV1HonoursKeysAndLocks(t *testing.T) {
+	tier.Long(t)
 	p := startV1Node(t)
 	const pay = `POST /v1/payments {"who":"treasury","amount":"1"}`
 	first, second := p.request("ana", pay, api.OnceHeader, "k"), p.request("ana", pay, api.OnceHeader, "k")

@@ -260,6 +260,7 @@ func TestImportReportsJoinRequestThatNeedsApproval(t *testing.T) {
 
 // TestImportOmitsJoinRequestThatALaterFileApproves reads a request alone, and then before the file with its approval.
 func TestImportOmitsJoinRequestThatALaterFileApproves(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	v := newOfflineCoop(t)
 	request := v.writeJoinRequest(v.dir)
@@ -349,6 +350,7 @@ func TestRequestsByDriveAreExplained(t *testing.T) {
 }
 
 func TestSyncNoteAsksForPhotos(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	v := newOfflineCoop(t)
 	picture, file := filepath.Join(v.dir, "goat.png"), filepath.Join(v.dir, "photos.bundle")

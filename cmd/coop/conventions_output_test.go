@@ -17,6 +17,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/internal/host"
+	"coop/internal/tier"
 )
 
 // creatingCommands each create something in a co-op of one member. A # stands for a number that differs in each round.
@@ -38,6 +39,7 @@ var creatingCommands = []string{
 // TestListsAndIDsSuitScripts runs every list that needs no argument, and passes each ID to the "show" beside the
 // command that printed it.
 func TestListsAndIDsSuitScripts(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	home, root := filepath.Join(t.TempDir(), "a"), translatedRoot("en")
 	prices := filepath.Join(t.TempDir(), "prices.csv")

@@ -186,6 +186,7 @@ func (h testDir) startPair() (a, b *exec.Cmd) {
 
 // TestTypedAddressIsRemembered checks that a typed address is saved even if its peer is already connected.
 func TestTypedAddressIsRemembered(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	h := testDir{t, shortDir(t), program(t)}
 	h.mustRun("a", "found", "--name", "Willow Street", "--as", "Ana")

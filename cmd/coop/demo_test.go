@@ -112,6 +112,7 @@ func TestDemoJSONReportsAllNodes(t *testing.T) {
 
 // TestInterruptedDemoLeavesNothing stops the demo while nodes run.
 func TestInterruptedDemoLeavesNothing(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	dir := shortDir(t)
 	c := demoIn(t, dir)
@@ -153,6 +154,7 @@ func interruptAfter(t *testing.T, c *exec.Cmd, text string) {
 
 // TestCtrlCEndsLongRunningCommands sends Ctrl-C to commands that run until interrupted.
 func TestCtrlCEndsLongRunningCommands(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	dir := shortDir(t)
 	coop := func(args ...string) *exec.Cmd {

@@ -197,6 +197,7 @@ var onComputer = regexp.MustCompile(`On\s+(\w+)'s\s+computer`)
 // TestTerminalGuideWorks runs the first session of docs/reference/terminal.md, each block on the computer that the text
 // names.
 func TestTerminalGuideWorks(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)
 	who, played := "Ana", 0
@@ -263,6 +264,7 @@ func TestLANAndArchiveGuidesWork(t *testing.T) {
 
 // TestSingleComputerGuideWorks runs the single-computer session of docs/reference/terminal.md in one shell.
 func TestSingleComputerGuideWorks(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)
 	var lines []string

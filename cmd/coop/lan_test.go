@@ -245,6 +245,7 @@ func (l *testLAN) isFullMesh(hosts int) bool {
 // TestComputersFindEachOtherOnLAN has two computers find each other without internet and without an address in the
 // invitation. It then disconnects and reconnects them.
 func TestComputersFindEachOtherOnLAN(t *testing.T) {
+	tier.Long(t)
 	if testing.Short() {
 		t.Skip("short")
 	}

@@ -11,11 +11,13 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/internal/host"
+	"coop/internal/tier"
 )
 
 // TestOnlyTerminalFollowsLocale checks that a terminal follows the locale, with and without a running
 // node, and that pipes and JSON do not.
 func TestOnlyTerminalFollowsLocale(t *testing.T) {
+	tier.Long(t)
 	dir := filepath.Join(t.TempDir(), "a")
 	open := func(lang string, tty bool) (*cli.Terminal, *bytes.Buffer) {
 		var out bytes.Buffer

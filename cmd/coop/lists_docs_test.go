@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	coop "coop/cmd/coop"
+	"coop/internal/tier"
 	"coop/ui/api"
 )
 
@@ -75,6 +76,7 @@ func wantDocumented(t *testing.T, path string, documented, actual map[string]str
 // TestTasksTableMatchesProgram compares the kinds of task in the CLI reference with the constants of package desk. A
 // kind can be dismissed if a key is derived from it.
 func TestTasksTableMatchesProgram(t *testing.T) {
+	tier.Long(t)
 	const path = "docs/reference/cli.md"
 	documented, actual := map[string]string{}, map[string]string{}
 	_, rows := tableRows(section(t, readTextFile(t, path), "Status and tasks"), "Kind")

@@ -8,6 +8,7 @@ import (
 
 	coop "coop/cmd/coop"
 	"coop/crdt/proposal"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -34,6 +35,7 @@ func TestMissedQuorumShowsShortfall(t *testing.T) {
 // TestExpiredPollAsksForNoVote checks a poll whose deadline has passed by the local clock: no command asks for a vote
 // or says that it passed, and a late voter is warned.
 func TestExpiredPollAsksForNoVote(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	s := newDocRunner(t)
 	s.run("Ana", `coop found --name "Willow Street" --as Ana --unit hour --quiet`)

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	coop "coop/cmd/coop"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -19,6 +20,7 @@ import (
 // TestVerifyShowsStagesAndLots checks that the output of "coop verify" is enough to recompute the seed, and that a
 // recount of the BLT file has that seed and elects the same option.
 func TestVerifyShowsStagesAndLots(t *testing.T) {
+	tier.Long(t)
 	_, ana, rest := nodetest.Willow(t, true, "Bo")
 	id := ana.Does(wish.OpenProposal{Title: "Paint", Type: "elect", Options: []wish.PollOption{{Text: "Red"}, {Text: "Blue"}}})
 	ana.Votes(id, "Red")

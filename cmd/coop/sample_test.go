@@ -11,10 +11,13 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"coop/internal/tier"
 )
 
 // TestSampleCoopCanBeExplored explores the sample co-op in the real program, from the welcome page and back.
 func TestSampleCoopCanBeExplored(t *testing.T) {
+	tier.Long(t)
 	dir, temp := shortDir(t), shortDir(t)
 	coop := commandsIn(t, dir)
 	program := coop("--no-mdns", "--listen", "127.0.0.1:0")

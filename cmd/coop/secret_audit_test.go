@@ -10,6 +10,7 @@ import (
 
 	coop "coop/cmd/coop"
 	"coop/crdt/proposal"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/nodetest/belenios"
@@ -19,6 +20,7 @@ import (
 // TestSecretPollCanBeRecounted recounts a poll in which one member changes their vote, and an absent trustee has a
 // proxy.
 func TestSecretPollCanBeRecounted(t *testing.T) {
+	tier.Long(t)
 	street, ana, rest := nodetest.Willow(t, true, "Bo", "Cy", "Di", "Ed")
 	all := append([]*nodetest.House{ana}, rest...)
 	await := func(what string, done func(*proposal.State) bool) {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"coop/crdt/proposal"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -16,6 +17,7 @@ import (
 
 // TestSecretVotingWorksWithoutNode has Ana, the only teller, use the CLI while her node is not running.
 func TestSecretVotingWorksWithoutNode(t *testing.T) {
+	tier.Long(t)
 	street, ana, rest := nodetest.Willow(t, true, "Bo", "Cy", "Di", "Ed")
 	all, home := append([]*nodetest.House{ana}, rest...), filepath.Dir(ana.Home.StoreDir())
 	nodetest.Decide([]string{"trustees:Ana,Bo,Cy", "bylaw:proxy-max=1", "bylaw:secret-people=1"}, all...)

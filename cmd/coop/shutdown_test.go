@@ -9,11 +9,14 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"coop/internal/tier"
 )
 
 // TestOpenTabsDoNotDelayShutdown stops the program while a browser holds its
 // event streams, a request that it never finishes, and an unused connection.
 func TestOpenTabsDoNotDelayShutdown(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	h := newClusterDir(t)
 	h.createCoop("Ana", 0)

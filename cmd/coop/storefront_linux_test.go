@@ -25,6 +25,7 @@ import (
 	"coop/cmd/internal/hosting"
 	"coop/crdt/member"
 	"coop/crdt/sale"
+	"coop/internal/tier"
 	"coop/node/keys"
 	"coop/node/wish"
 	"coop/sync/p2p"
@@ -109,6 +110,7 @@ func (s hostedShop) build() (dir string) {
 }
 
 func TestHostedStorefrontServesOnlyTheShop(t *testing.T) {
+	tier.Long(t)
 	s := startShop(t)
 	var picture bytes.Buffer
 	orPanic(0, png.Encode(&picture, image.NewGray(image.Rect(0, 0, 600, 400))))

@@ -2,7 +2,6 @@ package main_test
 
 import (
 	"bufio"
-	"coop/node/nodetest/machine"
 	"fmt"
 	"io"
 	"os"
@@ -11,11 +10,15 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"coop/internal/tier"
+	"coop/node/nodetest/machine"
 )
 
 // TestConnectionFloodBlocksNoMember floods Ana's node with connections from the members' own address. Bo can still join
 // and connect.
 func TestConnectionFloodBlocksNoMember(t *testing.T) {
+	tier.Long(t)
 	if os.Geteuid() != 0 {
 		machine.Lacks(t, "making network namespaces takes root")
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/keys"
 	"coop/node/store"
 )
@@ -13,6 +14,7 @@ import (
 // TestUnreadableExportIsRefused checks that an audit file with a confirmed record of an
 // unknown kind passes neither verify nor past import.
 func TestUnreadableExportIsRefused(t *testing.T) {
+	tier.Long(t)
 	h := testDir{t, shortDir(t), program(t)}
 	h.mustRun("a", "found", "--name", "Willow Street", "--as", "Ana")
 	h.mustRun("b", "found", "--name", "Elm Street", "--as", "Bo")

@@ -166,6 +166,7 @@ type upgradeResult struct {
 // TestUpgradeKeepsReleasesAnswers upgrades all three members of a co-op from release 3a2c32c, and
 // compares the result with that release's answers.
 func TestUpgradeKeepsReleasesAnswers(t *testing.T) {
+	tier.Long(t)
 	h := unpackFormat0(t)
 	before := map[string][]string{}
 	for _, home := range format0Members {
@@ -255,6 +256,7 @@ func (h testDir) forgetFormat0Words(home string) string {
 // TestUpgradeWorksInBrowser upgrades two members with the page's button. A folder of
 // Ana's that lacks the recovery phrase then follows as her second computer.
 func TestUpgradeWorksInBrowser(t *testing.T) {
+	tier.Long(t)
 	h, second := unpackFormat0(t), unpackFormat0(t)
 	press := func(home, offer, code string) *webSession {
 		s := openWebSession(t, h.home(home))
@@ -284,6 +286,7 @@ func TestUpgradeWorksInBrowser(t *testing.T) {
 // TestUpgradeRefusesUnsafeStarts covers a missing recovery phrase, a folder in the way, a
 // running old program, and two members who both upgrade first.
 func TestUpgradeRefusesUnsafeStarts(t *testing.T) {
+	tier.Long(t)
 	h := unpackFormat0(t)
 	check(t, os.WriteFile(h.home("words"), []byte(h.forgetFormat0Words("bo")), 0o600))
 	h.wantRefusal("usage", "bo", "upgrade", "--first")

@@ -20,6 +20,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"coop/internal/tier"
 )
 
 // webSession is a browser session with the web UI of the real program.
@@ -332,6 +334,7 @@ func TestInvitationLinkOpensJoinPage(t *testing.T) {
 // TestBrowserSwitchesBetweenAccounts switches between two accounts in a real browser, with its rules for forms and
 // cookies.
 func TestBrowserSwitchesBetweenAccounts(t *testing.T) {
+	tier.Long(t)
 	dir := shortDir(t)
 	coop := commandsIn(t, dir)
 	if out, err := coop("found", "--name", "Willow Street", "--as", "Ana").CombinedOutput(); err != nil {

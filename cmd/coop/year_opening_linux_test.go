@@ -16,6 +16,7 @@ import (
 )
 
 func TestTerminalAsksAboutTables(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	h := newBankHome(t)
 	for command, file := range map[string]string{

@@ -10,6 +10,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/internal/tier"
 )
 
 var noRule = record.Marshal(ledger.RuleBody{})
@@ -53,6 +54,7 @@ func TestNewcomersShareOneBacklogLimit(t *testing.T) {
 // The state equals that of applying everything at once, for any order of arrival
 // and any checkpoint.
 func TestBacklogConvergesInAnyOrder(t *testing.T) {
+	tier.Long(t)
 	for seed := range uint64(6) {
 		dice := rand.New(rand.NewPCG(seed, 0))
 		w, ds := found(t, "Ana", "Ben", "Cleo")

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/fund"
 	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/internal/tier"
 )
 
 var noPurpose bank.Purpose
@@ -205,6 +206,7 @@ func TestUndoneImportRestoresTheOpeningBalance(t *testing.T) {
 }
 
 func TestUndoneTopUpsLeaveRoomForOtherCorrections(t *testing.T) {
+	tier.Long(t)
 	b := newBookkeepers(t, member.Rules)
 	rent := b.post(b.key(1, -7, 1), b.id, noPurpose)
 	wrong := bank.BookBody{Account: b.account, Import: record.ID{1}}

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/crdt/tally"
+	"coop/internal/tier"
 )
 
 func (h *hall) withdraws(id record.ID, d *testDevice) {
@@ -491,6 +492,7 @@ func TestMinutesGiveNoHolderTooManyProxies(t *testing.T) {
 }
 
 func TestWhoeverNominatedTheWinnerOfASecretVoteCannotElectALoser(t *testing.T) {
+	tier.Long(t)
 	for how, want := range map[string]int{"withdrawn": 1, "withdraws": 0, "withdrawn and loses": 0} {
 		h := newHall(t, 12)
 		work := h.withTrustees()

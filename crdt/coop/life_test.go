@@ -17,6 +17,7 @@ import (
 	"coop/crdt/minutes"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/tier"
 )
 
 // randomRun is a random run of a co-op, in which devices write concurrently, sync
@@ -387,6 +388,7 @@ const randomRuns = 16
 // TestSameRecordsGiveSameState checks that the same records give the same state, regardless of
 // order, duplicates and intermediate reads.
 func TestSameRecordsGiveSameState(t *testing.T) {
+	tier.Long(t)
 	var passed, failed, wrong, forks, epochs, minuted, reseated, took int
 	for seed := range uint64(randomRuns) {
 		l, all := live(t, seed, 160)
@@ -470,6 +472,7 @@ func cachedTables(t testing.TB, c *coop.Coop) []byte {
 // TestAnySnapshotRestoresSameState checks that restoring from any snapshot, a damaged one or none gives
 // the same state as never stopping.
 func TestAnySnapshotRestoresSameState(t *testing.T) {
+	tier.Long(t)
 	for seed := range uint64(randomRuns / 4) {
 		_, all := live(t, 100+seed, 120)
 		random := rand.New(rand.NewPCG(seed, 3))

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/crdt/tally"
+	"coop/internal/tier"
 )
 
 // newLargeHall has 40 members under the latest rules. The 12 who have a device are returned first.
@@ -203,6 +204,7 @@ func TestItemAndItsRepeatNeverBothPass(t *testing.T) {
 }
 
 func TestBallotOpposesOnlyWhomItOffered(t *testing.T) {
+	tier.Long(t)
 	for _, how := range []string{"earlier", "concurrent", "added to a count", "too few are offered"} {
 		h, _ := newLargeHall(t)
 		id := h.opens(h.bo, h.electionTerms(tally.TypeApprove, 3, h.bo, h.cy), fill("cook"))
@@ -375,6 +377,7 @@ func TestEveryNodeDoubtsAFalseResult(t *testing.T) {
 }
 
 func TestPaperResultOutlastsTheKeyOfASecretVote(t *testing.T) {
+	tier.Long(t)
 	h := newHallIn(t, 9, member.Rules)
 	work, terms := h.withTrustees(), h.electionTerms(tally.TypeApprove, 1, h.bo, h.dee)
 	terms.Secret = true

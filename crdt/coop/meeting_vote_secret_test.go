@@ -8,6 +8,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/crdt/tally"
+	"coop/internal/tier"
 )
 
 func (m *mill) secretPoll(t proposal.Terms, effects ...proposal.Effect) record.ID {
@@ -18,6 +19,7 @@ func (m *mill) secretPoll(t proposal.Terms, effects ...proposal.Effect) record.I
 }
 
 func TestSecretBallotsOfFewPeopleStayEncrypted(t *testing.T) {
+	tier.Long(t)
 	m := newMill(t, member.Rules)
 	m.bylaw(member.ProxyMax, 2, "")
 	work := m.withTrustees()
@@ -46,6 +48,7 @@ func TestSecretBallotsOfFewPeopleStayEncrypted(t *testing.T) {
 }
 
 func TestOneAbsenteeCannotVetoASecretPoll(t *testing.T) {
+	tier.Long(t)
 	m := newMill(t, member.Rules)
 	work := m.withTrustees()
 	m.bylaw(member.SecretPeople, 1, "")

@@ -14,11 +14,13 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/table"
+	"coop/internal/tier"
 )
 
 // TestStateMachineSurvivesAnyBody checks that the state machine survives any body, and gives a reason
 // for each rejected record.
 func TestStateMachineSurvivesAnyBody(t *testing.T) {
+	tier.Long(t)
 	_, ana, ben, cleo, dora, eve := village(t)
 	gift, poll := ana.pay(ben.id(), 100), ana.open()
 	for _, d := range []*testDevice{ben, cleo, dora, eve} {

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/tier"
 )
 
 // linden is a co-op of Ana, Bo and Chi with the guests Dee and Eli. Ana's laptop is its only teller.
@@ -196,6 +197,7 @@ var supportStories = map[string]func(l *linden) record.ID{
 }
 
 func TestSupportDecidesForcedChanges(t *testing.T) {
+	tier.Long(t)
 	for name, story := range supportStories {
 		t.Run(name, func(t *testing.T) {
 			l := newLinden(t, member.Rules)

@@ -13,6 +13,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/tier"
 )
 
 // street returns a co-op of six members with Ana, Ben and Cleo as tellers. All
@@ -87,6 +88,7 @@ func (d *testDevice) everywhere() {
 // TestForcedChangeReplacesLostTellers checks that four of six members can replace the tellers when two of
 // three are gone, and that every node then commits the waiting acts.
 func TestForcedChangeReplacesLostTellers(t *testing.T) {
+	tier.Long(t)
 	w, ds := street(t)
 	ana, dora, eve, finn := ds[0], ds[3], ds[4], ds[5]
 	paid := dora.pay(ana.id(), 700)
@@ -217,6 +219,7 @@ func (d *testDevice) placed() {
 // TestForcedChangeReordersUnseenCommits checks that when a leader unknown to a re-seating appears,
 // the acts that it committed are ordered again and reported.
 func TestForcedChangeReordersUnseenCommits(t *testing.T) {
+	tier.Long(t)
 	w, ds := street(t)
 	ana, ben, dora, eve, finn := ds[0], ds[1], ds[3], ds[4], ds[5]
 	paid := ana.pay(w.id, 900)
@@ -253,6 +256,7 @@ func TestForcedChangeReordersUnseenCommits(t *testing.T) {
 // TestConcurrentForcedChangesConverge checks that the smaller ID wins between two re-seatings,
 // and that one which replaces the winner overrides both, in any order of arrival.
 func TestConcurrentForcedChangesConverge(t *testing.T) {
+	tier.Long(t)
 	w, ds := street(t)
 	ana, ben, cleo, dora, eve, finn := ds[0], ds[1], ds[2], ds[3], ds[4], ds[5]
 	r := eve.plan(dora, eve, finn)
@@ -304,6 +308,7 @@ func TestConcurrentForcedChangesConverge(t *testing.T) {
 // TestForcedChangeNeedsEveryRequirement checks that a re-seating is invalid when any one requirement is
 // missing.
 func TestForcedChangeNeedsEveryRequirement(t *testing.T) {
+	tier.Long(t)
 	enough := []string{"Ana", "Dora", "Eve", "Finn"}
 	for _, test := range []struct {
 		name string
@@ -416,6 +421,7 @@ func TestForcedChangeNeedsEveryRequirement(t *testing.T) {
 // or a signer leaves, even if the old tellers commit those acts on their branch
 // too.
 func TestForcedChangeStaysValid(t *testing.T) {
+	tier.Long(t)
 	w, ds := street(t)
 	ana, eve, finn := ds[0], ds[4], ds[5]
 	id := eve.act(member.KindReseat, w.signedBy(eve.plan(ds[3], eve), "Ana", "Dora", "Eve", "Finn").Encode())
@@ -711,6 +717,7 @@ func TestForcedChangesOfOneChainAreLimited(t *testing.T) {
 // A deposed sole teller keeps writing, and each record is committed on the old
 // branch. The cost per record must stay constant.
 func TestDeposedTellerCostsLittle(t *testing.T) {
+	tier.Long(t)
 	w, ds := found(t, "Ana")
 	ana := ds[0]
 	ben, cleo := ana.join("Ben"), ana.join("Cleo")

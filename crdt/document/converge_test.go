@@ -6,11 +6,13 @@ import (
 
 	"coop/crdt/document"
 	"coop/crdt/record"
+	"coop/internal/tier"
 )
 
 // TestEditsConvergeInAnyOrder has several devices edit at random and sync occasionally. Every arrival order, with
 // or without dropped caches, must give byte-identical documents that match Automerge.
 func TestEditsConvergeInAnyOrder(t *testing.T) {
+	tier.Long(t)
 	worlds := 40
 	if testing.Short() {
 		worlds = 10

@@ -9,6 +9,7 @@ import (
 
 	"coop/crdt/history"
 	"coop/crdt/record"
+	"coop/internal/tier"
 )
 
 // model is a reference implementation that stores every record's ancestors as a
@@ -380,6 +381,7 @@ func (g *grower) broken(h record.Header, key *record.Private, intros []intro) *r
 // TestHistoryAgreesWithModel compares the history with the model on random worlds, in the order of
 // creation and in other orders.
 func TestHistoryAgreesWithModel(t *testing.T) {
+	tier.Long(t)
 	seed := newSeed(t)
 	for i, s := range shapes {
 		t.Run(s.name, func(t *testing.T) {

@@ -11,6 +11,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/internal/tier"
 )
 
 // crowd is a world in which random people perform valid and invalid acts.
@@ -315,6 +316,7 @@ func (c *crowd) checkBudgets(t *rapid.T) {
 }
 
 func TestRandomPaymentsKeepInvariants(t *testing.T) {
+	tier.Long(t)
 	rapid.Check(t, func(t *rapid.T) {
 		c := &crowd{world: newWorld(), final: map[record.ID]ledger.Payment{}, lines: map[string]int64{}}
 		c.grant(idOf("p"), ledger.BudgetLine{Payee: bo, Unit: "euro", Total: 500, Instalments: 3})

@@ -184,6 +184,7 @@ func (f *tellerMachine) checkPeople(e *seen, no int, view bitset) {
 
 // The incremental result equals the specification's, for any order of arrival.
 func TestFollowsTheSpecification(t *testing.T) {
+	tier.Long(t)
 	epochs, batches := 0, 0
 	for seed := range uint64(120) {
 		w := newWorld(planOf(seed, false), seed)
@@ -210,6 +211,7 @@ func TestFollowsTheSpecification(t *testing.T) {
 // With at most f faulty tellers per epoch, one of any two nodes' logs is a prefix
 // of the other. Delivering batches only at the end changes nothing.
 func TestViewsContinueEachOther(t *testing.T) {
+	tier.Long(t)
 	for seed := range uint64(250) {
 		w := newWorld(planOf(seed+1000, false), seed+1000)
 		signed := w.sign(t)
@@ -308,6 +310,7 @@ func observed(h *history.History, m *minutes.Minutes) string {
 // A node that repeatedly restarts from its cache behaves as if it had never
 // stopped.
 func TestRestartFromCacheChangesNothing(t *testing.T) {
+	tier.Long(t)
 	takenBack := 0
 	for seed := range uint64(240) {
 		w := newWorld(planOf(seed, seed%2 == 0), seed)

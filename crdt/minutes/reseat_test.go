@@ -8,6 +8,7 @@ import (
 
 	"coop/crdt/history"
 	"coop/crdt/minutes"
+	"coop/internal/tier"
 )
 
 // reseat invents a re-seating: a record that branches off a committed leader among
@@ -123,6 +124,7 @@ func (f *tellerMachine) checkSince(w *world, view bitset, r reseat, want []batch
 // The log after a re-seating matches the specification, whether records arrive
 // before or after it, and after a restart.
 func TestForcedChangeFollowsTheSpecification(t *testing.T) {
+	tier.Long(t)
 	tried, epochs, batches := 0, 0, 0
 	for seed := range uint64(200) {
 		w := anyWorld(seed)

@@ -8,6 +8,7 @@ import (
 
 	"coop/crdt/history"
 	"coop/crdt/minutes"
+	"coop/internal/tier"
 )
 
 // An argument checks the steps of docs/internals/safety.md against the verdicts of the real code.
@@ -65,6 +66,7 @@ func (a *argument) check(t *testing.T, w *world) {
 }
 
 func TestStepsOfTheSafetyArgumentHold(t *testing.T) {
+	tier.Long(t)
 	for m := 4; m <= minutes.MaxTellers; m++ {
 		a := argument{failed: map[int]uint64{}}
 		for seed := range uint64(40) {

@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"coop/crdt/record"
+	"coop/internal/tier"
 )
 
 // accepted reports whether bytes decode to a record with a valid signature.
@@ -23,6 +24,7 @@ func accepted(b []byte) bool {
 // TestChangedRecordIsRefused tries every value for every byte of a small record, and flips every bit of larger
 // ones.
 func TestChangedRecordIsRefused(t *testing.T) {
+	tier.Long(t)
 	bit := func(b []byte, i int) (out []byte) {
 		for k := range 8 {
 			out = append(out, b[i]^1<<k)

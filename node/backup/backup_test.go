@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/backup"
 	"coop/node/keys"
 	"coop/node/nodetest"
@@ -30,6 +31,7 @@ func read(b []byte, root *record.Private) (backup.Held, error) {
 
 // TestAnyDamageIsDetected checks that changing or omitting any byte of a backup is detected.
 func TestAnyDamageIsDetected(t *testing.T) {
+	tier.Long(t)
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Offers("Soup")
 	whole, root := ana.Backup(), rootOf(t, ana)

@@ -96,6 +96,7 @@ func check(t *testing.T, err error) {
 // TestStartKeepsOneStepInHeap checks that a start without caches keeps at most one step in
 // the heap, and reaches the same state.
 func TestStartKeepsOneStepInHeap(t *testing.T) {
+	tier.Long(t)
 	p := newHistory(t, "")
 	c, _ := p.cacher(t, len(p.records))
 	ahead, told := 0, 0
@@ -118,6 +119,7 @@ func TestStartKeepsOneStepInHeap(t *testing.T) {
 // TestInterruptedStartResumes checks that a start resumes from the steps of an interrupted
 // one.
 func TestInterruptedStartResumes(t *testing.T) {
+	tier.Long(t)
 	p := newHistory(t, "")
 	c, _ := p.cacher(t, len(p.records))
 	c.Load = func(ref history.Ref) *record.Record {
@@ -203,6 +205,7 @@ func (p past) stream(t *testing.T, c *cacher.Cacher) (states []*coop.State) {
 // data directory knows an anchor that arrives late, as after the loss of the
 // store.
 func TestBusyNodeStillFreesEachStep(t *testing.T) {
+	tier.Long(t)
 	p := newHistory(t, "")
 	c, _ := p.cacher(t, 0)
 	if got, want := len(p.stream(t, c)), len(p.records)/cacher.Step; got != want {
@@ -246,6 +249,7 @@ func TestReplacedCacheStaysMappedWhileUsed(t *testing.T) {
 }
 
 func TestLimitOnOperationsGrowsWithTheCoop(t *testing.T) {
+	tier.Long(t)
 	p := newHistory(t, "")
 	defer cacher.LimitActs(5)()
 	c, _ := p.cacher(t, 0)

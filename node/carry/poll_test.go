@@ -5,6 +5,7 @@ import (
 
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/carry"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -23,6 +24,7 @@ func TestOtherTypesOfPollDoNotReturnAsYesNoVotes(t *testing.T) {
 }
 
 func TestSecretPollDoesNotReturnAsPublicVote(t *testing.T) {
+	tier.Long(t)
 	_, ana, rest := nodetest.Willow(t, true, "Bo", "Cy", "Di", "Ed")
 	nodetest.Decide([]string{"trustees:Ana,Bo,Cy"}, append(rest, ana)...)
 	ana.Does(wish.OpenProposal{Title: "Soup", Secret: true})

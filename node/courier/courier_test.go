@@ -14,6 +14,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/courier"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -50,6 +51,7 @@ func offers(h *nodetest.House, title string) record.ID {
 // TestOnlyRecipientsOpenSyncFile checks that a sync file opens for its recipients, and not for anyone removed before
 // it was written.
 func TestOnlyRecipientsOpenSyncFile(t *testing.T) {
+	tier.Long(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dee")
 	bo, chi, dee := others[0], others[1], others[2]
 	street.Part(dee)
@@ -79,6 +81,7 @@ func TestOnlyRecipientsOpenSyncFile(t *testing.T) {
 // TestExtraRecipientsDisplaceNobody checks that with too many recipients, extra devices displace nobody else, and new
 // guests displace neither members nor earlier guests.
 func TestExtraRecipientsDisplaceNobody(t *testing.T) {
+	tier.Long(t)
 	const many = 1100
 	var keys []*record.Private
 	for i := range many {

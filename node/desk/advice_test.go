@@ -9,6 +9,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -51,6 +52,7 @@ func typed(h *nodetest.House, advice *reason.Reason, code string, list int) (sea
 
 // TestAdviceToAddTellersWorks checks that three members with one teller get advice, and that following it works.
 func TestAdviceToAddTellersWorks(t *testing.T) {
+	tier.Long(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora Ann")
 	bo, chi, dora := others[0], others[1], others[2]
 	told := advice(bo)
@@ -123,6 +125,7 @@ func TestAdviceToAddTellersWorks(t *testing.T) {
 // TestNoProposalIsAdvisedWhileTellerIsAway checks that no change of tellers is advised while the only teller is away,
 // even just after a start. The proposal would wait too, and could pass when it is no longer wanted.
 func TestNoProposalIsAdvisedWhileTellerIsAway(t *testing.T) {
+	tier.Long(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo := others[0]
 	ana.Close()
@@ -188,6 +191,7 @@ func TestAdviceToForceTellerChangeWorks(t *testing.T) {
 // TestReachableDevicesAreSuggestedFirst checks that reachable devices are suggested first, lost ones never, and as many
 // as the advice says.
 func TestReachableDevicesAreSuggestedFirst(t *testing.T) {
+	tier.Long(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora", "Eli")
 	bo, chi, dora, eli := others[0], others[1], others[2], others[3]
 	nodetest.Decide([]string{"tellers:Ana,Bo"}, append([]*nodetest.House{ana}, others...)...)
@@ -226,6 +230,7 @@ func TestReachableDevicesAreSuggestedFirst(t *testing.T) {
 // TestIndirectlyReachableDeviceIsPreferred checks that every node prefers an indirectly reachable device to one that
 // only wrote later.
 func TestIndirectlyReachableDeviceIsPreferred(t *testing.T) {
+	tier.Long(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora", "Eli")
 	bo, chi := others[0], others[1]
 	for _, h := range others[2:] {
@@ -253,6 +258,7 @@ func TestIndirectlyReachableDeviceIsPreferred(t *testing.T) {
 // TestUnreachableTellersAreReportedAfterADay checks that advice about unreachable tellers is available at once and is
 // shown unasked after a day.
 func TestUnreachableTellersAreReportedAfterADay(t *testing.T) {
+	tier.Long(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora", "Eli", "Fay")
 	bo, chi, houses := others[0], others[1], append([]*nodetest.House{ana}, others...)
 	nodetest.Decide([]string{"tellers:Ana,Bo,Chi"}, houses[:4]...)

@@ -10,6 +10,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -26,6 +27,7 @@ func offers(title string) wish.AddListing {
 // TestPayableAmountFollowsTellerReach checks when a teller counts as reachable, and that the amount shown as payable
 // follows it.
 func TestPayableAmountFollowsTellerReach(t *testing.T) {
+	tier.Long(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
 	pay := func(amount string) wish.Pay { return wish.Pay{Who: "Bo", Amount: amount} }
@@ -161,6 +163,7 @@ func TestLastHeardIsLatestContactOrRecord(t *testing.T) {
 // TestRecordIsHeldByDevicesThatBuiltOnIt checks that a record counts as held by devices that built on it or report the
 // same records.
 func TestRecordIsHeldByDevicesThatBuiltOnIt(t *testing.T) {
+	tier.Long(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
 	reach := func(id record.ID) string {

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"coop/crdt/reason"
+	"coop/internal/tier"
 	"coop/node/keys"
 )
 
@@ -80,6 +81,7 @@ func TestOtherFormatsAreUntouched(t *testing.T) {
 // TestDamageIsNotAnotherFormat cuts secrets of both formats at every byte, and
 // checks that the remainder is never taken for an older or newer format.
 func TestDamageIsNotAnotherFormat(t *testing.T) {
+	tier.Long(t)
 	dir := filled(t)
 	format1, err := os.ReadFile(filepath.Join(dir, "secrets"))
 	if err != nil {

@@ -17,6 +17,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/keys"
 	"coop/node/nodetest/machine"
 )
@@ -464,6 +465,7 @@ func TestKnownPeersDoNotRewriteFile(t *testing.T) {
 // TestChangingGuardNeedsOldPassphrase checks that changing the guard needs the old passphrase. The
 // CLI asks for it first, but another client of the node might not.
 func TestChangingGuardNeedsOldPassphrase(t *testing.T) {
+	tier.Long(t)
 	h := open(t, filled(t))
 	defer h.Close()
 	latch := keys.NewLatch(h, time.Now)

@@ -100,6 +100,7 @@ func rename(h *nodetest.House, id record.ID, title string) {
 // that a crash of the child is harmless, and that a check compares only what
 // changed.
 func TestCheckReportsMismatchAndSurvivesCrash(t *testing.T) {
+	tier.Long(t)
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Automerge = child(t, "planted")
 	ana.Reopen()
@@ -218,6 +219,7 @@ func TestFailedChildStartSkipsNoDocument(t *testing.T) {
 // TestExportIsCompleteAndMatchesDisplay checks that no file is exported that is incomplete or differs from
 // what users see.
 func TestExportIsCompleteAndMatchesDisplay(t *testing.T) {
+	tier.Long(t)
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Automerge = child(t, "planted")
 	ana.Reopen()

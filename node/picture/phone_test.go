@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"coop/crdt/reason"
+	"coop/internal/tier"
 	"coop/node/picture"
 )
 
@@ -45,6 +46,7 @@ func greyJPEG(w, h int, progressive bool) []byte {
 
 // TestPhonePhotosAreReadInBoundedMemory checks that the full sizes of phone cameras are read in bounded memory.
 func TestPhonePhotosAreReadInBoundedMemory(t *testing.T) {
+	tier.Long(t)
 	for _, c := range []struct {
 		w, h        int
 		progressive bool

@@ -18,6 +18,7 @@ import (
 
 	"coop/crdt/listing"
 	"coop/crdt/reason"
+	"coop/internal/tier"
 	"coop/node/picture"
 )
 
@@ -127,6 +128,7 @@ func at(t *testing.T, b []byte, x, y int) string {
 // TestPhotoKeepsNoMetadata checks that a photo contains none of the image's
 // metadata.
 func TestPhotoKeepsNoMetadata(t *testing.T) {
+	tier.Long(t)
 	b := withExif(asJPEG(t, drawn(2000, 1500)), 1)
 	if got := tags(t, b); !slices.Contains(got, "GPSLatitude") {
 		t.Fatalf("the picture does not say where it was taken: %v", got)
@@ -188,6 +190,7 @@ func TestFormatsAreConvertedOrNamed(t *testing.T) {
 
 // TestNoiseFitsSizeLimit checks that an incompressible image still fits the size limit.
 func TestNoiseFitsSizeLimit(t *testing.T) {
+	tier.Long(t)
 	noise := image.NewRGBA(image.Rect(0, 0, 1280, 1280))
 	rand.NewChaCha8([32]byte{}).Read(noise.Pix)
 	p := made(t, encoded(t, func(b *bytes.Buffer) error { return png.Encode(b, noise) }))
@@ -262,6 +265,7 @@ func FuzzMake(f *testing.F) {
 // TestLargestAllowedImageIsRead checks that the largest allowed image can be read in each
 // encoding.
 func TestLargestAllowedImageIsRead(t *testing.T) {
+	tier.Long(t)
 	huge := image.NewPaletted(image.Rect(0, 0, 10_000, 5_000), color.Palette{color.White, color.Black})
 	if p := made(t, encoded(t, func(b *bytes.Buffer) error { return png.Encode(b, huge) })); p.Width != 1280 || p.Height != 640 {
 		t.Errorf("it is %d x %d", p.Width, p.Height)

@@ -10,6 +10,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"coop/crdt/listing"
+	"coop/internal/tier"
 	"coop/node/pricelist"
 	"coop/node/sheet"
 )
@@ -245,6 +246,7 @@ func TestHiddenRowsAreLeftOut(t *testing.T) {
 
 // TestLongTablesHaveOneDecimalSeparator has the only telling price beyond the rows that are read at once.
 func TestLongTablesHaveOneDecimalSeparator(t *testing.T) {
+	tier.Long(t)
 	c, err := supplier{}.read("name;price\nOven;1.250\n" + strings.Repeat("a;1\n", listing.MaxFileRows) + "Rye;2,50")
 	if n := len(c.Entries); err != nil || n != listing.MaxFileRows+2 {
 		t.Fatalf("%d articles: %v", n, err)

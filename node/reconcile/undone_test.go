@@ -8,6 +8,7 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -64,6 +65,7 @@ func (b bankers) wantBooks(want string) {
 }
 
 func TestUndoneImportCanBeRepeated(t *testing.T) {
+	tier.Long(t)
 	for _, rules := range []int64{4, member.Rules} {
 		b := newBankersUnder(t, rules).withGuest()
 		b.do(b.ana, wish.EnterBankLine{Opening: true, Amount: "500", Day: "2020-01-09"})
@@ -91,6 +93,7 @@ func TestRepeatedImportMovesATopUp(t *testing.T) {
 }
 
 func TestRepeatedImportCompletesADividedLine(t *testing.T) {
+	tier.Long(t)
 	b := newBankers(t).withGuest()
 	in := linesOf(line(2, 80, ""))
 	b.book(in)

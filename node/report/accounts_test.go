@@ -88,6 +88,7 @@ func compareWithHledger(t *testing.T, x report.Accounts, years ...year.Year) (co
 }
 
 func TestAccountsAgreeWithHledger(t *testing.T) {
+	tier.Long(t)
 	h := threeYears(t)
 	for _, during := range []year.Year{report.AllYears(), year2026} {
 		compareWithHledger(t, accountsOf(h.State, "hour", during), year2026)

@@ -14,6 +14,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/record"
 	"coop/crdt/year"
+	"coop/internal/tier"
 	"coop/node/report"
 	"coop/sync/flood"
 )
@@ -140,6 +141,7 @@ earlier-years 25/0:
 func yearsOf(a *coop.Acts) []year.Year { return a.YearEnv().UpTo(bank.MaxDay) }
 
 func TestAnnualAccountsAddUp(t *testing.T) {
+	tier.Long(t)
 	for seed := range *histories {
 		a, entries := randomCoop(seed).Minuted, 0
 		for _, unit := range a.People.Units {

@@ -9,12 +9,14 @@ import (
 	"coop/crdt/books"
 	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/report"
 )
 
 // TestReportsOfDaysAgreeWithEachEntry compares reports for random days, in zones on both sides of UTC, with sums over
 // all entries.
 func TestReportsOfDaysAgreeWithEachEntry(t *testing.T) {
+	tier.Long(t)
 	a, random, busy := randomCoop(0).Minuted, rand.New(rand.NewPCG(1, 1)), 0
 	var times []int64
 	isImported := imported(a)

@@ -116,6 +116,7 @@ func TestRandomJournalsPassHledgerAndBeancount(t *testing.T) {
 
 // TestAssertionsAreExact checks that both tools refuse a journal in which the smallest possible payment is missing.
 func TestAssertionsAreExact(t *testing.T) {
+	tier.Long(t)
 	e := exportOf(randomCoop(0))
 	provisional := regexp.MustCompile(`(?m)^[\d-]+ ! .*\n( .*\n)+`)
 	for format, check := range map[report.Format][]string{

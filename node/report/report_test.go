@@ -9,6 +9,7 @@ import (
 	"coop/crdt/books"
 	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/report"
 	"coop/sync/flood"
 )
@@ -182,6 +183,7 @@ func parseMinorUnits(decimal string) (n int64) {
 }
 
 func TestRefundsLowerTheTurnover(t *testing.T) {
+	tier.Long(t)
 	a := randomCoop(1).Minuted
 	turnover := func() int64 { return report.Build(a, "hour", report.ToDate(a)).Circulation.Turnover }
 	before, people := turnover(), a.People.Voters()
@@ -201,6 +203,7 @@ func TestRefundsLowerTheTurnover(t *testing.T) {
 }
 
 func TestRefundOfAnEarlierPeriodLowersOnlySpansWithItsPayment(t *testing.T) {
+	tier.Long(t)
 	a := randomCoop(1).Minuted
 	whole := report.ToDate(a)
 	turnovers := func() (all [3]int64) {

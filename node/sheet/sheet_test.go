@@ -18,6 +18,7 @@ import (
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 
+	"coop/internal/tier"
 	"coop/node/sheet"
 )
 
@@ -219,6 +220,7 @@ func refused() map[string]struct {
 }
 
 func TestBadFilesAreRefusedInBoundedMemory(t *testing.T) {
+	tier.Long(t)
 	for name, tt := range refused() {
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)

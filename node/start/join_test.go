@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"coop/crdt/member"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/nodetest"
@@ -45,6 +46,7 @@ func TestExpiredCodeAdmitsNobody(t *testing.T) {
 // TestSecondCodeKeepsNewcomersKeys checks that a newcomer keeps their keys, recovery phrase and name with a second
 // code, so that only one person joins even if the first code works too.
 func TestSecondCodeKeepsNewcomersKeys(t *testing.T) {
+	tier.Long(t)
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
 	first := ana.Code(time.Hour)
@@ -87,6 +89,7 @@ func TestSecondCodeKeepsNewcomersKeys(t *testing.T) {
 
 // TestKeysCannotJoinAsAnotherPerson checks that a folder's keys cannot be reused for another person or co-op.
 func TestKeysCannotJoinAsAnotherPerson(t *testing.T) {
+	tier.Long(t)
 	street, ana, others := nodetest.Willow(t, false, "Bo", "Chi")
 	bo, chi := others[0], others[1]
 	for _, codes := range [][2]string{
@@ -146,6 +149,7 @@ func TestManualApprovalUsesSecondCode(t *testing.T) {
 // TestRecoveryPhraseAloneAddsComputer checks that a member with only their recovery phrase can add a fully working
 // computer.
 func TestRecoveryPhraseAloneAddsComputer(t *testing.T) {
+	tier.Long(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
 	words := bo.Phrase()
@@ -217,6 +221,7 @@ func TestDebtorReturnsToSameAccount(t *testing.T) {
 // TestFormerMemberRejoinsFromOldFolder checks that a former member can rejoin from their old folder as a new device
 // once the others know of the departure, and can read their records meanwhile.
 func TestFormerMemberRejoinsFromOldFolder(t *testing.T) {
+	tier.Long(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
 	code, device, words := ana.Code(0), bo.See().Device, bo.Phrase()

@@ -4,11 +4,13 @@ import (
 	"strings"
 	"testing"
 
+	"coop/internal/tier"
 	"coop/node/sheet"
 	"coop/node/statement"
 )
 
 func TestEachFormatNamesItsLimit(t *testing.T) {
+	tier.Long(t)
 	const (
 		inCamt     = "<Document><BkToCstmrStmt><Stmt>"
 		inOFX      = "<OFX><STMTRS>"

@@ -159,6 +159,7 @@ func TestLostManifestIsDetected(t *testing.T) {
 
 // TestLostMiddleTableIsDetected loses a table in the middle: the count alone does not show it.
 func TestLostMiddleTableIsDetected(t *testing.T) {
+	tier.Long(t)
 	dir := t.TempDir()
 	s := open(t, dir)
 	appendAll(t, s, numberedUpTo(10), 10)

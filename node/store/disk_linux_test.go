@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"coop/crdt/reason"
+	"coop/internal/tier"
 	"coop/node/nodetest/machine"
 	"coop/node/store"
 )
@@ -43,6 +44,7 @@ func TestMissingPermissionIsReported(t *testing.T) {
 // back while another file leaves no space for compaction, and then fills the
 // rest.
 func TestFullDiskKeepsRecordsReadable(t *testing.T) {
+	tier.Long(t)
 	exe, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)
@@ -147,6 +149,7 @@ func TestKilledReadersCopyIsRemoved(t *testing.T) {
 // TestStoreIsReadableOnUnwritableDisk reads a store on a full disk and on a read-only one, both after a
 // clean close and after a kill.
 func TestStoreIsReadableOnUnwritableDisk(t *testing.T) {
+	tier.Long(t)
 	dir := t.TempDir()
 	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=96m"); err != nil {
 		machine.Lacks(t, "no disk of our own here: %v", err)

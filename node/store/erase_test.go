@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/store"
 )
 
@@ -15,6 +16,7 @@ import (
 // even if the process ended before the scrub. A body that came back meanwhile
 // stays, as do all others.
 func TestScrubRemovesOnlyErasedBodies(t *testing.T) {
+	tier.Long(t)
 	dir := t.TempDir()
 	good := func(err error) {
 		t.Helper()

@@ -164,6 +164,7 @@ func TestPowerCutWithoutJournalLosesRecords(t *testing.T) {
 // TestJournalStaysSmall also checks that an erased body leaves the journal, and
 // that a closed store has none, so that any release can open it.
 func TestJournalStaysSmall(t *testing.T) {
+	tier.Long(t)
 	dir := t.TempDir()
 	s, err := store.OpenJournaled(dir, nil)
 	must(t, err)

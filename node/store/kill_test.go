@@ -10,12 +10,15 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"coop/internal/tier"
 )
 
 // TestKillLosesNoAcknowledgedRecord repeatedly kills an appending process at random instants, including
 // during Open. Every acknowledged record must be there, in order and without
 // gaps.
 func TestKillLosesNoAcknowledgedRecord(t *testing.T) {
+	tier.Long(t)
 	lives := 30
 	if testing.Short() {
 		lives = 10

@@ -9,11 +9,13 @@ import (
 	"time"
 
 	"coop/crdt/reason"
+	"coop/internal/tier"
 )
 
 // TestStoreMovedWhileOpenKeepsRecords checks that a store whose files are no longer where it expects them closes
 // at once, keeps its records, and leaves another store in its old place alone.
 func TestStoreMovedWhileOpenKeepsRecords(t *testing.T) {
+	tier.Long(t)
 	for _, tt := range []struct {
 		name, part string // part is the folder that is moved
 		replaced   bool

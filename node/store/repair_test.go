@@ -8,6 +8,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/store"
 )
 
@@ -59,6 +60,7 @@ func repairAll(t *testing.T, s *store.Store) {
 func always() bool { return true }
 
 func TestRepairAndRebuildClearDamage(t *testing.T) {
+	tier.Long(t)
 	for _, journaled := range []bool{false, true} {
 		dir, table := closedStore(t, 200)
 		damageRecord(t, table, 20)
@@ -96,6 +98,7 @@ func TestRepairAndRebuildClearDamage(t *testing.T) {
 // TestDamagedTableIsNotRewritten checks that neither a compaction nor a scrub
 // drops the records that follow a damaged block.
 func TestDamagedTableIsNotRewritten(t *testing.T) {
+	tier.Long(t)
 	dir, table := closedStore(t, 200)
 	damageRecord(t, table, 20)
 	for n := 201; n < 218; n++ {

@@ -9,12 +9,14 @@ import (
 
 	"github.com/dgraph-io/badger/v4"
 
+	"coop/internal/tier"
 	"coop/node/nodetest/machine"
 )
 
 // TestNearlyFullDiskIsNotCompacted checks that tables are not compacted on a nearly full disk,
 // where that would crash the process.
 func TestNearlyFullDiskIsNotCompacted(t *testing.T) {
+	tier.Long(t)
 	for _, bytes := range []uint64{openRoomBytes + 8<<20, beginRoomBytes + 32<<20} {
 		dir := t.TempDir()
 		if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, fmt.Sprint("size=", bytes)); err != nil {

@@ -11,6 +11,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/store"
 )
 
@@ -42,6 +43,7 @@ func appendAll(t testing.TB, s *store.Store, rs []*record.Record, batch int) {
 // TestRecordsReadBackAsWritten writes more than two blocks and more than one transaction of
 // records, on disk and in memory, and reads them back.
 func TestRecordsReadBackAsWritten(t *testing.T) {
+	tier.Long(t)
 	const n = 2500 // 14 MB
 	for _, where := range []string{"disk", "memory"} {
 		for _, batch := range []int{31, n} {

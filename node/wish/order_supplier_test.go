@@ -7,11 +7,13 @@ import (
 
 	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/wish"
 )
 
 func TestARefusedCatalogueHasItsTrueSize(t *testing.T) {
+	tier.Long(t)
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
 	ana.Does(wish.ImportCatalogue{SupplierFile: millFile("Mill", "name,price\nOats,1.00")})
 	const size = order.MaxLargeCatalogue + 1500

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"coop/crdt/order"
+	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/wish"
 )
@@ -67,6 +68,7 @@ func TestBadPriceListsSignNothing(t *testing.T) {
 
 // TestLongDeliverySpansRecords records more than fits one body, and then replaces all of it.
 func TestLongDeliverySpansRecords(t *testing.T) {
+	tier.Long(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	all := append(others, ana)
 	list, basket, delivery := "name,price,unit\n", wish.FillBasket{}, wish.DeliverOrder{}

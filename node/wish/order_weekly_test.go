@@ -12,6 +12,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/start"
@@ -129,6 +130,7 @@ func TestNextOrderKeepsLocalTimes(t *testing.T) {
 }
 
 func TestBuyersNodeOpensNextOrder(t *testing.T) {
+	tier.Long(t)
 	street, ana, _ := nodetest.Willow(t, true)
 	second := nodetest.Join(t, street, ana.DeviceCode(time.Hour), "Second")
 	street.Meet(ana, second)

@@ -12,6 +12,7 @@ import (
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/pricelist"
@@ -159,6 +160,7 @@ func workbookOf(t *testing.T, pairs ...string) string {
 }
 
 func TestEveryImporterReadsTablesAlike(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	ana := coopWithRegister(t, "Zoë Müller", "Bo")
 	for _, im := range importers {

@@ -7,12 +7,14 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/sync/activity"
 )
 
 // TestDishonestBoardStaysWithinCharter lets a board of three vote for whatever its members propose, amid all other
 // business.
 func TestDishonestBoardStaysWithinCharter(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	outcomes := map[string]int{}
 	for seed := range *seeds {

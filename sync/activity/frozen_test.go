@@ -60,6 +60,7 @@ func TestFrozenHistoriesAreUnedited(t *testing.T) {
 
 // Every version but the latest is released.
 func TestFrozenHistoriesCoverEveryKind(t *testing.T) {
+	tier.Long(t)
 	for rules := int64(1); rules < member.Rules; rules++ {
 		seen := newCoverage(rules)
 		for _, file := range frozenFiles(fmt.Sprintf("rules-%d-mixed-*", rules)) {

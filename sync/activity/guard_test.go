@@ -13,6 +13,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/start"
 	"coop/sync/activity"
 )
@@ -40,6 +41,7 @@ func TestSignersAreInformedAndIndependent(t *testing.T) {
 
 // TestGuardFindsTheHolesOfRules3 shows that the guard and its stories work.
 func TestGuardFindsTheHolesOfRules3(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	const maxSeeds = 200
 	missing := []string{

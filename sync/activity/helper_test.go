@@ -14,12 +14,14 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/shelf"
 	"coop/crdt/shift"
+	"coop/internal/tier"
 	"coop/sync/activity"
 )
 
 // TestHelperStaysWithinTotal lets a helper sign anything for a member without a device, while the others trade, deliver
 // and settle. It judges by the account alone: what has left it unchecked or is reserved never exceeds the total.
 func TestHelperStaysWithinTotal(t *testing.T) {
+	tier.Long(t)
 	const total, steps = 3000, 600
 	around := []string{
 		order.KindOpen, order.KindClose, order.KindDeliver, order.KindSettle, deal.KindAccept, deal.KindDeliver,

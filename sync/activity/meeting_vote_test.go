@@ -7,6 +7,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/sync/activity"
 )
 
@@ -22,6 +23,7 @@ var meetingStory = []string{
 // until votes in the room have both taken effect and been stopped, and items beyond a meeting's powers have been
 // concluded.
 func TestDishonestMeetingsStayWithinPowers(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	var applied, stopped, beyond int
 	for seed := uint64(3); min(applied, stopped, beyond) < 3; seed++ {

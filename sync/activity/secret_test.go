@@ -8,6 +8,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/crdt/tally"
+	"coop/internal/tier"
 	"coop/sync/activity"
 )
 
@@ -75,6 +76,7 @@ func (w *world) holdSecretVote() {
 }
 
 func TestSecretVotesConvergeInAnyOrder(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	w := newWorld(3, member.Rules)
 	for range 3 {
@@ -92,6 +94,7 @@ func TestSecretVotesConvergeInAnyOrder(t *testing.T) {
 
 // TestTrusteesWaitForCommit checks that nothing that is still pending makes a trustee deal or decrypt.
 func TestTrusteesWaitForCommit(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	w := newWorld(2, member.Rules)
 	w.until("admit members", func() bool { return len(w.People().Voters()) > proposal.MinSecretBallots }, func() {

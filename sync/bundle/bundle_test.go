@@ -17,6 +17,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/sync/bundle"
 	"coop/sync/replica"
 	"coop/sync/wire"
@@ -179,6 +180,7 @@ func TestFileCarriesMissingRecords(t *testing.T) {
 // TestTruncatedFileKeepsEarlierRecords truncates a sync file. The earlier records are kept, and a complete copy brings
 // the rest.
 func TestTruncatedFileKeepsEarlierRecords(t *testing.T) {
+	tier.Long(t)
 	a, _ := founders(t, "Willow Street")
 	a.offer(400)
 	whole := a.bundle()

@@ -94,6 +94,7 @@ func TestReadErrorAtEndIsDamage(t *testing.T) {
 
 // TestLongFileNeedsLittleMemory checks that a long sync file is written and read one message at a time.
 func TestLongFileNeedsLittleMemory(t *testing.T) {
+	tier.Long(t)
 	const messages, most = 1000, 24 << 20 // 64 MB, and bytes of memory
 	noise := make([]byte, blob.PieceLen)
 	rand.NewChaCha8([32]byte{}).Read(noise)

@@ -14,12 +14,14 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/sync/bundle"
 	"coop/sync/wire"
 )
 
 // TestReleasedFileIsRead reads a sync file that release c589dc5 wrote. It declares no version.
 func TestReleasedFileIsRead(t *testing.T) {
+	tier.Long(t)
 	file, err := os.ReadFile("testdata/c589dc5.bundle")
 	if err != nil {
 		t.Fatal(err)

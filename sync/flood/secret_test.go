@@ -7,6 +7,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/crdt/tally"
+	"coop/internal/tier"
 	"coop/sync/flood"
 )
 
@@ -72,6 +73,7 @@ func (v secretVillage) hold(t *testing.T) {
 // TestSecretBallotFloodCostsFewVerifications checks that one member's ballots cost at most ten verifications, however
 // often they are replayed.
 func TestSecretBallotFloodCostsFewVerifications(t *testing.T) {
+	tier.Long(t)
 	v := flood.NewVillage(6, 4)
 	v.Upgrade()
 	secretVillage{v, rand.New(rand.NewPCG(1, 1)), func(*record.Record) {}}.open(t)

@@ -6,6 +6,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"testing"
+
+	"coop/internal/tier"
 )
 
 var worlds = flag.Uint64("worlds", 200, "how many random worlds TestRandomWorldsKeepInvariants tries")
@@ -199,6 +201,7 @@ func TestRandomWorldsKeepInvariants(t *testing.T) {
 
 // TestEachRuleIsNeeded checks that omitting any rule makes some random world violate an invariant.
 func TestEachRuleIsNeeded(t *testing.T) {
+	tier.Long(t)
 	for rule, want := range map[omitted]error{
 		noRate: errFlood, anyTwo: errFlood, noForkLimit: errFlood, noParties: errFlood,
 		noVouching: errStarves, noMembers: errStarves,

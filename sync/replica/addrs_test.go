@@ -10,6 +10,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/sync/wire"
 )
 
@@ -267,6 +268,7 @@ func TestAddrsAreForMembers(t *testing.T) {
 // TestAddrsFloodDisplacesNobody checks that a member with many devices and ever-changing addresses displaces
 // nobody, and that forwarded and held-back lists are bounded.
 func TestAddrsFloodDisplacesNobody(t *testing.T) {
+	tier.Long(t)
 	w, ana, bo, _, dora, links := inOne(t)
 	var phones []*record.Private
 	for i := range 20 {

@@ -12,6 +12,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/sync/flood"
 	"coop/sync/replica"
 	"coop/sync/wire"
@@ -99,6 +100,7 @@ func TestQuotaAppliesToGossip(t *testing.T) {
 // A node that acknowledges a flooder's records is not delayed with them. But one person cannot
 // vouch without limit, since they may be the flooder.
 func TestVouchingForFloodIsBounded(t *testing.T) {
+	tier.Long(t)
 	w, ana, bo, chi, eve, fay := partitionedCoop(t, smallBurst<<10)
 	vouches := func(n, from *node) {
 		n.r.Allow(eve.member())
@@ -138,6 +140,7 @@ func TestOnlyTellerIsNotDelayed(t *testing.T) {
 }
 
 func TestLargePriceListFitsQuota(t *testing.T) {
+	tier.Long(t)
 	w, ana, _, _, eve, _ := partitionedCoop(t, 0)
 	for range 10_000 {
 		must(eve.r.Write(eve.now(), document.KindCreate, bytes.Repeat([]byte{1}, 2<<10)))
@@ -169,6 +172,7 @@ func (n *node) floods(name string, count int) []*record.Record {
 
 // A record that causes extra work costs more than its size.
 func TestCostlyRecordsUseMoreQuota(t *testing.T) {
+	tier.Long(t)
 	for name, most := range map[string]int{"ghosts": 200, "own cards": 16, "used invite": 64, "re-seatings": 1} {
 		_, _, _, _, eve, fay := partitionedCoop(t, 1<<20)
 		had := len(fay.disk)
@@ -355,6 +359,7 @@ func TestUnauthorizedPersonCanBeGrantedQuota(t *testing.T) {
 // More records are delayed than can be staged. Their author is still reported during the pause, and
 // the peer is not blamed.
 func TestDelayOutlastsStaging(t *testing.T) {
+	tier.Long(t)
 	w, ana, _, _, eve, _ := partitionedCoop(t, smallBurst<<10)
 	ana.startWith(func(c *replica.Config) { c.Burst, c.StagedMost = smallBurst<<10, 2<<20 })
 	eve.lists(4000)

@@ -9,6 +9,7 @@ import (
 
 	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/sync/wire"
 )
 
@@ -128,6 +129,7 @@ func (w *world) cards(of *node, name string, n int, last *record.Record) (rs []*
 // the allowed number is accepted, and the cost of applying them is proportional to each message, not to everything
 // pending.
 func TestOnePersonsDeviceRequestsAreBounded(t *testing.T) {
+	tier.Long(t)
 	w := newWorld(t, "Ana", "Ben", "Cleo")
 	ana := w.nodes[0]
 	eve := w.join(ana, "Eve")

@@ -13,6 +13,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/sync/replica"
 )
 
@@ -251,6 +252,7 @@ func TestTellersFallSilentWithoutQuorum(t *testing.T) {
 // TestTellersCloseProposalsAtDeadline checks that tellers close a proposal when its deadline passes on their own
 // clocks.
 func TestTellersCloseProposalsAtDeadline(t *testing.T) {
+	tier.Long(t)
 	w := newWorld(t, "Ana", "Bo", "Chi")
 	w.gossip = true
 	ana, bo, chi := w.nodes[0], w.nodes[1], w.nodes[2]

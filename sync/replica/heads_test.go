@@ -12,6 +12,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/sync/wire"
 )
 
@@ -69,6 +70,7 @@ func (n *node) receiveRecords(rs ...*record.Record) {
 // proposal. Every held record becomes an ancestor of the vote, so the proposal precedes it on all
 // nodes.
 func TestVoteFollowsProposalDespiteManyHeads(t *testing.T) {
+	tier.Long(t)
 	v := newVillage(t, 3*record.MaxParents)
 	b := proposal.OpenBody{Version: []record.ID{}, Title: "Let us", Effects: []proposal.Effect{}, ClosesAt: v.now.UnixMilli()}
 	b.Rule = proposal.RuleFor(b.Effects)

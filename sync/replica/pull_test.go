@@ -14,6 +14,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/sync/replica"
 	"coop/sync/wire"
 )
@@ -67,6 +68,7 @@ func TestIdleNodesPullEveryTenMinutes(t *testing.T) {
 
 // TestPullSendsLittleMoreThanIsMissing connects two nodes that share a history and each have more.
 func TestPullSendsLittleMoreThanIsMissing(t *testing.T) {
+	tier.Long(t)
 	// After a probe a sender may send twice what is missing, and a few more.
 	most := func(missing int) int { return min(2*missing, missing+700) + min(missing, 2) }
 	for _, c := range []struct {

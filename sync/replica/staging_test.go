@@ -11,6 +11,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/sync/replica"
 	"coop/sync/wire"
 )
@@ -103,6 +104,7 @@ func (s *stage) asked(after time.Duration) bool {
 // TestFloodingPeerIsPausedLongerEachTime has a member's node exceed the staging limit repeatedly. Each time it is
 // disconnected, the pause grows, and its limit doubles up to the configured maximum.
 func TestFloodingPeerIsPausedLongerEachTime(t *testing.T) {
+	tier.Long(t)
 	const most = 80 << 20
 	s, a := newAreaStage(t, most)
 	held := len(s.ana.disk)
@@ -183,6 +185,7 @@ func TestSmallFloodIsDroppedSilently(t *testing.T) {
 // author's removal. Ana's node, which made the removal, gets them all in the end because Chi's node
 // covers them.
 func TestHonestFloodArrivesInTheEnd(t *testing.T) {
+	tier.Long(t)
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo, chi := w.join(ana, "Bo"), w.join(ana, "Chi")
@@ -283,6 +286,7 @@ func TestStagedDeviceIsAcceptedWithItsOwner(t *testing.T) {
 // TestDeviceRequestFloodTakesBoundedWork mixes many unacceptable device cards with a few good records. Re-evaluating
 // the cards must take bounded work and must not reread them.
 func TestDeviceRequestFloodTakesBoundedWork(t *testing.T) {
+	tier.Long(t)
 	s, a := newAreaStage(t, 0)
 	const messages, each = 40, 50
 	root, chi := keyOf("root of nobody"), s.chi.chain()

@@ -209,6 +209,7 @@ const regress = "testdata/regress"
 
 // TestMinimiseShrinksFailingRun shrinks a failing run.
 func TestMinimiseShrinksFailingRun(t *testing.T) {
+	tier.Long(t)
 	cfg, runs := config(*first), *minimise
 	if runs == 0 { // by default, demonstrate it on an injected fault
 		cfg, runs = simnet.Config{Seed: 1, Nodes: 5, Active: time.Minute, Days: 1, Fault: simnet.SkipSync}, 30
@@ -239,6 +240,7 @@ func TestMinimiseShrinksFailingRun(t *testing.T) {
 
 // TestSavedRunsKeepTheirOutcome replays the saved runs.
 func TestSavedRunsKeepTheirOutcome(t *testing.T) {
+	tier.Long(t)
 	names, err := filepath.Glob(regress + "/*.json")
 	if err != nil || len(names) == 0 {
 		t.Fatalf("nothing is kept: %v", err)

@@ -20,6 +20,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -174,6 +175,8 @@ func TestSocketIsPrivate(t *testing.T) {
 // TestClientsNoticeSuspendedNode checks that clients, including followers of the log, notice within seconds that a
 // node's process is suspended.
 func TestClientsNoticeSuspendedNode(t *testing.T) {
+	tier.Long(t)
+	tier.Race(t)
 	socket := filepath.Join(filepath.Dir(serve(t, nodetest.Found(t, nodetest.NewStreet(), "Ana")).socket), "stopped")
 	l, err := net.Listen("unix", socket)
 	if err != nil {
@@ -200,6 +203,8 @@ func TestClientsNoticeSuspendedNode(t *testing.T) {
 
 // TestLongCallOutlastsLivenessTimeout checks that a call may take longer than the liveness timeout.
 func TestLongCallOutlastsLivenessTimeout(t *testing.T) {
+	tier.Long(t)
+	tier.Race(t)
 	dir, err := os.MkdirTemp("", "coop")
 	if err != nil {
 		t.Fatal(err)

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/nodetest/machine"
@@ -159,6 +160,8 @@ func (k bookkeeping) figures() (all []string) {
 }
 
 func TestAccountsAreTheSameInAnyOrder(t *testing.T) {
+	tier.Long(t)
+	tier.Race(t)
 	t.Parallel()
 	for seed := range uint64(6) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
@@ -260,6 +263,8 @@ func TestDividedLineIsKnownAndItsImportCanBeUndone(t *testing.T) {
 }
 
 func TestInvoicesAndClaimsShowWhatIsPaid(t *testing.T) {
+	tier.Long(t)
+	tier.Race(t)
 	t.Parallel()
 	k := newBookkeeping(t)
 	statuses := func() (all []string) {

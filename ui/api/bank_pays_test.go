@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/statement"
 	"coop/node/wish"
@@ -137,6 +138,8 @@ func wantSaid(t *testing.T, got *api.Said, code string) {
 }
 
 func TestPaymentStaysWithItsInvoice(t *testing.T) {
+	tier.Long(t)
+	tier.Race(t)
 	t.Parallel()
 	k := newBookkeeping(t)
 	first, second := k.bill("R-1001", "50", "2020-01-01"), k.bill("R-1002", "50", "2020-02-01")

@@ -5,11 +5,14 @@ import (
 	"strings"
 	"testing"
 
+	"coop/internal/tier"
 	"coop/node/statement"
 	"coop/ui/api"
 )
 
 func TestBouncedPaymentReopensItsInvoice(t *testing.T) {
+	tier.Long(t)
+	tier.Race(t)
 	t.Parallel()
 	for row, want := range map[string]string{
 		"-50.00,Elm,Returned R-1002,": "R-1002 unpaid 50.00",
@@ -29,6 +32,8 @@ func TestBouncedPaymentReopensItsInvoice(t *testing.T) {
 }
 
 func TestOldInvoiceStaysUnpaid(t *testing.T) {
+	tier.Long(t)
+	tier.Race(t)
 	t.Parallel()
 	const instalments = 510
 	k := newBookkeeping(t)

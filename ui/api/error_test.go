@@ -7,6 +7,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/sync/wire"
@@ -15,6 +16,8 @@ import (
 
 // TestAnyPeerRejectionIsShownSafely checks that any code and arguments in a peer's rejection can be shown safely.
 func TestAnyPeerRejectionIsShownSafely(t *testing.T) {
+	tier.Long(t)
+	tier.Race(t)
 	speaker := nodetest.Ask(nodetest.Found(t, nodetest.NewStreet(), "Ana"), func(d *desk.Desk) words.Speaker {
 		return ViewOf(d, defaultSpeaker).speaker
 	})

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -16,6 +17,8 @@ import (
 // TestRunningTellerClosesPollsUnasked checks that a teller closes polls and reveals its nonces unasked, and what the
 // API shows.
 func TestRunningTellerClosesPollsUnasked(t *testing.T) {
+	tier.Long(t)
+	tier.Race(t)
 	ana, bo := startPair(t)
 	nodetest.Decide([]string{"bylaw:proxy-max=1", "bylaw:approve-tie=again"}, ana.House, bo.House)
 	options := []wish.PollOption{{Text: "Red"}, {Person: "Bo"}}

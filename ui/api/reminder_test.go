@@ -9,6 +9,7 @@ import (
 
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/reminder"
@@ -100,6 +101,8 @@ func TestVoteIsRemindedOnLastDay(t *testing.T) {
 // TestRemindersNeedNoOwnersDevice checks that the tasks of every subject can be worked out without their owner's
 // device.
 func TestRemindersNeedNoOwnersDevice(t *testing.T) {
+	tier.Long(t)
+	tier.Race(t)
 	_, ana, _ := nodetest.Willow(t, true)
 	ana.Busy(1, 300, "Jam")
 	topics := nodetest.Ask(ana, func(d *desk.Desk) map[string]int {

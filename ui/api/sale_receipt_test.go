@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/tier"
 	"coop/node/customer"
 	"coop/node/desk"
 	"coop/node/nodetest"
@@ -54,6 +55,8 @@ func (h *shopHost) receipt(key string) (r api.PublicReceipt) {
 }
 
 func TestReceiptFollowsTheOrder(t *testing.T) {
+	tier.Long(t)
+	tier.Race(t)
 	h, ana, _ := newShopHost(t)
 	order := h.openRyeOrder()
 	key := h.orderRye("Zelda Quill")

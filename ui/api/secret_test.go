@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"coop/crdt/proposal"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -12,6 +13,8 @@ import (
 )
 
 func TestSecretTurnoutIncludesProxiesBeforeTheClose(t *testing.T) {
+	tier.Long(t)
+	tier.Race(t)
 	t.Parallel()
 	_, ana, rest := nodetest.Willow(t, true, "Bo", "Chi", "Dee", "Eli")
 	all, bo, chi := append([]*nodetest.House{ana}, rest...), rest[0], rest[1]

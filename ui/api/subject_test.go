@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
+	"coop/internal/tier"
 	"coop/node/carry"
 	"coop/node/desk"
 	"coop/node/nodetest"
@@ -116,6 +117,8 @@ func sameItem(a, b TableRow) bool {
 
 // TestEverySubjectIsCovered follows each table of one co-op into an export, an imported history and a successor.
 func TestEverySubjectIsCovered(t *testing.T) {
+	tier.Long(t)
+	tier.Race(t)
 	ana := coopWithEverything(t)
 	client := Direct(New(ana.Node, words.English, Process{}))
 	evidence := nodetest.Ask(ana, func(d *desk.Desk) []byte { return d.Coop.Evidence(aboutLedger) })

@@ -300,6 +300,8 @@ func TestOnlyMatchingOpenProposalIsDuplicate(t *testing.T) {
 
 // TestTellerIsPingedBeforeOfflineLimit checks that an idle node pings the teller before it applies the offline limit.
 func TestTellerIsPingedBeforeOfflineLimit(t *testing.T) {
+	tier.Long(t)
+	tier.Race(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], serve(t, others[1])
 	chi.Sleep(3 * time.Minute)

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -69,6 +70,8 @@ func TestLateVoteIsShownWithProof(t *testing.T) {
 // TestRejectedRecordsAreMergedAndCounted checks that rejected records are merged by kind and person or forked device,
 // that all are counted, and that a report can be found by any of its records.
 func TestRejectedRecordsAreMergedAndCounted(t *testing.T) {
+	tier.Long(t)
+	tier.Race(t)
 	if testing.Short() {
 		t.Skip("the race detector would watch a single goroutine for minutes")
 	}

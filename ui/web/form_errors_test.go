@@ -10,6 +10,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"golang.org/x/net/html"
 
+	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -76,6 +77,7 @@ func TestErrorWithoutArgumentsCausesNoPanic(t *testing.T) {
 // TestErrorsTakeTheFocus checks that the errors of a rejected form get the focus, even with a fragment in the address
 // and without scripts.
 func TestErrorsTakeTheFocus(t *testing.T) {
+	tier.Long(t)
 	ctx := webtest.Chromium(t)
 	a := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))

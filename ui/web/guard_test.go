@@ -205,6 +205,7 @@ func TestHostileRecordsStayText(t *testing.T) {
 
 // TestJoinedEmojiDoNotWidenAPage checks that a long sequence of joined emoji, which a browser cannot wrap, does not widen a page.
 func TestJoinedEmojiDoNotWidenAPage(t *testing.T) {
+	tier.Long(t)
 	ctx := webtest.SlowBrowser(t)
 	wide := strings.Repeat("👩\u200d", 30) + "👩"
 	_, ana, others := nodetest.Willow(t, true, "Bo")

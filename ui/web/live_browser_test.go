@@ -15,6 +15,7 @@ import (
 // TestLiveUpdatesKeepTypedText checks that changes by others appear on an open page without discarding typed text. Updates move buttons, so
 // the test presses them with the keyboard.
 func TestLiveUpdatesKeepTypedText(t *testing.T) {
+	tier.Long(t)
 	tier.Race(t)
 	ctx := webtest.Chromium(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo")
@@ -30,6 +31,7 @@ func TestLiveUpdatesKeepTypedText(t *testing.T) {
 
 // TestLiveUpdatesWaitForThePointer checks that a page does not change while the pointer moves.
 func TestLiveUpdatesWaitForThePointer(t *testing.T) {
+	tier.Long(t)
 	tier.Race(t)
 	ctx := webtest.Chromium(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo")
@@ -55,6 +57,7 @@ func TestLiveUpdatesWaitForThePointer(t *testing.T) {
 
 // TestClickMissesAButtonThatJustMovedIn checks that a click aimed at one payment does not decline the one that took its place.
 func TestClickMissesAButtonThatJustMovedIn(t *testing.T) {
+	tier.Long(t)
 	tier.Race(t)
 	ctx := webtest.Chromium(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
@@ -88,6 +91,7 @@ func TestClickMissesAButtonThatJustMovedIn(t *testing.T) {
 
 // TestResultsFollowTheTypedQuery checks that results follow the typed query, and that live updates keep that query.
 func TestResultsFollowTheTypedQuery(t *testing.T) {
+	tier.Long(t)
 	ctx := webtest.Chromium(t)
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	a := webtest.OpenAsMember(t, ana)
@@ -109,6 +113,7 @@ func TestResultsFollowTheTypedQuery(t *testing.T) {
 
 // TestLiveVotesKeepTheTypedReason checks that other people's votes and comments appear while the user types the reason for a vote.
 func TestLiveVotesKeepTheTypedReason(t *testing.T) {
+	tier.Long(t)
 	tier.Race(t)
 	ctx := webtest.Chromium(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara", "Dilnoza")

@@ -11,6 +11,7 @@ import (
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 
+	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
@@ -19,6 +20,7 @@ import (
 // TestPagesPrintWholeWithoutControls checks that printable pages print whole, dark on white, on the expected number of sheets, and without
 // their controls.
 func TestPagesPrintWholeWithoutControls(t *testing.T) {
+	tier.Long(t)
 	ctx := webtest.SlowBrowser(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	bo, chiara := others[0], others[1]

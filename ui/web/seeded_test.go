@@ -7,6 +7,7 @@ import (
 
 	"coop/crdt/meeting"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
@@ -14,6 +15,7 @@ import (
 
 // TestSeededCoopsRepeat checks that the tests over random co-ops see the same records in every run.
 func TestSeededCoopsRepeat(t *testing.T) {
+	tier.Long(t)
 	generate := func(seed uint64) []record.ID {
 		return slices.Concat(
 			nodetest.FoundSeeded(t, seed, "Ana", "hour", "euro").Busy(2, 120),

@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"coop/crdt/reason"
+	"coop/internal/tier"
 	"coop/ui/words"
 )
 
@@ -167,6 +168,7 @@ func (s source) codes(path string, e ast.Expr) (codes []string, ok bool) {
 // TestCodesAndMessagesMatch checks that every reason code has a message, and that every message has a code that is in
 // use.
 func TestCodesAndMessagesMatch(t *testing.T) {
+	tier.Long(t)
 	s, used := read(t), map[string]string{ // package reason uses these for errors without a code
 		reason.CodeOther: "crdt/reason", reason.CodeProtocol: "crdt/reason",
 	}

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/tier"
 	"coop/node/nodetest/internet"
 )
 
@@ -62,6 +63,7 @@ func serveOn(t *testing.T, m *internet.Machine, dir string, s Settings, want str
 }
 
 func TestRentedMachineGetsAndKeepsCertificate(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	in := internet.New(t)
 	m, other, dir, s := in.Server(), in.Server(), t.TempDir(), Settings{Name: "coop.test"}
@@ -91,6 +93,7 @@ func TestRentedMachineGetsAndKeepsCertificate(t *testing.T) {
 }
 
 func TestRouterForwardsPortsWhileServing(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	for name, trait := range map[string]internet.Trait{"UPnP": internet.UPnP, "NAT-PMP": internet.NATPMP} {
 		t.Run(name, func(t *testing.T) {

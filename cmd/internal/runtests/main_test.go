@@ -20,6 +20,7 @@ func runFailing(t *testing.T, folder, marks string, flags ...string) string {
 }
 
 func TestEachTierRunsOnlyItsTests(t *testing.T) {
+	tier.Long(t)
 	for _, c := range []struct{ marks, named, noRepetitions, want string }{
 		{want: "ran:ordinary"},
 		{marks: "Long", noRepetitions: "1", want: "ran:long"},
@@ -35,6 +36,7 @@ func TestEachTierRunsOnlyItsTests(t *testing.T) {
 }
 
 func TestFailuresOutsideTestsAreExplained(t *testing.T) {
+	tier.Long(t)
 	for _, c := range []struct{ folder, marks, want string }{
 		{"crash", "", "panic: out of order"},
 		{"broken", "", "undefined: missing"},

@@ -6,11 +6,14 @@ import (
 	"reflect"
 	"strconv"
 	"testing"
+
+	"coop/internal/tier"
 )
 
 var elections = flag.Int("elections", 20, "the number of random elections")
 
 func TestRandomElectionsMatchPlainCount(t *testing.T) {
+	tier.Long(t)
 	for seed := range *elections {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) { randomPlan(seed).run(t) })
 	}

@@ -10,6 +10,7 @@ import (
 
 	"coop/crdt/books"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -73,6 +74,7 @@ func playYear(c webtest.BooksCoop) (dividend string) {
 
 // TestBooksPagesShowAYearsFigures follows a year through the pages, and checks the figures that a member sees.
 func TestBooksPagesShowAYearsFigures(t *testing.T) {
+	tier.Long(t)
 	c := newBooksCoop(t)
 	bo := webtest.OpenAsMember(t, c.Bo)
 	webtest.WantText(t, bo.Post("/money/pay", "do", "look", "to", "Ana", "amount", "40", "unit", "euro"),

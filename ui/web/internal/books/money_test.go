@@ -317,6 +317,7 @@ func TestMoneyPagesRenderRandomRecords(t *testing.T) {
 
 // TestLivePaymentsKeepTheSearch checks that new payments appear on an open page, and that a search stays in effect when they do.
 func TestLivePaymentsKeepTheSearch(t *testing.T) {
+	tier.Long(t)
 	tier.Race(t)
 	ctx := webtest.Chromium(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")

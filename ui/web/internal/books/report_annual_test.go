@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -94,6 +95,7 @@ func TestAnnualFiguresLeadToTheirEntries(t *testing.T) {
 }
 
 func TestSignedYearCanBeViewedByAccountingDay(t *testing.T) {
+	tier.Long(t)
 	c := newYearCoop(t, 2)
 	decide(c, "bylaw:period-first=219901")
 	c.Do(c.Ana, endPeriod{})

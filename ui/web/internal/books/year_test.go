@@ -11,6 +11,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/start"
@@ -102,6 +103,7 @@ func TestYearInSearchAndCalendar(t *testing.T) {
 }
 
 func TestYearFromAuditToAdoption(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	const path = "/books/year?year=2020"
 	c := newYearCoop(t, 0)
@@ -137,6 +139,7 @@ func TestYearFromAuditToAdoption(t *testing.T) {
 
 // TestYearKeepsFiguresSignedUnderRules2 books a period's last rent after it has closed.
 func TestYearKeepsFiguresSignedUnderRules2(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newYearCoop(t, 2)
 	bo, yesterday := webtest.OpenAsMember(t, c.Bo), time.Now().UTC().AddDate(0, 0, -1)

@@ -14,6 +14,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"coop/crdt/reason"
+	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/ui/api"
 	"coop/ui/web"
@@ -109,6 +110,7 @@ func TestManifestNamesTheCoopAndNeedsTheCookie(t *testing.T) {
 
 // TestShortcutsWorkOutsideTextFields checks that keyboard shortcuts work, except in a text field or when they are turned off.
 func TestShortcutsWorkOutsideTextFields(t *testing.T) {
+	tier.Long(t)
 	ctx := webtest.Chromium(t)
 	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	ana.Post("/offers/new", "kind", "offer", "title", "Bread")
@@ -145,6 +147,7 @@ func camera(t *testing.T, frames []byte) context.Context {
 
 // TestCameraReadsAnInvitation checks that the camera reads an invitation's QR code.
 func TestCameraReadsAnInvitation(t *testing.T) {
+	tier.Long(t)
 	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	_, drawn := createInvitationOnPage(t, ana)
 	var frame bytes.Buffer

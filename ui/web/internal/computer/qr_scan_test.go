@@ -17,6 +17,7 @@ import (
 	go_qr "github.com/piglig/go-qr"
 
 	"coop/crdt/member"
+	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/ui/web/internal/webtest"
 )
@@ -40,6 +41,7 @@ func createInvitationOnPage(t *testing.T, p *webtest.User) (string, *go_qr.QrCod
 // TestInvitationIsReadFromAPhoto: an invitation is read from a picture, and a code of its size from photographs of varying
 // quality. That code is fixed, because the decoder misses a few random ones in the worst photograph.
 func TestInvitationIsReadFromAPhoto(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	code, drawn := createInvitationOnPage(t, ana)

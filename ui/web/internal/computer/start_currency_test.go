@@ -3,11 +3,13 @@ package computer_test
 import (
 	"testing"
 
+	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/ui/web/internal/webtest"
 )
 
 func TestNewCoopTakesCurrencyAndTimeZone(t *testing.T) {
+	tier.Long(t)
 	for iso, want := range map[string]string{
 		"GBP": "£0.00", "NZD": "NZ$0.00", "JPY": "¥0", "PEN": "0.00 PEN", "RSD": "RSD 0.00", "IQD": "IQD 0.000",
 		"XCG": "XCG 0.00",

@@ -33,6 +33,7 @@ func uploadSyncFiles(p *webtest.User, status int, passphrase string, files ...st
 
 // TestSyncFilesSufficeToJoinAndTrade checks that two people who never share a network can join and trade through sync files.
 func TestSyncFilesSufficeToJoinAndTrade(t *testing.T) {
+	tier.Long(t)
 	tier.Race(t)
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	invite, err := ana.Invite(t.Context(), 1, 0, true)

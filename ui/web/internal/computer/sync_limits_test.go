@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -16,6 +17,7 @@ import (
 // TestBothSidesLearnOfRateLimits checks that both sides are told when a member's records are rate-limited, whether they arrive by file or
 // by network, and that the receiver can accept the rest.
 func TestBothSidesLearnOfRateLimits(t *testing.T) {
+	tier.Long(t)
 	street, ana, rest := nodetest.Willow(t, false, "Bo")
 	bo := rest[0]
 	street.Part(bo)

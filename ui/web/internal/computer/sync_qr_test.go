@@ -16,6 +16,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
@@ -68,6 +69,7 @@ func noise(bytes int) (text string) {
 // TestQRCodesCarryNewChanges checks that two computers exchange their new changes by QR code, even if their whole history would not
 // fit.
 func TestQRCodesCarryNewChanges(t *testing.T) {
+	tier.Long(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	ana.Does(wish.DraftProposal{Title: "Handbook", Text: noise(20_000)})
@@ -100,6 +102,7 @@ func TestQRCodesCarryNewChanges(t *testing.T) {
 
 // TestCameraReadsASequenceOfCodes checks that a browser scans a sequence of QR codes with its camera and shows its reply as another.
 func TestCameraReadsASequenceOfCodes(t *testing.T) {
+	tier.Long(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	street.Part(others[0])
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])

@@ -12,6 +12,7 @@ import (
 
 	"coop/crdt/member"
 	"coop/crdt/proposal"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/start"
@@ -66,6 +67,7 @@ func afterReversal(t *testing.T) (ana, bo, chi *nodetest.House) {
 }
 
 func TestReversalIsAnnouncedAndRepaired(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	ana, bo, chi := afterReversal(t)
 	b, c := webtest.OpenAsMember(t, bo), webtest.OpenAsMember(t, chi)
@@ -132,6 +134,7 @@ func absentTeller(t *testing.T) (street *nodetest.Street, ana, bo *nodetest.Hous
 }
 
 func TestTellerIsAskedAfterAWeekAlone(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	street, ana, bo := absentTeller(t)
 	webtest.OpenAsMember(t, bo).Post("/settings", "do", "rename", "name", "Bob") // he is no teller

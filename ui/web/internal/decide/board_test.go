@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"coop/crdt/member"
+	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
@@ -42,6 +43,7 @@ func (c pollCoop) sayYes(at string, voters ...int) {
 
 // TestBoardIsElectedDecidesAndIsRecalled creates a board, elects it, has it decide, and recalls it.
 func TestBoardIsElectedDecidesAndIsRecalled(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newEuroCoop(t, "Bo", "Chi", "Dee")
 	ana, bo, dee := c.people[0], c.people[1], c.people[3]
@@ -76,6 +78,7 @@ func TestBoardIsElectedDecidesAndIsRecalled(t *testing.T) {
 }
 
 func TestClassesAreProposedAndShown(t *testing.T) {
+	tier.Long(t)
 	c := newEuroCoop(t, "Bo", "Chi", "Dee")
 	ana, bo, dee := c.people[0], c.people[1], c.people[3]
 	c.sayYes(c.proposeFromLink(t, "/classes", "Propose a new class", "name", "Users"), 0, 1, 2)

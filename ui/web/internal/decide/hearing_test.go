@@ -3,12 +3,14 @@ package decide_test
 import (
 	"testing"
 
+	"coop/internal/tier"
 	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )
 
 // TestExpulsionGetsAHearing follows an expulsion through an interim suspension, and then changes the response.
 func TestExpulsionGetsAHearing(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newPollCoop(t, "Bo", "Chi", "Dee")
 	ana, dee := c.people[0], c.houses[3]

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/start"
@@ -35,6 +36,7 @@ func (c roomCoop) signMinutes(present ...string) {
 }
 
 func TestBoardMeetingMinutesDissent(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newBoardMeeting(t)
 	ana, bo, chi := c.people[0], c.people[1], c.people[2]
@@ -64,6 +66,7 @@ func TestBoardMeetingMinutesDissent(t *testing.T) {
 }
 
 func TestMinutesListThoseWhoLeftAfterACount(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newRoomCoop(t)
 	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Chi"}})
@@ -74,6 +77,7 @@ func TestMinutesListThoseWhoLeftAfterACount(t *testing.T) {
 }
 
 func TestCountAndMinutesMarkAWithdrawnCandidate(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newRoomCoop(t)
 	c.do(c.houses[3], wish.NominateCandidate{Proposal: c.election, Withdraw: true})
@@ -85,6 +89,7 @@ func TestCountAndMinutesMarkAWithdrawnCandidate(t *testing.T) {
 }
 
 func TestEndOfVoteIsPreviewed(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newRoomCoop(t)
 	pat := c.do(c.ana, wish.ProposeWithoutDevice{Names: []string{"Pat"}, Helpers: []string{"Ana"}})
@@ -100,6 +105,7 @@ func TestEndOfVoteIsPreviewed(t *testing.T) {
 }
 
 func TestBallotOffersNoneOfThese(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newRoomCoop(t)
 	at, bo := "/decisions/"+c.election, c.people[1]
@@ -120,6 +126,7 @@ func TestBallotOffersNoneOfThese(t *testing.T) {
 
 // TestLaterResultsAreAddenda runs under rules 3 too, where votes can change after the minutes are signed.
 func TestLaterResultsAreAddenda(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	street := nodetest.NewStreet()
 	ana := nodetest.FoundWith(t, street, start.FoundAs{Name: "Mill", As: "Ana", Rules: 3})
@@ -148,6 +155,7 @@ func TestLaterResultsAreAddenda(t *testing.T) {
 }
 
 func TestSignedMinutesCanBeCorrected(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newRoomCoop(t)
 	at, ana, bo := "/meetings/"+c.meeting, c.people[0], c.people[1]
@@ -164,6 +172,7 @@ func TestSignedMinutesCanBeCorrected(t *testing.T) {
 
 // TestHallWithoutTellersHasTheSameResults holds one meeting with the teller and one without, after their notice.
 func TestHallWithoutTellersHasTheSameResults(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	var results [2][]string
 	for run := range results {
@@ -209,6 +218,7 @@ func TestHallWithoutTellersHasTheSameResults(t *testing.T) {
 
 // TestSecretResultsComeWhileTheRoomWaits ends two secret votes within a minute, without moving any clock.
 func TestSecretResultsComeWhileTheRoomWaits(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	s := newSecretCoop(t)
 	c := roomCoop{pollCoop: s.pollCoop, ana: s.houses[0], bo: s.houses[1]}
@@ -270,6 +280,7 @@ func conductForms(t *testing.T, covered map[string]bool) {
 }
 
 func TestDirectorsConfirmAVoteInTheRoom(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newBoardMeeting(t)
 	at, yes := "/items/"+c.motion, []string{"yes"}

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/start"
@@ -17,6 +18,7 @@ import (
 )
 
 func TestHandsAreCountedWithVotesFromTheApp(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newRoomCoop(t)
 	at, ana, bo := "/items/"+c.motion+"/count", c.people[0], c.people[1]
@@ -34,6 +36,7 @@ func TestHandsAreCountedWithVotesFromTheApp(t *testing.T) {
 }
 
 func TestMinutesGetAnAddendumOnlyForAChange(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newRoomCoop(t)
 	minutes, dee := "/meetings/"+c.meeting+"/minutes", c.people[3]
@@ -53,6 +56,7 @@ func TestMinutesGetAnAddendumOnlyForAChange(t *testing.T) {
 }
 
 func TestMeetingVotesOnAmendmentsFirst(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newRoomCoop(t)
 	chi := c.people[2]
@@ -112,6 +116,7 @@ func (w falseResult) Statements(a *wish.Author) ([]wish.Statement, error) {
 }
 
 func TestFalseResultIsPointedOut(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newRoomCoop(t)
 	c.both(c.roll())
@@ -126,6 +131,7 @@ func TestFalseResultIsPointedOut(t *testing.T) {
 }
 
 func TestWinnerDeclinesOnTheItemsPage(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newRoomCoop(t)
 	at, chi := "/items/"+c.election, c.people[2]

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -116,6 +117,7 @@ func roomForms(t *testing.T, covered map[string]bool) {
 
 // TestRoomResultIsChallenged follows a wrong count through a demand to the vote in the app.
 func TestRoomResultIsChallenged(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newRoomCoop(t)
 	bo, chi, dee := c.people[1], c.people[2], c.people[3]
@@ -198,6 +200,7 @@ func TestElectionIgnoresOtherFields(t *testing.T) {
 }
 
 func TestLeavingLowersTheQuorumButNotTheMinutes(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newRoomCoop(t)
 	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Chi"}, Proxies: []string{"Dee=Chi"}})
@@ -209,6 +212,7 @@ func TestLeavingLowersTheQuorumButNotTheMinutes(t *testing.T) {
 }
 
 func TestChairIsWarnedOfAProxyBeyondTheLimit(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newRoomCoop(t)
 	chair, warning := "/meetings/"+c.meeting+"/chair", "Ana holds more proxies than the bylaws allow, so Dee is not represented"
@@ -220,6 +224,7 @@ func TestChairIsWarnedOfAProxyBeyondTheLimit(t *testing.T) {
 }
 
 func TestAttendanceListAddsNobodyToABoardsQuorum(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newBoardMeeting(t)
 	nodetest.Decide([]string{"office:Ana,scrutineer", "office:Bo,scrutineer"}, c.houses...)
@@ -228,6 +233,7 @@ func TestAttendanceListAddsNobodyToABoardsQuorum(t *testing.T) {
 }
 
 func TestInquorateMeetingExplainsTheQuorumOfTheApp(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newRoomCoop(t)
 	nodetest.Decide([]string{"bylaw:meeting-quorum=75"}, c.houses...)

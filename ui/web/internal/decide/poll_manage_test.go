@@ -12,6 +12,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -95,6 +96,7 @@ func checkDragging(t *testing.T, ctx context.Context, url string) {
 
 // TestTimePollBecomesAMeeting adds a date, lets the poll close by itself, and calls the meeting.
 func TestTimePollBecomesAMeeting(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newPollCoop(t, "Bo")
 	ana, bo := c.people[0], c.people[1]
@@ -116,6 +118,7 @@ func TestTimePollBecomesAMeeting(t *testing.T) {
 
 // TestVoidVotesAreExplained has a voter leave, without whom an election and a yes/no vote have other results.
 func TestVoidVotesAreExplained(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newPollCoop(t, "Bo", "Chiara", "Dilnoza")
 	ana, bo := c.people[0], c.people[1]

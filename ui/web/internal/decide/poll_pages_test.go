@@ -13,6 +13,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -51,6 +52,7 @@ func TestEffectFormsHaveDistinctFields(t *testing.T) {
 
 // TestTreasurerIsElectedFromTheListOfRoles follows the election of a treasurer from the list of roles.
 func TestTreasurerIsElectedFromTheListOfRoles(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newPollCoop(t, "Bo")
 	ana, bo := c.people[0], c.people[1]
@@ -82,6 +84,7 @@ func TestTreasurerIsElectedFromTheListOfRoles(t *testing.T) {
 
 // TestTieLeadsToARunOff checks that a tie leads to a run-off among the tied options, and that each links to the other.
 func TestTieLeadsToARunOff(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newPollCoop(t, "Bo")
 	ana, bo := c.people[0], c.people[1]
@@ -112,6 +115,7 @@ func TestTieLeadsToARunOff(t *testing.T) {
 
 // TestLateVoteIsShownWithItsResult checks that a vote from someone who was offline is shown, with the result that it would give.
 func TestLateVoteIsShownWithItsResult(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	bo, chiara := others[0], others[1]
@@ -137,6 +141,7 @@ func TestLateVoteIsShownWithItsResult(t *testing.T) {
 
 // TestMinutesFollowAnElection checks that the minutes say what happened at each stage.
 func TestMinutesFollowAnElection(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newPollCoop(t, "Bo", "Chiara")
 	meeting := webtest.BeginMeeting(c.houses[0])

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"coop/crdt/tally/blt"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -86,6 +87,7 @@ func pairs(query string) []string {
 
 // TestEveryPollTypeReachesAResult takes each type of poll from its form to its result.
 func TestEveryPollTypeReachesAResult(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newPollCoop(t, "Bo")
 	ana, bo := c.people[0], c.people[1]
@@ -174,6 +176,7 @@ func TestPollFormsKeepInput(t *testing.T) {
 
 // TestEffectCanPassByConsent checks that a proposal with an effect can be decided by another type of motion.
 func TestEffectCanPassByConsent(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newPollCoop(t, "Bo")
 	a := webtest.FormTrial{User: c.people[0], T: t, Covered: map[string]bool{}}
@@ -187,6 +190,7 @@ func TestEffectCanPassByConsent(t *testing.T) {
 
 // TestAmendmentsAreRefusedPromotedAndAccepted refuses, promotes and accepts amendments to a yes/no vote.
 func TestAmendmentsAreRefusedPromotedAndAccepted(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newPollCoop(t, "Bo", "Chiara")
 	ana, bo := c.people[0], c.people[1]
@@ -220,6 +224,7 @@ func TestAmendmentsAreRefusedPromotedAndAccepted(t *testing.T) {
 
 // TestProxiesAreGivenLimitedAndRevoked checks that a proxy can be given, revoked and limited, and that it shows in the result.
 func TestProxiesAreGivenLimitedAndRevoked(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newPollCoop(t, "Bo")
 	ana, bo := c.people[0], c.people[1]

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"coop/crdt/proposal"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -96,6 +97,7 @@ func TestSecretBallotFormsSignOnce(t *testing.T) { secretForms(t, map[string]boo
 
 // TestSecretMotionCopesWithAbsentPeople follows a motion with a proxy, an offline voter, a late ballot and absent trustees.
 func TestSecretMotionCopesWithAbsentPeople(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newSecretCoop(t)
 	c.chi.Does(wish.SetProxy{Holder: "Bo"})
@@ -154,6 +156,7 @@ func TestSecretMotionCopesWithAbsentPeople(t *testing.T) {
 }
 
 func TestSecretPollSaysWhyItHasNoResult(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newSecretCoop(t)
 	c.street.Part(c.eli.House)
@@ -176,6 +179,7 @@ func TestSecretPollSaysWhyItHasNoResult(t *testing.T) {
 }
 
 func TestMeetingVotesInSecret(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	c := newSecretCoop(t)
 	meeting := webtest.BeginMeeting(c.ana.House)
@@ -217,6 +221,7 @@ func TestMeetingVotesInSecret(t *testing.T) {
 
 // TestMarksAreNotRemembered checks that neither the node nor the pages keep a hash against which to test a guess.
 func TestMarksAreNotRemembered(t *testing.T) {
+	tier.Long(t)
 	c := newSecretCoop(t)
 	public, secret := c.open("simple", "title", "Bike"), c.start("simple", "title", "Van")
 	for at, path := range map[string]string{public: public, secret: secret + "/secret-ballot"} {

@@ -56,6 +56,7 @@ func TestEachNotificationIsShownOnce(t *testing.T) {
 // TestDesktopNoticesNeedConsentAndGiveOnlyACount checks that desktop notifications need a click to turn on, appear while the tab is hidden, and give only
 // a count.
 func TestDesktopNoticesNeedConsentAndGiveOnlyACount(t *testing.T) {
+	tier.Long(t)
 	tier.Race(t)
 	ctx := webtest.Chromium(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo")

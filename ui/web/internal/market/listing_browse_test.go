@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/start"
 	"coop/node/wish"
@@ -38,6 +39,7 @@ func TestPriceListShowsEachRowOnce(t *testing.T) {
 
 // TestPriceExamplesAreAccepted checks that every example in the form's hint is accepted, in each language.
 func TestPriceExamplesAreAccepted(t *testing.T) {
+	tier.Long(t)
 	hint, quoted := regexp.MustCompile(`(?s)id="price-h">(.*?)</p>`), regexp.MustCompile(`[“„«]([^”“»]*)[”“»]`)
 	for _, units := range [][]string{{"euro"}, {"hour"}, {"hour", "euro"}, {"loaf"}} {
 		a := webtest.OpenAsMember(t, nodetest.FoundWith(t, nodetest.NewStreet(),

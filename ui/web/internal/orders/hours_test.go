@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -42,6 +43,7 @@ func hoursForms(t *testing.T, covered map[string]bool) {
 func TestHoursFormsSignOnce(t *testing.T) { hoursForms(t, map[string]bool{}) }
 
 func TestDividendFollowsConfirmedHours(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	anas, bos, _ := bakery(t)
 	c, ana, bo := webtest.BooksCoop{Ana: anas, Bo: bos, Chi: bos}, webtest.OpenAsMember(t, anas), webtest.OpenAsMember(t, bos)

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -42,6 +43,7 @@ func TestLeaversProfileGoesWhenTheDebtIsPaid(t *testing.T) {
 }
 
 func TestLeaversProfileGoesWhenTheyAsk(t *testing.T) {
+	tier.Long(t)
 	ana, _ := leaverInDebt(t, "erase-profile", "1")
 	awaitErased(ana)
 

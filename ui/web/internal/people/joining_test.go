@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"coop/crdt/member"
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -84,6 +85,7 @@ func TestGuestAnswersQuestionsAndBecomesAMember(t *testing.T) {
 
 // TestSuspensionIsShownToThoseConcerned lets the teller's clock end a hearing and then the suspension.
 func TestSuspensionIsShownToThoseConcerned(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara", "Dee")
 	all, dee := append(others, ana), others[2]
