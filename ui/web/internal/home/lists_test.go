@@ -62,6 +62,7 @@ func TestSearchAsksEveryQuery(t *testing.T) {
 		"ArticlesQ": true, "CatalogueQ": true, // FindArticles searches orders and catalogues together
 		"ProductsQ": true, // these are for customers
 		"ProfilesQ": true, // their own page searches them
+		"MessagesQ": true, // sealed texts stay out of the main search
 	}
 	asked := namesIn(t, "find.go", `api\.(\w+Q)\{Search:`)
 	for query := range namesIn(t, "../../../api/*.go", `(\w+Q) struct \{[^}]*\tSearch +string`) {
