@@ -42,14 +42,19 @@ func (s *State) Advance(people *member.State, c Cost) {
 	case c.Amount > 0:
 		s.put(c)
 	case known:
-		s.tally(old, -1)
-		s.Costs.Delete(c.ID)
-		link := table.Link{Rank: c.Rank, ID: c.ID}
-		s.open.Delete(link)
-		s.all.Delete(link)
-		link.Under = c.Cause
-		s.all.Delete(link)
-		link.Under = heldKey(c.Cause, c.To)
-		s.held.Delete(link)
+		s.remove(old)
 	}
+}
+
+// remove deletes a stored cost, and keeps the totals and indexes in step.
+func (s *State) remove(c Cost) {
+	s.tally(c, -1)
+	s.Costs.Delete(c.ID)
+	link := table.Link{Rank: c.Rank, ID: c.ID}
+	s.open.Delete(link)
+	s.all.Delete(link)
+	link.Under = c.Cause
+	s.all.Delete(link)
+	link.Under = heldKey(c.Cause, c.To)
+	s.held.Delete(link)
 }

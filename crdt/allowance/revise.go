@@ -73,6 +73,22 @@ func (s *State) credit(people *member.State, l *ledger.State, d ledger.Derived, 
 	return l.PostDerived(people, d)
 }
 
+// Cover lowers the spent costs to a payee for a cause, the newest first, by minor units that a member has since paid
+// for the same thing. It removes a cost of which nothing remains.
+func (s *State) Cover(cause, payee record.ID, paid int64) {
+	for _, c := range slices.Collect(s.Of(cause)) {
+		switch {
+		case paid == 0 || c.Status != Spent || c.To != payee:
+		case c.Amount <= paid:
+			paid -= c.Amount
+			s.remove(c)
+		default:
+			c.Amount, paid = c.Amount-paid, 0
+			s.put(c)
+		}
+	}
+}
+
 // Unchecked returns how many minor units a person has posted to the payee for a cause without a review so far.
 func (s *State) Unchecked(cause, payee, by record.ID) (sum int64) {
 	for c := range s.Of(cause) {

@@ -149,7 +149,12 @@ func TestInvoiceCountsTowardsItsAuthor(t *testing.T) {
 }
 
 func TestInvoiceChargesAreShared(t *testing.T) {
-	m := newMill(t, member.Rules)
+	checkSharedCharges(t, 4, 300+100)
+	checkSharedCharges(t, member.Rules, 100)
+}
+
+func checkSharedCharges(t *testing.T, rules, used int64) {
+	m := newMill(t, rules)
 	pins := m.delivered(10, 10).Order
 	b := m.farmInvoice("1", pins, invoice.Amounts{Total: 1300, Delivery: 500, Discount: 200})
 	b.DeliverySharing = invoice.Equally
@@ -164,7 +169,7 @@ func TestInvoiceChargesAreShared(t *testing.T) {
 	b.Parts[0].Amounts = invoice.Amounts{Total: 1600, Delivery: 600}
 	m.do(m.bo, invoice.KindEnter, m.correcting(id, b))
 	m.books("after a correction", 1600, -100)
-	equal(t, "what the member paid later covers a part of it", m.usedBy(m.bo), 300+100)
+	equal(t, "what the member paid later covers a part of it", m.usedBy(m.bo), used)
 }
 
 func TestInvoiceCanBeNegative(t *testing.T) {

@@ -54,3 +54,23 @@ func TestTellerSkipsTheBreaksOfASeries(t *testing.T) {
 	skip.Breaks = "2031-01-30..9999-01-01"
 	w.refused(w.bo, "order/break", order.KindEdit, skip)
 }
+
+func TestPaidLateBasketFreesTheAllowance(t *testing.T) {
+	for _, c := range []struct{ rules, spoiled, used int64 }{{4, 7, 4000}, {member.Rules, 7, 700}, {member.Rules, 0, 0}} {
+		m := newMill(t, c.rules)
+		m.topUp(m.dee, 4000)
+		id := m.delivered(10, 50).Order
+		m.do(m.bo, order.KindHandOut,
+			order.PortionsBody{Order: id, Portions: []order.MemberPortion{{Code: "pin", Member: m.dee.id(), Quantity: 40}}})
+		m.do(m.bo, order.KindSettle, m.settlingNow(id))
+		if c.spoiled > 0 {
+			m.do(m.bo, order.KindCredit, order.CreditBody{Order: id, Member: m.dee.id(), Count: c.spoiled})
+		}
+		equal(t, "used before Dee pays", m.usedBy(m.bo), 4000)
+		for d := range m.ana.c.State().Orders.UnpaidDebts(m.dee.id()) {
+			m.do(m.dee, order.KindAnswer, order.AnswerBody{Order: id, Debt: d.ID, Amount: d.Amount})
+		}
+		equal(t, "used afterwards", m.usedBy(m.bo), c.used)
+		equal(t, "the cost", m.latestCost(id).Amount, c.used)
+	}
+}

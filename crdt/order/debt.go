@@ -4,6 +4,7 @@ import (
 	"iter"
 
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/table"
@@ -112,6 +113,9 @@ func (x act) answer(b AnswerBody) error {
 	d.Status, t.Paid = DebtPaid, t.Paid+d.Amount
 	x.putDebt(d)
 	x.tabs.Put(Key{In: o.ID, Of: d.Member}, t)
+	if x.People.Has(member.SettledOrders) {
+		x.Allowances.Cover(o.ID, o.Supplier, d.Amount)
+	}
 	charge := ledger.Derived{Label: LabelCharge, Party: d.ID, From: d.Member, To: o.Fund, Amount: d.Amount,
 		Note: d.Note}
 	return x.Ledger.PostDerived(x.People, x.payment(o, charge))
