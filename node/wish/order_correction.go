@@ -151,29 +151,41 @@ type HandOut struct {
 }
 
 func (w HandOut) Statements(a *Author) ([]Statement, error) {
-	o, err := orderToCorrect(a.Desk, w.Order, order.Delivered)
+	o, body, err := w.resolve(a.Desk)
 	if err != nil {
 		return nil, err
 	}
-	finder, body := offerFinder(a.State, o), order.PortionsBody{Order: o.ID}
+	all, err := portionStatements(order.KindHandOut, body)
+	if moved, _ := moveMeasurements(&a.State.Orders, o, body); err == nil && len(moved) > 0 {
+		all = append(all, deliveryStatements(order.DeliverBody{Order: o.ID, Amend: true, Weights: moved}, nil)...)
+	}
+	return all, err
+}
+
+func (w HandOut) resolve(d *desk.Desk) (o order.Order, body order.PortionsBody, err error) {
+	o, err = orderToCorrect(d, w.Order, order.Delivered)
+	if err != nil {
+		return o, body, err
+	}
+	finder, body := offerFinder(d.State, o), order.PortionsBody{Order: o.ID}
 	seen, at := map[order.MemberPortion]bool{}, map[order.MemberPortion]int{}
 	for _, typed := range w.Portions {
 		i, err := finder.find(typed.Code)
-		who, badWho := a.FindBasketOwner(o, typed.Who)
+		who, badWho := d.FindBasketOwner(o, typed.Who)
 		if err := cmp.Or(err, badWho); err != nil {
-			return nil, err
+			return o, body, err
 		}
 		p := order.MemberPortion{Code: finder.articles[i].Code, Member: who}
 		basket, person := p, p
-		if m, err := desk.FindMember(a.State, typed.Who); err == nil {
+		if m, err := desk.FindMember(d.State, typed.Who); err == nil {
 			person.Member = m.ID
 		}
 		if seen[person] {
-			return nil, reason.New("order/member-twice", person.Member)
+			return o, body, reason.New("order/member-twice", person.Member)
 		}
 		seen[person], p.Clear = true, strings.TrimSpace(typed.Quantity) == ""
 		if p.Quantity, err = ReadQuantity(finder.articles[i], typed.Quantity); err != nil {
-			return nil, err
+			return o, body, err
 		}
 		if j, shared := at[basket]; shared {
 			body.Portions[j].Quantity += p.Quantity
@@ -182,7 +194,7 @@ func (w HandOut) Statements(a *Author) ([]Statement, error) {
 		}
 		at[basket], body.Portions = len(body.Portions), append(body.Portions, p)
 	}
-	return portionStatements(order.KindHandOut, body)
+	return o, body, nil
 }
 
 // portionStatements returns one record, because goods that move between members must do so in one step.

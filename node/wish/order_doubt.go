@@ -34,8 +34,8 @@ func (b BasketDraft) Doubts() (all []*reason.Reason) {
 	return all
 }
 
-// Doubts returns a question about each new weight, quantity and price that is far above what was ordered. It has none
-// if w is invalid.
+// Doubts returns a question about each new weight, quantity and price that is far above what was ordered, and about
+// the weights that w discards. It has none if w is invalid.
 func (w DeliverOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
 	o, finder, err := orderIn(d.State, w.Order, order.Closed, order.Delivered)
 	if err != nil {
@@ -74,7 +74,20 @@ func (w DeliverOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
 			}
 		}
 	}
+	if !w.Add && d.State.Orders.KeepsSettled(o) && !d.State.Orders.HasHandOuts(o) {
+		all = append(all, droppedWeights(lots, weights)...)
+	}
 	return all
+}
+
+// Doubts names each article whose pieces must be measured again after w. It has none if w is invalid.
+func (w HandOut) Doubts(d *desk.Desk) []*reason.Reason {
+	o, body, err := w.resolve(d)
+	if err != nil {
+		return nil
+	}
+	_, lost := moveMeasurements(&d.State.Orders, o, body)
+	return lost
 }
 
 // maxDeliveriesRead is how many of the latest delivery records are searched for the source of a quantity.

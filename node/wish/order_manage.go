@@ -160,6 +160,11 @@ func (w DeliverOrder) Statements(a *Author) (all []Statement, err error) {
 				Net: lot.Net}
 		}
 	}
+	if a.State.Orders.KeepsSettled(o) {
+		if body.Weights, err = keepExtras(&a.State.Orders, body, sortedArrivals(arrivals), counted); err != nil {
+			return nil, err
+		}
+	}
 	if a.State.People.Has(member.OrderCorrections) {
 		for n, arrival := range arrivals {
 			arrival.Code = finder.articles[n].Code

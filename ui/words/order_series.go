@@ -48,6 +48,15 @@ var seriesWording = wording{
 			Hint:   "enter litres or millilitres, such as 1.5 or 750 ml",
 			Status: Usage,
 		},
+		"order/measure-again": {
+			Text:   "the changed portions of {0q} lose their weight or volume, and are billed by the piece",
+			Hint:   "measure them again before you settle the order",
+			Status: Usage,
+		},
+		"order/drops-weights": {
+			Text:   "this replaces the delivery, and discards earlier weights of {0q}",
+			Status: Usage,
+		},
 		"order/doubt-measure": {
 			Text:   "a portion of {0q} would measure {1} {3}, but {2} {3} were ordered",
 			Hint:   "if you meant {3}, add that to the number",

@@ -1,0 +1,96 @@
+package wish
+
+import (
+	"slices"
+
+	"coop/crdt/order"
+	"coop/crdt/reason"
+)
+
+// keepExtras returns the weights of b for a delivery with the final arrivals. Where that is larger only because some
+// portions are heavy, the rules would offer the difference again to those who take extra, so their portions are
+// recorded as they were. counted has the articles whose quantity the user stated.
+func keepExtras(
+	orders *order.State, b order.DeliverBody, final []order.Arrival, counted map[uint32]bool,
+) ([]order.Weight, error) {
+	lotsWith := func(arrivals []order.Arrival) ([]order.Lot, error) {
+		b.Arrivals = arrivals
+		next, o, err := orders.WithDelivery(b)
+		if err != nil {
+			return nil, err
+		}
+		return next.Allocate(o).Lots, nil
+	}
+	planned, weights := slices.Clone(b.Arrivals), slices.Clone(b.Weights)
+	after, err := lotsWith(final)
+	if err != nil {
+		return nil, err
+	}
+	for i, a := range planned {
+		if counted[a.Article] {
+			planned[i].Quantity = min(a.Quantity, after[a.Article].Ordered)
+		}
+	}
+	before, err := lotsWith(planned)
+	for i, lot := range before {
+		if !lot.Weighed() || lot.Delivered-lot.Surplus != after[i].Delivered {
+			continue
+		}
+		for _, was := range lot.Claims {
+			if is, _ := after[i].ClaimOf(was.Member); is.Quantity != was.Quantity {
+				kept := order.Weight{Article: lot.Number, Member: was.Member, Grams: was.Quantity}
+				weights = append(slices.DeleteFunc(weights, isWeightOf(was)), kept)
+			}
+		}
+	}
+	slices.SortFunc(weights, order.Weight.Compare)
+	return weights, err
+}
+
+func isWeightOf(c order.Claim) func(order.Weight) bool {
+	return func(w order.Weight) bool { return w.Article == c.Article && w.Member == c.Member }
+}
+
+// moveMeasurements returns what becomes of the measurements that a hand-out erases. If whole measured portions all go
+// to one basket, it gets their sum. Otherwise nobody knows what the new portions measure, and lost says so.
+func moveMeasurements(
+	orders *order.State, o order.Order, b order.PortionsBody,
+) (moved []order.Weight, lost []*reason.Reason) {
+	for _, lot := range orders.Allocate(o).Lots {
+		sum, known := order.Weight{Article: lot.Number, Code: lot.Code}, true
+		var takers []order.MemberPortion
+		for _, p := range b.Portions {
+			c, _ := lot.ClaimOf(p.Member)
+			if p.Code != lot.Code || !p.Clear && p.Quantity == c.Quantity {
+				continue
+			}
+			sum.Pieces, sum.Grams = sum.Pieces+c.Quantity, sum.Grams+c.Measured
+			known = known && !p.Clear && (c.Measured > 0 || c.Quantity == 0)
+			if p.Quantity > 0 {
+				takers = append(takers, p)
+			}
+		}
+		switch {
+		case sum.Grams == 0 || orders.MeasuredSize(o, lot.Article).N == 0:
+		case known && len(takers) == 1 && takers[0].Quantity == sum.Pieces:
+			sum.Member = takers[0].Member
+			moved = append(moved, sum)
+		default:
+			lost = append(lost, reason.New("order/measure-again", lot.Name))
+		}
+	}
+	return moved, lost
+}
+
+// droppedWeights names each article that loses a recorded weight if a delivery with these weights replaces the last.
+func droppedWeights(lots []order.Lot, weights []order.Weight) (all []*reason.Reason) {
+	dropped := func(c order.Claim) bool {
+		return c.Weighed && !c.Collected && !slices.ContainsFunc(weights, isWeightOf(c))
+	}
+	for _, lot := range lots {
+		if slices.ContainsFunc(lot.Claims, dropped) {
+			all = append(all, reason.New("order/drops-weights", lot.Name))
+		}
+	}
+	return all
+}

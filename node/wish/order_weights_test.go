@@ -1,0 +1,49 @@
+package wish_test
+
+import (
+	"testing"
+
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+func TestWeightsSurviveCorrections(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, true, "Bo")
+	ana.Does(wish.OpenOrder{SupplierFile: euroList("name,price,unit,case\nPumpkin,4.80,1 kg,\nCarrots,1.00,kg,5\n")})
+	id := newestOrder(ana).ID.String()
+	check := func(code string, delivered, charged int64) {
+		t.Helper()
+		orders := &ana.See().State.Orders
+		offer, _ := orders.FindOffer(newestOrder(ana), code)
+		lot := orders.Allocate(newestOrder(ana)).Lots[offer.Number]
+		if c, _ := lot.ClaimOf(ana.See().Me.ID); lot.Delivered != delivered || c.Charge != charged {
+			t.Errorf("%s: %d arrived and Ana pays %d, want %d and %d", code, lot.Delivered, c.Charge, delivered, charged)
+		}
+	}
+	ana.Does(wish.FillBasket{Order: id,
+		Lines: []wish.BasketLine{{Code: "pumpkin", Count: "1"}, {Code: "carrots", Count: "2", Tolerance: "1"}}})
+	ana.Does(wish.CloseOrder{Order: id})
+	ana.Does(wish.EnterBasket{Order: id, Who: "Bo",
+		Lines: []wish.EnteredLine{{Code: "pumpkin", Count: "1"}, {Code: "carrots", Count: "2.5"}}})
+	for _, quantity := range []string{"", "5.1"} {
+		ana.Does(wish.DeliverOrder{Order: id, Arrivals: []wish.ArticleArrival{{Code: "carrots", Quantity: quantity}},
+			Weights: []wish.PortionWeight{{Code: "carrots", Who: "Bo", Weight: "2.6"}}})
+		check("carrots", 5100, 250)
+	}
+
+	weigh := wish.DeliverOrder{Order: id,
+		Weights: []wish.PortionWeight{{Code: "pumpkin", Who: "Bo", Weight: "1.35"}, {Code: "pumpkin", Who: "Ana", Weight: "1.8"}}}
+	if got := nodetest.Ask(ana, weigh.Doubts); len(got) != 1 {
+		t.Errorf("dropping the carrots' weights raises %v", got)
+	}
+	ana.Does(weigh)
+	move := func(toBo, toAna string) wish.HandOut {
+		return wish.HandOut{Order: id,
+			Portions: []wish.HandedPortion{{Code: "pumpkin", Who: "Bo", Quantity: toBo}, {Code: "pumpkin", Who: "Ana", Quantity: toAna}}}
+	}
+	ana.Does(move("0", "2"))
+	check("pumpkin", 2, 1512)
+	if got := nodetest.Ask(ana, move("1", "1").Doubts); len(got) != 1 {
+		t.Errorf("splitting a weighed portion raises %v", got)
+	}
+}
