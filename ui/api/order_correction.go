@@ -30,6 +30,8 @@ type (
 		Status  string `json:"status"`           // open, disputed, paid or waived
 		Answer  string `json:"answer,omitempty"` // the note of the latest dispute or waiver
 		Minuted bool   `json:"minuted"`          // whether its status is committed
+		// the refunds that have lowered an amount from the settlement
+		SetOff string `json:"set_off,omitempty"`
 
 		MayAnswer bool `json:"may_answer"` // whether it is the user's, and unpaid
 		MayWaive  bool `json:"may_waive"`  // whether the user is a buyer, and it is unpaid
@@ -105,11 +107,15 @@ func (v *View) debt(d order.Debt) OrderDebt {
 	o, _ := v.State.Orders.Orders.Get(d.Order)
 	committed, _ := v.State.Minuted.Orders.Debts.Get(d.ID)
 	tab := v.State.Orders.TabOf(o.ID, d.Member)
+	var setOff int64
+	if d.Note == "" {
+		setOff = tab.Owed - d.Amount
+	}
 	return OrderDebt{ID: d.ID, Order: o.ID, Title: o.Title, Who: v.who(d.Member), Amount: v.amount(d.Amount, o.Unit),
 		Unit: o.Unit, By: v.who(d.By), Time: time.UnixMilli(d.Time).UTC(), Reason: d.Note,
 		Total: v.amount(tab.Goods+tab.Share, o.Unit), Charged: v.amount(tab.Charged, o.Unit), Status: string(d.Status),
 		Answer: d.Answer, Minuted: committed.Status == d.Status, MayAnswer: d.Status.Unpaid() && d.Member == v.Me.ID,
-		MayWaive: d.Status.Unpaid() && v.State.People.MayBuy(v.Me)}
+		MayWaive: d.Status.Unpaid() && v.State.People.MayBuy(v.Me), SetOff: v.setOff(setOff, o.Unit)}
 }
 
 // OpenDebts returns the debts that the user has yet to accept or dispute, the oldest first.

@@ -11,6 +11,7 @@ type (
 	DoubtsQ struct {
 		Basket   *wish.FillBasket   `json:"basket,omitempty"`
 		Delivery *wish.DeliverOrder `json:"delivery,omitempty"`
+		HandOut  *wish.HandOut      `json:"hand_out,omitempty"`
 	}
 
 	// DoubtsA has a question for each such quantity. It is empty for an invalid command.
@@ -28,6 +29,9 @@ func findDoubts(v *View, q DoubtsQ) (DoubtsA, error) {
 	}
 	if q.Delivery != nil {
 		out.Doubts = appendEach(out.Doubts, q.Delivery.Doubts(v.Desk), v.localize)
+	}
+	if q.HandOut != nil {
+		out.Doubts = appendEach(out.Doubts, q.HandOut.Doubts(v.Desk), v.localize)
 	}
 	return out, nil
 }

@@ -114,6 +114,9 @@ func askAboutDoubts(t *cli.Terminal, ctx context.Context, q api.DoubtsQ) error {
 	for _, doubt := range out.Doubts {
 		t.Warn(doubt)
 	}
+	if n := len(out.Doubts); n > 0 && out.Doubts[n-1].Code == "order/drops-weights" {
+		t.Note("to keep earlier weights, use --add")
+	}
 	if len(out.Doubts) == 0 || !t.CanPrompt() {
 		return nil
 	}

@@ -131,6 +131,9 @@ WHO= without a quantity returns to what the order gives that member.`,
 				return err
 			}
 			w := wish.HandOut{Order: a[0], Portions: portions}
+			if err := askAboutDoubts(t, c.Context(), api.DoubtsQ{HandOut: &w}); err != nil {
+				return err
+			}
 			return changeOrder(t, c.Context(), w, w.Order, func(o api.OrderA) string {
 				return t.Tr("portions saved. The members will pay %s", t.Sum(o.Charged, o.Unit))
 			})

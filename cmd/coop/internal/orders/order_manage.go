@@ -218,7 +218,22 @@ func orderEmptiesCmd(t *cli.Terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return t.Sign(c.Context(), wish.ReturnEmpties{Who: a[0], Lines: lines}, "refund recorded")
+			before := waitingCosts(t, c.Context())
+			if err := t.Sign(c.Context(), wish.ReturnEmpties{Who: a[0], Lines: lines}, "refund recorded"); err != nil {
+				return err
+			}
+			for _, cost := range waitingCosts(t, c.Context()) {
+				if !slices.ContainsFunc(before, func(old api.Cost) bool { return old.ID == cost.ID }) {
+					t.Note("a refund of %s awaits approval", t.Sum(cost.Amount, cost.Unit))
+				}
+			}
+			return nil
 		},
 	}
+}
+
+// waitingCosts returns the latest costs that await approval. Rules without allowances have none.
+func waitingCosts(t *cli.Terminal, ctx context.Context) []api.Cost {
+	out, _ := cli.CallRoute(t, ctx, api.CostsR, api.CostsQ{Open: true})
+	return slices.DeleteFunc(out.Costs, func(c api.Cost) bool { return c.Status != "waiting" })
 }

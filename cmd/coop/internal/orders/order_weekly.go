@@ -43,6 +43,9 @@ order repeats, later orders follow the new terms, unless you add --only-this.`,
 			"offer only this category, also in later orders (repeatable; empty offers all)")
 		in.BoolVar(&w.Once, "only-this", false, "change only this order, and not the later ones")
 	}, func(ctx context.Context, w wish.EditOrder) error {
+		if w.Series != nil {
+			t.Note("standing orders stay with their series. With a new name, members must set them up again")
+		}
 		return changeOrder(t, ctx, w, w.Order, func(o api.OrderA) string { return orderUpdated(t, o) })
 	})
 }

@@ -146,11 +146,13 @@ type handOutPage struct {
 	Packings []api.Packing
 	Packing  *api.Packing
 	People   []api.Who // those who have no share of Packing
+	Doubted  string    // see [confirmDoubts]
 }
 
 func showHandOut(v *api.View, r *kit.Visit) (kit.Page, error) {
 	o, to, err := correctedOrder(v, r, order.Delivered)
 	d := handOutPage{OrderA: o, Packings: withCustomers(v, o).ByArticle()}
+	d.Doubted, _ = r.Result.(string)
 	for _, p := range d.Packings {
 		if p.Code == r.FormValue("article") {
 			d.Packing, d.People = &p, slices.DeleteFunc(v.Customers(), func(who api.Who) bool {
@@ -175,6 +177,9 @@ func handOut(v *kit.Visit) (string, error) {
 		return "", reason.New("order/no-quantity", code)
 	case count != "":
 		return "", reason.New("order/whose-portion", count)
+	}
+	if err := v.ReadView(func(at *api.View) error { return confirmDoubts(v, w.Doubts(at.Desk)) }); err != nil {
+		return "", err
 	}
 	return v.SignAndConfirm(w, v.Say("The portions are saved."), orderPath(v)+"/hand-out")
 }
