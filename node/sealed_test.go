@@ -3,7 +3,9 @@ package node_test
 import (
 	"slices"
 	"testing"
+	"time"
 
+	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -169,4 +171,34 @@ func TestSealedDetailsOfAnImportGoIfItIsRejected(t *testing.T) {
 	}
 	ana.Votes(ana.See().Open()[0].ID, proposal.No)
 	ana.Await("the erasure", func(d *desk.Desk) bool { return d.State.Sealed.Len() == 0 })
+}
+
+func TestSealedDetailsOutlastAMistakenDeparture(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	bo := others[0]
+	nodetest.Decide([]string{"office:Bo,treasurer"}, ana, bo)
+	admission := ana.Does(wish.ProposeWithoutDevice{Title: "Paz", Names: []string{"Paz"}, Helpers: []string{"Bo"}})
+	for _, h := range []*nodetest.House{ana, bo} {
+		nodetest.AwaitSame(ana, bo)
+		h.Votes(admission, proposal.Yes)
+	}
+	paz := member.DevicelessID(ana.See().State.People.Coop, "Paz")
+	ana.Await("the admission", func(d *desk.Desk) bool { return d.State.Minuted.People.Members.Has(paz) })
+	ana.Does(wish.SavePrivateDetails{Who: "Paz", Phone: new("555")})
+	details, _ := ana.See().State.DetailsOf(paz)
+	const day = 24 * time.Hour
+	change := func(what string, thenWait time.Duration) {
+		for _, officer := range []*nodetest.House{ana, bo} {
+			officer.Does(wish.ChangeMember{Who: paz.String(), What: what})
+			nodetest.AwaitSame(ana, bo)
+		}
+		ana.Sleep(thenWait)
+		bo.Sleep(thenWait)
+		nodetest.AwaitSame(ana, bo)
+	}
+	change(member.ChangeResigned, 29*day)
+	change(member.ChangeReturned, 2*day)
+	wantUnsealed(t, ana, details, `{"phone":"555"}`)
+	change(member.ChangeResigned, 31*day)
+	ana.Await("the erasure", func(d *desk.Desk) bool { return !d.State.Sealed.Has(details) })
 }

@@ -14,7 +14,7 @@ import (
 const maxDueErasures = 16
 
 // DueErasures returns the records by which a device erases applications and profiles whose purpose has ended. They
-// wait for no deadline, only for the departure or the refusal to be committed.
+// wait for no deadline, only for the departure or the refusal to be committed. The exception is [returnWait].
 //
 // Under rules without [member.ExpiringData] only the author can do that, so it returns what is left to them: a
 // guest's device erases its own application after a refusal.
@@ -34,11 +34,16 @@ func (c *Coop) DueErasures(device record.Key) (due []Automatic) {
 	return due
 }
 
-func (c *Coop) dueExpiries(device record.Key) (due []Automatic) {
-	said := func(doc record.ID) bool {
+// statedBy returns a test for the documents that a teller has already named.
+func (c *Coop) statedBy(device record.Key) func(doc record.ID) bool {
+	return func(doc record.ID) bool {
 		_, err := c.layer.statedWith(doc, device)
 		return err != nil
 	}
+}
+
+func (c *Coop) dueExpiries(device record.Key) (due []Automatic) {
+	said := c.statedBy(device)
 	formerIDs := map[record.ID][]record.ID{}
 	for id, now := range c.committed.People.Persons.All() {
 		if id != now {
@@ -46,6 +51,9 @@ func (c *Coop) dueExpiries(device record.Key) (due []Automatic) {
 		}
 	}
 	for _, m := range c.committed.People.Members.All() {
+		if c.detailsAwaitReturn(m) {
+			continue
+		}
 		for _, b := range c.expiredOf(m, formerIDs[m.ID], said) {
 			due = append(due, Automatic{KindExpire, record.MarshalFields(b)})
 		}
