@@ -86,6 +86,11 @@ func foundCoop(v *kit.Visit) (string, error) {
 	if v.Typed("template") != "" { // not in the template itself, because scripts rely on automatic approval
 		bylaws = append(bylaws, member.JoinApproval+"="+member.ApproveAlways)
 	}
+	if at := slices.Index(units, "hour"); at >= 0 && v.Typed("template") == "time-bank" {
+		units = slices.Clone(units) // the form may be shown again
+		// With the two decimals on which scripts rely, three times 20 minutes are 59.
+		units[at] = fmt.Sprint("hour:", member.MaxScale)
+	}
 	err := (*v.Server.Beginner.Load()).Found(v.Context(), start.FoundAs{
 		Name: v.Typed("name"), As: v.Typed("as"), Purpose: v.Typed("purpose"), Units: units, Bylaws: bylaws,
 		Template: v.Typed("template"),

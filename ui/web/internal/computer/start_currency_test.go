@@ -21,3 +21,15 @@ func TestNewCoopTakesCurrencyAndTimeZone(t *testing.T) {
 		webtest.WantText(t, ana.Get("/bylaws"), "Europe/London")
 	}
 }
+
+func TestTimeBankAddsUpMinutes(t *testing.T) {
+	street := nodetest.NewStreet()
+	ana := webtest.NewBeginner(t, street, nodetest.Found(t, street, "Bo"))
+	ana.Post("/found", "name", "Linden", "as", "Ana", "template", "time-bank", "unit", "hour")
+	for _, typed := range []string{"0:20", "1:20", "2:20"} {
+		review := ana.Post("/money/pay", "do", "look", "to", "treasury", "amount", typed, "unit", "hour")
+		form, _ := webtest.FillForm(t, "/money/pay", review, "sign")
+		ana.Submit(form)
+	}
+	webtest.CheckPageTexts(t, ana, "/money", "4 h", "!59 min")
+}
