@@ -104,6 +104,9 @@ func (p *SlipPlan) addRow(a *Author, r slipRow, unit string) error {
 	if from == to {
 		return reason.New("journal/same-account", from)
 	}
+	if a.Discretion() != "" && !a.SeesTrade(from, to) { // skipping it would confirm a hidden payment
+		return reason.New("privacy/slip")
+	}
 	if doubt := a.DayWarning(day); doubt != nil {
 		p.warn(r.number, doubt)
 	}

@@ -42,6 +42,7 @@ func (v *View) screen(answer any) error {
 		a.Payments = keep(a.Payments, v.seesPayment)
 	case *HelpersA:
 		shown = v.Sees(a.Who.ID)
+		v.hideSpending(slices.Concat(a.Helpers, a.Accounts))
 	case *Deal:
 		shown = v.seesDeal(a.ID)
 	case *DealsA:
@@ -106,6 +107,17 @@ func (v *View) screen(answer any) error {
 		return reason.New(MembersOnly)
 	}
 	return nil
+}
+
+// hideSpending clears what is left of the helpers' totals for accounts whose trades the bylaws hide.
+func (v *View) hideSpending(all []Authorization) {
+	for _, a := range all {
+		if v.Discretion() != "" && !v.SeesTrade(a.Owner.ID) {
+			for i := range a.Totals {
+				a.Totals[i].Left = ""
+			}
+		}
+	}
 }
 
 func keep[T any](rows []T, wanted func(T) bool) []T {

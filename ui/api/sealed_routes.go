@@ -1,6 +1,7 @@
 package api
 
 import (
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/node/wish"
 )
@@ -29,10 +30,14 @@ var (
 		Guarded: true, Does: "get the register of members with the private details that the user may read"})
 )
 
-// warnOfKeys says what a command means for the keys of sealed texts, in a co-op that has any.
+// warnOfKeys says what a command means for sealed texts and their keys, in a co-op that has any.
 func warnOfKeys(v *View, w wish.Wish, out *Made) {
 	var warning *reason.Reason
-	switch w.(type) {
+	switch w := w.(type) {
+	case wish.ChangeMember:
+		if w.What == member.ChangeResigned || w.What == member.ChangeDied {
+			warning = reason.New("sealed/departure")
+		}
 	case wish.RevokeDevice:
 		warning = reason.New("sealed/removed-device")
 	case wish.SavePrivateDetails:

@@ -35,9 +35,6 @@ func TestDiscreetPagesHideTradesAndBalances(t *testing.T) {
 	webtest.CheckPageTexts(t, treasurer, "/money/statement?unit=euro&who=Bo", marks[0], marks[len(marks)-1])
 	addresses, _ := c.everyAddress(t, treasurer)
 	for _, path := range addresses {
-		if strings.HasPrefix(path, "/treasury?save=") { // every member may audit the books
-			continue
-		}
 		page := answerTo(t, member, path)
 		for _, mark := range marks {
 			if strings.Contains(page, mark) {
@@ -54,6 +51,7 @@ func TestDiscreetPagesKeepWhatMembersNeed(t *testing.T) {
 	const hidden = "Hidden for privacy"
 	for _, path := range []string{
 		"/payments/" + c.payment, "/records/" + c.payment, "/money/statement?who=Bo", "/books/leavers", "/books?save=xlsx",
+		"/treasury?save=all", "/treasury?save=books",
 	} {
 		webtest.CheckPageTexts(t, gil, path, hidden)
 	}
@@ -64,7 +62,12 @@ func TestDiscreetPagesKeepWhatMembersNeed(t *testing.T) {
 
 	c.decide("bylaw:privacy=balances")
 	webtest.CheckPageTexts(t, gil, webtest.PageOfPerson(c.chi), "!10.44", "The bylaws hide")
-	webtest.CheckPageTexts(t, gil, "/treasury?unit=hour", "HUSH fine", "!All accounts")
+	webtest.CheckPageTexts(t, gil, "/treasury?unit=hour", "HUSH fine", "!All accounts", "!Download full history")
+	webtest.CheckPageTexts(t, gil, "/books/report", "!Download this year")
+	webtest.CheckPageTexts(t, gil, "/books", "!Who has traded")
+	webtest.CheckPageTexts(t, gil, "/slips", "!Who has traded")
+	webtest.WantText(t, gil.PostExpecting("/slips/new", http.StatusConflict, "do", "look", "payer-1", "Bo",
+		"payee-1", "Chi", "amount-1", "13.37 euro", "day-1", c.gil.Now().Format("2006-01-02")), "has to enter this slip")
 	webtest.CheckPageTexts(t, gil, "/expenses", "HUSH plasters")
 	webtest.CheckPageTexts(t, gil, "/orders/"+c.order+"/lists?list=members", "Chi")
 	c.decide("office:Gil,auditor")

@@ -64,6 +64,9 @@ func plantMarks(t *testing.T, anas, bos *nodetest.House, settle func()) (planted
 	webtest.CheckPageTexts(t, bo, "/money/statement", mark+"payment", mark+"refund")
 	anas.Does(wish.MoveIn{From: "timeoverflow", Details: true,
 		File: []byte("N,Name,Email,Balance\n1,Ana," + word("imported") + ",0\n")})
+	anas.Does(wish.SaveClient{Client: "School", New: true, Rate: "30 euro"})
+	anas.Does(wish.SetClientNotes{Client: "School", Text: mark + "door"})
+	webtest.CheckPageTexts(t, ana, "/clients/"+anas.See().Clients()[0].ID.String(), mark+"door")
 	settle()
 	return planted
 }

@@ -22,6 +22,14 @@ var sealedWording = wording{
 		"sealed/of-another":    {Text: "someone else wrote that text"},
 		"details/not-admin":    {Text: "only membership admins can change someone else's private details"},
 		"details/named-before": {Text: "these private details were already saved"},
+		"sealed/departure": {
+			Text: "a departure removes the member's helpers at once, and their private details after 30 days if " +
+				"their account is settled",
+		},
+		"privacy/slip": {
+			Text: "the bylaws hide trades between other people, so a membership admin, treasurer or auditor has to " +
+				"enter this slip",
+		},
 		"bylaw/privacy": {
 			Text: "Privacy",
 			Hint: "What the app hides from members who are not membership admins, treasurers or auditors. Every" +

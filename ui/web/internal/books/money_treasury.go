@@ -33,6 +33,9 @@ type treasuryPage struct {
 
 func showTreasury(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if save := r.Query("save"); save != "" {
+		if err := kit.CheckShowsEveryone(v); err != nil {
+			return out, err
+		}
 		books, err := api.EvidenceR.Answer(v, api.EvidenceQ{Ledger: save == "books"})
 		return kit.Page{Download: &kit.Download{Name: "coop.books", Body: books.Evidence}}, err
 	}

@@ -49,7 +49,8 @@ func showSlips(v *api.View, _ *kit.Visit) (out kit.Page, err error) {
 			d.Recent = append(d.Recent, slip)
 		}
 	}
-	return kit.Page{Template: "slips", Title: "Paper slips", Style: "slips", Data: d}, nil
+	notes, err := shared.FindPaymentListings(v, nil, d.Waiting...)
+	return kit.Page{Template: "slips", Title: "Paper slips", Style: "slips", Data: d, Related: notes}, err
 }
 
 func acceptSlips(v *kit.Visit) (string, error) {
@@ -110,7 +111,15 @@ func slipsCommand(v *kit.Visit) (w wish.EnterSlips, err error) {
 	if v.URL.Path == importSlipsPath {
 		w.Table, w.Layout, err = shared.CarryTable(v)
 	}
-	return w, err
+	if err != nil {
+		return w, err
+	}
+	return w, v.ReadView(func(view *api.View) (err error) {
+		if view.Discretion() != "" { // the command itself sees every trade
+			_, err = api.SlipsPreviewR.Answer(view, w)
+		}
+		return err
+	})
 }
 
 func reviewSlips(v *kit.Visit) (string, error) { return v.Review(slipsCommand(v)) }

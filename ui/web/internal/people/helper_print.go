@@ -25,6 +25,7 @@ type printPage struct {
 	Notices    []printedNotice
 	Month      time.Time
 	More       string // the address of the sheets for further people, or ""
+	Discreet   bool   // whether the bylaws hide the statements from other members
 }
 
 // MonthURL returns the address of the statements that many months later.
@@ -57,7 +58,8 @@ func (d *printPage) recipients(v *api.View, q url.Values) []api.Who {
 }
 
 func showHelperStatements(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	d := printPage{Month: shared.StartOfMonth(v.Now.Local())}
+	d := printPage{Month: shared.StartOfMonth(v.Now.Local()), Discreet: v.State.People.Bylaws.Discreet()}
+	var movements []api.Movement
 	if month, ok := parse.Month(r.FormValue("month")); ok {
 		d.Month = month
 	}
@@ -75,10 +77,11 @@ func showHelperStatements(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 				return out, err
 			}
 			s.Arrange(v.Now)
-			d.Statements = append(d.Statements, s)
+			d.Statements, movements = append(d.Statements, s), append(movements, s.Movements...)
 		}
 	}
-	return kit.Page{Template: "helper-print", Title: "Print statements", Data: d}, nil
+	listings, err := shared.FindPaymentListings(v, movements)
+	return kit.Page{Template: "helper-print", Title: "Print statements", Data: d, Related: listings}, err
 }
 
 func showHelperNotices(v *api.View, r *kit.Visit) (out kit.Page, err error) {

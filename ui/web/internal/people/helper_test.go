@@ -143,3 +143,21 @@ func TestHelperIsNotToldToRequestWhatADealPays(t *testing.T) {
 		t.Errorf("%v has the hint %q", err, hint)
 	}
 }
+
+func TestHelpersPagesUnderPrivacy(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
+	all := append(others, ana)
+	nodetest.Decide([]string{"bylaw:privacy=trades"}, all...)
+	ana.Does(wish.ProposeWithoutDevice{Title: "Lind", Names: []string{"Mrs Lind"}, Helpers: []string{"Bo"}})
+	webtest.PassOpen("Lind", all...)
+	others[0].Does(wish.OnBehalfOf("Mrs Lind", wish.Pay{Who: "treasury", Amount: "1 hour"}))
+	ana.Does(wish.Pay{Who: "Mrs Lind", Amount: "1 hour", Message: "Knitting"})
+	ana.Does(wish.Request{Who: "Mrs Lind", Amount: "2 hour", Message: "Shopping"})
+	nodetest.AwaitSame(all...)
+	bo, chi := webtest.OpenAsMember(t, others[0]), webtest.OpenAsMember(t, others[1])
+	webtest.CheckPageTexts(t, bo, "/helpers/statements", "Knitting", "!Any other member")
+	webtest.CheckPageTexts(t, bo, "/slips", "Shopping")
+	at := "/helpers/" + webtest.IDOf(others[0])
+	webtest.CheckPageTexts(t, bo, at, "left of a total")
+	webtest.CheckPageTexts(t, chi, at, "Mrs Lind", "!left of a total")
+}
