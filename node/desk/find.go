@@ -102,6 +102,9 @@ func FindMember(s *coop.State, typed string) (member.Member, error) {
 			found = append(found, m)
 		}
 	}
+	if found == nil && strings.ContainsAny(typed, "'’") {
+		typed, found = withOtherApostrophe(s, typed)
+	}
 	switch len(found) {
 	case 0:
 		if a, ok := findAwaited(s, typed); ok {
@@ -126,6 +129,18 @@ func FindMember(s *coop.State, typed string) (member.Member, error) {
 		apart = append(apart, why)
 	}
 	return member.Member{}, reason.New("member/several", typed, len(found), found[0].ID, apart)
+}
+
+// withOtherApostrophe looks for people whose name has the other form of apostrophe, unless typed is exactly the name of
+// some other account. Phones and spreadsheets change the form as one types.
+func withOtherApostrophe(s *coop.State, typed string) (name string, found []member.Member) {
+	_, awaited := findAwaited(s, typed)
+	_, owner := FindOwner(s, typed)
+	name = strings.NewReplacer("'", "’", "’", "'").Replace(typed)
+	if found = membersNamed(s.People, name); awaited || owner || found == nil {
+		return typed, nil
+	}
+	return name, found
 }
 
 // maxNamesakes is how many people an error message lists.

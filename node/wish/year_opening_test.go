@@ -55,3 +55,12 @@ func TestOpeningSheetGuessesOnlyWhatIsLikely(t *testing.T) {
 		}
 	}
 }
+
+func TestOpeningSheetTakesEitherApostrophe(t *testing.T) {
+	d := coopWithRegister(t, "Jo O'Brien", "Kim D’Angelo").See()
+	for _, name := range []string{"Jo O’Brien", "Kim D'Angelo"} {
+		if item, err := wish.FindOpeningItem(d, name); err != nil || !d.State.People.Members.Has(item.Account) {
+			t.Errorf("%s means %v: %v", name, item, err)
+		}
+	}
+}
