@@ -159,6 +159,10 @@ func (p *planner) warnOfLines(in Input) {
 			misread = append(misread, strconv.Itoa(i+1))
 		}
 	}
+	named := func(l Line) bool { return l.Name != "" }
+	if in.Names && !in.Texts && len(p.Lines) > 0 && !slices.ContainsFunc(p.Lines, named) {
+		p.Warnings = append(p.Warnings, reason.New("bank/no-names"))
+	}
 	if misread != nil {
 		p.Warnings = append(p.Warnings, reason.New("bank/misread", text.Begin(strings.Join(misread, ", "), maxNoteLen)))
 	}

@@ -18,7 +18,8 @@ const (
 		"dataregistrazione datadicontabilizzazione bokforingsdag bokforingsdatum dataksiegowania kirjauspaiva " +
 		"dataoperazione datecompletedutc datumdesabschlusses datadicompletamento"
 	plainDates = "date day datum fecha data dato transactiondate transactiedatum tranzakciodatuma created " +
-		"createdutc createddateutc transaktionsdatum datatransazione executiondate erfassungsdatum auftragsdatum"
+		"createdutc createddateutc transaktionsdatum datatransazione executiondate erfassungsdatum auftragsdatum " +
+		"postedtransactionsdate postedtransactiondate"
 	valueDates = "valuedate valutadatum wertstellung fechavalor datedevaleur datavaluta datadivaluta"
 )
 

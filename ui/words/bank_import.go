@@ -17,6 +17,9 @@ var bankImportWording = wording{
 			Hint:   "confirm or change each guess, or tick the box below them",
 			Status: Usage,
 		},
+		"bank/no-names": {
+			Text: "no names were found in this file, so entries can't be described with them",
+		},
 		"bank/pays": {
 			Text: "an entry can pay up to {0} different invoices, claims or dues, which must add up to its " +
 				"amount",
