@@ -181,6 +181,8 @@ type State struct {
 
 	linesByDebt table.Table[keyPair, int64]         // see [State.LinesNaming]; under a key whose Account is the debt
 	reserved    table.Table[record.ID, reservation] // by correction
+	entryFunds  table.Table[record.ID, record.ID]   // by entry, unless it is the treasury's
+	signedEarly table.Table[record.ID, Day]         // see [State.SignedEarly]; its only key is zero
 }
 
 // Tables lists the state's tables, so that package coop can create, clone and serialize it.
@@ -206,7 +208,23 @@ func (s *State) AnyOrderTables() []table.Any {
 }
 
 // SettledTables is like [State.Tables], for the tables that [member.SettledBooks] added.
-func (s *State) SettledTables() []table.Any { return []table.Any{&s.linesByDebt, &s.reserved} }
+func (s *State) SettledTables() []table.Any {
+	return []table.Any{&s.linesByDebt, &s.reserved, &s.entryFunds, &s.signedEarly}
+}
+
+// SignedEarly returns the last day of the years that were signed or final when the co-op adopted
+// [member.SettledBooks], or 0. Reports present those years as their auditors saw them.
+func (s *State) SignedEarly() Day {
+	day, _ := s.signedEarly.Get(record.ID{})
+	return day
+}
+
+// NoteSignedEarly raises [State.SignedEarly] to day.
+func (s *State) NoteSignedEarly(day Day) {
+	if day > s.SignedEarly() {
+		s.signedEarly.Put(record.ID{}, day)
+	}
+}
 
 // AccountID returns the owner ID of the account with the given name. Case and accents make no difference.
 func AccountID(coop record.ID, name string) record.ID {

@@ -59,6 +59,8 @@ type EntryBody struct {
 	Credit   category.Code `field:"4"`
 	Amount   int64         `field:"5"`
 	Document record.ID     `field:"6"`
+
+	Fund record.ID `field:"7,since=5"` // whose equity it changes; zero for the treasury
 }
 
 // AnswerBody agrees to an entry or a correction, or refuses it.
@@ -67,6 +69,14 @@ type AnswerBody struct {
 	Agree bool      `field:"2"`
 
 	Shown consent.Shown `field:"3,since=4"`
+}
+
+// FundOf returns the fund that an entry belongs to, or zero for the treasury.
+func (s *State) FundOf(entry record.ID) (fund record.ID) {
+	if s.entryFunds.Len() > 0 {
+		fund, _ = s.entryFunds.Get(entry)
+	}
+	return fund
 }
 
 // PostedEntries iterates over the entries that are booked and not reversed, by ID.
@@ -128,8 +138,13 @@ func (x act) enter(b EntryBody) error {
 		return reason.New("amount/out-of-range", b.Amount, 1, int64(ledger.MaxAmount))
 	case b.Debit == b.Credit:
 		return reason.New("entry/same-category")
+	case b.Fund != record.ID{} && x.ledger.KindOf(b.Fund) != ledger.OwnerFund:
+		return reason.New("fund/none", b.Fund.Short())
 	}
 	id := x.record.ID
+	if b.Fund != (record.ID{}) {
+		x.entryFunds.Put(id, b.Fund)
+	}
 	x.Entries.Put(id, Entry{
 		ID: id, Day: b.Day, Unit: b.Unit, Debit: b.Debit, Credit: b.Credit, Amount: b.Amount, Document: b.Document,
 		By: x.by, Time: x.record.Time, Status: StatusWaiting,

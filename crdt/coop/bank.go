@@ -37,6 +37,10 @@ func (bankRules) adopt(s *step, from int64) {
 		s.Bank.BindPayouts()
 	}
 	if !member.SettledBooks.In(from) && s.People.Has(member.SettledBooks) {
+		s.Bank.NoteSignedEarly(s.Years.FinalThrough())
+		for _, y := range s.Years.Signed() {
+			s.Bank.NoteSignedEarly(y.LastDay())
+		}
 		s.Bank.ReservePayouts(s.Ledger)
 	}
 }

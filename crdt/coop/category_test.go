@@ -148,6 +148,9 @@ func TestCategoryEntriesNeedTwoSignatures(t *testing.T) {
 	wear := bank.EntryBody{Day: 20_000, Unit: "euro", Debit: category.Depreciation, Credit: category.Equipment, Amount: 9}
 	posted := func() int { return len(slices.Collect(b.bank().PostedEntries())) }
 	b.refused(b.bo, "entry/treasurer-first", bank.KindEntry, wear)
+	personal := wear
+	personal.Fund = b.cy.id()
+	b.refused(b.ana, "fund/none", bank.KindEntry, personal)
 	id := b.do(b.ana, bank.KindEntry, wear)
 	b.refused(b.ana, "entry/second-signer", bank.KindReview, agreeTo(id))
 	b.refused(b.bo, "entry/treasurer-first", bank.KindReview, bank.AnswerBody{ID: id})

@@ -33,6 +33,9 @@ var classes = []Class{Bank, Cash, Members, FormerMembers, Suppliers, Pay, Suspen
 
 // ClassOf returns the class of an owner's accounts.
 func ClassOf(a *coop.Acts, owner record.ID) Class {
+	if owner == payoutsOwner {
+		return Suspense
+	}
 	if kind := a.Ledger.KindOf(owner); kind != "" {
 		return Class(kind)
 	}

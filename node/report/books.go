@@ -1,11 +1,13 @@
 package report
 
 import (
+	"cmp"
 	"iter"
 
 	"coop/crdt/bank"
 	"coop/crdt/books"
 	"coop/crdt/coop"
+	"coop/crdt/ledger"
 	"coop/crdt/record"
 	"coop/crdt/year"
 )
@@ -18,10 +20,14 @@ type Books struct {
 	acts  *coop.Acts
 	years year.Env
 	unit  string
+
+	suspense ledger.AccountKey
 }
 
 // BooksOf returns the books of a state. It reads nothing yet.
-func BooksOf(a *coop.Acts, unit string) Books { return Books{a, a.YearEnv(), unit} }
+func BooksOf(a *coop.Acts, unit string) Books {
+	return Books{a, a.YearEnv(), unit, ledger.AccountKey{Unit: unit, Owner: bank.SuspenseID(a.People.Coop)}}
+}
 
 // endOfTime is a month after all entries.
 const endOfTime books.Month = 10_000 * 12
@@ -70,10 +76,10 @@ func (b Books) datedEntries(during year.Year) iter.Seq[Entry] {
 }
 
 func (b Books) datedEntry(e bank.Entry) Entry {
-	date, treasury := year.Date{Day: e.Day, Counts: e.Counts}, b.acts.People.Coop
+	date, fund := year.Date{Day: e.Day, Counts: e.Counts}, cmp.Or(b.acts.Bank.FundOf(e.ID), b.acts.People.Coop)
 	return Entry{ID: e.ID, Date: date, Amount: e.Amount, Document: e.Document, Postings: []Posting{
-		{b.categoryAccount(e.Debit), treasury, e.Amount, date.Late()},
-		{b.categoryAccount(e.Credit), treasury, -e.Amount, date.Late()},
+		{b.categoryAccount(e.Debit), fund, e.Amount, date.Late()},
+		{b.categoryAccount(e.Credit), fund, -e.Amount, date.Late()},
 	}}
 }
 
@@ -96,7 +102,13 @@ func (b Books) fundTotals(during year.Year) (all []Posting) {
 //
 // A fund's equity is its balance in the ledger, plus the assets that it paid for, less what it borrowed.
 func (b Books) balances(until books.Month) map[Account]int64 {
-	return b.debits(b.years.Balances(b.unit, until), b.fundTotals(year.Year{Until: until}))
+	balances := b.years.Balances(b.unit, until)
+	for p := range b.payouts() {
+		if year.MonthOf(b.years.DateOf(p).Counts) < until {
+			b.setApart(balances, p)
+		}
+	}
+	return b.debits(balances, b.fundTotals(year.Year{Until: until}))
 }
 
 // debits is like balances, given the ledger's balances at some time and all postings of the funds until then.

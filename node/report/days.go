@@ -80,6 +80,11 @@ func BuildDays(a *coop.Acts, unit string, d Days) Report {
 		opening[x.Owner], closing[x.Owner], accounts = x.opening, x.closing, append(accounts, net(x))
 	}
 	b := BooksOf(a, unit)
+	for at, p := range a.Ledger.Between(b.suspense, d.Zone, math.MinInt64, d.Until) {
+		if b.setApart(closing, p); at < d.From {
+			b.setApart(opening, p)
+		}
+	}
 	first, early := b.monthSoFar(d.From, d.Zone)
 	last, late := b.monthSoFar(d.Until, d.Zone)
 	before := append(b.fundTotals(year.Year{Until: first}), early...)

@@ -37,7 +37,7 @@ func (b Books) paymentEntry(p datedPayment) Entry {
 	e := Entry{ID: p.ID, Date: p.Date, Amount: p.Amount, Payment: p.Payment, Document: booking.Document}
 	e.Label, _ = b.acts.Ledger.Labels.Get(p.ID)
 	add := func(f year.Flow, amount int64) {
-		f.From, f.To = p.From, p.To // a flow does not tell people apart
+		f.From, f.To = b.sidesOf(*p.Payment) // a flow does not tell people apart
 		for _, side := range b.postings(f, amount) {
 			same := func(o Posting) bool { return o.Account == side.Account && o.Fund == side.Fund }
 			if at := slices.IndexFunc(e.Postings, same); at >= 0 {
@@ -100,7 +100,9 @@ func values[K, V any](rows iter.Seq2[K, V]) iter.Seq[V] {
 // EntriesOf iterates over the entries behind a figure of a year, oldest first. A sum has none.
 func (b Books) EntriesOf(f Figure, y year.Year) iter.Seq[Entry] {
 	candidates := b.paymentsNear(f, y)
-	if f.Class != "" && !f.Class.isFund() {
+	if f.IsPayouts() {
+		candidates = b.payouts()
+	} else if f.Class != "" && !f.Class.isFund() {
 		candidates = values(b.acts.Ledger.Statement(ledger.AccountKey{Unit: b.unit, Owner: f.Owner}, 0))
 	}
 	return func(yield func(Entry) bool) {

@@ -17,6 +17,7 @@ type AddBookEntry struct {
 	From   string `json:"from"`           // the category that is credited, such as equipment
 	To     string `json:"to"`             // the category that is debited, such as depreciation
 	Day    string `json:"day,omitempty"`  // a date; defaults to today
+	Fund   string `json:"fund,omitempty"` // the fund that it belongs to; defaults to the treasury
 	Attached
 }
 
@@ -29,12 +30,18 @@ func (w AddBookEntry) Statements(a *Author) ([]Statement, error) {
 	to, wrongTo := desk.FindCategory(a.State, w.To)
 	unit, amount, wrongAmount := readPositiveAmount(a.State, w.Amount, code)
 	day, wrongDay := a.readEntryDay(w.Day)
-	if err := cmp.Or(wrongFrom, wrongTo, wrongAmount, wrongDay); err != nil {
+	fund, wrongFund := desk.FindFund(a.State, w.Fund)
+	if fund == a.State.People.Coop {
+		fund = record.ID{}
+	} else if wrongFund == nil {
+		wrongFund = a.State.People.Need(member.SettledBooks)
+	}
+	if err := cmp.Or(wrongFrom, wrongTo, wrongAmount, wrongDay, wrongFund); err != nil {
 		return nil, err
 	}
 	return a.withAttached(w.Attached, record.ID{}, bank.KindEntry, func(doc record.ID) any {
 		return bank.EntryBody{
-			Day: day, Unit: unit.Code, Debit: to.Code, Credit: from.Code, Amount: amount, Document: doc,
+			Day: day, Unit: unit.Code, Debit: to.Code, Credit: from.Code, Amount: amount, Document: doc, Fund: fund,
 		}
 	})
 }

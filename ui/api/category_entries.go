@@ -170,9 +170,13 @@ func sidesOf(v *View, p ledger.Payment) (account, other record.ID, received int6
 }
 
 func (v *View) entryBetweenCategories(e bank.Entry) BookEntry {
+	var fund *Who
+	if id := v.State.Bank.FundOf(e.ID); id != (record.ID{}) {
+		fund = new(v.who(id))
+	}
 	return BookEntry{
 		ID: e.ID, Kind: "journal", Status: string(e.Status), Day: e.Day.String(), Amount: v.amount(e.Amount, e.Unit),
-		Unit: e.Unit, From: new(v.category(e.Credit)), To: new(v.category(e.Debit)),
+		Unit: e.Unit, From: new(v.category(e.Credit)), To: new(v.category(e.Debit)), Account: fund,
 		EntryPurpose: EntryPurpose{Attached: v.Attached(e.Document)}, By: signedBy(v, e.By, e.Second),
 		Final: e.Counts != 0 && e.Counts <= v.State.Years.FinalThrough(), Confirmable: v.MayConfirmEntry(e),
 	}

@@ -13,7 +13,7 @@ var debtNames = map[report.Class]*reason.Reason{
 	report.Members:       reason.New("report/member-debts"),
 	report.FormerMembers: reason.New("report/former-debts"),
 	report.Pay:           reason.New("wage/advances"),
-	report.Suppliers:     reason.New("report/supplier-advances"),
+	report.Suppliers:     reason.New("report/receivables"),
 	report.Suspense:      reason.New("report/suspense"),
 }
 
@@ -78,10 +78,10 @@ func (w reportWriter) title(x report.Account) (number, name string) {
 		title = reason.New("report/uncategorized")
 	case x.Origin != "":
 		title = categoryNames[x.Origin]
+	case x.IsPayouts():
+		title = reason.New("report/unpaid-payouts")
 	case x.Owner != record.ID{}:
 		return "", w.who(x.Owner).Name
-	case x.Class == report.Suppliers && x.Section == report.Assets:
-		title = reason.New("report/receivables")
 	case x.Class != "" && x.Section == report.Assets:
 		title = debtNames[x.Class]
 	case x.Class != "":

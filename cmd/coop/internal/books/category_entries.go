@@ -67,6 +67,7 @@ func entryAddCmd(t *cli.Terminal) *cobra.Command {
 	c.Flags().StringVar(&w.From, "from", "", "the category to credit")
 	c.Flags().StringVar(&w.To, "to", "", "the category to debit")
 	c.Flags().StringVar(&w.Unit, "unit", "", "currency (default: that of the bank account)")
+	c.Flags().StringVar(&w.Fund, "fund", "", "the fund that it belongs to (default: the treasury)")
 	bankDayFlag(c, &w.Day)
 	attached.add(c)
 	return c
@@ -127,7 +128,11 @@ func describeSide(t *cli.Terminal, s api.EntrySide, unit string) string {
 
 func describeBooking(t *cli.Terminal, e api.BookEntry) string {
 	if e.From != nil {
-		return cli.Line(e.From.Name) + " → " + cli.Line(e.To.Name)
+		moved := cli.Line(e.From.Name) + " → " + cli.Line(e.To.Name)
+		if e.Account != nil {
+			return joinStated(cli.Line(e.Account.Name), moved)
+		}
+		return moved
 	}
 	return describeSide(t, api.EntrySide{Other: e.Other, PayoutTo: e.PayoutTo, EntryPurpose: e.EntryPurpose}, e.Unit)
 }

@@ -3,6 +3,8 @@ package books
 import (
 	"strings"
 
+	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -23,7 +25,8 @@ type bookEntriesPage struct {
 	Search, Today string
 	Chart         []api.Category
 	Units         []string
-	Unit          string // the likeliest of them
+	Unit          string    // the likeliest of them
+	Funds         []api.Who // those that an entry can name, besides the treasury
 }
 
 func showBookEntries(v *api.View, r *kit.Visit) (_ kit.Page, err error) {
@@ -33,6 +36,9 @@ func showBookEntries(v *api.View, r *kit.Visit) (_ kit.Page, err error) {
 	if accounts := desk.BankAccounts(v.State); len(accounts) > 0 {
 		d.Unit = accounts[0].Unit
 	}
+	if v.State.People.Has(member.SettledBooks) {
+		d.Funds = ownersOfKind(v, ledger.OwnerFund)
+	}
 	q := api.BookEntriesQ{Search: d.Search, Page: api.Page{After: r.Query("after")}}
 	d.BookEntriesA, err = api.BookEntriesR.Answer(v, q)
 	return kit.Page{Template: "category-entries", Title: "Entries and corrections", Data: d}, err
@@ -41,7 +47,7 @@ func showBookEntries(v *api.View, r *kit.Visit) (_ kit.Page, err error) {
 func addBookEntry(v *kit.Visit) (string, error) {
 	return v.SignAndOpen(entriesPath+"/", wish.AddBookEntry{
 		Amount: v.Typed("amount"), Unit: v.Typed("unit"), From: v.Typed("from"), To: v.Typed("to"), Day: v.Typed("day"),
-		Attached: postedAttached(v),
+		Fund: v.Typed("fund"), Attached: postedAttached(v),
 	})
 }
 

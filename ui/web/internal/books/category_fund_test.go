@@ -1,0 +1,29 @@
+package books_test
+
+import (
+	"testing"
+
+	"coop/node/report"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+func TestDepreciationLowersTheEquityOfItsFund(t *testing.T) {
+	c := newYearCoop(t, 0)
+	c.Confirm(wish.EnterBankLine{Amount: "2000", Other: "treasury"})
+	decide(c, "fund:Roof,1100 euro")
+	c.Confirm(wish.EnterBankLine{
+		Amount: "900", Out: true, Other: "Roof", EntryPurpose: wish.EntryPurpose{Categories: &[]string{"equipment"}},
+	})
+	wear := c.Do(c.Ana, wish.AddBookEntry{Amount: "900", From: "equipment", To: "depreciation", Fund: "Roof"})
+	webtest.WantText(t, webtest.OpenAsMember(t, c.Ana).Get("/entries"), "Roof")
+	webtest.WantText(t, webtest.OpenAsMember(t, c.Chi).Get("/entries/"+wear), "Roof")
+	c.Do(c.Chi, wish.ReviewBookEntry{ID: wear})
+	a, equity := &c.Ana.See().State.Acts, map[report.Class]int64{}
+	for _, p := range report.Build(a, "euro", report.ToDate(a)).Equity {
+		equity[p.Class] = p.Closing
+	}
+	if equity[report.Funds] != 200_00 || equity[report.Treasury] != 900_00 {
+		t.Errorf("the equity in cents is %v, want 200 euros in the fund and 900 in the treasury", equity)
+	}
+}
