@@ -2,6 +2,7 @@ package simnet_test
 
 import (
 	"flag"
+	"fmt"
 	"testing"
 	"time"
 
@@ -19,12 +20,21 @@ func TestRemoteCoopsKeepInvariants(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	var sum simnet.Stats
-	for seed := *first; seed < *first+*remotes; seed++ {
-		w := simnet.New(remote(seed))
-		if err := w.Run(); err != nil {
-			t.Errorf("-first %d -remotes 1: %v", seed, err)
+	all := make([]simnet.Stats, *remotes)
+	t.Run("seed", func(t *testing.T) {
+		for seed := *first; seed < *first+*remotes; seed++ {
+			t.Run(fmt.Sprint(seed), func(t *testing.T) {
+				t.Parallel()
+				w := simnet.New(remote(seed))
+				if err := w.Run(); err != nil {
+					t.Errorf("-first %d -remotes 1: %v", seed, err)
+				}
+				all[seed-*first] = w.Stats
+			})
 		}
-		sum = sum.Add(w.Stats)
+	})
+	for _, stats := range all {
+		sum = sum.Add(stats)
 	}
 	t.Logf("%+v", sum.Remote)
 	if s := sum.Remote; *remotes >= 4 && min(s.Behind, s.Ahead, s.Files, s.CutContacts, s.Closes) == 0 {
