@@ -47,7 +47,7 @@ var layers = map[string][]string{
 	"crdt/allowance":  {"crdt/internal/consent", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table"},
 	"crdt/bank":       {"crdt/internal/consent", "crdt/category", "crdt/document", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/books":      {"crdt/arith", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
-	"crdt/category":   {"crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
+	"crdt/category":   {"crdt/arith", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"internal/client": {"crdt/bank", "crdt/document", "crdt/ledger", "crdt/member", "crdt/order", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/hours":      {"internal/client", "crdt/internal/consent", "crdt/allowance", "crdt/bank", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/shift", "crdt/table", "crdt/text"},
 	"crdt/deal":       {"crdt/arith", "crdt/document", "crdt/ledger", "crdt/listing", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},

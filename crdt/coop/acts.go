@@ -60,12 +60,12 @@ type Acts struct {
 	Menus       menu.State
 	Sales       sale.State
 
-	Wages   wage.State
-	Clients client.State // of rules version 5
-
 	expiries expiries // of rules version 4
 
-	details privateDetails // of rules version 5
+	// The subjects of rules version 5.
+	Wages   wage.State
+	Clients client.State
+	details privateDetails
 
 	tallies tallies
 	erased  []record.ID // keys added to Erasures since the last settleErased or clone

@@ -82,7 +82,7 @@ const (
 	SettledBooks        Feature = "settled-books"        // a payment names what it pays, and audits and payouts stand
 	DatedPayments       Feature = "dated-payments"       // a payment can state the day on which it happened
 	SealedTexts         Feature = "sealed-texts"         // private messages and details, and the bylaw on privacy
-	SettledOrders       Feature = "settled-orders"       // collected goods stay collected, and every term can be corrected
+	SettledOrders       Feature = "settled-orders"       // collected goods stay so, and every term can be corrected
 	ClientWork          Feature = "client-work"          // jobs and hours for clients, numbered invoices, tax and pay
 )
 

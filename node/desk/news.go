@@ -189,8 +189,8 @@ func (d *Desk) cachedNews() *Lately {
 
 // scanNews reads the latest records, but none older than the one that added this device.
 func (d *Desk) scanNews() Lately {
-	out := Lately{changed: d.Coop.Changed(), unsettled: d.findUnsettled(), roster: d.Lately.roster}
-	out.inbox, out.inboxOf = d.Lately.inbox, d.Lately.inboxOf
+	out := Lately{changed: d.Coop.Changed(), unsettled: d.findUnsettled()}
+	out.inbox, out.inboxOf, out.roster = d.Lately.inbox, d.Lately.inboxOf, d.Lately.roster
 	for l := range d.State.Shelf(listing.Ending) {
 		if d.isMe(l.Owner) && !ListingOver(d.State, &l, time.Time{}) { // whatever its expiry
 			out.ending = append(out.ending, l)

@@ -40,7 +40,8 @@ func (a *Author) keepSeats(stay []string, t *proposal.Terms) error {
 		}
 		staying = append(staying, m.ID)
 	}
-	outgoing := slices.DeleteFunc(slices.Clone(holders), func(id record.ID) bool { return slices.Contains(staying, id) })
+	stays := func(id record.ID) bool { return slices.Contains(staying, id) }
+	outgoing := slices.DeleteFunc(slices.Clone(holders), stays)
 	free := len(outgoing)
 	if isSeat {
 		free += size - len(holders)

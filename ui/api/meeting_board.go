@@ -7,7 +7,8 @@ import (
 
 // votesCorrectable reports whether a board's officers have recorded its votes, and can still correct them.
 func (i itemView) votesCorrectable() bool {
-	return i.poll.Declared.Applies && i.poll.BoardItem(i.p) && i.item.Close.Agreed() && i.State.Proposals.Unclosed(i.p.ID)
+	return i.poll.Declared.Applies && i.poll.BoardItem(i.p) && i.item.Close.Agreed() &&
+		i.State.Proposals.Unclosed(i.p.ID)
 }
 
 // fillDirectorVotes adds the votes in a board's room that one or both of its officers have signed.

@@ -26,7 +26,7 @@ func writeProposalEvents(w *ical.Writer, v *View) {
 	}
 }
 
-// writeTermEvents writes the last day of the term of each elected role that someone holds, such as the seats of a board.
+// writeTermEvents writes the last day of the term of each elected role that someone holds, such as a board's seats.
 func writeTermEvents(w *ical.Writer, v *View) {
 	for name, term := range v.State.Proposals.Terms.All() {
 		role, until := string(name), time.UnixMilli(term.Until)

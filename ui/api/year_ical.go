@@ -10,8 +10,8 @@ import (
 	"coop/ui/api/internal/ical"
 )
 
-// writeYearEvents writes the deadlines for the user's objections to corrections. Those who keep or audit the accounts also
-// get the last day of the financial year, on which stock and cash are counted.
+// writeYearEvents writes the deadlines for the user's objections to corrections. Those who keep or audit the accounts
+// also get the last day of the financial year, on which stock and cash are counted.
 func writeYearEvents(w *ical.Writer, v *View) {
 	for c := range v.State.Bank.OpenCorrections() {
 		if c.Status == bank.StatusAsking && c.Debtor == v.Me.ID {

@@ -105,7 +105,8 @@ func showTax(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 }
 
 func saveTax(v *kit.Visit) (string, error) {
-	rates := strings.Fields(strings.NewReplacer(", ", " ", ";", " ", "%,", " ", "%", " ").Replace(cmp.Or(v.Typed("rates"), "0")))
+	separators := strings.NewReplacer(", ", " ", ";", " ", "%,", " ", "%", " ")
+	rates := strings.Fields(separators.Replace(cmp.Or(v.Typed("rates"), "0")))
 	w := wish.SetTax{Name: v.Typed("name"), From: v.Typed("from"), Rates: rates}
 	return v.SignAndConfirm(w, v.Say("Saved. This applies to future invoices."), "")
 }

@@ -29,7 +29,8 @@ func awaitsMeeting(p api.Proposal) bool { return p.Item != nil && p.Item.Stage =
 
 func (d chairPage) result(v *api.View) kit.Page {
 	out := kit.Page{
-		Template: "meeting-vote", Title: "{0}", TitleArg: d.Title, Data: d, Style: "meeting-vote", Live: "attendance current items",
+		Template: "meeting-vote", Title: "{0}", TitleArg: d.Title, Data: d, Style: "meeting-vote",
+		Live: "attendance current items",
 	}
 	if d.Current != nil {
 		out.Shown = kit.Shown(v, d.Current.ID)

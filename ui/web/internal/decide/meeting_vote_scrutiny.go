@@ -84,7 +84,8 @@ func showRoomCount(v *api.View, r *kit.Visit) (kit.Page, error) {
 		d.Last = p.Item.CountsWaiting[n-1]
 	}
 	return kit.Page{
-		Template: "meeting-vote-count", Title: "Count the votes", Data: d, Style: "meeting-vote", Shown: kit.Shown(v, p.ID),
+		Template: "meeting-vote-count", Title: "Count the votes", Data: d, Style: "meeting-vote",
+		Shown: kit.Shown(v, p.ID),
 	}, nil
 }
 
