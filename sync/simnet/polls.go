@@ -103,9 +103,10 @@ func (n *Node) writeBackdated(kind string, body []byte) record.ID {
 // amendment came after the text that it supports. An added option gets no marks from earlier ballots. A director
 // without a ballot has the vote that the board's officers recorded.
 func checkBallots(s *coop.Acts) error {
-	for id, poll := range s.Proposals.Polls.All() {
+	for id := range s.Proposals.Polls.All() {
 		p, _ := s.Proposals.Proposals.Get(id)
-		if s.Proposals.PollOf(id).Procedure.InRoom {
+		poll := s.Proposals.PollOf(id)
+		if poll.Procedure.InRoom {
 			continue // papers have no names; package activity checks them
 		}
 		counted := map[record.ID][]int{}
