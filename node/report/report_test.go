@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"coop/crdt/books"
+	"coop/crdt/coop"
 	"coop/crdt/ledger"
 	"coop/crdt/record"
 	"coop/internal/tier"
@@ -30,7 +31,7 @@ func TestReportsAddUp(t *testing.T) {
 			before = r
 		}
 		checkIdentities(t, whole)
-		want, isImported := report.Circulation{}, imported(a)
+		want, isImported, counted := report.Circulation{}, imported(a), map[record.ID]int64{}
 		for _, p := range a.Ledger.Payments.All() {
 			if p.Status == ledger.StatusAccepted && !p.Asked && !isImported[p.ID] {
 				target, corrects := a.Books.Corrections.Get(p.ID)
@@ -38,12 +39,13 @@ func TestReportsAddUp(t *testing.T) {
 				label, _ := a.Ledger.Labels.Get(p.ID)
 				chosen := label != books.LabelEstate && (!corrects || was.From == p.From)
 				if want.Payments++; a.People.Members.Has(p.From) && chosen {
-					want.Turnover += p.Amount
+					want.Turnover, counted[p.ID] = want.Turnover+p.Amount, p.Amount
 				}
 			}
 		}
-		if c := whole.Circulation; c.Payments != want.Payments || c.Turnover != want.Turnover ||
-			sum.Circulation.Turnover != want.Turnover || want.Turnover == 0 {
+		undone, undoneAtOnce := undoneByAdjustments(a, counted)
+		if c := whole.Circulation; c.Payments != want.Payments || c.Turnover != want.Turnover-undone ||
+			sum.Circulation.Turnover != want.Turnover-undoneAtOnce || want.Turnover == 0 {
 			t.Errorf("seed %d: circulation %+v, by period %+v, want %+v", seed, c, sum.Circulation, want)
 		}
 		if last := whole.History[len(whole.History)-1]; last != before.Circulation {
@@ -121,7 +123,7 @@ map[] map[expenses:12] map[transfers:50]
 bank=696 members=32 |
 members=136 supplier=70 |
 treasury=484 fund=38 |
-32 136 70 {1 136 132 15 2 1 136}
+32 136 70 {1 136 132 15 2 1 136 0}
 `
 	if got.String() != want {
 		t.Errorf("got\n%swant\n%s", &got, want)
@@ -254,4 +256,26 @@ func TestOnlyWhatPeopleChoseToPayEachOtherIsExchanged(t *testing.T) {
 	if c := circulation(); c.Turnover-before.Turnover != 320 || c.Collected-before.Collected != 150 {
 		t.Errorf("the circulation went from %+v to %+v, want 320 more, of which 150 for the co-op", before, c)
 	}
+}
+
+// undoneByAdjustments returns how much of some payments went back to their payers: ever, and within the same period.
+func undoneByAdjustments(a *coop.Acts, left map[record.ID]int64) (ever, atOnce int64) {
+	paidIn := map[record.ID]books.PeriodNumber{}
+	for at, e := range a.Ledger.Entries.All() {
+		period := books.PeriodNumber(1)
+		for ; period < report.ToDate(a).Last; period++ {
+			if f, _ := a.Books.Figures.Get(books.FiguresKey{Period: period, Account: at.Account}); at.Number < f.EndEntry {
+				break
+			}
+		}
+		target, _ := a.Books.Corrections.Get(e.Payment)
+		if was, _ := a.Ledger.Payments.Get(target); e.Change < 0 {
+			paidIn[e.Payment] = period
+		} else if back := min(e.Change, left[target]); was.From == at.Account.Owner {
+			if ever, left[target] = ever+back, left[target]-back; paidIn[target] == period {
+				atOnce += back
+			}
+		}
+	}
+	return ever, atOnce
 }
