@@ -3,6 +3,7 @@ package coop_test
 import (
 	"reflect"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 
@@ -22,7 +23,8 @@ func TestCopyOfStateIsCheap(t *testing.T) {
 	bytes := (after.TotalAlloc - before.TotalAlloc) / runs
 	t.Logf("a trial begins with %v allocations of %d bytes", allocations, bytes)
 	tables := countTables(reflect.TypeFor[coop.Acts]())
-	if allocations > 3 || bytes > 1<<10+16*tables {
+	padding := 8 * (uint64(cap(slices.Grow([]*int(nil), int(tables)))) - tables) // up to the allocator's size class
+	if allocations > 3 || bytes-padding > 1<<10+16*tables {
 		t.Errorf("that is more than 3 allocations, or than 1 KiB and two words for each of %d tables", tables)
 	}
 }
