@@ -36,6 +36,17 @@ func (b Break) String() string {
 type choices struct {
 	_   struct{} `cbor:",toarray"`
 	Own bool     // see [State.SellsOwn]
+
+	Closed bool        // whether it has ever closed
+	Served []record.ID // who got a basket from a standing order, sorted; kept while the order is in progress
+}
+
+// editChoices changes the choices of an order, if it has any.
+func (s *State) editChoices(id record.ID, edit func(*choices)) {
+	if c, ok := lookup(s.choices, id); ok {
+		edit(&c)
+		s.choices.Put(id, c)
+	}
 }
 
 // breaks is the stored form of those of one series.
@@ -67,7 +78,7 @@ func (s *State) KeepsSettled(o Order) bool {
 // AdoptSettled brings the orders in progress under the rules of [member.SettledOrders].
 func (s *State) AdoptSettled() {
 	for o := range s.Active() {
-		s.choices.Put(o.ID, choices{Own: s.IsOwn(o.Supplier)})
+		s.choices.Put(o.ID, choices{Own: s.IsOwn(o.Supplier), Closed: o.Status > Open})
 	}
 }
 
@@ -83,9 +94,10 @@ func (s *State) SellsOwn(o Order) bool {
 // only a treasurer can turn that debt into income.
 func (x act) followOwn(b OwnBody) {
 	for o := range x.Active() {
-		may := !b.Own || o.Status <= Open || x.By.Holds(member.Treasurer)
-		if o.Supplier == b.Supplier && x.KeepsSettled(o) && may {
-			x.choices.Put(o.ID, choices{Own: b.Own})
+		was, _ := lookup(x.choices, o.ID)
+		may := !b.Own || !was.Closed || x.By.Holds(member.Treasurer)
+		if o.Supplier == b.Supplier && may {
+			x.editChoices(o.ID, func(c *choices) { c.Own = b.Own })
 		}
 	}
 }
@@ -167,6 +179,7 @@ func (s *State) finishPortions(o Order) {
 	if !s.KeepsSettled(o) {
 		return
 	}
+	s.editChoices(o.ID, func(c *choices) { c.Served = nil })
 	for who := range Within(s.collections, o.ID) {
 		s.collections.Delete(Key{In: o.ID, Of: who})
 	}

@@ -144,6 +144,7 @@ func (s *State) closeOrder(env Env, o Order, at int64) {
 	}
 	if p := s.PlanOf(o.ID); s.correctable(o) {
 		p.ClosedAt = min(max(at, 0), maxTime)
+		s.editChoices(o.ID, func(c *choices) { c.Closed = true })
 		s.plans.Put(o.ID, p)
 		s.Orders.Put(o.ID, o)
 		return

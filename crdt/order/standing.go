@@ -108,7 +108,12 @@ func (x act) placeStanding(o *Order) {
 	}
 	var queue []owned
 	series := SeriesID(x.People.Coop, o.Series, o.Unit)
+	before, _ := lookup(x.choices, o.ID)
+	served := slices.Clone(before.Served)
 	for who, standing := range Within(x.Standing, series) {
+		if slices.Contains(served, who) { // they may have emptied that basket
+			continue
+		}
 		if x.Baskets.Has(Key{In: o.ID, Of: who}) || len(x.Suspended(o.ID, who)) > 0 { // o has joined the series late
 			continue
 		}
@@ -128,7 +133,11 @@ func (x act) placeStanding(o *Order) {
 		if missed := fill(o, Key{In: series, Of: standing.who}, standing.Lines); missed.Short || len(missed.Codes) > 0 {
 			x.Missed.Put(Key{In: o.ID, Of: standing.who}, missed)
 		}
+		if x.Baskets.Has(Key{In: o.ID, Of: standing.who}) {
+			served = append(served, standing.who)
+		}
 	}
+	x.editChoices(o.ID, func(c *choices) { c.Served = record.SortIDs(served) })
 }
 
 // fillerWithoutTerms returns the function that places a standing order under the rules before [member.StandingTerms].
