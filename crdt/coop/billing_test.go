@@ -74,3 +74,18 @@ func TestBillingMovesCorrectedTax(t *testing.T) {
 	m.do(m.ana, invoice.KindWithdraw, m.withdrawing(id))
 	m.spentOn(nil)
 }
+
+func TestStatedTaxFitsItsRateAndTotal(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.do(m.ana, invoice.KindTax, invoice.Tax{Name: "VAT", From: 1, Rates: []int64{190_000}})
+	b := m.rentInvoice(100)
+	for _, b.Taxes = range [][]invoice.Taxed{
+		{{Rate: 190_000, Net: -499_900, Tax: 500_000}},
+		{{Rate: 190_000, Net: 50, Tax: 50}},
+		{{Net: -1090}, {Rate: 190_000, Net: 1000, Tax: 190}},
+	} {
+		m.refused(m.ana, "tax/parts", invoice.KindEnter, b)
+	}
+	b.Taxes = []invoice.Taxed{{Rate: 190_000, Net: 83, Tax: 17}} // the supplier rounded each line
+	m.do(m.ana, invoice.KindEnter, b)
+}

@@ -81,6 +81,13 @@ func (s *State) TaxesOf(v Invoice) []Taxed {
 	return all
 }
 
+// fits reports whether t can be one of the stated parts of a total. It has the total's sign, and its tax follows from
+// its rate, apart from the rounding that [TaxesIn] allows.
+func (t Taxed) fits(total int64, parts int) bool {
+	within := func(n int64) bool { return min(total, 0) <= n && n <= max(total, 0) }
+	return within(t.Net) && within(t.Tax) && abs(t.Tax-scale(t.Net, t.Rate, arith.Million)) <= int64(2*parts+1)
+}
+
 // putTaxes stores the taxes of the version v that the act makes.
 func (x act) putTaxes(v Invoice, all []Taxed) error {
 	if len(all) == 0 {
@@ -93,6 +100,9 @@ func (x act) putTaxes(v Invoice, all []Taxed) error {
 		}
 		if (t.Rate != 0 || t.Tax != 0) && x.Categories.Check(category.TaxAt(t.Rate)) != nil {
 			return reason.New("tax/unknown-rate", category.Percent(t.Rate))
+		}
+		if x.record.Kind == KindEnter && !t.fits(v.Sum().Total, len(all)) {
+			return invalid
 		}
 		rest -= t.Gross()
 	}
