@@ -11,7 +11,9 @@ import (
 	"coop/crdt/hours"
 	"coop/crdt/member"
 	"coop/crdt/order"
+	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/sale"
 	"coop/internal/client"
 )
 
@@ -159,4 +161,40 @@ func TestDividendByHoursSaysWhoAndWhatCounts(t *testing.T) {
 		d, _, err := m.ana.c.State().BooksEnv().Plan(b)
 		equal(t, fmt.Sprintf("minutes of %+v (%v)", b, err), d.Weight, want)
 	}
+}
+
+func TestLeavingGivesNoPartInADividend(t *testing.T) {
+	m := newMill(t, member.Rules)
+	for _, c := range []member.Class{{Name: "Members"}, {Name: "Staff", NoVote: true}} {
+		m.decide(proposal.NewEffect(proposal.EffectClass, c))
+	}
+	m.do(m.eli, member.KindClassConsent, member.ClassConsentBody{Class: "Staff"})
+	m.decide(proposal.Effect{Kind: proposal.EffectClassMove, Members: []record.ID{m.eli.id()}, Name: "Staff"})
+	m.leave(m.eli)
+	m.decide(proposal.Effect{Kind: proposal.EffectClassEnd, Name: "Staff"})
+	guest := m.ana.join("Flo")
+	m.all = append(m.all, guest)
+	m.settle()
+	m.leave(guest)
+	m.leave(m.dee)
+	m.refused(m.ana, "hours/not-member", hours.KindAdd, work(guest, 100, 60))
+
+	people, all, voters := m.ana.c.People(), books.DividendBody{Leavers: true}, books.DividendBody{Leavers: true}
+	voters.Voters = true
+	for who, want := range map[*testDevice][2]bool{m.dee: {true, true}, m.eli: {true, false}, guest: {}} {
+		p, _ := people.Members.Get(who.id())
+		equal(t, p.Name, [2]bool{all.Includes(people, p), voters.Includes(people, p)}, want)
+	}
+}
+
+func TestSaleStatesWhoseWorkItIs(t *testing.T) {
+	s := newStall(t, member.Rules)
+	g := sale.Goods{Listing: s.ana.offer("Cleaning"), Per: 1, Quantity: 1}
+	s.do(s.ana, sale.KindPublish, sale.PublishBody{Listings: []record.ID{g.Listing}, Public: true})
+	own, service := s.request(100, g), s.request(100, g)
+	service.Service = true
+	s.refused(s.ana, "sale/other-seller", sale.KindOpen, service)
+	s.do(s.ana, client.KindService, client.ServiceBody{Listing: g.Listing})
+	s.refused(s.ana, "sale/other-seller", sale.KindOpen, own)
+	equal(t, "the payee", s.sale(s.do(s.ana, sale.KindOpen, service)).Payee, s.id)
 }

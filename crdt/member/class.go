@@ -51,7 +51,7 @@ func (s *Structure) ClassOf(person record.ID) Class {
 	if s.Classes.Len() == 0 {
 		return Class{}
 	}
-	if id, ok := s.placed.Get(person); ok {
+	if id, ok := s.placed.Get(person); ok && id != removedClass {
 		c, _ := s.Classes.Get(id)
 		return c
 	}
@@ -66,6 +66,22 @@ func (s *Structure) ClassOf(person record.ID) Class {
 // Voteless reports whether a person's class has no vote.
 func (s *Structure) Voteless(person record.ID) bool {
 	return s.placed.Has(person) && s.ClassOf(person).NoVote
+}
+
+// removedClass is the place of a leaver whose class had no vote and was removed, until they are a member again.
+var removedClass record.ID
+
+func (s *State) lostVotelessClass(person record.ID) bool {
+	if !s.Has(ClientWork) {
+		return false
+	}
+	class, ok := s.placed.Get(person)
+	return ok && class == removedClass
+}
+
+// LastClassVoteless is like [Structure.Voteless], and also knows a leaver's class that has been removed.
+func (s *State) LastClassVoteless(person record.ID) bool {
+	return s.Voteless(person) || s.lostVotelessClass(person)
 }
 
 // CreditLimitOf returns the credit limit that a full member's class or else the bylaws give them, in minor units.
@@ -127,6 +143,13 @@ func (s *State) RemoveClass(name string) error {
 		return err
 	}
 	s.Classes.Delete(NameID(name))
+	if c.NoVote && s.Has(ClientWork) {
+		for person, class := range s.placed.Clone().All() {
+			if m, _ := s.Members.Get(person); m.Gone() && class == NameID(name) {
+				s.placed.Put(person, removedClass)
+			}
+		}
+	}
 	forgetClass(s.placed, name)
 	forgetClass(s.ClassConsents, name)
 	return nil

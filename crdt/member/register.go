@@ -25,7 +25,9 @@ type Change struct {
 // setStatus returns m with a new status, and updates the register and the electorate. The caller
 // must store the result.
 func (s *State) setStatus(m Member, status Status) Member {
-	m.Status = status
+	if m.Status = status; m.Full() && s.lostVotelessClass(m.ID) {
+		s.placed.Delete(m.ID)
+	}
 	s.setVoter(m)
 	s.Register.Put(Row(s.Register.Len()), Change{Member: m.ID, Status: status, Act: s.act, Decision: s.decision})
 	return m
@@ -33,3 +35,15 @@ func (s *State) setStatus(m Member, status Status) Member {
 
 // Decides attributes all changes until the next [State.Advance] to the given proposal.
 func (s *State) Decides(proposal record.ID) { s.decision = proposal }
+
+// FormerMember reports whether m has left or was expelled, and was once a full member.
+func (s *State) FormerMember(m Member) bool {
+	if m.Gone() {
+		for _, c := range s.Register.All() {
+			if c.Member == m.ID && (Member{Status: c.Status}).Full() {
+				return true
+			}
+		}
+	}
+	return false
+}

@@ -84,6 +84,9 @@ func (x act) open(b OpenBody) error {
 			return err
 		}
 	}
+	if v.Invoiced() != b.Service {
+		return reason.New("sale/other-seller")
+	}
 	if v.Invoiced() {
 		v.Amount = 0
 	}

@@ -33,6 +33,8 @@ type OpenBody struct {
 
 	// Prices has what the customer saw for each line, or is empty. An order never charges them more.
 	Prices []int64 `field:"5,since=4"`
+	// Service says that the listings are the co-op's own work, and not the author's. See [Sale.Invoiced].
+	Service bool `field:"6,since=5"`
 }
 
 // Goods is a quantity of a listing, of an order's article or, with neither ID, of an item on the shelf.

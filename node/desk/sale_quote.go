@@ -169,6 +169,7 @@ func (d *Desk) productFor(item SaleItem) (Product, error) {
 func (q Quote) Body(people *member.State, source record.ID) sale.OpenBody {
 	b, baskets := sale.OpenBody{Source: source, Unit: q.Unit, Amount: q.Total}, people.Has(member.CustomerBaskets)
 	for _, l := range q.Lines {
+		b.Service = l.Product.Invoiced
 		g := l.Goods()
 		same := func(o sale.Goods) bool { return o.Order == g.Order && o.Code == g.Code && o.Order != record.ID{} }
 		if i := slices.IndexFunc(b.Lines, same); i >= 0 && baskets { // a basket has one line for each article

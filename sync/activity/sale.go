@@ -43,6 +43,7 @@ var saleWriters = map[string]writer{
 	sale.KindOpen: rarely(func(a *Actor) any {
 		g, unit := a.goods()
 		b := sale.OpenBody{Source: ledger.PartyOf(a.Int64()), Unit: unit, Amount: a.amount(), Lines: []sale.Goods{g}}
+		b.Service = a.Clients.Services.Has(g.Listing)
 		if a.chance(4) {
 			g, _ = a.goods()
 			b.Lines = append(b.Lines, g)

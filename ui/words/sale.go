@@ -81,6 +81,9 @@ var saleWording = wording{
 		"sale/not-owner":  {Text: "only {0} can publish or sell this listing"},
 		"sale/not-buyer":  {Text: "only buyers can sell the co-op's goods"},
 		"sale/not-seller": {Text: "only the seller can change this sale"},
+		"sale/other-seller": {
+			Text: "the seller of an offer has changed meanwhile",
+		},
 		"sale/not-public": {Text: "a product is not for sale in the storefront"},
 		"sale/not-publishable": {
 			Text: "{0q} can't be shown in the storefront",
