@@ -78,7 +78,7 @@ func (x act) book(body BookBody) error {
 		if b.retractSale(line) {
 			continue
 		}
-		if b.signers = x.signers.For(line.Other); !line.Reassign {
+		if b.signers = x.signers.ForAccount(x.ledger, line.Other); !line.Reassign {
 			k := Key{Account: account.ID, Amount: line.Amount}
 			b.signers = x.signers.ForLine(x.ledger, k, line.Other, body.Purpose(i))
 		}

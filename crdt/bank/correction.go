@@ -131,7 +131,7 @@ func (x act) reviewCorrection(c Correction, agree bool) error {
 
 // checkCorrectionReviewer is like checkReviewer, and also considers who gains from c.
 func (x act) checkCorrectionReviewer(c Correction, agree bool) error {
-	gain := x.Beneficiaries(x.ledger, c)
+	gain := x.WhoGains(x.people, x.ledger, c)
 	x.signers = x.signers.For(gain...)
 	err := x.checkReviewer(c.By, agree)
 	switch {
@@ -347,6 +347,15 @@ func (s *State) Beneficiaries(l *ledger.State, c Correction) (all []record.ID) {
 		all = record.SortIDs(all)
 	}
 	return slices.DeleteFunc(all, func(id record.ID) bool { return id == record.ID{} })
+}
+
+// WhoGains is like [State.Beneficiaries], with workers in place of their pay accounts.
+func (s *State) WhoGains(people *member.State, l *ledger.State, c Correction) []record.ID {
+	all := s.Beneficiaries(l, c)
+	for i, account := range all {
+		all[i] = l.Beneficiary(people, account)
+	}
+	return all
 }
 
 // checkDisinterested fails if a signer gains from c. With [member.SettledBooks], [Signers.MayCorrect] decides instead.

@@ -40,10 +40,15 @@ func (s Signers) For(payees ...record.ID) Signers {
 	return s
 }
 
+// ForAccount is like [Signers.For], for the beneficiary of a counter-account.
+func (s Signers) ForAccount(l *ledger.State, other record.ID) Signers {
+	return s.For(l.Beneficiary(s.people, other))
+}
+
 // ForLine is like [Signers.For], for a line that is not posted yet. With [member.CustomerBaskets], a buyer can also
 // sign the cash that a customer pays for the co-op's goods, and be the first to do so.
 func (s Signers) ForLine(l *ledger.State, k Key, other record.ID, p Purpose) Signers {
-	s = s.For(other)
+	s = s.ForAccount(l, other)
 	if p.Sale != (record.ID{}) && k.Amount > 0 && s.people.Has(member.CustomerBaskets) {
 		account, _ := l.Owners.Get(k.Account)
 		s.buyers = account.Kind == ledger.OwnerCash && !s.people.Members.Has(other)

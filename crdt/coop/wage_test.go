@@ -5,11 +5,13 @@ import (
 	"testing"
 
 	"coop/crdt/bank"
+	"coop/crdt/books"
 	"coop/crdt/hours"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/table"
 	"coop/internal/wage"
 )
 
@@ -121,5 +123,50 @@ func TestPayListOfEightyWorkersFitsOneRecord(t *testing.T) {
 	b := wage.EnterBody{Day: 21_000, Unit: "euro", Lines: slices.Repeat([]wage.Line{line}, 80)}
 	if n := len(record.MarshalFields(b)); n > member.MaxFieldsLen {
 		t.Errorf("the list has %d bytes", n)
+	}
+}
+
+func TestEmptySlipsKeepTheIndependentSigner(t *testing.T) {
+	m := newMill(t, member.Rules)
+	b := m.payList(100, 700, m.all...)
+	for i, l := range b.Lines {
+		if who := l.Slip.Worker; who != m.ana.id() && who != m.bo.id() {
+			b.Lines[i].Slip = wage.Slip{Worker: who}
+		}
+	}
+	seen := m.enterPay(b)
+	m.refused(m.bo, "wage/second-signer", wage.KindReview, seen)
+	m.do(m.cy, wage.KindReview, seen)
+}
+
+func TestPayAccountConcernsItsWorker(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.do(m.cy, wage.KindReview, m.enterPay(m.payList(100, 700, m.bo)))
+	b := books.AdjustBody{Unit: "euro", Amount: 1, From: wage.AccountID(record.ID{}), To: wage.AccountID(m.bo.id())}
+	got := m.ana.c.State().Concerned([]proposal.Effect{proposal.NewEffect(proposal.EffectAdjust, b)})
+	equal(t, "only Bo is concerned", slices.Equal(got, []record.ID{m.bo.id()}), true)
+}
+
+func TestClassChangeIsDatedWithinItsVote(t *testing.T) {
+	for clock, first := range map[bank.Day]bank.Day{1: 100, 103: 103, 900: 107} {
+		m := newMill(t, member.Rules)
+		for _, name := range []string{"Members", "New"} {
+			m.decide(proposal.NewEffect(proposal.EffectClass, member.Class{Name: name}))
+		}
+		m.decide(proposal.NewEffect(proposal.EffectPayRate, wage.Rate{Class: "New", From: 1, Unit: "euro", Amount: 12}))
+		move := proposal.Effect{Kind: proposal.EffectClassMove, Members: []record.ID{m.bo.id()}, Name: "New"}
+		m.decide(move)
+
+		s, at := m.ana.c.State(), func(d bank.Day) int64 { return d.Time().UnixMilli() }
+		wages := s.Wages
+		table.Part(wages.Tables())
+		on := proposal.Subjects{People: s.People.Clone(), Ledger: s.Ledger.Clone(), Wages: &wages, Time: at(clock)}
+		move.Name = "Members"
+		if err := move.Act(on, proposal.Proposal{Opened: at(100), ClosesAt: at(107)}); err != nil {
+			t.Fatal(err)
+		}
+		before, _ := wages.RateOn(on.People, m.bo.id(), first-1)
+		after, _ := wages.RateOn(on.People, m.bo.id(), first)
+		equal(t, "the rates around "+first.String(), [2]int64{before.Amount, after.Amount}, [2]int64{12, 0})
 	}
 }

@@ -63,3 +63,18 @@ func (s *State) TakesEntries(people *member.State, id record.ID) bool {
 	}
 	return id == people.Coop
 }
+
+// PayAccount returns the ID of a worker's account of the kind [OwnerPay].
+func PayAccount(worker record.ID) record.ID { return DerivedID(worker, "wage/account", record.ID{}) }
+
+// Beneficiary returns the worker whose pay an account holds, or else the account itself.
+func (s *State) Beneficiary(people *member.State, account record.ID) record.ID {
+	if people.Has(member.ClientWork) && s.KindOf(account) == OwnerPay {
+		for id := range people.Members.All() {
+			if PayAccount(id) == account {
+				return id
+			}
+		}
+	}
+	return account
+}

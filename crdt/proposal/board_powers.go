@@ -42,8 +42,9 @@ var powers = map[string]struct {
 		b := BodyOf[fund.RoundBody](e)
 		return stake{unit: b.Unit, amount: b.Amount}
 	}},
-	EffectAdjust: {reason.New("power/adjust"), func(_ Subjects, e Effect) stake {
+	EffectAdjust: {reason.New("power/adjust"), func(on Subjects, e Effect) stake {
 		b := BodyOf[books.AdjustBody](e)
+		b.From, b.To = on.Ledger.Beneficiary(on.People, b.From), on.Ledger.Beneficiary(on.People, b.To)
 		return stake{b.Unit, b.Amount, []record.ID{b.From, b.To}}
 	}},
 	EffectSettle: {reason.New("power/settle"), func(on Subjects, e Effect) stake {

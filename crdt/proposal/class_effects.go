@@ -42,7 +42,7 @@ var classEffects = addedBy(member.Classes, map[string]effectSpec{
 		checkForm:      func(e Effect) error { return member.CheckGroupName(e.Name) },
 		checkRefs:      checkMemberExists,
 		apply: func(on Subjects, p Proposal, e Effect) error {
-			return on.changeClass(e.Member, func() error { return on.People.Demote(e.Member, e.Name, len(p.Voters)) })
+			return on.changeClass(p, e.Member, func() error { return on.People.Demote(e.Member, e.Name, len(p.Voters)) })
 		},
 		describe: func(_ *ledger.State, e Effect) *reason.Reason {
 			return reason.New("does/class-demote", e.Member, e.Name)
@@ -51,12 +51,12 @@ var classEffects = addedBy(member.Classes, map[string]effectSpec{
 })
 
 // moveToClass skips those who have left since the proposal was opened, so that they do not hold up the others.
-func moveToClass(on Subjects, _ Proposal, e Effect) error {
+func moveToClass(on Subjects, p Proposal, e Effect) error {
 	for _, id := range e.Members {
 		if checkPresent(on.People, id) != nil {
 			continue
 		}
-		if err := on.changeClass(id, func() error { return on.People.MoveToClass(id, e.Name) }); err != nil {
+		if err := on.changeClass(p, id, func() error { return on.People.MoveToClass(id, e.Name) }); err != nil {
 			return err
 		}
 	}

@@ -24,10 +24,11 @@ func setPayRate(on Subjects, p Proposal, e Effect) error {
 
 func describePayRate(_ *ledger.State, e Effect) *reason.Reason { return BodyOf[wage.Rate](e).Says() }
 
-// changeClass runs move, which gives a person another class, and keeps their rates of pay in step.
-func (on Subjects) changeClass(who record.ID, move func() error) error {
+// changeClass runs move, which gives a person another class, and keeps their rates of pay in step. The deciding
+// signer's clock can date the change only within the time of the vote, which all voters saw.
+func (on Subjects) changeClass(p Proposal, who record.ID, move func() error) error {
 	if on.Wages != nil && on.People.Has(member.ClientWork) {
-		on.Wages.NoteMove(on.People, who, on.Time)
+		on.Wages.NoteMove(on.People, who, max(p.Opened, min(on.Time, p.ClosesAt)))
 		defer on.Wages.OpenAccounts(on.People, on.Ledger)
 	}
 	return move()

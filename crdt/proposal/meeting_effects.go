@@ -59,6 +59,13 @@ func (e Effect) isAbout(people *member.State, who member.Member) bool {
 	case EffectBoardRenew, EffectBoardRecall:
 		board, _ := people.Board(e.Name)
 		return who.SitsOn(board)
+	case EffectAdjust:
+		changesPay := func(worker record.ID) bool {
+			return people.Interested(who.ID, worker) && slices.Contains(e.accounts(), wage.AccountID(worker))
+		}
+		if people.Has(member.ClientWork) && (changesPay(who.ID) || slices.ContainsFunc(people.HelpedBy(who), changesPay)) {
+			return true
+		}
 	}
 	return slices.ContainsFunc(e.accounts(), func(account record.ID) bool { return people.Interested(who.ID, account) })
 }

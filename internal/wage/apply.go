@@ -78,9 +78,15 @@ func (s *State) Apply(env Env, by member.Member, r *record.Record) error {
 	return x.review()
 }
 
-// MaySign reports whether a person can give the second signature for a waiting version. Each worker is a payee.
+// MaySign reports whether a person can give the second signature for a waiting version.
 func (l List) MaySign(people *member.State, who record.ID) bool {
-	return bank.SignersOf(people).For(l.workers()...).Pair(l.By, who)
+	var payees []record.ID
+	for _, s := range l.Slips {
+		if s.Net > 0 {
+			payees = append(payees, s.Worker)
+		}
+	}
+	return bank.SignersOf(people).For(payees...).Pair(l.By, who)
 }
 
 func (x act) enter() error {

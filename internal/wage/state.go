@@ -94,9 +94,7 @@ func DebtID(list, worker record.ID) record.ID { return ledger.DerivedID(list, "w
 
 // AccountID returns the account of what the co-op owes a worker in pay. For the zero ID, it returns the account of
 // all deductions.
-func AccountID(worker record.ID) record.ID {
-	return ledger.DerivedID(worker, "wage/account", record.ID{})
-}
+func AccountID(worker record.ID) record.ID { return ledger.PayAccount(worker) }
 
 // openAccount opens the account of [AccountID], or updates its name.
 func openAccount(people *member.State, l *ledger.State, worker record.ID) {

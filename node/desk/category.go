@@ -56,7 +56,7 @@ func askDebtor(s *coop.State, c bank.Correction) *reason.Reason {
 
 // MayConfirmCorrection reports whether the user can give the second signature for c.
 func (d *Desk) MayConfirmCorrection(c bank.Correction) bool {
-	gain := d.State.Bank.Beneficiaries(d.State.Ledger, c)
+	gain := d.State.Bank.WhoGains(d.State.People, d.State.Ledger, c)
 	if d.State.YearEnv().IsFinal(c.Change.Target) && !c.IsPayout() {
 		return false
 	}

@@ -314,7 +314,9 @@ func (p *planner) compare(l *Line) {
 		return v.Other == l.Other && v.Payout == l.Payout && freeText &&
 			p.State.Bank.SignedPurpose(l.Key, v.By).Agrees(p.State.People, l.Purpose())
 	}
-	confirms := func(v bank.Version) bool { return agrees(v) && p.signers.For(v.Other).Pair(v.By, p.Me.ID) }
+	confirms := func(v bank.Version) bool {
+		return agrees(v) && p.signers.ForAccount(p.State.Ledger, v.Other).Pair(v.By, p.Me.ID)
+	}
 	mine := slices.IndexFunc(known.Versions, func(v bank.Version) bool { return v.By == p.Me.ID })
 	differs := slices.IndexFunc(known.Versions, func(v bank.Version) bool { return v.By != p.Me.ID && !agrees(v) })
 	signed := mine >= 0 && agrees(known.Versions[mine])
