@@ -137,6 +137,8 @@ func (x act) checkSlip(s Slip) error {
 		return reason.New("member/unknown", s.Worker)
 	case most > maxAmount:
 		return reason.New("amount/out-of-range", most, 0, int64(maxAmount))
+	case min(s.Back, s.Extra) < -ledger.MaxAmount || max(s.Back, s.Extra) > ledger.MaxAmount:
+		return reason.New("wage/figures", s.Worker)
 	case min(s.Advance, s.Employer) < 0 || s.Advance > s.Net || s.Net > s.Gross:
 		return reason.New("wage/figures", s.Worker)
 	}
