@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	"coop/crdt/bank"
 	"coop/crdt/books"
@@ -24,8 +25,9 @@ type PayList struct {
 	wage.List
 
 	state  *coop.State
-	listed []books.Month // the months that have a list, oldest first
-	salary bool          // whether any rate is monthly
+	listed []books.Month              // the months that have a list, oldest first
+	salary bool                       // whether any rate is monthly
+	back   func() map[record.ID]int64 // caches [PayList.backPay]
 }
 
 // Work is what one worker's slip is for.
@@ -34,6 +36,7 @@ type Work struct {
 	Minutes              int64
 	Leave, Sick, Earlier int64 // the parts of Minutes that are leave, sickness, and of earlier months
 	Earned               int64 // the gross pay by the rates, in minor units
+	Back                 int64 // the part of Earned that is back pay; negative after a backdated cut
 	Unrated              bool  // whether some of the hours have no rate
 }
 
@@ -75,6 +78,7 @@ func (d *Desk) PayList(m books.Month) PayList {
 			latest = r
 		}
 	}
+	l.back = sync.OnceValue(func() map[record.ID]int64 { return l.backPay() })
 	if entered, ok := s.Wages.Latest(wage.ListID(m)); ok {
 		l.List = entered
 		return l
@@ -85,7 +89,7 @@ func (d *Desk) PayList(m books.Month) PayList {
 		if !worker.Full() && !s.Ledger.Owners.Has(wage.AccountID(id)) && !notEmpty(s.Hours.Of(id)) {
 			continue
 		}
-		if w := l.WorkOf(id); w.Earned > 0 && (worker.Full() || len(w.Items) > 0) {
+		if w := l.WorkOf(id); w.Earned > 0 && (worker.Full() || len(w.Items) > 0 || w.Back > 0) {
 			l.Slips = append(l.Slips, l.Deduct(wage.Slip{Worker: id, Gross: w.Earned, Net: w.Earned}))
 		}
 	}
@@ -112,8 +116,23 @@ func (l PayList) Deduct(slip wage.Slip) wage.Slip {
 	return slip
 }
 
-// WorkOf returns the work that a worker's slip has, or would get. It is rounded once, half up.
-func (l PayList) WorkOf(worker record.ID) (w Work) {
+// WorkOf returns the work that a worker's slip has, or would get.
+func (l PayList) WorkOf(worker record.ID) Work {
+	w := l.ownWork(worker)
+	if slip, ok := l.enteredSlip(worker); ok {
+		w.Back = slip.Back
+	} else {
+		w.Back = l.back()[worker]
+		if m, _ := l.state.People.Members.Get(worker); m.Gone() && w.Back != 0 && len(w.Items) == 0 {
+			w.Earned = 0 // back pay must not revive a leaver's salary
+		}
+	}
+	w.Earned += w.Back
+	return w
+}
+
+// ownWork is [PayList.WorkOf] without back pay. It is rounded once, half up.
+func (l PayList) ownWork(worker record.ID) (w Work) {
 	var listed bool
 	if w.Items, listed = l.state.Wages.HoursOf(l.ID(), worker); !listed {
 		w.Items = l.unpaidHours(worker)
@@ -193,10 +212,16 @@ func (l PayList) Doubts() (all []*reason.Reason) {
 	sum := func(n int64) reason.Amount { return reason.Amount{N: n, Unit: l.Unit} }
 	for id := range l.state.People.Members.All() {
 		slip, listed := l.SlipOf(id)
-		if !listed && !notEmpty(l.state.Hours.Unpaid.Between(id, first, last)) {
+		if !listed && l.back()[id] == 0 && len(l.unpaidHours(id)) == 0 {
 			continue
 		}
-		if w := l.WorkOf(id); w.Unrated {
+		w := l.WorkOf(id)
+		if listed && w.Back != 0 {
+			all = append(all, reason.New("wage/back-pay", id, sum(w.Back)))
+		}
+		if !listed && w.Earned < 0 {
+			all = append(all, reason.New("wage/overpaid", id, sum(-w.Earned)))
+		} else if w.Unrated {
 			all = append(all, reason.New("wage/unrated", id))
 		} else if w.Earned != slip.Gross {
 			all = append(all, reason.New("wage/differs", id, sum(slip.Gross), sum(w.Earned)))

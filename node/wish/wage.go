@@ -76,12 +76,12 @@ func (w EnterWages) slips(a *Author, l desk.PayList) (all []wage.Slip, err error
 			return nil, reason.New("wage/row", m.ID, err)
 		}
 		if named[m.ID] = true; slip.Gross > 0 {
-			all = append(all, l.Deduct(slip))
+			all = append(all, l.Deduct(l.Itemize(slip)))
 		}
 	}
 	for _, slip := range l.Slips {
 		if !named[slip.Worker] {
-			all = append(all, l.Deduct(slip))
+			all = append(all, l.Deduct(l.Itemize(slip)))
 		}
 	}
 	slices.SortFunc(all, func(x, y wage.Slip) int { return x.Worker.Compare(y.Worker) })

@@ -76,6 +76,8 @@ type (
 		ID  record.ID `json:"id"` // once it is booked, give it as the counter-account of its transfer
 		Who Who       `json:"who"`
 		PayFigures
+		Name    string `json:"name"`               // without the marks of Who, for the payroll office
+		BackPay string `json:"back_pay,omitempty"` // the part of Earned that is due to backdated rates
 		// what the co-op owes them apart from pay, such as expense claims and dividends
 		Credit string `json:"credit,omitempty"`
 	}
@@ -228,6 +230,10 @@ func (v *View) paySlips(l desk.PayList) ([]PaySlip, PayFigures) {
 		row.add(slip, work, left)
 		total.add(slip, work, left)
 		out := PaySlip{ID: wage.DebtID(l.ID(), slip.Worker), Who: v.who(slip.Worker), PayFigures: v.payFigures(l, row)}
+		m, _ := v.State.People.Members.Get(slip.Worker)
+		if out.Name = m.Name; work.Back != 0 {
+			out.BackPay = v.amount(work.Back, l.Unit)
+		}
 		credit := bank.Withdrawable(v.State.Ledger, ledger.AccountKey{Unit: l.Unit, Owner: slip.Worker})
 		if credit > 0 && (slip.Worker == v.Me.ID || v.Me.Holds(member.Treasurer)) {
 			out.Credit = v.amount(credit, l.Unit)

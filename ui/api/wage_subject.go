@@ -78,11 +78,18 @@ func (l PayListA) Rows(language *words.Language) [][]sheet.Cell {
 	}
 	rows := [][]sheet.Cell{header}
 	decimal := func(w Worked) string { return big.NewRat(w.Minutes, 60).FloatString(2) }
+	named := map[string]int{}
 	for _, s := range l.Slips {
+		named[s.Name]++
+	}
+	for _, s := range l.Slips {
+		if named[s.Name] > 1 {
+			s.Name = s.Who.Name
+		}
 		if l.Status == "draft" { // the office works these out
 			s.Net, s.Employer, s.Transfer = "", "", ""
 		}
-		rows = append(rows, reportRow([]string{l.Month, s.Who.Name}, decimal(s.Worked), decimal(s.Leave),
+		rows = append(rows, reportRow([]string{l.Month, s.Name}, decimal(s.Worked), decimal(s.Leave),
 			decimal(s.Sick), decimal(s.Earlier), s.Gross, s.Net, s.Employer, s.Advance, s.Transfer))
 	}
 	return rows

@@ -80,3 +80,23 @@ func TestSalaryFollowsTheDaysOfItsRates(t *testing.T) {
 	}
 	wantStrings(t, missing, "04, 07, 08, 09, 10, 11, 12")
 }
+
+func TestBackdatedRiseIsPaidOnce(t *testing.T) {
+	t.Parallel()
+	k := newBookkeeping(t)
+	k.pass(wish.ProposePayRate{Title: "Pay", Amount: "15.40 euro", From: "2020-11-01"})
+	entry := k.do(wish.AddHours{Who: "Bo", Hours: "19:30", Day: "2020-11-10"})
+	k.do(wish.AddHours{Who: "Bo", Hours: "6:30", Day: "2020-12-10"})
+	k.bookPay("2020-11", wish.WageFigures{Who: "Bo", Gross: "350.30"}) // with a supplement of 50
+	wantStrings(t, k.slips("2020-12"), "Bo 6:30 100.10 0.00")
+	k.pass(wish.ProposePayRate{Title: "Rise", Amount: "17 euro", From: "2020-11-01"})
+	wantStrings(t, k.slips("2020-12"), "Bo 6:30 141.70 0.00")
+	k.do(wish.CorrectHours{Entry: entry, Hours: "18:30"})
+	wantStrings(t, k.slips("2020-12"), "Bo 5:30 124.70 0.00")
+	k.bookPay("2020-12")
+	k.wantBilled("the back pay", k.payList("2020-12").Slips[0].BackPay, "31.20")
+	k.do(wish.AddHours{Who: "Bo", Hours: "1", Day: "2021-01-10"})
+	wantStrings(t, k.slips("2021-01"), "Bo 1:00 17.00 0.00")
+	k.do(wish.CorrectHours{Entry: entry, Hours: "10"})
+	k.wantBilled("the warning", k.payList("2021-01").Warnings[0].Code, "wage/overpaid")
+}

@@ -3,6 +3,12 @@ package words
 // wageWording has the sentences about workers' pay.
 var wageWording = wording{
 	messages: Table{
+		"wage/overpaid": {
+			Text: "{0} received {1} too much in gross pay, and has no pay to deduct it from",
+		},
+		"wage/back-pay": {
+			Text: "the pay of {0} includes {1} for earlier months, because a rate was backdated",
+		},
 		"wage/month": {
 			Text:   "{0q} is not this month or an earlier one",
 			Hint:   "enter a month such as {1}",

@@ -1,0 +1,72 @@
+package desk
+
+import (
+	"coop/crdt/books"
+	"coop/crdt/record"
+	"coop/internal/wage"
+)
+
+// backPay returns by worker how much more today's rates give for all lists than was entered. Once that is paid, every
+// hour stands at today's rate for its day, so its correction can take that rate too. A month before the latest list
+// gets none.
+func (l PayList) backPay() map[record.ID]int64 {
+	if len(l.listed) == 0 || l.Month() < l.listed[len(l.listed)-1] {
+		return nil
+	}
+	due := map[record.ID]int64{}
+	for _, m := range l.listed {
+		other := l
+		if other.List, _ = l.state.Wages.Latest(wage.ListID(m)); other.Unit != l.Unit {
+			continue
+		}
+		backdated := l.hasBackdatedRate(m)
+		for _, slip := range other.Slips {
+			if due[slip.Worker] -= slip.Back; !backdated {
+				continue
+			}
+			if w := other.ownWork(slip.Worker); !w.Unrated {
+				due[slip.Worker] += w.Earned - ratedPay(slip)
+			}
+		}
+	}
+	return due
+}
+
+// ratedPay returns what the rates gave for a slip's own work when it was entered.
+func ratedPay(slip wage.Slip) int64 { return slip.Gross - slip.Back - slip.Extra }
+
+// hasBackdatedRate reports whether a rate for a month may have been decided after its list was entered.
+func (l PayList) hasBackdatedRate(m books.Month) bool {
+	first, last := daysOf(m)
+	for _, r := range l.state.Wages.Rates.All() {
+		if r.From <= last && dayAt(r.Time)+1 >= first { // a day more for time zones
+			return true
+		}
+	}
+	return false
+}
+
+// enteredSlip returns a worker's slip in l or else in the booked version. A draft has none.
+func (l PayList) enteredSlip(worker record.ID) (wage.Slip, bool) {
+	if slip, ok := l.SlipOf(worker); ok && l.Record != (record.ID{}) {
+		return slip, true
+	}
+	booked, _ := l.state.Wages.Booked.Get(l.ID())
+	return booked.SlipOf(worker)
+}
+
+// Itemize fills in the parts of a slip's gross pay. A correction counts as a supplement, unless it matches a change of
+// the rates. Pay for hours without a rate counts towards one that is decided later.
+func (l PayList) Itemize(slip wage.Slip) wage.Slip {
+	w := l.WorkOf(slip.Worker)
+	if m, _ := l.state.People.Members.Get(slip.Worker); m.Gone() {
+		w.Earned = l.ownWork(slip.Worker).Earned + w.Back // as backPay will see it
+	}
+	slip.Back, slip.Extra = w.Back, slip.Gross-w.Earned
+	if was, ok := l.enteredSlip(slip.Worker); w.Unrated {
+		slip.Extra = 0
+	} else if ok && slip.Extra != 0 && slip.Extra != was.Extra {
+		slip.Extra = was.Extra + slip.Gross - was.Gross
+	}
+	return slip
+}
