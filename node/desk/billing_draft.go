@@ -28,6 +28,9 @@ type InvoiceDraft struct {
 	Hours   []hours.Item
 	Months  []bank.Day
 	Problem *reason.Reason // why the lines cannot be issued as they are, or nil
+
+	Cancelled []invoice.Bill // those that it bills again
+	Typed     []invoice.Line // the part of Lines that is copied from them
 }
 
 // Digest identifies all that the draft proposes, so that a form can tell whether it is out of date.
@@ -85,6 +88,7 @@ func (d *Desk) DraftInvoice(c client.Client, through bank.Day, later ...record.I
 		}
 	}
 	d.draftFees(&x)
+	d.draftCancelled(&x)
 	for _, p := range pricesOn(x.Terms, through) {
 		if !p.Monthly && !c.Archived {
 			rate := d.TaxRateOn(through, cmp.Or(p.Tax, x.Terms.Tax))

@@ -23,7 +23,10 @@ type OverdueInvoice struct {
 }
 
 // OverdueInvoices returns the overdue invoices, the earliest due first.
-func (d *Desk) OverdueInvoices() (all []OverdueInvoice) {
+func (d *Desk) OverdueInvoices() []OverdueInvoice { return d.InvoicesDueBefore(d.Today()) }
+
+// InvoicesDueBefore returns the invoices that will be overdue on a day unless they are paid, the earliest due first.
+func (d *Desk) InvoicesDueBefore(day bank.Day) (all []OverdueInvoice) {
 	s := d.State
 	for id, party := range s.Ledger.Owners.All() {
 		k := ledger.AccountKey{Unit: party.Unit, Owner: id}
@@ -32,7 +35,7 @@ func (d *Desk) OverdueInvoices() (all []OverdueInvoice) {
 		}
 		for _, o := range new(OwedCache).In(s, k) {
 			v, _ := s.Invoices.Invoices.Get(o.Cause)
-			if due := dueDay(s, v); o.Left < 0 && v.Direct.Issued && !v.Withdrawn && due < d.Today() {
+			if due := dueDay(s, v); o.Left < 0 && v.Direct.Issued && !v.Withdrawn && due < day {
 				all = append(all, OverdueInvoice{v, due, -o.Left, o.assumed})
 			}
 		}

@@ -108,6 +108,7 @@ func (w IssueInvoice) Prepare(d *desk.Desk) (p PreparedInvoice, err error) {
 	x := d.DraftInvoice(c, through, later...)
 	if w.Extra {
 		x.Lines, x.Hours, x.Months, x.Problem = nil, nil, nil, nil
+		x.Cancelled, x.Typed = nil, nil
 	}
 	if w.Seen != "" && w.Seen != x.Digest().String() {
 		return p, reason.New("billing/draft-changed")
@@ -120,6 +121,10 @@ func (w IssueInvoice) prepare(a *Author, x desk.InvoiceDraft) (p PreparedInvoice
 	b := &p.Body.Bill
 	if !w.Replace && !w.Waive {
 		b.Lines, p.Problem = slices.Clone(x.Lines), x.Problem
+		b.Lines = slices.DeleteFunc(b.Lines, func(l invoice.Line) bool {
+			retyped := func(o InvoiceLine) bool { return text.Same(text.Line(o.Text), l.Text) }
+			return slices.Contains(x.Typed, l) && slices.ContainsFunc(w.Lines, retyped)
+		})
 	}
 	for i := 0; i < len(w.Lines) && !w.Waive; i++ {
 		if l, err := w.Lines[i].read(a, x); err != nil {
@@ -134,7 +139,7 @@ func (w IssueInvoice) prepare(a *Author, x desk.InvoiceDraft) (p PreparedInvoice
 	}
 	p.Body.Category, b.Series = chosen.Code, a.InvoiceSeries(p.Body.Day)
 	switch total := b.Total(); {
-	case total == 0 && (!w.Waive || len(x.Hours)+len(x.Months) == 0):
+	case total == 0 && (!w.Waive || len(x.Hours)+len(x.Months)+len(x.Typed) == 0):
 		p.Problem = cmp.Or(p.Problem, reason.New("billing/nothing", x.Client.ID, x.Through.String()))
 	case total < 0:
 		b.Corrects = a.invoiceReducedBy(x, -total)
@@ -173,6 +178,9 @@ func (w IssueInvoice) readDays(a *Author, x desk.InvoiceDraft, body *invoice.Iss
 		return err
 	}
 	var days []bank.Day
+	for _, b := range x.Cancelled {
+		days = append(days, b.First, min(b.Last, x.Through))
+	}
 	for _, l := range body.Bill.Lines {
 		if l.First != 0 {
 			days = append(days, l.First, l.Last)
@@ -283,6 +291,8 @@ func (w IssueInvoices) Prepare(d *desk.Desk) (out PreparedInvoices, err error) {
 			p.Problem = reason.New("billing/needs-quantities")
 		case p.Body.Bill.Total() <= 0:
 			p.Problem = reason.New("billing/only-corrections")
+		case len(x.Cancelled) > 0 && x.CancelledTotal() != p.Body.Bill.Total():
+			p.Problem = reason.New("billing/again", reason.Amount{N: x.CancelledTotal(), Unit: x.Client.Unit})
 		default:
 			out.Digest = ledger.PartyOf(out.Digest, x.Digest())
 		}

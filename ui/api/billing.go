@@ -296,3 +296,9 @@ func (v *View) PaymentReminder(typed string) (out PaymentReminder, err error) {
 	out.Total, out.Unit, out.PayTo = v.amount(sum, in.Unit), in.Unit, payTo(v, record.ID{}, in.Unit, sum, out.Reference)
 	return out, nil
 }
+
+// IsPaid reports whether payments have settled an invoice that no credit note or write-off reduces.
+func (v *View) IsPaid(in ClientInvoice) bool {
+	debt, _ := desk.Debt(v.State, in.ID)
+	return debt.Total > 0 && len(in.Credits) == 0 && v.owed.Settlement(v.State, debt, in.ID).Left == 0
+}

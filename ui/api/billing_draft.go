@@ -136,6 +136,8 @@ func invoiceDraft(v *View, p wish.PreparedInvoice, unconfirmed map[record.ID]int
 	warn(out.PayTo == nil, reason.New("billing/no-account"))
 	warn(untaxed && out.Exemption == "" && v.TaxRateOn(b.First, "") > 0, reason.New("billing/no-exemption"))
 	warn(years.Of(b.First) != years.Of(b.Last), reason.New("billing/two-years", years.Of(b.First).LastDay().String()))
+	warn(p.Problem == nil && len(p.Draft.Cancelled) > 0 && p.Draft.CancelledTotal() != b.Total(),
+		reason.New("billing/again", reason.Amount{N: p.Draft.CancelledTotal(), Unit: c.Unit}))
 	latest, _ := v.State.Invoices.Bills.Get(p.Body.After)
 	warn(!latest.Freed && latest.First == b.First && latest.Last == b.Last && latest.Total() == b.Total(),
 		reason.New("billing/same-again", c.ID))

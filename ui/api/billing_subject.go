@@ -1,20 +1,39 @@
 package api
 
 import (
+	"coop/crdt/bank"
 	"coop/crdt/invoice"
+	"coop/crdt/member"
+	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/ui/api/internal/ical"
 )
 
 func billingSubject() subject {
 	return subject{
 		kinds:   []string{"billing/"},
 		schemas: []string{invoice.DetailsSchemaName},
+		events:  []eventSource{{9, writeInvoiceEvents}},
 		tables: []subjectTable{
 			{name: "books/client-invoices", title: "Invoices to clients", like: ClientInvoice{},
 				read: clientInvoiceRows, successor: countedWithParent},
 			{name: "books/client-prices", title: "Fees and prices", like: BillingTerms{}, read: billingTermsRows,
 				successor: func(p Predecessor) leftItems { return leftItems{count: p.Invoices.Terms.Len()} }},
 		},
+	}
+}
+
+// writeInvoiceEvents writes the due dates of unpaid invoices for a treasurer.
+func writeInvoiceEvents(w *ical.Writer, v *View) {
+	if !v.Me.Holds(member.Treasurer) {
+		return
+	}
+	for _, o := range v.InvoicesDueBefore(bank.MaxDay) {
+		if number := desk.InvoiceNumber(v.State, o.Invoice); number != "" && v.State.Invoices.Bills.Has(o.ID) {
+			summary := v.label(reason.New("billing/event-due", number, o.Supplier))
+			w.Event("invoice", o.ID, "DTSTART;VALUE=DATE:"+o.Due.Time().Format("20060102"), summary)
+		}
 	}
 }
 

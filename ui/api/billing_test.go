@@ -209,3 +209,22 @@ func TestTaxOfPurchasesCountsOnce(t *testing.T) {
 	k.wantBilled("due, paid and owed", []string{r.Due, r.Paid, r.Owed}, "[-61.50 10.00 -71.50]")
 	k.wantBilled("spending", askBank(k.ana, api.YearReportR, api.YearReportQ{Year: "2024"}).Spending.Amount, "335.00")
 }
+
+func TestBillingAgainKeepsTypedLines(t *testing.T) {
+	k := newBilling(t)
+	k.do(wish.SaveClient{Client: "Elm", Rate: "42"})
+	k.workForElm("16", "2023-11-05")
+	w := wish.IssueInvoice{Client: "Elm", Through: "2023-11"}
+	w.Lines = []wish.InvoiceLine{{Text: "Less deposit", Price: "-300"}}
+	id := k.do(w)
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "372", Other: id})
+	k.do(wish.CreditInvoice{Invoice: id, Rebill: true})
+	k.approveCosts()
+	k.wantBilled("the draft", k.draftTotal("2023-11"), "372.00")
+	k.wantBilled("with the line typed again", askBank(k.ana, api.InvoiceDraftR, w).Total, "372.00")
+	k.do(wish.IssueInvoices{Through: "2023-11"})
+	k.wantBilled("the new invoice and the next draft", k.printed("R-10").Total+" "+k.draftTotal(""), "372.00 0.00")
+	k.do(extraInvoice("10"))
+	calendar := askBank(k.ana, api.ICalR, api.Nothing{}).Calendar
+	k.wantBilled("due dates in the calendar", strings.Count(calendar, "to Elm is due"), "1")
+}

@@ -2,10 +2,12 @@ package api
 
 import (
 	"cmp"
+	"slices"
 
 	"coop/crdt/bank"
 	"coop/crdt/books"
 	"coop/crdt/hours"
+	"coop/crdt/invoice"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -74,7 +76,7 @@ func (v *View) visitWarnings(job record.ID, first, last bank.Day) []*reason.Reas
 	return nil
 }
 
-// rateWarnings says how much past work a new rate applies to.
+// rateWarnings says how much past work a new rate applies to, and names the latest invoice that it comes too late for.
 func (v *View) rateWarnings(b client.EditBody) (all []*reason.Reason) {
 	c, _ := v.State.Clients.Clients.Get(b.Client)
 	for _, r := range b.Rates {
@@ -86,6 +88,15 @@ func (v *View) rateWarnings(b client.EditBody) (all []*reason.Reason) {
 		}
 		if minutes > 0 {
 			all = append(all, reason.New("client/rate-applies", desk.FormatMinutes(minutes)))
+		}
+		differs := func(l invoice.Line) bool {
+			return l.Time && l.Quantity > 0 && l.Last >= max(r.From, 1) && l.Price != c.RateOn(l.Last)
+		}
+		for in := range v.State.Invoices.From(c.ID) {
+			if bill, _ := v.State.Invoices.Bills.Get(in.ID); !bill.Freed && slices.ContainsFunc(bill.Lines, differs) {
+				all = append(all, reason.New("billing/rate-billed", in.Number))
+				break
+			}
 		}
 	}
 	return all

@@ -3,6 +3,15 @@ package words
 // billingWording has the messages about billing clients, and about tax.
 var billingWording = wording{
 	messages: Table{
+		"billing/event-due": {
+			Text: "invoice {0} to {1} is due",
+		},
+		"billing/rate-billed": {
+			Text: "invoice {0} keeps its old rate. To change that, cancel it and bill again",
+		},
+		"billing/again": {
+			Text: "the cancelled invoice was for {0}. Check the lines of this one",
+		},
 		"hours/not-as-seen": {
 			Text: "the hours of {0} have changed, or were already billed or paid",
 			Hint: "check the new draft, and sign again",

@@ -58,7 +58,11 @@ func renderLetter[T any](v *api.View, r *kit.Visit, name, language string, of T,
 }
 
 func renderInvoice(v *api.View, r *kit.Visit, in api.ClientInvoice) (template.HTML, error) {
-	return renderLetter(v, r, "invoice-sheet", in.Language, in, in.PayTo)
+	sheet := struct {
+		api.ClientInvoice
+		Paid bool
+	}{in, v.IsPaid(in)}
+	return renderLetter(v, r, "invoice-sheet", in.Language, sheet, in.PayTo)
 }
 
 // add appends an invoice, unless it is a write-off or a waiver, which are not for the client.

@@ -1,0 +1,76 @@
+package desk
+
+import (
+	"slices"
+
+	"coop/crdt/bank"
+	"coop/crdt/hours"
+	"coop/crdt/invoice"
+	"coop/crdt/text"
+)
+
+// maxSinceCancelled is how many of a client's latest invoices a draft searches for cancellations.
+const maxSinceCancelled = 40
+
+// draftCancelled adds the typed lines of invoices that were cancelled to be billed again. The rules return only their
+// hours and months.
+func (d *Desk) draftCancelled(x *InvoiceDraft) {
+	all := &d.State.Invoices
+	recent := slices.Collect(firstOf(all.From(x.Client.ID), maxSinceCancelled))
+	for i, note := range slices.Backward(recent) {
+		if note.Direct.Total >= 0 || note.Number == "" {
+			continue
+		}
+		credit, _ := all.Bills.Get(note.ID)
+		b, _ := all.Bills.Get(credit.Corrects)
+		items := all.HoursOf(credit.Corrects)
+		replaces := func(later invoice.Invoice) bool { return d.billsAgain(later, b, items) }
+		if !credit.Frees || b.First > x.Through || slices.ContainsFunc(recent[:i], replaces) {
+			continue
+		}
+		x.Cancelled = append(x.Cancelled, b)
+		for _, l := range typedLines(b, items) {
+			if l.Rate != 0 && !slices.Contains(all.Tax().Rates, l.Rate) {
+				l.Rate = d.TaxRateOn(b.Last, x.Terms.Tax)
+			}
+			x.Lines, x.Typed = append(x.Lines, l), append(x.Typed, l)
+		}
+	}
+}
+
+// typedLines returns the lines of a bill that stand for neither its hours nor its months.
+func typedLines(b invoice.Bill, items []hours.Item) []invoice.Line {
+	return slices.DeleteFunc(slices.Clone(b.Lines), func(l invoice.Line) bool {
+		if l.Time {
+			return slices.ContainsFunc(items, func(o hours.Item) bool { return l.First <= o.Day && o.Day <= l.Last })
+		}
+		_, last := MonthAround(l.First)
+		return slices.Contains(b.Months, l.First) && l.Last == last
+	})
+}
+
+// billsAgain reports whether a later invoice or waiver takes the place of a cancelled bill with the given hours.
+func (d *Desk) billsAgain(later invoice.Invoice, was invoice.Bill, items []hours.Item) bool {
+	b, ok := d.State.Invoices.Bills.Get(later.ID)
+	if !ok || later.Withdrawn || b.Frees {
+		return false
+	}
+	taken := d.State.Invoices.HoursOf(later.ID)
+	if slices.ContainsFunc(taken, func(o hours.Item) bool { return slices.Contains(items, o) }) ||
+		slices.ContainsFunc(b.Months, func(m bank.Day) bool { return slices.Contains(was.Months, m) }) {
+		return true
+	}
+	repeats := slices.ContainsFunc(typedLines(was, items), func(l invoice.Line) bool {
+		return slices.ContainsFunc(b.Lines, func(o invoice.Line) bool { return text.Same(o.Text, l.Text) })
+	})
+	unrelated := len(b.Lines) > 0 && len(taken)+len(b.Months) == 0 && len(items)+len(was.Months) > 0
+	return b.Last >= was.First && (repeats || b.First <= was.Last && !unrelated)
+}
+
+// CancelledTotal returns the total of the invoices that x bills again.
+func (x InvoiceDraft) CancelledTotal() (sum int64) {
+	for _, b := range x.Cancelled {
+		sum += b.Total()
+	}
+	return sum
+}
