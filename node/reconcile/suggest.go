@@ -138,9 +138,10 @@ func (p *planner) describe(l *Line, in Input) {
 	has := func(code category.Code) bool {
 		return slices.ContainsFunc(l.Purpose().Split, func(part category.Part) bool { return part.Category == code })
 	}
-	mayBeCustomer := p.State.Sales.Sales.Len() > 0 && l.Key.Amount > 0 && (l.Suspense || has(category.Sales))
+	hasCustomers := p.State.Sales.Sales.Len()+p.State.Clients.Clients.Len() > 0
+	mayBeCustomer := hasCustomers && l.Key.Amount > 0 && (l.Suspense || has(category.Sales))
 	isPerson := p.State.People.Members.Has(l.Other) || l.Payout != record.ID{}
-	if l.reference != "" || mayBeCustomer ||
+	if l.reference != "" || mayBeCustomer || p.State.Clients.Clients.Has(l.Other) ||
 		has("wages") || isPerson || p.State.Ledger.KindOf(l.Other) == ledger.OwnerPay {
 		return
 	}

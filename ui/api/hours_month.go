@@ -141,3 +141,6 @@ func (v *View) missingVisits(only hoursFilter, first, last bank.Day, entries map
 		return v.visit(x, x.Workers)
 	})
 }
+
+// Absence returns leave and sickness together, for readers who need not tell them apart.
+func (s HoursSum) Absence() Worked { return worked(s.Leave.Minutes + s.Sick.Minutes) }

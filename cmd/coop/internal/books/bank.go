@@ -130,6 +130,9 @@ func printBankDue(t *cli.Terminal, out api.BankA, known api.BankNotesA) {
 	for _, s := range out.Suppliers {
 		rows = append(rows, []string{t.ID(s.Who.ID.String()), cli.Line(s.Who.Name), t.Amount(s.Amount, s.Unit), "", ""})
 	}
+	if len(out.Wages) > 0 {
+		t.Note("Payroll transfers are due. To see the months: coop wage list")
+	}
 	if rows == nil {
 		t.Note("no payouts or suppliers are due")
 		return
