@@ -25,6 +25,9 @@ const (
 	// minOpenTime is how long members must have to fill their baskets. With less time left, a week is skipped.
 	minOpenTime = time.Hour
 
+	// minWindow is the shortest time for ordering that a series takes over from its first order.
+	minWindow = 24 * time.Hour
+
 	// buyerTurn is how long each device waits for the one before it to open an order.
 	buyerTurn = 2 * time.Minute
 )
@@ -51,8 +54,9 @@ func (a *Acts) NextOrders(now time.Time) iter.Seq2[order.Order, NextOrder] {
 
 // NextOrder returns the order that should continue o. Its deadline and pickup are the usual ones of o, moved by whole
 // weeks in the time zone of now to the next date of its schedule. It opens on the weekday and at the time at which
-// the first order of the chain did, so that opening one order late does not delay the others. The result is false if o
-// does not repeat, has a successor, or has no deadline.
+// the first order of the chain did, so that opening one order late does not delay the others. Under
+// [member.SettledOrders] it opens at the deadline of o instead, if the goods are the co-op's own or less than minWindow
+// would be left. The result is false if o does not repeat, has a successor, or has no deadline.
 func (a *Acts) NextOrder(o order.Order, now time.Time) (next NextOrder, ok bool) {
 	plan, deadline := a.Orders.PlanOf(o.ID), a.usualDeadline(o)
 	if !plan.Repeat || plan.Next != (record.ID{}) || deadline == 0 {
@@ -78,16 +82,29 @@ func (a *Acts) NextOrder(o order.Order, now time.Time) (next NextOrder, ok bool)
 		for next.Opens = later(first.Time, n); !next.Opens.Before(closes); next.Opens = later(first.Time, n) {
 			n--
 		}
+		if a.Orders.KeepsSettled(o) && (a.Orders.SellsOwn(o) || closes.Sub(next.Opens) < minWindow) {
+			next.Opens = later(deadline, max(0, weeks-maxOpenWeeks))
+		}
 		if closes.Sub(now) > min(minOpenTime, closes.Sub(next.Opens)/2) {
 			break
 		}
 	}
-	times := order.CycleBody{ClosesAt: closes.UnixMilli(), Day: closes.Format(time.DateOnly)}
+	times := order.CycleBody{ClosesAt: closes.UnixMilli()}
 	if pickup := a.Orders.UsualOf(o).Pickup; pickup != 0 {
 		times.Pickup = later(pickup, weeks).UnixMilli()
 	}
+	times.Day = a.titleDay(o, times.ClosesAt, times.Pickup, now.Location())
 	next.Body = a.Orders.Successor(o, times)
 	return next, true
+}
+
+// titleDay returns the day after which the successor of o is named: its pickup for own goods, or else its deadline.
+func (a *Acts) titleDay(o order.Order, closes, pickup int64, zone *time.Location) string {
+	at := closes
+	if a.Orders.KeepsSettled(o) && a.Orders.SellsOwn(o) {
+		at = cmp.Or(pickup, closes)
+	}
+	return time.UnixMilli(at).In(zone).Format(time.DateOnly)
 }
 
 // isScheduled reports whether a series has a deadline at a time that is some weeks after its last one.
@@ -143,7 +160,7 @@ func (c *Coop) dueNextOrders(device record.Key, now time.Time) (due []Automatic,
 		if !buys && o.Status <= order.Open {
 			continue
 		} else if !buys {
-			day := time.UnixMilli(n.Body.ClosesAt).In(now.Location()).Format(time.DateOnly)
+			day := c.layer.titleDay(o, n.Body.ClosesAt, n.Body.Pickup, now.Location())
 			write = Automatic{order.KindCycle, record.MarshalFields(
 				order.CycleBody{Follows: o.ID, ClosesAt: n.Body.ClosesAt, Pickup: n.Body.Pickup, Day: day})}
 			at = time.UnixMilli(max(at.UnixMilli(), min(c.layer.Orders.PlanOf(o.ID).ClosedAt, o.ClosesAt)))

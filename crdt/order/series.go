@@ -86,7 +86,7 @@ type CycleBody struct {
 	Follows  record.ID `field:"1"`
 	ClosesAt int64     `field:"2"`
 	Pickup   int64     `field:"3"`
-	Day      string    `field:"4"` // the local day of ClosesAt as YYYY-MM-DD, for the title
+	Day      string    `field:"4"` // the local day of ClosesAt or Pickup as YYYY-MM-DD, for the title
 }
 
 // ScheduleOf returns the schedule of a repeating order.
@@ -117,7 +117,7 @@ func (s *State) Successor(o Order, b CycleBody) OpenBody {
 		Schedule: s.ScheduleOf(o.ID)}
 }
 
-// nextTitle returns a title followed by the day of the new deadline. A title with a number, such as "Week 20", would be
+// nextTitle returns a title followed by the day of the new order. A title with a number, such as "Week 20", would be
 // out of date, so the name of the series replaces it.
 func nextTitle(title, series, day string) string {
 	if at := strings.LastIndex(title, ", "); at > 0 && isDay(title[at+2:]) {

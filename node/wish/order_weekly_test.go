@@ -209,3 +209,22 @@ func TestWeeklyOrdersNeedUpgrade(t *testing.T) {
 	w.Repeat, w.Pickup, w.Categories = false, "", []string{"Baking"}
 	ana.Refuses(wish.EditOrder{Order: ana.Does(w).String(), Title: new("Flour")}, member.NeedsUpgrade)
 }
+
+func TestNextOrderOpensWhenTheLastCloses(t *testing.T) {
+	for _, own := range []bool{false, true} {
+		ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
+		w := weeklyOrder(ana)
+		if own {
+			ana.Does(wish.AddOwnGoods{Name: "Mill", Unit: "euro"})
+		} else {
+			w.Closes = ana.Now().Add(8 * time.Hour).Format(time.RFC3339)
+		}
+		ana.Does(w)
+		o := newestOrder(ana)
+		next, _ := ana.See().State.NextOrder(o, ana.Now().Local())
+		byPickup := next.Body.Title == "Groceries, "+time.UnixMilli(next.Body.Pickup).Format(time.DateOnly)
+		if next.Opens.UnixMilli() != o.ClosesAt || byPickup != own {
+			t.Errorf("own goods %t: %q opens at %v", own, next.Body.Title, next.Opens)
+		}
+	}
+}
