@@ -2,10 +2,12 @@ package desk
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 	"time"
 
+	"coop/crdt/bank"
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
@@ -45,6 +47,36 @@ func CashBoxes(s *coop.State, unit string) []BankAccount {
 	return slices.DeleteFunc(BankAccounts(s), func(b BankAccount) bool {
 		return b.Unit != unit || s.Ledger.KindOf(b.ID) != ledger.OwnerCash
 	})
+}
+
+// CashTaken returns the cash that customers paid on a day, less refunds, whichever day their goods are for. Entries
+// count from their first signature.
+func CashTaken(s *coop.State, unit string, day bank.Day) (sum int64) {
+	for _, box := range CashBoxes(s, unit) {
+		for k := range s.Bank.Posted.From(bank.Key{Account: box.ID, Day: day, Amount: math.MinInt64}) {
+			if k.Account != box.ID || k.Day != day {
+				break
+			}
+			if s.Bank.PurposeOf(k).ForSale() {
+				sum += k.Amount
+			}
+		}
+		for l := range s.Bank.WaitingLines(box.ID) {
+			forSale := func(v bank.Version) bool { return s.Bank.SignedPurpose(l.Key, v.By).ForSale() }
+			if l.Day == day && slices.ContainsFunc(l.Versions, forSale) {
+				sum += l.Amount
+			}
+		}
+	}
+	return sum
+}
+
+// TillDay returns the day whose cash is counted with an order: that of its pickup once it has come, or else today.
+func (d *Desk) TillDay(id record.ID) bank.Day {
+	if pickup := d.State.Orders.PlanOf(id).Pickup; pickup != 0 {
+		return min(d.Today(), bank.DayOf(time.UnixMilli(pickup)))
+	}
+	return d.Today()
 }
 
 // WithSize returns the title of some goods with their size, unless it has that already.

@@ -57,6 +57,7 @@ type Product struct {
 	Limited  bool   // whether Left applies
 	Left     int64  // of an order's limit; further orders wait for those before them to drop out
 	Most     int64  // the most that one customer gets from the shelf, or 0
+	Deposit  int64  // the part of an order's price that is for the container
 
 	// CartKey is like Key, but an order's article has another in each order. A cart uses it, so that a quantity never
 	// passes to another pickup day.
@@ -238,6 +239,7 @@ func offerOrder(a *coop.Acts, o order.Order, offer func(Product) bool) bool {
 	series := firstOfSeries(a, o)
 	for x := range a.Orders.Offered(o) {
 		p := orderProduct(a, o, x.Article)
+		p.Deposit = x.Article.GrossDeposit()
 		p.CartKey = ledger.PartyOf(p.lasting, o.ID).String()[:productKeyLen]
 		p.lasting = ledger.PartyOf(p.lasting, series)
 		if p.Limited && x.Listed {

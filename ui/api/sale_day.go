@@ -56,6 +56,9 @@ type (
 		Transfers string `json:"transfers"`
 		Unpaid    string `json:"unpaid"`
 		ToRefund  string `json:"to_refund"`
+
+		Till    string `json:"till"`     // customers' cash on till_day, less refunds, for the goods of any day
+		TillDay string `json:"till_day"` // the day of the pickup once it has come, or else today
 	}
 )
 
@@ -140,5 +143,7 @@ func takingsOf(v *View, o OrderA) Takings {
 	}
 	in := func(n int64) string { return v.amount(n, o.Unit) }
 	total := members + cash + transfers + unpaid - toRefund
-	return Takings{in(total), in(members), in(cash), in(transfers), in(unpaid), in(toRefund)}
+	day := v.TillDay(o.ID)
+	return Takings{in(total), in(members), in(cash), in(transfers), in(unpaid), in(toRefund),
+		in(desk.CashTaken(s, o.Unit, day)), day.String()}
 }

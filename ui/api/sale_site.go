@@ -40,7 +40,7 @@ type (
 		About    *PublicAbout    `json:"about,omitempty"`
 
 		Prepay  bool      `json:"prepay,omitempty"` // whether fixed prices are paid on acceptance
-		Reopens time.Time `json:"reopens,omitzero"` // when the next repeating order opens, while none is open
+		Reopens time.Time `json:"reopens,omitzero"` // when the next repeating order opens, while a series has none
 	}
 
 	// PublicProduct is a product as customers see it. Quantities are pieces or, for weighed goods, grams.
@@ -72,6 +72,7 @@ type (
 		Ordered  bool   `json:"ordered,omitempty"`  // whether it comes with an order, and not from stock
 		Left     *int64 `json:"left,omitempty"`     // of its limit; further orders go on a waiting list
 		Most     int64  `json:"most,omitempty"`     // for one customer
+		Deposit  string `json:"deposit,omitempty"`  // in words; it is part of the price
 	}
 
 	// PublicAbout holds the published facts about the co-op.
@@ -125,12 +126,7 @@ func getPublicSite(v *View, _ Nothing) (out PublicSiteA, err error) {
 	v = ViewOf(v.Desk, words.Speaker{Language: out.Words()})
 	out.Language = v.language.Tag
 	out.Products = convertAll(desk.PublicProducts(v.State, v.Now), v.publicProduct)
-	for o, next := range v.State.Minuted.NextOrders(v.SeriesNow()) {
-		closed := o.Status != order.Open && slices.Contains(front.Suppliers, o.Supplier)
-		if closed && next.Opens.After(v.Now) && (out.Reopens.IsZero() || next.Opens.Before(out.Reopens)) {
-			out.Reopens = next.Opens.UTC()
-		}
-	}
+	out.Reopens = v.nextOpening(front.Suppliers)
 	if front.About {
 		out.About, err = v.publicAbout(front)
 	}
@@ -146,6 +142,9 @@ func (v *View) publicProduct(p desk.Product) PublicProduct {
 	unit, _ := v.State.People.Unit(p.Price.Unit)
 	out.Minor, out.Decimals, out.Measure = p.Price.N, unit.Scale, p.Measure
 	out.Producer, out.Ordered, out.Most, out.CartKey = p.Producer, p.Kind == "order", p.Most, p.CartKey
+	if p.Deposit > 0 {
+		out.Deposit = l.FormatPrice(v.amount(p.Deposit, out.Unit), "", out.Unit, "")
+	}
 	if p.Limited {
 		out.Left = new(p.Left)
 	}
@@ -232,4 +231,19 @@ func (v *View) publicYears() (all []PublicYear, err error) {
 		})
 	}
 	return all, err
+}
+
+// nextOpening returns when the next order of any of the suppliers' series opens, or zero if each has an open one.
+func (v *View) nextOpening(suppliers []record.ID) time.Time {
+	var times []time.Time
+	waits := false
+	for o, next := range v.State.Minuted.NextOrders(v.SeriesNow()) {
+		if slices.Contains(suppliers, o.Supplier) && next.Opens.After(v.Now) {
+			times, waits = append(times, next.Opens.UTC()), waits || o.Status != order.Open
+		}
+	}
+	if !waits {
+		return time.Time{}
+	}
+	return slices.MinFunc(times, time.Time.Compare)
 }

@@ -48,6 +48,11 @@ func (s *Site) addProducts(photos Photos) {
 	for _, d := range s.days {
 		s.addCatalogue(d.File, all)
 	}
+	for _, r := range roundsOf(all) { // links to a day keep working once it is the only one
+		if file := s.dayFile(r.Pickup); !r.Pickup.IsZero() && s.files[file] == nil {
+			s.pages[file], s.files[file] = s.pages[indexFile], s.files[indexFile]
+		}
+	}
 }
 
 func roundsOf(lines []line) (all []round) {

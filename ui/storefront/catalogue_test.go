@@ -63,3 +63,15 @@ func TestCopyOnAnotherDomainAddsToTheCart(t *testing.T) {
 		t.Errorf("the cookie is %v", c)
 	}
 }
+
+func TestOnlyDayKeepsItsPage(t *testing.T) {
+	content := farmShop()
+	content.Products = content.Products[:1]
+	call(t, Hosted(content, nil, nil), "GET", "/day-2099-01-09.html", "", 200, "q-bread")
+}
+
+func TestCardNamesTheDeposit(t *testing.T) {
+	content := farmShop()
+	content.Products[0].Deposit = "€0.50"
+	call(t, New(content, nil), "GET", "/", "", 200, "Includes a deposit of", "€0.50")
+}

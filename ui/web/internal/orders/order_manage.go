@@ -9,6 +9,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -175,7 +176,18 @@ func weighPortions(v *kit.Visit) (string, error) {
 			w.Weights = append(w.Weights, wish.PortionWeight{Code: v.Typed("article"), Who: who, Weight: f.Value})
 		}
 	}
-	return saveDelivery(v, w, v.Say("The weights are saved."))
+	next, err := saveDelivery(v, w, v.Say("The weights are saved."))
+	if err != nil {
+		return next, err
+	}
+	err = v.ReadView(func(at *api.View) error {
+		o, err := desk.FindOrder(at.State, w.Order)
+		if err == nil && at.State.Orders.KeepsSettled(o) && at.State.Orders.SellsOwn(o) {
+			next = dayPath + w.Order
+		}
+		return err
+	})
+	return next, err
 }
 
 // orderRefundPage is the form for a refund: the choice of a member, then of their goods, and then the review.

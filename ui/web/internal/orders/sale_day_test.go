@@ -377,3 +377,35 @@ func saleDayForms(t *testing.T, covered map[string]bool) {
 	c.bo.Refuses(wish.HandOver{Sales: []string{sold}, Cash: true, Seen: []string{euros(products[0].Price.N)}}, "sale/due-changed")
 	f.Send(day, "finish")
 }
+
+func TestCashCountsOnTheDayItMoved(t *testing.T) {
+	tier.Long(t)
+	c := newBakery(t)
+	days, parts := c.days(), c.order("Zoë", 0, 2)
+	c.catchUp(c.bo)
+	for _, p := range parts {
+		webtest.OpenAsMember(t, c.bo).Post("/requests/"+p.ID.String(), "do", "accept")
+	}
+	c.catchUp(c.bo)
+	pay := func(day int, amount string, refund bool) {
+		c.ana.Does(wish.PaySale{Sale: c.sale(parts[day]).ID.String(), Account: "Till", Amount: amount, Refund: refund})
+	}
+	awaitPickup := func(day int) {
+		c.wait(time.UnixMilli(c.ana.See().State.Orders.PlanOf(days[day].ID).Pickup).Sub(c.ana.Now()))
+	}
+	awaitPickup(0)
+	pay(0, "3", false)
+	pay(1, "4", false)
+	c.confirmEntries(c.bo)
+	awaitPickup(1)
+	pay(0, "10", false)
+	pay(1, "1", true)
+	for i, want := range []string{"7.00 13.00", "9.00 3.00"} {
+		c.view(func(v *api.View) {
+			d, err := api.SaleDayR.Answer(v, api.SaleDayQ{ID: days[i].ID.String()})
+			if got := d.Takings.Till + " " + d.Takings.Cash; err != nil || got != want {
+				t.Errorf("day %d: the till and the orders' cash are %s, want %s: %v", i, got, want, err)
+			}
+		})
+	}
+}
