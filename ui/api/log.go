@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/base64"
 	"fmt"
+	"reflect"
 	"slices"
 	"time"
 
@@ -125,6 +126,9 @@ func (v *View) field(f coop.Field) Field {
 		out.Value, out.Text = numberOf(value), fmt.Sprint(value)
 	default:
 		out.Text = fmt.Sprint(value)
+		if n := reflect.ValueOf(value); n.CanUint() && n.Uint() >= 1<<53 { // JavaScript would round it
+			out.Value = out.Text
+		}
 	}
 	return out
 }
