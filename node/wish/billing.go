@@ -278,6 +278,10 @@ func (w IssueInvoices) Prepare(d *desk.Desk) (out PreparedInvoices, err error) {
 	a := &Author{Desk: d}
 	out.Through, err = readDayOrMonth(w.Through, d.UsualBillingDay())
 	_, wrongDay := a.readEntryDay(w.Day)
+	if wrongDay != nil && d.ClockBlocked { // the page still shows what is overdue
+		out.Problem = reason.Of(wrongDay)
+		return out, err
+	}
 	if err := cmp.Or(d.State.People.Need(member.ClientWork), err, wrongDay); err != nil {
 		return out, err
 	}
