@@ -14,7 +14,7 @@ import (
 	"coop/crdt/table"
 )
 
-// IssueBody issues an invoice or a credit note, or writes off a debt. With a total of 0, it only settles its hours.
+// IssueBody issues an invoice or a credit note, or writes off a debt. Without lines, it only settles its hours.
 type IssueBody struct {
 	Client   record.ID       `field:"1"`
 	After    record.ID       `field:"2"` // the [State.LatestBill] that its author saw
@@ -84,7 +84,40 @@ func (x act) issue(b IssueBody) error {
 	if err := x.put(v, Invoice{}); err != nil {
 		return err
 	}
+	if b.Bill.CancelsOut() {
+		v, _ = x.Invoices.Get(v.ID)
+		return cmp.Or(x.postTaxAlone(v), x.number(v, b.Bill.Series))
+	}
 	return x.Complete(x.Env, v.ID)
+}
+
+// CancelsOut reports whether b charges something and deducts as much, such as a deposit. It is an invoice for 0.
+func (b Bill) CancelsOut() bool {
+	return b.Total() == 0 && slices.ContainsFunc(b.Lines, func(l Line) bool { return l.Amount() != 0 })
+}
+
+// postTaxAlone books the taxes of an invoice for 0, which has no payment to split. Two opposite payments move each tax
+// out of the invoice's category.
+func (x act) postTaxAlone(v Invoice) error {
+	for _, t := range x.TaxesOf(v) {
+		if t.Tax == 0 {
+			continue
+		}
+		tax := category.TaxAt(t.Rate)
+		for _, p := range []category.Part{{Category: tax, Amount: -t.Tax}, {Category: v.Direct.Category, Amount: t.Tax}} {
+			d := x.payment(v, string(tax+"/"+p.Category), abs(p.Amount))
+			if p.Amount < 0 {
+				d.From, d.To = d.To, d.From
+			}
+			if err := x.Ledger.PostDerived(x.People, d); err != nil {
+				return err
+			}
+			id := ledger.DerivedID(d.Cause, d.Label, d.Party)
+			x.Bank.Bookings.Put(id, bank.Booking{Day: x.AccountingDay(v), Split: category.Whole(p.Category, d.Amount)})
+			x.payments.Put(table.Link{Under: v.ID, ID: id}, true)
+		}
+	}
+	return nil
 }
 
 // addCredit lists v under the invoice that it reduces, if any. Otherwise a treasurer could make the co-op owe a client

@@ -208,7 +208,7 @@ func (billingSubject) readNews(r *newsReader, n News, kind string, ref history.R
 		r.notify(n, WhyTreasurer, b.Client, reason.New("billing/news-terms", n.by, b.Client))
 	case kind != invoice.KindIssue:
 		r.notify(n, WhyTreasurer, n.by, reason.New("billing/news-settings", n.by))
-	case v.Direct.Total == 0:
+	case v.Direct.Total == 0 && v.Number == "":
 		r.notify(n, WhyTreasurer, v.ID, reason.New("billing/news-waived", n.by, v.Supplier))
 	case v.Direct.Total < 0:
 		credited := reason.Amount{N: -v.Direct.Total, Unit: v.Unit}

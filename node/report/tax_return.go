@@ -43,7 +43,7 @@ func (b Books) Tax(first, last bank.Day, paid PaidByDay) (r Tax) {
 	for v := range b.acts.Invoices.From(record.ID{}) {
 		switch {
 		case v.Unit != b.unit:
-		case paid == nil && during.Contains(v.Day):
+		case (paid == nil || isBillForZero(v)) && during.Contains(v.Day):
 			r.add(TaxItem{ID: v.ID, Day: v.Day, Purchase: !v.Direct.Issued}, b.postedTaxes(v), 1)
 		case paid != nil && len(b.postedTaxes(v)) > 0 && b.acts.Invoices.DebtOf(v.ID) == v.ID:
 			b.addPaidTax(&r, v, during, paid)
@@ -67,15 +67,24 @@ func (r *Tax) add(item TaxItem, taxes []invoice.Taxed, sign int64) {
 	}
 }
 
+// isBillForZero reports whether v's lines cancel out. It counts as posted and paid in full on its date.
+func isBillForZero(v invoice.Invoice) bool {
+	return v.Direct.Issued && v.Direct.Total == 0 && v.Number != ""
+}
+
 // postedTaxes returns the taxes of as much of an invoice as is in the books. Work before the tax began has none.
 func (b Books) postedTaxes(v invoice.Invoice) (all []invoice.Taxed) {
 	posted, invoices := v.Owed()-b.acts.Allowances.Held(v.ID, v.Supplier), &b.acts.Invoices
 	if v.Direct.Issued {
 		posted = -posted
 	}
+	total := v.Sum().Total
+	if isBillForZero(v) {
+		posted, total = 1, 1
+	}
 	for _, t := range invoices.TaxesOf(v) {
 		if posted != 0 && (t.Rate > 0 || invoices.AccountingDay(v) >= invoices.Tax().From) {
-			all = append(all, t.Share(posted, v.Sum().Total))
+			all = append(all, t.Share(posted, total))
 		}
 	}
 	return all

@@ -139,7 +139,7 @@ func (w IssueInvoice) prepare(a *Author, x desk.InvoiceDraft) (p PreparedInvoice
 	}
 	p.Body.Category, b.Series = chosen.Code, a.InvoiceSeries(p.Body.Day)
 	switch total := b.Total(); {
-	case total == 0 && (!w.Waive || len(x.Hours)+len(x.Months)+len(x.Typed) == 0):
+	case total == 0 && !b.CancelsOut() && (!w.Waive || len(x.Hours)+len(x.Months)+len(x.Typed) == 0):
 		p.Problem = cmp.Or(p.Problem, reason.New("billing/nothing", x.Client.ID, x.Through.String()))
 	case total < 0:
 		b.Corrects = a.invoiceReducedBy(x, -total)

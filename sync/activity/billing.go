@@ -110,7 +110,7 @@ func checkBills(s *coop.Acts) error {
 		}
 		b, isBill := s.Invoices.Bills.Get(v.ID)
 		posted := v.Owed() - s.Allowances.Held(v.ID, v.Supplier)
-		if isBill && (v.Number != "") != (posted != 0 && !b.WritesOff()) {
+		if isBill && (v.Number != "") != (posted != 0 && !b.WritesOff() || b.CancelsOut()) {
 			return fmt.Errorf("the bill %s has posted %d, and has the number %q", v.ID.Short(), posted, v.Number)
 		}
 		for c := range s.Invoices.CreditsOf(v.ID) {

@@ -137,6 +137,9 @@ func checkDirectInvoices(s *coop.Acts) error {
 		missing[at] = posted
 		for _, t := range s.Invoices.TaxesOf(v) {
 			tax, n := at, t.Share(posted, v.Direct.Total).Tax
+			if v.Direct.Total == 0 {
+				n = -t.Tax
+			}
 			tax.category = category.TaxAt(t.Rate)
 			missing[at], missing[tax] = missing[at]-n, n
 		}

@@ -151,7 +151,7 @@ func billKind(b invoice.Bill) string {
 		return "write-off"
 	case total < 0:
 		return "credit-note"
-	case total == 0:
+	case total == 0 && !b.CancelsOut():
 		return "waiver"
 	}
 	return "invoice"
@@ -297,8 +297,11 @@ func (v *View) PaymentReminder(typed string) (out PaymentReminder, err error) {
 	return out, nil
 }
 
-// IsPaid reports whether payments have settled an invoice that no credit note or write-off reduces.
+// IsPaid reports whether payments or a deposit have settled an invoice that no credit note or write-off reduces.
 func (v *View) IsPaid(in ClientInvoice) bool {
+	if b, _ := v.State.Invoices.Bills.Get(in.ID); b.CancelsOut() {
+		return true
+	}
 	debt, _ := desk.Debt(v.State, in.ID)
 	return debt.Total > 0 && len(in.Credits) == 0 && v.owed.Settlement(v.State, debt, in.ID).Left == 0
 }

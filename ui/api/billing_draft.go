@@ -126,14 +126,14 @@ func invoiceDraft(v *View, p wish.PreparedInvoice, unconfirmed map[record.ID]int
 		}
 	}
 	warn(b.Total() < 0, v.AllowanceWarning(c.Unit, -b.Total()))
-	if b.Total() <= 0 {
+	if b.Total() <= 0 && !b.CancelsOut() {
 		return out
 	}
 	years := v.State.YearEnv()
 	untaxed := slices.ContainsFunc(b.Lines, func(l invoice.Line) bool { return l.Rate == 0 })
 	warn(unconfirmed[c.ID] > 0, reason.New("billing/unconfirmed", formatBilledTime(unconfirmed[c.ID]), c.ID))
 	warn(p.Details.Buyer.Address == "", reason.New("billing/no-client-address", c.ID))
-	warn(out.PayTo == nil, reason.New("billing/no-account"))
+	warn(b.Total() > 0 && out.PayTo == nil, reason.New("billing/no-account"))
 	warn(untaxed && out.Exemption == "" && v.TaxRateOn(b.First, "") > 0, reason.New("billing/no-exemption"))
 	warn(years.Of(b.First) != years.Of(b.Last), reason.New("billing/two-years", years.Of(b.First).LastDay().String()))
 	warn(p.Problem == nil && len(p.Draft.Cancelled) > 0 && p.Draft.CancelledTotal() != b.Total(),

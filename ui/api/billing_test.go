@@ -228,3 +228,21 @@ func TestBillingAgainKeepsTypedLines(t *testing.T) {
 	calendar := askBank(k.ana, api.ICalR, api.Nothing{}).Calendar
 	k.wantBilled("due dates in the calendar", strings.Count(calendar, "to Elm is due"), "1")
 }
+
+func TestBillingNumbersAnInvoiceThatADepositCovers(t *testing.T) {
+	for _, c := range []struct{ price, rate, taxes, owed string }{
+		{"-120", "19", "[] []", "0.00"},
+		{"-142.80", "0", "[{0 -142.80 0.00 -142.80} {19 120.00 22.80 142.80}] []", "22.80"},
+	} {
+		k := newBilling(t)
+		k.workForElm("4", "2024-02-05")
+		deposit := []wish.InvoiceLine{{Text: "Less deposit", Price: c.price, Tax: c.rate}}
+		in := k.printed(k.do(wish.IssueInvoice{Client: "Elm", Day: "2024-03-01", Lines: deposit}))
+		k.wantBilled("the invoice", []string{in.Kind, in.Number, in.Total}, "[invoice R-8 0.00]")
+		k.ana.Refuses(wish.IssueInvoice{Client: "Elm"}, "billing/nothing")
+		k.wantBilled("what is overdue", k.overdue(), "[]")
+		k.wantBilled("the tax by date", k.taxOf("2024-03", "invoice"), c.taxes)
+		k.wantBilled("the tax by payment", k.taxOf("2024-03", "payment"), c.taxes)
+		k.wantBilled("the tax in the books", askBank(k.ana, api.TaxReportR, api.TaxReportQ{}).Owed, c.owed)
+	}
+}
