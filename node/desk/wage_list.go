@@ -236,7 +236,7 @@ func (l PayList) Doubts() (all []*reason.Reason) {
 	if waiting > 0 {
 		all = append(all, reason.New("wage/unconfirmed", waiting))
 	}
-	return all
+	return append(all, l.waitingAdvances()...)
 }
 
 // listedMonths returns the months with a booked or waiting list, oldest first.

@@ -64,6 +64,31 @@ func AdvanceOf(s *coop.State, worker record.ID, unit string) int64 {
 	return advance
 }
 
+// OpenPayOf returns a worker's booked pay that is not transferred yet, and their [AdvanceOf].
+func OpenPayOf(s *coop.State, worker record.ID, unit string) (pay, advance int64) {
+	advance = AdvanceOf(s, worker, unit)
+	return s.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: wage.AccountID(worker)}).Balance + advance, advance
+}
+
+// waitingAdvances warns of the payments to a list's workers that lack a second signature and name no slip.
+func (l PayList) waitingAdvances() (all []*reason.Reason) {
+	workers := map[record.ID]record.ID{} // by the account of their pay
+	for _, slip := range l.Slips {
+		workers[wage.AccountID(slip.Worker)] = slip.Worker
+	}
+	for k, versions := range l.state.Bank.Waiting.All() {
+		account, _ := l.state.Ledger.Owners.Get(k.Account)
+		for _, v := range versions {
+			worker, listed := workers[v.Other]
+			if listed && k.Amount < 0 && account.Unit == l.Unit && len(l.state.Bank.SignedPurpose(k, v.By).Pays) == 0 {
+				all = append(all, reason.New("wage/advance-waits", worker, reason.Amount{N: -k.Amount, Unit: l.Unit}))
+				break
+			}
+		}
+	}
+	return all
+}
+
 // UnpaidWages returns the transfers that booked pay lists still call for, oldest first within each account.
 func UnpaidWages(s *coop.State) (all []Unpaid) {
 	if s.Wages.Debts.Len() == 0 {

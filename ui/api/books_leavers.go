@@ -5,6 +5,7 @@ import (
 
 	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/node/desk"
 )
 
 type (
@@ -18,6 +19,10 @@ type (
 		Shares    []Holding `json:"shares"`
 		// what the bank has paid them already, while that waits for a last signature
 		PaidOut []Amount `json:"paid_out,omitempty"`
+		// booked net pay that is not transferred yet
+		Pay []Amount `json:"pay,omitempty"`
+		// advances on pay that no booked list deducts
+		Advances []Amount `json:"advances,omitempty"`
 	}
 
 	// LeaversA lists the former members with whom anything is unsettled, by name.
@@ -27,7 +32,9 @@ type (
 )
 
 // IsSettled reports whether nothing is open.
-func (u Unsettled) IsSettled() bool { return len(u.Balances)+len(u.Payments)+len(u.Shares) == 0 }
+func (u Unsettled) IsSettled() bool {
+	return len(u.Balances)+len(u.Payments)+len(u.Shares)+len(u.Pay)+len(u.Advances) == 0
+}
 
 func listLeavers(v *View, _ Nothing) (LeaversA, error) {
 	out := LeaversA{Leavers: []Unsettled{}}
@@ -71,6 +78,13 @@ func describeUnsettled(v *View, who record.ID) Unsettled {
 		a := v.State.Ledger.Account(k)
 		if a.Balance != 0 || a.Reserved != 0 {
 			out.Balances = append(out.Balances, v.balance(k, u))
+		}
+		pay, advance := desk.OpenPayOf(v.State, who, u.Code)
+		if pay > 0 {
+			out.Pay = append(out.Pay, v.amountOf(pay, u.Code))
+		}
+		if advance > 0 {
+			out.Advances = append(out.Advances, v.amountOf(advance, u.Code))
 		}
 		if other := a.Reserved - pending[u.Code]; other > 0 {
 			out.Committed = append(out.Committed, v.amountOf(other, u.Code))

@@ -100,3 +100,21 @@ func TestBackdatedRiseIsPaidOnce(t *testing.T) {
 	k.do(wish.CorrectHours{Entry: entry, Hours: "10"})
 	k.wantBilled("the warning", k.payList("2021-01").Warnings[0].Code, "wage/overpaid")
 }
+
+func TestPayAndAdvancesAreUnsettled(t *testing.T) {
+	t.Parallel()
+	k := newBookkeeping(t)
+	open := func() string {
+		u := askBank(k.ana, api.UnsettledR, api.WhoQ{Who: "Bo"})
+		return fmt.Sprint(u.IsSettled(), u.Pay, u.Advances)
+	}
+	euros := func(n string) []api.Amount { return []api.Amount{{Amount: n, Unit: "euro"}} }
+	k.pass(wish.ProposePayRate{Title: "Pay", Amount: "15 euro", From: "2020-01-01"})
+	k.do(wish.AddHours{Who: "Bo", Hours: "6", Day: "2020-01-10"})
+	k.ana.Does(wish.AdvanceWage{Who: "Bo", Amount: "20", Account: "Current", Day: "2020-01-15"})
+	k.wantBilled("the warning", k.payList("2020-01").Warnings[0].Code, "wage/advance-waits")
+	k.countersign()
+	k.wantBilled("the advance", open(), fmt.Sprintf("false [] %v", euros("20.00")))
+	k.bookPay("2020-01")
+	k.wantBilled("the pay", open(), fmt.Sprintf("false %v []", euros("70.00")))
+}

@@ -42,6 +42,7 @@ var wageWording = wording{
 		"wage/unrated":        {Text: "{0} has hours for which no rate of pay was decided"},
 		"wage/differs":        {Text: "the gross pay of {0} is {1}, but the rates give {2}"},
 		"wage/unconfirmed":    {Text: "entries of hours that are left out because they are not confirmed: {0}"},
+		"wage/advance-waits":  {Text: "an advance of {1} to {0} is not deducted because it is not confirmed"},
 		"wage/everyone":       {Text: "everyone"},
 		"wage/class":          {Text: "the class {0q}"},
 		"wage/person":         {Text: "{0} alone"},

@@ -93,6 +93,12 @@ func printUnsettled(t *cli.Terminal, all ...api.Unsettled) {
 		for _, a := range u.PaidOut {
 			add("reserved", t.Tr("paid out by the bank, awaiting approval"), a.Amount, a.Unit)
 		}
+		for _, a := range u.Pay {
+			add("pay", t.Tr("pay to transfer"), a.Amount, a.Unit)
+		}
+		for _, a := range u.Advances {
+			add("advance", t.Tr("outstanding advance"), a.Amount, a.Unit)
+		}
 		for _, h := range u.Shares {
 			add("shares", t.Tr("shares (%s)", h.Class), h.Value, h.Unit)
 		}
