@@ -32,6 +32,13 @@ func lost(path string, was, is any, skip func(object map[string]any, path, name 
 		}
 		return all
 	case []any:
+		if is, ok := is.([]any); ok && len(is) > len(was) && strings.Contains(path, ".error.args[") {
+			// An error's list of what can be chosen may gain names, but must keep the others in their order.
+			isNew := func(v any) bool { name, ok := v.(string); return ok && !slices.Contains(was, any(name)) }
+			if kept := slices.DeleteFunc(slices.Clone(is), isNew); len(kept) == len(was) {
+				return lost(path, was, kept, skip)
+			}
+		}
 		if is, ok := is.([]any); ok && len(is) == len(was) {
 			for i := range was {
 				all = append(all, lost(fmt.Sprintf("%s[%d]", path, i), was[i], is[i], skip)...)
