@@ -1,11 +1,13 @@
 package api
 
 import (
+	"maps"
 	"strconv"
 
 	"coop/crdt/amount"
 	"coop/crdt/books"
 	"coop/crdt/category"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
@@ -137,7 +139,11 @@ func getReport(v *View, q ReportQ) (out ReportA, err error) {
 	}
 	w := reportWriter{v: v, unit: unit.Code}
 	out.Unit, out.Heard, out.Circulation = unit.Code, v.localize(v.HeardOf()), w.circulation(r.Circulation)
-	out.Assets, out.Liabilities = w.side(r.Assets, debtNames), w.side(r.Liabilities, creditNames)
+	assetNames := maps.Clone(debtNames)
+	if !v.State.People.Has(member.ClientWork) { // programs know this name
+		assetNames[report.Suppliers] = reason.New("report/supplier-advances")
+	}
+	out.Assets, out.Liabilities = w.side(r.Assets, assetNames), w.side(r.Liabilities, creditNames)
 	out.Equity = w.side(r.Equity, nil)
 	out.Debtors, out.Creditors = w.debts(r.Debtors, q.Limit), w.debts(r.Creditors, q.Limit)
 	if out.ByDay = r.ByDay; out.To != nil && !r.ByDay {

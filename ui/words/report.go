@@ -47,6 +47,7 @@ var reportWording = wording{
 		"report/span": {Text: "the report cannot start in period {0} and end in period {1}",
 			Hint: "choose a last period that is not before the first", Status: Usage},
 		"report/spending":          {Text: "spending"},
+		"report/supplier-advances": {Text: "advances to suppliers"},
 		"report/unpaid-payouts":    {Text: "unpaid payouts"},
 		"report/supplier-invoices": {Text: "owed to suppliers"},
 		"report/surplus":           {Text: "surplus or deficit"},
