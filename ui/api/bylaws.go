@@ -168,6 +168,9 @@ func WithLanguageChecks(w wish.Wish) wish.Wish {
 	if open, ok := w.(wish.OpenProposal); ok {
 		return checkedProposal{open}
 	}
+	if amendment, ok := w.(wish.AmendItem); ok {
+		return retitledAmendment{amendment}
+	}
 	return w
 }
 

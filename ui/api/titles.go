@@ -31,13 +31,21 @@ func (v *View) DisplayTitle(p proposal.Proposal) string {
 	if v.language.Tag != words.English.Tag && v.isCommandLineTitle(p) {
 		return v.AutomaticTitle(p.Effects)
 	}
+	if v.languageOfTitle(p) != nil {
+		return v.AutomaticTitle(p.Effects)
+	}
+	return p.Title
+}
+
+// languageOfTitle returns the language in which a proposal's title describes its effects, or nil.
+func (v *View) languageOfTitle(p proposal.Proposal) *words.Language {
 	// The API's English differs from that of the pages in how it writes amounts.
 	for _, language := range append([]*words.Language{words.English}, words.Languages()...) {
 		if sameTitle(p.Title, v.describeEffects(language, p.Effects)) {
-			return v.AutomaticTitle(p.Effects)
+			return language
 		}
 	}
-	return p.Title
+	return nil
 }
 
 // describeEffects joins the descriptions of effects into one line that fits a title.

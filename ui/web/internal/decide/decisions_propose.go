@@ -229,6 +229,7 @@ func previewProposal(v *kit.Visit) (string, error) {
 	if w.Title == "" && w.Draft == "" && title != "" {
 		w.Title, v.Result = title, titleSuggested
 		v.PostForm.Set("title", title)
+		v.PostForm.Set("suggested", title) // so that the form does not offer it again for other effects
 	}
 	return kit.ShowAgain, v.Backend.Client.Try(v.Context(), w)
 }

@@ -1,0 +1,39 @@
+package decide_test
+
+import (
+	"strings"
+	"testing"
+
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/webtest"
+	"coop/ui/words"
+)
+
+func TestSuggestedTitleFollowsTheAmount(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, true, "Bo", "Chiara")
+	a := webtest.OpenAsMember(t, ana)
+	const form = "/decisions/new?what=expel"
+	_, title, _ := strings.Cut(a.Post(form, "who", ana.Whom("Bo"), "do", "look"), `name="suggested" value="`)
+	title, _, _ = strings.Cut(title, `"`)
+	for typed, want := range map[string]string{title: "", "My own": "My own"} {
+		page := a.Post(form, "who", ana.Whom("Bo"), "title", typed, "suggested", title, "do", "change")
+		if title == "" || !strings.Contains(page, `name="title" value="`+want+`"`) {
+			t.Errorf("after %q was suggested and %q sent, the form lacks the title %q", title, typed, want)
+		}
+	}
+
+	w := wish.OpenProposal{Meeting: webtest.BeginMeeting(ana), Effects: []string{"budget:Bo,900 euro,Roof"}}
+	_ = ana.Node.Read(t.Context(), func(d *desk.Desk) {
+		terms, _ := w.Terms(d)
+		w.Title = api.ViewOf(d, words.Speaker{Language: words.Window}).AutomaticTitle(terms.Effects)
+	})
+	id := ana.Does(w)
+	a.Post("/items/"+id.String(), "do", "amend", "title", w.Title, "amount", "700")
+	p, _ := ana.See().State.Proposals.Proposals.Get(id)
+	if want := strings.Replace(w.Title, "900", "700", 1); p.Title != want || want == w.Title {
+		t.Errorf("the amended title is %q, want %q", p.Title, want)
+	}
+}
