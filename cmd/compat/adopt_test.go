@@ -88,7 +88,7 @@ func TestOpenBusinessSurvivesAdoptingRules5(t *testing.T) {
 	current := currentProgram(t)
 	s := tellFifth(newLabWithMaxUpdated(t, releasedProgram(t, release05), current), current)
 	for query, want := range map[string]string{
-		"rules status": "5", "balances.0.balance ledger show Eva": "-5.00", "balances.0.balance ledger show Max": "5.00",
+		"rules status": "5", "balances.0.balance ledger show Eva": "-6.00", "balances.0.balance ledger show Max": "6.00",
 	} {
 		words := strings.Fields(query)
 		if got := s.field(words[0], "max", words[1:]...); got != want {

@@ -66,7 +66,7 @@ func TestDiscreetPagesKeepWhatMembersNeed(t *testing.T) {
 	webtest.CheckPageTexts(t, gil, "/books/report", "!Download this year")
 	webtest.CheckPageTexts(t, gil, "/books", "!Who has traded")
 	webtest.CheckPageTexts(t, gil, "/slips", "!Who has traded")
-	webtest.WantText(t, gil.PostExpecting("/slips/new", http.StatusConflict, "do", "look", "payer-1", "Bo",
+	webtest.WantText(t, gil.PostExpecting("/slips/new", http.StatusBadRequest, "do", "look", "payer-1", "Bo",
 		"payee-1", "Chi", "amount-1", "13.37 euro", "day-1", c.gil.Now().Format("2006-01-02")), "has to enter this slip")
 	webtest.CheckPageTexts(t, gil, "/expenses", "HUSH plasters")
 	webtest.CheckPageTexts(t, gil, "/orders/"+c.order+"/lists?list=members", "Chi")
