@@ -137,6 +137,9 @@ func (w PaySale) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
+	if w.Refund {
+		return a.refundSale(entry)
+	}
 	return entry.Statements(a)
 }
 

@@ -113,6 +113,10 @@ var saleWording = wording{
 			Hint: "only confirmed payments count, and " +
 				"a member who sold their own listing must first cancel the sale or lower its total",
 		},
+		"sale/refund-waiting": {
+			Text: "a refund of {0} for this sale is already waiting for a second person",
+			Hint: "have it confirmed or discard it before you refund more",
+		},
 		"sale/refunded": {Text: "this payment was refunded", Hint: "reverse the refund first"},
 		"sale/undelivered": {
 			Text: "the order {1q} does not supply enough of {0q}",

@@ -394,7 +394,8 @@ func TestCashCountsOnTheDayItMoved(t *testing.T) {
 		c.wait(time.UnixMilli(c.ana.See().State.Orders.PlanOf(days[day].ID).Pickup).Sub(c.ana.Now()))
 	}
 	awaitPickup(0)
-	pay(0, "3", false)
+	pay(0, "5", false)
+	pay(0, "2", true) // before the payment is confirmed
 	pay(1, "4", false)
 	c.confirmEntries(c.bo)
 	awaitPickup(1)

@@ -54,6 +54,9 @@ func saleForms(t *testing.T, covered map[string]bool) {
 	f.Send(sale, "cancel")
 	webtest.WantText(t, f.Get(sale), "€5.00 to refund")
 	f.Send(sale, "refund")
+	if strings.Contains(f.Get(sale), "to refund") {
+		t.Error("the page asks for a refund that is waiting")
+	}
 	confirm()
 	webtest.WantText(t, f.Get("/sales?show=unpaid"), "No sales found.")
 

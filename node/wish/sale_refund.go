@@ -1,0 +1,58 @@
+package wish
+
+import (
+	"coop/crdt/bank"
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/crdt/sale"
+	"coop/node/desk"
+)
+
+// refundSale signs an entry that refunds a sale. Unlike the rules, it counts the entries that are waiting.
+func (a *Author) refundSale(entry EnterBankLine) ([]Statement, error) {
+	all, refund, err := entry.statementsAfter(a, nil)
+	if err != nil {
+		return nil, err
+	}
+	x, _ := desk.FindSale(a.State, entry.Sale) // the entry has found it
+	var waiting int64
+	for _, k := range desk.WaitingForSale(a.State, x.ID) {
+		waiting += max(0, -k.Amount)
+	}
+	left := x.Refundable() - waiting
+	if x.Due() < 0 {
+		left = min(left, -desk.StillDue(a.State, x))
+	}
+	if waiting > 0 && refund.Magnitude() > left {
+		return nil, reason.New("sale/refund-waiting", reason.Amount{N: waiting, Unit: x.Unit})
+	}
+	paid, ok := a.unconfirmedCash(x, refund)
+	if !ok || refund.Magnitude() <= x.Refundable() {
+		return all, nil
+	}
+	// The rules refund only confirmed payments, so this one is replaced with what stays in the cash box.
+	all, err = DiscardBankEntries{Entries: []string{a.State.Bank.PaymentOf(paid).String()}}.Statements(a)
+	if err != nil || paid.Amount == refund.Magnitude() {
+		return all, err
+	}
+	unit, _ := a.State.People.Unit(x.Unit)
+	entry.Amount, entry.Out = ledger.FormatAmount(paid.Amount-refund.Magnitude(), unit), false
+	rest, err := entry.Statements(a)
+	return append(all, rest...), err
+}
+
+// unconfirmedCash returns a payment for x that covers a refund, has its cash box and day, and only the user signed.
+func (a *Author) unconfirmedCash(x sale.Sale, refund bank.Key) (bank.Key, bool) {
+	account, err := desk.FindBankAccount(a.State, refund.Account.String())
+	if err != nil || account.Kind != ledger.OwnerCash {
+		return bank.Key{}, false
+	}
+	for _, k := range desk.WaitingForSale(a.State, x.ID) {
+		versions, _ := a.State.Bank.Waiting.Get(k)
+		mine := len(versions) == 1 && versions[0].By == a.Me.ID
+		if mine && k.Account == refund.Account && k.Day == refund.Day && k.Amount >= refund.Magnitude() {
+			return k, true
+		}
+	}
+	return bank.Key{}, false
+}

@@ -1,0 +1,42 @@
+package api_test
+
+import (
+	"testing"
+
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func TestWaitingRefundIsNotRepeated(t *testing.T) {
+	t.Parallel()
+	c, ana, bo := newSellers(t)
+	x := c.do(c.ana, sellOne("oil"))
+	c.do(c.ana, wish.PaySale{Sale: x})
+	bo.confirmAll(ana)
+	c.do(c.ana, wish.RepriceSale{Sale: x, Amount: "3"})
+	half := wish.PaySale{Sale: x, Amount: "0.50", Refund: true}
+	c.do(c.ana, half)
+	c.do(c.ana, half)
+	ana.Refuses(half, "sale/refund-waiting")
+	bo.confirmAll(ana)
+	ana.shows("3.00", ana.sale(x).Paid)
+}
+
+func TestLaterDiscountIsTaxedWhenRefunded(t *testing.T) {
+	h, ana, bo := newShopHost(t)
+	order := h.openRyeOrder()
+	x := h.do(h.ana, sellOne("Rye"))
+	h.do(h.ana, wish.CloseOrder{Order: order})
+	h.do(h.ana, wish.DeliverOrder{Order: order})
+	h.do(h.ana, wish.PaySale{Sale: x, Date: "2020-12-29"})
+	bo.confirmAll(ana)
+	gross := func(year string) string {
+		return askBank(ana, api.TaxSalesR, api.YearReportQ{Year: year}).Rates[0].Gross
+	}
+	for _, step := range []struct{ total, want string }{{"1", "1.50 -0.50"}, {"0", "1.50 -1.50"}} {
+		h.do(h.ana, wish.RepriceSale{Sale: x, Amount: step.total})
+		h.do(h.ana, wish.PaySale{Sale: x, Refund: true})
+		bo.confirmAll(ana)
+		ana.shows(step.want, gross("2020"), gross(""))
+	}
+}
