@@ -13,7 +13,7 @@ import (
 )
 
 func TestSuggestedTitleFollowsTheAmount(t *testing.T) {
-	_, ana, _ := nodetest.Willow(t, true, "Bo", "Chiara")
+	_, ana, _ := nodetest.Willow(t, true, "Bo", "Chiara", "Dilnoza")
 	a := webtest.OpenAsMember(t, ana)
 	const form = "/decisions/new?what=expel"
 	_, title, _ := strings.Cut(a.Post(form, "who", ana.Whom("Bo"), "do", "look"), `name="suggested" value="`)

@@ -39,6 +39,8 @@ type Visit struct {
 	Tasks   []api.Task    // the user's tasks, set before a page is built
 	account accountSwitch // see [Visit.useAccount]
 	limits  viewLimits    // those of the page's view
+
+	building *api.View // set while a page is being built in the event loop of the node
 }
 
 // Show renders a page. It answers a GET, or a POST that was rejected or needs review.
@@ -68,6 +70,8 @@ func (v *Visit) Show(p Route) {
 				return
 			}
 			if err = cmp.Or(v.Server.Site.checkOpen(view, p), v.Server.Site.checkRules(view, p)); err == nil {
+				v.building = view
+				defer func() { v.building = nil }()
 				out, err = p.Show(view, v)
 			}
 			if reason.Is(err, CodeLocked) {
@@ -121,6 +125,9 @@ func (v *Visit) setDownloadHeaders(name string) {
 
 // ReadView calls at with a view of the node's state, for an action that must look something up first.
 func (v *Visit) ReadView(at func(*api.View) error) (err error) {
+	if v.building != nil { // the node would wait for itself
+		return at(v.building)
+	}
 	asked := v.Backend.Node.Read(v.Context(), func(d *desk.Desk) {
 		var view *api.View
 		if view, err = v.pageView(d).ViewFor(node.Behalf(v.Context())); err == nil {

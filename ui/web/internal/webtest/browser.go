@@ -96,7 +96,9 @@ func Run(t testing.TB, ctx context.Context, steps ...chromedp.Action[chromedp.Vo
 	end, cancel := context.WithTimeout(ctx, 30*time.Second)
 	defer cancel()
 	if err := chromedp.Do(end, steps...); err != nil {
-		page, _ := chromedp.Run(ctx, chromedp.Evaluate[string](`location.href + "\n" + document.body.innerText + "\n" +
+		soon, cancel := context.WithTimeout(ctx, 10*time.Second) // the page may never arrive
+		defer cancel()
+		page, _ := chromedp.Run(soon, chromedp.Evaluate[string](`location.href + "\n" + document.body.innerText + "\n" +
 			[...document.querySelectorAll('textarea')].map(t => t.value).join("\n")`))
 		t.Fatalf("the page says:\n%s\nthe step failed: %v", page, err)
 	}
