@@ -133,6 +133,9 @@ func (w IssueInvoice) prepare(a *Author, x desk.InvoiceDraft) (p PreparedInvoice
 			b.Lines = append(b.Lines, l)
 		}
 	}
+	if w.Day == "" && a.ClockBlocked { // the draft can be shown, but not issued
+		w.Day, p.Problem = a.Today().String(), a.Clock
+	}
 	chosen, err := desk.FindCategory(a.State, cmp.Or(w.Category, "services"))
 	if err := cmp.Or(err, w.readDays(a, x, &p.Body)); err != nil {
 		return p, err
