@@ -31,7 +31,7 @@ func (a *Author) refundSale(entry EnterBankLine) ([]Statement, error) {
 		return all, nil
 	}
 	// The rules refund only confirmed payments, so this one is replaced with what stays in the cash box.
-	all, err = DiscardBankEntries{Entries: []string{a.State.Bank.PaymentOf(paid).String()}}.Statements(a)
+	all, err = a.bookLines(bank.BookBody{Account: paid.Account}, []lineToBook{{LineBody: paid.Signed(bank.Version{})}})
 	if err != nil || paid.Amount == refund.Magnitude() {
 		return all, err
 	}
