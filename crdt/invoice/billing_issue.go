@@ -104,7 +104,8 @@ func (x act) postTaxAlone(v Invoice) error {
 			continue
 		}
 		tax := category.TaxAt(t.Rate)
-		for _, p := range []category.Part{{Category: tax, Amount: -t.Tax}, {Category: v.Direct.Category, Amount: t.Tax}} {
+		parts := []category.Part{{Category: tax, Amount: -t.Tax}, {Category: v.Direct.Category, Amount: t.Tax}}
+		for _, p := range parts {
 			d := x.payment(v, string(tax+"/"+p.Category), abs(p.Amount))
 			if p.Amount < 0 {
 				d.From, d.To = d.To, d.From

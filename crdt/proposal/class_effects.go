@@ -42,7 +42,8 @@ var classEffects = addedBy(member.Classes, map[string]effectSpec{
 		checkForm:      func(e Effect) error { return member.CheckGroupName(e.Name) },
 		checkRefs:      checkMemberExists,
 		apply: func(on Subjects, p Proposal, e Effect) error {
-			return on.changeClass(p, e.Member, func() error { return on.People.Demote(e.Member, e.Name, len(p.Voters)) })
+			demote := func() error { return on.People.Demote(e.Member, e.Name, len(p.Voters)) }
+			return on.changeClass(p, e.Member, demote)
 		},
 		describe: func(_ *ledger.State, e Effect) *reason.Reason {
 			return reason.New("does/class-demote", e.Member, e.Name)

@@ -63,7 +63,8 @@ func (e Effect) isAbout(people *member.State, who member.Member) bool {
 		changesPay := func(worker record.ID) bool {
 			return people.Interested(who.ID, worker) && slices.Contains(e.accounts(), wage.AccountID(worker))
 		}
-		if people.Has(member.ClientWork) && (changesPay(who.ID) || slices.ContainsFunc(people.HelpedBy(who), changesPay)) {
+		if people.Has(member.ClientWork) &&
+			(changesPay(who.ID) || slices.ContainsFunc(people.HelpedBy(who), changesPay)) {
 			return true
 		}
 	}
