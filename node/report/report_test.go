@@ -37,13 +37,13 @@ func TestReportsAddUp(t *testing.T) {
 				target, corrects := a.Books.Corrections.Get(p.ID)
 				was, _ := a.Ledger.Payments.Get(target)
 				label, _ := a.Ledger.Labels.Get(p.ID)
-				chosen := label != books.LabelEstate && (!corrects || was.From == p.From)
+				chosen := label != books.LabelEstate && p.Reverses == record.ID{} && (!corrects || was.From == p.From)
 				if want.Payments++; a.People.Members.Has(p.From) && chosen {
 					want.Turnover, counted[p.ID] = want.Turnover+p.Amount, p.Amount
 				}
 			}
 		}
-		undone, undoneAtOnce := undoneByAdjustments(a, counted)
+		undone, undoneAtOnce := paidBack(a, counted)
 		if c := whole.Circulation; c.Payments != want.Payments || c.Turnover != want.Turnover-undone ||
 			sum.Circulation.Turnover != want.Turnover-undoneAtOnce || want.Turnover == 0 {
 			t.Errorf("seed %d: circulation %+v, by period %+v, want %+v", seed, c, sum.Circulation, want)
@@ -258,8 +258,8 @@ func TestOnlyWhatPeopleChoseToPayEachOtherIsExchanged(t *testing.T) {
 	}
 }
 
-// undoneByAdjustments returns how much of some payments went back to their payers: ever, and within the same period.
-func undoneByAdjustments(a *coop.Acts, left map[record.ID]int64) (ever, atOnce int64) {
+// paidBack returns how much of some payments went back to their payers: ever, and within the same period.
+func paidBack(a *coop.Acts, left map[record.ID]int64) (ever, atOnce int64) {
 	paidIn := map[record.ID]books.PeriodNumber{}
 	for at, e := range a.Ledger.Entries.All() {
 		period := books.PeriodNumber(1)
@@ -269,6 +269,9 @@ func undoneByAdjustments(a *coop.Acts, left map[record.ID]int64) (ever, atOnce i
 			}
 		}
 		target, _ := a.Books.Corrections.Get(e.Payment)
+		if p, _ := a.Ledger.Payments.Get(e.Payment); p.Reverses != (record.ID{}) {
+			target = p.Reverses
+		}
 		if was, _ := a.Ledger.Payments.Get(target); e.Change < 0 {
 			paidIn[e.Payment] = period
 		} else if back := min(e.Change, left[target]); was.From == at.Account.Owner {
