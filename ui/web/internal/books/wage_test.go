@@ -66,7 +66,7 @@ func wageForms(t *testing.T, covered map[string]bool) {
 	c, month := newPayroll(t)
 	ana := webtest.FormTrial{User: c.ana, T: t, Covered: covered}
 	bo := webtest.FormTrial{User: c.bo, T: t, Covered: covered}
-	ana.Send("/wages", "advance", "amount", "20")
+	ana.Send("/wages", "advance", "amount", "20", "who", c.ana.Whom(jose))
 	ana.Send("/wages/"+month, "enter", "worker-new", c.ana.Whom(otherJose), "gross-new", "50")
 	c.sync()
 	bo.Send("/wages/"+month, "sign")
