@@ -61,7 +61,7 @@ func summarize(e Export, err error) string {
 	}
 	var all []string
 	for _, b := range e.Balances {
-		all = append(all, fmt.Sprint(b))
+		all = append(all, fmt.Sprintf("{%v %d %d}", b.Holder, b.Row, b.Amount))
 	}
 	for _, p := range e.Posts {
 		all = append(all, fmt.Sprint(p))
