@@ -60,7 +60,11 @@ func checkCosts(t *testing.T, v *flood.Village, f flood.Flood, records int, byte
 	}
 	all := coop.Work{Folded: 5 * n, Copies: n / 16, Judged: 16 * n, Steps: 120 * n, Edits: n + 1}
 	within("to take it", all, bytesPerRecord*n, func() { v.Take(rs...); v.Next() })
-	within("the next honest act", coop.Work{Folded: 2*coop.MaxProvisional + 8, Copies: 12, Steps: 5000}, 320*bytesPerRecord, v.Next)
+	next := coop.Work{Folded: 2*coop.MaxProvisional + 8, Copies: 12, Steps: 5000}
+	if s := v.State(); s.People.Suspensions.Len() < s.Minuted.People.Suspensions.Len() {
+		next.Judged = uint64(s.Minuted.Proposals.Undecided.Len()) // the end of a suspension is applied once more
+	}
+	within("the next honest act", next, 320*bytesPerRecord, v.Next)
 	within("to minute it", all, bytesPerRecord*n, v.Minute)
 	within("the next after that", coop.Work{Folded: 8, Copies: 2, Steps: 1000}, 64<<10, v.Next)
 }
