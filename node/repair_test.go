@@ -147,8 +147,11 @@ func TestDamagedCacheIsRebuiltFromRecords(t *testing.T) {
 			ana.Await("it says so", hasEvent("damage/cache-rebuilt"))
 		},
 		"truncation": func() {
-			if err := os.Truncate(filepath.Join(ana.Home.StoreDir(), "cache", "fold"), 0); err != nil {
-				t.Fatal(err)
+			// In the event loop, so that it cannot interrupt the node's first commit. That would stop the node.
+			var err error
+			truncate := func(*desk.Desk) { err = os.Truncate(filepath.Join(ana.Home.StoreDir(), "cache", "fold"), 0) }
+			if unread := ana.Read(t.Context(), truncate); unread != nil || err != nil {
+				t.Fatal(unread, err)
 			}
 			if err := ana.Read(t.Context(), func(d *desk.Desk) { d.State.Digest() }); err != nil {
 				t.Errorf("the first read after a truncation: %v", err)
