@@ -140,6 +140,7 @@ func (x act) amend(b AmendBody) error {
 		}
 	}
 	x.restore(&o, b.Put)
+	x.completeStanding(&o, b.Put)
 	if err := x.keepClaims(&o, before); err != nil {
 		return err
 	}

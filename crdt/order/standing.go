@@ -146,7 +146,7 @@ func (x act) placeStanding(o *Order) {
 		if x.Baskets.Has(Key{In: o.ID, Of: who}) || len(x.Suspended(o.ID, who)) > 0 { // o has joined the series late
 			continue
 		}
-		if until := x.PausedUntil(Key{In: series, Of: who}); until == 0 || until <= x.CollectedAt(*o) {
+		if !x.isPaused(*o, Key{In: series, Of: who}) {
 			queue = append(queue, owned{who, standing})
 		}
 	}

@@ -35,3 +35,9 @@ func (x act) pause(b PauseBody) error {
 	}
 	return checkRange("until", b.Until, 0, maxTime)
 }
+
+// isPaused reports whether a standing order skips the order o.
+func (s *State) isPaused(o Order, standing Key) bool {
+	until := s.PausedUntil(standing)
+	return until != 0 && until > s.CollectedAt(o)
+}

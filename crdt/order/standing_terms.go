@@ -113,9 +113,31 @@ func (x act) fillWithinTerms(o *Order, key Key, lines []StandingLine) (missed Mi
 	if terms.Orders == 0 {
 		return missed
 	}
-	b, left := Basket{Standing: true}, terms.MaxTotal
+	b := Basket{Standing: true}
 	var signed Consents
+	b.Lines, signed, missed.Codes = x.linesWithin(o, key, lines, terms.MaxTotal, func(string) bool { return true })
+	missed.Short = x.putSigned(o, key.Of, b, signed) != nil
+	if !missed.Short && x.Helpers != nil && len(b.Lines) > 0 && !x.Helpers.CountBasket(key, *o, signed.Maximum()) {
+		_ = x.putBasket(x.Env, o, key.Of, Basket{}) // releasing cannot fail
+		missed.Short = true
+	}
+	if !missed.Short && len(b.Lines) > 0 {
+		terms.Orders--
+		x.terms.Put(key, terms)
+	}
+	return missed
+}
+
+// linesWithin returns the wanted lines of a standing order with their consents, whose maximum is at most left, and the
+// codes of those that do not fit. The caller stores o.
+func (x act) linesWithin(o *Order, key Key, lines []StandingLine, left int64, wanted func(code string) bool) (
+	kept []Line, signed Consents, missed []string,
+) {
+	terms := x.TermsOf(key)
 	for i, l := range lines {
+		if !wanted(l.Code) {
+			continue
+		}
 		offer, ok := x.FindOffer(*o, l.Code)
 		line, price := Line{Count: l.Count, Tolerance: l.Tolerance, MaxPrice: l.MaxPrice}, offer.Price(o.Markup)
 		var estimate int64
@@ -130,24 +152,15 @@ func (x act) fillWithinTerms(o *Order, key Key, lines []StandingLine) (missed Mi
 			ok = err == nil
 		}
 		if !ok {
-			missed.Codes = append(missed.Codes, l.Code)
+			missed = append(missed, l.Code)
 			continue
 		}
-		b.Lines, left = withLine(b.Lines, line), left-estimate
+		kept, left = withLine(kept, line), left-estimate
 		signed = signed.with(Consent{Article: line.Article, Estimate: estimate, MaxPrice: l.MaxPrice})
 	}
 	margin := min(Margin(x.People), left*arith.Million/max(1, signed.Estimate()))
 	for i := range signed {
 		signed[i].Margin = margin
 	}
-	missed.Short = x.putSigned(o, key.Of, b, signed) != nil
-	if !missed.Short && x.Helpers != nil && len(b.Lines) > 0 && !x.Helpers.CountBasket(key, *o, signed.Maximum()) {
-		_ = x.putBasket(x.Env, o, key.Of, Basket{}) // releasing cannot fail
-		missed.Short = true
-	}
-	if !missed.Short && len(b.Lines) > 0 {
-		terms.Orders--
-		x.terms.Put(key, terms)
-	}
-	return missed
+	return kept, signed, missed
 }

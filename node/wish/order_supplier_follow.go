@@ -88,13 +88,25 @@ func (c CatalogueChange) update(d *desk.Desk, o order.Order) OrderUpdate {
 			u.remove(lot)
 		}
 	}
-	awaited := map[uint32]bool{}
-	for who := range order.Within(s.Orders.Missed, o.ID) {
+	awaited, leftOut := map[uint32]bool{}, map[string]bool{}
+	for who, missed := range order.Within(s.Orders.Missed, o.ID) {
 		for _, n := range s.Orders.Suspended(o.ID, who) {
 			awaited[n] = true
 		}
+		for _, code := range missed.Codes {
+			leftOut[order.CodeKey(code)] = u.suspends && plan.Catalogue
+		}
+	}
+	offerAgain := func(a order.Article) { // standing orders get an article only if the order lists it
+		if _, listed := lots[order.CodeKey(a.Code)]; !listed && leftOut[order.CodeKey(a.Code)] && offers(a) {
+			u.put = append(u.put, a)
+		}
+	}
+	for _, pair := range c.Changed {
+		offerAgain(pair[1])
 	}
 	for _, a := range c.Added {
+		offerAgain(a)
 		lot, listed := lots[order.CodeKey(a.Code)]
 		if (lot.Withdrawn || !listed && whole && !plan.Catalogue) && offers(a) {
 			if listed {
