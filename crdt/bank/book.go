@@ -54,6 +54,7 @@ type booking struct {
 	account   Account
 	unit      string
 	importing record.ID // the [Import] that new lines join, or zero
+	single    bool      // whether the record has one line, and so can afford to read all waiting ones
 }
 
 func (x act) bookingFor(account Account) *booking {
@@ -73,6 +74,7 @@ func (x act) book(body BookBody) error {
 		return reason.New("bank/purposes")
 	}
 	b := x.bookingFor(account)
+	b.single = len(body.Lines) == 1
 	b.beginImport(body)
 	for i, line := range body.Lines {
 		if b.retractSale(line) {

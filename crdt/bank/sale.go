@@ -71,7 +71,21 @@ func (b *booking) checkSale(k Key, other record.ID, p Purpose) error {
 	if b.PurposeOf(k).Sale == p.Sale { // a correction, and the line is counted already
 		amount.N = 0
 	}
+	first := b.single && !b.Waiting.Has(k) && !b.Posted.Has(k)
+	if first && amount.N < 0 && b.people.Has(member.SettledOrders) && !b.people.Members.Has(other) {
+		amount.N += b.waitingFor(p.Sale) // the second signature is checked against what is posted
+	}
 	return b.env.Till.Check(p.Sale, other, amount)
+}
+
+// waitingFor sums the payments for a sale that lack their second signature.
+func (b *booking) waitingFor(sale record.ID) (sum int64) {
+	for k, versions := range b.Waiting.All() {
+		if k.Amount > 0 && len(versions) > 0 && b.SignedPurpose(k, versions[0].By).Sale == sale {
+			sum = min(sum+k.Amount, ledger.MaxAmount)
+		}
+	}
+	return sum
 }
 
 // paySale posts the levies on the line k, and counts it towards its sale.

@@ -259,10 +259,14 @@ func (a *Author) signEach(typed []string, choose func(desk.BankSignature) (bank.
 	}
 	var lines, balances []Statement
 	byAccount := map[record.ID][]lineToBook{}
-	// A new opening balance must come before the lines that the old one included.
-	slices.SortStableFunc(signatures, func(x, y desk.BankSignature) int {
-		return cmp.Compare(min(x.N, 1), min(y.N, 1))
-	})
+	// A new opening balance must come before the lines that the old one included, and a payment before its refund.
+	rank := func(s desk.BankSignature) uint32 {
+		if s.Amount < 0 && !s.Closing && a.SignedPurpose(s).ForSale() {
+			return 2
+		}
+		return min(s.N, 1)
+	}
+	slices.SortStableFunc(signatures, func(x, y desk.BankSignature) int { return cmp.Compare(rank(x), rank(y)) })
 	for _, s := range signatures {
 		v, err := choose(s)
 		if err != nil {

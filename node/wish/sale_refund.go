@@ -15,11 +15,11 @@ func (a *Author) refundSale(entry EnterBankLine) ([]Statement, error) {
 		return nil, err
 	}
 	x, _ := desk.FindSale(a.State, entry.Sale) // the entry has found it
-	var waiting int64
+	var waiting, coming int64
 	for _, k := range desk.WaitingForSale(a.State, x.ID) {
-		waiting += max(0, -k.Amount)
+		waiting, coming = waiting+max(0, -k.Amount), coming+max(0, k.Amount)
 	}
-	left := x.Refundable() - waiting
+	left := x.Refundable() + coming - waiting
 	if x.Due() < 0 {
 		left = min(left, -desk.StillDue(a.State, x))
 	}
@@ -30,7 +30,7 @@ func (a *Author) refundSale(entry EnterBankLine) ([]Statement, error) {
 	if !ok || refund.Magnitude() <= x.Refundable() {
 		return all, nil
 	}
-	// The rules refund only confirmed payments, so this one is replaced with what stays in the cash box.
+	// One entry, for what stays in the cash box, is easier to confirm than two.
 	all, err = a.bookLines(bank.BookBody{Account: paid.Account}, []lineToBook{{LineBody: paid.Signed(bank.Version{})}})
 	if err != nil || paid.Amount == refund.Magnitude() {
 		return all, err

@@ -49,3 +49,15 @@ func TestLaterDiscountIsTaxedWhenRefunded(t *testing.T) {
 		ana.shows(step.want, gross("2020"), gross(""))
 	}
 }
+
+func TestUnconfirmedCashOfAnotherDayIsRefunded(t *testing.T) {
+	t.Parallel()
+	c, ana, bo := newSellers(t)
+	x := c.do(c.ana, sellOne("oil"))
+	c.do(c.ana, wish.PaySale{Sale: x, Date: "2020-12-29"})
+	c.do(c.ana, wish.RepriceSale{Sale: x, Amount: "3"})
+	ana.Refuses(wish.PaySale{Sale: x, Amount: "4.01", Refund: true}, "sale/refund")
+	c.do(c.ana, wish.PaySale{Sale: x, Refund: true, Date: "2020-12-28"})
+	bo.confirmAll(ana)
+	ana.shows("3.00 0.00", ana.sale(x).Paid, ana.sale(x).Due)
+}
