@@ -9,6 +9,7 @@ import (
 	"coop/crdt/category"
 	"coop/crdt/fund"
 	"coop/crdt/invoice"
+	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/record"
@@ -154,5 +155,21 @@ func TestClaimCountsOnItsReceiptsDate(t *testing.T) {
 		m.do(m.ana, fund.KindClaimAnswer, yesTo(id))
 		m.do(m.cy, fund.KindClaimAnswer, yesTo(id))
 		m.spentOn(map[string]int64{"2024-10-04 equipment": 900})
+	})
+}
+
+func TestRefundOfAClaimCountsOnItsDay(t *testing.T) {
+	eachRules(t, func(t *testing.T, m *mill, latest bool) {
+		if !latest {
+			return
+		}
+		b := fund.ClaimBody{Unit: "euro", Amount: 900, Text: "Kettle", Purpose: fund.Purpose{Day: 20_000}}
+		id := m.do(m.bo, fund.KindClaim, b)
+		m.do(m.ana, fund.KindClaimAnswer, yesTo(id))
+		m.do(m.cy, fund.KindClaimAnswer, yesTo(id))
+		c, _ := m.ana.c.State().Funds.Claims.Get(id)
+		refund := ledger.TransferBody{To: m.id, Unit: "euro", Amount: 400, Reverses: c.Payment()}
+		m.force(m.bo, ledger.KindTransfer, record.Marshal(refund))
+		m.spentOn(map[string]int64{"2024-10-04 ": 500})
 	})
 }

@@ -82,10 +82,19 @@ func (e Env) reversedBy(c *ledger.Change, b bank.Booking) record.ID {
 	if c.Label == books.LabelAdjustment && e.People.Has(member.KeptYears) {
 		b.Reverses, _ = e.Books.Corrections.Get(c.Payment.ID)
 	}
-	if e.Ledger.StatedDay(c.Payment) != 0 {
+	if e.Ledger.StatedDay(c.Payment) != 0 || e.refundsClaim(c.Payment) {
 		return c.Payment.Reverses
 	}
 	return b.Reverses
+}
+
+// refundsClaim reports whether p returns money that was booked on a stated day without a bank line, as a claim is.
+func (e Env) refundsClaim(p ledger.Payment) bool {
+	if p.Reverses == (record.ID{}) || !e.People.Has(member.DatedPayments) {
+		return false
+	}
+	b, _ := e.Bank.Bookings.Get(p.Reverses)
+	return b.Day != 0 && b.Line == bank.Key{}
 }
 
 // Delivered notes that the current act recorded the delivery of an order.
