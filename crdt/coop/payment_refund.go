@@ -40,5 +40,9 @@ func (s *step) checkDatedAuthor(by member.Member, r *record.Record) error {
 		return nil
 	}
 	p, _ := s.Ledger.Payments.Get(b.Reverses)
-	return s.CheckSlipRefund(by, p)
+	err := s.CheckSlipRefund(by, p)
+	if err == nil && !s.People.WithoutDevice(p.From) {
+		s.People.NoteApproval(p.From, by.ID)
+	}
+	return err
 }

@@ -210,3 +210,13 @@ func TestLeaverKeepsWhatSlipsEarned(t *testing.T) {
 	m.sendsHours(m.bo, "member/gone", ledger.TransferBody{To: slip.To, Amount: 2})
 	equal(t, "the balance", m.years().Ledger.Account(ledger.AccountKey{Unit: "hour", Owner: slip.To}).Balance, 6)
 }
+
+func TestRefunderCannotSpendTheRefund(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.setDay("2027-02-03")
+	m.shareAccount(m.bo, m.ana)
+	b := slipOf("2027-02-01", m.id, m.bo.id(), 10)
+	b.Reverses = m.do(m.bo, ledger.KindDated, slipOf("2027-01-12", m.bo.id(), m.id, 20))
+	m.do(m.ana, ledger.KindDated, b)
+	m.refused(m.ana, "helper/approved-money", coop.KindOnBehalf, paymentFor(m.bo.id(), m.ana.id(), record.ID{}, 10))
+}
