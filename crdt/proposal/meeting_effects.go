@@ -115,6 +115,8 @@ func (e Effect) editAmount(edit func(n *int64, unit string)) Effect {
 		editEffectBody(&e, func(b *books.AdjustBody) { edit(&b.Amount, b.Unit) })
 	case EffectDividend:
 		editEffectBody(&e, func(b *books.DividendBody) { edit(&b.Amount, b.Unit) })
+	case EffectPayRate:
+		editEffectBody(&e, func(r *wage.Rate) { edit(&r.Amount, r.Unit) })
 	}
 	return e
 }
