@@ -96,8 +96,8 @@ func (boardForum) prepare(c *sitting, t Terms) error {
 	voters := len(Electorate(c.people, t.Effects))
 	if atMeeting && !c.needsSignatures() {
 		voters = len(c.p.Voters)
-	} else if c.poll.takesBoardWitnesses(c.p) {
-		voters = min(len(c.p.Voters), voters+scrutineersBeside(c.people, b))
+	} else if voters > 0 && c.poll.takesBoardWitnesses(c.p) {
+		voters = min(len(c.p.Voters), voters+scrutineersBeside(c.people, b, d))
 	}
 	switch {
 	case err != nil:
@@ -166,7 +166,7 @@ func (d Delegation) act(on Subjects, p Proposal, e Effect) error {
 	if c.poll.BoardItem(p) {
 		supporters = on.Proposals.Supporters(on.People, p)
 	}
-	for _, director := range slices.Concat(p.Voters, c.boardWitnesses()) {
+	for _, director := range slices.Concat(p.Voters, c.boardWitnesses(c.ownSupporters(on.People, p, c.poll))) {
 		v, _ := on.Proposals.Voted(p.ID, director)
 		if v.Option == Yes || contains(supporters, director) {
 			for _, id := range d.Concerns {

@@ -149,6 +149,15 @@ func (c sitting) ownVotesInFavour() int {
 // does concluding it, and scrutineers can sign in place of directors without a device.
 func (s *State) Supporters(people *member.State, p Proposal) (all []record.ID) {
 	poll := s.PollOf(p.ID)
+	all = s.ownSupporters(people, p, poll)
+	if witnesses := (sitting{s, people, p, poll}).boardWitnesses(all); len(witnesses) > 0 {
+		return record.SortIDs(append(all, witnesses...))
+	}
+	return all
+}
+
+// ownSupporters is like [State.Supporters], without the scrutineers.
+func (s *State) ownSupporters(people *member.State, p Proposal, poll Poll) (all []record.ID) {
 	item, _ := s.Items.Get(p.ID)
 	for _, voter := range s.mayBack(people, p, poll) {
 		v, ok := s.Voted(p.ID, voter)
@@ -159,9 +168,6 @@ func (s *State) Supporters(people *member.State, p Proposal) (all []record.ID) {
 		if (concluded || s.inFavour(poll, v, ok)) && contains(p.Voters, voter) {
 			all = append(all, voter)
 		}
-	}
-	if witnesses := (sitting{s, people, p, poll}).boardWitnesses(); len(witnesses) > 0 {
-		return record.SortIDs(append(all, witnesses...))
 	}
 	return all
 }
