@@ -51,3 +51,11 @@ func TestLeaverOwesThePeriodThatHadEnded(t *testing.T) {
 		k.wantBilled("after the correction", missed(), "[]")
 	}
 }
+
+func TestProposalNamesAnotherThatSetsTheSame(t *testing.T) {
+	t.Parallel()
+	k := newBookkeeping(t)
+	wantStrings(t, k.cautions("levy:Dues,dues,5 euro"), "")
+	wantStrings(t, k.cautions("levy:Roof,dues,5 euro"), "")
+	wantStrings(t, k.cautions("levy:Dues,dues,4 euro"), "caution/rival")
+}

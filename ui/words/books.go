@@ -222,6 +222,9 @@ var booksMessages = Table{
 	"does/estate":             {Text: "pay the remaining credit of {0} ({1}) to {2}"},
 
 	"caution/first-class": {Text: "{0q} is the first class, so it applies to every member who is not moved to another"},
+	"caution/rival": {
+		Text: "{0q} changes the same thing, and has not taken effect yet. Whichever takes effect last will apply",
+	},
 	"caution/class-dues":  {Text: "a class with its own dues pays no others. Members in {0} will not pay {1}"},
 	"caution/missed-dues": {Text: "{0} was not charged dues of {1}, because the period was closed after they left"},
 	"caution/first-buyer": {Text: "{0} can then no longer run orders or sell, unless appointed as a buyer too"},

@@ -4,12 +4,14 @@ import (
 	"maps"
 	"slices"
 
+	"coop/crdt/bank"
 	"coop/crdt/books"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/wage"
 	"coop/node/desk"
 )
 
@@ -23,7 +25,46 @@ func Cautions(d *desk.Desk, p proposal.Proposal) (all []*reason.Reason) {
 			all = append(all, estateCautions(d, proposal.BodyOf[books.EstateBody](e))...)
 		}
 	}
-	return slices.Concat(all, duesCautions(d, p.Effects), buyerCautions(d, p.Effects))
+	return slices.Concat(all, duesCautions(d, p.Effects), buyerCautions(d, p.Effects), rivalCautions(d, p))
+}
+
+// setting identifies a value that a later decision replaces.
+type setting struct {
+	kind, name string
+	who        record.ID
+	from       bank.Day
+}
+
+func settingsOf(effects []proposal.Effect) (all []setting) {
+	for _, e := range effects {
+		switch e.Kind {
+		case proposal.EffectBylaw, proposal.EffectCreditLimit:
+			all = append(all, setting{kind: e.Kind, name: e.Name + "/" + e.Unit, who: e.Member})
+		case proposal.EffectLevy:
+			all = append(all, setting{kind: e.Kind, name: proposal.BodyOf[books.LevyBody](e).Name})
+		case proposal.EffectPayRate:
+			r := proposal.BodyOf[wage.Rate](e)
+			all = append(all, setting{e.Kind, r.Class, r.Worker, r.From})
+		}
+	}
+	return all
+}
+
+// rivalCautions names another open proposal that sets one of the same values. A meeting's result waits a week for
+// challenges, and so can replace what the members have decided since.
+func rivalCautions(d *desk.Desk, p proposal.Proposal) []*reason.Reason {
+	own := settingsOf(p.Effects)
+	if own == nil {
+		return nil
+	}
+	shared := func(s setting) bool { return slices.Contains(own, s) }
+	for id := range d.State.Proposals.Undecided.All() {
+		o, _ := d.State.Proposals.Proposals.Get(id)
+		if id != p.ID && slices.ContainsFunc(settingsOf(o.Effects), shared) {
+			return []*reason.Reason{reason.New("caution/rival", o.Title)}
+		}
+	}
+	return nil
 }
 
 // buyerCautions names the treasurers who run the orders until the effects appoint the first buyer.
