@@ -102,6 +102,7 @@ type (
 		WaitingList bool   `json:"waiting_list,omitempty"` // whether the baskets have reached its limit
 
 		MeasuredIn string `json:"measured_in,omitempty"` // kg or l, if its pieces can be billed by what they measure
+		Variety    string `json:"variety,omitempty"`     // on a packing list, what tells it from others of its name
 	}
 
 	// Share is one member's order and allocation of an article. Until delivery, it assumes that all arrives as ordered.
@@ -127,6 +128,7 @@ type (
 		Collected  bool   `json:"collected,omitempty"`   // whether they have the goods; absent once it is settled
 		Measured   string `json:"measured,omitempty"`    // the weight or volume by which pieces are billed
 		MeasuredIn string `json:"measured_in,omitempty"` // kg or l
+		Variety    string `json:"variety,omitempty"`     // on a packing list, what tells it from others of its name
 		Reference  string `json:"reference,omitempty"`   // of the sale, for a customer
 	}
 

@@ -151,13 +151,13 @@ func (o OrderA) ForPacking() OrderA {
 		}
 		o.Members = append(o.Members, m)
 	}
-	return o.withDistinctNames()
+	return o.withVarieties()
 }
 
-// withDistinctNames adds the note, or else the code, to the names of articles that a packer could not tell apart.
-func (o OrderA) withDistinctNames() OrderA {
+// withVarieties gives the articles that a packer could not tell apart their note, or else their code, as a variety.
+func (o OrderA) withVarieties() OrderA {
 	type label struct{ name, measure, note string }
-	alike, noted, names := map[label]int{}, map[label]int{}, map[string]string{}
+	alike, noted, varieties := map[label]int{}, map[label]int{}, map[string]string{}
 	for _, a := range o.Articles {
 		alike[label{a.Name, a.Measure, ""}]++
 		noted[label{a.Name, a.Measure, a.Note}]++
@@ -171,13 +171,13 @@ func (o OrderA) withDistinctNames() OrderA {
 			a.Note = ""
 		}
 		if alike[label{a.Name, a.Measure, ""}] > 1 {
-			names[a.Code] = a.Name + ", " + cmp.Or(a.Note, a.Code)
-			o.Articles[i].Name = names[a.Code]
+			varieties[a.Code] = cmp.Or(a.Note, a.Code)
+			o.Articles[i].Variety = varieties[a.Code]
 		}
 	}
 	for i, m := range o.Members {
 		o.Members[i].Shares = convertAll(m.Shares, func(s Share) Share {
-			s.Name = cmp.Or(names[s.Code], s.Name)
+			s.Variety = varieties[s.Code]
 			return s
 		})
 	}

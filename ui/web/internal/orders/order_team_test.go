@@ -6,6 +6,7 @@ import (
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
+	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -59,4 +60,8 @@ func TestPackingListTellsBrandsApartAndNamesAMissingDelivery(t *testing.T) {
 	}
 	ana.Does(wish.DeliverOrder{Order: id})
 	webtest.WantText(t, webtest.OpenAsMember(t, ana).Get("/orders/pickup"), "Butter, Monki", "Butter, Horizon", "leaves out “Late”")
+	day, err := api.PickupR.Answer(&api.View{Desk: ana.See()}, api.PickupQ{})
+	if err != nil || day.Members[0].Lines[0].Name != "Butter" {
+		t.Errorf("JSON must keep the article's name: %+v, %v", day.Members, err)
+	}
 }
