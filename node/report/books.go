@@ -3,6 +3,7 @@ package report
 import (
 	"cmp"
 	"iter"
+	"time"
 
 	"coop/crdt/bank"
 	"coop/crdt/books"
@@ -20,6 +21,7 @@ type Books struct {
 	acts  *coop.Acts
 	years year.Env
 	unit  string
+	zone  *time.Location // of the days on which sales end, or nil for this computer's
 
 	suspense ledger.AccountKey
 	parts    *suspenseParts
@@ -28,7 +30,7 @@ type Books struct {
 // BooksOf returns the books of a state. It reads nothing yet.
 func BooksOf(a *coop.Acts, unit string) Books {
 	suspense := ledger.AccountKey{Unit: unit, Owner: bank.SuspenseID(a.People.Coop)}
-	return Books{a, a.YearEnv(), unit, suspense, &suspenseParts{}}
+	return Books{a, a.YearEnv(), unit, nil, suspense, &suspenseParts{}}
 }
 
 // endOfTime is a month after all entries.

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"maps"
 	"math"
 	"slices"
@@ -41,7 +42,7 @@ func (g goodsByRate) divide(amount int64) goodsByRate {
 func (b Books) taxedSale(x sale.Sale, shelved shelfRates) taxedSale {
 	var ended bank.Day
 	if x.Status == sale.Cancelled {
-		ended = bank.DayOf(time.UnixMilli(x.Closed))
+		ended = bank.DayOf(time.UnixMilli(x.Closed).In(cmp.Or(b.zone, time.Local)))
 	}
 	x, bill := b.acts.Sales.AsSold(x)
 	h, kept := b.acts.Sales.HistoryOf(x.ID)
