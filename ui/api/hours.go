@@ -107,7 +107,7 @@ func (v *View) hoursEntry(e hours.Entry) HoursEntry {
 		Client: v.clientThing(p.Client), Kind: string(p.Kind),
 	}
 	if j, ok := v.State.Clients.Jobs.Get(e.Slot.Shift); ok {
-		visit, _ := v.State.Clients.VisitOf(j, bank.Day(e.Slot.Number))
+		visit, _ := v.Visit(j, bank.Day(e.Slot.Number))
 		out.Job, out.Shift, out.VisitCancelled = out.Shift, nil, visit.Cancelled
 	}
 	if twin, ok := v.TwinOf(e); ok {
