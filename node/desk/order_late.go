@@ -93,6 +93,9 @@ func (d *Desk) lateFigures(r *record.Record) (o order.Order, all []*reason.Reaso
 				a.Name, a.Per = s.Name, s.Per
 			}
 		}
+		if measured && !a.Weighed() && order.SizeOf(a.Measure).Unit == "ml" {
+			return reason.New("order/late-ml", a.Name, quantity)
+		}
 		return describeLateGoods(cmp.Or(a.Name, code), quantity, measured || a.Weighed())
 	}
 	if r.Kind != order.KindDeliver {

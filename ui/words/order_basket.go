@@ -51,6 +51,7 @@ var basketWording = wording{
 		},
 		"order/late-count": {Text: "{1} × {0}"},
 		"order/late-grams": {Text: "{1} g of {0}"},
+		"order/late-ml":    {Text: "{1} ml of {0}"},
 		"order/late-for":   {Text: "{0} for {1}"},
 		"order/late-at":    {Text: "{0} at a net price of {1}"},
 		"supplier/per-kilogram": {
