@@ -8,6 +8,7 @@ import (
 
 	"coop/crdt/arith"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
@@ -25,16 +26,23 @@ type LevyBody struct {
 	Amount int64     `field:"5"` // minor units; only for dues
 	Floor  int64     `field:"6"` // minor units; only for demurrage
 	Fund   record.ID `field:"7"` // zero for the treasury
+
+	Class bool  `field:"8,since=5"` // whether Name is a class, whose own dues it sets
+	From  int64 `field:"9,since=5"` // a [Month]; if set, it waits for the first period that begins in or after it
 }
 
 // Ends reports whether b ends a levy.
-func (b LevyBody) Ends() bool { return b == LevyBody{Name: b.Name} }
+func (b LevyBody) Ends() bool { return b == LevyBody{Name: b.Name, From: b.From} }
 
 // Check validates b without any state.
 func (b LevyBody) Check() error {
 	switch dues := b.Kind == ledger.LevyDues; {
 	case b.Name == "" || len(b.Name) > MaxLevyNameLen || text.Line(b.Name) != b.Name:
 		return reason.New("levy/name", MaxLevyNameLen)
+	case b.From < 0 || b.From > maxLevyMonth:
+		return reason.New("levy/from")
+	case b.Class && (!dues || b.Fund != record.ID{}):
+		return reason.New("levy/class", b.Name)
 	case b.Ends():
 		return nil
 	case !slices.Contains(ledger.LevyKinds(), b.Kind):
@@ -51,20 +59,42 @@ func (b LevyBody) Check() error {
 
 // SetLevy sets or ends a levy, as the effect of a decision.
 func (e Env) SetLevy(b LevyBody) error {
-	l := ledger.Levy{
-		Name: ledger.LevyName(b.Name), Unit: b.Unit, Kind: b.Kind, Rate: b.Rate, Amount: b.Amount, Floor: b.Floor,
-		To: cmp.Or(b.Fund, e.People.Coop), Decision: e.Act,
+	if open, ok := e.Books.Open(e.People); b.From != 0 && (!ok || open.First < Month(b.From)) {
+		return e.scheduleLevy(b)
 	}
+	return e.startLevy(b)
+}
+
+// checkLevy returns an error unless the class, the fund and the unit of a levy exist.
+func (e Env) checkLevy(b LevyBody) error {
+	to := cmp.Or(b.Fund, e.People.Coop)
 	if b.Ends() {
-		return e.Ledger.SetLevy(l)
+		return nil
+	} else if !e.Ledger.IsFund(e.People, to) {
+		return reason.New("levy/no-fund", to)
 	}
-	if !e.Ledger.IsFund(e.People, l.To) {
-		return reason.New("levy/no-fund", l.To)
+	if b.Class {
+		if c, _ := e.People.Class(b.Name); !c.OwnDues || c.Unit != b.Unit {
+			return reason.New("levy/class", b.Name)
+		}
 	}
-	if err := cmp.Or(e.checkUnit(l.Unit), e.checkHolds(l.To, l.Unit)); err != nil {
+	return cmp.Or(e.checkUnit(b.Unit), e.checkHolds(to, b.Unit))
+}
+
+func (e Env) startLevy(b LevyBody) error {
+	if err := e.checkLevy(b); err != nil {
 		return err
 	}
-	return e.Ledger.SetLevy(l)
+	if b.Class {
+		c, _ := e.People.Class(b.Name)
+		c.Dues, c.Decision = b.Amount, e.Act
+		e.People.Classes.Put(member.NameID(c.Name), c)
+		return nil
+	}
+	return e.Ledger.SetLevy(ledger.Levy{
+		Name: ledger.LevyName(b.Name), Unit: b.Unit, Kind: b.Kind, Rate: b.Rate, Amount: b.Amount, Floor: b.Floor,
+		To: cmp.Or(b.Fund, e.People.Coop), Decision: e.Act,
+	})
 }
 
 // LeviesOf returns the levies in force for a person, in the order of their names. If their class has dues of its own,
@@ -79,10 +109,15 @@ func (e Env) LeviesOf(person record.ID) (all []ledger.Levy) {
 	if class.Dues == 0 {
 		return all
 	}
-	return append(all, ledger.Levy{
+	return append(all, DuesOf(e.People, class))
+}
+
+// DuesOf returns a class's own dues as a levy.
+func DuesOf(people *member.State, class member.Class) ledger.Levy {
+	return ledger.Levy{
 		Name: ledger.LevyName(class.Name), Unit: class.Unit, Kind: ledger.LevyDues, Amount: class.Dues,
-		To: e.People.Coop, Decision: class.Decision,
-	})
+		To: people.Coop, Decision: class.Decision,
+	}
 }
 
 // Assessment is the amount that one periodic levy takes from one account.

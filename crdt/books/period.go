@@ -136,7 +136,9 @@ func (e Env) close(p Period) {
 		e.addEntries(figures)
 	}
 	update()
+	e.startScheduledLevies(p.First) // they may have been decided before there were periods
 	e.chargeLevies(p, figures)
+	e.startScheduledLevies(p.Until)
 	e.redeemShares(p)
 	update()
 	for k, a := range e.Ledger.Accounts.All() {

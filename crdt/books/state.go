@@ -56,6 +56,8 @@ type State struct {
 	Corrections table.Table[record.ID, record.ID]     // for each adjustment, the payment that it corrects
 	WrittenOff  table.Table[ledger.AccountKey, int64] // debts that were written off and not recovered
 
+	scheduled table.Table[table.Link, scheduledLevy] // by month
+
 	ends    table.Table[endKey, member.Closers]
 	carried table.Table[record.ID, record.ID] // the payments of opening balances, by their parties
 }

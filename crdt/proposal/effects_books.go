@@ -46,6 +46,13 @@ func booksEffect[B interface{ Check() error }](
 }
 
 func describeLevy(b books.LevyBody) *reason.Reason {
+	if from := books.Month(b.From); from != 0 {
+		b.From = 0
+		return reason.New("does/levy-from", from.Start().Format("2006-01"), describeLevy(b))
+	}
+	if b.Class {
+		return reason.New("does/class-rate", b.Name, reason.Amount{N: b.Amount, Unit: b.Unit})
+	}
 	if b.Ends() {
 		return reason.New("does/levy-end", b.Name)
 	}

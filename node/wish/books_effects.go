@@ -43,11 +43,12 @@ const endLevy = "end"
 
 func levyFields() []field {
 	return []field{
-		bodyField(FormField{Name: "name", Input: InputLine, Label: reason.New("form/levy-name")}, ",LEVY",
+		scannedBy(scanLevyName, bodyField(
+			FormField{Name: "name", Input: InputLine, Label: reason.New("form/levy-name")}, ",LEVY",
 			func(_ *Author, typed string, _ Values, b *books.LevyBody) error {
 				b.Name = text.Line(typed)
 				return nil
-			}),
+			})),
 		offering(levyKindChoices, bodyField(
 			FormField{Name: "kind", Input: InputOne, Label: reason.New("form/levy-kind")}, ",KIND",
 			func(_ *Author, typed string, _ Values, b *books.LevyBody) error {
@@ -76,7 +77,38 @@ func levyFields() []field {
 				}
 				return cmp.Or(err, b.Check())
 			}),
+		scannedBy(nil, bodyField(
+			FormField{Name: "from", Input: InputLine, Optional: true, Label: reason.New("form/levy-from")},
+			"[,from=MONTH]", readLevyStart)),
 	}
+}
+
+// scanLevyName takes the first item, and a month at the very end.
+func scanLevyName(a *Author, name, typed string, values Values) (rest string, err error) {
+	if before, month, ok := strings.Cut(typed, ",from="); ok {
+		typed = before
+		values.set("from", month)
+	}
+	return scanItem(a, name, typed, values)
+}
+
+// readLevyStart reads the month from which a levy applies. It also notes if the levy is a class's own dues.
+func readLevyStart(a *Author, typed string, _ Values, b *books.LevyBody) error {
+	older := a.State.People.Need(member.SettledBooks)
+	c, _ := a.State.People.Class(b.Name)
+	plain := b.Kind == ledger.LevyDues && b.Unit == c.Unit && b.Fund == record.ID{}
+	if older == nil && c.OwnDues && plain && !a.State.Ledger.Levies.Has(ledger.LevyName(b.Name)) {
+		b.Name, b.Class = c.Name, true
+	}
+	if typed == "" {
+		return nil
+	}
+	month, ok := parse.Month(typed)
+	if !ok {
+		return reason.New("levy/from")
+	}
+	b.From = int64(month.Year()*12 + int(month.Month()) - 1)
+	return cmp.Or(older, b.Check())
 }
 
 func levyKindChoices(d *desk.Desk) []Choice {

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/crdt/ledger"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -23,18 +24,20 @@ func TestVotersLearnWhoPaysWhichDues(t *testing.T) {
 	k := newBookkeeping(t)
 	const rent, large = "levy:Rent,dues,550 euro", "class:Large,voting,650 euro"
 	k.wantBilled("without classes", k.cautions(rent), "[]")
-	k.wantBilled("together", k.cautions(rent, large), "[caution/first-class caution/class-dues]")
+	k.wantBilled("together", k.cautions(rent, large), "[caution/first-class caution/class-dues caution/rival]")
 	nodetest.Decide([]string{large}, k.ana.House, k.bo.House)
-	k.wantBilled("later dues", k.cautions(rent), "[caution/class-dues]")
+	k.wantBilled("later dues", k.cautions(rent), "[caution/class-dues caution/rival]")
 }
 
 func TestLeaverOwesThePeriodThatHadEnded(t *testing.T) {
 	t.Parallel()
-	for away, want := range map[time.Duration]string{0: "[]", 1: "[15.00]"} {
+	for after, want := range map[time.Duration]string{-20 * 24 * time.Hour: "[]", -time.Hour: "[15.00]", time.Hour: "[15.00]"} {
 		k := newBookkeeping(t)
-		k.startDues()
+		nodetest.Decide([]string{"levy:Dues,dues,15 euro"}, k.ana.House, k.bo.House)
+		_, last := desk.MonthAround(k.ana.See().Today())
+		k.pass(wish.ProposePeriods{Title: "Periods", First: (last + 1).String()[:7], Months: 1})
 		open, _ := k.ana.See().State.Books.Open(k.ana.See().State.People)
-		k.bo.Sleep(away * (open.Until.Start().Sub(k.bo.Now()) + time.Hour))
+		k.bo.Sleep(open.Until.Start().Sub(k.bo.Now()) + after)
 		k.boLeaves()
 		k.ana.Sleep(open.Until.Start().Sub(k.ana.Now()) + 48*time.Hour)
 		k.ana.Await("the period is closed", func(d *desk.Desk) bool { return d.State.Books.Closed() == 1 })
@@ -58,4 +61,27 @@ func TestProposalNamesAnotherThatSetsTheSame(t *testing.T) {
 	wantStrings(t, k.cautions("levy:Dues,dues,5 euro"), "")
 	wantStrings(t, k.cautions("levy:Roof,dues,5 euro"), "")
 	wantStrings(t, k.cautions("levy:Dues,dues,4 euro"), "caution/rival")
+}
+
+func TestRentRisesFromItsMonth(t *testing.T) {
+	t.Parallel()
+	k := newBookkeeping(t)
+	k.startDues()
+	open, _ := k.ana.See().State.Books.Open(k.ana.See().State.People)
+	from := ",from=" + open.Until.Start().Format("2006-01")
+	for _, effect := range []string{"class:Large,voting,20 euro", "levy:Large,dues,250 euro" + from, "levy:large,dues,25 euro" + from} {
+		nodetest.Decide([]string{effect}, k.ana.House, k.bo.House)
+	}
+	dues := func() []any {
+		l := askBank(k.ana, api.LeviesR, api.WhoQ{})
+		return []any{l.Levies[0].Due, len(l.Levies), len(l.Scheduled)}
+	}
+	k.wantBilled("this period", dues(), "[20.00 1 1]")
+	wantStrings(t, k.cautions("levy:Large,dues,30 euro"), "caution/running-period")
+	k.ana.Does(wish.ClosePeriod{Period: "1", Early: true})
+	k.bo.Does(wish.ClosePeriod{Period: "1", Early: true})
+	k.ana.Await("the period is closed", func(d *desk.Desk) bool { return d.State.Books.Closed() == 1 })
+	d := k.ana.See()
+	k.wantBilled("the next", append(dues(), d.State.BooksEnv().Levied(open, ledger.AccountKey{Unit: "euro", Owner: d.Me.ID})),
+		"[25.00 1 0 2000]")
 }

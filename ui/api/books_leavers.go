@@ -28,7 +28,7 @@ type (
 		Advances []Amount `json:"advances,omitempty"`
 		// gross pay for confirmed hours that no booked list has
 		UnlistedPay []Amount `json:"unlisted_pay,omitempty"`
-		// dues for periods that had ended when they left, but were closed only afterwards
+		// dues for periods that were mostly over when they left, but were closed only afterwards
 		MissedDues []Amount `json:"missed_dues,omitempty"`
 	}
 

@@ -3,7 +3,9 @@ package api
 import (
 	"slices"
 
+	"coop/crdt/books"
 	"coop/crdt/ledger"
+	"coop/crdt/proposal"
 )
 
 type (
@@ -29,6 +31,9 @@ type (
 		Who    Who     `json:"who"`
 		Levies []Levy  `json:"levies"`
 		Period *Period `json:"period,omitempty"` // the open period; without one, only trade levies are charged
+
+		Classes   []Levy  `json:"classes,omitempty"`   // the own dues of the classes that the person is not in
+		Scheduled []*Said `json:"scheduled,omitempty"` // the changes that wait for a later period
 	}
 
 	// LevyCharge is a trade levy on one payment, which the payer pays on top.
@@ -60,6 +65,14 @@ func listLevies(v *View, q WhoQ) (out LeviesA, err error) {
 	out = LeviesA{Who: v.who(who), Levies: []Levy{}}
 	for _, l := range v.State.BooksEnv().LeviesOf(who) {
 		out.Levies = append(out.Levies, describeLevy(v, l))
+	}
+	for _, c := range v.State.People.Classes.All() {
+		if c.Dues > 0 && c.Name != v.State.People.ClassOf(who).Name {
+			out.Classes = append(out.Classes, describeLevy(v, books.DuesOf(v.State.People, c)))
+		}
+	}
+	for b := range v.State.BooksEnv().ScheduledLevies() {
+		out.Scheduled = append(out.Scheduled, v.effect(proposal.NewEffect(proposal.EffectLevy, b)).Does)
 	}
 	open, ok := v.State.Books.Open(v.State.People)
 	if !ok {

@@ -133,6 +133,8 @@ type (
 		SlowVoters *Said `json:"slow_voters,omitempty"` // a warning that some votes may arrive too late
 		LeftOut    *Said `json:"left_out,omitempty"`    // a warning that most members cannot vote
 
+		Cautions []*Said `json:"cautions,omitempty"` // consequences that its effects do not state
+
 		Type string `json:"type"`
 		Poll *Poll  `json:"poll,omitempty"` // absent under rules version 1
 	}
@@ -427,6 +429,8 @@ func (v *View) Opening(w wish.OpenProposal) (out Opening, err error) {
 		out.Result = describePollCount(v, p, poll, poll.CountNothing(p))
 		out.Needed, out.Turnout = out.Result.Support.Needed, out.Result.Turnout.Needed
 	}
+	p.Status = proposal.StatusOpen
+	out.Cautions = appendEach(nil, facts.Cautions(v.Desk, p), v.localize)
 	out.SlowVoters = v.localize(v.SlowVoters(p, poll))
 	if same := v.DuplicateProposal(d.Title, d.Effects); same != nil {
 		out.Duplicate = &Decision{ID: same.ID, Title: v.DisplayTitle(*same)}

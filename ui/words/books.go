@@ -222,6 +222,18 @@ var booksMessages = Table{
 	"does/estate":             {Text: "pay the remaining credit of {0} ({1}) to {2}"},
 
 	"caution/first-class": {Text: "{0q} is the first class, so it applies to every member who is not moved to another"},
+	"does/levy-from":      {Text: "from the first period that begins in {0} or later, {1}"},
+	"does/class-rate":     {Text: "set the dues of the class {0q} to {1} per period"},
+	"levy/from":           {Text: "that is not a month", Hint: "enter a month such as 2027-02"},
+	"levy/class":          {Text: "{0q} is not a class with its own dues in this currency"},
+	"form/levy-from": {
+		Text: "First month (optional)",
+		Hint: "Such as 2027-02. Without it, the change applies to all of the current period.",
+	},
+	"caution/running-period": {
+		Text: "the new dues apply to all of the period in which this passes. To start later, propose dues with a " +
+			"first month",
+	},
 	"caution/rival": {
 		Text: "{0q} changes the same thing, and has not taken effect yet. Whichever takes effect last will apply",
 	},

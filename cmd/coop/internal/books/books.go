@@ -31,6 +31,9 @@ coop proposal open --title "Payment fee" --effect "levy:Fee,trade,1.5% euro"`,
 }
 
 func printLevies(t *cli.Terminal, out api.LeviesA) {
+	for _, change := range out.Scheduled {
+		t.Warn(change)
+	}
 	if len(out.Levies) == 0 {
 		t.Note("The co-op charges no dues or levies.")
 		return

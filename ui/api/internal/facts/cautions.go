@@ -4,7 +4,6 @@ import (
 	"maps"
 	"slices"
 
-	"coop/crdt/bank"
 	"coop/crdt/books"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
@@ -25,14 +24,15 @@ func Cautions(d *desk.Desk, p proposal.Proposal) (all []*reason.Reason) {
 			all = append(all, estateCautions(d, proposal.BodyOf[books.EstateBody](e))...)
 		}
 	}
-	return slices.Concat(all, duesCautions(d, p.Effects), buyerCautions(d, p.Effects), rivalCautions(d, p))
+	return slices.Concat(all, duesCautions(d, p.Effects), buyerCautions(d, p.Effects), rivalCautions(d, p),
+		runningPeriodCautions(d, p.Effects))
 }
 
 // setting identifies a value that a later decision replaces.
 type setting struct {
 	kind, name string
 	who        record.ID
-	from       bank.Day
+	from       int64 // a day or a month
 }
 
 func settingsOf(effects []proposal.Effect) (all []setting) {
@@ -41,10 +41,11 @@ func settingsOf(effects []proposal.Effect) (all []setting) {
 		case proposal.EffectBylaw, proposal.EffectCreditLimit:
 			all = append(all, setting{kind: e.Kind, name: e.Name + "/" + e.Unit, who: e.Member})
 		case proposal.EffectLevy:
-			all = append(all, setting{kind: e.Kind, name: proposal.BodyOf[books.LevyBody](e).Name})
+			l := proposal.BodyOf[books.LevyBody](e)
+			all = append(all, setting{kind: e.Kind, name: l.Name, from: l.From})
 		case proposal.EffectPayRate:
 			r := proposal.BodyOf[wage.Rate](e)
-			all = append(all, setting{e.Kind, r.Class, r.Worker, r.From})
+			all = append(all, setting{e.Kind, r.Class, r.Worker, int64(r.From)})
 		}
 	}
 	return all
@@ -107,7 +108,9 @@ func duesCautions(d *desk.Desk, effects []proposal.Effect) (all []*reason.Reason
 			classes[c.Name], changed = c.OwnDues, changed || c.OwnDues
 		case proposal.EffectLevy:
 			l := proposal.BodyOf[books.LevyBody](e)
-			levies[l.Name], changed = l.Kind == ledger.LevyDues, changed || l.Kind == ledger.LevyDues
+			if !l.Class {
+				levies[l.Name], changed = l.Kind == ledger.LevyDues, changed || l.Kind == ledger.LevyDues
+			}
 		}
 	}
 	for _, names := range []map[string]bool{classes, levies} {
@@ -118,6 +121,28 @@ func duesCautions(d *desk.Desk, effects []proposal.Effect) (all []*reason.Reason
 		all = append(all, reason.New("caution/class-dues", exempt, from))
 	}
 	return all
+}
+
+// runningPeriodCautions warns that changed dues are charged for a period that has begun.
+func runningPeriodCautions(d *desk.Desk, effects []proposal.Effect) []*reason.Reason {
+	open, ok := d.State.Books.Open(d.State.People)
+	changesDues := func(e proposal.Effect) bool {
+		switch e.Kind {
+		case proposal.EffectClass:
+			c := proposal.BodyOf[member.Class](e)
+			was, unknown := d.State.People.Class(c.Name)
+			return unknown == nil && was.Dues != c.Dues
+		case proposal.EffectLevy:
+			l := proposal.BodyOf[books.LevyBody](e)
+			exists := l.Class || d.State.Ledger.Levies.Has(ledger.LevyName(l.Name))
+			return l.Kind == ledger.LevyDues && l.From == 0 && exists
+		}
+		return false
+	}
+	if !ok || open.First.Start().After(d.Now) || !slices.ContainsFunc(effects, changesDues) {
+		return nil
+	}
+	return []*reason.Reason{reason.New("caution/running-period")}
 }
 
 func estateCautions(d *desk.Desk, b books.EstateBody) (all []*reason.Reason) {

@@ -9,8 +9,9 @@ import (
 	"coop/node/desk"
 )
 
-// MissedDues returns a former member's dues for the periods that had ended when they left, but were closed later. Only
-// current members are charged then. It deducts later corrections, and is zero once the account was settled.
+// MissedDues returns a former member's dues for the periods that were mostly over when they left, but were closed
+// later. Only current members are charged then. It deducts later corrections, and is zero once the account was
+// settled.
 func MissedDues(d *desk.Desk, k ledger.AccountKey) int64 {
 	s, env := d.State, d.State.BooksEnv()
 	var dues, missed int64
@@ -29,8 +30,9 @@ func MissedDues(d *desk.Desk, k ledger.AccountKey) int64 {
 	h := d.Coop.History()
 	for _, p := range s.Books.Periods.All() {
 		end := p.Until.Start().UnixMilli()
+		middle := (p.First.Start().UnixMilli() + end) / 2
 		closed, _ := h.Find(p.ClosedBy)
-		if h.At(joined).Time < end && end <= h.At(left).Time && (closed == left || !h.InPast(closed, left)) &&
+		if h.At(joined).Time < end && middle <= h.At(left).Time && (closed == left || !h.InPast(closed, left)) &&
 			env.Levied(p, k) == 0 {
 			missed += dues
 		}
