@@ -81,6 +81,9 @@ func (e Env) accountingDay(c *ledger.Change, b bank.Booking, in period) (day ban
 func (e Env) reversedBy(c *ledger.Change, b bank.Booking) record.ID {
 	if c.Label == books.LabelAdjustment && e.People.Has(member.KeptYears) {
 		b.Reverses, _ = e.Books.Corrections.Get(c.Payment.ID)
+		if p, _ := e.Ledger.Payments.Get(b.Reverses); p.Status != ledger.StatusAccepted && e.Ledger.StatedDay(p) != 0 {
+			return record.ID{} // an unpaid slip counts on no day
+		}
 	}
 	if e.Ledger.StatedDay(c.Payment) != 0 || e.refundsClaim(c.Payment) {
 		return c.Payment.Reverses

@@ -477,6 +477,8 @@ func (r *newsReader) readAnswer(n News, ref history.Ref) {
 	switch {
 	case p.Status == ledger.StatusAccepted:
 		r.notify(n, WhyAccount, p.ID, reason.New("news/accepted", n.by, sum))
+	case p.Status == ledger.StatusDeclined && p.Asked && p.To != r.Me.ID && r.State.Ledger.StatedDay(p) != 0:
+		r.notify(n, WhyAccount, p.ID, reason.New("news/declined-slip", n.by, sum, p.To))
 	case p.Status == ledger.StatusDeclined && p.Asked:
 		r.notify(n, WhyAccount, p.ID, reason.New("news/declined-request", n.by, sum))
 	case p.Status == ledger.StatusDeclined:

@@ -51,8 +51,8 @@ func (d *Desk) DayWarning(day bank.Day) *reason.Reason {
 	return nil
 }
 
-// maxPayingDays is how long after an exchange its payer is assumed to pay for it in the app.
-const maxPayingDays = 6
+// maxPayingDays is how long after an exchange its payer may still pay for it in the app.
+const maxPayingDays = 90
 
 // SlipDoubt says that a waiting slip may have been paid in another way, or returns nil. Its payer may have used the
 // app meanwhile, or another helper may have entered it too.

@@ -25,7 +25,7 @@ func TestHelperHearsOfADeclinedSlip(t *testing.T) {
 	bo.Does(wish.Decline{Payment: nodetest.Ask(bo, (*desk.Desk).WaitingSlips)[0].ID.String()})
 	nodetest.AwaitSame(ana, bo)
 	all := nodetest.Ask(ana, func(d *desk.Desk) []desk.News { all, _ := d.News(); return all })
-	if !slices.ContainsFunc(all, func(n desk.News) bool { return n.What.Code == "news/declined-request" }) {
+	if !slices.ContainsFunc(all, func(n desk.News) bool { return n.What.Code == "news/declined-slip" }) {
 		t.Errorf("Ana has the notifications %v", all)
 	}
 }

@@ -5,7 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"coop/crdt/amount"
 	"coop/crdt/bank"
+	"coop/crdt/books"
 	"coop/crdt/coop"
 	"coop/crdt/deal"
 	"coop/crdt/fund"
@@ -28,7 +30,7 @@ type Trader struct {
 // Traders returns a row for everyone who can trade, and for any former member with a payment in the days.
 // Unless a person has had a refund, it reads their payments only back to their last trade.
 func Traders(a *coop.Acts, unit string, d Days) (all []Trader) {
-	imports, irregular := importsIn(a, unit), corrected(a, unit)
+	imports, irregular, back := importsIn(a, unit), corrected(a, unit), returnedIn(a, unit)
 	for id := range a.People.Members.All() {
 		x := d.sum(a.Ledger, account{AccountKey: ledger.AccountKey{Unit: unit, Owner: id}})
 		if x.count() == 0 && ledger.CheckPerson(a.People, id) != nil {
@@ -39,7 +41,7 @@ func Traders(a *coop.Acts, unit string, d Days) (all []Trader) {
 		}
 		t := Trader{Person: id, Opening: x.opening + x.brought, Out: x.spent, Closing: x.closing}
 		t.In = t.Closing - t.Opening + t.Out
-		if at, ok := d.lastTrade(a, x.AccountKey); ok {
+		if at, ok := d.lastTrade(a, x.AccountKey, back); ok {
 			t.Traded, t.LastTrade = at >= d.From, bank.DayOf(time.UnixMilli(at).In(d.Zone))
 		}
 		all = append(all, t)
@@ -48,7 +50,7 @@ func Traders(a *coop.Acts, unit string, d Days) (all []Trader) {
 }
 
 // lastTrade returns the time of an account's last trade before the end of the days.
-func (d Days) lastTrade(a *coop.Acts, k ledger.AccountKey) (last int64, ok bool) {
+func (d Days) lastTrade(a *coop.Acts, k ledger.AccountKey, back map[record.ID]int64) (last int64, ok bool) {
 	l := a.Ledger
 	last = math.MinInt64
 	mayBeLater := func(e ledger.Span) bool {
@@ -56,7 +58,7 @@ func (d Days) lastTrade(a *coop.Acts, k ledger.AccountKey) (last int64, ok bool)
 		return e.Latest > last && e.Earliest < d.Until
 	}
 	for e := range l.Spans(k, true, mayBeLater) {
-		if mayBeLater(e) && isTrade(a, l.PaymentAt(k, e.First)) {
+		if mayBeLater(e) && isTrade(a, l.PaymentAt(k, e.First), back) {
 			last, ok = e.ByDay(d.Zone).Latest, true
 		}
 	}
@@ -64,14 +66,27 @@ func (d Days) lastTrade(a *coop.Acts, k ledger.AccountKey) (last int64, ok bool)
 }
 
 // tradeLabels are the labels of the payments that people choose to make, unlike dues or imported balances.
-var tradeLabels = []string{"", deal.PaymentLabel, fund.LabelLeg, order.LabelCharge, shelf.TakeLabel}
+var tradeLabels = []string{deal.PaymentLabel, fund.LabelLeg, order.LabelCharge, shelf.TakeLabel}
 
-// isTrade reports whether a payment has such a label, and is neither a refund nor refunded in full. A plain payment to
-// the co-op, such as a donation, is none.
-func isTrade(a *coop.Acts, p ledger.Payment) bool {
-	label, _ := a.Ledger.Labels.Get(p.ID)
-	if label == "" && a.Ledger.IsFund(a.People, p.To) {
+// isTrade reports whether a payment is plain or has such a label, and is neither a refund nor wholly in back, the
+// result of [returnedIn]. A plain payment to the co-op, such as a donation, is none. A claim for time is one, and so is
+// a decided payment between two people that corrects no other.
+func isTrade(a *coop.Acts, p ledger.Payment, back map[record.ID]int64) bool {
+	if p.Reverses != (record.ID{}) || back[p.ID] >= p.Amount {
 		return false
 	}
-	return slices.Contains(tradeLabels, label) && p.Reverses == record.ID{} && a.Ledger.Reversible(p) > 0
+	switch label, _ := a.Ledger.Labels.Get(p.ID); label {
+	case "":
+		return !a.Ledger.IsFund(a.People, p.To)
+	case fund.LabelExpense:
+		booking, _ := a.Bank.Bookings.Get(p.ID)
+		return amount.IsHour(p.Unit) && booking.ReversedBy == record.ID{}
+	case books.LabelAdjustment:
+		target, _ := a.Books.Corrections.Get(p.ID)
+		was, corrects := a.Ledger.Payments.Get(target)
+		return a.People.Members.Has(p.From) && a.People.Members.Has(p.To) &&
+			(!corrects || was.Status != ledger.StatusAccepted)
+	default:
+		return slices.Contains(tradeLabels, label) && a.Ledger.Reversible(p) > 0
+	}
 }

@@ -44,6 +44,8 @@ type (
 		Day string `json:"day,omitempty"` // the day on which it happened, if it states one
 		// why the payer of an unpaid request with a day cannot answer it themselves: "no-device" or "gone"
 		PayerAbsent string `json:"payer_absent,omitempty"`
+		// the correction by which the members paid it after it was declined or cancelled
+		Decided *record.ID `json:"decided,omitempty"`
 		// set if it is a waiting slip that may have been paid in another way
 		Doubt *Said `json:"doubt,omitempty"`
 	}
@@ -168,6 +170,7 @@ func (v *View) payment(p ledger.Payment) Payment {
 		out.Pays, out.PaidBy, out.Acted = nil, out.Pays, v.acted(p.ID, p.To)
 		out.PayerAbsent = payerAbsence(v, p)
 	}
+	out.Decided = idOf(paidByDecision(v, p))
 	if back, ok := v.State.Ledger.Returned.Get(p.ID); ok {
 		out.Returned = v.amount(back, p.Unit)
 	}

@@ -112,6 +112,18 @@ func statedDay(v *View, p ledger.Payment) string {
 	return ""
 }
 
+// paidByDecision returns [Payment.Decided], or zero.
+func paidByDecision(v *View, p ledger.Payment) record.ID {
+	if p.Status == ledger.StatusDeclined || p.Status == ledger.StatusCancelled {
+		for id, target := range v.State.Books.Corrections.All() {
+			if target == p.ID {
+				return id
+			}
+		}
+	}
+	return record.ID{}
+}
+
 // payerAbsence returns [Payment.PayerAbsent] for a request.
 func payerAbsence(v *View, p ledger.Payment) string {
 	switch payer, _ := v.State.People.Members.Get(p.From); {

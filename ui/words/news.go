@@ -6,6 +6,7 @@ var newsMessages = Table{
 	"news/asks":             {Text: "{0} requested {1} from you"},
 	"news/came":             {Text: "{0} joined, approved by {1}"},
 	"news/declined":         {Text: "{0} declined your payment of {1}"},
+	"news/declined-slip":    {Text: "{0} declined your request to pay {1} to {2}"},
 	"news/declined-request": {Text: "{0} declined your request for {1}"},
 	"news/left":             {Text: "{0} left the co-op"},
 	"news/may-pay":          {Text: "{0} passed, so the treasury can pay it"},

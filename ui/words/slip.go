@@ -103,7 +103,7 @@ var slipWording = wording{
 			Text: "{0} is no longer in the co-op. Leave this slip out, and propose it with “Correct the books”",
 		},
 		"report/exchanged":        {Text: "exchanged between members"},
-		"slip/earlier":            {Text: "skipped, because it equals an earlier payment"},
+		"slip/earlier":            {Text: "skipped, because it was entered before"},
 		"slip/paid":               {Text: "will be paid at once"},
 		"slip/awaits":             {Text: "{0} will be asked to accept it"},
 		"slip/needs-signer":       {Text: "someone else will be asked to approve it for {0}"},

@@ -197,13 +197,13 @@ func TestSlipNotesArePrivateUnderTheBylaw(t *testing.T) {
 
 func TestSlipThatWasPaidMeanwhileIsNotTicked(t *testing.T) {
 	c := newPaperBank(t)
-	c.enter(c.slip(2, "Ana", maeve, "2"), c.slip(9, "Ana", maeve, "2"))
+	c.enter(c.slip(2, "Ana", maeve, "2"), c.slip(22, "Ana", maeve, "2"), c.slip(9, "Ana", maeve, "1"))
 	c.ana.Does(wish.Pay{Who: maeve, Amount: "2"})
 	c.sync()
 	page := c.ana.Get("/slips")
 	webtest.WantText(t, page, "may be the same exchange")
 	if ticked := strings.Count(page, `" checked>`); ticked != 1 {
-		t.Errorf("%d slips are ticked, want only that of the week before", ticked)
+		t.Errorf("%d slips are ticked, want only that with another amount", ticked)
 	}
 }
 
@@ -227,4 +227,16 @@ func TestSheetOfSlipsSurvivesAChangeOfName(t *testing.T) {
 	c.sync()
 	webtest.WantText(t, c.bo.Post("/slips/import", "do", "look", kit.TableField, sheet),
 		"is read as Anna Lima", "people and amount: 1")
+}
+
+func TestDecidedCorrectionsCountAsTheTradesTheyAre(t *testing.T) {
+	c := newPaperBank(t)
+	wrong, unpaid := c.enter(c.slip(40, jose, otherJose, "3")), c.enter(c.slip(40, "Ana", maeve, "1"))
+	c.ana.Does(wish.Decline{Payment: unpaid})
+	nodetest.Decide([]string{
+		"adjust:" + otherJose + "," + jose + ",3 hour,Twice," + wrong,
+		"adjust:Ana," + maeve + ",1 hour,Garden," + unpaid + ",day=" + c.daysAgo(40),
+	}, c.ana.House, c.bo.House)
+	webtest.WantText(t, c.ana.Get("/books/trading?last="+c.daysAgo(39)), "2 of 5", jose+" No trades yet")
+	webtest.WantText(t, c.ana.Get("/payments/"+unpaid), "Paid by a decision")
 }
