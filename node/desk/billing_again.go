@@ -1,11 +1,13 @@
 package desk
 
 import (
+	"cmp"
 	"slices"
 
 	"coop/crdt/bank"
 	"coop/crdt/hours"
 	"coop/crdt/invoice"
+	"coop/crdt/reason"
 	"coop/crdt/text"
 )
 
@@ -29,11 +31,42 @@ func (d *Desk) draftCancelled(x *InvoiceDraft) {
 			continue
 		}
 		x.Cancelled, x.cancelledTotal = append(x.Cancelled, b), x.cancelledTotal-note.Direct.Total
+		x.keepRetyped(b, items)
 		for _, l := range typedLines(b, items) {
 			if l.Rate != 0 && !slices.Contains(all.Tax().Rates, l.Rate) {
 				l.Rate = d.TaxRateOn(b.Last, x.Terms.Tax)
 			}
 			x.Lines, x.Typed = append(x.Lines, l), append(x.Typed, l)
+		}
+	}
+}
+
+// keepRetyped carries over what the treasurer changed in the time lines of a cancelled bill. Time that they moved to a
+// typed line would otherwise be charged twice. Hours that were corrected since change the drafted line.
+func (x *InvoiceDraft) keepRetyped(b invoice.Bill, items []hours.Item) {
+	for i, l := range x.Lines {
+		if !l.Time || l.Quantity <= 0 || slices.Contains(x.Typed, l) {
+			continue
+		}
+		var was []invoice.Line
+		for _, o := range b.Lines {
+			if o.Time && o.Quantity > 0 && o.First <= l.Last && l.First <= o.Last {
+				was = append(was, o)
+			}
+		}
+		shared := func(o invoice.Line) bool { return o != l && o.Time && o.Quantity > 0 && coversDay(was[0], o.First) }
+		if len(was) != 1 || slices.ContainsFunc(x.Lines, shared) {
+			continue
+		}
+		change := was[0].Quantity
+		for _, item := range items {
+			if item.Minutes > 0 && coversDay(was[0], item.Day) {
+				change -= item.Minutes
+			}
+		}
+		if change != 0 && l.Quantity+change > 0 {
+			x.Lines[i].Text, x.Lines[i].Quantity = was[0].Text, l.Quantity+change
+			x.Doubt = cmp.Or(x.Doubt, reason.New("billing/kept-edit", l.First.String()))
 		}
 	}
 }

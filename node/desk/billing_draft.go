@@ -115,6 +115,7 @@ func (d *Desk) draftTime(x *InvoiceDraft, item hours.Item) {
 		if l.Price, l.Rate = charged.Price, charged.Rate; l.Price == 0 {
 			return
 		}
+		l.Quantity = max(l.Quantity, -charged.Quantity)
 	case slices.ContainsFunc(prices, func(p invoice.Price) bool { return p.Covers || l.Price == 0 }):
 		return
 	case l.Price == 0:

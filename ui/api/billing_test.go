@@ -400,3 +400,14 @@ func TestCorrectionOfARetypedLineIsQuestioned(t *testing.T) {
 		k.wantBilled(corrected, draft.Warnings[0].Code, "billing/retyped")
 	}
 }
+
+func TestBillingAgainKeepsTimeThatMovedToAnotherLine(t *testing.T) {
+	t.Parallel()
+	k := newBilling(t)
+	k.workForElm("9", "2024-02-05")
+	split := []wish.InvoiceLine{{Text: "Coding", Quantity: "5:00", From: "2024-02-05"}, {Text: "Review", Quantity: "4:00", Price: "160"}}
+	k.do(wish.CreditInvoice{Invoice: k.do(wish.IssueInvoice{Client: "Elm", Replace: true, Lines: split}), Rebill: true})
+	again := wish.IssueInvoice{Client: "Elm"}
+	k.wantBilled("warnings of the edit and of another total",
+		[]bool{k.draftWarns(again, "billing/kept-edit"), k.draftWarns(again, "billing/again")}, "[true false]")
+}

@@ -13,6 +13,10 @@ var billingWording = wording{
 			Text: "the cancelled invoice was for {0} after any credits. Check the lines of this one, " +
 				"and add any discount again",
 		},
+		"billing/kept-edit": {
+			Text: "the cancelled invoice changed the time for the work from {0}, and this draft keeps that change. " +
+				"Check each line if hours were corrected since",
+		},
 		"billing/retyped": {
 			Text: "the hours of {0} were corrected, but invoice {1} did not charge the time as it was recorded. " +
 				"Compare with that invoice, and change the line if necessary",
