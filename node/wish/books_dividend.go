@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"coop/crdt/bank"
 	"coop/crdt/books"
 	"coop/crdt/member"
 	"coop/crdt/menu"
@@ -17,7 +18,7 @@ import (
 func dividendFields() []field {
 	period := func(name, syntax string, label *reason.Reason, at func(*books.DividendBody) *books.PeriodNumber) field {
 		form := FormField{Name: name, Input: InputSelect, Label: label, Empty: reason.New("form/no-audit")}
-		return offering(auditedChoices, bodyField(form, syntax,
+		return offering(auditedChoices(name == "from"), bodyField(form, syntax,
 			func(a *Author, typed string, _ Values, b *books.DividendBody) error {
 				p, err := desk.FindPeriod(a.State, typed)
 				*at(b) = p.Number
@@ -61,13 +62,29 @@ func dividendFields() []field {
 	}
 }
 
-func auditedChoices(d *desk.Desk) (choices []Choice) {
-	last := d.State.BooksEnv().LastAudited()
-	for n, p := range d.State.Books.Periods.Down(last) {
+// auditedChoices offers the audited periods. It selects the last or, with first, the earliest that ends in its
+// financial year and has had no dividend.
+func auditedChoices(first bool) func(*desk.Desk) []Choice {
+	return func(d *desk.Desk) []Choice { return auditedPeriods(d, first) }
+}
+
+func auditedPeriods(d *desk.Desk, first bool) (choices []Choice) {
+	last, _ := d.State.Books.Periods.Get(d.State.BooksEnv().LastAudited())
+	year, selected := d.State.YearEnv().Of(bank.DayOf(last.First.Start())), 0
+	var paid books.PeriodNumber
+	for _, dividend := range d.State.Books.Dividends.All() {
+		paid = max(paid, dividend.Terms.To)
+	}
+	for n, p := range d.State.Books.Periods.Down(last.Number) {
+		if first && n > paid && p.Until > year.First {
+			selected = len(choices)
+		}
 		choices = append(choices, Choice{
-			Value: strconv.Itoa(int(n)), Selected: n == last,
-			Label: reason.New("form/period", uint32(n), p.First.Start().Format("2006-01")),
+			Value: strconv.Itoa(int(n)), Label: reason.New("form/period", uint32(n), p.First.Start().Format("2006-01")),
 		})
+	}
+	if choices != nil {
+		choices[selected].Selected = true
 	}
 	return choices
 }
