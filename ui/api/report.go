@@ -149,7 +149,7 @@ func getReport(v *View, q ReportQ) (out ReportA, err error) {
 	if !edition.Of(v.State.People).Books.Clients { // programs know this name
 		assetNames[report.Suppliers] = reason.New("report/supplier-advances")
 	}
-	out.Assets, out.Liabilities = w.side(r.Assets, assetNames), w.side(r.Liabilities, creditNames)
+	out.Assets, out.Liabilities = w.side(r.Assets, assetNames), w.side(r.Liabilities, w.v.liabilityNames())
 	out.Equity = w.side(r.Equity, nil)
 	out.Debtors, out.Creditors = w.debts(r.Debtors, q.Limit), w.debts(r.Creditors, q.Limit)
 	if out.ByDay = r.ByDay; out.To != nil && !r.ByDay {

@@ -6,6 +6,7 @@ import (
 	"coop/crdt/record"
 	"coop/node/report"
 	"coop/ui/words"
+	"maps"
 )
 
 // debtNames names the sums among the assets.
@@ -24,6 +25,15 @@ var creditNames = map[report.Class]*reason.Reason{
 	report.Pay:           reason.New("wage/owed"),
 	report.Suppliers:     reason.New("report/supplier-invoices"),
 	report.Suspense:      reason.New("report/suspense"),
+}
+
+// liabilityNames returns [creditNames] in the words of this co-op. Clients' deposits are among the suppliers' accounts.
+func (v *View) liabilityNames() map[report.Class]*reason.Reason {
+	names := maps.Clone(creditNames)
+	if v.UsesClients() {
+		names[report.Suppliers] = reason.New("report/client-credit")
+	}
+	return names
 }
 
 var categoryNames = map[report.Category]*reason.Reason{
@@ -85,7 +95,7 @@ func (w reportWriter) title(x report.Account) (number, name string) {
 	case x.Class != "" && x.Section == report.Assets:
 		title = debtNames[x.Class]
 	case x.Class != "":
-		title = creditNames[x.Class]
+		title = w.v.liabilityNames()[x.Class]
 	}
 	return number, heading(w.v.speaker, title)
 }

@@ -51,6 +51,7 @@ var reportWording = wording{
 		"report/unpaid-payouts":    {Text: "unpaid payouts"},
 		"report/unidentified-in":   {Text: "unidentified money in"},
 		"report/unidentified-out":  {Text: "unidentified money out"},
+		"report/client-credit":     {Text: "owed to suppliers and clients"},
 		"report/supplier-invoices": {Text: "owed to suppliers"},
 		"report/surplus":           {Text: "surplus or deficit"},
 		"report/suspense":          {Text: "in transit or unidentified"},
