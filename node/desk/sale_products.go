@@ -243,7 +243,7 @@ func offerOrder(a *coop.Acts, o order.Order, offer func(Product) bool) bool {
 	for x := range a.Orders.Offered(o) {
 		p := orderProduct(a, o, x.Article)
 		p.Deposit, p.Place, p.Untaxed = a.Orders.DepositOf(o, x.Article), place, x.Article.Tax == 0
-		p.CartKey = ledger.PartyOf(p.lasting, o.ID).String()[:productKeyLen]
+		p.CartKey = ledger.PartyOf(p.lasting, o.ID, "cart").String()[:productKeyLen] // series may be o.ID
 		p.lasting = ledger.PartyOf(p.lasting, series)
 		if p.Limited && x.Listed {
 			if lots == nil {

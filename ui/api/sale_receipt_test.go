@@ -181,6 +181,7 @@ func TestProductKeysStayWithTheirDay(t *testing.T) {
 	h.do(h.ana, wish.CloseOrder{Order: thursday})
 	h.do(h.ana, wish.OpenNextOrder{Order: thursday})
 	after := products() // Saturday, and next Thursday
+	ana.shows("false false", before[0].CartKey == after[1].Key, before[1].CartKey == after[0].Key)
 	ana.shows("true true true false", after[0].Key == before[1].Key, after[0].CartKey == before[1].CartKey,
 		after[1].Key == before[0].Key, after[1].CartKey == before[0].CartKey)
 }
