@@ -233,7 +233,7 @@ func (x act) credit(b CreditBody) error {
 	if at < 0 {
 		return reason.New("order/no-portion", b.Member, sold[i].Name)
 	}
-	if m, _ := x.People.Members.Get(b.Member); m.Gone() {
+	if m, _ := x.People.Members.Get(b.Member); m.Gone() && !x.People.Has(member.SettledOrders) {
 		return reason.New("order/refund-gone", b.Member)
 	}
 	if receipt[at].Refunded != b.Refunded {

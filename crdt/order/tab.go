@@ -8,6 +8,7 @@ import (
 
 	"coop/crdt/arith"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 )
@@ -207,7 +208,8 @@ func (x act) adjust(b AdjustBody) error {
 	chargesFirst := func(a, b Change) int { return cmp.Compare(cmp.Compare(b.Amount, 0), cmp.Compare(a.Amount, 0)) }
 	var collected int64
 	for _, c := range slices.SortedStableFunc(slices.Values(b.Changes), chargesFirst) {
-		if err := x.checkCustomer(c.Member); err != nil {
+		tookPart := x.People.Has(member.SettledOrders) && x.tabs.Has(Key{In: o.ID, Of: c.Member})
+		if err := x.checkCustomer(c.Member); err != nil && !tookPart {
 			return err
 		}
 		t := x.TabOf(o.ID, c.Member)

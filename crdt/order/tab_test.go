@@ -299,3 +299,14 @@ func TestBadAdjustmentsChangeNothing(t *testing.T) {
 	w.refuse(ana, order.KindAdjust, w.adjustment(id, change(bo, 1)), "order/range")
 	w.expect(bo, -1100, 0)
 }
+
+func TestLeaverGetsRefunds(t *testing.T) {
+	w := newWorld5(t)
+	id := w.openAtMill(piece("a", 100, 1))
+	w.save(bo, id, w.want(id, "a", 3))
+	w.finish(id)
+	w.expel(bo)
+	w.do(ana, order.KindCredit, order.CreditBody{Order: id, Code: "a", Member: bo, Count: 1})
+	w.do(ana, order.KindAdjust, order.AdjustBody{Order: id, Note: "Discount", Changes: []order.Change{{Member: bo, Amount: -20}}})
+	w.expect(bo, -180, 0)
+}
