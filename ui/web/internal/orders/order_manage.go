@@ -87,6 +87,9 @@ func enterPlainInvoice(v *kit.Visit) (string, error) {
 }
 
 func settleOrder(v *kit.Visit) (string, error) {
+	if v.Typed("amount") != "" { // the invoice can change the amounts, so they need another review
+		return enterPlainInvoice(v)
+	}
 	w := wish.SettleOrder{Order: v.PathValue("id"), Charged: v.Typed("charged"), Gross: v.Typed("gross"),
 		Owed: v.Typed("owed"), Invoiced: v.Typed("invoiced")}
 	if v.Typed("leftovers") != "" {
