@@ -127,6 +127,9 @@ func (correctionSubject) readNews(r *newsReader, n News, kind string, ref histor
 		b, _ := decodeFields[order.PortionsBody](r.Load(ref))
 		switch {
 		case !slices.ContainsFunc(b.Portions, func(p order.MemberPortion) bool { return p.Member == r.Me.ID }):
+			if kind == order.KindEnter {
+				r.readShortage(n, b)
+			}
 		case kind == order.KindEnter:
 			r.notify(n, WhyAccount, b.Order, reason.New("order/news-entered", n.by, r.orderTitle(b.Order)))
 		default:
@@ -151,6 +154,24 @@ func (correctionSubject) readNews(r *newsReader, n News, kind string, ref histor
 			amount, title := r.debtAmount(debt)
 			r.notify(n, WhyAccount, b.Order, reason.New("order/news-waived", n.by, amount, title))
 		}
+	}
+}
+
+// readShortage tells the user if too little is ordered of an article that a buyer entered for someone else.
+func (r *newsReader) readShortage(n News, b order.PortionsBody) {
+	o, _ := r.State.Orders.Orders.Get(b.Order)
+	mine := r.myArticles(o.ID, codesOf(b.Portions, func(p order.MemberPortion) string { return p.Code }))
+	if mine == nil || o.Status != order.Closed {
+		return
+	}
+	var short []string
+	for _, lot := range r.State.Orders.Allocate(o).Lots {
+		if c, _ := lot.ClaimOf(r.basketKey(o.ID).Of); c.Quantity < c.Count && slices.Contains(mine, lot.Name) {
+			short = append(short, lot.Name)
+		}
+	}
+	if short != nil {
+		r.notify(n, WhyAccount, o.ID, reason.New("order/news-shared", n.by, o.Title, short))
 	}
 }
 

@@ -113,3 +113,37 @@ func followsWeights(d *desk.Desk, id record.ID, lot order.Lot) bool {
 	}
 	return false
 }
+
+// Doubts names the other people who would get less because of w. It has none if w is invalid.
+func (w EnterBasket) Doubts(d *desk.Desk) []*reason.Reason {
+	o, _ := desk.FindOrder(d.State, w.Order)
+	who, _ := d.FindBasketOwner(o, w.Who)
+	statements, err := w.Statements(&Author{Desk: d})
+	if err != nil || o.Status != order.Closed {
+		return nil
+	}
+	trial := d.Coop.Trial(d.Device)
+	for _, s := range statements {
+		if trial.Apply(trial.NextID(), s.Kind, s.Body) != nil {
+			return nil
+		}
+	}
+	changed, _ := trial.Acts().Orders.Orders.Get(o.ID)
+	after := trial.Acts().Orders.Allocate(changed).Lots
+	var losses []*reason.Reason
+	for i, lot := range d.State.Orders.Allocate(o).Lots {
+		var losers []record.ID
+		for _, was := range lot.Claims {
+			if is, _ := after[i].ClaimOf(was.Member); was.Member != who && is.Quantity < min(was.Quantity, was.Count) {
+				losers = append(losers, was.Member)
+			}
+		}
+		if losers != nil {
+			losses = append(losses, reason.New("order/late-for", lot.Name, losers))
+		}
+	}
+	if losses == nil {
+		return nil
+	}
+	return []*reason.Reason{reason.New("order/doubt-takes", losses)}
+}

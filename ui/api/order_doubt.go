@@ -12,6 +12,7 @@ type (
 		Basket   *wish.FillBasket   `json:"basket,omitempty"`
 		Delivery *wish.DeliverOrder `json:"delivery,omitempty"`
 		HandOut  *wish.HandOut      `json:"hand_out,omitempty"`
+		Entered  *wish.EnterBasket  `json:"entered,omitempty"`
 	}
 
 	// DoubtsA has a question for each such quantity. It is empty for an invalid command.
@@ -29,6 +30,9 @@ func findDoubts(v *View, q DoubtsQ) (DoubtsA, error) {
 	}
 	if q.Delivery != nil {
 		out.Doubts = appendEach(out.Doubts, q.Delivery.Doubts(v.Desk), v.localize)
+	}
+	if q.Entered != nil {
+		out.Doubts = appendEach(out.Doubts, q.Entered.Doubts(v.Desk), v.localize)
 	}
 	if q.HandOut != nil {
 		out.Doubts = appendEach(out.Doubts, q.HandOut.Doubts(v.Desk), v.localize)

@@ -163,6 +163,11 @@ var seriesWording = wording{
 			Hint:   "enter the price of one piece or kilogram",
 			Status: Usage,
 		},
+		"order/news-shared": {Text: "{0} changed another basket in the order {1q}. You get less than you ordered of {2}"},
+		"order/doubt-takes": {
+			Text: "with this basket, there would be less {0}",
+			Hint: "change the number of cases or this quantity, unless they agree to share",
+		},
 		"order/doubt-weight": {
 			Text:   "a portion of {0q} would weigh {1} g, but {2} g were ordered",
 			Hint:   "if you meant grams, add g to the number",

@@ -109,6 +109,9 @@ settlement, the member is asked to accept whatever goes beyond the maximum that 
 				return err
 			}
 			w := wish.EnterBasket{Order: a[0], Who: a[1], Lines: lines}
+			if err := askAboutDoubts(t, c.Context(), api.DoubtsQ{Entered: &w}); err != nil {
+				return err
+			}
 			return changeOrder(t, c.Context(), w, w.Order, func(o api.OrderA) string {
 				return t.Tr("basket saved. The net value is now %s", t.Sum(o.Value, o.Unit))
 			})

@@ -78,11 +78,13 @@ type enterPage struct {
 	Member   *api.OrderMember
 	Customer bool // whether Member is a customer, to whose basket no article can be added
 	NewRows  []int
+	Doubted  string // see [confirmDoubts]
 }
 
 func showEnteredBasket(v *api.View, r *kit.Visit) (kit.Page, error) {
 	o, to, err := correctedOrder(v, r, order.Open, order.Closed)
 	d, chosen := enterPage{OrderA: o}, r.FormValue("who")
+	d.Doubted, _ = r.Result.(string)
 	if o.Status == order.Closed.String() {
 		d.People, chosen = v.Customers(), basketOwner(v, o, chosen)
 	} else if o.Members = nil; to == "" && len(withCustomers(v, o).Members) == 0 { // members change their own
@@ -135,6 +137,9 @@ func enterBasket(v *kit.Visit) (string, error) {
 		if l.Code != "" {
 			w.Lines = append(w.Lines, l)
 		}
+	}
+	if err := v.ReadView(func(at *api.View) error { return confirmDoubts(v, w.Doubts(at.Desk)) }); err != nil {
+		return "", err
 	}
 	return v.SignAndConfirm(w, v.Say("The basket is saved. Check whether you need to order more."),
 		orderPath(v)+"/baskets?who="+url.QueryEscape(w.Who))
