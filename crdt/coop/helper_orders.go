@@ -88,6 +88,9 @@ func (s *step) releaseEnded(payments []ledger.Payment, deals []deal.Deal) {
 // releasePurchase runs after a refund from the shelf. One that waits for a review has returned no money.
 func (s *step) releasePurchase(r *record.Record) {
 	b, _ := s.Shop.Bookings.Get(fieldsBody[shelf.BookingBody](r).Booking)
+	if b.Status != shelf.Reversed { // only empties came back
+		return
+	}
 	if c, _ := s.Allowances.Costs.Get(ledger.DerivedID(b.ID, shelf.RefundLabel, b.By)); c.Status != allowance.Waiting {
 		s.releaseAll(ledger.AccountKey{Unit: b.Unit, Owner: b.By}, b.ID)
 	}

@@ -53,6 +53,8 @@ func (s *State) ApplyIn(env order.Env, by member.Member, r *record.Record) error
 		return reason.New("shelf/no-booking", body.Booking.Short())
 	case b.Status == Reversed:
 		return reason.New("shelf/reversed")
+	case r.Kind == KindRefund && body.Empties != 0:
+		return a.refundEmpties(b, body)
 	case r.Kind == KindRefund:
 		return a.refund(b)
 	case b.By != by.ID:
@@ -243,7 +245,7 @@ func (a act) refund(b Booking) error {
 		Time: a.r.Time,
 	}
 	if b.Status == Paid {
-		refund.Amount = b.Total
+		refund.Amount = b.Total - a.emptiesOf(b.ID).Amount
 	}
 	b.Status = Reversed
 	a.putBooking(b)

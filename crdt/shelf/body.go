@@ -59,6 +59,12 @@ type TakeLine struct {
 // BookingBody is a body that names a booking.
 type BookingBody struct {
 	Booking record.ID `field:"1"`
+
+	// With Empties, a refund returns only the deposit of that many containers.
+	Empties  int64  `field:"2,since=5"`
+	Line     uint32 `field:"3,since=5"` // counted from 0
+	Deposit  int64  `field:"4,since=5"` // minor units for each
+	Returned int64  `field:"5,since=5"` // [State.Returned] as the author saw it
 }
 
 func checkLineCount(n int) error {

@@ -94,6 +94,8 @@ type State struct {
 	// former has each item as it was before it was last removed or got another unit or measure, by [ItemID].
 	// The row is zero once those terms have lapsed.
 	former table.Table[record.ID, Item]
+
+	empties table.Table[record.ID, empties] // by booking
 }
 
 // EditTables lists the tables that rules version 3 added.

@@ -142,7 +142,7 @@ func (shelfSubject) readNews(r *newsReader, n News, kind string, ref history.Ref
 		return
 	}
 	body, _ := decodeFields[shelf.BookingBody](r.Load(ref))
-	if b, _ := r.State.Shop.Bookings.Get(body.Booking); b.By == r.Me.ID {
+	if b, _ := r.State.Shop.Bookings.Get(body.Booking); b.By == r.Me.ID && body.Empties == 0 {
 		r.notify(n, WhyAccount, b.ID, r.refundNews(b.ID, n, reason.New("news/shelf-refund", n.by, b.ID)))
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/crdt/shelf"
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/desk"
@@ -81,7 +82,7 @@ func (w ReturnEmpties) Statements(a *Author) (all []Statement, err error) {
 	if err := cmp.Or(a.checkBuyer(), err); err != nil {
 		return nil, err
 	}
-	out := a.EmptiesOf(who.ID)
+	out, fromShelf := a.EmptiesOf(who.ID), a.ShelfEmptiesOf(who.ID)
 	for _, l := range w.Lines {
 		typed := text.Line(l.Code)
 		count, err := ReadQuantity(order.Article{Name: typed, Per: 1}, l.Count)
@@ -89,9 +90,10 @@ func (w ReturnEmpties) Statements(a *Author) (all []Statement, err error) {
 			return nil, err
 		}
 		left := count
+		isMeant := func(x order.Article) bool { return text.Same(x.Name, typed) || text.Same(x.Code, typed) }
 		for i, e := range out {
 			n := min(left, e.Left())
-			if n == 0 || !text.Same(e.Article.Name, typed) && !text.Same(e.Article.Code, typed) {
+			if n == 0 || !isMeant(e.Article) {
 				continue
 			}
 			all = append(all, fieldStatement(order.KindCredit, order.CreditBody{
@@ -102,6 +104,13 @@ func (w ReturnEmpties) Statements(a *Author) (all []Statement, err error) {
 				return nil, err
 			}
 			left -= n
+		}
+		for i, e := range fromShelf {
+			if n := min(left, e.Refund.Empties); n > 0 && isMeant(e.Article) {
+				rest := &fromShelf[i].Refund
+				e.Refund.Empties, rest.Empties, rest.Returned, left = n, rest.Empties-n, rest.Returned+n, left-n
+				all = append(all, fieldStatement(shelf.KindRefund, e.Refund)...)
+			}
 		}
 		if left > 0 {
 			return nil, reason.New("order/empties-count", who.ID, count-left, typed)

@@ -237,3 +237,40 @@ func TestSplitSeriesAsksWhichOrderWasMeant(t *testing.T) {
 	ana.Does(wish.RepeatBasket{Order: tuesday})
 	wantAsked(false)
 }
+
+func TestEmptiesFromTheShelfComeBackOnce(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	bo := others[0]
+	id := ana.Does(wish.OpenOrder{SupplierFile: euroList("code,name,price,deposit\nj,Juice,1,0.25\n")}).String()
+	fillBasket(ana, id, "j")
+	ana.Does(wish.CloseOrder{Order: id})
+	ana.Does(wish.DeliverOrder{Order: id})
+	ana.Does(wish.HandOut{Order: id, Portions: []wish.HandedPortion{{Code: "j", Who: "Ana", Quantity: "0"}}})
+	ana.Does(wish.SettleOrder{Order: id})
+	ana.Does(wish.ShelveSurplus{Order: id})
+	nodetest.AwaitSame(ana, bo)
+	booking := bo.Does(wish.TakeFromShelf{Items: []wish.TakenItem{{Code: "j", Quantity: "2"}}})
+	nodetest.AwaitSame(ana, bo)
+	balance := func() int64 { return ana.See().State.Ledger.Account(newestOrder(ana).Account(bo.See().Me.ID)).Balance }
+	one := wish.ReturnEmpties{Who: "Bo", Lines: []wish.EnteredLine{{Code: "juice", Count: "1"}}}
+	ana.Does(one)
+	ana.Does(one)
+	ana.Refuses(one, "order/empties-count")
+	kept := balance()
+	if ana.Does(wish.RefundBooking{Booking: booking.String()}); kept != -200 || balance() != 0 {
+		t.Errorf("the balance is %d after the empties, and %d after the reversal", kept, balance())
+	}
+}
+
+func TestLateBasketNamesWhoGetsLess(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, true, "Bo")
+	id := ana.Does(wish.OpenOrder{SupplierFile: euroList("code,name,price,case\nm,Milk,1,6\n")}).String()
+	ana.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "m", Count: "6"}}})
+	ana.Does(wish.CloseOrder{Order: id})
+	for count, want := range map[string]int{"3": 1, "6": 0} {
+		w := wish.EnterBasket{Order: id, Who: "Bo", Lines: []wish.EnteredLine{{Code: "m", Count: count}}}
+		if got := nodetest.Ask(ana, w.Doubts); len(got) != want {
+			t.Errorf("a basket of %s has the doubts %v", count, got)
+		}
+	}
+}

@@ -34,14 +34,21 @@ func showEmpties(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if i := slices.IndexFunc(d.People, func(w api.Who) bool { return w.ID.String() == r.FormValue("who") }); i >= 0 {
 		d.Member = &d.People[i]
 		for _, e := range v.EmptiesOf(d.Member.ID) {
-			at := slices.IndexFunc(d.Rows, func(row emptiesRow) bool { return text.Same(row.Name, e.Article.Name) })
-			if at < 0 {
-				at, d.Rows = len(d.Rows), append(d.Rows, emptiesRow{Name: e.Article.Name})
-			}
-			d.Rows[at].Left += e.Left()
+			d.add(e.Article.Name, e.Left())
+		}
+		for _, e := range v.ShelfEmptiesOf(d.Member.ID) {
+			d.add(e.Article.Name, e.Refund.Empties)
 		}
 	}
 	return kit.Page{Template: "order-empties", Title: "Returned empties", Data: d, Style: orderStyle}, nil
+}
+
+func (d *emptiesPage) add(name string, count int64) {
+	at := slices.IndexFunc(d.Rows, func(row emptiesRow) bool { return text.Same(row.Name, name) })
+	if at < 0 {
+		at, d.Rows = len(d.Rows), append(d.Rows, emptiesRow{Name: name})
+	}
+	d.Rows[at].Left += count
 }
 
 // Count formats the number of containers.
