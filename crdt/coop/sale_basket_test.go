@@ -324,15 +324,3 @@ func TestBuyerDoesNotReviewGoodsThatTheyAddedToASale(t *testing.T) {
 		})
 	}
 }
-
-func TestLooseWeightsAddUpBeforeTheyAreRounded(t *testing.T) {
-	m := newMarket(t)
-	first, second := m.sell(cheese, 250), m.sell(cheese, 250)
-	m.step(order.KindClose)
-	m.deliver()
-	for _, who := range []record.ID{first, second} {
-		lot := m.allocation().Lots[1]
-		c, _ := lot.ClaimOf(who)
-		equal(t, "ordered, left over and the portion", [3]int64{lot.Ordered, lot.Surplus, c.Quantity}, [3]int64{500, 0, 250})
-	}
-}

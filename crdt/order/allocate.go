@@ -68,7 +68,6 @@ type Lot struct {
 	Customers int64 // the part of Delivered that all customers get
 
 	spare, unordered int64 // the counts of the claims that yield: those that are still bought, and the others
-	padding          int64 // what customers' weights gained by being rounded up to a step; 0 before rules version 5
 	paidDeposit      int64 // see [State.DepositOf]; only set if a claim is measured
 }
 
@@ -134,9 +133,6 @@ func (s *State) Demand(o Order) Allocation {
 			}
 		}
 		lot.Ordered = m.Cases * lot.Case
-		if lot.Weighed() && s.KeepsSettled(o) {
-			lot.dropPadding(s.SellsOwn(o))
-		}
 		lot.Delivered = lot.Ordered
 		if l := listed[i]; l.Arrived {
 			lot.Delivered, lot.Net = l.Quantity, l.Net
@@ -289,7 +285,7 @@ func (a Allocation) Settlement(o Order) SettleBody {
 
 // shares returns how many steps each claim gets.
 func (lot *Lot) shares(o Order) []int64 {
-	steps, wanted := lot.stepsIn(lot.Delivered-lot.Promised, lot.padding, lot.Count), lot.Count/lot.Step
+	steps, wanted := max(0, lot.Delivered-lot.Promised)/lot.Step, lot.Count/lot.Step
 	counts, tolerances := make([]int64, len(lot.Claims)), make([]int64, len(lot.Claims))
 	for i, c := range lot.Claims {
 		if !c.yields {

@@ -167,7 +167,7 @@ func (lot *Lot) isDisturbed() bool {
 // shareRest gives the collected and recorded portions what they have, and shares what is left among the others. Nobody
 // gets more beyond their count than their ordinary share had.
 func (lot *Lot) shareRest(o Order) {
-	left, wanted, padding := lot.Delivered-lot.Promised, int64(0), int64(0)
+	left, wanted := lot.Delivered-lot.Promised, int64(0)
 	counts, extras := make([]int64, len(lot.Claims)), make([]int64, len(lot.Claims))
 	for i := range lot.Claims {
 		switch c := &lot.Claims[i]; {
@@ -178,10 +178,10 @@ func (lot *Lot) shareRest(o Order) {
 			left -= c.Quantity
 		default:
 			counts[i], extras[i] = c.Count/lot.Step, max(0, c.Quantity-c.Count)/lot.Step
-			wanted, padding = wanted+counts[i], padding+c.padding()
+			wanted += counts[i]
 		}
 	}
-	steps, share := lot.stepsIn(left, padding, wanted*lot.Step), lot.cutLargestFirst
+	steps, share := max(0, left)/lot.Step, lot.cutLargestFirst
 	if lot.servesInLogOrder(o) {
 		share = lot.inLogOrder
 	}

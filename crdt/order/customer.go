@@ -223,34 +223,3 @@ func (x act) billCustomers(o Order) (paid int64) {
 	}
 	return paid
 }
-
-// padding returns by how much a customer's weight was rounded up to a step.
-func (c Claim) padding() int64 {
-	if !c.Customer || c.yields || c.unordered {
-		return 0
-	}
-	return c.Count - c.asked
-}
-
-// dropPadding keeps goods without cases from being ordered for the rounding alone. A supplier still gets whole steps.
-func (lot *Lot) dropPadding(own bool) {
-	for _, c := range lot.Claims {
-		lot.padding += c.padding()
-	}
-	switch {
-	case lot.CasesSet || lot.Case != lot.Step || lot.Ordered < lot.Count:
-	case own:
-		lot.Ordered -= lot.padding
-	default:
-		lot.Ordered -= lot.padding / lot.Step * lot.Step
-	}
-}
-
-// stepsIn returns how many steps can be shared of some goods. If those cover the counts without their padding, which
-// nobody gets, it counts as well.
-func (lot *Lot) stepsIn(goods, padding, counts int64) int64 {
-	if goods = max(0, goods); goods+padding >= counts {
-		goods += padding
-	}
-	return goods / lot.Step
-}
