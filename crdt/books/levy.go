@@ -59,7 +59,14 @@ func (b LevyBody) Check() error {
 
 // SetLevy sets or ends a levy, as the effect of a decision.
 func (e Env) SetLevy(b LevyBody) error {
-	if open, ok := e.Books.Open(e.People); b.From != 0 && (!ok || open.First < Month(b.From)) {
+	open, ok := e.Books.Open(e.People)
+	if ok {
+		e.startScheduledLevies(open.First) // so that they do not replace this later decision
+	}
+	if b.Ends() && e.dropScheduled(b) && b.From == 0 && !e.Ledger.Levies.Has(ledger.LevyName(b.Name)) {
+		return nil
+	}
+	if b.From != 0 && (!ok || open.First < Month(b.From)) {
 		return e.scheduleLevy(b)
 	}
 	return e.startLevy(b)

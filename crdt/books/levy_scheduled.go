@@ -4,6 +4,7 @@ import (
 	"iter"
 
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/table"
@@ -42,7 +43,7 @@ func (e Env) ScheduledLevies() iter.Seq2[LevyBody, record.ID] {
 		}
 		for _, s := range e.Books.scheduled.Clone().All() {
 			var b LevyBody
-			if record.UnmarshalFields(s.Body, &b, e.People.Rules) == nil && !yield(b, s.Decision) {
+			if record.UnmarshalFields(s.Body, &b, member.Rules) == nil && !yield(b, s.Decision) {
 				return
 			}
 		}
@@ -61,4 +62,15 @@ func (e Env) startScheduledLevies(first Month) {
 
 func (b LevyBody) scheduleKey() table.Link {
 	return table.Link{Rank: b.From, ID: ledger.PartyOf(b.Name, b.Class)}
+}
+
+// dropScheduled removes the changes that would revive a levy after its end, and reports whether there were any.
+func (e Env) dropScheduled(end LevyBody) (dropped bool) {
+	for b := range e.ScheduledLevies() {
+		if b.Name == end.Name && !b.Class && b.From >= end.From {
+			e.Books.scheduled.Delete(b.scheduleKey())
+			dropped = true
+		}
+	}
+	return dropped
 }
