@@ -245,7 +245,10 @@ func (a act) refund(b Booking) error {
 		Time: a.r.Time,
 	}
 	if b.Status == Paid {
-		refund.Amount = b.Total - a.emptiesOf(b.ID).Amount
+		refund.Amount = b.Total
+	}
+	for _, e := range a.EmptiesOf(a.allowances, b.ID) {
+		refund.Amount = max(0, refund.Amount-e.Amount)
 	}
 	b.Status = Reversed
 	a.putBooking(b)

@@ -1,35 +1,56 @@
 package shelf
 
 import (
+	"slices"
+
+	"coop/crdt/allowance"
 	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/table"
 )
 
-// empties has the containers of one booking whose deposit was refunded.
-type empties struct {
+// maxEmptiesRefunds is how many refunds of deposits one booking can have.
+const maxEmptiesRefunds = 200
+
+// Empties is one refund of the deposits of a booking's line.
+type Empties struct {
 	_      struct{} `cbor:",toarray"`
-	Counts []int64  // by line
-	Amount int64    // minor units
+	Line   uint32
+	Count  int64
+	Amount int64     // minor units
+	ID     record.ID // of its payment and its cost
+}
+
+// empties is the stored form of those of one booking.
+type empties struct {
+	_   struct{} `cbor:",toarray"`
+	All []Empties
 }
 
 // EmptiesTables is like [State.Tables], for the table that rules version 5 added.
 func (s *State) EmptiesTables() []table.Any { return []table.Any{&s.empties} }
 
-func (s *State) emptiesOf(booking record.ID) (e empties) {
-	if s.empties != (State{}).empties { // not under older rules
-		e, _ = s.empties.Get(booking)
+// EmptiesOf returns a booking's refunds of deposits, without those that a second signer declined.
+func (s *State) EmptiesOf(costs *allowance.State, booking record.ID) []Empties {
+	if s.empties == (State{}).empties { // older rules
+		return nil
 	}
-	return e
+	stored, _ := s.empties.Get(booking)
+	return slices.DeleteFunc(slices.Clone(stored.All), func(e Empties) bool {
+		c, _ := costs.Costs.Get(e.ID)
+		return c.Status == allowance.Declined
+	})
 }
 
 // Returned returns how many containers of a booking's line have come back.
-func (s *State) Returned(booking record.ID, line int) int64 {
-	if counts := s.emptiesOf(booking).Counts; line < len(counts) {
-		return counts[line]
+func (s *State) Returned(costs *allowance.State, booking record.ID, line uint32) (n int64) {
+	for _, e := range s.EmptiesOf(costs, booking) {
+		if e.Line == line {
+			n += e.Count
+		}
 	}
-	return 0
+	return n
 }
 
 // refundEmpties pays back deposits. The shelf does not know them, so only the price and the allowance limit them.
@@ -39,22 +60,21 @@ func (a act) refundEmpties(b Booking, body BookingBody) error {
 	} else if b.Status != Paid || body.Line >= uint32(len(b.Lines)) {
 		return reason.New("shelf/no-booking", b.ID.Short())
 	}
-	l, before := b.Lines[body.Line], a.emptiesOf(b.ID)
+	l := b.Lines[body.Line]
+	before, _ := a.empties.Get(b.ID)
 	switch {
-	case body.Returned != a.Returned(b.ID, int(body.Line)):
+	case body.Returned != a.Returned(a.allowances, b.ID, body.Line):
 		return reason.New("order/refunded-meanwhile", b.By, l.Name)
-	case l.Per != 1 || body.Empties < 1 || body.Empties > l.Quantity-body.Returned:
+	case l.Per != 1 || body.Empties < 1 || body.Empties > l.Quantity-body.Returned, len(before.All) >= maxEmptiesRefunds:
 		return reason.New("order/refund-count", l.Name)
 	case body.Deposit < 1 || body.Deposit > l.Price:
 		return reason.New("amount/out-of-range", body.Deposit, 1, l.Price)
 	}
-	amount := body.Empties * body.Deposit // at most the line's charge
-	after := empties{Counts: make([]int64, len(b.Lines)), Amount: before.Amount + amount}
-	copy(after.Counts, before.Counts)
-	after.Counts[body.Line] += body.Empties
-	a.empties.Put(b.ID, after)
-	return a.allowances.Spend(a.people, a.accounts, ledger.Derived{
-		Cause: b.ID, Label: RefundLabel, Party: ledger.PartyOf(body.Line, body.Returned), By: a.by.ID, From: b.Fund,
-		To: b.By, Unit: b.Unit, Amount: amount, Note: l.Name, Time: a.r.Time,
-	}, 0)
+	d := ledger.Derived{
+		Cause: b.ID, Label: RefundLabel, Party: ledger.PartyOf(len(before.All)), By: a.by.ID, From: b.Fund, To: b.By,
+		Unit: b.Unit, Amount: body.Empties * body.Deposit, Note: l.Name, Time: a.r.Time,
+	}
+	e := Empties{Line: body.Line, Count: body.Empties, Amount: d.Amount, ID: ledger.DerivedID(b.ID, d.Label, d.Party)}
+	a.empties.Put(b.ID, empties{All: append(slices.Clip(before.All), e)})
+	return a.allowances.Spend(a.people, a.accounts, d, 0)
 }

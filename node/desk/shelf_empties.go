@@ -25,7 +25,7 @@ func (d *Desk) ShelfEmptiesOf(who record.ID) (all []ShelfEmpties) {
 	for b := range firstOf(d.State.Shop.BookingsOf(who), maxTaskScan) {
 		for i, l := range b.Lines {
 			at := slices.IndexFunc(shelved, func(c container) bool { return c.wasTaken(b, l) })
-			returned := d.State.Shop.Returned(b.ID, i)
+			returned := d.State.Shop.Returned(&d.State.Allowances, b.ID, uint32(i))
 			if at >= 0 && b.Status == shelf.Paid && returned < l.Quantity && l.Price > 0 {
 				c := shelved[at]
 				all = append(all, ShelfEmpties{c.article, shelf.BookingBody{

@@ -70,18 +70,27 @@ func (b Books) bookedByRate(rates shelfRates, y dayRange) map[int64]int64 {
 			continue
 		}
 		sign := count(ledger.DerivedID(booking.ID, shelf.TakeLabel, booking.By))
-		if booking.Status == shelf.Reversed {
-			refund := allowance.Cost{ID: ledger.DerivedID(booking.ID, shelf.RefundLabel, booking.By),
-				Cause: booking.ID, Label: shelf.RefundLabel}
-			sign -= count(refund.ID) + count(refund.LatePayment())
+		refunded := func(id record.ID) int64 {
+			refund := allowance.Cost{ID: id, Cause: booking.ID, Label: shelf.RefundLabel}
+			return count(refund.ID) + count(refund.LatePayment())
 		}
-		if sign == 0 {
-			continue
+		var reversed int64
+		if booking.Status == shelf.Reversed {
+			reversed = refunded(ledger.DerivedID(booking.ID, shelf.RefundLabel, booking.By))
+		}
+		add := func(l shelf.Taken, n int64) {
+			if n == 0 {
+				return
+			}
+			if rate, known := rates.at(booking.Time, shelfGoodsOf(l.Code, l.Name, l.Per)); known {
+				byRate[rate] += n
+			}
 		}
 		for _, l := range booking.Lines {
-			if rate, known := rates.at(booking.Time, shelfGoodsOf(l.Code, l.Name, l.Per)); known {
-				byRate[rate] += sign * l.Charge
-			}
+			add(l, (sign-reversed)*l.Charge)
+		}
+		for _, e := range b.acts.Shop.EmptiesOf(&b.acts.Allowances, booking.ID) {
+			add(booking.Lines[e.Line], (reversed-refunded(e.ID))*e.Amount)
 		}
 	}
 	return byRate
