@@ -220,3 +220,15 @@ func TestRefunderCannotSpendTheRefund(t *testing.T) {
 	m.do(m.ana, ledger.KindDated, b)
 	m.refused(m.ana, "helper/approved-money", coop.KindOnBehalf, paymentFor(m.bo.id(), m.ana.id(), record.ID{}, 10))
 }
+
+func TestRefundedSlipReturnsToItsBudget(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.setDay("2027-02-03")
+	b := slipOf("2027-02-01", m.id, m.bo.id(), 5)
+	b.For, b.Budget = m.decided(proposal.Effect{Kind: proposal.EffectBudget, Unit: "hour", Amount: 5}).ID, 1
+	refund := ledger.TransferBody{To: m.id, Unit: "hour", Amount: 4, Reverses: m.do(m.ana, ledger.KindDated, b)}
+	m.force(m.bo, ledger.KindTransfer, record.Marshal(refund))
+	m.refused(m.ana, "slip/no-budget", ledger.KindDated, b)
+	b.Amount = 4
+	m.do(m.ana, ledger.KindDated, b)
+}

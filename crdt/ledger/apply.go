@@ -231,6 +231,7 @@ func (a act) pay(posting Posting, charges Charges) error {
 		returned, _ := a.Returned.Get(p.Reverses)
 		a.Returned.Put(p.Reverses, mustAdd(returned, p.Amount))
 		a.refundCharges(a.people, p, posting.Time)
+		a.replenishBudget(p)
 	}
 	return nil
 }

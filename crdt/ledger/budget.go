@@ -33,7 +33,7 @@ func (k BudgetKey) Compare(o BudgetKey) int {
 }
 
 // Budget is a budget line and its payments so far. A refund goes to the treasury
-// and does not replenish the line.
+// and replenishes the line only if the payment stated its day.
 type Budget struct {
 	_     struct{} `cbor:",toarray"`
 	Line  BudgetLine
@@ -164,10 +164,25 @@ func (a act) payFromBudget(p Payment, k BudgetKey) error {
 	if err := a.spendBudget(k, budget, p); err != nil {
 		return err
 	}
+	a.budgeted.Put(p.ID, k.Line)
 	if budget.Line.Payee == a.people.Coop && !a.people.WithoutDevice(p.To) {
 		a.people.NoteApproval(p.To, a.by.ID)
 	}
 	return nil
+}
+
+// replenishBudget lets a budget line spend again what a refund of a dated payment has returned.
+func (a act) replenishBudget(refund Payment) {
+	if !a.people.Has(member.DatedPayments) {
+		return
+	}
+	if line, ok := a.budgeted.Get(refund.Reverses); ok {
+		p, _ := a.Payments.Get(refund.Reverses)
+		k := BudgetKey{Proposal: p.For, Line: line}
+		b, _ := a.Budgets.Get(k)
+		b.Paid -= refund.Amount
+		a.Budgets.Put(k, b)
+	}
 }
 
 // Covers reports whether p can be the line's next payment.

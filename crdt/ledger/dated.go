@@ -35,7 +35,9 @@ const (
 )
 
 // DatedTables is like [State.AddedTables], for the tables that rules version 5 added.
-func (s *State) DatedTables() []table.Any { return []table.Any{&s.stated, &s.unspendable, &s.deepest} }
+func (s *State) DatedTables() []table.Any {
+	return []table.Any{&s.stated, &s.unspendable, &s.deepest, &s.budgeted}
+}
 
 // StatedDay returns the day that a payment or request states, or 0. A payment has the day of the request that it pays,
 // and a refund that of the payment which it corrects.
