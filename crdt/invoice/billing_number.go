@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"coop/crdt/lazy"
 	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/text"
@@ -13,23 +14,33 @@ import (
 // A Series is a run of invoice numbers, such as 2027-0042, 2027-0043 and so on.
 type Series struct {
 	Prefix string
-	digits int   // a serial is padded with zeros to this length
-	First  int64 // the first serial
+	Suffix string // a separator and a year, as in 41/2026, or ""
+	digits int    // a serial is padded with zeros to this length
+	First  int64  // the first serial
 }
 
+// serialAndYear matches the end of a number such as 41/2026.
+var serialAndYear = lazy.Regexp(`(\d+)([/-]20[2-9]\d)$`)
+
 // ParseSeries returns the series that starts with a number, which must end in a digit.
-func ParseSeries(number string) (Series, error) {
-	s := Series{Prefix: strings.TrimRight(number, "0123456789")}
-	s.digits = len(number) - len(s.Prefix)
+func ParseSeries(number string) (s Series, err error) {
+	if m := serialAndYear().FindStringSubmatch(number); m != nil && (len(m[1]) != 4 || m[1][:2] != "20") {
+		s.Suffix = m[2]
+	}
+	counted := strings.TrimSuffix(number, s.Suffix)
+	s.Prefix = strings.TrimRight(counted, "0123456789")
+	s.digits = len(counted) - len(s.Prefix)
 	if s.digits == 0 || s.digits > maxSerialLen || len(number) > MaxNumberLen/2 || text.CheckLine(number) != nil {
 		return s, reason.New("billing/series", text.Begin(number, MaxNumberLen))
 	}
-	s.First, _ = strconv.ParseInt(number[len(s.Prefix):], 10, 64)
+	s.First, _ = strconv.ParseInt(counted[len(s.Prefix):], 10, 64)
 	return s, nil
 }
 
 // Number returns the number with a serial.
-func (s Series) Number(serial int64) string { return fmt.Sprintf("%s%0*d", s.Prefix, s.digits, serial) }
+func (s Series) Number(serial int64) string {
+	return fmt.Sprintf("%s%0*d%s", s.Prefix, s.digits, serial, s.Suffix)
+}
 
 // NextNumber returns the next number of the series that starts with first. It skips those that are taken.
 func (s *State) NextNumber(first string) (number string, serial int64, err error) {

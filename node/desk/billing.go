@@ -63,7 +63,7 @@ func InvoiceNumber(s *coop.State, v invoice.Invoice) string {
 
 var yearInSeries = lazy.Regexp(`20\d\d`)
 
-// InvoiceSeries returns the first number of the series for an invoice date. A series with a year before its serial
+// InvoiceSeries returns the first number of the series for an invoice date. A series with a year beside its serial
 // starts again at 1 in each later year.
 func (d *Desk) InvoiceSeries(day bank.Day) string {
 	now := strconv.Itoa(day.Time().Year())
@@ -73,6 +73,9 @@ func (d *Desk) InvoiceSeries(day bank.Day) string {
 	}
 	if at := yearInSeries().FindStringIndex(series.Prefix); at != nil && series.Prefix[at[0]:at[1]] < now {
 		series.Prefix, series.First = series.Prefix[:at[0]]+now+series.Prefix[at[1]:], 1
+	}
+	if series.Suffix != "" && series.Suffix[1:] < now {
+		series.Suffix, series.First = series.Suffix[:1]+now, 1
 	}
 	return series.Number(series.First)
 }
