@@ -185,7 +185,8 @@ func (x *debtScan) pay(paid Owed) (rest int64, found bool) {
 }
 
 // carryForward sets money that a credit note has freed, such as a deposit, against the invoices after the one that it
-// paid. An equal amount goes first, and then those that followed the credit note. It returns what is left.
+// paid. One that bills the same period again goes first, then an equal amount, and then those that followed the credit
+// note. It returns what is left.
 func (x *debtScan) carryForward(credited record.ID, freed int64) int64 {
 	for note := range firstOf(x.Invoices.CreditsOf(credited), 1) {
 		paid, _ := x.Invoices.Invoices.Get(credited)
@@ -194,10 +195,13 @@ func (x *debtScan) carryForward(credited record.ID, freed int64) int64 {
 				x.all[i].Left, freed = o.Left+n, freed-n
 			}
 		}
-		for pass, after := range []int64{paid.Rank, note.Rank, paid.Rank} {
+		was, _ := x.Invoices.Bills.Get(credited)
+		for pass, after := range []int64{note.Rank, paid.Rank, note.Rank, paid.Rank} {
 			for i, o := range slices.Backward(x.all) {
 				v, ok := x.Invoices.Invoices.Get(o.Cause)
-				if n := min(freed, -o.Left); ok && n > 0 && v.Rank > after && (pass > 0 || freed == -o.Left) {
+				b, _ := x.Invoices.Bills.Get(o.Cause)
+				fits := [...]bool{was.Freed && b.First <= was.Last && was.First <= b.Last, freed == -o.Left, true, true}
+				if n := min(freed, -o.Left); ok && n > 0 && v.Rank > after && fits[pass] {
 					x.all[i].Left, x.all[i].assumed, freed = o.Left+n, true, freed-n
 				}
 			}

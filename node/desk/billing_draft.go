@@ -87,8 +87,17 @@ func (d *Desk) DraftInvoice(c client.Client, through bank.Day, later ...record.I
 	for item := range d.State.Hours.Unbilled.Between(c.ID, 1, through) {
 		if !slices.Contains(later, item.Entry) {
 			x.Hours = append(x.Hours, item)
-			d.draftTime(&x, item)
 			x.Doubt = cmp.Or(x.Doubt, d.doubtCorrection(c.ID, item))
+		}
+	}
+	settled := d.settledTime(x)
+	for _, item := range x.Hours {
+		moved := min(max(item.Minutes, 0), settled[item.Entry])
+		if moved > 0 {
+			settled[item.Entry] -= moved
+		}
+		if item.Minutes -= moved; item.Minutes != 0 {
+			d.draftTime(&x, item)
 		}
 	}
 	d.draftFees(&x)
@@ -100,6 +109,22 @@ func (d *Desk) DraftInvoice(c client.Client, through bank.Day, later ...record.I
 		}
 	}
 	return x
+}
+
+// settledTime returns, by entry, the time that x takes back although it was waived or billed at an agreed price. If it
+// has only moved to another day, it is not billed again.
+func (d *Desk) settledTime(x InvoiceDraft) map[record.ID]int64 {
+	settled := map[record.ID]int64{}
+	covers := func(p invoice.Price) bool { return p.Covers }
+	for _, item := range x.Hours {
+		if item.Minutes >= 0 || slices.ContainsFunc(pricesOn(x.Terms, item.Day), covers) {
+			continue
+		}
+		if _, charged := d.ChargeOf(x.Client.ID, item); charged.Price == 0 {
+			settled[item.Entry] -= item.Minutes
+		}
+	}
+	return settled
 }
 
 // draftTime adds an item to the line for its month and rates, unless another price pays for it. Reductions of time that

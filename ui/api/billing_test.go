@@ -404,10 +404,32 @@ func TestCorrectionOfARetypedLineIsQuestioned(t *testing.T) {
 func TestBillingAgainKeepsTimeThatMovedToAnotherLine(t *testing.T) {
 	t.Parallel()
 	k := newBilling(t)
-	k.workForElm("9", "2024-02-05")
-	split := []wish.InvoiceLine{{Text: "Coding", Quantity: "5:00", From: "2024-02-05"}, {Text: "Review", Quantity: "4:00", Price: "160"}}
+	k.workForElm("2", "2024-02-05")
+	split := []wish.InvoiceLine{{Text: "Coding", Quantity: "1:30", From: "2024-02-05"}, {Text: "Review", Quantity: "0:30", Price: "40"}}
 	k.do(wish.CreditInvoice{Invoice: k.do(wish.IssueInvoice{Client: "Elm", Replace: true, Lines: split}), Rebill: true})
 	again := wish.IssueInvoice{Client: "Elm"}
 	k.wantBilled("warnings of the edit and of another total",
 		[]bool{k.draftWarns(again, "billing/kept-edit"), k.draftWarns(again, "billing/again")}, "[true false]")
+}
+
+func TestCorrectedDayDoesNotBillAgreedWorkAgain(t *testing.T) {
+	t.Parallel()
+	k := newBilling(t)
+	entry := k.workForElm("5", "2024-02-05")
+	k.do(wish.IssueInvoice{Client: "Elm", Replace: true, Lines: []wish.InvoiceLine{{Text: "Agreed fee", Price: "200"}}})
+	k.do(wish.CorrectHours{Entry: entry, Hours: "5", Day: "2024-02-06"})
+	k.ana.Refuses(wish.IssueInvoice{Client: "Elm"}, "billing/nothing")
+}
+
+func TestPaymentFollowsTheInvoiceThatIsBilledAgain(t *testing.T) {
+	t.Parallel()
+	k := newBilling(t)
+	k.do(wish.SetUpBilling{Next: new("41/2024")})
+	first, april := k.do(extraInvoice("50")), extraInvoice("50")
+	april.Day = "2024-04-01"
+	k.do(april)
+	k.importLine("2024-04-02,59.50,Elm,41/2024,", "")
+	k.do(wish.CreditInvoice{Invoice: first, Rebill: true, Day: "2024-04-03"})
+	k.do(wish.IssueInvoice{Client: "Elm", Day: "2024-04-03"})
+	k.wantBilled("overdue", k.overdue(), "[42/2024 59.50]")
 }
