@@ -8,6 +8,7 @@ import (
 	"coop/crdt/category"
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 )
@@ -62,9 +63,35 @@ func allUnpaidDues(s *coop.State) (all []Unpaid) {
 	return all
 }
 
-// IsForDues reports whether a line with this purpose counts as income from membership fees.
-func IsForDues(p bank.Purpose) bool {
-	return slices.ContainsFunc(p.Split, func(part category.Part) bool { return part.Category == category.Dues })
+// IsForDues reports whether a line with this purpose counts as the income that dues are.
+func IsForDues(s *coop.State, p bank.Purpose) bool {
+	return slices.ContainsFunc(p.Split, func(part category.Part) bool { return resemblesDues(s, part) })
+}
+
+// resemblesDues reports whether a part is membership fees, or rent within a fifth of some dues. Housing co-ops charge
+// their members' rent as dues, but may have other tenants.
+func resemblesDues(s *coop.State, part category.Part) bool {
+	if part.Category != "rent-received" {
+		return part.Category == category.Dues
+	}
+	near := func(dues int64) bool { return 5*max(dues-part.Amount, part.Amount-dues) < dues }
+	for _, l := range s.Ledger.Levies.All() {
+		if near(l.Amount) {
+			return true
+		}
+	}
+	for _, c := range s.People.Classes.All() {
+		if near(c.Dues) {
+			return true
+		}
+	}
+	return false
+}
+
+// isPaidAhead reports whether u are the dues of the period that a day is in.
+func isPaidAhead(s *coop.State, u Unpaid, day bank.Day) bool {
+	months := int(s.People.Bylaws.Number(member.PeriodMonths))
+	return u.Kind == "dues" && !(u.Day+1).Time().AddDate(0, -months, 0).After(day.Time())
 }
 
 // ChargesDues reports whether the co-op charges dues in a unit for the period of a day.
@@ -95,7 +122,7 @@ func (c *OwedCache) hasDuesLines(s *coop.State) bool {
 		c.duesLines = new(false)
 		for id := range s.Bank.Accounts.All() {
 			for l := range firstOf(s.Bank.PostedLines(id), maxTaskScan) {
-				*c.duesLines = *c.duesLines || l.Amount > 0 && IsForDues(s.Bank.PurposeOf(l.Key))
+				*c.duesLines = *c.duesLines || l.Amount > 0 && IsForDues(s, s.Bank.PurposeOf(l.Key))
 			}
 		}
 	}

@@ -226,7 +226,11 @@ func (p *Pairer) Pair(k bank.Key, party record.ID, chosen []Unpaid) (pays []bank
 		return nil, false
 	}
 	amount := k.Amount
-	open := slices.DeleteFunc(p.open(party, amount), func(u Unpaid) bool { return u.PayableFrom() > k.Day })
+	all := p.open(party, amount)
+	open := slices.DeleteFunc(slices.Clone(all), func(u Unpaid) bool { return u.PayableFrom() > k.Day })
+	if len(open) == 0 && len(all) > 0 && isPaidAhead(p.state, all[0], k.Day) {
+		open = all[:1]
+	}
 	chosen = slices.Clone(chosen)
 	for i, u := range chosen {
 		chosen[i].Left = p.untaken(u.ID, uncovered(p.state, u, p.except))

@@ -26,7 +26,7 @@ func (c *OwedCache) CountsTwice(s *coop.State, k bank.Key, other record.ID, p ba
 		return nil
 	}
 	account, _ := s.Ledger.Owners.Get(k.Account)
-	if k.Amount > 0 && IsForDues(p) && ChargesDues(s, account.Unit, k.Day) {
+	if k.Amount > 0 && IsForDues(s, p) && ChargesDues(s, account.Unit, k.Day) {
 		return reason.New("doubt/dues")
 	}
 	if c.unpaid == nil {

@@ -244,7 +244,7 @@ func paysSupplier(s *coop.State, owed *OwedCache, u Unpaid) func(bank.Key) bool 
 
 func couldPay(s *coop.State, l bank.Line, u Unpaid) bool {
 	other, purpose := l.Versions[0].Other, s.Bank.PurposeOf(l.Key)
-	if u.Kind == "dues" && !IsForDues(purpose) { // many members owe the same amount
+	if u.Kind == "dues" && !IsForDues(s, purpose) { // many members owe the same amount
 		return false
 	}
 	counted := s.Ledger.IsFund(s.People, other) || other == u.Party && len(purpose.Split) > 0

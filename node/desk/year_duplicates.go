@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"coop/crdt/bank"
-	"coop/crdt/category"
 	"coop/crdt/fund"
 	"coop/crdt/ledger"
 	"coop/crdt/reason"
@@ -73,7 +72,7 @@ func (d *Desk) duesBookedAsIncome(y year.Year, listed map[bank.Key]bool) (all []
 				break
 			}
 			for _, part := range s.Bank.PurposeOf(k).Split {
-				if part.Category == category.Dues && k.Amount > 0 && !listed[k] && ChargesDues(s, a.Unit, k.Day) {
+				if resemblesDues(s, part) && k.Amount > 0 && !listed[k] && ChargesDues(s, a.Unit, k.Day) {
 					sum.N += part.Amount
 				}
 			}

@@ -85,7 +85,7 @@ func (p *planner) doubtSender(m *Matcher, l *Line) {
 // suggestDues gives a line that would count as membership fees to the only member who has its name, if Coop
 // charges dues. Those become income when they are charged.
 func (p *planner) suggestDues(l *Line) {
-	if l.Key.Amount < 0 || l.Name == "" || !desk.IsForDues(l.Purpose()) {
+	if l.Key.Amount < 0 || l.Name == "" || !desk.IsForDues(p.State, l.Purpose()) {
 		return
 	}
 	if p.byName == nil {
