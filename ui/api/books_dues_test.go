@@ -4,6 +4,8 @@ import (
 	"testing"
 	"time"
 
+	"coop/crdt/bank"
+	"coop/crdt/category"
 	"coop/crdt/ledger"
 	"coop/node/desk"
 	"coop/node/nodetest"
@@ -31,13 +33,15 @@ func TestVotersLearnWhoPaysWhichDues(t *testing.T) {
 
 func TestLeaverOwesThePeriodThatHadEnded(t *testing.T) {
 	t.Parallel()
-	for after, want := range map[time.Duration]string{-20 * 24 * time.Hour: "[]", -time.Hour: "[15.00]", time.Hour: "[15.00]"} {
-		k := newBookkeeping(t)
-		nodetest.Decide([]string{"levy:Dues,dues,15 euro"}, k.ana.House, k.bo.House)
-		_, last := desk.MonthAround(k.ana.See().Today())
-		k.pass(wish.ProposePeriods{Title: "Periods", First: (last + 1).String()[:7], Months: 1})
+	for _, away := range []time.Duration{0, 1} {
+		k, want := newBookkeeping(t), "[15.00]"
+		k.startDues()
 		open, _ := k.ana.See().State.Books.Open(k.ana.See().State.People)
-		k.bo.Sleep(open.Until.Start().Sub(k.bo.Now()) + after)
+		nodetest.Decide([]string{"levy:Dues,dues,19 euro,from=" + open.Until.Start().Format("2006-01")}, k.ana.House, k.bo.House)
+		k.bo.Sleep(away * (open.Until.Start().Sub(k.bo.Now()) + time.Hour))
+		if now := k.bo.Now(); now.Sub(open.First.Start()) < open.Until.Start().Sub(now) {
+			want = "[]"
+		}
 		k.boLeaves()
 		k.ana.Sleep(open.Until.Start().Sub(k.ana.Now()) + 48*time.Hour)
 		k.ana.Await("the period is closed", func(d *desk.Desk) bool { return d.State.Books.Closed() == 1 })
@@ -84,4 +88,23 @@ func TestRentRisesFromItsMonth(t *testing.T) {
 	d := k.ana.See()
 	k.wantBilled("the next", append(dues(), d.State.BooksEnv().Levied(open, ledger.AccountKey{Unit: "euro", Owner: d.Me.ID})),
 		"[25.00 1 0 2000]")
+}
+
+func TestLeaversUnpaidSlipIsListed(t *testing.T) {
+	t.Parallel()
+	k := newBookkeeping(t)
+	k.do(wish.EnterSlips{Slips: []wish.Slip{{Day: k.ana.See().Today().String(), From: "Bo", To: "Ana", Amount: "2 euro"}}})
+	k.boLeaves()
+	k.wantBilled("unpaid slips", len(askBank(k.ana, api.UnsettledR, api.WhoQ{Who: "Bo"}).Slips), "1")
+}
+
+func TestRentOfTheSizeOfDuesIsQuestioned(t *testing.T) {
+	t.Parallel()
+	k := newBookkeeping(t)
+	k.startDues()
+	for cents, want := range map[int64]bool{1500: true, 9000: false} {
+		if desk.IsForDues(k.ana.See().State, bank.Purpose{Split: category.Whole("rent-received", cents)}) != want {
+			t.Errorf("rent of %d counts as dues: %t", cents, !want)
+		}
+	}
 }

@@ -29,7 +29,8 @@ type (
 		// gross pay for confirmed hours that no booked list has
 		UnlistedPay []Amount `json:"unlisted_pay,omitempty"`
 		// dues for periods that were mostly over when they left, but were closed only afterwards
-		MissedDues []Amount `json:"missed_dues,omitempty"`
+		MissedDues []Amount  `json:"missed_dues,omitempty"`
+		Slips      []Payment `json:"slips,omitempty"` // those that they declined or left unanswered
 	}
 
 	// LeaversA lists the former members with whom anything is unsettled, by name.
@@ -70,6 +71,7 @@ func describeUnsettled(v *View, who record.ID) Unsettled {
 	out := Unsettled{
 		Who: v.who(who), Balances: []Balance{}, Payments: []Payment{}, Committed: []Amount{}, Shares: []Holding{},
 	}
+	out.Slips = appendEach(nil, facts.UnpaidSlips(v.Desk, who), v.payment)
 	pending := map[string]int64{}
 	for _, p := range v.State.Ledger.Pending(who) {
 		if out.Payments = append(out.Payments, v.payment(p)); !p.Asked && p.From == who {

@@ -234,6 +234,7 @@ var booksMessages = Table{
 		Text: "the new dues apply to all of the period in which this passes. To start later, propose dues with a " +
 			"first month",
 	},
+	"caution/unpaid-slip": {Text: "a slip for {0} to {1} was never paid. If it is owed, propose paying it first"},
 	"caution/rival": {
 		Text: "{0q} changes the same thing, and has not taken effect yet. Whichever takes effect last will apply",
 	},

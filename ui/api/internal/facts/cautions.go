@@ -150,6 +150,9 @@ func estateCautions(d *desk.Desk, b books.EstateBody) (all []*reason.Reason) {
 	if n := MissedDues(d, k); n > 0 {
 		all = append(all, reason.New("caution/missed-dues", b.Member, reason.Amount{N: n, Unit: b.Unit}))
 	}
+	for _, p := range UnpaidSlips(d, b.Member) {
+		all = append(all, reason.New("caution/unpaid-slip", reason.Amount{N: p.Amount, Unit: p.Unit}, p.To))
+	}
 	for _, p := range d.State.Ledger.Pending(b.Member) {
 		if p.Unit == b.Unit && p.From == b.Member && d.SeesTrade(p.From, p.To) {
 			all = append(all, reason.New("caution/cancels", reason.Amount{N: p.Amount, Unit: p.Unit}, p.To))

@@ -1,6 +1,9 @@
 package facts
 
 import (
+	"math"
+	"slices"
+
 	"coop/crdt/books"
 	"coop/crdt/history"
 	"coop/crdt/ledger"
@@ -14,13 +17,11 @@ import (
 // settled.
 func MissedDues(d *desk.Desk, k ledger.AccountKey) int64 {
 	s, env := d.State, d.State.BooksEnv()
-	var dues, missed int64
-	for _, l := range env.LeviesOf(k.Owner) {
-		if l.Kind == ledger.LevyDues && l.Unit == k.Unit {
-			dues += l.Amount
-		}
-	}
-	if m, _ := s.People.Members.Get(k.Owner); dues == 0 || !m.Gone() {
+	var missed int64
+	levies := slices.DeleteFunc(env.LeviesOf(k.Owner), func(l ledger.Levy) bool {
+		return l.Kind != ledger.LevyDues || l.Unit != k.Unit
+	})
+	if m, _ := s.People.Members.Get(k.Owner); len(levies) == 0 || !m.Gone() {
 		return 0
 	}
 	joined, left := lastMembership(d, k.Owner)
@@ -34,7 +35,9 @@ func MissedDues(d *desk.Desk, k ledger.AccountKey) int64 {
 		closed, _ := h.Find(p.ClosedBy)
 		if h.At(joined).Time < end && middle <= h.At(left).Time && (closed == left || !h.InPast(closed, left)) &&
 			env.Levied(p, k) == 0 {
-			missed += dues
+			for _, l := range levies {
+				missed += duesIn(d, p, l)
+			}
 		}
 	}
 	if missed == 0 {
@@ -50,6 +53,37 @@ func MissedDues(d *desk.Desk, k ledger.AccountKey) int64 {
 		}
 	}
 	return max(missed, 0)
+}
+
+// duesIn returns what dues came to in a closed period or, if nobody paid them then, in the one before it or now.
+func duesIn(d *desk.Desk, p books.Period, l ledger.Levy) int64 {
+	before, _ := d.State.Books.Periods.Get(p.Number - 1)
+	for _, period := range []record.ID{p.ID, before.ID} {
+		for who := range d.State.People.Members.All() {
+			id := ledger.DerivedID(period, "levy/"+l.Kind, ledger.PartyOf(l.Name, who))
+			if charge, ok := d.State.Ledger.Payments.Get(id); ok {
+				return charge.Amount
+			}
+		}
+	}
+	return l.Amount
+}
+
+// UnpaidSlips returns the latest slips that a former member did not pay, and that no decision has paid since.
+func UnpaidSlips(d *desk.Desk, who record.ID) (all []ledger.Payment) {
+	const maxScanned = 200
+	s, scanned := d.State, 0
+	m, _ := s.People.Members.Get(who)
+	for p := range s.Ledger.LatestOf(who, math.MaxUint64) {
+		if scanned++; scanned > maxScanned || !m.Gone() {
+			break
+		}
+		if p.Asked && p.From == who && p.Status == ledger.StatusDeclined && s.Ledger.StatedDay(p) != 0 &&
+			!s.Books.Adjusted(p.ID) && d.SeesTrade(p.From, p.To) {
+			all = append(all, p)
+		}
+	}
+	return all
 }
 
 // lastMembership returns the acts with which a person last became a full member, and then departed. left is
