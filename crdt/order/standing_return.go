@@ -3,6 +3,7 @@ package order
 import (
 	"slices"
 
+	"coop/crdt/arith"
 	"coop/crdt/record"
 )
 
@@ -44,18 +45,18 @@ func (x act) addStandingLines(o *Order, who record.ID, codes map[string]bool) {
 		return
 	}
 	signed := x.ConsentsOf(*o, who)
-	promised := slices.Clone(signed)
+	var waiting Consents
 	for _, l := range suspended.Lines {
-		promised = append(promised, l.Consent...)
+		waiting = append(waiting, l.Consent...)
 	}
 	lacks := func(code string) bool {
 		offer, _ := x.FindOffer(*o, code)
 		_, has := findLine(before.Lines, offer.Number)
 		return codes[CodeKey(code)] && !has && !slices.Contains(x.Suspended(o.ID, who), offer.Number)
 	}
-	lines, consents, _ := x.linesWithin(o, series, standing.Lines, terms.MaxTotal-promised.Maximum(), lacks)
-	most := append(promised, consents...).Maximum()
-	if len(lines) == 0 || most > terms.MaxTotal {
+	left := terms.MaxTotal - waiting.Maximum() - signed.Estimate()
+	lines, consents, _ := x.linesWithin(o, series, standing.Lines, left, lacks)
+	if len(lines) == 0 {
 		return
 	}
 	b, all := before, signed
@@ -65,10 +66,14 @@ func (x act) addStandingLines(o *Order, who record.ID, codes map[string]bool) {
 		b.Lines, all = withLine(b.Lines, l), all.with(consents[i])
 		added = append(added, CodeKey(listed.Article.Code))
 	}
+	margin := (left - consents.Estimate()) * arith.Million / max(1, all.Estimate())
+	for i := range all {
+		all[i].Margin = min(all[i].Margin, margin)
+	}
 	if b.Standing = true; x.reviseBasket(o, who, b, all) != nil {
 		return
 	}
-	if x.Helpers != nil && !x.Helpers.CountBasket(series, *o, consents.Maximum()) {
+	if x.Helpers != nil && !x.Helpers.CountBasket(series, *o, max(0, all.Maximum()-signed.Maximum())) {
 		_ = x.reviseBasket(o, who, before, signed) // releasing cannot fail
 		return
 	}

@@ -11,7 +11,7 @@ func TestReturningArticleJoinsStandingBaskets(t *testing.T) {
 	w := newWorld5(t)
 	tight := w.households(1)[0]
 	w.standing(ana, 5000, 5, a, b)
-	w.standing(bo, 5000, 1, a, b)
+	w.standing(bo, 510, 1, a, b)
 	w.standing(chi, 5000, 5, b)
 	w.standing(tight, 499, 5, a, b)
 	id := w.openWeekly(piece("a", 100, 1))
@@ -25,6 +25,7 @@ func TestReturningArticleJoinsStandingBaskets(t *testing.T) {
 		w.expect(chi, 0, 200)
 		w.expect(tight, 0, 300)
 	}
+	equal(t, "the maximum", w.maximum(bo, id), 510)
 	equal(t, "notices", []int{len(w.missed(ana, id)), len(w.missed(bo, id))}, []int{1, 0})
 	series := order.SeriesID(w.People.Coop, w.order(id).Series, "euro")
 	equal(t, "orders left", w.TermsOf(order.Key{In: series, Of: chi}).Orders, 4)
