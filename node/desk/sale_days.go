@@ -9,6 +9,7 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/coop"
+	"coop/crdt/lazy"
 	"coop/crdt/ledger"
 	"coop/crdt/order"
 	"coop/crdt/reason"
@@ -119,13 +120,20 @@ func SizeOf(s *coop.State, g sale.Goods) string {
 	return offer.Measure
 }
 
-// PickupPlace returns the title of an order of the co-op's own goods if another offers them for the same day, or "".
+// titleDate matches the date with which Coop ends an order's title.
+var titleDate = lazy.Regexp(`, (\d{4}-\d\d-\d\d|\d\d?\.? \pL{3,4}\.?|\pL{3} \d\d?)$`)
+
+// PickupPlace returns the title of an order of the co-op's own goods if it has a comma, as an address does, or if
+// another offers them for the same day. Otherwise it returns "".
 // The place is also named while the other is cancelled or has a break, so that nobody orders to the wrong one.
 func PickupPlace(a *coop.Acts, o order.Order) string {
 	const maxOlder = 100 // bounds the search
 	plan := a.Orders.PlanOf(o.ID)
 	if plan.Pickup == 0 || !a.Orders.SellsOwn(o) {
 		return ""
+	}
+	if title := titleDate().ReplaceAllString(o.Title, ""); strings.Contains(title, ", ") {
+		return title
 	}
 	local := ZoneOf(a.People)
 	day := func(p order.Plan) bank.Day { return bank.DayOf(time.UnixMilli(p.Pickup).In(local)) }

@@ -10,6 +10,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/sale"
 	"coop/node/desk"
+	"coop/node/wish"
 	"coop/ui/words"
 )
 
@@ -80,12 +81,38 @@ func getSaleDay(v *View, q SaleDayQ) (out SaleDayA, err error) {
 	return out, nil
 }
 
+// withoutRounding takes off an article's totals what the order adds by rounding each customer's weight up to a step.
+func withoutRounding(a OrderArticle, sales []Sale) OrderArticle {
+	loose := order.Article{Per: order.Kilogram}
+	grams := func(kilograms string) int64 {
+		n, _ := wish.ReadQuantity(loose, kilograms)
+		return n
+	}
+	if !a.Loose || a.Ordered != a.Count {
+		return a
+	}
+	step, added := max(1, grams(a.Step)), int64(0)
+	for _, x := range sales {
+		for _, l := range x.Lines {
+			if l.Code == a.Code {
+				added += (step - grams(l.Quantity)%step) % step
+			}
+		}
+	}
+	less := func(kilograms string, n int64) string { return quantityOf(loose, max(0, grams(kilograms)-n)) }
+	if spare := min(added, grams(a.Surplus)); a.Delivered == a.Ordered {
+		a.Delivered, a.Surplus = less(a.Delivered, spare), less(a.Surplus, spare)
+	}
+	a.Ordered = less(a.Ordered, added)
+	return a
+}
+
 // dayProducts lists what was ordered or made. Once ordering has closed, the other products on offer follow, because
 // they may be made for passing customers.
 func dayProducts(v *View, o OrderA) []DayProduct {
 	all, byName := []DayProduct{}, words.Order()
 	for _, a := range o.Articles {
-		if a.Ordered != "0" || a.Delivered != "0" || a.Count != "0" {
+		if a = withoutRounding(a, o.Sales); a.Ordered != "0" || a.Delivered != "0" || a.Count != "0" {
 			name := desk.WithSize(a.Name, desk.Product{Measure: a.Measure, Weighed: a.Weighed}.Size())
 			all = append(all,
 				DayProduct{a.Code, name, a.Weighed, a.Ordered, a.Delivered, a.Surplus, a.MeasuredIn != ""})

@@ -100,7 +100,25 @@ func TestPickupPlaceKeepsItsName(t *testing.T) {
 	if got := desk.PickupPlace(&s.Acts, o); got != place {
 		t.Errorf("beside a cancelled order, the place is %q", got)
 	}
+	alone := o
+	if alone.Supplier[0]++; desk.PickupPlace(&s.Acts, alone) != place {
+		t.Error("the only place of a day has no name")
+	}
 	if got := s.Orders.Successor(o, order.CycleBody{Day: "2099-01-09"}).Title; got != place+", 2099-01-09" {
 		t.Errorf("the next order is called %q", got)
 	}
+}
+
+func TestBakingListAddsTheWeightsThatWereOrdered(t *testing.T) {
+	c := newBakery(t)
+	c.bo.Does(wish.AddCatalogueArticle{Supplier: "Oven",
+		CatalogueFields: wish.CatalogueFields{Name: new("Cheese"), Price: new("20"), Weighed: new(true)}})
+	c.sync(c.bo, c.chi)
+	day := c.days()[0].ID
+	c.bo.Does(wish.CancelOrder{Order: c.days()[1].ID.String()})
+	c.sync(c.bo, c.chi)
+	for range 2 {
+		c.bo.Does(wish.OpenSale{Items: []desk.SaleItem{{Product: "Cheese", Quantity: 250}}})
+	}
+	webtest.WantText(t, webtest.OpenAsMember(t, c.bo).Get("/sales/day/"+day.String()), "Cheese0.5 kg")
 }
