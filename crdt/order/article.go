@@ -39,6 +39,8 @@ type Article struct {
 
 	// Quoted is the price with tax from which Net was rounded, or 0. See [Article.Quote].
 	Quoted int64 `field:"12,since=4" cbor:",omitempty" json:",omitempty"`
+	// QuotedDeposit is the same for Deposit. See [Article.GrossDeposit].
+	QuotedDeposit int64 `field:"13,since=5" cbor:",omitempty" json:",omitempty"`
 }
 
 // Weighed reports whether a is sold by weight.
@@ -58,6 +60,7 @@ func (a Article) Check() error {
 		checkRange("price", a.Net, 0, ledger.MaxAmount),
 		checkRange("price", a.Quoted, 0, ledger.MaxAmount),
 		checkRange("deposit", a.Deposit, 0, ledger.MaxAmount),
+		checkRange("deposit", a.QuotedDeposit, 0, ledger.MaxAmount),
 		checkRange("tax", a.Tax, 0, arith.Million),
 		checkRange("step", a.Step, 1, MaxQuantity),
 		checkRange("case", a.Case, 1, MaxQuantity),
@@ -126,7 +129,19 @@ func (a Article) Gross() int64 {
 func (a Article) Price(markup int64) int64 { return addRate(a.Gross(), markup) }
 
 // GrossDeposit returns the deposit of one container with tax. See also [State.DepositOf].
-func (a Article) GrossDeposit() int64 { return addRate(a.Deposit, a.Tax) }
+func (a Article) GrossDeposit() int64 {
+	if a.QuotedDeposit > 0 && a.Quote() > 0 && a.WithoutTax(a.QuotedDeposit) == a.Deposit {
+		return a.QuotedDeposit
+	}
+	return addRate(a.Deposit, a.Tax)
+}
+
+// SetGrossDeposit sets the deposit from an amount with tax. With exact, it keeps an amount that no net deposit gives.
+func (a *Article) SetGrossDeposit(gross int64, exact bool) {
+	if a.Deposit, a.QuotedDeposit = a.WithoutTax(gross), 0; exact && addRate(a.Deposit, a.Tax) != gross {
+		a.QuotedDeposit = gross
+	}
+}
 
 // priceMargin is how far above the price a basket line's limit is by default, in millionths.
 const priceMargin = 50_000

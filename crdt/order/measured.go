@@ -91,7 +91,11 @@ func (a Article) CostByMeasure(pieces, excess, price, deposit int64) int64 {
 	}
 	size, deposit := fineSizeOf(a.Measure), min(deposit, price)
 	measured := max(0, size.times(pieces)+excess)
-	contents, ok := arith.MulDiv(measured, (price-deposit)*1000, size.thousandths, arith.HalfUp)
+	each := (price - deposit) * 1000
+	if measured <= maxExact {
+		measured, each = size.exact(measured), price-deposit
+	}
+	contents, ok := arith.MulDiv(measured, each, size.thousandths, arith.HalfUp)
 	if !ok {
 		return tooMuch
 	}

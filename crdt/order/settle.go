@@ -38,12 +38,16 @@ type Sold struct {
 
 	Quoted int64 `cbor:"-"` // see [Article.Quote]; stored in a table of its own
 	Excess int64 `cbor:"-"` // see [Lot]; derived from the measurements
+
+	quotedDeposit int64 // stored like Quoted, with depositQuote added to Number
 }
+
+const depositQuote = 1 << 31
 
 // Article returns the article at its invoiced price, without the fields that were not kept.
 func (s Sold) Article() Article {
 	return Article{Code: s.Code, Name: s.Name, Measure: s.Measure, Net: s.Net, Deposit: s.Deposit, Tax: s.Tax,
-		Per: s.Per, Case: s.Case, Step: 1, Quoted: s.Quoted}
+		Per: s.Per, Case: s.Case, Step: 1, Quoted: s.Quoted, QuotedDeposit: s.quotedDeposit}
 }
 
 // decodeRow decodes a row that this package encoded. A missing row yields nil.
@@ -65,6 +69,9 @@ func (s *State) Sold(order record.ID) []Sold {
 	all := decodeRow[Sold](b)
 	for i := range all {
 		all[i].Quoted, _ = lookup(s.quotes, articleKey{Order: order, Number: all[i].Number})
+		if all[i].Quoted > 0 && all[i].Deposit > 0 {
+			all[i].quotedDeposit, _ = lookup(s.quotes, articleKey{Order: order, Number: all[i].Number + depositQuote})
+		}
 	}
 	s.addExcess(order, all)
 	return all
@@ -75,6 +82,9 @@ func (s *State) putSold(order record.ID, all []Sold) {
 	for _, sold := range all {
 		if sold.Quoted > 0 {
 			s.quotes.Put(articleKey{Order: order, Number: sold.Number}, sold.Quoted)
+		}
+		if sold.quotedDeposit > 0 {
+			s.quotes.Put(articleKey{Order: order, Number: sold.Number + depositQuote}, sold.quotedDeposit)
 		}
 	}
 }
@@ -117,7 +127,8 @@ func (a Allocation) Sold() (all []Sold) {
 		if len(l.Claims)+len(l.Dropped) > 0 || l.Delivered > 0 {
 			all = append(all, Sold{Number: l.Number, Code: l.Code, Name: l.Name, Measure: l.Measure, Net: l.Net,
 				Deposit: l.Deposit, Tax: l.Tax, Per: l.Per, Case: l.Case, Ordered: l.Ordered, Delivered: l.Delivered,
-				ListNet: l.ListNet, Surplus: l.Surplus, Quoted: l.Quote(), Excess: l.Excess})
+				ListNet: l.ListNet, Surplus: l.Surplus, Quoted: l.Quote(), Excess: l.Excess,
+				quotedDeposit: l.QuotedDeposit})
 		}
 	}
 	return all

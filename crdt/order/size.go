@@ -20,7 +20,7 @@ var sizeUnits = map[string]Size{
 	"g": {1e6, "g"}, "gr": {1e6, "g"}, "gram": {1e6, "g"}, "grams": {1e6, "g"}, "gramm": {1e6, "g"},
 	"gramos": {1e6, "g"}, "kg": {1e9, "g"}, "kilo": {1e9, "g"}, "kilos": {1e9, "g"},
 	"grammi": {1e6, "g"}, "grammes": {1e6, "g"}, "hg": {1e8, "g"}, "etto": {1e8, "g"}, "etti": {1e8, "g"},
-	"chilo": {1e9, "g"}, "litri": {1e9, "ml"},
+	"dag": {1e7, "g"}, "dkg": {1e7, "g"}, "chilo": {1e9, "g"}, "litri": {1e9, "ml"},
 	"oz": {28_349_523, "g"}, "lb": {453_592_370, "g"}, "lbs": {453_592_370, "g"},
 	"ml": {1e6, "ml"}, "cl": {1e7, "ml"}, "dl": {1e8, "ml"}, "l": {1e9, "ml"}, "lt": {1e9, "ml"}, "ltr": {1e9, "ml"},
 	"liter": {1e9, "ml"}, "litre": {1e9, "ml"}, "litres": {1e9, "ml"}, "litro": {1e9, "ml"}, "litros": {1e9, "ml"},
@@ -44,6 +44,21 @@ func (s fineSize) times(pieces int64) int64 {
 	return pieces*(s.thousandths/1000) + (pieces*(s.thousandths%1000)+500)/1000
 }
 
+// maxExact is the largest argument of [fineSize.exact].
+const maxExact = 1_000_000_000
+
+// exact returns the thousandths in a measurement. For a size in pounds or ounces, it undoes the rounding of whole
+// ounces and of hundredths of a pound.
+func (s fineSize) exact(n int64) int64 {
+	for _, micrograms := range []int64{28_349_523, 4_535_924} {
+		nearest := (n*1e6 + micrograms/2) / micrograms * micrograms
+		if s.Unit == "g" && s.thousandths%1000 != 0 && (nearest+5e5)/1e6 == n {
+			return (nearest + 500) / 1000
+		}
+	}
+	return n * 1000
+}
+
 func fineSizeOf(measure string) fineSize {
 	words, size := readMeasure(measure)
 	if len(slices.DeleteFunc(words, func(w string) bool { return !isDigit(rune(w[0])) })) != 1 {
@@ -52,14 +67,16 @@ func fineSizeOf(measure string) fineSize {
 	return size
 }
 
-// SameMeasure reports whether two measures differ only in spelling, as "0,5 kg jar" and "500g Jar" do.
+// SameMeasure reports whether two measures differ only in spelling, as "0,5 kg jar" and "500g Jar" do, or if one
+// only adds words to a bare size.
 func SameMeasure(a, b string) bool {
 	if a == b {
 		return true
 	}
 	first, _ := readMeasure(a)
 	second, _ := readMeasure(b)
-	return slices.Equal(first, second)
+	bare := len(first) == 1 || len(second) == 1
+	return slices.Equal(first, second) || bare && SizeOf(a).N > 0 && SizeOf(a) == SizeOf(b)
 }
 
 // readMeasure returns the words of a measure, with each size as one word in grams or millilitres, and the last size.

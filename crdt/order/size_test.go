@@ -67,3 +67,18 @@ func TestMarkupOnADepositGoesByThePiece(t *testing.T) {
 	w.settle(id)
 	w.expect(bo, -880-330, 0)
 }
+
+func TestPoundsAndGrossDepositsCostWhatWasSaid(t *testing.T) {
+	cheese := order.Article{Measure: "1 lb", Per: 1}
+	equal(t, "1.5 lb", cheese.CostByMeasure(1, order.SizeOf("1.5 lb").N-454, 1800, 0), 2700)
+	equal(t, "the same size", order.SameMeasure("25 dag", "250 g jar"), true)
+
+	w, jar := newWorld5(t), piece("jar", 124, 1)
+	jar.Tax, jar.Quoted, jar.Deposit, jar.QuotedDeposit = 130_000, 140, 88, 100
+	id := w.openAtMill(jar)
+	w.save(bo, id, w.want(id, "jar", 2))
+	w.finish(id)
+	w.expect(bo, -480, 0)
+	w.do(ana, order.KindCredit, order.CreditBody{Order: id, Code: "jar", Member: bo, Count: 2, Empties: true})
+	w.expect(bo, -280, 0)
+}

@@ -36,6 +36,7 @@ type Orders struct {
 	Correctable     bool // a buyer corrects an order at every stage, and debts are recorded
 	Catalogues      bool // an order can offer a whole catalogue, and a list's layout is remembered
 	BindsArticles   bool // baskets and adjustments name the article that they mean
+	QuotedDeposits  bool // an article keeps a deposit that was quoted with tax
 	QuotedPrices    bool // an article keeps the price that its supplier quoted
 	LooseGoods      bool // goods without a step are sold in any weight
 	CustomerBaskets bool // a customer's order is a basket in a group order
@@ -59,6 +60,7 @@ func ordersIn(rules int64) Orders {
 		Correctable:     member.OrderCorrections.In(rules),
 		Catalogues:      member.CatalogueOrders.In(rules),
 		BindsArticles:   member.OrderSeries.In(rules),
+		QuotedDeposits:  member.SettledOrders.In(rules),
 		QuotedPrices:    member.OrderSeries.In(rules),
 		LooseGoods:      member.CustomerBaskets.In(rules),
 		CustomerBaskets: member.CustomerBaskets.In(rules),

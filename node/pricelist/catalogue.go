@@ -54,6 +54,8 @@ type Context struct {
 
 	// Assume takes an unclear price as net for one piece, with a notice instead of a question.
 	Assume bool
+	// ExactDeposits is like Quotes, for deposits.
+	ExactDeposits bool
 	// Quotes keeps prices that include tax as they are, in [order.Article.Quoted].
 	Quotes bool
 	// Now tells whether a list has expired. It may be zero.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"math/big"
 	"slices"
 	"strings"
 
@@ -205,7 +204,7 @@ func (r *rowReader) readRow(row listing.Row, price listing.Price) error {
 		return err
 	}
 	if r.taxed = r.taxed || a.Tax > 0; r.prices == grossPrices {
-		a.Deposit = round(withoutTax(big.NewRat(a.Deposit, 1), a.Tax))
+		a.SetGrossDeposit(a.Deposit, r.ctx.ExactDeposits)
 	}
 	rounded := setPrice(a, each, r.prices == grossPrices, r.ctx.Quotes)
 	if a.Net == 0 {

@@ -75,6 +75,9 @@ func (w DeliverOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
 			}
 		}
 	}
+	if all == nil {
+		all = w.doubtKilograms(finder, lots)
+	}
 	if !w.Add && d.State.Orders.KeepsSettled(o) && !d.State.Orders.HasHandOuts(o) {
 		all = append(all, droppedWeights(lots, weights)...)
 	}
@@ -146,4 +149,32 @@ func (w EnterBasket) Doubts(d *desk.Desk) []*reason.Reason {
 		return nil
 	}
 	return []*reason.Reason{reason.New("order/doubt-takes", losses)}
+}
+
+// Doubts warns if baskets or standing orders would lose the article. It has none if w is invalid.
+func (w EditCatalogueArticle) Doubts(d *desk.Desk) []*reason.Reason {
+	supplier, _ := desk.FindSupplier(d.State, w.Supplier)
+	before, unknown := FindInCatalogue(d.State, supplier, w.Article)
+	after, err := w.apply(d.State, before, supplier.Unit)
+	same := before.Per == after.Per && (before.Measure == "" || order.SameMeasure(before.Measure, after.Measure))
+	change := CatalogueChange{Supplier: supplier}
+	if unknown != nil || err != nil || same || !change.codesInUse(d.State)[order.CodeKey(before.Code)] {
+		return nil
+	}
+	return []*reason.Reason{reason.New("order/doubt-size", before.Name)}
+}
+
+// doubtKilograms questions new weights without a unit for goods that are sold by the pound or the ounce.
+func (w DeliverOrder) doubtKilograms(finder *articleFinder, lots []order.Lot) []*reason.Reason {
+	for _, typed := range w.Weights {
+		i, err := finder.find(typed.Code)
+		if err != nil || !inPounds.MatchString(lots[i].Measure) || !inPounds.MatchString(typed.Weight+"lb") {
+			continue
+		}
+		grams, _ := ReadQuantity(order.Article{Per: order.Kilogram}, typed.Weight)
+		if !slices.ContainsFunc(lots[i].Claims, func(c order.Claim) bool { return c.Measured == grams }) {
+			return []*reason.Reason{reason.New("order/doubt-pounds", lots[i].Name, typed.Weight)}
+		}
+	}
+	return nil
 }

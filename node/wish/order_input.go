@@ -35,7 +35,7 @@ func ReadQuantity(a order.Article, typed string) (n int64, err error) {
 			return 0, reason.New("order/pieces", a.Name, typed)
 		}
 		return n, nil
-	case inPounds.MatchString(number) && order.SizeOf(number).N > 0:
+	case (inPounds.MatchString(number) || strings.HasSuffix(number, "dag")) && order.SizeOf(number).N > 0:
 		return order.SizeOf(number).N, nil
 	case inGrams && !inKilograms:
 		n, err = amount.Parse(strings.TrimSpace(grams), "g", 0, order.MaxQuantity)

@@ -28,7 +28,8 @@ type CatalogueFields struct {
 	Case     *string `json:"case,omitempty"`    // the pieces or kilograms that the supplier sells together
 	Step     *string `json:"step,omitempty"`    // members order multiples of this
 
-	WithTax bool `json:"with_tax,omitempty"` // whether the given price includes tax
+	WithTax        bool `json:"with_tax,omitempty"`         // whether the given price includes tax
+	DepositWithTax bool `json:"deposit_with_tax,omitempty"` // whether the given deposit includes tax
 }
 
 // AddCatalogueArticle adds an article to a supplier's catalogue. It needs a name and a price.
@@ -212,6 +213,9 @@ func (f CatalogueFields) apply(s *coop.State, a order.Article, unit string) (_ o
 		}
 	}
 	applyQuote(s, &a, f.Price != nil, f.WithTax)
+	if f.Deposit != nil && f.DepositWithTax {
+		a.SetGrossDeposit(a.Deposit, edition.Of(s.People).Orders.QuotedDeposits)
+	}
 	if noCase && f.Case == nil {
 		a.Case = 0
 	}

@@ -197,6 +197,7 @@ func (c articleCorrection) merge(row order.Article) (a order.Article, conflict b
 	}
 	if a.Per == own.Per {
 		a.Deposit = term(row.Deposit, own.Deposit, was.Deposit)
+		a.QuotedDeposit = term(row.QuotedDeposit, own.QuotedDeposit, was.QuotedDeposit)
 		a.Case, a.Step = term(caseSize(row), caseSize(own), caseSize(was)), row.Step
 		keep(&a.Step, own.Step, was.Step)
 		if row.Per != own.Per { // the list's sizes are in another unit

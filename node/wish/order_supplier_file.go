@@ -89,7 +89,7 @@ func (f SupplierFile) readLists(s *coop.State, now time.Time, report *Stocking) 
 	// Older rules cannot remember an answer, and scripts for them must keep working without one.
 	remembers := edition.Of(s.People).Orders.Catalogues
 	ctx := pricelist.Context{Scales: map[string]int{}, Assume: !remembers, Now: now,
-		Quotes: edition.Of(s.People).Orders.QuotedPrices}
+		Quotes: edition.Of(s.People).Orders.QuotedPrices, ExactDeposits: edition.Of(s.People).Orders.QuotedDeposits}
 	ctx.Layout = func(sender string) string {
 		known, _ := desk.FindSupplier(s, cmp.Or(text.Line(f.Supplier), sender))
 		return s.Orders.LayoutOf(known.ID)

@@ -199,6 +199,7 @@ func mergeArticle(own, before, after order.Article) order.Article {
 	keep(&after.Net, own.Net, before.Net)
 	keep(&after.Quoted, own.Quoted, before.Quoted)
 	keep(&after.Deposit, own.Deposit, before.Deposit)
+	keep(&after.QuotedDeposit, own.QuotedDeposit, before.QuotedDeposit)
 	keep(&after.Tax, own.Tax, before.Tax)
 	keep(&after.Per, own.Per, before.Per)
 	keep(&after.Case, own.Case, before.Case)

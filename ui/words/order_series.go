@@ -163,7 +163,14 @@ var seriesWording = wording{
 			Hint:   "enter the price of one piece or kilogram",
 			Status: Usage,
 		},
-		"order/news-shared": {Text: "{0} changed another basket in the order {1q}. You get less than you ordered of {2}"},
+		"order/news-shared": {
+			Text: "{0} changed another basket in the order {1q}. You get less than you ordered of {2}",
+		},
+		"order/doubt-size": {Text: "with another size, {0q} is taken out of the baskets and standing orders"},
+		"order/doubt-pounds": {
+			Text: "a portion of {0q} would weigh {1} kilograms",
+			Hint: "if you meant pounds, add lb to the number",
+		},
 		"order/doubt-takes": {
 			Text: "with this basket, there would be less {0}",
 			Hint: "change the number of cases or this quantity, unless they agree to share",

@@ -16,6 +16,7 @@ type catalogueArticlePage struct {
 	Supplier order.Supplier
 	Article  api.Article // has no code if it is new
 	InWords  *api.Said
+	Doubted  string // see [confirmDoubts]
 }
 
 func showCatalogueArticle(v *api.View, r *kit.Visit) (out kit.Page, err error) {
@@ -34,7 +35,12 @@ func showCatalogueArticle(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		}
 		out.Title = "Edit article"
 		d.Article, d.InWords = v.CatalogueArticle(a, d.Supplier.Unit), v.ArticleInWords(a, d.Supplier.Unit)
+		if d.Article.WithTax != "" { // the form has both amounts with tax, or neither
+			a.Deposit = a.GrossDeposit()
+			d.Article.Deposit = v.CatalogueArticle(a, d.Supplier.Unit).Deposit
+		}
 	}
+	d.Doubted, _ = r.Result.(string)
 	out.Data = d
 	return out, nil
 }
@@ -55,11 +61,16 @@ func saveCatalogueArticle(v *kit.Visit) (string, error) {
 		f.Weighed = new(*weighed != "")
 	}
 	if f.WithTax = v.Typed("with-tax") != ""; changed("with-tax") != nil || f.WithTax && f.Tax != nil {
-		f.Price = new(v.Typed("price"))
+		f.Price, f.Deposit = new(v.Typed("price")), new(v.Typed("deposit"))
 	}
+	f.DepositWithTax = f.WithTax
 	var w wish.Wish = wish.AddCatalogueArticle{Supplier: supplier, CatalogueFields: f}
 	if article != "" {
-		w = wish.EditCatalogueArticle{Supplier: supplier, Article: article, CatalogueFields: f}
+		edit := wish.EditCatalogueArticle{Supplier: supplier, Article: article, CatalogueFields: f}
+		if err := v.ReadView(func(at *api.View) error { return confirmDoubts(v, edit.Doubts(at.Desk)) }); err != nil {
+			return "", err
+		}
+		w = edit
 	}
 	found := "/suppliers/" + url.PathEscape(supplier) + "?q=" + url.QueryEscape(strings.TrimSpace(v.Typed("name")))
 	return v.SignAndConfirm(w, v.Say("The article is saved."), found)
