@@ -34,6 +34,9 @@ const (
 	millisPerDay = 24 * 60 * 60 * 1000
 )
 
+// DayAt returns the day that a payment can state for a time in Unix milliseconds, in UTC.
+func DayAt(millis int64) int64 { return min(max(millis/millisPerDay, 0), maxDay) }
+
 // DatedTables is like [State.AddedTables], for the tables that rules version 5 added.
 func (s *State) DatedTables() []table.Any {
 	return []table.Any{&s.stated, &s.unspendable, &s.deepest, &s.budgeted}

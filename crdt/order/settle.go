@@ -260,6 +260,9 @@ func (x act) credit(b CreditBody) error {
 	if x.People.Has(member.TwoWayCosts) { // after a declined refund, b.Refunded repeats
 		d.Party = x.Record.ID
 	}
+	if b.Empties && x.People.Has(member.SettledOrders) { // unlike other refunds, it does not correct the delivery
+		d.Day = ledger.DayAt(x.Record.Time)
+	}
 	debts := x.debtsForGoods(key, b.Article)
 	d.Amount -= x.setOff(debts, &t, d.Amount, d.Note)
 	if err := x.refund(o, &t, d, 0); err != nil {

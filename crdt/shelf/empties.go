@@ -65,7 +65,8 @@ func (a act) refundEmpties(b Booking, body BookingBody) error {
 	switch {
 	case body.Returned != a.Returned(a.allowances, b.ID, body.Line):
 		return reason.New("order/refunded-meanwhile", b.By, l.Name)
-	case l.Per != 1 || body.Empties < 1 || body.Empties > l.Quantity-body.Returned, len(before.All) >= maxEmptiesRefunds:
+	case l.Per != 1 || body.Empties < 1 || body.Empties > l.Quantity-body.Returned,
+		len(before.All) >= maxEmptiesRefunds:
 		return reason.New("order/refund-count", l.Name)
 	case body.Deposit < 1 || body.Deposit > l.Price:
 		return reason.New("amount/out-of-range", body.Deposit, 1, l.Price)

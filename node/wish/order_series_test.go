@@ -97,7 +97,13 @@ func TestEmptiesComeBackInAnyWeek(t *testing.T) {
 		ana.Does(wish.SettleOrder{Order: id})
 	}
 	w := wish.ReturnEmpties{Who: "Ana", Lines: []wish.EnteredLine{{Code: "juice", Count: "3"}}}
+	ana.Sleep(7 * 24 * time.Hour)
 	ana.Does(w)
+	s := ana.See().State
+	refund := slices.Collect(s.Ledger.Latest(1 << 62))[0]
+	if day := s.YearEnv().DateOf(refund).Day; day < ana.See().Today()-1 {
+		t.Errorf("the refund counts on %s, before the bottles came back", day)
+	}
 	ana.Refuses(w, "order/empties-count")
 	d := ana.See()
 	if got := d.State.Ledger.Account(newestOrder(ana).Account(d.Me.ID)).Balance; got != -500+75 {
