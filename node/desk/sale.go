@@ -309,12 +309,32 @@ func WaitingForSale(s *coop.State, id record.ID) (all []bank.Key) {
 	return all
 }
 
-// StillDue returns what a customer has to pay once the lines of [WaitingForSale] are confirmed. It is negative
-// for a refund.
+// StillDue returns what a customer has to pay once the lines of [WaitingForSale] and the waiting corrections are
+// confirmed. It is negative for a refund.
 func StillDue(s *coop.State, x sale.Sale) int64 {
 	due := x.Due()
 	for _, k := range WaitingForSale(s, x.ID) {
 		due -= k.Amount
 	}
-	return due
+	return due - movingToSale(s, x.ID)
+}
+
+// movingToSale sums the posted lines that one signer has assigned to a sale, less those moving to another.
+func movingToSale(s *coop.State, id record.ID) (sum int64) {
+	for k, versions := range s.Bank.Reassigning.All() {
+		names := func(v bank.Version) bool { return s.Bank.SignedPurpose(k, v.By).Sale == id }
+		if slices.ContainsFunc(versions, names) {
+			sum += k.Amount
+		}
+	}
+	for c := range s.Bank.OpenCorrections() {
+		l, _ := s.Bank.LineOf(c.Change.Target)
+		switch was, is := c.Was.Sale == id, c.Change.Purpose.Sale == id; {
+		case is && !was && !s.Bank.Reassigning.Has(l.Key):
+			sum += l.Amount
+		case was && !is && c.Change.Purpose.ForSale():
+			sum -= l.Amount
+		}
+	}
+	return sum
 }

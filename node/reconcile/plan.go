@@ -178,6 +178,7 @@ func Make(d *desk.Desk, in Input) (Plan, error) {
 	p.skipBatchTotals(continued)
 	for i := range p.Lines {
 		p.divideAmongSales(&p.Lines[i])
+		p.doubtExcess(&p.Lines[i])
 		p.divideAmongWages(m, &p.Lines[i])
 	}
 	if _, last := p.days(); len(p.Lines) > 0 {

@@ -107,6 +107,16 @@ func (p *planner) divideAmongSales(l *Line) {
 	}
 }
 
+// doubtExcess questions a new line that pays more than its sale is due, as one transfer for two pickup days does.
+func (p *planner) doubtExcess(l *Line) {
+	if l.Evidence != bySale || l.Status != New || l.Doubt != nil {
+		return
+	}
+	if x, ok := p.State.Sales.Sales.Get(l.Purpose().Sale); ok && x.Due() > 0 && l.Key.Amount > x.Due() {
+		l.Doubt = reason.New("doubt/sale-excess", reason.Amount{N: l.Key.Amount - x.Due(), Unit: x.Unit})
+	}
+}
+
 // takeRefund reports whether the sale has room for the line k, after the file's earlier refunds.
 func (p *planner) takeRefund(x sale.Sale, k bank.Key) bool {
 	posted := func(l bank.Line) bool { return l.Posted && saleOf(&p.State.Bank, l.Key) == x.ID }

@@ -61,3 +61,16 @@ func TestUnconfirmedCashOfAnotherDayIsRefunded(t *testing.T) {
 	bo.confirmAll(ana)
 	ana.shows("3.00 0.00", ana.sale(x).Paid, ana.sale(x).Due)
 }
+
+func TestTransferThatMovesToASaleIsNotTakenInCash(t *testing.T) {
+	t.Parallel()
+	c, ana, bo := newSellers(t)
+	wrong, right := c.do(c.ana, sellOne("oil")), c.do(c.ana, sellOne("oil"))
+	row := "2020-12-29,5.00,,Zoe,," + ana.sale(wrong).Reference + "\n"
+	wantSaid(t, ana.importStatement(bo, row, "new treasury").Lines[0].Doubt, "doubt/sale-excess")
+	bo.confirmAll(ana)
+	move := wish.CorrectBookEntry{Entry: ana.sale(wrong).Payments[0].ID.String()}
+	move.Sale = right
+	c.do(c.ana, move)
+	ana.shows("4.00 -1.00", ana.sale(wrong).Due, ana.sale(right).Due)
+}

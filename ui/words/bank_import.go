@@ -39,6 +39,10 @@ var bankImportWording = wording{
 			Text: "this entry was divided before its import was undone. Its top-ups stay, and the other {0} " +
 				"goes to suspense",
 		},
+		"doubt/sale-excess": {
+			Text: "this is {0} more than the sale costs. If it also pays for another day, assign it to suspense, and " +
+				"then divide it between the sales",
+		},
 		"doubt/dues": {
 			Text: "dues count as income when Coop charges them, so this may count twice. If it pays a member's " +
 				"dues, assign it to that member",
