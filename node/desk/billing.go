@@ -61,7 +61,10 @@ func InvoiceNumber(s *coop.State, v invoice.Invoice) string {
 	return v.Number
 }
 
-var yearInSeries = lazy.Regexp(`20\d\d`)
+var (
+	yearInSeries      = lazy.Regexp(`20\d\d`)
+	shortYearInSeries = lazy.Regexp(`^\D*(2[6-9]|[3-9]\d)[-/]$`)
+)
 
 // InvoiceSeries returns the first number of the series for an invoice date. A series with a year beside its serial
 // starts again at 1 in each later year.
@@ -73,6 +76,10 @@ func (d *Desk) InvoiceSeries(day bank.Day) string {
 	}
 	if at := yearInSeries().FindStringIndex(series.Prefix); at != nil && series.Prefix[at[0]:at[1]] < now {
 		series.Prefix, series.First = series.Prefix[:at[0]]+now+series.Prefix[at[1]:], 1
+	}
+	if at := shortYearInSeries().FindStringSubmatchIndex(series.Prefix); at != nil && series.Suffix == "" &&
+		series.Prefix[at[2]:at[3]] < now[2:] {
+		series.Prefix, series.First = series.Prefix[:at[2]]+now[2:]+series.Prefix[at[3]:], 1
 	}
 	if series.Suffix != "" && series.Suffix[1:] < now {
 		series.Suffix, series.First = series.Suffix[:1]+now, 1

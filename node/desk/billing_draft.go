@@ -134,9 +134,14 @@ func (d *Desk) draftTime(x *InvoiceDraft, item hours.Item) {
 		Text: x.Terms.Service, Time: true, Quantity: item.Minutes, Price: x.Client.RateOn(item.Day),
 		Rate: d.TaxRateOn(item.Day, x.Terms.Tax), First: item.Day, Last: item.Day,
 	}
+	var charged invoice.Line
+	if e, _ := d.State.Hours.Entries.Get(item.Entry); e.Version > 0 || item.Minutes < 0 {
+		_, charged = d.ChargeOf(x.Client.ID, item)
+	}
 	switch prices := pricesOn(x.Terms, item.Day); {
+	case item.Minutes > 0 && charged.Price > 0:
+		l.Price = charged.Price
 	case item.Minutes < 0:
-		_, charged := d.ChargeOf(x.Client.ID, item)
 		if l.Price, l.Rate = charged.Price, charged.Rate; l.Price == 0 {
 			return
 		}

@@ -433,3 +433,15 @@ func TestPaymentFollowsTheInvoiceThatIsBilledAgain(t *testing.T) {
 	k.do(wish.IssueInvoice{Client: "Elm", Day: "2024-04-03"})
 	k.wantBilled("overdue", k.overdue(), "[42/2024 59.50]")
 }
+
+func TestAddedTimeHasThePriceThatWasCharged(t *testing.T) {
+	t.Parallel()
+	k := newBilling(t)
+	entry := k.workForElm("8", "2024-02-05")
+	k.do(wish.IssueInvoice{Client: "Elm", Replace: true, Lines: []wish.InvoiceLine{{Quantity: "8:00", Price: "45"}}})
+	k.do(wish.CorrectHours{Entry: entry, Hours: "9"})
+	k.do(wish.SetUpBilling{Next: new("RE-26-118")})
+	d := k.ana.See()
+	k.wantBilled("the price, and the series of 2030",
+		[]any{d.InvoiceDrafts(d.Today())[0].Lines[0].Price, d.InvoiceSeries(22_000)}, "[4500 RE-30-001]")
+}
