@@ -97,7 +97,10 @@ func readLevyStart(a *Author, typed string, _ Values, b *books.LevyBody) error {
 	older := a.State.People.Need(member.SettledBooks)
 	c, _ := a.State.People.Class(b.Name)
 	plain := b.Kind == ledger.LevyDues && b.Unit == c.Unit && b.Fund == record.ID{}
-	if older == nil && c.OwnDues && plain && !a.State.Ledger.Levies.Has(ledger.LevyName(b.Name)) {
+	for _, other := range a.State.People.Classes.All() { // its members may pay a levy of that name
+		plain = plain && (other.OwnDues || !a.State.Ledger.Levies.Has(ledger.LevyName(b.Name)))
+	}
+	if older == nil && c.OwnDues && plain {
 		b.Name, b.Class = c.Name, true
 	}
 	if typed == "" {

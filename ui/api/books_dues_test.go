@@ -49,6 +49,7 @@ func TestLeaverOwesThePeriodThatHadEnded(t *testing.T) {
 			for _, u := range askBank(k.ana, api.LeaversR, api.Nothing{}).Leavers {
 				for _, a := range u.MissedDues {
 					all = append(all, a.Amount)
+					k.wantBilled("their day", u.MissedDay, open.Until.Start().AddDate(0, 0, -1).Format(time.DateOnly))
 				}
 			}
 			return all
@@ -107,4 +108,13 @@ func TestRentOfTheSizeOfDuesIsQuestioned(t *testing.T) {
 			t.Errorf("rent of %d counts as dues: %t", cents, !want)
 		}
 	}
+}
+
+func TestDuesThatWillSurpriseAreNamedBeforeTheVote(t *testing.T) {
+	t.Parallel()
+	k := newBookkeeping(t)
+	nodetest.Decide([]string{"levy:Large,dues,66 euro,from=2099-07"}, k.ana.House, k.bo.House)
+	k.wantBilled("a class after its rise", k.cautions("class:Large,voting,64 euro"), "[caution/first-class caution/class-dues]")
+	nodetest.Decide([]string{"levy:Dues,dues,5 euro"}, k.ana.House, k.bo.House)
+	wantStrings(t, k.cautions("bylaw:period-first=202401"), "caution/past-periods")
 }

@@ -30,7 +30,9 @@ type (
 		UnlistedPay []Amount `json:"unlisted_pay,omitempty"`
 		// dues for periods that were mostly over when they left, but were closed only afterwards
 		MissedDues []Amount  `json:"missed_dues,omitempty"`
-		Slips      []Payment `json:"slips,omitempty"` // those that they declined or left unanswered
+		MissedDay  string    `json:"missed_day,omitempty"` // on which those would have counted
+		Owed       []Amount  `json:"owed,omitempty"`       // for orders, beyond what they agreed to pay
+		Slips      []Payment `json:"slips,omitempty"`      // those that they declined or left unanswered
 	}
 
 	// LeaversA lists the former members with whom anything is unsettled, by name.
@@ -103,8 +105,12 @@ func describeUnsettled(v *View, who record.ID) Unsettled {
 		if n := desk.UnlistedPayOf(v.Desk, who, u.Code); n > 0 {
 			out.UnlistedPay = append(out.UnlistedPay, v.amountOf(n, u.Code))
 		}
-		if n := facts.MissedDues(v.Desk, k); n > 0 {
+		if n, last := facts.MissedDues(v.Desk, k); n > 0 {
+			out.MissedDay = min(last, v.Today()).String()
 			out.MissedDues = append(out.MissedDues, v.amountOf(n, u.Code))
+		}
+		if n := facts.OwedForOrders(v.Desk, k); n > 0 {
+			out.Owed = append(out.Owed, v.amountOf(n, u.Code))
 		}
 		if other := a.Reserved - pending[u.Code]; other > 0 {
 			out.Committed = append(out.Committed, v.amountOf(other, u.Code))

@@ -235,6 +235,11 @@ var booksMessages = Table{
 			"first month",
 	},
 	"caution/unpaid-slip": {Text: "a slip for {0} to {1} was never paid. If it is owed, propose paying it first"},
+	"caution/owed":        {Text: "{0} still owes {1} for orders, which is not in their balance"},
+	"caution/past-periods": {
+		Text: "every current member will be charged dues for all periods since {0}, even if they joined later or " +
+			"have paid. To avoid that, start with the current month",
+	},
 	"caution/rival": {
 		Text: "{0q} changes the same thing, and has not taken effect yet. Whichever takes effect last will apply",
 	},

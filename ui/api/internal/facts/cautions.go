@@ -25,7 +25,7 @@ func Cautions(d *desk.Desk, p proposal.Proposal) (all []*reason.Reason) {
 		}
 	}
 	return slices.Concat(all, duesCautions(d, p.Effects), buyerCautions(d, p.Effects), rivalCautions(d, p),
-		runningPeriodCautions(d, p.Effects))
+		runningPeriodCautions(d, p.Effects), pastPeriodCautions(d, p.Effects))
 }
 
 // setting identifies a value that a later decision replaces.
@@ -98,6 +98,9 @@ func duesCautions(d *desk.Desk, effects []proposal.Effect) (all []*reason.Reason
 	for name, l := range d.State.Ledger.Levies.All() {
 		levies[string(name)] = l.Kind == ledger.LevyDues
 	}
+	for l := range d.State.BooksEnv().ScheduledLevies() {
+		levies[l.Name] = levies[l.Name] || l.Kind == ledger.LevyDues && !l.Class
+	}
 	for _, e := range effects {
 		switch e.Kind {
 		case proposal.EffectClass:
@@ -145,9 +148,28 @@ func runningPeriodCautions(d *desk.Desk, effects []proposal.Effect) []*reason.Re
 	return []*reason.Reason{reason.New("caution/running-period")}
 }
 
+// pastPeriodCautions warns that periods which begin in the past charge today's members for all of that time.
+func pastPeriodCautions(d *desk.Desk, effects []proposal.Effect) []*reason.Reason {
+	hasDues := func(who record.ID) bool {
+		return slices.ContainsFunc(d.State.BooksEnv().LeviesOf(who), func(l ledger.Levy) bool { return l.Amount > 0 })
+	}
+	for _, e := range effects {
+		first := books.MonthOf(e.Amount)
+		if e.Kind == proposal.EffectBylaw && e.Name == member.PeriodFirst && e.Amount > 0 &&
+			d.State.Books.Closed() == 0 && (first + 1).Start().Before(d.Now) &&
+			slices.ContainsFunc(d.State.People.Voters(), hasDues) {
+			return []*reason.Reason{reason.New("caution/past-periods", first.Start().Format("2006-01"))}
+		}
+	}
+	return nil
+}
+
 func estateCautions(d *desk.Desk, b books.EstateBody) (all []*reason.Reason) {
 	k := ledger.AccountKey{Unit: b.Unit, Owner: b.Member}
-	if n := MissedDues(d, k); n > 0 {
+	if n := OwedForOrders(d, k); n > 0 {
+		all = append(all, reason.New("caution/owed", b.Member, reason.Amount{N: n, Unit: b.Unit}))
+	}
+	if n, _ := MissedDues(d, k); n > 0 {
 		all = append(all, reason.New("caution/missed-dues", b.Member, reason.Amount{N: n, Unit: b.Unit}))
 	}
 	for _, p := range UnpaidSlips(d, b.Member) {

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"coop/crdt/bank"
 	"coop/crdt/books"
 	"coop/crdt/history"
 	"coop/crdt/ledger"
@@ -14,19 +15,18 @@ import (
 
 // MissedDues returns a former member's dues for the periods that were mostly over when they left, but were closed
 // later. Only current members are charged then. It deducts later corrections, and is zero once the account was
-// settled.
-func MissedDues(d *desk.Desk, k ledger.AccountKey) int64 {
+// settled. last is the last day of those periods.
+func MissedDues(d *desk.Desk, k ledger.AccountKey) (missed int64, last bank.Day) {
 	s, env := d.State, d.State.BooksEnv()
-	var missed int64
 	levies := slices.DeleteFunc(env.LeviesOf(k.Owner), func(l ledger.Levy) bool {
 		return l.Kind != ledger.LevyDues || l.Unit != k.Unit
 	})
 	if m, _ := s.People.Members.Get(k.Owner); len(levies) == 0 || !m.Gone() {
-		return 0
+		return 0, 0
 	}
 	joined, left := lastMembership(d, k.Owner)
 	if left == history.None {
-		return 0
+		return 0, 0
 	}
 	h := d.Coop.History()
 	for _, p := range s.Books.Periods.All() {
@@ -35,13 +35,14 @@ func MissedDues(d *desk.Desk, k ledger.AccountKey) int64 {
 		closed, _ := h.Find(p.ClosedBy)
 		if h.At(joined).Time < end && middle <= h.At(left).Time && (closed == left || !h.InPast(closed, left)) &&
 			env.Levied(p, k) == 0 {
+			last = bank.DayOf(p.Until.Start()) - 1
 			for _, l := range levies {
 				missed += duesIn(d, p, l)
 			}
 		}
 	}
 	if missed == 0 {
-		return 0
+		return 0, 0
 	}
 	for e, p := range s.Ledger.Statement(k, 0) {
 		switch label, _ := s.Ledger.Labels.Get(p.ID); {
@@ -49,10 +50,10 @@ func MissedDues(d *desk.Desk, k ledger.AccountKey) int64 {
 		case label == books.LabelAdjustment:
 			missed += min(e.Change, 0)
 		case label == books.LabelEstate, label == books.LabelWriteOff:
-			return 0
+			return 0, 0
 		}
 	}
-	return max(missed, 0)
+	return max(missed, 0), last
 }
 
 // duesIn returns what dues came to in a closed period or, if nobody paid them then, in the one before it or now.
@@ -67,6 +68,16 @@ func duesIn(d *desk.Desk, p books.Period, l ledger.Levy) int64 {
 		}
 	}
 	return l.Amount
+}
+
+// OwedForOrders sums the amounts beyond their baskets' maximums that a person has not paid.
+func OwedForOrders(d *desk.Desk, k ledger.AccountKey) (sum int64) {
+	for debt := range d.State.Orders.UnpaidDebts(k.Owner) {
+		if o, _ := d.State.Orders.Orders.Get(debt.Order); o.Unit == k.Unit {
+			sum += debt.Amount
+		}
+	}
+	return sum
 }
 
 // UnpaidSlips returns the latest slips that a former member did not pay, and that no decision has paid since.
