@@ -105,10 +105,15 @@ type debtScan struct {
 func (x *debtScan) readEntries(limit int) {
 	earlier, scanned := x.Ledger.Account(x.account).Balance, 0
 	for at, e := range x.Ledger.Entries.Down(ledger.EntryKey{Account: x.account, Number: math.MaxUint64}) {
-		if scanned++; at.Account != x.account || scanned > limit || !x.isPerson && earlier == 0 && !x.awaits() {
+		if scanned++; at.Account != x.account || scanned > limit {
 			break
 		}
 		p, _ := x.Ledger.Payments.Get(e.Payment)
+		if !x.isPerson && earlier == 0 && !x.awaits() {
+			if note, _ := x.Invoices.Bills.Get(p.For); !note.Frees { // else its money may pay what was billed again
+				break
+			}
+		}
 		cause, counts := debtCause(x.State, p, x.account.Owner)
 		if !counts {
 			continue
