@@ -72,5 +72,5 @@ func TestTransferThatMovesToASaleIsNotTakenInCash(t *testing.T) {
 	move := wish.CorrectBookEntry{Entry: ana.sale(wrong).Payments[0].ID.String()}
 	move.Sale = right
 	c.do(c.ana, move)
-	ana.shows("4.00 -1.00", ana.sale(wrong).Due, ana.sale(right).Due)
+	ana.shows("-5.00 5.00", ana.sale(wrong).Waiting, ana.sale(right).Waiting)
 }

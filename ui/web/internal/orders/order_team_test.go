@@ -60,8 +60,9 @@ func TestPackingListTellsBrandsApartAndNamesAMissingDelivery(t *testing.T) {
 	}
 	ana.Does(wish.DeliverOrder{Order: id})
 	webtest.WantText(t, webtest.OpenAsMember(t, ana).Get("/orders/pickup"), "Butter, Monki", "Butter, Horizon", "leaves out “Late”")
-	day, err := api.PickupR.Answer(&api.View{Desk: ana.See()}, api.PickupQ{})
-	if err != nil || day.Members[0].Lines[0].Name != "Butter" {
-		t.Errorf("JSON must keep the article's name: %+v, %v", day.Members, err)
-	}
+	webtest.OpenAsMember(t, ana).ShowWith("/orders/pickup", func(v *api.View) {
+		if day, err := api.PickupR.Answer(v, api.PickupQ{}); err != nil || day.Members[0].Lines[0].Name != "Butter" {
+			t.Errorf("JSON must keep the article's name: %+v, %v", day.Members, err)
+		}
+	})
 }

@@ -120,5 +120,5 @@ func TestBakingListAddsTheWeightsThatWereOrdered(t *testing.T) {
 	for range 2 {
 		c.bo.Does(wish.OpenSale{Items: []desk.SaleItem{{Product: "Cheese", Quantity: 250}}})
 	}
-	webtest.WantText(t, webtest.OpenAsMember(t, c.bo).Get("/sales/day/"+day.String()), "Cheese0.5 kg")
+	webtest.WantText(t, webtest.OpenAsMember(t, c.bo).Get("/sales/day/"+day.String()), "Cheese0.5\u00a0kg")
 }
