@@ -220,7 +220,7 @@ func (h *Host) tryOpen(dir string, unlock Unlocker, allowReadOnly bool) (f folde
 		StagedMost: h.MaxStagedBytes, PhotosMost: h.MaxPhotoBytes, Unlisted: h.Unlisted, Reading: h.Observer.Replaying,
 	}
 	rand.Read(cfg.Seed[:]) // never fails
-	f.node, err = node.Open(cfg)
+	f.node, err = openNode(cfg)
 	return f, err
 }
 

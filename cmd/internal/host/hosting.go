@@ -56,7 +56,9 @@ func (i *Instance) startPublic() (err error) {
 	i.serveRequests()
 	if i.hosting.Storefront != "" {
 		if os.Getenv("GOGC") == "" {
+			gcPercent.Lock()
 			debug.SetGCPercent(storefrontGCPercent)
+			gcPercent.Unlock()
 		}
 		if err := i.startStorefront(); err != nil {
 			return err
