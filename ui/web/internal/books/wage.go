@@ -80,7 +80,10 @@ func (booksHelpers) PayMonth(month string) time.Time {
 
 func showPayList(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	var d payListPage
-	if d.PayListA, err = api.PayListR.Answer(v, api.PayListQ{Month: r.PathValue("id")}); err != nil {
+	d.PayListA, err = api.PayListR.Answer(v, api.PayListQ{Month: r.PathValue("id")})
+	if reason.Is(err, "wage/no-rates") {
+		return kit.Page{Redirect: wagesPath}, nil
+	} else if err != nil {
 		return out, err
 	}
 	if r.Query("save") == "csv" && d.MayEnter { // anyone else's would lack leave and sickness
