@@ -87,7 +87,7 @@ func enterPlainInvoice(v *kit.Visit) (string, error) {
 }
 
 func settleOrder(v *kit.Visit) (string, error) {
-	if v.Typed("amount") != "" { // the invoice can change the amounts, so they need another review
+	if v.Typed("amount")+v.Typed("number") != "" { // an invoice can change the amounts, which need another review
 		return enterPlainInvoice(v)
 	}
 	w := wish.SettleOrder{Order: v.PathValue("id"), Charged: v.Typed("charged"), Gross: v.Typed("gross"),

@@ -73,6 +73,8 @@ func orderForms(t *testing.T, covered map[string]bool) {
 	f.Send(at+"/review", "close")
 	f.Send(at+"/delivery", "deliver", "q:juice", "1")
 	f.Send(at+"/delivery?article=cheese", "weigh", "w:"+ana.Whom("Bo"), "0.48")
+	webtest.WantText(t, f.PostExpecting(at+"/review", http.StatusBadRequest, "do", "settle", "number", "F-1"), "invoice's total")
+	webtest.WantText(t, f.Post(at+"/review", "do", "settle", "amount", "20"), "The invoice is saved")
 	f.Send(at+"/review", "settle")
 	f.Send(at+"/refund?who="+ana.Whom("Bo"), "sign", "article", "juice", "count", "1")
 

@@ -338,7 +338,7 @@ func TestSellerSellsAndRefundsUnorderedBread(t *testing.T) {
 	b.press("close", nil)
 	b.press("made", nil, "q:l", "3")
 	c.sync(c.bo)
-	sold := c.bo.Does(wish.OpenSale{Items: []desk.SaleItem{{Product: products[large].Key, Quantity: 1}}}).String()
+	sold := c.bo.Does(wish.OpenSale{Items: []desk.SaleItem{{Product: products[large].CartKey, Quantity: 1}}}).String()
 	f.Send(day, "cash", "sale", sold)
 	c.sync(c.bo)
 	c.confirmEntries(c.ana)
