@@ -285,3 +285,19 @@ func TestRefundIsNotRepeatedWhileItsUndoingIsUnpaid(t *testing.T) {
 		t.Errorf("she owes %v after the adjustments %v", owed, listed)
 	}
 }
+
+func TestEmptiesOfARenamedArticleGoByTheirCode(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, true)
+	for _, row := range []string{"Farm,milk,Milk,1,0.80", "Depot,milk,Whole milk,1,0.25"} {
+		list := millFile("", "supplier,code,name,price,deposit\n"+row)
+		list.Unit = "euro"
+		ana.Does(wish.OpenOrder{SupplierFile: list})
+		id := newestOrder(ana).ID.String()
+		ana.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "milk", Count: "1"}}})
+		ana.Does(wish.CloseOrder{Order: id})
+		ana.Does(wish.DeliverOrder{Order: id})
+		ana.Does(wish.SettleOrder{Order: id})
+	}
+	ana.Does(wish.ReturnEmpties{Who: "Ana", Lines: []wish.EnteredLine{{Code: "milk", Count: "2"}}})
+	wantRefunded(t, ana, 25)
+}

@@ -91,7 +91,7 @@ func (w ReturnEmpties) Statements(a *Author) (all []Statement, err error) {
 			return nil, err
 		}
 		left := count
-		isMeant, err := emptiesMeant(out, typed)
+		isMeant, err := emptiesMeant(out, typed, count)
 		if err != nil {
 			return nil, err
 		}
@@ -126,20 +126,26 @@ func (w ReturnEmpties) Statements(a *Author) (all []Statement, err error) {
 	return all, nil
 }
 
-// emptiesMeant returns a test for the articles with a name or, if none has it, a code. Suppliers can share a code.
-func emptiesMeant(all []desk.Empties, typed string) (func(order.Article) bool, error) {
+// emptiesMeant returns a test for the articles with a name or a code. Suppliers can share a code, so names go first if
+// they have that many containers. It fails only if the refund would depend on an arbitrary choice.
+func emptiesMeant(all []desk.Empties, typed string, count int64) (func(order.Article) bool, error) {
 	named := func(x order.Article) bool { return text.Same(x.Name, typed) }
-	if slices.ContainsFunc(all, func(e desk.Empties) bool { return named(e.Article) }) {
+	either := func(x order.Article) bool { return named(x) || text.Same(x.Code, typed) }
+	all = slices.DeleteFunc(slices.Clone(all), func(e desk.Empties) bool { return e.Left() == 0 || !either(e.Article) })
+	var byName, total int64
+	for _, e := range all {
+		if total += e.Left(); named(e.Article) {
+			byName += e.Left()
+		}
+	}
+	if byName >= count {
 		return named, nil
 	}
-	coded := slices.DeleteFunc(slices.Clone(all), func(e desk.Empties) bool {
-		return !text.Same(e.Article.Code, typed)
-	})
-	for _, e := range coded {
-		if first := coded[0]; e.Order.Supplier != first.Order.Supplier && e.Article.Deposit != first.Article.Deposit &&
-			!text.Same(e.Article.Name, first.Article.Name) {
+	for _, e := range all {
+		if first := all[0]; e.Order.Supplier != first.Order.Supplier && e.Article.Deposit != first.Article.Deposit &&
+			!text.Same(e.Article.Name, first.Article.Name) && count < total {
 			return nil, reason.New("order/empties-code", typed, first.Article.Name, e.Article.Name)
 		}
 	}
-	return func(x order.Article) bool { return named(x) || text.Same(x.Code, typed) }, nil
+	return either, nil
 }
