@@ -53,6 +53,7 @@ type Matcher struct {
 	payouts   []bank.Payout // those not assigned yet, oldest first
 	suppliers []supplier
 	wages     func() []desk.Unpaid
+	unpaid    func() []desk.Unpaid
 }
 
 type supplier struct {
@@ -68,6 +69,7 @@ type supplier struct {
 func NewMatcher(s *coop.State, unit string, memory Memory) *Matcher {
 	m := &Matcher{state: s, unit: unit, suspense: bank.SuspenseID(s.People.Coop),
 		people: map[string]record.ID{}, cut: map[string]record.ID{}, senders: map[string]Sender{}}
+	m.unpaid = sync.OnceValue(func() []desk.Unpaid { return desk.AllUnpaid(s) })
 	m.wages = sync.OnceValue(func() []desk.Unpaid { return desk.UnpaidWages(s) })
 	for id := range s.People.Members.All() {
 		m.people[referencePayload(id)] = id

@@ -64,10 +64,10 @@ func (m *Matcher) debtsOfSeveral(l *Line) (all []desk.Unpaid) {
 			}
 		}
 	}
-	if len(parties) < 2 || !edition.Of(m.state.People).Books.NamesWhatItPays {
+	if len(parties) < 2 {
 		return nil
 	}
-	for _, u := range desk.AllUnpaid(m.state) {
+	for _, u := range m.unpaid() {
 		if cited[u.ID] && (u.Left < 0) == (l.Key.Amount < 0) {
 			all, rest = append(all, u), rest-u.Left
 		}
@@ -78,10 +78,18 @@ func (m *Matcher) debtsOfSeveral(l *Line) (all []desk.Unpaid) {
 	return all
 }
 
-// divideAmongParties signs a part for each of the [Matcher.debtsOfSeveral] of a new line, as a guess.
+// divideAmongParties signs a part for each of the [Matcher.debtsOfSeveral] of a new line, as a guess. Under older
+// rules it only warns.
 func (p *planner) divideAmongParties(m *Matcher, l *Line) {
-	if debts := m.debtsOfSeveral(l); len(debts) > 0 && p.isDivisible(l) && p.divideAmongDebts(l, debts) {
+	debts := m.debtsOfSeveral(l)
+	if len(debts) == 0 {
+		return
+	}
+	other := debts[slices.IndexFunc(debts, func(u desk.Unpaid) bool { return u.Party != debts[0].Party })]
+	if !edition.Of(p.State.People).Books.NamesWhatItPays {
+		l.Doubt = reason.New("doubt/undivided", debts[0].Party, other.Party)
+	} else if p.isDivisible(l) && p.divideAmongDebts(l, debts) {
 		l.Evidence, l.Guess = byUnpaid, true
-		l.Doubt = reason.New("doubt/several-parties", debts[0].Party, debts[len(debts)-1].Party)
+		l.Doubt = reason.New("doubt/several-parties", debts[0].Party, other.Party)
 	}
 }
