@@ -68,13 +68,18 @@ func (s *State) Expel(id record.ID, deciders int) error {
 	return nil
 }
 
+// NeedsThreeToRemove reports whether [MinRemain] protects m. Removing someone on probation wins nobody a majority.
+func (s *State) NeedsThreeToRemove(m Member) bool {
+	return m.Full() && !(s.Has(ClientWork) && s.Voteless(m.ID))
+}
+
 // checkRemoval returns why m cannot be expelled or suspended by that many deciders.
 func (s *State) checkRemoval(m Member, deciders int) error {
 	id := m.ID
 	if s.IsTeller(id) {
 		return reason.New("member/teller", id)
 	}
-	if m.Full() {
+	if s.NeedsThreeToRemove(m) {
 		if deciders < MinRemain {
 			return reason.New("member/few-decided", id, deciders, MinRemain)
 		}

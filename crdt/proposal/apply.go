@@ -83,7 +83,7 @@ func (s *State) add(people *member.State, by member.Member, r *record.Record, b 
 		return reason.New("proposal/by-associate", by.ID)
 	case !contains(voters, by.ID) && excludesAnyone(b.Effects):
 		return reason.New("proposal/own-expulsion")
-	case len(voters) < member.MinRemain && expelsMember(people, b.Effects):
+	case len(voters) < member.MinRemain && expels(people, b.Effects, people.NeedsThreeToRemove):
 		return reason.New("proposal/few-to-expel", len(voters), member.MinRemain)
 	case member.Roll(voters) != b.Electorate:
 		return reason.New("proposal/other-members")
@@ -98,10 +98,11 @@ func (s *State) add(people *member.State, by member.Member, r *record.Record, b 
 	return err
 }
 
-func expelsMember(people *member.State, effects []Effect) bool {
+// expels reports whether the effects exclude someone who matches.
+func expels(people *member.State, effects []Effect, matches func(member.Member) bool) bool {
 	return slices.ContainsFunc(effects, func(e Effect) bool {
 		target, _ := people.Members.Get(e.Member)
-		return e.excludesTarget() && target.Full()
+		return e.excludesTarget() && matches(target)
 	})
 }
 

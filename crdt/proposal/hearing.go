@@ -40,7 +40,7 @@ func (p Proposal) Expels(id record.ID) bool {
 // needsHearing reports whether the effects expel a full member under rules that require a hearing first. A guest or
 // an archive cannot be suspended meanwhile, so it must remain possible to remove one at once.
 func needsHearing(people *member.State, effects []Effect) bool {
-	return people.Has(member.Hearings) && expelsMember(people, effects) && effects[0].Kind == EffectExpel
+	return people.Has(member.Hearings) && expels(people, effects, member.Member.Full) && effects[0].Kind == EffectExpel
 }
 
 // opened notes an expulsion that gets no hearing, because its target may still become a member.
