@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 )
@@ -72,6 +73,9 @@ func (e Env) payOut(k ledger.AccountKey, to record.ID, credit int64) error {
 	}
 	if err := cmp.Or(refused, e.checkHolds(to, k.Unit)); err != nil {
 		return err
+	}
+	if n, _ := e.Books.WrittenOff.Get(k); n > 0 && e.People.Has(member.SettledBooks) && e.Ledger.IsFund(e.People, to) {
+		e.Books.WrittenOff.Put(k, max(n-credit, 0)) // or their shares would pay it again
 	}
 	_, err := e.postDecided(ledger.Derived{
 		Label: LabelEstate, By: k.Owner, From: k.Owner, To: to, Unit: k.Unit, Amount: credit,

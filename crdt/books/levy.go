@@ -106,8 +106,9 @@ func (e Env) startLevy(b LevyBody) error {
 
 // LeviesOf returns the levies in force for a person, in the order of their names. If their class has dues of its own,
 // those come last and replace all other dues.
-func (e Env) LeviesOf(person record.ID) (all []ledger.Levy) {
-	class := e.People.ClassOf(person)
+func (e Env) LeviesOf(person record.ID) []ledger.Levy { return e.leviesOf(e.People.ClassOf(person)) }
+
+func (e Env) leviesOf(class member.Class) (all []ledger.Levy) {
 	for _, l := range e.Ledger.Levies.All() {
 		if l.Kind != ledger.LevyDues || !class.OwnDues {
 			all = append(all, l)
@@ -136,13 +137,23 @@ type Assessment struct {
 
 // Assess returns what each periodic levy would take from an account with the figures f if the period closed
 // now, in the order of their names. An amount may be zero. Only current members and guests pay levies.
-func (e Env) Assess(k ledger.AccountKey, f Figures) (all []Assessment) {
+func (e Env) Assess(k ledger.AccountKey, f Figures) []Assessment {
+	return e.assess(k, f, membershipOf(e.People, k.Owner))
+}
+
+// assess is [Env.Assess] with the dues of a given membership.
+func (e Env) assess(k ledger.AccountKey, f Figures, as membership) (all []Assessment) {
 	m, ok := e.People.Members.Get(k.Owner)
-	if !ok || m.Gone() {
+	if !ok {
 		return nil
 	}
-	for _, l := range e.LeviesOf(k.Owner) {
-		if l.Unit != k.Unit || l.Kind == ledger.LevyTrade || l.Kind == ledger.LevyDues && !m.Full() {
+	class, ok := e.People.Classes.Get(member.NameID(as.Class))
+	if !ok {
+		class = e.People.ClassOf(k.Owner)
+	}
+	for _, l := range e.leviesOf(class) {
+		dues := l.Kind == ledger.LevyDues
+		if l.Unit != k.Unit || l.Kind == ledger.LevyTrade || dues && !as.Full || !dues && m.Gone() {
 			continue
 		}
 		base := max(e.levyBase(l, k, f), 0)
@@ -180,7 +191,7 @@ func (e Env) receivedSince(k ledger.AccountKey, f Figures, since ledger.Number) 
 
 // chargeLevies charges the periodic levies, by unit, owner and name. All are computed from the figures before
 // any of them, and they may exceed credit limits.
-func (e Env) chargeLevies(p Period, figures map[ledger.AccountKey]*Figures) {
+func (e Env) chargeLevies(p Period, figures map[ledger.AccountKey]*Figures, end int64) {
 	units := map[string]bool{}
 	for _, l := range e.Ledger.Levies.All() {
 		units[l.Unit] = true
@@ -193,7 +204,7 @@ func (e Env) chargeLevies(p Period, figures map[ledger.AccountKey]*Figures) {
 	for _, unit := range slices.Sorted(maps.Keys(units)) {
 		for id := range e.People.Members.All() {
 			k := ledger.AccountKey{Unit: unit, Owner: id}
-			for _, a := range e.Assess(k, *cmp.Or(figures[k], &Figures{})) {
+			for _, a := range e.assess(k, *cmp.Or(figures[k], &Figures{}), e.membershipAt(id, end)) {
 				_ = e.post(ledger.Derived{ // a levy that would overflow a balance is waived
 					Cause: p.ID, Label: "levy/" + a.Levy.Kind, Party: ledger.PartyOf(a.Levy.Name, id), By: id, From: id,
 					To: a.Levy.To, Unit: unit, Amount: a.Amount, Note: string(a.Levy.Name), Overdraw: true,

@@ -53,6 +53,8 @@ type Period struct {
 type EndBody struct {
 	Period PeriodNumber `field:"1"`
 	Until  Month        `field:"2"` // the [Period.Until] that the teller saw, or 0 for any
+
+	Offset int64 `field:"3,since=5"` // milliseconds by which the co-op's time zone is behind UTC at the period's end
 }
 
 // Closed returns the number of closed periods, which is also that of the latest.
@@ -60,6 +62,15 @@ func (s *State) Closed() PeriodNumber { return PeriodNumber(s.Periods.Len()) }
 
 // Open returns the period that closes next. It returns false if the bylaws set no periods.
 func (s *State) Open(people *member.State) (Period, bool) {
+	p, ok := s.openMonths(people)
+	if ok {
+		p.ID = ledger.DerivedID(people.Coop, "period", ledger.PartyOf(p.Number))
+	}
+	return p, ok
+}
+
+// openMonths is [State.Open] without the ID.
+func (s *State) openMonths(people *member.State) (Period, bool) {
 	first := people.Bylaws.Number(member.PeriodFirst)
 	if first == 0 {
 		return Period{}, false
@@ -67,7 +78,6 @@ func (s *State) Open(people *member.State) (Period, bool) {
 	last, _ := s.Periods.Get(s.Closed())
 	p := Period{Number: last.Number + 1, First: max(last.Until, MonthOf(first))}
 	p.Until = p.First + Month(people.Bylaws.Number(member.PeriodMonths))
-	p.ID = ledger.DerivedID(people.Coop, "period", ledger.PartyOf(p.Number))
 	return p, true
 }
 
@@ -110,22 +120,24 @@ func (e Env) end(r *record.Record, b EndBody) error {
 		return err
 	}
 	e.Books.ends.Put(open.endKey(), closers)
-	e.CloseIfEnded()
+	e.closeIfEnded(min(max(b.Offset, -maxZoneOffset), maxZoneOffset))
 	return nil
 }
 
 // CloseIfEnded closes the open period if more than half of the current tellers have said that it is over,
 // and it needs no witness.
-func (e Env) CloseIfEnded() {
+func (e Env) CloseIfEnded() { e.closeIfEnded(0) }
+
+func (e Env) closeIfEnded(offset int64) {
 	if open, ok := e.Books.Open(e.People); ok && e.Books.Closers(open).Majority(e.People) && !e.NeedsWitness(open) {
 		open.ClosedBy, open.Time = e.Act, e.Time
 		e.Books.ends.Delete(open.endKey())
-		e.close(open)
+		e.close(open, open.Until.Start().UnixMilli()+offset)
 	}
 }
 
-// close charges the periodic levies, redeems shares, and stores every account's figures.
-func (e Env) close(p Period) {
+// close charges the periodic levies, redeems shares, and stores every account's figures. end is in Unix milliseconds.
+func (e Env) close(p Period, end int64) {
 	figures := map[ledger.AccountKey]*Figures{}
 	update := func() {
 		for k := range e.Ledger.Accounts.All() {
@@ -137,7 +149,8 @@ func (e Env) close(p Period) {
 	}
 	update()
 	e.startScheduledLevies(p.First) // they may have been decided before there were periods
-	e.chargeLevies(p, figures)
+	e.chargeLevies(p, figures, end)
+	e.forgetLateChanges(end)
 	e.startScheduledLevies(p.Until)
 	e.redeemShares(p)
 	update()

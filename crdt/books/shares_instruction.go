@@ -24,7 +24,9 @@ type Instruction struct {
 }
 
 // InstructionTables is like [State.Tables], for the tables that rules version 5 added.
-func (s *State) InstructionTables() []table.Any { return []table.Any{&s.Instructions, &s.scheduled} }
+func (s *State) InstructionTables() []table.Any {
+	return []table.Any{&s.Instructions, &s.scheduled, &s.replaced}
+}
 
 // CheckRecorder returns an error unless by may record an [Instruction] of a holder.
 func (e Env) CheckRecorder(by member.Member, holder record.ID) error {

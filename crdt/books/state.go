@@ -57,6 +57,7 @@ type State struct {
 	WrittenOff  table.Table[ledger.AccountKey, int64] // debts that were written off and not recovered
 
 	scheduled table.Table[table.Link, scheduledLevy] // by month
+	replaced  table.Table[table.Link, membership]    // under the person, by the time of a late change
 
 	ends    table.Table[endKey, member.Closers]
 	carried table.Table[record.ID, record.ID] // the payments of opening balances, by their parties

@@ -38,6 +38,25 @@ func (s *step) booksAct() books.Env {
 
 func (s *step) applyBooks(by member.Member, r *record.Record) error { return s.booksAct().Apply(by, r) }
 
+// watchMembership returns the function that ends an act with the given time. See [books.Env.Overdue].
+func (s *step) watchMembership(time int64) func() {
+	e := s.BooksEnv()
+	if e.Time = time; !e.Overdue() {
+		return func() {}
+	}
+	env, before := e, s.People.Clone()
+	return func() { env.NoteLateChanges(before) }
+}
+
+// PeriodEnd returns the statement that the open period is over.
+func (c *Coop) PeriodEnd(open books.Period) books.EndBody {
+	b := books.EndBody{Period: open.Number, Until: open.Until}
+	if c.committed.People.Has(member.SettledBooks) {
+		b.Offset = c.MonthStart(open.Until).Sub(open.Until.Start()).Milliseconds()
+	}
+	return b
+}
+
 func (booksRules) depart(s *step, who record.ID) { s.booksAct().Depart(who) }
 
 func (booksRules) superseded() []string {
@@ -64,6 +83,5 @@ func (booksRules) due(c *Coop, device record.Key, now time.Time) (due []Automati
 	if end := c.MonthStart(open.Until); end.After(now) {
 		return nil, end
 	}
-	body := books.EndBody{Period: open.Number, Until: open.Until}
-	return []Automatic{{books.KindEnd, record.MarshalFields(body)}}, next
+	return []Automatic{{books.KindEnd, record.MarshalFields(c.PeriodEnd(open))}}, next
 }

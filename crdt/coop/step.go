@@ -47,8 +47,10 @@ func (c *Coop) apply(a *Acts, w *waiting) (removed bool) {
 		if w.record == nil {
 			w.record = c.load(w.ref).Remembering()
 		}
+		noteLate := s.watchMembership(w.record.Time)
 		err = s.run(w.record)
 		c.work.Judged += s.review()
+		noteLate()
 	} else if err == nil && n.Kind == member.KindReseat {
 		_, err = c.readReseat(w.ref)
 	}

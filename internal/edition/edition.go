@@ -90,6 +90,7 @@ type Books struct {
 	RepeatsImports  bool // an import that was undone can be repeated
 	ReservesPayouts bool // money that the bank paid to a member is reserved
 	EntriesOfFunds  bool // an entry without money can belong to any fund
+	DuesAtEnd       bool // a period that closes late charges those who were members at its end
 	Years           bool // entries have accounting days, and members adopt a year's accounts
 	SignsGaps       bool // an auditor's signature names the gaps that it accepts
 	Hours           bool // hours are recorded and confirmed
@@ -111,6 +112,7 @@ func booksIn(rules int64) Books {
 		NamesWhatItPays: member.SettledBooks.In(rules),
 		RepeatsImports:  member.SettledBooks.In(rules),
 		ReservesPayouts: member.SettledBooks.In(rules),
+		DuesAtEnd:       member.SettledBooks.In(rules),
 		EntriesOfFunds:  member.SettledBooks.In(rules),
 		Years:           member.FinancialYears.In(rules),
 		SignsGaps:       member.KeptYears.In(rules),

@@ -75,7 +75,7 @@ func (w ClosePeriod) Statements(a *Author) ([]Statement, error) {
 			return nil, reason.New("period/not-over", uint32(open.Number), end.Add(-12*time.Hour))
 		}
 	}
-	return fieldStatement(books.KindEnd, books.EndBody{Period: open.Number, Until: open.Until}), nil
+	return fieldStatement(books.KindEnd, a.Coop.PeriodEnd(open)), nil
 }
 
 // SignPeriod approves a closed period and all earlier ones, as an auditor.

@@ -39,15 +39,16 @@ func TestLeaverOwesThePeriodThatHadEnded(t *testing.T) {
 	tier.Long(t)
 	tier.Race(t)
 	t.Parallel()
-	for _, away := range []time.Duration{0, 1} {
-		k, want := newBookkeeping(t), "[15.00]"
+	for late, want := range map[time.Duration]string{-time.Hour: "[15.00]", time.Hour: "[]"} {
+		k := newBookkeeping(t)
+		now := k.ana.Now().UTC()
+		next := time.Date(now.Year(), now.Month()+1, 2, 0, 0, 0, 0, time.UTC)
+		k.ana.Sleep(next.Sub(now))
+		k.bo.Sleep(next.Sub(k.bo.Now()))
 		k.startDues()
 		open, _ := k.ana.See().State.Books.Open(k.ana.See().State.People)
 		nodetest.Decide([]string{"levy:Dues,dues,19 euro,from=" + open.Until.Start().Format("2006-01")}, k.ana.House, k.bo.House)
-		k.bo.Sleep(away * (open.Until.Start().Sub(k.bo.Now()) + time.Hour))
-		if now := k.bo.Now(); now.Sub(open.First.Start()) < open.Until.Start().Sub(now) {
-			want = "[]"
-		}
+		k.bo.Sleep(open.Until.Start().Sub(k.bo.Now()) + late)
 		k.boLeaves()
 		k.ana.Sleep(open.Until.Start().Sub(k.ana.Now()) + 48*time.Hour)
 		k.ana.Await("the period is closed", func(d *desk.Desk) bool { return d.State.Books.Closed() == 1 })
@@ -188,6 +189,8 @@ func TestWrittenOffDebtIsRecalledWhenItIsPaid(t *testing.T) {
 	wantSaid(t, askBank(k.ana, api.BankImportR, q).Lines[0].Doubt, "caution/written-off")
 	nodetest.Decide([]string{"adjust:treasury,Bo,4 euro,Arrears"}, k.ana.House)
 	wantStrings(t, k.cautions("estate:Bo,euro,Ana"), "caution/written-off")
+	nodetest.Decide([]string{"estate:Bo,euro,treasury", "adjust:treasury,Bo,8 euro,Arrears"}, k.ana.House)
+	k.wantBilled("left to recover", askBank(k.ana, api.LeaversR, api.Nothing{}).Leavers[0].Recovered[0].Amount, "5.00")
 }
 
 func TestAdmissionWarnsOfAPeriodThatIsOver(t *testing.T) {
@@ -199,5 +202,9 @@ func TestAdmissionWarnsOfAPeriodThatIsOver(t *testing.T) {
 	d := k.ana.See()
 	k.wantBilled("during the period", len(facts.Cautions(d, admit)), "0")
 	d.Now = d.Now.AddDate(0, 0, 35)
+	k.wantBilled("under rules 5", len(facts.Cautions(d, admit)), "0")
+	older := *d.State
+	older.People = older.People.Clone()
+	older.People.Rules, d.State = 4, &older
 	k.wantBilled("after it", facts.Cautions(d, admit)[0].Code, "caution/overdue-period")
 }

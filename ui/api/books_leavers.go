@@ -33,6 +33,8 @@ type (
 		MissedDay  string    `json:"missed_day,omitempty"` // on which those would have counted
 		Owed       []Amount  `json:"owed,omitempty"`       // for orders, beyond what they agreed to pay
 		Slips      []Payment `json:"slips,omitempty"`      // those that they declined or left unanswered
+		// the part of their credit that repays a debt which was written off
+		Recovered []Amount `json:"recovered,omitempty"`
 	}
 
 	// LeaversA lists the former members with whom anything is unsettled, by name.
@@ -44,7 +46,7 @@ type (
 // IsSettled reports whether nothing is open.
 func (u Unsettled) IsSettled() bool {
 	return len(u.Balances)+len(u.Payments)+len(u.Shares)+len(u.Pay)+len(u.Advances)+len(u.UnlistedPay) == 0 &&
-		len(u.Corrections)+len(u.MissedDues) == 0
+		len(u.Corrections)+len(u.MissedDues)+len(u.Owed) == 0
 }
 
 func listLeavers(v *View, _ Nothing) (LeaversA, error) {
@@ -91,6 +93,9 @@ func describeUnsettled(v *View, who record.ID) Unsettled {
 		a := v.State.Ledger.Account(k)
 		if a.Balance != 0 || a.Reserved != 0 {
 			out.Balances = append(out.Balances, v.balance(k, u))
+		}
+		if n, _ := v.State.Books.WrittenOff.Get(k); min(n, a.Balance) > 0 {
+			out.Recovered = append(out.Recovered, v.amountOf(min(n, a.Balance), u.Code))
 		}
 		if n := corrected[k]; n > 0 {
 			out.Corrections = append(out.Corrections, v.amountOf(n, u.Code))

@@ -108,6 +108,12 @@ func printUnsettled(t *cli.Terminal, all ...api.Unsettled) {
 		for _, a := range u.MissedDues {
 			add("missed-dues", t.Tr("dues not charged before they left"), a.Amount, a.Unit)
 		}
+		for _, a := range u.Recovered {
+			add("recovered", t.Tr("repays a debt that was written off"), a.Amount, a.Unit)
+		}
+		for _, a := range u.Owed {
+			add("owed", t.Tr("still owed for orders"), a.Amount, a.Unit)
+		}
 		for _, a := range u.UnlistedPay {
 			add("unlisted-pay", t.Tr("gross pay not booked yet"), a.Amount, a.Unit)
 		}

@@ -12,6 +12,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/year"
+	"coop/internal/edition"
 	"coop/internal/wage"
 	"coop/node/desk"
 )
@@ -217,7 +218,8 @@ func overduePeriodCautions(d *desk.Desk, effects []proposal.Effect) []*reason.Re
 	open, ok := d.State.Books.Open(d.State.People)
 	kinds := []string{proposal.EffectMembers, proposal.EffectDeviceless, proposal.EffectClassMove}
 	changesDues := func(e proposal.Effect) bool { return slices.Contains(kinds, e.Kind) }
-	if !ok || open.Until.Start().After(d.Now) || !slices.ContainsFunc(effects, changesDues) || !chargesDues(d) {
+	if !ok || open.Until.Start().After(d.Now) || !slices.ContainsFunc(effects, changesDues) || !chargesDues(d) ||
+		edition.Of(d.State.People).Books.DuesAtEnd {
 		return nil
 	}
 	return []*reason.Reason{reason.New("caution/overdue-period", (bank.DayOf(open.Until.Start()) - 1).String())}
