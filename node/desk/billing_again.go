@@ -98,11 +98,11 @@ func (d *Desk) keepRetyped(x *InvoiceDraft, v invoice.Invoice, b invoice.Bill, i
 		}
 		if change == 0 && was[0].Text != l.Text && was[0].Price != l.Price && !was[0].Fine {
 			price := reason.Amount{N: was[0].Price, Unit: x.Client.Unit}
-			x.Doubt = cmp.Or(x.Doubt, reason.New("billing/other-line", was[0].Text, price))
+			x.doubt(reason.New("billing/other-line", was[0].Text, price))
 		}
 		if change != 0 {
 			x.Lines[i].Text, x.Lines[i].Quantity = was[0].Text, l.Quantity+change
-			x.Doubt = cmp.Or(x.Doubt, reason.New("billing/kept-edit", l.First.String()))
+			x.doubt(reason.New("billing/kept-edit", l.First.String()))
 		}
 	}
 }
@@ -128,7 +128,7 @@ func (x *InvoiceDraft) keepRemoved(b invoice.Bill, items []hours.Item) {
 		if !l.Time || l.Quantity <= 0 || slices.ContainsFunc(x.Hours, isNew) {
 			return false
 		}
-		x.Doubt = cmp.Or(x.Doubt, reason.New("billing/kept-removal", FormatMinutes(l.Quantity), l.First.String()))
+		x.doubt(reason.New("billing/kept-removal", FormatMinutes(l.Quantity), l.First.String()))
 		return true
 	})
 }

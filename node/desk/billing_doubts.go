@@ -11,6 +11,46 @@ import (
 	"coop/crdt/text"
 )
 
+// doubt adds the reasons that are not nil, but only one with each code.
+func (x *InvoiceDraft) doubt(all ...*reason.Reason) {
+	for _, why := range all {
+		if why != nil && !slices.ContainsFunc(x.Doubts, func(o *reason.Reason) bool { return o.Code == why.Code }) {
+			x.Doubts = append(x.Doubts, why)
+		}
+	}
+}
+
+// doubtRetainer returns a reason if a month would be charged both by the hour and by a fee that covers its hours,
+// because that fee was added or removed after an invoice.
+func (d *Desk) doubtRetainer(x InvoiceDraft) *reason.Reason {
+	all := &d.State.Invoices
+	isHourly := func(l invoice.Line) bool { return l.Time && l.Quantity > 0 && x.rateOf(l) == "" }
+	isRemovedFee := func(l invoice.Line) bool {
+		same := func(p invoice.Price) bool { return text.Same(p.Text, l.Text) }
+		return !l.Time && !slices.ContainsFunc(x.Terms.Prices, same)
+	}
+	for _, l := range x.Lines {
+		month, last := MonthAround(l.First)
+		conflicts := isHourly
+		if isHourly(l) && all.HasBilled(x.Client.ID, month) {
+			conflicts = isRemovedFee
+		} else if l.Time || !slices.Contains(x.Months, month) || !x.hasRetainer(month) {
+			continue
+		}
+		for v := range firstOf(all.From(x.Client.ID), maxSinceCancelled) {
+			if v.Day < month {
+				continue
+			}
+			b, _ := all.Bills.Get(v.ID)
+			charged := func(o invoice.Line) bool { return month <= o.First && o.First <= last && conflicts(o) }
+			if !b.Freed && b.Creditable() && slices.ContainsFunc(b.Lines, charged) {
+				return reason.New("billing/fee-and-hours", v.Number)
+			}
+		}
+	}
+	return nil
+}
+
 // doubtCorrection returns a reason if an item corrects time whose line was split, rounded, removed or retyped. The
 // invoice then does not say what that entry has cost.
 func (d *Desk) doubtCorrection(x InvoiceDraft, item hours.Item) *reason.Reason {

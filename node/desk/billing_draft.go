@@ -28,8 +28,8 @@ type InvoiceDraft struct {
 	Hourly  []invoice.Line // likewise their further hourly rates
 	Hours   []hours.Item
 	Months  []bank.Day
-	Problem *reason.Reason // why the lines cannot be issued as they are, or nil
-	Doubt   *reason.Reason // why someone has to check them, or nil
+	Problem *reason.Reason   // why the lines cannot be issued as they are, or nil
+	Doubts  []*reason.Reason // why someone has to check them
 
 	Cancelled []invoice.Bill // those that it bills again
 	Replaces  []record.ID    // their IDs
@@ -95,7 +95,7 @@ func (d *Desk) DraftInvoice(c client.Client, through bank.Day, later ...record.I
 				e, _ := d.State.Hours.Entries.Get(item.Entry)
 				x.rates[e.ID] = d.furtherRate(x.Terms, e)
 			}
-			x.Doubt = cmp.Or(x.Doubt, d.doubtCorrection(x, item))
+			x.doubt(d.doubtCorrection(x, item))
 		}
 	}
 	settled := d.settledTime(x)
@@ -111,11 +111,11 @@ func (d *Desk) DraftInvoice(c client.Client, through bank.Day, later ...record.I
 	d.draftCancelled(&x)
 	d.draftFees(&x)
 	x.Lines = append(x.Lines, x.Typed...)
-	x.Doubt = cmp.Or(x.Doubt, d.doubtTax(x), d.doubtDeposit(x))
+	x.doubt(d.doubtTax(x), d.doubtDeposit(x), d.doubtRetainer(x))
 	x = d.PriceDraft(x, through)
 	if first, last, ok := x.WorkedMonths(); ok && len(x.Counted) > 0 {
 		if x = d.PriceDraft(x, last); !slices.Equal(x.Counted, d.PriceDraft(x, first).Counted) {
-			x.Doubt = cmp.Or(x.Doubt, reason.New("billing/price-changed"))
+			x.doubt(reason.New("billing/price-changed"))
 		}
 	}
 	return x

@@ -60,7 +60,7 @@ func (d *Desk) draftTime(x *InvoiceDraft, item hours.Item) {
 	e, _ := d.State.Hours.Entries.Get(item.Entry)
 	rate := x.rates[e.ID]
 	if name := d.State.Hours.PurposeOf(e).Price; name != "" && rate.Text == "" && item.Minutes > 0 {
-		x.Doubt = cmp.Or(x.Doubt, reason.New("hours/no-price", name, item.Day.String()))
+		x.doubt(reason.New("hours/no-price", name, item.Day.String()))
 	}
 	if isCounted(rate) {
 		rate = invoice.Price{}

@@ -115,14 +115,17 @@ func (w IssueInvoice) Prepare(d *desk.Desk) (p PreparedInvoice, err error) {
 	}
 	if w.Extra {
 		x.Lines, x.Hours, x.Months, x.Problem = nil, nil, nil, nil
-		x.Cancelled, x.Typed, x.Doubt = nil, nil, nil
+		x.Cancelled, x.Typed, x.Doubts = nil, nil, nil
 	}
 	if w.Seen != "" && w.Seen != x.Digest().String() {
 		return p, reason.New("billing/draft-changed")
 	}
 	if p, err = w.prepare(&Author{Desk: d}, x); w.Extra {
 		whole := d.DraftInvoice(c, max(through, p.Body.Bill.Last)) // a deposit is for later work
-		p.Body.Bill.Replaces, p.Draft.Doubt = d.RepeatedBy(whole, p.Body.Bill)
+		ids, warning := d.RepeatedBy(whole, p.Body.Bill)
+		if p.Body.Bill.Replaces = ids; warning != nil {
+			p.Draft.Doubts = append(p.Draft.Doubts, warning)
+		}
 	}
 	return p, err
 }
@@ -140,7 +143,7 @@ func (w IssueInvoice) prepare(a *Author, x desk.InvoiceDraft) (p PreparedInvoice
 			return slices.Contains(x.Typed, l) && slices.ContainsFunc(w.Lines, retyped)
 		})
 		if len(b.Lines) < len(x.Lines) {
-			p.Draft.Doubt = reason.New("billing/line-replaced")
+			p.Draft.Doubts = append(p.Draft.Doubts, reason.New("billing/line-replaced"))
 		}
 	}
 	for i := 0; i < len(w.Lines) && !w.Waive; i++ {
@@ -333,7 +336,7 @@ func (w IssueInvoices) Prepare(d *desk.Desk) (out PreparedInvoices, err error) {
 	}
 	for _, x := range d.InvoiceDrafts(out.Through) {
 		p, err := IssueInvoice{Day: w.Day}.prepare(a, x)
-		switch p.Problem = cmp.Or(x.Problem, a.writeOffProblem(x), x.Doubt); {
+		switch p.Problem = cmp.Or(x.Problem, a.writeOffProblem(x), cmp.Or(x.Doubts...)); {
 		case err != nil:
 			return out, err
 		case p.Problem != nil:

@@ -139,7 +139,9 @@ func invoiceDraft(v *View, p wish.PreparedInvoice, unconfirmed map[record.ID]int
 			out.Warnings = append(out.Warnings, v.localize(why))
 		}
 	}
-	warn(p.Problem != p.Draft.Doubt, p.Draft.Doubt)
+	for _, doubt := range p.Draft.Doubts {
+		warn(p.Problem != doubt, doubt)
+	}
 	warn(b.Total() < 0, v.AllowanceWarning(c.Unit, -b.Total()))
 	latest, _ := v.State.Invoices.Bills.Get(p.Body.After)
 	warn(len(p.Draft.Hours) > 0 && latest.Creditable() && latest.Last >= b.First && latest.First <= b.Last &&

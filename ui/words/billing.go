@@ -145,8 +145,15 @@ var billingWording = wording{
 		"billing/counted-before": {
 			Text: "the last invoice to {0} has quantities up to {1}, so check that you bill nothing twice",
 		},
+		"doubt/undivided": {
+			Text: "it pays invoices of both {0} and {1}, so divide it after the import",
+		},
 		"doubt/several-parties": {
 			Text: "it pays invoices of both {0} and {1}, and is divided among those invoices",
+		},
+		"billing/fee-and-hours": {
+			Text: "with invoice {0}, a month would be charged both by the hour and by a fee. " +
+				"Cancel that invoice, or check the lines",
 		},
 		"billing/takes-place": {
 			Text: "this takes the place of the cancelled invoice {0}, which has the same lines",
