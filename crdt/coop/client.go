@@ -18,6 +18,9 @@ func (clientRules) kinds() map[string]kind {
 			People: s.People, Ledger: s.Ledger,
 			CheckOwn: func(doc record.ID) error { return s.checkOwnDocument(by, doc) },
 			Erase:    func(doc record.ID) { replaced = doc },
+			Move: func(b client.Booking, to client.Slot) {
+				s.Sales.MoveBooking(s.saleEnv(r), b.Sale, b.Line, to.From, to.Until, to.Free)
+			},
 		}, by, r)
 		if err == nil {
 			s.eraseReplaced(replaced, r.ID)

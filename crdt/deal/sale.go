@@ -43,3 +43,17 @@ func (s *State) Unsell(env Env, x Sold, hold Hold) {
 		s.bookings.Delete(x.booking())
 	}
 }
+
+// Rebook ends the booking was and, unless free is set, makes the booking x if it fits. It leaves stock as it is.
+func (s *State) Rebook(was, x Sold, hold Hold, free bool) Hold {
+	if hold == HoldsStock {
+		return hold
+	}
+	s.bookings.Delete(was.booking())
+	if stock, _ := s.Stocks.Get(x.Listing); stock.Mode == Bookable && !free {
+		if hold, err := s.Sell(x); err == nil {
+			return hold
+		}
+	}
+	return HoldsNothing
+}

@@ -133,3 +133,19 @@ func (x act) giveBack(v Sale, unordered bool) {
 		}
 	}
 }
+
+// MoveBooking changes the period of a line of an [Sale.Invoiced] sale, and ignores anything else. The line holds
+// nothing if it is free, or if the new period is full: the planner has decided, and the week's plan shows the clash.
+func (s *State) MoveBooking(env Env, sale record.ID, line uint32, from, until int64, free bool) {
+	v, _ := s.Sales.Get(sale)
+	if !v.Invoiced() || v.Status == Cancelled || int64(line) >= int64(len(v.Lines)) {
+		return
+	}
+	v.Lines = slices.Clone(v.Lines)
+	l := &v.Lines[line]
+	was := l.Goods.sold(v, int(line))
+	if l.Goods.From, l.Goods.Until = from, until; was.From != 0 && checkLines([]Goods{l.Goods}) == nil {
+		l.Holds = env.Deals.Rebook(was, l.Goods.sold(v, int(line)), l.Holds, free)
+		s.Sales.Put(v.ID, v)
+	}
+}

@@ -25,6 +25,9 @@ type Env struct {
 
 	// Erase erases a document that the act replaces. It ignores the zero ID.
 	Erase func(doc record.ID)
+
+	// Move gives a booking a new slot. It ignores what is zero or invalid.
+	Move func(Booking, Slot)
 }
 
 // act is the context in which one record is applied.

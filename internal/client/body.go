@@ -63,6 +63,16 @@ type JobBody struct {
 	Booking Booking   `field:"6"` // only for a new job
 
 	Told []record.ID `field:"7"` // who was assigned as the author saw it; only for notifications
+	Slot Slot        `field:"8"`
+}
+
+// Slot is the new time of the booking from which a job came, in Unix milliseconds. If it is zero, the booking stays.
+// The planner states it, because no rule knows the time zone of a visit.
+type Slot struct {
+	_     struct{} `cbor:",toarray"`
+	From  int64    `field:"1"`
+	Until int64    `field:"2"`
+	Free  bool     `field:"3"` // whether others may book that time
 }
 
 // VisitBody changes one visit, and keeps whatever is zero.
@@ -79,6 +89,7 @@ type VisitBody struct {
 	Again        []record.ID `field:"10"` // people who are assigned although the author saw that they had declined
 
 	Told []record.ID `field:"11"` // see [JobBody]
+	Slot Slot        `field:"12"`
 }
 
 // DeclineBody says that its author cannot come to a visit, or takes that back.

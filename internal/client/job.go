@@ -123,7 +123,14 @@ func (x act) plan(b JobBody) error {
 		}
 		j.Plans = append(slices.DeleteFunc(slices.Clone(j.Plans), func(o Plan) bool { return o.Since >= p.Since }), p)
 	}
+	x.move(j, b.Slot)
 	return x.file(j)
+}
+
+func (x act) move(j Job, to Slot) {
+	if to.From != 0 {
+		x.Move(j.Booking, to)
+	}
 }
 
 func (x act) unfile(j Job) {

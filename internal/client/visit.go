@@ -136,7 +136,8 @@ func (x act) except(job record.ID, date bank.Day, change func(Visit, *exception)
 }
 
 func (x act) changeVisit(b VisitBody) error {
-	return x.except(b.Job, b.Date, func(_ Visit, e *exception) (err error) {
+	return x.except(b.Job, b.Date, func(v Visit, e *exception) (err error) {
+		x.move(v.Job, b.Slot)
 		if e.Day = cmp.Or(b.Day, e.Day); !validDay(e.Day) {
 			return reason.New("job/day")
 		}

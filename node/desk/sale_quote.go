@@ -190,10 +190,14 @@ func (p Product) HasUnknownRate() bool { return p.Priced && p.Bookable && !RateO
 
 // Charge returns what an item of p costs, in minor units.
 func (p Product) Charge(item SaleItem) int64 {
-	if p.Bookable {
-		item.Quantity *= RateOf(p.Measure).Periods(item.From, item.Until)
-	}
 	a := order.Article{Per: 1}
+	if p.Bookable {
+		rate := RateOf(p.Measure)
+		if p.Invoiced && rate == (Rate{perHour, 1}) { // as the invoice will count it
+			rate.unit, a.Per = perMinute, 60
+		}
+		item.Quantity *= rate.Periods(item.From, item.Until)
+	}
 	if p.Weighed {
 		a.Per = order.Kilogram
 	}

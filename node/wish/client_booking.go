@@ -47,3 +47,16 @@ func FindBooking(d *desk.Desk, typed string) (out Booked, err error) {
 	}
 	return out, nil
 }
+
+// slotOf returns the slot that keeps a booking with its visit. A booking of a day or more has several, and stays.
+func (a *Author) slotOf(b client.Booking, p client.Plan, cancelled bool) client.Slot {
+	x, _ := a.State.Sales.Sales.Get(b.Sale)
+	if int64(b.Line) >= int64(len(x.Lines)) || p.First == 0 {
+		return client.Slot{}
+	}
+	if g := x.Lines[b.Line].Goods; g.From == 0 || g.Until-g.From >= (24*time.Hour).Milliseconds() {
+		return client.Slot{}
+	}
+	from, until := desk.VisitTimes(client.Visit{Day: p.First, Start: p.Start, Minutes: p.Minutes})
+	return client.Slot{From: from.UnixMilli(), Until: until.UnixMilli(), Free: cancelled}
+}

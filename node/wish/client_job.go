@@ -57,7 +57,44 @@ func (w PlanJob) Statements(a *Author) (all []Statement, err error) {
 	}
 	replaced := j.PlanOn(max(b.Plan.Since, a.Today()))
 	b.Job, b.Told = j.ID, record.SortIDs(slices.Concat(replaced.Workers, j.PlanOn(bank.MaxDay).Workers))
-	return append(fieldStatement(client.KindJob, b), a.followPlan(j, b.Plan)...), nil
+	if was, p := j.PlanOn(0), b.Plan; p.Since == 0 && (p.First != was.First || p.Start != was.Start ||
+		p.Minutes != was.Minutes) {
+		v, _ := a.State.Clients.VisitOf(j, p.First)
+		p.First = cmp.Or(v.Day, p.First)
+		b.Slot = a.slotOf(cmp.Or(j.Booking, b.Booking), p, v.Cancelled)
+	}
+	follow := a.followPlan(j, b.Plan)
+	for _, b.Plan = range keepLaterPlans(j, b.Plan) {
+		all, b = append(all, fieldStatement(client.KindJob, b)...), client.JobBody{Job: j.ID}
+	}
+	return append(all, follow...), nil
+}
+
+// keepLaterPlans returns the plans that carry out p, which is an edit of j's last plan. If it starts before that one,
+// only what was edited starts early. An edit of nothing but the day brings the whole plan forward.
+func keepLaterPlans(j client.Job, p client.Plan) (all []client.Plan) {
+	last := j.PlanOn(bank.MaxDay)
+	isEarly := p.First != 0 && p.Every != 0 && p.Since < last.Since
+	if last.Since = p.Since; !isEarly || sameFields(p, last) {
+		return []client.Plan{p}
+	}
+	for _, o := range j.Plans {
+		if o.Since < j.PlanOn(p.Since).Since {
+			continue
+		}
+		if p.Start != last.Start || p.Minutes != last.Minutes {
+			o.Start, o.Minutes = p.Start, p.Minutes
+		}
+		if p.First != last.First || p.Every != last.Every || p.Weekdays != last.Weekdays || p.Monthly != last.Monthly {
+			o.First, o.Every, o.Weekdays, o.Monthly = p.First, p.Every, p.Weekdays, p.Monthly
+		}
+		if !slices.Equal(p.Workers, last.Workers) {
+			o.Workers = p.Workers
+		}
+		o.Since = max(o.Since, p.Since)
+		all = append(all, o)
+	}
+	return all
 }
 
 func sameFields(a, b any) bool { return bytes.Equal(record.MarshalFields(a), record.MarshalFields(b)) }

@@ -83,3 +83,36 @@ func TestDepositHoldsBackItsDraft(t *testing.T) {
 	k.workForElm("1", "2024-04-17")
 	k.do(wish.IssueInvoices{})
 }
+
+func TestRetainerIsNotChargedBesideItsHours(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBilling(t)
+	w := wish.IssueInvoice{Client: "Elm", Through: "2024-02"}
+	k.workForElm("2", "2024-02-05")
+	hourly := k.do(w)
+	k.do(wish.SetClientPrice{Client: "Elm", Text: "Care", Per: "retainer", Amount: "500", From: "2024-02"})
+	k.wantBilled("an added fee", k.draftWarns(w, "billing/fee-and-hours"), "true")
+	k.do(wish.CreditInvoice{Invoice: hourly, Rebill: true})
+	k.wantBilled("after cancelling", k.draftWarns(w, "billing/fee-and-hours"), "false")
+	k.do(w)
+	k.do(wish.SetClientPrice{Client: "Elm", Text: "Care", Remove: true})
+	k.workForElm("1", "2024-02-06")
+	k.wantBilled("a removed fee", k.draftWarns(w, "billing/fee-and-hours"), "true")
+}
+
+func TestEarlierEditOfAJobKeepsItsHandover(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBilling(t)
+	k.do(wish.PlanJob{Client: "Elm", From: "2090-01-02 09:00", Until: "11:00", Every: new(1), Workers: &[]string{"Ana"}})
+	k.do(wish.PlanJob{Job: "Elm", Workers: &[]string{"Bo"}, Since: "2090-03-01"})
+	k.do(wish.PlanJob{Job: "Elm", From: "10:00", Since: "2090-02-01"})
+	d := k.ana.See()
+	j, _ := d.FindJob("Elm")
+	var got []any
+	for _, p := range j.Plans {
+		got = append(got, p.Start/60, p.Workers[0] == d.Me.ID)
+	}
+	k.wantBilled("the hours, and whether Ana works", got, "[9 true 10 true 10 false]")
+}

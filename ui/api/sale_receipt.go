@@ -168,9 +168,13 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleI
 		g, name := sold.Goods, w.saleLine(sold).Name()
 		l := ReceiptLine{Goods: w.quantity(g.Per, g.Quantity) + " " + name}
 		if g.From != 0 {
-			l.Period = w.period(w.BookedTimes(x, i))
+			l.Period = w.period(time.UnixMilli(g.From), time.UnixMilli(g.Until))
 		}
 		charge, known := desk.SeenCharge(items, sold)
+		if x.Invoiced() && len(items) == len(x.Lines) && x.Status != sale.Cancelled {
+			seen, length := items[i].Seen, items[i].Until.Sub(items[i].From)
+			charge, known = seen.Charge, seen.Priced && length.Milliseconds() == g.Until-g.From
+		}
 		if billed && i < len(bill.Lines) && w.State.Orders.Orders.Has(g.Order) {
 			b := bill.Lines[i]
 			charge, known, l.Weighed = b.Charge, true, g.Per == order.Kilogram && !b.Final && x.Status == sale.Open

@@ -2,6 +2,7 @@ package orders_test
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -160,8 +161,13 @@ func TestBookingBecomesAClientsJob(t *testing.T) {
 	webtest.WantNoText(t, ana.Get("/sales?show=open"), "Invoiced after the work")
 	s.Do(s.Ana, wish.ChangeVisit{JobVisit: wish.JobVisit{Job: "Z.L.", Date: "2090-05-17"}, From: "2090-05-18 10:30",
 		Workers: &[]string{"Bo"}})
-	if from, _ := s.Ana.See().BookedTimes(sale, 0); from.UnixMilli()-sale.Lines[0].Goods.From != (24*60+30)*60_000 {
-		t.Errorf("the customer is told %v", from)
+	booked := sale.Lines[0].Goods
+	for _, cancelled := range []bool{true, false} {
+		s.Do(s.Ana, wish.ChangeVisit{JobVisit: wish.JobVisit{Job: "Z.L."}, Cancelled: &cancelled})
+		held := slices.Collect(s.Ana.See().State.Deals.Bookings(booked.Listing, 0))
+		if cancelled && len(held) > 0 || !cancelled && (len(held) != 1 || held[0].From-booked.From != (24*60+30)*60_000) {
+			t.Errorf("cancelled: %t, and the storefront reserves %v", cancelled, held)
+		}
 	}
 	s.Do(s.Ana, wish.CloseSale{Sale: sale.ID.String(), Cancel: true})
 	webtest.WantText(t, webtest.OpenAsMember(t, s.Bo).Get("/news"), "cancelled your visit")
