@@ -9,7 +9,9 @@ import (
 	"coop/crdt/invoice"
 	"coop/crdt/reason"
 	"coop/crdt/text"
+	"coop/crdt/year"
 	"coop/internal/parse"
+	"coop/node/report"
 )
 
 // FindTaxRate reads a percentage, which must be 0 or a rate that the co-op has or had. It returns millionths.
@@ -62,4 +64,16 @@ func FindTaxedCategory(s *coop.State, typed string) (c category.Category, rate i
 		rate, err = FindTaxRate(s, typed[at+1:])
 	}
 	return c, rate, err
+}
+
+// GapTax is the kind of [Gap] for income whose tax is not booked. It never prevents a signature: it may be exempt.
+const GapTax = "tax"
+
+func (d *Desk) taxGaps(y year.Year) (gaps []Gap) {
+	for _, unit := range Units(d.State) {
+		if n := report.BooksOf(&d.State.Acts, unit).PartlyRated(y); n > 0 {
+			gaps = append(gaps, Gap{Kind: GapTax, What: reason.New("gap/tax", reason.Amount{N: n, Unit: unit})})
+		}
+	}
+	return gaps
 }

@@ -45,7 +45,7 @@ func (d *Desk) YearGaps(y year.Year) []Gap {
 	}
 	last := y.LastDay()
 	gaps := slices.Concat(d.bankGaps(last), d.categoryGaps(y), d.entryGaps(last), d.costGaps(last),
-		d.unbilledGaps(last), d.saleGaps(last), d.duesGaps(y))
+		d.unbilledGaps(last), d.saleGaps(last), d.duesGaps(y), d.taxGaps(y))
 	if open, ok := d.State.Books.Open(d.State.People); ok && open.Until <= y.Until {
 		gaps = append(gaps, Gap{Kind: GapPeriod, What: reason.New("gap/period", uint32(open.Number)), About: open.ID})
 	}

@@ -49,7 +49,12 @@ func (b Books) Sales(y year.Year) (s Sales) {
 // addStatedRates moves the income whose invoices and entries state their tax to s.Rates.
 func (b Books) addStatedRates(s *Sales, y year.Year) {
 	var stated Tax
-	b.addUnrated(&stated, dayRange{y.FirstDay(), y.LastDay()}, b.paidThrough)
+	during := dayRange{y.FirstDay(), y.LastDay()}
+	inTime := slices.DeleteFunc(b.enteredTax(during), func(item TaxItem) bool {
+		e, _ := b.acts.Bank.Entries.Get(item.ID)
+		return !during.Contains(e.Counts) // it came after the year was final
+	})
+	b.addUnrated(&stated, inTime, during, b.paidThrough)
 	for e := range b.entries(y) {
 		if booking, _ := b.acts.Bank.Bookings.Get(e.ID); e.Payment != nil && len(e.Postings) > 0 {
 			b.addSplit(&stated, TaxItem{}, booking.Split, e.Amount, b.outward(*e.Payment))

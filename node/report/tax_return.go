@@ -24,6 +24,7 @@ type TaxItem struct {
 	Assumed  bool // whether the day of its payment is a guess
 
 	income category.Code // the category of an entry, if it is income
+	held   category.Code // likewise if it is on the balance sheet
 }
 
 // Tax has the figures for a tax return.
@@ -63,14 +64,16 @@ func (b Books) Tax(first, last bank.Day, paid PaidByDay, local *time.Location) (
 	if paid != nil {
 		basis = b.paidThrough
 	}
-	b.addUnrated(&r, during, basis)
+	b.addUnrated(&r, b.enteredTax(during), during, basis)
 	r.Unpaid, _ = b.OpenSales(last, local)
 	r.add(TaxItem{Day: last}, b.goodsTaxes(dayRange{max(first, start), last}, basis), 1)
-	slices.SortStableFunc(r.Items, func(x, y TaxItem) int { return cmp.Compare(x.Day, y.Day) })
+	slices.SortStableFunc(r.Items, byDay)
 	r.InIncome, r.InSpending = b.unmovedTax(dayRange{start, last})
 	r.Owed = -b.balances(endOfTime)[b.categoryAccount(category.TaxOffice)]
 	return r
 }
+
+func byDay(x, y TaxItem) int { return cmp.Compare(x.Day, y.Day) }
 
 func (r *Tax) add(item TaxItem, taxes []invoice.Taxed, sign int64) {
 	for _, t := range taxes {
@@ -142,23 +145,27 @@ func SumByRate(all []invoice.Taxed) []invoice.Taxed {
 
 // addBookedTax adds the tax that bank lines and claims state. One that has nothing else pays the tax office.
 func (b Books) addBookedTax(r *Tax, during dayRange) {
+	var all Tax // a refund can be for a payment before those days
 	for id, booking := range table.Scan(b.acts.Bank.Bookings) {
 		if booking.Cancelled() || !slices.ContainsFunc(booking.Split, isTaxPart) {
 			continue
 		}
 		p, _ := b.acts.Ledger.Payments.Get(id)
 		day, out := b.years.DateOf(p).Day, b.outward(p)
-		if p.Unit != b.unit || !during.Contains(day) || b.acts.Invoices.Invoices.Has(p.For) {
+		if p.Unit != b.unit || day > during.last || b.acts.Invoices.Invoices.Has(p.For) {
 			continue
 		}
 		others := slices.DeleteFunc(slices.Clone(booking.Split), isTaxPart)
 		for _, part := range booking.Split {
-			if len(others) == 0 || part.Category == category.TaxOffice {
+			if during.Contains(day) && (len(others) == 0 || part.Category == category.TaxOffice) {
 				r.Paid += out * part.Amount
 			}
 		}
-		b.addSplit(r, TaxItem{ID: id, Day: day}, booking.Split, p.Amount, out)
+		b.addSplit(&all, TaxItem{ID: id, Day: day}, booking.Split, p.Amount, out)
 	}
+	pairRefunds(all.Items)
+	isEarlier := func(item TaxItem) bool { return item.Day < during.first }
+	r.Items = append(r.Items, slices.DeleteFunc(all.Items, isEarlier)...)
 }
 
 // outward returns -1 for a payment to a fund, and otherwise 1.
@@ -169,17 +176,20 @@ func (b Books) outward(p ledger.Payment) int64 {
 	return 1
 }
 
-// addEnteredTax adds the entries between the tax at a rate and a category that is neither tax nor equity.
-func (b Books) addEnteredTax(r *Tax, during dayRange) {
+// enteredTax returns the entries between the tax at a rate and a category that is neither tax nor equity, by day.
+func (b Books) enteredTax(during dayRange) []TaxItem {
+	var r Tax
 	for e := range b.acts.Bank.PostedEntries() {
 		tax, other, sign := taxSides(e)
 		rate, _ := tax.TaxRate()
 		if rate > 0 && !other.IsTax() && other != category.Opening && e.Unit == b.unit && during.Contains(e.Day) {
 			net, _ := arith.MulDiv(e.Amount, arith.Million, rate, arith.HalfUp)
 			t := invoice.Taxed{Rate: rate, Net: net, Tax: e.Amount}
-			b.addBeside(r, TaxItem{ID: e.ID, Day: e.Day}, other, t, sign)
+			b.addBeside(&r, TaxItem{ID: e.ID, Day: e.Day}, other, t, sign)
 		}
 	}
+	slices.SortStableFunc(r.Items, byDay)
+	return r.Items
 }
 
 // taxSides returns the side of an entry that may be tax, and 1 if that is its debit.

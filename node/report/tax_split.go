@@ -85,9 +85,36 @@ func (b Books) addBeside(r *Tax, item TaxItem, beside category.Code, t invoice.T
 	section := b.categoryAccount(beside).Section
 	if section == Income {
 		item.income = beside
+	} else if section != Spending {
+		item.held = beside
 	}
 	if item.Purchase = section == Spending || section != Income && sign*t.Net > 0; !item.Purchase {
 		sign = -sign
 	}
 	r.add(item, []invoice.Taxed{t}, sign)
+}
+
+// maxRefundDays is how long after a payment for an asset or a liability its exact opposite is a refund.
+const maxRefundDays = 184
+
+// pairRefunds sorts items by day, and moves each refund to the side of the item that it takes back.
+func pairRefunds(items []TaxItem) {
+	slices.SortStableFunc(items, byDay)
+	var open []*TaxItem
+	for i := range items {
+		item := &items[i]
+		if item.held == "" {
+			continue
+		}
+		open = slices.DeleteFunc(open, func(o *TaxItem) bool { return o.Day < item.Day-maxRefundDays })
+		at := slices.IndexFunc(open, func(o *TaxItem) bool {
+			return o.held == item.held && o.Taxed == item.Taxed && o.Purchase != item.Purchase
+		})
+		if at < 0 {
+			open = append(open, item)
+			continue
+		}
+		item.Purchase, item.Net, item.Tax = !item.Purchase, -item.Net, -item.Tax
+		open = slices.Delete(open, at, at+1)
+	}
 }

@@ -52,24 +52,40 @@ func (b Books) statesTax(e Entry) bool {
 }
 
 // addUnrated adds the entries that give income a rate afterwards, and lists the income that is left without one.
-func (b Books) addUnrated(r *Tax, during dayRange, basis saleBasis) {
-	first, taxed := len(r.Items), dayRange{max(during.first, b.acts.Invoices.Tax().From), during.last}
-	if b.addEnteredTax(r, during); taxed.first > taxed.last {
-		return
-	}
-	sums, shelved := b.incomeWithoutTax(taxed), b.shelfRates()
-	sums[category.Sales] += b.soldByRate(shelved, taxed, basis)[noRate] -
-		b.soldByRate(shelved, taxed, paidWithoutRate)[noRate]
-	rounding := map[category.Code]int64{} // an entry has only the tax, so its net amount is a little uncertain
-	for i := first; i < len(r.Items); i++ {
-		if item := &r.Items[i]; item.income != "" && taxed.Contains(item.Day) {
-			sums[item.income] -= item.Gross()
-			rounding[item.income] += arith.Million/item.Rate + 1
-			if left := sums[item.income]; magnitude(left) <= rounding[item.income] {
-				item.Net, sums[item.income] = item.Net+left, 0
+func (b Books) addUnrated(r *Tax, entered []TaxItem, during dayRange, basis saleBasis) {
+	taxed := dayRange{max(during.first, b.acts.Invoices.Tax().From), during.last}
+	sums, shelved, next := map[category.Code]int64{}, b.shelfRates(), taxed.first
+	sumThrough := func(day bank.Day) {
+		if days := (dayRange{next, day}); next <= day {
+			for code, n := range b.incomeWithoutTax(days) {
+				sums[code] += n
 			}
+			sums[category.Sales] += b.soldByRate(shelved, days, basis)[noRate] -
+				b.soldByRate(shelved, days, paidWithoutRate)[noRate]
+			next = day + 1
 		}
 	}
+	// An entry has only the tax, so its net amount is a little uncertain. It takes what is left within that margin.
+	rounding, latest := map[category.Code]int64{}, map[category.Code]*TaxItem{}
+	absorb := func(item *TaxItem) {
+		if left := sums[item.income]; magnitude(left) <= rounding[item.income] {
+			item.Net, sums[item.income], rounding[item.income] = item.Net+left, 0, 0
+		}
+	}
+	for i := range entered {
+		if item := &entered[i]; item.income != "" && taxed.Contains(item.Day) {
+			sumThrough(item.Day)
+			sums[item.income] -= item.Gross()
+			rounding[item.income] += arith.Million/item.Rate + 1
+			latest[item.income] = item
+			absorb(item)
+		}
+	}
+	sumThrough(taxed.last)
+	for _, item := range latest {
+		absorb(item)
+	}
+	r.Items = append(r.Items, entered...)
 	for _, code := range slices.Sorted(maps.Keys(sums)) {
 		waiting := slices.ContainsFunc(slices.Collect(b.acts.Bank.OpenEntries()), func(e bank.Entry) bool {
 			tax, other, _ := taxSides(e)
@@ -80,4 +96,19 @@ func (b Books) addUnrated(r *Tax, during dayRange, basis saleBasis) {
 			r.Unrated = append(r.Unrated, Unrated{category.Part{Category: code, Amount: sums[code]}, waiting})
 		}
 	}
+}
+
+// PartlyRated returns a year's income without a rate, in the categories where entries have given the rest one.
+func (b Books) PartlyRated(y year.Year) (sum int64) {
+	var r Tax
+	during := dayRange{y.FirstDay(), y.LastDay()}
+	if entered := b.enteredTax(during); len(entered) > 0 {
+		b.addUnrated(&r, entered, during, b.paidThrough)
+	}
+	for _, u := range r.Unrated {
+		if slices.ContainsFunc(r.Items, func(item TaxItem) bool { return item.income == u.Category }) {
+			sum += u.Amount
+		}
+	}
+	return sum
 }

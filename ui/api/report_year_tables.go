@@ -94,7 +94,7 @@ func (r TaxSalesA) Table(l *words.Language) sheet.Tab {
 	t := tablesIn(l)
 	tab := t.table(reason.New("report/tax-sales"), reason.New("report/item"), reason.New("report/tax-rate"),
 		reason.New("report/net"), reason.New("report/tax"), reason.New("report/gross"))
-	goods := []string{t.word(reason.New("report/orders"))}
+	goods := []string{t.word(reason.New("report/tax-rated"))}
 	for _, s := range r.Rates {
 		tab.Rows = append(tab.Rows, reportRow(goods, s.Rate, s.Net, s.Tax, s.Gross))
 	}

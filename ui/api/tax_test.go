@@ -1,6 +1,7 @@
 package api_test
 
 import (
+	"slices"
 	"testing"
 
 	"coop/internal/tier"
@@ -126,4 +127,32 @@ func TestTaxByPaymentDatesSpareMoney(t *testing.T) {
 	issue("2024-07-30")
 	k.do(wish.CreditInvoice{Invoice: first, Amount: "11.90", Day: "2024-08-05"})
 	k.wantBilled("the month before a credit note", k.taxOf("2024-07", "payment"), "[] []")
+}
+
+func TestRefundForAnAssetIsNoSale(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBilling(t)
+	k.receiveAs("2024-02-05", "-119", "equipment", "19%")
+	k.receiveAs("2024-03-05", "119", "equipment", "19%")
+	k.receiveAs("2024-04-05", "119", "equipment", "19%")
+	k.wantBilled("the refund", k.taxOf("2024-03", "payment"), "[] [{19 -100.00 -19.00 -119.00}]")
+	k.wantBilled("a sale", k.taxOf("2024-04", "payment"), "[{19 100.00 19.00 119.00}] []")
+}
+
+func TestYearHasExactlyTheIncomeThatLacksItsTax(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBilling(t)
+	k.receiveAs("2024-02-05", "100", "dues")
+	k.receiveAs("2024-05-05", "200", "dues")
+	q := api.TaxReportQ{From: "2024-01-01", Until: "2024-03-31"}
+	id := k.ana.Does(askBank(k.ana, api.TaxReportR, q).Unrated[0].Offers[0].Entry)
+	nodetest.AwaitSame(k.ana.House, k.bo.House)
+	k.bo.Does(wish.ReviewBookEntry{ID: id.String()})
+	k.countersign()
+	q.Until = "2024-12-31"
+	k.wantBilled("what is left", askBank(k.ana, api.TaxReportR, q).Unrated[0].Amount, "200.00")
+	gaps := askBank(k.ana, api.YearR, api.YearQ{Year: "2024"}).Missing
+	k.wantBilled("a reminder", slices.ContainsFunc(gaps, func(g api.YearGap) bool { return g.Kind == "tax" }), "true")
 }

@@ -123,6 +123,9 @@ var helperWording = wording{
 		"helper/says-add":       {Text: "authorized a helper for {0}: {1}"},
 		"helper/says-remove":    {Text: "removed a helper of {0}"},
 		"helper/news-act":       {Text: "on your account: {0} {1}"},
+		"helper/news-slip": {
+			Text: "a slip was rejected ({0} {1}): {2}. Enter it again if it is still due",
+		},
 		"helper/news-rejected":  {Text: "something that you did for {0} was rejected: {1}"},
 		"helper/news-added":     {Text: "{0} authorized a helper for {1}: {2}"},
 		"helper/news-removed":   {Text: "{0} removed a helper of {1}"},

@@ -40,7 +40,10 @@ var newsMessages = Table{
 	"task/final-recovered": {
 		Text: "{0}, but {1}",
 	},
-	"task/final-debt":      {Text: "{0} is no longer in the co-op and still owes {1}"},
+	"task/final-debt": {Text: "{0} is no longer in the co-op and still owes {1}"},
+	"task/doubted": {
+		Text: "{0}, but {1}",
+	},
 	"task/pay":             {Text: "{0} requested {1} from you"},
 	"task/pay-expense":     {Text: "pay {1} to {0} for the approved expense {2q}"},
 	"task/propose-members": {Text: "propose membership for {0}. Guests cannot vote, and they start without credit"},

@@ -51,6 +51,10 @@ var correctionWording = wording{
 			Hint:   "enter an amount for at least one person",
 			Status: Usage,
 		},
+		"order/adjust-all": {
+			Status: Usage,
+			Text:   "give one total to share, and no article",
+		},
 		"order/adjust-each": {
 			Text:   "the article or its amount is missing",
 			Hint:   "name an article, and either a refund or a charge for each piece or kilogram",

@@ -198,6 +198,13 @@ var seriesWording = wording{
 			Text: "with another size, {0q} is taken out of the baskets and standing orders",
 			Hint: "they get it back with its earlier size. If only the wording differs, put that in the note",
 		},
+		"order/other-portion": {
+			Text: "{1} g instead of {2} g for {0}",
+		},
+		"order/doubt-portions": {
+			Text: "{1} g of {0q} arrived, so these weights leave {2}",
+			Hint: "if that is wrong, enter their weights too, or correct what arrived",
+		},
 		"order/doubt-takes": {
 			Text: "with this basket, there would be less {0}",
 			Hint: "change the number of cases or this quantity, unless they agree to share",

@@ -23,6 +23,15 @@ var slipWording = wording{
 		"slip/audited":    {Text: "{0} is in an audited year, so this payment counts on {1}"},
 		"slip/old":        {Text: "{0} is a long time ago, so check the year"},
 		"slip/twice":      {Text: "this repeats row {0}, and both count"},
+		"slip/requested": {
+			Text: "skipped, because it equals a request that still has to be accepted",
+		},
+		"slip/undone": {
+			Text: "skipped and unpaid, because it was declined or cancelled before",
+		},
+		"slip/in-opening": {
+			Text: "the imported balance of {0} is dated {1}, and may already include this slip",
+		},
 		"slip/similar": {
 			Text: "a payment or request of {0} has the same people and amount, and may be the same exchange",
 		},

@@ -20,7 +20,7 @@ func showYearReport(t *cli.Terminal, ctx context.Context, q api.YearReportQ, par
 		return cli.CallAndPrint(t, ctx, api.TaxSalesR, q, func(r api.TaxSalesA) {
 			printReportScope(t, r.ReportScope)
 			printReportTable(t, part, r.Table(t.Language()))
-			t.Note("This is not a tax return. Coop knows tax rates only for the goods in orders.")
+			t.Note("This is not a tax return. For its figures, run coop tax report.")
 		})
 	case "unusual":
 		return cli.PrintAllPages(t, ctx, api.UnusualR, api.UnusualQ{YearReportQ: q}, func(r api.UnusualA) {

@@ -51,6 +51,8 @@ func (f booksHelpers) GapPath(d yearPage, g api.YearGap) string {
 	switch {
 	case g.Kind == desk.GapPay:
 		return wagesPath
+	case g.Kind == desk.GapTax:
+		return taxPath + "?" + url.Values{"first": {d.First}, "last": {d.Last}}.Encode()
 	case g.Kind == desk.GapDues:
 		return "/books/leavers"
 	case g.Kind == desk.GapCost:
