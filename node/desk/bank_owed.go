@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 
-	"coop/crdt/allowance"
 	"coop/crdt/bank"
 	"coop/crdt/books"
 	"coop/crdt/coop"
@@ -279,7 +278,7 @@ func visitUnposted(s *coop.State, k ledger.AccountKey, visit func(cause record.I
 		}
 	}
 	for c := range s.Allowances.Unreviewed() {
-		if c.Status == allowance.Waiting && c.To == k.Owner && c.Unit == k.Unit && !isCredit(s, c.Cause) {
+		if isAwaitedDebt(s, c) && c.To == k.Owner && c.Unit == k.Unit {
 			v, _ := s.Invoices.Invoices.Get(c.Cause)
 			visit(c.Cause, cmp.Or(v.Day, s.YearEnv().DeliveryDay(c.Cause)), c.Amount)
 		}

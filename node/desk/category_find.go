@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"coop/crdt/bank"
 	"coop/crdt/category"
 	"coop/crdt/coop"
 	"coop/crdt/fund"
@@ -70,6 +71,24 @@ func FindEntry(s *coop.State, typed string) (record.ID, error) {
 	}
 	if b, ok := s.Bank.Bookings.Get(id); ok && b.Line.Day != 0 {
 		id = s.Bank.LastPaymentOf(b.Line)
+	}
+	return id, err
+}
+
+// FindEntry is like the function [FindEntry], and also takes the record that entered a single line, once it is booked.
+func (d *Desk) FindEntry(typed string) (record.ID, error) {
+	id, err := FindEntry(d.State, typed)
+	if !reason.Is(err, "entry/none") {
+		return id, err
+	}
+	act, _ := d.FindRecord(typed)
+	if ref, ok := d.Coop.History().Find(act); ok && d.Coop.History().At(ref).Kind == bank.KindBook {
+		if b, _ := decodeFields[bank.BookBody](d.Load(ref)); len(b.Lines) == 1 {
+			l := b.Lines[0]
+			if k := (bank.Key{Account: b.Account, Day: l.Day, Amount: l.Amount, N: l.N}); d.State.Bank.Posted.Has(k) {
+				return d.State.Bank.LastPaymentOf(k), nil
+			}
+		}
 	}
 	return id, err
 }

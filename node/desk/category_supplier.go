@@ -18,7 +18,7 @@ func OwedTo(s *coop.State, unit string, supplier record.ID) int64 {
 		return owed
 	}
 	for c := range s.Allowances.Unreviewed() {
-		if c.Status == allowance.Waiting && c.To == supplier && c.Unit == unit && !isCredit(s, c.Cause) {
+		if isAwaitedDebt(s, c) && c.To == supplier && c.Unit == unit {
 			owed += c.Amount
 		}
 	}
@@ -43,4 +43,13 @@ func CheckCategoryAllowed(s *coop.State, k bank.Key, other record.ID) error {
 		return reason.New("bank/pays-invoice", other)
 	}
 	return nil
+}
+
+// isAwaitedDebt reports whether a cost counts as owed while it waits for approval. A customer's credit note does not.
+func isAwaitedDebt(s *coop.State, c allowance.Cost) bool {
+	if c.Status != allowance.Waiting {
+		return false
+	}
+	v, _ := s.Invoices.Invoices.Get(c.Cause)
+	return !isCredit(s, c.Cause) && !(v.Direct.Issued && v.Direct.Total < 0)
 }

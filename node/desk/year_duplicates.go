@@ -2,6 +2,7 @@ package desk
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"coop/crdt/bank"
@@ -43,17 +44,21 @@ func (d *Desk) overpaidSuppliers(y year.Year) (all []Gap) {
 			continue
 		}
 		var upToEnd int64 // the balance without later payments
+		var net int64     // the sum of the year's lines
 		var paidFrom record.ID
 		for e, p := range s.Ledger.Statement(ledger.AccountKey{Unit: o.Unit, Owner: id}, 0) {
 			l, isLine := s.Bank.LineOf(p.ID)
-			if isLine && y.Contains(l.Day) && l.Amount < 0 {
-				paidFrom = l.Account
+			if isLine && y.Contains(l.Day) {
+				paidFrom, net = l.Account, net+l.Amount
 			}
 			if !isLine || l.Day <= y.LastDay() {
 				upToEnd += e.Change
 			}
 		}
-		if upToEnd < 0 && paidFrom != (record.ID{}) {
+		for _, debt := range owedIn(s, ledger.AccountKey{Unit: o.Unit, Owner: id}, math.MaxInt) {
+			upToEnd -= min(debt.Left, 0) // they are a customer, or have sent a credit note
+		}
+		if upToEnd < 0 && net < 0 {
 			what := reason.New("gap/overpaid", id, reason.Amount{N: -upToEnd, Unit: o.Unit})
 			all = append(all, Gap{Kind: gapDuplicate, What: what, About: paidFrom})
 		}

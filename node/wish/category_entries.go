@@ -47,7 +47,7 @@ func (w AddBookEntry) Statements(a *Author) ([]Statement, error) {
 }
 
 func (a *Author) findCorrectable(typed string) (record.ID, error) {
-	id, err := desk.FindEntry(a.State, typed)
+	id, err := a.FindEntry(typed)
 	return id, cmp.Or(a.State.People.Need(member.EntryCorrections), err)
 }
 

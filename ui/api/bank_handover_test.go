@@ -3,6 +3,7 @@ package api_test
 import (
 	"testing"
 
+	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/statement"
 	"coop/node/wish"
@@ -75,4 +76,21 @@ func TestPrepaymentIsNoTransferToMake(t *testing.T) {
 	s := k.ana.See()
 	k.wantBilled("credit and transfers", []any{desk.OwedTo(s.State, "euro", s.Clients()[0].ID), desk.SupplierDebts(s.State)}, "[5000 []]")
 	k.wantBilled("the optional refund", askBank(k.ana, api.BankR, api.Nothing{}).Credits[0].Amount, "50.00")
+}
+
+func TestCustomerOwesDespiteABounceAndAWaitingCreditNote(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBookkeeping(t)
+	w := wish.BookInvoice{Issued: true, Party: "School", New: true, Unit: "euro", Number: new("1"), Total: "3390",
+		Day: "2020-01-02", Category: new("sales")}
+	show := func(id string) api.InvoiceA { return askBank(k.ana, api.InvoiceR, api.IDQ{ID: id}) }
+	id := k.do(w)
+	paid := k.do(wish.EnterBankLine{Account: "Current", Amount: "3390", Other: "School", Day: "2020-02-01"})
+	k.wantBilled("the entry of a record", askBank(k.ana, api.BookEntryR, api.IDQ{ID: paid}).Day, "2020-02-01")
+	k.importLine("2020-02-03,-3390.00,School,,", show(id).Supplier.ID.String())
+	k.wantBilled("doubts", askBank(k.ana, api.YearR, api.YearQ{Year: "2020"}).Duplicates, "[]")
+	w.Number, w.Credit = new("2"), true
+	note := k.ana.Does(w).String()
+	k.wantBilled("their statuses", []any{show(id).Payment.Status, show(note).Payment}, "[unpaid <nil>]")
 }

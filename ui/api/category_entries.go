@@ -99,7 +99,7 @@ type (
 )
 
 func getBookEntry(v *View, q IDQ) (out BookEntryA, err error) {
-	id, err := desk.FindEntry(v.State, q.ID)
+	id, err := v.FindEntry(q.ID)
 	if err != nil {
 		return out, err
 	}
