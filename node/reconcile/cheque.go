@@ -13,7 +13,8 @@ import (
 // maxChequeDays is how long after its date a cheque can clear. Banks usually refuse one after six months.
 const maxChequeDays = 184
 
-var chequeText = regexp.MustCompile(`(?i)\b(?:s?check|cheque|chq|chk)[ .:#]*(?:(?:no|nr|number|paid)[ .:#]*)?0*(\d+)`)
+var chequeText = regexp.MustCompile(
+	`(?i)\b(?:s?check|ch[eè]que|chq|chk)[ .,:#–-]*(?:(?:n[or°º]|number|paid)[ .,:#–-]*)?0*(\d+)`)
 
 // chequeNumber returns the number in a text such as "Check #01042", or "".
 func chequeNumber(text string) string {
@@ -24,7 +25,7 @@ func chequeNumber(text string) string {
 }
 
 var (
-	chequeWord = regexp.MustCompile(`(?i)\b(?:s?check|cheque|chq|chk)(?: paid)?\s*$`)
+	chequeWord = regexp.MustCompile(`(?i)\b(?:s?check|ch[eè]que|chq|chk)(?: paid)?\s*$`)
 	loneNumber = regexp.MustCompile(`(?:^|\s)0*(\d{3,7})(?:\s|$)`)
 )
 
