@@ -3,6 +3,7 @@ package desk
 import (
 	"coop/crdt/coop"
 	"coop/crdt/history"
+	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -33,6 +34,8 @@ func (r *newsReader) readOnBehalf(n News, ref history.Ref) {
 		return
 	}
 	switch act, owner := coop.Unwrap(r.Desk.Load(ref)); {
+	case rejected && act.Kind == ledger.KindDated:
+		r.notify(n, WhyAccount, owner, reason.New("helper/news-slip", owner, r.Says(act), problem.Reason))
 	case rejected:
 		r.notify(n, WhyAccount, owner, reason.New("helper/news-rejected", owner, problem.Reason))
 	case owner == r.Me.ID:

@@ -230,6 +230,9 @@ func (d *Desk) confirmTasks() (list TaskList) {
 		if p.Asked {
 			what = reason.New("task/pay", p.To, sum)
 		}
+		if doubt := d.SlipDoubt(p); doubt != nil {
+			what = reason.New("task/doubted", what, doubt)
+		}
 		list.add(Task{What: what, Payment: &p})
 	}
 	return list

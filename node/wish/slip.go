@@ -190,6 +190,12 @@ func (p *SlipPlan) warnOfEntered(state *coop.State, s *PlannedSlip) {
 	if s.guess != nil {
 		p.warn(s.Row, s.guess)
 	}
+	for _, who := range []record.ID{s.From, s.To} {
+		if day := openedOn(state, ledger.AccountKey{Unit: s.Unit, Owner: who}); s.Day < int64(day) {
+			p.warn(s.Row, reason.New("slip/in-opening", who, day.String()))
+			break
+		}
+	}
 	if isGone(state, s.To) {
 		p.warn(s.Row, reason.New("slip/to-leaver", s.To))
 	}

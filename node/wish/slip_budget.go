@@ -9,7 +9,6 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
-	"coop/crdt/text"
 	"coop/node/desk"
 )
 
@@ -45,10 +44,11 @@ const (
 )
 
 func noteFit(note, purpose string) int64 {
-	switch note, purpose = text.Fold(note), text.Fold(purpose); {
+	before, _, _ := strings.Cut(note, ":")
+	switch note, purpose = desk.PlainName(note), desk.PlainName(purpose); {
 	case note == "" || purpose == "":
 		return noteUnrelated
-	case note == purpose:
+	case note == purpose || desk.PlainName(before) == purpose:
 		return noteEquals
 	case strings.HasPrefix(note, purpose):
 		return noteBegins

@@ -192,3 +192,16 @@ const maxDateSlip = 6
 
 // maxSlipDelay is how many days a slip is assumed to take at most from its entry to its place in the ledger.
 const maxSlipDelay = 90
+
+// openedOn returns the day of the imported balance with which an account begins. It is 0 if that is only the day of
+// the import.
+func openedOn(s *coop.State, k ledger.AccountKey) bank.Day {
+	first, _ := s.Ledger.Entries.Get(ledger.EntryKey{Account: k})
+	if label, _ := s.Ledger.Labels.Get(first.Payment); label == books.LabelOpening {
+		p, _ := s.Ledger.Payments.Get(first.Payment)
+		if day := s.YearEnv().DateOf(p).Day; int64(day) < ledger.DayAt(p.Time)-1 {
+			return day
+		}
+	}
+	return 0
+}

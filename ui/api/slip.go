@@ -81,9 +81,13 @@ func previewSlips(v *View, w wish.EnterSlips) (SlipsA, error) {
 }
 
 func slipOutcome(v *View, s wish.PlannedSlip) (string, *reason.Reason) {
-	switch {
+	switch earlier, _ := v.State.Ledger.Payments.Get(s.Earlier); {
 	case s.Corrects:
 		return "skipped", reason.New("slip/other-amount")
+	case earlier.Asked && earlier.Status == ledger.StatusPending:
+		return "skipped", reason.New("slip/requested")
+	case earlier.Status == ledger.StatusDeclined || earlier.Status == ledger.StatusCancelled:
+		return "skipped", reason.New("slip/undone")
 	case s.Earlier != record.ID{}:
 		return "skipped", reason.New("slip/earlier")
 	case s.Awaits == record.ID{}:
