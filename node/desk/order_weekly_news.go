@@ -144,7 +144,11 @@ func (r *newsReader) readOrderEnd(n News, o order.Order, rec *record.Record) {
 	switch {
 	case rec.Kind == order.KindCredit:
 		if b, _ := decodeFields[order.CreditBody](rec); b.Member == r.Me.ID {
-			r.notify(n, WhyAccount, o.ID, r.refundNews(o.ID, n, reason.New("order/news-refund", o.Title)))
+			what := reason.New("order/news-refund", o.Title)
+			if p, ok := r.State.Ledger.Payments.Get(ledger.DerivedID(o.ID, order.LabelRefund, n.ID)); ok {
+				what = reason.New("order/news-refunded", o.Title, reason.Amount{N: p.Amount, Unit: p.Unit}, p.Note)
+			}
+			r.notify(n, WhyAccount, o.ID, r.refundNews(o.ID, n, what))
 		}
 	case n.by == r.Me.ID:
 	case rec.Kind == order.KindSettle:

@@ -35,6 +35,9 @@ type AdjustOrder struct {
 	Article    string `json:"article,omitempty"`
 	RefundEach string `json:"refund_each,omitempty"` // for each piece or kilogram of that article
 	ChargeEach string `json:"charge_each,omitempty"` // like refund_each
+	// totals to share among the members by the value of their goods, such as a late discount or delivery charge
+	RefundAll string `json:"refund_all,omitempty"`
+	ChargeAll string `json:"charge_all,omitempty"`
 	// the number of the order's adjustments that the user has seen; if it is set and there are more now, it is refused
 	Seen *uint32 `json:"seen,omitempty"`
 }
@@ -49,6 +52,9 @@ func (w AdjustOrder) Resolve(d *desk.Desk) (o order.Order, body order.AdjustBody
 		return o, body, reason.New("order/adjusted-meanwhile", o.Title)
 	}
 	code, amounts, err := w.byArticle(d.State, o)
+	if err == nil && w.RefundAll+w.ChargeAll != "" {
+		amounts, err = w.byValue(d.State, o)
+	}
 	if err != nil {
 		return o, body, err
 	}
@@ -116,6 +122,27 @@ func (w AdjustOrder) byArticle(s *coop.State, o order.Order) (string, map[record
 		}
 	}
 	return sold[i].Code, amounts, nil
+}
+
+// byValue is like [AdjustOrder.byArticle], for a total that all members share.
+func (w AdjustOrder) byValue(s *coop.State, o order.Order) (map[record.ID]int64, error) {
+	if w.Article != "" || w.RefundAll != "" && w.ChargeAll != "" {
+		return nil, reason.New("order/adjust-all")
+	}
+	_, total, err := readPositiveAmount(s, w.RefundAll+w.ChargeAll, o.Unit)
+	var parties []arith.Party
+	for t := range s.Orders.Tabs(o.ID) {
+		parties = append(parties, arith.Party{ID: t.Member, Weight: t.Goods, Cap: total})
+	}
+	shares, _ := arith.Split(total, parties, o.ID)
+	amounts := map[record.ID]int64{}
+	for i, n := range shares {
+		if w.RefundAll != "" {
+			n = -n
+		}
+		amounts[parties[i].ID] = n
+	}
+	return amounts, err
 }
 
 func (w AdjustOrder) Statements(a *Author) ([]Statement, error) {

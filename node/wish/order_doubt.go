@@ -79,6 +79,7 @@ func (w DeliverOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
 			}
 		}
 	}
+	all = append(all, w.doubtOtherPortions(d, o, weights)...)
 	if !w.Add && d.State.Orders.KeepsSettled(o) && !d.State.Orders.HasHandOuts(o) {
 		all = append(all, droppedWeights(lots, weights)...)
 	}
@@ -122,18 +123,13 @@ func followsWeights(d *desk.Desk, id record.ID, lot order.Lot) bool {
 func (w EnterBasket) Doubts(d *desk.Desk) []*reason.Reason {
 	o, _ := desk.FindOrder(d.State, w.Order)
 	who, _ := d.FindBasketOwner(o, w.Who)
-	statements, err := w.Statements(&Author{Desk: d})
-	if err != nil || o.Status != order.Closed {
+	if o.Status != order.Closed {
 		return nil
 	}
-	trial := d.Coop.Trial(d.Device)
-	for _, s := range statements {
-		if trial.Apply(trial.NextID(), s.Kind, s.Body) != nil {
-			return nil
-		}
+	after := lotsAfter(d, o, w)
+	if after == nil {
+		return nil
 	}
-	changed, _ := trial.Acts().Orders.Orders.Get(o.ID)
-	after := trial.Acts().Orders.Allocate(changed).Lots
 	var losses []*reason.Reason
 	for i, lot := range d.State.Orders.Allocate(o).Lots {
 		var losers []record.ID
@@ -184,4 +180,20 @@ func (w RemoveCatalogueArticles) Doubts(d *desk.Desk) (all []*reason.Reason) {
 		}
 	}
 	return all
+}
+
+// lotsAfter returns the lots of an order as a command would leave them, or nil if it fails.
+func lotsAfter(d *desk.Desk, o order.Order, w Wish) []order.Lot {
+	statements, err := w.Statements(&Author{Desk: d})
+	if err != nil {
+		return nil
+	}
+	trial := d.Coop.Trial(d.Device)
+	for _, s := range statements {
+		if trial.Apply(trial.NextID(), s.Kind, s.Body) != nil {
+			return nil
+		}
+	}
+	o, _ = trial.Acts().Orders.Orders.Get(o.ID)
+	return trial.Acts().Orders.Allocate(o).Lots
 }

@@ -301,3 +301,27 @@ func TestEmptiesOfARenamedArticleGoByTheirCode(t *testing.T) {
 	ana.Does(wish.ReturnEmpties{Who: "Ana", Lines: []wish.EnteredLine{{Code: "milk", Count: "2"}}})
 	wantRefunded(t, ana, 25)
 }
+
+func TestShortWeighedGoodsAndALateDiscountAreShared(t *testing.T) {
+	tier.Long(t)
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	bo := others[0]
+	id := ana.Does(wish.OpenOrder{SupplierFile: euroList("code,name,price,unit\no,Oranges,2,kg\n")}).String()
+	nodetest.AwaitSame(ana, bo)
+	for _, h := range []*nodetest.House{ana, bo} {
+		h.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "o", Count: "2"}}})
+	}
+	nodetest.AwaitSame(ana, bo)
+	ana.Does(wish.CloseOrder{Order: id})
+	heavy := wish.DeliverOrder{Order: id, Add: true, Weights: []wish.PortionWeight{{Code: "o", Who: "Ana", Weight: "2.1"}}}
+	for doubts, arrived := range []string{"4", "3"} {
+		ana.Does(wish.DeliverOrder{Order: id, Arrivals: []wish.ArticleArrival{{Code: "o", Quantity: arrived}}})
+		if got := nodetest.Ask(ana, heavy.Doubts); len(got) != doubts {
+			t.Errorf("after %s kg, the doubts are %v", arrived, got)
+		}
+	}
+	ana.Does(heavy)
+	ana.Does(wish.SettleOrder{Order: id})
+	ana.Does(wish.AdjustOrder{Order: id, Reason: "Discount", RefundAll: "1"})
+	wantRefunded(t, ana, 70)
+}

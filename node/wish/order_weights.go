@@ -5,6 +5,7 @@ import (
 
 	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/node/desk"
 )
 
 // keepExtras returns the weights of b for a delivery with the final arrivals. Where that is larger only because some
@@ -90,6 +91,33 @@ func droppedWeights(lots []order.Lot, weights []order.Weight) (all []*reason.Rea
 	for _, lot := range lots {
 		if slices.ContainsFunc(lot.Claims, dropped) {
 			all = append(all, reason.New("order/drops-weights", lot.Name))
+		}
+	}
+	return all
+}
+
+// doubtOtherPortions names those whose portion changes only because of other people's weights. That happens when too
+// little has arrived.
+func (w DeliverOrder) doubtOtherPortions(d *desk.Desk, o order.Order, weights []order.Weight) (all []*reason.Reason) {
+	if len(weights) == 0 {
+		return nil
+	}
+	after := lotsAfter(d, o, w)
+	w.Weights = nil
+	before := d.State.Orders.Allocate(o).Lots
+	if len(w.Arrivals) > 0 || !w.Add {
+		before = lotsAfter(d, o, w)
+	}
+	for i, lot := range before[:min(len(before), len(after))] {
+		var changes []*reason.Reason
+		for _, was := range lot.Claims {
+			is, _ := after[i].ClaimOf(was.Member)
+			if lot.Weighed() && is.Quantity != was.Quantity && !slices.ContainsFunc(weights, isWeightOf(was)) {
+				changes = append(changes, reason.New("order/other-portion", was.Member, is.Quantity, was.Quantity))
+			}
+		}
+		if changes != nil {
+			all = append(all, reason.New("order/doubt-portions", lot.Name, after[i].Delivered, changes))
 		}
 	}
 	return all

@@ -174,6 +174,8 @@ coop order adjust k3fabcde "Flour was cheaper" --article flour --refund-each 0.2
 	fs.StringVar(&w.Article, "article", "", "refund or charge everyone who got this article")
 	fs.StringVar(&w.RefundEach, "refund-each", "", "amount to pay back for each piece or kilogram of it")
 	fs.StringVar(&w.ChargeEach, "charge-each", "", "amount to charge for each piece or kilogram of it")
+	fs.StringVar(&w.RefundAll, "refund-all", "", "total to pay back, shared by the value of the goods")
+	fs.StringVar(&w.ChargeAll, "charge-all", "", "total to charge, shared by the value of the goods")
 	fs.BoolVar(&look, "dry-run", false, "show the charges without making them")
 	cli.YesFlag(c, &yes)
 	return c

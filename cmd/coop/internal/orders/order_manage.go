@@ -203,7 +203,8 @@ func orderRefundCmd(t *cli.Terminal) *cobra.Command {
 		Example: "coop order refund k3fabcde Bo juice=6 --empties",
 		RunE: func(c *cobra.Command, a []string) (err error) {
 			if w.Order, w.Who, w.Code = a[0], a[1], a[2]; w.Undo {
-				return t.Sign(c.Context(), w, "refunds charged again; repeat any later price correction for them")
+				return t.Sign(c.Context(), w,
+					"refunds undone; they are asked for what exceeds their maximum. Repeat any later price change")
 			}
 			if w.Code, w.Count, err = cli.CutAssignment(a[2], "CODE=COUNT"); err != nil {
 				return err

@@ -85,11 +85,12 @@ func showAdjustment(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	return kit.Page{Template: "order-adjust", Title: "Refund or charge members", Data: d, Style: orderStyle}, nil
 }
 
-// amountsByArticle returns the fields that refund or charge everyone who got the posted article.
+// amountsByArticle returns the fields that refund or charge everyone who got the posted article, or any goods.
 func amountsByArticle(v *api.View, r *kit.Visit) (map[string]string, error) {
-	w := wish.AdjustOrder{Order: r.PathValue("id"), Article: r.Typed("article"), RefundEach: r.Typed("each")}
+	w := wish.AdjustOrder{Order: r.PathValue("id"), Article: r.Typed("article"), RefundEach: r.Typed("each"),
+		RefundAll: r.Typed("refund-all"), ChargeAll: r.Typed("charge-all")}
 	prefix := refundField
-	if r.Typed("kind") == "charge" {
+	if r.Typed("kind") == "charge" || w.ChargeAll != "" {
 		prefix, w.ChargeEach, w.RefundEach = chargeField, w.RefundEach, ""
 	}
 	preview, err := api.AdjustmentPreviewR.Answer(v, w)
