@@ -57,7 +57,17 @@ func (d *Desk) doubtCorrection(x InvoiceDraft, item hours.Item) *reason.Reason {
 	if e, _ := d.State.Hours.Entries.Get(item.Entry); e.Version == 0 && item.Minutes > 0 {
 		return nil
 	}
-	v, l := d.ChargeOf(x.Client.ID, item)
+	for _, part := range d.TakenBack(x.Client.ID, item) {
+		if why := d.doubtCharge(x, item, part.Invoice, part.Line); why != nil {
+			return why
+		}
+	}
+	v, l := d.chargeOf(x.Client.ID, item)
+	return d.doubtCharge(x, item, v, l)
+}
+
+// doubtCharge is [Desk.doubtCorrection] for one line of an invoice.
+func (d *Desk) doubtCharge(x InvoiceDraft, item hours.Item, v invoice.Invoice, l invoice.Line) *reason.Reason {
 	if item.Minutes < 0 && l.Time && d.wasReduced(v) {
 		return reason.New("billing/reduced-before", item.Day.String(), v.Number)
 	}
@@ -154,7 +164,7 @@ func (d *Desk) RepricingWarning(entry record.ID) *reason.Reason {
 	if len(terms.Prices) == 0 {
 		return nil
 	}
-	if v, _ := d.ChargeOf(client, item); v.Number != "" && d.billedRate(v, item).Text != d.furtherRate(terms, e).Text {
+	if v, _ := d.chargeOf(client, item); v.Number != "" && d.billedRate(v, item).Text != d.furtherRate(terms, e).Text {
 		return reason.New("billing/rate-stays", v.Number)
 	}
 	return nil

@@ -147,7 +147,11 @@ func (w IssueInvoice) prepare(a *Author, x desk.InvoiceDraft) (p PreparedInvoice
 		}
 	}
 	for i := 0; i < len(w.Lines) && !w.Waive; i++ {
-		if l, err := w.Lines[i].read(a, x); err != nil {
+		defaults := x
+		if w.isBesideRetyped(x, i) {
+			defaults.Cancelled = nil
+		}
+		if l, err := w.Lines[i].read(a, defaults); err != nil {
 			return p, err
 		} else if l.Quantity != 0 {
 			b.Lines = append(b.Lines, l)
@@ -170,6 +174,19 @@ func (w IssueInvoice) prepare(a *Author, x desk.InvoiceDraft) (p PreparedInvoice
 		p.Problem = cmp.Or(p.Problem, a.writeOffProblem(x), a.billingSetupProblem())
 	}
 	return p, nil
+}
+
+// isBesideRetyped reports whether line i is new, because another with its text stands for the cancelled one. That is
+// the first with the cancelled quantity, or else the first.
+func (w IssueInvoice) isBesideRetyped(x desk.InvoiceDraft, i int) bool {
+	description := text.Line(w.Lines[i].Text)
+	same := func(o InvoiceLine) bool { return text.Same(text.Line(o.Text), description) }
+	retyped := slices.IndexFunc(w.Lines, func(o InvoiceLine) bool {
+		n, _, _ := readBilledQuantity(o.Quantity)
+		equal := func(l invoice.Line) bool { return l.Quantity == n && text.Same(l.Text, description) }
+		return same(o) && slices.ContainsFunc(x.Typed, equal)
+	})
+	return i != max(retyped, slices.IndexFunc(w.Lines, same))
 }
 
 // billingSetupProblem says what the co-op's own details lack, because an invoice cannot be completed afterwards.

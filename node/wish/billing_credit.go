@@ -125,12 +125,10 @@ func (a *Author) uncredited(v invoice.Invoice) (byRate map[int64]int64, sum int6
 // invoiceReducedBy returns the invoice that billed the hours which a draft takes back, if it has that much left.
 func (a *Author) invoiceReducedBy(x desk.InvoiceDraft, amount int64) record.ID {
 	for _, item := range x.Hours {
-		if item.Minutes > 0 {
-			continue
-		}
-		v, _ := a.ChargeOf(x.Client.ID, item)
-		if _, rest := a.uncredited(v); rest >= amount {
-			return v.ID
+		for _, part := range a.TakenBack(x.Client.ID, item) {
+			if _, rest := a.uncredited(part.Invoice); rest >= amount {
+				return part.Invoice.ID
+			}
 		}
 	}
 	return record.ID{}
@@ -140,16 +138,11 @@ func (a *Author) invoiceReducedBy(x desk.InvoiceDraft, amount int64) record.ID {
 // credited with money that they never paid.
 func (a *Author) writeOffProblem(x desk.InvoiceDraft) *reason.Reason {
 	for _, item := range x.Hours {
-		if item.Minutes >= 0 {
-			continue
-		}
-		v, charged := a.ChargeOf(x.Client.ID, item)
-		if charged.Price == 0 {
-			continue
-		}
-		for credit := range a.State.Invoices.CreditsOf(v.ID) {
-			if b, _ := a.State.Invoices.Bills.Get(credit.ID); b.WritesOff() {
-				return reason.New("billing/written-off", v.Number)
+		for _, part := range a.TakenBack(x.Client.ID, item) {
+			for credit := range a.State.Invoices.CreditsOf(part.Invoice.ID) {
+				if b, _ := a.State.Invoices.Bills.Get(credit.ID); b.WritesOff() && part.Line.Price != 0 {
+					return reason.New("billing/written-off", part.Invoice.Number)
+				}
 			}
 		}
 	}

@@ -115,6 +115,8 @@ func signDraft[W wish.Wish](
 	done := t.Tr("%s billed to %s", t.Sum(draft.Total, draft.Unit), cli.Line(draft.Client.Name))
 	if sum, negative := strings.CutPrefix(draft.Total, "-"); negative {
 		done = t.Tr("credit of %s entered for %s", t.Sum(sum, draft.Unit), cli.Line(draft.Client.Name))
+	} else if len(draft.Lines) == 0 {
+		done = t.Tr("work for %s waived", cli.Line(draft.Client.Name))
 	}
 	return t.Sign(ctx, w, done, "coop billing show ID")
 }

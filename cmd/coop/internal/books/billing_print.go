@@ -94,6 +94,9 @@ func printClientInvoice(t *cli.Terminal, in api.ClientInvoice) {
 		if len(in.Taxes) > 1 {
 			l.Text += " (" + t.Number(l.Tax) + "%)"
 		}
+		if l.From != "" && in.From[:len("2006-01")] != in.Until[:len("2006-01")] {
+			l.Text += "  " + l.From + " – " + l.Until
+		}
 		printTexts(t, fmt.Sprintf("%s × %s = %s  %s", l.Quantity, t.Number(l.Price), t.Number(l.Amount), l.Text))
 	}
 	printTaxes(t, in.Taxes, in.Unit)

@@ -1,0 +1,89 @@
+package api_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"testing"
+
+	"coop/crdt/ledger"
+	"coop/internal/tier"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+func TestClientOwesTheirHoursAfterAnyCorrections(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	for seed := range uint64(60) {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			k, r := newBilling(t), rand.New(rand.NewPCG(seed, 0))
+			nodetest.Decide([]string{"bylaw:spending-allowance/euro=1000000"}, k.ana.House, k.bo.House)
+			k.do(wish.SaveClient{Client: "Elm", Rate: "100"})
+			days := []string{"2024-02-05", "2024-02-06", "2024-03-05"}
+			entries, worked := []string{k.workForElm("3", days[0]), k.workForElm("3", days[1])}, []int{3, 3}
+			var invoices []string
+			issue := func() {
+				w := wish.IssueInvoice{Client: "Elm"}
+				if p, _ := w.Prepare(k.ana.See()); p.Problem == nil {
+					t.Log("issue", p.Body.Bill.Total(), p.Draft.Doubts)
+					if id := k.do(w); p.Body.Bill.Total() > 0 {
+						invoices = append(invoices, id)
+					}
+				}
+			}
+			for range 16 {
+				switch i, step := r.IntN(2), r.IntN(5); {
+				case step < 2:
+					worked[i] = (worked[i]+r.IntN(5))%6 + 1
+					w := wish.CorrectHours{Entry: entries[i], Hours: fmt.Sprint(worked[i])}
+					if r.IntN(4) == 0 {
+						w.Day = days[r.IntN(3)]
+					}
+					t.Log("correct", i, w.Hours, w.Day)
+					k.do(w)
+				case step < 4 || len(invoices) == 0:
+					issue()
+				default:
+					i = r.IntN(len(invoices))
+					w := wish.CreditInvoice{Invoice: invoices[i], Rebill: true}
+					if p, err := w.Prepare(k.ana.See()); err == nil && p.Problem == nil {
+						t.Log("cancel", i, p.Body.Bill.Total())
+						k.do(w)
+					}
+				}
+			}
+			issue()
+			s := k.ana.See().State
+			elm, _ := desk.FindClient(s, "Elm")
+			owed := -s.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: elm.ID}).Balance
+			k.wantBilled("cents owed", owed, fmt.Sprint(11900*(worked[0]+worked[1])))
+		})
+	}
+}
+
+func TestWaivedTimeIsTakenBackFirst(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBilling(t)
+	k.do(wish.SaveClient{Client: "Elm", Rate: "100"})
+	work := k.workForElm("3", "2024-02-05")
+	k.do(wish.IssueInvoice{Client: "Elm"})
+	k.do(wish.CorrectHours{Entry: work, Hours: "3:15"})
+	k.do(wish.IssueInvoice{Client: "Elm", Waive: true})
+	k.do(wish.CorrectHours{Entry: work, Hours: "2"})
+	k.wantBilled("the credit", k.draftTotal(""), "-119.00")
+}
+
+func TestNewQuantityBesideACancelledOneHasTheNewPrice(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBilling(t)
+	k.do(wish.SetClientPrice{Client: "Elm", Text: "Miles", Amount: "1"})
+	w := wish.IssueInvoice{Client: "Elm", Through: "2024-01", Lines: []wish.InvoiceLine{{Text: "Miles", Quantity: "30"}}}
+	k.do(wish.CreditInvoice{Invoice: k.do(w), Rebill: true})
+	k.do(wish.SetClientPrice{Client: "Elm", Text: "Miles", Amount: "2", From: "2024-02"})
+	w.Through, w.Lines = "2024-02", []wish.InvoiceLine{{Text: "Miles", Quantity: "35"}, w.Lines[0]}
+	p, _ := w.Prepare(k.ana.See())
+	k.wantBilled("cents", p.Body.Bill.Total(), "11900")
+}
