@@ -96,6 +96,7 @@ func (x act) open(b OpenBody) error {
 			v.Levies = append(v.Levies, l)
 		}
 	}
+	x.editHistory(v.ID, func(*History) {})
 	if x.People.Has(member.CustomerBaskets) {
 		if err := x.placeBaskets(&v, b.Prices); err != nil {
 			return err
@@ -104,7 +105,6 @@ func (x act) open(b OpenBody) error {
 	if err := x.Allowances.CheckAdvance(x.People, x.cost(v)); err != nil {
 		return err
 	}
-	x.editHistory(v.ID, func(*History) {})
 	x.codes.Put(CodeOf(v.Source), v.ID)
 	x.all.Put(v.link(record.ID{}), true)
 	x.put(x.Env, v)

@@ -143,6 +143,7 @@ func (x act) placeBaskets(v *Sale, prices []int64) error {
 				return reason.New("shelf/measure-changed", s.Article.Name)
 			}
 			l.Article, l.Name, l.Value = s.Number, s.Article.Name, s.Value
+			x.noteRate(v.ID, at[j], s.Article.Tax)
 			b.Lines[at[j]] = Billed{Quantity: s.Quantity, Charge: s.Charge, Final: s.Final}
 		}
 	}
@@ -194,6 +195,7 @@ func (t Till) Bill(o order.Order, sale, by record.ID, served []order.Served) (pa
 			x.Lines = append(x.Lines, Line{Goods: Goods{Order: o.ID, Code: s.Article.Code}, Article: s.Number})
 		}
 		x.Lines[i].Name, x.Lines[i].Value, x.Lines[i].Goods.Per = s.Article.Name, s.Value, s.Article.Per
+		t.State.noteRate(sale, i, s.Article.Tax)
 		b.Lines[i], value = Billed{Quantity: s.Quantity, Charge: s.Charge, Final: s.Final, Own: own}, value+s.Value
 	}
 	if value > formerValue && by != x.By {

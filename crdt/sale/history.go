@@ -20,7 +20,8 @@ const maxCorrections = 100
 type History struct {
 	_           struct{} `cbor:",toarray"`
 	Corrections []Correction
-	Issuer      Issuer // at the first hand-over
+	Issuer      Issuer  // at the first hand-over
+	Rates       []int64 // of tax, for each line from an order; a cancelled order keeps no articles
 
 	// The sale just before it was cancelled.
 	Handed int64 // Unix milliseconds of the hand-over, or 0; until then, of the last one, even if it was undone
@@ -131,4 +132,13 @@ func (x act) correct(v *Sale, b RepriceBody) error {
 		x.setAmount(v, bill, b.Amount)
 	}
 	return nil
+}
+
+// noteRate stores the tax rate of a line, if the rules keep a history.
+func (s *State) noteRate(sale record.ID, line int, rate int64) {
+	if h, kept := s.HistoryOf(sale); kept && (line >= len(h.Rates) || h.Rates[line] != rate) {
+		h.Rates = slices.Concat(h.Rates, make([]int64, max(0, line+1-len(h.Rates))))
+		h.Rates[line] = rate
+		s.histories.Put(sale, h)
+	}
 }

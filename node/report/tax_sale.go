@@ -10,6 +10,7 @@ import (
 	"coop/crdt/arith"
 	"coop/crdt/bank"
 	"coop/crdt/invoice"
+	"coop/crdt/order"
 	"coop/crdt/sale"
 )
 
@@ -63,6 +64,10 @@ func (b Books) taxedSale(x sale.Sale, shelved shelfRates) taxedSale {
 
 func (b Books) lineRate(x sale.Sale, l sale.Line, shelved shelfRates) int64 {
 	if o, ordered := b.acts.Orders.Orders.Get(l.Goods.Order); ordered {
+		h, _ := b.acts.Sales.HistoryOf(x.ID)
+		if i := slices.Index(x.Lines, l); o.Status == order.Cancelled && i >= 0 && i < len(h.Rates) {
+			return h.Rates[i]
+		}
 		return b.rateOf(o, l)
 	} else if rate, known := shelved.at(x.Time, shelfGoodsOf(l.Goods.Code, l.Name, l.Goods.Per)); known {
 		return rate

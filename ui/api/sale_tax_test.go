@@ -130,5 +130,6 @@ func TestCancelledDayLeavesTheTaxOfAPrepayment(t *testing.T) {
 	h.do(h.ana, wish.PaySale{Sale: h.do(h.ana, sellOne("Rye")), Date: "2020-12-29"})
 	bo.confirmAll(ana)
 	h.do(h.ana, wish.CancelOrder{Order: order})
+	h.do(h.ana, wish.EditCatalogueArticle{Supplier: "Mill", Article: "rye", CatalogueFields: wish.CatalogueFields{Tax: new("0")}})
 	ana.shows("0.15", askBank(ana, api.TaxReportR, api.TaxReportQ{From: "2020-12-01", Until: "2020-12-31"}).Due)
 }
