@@ -86,7 +86,7 @@ func (c *OwedCache) PaidByDay(s *coop.State, v invoice.Invoice) (paid map[bank.D
 	if unnamed = within(unnamed, u.Total); unnamed == 0 {
 		return paid, 0
 	}
-	assumed = cmp.Or(likelyPayday(s, v, unnamed), assumed, v.Day)
+	assumed = cmp.Or(likelyPayday(s, v, unnamed), c.offsetDay(s, v), assumed, v.Day)
 	paid[assumed] += sign * unnamed
 	return paid, assumed
 }
@@ -148,4 +148,20 @@ func isOverpaid(s *coop.State, id record.ID, day bank.Day) bool {
 		}
 	}
 	return paid != within(paid, u.Total)
+}
+
+// offsetDay returns when an invoice and a credit note that names none were set against each other, or 0. That is the
+// later of their dates, so that their taxes cancel out. v is either, and the other is the nearest that fits.
+func (c *OwedCache) offsetDay(s *coop.State, v invoice.Invoice) (day bank.Day) {
+	nearest := bank.Day(bank.MaxDay)
+	for o := range s.Invoices.From(v.Supplier) {
+		distance := max(o.Day-v.Day, v.Day-o.Day)
+		if within(-o.Owed(), v.Owed()) == 0 || o.Unit != v.Unit || distance >= nearest {
+			continue
+		}
+		if u, ok := Debt(s, o.ID); ok && uncovered(s, u, bank.Key{}) != c.Settlement(s, u, o.ID).Left {
+			day, nearest = max(o.Day, v.Day), distance
+		}
+	}
+	return day
 }

@@ -52,6 +52,12 @@ func (b Books) Tax(first, last bank.Day, paid PaidByDay, local *time.Location) (
 	for v := range b.acts.Invoices.From(record.ID{}) {
 		switch {
 		case v.Unit != b.unit:
+		case v.Direct.Category == category.TaxOffice:
+			for l, n := range b.acts.Bank.LinesNaming(v.ID) {
+				if during.Contains(l.Day) {
+					r.Paid -= n
+				}
+			}
 		case (paid == nil || isBillForZero(v)) && during.Contains(v.Day):
 			r.add(TaxItem{ID: v.ID, Day: v.Day, Purchase: !v.Direct.Issued}, b.postedTaxes(v), 1)
 		case paid != nil && len(b.postedTaxes(v)) > 0 && b.acts.Invoices.DebtOf(v.ID) == v.ID:

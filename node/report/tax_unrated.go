@@ -22,7 +22,7 @@ type Unrated struct {
 func (b Books) incomeWithoutTax(during dayRange) map[category.Code]int64 {
 	sums := map[category.Code]int64{}
 	for e := range b.entries(year.Year{First: year.MonthOf(during.first), Until: year.MonthOf(during.last) + 1}) {
-		if !during.Contains(e.Counts) || b.statesTax(e) {
+		if !during.Contains(e.Counts) || b.statesTax(e) || isAccrual(e) {
 			continue
 		}
 		for _, p := range e.Postings {
@@ -111,4 +111,11 @@ func (b Books) PartlyRated(y year.Year) (sum int64) {
 		}
 	}
 	return sum
+}
+
+// isAccrual reports whether an entry only moves an amount to another year, which leaves its tax where it is.
+func isAccrual(e Entry) bool {
+	return e.Payment == nil && slices.ContainsFunc(e.Postings, func(p Posting) bool {
+		return p.Category == "accruals" || p.Category == "prepayments"
+	})
 }

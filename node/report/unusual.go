@@ -104,7 +104,7 @@ func (r review) check(e Entry) (flags []Flag) {
 	flag(NoReceipt, e.isPurchase() && !r.hasReceipt(e))
 	if e.Label == "" || e.isPurchase() || e.kind().debit.Class == Suppliers {
 		same, ok := r.justBefore(e, p.From, p.To)
-		flag(Repeated, ok && same.Payment.Note == p.Note && same.kind() == e.kind())
+		flag(Repeated, ok && same.Payment.Note == p.Note && same.kind() == e.kind() && !r.areOthersWages(same, e))
 		_, ok = r.justBefore(e, p.To, p.From)
 		flag(RoundTrip, ok && e.kind().debit.Class == Members && e.kind().credit.Class == Members)
 		r.recent[transfer{p.From, p.To, p.Amount}] = e
@@ -148,4 +148,14 @@ func (r review) hasReceipt(e Entry) bool {
 		set, _ := r.state.Attached.Get(id)
 		return len(set.Files) > 0
 	})
+}
+
+// areOthersWages reports whether two bank lines are wages with different descriptions. Equal wages are usual.
+func (r review) areOthersWages(x, y Entry) bool {
+	describe := func(e Entry) string {
+		b, _ := r.state.Minuted.Bank.Bookings.Get(e.ID)
+		set, _ := r.state.Attached.Get(r.state.Minuted.Bank.PurposeOf(b.Line).Document)
+		return set.Description
+	}
+	return x.kind().debit.Category == "wages" && describe(x) != describe(y)
 }

@@ -156,3 +156,40 @@ func TestYearHasExactlyTheIncomeThatLacksItsTax(t *testing.T) {
 	gaps := askBank(k.ana, api.YearR, api.YearQ{Year: "2024"}).Missing
 	k.wantBilled("a reminder", slices.ContainsFunc(gaps, func(g api.YearGap) bool { return g.Kind == "tax" }), "true")
 }
+
+func TestTaxByPaymentFollowsASuppliersCreditNote(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBilling(t)
+	w := wish.BookInvoice{Party: "Power", New: true, Unit: "euro", Number: new("R-2001"), Total: "119", Day: "2024-07-02",
+		Category: new("rent"), Tax: new("19")}
+	id := k.do(w)
+	doubt := func(row string, choice api.BankChoice) *api.Said {
+		choice.Line = 1
+		return askBank(k.ana, api.BankImportR, api.BankImportQ{DryRun: true, Account: "Current", Layout: keepSigns,
+			Assign: []api.BankChoice{choice}, File: []byte("Date,Amount,Name,Description\n" + row)}).Lines[0].Doubt
+	}
+	wantSaid(t, doubt("2024-07-03,-50.00,Power,R-2001 first part", api.BankChoice{Category: "rent"}), "doubt/unpaid")
+	w.Number, w.Total, w.Day = new("G-1"), "-23.80", "2024-07-09"
+	k.do(w)
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "-95.20", Other: id, Day: "2024-10-05"})
+	k.wantBilled("October", k.taxOf("2024-10", "payment"), "[] [{19 80.00 15.20 95.20}]")
+
+	w.Party, w.Total = "Water", "119"
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "-119", Other: k.do(w), Day: "2024-11-05"})
+	wantSaid(t, doubt("2024-12-03,3.00,Water,Back", api.BankChoice{Other: "Water"}), "doubt/refund")
+}
+
+func TestTaxIgnoresAccrualsAndCountsAnInvoicedPayment(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBilling(t)
+	id := k.ana.Does(wish.AddBookEntry{Amount: "400", Unit: "euro", From: "accruals", To: "sales", Day: "2024-12-31"})
+	nodetest.AwaitSame(k.ana.House, k.bo.House)
+	k.bo.Does(wish.ReviewBookEntry{ID: id.String()})
+	due := k.do(wish.BookInvoice{Party: "Revenue", New: true, Unit: "euro", Total: "190", Day: "2024-10-01",
+		Category: new("tax.office")})
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "-190", Other: due, Day: "2024-10-05"})
+	r := askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: "2024-10-01", Until: "2024-12-31"})
+	k.wantBilled("without a rate, and paid", []any{r.Unrated, r.Paid}, "[[] 190.00]")
+}

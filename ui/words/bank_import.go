@@ -75,6 +75,9 @@ var bankImportWording = wording{
 		"doubt/several-purposes": {
 			Text: "earlier entries with this name were for different things",
 		},
+		"doubt/refund": {
+			Text: "this makes an invoice of {0} partly unpaid. If it is a refund, enter a credit note too",
+		},
 		"doubt/unpaid": {
 			Text: "the books already have something unpaid with this amount ({0}). If this is its payment, " +
 				"assign it there, or it counts twice",

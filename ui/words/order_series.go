@@ -205,6 +205,10 @@ var seriesWording = wording{
 			Text: "{1} g of {0q} arrived, so these weights leave {2}",
 			Hint: "if that is wrong, enter their weights too, or correct what arrived",
 		},
+		"order/doubt-pounds": {
+			Text: "{1} of {0q} arrived, but members pay for whole {2} until you weigh each portion",
+			Hint: "save this delivery, and then enter their weights",
+		},
 		"order/doubt-takes": {
 			Text: "with this basket, there would be less {0}",
 			Hint: "change the number of cases or this quantity, unless they agree to share",
