@@ -24,6 +24,9 @@ func (c *OwedCache) CountsTwice(s *coop.State, k bank.Key, other record.ID, p ba
 		return reason.New("doubt/typed-apart")
 	}
 	account, _ := s.Ledger.Owners.Get(k.Account)
+	if lacksCreditNote(s, k, other, p) {
+		return reason.New("doubt/refund", other)
+	}
 	if k.N == 0 || p.ForSale() || !s.Ledger.IsFund(s.People, other) {
 		return WriteOffWarning(s, ledger.AccountKey{Unit: account.Unit, Owner: other})
 	}
@@ -36,6 +39,9 @@ func (c *OwedCache) CountsTwice(s *coop.State, k bank.Key, other record.ID, p ba
 	}
 	isWages := slices.ContainsFunc(p.Split, func(part category.Part) bool { return part.Category == "wages" })
 	for _, u := range c.unpaid {
+		if u.Kind == "claim" && k.Day > u.Day+maxPaidAfter { // its credit was probably spent
+			continue
+		}
 		includes := isWages && u.Kind == "wage" && k.Amount < u.Left && u.Left < 0
 		if (u.Left == k.Amount || includes) && u.Unit == account.Unit && k.Day >= u.Day-maxPaidBefore {
 			return reason.New("doubt/unpaid", u.What)
@@ -91,4 +97,15 @@ func WriteOffWarning(s *coop.State, k ledger.AccountKey) *reason.Reason {
 		}
 	}
 	return nil
+}
+
+// lacksCreditNote reports whether the line k returns part of what was paid to or by a party whose account is settled.
+func lacksCreditNote(s *coop.State, k bank.Key, other record.ID, p bank.Purpose) bool {
+	if s.Ledger.KindOf(other) != ledger.OwnerSupplier || len(p.Split)+len(p.Pays) > 0 || s.Bank.Posted.Has(k) {
+		return false
+	}
+	for v := range firstOf(s.Invoices.From(other), 1) {
+		return within(k.Amount, v.Owed()) == k.Amount && k.Amount != v.Owed() && OwedTo(s, v.Unit, other) == 0
+	}
+	return false
 }

@@ -44,7 +44,7 @@ func AllUnpaid(s *coop.State) []Unpaid {
 	all := slices.Concat(unpaidOfSuppliers(s), unpaidSales(s), unpaidOfPeople(s), allUnpaidDues(s), UnpaidWages(s))
 	for _, u := range untransferredClaims(s) { // what the member has spent is no longer owed
 		free := bank.Withdrawable(s.Ledger, ledger.AccountKey{Unit: u.Unit, Owner: u.Party})
-		if free > 0 {
+		if u.Left = max(u.Left, -free); free > 0 {
 			all = append(all, u)
 		}
 	}
@@ -245,6 +245,10 @@ func paysSupplier(s *coop.State, owed *OwedCache, u Unpaid) func(bank.Key) bool 
 func couldPay(s *coop.State, l bank.Line, u Unpaid) bool {
 	other, purpose := l.Versions[0].Other, s.Bank.PurposeOf(l.Key)
 	if u.Kind == "dues" && !IsForDues(s, purpose) { // many members owe the same amount
+		return false
+	}
+	v, _ := s.Invoices.Invoices.Get(u.ID)
+	if code, _, _ := SoleCategory(purpose.Split); code == "wages" && cmp.Or(v.Direct.Category, code) != code {
 		return false
 	}
 	counted := s.Ledger.IsFund(s.People, other) || other == u.Party && len(purpose.Split) > 0

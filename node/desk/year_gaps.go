@@ -109,7 +109,7 @@ func (d *Desk) uncategorized(unit string, y year.Year) (n int64) {
 		}
 	}
 	for v := range s.Invoices.From(record.ID{}) { // their flows also include the versions that were corrected
-		if v.Unit == unit && y.Contains(v.Day) && lacksCategory(v) {
+		if v.Unit == unit && lacksCategory(v) && y.Contains(max(v.Day, s.Years.DeferredTo(v.ID))) {
 			n++
 		}
 	}

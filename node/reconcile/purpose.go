@@ -46,6 +46,9 @@ func (p *planner) assign(m *Matcher, l *Line, chosen string) (err error) {
 	}
 	// A category overrides a guess, unless the line seems to pay an invoice, which would then count twice.
 	if party, _ := m.settled(l.Line, l.Key.Amount); l.Evidence == "" || l.Guess && l.Other != party {
+		if cited := m.citedDebts(l); len(cited) > 0 {
+			l.Doubt = reason.New("doubt/unpaid", cited[0].What)
+		}
 		l.Version = bank.Version{Other: p.State.People.Coop}
 	}
 	if !bank.TakesCategory(p.State.People.Coop, p.State.Ledger, l.Other) {

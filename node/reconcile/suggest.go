@@ -119,7 +119,10 @@ func (p *planner) suggestUnpaid(m *Matcher, l *Line) bool {
 		case u.Left != l.Key.Amount:
 			return false
 		case u.Kind == "transfer":
-			return l.Evidence == "" && max(u.Day-l.Key.Day, l.Key.Day-u.Day) <= maxTransferDays
+			sent := p.State.Bank.Alike(bank.Key{Account: u.Party, Day: u.Day, Amount: -u.Left})
+			toHere := func(o bank.Line) bool { return len(o.Versions) > 0 && o.Versions[0].Other == p.Account.ID }
+			return l.Evidence == "" && max(u.Day-l.Key.Day, l.Key.Day-u.Day) <= maxTransferDays &&
+				slices.ContainsFunc(sent, toHere)
 		}
 		person, _ := m.referenced(l.Line)
 		return (u.Kind == "claim" || u.Kind == "balance") && p.State.People.Members.Has(u.Party) &&

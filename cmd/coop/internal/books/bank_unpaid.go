@@ -58,6 +58,8 @@ func printSettlement(t *cli.Terminal, s *api.Settlement, unit string) {
 	switch {
 	case s == nil:
 		return
+	case s.Status == "paid" && s.Assumed:
+		t.Note("✓ paid in full, or offset against an invoice or a credit note")
 	case s.Status == "paid":
 		t.Note("✓ paid in full by bank or in cash")
 	default:
