@@ -48,9 +48,13 @@ func (s fineSize) times(pieces int64) int64 {
 const maxExact = 1_000_000_000
 
 // exact returns the thousandths in a measurement. For a size in pounds or ounces, it undoes the rounding of whole
-// ounces and of hundredths of a pound.
+// ounces and of hundredths of a pound or, up to 4 oz, of twentieths of an ounce.
 func (s fineSize) exact(n int64) int64 {
-	for _, micrograms := range []int64{28_349_523, 4_535_924} {
+	fine := int64(4_535_924)
+	if s.N <= 113 {
+		fine = 1_417_476
+	}
+	for _, micrograms := range []int64{28_349_523, fine} {
 		nearest := (n*1e6 + micrograms/2) / micrograms * micrograms
 		if s.Unit == "g" && s.thousandths%1000 != 0 && (nearest+5e5)/1e6 == n {
 			return (nearest + 500) / 1000

@@ -38,7 +38,7 @@ func Format(n int64, unit string) string {
 		size = 1000
 	}
 	var number float64
-	for _, parts := range []float64{1, 10, 100, 8, 1000} {
+	for _, parts := range []float64{1, 10, 20, 100, 8, 1000} {
 		if number = math.Round(float64(n)/size*parts) / parts; int64(math.Round(number*size)) == n {
 			break
 		}

@@ -5,6 +5,7 @@ package pricelist
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -81,6 +82,11 @@ func (o Options) forTable(units []string) (t listing.TableOptions, err error) {
 	t = listing.TableOptions{
 		Reader: listing.Reader{Unit: o.Unit, Units: units}, Columns: o.Columns, List: o.List, Roles: o.Roles,
 		HeaderRow: o.HeaderRow, Location: time.Local,
+	}
+	if column, ok := o.Columns["name"]; ok { // as price lists call it
+		t.Columns = maps.Clone(o.Columns)
+		t.Columns["title"] = column
+		delete(t.Columns, "name")
 	}
 	if u := amount.Among(o.Unit, units); o.Unit != "" && u != "" && u != o.Unit {
 		return t, reason.New("import/unit", o.Unit, u, units)

@@ -67,7 +67,8 @@ func (w DeliverOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
 			c, _ := lot.ClaimOf(weight.Member)
 			size := order.SizeOf(lot.Measure)
 			n := max(1, c.Count+c.Tolerance, c.Quantity) * size.N
-			if weight.Grams > 2*n && weight.Grams != c.Measured {
+			tooLight := 0 < weight.Grams && doubtedFactor*weight.Grams < size.N
+			if (weight.Grams > 2*n || tooLight) && weight.Grams != c.Measured {
 				all = append(all, reason.New("order/doubt-measure", lot.Name, weight.Grams, n, size.Unit))
 			}
 			continue
@@ -79,7 +80,7 @@ func (w DeliverOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
 			}
 		}
 	}
-	all = append(all, w.doubtOtherPortions(d, o, weights)...)
+	all = slices.Concat(all, w.doubtOtherPortions(d, o, weights), w.doubtPounds(d, o, finder))
 	if !w.Add && d.State.Orders.KeepsSettled(o) && !d.State.Orders.HasHandOuts(o) {
 		all = append(all, droppedWeights(lots, weights)...)
 	}

@@ -2,10 +2,14 @@ package wish
 
 import (
 	"math"
+	"slices"
 	"strings"
+	"sync"
 
 	"coop/crdt/order"
+	"coop/crdt/reason"
 	"coop/internal/scale"
+	"coop/node/desk"
 )
 
 // The rules count goods by the pound in pieces, and add what the portions weigh beyond those. A buyer states what
@@ -51,4 +55,22 @@ func keepPounds(before, after []order.Lot, arrivals map[uint32]order.Arrival, co
 			arrivals[lot.Number] = order.Arrival{Article: lot.Number, Quantity: max(n, given), Net: lot.Net}
 		}
 	}
+}
+
+// doubtPounds asks for the portions' weights where a stated weight would otherwise be rounded to whole pounds.
+func (w DeliverOrder) doubtPounds(d *desk.Desk, o order.Order, finder *articleFinder) (all []*reason.Reason) {
+	after := sync.OnceValue(func() []order.Lot { return lotsAfter(d, o, w) })
+	unmeasured := func(c order.Claim) bool { return c.Measured == 0 && c.Count > 0 }
+	for _, typed := range w.Arrivals {
+		i, err := finder.find(typed.Code)
+		if err != nil || !isByThePound(finder.articles[i]) || i >= len(after()) {
+			continue
+		}
+		lot, unit := after()[i], scale.Unit(finder.articles[i].Measure)
+		stated := scale.Format(order.SizeOf(scale.Complete(typed.Quantity, unit)).N, unit)
+		if strings.Contains(stated, ".") && slices.ContainsFunc(lot.Claims, unmeasured) {
+			all = append(all, reason.New("order/doubt-pounds", lot.Name, stated+" "+unit, unit))
+		}
+	}
+	return all
 }

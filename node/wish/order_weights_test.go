@@ -56,6 +56,7 @@ func TestPoundsAndOuncesAreChargedExactly(t *testing.T) {
 		charge             int64
 	}{
 		{"1.58,1 oz", "16", "16 oz", 2528}, {"12.60,1 lb", "2", "2 lb", 2520}, {"12.60,1 lb", "2", "2.2lb", 2772},
+		{"10.00,oz", "4", "4.3", 4300}, {"10.00,oz", "4", "4.25", 4250},
 		{"10.00,kg", "1", "2.2 lb", 998}, {"16.00,per lb", "1", "0.85", 1360}, {"16.00,lb", "1", "1 lb 2 oz", 1800},
 	} {
 		_, ana, _ := nodetest.Willow(t, true)
@@ -99,6 +100,9 @@ func TestExtraPoundsAreNotAlsoLeftOver(t *testing.T) {
 		second := wish.DeliverOrder{Order: id, Add: true, Arrivals: []wish.ArticleArrival{{Code: "hen", Quantity: "5.25"}}}
 		if arrivedFirst {
 			first, second = second, first
+		}
+		if got := nodetest.Ask(ana, first.Doubts); len(got) == 1 != arrivedFirst {
+			t.Errorf("the doubts about %+v are %v", first, got)
 		}
 		ana.Does(first)
 		ana.Does(second)
