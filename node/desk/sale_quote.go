@@ -160,7 +160,11 @@ func (d *Desk) productFor(item SaleItem) (Product, error) {
 		return Product{}, reason.New("sale/no-product", excerpt(text.Line(seen.Title)))
 	}
 	p := orderProduct(&d.State.Acts, o, offer.Article)
-	if p.Limited && offer.Listed {
+	if o.Status == order.Delivered { // only what is left over can be sold
+		if p.Counted, p.Limited = true, false; offer.Listed {
+			p.Stock = orders.Allocate(o).Lots[offer.Number].Surplus
+		}
+	} else if p.Limited && offer.Listed {
 		p.Left = max(0, p.Left-orders.Demand(o).Lots[offer.Number].Count)
 	}
 	return p, nil

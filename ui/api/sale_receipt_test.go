@@ -56,6 +56,24 @@ func (h *shopHost) receipt(key string) (r api.PublicReceipt) {
 	return r
 }
 
+func TestLateRequestGetsWhatIsLeft(t *testing.T) {
+	tier.Long(t)
+	h, ana, _ := newShopHost(t)
+	order := h.openRyeOrder()
+	h.decide("storefront:supplier=Mill,shelf=yes,address=shop.example.org")
+	h.do(h.ana, wish.StockShelf{Unit: "euro", Items: []wish.ShelfItem{{Name: "Jam", Price: "3", Add: "1"}}})
+	var w wish.OpenSale
+	d := h.ana.See()
+	for _, title := range []string{"Jam", "Rye"} {
+		p, _ := desk.FindProduct(desk.PublicProducts(d.State, d.Now), title, d.Sells)
+		w.Items = append(w.Items, p.Show(desk.SaleItem{Product: p.CartKey, Quantity: 1}))
+	}
+	h.do(h.ana, sellOne("Rye"))
+	h.do(h.ana, wish.CloseOrder{Order: order})
+	h.do(h.ana, wish.DeliverOrder{Order: order})
+	ana.shows("3.00", ana.sale(h.do(h.ana, w)).Amount)
+}
+
 func TestReceiptFollowsTheOrder(t *testing.T) {
 	tier.Long(t)
 	tier.Race(t)
