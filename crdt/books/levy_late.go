@@ -69,7 +69,7 @@ func (e Env) membershipAt(person record.ID, end int64) membership {
 func (e Env) forgetLateChanges(end int64) {
 	if e.People.Has(member.SettledBooks) {
 		for key := range e.Books.replaced.Clone().All() {
-			if key.Rank < end || key.Rank > e.Time {
+			if key.Rank < end {
 				e.Books.replaced.Delete(key)
 			}
 		}

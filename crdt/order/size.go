@@ -37,6 +37,7 @@ func SizeOf(measure string) Size { return fineSizeOf(measure).Size }
 type fineSize struct {
 	Size
 	thousandths int64
+	ounces      bool // whether it was stated in those
 }
 
 // times returns the grams or millilitres of several pieces, rounded half up.
@@ -51,7 +52,7 @@ const maxExact = 1_000_000_000
 // ounces and of hundredths of a pound or, up to 4 oz, of twentieths of an ounce.
 func (s fineSize) exact(n int64) int64 {
 	fine := int64(4_535_924)
-	if s.N <= 113 {
+	if s.ounces && s.N <= 113 {
 		fine = 1_417_476
 	}
 	for _, micrograms := range []int64{28_349_523, fine} {
@@ -145,7 +146,7 @@ func readSize(number string, million Size) fineSize {
 		return fineSize{}
 	}
 	exact := int64(thousandths) * million.N
-	return fineSize{Size{(exact + 5e8) / 1e9, million.Unit}, (exact + 5e5) / 1e6}
+	return fineSize{Size{(exact + 5e8) / 1e9, million.Unit}, (exact + 5e5) / 1e6, million == sizeUnits["oz"]}
 }
 
 // Matches reports whether the quantities of an article in an order mean what they did for the pack p.

@@ -47,6 +47,7 @@
 // the vote then decides nothing else, and a minority cannot expel the majority by
 // naming them all at once. Expelling a member takes an electorate of at least
 // [member.MinRemain]. A guest has no vote to lose, so any number may expel one.
+// See also [member.State.NeedsThreeToRemove].
 //
 // # Polls
 //

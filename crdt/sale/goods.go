@@ -2,6 +2,7 @@ package sale
 
 import (
 	"slices"
+	"time"
 
 	"coop/crdt/deal"
 	"coop/crdt/ledger"
@@ -144,7 +145,8 @@ func (s *State) MoveBooking(env Env, sale record.ID, line uint32, from, until in
 	v.Lines = slices.Clone(v.Lines)
 	l := &v.Lines[line]
 	was := l.Goods.sold(v, int(line))
-	if l.Goods.From, l.Goods.Until = from, until; was.From != 0 && checkLines([]Goods{l.Goods}) == nil {
+	if l.Goods.From, l.Goods.Until = from, until; was.From != 0 && checkLines([]Goods{l.Goods}) == nil &&
+		until-from <= max(was.Until-was.From, (24*time.Hour).Milliseconds()) {
 		l.Holds = env.Deals.Rebook(was, l.Goods.sold(v, int(line)), l.Holds, free)
 		s.Sales.Put(v.ID, v)
 	}

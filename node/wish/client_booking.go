@@ -48,15 +48,39 @@ func FindBooking(d *desk.Desk, typed string) (out Booked, err error) {
 	return out, nil
 }
 
-// slotOf returns the slot that keeps a booking with its visit. A booking of a day or more has several, and stays.
-func (a *Author) slotOf(b client.Booking, p client.Plan, cancelled bool) client.Slot {
+// slotOf returns the slot that moves a booking as far as its visit, which has no day yet if its job is new. A booking
+// of a day or more keeps its length.
+func (a *Author) slotOf(b client.Booking, was client.Visit, to client.Plan, cancelled bool) client.Slot {
 	x, _ := a.State.Sales.Sales.Get(b.Sale)
-	if int64(b.Line) >= int64(len(x.Lines)) || p.First == 0 {
+	if int64(b.Line) >= int64(len(x.Lines)) || x.Lines[b.Line].Goods.From == 0 {
 		return client.Slot{}
 	}
-	if g := x.Lines[b.Line].Goods; g.From == 0 || g.Until-g.From >= (24*time.Hour).Milliseconds() {
+	g := x.Lines[b.Line].Goods
+	from, length := time.UnixMilli(g.From), g.Until-g.From
+	isLong := length >= (24 * time.Hour).Milliseconds()
+	if !isLong {
+		length = to.Minutes * time.Minute.Milliseconds()
+	}
+	if was.Day != 0 {
+		from = from.AddDate(0, 0, int(to.First-was.Day)).Add(time.Duration(to.Start-was.Start) * time.Minute)
+	} else if !isLong {
+		from, _ = desk.VisitTimes(client.Visit{Day: to.First, Start: to.Start})
+	}
+	return client.Slot{From: from.UnixMilli(), Until: from.UnixMilli() + length, Free: cancelled}
+}
+
+// slotAfter is [Author.slotOf] for a new plan of the job j, which is zero if it is being added.
+func (a *Author) slotAfter(b client.Booking, j client.Job, p client.Plan) client.Slot {
+	was := j.PlanOn(0)
+	if p.First == 0 || p.Since != 0 || p.First == was.First && p.Start == was.Start && p.Minutes == was.Minutes {
 		return client.Slot{}
 	}
-	from, until := desk.VisitTimes(client.Visit{Day: p.First, Start: p.Start, Minutes: p.Minutes})
-	return client.Slot{From: from.UnixMilli(), Until: until.UnixMilli(), Free: cancelled}
+	v, _ := a.State.Clients.VisitOf(j, was.First)
+	if p.First != was.First {
+		return a.slotOf(b, v, p, false)
+	}
+	if p.First = v.Day; v.Day == 0 || was.Every != 0 && (v.Start != was.Start || v.Minutes != was.Minutes) {
+		return client.Slot{} // the visit keeps its own time
+	}
+	return a.slotOf(b, v, p, v.Cancelled)
 }

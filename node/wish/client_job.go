@@ -57,14 +57,9 @@ func (w PlanJob) Statements(a *Author) (all []Statement, err error) {
 	}
 	replaced := j.PlanOn(max(b.Plan.Since, a.Today()))
 	b.Job, b.Told = j.ID, record.SortIDs(slices.Concat(replaced.Workers, j.PlanOn(bank.MaxDay).Workers))
-	if was, p := j.PlanOn(0), b.Plan; p.Since == 0 && (p.First != was.First || p.Start != was.Start ||
-		p.Minutes != was.Minutes) {
-		v, _ := a.State.Clients.VisitOf(j, p.First)
-		p.First = cmp.Or(v.Day, p.First)
-		b.Slot = a.slotOf(cmp.Or(j.Booking, b.Booking), p, v.Cancelled)
-	}
-	follow := a.followPlan(j, b.Plan)
-	for _, b.Plan = range keepLaterPlans(j, b.Plan) {
+	plans, follow := keepLaterPlans(j, b.Plan), a.followPlan(j, b.Plan)
+	b.Slot = a.slotAfter(cmp.Or(j.Booking, b.Booking), j, plans[0])
+	for _, b.Plan = range plans {
 		all, b = append(all, fieldStatement(client.KindJob, b)...), client.JobBody{Job: j.ID}
 	}
 	return append(all, follow...), nil

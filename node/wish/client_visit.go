@@ -64,7 +64,7 @@ func (w ChangeVisit) Statements(a *Author) ([]Statement, error) {
 		return nil, reason.New("client/unchanged")
 	}
 	if v.Date == v.Job.Plans[0].First && (b.Day != 0 || b.Minutes != 0 || b.SetCancelled) {
-		b.Slot = a.slotOf(v.Job.Booking, p, v.Cancelled != b.SetCancelled)
+		b.Slot = a.slotOf(v.Job.Booking, v, p, v.Cancelled != b.SetCancelled)
 	}
 	b.Job, b.Date, b.Told = v.Job.ID, v.Date, v.Workers
 	return fieldStatement(client.KindVisit, b), nil
