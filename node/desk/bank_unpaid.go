@@ -44,7 +44,7 @@ func AllUnpaid(s *coop.State) []Unpaid {
 	all := slices.Concat(unpaidOfSuppliers(s), unpaidSales(s), unpaidOfPeople(s), allUnpaidDues(s), UnpaidWages(s))
 	for _, u := range untransferredClaims(s) { // what the member has spent is no longer owed
 		free := bank.Withdrawable(s.Ledger, ledger.AccountKey{Unit: u.Unit, Owner: u.Party})
-		if u.Left = max(u.Left, -free); free > 0 {
+		if free > 0 {
 			all = append(all, u)
 		}
 	}

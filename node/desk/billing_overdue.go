@@ -151,7 +151,7 @@ func isOverpaid(s *coop.State, id record.ID, day bank.Day) bool {
 }
 
 // offsetDay returns when an invoice and a credit note that names none were set against each other, or 0. That is the
-// later of their dates, so that their taxes cancel out. v is either, and the other is the nearest that fits.
+// credit note's date, so that their taxes cancel out. v is either, and the other is the nearest that fits.
 func (c *OwedCache) offsetDay(s *coop.State, v invoice.Invoice) (day bank.Day) {
 	nearest := bank.Day(bank.MaxDay)
 	for o := range s.Invoices.From(v.Supplier) {
@@ -160,7 +160,9 @@ func (c *OwedCache) offsetDay(s *coop.State, v invoice.Invoice) (day bank.Day) {
 			continue
 		}
 		if u, ok := Debt(s, o.ID); ok && uncovered(s, u, bank.Key{}) != c.Settlement(s, u, o.ID).Left {
-			day, nearest = max(o.Day, v.Day), distance
+			if day, nearest = o.Day, distance; v.Sum().Total < 0 {
+				day = v.Day
+			}
 		}
 	}
 	return day

@@ -51,5 +51,6 @@ func isAwaitedDebt(s *coop.State, c allowance.Cost) bool {
 		return false
 	}
 	v, _ := s.Invoices.Invoices.Get(c.Cause)
-	return !isCredit(s, c.Cause) && !(v.Direct.Issued && v.Direct.Total < 0)
+	isNote := v.Direct.Issued && v.Direct.Total < 0 && edition.Of(s.People).Books.NamesWhatItPays
+	return !isCredit(s, c.Cause) && !isNote
 }

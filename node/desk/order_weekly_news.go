@@ -146,7 +146,8 @@ func (r *newsReader) readOrderEnd(n News, o order.Order, rec *record.Record) {
 		if b, _ := decodeFields[order.CreditBody](rec); b.Member == r.Me.ID {
 			what := reason.New("order/news-refund", o.Title)
 			if p, ok := r.State.Ledger.Payments.Get(ledger.DerivedID(o.ID, order.LabelRefund, n.ID)); ok {
-				what = reason.New("order/news-refunded", o.Title, reason.Amount{N: p.Amount, Unit: p.Unit}, p.Note)
+				what = reason.New("order/news-refunded", n.by,
+					reason.Amount{N: p.Amount, Unit: p.Unit}, o.Title, p.Note)
 			}
 			r.notify(n, WhyAccount, o.ID, r.refundNews(o.ID, n, what))
 		}

@@ -160,7 +160,7 @@ func (d *Desk) productFor(item SaleItem) (Product, error) {
 		return Product{}, reason.New("sale/no-product", excerpt(text.Line(seen.Title)))
 	}
 	p := orderProduct(&d.State.Acts, o, offer.Article)
-	if o.Status == order.Delivered { // only what is left over can be sold
+	if o.Status == order.Delivered && orders.KeepsSettled(o) { // only what is left over can be sold
 		if p.Counted, p.Limited = true, false; offer.Listed {
 			p.Stock = orders.Allocate(o).Lots[offer.Number].Surplus
 		}

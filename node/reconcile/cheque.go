@@ -5,6 +5,7 @@ import (
 	"maps"
 	"regexp"
 	"slices"
+	"strings"
 
 	"coop/crdt/bank"
 	"coop/internal/edition"
@@ -13,13 +14,14 @@ import (
 // maxChequeDays is how long after its date a cheque can clear. Banks usually refuse one after six months.
 const maxChequeDays = 184
 
-var chequeText = regexp.MustCompile(
-	`(?i)\b(?:s?check|ch[eè]que|chq|chk)[ .,:#–-]*(?:(?:n[or°º]|number|paid)[ .,:#–-]*)?0*(\d+)`)
+// After only a comma or a dash, the number must not look like the start of a date.
+var chequeText = regexp.MustCompile(`(?i)\b(?:s?check|ch[eè]que|chq|chk)` +
+	`(?:(?:[ .,:#–-]*(?:n[or°º]|number|paid|#))?[ .:#]*0*(\d+)|[ ,–-]+0*(\d{3,})(?:\s|$))`)
 
 // chequeNumber returns the number in a text such as "Check #01042", or "".
 func chequeNumber(text string) string {
 	if found := chequeText.FindStringSubmatch(text); found != nil {
-		return found[1]
+		return cmp.Or(found[1], strings.TrimLeft(found[2], "0"))
 	}
 	return ""
 }

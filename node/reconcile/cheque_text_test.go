@@ -8,4 +8,7 @@ func TestChequeNumberAsBanksWriteIt(t *testing.T) {
 			t.Errorf("%q has the number %q", text, got)
 		}
 	}
+	if got := chequeNumber("Paid by cheque, 12 March"); got != "" {
+		t.Errorf("a date is the number %q", got)
+	}
 }

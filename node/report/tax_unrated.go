@@ -74,7 +74,7 @@ func (b Books) addUnrated(r *Tax, entered []TaxItem, during dayRange, basis sale
 	}
 	for i := range entered {
 		if item := &entered[i]; item.income != "" && taxed.Contains(item.Day) {
-			sumThrough(item.Day)
+			sumThrough(min(taxed.last, bank.DayOf((year.MonthOf(item.Day)+1).Start())-1)) // one pass for each month
 			sums[item.income] -= item.Gross()
 			rounding[item.income] += arith.Million/item.Rate + 1
 			latest[item.income] = item

@@ -121,7 +121,7 @@ func (r review) justBefore(e Entry, from, to record.ID) (Entry, bool) {
 // automaticLabels lists the payments to people whose author has no say in them.
 var automaticLabels = []string{
 	books.LabelDividend, books.LabelShareRedemption, books.LabelOpening, books.LabelAdjustment,
-	ledger.LabelLevyRefund, bank.LabelPayoutDeclined,
+	ledger.LabelLevyRefund, bank.LabelPayoutDeclined, books.LabelWriteOff,
 }
 
 // signedByPayee reports whether a payment from one of the co-op's accounts, or its line, was signed by its payee.

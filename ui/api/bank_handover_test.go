@@ -92,5 +92,5 @@ func TestCustomerOwesDespiteABounceAndAWaitingCreditNote(t *testing.T) {
 	k.wantBilled("doubts", askBank(k.ana, api.YearR, api.YearQ{Year: "2020"}).Duplicates, "[]")
 	w.Number, w.Credit = new("2"), true
 	note := k.ana.Does(w).String()
-	k.wantBilled("their statuses", []any{show(id).Payment.Status, show(note).Payment}, "[unpaid <nil>]")
+	k.wantBilled("their statuses", []any{show(id).Payment.Status, show(note).Payment.Status}, "[unpaid unpaid]")
 }

@@ -119,15 +119,16 @@ func (v *View) settlement(u desk.Unpaid, causes ...record.ID) *Settlement {
 	return out
 }
 
-// invoiceSettlement returns nil for an invoice that is withdrawn, replaced, not approved or only a preview.
+// invoiceSettlement returns nil for an invoice that is withdrawn, replaced or only a preview.
 func (v *View) invoiceSettlement(in invoice.Invoice) *Settlement {
 	if current, _ := v.State.Invoices.Invoices.Get(in.ID); in.Withdrawn || current.Record != in.Record {
 		return nil
 	}
 	if held := v.State.Allowances.Held(in.ID, in.Supplier); held > 0 && held == in.Owed() {
 		debts := v.owed.In(v.State, ledger.AccountKey{Unit: in.Unit, Owner: in.Supplier})
-		if !slices.ContainsFunc(debts, func(o desk.Owed) bool { return o.Cause == in.ID }) {
-			return nil
+		if !slices.ContainsFunc(debts, func(o desk.Owed) bool { return o.Cause == in.ID }) &&
+			v.State.Bank.Holds(v.State.Ledger, in.Unit) { // it is not in the books, so nothing has paid it
+			return &Settlement{Status: "unpaid", Due: v.amount(held, in.Unit)}
 		}
 	}
 	causes := []record.ID{in.ID}

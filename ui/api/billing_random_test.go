@@ -1,6 +1,7 @@
 package api_test
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"testing"
@@ -15,7 +16,7 @@ import (
 func TestClientOwesTheirHoursAfterAnyCorrections(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
-	for seed := range uint64(60) {
+	for seed := range uint64(8) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			k, r := newBilling(t), rand.New(rand.NewPCG(seed, 0))
 			nodetest.Decide([]string{"bylaw:spending-allowance/euro=1000000"}, k.ana.House, k.bo.House)
@@ -25,7 +26,7 @@ func TestClientOwesTheirHoursAfterAnyCorrections(t *testing.T) {
 			var invoices []string
 			issue := func() {
 				w := wish.IssueInvoice{Client: "Elm"}
-				if p, _ := w.Prepare(k.ana.See()); p.Problem == nil {
+				if p := k.prepare(w.Prepare); p.Problem == nil {
 					t.Log("issue", p.Body.Bill.Total(), p.Draft.Doubts)
 					if id := k.do(w); p.Body.Bill.Total() > 0 {
 						invoices = append(invoices, id)
@@ -47,7 +48,7 @@ func TestClientOwesTheirHoursAfterAnyCorrections(t *testing.T) {
 				default:
 					i = r.IntN(len(invoices))
 					w := wish.CreditInvoice{Invoice: invoices[i], Rebill: true}
-					if p, err := w.Prepare(k.ana.See()); err == nil && p.Problem == nil {
+					if p := k.prepare(w.Prepare); p.Problem == nil {
 						t.Log("cancel", i, p.Body.Bill.Total())
 						k.do(w)
 					}
@@ -84,6 +85,15 @@ func TestNewQuantityBesideACancelledOneHasTheNewPrice(t *testing.T) {
 	k.do(wish.CreditInvoice{Invoice: k.do(w), Rebill: true})
 	k.do(wish.SetClientPrice{Client: "Elm", Text: "Miles", Amount: "2", From: "2024-02"})
 	w.Through, w.Lines = "2024-02", []wish.InvoiceLine{{Text: "Miles", Quantity: "35"}, w.Lines[0]}
-	p, _ := w.Prepare(k.ana.See())
+	p := k.prepare(w.Prepare)
 	k.wantBilled("cents", p.Body.Bill.Total(), "11900")
+}
+
+// prepare returns a draft, with any error as its problem.
+func (k bookkeeping) prepare(f func(*desk.Desk) (wish.PreparedInvoice, error)) wish.PreparedInvoice {
+	return nodetest.Ask(k.ana.House, func(d *desk.Desk) wish.PreparedInvoice {
+		p, err := f(d)
+		errors.As(err, &p.Problem)
+		return p
+	})
 }

@@ -2,6 +2,7 @@ package api_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"coop/internal/tier"
@@ -11,7 +12,8 @@ import (
 )
 
 func (k bookkeeping) receiveAs(day, amount string, categories ...string) {
-	k.do(wish.EnterBankLine{Account: "Current", Amount: amount, Other: "treasury", Day: day,
+	k.do(wish.EnterBankLine{Account: "Current", Amount: strings.TrimPrefix(amount, "-"), Out: amount[0] == '-',
+		Other: "treasury", Day: day,
 		EntryPurpose: wish.EntryPurpose{Categories: &categories}})
 }
 
@@ -161,6 +163,7 @@ func TestTaxByPaymentFollowsASuppliersCreditNote(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBilling(t)
+	nodetest.Decide([]string{"bylaw:spending-allowance/euro=1000"}, k.ana.House, k.bo.House)
 	w := wish.BookInvoice{Party: "Power", New: true, Unit: "euro", Number: new("R-2001"), Total: "119", Day: "2024-07-02",
 		Category: new("rent"), Tax: new("19")}
 	id := k.do(w)
@@ -172,11 +175,11 @@ func TestTaxByPaymentFollowsASuppliersCreditNote(t *testing.T) {
 	wantSaid(t, doubt("2024-07-03,-50.00,Power,R-2001 first part", api.BankChoice{Category: "rent"}), "doubt/unpaid")
 	w.Number, w.Total, w.Day = new("G-1"), "-23.80", "2024-07-09"
 	k.do(w)
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "-95.20", Other: id, Day: "2024-10-05"})
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "95.20", Out: true, Other: id, Day: "2024-10-05"})
 	k.wantBilled("October", k.taxOf("2024-10", "payment"), "[] [{19 80.00 15.20 95.20}]")
 
 	w.Party, w.Total = "Water", "119"
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "-119", Other: k.do(w), Day: "2024-11-05"})
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "119", Out: true, Other: k.do(w), Day: "2024-11-05"})
 	wantSaid(t, doubt("2024-12-03,3.00,Water,Back", api.BankChoice{Other: "Water"}), "doubt/refund")
 }
 
@@ -189,7 +192,7 @@ func TestTaxIgnoresAccrualsAndCountsAnInvoicedPayment(t *testing.T) {
 	k.bo.Does(wish.ReviewBookEntry{ID: id.String()})
 	due := k.do(wish.BookInvoice{Party: "Revenue", New: true, Unit: "euro", Total: "190", Day: "2024-10-01",
 		Category: new("tax.office")})
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "-190", Other: due, Day: "2024-10-05"})
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "190", Out: true, Other: due, Day: "2024-10-05"})
 	r := askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: "2024-10-01", Until: "2024-12-31"})
 	k.wantBilled("without a rate, and paid", []any{r.Unrated, r.Paid}, "[[] 190.00]")
 }
