@@ -91,6 +91,7 @@ type Books struct {
 	ReservesPayouts bool // money that the bank paid to a member is reserved
 	EntriesOfFunds  bool // an entry without money can belong to any fund
 	DuesAtEnd       bool // a period that closes late charges those who were members at its end
+	RecoversDebts   bool // a leaver's credit that the co-op keeps reduces what was written off
 	Years           bool // entries have accounting days, and members adopt a year's accounts
 	SignsGaps       bool // an auditor's signature names the gaps that it accepts
 	Hours           bool // hours are recorded and confirmed
@@ -113,6 +114,7 @@ func booksIn(rules int64) Books {
 		RepeatsImports:  member.SettledBooks.In(rules),
 		ReservesPayouts: member.SettledBooks.In(rules),
 		DuesAtEnd:       member.SettledBooks.In(rules),
+		RecoversDebts:   member.SettledBooks.In(rules),
 		EntriesOfFunds:  member.SettledBooks.In(rules),
 		Years:           member.FinancialYears.In(rules),
 		SignsGaps:       member.KeptYears.In(rules),

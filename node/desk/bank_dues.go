@@ -40,7 +40,7 @@ func unpaidDues(s *coop.State, k ledger.AccountKey) (all []Unpaid) {
 				all, debt = append(all, u), debt-u.Left
 			}
 		} else if booked, _ := s.Bank.Bookings.Get(e.Payment); e.Change < 0 && !booked.Cancelled() &&
-			s.Bank.PurposeOf(booked.Line).Returns == (record.ID{}) {
+			s.Bank.PurposeOf(booked.Line).Returns == (record.ID{}) && !boughtByTransfer(s, at) {
 			debt = max(0, debt+e.Change) // that much of the debt is for something else
 		}
 	}
@@ -127,4 +127,14 @@ func (c *OwedCache) hasDuesLines(s *coop.State) bool {
 		}
 	}
 	return *c.duesLines
+}
+
+// boughtByTransfer reports whether an entry pays for shares with the money of the bank line before it.
+func boughtByTransfer(s *coop.State, at ledger.EntryKey) bool {
+	if at.Number == 0 {
+		return false
+	}
+	paid := s.Ledger.PaymentAt(at.Account, at.Number-1)
+	line, _ := s.Bank.Bookings.Get(paid.ID)
+	return paid.To == at.Account.Owner && s.Bank.PurposeOf(line.Line).Shares != ""
 }

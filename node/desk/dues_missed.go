@@ -13,7 +13,7 @@ import (
 	"coop/crdt/year"
 )
 
-// GapDues is the kind of [Gap] for [MissedDues]. It never prevents a signature, because the co-op may forgo them.
+// GapDues is the kind of [Gap] for [MissedDues] and unpaid bills. It never prevents a signature.
 const GapDues = "dues"
 
 func (d *Desk) duesGaps(y year.Year) (gaps []Gap) {
@@ -31,8 +31,27 @@ func (d *Desk) duesGaps(y year.Year) (gaps []Gap) {
 	return gaps
 }
 
-// MissedDues returns a former member's dues for the periods that were mostly over when they left, but were closed
-// later. Only current members are charged then. It deducts later corrections, and is zero once the account was
+// billGaps lists the co-op's bills of a year that are not fully answered. They count only when they are paid.
+func (d *Desk) billGaps(y year.Year) (gaps []Gap) {
+	for b := range d.State.Funds.AllBills() {
+		if !d.State.Ledger.IsFund(d.State.People, b.To) || !y.Contains(dayAt(b.Time)) {
+			continue
+		}
+		open := reason.Amount{Unit: b.Unit}
+		for _, id := range b.Requests {
+			if p, _ := d.State.Ledger.Payments.Get(id); p.Status == ledger.StatusPending {
+				open.N += p.Amount
+			}
+		}
+		if open.N > 0 {
+			gaps = append(gaps, Gap{Kind: GapDues, What: reason.New("gap/bill", b.Note, open), About: b.ID})
+		}
+	}
+	return gaps
+}
+
+// MissedDues returns a former member's dues for the periods that were mostly over when they left, and do not charge
+// them. It deducts the later corrections that fit their amount or day, and is zero once the account was
 // settled. last is the last day of those periods.
 func MissedDues(d *Desk, k ledger.AccountKey) (missed int64, last bank.Day) {
 	s, env := d.State, d.State.BooksEnv()
@@ -47,13 +66,22 @@ func MissedDues(d *Desk, k ledger.AccountKey) (missed int64, last bank.Day) {
 		return 0, 0
 	}
 	h := d.Coop.History()
+	if p, ok := s.Books.Open(s.People); ok { // they may be paid out before it closes
+		end, at := d.Coop.MonthStart(p.Until).UnixMilli(), h.At(left).Time
+		if (p.First.Start().UnixMilli()+end)/2 <= at && at < end {
+			last = bank.DayOf(p.Until.Start()) - 1
+			for _, l := range levies {
+				missed += l.Amount
+			}
+		}
+	}
 	for _, p := range s.Books.Periods.All() {
 		end := p.Until.Start().UnixMilli()
 		middle := (p.First.Start().UnixMilli() + end) / 2
 		closed, _ := h.Find(p.ClosedBy)
 		if h.At(joined).Time < end && middle <= h.At(left).Time && (closed == left || !h.InPast(closed, left)) &&
 			env.Levied(p, k) == 0 {
-			last = bank.DayOf(p.Until.Start()) - 1
+			last = max(last, bank.DayOf(p.Until.Start())-1)
 			for _, l := range levies {
 				missed += duesIn(d, p, l)
 			}
@@ -65,8 +93,9 @@ func MissedDues(d *Desk, k ledger.AccountKey) (missed int64, last bank.Day) {
 	for e, p := range s.Ledger.Statement(k, 0) {
 		switch label, _ := s.Ledger.Labels.Get(p.ID); {
 		case e.Time < h.At(left).Time:
-		case label == books.LabelAdjustment:
-			missed += min(e.Change, 0)
+		case label == books.LabelAdjustment && e.Change < 0 &&
+			(missed%e.Change == 0 || -e.Change > missed || s.YearEnv().DateOf(p).Day == last):
+			missed += e.Change
 		case label == books.LabelEstate, label == books.LabelWriteOff:
 			return 0, 0
 		}

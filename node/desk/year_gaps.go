@@ -45,7 +45,7 @@ func (d *Desk) YearGaps(y year.Year) []Gap {
 	}
 	last := y.LastDay()
 	gaps := slices.Concat(d.bankGaps(last), d.categoryGaps(y), d.entryGaps(last), d.costGaps(last),
-		d.unbilledGaps(last), d.saleGaps(last), d.duesGaps(y), d.taxGaps(y))
+		d.unbilledGaps(last), d.saleGaps(last), d.duesGaps(y), d.billGaps(y), d.taxGaps(y))
 	if open, ok := d.State.Books.Open(d.State.People); ok && open.Until <= y.Until {
 		gaps = append(gaps, Gap{Kind: GapPeriod, What: reason.New("gap/period", uint32(open.Number)), About: open.ID})
 	}
@@ -164,4 +164,16 @@ func (d *Desk) costGaps(last bank.Day) (gaps []Gap) {
 		}
 	}
 	return gaps
+}
+
+// HasWaitingEntries reports whether anything up to the end of a year awaits its second signature.
+func (d *Desk) HasWaitingEntries(y year.Year) bool {
+	for id := range d.State.Bank.Accounts.All() {
+		for l := range d.State.Bank.WaitingLines(id) {
+			if l.Day <= y.LastDay() {
+				return true
+			}
+		}
+	}
+	return len(d.entryGaps(y.LastDay())) > 0
 }

@@ -1,6 +1,7 @@
 package api_test
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -41,15 +42,16 @@ func TestLeaverOwesThePeriodThatHadEnded(t *testing.T) {
 	t.Parallel()
 	for late, want := range map[time.Duration]string{-time.Hour: "[15.00]", time.Hour: "[]"} {
 		k := newBookkeeping(t)
-		now := k.ana.Now().UTC()
-		next := time.Date(now.Year(), now.Month()+1, 2, 0, 0, 0, 0, time.UTC)
-		k.ana.Sleep(next.Sub(now))
-		k.bo.Sleep(next.Sub(k.bo.Now()))
+		for day := k.ana.Now().Day(); day < 21 || day > 27; day = k.ana.Now().Day() { // longer jumps look like errors
+			k.ana.Sleep(7 * 24 * time.Hour)
+			k.bo.Sleep(7 * 24 * time.Hour)
+		}
 		k.startDues()
 		open, _ := k.ana.See().State.Books.Open(k.ana.See().State.People)
 		nodetest.Decide([]string{"levy:Dues,dues,19 euro,from=" + open.Until.Start().Format("2006-01")}, k.ana.House, k.bo.House)
 		k.bo.Sleep(open.Until.Start().Sub(k.bo.Now()) + late)
 		k.boLeaves()
+		k.wantBilled("before the closing", len(askBank(k.ana, api.UnsettledR, api.WhoQ{Who: "Bo"}).MissedDues) > 0, fmt.Sprint(late < 0))
 		k.ana.Sleep(open.Until.Start().Sub(k.ana.Now()) + 48*time.Hour)
 		k.ana.Await("the period is closed", func(d *desk.Desk) bool { return d.State.Books.Closed() == 1 })
 		missed := func() (all []string) {
@@ -65,6 +67,7 @@ func TestLeaverOwesThePeriodThatHadEnded(t *testing.T) {
 		if slices.ContainsFunc(gaps, func(g api.YearGap) bool { return g.Kind == desk.GapDues }) != (want != "[]") {
 			t.Errorf("with missed dues of %s, the year lacks %v", want, gaps)
 		}
+		nodetest.Decide([]string{"adjust:Bo,treasury,4 euro,Lost key"}, k.ana.House)
 		k.wantBilled("missed dues", missed(), want)
 		nodetest.Decide([]string{"adjust:Bo,treasury,15 euro,Dues"}, k.ana.House)
 		k.wantBilled("after the correction", missed(), "[]")
@@ -207,4 +210,26 @@ func TestAdmissionWarnsOfAPeriodThatIsOver(t *testing.T) {
 	older.People = older.People.Clone()
 	older.People.Rules, d.State = 4, &older
 	k.wantBilled("after it", facts.Cautions(d, admit)[0].Code, "caution/overdue-period")
+}
+
+func TestArrearsAndBillsAreNotForgotten(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBookkeeping(t)
+	k.startDues()
+	nodetest.Decide([]string{"capital:basic,50 euro"}, k.ana.House, k.bo.House)
+	k.do(wish.ClosePeriod{Period: "1", Early: true})
+	k.bo.Does(wish.ClosePeriod{Period: "1", Early: true})
+	k.do(wish.SendBill{Note: "Keys", To: "treasury", Everyone: true, Amount: "20 euro"})
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "50", Other: "Ana", EntryPurpose: wish.EntryPurpose{Shares: "basic"}})
+	k.wantBilled("unpaid dues", len(desk.AllUnpaid(k.ana.See().State)), "2")
+
+	gaps := askBank(k.ana, api.YearR, api.YearQ{Year: k.ana.Now().Format("2006")}).Missing
+	k.wantBilled("the bill", slices.ContainsFunc(gaps, func(g api.YearGap) bool { return g.What.Code == "gap/bill" }), "true")
+	waits := func(d *desk.Desk) bool { return d.HasWaitingEntries(d.State.YearEnv().Of(d.Today())) }
+	before := waits(k.ana.See())
+	k.ana.Does(wish.EnterBankLine{Account: "Current", Amount: "5", Other: "treasury"})
+	k.wantBilled("entries wait", []bool{before, waits(k.ana.See())}, "[false true]")
+	k.boLeaves()
+	k.wantBilled("the leaver's", len(askBank(k.ana, api.UnsettledR, api.WhoQ{Who: "Bo"}).Slips), "1")
 }

@@ -5,6 +5,7 @@ import (
 
 	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/ui/api/internal/facts"
 )
@@ -87,14 +88,14 @@ func describeUnsettled(v *View, who record.ID) Unsettled {
 			out.PaidOut, pending[k.Unit] = append(out.PaidOut, v.amountOf(n, k.Unit)), pending[k.Unit]+n
 		}
 	}
-	corrected := desk.BeingCorrected(v.State)
+	corrected, recovers := desk.BeingCorrected(v.State), edition.Of(v.State.People).Books.RecoversDebts
 	for _, u := range v.State.People.Units {
 		k := ledger.AccountKey{Unit: u.Code, Owner: who}
 		a := v.State.Ledger.Account(k)
 		if a.Balance != 0 || a.Reserved != 0 {
 			out.Balances = append(out.Balances, v.balance(k, u))
 		}
-		if n, _ := v.State.Books.WrittenOff.Get(k); min(n, a.Balance) > 0 {
+		if n, _ := v.State.Books.WrittenOff.Get(k); min(n, a.Balance) > 0 && recovers {
 			out.Recovered = append(out.Recovered, v.amountOf(min(n, a.Balance), u.Code))
 		}
 		if n := corrected[k]; n > 0 {

@@ -234,8 +234,11 @@ var booksMessages = Table{
 		Text: "the new dues apply to all of the period in which this passes. To start later, propose dues with a " +
 			"first month",
 	},
-	"caution/unpaid-slip": {Text: "a slip for {0} to {1} was never paid. If it is owed, propose paying it first"},
-	"caution/owed":        {Text: "{0} still owes {1} for orders, which is not in their balance"},
+	"caution/unpaid-slip": {Text: "{0} to {1} was never paid. If it is owed, propose paying it first"},
+	"caution/waiting-entries": {
+		Text: "some entries for {0} are not confirmed yet. After this decision, they count in the next year",
+	},
+	"caution/owed": {Text: "{0} still owes {1} for orders, which is not in their balance"},
 	"caution/past-periods": {
 		Text: "every current member will be charged dues for all periods since {0}, even if they joined later or " +
 			"have paid. To avoid that, start with the current month",

@@ -254,10 +254,7 @@ var orderWording = wording{
 		"order/news-open":     {Text: "{0} opened the order {1q}"},
 		"order/news-rejected": {Text: "your latest basket was not accepted: {0}"},
 		"order/news-charged":  {Text: "you were charged {1} for the order {0q}"},
-		"order/news-refunded": {
-			Text: "you received a refund for the order {0q}: {1} for {2q}",
-		},
-		"order/news-refund": {Text: "you received a refund for the order {0q}"},
+		"order/news-refund":   {Text: "you received a refund for the order {0q}"},
 
 		// Payments and records.
 		"order/paid-charge":    {Text: "order: {0}"},

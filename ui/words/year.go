@@ -60,6 +60,9 @@ var yearWording = wording{
 		"gap/tax": {
 			Text: "no tax is booked for income of {0}, unlike the rest of its category",
 		},
+		"gap/bill": {
+			Text: "{1} of the bill {0q} is unpaid, and counts only when it is paid",
+		},
 		"gap/dues":            {Text: "{0} left before dues of {1} were charged"},
 		"gap/period":          {Text: "period {0} is not closed yet"},
 		"gap/pending":         {Text: "some entries are pending confirmation, so the report does not show them yet"},

@@ -103,7 +103,7 @@ func printUnsettled(t *cli.Terminal, all ...api.Unsettled) {
 			add("pay", t.Tr("pay to transfer"), a.Amount, a.Unit)
 		}
 		for _, p := range u.Slips {
-			add("unpaid-slip", t.Tr("unpaid slip to %s", cli.Line(p.To.Name)), p.Amount, p.Unit)
+			add("unpaid-slip", t.Tr("unpaid slip or bill to %s", cli.Line(p.To.Name)), p.Amount, p.Unit)
 		}
 		for _, a := range u.MissedDues {
 			add("missed-dues", t.Tr("dues not charged before they left"), a.Amount, a.Unit)

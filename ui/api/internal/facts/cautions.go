@@ -30,6 +30,8 @@ func Cautions(d *desk.Desk, p proposal.Proposal) (all []*reason.Reason) {
 			all = append(all, moveCautions(d, e)...)
 		case proposal.EffectAdjust:
 			all = append(all, correctionCautions(d, proposal.BodyOf[books.AdjustBody](e))...)
+		case proposal.EffectAccounts:
+			all = append(all, adoptionCautions(d, proposal.BodyOf[year.AdoptBody](e).Year())...)
 		case proposal.EffectDividend:
 			all = append(all, dividendCautions(d, proposal.BodyOf[books.DividendBody](e))...)
 		}
@@ -285,4 +287,12 @@ func correctionCautions(d *desk.Desk, b books.AdjustBody) (all []*reason.Reason)
 		all = append(all, reason.New("caution/returned", reason.Amount{N: back, Unit: p.Unit}))
 	}
 	return all
+}
+
+// adoptionCautions warns that a year has entries which wait for a second person, and would count in a later one.
+func adoptionCautions(d *desk.Desk, y year.Year) []*reason.Reason {
+	if !d.HasWaitingEntries(y) {
+		return nil
+	}
+	return []*reason.Reason{reason.New("caution/waiting-entries", y.Name())}
 }

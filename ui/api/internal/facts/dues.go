@@ -21,7 +21,8 @@ func OwedForOrders(d *desk.Desk, k ledger.AccountKey) (sum int64) {
 	return sum
 }
 
-// UnpaidSlips returns the latest slips that a former member did not pay, and that no decision has paid since.
+// UnpaidSlips returns the latest slips and bills of the co-op that a former member did not pay, and that no
+// decision has paid since.
 func UnpaidSlips(d *desk.Desk, who record.ID) (all []ledger.Payment) {
 	const maxScanned = 200
 	s, scanned := d.State, 0
@@ -30,7 +31,8 @@ func UnpaidSlips(d *desk.Desk, who record.ID) (all []ledger.Payment) {
 		if scanned++; scanned > maxScanned || !m.Gone() {
 			break
 		}
-		if p.Asked && p.From == who && p.Status == ledger.StatusDeclined && s.Ledger.StatedDay(p) != 0 &&
+		if p.Asked && p.From == who && p.Status == ledger.StatusDeclined &&
+			(s.Ledger.StatedDay(p) != 0 || s.Ledger.IsFund(s.People, p.To)) &&
 			CorrectionOf(d, p) == (record.ID{}) && d.SeesTrade(p.From, p.To) {
 			all = append(all, p)
 		}
@@ -49,7 +51,11 @@ func CorrectionOf(d *desk.Desk, p ledger.Payment) record.ID {
 		return record.ID{}
 	}
 	day, k := bank.Day(s.Ledger.StatedDay(p)), ledger.AccountKey{Unit: p.Unit, Owner: p.From}
-	for _, o := range s.Ledger.Between(k, time.UTC, day.Time().UnixMilli(), (day + 1).Time().UnixMilli()) {
+	from, until := day.Time().UnixMilli(), (day + 1).Time().UnixMilli()
+	if day == 0 {
+		from, until = bank.Day(ledger.DayAt(p.Time)).Time().UnixMilli(), math.MaxInt64
+	}
+	for _, o := range s.Ledger.Between(k, time.UTC, from, until) {
 		label, _ := s.Ledger.Labels.Get(o.ID)
 		if label == books.LabelAdjustment && o.To == p.To && o.Amount == p.Amount && !s.Books.Corrections.Has(o.ID) {
 			return o.ID

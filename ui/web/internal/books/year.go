@@ -53,7 +53,7 @@ func (f booksHelpers) GapPath(d yearPage, g api.YearGap) string {
 		return wagesPath
 	case g.Kind == desk.GapTax:
 		return taxPath + "?" + url.Values{"first": {d.First}, "last": {d.Last}}.Encode()
-	case g.Kind == desk.GapDues:
+	case g.Kind == desk.GapDues && g.About == nil:
 		return "/books/leavers"
 	case g.Kind == desk.GapCost:
 		return costsPath
