@@ -191,6 +191,7 @@ func (x act) put(v, old Invoice) error {
 	x.Invoices.Put(v.ID, v)
 	x.setListed(v, true)
 	if v.IsDirect() {
+		x.unlinkCredits(v)
 		return x.post(v, old)
 	}
 	if !x.by.Holds(member.Treasurer) && x.undoesOrderReview(old) {

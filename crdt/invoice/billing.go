@@ -179,12 +179,14 @@ type billing struct {
 	tax     table.Table[record.ID, Tax]          // likewise
 	credits table.Index                          // the bills that are not withdrawn, under the one that they reduce
 	months  table.Index                          // the billed months, under their client and ranked by first day
+	reduces table.Table[record.ID, record.ID]    // see [EnterBody.Reduces]; credits has these notes too
 }
 
 // BillingTables is like [State.Tables], for the tables that rules version 5 added.
 func (s *State) BillingTables() []table.Any {
 	return []table.Any{
 		&s.Bills, &s.Terms, &s.taxes, &s.billed, &s.latest, &s.serials, &s.setup, &s.tax, &s.credits, &s.months,
+		&s.reduces,
 	}
 }
 
@@ -211,7 +213,8 @@ func (s *State) CreditsOf(invoice record.ID) iter.Seq[Invoice] { return s.linked
 // DebtOf returns the invoice that a credit note or write-off reduces. It returns any other ID as it is.
 func (s *State) DebtOf(id record.ID) record.ID {
 	b, _ := s.Bills.Get(id)
-	return cmp.Or(b.Corrects, id)
+	named, _ := s.reduces.Get(id)
+	return cmp.Or(b.Corrects, named, id)
 }
 
 // AccountingDay returns the day on which an invoice without an order counts. For a [Bill], that is the day of its

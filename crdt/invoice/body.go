@@ -91,7 +91,8 @@ type EnterBody struct {
 	Direct          Direct    `field:"14"` // replaces Parts if it has no order
 	Name            string    `field:"15"` // with Direct, opens Supplier's account if there is none
 
-	Taxes []Taxed `field:"16,since=5"` // divides the total by rate, the lowest first; may be empty
+	Taxes   []Taxed   `field:"16,since=5"` // divides the total by rate, the lowest first; may be empty
+	Reduces record.ID `field:"17,since=5"` // the invoice that a credit note without an order is for, or zero
 }
 
 // WithdrawBody takes back an invoice that should not have been entered.

@@ -96,7 +96,9 @@ func (x act) enterDirect(b EnterBody, v, old Invoice) error {
 			return reason.New("invoice/twice", v.Supplier, other.ID.Short())
 		}
 	}
-	return x.put(v, old)
+	err := x.put(v, old)
+	x.linkCredit(v, b.Reduces)
+	return err
 }
 
 // twinKey returns the ID that invoices share if they have the same party, day and amount.

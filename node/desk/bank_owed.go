@@ -254,7 +254,7 @@ func debtCause(s *coop.State, p ledger.Payment, owner record.ID) (cause record.I
 	case label == bank.LabelLine || label == bank.LabelReassigned || label == bank.LabelSupplierCost:
 		plain := len(purpose.Split) == 0 && purpose.Returns == record.ID{} && !purpose.ForSale()
 		return cause, plain && (!ofPerson || s.People.Members.Has(p.From) || len(purpose.Pays) > 0)
-	case label == invoice.LabelIssued:
+	case label == invoice.LabelIssued || label == invoice.LabelReceived:
 		return s.Invoices.DebtOf(p.For), true
 	case label == books.LabelOpening: // its corrections belong to it
 		return owner, !ofPerson

@@ -22,6 +22,7 @@ type Books struct {
 	years year.Env
 	unit  string
 	zone  *time.Location // of the days on which sales end, or nil for this computer's
+	paid  PaidByDay      // nil unless tax goes by the day of payment
 
 	suspense ledger.AccountKey
 	parts    *suspenseParts
@@ -30,7 +31,7 @@ type Books struct {
 // BooksOf returns the books of a state. It reads nothing yet.
 func BooksOf(a *coop.Acts, unit string) Books {
 	suspense := ledger.AccountKey{Unit: unit, Owner: bank.SuspenseID(a.People.Coop)}
-	return Books{a, a.YearEnv(), unit, nil, suspense, &suspenseParts{}}
+	return Books{a, a.YearEnv(), unit, nil, nil, suspense, &suspenseParts{}}
 }
 
 // endOfTime is a month after all entries.

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/category"
 	"coop/crdt/invoice"
+	"coop/crdt/record"
 	"coop/crdt/year"
 )
 
@@ -22,7 +23,8 @@ type Unrated struct {
 func (b Books) incomeWithoutTax(during dayRange) map[category.Code]int64 {
 	sums := map[category.Code]int64{}
 	for e := range b.entries(year.Year{First: year.MonthOf(during.first), Until: year.MonthOf(during.last) + 1}) {
-		if !during.Contains(e.Counts) || b.statesTax(e) || isAccrual(e) {
+		if !during.Contains(e.Counts) || b.statesTax(e) || isAccrual(e) ||
+			b.paid != nil && e.Label == invoice.LabelIssued {
 			continue
 		}
 		for _, p := range e.Postings {
@@ -37,7 +39,28 @@ func (b Books) incomeWithoutTax(during dayRange) map[category.Code]int64 {
 	for _, t := range b.goodsTaxes(during, b.paidThrough) {
 		sums[category.Sales] -= t.Gross()
 	}
+	if b.paid != nil {
+		b.addPaidWithoutTax(sums, during)
+	}
 	return sums
+}
+
+// addPaidWithoutTax adds what customers paid in some days for invoices that state no tax.
+func (b Books) addPaidWithoutTax(sums map[category.Code]int64, during dayRange) {
+	all := &b.acts.Invoices
+	for v := range all.From(record.ID{}) {
+		code := cmp.Or(v.Direct.Category, category.OtherIncome)
+		if !v.Direct.Issued || v.Withdrawn || v.Unit != b.unit || len(all.TaxesOf(v)) > 0 || all.DebtOf(v.ID) != v.ID ||
+			v.Day < all.Tax().From || b.categoryAccount(code).Section != Income {
+			continue
+		}
+		paid, _ := b.paid(v)
+		for day, n := range paid {
+			if during.Contains(day) {
+				sums[code] += n
+			}
+		}
+	}
 }
 
 func (b Books) statesTax(e Entry) bool {

@@ -6,6 +6,7 @@ import (
 
 	"coop/crdt/invoice"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -35,6 +36,8 @@ type BookInvoice struct {
 
 	// the tax that the total includes: a rate such as "19", or amounts such as "19=3.80 7=0.70"
 	Tax *string `json:"tax,omitempty"`
+	// the number or ID of the invoice that a credit note is for; empty for none
+	Reduces *string `json:"reduces,omitempty"`
 }
 
 func (w BookInvoice) Statements(a *Author) (_ []Statement, err error) {
@@ -58,7 +61,37 @@ func (w BookInvoice) Statements(a *Author) (_ []Statement, err error) {
 	if b.Taxes, err = a.readInvoiceTaxes(w.Tax, old, b.Unit, b.Direct.Total); err != nil {
 		return nil, err
 	}
+	isExempt := w.Tax != nil && strings.TrimSpace(*w.Tax) != "" && b.Taxes == nil && b.Direct.Issued
+	if c := b.Direct.Category; isExempt && c != "" && !c.IsTax() && a.State.Invoices.Tax().From != 0 {
+		b.Taxes = []invoice.Taxed{{Net: b.Direct.Total}}
+	}
+	if b.Reduces, err = w.findReduced(a, b); err != nil {
+		return nil, err
+	}
 	return invoiceStatements(a, w.Attached, b)
+}
+
+// findReduced returns the invoice that the credit note b is for, or zero.
+func (w BookInvoice) findReduced(a *Author, b invoice.EnterBody) (record.ID, error) {
+	all := &a.State.Invoices
+	if was := all.DebtOf(b.Invoice); w.Reduces == nil && was != b.Invoice {
+		return was, nil
+	}
+	typed := text.Line(*cmp.Or(w.Reduces, new("")))
+	if typed == "" {
+		return record.ID{}, nil
+	}
+	of, _ := desk.FindInvoice(a.State, typed)
+	for v := range all.From(b.Supplier) {
+		if text.Same(v.Number, typed) && !v.Withdrawn && v.Direct.Issued == b.Direct.Issued {
+			of = v
+		}
+	}
+	note := invoice.Invoice{ID: b.Invoice, Supplier: b.Supplier, Direct: b.Direct}
+	if !all.CanReduce(note, of) || -b.Direct.Total > of.Direct.Total {
+		return of.ID, reason.New("invoice/reduces", typed)
+	}
+	return of.ID, a.State.People.Need(member.SettledBooks)
 }
 
 // invoiceStatements returns the record of an invoice, after a new document if w changes that of b.

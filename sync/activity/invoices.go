@@ -12,6 +12,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/invoice"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/record"
 )
@@ -69,6 +70,12 @@ func directInvoice(a *Actor) any {
 	}
 	if old, ok := pick(a, where(invoices(a), invoice.Invoice.IsDirect)); ok && a.chance(2) {
 		b.Invoice, b.Replaces, b.Direct.Issued = old.ID, old.Record, old.Direct.Issued
+	}
+	if b.Direct.Total < 0 && a.People.Has(member.SettledBooks) {
+		for v := range a.Invoices.From(b.Supplier) {
+			b.Reduces = v.ID
+			break
+		}
 	}
 	return b
 }

@@ -64,6 +64,8 @@ type (
 		Taxes     []TaxedAmount `json:"taxes,omitempty"`     // the total by rate, if it states tax
 		Billed    string        `json:"billed,omitempty"`    // its kind in billing/invoice, if Coop wrote it
 		Cancelled bool          `json:"cancelled,omitempty"` // whether all of it was credited or written off
+		// the number, or else the ID, of the invoice that a credit note from elsewhere is for
+		Reduces string `json:"reduces,omitempty"`
 	}
 
 	// InvoicePart is the part of an invoice that concerns one order.
@@ -145,6 +147,10 @@ func (v *View) invoice(in invoice.Invoice) Invoice {
 			reversed := b.CancelsOut() && len(slices.Collect(v.State.Invoices.CreditsOf(in.ID))) > 0
 			out.Payment, out.Cancelled = nil, left != in.Owed() || reversed
 		}
+	} else if of, _ := v.State.Invoices.Invoices.Get(v.State.Invoices.DebtOf(in.ID)); of.IsDirect() && of.ID != in.ID {
+		out.Payment, out.Reduces = nil, cmp.Or(of.Number, of.ID.Short())
+	} else if desk.OwedAfterCredits(v.State, in) == 0 && in.Owed() != 0 {
+		out.Payment, out.Cancelled = nil, true
 	}
 	if in.Direct.Category != "" {
 		out.Category = new(v.category(in.Direct.Category))

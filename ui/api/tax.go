@@ -8,7 +8,6 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/category"
 	"coop/crdt/invoice"
-	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -17,6 +16,7 @@ import (
 	"coop/node/desk"
 	"coop/node/report"
 	"coop/node/wish"
+	"coop/ui/api/internal/facts"
 )
 
 type (
@@ -134,11 +134,8 @@ func getTaxReport(v *View, q TaxReportQ) (out TaxReportA, err error) {
 		Paid: v.amount(r.Paid, q.Unit), Owed: v.amount(r.Owed, q.Unit),
 		Items: []TaxItem{}, Moves: taxMoves(v, r, q.Unit, min(last, v.Today())), Warnings: taxWarnings(v, r, q.Unit),
 	}
-	for id := range v.State.Clients.Clients.All() {
-		if n := v.State.Ledger.Account(ledger.AccountKey{Unit: q.Unit, Owner: id}).Balance; n > 0 && paid != nil {
-			sum := reason.Amount{N: n, Unit: q.Unit}
-			out.Warnings = append(out.Warnings, v.localize(reason.New("tax/prepaid", id, sum)))
-		}
+	if paid != nil {
+		out.Warnings = appendEach(out.Warnings, facts.TaxByPaymentWarnings(v.Desk, q.Unit, first, last), v.localize)
 	}
 	for _, u := range r.Unrated {
 		out.Unrated = append(out.Unrated, unratedIncome(v, u, q.Unit, min(last, v.Today())))

@@ -196,3 +196,31 @@ func TestTaxIgnoresAccrualsAndCountsAnInvoicedPayment(t *testing.T) {
 	r := askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: "2024-10-01", Until: "2024-12-31"})
 	k.wantBilled("without a rate, and paid", []any{r.Unrated, r.Paid}, "[[] 190.00]")
 }
+
+func TestCreditNoteFromElsewhereReducesItsInvoice(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBilling(t)
+	nodetest.Decide([]string{"bylaw:spending-allowance/euro=10000"}, k.ana.House, k.bo.House)
+	for party, issued := range map[string]bool{"Store": true, "Mill": false} {
+		enter := func(number, total, tax, reduces string) string {
+			return k.do(wish.BookInvoice{Issued: issued, Party: party, New: true, Unit: "euro", Number: &number, Total: total,
+				Day: "2024-07-02", Category: new("sales"), Tax: &tax, Reduces: &reduces})
+		}
+		first, second := enter("A-1", "300", "", ""), enter("A-2", "595", "19", "")
+		due := func() []string {
+			show := func(id string) string { return askBank(k.ana, api.InvoiceR, api.IDQ{ID: id}).Payment.Due }
+			return []string{show(first), show(second)}
+		}
+		note := enter("C-1", "-119", "19", "a-2")
+		k.do(wish.BookInvoice{Corrects: note, Total: "-238"})
+		k.wantBilled("with the note", due(), "[300.00 357.00]")
+		r := askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: "2024-07-01", Until: "2024-07-31", Basis: "payment"})
+		k.wantBilled("tax by payment", []any{r.Due, r.Unrated}, "[0.00 []]")
+		k.ana.Refuses(wish.BookInvoice{Corrects: note, Reduces: new("C-1")}, "invoice/reduces")
+		k.do(wish.BookInvoice{Corrects: note, Reduces: &first})
+		k.wantBilled("for the other", due(), "[62.00 595.00]")
+		k.do(wish.WithdrawInvoice{Invoice: note})
+		k.wantBilled("without it", due(), "[300.00 595.00]")
+	}
+}

@@ -84,7 +84,7 @@ var bankImportWording = wording{
 		},
 		"doubt/sale-paid": {
 			Text: "this sale is paid already. If the same payment was also entered by hand, " +
-				"reverse that entry, or it counts twice",
+				"reverse that entry. If the customer reused the reference, choose their newer sale",
 		},
 		"doubt/typed-too": {
 			Text: "an entry of {0} has the same amount, and only one of the two is from a statement. " +

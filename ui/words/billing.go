@@ -86,7 +86,7 @@ var billingWording = wording{
 		},
 		"billing/not-creditable": {
 			Text: "only an invoice that Coop wrote can be credited in this way",
-			Hint: "correct any other invoice directly. To undo a credit note, issue a new invoice",
+			Hint: "for any other, record a credit note. To undo a credit note, issue a new invoice",
 		},
 		"billing/many-credits": {Text: "an invoice can have at most {0} credit notes"},
 		"billing/credit-range": {Text: "enter an amount above zero and up to {0}", Status: Usage},
@@ -278,6 +278,12 @@ var billingWording = wording{
 			Text: "with several rates, enter the tax for each one, as in 19%=3.80", Status: Usage,
 		},
 		"tax/too-much": {Text: "that is more tax than {0} can include", Status: Usage},
+		"tax/opening-debt": {
+			Text: "{1} paid an opening balance of {0}, which states no tax. Add any tax in it to your return",
+		},
+		"tax/dues": {
+			Text: "dues count here on the day on which they are charged to members, even if they are not paid",
+		},
 		"tax/prepaid": {
 			Text: "{0} has paid {1} more than was billed. If that is an advance, issue its invoice before you file",
 		},

@@ -238,6 +238,9 @@ var booksMessages = Table{
 	"caution/waiting-entries": {
 		Text: "some entries for {0} are not confirmed yet. After this decision, they count in the next year",
 	},
+	"caution/no-periods": {
+		Text: "nothing is charged until the co-op has accounting periods, so propose those too",
+	},
 	"caution/owed": {Text: "{0} still owes {1} for orders, which is not in their balance"},
 	"caution/past-periods": {
 		Text: "every current member will be charged dues for all periods since {0}, even if they joined later or " +

@@ -93,7 +93,12 @@ var invoiceWording = wording{
 			Text: "this invoice has no order", Hint: "coop invoice correct {0}", Status: Usage,
 		},
 		"invoice/no-number": {Text: "enter the number of the invoice that was issued", Status: Usage},
-		"invoice/no-party":  {Text: "choose the supplier or customer, or enter a new name", Status: Usage},
+		"invoice/reduces": {
+			Status: Usage,
+			Text:   "this cannot be a credit note for {0q}",
+			Hint:   "name an invoice of this party that is at least as large, was written elsewhere and has no order",
+		},
+		"invoice/no-party": {Text: "choose the supplier or customer, or enter a new name", Status: Usage},
 		"invoice/unknown-party": {
 			Text:   "there is no supplier or customer {0q}",
 			Hint:   "check the spelling, or add them with --new",

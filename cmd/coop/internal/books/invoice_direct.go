@@ -65,9 +65,9 @@ func correctDirectInvoiceCmd(t *cli.Terminal) *cobra.Command {
 
 // directInvoiceFlags holds the flags of the commands that enter or correct an invoice without an order.
 type directInvoiceFlags struct {
-	wish             wish.BookInvoice
-	number, category string
-	attached         attachmentFlags
+	wish                      wish.BookInvoice
+	number, category, reduces string
+	attached                  attachmentFlags
 }
 
 func (f *directInvoiceFlags) bind(c *cobra.Command) {
@@ -80,6 +80,7 @@ func (f *directInvoiceFlags) bind(c *cobra.Command) {
 	fs.BoolVar(&f.wish.New, "new", false, "open an account for a new supplier or customer")
 	fs.BoolVar(&f.wish.Credit, "credit", false, "it is a credit note, so the total is negative")
 	fs.BoolVar(&f.wish.Additional, "additional", false, "it comes on top of one with the same date and total")
+	fs.StringVar(&f.reduces, "reduces", "", "the number of the invoice that a credit note is for")
 	bindIncludedTax(c)
 	f.attached.add(c)
 }
@@ -87,7 +88,7 @@ func (f *directInvoiceFlags) bind(c *cobra.Command) {
 // book signs the invoice, whose attachments so far are was.
 func (f *directInvoiceFlags) book(t *cli.Terminal, c *cobra.Command, was *api.Attached, done string) (err error) {
 	w := f.wish
-	w.Tax = invoiceTax(c)
+	w.Tax, w.Reduces = invoiceTax(c), cli.IfGiven(c, "reduces", &f.reduces)
 	w.Number, w.Category = cli.IfGiven(c, "number", &f.number), cli.IfGiven(c, "category", &f.category)
 	if w.Attached, err = f.attached.read(t, c, was); err != nil {
 		return err

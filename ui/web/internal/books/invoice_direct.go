@@ -56,7 +56,7 @@ func bookInvoice(v *kit.Visit) (string, error) {
 		Party: cmp.Or(v.Typed("name"), v.Typed("party")), New: v.Typed("name") != "", Unit: v.Typed("unit"),
 		Total: v.Typed("total"), Credit: v.Typed("credit") != "", Number: new(v.Typed("number")), Day: v.Typed("day"),
 		Category: new(v.Typed("category")), Fund: v.Typed("fund"), Additional: v.Typed("additional") != "",
-		Attached: postedAttached(v), Tax: v.Edited("tax"),
+		Attached: postedAttached(v), Tax: v.Edited("tax"), Reduces: new(v.Typed("reduces")),
 	}
 	if w.Corrects != "" {
 		return v.SignAndConfirm(w, v.Say("The invoice is corrected."), "/invoices/"+w.Corrects)

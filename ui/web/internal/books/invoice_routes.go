@@ -34,6 +34,7 @@ var invoiceSubject = kit.Subject{
 		"invoice/orders": {"order"}, "invoice/range": {"total"}, "invoice/second": {"additional"},
 		"invoice/sharing": {"delivery_sharing", "discount_sharing"}, "invoice/total-twice": {"additional"},
 		"invoice/zero": {"total"}, "invoice/issued-twice": {"number"}, "invoice/name": {"name"},
+		"invoice/reduces":    {"reduces"},
 		"invoice/name-taken": {"name"}, "invoice/no-number": {"number"}, "invoice/no-party": {"party", "name"},
 		"invoice/twice": {"additional"}, "invoice/unknown-party": {"party", "name"},
 	},

@@ -1,0 +1,34 @@
+package facts
+
+import (
+	"coop/crdt/bank"
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/node/desk"
+)
+
+// TaxByPaymentWarnings names the money that a tax report by day of payment cannot place in its days.
+func TaxByPaymentWarnings(d *desk.Desk, unit string, first, last bank.Day) (all []*reason.Reason) {
+	s := d.State
+	for id, o := range s.Ledger.Owners.All() {
+		if o.Kind != ledger.OwnerSupplier || o.Unit != unit {
+			continue
+		}
+		if n := s.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: id}).Balance; n > 0 && s.Clients.Clients.Has(id) {
+			all = append(all, reason.New("tax/prepaid", id, reason.Amount{N: n, Unit: unit}))
+		}
+		var paid int64
+		for l, n := range s.Bank.LinesNaming(id) { // that is how a line names the opening balance
+			if first <= l.Day && l.Day <= last {
+				paid += n
+			}
+		}
+		if paid != 0 {
+			all = append(all, reason.New("tax/opening-debt", id, reason.Amount{N: max(paid, -paid), Unit: unit}))
+		}
+	}
+	if desk.ChargesDues(s, unit, last) {
+		all = append(all, reason.New("tax/dues"))
+	}
+	return all
+}
