@@ -3,6 +3,7 @@ package desk
 import (
 	"slices"
 
+	"coop/crdt/bank"
 	"coop/crdt/hours"
 	"coop/crdt/invoice"
 	"coop/crdt/ledger"
@@ -94,8 +95,10 @@ func (d *Desk) wasReduced(v invoice.Invoice) bool {
 func isDeduction(l invoice.Line) bool { return !l.Time && min(l.Price, l.Quantity) < 0 }
 
 // doubtDeposit returns a reason if work of a draft was invoiced in advance, and nothing has been deducted since.
+// The work may have moved, so the doubt lasts until later work is billed.
 func (d *Desk) doubtDeposit(x InvoiceDraft) *reason.Reason {
-	const maxSinceDeposit = 6
+	const maxSinceDeposit, maxMovedDays = 6, 31
+	var billed bank.Day // the last day of the work on later invoices
 	all := &d.State.Invoices
 	first, last, _ := x.WorkedMonths()
 	for v := range firstOf(all.From(x.Client.ID), maxSinceDeposit) {
@@ -103,8 +106,12 @@ func (d *Desk) doubtDeposit(x InvoiceDraft) *reason.Reason {
 		case !b.Creditable():
 		case slices.ContainsFunc(b.Lines, isDeduction):
 			return nil
-		case v.Day < b.First && b.First <= last && first <= b.Last && len(b.Months) == 0 &&
-			len(all.HoursOf(v.ID)) == 0 && OwedAfterCredits(d.State, v) != 0:
+		case len(b.Months)+len(all.HoursOf(v.ID)) > 0:
+			if !b.Freed {
+				billed = max(billed, b.Last)
+			}
+		case v.Day < b.First && b.First <= last+maxMovedDays && (first <= b.Last || billed < b.Last) &&
+			OwedAfterCredits(d.State, v) != 0:
 			return reason.New("billing/deposit", v.Number)
 		}
 	}

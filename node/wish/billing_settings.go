@@ -96,7 +96,7 @@ type SetClientPrice struct {
 	// a month; defaults to the current one, but a first price for each or an hour also applies to the past
 	From   string `json:"from,omitempty"`
 	Tax    string `json:"tax,omitempty"`    // a percentage; defaults to what it was, or else the client's
-	Remove bool   `json:"remove,omitempty"` // removes it for all months that are not billed
+	Remove bool   `json:"remove,omitempty"` // removes it or, with from, only the change of that month
 
 	// An hourly rate applies to the hours that are billed as its text, and to those of these people.
 	// They default to who it was for.
@@ -116,7 +116,11 @@ func (w SetClientPrice) Statements(a *Author) ([]Statement, error) {
 		}
 	}
 	if t.Prices = slices.Clone(t.Prices); w.Remove {
-		if t.Prices = slices.DeleteFunc(t.Prices, same); p.Text == "" {
+		day, err := readDayOrMonth(w.From, 0)
+		first, last := desk.MonthAround(day)
+		chosen := func(o invoice.Price) bool { return same(o) && (w.From == "" || first <= o.From && o.From <= last) }
+		had := len(t.Prices)
+		if t.Prices = slices.DeleteFunc(t.Prices, chosen); len(t.Prices) == had && err == nil {
 			err = reason.New("billing/no-price", t.Client, text.Line(w.Text))
 		}
 		return fieldStatement(invoice.KindTerms, t), err

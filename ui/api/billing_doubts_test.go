@@ -75,7 +75,7 @@ func TestDepositHoldsBackItsDraft(t *testing.T) {
 	t.Parallel()
 	k := newBilling(t)
 	deposit := extraInvoice("50")
-	deposit.From = "2024-04-16"
+	deposit.From = "2024-03-29" // the job then moves
 	k.do(deposit)
 	k.workForElm("4", "2024-04-16")
 	k.ana.Refuses(wish.IssueInvoices{}, "billing/none-ready")
@@ -115,4 +115,14 @@ func TestEarlierEditOfAJobKeepsItsHandover(t *testing.T) {
 		got = append(got, p.Start/60, p.Workers[0] == d.Me.ID)
 	}
 	k.wantBilled("the hours, and whether Ana works", got, "[9 true 10 true 10 false]")
+}
+
+func TestRemovingARiseKeepsThePrice(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBilling(t)
+	k.do(wish.SetClientPrice{Client: "Elm", Text: "Care", Per: "month", Amount: "50", From: "2024-02"})
+	k.do(wish.SetClientPrice{Client: "Elm", Text: "Care", Amount: "70", From: "2024-03"})
+	k.do(wish.SetClientPrice{Client: "Elm", Text: "Care", From: "2024-03", Remove: true})
+	k.wantBilled("two months", k.draftTotal("2024-03"), "119.00")
 }

@@ -190,6 +190,6 @@ coop billing price "Elm School" "Daily cleaning" 1200 --per retainer --from 2027
 		in.StringArrayVar(&w.Who, "who", nil, "a worker whose hours have this rate (repeatable)")
 		in.StringVar(&w.From, "from", "", "its first month, as YYYY-MM (default: this month)")
 		in.StringVar(&w.Tax, "tax", "", "the tax rate in percent")
-		in.BoolVar(&w.Remove, "remove", false, "remove it for all months that are not billed")
+		in.BoolVar(&w.Remove, "remove", false, "remove it or, with --from, only that month's change")
 	}, t.Tr("saved for future invoices"))
 }

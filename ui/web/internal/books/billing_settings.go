@@ -1,6 +1,7 @@
 package books
 
 import (
+	"cmp"
 	"slices"
 
 	"coop/internal/alphabet"
@@ -68,5 +69,6 @@ func setClientPrice(v *kit.Visit) (string, error) {
 }
 
 func removeClientPrice(v *kit.Visit) (string, error) {
-	return v.Sign(wish.SetClientPrice{Client: v.PathValue("id"), Text: v.Typed("text"), Remove: true})
+	return v.Sign(wish.SetClientPrice{Client: v.PathValue("id"), Text: v.Typed("text"), Remove: true,
+		From: cmp.Or(v.Typed("month"), "1970-01")}) // where a price without a start is stored
 }
