@@ -99,3 +99,23 @@ func TestPaidDebtVoidsNoReview(t *testing.T) {
 		equal(t, "used after the review", m.usedBy(m.bo), 0)
 	}
 }
+
+func TestSecondPersonPaysALeaversDebtFromTheirBalance(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.topUp(m.dee, 4000)
+	id := m.delivered(10, 50).Order
+	late := order.MemberPortion{Code: "pin", Member: m.dee.id(), Quantity: 40}
+	m.do(m.bo, order.KindHandOut, order.PortionsBody{Order: id, Portions: []order.MemberPortion{late}})
+	m.do(m.bo, order.KindSettle, m.settlingNow(id))
+	var accept order.AnswerBody
+	for d := range m.ana.c.State().Orders.UnpaidDebts(m.dee.id()) {
+		accept = order.AnswerBody{Order: id, Debt: d.ID, Amount: d.Amount}
+	}
+	m.refused(m.ana, "order/not-debtor", order.KindAnswer, accept)
+	m.dee.act(member.KindLeave, nil)
+	commitAll(m.all...)
+	m.refused(m.bo, "order/not-debtor", order.KindAnswer, accept)
+	m.refused(m.eli, "order/not-debtor", order.KindAnswer, accept)
+	m.do(m.ana, order.KindAnswer, accept)
+	equal(t, "paid", m.ana.c.State().Orders.TabOf(id, m.dee.id()).Paid, 4000)
+}

@@ -25,7 +25,7 @@ const (
 func (s DebtStatus) Unpaid() bool { return s == DebtOpen || s == DebtDisputed }
 
 // Debt is an amount that a member is asked to pay, because it goes beyond what they signed. It reserves nothing, and
-// only they can pay it.
+// only they can pay it, until they leave. See [Debt.MayCollect].
 type Debt struct {
 	_      struct{} `cbor:",toarray"`
 	ID     record.ID
@@ -42,6 +42,14 @@ type Debt struct {
 
 // Payment returns the ID that the debt's payment has once it is paid.
 func (d Debt) Payment() record.ID { return ledger.DerivedID(d.Order, LabelCharge, d.ID) }
+
+// MayCollect reports whether m may accept d for a former member, who can no longer sign. That takes a second person
+// beside the buyer who asked for it.
+func (d Debt) MayCollect(people *member.State, m member.Member) bool {
+	debtor, _ := people.Members.Get(d.Member)
+	return debtor.Gone() && d.Status == DebtOpen && people.Has(member.SettledOrders) &&
+		(people.IsOfficer(m) || people.MayBuy(m)) && people.Independent(m.ID, d.By)
+}
 
 // DebtsIn iterates over all debts of an order, the oldest first.
 func (s *State) DebtsIn(order record.ID) iter.Seq[Debt] { return s.debtsUnder(order) }
@@ -100,7 +108,7 @@ func (x act) answer(b AnswerBody) error {
 	switch {
 	case err != nil:
 		return err
-	case d.Member != x.By.ID:
+	case d.Member != x.By.ID && (b.Dispute || !d.MayCollect(x.People, x.By)):
 		return reason.New("order/not-debtor", d.Member)
 	case b.Amount != d.Amount:
 		return reason.New("order/totals-changed", o.Title)

@@ -75,7 +75,7 @@ func CheckCharges(c *coop.Coop) error {
 	for _, ref := range refs {
 		r, owner := coop.Unwrap(c.Record(ref))
 		device, _ := s.People.Devices.Get(r.Device)
-		all.add(s.People.Coop, cmp.Or(owner, device.Member), r)
+		all.add(s.People.Coop, consenting(&s.Acts, cmp.Or(owner, device.Member), r), r)
 	}
 	charged := map[order.Key]int64{}
 	for id, p := range s.Ledger.Payments.All() {
@@ -89,6 +89,20 @@ func CheckCharges(c *coop.Coop) error {
 		}
 	}
 	return nil
+}
+
+// consenting returns for whom a record agrees: its author or, if a second person accepts a leaver's debt, the leaver.
+func consenting(s *coop.Acts, author record.ID, r *record.Record) record.ID {
+	if r.Kind != order.KindAnswer {
+		return author
+	}
+	debt, _ := s.Orders.Debts.Get(bodyOf[order.AnswerBody](r).Debt)
+	for _, c := range s.People.Register.All() {
+		if c.Member == debt.Member && c.Status.Gone() && debt.By != author {
+			return debt.Member
+		}
+	}
+	return author
 }
 
 func (g agreements) most(k order.Key) int64 {

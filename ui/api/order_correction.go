@@ -34,8 +34,9 @@ type (
 		// the refunds that have lowered an amount from the settlement
 		SetOff string `json:"set_off,omitempty"`
 
-		MayAnswer bool `json:"may_answer"` // whether it is the user's, and unpaid
-		MayWaive  bool `json:"may_waive"`  // whether the user is a buyer, and it is unpaid
+		MayAnswer  bool `json:"may_answer"`            // whether it is the user's, and unpaid
+		MayWaive   bool `json:"may_waive"`             // whether the user is a buyer, and it is unpaid
+		MayCollect bool `json:"may_collect,omitempty"` // whether the user may accept it for a former member
 	}
 
 	// DebtsQ selects debts. By default they are the user's unpaid ones.
@@ -118,7 +119,8 @@ func (v *View) debt(d order.Debt) OrderDebt {
 		Unit: o.Unit, By: v.who(d.By), Time: time.UnixMilli(d.Time).UTC(), Reason: d.Note,
 		Total: v.amount(tab.Goods+tab.Share, o.Unit), Charged: v.amount(tab.Charged, o.Unit), Status: string(d.Status),
 		Answer: d.Answer, Minuted: committed.Status == d.Status, MayAnswer: d.Status.Unpaid() && d.Member == v.Me.ID,
-		MayWaive: d.Status.Unpaid() && v.State.People.MayBuy(v.Me), SetOff: v.setOff(setOff, o.Unit)}
+		MayWaive: d.Status.Unpaid() && v.State.People.MayBuy(v.Me), SetOff: v.setOff(setOff, o.Unit),
+		MayCollect: d.MayCollect(v.State.People, v.Me)}
 }
 
 // OpenDebts returns the debts that the user has yet to accept or dispute, the oldest first.

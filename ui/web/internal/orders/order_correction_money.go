@@ -121,7 +121,7 @@ type owedPage struct {
 
 func showOwed(v *api.View, r *kit.Visit) (kit.Page, error) {
 	buyer := v.State.People.MayBuy(v.Me)
-	unpaid, err := api.DebtsR.Whole(v, api.DebtsQ{Everyone: buyer})
+	unpaid, err := api.DebtsR.Whole(v, api.DebtsQ{Everyone: buyer || v.State.People.IsOfficer(v.Me)})
 	all, laterErr := api.DebtsR.Answer(v,
 		api.DebtsQ{Everyone: buyer, Ended: true, Page: api.Page{After: r.Query("after")}})
 	d := owedPage{Next: all.Next}
@@ -131,7 +131,7 @@ func showOwed(v *api.View, r *kit.Visit) (kit.Page, error) {
 		}
 		if debt.MayWaive && debt.Status == string(order.DebtDisputed) {
 			d.Disputed = append(d.Disputed, debt)
-		} else if !debt.MayAnswer {
+		} else if !debt.MayAnswer && (buyer || debt.MayCollect) {
 			d.Open = append(d.Open, debt)
 		}
 	}
