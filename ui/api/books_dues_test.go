@@ -21,7 +21,9 @@ import (
 func (k bookkeeping) cautions(effects ...string) (codes []string) {
 	id := k.ana.Does(wish.OpenProposal{Title: "Dues", Effects: effects})
 	for _, c := range askBank(k.ana, api.ProposalR, api.IDQ{ID: id.String()}).Cautions {
-		codes = append(codes, c.Code)
+		if c.Code != "caution/no-periods" { // see TestDuesNeedPeriods
+			codes = append(codes, c.Code)
+		}
 	}
 	return codes
 }
@@ -42,9 +44,10 @@ func TestLeaverOwesThePeriodThatHadEnded(t *testing.T) {
 	t.Parallel()
 	for late, want := range map[time.Duration]string{-time.Hour: "[15.00]", time.Hour: "[]"} {
 		k := newBookkeeping(t)
-		for day := k.ana.Now().Day(); day < 21 || day > 27; day = k.ana.Now().Day() { // longer jumps look like errors
-			k.ana.Sleep(7 * 24 * time.Hour)
-			k.bo.Sleep(7 * 24 * time.Hour)
+		month := func(hours time.Duration) time.Month { return k.ana.Now().UTC().Add(hours * time.Hour).Month() }
+		for month(2) != month(0) || month(27) == month(0) { // to its last day, since a long jump looks like a wrong clock
+			k.ana.Sleep(24 * time.Hour)
+			k.bo.Sleep(24 * time.Hour)
 		}
 		k.startDues()
 		open, _ := k.ana.See().State.Books.Open(k.ana.See().State.People)
@@ -52,7 +55,7 @@ func TestLeaverOwesThePeriodThatHadEnded(t *testing.T) {
 		k.bo.Sleep(open.Until.Start().Sub(k.bo.Now()) + late)
 		k.boLeaves()
 		k.wantBilled("before the closing", len(askBank(k.ana, api.UnsettledR, api.WhoQ{Who: "Bo"}).MissedDues) > 0, fmt.Sprint(late < 0))
-		k.ana.Sleep(open.Until.Start().Sub(k.ana.Now()) + 48*time.Hour)
+		k.ana.Sleep(open.Until.Start().Sub(k.ana.Now()) + 15*time.Hour)
 		k.ana.Await("the period is closed", func(d *desk.Desk) bool { return d.State.Books.Closed() == 1 })
 		missed := func() (all []string) {
 			for _, u := range askBank(k.ana, api.LeaversR, api.Nothing{}).Leavers {
@@ -232,4 +235,14 @@ func TestArrearsAndBillsAreNotForgotten(t *testing.T) {
 	k.wantBilled("entries wait", []bool{before, waits(k.ana.See())}, "[false true]")
 	k.boLeaves()
 	k.wantBilled("the leaver's", len(askBank(k.ana, api.UnsettledR, api.WhoQ{Who: "Bo"}).Slips), "1")
+}
+
+func TestDuesNeedPeriods(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBookkeeping(t)
+	id := k.do(wish.OpenProposal{Title: "Roof", Effects: []string{"levy:Roof,dues,5 euro"}})
+	wantSaid(t, askBank(k.ana, api.ProposalR, api.IDQ{ID: id}).Cautions[0], "caution/no-periods")
+	k.startDues()
+	k.wantBilled("with periods", askBank(k.ana, api.ProposalR, api.IDQ{ID: id}).Cautions, "[]")
 }

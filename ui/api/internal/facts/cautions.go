@@ -38,7 +38,7 @@ func Cautions(d *desk.Desk, p proposal.Proposal) (all []*reason.Reason) {
 	}
 	return slices.Concat(all, duesCautions(d, p.Effects), buyerCautions(d, p.Effects), rivalCautions(d, p),
 		runningPeriodCautions(d, p.Effects), pastPeriodCautions(d, p.Effects), namesakeCautions(d, p.Effects),
-		overduePeriodCautions(d, p.Effects))
+		overduePeriodCautions(d, p.Effects), noPeriodCautions(d, p.Effects))
 }
 
 // namesakeCautions warns of a new member without a device who may be a known person, spelled differently.
@@ -295,4 +295,25 @@ func adoptionCautions(d *desk.Desk, y year.Year) []*reason.Reason {
 		return nil
 	}
 	return []*reason.Reason{reason.New("caution/waiting-entries", y.Name())}
+}
+
+// noPeriodCautions warns of dues and levies that nothing would charge.
+func noPeriodCautions(d *desk.Desk, effects []proposal.Effect) []*reason.Reason {
+	_, hasPeriods := d.State.Books.Open(d.State.People)
+	needsThem := false
+	for _, e := range effects {
+		switch e.Kind {
+		case proposal.EffectBylaw:
+			hasPeriods = hasPeriods || e.Name == member.PeriodFirst
+		case proposal.EffectClass:
+			needsThem = needsThem || proposal.BodyOf[member.Class](e).Dues > 0
+		case proposal.EffectLevy:
+			l := proposal.BodyOf[books.LevyBody](e)
+			needsThem = needsThem || !l.Ends() && (l.Kind != ledger.LevyTrade || l.From != 0)
+		}
+	}
+	if hasPeriods || !needsThem {
+		return nil
+	}
+	return []*reason.Reason{reason.New("caution/no-periods")}
 }
