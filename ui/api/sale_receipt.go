@@ -86,7 +86,7 @@ func (v *View) Receipt(r customer.Receipt) PublicReceipt {
 	case sold && x.Status == sale.Completed:
 		out.Status = "completed"
 	case r.Cancelled:
-		out.Status = "cancelling"
+		out.Status, out.Payment, out.Advance = "cancelling", "", false
 	case sold && w.getsNothing(x):
 		out.Status, out.MayCancel = "declined", false
 	case sold && out.Final && arrived:

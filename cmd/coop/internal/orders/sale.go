@@ -1,6 +1,7 @@
 package orders
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -87,10 +88,11 @@ func describeSaleLines(t *cli.Terminal, lines ...api.SaleLine) string {
 	return strings.Join(all, ", ")
 }
 
-// describeGoods is [describeSaleLines] with the sizes and the pickup.
+// describeGoods is [describeSaleLines] for what the customer gets, with the sizes and the pickup.
 func describeGoods(t *cli.Terminal, lines []api.SaleLine) string {
 	var sized []api.SaleLine
 	for _, l := range lines {
+		l.Quantity = cmp.Or(l.Gets, l.Quantity)
 		l.Title = l.Name()
 		sized = append(sized, l)
 	}

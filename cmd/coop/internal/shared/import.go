@@ -1,11 +1,13 @@
 package shared
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/listing"
+	"coop/node/desk"
 	"coop/ui/api"
 )
 
@@ -55,7 +57,7 @@ func PrintCatalogueChanges(t *cli.Terminal, out api.StockedA) {
 	for _, c := range out.Catalogues {
 		t.Note("%s: %d new, %d changed, %d removed, %d unchanged",
 			cli.Line(c.Supplier.Name), len(c.Added), len(c.Changed), len(c.Removed), c.Same)
-		price := func(a api.Article) string { return ArticlePrice(t, a.Net, c.Unit, a.Weighed) }
+		price := func(a api.Article) string { return ArticlePrice(t, cmp.Or(a.WithTax, a.Net), c.Unit, a.Weighed) }
 		for i := 0; i < len(c.Added) && c.Same+len(c.Changed)+len(c.Removed) > 0; i++ {
 			t.Note("  + %s, %s", cli.Line(c.Added[i].Name), price(c.Added[i]))
 		}
@@ -74,7 +76,7 @@ func PrintCatalogueChanges(t *cli.Terminal, out api.StockedA) {
 			}
 		}
 		for _, a := range c.Removed {
-			t.Note("  - %s", cli.Line(a.Name))
+			t.Note("  - %s", cli.Line(desk.WithSize(a.Name, a.Measure)))
 		}
 		for _, example := range c.Examples {
 			t.Note("  %s", cli.FormatMessage(example))
