@@ -28,11 +28,16 @@ func chequeNumber(text string) string {
 
 var (
 	chequeWord = regexp.MustCompile(`(?i)\b(?:s?check|ch[eè]que|chq|chk)(?: paid)?\s*$`)
+	onlyNumber = regexp.MustCompile(`^\s*0*(\d{3,7})\s*$`)
 	loneNumber = regexp.MustCompile(`(?:^|\s)0*(\d{3,7})(?:\s|$)`)
 )
 
-// cheque returns the number of the cheque that a line pays, or "". It may be in a column of its own.
+// cheque returns the number of the cheque that a line pays, or "". It may be in a column of its own, or be the
+// line's whole text.
 func (l *Line) cheque() string {
+	if found := onlyNumber.FindStringSubmatch(l.Name + " " + l.Text); found != nil && l.Key.Amount < 0 {
+		return strings.TrimLeft(found[1], "0")
+	}
 	number := chequeNumber(l.Name + " " + l.Text)
 	if number == "" && (chequeWord.MatchString(l.Name) || chequeWord.MatchString(l.Text)) {
 		if found := loneNumber.FindStringSubmatch(l.Searchable()); found != nil {

@@ -114,5 +114,5 @@ func (p *planner) finishDoubt(l *Line) {
 		l.Doubt = nil
 		return
 	}
-	l.Doubt = cmp.Or(p.owed.CountsTwice(p.State, l.Key, l.Other, l.Purpose()), l.Doubt)
+	l.Doubt = cmp.Or(p.owed.CountsTwice(p.State, l.Key, l.Other, l.Purpose()), l.Doubt, p.doubtTyped(l))
 }

@@ -97,7 +97,7 @@ func (m *Matcher) citesUnknown(l *Line) bool {
 	latest := s.entered[0].number
 	for number := range numbersIn(l.Line) {
 		alike := len(number) == len(latest) && number[:len(number)-2] == latest[:len(latest)-2]
-		if alike && !slices.ContainsFunc(s.entered, func(v enteredInvoice) bool { return v.number == number }) {
+		if alike && !m.hasNumber(l.Other, number) {
 			return true
 		}
 	}
@@ -113,4 +113,14 @@ func (p *planner) isOwed(l *Line) bool {
 		}
 	}
 	return -l.Key.Amount == bank.Withdrawable(p.State.Ledger, k)
+}
+
+// hasNumber reports whether one of a party's invoices or credit notes has a [plainNumber].
+func (m *Matcher) hasNumber(party record.ID, number string) bool {
+	for v := range m.state.Invoices.From(party) {
+		if !v.Withdrawn && plainNumber(v.Number) == number {
+			return true
+		}
+	}
+	return false
 }

@@ -231,6 +231,8 @@ type planner struct {
 
 	paidLists   []bank.Day              // of the pay lists that a line of the file pays at once
 	memberNames map[string][]memberName // by word; see [planner.membersNamed]
+
+	unexplained []bank.Line // the typed lines that no line of the file stands for
 }
 
 // indexNotes keeps the notes that can concern the lines of a file.

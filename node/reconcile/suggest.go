@@ -76,10 +76,10 @@ func (p *planner) suggest(m *Matcher, l *Line) {
 	if edition.Of(p.State.People).Books.PaysAnyone && p.suggestUnpaid(m, l) {
 		return
 	}
-	if _, decided := m.senders[senderKey(l.Line)]; decided || l.Evidence != "" || l.Name == "" {
+	if _, decided := m.senders[senderKey(l.Line)]; decided || l.Evidence != "" || l.Name+l.Text == "" {
 		return
 	}
-	last, ok := p.earlierLines().byName[partyKey(l.Key.Amount, text.Line(l.Name))]
+	last, ok := p.earlierLines().byName[partyKey(l.Key.Amount, text.Line(cmp.Or(l.Name, l.Text)))]
 	if !ok || p.State.Bank.PurposeOf(last.Key).ForSale() || last.Versions[0].Payout != (record.ID{}) {
 		return
 	}

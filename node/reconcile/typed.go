@@ -7,8 +7,11 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/category"
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/edition"
+	"coop/internal/wage"
 	"coop/node/desk"
 	"coop/node/statement"
 )
@@ -60,6 +63,24 @@ func (p *planner) recognizeTyped(opening *statement.Balance) {
 			}
 		}
 	}
+	for k, left := range typed {
+		if len(left) > 0 && len(p.State.Bank.Alike(k)) > inFile[k] {
+			p.unexplained = append(p.unexplained, left[0])
+		}
+	}
+	slices.SortFunc(p.unexplained, func(a, b bank.Line) int { return a.Key.Compare(b.Key) })
+}
+
+// doubtTyped returns a warning if a new line has the amount of a typed one nearby that the file does not account for.
+func (p *planner) doubtTyped(l *Line) *reason.Reason {
+	for _, known := range p.unexplained {
+		near := max(known.Day-l.Key.Day, l.Key.Day-known.Day) <= maxTypedDays
+		if known.Amount == l.Key.Amount && near && !l.typed.Separate && p.awaitsStatement(known, l) &&
+			(l.Evidence == "" || l.Guess) {
+			return reason.New("doubt/typed-too", known.Day.String())
+		}
+	}
+	return nil
 }
 
 // typedLines returns the lines that were entered by hand around the days of the file, by day and amount.
@@ -123,11 +144,12 @@ func (p *planner) wasTypedFor(known bank.Line, l *Line) bool {
 // which has no name to compare, an equal amount is not enough.
 func (p *planner) mayBeTypedFor(known bank.Line, l *Line) bool {
 	other := known.Versions[0].Other
+	isPay := p.State.Ledger.KindOf(other) == ledger.OwnerPay
 	if l.Evidence != "" {
-		return l.Other == other && !l.Purpose().ForSale()
+		return (l.Other == other || isPay && wage.AccountID(l.Other) == other) && !l.Purpose().ForSale()
 	}
 	forSale := saleOf(&p.State.Bank, known.Key) != record.ID{}
-	return forSale || p.isParty(other) && !otherName(l.Name, desk.NameOf(p.State, other))
+	return forSale || (isPay || p.isParty(other)) && !otherName(l.Name, desk.NameOf(p.State, other))
 }
 
 // handNote returns the note which keeps the payments of other days from being taken for the same typed line as l.

@@ -94,3 +94,18 @@ func TestCustomerOwesDespiteABounceAndAWaitingCreditNote(t *testing.T) {
 	note := k.ana.Does(w).String()
 	k.wantBilled("their statuses", []any{show(id).Payment.Status, show(note).Payment.Status}, "[unpaid unpaid]")
 }
+
+func TestImportFindsOrQuestionsWhatWasTyped(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBookkeeping(t)
+	k.ana.Does(wish.AdvanceWage{Who: "Bo", Amount: "150", Account: "Current", Day: "2024-03-05"})
+	k.ana.Does(wish.EnterBankLine{Account: "Current", Amount: "70", Out: true, Other: "treasury", Day: "2024-03-05"})
+	k.ana.Does(wish.EnterBankLine{Account: "Current", Amount: "960", Out: true, Other: "treasury", Day: "2024-02-05",
+		EntryPurpose: wish.EntryPurpose{Attached: wish.Attached{Description: new("Cheque 500123")}}})
+	file := "Date,Name,Description,Amount\n2024-03-06,BO,Advance,-150.00\n2024-03-06,,500123,-960.00\n2024-03-07,Shop,,-70.00\n"
+	lines := askBank(k.ana, api.BankImportR, api.BankImportQ{DryRun: true, Account: "Current", Layout: keepSigns,
+		File: []byte(file)}).Lines
+	k.wantBilled("recognized", []bool{lines[0].Resembles != nil, lines[1].Resembles != nil}, "[true true]")
+	wantSaid(t, lines[2].Doubt, "doubt/typed-too")
+}
