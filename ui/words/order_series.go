@@ -241,7 +241,7 @@ var seriesWording = wording{
 		},
 		"supplier/not-renamed": {
 			Text: "{0q} has no new name in this file",
-			Hint: "if an earlier import took it out of baskets, their members must order it again",
+			Hint: "if a new size or an earlier import took it out of baskets, their members must order it again",
 		},
 	},
 }
