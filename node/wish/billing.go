@@ -293,7 +293,8 @@ func (w InvoiceLine) read(a *Author, x desk.InvoiceDraft) (l invoice.Line, err e
 
 // readUnitPrice reads a price that may have two more decimals than its currency; see [invoice.Line.Fine].
 func (a *Author) readUnitPrice(typed, unit string) (n int64, fine bool, err error) {
-	if n, err = a.readSignedAmount(typed, unit); !reason.Is(err, "amount/too-fine") {
+	if n, err = a.readSignedAmount(typed, unit); !reason.Is(err, "amount/too-fine") &&
+		!reason.Is(err, "amount/unclear") {
 		return n, false, err
 	}
 	u, _ := a.State.People.Unit(unit)

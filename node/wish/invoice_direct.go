@@ -58,15 +58,18 @@ func (w BookInvoice) Statements(a *Author) (_ []Statement, err error) {
 	if err := cmp.Or(w.readParty(a, &b), w.readTerms(a, &b)); err != nil {
 		return nil, err
 	}
+	if b.Reduces, err = w.findReduced(a, b); err != nil {
+		return nil, err
+	}
+	if of, named := a.State.Invoices.Invoices.Get(b.Reduces); named && w.Corrects == "" { // it follows its invoice
+		b.Direct.Fund, b.Direct.Category, old = of.Direct.Fund, cmp.Or(b.Direct.Category, of.Direct.Category), of
+	}
 	if b.Taxes, err = a.readInvoiceTaxes(w.Tax, old, b.Unit, b.Direct.Total); err != nil {
 		return nil, err
 	}
 	isExempt := w.Tax != nil && strings.TrimSpace(*w.Tax) != "" && b.Taxes == nil && b.Direct.Issued
 	if c := b.Direct.Category; isExempt && c != "" && !c.IsTax() && a.State.Invoices.Tax().From != 0 {
 		b.Taxes = []invoice.Taxed{{Net: b.Direct.Total}}
-	}
-	if b.Reduces, err = w.findReduced(a, b); err != nil {
-		return nil, err
 	}
 	return invoiceStatements(a, w.Attached, b)
 }

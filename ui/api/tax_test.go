@@ -205,7 +205,7 @@ func TestCreditNoteFromElsewhereReducesItsInvoice(t *testing.T) {
 	for party, issued := range map[string]bool{"Store": true, "Mill": false} {
 		enter := func(number, total, tax, reduces string) string {
 			return k.do(wish.BookInvoice{Issued: issued, Party: party, New: true, Unit: "euro", Number: &number, Total: total,
-				Day: "2024-07-02", Category: new("sales"), Tax: &tax, Reduces: &reduces})
+				Day: "2024-07-02", Category: new(map[bool]string{true: "sales", false: "rent"}[issued]), Tax: &tax, Reduces: &reduces})
 		}
 		first, second := enter("A-1", "300", "", ""), enter("A-2", "595", "19", "")
 		due := func() []string {
@@ -223,4 +223,15 @@ func TestCreditNoteFromElsewhereReducesItsInvoice(t *testing.T) {
 		k.do(wish.WithdrawInvoice{Invoice: note})
 		k.wantBilled("without it", due(), "[300.00 595.00]")
 	}
+}
+
+func TestCreditNoteFollowsItsInvoice(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBilling(t)
+	nodetest.Decide([]string{"fund:Roof"}, k.ana.House, k.bo.House)
+	id := k.do(wish.BookInvoice{Party: "Mill", New: true, Unit: "euro", Total: "59.50", Fund: "Roof", Category: new("rent"),
+		Tax: new("19")})
+	note := askBank(k.ana, api.InvoiceR, api.IDQ{ID: k.do(wish.BookInvoice{Party: "Mill", Total: "-11.90", Reduces: &id})})
+	k.wantBilled("the note", []any{note.Fund.Name, note.Category.Code, note.Taxes}, "[Roof rent [{19 -10.00 -1.90 -11.90}]]")
 }

@@ -285,7 +285,8 @@ var billingWording = wording{
 			Text: "dues count here on the day on which they are charged to members, even if they are not paid",
 		},
 		"tax/prepaid": {
-			Text: "{0} has paid {1} more than was billed. If that is an advance, issue its invoice before you file",
+			Text: "{0} has paid {1} more than was billed. If that is an advance, issue its invoice before you file. " +
+				"Credit from a credit note counts when it is used",
 		},
 		"tax/assumed": {
 			Text: "some days of payment are assumed, because their entries name no invoice",
