@@ -4,6 +4,7 @@ import (
 	"iter"
 	"math"
 	"slices"
+	"strings"
 
 	"coop/crdt/bank"
 	"coop/crdt/category"
@@ -11,7 +12,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/edition"
-	"coop/internal/wage"
 	"coop/node/desk"
 	"coop/node/statement"
 )
@@ -146,7 +146,8 @@ func (p *planner) mayBeTypedFor(known bank.Line, l *Line) bool {
 	other := known.Versions[0].Other
 	isPay := p.State.Ledger.KindOf(other) == ledger.OwnerPay
 	if l.Evidence != "" {
-		return (l.Other == other || isPay && wage.AccountID(l.Other) == other) && !l.Purpose().ForSale()
+		toWorker := isPay && strings.HasSuffix(desk.NameOf(p.State, other), ": "+desk.NameOf(p.State, l.Other))
+		return (l.Other == other || toWorker) && !l.Purpose().ForSale()
 	}
 	forSale := saleOf(&p.State.Bank, known.Key) != record.ID{}
 	return forSale || (isPay || p.isParty(other)) && !otherName(l.Name, desk.NameOf(p.State, other))

@@ -106,6 +106,6 @@ func TestImportFindsOrQuestionsWhatWasTyped(t *testing.T) {
 	file := "Date,Name,Description,Amount\n2024-03-06,BO,Advance,-150.00\n2024-03-06,,500123,-960.00\n2024-03-07,Shop,,-70.00\n"
 	lines := askBank(k.ana, api.BankImportR, api.BankImportQ{DryRun: true, Account: "Current", Layout: keepSigns,
 		File: []byte(file)}).Lines
-	k.wantBilled("recognized", []bool{lines[0].Resembles != nil, lines[1].Resembles != nil}, "[true true]")
+	k.wantBilled("recognized", []bool{lines[0].Resembles != "", lines[1].Resembles != ""}, "[true true]")
 	wantSaid(t, lines[2].Doubt, "doubt/typed-too")
 }

@@ -24,6 +24,9 @@ type (
 		Daily  bool   `json:"daily,omitempty"`  // only the last movement of each day, latest day first
 		After  int    `json:"after,omitempty"`  // the next field of the previous page
 		Limit  int    `json:"limit,omitempty"`  // the most rows to return, up to 1,000; 0 means 100
+
+		// sort by accounting day, if the period has at most 1,000 movements; with, latest and daily override it
+		ByDay bool `json:"by_day,omitempty"`
 	}
 	// StatementA is a page of an account's statement for a period.
 	StatementA struct {
@@ -127,23 +130,33 @@ func getStatement(v *View, q StatementQ) (out StatementA, err error) {
 			return out, err
 		}
 	}
+	sortable := q.With == "" && !q.Latest && !q.Daily
+	if q.ByDay && sortable {
+		if all, more := v.movements(account, during, sums, with, StatementQ{Limit: PageMost}); more == 0 {
+			sortByDay(v, account, sums.before, all)
+			all = all[slices.IndexFunc(all, func(m Movement) bool { return m.Number == q.After })+1:]
+			if out.Movements = all[:min(len(all), pageSize(q.Limit))]; len(out.Movements) < len(all) {
+				out.Next = all[len(out.Movements)-1].Number
+			}
+			return out, nil
+		}
+	}
 	out.Movements, out.Next = v.movements(account, during, sums, with, q)
-	if q.After == 0 && out.Next == 0 && q.With == "" && !q.Latest && !q.Daily {
+	isSlip := func(m Movement) bool {
+		l := v.State.Ledger
+		return m.Minuted && m.Day != "" && l.StatedDay(l.PaymentAt(account, uint64(m.Number-1))) != 0
+	}
+	if q.After == 0 && out.Next == 0 && sortable && slices.ContainsFunc(out.Movements, isSlip) {
 		sortByDay(v, account, sums.before, out.Movements)
 	}
 	return out, nil
 }
 
-// sortByDay puts the committed movements of a whole statement in the order of their days, if any was entered from a
-// slip. Otherwise they stay in the order of the ledger.
+// sortByDay puts the committed movements of a whole statement in the order of their days.
 func sortByDay(v *View, k ledger.AccountKey, balance int64, all []Movement) {
 	l := v.State.Ledger
 	if pending := slices.IndexFunc(all, func(m Movement) bool { return !m.Minuted }); pending >= 0 {
 		all = all[:pending]
-	}
-	isSlip := func(m Movement) bool { return m.Day != "" && l.StatedDay(l.PaymentAt(k, uint64(m.Number-1))) != 0 }
-	if !slices.ContainsFunc(all, isSlip) {
-		return
 	}
 	slices.SortStableFunc(all, func(a, b Movement) int {
 		return desk.LocalDay(a.Date()).Compare(desk.LocalDay(b.Date()))

@@ -3,6 +3,7 @@ package books
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
 	"coop/internal/parse"
+	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -87,6 +89,10 @@ listed separately.`,
 			if err != nil {
 				return err
 			}
+			byDay := func(a, b api.Movement) int { return desk.LocalDay(a.Date()).Compare(desk.LocalDay(b.Date())) }
+			if !q.ByDay && !slices.IsSortedFunc(out.Movements, byDay) {
+				t.Note("! rows and balances are in the order of booking. For the order of dates, add --by-day")
+			}
 			if *asCSV {
 				return printCSV(t, cli.Limited(t, out).Rows())
 			}
@@ -96,6 +102,7 @@ listed separately.`,
 	asCSV = csvFlag(c)
 	cli.UnitFlag(c, &q.Unit)
 	periodFlags(c, &q.From, &q.To)
+	c.Flags().BoolVar(&q.ByDay, "by-day", false, "sort up to 1,000 rows by date instead of by booking")
 	return c
 }
 

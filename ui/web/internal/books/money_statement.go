@@ -19,7 +19,7 @@ const statementRowsPerPage = 120
 func showStatement(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	q := r.URL.Query()
 	var d shared.StatementPage
-	query := api.StatementQ{Who: q.Get("who"), Unit: q.Get("unit"), From: q.Get("from"), To: q.Get("to")}
+	query := api.StatementQ{Who: q.Get("who"), Unit: q.Get("unit"), From: q.Get("from"), To: q.Get("to"), ByDay: true}
 	if err = d.ApplyDefaults(v, &query); err != nil {
 		return out, err
 	}

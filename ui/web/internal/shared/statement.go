@@ -60,7 +60,7 @@ func (d *StatementPage) ApplyDefaults(v *api.View, q *api.StatementQ) error {
 
 // WholeStatement joins all pages of a statement.
 func WholeStatement(v *api.View, q api.StatementQ) (api.StatementA, error) {
-	q.Limit = api.PageMost
+	q.Limit, q.ByDay = api.PageMost, true
 	all, err := api.StatementR.Answer(v, q)
 	for next := all.Next; err == nil && next != 0; {
 		q.After = next
