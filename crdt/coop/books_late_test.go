@@ -60,3 +60,19 @@ func TestTwoVotersCanEndAProbation(t *testing.T) {
 		equal(t, "a voter", people.Expel(m.dee.id(), 2) == nil, false)
 	}
 }
+
+func TestFalseDateDelaysDuesByOnePeriod(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.decide(proposal.Effect{Kind: proposal.EffectBylaw, Name: member.PeriodFirst, Amount: 209001},
+		proposal.NewEffect(proposal.EffectLevy, books.LevyBody{Name: "Dues", Unit: "euro", Kind: ledger.LevyDues, Amount: 500}))
+	fay := m.ana.join("Fay")
+	m.clock = books.MonthOf(209003).Start().UnixMilli() // it is still January
+	m.decide(proposal.Effect{Kind: proposal.EffectMembers, Members: []record.ID{fay.id()}})
+	for n := range 3 {
+		m.clock = books.MonthOf(209002 + int64(n)).Start().Add(time.Hour).UnixMilli()
+		end := books.EndBody{Period: books.PeriodNumber(n + 1)}
+		m.do(m.ana, books.KindEnd, end)
+		m.do(m.bo, books.KindEnd, end)
+	}
+	equal(t, "balance", m.ana.c.State().Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: fay.id()}).Balance, -1000)
+}
