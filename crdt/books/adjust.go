@@ -18,7 +18,8 @@ type AdjustBody struct {
 	Corrects record.ID `field:"5"` // the payment that was wrong, or zero
 	Note     string    `field:"6"`
 
-	Day int64 `field:"7,since=5"` // see [ledger.Derived.Day]
+	Day      int64  `field:"7,since=5"` // see [ledger.Derived.Day]
+	Category string `field:"8,since=5"` // the code of a category for the side of a fund, or ""
 }
 
 // Check validates b without any state.
@@ -52,6 +53,9 @@ func (e Env) Adjust(b AdjustBody) error {
 	})
 	if err == nil && corrects {
 		e.Books.Corrections.Put(id, b.Corrects)
+	}
+	if err == nil && b.Category != "" && e.Ledger.IsFund(e.People, b.From) != e.Ledger.IsFund(e.People, b.To) {
+		return e.Categorize(id, b.Category, b.Amount)
 	}
 	return err
 }

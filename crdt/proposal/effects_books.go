@@ -36,6 +36,7 @@ func booksEffect[B interface{ Check() error }](
 		apply: func(on Subjects, p Proposal, e Effect) error {
 			env := books.Env{People: on.People, Ledger: on.Ledger, Books: on.Books, Act: p.ID, Time: on.Time}
 			env.Years, env.Hours, env.Opened = on.Years.Years, on.Hours, p.Since
+			env.Categorize = on.Years.Categorize
 			if on.Wages != nil {
 				env.Suffrage = on.Wages
 			}
@@ -64,6 +65,10 @@ func describeLevy(b books.LevyBody) *reason.Reason {
 }
 
 func describeAdjustment(b books.AdjustBody) *reason.Reason {
+	if code := b.Category; code != "" {
+		b.Category = ""
+		return reason.New("does/categorized", describeAdjustment(b), code)
+	}
 	sum := reason.Amount{N: b.Amount, Unit: b.Unit}
 	if b.Corrects == (record.ID{}) {
 		return withDay(b.Day, reason.New("does/adjust", sum, b.From, b.To, b.Note))

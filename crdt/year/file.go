@@ -96,3 +96,13 @@ func (e Env) refile(p ledger.Payment) {
 	e.Years.filings.Put(p.ID, now)
 	e.Changed(now.Date.Counts)
 }
+
+// Categorize books all of a payment that the current act has posted in one category.
+func (e Env) Categorize(payment record.ID, code string, amount int64) error {
+	split := category.Whole(category.Code(code), amount)
+	err := e.Categories.CheckSplit(split, amount)
+	if err == nil {
+		e.Bank.Bookings.Put(payment, bank.Booking{Split: split})
+	}
+	return err
+}

@@ -7,6 +7,7 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/books"
+	"coop/crdt/category"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
@@ -14,6 +15,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/text"
 	"coop/crdt/year"
+	"coop/internal/edition"
 	"coop/internal/parse"
 	"coop/node/desk"
 )
@@ -221,15 +223,44 @@ func adjustFields() []field {
 				b.Day, err = a.readDecidedDay(typed)
 				return err
 			})),
+		scannedBy(nil, offering(categoryChoices, bodyField(
+			FormField{Name: "category", Input: InputSelect, Optional: true, Label: reason.New("form/adjust-category")},
+			"[,category=CODE]", readAdjustedCategory))),
 	}
 }
 
+func categoryChoices(d *desk.Desk) []Choice {
+	all := []Choice{{Label: reason.New("report/corrections")}}
+	for _, c := range desk.Categories(d.State) {
+		if edition.Of(d.State.People).Books.DatedPayments {
+			all = append(all, Choice{Value: string(c.Code), Label: c.Title()})
+		}
+	}
+	return all
+}
+
+// readAdjustedCategory reads the category of a correction. That of dues is the default for a correction of them.
+func readAdjustedCategory(a *Author, typed string, _ Values, b *books.AdjustBody) error {
+	unsupported := a.State.People.Need(member.SettledBooks)
+	if typed != "" {
+		c, err := desk.FindCategory(a.State, typed)
+		b.Category = string(c.Code)
+		return cmp.Or(unsupported, err)
+	}
+	if label, _ := a.State.Ledger.Labels.Get(b.Corrects); label == "levy/"+ledger.LevyDues && unsupported == nil {
+		b.Category = string(category.Dues)
+	}
+	return nil
+}
+
 // scanCorrection takes the reason for a correction, which may contain commas. It leaves the last item if that is
-// the ID of a payment. It also takes a date at the very end.
+// the ID of a payment. It also takes a date and a category at the very end.
 func scanCorrection(a *Author, name, typed string, values Values) (rest string, err error) {
-	if before, day, ok := strings.Cut(typed, ",day="); ok {
-		typed = before
-		values.set("day", day)
+	for _, option := range []string{"category", "day"} {
+		if before, value, ok := strings.Cut(typed, ","+option+"="); ok {
+			typed = before
+			values.set(option, value)
+		}
 	}
 	if i := strings.LastIndex(typed, ","); i >= 0 {
 		if _, err := desk.FindPayment(a.State, strings.TrimSpace(typed[i+1:])); err == nil {

@@ -13,6 +13,7 @@ import (
 	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
+	"coop/node/report"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/api/internal/facts"
@@ -245,4 +246,25 @@ func TestDuesNeedPeriods(t *testing.T) {
 	wantSaid(t, askBank(k.ana, api.ProposalR, api.IDQ{ID: id}).Cautions[0], "caution/no-periods")
 	k.startDues()
 	k.wantBilled("with periods", askBank(k.ana, api.ProposalR, api.IDQ{ID: id}).Cautions, "[]")
+}
+
+func TestRebateLowersDuesAndStatementGoesByDay(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBookkeeping(t)
+	k.startDues()
+	k.do(wish.ClosePeriod{Period: "1", Early: true})
+	k.bo.Does(wish.ClosePeriod{Period: "1", Early: true})
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "40", Other: "Ana", Day: "2024-01-02"})
+	q := api.StatementQ{Unit: "euro", ByDay: true, Limit: 1}
+	first := askBank(k.ana, api.StatementR, q)
+	q.After = first.Next
+	dues := askBank(k.ana, api.StatementR, q).Movements[0]
+	k.wantBilled("balances", []string{first.Movements[0].Balance, dues.Balance}, "[40.00 25.00]")
+
+	nodetest.Decide([]string{"adjust:treasury,Ana,4 euro,No heating," + dues.ID.String(),
+		"adjust:treasury,Bo,1 euro,Away,category=dues"}, k.ana.House, k.bo.House)
+	d := k.ana.See()
+	r := report.BooksOf(&d.State.Acts, "euro").Annual(d.State.YearEnv().Of(d.Today()))
+	k.wantBilled("income and spending", []int64{r.Income.Amount, r.Spending.Amount}, "[2500 0]")
 }

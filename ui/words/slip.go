@@ -104,6 +104,9 @@ var slipWording = wording{
 		"form/any-recipient": {
 			Text: "Anyone, paid by slips",
 		},
+		"does/categorized": {
+			Text: "{0}, in the category {1q}",
+		},
 		"does/dated": {
 			Text: "{0}, dated {1}",
 		},
@@ -112,6 +115,10 @@ var slipWording = wording{
 		},
 		"report/participants": {
 			Text: "people who exchanged",
+		},
+		"form/adjust-category": {
+			Text: "category",
+			Hint: "a correction that names dues counts as dues. Others count as corrections, unless you choose one",
 		},
 		"form/adjust-day": {
 			Text: "Date on which it counts, if earlier",
