@@ -118,4 +118,5 @@ func TestSecondPersonPaysALeaversDebtFromTheirBalance(t *testing.T) {
 	m.refused(m.eli, "order/not-debtor", order.KindAnswer, accept)
 	m.do(m.ana, order.KindAnswer, accept)
 	equal(t, "paid", m.ana.c.State().Orders.TabOf(id, m.dee.id()).Paid, 4000)
+	equal(t, "still to be reviewed", m.usedBy(m.bo), 4000)
 }

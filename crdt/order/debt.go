@@ -121,7 +121,7 @@ func (x act) answer(b AnswerBody) error {
 	d.Status, t.Paid = DebtPaid, t.Paid+d.Amount
 	x.putDebt(d)
 	x.tabs.Put(Key{In: o.ID, Of: d.Member}, t)
-	if x.People.Has(member.SettledOrders) {
+	if x.People.Has(member.SettledOrders) && d.Member == x.By.ID {
 		x.Allowances.Cover(o.ID, o.Supplier, d.Amount)
 	}
 	charge := ledger.Derived{Label: LabelCharge, Party: d.ID, From: d.Member, To: o.Fund, Amount: d.Amount,

@@ -13,7 +13,7 @@
 // # Invariants
 //
 // A basket reserves the estimates of its [Consents], and its owner is never charged more than their
-// maximum. The rest is a [Debt], which only they can pay. Every reservation ends exactly once: when
+// maximum. The rest is a [Debt], which no single buyer can take. Every reservation ends exactly once: when
 // its line is replaced, withdrawn or released, or when the order is settled, fails or is cancelled.
 //
 // Who gets what is stored only once it is weighed, handed out or collected. [State.Allocate] computes

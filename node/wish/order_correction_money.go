@@ -151,6 +151,7 @@ func (w AdjustOrder) Statements(a *Author) ([]Statement, error) {
 }
 
 // AcceptDebt pays an amount that the user was asked for beyond their basket's maximum, even if they disputed it before.
+// An officer or a second buyer can do that for a former member.
 type AcceptDebt struct {
 	Debt string `json:"debt"`
 }
