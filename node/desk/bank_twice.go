@@ -24,6 +24,10 @@ func (c *OwedCache) CountsTwice(s *coop.State, k bank.Key, other record.ID, p ba
 		return reason.New("doubt/typed-apart")
 	}
 	account, _ := s.Ledger.Owners.Get(k.Account)
+	if topUp, ok := s.Bank.LineOf(p.Returns); ok && topUp.Amount < -k.Amount {
+		fee := reason.Amount{N: -k.Amount - topUp.Amount, Unit: account.Unit}
+		return reason.New("doubt/return-fee", topUp.Day.String(), fee)
+	}
 	if lacksCreditNote(s, k, other, p) {
 		return reason.New("doubt/refund", other)
 	}

@@ -85,9 +85,8 @@ func (a *Author) readSide(k bank.Key, s side, other string, w EntryPurpose) (_ s
 		s.purpose.Shares = strings.ToLower(strings.TrimSpace(w.Shares))
 	}
 	if w.Returned && l.KindOf(s.Other) != ledger.OwnerSupplier && l.KindOf(s.Other) != ledger.OwnerPay {
-		var ok bool
-		if s.purpose.Returns, ok = a.State.Bank.Returnable(k, s.Other); !ok {
-			return s, reason.New("bank/no-top-up", s.Other)
+		if s.purpose.Returns, err = a.findReturned(k, s.Other); err != nil {
+			return s, err
 		}
 	}
 	s.purpose.Pays = a.readPays(k, was, s, debts)
@@ -207,4 +206,20 @@ func packLines(head bank.BookBody, lines []lineToBook) (all []Statement) {
 		return all
 	}
 	return append(all, fieldStatement(bank.KindBook, b)...)
+}
+
+// findReturned returns the top-up that the line k takes back. The rules know only posted ones, so it fails if one that
+// still waits fits better: the difference would be booked as the bank's fee.
+func (a *Author) findReturned(k bank.Key, person record.ID) (record.ID, error) {
+	id, ok := a.State.Bank.Returnable(k, person)
+	if !ok {
+		return id, reason.New("bank/no-top-up", person)
+	}
+	posted, _ := a.State.Bank.LineOf(id)
+	for l := range a.State.Bank.WaitingLines(k.Account) {
+		if l.Versions[0].Other == person && l.Day <= k.Day && posted.Amount < l.Amount && l.Amount <= -k.Amount {
+			return id, reason.New("bank/top-up-waits", person, l.Day.String())
+		}
+	}
+	return id, nil
 }

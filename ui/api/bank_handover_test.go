@@ -99,6 +99,7 @@ func TestImportFindsOrQuestionsWhatWasTyped(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBookkeeping(t)
+	k.pass(wish.ProposePayRate{Title: "Pay", Amount: "15 euro", From: "2020-01-01"})
 	k.ana.Does(wish.AdvanceWage{Who: "Bo", Amount: "150", Account: "Current", Day: "2024-03-05"})
 	k.ana.Does(wish.EnterBankLine{Account: "Current", Amount: "70", Out: true, Other: "treasury", Day: "2024-03-05"})
 	k.ana.Does(wish.EnterBankLine{Account: "Current", Amount: "960", Out: true, Other: "treasury", Day: "2024-02-05",
@@ -108,4 +109,18 @@ func TestImportFindsOrQuestionsWhatWasTyped(t *testing.T) {
 		File: []byte(file)}).Lines
 	k.wantBilled("recognized", []bool{lines[0].Resembles != "", lines[1].Resembles != ""}, "[true true]")
 	wantSaid(t, lines[2].Doubt, "doubt/typed-too")
+}
+
+func TestReturnWaitsForItsTopUp(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBookkeeping(t)
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "180", Other: "Ana", Day: "2020-01-02"})
+	k.ana.Does(wish.EnterBankLine{Account: "Current", Amount: "240", Other: "Ana", Day: "2020-07-07"})
+	back := wish.EnterBankLine{Account: "Current", Amount: "240", Out: true, Other: "Ana", Day: "2020-07-09",
+		EntryPurpose: wish.EntryPurpose{Returned: true}}
+	k.ana.Refuses(back, "bank/top-up-waits")
+	k.countersign()
+	k.do(back)
+	k.wantBilled("the balance", askBank(k.ana, api.StatementR, api.StatementQ{Unit: "euro"}).After, "180.00")
 }

@@ -78,6 +78,9 @@ var bankImportWording = wording{
 		"doubt/refund": {
 			Text: "this makes an invoice of {0} partly unpaid. If it is a refund, enter a credit note too",
 		},
+		"doubt/return-fee": {
+			Text: "this takes back the top-up of {0}, and books the other {1} as a bank fee",
+		},
 		"doubt/unpaid": {
 			Text: "the books already have something unpaid with this amount ({0}). If this is its payment, " +
 				"assign it there, or it counts twice",

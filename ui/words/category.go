@@ -12,8 +12,12 @@ var categoryWording = wording{
 			Hint: "date the opening balance before the first entry",
 		},
 		"bank/for-return": {Text: "Returned direct debit"},
+		"bank/top-up-waits": {
+			Text: "the top-up of {0} on {1} is not confirmed yet",
+			Hint: "have it confirmed first, and then mark this entry as returned",
+		},
 		"bank/no-top-up": {
-			Text: "{0} has no top-up that this entry could return",
+			Text: "{0} has no confirmed top-up that this entry could return",
 			Hint: "a return is money paid out of the same bank account, for at least the top-up's amount",
 		},
 		"bank/purposes": {Text: "the record's categories do not match its entries"},
