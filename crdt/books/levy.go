@@ -49,7 +49,7 @@ func (b LevyBody) Check() error {
 		return reason.New("levy/kind", b.Kind, ledger.LevyKinds())
 	case b.Floor != 0 && b.Kind != ledger.LevyDemurrage:
 		return reason.New("levy/floor")
-	case dues && (b.Rate != 0 || b.Amount == 0):
+	case dues && (b.Rate != 0 || b.Amount == 0 && !b.Class):
 		return reason.New("levy/needs-amount")
 	case !dues && (b.Amount != 0 || b.Rate < 1 || b.Rate > arith.Million):
 		return reason.New("levy/needs-rate")

@@ -114,7 +114,24 @@ func readLevyStart(a *Author, typed string, _ Values, b *books.LevyBody) error {
 		return reason.New("levy/from")
 	}
 	b.From = int64(year.MonthOf(bank.DayOf(month)))
+	if b.Ends() && !a.knowsLevy(b.Name) {
+		c, _ := a.State.People.Class(b.Name)
+		if !c.OwnDues {
+			return reason.New("levy/none", b.Name)
+		}
+		b.Name, b.Kind, b.Unit, b.Class = c.Name, ledger.LevyDues, c.Unit, true
+	}
 	return cmp.Or(a.State.People.Need(member.SettledBooks), b.Check())
+}
+
+// knowsLevy reports whether a levy is in force, or decided for a later period.
+func (a *Author) knowsLevy(name string) bool {
+	for b := range a.State.BooksEnv().ScheduledLevies() {
+		if b.Name == name && !b.Class {
+			return true
+		}
+	}
+	return a.State.Ledger.Levies.Has(ledger.LevyName(name))
 }
 
 func levyKindChoices(d *desk.Desk) []Choice {
@@ -144,6 +161,11 @@ func readLevyRate(a *Author, typed string, v Values, b *books.LevyBody) error {
 		return nil
 	case b.Kind == ledger.LevyDues && (typed == "" || strings.Contains(typed, "%")):
 		return reason.New("levy/needs-amount")
+	case b.Class: // 0 pauses them
+		c, _ := a.State.People.Class(b.Name)
+		u, n, err := ReadAmount(a.State, typed, cmp.Or(v.get("unit"), c.Unit))
+		b.Unit, b.Amount = u.Code, n
+		return err
 	case b.Kind == ledger.LevyDues:
 		u, n, err := readPositiveAmount(a.State, typed, v.get("unit"))
 		b.Unit, b.Amount = u.Code, n
@@ -229,8 +251,7 @@ func adjustFields() []field {
 	}
 }
 
-func categoryChoices(d *desk.Desk) []Choice {
-	all := []Choice{{Label: reason.New("report/corrections")}}
+func categoryChoices(d *desk.Desk) (all []Choice) {
 	for _, c := range desk.Categories(d.State) {
 		if edition.Of(d.State.People).Books.DatedPayments {
 			all = append(all, Choice{Value: string(c.Code), Label: c.Title()})
@@ -241,6 +262,9 @@ func categoryChoices(d *desk.Desk) []Choice {
 
 // readAdjustedCategory reads the category of a correction. That of dues is the default for a correction of them.
 func readAdjustedCategory(a *Author, typed string, _ Values, b *books.AdjustBody) error {
+	if l, people := a.State.Ledger, a.State.People; l.IsFund(people, b.From) == l.IsFund(people, b.To) {
+		return nil // it is neither income nor spending
+	}
 	unsupported := a.State.People.Need(member.SettledBooks)
 	if typed != "" {
 		c, err := desk.FindCategory(a.State, typed)
@@ -256,11 +280,14 @@ func readAdjustedCategory(a *Author, typed string, _ Values, b *books.AdjustBody
 // scanCorrection takes the reason for a correction, which may contain commas. It leaves the last item if that is
 // the ID of a payment. It also takes a date and a category at the very end.
 func scanCorrection(a *Author, name, typed string, values Values) (rest string, err error) {
-	for _, option := range []string{"category", "day"} {
-		if before, value, ok := strings.Cut(typed, ","+option+"="); ok {
-			typed = before
-			values.set(option, value)
-		}
+	if before, after, ok := strings.Cut(typed, ",category="); ok && edition.Of(a.State.People).Books.DatedPayments {
+		code, _, _ := strings.Cut(after, ",")
+		typed = before + after[len(code):]
+		values.set("category", code)
+	}
+	if before, day, ok := strings.Cut(typed, ",day="); ok {
+		typed = before
+		values.set("day", day)
 	}
 	if i := strings.LastIndex(typed, ","); i >= 0 {
 		if _, err := desk.FindPayment(a.State, strings.TrimSpace(typed[i+1:])); err == nil {

@@ -263,8 +263,25 @@ func TestRebateLowersDuesAndStatementGoesByDay(t *testing.T) {
 	k.wantBilled("balances", []string{first.Movements[0].Balance, dues.Balance}, "[40.00 25.00]")
 
 	nodetest.Decide([]string{"adjust:treasury,Ana,4 euro,No heating," + dues.ID.String(),
-		"adjust:treasury,Bo,1 euro,Away,category=dues"}, k.ana.House, k.bo.House)
+		"adjust:treasury,Bo,1 euro,Away,category=dues,day=" + k.ana.See().Today().String()}, k.ana.House, k.bo.House)
 	d := k.ana.See()
 	r := report.BooksOf(&d.State.Acts, "euro").Annual(d.State.YearEnv().Of(d.Today()))
 	k.wantBilled("income and spending", []int64{r.Income.Amount, r.Spending.Amount}, "[2500 0]")
+}
+
+func TestClassPausesItsDues(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	for _, pause := range []string{"levy:Threes,class,0 euro", "levy:Threes,end"} {
+		k := newBookkeeping(t)
+		k.startDues()
+		open, _ := k.ana.See().State.Books.Open(k.ana.See().State.People)
+		from := ",from=" + open.Until.Start().Format("2006-01")
+		nodetest.Decide([]string{"class:Threes,voting,20 euro"}, k.ana.House, k.bo.House)
+		nodetest.Decide([]string{pause + from}, k.ana.House, k.bo.House)
+		k.ana.Refuses(wish.OpenProposal{Title: "End", Effects: []string{"levy:Fours,end" + from}}, "levy/none")
+		k.do(wish.ClosePeriod{Period: "1", Early: true})
+		k.bo.Does(wish.ClosePeriod{Period: "1", Early: true})
+		k.wantBilled(pause, askBank(k.bo, api.LeviesR, api.WhoQ{}).Levies, "[]")
+	}
 }

@@ -34,7 +34,10 @@ func printLevies(t *cli.Terminal, out api.LeviesA) {
 	for _, change := range out.Scheduled {
 		t.Warn(change)
 	}
-	if len(out.Levies) == 0 {
+	for _, l := range out.Classes {
+		t.Note("  %s", cli.Line(l.Name+": "+l.Terms.Text))
+	}
+	if len(out.Levies)+len(out.Classes) == 0 {
 		t.Note("The co-op charges no dues or levies.")
 		return
 	}

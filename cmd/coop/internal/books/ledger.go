@@ -90,7 +90,7 @@ listed separately.`,
 				return err
 			}
 			byDay := func(a, b api.Movement) int { return desk.LocalDay(a.Date()).Compare(desk.LocalDay(b.Date())) }
-			if !q.ByDay && !slices.IsSortedFunc(out.Movements, byDay) {
+			if !q.ByDay && len(out.Movements) <= api.PageMost && !slices.IsSortedFunc(out.Movements, byDay) {
 				t.Note("! rows and balances are in the order of booking. For the order of dates, add --by-day")
 			}
 			if *asCSV {
