@@ -107,6 +107,9 @@ func (d *Desk) draftReduction(x *InvoiceDraft, item hours.Item, l invoice.Line) 
 	for _, part := range d.TakenBack(x.Client.ID, item) {
 		if was := d.inCurrentTerms(part.Invoice, part.Line); was.Price != 0 {
 			l.Quantity, l.Price, l.Fine, l.Rate = -min(part.Minutes, was.Quantity), was.Price, was.Fine, was.Rate
+			if x.rateOf(was) != "" {
+				l.Text = was.Text
+			}
 			x.addTime(l)
 		}
 	}

@@ -49,9 +49,10 @@ type (
 		Time      []BilledDay   `json:"time,omitempty"` // the hours behind the lines, if they add up to them
 
 		Corrects *InvoiceLink  `json:"corrects,omitempty"`
-		Cancels  bool          `json:"cancels,omitempty"` // whether that invoice is billed again
-		Credits  []InvoiceLink `json:"credits,omitempty"` // its credit notes and write-offs, newest first
-		PayTo    *PayTo        `json:"pay_to,omitempty"`  // its code asks for what is left
+		Cancels  bool          `json:"cancels,omitempty"`  // whether that invoice is billed again
+		Replaces []InvoiceLink `json:"replaces,omitempty"` // the cancelled invoices whose place it takes
+		Credits  []InvoiceLink `json:"credits,omitempty"`  // its credit notes and write-offs, newest first
+		PayTo    *PayTo        `json:"pay_to,omitempty"`   // its code asks for what is left
 
 		// An invoice has these once a part of it is paid, credited or written off.
 		Settled string `json:"settled,omitempty"`
@@ -198,6 +199,11 @@ func describeBill(v *View, in invoice.Invoice, b invoice.Bill, d invoice.Details
 	out.Net, out.Tax, out.Total = v.amount(net, in.Unit), v.amount(tax, in.Unit), v.amount(net+tax, in.Unit)
 	if of, ok := v.State.Invoices.Invoices.Get(b.Corrects); ok {
 		out.Corrects, out.Cancels = new(invoiceLink(v, of)), b.Frees
+	}
+	for _, id := range b.Replaces {
+		if of, ok := v.State.Invoices.Invoices.Get(id); ok {
+			out.Replaces = append(out.Replaces, invoiceLink(v, of))
+		}
 	}
 	if net+tax > 0 {
 		out.PayTo = payTo(v, b.Bank, in.Unit, net+tax, out.Number)

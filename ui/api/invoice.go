@@ -65,7 +65,8 @@ type (
 		Billed    string        `json:"billed,omitempty"`    // its kind in billing/invoice, if Coop wrote it
 		Cancelled bool          `json:"cancelled,omitempty"` // whether all of it was credited or written off
 		// the number, or else the ID, of the invoice that a credit note from elsewhere is for
-		Reduces string `json:"reduces,omitempty"`
+		Reduces    string `json:"reduces,omitempty"`
+		Unapproved bool   `json:"unapproved,omitempty"` // whether some of it is not booked, for lack of approval
 	}
 
 	// InvoicePart is the part of an invoice that concerns one order.
@@ -137,6 +138,7 @@ func (v *View) invoice(in invoice.Invoice) Invoice {
 	if in.IsDirect() {
 		out.Issued, out.Fund, out.Goods = in.Direct.Issued, new(v.who(in.Direct.Fund)), v.amount(0, in.Unit)
 		out.Orders = []InvoicePart{}
+		out.Unapproved = !in.Withdrawn && v.State.Allowances.Held(in.ID, in.Supplier) > 0
 	}
 	if taxes := v.State.Invoices.TaxesOf(in); len(taxes) > 0 && taxes[len(taxes)-1].Rate > 0 {
 		out.Taxes = taxedAmounts(v, taxes, in.Unit)
