@@ -5,6 +5,7 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/books"
+	"coop/crdt/coop"
 	"coop/crdt/history"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
@@ -93,7 +94,7 @@ func MissedDues(d *Desk, k ledger.AccountKey) (missed int64, last bank.Day) {
 	for e, p := range s.Ledger.Statement(k, 0) {
 		switch label, _ := s.Ledger.Labels.Get(p.ID); {
 		case e.Time < h.At(left).Time:
-		case label == books.LabelAdjustment && e.Change < 0 &&
+		case label == books.LabelAdjustment && e.Change < 0 && mayBeDues(s, p) &&
 			(missed%e.Change == 0 || -e.Change > missed || s.YearEnv().DateOf(p).Day == last):
 			missed += e.Change
 		case label == books.LabelEstate, label == books.LabelWriteOff:
@@ -135,4 +136,11 @@ func lastMembership(d *Desk, who record.ID) (joined, left history.Ref) {
 		}
 	}
 	return joined, left
+}
+
+// mayBeDues reports whether a correction goes to the co-op, and names neither another payment nor another category.
+func mayBeDues(s *coop.State, p ledger.Payment) bool {
+	b, _ := s.Bank.Bookings.Get(p.ID)
+	return s.Ledger.IsFund(s.People, p.To) && !s.Books.Corrections.Has(p.ID) &&
+		(len(b.Split) == 0 || IsForDues(s, bank.Purpose{Split: b.Split}))
 }

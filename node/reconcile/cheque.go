@@ -16,7 +16,7 @@ const maxChequeDays = 184
 
 // After only a comma or a dash, the number must not look like the start of a date.
 var chequeText = regexp.MustCompile(`(?i)\b(?:s?check|ch[eè]que|chq|chk)` +
-	`(?:(?:[ .,:#–-]*(?:n[or°º]|number|paid|#))?[ .:#]*0*(\d+)|[ ,–-]+0*(\d{3,})(?:\s|$))`)
+	`(?:(?:[ .,:#–-]*(?:n[or°º]|number|paid|#)[ –-]*)?[ .:#]*0*(\d+)|[ ,–-]+0*(\d{3,})(?:[\s,:;)]|$))`)
 
 // chequeNumber returns the number in a text such as "Check #01042", or "".
 func chequeNumber(text string) string {

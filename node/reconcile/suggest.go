@@ -84,6 +84,9 @@ func (p *planner) suggest(m *Matcher, l *Line) {
 		return
 	}
 	other := last.Versions[0].Other
+	if l.Name == "" && (p.isParty(other) || !edition.Of(p.State.People).Books.NamesWhatItPays) {
+		return // many people's payments can have one text
+	}
 	if bank.CheckOther(p.State.People, p.State.Ledger, m.unit, l.Key.Amount, other) == nil {
 		l.Version, l.Evidence, l.Guess = bank.Version{Other: other}, BySender, true
 		p.latest[senderKey(l.Line)] = [2]bank.Key{last.Key}

@@ -55,11 +55,21 @@ func (b Books) addPaidWithoutTax(sums map[category.Code]int64, during dayRange) 
 			continue
 		}
 		paid, _ := b.paid(v)
-		for day, n := range paid {
-			if during.Contains(day) {
-				sums[code] += n
+		through := func(last bank.Day) (sum int64) {
+			total := v.Direct.Total
+			for c := range all.CreditsOf(v.ID) {
+				if c.Day <= last {
+					total += c.Direct.Total + b.acts.Allowances.Held(c.ID, c.Supplier)
+				}
 			}
+			for day, n := range paid {
+				if day <= last {
+					sum += n
+				}
+			}
+			return min(max(sum, min(total, 0)), max(total, 0)) // the rest pays other invoices
 		}
+		sums[code] += through(during.last) - through(during.first-1)
 	}
 }
 

@@ -119,7 +119,7 @@ func statedDay(v *View, p ledger.Payment) string {
 // payerAbsence returns [Payment.PayerAbsent] for a request.
 func payerAbsence(v *View, p ledger.Payment) string {
 	switch payer, _ := v.State.People.Members.Get(p.From); {
-	case v.State.Ledger.StatedDay(p) == 0:
+	case v.State.Ledger.StatedDay(p) == 0 && !(payer.Gone() && v.State.Ledger.IsFund(v.State.People, p.To)):
 	case p.Status == ledger.StatusPending && payer.WithoutDevice():
 		return "no-device"
 	case p.Status == ledger.StatusDeclined && payer.Gone() && facts.CorrectionOf(v.Desk, p) == record.ID{}:

@@ -229,7 +229,7 @@ func TestCreditNoteFollowsItsInvoice(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBilling(t)
-	nodetest.Decide([]string{"fund:Roof"}, k.ana.House, k.bo.House)
+	nodetest.Decide([]string{"fund:Roof,2 euro,Tiles"}, k.ana.House, k.bo.House)
 	id := k.do(wish.BookInvoice{Party: "Mill", New: true, Unit: "euro", Total: "59.50", Fund: "Roof", Category: new("rent"),
 		Tax: new("19")})
 	note := askBank(k.ana, api.InvoiceR, api.IDQ{ID: k.do(wish.BookInvoice{Party: "Mill", Total: "-11.90", Reduces: &id})})

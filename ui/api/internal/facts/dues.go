@@ -51,11 +51,7 @@ func CorrectionOf(d *desk.Desk, p ledger.Payment) record.ID {
 		return record.ID{}
 	}
 	day, k := bank.Day(s.Ledger.StatedDay(p)), ledger.AccountKey{Unit: p.Unit, Owner: p.From}
-	from, until := day.Time().UnixMilli(), (day + 1).Time().UnixMilli()
-	if day == 0 {
-		from, until = bank.Day(ledger.DayAt(p.Time)).Time().UnixMilli(), math.MaxInt64
-	}
-	for _, o := range s.Ledger.Between(k, time.UTC, from, until) {
+	for _, o := range s.Ledger.Between(k, time.UTC, day.Time().UnixMilli(), (day + 1).Time().UnixMilli()) {
 		label, _ := s.Ledger.Labels.Get(o.ID)
 		if label == books.LabelAdjustment && o.To == p.To && o.Amount == p.Amount && !s.Books.Corrections.Has(o.ID) {
 			return o.ID
