@@ -55,7 +55,7 @@ func (e Env) Adjust(b AdjustBody) error {
 		e.Books.Corrections.Put(id, b.Corrects)
 	}
 	if err == nil && b.Category != "" && e.Ledger.IsFund(e.People, b.From) != e.Ledger.IsFund(e.People, b.To) {
-		return e.Categorize(id, b.Category, b.Amount)
+		return e.Accounts.Categorize(id, b.Category, b.Amount)
 	}
 	return err
 }
@@ -106,4 +106,9 @@ func (e Env) checkAdjustable(id record.ID, unit string) error {
 		return reason.New("adjust/share-capital", id)
 	}
 	return reason.New("adjust/real-money", id)
+}
+
+// A categorizer gives a new payment a category.
+type categorizer interface {
+	Categorize(payment record.ID, code string, amount int64) error
 }

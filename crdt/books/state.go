@@ -81,8 +81,7 @@ type Env struct {
 	Act  record.ID // the record or decision that is being applied; zero for a query
 	Time int64     // Unix milliseconds of the record that is being applied; for display only
 
-	// Categorize gives a new payment a category. It is needed only for corrections.
-	Categorize func(payment record.ID, code string, amount int64) error
+	Accounts categorizer // needed only for corrections
 
 	// The following fields are needed only for dividends.
 	Years    YearAudits // may be nil

@@ -36,7 +36,7 @@ func booksEffect[B interface{ Check() error }](
 		apply: func(on Subjects, p Proposal, e Effect) error {
 			env := books.Env{People: on.People, Ledger: on.Ledger, Books: on.Books, Act: p.ID, Time: on.Time}
 			env.Years, env.Hours, env.Opened = on.Years.Years, on.Hours, p.Since
-			env.Categorize = on.Years.Categorize
+			env.Accounts = on.Years
 			if on.Wages != nil {
 				env.Suffrage = on.Wages
 			}

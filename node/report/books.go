@@ -22,7 +22,7 @@ type Books struct {
 	years year.Env
 	unit  string
 	zone  *time.Location // of the days on which sales end, or nil for this computer's
-	paid  PaidByDay      // nil unless tax goes by the day of payment
+	paid  *PaidByDay     // nil unless tax goes by the day of payment
 
 	suspense ledger.AccountKey
 	parts    *suspenseParts

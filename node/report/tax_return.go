@@ -47,7 +47,9 @@ type PaidByDay func(invoice.Invoice) (paid map[bank.Day]int64, assumed bank.Day)
 // Tax returns the tax from one day through another. Invoices count on their dates or, if paid is not nil, as far as
 // they are paid. For a sale to a customer, the date is that of the hand-over or of an earlier payment.
 func (b Books) Tax(first, last bank.Day, paid PaidByDay, local *time.Location) (r Tax) {
-	b.zone, b.paid = local, paid
+	if b.zone = local; paid != nil {
+		b.paid = &paid
+	}
 	during, start := dayRange{first, last}, b.acts.Invoices.Tax().From
 	for v := range b.acts.Invoices.From(record.ID{}) {
 		switch {

@@ -54,7 +54,7 @@ func (b Books) addPaidWithoutTax(sums map[category.Code]int64, during dayRange) 
 			v.Day < all.Tax().From || b.categoryAccount(code).Section != Income {
 			continue
 		}
-		paid, _ := b.paid(v)
+		paid, _ := (*b.paid)(v)
 		through := func(last bank.Day) (sum int64) {
 			total := v.Direct.Total
 			for c := range all.CreditsOf(v.ID) {
