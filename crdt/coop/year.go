@@ -58,6 +58,10 @@ func (s *step) yearAct() year.Env {
 func (s *step) dateDelivery(r *record.Record) {
 	if r.Kind == order.KindDeliver {
 		id, _ := order.NamedBy(r)
+		var b order.DeliverBody
+		if s.People.Has(member.SettledBooks) && s.People.DecodeBody(r, &b) == nil {
+			s.yearAct().ShiftDelivery(id, b.DayShift)
+		}
 		s.yearAct().Delivered(id)
 	}
 }

@@ -166,6 +166,9 @@ type DeliverBody struct {
 	Arrivals []Arrival `field:"2"` // sorted by article
 	Weights  []Weight  `field:"3"` // sorted by article, then by member
 	Amend    bool      `field:"4"` // keeps what earlier records stated about other articles and portions
+
+	// DayShift is 1 or -1 if the co-op's time zone puts the delivery a day later or earlier than UTC does.
+	DayShift int64 `field:"5,since=5"`
 }
 
 // SettleBody settles an order. It repeats the totals that its author reviewed, so that a concurrent

@@ -74,7 +74,13 @@ func (e Env) accountingDay(c *ledger.Change, b bank.Booking, in period) (day ban
 		day = cmp.Or(e.DeliveryDay(c.Payment.For), day)
 	}
 	early := day == in.first && in.opened <= recorded && recorded < day // a statement shows no day in the future
-	return day, day != recorded && !early
+	ownDay := strings.HasPrefix(c.Label, "order/") || strings.HasPrefix(c.Label, "levy/") && day == in.last
+	return day, (day != recorded || ownDay && e.isZoned()) && !early
+}
+
+// isZoned reports whether the rules allow for local days that differ from those in UTC.
+func (e Env) isZoned() bool {
+	return e.People.Has(member.SettledBooks) && e.People.Bylaws.Text(member.TimeZone) != ""
 }
 
 // reversedBy returns the payment that a new one reverses or adjusts, or zero.
@@ -107,12 +113,24 @@ func (e Env) Delivered(order record.ID) {
 	}
 }
 
+// ShiftDelivery moves the day of an order that is about to be [Env.Delivered] by at most one.
+func (e Env) ShiftDelivery(order record.ID, days int64) {
+	if days != 0 && !e.Years.deliveries.Has(order) {
+		e.Years.deliveries.Put(ledger.PartyOf(order), bank.Day(cmp.Compare(days, 0)))
+	}
+}
+
 // DeliveryDay returns the day on which an order's delivery was first recorded, or its pickup day if that is earlier.
 // It returns 0 if the order was not delivered.
 func (e Env) DeliveryDay(order record.ID) bank.Day {
 	day, _ := e.Years.deliveries.Get(order)
 	if pickup := e.Orders.PlanOf(order).Pickup; pickup != 0 {
-		return min(day, dayAt(pickup))
+		day = min(day, dayAt(pickup))
+	}
+	if e.isZoned() {
+		if shift, ok := e.Years.deliveries.Get(ledger.PartyOf(order)); ok {
+			return min(max(day+shift, 1), bank.MaxDay)
+		}
 	}
 	return day
 }

@@ -31,7 +31,7 @@ type State struct {
 	changes    table.Table[changeKey, int64]  // what each month added to a balance
 	flows      table.Table[Flow, Total]
 	strays     table.Table[strayKey, int64]     // numbers of payments; see [State.Strays]
-	deliveries table.Table[record.ID, bank.Day] // by order, the day of its first delivery record
+	deliveries table.Table[record.ID, bank.Day] // by order, the day of its first delivery; see [Env.ShiftDelivery]
 
 	kept
 }

@@ -5,7 +5,9 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
+	"coop/crdt/bank"
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
@@ -142,7 +144,7 @@ func (w DeliverOrder) Statements(a *Author) (all []Statement, err error) {
 	}
 	// A first delivery has nothing to replace, except what another buyer is entering concurrently.
 	first := o.Status == order.Closed && edition.Of(a.State.People).Orders.CustomerBaskets
-	body := order.DeliverBody{Order: o.ID, Amend: w.Add || first}
+	body := order.DeliverBody{Order: o.ID, Amend: w.Add || first, DayShift: a.deliveryShift(o)}
 	base, _, err := a.State.Orders.WithDelivery(body)
 	if err != nil {
 		return nil, err
@@ -200,6 +202,18 @@ func (w DeliverOrder) Statements(a *Author) (all []Statement, err error) {
 		}
 	}
 	return slices.Concat(deliveryStatements(body, arrivals), w.requote(a.State, o, finder), extras), nil
+}
+
+// deliveryShift returns the [order.DeliverBody.DayShift] of an order whose delivery is recorded now.
+func (a *Author) deliveryShift(o order.Order) int64 {
+	if !edition.Of(a.State.People).Books.DatedPayments {
+		return 0
+	}
+	at := a.Now
+	if pickup := a.State.Orders.PlanOf(o.ID).Pickup; pickup != 0 && pickup < at.UnixMilli() {
+		at = time.UnixMilli(pickup)
+	}
+	return int64(bank.DayOf(at.In(desk.ZoneOf(a.State.People))) - bank.DayOf(at.UTC()))
 }
 
 // requote returns the records that keep the prices with tax of a valid delivery exact; see [order.Article.Quote].
@@ -285,7 +299,7 @@ func deliveryStatements(whole order.DeliverBody, arrivals map[uint32]order.Arriv
 	}
 	size := func(n uint32) int { return fieldsSize(byArticle[n]) }
 	for i, run := range splitForBodies(slices.Sorted(maps.Keys(byArticle)), size) {
-		body := order.DeliverBody{Order: whole.Order, Amend: whole.Amend || i > 0}
+		body := order.DeliverBody{Order: whole.Order, Amend: whole.Amend || i > 0, DayShift: whole.DayShift}
 		for _, n := range run {
 			body.Arrivals = append(body.Arrivals, byArticle[n].Arrivals...)
 			body.Weights = append(body.Weights, byArticle[n].Weights...)

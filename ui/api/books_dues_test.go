@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"coop/crdt/bank"
+	"coop/crdt/books"
 	"coop/crdt/category"
 	"coop/crdt/ledger"
 	"coop/crdt/proposal"
@@ -283,5 +284,28 @@ func TestClassPausesItsDues(t *testing.T) {
 		k.do(wish.ClosePeriod{Period: "1", Early: true})
 		k.bo.Does(wish.ClosePeriod{Period: "1", Early: true})
 		k.wantBilled(pause, askBank(k.bo, api.LeviesR, api.WhoQ{}).Levies, "[]")
+	}
+}
+
+func TestOrderCountsOnItsLocalDayAndDividendNamesALateOne(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	for _, zone := range []string{"Pacific/Kiritimati", "Pacific/Pago_Pago"} { // one always has another day than UTC
+		k := newBookkeeping(t)
+		nodetest.Decide([]string{"bylaw:time-zone=" + zone}, k.ana.House, k.bo.House)
+		today := k.ana.Now().In(desk.ZoneOf(k.ana.See().State.People)).Format(time.DateOnly)
+		k.pass(wish.ProposePeriods{Title: "Periods", First: today[:7], Months: 1})
+		id := k.do(wish.OpenOrder{SupplierFile: millList("1.50"), Title: "Flour"})
+		k.do(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "rye", Count: "1"}}})
+		k.do(wish.CloseOrder{Order: id})
+		k.do(wish.DeliverOrder{Order: id})
+		k.do(wish.ClosePeriod{Period: "1", Early: true})
+		k.bo.Does(wish.ClosePeriod{Period: "1", Early: true})
+		nodetest.AwaitSame(k.ana.House, k.bo.House)
+		dividend := proposal.NewEffect(proposal.EffectDividend, books.DividendBody{Unit: "euro", From: 1, To: 1})
+		p := proposal.Proposal{Status: proposal.StatusOpen, Effects: []proposal.Effect{dividend}}
+		k.wantBilled("the caution", facts.Cautions(k.ana.See(), p)[0].Code, "caution/settled-later")
+		k.do(wish.SettleOrder{Order: id})
+		k.wantBilled(zone, askBank(k.ana, api.StatementR, api.StatementQ{Unit: "euro"}).Movements[0].Day, today)
 	}
 }

@@ -241,6 +241,9 @@ var booksMessages = Table{
 	"caution/no-periods": {
 		Text: "nothing is charged until the co-op has accounting periods, so propose those too",
 	},
+	"caution/settled-later": {
+		Text: "these orders were not settled in time, and count towards the next dividend: {0}",
+	},
 	"caution/owed": {Text: "{0} still owes {1} for orders, which is not in their balance"},
 	"caution/past-periods": {
 		Text: "every current member will be charged dues for all periods since {0}, even if they joined later or " +

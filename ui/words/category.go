@@ -17,7 +17,7 @@ var categoryWording = wording{
 			Hint: "have it confirmed first, and then mark this entry as returned",
 		},
 		"bank/no-top-up": {
-			Text: "{0} has no confirmed top-up that this entry could return",
+			Text: "{0} has no top-up that this entry could return. A waiting one must be confirmed first",
 			Hint: "a return is money paid out of the same bank account, for at least the top-up's amount",
 		},
 		"bank/purposes": {Text: "the record's categories do not match its entries"},

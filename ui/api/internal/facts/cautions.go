@@ -264,6 +264,9 @@ func dividendCautions(d *desk.Desk, b books.DividendBody) (all []*reason.Reason)
 			workers = append(workers, e.Worker)
 		}
 	}
+	if late := settledAfter(d, last, b.Unit); late != nil && !b.Hours {
+		all = append(all, reason.New("caution/settled-later", late))
+	}
 	if workers != nil {
 		all = append(all, reason.New("caution/unconfirmed-hours", workers))
 	}

@@ -7,7 +7,9 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/books"
 	"coop/crdt/ledger"
+	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/crdt/year"
 	"coop/node/desk"
 )
 
@@ -58,4 +60,23 @@ func CorrectionOf(d *desk.Desk, p ledger.Payment) record.ID {
 		}
 	}
 	return record.ID{}
+}
+
+// settledAfter returns the titles of the orders that were delivered in a closed period, but not charged in it.
+func settledAfter(d *desk.Desk, p books.Period, unit string) (titles []string) {
+	s := d.State
+	for id, o := range s.Orders.Orders.All() {
+		if m := year.MonthOf(s.YearEnv().DeliveryDay(id)); o.Unit != unit || m < p.First || m >= p.Until {
+			continue
+		}
+		late := o.Status == order.Delivered
+		for who := range s.Orders.Receipts(id) {
+			charge, _ := s.Ledger.Payments.Get(ledger.DerivedID(id, order.LabelCharge, who))
+			late = late || charge.Time > p.Time
+		}
+		if late {
+			titles = append(titles, o.Title)
+		}
+	}
+	return titles
 }
