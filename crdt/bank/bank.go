@@ -21,6 +21,7 @@ import (
 	"slices"
 	"time"
 
+	"coop/crdt/category"
 	"coop/crdt/ledger"
 	"coop/crdt/record"
 	"coop/crdt/table"
@@ -183,6 +184,9 @@ type State struct {
 	reserved    table.Table[record.ID, reservation] // by correction
 	entryFunds  table.Table[record.ID, record.ID]   // by entry, unless it is the treasury's
 	signedEarly table.Table[record.ID, Day]         // see [State.SignedEarly]; its only key is zero
+
+	// Requested has the category of each bill's request, in which its payment and refunds are booked.
+	Requested table.Table[record.ID, category.Code]
 }
 
 // Tables lists the state's tables, so that package coop can create, clone and serialize it.
@@ -209,7 +213,7 @@ func (s *State) AnyOrderTables() []table.Any {
 
 // SettledTables is like [State.Tables], for the tables that [member.SettledBooks] added.
 func (s *State) SettledTables() []table.Any {
-	return []table.Any{&s.linesByDebt, &s.reserved, &s.entryFunds, &s.signedEarly}
+	return []table.Any{&s.linesByDebt, &s.reserved, &s.entryFunds, &s.signedEarly, &s.Requested}
 }
 
 // SignedEarly returns the last day of the years that were signed or final when the co-op adopted

@@ -147,8 +147,9 @@ func (e Env) WeightIn(b DividendBody, n PeriodNumber, who record.ID) int64 {
 		p, _ := e.Books.Periods.Get(n)
 		return e.minutesIn(b, who, p.First.Start(), p.Until.Start()) - e.votelessMinutes(b, who, p)
 	}
-	f, _ := e.Books.Figures.Get(FiguresKey{Period: n, Account: ledger.AccountKey{Unit: b.Unit, Owner: who}})
-	return b.Weight(f)
+	k := FiguresKey{Period: n, Account: ledger.AccountKey{Unit: b.Unit, Owner: who}}
+	f, _ := e.Books.Figures.Get(k)
+	return addCapped(b.Weight(f), e.Books.backdatedPurchases(k))
 }
 
 // Plan computes the portions of a dividend that the decision e.Act would make now, sorted by member. It

@@ -1,9 +1,11 @@
 package year
 
 import (
+	"cmp"
 	"slices"
 
 	"coop/crdt/bank"
+	"coop/crdt/books"
 	"coop/crdt/category"
 	"coop/crdt/ledger"
 	"coop/crdt/record"
@@ -48,20 +50,38 @@ func (e Env) File() {
 			return 0
 		}
 		var b bank.Booking
-		if c.Label != "" { // a transfer has no booking yet
+		if c.Label != "" {
 			b, _ = e.Bank.Bookings.Get(c.Payment.ID)
+		} else { // a transfer has no booking yet
+			b = e.bookAsRequested(c.Payment)
 		}
 		day, fixed := e.accountingDay(c, b, in)
 		date := Date{Day: day, Counts: e.countingDay(c, b, day)}
 		e.fileNew(c, e.filingFor(b, date))
 		if day < in.first || day > in.last {
 			addTo(e.Years.strays, strayKey{Period: in.number, Month: MonthOf(day)}, 1)
+			periods := books.Env{People: e.People, Ledger: e.Ledger, Books: e.Books, Years: e.Years}
+			periods.Backdate(c.Payment, MonthOf(date.Counts))
 		}
 		if fixed || date.Late() { // the statements of an audited year stay as they were, like its accounts
 			return int64(date.Counts)
 		}
 		return 0
 	})
+}
+
+// bookAsRequested books a new transfer that pays a bill, or refunds such a payment, in the bill's category. It returns
+// zero for any other.
+func (e Env) bookAsRequested(p ledger.Payment) (b bank.Booking) {
+	if e.Bank.Requested.Len() == 0 {
+		return b
+	}
+	refunded, _ := e.Ledger.Payments.Get(p.Reverses)
+	if code, ok := e.Bank.Requested.Get(cmp.Or(refunded.Request, p.Request)); ok {
+		b.Split = category.Whole(code, p.Amount)
+		e.Bank.Bookings.Put(p.ID, b)
+	}
+	return b
 }
 
 // filingFor returns the filing of a payment with the booking b. A reversal cannot cancel a payment of a final year, so
