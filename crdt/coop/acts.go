@@ -149,6 +149,7 @@ var additions = []struct {
 	{feature: member.SettledBooks, tables: func(a *Acts) []table.Any { return a.Books.InstructionTables() }},
 	{feature: member.SettledOrders, tables: func(a *Acts) []table.Any { return a.Sales.HistoryTables() }},
 	{feature: member.SettledOrders, tables: func(a *Acts) []table.Any { return a.Shop.EmptiesTables() }},
+	{feature: member.SettledBooks, tables: func(a *Acts) []table.Any { return a.Years.ShiftTables() }},
 }
 
 // subjectTables returns the added tables that belong to no part.

@@ -116,7 +116,7 @@ func (e Env) Delivered(order record.ID) {
 // ShiftDelivery moves the day of an order that is about to be [Env.Delivered] by at most one.
 func (e Env) ShiftDelivery(order record.ID, days int64) {
 	if days != 0 && !e.Years.deliveries.Has(order) {
-		e.Years.deliveries.Put(ledger.PartyOf(order), bank.Day(cmp.Compare(days, 0)))
+		e.Years.shifts.Put(order, bank.Day(cmp.Compare(days, 0)))
 	}
 }
 
@@ -127,10 +127,8 @@ func (e Env) DeliveryDay(order record.ID) bank.Day {
 	if pickup := e.Orders.PlanOf(order).Pickup; pickup != 0 {
 		day = min(day, dayAt(pickup))
 	}
-	if e.isZoned() {
-		if shift, ok := e.Years.deliveries.Get(ledger.PartyOf(order)); ok {
-			return min(max(day+shift, 1), bank.MaxDay)
-		}
+	if shift, ok := e.Years.shifts.Get(order); ok && e.isZoned() {
+		return min(max(day+shift, 1), bank.MaxDay)
 	}
 	return day
 }

@@ -31,7 +31,8 @@ type State struct {
 	changes    table.Table[changeKey, int64]  // what each month added to a balance
 	flows      table.Table[Flow, Total]
 	strays     table.Table[strayKey, int64]     // numbers of payments; see [State.Strays]
-	deliveries table.Table[record.ID, bank.Day] // by order, the day of its first delivery; see [Env.ShiftDelivery]
+	deliveries table.Table[record.ID, bank.Day] // by order, the day of its first delivery
+	shifts     table.Table[record.ID, bank.Day] // by order; see [Env.ShiftDelivery]
 
 	kept
 }
@@ -45,6 +46,9 @@ func (s *State) Tables() []table.Any {
 func (s *State) Indexes() []table.Any {
 	return []table.Any{&s.filings, &s.changes, &s.flows, &s.strays, &s.deliveries}
 }
+
+// ShiftTables is like [State.Tables], for the table that rules version 5 added.
+func (s *State) ShiftTables() []table.Any { return []table.Any{&s.shifts} }
 
 // Env is the state on which the rules of this package work.
 type Env struct {
