@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"iter"
 
+	"coop/crdt/category"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/reason"
@@ -18,6 +19,9 @@ type BillBody struct {
 	Lines  []BillLine `field:"4"`
 	To     record.ID  `field:"5"` // a fund, or the co-op for its treasury; zero for the author
 	Source record.ID  `field:"6"` // a hash of the file that it was read from, or zero; each is used only once
+
+	Day      int64         `field:"7,since=5"` // on which its payments count, as in [ledger.DatedBody], or 0
+	Category category.Code `field:"8,since=5"` // of its payments to the treasury or a fund, or empty
 }
 
 // BillLine is one person's part of a bill.
@@ -52,6 +56,8 @@ func (e Env) bill(by member.Member, b BillBody) error {
 	switch {
 	case len(b.Lines) == 0 || len(b.Lines) > MaxBillLines:
 		return reason.New("bill/lines", MaxBillLines)
+	case bill.To == by.ID && b.Category != "":
+		return reason.New("bill/category")
 	case bill.To == by.ID:
 	case !e.Ledger.IsFund(e.People, bill.To):
 		return reason.New("fund/none", bill.To.Short())
@@ -70,6 +76,13 @@ func (e Env) bill(by member.Member, b BillBody) error {
 			ID: id, By: by.ID, From: l.From, To: bill.To, Unit: b.Unit, Amount: l.Amount,
 			Note: cmp.Or(l.Note, b.Note), For: b.For, Time: e.Time,
 		}))
+		if err == nil && b.Day != 0 {
+			err = e.Ledger.StateDay(id, b.Day, e.Time)
+		}
+		if err == nil && b.Category != "" {
+			err = e.Categories.Check(b.Category)
+			e.Bank.Requested.Put(id, b.Category)
+		}
 		if err != nil {
 			return err
 		}

@@ -58,16 +58,29 @@ func (s *State) StatedDay(p Payment) int64 {
 	return day
 }
 
+// StateDay gives a day to a request from [State.AddRequest]. signed is the time of its record, in Unix milliseconds.
+func (s *State) StateDay(request record.ID, day, signed int64) error {
+	err := checkStatedDay(day, signed)
+	if err == nil {
+		s.stated.Put(request, day)
+	}
+	return err
+}
+
+// checkStatedDay allows for an author whose day is one ahead of UTC, and for a trial, which has no time.
+func checkStatedDay(day, signed int64) error {
+	if day < 1 || day > maxDay || signed != 0 && day > signed/millisPerDay+1 {
+		return reason.New("payment/day")
+	}
+	return nil
+}
+
 func (a act) dated() error {
 	var b DatedBody
 	if err := a.people.DecodeBody(a.r, &b); err != nil {
 		return err
 	}
-	// The author's day can be one ahead of UTC. A trial has no time.
-	if b.Day < 1 || b.Day > maxDay || a.r.Time != 0 && b.Day > a.r.Time/millisPerDay+1 {
-		return reason.New("payment/day")
-	}
-	if err := checkMoney(b.Amount, b.Note); err != nil {
+	if err := cmp.Or(checkStatedDay(b.Day, a.r.Time), checkMoney(b.Amount, b.Note)); err != nil {
 		return err
 	}
 	p := a.newPayment(b.Unit, b.Amount, b.Note)

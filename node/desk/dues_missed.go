@@ -1,11 +1,13 @@
 package desk
 
 import (
+	"cmp"
 	"slices"
 
 	"coop/crdt/bank"
 	"coop/crdt/books"
 	"coop/crdt/coop"
+	"coop/crdt/fund"
 	"coop/crdt/history"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
@@ -35,7 +37,7 @@ func (d *Desk) duesGaps(y year.Year) (gaps []Gap) {
 // billGaps lists the co-op's bills of a year that are not fully answered. They count only when they are paid.
 func (d *Desk) billGaps(y year.Year) (gaps []Gap) {
 	for b := range d.State.Funds.AllBills() {
-		if !d.State.Ledger.IsFund(d.State.People, b.To) || !y.Contains(dayAt(b.Time)) {
+		if !d.State.Ledger.IsFund(d.State.People, b.To) || !y.Contains(d.BillDay(b)) {
 			continue
 		}
 		open := reason.Amount{Unit: b.Unit}
@@ -49,6 +51,12 @@ func (d *Desk) billGaps(y year.Year) (gaps []Gap) {
 		}
 	}
 	return gaps
+}
+
+// BillDay returns the day that a bill states, or else that on which it was sent.
+func (d *Desk) BillDay(b fund.Bill) bank.Day {
+	request, _ := d.State.Ledger.Payments.Get(b.Requests[0])
+	return cmp.Or(bank.Day(d.State.Ledger.StatedDay(request)), dayAt(b.Time))
 }
 
 // MissedDues returns a former member's dues for the periods that were mostly over when they left, and do not charge

@@ -7,6 +7,7 @@ import (
 
 	"coop/crdt/fund"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
@@ -23,6 +24,8 @@ type SendBill struct {
 	Unit     string     `json:"unit,omitempty"`     // defaults to the unit named in an amount, or the co-op's first
 	To       string     `json:"to,omitempty"`       // "treasury" or a fund, for treasurers; defaults to the user
 	For      string     `json:"for,omitempty"`      // the ID of a related listing or proposal
+	Day      string     `json:"day,omitempty"`      // on which its payments count, as YYYY-MM-DD; by default when paid
+	Category string     `json:"category,omitempty"` // a code, a name or a number, if the co-op gets the money
 	BatchFile
 }
 
@@ -52,6 +55,9 @@ func (w SendBill) Body(d *desk.Desk) (b fund.BillBody, err error) {
 			return b, err
 		}
 	}
+	if err := w.readBooking(&Author{Desk: d}, &b); err != nil {
+		return b, err
+	}
 	rows, err := w.rows(billColumns...)
 	if err != nil {
 		return b, err
@@ -78,6 +84,28 @@ func (w SendBill) Body(d *desk.Desk) (b fund.BillBody, err error) {
 		}
 	}
 	return b, err
+}
+
+// readBooking sets the day and the category of b.
+func (w SendBill) readBooking(a *Author, b *fund.BillBody) error {
+	if strings.TrimSpace(w.Day+w.Category) == "" {
+		return nil
+	}
+	if err := a.State.People.Need(member.DatedPayments); err != nil {
+		return err
+	}
+	if strings.TrimSpace(w.Day) != "" {
+		day, err := a.readPaymentDay(w.Day)
+		if b.Day = int64(day); err != nil {
+			return err
+		}
+	}
+	if strings.TrimSpace(w.Category) == "" {
+		return nil
+	}
+	c, err := desk.FindCategory(a.State, w.Category)
+	b.Category = c.Code
+	return err
 }
 
 func billsPerson(b fund.BillBody, who record.ID) bool {

@@ -53,7 +53,11 @@ var booksWriters = map[string]writer{
 	fund.KindRoundClose: rarely(on(openRounds, func(_ *Actor, r fund.Round) any { return fund.NameBody{ID: r.ID} })),
 	fund.KindBill: rarely(func(a *Actor) any {
 		lines := []fund.BillLine{{From: a.randomPerson(), Amount: a.amount()}}
-		return fund.BillBody{Unit: a.unit(), Note: "Rent", To: a.fund(), Lines: lines}
+		b := fund.BillBody{Unit: a.unit(), Note: "Rent", To: a.fund(), Lines: lines}
+		if a.People.Has(member.DatedPayments) && lines[0].Amount%2 == 0 {
+			b.Day, b.Category = ledger.DayAt(a.Now)-lines[0].Amount%40, category.Sales
+		}
+		return b
 	}),
 	fund.KindJournal: rarely(func(a *Actor) any {
 		leg := func(from, to record.ID) fund.Leg {

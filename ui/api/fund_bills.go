@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"coop/crdt/bank"
+	"coop/crdt/category"
 	"coop/crdt/fund"
 	"coop/crdt/ledger"
 	"coop/crdt/record"
@@ -34,7 +35,10 @@ type (
 		Time   time.Time  `json:"time"`
 		Lines  []BillLine `json:"lines,omitempty"`
 
-		Warnings []*Said `json:"warnings,omitempty"` // in a preview, what was guessed about the file
+		Day      string    `json:"day,omitempty"` // on which its payments count, as YYYY-MM-DD, if it states one
+		Category *Category `json:"category,omitempty"`
+
+		Warnings []*Said `json:"warnings,omitempty"` // in a preview, the doubts about the file and the day
 	}
 
 	// BillLine is one person's part of a bill.
@@ -114,7 +118,20 @@ func getBill(v *View, q IDQ) (Bill, error) {
 	if err != nil {
 		return Bill{}, err
 	}
-	return billWithLines(v, b, billRequests(v, b)), nil
+	requests := billRequests(v, b)
+	out := billWithLines(v, b, requests)
+	code, _ := v.State.Bank.Requested.Get(requests[0].ID)
+	v.fillBillBooking(&out, bank.Day(v.State.Ledger.StatedDay(requests[0])), code)
+	return out, nil
+}
+
+func (v *View) fillBillBooking(out *Bill, day bank.Day, code category.Code) {
+	if day != 0 {
+		out.Day = day.String()
+	}
+	if code != "" {
+		out.Category = new(v.category(code))
+	}
 }
 
 func previewBill(v *View, w wish.SendBill) (Bill, error) {
@@ -130,7 +147,11 @@ func previewBill(v *View, w wish.SendBill) (Bill, error) {
 	}
 	bill := fund.Bill{By: v.Me.ID, To: cmp.Or(b.To, v.Me.ID), Unit: b.Unit, Note: b.Note, Time: v.Now.UnixMilli()}
 	out := billWithLines(v, bill, requests)
+	v.fillBillBooking(&out, bank.Day(b.Day), b.Category)
 	out.Warnings = v.tableWarnings(w)
+	if doubt := v.DayWarning(bank.Day(b.Day)); b.Day != 0 && doubt != nil {
+		out.Warnings = append(out.Warnings, v.localize(doubt))
+	}
 	return out, nil
 }
 

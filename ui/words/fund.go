@@ -100,6 +100,11 @@ var fundMessages = Table{
 	"bill/person-twice":  {Text: "{0} is listed twice", Hint: "add the amounts up in one line", Status: Usage},
 	"bill/to-oneself":    {Text: "you can't bill yourself", Hint: "remove your own line", Status: Usage},
 	"bill/no-amount":     {Text: "the amount for {0} is missing", Status: Usage},
+	"bill/category": {
+		Text:   "only a bill on behalf of the co-op can have a category",
+		Hint:   "choose the treasury or a fund as the recipient, or leave the category out",
+		Status: Usage,
+	},
 	"bill/one-unit": {
 		Text:   "this bill is in {0}, so it can't have an amount in {1}",
 		Hint:   "send a separate bill for each currency",

@@ -109,6 +109,8 @@ coop bill send --file january.csv --unit euro --note "January vegetables" --dry-
 	c.Flags().StringVar(&w.Amount, "amount", "", "the amount for everyone who has none of their own")
 	c.Flags().BoolVar(&w.Everyone, "everyone", false, "include every member")
 	c.Flags().StringVar(&w.To, "to", "", `for treasurers: collect for "treasury" or a fund`)
+	c.Flags().StringVar(&w.Day, "day", "", "the day on which the payments count, as YYYY-MM-DD (default: when paid)")
+	c.Flags().StringVar(&w.Category, "category", "", "with --to: the category of the income")
 	return c
 }
 
@@ -134,6 +136,12 @@ func printBill(t *cli.Terminal, b api.Bill) {
 		t.Tr("recipient"), t.AccountName(b.To),
 		t.Tr("amount"), t.Tr("%s, of which %s is paid", t.Sum(b.Total, b.Unit), t.Sum(b.Paid, b.Unit)),
 	)
+	if b.Day != "" {
+		t.PrintFields(t.Tr("date"), b.Day)
+	}
+	if b.Category != nil {
+		t.PrintFields(t.Tr("category"), b.Category.Name)
+	}
 	var rows [][]string
 	for _, l := range b.Lines {
 		rows = append(rows, []string{l.Who.Name, t.Number(l.Amount), t.Unit(b.Unit), t.Cell(l.Status),

@@ -57,6 +57,8 @@ type batchForm struct {
 	Payers, Payees []api.Who // the accounts that a leg can name, apart from the treasury
 	Legs           []int     // the numbers of the rows for legs
 	Encodings      []string
+	Today          string
+	Categories     []api.Category
 }
 
 // batchReview shows what a [batchForm] would send. Bill or Entry is set.
@@ -79,7 +81,7 @@ func showBatchForm(file, title string) func(*api.View, *kit.Visit) (kit.Page, er
 		d := batchForm{
 			Unit: shared.LikeliestCurrency(desk.Units(v.State)), People: shared.TradingPeople(v, true),
 			Funds:     funds.Funds,
-			Encodings: charset.Names(),
+			Encodings: charset.Names(), Today: r.Today(), Categories: v.Categories(),
 		}
 		d.Payers = slices.Concat(d.People, ownersOfKind(v, ledger.OwnerSupplier, ledger.OwnerSuspense))
 		d.Payees = slices.Concat(d.Payers, ownersOfKind(v, ledger.OwnerFund))
@@ -142,7 +144,7 @@ func batchCommand(v *kit.Visit) (wish.Wish, error) {
 	}
 	w := wish.SendBill{
 		Note: v.Typed("note"), Unit: v.Typed("unit"), To: v.Typed("to"), Amount: v.Typed("amount"), BatchFile: file,
-		Everyone: v.Typed("amount") != "",
+		Everyone: v.Typed("amount") != "", Day: v.Typed("day"), Category: v.Typed("category"),
 	}
 	for _, f := range v.FilledFields("owes-") {
 		w.Lines = append(w.Lines, wish.BillLine{Who: f.Name, Amount: f.Value})

@@ -46,7 +46,7 @@ var fundSubject = kit.Subject{
 		"expense/short": {"amount"}, "expense/too-large": {"amount"}, "fund/name-length": {"title"},
 		"fund/name-reserved": {"title"}, "fund/no-note": {"note"}, "fund/other-unit": {"unit"},
 		"record/too-long": {"note"}, "round/over-allowance": {"pledge-*"}, "round/target": {"target"},
-		"round/title-taken": {"title"}, "expense/day": {"day"},
+		"round/title-taken": {"title"}, "expense/day": {"day"}, "bill/category": {"category"},
 	},
 	Parts: map[string]menu.Part{
 		"/expenses": menu.Expenses, "/bills": menu.Bills, "/rounds": menu.Rounds, "/books/funds": menu.Books,

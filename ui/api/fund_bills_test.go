@@ -1,0 +1,36 @@
+package api_test
+
+import (
+	"testing"
+
+	"coop/internal/tier"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func TestBillCountsOnItsDayInItsCategory(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBookkeeping(t)
+	day := k.ana.Now().AddDate(-1, 0, 0).Format("2006") + "-12-20"
+	send := wish.SendBill{Note: "Heating", Day: day, Category: "services",
+		Lines: []wish.BillLine{{Who: "Bo", Amount: "20 euro"}}}
+	k.ana.Refuses(send, "bill/category")
+	send.To = "treasury"
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "50", Other: "Bo"})
+	bill := askBank(k.ana, api.BillR, api.IDQ{ID: k.do(send)})
+	k.wantBilled("the bill", bill.Day+" "+bill.Category.Code, day+" services")
+	income := func() (all []string) {
+		nodetest.AwaitSame(k.ana.House, k.bo.House)
+		for _, f := range askBank(k.ana, api.YearReportR, api.YearReportQ{Year: day[:4]}).Income.Lines {
+			all = append(all, f.Key+" "+f.Amount)
+		}
+		return all
+	}
+	k.wantBilled("before it is paid", income(), "[]")
+	paid := k.bo.Does(wish.Accept{Payment: bill.Lines[0].Request.String()})
+	k.wantBilled("paid in the next year", income(), "[income/category/services 20.00]")
+	k.do(wish.Reverse{Payment: paid.String(), Amount: "5"})
+	k.wantBilled("after a refund", income(), "[income/category/services 15.00]")
+}
