@@ -222,6 +222,10 @@ func TestCreditNoteFromElsewhereReducesItsInvoice(t *testing.T) {
 		k.wantBilled("for the other", due(), "[62.00 595.00]")
 		k.do(wish.WithdrawInvoice{Invoice: note})
 		k.wantBilled("without it", due(), "[300.00 595.00]")
+		made, err := k.ana.client.Do(t.Context(), wish.BookInvoice{Issued: issued, Party: party, Number: new("C-2"), Total: "-5"})
+		if err != nil || len(made.Warnings) != 1 || made.Warnings[0].Code != "invoice/unnamed" {
+			t.Errorf("a note without its invoice gave %v, %v", made.Warnings, err)
+		}
 	}
 }
 

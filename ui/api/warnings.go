@@ -2,6 +2,7 @@ package api
 
 import (
 	"coop/crdt/reason"
+	"coop/internal/edition"
 	"coop/ui/api/internal/facts"
 )
 
@@ -26,6 +27,12 @@ func (v *View) addWarnings(out *Made) {
 		}
 	}
 	v.warnOfWages(out)
+	v.warnOfCreditNote(out)
+	if b, ok := v.State.Funds.Bills.Get(out.ID); ok {
+		if doubt := v.DayWarning(v.BillDay(b)); doubt != nil {
+			out.Warnings = append(out.Warnings, v.localize(doubt))
+		}
+	}
 	if late := v.PostedLate(out.ID); late != nil {
 		out.Warnings = append(out.Warnings, v.localize(late))
 	}
@@ -36,5 +43,21 @@ func (v *View) addWarnings(out *Made) {
 	if period, waits := facts.PeriodAwaitingWitness(v.Desk, out.ID); waits {
 		out.NeedsWitness = true
 		out.Warnings = append(out.Warnings, v.localize(reason.New("period/needs-witness", uint32(period))))
+	}
+}
+
+// warnOfCreditNote says that the invoice of a credit note is assumed, if it could have named one.
+func (v *View) warnOfCreditNote(out *Made) {
+	all := &v.State.Invoices
+	note, _ := all.Invoices.Get(out.ID)
+	if note.Direct.Total >= 0 || all.Bills.Has(note.ID) || all.DebtOf(note.ID) != note.ID ||
+		!edition.Of(v.State.People).Books.NamesWhatItPays {
+		return
+	}
+	for of := range all.From(note.Supplier) {
+		if all.CanReduce(note, of) {
+			out.Warnings = append(out.Warnings, v.localize(reason.New("invoice/unnamed")))
+			return
+		}
 	}
 }

@@ -93,6 +93,11 @@ var invoiceWording = wording{
 			Text: "this invoice has no order", Hint: "coop invoice correct {0}", Status: Usage,
 		},
 		"invoice/no-number": {Text: "enter the number of the invoice that was issued", Status: Usage},
+		"invoice/unnamed": {
+			Text: "this credit note names no invoice, so Coop assumes one. That can change which invoices earlier " +
+				"payments seem to have paid",
+			Hint: "correct the credit note and give the number of its invoice",
+		},
 		"invoice/reduces": {
 			Status: Usage,
 			Text:   "this cannot be a credit note for {0q}",
