@@ -127,7 +127,10 @@ func (s *State) linked(index table.Index, under record.ID) iter.Seq[Entry] {
 func (s *State) Between(worker record.ID, first, last bank.Day) iter.Seq[Entry] {
 	return func(yield func(Entry) bool) {
 		for l := range s.active.From(table.Link{Under: worker, Rank: int64(first)}) {
-			if e, _ := s.Entries.Get(l.ID); l.Under != worker || e.Day > last || !yield(e) {
+			if l.Under != worker || l.Rank > int64(last) {
+				return
+			}
+			if e, _ := s.Entries.Get(l.ID); !yield(e) {
 				return
 			}
 		}

@@ -2,11 +2,13 @@ package desk
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 
 	"coop/crdt/bank"
 	"coop/crdt/coop"
 	"coop/crdt/history"
+	"coop/crdt/hours"
 	"coop/crdt/invoice"
 	"coop/crdt/lazy"
 	"coop/crdt/member"
@@ -113,13 +115,26 @@ func (d *Desk) billClientsTasks() (list TaskList) {
 	}
 	month, _ := MonthAround(d.Today())
 	for _, c := range d.State.Clients.Clients.All() {
-		if x := d.DraftInvoice(c, month-1); d.isDue(x) && !d.isIdle(x) {
+		if d.needsBilling(c, month-1) {
 			what := reason.New("task/bill-clients", (month - 1).String())
 			list.add(Task{What: what, Dismiss: dismissKey(TaskBillClients, month)})
 			break
 		}
 	}
 	return list
+}
+
+// needsBilling reports whether a client has anything to bill up to a day. Their first unbilled month usually decides
+// that, unless a correction may cancel its hours.
+func (d *Desk) needsBilling(c client.Client, through bank.Day) bool {
+	items := slices.Collect(d.State.Hours.Unbilled.Between(c.ID, 1, through))
+	if len(items) > 0 && !slices.ContainsFunc(items, func(item hours.Item) bool { return item.Minutes < 0 }) {
+		if _, last := MonthAround(items[0].Day); last < through && len(d.DraftInvoice(c, last).Lines) > 0 {
+			return true
+		}
+	}
+	x := d.DraftInvoice(c, through)
+	return d.isDue(x) && !d.isIdle(x)
 }
 
 // overdueInvoiceTasks has a task for each invoice. A dismissed one returns every two weeks.

@@ -2,6 +2,7 @@ package desk
 
 import (
 	"slices"
+	"sync"
 
 	"coop/crdt/bank"
 	"coop/crdt/hours"
@@ -30,6 +31,9 @@ func (d *Desk) doubtRetainer(x InvoiceDraft) *reason.Reason {
 		same := func(p invoice.Price) bool { return text.Same(p.Text, l.Text) }
 		return !l.Time && !slices.ContainsFunc(x.Terms.Prices, same)
 	}
+	recent := sync.OnceValue(func() []invoice.Invoice {
+		return slices.Collect(firstOf(all.From(x.Client.ID), maxSinceCancelled))
+	})
 	for _, l := range x.Lines {
 		month, last := MonthAround(l.First)
 		conflicts := isHourly
@@ -38,7 +42,7 @@ func (d *Desk) doubtRetainer(x InvoiceDraft) *reason.Reason {
 		} else if l.Time || !slices.Contains(x.Months, month) || !x.hasRetainer(month) {
 			continue
 		}
-		for v := range firstOf(all.From(x.Client.ID), maxSinceCancelled) {
+		for _, v := range recent() {
 			if v.Day < month {
 				continue
 			}

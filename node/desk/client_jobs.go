@@ -124,13 +124,16 @@ func (d *Desk) Clashes(visits []client.Visit) [][]*reason.Reason {
 	return all
 }
 
-func (d *Desk) isAway(who record.ID, day bank.Day) bool {
-	for e := range d.State.Hours.Between(who, day, day) {
+func (d *Desk) isAway(who record.ID, day bank.Day) bool { return d.daysAway(who, day, day) != nil }
+
+// daysAway returns the days in a range on which a worker has leave or is sick.
+func (d *Desk) daysAway(who record.ID, first, last bank.Day) (days []bank.Day) {
+	for e := range d.State.Hours.Between(who, first, last) {
 		if d.State.Hours.PurposeOf(e).Kind.Absent() {
-			return true
+			days = append(days, e.Day)
 		}
 	}
-	return false
+	return days
 }
 
 // WithoutHours returns those of some visits that have begun and lack hours, each with only the workers concerned. Hours
@@ -222,9 +225,15 @@ func (d *Desk) staffVisitTasks() (list TaskList) {
 	if !client.MayPlan(d.State.People, d.Me) {
 		return list
 	}
-	listed := map[record.ID]bool{}
-	for _, v := range d.Visits(record.ID{}, d.Today(), d.Today()+visitDaysAhead) {
-		away := func(who record.ID) bool { return d.isAway(who, v.Day) }
+	first, last := d.Today(), d.Today()+visitDaysAhead
+	listed, absent := map[record.ID]bool{}, map[record.ID][]bank.Day{}
+	for _, v := range d.Visits(record.ID{}, first, last) {
+		away := func(who record.ID) bool {
+			if _, known := absent[who]; !known {
+				absent[who] = d.daysAway(who, first, last)
+			}
+			return slices.Contains(absent[who], v.Day)
+		}
 		if v.Cancelled || listed[v.Job.ID] ||
 			len(v.Workers) > 0 && len(v.Declined) == 0 && !slices.ContainsFunc(v.Workers, away) {
 			continue
