@@ -10,6 +10,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/client"
 	"coop/internal/wage"
 	"coop/node/desk"
 )
@@ -86,7 +87,7 @@ type (
 		Weeks  []PayWeek `json:"weeks"` // each week that touches the month
 	}
 
-	// PayWeek is a worker's confirmed work and travel in a whole week, whichever list pays them.
+	// PayWeek is a worker's work and travel in a whole week: what the list has, and what is confirmed in other months.
 	PayWeek struct {
 		From string `json:"from"` // a Monday, as YYYY-MM-DD
 		To   string `json:"to"`   // the Sunday
@@ -267,7 +268,7 @@ func (v *View) paySlips(l desk.PayList) ([]PaySlip, PayFigures) {
 		total.add(slip, work, left, paid)
 		out := PaySlip{ID: wage.DebtID(l.ID(), slip.Worker), Who: v.who(slip.Worker)}
 		out.PayFigures = v.payFigures(l, slip.Worker, row)
-		out.Weeks = v.payWeeks(l, slip.Worker)
+		out.Weeks = v.payWeeks(l, slip.Worker, work)
 		m, _ := v.State.People.Members.Get(slip.Worker)
 		if out.Name = m.Name; work.Back != 0 {
 			out.BackPay = v.amount(work.Back, l.Unit)
@@ -282,13 +283,27 @@ func (v *View) paySlips(l desk.PayList) ([]PaySlip, PayFigures) {
 	return all, v.payFigures(l, record.ID{}, total)
 }
 
-func (v *View) payWeeks(l desk.PayList, worker record.ID) (all []PayWeek) {
-	s, from, end := v.State, l.Month().Start(), (l.Month() + 1).Start()
-	for from = from.AddDate(0, 0, -(int(from.Weekday())+6)%7); from.Before(end); from = from.AddDate(0, 0, 7) {
-		until, day := from.AddDate(0, 0, 7), bank.DayOf(from)
-		minutes := s.Hours.Worked(worker, from, until, s.People.Acts) +
-			s.Hours.Spent(worker, string(hours.Travel), from, until, s.People.Acts)
-		all = append(all, PayWeek{day.String(), (day + 6).String(), worked(minutes)})
+// payWeeks takes the days of the list's month from a slip's work, so that later corrections cannot contradict it.
+func (v *View) payWeeks(l desk.PayList, worker record.ID, work desk.Work) (all []PayWeek) {
+	sheet, acts := &v.State.Hours, v.State.People.Acts
+	first, last := desk.MonthAround(l.Day)
+	listed := map[bank.Day]int64{}
+	for _, item := range work.Items {
+		if e, _ := sheet.Entries.Get(item.Entry); !sheet.PurposeOf(e).Kind.Absent() {
+			listed[item.Day] += item.Minutes
+		}
+	}
+	for monday := first - bank.Day(client.Weekday(first)); monday <= last; monday += 7 {
+		var minutes int64
+		for day := monday; day < monday+7; day++ {
+			if from, until := day.Time(), (day + 1).Time(); day < first || day > last {
+				minutes += sheet.Worked(worker, from, until, acts) +
+					sheet.Spent(worker, string(hours.Travel), from, until, acts)
+			} else {
+				minutes += listed[day]
+			}
+		}
+		all = append(all, PayWeek{monday.String(), (monday + 6).String(), worked(minutes)})
 	}
 	return all
 }

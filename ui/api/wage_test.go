@@ -271,6 +271,7 @@ func TestFurtherPaydaysTakeTheirHours(t *testing.T) {
 		return slices.ContainsFunc(gaps, func(g api.YearGap) bool { return g.What.Code == "gap/pay-hours" })
 	}
 	k.wantBilled("the year lacks hours", lacksHours(), "true")
+	k.wantBilled("a week that the list lacks", k.payList("2020-01").Slips[0].Weeks[2].Hours, "0:00")
 	k.bookPay("2020-01", wish.WageFigures{Who: "Bo", Gross: "384"})
 	k.wantBilled("the next draft", k.slips("2020-02"), "[]")
 	k.wantBilled("the year still lacks hours", lacksHours(), "false")
