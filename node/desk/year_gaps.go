@@ -23,6 +23,9 @@ type Gap struct {
 	Unit  string    // set for [GapCategory] and [GapSales]
 }
 
+// Advisory reports whether an auditor can sign a year as complete in spite of g.
+func (g Gap) Advisory() bool { return g.Kind == GapSales || g.Kind == GapDues || g.Kind == GapTax }
+
 // The kinds of gaps.
 const (
 	GapReconcile = "reconcile" // an account is not reconciled to the last day

@@ -4,7 +4,6 @@ import (
 	"iter"
 	"math"
 	"slices"
-	"strings"
 
 	"coop/crdt/bank"
 	"coop/crdt/category"
@@ -12,6 +11,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/edition"
+	"coop/internal/wage"
 	"coop/node/desk"
 	"coop/node/statement"
 )
@@ -146,7 +146,7 @@ func (p *planner) mayBeTypedFor(known bank.Line, l *Line) bool {
 	other := known.Versions[0].Other
 	isPay := p.State.Ledger.KindOf(other) == ledger.OwnerPay
 	if l.Evidence != "" {
-		toWorker := isPay && strings.HasSuffix(desk.NameOf(p.State, other), ": "+desk.NameOf(p.State, l.Other))
+		toWorker := l.Other != record.ID{} && other == wage.AccountID(l.Other)
 		return (l.Other == other || toWorker) && !l.Purpose().ForSale()
 	}
 	forSale := saleOf(&p.State.Bank, known.Key) != record.ID{}

@@ -2,6 +2,7 @@ package wish
 
 import (
 	"slices"
+	"sync"
 
 	"coop/crdt/order"
 	"coop/crdt/reason"
@@ -80,7 +81,8 @@ func (w DeliverOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
 			}
 		}
 	}
-	all = slices.Concat(all, w.doubtOtherPortions(d, o, weights), w.doubtPounds(d, o, finder))
+	after := sync.OnceValue(func() []order.Lot { return lotsAfter(d, o, w) })
+	all = slices.Concat(all, w.doubtOtherPortions(d, o, weights, after), w.doubtPounds(finder, after))
 	if !w.Add && d.State.Orders.KeepsSettled(o) && !d.State.Orders.HasHandOuts(o) {
 		all = append(all, droppedWeights(lots, weights)...)
 	}

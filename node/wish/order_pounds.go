@@ -4,12 +4,10 @@ import (
 	"math"
 	"slices"
 	"strings"
-	"sync"
 
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/internal/scale"
-	"coop/node/desk"
 )
 
 // The rules count goods by the pound in pieces, and add what the portions weigh beyond those. A buyer states what
@@ -58,8 +56,7 @@ func keepPounds(before, after []order.Lot, arrivals map[uint32]order.Arrival, co
 }
 
 // doubtPounds asks for the portions' weights where a stated weight would otherwise be rounded to whole pounds.
-func (w DeliverOrder) doubtPounds(d *desk.Desk, o order.Order, finder *articleFinder) (all []*reason.Reason) {
-	after := sync.OnceValue(func() []order.Lot { return lotsAfter(d, o, w) })
+func (w DeliverOrder) doubtPounds(finder *articleFinder, after func() []order.Lot) (all []*reason.Reason) {
 	unmeasured := func(c order.Claim) bool { return c.Measured == 0 && c.Count > 0 }
 	for _, typed := range w.Arrivals {
 		i, err := finder.find(typed.Code)

@@ -98,11 +98,13 @@ func droppedWeights(lots []order.Lot, weights []order.Weight) (all []*reason.Rea
 
 // doubtOtherPortions names those whose portion changes only because of other people's weights. That happens when too
 // little has arrived.
-func (w DeliverOrder) doubtOtherPortions(d *desk.Desk, o order.Order, weights []order.Weight) (all []*reason.Reason) {
+func (w DeliverOrder) doubtOtherPortions(
+	d *desk.Desk, o order.Order, weights []order.Weight, delivered func() []order.Lot,
+) (all []*reason.Reason) {
 	if len(weights) == 0 {
 		return nil
 	}
-	after := lotsAfter(d, o, w)
+	after := delivered()
 	w.Weights = nil
 	before := d.State.Orders.Allocate(o).Lots
 	if len(w.Arrivals) > 0 || !w.Add {

@@ -36,7 +36,7 @@ func (w SignYear) Statements(a *Author) ([]Statement, error) {
 	}
 	var kinds []string
 	for _, g := range a.YearGaps(y) {
-		if g.Kind == desk.GapSales || g.Kind == desk.GapDues || g.Kind == desk.GapTax {
+		if g.Advisory() {
 			continue
 		} else if !w.Incomplete {
 			return nil, reason.New("year/incomplete", y.Name(), g.What)
