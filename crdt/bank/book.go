@@ -8,6 +8,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/table"
 )
 
 // KindBook is the kind of record that signs lines and a closing balance.
@@ -35,6 +36,8 @@ type LineBody struct {
 	Reassign bool `field:"6"`
 	// Of is set in the first signature of a part. See [Key.Part].
 	Of Whole `field:"7,since=4"`
+	// Signer limits discarding to that person's version, so that it cannot take away one that its author has not seen.
+	Signer record.ID `field:"8,since=5"`
 }
 
 // Signed returns the body that signs a version of the line k. The zero version discards the line.
@@ -116,7 +119,7 @@ func (b *booking) signLine(line LineBody, p Purpose) error {
 	k := Key{Account: b.account.ID, Day: line.Day, Amount: line.Amount, N: line.N}
 	mine := Version{By: b.by, Other: line.Other, Payout: line.Payout}
 	if line.Reassign {
-		return b.signReassignment(k, mine, p)
+		return b.signReassignment(k, mine, p, line.Signer)
 	}
 	if line.Of != (Whole{}) {
 		if err := b.divide(k, line.Of); err != nil {
@@ -136,7 +139,9 @@ func (b *booking) signLine(line LineBody, p Purpose) error {
 		return err
 	}
 	if discard {
-		b.stopWaiting(k)
+		if !b.dropVersion(b.Waiting, k, line.Signer) {
+			b.stopWaiting(k)
+		}
 		return nil
 	}
 	if err := b.checkLine(k, mine, p); err != nil {
@@ -155,6 +160,18 @@ func (b *booking) signLine(line LineBody, p Purpose) error {
 	}
 	b.Waiting.Put(k, b.addVersion(k, versions, mine, p))
 	return nil
+}
+
+// dropVersion removes one signer's version of a line, and reports whether others remain. If none would, or if signer
+// is zero, it changes nothing.
+func (b *booking) dropVersion(lines table.Table[Key, []Version], k Key, signer record.ID) bool {
+	versions, _ := lines.Get(k)
+	rest := slices.DeleteFunc(slices.Clone(versions), func(v Version) bool { return v.By == cmp.Or(signer, v.By) })
+	if len(rest) > 0 {
+		lines.Put(k, rest)
+		b.propose(k, rest, b.SignedPurpose(k, b.by))
+	}
+	return len(rest) > 0
 }
 
 // checkSigner fails if someone who is not a treasurer discards a line, or starts one without being allowed to.

@@ -27,7 +27,8 @@ func (k Key) Reassignment() record.ID {
 
 // signReassignment records the author's new version of an unidentified line, and reassigns the line if a second
 // signer agrees. It does nothing for any other line, so that a late signature fails none of the record's other lines.
-func (b *booking) signReassignment(k Key, mine Version, p Purpose) error {
+// discarded is the [LineBody.Signer].
+func (b *booking) signReassignment(k Key, mine Version, p Purpose, discarded record.ID) error {
 	suspense := SuspenseID(b.people.Coop)
 	if l, _ := b.Line(k); !l.Unidentified(suspense) {
 		return nil
@@ -37,6 +38,8 @@ func (b *booking) signReassignment(k Key, mine Version, p Purpose) error {
 	switch err := b.checkSigner(discard, waiting); {
 	case err != nil:
 		return err
+	case discard && b.dropVersion(b.Reassigning, k, discarded):
+		return nil
 	case discard:
 		b.Reassigning.Delete(k)
 		b.proposed.Delete(k)

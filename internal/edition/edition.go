@@ -76,50 +76,52 @@ func ordersIn(rules int64) Orders {
 
 // Books describes payments, the bank and the accounts.
 type Books struct {
-	Kept            bool // there are funds, bank accounts and limits on balances
-	FinalRefunds    bool // a refund cannot be refunded
-	DatedPayments   bool // a payment can state its day
-	Categories      bool // entries say what they were for
-	Attachments     bool // entries, proposals and meetings can have files
-	Invoices        bool // invoices and credit notes are recorded
-	Correctable     bool // signers can describe and correct entries and opening balances
-	KnownImports    bool // an entry says which import it came from
-	PaysAnyone      bool // an entry can pay any party or claim, also of a former member
-	SharedCashBox   bool // several sellers can enter equal amounts into one cash box
-	NamesWhatItPays bool // an entry names the invoices, claims or dues that it pays
-	RepeatsImports  bool // an import that was undone can be repeated
-	ReservesPayouts bool // money that the bank paid to a member is reserved
-	EntriesOfFunds  bool // an entry without money can belong to any fund
-	DuesAtEnd       bool // a period that closes late charges those who were members at its end
-	RecoversDebts   bool // a leaver's credit that the co-op keeps reduces what was written off
-	Years           bool // entries have accounting days, and members adopt a year's accounts
-	SignsGaps       bool // an auditor's signature names the gaps that it accepts
-	Hours           bool // hours are recorded and confirmed
-	Clients         bool // hours can be for clients, billed and paid
+	Kept             bool // there are funds, bank accounts and limits on balances
+	FinalRefunds     bool // a refund cannot be refunded
+	DatedPayments    bool // a payment can state its day
+	Categories       bool // entries say what they were for
+	Attachments      bool // entries, proposals and meetings can have files
+	Invoices         bool // invoices and credit notes are recorded
+	Correctable      bool // signers can describe and correct entries and opening balances
+	KnownImports     bool // an entry says which import it came from
+	PaysAnyone       bool // an entry can pay any party or claim, also of a former member
+	SharedCashBox    bool // several sellers can enter equal amounts into one cash box
+	NamesWhatItPays  bool // an entry names the invoices, claims or dues that it pays
+	RepeatsImports   bool // an import that was undone can be repeated
+	ReservesPayouts  bool // money that the bank paid to a member is reserved
+	EntriesOfFunds   bool // an entry without money can belong to any fund
+	DuesAtEnd        bool // a period that closes late charges those who were members at its end
+	RecoversDebts    bool // a leaver's credit that the co-op keeps reduces what was written off
+	DiscardsVersions bool // discarding a waiting entry keeps what others have signed for its line
+	Years            bool // entries have accounting days, and members adopt a year's accounts
+	SignsGaps        bool // an auditor's signature names the gaps that it accepts
+	Hours            bool // hours are recorded and confirmed
+	Clients          bool // hours can be for clients, billed and paid
 }
 
 func booksIn(rules int64) Books {
 	return Books{
-		Kept:            member.Bookkeeping.In(rules),
-		FinalRefunds:    member.FinalRefunds.In(rules),
-		DatedPayments:   member.DatedPayments.In(rules),
-		Categories:      member.Categories.In(rules),
-		Attachments:     member.Attachments.In(rules),
-		Invoices:        member.Invoices.In(rules),
-		Correctable:     member.EntryCorrections.In(rules),
-		KnownImports:    member.BooksInAnyOrder.In(rules),
-		PaysAnyone:      member.BooksInAnyOrder.In(rules),
-		SharedCashBox:   member.CustomerBaskets.In(rules),
-		NamesWhatItPays: member.SettledBooks.In(rules),
-		RepeatsImports:  member.SettledBooks.In(rules),
-		ReservesPayouts: member.SettledBooks.In(rules),
-		DuesAtEnd:       member.SettledBooks.In(rules),
-		RecoversDebts:   member.SettledBooks.In(rules),
-		EntriesOfFunds:  member.SettledBooks.In(rules),
-		Years:           member.FinancialYears.In(rules),
-		SignsGaps:       member.KeptYears.In(rules),
-		Hours:           member.HoursWorked.In(rules),
-		Clients:         member.ClientWork.In(rules),
+		Kept:             member.Bookkeeping.In(rules),
+		FinalRefunds:     member.FinalRefunds.In(rules),
+		DatedPayments:    member.DatedPayments.In(rules),
+		Categories:       member.Categories.In(rules),
+		Attachments:      member.Attachments.In(rules),
+		Invoices:         member.Invoices.In(rules),
+		Correctable:      member.EntryCorrections.In(rules),
+		KnownImports:     member.BooksInAnyOrder.In(rules),
+		PaysAnyone:       member.BooksInAnyOrder.In(rules),
+		SharedCashBox:    member.CustomerBaskets.In(rules),
+		NamesWhatItPays:  member.SettledBooks.In(rules),
+		RepeatsImports:   member.SettledBooks.In(rules),
+		ReservesPayouts:  member.SettledBooks.In(rules),
+		DuesAtEnd:        member.SettledBooks.In(rules),
+		DiscardsVersions: member.SettledBooks.In(rules),
+		RecoversDebts:    member.SettledBooks.In(rules),
+		EntriesOfFunds:   member.SettledBooks.In(rules),
+		Years:            member.FinancialYears.In(rules),
+		SignsGaps:        member.KeptYears.In(rules),
+		Hours:            member.HoursWorked.In(rules),
+		Clients:          member.ClientWork.In(rules),
 	}
 }
 

@@ -215,6 +215,10 @@ func (bankSubject) readNews(r *newsReader, n News, kind string, ref history.Ref)
 				r.readBankLine(n, bank.Key{Account: b.Account, Day: l.Day, Amount: l.Amount, N: l.N})
 			}
 		}
+		isMine := func(l bank.LineBody) bool { return l.Signer == r.Me.ID && l.Other == record.ID{} }
+		if _, rejected := r.State.Problem(n.ID); !rejected && n.by != r.Me.ID && slices.ContainsFunc(b.Lines, isMine) {
+			r.notify(n, WhyYours, b.Account, reason.New("news/entries-discarded", n.by, b.Account))
+		}
 	case bank.KindPayoutDecline:
 		b, _ := decodeFields[bank.DeclineBody](r.Load(ref))
 		p, ok := r.postedBy(n, ledger.DerivedID(b.Payout, bank.LabelPayoutDeclined, record.ID{}))

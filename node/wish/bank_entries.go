@@ -256,6 +256,20 @@ func (w DiscardBankEntries) Statements(a *Author) ([]Statement, error) {
 	})
 }
 
+// signerToDiscard returns the [bank.LineBody.Signer] that discards s. That is zero where several people have signed
+// the same, and for someone who can only retract their own line.
+func (a *Author) signerToDiscard(s desk.BankSignature) record.ID {
+	versions, _ := a.State.Bank.Waiting.Get(s.Key)
+	if s.Reassign {
+		versions, _ = a.State.Bank.Reassigning.Get(s.Key)
+	}
+	if !edition.Of(a.State.People).Books.DiscardsVersions || !a.Me.Holds(member.Treasurer) ||
+		len(versions) > 1 && !s.Disputed {
+		return record.ID{}
+	}
+	return s.By
+}
+
 // signEach signs, for each of the typed entries, the version that choose returns. Lines come before balances.
 func (a *Author) signEach(typed []string, choose func(desk.BankSignature) (bank.Version, error)) ([]Statement, error) {
 	if len(typed) == 0 {
@@ -285,6 +299,9 @@ func (a *Author) signEach(typed []string, choose func(desk.BankSignature) (bank.
 			balances = append(balances, bookStatements(bank.BookBody{Account: s.Account, Closing: closing})...)
 		} else {
 			line := lineToBook{LineBody: s.Sign(v), Purpose: a.SignedPurpose(s)}
+			if v == (bank.Version{}) {
+				line.Signer = a.signerToDiscard(s)
+			}
 			byAccount[s.Account] = append(byAccount[s.Account], line)
 		}
 	}
