@@ -238,7 +238,7 @@ func finalBalance(t *cli.Terminal, balances []api.Balance) string {
 	case all == nil:
 		return t.Tr("Your balance is zero.")
 	case owes:
-		return t.Tr("Your balance is %s. You owe the negative amount, and cannot settle it after leaving.", t.List(all))
+		return t.Tr("Your balance is %s. You will still owe the negative amount after leaving.", t.List(all))
 	}
 	return t.Tr("Your balance is %s. You cannot spend it after leaving.", t.List(all))
 }
