@@ -68,10 +68,23 @@ func IsForDues(s *coop.State, p bank.Purpose) bool {
 	return slices.ContainsFunc(p.Split, func(part category.Part) bool { return resemblesDues(s, part) })
 }
 
+const rentReceived category.Code = "rent-received"
+
+// IsRent reports whether a line with this purpose counts as rent that the co-op has received.
+func IsRent(p bank.Purpose) bool {
+	return slices.ContainsFunc(p.Split, func(part category.Part) bool { return part.Category == rentReceived })
+}
+
+// PaysDues reports whether a person is charged any dues.
+func PaysDues(s *coop.State, who record.ID) bool {
+	m, _ := s.People.Members.Get(who)
+	return m.Full() && slices.ContainsFunc(s.BooksEnv().LeviesOf(who), func(l ledger.Levy) bool { return l.Amount > 0 })
+}
+
 // resemblesDues reports whether a part is membership fees, or rent within a fifth of some dues. Housing co-ops charge
 // their members' rent as dues, but may have other tenants.
 func resemblesDues(s *coop.State, part category.Part) bool {
-	if part.Category != "rent-received" {
+	if part.Category != rentReceived {
 		return part.Category == category.Dues
 	}
 	near := func(dues int64) bool { return 5*max(dues-part.Amount, part.Amount-dues) < dues }

@@ -89,8 +89,8 @@ func (p *planner) suggestDues(m *Matcher, l *Line, in Input) {
 	_, decided := m.senders[senderKey(l.Line)]
 	unexplained := l.Evidence == "" && !decided ||
 		l.Evidence == BySender && l.Other == p.State.People.Coop && len(l.Purpose().Split) == 0
-	if l.Key.Amount < 0 || l.Name == "" || !unexplained && !desk.IsForDues(p.State, l.Purpose()) ||
-		!desk.ChargesDues(p.State, p.Account.Unit, l.Key.Day) {
+	if l.Key.Amount < 0 || l.Name == "" || !desk.ChargesDues(p.State, p.Account.Unit, l.Key.Day) ||
+		!unexplained && !p.countsAsDues(l) {
 		return
 	}
 	named, n := p.membersNamed(l.Name), l.Key.Amount
@@ -108,6 +108,18 @@ func (p *planner) suggestDues(m *Matcher, l *Line, in Input) {
 	l.Doubt = reason.New("doubt/dues-of", l.Other)
 }
 
+// countsAsDues reports whether a line's category is the income that dues are. Rent of any amount is, if it has the name
+// of a member who is charged dues, or if its sender has paid as much as those before.
+func (p *planner) countsAsDues(l *Line) bool {
+	if fits := desk.IsForDues(p.State, l.Purpose()); fits || !desk.IsRent(l.Purpose()) {
+		return fits
+	}
+	paysDues := func(who record.ID) bool { return desk.PaysDues(p.State, who) }
+	wasDues := func(k bank.Key) bool { return desk.IsForDues(p.State, p.State.Bank.PurposeOf(k)) }
+	return slices.ContainsFunc(p.membersNamed(l.Name), paysDues) ||
+		slices.ContainsFunc(p.history[senderKey(l.Line)], wasDues)
+}
+
 // finishDoubt drops the doubt about a line that is not new, and warns of a new one that may count twice.
 func (p *planner) finishDoubt(l *Line) {
 	if l.Status != New && l.Status != Unmatched {
@@ -115,4 +127,8 @@ func (p *planner) finishDoubt(l *Line) {
 		return
 	}
 	l.Doubt = cmp.Or(p.owed.CountsTwice(p.State, l.Key, l.Other, l.Purpose()), l.Doubt, p.doubtTyped(l))
+	if l.Doubt == nil && l.Key.Amount > 0 && desk.IsRent(l.Purpose()) &&
+		desk.ChargesDues(p.State, p.Account.Unit, l.Key.Day) && p.countsAsDues(l) {
+		l.Doubt = reason.New("doubt/dues")
+	}
 }

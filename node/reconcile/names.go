@@ -52,3 +52,9 @@ func shareWord(a, b string) bool {
 
 // otherName reports whether two names are known, and have nothing in common.
 func otherName(a, b string) bool { return a != "" && b != "" && a != b && !shareWord(a, b) }
+
+// shareInitial reports whether a name of one word may be the initial in another, as "Ben" in "B JONES".
+func shareInitial(short, full string) bool {
+	words := nameWords(short)
+	return len(words) == 1 && slices.Contains(nameWords(full), string([]rune(words[0])[0]))
+}

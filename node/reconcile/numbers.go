@@ -112,12 +112,19 @@ func (g group) number() {
 	for _, l := range g.lines {
 		signedFor[l.Other] = g.take(l, signedFor[l.Other])
 	}
-	g.numberByParty()
-	for _, l := range g.lines {
-		numbered := l.Key.N != 0
+	g.numberByParty(sameName, shareWord)
+	unsure := slices.DeleteFunc(slices.Clone(g.lines), func(l *Line) bool { return l.Key.N != 0 })
+	g.numberByParty(shareInitial)
+	var assumed []string
+	for _, l := range unsure {
 		all = g.take(l, all)
-		if party := g.unnotedParty(l.Key); !numbered && otherName(party, l.Name) {
-			l.Resembles = cmp.Or(l.Resembles, party)
+		if party := g.unnotedParty(l.Key); otherName(party, l.Name) {
+			l.Resembles, assumed = cmp.Or(l.Resembles, party), append(assumed, party)
+		}
+	}
+	for _, l := range unsure {
+		if l.Key.N == 0 && assumed != nil && l.Evidence != ByReference && !l.typed.Separate {
+			l.Doubt = cmp.Or(l.Doubt, reason.New("doubt/which-equal", assumed[:min(len(assumed), maxAssumedNames)]))
 		}
 	}
 	for _, known := range g.known {
@@ -133,8 +140,11 @@ func (g group) number() {
 	}
 }
 
-// numberByParty gives a line the number of a known line whose counter-account has its name.
-func (g group) numberByParty() {
+// maxAssumedNames is how many counter-accounts a doubt about equal lines lists.
+const maxAssumedNames = 10
+
+// numberByParty gives a line the number of a known line whose counter-account has its name, by one of the comparisons.
+func (g group) numberByParty(comparisons ...func(party, name string) bool) {
 	byName := map[string][]bank.Key{}
 	for _, known := range g.known {
 		if name := strings.Join(nameWords(g.unnotedParty(known.Key)), " "); name != "" {
@@ -145,7 +155,7 @@ func (g group) numberByParty() {
 	if len(byName) > maxNames {
 		return
 	}
-	for _, fits := range []func(a, b string) bool{sameName, shareWord} {
+	for _, fits := range comparisons {
 		for _, name := range slices.Sorted(maps.Keys(byName)) {
 			for _, l := range g.lines {
 				if l.Key.N == 0 && fits(name, l.Name) {

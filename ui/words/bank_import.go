@@ -50,6 +50,10 @@ var bankImportWording = wording{
 			Text: "dues count as income when Coop charges them, so this may count twice. If it pays a member's " +
 				"dues, assign it to that member",
 		},
+		"doubt/which-equal": {
+			Text: "the books have equal entries of this day for {0}, and Coop assumes that this is the one they " +
+				"lack. To be sure, assign each of the equal entries to its sender",
+		},
 		"doubt/maybe-dues": {
 			Text: "this may be the dues of {0}. If so, assign it to them",
 		},

@@ -210,9 +210,7 @@ func pastPeriodCautions(d *desk.Desk, effects []proposal.Effect) []*reason.Reaso
 }
 
 func chargesDues(d *desk.Desk) bool {
-	return slices.ContainsFunc(d.State.People.Voters(), func(who record.ID) bool {
-		return slices.ContainsFunc(d.State.BooksEnv().LeviesOf(who), func(l ledger.Levy) bool { return l.Amount > 0 })
-	})
+	return slices.ContainsFunc(d.State.People.Voters(), func(who record.ID) bool { return desk.PaysDues(d.State, who) })
 }
 
 // overduePeriodCautions warns that people who join or change class would pay for a period that is over, but not closed.

@@ -1,0 +1,68 @@
+package api_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"coop/internal/tier"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func TestPartOfTheRentIsNotIncomeTwice(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBookkeeping(t)
+	k.startDues() // of 15 euro
+	row := func(amount, name string) string {
+		return fmt.Sprintf("%s,%s,%s,,rent-received", k.ana.Now().UTC().Format("2006-01-02"), amount, name)
+	}
+	l := k.importLine(row("6", "Bo"), "")
+	k.wantBilled("from a member", []any{l.Other.Name, l.Guess, l.Doubt.Code}, "[Bo true doubt/dues-of]")
+	k.importLine(row("15", "R SMITH"), "")
+	k.wantBilled("from a usual sender", k.importLine(row("7", "R SMITH"), "").Doubt.Code, "doubt/dues")
+	k.wantBilled("from another tenant", k.importLine(row("90", "Bike shop"), "").Doubt == nil, "true")
+}
+
+func TestDiscardingAVersionKeepsTheOther(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBookkeeping(t)
+	waiting := func() (all []string) {
+		nodetest.AwaitSame(k.ana.House, k.bo.House)
+		for _, e := range k.current().Waiting {
+			all = append(all, e.By[0].Name+" "+e.Other.Name)
+		}
+		return all
+	}
+	k.ana.Does(wish.EnterBankLine{Account: "Current", Amount: "150", Other: "treasury"})
+	waiting()
+	k.bo.Does(wish.AssignBankEntry{Entry: k.current().Waiting[0].ID.String(), Other: "suspense"})
+	both := waiting()
+	k.ana.Does(wish.DiscardBankEntries{Entries: []string{k.current().Waiting[0].ID.String()}})
+	k.wantBilled("after discarding her own", waiting(), fmt.Sprint(both[1:2]))
+	k.ana.Does(wish.DiscardBankEntries{Entries: []string{k.current().Waiting[0].ID.String()}})
+	k.wantBilled("after discarding his", waiting(), "[]")
+	news := askBank(k.bo, api.NewsR, api.Nothing{}).News
+	told := slices.ContainsFunc(news, func(n api.News) bool { return n.What.Code == "news/entries-discarded" })
+	k.wantBilled("he is told", told, "true")
+}
+
+func TestTheMissingOneOfEqualPaymentsIsAGuess(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBookkeeping(t)
+	day := nodetest.Ask(k.ana.House, (*desk.Desk).Today).String()
+	k.importLine(day+",380,B JONES,,", "Bo")
+	for names, want := range map[[2]string]int{{"A SMITH", "B JONES"}: 0, {"X SMITH", "Y JONES"}: 1} {
+		file := fmt.Sprintf("Date,Amount,Name\n%s,380,%s\n%[1]s,380,%[3]s\n", day, names[0], names[1])
+		q := api.BankImportQ{Account: "Current", File: []byte(file), DryRun: true}
+		q.Layout.Signs = "keep"
+		lines := askBank(k.bo, api.BankImportR, q).Lines
+		missing := lines[want]
+		k.wantBilled(names[0], []any{missing.Status, missing.Doubt != nil, lines[1-want].Resembles}, "[unmatched true Bo]")
+	}
+}
