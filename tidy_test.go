@@ -106,7 +106,7 @@ var layers = map[string][]string{
 	"node":                            {"internal/seal", "internal/sealed", "internal/health", "node/files", "node/customer", "node/internal/trustee", "node/reminder", "node/zone", "node/reconcile", "node/attention", "node/backup", "node/cacher", "node/clock", "node/courier", "node/eraser", "node/desk", "node/once", "node/oracle", "node/past", "node/vigil", "node/wish", "node/store", "node/keys", "node/photos", "node/picture", "node/places", "sync/replica", "sync/wire", "crdt/"},
 	"node/charset":                    {"crdt/reason"},
 	"node/pricelist":                  {"node/internal/tabular", "crdt/amount", "crdt/arith", "crdt/ledger", "crdt/listing", "crdt/order", "crdt/reason", "crdt/text", "node/charset", "node/sheet"},
-	"node/reconcile":                  {"node/desk", "node/statement", "crdt/"},
+	"node/reconcile":                  {"node/desk", "node/statement", "crdt/", "internal/wage"},
 	"node/sheet":                      {"crdt/listing", "crdt/reason", "node/charset"},
 	"node/internal/tabular":           {"crdt/amount", "crdt/reason", "crdt/text", "node/sheet"},
 	"node/statement":                  {"node/internal/tabular", "crdt/amount", "crdt/reason", "node/charset", "node/sheet"},
