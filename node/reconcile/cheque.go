@@ -15,7 +15,7 @@ import (
 const maxChequeDays = 184
 
 // After only a comma or a dash, the number must not look like the start of a date.
-var chequeText = regexp.MustCompile(`(?i)\b(?:s?check|ch[eè]que|chq|chk)` +
+var chequeText = regexp.MustCompile(`(?i)\b(?:s?check|ch[eè]que|chq|chk|draft)` +
 	`(?:(?:[ .,:#–-]*(?:n[or°º]|number|paid|#)[ –-]*)?[ .:#]*0*(\d+)|[ ,–-]+0*(\d{3,})(?:[\s,:;)]|$))`)
 
 // chequeNumber returns the number in a text such as "Check #01042", or "".
@@ -30,11 +30,15 @@ var (
 	chequeWord = regexp.MustCompile(`(?i)\b(?:s?check|ch[eè]que|chq|chk)(?: paid)?\s*$`)
 	onlyNumber = regexp.MustCompile(`^\s*0*(\d{3,7})\s*$`)
 	loneNumber = regexp.MustCompile(`(?:^|\s)0*(\d{3,7})(?:\s|$)`)
+	otherMeans = regexp.MustCompile(`(?i)\b(?:card|pos|atm|ach|zelle|direct debit|standing order)\b`)
 )
 
 // cheque returns the number of the cheque that a line pays, or "". It may be in a column of its own, or be the
 // line's whole text.
 func (l *Line) cheque() string {
+	if l.citedCheque != "" {
+		return l.citedCheque
+	}
 	if found := onlyNumber.FindStringSubmatch(l.Name + " " + l.Text); found != nil && l.Key.Amount < 0 {
 		return strings.TrimLeft(found[1], "0")
 	}
@@ -45,6 +49,50 @@ func (l *Line) cheque() string {
 		}
 	}
 	return number
+}
+
+// findCitedCheques marks the lines that have the amount and the number of a cheque that was entered by hand, whatever
+// their bank calls it.
+func (p *planner) findCitedCheques() {
+	first, last := p.days()
+	written := map[int64][]string{} // by amount
+	for k, lines := range p.typedBetween(first-maxChequeDays, last) {
+		for _, known := range lines {
+			if number := p.chequeOf(known); number != "" && k.Amount < 0 {
+				written[k.Amount] = append(written[k.Amount], number)
+			}
+		}
+	}
+	for i := range p.Lines {
+		l := &p.Lines[i]
+		if written[l.Key.Amount] == nil || l.cheque() != "" {
+			continue
+		}
+		for word := range strings.FieldsSeq(spaced(l.Searchable())) {
+			number := strings.TrimLeft(word, "0")
+			if onlyNumber.MatchString(number) && slices.Contains(written[l.Key.Amount], number) {
+				l.citedCheque = number
+			}
+		}
+	}
+}
+
+// isOtherPayment reports whether a line is certainly not the cheque that was entered by hand as known.
+func (p *planner) isOtherPayment(known bank.Line, l *Line) bool {
+	written := p.chequeOf(known)
+	if written == "" || l.cheque() != "" {
+		return written != "" && written != l.cheque()
+	}
+	return l.typed.Separate || p.hasOtherCategory(known, l) || otherMeans.MatchString(l.Name+" "+l.Text)
+}
+
+// importedAs returns a line of the books as its statement had it, as far as this computer knows. Its signers have
+// chosen its category.
+func (p *planner) importedAs(known bank.Line) *Line {
+	l := &Line{Key: known.Key, Evidence: ByChoice, purpose: new(p.purposeOf(known))}
+	set, _ := p.State.Attached.Get(l.purpose.Document)
+	l.Text = cmp.Or(p.notes[known.Key].Text, set.Description)
+	return l
 }
 
 // chequeOf returns the number in the description of a line of the books, or "".
@@ -68,7 +116,7 @@ func (p *planner) unclearedCheques(day bank.Day, excess int64) (numbers []string
 		for _, known := range typed[k] {
 			note, noted := p.notes[known.Key]
 			number := p.chequeOf(known)
-			if k.Amount > 0 || number == "" || noted && note.BankDay <= day || p.mayHaveCleared(k, number, day) {
+			if k.Amount > 0 || number == "" || noted && note.BankDay <= day || p.mayHaveCleared(known, day) {
 				continue
 			}
 			if numbers, excess = append(numbers, number), excess+k.Amount; excess == 0 {
@@ -80,16 +128,22 @@ func (p *planner) unclearedCheques(day bank.Day, excess int64) (numbers []string
 	return nil
 }
 
-// mayHaveCleared reports whether the file, or an import up to a day, has a line that could be the cheque k. Deducting
-// it would then hide that it is booked twice.
-func (p *planner) mayHaveCleared(k bank.Key, number string, last bank.Day) bool {
+// mayHaveCleared reports whether the file, or an import up to a day, has a line that could be a cheque. Deducting it
+// would then hide that it is booked twice.
+func (p *planner) mayHaveCleared(cheque bank.Line, last bank.Day) bool {
+	k, inFile := cheque.Key, map[bank.Key]bool{}
 	for i := range p.Lines {
-		if l := &p.Lines[i]; l.Key.Amount == k.Amount && l.Key.Day >= k.Day && cmp.Or(l.cheque(), number) == number {
-			return true
+		if l := &p.Lines[i]; l.Key.Amount == k.Amount && l.Key.Day >= k.Day {
+			if inFile[l.Key] = true; !p.isOtherPayment(cheque, l) {
+				return true
+			}
 		}
 	}
-	for ; k.Day <= last; k.Day++ {
-		if slices.ContainsFunc(p.State.Bank.Alike(k), func(l bank.Line) bool { return !p.wasTyped(l.Key) }) {
+	mayBeIt := func(l bank.Line) bool {
+		return !inFile[l.Key] && !p.wasTyped(l.Key) && !p.isOtherPayment(cheque, p.importedAs(l))
+	}
+	for k.N = 0; k.Day <= last; k.Day++ {
+		if slices.ContainsFunc(p.State.Bank.Alike(k), mayBeIt) {
 			return true
 		}
 	}

@@ -87,7 +87,8 @@ type Line struct {
 	misread   bool             // whether the amount of Key is not the line's
 	purpose   *bank.Purpose    // nil if it has none; a pointer, so that lines stay comparable
 
-	handNumber uint32 // that of the typed line which it is taken for, or 0; see [planner.recognizeTyped]
+	handNumber  uint32 // that of the typed line which it is taken for, or 0; see [planner.recognizeTyped]
+	citedCheque string // see [planner.findCitedCheques]
 }
 
 // Purpose returns what the line's money was for.
@@ -237,7 +238,7 @@ type planner struct {
 
 // indexNotes keeps the notes that can concern the lines of a file.
 func (p *planner) indexNotes(notes []Note, lines []statement.Line) {
-	const maxMovedDays = 31 // by which a release or a format may date a line differently
+	const maxMovedDays = maxChequeDays // by which a release, a format or a cheque's writer may date a line differently
 	p.notes, p.latest = map[bank.Key]Note{}, map[string][2]bank.Key{}
 	p.history, p.severalUses = map[string][]bank.Key{}, map[string]bool{}
 	senders, first := map[string]bool{}, bank.Day(bank.MaxDay)

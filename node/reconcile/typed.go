@@ -25,6 +25,7 @@ func (p *planner) recognizeTyped(opening *statement.Balance) {
 	if !edition.Of(p.State.People).Books.KnownImports { // earlier rules do not say which lines were imported
 		return
 	}
+	p.findCitedCheques()
 	typed := p.typedLines(opening)
 	if len(typed) == 0 {
 		return
@@ -64,20 +65,35 @@ func (p *planner) recognizeTyped(opening *statement.Balance) {
 		}
 	}
 	for k, left := range typed {
-		if len(left) > 0 && len(p.State.Bank.Alike(k)) > inFile[k] {
-			p.unexplained = append(p.unexplained, left[0])
-		}
+		p.unexplained = append(p.unexplained, left[:min(len(left), max(0, len(p.State.Bank.Alike(k))-inFile[k]))]...)
 	}
 	slices.SortFunc(p.unexplained, func(a, b bank.Line) int { return a.Key.Compare(b.Key) })
 }
 
-// doubtTyped returns a warning if a new line has the amount of a typed one nearby that the file does not account for.
+// doubtTyped returns a warning if a new line has the amount of a typed one nearby that the file does not account for,
+// or is a deposit of several that follow each other.
 func (p *planner) doubtTyped(l *Line) *reason.Reason {
+	if l.typed.Separate || l.Evidence != "" && !l.Guess {
+		return nil
+	}
+	var nearby []bank.Line
 	for _, known := range p.unexplained {
-		near := max(known.Day-l.Key.Day, l.Key.Day-known.Day) <= maxTypedDays
-		if known.Amount == l.Key.Amount && near && !l.typed.Separate && p.awaitsStatement(known, l) &&
-			(l.Evidence == "" || l.Guess) {
+		if max(known.Day-l.Key.Day, l.Key.Day-known.Day) > maxTypedDays || !p.awaitsStatement(known, l) {
+			continue
+		}
+		if known.Amount == l.Key.Amount && !p.isOtherPayment(known, l) {
 			return reason.New("doubt/typed-too", known.Day.String())
+		}
+		if 0 < known.Amount && known.Amount < l.Key.Amount && known.Day <= l.Key.Day {
+			nearby = append(nearby, known)
+		}
+	}
+	for first, sum, i := 0, int64(0), 0; i < len(nearby); i++ {
+		for sum += nearby[i].Amount; sum > l.Key.Amount; first++ {
+			sum -= nearby[first].Amount
+		}
+		if sum == l.Key.Amount {
+			return reason.New("doubt/typed-parts", i-first+1, nearby[first].Day.String())
 		}
 	}
 	return nil

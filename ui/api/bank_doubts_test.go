@@ -66,3 +66,36 @@ func TestTheMissingOneOfEqualPaymentsIsAGuess(t *testing.T) {
 		k.wantBilled(names[0], []any{missing.Status, missing.Doubt != nil, lines[1-want].Resembles}, "[unmatched true Bo]")
 	}
 }
+
+func TestChequeStaysUnclearedBesideAnEqualPayment(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	for _, other := range []string{"CHECK 1047", "DEBIT CARD STORE"} {
+		k := newBookkeeping(t)
+		statement := func(rows string) api.BankImportA {
+			q := api.BankImportQ{Account: "Current", File: []byte("Date,Description,Amount,Balance\n" + rows + "\n")}
+			defer k.countersign()
+			return askBank(k.ana, api.BankImportR, q)
+		}
+		statement("2020-04-30,INTEREST,1.00,1000.00")
+		k.do(wish.EnterBankLine{Account: "Current", Amount: "150", Out: true, Other: "treasury", Day: "2020-05-27",
+			EntryPurpose: wish.EntryPurpose{Attached: wish.Attached{Description: new("Check 1046 gutter")}}})
+		for _, rows := range []string{"2020-05-29," + other + ",-150.00,850.00", "2020-06-30,FEE,-10.00,840.00"} {
+			warnings := statement(rows).Warnings
+			deducted := slices.ContainsFunc(warnings, func(w *api.Said) bool { return w.Code == "bank/uncleared" })
+			k.wantBilled(rows, deducted, "true")
+		}
+		cleared := statement("2020-07-09,Withdrawal 001046,-150.00,690.00")
+		k.wantBilled("under another name", cleared.Lines[0].Status, "known")
+	}
+}
+
+func TestDepositOfTypedEntriesIsQuestioned(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBookkeeping(t)
+	for _, amount := range []string{"210", "280"} {
+		k.do(wish.EnterBankLine{Account: "Current", Amount: amount, Other: "treasury", Day: "2020-05-04"})
+	}
+	k.wantBilled("the doubt", k.importLine("2020-05-05,490,,DEPOSIT,", "").Doubt.Code, "doubt/typed-parts")
+}

@@ -54,6 +54,10 @@ var bankImportWording = wording{
 			Text: "the books have equal entries of this day for {0}, and Coop assumes that this is the one they " +
 				"lack. To be sure, assign each of the equal entries to its sender",
 		},
+		"doubt/typed-parts": {
+			Text: "{0} entries that were entered by hand from {1} on add up to this amount. If this is their " +
+				"deposit, it counts twice: discard this entry after the import",
+		},
 		"doubt/maybe-dues": {
 			Text: "this may be the dues of {0}. If so, assign it to them",
 		},
