@@ -37,6 +37,7 @@ type EnterBody struct {
 	Unit     string    `field:"2"`
 	Lines    []Line    `field:"3"` // sorted by worker
 	Replaces record.ID `field:"4"` // the record of the [State.Latest] version that the author saw, or zero
+	Before   bank.Day  `field:"5"` // see [List.Before]
 }
 
 // Line states a slip. A worker who is on the list already keeps their hours, and gains those that it selects.
@@ -107,13 +108,13 @@ func (x act) enter() error {
 	if err := x.checkHead(b); err != nil {
 		return err
 	}
-	l := List{Day: b.Day, Unit: b.Unit, Record: x.record.ID, By: x.by.ID}
+	l := List{Day: b.Day, Before: b.Before, Unit: b.Unit, Record: x.record.ID, By: x.by.ID}
 	old, exists := x.Latest(l.ID())
 	if l.Register = old.Register; !exists {
 		l.Register = member.Row(x.People.Register.Len())
 	}
 	switch {
-	case old.Record != b.Replaces, exists && (old.Day != l.Day || old.Unit != l.Unit):
+	case old.Record != b.Replaces, exists && (old.Day != l.Day || old.Before != l.Before || old.Unit != l.Unit):
 		return reason.New("wage/changed")
 	case len(b.Lines) > maxSlips, len(b.Lines) == 0 && !x.Booked.Has(l.ID()):
 		return reason.New("wage/count", maxSlips)
@@ -136,7 +137,7 @@ func (x act) checkHead(b EnterBody) error {
 	switch _, hasUnit := x.People.Unit(b.Unit); {
 	case !x.by.Holds(member.Treasurer):
 		return reason.New("wage/not-treasurer")
-	case b.Day < 1 || b.Day > bank.MaxDay:
+	case b.Day < 1 || b.Day > bank.MaxDay || b.Before < 0 || b.Before >= b.Day:
 		return reason.New("bank/day-range")
 	case !hasUnit:
 		return reason.New("unit/unknown", b.Unit)
@@ -150,7 +151,8 @@ func (x act) checkSlip(s Slip) error {
 		return reason.New("member/unknown", s.Worker)
 	case most > maxAmount:
 		return reason.New("amount/out-of-range", most, 0, int64(maxAmount))
-	case min(s.Back, s.Extra) < -ledger.MaxAmount || max(s.Back, s.Extra) > ledger.MaxAmount:
+	case min(s.Back, s.Extra) < -ledger.MaxAmount || max(s.Back, s.Extra) > ledger.MaxAmount,
+		s.Earlier < -maxAmount || s.Earlier > 2*maxAmount:
 		return reason.New("wage/figures", s.Worker)
 	case min(s.Gross, s.Advance, s.Employer) < 0 || s.Advance > s.Net:
 		return reason.New("wage/figures", s.Worker)
@@ -240,7 +242,10 @@ func (x act) book(l List) error {
 	for _, worker := range record.SortIDs(append(old.workers(), l.workers()...)) {
 		was, _ := old.SlipOf(worker)
 		is, _ := l.SlipOf(worker)
-		if err := x.post(l, worker, is.Net-is.Advance, is.Net-was.Net); err != nil {
+		earlier := is.Earlier - was.Earlier
+		err := cmp.Or(x.post(l, worker, is.Net-is.Advance, is.Net-was.Net-earlier),
+			x.pay(l, worker, ledger.PartyOf(l.Record), cmp.Or(l.Before, l.Day), earlier))
+		if err != nil {
 			return err
 		}
 	}
@@ -253,17 +258,23 @@ func (x act) post(l List, worker record.ID, due, change int64) error {
 	openAccount(x.People, x.Ledger, worker)
 	x.Debts.Put(id, Debt{ID: id, Worker: worker, Day: l.Day, Unit: l.Unit, Amount: due})
 	x.debtsOf.Put(table.Link{Under: AccountID(worker), Rank: int64(l.Month()), ID: id}, true)
+	return x.pay(l, worker, l.Record, l.Day, change)
+}
+
+// pay adds change to an account of [AccountID], as wages of a day. party tells apart the payments of a debt.
+func (x act) pay(l List, worker, party record.ID, day bank.Day, change int64) error {
 	if change == 0 {
 		return nil
 	}
+	id := DebtID(l.ID(), worker)
 	d := ledger.Derived{
-		Cause: id, Label: Label, Party: l.Record, By: l.By, From: x.People.Coop, To: AccountID(worker), Unit: l.Unit,
+		Cause: id, Label: Label, Party: party, By: l.By, From: x.People.Coop, To: AccountID(worker), Unit: l.Unit,
 		Amount: change, Time: x.record.Time, Overdraw: true,
 	}
 	if change < 0 {
 		d.From, d.To, d.Amount = d.To, d.From, -change
 	}
-	booking := bank.Booking{Day: l.Day, Split: category.Whole("wages", d.Amount)}
-	x.Bank.Bookings.Put(ledger.DerivedID(id, Label, l.Record), booking)
+	booking := bank.Booking{Day: day, Split: category.Whole("wages", d.Amount)}
+	x.Bank.Bookings.Put(ledger.DerivedID(id, Label, party), booking)
 	return x.Ledger.PostDerived(x.People, d)
 }

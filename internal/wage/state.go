@@ -35,14 +35,18 @@ type Slip struct {
 	// Two parts of Gross, which can be negative. The rest is the pay for the slip's work at the worker's rates.
 	Back  int64 `field:"6"` // for other lists, whose rates changed after they were entered
 	Extra int64 `field:"7"` // added by the treasurer, such as a supplement
+
+	// Earlier is the part of Gross and Employer that is for hours up to [List.Before]. It can be negative.
+	Earlier int64 `field:"8"`
 }
 
 // List is one version of a month's pay list.
 type List struct {
-	_     struct{} `cbor:",toarray"`
-	Day   bank.Day // its accounting day, which gives the month
-	Unit  string
-	Slips []Slip // sorted by worker; a waiting version without any cancels the booked one
+	_      struct{} `cbor:",toarray"`
+	Day    bank.Day // its accounting day, which gives the month
+	Before bank.Day // the last day of the financial year before, on which each [Slip.Earlier] counts, or 0
+	Unit   string
+	Slips  []Slip // sorted by worker; a waiting version without any cancels the booked one
 
 	Record     record.ID // the act that entered this version
 	By, Second record.ID // the signers

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 
+	"coop/crdt/arith"
 	"coop/crdt/bank"
 	"coop/crdt/books"
 	"coop/crdt/coop"
@@ -87,7 +88,7 @@ func (d *Desk) PayList(m books.Month) PayList {
 	}
 	first, last := daysOf(m)
 	l.Day, l.Unit = min(max(d.Today(), first), last), latest.Unit
-	l.Register = member.Row(s.People.Register.Len())
+	l.Before, l.Register = max(s.YearEnv().Of(first).FirstDay()-1, 0), member.Row(s.People.Register.Len())
 	for id, worker := range s.People.Members.All() {
 		hasAccount := s.Ledger.Owners.Has(wage.AccountID(id))
 		if !worker.Full() && !hasAccount && !notEmpty(s.Hours.Of(id)) {
@@ -119,6 +120,15 @@ func (l PayList) Deduct(slip wage.Slip) wage.Slip {
 	}
 	slip.Advance = within(advance, slip.Net)
 	return slip
+}
+
+// EarlierCost returns the [wage.Slip.Earlier] of a slip that gains some hours. Contributions follow gross pay.
+func (l PayList) EarlierCost(slip wage.Slip, gained []hours.Item) int64 {
+	items := slices.DeleteFunc(slices.Concat(l.ownWork(slip.Worker).Items, gained),
+		func(item hours.Item) bool { return item.Day > l.Before })
+	earned := min(l.workFor(slip.Worker, items).Earned-l.workFor(slip.Worker, nil).Earned, slip.Gross)
+	contributions, _ := arith.MulDiv(slip.Employer, max(earned, 0), slip.Gross, arith.HalfUp)
+	return earned + contributions
 }
 
 // WorkOf returns the work that a worker's slip has, or would get.
@@ -264,6 +274,9 @@ func (l PayList) Doubts() (all []*reason.Reason) {
 			w.Earned += l.dueBackPay(slip) - w.Back
 		} else if listed && w.Back != 0 {
 			all = append(all, reason.New("wage/back-pay", id, sum(w.Back)))
+		}
+		if slip.Earlier != 0 {
+			all = append(all, reason.New("wage/earlier-year", id, sum(slip.Earlier), l.Before.String()))
 		}
 		if slip.Net > slip.Gross {
 			all = append(all, reason.New("wage/refund", id, sum(slip.Net-slip.Gross)))

@@ -58,6 +58,7 @@ func (w EnterWages) Statements(a *Author) ([]Statement, error) {
 		slip.Gross -= more.Earned // it is no supplement
 		slips[i] = l.Deduct(l.Itemize(slip))
 		slips[i].Gross += more.Earned
+		slips[i].Earlier = l.EarlierCost(slips[i], more.Items)
 	}
 	switch {
 	case err != nil:
@@ -69,7 +70,7 @@ func (w EnterWages) Statements(a *Author) ([]Statement, error) {
 	case len(slips) == 0 && !w.Cancel:
 		return nil, reason.New("wage/nobody")
 	}
-	b := wage.EnterBody{Day: l.Day, Unit: l.Unit, Replaces: l.Record}
+	b := wage.EnterBody{Day: l.Day, Before: l.Before, Unit: l.Unit, Replaces: l.Record}
 	for _, slip := range slips {
 		line := wage.Line{Slip: slip, Hours: hours.Select(added[slip.Worker])}
 		if _, listed := a.State.Wages.HoursOf(l.ID(), slip.Worker); !listed {

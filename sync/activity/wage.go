@@ -28,7 +28,7 @@ func (a *Actor) payList() any {
 	if latest, ok := a.Wages.Latest(l.ID()); ok {
 		l = latest
 	}
-	b := wage.EnterBody{Day: l.Day, Unit: l.Unit, Replaces: l.Record}
+	b := wage.EnterBody{Day: l.Day, Unit: l.Unit, Replaces: l.Record, Before: max(l.Day-31, 0)}
 	for id := range a.People.Members.All() {
 		items := slices.Collect(a.Hours.Unpaid.Between(id, 0, bank.MaxDay))
 		if _, listed := a.Wages.HoursOf(l.ID(), id); listed && len(items)%2 == 0 {
@@ -36,6 +36,7 @@ func (a *Actor) payList() any {
 		}
 		if gross := a.amount(); len(items) > 0 || a.chance(2) {
 			slip := wage.Slip{Worker: id, Gross: gross, Net: a.Int64N(gross + 1), Employer: gross / 5}
+			slip.Earlier = gross % 3 * slip.Employer
 			b.Lines = append(b.Lines, wage.Line{Slip: slip, Hours: hours.Select(items)})
 		}
 	}

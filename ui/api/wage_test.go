@@ -394,3 +394,27 @@ func TestCorrectedListTakesReducedHours(t *testing.T) {
 	k.do(wish.AddHours{Who: "Bo", Hours: "10", Day: "2020-04-20"})
 	k.wantBilled("April", k.payList("2020-04").Total.Due, "150.00")
 }
+
+func TestLateHoursCostTheYearInWhichTheyWereWorked(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBookkeeping(t)
+	k.pass(wish.ProposePayRate{Title: "Pay", Amount: "15 euro", From: "2020-12-01"})
+	k.do(wish.AddHours{Who: "Bo", Hours: "8", Day: "2020-12-17"})
+	k.bookPay("2020-12")
+	k.do(wish.AddHours{Who: "Bo", Hours: "24", Day: "2020-12-21"})
+	k.do(wish.AddHours{Who: "Bo", Hours: "8", Day: "2021-01-05"})
+	spending := func() (all []string) {
+		for _, y := range []string{"2020", "2021"} {
+			all = append(all, askBank(k.ana, api.YearReportR, api.YearReportQ{Year: y}).Surplus.Amount)
+		}
+		return all
+	}
+	k.bookPay("2021-01", wish.WageFigures{Who: "Bo", Net: "400", Employer: "48"})
+	k.wantBilled("the surpluses", spending(), "[-516.00 -132.00]")
+	k.wantBilled("what is to transfer", k.slips("2021-01"), "[Bo 32:00 480.00 0.00 400.00]")
+	k.do(wish.EnterWages{Month: "2021-01", Cancel: true})
+	k.bo.Does(wish.ReviewWages{Month: "2021-01"})
+	nodetest.AwaitSame(k.ana.House, k.bo.House)
+	k.wantBilled("after cancelling", spending(), "[-120.00 0.00]")
+}
