@@ -98,24 +98,39 @@ func (d *Desk) wasReduced(v invoice.Invoice) bool {
 
 func isDeduction(l invoice.Line) bool { return !l.Time && min(l.Price, l.Quantity) < 0 }
 
-// doubtDeposit returns a reason if work of a draft was invoiced in advance, and nothing has been deducted since.
-// The work may have moved, so the doubt lasts until later work is billed.
+// deducted returns the sum of the deductions among some lines, with tax.
+func deducted(lines []invoice.Line, inclusive bool) int64 {
+	lines = slices.DeleteFunc(slices.Clone(lines), func(l invoice.Line) bool { return !isDeduction(l) })
+	return -invoice.Bill{Lines: lines, Inclusive: inclusive}.Total()
+}
+
+// doubtDeposit returns a reason if work of a draft was invoiced in advance, and less has been deducted since. The work
+// may have moved or gone on, so the doubt about an untouched deposit lasts until that of a later month is billed.
 func (d *Desk) doubtDeposit(x InvoiceDraft) *reason.Reason {
-	const maxSinceDeposit, maxMovedDays = 6, 31
+	const maxSinceDeposit, maxMovedDays = 24, 31
 	var billed bank.Day // the last day of the work on later invoices
-	all := &d.State.Invoices
+	all, used := &d.State.Invoices, deducted(x.Typed, x.Terms.Inclusive)
 	first, last, _ := x.WorkedMonths()
 	for v := range firstOf(all.From(x.Client.ID), maxSinceDeposit) {
-		switch b, _ := all.Bills.Get(v.ID); {
-		case !b.Creditable():
-		case slices.ContainsFunc(b.Lines, isDeduction):
-			return nil
-		case len(b.Months)+len(all.HoursOf(v.ID)) > 0:
-			if !b.Freed {
-				billed = max(billed, b.Last)
-			}
-		case v.Day < b.First && b.First <= last+maxMovedDays && (first <= b.Last || billed < b.Last) &&
-			OwedAfterCredits(d.State, v) != 0:
+		b, _ := all.Bills.Get(v.ID)
+		if !b.Creditable() || b.Freed {
+			continue
+		}
+		hasDeduction := slices.ContainsFunc(b.Lines, isDeduction)
+		if hasDeduction || len(b.Months)+len(all.HoursOf(v.ID)) > 0 {
+			billed, used = max(billed, b.Last), used+deducted(b.Lines, b.Inclusive)
+			continue
+		}
+		if v.Day >= b.First || b.First > last+maxMovedDays {
+			continue
+		}
+		deposit := OwedAfterCredits(d.State, v)
+		switch left := max(deposit, -deposit) - used; {
+		case left <= 0:
+			used = -left
+		case used > 0:
+			return reason.New("billing/deposit-left", v.Number, reason.Amount{N: left, Unit: v.Unit})
+		case first <= b.Last || billed < b.Last+maxMovedDays:
 			return reason.New("billing/deposit", v.Number)
 		}
 	}

@@ -452,3 +452,23 @@ func TestAddedTimeHasThePriceThatWasCharged(t *testing.T) {
 	k.wantBilled("the price, and the series of 2030",
 		[]any{d.InvoiceDrafts(d.Today())[0].Lines[0].Price, d.InvoiceSeries(22_000)}, "[4500 RE-30-001]")
 }
+
+func TestBillingRemembersTheRestOfADeposit(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k, deposit := newBilling(t), extraInvoice("600")
+	deposit.From = "2024-03-21"
+	k.do(deposit)
+	bill := func(day, deduction string) (remembered bool) {
+		k.workForElm("20", day)
+		w := wish.IssueInvoice{Client: "Elm", Through: day[:7], Day: day[:8] + "28"}
+		remembered = k.draftWarns(w, "billing/deposit") || k.draftWarns(w, "billing/deposit-left")
+		if deduction != "" {
+			w.Lines = []wish.InvoiceLine{{Text: "Less deposit", Price: deduction}}
+		}
+		k.do(w)
+		return remembered
+	}
+	got := []bool{bill("2024-03-21", ""), bill("2024-04-04", "-120"), bill("2024-07-04", "-480"), bill("2024-08-05", "")}
+	k.wantBilled("the reminders", got, "[true true true false]")
+}

@@ -197,6 +197,10 @@ var billingWording = wording{
 			Text: "invoice {0} was written in advance for this period",
 			Hint: "if it was a deposit, check that a line with a negative price deducts it",
 		},
+		"billing/deposit-left": {
+			Text: "{1} of the deposit on invoice {0} is not deducted yet, including tax",
+			Hint: "deduct it in a line with a negative price, or give it back with a credit note",
+		},
 		"billing/line-replaced": {
 			Text: "your line replaces the cancelled one with the same description",
 			Hint: "to charge both, give both lines",
