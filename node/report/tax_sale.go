@@ -49,6 +49,9 @@ func (b Books) taxedSale(x sale.Sale, shelved shelfRates) taxedSale {
 	h, kept := b.acts.Sales.HistoryOf(x.ID)
 	s := taxedSale{goods: shelved.chargedByRate(x, bill.Shelved), amount: x.Amount, paid: b.paidByDay(x),
 		undated: !kept, ended: ended}
+	if ended != 0 {
+		s.late = b.sumPayments(x, func(day bank.Day, amount int64) bool { return day >= ended && amount > 0 })
+	}
 	s.goods[noRate] = bill.Shelved - s.goods.total()
 	for i, l := range bill.Lines {
 		s.goods[b.lineRate(x, x.Lines[i], shelved)] += l.Charge
@@ -104,10 +107,16 @@ func (b Books) SaleTaxes(x sale.Sale) (taxes []invoice.Taxed, unrated int64) {
 }
 
 func (b Books) paidByDay(x sale.Sale) map[bank.Day]int64 {
+	return b.sumPayments(x, func(bank.Day, int64) bool { return true })
+}
+
+// sumPayments adds up some of a sale's payments and refunds by day.
+func (b Books) sumPayments(x sale.Sale, include func(day bank.Day, amount int64) bool) map[bank.Day]int64 {
 	paid := map[bank.Day]int64{}
 	for k := range b.acts.Sales.Payments(x.ID) {
-		if p, ok := b.acts.Ledger.Payments.Get(b.acts.Bank.PaymentOf(k)); ok {
-			paid[b.years.DateOf(p).Counts] += k.Amount
+		p, ok := b.acts.Ledger.Payments.Get(b.acts.Bank.PaymentOf(k))
+		if day := b.years.DateOf(p).Counts; ok && include(day, k.Amount) {
+			paid[day] += k.Amount
 		}
 	}
 	return paid

@@ -13,7 +13,8 @@ type taxedSale struct {
 	amount  int64 // after all changes
 	changes []priceChange
 	paid    map[bank.Day]int64
-	ended   bank.Day // of its cancellation, from which on any payment is an overpayment, or 0
+	late    map[bank.Day]int64 // the part of paid that came in from the day of its cancellation on
+	ended   bank.Day           // of its cancellation, from which on any payment is an overpayment, or 0
 	// undated says that the rules kept no changes. Payments then count up to the price before any discount, so that a
 	// later discount leaves earlier periods alone.
 	undated bool
@@ -48,13 +49,15 @@ func (s taxedSale) priceOn(last bank.Day) goodsByRate {
 }
 
 // received returns the payments less the refunds through a day.
-func (s taxedSale) received(last bank.Day) (sum int64) {
-	for day, n := range s.paid {
+func (s taxedSale) received(last bank.Day) int64 { return max(sumThrough(s.paid, last), 0) }
+
+func sumThrough(byDay map[bank.Day]int64, last bank.Day) (sum int64) {
+	for day, n := range byDay {
 		if day <= last {
 			sum += n
 		}
 	}
-	return max(sum, 0)
+	return sum
 }
 
 // paidOn returns the paid part of the price at the end of a day, by rate. An overpayment never counts. What was paid
@@ -75,7 +78,7 @@ func (s taxedSale) paidOn(last bank.Day) goodsByRate {
 		}
 		price, paid := s.priceOn(day), s.received(day)
 		if s.ended != 0 && day >= s.ended {
-			price = goodsByRate{}
+			price, paid = goodsByRate{}, max(paid-sumThrough(s.late, day), 0)
 		}
 		if paid > price.total() && counted.total() > price.total() {
 			counted.add(counted.beyond(price).divide(max(counted.total()-paid, 0)), -1)

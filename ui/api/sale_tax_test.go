@@ -133,3 +133,23 @@ func TestCancelledDayLeavesTheTaxOfAPrepayment(t *testing.T) {
 	h.do(h.ana, wish.EditCatalogueArticle{Supplier: "Mill", Article: "rye", CatalogueFields: wish.CatalogueFields{Tax: new("0")}})
 	ana.shows("0.15", askBank(ana, api.TaxReportR, api.TaxReportQ{From: "2020-12-01", Until: "2020-12-31"}).Due)
 }
+
+func TestMistakenPaymentAfterARefundHasNoTax(t *testing.T) {
+	tier.Long(t)
+	h, ana, bo := newShopHost(t)
+	h.openRyeOrder()
+	h.do(h.ana, wish.SetTax{Rates: []string{"10"}, From: "2020-01-01"})
+	x := h.do(h.ana, sellOne("Rye"))
+	h.do(h.ana, wish.RepriceSale{Sale: x, Amount: "7", For: "10%"})
+	for _, w := range []wish.Wish{
+		wish.PaySale{Sale: x, Date: h.ana.Now().AddDate(0, 0, -2).Format("2006-01-02")},
+		wish.CloseSale{Sale: x, Cancel: true}, wish.PaySale{Sale: x, Refund: true}, wish.PaySale{Sale: x, Amount: "7"},
+	} {
+		h.do(h.ana, w)
+		if _, paid := w.(wish.PaySale); paid {
+			bo.confirmAll(ana)
+			nodetest.AwaitSame(h.ana, h.bo)
+		}
+	}
+	ana.shows("0.00", askBank(ana, api.TaxReportR, api.TaxReportQ{Until: "2099-12-31"}).Due)
+}
