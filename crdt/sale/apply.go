@@ -98,7 +98,7 @@ func (x act) open(b OpenBody) error {
 	}
 	x.editHistory(v.ID, func(*History) {})
 	if x.People.Has(member.CustomerBaskets) {
-		if err := x.placeBaskets(&v, b.Prices); err != nil {
+		if err := x.placeBaskets(&v, b); err != nil {
 			return err
 		}
 	}
@@ -183,6 +183,8 @@ func (x act) close(b CloseBody) error {
 	v, err := x.find(b.Sale)
 	if err != nil {
 		return err
+	} else if b.Uncollected && v.Status == Completed {
+		return reason.New("sale/is-completed")
 	}
 	bill, _ := x.BillOf(v.ID)
 	x.editHistory(v.ID, func(h *History) { h.Amount, h.Lines, h.Handed = v.Amount, bill.Lines, v.Closed })

@@ -108,8 +108,9 @@ func (b Bill) coauthor() record.ID {
 	return slices.MaxFunc(b.Added, func(a, b Addition) int { return cmp.Compare(a.Value, b.Value) }).By
 }
 
-// placeBaskets gives a new sale a basket in each order that its lines name, and its bill. prices are those of its body.
-func (x act) placeBaskets(v *Sale, prices []int64) error {
+// placeBaskets gives a new sale a basket in each order that its lines name, and its bill.
+func (x act) placeBaskets(v *Sale, body OpenBody) error {
+	prices := body.Prices
 	if len(prices) != 0 && len(prices) != len(v.Lines) {
 		return reason.New("sale/lines", MaxLines)
 	}
@@ -133,9 +134,16 @@ func (x act) placeBaskets(v *Sale, prices []int64) error {
 			}
 		}
 		o, _ := x.Orders.Orders.Get(id)
-		served, err := x.Orders.PlaceSale(x.orderEnv(), o, v.ID, wanted)
-		if err != nil {
-			return err
+		var served []order.Served
+		if body.AtHand {
+			served = x.Orders.SoldBeside(o, wanted)
+		}
+		beside := served != nil
+		if !beside {
+			var err error
+			if served, err = x.Orders.PlaceSale(x.orderEnv(), o, v.ID, wanted); err != nil {
+				return err
+			}
 		}
 		for j, s := range served {
 			l := &v.Lines[at[j]]
@@ -144,7 +152,7 @@ func (x act) placeBaskets(v *Sale, prices []int64) error {
 			}
 			l.Article, l.Name, l.Value = s.Number, s.Article.Name, s.Value
 			x.noteRate(v.ID, at[j], s.Article.Tax)
-			b.Lines[at[j]] = Billed{Quantity: s.Quantity, Charge: s.Charge, Final: s.Final}
+			b.Lines[at[j]] = Billed{Quantity: s.Quantity, Charge: s.Charge, Final: s.Final, Own: beside}
 		}
 	}
 	x.setAmount(v, b, v.Amount)

@@ -38,6 +38,9 @@ type OpenBody struct {
 	Prices []int64 `field:"5,since=4"`
 	// Service says that the listings are the co-op's own work, and not the author's. See [Sale.Invoiced].
 	Service bool `field:"6,since=5"`
+	// AtHand says that its author saw the goods of orders left over after their delivery. Those that the co-op makes
+	// itself are then sold even if a concurrent record has sold them too, or has settled the order.
+	AtHand bool `field:"7,since=5"`
 }
 
 // Goods is a quantity of a listing, of an order's article or, with neither ID, of an item on the shelf.
@@ -74,4 +77,6 @@ type CloseBody struct {
 	// Unordered says that the goods of a cancelled sale have not been ordered from the supplier, although their order
 	// has closed.
 	Unordered bool `field:"3,since=4"`
+	// Uncollected says that its author saw the sale open. It is then not cancelled after a concurrent hand-over.
+	Uncollected bool `field:"4,since=5"`
 }

@@ -2,6 +2,7 @@ package sale
 
 import (
 	"cmp"
+	"slices"
 
 	"coop/crdt/order"
 	"coop/crdt/reason"
@@ -40,6 +41,10 @@ func (x Sale) HandOver(orders *order.State) HandOverBody {
 
 func (x act) handOver(b HandOverBody) error {
 	v, err := x.find(b.Sale)
+	revived := v.Status == Cancelled && v.MayManage(x.People, x.by) && x.wasCollected(v, b)
+	if revived {
+		err = nil
+	}
 	switch {
 	case err != nil:
 		return err
@@ -60,6 +65,9 @@ func (x act) handOver(b HandOverBody) error {
 		})
 	}
 	x.put(x.Env, v)
+	if revived { // its baskets stay cancelled
+		return nil
+	}
 	for _, id := range x.keptOrders(v) {
 		if err := x.collect(id, b); err != nil {
 			return err
@@ -67,6 +75,17 @@ func (x act) handOver(b HandOverBody) error {
 	}
 	x.rebill(v)
 	return nil
+}
+
+// wasCollected reports whether b gives a customer the co-op's own goods of a sale that was cancelled concurrently. They
+// have them, so the hand-over counts. Stock that the cancellation gave back could have been sold again.
+func (x act) wasCollected(v Sale, b HandOverBody) bool {
+	isOther := func(l Line) bool {
+		o, ordered := x.Orders.Orders.Get(l.Goods.Order)
+		return !ordered || o.Status == order.Cancelled || !x.Orders.SellsOwn(o)
+	}
+	took := func(h Handed) bool { return len(h.Taken) > 0 }
+	return !b.Undo && slices.ContainsFunc(b.Handed, took) && !slices.ContainsFunc(v.Lines, isOther)
 }
 
 // collect fixes or frees what a sale gets from one order.

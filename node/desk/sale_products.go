@@ -70,6 +70,7 @@ type Product struct {
 
 	goods     sale.Goods // without a quantity
 	lasting   record.ID  // what identifies an order's article from week to week, or zero
+	spare     int64      // in a quote that a seller typed, what is left over after the delivery
 	formerKey string     // the key that a host of release 0.4 gives it
 }
 

@@ -150,7 +150,13 @@ func (d *Desk) productFor(item SaleItem) (Product, error) {
 	seen, orders := item.Seen, &d.State.Orders
 	o, known := orders.Orders.Get(seen.Order)
 	if !known {
-		return FindProduct(d.products, item.Product, d.Sells)
+		p, err := FindProduct(d.products, item.Product, d.Sells)
+		if o, _ := orders.Orders.Get(p.goods.Order); o.Status == order.Delivered && item.Seen.Title == "" {
+			if offer, _ := orders.FindOffer(o, p.goods.Code); offer.Listed {
+				p.spare = orders.Allocate(o).Lots[offer.Number].Surplus
+			}
+		}
+		return p, err
 	}
 	offer, ok := orders.FindOffer(o, seen.Code)
 	switch {
@@ -160,6 +166,9 @@ func (d *Desk) productFor(item SaleItem) (Product, error) {
 		return Product{}, reason.New("sale/no-product", excerpt(text.Line(seen.Title)))
 	}
 	p := orderProduct(&d.State.Acts, o, offer.Article)
+	if seen.Size != "" && p.Size() != "" && !order.SameMeasure(seen.Size, p.Size()) {
+		return Product{}, reason.New("sale/other-size", p.Title, excerpt(text.Line(seen.Size)), p.Size())
+	}
 	if o.Status == order.Delivered && orders.KeepsSettled(o) { // only what is left over can be sold
 		if p.Counted, p.Limited = true, false; offer.Listed {
 			p.Stock = orders.Allocate(o).Lots[offer.Number].Surplus
@@ -173,6 +182,7 @@ func (d *Desk) productFor(item SaleItem) (Product, error) {
 // Body returns the record that sells the quoted goods at the quoted prices.
 func (q Quote) Body(people *member.State, source record.ID) sale.OpenBody {
 	b := sale.OpenBody{Source: source, Unit: q.Unit, Amount: q.Total}
+	b.AtHand = edition.Of(people).Orders.SalesByDay && q.isLeftOver()
 	baskets := edition.Of(people).Orders.CustomerBaskets
 	for _, l := range q.Lines {
 		b.Service = l.Product.Invoiced
@@ -187,6 +197,20 @@ func (q Quote) Body(people *member.State, source record.ID) sale.OpenBody {
 		}
 	}
 	return b
+}
+
+// isLeftOver reports whether a seller typed q, and all its goods from orders are left over after their delivery. A
+// customer who ordered in the storefront does not have them yet.
+func (q Quote) isLeftOver() bool {
+	wanted := map[sale.Goods]int64{}
+	for _, l := range q.Lines {
+		if p := l.Product; p.goods.Order != (record.ID{}) {
+			if wanted[p.goods] += l.Item.Quantity; p.spare < wanted[p.goods] {
+				return false
+			}
+		}
+	}
+	return len(wanted) > 0
 }
 
 // HasUnknownRate reports whether p is booked at a price whose period Coop cannot count.

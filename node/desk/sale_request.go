@@ -72,7 +72,8 @@ func (d *Desk) Awaits(r Request) bool {
 	}
 	_, accepted := d.State.Sales.BySource(r.ID)
 	cancels := func(c Request) bool { return c.Cancels == r.ID }
-	return !accepted && !r.Unreadable && !r.Reply.Declined && !slices.ContainsFunc(d.Requests, cancels)
+	return !accepted && len(r.Items) > 0 && !r.Unreadable && !r.Reply.Declined &&
+		!slices.ContainsFunc(d.Requests, cancels)
 }
 
 // RequestsFor returns the unanswered requests on this device that would change an order.

@@ -111,7 +111,9 @@ func (w CloseSale) Statements(a *Author) ([]Statement, error) {
 	if w.Unordered {
 		err = cmp.Or(err, a.State.People.Need(member.CustomerBaskets))
 	}
-	return fieldStatement(sale.KindClose, sale.CloseBody{Sale: x.ID, Cancelled: w.Cancel, Unordered: w.Unordered}), err
+	b := sale.CloseBody{Sale: x.ID, Cancelled: w.Cancel, Unordered: w.Unordered}
+	b.Uncollected = w.Cancel && x.Status == sale.Open && edition.Of(a.State.People).Orders.SalesByDay
+	return fieldStatement(sale.KindClose, b), err
 }
 
 // PaySale gives the first signature for a cash or bank entry that pays or refunds a sale.

@@ -44,6 +44,9 @@ var saleWriters = map[string]writer{
 		g, unit := a.goods()
 		b := sale.OpenBody{Source: ledger.PartyOf(a.Int64()), Unit: unit, Amount: a.amount(), Lines: []sale.Goods{g}}
 		b.Service = a.Clients.Services.Has(g.Listing)
+		if left, in, ok := a.leftovers(); ok && b.Amount%2 == 0 {
+			b.Unit, b.Lines[0], b.Service, b.AtHand = in, left, false, true
+		}
 		if a.chance(4) {
 			g, _ = a.goods()
 			b.Lines = append(b.Lines, g)
@@ -58,7 +61,8 @@ var saleWriters = map[string]writer{
 		return b
 	})),
 	sale.KindClose: rarely(on(sales, func(a *Actor, x sale.Sale) any {
-		return sale.CloseBody{Sale: x.ID, Cancelled: a.chance(2)}
+		uncollected := x.Status == sale.Open && a.People.Has(member.SettledOrders)
+		return sale.CloseBody{Sale: x.ID, Cancelled: a.chance(2), Uncollected: uncollected}
 	})),
 	sale.KindHandOver: rarely(on(sales, func(a *Actor, x sale.Sale) any {
 		if x.Status == sale.Completed {
@@ -66,6 +70,19 @@ var saleWriters = map[string]writer{
 		}
 		return x.HandOver(&a.Orders)
 	})),
+}
+
+// leftovers returns a little of what the latest delivered order of the co-op's own goods has, and its unit.
+func (a *Actor) leftovers() (g sale.Goods, unit string, ok bool) {
+	for o := range a.Orders.Latest() {
+		if !a.People.Has(member.SettledOrders) || o.Status != order.Delivered || !a.Orders.SellsOwn(o) {
+			continue
+		}
+		for _, made := range a.Orders.Allocate(o).Sold() {
+			return sale.Goods{Order: o.ID, Code: made.Code, Per: made.Per, Quantity: made.Per}, o.Unit, true
+		}
+	}
+	return g, "", false
 }
 
 // goods returns something that may be for sale, and the unit of its price.

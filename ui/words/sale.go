@@ -65,6 +65,11 @@ var saleWording = wording{
 		"sale/several-products": {
 			Text: "several products match {0q}", Hint: "enter the key of one, such as {1}", Status: NotFound,
 		},
+		"sale/other-size": {
+			Text:   "{0q} was ordered as {1}, and is now sold as {2}",
+			Hint:   "ask the customer, then decline this request and enter their order again",
+			Status: NotFound,
+		},
 		"sale/no-product": {
 			Text:   "{0q} does not identify a product in the storefront",
 			Hint:   "it may no longer be for sale",
