@@ -165,7 +165,7 @@ func (saleSubject) searchable(d *Desk) (ids []record.ID) {
 func (saleSubject) taskSources() []taskSource {
 	return []taskSource{
 		{TaskRequest, (*Desk).requestTasks}, {TaskRefundSale, (*Desk).refundSaleTasks},
-		{TaskUnpaidSale, (*Desk).unpaidSaleTasks}, {TaskSaleDay, orderTasks((*Desk).saleDayTask)},
+		{TaskUnpaidSale, (*Desk).unpaidSaleTasks}, {TaskSaleDay, (*Desk).saleDayTasks},
 	}
 }
 

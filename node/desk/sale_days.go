@@ -41,6 +41,37 @@ func (d *Desk) saleDayTask(o order.Order) (t Task) {
 	return t
 }
 
+// UnplacedStanding names the members who have no basket in an order because their standing order lacked funds, or
+// returns nil. They may have topped up since.
+func (d *Desk) UnplacedStanding(id record.ID) *reason.Reason {
+	orders := &d.State.Orders
+	var members []record.ID
+	for who, missed := range order.Within(orders.Missed, id) {
+		if missed.Short && !orders.Baskets.Has(order.Key{In: id, Of: who}) {
+			members = append(members, who)
+		}
+	}
+	if o, _ := orders.Orders.Get(id); members != nil && d.State.People.MayBuy(d.Me) {
+		return reason.New("task/unplaced-standing", o.Title, members)
+	}
+	return nil
+}
+
+func (d *Desk) unplacedStandingTask(o order.Order) (t Task) {
+	if orders := &d.State.Orders; o.Status <= order.Closed && orders.KeepsSettled(o) && orders.SellsOwn(o) {
+		t.What, t.Dismiss = d.UnplacedStanding(o.ID), dismissKey(TaskSaleDay, o.ID, o.Status)
+	}
+	return t
+}
+
+func (d *Desk) saleDayTasks() TaskList {
+	list := orderTasks((*Desk).saleDayTask)(d)
+	for _, t := range orderTasks((*Desk).unplacedStandingTask)(d).Tasks {
+		list.add(t)
+	}
+	return list
+}
+
 // CashBoxes returns the co-op's cash boxes in a unit.
 func CashBoxes(s *coop.State, unit string) []BankAccount {
 	return slices.DeleteFunc(BankAccounts(s), func(b BankAccount) bool {

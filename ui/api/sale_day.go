@@ -29,6 +29,7 @@ type (
 		Customers  []DayCustomer     `json:"customers"` // by name
 		Members    []OrderMember     `json:"members"`
 		Takings    Takings           `json:"takings"`
+		Unplaced   *Said             `json:"unplaced,omitempty"` // the members whose standing orders lacked funds
 	}
 
 	// DayProduct is a line of the list of what to make. Quantities are pieces or kilograms.
@@ -75,6 +76,7 @@ func getSaleDay(v *View, q SaleDayQ) (out SaleDayA, err error) {
 	}
 	out = SaleDayA{Order: o.Order, Requests: []CustomerRequest{}, Make: dayProducts(v, o), Members: nonNil(o.Members),
 		Customers: dayCustomers(v, o.ID), Takings: takingsOf(v, o), Unreadable: v.localize(v.UnreadableRequests())}
+	out.Unplaced = v.localize(v.UnplacedStanding(o.ID))
 	for _, r := range v.RequestsFor(o.ID) {
 		out.Requests = append(out.Requests, describeRequest(v, r))
 	}
@@ -160,9 +162,8 @@ func (c DayCustomer) Name() string { return cmp.Or(cmp.Or(c.Customer, &Customer{
 
 func takingsOf(v *View, o OrderA) Takings {
 	s := v.State
-	unit, _ := s.People.Unit(o.Unit)
-	members, _ := ledger.ParseAmount(o.Charged, unit) // the view formatted it
-	var paid, cash, unpaid, toRefund int64
+	members, unpaid := membersTakings(v, o)
+	var paid, cash, toRefund int64
 	for x := range s.Sales.Of(o.ID) {
 		first := slices.IndexFunc(x.Lines, func(l sale.Line) bool {
 			from, ordered := s.Orders.Orders.Get(l.Goods.Order)
@@ -185,4 +186,24 @@ func takingsOf(v *View, o OrderA) Takings {
 	day := v.TillDay(o.ID)
 	return Takings{in(total), in(members), in(cash), in(paid - cash), in(unpaid), in(toRefund),
 		in(desk.CashTaken(s, o.Unit, day)), day.String()}
+}
+
+// membersTakings returns what the members pay for a day from their accounts, and what they are asked for beyond that.
+func membersTakings(v *View, o OrderA) (paid, owed int64) {
+	orders := &v.State.Orders
+	if day, _ := orders.Orders.Get(o.ID); day.Status != order.Settled {
+		unit, _ := v.State.People.Unit(o.Unit)
+		paid, _ = ledger.ParseAmount(o.Charged, unit) // the view formatted both
+		owed, _ = ledger.ParseAmount(o.Owed, unit)
+		return paid, owed
+	}
+	for t := range orders.Tabs(o.ID) {
+		paid += t.Paid - t.Refunded
+	}
+	for d := range orders.DebtsIn(o.ID) {
+		if d.Status.Unpaid() {
+			owed += d.Amount
+		}
+	}
+	return paid, owed
 }

@@ -112,9 +112,13 @@ var requestWording = wording{
 			Text: "the customer's payment of {0} stays recorded",
 			Hint: "if they did not pay, ask a treasurer to correct that entry",
 		},
-		"sale/split":         {Text: "each pickup day has its own sale: {0}"},
-		"task/hand-over":     {Text: "hand over the goods of {0q}, and count the cash"},
-		"task/make-goods":    {Text: "make the goods for {0q}"},
+		"sale/split":      {Text: "each pickup day has its own sale: {0}"},
+		"task/hand-over":  {Text: "hand over the goods of {0q}, and count the cash"},
+		"task/make-goods": {Text: "make the goods for {0q}"},
+		"task/unplaced-standing": {
+			Text: "ask these subscribers about {0q}, because their balance was too low for their standing order: {1}",
+			Hint: "they can order until it closes. After that, enter their baskets",
+		},
 		"reply/transfer-now": {Text: "transfer it to this account with the reference {0}"},
 	},
 }

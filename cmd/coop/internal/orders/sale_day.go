@@ -100,6 +100,7 @@ func printSaleDay(t *cli.Terminal, d api.SaleDayA) {
 		t.Tr("from members"), t.Sum(k.Members, o.Unit), t.Tr("unpaid"), t.Sum(k.Unpaid, o.Unit),
 		t.Tr("to refund"), t.Sum(k.ToRefund, o.Unit), t.Tr("total"), t.Sum(k.Total, o.Unit),
 		t.Tr("cash to count"), t.Sum(k.Till, o.Unit)+" ("+k.TillDay+")")
+	t.Warn(d.Unplaced)
 	if t.Warn(d.Unreadable); len(d.Requests) > 0 {
 		t.Note("! customers are waiting for an answer: coop sale requests")
 	}
