@@ -56,7 +56,7 @@ func (s *State) lastDistributed() (last PeriodNumber) {
 
 // backdatedPurchases returns what [Env.Backdate] has added to an account's purchases in a period. It can be negative.
 func (s *State) backdatedPurchases(k FiguresKey) (sum int64) {
-	if s.backdated.Len() == 0 {
+	if s.backdated == (table.Table[table.Link, int64]{}) { // a state with only [State.Tables]
 		return 0
 	}
 	first := backdatedKey(k.Account, k.Period, record.ID{})

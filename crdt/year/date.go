@@ -127,8 +127,10 @@ func (e Env) DeliveryDay(order record.ID) bank.Day {
 	if pickup := e.Orders.PlanOf(order).Pickup; pickup != 0 {
 		day = min(day, dayAt(pickup))
 	}
-	if shift, ok := e.Years.shifts.Get(order); ok && e.isZoned() {
-		return min(max(day+shift, 1), bank.MaxDay)
+	if e.isZoned() {
+		if shift, ok := e.Years.shifts.Get(order); ok {
+			return min(max(day+shift, 1), bank.MaxDay)
+		}
 	}
 	return day
 }

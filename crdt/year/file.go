@@ -8,6 +8,7 @@ import (
 	"coop/crdt/books"
 	"coop/crdt/category"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/record"
 )
 
@@ -73,7 +74,7 @@ func (e Env) File() {
 // bookAsRequested books a new transfer that pays a bill, or refunds such a payment, in the bill's category. It returns
 // zero for any other.
 func (e Env) bookAsRequested(p ledger.Payment) (b bank.Booking) {
-	if e.Bank.Requested.Len() == 0 {
+	if !e.People.Has(member.DatedPayments) || e.Bank.Requested.Len() == 0 {
 		return b
 	}
 	refunded, _ := e.Ledger.Payments.Get(p.Reverses)
