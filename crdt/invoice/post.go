@@ -26,6 +26,8 @@ func (x act) post(v, old Invoice) (err error) {
 	case !old.IsDirect():
 	case x.undoesReview(v, old):
 		err = reason.New("invoice/approved")
+	case x.changesOnlyFund(v, old):
+		err = cmp.Or(x.move(v, old), x.Allowances.Count(x.People, x.payment(v, "fund", max(before, -before))))
 	case v.Supplier != old.Supplier || v.Unit != old.Unit || v.Direct.Fund != old.Direct.Fund:
 		err, before = x.takeBack(old), 0
 	case v.Day != old.Day || v.Direct.Category != old.Direct.Category || x.changesTax(v, old):
@@ -40,6 +42,13 @@ func (x act) post(v, old Invoice) (err error) {
 		x.Bank.Bookings.Put(l.ID, booking)
 	}
 	return x.revise(v, x.payment(v, "difference", v.Owed()), before)
+}
+
+// changesOnlyFund reports whether a correction gives a posted debt to another fund and leaves its party. The co-op owes
+// as much as before, so the debt must not wait for the review, or leave the books if that declines it.
+func (x act) changesOnlyFund(v, old Invoice) bool {
+	return x.People.Has(member.SettledBooks) && v.Direct.Fund != old.Direct.Fund && v.Supplier == old.Supplier &&
+		v.Unit == old.Unit && x.Allowances.Held(old.ID, old.Supplier) == 0
 }
 
 // undoesReview reports whether a buyer would take more than an allowance out of its place in the books, which someone

@@ -24,7 +24,9 @@ type Gap struct {
 }
 
 // Advisory reports whether an auditor can sign a year as complete in spite of g.
-func (g Gap) Advisory() bool { return g.Kind == GapSales || g.Kind == GapDues || g.Kind == GapTax }
+func (g Gap) Advisory() bool {
+	return g.Kind == GapSales || g.Kind == GapDues || g.Kind == GapTax || g.Kind == gapDeclined
+}
 
 // The kinds of gaps.
 const (
@@ -39,6 +41,9 @@ const (
 	GapOrder     = "order"     // a delivered order is not settled
 	GapPeriod    = "period"    // a period is not closed
 	GapPending   = "pending"   // the figures include entries that are not confirmed, which reports leave out
+
+	gapDeclined = "declined" // an invoice is not in the books, because its cost was declined
+	gapBill     = "bill"     // a bill that is dated in the year has open requests
 )
 
 // YearGaps lists what a year's accounts still lack. A final year lacks nothing, because it can no longer change.
@@ -159,6 +164,9 @@ func (d *Desk) costGaps(last bank.Day) (gaps []Gap) {
 		if c.Status == allowance.Waiting && day <= last {
 			what := reason.New("allowance/is-waiting", costAmount(c), cmp.Or(c.To, v.Supplier))
 			gaps = append(gaps, Gap{Kind: GapCost, What: what, About: c.Cause})
+		} else if c.Status == allowance.Declined && v.IsDirect() && !v.Withdrawn && c.To == v.Supplier && day <= last {
+			what := reason.New("gap/declined", v.Supplier, costAmount(c))
+			gaps = append(gaps, Gap{Kind: gapDeclined, What: what, About: c.Cause})
 		}
 	}
 	for o := range s.Orders.Active() {

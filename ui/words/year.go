@@ -60,6 +60,9 @@ var yearWording = wording{
 		"gap/tax": {
 			Text: "no tax is booked for income of {0}, unlike the rest of its category",
 		},
+		"gap/declined": {
+			Text: "{1} of an invoice with {0} was declined, and is not in the books. Approve or withdraw it",
+		},
 		"gap/bill": {
 			Text: "{1} of the bill {0q} is unpaid, and counts only when it is paid",
 		},
