@@ -4,7 +4,9 @@ import (
 	"time"
 
 	"coop/crdt/fund"
+	"coop/crdt/ledger"
 	"coop/crdt/member"
+	"coop/crdt/reason"
 	"coop/crdt/record"
 )
 
@@ -66,4 +68,18 @@ func (fundRules) due(c *Coop, device record.Key, now time.Time) (due []Automatic
 		}
 	}
 	return due, next
+}
+
+// checkBillAnswer keeps a former treasurer from cancelling what they have asked for on behalf of the co-op.
+func (s *step) checkBillAnswer(by member.Member, r *record.Record) error {
+	if r.Kind != ledger.KindCancel && r.Kind != ledger.KindDecline || !s.People.Has(member.SettledBooks) {
+		return nil
+	}
+	var b ledger.AnswerBody
+	_ = record.Unmarshal(r.Body, &b) // the rule rejects a malformed one
+	p, _ := s.Ledger.Payments.Get(b.ID)
+	if p.By == by.ID && p.From != by.ID && p.To != by.ID && s.Funds.BillOf.Has(p.ID) && !by.Holds(member.Treasurer) {
+		return reason.New("bill/not-canceller")
+	}
+	return nil
 }

@@ -89,6 +89,9 @@ func (s *step) run(r *record.Record) error {
 }
 
 func (s *step) applyLedger(by member.Member, r *record.Record) error {
+	if err := s.checkBillAnswer(by, r); err != nil {
+		return err
+	}
 	err := s.Ledger.Apply(s.People, by, r)
 	if err == nil && s.People.Has(member.TurnoverOfHelpers) {
 		s.releasePayment(r)

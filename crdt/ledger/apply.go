@@ -271,6 +271,9 @@ func (a act) answer() error {
 	if p.Asked && a.by.ID == p.To && a.stated.Has(p.ID) { // someone else may have asked in their name
 		begun = true
 	}
+	if p.Asked && a.r.Kind == KindCancel && a.people.Has(member.SettledBooks) && a.IsFund(a.people, p.To) {
+		begun = begun || a.by.Holds(member.Treasurer)
+	}
 	switch {
 	case a.r.Kind == KindCancel && !begun:
 		return reason.New("payment/other-cancels", p.By, p.ID)

@@ -93,6 +93,7 @@ type Books struct {
 	DuesAtEnd        bool // a period that closes late charges those who were members at its end
 	RecoversDebts    bool // a leaver's credit that the co-op keeps reduces what was written off
 	DiscardsVersions bool // discarding a waiting entry keeps what others have signed for its line
+	BillsOfOffice    bool // the current treasurers cancel the co-op's bills, whoever sent them
 	Years            bool // entries have accounting days, and members adopt a year's accounts
 	SignsGaps        bool // an auditor's signature names the gaps that it accepts
 	Hours            bool // hours are recorded and confirmed
@@ -116,6 +117,7 @@ func booksIn(rules int64) Books {
 		ReservesPayouts:  member.SettledBooks.In(rules),
 		DuesAtEnd:        member.SettledBooks.In(rules),
 		DiscardsVersions: member.SettledBooks.In(rules),
+		BillsOfOffice:    member.SettledBooks.In(rules),
 		RecoversDebts:    member.SettledBooks.In(rules),
 		EntriesOfFunds:   member.SettledBooks.In(rules),
 		Years:            member.FinancialYears.In(rules),

@@ -47,16 +47,22 @@ func (d *Desk) billGaps(y year.Year) (gaps []Gap) {
 			}
 		}
 		if open.N > 0 {
-			gaps = append(gaps, Gap{Kind: GapDues, What: reason.New("gap/bill", b.Note, open), About: b.ID})
+			g := Gap{Kind: GapDues, What: reason.New("gap/bill", b.Note, open), About: b.ID}
+			if d.statedDayOf(b) != 0 { // an audit would put its payments into another year than it states
+				g.Kind = gapBill
+			}
+			gaps = append(gaps, g)
 		}
 	}
 	return gaps
 }
 
 // BillDay returns the day that a bill states, or else that on which it was sent.
-func (d *Desk) BillDay(b fund.Bill) bank.Day {
+func (d *Desk) BillDay(b fund.Bill) bank.Day { return cmp.Or(d.statedDayOf(b), dayAt(b.Time)) }
+
+func (d *Desk) statedDayOf(b fund.Bill) bank.Day {
 	request, _ := d.State.Ledger.Payments.Get(b.Requests[0])
-	return cmp.Or(bank.Day(d.State.Ledger.StatedDay(request)), dayAt(b.Time))
+	return bank.Day(d.State.Ledger.StatedDay(request))
 }
 
 // MissedDues returns a former member's dues for the periods that were mostly over when they left, and do not charge

@@ -212,6 +212,8 @@ func (fundSubject) readNews(r *newsReader, n News, kind string, ref history.Ref)
 	case fund.KindClaimAnswer:
 		b, _ := decodeFields[fund.AnswerBody](r.Load(ref))
 		r.readClaimAnswer(n, b)
+	case ledger.KindCancel:
+		r.readBillCancellation(n, r.Load(ref))
 	case fund.KindRoundClose:
 		b, _ := decodeFields[fund.NameBody](r.Load(ref))
 		if round, _ := r.State.Funds.Rounds.Get(b.ID); round.ClosedBy == n.ID {
@@ -255,5 +257,19 @@ func (r *newsReader) readJournalEnd(n News, id record.ID) {
 		r.notify(n, WhyAccount, id, reason.New("news/journal-posted", id))
 	default:
 		r.notify(n, WhyAccount, id, reason.New("news/journal-declined", n.by, id))
+	}
+}
+
+// readBillCancellation tells the treasurers when someone else gives up money that the co-op has asked for.
+func (r *newsReader) readBillCancellation(n News, cancel *record.Record) {
+	var b ledger.AnswerBody
+	if record.Unmarshal(cancel.Body, &b) != nil || n.by == r.Me.ID || !r.Me.Holds(member.Treasurer) {
+		return
+	}
+	p, _ := r.State.Ledger.Payments.Get(b.ID)
+	id, billed := r.State.Funds.BillOf.Get(p.ID)
+	if _, rejected := r.State.Problem(n.ID); billed && !rejected && r.State.Ledger.IsFund(r.State.People, p.To) {
+		sum := reason.Amount{N: p.Amount, Unit: p.Unit}
+		r.notify(n, WhyTreasurer, id, reason.New("news/bill-cancelled", n.by, sum, p.From, p.Note))
 	}
 }

@@ -1,9 +1,11 @@
 package api_test
 
 import (
+	"slices"
 	"testing"
 
 	"coop/internal/tier"
+	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -33,4 +35,20 @@ func TestBillCountsOnItsDayInItsCategory(t *testing.T) {
 	k.wantBilled("paid in the next year", income(), "[income/category/services 20.00]")
 	k.do(wish.Reverse{Payment: paid.String(), Amount: "5"})
 	k.wantBilled("after a refund", income(), "[income/category/services 15.00]")
+}
+
+func TestBillPassesToTheNextTreasurer(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBookkeeping(t)
+	today := nodetest.Ask(k.ana.House, (*desk.Desk).Today).String()
+	id := k.do(wish.SendBill{Note: "Seeder", To: "treasury", Day: today, Lines: []wish.BillLine{{Who: "Bo", Amount: "20 euro"}}})
+	gaps := nodetest.Ask(k.ana.House, func(d *desk.Desk) []desk.Gap { return d.YearGaps(d.State.YearEnv().Of(d.Today())) })
+	i := slices.IndexFunc(gaps, func(g desk.Gap) bool { return g.What.Code == "gap/bill" })
+	k.wantBilled("whether an auditor may overlook it", gaps[i].Advisory(), "false")
+
+	nodetest.Decide([]string{"office:Bo,treasurer", "office:Ana,-treasurer"}, k.ana.House, k.bo.House)
+	k.ana.Refuses(wish.CancelBill{Bill: id}, "bill/not-canceller")
+	k.bo.Does(wish.CancelBill{Bill: id})
+	k.wantBilled("the request", askBank(k.bo, api.BillR, api.IDQ{ID: id}).Lines[0].Status, "cancelled")
 }

@@ -8,6 +8,8 @@ import (
 
 	"coop/crdt/fund"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/internal/edition"
 	"coop/node/charset"
 	"coop/node/desk"
 	"coop/node/wish"
@@ -32,8 +34,11 @@ func showBill(v *api.View, r *kit.Visit) (kit.Page, error) {
 	b, err := api.BillR.Answer(v, api.IDQ{ID: r.PathValue("id")})
 	d := struct {
 		api.Bill
-		Mine bool
+		Mine bool // whether the user may cancel it
 	}{b, b.By.ID == v.Me.ID}
+	if edition.Of(v.State.People).Books.BillsOfOffice && v.State.Ledger.IsFund(v.State.People, b.To.ID) {
+		d.Mine = v.Me.Holds(member.Treasurer)
+	}
 	return kit.Page{Template: "bill", Title: "Bill", Style: "funds", Data: d}, err
 }
 
