@@ -13,15 +13,36 @@ import (
 	"coop/crdt/year"
 )
 
-// Unrated is the income of one category that has no tax rate. Orders and the shop count as [category.Sales].
+// Unrated is the income of one category and fund that has no tax rate. Orders and the shop count as the treasury's
+// [category.Sales].
 type Unrated struct {
 	category.Part
-	Waiting bool // whether an entry that gives it a rate lacks its second signature
+	Fund    record.ID // zero for the treasury
+	Waiting bool      // whether an entry that gives it a rate lacks its second signature
+}
+
+// incomeKey identifies an [Unrated].
+type incomeKey struct {
+	code category.Code
+	fund record.ID
+}
+
+var salesKey = incomeKey{code: category.Sales}
+
+func (k incomeKey) compare(o incomeKey) int {
+	return cmp.Or(cmp.Compare(k.code, o.code), k.fund.Compare(o.fund))
+}
+
+func (b Books) incomeKey(code category.Code, fund record.ID) incomeKey {
+	if fund == b.acts.People.Coop {
+		fund = record.ID{}
+	}
+	return incomeKey{cmp.Or(code, category.OtherIncome), fund}
 }
 
 // incomeWithoutTax sums the income whose entries and invoices state no tax, less the goods whose rates are known.
-func (b Books) incomeWithoutTax(during dayRange) map[category.Code]int64 {
-	sums := map[category.Code]int64{}
+func (b Books) incomeWithoutTax(during dayRange) map[incomeKey]int64 {
+	sums := map[incomeKey]int64{}
 	for e := range b.entries(year.Year{First: year.MonthOf(during.first), Until: year.MonthOf(during.last) + 1}) {
 		if !during.Contains(e.Counts) || b.statesTax(e) || isAccrual(e) ||
 			b.paid != nil && e.Label == invoice.LabelIssued {
@@ -29,15 +50,15 @@ func (b Books) incomeWithoutTax(during dayRange) map[category.Code]int64 {
 		}
 		for _, p := range e.Postings {
 			if p.Origin == Orders || p.Origin == Shop {
-				p.Category = category.Sales
+				p.Category, p.Fund = category.Sales, record.ID{}
 			}
 			if p.Section == Income {
-				sums[cmp.Or(p.Category, category.OtherIncome)] -= p.Debit
+				sums[b.incomeKey(p.Category, p.Fund)] -= p.Debit
 			}
 		}
 	}
 	for _, t := range b.goodsTaxes(during, b.paidThrough) {
-		sums[category.Sales] -= t.Gross()
+		sums[salesKey] -= t.Gross()
 	}
 	if b.paid != nil {
 		b.addPaidWithoutTax(sums, during)
@@ -46,7 +67,7 @@ func (b Books) incomeWithoutTax(during dayRange) map[category.Code]int64 {
 }
 
 // addPaidWithoutTax adds what customers paid in some days for invoices that state no tax.
-func (b Books) addPaidWithoutTax(sums map[category.Code]int64, during dayRange) {
+func (b Books) addPaidWithoutTax(sums map[incomeKey]int64, during dayRange) {
 	all := &b.acts.Invoices
 	for v := range all.From(record.ID{}) {
 		code := cmp.Or(v.Direct.Category, category.OtherIncome)
@@ -69,7 +90,7 @@ func (b Books) addPaidWithoutTax(sums map[category.Code]int64, during dayRange) 
 			}
 			return min(max(sum, min(total, 0)), max(total, 0)) // the rest pays other invoices
 		}
-		sums[code] += through(during.last) - through(during.first-1)
+		sums[b.incomeKey(code, v.Direct.Fund)] += through(during.last) - through(during.first-1)
 	}
 }
 
@@ -87,30 +108,30 @@ func (b Books) statesTax(e Entry) bool {
 // addUnrated adds the entries that give income a rate afterwards, and lists the income that is left without one.
 func (b Books) addUnrated(r *Tax, entered []TaxItem, during dayRange, basis saleBasis) {
 	taxed := dayRange{max(during.first, b.acts.Invoices.Tax().From), during.last}
-	sums, shelved, next := map[category.Code]int64{}, b.shelfRates(), taxed.first
+	sums, shelved, next := map[incomeKey]int64{}, b.shelfRates(), taxed.first
 	sumThrough := func(day bank.Day) {
 		if days := (dayRange{next, day}); next <= day {
-			for code, n := range b.incomeWithoutTax(days) {
-				sums[code] += n
+			for k, n := range b.incomeWithoutTax(days) {
+				sums[k] += n
 			}
-			sums[category.Sales] += b.soldByRate(shelved, days, basis)[noRate] -
+			sums[salesKey] += b.soldByRate(shelved, days, basis)[noRate] -
 				b.soldByRate(shelved, days, paidWithoutRate)[noRate]
 			next = day + 1
 		}
 	}
 	// An entry has only the tax, so its net amount is a little uncertain. It takes what is left within that margin.
-	rounding, latest := map[category.Code]int64{}, map[category.Code]*TaxItem{}
+	rounding, latest := map[incomeKey]int64{}, map[incomeKey]*TaxItem{}
+	keyOf := func(item *TaxItem) incomeKey { return b.incomeKey(item.income, b.acts.Bank.FundOf(item.ID)) }
 	absorb := func(item *TaxItem) {
-		if left := sums[item.income]; magnitude(left) <= rounding[item.income] {
-			item.Net, sums[item.income], rounding[item.income] = item.Net+left, 0, 0
+		if k := keyOf(item); magnitude(sums[k]) <= rounding[k] {
+			item.Net, sums[k], rounding[k] = item.Net+sums[k], 0, 0
 		}
 	}
 	for i := range entered {
 		if item := &entered[i]; item.income != "" && taxed.Contains(item.Day) {
 			sumThrough(min(taxed.last, bank.DayOf((year.MonthOf(item.Day)+1).Start())-1)) // one pass for each month
-			sums[item.income] -= item.Gross()
-			rounding[item.income] += arith.Million/item.Rate + 1
-			latest[item.income] = item
+			k := keyOf(item)
+			sums[k], rounding[k], latest[k] = sums[k]-item.Gross(), rounding[k]+arith.Million/item.Rate+1, item
 			absorb(item)
 		}
 	}
@@ -119,14 +140,15 @@ func (b Books) addUnrated(r *Tax, entered []TaxItem, during dayRange, basis sale
 		absorb(item)
 	}
 	r.Items = append(r.Items, entered...)
-	for _, code := range slices.Sorted(maps.Keys(sums)) {
+	for _, k := range slices.SortedFunc(maps.Keys(sums), incomeKey.compare) {
 		waiting := slices.ContainsFunc(slices.Collect(b.acts.Bank.OpenEntries()), func(e bank.Entry) bool {
 			tax, other, _ := taxSides(e)
 			_, rated := tax.TaxRate()
-			return rated && other == code && e.Unit == b.unit && during.Contains(e.Day)
+			return rated && b.incomeKey(other, b.acts.Bank.FundOf(e.ID)) == k && e.Unit == b.unit &&
+				during.Contains(e.Day)
 		})
-		if sums[code] != 0 {
-			r.Unrated = append(r.Unrated, Unrated{category.Part{Category: code, Amount: sums[code]}, waiting})
+		if sums[k] != 0 {
+			r.Unrated = append(r.Unrated, Unrated{category.Part{Category: k.code, Amount: sums[k]}, k.fund, waiting})
 		}
 	}
 }

@@ -55,6 +55,7 @@ type (
 	// UnratedIncome is the income of one category that has no tax rate.
 	UnratedIncome struct {
 		Category Category    `json:"category"`
+		Fund     *Who        `json:"fund,omitempty"` // absent for the treasury
 		Amount   string      `json:"amount"`
 		Waiting  bool        `json:"waiting,omitempty"` // whether an entry for its tax lacks the second signature
 		Offers   []RateOffer `json:"offers,omitempty"`
@@ -219,12 +220,15 @@ func taxEntry(v *View, n int64, credit, debit category.Code, unit string, day ba
 
 func unratedIncome(v *View, u report.Unrated, unit string, day bank.Day) UnratedIncome {
 	out := UnratedIncome{Category: v.category(u.Category), Amount: v.amount(u.Amount, unit), Waiting: u.Waiting}
-	if u.Waiting {
+	if out.Fund = v.optionalWho(u.Fund); u.Waiting {
 		return out
 	}
 	for _, rate := range v.State.Invoices.Tax().Rates {
 		tax := invoice.Including(u.Amount, rate).Tax
 		for _, e := range taxEntry(v, tax, category.TaxAt(rate), u.Category, unit, day) {
+			if out.Fund != nil {
+				e.Fund = u.Fund.String()
+			}
 			out.Offers = append(out.Offers, RateOffer{category.Percent(rate), e})
 		}
 	}

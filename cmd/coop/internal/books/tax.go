@@ -50,7 +50,11 @@ func printTaxReport(t *cli.Terminal, r api.TaxReportA) {
 		t.Note("Tax from orders and the shop still counts in the surplus. To book it: %s", entryCommand(e))
 	}
 	for _, u := range r.Unrated {
-		printTexts(t, t.Tr("Left out, because it has no tax rate: %s", u.Category.Name+", "+t.Sum(u.Amount, r.Unit)))
+		what := u.Category.Name
+		if u.Fund != nil {
+			what += " (" + u.Fund.Name + ")"
+		}
+		printTexts(t, t.Tr("Left out, because it has no tax rate: %s", what+", "+t.Sum(u.Amount, r.Unit)))
 		for _, o := range u.Offers {
 			t.Note("If all of it includes %s: %s", t.Number(o.Rate)+"%", entryCommand(o.Entry))
 		}
@@ -59,7 +63,11 @@ func printTaxReport(t *cli.Terminal, r api.TaxReportA) {
 }
 
 func entryCommand(e wish.AddBookEntry) string {
-	return strings.Join([]string{"coop entry add", e.Amount, "--from", e.From, "--to", e.To, "--day", e.Day}, " ")
+	words := []string{"coop entry add", e.Amount, "--from", e.From, "--to", e.To, "--day", e.Day}
+	if e.Fund != "" {
+		words = append(words, "--fund", e.Fund)
+	}
+	return strings.Join(words, " ")
 }
 
 // bindIncludedTax adds the flag for the tax that an amount includes.

@@ -109,6 +109,6 @@ func saveTax(v *kit.Visit) (string, error) {
 func moveTax(v *kit.Visit) (string, error) {
 	return v.SignAndOpen("/entries/", wish.AddBookEntry{
 		Amount: v.Typed("amount"), Unit: v.Typed("unit"), From: v.Typed("credit"), To: v.Typed("debit"),
-		Day: v.Typed("day"),
+		Day: v.Typed("day"), Fund: v.Typed("fund"),
 	})
 }
