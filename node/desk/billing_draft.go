@@ -36,6 +36,7 @@ type InvoiceDraft struct {
 	Typed     []invoice.Line // the part of Lines that is copied from them
 
 	cancelledTotal int64
+	countedThrough bank.Day                    // the last day of the work that earlier invoices cover, if there are prices by quantity
 	pricedOn       bank.Day                    // see [Desk.PriceDraft]
 	rates          map[record.ID]invoice.Price // by entry; see [Desk.furtherRate]
 }
@@ -112,7 +113,9 @@ func (d *Desk) DraftInvoice(c client.Client, through bank.Day, later ...record.I
 	d.draftFees(&x)
 	x.Lines = append(x.Lines, x.Typed...)
 	x.doubt(d.doubtTax(x), d.doubtDeposit(x), d.doubtRetainer(x))
-	x = d.PriceDraft(x, through)
+	if x = d.PriceDraft(x, through); len(x.Counted) > 0 && len(x.Cancelled) == 0 {
+		x.countedThrough = d.countedThrough(x)
+	}
 	if first, last, ok := x.WorkedMonths(); ok && len(x.Counted) > 0 {
 		if x = d.PriceDraft(x, last); !slices.Equal(x.Counted, d.PriceDraft(x, first).Counted) {
 			x.doubt(reason.New("billing/price-changed"))
@@ -122,8 +125,12 @@ func (d *Desk) DraftInvoice(c client.Client, through bank.Day, later ...record.I
 }
 
 // WorkedMonths returns the days from the first to the last month that has hours in x, up to [InvoiceDraft.Through].
+// Late hours of an earlier month whose quantities are billed say nothing about the new ones, and are left out.
 func (x InvoiceDraft) WorkedMonths() (first, last bank.Day, ok bool) {
-	worked := slices.DeleteFunc(slices.Clone(x.Hours), func(item hours.Item) bool { return item.Minutes <= 0 })
+	month, _ := MonthAround(x.Through)
+	worked := slices.DeleteFunc(slices.Clone(x.Hours), func(item hours.Item) bool {
+		return item.Minutes <= 0 || item.Day <= x.countedThrough && item.Day < month
+	})
 	if len(worked) == 0 {
 		return 0, 0, false
 	}
@@ -257,6 +264,17 @@ func (d *Desk) billedThrough(x InvoiceDraft) (last bank.Day, hadHours bool) {
 		}
 	}
 	return last, hadHours
+}
+
+// countedThrough returns the last day of the latest invoice with hours that charged one of x's prices by quantity.
+func (d *Desk) countedThrough(x InvoiceDraft) bank.Day {
+	all := &d.State.Invoices
+	for v := range firstOf(all.From(x.Client.ID), maxOwedInvoices) {
+		if b, _ := all.Bills.Get(v.ID); b.Creditable() && !b.Freed && len(all.HoursOf(v.ID)) > 0 && x.Counts(b) {
+			return b.Last
+		}
+	}
+	return 0
 }
 
 // YearProblem returns a reason if a bill has work of two financial years, and the first can still change. Work

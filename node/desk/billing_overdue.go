@@ -83,20 +83,53 @@ func (c *OwedCache) PaidByDay(s *coop.State, v invoice.Invoice) (paid map[bank.D
 	for k, amount := range linesPaying(s, v.Supplier, causes...) {
 		paid[k.Day], unnamed, assumed = paid[k.Day]+sign*amount, unnamed-amount, max(assumed, k.Day)
 	}
-	if unnamed = within(unnamed, u.Total); unnamed == 0 {
-		return paid, 0
+	early, came, went := refundedPrepayment(s, v, u.Total)
+	if early != 0 {
+		paid[came], paid[went] = paid[came]+sign*early, paid[went]-sign*early
 	}
-	assumed = cmp.Or(likelyPayday(s, v, unnamed), c.offsetDay(s, v), assumed, v.Day)
+	if unnamed = within(unnamed, u.Total); unnamed == 0 {
+		return paid, came
+	}
+	assumed = cmp.Or(likelyPayday(s, v, unnamed, early), c.offsetDay(s, v), assumed, v.Day)
 	paid[assumed] += sign * unnamed
 	return paid, assumed
 }
 
+// refundedPrepayment returns how much of an invoice a party's credit covered until a line that names nothing returned
+// that money, with the days on which it came and went. A return that was filed in between has counted it.
+func refundedPrepayment(s *coop.State, v invoice.Invoice, total int64) (amount int64, came, went bank.Day) {
+	var credit, refunded int64 // before the invoice; since
+	for e, p := range s.Ledger.Statement(ledger.AccountKey{Unit: v.Unit, Owner: v.Supplier}, 0) {
+		l, isLine := s.Bank.LineOf(p.ID)
+		other, _ := s.Invoices.Invoices.Get(p.For)
+		switch day := cmp.Or(l.Day, other.Day, s.YearEnv().DateOf(p).Day); {
+		case day < v.Day || day == v.Day && other.Rank != 0 && other.Rank < v.Rank:
+			if credit += e.Change; isLine && within(e.Change, total) != 0 && hasSpareMoney(s, l) {
+				came = max(came, day)
+			}
+		case isLine && within(-e.Change, total) != 0 && len(s.Bank.PurposeOf(l.Key).Pays) == 0:
+			refunded, went = refunded-e.Change, min(cmp.Or(went, day), day)
+		}
+	}
+	for k, named := range linesPaying(s, v.Supplier, v.ID) {
+		if k.Day <= went {
+			total = within(total-named, total)
+		}
+	}
+	amount = within(credit, total) - within(credit-refunded, total)
+	if amount == 0 || came == 0 || notEmpty(s.Invoices.CreditsOf(v.ID)) { // a refund after a credit note is its own
+		return 0, 0, 0
+	}
+	return amount, came, went
+}
+
 // likelyPayday returns when an amount that no line names was paid for an invoice, or 0. That is the day of the latest
 // spare money before it, if the party was that far in credit. Otherwise it is the next, preferably of that amount.
-func likelyPayday(s *coop.State, v invoice.Invoice, amount int64) bank.Day {
+// refunded is the part of the credit that went back.
+func likelyPayday(s *coop.State, v invoice.Invoice, amount, refunded int64) bank.Day {
 	first := map[bool]bank.Day{} // by whether the amount is equal
 	var prepaid, credited bank.Day
-	var balance int64 // before the invoice's day
+	balance := -refunded // before the invoice's day
 	for e, p := range s.Ledger.Statement(ledger.AccountKey{Unit: v.Unit, Owner: v.Supplier}, 0) {
 		l, isLine := s.Bank.LineOf(p.ID)
 		other, _ := s.Invoices.Invoices.Get(p.For)

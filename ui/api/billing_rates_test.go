@@ -161,3 +161,23 @@ func TestTransferPaysTheRestOfTwoInvoices(t *testing.T) {
 	l := k.importLine("2024-03-20,457.00,Elm,R-8 R-10,", "")
 	k.wantBilled("a guess, and what is overdue", []any{l.Guess, k.overdue()}, "[false [R-9 238.00]]")
 }
+
+func TestLateHourLeavesNewWordsTheirPrice(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBilling(t)
+	k.do(wish.SaveClient{Client: "Oak", New: true, Address: new("1 Oak Road")})
+	for from, price := range map[string]string{"2024-01": "0.20", "2024-03": "0.25"} {
+		k.do(wish.SetClientPrice{Client: "Oak", Text: "Words", Amount: price, From: from})
+	}
+	work := wish.AddHours{Hours: "7", Day: "2024-02-05", Who: "Bo", Client: "Oak"}
+	bill := func(through string) string {
+		w := wish.IssueInvoice{Client: "Oak", Through: through, Lines: []wish.InvoiceLine{{Text: "Words", Quantity: "1000"}}}
+		return k.printed(k.do(w)).Total
+	}
+	k.do(work)
+	k.wantBilled("February", bill("2024-02"), "238.00")
+	work.Day = "2024-02-06"
+	k.do(work)
+	k.wantBilled("March", bill("2024-03"), "297.50")
+}

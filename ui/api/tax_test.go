@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"coop/internal/tier"
+	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -238,4 +239,69 @@ func TestCreditNoteFollowsItsInvoice(t *testing.T) {
 		Tax: new("19")})
 	note := askBank(k.ana, api.InvoiceR, api.IDQ{ID: k.do(wish.BookInvoice{Party: "Mill", Total: "-11.90", Reduces: &id})})
 	k.wantBilled("the note", []any{note.Fund.Name, note.Category.Code, note.Taxes}, "[Roof rent [{19 -10.00 -1.90 -11.90}]]")
+}
+
+func TestTaxLeavesTheFundThatEarnedIt(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBilling(t)
+	nodetest.Decide([]string{"fund:Seeder,2 euro,Repairs"}, k.ana.House, k.bo.House)
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "119", Other: "Seeder", Day: "2024-07-02",
+		EntryPurpose: wish.EntryPurpose{Categories: &[]string{"services"}}})
+	unrated := func() []api.UnratedIncome {
+		return askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: "2024-07-01", Until: "2024-07-31"}).Unrated
+	}
+	u := unrated()[0]
+	entry := u.Offers[0].Entry
+	k.wantBilled("the offer", []any{u.Fund.Name, entry.Amount, entry.Fund == u.Fund.ID.String()}, "[Seeder 19.00 true]")
+	k.bo.Does(wish.ReviewBookEntry{ID: k.do(entry)})
+	nodetest.AwaitSame(k.ana.House, k.bo.House)
+	k.wantBilled("what is left", unrated(), "[]")
+}
+
+func TestRefundOfADoublePaymentLeavesTheFiledQuarter(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBilling(t)
+	issue := func(day string) {
+		w := extraInvoice("100")
+		w.Day = day
+		k.do(w)
+	}
+	pay := func(day string, out bool) {
+		k.do(wish.EnterBankLine{Account: "Current", Amount: "119", Out: out, Other: "Elm", Day: day})
+	}
+	quarters := func() (all []string) {
+		for _, q := range [][2]string{{"2024-07-01", "2024-09-30"}, {"2024-10-01", "2024-12-31"}, {"2025-01-01", "2025-03-31"}} {
+			all = append(all, askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: q[0], Until: q[1], Basis: "payment"}).Due)
+		}
+		return all
+	}
+	issue("2024-09-01")
+	pay("2024-09-18", false)
+	pay("2024-09-21", false)
+	issue("2024-10-02")
+	k.wantBilled("as filed", quarters(), "[38.00 0.00 0.00]")
+	pay("2024-11-05", true)
+	k.wantBilled("after the refund", quarters(), "[38.00 -19.00 0.00]")
+	pay("2025-01-10", false)
+	k.wantBilled("once it is paid", quarters(), "[38.00 -19.00 19.00]")
+}
+
+func TestInvoiceStaysBookedWhileItsNewFundIsReviewed(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBilling(t)
+	nodetest.Decide([]string{"fund:Seeder,2 euro,Repairs"}, k.ana.House, k.bo.House)
+	id := k.do(wish.BookInvoice{Party: "Mill", New: true, Unit: "euro", Total: "400", Day: "2024-07-02", Category: new("repairs")})
+	k.approveCosts()
+	k.do(wish.BookInvoice{Corrects: id, Fund: "Seeder"})
+	k.wantBilled("the surplus", askBank(k.ana, api.YearReportR, api.YearReportQ{Year: "2024"}).Surplus.Amount, "-400.00")
+	waiting := nodetest.Ask(k.bo.House, func(d *desk.Desk) (sum int64) {
+		for c := range d.State.Allowances.Unreviewed() {
+			sum += c.Amount
+		}
+		return sum
+	})
+	k.wantBilled("what awaits a review", waiting, "40000")
 }
