@@ -7,9 +7,11 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/books"
+	"coop/crdt/hours"
 	"coop/crdt/member"
 	"coop/crdt/menu"
 	"coop/crdt/reason"
+	"coop/crdt/year"
 	"coop/internal/edition"
 	"coop/internal/parse"
 	"coop/node/desk"
@@ -167,6 +169,9 @@ func surplusChoices(*desk.Desk) []Choice {
 // readSurplusChoice refuses a dividend that exceeds the surplus if the user said that it must not. Otherwise it marks
 // such a dividend for the voters. Older rules cannot carry the mark.
 func readSurplusChoice(a *Author, typed string, _ Values, b *books.DividendBody) error {
+	if err := a.checkCorrectedHours(*b); err != nil {
+		return err
+	}
 	var excess error
 	if a.State.BooksEnv().CheckPayable(*b) == nil { // otherwise trying the effect reports the obstacle
 		excess = desk.CheckDividend(a.State, b.Unit, b.Amount, b.From, b.To)
@@ -179,4 +184,24 @@ func readSurplusChoice(a *Author, typed string, _ Values, b *books.DividendBody)
 		return nil
 	}
 	return errSyntax
+}
+
+// checkCorrectedHours refuses a dividend by hours while a confirmed entry of its periods waits as a correction. The
+// dividend goes by what is confirmed when it is proposed, and would lack the whole entry.
+func (a *Author) checkCorrectedHours(b books.DividendBody) error {
+	if !b.Hours || !edition.Of(a.State.People).Books.Clients {
+		return nil
+	}
+	first, _ := a.State.Books.Periods.Get(b.From)
+	last, _ := a.State.Books.Periods.Get(b.To)
+	for waiting := range a.State.Hours.Unconfirmed() {
+		for e := range a.State.Hours.History(waiting) {
+			if m := year.MonthOf(e.Day); e.Status == hours.Confirmed && first.First <= m && m < last.Until {
+				return reason.New("dividend/corrected-hours", e.Worker, e.Day.String())
+			} else if e.Status != hours.Waiting {
+				break
+			}
+		}
+	}
+	return nil
 }

@@ -48,3 +48,16 @@ func TestDividendCountsAnOrderInThePeriodOfItsDelivery(t *testing.T) {
 	k.wantBilled("the orders to warn of", facts.Cautions(k.ana.See(), p)[0].Args, "[[After]]")
 	k.wantBilled("after the audit", nodetest.Ask(k.ana.House, weights), "[150 600]")
 }
+
+func TestDividendWaitsForACorrectionOfConfirmedHours(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBookkeeping(t)
+	k.pass(wish.ProposePeriods{Title: "Periods", First: k.ana.Now().UTC().Format("2006-01"), Months: 1})
+	entry := k.do(wish.AddHours{Who: "Bo", Hours: "8", Day: k.ana.Now().UTC().Format("2006-01") + "-01"})
+	k.do(wish.ClosePeriod{Period: "1", Early: true})
+	k.bo.Does(wish.ClosePeriod{Period: "1", Early: true})
+	k.bo.Does(wish.CorrectHours{Entry: entry, Note: new("Stairs")})
+	nodetest.AwaitSame(k.ana.House, k.bo.House)
+	k.ana.Refuses(wish.OpenProposal{Title: "Dividend", Effects: []string{"dividend:8 euro,1,1,hours"}}, "dividend/corrected-hours")
+}

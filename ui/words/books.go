@@ -241,6 +241,10 @@ var booksMessages = Table{
 	"caution/no-periods": {
 		Text: "nothing is charged until the co-op has accounting periods, so propose those too",
 	},
+	"dividend/corrected-hours": {
+		Text: "the hours of {0} on {1} are being corrected, and would not count at all",
+		Hint: "confirm or decline the correction first",
+	},
 	"caution/settled-later": {
 		Text: "these orders were not settled in time, and count towards the next dividend: {0}",
 	},
