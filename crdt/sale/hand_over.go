@@ -77,12 +77,12 @@ func (x act) handOver(b HandOverBody) error {
 	return nil
 }
 
-// wasCollected reports whether b gives a customer the co-op's own goods of a sale that was cancelled concurrently. They
-// have them, so the hand-over counts. Stock that the cancellation gave back could have been sold again.
+// wasCollected reports whether b gives a customer the ordered goods of a sale that was cancelled concurrently. They
+// have them, so the hand-over counts. Other stock that the cancellation gave back could have been sold again.
 func (x act) wasCollected(v Sale, b HandOverBody) bool {
 	isOther := func(l Line) bool {
 		o, ordered := x.Orders.Orders.Get(l.Goods.Order)
-		return !ordered || o.Status == order.Cancelled || !x.Orders.SellsOwn(o)
+		return !ordered || o.Status == order.Cancelled
 	}
 	took := func(h Handed) bool { return len(h.Taken) > 0 }
 	return !b.Undo && slices.ContainsFunc(b.Handed, took) && !slices.ContainsFunc(v.Lines, isOther)

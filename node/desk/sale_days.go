@@ -161,14 +161,15 @@ var titleWeekday = lazy.Regexp(`(?i)(mon|tues|wednes|thurs|fri|satur|sun)day|(mo
 // PickupPlace returns the title of an order of the co-op's own goods if it has a comma, as an address does, or if
 // another offers them for the same day, or under another title that names no day. Otherwise it returns "".
 // The place is also named while the other is cancelled or has a break, so that nobody orders to the wrong one.
+// A supplier's order has a place only beside another with a different title for the same day.
 func PickupPlace(a *coop.Acts, o order.Order) string {
 	const maxOlder = 100 // bounds the search
 	plan := a.Orders.PlanOf(o.ID)
-	if plan.Pickup == 0 || !a.Orders.SellsOwn(o) {
+	if plan.Pickup == 0 {
 		return ""
 	}
-	title := titleDate().ReplaceAllString(o.Title, "")
-	if strings.Contains(title, ", ") {
+	own, title := a.Orders.SellsOwn(o), titleDate().ReplaceAllString(o.Title, "")
+	if own && strings.Contains(title, ", ") {
 		return title
 	}
 	supplier, _ := a.Orders.Suppliers.Get(o.Supplier)
@@ -183,8 +184,12 @@ func PickupPlace(a *coop.Acts, o order.Order) string {
 		if other.ID == o.ID || other.Supplier != o.Supplier || !slices.Equal(p.Categories, plan.Categories) {
 			continue
 		}
+		otherTitle := titleDate().ReplaceAllString(other.Title, "") != title
+		if !own && (!otherTitle || day(p) != day(plan)) { // buyers title a supplier's orders as they like
+			continue
+		}
 		weekly := p.Pickup != 0 && (day(p)-day(plan))%7 == 0 && other.Series != o.Series && other.Series != ""
-		elsewhere := mayBePlace && p.Pickup != 0 && titleDate().ReplaceAllString(other.Title, "") != title
+		elsewhere := mayBePlace && p.Pickup != 0 && otherTitle
 		if weekly || elsewhere || day(p) == day(plan) && (other.Status != order.Cancelled || other.Title != o.Title) {
 			return title
 		}

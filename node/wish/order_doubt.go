@@ -64,6 +64,10 @@ func (w DeliverOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
 		}
 	}
 	for _, weight := range weights {
+		if lot := &lots[weight.Article]; changesInvoice(lot, weight) {
+			x, _ := d.State.Sales.Sales.Get(weight.Member)
+			all = append(all, reason.New("order/doubt-handed", lot.Name, desk.SaleReference(x.Source)))
+		}
 		if lot := &lots[weight.Article]; !lot.Weighed() {
 			c, _ := lot.ClaimOf(weight.Member)
 			size := order.SizeOf(lot.Measure)
@@ -87,6 +91,16 @@ func (w DeliverOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
 		all = append(all, droppedWeights(lots, weights)...)
 	}
 	return all
+}
+
+// changesInvoice reports whether a weight is new, and for goods that a customer has collected.
+func changesInvoice(lot *order.Lot, w order.Weight) bool {
+	c, _ := lot.ClaimOf(w.Member)
+	known := c.Measured
+	if lot.Weighed() {
+		known = c.Quantity
+	}
+	return c.Customer && c.Collected && w.Grams != known
 }
 
 // Doubts names each article whose pieces must be measured again after w. It has none if w is invalid.

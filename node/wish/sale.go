@@ -106,7 +106,8 @@ func (w CloseSale) Statements(a *Author) ([]Statement, error) {
 		if err == nil && w.Date != "" {
 			return a.completeSaleOn(x, w.Date)
 		}
-		return a.completeSale(x), err
+		all, early := a.completeSale(x)
+		return all, cmp.Or(err, early)
 	}
 	if w.Unordered {
 		err = cmp.Or(err, a.State.People.Need(member.CustomerBaskets))
@@ -172,7 +173,10 @@ func (w PaySales) roundedTo(a *Author, coin string) (all []Statement, err error)
 		}
 		all, taken, paid[x.ID] = append(all, line...), append(taken, k), true
 		if x.Status == sale.Open && x.MayManage(a.State.People, a.Me) {
-			all = append(all, a.completeSale(x)...)
+			completed, err := a.completeSale(x)
+			if all = append(all, completed...); err != nil {
+				return nil, err
+			}
 		}
 	}
 	return all, nil

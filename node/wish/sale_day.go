@@ -60,7 +60,10 @@ func (w HandOver) Statements(a *Author) (all []Statement, err error) {
 				return nil, reason.New("sale/no-cash-box")
 			}
 		case x.Status != sale.Completed: // a colleague may have ticked it meanwhile
-			all = append(all, a.completeSale(x)...)
+			completed, err := a.completeSale(x)
+			if all = append(all, completed...); err != nil {
+				return nil, err
+			}
 		}
 	}
 	var paid, collected []Statement
@@ -77,11 +80,24 @@ func (w HandOver) Statements(a *Author) (all []Statement, err error) {
 }
 
 // completeSale returns the statement that a customer has what the user now sees for them.
-func (a *Author) completeSale(x sale.Sale) []Statement {
+func (a *Author) completeSale(x sale.Sale) ([]Statement, error) {
 	if edition.Of(a.State.People).Orders.SalesByDay {
-		return fieldStatement(sale.KindHandOver, x.HandOver(&a.State.Orders))
+		return fieldStatement(sale.KindHandOver, x.HandOver(&a.State.Orders)), a.checkGetsAll(x)
 	}
-	return fieldStatement(sale.KindClose, sale.CloseBody{Sale: x.ID})
+	return fieldStatement(sale.KindClose, sale.CloseBody{Sale: x.ID}), nil
+}
+
+// checkGetsAll refuses a hand-over before the delivery if the packing list has less than was ordered. The customer
+// would be billed for all of it, and others would lose goods.
+func (a *Author) checkGetsAll(x sale.Sale) error {
+	outlook := desk.NewOutlook(&a.State.Acts)
+	for i, l := range x.Lines {
+		o, _ := a.State.Orders.Orders.Get(l.Goods.Order)
+		if _, short := outlook.Expected(x, i); short && o.Status == order.Closed {
+			return reason.New("sale/before-delivery", l.Name, o.Title)
+		}
+	}
+	return nil
 }
 
 // completeSaleOn records a hand-over on a day in the co-op's time zone.
@@ -94,7 +110,8 @@ func (a *Author) completeSaleOn(x sale.Sale, typed string) ([]Statement, error) 
 	}
 	b, d := x.HandOver(&a.State.Orders), day.Time()
 	b.At = time.Date(d.Year(), d.Month(), d.Day(), 12, 0, 0, 0, local).UnixMilli()
-	return fieldStatement(sale.KindHandOver, b), cmp.Or(a.State.People.Need(member.SettledOrders), err)
+	return fieldStatement(sale.KindHandOver, b), cmp.Or(a.State.People.Need(member.SettledOrders), err,
+		a.checkGetsAll(x))
 }
 
 // ReopenSale takes back that a customer has their goods. It also discards their cash entries that nobody has confirmed

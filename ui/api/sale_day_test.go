@@ -68,3 +68,42 @@ func TestSellerLearnsOfAStandingOrderWithoutFunds(t *testing.T) {
 	k.wantBilled("the next", askBank(k.ana, api.SaleDayR, api.SaleDayQ{ID: next}).Unplaced.Code, "task/unplaced-standing")
 	k.wantBilled("its task", k.ana.hasTask(desk.TaskSaleDay), "true")
 }
+
+// openFarmOrder opens a public order of a supplier whose cider comes in cases of six.
+func (k bookkeeping) openFarmOrder(title string) string {
+	list := wish.SupplierFile{Supplier: "Farm", File: []byte("code,name,price,case,unit\nc,Cider,5 euro,6,\nh,Hen,20 euro,1,2 kg\n")}
+	pickup := k.ana.Now().AddDate(0, 0, 3).Format("2006-01-02") + " 12:00"
+	id := k.do(wish.OpenOrder{SupplierFile: list, Title: title, Pickup: pickup})
+	nodetest.Decide([]string{"storefront:supplier=Farm"}, k.ana.House, k.bo.House)
+	return id
+}
+
+func TestHandOverWaitsForAShortDeliveryAndKeepsItsInvoice(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBookkeeping(t)
+	id := k.openFarmOrder("Saturday")
+	cider := wish.OpenSale{Items: []desk.SaleItem{{Product: "Cider", Quantity: 4}}}
+	k.do(cider)
+	second, hen := k.do(cider), k.do(sellOne("Hen"))
+	k.do(wish.CloseOrder{Order: id})
+	k.ana.Refuses(wish.CloseSale{Sale: second}, "sale/before-delivery")
+	k.do(wish.DeliverOrder{Order: id})
+	k.do(wish.HandOver{Sales: []string{second, hen}})
+	weigh := wish.DeliverOrder{Order: id, Add: true, Weights: []wish.PortionWeight{{Code: "h", Who: hen, Weight: "2.5"}}}
+	k.wantBilled("a late weight", nodetest.Ask(k.ana.House, weigh.Doubts)[0].Code, "order/doubt-handed")
+}
+
+func TestSuppliersOrdersOfOneDayNameTheirPlaces(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBookkeeping(t)
+	sydney := k.openFarmOrder("Sydney")
+	place := func(d *desk.Desk) string {
+		o, _ := desk.FindOrder(d.State, sydney)
+		return desk.PickupPlace(&d.State.Acts, o)
+	}
+	k.wantBilled("alone", nodetest.Ask(k.ana.House, place), "")
+	k.openFarmOrder("Baddeck")
+	k.wantBilled("beside another", nodetest.Ask(k.ana.House, place), "Sydney")
+}

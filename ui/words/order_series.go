@@ -190,6 +190,10 @@ var seriesWording = wording{
 			Text: "{0q} offers nothing from a standing order of yours",
 			Hint: "choose the articles yourself",
 		},
+		"order/doubt-handed": {
+			Text: "this weight of {0q} changes the total and the invoice of sale {1}, which was handed over",
+			Hint: "to keep that invoice and add a dated correction, leave the weight out and correct the sale's total",
+		},
 		"order/doubt-invoiced": {
 			Text: "a lower price for {0q} also changes the invoices of customers who have collected it",
 			Hint: "to keep those, leave the price and enter the supplier's invoice instead",

@@ -65,6 +65,10 @@ var saleWording = wording{
 		"sale/several-products": {
 			Text: "several products match {0q}", Hint: "enter the key of one, such as {1}", Status: NotFound,
 		},
+		"sale/before-delivery": {
+			Text: "this customer gets less {0q} than they ordered, and the delivery of {1q} is not recorded",
+			Hint: "record the delivery first, so that they pay for what they get",
+		},
 		"sale/other-size": {
 			Text:   "{0q} was ordered as {1}, and is now sold as {2}",
 			Hint:   "ask the customer, then decline this request and enter their order again",
