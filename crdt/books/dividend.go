@@ -149,7 +149,7 @@ func (e Env) WeightIn(b DividendBody, n PeriodNumber, who record.ID) int64 {
 	}
 	k := FiguresKey{Period: n, Account: ledger.AccountKey{Unit: b.Unit, Owner: who}}
 	f, _ := e.Books.Figures.Get(k)
-	return addCapped(b.Weight(f), e.Books.backdatedPurchases(k))
+	return addCapped(b.Weight(f), e.Books.redatedPurchases(k))
 }
 
 // Plan computes the portions of a dividend that the decision e.Act would make now, sorted by member. It

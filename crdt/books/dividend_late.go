@@ -7,16 +7,19 @@ import (
 	"coop/crdt/table"
 )
 
-// An order can be settled after the period of its delivery has closed. That period's [Figures] never change, so the
-// state keeps the differences that a dividend needs.
+// An order can be settled after the period of its delivery has closed, and a period can stay open beyond its end.
+// [Figures] go by the log, so the state keeps the differences that a dividend needs.
 
-// Backdate makes a new purchase or refund count towards the dividend of the closed period that has its month. It does
+// Redate makes a new purchase or refund count towards the dividend of the period that has its month. It does
 // nothing once that period is audited or has had a dividend, or a buyer could change what the members have voted on.
-func (e Env) Backdate(p ledger.Payment, month Month) {
+func (e Env) Redate(p ledger.Payment, month Month) {
 	if !e.People.Has(member.SettledBooks) {
 		return
 	}
 	in := e.Books.closedPeriodOf(month)
+	if open, ok := e.Books.openMonths(e.People); ok && month >= open.Until {
+		in = open.Number + PeriodNumber((month-open.First)/(open.Until-open.First))
+	}
 	if in == 0 || in <= e.LastAudited() || in <= e.Books.lastDistributed() {
 		return
 	}
@@ -25,13 +28,13 @@ func (e Env) Backdate(p ledger.Payment, month Month) {
 		var f Figures
 		if f.add(entries[i], class); f.Purchases != 0 {
 			buyer := ledger.AccountKey{Unit: p.Unit, Owner: []record.ID{p.From, p.To}[i]}
-			e.Books.backdated.Put(backdatedKey(buyer, in, p.ID), f.Purchases)
-			e.Books.backdated.Put(backdatedKey(buyer, e.Books.Closed()+1, p.ID), -f.Purchases)
+			e.Books.redated.Put(redatedKey(buyer, in, p.ID), f.Purchases)
+			e.Books.redated.Put(redatedKey(buyer, e.Books.Closed()+1, p.ID), -f.Purchases)
 		}
 	}
 }
 
-func backdatedKey(buyer ledger.AccountKey, n PeriodNumber, payment record.ID) table.Link {
+func redatedKey(buyer ledger.AccountKey, n PeriodNumber, payment record.ID) table.Link {
 	return table.Link{Under: ledger.PartyOf(buyer.Unit, buyer.Owner), Rank: int64(n), ID: payment}
 }
 
@@ -54,13 +57,13 @@ func (s *State) lastDistributed() (last PeriodNumber) {
 	return last
 }
 
-// backdatedPurchases returns what [Env.Backdate] has added to an account's purchases in a period. It can be negative.
-func (s *State) backdatedPurchases(k FiguresKey) (sum int64) {
-	if s.backdated == (table.Table[table.Link, int64]{}) { // a state with only [State.Tables]
+// redatedPurchases returns what [Env.Redate] has added to an account's purchases in a period. It can be negative.
+func (s *State) redatedPurchases(k FiguresKey) (sum int64) {
+	if s.redated == (table.Table[table.Link, int64]{}) { // a state with only [State.Tables]
 		return 0
 	}
-	first := backdatedKey(k.Account, k.Period, record.ID{})
-	for l, n := range s.backdated.From(first) {
+	first := redatedKey(k.Account, k.Period, record.ID{})
+	for l, n := range s.redated.From(first) {
 		if l.Under != first.Under || l.Rank != first.Rank {
 			break
 		}
@@ -69,7 +72,7 @@ func (s *State) backdatedPurchases(k FiguresKey) (sum int64) {
 	return sum
 }
 
-// IsBackdated reports whether [Env.Backdate] has moved a charge into a period or out of it.
-func (s *State) IsBackdated(charge ledger.Payment, n PeriodNumber) bool {
-	return s.backdated.Has(backdatedKey(ledger.AccountKey{Unit: charge.Unit, Owner: charge.From}, n, charge.ID))
+// IsRedated reports whether [Env.Redate] has moved a charge into a period or out of it.
+func (s *State) IsRedated(charge ledger.Payment, n PeriodNumber) bool {
+	return s.redated.Has(redatedKey(ledger.AccountKey{Unit: charge.Unit, Owner: charge.From}, n, charge.ID))
 }

@@ -25,7 +25,7 @@ type Instruction struct {
 
 // InstructionTables is like [State.Tables], for the tables that rules version 5 added.
 func (s *State) InstructionTables() []table.Any {
-	return []table.Any{&s.Instructions, &s.scheduled, &s.replaced, &s.backdated}
+	return []table.Any{&s.Instructions, &s.scheduled, &s.replaced, &s.redated}
 }
 
 // CheckRecorder returns an error unless by may record an [Instruction] of a holder.

@@ -58,7 +58,7 @@ type State struct {
 
 	scheduled table.Table[table.Link, scheduledLevy] // by month
 	replaced  table.Table[table.Link, membership]    // under the person, by the time of a late change
-	backdated table.Table[table.Link, int64]         // see [Env.Backdate]
+	redated   table.Table[table.Link, int64]         // see [Env.Redate]
 
 	ends    table.Table[endKey, member.Closers]
 	carried table.Table[record.ID, record.ID] // the payments of opening balances, by their parties

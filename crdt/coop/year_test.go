@@ -14,6 +14,7 @@ import (
 	"coop/crdt/order"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/shelf"
 	"coop/crdt/year"
 )
 
@@ -100,8 +101,12 @@ func TestYearDatesPayments(t *testing.T) {
 		m.cy.act(ledger.KindAccept, answer(gift))
 		m.countsOn(gift, "2027-01-29")
 
+		want := []string{"2027-01-31", "2027-02-01", "0 3", "3 0"}
+		if m.years().People.Has(member.SettledBooks) {
+			want = []string{"2027-02-03", "2027-01-15", "1 4", "4 1"}
+		}
 		m.setDay("2027-02-03") // the teller has not closed January yet
-		m.countsOn(m.bo.pay(m.id, 1), "2027-01-31")
+		m.countsOn(m.bo.pay(m.id, 1), want[0])
 		january := m.closeOpenPeriod()
 		m.do(m.bo, order.KindSettle, pins)
 		m.countsOn(ledger.DerivedID(pins.Order, order.LabelCharge, m.cy.id()), "2027-01-29")
@@ -110,17 +115,53 @@ func TestYearDatesPayments(t *testing.T) {
 		m.countsOn(rent, "2027-01-30")
 		m.bookOn("2027-02-01", -7)
 		m.setDay("2027-01-15") // a slow clock, or a computer that was offline
-		m.countsOn(m.bo.pay(m.id, 1), "2027-02-01")
+		m.countsOn(m.bo.pay(m.id, 1), want[1])
 
 		restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Minutes().Anchors())
 		for _, e := range []year.Env{m.years(), restored.State().YearEnv()} {
 			equal(t, "January's dues less its rent", e.Balances("euro", january.Until)[m.id], 5*500-300)
 			equal(t, "the rent's day in statements", bank.Day(e.Ledger.DayOf(rent)).String(), "2027-01-30")
 			february, _ := e.Books.Open(e.People)
-			equal(t, "strays of January", fmt.Sprint(e.Years.Strays(january)), "0 3")
-			equal(t, "strays of February", fmt.Sprint(e.Years.Strays(february)), "3 0")
+			equal(t, "strays of January", fmt.Sprint(e.Years.Strays(january)), want[2])
+			equal(t, "strays of February", fmt.Sprint(e.Years.Strays(february)), want[3])
 		}
 	})
+}
+
+func TestPurchasesCountOnTheirDayInTheAccountsAndTheDividend(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.startPeriods()
+	m.do(m.ana, shelf.KindStock, shelf.StockBody{Unit: "euro", Lines: []shelf.StockLine{{Code: "jar", Name: "Jar", Price: 300, Per: 1, Change: 9}}})
+	buy := func(date string) record.ID {
+		m.setDay(date)
+		id := m.do(m.cy, shelf.KindTake, shelf.TakeBody{Lines: []shelf.TakeLine{{Code: "jar", Quantity: 1, Price: 300}}})
+		m.countsOn(ledger.DerivedID(id, shelf.TakeLabel, m.cy.id()), date)
+		return id
+	}
+	buy("2027-01-29")
+	mistake := buy("2027-01-29")
+	buy("2027-02-02") // January is still open
+	m.closeOpenPeriod()
+	m.do(m.ana, shelf.KindRefund, shelf.BookingBody{Booking: mistake})
+	m.countsOn(ledger.DerivedID(mistake, shelf.RefundLabel, m.cy.id()), "2027-01-29")
+	m.setDay("2027-03-01")
+	m.closeOpenPeriod()
+	for n := range books.PeriodNumber(2) {
+		weight := m.ana.c.State().BooksEnv().WeightIn(books.DividendBody{Unit: "euro"}, n+1, m.cy.id())
+		equal(t, "the purchases of a period", weight, 300)
+	}
+}
+
+func TestPaymentStaysInItsPeriodWhereATimeZoneMayPutItThere(t *testing.T) {
+	m := newMill(t, member.Rules)
+	m.startPeriods()
+	m.decide(proposal.Effect{Kind: proposal.EffectBylaw, Name: member.TimeZone, Text: "America/Lima"})
+	m.setDay("2027-02-01")
+	m.countsOn(m.bo.pay(m.id, 1), "2027-01-31")
+	m.setDay("2027-02-02")
+	m.countsOn(m.bo.pay(m.id, 1), "2027-02-02")
+	m.setDay("2035-01-01")
+	m.countsOn(m.bo.pay(m.id, 1), "2028-02-01")
 }
 
 func TestLateRecordedDeliveryCountsOnPickupDay(t *testing.T) {

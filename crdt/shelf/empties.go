@@ -73,7 +73,7 @@ func (a act) refundEmpties(b Booking, body BookingBody) error {
 	}
 	d := ledger.Derived{
 		Cause: b.ID, Label: RefundLabel, Party: ledger.PartyOf(len(before.All)), By: a.by.ID, From: b.Fund, To: b.By,
-		Unit: b.Unit, Amount: body.Empties * body.Deposit, Note: l.Name, Time: a.r.Time,
+		Unit: b.Unit, Amount: body.Empties * body.Deposit, Note: l.Name, Time: a.r.Time, Day: ledger.DayAt(a.r.Time),
 	}
 	e := Empties{Line: body.Line, Count: body.Empties, Amount: d.Amount, ID: ledger.DerivedID(b.ID, d.Label, d.Party)}
 	a.empties.Put(b.ID, empties{All: append(slices.Clip(before.All), e)})

@@ -41,6 +41,25 @@ type period struct {
 	number      books.PeriodNumber
 	first, last bank.Day
 	opened      bank.Day // when the one before it closed, which is before first if the tellers closed it early
+	closing     bool     // whether the current act closed it
+}
+
+// maxStrayDays bounds how far outside its period the clock of a payment's author can date it.
+const maxStrayDays = 366
+
+// dayIn returns the accounting day of a payment with a time in Unix milliseconds that is confirmed in a period. A period
+// stays open while the tellers are offline, and closes while an author is. With [member.SettledBooks], neither moves the
+// day, unless the co-op's time zone could put that time into the period.
+func (e Env) dayIn(in period, millis int64) bank.Day {
+	const maxZoneOffset = 14 * 60 * 60 * 1000
+	recorded := dayAt(millis)
+	day := min(max(recorded, in.first), in.last)
+	start := day.Time().UnixMilli()
+	near := e.isZoned() && start-maxZoneOffset <= millis && millis < (day+1).Time().UnixMilli()+maxZoneOffset
+	if near || in.closing || !e.People.Has(member.SettledBooks) || in.opened <= recorded && recorded < day {
+		return day
+	}
+	return min(max(recorded, day-maxStrayDays), day+maxStrayDays)
 }
 
 // currentPeriod returns the period that the current act closed, or else the open one. It begins where the one before
@@ -56,7 +75,7 @@ func (e Env) currentPeriod() period {
 	before, _ := e.Books.Periods.Get(p.Number - 1)
 	return period{
 		number: p.Number, first: max(firstDayOf(before.Until), 1), last: min(firstDayOf(p.Until)-1, bank.MaxDay),
-		opened: dayAt(before.Time),
+		opened: dayAt(before.Time), closing: p.Number <= e.Books.Closed(),
 	}
 }
 
@@ -66,7 +85,7 @@ func (e Env) accountingDay(c *ledger.Change, b bank.Booking, in period) (day ban
 		return stated, true
 	}
 	recorded := dayAt(cmp.Or(c.Time, e.Time))
-	day = min(max(recorded, in.first), in.last)
+	day = e.dayIn(in, cmp.Or(c.Time, e.Time))
 	if id := e.reversedBy(c, b); id != (record.ID{}) {
 		reversed, _ := e.Ledger.Payments.Get(id)
 		day = e.DateOf(reversed).Day
@@ -89,6 +108,11 @@ func (e Env) reversedBy(c *ledger.Change, b bank.Booking) record.ID {
 		b.Reverses, _ = e.Books.Corrections.Get(c.Payment.ID)
 		if p, _ := e.Ledger.Payments.Get(b.Reverses); p.Status != ledger.StatusAccepted && e.Ledger.StatedDay(p) != 0 {
 			return record.ID{} // an unpaid slip counts on no day
+		}
+	}
+	if c.Label == "shelf/refund" && e.People.Has(member.SettledBooks) {
+		if id := ledger.DerivedID(c.Payment.For, "shelf/take", c.Payment.To); e.Ledger.Payments.Has(id) {
+			return id
 		}
 	}
 	if e.Ledger.StatedDay(c.Payment) != 0 || e.refundsClaim(c.Payment) {

@@ -62,7 +62,7 @@ func (e Env) File() {
 		if day < in.first || day > in.last {
 			addTo(e.Years.strays, strayKey{Period: in.number, Month: MonthOf(day)}, 1)
 			periods := books.Env{People: e.People, Ledger: e.Ledger, Books: e.Books, Years: e.Years}
-			periods.Backdate(c.Payment, MonthOf(date.Counts))
+			periods.Redate(c.Payment, MonthOf(date.Counts))
 		}
 		if fixed || date.Late() { // the statements of an audited year stay as they were, like its accounts
 			return int64(date.Counts)

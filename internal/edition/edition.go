@@ -93,6 +93,7 @@ type Books struct {
 	DuesAtEnd        bool // a period that closes late charges those who were members at its end
 	RecoversDebts    bool // a leaver's credit that the co-op keeps reduces what was written off
 	DiscardsVersions bool // discarding a waiting entry keeps what others have signed for its line
+	ReversesOnDay    bool // the reversal of a purchase from the shop counts on the day of that purchase
 	BillsOfOffice    bool // the current treasurers cancel the co-op's bills, whoever sent them
 	Years            bool // entries have accounting days, and members adopt a year's accounts
 	SignsGaps        bool // an auditor's signature names the gaps that it accepts
@@ -117,6 +118,7 @@ func booksIn(rules int64) Books {
 		ReservesPayouts:  member.SettledBooks.In(rules),
 		DuesAtEnd:        member.SettledBooks.In(rules),
 		DiscardsVersions: member.SettledBooks.In(rules),
+		ReversesOnDay:    member.SettledBooks.In(rules),
 		BillsOfOffice:    member.SettledBooks.In(rules),
 		RecoversDebts:    member.SettledBooks.In(rules),
 		EntriesOfFunds:   member.SettledBooks.In(rules),

@@ -9,8 +9,10 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/fund"
 	"coop/crdt/invoice"
+	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/shelf"
 	"coop/crdt/year"
 	"coop/internal/edition"
 )
@@ -161,6 +163,10 @@ func (d *Desk) costGaps(last bank.Day) (gaps []Gap) {
 	for c := range s.Allowances.Unreviewed() {
 		v, _ := s.Invoices.Invoices.Get(c.Cause)
 		day := cmp.Or(s.Invoices.AccountingDay(v), e.DeliveryDay(c.Cause), dayAt(c.Time))
+		bought, reverses := s.Ledger.Payments.Get(ledger.DerivedID(c.Cause, shelf.TakeLabel, c.To))
+		if reverses && edition.Of(s.People).Books.ReversesOnDay {
+			day = e.DateOf(bought).Day
+		}
 		if c.Status == allowance.Waiting && day <= last {
 			what := reason.New("allowance/is-waiting", costAmount(c), cmp.Or(c.To, v.Supplier))
 			gaps = append(gaps, Gap{Kind: GapCost, What: what, About: c.Cause})
