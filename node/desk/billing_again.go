@@ -33,6 +33,9 @@ func (d *Desk) draftCancelled(x *InvoiceDraft) {
 		}
 		x.Cancelled, x.cancelledTotal = append(x.Cancelled, b), x.cancelledTotal-note.Direct.Total
 		x.Replaces = append(x.Replaces, credit.Corrects)
+		for _, item := range items {
+			x.returned[item.Entry] = true
+		}
 		cancelled, _ := all.Invoices.Get(credit.Corrects)
 		d.keepRetyped(x, cancelled, b, items)
 		if !slices.ContainsFunc(items, func(o hours.Item) bool { return isCounted(d.billedRate(cancelled, o)) }) {

@@ -71,6 +71,26 @@ func (d *Desk) doubtCorrection(x InvoiceDraft, item hours.Item) *reason.Reason {
 	return d.doubtCharge(x, item, v, l)
 }
 
+// doubtRemovedCount returns a reason if an entry that was billed by quantity is no longer work for the client. Only
+// whoever typed the quantity knows how much of it that was.
+func (d *Desk) doubtRemovedCount(x InvoiceDraft, item hours.Item) *reason.Reason {
+	if item.Minutes >= 0 {
+		return nil
+	}
+	e, _ := d.State.Hours.Entries.Get(item.Entry)
+	if e.Status.Active() && d.State.Hours.PurposeOf(e).Client == x.Client.ID {
+		return nil
+	}
+	for _, part := range d.TakenBack(x.Client.ID, item) {
+		if rate := d.billedRate(part.Invoice, item); isCounted(rate) && part.Invoice.Number != "" {
+			return reason.New(codeRemovedCount, item.Day.String(), rate.Text, part.Invoice.Number)
+		}
+	}
+	return nil
+}
+
+const codeRemovedCount = "billing/removed-count"
+
 // doubtCharge is [Desk.doubtCorrection] for one line of an invoice.
 func (d *Desk) doubtCharge(x InvoiceDraft, item hours.Item, v invoice.Invoice, l invoice.Line) *reason.Reason {
 	if item.Minutes < 0 && l.Time && d.wasReduced(v) {
@@ -151,6 +171,12 @@ func (d *Desk) doubtTax(x InvoiceDraft) *reason.Reason {
 func (x InvoiceDraft) Uncharged(b invoice.Bill) *reason.Reason {
 	if minutes := x.countedMinutes(); minutes > 0 && !x.Counts(b) {
 		return reason.New("billing/no-quantity", FormatMinutes(minutes))
+	}
+	if x.Typed != nil { // those lines pay only for the hours of the cancelled invoices
+		x.Hours = slices.DeleteFunc(slices.Clone(x.Hours), func(o hours.Item) bool { return x.returned[o.Entry] })
+		b.Lines = slices.DeleteFunc(slices.Clone(b.Lines), func(l invoice.Line) bool { return slices.Contains(x.Typed, l) })
+		x.Typed = nil
+		return x.Uncharged(b)
 	}
 	for _, item := range x.Hours {
 		rate := x.rates[item.Entry]

@@ -39,6 +39,7 @@ type InvoiceDraft struct {
 	countedThrough bank.Day                    // the last day of the work that earlier invoices cover, if there are prices by quantity
 	pricedOn       bank.Day                    // see [Desk.PriceDraft]
 	rates          map[record.ID]invoice.Price // by entry; see [Desk.furtherRate]
+	returned       map[record.ID]bool          // the entries that the cancelled invoices had
 }
 
 // Digest identifies all that the draft proposes, so that a form can tell whether it is out of date.
@@ -89,14 +90,14 @@ func pricesOn(t invoice.Terms, day bank.Day) (all []invoice.Price) {
 func (d *Desk) DraftInvoice(c client.Client, through bank.Day, later ...record.ID) InvoiceDraft {
 	x := InvoiceDraft{Client: c, Through: through, After: d.State.Invoices.LatestBill(c.ID)}
 	x.Terms, _ = d.State.Invoices.Terms.Get(c.ID)
-	x.rates = map[record.ID]invoice.Price{}
+	x.rates, x.returned = map[record.ID]invoice.Price{}, map[record.ID]bool{}
 	for _, item := range answeredItems(&d.State.Hours, d.State.Hours.Unbilled.Between(c.ID, 1, through)) {
 		if !slices.Contains(later, item.Entry) {
 			if x.Hours = append(x.Hours, item); len(x.Terms.Prices) > 0 {
 				e, _ := d.State.Hours.Entries.Get(item.Entry)
 				x.rates[e.ID] = d.furtherRate(x.Terms, e)
 			}
-			x.doubt(d.doubtCorrection(x, item))
+			x.doubt(d.doubtCorrection(x, item), d.doubtRemovedCount(x, item))
 		}
 	}
 	settled := d.settledTime(x)
@@ -221,8 +222,11 @@ func (d *Desk) isIdle(x InvoiceDraft) bool {
 	return hadHours
 }
 
-// hasWork reports whether x has lines, or hours that a price by quantity may pay for.
-func (x InvoiceDraft) hasWork() bool { return len(x.Lines) > 0 || x.countedMinutes() > 0 }
+// hasWork reports whether x has lines, or hours that a price by quantity may pay for or has wrongly paid for.
+func (x InvoiceDraft) hasWork() bool {
+	return len(x.Lines) > 0 || x.countedMinutes() > 0 ||
+		slices.ContainsFunc(x.Doubts, func(r *reason.Reason) bool { return r.Code == codeRemovedCount })
+}
 
 // countedMinutes returns the time in x that only a price by quantity pays for. Corrections reduce only their own entry.
 func (x InvoiceDraft) countedMinutes() (sum int64) {

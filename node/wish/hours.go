@@ -39,6 +39,9 @@ func (w AddHours) Statements(a *Author) ([]Statement, error) {
 	day, badDay := a.readHoursDay(w.Day, p.Kind)
 	var badPrice error
 	p.Price, badPrice = a.readBilledAs(w.BilledAs, p, day)
+	if p.Price == "" && p.Kind == hours.Work {
+		p.Price = a.priceOfVisit(worker.ID, p.Client, day)
+	}
 	lines, badEnd := a.repeatOnWeekdays(
 		hours.Line{Worker: worker.ID, Day: day, Minutes: minutes, Note: text.Line(w.Note), Purpose: p}, w.Until)
 	err := cmp.Or(noWorker, badTime, badPurpose, badDay, badPrice, badEnd)

@@ -2,6 +2,7 @@ package wish
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"coop/crdt/bank"
@@ -68,4 +69,22 @@ func (a *Author) repeatOnWeekdays(l hours.Line, until string) ([]hours.Line, err
 		}
 	}
 	return lines, nil
+}
+
+// priceOfVisit returns the name of the price of the visit that typed hours stand for, or "". Of several visits that lack
+// a worker's hours, all must have that price.
+func (a *Author) priceOfVisit(worker, client record.ID, day bank.Day) string {
+	if client == (record.ID{}) {
+		return ""
+	}
+	var names []string
+	for _, v := range a.WithoutHours(a.Visits(worker, day, day)) {
+		if v.Job.Client == client && slices.Contains(v.Workers, worker) {
+			names = append(names, a.PriceForHours(client, v.Job.Title, day).Text)
+		}
+	}
+	if names = slices.Compact(names); len(names) != 1 {
+		return ""
+	}
+	return names[0]
 }

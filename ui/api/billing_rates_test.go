@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"coop/internal/tier"
+	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -180,4 +181,38 @@ func TestLateHourLeavesNewWordsTheirPrice(t *testing.T) {
 	work.Day = "2024-02-06"
 	k.do(work)
 	k.wantBilled("March", bill("2024-03"), "297.50")
+}
+
+func TestQuantitiesFollowRemovedAndNewEntries(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBilling(t)
+	k.do(wish.SetClientPrice{Client: "Elm", Text: "Night", Amount: "45", From: "2024-01"})
+	night := func(day string) string {
+		return k.do(wish.AddHours{Hours: "10", Day: day, Who: "Bo", Client: "Elm", BilledAs: "Night"})
+	}
+	entry := night("2024-02-05")
+	w := wish.IssueInvoice{Client: "Elm", Through: "2024-02", Lines: []wish.InvoiceLine{{Text: "Night", Quantity: "1"}}}
+	k.do(wish.CreditInvoice{Invoice: k.do(w), Rebill: true})
+	night("2024-03-04")
+	again := wish.IssueInvoice{Client: "Elm", Through: "2024-03"}
+	k.wantBilled("the new night is missed", k.draftWarns(again, "billing/no-quantity"), "true")
+	again.Lines = []wish.InvoiceLine{{Text: "Night", Quantity: "2"}}
+	k.wantBilled("once it is typed", k.draftWarns(again, "billing/no-quantity"), "false")
+	k.do(again)
+
+	k.do(wish.CorrectHours{Entry: entry, Client: new(""), BilledAs: new("")})
+	drafts := nodetest.Ask(k.ana.House, func(d *desk.Desk) []desk.InvoiceDraft { return d.InvoiceDrafts(d.Today()) })
+	k.wantBilled("the removed night", drafts[0].Doubts[0].Code, "billing/removed-count")
+}
+
+func TestTypedHoursTakeThePriceOfTheirVisit(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBilling(t)
+	k.do(wish.SetClientPrice{Client: "Elm", Text: "Weekend", Amount: "40", Per: "hour", From: "2024-01"})
+	k.do(wish.PlanJob{Client: "Elm", Title: "Weekend", From: "2024-02-03 09:00", Until: "11:00", Workers: &[]string{"Bo"}})
+	k.workForElm("2", "2024-02-03")
+	k.workForElm("1", "2024-02-05")
+	k.wantBilled("the total", k.draftTotal("2024-02"), "130.90")
 }

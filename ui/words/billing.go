@@ -29,6 +29,10 @@ var billingWording = wording{
 			Text: "the cancelled invoice had {0q} at {1} an hour, and this draft has the usual line. Change it " +
 				"again if that was right",
 		},
+		"billing/removed-count": {
+			Text: "the work of {0} was removed, but invoice {2} has charged it as {1q}",
+			Hint: "add that line with a negative quantity to take it back",
+		},
 		"billing/retyped": {
 			Text: "the hours of {0} were corrected, but invoice {1} did not charge the time as it was recorded. " +
 				"Compare with that invoice, and change the line if necessary",
