@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"coop/crdt/bank"
 	"coop/crdt/books"
 	"coop/crdt/record"
 	"coop/internal/wage"
@@ -38,14 +39,17 @@ func (l PayList) misstates(slip wage.Slip, w Work) bool {
 
 // backPay returns by worker how much more today's rates give for all other lists than was entered. Once that is paid,
 // every hour stands at today's rate for its day, so its correction can take that rate too.
-func (l PayList) backPay() map[record.ID]int64 {
+func (l PayList) backPay() map[record.ID]int64 { return l.backPayThrough(bank.MaxDay) }
+
+// backPayThrough is [PayList.backPay] for the lists up to a day. Later lists have paid those first.
+func (l PayList) backPayThrough(last bank.Day) map[record.ID]int64 {
 	due := map[record.ID]int64{}
 	for _, m := range l.listed {
 		other := l
 		if other.List, _ = l.state.Wages.Latest(wage.ListID(m)); other.Unit != l.Unit || m == l.Month() {
 			continue
 		}
-		backdated := l.hasBackdatedRate(m)
+		backdated := other.Day <= last && l.hasBackdatedRate(m)
 		for _, slip := range other.Slips {
 			if due[slip.Worker] -= slip.Back; !backdated {
 				continue

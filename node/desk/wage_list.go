@@ -31,6 +31,8 @@ type PayList struct {
 	salary bool                        // whether any rate is monthly
 	back   func() map[record.ID]int64  // caches [PayList.backPay]
 	stays  func() map[record.ID][]stay // caches [Desk.stays]
+
+	earlierBack func() map[record.ID]int64 // like back, for the lists up to Before
 }
 
 // Work summarizes the hours and earnings on one worker's pay slip.
@@ -82,6 +84,7 @@ func (d *Desk) PayList(m books.Month) PayList {
 		}
 	}
 	l.back = sync.OnceValue(func() map[record.ID]int64 { return l.backPay() })
+	l.earlierBack = sync.OnceValue(func() map[record.ID]int64 { return l.backPayThrough(l.Before) })
 	if entered, ok := s.Wages.Latest(wage.ListID(m)); ok {
 		l.List = entered
 		return l
@@ -126,7 +129,11 @@ func (l PayList) Deduct(slip wage.Slip) wage.Slip {
 func (l PayList) EarlierCost(slip wage.Slip, gained []hours.Item) int64 {
 	items := slices.DeleteFunc(slices.Concat(l.ownWork(slip.Worker).Items, gained),
 		func(item hours.Item) bool { return item.Day > l.Before })
-	earned := min(l.workFor(slip.Worker, items).Earned-l.workFor(slip.Worker, nil).Earned, slip.Gross)
+	earned := l.workFor(slip.Worker, items).Earned - l.workFor(slip.Worker, nil).Earned
+	if slip.Back != 0 {
+		earned += within(l.earlierBack()[slip.Worker], slip.Back)
+	}
+	earned = min(earned, slip.Gross)
 	contributions, _ := arith.MulDiv(slip.Employer, max(earned, 0), slip.Gross, arith.HalfUp)
 	return earned + contributions
 }

@@ -417,4 +417,7 @@ func TestLateHoursCostTheYearInWhichTheyWereWorked(t *testing.T) {
 	k.bo.Does(wish.ReviewWages{Month: "2021-01"})
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 	k.wantBilled("after cancelling", spending(), "[-120.00 0.00]")
+	k.pass(wish.ProposePayRate{Title: "Raise", Amount: "16 euro", From: "2020-12-01"})
+	k.bookPay("2021-01")
+	k.wantBilled("with back pay", spending(), "[-512.00 -128.00]")
 }

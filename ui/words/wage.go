@@ -32,7 +32,7 @@ var wageWording = wording{
 			Text:   "the figures of {0} cannot be negative, and their advance cannot exceed their net pay",
 			Status: Usage,
 		},
-		"wage/earlier-year": {Text: "{1} of the cost of {0} is for hours up to {2}, and counts in that year"},
+		"wage/earlier-year": {Text: "{1} of the cost of {0} is for work up to {2}, and counts in that year"},
 		"wage/refund": {
 			Text: "the net pay of {0} is {1} above their gross pay, which counts as a tax refund",
 			Hint: "leave out refunded expenses such as mileage, and pay them as an expense claim",
