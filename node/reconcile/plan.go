@@ -186,6 +186,11 @@ func Make(d *desk.Desk, in Input) (Plan, error) {
 		p.divideAmongParties(m, &p.Lines[i])
 	}
 	if _, last := p.days(); len(p.Lines) > 0 {
+		for i := range p.Lines { // a typed line has its own day, which may be far from the bank's
+			if l := &p.Lines[i]; l.handNumber != 0 {
+				last = max(last, bank.DayOf(l.Day))
+			}
+		}
 		p.Balance = p.expected(last)
 	}
 	err = p.planClosing()
