@@ -173,15 +173,15 @@ const unknownSupply = -1
 
 // isDisturbed reports whether the ordinary shares, which the claims have, no longer agree with what people have got.
 func (lot *Lot) isDisturbed() bool {
-	left := lot.Delivered
+	left, soldSpare := lot.Delivered, false
 	for i := range lot.Claims {
 		c := &lot.Claims[i]
 		if c.Collected && (c.taken != c.Quantity || c.supply != unknownSupply && c.supply != lot.supply()) {
 			return true
 		}
-		left -= c.Quantity
+		left, soldSpare = left-c.Quantity, soldSpare || c.Collected && c.Customer && c.Count == 0 && c.Quantity > 0
 	}
-	return left < 0 && lot.Delivered < lot.Ordered
+	return left < 0 && (lot.Delivered < lot.Ordered || soldSpare)
 }
 
 // shareRest gives the collected and recorded portions what they have, and shares what is left among the others. Nobody

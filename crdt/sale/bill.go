@@ -19,7 +19,7 @@ import (
 type Bill struct {
 	_       struct{} `cbor:",toarray"`
 	Shelved int64    // what the goods from the shelf cost
-	Agreed  int64    // the amount that the seller last stated
+	Agreed  int64    // the amount that the seller last stated, less the fees; see [History.fees]
 	Listed  int64    // what all goods cost at that time
 	Covered int64    // the part of the customer's payments that settled orders have passed on to suppliers
 	Lines   []Billed // one for each line of the sale
@@ -76,6 +76,9 @@ func (b Bill) goods() int64 {
 
 // amount returns what the customer is asked to pay now.
 func (b Bill) amount() int64 {
+	if b.Agreed < 0 { // the discount takes some of the fees too
+		return b.Agreed
+	}
 	n := b.goods() + b.Agreed - b.Listed
 	if b.Agreed < b.Listed {
 		n, _ = arith.MulDiv(b.goods(), b.Agreed, b.Listed, arith.HalfUp) // it is less than the goods

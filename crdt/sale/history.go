@@ -85,15 +85,29 @@ func (s *State) AsSold(x Sale) (Sale, Bill) {
 	return x, b
 }
 
-// amountOf returns the amount of a bill, with the corrections since a seller last restated all of it.
+// fees returns the sum of the corrections for a tax rate, such as delivery charges. They stay as they are, whatever
+// becomes of the goods and of a discount on them.
+func (h History) fees() (sum int64) {
+	for _, c := range h.Corrections {
+		if c.isFee() {
+			sum += c.Change
+		}
+	}
+	return sum
+}
+
+func (c Correction) isFee() bool { return c.Rated && c.Line == 0 }
+
+// amountOf returns the amount of a bill, with its fees and the other corrections since a seller last restated it.
 func (s *State) amountOf(sale record.ID, b Bill) int64 {
 	h, _ := s.HistoryOf(sale)
-	n := b.amount()
+	n := b.amount() + h.fees()
 	for _, c := range slices.Backward(h.Corrections) {
 		if c.isGeneral() {
 			break
+		} else if !c.isFee() {
+			n += c.Amount(b)
 		}
-		n += c.Amount(b)
 	}
 	return min(max(n, 0), ledger.MaxAmount)
 }
@@ -128,9 +142,10 @@ func (x act) correct(v *Sale, b RepriceBody) error {
 		}
 		h.Corrections = append(h.Corrections, c)
 	})
-	if v.Amount = b.Amount; billed && c.isGeneral() {
-		x.setAmount(v, bill, b.Amount)
+	if h, _ := x.HistoryOf(v.ID); billed && c.isGeneral() {
+		x.setAmount(v, bill, b.Amount-h.fees())
 	}
+	v.Amount = b.Amount
 	return nil
 }
 

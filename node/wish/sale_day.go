@@ -10,6 +10,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
+	"coop/crdt/record"
 	"coop/crdt/sale"
 	"coop/crdt/text"
 	"coop/internal/edition"
@@ -114,8 +115,8 @@ func (a *Author) completeSaleOn(x sale.Sale, typed string) ([]Statement, error) 
 		a.checkGetsAll(x))
 }
 
-// ReopenSale takes back that a customer has their goods. It also discards their cash entries that nobody has confirmed
-// yet, if the user may.
+// ReopenSale takes back that a customer has their goods. It also discards the cash that was entered with the
+// hand-over, if nobody has confirmed it yet and the user may.
 type ReopenSale struct {
 	Sale string `json:"sale"` // its reference, its ID or a prefix of that
 }
@@ -126,7 +127,7 @@ func (w ReopenSale) Statements(a *Author) (all []Statement, err error) {
 		return nil, err
 	}
 	for _, k := range desk.WaitingForSale(a.State, x.ID) {
-		if a.State.Ledger.KindOf(k.Account) != ledger.OwnerCash || k.Amount < 0 {
+		if a.State.Ledger.KindOf(k.Account) != ledger.OwnerCash || k.Amount < 0 || !a.paidAtHandOver(x.ID, k) {
 			continue
 		}
 		discard := bookStatements(bank.BookBody{Account: k.Account, Lines: []bank.LineBody{k.Signed(bank.Version{})}})
@@ -138,4 +139,31 @@ func (w ReopenSale) Statements(a *Author) (all []Statement, err error) {
 		all = append(all, a.undoRounding(x)...)
 	}
 	return append(all, fieldStatement(sale.KindHandOver, sale.HandOverBody{Sale: x.ID, Undo: true})...), nil
+}
+
+// paidAtHandOver reports whether the line k was entered by the same command as the latest hand-over of a sale. That
+// signs the line just before.
+func (a *Author) paidAtHandOver(id record.ID, k bank.Key) bool {
+	const maxRead, maxCommandMillis = 2000, 200
+	h := a.Coop.History()
+	latest := func(kind string, is func(*record.Record) bool) *record.Record {
+		refs := h.OfKind(kind)
+		for _, ref := range slices.Backward(refs[max(0, len(refs)-maxRead):]) {
+			if r := a.Coop.Record(ref); is(r) && !a.State.Acts.Problems.Has(r.ID) {
+				return r
+			}
+		}
+		return nil
+	}
+	handed := latest(sale.KindHandOver, func(r *record.Record) bool {
+		var b sale.HandOverBody
+		return a.State.People.DecodeBody(r, &b) == nil && b.Sale == id
+	})
+	paid := latest(bank.KindBook, func(r *record.Record) bool {
+		var b bank.BookBody
+		isLine := func(l bank.LineBody) bool { return l.Day == k.Day && l.Amount == k.Amount && l.N == k.N }
+		return a.State.People.DecodeBody(r, &b) == nil && b.Account == k.Account && slices.ContainsFunc(b.Lines, isLine)
+	})
+	return handed != nil && paid != nil && paid.Device == handed.Device && paid.Seq+1 == handed.Seq &&
+		handed.Time-paid.Time <= maxCommandMillis
 }

@@ -107,3 +107,49 @@ func TestSuppliersOrdersOfOneDayNameTheirPlaces(t *testing.T) {
 	k.openFarmOrder("Baddeck")
 	k.wantBilled("beside another", nodetest.Ask(k.ana.House, place), "Sydney")
 }
+
+func TestUndoneTickKeepsCashPaidInAdvance(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k, id := newBakery(t)
+	early, late := k.do(sellOne("Rye")), k.do(sellOne("Rye"))
+	k.ana.Does(wish.PaySale{Sale: early})
+	k.ana.Does(wish.CloseOrder{Order: id})
+	k.ana.Does(wish.DeliverOrder{Order: id})
+	k.ana.Does(wish.HandOver{Sales: []string{early, late}, Cash: true})
+	for sale, want := range map[string]string{early: "0", late: "150"} {
+		k.ana.Does(wish.ReopenSale{Sale: sale})
+		x, _ := desk.FindSale(k.ana.See().State, sale)
+		k.wantBilled("what is due", desk.StillDue(k.ana.See().State, x), want)
+	}
+}
+
+func TestDiscountAfterAFeeShrinksWithTheGoods(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k, id := newBakery(t)
+	k.do(wish.SetTax{Rates: []string{"8"}, From: "2020-01-01"})
+	hotel := k.do(wish.OpenSale{Items: []desk.SaleItem{{Product: "Rye", Quantity: 40}}})
+	k.do(wish.RepriceSale{Sale: hotel, Amount: "68", For: "8%"})
+	k.do(wish.RepriceSale{Sale: hotel, Amount: "62"})
+	k.do(wish.CloseOrder{Order: id})
+	k.do(wish.DeliverOrder{Order: id, Arrivals: []wish.ArticleArrival{{Code: "rye", Quantity: "20"}}})
+	k.wantBilled("half the goods less a tenth, and the fee", k.ana.sale(hotel).Amount, "35.00")
+}
+
+func TestBurntLoafIsTakenFromThoseWhoHaveNotCollected(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k, id := newBakery(t)
+	two := wish.OpenSale{Items: []desk.SaleItem{{Product: "Rye", Quantity: 2}}}
+	made := func(n string) {
+		k.do(wish.DeliverOrder{Order: id, Add: true, Arrivals: []wish.ArticleArrival{{Code: "rye", Quantity: n}}})
+	}
+	anna := k.do(two)
+	k.do(wish.CloseOrder{Order: id})
+	made("4")
+	passer := k.do(two)
+	k.do(wish.HandOver{Sales: []string{passer}})
+	made("3")
+	k.wantBilled("the totals", []string{k.ana.sale(anna).Amount, k.ana.sale(passer).Amount}, "[1.50 3.00]")
+}
