@@ -324,3 +324,16 @@ func TestBuyerDoesNotReviewGoodsThatTheyAddedToASale(t *testing.T) {
 		})
 	}
 }
+
+func TestRoundedCashKeepsAConcurrentCorrection(t *testing.T) {
+	m := newMarket(t)
+	zoe := m.sell(loaves, 1)
+	m.do(m.ana, sale.KindReprice, sale.RepriceBody{Sale: zoe, Amount: 2746})
+	rounding := sale.RepriceBody{Sale: zoe, Amount: 2745, Coin: 5, Was: 2746}
+	m.do(m.ana, sale.KindReprice, rounding)
+	m.do(m.ana, sale.KindReprice, rounding)
+	equal(t, "the amount when it is rounded twice", m.sale(zoe).Amount, 2745)
+	m.do(m.ana, sale.KindReprice, sale.RepriceBody{Sale: zoe, Amount: 3746})
+	m.do(m.ana, sale.KindReprice, rounding)
+	equal(t, "the amount after a fee", m.sale(zoe).Amount, 3745)
+}

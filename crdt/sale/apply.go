@@ -163,7 +163,10 @@ func (x act) find(id record.ID) (Sale, error) {
 
 func (x act) reprice(b RepriceBody) error {
 	v, err := x.find(b.Sale)
-	if err := cmp.Or(err, deal.CheckAmount(b.Amount)); err != nil {
+	if b.Was != 0 && b.Amount != v.Amount && cmp.Or(deal.CheckAmount(b.Was), deal.CheckAmount(b.Amount)) == nil {
+		b.Amount = max(0, v.Amount+b.Amount-b.Was)
+	}
+	if err := cmp.Or(err, deal.CheckAmount(b.Amount), deal.CheckAmount(b.Was)); err != nil {
 		return err
 	}
 	if v.Invoiced() {

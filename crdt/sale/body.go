@@ -67,6 +67,9 @@ type RepriceBody struct {
 	Rated bool  `field:"5,since=5"` // whether it has a tax rate of its own
 	Rate  int64 `field:"6,since=5"` // in millionths
 	Coin  int64 `field:"7,since=5"` // the smallest coin, if it rounds cash
+
+	// Was is the amount that the author rounded, or 0. Only the difference applies, so a concurrent correction stays.
+	Was int64 `field:"8,since=5"`
 }
 
 // CloseBody says that the customer has the goods, or cancels the sale.
