@@ -168,6 +168,7 @@ func (s *step) execute(p proposal.Proposal) {
 	if s.People.Has(member.FairMeetings) && len(p.Effects) > 0 { // a new director changes no mandate
 		s.Proposals.ReviewItems(s.People)
 	}
+	s.Wages.OpenAccounts(s.People, s.Ledger) // nor does a new member without a device
 }
 
 func (s *step) effect(p proposal.Proposal, e proposal.Effect) error {

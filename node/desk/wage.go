@@ -65,7 +65,21 @@ func (d *Desk) wageGaps(y year.Year) (gaps []Gap) {
 			gaps = append(gaps, Gap{Kind: GapPay, What: reason.New("gap/pay-hours", MonthName(m))})
 		}
 	}
+	for id, l := range d.State.Wages.Waiting.All() {
+		booked, _ := d.State.Wages.Booked.Get(id)
+		if y.Contains(l.Before) && earlierCost(l) != earlierCost(booked) {
+			gaps = append(gaps, Gap{Kind: GapPay, What: reason.New("gap/pay-unsigned", MonthName(l.Month()))})
+		}
+	}
 	return gaps
+}
+
+// earlierCost returns what l costs the financial year before its own.
+func earlierCost(l wage.List) (sum int64) {
+	for _, slip := range l.Slips {
+		sum += slip.Earlier
+	}
+	return sum
 }
 
 // identify also takes a debt for its list, so that payments link there.

@@ -410,7 +410,18 @@ func TestLateHoursCostTheYearInWhichTheyWereWorked(t *testing.T) {
 		}
 		return all
 	}
-	k.bookPay("2021-01", wish.WageFigures{Who: "Bo", Net: "400", Employer: "48"})
+	unsigned := func() bool {
+		gaps := nodetest.Ask(k.ana.House, func(d *desk.Desk) []desk.Gap {
+			y, _ := d.FindYear("2020")
+			return d.YearGaps(y)
+		})
+		return slices.ContainsFunc(gaps, func(g desk.Gap) bool { return g.What.Code == "gap/pay-unsigned" })
+	}
+	k.do(wish.EnterWages{Month: "2021-01", Slips: []wish.WageFigures{{Who: "Bo", Net: "400", Employer: "48"}}})
+	k.wantBilled("the gap while the list waits", unsigned(), "true")
+	k.bo.Does(wish.ReviewWages{Month: "2021-01"})
+	nodetest.AwaitSame(k.ana.House, k.bo.House)
+	k.wantBilled("the gap once it is signed", unsigned(), "false")
 	k.wantBilled("the surpluses", spending(), "[-516.00 -132.00]")
 	k.wantBilled("what is to transfer", k.slips("2021-01"), "[Bo 32:00 480.00 0.00 400.00]")
 	k.do(wish.EnterWages{Month: "2021-01", Cancel: true})
@@ -420,4 +431,15 @@ func TestLateHoursCostTheYearInWhichTheyWereWorked(t *testing.T) {
 	k.pass(wish.ProposePayRate{Title: "Raise", Amount: "16 euro", From: "2020-12-01"})
 	k.bookPay("2021-01")
 	k.wantBilled("with back pay", spending(), "[-512.00 -128.00]")
+}
+
+func TestNewMemberWithoutADeviceCanGetAnAdvance(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBookkeeping(t)
+	k.pass(wish.ProposePayRate{Title: "Pay", Amount: "15 euro", From: "2020-01-01"})
+	k.pass(wish.ProposeWithoutDevice{Names: []string{"Zoe"}, Helpers: []string{"Ana"}})
+	k.do(wish.AddHours{Who: "Zoe", Hours: "6", Day: "2020-01-10"})
+	k.do(wish.AdvanceWage{Who: "Zoe", Amount: "20", Account: "Current", Day: "2020-01-15"})
+	wantStrings(t, k.slips("2020-01"), "Zoe 6:00 90.00 20.00")
 }

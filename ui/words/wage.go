@@ -93,6 +93,7 @@ var wageWording = wording{
 
 		"gap/pay":            {Text: "the pay for {0} is not booked"},
 		"gap/pay-hours":      {Text: "the pay list for {0} lacks some confirmed hours"},
+		"gap/pay-unsigned":   {Text: "the pay list for {0} has pay for this year, and lacks its second signature"},
 		"lack/pay":           {Text: "a month's pay was not booked"},
 		"propose/pay-rate":   {Text: "Set a rate of pay", Hint: "For everyone, a class of member or one person."},
 		"form/pay-amount":    {Text: "Gross pay", Hint: "0 ends an earlier rate."},
