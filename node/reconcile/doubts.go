@@ -136,6 +136,11 @@ func (p *planner) amount(minor int64) string { return statement.FromMinor(minor,
 // the user's confirmation.
 func (p *planner) question(d doubt, confirmed bool) {
 	old, replaces := p.replacedOpening()
+	voted, _ := p.State.Years.Opened(p.Account.Unit, year.OpeningItem{Account: p.Account.ID})
+	if replaces && old.Day == voted && p.Opening != nil && p.Opening.Key.Day < voted {
+		p.Opening, p.discard, p.keptDay, replaces = nil, nil, old.Day, false
+		p.Warnings = append(p.Warnings, reason.New("bank/opening-voted", old.Day.String()))
+	}
 	if replaces && d.why == nil && !d.matches {
 		d.why = reason.New("bank/nothing-in-common", p.Account.ID)
 	}

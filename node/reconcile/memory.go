@@ -94,10 +94,12 @@ func senderKey(l statement.Line) string {
 	switch {
 	case strings.Trim(l.Account, "0") != "":
 		return direction + l.Account
-	case l.Name != "":
+	case l.Name != "" && !isKindOfPayment(l.Name):
 		return direction + " " + text.Fold(text.Begin(l.Name, maxNoteLen))
 	case l.Text != "":
 		return direction + textMark + text.Fold(text.Begin(l.Text, maxNoteLen))
+	case l.Name != "":
+		return direction + textMark + text.Fold(text.Begin(l.Name, maxNoteLen))
 	}
 	return ""
 }

@@ -38,6 +38,19 @@ func nameWords(name string) []string {
 	return slices.DeleteFunc(words, func(w string) bool { return slices.Contains(legalForms, w) })
 }
 
+// paymentWords say how money was paid. Some banks put them where the other party's name belongs.
+var paymentWords = strings.Fields(`ach atm automatic bill card cash check cheque credit debit deposit direct eft eftpos
+	fastnet ib in internet mb mobile online order out payment pos standing tfr transfer withdrawal
+	dauerauftrag einzahlung gutschrift kartenzahlung lastschrift sepa uberweisung
+	abono adeudo ingreso recibo transferencia traspaso`)
+
+// isKindOfPayment reports whether a name has only [paymentWords], so that it identifies nobody.
+func isKindOfPayment(name string) bool {
+	words := nameWords(name)
+	names := func(w string) bool { return !slices.Contains(paymentWords, w) }
+	return len(words) > 0 && !slices.ContainsFunc(words, names)
+}
+
 // sameName reports whether two names have the same words. "Farm Ltd" is "Farm", but "Farm Insurance" is not.
 func sameName(a, b string) bool {
 	words := nameWords(a)

@@ -241,6 +241,9 @@ var bankImportWording = wording{
 		"bank/number-elsewhere": {
 			Text: "its account number {0} belongs to {1}",
 		},
+		"bank/opening-voted": {
+			Text: "entries up to {0} are skipped, because the opening balance sheet includes them",
+		},
 		"bank/opening-kept": {
 			Text: "the opening balance of {0} on {1} is kept, and entries up to that day are skipped",
 			Hint: "if the account is right, import the file again with --yes",

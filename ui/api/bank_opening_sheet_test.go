@@ -1,0 +1,33 @@
+package api_test
+
+import (
+	"testing"
+
+	"coop/internal/tier"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func TestEarlierStatementKeepsTheOpeningSheet(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBookkeeping(t)
+	k.pass(wish.ProposeOpening{Day: "2019-12-31", Table: []byte("Name,Balance\nCurrent,4200\nBo,100\n")})
+	out := askBank(k.ana, api.BankImportR, api.BankImportQ{Account: "Current",
+		File:   []byte("Date,Name,Amount,Balance\n2019-12-28,Bo,100,4200\n2020-01-05,Bank,-5,4195\n"),
+		Assign: []api.BankChoice{{Line: 1, Other: "Bo"}, {Line: 2, Other: "treasury"}}})
+	k.countersign()
+	k.wantBilled("the warning", out.Warnings[0].Code, "bank/opening-voted")
+	wantStrings(t, k.posted(), "-5.00 treasury, 4200.00 treasury")
+}
+
+func TestKindOfPaymentIsNoSender(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBookkeeping(t)
+	k.importLine("2020-03-02,40.00,MB TRANSFER,Bo food,", "Bo")
+	k.importLine("2020-03-09,41.00,MB TRANSFER,Bo food,", "Bo")
+	other := k.importLine("2020-04-02,60.00,MB TRANSFER,Market stall,", "")
+	same := k.importLine("2020-04-09,42.00,MB TRANSFER,Bo food,", "")
+	k.wantBilled("the senders", []any{other.Other.Name, same.Other.Name, same.Guess}, "[suspense Bo true]")
+}
