@@ -105,6 +105,9 @@ func (b Books) addRates(s *Sales, y dayRange, basis saleBasis) {
 			}
 		}
 	}
+	for rate, refunded := range b.refundedByRate(y) {
+		gross[rate] -= refunded
+	}
 	moveFromOther := func(byRate map[int64]int64) {
 		for rate, paid := range byRate {
 			gross[rate], s.Other, s.Adjustments = gross[rate]+paid, s.Other-paid, s.Adjustments+paid

@@ -153,3 +153,31 @@ func TestMistakenPaymentAfterARefundHasNoTax(t *testing.T) {
 	}
 	ana.shows("0.00", askBank(ana, api.TaxReportR, api.TaxReportQ{Until: "2099-12-31"}).Due)
 }
+
+func TestRefundOfAMembersGoodsLowersTheirRate(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBookkeeping(t)
+	k.do(wish.SetTax{Rates: []string{"10", "0"}, From: "2020-01-01"})
+	list := "code,name,gross price,tax\ncr,Croissant,2.20 euro,10\nloaf,Loaf,3 euro,0\n"
+	k.do(wish.ImportCatalogue{SupplierFile: wish.SupplierFile{Supplier: "Mill", File: []byte(list)}})
+	k.do(wish.SetOwnGoods{Supplier: "Mill", Own: true})
+	id := k.do(wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Mill"}, Title: "Friday"})
+	k.do(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "cr", Count: "2"}, {Code: "loaf", Count: "2"}}})
+	k.do(wish.CloseOrder{Order: id})
+	k.do(wish.DeliverOrder{Order: id})
+	k.do(wish.SettleOrder{Order: id})
+	report := func() []any {
+		r := askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: "2020-01-01", Until: "2099-12-31"})
+		return []any{r.Due, len(r.Unrated)}
+	}
+	k.wantBilled("before", report(), "[0.40 0]")
+	k.do(wish.RefundOrder{Order: id, Who: "Ana", Code: "cr", Count: "1"})
+	k.do(wish.RefundOrder{Order: id, Who: "Ana", Code: "loaf", Count: "1"})
+	k.wantBilled("after the refunds", report(), "[0.20 0]")
+	k.do(wish.RefundOrder{Order: id, Who: "Ana", Code: "cr", Undo: true})
+	for debt := range k.ana.See().State.Orders.UnpaidDebts(k.ana.See().Me.ID) {
+		k.do(wish.AcceptDebt{Debt: debt.ID.String()})
+	}
+	k.wantBilled("after one is taken back", report(), "[0.40 0]")
+}
