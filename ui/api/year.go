@@ -2,6 +2,7 @@ package api
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"coop/crdt/member"
@@ -131,6 +132,10 @@ func (v *View) standingSignatures(y year.Year) []YearSignature {
 			if name := lackNames[kind]; name != nil {
 				remarks = append(remarks, v.localize(reason.New("year/signed-despite", s.Auditor.ID, name)))
 			}
+		}
+		if slices.ContainsFunc(lacks, func(kind string) bool { return lackNames[kind] == nil }) {
+			name := reason.New("lack/other")
+			remarks = append(remarks, v.localize(reason.New("year/signed-despite", s.Auditor.ID, name)))
 		}
 		if s.OwnEntries = v.OwnEntries(y, s.Auditor.ID); s.OwnEntries > 0 {
 			remarks = append(remarks, v.localize(reason.New("year/own-entries", s.Auditor.ID, s.OwnEntries)))

@@ -47,6 +47,7 @@ var unpaidWording = wording{
 		"lack/cost":              {Text: "a cost was not approved"},
 		"lack/entry":             {Text: "an entry or a correction was not booked"},
 		"lack/order":             {Text: "a delivered order was not settled"},
+		"lack/other":             {Text: "the list for the year end was not finished"},
 		"lack/pending":           {Text: "some entries were not confirmed"},
 		"lack/period":            {Text: "a period was not closed"},
 		"lack/reconcile":         {Text: "an account was not reconciled"},
