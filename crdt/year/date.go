@@ -47,9 +47,9 @@ type period struct {
 // maxStrayDays bounds how far outside its period the clock of a payment's author can date it.
 const maxStrayDays = 366
 
-// dayIn returns the accounting day of a payment with a time in Unix milliseconds that is confirmed in a period. A period
-// stays open while the tellers are offline, and closes while an author is. With [member.SettledBooks], neither moves the
-// day, unless the co-op's time zone could put that time into the period.
+// dayIn returns the accounting day of a payment with a time in Unix milliseconds that is confirmed in a period. A
+// period stays open while the tellers are offline, and closes while an author is. With [member.SettledBooks], neither
+// moves the day, unless the co-op's time zone could put that time into the period.
 func (e Env) dayIn(in period, millis int64) bank.Day {
 	const maxZoneOffset = 14 * 60 * 60 * 1000
 	recorded := dayAt(millis)

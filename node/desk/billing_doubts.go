@@ -174,7 +174,8 @@ func (x InvoiceDraft) Uncharged(b invoice.Bill) *reason.Reason {
 	}
 	if x.Typed != nil { // those lines pay only for the hours of the cancelled invoices
 		x.Hours = slices.DeleteFunc(slices.Clone(x.Hours), func(o hours.Item) bool { return x.returned[o.Entry] })
-		b.Lines = slices.DeleteFunc(slices.Clone(b.Lines), func(l invoice.Line) bool { return slices.Contains(x.Typed, l) })
+		typed := func(l invoice.Line) bool { return slices.Contains(x.Typed, l) }
+		b.Lines = slices.DeleteFunc(slices.Clone(b.Lines), typed)
 		x.Typed = nil
 		return x.Uncharged(b)
 	}

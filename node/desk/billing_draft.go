@@ -36,7 +36,7 @@ type InvoiceDraft struct {
 	Typed     []invoice.Line // the part of Lines that is copied from them
 
 	cancelledTotal int64
-	countedThrough bank.Day                    // the last day of the work that earlier invoices cover, if there are prices by quantity
+	countedThrough bank.Day                    // the last day that earlier invoices cover, with prices by quantity
 	pricedOn       bank.Day                    // see [Desk.PriceDraft]
 	rates          map[record.ID]invoice.Price // by entry; see [Desk.furtherRate]
 	returned       map[record.ID]bool          // the entries that the cancelled invoices had

@@ -71,8 +71,8 @@ func (a *Author) repeatOnWeekdays(l hours.Line, until string) ([]hours.Line, err
 	return lines, nil
 }
 
-// priceOfVisit returns the name of the price of the visit that typed hours stand for, or "". Of several visits that lack
-// a worker's hours, all must have that price.
+// priceOfVisit returns the name of the price of the visit that typed hours stand for, or "". Of several visits that
+// lack a worker's hours, all must have that price.
 func (a *Author) priceOfVisit(worker, client record.ID, day bank.Day) string {
 	if client == (record.ID{}) {
 		return ""
