@@ -3,6 +3,7 @@ package desk
 import (
 	"cmp"
 	"iter"
+	"maps"
 	"math"
 	"slices"
 	"strings"
@@ -239,6 +240,9 @@ func (p *Pairer) Pair(k bank.Key, party record.ID, chosen []Unpaid) (pays []bank
 		chosen[i].Left = p.untaken(u.ID, uncovered(p.state, u, p.except))
 	}
 	equal := slices.DeleteFunc(slices.Clone(open), func(u Unpaid) bool { return u.Left != amount })
+	if len(chosen)+len(equal) == 0 {
+		equal = p.creditedSince(k, party, all)
+	}
 	isInstalment := func(u Unpaid) bool { return within(amount, u.Left) == amount }
 	switch isPerson := p.state.People.Members.Has(party); {
 	case len(chosen) > 0:
@@ -258,6 +262,23 @@ func (p *Pairer) Pair(k bank.Key, party record.ID, chosen []Unpaid) (pays []bank
 	}
 	p.take(pays)
 	return pays, false
+}
+
+// creditedSince returns a party's invoices with no payment that had a line's amount on its day, and were reduced later.
+func (p *Pairer) creditedSince(k bank.Key, party record.ID, open []Unpaid) (all []Unpaid) {
+	for v := range firstOf(p.state.Invoices.From(party), maxOwedInvoices) {
+		credited := CreditedAfter(p.state, v.ID, k.Day)
+		if credited == 0 || v.Day > k.Day || v.Unit != p.unit || p.untaken(v.ID, k.Amount) != k.Amount {
+			continue
+		}
+		u, _ := Debt(p.state, v.ID)
+		isWhole := func(o Unpaid) bool { return o.ID == u.ID && o.Left == u.Total }
+		named := maps.Collect(linesPaying(p.state, party, v.ID))
+		if u.Total+credited == k.Amount && len(named) == 0 && (u.Total == 0 || slices.ContainsFunc(open, isWhole)) {
+			all = append(all, u)
+		}
+	}
+	return all
 }
 
 func sumLeft(all []Unpaid) (sum int64) {

@@ -65,6 +65,16 @@ func OwedAfterCredits(s *coop.State, v invoice.Invoice) int64 {
 	return owed
 }
 
+// CreditedAfter returns the part of [OwedAfterCredits] that comes from credit notes after a day.
+func CreditedAfter(s *coop.State, id record.ID, day bank.Day) (owed int64) {
+	for c := range s.Invoices.CreditsOf(id) {
+		if c.Day > day {
+			owed += c.Owed() - s.Allowances.Held(c.ID, c.Supplier)
+		}
+	}
+	return owed
+}
+
 // isCredit reports whether id is a credit note or a write-off that counts as part of the invoice that it reduces.
 func isCredit(s *coop.State, id record.ID) bool { return s.Invoices.DebtOf(id) != id }
 

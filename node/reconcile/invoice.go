@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"coop/crdt/bank"
 	"coop/crdt/invoice"
 	"coop/crdt/ledger"
 	"coop/crdt/record"
@@ -82,18 +83,19 @@ func numbersIn(l statement.Line) map[string]bool {
 }
 
 // cited returns the only supplier whose invoices and credit notes a line names by number, if they add up to its
-// amount. A payment that comes back must also have the name.
+// amount, now or on its day. A payment that comes back must also have the name.
 func (m *Matcher) cited(l statement.Line, amount int64) (record.ID, bool) {
 	numbers := numbersIn(l)
 	var found []record.ID
 	for _, s := range m.suppliers {
-		var sum int64
+		var sum, later int64
 		for _, v := range s.entered {
 			if numbers[v.number] {
-				sum += v.total
+				sum, later = sum+v.total, later+desk.CreditedAfter(m.state, v.id, bank.DayOf(l.Day))
 			}
 		}
-		if sum != 0 && (sum == -amount || sum == amount && shareWord(l.Name+" "+l.Text, s.name)) {
+		if later != 0 && sum-later == -amount ||
+			sum != 0 && (sum == -amount || sum == amount && shareWord(l.Name+" "+l.Text, s.name)) {
 			found = append(found, s.id)
 		}
 	}

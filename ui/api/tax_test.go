@@ -1,6 +1,7 @@
 package api_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -304,4 +305,30 @@ func TestInvoiceStaysBookedWhileItsNewFundIsReviewed(t *testing.T) {
 		return sum
 	})
 	k.wantBilled("what awaits a review", waiting, "40000")
+}
+
+func TestPaymentThatIsEnteredAfterALaterCreditNoteKeepsItsQuarter(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	for _, c := range []struct {
+		credit, later string
+		imported      bool
+	}{{"1.19", "-0.19", false}, {"1.19", "-0.19", true}, {"11.90", "-1.90", false}, {"11.90", "-1.90", true}} {
+		k := newBilling(t)
+		w := extraInvoice("10")
+		w.Day = "2024-09-10"
+		id := k.do(w)
+		k.do(wish.CreditInvoice{Invoice: id, Amount: c.credit, Day: "2024-10-05"})
+		if c.imported {
+			v, _ := desk.FindInvoice(k.ana.See().State, id)
+			k.importLine("2024-09-29,11.90,Elm,"+v.Number+",", "")
+		} else {
+			k.do(wish.EnterBankLine{Account: "Current", Amount: "11.90", Other: "Elm", Day: "2024-09-29"})
+		}
+		due := func(from, until string) string {
+			return askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: from, Until: until, Basis: "payment"}).Due
+		}
+		k.wantBilled(fmt.Sprint(c), []string{due("2024-07-01", "2024-09-30"), due("2024-10-01", "2024-12-31")},
+			"[1.90 "+c.later+"]")
+	}
 }
