@@ -220,6 +220,10 @@ func (t Till) Bill(o order.Order, sale, by record.ID, served []order.Served) (pa
 	if strict && b.isEmpty(x) {
 		x.Amount = 0
 	}
+	sameCharge := func(a, b Billed) bool { return a.Charge == b.Charge }
+	if x.Paid > 0 && x.Status != Cancelled && !slices.EqualFunc(sold, b.Lines, sameCharge) {
+		t.State.noteFormer(sale, t.Env.Time, amount, sold)
+	}
 	elsewhere := func(l Line) bool {
 		other, _ := t.Env.Orders.Orders.Get(l.Goods.Order)
 		return l.Goods.Order != o.ID && !(strict && other.Status == order.Cancelled && l.Value == 0)

@@ -16,6 +16,9 @@ import (
 // maxCorrections is how many corrections a [History] keeps. It is a protocol constant.
 const maxCorrections = 100
 
+// maxFormer is how many former bills a [History] keeps. It is a protocol constant.
+const maxFormer = 20
+
 // History has the facts of a sale that its invoice and past tax returns depend on.
 type History struct {
 	_           struct{} `cbor:",toarray"`
@@ -27,6 +30,17 @@ type History struct {
 	Handed int64 // Unix milliseconds of the hand-over, or 0; until then, of the last one, even if it was undone
 	Amount int64
 	Lines  []Billed
+
+	Former []Former
+}
+
+// Former is a sale that had a payment, just before an order changed what its goods cost.
+type Former struct {
+	_           struct{} `cbor:",toarray"`
+	Time        int64    // of the change, in Unix milliseconds
+	Amount      int64
+	Corrections int64 // how many it had
+	Lines       []Billed
 }
 
 // Issuer has the co-op's details on an invoice.
@@ -154,6 +168,17 @@ func (s *State) noteRate(sale record.ID, line int, rate int64) {
 	if h, kept := s.HistoryOf(sale); kept && (line >= len(h.Rates) || h.Rates[line] != rate) {
 		h.Rates = slices.Concat(h.Rates, make([]int64, max(0, line+1-len(h.Rates))))
 		h.Rates[line] = rate
+		s.histories.Put(sale, h)
+	}
+}
+
+// noteFormer stores the amount and the lines that a sale had until a time, unless that day has an earlier change.
+func (s *State) noteFormer(sale record.ID, millis, amount int64, lines []Billed) {
+	h, kept := s.HistoryOf(sale)
+	n := len(h.Former)
+	if kept && n < maxFormer && (n == 0 || ledger.DayAt(h.Former[n-1].Time) < ledger.DayAt(millis)) {
+		f := Former{Time: millis, Amount: amount, Corrections: int64(len(h.Corrections)), Lines: lines}
+		h.Former = append(slices.Clip(h.Former), f)
 		s.histories.Put(sale, h)
 	}
 }

@@ -43,21 +43,38 @@ func (g goodsByRate) divide(amount int64) goodsByRate {
 func (b Books) taxedSale(x sale.Sale, shelved shelfRates) taxedSale {
 	var ended bank.Day
 	if x.Status == sale.Cancelled {
-		ended = bank.DayOf(time.UnixMilli(x.Closed).In(cmp.Or(b.zone, time.Local)))
+		ended = b.localDay(x.Closed)
 	}
 	x, bill := b.acts.Sales.AsSold(x)
 	h, kept := b.acts.Sales.HistoryOf(x.ID)
-	s := taxedSale{goods: shelved.chargedByRate(x, bill.Shelved), amount: x.Amount, paid: b.paidByDay(x),
-		undated: !kept, ended: ended}
+	s := b.pricedSale(x, bill, h.Corrections, shelved)
+	s.paid, s.undated, s.ended = b.paidByDay(x), !kept, ended
 	if ended != 0 {
 		s.late = b.sumPayments(x, func(day bank.Day, amount int64) bool { return day >= ended && amount > 0 })
 	}
+	for _, f := range h.Former {
+		x.Amount, bill.Lines = f.Amount, f.Lines
+		was := b.pricedSale(x, bill, h.Corrections[:f.Corrections], shelved)
+		s.former = append(s.former, formerSale{b.localDay(f.Time), was})
+	}
+	return s
+}
+
+func (b Books) localDay(millis int64) bank.Day {
+	return bank.DayOf(time.UnixMilli(millis).In(cmp.Or(b.zone, time.Local)))
+}
+
+// pricedSale returns a sale's goods and price changes, without its payments.
+func (b Books) pricedSale(x sale.Sale, bill sale.Bill, corrections []sale.Correction, shelved shelfRates) taxedSale {
+	s := taxedSale{goods: shelved.chargedByRate(x, bill.Shelved), amount: x.Amount}
 	s.goods[noRate] = bill.Shelved - s.goods.total()
 	for i, l := range bill.Lines {
 		s.goods[b.lineRate(x, x.Lines[i], shelved)] += l.Charge
 	}
-	for _, c := range h.Corrections {
-		if c.Line > 0 {
+	for _, c := range corrections {
+		if c.Line > int64(len(bill.Lines)) { // a later one has moved up among a former bill's
+			continue
+		} else if c.Line > 0 {
 			c.Rated, c.Rate = true, b.lineRate(x, x.Lines[c.Line-1], shelved)
 		}
 		s.changes = append(s.changes, priceChange{c.Day, c.Amount(bill), c.Rate, c.Rated})
@@ -168,6 +185,9 @@ func (b Books) mayCountIn(x sale.Sale, during dayRange) bool {
 	days = append(days, bank.DayOf(time.UnixMilli(x.Closed).UTC()), bank.DayOf(time.UnixMilli(h.Handed).UTC()))
 	for _, c := range h.Corrections {
 		days = append(days, c.Day)
+	}
+	for _, f := range h.Former {
+		days = append(days, b.localDay(f.Time))
 	}
 	return slices.ContainsFunc(days, func(d bank.Day) bool { return during.first <= d+1 && d-1 <= during.last })
 }

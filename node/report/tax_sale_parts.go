@@ -18,6 +18,13 @@ type taxedSale struct {
 	// undated says that the rules kept no changes. Payments then count up to the price before any discount, so that a
 	// later discount leaves earlier periods alone.
 	undated bool
+	former  []formerSale
+}
+
+// formerSale has the price of a sale before the day on which an order changed its goods.
+type formerSale struct {
+	until bank.Day
+	sale  taxedSale
 }
 
 // priceChange is a correction of a sale's total. Unless it is rated, it follows what the sale consisted of until then.
@@ -29,6 +36,11 @@ type priceChange struct {
 
 // priceOn returns the total at the end of a day, by rate.
 func (s taxedSale) priceOn(last bank.Day) goodsByRate {
+	for _, f := range s.former {
+		if last < f.until {
+			return f.sale.priceOn(last)
+		}
+	}
 	total, weights := s.amount, s.goods
 	for _, c := range s.changes {
 		total -= c.amount
@@ -69,6 +81,9 @@ func (s taxedSale) paidOn(last bank.Day) goodsByRate {
 	days := slices.Collect(maps.Keys(s.paid))
 	for _, c := range s.changes {
 		days = append(days, c.day)
+	}
+	for _, f := range s.former {
+		days = append(days, f.until)
 	}
 	slices.Sort(days)
 	counted := goodsByRate{}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"coop/internal/tier"
+	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -180,4 +181,29 @@ func TestRefundOfAMembersGoodsLowersTheirRate(t *testing.T) {
 		k.do(wish.AcceptDebt{Debt: debt.ID.String()})
 	}
 	k.wantBilled("after one is taken back", report(), "[0.40 0]")
+}
+
+func TestShortBakeLeavesTheTaxOfAnEarlierPayment(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBookkeeping(t)
+	k.do(wish.SetTax{Rates: []string{"10"}, From: "2020-01-01"})
+	list := wish.SupplierFile{Supplier: "Mill", File: []byte("code,name,gross price,tax\nbun,Bun,2.20 euro,10\n")}
+	k.do(wish.ImportCatalogue{SupplierFile: list})
+	k.do(wish.SetOwnGoods{Supplier: "Mill", Own: true})
+	nodetest.Decide([]string{"storefront:supplier=Mill"}, k.ana.House, k.bo.House)
+	id := k.do(wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Mill"}, Title: "Friday"})
+	cafe := k.do(wish.OpenSale{Items: []desk.SaleItem{{Product: "Bun", Quantity: 20}}})
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "44", Other: cafe, Day: "2020-03-30"})
+	k.countersign()
+	k.do(wish.CloseOrder{Order: id})
+	k.do(wish.DeliverOrder{Order: id, Arrivals: []wish.ArticleArrival{{Code: "bun", Quantity: "5"}}})
+	k.do(wish.HandOver{Sales: []string{cafe}})
+	k.do(wish.PaySale{Sale: cafe, Account: "Current", Refund: true})
+	k.countersign()
+	for _, basis := range []string{"invoice", "payment"} {
+		filed := askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: "2020-01-01", Until: "2020-03-31", Basis: basis})
+		later := askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: "2020-04-01", Until: "2099-12-31", Basis: basis})
+		k.wantBilled("by "+basis, []string{filed.Due, later.Due}, "[4.00 -3.00]")
+	}
 }

@@ -129,7 +129,7 @@ var saleWording = wording{
 		"sale/refunded": {Text: "this payment was refunded", Hint: "reverse the refund first"},
 		"sale/undelivered": {
 			Text: "the order {1q} does not supply enough of {0q}",
-			Hint: "tell the customer, and lower the total or cancel the sale",
+			Hint: "tell the customer, and check the total or cancel the sale",
 		},
 		"sale/for-payment":        {Text: "Sale {0}"},
 		"sale/for-refund":         {Text: "Refund for sale {0}"},
