@@ -46,11 +46,16 @@ func (c CatalogueChange) updateOrders(d *desk.Desk, skip []order.Order) (updates
 			continue
 		}
 		u.Skipped = slices.ContainsFunc(skip, func(other order.Order) bool { return other.ID == o.ID })
-		if updates = append(updates, u); !u.Skipped { // withdrawing first lets another article take a code
-			all = slices.Concat(all, amendStatements(o, nil, u.withdraw), amendStatements(o, u.put, u.withheld))
+		if updates = append(updates, u); !u.Skipped {
+			all = append(all, u.statements()...)
 		}
 	}
 	return updates, all
+}
+
+// statements withdraws first, so that another article can take a code.
+func (u OrderUpdate) statements() []Statement {
+	return append(amendStatements(u.Order, nil, u.withdraw), amendStatements(u.Order, u.put, u.withheld)...)
 }
 
 // update compares the articles of which an order has its own copy. What a buyer corrected or withdrew there stays.

@@ -200,7 +200,10 @@ func (w ReopenOrder) Statements(a *Author) ([]Statement, error) {
 	if err == nil && o.Status == order.Closed {
 		err = checkPickupOrder(b.ClosesAt, a.State.Orders.PlanOf(o.ID).Pickup)
 	}
-	return fieldStatement(order.KindEdit, b), err
+	if err != nil || o.Status != order.Closed {
+		return fieldStatement(order.KindEdit, b), err
+	}
+	return append(fieldStatement(order.KindEdit, b), catchUp(a.Desk, o)...), nil
 }
 
 // OpenNextOrder continues a repeating order now, whether or not the next one is due.

@@ -1,0 +1,72 @@
+package wish
+
+import (
+	"maps"
+	"slices"
+
+	"coop/crdt/order"
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+// catchUp returns the records that make a reopened order follow what its catalogue has become since it closed. Nobody
+// has seen a preview for this order, so it leaves out the changes that would take an article out of a basket.
+func catchUp(d *desk.Desk, o order.Order) []Statement {
+	if !d.State.Orders.KeepsSettled(o) {
+		return nil
+	}
+	c := changeSince(d, o.Supplier, d.State.Orders.PlanOf(o.ID).ClosedAt)
+	if len(c.Added)+len(c.Changed)+len(c.Removed) == 0 {
+		return nil
+	}
+	wanted := map[string]bool{}
+	for _, a := range c.update(d, o).Removed {
+		wanted[order.CodeKey(a.Code)] = true
+	}
+	isKept := func(a order.Article) bool { return wanted[order.CodeKey(a.Code)] }
+	c.Removed = slices.DeleteFunc(c.Removed, isKept)
+	c.Changed = slices.DeleteFunc(c.Changed, func(pair [2]order.Article) bool { return isKept(pair[0]) })
+	return c.update(d, o).statements()
+}
+
+// changeSince replays a supplier's catalogue, and returns what has changed after a time in Unix milliseconds.
+func changeSince(d *desk.Desk, supplier record.ID, millis int64) (c CatalogueChange) {
+	before, touched, log := map[string]order.Article{}, map[string]bool{}, d.Coop.History()
+	for _, ref := range log.OfKind(order.KindCatalogue) {
+		if _, rejected := d.State.Problem(log.ID(ref)); rejected {
+			continue
+		}
+		r := d.Load(ref)
+		set := func(code string, a order.Article) {
+			if key := order.CodeKey(code); r.Time > millis {
+				touched[key] = true
+			} else {
+				before[key] = a
+			}
+		}
+		replayBody(r, func(b order.CatalogueBody) {
+			if b.Supplier != supplier {
+				return
+			}
+			for _, code := range b.Remove {
+				set(code, order.Article{})
+			}
+			for _, a := range b.Put {
+				set(a.Code, a)
+			}
+		})
+	}
+	for _, key := range slices.Sorted(maps.Keys(touched)) {
+		was := before[key]
+		switch now, listed := d.State.Orders.CatalogueArticle(supplier, key); {
+		case now == was:
+		case !listed:
+			c.Removed = append(c.Removed, was)
+		case was.Code == "":
+			c.Added = append(c.Added, now)
+		default:
+			c.Changed = append(c.Changed, [2]order.Article{was, now})
+		}
+	}
+	return c
+}
