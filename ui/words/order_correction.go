@@ -97,7 +97,7 @@ var correctionWording = wording{
 	},
 	pageHints: map[string]string{
 		"order/handed-out":  "",
-		"task/answer-debt":  "it goes beyond what you agreed to, and is charged only if you accept it",
+		"task/answer-debt":  "a buyer cannot charge this without asking, so it is charged only if you accept it",
 		"task/resolve-debt": "nothing is charged until they accept it",
 	},
 }
