@@ -58,17 +58,15 @@ func checkLevies(s *coop.Acts) error {
 // checkDividends recomputes each member's weight from the statements, and checks that every portion is within one
 // minor unit of its exact share.
 func checkDividends(s *coop.Acts) error {
-	purchase := map[string]bool{"order/charge": true, "order/refund": true, "shelf/take": true, "shelf/refund": true}
 	for _, d := range s.Books.Dividends.All() {
 		total := int64(0)
 		for p := range s.Books.PortionsOf(d.ID) {
 			weight := int64(0)
 			for n := d.Terms.From; n <= d.Terms.To; n++ {
-				_, entries := entriesOf(s, ledger.AccountKey{Unit: d.Terms.Unit, Owner: p.Member}, n)
-				for _, e := range entries {
-					if purchase[e.label] {
-						weight -= e.Change
-					}
+				k := ledger.AccountKey{Unit: d.Terms.Unit, Owner: p.Member}
+				if weight += purchasesIn(s, k, n); d.Terms.Deals {
+					f, _ := s.Books.Figures.Get(books.FiguresKey{Period: n, Account: k})
+					weight += f.Deals
 				}
 			}
 			floor := d.Terms.Amount * weight / d.Weight
@@ -81,4 +79,21 @@ func checkDividends(s *coop.Acts) error {
 		}
 	}
 	return nil
+}
+
+// purchasesIn sums an account's purchases that were charged in a period or moved to it, less those that were moved out.
+func purchasesIn(s *coop.Acts, k ledger.AccountKey, n books.PeriodNumber) (sum int64) {
+	purchase := map[string]bool{"order/charge": true, "order/refund": true, "shelf/take": true, "shelf/refund": true}
+	charged := map[record.ID]bool{}
+	_, entries := entriesOf(s, k, n)
+	for _, e := range entries {
+		charged[e.Payment] = true
+	}
+	for e, p := range s.Ledger.Statement(k, 0) {
+		label, _ := s.Ledger.Labels.Get(p.ID)
+		if p.From = k.Owner; purchase[label] && charged[p.ID] != s.Books.IsRedated(p, n) {
+			sum -= e.Change
+		}
+	}
+	return sum
 }

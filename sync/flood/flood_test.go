@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	"coop/crdt/books"
 	"coop/crdt/coop"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
@@ -117,6 +118,12 @@ func TestRandomActivityKeepsBooksBalanced(t *testing.T) {
 			secretVillage{v, random, after}.hold(t)
 		}
 		v.Live(random, 800, after)
+		if audited := v.State().Books.Audited(); audited > 0 { // few random decisions follow an audit
+			b := books.DividendBody{Unit: "hour", Amount: 7, From: 1, To: audited, Deals: true, Cash: 100}
+			v.Decide(proposal.NewEffect(proposal.EffectDividend, b))
+			v.Minute()
+			after(v.Held[len(v.Held)-1])
+		}
 		if err := activity.Check(v.Coop); err != nil {
 			t.Errorf("seed %d: %v", seed, err)
 		}
