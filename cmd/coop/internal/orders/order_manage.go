@@ -204,7 +204,7 @@ func orderRefundCmd(t *cli.Terminal) *cobra.Command {
 		RunE: func(c *cobra.Command, a []string) (err error) {
 			if w.Order, w.Who, w.Code = a[0], a[1], a[2]; w.Undo {
 				return t.Sign(c.Context(), w,
-					"refunds undone; they are asked for what exceeds their maximum. Repeat any later price change")
+					"refunds undone at the old price; they may have to accept. Adjust later changes for them only")
 			}
 			if w.Code, w.Count, err = cli.CutAssignment(a[2], "CODE=COUNT"); err != nil {
 				return err
