@@ -179,6 +179,26 @@ func TestSealedKeysFollowOnlyACommittedRole(t *testing.T) {
 	equal(t, "the details for the stranger", m.dee.unseals(details), seal.NoKey)
 }
 
+func TestSealedKeysBeyondTheQuotaFollowTheNextDay(t *testing.T) {
+	m := newMill(t, member.Rules)
+	doc := m.bo.confides(messageTo(m.cy), "Hello")
+	text, _ := m.bo.c.State().Sealed.Get(doc)
+	text.Header.Recipients = []record.Key{m.bo.device(), m.cy.device()} // without the root keys
+	m.bo.sealsByHand(text.Header, "Hello again")
+	m.settle()
+
+	keys, start := m.cy.keyring(), time.Unix(1, 0)
+	for range 1000 { // a delivery that is not written is due again
+		keys.Due(start, true)
+	}
+	due, next := keys.Due(start.Add(time.Hour), false)
+	equal(t, "deliveries beyond the quota", len(due), 0)
+	equal(t, "the time until the next try", next.Sub(start), 24*time.Hour)
+	due, next = keys.Due(next, false)
+	equal(t, "deliveries on the next day", len(due), 1)
+	equal(t, "the timer is off", next.IsZero(), true)
+}
+
 func TestSealedDetailsAreSetByThePersonOrAnAdmin(t *testing.T) {
 	m := newMill(t, member.Rules)
 	own, others := m.bo.confides(toAdmins, "own"), m.cy.confides(toAdmins, "of Cy")

@@ -1,6 +1,7 @@
 package seal
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 	"time"
@@ -18,6 +19,7 @@ const (
 	// maxDailyBytes bounds the deliveries that one other author's texts cause in a day. An author could otherwise use
 	// up a reader's quota by leaving recipients out.
 	maxDailyBytes = 1 << 20
+	day           = 24 * time.Hour
 
 	// Estimates of what a delivery takes from that quota.
 	recordBytes, recipientBytes, textBytes = 1024, 200, 90
@@ -36,6 +38,7 @@ type passing struct {
 
 	spent      map[record.ID]int // by author, the bytes since spentSince
 	spentSince time.Time
+	retryAt    time.Time // when the deliveries that exceeded [maxDailyBytes] are due, or zero if there are none
 }
 
 // Due returns the deliveries that the device should write now, and when to call it again, or zero. The caller must
@@ -51,11 +54,14 @@ func (k *Keyring) Due(now time.Time, urgent bool) (due []coop.Automatic, next ti
 			k.dueAt = now.Add(maxWait/10 + time.Duration(k.random.Int64N(int64(maxWait*9/10))))
 		}
 	}
-	if wait := k.dueAt.Sub(now); !urgent && (k.dueAt.IsZero() || 0 < wait && wait <= maxWait) {
-		return nil, k.dueAt
+	if now.Sub(k.spentSince).Abs() >= day {
+		if !k.retryAt.IsZero() {
+			k.dueAt = now
+		}
+		k.spent, k.spentSince, k.retryAt = map[record.ID]int{}, now, time.Time{}
 	}
-	if now.Sub(k.spentSince).Abs() > 24*time.Hour {
-		k.spent, k.spentSince = map[record.ID]int{}, now
+	if wait := k.dueAt.Sub(now); !urgent && (k.dueAt.IsZero() || 0 < wait && wait <= maxWait) {
+		return nil, cmp.Or(k.dueAt, k.retryAt)
 	}
 	batches, more := k.collect(urgent)
 	if k.dueAt = (time.Time{}); more {
@@ -67,7 +73,7 @@ func (k *Keyring) Due(now time.Time, urgent bool) (due []coop.Automatic, next ti
 			due = append(due, coop.Automatic{Kind: document.KindCreate, Body: parts.Create(sealed.KeysSchemaName)})
 		}
 	}
-	return due, k.dueAt
+	return due, cmp.Or(k.dueAt, k.retryAt)
 }
 
 // approvedDevice reports whether this device has added another to its owner since the last call.
@@ -109,6 +115,7 @@ func (k *Keyring) collect(urgent bool) (batches []*batch, more bool) {
 			continue
 		}
 		if k.spent[t.Owner] > maxDailyBytes && !slices.Contains(readers.own, t.Device) {
+			k.retryAt = k.spentSince.Add(day)
 			continue
 		}
 		key, _, err := k.open(all, t)
