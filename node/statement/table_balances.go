@@ -15,6 +15,7 @@ type account struct {
 	// closesOnEitherSide is set if the closing balance is in the column of debits or credits. A cash book writes it
 	// on the side that makes both totals equal, which is the opposite of its sign.
 	closesOnEitherSide bool
+	assumedZero        bool // whether that sign was reversed to fit an opening balance of zero, which no row states
 }
 
 // entry is a booked row.
@@ -61,7 +62,7 @@ func (a *account) statement() (Statement, error) {
 		s.Closing = cmp.Or(s.Closing, &Balance{Amount: *opening + sum})
 	}
 	if end := cmp.Or(s.Opening, &Balance{}).Amount + sum; a.closesOnEitherSide && s.Closing.Amount == -end {
-		s.Closing.Amount = end
+		s.Closing.Amount, a.assumedZero = end, s.Opening == nil && end != 0
 	}
 	if s.Closing != nil && s.Closing.Day.IsZero() {
 		s.Closing.Day = slices.MaxFunc(a.entries, compareDays).Day

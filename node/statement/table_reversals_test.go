@@ -2,8 +2,10 @@ package statement_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
+	"coop/crdt/reason"
 	"coop/node/statement"
 )
 
@@ -51,6 +53,10 @@ func TestBalanceIsCarriedForwardOnEitherSide(t *testing.T) {
 			t.Errorf("%v: got the error %v", c, err)
 		} else if err == nil && f.Statements[0].Closing.Amount != statement.FromMinor(c.closing, 0) {
 			t.Errorf("%v: got the balance %v", c, f.Statements[0].Closing.Amount)
+		}
+		warns := slices.ContainsFunc(f.Doubts, func(r *reason.Reason) bool { return r.Code == "statement/assumed-zero" })
+		if warns != (c.brought == ",") {
+			t.Errorf("%v: got the warnings %v", c, f.Doubts)
 		}
 	}
 }

@@ -29,6 +29,9 @@ func (t *table) readRows(f *File) error {
 			return cmp.Or(t.doubtSkipped(f), t.doubtDirection(), t.doubtAmount(), t.doubtAccount(),
 				t.askAboutFees(), err)
 		}
+		if accounts[key].assumedZero {
+			f.Doubts = append(f.Doubts, reason.New("statement/assumed-zero"))
+		}
 		if t.layout.Signs == "flip" {
 			s.flip()
 		}

@@ -79,6 +79,10 @@ var uploadWording = wording{
 			Hint:   "convert them, or name their currency with --unit",
 			Status: Usage,
 		},
+		"statement/assumed-zero": {
+			Text: "the file has no opening balance, and is assumed to start at zero",
+			Hint: "if that is wrong, add a row with the opening balance",
+		},
 		"statement/late-balance": {
 			Text: "the balance of {0} may include payments of that day which the file does not list",
 			Hint: "compare the balances with your bank",
