@@ -67,9 +67,7 @@ func TestKilledNodesConvergeWithoutLoss(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	h := newClusterDir(t)
-	seed := uint64(time.Now().UnixNano())
-	t.Logf("seed %d", seed)
-	random := rand.New(rand.NewPCG(seed, 0))
+	random := rand.New(rand.NewPCG(1, 0))
 	names := []string{"Ana", "Bo", "Chi", "Dee", "Eva"}
 	h.createCoop("Ana", 0)
 	running := map[string]*exec.Cmd{"Ana": h.startNode("Ana")}

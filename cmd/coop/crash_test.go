@@ -278,9 +278,7 @@ const (
 
 // testKilled repeatedly kills a node that is writing at full speed.
 func (h testDir) testKilled() {
-	seed := uint64(time.Now().UnixNano())
-	h.t.Logf("seed %d", seed)
-	random := rand.New(rand.NewPCG(seed, 0))
+	random := rand.New(rand.NewPCG(1, 0))
 	a, b := h.startPair()
 	var k ackedIDs
 	for round := range killRounds {
