@@ -9,6 +9,7 @@ import (
 // This file serves the templates in pages/partials/parts.html. A page builds their data in a pipeline:
 //
 //	{{template "input" .Input "day" (say "Date") `type="date" required` | initially .D.Today | hint (say "…")}}
+//	{{template "input" .Input "note" (say "Note") `maxlength="500"` | editing .D.Note}}
 //	{{template "select" .Input "who" (say "Member") `required` | options .D.People | emptyOption (say "…")}}
 //	{{template "choice" .Radio "per" "kg" (say "By weight") | initially .D.Per | hint (say "…")}}
 //	{{template "button-form" .ButtonForm "cancel" (say "Cancel") "btn quiet" | sending "id" .D.ID}}
@@ -18,6 +19,7 @@ import (
 var partialFuncs = template.FuncMap{
 	"plainInput": plainInput,
 	"initially":  func(value any, in FormInput) FormInput { in.Initial, in.Blank = value, false; return in },
+	"editing":    func(value any, in FormInput) FormInput { in.Initial, in.Editing = value, true; return in },
 	"hint":       func(text template.HTML, in FormInput) FormInput { in.Hint = text; return in },
 	"withID":     func(id string, in FormInput) FormInput { in.ID = id; return in },
 
@@ -49,6 +51,7 @@ type FormInput struct {
 	Attributes  template.HTMLAttr // all others; a template can pass only a constant
 	Multiline   bool
 	Blank       bool // whether it has no value attribute
+	Editing     bool // whether Initial is a saved value, which the form sends along for [Visit.Edited]
 	Initial     any
 	posted      url.Values
 
@@ -100,6 +103,9 @@ func checkedIf(condition any, in FormInput) FormInput {
 
 // Value returns what was posted in the input, or else its initial value.
 func (in FormInput) Value() any { return Frame{Form: in.posted}.Was(in.Name, in.Initial) }
+
+// Original returns the value that the form started with, also after an error.
+func (in FormInput) Original() any { return Frame{Form: in.posted}.Was("was-"+in.Name, in.Initial) }
 
 // Has reports whether option is selected or checked. See [Frame.Has].
 func (in FormInput) Has(option string) bool {

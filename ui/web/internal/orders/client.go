@@ -109,6 +109,9 @@ func saveClient(v *kit.Visit) (string, error) {
 		Language: v.Edited("invoice-language"), BillingName: v.Edited("billing-name"), Address: v.Edited("address"),
 		TaxNumber: v.Edited("tax-number"), Email: v.Edited("email"), Reference: v.Edited("reference"),
 	}
+	if w.New { // a booking may have filled these in
+		w.BillingName, w.Email = new(v.Typed("billing-name")), new(v.Typed("email"))
+	}
 	days, err := v.OptionalNumber("days")
 	if v.EditedText("days") != "" {
 		w.Days = &days

@@ -197,3 +197,20 @@ func TestClientsAreSortedAndArchivingWarnsOfFees(t *testing.T) {
 	page := webtest.OpenAsMember(t, c.Ana).Post("/clients/"+first.ID.String(), "do", "archive", "archived", "true")
 	webtest.WantText(t, page, "on are not billed")
 }
+
+func TestOpenClientFormKeepsWhatWasSavedMeanwhile(t *testing.T) {
+	c := newCleaners(t)
+	ana, at := webtest.OpenAsMember(t, c.Ana), c.client+"/edit"
+	form, _ := webtest.FillForm(t, at, ana.Get(at), "save", "reference", "PO 4711")
+	c.Do(c.Ana, wish.SaveClient{Client: "Elm School", Address: new("9 Rowan Way")})
+	ana.Submit(form)
+	webtest.CheckPageTexts(t, ana, c.client, "PO 4711", "9 Rowan Way")
+}
+
+func TestNewClientKeepsWhatItsFormSuggested(t *testing.T) {
+	ana := webtest.OpenAsMember(t, newCleaners(t).Ana)
+	page := ana.Post("/clients/new", "do", "save", "name", "Z.", "billing-name", "Zoe Marsh",
+		"was-billing-name", "Zoe Marsh", "email", "zoe@alder", "was-email", "zoe@alder")
+	webtest.WantText(t, page, "Zoe Marsh")
+	webtest.WantText(t, page, "zoe@alder")
+}

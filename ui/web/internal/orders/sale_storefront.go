@@ -40,9 +40,9 @@ func showStorefrontForm(v *api.View, _ *kit.Visit) (kit.Page, error) {
 
 func editStorefront(v *kit.Visit) (string, error) {
 	w := wish.EditStorefront{
-		Name: new(v.Typed("name")), Tagline: new(v.Typed("tagline")), Colour: new(v.Typed("colour")),
-		Language: new(v.Typed("language")), Contact: new(v.Typed("contact")), Pickup: new(v.Typed("pickup")),
-		Legal: new(v.Typed("legal")), Privacy: new(v.Typed("privacy")),
+		Name: v.Edited("name"), Tagline: v.Edited("tagline"), Colour: v.Edited("colour"),
+		Language: v.Edited("language"), Contact: v.Edited("contact"), Pickup: v.Edited("pickup"),
+		Legal: v.Edited("legal"), Privacy: v.Edited("privacy"),
 	}
 	if len(v.Picture) > 0 || v.Typed("no-logo") != "" {
 		w.Logo = new(append([]byte{}, v.Picture...)) // nil would be sent as no change

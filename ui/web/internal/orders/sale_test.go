@@ -162,3 +162,17 @@ func postWithFile(p *webtest.User, path, field string, content []byte, others ma
 	response, err := p.Client.Post(p.BaseURL+path, form.FormDataContentType(), &body)
 	return p.Read(response, err, http.StatusOK)
 }
+
+func TestOpenStorefrontFormKeepsWhatWasSavedMeanwhile(t *testing.T) {
+	const at = "/storefront/edit"
+	s := webtest.NewPublicShop(t)
+	ana := webtest.OpenAsMember(t, s.Ana)
+	first, _ := webtest.FillForm(t, at, ana.Get(at), "save", "legal", "Registered in Leeds")
+	second, _ := webtest.FillForm(t, at, ana.Get(at), "save", "pickup", "Fridays")
+	ana.Submit(first)
+	ana.Submit(second)
+	f, _ := s.Ana.See().State.Sales.Storefront()
+	if f.Details.Legal != "Registered in Leeds" || f.Details.Pickup != "Fridays" {
+		t.Errorf("got the notice %q and the pickup %q", f.Details.Legal, f.Details.Pickup)
+	}
+}

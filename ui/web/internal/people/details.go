@@ -21,8 +21,8 @@ func showPrivateDetails(v *api.View, r *kit.Visit) (kit.Page, error) {
 
 func savePrivateDetails(v *kit.Visit) (string, error) {
 	next, err := v.SignAndConfirm(wish.SavePrivateDetails{
-		Who: v.PathValue("id"), LegalName: new(v.Typed("legal-name")), Address: new(v.Typed("address")),
-		Phone: new(v.Typed("phone")), Email: new(v.Typed("email")), Notes: new(v.Typed("notes")),
+		Who: v.PathValue("id"), LegalName: v.Edited("legal-name"), Address: v.Edited("address"),
+		Phone: v.Edited("phone"), Email: v.Edited("email"), Notes: v.Edited("notes"),
 	}, v.Say("The private details are saved."), "")
 	return next, kit.IgnoreUnchanged(err)
 }

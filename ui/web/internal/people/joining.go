@@ -48,7 +48,7 @@ func editProfile(v *api.View, _ *kit.Visit) (kit.Page, error) {
 
 func saveProfile(v *kit.Visit) (string, error) {
 	_, err := v.Do(wish.SaveProfile{
-		Bio: new(v.Typed("bio")), Skills: new(v.Typed("skills")), Contact: new(v.Typed("contact")),
+		Bio: v.Edited("bio"), Skills: v.Edited("skills"), Contact: v.Edited("contact"),
 	})
 	return "/people/profiles", err
 }

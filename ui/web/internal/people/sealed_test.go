@@ -98,3 +98,27 @@ func TestPersonIsToldOfChangedPrivateDetails(t *testing.T) {
 		t.Errorf("the register lacks the number, or has it as a formula:\n%s", file)
 	}
 }
+
+func TestOpenFormKeepsPersonalFieldsThatWereSavedMeanwhile(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, false)
+	a := webtest.OpenAsMember(t, ana)
+	for _, c := range []struct {
+		page, do, field string
+		meanwhile       wish.Wish
+	}{
+		{webtest.PageOfPerson(ana) + "/details", "save", "phone", wish.SavePrivateDetails{Email: new("ana@alder")}},
+		{"/people/profile", "", "skills", wish.SaveProfile{Contact: new("ana@alder")}},
+	} {
+		form, _ := webtest.FillForm(t, c.page, a.Get(c.page), c.do, c.field, "555 0134")
+		ana.Does(c.meanwhile)
+		a.Submit(form)
+		if page := a.Get(c.page); !strings.Contains(page, "ana@alder") || !strings.Contains(page, "555 0134") {
+			t.Errorf("%s lacks one of the two changes", c.page)
+		}
+		form, _ = webtest.FillForm(t, c.page, a.Get(c.page), c.do, c.field, "")
+		a.Submit(form)
+		if page := a.Get(c.page); !strings.Contains(page, "ana@alder") || strings.Contains(page, "555 0134") {
+			t.Errorf("%s did not lose exactly the emptied field", c.page)
+		}
+	}
+}
