@@ -75,8 +75,10 @@ func TooLarge(data []byte) error {
 	isArchive := bytes.HasPrefix(head, []byte("PK\x03\x04"))
 	isWorkbook := bytes.Contains(head, []byte("[Content_Types].xml")) || bytes.Contains(head, []byte("mimetype")) ||
 		bytes.Contains(head, []byte("xl/"))
-	isXML := bytes.HasPrefix(bytes.TrimLeft(head, "\ufeff\xff\xfe \t\r\n"), []byte("<"))
-	if isArchive && !isWorkbook || !isArchive && (isXML || ofxStart().Match(head) || mtStart().Match(head)) {
+	start := bytes.TrimLeft(head, "\ufeff\xff\xfe \t\r\n")
+	isBankFormat := bytes.HasPrefix(start, []byte("<")) || qifStart().Match(start) || ofxStart().Match(head) ||
+		mtStart().Match(head)
+	if isArchive && !isWorkbook || !isArchive && isBankFormat {
 		return reason.New("statement/too-large", MaxBytes>>20)
 	}
 	return tableLimits().TooLarge

@@ -47,6 +47,7 @@ func TestEachFormatNamesItsLimit(t *testing.T) {
 		"huge workbook": {padded("PK\x03\x04[Content_Types].xml", statement.MaxBytes), "statement/large-table(4)"},
 		"huge archive":  {padded("PK\x03\x04january.xml", statement.MaxBytes), "statement/too-large(15)"},
 		"huge camt":     {padded("\ufeff<?xml", statement.MaxBytes), "statement/too-large(15)"},
+		"huge QIF":      {padded("\ufeff!Type:Bank\n", statement.MaxBytes), "statement/too-large(15)"},
 		"huge MT940":    {padded(":20:1\n:25:1\n", statement.MaxBytes), "statement/too-large(15)"},
 	} {
 		if _, err := statement.Read([]byte(c.text), statement.Layout{}); err == nil || err.Error() != c.want {
