@@ -108,7 +108,7 @@ func cardField() field {
 			Name: "card", Input: InputCard, Label: reason.New("form/card"), Empty: reason.New("form/no-card"),
 		},
 		choices: func(d *desk.Desk) (choices []Choice) {
-			labels := desk.NewLabels(d.State)
+			labels := d.Labels()
 			for _, c := range recoveryRequests(d) {
 				choices = append(choices, Choice{
 					Value: cardChoiceValue(c), Name: labels.Name(c.Card.Recovers), Note: c.Words(),
@@ -180,7 +180,7 @@ func seatsField(statuses []member.Status) field {
 // seatChoices lists the computers that could be tellers. It selects those that
 // the node recommends, or the current tellers if it recommends no change.
 func seatChoices(d *desk.Desk, statuses []member.Status) (choices []Choice) {
-	people, labels, requests := d.State.People, desk.NewLabels(d.State), recoveryRequests(d)
+	people, labels, requests := d.State.People, d.Labels(), recoveryRequests(d)
 	selected := recommendedTellers(d.Advice())
 	if selected == nil {
 		selected = people.Tellers
@@ -261,7 +261,7 @@ func (a *Author) findSeat(m member.Member, typed string) (record.Key, error) {
 }
 
 func personChoices(d *desk.Desk, keep func(member.Member) bool) (choices []Choice) {
-	labels := desk.NewLabels(d.State)
+	labels := d.Labels()
 	for id, m := range d.State.People.Members.All() {
 		if keep != nil && keep(m) {
 			choices = append(choices, Choice{Value: id.String(), Name: labels.Name(id)})

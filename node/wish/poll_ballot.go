@@ -65,7 +65,7 @@ type ballotReader struct {
 }
 
 func (a *Author) newBallotReader(poll proposal.Poll) ballotReader {
-	return ballotReader{poll, desk.ChoiceNames(desk.NewLabels(a.State), poll.Choices, desk.FormatSlot)}
+	return ballotReader{poll, desk.ChoiceNames(a.Labels(), poll.Choices, desk.FormatSlot)}
 }
 
 func (b ballotReader) marks(choices []string) (marks []int, err error) {

@@ -57,7 +57,7 @@ func trusteesField() field {
 
 // trusteeChoices lists the computers that could be trustees. It selects the current ones, or else the tellers.
 func trusteeChoices(d *desk.Desk) (choices []Choice) {
-	people, labels, selected := d.State.People, desk.NewLabels(d.State), d.State.Proposals.Trustees().Devices
+	people, labels, selected := d.State.People, d.Labels(), d.State.Proposals.Trustees().Devices
 	if len(selected) == 0 {
 		selected = people.Tellers[:min(len(people.Tellers), proposal.MaxTrustees)]
 	}

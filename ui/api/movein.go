@@ -113,7 +113,7 @@ func describeMoveIn(v *View, m wish.Move, ids []record.ID) MoveInA {
 	if m.Kind == movein.KindBalances {
 		out.Unit, out.Treasury = m.Unit, v.amount(m.Treasury, m.Unit)
 	}
-	labels := desk.NewLabels(v.State)
+	labels := v.Labels()
 	for _, r := range m.Rows {
 		row := MovedRow{Row: r.Row, Key: r.Key, Name: r.Name, Title: r.Title, Status: string(r.Status), Who: r.Who}
 		if m.Kind == movein.KindBalances {

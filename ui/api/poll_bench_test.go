@@ -22,11 +22,12 @@ import (
 func BenchmarkTargetVoting(b *testing.B) {
 	const members, candidates = 1000, 30
 	v, r := floods.NewVillage(members, 0), rand.New(rand.NewPCG(1, 2))
+	var lately desk.Lately // as a node keeps it
 	deskOf := func(who int) *desk.Desk {
 		d := &desk.Desk{Coop: v.Coop, State: v.State(), Device: v.Pens[who].Key.Public(), Now: time.UnixMilli(1_800_000_000_000)}
 		d.Load = func(ref history.Ref) *record.Record { return v.Held[ref] }
 		d.Me, _ = d.State.People.Author(d.Device)
-		d.Known = true
+		d.Known, d.Lately = true, &lately
 		return d
 	}
 	do := func(who int, w wish.Wish) string {

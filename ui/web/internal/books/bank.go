@@ -59,7 +59,7 @@ func newBankBase(v *api.View, r *kit.Visit) (d bankBase, err error) {
 
 func counterAccounts(v *api.View) []string {
 	var names []string
-	labels := desk.NewLabels(v.State)
+	labels := v.Labels()
 	anyOrder := edition.Of(v.State.People).Books.PaysAnyone
 	for id, m := range v.State.People.Members.All() {
 		if !m.Gone() && m.Status != member.StatusArchive {

@@ -106,7 +106,7 @@ type openingLabels struct {
 }
 
 func newOpeningLabels(v *api.View, r *kit.Visit) openingLabels {
-	x := openingLabels{wish.NewOpeningNames(v.Desk), v, desk.NewLabels(v.State), map[category.Code]string{},
+	x := openingLabels{wish.NewOpeningNames(v.Desk), v, v.Labels(), map[category.Code]string{},
 		map[string]template.HTML{
 			"member": r.Say("Member"), "category": r.Say("Category"), "fund": r.Say("Fund"),
 			"supplier": r.Say("Supplier"), "bank": r.Say("Bank account"), "cash": r.Say("Cash box"),
