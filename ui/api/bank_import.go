@@ -268,6 +268,7 @@ func (s *Server) importStatement(ctx context.Context, q BankImportQ) (out BankIm
 	}
 	return out, s.node.UpdateBankMemory(ctx, func(m *reconcile.Memory) {
 		m.Learn(w.Plan, w.File.Header, reading.Layout)
+		w.Plan = reconcile.Plan{} // makes room for saving m
 	})
 }
 

@@ -277,6 +277,9 @@ func lostResponseError(r *http.Request, err error) error {
 // open sends a request, with an idempotency key if it is a POST. It returns the
 // response if the status is 200, and the caller must then close its body.
 func (c *Client) open(ctx context.Context, method, path string, body io.Reader) (*http.Response, error) {
+	if _, inMemory := body.(*bytes.Reader); inMemory && !c.watch { // a request within the process is never sent again
+		body = releaseAtEOF(body)
+	}
 	req, err := http.NewRequestWithContext(ctx, method, "http://node"+path, body)
 	if err != nil {
 		return nil, err

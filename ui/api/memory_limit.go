@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"io"
 	"math"
 	"runtime/debug"
 	"runtime/metrics"
@@ -46,3 +47,6 @@ func (q BankImportQ) LimitMemory(ctx context.Context) {
 		}
 	})
 }
+
+// releaseAtEOF returns a reader that drops r once it is read, so that a slow request does not keep its body in memory.
+func releaseAtEOF(r io.Reader) io.Reader { return io.MultiReader(r) }

@@ -63,7 +63,7 @@ func (s *Server) withIdempotencyKey(h http.Handler) http.Handler {
 			s.respond(w, nil, err)
 			return
 		}
-		r.Body = io.NopCloser(bytes.NewReader(body))
+		r.Body = io.NopCloser(releaseAtEOF(bytes.NewReader(body)))
 		call := sha256.Sum256([]byte(token + "\x00" + r.URL.Path))
 		wish := sha256.Sum256(append([]byte(r.URL.RawQuery+r.Header.Get(BehalfHeader)+"\x00"), body...))
 		ctx := once.With(r.Context(), call, wish)

@@ -13,6 +13,7 @@
 package api
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -362,22 +363,30 @@ func (s *Server) do(ctx context.Context, w wish.Wish) (out Made, err error) {
 // respond writes out, or err if it is not nil. It encodes before it writes the
 // status, so an encoding failure becomes an error response, not an empty 200.
 func (s *Server) respond(w http.ResponseWriter, out any, err error) {
-	status := http.StatusOK
-	b := []byte{}
+	w.Header().Set("Content-Type", "application/json")
 	if err == nil {
-		b, err = marshalVersioned(out)
+		if err = json.NewEncoder(versionedWriter{w}).Encode(out); err != nil {
+			err = reason.New("answer/unencodable", err)
+		}
 	}
 	if err != nil {
 		e := (*Error)(nil) // already rendered if it arose while reading the node
 		if !errors.As(err, &e) {
 			e = ErrorIn(err, s.speaker())
 		}
-		status = httpStatus[e.Status]
-		b, _ = marshalVersioned(map[string]*Error{"error": e}) // an Error always encodes
+		w.WriteHeader(httpStatus[e.Status])
+		_ = json.NewEncoder(versionedWriter{w}).Encode(map[string]*Error{"error": e}) // an Error always encodes
 	}
-	w.Header().Set("Content-Type", "application/json")
-	w.WriteHeader(status)
-	_, _ = w.Write(append(b, '\n')) // fails only if the client has gone
+}
+
+// versionedWriter is like [Versioned], but does not copy a response, which can be large. It relies on a
+// [json.Encoder] writing each object at once, and only if it encodes.
+type versionedWriter struct{ to io.Writer }
+
+func (w versionedWriter) Write(object []byte) (int, error) {
+	_, _ = w.to.Write(versionPrefix(object)) // fails only if the client has gone
+	_, _ = w.to.Write(EscapeDirection(object[1:]))
+	return len(object), nil
 }
 
 // marshalVersioned encodes a response, which must be an object, with "v" first.
@@ -391,11 +400,15 @@ func marshalVersioned(out any) ([]byte, error) {
 
 // Versioned inserts the field "v" at the start of an encoded JSON object. It also applies [EscapeDirection].
 func Versioned(object []byte) []byte {
-	begin := []byte(`{"v":2`)
-	if len(object) > 2 {
-		begin = append(begin, ',')
+	return EscapeDirection(append(versionPrefix(object), object[1:]...))
+}
+
+// versionPrefix returns what replaces the opening brace of an encoded object.
+func versionPrefix(object []byte) []byte {
+	if bytes.HasPrefix(object, []byte("{}")) {
+		return []byte(`{"v":2`)
 	}
-	return EscapeDirection(append(begin, object[1:]...))
+	return []byte(`{"v":2,`)
 }
 
 // speaker returns a message renderer that uses the co-op's names and units, if
