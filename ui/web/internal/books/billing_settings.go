@@ -18,7 +18,8 @@ func showBillingSetup(v *api.View, _ *kit.Visit) (kit.Page, error) {
 func saveBillingSetup(v *kit.Visit) (string, error) {
 	w := wish.SetUpBilling{
 		Name: v.Edited("name"), Address: v.Edited("address"), TaxNumber: v.Edited("tax_number"),
-		Footer: v.Edited("footer"), Exemption: v.Edited("exemption"), Next: v.Edited("next"), Paper: v.Typed("paper"),
+		Footer: v.Edited("footer"), Exemption: v.Edited("exemption"), Next: v.Edited("next"),
+		Paper: v.EditedText("paper"),
 	}
 	return v.SignAndConfirm(w, v.Say("Saved. This applies to future invoices."), billingPath)
 }
@@ -46,8 +47,8 @@ func saveBillingTerms(v *kit.Visit) (string, error) {
 	w := wish.SetBillingTerms{
 		Client: v.PathValue("id"), Service: v.Edited("service"), Tax: v.Edited("tax"), Exemption: v.Edited("exemption"),
 	}
-	if w.Tax != nil {
-		w.Inclusive = new(v.Typed("inclusive") != "")
+	if v.PostForm.Has("tax") {
+		w.Inclusive = v.EditedCheckbox("inclusive")
 	}
 	return v.SignAndConfirm(w, v.Say("Saved. This applies to future invoices."), "")
 }

@@ -181,3 +181,20 @@ func TestBillingTellsOfARenumberedInvoice(t *testing.T) {
 	nodetest.AwaitSame(ana, bo)
 	webtest.WantText(t, webtest.OpenAsMember(t, ana).Get("/"), "R-1", "to Elm was confirmed anew", "R-2")
 }
+
+func TestOpenSettingsKeepWhatWasSavedMeanwhile(t *testing.T) {
+	ana := webtest.OpenAsMember(t, newBillingCoop(t).House)
+	webtest.CheckConcurrentEdits(t, ana, "/billing/setup", "save",
+		"name", "Willow eG", "paper", "letter", "next", "W-0100", "footer", "Thank you")
+	webtest.CheckConcurrentEdits(t, ana, "/billing/terms/Bakery", "save",
+		"inclusive", "true", "tax", "7", "service", "Tours", "exemption", "Export")
+	webtest.CheckConcurrentEdits(t, ana, "/books/categories/rent", "save",
+		"hidden", "true", "number", "4210", "name", "Premises")
+
+	const at = "/billing/terms/Bakery"
+	form, _ := webtest.FillForm(t, at, ana.Get(at), "save")
+	form.Values.Del("inclusive")
+	if saved, _ := webtest.FillForm(t, at, ana.Submit(form), "save"); saved.Values.Has("inclusive") {
+		t.Error("the checkbox cannot be cleared")
+	}
+}

@@ -141,10 +141,8 @@ func showCategory(v *api.View, r *kit.Visit) (kit.Page, error) {
 // editCategory renames a category only if its name was edited, so that a standard one stays translated.
 func editCategory(v *kit.Visit) (string, error) {
 	w := wish.EditCategory{
-		Category: v.PathValue("id"), Number: new(v.Typed("number")), Hidden: new(v.Typed("hidden") != ""),
-	}
-	if name := v.Typed("name"); name != v.Typed("shown") {
-		w.Name = &name
+		Category: v.PathValue("id"), Name: v.Edited("name"), Number: v.Edited("number"),
+		Hidden: v.EditedCheckbox("hidden"),
 	}
 	return v.SignAndConfirm(w, v.Say("Category saved."), categoriesPath)
 }

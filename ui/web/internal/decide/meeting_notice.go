@@ -49,12 +49,13 @@ func showMeetingEdit(v *api.View, r *kit.Visit) (kit.Page, error) {
 // moveMeeting leaves out the times that were not edited, since the form shows neither seconds nor the last day.
 func moveMeeting(v *kit.Visit) (string, error) {
 	w := wish.MoveMeeting{
-		Meeting: v.PathValue("id"), Title: v.Typed("title"), Place: new(v.Typed("place")), Agenda: v.Typed("agenda"),
+		Meeting: v.PathValue("id"), Title: v.EditedText("title"), Place: v.Edited("place"),
+		Agenda: v.EditedText("agenda"),
 	}
-	if start := v.Typed("day") + " " + v.Typed("start"); start != v.Typed("shown-start") {
-		w.Start = start
+	if cmp.Or(v.Edited("day"), v.Edited("start")) != nil {
+		w.Start = v.Typed("day") + " " + v.Typed("start")
 	}
-	if v.Typed("end") != v.Typed("shown-end") || !strings.HasSuffix(v.Typed("shown-start"), v.Typed("start")) {
+	if cmp.Or(v.Edited("start"), v.Edited("end")) != nil {
 		w.End = v.Typed("end")
 	}
 	return v.SignAndConfirm(w, v.Say("Meeting updated. Everyone is notified."), "/meetings/"+w.Meeting)

@@ -264,3 +264,9 @@ func TestApprovalOfABudgetNamesTheOwnVotesThatItNeeds(t *testing.T) {
 	poll.Effects = []string{"budget:Dee,900 euro,Equipment"}
 	webtest.WantText(t, c.people[0].Get("/decisions/"+c.do(c.ana, poll)), needs)
 }
+
+func TestOpenMeetingFormKeepsWhatWasSavedMeanwhile(t *testing.T) {
+	c := newRoomCoop(t)
+	webtest.CheckConcurrentEdits(t, c.people[0], "/meetings/"+c.meeting+"/edit", "",
+		"agenda", "The roof", "place", "The yard", "title", "Spring meeting")
+}

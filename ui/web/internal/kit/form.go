@@ -160,18 +160,6 @@ func (v *Visit) FilledFields(prefix string) (all []Field) {
 	return all
 }
 
-// Edited returns a posted field if it differs from the value that its form started with, which the form sends as
-// "was-" and the field's name. A form that was open for long thus keeps what someone changed meanwhile.
-func (v *Visit) Edited(field string) *string {
-	if !v.PostForm.Has(field) || v.PostForm.Has("was-"+field) && v.Typed(field) == v.Typed("was-"+field) {
-		return nil
-	}
-	return new(v.Typed(field))
-}
-
-// EditedText is like [Visit.Edited], and returns "" for a field that was not edited.
-func (v *Visit) EditedText(field string) string { return *cmp.Or(v.Edited(field), new("")) }
-
 // TypedLines returns the lines of a posted field that are not blank, without surrounding space.
 func (v *Visit) TypedLines(field string) (lines []string) {
 	for line := range strings.Lines(v.Typed(field)) {

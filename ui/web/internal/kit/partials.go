@@ -104,8 +104,17 @@ func checkedIf(condition any, in FormInput) FormInput {
 // Value returns what was posted in the input, or else its initial value.
 func (in FormInput) Value() any { return Frame{Form: in.posted}.Was(in.Name, in.Initial) }
 
-// Original returns the value that the form started with, also after an error.
-func (in FormInput) Original() any { return Frame{Form: in.posted}.Was("was-"+in.Name, in.Initial) }
+// Original returns the value that the form started with, also after an error. It is "" for an unchecked checkbox.
+func (in FormInput) Original() any {
+	f, name := Frame{Form: in.posted}, originalPrefix+in.Name
+	switch {
+	case in.Type != "checkbox":
+		return f.Was(name, in.Initial)
+	case f.Has(name, in.Option, in.Initial):
+		return in.Option
+	}
+	return ""
+}
 
 // Has reports whether option is selected or checked. See [Frame.Has].
 func (in FormInput) Has(option string) bool {

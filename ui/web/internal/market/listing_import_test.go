@@ -10,8 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"golang.org/x/net/html"
-
 	"coop/node/nodetest"
 	"coop/node/sheet"
 	"coop/node/wish"
@@ -43,20 +41,6 @@ func uploadTable(p *webtest.User, status int, content string) string {
 	return p.Read(resp, err, status)
 }
 
-// chosenOption returns the value that a browser would send for a select element.
-func chosenOption(menu *html.Node) string {
-	var chosen *html.Node
-	for n := range menu.ChildNodes() {
-		if n.Data == "option" && (chosen == nil || strings.Contains(webtest.AttributeNames(n), "selected")) {
-			chosen = n
-		}
-	}
-	if slices.ContainsFunc(chosen.Attr, func(a html.Attribute) bool { return a.Key == "value" }) {
-		return webtest.Attribute(chosen, "value")
-	}
-	return chosen.FirstChild.Data
-}
-
 // TestPriceListIsImportedOnceAndUpdated uploads a list, corrects a column, imports it once, and then updates it from a workbook.
 func TestPriceListIsImportedOnceAndUpdated(t *testing.T) {
 	a := webtest.FormTrial{User: webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro")), T: t, Covered: nil}
@@ -66,12 +50,6 @@ func TestPriceListIsImportedOnceAndUpdated(t *testing.T) {
 		if !ok {
 			if f, ok = webtest.FillForm(t, importPath, page, do); !ok {
 				t.Fatalf("no form %q:\n%s", do, webtest.MainText(page))
-			}
-		}
-		root, _ := html.Parse(strings.NewReader(page))
-		for menu := range root.Descendants() {
-			if menu.Data == "select" {
-				f.Values.Add(webtest.Attribute(menu, "name"), chosenOption(menu))
 			}
 		}
 		for field := range slices.Chunk(append(fields, "do", do), 2) {

@@ -104,13 +104,13 @@ func showClientForm(v *api.View, r *kit.Visit) (kit.Page, error) {
 }
 
 func saveClient(v *kit.Visit) (string, error) {
+	if v.PathValue("id") == "" {
+		v.MarkEdited()
+	}
 	w := wish.SaveClient{
 		Client: cmp.Or(v.PathValue("id"), v.Typed("name")), New: v.PathValue("id") == "", Rate: v.Typed("amount"),
 		Language: v.Edited("invoice-language"), BillingName: v.Edited("billing-name"), Address: v.Edited("address"),
 		TaxNumber: v.Edited("tax-number"), Email: v.Edited("email"), Reference: v.Edited("reference"),
-	}
-	if w.New { // a booking may have filled these in
-		w.BillingName, w.Email = new(v.Typed("billing-name")), new(v.Typed("email"))
 	}
 	days, err := v.OptionalNumber("days")
 	if v.EditedText("days") != "" {

@@ -131,21 +131,31 @@ func showJob(v *api.View, r *kit.Visit) (kit.Page, error) {
 	return kit.Page{Template: "job", Title: "{0}", TitleArg: j.Client.Title, Data: d, Style: "hours"}, err
 }
 
-// tickedWorkers returns the people who are ticked. It is never nil, because that would keep the present ones.
-func tickedWorkers(v *kit.Visit) *[]string { return new(append([]string{}, v.PostForm["workers"]...)) }
+// editedTimes returns the edited date and times of a job or visit. A new start keeps the end that the form shows.
+func editedTimes(v *kit.Visit) (from, until string) {
+	if cmp.Or(v.Edited("start"), v.Edited("end")) != nil {
+		until = v.Typed("end")
+	}
+	return strings.TrimSpace(v.EditedText("day") + " " + v.EditedText("start")), until
+}
 
 func saveJob(v *kit.Visit) (string, error) {
-	w := wish.PlanJob{
-		Job: v.PathValue("id"), Client: v.Typed("client"), Title: v.Typed("title"), Booking: v.Query("booking"),
-		From: v.Typed("day") + " " + v.Typed("start"), Until: v.Typed("end"), Monthly: v.Typed("every") == "monthly",
-		Weekdays: v.PostForm["on"], Workers: tickedWorkers(v), Since: v.Typed("since"), Last: new(v.Typed("last")),
+	if v.PathValue("id") == "" {
+		v.MarkEdited()
 	}
-	if !w.Monthly {
-		every, err := v.OptionalNumber("every")
-		if err != nil {
-			return "", err
+	w := wish.PlanJob{
+		Job: v.PathValue("id"), Client: v.EditedText("client"), Title: v.EditedText("title"), Last: v.Edited("last"),
+		Booking: v.Query("booking"), Workers: v.EditedOptions("workers"), Since: v.EditedText("since"),
+	}
+	w.From, w.Until = editedTimes(v)
+	if cmp.Or(v.Edited("day"), v.Edited("every")) != nil || v.EditedOptions("on") != nil { // these form one pattern
+		if w.Weekdays, w.Monthly = v.PostForm["on"], v.Typed("every") == "monthly"; !w.Monthly {
+			every, err := v.OptionalNumber("every")
+			if err != nil {
+				return "", err
+			}
+			w.Every = &every
 		}
-		w.Every = &every
 	}
 	next := ""
 	if w.Job == "" {
@@ -207,10 +217,12 @@ func recordVisit(v *kit.Visit) (string, error) {
 }
 
 func changeVisit(v *kit.Visit) (string, error) {
-	return signAndWarn(v, wish.ChangeVisit{
-		JobVisit: postedVisit(v), From: v.Typed("day") + " " + v.Typed("start"), Until: v.Typed("end"),
-		Workers: tickedWorkers(v),
-	}, v.Say("The visit is saved."), "")
+	w := wish.ChangeVisit{JobVisit: postedVisit(v)}
+	if w.From, w.Until = editedTimes(v); w.From+w.Until == "" {
+		v.MarkEdited() // saving the same workers answers a refusal
+	}
+	w.Workers = v.EditedOptions("workers")
+	return signAndWarn(v, w, v.Say("The visit is saved."), "")
 }
 
 func cancelVisit(v *kit.Visit) (string, error) {

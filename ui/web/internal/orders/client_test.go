@@ -198,13 +198,15 @@ func TestClientsAreSortedAndArchivingWarnsOfFees(t *testing.T) {
 	webtest.WantText(t, page, "on are not billed")
 }
 
-func TestOpenClientFormKeepsWhatWasSavedMeanwhile(t *testing.T) {
+func TestOpenClientFormsKeepWhatWasSavedMeanwhile(t *testing.T) {
 	c := newCleaners(t)
-	ana, at := webtest.OpenAsMember(t, c.Ana), c.client+"/edit"
-	form, _ := webtest.FillForm(t, at, ana.Get(at), "save", "reference", "PO 4711")
-	c.Do(c.Ana, wish.SaveClient{Client: "Elm School", Address: new("9 Rowan Way")})
-	ana.Submit(form)
-	webtest.CheckPageTexts(t, ana, c.client, "PO 4711", "9 Rowan Way")
+	ana, bo := webtest.OpenAsMember(t, c.Ana), c.Bo.See().Me.ID.String()
+	webtest.CheckConcurrentEdits(t, ana, c.client+"/edit", "save",
+		"invoice-language", "de", "address", "9 Rowan Way", "reference", "PO 4711")
+	webtest.CheckConcurrentEdits(t, ana, c.job+"/"+daysFromNow(2), "save",
+		"workers", bo, "start", "15:00", "day", daysFromNow(3), "end", "20:00")
+	webtest.CheckConcurrentEdits(t, ana, c.job, "save",
+		"title", "Gym", "workers", bo, "on", "Tuesday", "start", "15:00", "end", "20:00", "last", "2090-05-17")
 }
 
 func TestNewClientKeepsWhatItsFormSuggested(t *testing.T) {

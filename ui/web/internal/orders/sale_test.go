@@ -164,15 +164,9 @@ func postWithFile(p *webtest.User, path, field string, content []byte, others ma
 }
 
 func TestOpenStorefrontFormKeepsWhatWasSavedMeanwhile(t *testing.T) {
-	const at = "/storefront/edit"
-	s := webtest.NewPublicShop(t)
-	ana := webtest.OpenAsMember(t, s.Ana)
-	first, _ := webtest.FillForm(t, at, ana.Get(at), "save", "legal", "Registered in Leeds")
-	second, _ := webtest.FillForm(t, at, ana.Get(at), "save", "pickup", "Fridays")
-	ana.Submit(first)
-	ana.Submit(second)
-	f, _ := s.Ana.See().State.Sales.Storefront()
-	if f.Details.Legal != "Registered in Leeds" || f.Details.Pickup != "Fridays" {
-		t.Errorf("got the notice %q and the pickup %q", f.Details.Legal, f.Details.Pickup)
-	}
+	ana := webtest.OpenAsMember(t, webtest.NewPublicShop(t).Ana)
+	webtest.CheckConcurrentEdits(t, ana, "/storefront/edit", "save",
+		"legal", "Registered in Leeds", "pickup", "Fridays")
+	webtest.CheckConcurrentEdits(t, ana, "/storefront/edit", "save",
+		"colour", "#112233", "language", "de", "name", "Elm")
 }

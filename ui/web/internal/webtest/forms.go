@@ -76,6 +76,8 @@ func readForm(root, n *html.Node) (form FilledForm, actions []string) {
 			actions = append(actions, Attribute(field, "value"))
 		case field.Data == "textarea" && field.FirstChild != nil:
 			form.Values.Add(name, field.FirstChild.Data)
+		case field.Data == "select":
+			form.Values.Add(name, chosenOption(field))
 		case field.Data != "input" || kind == "file":
 		case kind != "radio" && kind != "checkbox" || strings.Contains(AttributeNames(field), "checked"):
 			form.Values.Add(name, Attribute(field, "value"))
@@ -219,4 +221,41 @@ func (c formCoop) ByBo(w wish.Wish) string {
 	made := c.Others[0].Does(w)
 	c.AwaitAll()
 	return made.String()
+}
+
+// chosenOption returns the value that a browser would send for a select element.
+func chosenOption(menu *html.Node) string {
+	var chosen *html.Node
+	for n := range menu.Descendants() {
+		if n.Data == "option" && (chosen == nil || strings.Contains(AttributeNames(n), "selected")) {
+			chosen = n
+		}
+	}
+	if chosen == nil {
+		return ""
+	}
+	if slices.ContainsFunc(chosen.Attr, func(a html.Attribute) bool { return a.Key == "value" }) {
+		return Attribute(chosen, "value")
+	}
+	return chosen.FirstChild.Data
+}
+
+// CheckConcurrentEdits opens a form once for each pair of a field and a value, and then saves each copy with that one
+// edit. It checks that no copy undoes an earlier one's edit.
+func CheckConcurrentEdits(t *testing.T, u *User, at, do string, fields ...string) {
+	t.Helper()
+	var copies []FilledForm
+	for field := range slices.Chunk(fields, 2) {
+		form, _ := FillForm(t, at, u.Get(at), do, field...)
+		copies = append(copies, form)
+	}
+	for _, form := range copies {
+		u.Submit(form)
+	}
+	saved, _ := FillForm(t, at, u.Get(at), do)
+	for field := range slices.Chunk(fields, 2) {
+		if got := saved.Values[field[0]]; !slices.Equal(got, field[1:]) {
+			t.Errorf("%s has the %s %q, want %q", at, field[0], got, field[1])
+		}
+	}
 }
