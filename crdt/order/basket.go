@@ -60,7 +60,7 @@ func (x act) placeBasket(b BasketBody) error {
 	if err := x.putBasket(x.Env, &o, x.By.ID, basket); err != nil {
 		return err
 	}
-	remove(&x.suspended, Key{In: o.ID, Of: x.By.ID})
+	remove(x.suspended, Key{In: o.ID, Of: x.By.ID})
 	x.Missed.Delete(Key{In: o.ID, Of: x.By.ID})
 	x.Orders.Put(o.ID, o)
 	return nil

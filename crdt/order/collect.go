@@ -83,7 +83,7 @@ func (s *State) Collect(order, who record.ID, collected bool) {
 	if o, _ := s.Orders.Get(order); collected {
 		_ = s.CollectSeen(order, who, s.Allocate(o).TakenBy(who)) // the present quantities are valid
 	} else {
-		remove(&s.collections, Key{In: order, Of: who})
+		remove(s.collections, Key{In: order, Of: who})
 	}
 }
 

@@ -219,7 +219,7 @@ func (x act) saveLines(b LinesBody) error {
 	if b.Replace {
 		lines = nil
 		x.Missed.Delete(key)
-		remove(&x.suspended, key)
+		remove(x.suspended, key)
 	}
 	lines, signed = withRoom(lines, len(b.Lines)), withRoom(signed, len(b.Lines))
 	var touched, lost []string

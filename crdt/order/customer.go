@@ -151,8 +151,8 @@ func (s *State) CancelSale(env Env, order, sale record.ID, unordered bool) {
 	key := Key{In: order, Of: sale}
 	o, _ := s.Orders.Get(order)
 	if !o.Status.Final() {
-		remove(&s.collections, key)
-		remove(&s.suspended, key)
+		remove(s.collections, key)
+		remove(s.suspended, key)
 	}
 	switch c, ok := s.customers.Get(key); {
 	case ok && o.Status == Open:

@@ -107,6 +107,6 @@ func (x act) release(b NameBody) error {
 	case basket.Reserved == 0:
 		return reason.New("order/nothing-reserved", o.Title)
 	}
-	remove(&x.suspended, Key{In: o.ID, Of: x.By.ID})
+	remove(x.suspended, Key{In: o.ID, Of: x.By.ID})
 	return x.reviseBasket(&o, x.By.ID, basket, nil)
 }

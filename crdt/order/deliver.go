@@ -98,7 +98,7 @@ func (s *State) clearDelivery(o Order) {
 	}
 	for who, b := range Within(s.Baskets, o.ID) {
 		if len(b.Weights) > 0 && !s.IsCollected(o.ID, who) {
-			remove(&s.measured, Key{In: o.ID, Of: who})
+			remove(s.measured, Key{In: o.ID, Of: who})
 			b.Weights = nil
 			s.Baskets.Put(Key{In: o.ID, Of: who}, b)
 		}

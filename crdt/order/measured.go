@@ -61,7 +61,7 @@ func (s *State) putMeasurement(key Key, m measurement) {
 	if m.Actual > 0 {
 		all = append(all, m)
 	}
-	if remove(&s.measured, key); len(all) > 0 {
+	if remove(s.measured, key); len(all) > 0 {
 		s.measured.Put(key, measurements{All: all})
 	}
 }
