@@ -421,6 +421,7 @@ func excepted(f file, path string) bool {
 		"crdt/document/automerge.go": {"runtime"},
 		"crdt/lazy/lazy.go":          {"sync"},
 		"crdt/table/cache.go":        {"runtime", "sync/atomic"},
+		"crdt/table/tree.go":         {"sync/atomic"},
 	}[filepath.ToSlash(f.path)], path)
 }
 

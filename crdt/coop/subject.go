@@ -114,13 +114,12 @@ func (s *step) runAdded(k kind, by member.Member, r *record.Record) error {
 
 // atomically runs change, and restores the state if it fails.
 func (s *step) atomically(change func() error) error {
-	before, departed := s.clone(), s.departed
-	before.erased = s.erased
-	err := change()
+	undo := s.trackWrites()
+	before, departed := s.shallowCopy(), s.departed
+	err := undo.Do(change)
 	if err != nil {
-		*s.People, *s.Proposals, *s.Ledger = *before.People, *before.Proposals, *before.Ledger
-		before.People, before.Proposals, before.Ledger = s.People, s.Proposals, s.Ledger
-		*s.Acts, s.departed = *before, departed
+		*s.Acts, s.departed = before.acts, departed
+		*s.People, *s.Proposals, *s.Ledger = before.people, before.proposals, before.ledger
 	}
 	return err
 }

@@ -27,8 +27,7 @@ func (l Link) Compare(o Link) int {
 // Index is a set of links, with which some rows of another table can be found without a scan.
 type Index = Table[Link, bool]
 
-// Linked iterates over the links under one ID, from the lowest rank up. The index must not be
-// modified meanwhile.
+// Linked iterates over the links under one ID, from the lowest rank up.
 func Linked(index Index, under record.ID) iter.Seq[Link] {
 	return whileUnder(index.From(Link{Under: under, Rank: math.MinInt64}), under)
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"reflect"
 	"sort"
+	"sync/atomic"
 	"unsafe"
 
 	"github.com/tidwall/btree"
@@ -39,8 +40,11 @@ func sortsByFirstBytes(key reflect.Type) bool {
 }
 
 // head is the identity of a [Table]. It points to the table's current tree, which it shares with
-// its clones until one of them is written to. A clone therefore costs one word.
-type head struct{ tree *tree }
+// its clones until one of them is written to. A clone therefore costs only a head.
+type head struct {
+	tree *tree
+	undo *Undo // records the table's writes; nil unless [Layout.Track] has set it
+}
 
 // tree is the untyped implementation behind every [Table]: a B-tree of changes over immutable
 // cached rows.
@@ -55,7 +59,8 @@ type tree struct {
 	len    int
 	shared bool // whether clones may point to it; it then never changes again
 
-	prefixed bool // whether its items have a prefix
+	prefixed bool         // whether its items have a prefix
+	walks    atomic.Int32 // the iterations in progress that began while it was not shared
 }
 
 // changes returns the B-tree of t. No field or method of tree names the B-tree's type, or every
@@ -86,17 +91,21 @@ func (h *head) share() head {
 	if !h.tree.shared { // avoid a write: a clone may have concurrent readers
 		h.tree.shared = true
 	}
-	return *h
+	return head{tree: h.tree}
 }
 
-// writable returns the tree of h, after replacing it with a copy if it is shared.
+// writable returns the tree of h, after replacing it with a copy if a clone or an iteration needs it unchanged.
 func (h *head) writable() *tree {
-	if h.tree.shared {
-		own, was := *h.tree, *changes(h.tree) // Copy modifies its receiver
-		own.btree, own.shared = was.Copy(), false
-		h.tree = &own
+	if h.tree.shared || h.tree.walks.Load() > 0 {
+		h.tree = h.share().tree.copy()
 	}
 	return h.tree
+}
+
+// copy returns a writable copy of a shared tree. It takes constant time.
+func (t *tree) copy() *tree {
+	was := *changes(t) // Copy modifies its receiver
+	return &tree{cached: t.cached, btree: was.Copy(), row: t.row, len: t.len, prefixed: t.prefixed}
 }
 
 //go:noinline
@@ -145,16 +154,17 @@ func (t *tree) search(k unsafe.Pointer) (at int, found bool) {
 
 //go:noinline
 func (h *head) put(row unsafe.Pointer) {
+	w := write{head: h, tree: h.tree, len: h.tree.len, key: row}
 	t := h.writable()
-	old, had := changes(t).Set(t.rowItem(row))
-	if had {
-		had = old.isRow
-	} else {
+	w.old, w.hadItem = changes(t).Set(t.rowItem(row))
+	had := w.old.isRow
+	if !w.hadItem {
 		_, had = t.search(row)
 	}
 	if !had {
 		t.len++
 	}
+	h.undo.add(w)
 }
 
 //go:noinline
@@ -162,23 +172,29 @@ func (h *head) delete(k unsafe.Pointer) {
 	if !h.tree.has(k) {
 		return
 	}
+	w := write{head: h, tree: h.tree, len: h.tree.len, key: k}
 	t := h.writable()
 	t.len--
 	if _, kept := t.search(k); kept {
-		changes(t).Set(t.keyItem(k))
+		w.old, w.hadItem = changes(t).Set(t.keyItem(k))
 	} else {
-		changes(t).Delete(t.keyItem(k))
+		w.old, w.hadItem = changes(t).Delete(t.keyItem(k))
 	}
+	h.undo.add(w)
 }
 
 // Directions for [tree.walk].
 const up, down = 1, -1
 
 // walk visits rows in the given direction, starting at the key from, until visit returns false. If
-// from is nil, it ascends from the first row.
+// from is nil, it ascends from the first row. Meanwhile, writes to the table go to a copy of t.
 //
 //go:noinline
 func (t *tree) walk(from unsafe.Pointer, way int, visit func(item) bool) {
+	if !t.shared {
+		t.walks.Add(1)
+		defer t.walks.Add(-1)
+	}
 	at, more := 0, true
 	if from != nil {
 		var found bool

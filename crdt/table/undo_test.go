@@ -1,0 +1,150 @@
+package table_test
+
+import (
+	"bytes"
+	"errors"
+	"maps"
+	"slices"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"coop/crdt/record"
+	"coop/crdt/table"
+)
+
+var errRefused = errors.New("refused")
+
+type tracked struct{ rows tableOf }
+
+// undoModel makes random writes to a tracked table and to a map.
+type undoModel struct {
+	rows   tableOf
+	want   mapOf
+	undo   table.Undo
+	clones []tableOf
+	saved  []mapOf
+}
+
+func (m *undoModel) play(t *rapid.T, depth int) {
+	key := func() record.ID { return idOf(rapid.IntRange(0, 90).Draw(t, "key")) }
+	for range rapid.IntRange(0, 8).Draw(t, "steps") {
+		switch step := rapid.IntRange(0, 7).Draw(t, "step"); {
+		case step < 2:
+			k, v := key(), value{N: rapid.Int64().Draw(t, "n")}
+			m.rows.Put(k, v)
+			m.want[k] = v
+		case step < 4:
+			k := key()
+			m.rows.Delete(k)
+			delete(m.want, k)
+		case step == 4:
+			m.clones, m.saved = append(m.clones, table.Clone(m.rows)), append(m.saved, maps.Clone(m.want))
+		case depth == 0:
+		case step == 5:
+			m.playWhileIterating(t, depth-1)
+		default:
+			m.playAtomically(t, depth-1)
+		}
+		check(t, m.rows, m.want)
+	}
+}
+
+func (m *undoModel) playAtomically(t *rapid.T, depth int) {
+	before, result := maps.Clone(m.want), rapid.SampledFrom([]error{nil, errRefused}).Draw(t, "result")
+	if err := m.undo.Do(func() error { m.play(t, depth); return result }); err != result {
+		t.Fatalf("Do returned %v, want %v", err, result)
+	}
+	if result != nil {
+		m.want = before
+	}
+}
+
+func (m *undoModel) playWhileIterating(t *rapid.T, depth int) {
+	before, at := maps.Clone(m.want), rapid.IntRange(0, 20).Draw(t, "row")
+	var keys []record.ID
+	for k, v := range m.rows.All() {
+		if len(keys) == at {
+			m.play(t, depth)
+		}
+		if keys = append(keys, k); v.N != before[k].N {
+			t.Fatalf("the iteration sees %d for %s, which was %d when it began", v.N, k.Short(), before[k].N)
+		}
+	}
+	if !slices.Equal(keys, sorted(before)) {
+		t.Fatalf("the iteration sees the keys %v, want %v", keys, sorted(before))
+	}
+}
+
+// TestUndoAgreesWithCopies nests failures, successes, clones and iterations, over fresh and cached rows.
+func TestUndoAgreesWithCopies(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		m := &undoModel{rows: newTable(), want: mapOf{}}
+		for n := range 60 {
+			m.rows.Put(idOf(n), valueOf(n))
+			m.want[idOf(n)] = valueOf(n)
+		}
+		if rapid.Bool().Draw(t, "cached") {
+			var b bytes.Buffer
+			_, err := m.rows.WriteTo(table.Cache{Writer: &b})
+			m.rows = newTable()
+			if _, readErr := m.rows.Read(b.Bytes(), nil); err != nil || readErr != nil {
+				t.Fatal(err, readErr)
+			}
+		}
+		table.LayoutOf[tracked]().Track(&tracked{m.rows}, &m.undo)
+		for range 4 {
+			m.playAtomically(t, 3)
+			check(t, m.rows, m.want)
+		}
+		for i, clone := range m.clones {
+			check(t, clone, m.saved[i])
+		}
+	})
+}
+
+func TestUndoLeavesClonesAlone(t *testing.T) {
+	var undo table.Undo
+	rows := newTable()
+	table.LayoutOf[tracked]().Track(&tracked{rows}, &undo)
+	clone := table.Clone(rows)
+	_ = undo.Do(func() error { clone.Put(idOf(1), valueOf(1)); return errRefused })
+	check(t, clone, mapOf{idOf(1): valueOf(1)})
+}
+
+func TestUndoForgetsWritesAfterAPanic(t *testing.T) {
+	var undo table.Undo
+	rows := newTable()
+	table.LayoutOf[tracked]().Track(&tracked{rows}, &undo)
+	func() {
+		defer func() { _ = recover() }()
+		_ = undo.Do(func() error { rows.Put(idOf(1), valueOf(1)); panic("bug") })
+	}()
+	_ = undo.Do(func() error { rows.Put(idOf(2), valueOf(2)); return errRefused })
+	check(t, rows, mapOf{idOf(1): valueOf(1)})
+}
+
+// TestAtomicWriteCopiesNothing compares the allocations of a write with and without an undo list.
+func TestAtomicWriteCopiesNothing(t *testing.T) {
+	var undo table.Undo
+	rows := newTable()
+	for n := range 1000 {
+		rows.Put(idOf(n), value{})
+	}
+	table.LayoutOf[tracked]().Track(&tracked{rows}, &undo)
+	put := func() error { rows.Put(idOf(7), value{}); return nil }
+	plain := testing.AllocsPerRun(10, func() { _ = put() })
+	if atomic := testing.AllocsPerRun(10, func() { _ = undo.Do(put) }); atomic > plain {
+		t.Errorf("an atomic write allocates %v times, and a plain one %v", atomic, plain)
+	}
+}
+
+func TestIdentityChangesWithEachWrite(t *testing.T) {
+	rows := newTable()
+	for n := range 3 {
+		before := rows.Identity()
+		if rows.Put(idOf(n), value{}); rows.Identity() == before {
+			t.Errorf("write %d keeps the identity", n)
+		}
+	}
+}
