@@ -51,19 +51,3 @@ func (l *Language) currencyOf(unit string) (iso iso4217.Currency, ok bool) {
 	}
 	return iso4217.OfUnit(unit, unit)
 }
-
-// currencyWording has the messages about a currency's decimals.
-var currencyWording = wording{messages: Table{
-	"currency/few-decimals": {
-		Text: "{0} has {1} decimal places, but this co-op records {2}",
-		Hint: "to add them, continue as a new co-op. For a preview, run: coop create --from OLD-FOLDER --unit {3}:{1}",
-	},
-	"currency/not-finer": {
-		Text:   "the new co-op keeps the previous currencies, and {0q} adds no decimals to any of them",
-		Hint:   "name one of them with more decimals than before, such as rsd:2",
-		Status: Usage,
-	},
-}, pageHints: map[string]string{
-	"currency/few-decimals": "to add them, continue as a new co-op with the same balances. " +
-		"See “Successor co-ops” in the manual",
-}}

@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// Language holds the messages and sentences of one language. English is written in Go. A translation is a folder of
-// text files, whose keys are message codes and English sentences.
+// Language holds the messages and sentences of one language. Each is a folder of text files, whose keys
+// are message codes, and in a translation also English sentences.
 type Language struct {
 	Tag  string // the BCP 47 tag
 	Name string // the language's name for itself

@@ -117,3 +117,13 @@ func (l *Language) guessPlural(unit string) string {
 	}
 	return unit + "s"
 }
+
+// TaxName returns what a co-op calls its tax. The usual names for VAT are translated, and others stay as typed.
+func (l *Language) TaxName(name string) string {
+	for _, other := range Languages() {
+		if other.Sentence("VAT") == name {
+			return l.Say("VAT")
+		}
+	}
+	return name
+}
