@@ -38,9 +38,9 @@ var layers = map[string][]string{
 	"crdt/amount":     {"crdt/reason"},
 	"crdt/attachment": {"crdt/blob", "crdt/document", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/blob":       {"crdt/record"},
-	"crdt/listing":    {"internal/measure", "crdt/amount", "crdt/blob", "crdt/document", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
+	"crdt/listing":    {"crdt/amount", "crdt/blob", "crdt/document", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/sale":       {"crdt/allowance", "crdt/arith", "crdt/bank", "crdt/deal", "crdt/ledger", "crdt/member", "crdt/order", "crdt/reason", "crdt/record", "crdt/shelf", "crdt/table", "crdt/text"},
-	"crdt/proposal":   {"crdt/internal/declared", "crdt/internal/consent", "crdt/sale", "crdt/internal/elgamal", "crdt/year", "crdt/bank", "crdt/books", "crdt/deal", "crdt/fund", "crdt/meeting", "crdt/order", "crdt/tally", "crdt/document", "crdt/history", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
+	"crdt/proposal":   {"crdt/wage", "crdt/internal/declared", "crdt/internal/consent", "crdt/sale", "crdt/internal/elgamal", "crdt/year", "crdt/bank", "crdt/books", "crdt/deal", "crdt/fund", "crdt/meeting", "crdt/order", "crdt/tally", "crdt/document", "crdt/history", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/tally":      {"crdt/record", "crdt/reason"},
 	"crdt/ledger":     {"crdt/arith", "crdt/text", "crdt/amount", "crdt/member", "crdt/reason", "crdt/record", "crdt/table"},
 	"crdt/arith":      {"crdt/record"},
@@ -48,42 +48,42 @@ var layers = map[string][]string{
 	"crdt/bank":       {"crdt/internal/consent", "crdt/category", "crdt/document", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/books":      {"crdt/arith", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/category":   {"crdt/arith", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
-	"internal/client": {"crdt/bank", "crdt/document", "crdt/ledger", "crdt/member", "crdt/order", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
-	"crdt/hours":      {"internal/client", "crdt/internal/consent", "crdt/allowance", "crdt/bank", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/shift", "crdt/table", "crdt/text"},
+	"crdt/client":     {"crdt/bank", "crdt/document", "crdt/ledger", "crdt/member", "crdt/order", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
+	"crdt/hours":      {"crdt/client", "crdt/internal/consent", "crdt/allowance", "crdt/bank", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/shift", "crdt/table", "crdt/text"},
 	"crdt/deal":       {"crdt/arith", "crdt/document", "crdt/ledger", "crdt/listing", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/fund":       {"crdt/internal/consent", "crdt/arith", "crdt/attachment", "crdt/bank", "crdt/category", "crdt/ledger", "crdt/listing", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/invoice":    {"crdt/arith", "crdt/document", "crdt/hours", "crdt/attachment", "crdt/bank", "crdt/category", "crdt/ledger", "crdt/listing", "crdt/member", "crdt/order", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/meeting":    {"crdt/document", "crdt/member", "crdt/reason", "crdt/record", "crdt/text", "crdt/table"},
 	"crdt/order":      {"crdt/allowance", "crdt/arith", "crdt/ledger", "crdt/listing", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/shelf":      {"crdt/allowance", "crdt/arith", "crdt/ledger", "crdt/member", "crdt/order", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
-	"internal/rival":  {"crdt/books", "crdt/proposal", "crdt/record", "internal/wage"},
-	"internal/wage":   {"crdt/bank", "crdt/books", "crdt/category", "crdt/hours", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/year"},
+	"crdt/wage":       {"crdt/bank", "crdt/books", "crdt/category", "crdt/hours", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/year"},
 	"crdt/menu":       {"crdt/member", "crdt/reason", "crdt/record", "crdt/table"},
 	"crdt/shift":      {"crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/year":       {"crdt/bank", "crdt/books", "crdt/category", "crdt/ledger", "crdt/member", "crdt/order", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"node/zone":       {},
 	"crdt/tally/blt":  {"crdt/reason", "crdt/tally"},
 	"crdt/coop": {"crdt/sale", "crdt/category", "crdt/hours", "crdt/year", "crdt/allowance", "crdt/invoice",
-		"crdt/attachment", "internal/client", "crdt/menu", "crdt/tally", "crdt/internal/consent",
+		"crdt/attachment", "crdt/client", "crdt/menu", "crdt/tally", "crdt/internal/consent",
 		"crdt/bank", "crdt/books", "crdt/deal", "crdt/fund", "crdt/meeting", "crdt/order", "crdt/shelf", "crdt/shift",
 		"crdt/column", "crdt/document", "crdt/history", "crdt/ledger", "crdt/listing", "crdt/member", "crdt/minutes", "crdt/proposal", "crdt/reason", "crdt/record", "crdt/table",
 		"crdt/text",
-		"internal/sealed",
+		"crdt/sealed", "crdt/wage",
 	}, // not crdt/lookalike: its tables change with a library, so no rule may depend on it
 	"sync/wire":                       {"crdt/blob", "crdt/reason", "crdt/record"},
 	"sync/replica":                    {"sync/wire", "crdt/"},
 	"sync/p2p":                        {"sync/p2p/internal/tcpinfo", "sync/pipe", "sync/replica", "sync/wire", "crdt/reason", "crdt/record"},
 	"sync/p2p/internal/tcpinfo":       {},
-	"sync/bundle":                     {"sync/wire", "crdt/reason", "crdt/record"},
-	"internal/sealed":                 {"crdt/document", "crdt/record"},
-	"internal/seal":                   {"internal/sealed", "sync/bundle", "crdt/"},
+	"sync/bundle":                     {"internal/envelope", "sync/wire", "crdt/reason", "crdt/record"},
+	"crdt/sealed":                     {"crdt/document", "crdt/record"},
+	"internal/envelope":               {"crdt/reason", "crdt/record"},
+	"internal/seal":                   {"internal/envelope", "crdt/"},
 	"sync/model":                      {},
 	"sync/flood":                      {"sync/activity", "crdt/"},
 	"sync/activity":                   {"crdt/"},
 	"sync/internal/frozen":            {"crdt/coop", "crdt/history", "crdt/record"},
 	"sync/internal/frozen/judge":      {"sync/internal/frozen"},
 	"sync/pipe":                       {},
-	"sync/simnet":                     {"internal/seal", "internal/sealed", "sync/activity", "sync/flood", "sync/bundle", "sync/replica", "sync/wire", "crdt/"},
+	"sync/simnet":                     {"internal/seal", "sync/activity", "sync/flood", "sync/bundle", "sync/replica", "sync/wire", "crdt/"},
 	"node/files":                      {"node/kvfs", "crdt/reason"},
 	"node/store":                      {"node/kv", "node/kvfs", "node/files", "crdt/reason", "crdt/record"},
 	"node/album":                      {"node/files", "crdt/blob", "crdt/reason", "crdt/record"},
@@ -95,8 +95,8 @@ var layers = map[string][]string{
 	"node/courier":                    {"node/keys", "node/photos", "sync/bundle", "sync/replica", "sync/wire", "crdt/"},
 	"node/places":                     {"node/keys", "sync/replica", "sync/wire", "crdt/member", "crdt/record"},
 	"node/keys":                       {"node/files", "sync/bundle", "crdt/reason", "crdt/record", "crdt/text"},
-	"node/desk":                       {"internal/seal", "internal/sealed", "node/reminder", "node/report", "node/statement", "node/zone", "node/keys", "sync/replica", "crdt/"},
-	"node/wish":                       {"internal/seal", "internal/sealed", "node/internal/tabular", "node/movein", "node/picture", "node/sheet", "node/pricelist", "node/reconcile", "node/statement", "node/desk", "node/keys", "crdt/"},
+	"node/desk":                       {"internal/seal", "node/reminder", "node/report", "node/statement", "node/zone", "node/keys", "sync/replica", "crdt/"},
+	"node/wish":                       {"internal/seal", "node/internal/tabular", "node/movein", "node/picture", "node/sheet", "node/pricelist", "node/reconcile", "node/statement", "node/desk", "node/keys", "crdt/"},
 	"node/clock":                      {"node/store", "sync/replica", "crdt/"},
 	"node/oracle":                     {"node/desk", "node/store", "crdt/"},
 	"node/attention":                  {"node/desk", "node/store", "crdt/"},
@@ -104,10 +104,10 @@ var layers = map[string][]string{
 	"node/vigil":                      {"node/keys", "crdt/"},
 	"node/backup":                     {"node/files", "node/album", "node/desk", "node/keys", "node/store", "sync/bundle", "crdt/"},
 	"node/internal/trustee":           {"node/keys", "crdt/"},
-	"node":                            {"internal/seal", "internal/sealed", "internal/health", "node/files", "node/customer", "node/internal/trustee", "node/reminder", "node/zone", "node/reconcile", "node/attention", "node/backup", "node/cacher", "node/clock", "node/courier", "node/eraser", "node/desk", "node/once", "node/oracle", "node/past", "node/vigil", "node/wish", "node/store", "node/keys", "node/photos", "node/picture", "node/places", "sync/replica", "sync/wire", "crdt/"},
+	"node":                            {"internal/seal", "internal/health", "node/files", "node/customer", "node/internal/trustee", "node/reminder", "node/zone", "node/reconcile", "node/attention", "node/backup", "node/cacher", "node/clock", "node/courier", "node/eraser", "node/desk", "node/once", "node/oracle", "node/past", "node/vigil", "node/wish", "node/store", "node/keys", "node/photos", "node/picture", "node/places", "sync/replica", "sync/wire", "crdt/"},
 	"node/charset":                    {"crdt/reason"},
 	"node/pricelist":                  {"node/internal/tabular", "crdt/amount", "crdt/arith", "crdt/ledger", "crdt/listing", "crdt/order", "crdt/reason", "crdt/text", "node/charset", "node/sheet"},
-	"node/reconcile":                  {"node/desk", "node/statement", "crdt/", "internal/wage"},
+	"node/reconcile":                  {"node/desk", "node/statement", "crdt/"},
 	"node/sheet":                      {"crdt/listing", "crdt/reason", "node/charset"},
 	"node/internal/tabular":           {"crdt/amount", "crdt/reason", "crdt/text", "node/sheet"},
 	"node/statement":                  {"node/internal/tabular", "crdt/amount", "crdt/reason", "node/charset", "node/sheet"},
@@ -117,7 +117,7 @@ var layers = map[string][]string{
 	"node/mail":                       {"crdt/reason"},
 	"node/mail/mailtest":              {},
 	"node/push":                       {},
-	"node/customer":                   {"internal/seal", "internal/sealed", "node/desk", "node/files", "node/wish", "crdt/"},
+	"node/customer":                   {"internal/seal", "node/desk", "node/files", "node/wish", "crdt/"},
 	"node/reminder":                   {"node/zone", "crdt/reason", "crdt/record"},
 	"cmd/internal/remind":             {"node/files", "node/mail", "node/push", "node/reminder", "ui/words", "crdt/reason", "crdt/record"},
 	"node/kv":                         {},
@@ -129,11 +129,11 @@ var layers = map[string][]string{
 	"node/nodetest/belenios":          {},
 	"node/nodetest/machine":           {},
 	"ui/words":                        {"crdt/amount", "crdt/reason", "crdt/record"},
-	"ui/api/internal/facts":           {"crdt/", "internal/sealed", "internal/wage", "node/desk", "node/report"},
+	"ui/api/internal/facts":           {"crdt/", "node/desk", "node/report"},
 	"ui/api/internal/ical":            {"crdt/record", "crdt/text"},
 	"ui/api/internal/mdfile":          {"crdt/text"},
 	"ui/api/internal/zipfile":         {},
-	"ui/api":                          {"ui/api/internal/", "internal/sealed", "internal/measure", "node/customer", "node/zone", "node/reminder", "node/movein", "node/report", "node/charset", "node/reconcile", "node/sheet", "node/statement", "node/format0", "sync/replica", "node/files", "ui/words", "node", "node/backup", "node/courier", "node/desk", "node/once", "node/past", "node/wish", "crdt/"},
+	"ui/api":                          {"ui/api/internal/", "node/customer", "node/zone", "node/reminder", "node/movein", "node/report", "node/charset", "node/reconcile", "node/sheet", "node/statement", "node/format0", "sync/replica", "node/files", "ui/words", "node", "node/backup", "node/courier", "node/desk", "node/once", "node/past", "node/wish", "crdt/"},
 	"ui/internal/markdown":            {},
 	"ui/storefront":                   {"ui/api", "ui/internal/markdown", "ui/words", "node/desk", "node/files", "node/wish", "crdt/"},
 	"ui/web/fetch":                    {},
@@ -209,7 +209,6 @@ var layers = map[string][]string{
 	"internal/alphabet":      {},
 	"internal/iso4217":       {},
 	"internal/scale":         {"crdt/lazy", "crdt/order"},
-	"internal/measure":       {},
 	"internal/parse":         {"crdt/amount", "crdt/arith", "crdt/listing", "crdt/reason"},
 
 	"crdt/internal/declared": {"crdt/reason", "crdt/record", "crdt/tally"},
@@ -262,8 +261,8 @@ var owners = map[string]string{
 	"github.com/oasisprotocol":           "crdt/record",
 	"filippo.io/edwards25519":            "crdt/record",
 	"github.com/zalando/go-keyring":      "node/keys",
-	"filippo.io/age":                     "sync/bundle",
-	"golang.org/x/crypto/":               "sync/bundle",
+	"filippo.io/age":                     "internal/envelope",
+	"golang.org/x/crypto/":               "internal/envelope",
 	"github.com/tidwall/btree":           "crdt/table",
 	"go.mau.fi/util":                     "crdt/lookalike",
 	"github.com/klauspost/compress/zstd": "sync/wire",
@@ -345,10 +344,7 @@ func TestImportsFollowLayers(t *testing.T) {
 		for _, path := range imports(f) {
 			own, ours := strings.CutPrefix(path, "coop/")
 			common := own == "crdt/lazy" ||
-				own == "internal/rival" && names([]string{"crdt/coop", "ui/api/internal/facts"}, f.dir) ||
-				own == "internal/wage" && names([]string{"crdt/proposal", "crdt/coop", "sync/activity", "node/desk", "node/wish", "ui/api"}, f.dir) ||
 				names([]string{"internal/alphabet", "internal/edition", "internal/parse", "internal/health", "internal/iso4217", "internal/scale"}, own) && names([]string{"node/", "ui/", "cmd/"}, f.dir)
-			common = common || own == "internal/client" && slices.Contains(allowed, "crdt/") // it holds rules too
 			if ours && !f.test && !common && !names(allowed, own) {
 				t.Errorf("%s imports %s, which layers does not allow", f.path, path)
 			}
@@ -356,16 +352,22 @@ func TestImportsFollowLayers(t *testing.T) {
 	}
 }
 
-// TestInternalIsBelowTheNode checks the table of layers itself. Only internal/lab, the equipment that the tests of
-// several layers share, may use a node, and the program never imports it.
-func TestInternalIsBelowTheNode(t *testing.T) {
-	for dir, allowed := range layers {
-		forTests := strings.Contains(dir, "test") || strings.HasPrefix(dir, "internal/lab/")
-		for _, path := range allowed {
-			top, _, _ := strings.Cut(path, "/")
-			upwards := strings.HasPrefix(dir, "internal/") && slices.Contains([]string{"node", "ui", "cmd"}, top)
-			if !forTests && (upwards || strings.HasPrefix(path, "internal/lab/")) {
-				t.Errorf("%s must not import %s", dir, path)
+// floors lists the top-level folders from the bottom up.
+var floors = []string{"crdt", "internal", "sync", "node", "ui", "cmd"}
+
+// TestNoImportRunsUpwards does not rely on the table of layers. Only internal/lab, the equipment that the tests of
+// several layers share, may use what is above it, and the program never imports it.
+func TestNoImportRunsUpwards(t *testing.T) {
+	floorOf := func(path string) int { top, _, _ := strings.Cut(path, "/"); return slices.Index(floors, top) }
+	for _, f := range parseAll(t) {
+		if f.test || strings.HasPrefix(f.dir, "internal/lab/") {
+			continue
+		}
+		for _, path := range imports(f) {
+			own, ours := strings.CutPrefix(path, "coop/")
+			usesLab := strings.HasPrefix(own, "internal/lab/") && !strings.Contains(f.dir, "test")
+			if ours && (usesLab || floorOf(own) > floorOf(f.dir)) {
+				t.Errorf("%s must not import %s", f.path, path)
 			}
 		}
 	}
@@ -390,7 +392,7 @@ func TestLargeLibrariesHaveOneImporter(t *testing.T) {
 
 func TestDeterministicPackagesDoNoIO(t *testing.T) {
 	for _, f := range parseAll(t) {
-		pure := f.dir == "internal/wage" || f.dir == "internal/client" || strings.HasPrefix(f.dir, "crdt/")
+		pure := strings.HasPrefix(f.dir, "crdt/")
 		if f.test || !pure && f.dir != "sync/replica" && f.dir != "sync/wire" {
 			continue
 		}
@@ -520,13 +522,14 @@ func TestLinesFitAPage(t *testing.T) {
 	}
 }
 
-// publicPackages are the packages that other modules can import. Their names are promised, so the list must not grow.
+// publicPackages are the packages that other modules can import. Their names are promised, so only rules
+// may join the list.
 var publicPackages = strings.Fields(`
 	cmd/compat cmd/coop/locale cmd/phone/site cmd/phone/site/pack crdt/allowance crdt/amount crdt/arith
-	crdt/attachment crdt/bank crdt/blob crdt/books crdt/category crdt/column crdt/coop crdt/deal crdt/document
+	crdt/attachment crdt/bank crdt/blob crdt/books crdt/category crdt/client crdt/column crdt/coop crdt/deal crdt/document
 	crdt/fund crdt/history crdt/hours crdt/invoice crdt/lazy crdt/ledger crdt/listing crdt/lookalike crdt/meeting
-	crdt/member crdt/menu crdt/minutes crdt/order crdt/proposal crdt/reason crdt/record crdt/sale crdt/shelf
-	crdt/shift crdt/table crdt/tally crdt/tally/blt crdt/text crdt/year node node/album node/attention node/backup
+	crdt/member crdt/menu crdt/minutes crdt/order crdt/proposal crdt/reason crdt/record crdt/sale crdt/sealed crdt/shelf
+	crdt/shift crdt/table crdt/tally crdt/tally/blt crdt/text crdt/wage crdt/year node node/album node/attention node/backup
 	node/cacher node/carry node/charset node/clock node/courier node/customer node/desk node/eraser node/files
 	node/format0 node/keys node/kv node/kvfs node/mail node/mail/mailtest node/movein node/nodetest
 	node/nodetest/belenios node/nodetest/internet node/nodetest/machine node/once node/oracle node/past node/photos

@@ -1,10 +1,10 @@
 package coop
 
 import (
+	"coop/crdt/client"
 	"coop/crdt/document"
 	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/client"
 )
 
 // clientRules is the [subject] for clients and their jobs.

@@ -7,6 +7,7 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/books"
+	"coop/crdt/client"
 	"coop/crdt/coop"
 	"coop/crdt/document"
 	"coop/crdt/hours"
@@ -15,7 +16,6 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/crdt/sale"
-	"coop/internal/client"
 )
 
 // firstMonday is 5 January 1970.

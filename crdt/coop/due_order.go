@@ -7,7 +7,6 @@ import (
 
 	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/internal/rival"
 )
 
 // awaitsRival reports whether a teller should first close another item that is due, which p's meeting concluded earlier
@@ -48,5 +47,5 @@ func (c *Coop) concludedAt(poll record.ID) int64 {
 func overlap(effects, others []proposal.Effect) bool {
 	a, fills := proposal.FillOf(effects)
 	b, _ := proposal.FillOf(others)
-	return fills && a.Role == b.Role && !(a.Partial && b.Partial) || rival.ShareSetting(effects, others)
+	return fills && a.Role == b.Role && !(a.Partial && b.Partial) || proposal.ShareSetting(effects, others)
 }

@@ -6,7 +6,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
-	"coop/internal/sealed"
+	"coop/crdt/sealed"
 )
 
 // maxDueErasures is about how many records one call of [Coop.DueErasures] returns. Writing them changes the state,

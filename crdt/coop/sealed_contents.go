@@ -6,8 +6,8 @@ import (
 	"coop/crdt/document"
 	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/sealed"
 	"coop/crdt/table"
-	"coop/internal/sealed"
 )
 
 // The sections of the index of sealed documents. Those that end in a slash are followed by a purpose.

@@ -5,7 +5,7 @@ import (
 
 	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/sealed"
+	"coop/crdt/sealed"
 )
 
 // TradeParties returns the two accounts of a payment or a deal, and nothing for any other ID.

@@ -5,7 +5,7 @@ import (
 
 	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/sealed"
+	"coop/crdt/sealed"
 )
 
 // A readerRole returns the people who now hold a [sealed.Role]. A [subject] defines its own with a method like

@@ -15,8 +15,8 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/sealed"
 	"coop/internal/seal"
-	"coop/internal/sealed"
 )
 
 var toAdmins = sealed.Address{Purpose: sealed.Details, Roles: []sealed.Role{{Name: sealed.Admins}}}

@@ -3,7 +3,7 @@ package coop
 import (
 	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/wage"
+	"coop/crdt/wage"
 )
 
 // wageRules is the [subject] for workers' pay.

@@ -5,7 +5,7 @@ import (
 
 	"coop/crdt/member"
 	"coop/crdt/proposal"
-	"coop/internal/wage"
+	"coop/crdt/wage"
 )
 
 func TestMeetingLowersAPayRate(t *testing.T) {

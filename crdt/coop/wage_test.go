@@ -12,7 +12,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/crdt/table"
-	"coop/internal/wage"
+	"coop/crdt/wage"
 )
 
 func (m *mill) unpaidHours(who *testDevice) []hours.Item {

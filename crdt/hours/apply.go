@@ -5,13 +5,13 @@ import (
 
 	"coop/crdt/allowance"
 	"coop/crdt/bank"
+	"coop/crdt/client"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/shift"
 	"coop/crdt/text"
-	"coop/internal/client"
 )
 
 // Confirmers says who may confirm hours in one state of the membership.

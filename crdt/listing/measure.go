@@ -9,19 +9,18 @@ import (
 	"coop/crdt/amount"
 	"coop/crdt/lazy"
 	"coop/crdt/reason"
-	"coop/internal/measure"
 )
 
 var pieceWords = strings.Fields("piece pieces pc pcs stück stk pièce dozen")
 
 func isSmallMeasure(word string) bool {
-	u, _ := measure.Find(plainName(word))
+	u, _ := FindMeasure(plainName(word))
 	return u.Small
 }
 
 // isPhysical reports whether word is a unit of weight, volume or length.
 func isPhysical(word string) bool {
-	_, known := measure.Find(plainName(word))
+	_, known := FindMeasure(plainName(word))
 	return known
 }
 

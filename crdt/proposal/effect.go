@@ -17,8 +17,8 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/sale"
+	"coop/crdt/wage"
 	"coop/crdt/year"
-	"coop/internal/wage"
 )
 
 // Effect is a change that a proposal makes when it passes. The constant of each kind,

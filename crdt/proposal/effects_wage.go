@@ -5,7 +5,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/wage"
+	"coop/crdt/wage"
 )
 
 // EffectPayRate sets a rate of pay. Its body is a [wage.Rate].

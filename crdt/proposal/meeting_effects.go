@@ -9,7 +9,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/wage"
+	"coop/crdt/wage"
 )
 
 // A thin meeting must not be able to take over the co-op, so these lists name what it can decide. Anything that is

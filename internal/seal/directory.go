@@ -6,7 +6,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/sealed"
+	"coop/crdt/sealed"
 )
 
 // CanRead reports whether texts can be sealed for m.

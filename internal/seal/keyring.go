@@ -8,7 +8,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/sealed"
+	"coop/crdt/sealed"
 )
 
 // The reason codes of [Keyring.Open].

@@ -9,7 +9,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/document"
 	"coop/crdt/record"
-	"coop/internal/sealed"
+	"coop/crdt/sealed"
 )
 
 const (

@@ -20,14 +20,14 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/sealed"
-	"coop/sync/bundle"
+	"coop/crdt/sealed"
+	"coop/internal/envelope"
 )
 
 // Box encrypts plain so that each of some device keys or root keys opens it.
 func Box(plain []byte, to []record.Key) ([]byte, error) {
 	var box bytes.Buffer
-	w, err := bundle.Seal(&box, to)
+	w, err := envelope.Seal(&box, to)
 	if err != nil {
 		return nil, err
 	}
@@ -38,7 +38,7 @@ func Box(plain []byte, to []record.Key) ([]byte, error) {
 
 // Unbox opens the result of [Box] with any of keys.
 func Unbox(box []byte, keys ...*record.Private) ([]byte, error) {
-	plain, err := bundle.Open(bytes.NewReader(box), "", keys...)
+	plain, err := envelope.Open(bytes.NewReader(box), "", keys...)
 	if err != nil {
 		return nil, err
 	}

@@ -7,8 +7,8 @@ import (
 
 	"coop/crdt/ledger"
 	"coop/crdt/sale"
+	"coop/crdt/sealed"
 	"coop/crdt/text"
-	"coop/internal/sealed"
 	"coop/node/desk"
 )
 

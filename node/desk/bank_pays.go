@@ -14,9 +14,9 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/wage"
 	"coop/crdt/year"
 	"coop/internal/edition"
-	"coop/internal/wage"
 )
 
 // Debt describes something that a line can name, paid or not, without [Unpaid.Left]. See [bank.Paid].

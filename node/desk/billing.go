@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"coop/crdt/bank"
+	"coop/crdt/client"
 	"coop/crdt/coop"
 	"coop/crdt/history"
 	"coop/crdt/hours"
@@ -14,7 +15,6 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/client"
 )
 
 // The kinds of tasks about billing. Only treasurers have them.

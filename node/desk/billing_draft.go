@@ -6,6 +6,7 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/category"
+	"coop/crdt/client"
 	"coop/crdt/hours"
 	"coop/crdt/invoice"
 	"coop/crdt/ledger"
@@ -13,7 +14,6 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/text"
 	"coop/crdt/year"
-	"coop/internal/client"
 )
 
 // InvoiceDraft lists a client's billable work up to a day. It is computed on demand and never stored.

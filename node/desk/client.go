@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"coop/crdt/client"
 	"coop/crdt/coop"
 	"coop/crdt/member"
 	"coop/crdt/menu"
@@ -11,7 +12,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/alphabet"
-	"coop/internal/client"
 	"coop/internal/edition"
 	"coop/node/reminder"
 )

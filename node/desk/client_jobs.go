@@ -7,13 +7,13 @@ import (
 	"time"
 
 	"coop/crdt/bank"
+	"coop/crdt/client"
 	"coop/crdt/coop"
 	"coop/crdt/hours"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/sale"
-	"coop/internal/client"
 )
 
 // The kinds of tasks about jobs.

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"coop/crdt/bank"
-	"coop/internal/client"
+	"coop/crdt/client"
 	"coop/node/desk"
 )
 

@@ -9,10 +9,10 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/sealed"
 	"coop/crdt/text"
 	"coop/internal/edition"
 	"coop/internal/seal"
-	"coop/internal/sealed"
 )
 
 // PrivateDetails are a person's contact details, kept for the membership admins. They are sealed as JSON.

@@ -12,7 +12,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/sealed"
+	"coop/crdt/sealed"
 )
 
 // Explain describes a conflict or misbehaviour report: what happened, what it means, and what to do.

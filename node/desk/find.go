@@ -15,10 +15,10 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/sealed"
 	"coop/crdt/table"
 	"coop/crdt/text"
 	"coop/internal/parse"
-	"coop/internal/sealed"
 	"coop/sync/replica"
 )
 

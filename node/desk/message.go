@@ -9,8 +9,8 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/sealed"
 	"coop/internal/seal"
-	"coop/internal/sealed"
 )
 
 // TaskMessage says that one person has sent messages which the user has not read.

@@ -6,9 +6,9 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/sealed"
 	"coop/crdt/text"
 	"coop/internal/seal"
-	"coop/internal/sealed"
 )
 
 // Unseal opens a sealed text. The error is a sentence to show in its place. The caller must not put the result into a

@@ -10,8 +10,8 @@ import (
 	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/wage"
 	"coop/crdt/year"
-	"coop/internal/wage"
 	"coop/node/reminder"
 )
 

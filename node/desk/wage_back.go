@@ -4,8 +4,8 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/books"
 	"coop/crdt/record"
+	"coop/crdt/wage"
 	"coop/crdt/year"
-	"coop/internal/wage"
 )
 
 // newBackPay returns the back pay for a new slip. Only the month of the latest list and the next one get any, so that

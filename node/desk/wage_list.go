@@ -17,9 +17,9 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
+	"coop/crdt/wage"
 	"coop/crdt/year"
 	"coop/internal/parse"
-	"coop/internal/wage"
 )
 
 // PayList is the latest version of a month's list or, if Record is zero, its draft.

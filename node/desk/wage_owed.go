@@ -9,8 +9,8 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/wage"
 	"coop/crdt/year"
-	"coop/internal/wage"
 )
 
 // isWorkersPay reports whether an account holds one worker's pay.

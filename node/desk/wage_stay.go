@@ -9,7 +9,7 @@ import (
 	"coop/crdt/hours"
 	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/wage"
+	"coop/crdt/wage"
 )
 
 // A stay is the time from a person's admission to their departure.

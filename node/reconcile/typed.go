@@ -10,8 +10,8 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/wage"
 	"coop/internal/edition"
-	"coop/internal/wage"
 	"coop/node/desk"
 	"coop/node/statement"
 )

@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"coop/crdt/bank"
+	"coop/crdt/client"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
-	"coop/internal/client"
 	"coop/internal/parse"
 	"coop/node/desk"
 )

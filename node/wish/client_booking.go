@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
+	"coop/crdt/client"
 	"coop/crdt/reason"
 	"coop/crdt/text"
-	"coop/internal/client"
 	"coop/node/desk"
 )
 

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"coop/crdt/bank"
+	"coop/crdt/client"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
-	"coop/internal/client"
 	"coop/internal/parse"
 	"coop/node/desk"
 )

@@ -3,8 +3,8 @@ package wish
 import (
 	"strings"
 
-	"coop/internal/client"
-	"coop/internal/sealed"
+	"coop/crdt/client"
+	"coop/crdt/sealed"
 	"coop/node/desk"
 )
 

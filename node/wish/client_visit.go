@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"coop/crdt/bank"
+	"coop/crdt/client"
 	"coop/crdt/hours"
 	"coop/crdt/reason"
 	"coop/crdt/text"
-	"coop/internal/client"
 	"coop/node/desk"
 )
 

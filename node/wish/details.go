@@ -11,7 +11,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/sealed"
+	"coop/crdt/sealed"
 	"coop/node/desk"
 	"coop/node/movein"
 )

@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"coop/crdt/bank"
+	"coop/crdt/client"
 	"coop/crdt/hours"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/client"
 	"coop/node/desk"
 )
 

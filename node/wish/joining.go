@@ -8,8 +8,8 @@ import (
 	"coop/crdt/document"
 	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/crdt/sealed"
 	"coop/crdt/text"
-	"coop/internal/sealed"
 	"coop/node/desk"
 )
 

@@ -8,8 +8,8 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/sealed"
 	"coop/crdt/text"
-	"coop/internal/sealed"
 	"coop/node/desk"
 )
 

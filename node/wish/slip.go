@@ -10,8 +10,8 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/sealed"
 	"coop/internal/parse"
-	"coop/internal/sealed"
 	"coop/node/desk"
 	"coop/node/sheet"
 )

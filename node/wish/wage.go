@@ -8,8 +8,8 @@ import (
 	"coop/crdt/hours"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/wage"
 	"coop/internal/parse"
-	"coop/internal/wage"
 	"coop/node/desk"
 )
 

@@ -9,8 +9,8 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/text"
+	"coop/crdt/wage"
 	"coop/internal/parse"
-	"coop/internal/wage"
 	"coop/node/desk"
 )
 

@@ -8,15 +8,15 @@ import (
 
 	"coop/crdt/allowance"
 	"coop/crdt/bank"
+	"coop/crdt/client"
 	"coop/crdt/coop"
 	"coop/crdt/hours"
 	"coop/crdt/invoice"
 	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/record"
-	"coop/internal/client"
+	"coop/crdt/wage"
 	"coop/internal/tier"
-	"coop/internal/wage"
 	"coop/node/start"
 	"coop/sync/activity"
 )

@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"coop/crdt/bank"
+	"coop/crdt/client"
 	"coop/crdt/hours"
 	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/client"
 )
 
 func clientIDs(a *Actor) iter.Seq[record.ID] { return keys(a.Clients.Clients.All()) }

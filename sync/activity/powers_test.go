@@ -17,7 +17,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/crdt/shelf"
-	"coop/internal/wage"
+	"coop/crdt/wage"
 )
 
 const (

@@ -7,6 +7,7 @@ import (
 	"coop/crdt/attachment"
 	"coop/crdt/bank"
 	"coop/crdt/books"
+	"coop/crdt/client"
 	"coop/crdt/coop"
 	"coop/crdt/deal"
 	"coop/crdt/document"
@@ -21,9 +22,8 @@ import (
 	"coop/crdt/sale"
 	"coop/crdt/shelf"
 	"coop/crdt/shift"
+	"coop/crdt/wage"
 	"coop/crdt/year"
-	"coop/internal/client"
-	"coop/internal/wage"
 	"coop/sync/activity"
 )
 

@@ -9,7 +9,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/hours"
 	"coop/crdt/record"
-	"coop/internal/wage"
+	"coop/crdt/wage"
 )
 
 func waitingPayLists(a *Actor) iter.Seq[record.ID] { return keys(a.Wages.Waiting.All()) }

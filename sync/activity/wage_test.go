@@ -9,7 +9,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/internal/wage"
+	"coop/crdt/wage"
 )
 
 // payApart has people enter and sign pay lists on both sides of a partition, while the hours change.

@@ -6,6 +6,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/envelope"
 	"coop/sync/wire"
 )
 
@@ -45,7 +46,7 @@ const (
 
 	// None is the reason code for a file that is not a sync file, or has only the first bytes of
 	// one.
-	None = "bundle/none"
+	None = envelope.None
 
 	// Foreign is the reason code for a sync file with a message that does not belong in one.
 	Foreign = "bundle/foreign"
@@ -61,10 +62,10 @@ func NewReader(from io.Reader) (*Reader, error) {
 	r := &Reader{from: from, codec: codec}
 	m, err := r.codec.ReadFrame(from, func() wire.Expected { return wire.Expect(wire.Bundle{}, wire.Hello{}) })
 	if other, ok := errors.AsType[*wire.VersionError](err); ok && other.Version > Version {
-		return nil, versionError(other.Version)
+		return nil, envelope.VersionError(other.Version)
 	}
 	if hello, ok := m.(wire.Hello); ok && hello.Version > Version {
-		return nil, versionError(hello.Version)
+		return nil, envelope.VersionError(hello.Version)
 	}
 	head, ok := m.(wire.Bundle)
 	if err != nil || !ok {

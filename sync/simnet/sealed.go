@@ -11,8 +11,8 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/sealed"
 	"coop/internal/seal"
-	"coop/internal/sealed"
 )
 
 // ruleSealed is the invariant of [Config.Sealing].

@@ -2,9 +2,9 @@ package api
 
 import (
 	"coop/crdt/bank"
+	"coop/crdt/client"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/client"
 	"coop/node/desk"
 )
 

@@ -7,12 +7,12 @@ import (
 	"time"
 
 	"coop/crdt/bank"
+	"coop/crdt/client"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/sale"
 	"coop/internal/alphabet"
-	"coop/internal/client"
 	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/wish"

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"coop/crdt/bank"
-	"coop/internal/client"
+	"coop/crdt/client"
 	"coop/node/desk"
 	"coop/ui/api/internal/ical"
 )

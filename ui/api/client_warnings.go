@@ -6,11 +6,11 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/books"
+	"coop/crdt/client"
 	"coop/crdt/hours"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/client"
 	"coop/node/desk"
 	"coop/ui/api/internal/facts"
 )

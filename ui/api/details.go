@@ -7,7 +7,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/sealed"
+	"coop/crdt/sealed"
 	"coop/node/desk"
 	"coop/node/sheet"
 )

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"coop/crdt/bank"
+	"coop/crdt/client"
 	"coop/crdt/hours"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/client"
 	"coop/internal/parse"
 )
 

@@ -7,7 +7,6 @@ import (
 
 	"coop/crdt/listing"
 	"coop/crdt/record"
-	"coop/internal/measure"
 	"coop/node/desk"
 )
 
@@ -47,9 +46,9 @@ func pricedQuantity(per string) (base string, quantity float64) {
 	word := strings.TrimLeft(per, "0123456789.,")
 	number := cmp.Or(strings.Replace(per[:len(per)-len(word)], ",", ".", 1), "1")
 	word = strings.ToLower(strings.Trim(word, " ."))
-	unit, known := measure.Find(word)
+	unit, known := listing.FindMeasure(word)
 	if !known {
-		unit, known = measure.Find(strings.TrimSuffix(word, "s"))
+		unit, known = listing.FindMeasure(strings.TrimSuffix(word, "s"))
 	}
 	n, err := strconv.ParseFloat(number, 64)
 	if !known || err != nil || n == 0 {

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"coop/crdt/coop"
+	"coop/crdt/sealed"
 	"coop/crdt/text"
-	"coop/internal/sealed"
 )
 
 func sealedSubject() subject {

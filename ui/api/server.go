@@ -27,7 +27,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/sealed"
+	"coop/crdt/sealed"
 	"coop/node"
 	"coop/node/desk"
 	"coop/node/wish"

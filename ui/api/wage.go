@@ -5,13 +5,13 @@ import (
 	"slices"
 
 	"coop/crdt/bank"
+	"coop/crdt/client"
 	"coop/crdt/hours"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/client"
-	"coop/internal/wage"
+	"coop/crdt/wage"
 	"coop/node/desk"
 )
 

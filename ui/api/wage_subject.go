@@ -6,7 +6,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/wage"
+	"coop/crdt/wage"
 	"coop/node/desk"
 	"coop/node/sheet"
 	"coop/ui/words"

@@ -8,9 +8,9 @@ import (
 
 	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/wage"
 	"coop/crdt/year"
 	"coop/internal/tier"
-	"coop/internal/wage"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"coop/crdt/bank"
+	"coop/crdt/client"
 	"coop/crdt/hours"
 	"coop/crdt/order"
 	"coop/crdt/record"
-	"coop/internal/client"
 	"coop/ui/web/internal/webtest"
 )
 

@@ -13,7 +13,6 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/year"
 	"coop/internal/edition"
-	"coop/internal/rival"
 	"coop/node/desk"
 )
 
@@ -63,12 +62,12 @@ func namesakeCautions(d *desk.Desk, effects []proposal.Effect) (all []*reason.Re
 // rivalCautions names another open proposal that sets one of the same values. A meeting's result waits a week for
 // challenges, and so can replace what the members have decided since.
 func rivalCautions(d *desk.Desk, p proposal.Proposal) []*reason.Reason {
-	if !rival.ShareSetting(p.Effects, p.Effects) { // it sets nothing
+	if !proposal.ShareSetting(p.Effects, p.Effects) { // it sets nothing
 		return nil
 	}
 	for id := range d.State.Proposals.Undecided.All() {
 		o, _ := d.State.Proposals.Proposals.Get(id)
-		if id != p.ID && rival.ShareSetting(p.Effects, o.Effects) {
+		if id != p.ID && proposal.ShareSetting(p.Effects, o.Effects) {
 			return []*reason.Reason{reason.New("caution/rival", o.Title)}
 		}
 	}

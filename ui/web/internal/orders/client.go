@@ -6,10 +6,10 @@ import (
 	"net/url"
 	"strings"
 
+	"coop/crdt/client"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/client"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"

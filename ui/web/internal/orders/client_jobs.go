@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"coop/internal/client"
+	"coop/crdt/client"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"

@@ -1,4 +1,4 @@
-package bundle
+package envelope
 
 import (
 	"strconv"
@@ -13,18 +13,15 @@ import (
 //
 // A file declares its version in the age header, in a stanza of the type
 // "coop-bundle". Readers that do not know the stanza skip it. age allows no
-// second stanza beside a passphrase, and none beyond [ReadersMost]. Every later
+// second stanza beside a passphrase, and none beyond [MaxReaders]. Every later
 // version must therefore also start its plaintext with a hello frame of package
 // wire that carries the version.
 const Version = 1
 
-// OtherVersion is the reason code for a sync file in another version of the
-// format. Its arguments are the file's version and [Version].
-const OtherVersion = "bundle/version"
-
 const versionStanzaType = "coop-bundle"
 
-func versionError(version uint64) error { return reason.New(OtherVersion, version, Version) }
+// VersionError returns the error for a file in another version of the format.
+func VersionError(version uint64) error { return reason.New(OtherVersion, version, Version) }
 
 // versionWriter is an age recipient that adds the version stanza to the header.
 // It wraps no key.
