@@ -26,7 +26,7 @@ var pageTerms = Table{
 }
 
 // expectedMessages is a little more than the number of English messages. Growing the table would slow every start.
-const expectedMessages = 3500
+const expectedMessages = 4500
 
 // readEnglish returns all messages, and the variants of those that differ on pages.
 func readEnglish() (messages, variants Table) {
