@@ -1,4 +1,4 @@
-package coop_test
+package checks
 
 import (
 	"io/fs"

@@ -1,6 +1,7 @@
 // These tests check the structure that ARCHITECTURE.md describes: the direction
 // of imports, the single owner of each large library, and the purity of crdt.
-package coop_test
+
+package checks
 
 import (
 	"go/ast"
@@ -216,8 +217,9 @@ var layers = map[string][]string{
 	"crdt/internal/consent": {"crdt/reason", "crdt/record"},
 	"crdt/internal/elgamal": {"crdt/record"},
 
-	"internal/tier":  {},
-	"internal/usage": {},
+	"internal/checks": {},
+	"internal/tier":   {},
+	"internal/usage":  {},
 
 	// The rules of format 0 are frozen, so they must not use the live rules.
 	"node/format0/internal/member":   {"crdt/history", "crdt/record", "crdt/table"},
@@ -338,7 +340,7 @@ func names(patterns []string, path string) bool {
 func TestImportsFollowLayers(t *testing.T) {
 	for _, f := range parseAll(t) {
 		allowed, known := layers[f.dir]
-		if !known && f.dir != "." {
+		if !known {
 			t.Errorf("%s: package %s is missing from layers", f.path, f.dir)
 		}
 		for _, path := range imports(f) {
