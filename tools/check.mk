@@ -19,6 +19,7 @@ background:
 	nice -n 19 $(STEP) $(MAKE) phone EXACT=false
 	nice -n 19 $(MAKE) lint
 	nice -n 19 $(STEP) $(GO) build $(RACE) $(RACY)
+	nice -n 19 $(STEP) $(MAKE) plain
 
 small: ## run every other target once, on a small workload
 	$(STEP) timeout 10 $(MAKE) help
