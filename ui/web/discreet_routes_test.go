@@ -1,17 +1,17 @@
-package web
+package web_test
 
 import (
-	"maps"
-	"slices"
 	"testing"
+
+	"coop/ui/web/internal/webtest"
 )
 
 func TestEveryRouteIsClassifiedForPrivacy(t *testing.T) {
 	listed := map[string]int{}
-	for _, path := range slices.Concat(append(slices.Collect(maps.Values(discreetPages)), guestPages)...) {
+	for _, path := range append(stringsOf(t, "discreet.go", "discreetPages"), stringsOf(t, "guests.go", "guestPages")...) {
 		listed[path]++
 	}
-	for _, s := range site.Subjects {
+	for _, s := range webtest.Site().Subjects {
 		for _, route := range s.Routes {
 			if n := listed[route.Path]; n != 1 {
 				t.Errorf("%s is listed %d times: add it once to discreetPages or guestPages", route.Path, n)

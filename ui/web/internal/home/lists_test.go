@@ -1,14 +1,16 @@
-package home
+package home_test
 
 import (
 	"os"
 	"path/filepath"
-	"reflect"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
+	"text/template"
 
 	"coop/ui/api"
+	"coop/ui/web/internal/home"
 	"coop/ui/web/internal/kit"
 	"coop/ui/words"
 )
@@ -41,17 +43,25 @@ func namesIn(t *testing.T, glob, pattern string) map[string]bool {
 // TestEveryStepIsWorded checks that each step of the checklist has its wording, and leads to a page.
 func TestEveryStepIsWorded(t *testing.T) {
 	exists := map[string]bool{}
-	for _, a := range append([]*kit.Area{Area}, Area.Uses...) {
+	for _, a := range append([]*kit.Area{home.Area}, home.Area.Uses...) {
 		for _, s := range a.Subjects {
 			for _, p := range s.Routes {
 				exists[p.Path] = s.Stage == kit.WithCoop
 			}
 		}
 	}
+	v := kit.Translator{Language: words.Window}
+	wording := template.Must(template.New("").Funcs(home.Area.Funcs(v)).Parse(
+		"{{range (home .).Checklist.Steps}}{{.Path}}\n{{.Action}}\n{{.Why}}{{end}}"))
 	for name := range namesIn(t, "../../../../node/desk/*.go", `Step[A-Z]\w* += "([^"]+)"`) {
-		s := describeStep(kit.Translator{Language: words.Window}, api.Step{Name: name})
-		if path, _, _ := strings.Cut(s.Path, "?"); !exists[path] || s.Action == "" || s.Why == "" {
-			t.Errorf("the step %q lacks its page or its wording: %+v", name, s)
+		var out strings.Builder
+		list := &api.Checklist{Steps: []api.Step{{Name: name}}}
+		if err := wording.Execute(&out, kit.Frame{Translator: v, Status: api.Status{Checklist: list}}); err != nil {
+			t.Fatal(err)
+		}
+		lines := strings.Split(out.String(), "\n")
+		if path, _, _ := strings.Cut(lines[0], "?"); !exists[path] || slices.Contains(lines, "") {
+			t.Errorf("the step %q lacks its page or its wording: %q", name, lines)
 		}
 	}
 }
@@ -72,14 +82,23 @@ func TestSearchAsksEveryQuery(t *testing.T) {
 	}
 }
 
-// TestSearchShowsEveryResult checks that each list of a [searchPage] is counted by HasResults and shown.
+// TestSearchShowsEveryResult checks that each list of a searchPage is counted by HasResults and shown.
 func TestSearchShowsEveryResult(t *testing.T) {
 	counted := namesIn(t, "find.go", `len\(p\.(\w+)`)
 	shown := namesIn(t, "pages/find.html", `\{\{if \$p\.(\w+)[.\w]*\}\}\{\{template "found-`)
-	for f := range reflect.TypeFor[searchPage]().Fields() {
-		isList := f.Type.Kind() == reflect.Struct || f.Type.Kind() == reflect.Slice
-		if isList && (!counted[f.Name] || !shown[f.Name]) {
-			t.Errorf("searchPage.%s: counted %v, shown %v", f.Name, counted[f.Name], shown[f.Name])
+	for fields := range namesIn(t, "find.go", `(?s)type searchPage struct \{(.*?)\n\}`) {
+		lists := 0
+		for _, f := range regexp.MustCompile(`(?m)^\t(\w+) +(\S+)`).FindAllStringSubmatch(fields, -1) {
+			name, kind := f[1], f[2]
+			if kind == "string" || kind == "bool" || kind[0] == '*' {
+				continue
+			}
+			if lists++; !counted[name] || !shown[name] {
+				t.Errorf("searchPage.%s: counted %v, shown %v", name, counted[name], shown[name])
+			}
+		}
+		if lists == 0 {
+			t.Error("searchPage has no list")
 		}
 	}
 }

@@ -1,10 +1,11 @@
-package cli
+package main_test
 
 import (
 	"os"
 	"path/filepath"
 	"testing"
 
+	"coop/cmd/coop/internal/cli"
 	"coop/crdt/reason"
 	"coop/node/files"
 	"coop/node/sheet"
@@ -19,7 +20,7 @@ func TestOversizeTableIsRefusedUnread(t *testing.T) {
 	if err := f.Truncate(2 * sheet.MaxBytes); err != nil {
 		t.Fatal(err)
 	}
-	var terminal Terminal
+	var terminal cli.Terminal
 	terminal.In = f
 	_, err = terminal.ReadTable("-")
 	if read := 2*sheet.MaxBytes - files.Remaining(f); !reason.Is(err, "table/large") || read > 64<<10 {
