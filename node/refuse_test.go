@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"coop/crdt/member"
+	"coop/crdt/record"
 	"coop/node"
 	"coop/node/desk"
 	"coop/node/nodetest"
@@ -129,4 +131,30 @@ func TestForwardedRequestCanBeRefused(t *testing.T) {
 			return nodetest.Within(e.What, replica.DoorRefused) != nil
 		})
 	})
+}
+
+// TestRefusalsAreBounded checks that only the oldest refusal is forgotten at the limit.
+func TestRefusalsAreBounded(t *testing.T) {
+	street := nodetest.NewStreet()
+	ana := nodetest.Found(t, street, "Ana")
+	cards := make([]member.Card, node.MaxRefusals)
+	var stored [][2]record.Key // a device and an invitation each
+	for i := range cards {
+		cards[i].Device = record.Key{byte(i), byte(i >> 8)}
+		stored = append(stored, [2]record.Key{cards[i].Device})
+	}
+	if err := ana.Store.SetSmall("refused", record.Marshal(stored)); err != nil {
+		t.Fatal(err)
+	}
+	ana.Reopen()
+	street.Meet(ana, nodetest.Join(t, street, askingCode(t, ana), "Bo"))
+	ana.Await("Bo's request", requests(1))
+	cards = append(cards, must[member.Card](t)(ana.Refuse(t.Context(), "Bo")))
+	ana.Reopen()
+	refused := ana.See().Refused
+	for i, c := range cards {
+		if refused(c) != (i > 0) {
+			t.Errorf("refusal %d is remembered: %v", i, refused(c))
+		}
+	}
 }

@@ -36,7 +36,7 @@ func TestStoredSlicesAreNotComparedWithNil(t *testing.T) {
 		"crdt/listing/columns.go Roles": true, "crdt/listing/refine.go Roles": true,
 	}
 	for _, f := range files {
-		if f.test || !names([]string{"crdt/", "node/desk", "node/wish", "ui/api"}, f.dir) || f.dir == "crdt/record" {
+		if f.test || !names([]string{"crdt/", "node/desk", "node/desk/", "node/wish", "node/wish/", "ui/api"}, f.dir) || f.dir == "crdt/record" {
 			continue
 		}
 		ast.Inspect(f.ast, func(n ast.Node) bool {

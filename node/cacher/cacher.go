@@ -22,6 +22,7 @@ import (
 	"coop/crdt/document"
 	"coop/crdt/history"
 	"coop/crdt/record"
+	"coop/node/cacher/internal/heaplimit"
 	"coop/node/keys"
 	"coop/node/store"
 	"coop/sync/replica"
@@ -42,13 +43,11 @@ const (
 // switches to new caches; an idle node switches at half of it. The limit grows
 // slowly, because each switch rewrites everything: a million records take 25
 // switches.
-func maxInHeap(kept int) int { return max(minHeapLimit, kept/32) }
+func maxInHeap(kept int) int { return max(heaplimit.Records, kept/32) }
 
 // maxActsInHeap is a second limit, for operations, whose state takes most of an initial sync's memory. It grows with
 // the co-op until [maxInHeap] takes over, so that all switches together write a few times the final caches.
-func maxActsInHeap(kept int) int { return max(minActLimit, kept/3) }
-
-var minHeapLimit, minActLimit = initialHeapLimit, initialActLimit // variables so that tests can lower them
+func maxActsInHeap(kept int) int { return max(heaplimit.Acts, kept/3) }
 
 // A Cacher manages the caches of one node. Set the exported fields, except
 // Covers, before the first call. All records of the co-op must be in the store

@@ -17,12 +17,18 @@ import (
 	"coop/crdt/record"
 	"coop/internal/tier"
 	"coop/node/cacher"
+	"coop/node/cacher/internal/heaplimit"
 	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/nodetest"
 	"coop/node/store"
 	"coop/node/wish"
 )
+
+// step is the number of records that the heap may hold in these tests.
+const step = 100
+
+func init() { heaplimit.Records = step }
 
 // past is a co-op that spans several cache steps, with a change of tellers near
 // its end.
@@ -40,7 +46,7 @@ func newHistory(t *testing.T, text string) (p past) {
 		ref, _ := d.Coop.History().Find(id)
 		return d.Load(ref)
 	})
-	for i := range 5 * cacher.Step / 2 {
+	for i := range 5 * step / 2 {
 		ana.Does(wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: new(fmt.Sprint("Article ", i)), Text: &text}})
 		ana.Does(wish.OpenProposal{Title: "Flour"})
 	}
@@ -103,10 +109,10 @@ func TestStartKeepsOneStepInHeap(t *testing.T) {
 	c.Reading = func(done, _ int) { told = done }
 	c.Load = func(ref history.Ref) *record.Record { ahead = max(ahead, int(ref)-c.Covers); return p.load(ref) }
 	check(t, c.Restore())
-	if ahead >= cacher.Step || c.Covers != len(p.records) {
+	if ahead >= step || c.Covers != len(p.records) {
 		t.Errorf("it read %d records ahead of its caches, which cover %d of %d", ahead, c.Covers, len(p.records))
 	}
-	if c.Coop.State().Digest() != p.want.Digest() || told < c.Covers-cacher.Step {
+	if c.Coop.State().Digest() != p.want.Digest() || told < c.Covers-step {
 		t.Errorf("another state, or nobody heard how far it is behind %d", told)
 	}
 
@@ -123,7 +129,7 @@ func TestInterruptedStartResumes(t *testing.T) {
 	p := newHistory(t, "")
 	c, _ := p.cacher(t, len(p.records))
 	c.Load = func(ref history.Ref) *record.Record {
-		if ref > 2*cacher.Step {
+		if ref > 2*step {
 			runtime.Goexit()
 		}
 		return p.load(ref)
@@ -133,12 +139,12 @@ func TestInterruptedStartResumes(t *testing.T) {
 	cut.Wait()
 	again := 0
 	c.Load = func(ref history.Ref) *record.Record {
-		if ref < cacher.Step {
+		if ref < step {
 			again++
 		}
 		return p.load(ref)
 	}
-	if check(t, c.Restore()); again >= cacher.Step || c.Coop.State().Digest() != p.want.Digest() {
+	if check(t, c.Restore()); again >= step || c.Coop.State().Digest() != p.want.Digest() {
 		t.Errorf("it read %d records of the first step again, or has another state", again)
 	}
 }
@@ -208,7 +214,7 @@ func TestBusyNodeStillFreesEachStep(t *testing.T) {
 	tier.Long(t)
 	p := newHistory(t, "")
 	c, _ := p.cacher(t, 0)
-	if got, want := len(p.stream(t, c)), len(p.records)/cacher.Step; got != want {
+	if got, want := len(p.stream(t, c)), len(p.records)/step; got != want {
 		t.Errorf("it went on %d times, want %d", got, want)
 	}
 	if c.Coop.State().Digest() != p.want.Digest() {
@@ -251,12 +257,13 @@ func TestReplacedCacheStaysMappedWhileUsed(t *testing.T) {
 func TestLimitOnOperationsGrowsWithTheCoop(t *testing.T) {
 	tier.Long(t)
 	p := newHistory(t, "")
-	defer cacher.LimitActs(5)()
+	defer func(usual int) { heaplimit.Acts = usual }(heaplimit.Acts)
+	heaplimit.Acts = 5
 	c, _ := p.cacher(t, 0)
 	check(t, c.Restore())
 	states := p.stream(t, c)
 	first, last := states[0].Records, states[len(states)-1].Records-states[len(states)-2].Records
-	if first > cacher.Step/4 || last != cacher.Step {
+	if first > step/4 || last != step {
 		t.Errorf("the first switch came after %d records, and the last after %d more", first, last)
 	}
 }

@@ -4,7 +4,4 @@ package cacher
 const (
 	minUncached   = 200
 	uncachedRatio = 50
-
-	initialHeapLimit = 40_000
-	initialActLimit  = initialHeapLimit // a browser cannot map the caches
 )

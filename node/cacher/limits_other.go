@@ -9,7 +9,4 @@ const (
 	// does not rewrite everything again and again.
 	minUncached   = 2000
 	uncachedRatio = 2
-
-	initialHeapLimit = 40_000 // see maxInHeap
-	initialActLimit  = 3_000  // see maxActsInHeap
 )

@@ -10,6 +10,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/desk/internal/wording"
 )
 
 // FloorText is a motion's text with the amendments that its meeting has carried, but no officer has recorded yet.
@@ -75,7 +76,7 @@ func (t *FloorText) add(current string, v amendmentVote) {
 	if t.Carried++; t.Carried == 1 {
 		t.Text = current
 	}
-	if merged, ok := mergeParagraphs(v.base, t.Text, v.proposed); ok && !v.unread {
+	if merged, ok := wording.MergeParagraphs(v.base, t.Text, v.proposed); ok && !v.unread {
 		t.Text = merged
 	} else {
 		t.Conflict = true
@@ -152,7 +153,7 @@ func (d *Desk) UndecidedAmendments(p proposal.Proposal, text string) iter.Seq2[r
 	current, _ := TextOf(d.Coop, p)
 	return func(yield func(record.ID, string) bool) {
 		for _, v := range d.amendmentVotes(&d.State.Acts, p) {
-			if merged, ok := mergeParagraphs(v.base, cmp.Or(text, current), v.proposed); ok {
+			if merged, ok := wording.MergeParagraphs(v.base, cmp.Or(text, current), v.proposed); ok {
 				v.proposed = merged
 			}
 			lapsed := s.PollOf(v.id).LeftUndecided() && s.PollOf(p.ID).LeftUndecided()

@@ -2,15 +2,14 @@ package desk
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"coop/crdt/coop"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/desk/internal/wording"
 )
 
 // amendmentVote is a meeting's vote on changing a motion's text from base to proposed.
@@ -73,7 +72,7 @@ func (v amendmentVote) isIn(text string) bool {
 		}
 	}
 	if changes && !adds { // a paragraph that was reworded is not removed
-		_, changes = mergeParagraphs(v.base, text, v.proposed)
+		_, changes = wording.MergeParagraphs(v.base, text, v.proposed)
 	}
 	return !v.unread && (changes || text == v.proposed && text != v.base)
 }
@@ -152,15 +151,5 @@ func (d *Desk) AmountsStillNamed(p proposal.Proposal) (all []reason.Amount) {
 
 func (d *Desk) statesAmount(text string, sum reason.Amount) bool {
 	unit, ok := d.State.People.Unit(sum.Unit)
-	return ok && statesNumber(text, sum.N/unit.Minor())
-}
-
-// statesNumber reports whether a text has a whole number, with or without separators between its thousands.
-func statesNumber(text string, n int64) bool {
-	const before, after = `(^|[^\d.,']|\D[.,'])`, `([.,]\d\d?)?($|[^\d.,']|[.,']($|\D))` // no further digits of it
-	digits := strconv.FormatInt(n, 10)
-	for at := len(digits) - 3; at > 0; at -= 3 {
-		digits = digits[:at] + `[.,'\pZ]?` + digits[at:]
-	}
-	return regexp.MustCompile(before + digits + after).MatchString(text)
+	return ok && wording.StatesNumber(text, sum.N/unit.Minor())
 }

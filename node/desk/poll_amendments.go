@@ -10,6 +10,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/desk/internal/wording"
 )
 
 // MaxShownAmendments is how many unanswered amendments of one person to one motion are shown.
@@ -107,7 +108,7 @@ func (d *Desk) rebasedOn(p proposal.Proposal, a Amendment, revision int64) Amend
 	}
 	base, noBase := d.TextOfRevision(p, a.Base)
 	current, unread := d.TextOfRevision(p, revision)
-	merged, ok := mergeParagraphs(base, current, a.Text)
+	merged, ok := wording.MergeParagraphs(base, current, a.Text)
 	if ok && cmp.Or(noBase, unread) == nil && strings.TrimSpace(merged) != strings.TrimSpace(current) {
 		a.Base, a.Text = revision, merged
 	}

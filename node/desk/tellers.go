@@ -9,6 +9,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/desk/internal/wording"
 )
 
 const (
@@ -74,27 +75,11 @@ func (d *Desk) WaitsFor(id record.ID) *reason.Reason {
 		}
 		others = append(others, t.describe(slices.Contains(w.SeenBy, t.Device.Key)))
 	}
-	waits := waitsFor(needs, w.Of, others)
+	waits := wording.WaitsFor(needs, w.Of, others)
 	if d.State.Deferred.Has(id) {
 		return reason.New("waits/deferred", waits)
 	}
 	return waits
-}
-
-// waitsFor says how many other tellers are needed and where they are. This device is not among them, because it
-// confirms automatically.
-func waitsFor(needs, tellers int, others []*reason.Reason) *reason.Reason {
-	switch {
-	case needs == 0:
-		return reason.New("waits/here")
-	case tellers == 1:
-		return reason.New("waits/only", others)
-	case len(others) == 1:
-		return reason.New("waits/other", others)
-	case needs == len(others):
-		return reason.New("waits/all", others)
-	}
-	return reason.New("waits/some", others, needs)
 }
 
 // describe says whether a teller has received an operation, and whether it is reachable.

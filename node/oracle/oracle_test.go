@@ -6,19 +6,25 @@ import (
 	"context"
 	"encoding/json"
 	"io"
+	"log/slog"
 	"os"
 	"slices"
 	"syscall"
 	"testing"
+	"testing/synctest"
 	"time"
 
+	"coop/crdt/coop"
 	"coop/crdt/document"
+	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/oracle"
+	"coop/node/oracle/internal/confine"
+	"coop/node/store"
 	"coop/node/wish"
 )
 
@@ -39,7 +45,7 @@ func TestMain(m *testing.M) {
 }
 
 func planted() {
-	if oracle.Bound() != nil {
+	if confine.Self() != nil {
 		return
 	}
 	in, out := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout)
@@ -162,25 +168,56 @@ func TestCrashingDocumentsDoNotStopOthers(t *testing.T) {
 // TestDocumentsAreComparedOnceADay checks that documents are compared once a day, however the clock
 // jumps.
 func TestDocumentsAreComparedOnceADay(t *testing.T) {
-	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
-	starts := 0
-	honest := ana.Automerge
-	ana.Automerge = func() (io.ReadWriteCloser, error) {
-		starts++
-		return honest()
-	}
-	ana.Reopen()
-	for _, after := range []struct {
+	steps := []struct {
 		sleep time.Duration
 		looks int
-	}{{0, 1}, {time.Hour, 1}, {22 * time.Hour, 1}, {time.Hour, 2}, {-48 * time.Hour, 3}} {
-		ana.Sleep(after.sleep)
+	}{{0, 1}, {time.Hour, 1}, {22 * time.Hour, 1}, {time.Hour, 2}, {-48 * time.Hour, 3}}
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
+	var records []*record.Record
+	var upTo []int // for each step, the number of records that include its new document
+	for range steps {
 		ana.Offers("Apples")
-		ana.Oracle.LookDaily()
-		if starts != after.looks {
-			t.Errorf("after %v there were %d looks, not %d", after.sleep, starts, after.looks)
-		}
+		upTo = append(upTo, nodetest.Ask(ana, func(d *desk.Desk) int {
+			for len(records) < d.Coop.History().Len() {
+				records = append(records, d.Load(history.Ref(len(records))))
+			}
+			return len(records)
+		}))
 	}
+	synctest.Test(t, func(t *testing.T) {
+		s, err := store.OpenMemory()
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer s.Close()
+		load := func(ref history.Ref) *record.Record { return records[ref] }
+		d, now, starts := &desk.Desk{Coop: coop.New(load), Load: load}, time.Now(), 0
+		o, err := oracle.Open(oracle.Config{
+			Program: func() (io.ReadWriteCloser, error) { starts++; return ana.Automerge() },
+			Read:    func(_ context.Context, query func(*desk.Desk)) error { query(d); return nil },
+			Now:     func() time.Time { return now },
+			Store:   s, Log: slog.Default(),
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer o.Close()
+		o.Start()
+		for i, after := range steps {
+			synctest.Wait()
+			now = now.Add(after.sleep)
+			for _, r := range records[d.Coop.History().Len():upTo[i]] {
+				if _, _, err := d.Coop.Add(r); err != nil {
+					t.Fatal(err)
+				}
+			}
+			d.State = d.Coop.State()
+			time.Sleep(15 * time.Minute) // the timer fires meanwhile
+			if synctest.Wait(); starts != after.looks {
+				t.Errorf("after %v there were %d looks, not %d", after.sleep, starts, after.looks)
+			}
+		}
+	})
 }
 
 // TestFailedChildStartSkipsNoDocument checks that a failure to start the child is reported, and that

@@ -9,6 +9,7 @@ import (
 
 	"coop/crdt/document"
 	"coop/crdt/record"
+	"coop/node/oracle/internal/confine"
 )
 
 // A task asks the child process to build either a document or a page.
@@ -20,7 +21,7 @@ type task struct {
 // Main is the body of the child process. It limits its own resources and serves
 // tasks from standard input until that is closed.
 func Main() error {
-	if err := bound(); err != nil {
+	if err := confine.Self(); err != nil {
 		return err
 	}
 	return Serve(struct {

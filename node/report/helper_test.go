@@ -2,6 +2,7 @@ package report_test
 
 import (
 	"bytes"
+	"cmp"
 	"flag"
 	"math/rand/v2"
 	"os"
@@ -13,8 +14,8 @@ import (
 	"coop/crdt/books"
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/record"
-	"coop/node/desk"
 	"coop/node/nodetest/machine"
 	"coop/node/report"
 	"coop/sync/flood"
@@ -59,12 +60,26 @@ var firstCoop *coop.State
 func exportOf(s *coop.State) report.Export {
 	return report.Export{
 		State: s, Founded: 1_800_000_000_000, Zone: time.FixedZone("NZDT", 13*60*60),
-		Name: func(owner record.ID) string { return desk.NameOf(s, owner) },
+		Name: func(owner record.ID) string { return nameOf(s, owner) },
 		Purpose: func(p ledger.Payment) string {
-			label, _ := (&desk.Desk{State: s}).PaymentCause(p)
+			if s.Ledger.IsGift(p) {
+				return "gift"
+			}
+			label, _ := s.Ledger.Labels.Get(p.ID)
 			return label
 		},
 	}
+}
+
+// nameOf returns the name of an account's owner, as the node gives it.
+func nameOf(s *coop.State, id record.ID) string {
+	if id == s.People.Coop {
+		return member.Treasury
+	}
+	person, _ := s.People.Person(id)
+	awaited, _ := s.People.Awaited.Get(id)
+	other, _ := s.Ledger.Owners.Get(id)
+	return cmp.Or(person.Name, awaited.Name, other.Name, id.Short())
 }
 
 func written(t *testing.T, e report.Export, format report.Format) []byte {

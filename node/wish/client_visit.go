@@ -10,6 +10,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/text"
 	"coop/node/desk"
+	"coop/node/wish/internal/input"
 )
 
 // JobVisit names one visit of a job.
@@ -103,7 +104,7 @@ func (w RecordVisit) Statements(a *Author) ([]Statement, error) {
 	case v.Day > a.Today():
 		err = reason.New("job/not-begun", from)
 	case w.Hours != "":
-		l.Minutes, err = readMinutes(w.Hours)
+		l.Minutes, err = input.Minutes(w.Hours)
 	case v.Cancelled:
 		err = reason.New("job/cancelled")
 	}

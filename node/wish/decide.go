@@ -12,6 +12,7 @@ import (
 	"coop/crdt/text"
 	"coop/internal/edition"
 	"coop/node/desk"
+	"coop/node/wish/internal/input"
 )
 
 // OpenProposal opens a proposal for voting, with a new text, the current version of a
@@ -173,7 +174,7 @@ func (a *Author) setDeadline(t *proposal.Terms, typed int) error {
 
 // readDeadline returns the moment that w names. It refuses one that the tellers would not honour.
 func (a *Author) readDeadline(w OpenProposal, t proposal.Terms) (int64, error) {
-	at, err := parseDeadline(w.Closes)
+	at, err := input.Deadline(w.Closes)
 	over := proposal.Proposal{Effects: t.Effects, ClosesAt: at}.Over(a.State.People, a.Now.UnixMilli())
 	switch {
 	case w.Days != 0:

@@ -2,19 +2,16 @@ package wish
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
-	"coop/crdt/amount"
 	"coop/crdt/hours"
-	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/text"
 	"coop/internal/edition"
-	"coop/internal/parse"
 	"coop/node/desk"
+	"coop/node/wish/internal/input"
 )
 
 // AddHours records the time that a member worked on one day. The user's own hours wait for confirmation, and those of
@@ -34,7 +31,7 @@ type AddHours struct {
 
 func (w AddHours) Statements(a *Author) ([]Statement, error) {
 	worker, noWorker := desk.FindMember(a.State, cmp.Or(strings.TrimSpace(w.Who), a.Me.ID.String()))
-	minutes, badTime := readMinutes(w.Hours)
+	minutes, badTime := input.Minutes(w.Hours)
 	p, badPurpose := a.readHoursPurpose(hours.Purpose{}, &w.Client, w.Kind)
 	day, badDay := a.readHoursDay(w.Day, p.Kind)
 	var badPrice error
@@ -46,27 +43,6 @@ func (w AddHours) Statements(a *Author) ([]Statement, error) {
 		hours.Line{Worker: worker.ID, Day: day, Minutes: minutes, Note: text.Line(w.Note), Purpose: p}, w.Until)
 	err := cmp.Or(noWorker, badTime, badPurpose, badDay, badPrice, badEnd)
 	return fieldStatement(hours.KindAdd, hours.AddBody{Lines: lines}), err
-}
-
-var (
-	hoursAndMinutes = regexp.MustCompile(`^(\d+):([0-5]\d)$`)
-	twoDecimals     = regexp.MustCompile(`[.,]\d\d`)
-)
-
-// readMinutes parses a time worked. It refuses a number such as 1.30, whose decimals may be meant as minutes.
-func readMinutes(typed string) (int64, error) {
-	typed = strings.TrimSpace(typed)
-	if hundredths, err := amount.Parse(typed, "hour", 2, ledger.MaxAmount); err == nil {
-		if hundredths%25 == 0 || hundredths%5 == 0 && !twoDecimals.MatchString(typed) {
-			return hundredths * 60 / 100, nil
-		}
-	}
-	number, ok, err := amount.ReadDuration(hoursAndMinutes.ReplaceAllString(typed, "$1 h $2 min"), "minute", 0)
-	minutes, whole := parse.Int[int64](number)
-	if !ok || err != nil || !whole || twoDecimals.MatchString(typed) {
-		return 0, reason.New("hours/unreadable", text.Begin(typed, 40))
-	}
-	return minutes, nil
 }
 
 // CorrectHours corrects an entry of hours worked, and keeps whatever it leaves out. The user's own entry then needs
@@ -91,7 +67,7 @@ func (w CorrectHours) Statements(a *Author) ([]Statement, error) {
 		b.Purpose, err = a.readHoursPurpose(was, w.Client, w.Kind)
 	}
 	if err == nil && w.Hours != "" {
-		b.Minutes, err = readMinutes(w.Hours)
+		b.Minutes, err = input.Minutes(w.Hours)
 	}
 	if err == nil && (w.Day != "" || b.Purpose.Kind != was.Kind) {
 		b.Day, err = a.readHoursDay(cmp.Or(w.Day, e.Day.String()), b.Purpose.Kind)

@@ -12,6 +12,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/text"
 	"coop/node/desk"
+	"coop/node/wish/internal/input"
 )
 
 // findItem returns a proposal that a meeting must conclude. Unless revision is 0, it must be the current one.
@@ -191,12 +192,12 @@ func (w VoteByProxy) Statements(a *Author) ([]Statement, error) {
 	if err := cmp.Or(err, unknown, a.checkVotingGoesOn(p)); err != nil {
 		return nil, err
 	}
-	marks, err := a.newBallotReader(poll).marks(w.Choices)
+	marks, err := a.newBallotReader(poll).Marks(w.Choices)
 	if err = cmp.Or(err, a.checkStillStanding(poll, marks)); poll.Procedure.Secret && err == nil {
 		return a.secretBallot(p.ID, grantor.ID, marks, text.Line(w.Reason))
 	}
 	return fieldStatement(proposal.KindProxyBallot, proposal.ProxyBallotBody{
-		Poll: p.ID, Revision: poll.Revision, Marks: narrowMarks(marks), Reason: text.Line(w.Reason),
+		Poll: p.ID, Revision: poll.Revision, Marks: input.NarrowMarks(marks), Reason: text.Line(w.Reason),
 		Grantor: grantor.ID,
 	}), err
 }
@@ -210,13 +211,6 @@ func (a *Author) checkVotingGoesOn(p proposal.Proposal) error {
 		return reason.New("vote/in-room")
 	}
 	return reason.New("room/concluded")
-}
-
-func narrowMarks(marks []int) (all []uint16) {
-	for _, m := range marks {
-		all = append(all, uint16(m))
-	}
-	return all
 }
 
 // DemandVote disputes a count in a meeting's room, and asks for a vote in the app.

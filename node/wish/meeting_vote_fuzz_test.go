@@ -1,4 +1,4 @@
-package wish
+package wish_test
 
 import (
 	"reflect"
@@ -8,6 +8,7 @@ import (
 
 	"coop/crdt/proposal"
 	"coop/crdt/tally"
+	"coop/node/wish/internal/input"
 )
 
 // FuzzRoomCount checks that a count does not depend on the order of its lines, and has one vote for each paper.
@@ -33,12 +34,12 @@ func FuzzRoomCount(f *testing.F) {
 }
 
 func readRoomCount(kind tally.Type, lines []string) (proposal.CountBody, error) {
-	r := ballotReader{proposal.Poll{Type: kind, Choices: make([]proposal.Choice, 3)}, []string{"Ana", "Bo", "Cy"}}
+	r := input.BallotReader{Poll: proposal.Poll{Type: kind, Choices: make([]proposal.Choice, 3)}, Names: []string{"Ana", "Bo", "Cy"}}
 	switch kind {
 	case tally.TypeSimple:
-		return SignCount{Totals: lines}.body(ballotReader{poll: proposal.Poll{Type: kind}})
+		return input.BallotReader{Poll: proposal.Poll{Type: kind}}.Count(input.Figures{Totals: lines})
 	case tally.TypeApprove:
-		return SignCount{Totals: lines, Voters: 9}.body(r)
+		return r.Count(input.Figures{Totals: lines, Voters: 9})
 	}
-	return SignCount{Papers: strings.Join(lines, "\n")}.body(r)
+	return r.Count(input.Figures{Papers: strings.Join(lines, "\n")})
 }

@@ -12,6 +12,7 @@ import (
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/desk"
+	"coop/node/wish/internal/input"
 )
 
 // DirectorVote is how one member of a board voted in the room.
@@ -36,7 +37,7 @@ func (w BoardVotes) named(a *Author, poll proposal.Poll, item proposal.Item) (al
 	case len(w.Papers) > 0 && len(w.Votes) > 0:
 		return nil, reason.New("board/papers")
 	case len(w.Papers) > 0:
-		return a.newBallotReader(poll).papers(w.Papers)
+		return a.newBallotReader(poll).BoardPapers(w.Papers)
 	case w.Confirm != "" && !parse.MatchesID(id, w.Confirm):
 		return nil, reason.New("room/not-waiting")
 	case w.Votes == nil:
@@ -44,14 +45,15 @@ func (w BoardVotes) named(a *Author, poll proposal.Poll, item proposal.Item) (al
 	}
 	for _, v := range w.Votes {
 		m, unknown := desk.FindMember(a.State, v.Director)
-		marks, err := a.newBallotReader(poll).marks(v.Choices)
+		marks, err := a.newBallotReader(poll).Marks(v.Choices)
 		if err := cmp.Or(unknown, err, a.checkSeated(poll.ID, m.ID)); err != nil {
 			return nil, err
 		}
 		if slices.ContainsFunc(all, func(o proposal.NamedVote) bool { return o.Director == m.ID }) {
 			return nil, reason.New("choice/twice", m.Name)
 		}
-		all = append(all, proposal.NamedVote{Director: m.ID, Marks: narrowMarks(marks), Reason: text.Line(v.Reason)})
+		all = append(all,
+			proposal.NamedVote{Director: m.ID, Marks: input.NarrowMarks(marks), Reason: text.Line(v.Reason)})
 	}
 	slices.SortFunc(all, func(x, y proposal.NamedVote) int { return x.Director.Compare(y.Director) })
 	return all, a.checkAgainstOwnBallots(poll, all)
@@ -112,34 +114,11 @@ func (a *Author) checkAgainstOwnBallots(poll proposal.Poll, votes []proposal.Nam
 	for _, named := range votes {
 		own, voted := a.State.Proposals.Voted(poll.ID, named.Director)
 		m := a.State.Proposals.MarkingOf(own)
-		if voted && !m.Lapsed && !slices.Equal(narrowMarks(m.Marks), named.Marks) {
+		if voted && !m.Lapsed && !slices.Equal(input.NarrowMarks(m.Marks), named.Marks) {
 			return reason.New("board/voted-in-app", named.Director)
 		}
 	}
 	return nil
-}
-
-// maxBoardPapers is more than any board has seats.
-const maxBoardPapers = 100
-
-// papers reads CHOICE=N as that many votes without a name. They are sorted, so that both officers sign the same.
-func (b ballotReader) papers(totals []string) (all []proposal.NamedVote, err error) {
-	for _, typed := range totals {
-		at := strings.LastIndex(typed, "=")
-		n, ok := parse.Int[int](typed[at+1:])
-		if at < 0 || !ok || n < 0 {
-			return nil, reason.New("room/total", typed[at+1:])
-		}
-		marks, err := b.marks([]string{typed[:at]})
-		if err != nil {
-			return nil, err
-		} else if n > maxBoardPapers-len(all) {
-			return nil, reason.New("room/cast", n, maxBoardPapers)
-		}
-		all = append(all, slices.Repeat([]proposal.NamedVote{{Marks: narrowMarks(marks)}}, n)...)
-	}
-	slices.SortFunc(all, func(x, y proposal.NamedVote) int { return slices.Compare(x.Marks, y.Marks) })
-	return all, nil
 }
 
 // WitnessCount confirms a count that demands have suspended, as a member who was in the room. As a director, it
@@ -176,23 +155,4 @@ func (a *Author) checkStillStanding(poll proposal.Poll, marks []int) error {
 		return nil
 	}
 	return reason.New("vote/stood-down", gone)
-}
-
-// opposedChoices reads "no" in an election as none of the candidates, and "yes" as the only one.
-func (b ballotReader) opposedChoices(choices []string) ([]string, error) {
-	unnamed := func(word string) func(string) bool {
-		return func(typed string) bool {
-			_, err := b.option(typed)
-			return err != nil && strings.EqualFold(typed, word)
-		}
-	}
-	switch {
-	case len(choices) > 1 && slices.ContainsFunc(choices, unnamed(noOption)):
-		return nil, reason.New("choice/none-alone")
-	case len(choices) == 1 && unnamed("no")(choices[0]):
-		return nil, nil
-	case len(choices) == 1 && len(b.names) == 1 && unnamed("yes")(choices[0]):
-		return []string{"#1"}, nil
-	}
-	return choices, nil
 }

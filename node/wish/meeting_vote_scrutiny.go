@@ -3,7 +3,6 @@ package wish
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -12,10 +11,9 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/tally"
-	"coop/crdt/tally/blt"
 	"coop/internal/edition"
-	"coop/internal/parse"
 	"coop/node/desk"
+	"coop/node/wish/internal/input"
 )
 
 // countersign signs what another scrutineer has signed in the record whose ID starts with typed.
@@ -160,47 +158,19 @@ func (w SignCount) Statements(a *Author) ([]Statement, error) {
 }
 
 // body returns the votes of the first round.
-func (w SignCount) body(r ballotReader) (b proposal.CountBody, err error) {
-	b = proposal.CountBody{
-		Poll: r.poll.ID, Revision: r.poll.Revision, OnPaper: w.OnPaper || w.Blank|w.Spoiled > 0, Voters: w.Voters,
-		None: w.None, Blank: w.Blank, Spoiled: w.Spoiled,
-	}
-	var votes []tally.Vote
-	switch ranked := r.poll.Type.Shape() == tally.Ranks; {
-	case ranked && w.BLT+w.Papers == "" && len(w.Totals) == 0 && w.None > 0: // every paper was for none
-		votes, b.None = []tally.Vote{{Copies: int(w.None)}}, 0
-	case ranked != (w.BLT+w.Papers != ""), ranked == (len(w.Totals) > 0 || !ranked && w.None > 0),
-		w.BLT != "" && w.Papers != "", (r.poll.Type == tally.TypeApprove) != (w.Voters > 0):
-		return b, reason.New("room/count-form")
-	case !ranked:
-		b.Totals, err = r.totals(w.Totals)
-		return b, err
-	case w.BLT != "":
-		var blank int64
-		votes, blank, err = r.papersInFile(w.BLT)
-		b.Blank = uint32(min(int64(b.Blank)+blank, 1<<31))
-	default:
-		votes, err = r.typedPapers(w.Papers)
-	}
-	// Sorting hides the order of the papers, and lets two scrutineers reach the same body independently.
-	slices.SortFunc(votes, func(a, b tally.Vote) int { return slices.Compare(a.Marks, b.Marks) })
-	for i, v := range votes {
-		if i == 0 || !slices.Equal(v.Marks, votes[i-1].Marks) {
-			b.Ranked = append(b.Ranked, proposal.RankedPaper{Marks: narrowMarks(v.Marks)})
-		}
-		copies := &b.Ranked[len(b.Ranked)-1].Copies
-		*copies = uint32(min(int64(*copies)+int64(v.Copies), 1<<31))
-	}
-	b.OnPaper = true
-	return b, err
+func (w SignCount) body(r input.BallotReader) (proposal.CountBody, error) {
+	return r.Count(input.Figures{
+		Totals: w.Totals, BLT: w.BLT, Papers: w.Papers, OnPaper: w.OnPaper,
+		Voters: w.Voters, None: w.None, Blank: w.Blank, Spoiled: w.Spoiled,
+	})
 }
 
 // breakTies adds the run-off and the lot to b, whose first round has the outcome first.
-func (w SignCount) breakTies(r ballotReader, b *proposal.CountBody, first tally.Outcome) error {
+func (w SignCount) breakTies(r input.BallotReader, b *proposal.CountBody, first tally.Outcome) error {
 	if b.Lot = w.Lot; w.Lot == 0 && len(first.Lots) > 0 {
 		return reason.New("room/needs-lot")
 	}
-	totals, err := r.totals(w.RunOff)
+	totals, err := r.Totals(w.RunOff)
 	if err != nil || len(w.RunOff) == 0 {
 		return err
 	}
@@ -212,78 +182,4 @@ func (w SignCount) breakTies(r ballotReader, b *proposal.CountBody, first tally.
 		}
 	}
 	return nil
-}
-
-// totals reads NAME=N for the answers of a motion, or else for the options.
-func (r ballotReader) totals(typed []string) ([]uint32, error) {
-	totals, seen := make([]uint32, cmp.Or(len(r.names), len(r.poll.Type.Answers()))), map[int]bool{}
-	for _, one := range typed {
-		at := strings.LastIndex(one, "=")
-		n, ok := parse.Int[int32](one[at+1:])
-		if at < 0 || !ok || n < 0 {
-			return nil, reason.New("room/total", one[at+1:])
-		}
-		var err error
-		marks := []int{0}
-		if len(r.names) == 0 {
-			marks, err = r.answer([]string{one[:at]})
-		} else {
-			marks[0], err = r.option(one[:at])
-		}
-		if err != nil {
-			return nil, err
-		} else if seen[marks[0]] {
-			return nil, reason.New("choice/twice", one[:at])
-		}
-		totals[marks[0]], seen[marks[0]] = uint32(n), true
-	}
-	return totals, nil
-}
-
-func (r ballotReader) typedPapers(lines string) (all []tally.Vote, err error) {
-	for i, line := range strings.Split(lines, "\n") {
-		numbers := strings.Fields(strings.ReplaceAll(line, ",", " "))
-		if len(numbers) == 0 {
-			continue
-		}
-		marks, err := r.marks(numbers)
-		if err != nil {
-			return nil, reason.New("room/paper", i+1, err)
-		}
-		all = append(all, tally.Vote{Marks: marks, Copies: 1})
-	}
-	return all, nil
-}
-
-// papersInFile reads a BLT file, whose candidates are matched by name. It counts the blank papers apart.
-func (r ballotReader) papersInFile(text string) (all []tally.Vote, blank int64, err error) {
-	file, err := blt.Parse(text)
-	if err == nil {
-		_, _, err = file.Contest(r.poll.Type)
-	}
-	if err != nil {
-		return nil, 0, err
-	}
-	for _, ballot := range file.Ballots {
-		var choices []string
-		for rank, equals := range ballot.Ranks {
-			for _, candidate := range equals {
-				choice := file.Candidates[candidate].Name
-				if r.poll.Type == tally.TypeRank {
-					choice += "=" + strconv.Itoa(rank+1)
-				}
-				choices = append(choices, choice)
-			}
-		}
-		marks, err := r.marks(choices)
-		if err != nil {
-			return nil, 0, reason.New("room/paper", ballot.Line, err)
-		}
-		if len(choices) == 0 {
-			blank += int64(ballot.Copies)
-		} else if ballot.Copies > 0 {
-			all = append(all, tally.Vote{Marks: marks, Copies: ballot.Copies})
-		}
-	}
-	return all, blank, nil
 }

@@ -14,6 +14,7 @@ import (
 	"coop/crdt/text"
 	"coop/internal/edition"
 	"coop/node/desk"
+	"coop/node/wish/internal/input"
 )
 
 // DefaultTop is the highest score, or the number of dots, of a poll that does not set it.
@@ -72,11 +73,11 @@ func (a *Author) readOption(o PollOption, t tally.Type) (c proposal.Choice, err 
 		o.Text, o.When = "", o.Text
 	}
 	if c.Text = text.Line(o.Text); o.When != "" {
-		if c.From, c.Until, err = parseSlot(o.When); err != nil {
+		if c.From, c.Until, err = input.Slot(o.When); err != nil {
 			return c, err
 		}
 		// Programs that lack these rules would show a whole day as a slot of 24 hours.
-		if from, until, isDay := parseWholeDay(o.When); isDay && edition.Of(a.State.People).Decisions.WholeDays {
+		if from, until, isDay := input.WholeDay(o.When); isDay && edition.Of(a.State.People).Decisions.WholeDays {
 			c.From, c.Until = from, until
 		}
 	}

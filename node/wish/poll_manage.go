@@ -10,6 +10,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/text"
 	"coop/node/desk"
+	"coop/node/wish/internal/input"
 )
 
 // findManaged returns a proposal for which the user may write a record of the given kind.
@@ -42,7 +43,7 @@ func (w ExtendProposal) Statements(a *Author) ([]Statement, error) {
 	case w.Days > 0:
 		b.ClosesAt = time.UnixMilli(max(p.ClosesAt, now)).AddDate(0, 0, w.Days).UnixMilli()
 	default:
-		if b.ClosesAt, err = parseDeadline(w.Closes); err == nil && b.ClosesAt <= now {
+		if b.ClosesAt, err = input.Deadline(w.Closes); err == nil && b.ClosesAt <= now {
 			err = reason.New("manage/not-later")
 		}
 	}

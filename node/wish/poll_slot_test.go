@@ -1,4 +1,4 @@
-package wish
+package wish_test
 
 import (
 	"testing"
@@ -7,6 +7,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/tally"
 	"coop/node/desk"
+	"coop/node/wish/internal/input"
 )
 
 func TestSlotReadsBackAsShown(t *testing.T) {
@@ -24,14 +25,14 @@ func TestSlotReadsBackAsShown(t *testing.T) {
 		"": {}, "Monday": {}, "2027-02-30": {}, "1/2/2027": {}, "2027-01-14 25:00": {}, "2027-01-14 20:00-18:00": {},
 		"2027-01-14 18:00-": {}, "1960-01-01": {},
 	} {
-		from, until, err := parseSlot(typed)
+		from, until, err := input.Slot(typed)
 		if got := [2]int64{from, until}; got != want || (err != nil) != (want[0] == 0) {
 			t.Errorf("%q: got %v, %v; want %v", typed, got, err, want)
 		}
 		if err != nil {
 			continue
 		}
-		if f, u, _ := parseSlot(desk.FormatSlot(from, until)); f != from || u != until {
+		if f, u, _ := input.Slot(desk.FormatSlot(from, until)); f != from || u != until {
 			t.Errorf("%q is shown as %q, which is another time", typed, desk.FormatSlot(from, until))
 		}
 	}
@@ -42,12 +43,12 @@ func FuzzChoices(f *testing.F) {
 	f.Add("#1=2", "2027-01-14 18:00-20:00")
 	f.Add("B", "=")
 	f.Fuzz(func(t *testing.T, first, second string) {
-		if from, until, err := parseSlot(first); err == nil && (from < 1 || until != 0 && until <= from) {
+		if from, until, err := input.Slot(first); err == nil && (from < 1 || until != 0 && until <= from) {
 			t.Errorf("%q: %d to %d", first, from, until)
 		}
 		for _, kind := range []tally.Type{tally.TypeApprove, tally.TypeScore, tally.TypeElect, tally.TypeTime} {
 			poll := proposal.Poll{Type: kind, Top: 5, Choices: []proposal.Choice{{Text: "A"}, {Text: "B"}}}
-			marks, err := ballotReader{poll, []string{"A", "B"}}.marks([]string{first, second})
+			marks, err := input.BallotReader{Poll: poll, Names: []string{"A", "B"}}.Marks([]string{first, second})
 			if err == nil && poll.CheckBallot(marks, "") != nil {
 				t.Errorf("%s %q %q: invalid marks %v", kind, first, second, marks)
 			}

@@ -15,7 +15,7 @@ func init() {
 }
 
 func importSlips(d *desk.Desk, file []byte, l sheet.Layout) (cents []int64, warns bool, err error) {
-	plan, err := wish.ReadSlips(wish.EnterSlips{Table: file, Layout: l}, &wish.Author{Desk: d})
+	plan, err := wish.EnterSlips{Table: file, Layout: l}.Plan(d)
 	for _, s := range plan.Slips {
 		cents = append(cents, s.Amount)
 	}

@@ -17,6 +17,7 @@ import (
 	"coop/node/nodetest"
 	"coop/node/pricelist"
 	"coop/node/sheet"
+	"coop/node/start"
 	"coop/node/statement"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -162,7 +163,9 @@ func workbookOf(t *testing.T, pairs ...string) string {
 func TestEveryImporterReadsTablesAlike(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
-	ana := coopWithRegister(t, "Zoë Müller", "Bo")
+	ana := nodetest.FoundWith(t, nodetest.NewStreet(), start.FoundAs{Name: "Willow Street", As: "Ana",
+		Units: []string{"euro"}, Bylaws: []string{"credit-limit/euro=2000"}}) // for the slips
+	addDeviceless(ana, "Zoë Müller", "Bo")
 	for _, im := range importers {
 		t.Run(im.name, func(t *testing.T) {
 			c := importerCheck{t, im, ana}

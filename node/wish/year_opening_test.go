@@ -14,7 +14,12 @@ import (
 
 // coopWithRegister returns the founder of a co-op in euro whose other members have no device.
 func coopWithRegister(t *testing.T, names ...string) *nodetest.House {
-	ana, file := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro"), "code,name,balance\n"
+	return addDeviceless(nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro"), names...)
+}
+
+// addDeviceless adds members without a device to the co-op of its only member, and returns her.
+func addDeviceless(ana *nodetest.House, names ...string) *nodetest.House {
+	file := "code,name,balance\n"
 	for i, name := range names {
 		file += fmt.Sprintf("R%d,%s,0\n", i, name)
 	}

@@ -1,4 +1,4 @@
-package desk
+package wording
 
 import (
 	"testing"
@@ -26,7 +26,7 @@ func TestWaitMessageCountsOnlyNeededTellers(t *testing.T) {
 		{1, 3, 2, reason.New("waits/some", others(2), 1)},
 		{2, 3, 3, reason.New("waits/some", others(3), 2)},
 	} {
-		if got := waitsFor(c.needs, c.tellers, others(c.others)); !got.Equal(*c.want) {
+		if got := WaitsFor(c.needs, c.tellers, others(c.others)); !got.Equal(*c.want) {
 			t.Errorf("%d of %d tellers: got %v, want %v", c.needs, c.tellers, got, c.want)
 		}
 	}

@@ -1,4 +1,4 @@
-package desk
+package wording
 
 import (
 	"strings"
@@ -16,7 +16,7 @@ func TestMentionsAreStoredAsIDs(t *testing.T) {
 		"@Bob": "@Bob", "info@bo.example": "info@bo.example", "https://a.example/@Bo": "https://a.example/@Bo",
 		"@Al": "@Al", "3 @ 2 @": "3 @ 2 @",
 	} {
-		if got := storeMentions(typed, mentionNames); got != ids.Replace(want) {
+		if got := StoreMentions(typed, mentionNames); got != ids.Replace(want) {
 			t.Errorf("%q became %q, want %q", typed, got, want)
 		}
 	}
@@ -29,7 +29,7 @@ func FuzzMentions(f *testing.F) {
 		if len(Mentioned(typed)) > 0 {
 			t.Skip("already stored")
 		}
-		shown := storeMentions(typed, mentionNames)
+		shown := StoreMentions(typed, mentionNames)
 		for _, id := range Mentioned(shown) {
 			shown = strings.ReplaceAll(shown, id.String(), mentionNames[id])
 		}

@@ -1,10 +1,14 @@
-package backup_test
+package start_test
 
 import (
 	"bytes"
 	"context"
+	"encoding/binary"
+	"errors"
+	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"coop/crdt/record"
@@ -13,9 +17,8 @@ import (
 	"coop/node/keys"
 	"coop/node/nodetest"
 	"coop/node/reminder"
+	"coop/sync/bundle"
 )
-
-func TestMain(m *testing.M) { nodetest.RunDir()(m.Run()) }
 
 func rootOf(t testing.TB, h *nodetest.House) *record.Private {
 	p, err := keys.ParsePhrase(h.Phrase())
@@ -25,7 +28,7 @@ func rootOf(t testing.TB, h *nodetest.House) *record.Private {
 	return p.Root()
 }
 
-func read(b []byte, root *record.Private) (backup.Held, error) {
+func readBackup(b []byte, root *record.Private) (backup.Held, error) {
 	return backup.Read(bytes.NewReader(b), root, backup.Into{})
 }
 
@@ -35,22 +38,22 @@ func TestAnyDamageIsDetected(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Offers("Soup")
 	whole, root := ana.Backup(), rootOf(t, ana)
-	held, err := read(whole, root)
+	held, err := readBackup(whole, root)
 	if err != nil || held.Person != "Ana" || held.CoopName != "Willow Street" || held.Records < 2 {
 		t.Fatalf("%+v, %v", held, err)
 	}
 	step := max(1, len(whole)/300)
 	for i := 0; i < len(whole); i += step {
-		if _, err := read(whole[:i], root); err == nil {
+		if _, err := readBackup(whole[:i], root); err == nil {
 			t.Errorf("the first %d of %d bytes are a backup", i, len(whole))
 		}
 		changed := bytes.Clone(whole)
 		changed[i] ^= 1
-		if _, err := read(changed, root); err == nil {
+		if _, err := readBackup(changed, root); err == nil {
 			t.Errorf("byte %d changed, and nobody noticed", i)
 		}
 	}
-	if _, err := read(append(bytes.Clone(whole), 0), root); err == nil {
+	if _, err := readBackup(append(bytes.Clone(whole), 0), root); err == nil {
 		t.Error("there is a byte behind the end")
 	}
 }
@@ -61,30 +64,50 @@ func TestBackupMustBeSignedByOwnDevice(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	root := rootOf(t, ana)
 	as := func(*backup.Home) {}
-	made, err := backup.Reseal(others[0].Backup(), rootOf(t, others[0]), root.Public(), backup.Version, as)
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, err = read(made, root)
+	_, err := readBackup(reseal(t, others[0], root, "1", as), root)
 	nodetest.Refuse(t, err, backup.Foreign)
-	_, err = read(ana.Backup(), rootOf(t, others[0]))
+	_, err = readBackup(ana.Backup(), rootOf(t, others[0]))
 	nodetest.Refuse(t, err, backup.OtherWords)
 
-	made, err = backup.Reseal(ana.Backup(), root, root.Public(), backup.Version, func(h *backup.Home) {
-		h.Network[0]++ // a different network from its co-op's
-	})
-	if err != nil {
-		t.Fatal(err)
+	if _, err := readBackup(reseal(t, ana, root, "1", as), root); err != nil {
+		t.Errorf("an unchanged backup is refused: %v", err)
 	}
-	_, err = read(made, root)
+	_, err = readBackup(reseal(t, ana, root, "1", func(h *backup.Home) {
+		h.Network[0]++ // a different network from its co-op's
+	}), root)
 	nodetest.Refuse(t, err, backup.Foreign)
 
-	later, err := backup.Reseal(ana.Backup(), root, root.Public(), "3", as)
-	if err != nil {
+	_, err = readBackup(reseal(t, ana, root, "3", as), root)
+	nodetest.Refuse(t, err, backup.OtherVersion)
+}
+
+// reseal returns a backup of h with another recipient or version, after applying edit to its first part.
+func reseal(t *testing.T, h *nodetest.House, to *record.Private, version string, edit func(*backup.Home)) []byte {
+	t.Helper()
+	opened := must[io.Reader](t)(bundle.Open(bytes.NewReader(h.Backup()), "", rootOf(t, h)))
+	_, parts, _ := bytes.Cut(must[[]byte](t)(io.ReadAll(opened)), []byte("\n"))
+	end := 4 + binary.BigEndian.Uint32(parts)
+	var first struct {
+		_     struct{} `cbor:",toarray"`
+		Kind  string
+		Value []byte
+	}
+	var home backup.Home
+	if err := errors.Join(record.Unmarshal(parts[4:end], &first), record.Unmarshal(first.Value, &home)); err != nil {
 		t.Fatal(err)
 	}
-	_, err = read(later, root)
-	nodetest.Refuse(t, err, backup.OtherVersion)
+	edit(&home)
+	first.Value = record.Marshal(home)
+	edited := record.Marshal(first)
+	head := binary.BigEndian.AppendUint32([]byte("coop/backup "+version+"\n"), uint32(len(edited)))
+
+	var out bytes.Buffer
+	w := must[io.WriteCloser](t)(bundle.Seal(&out, []record.Key{to.Public()}))
+	_, err := w.Write(slices.Concat(head, edited, parts[end:]))
+	if err := errors.Join(err, w.Close()); err != nil {
+		t.Fatal(err)
+	}
+	return out.Bytes()
 }
 
 // TestFileAppearsWholeAndOverwritesNothing checks that a backup file appears complete or not at all, and never

@@ -1,4 +1,4 @@
-package carry_test
+package start_test
 
 import (
 	"testing"

@@ -1,4 +1,4 @@
-package wish
+package input
 
 import (
 	"strings"
@@ -14,15 +14,15 @@ import (
 // is more likely a mistake.
 const maxOvernight = 16 * time.Hour
 
-// parseWholeDay parses a date without a time. See [proposal.WholeDay].
-func parseWholeDay(typed string) (from, until int64, ok bool) {
+// WholeDay parses a date without a time. See [proposal.WholeDay].
+func WholeDay(typed string) (from, until int64, ok bool) {
 	day, err := parse.Day(typed)
 	from, until = proposal.WholeDay(day.Date())
 	return from, until, err == nil && from > 0
 }
 
-// parseDeadline parses a moment to Unix milliseconds. A day alone means its last minute.
-func parseDeadline(typed string) (int64, error) {
+// Deadline parses a moment to Unix milliseconds. A day alone means its last minute.
+func Deadline(typed string) (int64, error) {
 	m, err := readPollTime(typed, reason.New("deadline/unreadable", typed))
 	return m.Deadline().UnixMilli(), err
 }
@@ -39,9 +39,9 @@ func readPollTime(typed string, unreadable *reason.Reason) (parse.Moment, error)
 // dayAndClocks matches a day and two times of day, such as "2027-01-14 18:00-20:00". Either time may be missing.
 var dayAndClocks = lazy.Regexp(`^(.+?) \pZ*(\d+:[\d:.,]+)?[\s\pZ]*-([^-]*)$`)
 
-// parseSlot parses a day or a time slot to Unix milliseconds. See [PollOption.When] for the forms. Without an end,
+// Slot parses a day or a time slot to Unix milliseconds. See wish.PollOption.When for the forms. Without an end,
 // until is 0.
-func parseSlot(typed string) (from, until int64, err error) {
+func Slot(typed string) (from, until int64, err error) {
 	start, end, hasEnd := strings.Cut(strings.ReplaceAll(strings.TrimSpace(typed), "–", "-"), "..")
 	endsAtClock := false
 	if m := dayAndClocks().FindStringSubmatch(start); m != nil && !hasEnd {

@@ -1,6 +1,6 @@
 //go:build unix
 
-package oracle
+package confine
 
 import (
 	"errors"
@@ -13,8 +13,8 @@ import (
 // maxMemoryBytes limits the child process. It is ended if it needs more.
 const maxMemoryBytes = 2 << 30
 
-// bound gives this process the lowest priority and limits its memory.
-func bound() error {
+// Self gives this process the lowest priority and limits its memory.
+func Self() error {
 	err := syscall.Setrlimit(syscall.RLIMIT_DATA, &syscall.Rlimit{Cur: maxMemoryBytes, Max: maxMemoryBytes})
 	if err != nil || runtime.GOOS == "darwin" { // macOS may refuse or ignore the limit
 		go func() {

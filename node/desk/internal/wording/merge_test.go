@@ -1,4 +1,4 @@
-package desk
+package wording
 
 import (
 	"strings"
@@ -17,7 +17,7 @@ func TestAmendmentsToDifferentParagraphsMerge(t *testing.T) {
 		{"A|b|c", "X|b|c", ""},
 		{"a|c", "a|B|c", ""},
 	} {
-		got, ok := mergeParagraphs(lines(base), lines(c.current), lines(c.proposed))
+		got, ok := MergeParagraphs(lines(base), lines(c.current), lines(c.proposed))
 		if got != lines(c.want) || ok != (c.want != "") {
 			t.Errorf("%s and %s: got %q (%v), want %s", c.current, c.proposed, got, ok, c.want)
 		}
@@ -29,7 +29,7 @@ func FuzzParagraphEdits(f *testing.F) {
 	f.Add("a\n\nb\n\nc", "b\n\na\nd")
 	f.Add("", "a\nb")
 	f.Fuzz(func(t *testing.T, base, current string) {
-		got, ok := mergeParagraphs(base, current, base)
+		got, ok := MergeParagraphs(base, current, base)
 		long := strings.Count(base, "\n") >= maxMergedParagraphs
 		if !long && (!ok || strings.TrimRight(got, "\n") != strings.TrimRight(current, "\n")) {
 			t.Errorf("got %q (%v), want %q", got, ok, current)

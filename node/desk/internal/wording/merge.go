@@ -1,4 +1,4 @@
-package desk
+package wording
 
 import (
 	"cmp"
@@ -15,9 +15,9 @@ type paragraphEdit struct {
 	with     []string
 }
 
-// mergeParagraphs applies the changes from base to proposed to the current text. It fails if both change one
+// MergeParagraphs applies the changes from base to proposed to the current text. It fails if both change one
 // paragraph in different ways. Each line is a paragraph, so that the entries of a list can be amended separately.
-func mergeParagraphs(base, current, proposed string) (merged string, ok bool) {
+func MergeParagraphs(base, current, proposed string) (merged string, ok bool) {
 	if current == base {
 		return proposed, true
 	}

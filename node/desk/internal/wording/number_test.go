@@ -1,4 +1,4 @@
-package desk
+package wording
 
 import "testing"
 
@@ -8,7 +8,7 @@ func TestWordingStatesAnAmount(t *testing.T) {
 		"Spend €12,000": false, "€11,200": false, "12.00": false, "1,200,000": false, "3,1200": false,
 		"Up to 1200.": true, "Fr.1200, at most": true,
 	} {
-		if got := statesNumber(text, 1200); got != want {
+		if got := StatesNumber(text, 1200); got != want {
 			t.Errorf("%q: got %v", text, got)
 		}
 	}

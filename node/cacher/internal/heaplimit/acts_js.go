@@ -1,0 +1,3 @@
+package heaplimit
+
+const maxActs = maxRecords // a browser cannot map the caches

@@ -1,0 +1,5 @@
+//go:build !js
+
+package heaplimit
+
+const maxActs = 3_000

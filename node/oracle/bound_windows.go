@@ -1,4 +1,0 @@
-package oracle
-
-// bound does nothing, because Automerge has no library for Windows.
-func bound() error { return nil }

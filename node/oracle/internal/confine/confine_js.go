@@ -1,0 +1,4 @@
+package confine
+
+// Self does nothing, because a browser starts no child process.
+func Self() error { return nil }

@@ -1,0 +1,4 @@
+package confine
+
+// Self does nothing, because Automerge has no library for Windows.
+func Self() error { return nil }

@@ -1,0 +1,2 @@
+// Package confine limits the resources of the process in which Automerge runs.
+package confine
