@@ -31,10 +31,7 @@ func (e Env) IsFinal(payment record.ID) bool {
 }
 
 // dayAt returns the valid day that is nearest to a time in Unix milliseconds, in UTC.
-func dayAt(millis int64) bank.Day {
-	const millisPerDay = 24 * 60 * 60 * 1000
-	return min(max(bank.Day(millis/millisPerDay), 1), bank.MaxDay)
-}
+func dayAt(millis int64) bank.Day { return max(bank.Day(ledger.DayAt(millis)), 1) }
 
 // period is the accounting period in which an act is confirmed. Without periods, it has the number 0 and all days.
 type period struct {
