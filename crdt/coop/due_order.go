@@ -20,9 +20,10 @@ func (c *Coop) awaitsRival(device record.Key, p proposal.Proposal, now time.Time
 	effectsOf := func(p proposal.Proposal) []proposal.Effect {
 		return proposal.AllEffects(p.Effects, s.PollOf(p.ID).Choices)
 	}
+	effects := effectsOf(p)
 	return slices.ContainsFunc(s.PollsOfMeeting(s.PollOf(p.ID).Meeting), func(id record.ID) bool {
 		o, _ := s.Proposals.Get(id)
-		if !s.Unclosed(id) || !overlap(effectsOf(p), effectsOf(o)) || o.Closable(c.People(), device) != nil {
+		if !s.Unclosed(id) || !overlap(effects, effectsOf(o)) || o.Closable(c.People(), device) != nil {
 			return false
 		}
 		concluded := c.concludedAt(id)
