@@ -278,11 +278,7 @@ func serveUpload[Q, A any](s *Server, r Taken[Q, A], f func(context.Context, Q, 
 // sendRows writes one row per line and flushes them to the client.
 func sendRows[A any](w http.ResponseWriter, rows []A) error {
 	for _, row := range rows {
-		b, err := marshalVersioned(row)
-		if err == nil {
-			_, err = w.Write(append(b, '\n'))
-		}
-		if err != nil {
+		if err := writeVersioned(w, row); err != nil {
 			return err
 		}
 	}
@@ -365,18 +361,28 @@ func (s *Server) do(ctx context.Context, w wish.Wish) (out Made, err error) {
 func (s *Server) respond(w http.ResponseWriter, out any, err error) {
 	w.Header().Set("Content-Type", "application/json")
 	if err == nil {
-		if err = json.NewEncoder(versionedWriter{w}).Encode(out); err != nil {
-			err = reason.New("answer/unencodable", err)
-		}
+		err = writeVersioned(w, out)
 	}
-	if err != nil {
+	if err != nil && !errors.Is(err, errClientGone) {
 		e := (*Error)(nil) // already rendered if it arose while reading the node
 		if !errors.As(err, &e) {
 			e = ErrorIn(err, s.speaker())
 		}
 		w.WriteHeader(httpStatus[e.Status])
-		_ = json.NewEncoder(versionedWriter{w}).Encode(map[string]*Error{"error": e}) // an Error always encodes
+		_ = writeVersioned(w, map[string]*Error{"error": e}) // an Error always encodes
 	}
+}
+
+var errClientGone = errors.New("the client has gone")
+
+// writeVersioned writes a response, which must be an object, as one line with "v" first. It writes nothing if out
+// cannot be encoded, and returns [errClientGone] if writing fails.
+func writeVersioned(w io.Writer, out any) error {
+	err := json.NewEncoder(versionedWriter{w}).Encode(out)
+	if err != nil && !errors.Is(err, errClientGone) {
+		return reason.New("answer/unencodable", err)
+	}
+	return err
 }
 
 // versionedWriter is like [Versioned], but does not copy a response, which can be large. It relies on a
@@ -384,18 +390,12 @@ func (s *Server) respond(w http.ResponseWriter, out any, err error) {
 type versionedWriter struct{ to io.Writer }
 
 func (w versionedWriter) Write(object []byte) (int, error) {
-	_, _ = w.to.Write(versionPrefix(object)) // fails only if the client has gone
-	_, _ = w.to.Write(EscapeDirection(object[1:]))
-	return len(object), nil
-}
-
-// marshalVersioned encodes a response, which must be an object, with "v" first.
-func marshalVersioned(out any) ([]byte, error) {
-	b, err := json.Marshal(out)
-	if err != nil {
-		return nil, reason.New("answer/unencodable", err)
+	for _, part := range [][]byte{versionPrefix(object), EscapeDirection(object[1:])} {
+		if _, err := w.to.Write(part); err != nil {
+			return 0, errClientGone
+		}
 	}
-	return Versioned(b), nil
+	return len(object), nil
 }
 
 // Versioned inserts the field "v" at the start of an encoded JSON object. It also applies [EscapeDirection].
