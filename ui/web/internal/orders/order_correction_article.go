@@ -55,15 +55,10 @@ func showOrderArticles(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 
 // postedArticle reads the form for an article. Fields that the form does not have stay as they are.
 func postedArticle(v *kit.Visit) wish.ArticleCorrection {
-	posted := func(name string) *string {
-		if !v.PostForm.Has(name) {
-			return nil
-		}
-		return new(v.Typed(name))
-	}
-	return wish.ArticleCorrection{Name: posted("name"), Measure: posted("measure"), Category: posted("category"),
-		Note: posted("note"), Weighed: new(v.Typed("per") == "kg"), Net: posted("net"), Deposit: posted("deposit"),
-		Tax: posted("tax"), Case: posted("case"), Step: posted("step"), WithTax: v.Typed("with-tax") != ""}
+	return wish.ArticleCorrection{Name: v.Edited("name"), Measure: v.Edited("measure"), Category: v.Edited("category"),
+		Note: v.Edited("note"), Net: v.Edited("net"), Deposit: v.Edited("deposit"), Tax: v.Edited("tax"),
+		Case: v.Edited("case"), Step: v.Edited("step"), Weighed: new(v.Typed("per") == "kg"),
+		WithTax: v.Typed("with-tax") != ""}
 }
 
 func amendmentOf(v *kit.Visit, c wish.ArticleCorrection) wish.AmendOrder {

@@ -50,19 +50,10 @@ func showCatalogueArticle(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 // saveCatalogueArticle saves only the fields that the user has changed, so that an old form undoes no newer edit.
 func saveCatalogueArticle(v *kit.Visit) (string, error) {
 	supplier, article := v.PathValue("id"), v.Query("article")
-	changed := func(field string) *string {
-		if article != "" && v.Typed(field) == v.Typed("was-"+field) {
-			return nil
-		}
-		return new(v.Typed(field))
-	}
-	f := wish.CatalogueFields{Code: changed("code"), Name: changed("name"), Measure: changed("measure"),
-		Category: changed("category"), Note: changed("note"), Price: changed("price"), Deposit: changed("deposit"),
-		Tax: changed("tax"), Case: changed("case"), Step: changed("step")}
-	if weighed := changed("weighed"); weighed != nil {
-		f.Weighed = new(*weighed != "")
-	}
-	if f.WithTax = v.Typed("with-tax") != ""; changed("with-tax") != nil || f.WithTax && f.Tax != nil {
+	f := wish.CatalogueFields{Code: v.Edited("code"), Name: v.Edited("name"), Measure: v.Edited("measure"),
+		Category: v.Edited("category"), Note: v.Edited("note"), Price: v.Edited("price"), Deposit: v.Edited("deposit"),
+		Tax: v.Edited("tax"), Case: v.Edited("case"), Step: v.Edited("step"), Weighed: v.EditedCheckbox("weighed")}
+	if f.WithTax = v.Typed("with-tax") != ""; v.EditedCheckbox("with-tax") != nil || f.WithTax && f.Tax != nil {
 		f.Price, f.Deposit = new(v.Typed("price")), new(v.Typed("deposit"))
 	}
 	f.DepositWithTax = f.WithTax
