@@ -33,22 +33,11 @@ func catchUp(d *desk.Desk, o order.Order) []Statement {
 func changeSince(d *desk.Desk, supplier record.ID, millis int64) (c CatalogueChange) {
 	before, touched := map[string]order.Article{}, map[string]bool{}
 	for r := range acceptedActs(d, order.KindCatalogue) {
-		set := func(code string, a order.Article) {
-			if key := order.CodeKey(code); r.Time > millis {
+		replayCatalogue(r, supplier, func(key string, a order.Article) {
+			if r.Time > millis {
 				touched[key] = true
 			} else {
 				before[key] = a
-			}
-		}
-		replayBody(r, func(b order.CatalogueBody) {
-			if b.Supplier != supplier {
-				return
-			}
-			for _, code := range b.Remove {
-				set(code, order.Article{})
-			}
-			for _, a := range b.Put {
-				set(a.Code, a)
 			}
 		})
 	}

@@ -64,7 +64,7 @@ func (h *articleHistory) replay() {
 	for r := range acceptedActs(h.desk, order.KindCatalogue, order.KindAmend, order.KindPrice) {
 		switch r.Kind {
 		case order.KindCatalogue:
-			replayBody(r, h.changeCatalogue)
+			replayCatalogue(r, h.order.Supplier, h.changeCatalogue)
 		case order.KindAmend:
 			replayBody(r, h.amend)
 		case order.KindPrice:
@@ -80,23 +80,28 @@ func replayBody[B any](r *record.Record, apply func(B)) {
 	}
 }
 
-func (h *articleHistory) changeCatalogue(b order.CatalogueBody) {
-	if b.Supplier != h.order.Supplier {
-		return
-	}
-	set := func(code string, a order.Article) {
-		if v := h.current[order.CodeKey(code)]; v != nil {
-			if !text.Same(v.catalogue.Name, a.Name) {
-				h.former[identityOf(v.catalogue)] = *v
-			}
-			v.catalogue = a
+// replayCatalogue calls set with the key of each code that a record changes in a supplier's catalogue. The article is
+// zero if the record removes it.
+func replayCatalogue(r *record.Record, supplier record.ID, set func(key string, a order.Article)) {
+	replayBody(r, func(b order.CatalogueBody) {
+		if b.Supplier != supplier {
+			return
 		}
-	}
-	for _, code := range b.Remove {
-		set(code, order.Article{})
-	}
-	for _, a := range b.Put {
-		set(a.Code, a)
+		for _, code := range b.Remove {
+			set(order.CodeKey(code), order.Article{})
+		}
+		for _, a := range b.Put {
+			set(order.CodeKey(a.Code), a)
+		}
+	})
+}
+
+func (h *articleHistory) changeCatalogue(key string, a order.Article) {
+	if v := h.current[key]; v != nil {
+		if !text.Same(v.catalogue.Name, a.Name) {
+			h.former[identityOf(v.catalogue)] = *v
+		}
+		v.catalogue = a
 	}
 }
 
