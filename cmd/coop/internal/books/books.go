@@ -87,42 +87,29 @@ func printUnsettled(t *cli.Terminal, all ...api.Unsettled) {
 		add := func(code, what, amount, unit string) {
 			rows = append(rows, []string{u.Who.Name, code, what, t.Number(amount), t.Unit(unit)})
 		}
+		addAll := func(code, what string, amounts []api.Amount) {
+			for _, a := range amounts {
+				add(code, what, a.Amount, a.Unit)
+			}
+		}
 		for _, b := range u.Balances {
 			add("balance", t.Tr("balance"), b.Balance, b.Unit)
 		}
 		for _, p := range u.Payments {
 			add("payment", t.Tr("pending payment %s", p.ID.Short()), p.Amount, p.Unit)
 		}
-		for _, a := range u.Committed {
-			add("reserved", t.Tr("reserved for deals and orders"), a.Amount, a.Unit)
-		}
-		for _, a := range u.PaidOut {
-			add("reserved", t.Tr("paid out by the bank, awaiting approval"), a.Amount, a.Unit)
-		}
-		for _, a := range u.Corrections {
-			add("correction", t.Tr("to be taken back by a correction"), a.Amount, a.Unit)
-		}
-		for _, a := range u.Pay {
-			add("pay", t.Tr("pay to transfer"), a.Amount, a.Unit)
-		}
+		addAll("reserved", t.Tr("reserved for deals and orders"), u.Committed)
+		addAll("reserved", t.Tr("paid out by the bank, awaiting approval"), u.PaidOut)
+		addAll("correction", t.Tr("to be taken back by a correction"), u.Corrections)
+		addAll("pay", t.Tr("pay to transfer"), u.Pay)
 		for _, p := range u.Slips {
 			add("unpaid-slip", t.Tr("unpaid slip or bill to %s", cli.Line(p.To.Name)), p.Amount, p.Unit)
 		}
-		for _, a := range u.MissedDues {
-			add("missed-dues", t.Tr("dues not charged before they left"), a.Amount, a.Unit)
-		}
-		for _, a := range u.Recovered {
-			add("recovered", t.Tr("repays a debt that was written off"), a.Amount, a.Unit)
-		}
-		for _, a := range u.Owed {
-			add("owed", t.Tr("still owed for orders"), a.Amount, a.Unit)
-		}
-		for _, a := range u.UnlistedPay {
-			add("unlisted-pay", t.Tr("gross pay not booked yet"), a.Amount, a.Unit)
-		}
-		for _, a := range u.Advances {
-			add("advance", t.Tr("outstanding advance"), a.Amount, a.Unit)
-		}
+		addAll("missed-dues", t.Tr("dues not charged before they left"), u.MissedDues)
+		addAll("recovered", t.Tr("repays a debt that was written off"), u.Recovered)
+		addAll("owed", t.Tr("still owed for orders"), u.Owed)
+		addAll("unlisted-pay", t.Tr("gross pay not booked yet"), u.UnlistedPay)
+		addAll("advance", t.Tr("outstanding advance"), u.Advances)
 		for _, h := range u.Shares {
 			add("shares", t.Tr("shares (%s)", h.Class), h.Value, h.Unit)
 		}
