@@ -3,6 +3,7 @@ package main_test
 import (
 	"context"
 	"encoding/json"
+	"flag"
 	"math/rand/v2"
 	"os"
 	"os/exec"
@@ -17,6 +18,8 @@ import (
 	"coop/node/wish"
 	"coop/ui/api"
 )
+
+var killSeed = flag.Uint64("seed", 1, "determines which running nodes the tests kill, and when")
 
 // newClusterDir returns a directory for several running nodes.
 func newClusterDir(t *testing.T) testDir {
@@ -67,7 +70,7 @@ func TestKilledNodesConvergeWithoutLoss(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	h := newClusterDir(t)
-	random := rand.New(rand.NewPCG(1, 0))
+	random := rand.New(rand.NewPCG(*killSeed, 0))
 	names := []string{"Ana", "Bo", "Chi", "Dee", "Eva"}
 	h.createCoop("Ana", 0)
 	running := map[string]*exec.Cmd{"Ana": h.startNode("Ana")}

@@ -278,7 +278,7 @@ const (
 
 // testKilled repeatedly kills a node that is writing at full speed.
 func (h testDir) testKilled() {
-	random := rand.New(rand.NewPCG(1, 0))
+	random := rand.New(rand.NewPCG(*killSeed, 0))
 	a, b := h.startPair()
 	var k ackedIDs
 	for round := range killRounds {
