@@ -3,58 +3,24 @@ package reconcile
 import (
 	"cmp"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	"coop/crdt/bank"
 	"coop/internal/edition"
+	"coop/node/reconcile/internal/cheque"
+	"coop/node/reconcile/internal/names"
 )
 
 // maxChequeDays is how long after its date a cheque can clear. Banks usually refuse one after six months.
 const maxChequeDays = 184
 
-// After only a comma or a dash, the number must not look like the start of a date.
-var chequeText = regexp.MustCompile(`(?i)\b(?:s?check|ch[eè]que|chq|chk|draft)` +
-	`(?:(?:[ .,:#–-]*(?:n[or°º]|number|paid|#)[ –-]*)?[ .:#]*0*(\d+)|[ ,–-]+0*(\d{3,})(?:[\s,:;)]|$))`)
-
-// chequeNumber returns the number in a text such as "Check #01042", or "".
-func chequeNumber(text string) string {
-	if found := chequeText.FindStringSubmatch(text); found != nil {
-		return cmp.Or(found[1], strings.TrimLeft(found[2], "0"))
-	}
-	return ""
-}
-
-var (
-	chequeWord = regexp.MustCompile(`(?i)\b(?:s?check|ch[eè]que|chq|chk)(?: paid)?\s*$`)
-	onlyNumber = regexp.MustCompile(`^\s*0*(\d{3,7})\s*$`)
-	loneNumber = regexp.MustCompile(`(?:^|\s)0*(\d{3,7})(?:\s|$)`)
-	otherMeans = regexp.MustCompile(`(?i)\b(?:card|pos|atm|ach|zelle|direct debit|standing order|transfer|sepa|` +
-		`vir|virement|prlv|prelevement|cb|carte|lastschrift|dauerauftrag|transferencia|bonifico|rf\d\d\w+)\b`)
-	otherMeansCode = regexp.MustCompile(`\b(?:DEB|DD|D/D|SO|S/O|STO|FPO|FPI|TFR|POS)\b`) // often in a column of its own
-	paidIn         = regexp.MustCompile(`(?i)\b(?:remise|rem|lodgement|einreichung|remesa)\b`)
-)
-
-// cheque returns the number of the cheque that a line pays, or "". It may be in a column of its own, or be the
-// line's whole text.
+// cheque returns the number of the cheque that a line pays, or "".
 func (l *Line) cheque() string {
 	if l.citedCheque != "" {
 		return l.citedCheque
 	}
-	if l.Key.Amount > 0 && paidIn.MatchString(l.Name+" "+l.Text) { // the number is that of the deposit
-		return ""
-	}
-	if found := onlyNumber.FindStringSubmatch(l.Name + " " + l.Text); found != nil && l.Key.Amount < 0 {
-		return strings.TrimLeft(found[1], "0")
-	}
-	number := chequeNumber(l.Name + " " + l.Text)
-	if number == "" && (chequeWord.MatchString(l.Name) || chequeWord.MatchString(l.Text)) {
-		if found := loneNumber.FindStringSubmatch(l.Searchable()); found != nil {
-			return found[1]
-		}
-	}
-	return number
+	return cheque.PaidBy(l.Line, l.Key.Amount)
 }
 
 // findCitedCheques marks the lines that have the amount and the number of a cheque that was entered by hand, whatever
@@ -74,9 +40,9 @@ func (p *planner) findCitedCheques() {
 		if written[l.Key.Amount] == nil || l.cheque() != "" {
 			continue
 		}
-		for word := range strings.FieldsSeq(spaced(l.Searchable())) {
+		for word := range strings.FieldsSeq(names.Spaced(l.Searchable())) {
 			number := strings.TrimLeft(word, "0")
-			if onlyNumber.MatchString(number) && slices.Contains(written[l.Key.Amount], number) {
+			if cheque.IsNumber(number) && slices.Contains(written[l.Key.Amount], number) {
 				l.citedCheque = number
 			}
 		}
@@ -89,8 +55,7 @@ func (p *planner) isOtherPayment(known bank.Line, l *Line) bool {
 	if written == "" || l.cheque() != "" {
 		return written != "" && written != l.cheque()
 	}
-	return l.typed.Separate || p.hasOtherCategory(known, l) || otherMeans.MatchString(l.Name+" "+l.Text) ||
-		otherMeansCode.MatchString(l.Searchable())
+	return l.typed.Separate || p.hasOtherCategory(known, l) || cheque.IsRuledOut(l.Line)
 }
 
 // contradictsCheque reports whether a line of the books is a cheque that was entered by hand, and its text or category
@@ -137,7 +102,7 @@ func (p *planner) importedAs(known bank.Line) *Line {
 // chequeOf returns the number in the description of a line of the books, or "".
 func (p *planner) chequeOf(known bank.Line) string {
 	set, _ := p.State.Attached.Get(p.purposeOf(known).Document)
-	return chequeNumber(set.Description)
+	return cheque.NumberIn(set.Description)
 }
 
 func (p *planner) isSameCheque(known bank.Line, l *Line) bool {
@@ -169,17 +134,17 @@ func (p *planner) unclearedCheques(day bank.Day, excess int64) (numbers []string
 
 // mayHaveCleared reports whether the file, or an import up to a day, has a line that could be a cheque. Deducting it
 // would then hide that it is booked twice.
-func (p *planner) mayHaveCleared(cheque bank.Line, last bank.Day) bool {
-	k, inFile := cheque.Key, map[bank.Key]bool{}
+func (p *planner) mayHaveCleared(written bank.Line, last bank.Day) bool {
+	k, inFile := written.Key, map[bank.Key]bool{}
 	for i := range p.Lines {
 		if l := &p.Lines[i]; l.Key.Amount == k.Amount && l.Key.Day >= k.Day {
-			if inFile[l.Key] = true; !p.isOtherPayment(cheque, l) {
+			if inFile[l.Key] = true; !p.isOtherPayment(written, l) {
 				return true
 			}
 		}
 	}
 	mayBeIt := func(l bank.Line) bool {
-		return !inFile[l.Key] && !p.wasTyped(l.Key) && !p.isOtherPayment(cheque, p.importedAs(l))
+		return !inFile[l.Key] && !p.wasTyped(l.Key) && !p.isOtherPayment(written, p.importedAs(l))
 	}
 	for k.N = 0; k.Day <= last; k.Day++ {
 		if slices.ContainsFunc(p.State.Bank.Alike(k), mayBeIt) {

@@ -11,6 +11,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
+	"coop/node/reconcile/internal/names"
 	"coop/node/statement"
 )
 
@@ -95,8 +96,8 @@ func (p *planner) isSharedName(l *Line) bool {
 	if l.Name == "" {
 		return false
 	}
-	return sameName(l.Name, p.State.People.Name) || sameLetters(l.Name, p.State.People.Name) ||
-		p.isParty(l.Other) && l.Name == p.soleName && !shareWord(l.Name, desk.NameOf(p.State, l.Other)) ||
+	return names.Same(l.Name, p.State.People.Name) || names.SameLetters(l.Name, p.State.People.Name) ||
+		p.isParty(l.Other) && l.Name == p.soleName && !names.ShareWord(l.Name, desk.NameOf(p.State, l.Other)) ||
 		p.State.People.Members.Has(l.Other) && len(p.membersNamed(l.Name)) > 1
 }
 
@@ -117,10 +118,10 @@ func (p *planner) doubtTopUp(l *Line) bool {
 	switch named := p.membersNamed(l.Text); {
 	case len(named) == 1 && named[0] != l.Other:
 		l.Doubt = reason.New("doubt/names-another", l.Other, named[0])
-		if !shareWord(l.Name, desk.NameOf(p.State, l.Other)) {
+		if !names.ShareWord(l.Name, desk.NameOf(p.State, l.Other)) {
 			l.Version, l.purpose = bank.Version{Other: named[0]}, nil
 		}
-	case len(l.Purpose().Split) == 0 && slices.ContainsFunc(nameWords(l.Text), isDonation):
+	case len(l.Purpose().Split) == 0 && slices.ContainsFunc(names.Words(l.Text), isDonation):
 		l.Doubt = reason.New("doubt/donation")
 	default:
 		return false

@@ -10,6 +10,7 @@ import (
 	"coop/crdt/record"
 	"coop/internal/edition"
 	"coop/node/desk"
+	"coop/node/reconcile/internal/names"
 	"coop/node/statement"
 )
 
@@ -24,7 +25,7 @@ type enteredInvoice struct {
 	unposted int64  // the part of total that is for orders in progress
 }
 
-func plainNumber(s string) string { return strings.ReplaceAll(spaced(s), " ", "") }
+func plainNumber(s string) string { return strings.ReplaceAll(names.Spaced(s), " ", "") }
 
 // enteredInvoices returns a supplier's latest invoices, newest first.
 func (m *Matcher) enteredInvoices(supplier record.ID) (all []enteredInvoice) {
@@ -73,7 +74,7 @@ func (m *Matcher) unpaidSums(supplier record.ID, entered []enteredInvoice) (sums
 
 // numbersIn returns everything in a line that could be an invoice number.
 func numbersIn(l statement.Line) map[string]bool {
-	words, numbers := strings.Fields(spaced(l.Text+" "+l.Reference)), map[string]bool{}
+	words, numbers := strings.Fields(names.Spaced(l.Text+" "+l.Reference)), map[string]bool{}
 	for i := range words {
 		for n := 1; n <= min(maxNumberWords, len(words)-i); n++ {
 			numbers[strings.Join(words[i:i+n], "")] = true
@@ -95,7 +96,7 @@ func (m *Matcher) cited(l statement.Line, amount int64) (record.ID, bool) {
 			}
 		}
 		if later != 0 && sum-later == -amount ||
-			sum != 0 && (sum == -amount || sum == amount && shareWord(l.Name+" "+l.Text, s.name)) {
+			sum != 0 && (sum == -amount || sum == amount && names.ShareWord(l.Name+" "+l.Text, s.name)) {
 			found = append(found, s.id)
 		}
 	}
@@ -121,7 +122,7 @@ func (m *Matcher) settled(l statement.Line, amount int64) (id record.ID, ok bool
 		if !s.isSettledBy(amount) {
 			continue
 		}
-		if cited, _ := m.cited(l, amount); cited == s.id || sameName(l.Name, s.name) {
+		if cited, _ := m.cited(l, amount); cited == s.id || names.Same(l.Name, s.name) {
 			if ok {
 				return record.ID{}, false
 			}

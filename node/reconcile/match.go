@@ -12,6 +12,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/record"
 	"coop/node/desk"
+	"coop/node/reconcile/internal/names"
 	"coop/node/statement"
 )
 
@@ -60,7 +61,7 @@ type Matcher struct {
 type supplier struct {
 	id       record.ID
 	name     string
-	words    string  // its name; see spaced
+	words    string  // its name; see names.Spaced
 	invoices []int64 // amounts that would settle its balance, or some of its recent invoices
 	entered  []enteredInvoice
 	owed     int64 // see [desk.OwedTo]
@@ -97,7 +98,7 @@ func NewMatcher(s *coop.State, unit string, memory Memory) *Matcher {
 			entered := m.enteredInvoices(id)
 			amounts := append(m.invoicesOf(id), m.unpaidSums(id, entered)...)
 			m.suppliers = append(m.suppliers,
-				supplier{id, o.Name, spaced(o.Name), amounts, entered, desk.OwedTo(s, unit, id)})
+				supplier{id, o.Name, names.Spaced(o.Name), amounts, entered, desk.OwedTo(s, unit, id)})
 		}
 	}
 	return m
@@ -191,10 +192,10 @@ func (m *Matcher) match(l statement.Line, amount int64) (v bank.Version, by Evid
 // a similar name makes it a guess, and another name makes it unknown.
 func (m *Matcher) sender(key, name string) (Sender, bool) {
 	s, known := m.senders[key]
-	if s.Name == "" || name == "" || sameName(s.Name, shortName(name)) {
+	if s.Name == "" || name == "" || names.Same(s.Name, shortName(name)) {
 		return s, known
 	}
-	if s.Inferred = true; !shareWord(s.Name, name) {
+	if s.Inferred = true; !names.ShareWord(s.Name, name) {
 		return Sender{}, false
 	}
 	return s, known
@@ -218,7 +219,7 @@ func (m *Matcher) referenced(l statement.Line) (person record.ID, ok bool) {
 // referencedInPart returns the only person whose reference a line has without its start or its end, or zero. Some
 // banks keep only 18 characters, including spaces, and those of New Zealand only 12.
 func (m *Matcher) referencedInPart(l statement.Line) (person record.ID) {
-	words := strings.Fields(strings.ToUpper(spaced(l.Searchable())))
+	words := strings.Fields(strings.ToUpper(names.Spaced(l.Searchable())))
 	for i, start := range words {
 		for next := i + 1; strings.HasPrefix(start, "RF") && len(start) < shortestCut && next < len(words); next++ {
 			start += words[next]
@@ -243,12 +244,12 @@ func (m *Matcher) invoiced(l statement.Line, amount int64) (id record.ID, cited,
 		return id, false, false
 	}
 	if id, ok := m.cited(l, amount); ok || amount > 0 {
-		return id, l.Name == "" || shareWord(l.Name, desk.NameOf(m.state, id)), ok
+		return id, l.Name == "" || names.ShareWord(l.Name, desk.NameOf(m.state, id)), ok
 	}
 	var named, owed []record.ID
-	words := spaced(l.Text)
+	words := names.Spaced(l.Text)
 	for _, s := range m.suppliers {
-		if sameName(l.Name, s.name) || l.Name == "" && s.words != "  " && strings.Contains(words, s.words) {
+		if names.Same(l.Name, s.name) || l.Name == "" && s.words != "  " && strings.Contains(words, s.words) {
 			named = append(named, s.id)
 		}
 		if l.Name == "" && slices.Contains(s.invoices, -amount) {

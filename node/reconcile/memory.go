@@ -9,6 +9,7 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/record"
 	"coop/crdt/text"
+	"coop/node/reconcile/internal/names"
 	"coop/node/statement"
 )
 
@@ -62,6 +63,8 @@ type Note struct {
 	BankDay bank.Day `json:"bank_day,omitempty"`
 }
 
+func shortName(name string) string { return text.Begin(name, maxNameLen) }
+
 func noteText(l statement.Line) string {
 	about := strings.Fields(l.Name + " " + l.Account + " " + cmp.Or(l.Text, l.Reference))
 	return text.Begin(strings.Join(about, " "), maxNoteLen)
@@ -94,7 +97,7 @@ func senderKey(l statement.Line) string {
 	switch {
 	case strings.Trim(l.Account, "0") != "":
 		return direction + l.Account
-	case l.Name != "" && !isKindOfPayment(l.Name):
+	case l.Name != "" && !names.IsKindOfPayment(l.Name):
 		return direction + " " + text.Fold(text.Begin(l.Name, maxNoteLen))
 	case l.Text != "":
 		return direction + textMark + text.Fold(text.Begin(l.Text, maxNoteLen))

@@ -4,11 +4,11 @@ import (
 	"slices"
 
 	"coop/crdt/record"
-	"coop/crdt/text"
 	"coop/node/desk"
+	"coop/node/reconcile/internal/names"
 )
 
-// memberName is a person with the [nameWords] of their name.
+// memberName is a person with the [names.Words] of their name.
 type memberName struct {
 	id    record.ID
 	words []string
@@ -23,14 +23,14 @@ func (p *planner) membersNamed(s string) (all []record.ID) {
 			if m.Gone() && p.State.People.Linked(m.ID) {
 				continue
 			}
-			for _, name := range [][]string{nameWords(m.Name), nameWords(respelled.Replace(text.Fold(m.Name)))} {
+			for _, name := range [][]string{names.Words(m.Name), names.Respelled(m.Name)} {
 				for _, word := range name {
 					p.memberNames[word] = append(p.memberNames[word], memberName{m.ID, name})
 				}
 			}
 		}
 	}
-	words := nameWords(s)
+	words := names.Words(s)
 	missing := func(w string) bool {
 		return !slices.Contains(words, w) && !slices.Contains(words, string([]rune(w)[0]))
 	}
@@ -60,7 +60,7 @@ func commonWords(a, b []string) []string {
 // partyName returns the name of a line's other party. If the bank gives none, it is that of the member in its text, or
 // the whole text if that has several.
 func (p *planner) partyName(l *Line) string {
-	if l.Name != "" && !isKindOfPayment(l.Name) {
+	if l.Name != "" && !names.IsKindOfPayment(l.Name) {
 		return l.Name
 	}
 	switch named := p.membersNamed(l.Text); len(named) {
@@ -75,11 +75,11 @@ func (p *planner) partyName(l *Line) string {
 // mayNameAnother reports whether a line's name leaves doubt that it is from a party.
 func (p *planner) mayNameAnother(party string, l *Line) bool {
 	name := p.partyName(l)
-	return otherName(party, name) || namesakes(party, name)
+	return names.Unrelated(party, name) || names.Namesakes(party, name)
 }
 
 // otherPerson reports whether two names have nothing in common, or are those of different members.
-func (p *planner) otherPerson(a, b string) bool { return otherName(a, b) || p.otherMembers(a, b) }
+func (p *planner) otherPerson(a, b string) bool { return names.Unrelated(a, b) || p.otherMembers(a, b) }
 
 // otherMembers reports whether each of two texts names one member, and not the same.
 func (p *planner) otherMembers(a, b string) bool {

@@ -11,6 +11,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
+	"coop/node/reconcile/internal/names"
 	"coop/node/statement"
 )
 
@@ -114,9 +115,9 @@ func (g group) number() {
 	for _, l := range g.lines {
 		signedFor[l.Other] = g.take(l, signedFor[l.Other])
 	}
-	g.numberByParty(sameName, includesName)
+	g.numberByParty(names.Same, names.Includes)
 	unsure := slices.DeleteFunc(slices.Clone(g.lines), func(l *Line) bool { return l.Key.N != 0 })
-	g.numberByParty(shareWord, shareInitial)
+	g.numberByParty(names.ShareWord, names.ShareInitial)
 	var assumed []string
 	for _, l := range unsure {
 		all = g.take(l, all)
@@ -167,7 +168,7 @@ const maxAssumedNames = 10
 func (g group) numberByParty(comparisons ...func(party, name string) bool) {
 	byName := map[string][]bank.Key{}
 	for _, known := range g.known {
-		if name := strings.Join(nameWords(g.unnotedParty(known.Key)), " "); name != "" {
+		if name := strings.Join(names.Words(g.unnotedParty(known.Key)), " "); name != "" {
 			byName[name] = append(byName[name], known.Key)
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/sale"
 	"coop/node/desk"
+	"coop/node/reconcile/internal/names"
 	"coop/node/statement"
 )
 
@@ -65,7 +66,7 @@ func (p *planner) completeReferences(l statement.Line) statement.Line {
 	if p.State.Sales.Sales.Len() == 0 {
 		return l
 	}
-	for word := range strings.FieldsSeq(strings.ToUpper(spaced(l.Searchable()))) {
+	for word := range strings.FieldsSeq(strings.ToUpper(names.Spaced(l.Searchable()))) {
 		if len(word) != shortestCut || !strings.HasPrefix(word, "RF") {
 			continue
 		}

@@ -12,6 +12,7 @@ import (
 	"coop/crdt/text"
 	"coop/internal/edition"
 	"coop/node/desk"
+	"coop/node/reconcile/internal/names"
 	"coop/node/statement"
 )
 
@@ -129,7 +130,7 @@ func (p *planner) suggestUnpaid(m *Matcher, l *Line) bool {
 		}
 		person, _ := m.referenced(l.Line)
 		return (u.Kind == "claim" || u.Kind == "balance") && p.State.People.Members.Has(u.Party) &&
-			(person == u.Party || shareWord(l.Name, desk.NameOf(p.State, u.Party)))
+			(person == u.Party || names.ShareWord(l.Name, desk.NameOf(p.State, u.Party)))
 	})
 	if i >= 0 {
 		l.Version, l.Evidence, l.Guess = bank.Version{Other: p.unpaid[i].Party}, byUnpaid, true
@@ -149,7 +150,7 @@ func (p *planner) mentionedAccount(l *Line) (id record.ID, ok bool) {
 			continue
 		}
 		short := " " + digits[len(digits)-ownDigits:] + " "
-		if strings.Contains(bare(l.Name+" "+l.Text), digits) || strings.Contains(spaced(l.Searchable()), short) {
+		if strings.Contains(bare(l.Name+" "+l.Text), digits) || strings.Contains(names.Spaced(l.Searchable()), short) {
 			id, found = account, found+1
 		}
 	}
@@ -158,9 +159,9 @@ func (p *planner) mentionedAccount(l *Line) (id record.ID, ok bool) {
 
 // namesParty reports whether a line has a name. A longer name may stand among other words, as in "From Elm Farm".
 func namesParty(l statement.Line, name string) bool {
-	wanted, words := nameWords(name), nameWords(cmp.Or(l.Name, l.Text))
+	wanted, words := names.Words(name), names.Words(cmp.Or(l.Name, l.Text))
 	missing := func(w string) bool { return !slices.Contains(words, w) }
-	return sameName(l.Name, name) || len(wanted) > 1 && !slices.ContainsFunc(wanted, missing)
+	return names.Same(l.Name, name) || len(wanted) > 1 && !slices.ContainsFunc(wanted, missing)
 }
 
 // describe gives a new line the other party's name as its description, and the bank's text if that is wanted. Members,

@@ -10,6 +10,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
+	"coop/node/reconcile/internal/names"
 )
 
 // suggestWage gives a line to the account of pay whose transfer has its amount. It is a guess unless the line has one
@@ -26,9 +27,9 @@ func (p *planner) suggestWage(m *Matcher, l *Line) bool {
 		debt, _ := p.State.Wages.Debts.Get(u.ID)
 		worker, isWorker := p.State.People.Members.Get(debt.Worker)
 		switch person, _ := m.referenced(l.Line); {
-		case l.Other == u.Party && !l.Guess, isWorker && (person == worker.ID || sameName(l.Name, worker.Name)):
+		case l.Other == u.Party && !l.Guess, isWorker && (person == worker.ID || names.Same(l.Name, worker.Name)):
 			sure = append(sure, u.Party)
-		case l.Other == u.Party, isWorker && shareWord(cmp.Or(l.Name, l.Text), worker.Name),
+		case l.Other == u.Party, isWorker && names.ShareWord(cmp.Or(l.Name, l.Text), worker.Name),
 			!isWorker && (l.Evidence == "" || p.State.Ledger.IsFund(p.State.People, l.Other)):
 			likely = append(likely, u.Party)
 		}

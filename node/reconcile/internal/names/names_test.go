@@ -1,4 +1,4 @@
-package reconcile
+package names
 
 import "testing"
 
@@ -7,7 +7,7 @@ func TestBanksSpellingsOfANameAreRecognized(t *testing.T) {
 		"T DARCY": "T. D'Arcy", "T D ARCY": "T. D’Arcy", "J NUNEZ": "José Núñez", "MUELLER Z": "Zoë Müller",
 		"A MEIERWEISS": "Ana Meier-Weiß",
 	} {
-		if !shareWord(written, name) || shareWord(written, "T. D. Jones") {
+		if !ShareWord(written, name) || ShareWord(written, "T. D. Jones") {
 			t.Errorf("%q does not suggest only %q", written, name)
 		}
 	}
@@ -15,7 +15,7 @@ func TestBanksSpellingsOfANameAreRecognized(t *testing.T) {
 
 func TestVowelSignsTellNamesApart(t *testing.T) {
 	for a, b := range map[string]string{"बल": "बेल", "टंक": "टेक", "राम": "रीमा", "कमल": "कमला"} {
-		if sameName(a, b) || shareWord(a, b) || !sameName(b+" पुन", "पुन "+b) {
+		if Same(a, b) || ShareWord(a, b) || !Same(b+" पुन", "पुन "+b) {
 			t.Errorf("%q and %q are not read as two whole names", a, b)
 		}
 	}
