@@ -16,11 +16,8 @@ import (
 	"github.com/gofrs/flock"
 )
 
-// The releases that introduced each storage format.
-const (
-	Format0 = "3a2c32c"
-	Format1 = "c589dc5"
-)
+// Format0 is the release that introduced storage format 0.
+const Format0 = "3a2c32c"
 
 // ErrNoHistory means that the source tree is not a full git clone, so earlier
 // releases are unavailable.

@@ -6,7 +6,6 @@ import "slices"
 const (
 	opNop       = 0x01
 	opBlock     = 0x02
-	opLoop      = 0x03
 	opIf        = 0x04
 	opEnd       = 0x0b
 	opBr        = 0x0c
