@@ -8,10 +8,11 @@ import (
 	"testing"
 
 	"coop/crdt/coop"
+	"coop/crdt/table"
 )
 
-// A command copies the state for its trial, for rolling back, for the provisional layer and for readers. The cost of a
-// copy must not grow by more than a few words with each table.
+// A command copies the state for its trial, for the provisional layer and for readers. Each table may add only its
+// field and a head of two words to a copy.
 func TestCopyOfStateIsCheap(t *testing.T) {
 	_, desks := foundUpgraded(t, "Ana")
 	c, device := desks[0].c, desks[0].device()
@@ -23,9 +24,11 @@ func TestCopyOfStateIsCheap(t *testing.T) {
 	bytes := (after.TotalAlloc - before.TotalAlloc) / runs
 	t.Logf("a trial begins with %v allocations of %d bytes", allocations, bytes)
 	tables := countTables(reflect.TypeFor[coop.Acts]())
-	padding := 8 * (uint64(cap(slices.Grow([]*int(nil), int(tables)))) - tables) // up to the allocator's size class
-	if allocations > 3 || bytes-padding > 1<<10+16*tables {
-		t.Errorf("that is more than 3 allocations, or than 1 KiB and two words for each of %d tables", tables)
+	allocated := func(n uint64) uint64 { return uint64(cap(slices.Grow([]byte(nil), int(n)))) } // the size class
+	const trial, otherFields, head = 128, 1 << 10, 16
+	field := uint64(reflect.TypeFor[table.Index]().Size())
+	if limit := trial + allocated(otherFields+field*tables) + allocated(head*tables); allocations > 3 || bytes > limit {
+		t.Errorf("that is more than 3 allocations, or than %d bytes for %d tables", limit, tables)
 	}
 }
 
