@@ -84,9 +84,17 @@ func TestOpenBusinessSurvivesAdoptingRules4(t *testing.T) {
 func TestOpenBusinessSurvivesAdoptingRules5(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
-	const release05 = "e1b0c19"
-	current := currentProgram(t)
-	s := tellFifth(newLabWithMaxUpdated(t, releasedProgram(t, release05), current), current)
+	adoptRules5(t, latestRelease(t), currentProgram(t))
+	t.Run(release05, func(t *testing.T) {
+		tier.Repetition(t)
+		adoptRules5(t, releasedProgram(t, release05), currentProgram(t))
+	})
+}
+
+const release05 = "e1b0c19"
+
+func adoptRules5(t *testing.T, released, current string) {
+	s := tellFifth(newLabWithMaxUpdated(t, released, current), current)
 	for query, want := range map[string]string{
 		"rules status": "5", "balances.0.balance ledger show Eva": "-6.00", "balances.0.balance ledger show Max": "6.00",
 	} {

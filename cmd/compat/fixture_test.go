@@ -52,7 +52,7 @@ func checksum(b []byte) string { return fmt.Sprintf("%x", sha256.Sum256(b)) }
 
 // pinnedReleases returns the commits that have a fixture, oldest first. It
 // fails if a fixture or a frozen story was edited.
-func pinnedReleases(t *testing.T) (commits []string) {
+func pinnedReleases(t testing.TB) (commits []string) {
 	t.Helper()
 	for line := range strings.Lines(string(readFile(t, indexFile))) {
 		commit, _, _ := strings.Cut(line, " ")
@@ -68,7 +68,7 @@ func pinnedReleases(t *testing.T) (commits []string) {
 }
 
 // indexLine returns the line of [indexFile] for a release's files as they are now.
-func indexLine(t *testing.T, commit string) string {
+func indexLine(t testing.TB, commit string) string {
 	var story []byte
 	for _, file := range storyFiles(t, storyDir(commit)) {
 		story = append(story, readFile(t, file)...)
@@ -80,7 +80,7 @@ func indexLine(t *testing.T, commit string) string {
 func storyDir(commit string) string { return filepath.Join(fixtureDir, commit, "story") }
 
 // storyFiles returns the paths of the story's files in a folder, sorted by name.
-func storyFiles(t *testing.T, dir string) []string {
+func storyFiles(t testing.TB, dir string) []string {
 	files, err := filepath.Glob(filepath.Join(dir, "story*_test.go"))
 	check(t, err)
 	return files
@@ -93,7 +93,7 @@ func readFile(t testing.TB, path string) []byte {
 	return b
 }
 
-func readFixture(t *testing.T, commit string) []byte {
+func readFixture(t testing.TB, commit string) []byte {
 	return readFile(t, filepath.Join(fixtureDir, commit, fixtureFile))
 }
 

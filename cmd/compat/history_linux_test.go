@@ -19,18 +19,23 @@ var historyDir = flag.String("history", "", "keep the data folders of BenchmarkT
 
 var previousProgram = flag.String("previous", "", "an optimized build of the previous release, for BenchmarkTargetHistory")
 
-// BenchmarkTargetHistory measures what members feel in a co-op that is five years old. Release 0.5 and this program
-// get the same records under rules 4, and this program also those of the latest rules.
+// BenchmarkTargetHistory measures what members feel in a co-op that is five years old. The previous release and this
+// program get the same records, and this program also those of the latest rules if these are newer.
 func BenchmarkTargetHistory(b *testing.B) {
 	previous := *previousProgram
 	if previous == "" {
-		previous = releasedProgram(b, "e1b0c19")
+		previous = latestRelease(b)
 	}
-	kept := cmp.Or(*historyDir, b.TempDir())
-	for _, c := range []struct {
+	type contender struct {
 		name, program string
 		rules         int64
-	}{{"0.5", previous, 4}, {"rules-4", currentProgram(b), 4}, {"latest", currentProgram(b), member.Rules}} {
+	}
+	kept, rules := cmp.Or(*historyDir, b.TempDir()), int64(latestRules(b, previous))
+	contenders := []contender{{"previous", previous, rules}, {"current", currentProgram(b), rules}}
+	if rules < member.Rules {
+		contenders = append(contenders, contender{"latest-rules", currentProgram(b), member.Rules})
+	}
+	for _, c := range contenders {
 		b.Run(c.name, func(b *testing.B) {
 			source := filepath.Join(kept, fmt.Sprint("rules-", c.rules))
 			if _, err := os.Stat(source); err != nil {

@@ -79,7 +79,7 @@ func releasedProgram(t testing.TB, commit string) string {
 }
 
 // latestRelease returns the path of the program that was pinned last.
-func latestRelease(t *testing.T) string {
+func latestRelease(t testing.TB) string {
 	t.Helper()
 	all := pinnedReleases(t)
 	return releasedProgram(t, all[len(all)-1])
