@@ -3,7 +3,7 @@ package compat
 import "strings"
 
 // correctedAnswers lists the values that a release's routes gave wrongly for a fixture, each with the right one.
-// CHANGELOG.md has them among the corrected results.
+// docs/reference/releases.md has them among the corrected results.
 var correctedAnswers = []struct{ home, route, was, is string }{
 	// The first period was closed early, and seven later payments are dated in it.
 	{thirdFolder + "eva", "/v2/report", `"turnover":"22.50","payments":8,`, `"turnover":"42.50","payments":15,`},

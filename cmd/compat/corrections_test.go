@@ -17,7 +17,7 @@ type correction struct {
 	needed  bool       // whether the story has run into it
 }
 
-// corrections lists the only differences that a frozen story may meet. CHANGELOG.md explains each.
+// corrections lists the only differences that a frozen story may meet. docs/reference/releases.md explains each.
 var corrections = []*correction{
 	{release: "056cc02", command: "period close 1 --early", code: "period/not-begun", instead: closeCurrentPeriod},
 	{release: "89b9a16", wait: "the delivery is overdue", code: "clock/set-back"},
@@ -72,9 +72,9 @@ func checkCorrectionsWereNeeded(t *testing.T) {
 	}
 }
 
-func TestCorrectionsAreInTheChangelog(t *testing.T) {
+func TestCorrectionsAreDocumented(t *testing.T) {
 	list := ""
-	for section := range strings.SplitSeq(string(readFile(t, "../../CHANGELOG.md")), "\n#") {
+	for section := range strings.SplitSeq(string(readFile(t, "../../docs/reference/releases.md")), "\n#") {
 		if strings.HasPrefix(section, "## Corrected results in ") {
 			list += section
 		}

@@ -71,7 +71,7 @@ func manual(t *testing.T) map[string]string {
 }
 
 func TestOnlyUpgradingDescribesOlderVersions(t *testing.T) {
-	const upgrading = "docs/admin/upgrading.md"
+	const upgrading, releases = "docs/admin/upgrading.md", "docs/reference/releases.md"
 	pages := manual(t)
 	for pattern, alsoIn := range map[string][]string{
 		`(?i)\brules,? (in |older than )?(version )?\d|version \d of the rules|(with|under|on) (older|earlier) rules`: nil,
@@ -83,8 +83,9 @@ func TestOnlyUpgradingDescribesOlderVersions(t *testing.T) {
 			t.Errorf("%s matches nothing in %s", pattern, upgrading)
 		}
 		for doc, text := range pages {
-			if found := version.FindString(text); found != "" && doc != upgrading && !slices.Contains(alsoIn, doc) {
-				t.Errorf("%s has %q: say what differs between versions in CHANGELOG.md", doc, found)
+			allowed := doc == upgrading || doc == releases || slices.Contains(alsoIn, doc)
+			if found := version.FindString(text); found != "" && !allowed {
+				t.Errorf("%s has %q: say what differs between versions in %s", doc, found, releases)
 			}
 		}
 	}
