@@ -102,6 +102,7 @@ func TestCaveatsHaveOnePlace(t *testing.T) {
 		"never run on":     "docs/admin/install.md",
 		"tax invoices":     "docs/limitations.md",
 		"card payments":    "docs/limitations.md",
+		"post-quantum":     "docs/limitations.md",
 	} {
 		if !strings.Contains(strings.ToLower(pages[place]), caveat) {
 			t.Errorf("%s does not say %q", place, caveat)
