@@ -1,9 +1,12 @@
 package compat
 
 import (
+	"bytes"
 	"flag"
+	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -32,7 +35,11 @@ func TestReleasedStoriesStillRun(t *testing.T) {
 	self := t.Name()
 	programs := []string{currentProgram(t), backdatedCurrentProgram(t), slowCurrentProgram(t, laterDays*day),
 		fastProgram(t)}
-	for _, commit := range pinnedReleases(t) {
+	commits := pinnedReleases(t)
+	for i, commit := range commits {
+		if i+1 < len(commits) && isPlayedBy(t, commit, commits[i+1]) {
+			continue
+		}
 		t.Run(commit, func(t *testing.T) {
 			t.Parallel()
 			args := append([]string{"-test.v", "-test.run=^" + self + "$", "-frozen", commit}, programs...)
@@ -41,6 +48,39 @@ func TestReleasedStoriesStillRun(t *testing.T) {
 				t.Errorf("the story in %s failed: %v\n%s", storyDir(commit), err, out)
 			}
 		})
+	}
+}
+
+// storyList is the file of a story that only calls its parts.
+const storyList = "story_all_test.go"
+
+// partCall matches a call such as tellThird(newLab(t, only(program)), program).
+var partCall = regexp.MustCompile(`tell\w*\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\)`)
+
+// isPlayedBy reports whether the story of a later release runs all the code of an earlier one, unchanged.
+func isPlayedBy(t *testing.T, earlier, later string) bool {
+	for _, file := range storyFiles(t, storyDir(earlier)) {
+		own := readFile(t, file)
+		other, _ := os.ReadFile(filepath.Join(storyDir(later), filepath.Base(file))) // a missing file differs
+		if filepath.Base(file) != storyList && !bytes.Equal(own, other) {
+			return false
+		}
+		for _, call := range partCall.FindAll(own, -1) {
+			if !bytes.Contains(other, call) {
+				return false
+			}
+		}
+	}
+	return !slices.ContainsFunc(corrections, func(c *correction) bool { return c.release == earlier })
+}
+
+func TestOnlyAStoryThatIsRepeatedWholeIsLeftOut(t *testing.T) {
+	for releases, want := range map[[2]string]bool{
+		{"e1b0c19", "01634de"}: true, {"01634de", "e1b0c19"}: false, {"c589dc5", "056cc02"}: false,
+	} {
+		if got := isPlayedBy(t, releases[0], releases[1]); got != want {
+			t.Errorf("isPlayedBy(%s) = %v", releases, got)
+		}
 	}
 }
 
