@@ -8,6 +8,9 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"io"
+	"net"
+	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -275,18 +278,49 @@ func (l *lab) retryUntil(what string, done func() bool) {
 	}
 }
 
-// settle waits until all running nodes have the same state, with nothing pending.
+// settle waits until all running nodes have the same state twice in a row, with nothing pending.
 func (l *lab) settle() {
 	l.t.Helper()
+	agreed := ""
 	l.await("the nodes agree", func() bool {
-		digests := map[string]bool{}
-		for home := range l.running {
-			status := l.try(home, "status", "--full", "--json").Stdout
-			digests[lookup(status, "full.digest")] = true
-			if lookup(status, "provisional") != "0" || len(digests) > 1 {
-				return false
-			}
-		}
-		return !digests[""]
+		before := agreed
+		agreed = l.commonDigest()
+		return len(l.running) == 0 || agreed != "" && agreed == before
 	})
+}
+
+// commonDigest returns the digest of all running nodes, or "" if they differ or have something pending.
+func (l *lab) commonDigest() (digest string) {
+	for home := range l.running {
+		status := l.fullStatus(home)
+		own := lookup(status, "full.digest")
+		if own == "" || lookup(status, "provisional") != "0" || digest != "" && own != digest {
+			return ""
+		}
+		digest = own
+	}
+	return digest
+}
+
+// fullStatus returns what "coop status --full --json" prints. Stories ask after every step, so it avoids starting a
+// process if the node's socket answers.
+func (l *lab) fullStatus(home string) string {
+	client := l.apiClient(home)
+	defer client.CloseIdleConnections()
+	if resp, err := client.Get("http://coop/v2/status?full=true"); err == nil {
+		defer resp.Body.Close()
+		if body, err := io.ReadAll(resp.Body); err == nil && resp.StatusCode == http.StatusOK {
+			return string(body)
+		}
+	}
+	return l.try(home, "status", "--full", "--json").Stdout
+}
+
+// apiClient returns a client for the socket of a running node.
+func (l *lab) apiClient(home string) *http.Client {
+	return &http.Client{Timeout: maxWait, Transport: &http.Transport{
+		DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) {
+			return new(net.Dialer).DialContext(ctx, "unix", l.path(home+"/node.sock"))
+		},
+	}}
 }

@@ -2,12 +2,10 @@ package compat
 
 import (
 	"bytes"
-	"context"
 	"encoding/base64"
 	"encoding/json"
 	"io"
 	"maps"
-	"net"
 	"net/http"
 	"net/http/cookiejar"
 	"path/filepath"
@@ -143,15 +141,6 @@ func askRoutes(l *lab, home, source string, ids []string) map[string]response {
 		}
 	}
 	return responses
-}
-
-// apiClient returns a client for the socket of a running node.
-func (l *lab) apiClient(home string) *http.Client {
-	return &http.Client{Timeout: maxWait, Transport: &http.Transport{
-		DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) {
-			return new(net.Dialer).DialContext(ctx, "unix", l.path(home+"/node.sock"))
-		},
-	}}
 }
 
 func (l *lab) query(client *http.Client, route string) response {
