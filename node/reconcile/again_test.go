@@ -59,11 +59,11 @@ func TestOneChoiceMakesACategoryAGuess(t *testing.T) {
 		in.Details = map[int]reconcile.Details{1: {Category: c[0]}}
 		b.learn(&m, in)
 		b.sign(b.bo, in)
-		next := linesOf(named("Hall", line(20, -12, "")))
+		next := linesOf(named("Hall", line(20, -10, "")), named("Hall", line(21, -12, "")))
 		next.Memory = m
 		b.expect(b.ana, next, func(l reconcile.Line) any {
 			return fmt.Sprint(l.Purpose().Split[0].Category, " ", l.Guess)
-		}, c[1])
+		}, c[1]+", "+c[0]+" true") // a new amount is always a guess
 	}
 }
 

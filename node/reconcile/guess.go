@@ -55,12 +55,11 @@ func (p *planner) doubtPayout(m *Matcher, l *Line) {
 	if l.Evidence != BySender || l.Key.Amount > 0 || !p.State.People.Members.Has(l.Other) || p.isOwed(l) {
 		return
 	}
-	sender := senderKey(l.Line)
-	history := p.history[sender]
+	history := p.history[l.sender]
 	isSpending := func(k bank.Key) bool { return p.State.Ledger.IsFund(p.State.People, p.useOf(k).other) }
 	switch i := slices.IndexFunc(history, isSpending); {
 	case i >= 0:
-		l.Other, l.Guess, p.latest[sender] = p.useOf(history[i]).other, true, [2]bank.Key{history[i]}
+		l.Other, l.Guess, p.latest[l.sender] = p.useOf(history[i]).other, true, [2]bank.Key{history[i]}
 	case len(history) > 0 && len(p.State.Bank.PurposeOf(history[0]).Pays) > 0:
 		l.Other, l.Guess, l.Evidence = m.suspense, false, ""
 	default:
@@ -71,7 +70,7 @@ func (p *planner) doubtPayout(m *Matcher, l *Line) {
 // doubtSender makes a remembered sender a guess if they have had several purposes, or if the line would settle their
 // account and fits nothing that is owed. An invoice number removes both doubts.
 func (p *planner) doubtSender(m *Matcher, l *Line) {
-	if l.Evidence != BySender || len(m.citedDebts(l)) > 0 {
+	if l.Evidence != BySender || l.isTie() || len(m.citedDebts(l)) > 0 {
 		return
 	}
 	if l.Key.Amount > 0 && p.State.People.Members.Has(l.Other) && p.doubtTopUp(l) {
@@ -85,7 +84,7 @@ func (p *planner) doubtSender(m *Matcher, l *Line) {
 		l.Guess, l.Doubt = true, reason.New("doubt/nothing-owed", l.Other)
 	case l.Account == "" && p.isSharedName(l):
 		l.Guess, l.Doubt = true, reason.New("doubt/shared-name", l.Name)
-	case p.hasSeveralUses(m, senderKey(l.Line)):
+	case p.hasSeveralUses(m, l.sender):
 		l.Guess, l.Doubt = true, reason.New("doubt/several-purposes")
 	}
 }
@@ -96,8 +95,8 @@ func (p *planner) isSharedName(l *Line) bool {
 	if l.Name == "" {
 		return false
 	}
-	return names.Same(l.Name, p.State.People.Name) || names.SameLetters(l.Name, p.State.People.Name) ||
-		p.isParty(l.Other) && l.Name == p.soleName && !names.ShareWord(l.Name, desk.NameOf(p.State, l.Other)) ||
+	return names.Compare(l.Name, p.State.People.Name) == names.Same ||
+		p.isParty(l.Other) && l.Name == p.soleName && p.fitOf(l.Other, l.Name) < names.Shared ||
 		p.State.People.Members.Has(l.Other) && len(p.membersNamed(l.Name)) > 1
 }
 
@@ -118,7 +117,7 @@ func (p *planner) doubtTopUp(l *Line) bool {
 	switch named := p.membersNamed(l.Text); {
 	case len(named) == 1 && named[0] != l.Other:
 		l.Doubt = reason.New("doubt/names-another", l.Other, named[0])
-		if !names.ShareWord(l.Name, desk.NameOf(p.State, l.Other)) {
+		if p.fitOf(l.Other, l.Name) < names.Shared {
 			l.Version, l.purpose = bank.Version{Other: named[0]}, nil
 		}
 	case len(l.Purpose().Split) == 0 && slices.ContainsFunc(names.Words(l.Text), isDonation):
@@ -134,11 +133,11 @@ func (p *planner) doubtTopUp(l *Line) bool {
 // They become income when they are charged. It does the same for a line without a purpose that resembles their dues,
 // but takes it out of suspense only with [Input.GuessMembers].
 func (p *planner) suggestDues(m *Matcher, l *Line, in Input) {
-	_, decided := m.senders[senderKey(l.Line)]
+	_, decided := m.senders[l.sender]
 	unexplained := l.Evidence == "" && !decided ||
 		l.Evidence == BySender && l.Other == p.State.People.Coop && len(l.Purpose().Split) == 0
 	if l.Key.Amount < 0 || l.Name == "" || !desk.ChargesDues(p.State, p.Account.Unit, l.Key.Day) ||
-		!unexplained && !p.countsAsDues(l) {
+		!unexplained && !p.countsAsDues(l) || l.isTie() {
 		return
 	}
 	named, n := p.membersNamed(l.Name), l.Key.Amount
@@ -158,7 +157,7 @@ func (p *planner) suggestDues(m *Matcher, l *Line, in Input) {
 
 // suggestMember guesses that unexplained money is a top-up of the only current member who has its sender's name.
 func (p *planner) suggestMember(m *Matcher, l *Line, in Input) {
-	_, decided := m.senders[senderKey(l.Line)]
+	_, decided := m.senders[l.sender]
 	if !in.GuessMembers || decided || l.Evidence != "" || l.Key.Amount <= 0 || l.Doubt != nil || l.reference != "" {
 		return
 	}
@@ -180,7 +179,7 @@ func (p *planner) countsAsDues(l *Line) bool {
 	paysDues := func(who record.ID) bool { return desk.PaysDues(p.State, who) }
 	wasDues := func(k bank.Key) bool { return desk.IsForDues(p.State, p.State.Bank.PurposeOf(k)) }
 	return slices.ContainsFunc(p.membersNamed(l.Name), paysDues) ||
-		slices.ContainsFunc(p.history[senderKey(l.Line)], wasDues)
+		slices.ContainsFunc(p.history[l.sender], wasDues)
 }
 
 // finishDoubt drops the doubt about a line that is not new, and warns of a new one that may count twice.

@@ -85,9 +85,12 @@ func numbersIn(l statement.Line) map[string]bool {
 
 // cited returns the only supplier whose invoices and credit notes a line names by number, if they add up to its
 // amount, now or on its day. A payment that comes back must also have the name.
-func (m *Matcher) cited(l statement.Line, amount int64) (record.ID, bool) {
+func (m *Matcher) cited(l statement.Line, amount int64) (supplier, bool) {
+	if len(m.suppliers) == 0 {
+		return supplier{}, false
+	}
 	numbers := numbersIn(l)
-	var found []record.ID
+	var found []supplier
 	for _, s := range m.suppliers {
 		var sum, later int64
 		for _, v := range s.entered {
@@ -96,12 +99,12 @@ func (m *Matcher) cited(l statement.Line, amount int64) (record.ID, bool) {
 			}
 		}
 		if later != 0 && sum-later == -amount ||
-			sum != 0 && (sum == -amount || sum == amount && names.ShareWord(l.Name+" "+l.Text, s.name)) {
-			found = append(found, s.id)
+			sum != 0 && (sum == -amount || sum == amount && m.fitOf(s.id, l.Name+" "+l.Text) >= names.Shared) {
+			found = append(found, s)
 		}
 	}
 	if len(found) != 1 {
-		return record.ID{}, false
+		return supplier{}, false
 	}
 	return found[0], true
 }
@@ -115,21 +118,15 @@ func (s supplier) isSettledBy(amount int64) bool {
 	return s.owed == -amount || slices.ContainsFunc(s.entered, hasAmount)
 }
 
-// settled returns the only supplier or customer whose unpaid invoice a line seems to pay. The line has its amount,
-// and either their name or its number.
-func (m *Matcher) settled(l statement.Line, amount int64) (id record.ID, ok bool) {
-	for _, s := range m.suppliers {
-		if !s.isSettledBy(amount) {
-			continue
-		}
-		if cited, _ := m.cited(l, amount); cited == s.id || names.Same(l.Name, s.name) {
-			if ok {
-				return record.ID{}, false
-			}
-			id, ok = s.id, true
-		}
+// paysInvoice reports whether a line has the amount of an unpaid invoice of its counter-account, and either the
+// invoice's number or exactly the party's name.
+func (m *Matcher) paysInvoice(l *Line) bool {
+	s, ok := m.supplier(l.Other)
+	if !ok || !s.isSettledBy(l.Key.Amount) {
+		return false
 	}
-	return id, ok
+	cited, _ := m.cited(l.Line, l.Key.Amount)
+	return cited.id == s.id || m.fitOf(s.id, l.Name) == names.Same
 }
 
 // citedInPart returns the only customer in debt whose invoice number a line has. It may pay up to a tenth too much.

@@ -54,7 +54,7 @@ func TestUnpaidInvoicesAreNotCountedTwice(t *testing.T) {
 		named("School", line(6, 120, "")), named("School", line(6, 8, "")), line(7, -120, "S-4"))
 	in.Memory = memory
 	b.expect(b.ana, in, b.certainty,
-		"Hall by invoice?, treasury by sender, School by invoice, School by invoice?, -, -")
+		"Hall by invoice?, treasury by sender?, School by invoice, School by invoice?, -, -")
 	b.expect(b.ana, linesOf(named("School", line(6, 8, ""))), b.certainty, "School by unpaid?")
 	for number, category := range map[int]string{1: "rent", 4: "sales"} {
 		in.Details = map[int]reconcile.Details{number: {Category: category}}

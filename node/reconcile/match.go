@@ -46,22 +46,23 @@ func Reference(person record.ID) string { return statement.CreditorReference(ref
 
 // Matcher finds counter-accounts for the lines of one account. It assigns each payout to one line.
 type Matcher struct {
-	state     *coop.State
-	unit      string
+	*directory
 	suspense  record.ID
 	people    map[string]record.ID // by the payload of their reference
 	cut       map[string]record.ID // by the start of their reference; zero if two people share it
-	senders   map[string]Sender
-	payouts   []bank.Payout // those not assigned yet, oldest first
+	senders   map[string]Sender    // see [Matcher.keyOf]
+	unindexed []Sender             // see [Matcher.indexPayees]
+	payouts   []bank.Payout        // those not assigned yet, oldest first
 	suppliers []supplier
+	position  map[record.ID]int   // in suppliers
+	owedOnly  map[int64]record.ID // the supplier who is owed an amount; zero if several are
+	dues      func() map[due][]desk.Unpaid
 	wages     func() []desk.Unpaid
 	unpaid    func() []desk.Unpaid
 }
 
 type supplier struct {
 	id       record.ID
-	name     string
-	words    string  // its name; see names.Spaced
 	invoices []int64 // amounts that would settle its balance, or some of its recent invoices
 	entered  []enteredInvoice
 	owed     int64 // see [desk.OwedTo]
@@ -69,8 +70,10 @@ type supplier struct {
 
 // NewMatcher returns a matcher for lines in a unit.
 func NewMatcher(s *coop.State, unit string, memory Memory) *Matcher {
-	m := &Matcher{state: s, unit: unit, suspense: bank.SuspenseID(s.People.Coop),
-		people: map[string]record.ID{}, cut: map[string]record.ID{}, senders: map[string]Sender{}}
+	m := &Matcher{directory: &directory{state: s, unit: unit}, suspense: bank.SuspenseID(s.People.Coop),
+		people: map[string]record.ID{}, cut: map[string]record.ID{}, senders: map[string]Sender{},
+		unindexed: memory.Senders, position: map[record.ID]int{}, owedOnly: map[int64]record.ID{}}
+	m.dues = sync.OnceValue(m.indexDues)
 	m.unpaid = sync.OnceValue(func() []desk.Unpaid { return desk.AllUnpaid(s) })
 	m.wages = sync.OnceValue(func() []desk.Unpaid { return desk.UnpaidWages(s) })
 	for id := range s.People.Members.All() {
@@ -94,14 +97,32 @@ func NewMatcher(s *coop.State, unit string, memory Memory) *Matcher {
 	}
 	slices.SortStableFunc(m.payouts, func(a, b bank.Payout) int { return cmp.Compare(a.Time, b.Time) })
 	for id, o := range s.Ledger.Owners.All() {
-		if o.Kind == ledger.OwnerSupplier && (o.Unit == "" || o.Unit == unit) {
-			entered := m.enteredInvoices(id)
-			amounts := append(m.invoicesOf(id), m.unpaidSums(id, entered)...)
-			m.suppliers = append(m.suppliers,
-				supplier{id, o.Name, names.Spaced(o.Name), amounts, entered, desk.OwedTo(s, unit, id)})
+		if m.isSupplier(o) {
+			m.addSupplier(id)
 		}
 	}
 	return m
+}
+
+func (m *Matcher) addSupplier(id record.ID) {
+	entered := m.enteredInvoices(id)
+	amounts := append(m.invoicesOf(id), m.unpaidSums(id, entered)...)
+	m.position[id] = len(m.suppliers)
+	m.suppliers = append(m.suppliers, supplier{id, amounts, entered, desk.OwedTo(m.state, m.unit, id)})
+	for _, amount := range amounts {
+		if other, shared := m.owedOnly[amount]; shared && other != id {
+			m.owedOnly[amount] = record.ID{}
+		} else {
+			m.owedOnly[amount] = id
+		}
+	}
+}
+
+func (m *Matcher) supplier(id record.ID) (supplier, bool) {
+	if i, ok := m.position[id]; ok {
+		return m.suppliers[i], true
+	}
+	return supplier{}, false
 }
 
 func (m *Matcher) invoicesOf(supplier record.ID) (amounts []int64) {
@@ -142,8 +163,9 @@ func (m *Matcher) takePayout(person record.ID, amount, before int64) (v bank.Ver
 }
 
 // match returns a line's counter-account, which is suspense if the evidence is "". guess is false only for a
-// reference, an invoice number, or a sender that the user has confirmed.
-func (m *Matcher) match(l statement.Line, amount int64) (v bank.Version, by Evidence, guess bool) {
+// reference, an invoice number, or a sender that the user has confirmed. See [Matcher.keyOf] for key, and
+// [planner.suggestOwed] for names that come with an amount owed.
+func (m *Matcher) match(l statement.Line, key string, amount int64) (v bank.Version, by Evidence, guess bool) {
 	person, referenced := m.referenced(l)
 	if amount > 0 && referenced {
 		return bank.Version{Other: person}, ByReference, false
@@ -158,29 +180,41 @@ func (m *Matcher) match(l statement.Line, amount int64) (v bank.Version, by Evid
 			return v, ByPayout, payee.Inferred
 		}
 	}
-	key := senderKey(l)
 	sender, known := m.sender(key, l.Name)
 	other := sender.Owner
 	usable := known && other != m.suspense &&
 		bank.CheckOther(m.state.People, m.state.Ledger, m.unit, amount, other) == nil
-	party, settles := m.settled(l, amount)
 	switch {
 	case isTextKey(key): // different people can write the same text, so invoices go first
 	case other == m.suspense: // the user has rejected a match
 		return bank.Version{Other: other}, "", false
-	case settles && m.state.Ledger.IsFund(m.state.People, other): // the fund would bear the invoice twice
-		return bank.Version{Other: party}, ByInvoice, true
+	case usable && m.state.Ledger.IsFund(m.state.People, other):
+		if s, ok := m.cited(l, amount); ok && s.isSettledBy(amount) { // the fund would bear the invoice twice
+			return bank.Version{Other: s.id}, ByInvoice, true
+		}
+		fallthrough
 	case usable:
 		return bank.Version{Other: other}, BySender, sender.Inferred
 	}
-	if supplier, cited, ok := m.invoiced(l, amount); ok && !referenced {
-		return bank.Version{Other: supplier}, ByInvoice, !cited
+	if s, ok := m.cited(l, amount); ok && !referenced {
+		return bank.Version{Other: s.id}, ByInvoice, m.namesAnother(l, s.id)
 	}
-	if settles && !referenced {
-		return bank.Version{Other: party}, ByInvoice, true
+	mayPaySupplier := amount < 0 && !referenced && len(m.suppliers) > 0
+	if id := m.owedOnly[-amount]; mayPaySupplier && l.Name == "" && id != (record.ID{}) &&
+		len(m.partiesOf(l, names.Lone)) == 0 {
+		return bank.Version{Other: id}, ByInvoice, true
 	}
 	if usable {
 		return bank.Version{Other: other}, BySender, true
+	}
+	if mayPaySupplier {
+		least := names.Lone
+		if hasName(l) { // "Farm Ltd" is Farm, but "Farm Insurance" is not
+			least = names.Same
+		}
+		if id, ok := m.supplierNamed(l, least); ok {
+			return bank.Version{Other: id}, ByInvoice, true
+		}
 	}
 	if customer, ok := m.citedInPart(l, amount); ok {
 		return bank.Version{Other: customer}, ByInvoice, true
@@ -189,13 +223,14 @@ func (m *Matcher) match(l statement.Line, amount int64) (v bank.Version, by Evid
 }
 
 // sender returns a remembered sender. Many people can pay from one number, such as that of a payment service, so
-// a similar name makes it a guess, and another name makes it unknown.
+// a similar name makes it a guess, and another person's name makes it unknown.
 func (m *Matcher) sender(key, name string) (Sender, bool) {
 	s, known := m.senders[key]
-	if s.Name == "" || name == "" || names.Same(s.Name, shortName(name)) {
+	short := shortName(name)
+	if s.Name == "" || name == "" || s.Name == short || names.Compare(s.Name, short) == names.Same {
 		return s, known
 	}
-	if s.Inferred = true; !names.ShareWord(s.Name, name) {
+	if s.Inferred = true; m.otherPerson(s.Name, name) {
 		return Sender{}, false
 	}
 	return s, known
@@ -237,30 +272,20 @@ func (m *Matcher) referencedInPart(l statement.Line) (person record.ID) {
 	return person
 }
 
-// invoiced returns the supplier whose invoices a line cites. For an outgoing line, it falls back on the only supplier
-// that it names. Only a line without a payee's name is matched to the one supplier that is owed its amount.
-func (m *Matcher) invoiced(l statement.Line, amount int64) (id record.ID, cited, ok bool) {
-	if len(m.suppliers) == 0 {
-		return id, false, false
-	}
-	if id, ok := m.cited(l, amount); ok || amount > 0 {
-		return id, l.Name == "" || names.ShareWord(l.Name, desk.NameOf(m.state, id)), ok
-	}
-	var named, owed []record.ID
-	words := names.Spaced(l.Text)
-	for _, s := range m.suppliers {
-		if names.Same(l.Name, s.name) || l.Name == "" && s.words != "  " && strings.Contains(words, s.words) {
-			named = append(named, s.id)
-		}
-		if l.Name == "" && slices.Contains(s.invoices, -amount) {
-			owed = append(owed, s.id)
+// supplierNamed returns the only supplier or customer among [directory.partiesOf] a line.
+func (m *Matcher) supplierNamed(l statement.Line, least names.Fit) (id record.ID, ok bool) {
+	found := 0
+	for _, party := range m.partiesOf(l, least) {
+		if _, isSupplier := m.position[party.ID]; isSupplier {
+			id, found = party.ID, found+1
 		}
 	}
-	switch {
-	case len(named) == 1:
-		return named[0], false, true
-	case len(owed) == 1:
-		return owed[0], false, true
-	}
-	return id, false, false
+	return id, found == 1
+}
+
+// namesAnother reports whether a line's name has nothing in common with a supplier's, or the line has only another
+// supplier's whole name.
+func (m *Matcher) namesAnother(l statement.Line, supplier record.ID) bool {
+	named, ok := m.supplierNamed(l, names.Loose)
+	return ok && named != supplier || l.Name != "" && m.fitOf(supplier, l.Name) < names.Shared
 }

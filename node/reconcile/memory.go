@@ -9,7 +9,6 @@ import (
 	"coop/crdt/bank"
 	"coop/crdt/record"
 	"coop/crdt/text"
-	"coop/node/reconcile/internal/names"
 	"coop/node/statement"
 )
 
@@ -97,7 +96,7 @@ func senderKey(l statement.Line) string {
 	switch {
 	case strings.Trim(l.Account, "0") != "":
 		return direction + l.Account
-	case l.Name != "" && !names.IsKindOfPayment(l.Name):
+	case hasName(l):
 		return direction + " " + text.Fold(text.Begin(l.Name, maxNoteLen))
 	case l.Text != "":
 		return direction + textMark + text.Fold(text.Begin(l.Text, maxNoteLen))

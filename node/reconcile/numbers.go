@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strings"
 
 	"coop/crdt/bank"
 	"coop/crdt/ledger"
@@ -115,9 +114,9 @@ func (g group) number() {
 	for _, l := range g.lines {
 		signedFor[l.Other] = g.take(l, signedFor[l.Other])
 	}
-	g.numberByParty(names.Same, names.Includes)
+	g.numberByParty(names.Same, names.Lone)
 	unsure := slices.DeleteFunc(slices.Clone(g.lines), func(l *Line) bool { return l.Key.N != 0 })
-	g.numberByParty(names.ShareWord, names.ShareInitial)
+	g.numberByParty(names.Partial, names.Initial)
 	var assumed []string
 	for _, l := range unsure {
 		all = g.take(l, all)
@@ -164,25 +163,35 @@ func (g group) numberUntouched(signedFor map[record.ID][]bank.Key) {
 // maxAssumedNames is how many counter-accounts a doubt about equal lines lists.
 const maxAssumedNames = 10
 
-// numberByParty gives a line the number of a known line whose counter-account has its name, by one of the comparisons.
-func (g group) numberByParty(comparisons ...func(party, name string) bool) {
+// numberByParty gives a line the number of a known line whose counter-account has its name. It tries each fit from the
+// best to the least.
+func (g group) numberByParty(best, least names.Fit) {
 	byName := map[string][]bank.Key{}
 	for _, known := range g.known {
-		if name := strings.Join(names.Words(g.unnotedParty(known.Key)), " "); name != "" {
+		if name := g.unnotedParty(known.Key); name != "" {
 			byName[name] = append(byName[name], known.Key)
 		}
 	}
 	const maxNames = 50 // bounds the comparisons on a day of equal dues
-	if len(byName) > maxNames {
+	if len(byName) == 0 || len(byName) > maxNames {
 		return
 	}
-	for _, fits := range comparisons {
-		for _, name := range slices.Sorted(maps.Keys(byName)) {
-			for _, l := range g.lines {
-				if l.Key.N == 0 && fits(name, cmp.Or(l.Name, l.Text)) {
-					byName[name] = g.take(l, byName[name])
-				}
+	type pair struct {
+		name string
+		line *Line
+	}
+	var byFit [names.Same + 1][]pair
+	for _, name := range slices.Sorted(maps.Keys(byName)) {
+		for _, l := range g.lines {
+			if l.Key.N == 0 {
+				fit := min(best, names.Compare(name, cmp.Or(l.Name, l.Text)))
+				byFit[fit] = append(byFit[fit], pair{name, l})
 			}
+		}
+	}
+	for fit := best; fit >= least; fit-- {
+		for _, x := range byFit[fit] {
+			byName[x.name] = g.take(x.line, byName[x.name])
 		}
 	}
 }

@@ -54,13 +54,6 @@ func (l *Line) pair(p *desk.Pairer, debts []desk.Unpaid) {
 	}
 }
 
-func (m *Matcher) supplier(id record.ID) (supplier, bool) {
-	if i := slices.IndexFunc(m.suppliers, func(s supplier) bool { return s.id == id }); i >= 0 {
-		return m.suppliers[i], true
-	}
-	return supplier{}, false
-}
-
 // citedDebts returns the invoices of a line's counter-account whose numbers it has, oldest first. They or their
 // unpaid parts add up to its amount, or it pays a part of one. With the opposite sign, it returns their payment.
 func (m *Matcher) citedDebts(l *Line) (all []desk.Unpaid) {

@@ -81,6 +81,7 @@ type Line struct {
 
 	of        bank.Whole // set for a new part
 	typed     Details
+	sender    string           // see [Matcher.keyOf]
 	reference string           // that of the sale that it concerns, which is then all that is remembered of it
 	reader    statement.Reader // the earlier one that gave Key its day or amount, or 0
 	divided   bool             // whether the plan has its parts
@@ -155,6 +156,7 @@ func Make(d *desk.Desk, in Input) (Plan, error) {
 	p.indexNotes(in.Memory.Notes, s.Lines)
 	p.pairer, p.chosen = desk.NewPairer(d.State, account.Unit, bank.Key{}), map[int][]desk.Unpaid{}
 	m := NewMatcher(d.State, account.Unit, in.Memory)
+	p.directory = m.directory
 	if err := p.matchLines(m, p.rejoinBatches(s.Lines), in); err != nil {
 		return Plan{}, err
 	}
@@ -189,6 +191,7 @@ func Make(d *desk.Desk, in Input) (Plan, error) {
 		p.doubtExcess(&p.Lines[i])
 		p.divideAmongWages(m, &p.Lines[i])
 		p.divideAmongParties(m, &p.Lines[i])
+		p.repeatSplit(m, &p.Lines[i], in.GuessMembers)
 	}
 	if _, last := p.days(); len(p.Lines) > 0 {
 		for i := range p.Lines { // a typed line has its own day, which may be far from the bank's
@@ -219,6 +222,7 @@ func listLines(in Input) (p Plan) {
 
 type planner struct {
 	*desk.Desk
+	*directory
 	Plan
 	signers bank.Signers
 	scale   int
@@ -234,15 +238,17 @@ type planner struct {
 	invoiced []record.ID          // the customers whose invoices earlier lines pay
 	ownIBANs map[string]record.ID // the co-op's other accounts; set with unpaid
 
-	history     map[string][]bank.Key // each sender's posted lines, the last imported first
-	severalUses map[string]bool       // see [planner.hasSeveralUses]
-	chosen      map[int][]desk.Unpaid // the debts that the user chose, by the index of the line
-	pairer      *desk.Pairer
-	owed        desk.OwedCache
+	history      map[string][]bank.Key // each sender's posted lines, the last imported first
+	severalUses  map[string]bool       // see [planner.hasSeveralUses]
+	precedents   map[habit]bank.Key    // the latest line of each sender with each amount
+	hasPayeeKeys bool                  // whether the sender of any line is a [payeeKey]
 
-	paidLists   []bank.Day              // of the pay lists that a line of the file pays at once
-	memberNames map[string][]memberName // by word; see [planner.membersNamed]
-	soleName    string                  // see [soleName]
+	chosen map[int][]desk.Unpaid // the debts that the user chose, by the index of the line
+	pairer *desk.Pairer
+	owed   desk.OwedCache
+
+	paidLists []bank.Day // of the pay lists that a line of the file pays at once
+	soleName  string     // see [soleName]
 
 	unexplained []bank.Line // the typed lines that no line of the file stands for
 }
@@ -250,29 +256,14 @@ type planner struct {
 // indexNotes keeps the notes that can concern the lines of a file.
 func (p *planner) indexNotes(notes []Note, lines []statement.Line) {
 	const maxMovedDays = maxChequeDays // by which a release, a format or a cheque's writer may date a line differently
-	p.notes, p.latest = map[bank.Key]Note{}, map[string][2]bank.Key{}
-	p.history, p.severalUses = map[string][]bank.Key{}, map[string]bool{}
-	senders, first := map[string]bool{}, bank.Day(bank.MaxDay)
+	p.notes = map[bank.Key]Note{}
+	first := bank.Day(bank.MaxDay)
 	for _, l := range lines {
-		senders[senderKey(l)], first = true, min(first, bank.DayOf(l.Day)-maxMovedDays)
+		first = min(first, bank.DayOf(l.Day)-maxMovedDays)
 	}
 	for _, n := range slices.Backward(notes) {
 		if _, newer := p.notes[n.Key]; !newer && (n.Key.Day >= first || n.Key.Day == 0 || n.BankDay != 0) {
 			p.notes[n.Key] = n
-		}
-		if !senders[n.Sender] {
-			continue
-		}
-		if all := p.history[n.Sender]; len(all) < maxHistory && p.State.Bank.Posted.Has(n.Key) {
-			p.history[n.Sender] = append(all, n.Key)
-		}
-		_, known := p.State.Bank.Line(n.Key)
-		switch two := p.latest[n.Sender]; {
-		case n.Key.Day <= two[1].Day || n.Key == two[0] || !known:
-		case n.Key.Day > two[0].Day:
-			p.latest[n.Sender] = [2]bank.Key{n.Key, two[0]}
-		default:
-			p.latest[n.Sender] = [2]bank.Key{two[0], n.Key}
 		}
 	}
 }
@@ -308,30 +299,34 @@ func (p *planner) matchLines(m *Matcher, lines []statement.Line, in Input) error
 	}
 	own := []string{p.Number, p.BankDetails(p.Account.Details).IBAN}
 	p.Lines, p.soleName = slices.Grow(p.Lines, len(lines)), soleName(lines)
-	for i, source := range lines {
+	for _, source := range lines {
 		if slices.Contains(own, source.Account) {
 			source.Account = ""
 		}
-		amount, err := p.minor(source.Amount)
-		l := Line{Line: source, Key: bank.Key{Account: p.Account.ID, Day: bank.DayOf(source.Day), Amount: amount}}
-		l.addedFee = p.addedFee(&l)
+		p.Lines = append(p.Lines, Line{Line: source, sender: m.keyOf(source)})
+	}
+	p.indexHabits(in.Memory.Notes)
+	for i := range p.Lines {
+		l := &p.Lines[i]
+		amount, err := p.minor(l.Amount)
+		l.Key = bank.Key{Account: p.Account.ID, Day: bank.DayOf(l.Day), Amount: amount}
+		l.addedFee = p.addedFee(l)
 		l.Key.Amount += l.addedFee
 		if err == nil && in.Choices[i+1] != "" {
 			p.chosen[i], err = desk.FindDebts(p.State, in.Choices[i+1])
 		}
 		if l.typed = in.Details[i+1]; err == nil {
-			err = p.assign(m, &l, in.Choices[i+1])
+			err = p.assign(m, l, in.Choices[i+1], in.GuessMembers)
 		}
 		if err != nil {
 			return reason.New("bank/in-line", i+1, err)
 		}
-		p.useFileCategory(&l, in)
-		if p.doubtSender(m, &l); in.Choices[i+1]+l.typed.Category == "" {
-			p.suggestDues(m, &l, in)
-			p.suggestMember(m, &l, in)
+		p.useFileCategory(l, in)
+		if p.doubtSender(m, l); in.Choices[i+1]+l.typed.Category == "" {
+			p.suggestDues(m, l, in)
+			p.suggestMember(m, l, in)
 		}
 		l.Suspense, l.Key.Amount = l.Other == m.suspense, amount
-		p.Lines = append(p.Lines, l)
 	}
 	return nil
 }

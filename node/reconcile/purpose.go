@@ -11,16 +11,21 @@ import (
 )
 
 // assign gives a line its counter-account and its purpose. chosen is the account that the user typed, or "".
-func (p *planner) assign(m *Matcher, l *Line, chosen string) (err error) {
+func (p *planner) assign(m *Matcher, l *Line, chosen string, guessMembers bool) (err error) {
 	if chosen != "" {
 		chosen, _ = desk.FindPayee(p.State, chosen)
 	}
 	switch {
 	case p.assignSale(l, chosen):
 	case chosen == "":
-		l.Version, l.Evidence, l.Guess = m.match(l.Line, l.Key.Amount)
-		p.suggest(m, l)
-		p.doubtPayout(m, l)
+		l.Version, l.Evidence, l.Guess = m.match(l.Line, l.sender, l.Key.Amount)
+		if !p.suggestOwed(m, l, guessMembers) {
+			p.suggest(m, l)
+			p.doubtPayout(m, l)
+		}
+		if l.Evidence == ByInvoice && l.Key.Amount > 0 {
+			p.invoiced = append(p.invoiced, l.Other)
+		}
 	default:
 		l.Evidence = ByChoice
 		l.Version, err = m.Choose(chosen, l.Key.Amount)
@@ -44,7 +49,8 @@ func (p *planner) assign(m *Matcher, l *Line, chosen string) (err error) {
 		return err
 	}
 	// A category overrides a guess, unless the line seems to pay an invoice, which would then count twice.
-	if party, _ := m.settled(l.Line, l.Key.Amount); l.Evidence == "" || l.Guess && l.Other != party {
+	if l.Evidence == "" || l.Guess && !m.paysInvoice(l) {
+		l.Doubt = nil
 		if cited := m.citedDebts(l); len(cited) > 0 {
 			l.Doubt = reason.New("doubt/unpaid", cited[0].What)
 		}
@@ -58,24 +64,33 @@ func (p *planner) assign(m *Matcher, l *Line, chosen string) (err error) {
 	return desk.CheckCategoryAllowed(p.State, l.Key, l.Other)
 }
 
-// repeatCategory gives the line of a known sender the category of their latest line, as a guess unless the one before
-// had it too. Not so for a supplier with a balance: the line then pays an invoice, which has been counted already.
+// repeatCategory gives the line of a known sender the category of their latest line, if possible one with its amount.
+// That is a guess unless the amount is a usual one, and the line before the latest had the category too. A supplier
+// with a balance gets none: the line then pays an invoice, which has been counted already.
 func (p *planner) repeatCategory(l *Line) {
-	latest := p.latest[senderKey(l.Line)]
-	last, known := p.State.Bank.Line(latest[0])
-	if l.Evidence != BySender || !known || last.Versions[0].Other != l.Other {
+	if l.Evidence != BySender {
+		return
+	}
+	latest := p.latest[l.sender]
+	last, usual := p.State.Bank.Line(p.precedents[habit{l.sender, l.Key.Amount - l.addedFee}])
+	known := usual && last.Versions[0].Other == l.Other
+	if usual = known; !known {
+		last, known = p.State.Bank.Line(latest[0])
+	}
+	l.Guess = l.Guess || !usual && p.State.Ledger.IsFund(p.State.People, l.Other)
+	if !known || last.Versions[0].Other != l.Other {
 		return
 	}
 	owed := desk.OwedTo(p.State, p.Account.Unit, l.Other)
 	split := p.withoutFee(p.purposeOf(last).Split, l)
 	code, rate, single := desk.SoleCategory(split)
-	l.Guess = l.Guess || len(split) > 0 && !single // the parts of this amount are unknown
+	l.Guess = l.Guess || len(split) > 0 && !single // see [planner.repeatSplit]
 	if !single || owed != 0 && p.State.Ledger.KindOf(l.Other) == ledger.OwnerSupplier {
 		return
 	}
 	if c, _ := p.State.Categories.Get(code); !c.Hidden {
 		before, rateBefore, _ := desk.SoleCategory(p.withoutFee(p.State.Bank.PurposeOf(latest[1]).Split, l))
-		l.Guess = l.Guess || before != c.Code || rateBefore != rate
+		l.Guess = l.Guess || !usual || before != c.Code || rateBefore != rate
 		p.setCategory(l, c.Code, rate)
 	}
 }

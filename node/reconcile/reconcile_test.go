@@ -56,7 +56,9 @@ func (b bankers) do(by *nodetest.House, w wish.Wish) {
 	nodetest.AwaitSame(b.ana, b.bo)
 }
 
-func (b bankers) addAccount(w wish.ProposeBankAccount) {
+func (b bankers) addAccount(w wish.ProposeBankAccount) { b.pass(w) }
+
+func (b bankers) pass(w wish.Wish) {
 	id := b.ana.Does(w)
 	b.ana.Votes(id, "yes")
 	b.bo.Votes(id, "yes")

@@ -52,9 +52,14 @@ func (p *planner) earlierLines() *earlier {
 			p.earlier.documents[set.Description] = doc
 		}
 		name, _, _ := strings.Cut(set.Description, ": ")
-		key := partyKey(l.Amount, name)
-		if _, later := p.earlier.byName[key]; !later && !l.Unidentified(bank.SuspenseID(p.State.People.Coop)) {
-			p.earlier.byName[key] = l
+		keys := []string{partyKey(l.Amount, name)}
+		if p.hasPayeeKeys {
+			keys = append(keys, payeeKey(senderKey(statement.Line{Amount: statement.Amount(l.Amount), Text: name})))
+		}
+		for _, key := range keys {
+			if _, later := p.earlier.byName[key]; !later && !l.Unidentified(bank.SuspenseID(p.State.People.Coop)) {
+				p.earlier.byName[key] = l
+			}
 		}
 	}
 	return p.earlier
@@ -63,12 +68,6 @@ func (p *planner) earlierLines() *earlier {
 // suggest finds a counter-account from the books, for a line that this computer's memory does not explain or would
 // book as income or spending.
 func (p *planner) suggest(m *Matcher, l *Line) {
-	if l.Evidence == ByInvoice && l.Key.Amount > 0 {
-		p.invoiced = append(p.invoiced, l.Other)
-	}
-	if p.suggestWage(m, l) {
-		return
-	}
 	defer m.doubtWage(l)
 	isSpending := p.State.Ledger.IsFund(p.State.People, l.Other) || m.isPay(l.Other)
 	if l.Evidence != "" && (l.Evidence != BySender || !isSpending) {
@@ -77,28 +76,30 @@ func (p *planner) suggest(m *Matcher, l *Line) {
 	if edition.Of(p.State.People).Books.PaysAnyone && p.suggestUnpaid(m, l) {
 		return
 	}
-	if _, decided := m.senders[senderKey(l.Line)]; decided || l.Evidence != "" || l.Name+l.Text == "" {
+	if _, decided := m.senders[l.sender]; decided || l.Evidence != "" || l.Name+l.Text == "" {
 		return
 	}
 	last, ok := p.earlierLines().byName[partyKey(l.Key.Amount, text.Line(cmp.Or(l.Name, l.Text)))]
+	if !ok && isPayeeKey(l.sender) {
+		last, ok = p.earlierLines().byName[l.sender]
+	}
 	if !ok || p.State.Bank.PurposeOf(last.Key).ForSale() || last.Versions[0].Payout != (record.ID{}) {
 		return
 	}
 	other := last.Versions[0].Other
-	if l.Name == "" && (p.isParty(other) || !edition.Of(p.State.People).Books.NamesWhatItPays) {
+	if !hasName(l.Line) && (p.isParty(other) || !edition.Of(p.State.People).Books.NamesWhatItPays) {
 		return // many people's payments can have one text
 	}
-	if bank.CheckOther(p.State.People, p.State.Ledger, m.unit, l.Key.Amount, other) == nil {
+	if p.mayBeFor(other, l.Key.Amount) {
 		l.Version, l.Evidence, l.Guess = bank.Version{Other: other}, BySender, true
-		p.latest[senderKey(l.Line)] = [2]bank.Key{last.Key}
+		p.latest[l.sender], p.precedents[habit{l.sender, last.Amount}] = [2]bank.Key{last.Key}, last.Key
 	}
 }
 
-// suggestUnpaid gives a line to another of the co-op's accounts, to a customer who owes more, or to a person whose
-// claim or final balance it has.
+// suggestUnpaid gives a line to another of the co-op's accounts, or to a customer who owes more.
 func (p *planner) suggestUnpaid(m *Matcher, l *Line) bool {
 	if p.unpaid == nil {
-		p.unpaid, p.ownIBANs = append([]desk.Unpaid{}, desk.AllUnpaid(p.State)...), map[string]record.ID{}
+		p.unpaid, p.ownIBANs = append([]desk.Unpaid{}, m.unpaid()...), map[string]record.ID{}
 		for _, a := range desk.BankAccounts(p.State) {
 			if a.Unit == m.unit && a.ID != p.Account.ID {
 				p.ownIBANs[statement.NormalizeAccount(p.BankDetails(a.Details).IBAN)] = a.ID
@@ -113,24 +114,26 @@ func (p *planner) suggestUnpaid(m *Matcher, l *Line) bool {
 		l.Version, l.Evidence, l.Guess = bank.Version{Other: other}, byUnpaid, true
 		return true
 	}
+	if l.Evidence != "" {
+		return false
+	}
+	var customer record.ID
+	if l.Key.Amount > 0 && len(m.suppliers) > 0 {
+		if id, ok := m.supplierNamed(l.Line, names.Loose); ok && !slices.Contains(p.invoiced, id) {
+			customer = id
+		}
+	}
 	i := slices.IndexFunc(p.unpaid, func(u desk.Unpaid) bool {
 		switch {
 		case u.Unit != m.unit || u.Party == p.Account.ID:
-			return false
 		case u.Kind == "invoice": // a customer pays a part of it
-			return l.Evidence == "" && 0 < l.Key.Amount && l.Key.Amount < u.Left &&
-				!slices.Contains(p.invoiced, u.Party) && namesParty(l.Line, desk.NameOf(p.State, u.Party))
-		case u.Left != l.Key.Amount:
-			return false
-		case u.Kind == "transfer":
+			return u.Party == customer && l.Key.Amount < u.Left
+		case u.Kind == "transfer" && u.Left == l.Key.Amount:
 			sent := p.State.Bank.Alike(bank.Key{Account: u.Party, Day: u.Day, Amount: -u.Left})
 			toHere := func(o bank.Line) bool { return len(o.Versions) > 0 && o.Versions[0].Other == p.Account.ID }
-			return l.Evidence == "" && max(u.Day-l.Key.Day, l.Key.Day-u.Day) <= maxTransferDays &&
-				slices.ContainsFunc(sent, toHere)
+			return max(u.Day-l.Key.Day, l.Key.Day-u.Day) <= maxTransferDays && slices.ContainsFunc(sent, toHere)
 		}
-		person, _ := m.referenced(l.Line)
-		return (u.Kind == "claim" || u.Kind == "balance") && p.State.People.Members.Has(u.Party) &&
-			(person == u.Party || names.ShareWord(l.Name, desk.NameOf(p.State, u.Party)))
+		return false
 	})
 	if i >= 0 {
 		l.Version, l.Evidence, l.Guess = bank.Version{Other: p.unpaid[i].Party}, byUnpaid, true
@@ -157,13 +160,6 @@ func (p *planner) mentionedAccount(l *Line) (id record.ID, ok bool) {
 	return id, found == 1
 }
 
-// namesParty reports whether a line has a name. A longer name may stand among other words, as in "From Elm Farm".
-func namesParty(l statement.Line, name string) bool {
-	wanted, words := names.Words(name), names.Words(cmp.Or(l.Name, l.Text))
-	missing := func(w string) bool { return !slices.Contains(words, w) }
-	return names.Same(l.Name, name) || len(wanted) > 1 && !slices.ContainsFunc(wanted, missing)
-}
-
 // describe gives a new line the other party's name as its description, and the bank's text if that is wanted. Members,
 // wages and anyone who may be a customer get none.
 func (p *planner) describe(l *Line, in Input) {
@@ -178,8 +174,8 @@ func (p *planner) describe(l *Line, in Input) {
 	hasCustomers := p.State.Sales.Sales.Len()+p.State.Clients.Clients.Len() > 0
 	mayBeCustomer := l.Key.Amount > 0 &&
 		(hasCustomers && (l.Suspense || has(category.Sales)) || p.State.Ledger.KindOf(l.Other) == ledger.OwnerSupplier)
-	isPerson := p.State.People.Members.Has(l.Other) || l.Payout != record.ID{} || p.membersNamed(l.Name) != nil ||
-		in.Texts && p.membersNamed(l.Text) != nil
+	isPerson := p.State.People.Members.Has(l.Other) || l.Payout != record.ID{} || p.mentionsMember(l.Name) ||
+		in.Texts && p.mentionsMember(l.Text)
 	if l.reference != "" || mayBeCustomer || p.State.Clients.Clients.Has(l.Other) ||
 		has("wages") || isPerson || p.State.Ledger.KindOf(l.Other) == ledger.OwnerPay {
 		return
@@ -212,7 +208,7 @@ func (p *planner) useFileCategory(l *Line, in Input) {
 		if l.Evidence == "" {
 			l.Version = bank.Version{Other: p.State.People.Coop}
 		}
-		l.Evidence, l.Guess = ByChoice, false
+		l.Evidence, l.Guess, l.Doubt = ByChoice, false, nil
 		p.setCategory(l, c.Code, rate)
 	}
 }

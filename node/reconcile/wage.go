@@ -1,45 +1,20 @@
 package reconcile
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 
 	"coop/crdt/bank"
+	"coop/crdt/lazy"
 	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/wage"
 	"coop/node/desk"
-	"coop/node/reconcile/internal/names"
 )
 
-// suggestWage gives a line to the account of pay whose transfer has its amount. It is a guess unless the line has one
-// worker's full name or reference, or a payee whom the user has confirmed for that account.
-func (p *planner) suggestWage(m *Matcher, l *Line) bool {
-	if l.Evidence == ByPayout || l.Evidence == ByInvoice && !l.Guess {
-		return false
-	}
-	var sure, likely []record.ID
-	for _, u := range m.wages() {
-		if u.Left != l.Key.Amount || u.Unit != m.unit || l.Key.Day < u.PayableFrom() {
-			continue
-		}
-		debt, _ := p.State.Wages.Debts.Get(u.ID)
-		worker, isWorker := p.State.People.Members.Get(debt.Worker)
-		switch person, _ := m.referenced(l.Line); {
-		case l.Other == u.Party && !l.Guess, isWorker && (person == worker.ID || names.Same(l.Name, worker.Name)):
-			sure = append(sure, u.Party)
-		case l.Other == u.Party, isWorker && names.ShareWord(cmp.Or(l.Name, l.Text), worker.Name),
-			!isWorker && (l.Evidence == "" || p.State.Ledger.IsFund(p.State.People, l.Other)):
-			likely = append(likely, u.Party)
-		}
-	}
-	if sure = slices.Compact(sure); len(sure)+len(likely) == 0 {
-		return false
-	}
-	l.Version, l.Evidence, l.Guess = bank.Version{Other: append(sure, likely...)[0]}, byUnpaid, len(sure) != 1
-	return true
-}
+// deductionsAccount returns the account of pay that is no worker's.
+var deductionsAccount = lazy.Value(func() record.ID { return wage.AccountID(record.ID{}) })
 
 func (m *Matcher) isPay(account record.ID) bool {
 	return m.state.Ledger.KindOf(account) == ledger.OwnerPay

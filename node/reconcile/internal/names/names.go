@@ -1,101 +1,144 @@
-// Package names compares the names that a bank writes with those in the books.
+// Package names compares what a bank writes with the names in the books. There is one comparison, whose result is a
+// [Fit]. [Compare] applies it to two names, and an [Index] to a text and many names.
 package names
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"unicode"
-
-	"coop/crdt/listing"
-	"coop/crdt/text"
+	"unicode/utf8"
 )
 
-// legalForms are the words that a bank may add to the name of a business.
-var legalForms = strings.Fields("the ltd limited llc llp plc inc co corp cic gmbh mbh ag kg ohg gbr ug eg ev ek " +
-	"sl slu sa scoop sarl sas srl spa bv nv vof ab oy")
+// Fit says how much of a name a text has. The order of the words does not matter.
+type Fit int
 
-// Spaced returns the folded words of a text, each between spaces.
-func Spaced(s string) string {
-	isGap := func(r rune) bool { return !unicode.In(r, unicode.L, unicode.M, unicode.Nd) }
-	words := strings.FieldsFunc(text.Fold(s), isGap)
-	return " " + strings.Join(words, " ") + " "
+// The fits, weakest first.
+const (
+	Unrelated Fit = iota
+	Initial       // only the initial of a name of one word, as "B JONES" for Ben
+	Shared        // a word, as "JOSE LUIS GARCIA" for María José Núñez
+	Partial       // several words together, or one word and nothing else, as "MARIA NUNEZ" or "NUNEZ"
+	Lone          // a name of one word among other words, as "DAIRY INSURANCE" for Dairy
+	Loose         // every word, but with initials, a cut end or middle names, as "M J NUNEZ"
+	Whole         // every word together among other words, as "WAGES MARIA JOSE NUNEZ MAY"
+	Same          // every word and nothing else, apart from a legal form
+)
+
+const (
+	maxNameWords = 64 // of which a comparison keeps track
+	maxSkipped   = 2  // words between those of a name
+	shortestCut  = 3  // bytes that must remain of a word at the end of a text
+)
+
+// A run is a stretch of a text that has words of a name.
+type run struct {
+	exact       int // words that are written as in the name
+	first, last int // their positions in the text
+	inOrder     int // those of them that follow the same word as in the name
+	full        int // those of them that are more than a letter
+	short       int // words that are abbreviated
+	skipped     int // other words in between
+	foreign     int // those of them that are more than a letter
+	fit         Fit
 }
 
-var withinWords = strings.NewReplacer(".", "", "'", "", "’", "", "ʼ", "", "`", "")
-
-// spellings returns the words of a name with the other ways in which banks write them, such as D ARCY and MUELLER.
-func spellings(name string) []string {
-	return append(Words(name), Respelled(name)...)
-}
-
-var respelled = strings.NewReplacer("'", " ", "’", " ", "-", "", "ä", "ae", "ö", "oe", "ü", "ue", "ı", "i")
-
-// Respelled returns the [Words] of a name as banks write it without accents and hyphens.
-func Respelled(name string) []string { return Words(respelled.Replace(text.Fold(name))) }
-
-// Words returns the sorted words of a name, without its legal form. Banks also drop accents and apostrophes.
-func Words(name string) []string {
-	words := strings.Fields(Spaced(listing.Fold(withinWords.Replace(name))))
-	slices.Sort(words)
-	return slices.DeleteFunc(words, func(w string) bool { return slices.Contains(legalForms, w) })
-}
-
-// paymentWords say how money was paid. Some banks put them where the other party's name belongs.
-var paymentWords = strings.Fields(`ach atm automatic bill card cash check cheque credit debit deposit direct eft eftpos
-	fastnet ib in internet mb mobile online order out payment pos standing tfr transfer withdrawal
-	dauerauftrag einzahlung gutschrift kartenzahlung lastschrift sepa uberweisung
-	abono adeudo ingreso recibo transferencia traspaso swish twint bizum vipps mobilepay`)
-
-// IsKindOfPayment reports whether a name has only [paymentWords], so that it identifies nobody.
-func IsKindOfPayment(name string) bool {
-	words := Words(name)
-	names := func(w string) bool { return !slices.Contains(paymentWords, w) }
-	return len(words) > 0 && !slices.ContainsFunc(words, names)
-}
-
-// Same reports whether two names have the same words. "Farm Ltd" is "Farm", but "Farm Insurance" is not.
-func Same(a, b string) bool {
-	words := Words(a)
-	return len(words) > 0 && slices.Equal(words, Words(b))
-}
-
-// SameLetters reports whether two names differ only in spaces, punctuation and accents.
-func SameLetters(a, b string) bool {
-	letters := func(s string) string { return strings.ReplaceAll(Spaced(listing.Fold(s)), " ", "") }
-	return letters(a) == letters(b)
-}
-
-// Includes reports whether a text has all the words of a name.
-func Includes(name, text string) bool {
-	words := spellings(text)
-	return !slices.ContainsFunc(Words(name), func(w string) bool { return !slices.Contains(words, w) })
-}
-
-// ShareWord reports whether two names have more than an initial in common.
-func ShareWord(a, b string) bool {
-	others := spellings(b)
-	return slices.ContainsFunc(spellings(a), func(w string) bool { return len(w) > 1 && slices.Contains(others, w) })
-}
-
-// Unrelated reports whether two names are known, and have nothing in common.
-func Unrelated(a, b string) bool { return a != "" && b != "" && a != b && !ShareWord(a, b) }
-
-// Namesakes reports whether each of two names has a word that the other lacks, even as an initial. They may be two
-// people with one first name or surname.
-func Namesakes(a, b string) bool {
-	hasMore := func(name, other string) bool {
-		words := spellings(other)
-		return slices.ContainsFunc(Words(name), func(w string) bool {
-			return !slices.ContainsFunc(words, func(o string) bool {
-				return o == w || len(o) == 1 && o[0] == w[0] || len(w) == 1 && o[0] == w[0]
-			})
-		})
+func (r run) grade(nameLen, textLen int) Fit {
+	found := r.exact + r.short
+	switch complete := found == nameLen; {
+	case r.exact == nameLen && r.exact == textLen:
+		return Same
+	case r.exact == nameLen && nameLen == 1:
+		return Lone
+	case r.exact == nameLen && r.skipped == 0:
+		return Whole
+	case r.full == 0 && nameLen == 1:
+		return Initial
+	case r.full == 0:
+		return Unrelated
+	case complete && (r.foreign == 0 || r.short == 0):
+		return Loose
+	case r.skipped == 0 && (r.full > 1 || found > 2 || found == textLen):
+		return Partial
 	}
-	return hasMore(a, b) && hasMore(b, a)
+	return Shared
 }
 
-// ShareInitial reports whether a name of one word may be the initial in another, as "Ben" in "B JONES".
-func ShareInitial(short, full string) bool {
-	words := Words(short)
-	return len(words) == 1 && slices.Contains(Words(full), string([]rune(words[0])[0]))
+func (r run) compare(o run) int { return cmp.Or(cmp.Compare(r.fit, o.fit), r.exact-o.exact) }
+
+func isInitial(word string) bool {
+	r, size := utf8.DecodeRuneInString(word)
+	return size == len(word) && unicode.IsLetter(r)
+}
+
+// findWord returns the index of the unused word of a name that a written word stands for, or -1.
+func findWord(name []string, used uint64, written string, mayBeCut bool) (at int, exact bool) {
+	at = -1
+	for i, word := range name[:min(len(name), maxNameWords)] {
+		switch {
+		case used&(1<<i) != 0 || word[0] != written[0]:
+		case word == written:
+			return i, true
+		case at >= 0:
+		case strings.HasPrefix(word, written) && (isInitial(written) || mayBeCut),
+			strings.HasPrefix(written, word) && isInitial(word):
+			at = i
+		}
+	}
+	return at, false
+}
+
+// bestRun returns the stretch of a text that fits a name best.
+func bestRun(name, text []string) (best run) {
+	for first := range text {
+		r, used, previous := run{}, uint64(0), -1
+		for i := first; i < len(text) && r.skipped <= maxSkipped; i++ {
+			word := text[i]
+			mayBeCut := i == len(text)-1 && len(word) >= shortestCut && !hasDigit(word)
+			at, exact := findWord(name, used, word, mayBeCut)
+			if at < 0 && i == first {
+				break
+			}
+			letters := 0
+			if len(word) > 1 {
+				letters = 1
+			}
+			switch {
+			case at < 0:
+				r.skipped, r.foreign = r.skipped+1, r.foreign+letters
+				continue
+			case exact:
+				if r.exact == 0 {
+					r.first = i
+				} else if at == previous+1 {
+					r.inOrder++
+				}
+				r.exact, r.full, r.last = r.exact+1, r.full+letters, i
+			default:
+				r.short++
+			}
+			used, previous, r.fit = used|1<<at, at, r.grade(len(name), len(text))
+			if r.compare(best) > 0 {
+				best = r
+			}
+		}
+	}
+	return best
+}
+
+func hasDigit(word string) bool { return strings.ContainsFunc(word, unicode.IsDigit) }
+
+// Compare returns how well either of two texts has the other as a name.
+func Compare(a, b string) (fit Fit) {
+	first, second := Words(a), Words(b)
+	if len(first) > 0 && slices.Equal(first, second) {
+		return Same
+	}
+	for _, name := range spellings(a, first) {
+		fit = max(fit, bestRun(name, second).fit)
+	}
+	for _, name := range spellings(b, second) {
+		fit = max(fit, bestRun(name, first).fit)
+	}
+	return fit
 }

@@ -178,10 +178,10 @@ func hasOpenGuess(v *kit.Visit, lines []api.BankLine) bool {
 	})
 }
 
-// IsDivided reports whether the guess about a line is its division among several accounts. Ticking that must assign
-// it to none of them.
+// IsDivided reports whether the guess about a line is its division among several accounts or categories.
+// Ticking that must assign it to none of them.
 func (bankImportPage) IsDivided(l api.BankLine) bool {
-	divisions := []string{"doubt/several-parties", "doubt/several-sales", "doubt/whole-pay-list"}
+	divisions := []string{"doubt/several-parties", "doubt/several-sales", "doubt/split-before", "doubt/whole-pay-list"}
 	return l.Guess && l.Doubt != nil && slices.Contains(divisions, l.Doubt.Code)
 }
 

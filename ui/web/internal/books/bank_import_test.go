@@ -11,6 +11,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"coop/crdt/bank"
 	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
@@ -126,6 +127,31 @@ func TestImportPageKeepsAConfirmedCategory(t *testing.T) {
 	page = p.send("preview", "2020-03-10,Hall,-10.00,70.00\n", http.StatusOK)
 	webtest.WantText(t, page, "Matched entries", "Rent")
 	webtest.WantNoText(t, page, "Guess")
+}
+
+func TestImportPageKeepsAConfirmedSplit(t *testing.T) {
+	t.Parallel()
+	p := newImporter(t)
+	p.book("2020-01-10,Credit Union,-220.00,780.00\n", "category-1", "loans")
+	books := func() *bank.State { return &p.ana.See().State.Bank }
+	lastLine := func() (last bank.Key) {
+		for k := range books().Posted.All() {
+			last = k
+		}
+		return last
+	}
+	split := wish.EntryPurpose{Categories: &[]string{"loans=200", "interest"}}
+	id := p.ana.Does(wish.CorrectBookEntry{Entry: lastLine().Payment().String(), EntryPurpose: split})
+	nodetest.AwaitSame(p.ana, p.bo)
+	p.bo.Does(wish.ReviewBookEntry{ID: id.String()})
+	nodetest.AwaitSame(p.ana, p.bo)
+
+	const next = "2020-02-10,Credit Union,-220.00,560.00\n"
+	webtest.WantText(t, p.send("preview", next, http.StatusOK), "Interest paid", "This division is correct")
+	p.book(next, "divided-1", "1")
+	if k := lastLine(); k.Day.String() != "2020-02-10" || len(books().PurposeOf(k).Split) != 2 {
+		t.Errorf("the entry of %s has the split %v", k.Day, books().PurposeOf(k).Split)
+	}
 }
 
 func TestImportPageOffersAReversedEntry(t *testing.T) {
