@@ -53,7 +53,7 @@ func ErrorIn(err error, speaker words.Speaker) *Error {
 	if errors.As(err, &known) {
 		return known
 	}
-	why := reason.Of(err)
+	why := shorten(*reason.Of(err))
 	if errors.Is(err, context.Canceled) {
 		why = reason.Of(node.ErrClosed)
 	}
