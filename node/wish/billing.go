@@ -88,6 +88,9 @@ func (a *Author) checkBiller() error {
 
 // Prepare returns the invoice that w would issue. It fails only for what the user typed.
 func (w IssueInvoice) Prepare(d *desk.Desk) (p PreparedInvoice, err error) {
+	if err := w.checkLineCount(); err != nil {
+		return p, err
+	}
 	c, unknown := desk.FindClient(d.State, w.Client)
 	through := d.UsualBillingDay()
 	if w.Extra {
@@ -126,6 +129,25 @@ func (w IssueInvoice) Prepare(d *desk.Desk) (p PreparedInvoice, err error) {
 	return p, err
 }
 
+// checkLineCount refuses too many lines before any is read in full. Those that are omitted do not count.
+func (w IssueInvoice) checkLineCount() error {
+	count := 0
+	for i := 0; i < len(w.Lines) && !w.Waive; i++ {
+		if !w.Lines[i].isOmitted() {
+			count++
+		}
+		if count > invoice.MaxLines {
+			return reason.New("billing/many-lines", invoice.MaxLines)
+		}
+	}
+	return nil
+}
+
+func (w InvoiceLine) isOmitted() bool {
+	n, _, err := readBilledQuantity(w.Quantity)
+	return n == 0 && err == nil
+}
+
 func (w IssueInvoice) prepare(a *Author, x desk.InvoiceDraft) (p PreparedInvoice, err error) {
 	p = a.newInvoice(x, w.Note)
 	b := &p.Body.Bill
@@ -143,14 +165,19 @@ func (w IssueInvoice) prepare(a *Author, x desk.InvoiceDraft) (p PreparedInvoice
 		}
 	}
 	for i := 0; i < len(w.Lines) && !w.Waive; i++ {
+		if w.Lines[i].isOmitted() {
+			continue
+		}
 		defaults := x
-		if w.isBesideRetyped(x, i) {
+		if len(x.Cancelled) > 0 && w.isBesideRetyped(x, i) {
 			defaults.Cancelled = nil
 		}
-		if l, err := w.Lines[i].read(a, defaults); err != nil {
+		l, err := w.Lines[i].read(a, defaults)
+		if err != nil {
 			return p, err
-		} else if l.Quantity != 0 {
-			b.Lines = append(b.Lines, l)
+		}
+		if b.Lines = append(b.Lines, l); len(b.Lines) > invoice.MaxLines { // with those of the draft
+			return p, reason.New("billing/many-lines", invoice.MaxLines)
 		}
 	}
 	day, doubt, wrongDay := a.readDraftDay(w.Day)
@@ -258,7 +285,7 @@ func (w IssueInvoice) readDays(x desk.InvoiceDraft, body *invoice.IssueBody) err
 
 // read returns the line, with the defaults of a draft.
 func (w InvoiceLine) read(a *Author, x desk.InvoiceDraft) (l invoice.Line, err error) {
-	if l.Quantity, l.Time, err = readBilledQuantity(w.Quantity); err != nil || l.Quantity == 0 {
+	if l.Quantity, l.Time, err = readBilledQuantity(w.Quantity); err != nil {
 		return l, err
 	}
 	var errs [5]error

@@ -9,6 +9,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/wish"
 	"coop/ui/api"
+	"coop/ui/words"
 )
 
 // billingCmd returns the commands for the invoices that Coop writes.
@@ -109,6 +110,9 @@ func signDraft[W wish.Wish](
 		t.Warn(warning)
 	}
 	if dryRun {
+		if err := checkInput(t, ctx, w); err != nil && draft.Problem == nil {
+			return err
+		}
 		t.Warn(draft.Problem)
 		return t.PrintResult(draft, func() { printClientInvoice(t, draft.ClientInvoice) })
 	}
@@ -119,6 +123,16 @@ func signDraft[W wish.Wish](
 		done = t.Tr("work for %s waived", cli.Line(draft.Client.Name))
 	}
 	return t.Sign(ctx, w, done, "coop billing show ID")
+}
+
+// checkInput returns the error of w if its input is malformed or too large, and signs nothing.
+func checkInput(t *cli.Terminal, ctx context.Context, w wish.Wish) error {
+	return t.WithClient(ctx, func(ctx context.Context, client *api.Client) error {
+		if err := client.Try(ctx, w); err != nil && api.AsError(err).Status == words.Usage {
+			return err
+		}
+		return nil
+	})
 }
 
 func issueAll(t *cli.Terminal, ctx context.Context, w wish.IssueInvoices) error {
