@@ -60,7 +60,7 @@ func (d *Desk) CostPurpose(c allowance.Cost) *reason.Reason {
 		return reason.New("billing/tax-shift", d.describeInvoice(c.Cause))
 	}
 	if thing.Kind == "invoice" {
-		return d.describeInvoice(c.Cause)
+		return d.describeInvoiceCost(c)
 	}
 	if thing.Kind == "sale" {
 		return reason.New("sale/for-cost", thing.Title)

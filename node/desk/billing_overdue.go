@@ -35,7 +35,7 @@ func (d *Desk) InvoicesDueBefore(day bank.Day) (all []OverdueInvoice) {
 		}
 		for _, o := range new(OwedCache).In(s, k) {
 			v, _ := s.Invoices.Invoices.Get(o.Cause)
-			if due := dueDay(s, v); o.Left < 0 && v.Direct.Issued && !v.Withdrawn && due < day {
+			if due := dueDay(s, v); o.Left < 0 && v.Direct.Issued && due < day {
 				all = append(all, OverdueInvoice{v, due, -o.Left, o.assumed})
 			}
 		}
@@ -70,8 +70,12 @@ func dueDay(s *coop.State, v invoice.Invoice) bank.Day {
 }
 
 // OwedAfterCredits is like [invoice.Invoice.Owed], less the credit notes and write-offs that name v and are posted.
+// A withdrawal, or a correction in a customer's favour, also counts only once it is posted.
 func OwedAfterCredits(s *coop.State, v invoice.Invoice) int64 {
 	owed := v.Owed()
+	if followsLedger(v) {
+		owed -= s.Allowances.Held(v.ID, v.Supplier)
+	}
 	for c := range s.Invoices.CreditsOf(v.ID) {
 		owed += c.Owed() - s.Allowances.Held(c.ID, c.Supplier)
 	}

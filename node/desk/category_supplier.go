@@ -45,12 +45,13 @@ func CheckCategoryAllowed(s *coop.State, k bank.Key, other record.ID) error {
 	return nil
 }
 
-// isAwaitedDebt reports whether a cost counts as owed while it waits for approval. A customer's credit note does not.
+// isAwaitedDebt reports whether a cost counts as owed while it waits for approval. A withdrawal does not, nor does
+// anything that lowers what a customer owes.
 func isAwaitedDebt(s *coop.State, c allowance.Cost) bool {
 	if c.Status != allowance.Waiting {
 		return false
 	}
 	v, _ := s.Invoices.Invoices.Get(c.Cause)
 	isNote := v.Direct.Issued && v.Direct.Total < 0 && edition.Of(s.People).Books.NamesWhatItPays
-	return !isCredit(s, c.Cause) && !isNote
+	return !isCredit(s, c.Cause) && !isNote && !followsLedger(v)
 }

@@ -116,7 +116,7 @@ func findInvoiceVersion(d *desk.Desk, typed, version string) (invoice.Invoice, e
 	case err != nil:
 		return v, err
 	case v.Withdrawn:
-		return v, reason.New("invoice/withdrawn")
+		return v, cmp.Or(desk.HeldWithdrawal(d.State, v), reason.New("invoice/withdrawn"))
 	case v.Number != "" && d.State.Invoices.Bills.Has(v.ID):
 		return v, reason.New("billing/final")
 	case version != "" && version != v.Record.String():

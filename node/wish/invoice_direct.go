@@ -15,8 +15,8 @@ import (
 	"coop/node/desk"
 )
 
-// BookInvoice enters an invoice without an order, or corrects one. It is a supplier's, or one that the co-op issued
-// elsewhere. A correction keeps whatever it leaves out.
+// BookInvoice enters an invoice, or corrects one. It is a supplier's, or one that the co-op issued elsewhere. If its
+// total is exactly that of orders without an invoice, it becomes theirs. A correction keeps whatever it leaves out.
 type BookInvoice struct {
 	Corrects string `json:"corrects,omitempty"` // the ID of the invoice to correct
 	Version  string `json:"version,omitempty"`  // if set, the correction fails unless this is still the current version
@@ -32,7 +32,7 @@ type BookInvoice struct {
 	Day        string  `json:"day,omitempty"`        // a date; defaults to today
 	Category   *string `json:"category,omitempty"`   // a code, a name or a number
 	Fund       string  `json:"fund,omitempty"`       // defaults to the treasury
-	Additional bool    `json:"additional,omitempty"` // whether it comes on top of one with the same day and total
+	Additional bool    `json:"additional,omitempty"` // whether it comes on top of a similar invoice or of orders
 	Attached
 
 	// the tax that the total includes: a rate such as "19", or amounts such as "19=3.80 7=0.70"
@@ -45,7 +45,7 @@ func (w BookInvoice) Statements(a *Author) (_ []Statement, err error) {
 	old := invoice.Invoice{Direct: invoice.Direct{Fund: a.State.People.Coop, Issued: w.Issued}}
 	if w.Corrects != "" {
 		if old, err = findInvoiceVersion(a.Desk, w.Corrects, w.Version); err == nil && !old.IsDirect() {
-			err = reason.New("invoice/has-order", old.ID.Short())
+			return w.correctForOrders(a, old)
 		}
 	}
 	people := a.State.People
@@ -58,6 +58,15 @@ func (w BookInvoice) Statements(a *Author) (_ []Statement, err error) {
 	}
 	if err := cmp.Or(w.readParty(a, &b), w.readTerms(a, &b)); err != nil {
 		return nil, err
+	}
+	if orders := w.coveredOrders(a, b); orders != nil {
+		return w.forOrders(orders).Statements(a)
+	}
+	again := invoice.Invoice{Supplier: b.Supplier, Number: b.Number, Direct: b.Direct}
+	if twin, ok := desk.UnapprovedWithdrawal(a.State, again); ok && w.Corrects == "" {
+		if why := desk.HeldWithdrawal(a.State, twin); why != nil && why.Code == "invoice/withdrawal-declined" {
+			return nil, why
+		}
 	}
 	if b.Reduces, err = w.findReduced(a, b); err != nil {
 		return nil, err
@@ -84,17 +93,23 @@ func (w BookInvoice) findReduced(a *Author, b invoice.EnterBody) (record.ID, err
 	if typed == "" {
 		return record.ID{}, nil
 	}
-	of, _ := desk.FindInvoice(a.State, typed)
-	for v := range all.From(b.Supplier) {
-		if text.Same(v.Number, typed) && !v.Withdrawn && v.Direct.Issued == b.Direct.Issued {
-			of = v
-		}
-	}
+	of := findByNumber(a, b, typed)
 	note := invoice.Invoice{ID: b.Invoice, Supplier: b.Supplier, Direct: b.Direct}
 	if !all.CanReduce(note, of) || -b.Direct.Total > of.Direct.Total {
 		return of.ID, reason.New("invoice/reduces", typed)
 	}
 	return of.ID, a.State.People.Need(member.SettledBooks)
+}
+
+// findByNumber returns the invoice of b's party that has a number, or else the one with that ID, or zero.
+func findByNumber(a *Author, b invoice.EnterBody, typed string) invoice.Invoice {
+	of, _ := desk.FindInvoice(a.State, typed)
+	for v := range a.State.Invoices.From(b.Supplier) {
+		if text.Same(v.Number, typed) && !v.Withdrawn && v.Direct.Issued == b.Direct.Issued {
+			of = v
+		}
+	}
+	return of
 }
 
 // invoiceStatements returns the record of an invoice, after a new document if w changes that of b.

@@ -114,6 +114,10 @@ type (
 		Left    string `json:"left"`
 		Unit    string `json:"unit"`
 		Assumed bool   `json:"assumed,omitempty"` // whether that depends on payments which name no invoice
+
+		// Of a correction or withdrawal that is not booked, these are the status and approval as in an invoice.
+		Status   string `json:"status,omitempty"`
+		Approval string `json:"approval,omitempty"`
 	}
 
 	// PaymentReminder is all that is printed on a reminder to one client.
@@ -302,10 +306,14 @@ func listOverdue(v *View, _ Nothing) (OverdueA, error) {
 }
 
 func overdueInvoice(v *View, o desk.OverdueInvoice) OverdueInvoice {
-	return OverdueInvoice{
+	out := OverdueInvoice{
 		InvoiceLink: invoiceLink(v, o.Invoice), Client: v.who(o.Supplier), Due: o.Due.String(),
 		Days: int(v.Today() - o.Due), Left: v.amount(o.Left, o.Unit), Unit: o.Unit, Assumed: o.Assumed,
 	}
+	if c, held := desk.ChangeAwaiting(v.State, o.Invoice); held {
+		out.Status, out.Approval = invoiceStatus(o.Invoice), string(c.Status)
+	}
+	return out
 }
 
 // PaymentReminder returns a reminder of all that is overdue from the client of an invoice. It has today's addresses.

@@ -67,6 +67,8 @@ type (
 		// the number, or else the ID, of the invoice that a credit note from elsewhere is for
 		Reduces    string `json:"reduces,omitempty"`
 		Unapproved bool   `json:"unapproved,omitempty"` // whether some of it is not booked, for lack of approval
+		// waiting or declined, if the correction or withdrawal that made this version is not booked for that reason
+		Approval string `json:"approval,omitempty"`
 	}
 
 	// InvoicePart is the part of an invoice that concerns one order.
@@ -109,10 +111,11 @@ type (
 
 		MayWithdraw bool `json:"may_withdraw,omitempty"` // a treasurer may be able to withdraw what they cannot correct
 
-		// Only an invoice without an order has these.
+		// Only an invoice without an order has these, but any whose withdrawal is not booked has held.
 		Balance *PartyBalance `json:"balance,omitempty"` // over all invoices and payments
 		Held    *Said         `json:"held,omitempty"`    // what is not booked yet, and why
 		Late    *Said         `json:"late,omitempty"`    // set if a correction would count in a later year
+		Doubt   *Said         `json:"doubt,omitempty"`   // set if it may repeat a debt
 	}
 )
 
@@ -124,6 +127,17 @@ func invoiceAmounts(v *View, a invoice.Amounts, unit string) InvoiceAmounts {
 	}
 }
 
+// invoiceStatus returns [Invoice.Status].
+func invoiceStatus(in invoice.Invoice) string {
+	switch {
+	case in.Withdrawn:
+		return "withdrawn"
+	case in.Record != in.ID:
+		return "corrected"
+	}
+	return "entered"
+}
+
 func (v *View) invoice(in invoice.Invoice) Invoice {
 	_, committed := v.State.Minuted.Invoices.Version(in.ID, in.Record)
 	out := Invoice{
@@ -131,14 +145,21 @@ func (v *View) invoice(in invoice.Invoice) Invoice {
 		InvoiceAmounts:  invoiceAmounts(v, in.Sum(), in.Unit),
 		DeliverySharing: cmp.Or(string(in.DeliverySharing), wish.SharingFund),
 		DiscountSharing: cmp.Or(string(in.DiscountSharing), wish.SharingFund),
-		Note:            in.Note, Photos: v.photos(in.Photos), Status: "entered", Version: in.Record, By: v.who(in.By),
+		Note:            in.Note, Photos: v.photos(in.Photos), Status: invoiceStatus(in), Version: in.Record,
 		Time: time.UnixMilli(in.Time).UTC(), Minuted: committed, Attached: v.Attached(in.Document),
-		Payment: v.invoiceSettlement(in),
+		By: v.who(in.By), Payment: v.invoiceSettlement(in),
 	}
 	if in.IsDirect() {
 		out.Issued, out.Fund, out.Goods = in.Direct.Issued, new(v.who(in.Direct.Fund)), v.amount(0, in.Unit)
 		out.Orders = []InvoicePart{}
 		out.Unapproved = !in.Withdrawn && v.State.Allowances.Held(in.ID, in.Supplier) > 0
+	}
+	if c, held := desk.ChangeAwaiting(v.State, in); held {
+		out.Approval = string(c.Status)
+	}
+	if in.Withdrawn && in.IsDirect() && out.Approval != "" { // it still counts
+		debt, _ := desk.Debt(v.State, in.ID)
+		out.Payment = v.settlement(debt, in.ID)
 	}
 	if taxes := v.State.Invoices.TaxesOf(in); len(taxes) > 0 && taxes[len(taxes)-1].Rate > 0 {
 		out.Taxes = taxedAmounts(v, taxes, in.Unit)
@@ -156,11 +177,6 @@ func (v *View) invoice(in invoice.Invoice) Invoice {
 	}
 	if in.Direct.Category != "" {
 		out.Category = new(v.category(in.Direct.Category))
-	}
-	if in.Withdrawn {
-		out.Status = "withdrawn"
-	} else if in.Record != in.ID {
-		out.Status = "corrected"
 	}
 	numbers := map[record.ID]int64{}
 	for _, p := range in.Parts {
@@ -275,8 +291,9 @@ func wholeInvoice(v *View, trial *coop.Trial, id record.ID) InvoiceA {
 	if in.IsDirect() {
 		out.Summaries, out.Balance = []InvoiceSummary{}, new(partyBalance(v, in.Supplier, in.Unit))
 		out.Held = v.localize(desk.HeldBack(trial.Acts(), in.ID, in.Supplier, in.Unit))
-		out.Late = v.localize(v.ChangesLate(in.ID, in.Day))
+		out.Late, out.Doubt = v.localize(v.ChangesLate(in.ID, in.Day)), v.localize(v.InvoiceDoubt(in, false))
 	}
+	out.Held = cmp.Or(v.localize(desk.HeldWithdrawal(v.State, in)), out.Held)
 	for version := range trial.Acts().Invoices.Versions(in) {
 		if len(out.Earlier) == maxInvoiceVersions {
 			break

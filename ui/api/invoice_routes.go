@@ -5,7 +5,7 @@ import "coop/node/wish"
 // invoiceCommands lists the commands for suppliers' invoices.
 var invoiceCommands = []Wish{
 	declareCommand[wish.EnterInvoice]("enter-invoice", "enter or correct an invoice or a credit note, as a buyer"),
-	declareCommand[wish.BookInvoice]("book-invoice", "enter or correct a received or issued invoice without an order"),
+	declareCommand[wish.BookInvoice]("book-invoice", "enter or correct a received or issued invoice"),
 	declareCommand[wish.WithdrawInvoice]("withdraw-invoice", "withdraw an invoice or a credit note, as a buyer"),
 }
 

@@ -28,6 +28,11 @@ func (v *View) addWarnings(out *Made) {
 	}
 	v.warnOfWages(out)
 	v.warnOfCreditNote(out)
+	if in, ok := v.State.Invoices.Invoices.Get(out.ID); ok {
+		if doubt := v.InvoiceDoubt(in, true); doubt != nil {
+			out.Warnings = append(out.Warnings, v.localize(doubt))
+		}
+	}
 	if b, ok := v.State.Funds.Bills.Get(out.ID); ok {
 		if doubt := v.DayWarning(v.BillDay(b)); doubt != nil {
 			out.Warnings = append(out.Warnings, v.localize(doubt))

@@ -49,7 +49,7 @@ func printOverdue(t *cli.Terminal, out api.OverdueA) {
 			t.ID(o.ID.String()), cli.Line(o.Number), cli.Line(o.Client.Name), o.Due, strconv.Itoa(o.Days),
 			t.Number(o.Left), t.Unit(o.Unit),
 		})
-		if o.Assumed {
+		if noteApproval(t, o.Number, o.Status, o.Approval); o.Assumed {
 			t.Note("%s is assumed to be unpaid, because some payments name no invoice.", cli.Line(o.Number))
 		}
 	}

@@ -173,7 +173,13 @@ func signInvoice(t *cli.Terminal, ctx context.Context, w wish.Wish, id, done str
 		}
 		// The invoice is saved even if this fails, and then only the summaries are missing.
 		in, _ := api.Ask(ctx, client, api.InvoiceR, api.IDQ{ID: cmp.Or(id, made.ID.String())})
+		if in.Approval != "" {
+			done = describeApproval(t, in.Status, in.Approval)
+		}
 		err = t.PrintSigned(made, done)
+		if _, unnamed := w.(wish.BookInvoice); unnamed && id == "" && len(in.Orders) > 0 {
+			t.Note("it is for these orders:")
+		}
 		printInvoiceBalance(t, in)
 		warnOfDuplicate(t, in.Payment)
 		for _, s := range in.Summaries {

@@ -8,7 +8,7 @@ import (
 	"coop/ui/api"
 )
 
-// invoiceCmd returns the commands for invoices without an order.
+// invoiceCmd returns the commands for invoices that name their party, and not their orders.
 func invoiceCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "invoice", Aliases: []string{"invoices"},
@@ -17,7 +17,8 @@ func invoiceCmd(t *cli.Terminal) *cobra.Command {
 	c.AddCommand(
 		newInvoiceCmd(t, false, &cobra.Command{
 			Use: "add SUPPLIER TOTAL", Aliases: []string{"enter"},
-			Short:   "Enter a supplier's invoice that has no order",
+			Short:   "Enter a supplier's invoice",
+			Long:    "If its total is exactly that of orders without an invoice, it becomes theirs.",
 			Example: `coop invoice add "Hall Trust" 400 --new --category rent --attach rent.pdf`,
 		}),
 		newInvoiceCmd(t, true, &cobra.Command{
@@ -79,7 +80,7 @@ func (f *directInvoiceFlags) bind(c *cobra.Command) {
 	fs.StringVar(&f.wish.Unit, "unit", "", "the currency of a new account")
 	fs.BoolVar(&f.wish.New, "new", false, "open an account for a new supplier or customer")
 	fs.BoolVar(&f.wish.Credit, "credit", false, "it is a credit note, so the total is negative")
-	fs.BoolVar(&f.wish.Additional, "additional", false, "it comes on top of one with the same date and total")
+	fs.BoolVar(&f.wish.Additional, "additional", false, "it comes on top of a similar invoice or of orders")
 	fs.StringVar(&f.reduces, "reduces", "", "the number of the invoice that a credit note is for")
 	bindIncludedTax(c)
 	f.attached.add(c)

@@ -24,10 +24,14 @@ func printInvoices(t *cli.Terminal, out api.InvoicesA) {
 		if in.Issued {
 			kind = "issued"
 		}
+		status := in.Status
+		if t.TTY {
+			status = cmp.Or(in.Approval, status)
+		}
 		rows = append(rows, []string{
 			t.ID(in.ID.String()), in.Day, cli.Line(in.Supplier.Name), cli.Line(in.Number), t.Number(in.Total),
 			t.Unit(in.Unit),
-			t.Cell(in.Status), strings.Join(titles, ", "), t.Cell(kind),
+			t.Cell(status), strings.Join(titles, ", "), t.Cell(kind),
 			t.Cell(cmp.Or(in.Payment, &api.Settlement{}).Status),
 		})
 	}
@@ -38,9 +42,31 @@ func printInvoices(t *cli.Terminal, out api.InvoicesA) {
 			"ID", "DATE", "SUPPLIER", "NUMBER", "AMOUNT", "CURRENCY", "STATUS", "FOR", "TYPE", "PAYMENT",
 		}, rows)
 	}
+	for _, in := range out.Invoices {
+		noteApproval(t, in.Supplier.Name+" "+cmp.Or(in.Number, in.Day), in.Status, in.Approval)
+	}
 	for _, b := range out.Unpaid {
 		printPartyBalance(t, b)
 	}
+}
+
+// noteApproval says that the last change of the named invoice is not booked, if it has an [api.Invoice.Approval].
+func noteApproval(t *cli.Terminal, name, status, approval string) {
+	if approval != "" {
+		t.Note("%s: %s", cli.Line(name), describeApproval(t, status, approval))
+	}
+}
+
+func describeApproval(t *cli.Terminal, status, approval string) string {
+	switch withdrawn, waiting := status == "withdrawn", approval == "waiting"; {
+	case withdrawn && waiting:
+		return t.Tr("withdrawal waiting for approval")
+	case withdrawn:
+		return t.Tr("withdrawal declined")
+	case waiting:
+		return t.Tr("correction waiting for approval")
+	}
+	return t.Tr("correction declined")
 }
 
 func printPartyBalance(t *cli.Terminal, b api.PartyBalance) {
@@ -51,12 +77,12 @@ func printPartyBalance(t *cli.Terminal, b api.PartyBalance) {
 	}
 }
 
-// printInvoiceBalance says what is owed and held back, if an invoice has no order.
+// printInvoiceBalance says what is owed, if an invoice has no order, and what is held back.
 func printInvoiceBalance(t *cli.Terminal, in api.InvoiceA) {
 	if in.Balance != nil {
 		printPartyBalance(t, *in.Balance)
-		t.Warn(in.Held)
 	}
+	t.Warn(in.Held)
 }
 
 func printInvoice(t *cli.Terminal, in api.InvoiceA) {
@@ -89,10 +115,14 @@ func printInvoice(t *cli.Terminal, in api.InvoiceA) {
 	}
 	for _, v := range append([]api.Invoice{in.Invoice}, in.Earlier...) {
 		what := fmt.Sprintf("%s, %s, %s", t.When(v.Time), v.By.Name, t.Sum(v.Total, v.Unit))
+		if v.Approval != "" {
+			what += ", " + describeApproval(t, v.Status, v.Approval)
+		}
 		t.PrintFields(t.Cell(v.Status), t.WithPending(what, v.Minuted))
 	}
 	printSettlement(t, in.Payment, in.Unit)
 	printInvoiceBalance(t, in)
+	t.Warn(in.Doubt)
 	for _, s := range in.Summaries {
 		fmt.Fprintln(t.Out)
 		printInvoiceSummary(t, s)

@@ -21,6 +21,7 @@ func TestPages(t *testing.T) {
 		"fund":             fundPages,
 		"guest":            guestPages,
 		"invoice":          invoicePages,
+		"invoice-question": invoiceQuestionPages,
 		"money":            moneyPages,
 		"report":           reportPages,
 		"report-annual":    annualPages,

@@ -12,17 +12,15 @@ import (
 	"coop/ui/web/internal/kit"
 )
 
-// billingPage has the drafts of all clients, and what is overdue.
+// billingPage has the drafts of all clients.
 type billingPage struct {
 	api.InvoiceDraftsA
-	Overdue []api.OverdueInvoice
 	Clients []api.Who
 	Today   string
 }
 
 func showBilling(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	overdue, _ := api.OverdueR.Answer(v, api.Nothing{}) // it cannot fail
-	d := billingPage{Overdue: overdue.Invoices, Today: r.Today()}
+	d := billingPage{Today: r.Today()}
 	d.InvoiceDraftsA, err = api.InvoiceDraftsR.Answer(v, api.InvoiceDraftsQ{Through: r.FormValue("through")})
 	for _, c := range v.Clients() {
 		if !c.Archived {
@@ -108,7 +106,7 @@ func showReview[W any](v *api.View, r *kit.Visit, route api.Route[W, api.Invoice
 // typedRows returns the rows of the form, up to the last one that is in use.
 func typedRows(v *kit.Visit) (all []wish.InvoiceLine) {
 	used := 0
-	for i := 0; i < invoice.MaxLines && v.PostForm.Has("text-"+strconv.Itoa(i)); i++ {
+	for i := 0; v.PostForm.Has("text-" + strconv.Itoa(i)); i++ {
 		typed := func(name string) string { return v.Typed(name + "-" + strconv.Itoa(i)) }
 		l := wish.InvoiceLine{
 			Text: typed("text"), Quantity: cmp.Or(typed("quantity"), "0"), Price: typed("price"), Tax: typed("tax"),

@@ -45,25 +45,22 @@ var billingSubject = kit.Subject{
 		"tax": {"tax", "rates"},
 	},
 	Parts: map[string]menu.Part{billingPath: menu.Clients},
-	Links: func(f kit.Frame) []kit.MenuLink {
-		return []kit.MenuLink{{Menu: kit.BooksMenu, Path: billingPath, Label: f.Say("Bill clients")}}
-	},
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
 		return map[desk.TaskKind]kit.TaskStyle{
 			desk.TaskBillClients: {
-				Tab: billingPath, Heading: f.Say("Bill clients"), Action: f.Say("Review drafts"),
+				Tab: invoicesPath, Heading: f.Say("Bill clients"), Action: f.Say("Review drafts"),
 				Path: func(api.Task) string {
 					return billingPath + "?through=" + f.Time.AddDate(0, 0, -f.Time.Day()).Format(time.DateOnly)
 				},
 			},
 			desk.TaskOverdueInvoice: {
-				Tab: billingPath, Heading: f.Say("Overdue invoices"), Action: f.Say("Print reminder"),
-				MorePath: billingPath,
+				Tab: invoicesPath, Heading: f.Say("Overdue invoices"), Action: f.Say("Print reminder"),
+				MorePath: invoicesPath,
 				Path:     func(t api.Task) string { return "/billing/reminder/" + t.About.ID.String() },
 			},
 			desk.TaskRenumberedInvoice: {
-				Tab: billingPath, Heading: f.Say("Invoices"), Action: f.Say("Show invoices"),
-				Path: kit.FixedPath("/invoices"),
+				Tab: invoicesPath, Heading: f.Say("Invoices"), Action: f.Say("Show invoices"),
+				Path: kit.FixedPath(invoicesPath),
 			},
 		}
 	},

@@ -6,11 +6,11 @@ import (
 	"coop/ui/web/internal/kit"
 )
 
-// invoiceSubject has the pages for suppliers' invoices.
+// invoiceSubject has the pages for received and issued invoices.
 var invoiceSubject = kit.Subject{
 	Name: "invoice",
 	Routes: []kit.Route{
-		{Path: "/invoices", Show: showInvoices},
+		{Path: invoicesPath, Show: showInvoices},
 		{Path: "/invoices/new", Show: showNewInvoice, Actions: kit.Actions{"book": bookInvoice}},
 		{Path: issuedInvoicePath, Show: showNewInvoice, Actions: kit.Actions{"book": bookInvoice}},
 		{Path: "/invoices/{id}", Show: showInvoice, Actions: kit.Actions{
@@ -38,8 +38,8 @@ var invoiceSubject = kit.Subject{
 		"invoice/name-taken": {"name"}, "invoice/no-number": {"number"}, "invoice/no-party": {"party", "name"},
 		"invoice/twice": {"additional"}, "invoice/unknown-party": {"party", "name"},
 	},
-	Parts: map[string]menu.Part{"/invoices": menu.Books},
+	Parts: map[string]menu.Part{invoicesPath: menu.Books},
 	Links: func(f kit.Frame) []kit.MenuLink {
-		return []kit.MenuLink{{Menu: kit.BooksMenu, Path: "/invoices", Label: f.Say("Invoices")}}
+		return []kit.MenuLink{{Menu: kit.BooksMenu, Path: invoicesPath, Label: f.Say("Invoices")}}
 	},
 }

@@ -1,0 +1,110 @@
+package desk
+
+import (
+	"slices"
+
+	"coop/crdt/bank"
+	"coop/crdt/coop"
+	"coop/crdt/invoice"
+	"coop/crdt/ledger"
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/internal/edition"
+)
+
+// maxInvoiceDelay is for how many days after it opened an order that is paid still expects an invoice.
+const maxInvoiceDelay = 100
+
+// OrderMatch says which orders a supplier's invoice may be for. Their estimates are owed already, so an invoice that
+// does not name them doubles the debt.
+type OrderMatch struct {
+	Open   []order.Order // those without an invoice for their goods, oldest first
+	Likely []order.Order // the consecutive ones whose estimates are nearest to the total, if within a quarter of it
+	Exact  bool          // whether those add up to the total
+}
+
+// MatchOrders finds the orders for an invoice with a total and a date. Of equally good matches, it prefers the oldest
+// that is not paid, and then the latest.
+func MatchOrders(s *coop.State, supplier record.ID, total int64, day bank.Day) (m OrderMatch) {
+	party, _ := s.Ledger.Owners.Get(supplier)
+	if total <= 0 || party.Kind != ledger.OwnerSupplier || !edition.Of(s.People).Books.Invoices {
+		return m
+	}
+	var owed OwedCache
+	var unpaid, all []order.Order // without those that opened after the invoice's date
+	estimates := map[record.ID]int64{}
+	for o := range s.Orders.Latest() {
+		if o.Supplier != supplier || o.Unit != party.Unit || o.Status < order.Closed || o.Status > order.Settled {
+			continue
+		}
+		if bill, _ := s.Orders.BillOf(o.ID); bill.Goods {
+			continue
+		}
+		isDue := func(debt Owed) bool { return debt.Cause == o.ID && debt.Left > 0 }
+		paid := o.Status == order.Settled && !slices.ContainsFunc(owed.In(s, o.Account(supplier)), isDue)
+		if estimates[o.ID] = EstimateOf(s, o); estimates[o.ID] == 0 || paid && dayAt(o.Time)+maxInvoiceDelay < day {
+			continue
+		}
+		if dayAt(o.Time) <= day+1 { // the invoice's date is local
+			if all = append(all, o); !paid {
+				unpaid = slices.Insert(unpaid, 0, o)
+			}
+		}
+		if m.Open = slices.Insert(m.Open, 0, o); len(m.Open) == invoice.MaxOrders {
+			break
+		}
+	}
+	nearest := total/4 + 1
+	for _, orders := range [][]order.Order{unpaid, all} {
+		for first := range orders {
+			rest := total
+			for last := first; last < len(orders); last++ {
+				if rest -= estimates[orders[last].ID]; max(rest, -rest) < nearest {
+					m.Likely, m.Exact, nearest = orders[first:last+1], rest == 0, max(rest, -rest)
+				}
+			}
+		}
+	}
+	return m
+}
+
+// InvoiceDoubt returns a warning if an invoice without an order may repeat a debt, or nil. It may repeat an invoice
+// whose withdrawal is not approved, or orders that had no invoice. When it is new, any such order is worth a warning,
+// and later only a likely one.
+func (d *Desk) InvoiceDoubt(v invoice.Invoice, isNew bool) *reason.Reason {
+	if !v.IsDirect() || v.Withdrawn {
+		return nil
+	}
+	if twin, ok := UnapprovedWithdrawal(d.State, v); ok {
+		return reason.New("invoice/counts-twice", twin.Number)
+	}
+	if v.Direct.Issued {
+		return nil
+	}
+	m := MatchOrders(d.State, v.Supplier, v.Direct.Total, v.Day)
+	if m.Likely == nil && isNew {
+		m.Likely = m.Open
+	}
+	if m.Likely == nil || d.comesOnTop(v) {
+		return nil
+	}
+	var titles []string
+	var sum int64
+	for _, o := range m.Likely {
+		titles, sum = append(titles, o.Title), sum+EstimateOf(d.State, o)
+	}
+	return reason.New("invoice/orders-owed", titles, reason.Amount{N: sum, Unit: v.Unit})
+}
+
+// comesOnTop reports whether the author of any version of v has said that it repeats nothing.
+func (d *Desk) comesOnTop(v invoice.Invoice) bool {
+	for version := range d.State.Invoices.Versions(v) {
+		if ref, held := d.Coop.History().Find(version.Record); held {
+			if b, _ := decodeFields[invoice.EnterBody](d.Load(ref)); b.Additional {
+				return true
+			}
+		}
+	}
+	return false
+}

@@ -1,0 +1,173 @@
+package books
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"coop/crdt/invoice"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+const (
+	issuedInvoicePath = "/invoices/issued"
+
+	goodsField   = "goods:"  // is followed by an order's ID
+	offeredField = "offered" // the orders about which a form that starts from a party has asked
+
+	// maxOtherOrders is how many of the supplier's latest orders the form offers for the same invoice.
+	maxOtherOrders = 12
+)
+
+// invoiceForm is the form that enters or corrects any invoice that was written elsewhere, or the review of what was
+// posted in it. It starts from a party or from an order.
+type invoiceForm struct {
+	Before api.Invoice // the initial values; its ID is zero for a new invoice
+	Orders []invoiceOrderChoice
+	Shared bool // whether one of Orders is in progress, so that its baskets can share charges
+	Photos []api.Photo
+	HasTax bool
+
+	AskAdditional bool // whether the form was refused because it seems to repeat another invoice
+	Review        *api.InvoiceA
+	Posted        []kit.Field
+
+	// Only a form that starts from a party has these.
+	Parties    []api.Who
+	Funds      []api.Fund
+	Categories []api.Category
+	Late       *api.Said // see [api.InvoiceA]
+	MayBuy     bool
+
+	// Only the page of an order has these.
+	Summary  *api.InvoiceSummary
+	Invoices []api.Invoice
+}
+
+// invoiceOrderChoice is an order that the form offers.
+type invoiceOrderChoice struct {
+	order.Order
+	Opened   time.Time
+	Estimate string
+	Covered  bool // whether it is selected at first
+}
+
+// Corrects reports whether the form corrects an invoice.
+func (f invoiceForm) Corrects() bool { return f.Before.ID != record.ID{} }
+
+// FromParty reports whether the form asks for the supplier or customer.
+func (f invoiceForm) FromParty() bool { return len(f.Before.Orders) == 0 }
+
+// MaxPhotos returns how many photos an invoice can have.
+func (invoiceForm) MaxPhotos() int { return invoice.MaxPhotos }
+
+// checkInvoiceAuthor returns an error unless the user may enter an invoice without an order.
+func checkInvoiceAuthor(v *api.View, issued bool) error {
+	people := v.State.People
+	terms := invoice.Direct{Fund: people.Coop, Issued: issued}
+	return cmp.Or(people.Need(member.Invoices), invoice.CheckAuthor(people, v.Me, terms))
+}
+
+// newInvoice returns the initial values of a new invoice.
+func newInvoice(r *kit.Visit, unit string) api.Invoice {
+	byValue := string(invoice.ByValue)
+	return api.Invoice{Day: r.Today(), Unit: unit, DeliverySharing: byValue, DiscountSharing: byValue}
+}
+
+func showNewInvoice(v *api.View, r *kit.Visit) (kit.Page, error) {
+	d := invoiceForm{Before: newInvoice(r, shared.LikeliestCurrency(desk.Units(v.State)))}
+	d.Before.Issued, d.Before.Fund = r.URL.Path == issuedInvoicePath, &api.Who{ID: v.State.People.Coop}
+	err := d.fill(v, r)
+	return kit.Page{Template: "invoice-edit", Title: "Invoice", Data: d, Style: invoiceStyle}, err
+}
+
+func showOrderInvoices(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	o, err := desk.FindOrder(v.State, r.PathValue("id"))
+	if err != nil {
+		return out, err
+	}
+	d := invoiceForm{Summary: new(v.InvoiceSummary(o.ID)), Before: newInvoice(r, o.Unit)}
+	d.Before.Supplier.ID, d.Before.Orders = o.Supplier, []api.InvoicePart{{Order: o.ID}}
+	all, err := api.InvoicesR.Whole(v, api.InvoicesQ{Order: o.ID.String()})
+	if d.Invoices = all.Invoices; err == nil && d.Summary.MayEnter {
+		err = d.fill(v, r)
+	}
+	return kit.Page{Template: "invoice-edit", Title: "Invoice for {0}", TitleArg: o.Title, Data: d,
+		Style: invoiceStyle}, err
+}
+
+func showInvoiceCorrection(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	in, err := api.InvoiceR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	if err != nil {
+		return out, err
+	}
+	switch stored, _ := v.State.Invoices.Invoices.Get(in.ID); {
+	case stored.Withdrawn:
+		return out, cmp.Or(desk.HeldWithdrawal(v.State, stored), reason.New("invoice/withdrawn"))
+	case in.Billed != "":
+		return out, reason.New("billing/final")
+	case !in.MayChange:
+		return out, invoice.CheckAuthor(v.State.People, v.Me, stored.Direct)
+	}
+	d := invoiceForm{Before: in.Invoice, Late: in.Late}
+	err = d.fill(v, r)
+	return kit.Page{Template: "invoice-edit", Title: "Correct invoice", Data: d, Style: invoiceStyle}, err
+}
+
+// fill adds the choices of the form, or its review.
+func (f *invoiceForm) fill(v *api.View, r *kit.Visit) error {
+	if r.Reviewing {
+		review, err := api.InvoicePreviewR.Answer(v, typedInvoice(r))
+		f.Review, f.Posted = &review, r.InputFields()
+		return err
+	}
+	repeats := []string{"invoice/second", "invoice/total-twice", "invoice/twice"}
+	f.AskAdditional = r.Typed("additional") != "" || r.Err != nil && slices.Contains(repeats, r.Err.Code)
+	if f.FromParty() {
+		return f.fillParty(v, r)
+	}
+	f.Photos, f.HasTax = shared.PhotosForForm(v, r, f.Before.Photos), v.State.Invoices.Tax().From != 0
+	others := 0
+	for o := range v.State.Orders.Latest() {
+		covered := slices.ContainsFunc(f.Before.Orders, func(p api.InvoicePart) bool { return p.Order == o.ID })
+		fits := o.Supplier == f.Before.Supplier.ID && o.Unit == f.Before.Unit && invoice.CheckOrder(o) == nil
+		if covered {
+			f.offer(v, o, true)
+		} else if fits && others < maxOtherOrders {
+			f.offer(v, o, false)
+			others++
+		}
+	}
+	return nil
+}
+
+// fillParty adds the choices of a form that starts from a party, and the orders about which it has asked.
+func (f *invoiceForm) fillParty(v *api.View, r *kit.Visit) error {
+	if err := checkInvoiceAuthor(v, f.Before.Issued); err != nil {
+		return err
+	}
+	funds, err := api.FundsR.Answer(v, api.Nothing{})
+	f.Parties, f.Funds, f.Categories = ownersOfKind(v, ledger.OwnerSupplier), funds.Funds, v.Categories()
+	f.HasTax, f.MayBuy = len(taxRateOptions(r.Translator, f.Categories)) > 0, v.State.People.MayBuy(v.Me)
+	for _, id := range r.PostForm[offeredField] {
+		if o, err := desk.FindOrder(v.State, id); err == nil && len(f.Orders) < invoice.MaxOrders {
+			f.offer(v, o, false)
+		}
+	}
+	return err
+}
+
+func (f *invoiceForm) offer(v *api.View, o order.Order, covered bool) {
+	unit, _ := v.State.People.Unit(o.Unit)
+	estimate := ledger.FormatAmount(desk.EstimateOf(v.State, o), unit)
+	f.Orders = append(f.Orders, invoiceOrderChoice{o, time.UnixMilli(o.Time), estimate, covered})
+	f.Shared = f.Shared || !o.Status.Final()
+}

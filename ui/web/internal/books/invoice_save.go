@@ -1,0 +1,87 @@
+package books
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// typedInvoice reads the form as an invoice for orders.
+func typedInvoice(v *kit.Visit) wish.EnterInvoice {
+	typed := func(name string) *string { return new(v.Typed(name)) }
+	w := wish.EnterInvoice{
+		Total: typed("total"), Credit: v.Typed("credit") != "", Number: typed("number"), Day: typed("day"),
+		Deposits: typed("deposits"), Returned: typed("returned"), Shelf: typed("shelf"), Delivery: typed("delivery"),
+		Discount: typed("discount"), DeliverySharing: v.Typed("delivery_sharing"),
+		DiscountSharing: v.Typed("discount_sharing"), Note: typed("note"), Photos: shared.PhotosToKeep(v),
+		Additional: v.Typed("additional") != "", Attached: postedAttached(v), Tax: v.Edited("tax"),
+	}
+	orders := v.PostForm["order"]
+	if strings.HasPrefix(v.URL.Path, "/invoices/") {
+		w.Corrects, w.Version = v.PathValue("id"), v.Typed("version")
+	} else if len(orders) == 0 {
+		orders = []string{v.PathValue("id")}
+	}
+	for _, id := range orders {
+		w.Orders = append(w.Orders, wish.InvoicedOrder{Order: id, Goods: v.Typed(goodsField + id)})
+	}
+	return w
+}
+
+func reviewInvoice(v *kit.Visit) (string, error) { return v.Review(typedInvoice(v), nil) }
+
+func enterInvoice(v *kit.Visit) (string, error) {
+	next := strings.TrimSuffix(v.URL.Path, "/edit")
+	return v.SignAndConfirm(typedInvoice(v), v.Say("The invoice is saved."), next)
+}
+
+// bookInvoice saves a form that starts from a party. If that has orders without an invoice, it first asks about them.
+func bookInvoice(v *kit.Visit) (string, error) {
+	w := wish.BookInvoice{
+		Corrects: v.PathValue("id"), Version: v.Typed("version"), Issued: v.URL.Path == issuedInvoicePath,
+		Party: cmp.Or(v.Typed("name"), v.Typed("party")), New: v.Typed("name") != "", Unit: v.Typed("unit"),
+		Total: v.Typed("total"), Credit: v.Typed("credit") != "", Number: new(v.Typed("number")), Day: v.Typed("day"),
+		Category: new(v.Typed("category")), Fund: v.Typed("fund"), Additional: v.Typed("additional") != "",
+		Attached: postedAttached(v), Tax: v.Edited("tax"), Reduces: new(v.Typed("reduces")),
+	}
+	if w.Corrects != "" {
+		return v.SignAndConfirm(w, v.Say("The invoice is saved."), "/invoices/"+w.Corrects)
+	}
+	var m desk.OrderMatch
+	err := v.ReadView(func(view *api.View) (err error) {
+		if err = checkInvoiceAuthor(view, w.Issued); err == nil {
+			m, err = w.Orders(view.Desk)
+		}
+		return err
+	})
+	switch open := orderIDs(m.Open); {
+	case err != nil:
+		return "", err
+	case !slices.Equal(open, v.PostForm[offeredField]):
+		if v.PostForm.Has(offeredField) {
+			err = reason.New("invoice/orders-changed")
+		}
+		v.PostForm[offeredField], v.PostForm["order"] = open, orderIDs(m.Likely)
+		return kit.ShowAgain, err
+	case len(open) > 0 && len(v.PostForm["order"]) > 0:
+		return v.SignAndOpen("/invoices/", typedInvoice(v))
+	case len(open) > 0:
+		w.Additional = true
+	}
+	return v.SignAndOpen("/invoices/", w)
+}
+
+func orderIDs(orders []order.Order) (ids []string) {
+	for _, o := range orders {
+		ids = append(ids, o.ID.String())
+	}
+	return ids
+}
