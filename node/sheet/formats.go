@@ -3,7 +3,6 @@
 package sheet
 
 import (
-	"fmt"
 	"math"
 	"strconv"
 	"strings"
@@ -101,14 +100,13 @@ func (f *formats) cell(raw string, style int) Cell {
 	format := f.of(style)
 	x, err := strconv.ParseFloat(raw, 64)
 	const lastDay = 2_958_465 // 31 December 9999
-	switch inRange := err == nil && x >= 0 && x <= lastDay; {
-	case format.date && inRange:
+	switch inRange := err == nil && math.Abs(x) <= lastDay; {
+	case format.date && inRange && x >= 0:
 		if t, err := excelize.ExcelDateToTime(x, f.from1904); err == nil {
 			return dateCell(t)
 		}
 	case format.clock && inRange:
-		minutes := int64(math.Round(x * 24 * 60))
-		return Cell{Text: fmt.Sprintf("%d:%02d", minutes/60, minutes%60)}
+		return durationCell(x * 24 * 60)
 	case format.percent:
 		return numberCell(raw, 100, "%")
 	case len(raw) < format.digits && raw != "" && strings.Trim(raw, "0123456789") == "":

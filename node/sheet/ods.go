@@ -131,6 +131,7 @@ var (
 	shownNumber = lazy.Regexp(`\d([\d.,'’\x{a0}\x{202f} ]*\d)?(E[+-]\d+)?`)
 	notDigit    = lazy.Regexp(`\D`)
 	zeroPadded  = lazy.Regexp(`^0\d+$`)
+	isoDuration = lazy.Regexp(`^(-?)P(?:(\d{1,7})D)?(?:T(?:(\d{1,8})H)?(?:(\d{1,9})M)?(?:(\d{1,9}(?:\.\d+)?)S)?)?$`)
 )
 
 // odsCell converts a cell, given its element and the text that it shows.
@@ -158,8 +159,25 @@ func odsCell(e xml.StartElement, shown string) Cell {
 				return dateCell(t)
 			}
 		}
+	case "time": // a format such as HH:MM shows neither a sign nor whole days
+		if minutes, ok := parseDuration(attribute(e, "time-value")); ok {
+			return durationCell(minutes)
+		}
 	}
 	return Cell{Text: shown}
+}
+
+// parseDuration parses a duration of ISO 8601, such as "-PT30H15M00S".
+func parseDuration(s string) (minutes float64, ok bool) {
+	m := isoDuration().FindStringSubmatch(s)
+	if m == nil {
+		return 0, false
+	}
+	for i, factor := range []float64{24 * 60, 60, 1, 1.0 / 60} {
+		n, _ := strconv.ParseFloat(m[1]+m[2+i], 64) // an absent part is zero
+		minutes += n * factor
+	}
+	return minutes, true
 }
 
 func digits(s string) string { return notDigit().ReplaceAllString(s, "") }

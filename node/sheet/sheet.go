@@ -8,6 +8,7 @@ package sheet
 import (
 	"bytes"
 	"cmp"
+	"fmt"
 	"io"
 	"math"
 	"math/big"
@@ -204,6 +205,15 @@ func numberCell(raw string, scale float64, unit string) Cell {
 		x = 0
 	}
 	return Cell{strconv.FormatFloat(x, 'f', -1, 64), KindNumber, unit}
+}
+
+// durationCell returns the cell for a length of time or a time of day, such as "-6:30".
+func durationCell(minutes float64) Cell {
+	n, sign := int64(math.Round(minutes)), ""
+	if n < 0 {
+		n, sign = -n, "-"
+	}
+	return Cell{Text: fmt.Sprintf("%s%d:%02d", sign, n/60, n%60)}
 }
 
 // rounded returns a number with the decimals that the workbook shows, as it would be saved in CSV. It keeps the exact
