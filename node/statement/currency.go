@@ -48,6 +48,9 @@ func (t *table) findCurrency() {
 			t.columns["currency"] = []int{i}
 			return
 		}
+	}
+	candidates = slices.DeleteFunc(candidates, t.namesParty)
+	for _, i := range candidates {
 		for _, code := range t.values(i) {
 			codes[code] = true
 		}
@@ -55,6 +58,11 @@ func (t *table) findCurrency() {
 	if len(codes) == 1 {
 		t.columns["currency"] = candidates[:1]
 	}
+}
+
+// namesParty reports whether a column is about one side of a payment, as "Payer currency" is.
+func (t *table) namesParty(column int) bool {
+	return payerHeading().MatchString(t.heading(column)) || counterpartyHeading().MatchString(t.heading(column))
 }
 
 // currencyColumns returns the columns without a role that may have the currency of the amounts, if nothing else

@@ -84,9 +84,9 @@ func (t *table) doubt(checked bool) error {
 }
 
 // mixesCurrencies reports whether a column has several currencies, which can only be those of the entries' amounts.
-// Beside other amounts, such as the price of a purchase abroad, it may be theirs.
+// Beside other amounts, such as the price of a purchase abroad, it may be theirs, and so it may be the payer's.
 func (t *table) mixesCurrencies(column int) bool {
-	return len(t.values(column)) > 1 && !slices.ContainsFunc(t.spare, func(i int) bool {
+	return len(t.values(column)) > 1 && !t.namesParty(column) && !slices.ContainsFunc(t.spare, func(i int) bool {
 		return (i == column-1 || i == column+1) && every(t.values(i), isAmount) &&
 			!feeHeading().MatchString(t.heading(i))
 	})
