@@ -225,6 +225,7 @@ var wholesaleHeadings = map[string][]string{
 	"code":     {"artcode", "bestelnr", "bestellnr", "item code", "stock code"},
 	"case":     {"ratios to supplier order unit", "pack qty"},
 	"measure":  {"pk size", "unit size"},
+	"unit":     {"eh", "einh", "eenh"},
 	"category": {"hoofdgroep"},
 	"supplier": {"merknaam"},
 	"status":   {"active", "active as a number"},

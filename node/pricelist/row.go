@@ -78,6 +78,7 @@ func (r *rowReader) readRows() {
 	r.noteUnreadTax()
 	r.noteUnreadAmounts()
 	r.noteUnreadNumbers()
+	r.noteUnreadUnits()
 	r.noteUnclearUnit()
 	r.Notices = slices.Concat(r.Notices, r.Sums, r.Notes)
 	r.count("supplier/more-doubts", r.doubted-maxDoubts)

@@ -1,6 +1,7 @@
 package pricelist
 
 import (
+	"fmt"
 	"math/big"
 	"slices"
 	"strings"
@@ -114,6 +115,24 @@ func (r *rowReader) noteUnreadNumbers() {
 			r.Notices = append(r.Notices,
 				reason.New("supplier/unread-numbers", Clip(c.Heading, maxCellLen), c.Samples[at]))
 		}
+	}
+}
+
+// noteUnreadUnits points out the unused columns with cells such as "kg", in a file without a column of units.
+func (r *rowReader) noteUnreadUnits() {
+	_, chosen := r.Options.Columns["unit"]
+	if chosen || r.Options.Roles != nil || columnOf(r.Table, "unit").Field != "" {
+		return
+	}
+	var unread []string
+	isUnit := func(cell string) bool { return meansKilogram(cell) || pieceWords.has(cell) }
+	for i, c := range r.Columns {
+		if c.Field == "" && slices.ContainsFunc(c.Samples, isUnit) {
+			unread = append(unread, fmt.Sprint(i+1, ": ", Clip(c.Heading, maxCellLen)))
+		}
+	}
+	if unread != nil {
+		r.Notices = append(r.Notices, reason.New("table/unread-text", "unit", unread))
 	}
 }
 
