@@ -34,7 +34,8 @@ func (r *reader) chooseColumns(p part) error {
 }
 
 // rivals returns a field's candidates without those that repeat the first, or that only resemble its headings and
-// hold something else, as "Member no." and "Balance date" do.
+// hold something else, as "Member no." and "Balance date" do. If the first has one of its headings, a rival must also
+// contradict it, which an empty column does not.
 func (p part) rivals(f Field) []int {
 	all := filter(p.candidates[f.Name], func(i int) bool {
 		return f.isExact(p.header[i]) || slices.ContainsFunc(p.values(i), func(value string) bool {
@@ -44,7 +45,11 @@ func (p part) rivals(f Field) []int {
 	if len(all) == 0 {
 		return p.candidates[f.Name][:1]
 	}
-	return filter(all, func(i int) bool { return i == all[0] || p.differ(i, all[0]) })
+	isRival := p.differ
+	if f.isExact(p.header[all[0]]) {
+		isRival = p.contradicts
+	}
+	return filter(all, func(i int) bool { return i == all[0] || isRival(i, all[0]) })
 }
 
 // likeliest returns the rival to guess. ok is false if any guess would be arbitrary.
@@ -118,4 +123,11 @@ func (p part) values(column int) (all []string) {
 
 func (p part) differ(a, b int) bool {
 	return slices.ContainsFunc(p.rows, func(row sheet.Row) bool { return row.Cell(a) != row.Cell(b) })
+}
+
+// contradicts reports whether column a differs from b in a row in which it is neither blank nor zero.
+func (p part) contradicts(a, b int) bool {
+	return slices.ContainsFunc(p.rows, func(row sheet.Row) bool {
+		return row.Cell(a) != row.Cell(b) && strings.Trim(row.Cell(a).Text, " -0.,") != ""
+	})
 }
