@@ -81,7 +81,9 @@ func TestOpenAPIRemains(t *testing.T) {
 		return isText && slices.Contains([]string{"description", "summary", "title"}, name)
 	}
 	for _, commit := range pinnedReleases(t) {
-		for _, change := range lost("", read(releasedSource(t, commit)), read("../.."), prose) {
+		released := read(releasedSource(t, commit))
+		correctRequired(released)
+		for _, change := range lost("", released, read("../.."), prose) {
 			t.Errorf("since %s: %s", commit, change)
 		}
 	}

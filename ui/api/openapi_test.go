@@ -217,7 +217,7 @@ func (s *spec) fields(t reflect.Type, into object, needed *[]string) {
 		if says := s.comments[t.String()+"."+f.Name]; says != "" {
 			field["description"] = says
 		}
-		if into[name] = field; omitted != "omitempty" {
+		if into[name] = field; omitted != "omitempty" && omitted != "omitzero" {
 			*needed = append(*needed, name)
 		}
 	}
