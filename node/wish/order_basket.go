@@ -52,7 +52,7 @@ type BasketDraft struct {
 
 // Draft resolves the lines of the basket.
 func (w FillBasket) Draft(d *desk.Desk) (b BasketDraft, err error) {
-	o, finder, err := orderIn(d.State, w.Order, order.Open)
+	o, finder, err := orderIn(d, w.Order, order.Open)
 	if err != nil {
 		return b, err
 	}

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/coop"
 	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/reason"
@@ -25,8 +24,9 @@ func orderToCorrect(d *desk.Desk, typed string, allowed ...order.Status) (order.
 
 // offerFinder returns a finder for all that an order in progress offers, including what nobody has ordered from a
 // catalogue.
-func offerFinder(s *coop.State, o order.Order) *articleFinder {
-	return newArticleFinder(slices.Collect(s.Orders.Offered(o)), func(o order.Offer) order.Article { return o.Article })
+func offerFinder(d *desk.Desk, o order.Order) *articleFinder {
+	offers := slices.Collect(d.State.Orders.Offered(o))
+	return newArticleFinder(offers, func(o order.Offer) order.Article { return o.Article }).in(d, o)
 }
 
 // ArticleCases says how many cases of an article to buy.
@@ -47,7 +47,7 @@ func (w SetOrderCases) Statements(a *Author) (all []Statement, err error) {
 	if err != nil {
 		return nil, err
 	}
-	finder, lots := offerFinder(a.State, o), a.State.Orders.Demand(o).Lots
+	finder, lots := offerFinder(a.Desk, o), a.State.Orders.Demand(o).Lots
 	var changes []order.CaseCount
 	for _, typed := range w.Cases {
 		i, err := finder.findOnce(typed.Code)
@@ -117,7 +117,7 @@ func (w EnterBasket) Statements(a *Author) ([]Statement, error) {
 	if err := cmp.Or(err, badWho); err != nil {
 		return nil, err
 	}
-	finder, body := offerFinder(a.State, o), order.PortionsBody{Order: o.ID}
+	finder, body := offerFinder(a.Desk, o), order.PortionsBody{Order: o.ID}
 	for _, typed := range w.Lines {
 		i, err := finder.findOnce(typed.Code)
 		if err != nil {
@@ -167,7 +167,7 @@ func (w HandOut) resolve(d *desk.Desk) (o order.Order, body order.PortionsBody, 
 	if err != nil {
 		return o, body, err
 	}
-	finder, body := offerFinder(d.State, o), order.PortionsBody{Order: o.ID}
+	finder, body := offerFinder(d, o), order.PortionsBody{Order: o.ID}
 	seen, at := map[order.MemberPortion]bool{}, map[order.MemberPortion]int{}
 	for _, typed := range w.Portions {
 		i, err := finder.find(typed.Code)

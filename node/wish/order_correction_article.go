@@ -56,7 +56,7 @@ func (w AmendOrder) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
-	m := amendment{state: a.State, order: o, finder: offerFinder(a.State, o), lots: a.State.Orders.Demand(o).Lots,
+	m := amendment{state: a.State, order: o, finder: offerFinder(a.Desk, o), lots: a.State.Orders.Demand(o).Lots,
 		named: map[string]bool{}, arrivals: map[uint32]order.Arrival{}}
 	for _, c := range w.Articles {
 		if err := m.add(c); err != nil {

@@ -43,6 +43,9 @@ func (w DescribeArticle) Find(s *coop.State) (record.ID, order.Article, error) {
 }
 
 func (w DescribeArticle) Statements(a *Author) ([]Statement, error) {
+	if known, err := desk.FindSupplier(a.State, w.Supplier); err == nil && w.Supplier != "" {
+		w.Article = currentCode(a.Desk, order.Order{Supplier: known.ID}, w.Article)
+	}
 	supplier, article, err := w.Find(a.State)
 	if err := cmp.Or(a.checkBuyer(), err); err != nil {
 		return nil, err

@@ -38,7 +38,7 @@ func (b BasketDraft) Doubts() (all []*reason.Reason) {
 // Doubts returns a question about each new weight, quantity and price that is far above what was ordered, and about
 // the weights that w discards. It has none if w is invalid.
 func (w DeliverOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
-	o, finder, err := orderIn(d.State, w.Order, order.Closed, order.Delivered)
+	o, finder, err := orderIn(d, w.Order, order.Closed, order.Delivered)
 	if err != nil {
 		return nil
 	}
@@ -180,7 +180,7 @@ func (w CollectOrder) Doubts(d *desk.Desk) (all []*reason.Reason) {
 // Doubts warns if baskets or standing orders would lose the article. It has none if w is invalid.
 func (w EditCatalogueArticle) Doubts(d *desk.Desk) []*reason.Reason {
 	supplier, _ := desk.FindSupplier(d.State, w.Supplier)
-	before, unknown := FindInCatalogue(d.State, supplier, w.Article)
+	before, unknown := findArticle(d, supplier, w.Article)
 	after, err := w.apply(d.State, before, supplier.Unit)
 	same := before.Per == after.Per && (before.Measure == "" || order.SameMeasure(before.Measure, after.Measure))
 	change := CatalogueChange{Supplier: supplier}

@@ -103,8 +103,14 @@ type articleFinder struct {
 	byCode   map[string]int
 	taken    map[int]bool
 
-	orders *order.State // nil unless it was made by [orderIn]
-	order  order.Order
+	desk  *desk.Desk // nil unless it was made by [articleFinder.in]
+	order order.Order
+}
+
+// in ties f to the order that has its articles, and returns f.
+func (f *articleFinder) in(d *desk.Desk, o order.Order) *articleFinder {
+	f.desk, f.order = d, o
+	return f
 }
 
 func newArticleFinder[T any](items []T, article func(T) order.Article) *articleFinder {
@@ -123,6 +129,11 @@ func (f *articleFinder) find(typed string) (int, error) {
 		return i, nil
 	}
 	a, err := findByName(slices.Values(f.articles), typed)
+	if err != nil && f.desk != nil {
+		if i, ok := f.byCode[order.CodeKey(currentCode(f.desk, f.order, typed))]; ok {
+			return i, nil
+		}
+	}
 	return f.byCode[order.CodeKey(a.Code)], err
 }
 
@@ -153,14 +164,20 @@ func findByName(all iter.Seq[order.Article], typed string) (found order.Article,
 // findOffer is like find, but also looks in the catalogue if the order offers it. An article that is only there gets an
 // index from [order.Order.Articles] on, which has no lot, so a record must name it by its code.
 func (f *articleFinder) findOffer(typed string) (i int, err error) {
-	if _, known := f.byCode[order.CodeKey(text.Line(typed))]; known || !f.orders.PlanOf(f.order.ID).Catalogue {
+	orders := &f.desk.State.Orders
+	if _, known := f.byCode[order.CodeKey(text.Line(typed))]; known || !orders.PlanOf(f.order.ID).Catalogue {
 		return f.find(typed)
 	}
-	offer, ok := f.orders.FindOffer(f.order, text.Line(typed))
+	offer, ok := orders.FindOffer(f.order, text.Line(typed))
 	if !ok {
 		offer.Article, err = findByName(func(yield func(order.Article) bool) {
-			f.orders.Offered(f.order)(func(o order.Offer) bool { return yield(o.Article) })
+			orders.Offered(f.order)(func(o order.Offer) bool { return yield(o.Article) })
 		}, typed)
+	}
+	if err != nil {
+		if former, ok := orders.FindOffer(f.order, currentCode(f.desk, f.order, typed)); ok {
+			offer, err = former, nil
+		}
 	}
 	key := order.CodeKey(offer.Code)
 	if _, known := f.byCode[key]; !known && err == nil {
@@ -187,14 +204,19 @@ func (f *articleFinder) once(i int, err error) (int, error) {
 }
 
 // orderIn returns an order that has one of the given statuses, and a finder for its articles while it is in progress.
-func orderIn(s *coop.State, typed string, allowed ...order.Status) (order.Order, *articleFinder, error) {
+func orderIn(d *desk.Desk, typed string, allowed ...order.Status) (order.Order, *articleFinder, error) {
+	o, err := findOrderIn(d.State, typed, allowed...)
+	f := newArticleFinder(d.State.Orders.Articles(o), func(l order.Listed) order.Article { return l.Article })
+	return o, f.in(d, o), err
+}
+
+// findOrderIn returns an order, and fails unless it has one of the allowed statuses.
+func findOrderIn(s *coop.State, typed string, allowed ...order.Status) (order.Order, error) {
 	o, err := desk.FindOrder(s, typed)
 	if err == nil {
 		err = o.Require(allowed...)
 	}
-	f := newArticleFinder(s.Orders.Articles(o), func(l order.Listed) order.Article { return l.Article })
-	f.orders, f.order = &s.Orders, o
-	return o, f, err
+	return o, err
 }
 
 // maxListBytes is how much of a body a list may take. The rest is room for the other fields.

@@ -56,13 +56,13 @@ type ChangeOrderPrices struct {
 }
 
 func (w ChangeOrderPrices) Statements(a *Author) ([]Statement, error) {
-	o, finder, err := orderIn(a.State, w.Order, order.Open)
+	o, finder, err := orderIn(a.Desk, w.Order, order.Open)
 	if err != nil {
 		return nil, err
 	}
 	correctable := edition.Of(a.State.People).Orders.Correctable
 	if correctable {
-		finder = offerFinder(a.State, o)
+		finder = offerFinder(a.Desk, o)
 	}
 	body, amended := order.PriceBody{Order: o.ID}, []order.Article(nil)
 	for _, p := range w.Prices {
@@ -130,7 +130,7 @@ type DeliverOrder struct {
 }
 
 func (w DeliverOrder) Statements(a *Author) (all []Statement, err error) {
-	o, finder, err := orderIn(a.State, w.Order, order.Closed, order.Delivered)
+	o, finder, err := orderIn(a.Desk, w.Order, order.Closed, order.Delivered)
 	if err != nil {
 		return nil, err
 	}
@@ -138,7 +138,7 @@ func (w DeliverOrder) Statements(a *Author) (all []Statement, err error) {
 		return nil, reason.New("order/handed-out", o.Title)
 	}
 	w, unlisted := w.splitUnlisted(&a.State.Orders, o)
-	extras, err := deliverUnlisted(a.State, o, unlisted)
+	extras, err := deliverUnlisted(a.Desk, o, unlisted)
 	if err != nil {
 		return nil, err
 	}
@@ -335,7 +335,7 @@ type SettleOrder struct {
 }
 
 func (w SettleOrder) Statements(a *Author) ([]Statement, error) {
-	o, _, err := orderIn(a.State, w.Order, order.Delivered)
+	o, err := findOrderIn(a.State, w.Order, order.Delivered)
 	if err != nil {
 		return nil, err
 	}
@@ -361,7 +361,7 @@ type RefundOrder struct {
 
 // Resolve returns the body of the refund and its amount in minor units.
 func (w RefundOrder) Resolve(s *coop.State) (body order.CreditBody, amount int64, err error) {
-	o, _, err := orderIn(s, w.Order, order.Settled)
+	o, err := findOrderIn(s, w.Order, order.Settled)
 	who, badWho := desk.FindMember(s, w.Who)
 	sold := s.Orders.Sold(o.ID)
 	i, badCode := newArticleFinder(sold, order.Sold.Article).find(w.Code)
@@ -389,6 +389,9 @@ func (w RefundOrder) Resolve(s *coop.State) (body order.CreditBody, amount int64
 }
 
 func (w RefundOrder) Statements(a *Author) ([]Statement, error) {
+	if o, err := desk.FindOrder(a.State, w.Order); err == nil {
+		w.Code = currentCode(a.Desk, o, w.Code)
+	}
 	body, _, err := w.Resolve(a.State)
 	if err == nil && w.Undo {
 		return takeBackRefunds(a.Desk, body)

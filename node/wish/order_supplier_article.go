@@ -59,7 +59,7 @@ func (w EditCatalogueArticle) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
-	before, err := FindInCatalogue(a.State, supplier, w.Article)
+	before, err := findArticle(a.Desk, supplier, w.Article)
 	if err != nil {
 		return nil, err
 	}
@@ -90,7 +90,7 @@ func (w RemoveCatalogueArticles) change(a *Author) (change CatalogueChange, err 
 	}
 	corrections := readArticleCorrections(a.Desk, change.Supplier.ID)
 	for _, typed := range w.Articles {
-		article, err := FindInCatalogue(a.State, change.Supplier, typed)
+		article, err := findArticle(a.Desk, change.Supplier, typed)
 		if err != nil {
 			return change, err
 		}

@@ -3,8 +3,8 @@ package wish
 import (
 	"cmp"
 
-	"coop/crdt/coop"
 	"coop/crdt/order"
+	"coop/node/desk"
 )
 
 // splitUnlisted takes out the arrivals of the co-op's own goods that are only in the catalogue, because nobody has
@@ -23,12 +23,12 @@ func (w DeliverOrder) splitUnlisted(orders *order.State, o order.Order) (rest De
 }
 
 // deliverUnlisted returns the records that add articles of the catalogue to an order, and then to its delivery.
-func deliverUnlisted(s *coop.State, o order.Order, unlisted []ArticleArrival) ([]Statement, error) {
+func deliverUnlisted(d *desk.Desk, o order.Order, unlisted []ArticleArrival) ([]Statement, error) {
 	if len(unlisted) == 0 {
 		return nil, nil
 	}
 	var added []order.Article
-	finder, arrivals := offerFinder(s, o), map[uint32]order.Arrival{}
+	finder, arrivals := offerFinder(d, o), map[uint32]order.Arrival{}
 	for _, typed := range unlisted {
 		i, err := finder.findOnce(typed.Code)
 		if err != nil {
@@ -36,7 +36,7 @@ func deliverUnlisted(s *coop.State, o order.Order, unlisted []ArticleArrival) ([
 		}
 		a, number := finder.articles[i], o.Articles+uint32(len(added))
 		quantity, badQuantity := ReadQuantity(a, typed.Quantity)
-		invoiced, badNet := typed.priced(s, a, o.Unit)
+		invoiced, badNet := typed.priced(d.State, a, o.Unit)
 		if err := cmp.Or(badQuantity, badNet); err != nil {
 			return nil, err
 		}
