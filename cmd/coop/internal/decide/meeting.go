@@ -214,6 +214,10 @@ func saveMeetingEvidence(t *cli.Terminal, ctx context.Context, m api.MeetingMinu
 	if err != nil {
 		return err
 	}
+	if path == "-" {
+		_, err := t.Out.Write(e.Evidence)
+		return err
+	}
 	return cli.WriteNew(path, e.Evidence)
 }
 

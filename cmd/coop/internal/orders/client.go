@@ -1,6 +1,7 @@
 package orders
 
 import (
+	"context"
 	"fmt"
 	"strings"
 
@@ -27,14 +28,14 @@ var clientWords = cli.WordTable{
 func addClientCommands(t *cli.Terminal, root *cobra.Command) {
 	c := &cobra.Command{Use: "client", Short: "Manage clients, and plan their jobs"}
 	c.AddCommand(
-		cli.SignCmd(t, &cobra.Command{
+		cli.Declare(t, &cobra.Command{
 			Use: "add NAME", Short: "Add a client",
 			Long:    "The name is permanent. Give a private person a short label, and their name with --billing-name.",
 			Example: `coop client add "Elm School" --rate 28.50 --address "1 Elm Road, Leeds"`,
 		}, func(w *wish.SaveClient, in *cli.Inputs) {
 			w.New = true
 			bindClient(w, in)
-		}, "client saved"),
+		}, func(ctx context.Context, w wish.SaveClient) error { return addClient(t, ctx, w) }),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "edit CLIENT", Short: "Change a client's rate, terms or billing details",
 			Example: `coop client edit "Elm School" --rate 30 --from 2027-01-01`,
@@ -63,6 +64,18 @@ func addClientCommands(t *cli.Terminal, root *cobra.Command) {
 		jobCmd(t), visitCmd(t), weekCmd(t),
 	)
 	root.AddCommand(c)
+}
+
+// addClient prints the new client's ID, which is derived from its name. In JSON, id is always the record.
+func addClient(t *cli.Terminal, ctx context.Context, w wish.SaveClient) error {
+	made, err := t.Do(ctx, w)
+	if err != nil {
+		return err
+	}
+	if added, err := cli.CallRoute(t, ctx, api.ClientR, api.IDQ{ID: w.Client}); err == nil && !t.JSON {
+		made.ID = added.ID
+	}
+	return t.PrintSigned(made, "client saved")
 }
 
 func bindClient(w *wish.SaveClient, in *cli.Inputs) {

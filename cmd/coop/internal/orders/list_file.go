@@ -8,21 +8,21 @@ import (
 	"coop/ui/api"
 )
 
-// listFormat returns the format of a list that goes to path, or to standard output if path is empty. Without a chosen
-// format, the path's extension decides. A terminal cannot show xlsx, so that fails with the given usage.
+// listFormat returns the format of a list that goes to path, or to standard output if path is empty or "-". Without a
+// chosen format, the path's extension decides. A terminal cannot show xlsx, so that fails with the given usage.
 func listFormat(t *cli.Terminal, chosen, path, usage string) (string, error) {
 	switch {
 	case chosen == "" && strings.EqualFold(filepath.Ext(path), ".xlsx"):
 		return "xlsx", nil
-	case chosen == "xlsx" && path == "" && t.TTY:
+	case chosen == "xlsx" && isStandardOutput(path) && t.TTY:
 		return "", cli.UsageError("usage: %s", usage)
 	}
 	return chosen, nil
 }
 
-// saveList writes a list to a new file, or to standard output if path is empty.
+// saveList writes a list to a new file, or to standard output.
 func saveList(t *cli.Terminal, list api.OrderFileA, path string) error {
-	if path == "" {
+	if isStandardOutput(path) {
 		return t.PrintResult(list, func() { _, _ = t.Out.Write(list.File) })
 	}
 	if err := cli.WriteNew(path, list.File); err != nil {
@@ -30,3 +30,5 @@ func saveList(t *cli.Terminal, list api.OrderFileA, path string) error {
 	}
 	return t.PrintResult(api.Nothing{}, func() { t.Note("✓ list saved to %s", path) })
 }
+
+func isStandardOutput(path string) bool { return path == "" || path == "-" }
