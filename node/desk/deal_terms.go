@@ -127,8 +127,6 @@ func (d *Desk) Shortfall(k ledger.AccountKey, amount int64) *reason.Reason {
 	switch m, _ := d.State.People.Members.Get(k.Owner); {
 	case amount <= available:
 		return nil
-	case !d.SeesBalance(k.Owner):
-		return reason.New("deal/not-covered", k.Owner)
 	case m.Status == member.StatusAssociate:
 		return reason.New("deal/guest-short", k.Owner, in(available), in(amount))
 	}

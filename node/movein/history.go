@@ -79,6 +79,18 @@ func (e *Export) addTransfer(key string, when time.Time, from, to, sum, note str
 	e.History = append(e.History, Entry{when, mark, "- " + escape(text.Begin(line, 4000)) + " `" + mark + "`\n"})
 }
 
+var (
+	transfersTitle = lazy.Regexp(`^(` + string(Komunitin+"|"+TimeOverflow) + `) \d{4}( \(\d+\))?$`)
+	transferLine   = lazy.Regexp("(?m)^- \\d{4}-\\d\\d-\\d\\d · .* → .* `[0-9a-f]{12}`$")
+)
+
+// HasTransfers reports whether a stored text is a document of past transfers. Its title or its text is enough, since
+// earlier versions remain if someone edits the other.
+func (d Document) HasTransfers() bool {
+	return transfersTitle().MatchString(d.Title) ||
+		strings.Contains(d.Text, " → ") && transferLine().MatchString(d.Text)
+}
+
 // parseTime parses the forms in which the programs write a time, and those of a workbook.
 func parseTime(s string) (time.Time, bool) {
 	for _, layout := range []string{

@@ -288,7 +288,7 @@ func listDrafts(v *View, q DraftsQ) (out DraftsA, err error) {
 	}
 	proposed := facts.ProposalsByText(v.Desk)
 	for _, t := range v.State.Texts.All() {
-		if _, gone := proposed[t.ID]; !gone && !v.State.Meetings.Drafts.Has(t.ID) {
+		if _, gone := proposed[t.ID]; !gone && !v.State.Meetings.Drafts.Has(t.ID) && v.seesText(t.ID) {
 			page.offer(t)
 		}
 	}

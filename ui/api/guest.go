@@ -15,6 +15,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
+	"coop/node/movein"
 	"coop/ui/api/internal/facts"
 )
 
@@ -79,6 +80,8 @@ func (v *View) screen(answer any) error {
 		a.Entries = keep(a.Entries, v.seesReportEntry)
 	case *UnusualA:
 		a.Entries = keep(a.Entries, v.seesReportEntry)
+	case *Draft:
+		shown = v.seesText(a.ID)
 	case *ShelfBooking:
 		shown = v.Sees(a.By.ID)
 	case *ExpenseClaim:
@@ -175,6 +178,22 @@ func (v *View) listsBalances(id record.ID) bool {
 	})
 }
 
+// seesText is false for a draft with the transfers from another program, unless the user has imported them.
+func (v *View) seesText(id record.ID) bool {
+	t, isDraft := v.State.Texts.Get(id)
+	owner, _ := v.State.People.Person(t.Owner)
+	return !isDraft || v.SeesTrade(owner.ID) || !movein.Document{Title: t.Title, Text: t.Text}.HasTransfers()
+}
+
+// findDocument is like [desk.FindDocument], and fails for a text that the view hides.
+func (v *View) findDocument(typed string) (record.ID, error) {
+	id, err := desk.FindDocument(v.State, typed)
+	if err == nil && !v.seesText(id) {
+		err = reason.New(MembersOnly)
+	}
+	return id, err
+}
+
 func (v *View) seesReportEntry(e ReportEntry) bool { return v.seesEntryID(e.ID) }
 
 // seesEntryID is false for an entry of the books that is a hidden payment.
@@ -253,7 +272,10 @@ func (v *View) seesRecord(id record.ID) bool {
 	author, _ := v.State.People.Person(v.Coop.History().At(ref).Owner)
 	r, owner := coop.Unwrap(v.Load(ref))
 	_, rejected := v.State.Problem(id) // the reason can name a balance
+	doc, _ := document.Of(r)
 	switch subject, _, _ := strings.Cut(r.Kind, "/"); {
+	case !v.seesText(doc):
+		return false
 	case v.SeesTrade(author.ID, cmp.Or(owner, author.ID)), slices.Contains(moneylessKinds, subject):
 		return true
 	case r.Kind == member.KindFound: // that of a successor has everyone's opening balances
@@ -265,7 +287,6 @@ func (v *View) seesRecord(id record.ID) bool {
 	case subject == "proposal", subject == "poll":
 		return true
 	case subject == "doc":
-		doc, _ := document.Of(r)
 		return !v.State.Attached.Has(doc) || v.seesAttachment(doc)
 	}
 	if p, ok := facts.PaymentOfRecord(v.Desk, id); ok {

@@ -10,7 +10,6 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/desk"
 )
 
 type (
@@ -72,7 +71,7 @@ type (
 
 func listEdits(v *View, q HistoryQ) (HistoryA, error) {
 	out := HistoryA{Edits: []Revision{}}
-	id, err := desk.FindDocument(v.State, q.ID)
+	id, err := v.findDocument(q.ID)
 	if err != nil {
 		return out, err
 	}
@@ -115,7 +114,7 @@ func listEdits(v *View, q HistoryQ) (HistoryA, error) {
 
 // getText returns a document's text after an edit, or its current text.
 func getText(v *View, q TextQ) (out TextA, err error) {
-	id, err := desk.FindDocument(v.State, q.ID)
+	id, err := v.findDocument(q.ID)
 	if err != nil {
 		return out, err
 	}

@@ -76,6 +76,10 @@ type Process struct {
 
 	// Hosting is nil if the process has no network, and on a phone.
 	Hosting Hosting
+
+	// ForPages makes messages leave out the figures that the user's pages hide.
+	// See [desk.Desk.ForPages].
+	ForPages bool
 }
 
 // New returns the handler for a node's API. Messages are in the given language,

@@ -55,7 +55,13 @@ func ViewOf(d *desk.Desk, speaker words.Speaker) *View {
 	return v
 }
 
-func (s *Server) viewOf(d *desk.Desk) *View { return ViewOf(d, s.plainSpeaker) }
+func (s *Server) viewOf(d *desk.Desk) *View {
+	speaker := s.plainSpeaker
+	if s.process.ForPages {
+		speaker.Screen = messageScreen(d.Own().ForPages())
+	}
+	return ViewOf(d, speaker)
+}
 
 // coopSpeaker returns a speaker that uses the co-op's names and units.
 func coopSpeaker(d *desk.Desk, labels *desk.Labels, out words.Speaker) words.Speaker {
@@ -69,7 +75,9 @@ func coopSpeaker(d *desk.Desk, labels *desk.Labels, out words.Speaker) words.Spe
 		}
 		return deviceName(d, labels, language, key)
 	}
-	out.Remedy = d.Remedy
+	if out.Remedy = d.Remedy; out.Screen == nil {
+		out.Screen = messageScreen(d)
+	}
 	out.Decimals = func(a reason.Amount) string {
 		u, _ := s.People.Unit(a.Unit)
 		return ledger.FormatAmount(a.N, u)

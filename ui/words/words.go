@@ -66,6 +66,7 @@ type Speaker struct {
 
 	Listed func(record.Key) string            // replaces Device in a list of several devices
 	Remedy func(reason.Reason) *reason.Reason // a message whose hint replaces that of the given one, or nil
+	Screen func(reason.Reason) reason.Reason  // replaces a message that has a figure which the reader may not see
 }
 
 // Said is a message in words.
@@ -85,12 +86,20 @@ func (s Speaker) Text(r reason.Reason) string {
 	if r.Zero() {
 		return ""
 	}
+	r = s.screen(r)
 	return s.fill(s.entry(r).Text, r.Args)
+}
+
+func (s Speaker) screen(r reason.Reason) reason.Reason {
+	if s.Screen == nil {
+		return r
+	}
+	return s.Screen(r)
 }
 
 // hint returns the hint of a message, or else that of its first nested message that has one.
 func (s Speaker) hint(r reason.Reason) string {
-	if s.Remedy != nil {
+	if r = s.screen(r); s.Remedy != nil {
 		if better := s.Remedy(r); better != nil {
 			r = *better
 		}

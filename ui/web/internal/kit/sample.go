@@ -21,7 +21,7 @@ var closedInSample = []string{api.InviteR.Path, api.RelayR.Path, api.BackupR.Pat
 func (s *Server) AttachSample(n *node.Node, process api.Process) {
 	s.Attach(n, process)
 	for v, in := range *s.backends.Load() {
-		in.Client = api.Direct(restrictSample(api.New(n, v.Language, process), v.Language))
+		in.Client = api.Direct(restrictSample(pageAPI(n, v.Language, process), v.Language))
 	}
 }
 

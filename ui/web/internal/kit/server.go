@@ -109,9 +109,15 @@ func NewSessionServer(pages *Site, log *slog.Logger, phone *bool) *Server {
 func (s *Server) Attach(n *node.Node, process api.Process) {
 	all := map[Translator]*Backend{}
 	for _, l := range s.deviceLanguages() {
-		all[Translator{l}] = &Backend{n, api.Direct(api.New(n, l, process)), process.Relaying}
+		all[Translator{l}] = &Backend{n, api.Direct(pageAPI(n, l, process)), process.Relaying}
 	}
 	s.backends.Store(&all)
+}
+
+// pageAPI returns the API that forms call.
+func pageAPI(n *node.Node, l *words.Language, process api.Process) http.Handler {
+	process.ForPages = true
+	return api.New(n, l, process)
 }
 
 // NewVisit starts handling a request.

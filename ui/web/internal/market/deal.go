@@ -4,7 +4,6 @@ import (
 	"html/template"
 	"net/url"
 	"strconv"
-	"strings"
 	"time"
 
 	"coop/crdt/deal"
@@ -83,9 +82,6 @@ func showDeal(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	}
 	if p.Deal, err = api.DealR.Answer(v, q); err != nil {
 		return out, err
-	}
-	if r.Err != nil && strings.HasSuffix(r.Err.Code, "short") && !v.SeesBalance(d.Recipient()) {
-		r.Err = v.Error(reason.New("deal/not-covered", d.Recipient())) // the command's own error has their balance
 	}
 	if p.Other = p.Provider; p.Provides {
 		p.Other = p.Recipient
