@@ -112,10 +112,11 @@ func similarNames(d *desk.Desk, rows []MovedRow) (all []*reason.Reason) {
 	return all
 }
 
-// OpeningWarnings says which balances of an undecided sheet exceed a limit or may count twice, and whether it needs
-// several votes.
+// OpeningWarnings says which balances of an undecided sheet exceed a limit, may count twice or may lack their sign, and
+// whether it needs several votes.
 func OpeningWarnings(d *desk.Desk, b year.OpeningBody) (all []*reason.Reason) {
 	w, corrects := balanceWarnings{Desk: d, unit: b.Unit}, false
+	var owedClients []record.ID
 	for _, i := range b.Items {
 		if i.Category != "" || i.Class != "" || i.Amount == 0 || d.State.Bank.Accounts.Has(i.Account) ||
 			!d.Sees(i.Account) {
@@ -128,6 +129,12 @@ func OpeningWarnings(d *desk.Desk, b year.OpeningBody) (all []*reason.Reason) {
 		}
 		w.check(i.Account, i.Amount-was, held)
 		corrects = corrects || was != 0
+		if i.Amount > 0 && d.State.Clients.Clients.Has(i.Account) {
+			owedClients = append(owedClients, i.Account)
+		}
+	}
+	if owedClients != nil {
+		all = append(all, reason.New("opening/client-credit", owedClients[:min(len(owedClients), maxNamed)]))
 	}
 	for _, v := range d.State.Invoices.Invoices.All() {
 		if !corrects && !v.Withdrawn && v.Unit == b.Unit && v.Day <= b.Day {

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
 	"coop/crdt/reason"
 	"coop/crdt/text"
@@ -43,14 +44,22 @@ func openingLineOf(r tabular.Row) OpeningLine {
 		Class: r.Text("class")}
 }
 
-// findRows returns the table without the rows that state nothing.
+// findRows returns the table without the rows that state nothing. It warns of those that have a name.
 func (w ProposeOpening) findRows() (tabular.Table, error) {
 	spec := tabular.Spec{Fields: openingFields, Leftmost: true, Joins: true}
 	if day, err := parse.Day(w.Day); err == nil {
 		spec.Year = strconv.Itoa(day.Year())
 	}
 	t, err := tabular.Read(w.Table, w.Layout, spec)
-	t.Rows = slices.DeleteFunc(t.Rows, func(r tabular.Row) bool { return r.Text("balance")+r.Text("shares") == "" })
+	var blank []string
+	t.Rows = slices.DeleteFunc(t.Rows, func(r tabular.Row) bool {
+		statesNothing := r.Text("balance")+r.Text("shares") == ""
+		if name := r.Text("name"); statesNothing && name != "" && !r.IsTotal() {
+			blank = append(blank, name)
+		}
+		return statesNothing
+	})
+	t.Warnings = append(t.Warnings, warnOfBlank(blank)...)
 	switch {
 	case reason.Is(err, "table/no-column"):
 		err = reason.New("opening/columns", err)
@@ -60,10 +69,45 @@ func (w ProposeOpening) findRows() (tabular.Table, error) {
 	return t, err
 }
 
+// warnOfBlank returns the warning about lines without a balance, if there are any.
+func warnOfBlank(names []string) []*reason.Reason {
+	if len(names) == 0 {
+		return nil
+	}
+	const maxNameLen = 60
+	var first []string
+	for _, name := range names[:min(len(names), maxNamed)] {
+		first = append(first, text.Begin(name, maxNameLen))
+	}
+	return []*reason.Reason{reason.New("opening/blank", len(names), first)}
+}
+
+// emptiedLines returns the names of the lines that have no balance, although one is in force. A form lists every
+// account, so other empty lines are no doubt.
+func (w ProposeOpening) emptiedLines(d *desk.Desk) (emptied []string) {
+	isBlank := func(l OpeningLine) bool { return strings.TrimSpace(l.Balance) == "" }
+	unit, err := w.findUnit(d)
+	if err != nil || !slices.ContainsFunc(w.Lines, isBlank) {
+		return nil
+	}
+	names, stated := NewOpeningNames(d), map[string]bool{}
+	for _, l := range w.Lines {
+		stated[l.Name] = stated[l.Name] || !isBlank(l)
+	}
+	for _, l := range w.Lines {
+		if all := names.Meanings(l); len(all) == 1 && !stated[l.Name] {
+			if _, was := d.State.Years.Opened(unit.Code, all[0].Item); was != 0 {
+				stated[l.Name], emptied = true, append(emptied, all[0].Name)
+			}
+		}
+	}
+	return emptied
+}
+
 // ReadTable returns w with lines in place of its table, and what was guessed or skipped.
 func (w ProposeOpening) ReadTable(d *desk.Desk) (_ ProposeOpening, warnings []*reason.Reason, err error) {
 	if w.Table == nil {
-		return w, nil, nil
+		return w, warnOfBlank(w.emptiedLines(d)), nil
 	}
 	t, err := w.findRows()
 	unit, wrongUnit := w.findUnit(d)

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/category"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
+	"coop/crdt/record"
 	"coop/crdt/text"
 	"coop/crdt/year"
 	"coop/node/desk"
@@ -124,6 +125,8 @@ func (x openingLabels) describe(item year.OpeningItem) openingMeaning {
 		m.Kind = x.kinds[n.Kind]
 	} else if m.Value != n.Name && item.Category == "" {
 		m.Label = x.people.Name(item.Account)
+	} else if n.Kind == string(ledger.OwnerPay) { // its name is translated
+		m.Label = x.view.People([]record.ID{item.Account})[0].Name
 	}
 	return m
 }
@@ -139,7 +142,7 @@ func (x openingLabels) all() (all []openingMeaning) {
 			all = append(all, x.describe(year.OpeningItem{Category: category.Code(c.Code)}))
 		}
 	}
-	others := ownersOfKind(x.view, ledger.OwnerFund, ledger.OwnerSupplier)
+	others := ownersOfKind(x.view, ledger.OwnerFund, ledger.OwnerSupplier, ledger.OwnerPay)
 	for id, m := range s.People.Members.All() {
 		if !m.Gone() && m.Status != member.StatusArchive {
 			others = append(others, api.Who{ID: id, Name: m.Name})
