@@ -7,7 +7,6 @@ import (
 	"math/big"
 	"strings"
 
-	"coop/crdt/lazy"
 	"coop/crdt/reason"
 	"coop/node/sheet"
 )
@@ -113,76 +112,4 @@ func (t *table) readPlainSize(row sheet.Row) (articleSize, error) {
 	one := big.NewRat(1, 1)
 	perCase, err := t.numberOr(row, 10, 1)
 	return articleSize{unit: cell(row, 6), perCase: perCase, step: one, price: one, deposit: one}, err
-}
-
-var unitRatio = lazy.Regexp(`^(\d{0,9}\.?\d{1,9}) (.+)$`)
-
-// readRatioSize reads the layout with unit ratios. A cell such as "20 Jar, 500 gram" says that the supplier's unit
-// holds 20 jars of 500 g each. The price is that of the price unit, and the deposit that of the supplier's unit.
-func (t *table) readRatioSize(row sheet.Row) (s articleSize, err error) {
-	const ratios, step, orderUnit, priceUnit = 5, 8, 9, 11
-	whole := cmp.Or(cell(row, 3), cell(row, 4))
-	counts := unitCounts{}
-	counts.put(whole, big.NewRat(1, 1))
-	ordered := cmp.Or(cell(row, orderUnit), whole)
-	s.unit = ordered
-	outer, count := whole, big.NewRat(1, 1)
-	for part := range strings.SplitSeq(strings.ReplaceAll(cell(row, ratios), `\,`, " "), ", ") {
-		if part == "" {
-			continue
-		}
-		m := unitRatio().FindStringSubmatch(part)
-		if m == nil || strings.Trim(m[1], "0.") == "" {
-			return s, t.badCell(row, ratios)
-		}
-		n, _ := new(big.Rat).SetString(m[1])
-		if unitKey(outer) == unitKey(ordered) {
-			s.unit = decimal(n) + " " + cmp.Or(weightSymbol(m[2]), m[2])
-		}
-		outer, count = m[2], n.Mul(n, count)
-		counts.put(outer, count)
-	}
-	if s.step, err = t.numberOr(row, step, 1); err != nil {
-		return s, err
-	}
-	if symbol := weightSymbol(ordered); symbol != "" {
-		if symbol == "g" {
-			s.step.Quo(s.step, big.NewRat(1000, 1))
-		}
-		s.unit, ordered = "kg", "kg"
-	}
-	priced := counts[unitKey(cmp.Or(cell(row, priceUnit), whole))]
-	if priced == nil {
-		return s, t.badCell(row, priceUnit)
-	}
-	if s.perCase = counts[unitKey(ordered)]; s.perCase == nil {
-		return s, t.badCell(row, orderUnit)
-	}
-	s.price, s.deposit = new(big.Rat).Quo(priced, s.perCase), new(big.Rat).Inv(s.perCase)
-	return s, nil
-}
-
-// unitCounts says how many of each unit the supplier's unit holds, by [unitKey].
-type unitCounts map[string]*big.Rat
-
-func (c unitCounts) put(unit string, n *big.Rat) {
-	switch c[unitKey(unit)] = n; weightSymbol(unit) {
-	case "kg":
-		c["g"] = new(big.Rat).Mul(n, big.NewRat(1000, 1))
-	case "g":
-		c["kg"] = new(big.Rat).Quo(n, big.NewRat(1000, 1))
-	}
-}
-
-func unitKey(unit string) string { return cmp.Or(weightSymbol(unit), strings.ToLower(unit)) }
-
-// weightSymbol returns "kg" or "g" for the names of these units, and "" for any other.
-func weightSymbol(unit string) string {
-	switch {
-	case isOneOf(unit, "kg", "kilogram", "kilogramm", "kilogramme", "kilogramo"):
-		return "kg"
-	case isOneOf(unit, "g", "gram", "gramm", "gramme", "gramo"):
-		return "g"
-	}
-	return ""
 }

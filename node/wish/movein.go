@@ -192,7 +192,7 @@ func memberNamed(s *coop.State, names []string) (record.ID, string) {
 	return record.ID{}, ""
 }
 
-// moveListings publishes the author's own posts, because nobody can sign for another member.
+// moveListings publishes the author's own posts, and those of the members without a device whom they help.
 func (w MoveIn) moveListings(
 	a *Author, source movein.Source, posts []movein.Post, out *Move,
 ) (all []Statement, err error) {
@@ -201,38 +201,58 @@ func (w MoveIn) moveListings(
 		holders[i], numbers[i] = p.Holder, p.Row
 	}
 	out.Rows, err = w.matchHolders(a.State, holders, numbers)
-	known := map[string]bool{}
-	for _, l := range a.State.Listings.All() {
-		if owner, _ := a.State.People.Person(l.Owner); owner.ID == a.Me.ID && l.List == string(source) {
-			known[l.Code] = true
-		}
-	}
+	known, people := a.movedListings(source), a.State.People
 	var wrong []error
 	for i, p := range posts {
 		r := &out.Rows[i]
 		switch r.Title = p.Title; {
-		case known[p.ID]:
-			r.Status, r.Account = MoveKnown, a.Me.ID
+		case known[p.ID] != record.ID{}:
+			r.Status, r.Account = MoveKnown, known[p.ID]
 		case r.Account == record.ID{}:
 			r.Status = MoveUnmatched
-		case r.Account != a.Me.ID:
-			r.Status = MoveOthers
-		default:
-			d := listing.Draft{
-				Kind: listing.Offer, Title: p.Title, Category: p.Category, Tags: p.Tags,
-				Code: p.ID, List: string(source),
-			}
-			if p.Request {
-				d.Kind = listing.Need
-			}
-			made, err := a.createListing(d)
+		case r.Account == a.Me.ID:
+			made, err := a.createListing(draftOfPost(source, p))
 			if err != nil {
 				wrong = append(wrong, reason.New("import/row", p.Row, err))
 			}
 			r.Status, all = MoveNew, append(all, made...)
+		case people.WithoutDevice(r.Account) && people.ActsFor(a.Me.ID, r.Account):
+			if made, err := a.createListing(draftOfPost(source, p, desk.TagFor(r.Account))); err == nil {
+				r.Status, all = MoveNew, append(all, made...)
+			} else { // someone else's post does not block the author's own
+				r.Status, out.LeftOut = MoveOthers, append(out.LeftOut, reason.New("import/row", p.Row, err))
+			}
+		default:
+			r.Status = MoveOthers
 		}
 	}
 	return all, cmp.Or(err, sheet.JoinErrors(wrong))
+}
+
+// movedListings returns whose each post is that the author or anyone's helper has imported, by its ID in the export.
+func (a *Author) movedListings(source movein.Source) map[string]record.ID {
+	known := map[string]record.ID{}
+	for _, l := range a.State.Listings.All() {
+		if l.List != string(source) {
+			continue
+		}
+		person, byHelper := desk.ListedFor(a.State, &l)
+		if m, _ := a.State.People.Person(person); byHelper || m.ID == a.Me.ID {
+			known[l.Code] = m.ID
+		}
+	}
+	return known
+}
+
+func draftOfPost(source movein.Source, p movein.Post, moreTags ...string) listing.Draft {
+	d := listing.Draft{
+		Kind: listing.Offer, Title: p.Title, Category: p.Category, Tags: slices.Concat(p.Tags, moreTags),
+		Code: p.ID, List: string(source),
+	}
+	if p.Request {
+		d.Kind = listing.Need
+	}
+	return d
 }
 
 func (w MoveIn) moveArticles(a *Author, list []byte, out *Move) (all []Statement, err error) {

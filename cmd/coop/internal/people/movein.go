@@ -22,7 +22,7 @@ func moveInCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "move-in PROGRAM FILE|-", Short: "Import from Komunitin, TimeOverflow, Foodsoft or Loomio",
 		Args: cli.Args(cobra.ExactArgs(2)),
-		Long: `Reads one exported file. Balances become proposals, articles a catalogue, your own offers
+		Long: `Reads one exported file. Balances become proposals, articles a catalogue, offers
 and requests listings, and past transfers and polls drafts that cannot be erased.
 Nothing is imported twice, and nothing at all if a row has an error.`,
 		Example: "coop move-in timeoverflow members.csv --day 2026-11-30 --dry-run",
@@ -94,7 +94,7 @@ func reportMoveIn(t *cli.Terminal, out api.MoveInA, dryRun bool) {
 		t.Note("  people who get private details: %d", out.Details)
 	}
 	if n["others"] > 0 {
-		t.Note("  listings that their owners must import themselves: %d", n["others"])
+		t.Note("  listings that their owners or their helpers must import: %d", n["others"])
 	}
 	if out.Proposals > 0 {
 		t.Note("  proposals to vote on: %d. They change the treasury's balance by %s", out.Proposals,
