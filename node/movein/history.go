@@ -80,7 +80,7 @@ func (e *Export) addTransfer(key string, when time.Time, from, to, sum, note str
 }
 
 var (
-	transfersTitle = lazy.Regexp(`^(` + string(Komunitin+"|"+TimeOverflow) + `) \d{4}( \(\d+\))?$`)
+	transfersTitle = lazy.Regexp(`^(Komunitin|TimeOverflow) \d{4}( \(\d+\))?$`)
 	transferLine   = lazy.Regexp("(?m)^- \\d{4}-\\d\\d-\\d\\d · .* → .* `[0-9a-f]{12}`$")
 )
 
