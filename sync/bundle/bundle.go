@@ -69,7 +69,7 @@ func NewReader(from io.Reader) (*Reader, error) {
 	}
 	head, ok := m.(wire.Bundle)
 	if err != nil || !ok {
-		return nil, reason.New(None)
+		return nil, reason.New(envelope.None)
 	}
 	r.head = head
 	return r, nil

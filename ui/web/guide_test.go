@@ -10,6 +10,7 @@ import (
 
 	"coop/internal/tier"
 	"coop/ui/web/internal/webtest"
+	"coop/ui/words"
 )
 
 const docsFolder = "../../docs/"
@@ -35,6 +36,10 @@ func TestGuidesNameExistingLabels(t *testing.T) {
 	var app strings.Builder
 	for _, source := range readMatching(t, webtest.PageFiles, webtest.PartialFiles, webtest.GoFiles, "../words/*.go") {
 		app.WriteString(source + strings.ReplaceAll(source, "this computer", "this phone")) // see Language.OnPhone
+	}
+	for _, e := range words.Window.Says {
+		text := `"` + e.Text + `"` + e.Hint
+		app.WriteString(text + strings.ReplaceAll(text, "this computer", "this phone"))
 	}
 	for _, source := range readMatching(t, "../../cmd/phone/site/static/sentences.js") {
 		app.WriteString(strings.ReplaceAll(source, "'", `"`))
