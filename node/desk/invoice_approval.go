@@ -48,8 +48,8 @@ func HeldWithdrawal(s *coop.State, v invoice.Invoice) *reason.Reason {
 	return reason.New("invoice/withdrawal-waits")
 }
 
-// UnapprovedWithdrawal returns an invoice with the party and number of v that was withdrawn and still counts.
-func UnapprovedWithdrawal(s *coop.State, v invoice.Invoice) (invoice.Invoice, bool) {
+// unapprovedWithdrawal returns an invoice with the party and number of v that was withdrawn and still counts.
+func unapprovedWithdrawal(s *coop.State, v invoice.Invoice) (invoice.Invoice, bool) {
 	number := invoice.PlainNumber(v.Number)
 	if number == "" || v.Supplier == (record.ID{}) {
 		return invoice.Invoice{}, false

@@ -76,7 +76,7 @@ func (d *Desk) InvoiceDoubt(v invoice.Invoice, isNew bool) *reason.Reason {
 	if !v.IsDirect() || v.Withdrawn {
 		return nil
 	}
-	if twin, ok := UnapprovedWithdrawal(d.State, v); ok {
+	if twin, ok := unapprovedWithdrawal(d.State, v); ok {
 		return reason.New("invoice/counts-twice", twin.Number)
 	}
 	if v.Direct.Issued {

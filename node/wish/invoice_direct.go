@@ -62,12 +62,6 @@ func (w BookInvoice) Statements(a *Author) (_ []Statement, err error) {
 	if orders := w.coveredOrders(a, b); orders != nil {
 		return w.forOrders(orders).Statements(a)
 	}
-	again := invoice.Invoice{Supplier: b.Supplier, Number: b.Number, Direct: b.Direct}
-	if twin, ok := desk.UnapprovedWithdrawal(a.State, again); ok && w.Corrects == "" {
-		if why := desk.HeldWithdrawal(a.State, twin); why != nil && why.Code == "invoice/withdrawal-declined" {
-			return nil, why
-		}
-	}
 	if b.Reduces, err = w.findReduced(a, b); err != nil {
 		return nil, err
 	}
