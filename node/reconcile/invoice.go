@@ -33,7 +33,7 @@ func (m *Matcher) enteredInvoices(supplier record.ID) (all []enteredInvoice) {
 		return nil
 	}
 	for v := range m.state.Invoices.From(supplier) {
-		if v.Withdrawn || v.Unit != m.unit || m.state.Invoices.DebtOf(v.ID) != v.ID {
+		if m.isGone(v) || v.Unit != m.unit || m.state.Invoices.DebtOf(v.ID) != v.ID {
 			continue
 		}
 		entered := enteredInvoice{v.ID, plainNumber(v.Number), desk.OwedAfterCredits(m.state, v), m.unposted(v)}
@@ -42,6 +42,11 @@ func (m *Matcher) enteredInvoices(supplier record.ID) (all []enteredInvoice) {
 		}
 	}
 	return all
+}
+
+// isGone reports whether v is withdrawn, with any approval that this needs.
+func (m *Matcher) isGone(v invoice.Invoice) bool {
+	return v.Withdrawn && desk.HeldWithdrawal(m.state, v) == nil
 }
 
 func (m *Matcher) unposted(v invoice.Invoice) (sum int64) {

@@ -113,7 +113,7 @@ func (p *planner) isOwed(l *Line) bool {
 // hasNumber reports whether one of a party's invoices or credit notes has a [plainNumber].
 func (m *Matcher) hasNumber(party record.ID, number string) bool {
 	for v := range m.state.Invoices.From(party) {
-		if !v.Withdrawn && plainNumber(v.Number) == number {
+		if plainNumber(v.Number) == number && !m.isGone(v) {
 			return true
 		}
 	}
