@@ -127,7 +127,9 @@ func confirmGuesses(t *cli.Terminal, out api.BankImportA) error {
 // printGuesses writes the guesses and doubts about lines to standard error, even with --quiet or --json.
 func printGuesses(t *cli.Terminal, out api.BankImportA) {
 	for _, l := range out.Lines {
-		if l.Guess && l.Purpose != nil && len(l.Purpose.Categories) > 0 {
+		if l.Guess && l.Purpose != nil && len(l.Purpose.Categories) > 1 {
+			warnAlways(t, t.Tr("line %d: the split is a guess. --category LINE=CATEGORY replaces it", l.Line))
+		} else if l.Guess && l.Purpose != nil && len(l.Purpose.Categories) > 0 {
 			warnAlways(t, t.Tr(
 				"line %d: the category %s is a guess. Confirm or change it with --category LINE=CATEGORY",
 				l.Line, l.Purpose.Categories[0].Category.Name))
