@@ -1,5 +1,5 @@
 // Package lazy computes package-level values on first use. Every command starts a new process, and few commands need
-// the patterns and tables of the parsers.
+// the patterns and tables of the parsers. A value must depend only on constants.
 package lazy
 
 import (

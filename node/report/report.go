@@ -5,7 +5,7 @@
 // entries behind each figure, and the export for accountants.
 //
 // Everything here is a function of a state, so all members who hold the same records get the same figures. Amounts
-// are in minor units.
+// are in minor units. Assets equal liabilities plus equity, and each figure is the sum of its entries.
 package report
 
 import (

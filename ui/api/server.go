@@ -5,7 +5,7 @@
 // The server and the [Client] share these declarations, so the compiler checks
 // that they agree. [New] serves them; [Ask] and [Client.Do] call them. Every
 // response is an object whose field "v" holds [Version], and every failure is an
-// [Error].
+// [Error]. A response describes one moment, and long lists are paged.
 //
 // A suffix gives the role of a name. R marks a route, Q the type of its query (the
 // request), and A the type of its answer (the response). For example, [ListingsR]
