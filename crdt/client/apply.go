@@ -163,8 +163,8 @@ func (x act) replace(field *record.ID, doc record.ID) error {
 func (x act) put(c Client) error {
 	invalid := func(r Rate) bool { return !validDay(r.From) || r.Amount < 0 || r.Amount > ledger.MaxAmount }
 	switch {
-	case c.Days < 0 || c.Days > MaxDays:
-		return reason.New("client/days", MaxDays)
+	case c.Days < 0 || c.Days > maxDays:
+		return reason.New("client/days", maxDays)
 	case len(c.Language) > 3 || strings.Trim(c.Language, "abcdefghijklmnopqrstuvwxyz") != "":
 		return reason.New("client/language")
 	case len(c.Rates) > maxRates:

@@ -16,7 +16,7 @@ import (
 
 // Limits that are part of the protocol.
 const (
-	MaxDays  = 365 // to pay
+	maxDays  = 365 // to pay
 	maxEvery = 52  // weeks between the visits of a job
 
 	maxNameLen = 120 // bytes in a client's name or a job's title
