@@ -66,6 +66,9 @@ func (f invoiceForm) Corrects() bool { return f.Before.ID != record.ID{} }
 // FromParty reports whether the form asks for the supplier or customer.
 func (f invoiceForm) FromParty() bool { return len(f.Before.Orders) == 0 }
 
+// Unit returns the currency that the form selects at first.
+func (f invoiceForm) Unit() string { return f.Before.Unit }
+
 // MaxPhotos returns how many photos an invoice can have.
 func (invoiceForm) MaxPhotos() int { return invoice.MaxPhotos }
 
