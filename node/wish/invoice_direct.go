@@ -59,6 +59,9 @@ func (w BookInvoice) Statements(a *Author) (_ []Statement, err error) {
 	if err := cmp.Or(w.readParty(a, &b), w.readTerms(a, &b)); err != nil {
 		return nil, err
 	}
+	if err := w.checkRepeat(a, b); err != nil {
+		return nil, err
+	}
 	if orders := w.coveredOrders(a, b); orders != nil {
 		return w.forOrders(orders).Statements(a)
 	}

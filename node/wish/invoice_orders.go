@@ -18,7 +18,21 @@ func (w BookInvoice) Orders(d *desk.Desk) (desk.OrderMatch, error) {
 	if err := cmp.Or(w.readParty(a, &b), w.readTerms(a, &b)); err != nil || w.Issued || w.Corrects != "" {
 		return desk.OrderMatch{}, err
 	}
-	return desk.MatchOrders(d.State, b.Supplier, b.Direct.Total, b.Day), nil
+	return desk.MatchOrders(d.State, b.Supplier, b.Direct.Total, b.Day), w.checkRepeat(a, b)
+}
+
+// checkRepeat refuses a new invoice without a number that has the supplier, date and total of another. The rules do
+// so only if neither is for orders.
+func (w BookInvoice) checkRepeat(a *Author, b invoice.EnterBody) error {
+	if w.Corrects != "" || w.Issued || w.Additional || invoice.PlainNumber(*cmp.Or(w.Number, new(""))) != "" {
+		return nil
+	}
+	for v := range a.State.Invoices.From(b.Supplier) {
+		if !v.Withdrawn && !v.Direct.Issued && v.Day == b.Day && v.Sum().Total == b.Direct.Total {
+			return reason.New("invoice/twice", b.Supplier, v.ID.Short())
+		}
+	}
+	return nil
 }
 
 // coveredOrders returns the orders that the new invoice b is for, if its total is exactly theirs, or if it is a

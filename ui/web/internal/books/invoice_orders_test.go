@@ -98,3 +98,12 @@ func TestInvoiceSizeIsCheckedFirst(t *testing.T) {
 		t.Errorf("a huge name gives %s with %d bytes", e.Code, len(e.Text+e.Hint))
 	}
 }
+
+func TestInvoiceFormNoticesARepeatAlthoughOrdersAreOpen(t *testing.T) {
+	const at = "/invoices/new"
+	house, _ := settledRolls(t)
+	house.Does(wish.BookInvoice{Party: "Mill Farm", Total: "200"})
+	ana := webtest.OpenAsMember(t, house)
+	page := sendBillingForm(t, ana, at, ana.Get(at), "book", "name", "Mill Farm", "total", "200")
+	webtest.WantText(t, page, "was already entered", "It comes on top of the one already entered")
+}
