@@ -13,8 +13,11 @@ import (
 	"coop/internal/edition"
 )
 
-// maxInvoiceDelay is for how many days after it opened an order that is paid still expects an invoice.
-const maxInvoiceDelay = 100
+// For how many days after it opened an order still expects an invoice.
+const (
+	maxInvoiceDelay       = 100
+	maxUnpaidInvoiceDelay = 400
+)
 
 // OrderMatch says which orders a supplier's invoice may be for. Their estimates are owed already, so an invoice that
 // does not name them doubles the debt.
@@ -35,6 +38,9 @@ func MatchOrders(s *coop.State, supplier record.ID, total int64, day bank.Day) (
 	var unpaid, all []order.Order // without those that opened after the invoice's date
 	estimates := map[record.ID]int64{}
 	for o := range s.Orders.Latest() {
+		if dayAt(o.Time)+maxUnpaidInvoiceDelay < day {
+			break
+		}
 		if o.Supplier != supplier || o.Unit != party.Unit || o.Status < order.Closed || o.Status > order.Settled {
 			continue
 		}
