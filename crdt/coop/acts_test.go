@@ -12,7 +12,7 @@ import (
 )
 
 // A command copies the state for its trial, for the provisional layer and for readers. Each table may add only its
-// field and a head of two words to a copy.
+// field and a head of one word to a copy.
 func TestCopyOfStateIsCheap(t *testing.T) {
 	_, desks := foundUpgraded(t, "Ana")
 	c, device := desks[0].c, desks[0].device()
@@ -25,7 +25,7 @@ func TestCopyOfStateIsCheap(t *testing.T) {
 	t.Logf("a trial begins with %v allocations of %d bytes", allocations, bytes)
 	tables := countTables(reflect.TypeFor[coop.Acts]())
 	allocated := func(n uint64) uint64 { return uint64(cap(slices.Grow([]byte(nil), int(n)))) } // the size class
-	const trial, otherFields, head = 128, 1 << 10, 16
+	const trial, otherFields, head = 128, 1 << 10, 8
 	field := uint64(reflect.TypeFor[table.Index]().Size())
 	if limit := trial + allocated(otherFields+field*tables) + allocated(head*tables); allocations > 3 || bytes > limit {
 		t.Errorf("that is more than 3 allocations, or than %d bytes for %d tables", limit, tables)

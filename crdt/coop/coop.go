@@ -12,6 +12,7 @@ import (
 	"coop/crdt/minutes"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/table"
 )
 
 // Source returns an admitted record with its body from the node's own store. It
@@ -50,6 +51,7 @@ type Coop struct {
 	shown   viewCache
 
 	verdicts verdicts
+	undoList table.Undo // kept, so that an act need not allocate one
 	refusals refusals
 
 	bugs

@@ -7,6 +7,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/table"
 )
 
 // A subject connects rules that came after version 1, such as those of shifts, to the state machine. Apart from
@@ -114,9 +115,12 @@ func (s *step) runAdded(k kind, by member.Member, r *record.Record) error {
 
 // atomically runs change, and restores the state if it fails.
 func (s *step) atomically(change func() error) error {
-	undo := s.trackWrites()
+	if s.undo == nil {
+		s.undo = new(table.Undo)
+	}
 	before, departed := s.shallowCopy(), s.departed
-	err := undo.Do(change)
+	s.track(s.undo)
+	err := s.undo.Do(change)
 	if err != nil {
 		*s.Acts, s.departed = before.acts, departed
 		*s.People, *s.Proposals, *s.Ledger = before.people, before.proposals, before.ledger

@@ -40,11 +40,8 @@ func sortsByFirstBytes(key reflect.Type) bool {
 }
 
 // head is the identity of a [Table]. It points to the table's current tree, which it shares with
-// its clones until one of them is written to. A clone therefore costs only a head.
-type head struct {
-	tree *tree
-	undo *Undo // records the table's writes; nil unless [Layout.Track] has set it
-}
+// its clones until one of them is written to. A clone therefore costs one word.
+type head struct{ tree *tree }
 
 // tree is the untyped implementation behind every [Table]: a B-tree of changes over immutable
 // cached rows.
@@ -61,6 +58,9 @@ type tree struct {
 
 	prefixed bool         // whether its items have a prefix
 	walks    atomic.Int32 // the iterations in progress that began while it was not shared
+
+	undo  *Undo // lists the writes that owner makes; nil outside [Undo.Do]
+	owner *head
 }
 
 // changes returns the B-tree of t. No field or method of tree names the B-tree's type, or every
@@ -91,13 +91,15 @@ func (h *head) share() head {
 	if !h.tree.shared { // avoid a write: a clone may have concurrent readers
 		h.tree.shared = true
 	}
-	return head{tree: h.tree}
+	return *h
 }
 
 // writable returns the tree of h, after replacing it with a copy if a clone or an iteration needs it unchanged.
 func (h *head) writable() *tree {
-	if h.tree.shared || h.tree.walks.Load() > 0 {
-		h.tree = h.share().tree.copy()
+	if old := h.tree; old.shared || old.walks.Load() > 0 {
+		if h.tree = h.share().tree.copy(); old.owner == h {
+			old.undo.listWritesOf(h)
+		}
 	}
 	return h.tree
 }
@@ -154,7 +156,7 @@ func (t *tree) search(k unsafe.Pointer) (at int, found bool) {
 
 //go:noinline
 func (h *head) put(row unsafe.Pointer) {
-	w := write{head: h, tree: h.tree, len: h.tree.len, key: row}
+	w := write{head: h, len: h.tree.len, key: row}
 	t := h.writable()
 	w.old, w.hadItem = changes(t).Set(t.rowItem(row))
 	had := w.old.isRow
@@ -164,7 +166,7 @@ func (h *head) put(row unsafe.Pointer) {
 	if !had {
 		t.len++
 	}
-	h.undo.add(w)
+	t.undo.add(w)
 }
 
 //go:noinline
@@ -172,7 +174,7 @@ func (h *head) delete(k unsafe.Pointer) {
 	if !h.tree.has(k) {
 		return
 	}
-	w := write{head: h, tree: h.tree, len: h.tree.len, key: k}
+	w := write{head: h, len: h.tree.len, key: k}
 	t := h.writable()
 	t.len--
 	if _, kept := t.search(k); kept {
@@ -180,7 +182,7 @@ func (h *head) delete(k unsafe.Pointer) {
 	} else {
 		w.old, w.hadItem = changes(t).Delete(t.keyItem(k))
 	}
-	h.undo.add(w)
+	t.undo.add(w)
 }
 
 // Directions for [tree.walk].

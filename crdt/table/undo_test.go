@@ -15,7 +15,12 @@ import (
 
 var errRefused = errors.New("refused")
 
-type tracked struct{ rows tableOf }
+var oneTable = table.LayoutOf[tableOf]()
+
+func atomically(undo *table.Undo, rows tableOf, change func() error) error {
+	oneTable.Track(&rows, undo)
+	return undo.Do(change)
+}
 
 // undoModel makes random writes to a tracked table and to a map.
 type undoModel struct {
@@ -39,7 +44,12 @@ func (m *undoModel) play(t *rapid.T, depth int) {
 			m.rows.Delete(k)
 			delete(m.want, k)
 		case step == 4:
-			m.clones, m.saved = append(m.clones, table.Clone(m.rows)), append(m.saved, maps.Clone(m.want))
+			clone, want := table.Clone(m.rows), maps.Clone(m.want)
+			if k := key(); rapid.Bool().Draw(t, "write to the clone") {
+				clone.Delete(k)
+				delete(want, k)
+			}
+			m.clones, m.saved = append(m.clones, clone), append(m.saved, want)
 		case depth == 0:
 		case step == 5:
 			m.playWhileIterating(t, depth-1)
@@ -52,7 +62,7 @@ func (m *undoModel) play(t *rapid.T, depth int) {
 
 func (m *undoModel) playAtomically(t *rapid.T, depth int) {
 	before, result := maps.Clone(m.want), rapid.SampledFrom([]error{nil, errRefused}).Draw(t, "result")
-	if err := m.undo.Do(func() error { m.play(t, depth); return result }); err != result {
+	if err := atomically(&m.undo, m.rows, func() error { m.play(t, depth); return result }); err != result {
 		t.Fatalf("Do returned %v, want %v", err, result)
 	}
 	if result != nil {
@@ -92,7 +102,6 @@ func TestUndoAgreesWithCopies(t *testing.T) {
 				t.Fatal(err, readErr)
 			}
 		}
-		table.LayoutOf[tracked]().Track(&tracked{m.rows}, &m.undo)
 		for range 4 {
 			m.playAtomically(t, 3)
 			check(t, m.rows, m.want)
@@ -106,21 +115,19 @@ func TestUndoAgreesWithCopies(t *testing.T) {
 func TestUndoLeavesClonesAlone(t *testing.T) {
 	var undo table.Undo
 	rows := newTable()
-	table.LayoutOf[tracked]().Track(&tracked{rows}, &undo)
 	clone := table.Clone(rows)
-	_ = undo.Do(func() error { clone.Put(idOf(1), valueOf(1)); return errRefused })
+	_ = atomically(&undo, rows, func() error { clone.Put(idOf(1), valueOf(1)); return errRefused })
 	check(t, clone, mapOf{idOf(1): valueOf(1)})
 }
 
 func TestUndoForgetsWritesAfterAPanic(t *testing.T) {
 	var undo table.Undo
 	rows := newTable()
-	table.LayoutOf[tracked]().Track(&tracked{rows}, &undo)
 	func() {
 		defer func() { _ = recover() }()
-		_ = undo.Do(func() error { rows.Put(idOf(1), valueOf(1)); panic("bug") })
+		_ = atomically(&undo, rows, func() error { rows.Put(idOf(1), valueOf(1)); panic("bug") })
 	}()
-	_ = undo.Do(func() error { rows.Put(idOf(2), valueOf(2)); return errRefused })
+	_ = atomically(&undo, rows, func() error { rows.Put(idOf(2), valueOf(2)); return errRefused })
 	check(t, rows, mapOf{idOf(1): valueOf(1)})
 }
 
@@ -131,10 +138,9 @@ func TestAtomicWriteCopiesNothing(t *testing.T) {
 	for n := range 1000 {
 		rows.Put(idOf(n), value{})
 	}
-	table.LayoutOf[tracked]().Track(&tracked{rows}, &undo)
 	put := func() error { rows.Put(idOf(7), value{}); return nil }
 	plain := testing.AllocsPerRun(10, func() { _ = put() })
-	if atomic := testing.AllocsPerRun(10, func() { _ = undo.Do(put) }); atomic > plain {
+	if atomic := testing.AllocsPerRun(10, func() { _ = atomically(&undo, rows, put) }); atomic > plain {
 		t.Errorf("an atomic write allocates %v times, and a plain one %v", atomic, plain)
 	}
 }

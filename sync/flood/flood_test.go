@@ -72,8 +72,7 @@ func checkCosts(t *testing.T, v *flood.Village, f flood.Flood, records int, byte
 	within("the next after that", coop.Work{Folded: 8, Copies: 2, Steps: 1000}, 64<<10, v.Next)
 }
 
-// TestAddedKindsHaveBoundedCosts floods a busy co-op with each kind of record of rules version 2. Each such act saves a
-// copy of the state so that it can be rolled back, and so allocates more than one of version 1.
+// TestAddedKindsHaveBoundedCosts floods a busy co-op with each kind of record of rules version 2.
 func TestAddedKindsHaveBoundedCosts(t *testing.T) {
 	tier.Long(t)
 	for _, kind := range activity.Kinds() {
