@@ -190,10 +190,17 @@ func testOlderBrowser(t *testing.T, ctx context.Context) {
 			}
 			pages.ServeHTTP(w, r)
 		})
-	webtest.Run(t, ctx, webtest.Activate(`.languages [value=de]`), webtest.AwaitText("Erste Schritte"), webtest.Navigate(server.URL+"/news"),
-		webtest.Activate(`.languages [value=en]`), webtest.AwaitText("Notifications"))
+	choose := func(language string) {
+		webtest.Run(t, ctx, webtest.Navigate(server.URL+"/settings"),
+			chromedp.SendKeys(chromedp.CSS(`[name=language][value=`+language+`]`), " "), webtest.Activate(`[action="/language"] button`))
+	}
+	choose("de")
+	webtest.Run(t, ctx, webtest.AwaitText("Einstellungen"))
+	choose("en")
+	webtest.Run(t, ctx, webtest.AwaitText("Settings"))
 	foreign.Store(true)
-	webtest.Run(t, ctx, webtest.Activate(`.languages [value=es]`), webtest.AwaitText("This form was not accepted"), webtest.AwaitText("nothing was changed"))
+	choose("es")
+	webtest.Run(t, ctx, webtest.AwaitText("This form was not accepted"), webtest.AwaitText("nothing was changed"))
 }
 
 func testTabsFit(t *testing.T, ctx context.Context) {

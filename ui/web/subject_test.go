@@ -16,7 +16,7 @@ import (
 func TestSubjectsDeclareTheirPages(t *testing.T) {
 	tabs := []string{kit.NoTab}
 	n := kit.Frame{Site: webtest.Site(), Translator: kit.Translator{Language: words.Window}, Status: api.Status{Rules: member.Rules}}.Navigation()
-	for _, tab := range slices.Concat(n.Main, n.Tools, []kit.Tab{n.People, n.More}) {
+	for _, tab := range slices.Concat(n.Main, n.Others, []kit.Tab{n.More}) {
 		tabs = append(tabs, tab.Path)
 	}
 	for _, s := range webtest.Site().Subjects {

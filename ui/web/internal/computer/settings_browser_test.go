@@ -42,7 +42,7 @@ func reachSections(t *testing.T, ctx context.Context) {
 	}
 	webtest.Run(t, ctx, chromedp.Click(chromedp.CSS(`.choice[lang=de]`)), webtest.Activate(`form.flow[action="/language"] button`),
 		chromedp.WaitVisible(`//h1[. = "Einstellungen"]`),
-		chromedp.Evaluate[chromedp.Void](`document.querySelector('.languages [value=en]').click()`),
+		webtest.AwaitLoaded(), chromedp.Click(chromedp.CSS(`.choice[lang=en]`)), webtest.Activate(`form.flow[action="/language"] button`),
 		chromedp.WaitVisible(`//h1[. = "Settings"]`))
 }
 

@@ -31,7 +31,7 @@ type workerCoop struct {
 func (w workerCoop) visit(p *webtest.User, page string) {
 	w.t.Helper()
 	w.sync()
-	webtest.Run(w.t, w.ctx, webtest.Navigate(p.BaseURL+page), chromedp.WaitVisible(chromedp.CSS(".languages")))
+	webtest.Run(w.t, w.ctx, webtest.Navigate(p.BaseURL+page), chromedp.WaitVisible(chromedp.CSS(webtest.WholePage)))
 }
 
 // fill sets the fields with the given labels. The arguments alternate labels and values. A radio button is selected.
@@ -51,7 +51,7 @@ func (w workerCoop) press(label string, texts ...string) string {
 	w.t.Helper()
 	webtest.Evaluate[bool](w.t, w.ctx, `document.documentElement.toggleAttribute('data-left', true)`)
 	webtest.PressLabelled(w.t, w.ctx, label)
-	webtest.Run(w.t, w.ctx, chromedp.WaitVisible(chromedp.CSS(`html:not([data-left]) .languages`)), webtest.AwaitLoaded())
+	webtest.Run(w.t, w.ctx, chromedp.WaitVisible(chromedp.CSS(`html:not([data-left]) `+webtest.WholePage)), webtest.AwaitLoaded())
 	webtest.AwaitMainText(w.t, w.ctx, texts...)
 	return webtest.Evaluate[string](w.t, w.ctx, `location.pathname`)
 }

@@ -17,14 +17,16 @@ import (
 // dashboardPage is the data of Home, in addition to the status.
 type dashboardPage struct {
 	api.NewsA
-	Pending    []api.Payment                // the user's payments that are not confirmed yet
-	Unaccepted map[string]shared.Unaccepted // by currency, the payments that the balances leave out
-	Dates      []api.UpcomingDate           // what is coming up
-	Requests   []api.CustomerRequest        // the first of those that wait for the user
-	FirstVisit bool                         // whether this browser shows Home for the first time
-	Missing    *api.Error                   // a warning that a bug keeps a section from being shown, or nil
-	AwaitsLink bool                         // whether the user has joined to take over an account without a device
-	Words      bool                         // whether the recovery phrase is stored here and no other copy is known
+	Pending      []api.Payment                // the user's payments that are not confirmed yet
+	Unaccepted   map[string]shared.Unaccepted // by currency, the payments that the balances leave out
+	Dates        []api.UpcomingDate           // what is coming up
+	Requests     []api.CustomerRequest        // the first of those that wait for the user
+	FirstVisit   bool                         // whether this browser shows Home for the first time
+	Missing      *api.Error                   // a warning that a bug keeps a section from being shown, or nil
+	AwaitsLink   bool                         // whether the user has joined to take over an account without a device
+	Work         *workSummary                 // the user's hours and pay, where work is the main job
+	ShowsBalance bool
+	Words        bool // whether the recovery phrase is stored here and no other copy is known
 }
 
 // homeActions are the actions of the forms on Home.
@@ -66,6 +68,8 @@ func showHome(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		d.Dates = all.Dates
 	})
 	v.Section(func() { d.Requests = orders.FirstRequests(v) })
+	v.Section(func() { d.Work = summarizeWork(v) })
+	d.ShowsBalance = d.Work == nil || hasMoney(v)
 	_, d.AwaitsLink = v.State.People.Claims(v.Me)
 	d.Words = v.Words && !v.AddedItself()
 	v.Section(func() { d.NewsA, err = latestNews(v) })
@@ -76,7 +80,8 @@ func showHome(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		d.FirstVisit = true
 		http.SetCookie(r.Writer, r.Server.NewCookie(r.Server.CookieName()+"-begun", "1"))
 	}
-	return kit.Page{Template: "home", Title: "Home", Data: d, Related: listings, Live: "hello waiting yours new"}, err
+	return kit.Page{Template: "home", Title: "Home", Data: d, Related: listings, Style: "home",
+		Live: "hello waiting yours new"}, err
 }
 
 // calendarLeaf is a day as a tear-off calendar shows it.

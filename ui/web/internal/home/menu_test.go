@@ -1,6 +1,7 @@
 package home_test
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"regexp"
@@ -36,21 +37,21 @@ func TestMenuFormsSignOnce(t *testing.T) { menuForms(t, map[string]bool{}) }
 
 func TestTemplatesChooseMenus(t *testing.T) {
 	for _, test := range []struct{ template, menu, steps, tool, noTool string }{
-		{"food", "/orders /shop /shifts", "/books/bank/new /suppliers /invites /words /boards", "/suppliers", "/offers/import"},
-		{"worker", "/hours /jobs /hours/month /clients /shifts", "/invites /words /decisions/new?what=poll /hours /boards", "/invoices", "/suppliers"},
+		{"food", "/orders", "/books/bank/new /suppliers /invites /words /boards", "/suppliers", "/offers/import"},
+		{"worker", "/hours /jobs /hours/month /clients", "/invites /words /decisions/new?what=poll /hours /boards", "/invoices", "/suppliers"},
 		{"time-bank", "/offers /deals /searches", "/offers/new /invites /words", "/books", "/books/bank"},
 	} {
 		p, job := webtest.OpenAsMember(t, webtest.NewTemplateCoop(t, test.template).Ana), strings.Fields(test.menu)[0]
 		for want, got := range map[string]string{
-			"/ " + job + " /decisions /money /people /more /manage /settings": linksIn(p.Get("/"), "nav", "nav"),
+			"/ " + job + " /decisions /money /messages /people /manage /settings /more": linksIn(p.Get("/"), "nav", "nav"),
 
-			test.menu: linksIn(p.Get(job), "nav", "menu"), test.steps: linksIn(p.Get("/"), "ol", "checklist"),
+			test.menu: cmp.Or(linksIn(p.Get(job), "nav", "menu"), job), test.steps: linksIn(p.Get("/"), "ol", "checklist"),
 		} {
 			if got != want {
 				t.Errorf("%s: the links are %q, want %q", test.template, got, want)
 			}
 		}
-		tools := strings.Fields(linksIn(p.Get("/manage"), "div", "hub"))
+		tools := strings.Fields(linksIn(p.Get("/more"), "div", "hub"))
 		if !slices.Contains(tools, test.tool) || slices.Contains(tools, test.noTool) {
 			t.Errorf("%s has the tools %q", test.template, tools)
 		}

@@ -66,7 +66,7 @@ func showNews(v *api.View, r *kit.Visit) (kit.Page, error) {
 			d.Groups = append(d.Groups, group)
 		}
 	}
-	return kit.Page{Template: "news", Title: "Notifications", Data: d, Live: "news"}, err
+	return kit.Page{Template: "news", Title: "Notifications", Data: d, Style: "home", Live: "news"}, err
 }
 
 // NewsTo returns the address of a notification's subject.
@@ -169,7 +169,7 @@ func countUnread(in *kit.Backend, ctx context.Context) (n int) {
 // maxHomeNews is the number of notifications on Home.
 const maxHomeNews = 5
 
-// latestNews returns the newest notifications, except those about something that Home already shows as a task.
+// latestNews returns the newest unread notifications, except those about something that Home shows as a task.
 func latestNews(v *api.View) (api.NewsA, error) {
 	waits, todo := map[record.ID]bool{}, v.Todo()
 	for _, p := range todo.Vote {
@@ -182,7 +182,7 @@ func latestNews(v *api.View) (api.NewsA, error) {
 		waits[l.ID] = true
 	}
 	all, err := api.NewsR.Answer(v, api.Nothing{})
-	all.News = slices.DeleteFunc(all.News, func(n api.News) bool { return waits[n.About] })
+	all.News = slices.DeleteFunc(all.News, func(n api.News) bool { return !n.New || waits[n.About] })
 	all.News = all.News[:min(len(all.News), maxHomeNews)]
 	return all, err
 }

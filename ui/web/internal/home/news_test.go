@@ -41,7 +41,7 @@ func TestEachNotificationIsShownOnce(t *testing.T) {
 	webtest.WantText(t, page, "1 unread notification", "What you follow", "Already read")
 	page = a.Post("/news", "do", "seen", "place", webtest.FilledValue(t, page, "place"))
 	webtest.WantText(t, page, "Nothing new since", "Already read Bo commented")
-	webtest.WantText(t, a.Get("/"), "Nothing new since")
+	webtest.WantNoText(t, a.Get("/"), "All notifications")
 	a.PostExpecting("/news", http.StatusBadRequest, "do", "seen", "place", "x")
 	a.PostExpecting("/news", http.StatusBadRequest, "do", "hear", "id", strings.TrimPrefix(bread, "/offers/"), "how", "")
 

@@ -15,23 +15,40 @@ import (
 // taskSection is the part of Home that shows the tasks of one kind.
 type taskSection struct {
 	api.TaskGroup
-	ID       string // the HTML id of its heading
-	Heading  template.HTML
+	ID       string        // the HTML id of its heading
+	Heading  template.HTML // for screen readers
+	Icon     string
+	Similar  int    // if the tasks are folded into one line, how many follow the first
 	MorePath string // the page that lists the tasks for which there is no room, if any
 }
 
-// TaskSections returns the sections of Home. Adjacent kinds of tasks with the same heading share one.
+// minFoldedTasks is the number of similar tasks from which Home shows them in one line.
+const minFoldedTasks = 3
+
+// taskIcons has the icons of tasks that are not about an [api.Thing], by their tab.
+var taskIcons = map[string]string{
+	kit.OffersMenu: "store", kit.DecisionsMenu: "vote", kit.MoneyMenu: "wallet", kit.PeopleMenu: "users",
+	kit.MessagesTab: "message-circle",
+}
+
+// TaskSections returns the sections of Home. Customers come first, because they are waiting for an answer.
 func (f homeHelpers) TaskSections() (sections []taskSection) {
 	styles := f.TaskStyles()
 	for _, group := range f.Status.TaskGroups() {
 		style := styles[group.Kind]
-		s := taskSection{TaskGroup: group, MorePath: style.MorePath}
+		s := taskSection{TaskGroup: group, MorePath: style.MorePath, Icon: cmp.Or(taskIcons[style.Tab], "list-checks")}
 		s.ID, s.Heading = cmp.Or(style.ID, "task-"+string(group.Kind)), cmp.Or(style.Heading, f.Say("To do"))
-		if last := len(sections) - 1; last >= 0 && sections[last].Heading == s.Heading {
-			sections[last].Tasks = append(sections[last].Tasks, s.Tasks...)
-			continue
+		if about := group.Tasks[0].About; about != nil {
+			s.Icon = cmp.Or(f.PageOf(about.Kind).Icon, s.Icon)
 		}
-		sections = append(sections, s)
+		if n := len(group.Tasks) + group.More; n >= minFoldedTasks {
+			s.Similar = n - 1
+		}
+		if group.Kind == desk.TaskRequest {
+			sections = slices.Insert(sections, 0, s)
+		} else {
+			sections = append(sections, s)
+		}
 	}
 	return sections
 }

@@ -132,12 +132,6 @@ func (f Frame) With(d any) Frame {
 	return f
 }
 
-// Today formats the current day with its weekday.
-func (f Frame) Today() template.HTML {
-	return template.HTML(`<time datetime="` + f.Time.Format(time.DateOnly) + `">` +
-		f.Language.Time("Monday 2 January", f.Time) + `</time>`)
-}
-
 // Now formats the current date and time, for printed pages.
 func (f Frame) Now() template.HTML {
 	return TimeElement(f.Time, f.FormatDate("2 January 2006, 15:04", f.Time))

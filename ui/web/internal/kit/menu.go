@@ -8,17 +8,19 @@ import (
 
 	"coop/crdt/member"
 	"coop/crdt/menu"
+	"coop/node/desk"
 )
 
-// The tabs. Each but the last two has one menu of the same name.
+// The tabs. A menu has the name of its tab.
 const (
 	OffersMenu    = "/offers" // the tab of the co-op's main job, whichever that is
 	DecisionsMenu = "/decisions"
 	MoneyMenu     = "/money"
 	PeopleMenu    = "/people"
 	SettingsMenu  = "/settings"
+	MessagesTab   = "/messages"
 	ManageTab     = "/manage" // the officers' tools
-	MoreTab       = "/more"   // on a narrow screen, it leads to the tabs for which there is no room
+	MoreTab       = "/more"   // lists all pages
 )
 
 // The menus under [ManageTab].
@@ -29,7 +31,7 @@ const (
 	SetupMenu   = ManageTab + "#setup"
 )
 
-// MenuLink is an entry of the menu above a page.
+// MenuLink is an entry of a menu.
 type MenuLink struct {
 	Menu  string
 	Path  string
@@ -49,6 +51,23 @@ func (f Frame) Uses(p menu.Part) bool {
 	return !slices.Contains(f.Status.Setup.Hidden, string(p))
 }
 
+// ListWhen names the pages that their menu lists only while a condition holds, and returns s. The conditions run for
+// every page, so they must be cheap.
+func (s *Site) ListWhen(conditions map[string]func(*desk.Desk) bool) *Site {
+	s.listedWhen = conditions
+	return s
+}
+
+// unusedPages returns the paths whose conditions in [Site.ListWhen] do not hold.
+func (s *Site) unusedPages(d *desk.Desk) (paths []string) {
+	for path, holds := range s.listedWhen {
+		if d.State == nil || !holds(d) {
+			paths = append(paths, path)
+		}
+	}
+	return paths
+}
+
 // allLinks returns the entries of all menus, including those of hidden parts. The main job's entry comes first.
 func (f Frame) allLinks() []MenuLink {
 	all := []MenuLink{
@@ -60,12 +79,13 @@ func (f Frame) allLinks() []MenuLink {
 	if !f.Supports(member.Trading) {
 		return all // rules version 1 has none of the other pages' features
 	}
+	all = append(all, MenuLink{ManageTab, ManageTab, f.Say("Overview")})
 	for _, s := range f.Site.Subjects {
 		if s.Links != nil {
 			all = append(all, s.Links(f)...)
 		}
 	}
-	all = f.openLinks(all)
+	all = slices.DeleteFunc(f.openLinks(all), func(l MenuLink) bool { return f.Phone && f.Site.needsComputer(l.Path) })
 	job := f.jobTab().Path
 	if i := slices.IndexFunc(all, func(l MenuLink) bool { return l.Path == job }); i >= 0 {
 		all = slices.Concat([]MenuLink{{OffersMenu, job, all[i].Label}}, all[:i], all[i+1:])
@@ -73,47 +93,45 @@ func (f Frame) allLinks() []MenuLink {
 	return all
 }
 
-// entriesOf returns the entries of one menu that the user sees. The open page is listed even if its part is hidden.
+// entriesOf returns the entries of one menu, without those of hidden parts.
 func (f Frame) entriesOf(all []MenuLink, name string) (shown []MenuLink) {
 	for _, l := range all {
-		hidden := !f.Uses(f.Site.merged.Parts[l.Path]) && l.Path != f.Path || f.Phone && f.Site.needsComputer(l.Path)
-		if l.Menu == name && !hidden {
+		if l.Menu == name && f.Uses(f.Site.merged.Parts[l.Path]) {
 			shown = append(shown, l)
 		}
 	}
 	return shown
 }
 
-// sectionMenu is the row of links above a page.
-type sectionMenu struct {
-	Links  []MenuLink
-	Manage bool // whether it starts with a link back to the officers' tools
-}
-
-// Menu returns the menu that lists this page, or nil if there is none or it leads nowhere else.
-func (f Frame) Menu() *sectionMenu {
-	all := f.allLinks()
-	here := slices.IndexFunc(all, func(l MenuLink) bool { return l.Path == f.Path })
-	if here < 0 {
+// pagesOf returns the pages of a tab that are in use, and the one that is open. It returns nil if there is no choice.
+func (f Frame) pagesOf(all []MenuLink, tab string) (pages []Tab) {
+	open, job := nearestLink(all, f.Path).Path, f.jobTab().Path
+	for _, l := range all {
+		used := f.Uses(f.Site.merged.Parts[l.Path]) && !slices.Contains(f.unused, l.Path)
+		if l.tab() == tab && (used || l.Path == open || l.Path == job) {
+			pages = append(pages, Tab{Path: l.Path, Word: l.Label, Here: l.Path == open})
+		}
+	}
+	if len(pages) < 2 {
 		return nil
 	}
-	m := &sectionMenu{f.entriesOf(all, all[here].Menu), all[here].tab() == ManageTab}
-	if len(m.Links) < 2 && !m.Manage {
-		return nil
-	}
-	return m
+	return pages
 }
 
-// tabFor returns the tab of the nearest menu entry at or above a path, or else the one that its subject declares.
-func (s *Site) tabFor(all []MenuLink, path string) string {
-	var nearest MenuLink
+// nearestLink returns the nearest menu entry at or above a path, if any.
+func nearestLink(all []MenuLink, path string) (nearest MenuLink) {
 	for _, l := range all {
 		if rest, ok := strings.CutPrefix(path, l.Path); ok && (rest == "" || rest[0] == '/') &&
 			len(l.Path) > len(nearest.Path) {
 			nearest = l
 		}
 	}
-	return cmp.Or(nearest.tab(), s.TabOf(path))
+	return nearest
+}
+
+// tabFor returns the tab of a path's nearest menu entry, or else the one that its subject declares.
+func (s *Site) tabFor(all []MenuLink, path string) string {
+	return cmp.Or(nearestLink(all, path).tab(), s.TabOf(path))
 }
 
 // Tab is an entry of the navigation.
@@ -124,11 +142,13 @@ type Tab struct {
 	Here       bool // whether the page belongs to it
 }
 
-// navigation has the tabs. A narrow screen shows More in place of People and Tools.
+// navigation has the tabs. On a narrow screen, More stands in for Others.
 type navigation struct {
-	Main         []Tab
-	People, More Tab
-	Tools        []Tab
+	Main, Others []Tab
+	More         Tab
+	UnderMore    bool  // whether the page belongs to one of Others
+	Pages        []Tab // those of the open tab
+	Listed       bool  // whether the page is itself a menu entry
 }
 
 // Navigation returns the tabs. Every task counts on exactly one of those that a screen shows.
@@ -148,14 +168,19 @@ func (f Frame) Navigation() navigation {
 			newTab("/", "house", f.Say("Home")), job, newTab(DecisionsMenu, "vote", f.Say("Decisions")),
 			newTab(MoneyMenu, "wallet", f.Say("Money")),
 		},
-		People: newTab(PeopleMenu, "users", f.Say("People")), More: newTab(MoreTab, "ellipsis", f.Say("More")),
+		More:  newTab(MoreTab, "ellipsis", f.Say("More")),
+		Pages: f.pagesOf(all, here), Listed: nearestLink(all, f.Path).Path == f.Path,
 	}
+	if f.entriesOf(all, MessagesTab) != nil {
+		n.Others = append(n.Others, newTab(MessagesTab, "message-circle", f.Say("Messages")))
+	}
+	n.Others = append(n.Others, newTab(PeopleMenu, "users", f.Say("People")))
 	if f.Supports(member.Bookkeeping) {
-		n.Tools = []Tab{newTab(ManageTab, "list-checks", f.Say("Manage"))}
+		n.Others = append(n.Others, newTab(ManageTab, "list-checks", f.Say("Manage")))
 	}
-	n.Tools = append(n.Tools, newTab(SettingsMenu, "settings", f.Say("Settings")))
-	for _, t := range append([]Tab{n.People}, n.Tools...) {
-		n.More.Count, n.More.Here = n.More.Count+t.Count, n.More.Here || t.Here
+	n.Others = append(n.Others, newTab(SettingsMenu, "settings", f.Say("Settings")))
+	for _, t := range n.Others {
+		n.More.Count, n.UnderMore = n.More.Count+t.Count, n.UnderMore || t.Here
 	}
 	return n
 }
@@ -172,30 +197,4 @@ func (f Frame) jobTab() Tab {
 		return Tab{Path: "/hours", Icon: "clock", Word: f.Say("Hours")}
 	}
 	return Tab{Path: "/offers", Icon: "store", Word: f.Say("Offers")}
-}
-
-// toolGroup is one menu of the officers' tools.
-type toolGroup struct {
-	Icon  string
-	Title template.HTML
-	Links []MenuLink
-}
-
-// ToolGroups returns the officers' menus that have entries.
-func (f Frame) ToolGroups() []toolGroup {
-	all := f.allLinks()
-	return slices.DeleteFunc([]toolGroup{
-		{"truck", f.Say("Buying"), f.entriesOf(all, BuyingMenu)},
-		{"landmark", f.Say("Bookkeeping"), f.entriesOf(all, BooksMenu)},
-		{"chart-column", f.Say("Reports and closing"), f.entriesOf(all, ReportsMenu)},
-		{"settings", f.Say("Setup and imports"), f.entriesOf(all, SetupMenu)},
-	}, func(g toolGroup) bool { return g.Links == nil })
-}
-
-// HiddenLinks returns the entries that the user's menus leave out, except for a part that must be turned on.
-func (f Frame) HiddenLinks() []MenuLink {
-	return slices.DeleteFunc(f.allLinks(), func(l MenuLink) bool {
-		part := f.Site.merged.Parts[l.Path]
-		return f.Uses(part) || part == menu.Clients
-	})
 }

@@ -39,7 +39,8 @@ type Frame struct {
 	Site        *Site
 	token       formToken
 	limits      viewLimits
-	Related     any // see [Page]
+	unused      []string // see [Site.ListWhen]
+	Related     any      // see [Page]
 	Time        time.Time
 	NewProblems int // number of problems that need attention and that this browser has not shown
 }
@@ -90,7 +91,7 @@ func (v *Visit) NewFrame(title string, status api.Status) Frame {
 		Site: v.Server.Site, Translator: v.Translator, Form: v.PostForm, Time: v.Now, Keys: keys == nil ||
 			keys.Value != "off",
 		Theme: v.theme(), Sample: v.Server.Sample, token: v.formToken(), ShowsResult: v.usedToken && v.Err == nil,
-		limits: v.limits,
+		limits: v.limits, unused: v.unused,
 	}
 }
 

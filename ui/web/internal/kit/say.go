@@ -6,6 +6,7 @@ import (
 	"maps"
 	"strconv"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	"coop/crdt/member"
@@ -176,9 +177,18 @@ const monogramTints = " bcde"
 
 // monogram renders a person's monogram: their initial on one of five colours.
 func monogram(who api.Who, size string) template.HTML {
-	first, _ := utf8.DecodeRuneInString(who.Name)
 	class := strings.Join(strings.Fields("mono "+size+" "+string(monogramTints[int(who.ID[0])%len(monogramTints)])),
 		" ")
 	return template.HTML(`<span class="` + class + `" aria-hidden="true">` +
-		template.HTMLEscapeString(strings.ToUpper(string(first))) + `</span>`)
+		template.HTMLEscapeString(initials(who.Name)) + `</span>`)
+}
+
+// initials returns the first letters of a name's first two words.
+func initials(name string) string {
+	first, _ := utf8.DecodeRuneInString(name)
+	_, rest, _ := strings.Cut(name, " ")
+	if second, _ := utf8.DecodeRuneInString(rest); unicode.IsUpper(second) {
+		return strings.ToUpper(string([]rune{first, second}))
+	}
+	return strings.ToUpper(string(first))
 }

@@ -40,6 +40,7 @@ type Visit struct {
 	Tasks   []api.Task    // the user's tasks, set before a page is built
 	account accountSwitch // see [Visit.useAccount]
 	limits  viewLimits    // those of the page's view
+	unused  []string      // see [Site.ListWhen]
 
 	building *api.View // set while a page is being built in the event loop of the node
 }
@@ -65,7 +66,7 @@ func (v *Visit) Show(p Route) {
 			v.Now = d.Now
 			status, _ = api.StatusR.Answer(view, api.StatusQ{})
 			view, status = v.useAccount(p, view, status)
-			v.Tasks = status.Tasks
+			v.Tasks, v.unused = status.Tasks, v.Server.Site.unusedPages(view.Desk)
 			if !v.Server.Site.mayOpen(status, p.Path) {
 				out.Redirect = "/wait"
 				return

@@ -95,7 +95,7 @@ func priceListDoesNotBuryOffers(t *testing.T, ctx context.Context) {
 	}
 	webtest.Run(t, ctx, webtest.Activate(`.cats a[href*="Hill"]`), chromedp.WaitVisible(chromedp.CSS("select#list")))
 	webtest.Evaluate[string](t, ctx, `document.querySelector('#category').value = 'Fruit'; document.querySelector('#sort').value = 'price'`)
-	webtest.Run(t, ctx, webtest.Activate(".refine button"), chromedp.WaitVisible(chromedp.CSS(`main:has([value=price][selected]) .languages`)))
+	webtest.Run(t, ctx, webtest.Activate(".refine button"), chromedp.WaitVisible(chromedp.CSS(webtest.WholePage+`:has([value=price][selected])`)))
 	rows := webtest.Evaluate[[]string](t, ctx, `[...document.querySelectorAll('tbody tr')].map(r => r.innerText.replace(/\s+/g, ' '))`)
 	if len(rows) != 21 || rows[0] != "Product 120 Fruit · Hill Farm €2.50" {
 		t.Errorf("the fruit of Hill Farm by price is %q", rows)

@@ -8,7 +8,7 @@ import (
 )
 
 const (
-	messagesPath   = "/messages"
+	messagesPath   = kit.MessagesTab
 	allDetailsPath = "/people/details"
 )
 
@@ -26,7 +26,8 @@ var sealedSubject = kit.Subject{
 			"save": savePrivateDetails, "erase": kit.SignForm[wish.ErasePrivateDetails]("who"),
 		}},
 	},
-	Tab: kit.PeopleMenu,
+	Tab:       kit.PeopleMenu,
+	OtherTabs: map[string]string{messagesPath: kit.MessagesTab},
 	ErrorFields: kit.ErrorFields{
 		"sealed/long": {"text", "message", "legal-name", "address", "phone", "email", "notes"},
 		"message":     {"text", "message", "note"},
@@ -35,7 +36,7 @@ var sealedSubject = kit.Subject{
 		if !f.Supports(member.SealedTexts) || f.Archive() {
 			return nil
 		}
-		links := []kit.MenuLink{{Menu: kit.PeopleMenu, Path: messagesPath, Label: f.Say("Messages")}}
+		links := []kit.MenuLink{{Menu: kit.MessagesTab, Path: messagesPath, Label: f.Say("Messages")}}
 		if f.Holds(member.Sponsor) {
 			links = append(links,
 				kit.MenuLink{Menu: kit.PeopleMenu, Path: allDetailsPath, Label: f.Say("Private details")})
@@ -44,7 +45,7 @@ var sealedSubject = kit.Subject{
 	},
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
 		return map[desk.TaskKind]kit.TaskStyle{desk.TaskMessage: {
-			Tab: kit.PeopleMenu, Heading: f.Say("Messages"), MorePath: messagesPath,
+			Tab: kit.MessagesTab, Heading: f.Say("Messages"), MorePath: messagesPath,
 			Describe: func(f kit.Frame, c *kit.TaskCard) {
 				c.Title, c.Action = f.Say("{0} has written to you", kit.PlainName(c.People[0])), f.Say("Read message")
 				c.Path = messagesPath + "/" + c.People[0].ID.String()

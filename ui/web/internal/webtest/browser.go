@@ -166,16 +166,40 @@ func AwaitText(text string) chromedp.Action[chromedp.Void] {
 	return chromedp.WaitVisible(fmt.Sprintf(`//main[contains(., %q)]`, text))
 }
 
+// WholePage selects the main part of a page once all of it has arrived.
+const WholePage = `main:has(+ script, + footer)`
+
 // AwaitPage waits for a page that was rendered from the named template.
 func AwaitPage(file string) chromedp.Action[chromedp.Void] {
-	return chromedp.WaitVisible(chromedp.CSS(`html:has(meta[name=page][content="` + file + `"]) .languages`))
+	return chromedp.WaitVisible(chromedp.CSS(`html:has(meta[name=page][content="` + file + `"]) ` + WholePage))
 }
 
 // PressLabelled activates a button or link by keyboard, because live updates may move it under a pointer.
 func PressLabelled(t *testing.T, ctx context.Context, label string) {
 	t.Helper()
 	control := `//main//*[self::button or self::a][contains(., "` + label + `")]`
-	Run(t, ctx, chromedp.WaitVisible(control), chromedp.Focus(control), chromedp.KeyEvent("\r"))
+	Run(t, ctx, reach(control), chromedp.KeyEvent("\r"))
+}
+
+// reach focuses the first visible element that an XPath selects. If all are folded away, it unfolds the first.
+func reach(xpath string) chromedp.Action[chromedp.Void] {
+	script := fmt.Sprintf(`(() => {
+		const found = document.evaluate(%q, document, null, XPathResult.ORDERED_NODE_SNAPSHOT_TYPE)
+		const all = Array.from({length: found.snapshotLength}, (_, i) => found.snapshotItem(i))
+		const e = all.find(e => e.checkVisibility()) ?? all.find(e => e.closest('details'))
+		if (!e || document.readyState != 'complete') return false
+		for (let at = e; at && !e.checkVisibility(); at = at.parentElement) if (at.matches('details')) at.open = true
+		e.focus()
+		return document.activeElement == e
+	})()`, xpath)
+	return chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
+		for ; ctx.Err() == nil; time.Sleep(20 * time.Millisecond) {
+			if focused, _ := chromedp.Run(ctx, chromedp.Evaluate[bool](script)); focused { // it fails between pages
+				return nil
+			}
+		}
+		return fmt.Errorf("the keyboard cannot reach %s: %w", xpath, ctx.Err())
+	})
 }
 
 // AwaitMainText waits until the main part of the open page contains each text.

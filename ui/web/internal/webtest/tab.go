@@ -34,7 +34,7 @@ func (m Tab) Open(path string) {
 // Press clicks the element that an XPath selects, and waits for the next page.
 func (m Tab) Press(xpath string) {
 	m.T.Helper()
-	Run(m.T, m.Ctx, chromedp.Evaluate[chromedp.Void](`document.body.id = 'before'`), chromedp.Focus(xpath),
+	Run(m.T, m.Ctx, chromedp.Evaluate[chromedp.Void](`document.body.id = 'before'`), reach(xpath),
 		chromedp.KeyEvent("\r"), chromedp.WaitVisible(chromedp.CSS("body:not(#before) main")), AwaitLoaded())
 }
 
@@ -60,7 +60,7 @@ func (m Tab) WantText(want ...string) {
 // Click presses the link or button with a label.
 func (m Tab) Click(label string) {
 	m.T.Helper()
-	m.Press(fmt.Sprintf(`(//main//*[self::a or self::button][contains(., %q)])[1]`, label))
+	m.Press(fmt.Sprintf(`//main//*[self::a or self::button][contains(., %q)]`, label))
 }
 
 // Enter fills in fields, which alternates names and values.

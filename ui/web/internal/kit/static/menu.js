@@ -3,3 +3,15 @@ const menu = document.querySelector('.menu'), current = menu?.querySelector('[ar
 if (menu && current instanceof HTMLElement) {
   menu.scrollLeft = current.offsetLeft - (menu.clientWidth - current.offsetWidth) / 2
 }
+
+// A menu of actions closes on Escape, and when the user goes elsewhere.
+for (const kind of ['click', 'focusin', 'keydown']) {
+  addEventListener(kind, event => {
+    for (const open of document.querySelectorAll('.more[open]')) {
+      if (event.key === 'Escape') open.firstElementChild.focus()
+      if (event.key === 'Escape' || !open.contains(event.target) && event.target.id !== 'main') open.open = false
+    }
+  })
+}
+
+if (document.querySelector('[data-keep]') || sessionStorage.unsent) import('./unsent.js')
