@@ -102,14 +102,14 @@ func TestResultsFollowTheTypedQuery(t *testing.T) {
 	for _, title := range []string{"Bread", "Plums"} {
 		a.Post("/offers/new", "kind", "offer", "title", title)
 	}
-	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()), webtest.Navigate(a.BaseURL+"/offers"), chromedp.WaitVisible(`//h2[contains(., "Plums")]`),
+	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()), webtest.Navigate(a.BaseURL+"/offers?sort=newest"), chromedp.WaitVisible(`//h2[contains(., "Plums")]`),
 		chromedp.SendKeys(chromedp.CSS("#s"), "brea"), chromedp.WaitNotPresent(`//h2[contains(., "Plums")]`))
 	for _, title := range []string{"More plums", "Rye bread"} {
 		a.Post("/offers/new", "kind", "offer", "title", title)
 	}
 	webtest.Run(t, ctx, chromedp.WaitVisible(`//h2[contains(., "Rye bread")]`))
 	shown, err := chromedp.Run(ctx, chromedp.Evaluate[string](`document.querySelector('#listings').innerText + location.search + document.querySelector('#s').value`))
-	if err != nil || strings.Contains(strings.ToLower(shown), "plums") || !strings.HasSuffix(shown, "?q=breabrea") {
+	if err != nil || strings.Contains(strings.ToLower(shown), "plums") || !strings.HasSuffix(shown, "?sort=newest&q=breabrea") {
 		t.Errorf("who looks for bread sees %q: %v", shown, err)
 	}
 	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+"/find"), chromedp.SendKeys(chromedp.CSS("#s"), "plu"), chromedp.WaitVisible(`//a[contains(., "More plums")]`))

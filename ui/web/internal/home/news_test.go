@@ -133,9 +133,9 @@ func TestOwnNounsAreShownAndAccepted(t *testing.T) {
 	}
 	nodetest.Decide([]string{"bylaw:unit-nouns/hour=Brotstunde,Brotstunden, Bh", "bylaw:offer-nouns=gift,gifts"}, ana)
 	webtest.WantText(t, a.Get("/money"), "0.00 Brotstunden")
-	webtest.WantText(t, a.Get("/offers"), "Gifts", "Gift Rye 2 Bh")
+	webtest.WantText(t, a.Get("/offers?sort=newest"), "Gifts", "Gift Rye 2 Bh")
 	a.Post("/language", "language", "de")
-	webtest.WantText(t, a.Get("/offers"), "Gifts", "Gift Rye 2 Bh")
+	webtest.WantText(t, a.Get("/offers?sort=newest"), "Gifts", "Gift Rye 2 Bh")
 	webtest.WantText(t, a.Get(webtest.PagePath(a.Post("/offers/new", "kind", "offer", "title", "Spelt", "price", "1,5 Brotstunden"))), "1,5 Bh")
 	a.Post("/language", "language", "en")
 	nodetest.Decide([]string{"bylaw:unit-nouns/hour=", "bylaw:offer-nouns="}, ana)

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/words"
@@ -99,6 +100,13 @@ func (v *Visit) useAccount(p Route, own *api.View, status api.Status) (*api.View
 		status.Me, status.Standing, status.Offices = &v.account.InUse.Owner, view.Me.Status.String(), nil
 	}
 	return view, status
+}
+
+// OfferAccounts limits the switch to the accounts that a page concerns. It is hidden if the user helps none of them.
+func (v *Visit) OfferAccounts(concerns func(owner record.ID) bool) {
+	if v.account.InUse == nil {
+		v.account.Accounts = slices.DeleteFunc(v.account.Accounts, func(who api.Who) bool { return !concerns(who.ID) })
+	}
 }
 
 // Acting returns the data of the switch.

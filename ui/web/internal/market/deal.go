@@ -75,6 +75,7 @@ func showDeal(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		}
 		return out, err
 	}
+	r.OfferAccounts(d.HasParty)
 	p := dealPage{
 		Party: d.HasParty(v.Me.ID), Provides: d.Provider() == v.Me.ID, Listed: v.State.Listings.Has(d.Listing),
 		NeedMet: v.NeedMet(d), WorkDay: v.Now, Echo: shared.EchoHours(v, r.Typed("amount"), d.Unit),

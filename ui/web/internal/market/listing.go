@@ -84,8 +84,8 @@ func showListing(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if len(l.Photos) > 0 && r.Backend != nil {
 		r.Backend.Node.LookAt(l.Photos[d.Photo].Large)
 	}
-	return kit.Page{Template: "offer", Title: "{0}", TitleArg: l.Title, Data: d, Related: listings,
-		Live: "head offer terms deals facts erase comments"}, err
+	return kit.Page{Template: "offer", Title: "{0}", TitleArg: l.Title, Data: d, Related: listings, Style: "offers",
+		Live: "head offer terms deals facts comments"}, err
 }
 
 // listingForm holds the initial values of the form that creates or edits a listing.

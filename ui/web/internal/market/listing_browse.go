@@ -56,7 +56,8 @@ func browseListings(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if next != "" {
 		p.More = p.Link("q", q.Search, "after", next)
 	}
-	return kit.Page{Template: "offers", Title: "Offers and requests", Data: p, Live: "which listings"}, err
+	return kit.Page{Template: "offers", Title: "Offers and requests", Data: p, Style: "offers",
+		Live: "which listings"}, err
 }
 
 func (p browsePage) query(after string) api.StorefrontQ {
@@ -87,6 +88,15 @@ func (p browsePage) IsTable() bool { return p.Filter("view") == "lists" || p.Fil
 func (p browsePage) IsNarrowed() bool {
 	return slices.ContainsFunc([]string{"q", "list", "category", "owner"}, p.filters.Has)
 }
+
+// maxUnfiltered is the number of listings that are easier to look through than to filter.
+const maxUnfiltered = 12
+
+// NeedsFilters reports whether the page shows its search and filters.
+func (p browsePage) NeedsFilters() bool { return len(p.filters) > 0 || p.Total > maxUnfiltered }
+
+// IsFiltered reports whether anything but a search text was chosen.
+func (p browsePage) IsFiltered() bool { return p.Carried("q") != nil }
 
 // Sort returns the order. Price lists and search results are sorted by name unless another order was chosen.
 func (p browsePage) Sort() string {
