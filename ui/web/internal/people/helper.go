@@ -8,6 +8,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/listing"
 	"coop/crdt/member"
+	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/edition"
@@ -97,10 +98,13 @@ func showHelpers(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	return kit.Page{Template: "helpers", Title: "Helpers", Data: d}, nil
 }
 
-// Scopes returns the keywords of what a helper can be allowed to do.
-func (helperChoices) Scopes() []string { return member.AllScopes.Names() }
+// Scopes returns the keywords of what a helper can be allowed to do, in the parts that the co-op uses.
+func (f peopleHelpers) Scopes() []string {
+	unused := map[string]bool{"order": !f.Uses(menu.Orders) && !f.Uses(menu.Shop), "shifts": !f.Uses(menu.Shifts)}
+	return slices.DeleteFunc(member.AllScopes.Names(), func(scope string) bool { return unused[scope] })
+}
 
-// ScopeLabel words one of [helperChoices.Scopes].
+// ScopeLabel words one of [peopleHelpers.Scopes].
 func (f peopleHelpers) ScopeLabel(scope string) template.HTML {
 	return map[string]template.HTML{
 		"order": f.Say("Orders and shop"), "pay": f.Say("Payments"), "trade": f.Say("Deals"), "shifts": f.Say("Shifts"),
