@@ -2,7 +2,6 @@ package kit
 
 import (
 	"context"
-	"html/template"
 	"io"
 	"log/slog"
 	"net/http"
@@ -78,7 +77,7 @@ type Server struct {
 	Beginner atomic.Pointer[Beginner] // nil until [Server.Begin]
 	Invite   atomic.Pointer[string]   // an invitation code that was opened as a link, or nil
 	// confirmation confirms the latest action on the next page, which often shows no other sign of it. It may be nil.
-	confirmation atomic.Pointer[template.HTML]
+	confirmation atomic.Pointer[confirmation]
 }
 
 // Backend is the running node, with a client that answers in one language.

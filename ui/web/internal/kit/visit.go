@@ -32,6 +32,7 @@ type Visit struct {
 	Err     *api.Error // why the posted form was rejected, or nil
 	Now     time.Time  // the time by the node's clock
 
+	pending   bool // whether the record that the action signed awaited the tellers
 	Signed    bool // whether the action signed a record with [Visit.Do]
 	usedToken bool // whether the form's token was given to the node
 	continued bool // whether the form was no repeat, and its action succeeded without using the token
@@ -252,7 +253,15 @@ func (v *Visit) PostedFields() (all []Field) {
 func NormalizeNewlines(text string) string { return strings.ReplaceAll(text, "\r\n", "\n") }
 
 // SetConfirmation shows a confirmation on the next page.
-func (v *Visit) SetConfirmation(what template.HTML) { v.Server.confirmation.Store(&what) }
+func (v *Visit) SetConfirmation(what template.HTML) {
+	v.Server.confirmation.Store(&confirmation{what, v.pending})
+}
+
+// confirmation says that an action was done.
+type confirmation struct {
+	text    template.HTML
+	pending bool // whether its record awaited the tellers
+}
 
 // Do executes a command, at most once for the posted form. It waits for the outcome even if the browser has gone
 // away, because the form must be remembered as sent if it was signed.
@@ -261,7 +270,7 @@ func (v *Visit) Do(w wish.Wish) (api.Made, error) {
 		return api.Made{}, err
 	}
 	made, err := v.Backend.Client.Do(context.WithoutCancel(v.IdempotentContext()), w)
-	v.Signed = v.Signed || err == nil
+	v.Signed, v.pending = v.Signed || err == nil, made.Waits != nil
 	return made, err
 }
 
