@@ -302,8 +302,13 @@ func (b *tab) fill(selector, value string) {
 func (b *tab) tap(label string) {
 	b.t.Helper()
 	b.awaitTrue(fmt.Sprintf("an uncovered control %q on a page that fits the screen", label), fmt.Sprintf(`{tap() {
-		const control = [document, page].flatMap(d => [...d.querySelectorAll('button:enabled, a, label, summary')])
-			.find(e => e.checkVisibility() && e.innerText.trim().startsWith(%q))
+		const label = %q, all = [document, page].flatMap(d => [...d.querySelectorAll('button:enabled, a, label, summary')])
+		const control = all.find(e => e.checkVisibility() && e.innerText.trim().startsWith(label))
+		if (!control) { // open the menu or fold that has it, for the next try
+			all.filter(e => e.textContent.trim().startsWith(label)).map(e => e.closest('details:not([open])'))
+				.find(Boolean)?.firstElementChild.click()
+			return false
+		}
 		const owner = control.ownerDocument
 		if (owner.readyState !== 'complete' || owner.documentElement.scrollWidth > innerWidth) return false
 		control.scrollIntoView({block: 'center', behavior: 'instant'})

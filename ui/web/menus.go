@@ -12,8 +12,9 @@ var pagesInUse = map[string]func(*desk.Desk) bool{
 	"/shop":   func(d *desk.Desk) bool { return d.State.Shop.Items.Len()+d.State.Shop.Bookings.Len() > 0 },
 	"/shifts": func(d *desk.Desk) bool { return d.State.Shifts.Shifts.Len() > 0 },
 
-	"/proxy":  func(d *desk.Desk) bool { return d.State.Proposals.Grants.Len() > 0 },
-	"/rounds": func(d *desk.Desk) bool { return d.State.Funds.Rounds.Len() > 0 },
+	"/proxy":    func(d *desk.Desk) bool { return d.State.Proposals.Grants.Len() > 0 },
+	"/outcomes": seldomUsed,
+	"/rounds":   func(d *desk.Desk) bool { return d.State.Funds.Rounds.Len() > 0 },
 
 	"/top-up":        hasBank,
 	"/owed":          func(d *desk.Desk) bool { return d.State.Orders.Debts.Len() > 0 },

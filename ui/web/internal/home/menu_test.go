@@ -182,3 +182,38 @@ func menuPages(t *testing.T, ctx context.Context) {
 	bo, order := foodWeek(t)
 	webtest.CheckPages(t, ctx, webtest.SignIn(t, ctx, bo), map[string]string{"home-food": "/", "food-order": order})
 }
+
+func TestPageJoinsItsMenuOnceUsed(t *testing.T) {
+	ana := webtest.NewTemplateCoop(t, "food").Ana
+	p := webtest.OpenAsMember(t, ana)
+	if got := linksIn(p.Get("/orders"), "ul", "pages"); got != "" {
+		t.Errorf("a new co-op's sidebar lists %q", got)
+	}
+	for _, path := range []string{"/more", "/find?q=SHIFT"} {
+		if !strings.Contains(p.Get(path), `href="/shifts"`) {
+			t.Errorf("%s does not lead to the shifts", path)
+		}
+	}
+	ana.Does(wish.OpenShift{Title: "Sweep", Start: ana.Now().AddDate(0, 0, 3).Format(time.DateOnly) + " 15:00", End: "17:00"})
+	if got := linksIn(p.Get("/orders"), "ul", "pages"); got != "/orders /shifts" {
+		t.Errorf("with a shift, the sidebar lists %q", got)
+	}
+}
+
+func TestWorkersHomeShowsHoursAndPay(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	bo, day := others[0], ana.Now().AddDate(0, 0, -ana.Now().Day()-3).Format(time.DateOnly)
+	nodetest.Decide([]string{"pay-rate:15 euro,hour," + day}, ana, bo)
+	nodetest.Decide([]string{"office:Bo,treasurer"}, ana, bo)
+	ana.Does(wish.ChooseParts{Main: "hours"})
+	ana.Does(wish.AddHours{Hours: "3", Day: day})
+	ana.Does(wish.AddHours{Hours: "7:30"})
+	ana.Does(wish.EnterWages{Month: day[:7], Slips: []wish.WageFigures{{Who: "Ana", Gross: "45", Net: "38"}}})
+	p := webtest.OpenAsMember(t, ana)
+	webtest.CheckPageTexts(t, p, "/", "Your hours this month 7:30", "!net pay", "!Your balance")
+	nodetest.AwaitSame(ana, bo)
+	bo.Does(wish.ReviewWages{Month: day[:7]})
+	ana.Does(wish.Pay{Who: "treasury", Amount: "2 euro"})
+	nodetest.AwaitSame(ana, bo)
+	webtest.CheckPageTexts(t, p, "/", "Your latest net pay €38.00", "Your balance")
+}

@@ -41,7 +41,7 @@ func (f homeHelpers) TaskSections() (sections []taskSection) {
 		if about := group.Tasks[0].About; about != nil {
 			s.Icon = cmp.Or(f.PageOf(about.Kind).Icon, s.Icon)
 		}
-		if n := len(group.Tasks) + group.More; n >= minFoldedTasks {
+		if n := len(group.Tasks) + group.More; n >= minFoldedTasks || group.Kind == desk.TaskRoomResult {
 			s.Similar = n - 1
 		}
 		if group.Kind == desk.TaskRequest {
@@ -67,7 +67,7 @@ func (f homeHelpers) ToolTasks() (cards []kit.TaskCard) {
 // TaskCard words a task. Unless its style does that, it is shown as its message, with a link to its subject.
 func (f homeHelpers) TaskCard(task api.Task) kit.TaskCard {
 	style := f.TaskStyles()[desk.TaskKind(task.Kind)]
-	c := kit.TaskCard{Task: task, Path: f.subjectPath(task) + style.Suffix, DismissLabel: f.Say("Dismiss")}
+	c := kit.TaskCard{Task: task, Path: f.subjectPath(task) + style.Suffix}
 	if style.Describe != nil {
 		style.Describe(f.Frame, &c)
 		return c

@@ -39,6 +39,16 @@ func TestEachTaskCountsOnOneTab(t *testing.T) {
 	}
 }
 
+func TestSimilarTasksShareALine(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, true, "Bo")
+	p := webtest.OpenAsMember(t, ana)
+	ana.Does(wish.OpenProposal{Title: "A bell"})
+	ana.Does(wish.OpenProposal{Title: "A bench"})
+	webtest.CheckPageTexts(t, p, "/", "!similar")
+	ana.Does(wish.OpenProposal{Title: "A ladder"})
+	webtest.CheckPageTexts(t, p, "/", "and 2 similar", "A bell", "A bench", "A ladder")
+}
+
 // TestChecklistLinksOnlyPossibleSteps checks that Home leads a founder through the first steps, and links only those that are possible.
 func TestChecklistLinksOnlyPossibleSteps(t *testing.T) {
 	links := func(p *webtest.User) string {

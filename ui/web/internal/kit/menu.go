@@ -85,6 +85,7 @@ func (f Frame) allLinks() []MenuLink {
 			all = append(all, s.Links(f)...)
 		}
 	}
+	all = append(all, MenuLink{DecisionsMenu, "/bylaws", f.Say("Bylaws")})
 	all = slices.DeleteFunc(f.openLinks(all), func(l MenuLink) bool { return f.Phone && f.Site.needsComputer(l.Path) })
 	job := f.jobTab().Path
 	if i := slices.IndexFunc(all, func(l MenuLink) bool { return l.Path == job }); i >= 0 {

@@ -50,8 +50,7 @@ func (f Frame) Directory() []linkGroup {
 // FindPages returns the menu entries, including hidden ones, whose labels contain a text.
 func (f Frame) FindPages(search string) []MenuLink {
 	search = text.Fold(search)
-	all := append(f.allLinks(), MenuLink{Path: "/bylaws", Label: f.Say("Bylaws")},
-		MenuLink{Path: "/sync", Label: f.Say("Sync")})
+	all := append(f.allLinks(), MenuLink{Path: "/sync", Label: f.Say("Sync")})
 	return slices.DeleteFunc(all, func(l MenuLink) bool {
 		label := strings.ReplaceAll(html.UnescapeString(string(l.Label)), "\u00ad", "")
 		return search == "" || !strings.Contains(text.Fold(label), search)

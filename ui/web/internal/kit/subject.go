@@ -132,5 +132,5 @@ type TaskCard struct {
 	Title, Text  template.HTML
 	Path         string        // the page on which the task is done, if any
 	Action       template.HTML // the label of the main button
-	DismissLabel template.HTML
+	DismissLabel template.HTML // empty for a cross
 }

@@ -1,9 +1,10 @@
 // Keeps what was typed into a form with the attribute data-keep until it is signed, or discarded with a link that has
-// data-discard. It stays in this tab's session storage. Forms for private texts, ballots and secrets must not be marked.
+// data-discard. Forms with the same value of data-keep share it, in this tab's session storage.
+// Forms for private texts, ballots and secrets must not be marked.
 
 /**
  * @typedef {HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement} Field
- * @typedef {{fields: Record<string, string | boolean>, token?: string}} Draft
+ * @typedef {{fields: Record<string, {typed: string | boolean, over?: string}>, token?: string}} Draft
  */
 
 /** @returns {Record<string, Draft>} */
@@ -17,8 +18,7 @@ function store(key, draft) {
 }
 
 /** @param {HTMLFormElement} form */
-const keyOf = form => [document.querySelector('.me')?.getAttribute('href'), location.pathname, form.dataset.keep,
-  form.hasAttribute('action') ? '' : location.search].join(' ')
+const keyOf = form => `${document.querySelector('.me')?.getAttribute('href')} ${form.dataset.keep}`
 
 /** @param {Field} field */
 const propertyOf = field => ['radio', 'checkbox'].includes(field.type) ? 'checked' : 'value'
@@ -50,7 +50,7 @@ function isEdited(field) {
 function save(form) {
   const fields = load()[keyOf(form)]?.fields ?? {}
   for (const [key, field] of fieldsOf(form)) {
-    if (key in fields || isEdited(field)) fields[key] = field[propertyOf(field)]
+    if (key in fields || isEdited(field)) fields[key] = {typed: field[propertyOf(field)], over: field.defaultValue}
   }
   store(keyOf(form), {fields, token: form.elements.once?.value})
 }
@@ -59,8 +59,12 @@ function save(form) {
 function restore(form) {
   const fields = load()[keyOf(form)]?.fields ?? {}
   for (const [key, field] of fieldsOf(form)) {
-    if (!(key in fields) || isEdited(field) || field[propertyOf(field)] === fields[key]) continue
-    field[propertyOf(field)] = fields[key]
+    const kept = fields[key]
+    if (!kept || isEdited(field) || field[propertyOf(field)] === kept.typed) continue
+    const prefilled = field.defaultValue && field.defaultValue !== kept.over ||
+      new URLSearchParams(location.search).has(field.name)
+    if (prefilled || field.options && ![...field.options].some(option => option.value === kept.typed)) continue
+    field[propertyOf(field)] = kept.typed
     for (let fold = field.closest('details'); fold; fold = fold.parentElement.closest('details')) fold.open = true
   }
 }
