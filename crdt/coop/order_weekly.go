@@ -5,6 +5,7 @@ import (
 	"iter"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"coop/crdt/member"
@@ -55,7 +56,7 @@ func (a *Acts) NextOrders(now time.Time) iter.Seq2[order.Order, NextOrder] {
 // NextOrder returns the order that should continue o. Its deadline and pickup are the usual ones of o, moved by whole
 // weeks in the time zone of now to the next date of its schedule. It opens on the weekday and at the time at which
 // the first order of the chain did, so that opening one order late does not delay the others. Under
-// [member.SettledOrders] it opens at the deadline of o instead, if the goods are the co-op's own or less than minWindow
+// [member.SettledOrders] it opens at the deadline of o instead, if it goes by its pickup day or less than minWindow
 // would be left. The result is false if o does not repeat, has a successor, or has no deadline.
 func (a *Acts) NextOrder(o order.Order, now time.Time) (next NextOrder, ok bool) {
 	plan, deadline := a.Orders.PlanOf(o.ID), a.usualDeadline(o)
@@ -82,7 +83,7 @@ func (a *Acts) NextOrder(o order.Order, now time.Time) (next NextOrder, ok bool)
 		for next.Opens = later(first.Time, n); !next.Opens.Before(closes); next.Opens = later(first.Time, n) {
 			n--
 		}
-		if a.Orders.KeepsSettled(o) && (a.Orders.SellsOwn(o) || closes.Sub(next.Opens) < minWindow) {
+		if a.goesByPickup(o, now.Location()) || a.Orders.KeepsSettled(o) && closes.Sub(next.Opens) < minWindow {
 			next.Opens = later(deadline, max(0, weeks-maxOpenWeeks))
 		}
 		if closes.Sub(now) > min(minOpenTime, closes.Sub(next.Opens)/2) {
@@ -98,10 +99,26 @@ func (a *Acts) NextOrder(o order.Order, now time.Time) (next NextOrder, ok bool)
 	return next, true
 }
 
-// titleDay returns the day after which the successor of o is named: its pickup for own goods, or else its deadline.
+// goesByPickup reports whether the series of o is named after its pickup days, and always has an open order. That holds
+// for own goods, and once a buyer has ended the title with that day. Without a pickup, the deadline stands in for it.
+func (a *Acts) goesByPickup(o order.Order, zone *time.Location) bool {
+	if !a.Orders.KeepsSettled(o) {
+		return false
+	}
+	named := func(u order.Usual, at int64) bool {
+		return strings.HasSuffix(u.Title, ", "+time.UnixMilli(at).In(zone).Format(time.DateOnly))
+	}
+	if u := a.Orders.UsualOf(o); a.Orders.SellsOwn(o) || named(u, u.Pickup) && !named(u, u.ClosesAt) {
+		return true
+	}
+	first := a.Orders.UsualOf(a.firstOfChain(o))
+	return named(first, cmp.Or(first.Pickup, first.ClosesAt))
+}
+
+// titleDay returns the day after which the successor of o is named: its pickup or its deadline.
 func (a *Acts) titleDay(o order.Order, closes, pickup int64, zone *time.Location) string {
 	at := closes
-	if a.Orders.KeepsSettled(o) && a.Orders.SellsOwn(o) {
+	if a.goesByPickup(o, zone) {
 		at = cmp.Or(pickup, closes)
 	}
 	return time.UnixMilli(at).In(zone).Format(time.DateOnly)
