@@ -128,8 +128,8 @@ func newerProgram(t *testing.T) string {
 			"case h.Version != Version:", "case h.Version != 1 && h.Version != Version:",
 		},
 		"crdt/proposal/body.go": {`"proposal/withdraw"`, `"proposal/retract"`},
-		"crdt/member/rules.go":  {"const Rules = 5", "const Rules = 6"},              // forces the state to be rebuilt
-		"node/start/found.go":   {"(later.rules, member.Rules)", "(later.rules, 5)"}, // so that today's program can join
+		"crdt/member/rules.go":  {"const Rules = 6", "const Rules = 7"},              // forces the state to be rebuilt
+		"node/start/found.go":   {"(later.rules, member.Rules)", "(later.rules, 6)"}, // so that today's program can join
 	} {
 		source := readTextFile(t, file)
 		for i := 0; i < len(change); i += 2 {
@@ -242,13 +242,13 @@ func testOutdatedProgram(t *testing.T, program string) {
 			t.Errorf("coop %v: status %d, %s", args, status, errs)
 		}
 	}
-	id := newer.mustRun("Ana", "proposal", "open", "--title", "Next", "--effect", "rules:6", "--quiet")
+	id := newer.mustRun("Ana", "proposal", "open", "--title", "Next", "--effect", "rules:7", "--quiet")
 	newer.waitForSameState("Ana", "Bo")
-	refused("this needs version 6", "vote", id, "yes")
+	refused("this needs version 7", "vote", id, "yes")
 	newer.mustRun("Ana", "vote", id, "yes")
 	paid := newer.mustRun("Ana", "pay", "Bo", "1", "--quiet")
 	h.waitUntil("Bo holds the payment", func() bool { return h.status("Bo").Records == h.status("Ana").Records })
-	refused("has upgraded to version 6", "listing", "add", "--offer", "--title", "Eggs")
+	refused("has upgraded to version 7", "listing", "add", "--offer", "--title", "Eggs")
 	if s := h.status("Bo"); !messageContains(s.Broken, "install the latest version") || len(s.ToConfirm) > 0 || s.Trouble > 0 {
 		t.Errorf("the older program says %+v", s)
 	}

@@ -29,7 +29,7 @@ var bindings = map[string]binding{
 	proposal.KindBallot:      bound[proposal.BallotBody]{ballotTerms, resolveBallot},
 	proposal.KindProxyBallot: bound[proposal.ProxyBallotBody]{proxyBallotTerms, resolveProxyBallot},
 	proposal.KindCount:       bound[proposal.CountBody]{countTerms, resolveCount},
-	proposal.KindConclude:    bound[proposal.ConclusionBody]{terms: concludeTerms},
+	proposal.KindConclude:    bound[proposal.ConclusionBody]{concludeTerms, resolveConclusion},
 	proposal.KindSupport:     bound[proposal.SupportBody]{terms: supportTerms},
 	allowance.KindReview:     bound[allowance.ReviewBody]{costTerms, resolveCosts},
 	hours.KindReview:         bound[hours.ReviewBody]{terms: hoursTerms},

@@ -35,6 +35,18 @@ func (a *Acts) pollTerms(id record.ID) []consent.Term {
 	return terms
 }
 
+// revisionTerms is like pollTerms, with the text of an earlier revision. A board's item can return to that text.
+func (a *Acts) revisionTerms(id record.ID, revision uint32) []consent.Term {
+	p, _ := a.Proposals.Proposals.Get(id)
+	terms := a.pollTerms(id)
+	for i, earlier := range a.Proposals.PollOf(id).Revisions {
+		if uint32(i+1) == revision {
+			terms[0] = consent.NewTerm(id, reason.Amount{}, p.Title, earlier.Doc, earlier.Version)
+		}
+	}
+	return terms
+}
+
 // dividendWeights returns the people among whom the dividends in effects of p are divided, each with their weight.
 // It includes former members, so that a departure voids no vote.
 func (a *Acts) dividendWeights(p proposal.Proposal, effects ...proposal.Effect) (weights []any) {
@@ -186,6 +198,9 @@ func (c pollChange) unseen() (options []uint16) {
 func resolveBallot(a *Acts, b *proposal.BallotBody, shown, present []consent.Term) error {
 	c := a.comparePoll(b.Poll, shown, present)
 	if c.poll.Type.Motion() && b.Revision < c.poll.Revision {
+		if c.poll.Board.Applies && b.Revision > 1 { // it may count again, and two amendments can claim one number
+			return a.comparePoll(b.Poll, shown, a.revisionTerms(b.Poll, b.Revision)).adaptBallot(&b.Marks)
+		}
 		return nil // the rule stores it, and lets support lapse
 	}
 	b.Revision = min(b.Revision, c.poll.Revision)
@@ -198,6 +213,21 @@ func resolveProxyBallot(a *Acts, b *proposal.ProxyBallotBody, shown, present []c
 	b.Revision = c.poll.Revision
 	b.Unseen = c.unseen()
 	return c.adaptBallot(&b.Marks)
+}
+
+// resolveConclusion keeps a board's votes valid despite amendments and nominations that its officers had not seen.
+func resolveConclusion(a *Acts, b *proposal.ConclusionBody, shown, present []consent.Term) error {
+	if !a.Proposals.PollOf(b.Poll).Board.Applies {
+		return consent.Compare(shown, present)
+	}
+	c := a.comparePoll(b.Poll, shown, a.revisionTerms(b.Poll, b.Revision))
+	if slices.Contains(c.options, -1) {
+		return reason.New(consent.OtherTerms, b.Poll)
+	}
+	for i, vote := range b.Votes {
+		b.Votes[i].Marks = c.moveMarks(vote.Marks)
+	}
+	return c.question
 }
 
 // resolveCount gives no votes to a candidate of whom the room had not heard. The options that it had must all remain,

@@ -38,6 +38,7 @@ func (c *Coop) Due(device record.Key, now time.Time) (due []Automatic, next time
 			due, next = append(due, records...), earliest(next, at)
 		})
 	}
+	add((*Coop).dueAsOfficer)
 	if !slices.Contains(c.People().Tellers, device) { // it may still be the witness of a deadline
 		add(booksRules{}.due)
 		add(categoryRules{}.due)

@@ -29,8 +29,13 @@ func (meetingRules) superseded() []string {
 }
 
 // applyMeeting applies a record of package meeting, and keeps polls and proxies in step with it.
-func (s *step) applyMeeting(by member.Member, r *record.Record) error {
-	m, err := s.Meetings.Apply(s.People, by, r)
+func (s *step) applyMeeting(by member.Member, r *record.Record) (err error) {
+	var m meeting.Meeting
+	if r.Kind == meeting.KindSign {
+		m, err = s.Proposals.SignMinutes(s.signedAfter, s.People, &s.Meetings, by, r)
+	} else {
+		m, err = s.Meetings.Apply(s.People, by, r)
+	}
 	if err != nil {
 		return err
 	}

@@ -49,6 +49,7 @@ func TestBoardItemWaitsForDissentAndNeedsNoTeller(t *testing.T) {
 
 	h.cast(all, h.all[1:3], yes)
 	h.cast(all, h.all[3:4], no)
+	h.officerAcknowledges()
 	h.ends(all, passed, "")
 }
 

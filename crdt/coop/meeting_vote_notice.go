@@ -15,7 +15,13 @@ import (
 type conductRules struct{ noRules }
 
 func (conductRules) kinds() map[string]kind {
-	state := func(s *step, _ member.Member, r *record.Record) error { return s.Proposals.StateNotice(s.People, r) }
+	state := func(s *step, by member.Member, r *record.Record) error {
+		if items := s.Proposals.AcknowledgeBallots(s.signedAfter, s.People, by, r); items != nil {
+			s.judgeBoardItems(items...)
+			return nil
+		}
+		return s.Proposals.StateNotice(s.People, r)
+	}
 	correct := func(s *step, by member.Member, r *record.Record) error { return s.Meetings.Correct(s.People, by, r) }
 	return map[string]kind{
 		proposal.KindNotice:  {act: state, body: proposal.NoticeBody{}, weight: countWeight, automatic: true},
@@ -57,8 +63,8 @@ func (conductRules) due(c *Coop, device record.Key, now time.Time) (due []Automa
 	return due, next
 }
 
-// RoomAwaitsClose reports whether a teller's close is due for a vote that a meeting has ended. The people in the room
-// are waiting for its result, so the teller should not pause before it.
+// RoomAwaitsClose reports whether a record is due that closes a vote which a meeting has ended. The people in the room
+// are waiting for its result, so the device should not pause before it.
 func (c *Coop) RoomAwaitsClose(device record.Key, now time.Time) (awaits bool) {
 	c.findDue(func() {
 		concluded := func(poll proposal.Poll) bool {
@@ -66,7 +72,8 @@ func (c *Coop) RoomAwaitsClose(device record.Key, now time.Time) (awaits bool) {
 			return item.Close.Agreed() && c.layer.Proposals.Unclosed(poll.ID)
 		}
 		due, _ := c.dueCloses(device, now, 1, concluded)
-		awaits = len(due) > 0
+		seen, _ := c.dueAsOfficer(device, now)
+		awaits = len(due)+len(seen) > 0
 	})
 	return awaits
 }

@@ -72,30 +72,43 @@ func TestDeclaredResultStandsInEveryOrder(t *testing.T) {
 		}
 		id := h.opens(h.dee, terms, effect)
 		start, others := &h.ana.c.State().Acts, h.disturbances(id)
-		records, orders := h.holdVote(id, slices.Concat(people[:10], people[12:21])), 0
-
-		var explore func(a *coop.Acts, next int, used []int, story string)
-		explore = func(a *coop.Acts, next int, used []int, story string) {
-			if next < len(records) {
-				after, _ := h.ana.c.ApplyTo(a, records[next]) // the result must not need the other records
-				explore(after, next+1, used, story+records[next].Kind+"; ")
-			} else if orders++; !h.takesEffect(a, id) {
+		records := h.holdVote(id, slices.Concat(people[:10], people[12:21]))
+		orders := h.everyOrder(start, records, others, func(a *coop.Acts, story string) {
+			if !h.takesEffect(a, id) {
 				t.Fatalf("%s: the result is lost after: %s", kind, story)
 			}
-			for i, d := range others {
-				if len(used) == 2 || slices.Contains(used, i) {
-					continue
-				}
-				if after, err := h.ana.c.ApplyTo(a, d.Record); err == nil { // a rejected act changes nothing
-					explore(after, next, append(slices.Clip(used), i), story+d.name+"; ")
-				}
-			}
-		}
-		if explore(start, 0, nil, ""); orders < 2000 {
+		})
+		if orders < 2000 {
 			t.Errorf("%s: only %d orders", kind, orders)
 		}
 		t.Logf("%s: %d orders", kind, orders)
 	}
+}
+
+// everyOrder checks the state after the records, with up to two other acts in any places. It counts those orders.
+func (h *hall) everyOrder(
+	start *coop.Acts, records []*record.Record, others []disturbance, check func(a *coop.Acts, story string),
+) (orders int) {
+	var explore func(a *coop.Acts, next int, used []int, story string)
+	explore = func(a *coop.Acts, next int, used []int, story string) {
+		if next < len(records) {
+			after, _ := h.ana.c.ApplyTo(a, records[next]) // the result must not need the other records
+			explore(after, next+1, used, story+records[next].Kind+"; ")
+		} else {
+			orders++
+			check(a, story)
+		}
+		for i, d := range others {
+			if len(used) == 2 || slices.Contains(used, i) {
+				continue
+			}
+			if after, err := h.ana.c.ApplyTo(a, d.Record); err == nil { // a rejected act changes nothing
+				explore(after, next, append(slices.Clip(used), i), story+d.name+"; ")
+			}
+		}
+	}
+	explore(start, 0, nil, "")
+	return orders
 }
 
 // holdVote returns the records of a hall that elects Cy, or lowers a budget to 700 and carries it by 11 to 9.

@@ -18,6 +18,12 @@ func (s *step) applyDated(by member.Member, r *record.Record) error {
 	if err := s.checkDatedAuthor(by, r); err != nil {
 		return err
 	}
+	if b := fieldsBody[ledger.DatedBody](r); b.Budget > 0 {
+		line := ledger.BudgetKey{Proposal: b.For, Line: b.Budget - 1}
+		if err := s.Proposals.CheckPayee(s.People, s.Ledger, line, b.To); err != nil {
+			return err
+		}
+	}
 	if err := s.applyLedger(by, r); err != nil {
 		return err
 	}

@@ -86,6 +86,9 @@ const (
 	ClientWork          Feature = "client-work"          // jobs and hours for clients, numbered invoices, tax and pay
 )
 
+// SettledBoards is the feature of rules version 6. A board's signed result stands, and its posts gain no powers.
+const SettledBoards Feature = "settled-boards"
+
 // features has the version of the rules that introduced each feature.
 var features = map[Feature]int64{
 	Trading: 2, Polls: 2, Meetings: 2, Profiles: 2, Bookkeeping: 2, OwnRoles: 2, Discussions: 2, PhoneApp: 2,
@@ -104,6 +107,8 @@ var features = map[Feature]int64{
 
 	PlainRejections: 5, LastingReplacements: 5, DeclaredResults: 5, SettledBooks: 5, DatedPayments: 5,
 	SealedTexts: 5, SettledOrders: 5, ClientWork: 5,
+
+	SettledBoards: 6,
 }
 
 // Since returns the version of the rules that introduced f. It panics if f is unknown.

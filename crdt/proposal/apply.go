@@ -17,6 +17,13 @@ import (
 // unchanged. The caller must ensure that the record's device may act for by, and must
 // have marked by as active.
 func (s *State) Apply(people *member.State, by member.Member, r *record.Record) (judge []record.ID, err error) {
+	return s.ApplyIn(linear, people, by, r)
+}
+
+// ApplyIn is [State.Apply] in a history that may have concurrent records. See [State.ApplyRoomIn].
+func (s *State) ApplyIn(
+	descends func(id, ancestor record.ID) bool, people *member.State, by member.Member, r *record.Record,
+) (judge []record.ID, err error) {
 	switch r.Kind {
 	case KindOpen:
 		return nil, s.open(people, by, r)
@@ -25,11 +32,11 @@ func (s *State) Apply(people *member.State, by member.Member, r *record.Record) 
 	case KindWithdraw:
 		return nil, s.withdraw(people, by, r)
 	case KindCast:
-		return s.cast(people, by, r)
+		return s.cast(descends, people, by, r)
 	case KindClose:
 		return s.close(people, r)
 	case KindBallot:
-		return s.castBallot(people, by, r)
+		return s.castBallot(descends, people, by, r)
 	case KindClosePoll:
 		return s.closePoll(people, r)
 	case KindReveal:

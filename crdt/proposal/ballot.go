@@ -154,7 +154,7 @@ func VotedOn(r *record.Record) record.ID {
 	return record.ID{}
 }
 
-func (s *State) cast(people *member.State, by member.Member, r *record.Record) ([]record.ID, error) {
+func (s *State) cast(descends ancestry, people *member.State, by member.Member, r *record.Record) ([]record.ID, error) {
 	var b CastBody
 	if err := decodeBody(r, &b); err != nil {
 		return nil, err
@@ -168,14 +168,18 @@ func (s *State) cast(people *member.State, by member.Member, r *record.Record) (
 		return nil, reason.New("poll/not-simple", string(poll.Type))
 	}
 	m := Marking{Marks: []int{slices.Index(simpleOptions, b.Option)}, Revision: 1, Position: people.Acts}
+	p = s.asVoterSaw(descends, p, r.ID)
 	judge, err := s.addVote(p, poll, by, Vote{ID: r.ID, Option: b.Option, Reason: b.Reason, Time: r.Time}, m)
 	if err == nil {
 		s.noteBallot(people, p.ID, r.ID, nil)
+		s.noteComplete(descends, people, p.ID, by.ID, r.ID)
 	}
 	return judge, err
 }
 
-func (s *State) castBallot(people *member.State, by member.Member, r *record.Record) ([]record.ID, error) {
+func (s *State) castBallot(
+	descends ancestry, people *member.State, by member.Member, r *record.Record,
+) ([]record.ID, error) {
 	var b BallotBody
 	if err := people.DecodeBody(r, &b); err != nil {
 		return nil, err
@@ -198,9 +202,11 @@ func (s *State) castBallot(people *member.State, by member.Member, r *record.Rec
 	if err := poll.CheckBallot(checked, b.Reason); err != nil {
 		return nil, err
 	}
+	p = s.asVoterSaw(descends, p, r.ID)
 	judge, err := s.addVote(p, poll, by, poll.newVote(r, m.Marks, b.Reason), m)
 	if err == nil {
 		s.noteBallot(people, p.ID, r.ID, b.Unseen)
+		s.noteComplete(descends, people, p.ID, by.ID, r.ID)
 	}
 	return judge, err
 }

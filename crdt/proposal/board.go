@@ -81,7 +81,7 @@ func (boardForum) prepare(c *sitting, t Terms) error {
 	if t.Type != tally.TypeSimple && !atMeeting || len(others) != len(t.Effects)-1 {
 		return reason.New("board/yes-or-no")
 	} else if atMeeting {
-		if others, err = checkBoardItem(c.people, t, others); err != nil {
+		if others, err = c.checkBoardItem(c.people, t, others); err != nil {
 			return err
 		}
 	}
@@ -89,7 +89,7 @@ func (boardForum) prepare(c *sitting, t Terms) error {
 	b, err := c.people.Board(d.Board)
 	for _, e := range others {
 		err = cmp.Or(err, checkPower(b, e))
-		if err == nil && e.isOpenBudget(c.people) { // it could pay the board's own voters
+		if err == nil && e.isOpenBudget(c.people) && !c.people.Has(member.SettledBoards) { // see [State.CheckPayee]
 			err = reason.New("board/open-budget")
 		}
 	}
@@ -125,6 +125,18 @@ func (boardForum) prepare(c *sitting, t Terms) error {
 func checkPower(b member.Board, e Effect) error {
 	if !slices.Contains(b.Powers, e.Kind) {
 		return reason.New("board/no-power", b.Name, e.Kind)
+	}
+	return nil
+}
+
+// CheckPayee fails if a board's budget without a payee would pay one of the directors who decided it.
+func (s *State) CheckPayee(people *member.State, l *ledger.State, line ledger.BudgetKey, payee record.ID) error {
+	p, _ := s.Proposals.Get(line.Proposal)
+	b, _ := l.Budgets.Get(line)
+	d, byBoard := DelegationOf(p.Effects)
+	gains := func(director record.ID) bool { return people.Interested(director, payee) }
+	if byBoard && b.Line.Payee == people.Coop && slices.ContainsFunc(p.Voters, gains) {
+		return reason.New("board/own-budget", d.Board, payee)
 	}
 	return nil
 }

@@ -23,7 +23,7 @@ var boardEffects = addedBy(member.Boards, map[string]effectSpec{
 	EffectByBoard: byBoardEffect,
 	EffectBoard: withBody(effectSpec{
 		rule:     Constitutional,
-		apply:    func(on Subjects, _ Proposal, e Effect) error { return on.People.SetCharter(charterOf(e)) },
+		apply:    setCharter,
 		describe: describeCharter,
 	}, func(c member.Charter) error { return cmp.Or(c.Check(), checkPowers(c)) }),
 	EffectBoardLimit: withBody(effectSpec{

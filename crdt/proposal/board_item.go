@@ -38,16 +38,22 @@ func (s *State) noteBoard(people *member.State, id record.ID, name string, offic
 		return nil
 	}
 	b, err := people.Board(name)
-	if err := cmp.Or(err, checkDirectorAmong(people, b, officers)); err != nil {
+	if err := cmp.Or(err, s.checkOfficers(people, b, officers...)); err != nil {
 		return err
 	}
 	s.meetingBoards.Put(id, b.Name)
 	return nil
 }
 
-func checkDirectorAmong(people *member.State, b member.Board, officers []record.ID) error {
+// checkOfficers fails unless one of a meeting's officers sits on the board, or has been elected to it.
+func (s *State) checkOfficers(people *member.State, b member.Board, officers ...record.ID) error {
+	incoming, _ := s.IncomingDirectors(people, b.Name)
+	return checkDirectorAmong(people, b, incoming, officers...)
+}
+
+func checkDirectorAmong(people *member.State, b member.Board, incoming []record.ID, officers ...record.ID) error {
 	for _, id := range officers {
-		if m, _ := people.Members.Get(id); m.SitsOn(b) {
+		if m, _ := people.Members.Get(id); m.SitsOn(b) || contains(incoming, id) {
 			return nil
 		}
 	}
@@ -55,7 +61,7 @@ func checkDirectorAmong(people *member.State, b member.Board, officers []record.
 }
 
 // checkBoardItem checks the type of a board's item, and returns those of its effects that need a power.
-func checkBoardItem(people *member.State, t Terms, others []Effect) ([]Effect, error) {
+func (s *State) checkBoardItem(people *member.State, t Terms, others []Effect) ([]Effect, error) {
 	fill, fills := FillOf(others)
 	switch {
 	case !fills && t.Type.Motion():
@@ -63,28 +69,7 @@ func checkBoardItem(people *member.State, t Terms, others []Effect) ([]Effect, e
 	case !fills || t.Type != tally.TypeApprove || len(AllEffects(others, t.Choices)) > 1:
 		return nil, reason.New("board/item-type")
 	}
-	return nil, checkPost(people, fill.Role)
-}
-
-// checkPost fails unless a board may elect to a role, because it has no powers.
-func checkPost(people *member.State, role string) error {
-	if _, _, isSeat := people.SeatsOf(role); isSeat || people.RoleSigns(role) {
-		return reason.New("board/post", role)
-	}
-	return nil
-}
-
-// fillPost applies a board's election. It ends the authorizations that have named the post since the item was opened,
-// so that they can neither void the election nor let the board choose a helper.
-func fillPost(on Subjects, p Proposal, e Effect) error {
-	role := BodyOf[Fill](e).Role
-	if p.Status == StatusPassed { // and not a trial
-		on.People.EndRoleAsHelper(role)
-	}
-	if err := checkPost(on.People, role); err != nil {
-		return err
-	}
-	return fillRole(on, p, e)
+	return nil, s.checkPost(people, fill.Role)
 }
 
 // recordVotes stores the directors' votes on which both officers agree. A director's own ballot comes before it.
@@ -138,7 +123,8 @@ func (a *roomAct) checkNamedVotes(votes []NamedVote) error {
 		}
 		err = cmp.Or(err, a.poll.CheckBallot(widenMarks(v.Marks), v.Reason))
 	}
-	return cmp.Or(err, checkDirectorAmong(a.people, board, []record.ID{a.meeting.Chair, a.meeting.Secretary}))
+	incoming := a.incomingVoters(a.people, a.p, a.poll)
+	return cmp.Or(err, checkDirectorAmong(a.people, board, incoming, a.meeting.Chair, a.meeting.Secretary))
 }
 
 // RecordedVote returns the vote that a board's officers recorded for a director.
@@ -179,7 +165,7 @@ func (s *State) awaitsSignatures(people *member.State, p Proposal) bool {
 }
 
 // closedByBoard reports whether a board's item needs no teller to close it. Its officers have concluded it, or it is
-// carried and no director's vote is missing.
+// carried and no director's vote is missing; see [State.AwaitsOfficer].
 func (c sitting) closedByBoard() bool {
 	if !c.poll.BoardItem(c.p) || !isZero(c.poll.Closed) {
 		return false
@@ -187,7 +173,7 @@ func (c sitting) closedByBoard() bool {
 	if item, _ := c.Items.Get(c.p.ID); item.Close.Agreed() {
 		return !c.awaitsSignatures(c.people, c.p)
 	}
-	return c.everyoneVoted() && c.carries()
+	return c.everyoneVoted() && c.carries() && (c.poll.Board.Complete || !c.poll.Board.Applies)
 }
 
 // MayConfirm reports whether a person is a director whose signature the carried item p still lacks.

@@ -267,9 +267,9 @@ func TestBoardElectionFillsOnlyItsSeats(t *testing.T) {
 	w.must(w.carry(w.poll(w.toBoard(budgetFor(0, 10))), 5, 6))
 }
 
-func TestBoardCannotGrantAnOpenBudget(t *testing.T) {
+func TestBoardCannotGrantAnOpenBudgetUnderRules5(t *testing.T) {
 	w := newBoardWorld(t)
-	w.people.Rules = member.Rules
+	w.people.Rules = 5
 	w.refuses(w.toBoard(proposal.Effect{Kind: proposal.EffectBudget, Unit: "hour", Amount: 5}), "board/open-budget")
 }
 

@@ -25,8 +25,12 @@ func linksEffect() effectSpec {
 func devicelessEffect() effectSpec {
 	spec := withBody(effectSpec{
 		rule: Governance,
-		apply: func(on Subjects, _ Proposal, e Effect) error {
-			return on.People.AdmitWithoutDevice(BodyOf[member.DevicelessBody](e), on.Time)
+		apply: func(on Subjects, p Proposal, e Effect) error {
+			b := BodyOf[member.DevicelessBody](e)
+			for _, t := range b.Helpers { // a board must not choose the helpers while the members are voting
+				on.Proposals.vacatePost(on.People, t.Role, func(post Poll) bool { return post.Board.Filled > p.Since })
+			}
+			return on.People.AdmitWithoutDevice(b, on.Time)
 		},
 		describe: func(_ *ledger.State, e Effect) *reason.Reason {
 			b := BodyOf[member.DevicelessBody](e)

@@ -94,7 +94,7 @@ func fillRole(on Subjects, p Proposal, e Effect) error {
 	}
 	on.Proposals.noteTerms(b, p.ID, holders, winners, after)
 	if !b.Partial {
-		on.Proposals.unshelveElections(b.Role)
+		on.Proposals.unshelveElections(b.Role, poll)
 	}
 	return nil
 }

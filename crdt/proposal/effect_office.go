@@ -19,7 +19,11 @@ var officeEffect = effectSpec{
 		if err := checkAppointment(on.People, e); err != nil {
 			return err
 		}
-		return on.People.SetOffice(e.Member, e.Name, e.On)
+		err := on.People.SetOffice(e.Member, e.Name, e.On)
+		if err == nil && e.On {
+			on.Proposals.noteAppointment(on.People, e.Name, e.Member)
+		}
+		return err
 	},
 	describe: func(_ *ledger.State, e Effect) *reason.Reason {
 		if e.On {

@@ -17,13 +17,13 @@ type roomAct struct {
 	r        *record.Record
 	meeting  meeting.Meeting
 	item     Item
-	descends func(id, ancestor record.ID) bool
+	descends ancestry
 }
 
 // ApplyRoom applies one act whose kind starts with "room/". The caller must then judge the item if a board decides
 // it; any other passes only when tellers close it. After an error the caller must discard the state.
 func (s *State) ApplyRoom(people *member.State, meetings *meeting.State, by member.Member, r *record.Record) error {
-	return s.ApplyRoomIn(func(_, _ record.ID) bool { return true }, people, meetings, by, r)
+	return s.ApplyRoomIn(linear, people, meetings, by, r)
 }
 
 // ApplyRoomIn is [State.ApplyRoom] in a history that may have concurrent records. The function descends reports
@@ -66,7 +66,11 @@ func runRoomAct[B any](a *roomAct, act func(B) error) error {
 	if err := a.people.DecodeBody(a.r, &b); err != nil {
 		return err
 	}
-	return act(b)
+	err := act(b)
+	if err == nil {
+		a.followElection(a.people, a.p.ID)
+	}
+	return err
 }
 
 // load finds an item whose voting the tellers have not closed.

@@ -28,7 +28,7 @@ func (s *State) FollowMeeting(people *member.State, m meeting.Meeting, by record
 		a, err = newAssembly(m, b.End), s.noteBoard(people, m.ID, b.Board, m.Chair, m.Secretary)
 	case r.Kind == meeting.KindAppoint && people.Has(member.DeclaredResults):
 		if board, unknown := people.Board(s.BoardOfMeeting(m.ID)); unknown == nil {
-			err = checkDirectorAmong(people, board, []record.ID{m.Chair, m.Secretary})
+			err = s.checkOfficers(people, board, m.Chair, m.Secretary)
 		}
 	case r.Kind == meeting.KindMove:
 		err = s.move(m.ID, &a, newNotice(r.ID, m.Start, SignedBody[meeting.MoveBody](r.Body).End))
@@ -156,6 +156,7 @@ func (meetingForum) prepare(c *sitting, t Terms) error {
 		return err
 	}
 	c.p.ClosesAt, c.poll.Clauses.Extend = a.Notice().End, 0
+	c.poll.Board.Applies = c.people.Has(member.SettledBoards) && c.poll.BoardItem(c.p)
 	if c.poll.Conduct.Applies {
 		c.admitVoters()
 	}
@@ -167,7 +168,7 @@ func (meetingForum) prepare(c *sitting, t Terms) error {
 			ChairCasts: t.Type == tally.TypeSimple && laws.Text(member.CastingVote) == member.ByChair,
 		}
 		first := c.PollOf(t.Follows)
-		if first.Declared.Applies && !c.poll.BoardItem(c.p) && (t.Repeat || c.repeats(first)) {
+		if first.Declared.Applies && (!c.poll.BoardItem(c.p) || first.Board.Applies) && (t.Repeat || c.repeats(first)) {
 			c.poll.Declared.Repeat(first.ID, first.Declared)
 		}
 	}

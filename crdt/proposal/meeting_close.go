@@ -44,6 +44,7 @@ func (meetingForum) ended(c sitting) {
 	if c.poll.Declared.Applies {
 		c.noteVacancies()
 		c.shelve()
+		c.followElection(c.people, c.p.ID)
 		return // see [State.Unused]
 	}
 	fill, fills := FillOf(c.p.Effects)

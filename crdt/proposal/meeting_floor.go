@@ -26,12 +26,16 @@ func (a *roomAct) loadAsOfficer(id record.ID) error {
 
 // requestClose signs a request to close. It can be repeated, since tellers ignore one that came too early.
 func (a *roomAct) requestClose(b ConclusionBody) error {
+	a.rewind(b.Poll)
 	if err := cmp.Or(a.loadAsOfficer(b.Poll), a.checkRevision(b.Revision)); err != nil {
 		return err
 	}
 	if a.item.Count.Agreed() {
 		return reason.New("room/concluded")
 	}
+	_, first := a.item.Close.cosigners(a.by.ID, a.r.Body)
+	seen := seenBy(a.descends, cmp.Or(first, a.r.ID), a.r.ID)
+	a.seatAsSeen(seen)
 	if err := a.checkBoardCasting(b.Casting); err != nil {
 		return err
 	}
@@ -40,6 +44,7 @@ func (a *roomAct) requestClose(b ConclusionBody) error {
 		return err
 	}
 	if a.item.Close.sign(a.by.ID, a.r, a.isOfficer) {
+		a.settle(seen)
 		if state := &a.poll.Declared; state.Applies {
 			state.Out = state.LeftOut(a.poll.departed(a.people))
 			state.Fixed = true
@@ -72,6 +77,7 @@ func (a *roomAct) drop(b ItemBody) error {
 }
 
 func (a *roomAct) amendFromFloor(b FloorAmendBody) error {
+	a.rewind(b.Poll)
 	if err := a.loadAsOfficer(b.Poll); err != nil {
 		return err
 	}

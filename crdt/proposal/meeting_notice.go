@@ -9,7 +9,8 @@ import (
 )
 
 // KindNotice is the record by which a teller states that a meeting has begun, and that the notice of some of its items
-// has run. Until most tellers have, a conclusion is provisional. Its body is a [NoticeBody].
+// has run. Until most tellers have, a conclusion is provisional. Its body is a [NoticeBody]. A board's officer
+// writes it too; see [State.AcknowledgeBallots].
 const KindNotice = "room/notice"
 
 // NoticeBody is the body of a [KindNotice] record.

@@ -268,6 +268,7 @@ func (c sitting) addAbsentees() {
 	if c.poll.Declared.Room.Early && c.awaitsNotice(c.poll) {
 		c.poll.Declared.Room.Absentees = c.findAbsentees()
 		c.putCounted(c.p, c.poll)
+		c.followElection(c.people, c.p.ID)
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 )
 
 func (declaredRule) nominate(a *roomAct, b NominateBody) error {
+	a.rewind(b.Poll)
 	if err := a.load(b.Poll); err != nil {
 		return err
 	}
@@ -28,6 +29,9 @@ func (declaredRule) nominate(a *roomAct, b NominateBody) error {
 		err = reason.New("room/has-declined", b.Person)
 	default:
 		err = a.addNominee(b.Person, option)
+	}
+	if own && option >= 0 && a.poll.Board.Applies {
+		a.poll.Board.Note(declared.Answer{Record: a.r.ID, Option: option, Declines: b.Withdraw})
 	}
 	a.updatePoll(a.poll)
 	a.Items.Put(b.Poll, a.item)

@@ -31,7 +31,7 @@ func (s *State) ShelvedItems() (all []Proposal) {
 // shelve runs when an item has ended. One that ended without a vote or the tellers is shelved.
 func (c sitting) shelve() {
 	unheld := c.p.Status == StatusWithdrawn || c.poll.End == EndLapsed && isZero(c.poll.Closed)
-	if unheld && c.CheckCountable(c.people, c.p) == nil {
+	if unheld && (c.CheckCountable(c.people, c.p) == nil || c.poll.Board.Applies && !c.poll.Procedure.Secret) {
 		c.shelved.Put(shelfLink(c.p), true)
 	}
 }
@@ -57,11 +57,12 @@ func (c sitting) closeRepeated() {
 	}
 }
 
-// unshelveElections runs when a whole role has been filled, so that no late result replaces the winners.
-func (s *State) unshelveElections(role string) {
+// unshelveElections runs when a whole role has been filled, so that no late result replaces the winners. A board's
+// election gives way to that of the members.
+func (s *State) unshelveElections(role string, by Poll) {
 	for _, l := range slices.Collect(table.Linked(s.shelved, record.ID{})) {
 		p, _ := s.Proposals.Get(l.ID)
-		if fill, _ := FillOf(p.Effects); fill.Role == role {
+		if fill, _ := FillOf(p.Effects); fill.Role == role && (!by.Board.Applies || s.boardItems.Has(p.ID)) {
 			s.shelved.Delete(l)
 		}
 	}

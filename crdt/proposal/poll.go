@@ -59,9 +59,10 @@ type Poll struct {
 	Next    record.ID   // its run-off, or the latest election among its nominees
 
 	// These have tables of their own, because a released row cannot grow. Only [State.PollOf] fills them in.
-	Procedure Procedure     `cbor:"-"`
-	Conduct   Conduct       `cbor:"-"`
-	Declared  declared.Item `cbor:"-"` // zero unless it is an item under [member.DeclaredResults]
+	Procedure Procedure      `cbor:"-"`
+	Conduct   Conduct        `cbor:"-"`
+	Declared  declared.Item  `cbor:"-"` // zero unless it is an item under [member.DeclaredResults]
+	Board     declared.Board `cbor:"-"` // zero unless it is a board's item under [member.SettledBoards]
 }
 
 // Choice is one option of a poll. It has a text, a time, a person, or several of these.
@@ -98,7 +99,9 @@ func (s *State) PollOf(id record.ID) Poll {
 	if poll, ok := s.Polls.Get(id); ok {
 		poll.Procedure, _ = s.procedures.Get(id)
 		poll.Conduct, _ = s.conduct.Get(id)
-		poll.Declared, _ = s.declarations.Get(id)
+		if poll.Declared, _ = s.declarations.Get(id); poll.Declared.Applies {
+			poll.Board, _ = s.boardItems.Get(id)
+		}
 		return poll
 	}
 	return Poll{
@@ -121,7 +124,10 @@ func (s *State) putPoll(poll Poll) {
 	if poll.Declared.Applies || len(poll.Declared.Repeats) > 0 {
 		s.declarations.Put(poll.ID, poll.Declared)
 	}
-	poll.Procedure, poll.Conduct, poll.Declared = Procedure{}, Conduct{}, declared.Item{}
+	if poll.Board.Applies {
+		s.boardItems.Put(poll.ID, poll.Board)
+	}
+	poll.Procedure, poll.Conduct, poll.Declared, poll.Board = Procedure{}, Conduct{}, declared.Item{}, declared.Board{}
 	s.Polls.Put(poll.ID, poll)
 }
 

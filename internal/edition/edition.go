@@ -141,6 +141,8 @@ type Decisions struct {
 	BlankPapers     bool // a count includes blank and spoiled papers
 	CorrectsMinutes bool // signed minutes can be corrected
 	ReordersAgenda  bool // the items of an agenda can be moved
+	GuardsPosts     bool // a board cannot fill the members' roles, and its posts never become seats
+	BoardPurchases  bool // a board's budget needs no payee
 }
 
 func decisionsIn(rules int64) Decisions {
@@ -155,6 +157,8 @@ func decisionsIn(rules int64) Decisions {
 		BlankPapers:     member.FairMeetings.In(rules),
 		CorrectsMinutes: member.FairMeetings.In(rules),
 		ReordersAgenda:  member.DeclaredResults.In(rules),
+		GuardsPosts:     member.SettledBoards.In(rules),
+		BoardPurchases:  member.SettledBoards.In(rules),
 	}
 }
 

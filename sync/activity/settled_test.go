@@ -27,6 +27,7 @@ type settledFact struct {
 // settledFacts is checked whenever a random co-op commits.
 var settledFacts = []settledFact{
 	acceptedPayments,
+	boardResults,
 	bookedPay,
 	collectedPortions,
 	decidedProposals,

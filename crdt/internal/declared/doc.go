@@ -6,5 +6,5 @@
 //
 // The package makes the decisions and reads no table: whether a result is well formed ([Result.Check]), who must sign
 // it ([Panel]), who stands ([Item.Withdraw]) and whom a ballot opposes ([Item.Weigh]). Package proposal stores them, in
-// its files named meeting_rules5.
+// its files named meeting_rules5. [Board] has what version 6 adds for the items that a board decides.
 package declared
