@@ -25,6 +25,9 @@ type catchUp struct {
 	heard    time.Time // when a pull from a well-informed peer was first complete, or zero
 	pulled   bool      // whether such a pull has completed
 	fileRead time.Time // when part of a sync file was last read, or zero
+
+	pulledAt map[record.Key]time.Time // when a pull from each device was last complete
+	withheld int                      // the number of due closes that wait for other voters
 }
 
 // noteWakeUp starts catching up on the first pass, and after a sleep or a jump of the clock. It
@@ -33,7 +36,7 @@ func (r *Replica) noteWakeUp(now time.Time) {
 	c := &r.duty.catchUp
 	asleep := now.Round(0).Sub(c.lastPass).Abs() > sleepGap
 	if asleep && r.cfg.CatchUp {
-		*c = catchUp{until: now.Add(maxCatchUp)}
+		*c = catchUp{until: now.Add(maxCatchUp), pulledAt: map[record.Key]time.Time{}}
 		r.duty.planned = 0 // the timers may have stood still too
 		r.duty.clockAt = time.Time{}
 		r.sendTime(now)
@@ -46,8 +49,14 @@ func (r *Replica) noteWakeUp(now time.Time) {
 
 // notePulled records a complete pull from a device. An archive has what everyone has sent, so in a
 // co-op with one, only that counts. Otherwise any other person's device does.
-func (r *Replica) notePulled(device record.Key) {
+func (r *Replica) notePulled(device record.Key, now time.Time) {
 	c := &r.duty.catchUp
+	if c.pulledAt != nil && r.coop.Introduced(device) {
+		c.pulledAt[device] = now
+	}
+	if c.withheld > 0 {
+		r.duty.planned = 0
+	}
 	if c.until.IsZero() || c.pulled || r.coop.History().Len() == 0 {
 		return
 	}
@@ -65,7 +74,7 @@ func (r *Replica) notePulled(device record.Key) {
 // that a node without a network gets.
 func (r *Replica) noteFileRead(now time.Time) {
 	r.noteWakeUp(now)
-	r.duty.catchUp.fileRead, r.duty.planned = now, 0
+	r.duty.catchUp.fileRead, r.cfg.FileRead, r.duty.planned = now, now, 0
 }
 
 // receivesBacklog reports whether a peer is in the middle of a pull response.

@@ -82,10 +82,50 @@ func TestTellerWaitsForTheArchive(t *testing.T) {
 	}
 }
 
-func TestTellerGivesUpAfterAMinute(t *testing.T) {
+func TestSoleTellerGivesUpAfterAWeek(t *testing.T) {
 	w, ana, _, _, _, _ := missedDeadline(t, false, true)
+	w.now = w.now.Add(5 * 24 * time.Hour)
+	w.pass(5 * time.Minute)
+	wantCloses(t, ana, "within the week", 0)
+	w.now = w.now.Add(2 * 24 * time.Hour)
+	ana.commit()
 	w.pass(59 * time.Second)
-	wantCloses(t, ana, "within the minute", 0)
+	wantCloses(t, ana, "within a minute of waking up", 0)
 	w.pass(2 * time.Second)
 	wantCloses(t, ana, "after it", 1)
+}
+
+func TestSoleTellerWaitsForAVoter(t *testing.T) {
+	w, ana, bo, chi, _, passed := missedDeadline(t, false, true)
+	w.join(ana, "Guest")
+	w.pass(20 * time.Minute)
+	wantCloses(t, ana, "with only a guest", 0)
+	w.dial(ana, chi)
+	w.pass(time.Second)
+	w.dial(ana, bo)
+	w.pass(5 * time.Second)
+	if wantCloses(t, ana, "after syncing", 1); !passed() {
+		t.Error("the vote that was cast in time did not count")
+	}
+}
+
+func TestOnlyADriveReadAfterTheDeadlineEndsTheWait(t *testing.T) {
+	for ago, want := range map[time.Duration]int{time.Second: 1, 48 * time.Hour: 0, -time.Hour: 0} {
+		w, ana, _, _, _, _ := missedDeadline(t, false, true)
+		ana.startWith(func(cfg *replica.Config) { cfg.CatchUp, cfg.FileRead = true, w.now.Add(-ago) })
+		ana.finish(true)
+		wantCloses(t, ana, "with a drive read before "+ago.String(), want)
+	}
+}
+
+func TestConnectedSoleTellerClosesOnTime(t *testing.T) {
+	w, ana, bo, _, _, _ := missedDeadline(t, false, true)
+	p := ana.coop.OpenProposals()[0]
+	w.now = time.UnixMilli(p.Over(ana.coop.People(), p.Opened)).Add(-2 * time.Minute)
+	ana.startWith(func(cfg *replica.Config) { cfg.CatchUp = true })
+	w.dial(ana, bo)
+	w.pass(119 * time.Second)
+	wantCloses(t, ana, "before the deadline", 0)
+	w.pass(6 * time.Second)
+	wantCloses(t, ana, "just after it", 1)
 }

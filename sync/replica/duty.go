@@ -237,9 +237,7 @@ func (r *Replica) closeOver(now time.Time) {
 		over, next = slices.DeleteFunc(over, func(a coop.Automatic) bool { return a.Kind != books.KindEnd }), again
 	}
 	if len(over) > 0 {
-		if again, wait := r.catchingUp(now); wait {
-			over, next = nil, again
-		}
+		over, next = r.holdBack(over, now, next)
 	}
 	r.duty.closeAt, r.duty.lastDueCheck = next, now
 	if len(over) > 0 {

@@ -80,7 +80,8 @@ func TestVoteInTheLastFileOfADriveCounts(t *testing.T) {
 }
 
 func TestTellerWithANetworkAsksItBeforeClosing(t *testing.T) {
-	_, ana, _, _, _, _ := missedDeadline(t, false, true)
+	w, ana, _, _, _, _ := missedDeadline(t, false, true)
+	w.now = w.now.Add(7 * 24 * time.Hour) // the wait for other voters is over
 	ana.finish(false)
 	wantCloses(t, ana, "while peers may hold votes", 0)
 	ana.r.DoubtClock(true)

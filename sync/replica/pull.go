@@ -182,7 +182,7 @@ func (r *Replica) handleEnd(now time.Time, s *session, m wire.End) error {
 	r.keepDelayed(s)
 	s.pulling, s.deadline, s.left, s.digest = false, time.Time{}, 0, m.Digest
 	s.settled = [2][32]byte{r.coop.History().Digest(), m.Digest}
-	r.notePulled(s.device)
+	r.notePulled(s.device, now)
 	r.event(Event{Kind: EventPulled, Session: s.id, Device: s.device, Count: s.accepted})
 	if s.ownDigest == [32]byte{} { // a pull for repairs states no digest
 		r.hint()

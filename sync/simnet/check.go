@@ -41,6 +41,7 @@ const (
 	RulePower   Rule = "what passes was open for a day or could not fail, and has the members of its day"
 	RuleTrade   Rule = "reservations equal open commitments, nothing is sold or booked twice, and levies are exact"
 	ruleLasting Rule = "a replacement lasts once most members have gone on under it"
+	ruleHeard   Rule = "a sole teller's journey loses no votes"
 	ruleContact Rule = "every contact leaves a co-op further on"
 	RuleProof   Rule = "where minutes differed, more tellers forked than the order bears, or a re-seating says " +
 		"what it took back; all hold the proof"

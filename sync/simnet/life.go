@@ -30,7 +30,7 @@ func (w *World) chooseFounders() (founders []*Node) {
 	switch {
 	case w.cfg.contested():
 		return w.nodes[:len(w.nodes)-contestGuests]
-	case w.cfg.Rotating:
+	case w.cfg.Rotating, w.cfg.Travelling:
 		return w.nodes
 	case w.cfg.hasFourFounders():
 		count = 4

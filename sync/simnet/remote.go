@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"coop/crdt/coop"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/sync/bundle"
@@ -65,15 +66,16 @@ func (w *World) carryDrive() {
 			continue
 		}
 		n.start()
+		read := false
 		for _, other := range w.nodes {
 			if other != n && other.onDrive != nil {
 				taken, _ := n.take(bytes.NewReader(other.onDrive)) // convergence is checked at the end
-				w.Stats.Carried += taken
+				w.Stats.Carried, read = w.Stats.Carried+taken, true
 			}
 		}
 		if n.inside() {
 			w.workAlone(n)
-			n.writeToDrive()
+			n.writeToDrive(read)
 		}
 		n.save()
 		n.up, w.events = false, nil
@@ -95,8 +97,9 @@ func (w *World) workAlone(n *Node) {
 	}
 }
 
-// writeToDrive replaces the node's file, and checks that it leaves no work undone.
-func (n *Node) writeToDrive() {
+// writeToDrive replaces the node's file, and checks that it leaves no work undone. A sole teller that has not read
+// a file may still wait for votes.
+func (n *Node) writeToDrive(read bool) {
 	n.replica.Finish(n.clock(), true)
 	n.commit()
 	var b bytes.Buffer
@@ -111,7 +114,11 @@ func (n *Node) writeToDrive() {
 	if n.owesAck() && !n.mayWithholdAck() {
 		n.w.fail(ruleContact, "the file of %s leaves without its acknowledgement", n.name)
 	}
-	if due, _ := n.coop.DueWithKey(n.key, n.clock()); len(due) > 0 && n.skew == 0 {
+	due, _ := n.coop.DueWithKey(n.key, n.clock())
+	if !read && len(n.coop.People().Tellers) == 1 {
+		due = slices.DeleteFunc(due, func(a coop.Automatic) bool { return a.Kind == proposal.KindClose })
+	}
+	if len(due) > 0 && n.skew == 0 {
 		n.w.fail(ruleContact, "the file of %s leaves without %s", n.name, due[0].Kind)
 	}
 	for _, p := range n.coop.OpenProposals() {

@@ -98,3 +98,11 @@ func TestMonthLongRunsPass(t *testing.T) {
 		})
 	}
 }
+
+func TestTravellingTellerLosesNoVotes(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	runWorlds(t, 6, func(seed uint64) simnet.Config {
+		return simnet.Config{Seed: seed, Nodes: 3 + int(seed%3), Travelling: true, Idle: true}
+	})
+}

@@ -66,6 +66,8 @@ type Config struct {
 	Returning, Rival bool `json:",omitempty"`
 	// Rotating makes all nodes but one tellers, who begin by exchanging only sync files, in a fixed rotation.
 	Rotating bool `json:",omitempty"`
+	// Travelling begins with a sole teller who is away across the deadline of a vote.
+	Travelling bool `json:",omitempty"`
 
 	// Sealing makes users write sealed texts, appoint admins and remove devices. Keys come from crypto/rand, so such a
 	// run repeats only if that is seeded too.
@@ -269,6 +271,8 @@ func (w *World) Run() error {
 		w.startContest()
 	} else if w.cfg.Rotating {
 		w.rotateFiles()
+	} else if w.cfg.Travelling {
+		w.travelAcrossDeadline()
 	}
 	w.runAction("all meet", func() { w.runMeeting(w.cfg.Active, w.nodes) })
 	w.pace *= 8 // in a one-minute meeting, most users act once or twice
