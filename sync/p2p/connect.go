@@ -17,7 +17,15 @@ import (
 const (
 	answerTimeout  = 5 * time.Second // for the first reply from an address
 	connectTimeout = time.Minute     // for securing a connection, and again for opening a stream
+
+	// Another program that holds a peer's TCP port may accept a dial and say nothing. On a fast link such a dial is
+	// given up early, which leaves time for QUIC.
+	muteTimeout   = 8 * time.Second
+	fastRoundTrip = 50 * time.Millisecond
 )
+
+// muteTimerKey is the context key of the timer that ends a dial unless the other side speaks libp2p.
+type muteTimerKey struct{}
 
 // trackingUpgrader knows the dials that were answered and are now being secured.
 type trackingUpgrader struct {
@@ -40,6 +48,11 @@ func (u *trackingUpgrader) Upgrade(
 			scope.Done()
 			return nil, err
 		}
+	}
+	if lowest, _ := tcpRoundTrips(c); lowest > 0 && lowest < fastRoundTrip {
+		mute := time.AfterFunc(muteTimeout, func() { _ = c.Close() })
+		defer mute.Stop()
+		ctx = context.WithValue(ctx, muteTimerKey{}, mute)
 	}
 	return u.Upgrader.Upgrade(ctx, t, c, dir, p, scope)
 }

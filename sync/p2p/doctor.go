@@ -6,6 +6,7 @@ import (
 	"io"
 	"net"
 	"slices"
+	"strconv"
 	"syscall"
 	"time"
 
@@ -28,6 +29,9 @@ func (n *Net) Examine(ctx context.Context) *reason.Reason {
 	}
 	if why := n.ListenFault(); why != nil {
 		return why
+	}
+	if n.mdnsTaken.Load() {
+		return reason.New("network/discovery-port", strconv.Itoa(mdnsPort))
 	}
 	if why := n.examineLinks(ctx); why != nil {
 		return why
@@ -94,6 +98,10 @@ func (n *Net) unannounced() (count int) {
 
 const inUseOnWindows = syscall.Errno(10048) // WSAEADDRINUSE
 
+func isInUse(err error) bool {
+	return errors.Is(err, syscall.EADDRINUSE) || errors.Is(err, inUseOnWindows)
+}
+
 // Taken returns a reason if one of the addresses is invalid or in use by another program, and
 // otherwise nil. The addresses have the format of [Config.Listen].
 func Taken(listen []string) *reason.Reason {
@@ -114,7 +122,7 @@ func Taken(listen []string) *reason.Reason {
 		}
 		if err == nil {
 			socket.Close()
-		} else if errors.Is(err, syscall.EADDRINUSE) || errors.Is(err, inUseOnWindows) {
+		} else if isInUse(err) {
 			return reason.New("network/port-taken", at)
 		}
 	}

@@ -97,8 +97,8 @@ func (n *Net) reachesMore(reached []wire.Mark) bool {
 	return slices.ContainsFunc(n.marks(), func(m wire.Mark) bool { return !slices.Contains(reached, m) })
 }
 
-// validate delivers a gossip message to the handler and decides whether to forward it. It runs in
-// order of arrival.
+// validate delivers a gossip message to the handler and decides whether to forward it. Pubsub calls it from
+// several goroutines, so a record may overtake its ancestors. The replica keeps it until they arrive.
 func (n *Net) validate(_ context.Context, from peer.ID, m *pubsub.Message) pubsub.ValidationResult {
 	if from == n.host.ID() {
 		return pubsub.ValidationAccept

@@ -34,6 +34,7 @@ const (
 	maxQueryPause  = time.Minute
 	settledPause   = 10 * time.Minute // between two queries while no peer is missing
 	minResponseGap = time.Second      // minimum time between two responses, solicited or not
+	portRetry      = 2 * time.Second  // between attempts to open the port while another program holds it
 
 	maxPacketLen     = 9000 // RFC 6762, 17
 	maxPacketRecords = 32   // records examined per packet
@@ -80,7 +81,32 @@ func (n *Net) keepDiscovering() {
 	m := &mdns{n: n, name: hex.EncodeToString(random[:]) + "." + mdnsName, asked: make(chan struct{}, 1)}
 	m.id = 1 + mrand.N[uint16](1<<16-1)
 	defer m.close()
-	n.pace(m.asked, func() { m.open(); m.send(m.question) }, func() { m.open(); m.send(m.answer) })
+	ask := func() {
+		if m.open(); n.mdnsTaken.Load() {
+			m.send(m.answer) // this node would hear no response, but others can still find it
+		} else {
+			m.send(m.question)
+		}
+	}
+	n.pace(m.asked, ask, func() { m.open(); m.send(m.answer) })
+}
+
+// mdnsPortTaken reports whether another program holds the mDNS port and does not share it.
+func mdnsPortTaken() bool {
+	c, err := net.ListenUDP("udp4", group4)
+	if err == nil {
+		c.Close()
+	}
+	return isInUse(err)
+}
+
+// awaitMDNSPort restarts discovery once the mDNS port is free.
+func (n *Net) awaitMDNSPort() {
+	for n.ctx.Err() == nil && mdnsPortTaken() {
+		sleep(n.ctx, portRetry)
+	}
+	n.mdnsTaken.Store(false)
+	n.announce()
 }
 
 // pace calls ask and tell whenever a query or a response is due, until the network stops. A signal
@@ -153,6 +179,8 @@ func (m *mdns) open() {
 		if c := groupSocket4(group4); c != nil {
 			m.v4 = m.listen4(c)
 			_ = m.v4.SetMulticastTTL(255)
+		} else if mdnsPortTaken() && !m.n.mdnsTaken.Swap(true) {
+			m.n.spawn(m.n.awaitMDNSPort)
 		}
 	}
 	if m.broadcasts == nil && bindsToGroup {

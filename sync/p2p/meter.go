@@ -71,6 +71,9 @@ func (s meteredSecurity) SecureInbound(ctx context.Context, c net.Conn, p peer.I
 }
 
 func (s meteredSecurity) SecureOutbound(ctx context.Context, c net.Conn, p peer.ID) (sec.SecureConn, error) {
+	if mute, ok := ctx.Value(muteTimerKey{}).(*time.Timer); ok {
+		mute.Stop()
+	}
 	return secureMetered(ctx, c, p, s.SecureTransport.SecureOutbound)
 }
 

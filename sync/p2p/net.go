@@ -113,6 +113,7 @@ type Net struct {
 	guesses      *bucket.Limiter    // limits brief dials of peers without a recent contact
 	listen       []ma.Multiaddr
 	listenFault  atomic.Pointer[reason.Reason]
+	mdnsTaken    atomic.Bool // whether another program holds the mDNS port for itself
 	gossip       *pubsub.PubSub
 	topic        *pubsub.Topic
 	unrelay      pubsub.RelayCancelFunc

@@ -31,6 +31,12 @@ func (n *Net) Resolve(ctx context.Context, hostPort string) (string, error) {
 			return withID(unescaped(a), p), nil
 		}
 	}
+	if i := slices.IndexFunc(addrs, isPlain); i >= 0 && !inBrowser { // another program may hold only the TCP port
+		a := addrs[i][:1].Encapsulate(ma.StringCast("/udp/" + addrs[i][1].Value() + "/quic-v1"))
+		if p, err := n.identifyWithin(ctx, a, answerTimeout); err == nil && p != n.host.ID() {
+			return withID(a, p), nil
+		}
+	}
 	return "", reason.New("peer/silent", hostPort)
 }
 
