@@ -11,7 +11,7 @@ import (
 // which nodes sync offline.
 func (n *Node) Courier() courier.Courier {
 	return courier.Courier{Do: n.do, Ask: n.readDurable, Stored: n.cfg.Store.Count, Now: n.cfg.Now,
-		Recovering: n.recoveringDevices, LockedOut: n.noteLockedOut,
+		Recovering: n.recoveringDevices, LockedOut: n.noteLockedOut, Exporting: n.noteExport,
 		Replica: n.replica, Photos: n.photos, Names: n.photoNames, Home: n.cfg.Home,
 		FileRead: func() { n.noteSync(true); n.noteContact(); n.clock.FileRead() }, Resume: n.resumeWithoutPeer,
 		Finish: func() { n.clock.Check(); n.replica.Finish(n.cfg.Now(), n.files.last) },

@@ -68,6 +68,9 @@ func (n *Node) commit() {
 			c.Output = n.replica.Take(n.cfg.Now())
 			n.commits.syncing = c // the replica no longer has these records, and the store does not have them yet
 			n.updateTellerMemory(c.Output)
+			if len(c.Gossip) > 0 {
+				n.storeOffered()
+			}
 			return nil
 		})
 	}

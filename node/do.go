@@ -3,6 +3,7 @@ package node
 import (
 	"cmp"
 	"context"
+	"time"
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -22,36 +23,37 @@ import (
 // If ctx carries an idempotency key from [once.With], repeating the call returns
 // the same IDs and writes nothing.
 //
-// Before a payment above the offline limit is rejected, the node pings the
-// tellers, which signs an acknowledgement and can take up to five seconds. It
-// waits as long before it refuses a consent with [coop/crdt/coop.Unconfirmed],
+// A payment above the offline limit waits for the tellers to answer, which may
+// sign an acknowledgement and take several seconds. The node also
+// waits before it refuses a consent with [coop/crdt/coop.Unconfirmed],
 // and for a sync before a teller that is [desk.Desk.Unsynced] signs.
 func (n *Node) Do(
 	ctx context.Context, w wish.Wish, looks ...func(d *desk.Desk, ids []record.ID, refused error),
 ) (ids []record.ID, err error) {
 	n.awaitContact(ctx)
-	ids, err = n.doOnce(ctx, w, func(d *desk.Desk, ids []record.ID, refused error) {
+	asked := n.cfg.Now().Add(-justHeard)
+	ids, err = n.doOnce(ctx, w, asked, func(d *desk.Desk, ids []record.ID, refused error) {
 		for i := 0; i < len(looks) && !needsTellers(refused); i++ {
 			looks[i](d, ids, refused)
 		}
 	})
 	if needsTellers(err) {
-		n.awaitTellers(ctx, err)
+		n.awaitTellers(ctx, err, asked)
 		once.Rewind(ctx)
-		return n.doOnce(ctx, w, looks...)
+		return n.doOnce(ctx, w, asked, looks...)
 	}
 	return ids, err
 }
 
 // doOnce is [Node.Do] without the second attempt after waiting for the tellers.
 func (n *Node) doOnce(
-	ctx context.Context, w wish.Wish, looks ...func(d *desk.Desk, ids []record.ID, refused error),
+	ctx context.Context, w wish.Wish, asked time.Time, looks ...func(d *desk.Desk, ids []record.ID, refused error),
 ) (ids []record.ID, err error) {
 	w = wish.OnBehalfOf(Behalf(ctx), w)
 	done := make(chan error, 1)
 	var unseen error
 	err = n.enqueue(ctx, input{do: func() error {
-		ids, err = n.wishes.Do(ctx, n.coop.History(), func() ([]record.ID, error) { return n.execute(w) })
+		ids, err = n.wishes.Do(ctx, n.coop.History(), func() ([]record.ID, error) { return n.executeAt(w, asked) })
 		return err
 	}, sealed: func(refused error) {
 		for _, look := range looks {
@@ -69,21 +71,25 @@ func (n *Node) doOnce(
 // Try returns the error with which [Node.Do] would reject w, or nil. It signs
 // none of the records of w, but waits for the tellers as Do does.
 func (n *Node) Try(ctx context.Context, w wish.Wish) error {
+	asked := n.cfg.Now().Add(-justHeard)
 	check := func() error {
-		_, err := n.authorize(wish.OnBehalfOf(Behalf(ctx), w))
+		_, err := n.authorize(wish.OnBehalfOf(Behalf(ctx), w), asked)
 		return err
 	}
 	err := n.do(ctx, check)
 	if !needsTellers(err) {
 		return err
 	}
-	n.awaitTellers(ctx, err)
+	n.awaitTellers(ctx, err, asked)
 	return n.do(ctx, check)
 }
 
 // execute signs the records of w and adds them to the replica.
-func (n *Node) execute(w wish.Wish) (ids []record.ID, err error) {
-	statements, err := n.authorize(w)
+func (n *Node) execute(w wish.Wish) ([]record.ID, error) { return n.executeAt(w, time.Time{}) }
+
+// executeAt is [Node.execute] with a value for [desk.Here.AskedAt].
+func (n *Node) executeAt(w wish.Wish, asked time.Time) (ids []record.ID, err error) {
+	statements, err := n.authorize(w, asked)
 	if err != nil {
 		return nil, err
 	}
@@ -101,9 +107,12 @@ func (n *Node) execute(w wish.Wish) (ids []record.ID, err error) {
 }
 
 // authorize returns the statements of w if the rules allow all of them.
-func (n *Node) authorize(w wish.Wish) (statements []wish.Statement, err error) {
+func (n *Node) authorize(w wish.Wish, asked time.Time) (statements []wish.Statement, err error) {
 	a, err := n.author()
-	if err == nil && n.panics(func() { statements, err = a.Permitted(w) }) {
+	if err != nil {
+		return nil, err
+	}
+	if a.AskedAt = asked; n.panics(func() { statements, err = a.Permitted(w) }) {
 		return nil, reason.New("bug/command")
 	}
 	return statements, err

@@ -42,6 +42,8 @@ func (n *Node) handleEvent(e replica.Event) {
 	case replica.EventPulled:
 		n.noteSync(false)
 		n.noteContact()
+		n.noteArrival(e.Count)
+		n.noteCompany()
 		if n.replica.Joined() {
 			n.vigil.Pulled()
 		}

@@ -67,6 +67,9 @@ func (n *Node) Probe() {
 	}
 	go func() {
 		_ = n.read(context.Background(), func() {
+			if n.contacts.noticed.IsZero() {
+				n.contacts.noticed = n.cfg.Now()
+			}
 			if n.probing.Store(false); n.network != nil {
 				n.network.Probe()
 			}
@@ -101,7 +104,10 @@ func (n *Node) Message(id replica.SessionID, m wire.Message) {
 	}
 	err := do(context.Background(), func() error {
 		switch m.(type) {
-		case wire.Welcome, wire.Pull, wire.Clock:
+		case wire.Welcome, wire.Pull:
+			n.noteOnline()
+			n.clock.PeersChanged()
+		case wire.Clock:
 			n.clock.PeersChanged()
 		case wire.End:
 			n.Reminders.wake()
@@ -167,6 +173,8 @@ func (n *Node) Disconnected(id replica.SessionID) {
 				n.others.Part(n.coop, p.Device, n.cfg.Now())
 			}
 		}
-		n.replica.Disconnected(id)
+		if n.replica.Disconnected(id); len(n.replica.Peers()) == 0 {
+			n.noteOffline()
+		}
 	})
 }

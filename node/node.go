@@ -95,6 +95,8 @@ type Node struct {
 	lately    desk.Lately // results that successive views share
 	reviews   reviewWatch
 	tellers   tellerMemory
+	contacts  contacts
+	company   company
 	bugs      loggedBugs // safe for concurrent use
 
 	checkpoint checkpointer
@@ -160,6 +162,9 @@ func Open(cfg Config) (*Node, error) {
 		return nil, err
 	}
 	rc.LeaderWait = n.tellers.leaderWait
+	if n.files.last {
+		rc.FileRead = time.UnixMilli(n.tellers.synced.Load())
+	}
 	n.replica = replica.New(rc)
 	n.cacher.Resume(n.replica, cfg.Now())
 	if err := n.catchUnreadable(n.loadFileRequests); err != nil {
@@ -209,6 +214,9 @@ func loadNode(cfg Config) (*Node, error) {
 	}
 	if err == nil {
 		err = n.loadTellerMemory()
+	}
+	if err == nil {
+		n.contacts, err = loadContacts(cfg.Store, n.coop.History().Len())
 	}
 	if err != nil {
 		return nil, err

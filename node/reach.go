@@ -2,50 +2,82 @@ package node
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"coop/crdt/coop"
 	"coop/crdt/reason"
+	"coop/node/desk"
 )
 
-// maxPingWait is how long a payment above the offline limit waits for tellers to answer a ping.
-const maxPingWait = 5 * time.Second
+const (
+	// maxPingWait is how long a payment above the offline limit waits for tellers to answer a ping.
+	maxPingWait = 5 * time.Second
+
+	// maxSessionWait replaces it while they seem to be connected, perhaps by a slow link.
+	maxSessionWait = 15 * time.Second
+
+	// justHeard is how long before a command a message shows that its session still works.
+	justHeard = 250 * time.Millisecond
+
+	answerPoll = 10 * time.Millisecond // between checks for an answer, which need not bring a record
+)
 
 // needsTellers reports whether a command was refused for a reason that word from the tellers could remove.
 func needsTellers(err error) bool {
 	return reason.Is(err, "payment/offline") || reason.Is(err, coop.Unconfirmed)
 }
 
-// awaitTellers waits up to maxPingWait for the tellers to remove the reason for a refusal, and returns at once if they
-// cannot. It reports no errors: the caller tries the command again in any case.
+// awaitTellers waits briefly for the tellers to remove the reason for a refusal, and returns at once if they cannot.
+// It reports no errors: the caller tries the command again in any case.
 //
-// For a payment, it finds out whether they can be reached through other nodes. An idle node has no evidence either
-// way, because tellers write only when there is something to confirm.
-func (n *Node) awaitTellers(ctx context.Context, refused error) {
-	ctx, cancel := context.WithTimeout(ctx, maxPingWait)
-	defer cancel()
-	changed, err := n.Follow(ctx)
-	if err != nil {
-		return
-	}
+// For a payment, it finds out whether they have answered since asked, also through other nodes. An idle node has no
+// evidence either way, because tellers write only when there is something to confirm.
+func (n *Node) awaitTellers(ctx context.Context, refused error, asked time.Time) {
 	var wait bool
+	patience := maxPingWait
 	start := func() error {
-		if wait = n.view().PingDue(); !wait {
+		d := n.view()
+		if wait = d.Reachable() || d.PingDue(); !wait {
 			return nil
 		}
-		return n.replica.Ping(n.cfg.Now())
+		if n.pullTowardsTellers(d); d.Reachable() {
+			patience = maxSessionWait
+			return nil
+		}
+		return n.replica.Ping(d.Now)
 	}
-	check := func() { wait = !n.view().Reachable() }
+	check := func() {
+		d := n.view()
+		d.AskedAt = asked
+		wait = len(d.Peers) > 0 && !d.Answering().Reachable()
+	}
 	if reason.Is(refused, coop.Unconfirmed) {
 		check = func() { wait = n.coop.Provisional() > 0 && len(n.replica.Peers()) > 0 }
 		start = func() error { check(); return nil }
 	}
-	for err = n.do(ctx, start); err == nil && wait; {
+	if n.do(ctx, start) != nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	for err := error(nil); err == nil && wait; {
 		select {
-		case <-changed:
+		case <-time.After(answerPoll):
 			err = n.readDurable(ctx, check)
 		case <-ctx.Done():
 			return
+		}
+	}
+}
+
+// pullTowardsTellers makes the connected tellers answer, or all peers if there are none.
+func (n *Node) pullTowardsTellers(d *desk.Desk) {
+	tellers := d.State.Minuted.People.Tellers
+	direct := slices.ContainsFunc(tellers, d.Connected)
+	for _, p := range d.Peers {
+		if !direct || slices.Contains(tellers, p.Device) {
+			n.replica.Pull(p.Session)
 		}
 	}
 }

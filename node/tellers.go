@@ -42,13 +42,14 @@ func (n *Node) loadTellerMemory() error {
 	var synced int64
 	_, errReversals := n.cfg.Store.ReadSmall(reversalsName, &n.tellers.reversals)
 	_, errWait := n.cfg.Store.ReadSmall(leaderWaitName, &n.tellers.leaderWait)
+	_, errCompany := n.cfg.Store.ReadSmall(companyName, &n.company)
 	known, errSynced := n.cfg.Store.ReadSmall(syncedName, &synced)
 	if h := n.coop.History(); !known && h.Len() > 0 {
 		synced = min(h.At(history.Ref(h.Len()-1)).Time, n.cfg.Now().UnixMilli())
 	}
 	n.tellers.saved = known
 	n.tellers.synced.Store(synced)
-	return errors.Join(errReversals, errWait, errSynced)
+	return errors.Join(errReversals, errWait, errCompany, errSynced)
 }
 
 // lay copies the memory into a view.
@@ -102,7 +103,7 @@ func (n *Node) since(at *atomic.Int64) time.Duration {
 // noteContact records that the node has completed a pull or read a sync file.
 func (n *Node) noteContact() {
 	gap := n.since(&n.tellers.synced).Abs()
-	if gap < syncedPrecision && n.tellers.saved {
+	if gap < syncedPrecision && n.tellers.saved && !n.files.last { // a deadline may depend on when a file was read
 		return
 	}
 	n.tellers.synced.Store(n.cfg.Now().UnixMilli())

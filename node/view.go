@@ -60,6 +60,8 @@ func (n *Node) localStatus() desk.Here {
 	h.ByFile, h.LockedOut = n.files.last, n.files.lockedOutAt > 0 && n.files.lockedOutAt == n.coop.History().Len()
 	n.Attention.Lay(&h)
 	n.tellers.lay(&h)
+	n.contacts.lay(&h, n.cfg.Now())
+	h.OftenMet = n.company.oftenMet(n.cfg.Now())
 	if n.replica != nil {
 		doubt := n.clock.Check()
 		h.Joined, h.Clock, h.ClockBlocked = n.replica.Joined(), doubt.Why, doubt.Blocked

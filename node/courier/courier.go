@@ -48,6 +48,9 @@ type Courier struct {
 	// Finish writes the automatic records that a file must not leave without. It runs inside Do, and may be nil.
 	Finish func()
 
+	// Exporting tells the node that its records are about to leave. It runs inside Ask, and may be nil.
+	Exporting func()
+
 	// Recovering returns the devices that have shown a member's recovery phrase in a file, with their owners. They
 	// need the records in order to add themselves. It runs inside Ask, and may be nil.
 	Recovering func() map[record.Key]record.ID
@@ -106,6 +109,7 @@ func (c Courier) Write(ctx context.Context, to io.Writer, o Order, begin func(re
 		case o.For != record.ID{} && o.Readers == nil:
 			o.Readers = c.lastRecords(devices)
 		}
+		call(c.Exporting)
 		if e = c.Replica.Export(o.Readers...); o.brief {
 			e.Brief()
 		}

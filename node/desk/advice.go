@@ -36,7 +36,7 @@ func (d *Desk) Advice() *reason.Reason {
 		}
 	}
 	if len(d.State.Pending) > 0 && !d.Reachable() {
-		if !d.Misses() && d.Now.Sub(d.pendingSince()) <= awayAfter {
+		if !d.lostOwnTeller() && d.Now.Sub(d.pendingSince()) <= awayAfter {
 			return nil // a proposal could not be committed either
 		}
 		return d.Stuck()
@@ -77,7 +77,7 @@ func (d *Desk) Stuck() *reason.Reason {
 	if !d.searchedForPeers() || len(d.State.Pending) == 0 || d.Reachable() || !votes {
 		return nil
 	}
-	if !d.Misses() && d.awaitsDrive() {
+	if !d.lostOwnTeller() && d.awaitsDrive() {
 		return nil
 	}
 	return reason.New("minutes/out-of-reach", d.unreachableTellers(), d.replaceTellers(d.unreachableTellers()))
@@ -97,6 +97,9 @@ func (d *Desk) Misses() bool {
 		return device.Member == d.Me.ID && !d.Reached(key)
 	})
 }
+
+// lostOwnTeller is like [Desk.Misses], but only after a recovery. Otherwise that device is probably just turned off.
+func (d *Desk) lostOwnTeller() bool { return d.Misses() && d.AddedItself() }
 
 // replaceTellers says how to replace tellers that may be lost: by a forced change of tellers or, if too few voters are
 // left to sign one, by founding a successor co-op. The argument lists the unreachable teller devices.
@@ -168,8 +171,20 @@ func (d *Desk) tellerVoteOpen() bool {
 	return d.underVote(func(e proposal.Effect) bool { return e.Kind == proposal.EffectTellers })
 }
 
+// HandoverBlocked says what a recovered user must do if only their lost device could confirm the handover of its seat.
+// It returns nil otherwise.
+func (d *Desk) HandoverBlocked() *reason.Reason {
+	if !d.lostOwnTeller() {
+		return nil
+	}
+	return reason.New("device/replace-first", d.unreachableTellers(), d.replaceTellers(d.unreachableTellers()))
+}
+
 // SeatAdvice says how to revoke a device of the user's that is a teller.
 func (d *Desk) SeatAdvice(from record.Key) *reason.Reason {
+	if why := d.HandoverBlocked(); why != nil {
+		return why
+	}
 	for _, key := range d.Computers(d.Me) {
 		if key != from {
 			return reason.New("device/pass-seat", from, key)

@@ -320,6 +320,7 @@ func TestOwnerOfLostTellerIsTold(t *testing.T) {
 	if got := advice(table); !nodetest.Says(got, "minutes/out-of-reach") || !nodetest.Says(got, "reseat/sign-others(2, 2") {
 		t.Errorf("at once Ana is told %v", got)
 	}
+	table.Refuses(wish.RevokeDevice{Device: "laptop"}, "device/has-seat", "device/replace-first")
 	table.Does(wish.RevokeDevice{Device: "laptop", SeatTo: "desk", Words: table.Phrase()})
 	got := advice(table)
 	if got == nil || got.Code != "minutes/stand-still" || !slices.Equal(keys(got.Args[0]), []record.Key{laptop}) {

@@ -34,6 +34,11 @@ type Here struct {
 	// that is all that a removed device learns of its removal.
 	LockedOut bool
 
+	AskedAt  time.Time    // when the current command was given, or zero; see [Desk.Answering]
+	Offered  int          // how many records, in order of arrival, may have left in a session or a sync file
+	Arrived  [2]int       // the range of records that came after a gap, until the user has been told
+	OftenMet []record.Key // the computers that were online with those of two other members on several recent days
+
 	Synced    time.Time  // when this node last completed a pull or read a sync file, to within an hour
 	Reversals []Reversal // oldest first; see [Desk.CurrentReversals]
 
@@ -61,6 +66,8 @@ type Here struct {
 	HasPhoto      func(record.ID) bool       // reports whether a photo is stored on this device
 	HasAttachment func(attachment.File) bool // the same for an attached file; nil in an audit
 	Differ        []Differing                // documents that failed the check against Automerge
+
+	heldByOthers map[record.Key]int // the cache of [Desk.DeliveryOf]
 }
 
 // Event is an entry in the node's in-memory event log.

@@ -12,7 +12,7 @@ import (
 // Offline returns an error if a payment would exceed the offline limit of the bylaws. The limit applies only while too
 // few tellers are reachable.
 func (d *Desk) Offline(unit string, amount int64) error {
-	lack := d.OutOfReach()
+	lack := d.Answering().OutOfReach()
 	if lack == nil {
 		return nil
 	}

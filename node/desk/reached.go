@@ -43,6 +43,26 @@ func (d *Desk) Reached(device record.Key) bool {
 	return wrote && slices.ContainsFunc(h.TipsOf(device), func(tip history.Ref) bool { return h.InPast(mine, tip) })
 }
 
+// Answering returns a view in which the peers that have sent nothing since [Here.AskedAt] are disconnected. A session
+// outlives its link by several seconds.
+func (d *Desk) Answering() *Desk {
+	silent := func(p replica.Peer) bool { return p.Live && p.Heard.Before(d.AskedAt) }
+	if !slices.ContainsFunc(d.Peers, silent) {
+		return d
+	}
+	view := *d
+	view.Others, view.Peers = d.Others.Clone(), slices.DeleteFunc(slices.Clone(d.Peers), silent)
+	for _, p := range d.Peers {
+		if silent(p) {
+			view.Parted[p.Device] = d.AskedAt
+		}
+	}
+	if !view.hasLivePeer() {
+		view.Links = nil
+	}
+	return &view
+}
+
 // firstRecentRecord returns this device's oldest record that is newer than both reachableFor and after.
 func (d *Desk) firstRecentRecord(after time.Time) (first history.Ref, ok bool) {
 	h := d.Coop.History()
@@ -124,12 +144,7 @@ func (d *Desk) Kept() (ids []record.ID) {
 		return nil
 	}
 	back := func(n int) history.Ref { return h.Back(tips[0], uint64(n)) }
-	alone := int(h.At(tips[0]).Seq)
-	for key := range d.State.People.Devices.All() {
-		if key != d.Device && alone > 0 && d.Holds(key, back(alone-1)) {
-			alone = sort.Search(alone, func(n int) bool { return d.Holds(key, back(n)) })
-		}
-	}
+	alone := int(h.At(tips[0]).Seq) - d.countHeld(d.Device, []record.Key{d.Device})
 	for n := 0; n < alone && len(ids) < maxKept; n++ {
 		if at := h.At(back(n)); !isAutomatic(at.Kind) {
 			ids = append(ids, at.ID)

@@ -4,22 +4,79 @@ import (
 	"slices"
 	"time"
 
+	"coop/crdt/history"
 	"coop/crdt/member"
 	"coop/crdt/minutes"
 	"coop/crdt/reason"
+	"coop/crdt/record"
 )
 
-// The tasks that follow a replacement of tellers.
+// The tasks about tellers.
 const (
 	TaskReversal       TaskKind = "reversal"        // review what has lost its confirmation
 	TaskReplacedDevice TaskKind = "replaced-device" // remove or keep a device that was replaced as a teller
+	TaskMoreTellers    TaskKind = "more-tellers"    // propose three tellers
 )
 
-// tellerSubject is the [subject] of replacing tellers.
+// tellerSubject is the [subject] of choosing and replacing tellers.
 type tellerSubject struct{ noSubject }
 
 func (tellerSubject) taskSources() []taskSource {
-	return []taskSource{{TaskReversal, (*Desk).reversalTasks}, {TaskReplacedDevice, (*Desk).replacedDeviceTasks}}
+	return []taskSource{
+		{TaskReversal, (*Desk).reversalTasks}, {TaskReplacedDevice, (*Desk).replacedDeviceTasks},
+		{TaskMoreTellers, (*Desk).moreTellersTasks},
+	}
+}
+
+// readNews tells the user that this device has become a teller.
+func (tellerSubject) readNews(r *newsReader, n News, _ string, _ history.Ref) {
+	if r.own == nil && slices.Contains(r.State.Minuted.People.Tellers, r.Device) &&
+		n.ID == Derive(r.Desk, "seated by", r.Coop.Changed(), r.seatedBy) {
+		r.notify(n, WhyYours, r.Me.ID, reason.New("news/teller"))
+	}
+}
+
+// seatedBy returns the anchor of the epoch since which this device has been a teller, or zero if it always was one.
+func (d *Desk) seatedBy() record.ID {
+	epochs := d.Coop.Minutes().Epochs()
+	for i := len(epochs) - 1; i > 0; i-- {
+		if !slices.Contains(epochs[i-1].Tellers, d.Device) {
+			return epochs[i].Anchor
+		}
+	}
+	return record.ID{}
+}
+
+// MoreTellers returns three tellers to propose in place of fewer, or nil if they would confirm more slowly: because
+// their computers seldom meet, or because the always-on node confirms alone.
+func (d *Desk) MoreTellers() []record.Key {
+	people := d.State.People
+	if d.Sample || len(d.OftenMet) < tellersWanted || len(people.Tellers) >= tellersWanted ||
+		len(people.Tellers) == 1 && people.IsArchive(people.Tellers[0]) || d.tellerVoteOpen() {
+		return nil
+	}
+	seats := d.Suggest(func(o member.Device) bool {
+		return slices.Contains(d.OftenMet, o.Key) || slices.Contains(people.Tellers, o.Key)
+	})
+	if len(seats) < tellersWanted {
+		return nil
+	}
+	return seats
+}
+
+// moreTellersTasks asks tellers and sponsors to propose [Desk.MoreTellers].
+func (d *Desk) moreTellersTasks() (list TaskList) {
+	tellers := d.State.People.Tellers
+	if d.Me.Status != member.StatusMember || !d.Me.Holds(member.Sponsor) && !slices.Contains(tellers, d.Device) {
+		return list
+	}
+	if seats := d.MoreTellers(); seats != nil {
+		list.add(Task{
+			What:    reason.New("task/more-tellers", seats, reason.New("tellers/propose", seats)),
+			Dismiss: dismissKey(TaskMoreTellers, tellers),
+		})
+	}
+	return list
 }
 
 // reversalTasks tells everyone of a reversal, and both parties of each payment that has not been confirmed again.

@@ -27,6 +27,8 @@ type (
 		Text      string     `json:"text"`
 
 		Links *CommentLinks `json:"links,omitempty"` // set if it is a reply, or has mentions or reactions
+
+		Delivery Delivery `json:"delivery,omitzero"`
 	}
 
 	// CommentsQ requests the comments on one subject, earliest first.
@@ -112,6 +114,9 @@ func (v *View) comment(c listing.Comment) Comment {
 	out := Comment{
 		ID: c.ID, Author: v.who(c.Owner), Mine: v.isMine(c.Owner), Time: timeOf(v.recordTime(c.ID)),
 		Withdrawn: c.Withdrawn, Hidden: v.hidden(c.ID), Text: c.Text, Erasing: v.State.Erasures.Has(c.ID),
+	}
+	if out.Mine {
+		out.Delivery = v.documentDelivery(c.ID)
 	}
 	if last, edited := v.Coop.Library().Edited(c.ID); edited {
 		edit := v.Coop.History().At(last)

@@ -44,6 +44,8 @@ type (
 
 		MayTakeOver bool       `json:"may_take_over,omitempty"` // whether the user can edit it, which posts a copy
 		ReplacedBy  *record.ID `json:"replaced_by,omitempty"`   // the copy that has taken its place
+
+		Delivery Delivery `json:"delivery,omitzero"`
 	}
 
 	// Apart is a field or a passage with conflicting concurrent edits. Until it is edited again, a field shows one
@@ -145,6 +147,9 @@ func (v *View) listing(l listing.Listing) Listing {
 		Made: timeOf(v.recordTime(l.ID)), Expires: timeOf(l.Expires), Owner: v.who(l.Owner), Mine: v.isMine(l.Owner),
 		Public: v.State.Sales.Public.Has(l.ID),
 		Hidden: v.hidden(l.ID), Photos: v.photos(l.Photos), Erasing: v.State.Erasures.Has(l.ID),
+	}
+	if out.Mine {
+		out.Delivery = v.documentDelivery(l.ID)
 	}
 	if v.Coop.Library().Branched(l.ID) {
 		out.Text, out.Apart = v.readText(l.ID)

@@ -29,6 +29,8 @@ type (
 		Others     []Who     `json:"others"`               // its further readers, such as helpers
 		Mine       bool      `json:"mine"`                 // whether the user wrote it
 		New        bool      `json:"new"`                  // whether it is unread
+
+		Delivery Delivery `json:"delivery,omitzero"`
 	}
 
 	// MessagesQ requests the user's messages, latest first.
@@ -111,6 +113,9 @@ func describeMessage(v *View, m *desk.Message) Message {
 	out := Message{
 		ID: m.ID, From: v.who(m.From), To: v.who(m.To), With: v.who(m.With), Time: m.Time.UTC(),
 		About: v.MessageSubject(m.About), Others: v.whos(others), Mine: m.From == v.Own().Me.ID, New: v.IsUnread(m),
+	}
+	if out.Mine {
+		out.Delivery = v.delivery(m.ID, m.To)
 	}
 	var err error
 	if out.Text, err = v.Unseal(m.ID); err != nil {

@@ -208,6 +208,8 @@ type (
 		Pending   bool   `json:"pending"`           // whether the user's latest change to their basket is uncommitted
 		Acted     *Acted `json:"acted,omitempty"`   // set if a helper has changed the basket
 
+		BasketDelivery Delivery `json:"basket_delivery,omitzero"` // of this device's latest change to the basket
+
 		// StandingLeft is how many more orders the user's standing order fills. It is absent if there is no limit.
 		StandingLeft *uint32 `json:"standing_left,omitempty"`
 		// Held says that a cost of the order is waiting for a second signer, was declined, or would wait if the user
@@ -324,6 +326,11 @@ func getOrder(v *View, q OrderQ) (OrderA, error) {
 	out := OrderA{Order: v.order(o), MayManage: v.State.People.MayBuy(v.Me), Standing: orders.Standing.Has(standing),
 		Pending: !o.Status.Final() && (!slices.Equal(basket.Lines, committed.Lines) ||
 			basket.Reserved != committed.Reserved)}
+	if !o.Status.Final() {
+		if save := v.LastBasketSave(o.ID); save != (record.ID{}) {
+			out.BasketDelivery = v.actDelivery(save, v.State.InMinutes(save) && !out.Pending)
+		}
+	}
 	out.Acted = v.acted(coop.BasketID(o.ID, v.Me.ID), v.Me.ID)
 	if until := v.StandingPause(o); !until.IsZero() {
 		out.PausedUntil = new(until.UTC())

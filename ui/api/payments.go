@@ -50,6 +50,8 @@ type (
 		Decided *record.ID `json:"decided,omitempty"`
 		// set if it is a waiting slip that may have been paid in another way
 		Doubt *Said `json:"doubt,omitempty"`
+
+		Delivery Delivery `json:"delivery,omitzero"`
 	}
 
 	// Rule is one clause of the user's auto-accept rule.
@@ -181,6 +183,7 @@ func (v *View) payment(p ledger.Payment) Payment {
 	}
 	minuted, ok := v.State.Minuted.Ledger.Payments.Get(p.ID)
 	out.Minuted = ok && minuted.Status == p.Status
+	out.Delivery = v.actDelivery(p.ID, out.Minuted)
 	if !out.Minuted {
 		out.Waits = v.pendingReason(p.ID)
 	}

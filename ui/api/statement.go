@@ -63,6 +63,8 @@ type (
 		Reverses *record.ID `json:"reverses,omitempty"` // the payment that it refunds, in whole or in part
 
 		Counts string `json:"counts,omitempty"` // the later day on which it counts, if its own year was closed
+
+		Delivery Delivery `json:"delivery,omitzero"`
 	}
 )
 
@@ -262,6 +264,7 @@ func (v *View) movements(
 			Number: int(e.End), ID: p.ID, Time: at.UTC(), Other: v.who(other), Change: v.amount(change, k.Unit),
 			Balance: v.amount(after, k.Unit), Note: p.Note, Minuted: e.First < minuted, Purpose: v.PaymentPurpose(p),
 			Cause: v.cause(p), Acted: v.acted(p.ID, p.From), Reverses: idOf(p.Reverses),
+			Delivery: v.actDelivery(p.ID, e.First < minuted),
 		})
 		if day := v.State.Ledger.DayOf(p.ID); day != 0 {
 			m, date := &all[len(all)-1], v.State.YearEnv().DateOf(p)

@@ -2,9 +2,12 @@ package api
 
 import (
 	"encoding/hex"
+	"slices"
+	"strings"
 	"time"
 
 	"coop/crdt/record"
+	"coop/node/desk"
 	"coop/ui/api/internal/facts"
 )
 
@@ -74,6 +77,10 @@ type (
 		Bugs         []*Said       `json:"bugs,omitempty"`          // warnings about bugs that Coop has survived
 		Setup        Setup         `json:"setup,omitzero"`
 
+		Solitary bool    `json:"solitary,omitempty"` // whether the co-op has no other device to sync with
+		Arrived  Arrived `json:"arrived,omitzero"`   // set for a short time after a gap
+		Handover *Said   `json:"handover,omitempty"` // why a recovered teller cannot move their seat here
+
 		// set by "coop status", and never by the node, if the node runs another version of the program
 		Restart *Said `json:"restart,omitempty"`
 	}
@@ -137,6 +144,28 @@ type (
 		Full bool `json:"full,omitempty"` // include diagnostics, which reads the whole state
 	}
 )
+
+// TellerWarning returns the advice about the tellers, unless it only asks for more of them. People get that as a task,
+// once it would help.
+func (s Status) TellerWarning() *Said {
+	if s.Advice != nil && strings.HasPrefix(s.Advice.Code, "tellers/few") {
+		return nil
+	}
+	return s.Advice
+}
+
+// FirstSteps returns the checklist without the step that asks for more tellers, or nil if nothing else is left to do.
+// See [Status.TellerWarning].
+func (s Status) FirstSteps() *Checklist {
+	if s.Checklist == nil {
+		return nil
+	}
+	steps := slices.DeleteFunc(slices.Clone(s.Checklist.Steps), func(s Step) bool { return s.Name == desk.StepTellers })
+	if !slices.ContainsFunc(steps, func(s Step) bool { return !s.Done && s.Name != desk.StepBoard }) {
+		return nil
+	}
+	return &Checklist{Steps: steps, Dismiss: s.Checklist.Dismiss}
+}
 
 // getStatus works in every state of the node, including before it is admitted.
 func getStatus(v *View, q StatusQ) (Status, error) {
@@ -203,7 +232,10 @@ func (v *View) fillSync(out *Status) {
 	if s := v.State; len(s.Pending) > 0 {
 		out.Waiting = v.pendingReason(s.Pending[0])
 	}
-	out.ByFile = v.ByFile
+	out.ByFile, out.Arrived, out.Handover = v.ByFile, v.arrived(), v.localize(v.HandoverBlocked())
+	out.Solitary = v.Solitary() && !slices.ContainsFunc(v.Own().Me.Devices, func(key record.Key) bool {
+		return key != v.Device && v.State.People.Stands(key)
+	})
 	out.Advice, out.Stuck, out.OutOfReach = v.localize(v.Advice()), v.localize(v.Stuck()), v.localize(v.OutOfReach())
 	out.Reseatings, out.Heard = v.tellerReplacements(), v.localize(v.HeardOf())
 	out.HostAway = v.localize(facts.HostAway(v.Desk))

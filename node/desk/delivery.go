@@ -1,0 +1,111 @@
+package desk
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"coop/crdt/coop"
+	"coop/crdt/history"
+	"coop/crdt/order"
+	"coop/crdt/record"
+	"coop/sync/replica"
+)
+
+// Delivery says how far a record of the user's is known to have travelled. The values appear in the JSON API.
+type Delivery string
+
+// The states of a [Delivery].
+const (
+	DeliverySaved   Delivery = "saved"   // nobody else has a device to send it to
+	DeliveryUnsent  Delivery = "unsent"  // it has not left this device
+	DeliverySending Delivery = "sending" // another person is connected, and has not reported it yet
+	DeliveryUnknown Delivery = "unknown" // it may have left in a sync file or in a session
+	DeliveryReached Delivery = "reached" // another person's device holds it
+)
+
+// DeliveryOf returns the state of a record that one of the user's devices signed, and "" for any other. Only the
+// first call for each device takes time that is linear in the co-op's devices.
+func (d *Desk) DeliveryOf(ref history.Ref) Delivery {
+	d = d.Own()
+	at := d.Coop.History().At(ref)
+	if !slices.Contains(d.Me.Devices, at.Device) {
+		return ""
+	}
+	if d.heldByOthers == nil {
+		d.heldByOthers = map[record.Key]int{}
+	}
+	if _, known := d.heldByOthers[at.Device]; !known {
+		d.heldByOthers[at.Device] = d.countHeld(at.Device, d.Me.Devices)
+	}
+	switch {
+	case int(at.Seq) <= d.heldByOthers[at.Device]:
+		return DeliveryReached
+	case d.Solitary():
+		return DeliverySaved
+	case slices.ContainsFunc(d.Peers, d.isOtherPerson):
+		return DeliverySending
+	case at.Device != d.Device || int(ref) < d.Offered:
+		return DeliveryUnknown
+	}
+	return DeliveryUnsent
+}
+
+func (d *Desk) isOtherPerson(p replica.Peer) bool {
+	return p.Live && !slices.Contains(d.Me.Devices, p.Device)
+}
+
+// countHeld returns how many records of a device are known to be on some device that is not in except.
+func (d *Desk) countHeld(device record.Key, except []record.Key) (held int) {
+	h := d.Coop.History()
+	tips := h.TipsOf(device)
+	if len(tips) != 1 {
+		return 0
+	}
+	all := int(h.At(tips[0]).Seq)
+	for key := range d.State.People.Devices.All() {
+		lacks := func(i int) bool { return !d.Holds(key, h.Back(tips[0], uint64(all-1-i))) }
+		if !slices.Contains(except, key) && !lacks(held) {
+			if held = sort.Search(all, lacks); held == all {
+				break
+			}
+		}
+	}
+	return held
+}
+
+// Solitary reports whether nobody but the user has an authorized device.
+func (d *Desk) Solitary() bool {
+	people, me := d.State.People, d.Own().Me.ID
+	return Derive(d, "solitary", [...]any{d.Coop.Changed(), me}, func() bool {
+		for key, device := range people.Devices.All() {
+			if device.Member != me && people.Stands(key) {
+				return false
+			}
+		}
+		return true
+	})
+}
+
+// LastBasketSave returns the latest record with which this device changed the basket of [Desk.Me] in an order, or
+// zero if there is none.
+func (d *Desk) LastBasketSave(id record.ID) record.ID {
+	h := d.Coop.History()
+	opened, _ := h.Find(id)
+	loaded := 0
+	for _, ref := range slices.Backward(h.Wrote(d.Device, max(opened, 0), history.Ref(h.Len()))) {
+		at := h.At(ref)
+		if !savesBasket(at.Kind) && at.Kind != coop.KindOnBehalf || d.State.Acts.Problems.Has(at.ID) {
+			continue
+		}
+		act, owner := coop.Unwrap(d.Load(ref))
+		if named, _ := order.NamedBy(act); named == id && savesBasket(act.Kind) &&
+			cmp.Or(owner, d.Own().Me.ID) == d.Me.ID {
+			return at.ID
+		}
+		if loaded++; loaded == maxApartSaves {
+			break
+		}
+	}
+	return record.ID{}
+}

@@ -1,0 +1,132 @@
+package desk_test
+
+import (
+	"io"
+	"slices"
+	"testing"
+	"time"
+
+	"coop/crdt/record"
+	"coop/internal/tier"
+	"coop/node/courier"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+func deliveryOf(h *nodetest.House, id record.ID) desk.Delivery {
+	return nodetest.Ask(h, func(d *desk.Desk) desk.Delivery {
+		ref, _ := d.Coop.History().Find(id)
+		return d.DeliveryOf(ref)
+	})
+}
+
+func TestDeliveryClaimsOnlyWhatIsKnown(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	bo := others[0]
+	is := func(when string, h *nodetest.House, id record.ID, want desk.Delivery) {
+		t.Helper()
+		if got := deliveryOf(h, id); got != want {
+			t.Errorf("%s: got %q, want %q", when, got, want)
+		}
+	}
+	street.Part(bo)
+	pears := bo.Does(offers("Pears"))
+	bo.Reopen()
+	is("offline", bo, pears, desk.DeliveryUnsent)
+	if err := bo.Courier().Write(t.Context(), io.Discard, courier.Order{}, func(int) {}); err != nil {
+		t.Fatal(err)
+	}
+	bo.Reopen()
+	plums := bo.Does(offers("Plums"))
+	is("on a drive", bo, pears, desk.DeliveryUnknown)
+	is("written after the drive left", bo, plums, desk.DeliveryUnsent)
+	street.Meet(ana, bo)
+	bo.Await("delivery", func(*desk.Desk) bool { return deliveryOf(bo, plums) == desk.DeliveryReached })
+	is("someone else's", ana, plums, "")
+	ana.Await("the arrival", func(d *desk.Desk) bool { return d.Arrived[1]-d.Arrived[0] >= 2 })
+
+	figs := bo.Does(offers("Figs"))
+	street.Part(bo)
+	if bo.Reopen(); deliveryOf(bo, figs) == desk.DeliveryUnsent {
+		t.Error("a record that was written during a session is called unsent")
+	}
+	is("after a restart", bo, plums, desk.DeliveryReached)
+	ana.Probe()
+	ana.Await("the arrival has been told", func(d *desk.Desk) bool {
+		ana.Sleep(time.Minute)
+		return d.Arrived == [2]int{}
+	})
+}
+
+func TestOwnDeviceIsNotSomeoneElse(t *testing.T) {
+	street, ana, _ := nodetest.Willow(t, true)
+	second := nodetest.Join(t, street, ana.DeviceCode(0), "desk")
+	street.Meet(ana, second)
+	second.Await("joined", nodetest.Joined)
+	pears := ana.Does(offers("Pears"))
+	nodetest.AwaitSame(ana, second)
+	second.Does(offers("Plums"))
+	nodetest.AwaitSame(ana, second)
+	if got := deliveryOf(ana, pears); got != desk.DeliverySaved {
+		t.Errorf("a lone founder's listing is %q", got)
+	}
+
+	street.Part(second)
+	second.Does(wish.OpenProposal{Title: "Sell the van"})
+	if second.Sleep(3 * time.Minute); advice(second) != nil {
+		t.Errorf("three minutes after her laptop was turned off, Ana is told %v", advice(second))
+	}
+}
+
+func TestSilentSessionDoesNotLiftTheOfflineLimit(t *testing.T) {
+	_, _, others := nodetest.Willow(t, true, "Bo")
+	bo := others[0]
+	nodetest.Refuse(t, nodetest.Ask(bo, func(d *desk.Desk) error {
+		d.AskedAt = d.Now.Add(time.Millisecond)
+		return d.Offline("hour", 1200)
+	}), "payment/offline")
+	time.Sleep(300 * time.Millisecond) // so that the teller has to answer first
+	bo.Does(wish.Pay{Who: "Ana", Amount: "12"})
+}
+
+func TestMoreTellersAreProposedOnlyIfComputersOftenMeet(t *testing.T) {
+	tier.Long(t)
+	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
+	all := append(others, ana)
+	asked := func(*desk.Desk) bool {
+		return slices.ContainsFunc(nodetest.Ask(ana, (*desk.Desk).Tasks),
+			func(l desk.TaskList) bool { return l.Kind == desk.TaskMoreTellers })
+	}
+	meetAfter := func(pause time.Duration) {
+		for _, h := range all {
+			street.Part(h)
+			h.Sleep(pause)
+			h.Does(offers("Pears"))
+		}
+		ana.Reopen()
+		street.Meet(all...)
+		nodetest.AwaitSame(all...)
+		ana.Await("both", func(d *desk.Desk) bool { return len(d.Peers) == 2 && d.Peers[0].Equal && d.Peers[1].Equal })
+	}
+	for range 3 {
+		if meetAfter(8 * day); asked(nil) {
+			t.Fatal("a co-op that seldom meets is asked for more tellers")
+		}
+	}
+	meetAfter(day)
+	meetAfter(day)
+	ana.Await("the task", asked)
+
+	nodetest.Decide([]string{"tellers:Ana,Bo,Chi"}, ana, others[0])
+	told := func(h *nodetest.House) bool {
+		return nodetest.Ask(h, func(d *desk.Desk) bool {
+			news, _ := d.News()
+			return slices.ContainsFunc(news, func(n desk.News) bool { return n.What.Code == "news/teller" })
+		})
+	}
+	others[1].Await("the news that she is a teller", func(*desk.Desk) bool { return told(others[1]) })
+	if asked(nil) || told(ana) {
+		t.Errorf("Ana is still asked (%t), or told that she is a new teller (%t)", asked(nil), told(ana))
+	}
+}

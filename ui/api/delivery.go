@@ -1,0 +1,114 @@
+package api
+
+import (
+	"slices"
+
+	"coop/crdt/coop"
+	"coop/crdt/history"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+type (
+	// Delivery says how far a change of the user's is known to have travelled. Other people's changes have one only
+	// once they are confirmed.
+	Delivery struct {
+		// saved (there is nobody to send it to), unsent, sending, unknown (it may have left in a sync file or a
+		// broken session), reached (another person holds it) or confirmed
+		State   string `json:"state"`
+		To      Who    `json:"to,omitzero"`       // its recipient, once it is known to have reached them
+		Pending bool   `json:"pending,omitempty"` // whether the tellers have yet to confirm it
+	}
+
+	// Arrived counts the changes of other people that came when this computer was back online.
+	Arrived struct {
+		Messages int `json:"messages"` // only those that the user may read
+		Comments int `json:"comments"`
+		Listings int `json:"listings"`
+		Votes    int `json:"votes"`
+		Payments int `json:"payments"` // only those from or to the user
+		All      int `json:"all"`      // including changes of other kinds
+	}
+)
+
+// Waits reports whether the change has yet to reach someone or to be confirmed.
+func (d Delivery) Waits() bool {
+	state := desk.Delivery(d.State)
+	return d.Pending || state == desk.DeliveryUnsent || state == desk.DeliverySending || state == desk.DeliveryUnknown
+}
+
+// delivery describes a record that needs no confirmation. The recipient may be zero.
+func (v *View) delivery(id, recipient record.ID) Delivery {
+	ref, held := v.Coop.History().Find(id)
+	if !held {
+		return Delivery{}
+	}
+	state := v.DeliveryOf(ref)
+	out := Delivery{State: string(state)}
+	if state == desk.DeliveryReached && recipient != (record.ID{}) && recipient != v.Own().Me.ID {
+		m, _ := v.State.People.Members.Get(recipient)
+		if slices.ContainsFunc(m.Devices, func(key record.Key) bool { return v.Holds(key, ref) }) {
+			out.To = Who{recipient, v.name(recipient)}
+		}
+	}
+	return out
+}
+
+// documentDelivery describes the latest edit of a document.
+func (v *View) documentDelivery(id record.ID) Delivery {
+	if last, edited := v.Coop.Library().Edited(id); edited {
+		return Delivery{State: string(v.DeliveryOf(last))}
+	}
+	return v.delivery(id, record.ID{})
+}
+
+// actDelivery describes an operation. A sole teller confirms its own at once, but they still have to be delivered.
+func (v *View) actDelivery(id record.ID, confirmed bool) Delivery {
+	out := v.delivery(id, record.ID{})
+	switch state := desk.Delivery(out.State); {
+	case confirmed && (state == "" || state == desk.DeliverySaved || state == desk.DeliveryReached):
+		out.State = "confirmed"
+	case state != "":
+		out.Pending = !confirmed
+	}
+	return out
+}
+
+// maxArrived is the number of records beyond which an arrival is not worth counting.
+const maxArrived = 10_000
+
+// arrived returns what came after the last gap, or zero once the user has been told.
+func (v *View) arrived() Arrived {
+	return desk.Derive(v.Desk, "arrived", v.Arrived, func() (out Arrived) {
+		h, s, own := v.Coop.History(), v.State, v.Own()
+		from, to := v.Arrived[0], min(v.Arrived[1], h.Len())
+		if to-from > maxArrived || from == to {
+			return out
+		}
+		readable := map[record.ID]bool{}
+		for _, m := range own.Messages(record.ID{}) {
+			readable[m.ID] = true
+		}
+		for ref := history.Ref(from); int(ref) < to; ref++ {
+			at := h.At(ref)
+			if at.Kind == coop.KindAck || coop.IsAutomatic(at.Kind) || slices.Contains(own.Me.Devices, at.Device) {
+				continue
+			}
+			p, paid := s.Ledger.Payments.Get(at.ID)
+			switch out.All++; {
+			case readable[at.ID]:
+				out.Messages++
+			case s.Comments.Has(at.ID):
+				out.Comments++
+			case s.Listings.Has(at.ID):
+				out.Listings++
+			case at.Kind == proposal.KindCast || at.Kind == proposal.KindBallot:
+				out.Votes++
+			case paid && !p.Asked && (p.From == own.Me.ID || p.To == own.Me.ID):
+				out.Payments++
+			}
+		}
+		return out
+	})
+}

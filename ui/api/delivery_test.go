@@ -1,0 +1,35 @@
+package api_test
+
+import (
+	"testing"
+
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+func TestPaymentSaysWhereItIs(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
+	bo, chi := others[0], others[1]
+	becomes := func(h *nodetest.House, id string, want api.Delivery) {
+		t.Helper()
+		h.Await(want.State, func(*desk.Desk) bool {
+			return want == nodetest.Ask(h, func(d *desk.Desk) api.Delivery {
+				p, _ := api.PaymentR.Answer(api.ViewOf(d, words.Speaker{Language: words.English}), api.IDQ{ID: id})
+				return p.Delivery
+			})
+		})
+	}
+	street.Part(ana)
+	street.Part(bo)
+	hers, his := ana.Does(wish.Pay{Who: "Bo", Amount: "1"}).String(), bo.Does(wish.Pay{Who: "Ana", Amount: "1"}).String()
+	becomes(ana, hers, api.Delivery{State: "unsent"}) // although she has confirmed it
+	becomes(bo, his, api.Delivery{State: "unsent", Pending: true})
+	street.Meet(bo, chi)
+	becomes(bo, his, api.Delivery{State: "reached", Pending: true})
+	street.Meet(ana, chi)
+	becomes(bo, his, api.Delivery{State: "confirmed"})
+	becomes(ana, hers, api.Delivery{State: "confirmed"})
+}
