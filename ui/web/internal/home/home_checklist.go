@@ -2,7 +2,6 @@ package home
 
 import (
 	"html/template"
-	"slices"
 
 	"coop/crdt/record"
 	"coop/node/desk"
@@ -30,11 +29,12 @@ type checklistStep struct {
 
 // Checklist returns the user's first steps, or nil if they are done or dismissed.
 func (f homeHelpers) Checklist() *checklist {
-	if f.Status.Checklist == nil {
+	first := f.Status.FirstSteps()
+	if first == nil {
 		return nil
 	}
-	list := &checklist{Dismiss: f.Status.Checklist.Dismiss}
-	for _, step := range f.Status.Checklist.Steps {
+	list := &checklist{Dismiss: first.Dismiss}
+	for _, step := range first.Steps {
 		s := describeStep(f.Translator, step)
 		if step.Name == desk.StepMembers && f.Status.Setup.Endorses {
 			s.Path, s.Action = kit.PeopleMenu, f.Say("Endorse guests as members")
@@ -57,11 +57,6 @@ func describeStep(v kit.Translator, step api.Step) checklistStep {
 		s.Path, s.Action = "/decisions/new?what=members", v.Say("Propose guests as members")
 		s.Why = v.Say("Everyone joins as a guest. Members can vote and get the co-op’s standard credit limit.")
 		s.Needs = v.Say("Available once someone has joined.")
-	case desk.StepTellers:
-		s.Path, s.Action = "/decisions/new?what=tellers", v.Say("Choose three tellers")
-		s.Why = v.Say("Tellers are the members whose computers confirm payments and votes. " +
-			"With three, the co-op keeps working when one is off.")
-		s.Needs = v.Say("Available once the co-op has three members with a device.")
 	case desk.StepPhrase:
 		s.Path, s.Action = "/words", v.Say("Write down your recovery phrase")
 		s.Why = v.Say("These 24 words restore your access if this computer is lost or broken.")
@@ -116,15 +111,4 @@ func describeJobStep(v kit.Translator, step api.Step) checklistStep {
 		s.Why = v.Say("They count once a second person confirms them.")
 	}
 	return s
-}
-
-// TellerAdvice returns the advice about the tellers, unless the checklist already asks for more of them. In the
-// sample co-op, other tellers would never be online.
-func (f homeHelpers) TellerAdvice() *api.Said {
-	advice, list := f.Status.Advice, f.Status.Checklist
-	if f.Sample || advice != nil && advice.Code == "tellers/few" && list != nil &&
-		slices.Contains(list.Steps, api.Step{Name: desk.StepTellers}) {
-		return nil
-	}
-	return advice
 }

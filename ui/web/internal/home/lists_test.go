@@ -9,6 +9,7 @@ import (
 	"testing"
 	"text/template"
 
+	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/web/internal/home"
 	"coop/ui/web/internal/kit"
@@ -52,10 +53,13 @@ func TestEveryStepIsWorded(t *testing.T) {
 	}
 	v := kit.Translator{Language: words.Window}
 	wording := template.Must(template.New("").Funcs(home.Area.Funcs(v)).Parse(
-		"{{range (home .).Checklist.Steps}}{{.Path}}\n{{.Action}}\n{{.Why}}{{end}}"))
+		"{{with index (home .).Checklist.Steps 0}}{{.Path}}\n{{.Action}}\n{{.Why}}{{end}}"))
 	for name := range namesIn(t, "../../../../node/desk/*.go", `Step[A-Z]\w* += "([^"]+)"`) {
+		if name == desk.StepTellers {
+			continue // only the JSON has it
+		}
 		var out strings.Builder
-		list := &api.Checklist{Steps: []api.Step{{Name: name}}}
+		list := &api.Checklist{Steps: []api.Step{{Name: name}, {Name: desk.StepPhrase}}}
 		if err := wording.Execute(&out, kit.Frame{Translator: v, Status: api.Status{Checklist: list}}); err != nil {
 			t.Fatal(err)
 		}

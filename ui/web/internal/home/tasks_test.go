@@ -66,9 +66,9 @@ func TestChecklistLinksOnlyPossibleSteps(t *testing.T) {
 		house           *nodetest.House
 		progress, links string
 	}{
-		{nodetest.Found(t, nodetest.NewStreet(), "Ana"), "0 of 5 done", "/invites /words /offers/new"},
-		{withGuest, "1 of 5 done", "/decisions/new?what=members /words /offers/new"},
-		{withMembers, "2 of 5 done", "/decisions/new?what=tellers /words /offers/new"},
+		{nodetest.Found(t, nodetest.NewStreet(), "Ana"), "0 of 4 done", "/invites /words /offers/new"},
+		{withGuest, "1 of 4 done", "/decisions/new?what=members /words /offers/new"},
+		{withMembers, "2 of 4 done", "/words /offers/new"},
 		{others[0], "0 of 2 done", "/words /offers/new"},
 	} {
 		p := webtest.OpenAsMember(t, test.house)
