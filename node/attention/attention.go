@@ -99,6 +99,7 @@ func (a *Attention) Hide(ctx context.Context, typed string, hide bool) error {
 			return err
 		}
 		a.hidden = ids
+		a.news()
 		return nil
 	})
 }
