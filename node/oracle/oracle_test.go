@@ -19,11 +19,11 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/confine"
 	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/oracle"
-	"coop/node/oracle/internal/confine"
 	"coop/node/store"
 	"coop/node/wish"
 )

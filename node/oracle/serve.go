@@ -9,7 +9,7 @@ import (
 
 	"coop/crdt/document"
 	"coop/crdt/record"
-	"coop/node/oracle/internal/confine"
+	"coop/internal/confine"
 )
 
 // A task asks the child process to build either a document or a page.

@@ -13,8 +13,8 @@ import (
 // maxMemoryBytes limits the child process. It is ended if it needs more.
 const maxMemoryBytes = 2 << 30
 
-// Self gives this process the lowest priority and limits its memory.
-func Self() error {
+// Memory limits the memory of this process.
+func Memory() {
 	err := syscall.Setrlimit(syscall.RLIMIT_DATA, &syscall.Rlimit{Cur: maxMemoryBytes, Max: maxMemoryBytes})
 	if err != nil || runtime.GOOS == "darwin" { // macOS may refuse or ignore the limit
 		go func() {
@@ -22,6 +22,11 @@ func Self() error {
 			os.Exit(1)
 		}()
 	}
+}
+
+// Self gives this process the lowest priority and limits its memory.
+func Self() error {
+	Memory()
 	return errors.Join(
 		syscall.Setpgid(0, 0), // a priority applies to one thread or to a whole process group
 		syscall.Setpriority(syscall.PRIO_PGRP, 0, 19),
