@@ -10,6 +10,7 @@ check: ## what CI runs; ends with the time of each step; "make -k check" goes on
 foreground:
 	$(STEP) $(MAKE) build
 	$(STEP) $(MAKE) test
+	if command -v npm >/dev/null; then $(STEP) $(MAKE) example; fi
 	$(STEP) $(MAKE) sweep PART=check
 	$(STEP) $(MAKE) race RACY_REST=
 	$(MAKE) small
