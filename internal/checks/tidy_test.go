@@ -99,7 +99,7 @@ var layers = map[string][]string{
 	"node/desk":                       {"node/desk/internal/wording", "internal/seal", "node/reminder", "node/report", "node/statement", "node/zone", "node/keys", "sync/replica", "crdt/"},
 	"node/wish":                       {"node/wish/internal/input", "internal/seal", "node/internal/tabular", "node/movein", "node/picture", "node/sheet", "node/pricelist", "node/reconcile", "node/statement", "node/desk", "node/keys", "crdt/"},
 	"node/clock":                      {"node/store", "sync/replica", "crdt/"},
-	"node/oracle":                     {"node/oracle/internal/confine", "node/desk", "node/store", "crdt/"},
+	"node/oracle":                     {"internal/confine", "node/desk", "node/store", "crdt/"},
 	"node/attention":                  {"node/desk", "node/store", "crdt/"},
 	"node/once":                       {"node/store", "crdt/"},
 	"node/vigil":                      {"node/keys", "crdt/"},
@@ -145,8 +145,13 @@ var layers = map[string][]string{
 	"cmd/coop/internal/layout":        {},
 	"cmd/coop/locale":                 {},
 	"cmd/internal/desktop":            {"node/keys", "crdt/reason"},
+	"cmd/internal/bridge/engine":      {"internal/confine", "crdt/document", "crdt/reason", "crdt/record"},
+	"cmd/internal/bridge": {
+		"cmd/internal/bridge/engine", "ui/api", "ui/web", "ui/words", "node", "node/desk", "node/files", "node/oracle",
+		"node/wish", "crdt/",
+	},
 	"cmd/internal/host": {
-		"cmd/internal/apphost", "cmd/internal/hosting",
+		"cmd/internal/bridge", "cmd/internal/apphost", "cmd/internal/hosting",
 		"cmd/internal/remind", "node/push", "sync/replica", "node/customer", "node/mail", "node/files", "ui/storefront",
 		"cmd/internal/desktop", "ui/api", "ui/apiv1", "ui/web", "ui/words", "node", "node/carry", "node/desk", "node/format0",
 		"node/keys", "node/oracle", "node/start", "node/store", "node/wish", "sync/p2p", "crdt/",
@@ -188,7 +193,7 @@ var layers = map[string][]string{
 		"cmd/coop/internal/", "cmd/internal/apphost", "cmd/internal/desktop", "cmd/internal/host",
 		"cmd/internal/hosting", "cmd/internal/remind", "node/backup", "node/carry", "node/charset", "node/files",
 		"node/format0", "node/keys", "node/mail", "node/oracle", "node/past", "node/reminder", "node/sheet",
-		"node/start", "node/store", "sync/p2p", "ui/web",
+		"node/start", "node/store", "sync/p2p", "ui/web", "cmd/internal/bridge", "cmd/internal/bridge/engine",
 	),
 
 	// The same holds for the pages. Home gathers from all areas, and computer shows invitations.
@@ -215,7 +220,7 @@ var layers = map[string][]string{
 	"internal/parse":         {"crdt/amount", "crdt/arith", "crdt/listing", "crdt/reason"},
 
 	"node/cacher/internal/heaplimit": {},
-	"node/oracle/internal/confine":   {},
+	"internal/confine":               {},
 	"node/desk/internal/wording":     {"crdt/reason", "crdt/record"},
 	"node/wish/internal/input":       {"crdt/"},
 
@@ -391,7 +396,9 @@ func TestLargeLibrariesHaveOneImporter(t *testing.T) {
 				parsesLoomio := f.dir == "node/movein" && path == "golang.org/x/net/html"
 				commands := owner == "cmd/coop" && strings.HasPrefix(f.dir, "cmd/coop/internal/")
 				encrypts := f.dir == "crdt/internal/elgamal" && path == "filippo.io/edwards25519"
-				if strings.HasPrefix(path, library) && f.dir != owner && !forTests && !commands && !encrypts && !hosts && !parsesLoomio {
+				bridges := f.dir == "cmd/internal/bridge/engine" && strings.HasSuffix(library, "/automerge-go") ||
+					f.dir == "cmd/internal/bridge" && (strings.HasSuffix(library, "/websocket") || strings.HasSuffix(library, "/cbor"))
+				if strings.HasPrefix(path, library) && f.dir != owner && !bridges && !forTests && !commands && !encrypts && !hosts && !parsesLoomio {
 					t.Errorf("%s imports %s, which only %s may", f.path, path, owner)
 				}
 			}

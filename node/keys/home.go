@@ -38,6 +38,7 @@ const (
 	pastFolder      = "past"
 	remindFolder    = "reminders"
 	customersFolder = "customers"
+	automergeFolder = "automerge"
 	mailboxFolder   = "mailbox"
 )
 
@@ -134,6 +135,9 @@ func MailboxDir(dir string) string { return filepath.Join(dir, mailboxFolder) }
 
 // RemindersDir returns the folder in which the data directory dir keeps what it needs to send reminders.
 func RemindersDir(dir string) string { return filepath.Join(dir, remindFolder) }
+
+// AutomergeDir returns the directory of the documents that are shared with Automerge apps.
+func (h *Home) AutomergeDir() string { return h.path(automergeFolder) }
 
 // PastDir returns the directory of the imported histories of other co-ops.
 func (h *Home) PastDir() string { return h.path(pastFolder) }

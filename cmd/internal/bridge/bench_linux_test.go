@@ -1,0 +1,113 @@
+//go:build cgo
+
+package bridge
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"runtime/debug"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/cmd/internal/bridge/engine"
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+// sized returns n, or a tenth of it with -short.
+func sized(n int) int {
+	if testing.Short() {
+		return n / 10
+	}
+	return n
+}
+
+// BenchmarkTargetLatency times edits from one member's stock client to another's. The targets are 0.5 s for the first
+// and 5 s for the later ones, each of which follows a signing at once and so waits longest.
+func BenchmarkTargetLatency(b *testing.B) {
+	_, ana, rest := nodetest.Willow(b, true, "Bo")
+	id, here, there := ana.Does(barn), newRig(b, ana), newRig(b, rest[0])
+	here.realTime, there.realTime = true, true
+	writer, reader := here.serve().stockClient(), there.serve().stockClient()
+	from, to := here.urlOf(drafts, id), there.urlOf(drafts, id)
+	writer.await(from, "barn")
+	reader.await(to, "barn")
+	send := func(word string) float64 {
+		began := time.Now()
+		writer.do("replace", from, "barn", "barn "+word)
+		reader.await(to, "barn "+word)
+		return time.Since(began).Seconds()
+	}
+	b.ReportMetric(send("one"), "first-s")
+	b.ReportMetric(max(send("two"), send("three"), send("four")), "later-s")
+}
+
+// BenchmarkTargetTyping types for an hour of the bridge's clock, two keys a second. The target is 1,000 records.
+func BenchmarkTargetTyping(b *testing.B) {
+	r := newRig(b, alone(b)).serve()
+	r.step.Store(0)
+	id := r.Does(wish.DraftProposal{Title: "Minutes", Text: "."})
+	a, k, typed := r.open(drafts, id), keyOf(drafts, id.String()), ""
+	stored := func() int {
+		r.bridge.mu.Lock()
+		defer r.bridge.mu.Unlock()
+		return r.bridge.copies[k].lenBytes
+	}
+	for i := range sized(7200) {
+		before, letter := stored(), string("we buy flour\n"[i%13])
+		typed += letter
+		a.replace(".", letter+".")
+		for end := time.Now().Add(time.Second); stored() == before && time.Now().Before(end); {
+			time.Sleep(100 * time.Microsecond)
+		}
+		r.now.Add(int64(time.Second / 2))
+	}
+	r.step.Store(int64(signInterval))
+	awaitDraft(b, r.House, id, typed+".")
+	b.ReportMetric(float64(countEdits(r.House, id)), "records")
+}
+
+// manyOffers is a command that creates listings.
+type manyOffers int
+
+func (n manyOffers) Statements(a *wish.Author) (all []wish.Statement, err error) {
+	for i := range int(n) {
+		all = append(all, must(offer(fmt.Sprint("Bread ", i)).Statements(a))...)
+	}
+	return all, nil
+}
+
+// BenchmarkTargetIndex has the stock client open the index of 10,000 listings for the first time. The targets are 2 s
+// and 200 MB.
+func BenchmarkTargetIndex(b *testing.B) {
+	r := newRig(b, alone(b))
+	for range 10 {
+		r.Does(manyOffers(sized(1000)))
+	}
+	r.restart(func() { r.Close(); r.Reopen() })
+	js := r.stockClient()
+	debug.FreeOSMemory()
+	before, began := megabytes("self", "VmRSS:"), time.Now()
+	if n := len(js.do("read", r.at.Index).(engine.Fields)[listings].(engine.Fields)); n != sized(10_000) {
+		b.Fatalf("the index has %d listings", n)
+	}
+	b.ReportMetric(time.Since(began).Seconds(), "open-s")
+	b.ReportMetric(megabytes("self", "VmRSS:")-before, "node-growth-MB")
+	for _, list := range must(filepath.Glob("/proc/self/task/*/children")) {
+		for pid := range strings.FieldsSeq(string(must(os.ReadFile(list)))) {
+			unit := "client-MB"
+			if strings.HasSuffix(string(must(os.ReadFile("/proc/"+pid+"/cmdline"))), "engine\x00") {
+				unit = "engine-MB"
+			}
+			b.ReportMetric(megabytes(pid, "VmHWM:"), unit)
+		}
+	}
+}
+
+func megabytes(pid, counter string) (n float64) {
+	_, rest, _ := strings.Cut(string(must(os.ReadFile("/proc/"+pid+"/status"))), counter)
+	must(fmt.Sscan(rest, &n))
+	return n / 1024
+}
