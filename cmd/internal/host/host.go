@@ -20,6 +20,7 @@ import (
 	"os"
 	"time"
 
+	"coop/cmd/internal/bridge"
 	"coop/cmd/internal/desktop"
 	"coop/crdt/reason"
 	"coop/node"
@@ -40,6 +41,7 @@ type Host struct {
 	Log       *slog.Logger
 	Agent     string         // the program's name and version, as shown to peers and clients
 	Automerge oracle.Program // see [node.Config]; may be nil
+	Engine    oracle.Program // see [bridge.Config]; may be nil
 
 	MaxStagedBytes int64 // see [node.Config.StagedMost]
 	MaxPhotoBytes  int64 // see [node.Config.PhotosMost]
@@ -105,7 +107,7 @@ func (h *Host) Connect(ctx context.Context, dir string, unlock Unlocker) (_ *api
 			return cmp.Or(p2p.Taken(allInterfaces(f.home.Secrets().Port)), reason.New("network/off"))
 		},
 	}
-	return api.Direct(api.New(f.node, words.English, process)), f.close, nil
+	return api.Direct(f.bridge.Handler(api.New(f.node, words.English, process))), f.close, nil
 }
 
 // maxLockWait limits the wait for another command that has a folder open, or for a
@@ -158,13 +160,17 @@ func tryOpenKeys(dir string, unlock Unlocker) (*keys.Home, error) {
 
 // A folder is an open data folder with its node.
 type folder struct {
-	home  *keys.Home
-	store *store.Store
-	node  *node.Node
+	home   *keys.Home
+	store  *store.Store
+	node   *node.Node
+	bridge *bridge.Bridge
 }
 
 // close closes the parts that are open, each before the one it depends on.
 func (f folder) close() {
+	if f.bridge != nil {
+		f.bridge.Close()
+	}
 	if f.node != nil {
 		f.node.ShareCustomers() // without a network, nothing else does
 		f.node.Close()
@@ -220,7 +226,11 @@ func (h *Host) tryOpen(dir string, unlock Unlocker, allowReadOnly bool) (f folde
 		StagedMost: h.MaxStagedBytes, PhotosMost: h.MaxPhotoBytes, Unlisted: h.Unlisted, Reading: h.Observer.Replaying,
 	}
 	rand.Read(cfg.Seed[:]) // never fails
-	f.node, err = openNode(cfg)
+	if f.node, err = openNode(cfg); err == nil {
+		f.bridge = bridge.New(bridge.Config{
+			Node: f.node, Dir: f.home.AutomergeDir(), Engine: h.Engine, Now: h.Now, Log: h.Log,
+		})
+	}
 	return f, err
 }
 

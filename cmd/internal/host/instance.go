@@ -90,7 +90,7 @@ func (h *Host) start(
 			stop()
 		},
 	}
-	i.handler = api.New(f.node, words.English, process)
+	i.handler = f.bridge.Handler(api.New(f.node, words.English, process))
 	i.ui.Attach(f.node, process)
 	listener, err := api.Listen(keys.Socket(dir))
 	if err != nil {

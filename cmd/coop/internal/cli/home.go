@@ -27,7 +27,7 @@ func (t *Terminal) Host() *host.Host {
 		MaxStagedBytes: t.StagingMiB << 20, MaxPhotoBytes: t.PhotosMiB << 20, Unlisted: t.Unlisted,
 	}
 	if self, err := os.Executable(); err == nil { // otherwise documents are neither cross-checked nor exported
-		h.Automerge = oracle.Run(self, AutomergeCommand)
+		h.Automerge, h.Engine = oracle.Run(self, AutomergeCommand), oracle.Run(self, AutomergeCommand, EngineCommand)
 	}
 	return h
 }
@@ -136,9 +136,12 @@ func (t *Terminal) OpenKeys(ctx context.Context, dir string) (*keys.Home, error)
 	return host.OpenKeys(ctx, dir, t.Unlocker)
 }
 
-// AutomergeCommand is the hidden command with which a node runs Automerge in a child process, so that a crash there
+// AutomergeCommand is the command with which a node runs Automerge in a child process, so that a crash there
 // does not stop the node.
 const AutomergeCommand = "automerge"
+
+// EngineCommand is its hidden subcommand for the child process of the bridge.
+const EngineCommand = "engine"
 
 // SelectCoop applies --coop: it selects the data folder that has the given name in
 // "coop home list". An empty name changes nothing.

@@ -22,8 +22,8 @@ func addCommands(t *cli.Terminal, root *cobra.Command) {
 	root.AddCommand(
 		foundCmd(t), joinCmd(t), upCmd(t), downCmd(t), openCmd(t), upgradeCmd(t),
 		deviceCmd(t), phraseCmd(t), keysCmd(t), tellersCmd(t),
-		statusCmd(t), notificationsCmd(t), clockCmd(t), logCmd(t), troubleCmd(t), doctorCmd(t), automergeCmd(),
-		peersCmd(t), syncCmd(t), bundleCmd(t), exportCmd(t), verifyCmd(t), pastCmd(t), backupCmd(t),
+		statusCmd(t), notificationsCmd(t), clockCmd(t), logCmd(t), troubleCmd(t), doctorCmd(t), automergeCmd(t),
+		peersCmd(t), syncCmd(t), bundleCmd(t), exportCmd(t), importCmd(t), verifyCmd(t), pastCmd(t), backupCmd(t),
 		homeCmd(t), serviceCmd(t), menuCmd(t),
 	)
 	addPhoneCommands(t, root)

@@ -7,7 +7,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/oracle"
 	"coop/ui/api"
 )
 
@@ -55,14 +54,6 @@ func printChecks(t *cli.Terminal, out api.DoctorA) {
 		if c.Says.Hint != "" {
 			t.Note("  next: %s", c.Says.Hint)
 		}
-	}
-}
-
-func automergeCmd() *cobra.Command {
-	return &cobra.Command{
-		Use: cli.AutomergeCommand, Short: "Run the consistency check (for internal use)", Hidden: true,
-		Args: cli.Args(cobra.NoArgs),
-		RunE: func(*cobra.Command, []string) error { return oracle.Main() },
 	}
 }
 

@@ -28,13 +28,7 @@ ID identifies a listing, a draft or a proposal. Use the word "ledger" as the ID 
 all confirmed accounts and payments; that file is identical on all synced devices.
 
 ` + cli.NewFileHelp,
-		RunE: func(c *cobra.Command, a []string) error {
-			d, err := cli.CallRoute(t, c.Context(), api.DocumentR, api.IDQ{ID: a[0]})
-			if err != nil {
-				return err
-			}
-			return t.Export(a[1], d.Automerge)
-		},
+		RunE: func(c *cobra.Command, a []string) error { return exportDocument(t, c.Context(), a[0], a[1]) },
 	}, &cobra.Command{
 		Use: "listings FILE", Short: "Export your listings as a CSV file", Args: cli.Args(cobra.ExactArgs(1)),
 		Long: `Exports your listings, including closed ones. Edit the file in a spreadsheet, then apply

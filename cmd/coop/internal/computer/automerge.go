@@ -1,0 +1,149 @@
+package computer
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/coop/internal/cli"
+	"coop/cmd/internal/bridge"
+	"coop/cmd/internal/bridge/engine"
+	"coop/crdt/document"
+	"coop/crdt/reason"
+	"coop/node/files"
+	"coop/node/oracle"
+	"coop/ui/api"
+)
+
+func automergeCmd(t *cli.Terminal) *cobra.Command {
+	c := &cobra.Command{Use: cli.AutomergeCommand, Short: "Share documents with Automerge apps"}
+	c.AddCommand(&cobra.Command{
+		Use: "serve", Short: "Let Automerge apps on this computer read and edit documents",
+		Args: cli.Args(cobra.NoArgs),
+		Long: `Prints a WebSocket address for automerge-repo and the URL of an index document, then runs
+until Ctrl-C. An app with that address can read listings, drafts, proposals and payments,
+and edit drafts and your listings in your name. Coop must be running.`,
+		RunE: func(c *cobra.Command, _ []string) error { return serveAutomerge(t, c.Context()) },
+	}, &cobra.Command{
+		Use: cli.EngineCommand, Short: "Run Automerge for the bridge (for internal use)", Hidden: true,
+		Args: cli.Args(cobra.NoArgs),
+		RunE: func(*cobra.Command, []string) error { return engine.Main() },
+	})
+	cli.RejectUnknownSubcommands(c, func(c *cobra.Command) error {
+		if isPipe(t.In) { // a node's consistency check; one that has run since before an update starts it this way too
+			return oracle.Main()
+		}
+		return c.Help()
+	})
+	return c
+}
+
+func isPipe(in io.Reader) bool {
+	f, _ := in.(*os.File)
+	info, err := f.Stat()
+	return err == nil && info.Mode().Type() == fs.ModeNamedPipe
+}
+
+func serveAutomerge(t *cli.Terminal, ctx context.Context) error {
+	if !document.HasAutomerge {
+		return reason.New("automerge/none")
+	}
+	if !t.IsRunning() {
+		return cli.ErrNotRunning()
+	}
+	err := t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
+		return api.Follow(ctx, c, bridge.ServeR, api.Nothing{}, func(at bridge.Address) error {
+			return t.PrintResult(at, func() {
+				fmt.Fprintf(t.Out, "%s\n%s\n", at.Socket, at.Index)
+				t.Note("✓ apps with this address can edit in your name. Press Ctrl-C to stop")
+			})
+		})
+	})
+	if ctx.Err() != nil {
+		return nil
+	}
+	return err
+}
+
+func exportDocument(t *cli.Terminal, ctx context.Context, id, path string) error {
+	var d api.DocumentA
+	err := t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
+		if id != "ledger" {
+			d, err = api.Ask(ctx, c, bridge.ExportR, api.IDQ{ID: id})
+		}
+		if id == "ledger" || err != nil && api.AsError(err).Code == "request/route" { // an older node has no bridge
+			d, err = api.Ask(ctx, c, api.DocumentR, api.IDQ{ID: id})
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return t.Export(path, d.Automerge)
+}
+
+func importCmd(t *cli.Terminal) *cobra.Command {
+	c := &cobra.Command{Use: "import", Short: "Import edits from a file"}
+	c.AddCommand(&cobra.Command{
+		Use: "document ID FILE", Short: "Import the edits in an exported Automerge file",
+		Args: cli.Args(cobra.ExactArgs(2)),
+		Long: `Saves the edits that another program made to a file from "coop export document", and keeps
+what members have changed since. FILE is then replaced by a fresh export. Importing the
+same edits again changes nothing. Use - for standard input.`,
+		RunE: func(c *cobra.Command, a []string) error { return importDocument(t, c.Context(), a[0], a[1]) },
+	})
+	return c
+}
+
+func importDocument(t *cli.Terminal, ctx context.Context, id, path string) error {
+	file, err := t.ReadInput(path, bridge.MaxInputBytes)
+	if err != nil {
+		return err
+	}
+	var out bridge.Imported
+	err = t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
+		out, err = api.Send(ctx, c, bridge.ImportR, api.IDQ{ID: id}, bytes.NewReader(file))
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	if err := writeBack(path, out.File); err != nil {
+		t.Note("! the edits were imported, but %s was not updated: %v", path, err)
+	}
+	out.File = nil
+	return t.PrintResult(out, func() {
+		if len(out.IDs) == 0 {
+			t.Note("✓ the file has no new edits")
+		} else {
+			t.Note("✓ edits imported")
+		}
+		if out.Conflicts {
+			t.Note("! the document has conflicting edits. Open it in Coop and choose one wording")
+		}
+	})
+}
+
+// writeBack replaces the content of a regular file, and keeps its permissions and the links to it.
+func writeBack(path string, content []byte) error {
+	if path == "-" {
+		return nil
+	}
+	info, err := os.Stat(path)
+	if err != nil || !info.Mode().IsRegular() {
+		return err
+	}
+	if path, err = filepath.EvalSymlinks(path); err != nil {
+		return err
+	}
+	return files.Replace(path, info.Mode().Perm(), func(to io.Writer) error {
+		_, err := to.Write(content)
+		return err
+	})
+}
