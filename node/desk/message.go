@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -23,11 +24,15 @@ const maxMessageTasks = 20
 type Message struct {
 	ID, From, To, About record.ID
 
-	With record.ID // whose conversation it is in: the recipient of the user's own message, and otherwise its author
+	// With says whose conversation it is in: the recipient of the user's own message, and otherwise its author. A
+	// helper's reply is in the same conversation as the message that it answers.
+	With record.ID
 	Time time.Time // by the author's clock
 
-	place   int  // its position in this node's order of arrival, from 1
-	settled bool // whether it is the user's, was answered, is no news, or is older than this device
+	place   int       // its position in this node's order of arrival, from 1
+	settled bool      // whether it is the user's, was answered, is no news, or is older than this device
+	onSlip  bool      // whether it is the note that came with a slip
+	sentFor record.ID // see [Desk.sentFor]
 }
 
 // ReadMark says how far the user has read one conversation on this device.
@@ -94,16 +99,13 @@ func (d *Desk) findMessages(accounts []record.ID) (refs []history.Ref) {
 	return refs
 }
 
-// isNews is false for a message that the user reads only through a role, and for the note that came with a slip.
-func (d *Desk) isNews(t sealed.Text, ref history.Ref) bool {
-	if len(t.Header.Roles) > 0 && !slices.Contains(t.Header.Roots, d.Me.Root) {
-		return false
-	}
+// isSlipNote reports whether a message is the note that came with a slip.
+func (d *Desk) isSlipNote(t sealed.Text, ref history.Ref) bool {
 	h := d.Coop.History()
 	p, _ := d.State.Ledger.Payments.Get(t.Header.About)
 	slip, held := h.Find(p.ID)
-	return !held || d.State.Ledger.StatedDay(p) == 0 || h.At(slip).Device != t.Device ||
-		h.At(slip).Depth+1 != h.At(ref).Depth
+	return held && d.State.Ledger.StatedDay(p) != 0 && h.At(slip).Device == t.Device &&
+		h.At(slip).Depth+1 == h.At(ref).Depth
 }
 
 // scanMessages arranges the result of [Desk.findMessages].
@@ -113,6 +115,7 @@ func (d *Desk) scanMessages(accounts []record.ID) *inbox {
 	slices.SortStableFunc(refs, func(a, b history.Ref) int { return int(h.At(b).Depth) - int(h.At(a).Depth) })
 	came, _ := h.IntroducedBy(d.Device)
 	replies := map[record.ID]history.Ref{} // the user's latest in each conversation, apart from notes
+	helped := d.pastHelpers(refs)
 	for _, ref := range refs {
 		t, _ := d.State.Sealed.Get(h.ID(ref))
 		from, known := d.State.People.Persons.Get(t.Owner)
@@ -121,13 +124,16 @@ func (d *Desk) scanMessages(accounts []record.ID) *inbox {
 			continue
 		}
 		m := &Message{ID: t.ID, From: from, To: to.ID, About: t.Header.About, With: from,
-			Time: time.UnixMilli(t.Created), place: int(ref) + 1}
-		if from == d.Me.ID {
+			Time: time.UnixMilli(t.Created), place: int(ref) + 1, onSlip: d.isSlipNote(t, ref)}
+		m.sentFor = d.sentFor(m, t, helped)
+		ours := from == d.Me.ID || to.ID != d.Me.ID && (m.sentFor == d.Me.ID || slices.Contains(accounts, m.sentFor))
+		if m.With = cmp.Or(m.sentFor, from); ours {
 			if m.With = to.ID; replies[to.ID] == 0 && m.About == (record.ID{}) {
 				replies[to.ID] = ref
 			}
 		}
-		m.settled = from == d.Me.ID || h.InPast(ref, came) || h.InPast(ref, replies[from]) || !d.isNews(t, ref)
+		onlyByRole := len(t.Header.Roles) > 0 && !slices.Contains(t.Header.Roots, d.Me.Root)
+		m.settled = ours || h.InPast(ref, came) || h.InPast(ref, replies[m.With]) || onlyByRole || m.onSlip
 		if len(in.with[m.With]) == 0 {
 			in.people = append(in.people, m.With)
 		}
@@ -196,6 +202,8 @@ func (d *Desk) MessageReaders(to record.ID, parties []record.ID) ([]record.ID, e
 		for _, party := range parties {
 			readers = append(append(readers, party), d.State.HelpersOf(party)...)
 		}
+	} else if account := d.repliesFor(to); account != (record.ID{}) {
+		readers = append(readers, d.State.HelpersOf(account)...)
 	}
 	readers = slices.DeleteFunc(readers, func(id record.ID) bool { return id == me || cannotRead(id) })
 	return record.SortIDs(readers), nil
@@ -205,6 +213,9 @@ func (d *Desk) MessageReaders(to record.ID, parties []record.ID) ([]record.ID, e
 func (d *Desk) MessageRoles(to record.ID, parties []record.ID) (roles []sealed.Role) {
 	if !slices.Contains(parties, to) || !d.actsForAny(d.Own().Me.ID, parties) {
 		parties = []record.ID{to}
+		if account := d.repliesFor(to); account != (record.ID{}) {
+			parties = append(parties, account)
+		}
 	}
 	for _, party := range parties {
 		if d.State.People.WithoutDevice(party) {

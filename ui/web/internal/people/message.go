@@ -33,6 +33,9 @@ func listConversations(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		d.Found, err = api.MessagesR.Answer(v, api.MessagesQ{Search: d.Search, Page: page})
 	} else {
 		d.ConversationsA, err = api.ConversationsR.Answer(v, api.Nothing{})
+		d.Conversations = slices.DeleteFunc(d.Conversations, func(c api.Conversation) bool {
+			return !v.HasConversation(c.With.ID)
+		})
 	}
 	return kit.Page{Template: "messages", Title: "Messages", Data: d, Style: "messages", Live: "conversations"}, err
 }
