@@ -44,9 +44,11 @@ func (d *Desk) SeatRoles() (roles []string) {
 // CanDecide reports whether enough members of b can vote for it to decide anything.
 func (d *Desk) CanDecide(b member.Board) bool { return d.hasMajority(b, d.State.People.Voters()) }
 
-// CanMeet is like [Desk.CanDecide] for a meeting, where members without a device vote too.
+// CanMeet is like [Desk.CanDecide] for a meeting, where members without a device vote too. A board that has just been
+// elected can meet to fill its posts.
 func (d *Desk) CanMeet(b member.Board) bool {
-	return d.CanDecide(b) || d.hasMajority(b, d.State.People.RoomVoters())
+	incoming, _ := d.State.Proposals.IncomingDirectors(d.State.People, b.Name)
+	return d.CanDecide(b) || d.hasMajority(b, d.State.People.RoomVoters()) || len(incoming) >= b.Majority()
 }
 
 func (d *Desk) hasMajority(b member.Board, voters []record.ID) bool {

@@ -145,10 +145,11 @@ func (d *Desk) signingTasks() TaskList {
 	return list
 }
 
-// isInvited reports whether m is a meeting of all members, or of a board on which the user sits.
+// isInvited reports whether m is a meeting of all members, or of a board on which the user sits or soon will.
 func (d *Desk) isInvited(m meeting.Meeting) bool {
 	board, err := d.State.People.Board(d.State.Proposals.BoardOfMeeting(m.ID))
-	return err != nil || d.Me.SitsOn(board) || m.Signs(d.Me.ID)
+	incoming, _ := d.State.Proposals.IncomingDirectors(d.State.People, board.Name)
+	return err != nil || d.Me.SitsOn(board) || m.Signs(d.Me.ID) || slices.Contains(incoming, d.Me.ID)
 }
 
 func (d *Desk) announceMeeting(m meeting.Meeting) *reason.Reason {

@@ -217,7 +217,9 @@ func roomTarget(r *record.Record) (id record.ID, what *reason.Reason) {
 		b, _ := decodeFields[proposal.WitnessBody](r)
 		return b.Poll, reason.New("record/room-witness", b.Poll)
 	case proposal.KindNotice:
-		if b, _ := decodeFields[proposal.NoticeBody](r); len(b.Polls) > 0 {
+		if b, _ := decodeFields[proposal.NoticeBody](r); len(b.Polls) > 0 && b.Notice == (record.ID{}) {
+			return b.Polls[0], reason.New("record/board-ballots", b.Polls[0])
+		} else if len(b.Polls) > 0 {
 			return b.Notice, reason.New("record/room-notice", b.Polls)
 		} else if len(b.Lapsed) > 0 {
 			return b.Lapsed[0], reason.New("record/room-lapse", b.Lapsed)

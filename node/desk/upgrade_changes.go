@@ -30,6 +30,7 @@ var upgradeSummaries = []struct {
 	{member.KeptYears, reason.New("adopt/kept-years")},
 	{member.LastingReplacements, reason.New("adopt/lasting-replacements")},
 	{member.DeclaredResults, reason.New("adopt/declared-results")},
+	{member.SettledBoards, reason.New("adopt/settled-boards")},
 	{member.SealedTexts, reason.New("adopt/sealed-texts")},
 	{member.DatedPayments, reason.New("adopt/dated-payments")},
 	{member.KeptBylaws, reason.New("adopt/kept-bylaws")},

@@ -74,6 +74,9 @@ func (s *PlannedSlip) chooseBudget(d *desk.Desk, acts *coop.Acts) error {
 			continue
 		}
 		fit, enough, payee := noteFit(s.Note, d.BudgetPurpose(key)), min(b.Next(), s.Amount), int64(0)
+		if fit == noteUnrelated && acts.Proposals.CheckPayee(acts.People, acts.Ledger, key, s.To) != nil {
+			continue
+		}
 		if named := b.Line.Payee == s.To; named == (fit != noteUnrelated) {
 			payee = 1
 		}

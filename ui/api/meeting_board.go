@@ -35,7 +35,10 @@ func (i itemView) fillDirectorVotes(out *AgendaItem) {
 // board could not sign.
 func (i itemView) signatureWarnings() (all []*reason.Reason) {
 	people := i.State.People
-	if i.poll.BoardItem(i.p) && i.poll.Declared.ChairCasts && len(i.p.Effects) > 1 && !i.item.Concluded() {
+	needsSignatures := slices.ContainsFunc(i.p.Effects, func(e proposal.Effect) bool {
+		return e.Kind != proposal.EffectByBoard && e.Kind != proposal.EffectTask
+	})
+	if i.poll.BoardItem(i.p) && i.poll.Declared.ChairCasts && needsSignatures && !i.item.Concluded() {
 		signers := proposal.Electorate(people, i.p.Effects)
 		all = append(all, reason.New("room/casting-signers", i.poll.Procedure.Bar.Least, signers))
 	}

@@ -68,10 +68,17 @@ func getBallotPaper(v *View, q IDQ) (out PaperForm, err error) {
 	for _, e := range shown.Effects {
 		out.Lines = append(out.Lines, words.Capitalize(e.Does.Text))
 	}
-	for _, line := range ballotInstructions(poll.Type, shown.Poll) {
+	instructions := ballotInstructions(poll.Type, shown.Poll)
+	out.Boxes = ballotBoxes(v, shown)
+	if first := v.currentCount(p).First; poll.Procedure.InRoom && poll.Type != tally.TypeElect && len(first.Tied) > 0 {
+		seats := max(1, poll.Seats) - len(first.Winners)
+		instructions = append([]*reason.Reason{reason.New("paper/second-round")},
+			ballotInstructions(tally.TypeApprove, &Poll{Seats: seats, Top: seats})...)
+		out.Boxes = convertAll(slices.Sorted(slices.Values(first.Tied)), shown.boxLabel)
+	}
+	for _, line := range instructions {
 		out.Lines = append(out.Lines, v.label(line))
 	}
-	out.Boxes = ballotBoxes(v, shown)
 	return out.withText(), nil
 }
 
@@ -101,15 +108,20 @@ func ballotBoxes(v *View, p Proposal) (labels []string) {
 	if p.Type == string(tally.TypeSimple) {
 		slices.Reverse(labels[:2]) // yes before no
 	}
-	for i, o := range p.Poll.Options {
+	for i := range p.Poll.Options {
 		if !p.Result.Options[i].Withdrawn {
-			labels = append(labels, fmt.Sprintf("%d. %s", o.Number, o.Label))
+			labels = append(labels, p.boxLabel(i))
 		}
 	}
 	if p.Poll.Opposable {
 		labels = append(labels, v.label(reason.New("paper/none")))
 	}
 	return labels
+}
+
+func (p Proposal) boxLabel(option int) string {
+	o := p.Poll.Options[option]
+	return fmt.Sprintf("%d. %s", o.Number, o.Label)
 }
 
 func getProxyForm(v *View, q IDQ) (out PaperForm, err error) {

@@ -17,8 +17,11 @@ func (i itemView) fillWarnings(out *AgendaItem) {
 		return
 	}
 	countable := s.CheckCountable(i.State.People, i.p) == nil
+	if i.poll.BoardItem(i.p) && !i.poll.Board.Applies && !i.item.Concluded() {
+		out.Cautions = []*Said{i.localize(reason.New("caution/board-tellers"))}
+	}
 	if !i.poll.Declared.Applies {
-		out.Cautions = appendEach(nil, i.olderRuleCautions(out, countable), i.localize)
+		out.Cautions = appendEach(out.Cautions, i.olderRuleCautions(out, countable), i.localize)
 		return
 	}
 	floor := i.FloorText(&i.State.Acts, i.p)

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/internal/edition"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -76,7 +77,8 @@ type deciderChoice struct {
 	Boards []api.Board
 	Preset string // the name of the board that the link to the form selects, or ""
 
-	UsesPower bool // whether the proposal has an effect, which the directors must sign
+	UsesPower  bool // whether the proposal has an effect, which the directors must sign
+	NeedsPayee bool // whether it is a budget, and the rules do not let a board leave its payee open
 
 	Admission *boardAdmission // set if the link asks a board to admit members
 }
@@ -92,6 +94,7 @@ func newDeciderChoice(v *api.View, query url.Values) (c deciderChoice) {
 	preset := cmp.Or(query.Get("board"), v.State.Proposals.BoardOfMeeting(meeting))
 	kind := query.Get("what")
 	c.UsesPower = kind != pollKind
+	c.NeedsPayee = kind == proposal.EffectBudget && !edition.Of(v.State.People).Decisions.BoardPurchases
 	if kind == proposal.EffectMembers && preset != "" {
 		resolution := url.Values{"what": {pollKind}, "board": {preset}, "meeting": query["meeting"]}
 		needed := v.State.People.Bylaws.Number(member.EndorsementsNeeded)
@@ -99,7 +102,11 @@ func newDeciderChoice(v *api.View, query url.Values) (c deciderChoice) {
 	}
 	for _, b := range v.Boards() { // at its meeting, directors without a device vote too
 		if (!c.UsesPower || slices.Contains(b.Powers, kind)) && (v.CanDecide(b) || b.Name == preset) {
-			if c.Boards = append(c.Boards, v.Board(b)); b.Name == preset {
+			shown := v.Board(b)
+			if kind == proposal.EffectTask && v.State.Proposals.Meetings.Has(meeting) { // it needs no signatures there
+				shown.Warning = nil
+			}
+			if c.Boards = append(c.Boards, shown); b.Name == preset {
 				c.Preset = b.Name
 			}
 		}

@@ -62,3 +62,16 @@ func TestSearchFindsSignedMinutes(t *testing.T) {
 	}
 	check("champagne", "!"+found)
 }
+
+func TestSecondRoundsPaperOffersOnlyThoseWhoTied(t *testing.T) {
+	t.Parallel()
+	c := newRoomCoop(t)
+	id := c.do(c.ana, wish.OpenProposal{
+		Title: "Paint", Type: "approve", Meeting: c.meeting, Seats: 2,
+		Options: []wish.PollOption{{Text: "Red"}, {Text: "Green"}, {Text: "Blue"}, {Text: "Pink"}},
+	})
+	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Chi", "Dee"}})
+	c.both(wish.SignCount{Proposal: id, Totals: []string{"Red=4", "Green=3", "Blue=1", "Pink=3"}, Voters: 4})
+	webtest.CheckPageTexts(t, c.people[0], "/items/"+id+"/ballot-papers",
+		"Second round Mark one box. 2. Green 4. Pink", "!Red", "!Blue")
+}

@@ -1,0 +1,90 @@
+package decide_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"coop/crdt/member"
+	"coop/internal/tier"
+	"coop/node/nodetest"
+	"coop/node/start"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+// callBoard has Ana begin a meeting of the board, with Bo as its secretary.
+func (c roomCoop) callBoard() (meeting string) {
+	begun := c.ana.Now().Local().Add(-time.Hour)
+	page := c.people[0].Post("/meetings/new", "title", "Monthly", "board", "Board", "day", begun.Format(time.DateOnly),
+		"start", begun.Format("15:04"), "agenda", "1. Posts", "chair", "Ana", "secretary", "Bo")
+	return strings.TrimPrefix(webtest.PagePath(page), "/meetings/")
+}
+
+func (c roomCoop) proposeBo(meeting, role string) string {
+	return c.do(c.ana, wish.OpenProposal{
+		Title: "Our " + role, Role: role, Meeting: meeting, Options: []wish.PollOption{{Person: "Bo"}},
+	})
+}
+
+func (c roomCoop) chooseBo(item string) {
+	votes := []wish.DirectorVote{{Director: "Ana", Choices: []string{"Bo"}}, {Director: "Bo", Choices: []string{"Bo"}}}
+	c.both(wish.ConcludeItem{Proposal: item, Room: &wish.BoardVotes{Votes: votes}})
+}
+
+func TestBoardsAreWarnedOnlyUnderOlderRules(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	for rules, not := range map[int64]string{5: "", member.Rules: "!"} {
+		street := nodetest.NewStreet()
+		ana := nodetest.FoundWith(t, street, start.FoundAs{Name: "Mill", As: "Ana", Units: []string{"euro:2"}, Rules: rules})
+		bo := nodetest.Join(t, street, ana.Code(0), "Bo")
+		street.Meet(ana, bo)
+		bo.Await("joined", nodetest.Joined)
+		nodetest.Decide([]string{"board:Board,3,24,all,500 euro,5000"}, ana)
+		nodetest.Decide([]string{"members:Bo", "office:Ana,board", "office:Bo,board"}, ana)
+		a, c := webtest.OpenAsMember(t, ana), roomCoop{ana: ana, bo: bo}
+		c.houses, c.people = []*nodetest.House{ana, bo}, []*webtest.User{a}
+		webtest.CheckPageTexts(t, a, "/decisions/new?what=budget&board=Board", not+"must be a named person")
+
+		charter := c.do(ana, wish.OpenProposal{Title: "Finance", Effects: []string{"board:Finance,1,24,budget,9 euro,9"}})
+		webtest.CheckPageTexts(t, a, "/decisions/"+charter, not+"a board can give the role")
+		meeting := c.callBoard()
+		post := c.proposeBo(meeting, "finance")
+		webtest.CheckPageTexts(t, a, "/decisions/"+post, not+"the winners get seats")
+		webtest.CheckPageTexts(t, a, "/items/"+post+"/end", not+"can change the result")
+		c.chooseBo(post)
+		webtest.CheckPageTexts(t, a, "/decisions/"+charter, not+"would get a seat without")
+		if rules == 5 {
+			nodetest.Decide([]string{"office:Ana,finance"}, ana, bo)
+			webtest.CheckPageTexts(t, a, "/decisions/"+c.proposeBo(meeting, "finance"), "they should decide who has it")
+		}
+	}
+}
+
+func TestFirstBoardChoosesItsChairOnTheEvening(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	c := roomCoop{pollCoop: newEuroCoop(t, "Bo", "Chi", "Dee")}
+	c.ana, c.bo = c.houses[0], c.houses[1]
+	nodetest.Decide([]string{"board:Board,2,24,all,500 euro,5000", "office:Chi,scrutineer", "office:Dee,scrutineer"},
+		c.houses...)
+	annual := webtest.BeginMeeting(c.ana)
+	election := c.do(c.ana, wish.OpenProposal{
+		Title: "Directors", Role: "board", Meeting: annual, Options: []wish.PollOption{{Person: "Ana"}, {Person: "Bo"}},
+	})
+	webtest.CheckPageTexts(t, c.people[0], "/meetings/new", "!Who meets?")
+	for _, w := range []wish.Wish{
+		wish.SignAttendance{Meeting: annual, Present: []string{"Ana", "Bo", "Chi", "Dee"}},
+		wish.SignCount{Proposal: election, Papers: "1 2\n1 2\n2 1\n2 1"},
+	} {
+		c.do(c.houses[2], w)
+		c.do(c.houses[3], w)
+	}
+	webtest.CheckPageTexts(t, c.people[0], "/meetings/new", "Who meets?")
+	post := c.proposeBo(c.callBoard(), "chair")
+	webtest.CheckPageTexts(t, c.people[0], "/items/"+post+"/end", "Votes in the room")
+	if c.chooseBo(post); !c.bo.See().Me.Holds("chair") || c.bo.See().Me.Holds("board") {
+		t.Errorf("Bo has the roles %v, want only the post", c.bo.See().Me.Offices)
+	}
+}
