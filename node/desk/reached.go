@@ -135,9 +135,6 @@ const maxKept = 99
 // Kept returns the records that the user signed on this device and that no other device is known to hold, latest
 // first. Its cost is linear in the co-op's devices.
 func (d *Desk) Kept() (ids []record.ID) {
-	if d.Sample {
-		return nil
-	}
 	h := d.Coop.History()
 	tips := h.TipsOf(d.Device)
 	if len(tips) != 1 {

@@ -197,7 +197,7 @@ func TestVillagesShareOneSessionAndOutliveItsCarrier(t *testing.T) {
 	if _, carried := viewer.peers(); carried != len(r.ridge) {
 		t.Errorf("%s reaches %d computers through carriers, want the whole ridge", viewer.name, carried)
 	}
-	if strings.Count(viewer.browser()("/sync"), "Reachable through others") != len(r.ridge)+1 { // and the teller
+	if strings.Count(viewer.browser()("/sync"), "Reachable through others") != len(r.ridge) {
 		t.Error("the sync page does not list the ridge")
 	}
 	viewer.do("sync", author.name)

@@ -70,7 +70,7 @@ func printPeers(t *cli.Terminal, out api.PeersA) {
 		if b.Lacks == desk.LacksMost {
 			missing += "+"
 		}
-		t.Note("  %s/%s: changes not yet synced: %s; last seen: %s", cli.NameOf(&b.Member), cli.Line(b.Device),
+		t.Note("  %s/%s: changes it may lack: %s; last seen: %s", cli.NameOf(&b.Member), cli.Line(b.Device),
 			missing, seen)
 	}
 	for _, a := range out.Addrs {

@@ -2,6 +2,7 @@ package computer
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -89,7 +90,7 @@ func printStatus(t *cli.Terminal, s api.Status) {
 	})
 	printStatusNotices(t, s)
 	printStatusDetails(t, s)
-	printChecklist(t, s.Checklist, s.Setup)
+	printChecklist(t, s.FirstSteps(), s.Setup)
 }
 
 // printOwnBalances prints the user's balance in each currency, with the confirmed balance if that differs.
@@ -103,7 +104,12 @@ func printOwnBalances(t *cli.Terminal, s api.Status) {
 				t.Sum(b.Minuted, b.Unit)))
 		}
 	}
-	if s.OutOfReach != nil && len(s.Balances) > 0 {
+	switch {
+	case s.OutOfReach == nil || len(s.Balances) == 0:
+	case slices.ContainsFunc(s.Peers, func(p api.Peer) bool { return p.Live }):
+		t.PrintFields("offline", t.Tr("%s. A payment above the offline limit first tries to reach them through others",
+			cli.FormatMessage(s.OutOfReach)))
+	default:
 		t.PrintFields("offline",
 			t.Tr("the offline limit applies to your payments (%s)", cli.FormatMessage(s.OutOfReach)))
 	}
@@ -115,7 +121,7 @@ func printStatusNotices(t *cli.Terminal, s api.Status) {
 		t.PrintFields("unread", t.Tr(cli.Pluralize(s.News, "%d notification", "%d notifications"),
 			s.News)+"   coop notifications")
 	}
-	t.PrintFields("advice", cli.FormatMessage(s.Advice))
+	t.PrintFields("advice", cli.FormatMessage(s.TellerWarning()))
 	if n := s.Attention; n > 0 {
 		t.PrintFields("problems",
 			t.Tr(cli.Pluralize(n, "%d needs attention", "%d need attention"), n)+"   coop problems")

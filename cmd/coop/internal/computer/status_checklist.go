@@ -18,10 +18,6 @@ var checklistSteps = map[string]struct{ title, why, command string }{
 	desk.StepMembers: {
 		cli.Msg("Make them members"), cli.Msg("Only members can vote."), "coop member propose NAME",
 	},
-	desk.StepTellers: {
-		cli.Msg("Choose three tellers"), cli.Msg("Payments and votes are then confirmed even if one computer is off."),
-		"coop tellers",
-	},
 	desk.StepPhrase: {
 		cli.Msg("Write down your recovery phrase"), cli.Msg("You need it if you lose this computer."),
 		"coop words show; coop words forget",

@@ -17,6 +17,9 @@ func TestEveryStepHasACommand(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, m := range step.FindAllSubmatch(source, -1) {
+			if string(m[1]) == "tellers" { // only in the JSON; see api.Status.FirstSteps
+				continue
+			}
 			if found++; checklistSteps[string(m[1])].command == "" {
 				t.Errorf("the step %q has no command", m[1])
 			}

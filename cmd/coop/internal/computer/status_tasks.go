@@ -37,6 +37,7 @@ var basicTasks = shared.TaskFormats{
 	desk.TaskReversal: {ListAll: "coop tellers reversals", Command: func(api.Status, api.Task) string {
 		return "coop tellers reversals"
 	}},
+	desk.TaskMoreTellers:  {Command: func(_ api.Status, task api.Task) string { return task.What.Hint }},
 	desk.TaskPayAgain:     {Command: repeatPaymentCommand("pay")},
 	desk.TaskRequestAgain: {Command: repeatPaymentCommand("request")},
 	desk.TaskRedo:         {Command: func(api.Status, api.Task) string { return "coop problems" }},
@@ -68,6 +69,9 @@ func repeatPaymentCommand(verb string) func(api.Status, api.Task) string {
 // removeDeviceCommand returns the command that removes a task's device. If that device is a teller, the command
 // moves the role to this computer.
 func removeDeviceCommand(s api.Status, task api.Task) string {
+	if task.Device.Teller && s.Handover != nil {
+		return s.Handover.Text
+	}
 	command := "coop device remove " + task.Device.Key.Short()
 	if task.Device.Teller {
 		command += " --seat-to " + s.Device.Short()

@@ -34,7 +34,9 @@ var settingsSubject = kit.Subject{
 		}},
 		{Path: "/wait", Show: showWaiting},
 		{Path: "/remove", Show: showRemoveCoop, Actions: kit.Actions{"": removeCoop}},
-		{Path: "/sync", Show: showSync, Actions: kit.Actions{"": syncNow, "relay": switchRelay}},
+		{Path: "/sync", Show: showSync, Actions: kit.Actions{
+			"": syncNow, "relay": switchRelay, "tellers": proposeTellers,
+		}},
 		{Path: kit.ConnectPath, Show: showConnect, Actions: kit.Actions{
 			"": connectByCode, "look": checkCode, "scan": scanCode,
 		}},
@@ -85,6 +87,9 @@ var settingsSubject = kit.Subject{
 				Heading: f.Say("Lost a device?"), MorePath: "/computer/lost", Describe: wordLostDeviceTask,
 			},
 			desk.TaskReplacedDevice: {Heading: f.Say("Lost a device?"), Path: kit.FixedPath("/computer/lost")},
+			desk.TaskMoreTellers: {
+				Heading: f.Say("Tellers"), Action: f.Say("Start the vote"), Path: syncPage{}.MoreTellersPath,
+			},
 			desk.TaskReversal: {
 				Heading: f.Say("Undone confirmations"), Path: kit.FixedPath(reversalsPath), MorePath: reversalsPath,
 			},

@@ -185,7 +185,7 @@ func TestSyncPageFollowsItsPeers(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	others[0].Await("Ana's digest", func(d *desk.Desk) bool { return len(d.Peers) > 0 && d.Peers[0].Equal })
 	b := webtest.OpenAsMember(t, others[0])
-	webtest.WantText(t, b.Get("/sync"), "Up to date", "Ana", "In sync", "None of your changes are waiting to sync.")
+	webtest.WantText(t, b.Get("/sync"), "Your changes have reached Ana", "Has everything", "They can be confirmed now.")
 	webtest.WantText(t, b.Post("/sync"), "Sync started")
 	others[0].Does(wish.AddListing{Listing: webtest.ListingCalled("Bread")})
 	others[0].Await("that Ana has the bread", func(d *desk.Desk) bool { return d.Peers[0].Equal })
@@ -194,10 +194,11 @@ func TestSyncPageFollowsItsPeers(t *testing.T) {
 	others[0].Reopen()
 	b = webtest.OpenAsMember(t, others[0])
 	others[0].Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "hour"})
+	others[0].Sleep(3 * time.Minute)
 	page := b.Get("/sync")
-	webtest.WantText(t, page, "No one reachable", "1 change is saved only on this computer", "1 h to Ana",
-		"Tellers are the members whose computers confirm", "1 item is waiting for confirmation")
-	webtest.WantNoText(t, page, "coop ", "minutes", "Bread")
+	webtest.WantText(t, page, "No one reachable", "May lack 1 change", "1 h to Ana",
+		"They stay pending", "1 item is waiting for confirmation")
+	webtest.WantNoText(t, page, "coop ", "minutes", "Bread", "new co-op")
 	webtest.WantNoText(t, b.Post("/sync"), "Sync started")
 	street.Meet(ana, others[0])
 	nodetest.AwaitSame(ana, others[0])
@@ -223,6 +224,9 @@ func TestSyncIndicatorShowsTheMostUrgentStatus(t *testing.T) {
 		{"No one reachable since", 0, api.Status{Alone: &since, Peers: []api.Peer{{Equal: true}}}},
 		{"No one reachable 2 changes are waiting to sync", 0, api.Status{Alone: &since, Kept: 2}},
 		{"Connecting…", 0, api.Status{Alone: &since, Kept: 2, Connecting: []api.Connecting{{}}}},
+		{"Saved on this computer", 0, api.Status{Solitary: true, Kept: 2}},
+		{"Up to date Just arrived: 1 message, 2 other changes", 0,
+			api.Status{Peers: busy.Peers[:1], Arrived: api.Arrived{Messages: 1, All: 3}}},
 		{"Syncing 3 changes left", 0, busy},
 		{"Waiting to sync 2 changes", 0, api.Status{Kept: 2, Peers: []api.Peer{peer(true, 0)}}},
 		{"Syncing ", 0, api.Status{Peers: []api.Peer{peer(false, 0)}}},
@@ -286,7 +290,7 @@ func TestMembersReplaceALostTeller(t *testing.T) {
 	webtest.WantText(t, c.Post("/sync/others", "do", "look", "text", text, "once", "t"), "Review before signing", "Signed by Bo")
 	webtest.WantText(t, c.Post("/sync/others", "do", "sign", "text", text, "once", "t"), "The tellers are now: B Bo")
 	nodetest.AwaitSame(bo, chiara)
-	webtest.WantText(t, b.Get("/sync"), "confirm payments and votes. B Bolaptop This computer")
+	webtest.WantText(t, b.Get("/sync"), "This computer confirms them.")
 }
 
 // TestSyncPageSaysWhoMustUpdate checks that the Sync page reports a peer with an incompatible version, and who must update.
@@ -322,6 +326,7 @@ func TestLinkSelectsTheLostDevice(t *testing.T) {
 func settingsForms(t *testing.T, covered map[string]bool) {
 	a := webtest.NewFormCoop(t, covered)
 	ana := a.House
+	moreTellersForm(t, covered)
 	a.Send("/computer", "rename", "name", "Anna")
 	spare := start.NewWords()
 	a.Send("/words/spare", "", "shown", spare, "spare", spare)
@@ -334,6 +339,28 @@ func settingsForms(t *testing.T, covered map[string]bool) {
 	}
 	a.AwaitAll()
 	webtest.FormTrial{User: webtest.OpenAsMember(t, a.Others[2]), T: t, Covered: covered}.Send("/computer", "leave", "coop", "Willow Street")
+}
+
+// moreTellersForm proposes three tellers with the button that appears after their computers have met on three days.
+func moreTellersForm(t *testing.T, covered map[string]bool) {
+	a := webtest.NewFormCoop(t, covered)
+	all := []*nodetest.House{a.House, a.Others[0], a.Others[1]}
+	webtest.WantNoText(t, a.Get("/sync"), "two must be on")
+	for range 3 {
+		for _, h := range all {
+			a.Street.Part(h)
+			h.Sleep(24 * time.Hour)
+			h.Offers("Pears")
+		}
+		a.Street.Meet(all...)
+		a.House.Await("both", func(d *desk.Desk) bool { return len(d.Peers) == 2 && d.Peers[0].Equal && d.Peers[1].Equal })
+	}
+	webtest.WantText(t, a.Get("/sync"), "two must be on")
+	a.Send("/sync", "tellers")
+	if open := a.House.See().Open(); len(open) != 1 || len(open[0].Effects[0].Keys) != 3 ||
+		slices.Contains(open[0].Effects[0].Keys, a.Others[2].See().Device) {
+		t.Errorf("want one proposal of the three computers that met, got %v", open)
+	}
 }
 
 // syncWord returns the header's sync status, given the number of new problems.

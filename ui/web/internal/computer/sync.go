@@ -5,29 +5,23 @@ import (
 	"net/netip"
 	"slices"
 	"strings"
-	"time"
 
-	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
 
-// syncPage is the data of the Sync page: the peers, the tellers, and what has not synced yet.
+// syncPage is the data of the Sync page: the other people's devices, the tellers, and what has not synced yet.
 type syncPage struct {
 	api.PeersA
 	api.TellersA
-	Silent      []api.Member // people not heard from within silentAfter, longest silent first
-	SilentCount int          // the number of such people, including those that Silent leaves out
-	Relay       bool         // whether this computer acts as a relay
+	Rows      []syncRow
+	MoreRows  int  // the number of devices that Rows leaves out
+	Uncertain bool // whether the tellers may be reachable through others, although nothing shows that
+	Relay     bool // whether this computer acts as a relay
 }
 
-const (
-	silentAfter = 24 * time.Hour
-	maxSyncRows = 12 // limits the lists of silent people and of unsynced changes
-)
-
-// MaxCounted returns the number at which the node stops counting the changes that a device lacks.
-func (syncPage) MaxCounted() int { return desk.LacksMost }
+// maxSyncRows limits the lists of absent devices and of unsynced changes.
+const maxSyncRows = 12
 
 // LatestKept returns the most recent of the user's unsynced changes.
 func (d syncPage) LatestKept() []api.Kept { return d.Kept[:min(len(d.Kept), maxSyncRows)] }
@@ -46,24 +40,9 @@ func showSync(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if d.TellersA, err = api.TellersR.Answer(v, api.Nothing{}); err != nil {
 		return out, err
 	}
-	all, err := api.MembersR.Whole(v, api.MembersQ{})
-	for _, m := range all.Members {
-		if !v.Sample && m.Standing != "awaited" && (m.Heard == nil || v.Now.Sub(*m.Heard) > silentAfter) {
-			d.Silent = append(d.Silent, m)
-		}
-	}
-	slices.SortStableFunc(d.Silent, func(a, b api.Member) int { return heardAt(a).Compare(heardAt(b)) })
-	d.SilentCount = len(d.Silent)
-	d.Silent = d.Silent[:min(len(d.Silent), maxSyncRows)]
-	return kit.Page{Template: "sync", Title: "Sync", Data: d, Live: "word peers minutes kept behind"}, err
-}
-
-// heardAt returns when m was last heard from, or the zero time if never.
-func heardAt(m api.Member) (at time.Time) {
-	if m.Heard != nil {
-		at = *m.Heard
-	}
-	return at
+	d.Rows, d.MoreRows = listSyncRows(v, d.Peers, r.Query("all") != "")
+	d.Uncertain = v.PingDue() && d.Provisional == 0
+	return kit.Page{Template: "sync", Title: "Sync", Data: d, Style: "sync", Live: "word warnings overview"}, nil
 }
 
 // WhereTo returns links to the pages on which the user can follow advice about the tellers.

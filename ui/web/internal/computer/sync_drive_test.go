@@ -103,6 +103,10 @@ func TestPagesExplainDelaysOfADrive(t *testing.T) {
 	bo.Sleep(2 * 24 * time.Hour)
 	webtest.WantText(t, b.Get("/sync"), "once your sync file has reached the tellers")
 	ana.Sleep(8 * 24 * time.Hour)
+	if save(a); len(ana.See().Open()) != 1 {
+		t.Error("the sole teller closed the vote before any drive had come")
+	}
+	ana.Sleep(7 * 24 * time.Hour)
 	uploadSyncFiles(b, http.StatusOK, "", save(a))
 	webtest.WantText(t, b.Get("/decisions/"+poll.String()), "so it was not counted")
 }

@@ -42,10 +42,10 @@ func (f Frame) Sync() syncStatus {
 		return attention("/sync", f.Say("some data on this computer is damaged"))
 	case f.NewProblems > 0:
 		return attention("/trouble", f.SayCount("1 new problem", "{0} new problems", f.NewProblems))
-	case f.Sample:
-		return syncStatus{Icon: "circle-check", Word: f.Say("Up to date"), To: "/sync"}
 	case s.ShutOut != nil:
 		return attention("/sync", f.Say("another computer refused to sync"))
+	case peers.count == 0 && s.Solitary:
+		return syncStatus{Icon: "circle-check", Word: f.Say("Saved on this computer"), To: "/sync"}
 	case peers.count == 0 && len(s.Connecting) > 0:
 		return syncStatus{Icon: "refresh-cw", Word: f.Say("Connecting…"), To: "/sync"}
 	case peers.count == 0 && s.Kept > 0:
@@ -62,10 +62,33 @@ func (f Frame) Sync() syncStatus {
 		return syncStatus{f.DeviceIcon(), f.Say("Waiting to sync"), unsynced, "/sync", false}
 	case peers.inSync == 0 || s.Delayed != nil:
 		return syncing
+	case s.Arrived.All > 0:
+		return syncStatus{"download", f.Say("Up to date"), f.describeArrival(), "/sync", false}
 	}
 	return syncStatus{"circle-check", f.Say("Up to date"),
 		f.SayCount("with 1 computer, {1}", "with {0} computers, {1}", peers.inSync, f.When(peers.heard)), "/sync",
 		false}
+}
+
+// describeArrival says what came after a gap.
+func (f Frame) describeArrival() template.HTML {
+	a := f.Status.Arrived
+	var parts []string
+	add := func(n int, text template.HTML) {
+		if a.All -= n; n > 0 {
+			parts = append(parts, string(text))
+		}
+	}
+	add(a.Messages, f.SayCount("1 message", "{0} messages", a.Messages))
+	add(a.Payments, f.SayCount("1 payment", "{0} payments", a.Payments))
+	add(a.Votes, f.SayCount("1 vote", "{0} votes", a.Votes))
+	add(a.Listings, f.SayCount("1 listing", "{0} listings", a.Listings))
+	add(a.Comments, f.SayCount("1 comment", "{0} comments", a.Comments))
+	if parts == nil {
+		add(a.All, f.SayCount("1 change", "{0} changes", a.All))
+	}
+	add(a.All, f.SayCount("1 other change", "{0} other changes", a.All))
+	return f.Say("Just arrived: {0}", template.HTML(strings.Join(parts, ", ")))
 }
 
 // peerSummary sums up the connected peers.
