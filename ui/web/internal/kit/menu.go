@@ -8,7 +8,7 @@ import (
 
 	"coop/crdt/member"
 	"coop/crdt/menu"
-	"coop/node/desk"
+	"coop/ui/api"
 )
 
 // The tabs. A menu has the name of its tab.
@@ -53,15 +53,15 @@ func (f Frame) Uses(p menu.Part) bool {
 
 // ListWhen names the pages that their menu lists only while a condition holds, and returns s. The conditions run for
 // every page, so they must be cheap.
-func (s *Site) ListWhen(conditions map[string]func(*desk.Desk) bool) *Site {
+func (s *Site) ListWhen(conditions map[string]func(*api.View) bool) *Site {
 	s.listedWhen = conditions
 	return s
 }
 
 // unusedPages returns the paths whose conditions in [Site.ListWhen] do not hold.
-func (s *Site) unusedPages(d *desk.Desk) (paths []string) {
+func (s *Site) unusedPages(v *api.View) (paths []string) {
 	for path, holds := range s.listedWhen {
-		if d.State == nil || !holds(d) {
+		if v.State == nil || !holds(v) {
 			paths = append(paths, path)
 		}
 	}

@@ -67,7 +67,7 @@ func (v *Visit) Show(p Route) {
 			v.Now = d.Now
 			status, _ = api.StatusR.Answer(view, api.StatusQ{})
 			view, status = v.useAccount(p, view, status)
-			v.Tasks, v.unused = status.Tasks, v.Server.Site.unusedPages(view.Desk)
+			v.Tasks, v.unused = status.Tasks, v.Server.Site.unusedPages(view)
 			if !v.Server.Site.mayOpen(status, p.Path) {
 				out.Redirect = "/wait"
 				return
