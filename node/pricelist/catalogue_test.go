@@ -199,6 +199,7 @@ func TestARemarkDoesNotBlockTheFile(t *testing.T) {
 func TestAnUnreadCountIsPointedOut(t *testing.T) {
 	supplier{}.expect(t, map[string]string{
 		"name,aantal,price\nTea,6,1.00":      "Tea 1× 100+0 0%; supplier/unread-count(aantal)",
+		"name,Qty,price\nTea,,1.00":          "Tea 1× 100+0 0%",
 		"name,Qty,price\nTea,6,1.00":         "Tea 1× 100+0 0%; supplier/unread-count(Qty)",
 		"name,Qty,case,price\nTea,90,6,1.00": "Tea 6× 100+0 0%",
 	})

@@ -141,14 +141,14 @@ func (r *rowReader) noteUnreadAmounts() {
 }
 
 // noteUnreadCount points out a column such as "Quantity" in a file without cases. It may hold their size, but just as
-// well the supplier's stock.
+// well the supplier's stock. An empty one is for ordering on paper.
 func (r *rowReader) noteUnreadCount() {
 	if r.hasCases || r.size.text != "" {
 		return
 	}
 	for _, c := range r.Columns {
 		h := parseHeading(c.Heading)
-		if (c.Field == "" || c.Field == "quantity") && h.count && h.unknown == nil && !h.price {
+		if (c.Field == "" || c.Field == "quantity") && h.count && h.unknown == nil && !h.price && len(c.Samples) > 0 {
 			r.Notices = append(r.Notices, reason.New("supplier/unread-count", c.Heading))
 			return
 		}
