@@ -70,6 +70,8 @@ func storefrontFields() []field {
 		offering(siteHostChoices,
 			storefrontField("host", InputSelect, reason.New("form/storefront-host"), readSiteHost)),
 		offering(shownChoices, storefrontField("show", InputMany, reason.New("form/storefront-show"), readShown)),
+		offering(unpublishedChoices,
+			storefrontField("publish", InputSelect, reason.New("form/storefront-publish"), readPublished)),
 		storefrontField("licence", InputLine, reason.New("form/storefront-licence"), readSiteLicence),
 		detail("contact", inputText, reason.New("form/shop-contact"), func(d details) *string { return &d.Contact }),
 		detail("pickup", inputText, reason.New("form/shop-pickup"), func(d details) *string { return &d.Pickup }),
@@ -129,7 +131,7 @@ func shownParts(f *sale.Storefront) map[string]*bool {
 	return map[string]*bool{"shelf": &f.Shelf, "about": &f.About, "bylaws": &f.Bylaws, "totals": &f.Totals}
 }
 
-// shownChoices offers all that can be public: the [shownParts], "supplier=ID" and "decision=ID".
+// shownChoices offers the [shownParts], "supplier=ID", and "decision=ID" for the decisions that are public.
 func shownChoices(d *desk.Desk) []Choice {
 	f, _ := d.State.Sales.Storefront()
 	all := []Choice{{Value: "shelf", Label: reason.New("form/show-shelf"), Selected: f.Shelf}}
@@ -141,20 +143,38 @@ func shownChoices(d *desk.Desk) []Choice {
 		Choice{Value: "about", Label: reason.New("form/show-about"), Selected: f.About},
 		Choice{Value: "bylaws", Label: reason.New("form/show-bylaws"), Selected: f.Bylaws},
 		Choice{Value: "totals", Label: reason.New("form/show-totals"), Selected: f.Totals})
+	for _, id := range f.Decisions {
+		p, _ := d.State.Proposals.Proposals.Get(id)
+		label := reason.New("form/show-decision", p.Title)
+		all = append(all, Choice{Value: "decision=" + id.String(), Label: label, Selected: true})
+	}
+	return all
+}
+
+// unpublishedChoices offers the latest decisions that are not public.
+func unpublishedChoices(d *desk.Desk) (all []Choice) {
+	f, _ := d.State.Sales.Storefront()
 	var decided []proposal.Proposal
 	for id, p := range d.State.Proposals.Proposals.All() {
-		if !d.State.Proposals.Undecided.Has(id) {
+		if !d.State.Proposals.Undecided.Has(id) && !slices.Contains(f.Decisions, id) {
 			decided = append(decided, p)
 		}
 	}
 	slices.SortStableFunc(decided, func(a, b proposal.Proposal) int { return cmp.Compare(b.Since, a.Since) })
-	for i, p := range decided {
-		if shown := slices.Contains(f.Decisions, p.ID); shown || i < maxDecisionChoices {
-			label := reason.New("form/show-decision", p.Title)
-			all = append(all, Choice{Value: "decision=" + p.ID.String(), Label: label, Selected: shown})
-		}
+	for _, p := range decided[:min(len(decided), maxDecisionChoices)] {
+		all = append(all, Choice{Value: p.ID.String(), Label: reason.New("form/show-decision", p.Title)})
 	}
 	return all
+}
+
+// readPublished makes one more decision public.
+func readPublished(a *Author, typed string, _ Values, f *sale.Storefront) error {
+	if typed == "" {
+		return nil
+	}
+	p, err := desk.FindProposal(a.State, typed)
+	f.Decisions, f.About = record.SortIDs(append(f.Decisions, p.ID)), true
+	return err
 }
 
 // readShown replaces all that is public besides listings.
@@ -172,8 +192,7 @@ func readShown(a *Author, _ string, v Values, f *sale.Storefront) error {
 				return err
 			}
 		case kind == "decision":
-			p, err := desk.FindProposal(a.State, typed)
-			if f.Decisions, f.About = record.SortIDs(append(f.Decisions, p.ID)), true; err != nil {
+			if err := readPublished(a, typed, v, f); err != nil {
 				return err
 			}
 		case parts[value] == nil:
