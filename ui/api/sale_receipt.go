@@ -32,6 +32,8 @@ type (
 
 		MayCancel   bool
 		CancelUntil time.Time // or zero
+
+		OtherText string // what Other is called
 	}
 
 	// ReceiptLine is one line of a [PublicReceipt].
@@ -215,7 +217,10 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleI
 		out.Lines = append(out.Lines, ReceiptLine{Goods: a.Text, Charge: w.language.FormatAmount(a.Amount, x.Unit)})
 	}
 	if other -= adjusted; itemized && other != 0 {
-		out.Other = w.money(other, x.Unit)
+		out.Other, out.OtherText = w.money(other, x.Unit), w.say(reason.New("reply/surcharge"))
+		if other < 0 {
+			out.OtherText = w.say(reason.New("reply/discount"))
+		}
 	}
 	out.Total, out.Final = w.money(x.Amount, x.Unit), sales.IsFinal(x)
 	due := desk.StillDue(w.State, x)

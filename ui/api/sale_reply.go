@@ -101,19 +101,43 @@ func (w replyWriter) period(from, until time.Time) string {
 
 func (w replyWriter) goods(x sale.Sale, r PublicReceipt) string {
 	var lines []string
-	for _, l := range r.Lines {
+	for i, l := range r.Lines {
+		if i >= len(x.Lines) && l.Charge != "" { // a correction
+			l.Goods += ": " + l.Charge
+		}
 		if lines = append(lines, l.Goods); l.Period != "" {
 			lines = append(lines, "  "+l.Period)
 		}
 		if l.Warning != "" {
 			lines = append(lines, "  "+l.Warning)
+		} else if missing := w.missing(x, i); missing != nil {
+			lines = append(lines, "  "+w.say(missing))
 		}
+	}
+	if r.Other != "" {
+		lines = append(lines, r.OtherText+": "+r.Other)
 	}
 	if x.Invoiced() {
 		return strings.Join(lines, "\n")
 	}
 	total := w.say(reason.New("reply/total", reason.Amount{N: x.Amount, Unit: x.Unit}))
 	return strings.Join(slices.Concat(lines, []string{total}, w.pickups(x)), "\n")
+}
+
+// missing says how much less than ordered a line of x gets, or returns nil. A portion may be a little light.
+func (w replyWriter) missing(x sale.Sale, line int) *reason.Reason {
+	const lightParts = 10
+	bill, _ := w.State.Sales.BillOf(x.ID)
+	if line >= min(len(x.Lines), len(bill.Lines)) {
+		return nil
+	}
+	g := x.Lines[line].Goods
+	short := g.Quantity - bill.Lines[line].Quantity
+	if g.Order == (record.ID{}) || short <= 0 || g.Per != 1 && short*lightParts <= g.Quantity {
+		return nil
+	}
+	return reason.New("reply/missing", w.quantity(g.Per, short)+" "+w.saleLine(x.Lines[line]).Name(),
+		strings.TrimSuffix(w.quantity(g.Per, g.Quantity), " ×"))
 }
 
 func (w replyWriter) pickups(x sale.Sale) (pickups []string) {

@@ -48,6 +48,10 @@ func (v *View) saleAdjustments(x sale.Sale) (all []SaleAdjustment, sum int64) {
 		switch day := c.Day.String(); {
 		case c.Line > 0:
 			add(reason.New("reply/corrected-line", day, v.saleLine(x.Lines[c.Line-1]).Name()), c.Amount(bill))
+		case c.Rated && c.Change > 0 && c.Rate == 0:
+			add(reason.New("reply/delivery"), c.Change)
+		case c.Rated && c.Change > 0:
+			add(reason.New("reply/delivery-rate", day, v.language.Number(category.Percent(c.Rate))), c.Change)
 		case c.Rated:
 			add(reason.New("reply/corrected-rate", day, v.language.Number(category.Percent(c.Rate))), c.Change)
 		case c.Coin > 0:
