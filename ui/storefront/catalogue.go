@@ -94,11 +94,13 @@ func (s *Site) pickupDays(rounds []round) (days []pickupDay) {
 }
 
 // addCatalogue adds the list that begins on the page start, and one for each category. In a shop with several days,
-// it has only the products of that page's day and those without one.
+// it has only the products of that page's day and those without one. The front page has those of the next day.
 func (s *Site) addCatalogue(start string, all []line) {
-	prefix := ""
+	prefix, day := "", start
 	if start != indexFile {
 		prefix = strings.TrimSuffix(start, ".html") + "-"
+	} else if s.days != nil {
+		day = s.days[0].File
 	}
 	var lines []line
 	var categories []link
@@ -108,11 +110,11 @@ func (s *Site) addCatalogue(start string, all []line) {
 			byCategory[l.Category] = nil
 			categories = append(categories, link{prefix + "category-" + shortHash(l.Category) + ".html", l.Category})
 		}
-		if s.days == nil || l.Pickup.IsZero() || s.dayFile(l.Pickup, l.Place) == start {
+		if s.days == nil || l.Pickup.IsZero() || s.dayFile(l.Pickup, l.Place) == day {
 			lines, byCategory[l.Category] = append(lines, l), append(byCategory[l.Category], l)
 		}
 	}
-	p := page{link: link{File: start}, Start: start, Rounds: roundsOf(lines)}
+	p := page{link: link{File: start}, Start: start, Day: day, Rounds: roundsOf(lines)}
 	p.Categories = slices.DeleteFunc(slices.Clone(categories), func(c link) bool { return byCategory[c.Title] == nil })
 	s.addList(p, lines)
 	for _, p.link = range categories { // an empty one asks for the day, so that links to it keep working

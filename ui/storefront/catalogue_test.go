@@ -10,7 +10,7 @@ import (
 	"coop/ui/api"
 )
 
-func TestShopAsksForTheDayAndJoinsSizes(t *testing.T) {
+func TestShopOpensOnTheNextDayAndJoinsSizes(t *testing.T) {
 	content := farmShop()
 	large := content.Products[0]
 	large.Measure, large.Text = "1 kg", "Contains sesame"
@@ -21,7 +21,7 @@ func TestShopAsksForTheDayAndJoinsSizes(t *testing.T) {
 	content.Address = "https://shop.example.org"
 	s, shown := New(content, nil), regexp.MustCompile(`<h3>[^<]*|q-\w+`)
 	for path, want := range map[string]string{
-		"/":                    "<h3>Jam q-jam",
+		"/":                    "<h3>Jam q-jam <h3>Bread q-small q-bread",
 		"/day-2099-01-09.html": "<h3>Jam q-jam <h3>Bread q-small q-bread",
 		"/day-2099-01-13.html": "<h3>Jam q-jam <h3>Bread q-later",
 	} {
@@ -30,6 +30,7 @@ func TestShopAsksForTheDayAndJoinsSizes(t *testing.T) {
 			t.Errorf("%s has %s, want %s", path, got, want)
 		}
 	}
+	call(t, s, "GET", "/", "", 200, `href="day-2099-01-09.html" aria-current`)
 	call(t, s, "GET", "/product-small.html", "", 200, "Contains sesame", `href="product-bread.html">1 kg<`)
 	call(t, Hosted(content, nil, nil), "POST", "/order", "q-later=1", 400, "Bread (1 kg)", "Tuesday 13 January")
 }

@@ -58,6 +58,7 @@ type page struct {
 	Receipts       []api.PublicReceipt
 
 	Start    string // the first page of its catalogue
+	Day      string // the file of the pickup day whose products it lists
 	Days     []pickupDay
 	Token    string // see [receiptKey]
 	Rounds   []round

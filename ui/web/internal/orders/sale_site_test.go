@@ -80,8 +80,6 @@ func TestPagesOfStorefrontAreUsable(t *testing.T) {
 	}
 	webtest.Run(t, ctx, webtest.Navigate(server.URL))
 	check("shop-days", "When would you like to collect?")
-	webtest.Run(t, ctx, chromedp.Evaluate[chromedp.Void](`document.querySelector('.days a').click()`),
-		webtest.AwaitText("Farm cheese"), webtest.AwaitLoaded())
 	press("Rye sourdough (1 kg loaf)")
 	webtest.Run(t, ctx, webtest.AwaitText("Go to cart · €4.80"), webtest.AwaitLoaded())
 	press("Farm cheese")
