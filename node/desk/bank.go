@@ -92,6 +92,9 @@ func (d *Desk) paySupplierTasks() (list TaskList) {
 	}
 	d.addRecoveryTasks(&list)
 	for _, debt := range SupplierDebts(d.State) {
+		if d.onPages && d.awaitsInvoice(debt) {
+			continue
+		}
 		if account := d.firstBankAccount(debt.Amount.Unit); account != (record.ID{}) {
 			list.add(Task{
 				What: d.askToPay(debt), About: account,

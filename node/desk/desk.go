@@ -51,6 +51,7 @@ type Desk struct {
 	products []Product            // the cache of [Desk.Quote]
 	usable   []record.ID          // the only accounts to show, or nil for all; see [Desk.ForPages]
 	discreet discretion           // what the bylaw privacy hides; see [Desk.ForPages]
+	onPages  bool                 // whether it is from [Desk.ForPages], which merges some tasks and defers others
 	own      *Desk                // the user's own view, if this one is from [Desk.OnBehalfOf]
 }
 

@@ -17,6 +17,7 @@ func (d *Desk) ForPages() *Desk {
 		return d
 	}
 	limited := *d
+	limited.onPages = true
 	if former, gone := d.FormerMember(); gone {
 		limited.usable = []record.ID{former.ID}
 	} else if d.Me.Status == member.StatusAssociate {
@@ -25,8 +26,6 @@ func (d *Desk) ForPages() *Desk {
 	if laws := d.State.People.Bylaws; laws.Discreet() && !slices.ContainsFunc(overseers, d.Me.Holds) {
 		own := slices.Concat(limited.usable, []record.ID{d.Me.ID}, d.State.People.HelpedBy(d.Me))
 		limited.discreet = discretion{laws.Text(member.Privacy), own}
-	} else if limited.SeesAll() {
-		return d
 	}
 	return &limited
 }

@@ -50,6 +50,18 @@ func FindSupplier(s *coop.State, typed string) (order.Supplier, error) {
 	return order.Supplier{}, reason.New("supplier/none", typed)
 }
 
+// SupplierNote returns the stand-in article under which a supplier's details hold what each order tells it, such as
+// the co-op's customer number, and that text.
+func SupplierNote(s *coop.State, supplier record.ID) (order.Article, string) {
+	a := order.Article{Code: supplierNoteCode, Name: supplierNoteCode}
+	if supplier == (record.ID{}) { // the shelf
+		return a, ""
+	}
+	return a, s.Orders.DetailsOf(supplier, a).Description
+}
+
+const supplierNoteCode = "(order note)"
+
 func (orderSubject) identify(s *coop.State, id record.ID) Thing {
 	if o, ok := s.Orders.Orders.Get(id); ok {
 		return Thing{Kind: "order", ID: id, Title: o.Title}
@@ -90,8 +102,8 @@ func (orderSubject) taskSources() []taskSource {
 		{TaskCheckBasket, orderTasks((*Desk).checkBasketTask)},
 		{TaskFillBasket, orderTasks((*Desk).fillBasketTask)},
 		{TaskLateBasket, (*Desk).lateBasketTasks},
-		{TaskDeliverOrder, orderTasks((*Desk).deliverOrderTask)},
-		{TaskSettleOrder, orderTasks((*Desk).settleOrderTask)},
+		{TaskDeliverOrder, dayTasks((*Desk).deliverOrderTask, dayToDeliver)},
+		{TaskSettleOrder, dayTasks((*Desk).settleOrderTask, dayToSettle)},
 		{TaskOrderMinimum, orderTasks((*Desk).orderMinimumTask)},
 		{TaskNextOrder, (*Desk).nextOrderTasks},
 		{TaskTimeZone, (*Desk).timeZoneTasks},
@@ -115,7 +127,7 @@ func orderTasks(task func(*Desk, order.Order) Task) func(*Desk) TaskList {
 func (d *Desk) fillBasketTask(o order.Order) (t Task) {
 	key := d.basketKey(o.ID)
 	if o.Status != order.Open || d.State.Orders.Baskets.Has(key) || d.State.Orders.Missed.Has(key) ||
-		d.Me.MayWrite(order.KindBasket) != nil {
+		d.Me.MayWrite(order.KindBasket) != nil || d.onPages && d.onlySells(o) {
 		return t
 	}
 	if d.State.Orders.PausedUntil(d.standingKey(o)) > d.State.Orders.CollectedAt(o) { // they are away

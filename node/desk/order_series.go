@@ -131,6 +131,9 @@ func (d *Desk) describeSeriesRecord(r *record.Record) *reason.Reason {
 		return reason.New("order/says-standing", b.Series)
 	case order.KindDetails:
 		b, _ := decodeFields[order.DetailsBody](r)
+		if b.Code == supplierNoteCode {
+			return reason.New("order/says-note", b.Supplier)
+		}
 		return reason.New("order/says-details", b.Code)
 	case order.KindOwn:
 		b, _ := decodeFields[order.OwnBody](r)

@@ -76,6 +76,27 @@ func (w DescribeArticle) Statements(a *Author) ([]Statement, error) {
 	return detailsStatement(supplier, article, is), nil
 }
 
+// SetSupplierNote sets what each order tells a supplier, such as the co-op's customer number and where to deliver.
+type SetSupplierNote struct {
+	Supplier string `json:"supplier"`
+	Note     string `json:"note"` // empty removes it
+}
+
+func (w SetSupplierNote) Statements(a *Author) ([]Statement, error) {
+	supplier, err := a.supplierToEdit(w.Supplier)
+	if err := cmp.Or(a.State.People.Need(member.OrderSeries), err); err != nil {
+		return nil, err
+	}
+	article, was := desk.SupplierNote(a.State, supplier.ID)
+	note := strings.TrimSpace(text.Lines(w.Note))
+	if len(note) > order.MaxDescriptionLen {
+		return nil, reason.New("order/long-field", "note", len(note), order.MaxDescriptionLen)
+	} else if note == was {
+		return nil, reason.New("document/nothing-changed")
+	}
+	return detailsStatement(supplier.ID, article, order.Details{Description: note}), nil
+}
+
 func isBlank(s string) bool { return strings.TrimSpace(s) == "" }
 
 func detailsStatement(supplier record.ID, a order.Article, d order.Details) []Statement {

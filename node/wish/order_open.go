@@ -31,6 +31,8 @@ type OpenOrder struct {
 	Repeat     bool     `json:"repeat,omitempty"`     // open the next order from the catalogue every week
 	// makes it repeat after this number of weeks, on the same weekday of each "month", or on the last: "month-end"
 	Every string `json:"every,omitempty"`
+	// if it repeats, ends each title with the pickup day, and opens each order when the one before it closes
+	ByPickup bool `json:"by_pickup,omitempty"`
 }
 
 func (w OpenOrder) Statements(a *Author) ([]Statement, error) {
@@ -179,6 +181,9 @@ func (w OpenOrder) body(a *Author, list supplierList, several bool) (b order.Ope
 		return b, reason.New("order/pickup-past", strings.TrimSpace(w.Pickup))
 	case b.Repeat && b.ClosesAt == 0:
 		return b, reason.New("order/repeat-deadline")
+	}
+	if w.ByPickup && b.Repeat {
+		b.Title = a.datedTitle(b.Title, b.ClosesAt, b.Pickup)
 	}
 	return b, checkPickupOrder(b.ClosesAt, b.Pickup)
 }

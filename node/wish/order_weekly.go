@@ -27,7 +27,8 @@ type EditOrder struct {
 	Every   *string `json:"every,omitempty"`   // see [OpenOrder]
 	Once    bool    `json:"once,omitempty"`    // later orders of the series keep the earlier terms
 
-	Markup *string `json:"markup,omitempty"` // in percent
+	Markup   *string `json:"markup,omitempty"`    // in percent
+	ByPickup bool    `json:"by_pickup,omitempty"` // see [OpenOrder]
 
 	// These need rules version 5, and later orders always take them.
 	Fund       *string   `json:"fund,omitempty"`       // the fund that members pay
@@ -50,6 +51,9 @@ func (w EditOrder) Statements(a *Author) ([]Statement, error) {
 	}
 	if after.Repeat && !before.Repeat && w.Series == nil {
 		after.Series = a.seriesWhenRepeated(o, after.Title)
+	}
+	if w.ByPickup && after.Repeat {
+		after.Title = a.datedTitle(after.Title, after.ClosesAt, after.Pickup)
 	}
 	b := order.EditBody{Order: o.ID}
 	noteChange(&b, order.TermMarkup, &b.Markup, before.Markup, after.Markup)

@@ -39,6 +39,8 @@ type HandOver struct {
 	// for each sale, what the user saw as still to pay; if that has changed, no cash is recorded
 	Seen []string `json:"seen,omitempty"`
 	Coin string   `json:"coin,omitempty"` // with cash, the smallest coin, to which the totals are rounded
+	// whether the members also collected from the other delivered orders of that pickup day
+	WholeDay bool `json:"whole_day,omitempty"`
 }
 
 func (w HandOver) Statements(a *Author) (all []Statement, err error) {
@@ -72,12 +74,37 @@ func (w HandOver) Statements(a *Author) (all []Statement, err error) {
 		paid, err = paying.roundedTo(a, w.Coin, true)
 	}
 	if len(w.Members) > 0 && err == nil {
-		collected, err = CollectOrder{Order: w.Order, Who: w.Members}.Statements(a)
+		collected, err = w.collect(a)
 	}
 	if all = slices.Concat(all, paid, collected); len(all) == 0 && err == nil {
 		err = reason.New("sale/is-completed")
 	}
 	return all, err
+}
+
+// collect returns the members' ticks.
+func (w HandOver) collect(a *Author) (all []Statement, err error) {
+	first, err := desk.FindOrder(a.State, w.Order)
+	if !w.WholeDay || err != nil {
+		return CollectOrder{Order: w.Order, Who: w.Members}.Statements(a)
+	}
+	for _, o := range a.SameDay(first) {
+		if o.Status != order.Delivered {
+			continue
+		}
+		members := slices.DeleteFunc(slices.Clone(w.Members), func(typed string) bool {
+			who, err := a.FindBasketOwner(o, typed) // ticks reports an error
+			return err == nil && !a.State.Orders.Baskets.Has(order.Key{In: o.ID, Of: who})
+		})
+		ticks, err := CollectOrder{Who: members}.ticks(a.Desk, o)
+		if all = append(all, ticks...); err != nil {
+			return nil, err
+		}
+	}
+	if len(all)+len(w.Sales) == 0 {
+		return nil, reason.New("order/nothing-changed")
+	}
+	return all, nil
 }
 
 // completeSale returns the statement that a customer has what the user now sees for them. cash is the payment

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"coop/crdt/reason"
+	"coop/node/desk"
 	"coop/node/sheet"
 )
 
@@ -45,6 +46,12 @@ func getOrderFile(v *View, q OrderFileQ) (out OrderFileA, err error) {
 		return out, err
 	}
 	tabs := convertAll(lists, o.Tab)
+	if _, note := desk.SupplierNote(v.State, cmp.Or(o.Supplier, &Who{}).ID); note != "" && lists[0] == "supplier" {
+		tabs[0].Header = append(tabs[0].Header, "note")
+		for i, row := range tabs[0].Rows {
+			tabs[0].Rows[i], note = append(row, sheet.Text(note)), "" // once is enough
+		}
+	}
 	name := "order-" + o.Opened.Local().Format(time.DateOnly) + "-" + o.ID.Short()
 	if q.List != "" {
 		name += "-" + q.List

@@ -22,6 +22,7 @@ var orderCommands = []Wish{
 	declareCommand[wish.CollectOrder]("collect-order", "record that members have collected their goods, as a buyer"),
 	declareCommand[wish.SkipOrderDates]("skip-order-dates", "make a repeating order skip holidays, as a buyer"),
 	declareCommand[wish.SettleOrder]("settle-order", "charge the members for a delivered order, as a buyer"),
+	declareCommand[wish.AdvanceOrders]("advance-orders", "close, deliver, invoice or settle several orders at once"),
 	declareCommand[wish.RefundOrder]("refund-order",
 		"refund spoiled goods or deposits from a settled order, as a buyer"),
 }

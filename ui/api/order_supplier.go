@@ -10,6 +10,7 @@ import (
 	"coop/crdt/listing"
 	"coop/crdt/order"
 	"coop/crdt/record"
+	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/words"
 )
@@ -24,6 +25,7 @@ type (
 		Updated  *time.Time `json:"updated,omitempty"` // when its catalogue last changed
 		Owed     string     `json:"owed"`              // what the co-op owes it
 		Own      bool       `json:"own,omitempty"`     // whether it stands for the co-op itself
+		Note     string     `json:"note,omitempty"`    // what each order tells it, such as a customer number
 	}
 
 	// SuppliersA lists all suppliers by name.
@@ -112,8 +114,9 @@ type (
 
 func describeSupplier(v *View, s order.Supplier) Supplier {
 	owed := v.State.Ledger.Account(ledger.AccountKey{Unit: s.Unit, Owner: s.ID}).Balance
+	_, note := desk.SupplierNote(v.State, s.ID)
 	return Supplier{s.ID, s.Name, s.Unit, int(s.Articles), timeOf(s.Updated), v.amount(owed, s.Unit),
-		v.State.Orders.IsOwn(s.ID)}
+		v.State.Orders.IsOwn(s.ID), note}
 }
 
 func listSuppliers(v *View, _ Nothing) (SuppliersA, error) {

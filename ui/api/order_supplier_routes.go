@@ -10,5 +10,6 @@ var supplierCommands = []Wish{
 		"remove articles from a catalogue, as a buyer"),
 	declareCommand[wish.DescribeArticle]("describe-article",
 		"give an article or a shelf item a photo, a description or a limit, as a buyer"),
+	declareCommand[wish.SetSupplierNote]("set-supplier-note", "set what each order tells a supplier, as a buyer"),
 	declareCommand[wish.SetOwnGoods]("set-own-goods", "say whether a supplier stands for the co-op itself, as a buyer"),
 }

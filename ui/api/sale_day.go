@@ -2,6 +2,7 @@ package api
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"coop/crdt/ledger"
@@ -79,13 +80,56 @@ func getSaleDay(v *View, q SaleDayQ) (out SaleDayA, err error) {
 		return out, err
 	}
 	out = SaleDayA{Order: o.Order, Requests: []CustomerRequest{}, Make: dayProducts(v, o), Members: nonNil(o.Members),
-		Customers: dayCustomers(v, o.ID), Takings: takingsOf(v, o), Unreadable: v.localize(v.UnreadableRequests())}
+		Customers: dayCustomers(v, o), Takings: takingsOf(v, o), Unreadable: v.localize(v.UnreadableRequests())}
 	addOtherPlaces(v, o.ID, out.Make)
 	out.Unplaced = v.localize(v.UnplacedStanding(o.ID))
 	for _, r := range v.RequestsFor(o.ID) {
 		out.Requests = append(out.Requests, describeRequest(v, r))
 	}
 	return out, nil
+}
+
+// JoinOrders returns several orders of one unit as one day, on which each request, customer and member appears once.
+// The orders need their [OrderA.Members]. The result has the first as its order, and nothing to make. Of a member it
+// has only the shares, and whether they have collected all that was delivered.
+func (v *View) JoinOrders(orders []OrderA) SaleDayA {
+	out := SaleDayA{Order: orders[0].Order, Customers: dayCustomers(v, orders...), Takings: takingsOf(v, orders...),
+		Unreadable: v.localize(v.UnreadableRequests())}
+	requested, members, waiting := map[record.ID]bool{}, map[Who]OrderMember{}, map[Who]bool{}
+	for _, o := range orders {
+		for _, r := range v.RequestsFor(o.ID) {
+			requested[r.ID] = true
+		}
+		for _, m := range o.withVarieties().Members {
+			had := members[m.Who]
+			waiting[m.Who] = waiting[m.Who] || !m.Collected && o.Status == order.Delivered.String()
+			members[m.Who] = OrderMember{Who: m.Who, Shares: append(had.Shares, m.Shares...),
+				Collected: (had.Collected || m.Collected) && !waiting[m.Who]}
+		}
+	}
+	for _, r := range v.Requests {
+		if requested[r.ID] {
+			out.Requests = append(out.Requests, describeRequest(v, r))
+		}
+	}
+	byName := words.Order()
+	out.Members = slices.SortedFunc(maps.Values(members), func(a, b OrderMember) int {
+		return cmp.Or(byName(a.Who.Name, b.Who.Name), a.Who.ID.Compare(b.Who.ID))
+	})
+	return out
+}
+
+// salesOf returns the sales with goods from any of the orders, each once.
+func salesOf(v *View, orders []OrderA) (all []sale.Sale) {
+	seen := map[record.ID]bool{}
+	for _, o := range orders {
+		for x := range v.State.Sales.Of(o.ID) {
+			if !seen[x.ID] {
+				all, seen[x.ID] = append(all, x), true
+			}
+		}
+	}
+	return all
 }
 
 func addOtherPlaces(v *View, id record.ID, products []DayProduct) {
@@ -156,11 +200,11 @@ func dayProducts(v *View, o OrderA) []DayProduct {
 	return all
 }
 
-// dayCustomers lists the sales of an order. One that was cancelled stays for as long as a refund is due.
-func dayCustomers(v *View, id record.ID) []DayCustomer {
+// dayCustomers lists the sales of orders. One that was cancelled stays for as long as a refund is due.
+func dayCustomers(v *View, orders ...OrderA) []DayCustomer {
 	all, known, byName := []DayCustomer{}, v.knownCustomers(), words.Order()
 	outlook := desk.NewOutlook(&v.State.Acts)
-	for x := range v.State.Sales.Of(id) {
+	for _, x := range salesOf(v, orders) {
 		due := desk.StillDue(v.State, x)
 		if x.Status == sale.Cancelled && due == 0 {
 			continue
@@ -181,16 +225,19 @@ func dayCustomers(v *View, id record.ID) []DayCustomer {
 // Name returns the customer's name or, if this device lacks it, the reference.
 func (c DayCustomer) Name() string { return cmp.Or(cmp.Or(c.Customer, &Customer{}).Name, c.Reference) }
 
-func takingsOf(v *View, o OrderA) Takings {
-	s := v.State
-	members, unpaid := membersTakings(v, o)
-	var paid, cash, toRefund int64
-	for x := range s.Sales.Of(o.ID) {
+func takingsOf(v *View, orders ...OrderA) Takings {
+	s, o, counted := v.State, orders[0], map[record.ID]bool{}
+	var members, unpaid, paid, cash, toRefund int64
+	for _, o := range orders {
+		charged, owed := membersTakings(v, o)
+		members, unpaid, counted[o.ID] = members+charged, unpaid+owed, true
+	}
+	for _, x := range salesOf(v, orders) {
 		first := slices.IndexFunc(x.Lines, func(l sale.Line) bool {
 			from, ordered := s.Orders.Orders.Get(l.Goods.Order)
-			return ordered && (from.ID == o.ID || s.Orders.SellsOwn(from))
+			return ordered && (counted[from.ID] || s.Orders.SellsOwn(from))
 		})
-		if x.Lines[first].Goods.Order != o.ID {
+		if !counted[x.Lines[first].Goods.Order] {
 			continue
 		}
 		for _, k := range slices.AppendSeq(desk.WaitingForSale(s, x.ID), s.Sales.Payments(x.ID)) {

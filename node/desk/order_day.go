@@ -1,0 +1,79 @@
+package desk
+
+import (
+	"slices"
+	"time"
+
+	"coop/crdt/bank"
+	"coop/crdt/order"
+	"coop/crdt/reason"
+)
+
+// invoiceWait is how long after a pickup the pages wait for the supplier's invoice, before they ask to pay without
+// one. It allows for monthly invoices.
+const invoiceWait = 35 * day
+
+// SameDay returns the orders that are collected together with o, oldest first and including o. They have the same
+// pickup day, place and unit. Under older rules, or without a pickup, o is alone.
+func (d *Desk) SameDay(o order.Order) []order.Order {
+	all, local := []order.Order{o}, d.SeriesNow().Location()
+	at, ok := d.PickupOf(o)
+	if !ok || !d.State.Orders.KeepsSettled(o) {
+		return all
+	}
+	place := PickupPlace(&d.State.Acts, o)
+	for other := range d.RecentOrders() {
+		then, ok := d.PickupOf(other)
+		if ok && other.ID != o.ID && other.Unit == o.Unit && bank.DayOf(then.In(local)) == bank.DayOf(at.In(local)) &&
+			d.State.Orders.KeepsSettled(other) && PickupPlace(&d.State.Acts, other) == place {
+			all = append(all, other)
+		}
+	}
+	slices.SortFunc(all, func(a, b order.Order) int { return int(a.Number - b.Number) })
+	return all
+}
+
+// dayTasks is like [orderTasks]. On pages, the orders of one day share a task, whose sentence merged returns.
+func dayTasks(
+	task func(*Desk, order.Order) Task, merged func(orders int, pickup time.Time) *reason.Reason,
+) func(*Desk) TaskList {
+	return func(d *Desk) TaskList {
+		list := orderTasks(task)(d)
+		for i := 0; d.onPages && i < len(list.Tasks)-1; i++ {
+			o, _ := d.State.Orders.Orders.Get(list.Tasks[i].About)
+			others, before := d.SameDay(o), len(list.Tasks)
+			list.Tasks = slices.DeleteFunc(list.Tasks, func(t Task) bool {
+				isIt := func(other order.Order) bool { return other.ID == t.About }
+				return t.About != o.ID && slices.ContainsFunc(others, isIt)
+			})
+			if at, _ := d.PickupOf(o); len(list.Tasks) < before {
+				list.Tasks[i].What = merged(before-len(list.Tasks)+1, at)
+			}
+		}
+		return list
+	}
+}
+
+func dayToDeliver(n int, at time.Time) *reason.Reason { return reason.New("task/deliver-day", n, at) }
+
+func dayToSettle(n int, at time.Time) *reason.Reason { return reason.New("task/settle-day", n, at) }
+
+// onlySells reports whether the user sells the goods of o to the public, and has never had a basket of their own.
+func (d *Desk) onlySells(o order.Order) bool {
+	front, open := d.State.Sales.Storefront()
+	return open && slices.Contains(front.Suppliers, o.Supplier) && d.State.People.MayBuy(d.Me) && !d.hasEverOrdered()
+}
+
+// awaitsInvoice reports whether all of a debt is the estimate for recent orders that have no invoice yet.
+func (d *Desk) awaitsInvoice(debt SupplierDebt) bool {
+	orders, since, rest := &d.State.Orders, d.Now.Add(-invoiceWait).UnixMilli(), debt.Amount.N
+	for o := range d.RecentOrders() {
+		if o.Supplier != debt.Supplier || o.Status != order.Settled || !orders.KeepsSettled(o) {
+			continue
+		}
+		if bill, _ := orders.BillOf(o.ID); !bill.Goods && max(o.Time, orders.CollectedAt(o)) > since {
+			rest -= o.Gross
+		}
+	}
+	return rest <= 0
+}
