@@ -3,7 +3,9 @@ package orders
 import (
 	"cmp"
 	"slices"
+	"time"
 
+	"coop/crdt/bank"
 	"coop/crdt/hours"
 	"coop/crdt/invoice"
 	"coop/crdt/record"
@@ -31,9 +33,35 @@ type hoursPage struct {
 	Prices    []invoice.Price // see [pricesForHours]
 	Totals    api.HoursTotalsA
 	Today     string
+	Week      []workedDay // the user's, from Monday
+	WeekTotal string
+	Filtered  bool // whether the user has asked for some entries or totals
 	MayAdd    bool
 	Others    []api.Who    // the members whose hours the user may record
 	Shifts    []shiftHours // what the user can add from shifts
+}
+
+// workedDay is the time that the user has recorded for a day, confirmed or not.
+type workedDay struct {
+	Day, Weekday, Hours string
+	Minutes             int64
+}
+
+func (d *hoursPage) addWeek(v *api.View, r *kit.Visit) {
+	const week = 7
+	monday, total := v.Today()-bank.Day((v.Today().Time().Weekday()+week-time.Monday)%week), int64(0)
+	for day := monday; day < monday+week; day++ {
+		var minutes int64
+		for e := range v.State.Hours.Between(v.Me.ID, day, day) {
+			if e.Status == hours.Waiting || e.Status == hours.Confirmed {
+				minutes += e.Minutes
+			}
+		}
+		weekday := r.Language.Sentence(day.Time().Weekday().String())
+		d.Week = append(d.Week, workedDay{day.String(), weekday, desk.FormatMinutes(minutes), minutes})
+		total += minutes
+	}
+	d.WeekTotal = desk.FormatMinutes(total)
 }
 
 // shiftHours is the length of a member's attended shifts that have no entry.
@@ -50,6 +78,8 @@ func showHours(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if d.HoursA, err = api.HoursR.Answer(v, d.Query); err != nil {
 		return out, err
 	}
+	d.addWeek(v, r)
+	d.Filtered = slices.ContainsFunc([]string{"who", "q", "after", "from", "to"}, query.Has)
 	waiting, waitingErr := api.HoursR.Answer(v, api.HoursQ{ToConfirm: true, Page: api.Page{Limit: maxToConfirm}})
 	d.ToConfirm, d.Many = byWorker(waiting.Entries), len(waiting.Entries) > hoursPerPage
 	if v.UsesClients() {

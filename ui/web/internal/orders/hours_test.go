@@ -81,3 +81,11 @@ func TestDividendFollowsConfirmedHours(t *testing.T) {
 	d, _ := bos.See().State.Books.Dividends.Get(0)
 	webtest.WantText(t, bo.Get("/dividends/"+d.ID.String()), "Hours in period 14:00", "€100.00 × 4:00 ÷ 5:20 = €75.00")
 }
+
+func TestHoursPageSumsTheUsersWeek(t *testing.T) {
+	ana, bo, _ := bakery(t)
+	bo.Does(wish.AddHours{Hours: "1:15"})
+	bo.Does(wish.AddHours{Hours: "3", Day: bo.Now().AddDate(0, 0, -7).Format(time.DateOnly)})
+	webtest.WantText(t, webtest.OpenAsMember(t, bo).Get("/hours"), "This week 8:45")
+	webtest.WantText(t, webtest.OpenAsMember(t, ana).Get("/hours"), "This week 0:00")
+}
