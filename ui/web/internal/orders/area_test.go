@@ -16,6 +16,7 @@ func TestPages(t *testing.T) {
 		"hours":            hoursPages,
 		"order":            orderPages,
 		"order-correction": correctionPages,
+		"order-day":        hubPages,
 		"order-series":     seriesPages,
 		"order-weekly":     weeklyOrderPages,
 		"sale-day":         saleDayPages,
@@ -30,6 +31,6 @@ func TestEveryFormSignsOnce(t *testing.T) {
 	tier.Long(t)
 	webtest.CheckEveryForm(t, orders.Area,
 		hoursForms, correctionForms, supplierForms, orderForms, releaseForm, weeklyOrderForms, saleForms, shelfForms,
-		shiftForms, seriesForms, clientForms, saleDayForms,
+		shiftForms, seriesForms, clientForms, saleDayForms, hubForms,
 	)
 }

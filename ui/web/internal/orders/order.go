@@ -57,7 +57,6 @@ func listOrders(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 type newOrderPage struct {
 	Supplier        order.Supplier
 	Articles        int
-	Title           string
 	Last            api.Order // the supplier's previous order, whose terms are offered again
 	Markup, Minimum string    // those of Last, for their fields
 	orderChoices
@@ -106,7 +105,6 @@ func showOrderForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	}
 	d.orderChoices, d.Articles = choicesFor(v, d.Supplier.ID, d.Supplier.Unit), int(d.Supplier.Articles)
 	d.TooLarge = d.Articles > order.MaxArticles && !edition.Of(v.State.People).Orders.Catalogues
-	d.Title = d.Supplier.Name + ", " + r.FormatShortDay(v.Now)
 	recent, err := api.OrdersR.Answer(v, api.OrdersQ{})
 	for _, o := range slices.Backward(recent.Orders) {
 		if o.Supplier != nil && o.Supplier.ID == d.Supplier.ID {
@@ -121,7 +119,9 @@ func openOrder(v *kit.Visit) (string, error) {
 		Fund: v.Typed("fund"), Minimum: v.Typed("minimum"), Markup: v.Typed("markup"), Closes: v.Typed("closes"),
 		Pickup: v.Typed("pickup"), Repeat: v.Typed("repeat") != "", Series: v.Typed("series")}
 	if w.Repeat {
-		w.Every = v.Typed("every")
+		w.Every, w.ByPickup = v.Typed("every"), true
+	} else if w.Title != "" && v.Edited("title") == nil { // the supplier's name would not tell its orders apart
+		w.Title += ", " + v.FormatShortDay(v.Server.Now())
 	}
 	w.Supplier = v.Typed("supplier")
 	made, err := v.Do(w)
@@ -145,16 +145,23 @@ func showOrder(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if err != nil {
 		return out, err
 	}
-	if r.Query("step") != "" && o.MayManage && o.Status == order.Closed.String() && o.DeliverBy != "" { // from a task
-		if o.DeliverBy > v.Today().String() {
-			return kit.Page{Redirect: orderPath(r) + "/lists"}, nil
+	if r.Query("step") != "" && o.MayManage { // see [nextStep]
+		if hasDay(o.Order) {
+			return kit.Page{Redirect: dayPath + o.ID.String()}, nil
+		} else if o.Status == order.Delivered.String() {
+			return kit.Page{Redirect: orderPath(r) + "/review"}, nil
 		}
-		return kit.Page{Redirect: orderPath(r) + "/delivery"}, nil
 	}
 	out = kit.Page{Template: "order", Title: "Order {0}", TitleArg: o.Title, Data: o, Live: "order-state order-receipt",
 		Style: orderStyle}
 	if o.Status == order.Open.String() {
 		out.Template, out.Live, out.Data = "order-basket", "order-state basket-state", newBasketPage(v, r, o)
+	} else {
+		r.OfferAccounts(func(owner record.ID) bool {
+			orders := &v.State.Orders
+			return orders.Baskets.Has(order.Key{In: o.ID, Of: owner}) || orders.Receipt(o.ID, owner) != nil ||
+				orders.TabOf(o.ID, owner).Adjustments != nil
+		})
 	}
 	return out, nil
 }
@@ -171,8 +178,9 @@ func dropSuspended(v *kit.Visit) (string, error) {
 // orderListsPage shows one list of an order for printing.
 type orderListsPage struct {
 	api.OrderA
-	List  string // one of [api.OrderLists]
-	Ticks map[record.ID]*tick
+	List        string // one of [api.OrderLists]
+	Ticks       map[record.ID]*tick
+	ForSupplier string // see [supplierNote]
 }
 
 func showOrderLists(v *api.View, r *kit.Visit) (out kit.Page, err error) {
@@ -186,7 +194,7 @@ func showOrderLists(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		return out, reason.New("order/list", d.List, api.OrderLists())
 	}
 	d.OrderA, err = api.OrderR.Answer(v, api.OrderQ{ID: r.PathValue("id"), Members: d.List != "supplier"})
-	if d.List == "members" {
+	if d.ForSupplier = supplierNote(v, d.Order); d.List == "members" {
 		d.Ticks = ticksOf(v, d.ID)
 	}
 	return kit.Page{Template: "order-lists", Title: "Lists for {0}", TitleArg: d.Title, Data: d, Style: orderStyle}, err

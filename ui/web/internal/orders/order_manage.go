@@ -81,19 +81,30 @@ func changeOrderPrice(v *kit.Visit) (string, error) {
 		v.Say("The price is changed."))
 }
 
-// enterPlainInvoice enters an invoice that is only for the goods, and stays on the review, which shows any difference.
+// postedInvoice returns an invoice that is only for an order's goods, from the fields whose names end with suffix.
+func postedInvoice(v *kit.Visit, id, suffix string) (w wish.EnterInvoice, typed bool) {
+	total, number := v.Typed("amount"+suffix), v.Typed("number"+suffix)
+	return wish.EnterInvoice{Orders: []wish.InvoicedOrder{{Order: id}}, Total: &total, Number: &number,
+		Tax: v.Edited("tax" + suffix)}, total+number != ""
+}
+
+// postedSettlement is like [postedInvoice], for the totals that the user has reviewed.
+func postedSettlement(v *kit.Visit, id, suffix string) wish.SettleOrder {
+	return wish.SettleOrder{Order: id, Charged: v.Typed("charged" + suffix), Gross: v.Typed("gross" + suffix),
+		Owed: v.Typed("owed" + suffix), Invoiced: v.Typed("invoiced" + suffix)}
+}
+
+// enterPlainInvoice stays on the review, which shows any difference.
 func enterPlainInvoice(v *kit.Visit) (string, error) {
-	w := wish.EnterInvoice{Orders: []wish.InvoicedOrder{{Order: v.PathValue("id")}}, Total: new(v.Typed("amount")),
-		Number: new(v.Typed("number")), Tax: v.Edited("tax")}
+	w, _ := postedInvoice(v, v.PathValue("id"), "")
 	return v.SignAndConfirm(w, v.Say("The invoice is saved."), v.URL.Path)
 }
 
 func settleOrder(v *kit.Visit) (string, error) {
-	if v.Typed("amount")+v.Typed("number") != "" { // an invoice can change the amounts, which need another review
+	if _, typed := postedInvoice(v, "", ""); typed { // an invoice can change the amounts, which need another review
 		return enterPlainInvoice(v)
 	}
-	w := wish.SettleOrder{Order: v.PathValue("id"), Charged: v.Typed("charged"), Gross: v.Typed("gross"),
-		Owed: v.Typed("owed"), Invoiced: v.Typed("invoiced")}
+	w := postedSettlement(v, v.PathValue("id"), "")
 	if v.Typed("leftovers") != "" {
 		shelve := kit.Link("/shop/stock", v.Language.Say("Put the leftovers on the shelf"))
 		return changeOrder(v, w, v.Say("The order is settled, and the members have been charged.")+" "+shelve)
@@ -115,6 +126,8 @@ type deliveryPage struct {
 	Packings []api.Packing
 	Weighing *api.Packing // the article whose portions are weighed, or nil
 	Doubted  string       // see [confirmDoubts]
+	Prefix   string       // tells its fields apart, if the form has several orders
+	FromDay  bool         // whether to return to the pickup day
 
 	portions int // of goods that are sold by weight
 }
@@ -123,6 +136,22 @@ type deliveryPage struct {
 func (d deliveryPage) WeighsAll() bool {
 	const maxPortions = 200
 	return d.portions <= maxPortions
+}
+
+// IsShort reports whether all fields of the delivery fit on about one screen.
+func (d deliveryPage) IsShort() bool {
+	const maxRows = 15
+	return len(d.Packings)+d.portions <= maxRows
+}
+
+func newDeliveryPage(v *api.View, o api.OrderA) deliveryPage {
+	d := deliveryPage{OrderA: o, Packings: withCustomers(v, o).ByArticle()}
+	for _, p := range d.Packings {
+		if p.Weighed {
+			d.portions += len(p.Shares)
+		}
+	}
+	return d
 }
 
 // withCustomers adds the customers to the members of an order, if the rules let a buyer correct their portions.
@@ -135,12 +164,10 @@ func withCustomers(v *api.View, o api.OrderA) api.OrderA {
 
 func showDelivery(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	o, to, err := managedOrder(v, r, order.Closed, order.Delivered)
-	d := deliveryPage{OrderA: o, Packings: withCustomers(v, o).ByArticle()}
+	d := newDeliveryPage(v, o)
 	d.Doubted, _ = r.Result.(string)
+	d.FromDay = r.FormValue("from") == "day"
 	for _, p := range d.Packings {
-		if p.Weighed {
-			d.portions += len(p.Shares)
-		}
 		if (p.Weighed || p.MeasuredIn != "") && p.Code == r.FormValue("article") {
 			d.Weighing = &p
 		}
@@ -149,21 +176,26 @@ func showDelivery(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		Style: orderStyle}, err
 }
 
-// deliverOrder records the fields that were filled in, and leaves the others as they are.
-func deliverOrder(v *kit.Visit) (string, error) {
-	w := wish.DeliverOrder{Order: v.PathValue("id"), Add: true, Portioned: v.Typed("portioned") != ""}
+// postedDelivery has the fields that were filled in, and leaves the others as they are. See [deliveryPage.Prefix].
+func postedDelivery(v *kit.Visit, id, prefix string) wish.DeliverOrder {
+	w := wish.DeliverOrder{Order: id, Add: true, Portioned: v.Typed(prefix+"portioned") != ""}
 	for _, f := range v.PostedFields() {
-		code, ok := strings.CutPrefix(f.Name, arrivedField)
-		arrival := wish.ArticleArrival{Code: code, Quantity: v.Typed(f.Name), Net: v.Typed(invoicedField + code)}
-		arrival.WithTax = v.Typed("with-tax:"+code) != ""
+		code, ok := strings.CutPrefix(f.Name, arrivedField+prefix)
+		arrival := wish.ArticleArrival{Code: code, Quantity: v.Typed(f.Name),
+			Net: v.Typed(invoicedField + prefix + code), WithTax: v.Typed("with-tax:"+prefix+code) != ""}
 		if ok && arrival.Quantity+arrival.Net != "" {
 			w.Arrivals = append(w.Arrivals, arrival)
 		}
 	}
-	for _, f := range v.FilledFields(weightField) {
+	for _, f := range v.FilledFields(weightField + prefix) {
 		who, code, _ := strings.Cut(f.Name, ":")
 		w.Weights = append(w.Weights, wish.PortionWeight{Code: code, Who: who, Weight: f.Value})
 	}
+	return w
+}
+
+func deliverOrder(v *kit.Visit) (string, error) {
+	w := postedDelivery(v, v.PathValue("id"), "")
 	return saveDelivery(v, w, v.Say("The delivery is recorded. You can correct it until you settle the order."))
 }
 
@@ -171,6 +203,9 @@ func deliverOrder(v *kit.Visit) (string, error) {
 func saveDelivery(v *kit.Visit, w wish.DeliverOrder, done template.HTML) (string, error) {
 	if err := v.ReadView(func(at *api.View) error { return confirmDoubts(v, w.Doubts(at.Desk)) }); err != nil {
 		return "", err
+	}
+	if v.Typed("from") == "day" {
+		return v.SignAndConfirm(w, done, dayPath+w.Order)
 	}
 	return changeOrder(v, w, done)
 }

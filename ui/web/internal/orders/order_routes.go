@@ -52,7 +52,7 @@ var orderSubject = kit.Subject{
 			desk.TaskFillBasket:  {Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Fill your basket")},
 			desk.TaskLateBasket:  {Tab: kit.OffersMenu, Heading: heading, Action: f.Say("View order")},
 			desk.TaskDeliverOrder: {
-				Tab: kit.OffersMenu, Heading: heading, Action: f.Say("View order"), Suffix: "?step=next",
+				Tab: kit.OffersMenu, Heading: heading, Action: f.Say("View order"), Suffix: nextStep,
 			},
 			desk.TaskOrderMinimum: {
 				Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Edit or reopen"), Suffix: "/edit",
@@ -65,7 +65,7 @@ var orderSubject = kit.Subject{
 				Path: kit.FixedPath("/decisions/new?what=bylaw&clause=" + member.TimeZone),
 			},
 			desk.TaskSettleOrder: {
-				Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Review and settle"), Suffix: "/review",
+				Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Review and settle"), Suffix: nextStep,
 			},
 		}
 	},
@@ -73,3 +73,6 @@ var orderSubject = kit.Subject{
 
 // orderStyle is the style sheet of these pages.
 const orderStyle = "order"
+
+// nextStep makes the page of an order lead a buyer to where its next step is taken.
+const nextStep = "?step=next"

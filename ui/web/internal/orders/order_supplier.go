@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"coop/crdt/order"
+	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -17,10 +18,15 @@ type suppliersPage struct {
 	api.SuppliersA
 	MayManage bool
 	Units     []string
+	Repeats   map[record.ID]bool // the suppliers whose orders open by themselves
 }
 
 func listSuppliers(v *api.View, _ *kit.Visit) (out kit.Page, err error) {
 	d := suppliersPage{MayManage: v.State.People.MayBuy(v.Me), Units: desk.Units(v.State)}
+	d.Repeats = map[record.ID]bool{}
+	for o := range v.State.NextOrders(v.SeriesNow()) {
+		d.Repeats[o.Supplier] = true
+	}
 	d.SuppliersA, err = api.SuppliersR.Answer(v, api.Nothing{})
 	return kit.Page{Template: "suppliers", Title: "Suppliers", Data: d, Live: "suppliers", Style: orderStyle}, err
 }

@@ -13,7 +13,8 @@ var supplierSubject = kit.Subject{
 		{Path: "/suppliers/import", Show: showCatalogueImport, Actions: kit.Actions{
 			"look": previewCatalogue, "sign": importCatalogue,
 		}},
-		{Path: "/suppliers/{id}", Show: showSupplier, Actions: kit.Actions{"own": setOwnGoods}},
+		{Path: "/suppliers/{id}", Show: showSupplier,
+			Actions: kit.Actions{"own": setOwnGoods, "note": saveSupplierNote}},
 		{Path: "/suppliers/{id}/details", Show: showDetails, Actions: kit.Actions{"save": saveDetails}},
 		{Path: "/suppliers/{id}/article", Show: showCatalogueArticle,
 			Actions: kit.Actions{"save": saveCatalogueArticle, "remove": removeCatalogueArticle}},

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/node/desk"
 	"coop/node/pricelist"
@@ -20,6 +21,9 @@ import (
 
 // compressedMark begins a carried file that is compressed. A wholesaler's list would not fit a form otherwise.
 const compressedMark = "z."
+
+// listingFields are the meanings of a column that only listings need.
+var listingFields = []string{"kind", "text", "tags", "quantity", "place", "expires", "list", "variant_2", "variant_3"}
 
 // catalogueUpload is a supplier's price list with all choices about it, as the preview's form shows them.
 type catalogueUpload struct {
@@ -99,6 +103,10 @@ func reviewCatalogue(v *api.View, w wish.ImportCatalogue) (api.StockedA, *catalo
 	}
 	u.List, u.Units = f.List, desk.Units(v.State)
 	u.SetOptions(f.Options)
+	u.Fields = slices.DeleteFunc(slices.Clone(u.Fields), func(field string) bool {
+		chosen := func(c listing.Column) bool { return c.Field == field }
+		return slices.Contains(listingFields, field) && !slices.ContainsFunc(f.List.Columns, chosen)
+	})
 	if len(u.carried) > kit.MaxFormBytes-1<<16 {
 		return out, nil, reason.New("table/large", kit.MaxFormBytes>>20*3/4-1)
 	}

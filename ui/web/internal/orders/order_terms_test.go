@@ -71,8 +71,8 @@ func TestTickOnAnOutdatedListIsRefused(t *testing.T) {
 		"order", id, "who", webtest.IDOf(house), "seen", seen), "has changed since this list was shown")
 }
 
-// TestSuppliersWeekTakesTenClicks starts each of two days on Home. Saving the supplier's list, opening the weights and
-// printing the packing list are three clicks more than it makes.
+// TestSuppliersWeekTakesTenClicks starts each of two days on Home. Sending the order and printing the packing list are
+// four clicks more than it makes.
 func TestSuppliersWeekTakesTenClicks(t *testing.T) {
 	tier.Long(t)
 	ctx := webtest.Chromium(t)
@@ -83,18 +83,16 @@ func TestSuppliersWeekTakesTenClicks(t *testing.T) {
 	ana := webtest.OpenTab(t, ctx, house)
 	ana.Open("/")
 	ana.Click("View order")
-	ana.WantText("Order for the supplier", "Please deliver before", "Excel")
+	ana.WantText("Mill Farm", "Send by email")
 
 	house.Sleep(4*24*time.Hour + time.Hour)
 	ana.Open("/")
 	ana.Click("View order")
-	webtest.Evaluate[bool](t, ctx, `document.querySelector("main details").open = true`)
-	ana.Enter("q:juice", "1", "w:"+webtest.IDOf(house)+":cheese", "520 g")
+	ana.Enter("q:"+id+":juice", "1", "w:"+id+":"+webtest.IDOf(house)+":cheese", "520 g")
 	ana.Click("Save delivery")
-	ana.Click("Packing lists")
-	ana.Click("Review and settle")
-	ana.Enter("amount", "8.48")
-	ana.Click("Save invoice")
-	ana.Click("Charge €8.48")
-	ana.WantText("The order is settled")
+	ana.Enter("amount:"+id, "8.48")
+	ana.Click("Save invoices")
+	ana.WantText("From members’ accounts: €8.48")
+	ana.Click("Finish the day")
+	ana.WantText("The delivered orders are settled")
 }

@@ -17,7 +17,7 @@ type salesPage struct {
 	api.SalesA
 	Show    string // open, unpaid, or "" for all
 	Waiting requestList
-	Days    []api.Order // of the co-op's own goods, if the user sells them
+	Days    []comingDay
 	MayPay  bool
 	Names   map[record.ID]string // by sale, the customers that this device knows
 }
@@ -32,11 +32,7 @@ func showSales(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	}
 	waiting, err := api.RequestsR.Answer(v, api.Nothing{})
 	d.Waiting, d.Names = newRequestList(waiting.Requests, waiting.Unreadable), customerNames(v)
-	for _, o := range v.SaleDays() {
-		if day, err := v.OrderTerms(o.ID.String()); err == nil && v.State.People.MayBuy(v.Me) {
-			d.Days = append(d.Days, day)
-		}
-	}
+	d.Days = comingDays(v)
 	d.MayPay = v.Me.Holds(member.Treasurer) ||
 		edition.Of(v.State.People).Orders.CustomerBaskets && v.State.People.MayBuy(v.Me)
 	return kit.Page{Template: "sales", Title: "Customer orders", Data: d, Live: "requests sales"}, err
@@ -58,17 +54,20 @@ type salePage struct {
 // correctedPart is an article or a tax rate that a correction can be for.
 type correctedPart struct{ ID, Name string }
 
-func correctedParts(v *api.View, x api.Sale) (all []correctedPart) {
+func correctedParts(v *api.View, r *kit.Visit, x api.Sale) (all []correctedPart) {
 	for _, l := range x.Lines {
 		if l.Code != "" {
 			all = append(all, correctedPart{l.Code, l.Name()})
 		}
 	}
+	delivery := r.Language.Say("Delivery charge")
 	if tax := v.State.Invoices.Tax(); len(all) > 0 && len(tax.Rates) > 0 {
 		for _, rate := range append([]int64{0}, tax.Rates...) {
 			percent := category.Percent(rate) + "%"
-			all = append(all, correctedPart{percent, tax.Name + " " + percent})
+			all = append(all, correctedPart{percent, delivery + ", " + tax.Name + " " + percent})
 		}
+	} else if len(all) > 0 {
+		all = append(all, correctedPart{"0%", delivery})
 	}
 	return all
 }
@@ -78,7 +77,7 @@ func showSale(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if d.SaleA, err = api.SaleR.Answer(v, api.IDQ{ID: r.PathValue("id")}); err != nil {
 		return out, err
 	}
-	d.Corrected = correctedParts(v, d.Sale)
+	d.Corrected = correctedParts(v, r, d.Sale)
 	d.Printed = d.Receipt != nil && (r.Query("show") == "receipt" || r.Typed("do") == "address")
 	for _, a := range desk.BankAccounts(v.State) {
 		if a.Unit != d.Unit || !d.MayPay && a.Kind != ledger.OwnerCash {

@@ -3,10 +3,10 @@ package orders
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"coop/crdt/ledger"
 	"coop/crdt/order"
+	"coop/crdt/record"
 	"coop/crdt/sale"
 	"coop/node/desk"
 	"coop/node/wish"
@@ -26,6 +26,8 @@ type dayPage struct {
 	CashBoxes []api.Who
 	Doubted   string // see [confirmDoubts]
 	Coin      string
+	Whole     bool               // whether it has all orders of the day
+	Ticks     map[record.ID]bool // the members who can be ticked
 }
 
 // usedCoin returns the smallest coin to which cash for an order was rounded, or "".
@@ -41,46 +43,49 @@ func usedCoin(v *api.View, o order.Order) string {
 }
 
 func showDay(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	var d dayPage
-	d.SaleDayA, err = api.SaleDayR.Answer(v, api.SaleDayQ{ID: r.PathValue("id")})
+	o, err := desk.FindOrder(v.State, r.PathValue("id"))
 	if err := cmp.Or(order.CheckBuyer(v.State.People, v.Me), err); err != nil {
 		return out, err
+	} else if !v.State.Orders.SellsOwn(o) {
+		return showSupplyDay(v, r, o)
 	}
-	o, _ := v.State.Orders.Orders.Get(d.Order.ID)
-	if !v.State.Orders.SellsOwn(o) {
-		return kit.Page{Redirect: orderPath(r)}, nil
-	}
-	d.Waiting = newRequestList(d.Requests, d.Unreadable)
-	d.Made = o.Status == order.Delivered || o.Status == order.Settled
-	d.Coin = usedCoin(v, o)
+	day, err := api.SaleDayR.Answer(v, api.SaleDayQ{ID: o.ID.String()})
+	return kit.Page{Template: "sale-day", Title: "{0}", TitleArg: o.Title, Data: newDayPage(v, r, day, o),
+		Live: "requests", Style: orderStyle}, err
+}
+
+func newDayPage(v *api.View, r *kit.Visit, day api.SaleDayA, all ...order.Order) dayPage {
+	d := dayPage{SaleDayA: day, Waiting: newRequestList(day.Requests, day.Unreadable), Ticks: map[record.ID]bool{}}
 	d.Doubted, _ = r.Result.(string)
+	orders := &v.State.Orders
+	for _, o := range all {
+		d.Made = d.Made || o.Status == order.Delivered || o.Status == order.Settled
+		if d.Coin = cmp.Or(d.Coin, usedCoin(v, o)); o.Status != order.Delivered || !orders.KeepsSettled(o) {
+			continue
+		}
+		for _, m := range d.Members {
+			if !m.Collected && orders.Baskets.Has(order.Key{In: o.ID, Of: m.Who.ID}) {
+				d.Ticks[m.Who.ID] = true
+			}
+		}
+	}
+	d.ToTick = len(d.Ticks)
 	for _, c := range d.Customers {
 		if d.OwesCash = d.OwesCash || kit.ToFloat(c.ToPay) > 0; c.Status == string(sale.Open) {
 			d.ToTick++
 		}
 	}
-	for _, m := range d.Members {
-		if !m.Collected && o.Status == order.Delivered && v.State.Orders.KeepsSettled(o) {
-			d.ToTick++
-		}
-	}
-	for _, box := range desk.CashBoxes(v.State, o.Unit) {
+	for _, box := range desk.CashBoxes(v.State, day.Order.Unit) {
 		d.CashBoxes = append(d.CashBoxes, api.Who{ID: box.ID, Name: box.Name})
 	}
-	return kit.Page{Template: "sale-day", Title: "{0}", TitleArg: o.Title, Data: d, Live: "requests",
-		Style: "sales"}, nil
+	return d
 }
 
 func closeDay(v *kit.Visit) (string, error) { return v.Sign(wish.CloseOrder{Order: v.PathValue("id")}) }
 
 // recordMade records the quantities that were filled in. The others stay as they are.
 func recordMade(v *kit.Visit) (string, error) {
-	w := wish.DeliverOrder{Order: v.PathValue("id"), Add: true}
-	for _, f := range v.PostedFields() {
-		if code, ok := strings.CutPrefix(f.Name, arrivedField); ok && v.Typed(f.Name) != "" {
-			w.Arrivals = append(w.Arrivals, wish.ArticleArrival{Code: code, Quantity: v.Typed(f.Name)})
-		}
-	}
+	w := postedDelivery(v, v.PathValue("id"), "")
 	if err := v.ReadView(func(at *api.View) error { return confirmDoubts(v, w.Doubts(at.Desk)) }); err != nil {
 		return "", err
 	}
@@ -89,7 +94,11 @@ func recordMade(v *kit.Visit) (string, error) {
 
 func handOver(v *kit.Visit) (string, error) {
 	w := wish.HandOver{Order: v.PathValue("id"), Sales: v.PostForm["sale"], Members: v.PostForm["member"],
-		Cash: v.Typed("do") == "cash", Account: v.Typed("account"), Coin: v.Typed("coin")}
+		Cash: v.Typed("do") == "cash", Account: v.Typed("account"), Coin: v.Typed("coin"),
+		WholeDay: v.Typed("whole") != ""}
+	if v.Typed("everyone") != "" { // of those whom the page showed
+		w.Sales, w.Members = slices.Concat(w.Sales, v.PostForm["open-sale"]), v.PostForm["open-member"]
+	}
 	for _, id := range w.Sales {
 		w.Seen = append(w.Seen, v.Typed("due:"+id))
 	}
@@ -99,7 +108,11 @@ func handOver(v *kit.Visit) (string, error) {
 // undoHandOver takes back the tick of the member or the sale that the form names, or else of the page's sale.
 func undoHandOver(v *kit.Visit) (string, error) {
 	if who := v.Typed("member"); who != "" {
-		return undoTick(v, wish.CollectOrder{Order: v.PathValue("id"), Who: []string{who}, Undo: true}, "")
+		w := wish.CollectOrder{Order: v.PathValue("id"), Who: []string{who}, Undo: true}
+		if from := v.PostForm["from:"+who]; len(from) > 0 {
+			w.Order, w.Also = from[0], from[1:]
+		}
+		return undoTick(v, w, "")
 	}
 	made, err := v.Do(wish.ReopenSale{Sale: cmp.Or(v.Typed("sale"), v.PathValue("id"))})
 	if slices.ContainsFunc(made.Warnings, func(w *api.Said) bool { return w.Code == "sale/payment-stays" }) {

@@ -176,6 +176,7 @@ type baker struct {
 	t        *testing.T
 	at, page string
 	clicks   int
+	buys     bool // whether the goods come from suppliers
 }
 
 func (b *baker) follow(path string) {
@@ -196,7 +197,9 @@ func (b *baker) press(do string, ticks url.Values, fields ...string) {
 		form.Values[name] = values
 	}
 	b.page, b.clicks = b.Submit(form), b.clicks+1
-	webtest.WantNoText(b.t, b.page, "upplier", "eliver", "Charge", "RF")
+	if !b.buys {
+		webtest.WantNoText(b.t, b.page, "upplier", "eliver", "Charge", "RF")
+	}
 }
 
 // acceptAll presses the button below the cards, each of which has its own.

@@ -22,7 +22,7 @@ const maxProductRows = 30
 type newSalePage struct {
 	Customer api.Customer
 	Products []productRow
-	Day      string // the ID of the only order whose articles it offers, or ""
+	Day      string // the ID of an order of the only day whose articles it offers, or ""
 	More     bool   // whether some are left out
 }
 
@@ -40,9 +40,12 @@ func sellable(v *api.View) []desk.Product {
 func showNewSale(v *api.View, r *kit.Visit) (kit.Page, error) {
 	d := newSalePage{Customer: postedCustomer(r), Day: r.FormValue("day")}
 	day, _ := record.ParseID(d.Day)
+	o, _ := v.State.Orders.Orders.Get(day)
+	orders := v.SameDay(o)
 	search := listing.NewQuery(r.Typed("words"), "")
 	for _, p := range sellable(v) {
-		switch found := v.Sells(p) && search.Finds(p.Title) && (d.Day == "" || p.Kind == "shelf" || p.IsFrom(day)); {
+		thatDay := slices.ContainsFunc(orders, func(o order.Order) bool { return p.IsFrom(o.ID) })
+		switch found := v.Sells(p) && search.Finds(p.Title) && (d.Day == "" || p.Kind == "shelf" || thatDay); {
 		case choseItem(r, p), found && len(d.Products) < maxProductRows:
 			unit, _ := v.State.People.Unit(p.Price.Unit)
 			d.Products = append(d.Products, productRow{Product: p, Amount: ledger.FormatAmount(p.Price.N, unit)})
@@ -50,8 +53,10 @@ func showNewSale(v *api.View, r *kit.Visit) (kit.Page, error) {
 			d.More = true
 		}
 	}
-	if o, _ := v.State.Orders.Orders.Get(day); o.Status == order.Delivered {
-		d.showLeftovers(v, day)
+	for _, o := range orders {
+		if o.Status == order.Delivered {
+			d.showLeftovers(v, o.ID)
+		}
 	}
 	return kit.Page{Template: "sale-new", Title: "Enter an order", Data: d, Style: "sales"}, nil
 }
@@ -60,7 +65,7 @@ func showNewSale(v *api.View, r *kit.Visit) (kit.Page, error) {
 func (d *newSalePage) showLeftovers(v *api.View, day record.ID) {
 	byName := words.Order()
 	slices.SortStableFunc(d.Products, func(a, b productRow) int { return byName(a.Title, b.Title) })
-	list, _ := api.SaleDayR.Answer(v, api.SaleDayQ{ID: d.Day}) // the form also works without it
+	list, _ := api.SaleDayR.Answer(v, api.SaleDayQ{ID: day.String()}) // the form also works without it
 	for i, p := range d.Products {
 		for _, made := range list.Make {
 			if p.IsFrom(day) && made.Code == p.Code {

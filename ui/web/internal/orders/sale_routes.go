@@ -30,6 +30,7 @@ var saleSubject = kit.Subject{
 		{Path: dayPath + "{id}", Show: showDay, Actions: kit.Actions{
 			"accept": acceptCustomers, "close": closeDay, "made": recordMade, "cash": handOver, "hand-over": handOver,
 			"undo": undoHandOver, "finish": finishDay,
+			"close-all": closeOrders, "receive": receiveOrders, "invoices": settleOrders, "settle": settleOrders,
 		}},
 		{Path: "/sales/new", Show: showNewSale, Actions: kit.Actions{"add": addSale, "search": kit.Redisplay}},
 		{Path: "/sales/{id}", Show: showSale, Actions: kit.Actions{
@@ -48,7 +49,8 @@ var saleSubject = kit.Subject{
 		"sale": {Path: "/sales/", Icon: "store"}, "request": {Path: "/requests/", Icon: "store"},
 	},
 	ErrorFields: kit.ErrorFields{
-		"amount": {"total", "coin"}, "sale/coin": {"coin"},
+		"amount": {"total", "coin", "amount:*"}, "sale/coin": {"coin"},
+		"invoice/long-number": {"number:*"}, "invoice/number-twice": {"number:*"}, "tax": {"tax:*"},
 		"booking": {"from:*"}, "deal/moment": {"from:*", "until:*"}, "deal/period": {"until:*"},
 		"sale/lines": {"listing"}, "sale/no-price": {"total"}, "sale/nothing-due": {"amount"},
 		"sale/refund": {"amount"}, "request/customer": {"name"}, "sale/none-chosen": {"sale"},

@@ -1,0 +1,184 @@
+package orders
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/ledger"
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/sale"
+	"coop/node/desk"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// supplyDayPage leads through a pickup day across its suppliers: send, receive, hand over and settle.
+type supplyDayPage struct {
+	dayPage
+	Orders []dayOrder
+	Place  string
+	Due    bool // whether the day has come
+	HasTax bool
+
+	Sales, Cost, Margin string           // for the goods of these orders, with tax
+	Unconfirmed, Unpaid string           // customers' money without which settling would use the buyer's allowance
+	Held                []*reason.Reason // the costs that wait for approval, or would after settling
+}
+
+// dayOrder is one supplier's part of a day.
+type dayOrder struct {
+	deliveryPage
+	Name         string // of its supplier, or else its title
+	Email        string // see [orderEmail]
+	Cost         string
+	NeedsInvoice bool
+}
+
+// With returns the day's orders that have a status.
+func (d supplyDayPage) With(status string) []dayOrder {
+	return slices.DeleteFunc(slices.Clone(d.Orders), func(o dayOrder) bool { return o.Status != status })
+}
+
+// Unweighed returns the articles whose weights customers' totals still depend on.
+func (o dayOrder) Unweighed() []api.Packing {
+	waits := func(s api.Share) bool { return s.Reference != "" && !s.Recorded && !s.Collected && s.Quantity != "0" }
+	return slices.DeleteFunc(slices.Clone(o.Packings), func(p api.Packing) bool {
+		return !p.Weighed || !slices.ContainsFunc(p.Shares, waits)
+	})
+}
+
+// hasDay reports whether an order has the page of a pickup day.
+func hasDay(o api.Order) bool {
+	return o.Own || o.DeliverBy != "" && o.Status != order.Cancelled.String() && o.Status != order.Failed.String()
+}
+
+// HasDay is [hasDay].
+func (orderHelpers) HasDay(o api.Order) bool { return hasDay(o) }
+
+// comingDay is a pickup day in a list.
+type comingDay struct {
+	api.Order          // its first
+	Names     []string // of its suppliers and its place, or the title for own goods
+}
+
+// comingDays returns the pickup days that the user has yet to finish, earliest first.
+func comingDays(v *api.View) (days []comingDay) {
+	if !v.State.People.MayBuy(v.Me) {
+		return nil
+	}
+	orders, listed := &v.State.Orders, map[record.ID]bool{}
+	active := slices.SortedFunc(orders.Active(), func(a, b order.Order) int {
+		return cmp.Or(cmp.Compare(orders.CollectedAt(a), orders.CollectedAt(b)), cmp.Compare(a.Status, b.Status),
+			cmp.Compare(a.Number, b.Number))
+	})
+	for _, o := range active {
+		terms, _ := v.OrderTerms(o.ID.String()) // it exists
+		if orders.SellsOwn(o) {
+			days = append(days, comingDay{terms, []string{o.Title}})
+		} else if hasDay(terms) && !listed[o.ID] {
+			day := comingDay{Order: terms}
+			for _, other := range v.SameDay(o) {
+				day.Names, listed[other.ID] = append(day.Names, supplierName(v, other)), true
+			}
+			if place := desk.PickupPlace(&v.State.Acts, o); place != "" {
+				day.Names = append(day.Names, place)
+			}
+			days = append(days, day)
+		}
+	}
+	return days
+}
+
+func supplierName(v *api.View, o order.Order) string {
+	supplier, _ := v.State.Orders.Suppliers.Get(o.Supplier)
+	return cmp.Or(supplier.Name, o.Title)
+}
+
+func showSupplyDay(v *api.View, r *kit.Visit, first order.Order) (out kit.Page, err error) {
+	if terms, err := v.OrderTerms(first.ID.String()); err != nil || !hasDay(terms) {
+		return kit.Page{Redirect: orderPath(r)}, err
+	}
+	d := supplyDayPage{Place: desk.PickupPlace(&v.State.Acts, first), HasTax: v.State.Invoices.Tax().From != 0}
+	stored := v.SameDay(first)
+	all := make([]api.OrderA, len(stored))
+	for i, o := range stored {
+		if all[i], err = api.OrderR.Answer(v, api.OrderQ{ID: o.ID.String(), Members: true}); err != nil {
+			return out, err
+		}
+		part := dayOrder{deliveryPage: newDeliveryPage(v, all[i]), Name: supplierName(v, o)}
+		if part.Prefix = o.ID.String() + ":"; o.Status == order.Closed {
+			part.Email = orderEmail(v, r, all[i])
+		}
+		d.Orders = append(d.Orders, part)
+	}
+	d.dayPage = newDayPage(v, r, v.JoinOrders(all), stored...)
+	d.Whole, d.Due = true, d.Order.DeliverBy <= v.Today().String()
+	if d.Made {
+		d.addMargin(v, stored)
+		d.trySettling(v, stored)
+	}
+	return kit.Page{Template: "order-day", Title: "Pickup: {0}", TitleArg: r.FormatShortDay(*d.Order.Pickup), Data: d,
+		Live: "requests finish", Style: orderStyle}, nil
+}
+
+func (d *supplyDayPage) format(v *api.View, n int64) string {
+	unit, _ := v.State.People.Unit(d.Order.Unit)
+	return ledger.FormatAmount(n, unit)
+}
+
+// addMargin compares what members and customers are charged with what the suppliers get. It leaves out what customers
+// take from the shelf or from other days, because the cost of that is not among these orders.
+func (d *supplyDayPage) addMargin(v *api.View, orders []order.Order) {
+	var sales, cost int64
+	included := map[record.ID]bool{}
+	for i, o := range orders {
+		s := desk.SummarizeOrder(&v.State.Acts, o)
+		sales, cost, included[o.ID] = sales+s.Members, cost+s.Supplier, true
+		d.Orders[i].Cost, d.Orders[i].NeedsInvoice = d.format(v, s.Supplier),
+			!s.Invoiced && s.Estimate > 0 && o.Supplier != record.ID{}
+	}
+	for _, c := range d.Customers {
+		x, _ := v.State.Sales.Sales.Get(c.ID)
+		if x.Status == sale.Cancelled {
+			continue
+		}
+		bill, _ := v.State.Sales.BillOf(x.ID)
+		sales += x.Amount - bill.Shelved
+		for i, l := range bill.Lines {
+			if !included[x.Lines[i].Goods.Order] {
+				sales -= l.Charge
+			}
+		}
+	}
+	d.Sales, d.Cost, d.Margin = d.format(v, sales), d.format(v, cost), d.format(v, sales-cost)
+}
+
+// trySettling finds out whether settling now would be a cost of the buyer's, and which payments would lower that.
+// A customer's payment covers a supplier only if it is booked before the settlement.
+func (d *supplyDayPage) trySettling(v *api.View, orders []order.Order) {
+	trial, me := v.Coop.Trial(v.Device), ledger.AccountKey{Unit: d.Order.Unit, Owner: v.Me.ID}
+	for _, o := range orders {
+		if o.Status == order.Delivered {
+			body := record.MarshalFields(trial.Acts().Orders.Allocate(o).Settlement(o))
+			if trial.Apply(trial.NextID(), order.KindSettle, body) != nil {
+				return // settling gives the reason
+			}
+		}
+		if held := desk.HeldFromSupplier(trial.Acts(), o); held != nil {
+			d.Held = append(d.Held, held)
+		}
+	}
+	if people := v.State.People; d.Held == nil &&
+		trial.Acts().Allowances.Left(people, me) == v.State.Allowances.Left(people, me) {
+		return
+	}
+	var unconfirmed, unpaid int64
+	for _, c := range d.Customers {
+		x, _ := v.State.Sales.Sales.Get(c.ID)
+		due := desk.StillDue(v.State, x)
+		unconfirmed, unpaid = unconfirmed+max(0, x.Due()-due), unpaid+max(0, due)
+	}
+	d.Unconfirmed, d.Unpaid = d.format(v, unconfirmed), d.format(v, unpaid)
+}
