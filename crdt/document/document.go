@@ -12,8 +12,8 @@
 // merges by Automerge's rules, so the result does not depend on arrival order. This package
 // implements those rules itself. The Automerge library validates nothing: it is the reference that
 // tests and nodes compare against, and it exports documents for other programs. A build without cgo
-// lacks only those two features. No bytes from a peer reach Automerge, and no other package imports
-// it.
+// lacks only those two features. No bytes from a peer reach Automerge, and only the bridge to local
+// apps also imports it, for a child process.
 //
 // Feed records to a [Library] with [Library.Add], and read documents with [Library.Value] or, for
 // text with conflicts, [Library.Passages]. Where edits need a total order, they are sorted by depth

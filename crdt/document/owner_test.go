@@ -36,7 +36,8 @@ func importsAutomerge(f *ast.File) bool {
 	})
 }
 
-// TestOnlyThisPackageImportsAutomerge checks that no other package imports Automerge, even in tests.
+// TestOnlyThisPackageImportsAutomerge checks that no other package imports Automerge, even in tests, except
+// the bridge to local apps, which runs it in a child process.
 func TestOnlyThisPackageImportsAutomerge(t *testing.T) {
 	root, files := moduleRoot(t), 0
 	err := filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
@@ -54,8 +55,11 @@ func TestOnlyThisPackageImportsAutomerge(t *testing.T) {
 			return err
 		}
 		files++
-		if rel, _ := filepath.Rel(root, path); importsAutomerge(f) && filepath.ToSlash(filepath.Dir(rel)) != "crdt/document" {
-			t.Errorf("%s imports Automerge, which only crdt/document may", rel)
+		rel, _ := filepath.Rel(root, path)
+		dir := filepath.ToSlash(filepath.Dir(rel))
+		bridge := dir == "cmd/internal/bridge/engine" || dir == "cmd/internal/bridge" && strings.HasSuffix(rel, "_test.go")
+		if importsAutomerge(f) && dir != "crdt/document" && !bridge {
+			t.Errorf("%s imports Automerge, which only crdt/document and the bridge may", rel)
 		}
 		return nil
 	})
