@@ -229,17 +229,25 @@ func CheckUsable(t testing.TB, ctx context.Context, as string, wide int64, audit
 		Moves        bool
 	}](`(async () => {
 		const closed = document.querySelectorAll('details:not([open])');
-		closed.forEach(d => d.open = true);
-		const all = !`+fmt.Sprint(audit)+` ? {violations: []} : await axe.run({
+		const audit = async part => !`+fmt.Sprint(audit)+` ? [] : (await axe.run(part, {
 			resultTypes: ['violations'], preload: false, selectors: false,
-			runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']});
+			runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']})).violations;
+		// An open menu covers part of the page, so it is audited by itself.
+		closed.forEach(d => d.open = !d.matches('.more'));
+		const violations = await audit(document);
+		for (const menu of document.querySelectorAll('.more')) {
+			menu.open = true;
+			violations.push(...await audit(menu));
+			menu.open = false;
+		}
+		closed.forEach(d => d.open = true);
 		const wide = document.documentElement.scrollWidth;
 		closed.forEach(d => d.open = false);
 		return {Wide: wide, Weighs: performance.getEntriesByType('navigation')[0].decodedBodySize,
 			Path: location.pathname, File: `+templateOfPage+`, CutTabs: `+CutTabs+`,
 			Moves: [...document.all].map(e => getComputedStyle(e)).some(s =>
 				s.transitionDuration != '0s' || s.animationName != 'none' || s.scrollBehavior == 'smooth'),
-			Found: all.violations.map(v => ({ID: v.id, Help: v.help, Nodes: v.nodes.map(n => ({HTML: n.html}))}))};
+			Found: violations.map(v => ({ID: v.id, Help: v.help, Nodes: v.nodes.map(n => ({HTML: n.html}))}))};
 	})()`, chromedp.EvalAwaitPromise))
 	if err != nil {
 		t.Fatalf("%s: %v", as, err)
