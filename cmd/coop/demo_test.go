@@ -66,6 +66,9 @@ func TestDemoEndsWithEqualDigests(t *testing.T) {
 	if len(lines) != 4 || len(digests) != 1 {
 		t.Errorf("%d nodes told %d digests, want 4 that are equal:\n%s", len(lines), len(digests), out)
 	}
+	if n := bytes.Count(out, []byte("\n")); n > 55 || bytes.Contains(out, []byte("127.0.0.1")) {
+		t.Errorf("the story has %d lines, or shows an address:\n%s", n, out)
+	}
 	if !strings.HasSuffix(string(out), "All four are identical, and no server was involved.\n") {
 		t.Errorf("the story has another end:\n%s", out)
 	}
