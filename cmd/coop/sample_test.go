@@ -40,8 +40,8 @@ func TestSampleCoopCanBeExplored(t *testing.T) {
 	alex := welcome.postAndSwitch("/sample", open)
 	for path, texts := range map[string][]string{
 		"/":          {"Hold a repair café", "Guitar lesson"},
-		"/people":    {"Ana Núñez", "Ana Meier-Weiß", "Bo O"},
-		"/offers":    {"Help moving a sofa"},
+		"/people":    {"Carmen Núñez", "Dilek Meier-Weiß", "Bo O"},
+		"/offers":    {"Help moving a sofa", "/photos/"},
 		"/money":     {"1 h 30 min", "Bicycle repair"},
 		"/decisions": {"Hold a repair café"},
 	} {
@@ -65,8 +65,7 @@ func TestSampleCoopCanBeExplored(t *testing.T) {
 		}
 		return m[1]
 	}
-	proposal := find("/", `href="(/decisions/[0-9a-z]{20,})`)
-	want(alex.post(proposal, url.Values{"do": {"vote"}, "option": {"yes"}}), "Passed")
+	trySyncing(t, alex.newFormUser(func(string) {}), alex.newFormUser(func(string) {}))
 	alex.post("/money", url.Values{"do": {"accept"}, "id": {find("/money", `name="id" value="([^"]+)"`)}})
 	want(alex.get("/money"), "3 h 30 min")
 
@@ -109,5 +108,31 @@ func TestSampleCoopCanBeExplored(t *testing.T) {
 	_ = program.Wait()
 	if left, _ := os.ReadDir(temp); len(left) > 0 {
 		t.Errorf("quitting leaves %v", left)
+	}
+}
+
+// trySyncing follows the sample's tour in two tabs, which both start as Alex.
+func trySyncing(t *testing.T, alex, bo *formUser) {
+	bo.press("Sample co-op")
+	bo.press("Open as Bo")
+	bo.press("Go offline")
+	for r, edit := range map[*formUser][2]string{alex: {"bread", "cake"}, bo: {"chairs", "tables"}} {
+		r.press("Sample co-op")
+		r.press("Go to the vote")
+		r.setPage(r.browser.PostForm(r.url.String(), url.Values{"do": {"vote"}, "option": {"yes"}}))
+		r.press("Sample co-op")
+		r.press("Edit the draft")
+		r.fill("Text", strings.Replace(text(r.field("Text")), edit[0], edit[1], 1))
+		r.press("Save changes")
+	}
+	if strings.Contains(text(alex.page), "tables") || strings.Contains(text(bo.page), "cake") {
+		t.Error("an edit arrived although Bo is offline")
+	}
+	bo.press("Go online")
+	for _, r := range []*formUser{alex, bo} {
+		r.waitForText("Alex brings cake. Carmen brings music. Bo brings tables.")
+		r.press("Sample co-op")
+		r.press("Go to the vote")
+		r.waitForText("Passed")
 	}
 }

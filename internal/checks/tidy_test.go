@@ -151,7 +151,7 @@ var layers = map[string][]string{
 		"node/wish", "crdt/",
 	},
 	"cmd/internal/host": {
-		"cmd/internal/bridge", "cmd/internal/apphost", "cmd/internal/hosting",
+		"cmd/internal/bridge", "cmd/internal/apphost", "cmd/internal/hosting", "sync/wire",
 		"cmd/internal/remind", "node/push", "sync/replica", "node/customer", "node/mail", "node/files", "ui/storefront",
 		"cmd/internal/desktop", "ui/api", "ui/apiv1", "ui/web", "ui/words", "node", "node/carry", "node/desk", "node/format0",
 		"node/keys", "node/oracle", "node/start", "node/store", "node/wish", "sync/p2p", "crdt/",
@@ -205,7 +205,8 @@ var layers = map[string][]string{
 	"ui/web/internal/orders":   pageArea("node/pricelist", "ui/storefront"),
 	"ui/web/internal/decide":   pageArea("node/charset"),
 	"ui/web/internal/books":    pageArea("node/charset", "node/sheet", "node/statement"),
-	"ui/web/internal/people":   pageArea("node/charset", "node/movein"),
+	"ui/web/internal/people":   pageArea("node/charset", "node/movein", "ui/web/internal/handout"),
+	"ui/web/internal/handout":  {"crdt/reason"},
 	"ui/web/internal/computer": pageArea("node/carry", "node/past", "node/reminder", "node/start", "ui/web/internal/people"),
 	"ui/web/internal/home":     pageArea("ui/web/internal/books", "ui/web/internal/computer", "ui/web/internal/decide", "ui/web/internal/market", "ui/web/internal/orders", "ui/web/internal/people"),
 
@@ -228,6 +229,8 @@ var layers = map[string][]string{
 
 	"crdt/internal/consent": {"crdt/reason", "crdt/record"},
 	"crdt/internal/elgamal": {"crdt/record"},
+
+	"tools/release/launcher": {},
 
 	"internal/checks": {},
 	"internal/tier":   {},

@@ -65,6 +65,16 @@ type Sample interface {
 	RemoveSample(context.Context) (address string, err error)
 }
 
+// SyncedSample is a [Sample] with several nodes, two of which have pages.
+type SyncedSample interface {
+	// Tour returns the name of the member who has the other pages, and the IDs of a draft and a poll for both to try.
+	Tour() (other, draft, poll string)
+	// OpenOther returns an address that lets a browser into that member's pages.
+	OpenOther() (address string)
+	// SetOnline connects this node to the sample's other nodes, or cuts it off.
+	SetOnline(ctx context.Context, online bool)
+}
+
 // Upgrader is a [Computer] that can upgrade the data folders of an earlier format.
 type Upgrader interface {
 	// Upgrade upgrades the folder home, starts its node, and returns an address
@@ -106,6 +116,9 @@ func hostOf(c Computer) computer.Host {
 	}
 	if c, ok := c.(Sample); ok {
 		host.RemoveSample = c.RemoveSample
+	}
+	if c, ok := c.(SyncedSample); ok {
+		host.Tour, host.OpenOther, host.SetOnline = c.Tour, c.OpenOther, c.SetOnline
 	}
 	if c, ok := c.(Upgrader); ok {
 		host.Upgrade = c.Upgrade

@@ -3,24 +3,28 @@ package host
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"maps"
 	"os"
 	"slices"
 	"sync"
+	"time"
 
 	"coop/crdt/reason"
+	"coop/node/desk"
+	"coop/sync/replica"
 	"coop/ui/api"
 	"coop/ui/web"
 )
 
-// The sample co-op is a real node in a temporary folder. It has no network and no
-// API socket, and it lies outside [Host.Root]. So no command can find it, it never
-// becomes the default co-op, and it does not outlive its group.
+// The sample co-op is three real nodes in a temporary folder, which sync over a
+// [sampleNetwork]. They have no API socket, and lie outside [Host.Root]. So no command
+// can find the sample, it never becomes the default co-op, and it does not outlive its group.
 
 // A sample is the running sample co-op.
 type sample struct {
 	template string
-	ui       *webUI
+	windows  [2]*webUI          // the pages of Alex, who is the visitor, and of Bo
 	stop     context.CancelFunc // starts to remove it, without waiting
 	lifetime context.Context    // ends when stop is called
 	removed  chan struct{}      // closed when its folder is gone
@@ -64,7 +68,7 @@ func (c computer) OpenSampleOf(ctx context.Context, template, language string) (
 	defer slot.mu.Unlock()
 	if s := slot.current; s != nil {
 		if s.lifetime.Err() == nil && (template == "" || template == s.template) {
-			return s.ui.address(""), nil
+			return s.windows[0].address(""), nil
 		}
 		s.stop()
 		<-s.removed
@@ -72,54 +76,95 @@ func (c computer) OpenSampleOf(ctx context.Context, template, language string) (
 	if slot.current, err = c.startSample(ctx, cmp.Or(template, defaultSample), language); err != nil {
 		return "", err
 	}
-	return slot.current.ui.address(""), nil
+	return slot.current.windows[0].address(""), nil
 }
 
-// startSample builds the sample co-op and serves its web UI.
+// startSample builds the sample co-op and serves its two windows.
 func (c computer) startSample(ctx context.Context, template, language string) (_ *sample, err error) {
 	h := c.group.host
 	dir, err := os.MkdirTemp("", "coop-sample-")
 	if err != nil {
 		return nil, err
 	}
-	defer func() {
-		if err != nil {
-			os.RemoveAll(dir)
-		}
-	}()
-	visitor, err := h.buildSample(ctx, dir, template, language)
-	if err != nil {
-		return nil, err
-	}
-	l, err := web.Listen(anyLoopbackPort)
-	if err != nil {
-		visitor.close()
-		return nil, err
-	}
 	lifetime, stop := context.WithCancel(c.group.ctx)
 	s := &sample{template: template, stop: stop, lifetime: lifetime, removed: make(chan struct{})}
-	server := web.NewChoice(h.Log) // its cookies end with the browser
-	server.AttachSample(visitor.node, api.Process{Down: stop, Remove: stop})
-	s.ui = newWebUI(l, server, sampleComputer{
-		computer: computer{group: c.group, dir: visitor.home.Dir(), onOpen: c.onOpen}, origin: c, stop: stop,
-	})
-	context.AfterFunc(lifetime, func() {
-		defer close(s.removed)
-		s.ui.close()
-		visitor.close()
-		if err := os.RemoveAll(dir); err != nil {
-			h.Log.Warn("the sample co-op was not deleted", "error", err)
+	b := h.buildSample(ctx, dir, template, language)
+	defer func() {
+		context.AfterFunc(lifetime, func() { s.remove(b) })
+		if err != nil {
+			stop()
+			<-s.removed
 		}
-	})
+	}()
+	if b.err != nil {
+		return nil, fmt.Errorf("creating the sample co-op: %w", b.err)
+	}
+	for i, p := range b.people[:len(s.windows)] {
+		l, err := web.Listen(anyLoopbackPort)
+		if err != nil {
+			return nil, err
+		}
+		server := web.NewChoice(h.Log) // its cookies end with the browser
+		server.AttachSample(p.node, api.Process{Down: stop, Remove: stop})
+		s.windows[i] = newWebUI(l, server, sampleComputer{
+			computer: computer{group: c.group, dir: p.home.Dir(), onOpen: c.onOpen},
+			origin:   c, sample: s, story: b, user: p, window: i,
+		})
+	}
 	return s, nil
 }
 
+// remove stops whatever was started, and deletes the folder.
+func (s *sample) remove(b *sampleBuilder) {
+	defer close(s.removed)
+	for _, ui := range s.windows {
+		if ui != nil {
+			ui.close()
+		}
+	}
+	b.keepPeople(0)
+	if err := os.RemoveAll(b.dir); err != nil {
+		b.host.Log.Warn("the sample co-op was not deleted", "error", err)
+	}
+}
+
 // sampleComputer is the computer of the sample's own pages. It implements
-// [web.Sample], and has no desktop integration.
+// [web.SyncedSample], and has no desktop integration.
 type sampleComputer struct {
 	computer
 	origin computer // of the pages from which the sample was opened
-	stop   func()
+	sample *sample
+	story  *sampleBuilder
+	user   *samplePerson
+	window int // the index of these pages among the sample's windows
+}
+
+func (c sampleComputer) Tour() (other, draft, poll string) {
+	return [...]string{boName, alexName}[c.window], c.story.draft, c.story.poll
+}
+
+func (c sampleComputer) OpenOther() string { return c.sample.windows[1-c.window].address("") }
+
+func (c sampleComputer) SetOnline(ctx context.Context, online bool) {
+	if c.user.port.setOnline(online); online {
+		c.user.awaitPeers(ctx)
+	}
+}
+
+// maxSampleSync limits the wait for the sample's nodes to sync.
+const maxSampleSync = 3 * time.Second
+
+// awaitPeers waits until the node has synced, so that the next page shows the merged state.
+func (p *samplePerson) awaitPeers(ctx context.Context) {
+	for end := time.Now().Add(maxSampleSync); time.Now().Before(end); time.Sleep(10 * time.Millisecond) {
+		waiting := false
+		err := p.node.Read(ctx, func(d *desk.Desk) {
+			waiting = slices.ContainsFunc(d.Peers, func(p replica.Peer) bool { return !p.Live || !p.Equal })
+		})
+		if err != nil || !waiting {
+			return
+		}
+	}
 }
 
 func (c sampleComputer) RemoveSample(ctx context.Context) (address string, err error) {
@@ -129,7 +174,7 @@ func (c sampleComputer) RemoveSample(ctx context.Context) (address string, err e
 		address, err = c.origin.Open(ctx, "", "")
 	}
 	if err == nil {
-		c.stop()
+		c.sample.stop()
 	}
 	return address, err
 }

@@ -8,14 +8,14 @@ import (
 
 // playFoodCoop settles last week's order and opens this week's.
 func (b *sampleBuilder) playFoodCoop() {
-	alex, ana, bo, meier := b.found(b.text("Corner Pantry", "Gute Ernte", "La Despensa"),
+	alex, carmen, bo, dilek := b.found(b.text("Corner Pantry", "Gute Ernte", "La Despensa"),
 		b.text("Good food from farms nearby", "Gutes Essen von Höfen aus der Nähe", "Buena comida de granjas cercanas"))
 	b.openBankAccount(alex)
-	for _, topUp := range [][2]string{{alexName, "60"}, {anaName, "80"}, {boName, "50"}, {meierName, "100"}} {
+	for _, topUp := range [][2]string{{alexName, "60"}, {carmenName, "80"}, {boName, "50"}, {dilekName, "100"}} {
 		b.do(alex, wish.EnterBankLine{Other: topUp[0], Amount: topUp[1]})
 	}
-	b.makeMembers(alex, "euro", ana, bo, meier)
-	b.confirmBankEntries(ana)
+	b.makeMembers(alex, "euro", carmen, bo, dilek)
+	b.confirmBankEntries(carmen)
 	farm := wish.SupplierFile{Supplier: b.text("Mill Farm", "Mühlenhof", "Granja El Molino")}
 	b.do(alex, wish.ImportCatalogue{SupplierFile: wish.SupplierFile{Supplier: farm.Supplier, File: b.priceList()}})
 	b.do(alex, wish.StockShelf{Items: []wish.ShelfItem{
@@ -29,11 +29,11 @@ func (b *sampleBuilder) playFoodCoop() {
 
 	b.nextDay()
 	b.fillBasket(alex, last, "bread=1 eggs=1 milk=2 apples=2")
-	b.fillBasket(ana, last, "box=1 milk=4 cheese=1")
+	b.fillBasket(carmen, last, "box=1 milk=4 cheese=1")
 	b.fillBasket(bo, last, "bread=2 potatoes=2 carrots=1")
 	b.do(alex, wish.CloseOrder{Order: last})
 	b.nextDay()
-	shift := b.do(ana, wish.OpenShift{
+	shift := b.do(carmen, wish.OpenShift{
 		Title: b.text("Sort the delivery", "Lieferung verteilen", "Repartir la entrega"),
 		Start: b.inDays(8, "15:00"), End: "17:00", Places: 2, Points: 3, Dates: 4,
 	})
@@ -41,16 +41,16 @@ func (b *sampleBuilder) playFoodCoop() {
 	b.nextDay()
 	b.do(alex, wish.DeliverOrder{Order: last})
 	b.do(alex, wish.SettleOrder{Order: last})
-	b.do(meier, wish.TakeFromShelf{Items: []wish.TakenItem{{Code: "oil", Quantity: "1"}}})
+	b.do(dilek, wish.TakeFromShelf{Items: []wish.TakenItem{{Code: "oil", Quantity: "1"}}})
 
 	b.nextDay()
 	next := b.do(alex, wish.OpenOrder{
 		SupplierFile: farm, Title: b.text("This week’s order", "Bestellung der Woche", "Pedido de esta semana"),
 		Markup: "5", Closes: b.inDays(4, "20:00"), Pickup: b.inDays(6, "17:00"),
 	})
-	b.fillBasket(ana, next, "box=1 milk=4 eggs=2")
-	b.fillBasket(meier, next, "bread=1 apples=3 cheese=2")
-	b.debate(ana, meier, bo,
+	b.fillBasket(carmen, next, "box=1 milk=4 eggs=2")
+	b.fillBasket(dilek, next, "bread=1 apples=3 cheese=2")
+	b.debate(carmen, dilek,
 		b.text("Keep the pickup open until 20:00", "Abholung bis 20 Uhr", "Recogida hasta las 20:00"),
 		b.text("Some of us can’t get there after work.", "Einige schaffen es nach der Arbeit nicht rechtzeitig.",
 			"Hay quien no llega a tiempo después del trabajo."),

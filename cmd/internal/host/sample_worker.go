@@ -6,7 +6,7 @@ const newcomerName = "Noor El-Amin"
 
 // playWorkerCoop has a bicycle workshop service its clients' fleets, take on a newcomer and pay its rent.
 func (b *sampleBuilder) playWorkerCoop() {
-	alex, ana, bo, meier := b.found(b.text("Spoke Works", "Radkollektiv", "Taller La Rueda"),
+	alex, carmen, bo, dilek := b.found(b.text("Spoke Works", "Radkollektiv", "Taller La Rueda"),
 		b.text("A bicycle workshop that belongs to its workers", "Eine Fahrradwerkstatt, die ihrem Team gehört",
 			"Un taller de bicicletas que pertenece a su equipo"))
 	noor := b.admit(newcomerName)
@@ -24,8 +24,8 @@ func (b *sampleBuilder) playWorkerCoop() {
 		Title: b.text("Our pay", "Unser Lohn", "Nuestro salario"), Amount: "16.50",
 		From: b.host.Now().Local().Format("2006-01") + "-01",
 	})
-	b.makeMembers(alex, "euro", ana, bo, meier)
-	b.confirmBankEntries(ana)
+	b.makeMembers(alex, "euro", carmen, bo, dilek)
+	b.confirmBankEntries(carmen)
 
 	repairs, counter := b.text("Repairs", "Reparaturen", "Reparaciones"), b.text("Counter", "Verkauf", "Mostrador")
 	couriers, school := b.text("City Couriers", "Stadtkurier", "Mensajería Urbana"),
@@ -34,20 +34,20 @@ func (b *sampleBuilder) playWorkerCoop() {
 	for _, hours := range []string{"7:30", "8:00", "6:15"} {
 		b.nextDay()
 		b.do(alex, wish.AddHours{Hours: hours, Note: repairs})
-		b.do(ana, wish.AddHours{Hours: "6:00", Note: counter})
+		b.do(carmen, wish.AddHours{Hours: "6:00", Note: counter})
 		b.do(bo, wish.RecordVisit{JobVisit: wish.JobVisit{Job: couriers}})
 		b.do(noor, wish.RecordVisit{JobVisit: wish.JobVisit{Job: couriers}, Hours: "2:30"})
 		b.do(bo, wish.AddHours{Hours: "0:40", Kind: "travel", Client: couriers})
 	}
-	b.do(ana, wish.ReviewHours{All: true})
+	b.do(carmen, wish.ReviewHours{All: true})
 	b.do(alex, wish.ReviewHours{All: true})
 	b.billClient(alex, couriers)
-	b.payWages(alex, meier)
+	b.payWages(alex, dilek)
 
 	b.nextDay()
-	b.do(meier, wish.AddHours{Hours: "7:45", Note: repairs})
+	b.do(dilek, wish.AddHours{Hours: "7:45", Note: repairs})
 	b.do(bo, wish.ClaimExpense{Amount: "38.90", Note: b.text("Brake cables", "Bremszüge", "Cables de freno")})
-	b.debate(ana, meier, bo, b.text("Open on Saturday mornings", "Samstagvormittags öffnen", "Abrir los sábados"),
+	b.debate(carmen, dilek, b.text("Open on Saturday mornings", "Samstagvormittags öffnen", "Abrir los sábados"),
 		b.text("We would try it for three months, and take turns.", "Wir probieren es drei Monate lang im Wechsel.",
 			"Lo probaríamos tres meses, por turnos."),
 		b.text("I have no childcare then.", "Da habe ich keine Kinderbetreuung.",

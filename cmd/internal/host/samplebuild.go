@@ -3,6 +3,7 @@ package host
 import (
 	"bytes"
 	"context"
+	"embed"
 	"fmt"
 	"path/filepath"
 	"sync/atomic"
@@ -15,8 +16,23 @@ import (
 	"coop/ui/words"
 )
 
-// sampleAge is how long ago the sample co-op appears to have been created.
-const sampleAge = 5 * 24 * time.Hour
+const (
+	sampleDays  = 5                             // how often a story may call nextDay
+	sampleDay   = 24*time.Hour + 37*time.Minute // so that its days differ in their times
+	sampleNodes = 3                             // how many people's nodes keep running
+)
+
+// sampleStart returns the latest morning from which a story ends before now. All its events then fall into daytime.
+func sampleStart(now time.Time) time.Time {
+	const hour = 10
+	year, month, day := now.Add(-sampleDays*sampleDay - (hour+1)*time.Hour).Date() // an hour for daylight saving
+	return time.Date(year, month, day, hour, 0, 0, 0, now.Location())
+}
+
+// samplePictures has the pictures of listings. Each is an export of the SVG file beside it.
+//
+//go:embed pictures/*.png
+var samplePictures embed.FS
 
 // A sampleBuilder plays the history of the sample co-op. Each person has a node of
 // their own and signs their own records, which are exchanged as sync files in
@@ -30,45 +46,76 @@ type sampleBuilder struct {
 	lag      atomic.Int64 // a time.Duration
 	people   []*samplePerson
 	err      error
+
+	draft, poll string // the IDs of what the visitor can edit and vote on in both windows
 }
 
 type samplePerson struct {
 	folder
 	client *api.Client
+	port   *samplePort // nil until the story has ended
 }
 
-// buildSample creates the sample co-op below dir, and returns the visitor's open
-// folder. The visitor is the only teller, so whatever they do is confirmed at once.
-func (h *Host) buildSample(ctx context.Context, dir, template, language string) (folder, error) {
+// buildSample creates the sample co-op below dir, and connects its nodes. The visitor is the only teller, so whatever
+// they do is confirmed at once. Even after an error, the caller must close the nodes with keepPeople.
+func (h *Host) buildSample(ctx context.Context, dir, template, language string) *sampleBuilder {
 	b := &sampleBuilder{ctx: ctx, host: *h, dir: dir, template: template, language: language}
-	b.lag.Store(int64(sampleAge))
+	now := h.Now().Local()
+	b.lag.Store(int64(now.Sub(sampleStart(now))))
 	b.host.Now = func() time.Time { return h.Now().Add(-time.Duration(b.lag.Load())) }
 	sampleStories[template](b)
+	b.keepPeople(sampleNodes)
+	for _, p := range b.people {
+		b.copyRecords(b.people[0], p)
+	}
 	b.lag.Store(0)
-	if b.err == nil { // the recovery phrase could bring the sample back as a real co-op
-		b.err = b.people[0].node.ForgetWords(ctx, "")
+	if b.err == nil {
+		b.err = b.goLive()
 	}
-	b.dismissChecklist()
-	for i, p := range b.people {
-		if i > 0 || b.err != nil {
-			p.close()
-		}
-	}
-	if b.err != nil {
-		return folder{}, fmt.Errorf("creating the sample co-op: %w", b.err)
-	}
-	return b.people[0].folder, nil
+	return b
 }
 
-// dismissChecklist hides the visitor's first steps, because the sample is past them.
-func (b *sampleBuilder) dismissChecklist() {
-	if b.err != nil {
-		return
+// keepPeople closes the nodes of all but the first n people.
+func (b *sampleBuilder) keepPeople(n int) {
+	n = min(n, len(b.people))
+	for _, p := range b.people[n:] {
+		if p.port != nil {
+			p.port.Stop()
+		}
+		p.close()
 	}
-	status, err := api.Ask(b.ctx, b.people[0].client, api.StatusR, api.StatusQ{})
-	if b.err = err; status.Checklist != nil {
-		b.err = b.people[0].node.Dismiss(b.ctx, status.Checklist.Dismiss.String())
+	b.people = b.people[:n]
+}
+
+// goLive connects the nodes, and prepares them for a visitor.
+func (b *sampleBuilder) goLive() error {
+	network, err := newSampleNetwork()
+	if err != nil {
+		return err
 	}
+	for _, p := range b.people {
+		if p.port, err = network.attach(p.folder); err != nil {
+			return err
+		}
+		p.port.setOnline(true)
+		p.awaitPeers(b.ctx)
+		if err := p.skipFirstSteps(b.ctx); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// skipFirstSteps hides the checklist, and deletes the recovery phrase, which could make the sample a real co-op.
+func (p *samplePerson) skipFirstSteps(ctx context.Context) error {
+	if err := p.node.ForgetWords(ctx, ""); err != nil {
+		return err
+	}
+	status, err := api.Ask(ctx, p.client, api.StatusR, api.StatusQ{})
+	if status.Checklist != nil {
+		return p.node.Dismiss(ctx, status.Checklist.Dismiss.String())
+	}
+	return err
 }
 
 // text chooses the wording in the sample's language.
@@ -104,7 +151,7 @@ func (b *sampleBuilder) addPerson(fill Filler) *samplePerson {
 		return nil
 	}
 	f.home.RemoveOnClose()
-	p := &samplePerson{f, api.Direct(api.New(f.node, words.English, api.Process{}))}
+	p := &samplePerson{folder: f, client: api.Direct(api.New(f.node, words.English, api.Process{}))}
 	b.people = append(b.people, p)
 	return p
 }
@@ -164,10 +211,25 @@ func (b *sampleBuilder) copyRecords(from, to *samplePerson) {
 }
 
 // nextDay moves the clock forward by a day.
-func (b *sampleBuilder) nextDay() { b.lag.Add(-int64(24 * time.Hour)) }
+func (b *sampleBuilder) nextDay() { b.lag.Add(-int64(sampleDay)) }
 
-// post publishes a listing, and returns its ID.
-func (b *sampleBuilder) post(p *samplePerson, kind, price, category, title string) string {
-	fields := wish.Listing{Kind: &kind, Title: &title, Price: &price, Category: &category}
+// post publishes a listing with a picture, and returns its ID.
+func (b *sampleBuilder) post(p *samplePerson, picture, kind, price, category, title string) string {
+	photos := []string{b.addPhoto(p, picture)}
+	if b.err == nil && p != b.people[0] { // the author's node may not keep running
+		b.addPhoto(b.people[0], picture)
+	}
+	fields := wish.Listing{Kind: &kind, Title: &title, Price: &price, Category: &category, Photos: &photos}
 	return b.do(p, wish.AddListing{Listing: fields})
+}
+
+// addPhoto stores one of samplePictures on a person's node, and returns its name there.
+func (b *sampleBuilder) addPhoto(p *samplePerson, picture string) string {
+	if b.err != nil {
+		return ""
+	}
+	file, _ := samplePictures.ReadFile("pictures/" + picture + ".png") // AddPhoto refuses an empty file
+	photo, err := p.node.AddPhoto(file)
+	b.err = err
+	return photo.String()
 }

@@ -18,20 +18,21 @@ var sampleStories = map[string]func(*sampleBuilder){
 
 const defaultSample = "food"
 
-// The people in every sample. Like real names, theirs have spaces, accents, an apostrophe and a shared first name.
+// The people in every sample. Like real names, theirs have spaces, accents and an apostrophe.
 const (
-	alexName  = "Alex Okafor"
-	anaName   = "Ana Núñez"
-	boName    = "Bo O'Brien"
-	meierName = "Ana Meier-Weiß"
+	alexName   = "Alex Okafor"
+	carmenName = "Carmen Núñez"
+	boName     = "Bo O'Brien"
+	dilekName  = "Dilek Meier-Weiß"
 )
 
 // found creates the co-op with three guests.
-func (b *sampleBuilder) found(name, purpose string) (alex, ana, bo, meier *samplePerson) {
+func (b *sampleBuilder) found(name, purpose string) (alex, carmen, bo, dilek *samplePerson) {
 	alex = b.addPerson(b.host.founder(start.FoundAs{
 		Name: name, As: alexName, Purpose: purpose, Device: sampleDevice, Template: b.template,
 	}))
-	return alex, b.admit(anaName), b.admit(boName), b.admit(meierName)
+	bo = b.admit(boName) // the second person gets the second window
+	return alex, b.admit(carmenName), bo, b.admit(dilekName)
 }
 
 // decideAlone opens a proposal and passes it, while Alex is the only member.
@@ -39,11 +40,11 @@ func (b *sampleBuilder) decideAlone(alex *samplePerson, w wish.Wish) {
 	b.do(alex, wish.Vote{Proposal: b.do(alex, w), Option: "yes"})
 }
 
-// makeMembers promotes the guests. They accept payments automatically, because they are offline during the visit.
+// makeMembers promotes the guests. They accept payments automatically, because nobody may be at their screens.
 func (b *sampleBuilder) makeMembers(alex *samplePerson, unit string, guests ...*samplePerson) {
 	b.decideAlone(alex, wish.OpenProposal{
 		Title:   b.text("Admit three new members", "Drei neue Mitglieder aufnehmen", "Admitir a tres miembros nuevos"),
-		Effects: []string{"members:" + anaName + "," + boName + "," + meierName},
+		Effects: []string{"members:" + carmenName + "," + boName + "," + dilekName},
 	})
 	for _, p := range guests {
 		b.do(p, wish.AcceptAlways{Max: "100", Unit: unit})
@@ -71,12 +72,17 @@ func (b *sampleBuilder) confirmBankEntries(p *samplePerson) {
 	b.do(p, w)
 }
 
-// debate opens a poll that only lacks the visitor's vote.
-func (b *sampleBuilder) debate(author, supporter, opponent *samplePerson, title, text, objection string) {
-	id := b.do(author, wish.OpenProposal{Title: title, Text: text})
-	b.do(author, wish.Vote{Proposal: id, Option: "yes"})
-	b.do(supporter, wish.Vote{Proposal: id, Option: "yes"})
-	b.do(opponent, wish.Vote{Proposal: id, Option: "no", Reason: objection})
+// debate opens a poll that Alex and Bo will decide, and starts a draft for them to edit.
+func (b *sampleBuilder) debate(author, opponent *samplePerson, title, text, objection string) {
+	b.poll = b.do(author, wish.OpenProposal{Title: title, Text: text, Closes: b.inDays(8, "18:00")})
+	b.do(author, wish.Vote{Proposal: b.poll, Option: "yes"})
+	b.do(opponent, wish.Vote{Proposal: b.poll, Option: "no", Reason: objection})
+	b.draft = b.do(author, wish.DraftProposal{
+		Title: b.text("Our anniversary party", "Unser Jubiläumsfest", "Nuestra fiesta de aniversario"),
+		Text: b.text("Alex brings bread.\n\nCarmen brings music.\n\nBo brings chairs.",
+			"Alex bringt Brot mit.\n\nCarmen sorgt für Musik.\n\nBo bringt Stühle mit.",
+			"Alex trae pan.\n\nCarmen trae música.\n\nBo trae sillas."),
+	})
 }
 
 // inDays returns a time of day, some days after the story's present, as commands read it.
