@@ -1,11 +1,7 @@
 package computer
 
 import (
-	"cmp"
-	"fmt"
 	"math"
-	"slices"
-	"strings"
 
 	"coop/crdt/member"
 	"coop/node/start"
@@ -32,7 +28,8 @@ var nounClauses = []string{member.OfferNouns, member.NeedNouns, member.MemberNou
 type foundPage struct {
 	NounClauses []string
 	Templates   []start.Template
-	Chosen      start.Template // zero if there is none
+	Chosen      string // the template that the address names, if any
+	Currency    string // see localCurrency
 }
 
 // Privacy describes the bylaw of that name.
@@ -41,44 +38,21 @@ func (foundPage) Privacy() *member.Addition {
 	return clause.Added
 }
 
-// Unit returns the currency that is preselected.
-func (d foundPage) Unit() string { return cmp.Or(d.Chosen.Unit, "hour") }
-
 func showFoundForm(_ *api.View, r *kit.Visit) (kit.Page, error) {
-	chosen, _ := start.FindTemplate(r.Query("template")) // an unknown name selects none
-	return kit.Page{
-			Template: "found", Title: "Create a co-op", Data: foundPage{nounClauses, start.Templates(), chosen},
-		},
-		nil
+	d := foundPage{nounClauses, start.Templates(), r.Query("template"), localCurrency(r)}
+	return kit.Page{Template: "found", Title: "Create a co-op", Data: d}, nil
 }
 
 func foundCoop(v *kit.Visit) (string, error) {
-	units := v.PostForm["unit"]
-	var bylaws []string
-	for _, c := range v.Language.Currencies() {
-		if code := strings.ToLower(c.Code); c.Code == v.Typed("iso") && code != "eur" {
-			units = slices.Insert(units, 0, fmt.Sprint(code, ":", c.Decimals)) // a template uses the first
-			template, _ := start.FindTemplate(v.Typed("template"))             // Found reports an unknown one
-			bylaws = append(bylaws, template.LimitsIn(code)...)
-			if c.IsWord() {
-				bylaws = append(bylaws, fmt.Sprintf("%s/%s=%s,%[3]s", member.UnitNouns, code, c.Code))
-			}
-		}
+	units, bylaws, err := chosenCurrencies(v)
+	if err != nil {
+		return "", err
 	}
 	if zone := v.Typed("zone"); zone != "" {
 		bylaws = append(bylaws, member.TimeZone+"="+zone)
 	}
 	if level := v.Typed(member.Privacy); level != "" && level != member.PrivacyOff {
 		bylaws = append(bylaws, member.Privacy+"="+level)
-	}
-	if own := v.Typed("own"); own != "" {
-		code := strings.ToLower(own)
-		units = append(units, code)
-		clause, nouns := member.UnitNouns+"/"+code, own+","+cmp.Or(v.Typed("several"), own)
-		if err := api.CheckUnitNouns(clause, nouns, units); err != nil {
-			return "", err
-		}
-		bylaws = append(bylaws, clause+"="+nouns)
 	}
 	for _, clause := range nounClauses {
 		if nouns := v.Typed(clause); nouns != "" {
@@ -88,12 +62,7 @@ func foundCoop(v *kit.Visit) (string, error) {
 	if v.Typed("template") != "" { // not in the template itself, because scripts rely on automatic approval
 		bylaws = append(bylaws, member.JoinApproval+"="+member.ApproveAlways)
 	}
-	if at := slices.Index(units, "hour"); at >= 0 && v.Typed("template") == "time-bank" {
-		units = slices.Clone(units) // the form may be shown again
-		// With the two decimals on which scripts rely, three times 20 minutes are 59.
-		units[at] = fmt.Sprint("hour:", member.MaxScale)
-	}
-	err := (*v.Server.Beginner.Load()).Found(v.Context(), start.FoundAs{
+	err = (*v.Server.Beginner.Load()).Found(v.Context(), start.FoundAs{
 		Name: v.Typed("name"), As: v.Typed("as"), Purpose: v.Typed("purpose"), Units: units, Bylaws: bylaws,
 		Template: v.Typed("template"),
 	})

@@ -1,6 +1,8 @@
 package computer_test
 
 import (
+	"net/http"
+	"strings"
 	"testing"
 
 	"coop/internal/tier"
@@ -32,4 +34,22 @@ func TestTimeBankAddsUpMinutes(t *testing.T) {
 		ana.Submit(form)
 	}
 	webtest.CheckPageTexts(t, ana, "/money", "4 h", "!59 min")
+}
+
+func TestCurrencySuitsKindAndLocale(t *testing.T) {
+	p := webtest.OpenAsNewcomer(t)
+	for locale, want := range map[string]string{"en-GB,en;q=0.9": "GBP", "de-CH": "CHF", "es-MX": "MXN", "de": "EUR", "?": "EUR"} {
+		req, _ := http.NewRequest(http.MethodGet, p.BaseURL+"/found", nil)
+		req.Header.Set("Accept-Language", locale)
+		resp, err := p.Client.Do(req)
+		if !strings.Contains(p.Read(resp, err, http.StatusOK), `data-local="`+want) {
+			t.Errorf("%s is not offered %s", locale, want)
+		}
+	}
+	for template, want := range map[string]string{"time-bank": "20 h", "food": "€0.00", " ": "€0.00"} {
+		street := nodetest.NewStreet()
+		ana := webtest.NewBeginner(t, street, nodetest.Found(t, street, "Bo"))
+		ana.Post("/found", "name", "Linden", "as", "Ana", "template", template, "iso", "auto")
+		webtest.WantText(t, ana.Get("/money"), want)
+	}
 }

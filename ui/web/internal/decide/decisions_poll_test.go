@@ -26,8 +26,3 @@ func TestPollExplainsTurnoutAndTies(t *testing.T) {
 		check(t, a.Get("/decisions/"+poll), "The vote was a tie.")
 	}
 }
-
-// TestDefaultCurrencyIsPointedOut checks that the form for a new co-op points out its default currency.
-func TestDefaultCurrencyIsPointedOut(t *testing.T) {
-	webtest.WantText(t, webtest.OpenAsNewcomer(t).Get("/found"), "Hours is preselected. Untick it if you don’t need it.")
-}

@@ -116,7 +116,7 @@ func TestSuspensionIsShownToThoseConcerned(t *testing.T) {
 func TestFoundingFormFollowsItsTemplate(t *testing.T) {
 	p := webtest.OpenAsNewcomer(t)
 	pageSays(t, p, "/found?template=housing", "a hearing lasts 30 days", true)
-	const field = `name="template" value="housing"`
+	const field = `value="housing" selected`
 	if page := p.Get("/found?template=housing"); !strings.Contains(page, field) {
 		t.Errorf("the form does not have %s:\n%s", field, page)
 	}
