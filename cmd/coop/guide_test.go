@@ -112,24 +112,23 @@ func TestMembersGuideWorks(t *testing.T) {
 
 func (p *guideUsers) create() {
 	p.ana, _ = p.start("ana")
-	p.step("Select **Explore a sample co-op**, then a kind of co-op, such as **Time bank**. " +
+	p.step("Under **Explore a sample co-op**, select a kind of co-op, such as **Time bank**. " +
 		"Try anything: vote, order or pay someone.")
-	p.ana.press("Explore a sample co-op")
+	p.ana.wantText("Explore a sample co-op")
 	p.ana.press("Time bank")
 	p.ana.wantText("Sample co-op", "Guitar lesson")
 	p.step("When you have finished, select **Remove sample** at the top of any page.")
 	p.ana.press("Remove sample")
 
-	p.step("Select **Create a co-op**. A template, if you choose one, fits the bylaws, the menus and the checklist " +
+	p.step("Select **Create a co-op** and the **Kind of co-op**. That fits the bylaws, the menus and the checklist " +
 		"to your kind of co-op.")
 	p.ana.press("Create a co-op")
-	p.step("Enter the **Name of the co-op** and **Your name**, check the **Time zone**, and select a **Currency**. " +
+	p.ana.fill("Kind of co-op", "Another kind")
+	p.step("Enter the **Name of the co-op** and **Your name**, and check the **Currency**. " +
 		"You can't change the currency later.")
 	p.ana.fill("Name of the co-op", "Willow Street")
 	p.ana.fill("Your name", "Ana")
-	p.ana.fill("Time zone", "UTC")
-	p.ana.wantText("Currency")
-	p.ana.choose("Hours")
+	p.ana.fill("Currency", "Hours")
 	p.step("Select **Create co-op**.")
 	p.ana.press("Create co-op")
 	p.step("Follow the **Get started** checklist on Home. " +
@@ -240,9 +239,10 @@ func (p *guideUsers) invite() {
 		p.ana.waitForText(collapsedText(r.byClass("fingerprint")))
 	}
 	p.ana.wantText("Join requests")
-	p.step("If you see the same words, select **They match: approve**.")
-	p.ana.press("They match: approve")
-	p.ana.press("They match: approve")
+	p.step("If you see the same words, select **They match: approve**, or **Approve as a guest**.")
+	p.ana.wantText("They match: approve") // package people tests it
+	p.ana.press("Approve as a guest")
+	p.ana.press("Approve as a guest")
 	p.bo.waitForText("Welcome, Bo")
 	p.chi.waitForText("Welcome, Chiara")
 

@@ -295,8 +295,10 @@ func playStory(t *testing.T, w inputMode) {
 	ana := sit("ana")
 	ana.wantClicksAtMost(2, "founding", func() {
 		ana.press("Create a co-op")
+		ana.fill("template", "Another")
 		ana.fill("name", "Willow Street")
 		ana.fill("as", "Ana")
+		ana.fill("iso", "Hours")
 		ana.press("Create co-op")
 	})
 	ana.wantText("Welcome, Ana")
@@ -310,7 +312,7 @@ func playStory(t *testing.T, w inputMode) {
 		words := s.textOf(".fingerprint")
 		ana.visit("/")
 		ana.wantText(name+" wants to join", words)
-		ana.press("They match: approve")
+		ana.press("Approve as a guest")
 		s.wantText("Welcome, " + name)
 	}
 	invite()

@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"coop/crdt/member"
@@ -22,6 +23,8 @@ type (
 		Asks   *Said   `json:"asks"`             // a description of the request, and how to answer it
 		Doubts []*Said `json:"doubts,omitempty"` // whom they could be mistaken for, or who they used to be
 		By     *Who    `json:"by,omitempty"`     // the member who verified the code and forwarded the request
+		// how the user can make them a member on approval: alone, endorse or vote; absent if that is not the next step
+		Membership string `json:"membership,omitempty"`
 	}
 
 	// NewcomersA lists the pending join and recovery requests.
@@ -60,7 +63,7 @@ func (v *View) forwardedRequest(w member.Carried) Newcomer {
 	out := Newcomer{
 		ID: w.Card.Device, Name: w.Card.Name, Device: w.Card.DeviceName,
 		Seen: time.UnixMilli(v.recordTime(w.Record)).UTC(),
-		Asks: v.localize(v.Wants(card)), By: &by,
+		Asks: v.localize(v.Wants(card)), By: &by, Membership: v.membershipStep(w.Card),
 	}
 	out.Doubts = appendEach(out.Doubts, desk.Doubts(v.State, w.Card), v.localize)
 	return out
@@ -77,7 +80,26 @@ func (v *View) joinRequest(c desk.Card) Newcomer {
 		return out
 	}
 	out.Doubts = appendEach(out.Doubts, desk.Doubts(v.State, c.Card), v.localize)
+	out.Membership = v.membershipStep(c.Card)
 	return out
+}
+
+// membershipStep returns [Newcomer.Membership] for a join request.
+func (v *View) membershipStep(card member.Card) string {
+	people := v.State.People
+	invitation, _ := people.Invites.Get(card.Invite)
+	_, claimsAccount := people.NamedWithoutDevice(card.Name)
+	switch {
+	case !v.Me.Holds(member.Sponsor) || !slices.Contains(people.Voters(), v.Me.ID),
+		people.ForHousehold(invitation) || claimsAccount || card.DeviceName == desk.HostDeviceName,
+		people.MustAgree(card.Member()) || people.Bylaws.Text(member.JoinQuestions) != "":
+		return ""
+	case len(people.Voters()) == 1 || people.Bylaws.Number(member.EndorsementsNeeded) == 1:
+		return "alone"
+	case v.AdmitsByEndorsement():
+		return "endorse"
+	}
+	return "vote"
 }
 
 func (s *Server) refuse(ctx context.Context, q RefuseQ) (RefuseA, error) {

@@ -143,7 +143,7 @@ func invitationPageIsLive(t *testing.T, ctx context.Context) {
 	bo := nodetest.Join(t, street, code, "Bo")
 	street.Meet(ana, bo)
 	webtest.PressLabelled(t, ctx, "They match: approve")
-	webtest.AwaitMainText(t, ctx, "Bo has joined as a guest", "Invitation for 1 person", "Uses left: 1 of 2")
+	webtest.AwaitMainText(t, ctx, "Bo has joined and is now a member", "Invitation for 1 person", "Uses left: 1 of 2")
 	bo.Await("admission", nodetest.Joined)
 	if got := webtest.Evaluate[string](t, ctx, shownCode); got != code {
 		t.Errorf("after the approval the page shows the code %q, want %q", got, code)

@@ -1,6 +1,7 @@
 package people
 
 import (
+	"cmp"
 	"html/template"
 	"slices"
 
@@ -27,6 +28,7 @@ func joinRequests(v *api.View) (requestList, error) {
 }
 
 // ApproveRequest admits an applicant. If the user is not a membership admin, it forwards the request to the admins.
+// With the field "member", it also takes the step towards membership that the card announced.
 func ApproveRequest(v *kit.Visit) (string, error) {
 	w := wish.Admit{Who: v.Typed("id"), Sure: v.Typed("sure") != ""}
 	var approved api.Newcomer
@@ -40,11 +42,14 @@ func ApproveRequest(v *kit.Visit) (string, error) {
 		}
 		return err
 	})
+	var made api.Made
 	if err == nil {
-		_, err = v.Do(w)
+		made, err = v.Do(w)
 	}
 	switch {
 	case err != nil || approved.Name == "": // without a pending request, the form was sent twice
+	case v.Typed("member") != "" && approved.Membership != "" && made.Admitted != nil:
+		v.SetConfirmation(advanceMembership(v, *made.Admitted))
 	case isAdmin:
 		v.SetConfirmation(describeApproval(v, approved))
 	default:
@@ -52,6 +57,49 @@ func ApproveRequest(v *kit.Visit) (string, error) {
 			kit.Isolated(approved.Name)))
 	}
 	return "", err
+}
+
+// advanceMembership supports a new guest's membership, and says how far that has got. A failure is no error of the
+// form, because the admission stands.
+func advanceMembership(v *kit.Visit, guest api.Who) template.HTML {
+	name := kit.Isolated(guest.Name)
+	var endorses, isMember, confirmed bool
+	read := func(view *api.View) error {
+		now, _ := view.State.People.Members.Get(guest.ID)
+		committed, _ := view.State.Minuted.People.Members.Get(guest.ID)
+		endorses = view.AdmitsByEndorsement()
+		isMember, confirmed = now.Status == member.StatusMember, committed.Status == member.StatusMember
+		return nil
+	}
+	err := v.ReadView(read)
+	if err == nil && !isMember { // someone from an earlier co-op is one already
+		v.PostForm.Del(kit.TokenField) // the node accepts it for one command only
+		err = cmp.Or(supportGuest(v, guest.ID.String(), endorses), v.ReadView(read))
+	}
+	switch {
+	case err != nil:
+		return v.Say("{0} has joined as a guest, but is not a member yet: {1}", name, v.LocalizeError(err).Text)
+	case confirmed:
+		return v.Say("{0} has joined and is now a member.", name)
+	case isMember:
+		return v.Say("{0} has joined. Their membership is pending until it is confirmed.", name)
+	case endorses:
+		return v.Say("{0} has joined as a guest, and needs more endorsements to become a member.", name)
+	}
+	return v.Say("{0} has joined as a guest. The vote on their membership has started, and you voted yes.", name)
+}
+
+// supportGuest endorses a guest, or else proposes them as a member and votes yes.
+func supportGuest(v *kit.Visit, guest string, endorse bool) error {
+	if endorse {
+		_, err := v.Do(wish.Endorse{Who: guest})
+		return err
+	}
+	made, err := proposeAsMembers(v, []string{guest})
+	if err == nil {
+		_, err = v.Do(wish.Vote{Proposal: made.ID.String(), Option: "yes"})
+	}
+	return err
 }
 
 // describeApproval says what an approved request has made of the applicant.

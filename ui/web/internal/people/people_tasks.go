@@ -41,13 +41,18 @@ func wordNewGuestsTask(f kit.Frame, c *kit.TaskCard) {
 
 // ProposeGuests opens one proposal to make members of the guests whom the task named, and leads to its vote.
 func ProposeGuests(v *kit.Visit) (string, error) {
+	made, err := proposeAsMembers(v, v.PostForm["who"])
+	return "/decisions/" + made.ID.String(), err
+}
+
+func proposeAsMembers(v *kit.Visit, guests []string) (api.Made, error) {
 	var w wish.OpenProposal
 	err := v.ReadView(func(at *api.View) (err error) {
-		w, err = at.MembersProposal(v.PostForm["who"])
+		w, err = at.MembersProposal(guests)
 		return err
 	})
 	if err != nil {
-		return "", err
+		return api.Made{}, err
 	}
-	return v.SignAndOpen("/decisions/", w)
+	return v.Do(w)
 }
