@@ -38,7 +38,7 @@ small: ## run every other target once, on a small workload
 	$(STEP) timeout 240 $(MAKE) mutate RULES='^crdt/blob '
 	$(STEP) timeout 480 $(MAKE) fuzz FUZZ=1x BELOW=./crdt/record
 	$(STEP) timeout 900 $(MAKE) release SYSTEMS="linux/$$($(GO) env GOARCH) phone" FORMATS= EXACT=false OUT=bin/small
-	$(STEP) timeout 60 sh -ec 'tar -xf bin/small/coop-$(VERSION)-linux-*.tar.gz -C $(TRIAL) --strip-components 1; \
+	$(STEP) timeout 60 sh -ec 'tar -xf bin/small/coop-*$(VERSION)-linux-*.tar.gz -C $(TRIAL) --strip-components 1; \
 		tools/try-installed.sh $(TRIAL)/coop; rm -r $(TRIAL)'
 	$(STEP) timeout 120 $(MAKE) assets ASSETS=-check
 	$(STEP) timeout 480 $(MAKE) screenshots $(FEW_PAGES) SHOTS=bin/small/screenshots

@@ -59,6 +59,14 @@ else
 	rm -rf "$app"
 fi
 
+# Coop hands on the packages that "make release" has built.
+rm -rf "$root/share/coop-programs"
+if [ "$1" = install ] && [ -e bin/release/SHA256SUMS ]; then
+	for name in $(grep -oE 'coop-[^ ]*64\.(zip|tar\.gz)$' bin/release/SHA256SUMS); do
+		[ ! -e "bin/release/$name" ] || install 644 "share/coop-programs/$name" cat "bin/release/$name"
+	done
+fi
+
 # Refresh an existing cache, so that the desktop opens coop: links. Packagers do this themselves.
 if [ -z "${DESTDIR:-}" ] && [ -e "$root/share/applications/mimeinfo.cache" ]; then
 	update-desktop-database -q "$root/share/applications" || true
