@@ -1,0 +1,23 @@
+# This workflow has never run. See "Making a release" in CONTRIBUTING.md.
+name: Check
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_call:
+permissions:
+  contents: read
+jobs:
+  check:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    container:
+      image: golang:1.26-bookworm
+      options: --privileged --init # tests make network namespaces
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # the compatibility tests build earlier releases
+          persist-credentials: false
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/run
