@@ -17,6 +17,7 @@ import (
 var actionsWithoutInput = []string{
 	"/ allow", "/ dismiss", "/ refuse", "/news hear", "/news seen", "/offers/{id} hide-here", "/searches delete",
 	"/money/pay change", "/treasury stay", "/books export", "/books/report export", "/invites admit", "/sample open", "/sample remove",
+	"/sample other", "/sample online",
 	"/settings backup", "/settings clock", "/settings habits", "/settings keys", "/settings stop", "/settings theme",
 	"/settings trust", "/computer/guard lock", "/computer/past read", "/computer/past remove", "/sync relay",
 	"/sync/stick save", "/sync/pictures ", "/sync/pictures take", "/sync/others replace",
@@ -54,6 +55,8 @@ func TestRejectedFormsMarkTheWrongField(t *testing.T) {
 		{newcomer, "/join", "scan", "", "picture"},
 		{newcomer, "/join", "", "as=A,B&code=" + ana.Code(0), "as"},
 		{newcomer, "/restore", "", "", "backup"},
+		{newcomer, "/found", "", "name=Choir&as=Jo&iso=own", "own"},
+		{member, "/invites", "drive", "drive=x&code=" + ana.Code(0), "drive"},
 		{member, "/invites", "", "uses=x", "uses"},
 		{member, "/invites", "household", "household-limit-hour=x", "household-limit-hour"},
 		{member, "/searches", "save", "words=" + long, "words"},

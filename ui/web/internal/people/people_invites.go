@@ -3,8 +3,6 @@ package people
 import (
 	"cmp"
 	"html/template"
-	"os"
-	"runtime"
 	"strings"
 	"time"
 
@@ -28,15 +26,6 @@ type invitationsPage struct {
 	DefaultDays  int          // how long an invitation is valid according to the bylaws
 	MemberCredit []api.Amount // see memberCredit
 	AppAddress   string       // where the co-op hosts the phone app, or ""
-}
-
-// Program returns the path of the running executable, which others can copy.
-func (invitationsPage) Program() (path string, err error) { return os.Executable() }
-
-// System names the platform that a copy of the executable needs.
-func (invitationsPage) System() string {
-	name := map[string]string{"linux": "Linux", "darwin": "macOS", "windows": "Windows"}[runtime.GOOS]
-	return cmp.Or(name, runtime.GOOS) + " (" + runtime.GOARCH + ")"
 }
 
 // invitationCode is an invitation ready to be handed on. The code is a secret, so it is never sent in a URL. It is
@@ -80,7 +69,7 @@ func showInvitations(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		}
 		switch cmp.Or(r.Typed("do"), r.Typed("show")) {
 		case "keep":
-			return kit.Page{Download: &kit.Download{Name: "coop-invite.txt", Body: []byte(code.Text + "\n")}}, nil
+			return kit.Page{Download: &kit.Download{Name: invitationFile, Body: []byte(code.Text + "\n")}}, nil
 		case "poster":
 			return kit.Page{Template: "poster", Title: "Poster", Data: code}, nil
 		}
@@ -107,7 +96,7 @@ func showInvitations(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 			d.Others = append(d.Others, shared.DisplayName(m))
 		}
 	}
-	return kit.Page{Template: "invites", Title: "Invitations", Data: d, Live: "door out"}, err
+	return kit.Page{Template: "invites", Title: "Invitations", Data: d, Live: "door out", Style: "invites"}, err
 }
 
 // readInvitation parses a code that this node created and prepares it for display.

@@ -17,7 +17,8 @@ var peopleSubject = kit.Subject{
 		{Path: "/people/register", Show: showRegister},
 		{Path: "/invites", Show: showInvitations,
 			Actions: kit.Actions{"": createInvitation, "back": RevokeInvitation, "keep": kit.Redisplay,
-				"poster": kit.Redisplay, "household": inviteHousehold,
+				"poster": kit.Redisplay, "household": inviteHousehold, "drive": writeDrive,
+				"serve": keepingCode(openDownloads), "stop": keepingCode(closeDownloads),
 				"admit": keepingCode(ApproveRequest), "refuse": keepingCode(RefuseRequest)}},
 		{Path: "/trouble", Show: showProblems},
 		{Path: "/trouble/{id}", Show: showProblem},
@@ -27,8 +28,9 @@ var peopleSubject = kit.Subject{
 	Things:    map[string]kit.ThingPages{"member": {Path: "/people/", Icon: "users"}},
 	ErrorFields: kit.ErrorFields{
 		"card": {"card"}, "invite/uses": {"uses"}, "member/name": {"as", "name"}, "member/none": {"to", "who", "with"},
-		"member/several": {"to", "who", "with"},
+		"member/several": {"to", "who", "with"}, "handout": {"drive"},
 	},
+	NeedsComputer: []string{"/invites drive", "/invites serve"},
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
 		return map[desk.TaskKind]kit.TaskStyle{
 			desk.TaskAdmit: {

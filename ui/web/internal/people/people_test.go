@@ -6,7 +6,6 @@ import (
 	"image/draw"
 	"net/http"
 	"net/url"
-	"os"
 	"regexp"
 	"strconv"
 	"strings"
@@ -73,11 +72,7 @@ func TestInvitationIsUsedApprovedAndRevoked(t *testing.T) {
 	if strings.Contains(a.Get("/invites"), code[5:]) {
 		t.Error("a code is in a page that can be opened again")
 	}
-	program, err := os.Executable()
-	if err != nil {
-		t.Fatal(err)
-	}
-	webtest.WantText(t, page, "Phones can join once your co-op hosts the phone app", program)
+	webtest.WantText(t, a.Get("/invites"), "Phones can join once your co-op hosts the phone app")
 	webtest.WantText(t, a.Post("/invites", "do", "poster", "code", code), "Willow Street", "Valid for 2 people",
 		"Ask Ana for a copy")
 	if file := a.Post("/invites", "do", "keep", "code", code); strings.TrimSpace(file) != code {

@@ -1,0 +1,109 @@
+package people
+
+import (
+	"fmt"
+	"net/http"
+	"os"
+	"runtime"
+	"strings"
+	"time"
+
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/ui/web/internal/handout"
+	"coop/ui/web/internal/kit"
+)
+
+const (
+	invitationFile   = "coop-invite.txt"
+	instructionsFile = "coop-readme.txt"
+	downloadLifetime = 30 * time.Minute
+)
+
+// downloads is the download page. It belongs to no co-op, so all accounts on this computer share it.
+var downloads handout.Server
+
+// Programs returns what this computer can hand on. Templates call it, so the disk is read outside the event loop.
+func (invitationsPage) Programs() (handout.Programs, error) { return findPrograms() }
+
+// Drives returns the drives to suggest.
+func (invitationsPage) Drives() []string { return handout.Drives() }
+
+// Downloads returns the status of the download page.
+func (invitationsPage) Downloads() handout.Status { return downloads.Status() }
+
+func findPrograms() (handout.Programs, error) {
+	executable, err := os.Executable()
+	userDir, _ := os.UserHomeDir() // without one, there is one place less to look
+	return handout.Find(executable, userDir), err
+}
+
+// programsToHandOn is like findPrograms, but refuses in the sample, which must leave no trace.
+func programsToHandOn(v *kit.Visit) (handout.Programs, error) {
+	if v.Server.Sample {
+		return nil, reason.New("sample/unavailable")
+	}
+	return findPrograms()
+}
+
+// writeDrive puts the programs, the posted invitation and instructions on a drive.
+func writeDrive(v *kit.Visit) (string, error) {
+	programs, err := programsToHandOn(v)
+	if err != nil {
+		return "", err
+	}
+	invite, err := member.ParseInvite(v.Typed("code"))
+	if err != nil {
+		return "", err
+	}
+	err = programs.WriteDrive(v.Typed("drive"), func(onDrive handout.Programs) map[string]string {
+		return map[string]string{invitationFile: invite.String() + "\n", instructionsFile: instructions(v, onDrive)}
+	})
+	if err == nil {
+		v.SetConfirmation(v.Say("The drive is ready. Eject it, and ask them to open {0} on it.", instructionsFile))
+	}
+	return kit.ShowAgain, err
+}
+
+// instructions returns the three steps for whoever gets the drive.
+func instructions(v *kit.Visit, programs handout.Programs) string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "1. %s\n\n", v.Language.Say(
+		"Copy the folder {0} to your home folder. In the copy, unpack the file for your computer:", handout.Folder))
+	for _, p := range programs {
+		fmt.Fprintf(&b, "   %s: %s\n", p.System, p.Name)
+	}
+	fmt.Fprintf(&b, "\n2. %s\n\n3. %s\n",
+		v.Language.Say("Open the unpacked program. It is not signed, so your system may ask you to allow it."),
+		v.Language.Say("Coop opens in your browser. Paste the text of {0} under “{1}”.",
+			invitationFile, v.Language.Say("Join a co-op")))
+	if missing := programs.Missing(); missing != "" {
+		fmt.Fprintf(&b, "\n%s\n", v.Language.Say("Not included: {0}. Ask a member who uses that system for a copy. "+
+			"If there is none, someone has to build it from Coop’s source code.", missing))
+	}
+	return b.String()
+}
+
+// openDownloads offers the programs on the local network.
+func openDownloads(v *kit.Visit) (string, error) {
+	if runtime.GOOS == "js" { // keeps the HTTP server out of the phone app
+		return "", reason.New("phone/not-available")
+	}
+	programs, err := programsToHandOn(v)
+	if err != nil {
+		return "", err
+	}
+	s, page := v.Server, http.NewServeMux()
+	page.HandleFunc("GET "+kit.StaticPath, kit.ServeStatic)
+	page.HandleFunc("GET /{$}", func(w http.ResponseWriter, r *http.Request) {
+		v := s.TranslatorFor(r)
+		f := kit.Frame{Title: v.Language.Say("Download Coop"), Translator: v, D: programs}
+		s.WritePage(w, http.StatusOK, "download", f)
+	})
+	return "", downloads.Start(kit.WithHeaders(kit.SecurityHeaders, programs.Handler(page)), downloadLifetime)
+}
+
+func closeDownloads(*kit.Visit) (string, error) {
+	downloads.Stop()
+	return "", nil
+}
