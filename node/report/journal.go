@@ -117,6 +117,9 @@ func (e Export) writeJournal(to dialect) {
 	for k, a := range e.State.Ledger.Accounts.All() {
 		j.balances[k] = a.Balance
 	}
+	if d, ok := to.(hledger); ok { // beancount has no virtual postings
+		d.results(last, e.monthResults())
+	}
 	j.assert(last + 1)
 }
 

@@ -51,7 +51,9 @@ func ledgerBalances(s *coop.State, l *ledger.State) balances {
 // csvRows parses a tool's CSV output and drops the heading.
 func csvRows(t *testing.T, out []byte) [][]string {
 	t.Helper()
-	rows, err := csv.NewReader(bytes.NewReader(out)).ReadAll()
+	r := csv.NewReader(bytes.NewReader(out))
+	r.FieldsPerRecord = -1 // an income statement has headings between its rows
+	rows, err := r.ReadAll()
 	if err != nil || len(rows) == 0 {
 		t.Fatalf("%v in\n%s", err, out)
 	}
@@ -72,7 +74,7 @@ func expect(t *testing.T, want balances, name string, args ...string) {
 
 func expectHledger(t *testing.T, want balances, journal string, query ...string) {
 	t.Helper()
-	expect(t, want, "hledger", append([]string{"-f", journal, "balance", "-N", "--layout=bare", "-Ocsv"}, query...)...)
+	expect(t, want, "hledger", append([]string{"-f", journal, "balance", "-RN", "--layout=bare", "-Ocsv"}, query...)...)
 }
 
 // checkJournals has both tools check a co-op's journals and compute its balances. It returns the files' paths.
@@ -99,6 +101,20 @@ func TestRandomJournalsPassHledgerAndBeancount(t *testing.T) {
 			t.Fatalf("seed %d: the co-op needs a provisional payment and a closed period", seed)
 		}
 		expectHledger(t, confirmed, journal, "--cleared")
+
+		surplus := balances{}
+		for _, u := range s.People.Units {
+			surplus.add("net", u.Code, ledger.FormatAmount(report.Surplus(s.Minuted, u.Code, report.AllYears()), u))
+		}
+		got := balances{}
+		for _, row := range csvRows(t, output(t, "hledger", "-f", journal, "is", "--layout=bare", "-Ocsv")) {
+			if row[0] == "Net:" {
+				got.add("net", row[1], row[2])
+			}
+		}
+		if len(got) == 0 || !maps.Equal(got, surplus) {
+			t.Errorf("seed %d: hledger's income statement gives %v, want %v", seed, got, surplus)
+		}
 
 		var periods []string
 		closing, last := balances{}, (s.Books.Closed()+1)/2
