@@ -71,13 +71,13 @@ func (b Books) addPaidWithoutTax(sums map[incomeKey]int64, during dayRange) {
 	all := &b.acts.Invoices
 	for v := range all.From(record.ID{}) {
 		code := cmp.Or(v.Direct.Category, category.OtherIncome)
-		if !v.Direct.Issued || v.Withdrawn || v.Unit != b.unit || len(all.TaxesOf(v)) > 0 || all.DebtOf(v.ID) != v.ID ||
+		if !v.Direct.Issued || v.Unit != b.unit || len(all.TaxesOf(v)) > 0 || all.DebtOf(v.ID) != v.ID ||
 			v.Day < all.Tax().From || b.categoryAccount(code).Section != Income {
 			continue
 		}
 		paid, _ := (*b.paid)(v)
 		through := func(last bank.Day) int64 {
-			total := v.Direct.Total
+			total := b.acts.Allowances.Held(v.ID, v.Supplier) - v.Owed() // a change counts once it is approved
 			for c := range all.CreditsOf(v.ID) {
 				if c.Day <= last {
 					total += c.Direct.Total + b.acts.Allowances.Held(c.ID, c.Supplier)
