@@ -18,15 +18,6 @@ import (
 )
 
 func dividendFields() []field {
-	period := func(name, syntax string, label *reason.Reason, at func(*books.DividendBody) *books.PeriodNumber) field {
-		form := FormField{Name: name, Input: InputSelect, Label: label, Empty: reason.New("form/no-audit")}
-		return offering(auditedChoices(name == "from"), bodyField(form, syntax,
-			func(a *Author, typed string, _ Values, b *books.DividendBody) error {
-				p, err := desk.FindPeriod(a.State, typed)
-				*at(b) = p.Number
-				return err
-			}))
-	}
 	return []field{
 		scannedBy(scanLeadingAmount, bodyField(
 			FormField{Name: "amount", Input: InputAmount, Label: reason.New("form/dividend-amount")}, ",AMOUNT UNIT",
@@ -35,10 +26,17 @@ func dividendFields() []field {
 				b.Unit, b.Amount = u.Code, n
 				return err
 			})),
-		period("from", ",FIRST", reason.New("form/first-period"),
-			func(b *books.DividendBody) *books.PeriodNumber { return &b.From }),
-		period("to", ",LAST", reason.New("form/last-period"),
-			func(b *books.DividendBody) *books.PeriodNumber { return &b.To }),
+		offering(dividendStarts, bodyField(FormField{
+			Name: "from", Input: InputSelect, Label: reason.New("form/dividend-year"),
+			Empty: reason.New("form/no-audit"),
+		}, ",FIRST", func(a *Author, typed string, _ Values, b *books.DividendBody) error {
+			p, err := desk.FindPeriod(a.State, typed)
+			b.From = p.Number
+			return err
+		})),
+		offering(dividendEnds, bodyField(
+			FormField{Name: "to", Input: InputSelect, Optional: true, Label: reason.New("form/dividend-end")},
+			",LAST", readDividendEnd)),
 		basisField(),
 		bodyField(FormField{Name: "cash", Input: InputNumber, Optional: true, Label: reason.New("form/dividend-cash")},
 			"[,CASH", func(_ *Author, typed string, _ Values, b *books.DividendBody) error {
@@ -64,31 +62,59 @@ func dividendFields() []field {
 	}
 }
 
-// auditedChoices offers the audited periods. It selects the last or, with first, the earliest that ends in its
-// financial year and has had no dividend.
-func auditedChoices(first bool) func(*desk.Desk) []Choice {
-	return func(d *desk.Desk) []Choice { return auditedPeriods(d, first) }
+// yearOfPeriod returns the financial year in which a closed period ends.
+func yearOfPeriod(d *desk.Desk, n books.PeriodNumber) year.Year {
+	p, _ := d.State.Books.Periods.Get(n)
+	return d.State.YearEnv().Of(bank.DayOf(p.Until.Start()) - 1)
 }
 
-func auditedPeriods(d *desk.Desk, first bool) (choices []Choice) {
-	last, _ := d.State.Books.Periods.Get(d.State.BooksEnv().LastAudited())
-	year, selected := d.State.YearEnv().Of(bank.DayOf(last.First.Start())), 0
+// dividendStarts offers each financial year as its first audited period, and then the other periods. It selects the
+// earliest of the latest year that has had no dividend.
+func dividendStarts(d *desk.Desk) []Choice {
+	last := d.State.BooksEnv().LastAudited()
 	var paid books.PeriodNumber
 	for _, dividend := range d.State.Books.Dividends.All() {
 		paid = max(paid, dividend.Terms.To)
 	}
-	for n, p := range d.State.Books.Periods.Down(last.Number) {
-		if first && n > paid && p.Until > year.First {
-			selected = len(choices)
-		}
-		choices = append(choices, Choice{
-			Value: strconv.Itoa(int(n)), Label: reason.New("form/period", uint32(n), p.First.Start().Format("2006-01")),
-		})
+	opensYear := func(n books.PeriodNumber) bool { return n == 1 || yearOfPeriod(d, n-1) != yearOfPeriod(d, n) }
+	selected := last
+	for selected > paid+1 && !opensYear(selected) {
+		selected--
 	}
-	if choices != nil {
-		choices[selected].Selected = true
+	var years, parts []Choice
+	for n, p := range d.State.Books.Periods.Down(last) {
+		c, name := Choice{Value: strconv.Itoa(int(n)), Selected: n == selected}, yearOfPeriod(d, n).Name()
+		if opensYear(n) {
+			c.Name = name
+			years = append(years, c)
+		} else {
+			c.Label = reason.New("form/year-from", name, desk.MonthName(p.First))
+			parts = append(parts, c)
+		}
+	}
+	return append(years, parts...)
+}
+
+// dividendEnds offers the audited periods by their last months.
+func dividendEnds(d *desk.Desk) (choices []Choice) {
+	for n, p := range d.State.Books.Periods.Down(d.State.BooksEnv().LastAudited()) {
+		choices = append(choices, Choice{Value: strconv.Itoa(int(n)), Name: desk.MonthName(p.Until - 1)})
 	}
 	return choices
+}
+
+// readDividendEnd reads the last period. By default that is the last audited one in the year of the first.
+func readDividendEnd(a *Author, typed string, _ Values, b *books.DividendBody) error {
+	if typed != "" {
+		p, err := desk.FindPeriod(a.State, typed)
+		b.To = p.Number
+		return err
+	}
+	audited := a.State.BooksEnv().LastAudited()
+	for b.To = b.From; b.To < audited && yearOfPeriod(a.Desk, b.To+1) == yearOfPeriod(a.Desk, b.From); {
+		b.To++
+	}
+	return nil
 }
 
 // basisField says what a dividend is divided by. In text, the options of "hours" follow it, each after a plus sign.

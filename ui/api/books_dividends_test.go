@@ -61,3 +61,44 @@ func TestDividendWaitsForACorrectionOfConfirmedHours(t *testing.T) {
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 	k.ana.Refuses(wish.OpenProposal{Title: "Dividend", Effects: []string{"dividend:8 euro,1,1,hours"}}, "dividend/corrected-hours")
 }
+
+func TestDividendWarnsOfTakingReserves(t *testing.T) {
+	k := newBookkeeping(t)
+	k.pass(wish.ProposePeriods{Title: "Periods", First: k.ana.Now().UTC().Format("2006-01"), Months: 1})
+	k.receiveAs(k.ana.Now().Format("2006-01-02"), "1000", "sales")
+	k.do(wish.ClosePeriod{Period: "1", Early: true})
+	k.bo.Does(wish.ClosePeriod{Period: "1", Early: true})
+	nodetest.AwaitSame(k.ana.House, k.bo.House)
+	cautions := func(cents int64) (codes []string) {
+		e := proposal.NewEffect(proposal.EffectDividend, books.DividendBody{Unit: "euro", Amount: cents, From: 1, To: 1})
+		p := proposal.Proposal{Status: proposal.StatusOpen, Effects: []proposal.Effect{e}}
+		for _, why := range facts.Cautions(k.ana.See(), p) {
+			codes = append(codes, why.Code)
+		}
+		return codes
+	}
+	k.wantBilled("the whole surplus", cautions(1000_00), "[]")
+	nodetest.Decide([]string{"fund:Reserve,200 euro"}, k.ana.House, k.bo.House)
+	k.do(wish.OpenProposal{Title: "Education", Effects: []string{"fund:Education,50 euro"}})
+	k.wantBilled("the rest", cautions(750_00), "[]")
+	k.wantBilled("a cent more", cautions(750_01), "[caution/set-aside]")
+	k.receiveAs(k.ana.Now().Format("2006-01-02"), "-300", "opening")
+	k.wantBilled("after earlier losses", cautions(750_00), "[caution/takes-capital]")
+}
+
+func TestDividendCoversTheYearOfItsFirstPeriod(t *testing.T) {
+	k := newBookkeeping(t)
+	k.receiveAs("2024-11-05", "1000", "sales")
+	k.do(wish.AddHours{Who: "Bo", Hours: "8", Day: "2024-11-05"})
+	k.pass(wish.ProposePeriods{Title: "Periods", First: "2024-07", Months: 3})
+	nodetest.Decide([]string{"office:Bo,auditor"}, k.ana.House, k.bo.House)
+	k.bo.Await("four periods have closed", func(d *desk.Desk) bool { return d.State.Minuted.Books.Closed() >= 4 })
+	k.bo.Does(wish.SignPeriod{Period: "4"})
+	nodetest.AwaitSame(k.ana.House, k.bo.House)
+	fields, _ := wish.EffectForm(k.ana.See(), proposal.EffectDividend, nil)
+	c := fields[1].Choices
+	k.wantBilled("the years", []any{c[0].Name, c[0].Value, c[0].Selected, c[1].Name, c[1].Value}, "[2025 3 true 2024 1]")
+	id := k.ana.Does(wish.OpenProposal{Title: "Dividend", Effects: []string{"dividend:8 euro,1,,hours"}})
+	p, _ := k.ana.See().State.Proposals.Proposals.Get(id)
+	k.wantBilled("the last period", proposal.BodyOf[books.DividendBody](p.Effects[0]).To, "2")
+}

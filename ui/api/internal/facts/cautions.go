@@ -248,7 +248,7 @@ func dividendCautions(d *desk.Desk, b books.DividendBody) (all []*reason.Reason)
 			all = append(all, reason.New("caution/absent-leaver", id))
 		}
 	}
-	return all
+	return append(all, reserveCautions(d, b)...)
 }
 
 // correctionCautions warns of a day in an audited year, and of a payment that would be returned twice.

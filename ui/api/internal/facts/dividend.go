@@ -1,0 +1,54 @@
+package facts
+
+import (
+	"coop/crdt/books"
+	"coop/crdt/fund"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/node/desk"
+	"coop/node/report"
+)
+
+// reserveCautions warns of a dividend that is within the surplus and still takes reserves: the members have put a part
+// of that surplus into funds, or losses have used it up. One that exceeds the surplus has its own warning.
+func reserveCautions(d *desk.Desk, b books.DividendBody) []*reason.Reason {
+	exceeds := func(n int64) bool { return desk.CheckDividend(d.State, b.Unit, n, b.From, b.To) != nil }
+	last, closed := d.State.Books.Periods.Get(b.To)
+	if !closed || exceeds(b.Amount) {
+		return nil
+	}
+	if n := setAsideSince(d, b.Unit, last.Until-1); exceeds(b.Amount + n) { // earlier grants are of earlier surpluses
+		return []*reason.Reason{reason.New("caution/set-aside", reason.Amount{N: n, Unit: b.Unit})}
+	}
+	var own int64
+	for _, f := range report.BooksOf(&d.State.Acts, b.Unit).Annual(d.State.YearEnv().Of(d.Today())).Equity.Parts {
+		if f.Class == report.Treasury {
+			own = max(0, f.Amount)
+		}
+	}
+	if b.Amount > own {
+		return []*reason.Reason{reason.New("caution/takes-capital", reason.Amount{N: own, Unit: b.Unit})}
+	}
+	return nil
+}
+
+// setAsideSince returns what the treasury has given to funds from a month on, and what open proposals would give them.
+func setAsideSince(d *desk.Desk, unit string, first books.Month) (sum int64) {
+	for f, total := range d.State.Years.Flows(unit, first, report.AllYears().Until) {
+		if f.Label == fund.LabelGrant && f.From == d.State.People.Coop {
+			sum += total.Amount
+		}
+	}
+	for id := range d.State.Proposals.Undecided.All() {
+		p, _ := d.State.Proposals.Proposals.Get(id)
+		for _, e := range p.Effects {
+			if e.Kind != proposal.EffectFund {
+				continue
+			}
+			if b := proposal.BodyOf[fund.FundBody](e); b.Unit == unit {
+				sum += b.Amount
+			}
+		}
+	}
+	return sum
+}
