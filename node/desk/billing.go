@@ -3,7 +3,6 @@ package desk
 import (
 	"cmp"
 	"slices"
-	"strconv"
 
 	"coop/crdt/bank"
 	"coop/crdt/client"
@@ -11,7 +10,6 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/hours"
 	"coop/crdt/invoice"
-	"coop/crdt/lazy"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -61,32 +59,6 @@ func InvoiceNumber(s *coop.State, v invoice.Invoice) string {
 		v, _ = s.Minuted.Invoices.Invoices.Get(v.ID)
 	}
 	return v.Number
-}
-
-var (
-	yearInSeries      = lazy.Regexp(`20\d\d`)
-	shortYearInSeries = lazy.Regexp(`^\D*(2[6-9]|[3-9]\d)[-/]$`)
-)
-
-// InvoiceSeries returns the first number of the series for an invoice date. A series with a year beside its serial
-// starts again at 1 in each later year.
-func (d *Desk) InvoiceSeries(day bank.Day) string {
-	now := strconv.Itoa(day.Time().Year())
-	series, err := invoice.ParseSeries(d.State.Invoices.Setup().Series)
-	if err != nil {
-		return now + "-0001"
-	}
-	if at := yearInSeries().FindStringIndex(series.Prefix); at != nil && series.Prefix[at[0]:at[1]] < now {
-		series.Prefix, series.First = series.Prefix[:at[0]]+now+series.Prefix[at[1]:], 1
-	}
-	if at := shortYearInSeries().FindStringSubmatchIndex(series.Prefix); at != nil && series.Suffix == "" &&
-		series.Prefix[at[2]:at[3]] < now[2:] {
-		series.Prefix, series.First = series.Prefix[:at[2]]+now[2:]+series.Prefix[at[3]:], 1
-	}
-	if series.Suffix != "" && series.Suffix[1:] < now {
-		series.Suffix, series.First = series.Suffix[:1]+now, 1
-	}
-	return series.Number(series.First)
 }
 
 // InvoiceAccount returns the first bank account in a unit whose details are published, or zero.

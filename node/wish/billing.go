@@ -192,6 +192,7 @@ func (w IssueInvoice) prepare(a *Author, x desk.InvoiceDraft) (p PreparedInvoice
 		p.Problem = cmp.Or(p.Problem, reason.New("billing/nothing", x.Client.ID, x.Through.String()))
 	case total < 0:
 		b.Corrects = a.invoiceReducedBy(x, -total)
+		b.Series, _ = a.CreditSeries(p.Body.Day, "") // it fails only for a typed number
 	}
 	if !w.Waive {
 		p.Problem = cmp.Or(p.Problem, a.writeOffProblem(x), a.billingSetupProblem())

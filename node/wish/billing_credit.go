@@ -21,6 +21,7 @@ type CreditInvoice struct {
 	Tax     string `json:"tax,omitempty"`    // the amount's rate; by default the invoice's rates share it
 	Note    string `json:"note,omitempty"`   // the reason, which the client sees
 	Day     string `json:"day,omitempty"`    // defaults to today
+	Number  string `json:"number,omitempty"` // starts a series for credit notes, which later ones continue
 
 	Rebill   bool `json:"rebill,omitempty"`    // frees its hours and fees for a new invoice
 	WriteOff bool `json:"write_off,omitempty"` // books it as spending, without a document for the client
@@ -52,7 +53,10 @@ func (w CreditInvoice) Prepare(d *desk.Desk) (p PreparedInvoice, err error) {
 	if was := d.InvoiceDetails(of); was.Buyer.Name != "" { // it must name whom the invoice named
 		p.Details.Buyer, p.Details.Reference, p.Details.Exemption = was.Buyer, was.Reference, was.Exemption
 	}
-	b := invoice.Bill{First: of.First, Last: of.Last, Due: day, Series: d.InvoiceSeries(day), Corrects: v.ID}
+	b := invoice.Bill{First: of.First, Last: of.Last, Due: day, Corrects: v.ID}
+	if b.Series, err = d.CreditSeries(day, strings.TrimSpace(w.Number)); err != nil {
+		return p, err
+	}
 	if p.Body.Day, p.Body.Category, b.Frees = day, v.Direct.Category, w.Rebill; w.WriteOff {
 		p.Body.Category, b.First, b.Last, b.Series = category.OtherSpending, day, day, ""
 	}

@@ -17,6 +17,7 @@ type (
 	InvoiceDraftsQ struct {
 		// the last day or month of the work; defaults to last month, and from the 25th on to this one
 		Through string `json:"through,omitempty"`
+		Day     string `json:"day,omitempty"` // the invoice date; defaults to today
 	}
 
 	// InvoiceDraftsA has the drafts of all clients who have anything to be billed for, by name.
@@ -51,7 +52,7 @@ type (
 )
 
 func listInvoiceDrafts(v *View, q InvoiceDraftsQ) (out InvoiceDraftsA, err error) {
-	drafts, err := wish.IssueInvoices{Through: q.Through}.Prepare(v.Desk)
+	drafts, err := wish.IssueInvoices{Through: q.Through, Day: q.Day}.Prepare(v.Desk)
 	if err != nil {
 		return out, err
 	}
@@ -147,6 +148,7 @@ func invoiceDraft(v *View, p wish.PreparedInvoice, unconfirmed map[record.ID]int
 	warn(len(p.Draft.Hours) > 0 && latest.Creditable() && latest.Last >= b.First && latest.First <= b.Last &&
 		p.Draft.Counts(latest),
 		reason.New("billing/counted-before", c.ID, latest.Last.String()))
+	warn(true, dateOrderWarning(v, b.Series, p.Body.Day))
 	if !b.Creditable() {
 		return out
 	}
@@ -174,4 +176,17 @@ func invoiceDraft(v *View, p wish.PreparedInvoice, unconfirmed map[record.ID]int
 	warn(!latest.Freed && latest.First == b.First && latest.Last == b.Last && latest.Total() == b.Total(),
 		reason.New("billing/same-again", c.ID))
 	return out
+}
+
+// dateOrderWarning returns a warning if the next number of a series would be dated before the last, and otherwise nil.
+func dateOrderWarning(v *View, first string, day bank.Day) *reason.Reason {
+	_, next, err := v.State.Invoices.NextNumber(first)
+	if err != nil { // a write-off has no series
+		return nil
+	}
+	series, _ := invoice.ParseSeries(first)
+	if last, ok := v.State.Invoices.WithNumber(series.Number(next - 1)); ok && last.Day > day {
+		return reason.New("billing/date-order", last.Number, last.Day.String())
+	}
+	return nil
 }

@@ -11,6 +11,7 @@ var billingCommands = []Wish{
 	declareCommand[wish.SetBillingTerms]("set-billing-terms", "set a client's tax rate and description of work"),
 	declareCommand[wish.SetClientPrice]("set-client-price", "set a client's monthly fee or price by quantity"),
 	declareCommand[wish.SetTax]("set-tax", "start, change or stop the tax on invoices, as a treasurer"),
+	declareCommand[wish.SetTaxNumber]("set-tax-number", "state a supplier's or customer's tax ID, as a treasurer"),
 }
 
 // The endpoints for billing clients, and for tax.
@@ -31,4 +32,6 @@ var (
 		Does: "get a client's fees, prices and tax rate, by their name or ID"})
 	TaxReportR = query(getTaxReport, Route[TaxReportQ, TaxReportA]{Path: "tax/report",
 		Does: "get the tax on sales and purchases by rate, for a range of days"})
+	TaxFileR = call((*Server).getTaxFile, Route[TaxReportQ, ReportFileA]{Path: "tax/file",
+		Does: "export the tax report as xlsx, with the registers of invoices issued and received"})
 )

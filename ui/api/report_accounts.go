@@ -133,7 +133,8 @@ func (f accountsFile) tables() []sheet.Tab {
 
 // about returns the lines that say what the reports cover.
 func (f accountsFile) about() []string {
-	return append([]string{f.State.People.Name}, f.writer.scope.Notes(f.writer.v.speaker.Language)...)
+	lines := append([]string{f.State.People.Name}, f.writer.scope.Notes(f.writer.v.speaker.Language)...)
+	return append(lines, heading(f.writer.v.speaker, reason.New("tax/by-accounting-day")))
 }
 
 func (f accountsFile) writeWorkbook(to io.Writer) error {

@@ -63,7 +63,7 @@ type (
 		Previous string `json:"previous"` // in the year before
 	}
 
-	// TaxSalesA divides a year's income by tax rate, as far as the rates are known.
+	// TaxSalesA divides a year's income by tax rate, as far as the rates are known. It goes by accounting day.
 	TaxSalesA struct {
 		ReportScope
 		Rates []TaxSales `json:"rates"` // the goods of orders, lowest rate first

@@ -106,8 +106,6 @@ func (q *TaxReportQ) complete(v *View) (first, last bank.Day, err error) {
 	*q = TaxReportQ{first.String(), last.String(), cmp.Or(q.Basis, "invoice"), unit.Code}
 	switch err = cmp.Or(v.State.People.Need(member.ClientWork), wrongFrom, wrongUntil, wrongUnit); {
 	case err != nil:
-	case v.State.Invoices.Tax().From == 0:
-		err = reason.New("tax/not-started")
 	case first > last:
 		err = reason.New("billing/period")
 	case q.Basis != "invoice" && q.Basis != "payment":
@@ -118,6 +116,9 @@ func (q *TaxReportQ) complete(v *View) (first, last bank.Day, err error) {
 
 func getTaxReport(v *View, q TaxReportQ) (out TaxReportA, err error) {
 	first, last, err := q.complete(v)
+	if err == nil && v.State.Invoices.Tax().From == 0 {
+		err = reason.New("tax/not-started")
+	}
 	if err != nil {
 		return out, err
 	}

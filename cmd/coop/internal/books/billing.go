@@ -90,6 +90,7 @@ coop billing credit 2027-0004 --rebill`,
 		in.StringVar(&w.Tax, "tax", "", "the tax rate in percent")
 		in.StringVar(&w.Day, "day", "", "the invoice date, as YYYY-MM-DD (default: today)")
 		in.StringVar(&w.Note, "note", "", "a note on the invoice")
+		in.StringVar(&w.Number, "number", "", "start a series for credit notes with this number, such as R-2027-001")
 		in.BoolVar(&w.Rebill, "rebill", false, "return its hours and fees to the draft")
 		in.BoolVar(&w.WriteOff, "write-off", false, "give up what is unpaid, without a document for the client")
 		in.BoolVar(&dryRun, "dry-run", false, "show what it would do, and save nothing")
@@ -136,7 +137,7 @@ func checkInput(t *cli.Terminal, ctx context.Context, w wish.Wish) error {
 }
 
 func issueAll(t *cli.Terminal, ctx context.Context, w wish.IssueInvoices) error {
-	drafts, err := cli.CallRoute(t, ctx, api.InvoiceDraftsR, api.InvoiceDraftsQ{Through: w.Through})
+	drafts, err := cli.CallRoute(t, ctx, api.InvoiceDraftsR, api.InvoiceDraftsQ{Through: w.Through, Day: w.Day})
 	if err != nil {
 		return err
 	}

@@ -20,6 +20,7 @@ func showYearReport(t *cli.Terminal, ctx context.Context, q api.YearReportQ, par
 		return cli.CallAndPrint(t, ctx, api.TaxSalesR, q, func(r api.TaxSalesA) {
 			printReportScope(t, r.ReportScope)
 			printReportTable(t, part, r.Table(t.Language()))
+			t.Note("By accounting day: work counts when it was done, even if it was billed later.")
 			t.Note("This is not a tax return. For its figures, run coop tax report.")
 		})
 	case "unusual":

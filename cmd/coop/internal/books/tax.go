@@ -1,6 +1,7 @@
 package books
 
 import (
+	"context"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -24,18 +25,45 @@ func taxCmd(t *cli.Terminal) *cobra.Command {
 		}, t.Tr("saved for future invoices")),
 		cli.QueryCmd(t, api.TaxReportR, printTaxReport, &cobra.Command{
 			Use: "report", Short: "Show the tax on sales and purchases by rate",
-		}, func(q *api.TaxReportQ, in *cli.Inputs) {
-			in.StringVar(&q.From, "from", "", "the report's first day")
-			in.StringVar(&q.Until, "until", "", "the report's last day")
-			in.StringVar(&q.Basis, "basis", "invoice", "the day on which an invoice counts: invoice or payment")
-			in.OneOf("basis", "invoice", "payment")
-			cli.UnitFlag(in.Cmd, &q.Unit)
-		}),
+		}, bindTaxReport),
+		exportTaxCmd(t),
+		cli.SignCmd(t, &cobra.Command{
+			Use: "id NAME NUMBER", Short: "Set the tax ID of a supplier or customer",
+		}, func(w *wish.SetTaxNumber, in *cli.Inputs) { in.Required(&w.Party, &w.Number) }, t.Tr("tax ID saved")),
 	)
 	return c
 }
 
+func bindTaxReport(q *api.TaxReportQ, in *cli.Inputs) {
+	in.StringVar(&q.From, "from", "", "the report's first day")
+	in.StringVar(&q.Until, "until", "", "the report's last day")
+	in.StringVar(&q.Basis, "basis", "invoice", "the day on which an invoice counts: invoice or payment")
+	in.OneOf("basis", "invoice", "payment")
+	cli.UnitFlag(in.Cmd, &q.Unit)
+}
+
+func exportTaxCmd(t *cli.Terminal) *cobra.Command {
+	var path string
+	return cli.Declare(t, &cobra.Command{
+		Use: "export FILE", Short: "Save the tax report and its invoices as an Excel file", Long: cli.NewFileHelp,
+	}, func(q *api.TaxReportQ, in *cli.Inputs) {
+		in.Required(&path)
+		bindTaxReport(q, in)
+	}, func(ctx context.Context, q api.TaxReportQ) error {
+		file, err := cli.CallRoute(t, ctx, api.TaxFileR, q)
+		if err != nil {
+			return err
+		}
+		return t.Export(path, file.File)
+	})
+}
+
 func printTaxReport(t *cli.Terminal, r api.TaxReportA) {
+	if r.Basis == "payment" {
+		t.Note("Invoices count on the day of their payment.")
+	} else {
+		t.Note("Invoices count on their date.")
+	}
 	printTexts(t, r.Name+" "+r.From+" – "+r.Until, t.Tr("Sales"))
 	printTaxes(t, r.Sales, r.Unit)
 	printTexts(t, t.Tr("Purchases"))

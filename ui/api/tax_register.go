@@ -1,0 +1,197 @@
+package api
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"coop/crdt/bank"
+	"coop/crdt/invoice"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/reconcile"
+	"coop/node/sheet"
+	"coop/ui/words"
+)
+
+// taxRow is an item of the tax report, or an invoice of its days that has none.
+type taxRow struct {
+	TaxItem
+	in      invoice.Invoice // zero for any other entry
+	outside string          // the total of an invoice that has no item
+}
+
+// registerWriter lays out a tax report for an accountant.
+type registerWriter struct {
+	reportTables
+	v          *View
+	report     TaxReportA
+	taxNumbers map[record.ID]string
+	bankNotes  map[string]string
+}
+
+func (s *Server) getTaxFile(ctx context.Context, q TaxReportQ) (out ReportFileA, err error) {
+	memory, err := s.bankMemory(ctx)
+	if err != nil {
+		return out, err
+	}
+	err = s.readKnown(ctx, func(d *desk.Desk) (err error) {
+		out, err = s.viewOf(d).TaxFile(q, memory)
+		return err
+	})
+	return out, err
+}
+
+// TaxFile returns a workbook with the tax report and the registers of sales and purchases. Their rows are the report's
+// items, so they add up to it. An entry without a description gets the bank's text, if m has that.
+func (v *View) TaxFile(q TaxReportQ, m reconcile.Memory) (out ReportFileA, err error) {
+	first, last, err := q.complete(v)
+	r := TaxReportA{TaxReportQ: q, Due: "0"}
+	if err == nil && v.State.Invoices.Tax().From != 0 { // a co-op without tax has invoices too
+		r, err = getTaxReport(v, q)
+	}
+	if err != nil {
+		return out, err
+	}
+	ids := convertAll(r.Items, func(item TaxItem) record.ID { return item.ID })
+	w := registerWriter{reportTables{speaker: v.speaker}, v, r, v.TaxNumbers(), v.BankNotesFor(m, ids...).Notes}
+	issued, received := w.register(reason.New("tax/issued")), w.register(reason.New("tax/received"))
+	for _, row := range w.rows(first, last) {
+		if row.Purchase {
+			received.Rows = append(received.Rows, w.cells(row))
+		} else {
+			issued.Rows = append(issued.Rows, w.cells(row))
+		}
+	}
+	var file bytes.Buffer
+	err = sheet.WriteXLSX(&file, w.totals(), issued, received, w.about())
+	return ReportFileA{"tax-" + q.From + "-" + q.Until + ".xlsx", file.Bytes()}, err
+}
+
+// rows returns the rows of both registers by day.
+func (w registerWriter) rows(first, last bank.Day) (all []taxRow) {
+	s, listed := w.v.State, map[record.ID]bool{}
+	for _, item := range w.report.Items {
+		in, _ := s.Invoices.Invoices.Get(item.ID)
+		all, listed[item.ID] = append(all, taxRow{TaxItem: item, in: in}), true
+	}
+	for in := range s.Invoices.From(record.ID{}) {
+		void := in.Withdrawn && desk.HeldWithdrawal(s, in) == nil || in.Sum().Total == 0 && in.Number == ""
+		if !void && !listed[in.ID] && in.Unit == w.report.Unit && first <= in.Day && in.Day <= last {
+			item := TaxItem{ID: in.ID, Kind: "invoice", Day: in.Day.String(), Purchase: !in.Direct.Issued}
+			all = append(all, taxRow{item, in, w.v.amount(in.Sum().Total, in.Unit)})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b taxRow) int {
+		return cmp.Or(cmp.Compare(a.Day, b.Day), cmp.Compare(a.in.Rank, b.in.Rank))
+	})
+	return all
+}
+
+func (w registerWriter) register(name *reason.Reason) sheet.Tab {
+	return w.table(name, reason.New("report/day"), reason.New("tax/invoice-date"), reason.New("tax/invoice-number"),
+		reason.New("report/name"), reason.New("tax/id"), reason.New("report/tax-rate"), reason.New("report/net"),
+		reason.New("report/tax"), reason.New("report/gross"), reason.New("tax/outside"), reason.New("tax/corrects"),
+		reason.New("tax/remark"))
+}
+
+func (w registerWriter) cells(row taxRow) []sheet.Cell {
+	s, in := w.v.State, row.in
+	day, _ := time.Parse(time.DateOnly, row.Day)
+	cells, party := []sheet.Cell{sheet.Date(day), {}}, w.party(row)
+	if row.Kind == "invoice" {
+		cells[1] = sheet.Date(in.Day.Time())
+	}
+	cells = append(cells, sheet.Texts(desk.InvoiceNumber(s, in), party.Name, party.TaxNumber)...)
+	for _, n := range []string{row.Rate, row.Net, row.Tax, row.Gross, row.outside} {
+		if n == "" {
+			cells = append(cells, sheet.Cell{})
+		} else {
+			cells = append(cells, sheet.Number(n))
+		}
+	}
+	var corrects, remark string
+	if of, _ := s.Invoices.Invoices.Get(s.Invoices.DebtOf(in.ID)); of.ID != in.ID {
+		corrects = desk.InvoiceNumber(s, of)
+	}
+	if why := w.remark(row); why != nil {
+		remark = w.word(why)
+	}
+	return append(cells, sheet.Texts(corrects, remark)...)
+}
+
+// party returns the other party as the invoice printed it, or else as Coop knows it today.
+func (w registerWriter) party(row taxRow) invoice.Party {
+	if row.Kind != "invoice" {
+		return invoice.Party{Name: cmp.Or(row.Text, w.bankNotes[row.ID.String()])}
+	}
+	b, _ := w.v.State.Invoices.Bills.Get(row.ID)
+	printed := w.v.InvoiceDetails(b).Buyer
+	return invoice.Party{
+		Name:      cmp.Or(printed.Name, desk.NameOf(w.v.State, row.in.Supplier)),
+		TaxNumber: cmp.Or(printed.TaxNumber, w.taxNumbers[row.in.Supplier]),
+	}
+}
+
+// remark says why a row is not an ordinary invoice, or returns nil.
+func (w registerWriter) remark(row taxRow) *reason.Reason {
+	s, in := w.v.State, row.in
+	switch b, isBill := s.Invoices.Bills.Get(in.ID); {
+	case row.Kind == "goods":
+		return reason.New("tax/row-goods")
+	case row.Kind == "entry":
+		return reason.New("tax/row-entry")
+	case s.Allowances.Held(in.ID, in.Supplier) != 0:
+		return cmp.Or(desk.HeldWithdrawal(s, in), reason.New("tax/row-held"))
+	case isBill && b.WritesOff():
+		return reason.New("report/write-offs")
+	case row.Assumed:
+		return reason.New("tax/row-assumed")
+	case row.outside != "" && len(s.Invoices.TaxesOf(in)) == 0:
+		return reason.New("tax/row-untaxed")
+	}
+	return nil
+}
+
+func (w registerWriter) basis() *reason.Reason {
+	if w.report.Basis == "payment" {
+		return reason.New("tax/by-payment")
+	}
+	return reason.New("tax/by-invoice")
+}
+
+func (w registerWriter) totals() sheet.Tab {
+	tab := w.table(reason.New("report/tax"), w.basis(), reason.New("report/tax-rate"), reason.New("report/net"),
+		reason.New("report/tax"), reason.New("report/gross"))
+	add := func(name *reason.Reason, all []TaxedAmount) {
+		for _, t := range all {
+			tab.Rows = append(tab.Rows, reportRow([]string{w.word(name)}, t.Rate, t.Net, t.Tax, t.Gross))
+		}
+	}
+	add(reason.New("tax/issued"), w.report.Sales)
+	add(reason.New("tax/received"), w.report.Purchases)
+	tab.Rows = append(tab.Rows, reportRow([]string{w.word(reason.New("tax/due")), "", ""}, w.report.Due))
+	for _, u := range w.report.Unrated {
+		name := w.word(reason.New("tax/row-unrated", u.Category.Title.Text))
+		tab.Rows = append(tab.Rows, reportRow([]string{name, "", "", ""}, u.Amount))
+	}
+	return tab
+}
+
+func (w registerWriter) about() sheet.Tab {
+	r, setup := w.report, w.v.State.Invoices.Setup()
+	tab := sheet.Tab{Name: w.word(reason.New("report/about")), Rows: [][]sheet.Cell{
+		sheet.Texts(cmp.Or(setup.Name, w.v.State.People.Name), setup.TaxNumber),
+		sheet.Texts(w.word(daysTitle(w.speaker.Language.Units(r.Unit), r.From, r.Until)), w.word(w.basis())),
+		{sheet.Date(w.v.Now.Local())},
+	}}
+	for _, said := range append(r.Warnings, w.v.localize(w.v.HeardOf())) {
+		if said != nil {
+			tab.Rows = append(tab.Rows, sheet.Texts(words.Capitalize(said.Text)))
+		}
+	}
+	return tab
+}

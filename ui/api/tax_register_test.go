@@ -1,0 +1,126 @@
+package api_test
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+	"testing"
+
+	"coop/crdt/document"
+	"coop/crdt/invoice"
+	"coop/crdt/order"
+	"coop/node/nodetest"
+	"coop/node/sheet"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// taxSheets returns the rows below the heading of each sheet of the accountant's file.
+func (k bookkeeping) taxSheets(q api.TaxReportQ) (all []string) {
+	f, err := sheet.Read(bytes.NewReader(askBank(k.ana, api.TaxFileR, q).File), sheet.Options{})
+	if err != nil {
+		k.ana.t.Fatal(err)
+	}
+	for _, s := range f.Sheets {
+		text := ""
+		for _, row := range s.Rows[1:] {
+			text += "\n" + strings.Join(row.Texts(), "|")
+		}
+		all = append(all, text)
+	}
+	return all
+}
+
+// forgedTaxNumber writes the document of [wish.SetTaxNumber] without its checks.
+type forgedTaxNumber struct{ party string }
+
+func (w forgedTaxNumber) Statements(a *wish.Author) ([]wish.Statement, error) {
+	d := invoice.Details{Reference: order.SupplierID(a.State.People.Coop, w.party).String()}
+	d.Seller.TaxNumber = "forged"
+	body := document.Create{Schema: invoice.DetailsSchemaName, Ops: d.Ops()}.Encode()
+	return []wish.Statement{{Kind: document.KindCreate, Body: body}}, nil
+}
+
+func TestRegistersAddUpToTheTaxReport(t *testing.T) {
+	k := newBilling(t)
+	k.do(wish.SetTaxNumber{Party: "Elm", Number: "B111"})
+	k.workForElm("10", "2024-12-16")
+	k.do(wish.IssueInvoice{Client: "Elm", Through: "2024-12", Day: "2025-01-04"})
+	k.do(wish.SetTaxNumber{Party: "Elm", Number: "not printed"})
+	k.do(wish.CreditInvoice{Invoice: "R-8", Amount: "11.90", Day: "2025-01-05", Number: "CN-1"})
+	k.do(wish.BookInvoice{Party: "=Soap", New: true, Total: "34.50 euro", Number: new("007"), Day: "2025-02-01",
+		Category: new("goods"), Tax: new("19=3.80 7=0.70")})
+	k.do(wish.BookInvoice{Party: "=Soap", Total: "5", Number: new("008"), Day: "2025-02-02"})
+	k.do(wish.SetTaxNumber{Party: "=Soap", Number: "mistyped"})
+	k.do(wish.SetTaxNumber{Party: "=Soap", Number: "B222"})
+	k.ana.Refuses(wish.SetTaxNumber{Party: "Nobody", Number: "1"}, "supplier/none")
+	k.receiveAs("2025-03-05", "119", "sales", "19%")
+
+	q := api.TaxReportQ{From: "2025-01-01", Until: "2025-03-31"}
+	sheets := k.taxSheets(q)
+	k.wantBilled("the page", askBank(k.ana, api.TaxReportR, q).Due, "69.60")
+	k.wantBilled("the totals", sheets[0], `
+Invoices issued|19|390.00|74.10|464.10
+Invoices received|7|10.00|0.70|10.70
+Invoices received|19|20.00|3.80|23.80
+Tax on sales less tax on purchases|||69.60`)
+	k.wantBilled("issued", sheets[1], `
+2025-01-04|2025-01-04|R-8|Elm|B111|19|300.00|57.00|357.00
+2025-01-05|2025-01-05|CN-1|Elm|B111|19|-10.00|-1.90|-11.90||R-8
+2025-03-05|||||19|100.00|19.00|119.00|||Entry without an invoice`)
+	k.wantBilled("received", sheets[2], `
+2025-02-01|2025-02-01|007|=Soap|B222|19|20.00|3.80|23.80
+2025-02-01|2025-02-01|007|=Soap|B222|7|10.00|0.70|10.70
+2025-02-02|2025-02-02|008|=Soap|B222|||||5.00||No tax was entered`)
+	q.Basis = "payment"
+	k.wantBilled("unpaid", strings.Split(k.taxSheets(q)[1], "\n")[1], "2025-01-04|2025-01-04|R-8|Elm|B111|||||357.00")
+}
+
+func TestOnlyOfficersStateTaxNumbers(t *testing.T) {
+	k := newBookkeeping(t)
+	k.do(wish.BookInvoice{Party: "Soap", New: true, Total: "5 euro", Day: "2025-02-02"})
+	k.do(wish.SetTaxNumber{Party: "Soap", Number: "B222"})
+	k.bo.Refuses(wish.SetTaxNumber{Party: "Soap", Number: "1"}, "billing/not-treasurer")
+	k.bo.Does(forgedTaxNumber{"Soap"})
+	nodetest.AwaitSame(k.ana.House, k.bo.House)
+	k.wantBilled("without tax", k.taxSheets(api.TaxReportQ{From: "2025-01-01"})[2],
+		"\n2025-02-02|2025-02-02||Soap|B222|||||5.00||No tax was entered")
+}
+
+func TestCreditNotesContinueTheirOwnSeries(t *testing.T) {
+	k := newBilling(t)
+	k.do(extraInvoice("100"))
+	k.ana.Refuses(wish.CreditInvoice{Invoice: "R-8", Number: "r 500"}, "billing/credit-series")
+	k.ana.Refuses(wish.CreditInvoice{Invoice: "R-8", Number: "CN"}, "billing/series")
+	for _, c := range [][3]string{
+		{"2024-03-02", "", "R-9"}, {"2024-03-02", "CN-2024-07", "CN-2024-07"}, {"2024-03-03", "", "CN-2024-08"},
+		{"2025-01-02", "", "CN-2025-01"}, {"2025-01-02", "R-10", "R-10"}, {"2025-01-02", "", "R-11"},
+	} {
+		id := k.do(wish.CreditInvoice{Invoice: "R-8", Amount: "1", Day: c[0], Number: c[1]})
+		k.wantBilled("the number", k.printed(id).Number, c[2])
+	}
+}
+
+func TestInvoiceDatedBeforeThePreviousNumberWarns(t *testing.T) {
+	k := newBilling(t)
+	k.do(extraInvoice("100"))
+	k.workForElm("1", "2024-02-05")
+	for day, want := range map[string]string{"2024-02-29": "true", "2024-03-01": "false"} {
+		all := askBank(k.ana, api.InvoiceDraftsR, api.InvoiceDraftsQ{Day: day}).Drafts[0].Warnings
+		k.wantBilled(day, slices.ContainsFunc(all, func(s *api.Said) bool { return s.Code == "billing/date-order" }), want)
+	}
+	k.do(wish.IssueInvoices{Day: "2024-02-29"})
+}
+
+func TestPaidInvoiceIsIncomeUntilItsWithdrawalIsApproved(t *testing.T) {
+	k := newBilling(t)
+	id := k.do(wish.BookInvoice{Issued: true, Party: "Elm", Total: "900", Number: new("A-1"), Day: "2024-02-01"})
+	k.do(wish.EnterBankLine{Account: "Current", Amount: "900", Other: id, Day: "2024-02-05"})
+	k.do(wish.WithdrawInvoice{Invoice: id})
+	q := api.TaxReportQ{From: "2024-02-01", Until: "2024-02-29", Basis: "payment"}
+	if all := askBank(k.ana, api.TaxReportR, q).Unrated; len(all) != 1 || all[0].Amount != "900.00" {
+		t.Errorf("while it waits, the income without a rate is %v", all)
+	}
+	k.approveCosts()
+	k.wantBilled("once approved", askBank(k.ana, api.TaxReportR, q).Unrated, "[]")
+}
