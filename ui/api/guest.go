@@ -138,12 +138,13 @@ func keep[T any](rows []T, wanted func(T) bool) []T {
 
 func (v *View) seesPayment(p Payment) bool { return v.seesStoredPayment(p.ID) }
 
-// seesStoredPayment includes, for a member, the payments that they entered or have to countersign.
+// seesStoredPayment includes, for a member, the payments that they entered, have to countersign or have signed.
 func (v *View) seesStoredPayment(id record.ID) bool {
 	p, _ := v.State.Ledger.Payments.Get(id)
 	me := v.Own().Me
+	signer, _ := v.State.People.Acted.Get(id)
 	return v.SeesTrade(p.From, p.To) && !v.revealsBalance(id) ||
-		v.SeesAll() && (p.By == me.ID || v.State.Countersigns(me, p))
+		v.SeesAll() && (p.By == me.ID || signer == me.ID || v.State.Countersigns(me, p))
 }
 
 // someone stands in for a person whom the bylaws hide.
