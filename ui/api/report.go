@@ -176,9 +176,7 @@ func buildReport(v *View, unit string, q ReportQ, out *ReportA) (r report.Report
 		if span.Last > v.State.Minuted.Books.Closed() {
 			out.Unconfirmed = unconfirmedPayments(v, unit)
 			out.Unaccepted = unacceptedSlips(v, unit, report.Days{From: math.MinInt64, Until: math.MaxInt64})
-			if after := facts.DebtsAfterDues(v.Desk, unit); after != nil {
-				out.AfterDues = reportWriter{v: v, unit: unit}.debts(after, q.Limit)
-			}
+			out.AfterDues = debtsAfterDues(v, unit, q.Limit)
 		}
 		return report.Build(v.State.Minuted, unit, span), nil
 	}
@@ -192,7 +190,17 @@ func buildReport(v *View, unit string, q ReportQ, out *ReportA) (r report.Report
 	out.FirstDay, out.LastDay = formatReportDays(days)
 	out.Unaccepted = unacceptedSlips(v, unit, days)
 	out.History, out.Unconfirmed = []Circulation{}, unconfirmedPayments(v, unit)
+	if q.LastDay == "" {
+		out.AfterDues = debtsAfterDues(v, unit, q.Limit)
+	}
 	return report.BuildDays(v.State.Minuted, unit, days), nil
+}
+
+func debtsAfterDues(v *View, unit string, limit int) DebtList {
+	if after := facts.DebtsAfterDues(v.Desk, unit); after != nil {
+		return reportWriter{v: v, unit: unit}.debts(after, limit)
+	}
+	return DebtList{}
 }
 
 // reportSpan resolves the periods of a request and notes them in out. A period whose closing is not confirmed yet

@@ -19,10 +19,10 @@ import (
 
 // busyCoop returns a running node whose 1,000 members have made 100,000 confirmed payments in one period. Every tenth
 // goes to the treasury.
-func busyCoop(b *testing.B) *nodetest.House {
+func busyCoop(b *testing.B, unit string) *nodetest.House {
 	const members, payments = 1000, 100_000
-	c := &foodCoop{House: nodetest.Found(b, nodetest.NewStreet(), "Ana", "euro"), b: b}
-	nodetest.Decide([]string{"bylaw:credit-limit/euro=1000000"}, c.House)
+	c := &foodCoop{House: nodetest.Found(b, nodetest.NewStreet(), "Ana", unit), b: b}
+	nodetest.Decide([]string{"bylaw:credit-limit/" + unit + "=1000000"}, c.House)
 	people := c.See().State.People
 	err := c.Node.Close()
 	if err == nil {
@@ -37,7 +37,7 @@ func busyCoop(b *testing.B) *nodetest.House {
 	c.write(c.teller, proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: c.last.ID, Option: proposal.Yes}))
 	for i := range payments {
 		payee := (i + 1 + i/len(c.pens)) % len(c.pens)
-		body := ledger.TransferBody{To: people.Coop, Unit: "euro", Amount: int64(1 + i%977), Note: "Bread and eggs"}
+		body := ledger.TransferBody{To: people.Coop, Unit: unit, Amount: int64(1 + i%977), Note: "Bread and eggs"}
 		if i%10 != 0 {
 			body.To = member.MemberID(people.Coop, flood.Key("root", 1+payee).Public())
 		}
@@ -62,7 +62,7 @@ func busyCoop(b *testing.B) *nodetest.House {
 // BenchmarkTargetReports measures the exports of 100,000 payments (targets: 3 s and 150 MB) and the report pages
 // (target: 100 ms). The heap includes the node.
 func BenchmarkTargetReports(b *testing.B) {
-	house := busyCoop(b)
+	house := busyCoop(b, "euro")
 	house.Reopen() // from the cache, as after any restart
 	client := api.Direct(api.New(house.Node, words.English, api.Process{}))
 	for _, format := range []string{"hledger", "csv"} {
@@ -85,6 +85,21 @@ func BenchmarkTargetReports(b *testing.B) {
 			ana.Get("/books")
 		}
 	})
+}
+
+// BenchmarkTargetOverview measures the first page under Manage with 100,000 payments in the year (target: 100 ms).
+func BenchmarkTargetOverview(b *testing.B) {
+	for _, unit := range []string{"euro", "hour"} {
+		b.Run(unit, func(b *testing.B) {
+			house := busyCoop(b, unit)
+			house.Reopen()
+			ana := webtest.OpenAsMember(b, house)
+			webtest.WantText(b, ana.Get("/manage"), "As a table")
+			for b.Loop() {
+				ana.Get("/manage")
+			}
+		})
+	}
 }
 
 func benchmarkDownload[Q any](client *api.Client, route api.Given[Q], q Q) func(*testing.B) {

@@ -178,7 +178,7 @@ func TestYearOfBooksMatchesTheBank(t *testing.T) {
 		"2020-01-14,Chi," + reconcile.Reference(y.chi.See().Me.ID) + ",40.00,620.00\n")
 	y.settleOrder(y.deliverOrder())
 	y.payExpense()
-	y.ana.Open("/books?unit=euro")
+	y.ana.Open("/books?unit=euro&from=")
 	y.ana.WantText("Current account €0.00 €620.00", "Owed to suppliers €0.00 €9.00", "Mill Farm €9.00")
 
 	// The second download overlaps the first.
@@ -200,7 +200,7 @@ func TestYearOfBooksMatchesTheBank(t *testing.T) {
 	y.ana.WantText("€606.10 Reconciled through")
 	y.ana.Await("the dividend", func(d *desk.Desk) bool { return d.State.Minuted.Books.Dividends.Len() > 0 })
 	nodetest.AwaitSame(y.houses...)
-	y.chi.Open("/books?unit=euro")
+	y.chi.Open("/books?unit=euro&from=")
 	webtest.Run(t, ctx, webtest.EmulateMedia(emulation.SetEmulatedMediaParams{Media: "print"}))
 	y.chi.WantText("Assets €0.00 €611.10 Current account €0.00 €606.10 Members' debts €0.00 €5.00",
 		"Liabilities €0.00 €118.10 Members' credit €0.00 €118.10 Equity €0.00 €493.00",

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"html"
 	"html/template"
+	"maps"
 	"net/url"
 	"slices"
 	"time"
@@ -33,14 +34,17 @@ type bankBase struct {
 	Chart        []api.Category // empty under rules that have no categories
 	ShareClasses []string
 	MayReturn    bool // whether the page's form can be about a returned direct debit
+	OfMember     bool // on the page of one entry, whether it is booked to a member
 
 	translator kit.Translator
 	suspense   record.ID
+	treasury   record.ID
 	notesFor   func(payments ...record.ID) api.BankNotesA
 }
 
 func newBankBase(v *api.View, r *kit.Visit) (d bankBase, err error) {
 	d = bankBase{translator: r.Translator, suspense: bank.SuspenseID(v.State.People.Coop), Others: counterAccounts(v)}
+	d.treasury = v.State.People.Coop
 	if d.Chart = v.Categories(); bank.SignersOf(v.State.People).May(v.Me.ID) {
 		d.Unpaid = v.UnpaidChoices()
 	}
@@ -99,6 +103,20 @@ func (d *bankBase) loadNotes(entries ...api.BankEntry) {
 // NoteOf returns what the bank's statement says about one of the entries of loadNotes, if this computer imported it.
 func (d bankBase) NoteOf(e api.BankEntry) string { return d.Notes[statementPayment(e).String()] }
 
+// useBankTexts replaces the texts of those entries that this computer imported with what the bank wrote. A customer's
+// name is not in the books, because every member could read it there.
+func useBankTexts(v *api.View, r *kit.Visit, texts map[record.ID]*string) error {
+	memory, err := r.Backend.Node.BankMemory()
+	notes := v.BankNotesFor(memory, slices.Collect(maps.Keys(texts))...).Notes
+	for id, text := range texts {
+		*text = cmp.Or(notes[id.String()], *text)
+	}
+	return err
+}
+
+// IsTreasury reports whether a counter-account is the treasury, which an entry with a category need not name.
+func (d bankBase) IsTreasury(other api.Who) bool { return other.ID == d.treasury }
+
 // Other names the counter-account of an entry.
 func (d bankBase) Other(other api.Who, payoutTo *api.Who) template.HTML {
 	switch {
@@ -106,6 +124,8 @@ func (d bankBase) Other(other api.Who, payoutTo *api.Who) template.HTML {
 		return d.translator.Say("Payout to {0}", kit.PlainName(*payoutTo))
 	case other.ID == d.suspense:
 		return d.translator.Say("Suspense account")
+	case d.IsTreasury(other):
+		return d.translator.Say("Treasury")
 	}
 	return kit.PlainName(other)
 }
@@ -148,8 +168,10 @@ type bankAccountPage struct {
 	Entry   api.BankEntry // on the page of one entry, that entry
 }
 
-// Who returns the page's account.
-func (d bankAccountPage) Who() api.Who { return api.Who{ID: d.Account.ID} }
+// Assignment returns the field that says what the page's entry, or a new one, is for.
+func (d bankAccountPage) Assignment(c categoryChoice) purposeChoice {
+	return d.PurposeChoice(c, api.Who{ID: d.Account.ID}, d.Account.Unit, d.Entry.Amount)
+}
 
 // AnyConfirmable reports whether the user can confirm anything on the page.
 func (d bankAccountPage) AnyConfirmable() bool {
@@ -204,6 +226,8 @@ func showBankEntry(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	}
 	d.Entry, err = v.AssignableEntry(r.PathValue("entry"))
 	d.loadNotes(d.Entry)
+	d.MayReturn = d.MayReturn && kit.ToFloat(d.Entry.Amount) < 0
+	d.OfMember = v.State.People.Members.Has(d.Entry.Other.ID)
 	d.Debts = v.DebtChoices(d.Entry.Other.ID, d.Account.Unit)
 	return kit.Page{Template: "bank-entry", Title: "Change entry", Data: d}, err
 }

@@ -5,22 +5,50 @@ import (
 	"slices"
 	"strings"
 
+	"coop/crdt/member"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
 
-// maxUnpaidChoices limits the options of one field that says what an entry pays.
-const maxUnpaidChoices = 60
+const (
+	maxUnpaidChoices = 60 // in one field that says what an entry is for
+	maxNamedChoices  = 40 // a co-op with more accounts types their names instead
 
-// unpaidChoice is the data of such a field.
-type unpaidChoice struct {
-	Field, Chosen string
-	Options       []api.Unpaid
+	accountPrefix = "to:" // starts the values of that field that are no category
+)
+
+// purposeChoice is the data of the one field that assigns an entry to something unpaid, a category or an account.
+type purposeChoice struct {
+	categoryChoice
+	Unpaid   []api.Unpaid
+	Accounts []string // nil if there are too many
 }
 
-// UnpaidChoice returns what an entry of an account can pay. If its signed amount is known, those with that amount come
-// first, and those in the other direction are left out.
-func (f booksHelpers) UnpaidChoice(all []api.Unpaid, field string, account api.Who, unit, amount string) unpaidChoice {
+// PurposeChoice returns the field for an entry of an account. Its signed amount is "" if that is not known yet.
+func (d bankBase) PurposeChoice(c categoryChoice, account api.Who, unit, amount string) purposeChoice {
+	out := purposeChoice{c.WithoutRates(), payableBy(d.Unpaid, account, unit, amount), nil}
+	if g := out.Groups; strings.HasPrefix(amount, "-") && len(g) > 1 { // spending before income
+		g[0], g[1] = g[1], g[0]
+	}
+	if len(d.Others) <= maxNamedChoices {
+		if out.Accounts = d.Others; len(d.Chart) > 0 {
+			out.Accounts = d.Others[1:] // a category stands for the treasury
+		}
+	}
+	return out
+}
+
+// splitPurpose reads the value of a [purposeChoice].
+func splitPurpose(value string) (category, account string) {
+	if account, ok := strings.CutPrefix(value, accountPrefix); ok {
+		return "", account
+	}
+	return value, ""
+}
+
+// payableBy returns what an entry can pay. If its amount is known, those with that amount come first, and those in the
+// other direction are left out.
+func payableBy(all []api.Unpaid, account api.Who, unit, amount string) []api.Unpaid {
 	options := slices.DeleteFunc(slices.Clone(all), func(u api.Unpaid) bool {
 		opposite := amount != "" && strings.HasPrefix(amount, "-") != strings.HasPrefix(u.Due, "-")
 		return u.Unit != unit || u.ID == account.ID || opposite
@@ -35,11 +63,15 @@ func (f booksHelpers) UnpaidChoice(all []api.Unpaid, field string, account api.W
 		return 1
 	}
 	slices.SortStableFunc(options, func(a, b api.Unpaid) int { return cmp.Compare(rank(a), rank(b)) })
-	chosen, _ := f.Was(field, "").(string)
-	return unpaidChoice{field, chosen, options[:min(len(options), maxUnpaidChoices)]}
+	return options[:min(len(options), maxUnpaidChoices)]
 }
 
 // postedOther returns the counter-account that a form names, by what is unpaid, a typed name or ticked debts.
 func postedOther(v *kit.Visit) string {
-	return cmp.Or(v.Typed("pays"), v.Typed("other"), strings.Join(v.PostForm["debt"], ","))
+	category, account := splitPurpose(v.Typed("category"))
+	other := cmp.Or(account, v.Typed("pays"), v.Typed("other"), strings.Join(v.PostForm["debt"], ","))
+	if other == "" && category != "" && v.Typed("of-member") != "" { // a member's money has no category
+		return member.Treasury
+	}
+	return other
 }

@@ -114,12 +114,12 @@ func dropStaleChoices(v *kit.Visit, q *api.BankImportQ) bool {
 // postedChoice returns what the form says about a line. A typed account overrides one that is ticked as correct.
 func postedChoice(v *kit.Visit, line int) api.BankChoice {
 	typed := func(name string) string { return v.Typed(name + "-" + strconv.Itoa(line)) }
-	category := typed("category")
-	if typed("pays")+typed("to") == "" && typed("agree") != "" {
+	category, other := splitPurpose(typed("category"))
+	if other = cmp.Or(other, typed("pays"), typed("to")); other == "" && typed("agree") != "" {
 		category = cmp.Or(category, typed("guessed"))
 	}
 	category = withTaxRate(category, typed("tax"))
-	return api.BankChoice{Line: line, Other: cmp.Or(typed("pays"), typed("to"), typed("agree")), Category: category,
+	return api.BankChoice{Line: line, Other: cmp.Or(other, typed("agree")), Category: category,
 		Description: typed("description"), Separate: typed("separate") != "", Unnamed: typed("unnamed") != ""}
 }
 
@@ -229,6 +229,11 @@ type statementLine struct {
 // Editing returns the argument of the template with a line's fields.
 func (bankImportPage) Editing(frame any, l api.BankLine) statementLine {
 	return statementLine{frame, l}
+}
+
+// HasInput reports whether the posted form has a value in any of some fields of a line.
+func (f booksHelpers) HasInput(line int, names ...string) bool {
+	return slices.ContainsFunc(names, func(name string) bool { return f.Form.Get(name+"-"+strconv.Itoa(line)) != "" })
 }
 
 // Importing returns the account of the preview.

@@ -212,3 +212,24 @@ func TestImportPageKeepsAConfirmedDivision(t *testing.T) {
 		t.Errorf("still unpaid: %v", unpaid)
 	}
 }
+
+func TestOneFieldAssignsAnEntry(t *testing.T) {
+	t.Parallel()
+	p := newImporter(t)
+	p.ana.Does(wish.SaveClient{Client: "Elm", New: true})
+	id := p.ana.Does(wish.BookInvoice{Party: "Farm", New: true, Total: "30 euro", Day: "2020-01-02"}).String()
+	p.send("import", "2020-01-10,X,-30.00,\n2020-01-11,Y,7.00,\n2020-01-12,Hotel Sierra,50.00,\n", http.StatusOK,
+		"category-1", "to:"+id, "category-2", "to:Bo", "category-3", "to:Ana")
+	entry := p.account + "/" + webtest.WaitingEntries(p.ana)[2]
+	sendBillingForm(t, p.User, entry, p.Get(entry), "assign", "category", "sales")
+	nodetest.AwaitSame(p.ana, p.bo)
+	p.bo.Does(wish.ConfirmBankEntries{Entries: webtest.WaitingEntries(p.bo)})
+	nodetest.AwaitSame(p.ana, p.bo)
+
+	const sales = "/books/report/entries?year=2020&figure=income/category/sales"
+	bo := webtest.OpenAsMember(t, p.bo)
+	webtest.CheckPageTexts(t, p.User, "/invoices/"+id, "Payment of")
+	webtest.CheckPageTexts(t, bo, "/money/euro", "€7.00")
+	webtest.CheckPageTexts(t, p.User, sales, "Hotel Sierra", "€50.00")
+	webtest.CheckPageTexts(t, bo, sales, "!Hotel Sierra", "€50.00")
+}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"html/template"
 	"net/url"
+	"slices"
 	"strconv"
 
 	"coop/crdt/invoice"
@@ -16,12 +17,16 @@ import (
 type billingPage struct {
 	api.InvoiceDraftsA
 	Clients []api.Who
-	Today   string
+	Day     string // of the invoices
 }
 
 func showBilling(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	d := billingPage{Today: r.Today()}
-	d.InvoiceDraftsA, err = api.InvoiceDraftsR.Answer(v, api.InvoiceDraftsQ{Through: r.FormValue("through")})
+	d := billingPage{Day: r.Today()}
+	q := api.InvoiceDraftsQ{Through: r.FormValue("through")}
+	if day := r.Typed("day"); day != "" && r.Err == nil {
+		d.Day, q.Day = day, day
+	}
+	d.InvoiceDraftsA, err = api.InvoiceDraftsR.Answer(v, q)
 	for _, c := range v.Clients() {
 		if !c.Archived {
 			d.Clients = append(d.Clients, api.Who{ID: c.ID, Name: c.Name})
@@ -32,8 +37,18 @@ func showBilling(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 
 func issueInvoices(v *kit.Visit) (string, error) {
 	w := wish.IssueInvoices{Through: v.Typed("through"), Day: v.Typed("day"), Seen: v.Typed("seen")}
+	if shown := v.Typed("shown-day"); shown != "" && shown != w.Day {
+		all, _ := kit.Ask(v, api.InvoiceDraftsR, api.InvoiceDraftsQ{Through: w.Through, Day: w.Day}) // Do fails too
+		if slices.ContainsFunc(all.Drafts, isDatedOutOfOrder) {
+			return kit.ShowAgain, nil
+		}
+	}
 	_, err := v.Do(w)
 	return "/billing/print?day=" + url.QueryEscape(w.Day), err
+}
+
+func isDatedOutOfOrder(d api.InvoiceDraft) bool {
+	return slices.ContainsFunc(d.Warnings, func(s *api.Said) bool { return s.Code == "billing/date-order" })
 }
 
 // draftPage is the form for one invoice or credit note, or the review of what was posted in it.
@@ -45,7 +60,8 @@ type draftPage struct {
 	Extra bool     // see [wish.IssueInvoice]
 	Later []string // likewise
 
-	WaivePath string // of the page that asks whether to waive the work, or "" on that page
+	NextCredit string // the number that a credit note of today would get
+	WaivePath  string // of the page that asks whether to waive the work, or "" on that page
 
 	Sheet  template.HTML // only a review has it
 	Posted []kit.Field
@@ -150,6 +166,8 @@ func showCreditForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		d.Rates = append(d.Rates, newRateOption(r.Translator, t.Rate))
 	}
 	d.Day = r.Today()
+	series, _ := v.CreditSeries(v.Today(), "")
+	d.NextCredit, _, _ = v.State.Invoices.NextNumber(series) // issuing says why there is none
 	return kit.Page{Template: "billing-credit", Title: "Correct invoice", Data: d, Style: billingStyle}, err
 }
 
@@ -157,6 +175,7 @@ func typedCredit(v *kit.Visit) wish.CreditInvoice {
 	return wish.CreditInvoice{
 		Invoice: v.PathValue("id"), Amount: v.Typed("amount"), Tax: v.Typed("tax"), Note: v.Typed("note"),
 		Day: v.Typed("day"), Rebill: v.Typed("how") == "rebill", WriteOff: v.Typed("how") == "write-off",
+		Number: v.EditedText("number"),
 	}
 }
 

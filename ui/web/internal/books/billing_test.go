@@ -56,7 +56,7 @@ func billingPages(t *testing.T, ctx context.Context) {
 		"billing": "/billing", "billing-draft": "/billing/draft/Surgery", "billing-invoice": "/invoices/" + id,
 		"billing-setup": "/billing/setup", "billing-terms": "/billing/terms/Bakery", "tax": "/invoices/tax?first=" + c.day(0),
 		"billing-credit": "/billing/credit/" + id, "billing-review": "/billing/credit/" + id + " with do=look&amount=20",
-		"billing-reminder": "/billing/reminder/" + id, "billing-print": "/billing/print",
+		"billing-reminder": "/billing/reminder/" + id, "billing-print": "/billing/print", "overview": "/manage",
 	})
 }
 
@@ -65,6 +65,7 @@ func billingForms(t *testing.T, covered map[string]bool) {
 	f := webtest.FormTrial{User: webtest.OpenAsMember(t, c.House), T: t, Covered: covered}
 	f.Send("/billing/setup", "save", "footer", "Thank you")
 	f.Send("/invoices/tax", "save", "rates", "19 7 5.5")
+	f.Send("/invoices/tax", "id", "party", "Bakery", "tax_number", "DE999")
 	f.Send("/billing/terms/Bakery", "save", "service", "Cleaning")
 	f.Send("/billing/draft/Bakery", "sign", "quantity-0", "12")
 	f.Send("/billing/terms/Bakery", "remove")
@@ -197,4 +198,18 @@ func TestOpenSettingsKeepWhatWasSavedMeanwhile(t *testing.T) {
 	if saved, _ := webtest.FillForm(t, at, ana.Submit(form), "save"); saved.Values.Has("inclusive") {
 		t.Error("the checkbox cannot be cleared")
 	}
+}
+
+func TestBillingShowsADateOutOfOrderBeforeItIssues(t *testing.T) {
+	c := newBillingCoop(t)
+	c.Does(wish.IssueInvoice{Client: "Surgery", Day: c.day(40)})
+	c.work("1", 20)
+	ana := webtest.OpenAsMember(t, c.House)
+	page := sendBillingForm(t, ana, "/billing", ana.Get("/billing"), "issue", "day", c.day(39))
+	webtest.WantText(t, page, "Nothing is issued yet", "W-0041, has the later date")
+	webtest.WantText(t, sendBillingForm(t, ana, "/billing", page, "issue"), "Invoice W-0042")
+
+	const at = "/billing/credit/W-0042"
+	page = sendBillingForm(t, ana, at, ana.Get(at), "look", "number", "CN-1")
+	webtest.WantText(t, sendBillingForm(t, ana, at, page, "sign"), "Credit note no. CN-1")
 }

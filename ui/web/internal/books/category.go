@@ -54,6 +54,31 @@ func (f booksHelpers) CategoryChoice(all []api.Category, field, before string) c
 	return categoryChoice{field, chosen, f.CategoryGroups(offered)}
 }
 
+// only returns c with the categories that are wanted or chosen.
+func (c categoryChoice) only(wanted func(api.Category) bool) categoryChoice {
+	out := categoryChoice{Field: c.Field, Chosen: c.Chosen}
+	unwanted := func(o api.Category) bool { return !wanted(o) && o.Code != c.Chosen }
+	for _, g := range c.Groups {
+		if g.Categories = slices.DeleteFunc(slices.Clone(g.Categories), unwanted); len(g.Categories) > 0 {
+			out.Groups = append(out.Groups, g)
+		}
+	}
+	return out
+}
+
+// WithoutRates leaves out the tax rates, for a form that has a field for them.
+func (c categoryChoice) WithoutRates() categoryChoice {
+	return c.only(func(o api.Category) bool {
+		_, isRate := category.Code(o.Code).TaxRate()
+		return !isRate
+	})
+}
+
+// ForSale leaves the categories of income, and deposits that the co-op will return.
+func (c categoryChoice) ForSale() categoryChoice {
+	return c.only(func(o api.Category) bool { return o.Kind == string(category.Income) || o.Code == "deposits-held" })
+}
+
 // splitForm is the data of the fields that divide an amount among categories.
 type splitForm struct {
 	Main  categoryChoice // gets what the rows leave
@@ -103,7 +128,8 @@ func postedCategories(v *kit.Visit) *[]string {
 	if !v.PostForm.Has("category") && !v.PostForm.Has("part-1") {
 		return nil
 	}
-	all := []string{v.Typed("category")}
+	main, _ := splitPurpose(v.Typed("category"))
+	all := []string{main}
 	for i := 1; i < category.MaxParts; i++ {
 		code, amount := v.Typed("category-"+strconv.Itoa(i)), v.Typed("part-"+strconv.Itoa(i))
 		if amount != "" {

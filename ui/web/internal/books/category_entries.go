@@ -61,6 +61,11 @@ type bookEntryPage struct {
 // IsLine reports whether the entry belongs to a bank account or a cash box.
 func (d bookEntryPage) IsLine() bool { return d.Entry.Kind != "payment" && d.Entry.Kind != "journal" }
 
+// Assignment returns the field that says what the line is for.
+func (d bookEntryPage) Assignment(c categoryChoice) purposeChoice {
+	return d.PurposeChoice(c, *d.Entry.Account, d.Entry.Unit, d.Entry.Amount)
+}
+
 func showBookEntry(v *api.View, r *kit.Visit) (_ kit.Page, err error) {
 	var d bookEntryPage
 	if d.bankBase, err = newBankBase(v, r); err != nil {
@@ -70,6 +75,7 @@ func showBookEntry(v *api.View, r *kit.Visit) (_ kit.Page, err error) {
 	d.BankNotesA = d.notesFor(d.Entry.ID)
 	if d.Entry.MayCorrect && d.Entry.Kind == "line" {
 		d.Debts = v.DebtChoices(d.Entry.Other.ID, d.Entry.Unit)
+		d.OfMember = v.State.People.Members.Has(d.Entry.Other.ID)
 	}
 	d.Note, d.MayReturn = d.Notes[d.Entry.ID.String()], strings.HasPrefix(d.Entry.Amount, "-")
 	return kit.Page{Template: "category-entry", Title: "Entry in the books", Data: d}, err

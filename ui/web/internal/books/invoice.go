@@ -23,7 +23,6 @@ type invoicesPage struct {
 	Query              api.InvoicesQ
 	Suppliers          []api.Who // nil if the list is too short to need a search
 	MayEnter, MayIssue bool      // whether the user may enter a received or an issued invoice
-	HasTax             bool
 }
 
 func showInvoices(v *api.View, r *kit.Visit) (out kit.Page, err error) {
@@ -31,7 +30,6 @@ func showInvoices(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		Supplier: r.Query("supplier"), Search: r.Query("q"), Page: api.Page{After: r.Query("after")},
 	}}
 	d.MayEnter, d.MayIssue = checkInvoiceAuthor(v, false) == nil, checkInvoiceAuthor(v, true) == nil
-	d.HasTax = v.State.Invoices.Tax().From != 0
 	if d.InvoicesA, err = api.InvoicesR.Answer(v, d.Query); err != nil {
 		return out, err
 	}

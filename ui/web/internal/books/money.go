@@ -84,7 +84,7 @@ func showMoney(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if query.After == 0 && !d.Filter.Active() {
 		d.Chart, err = newBalanceChart(v, d.Unit)
 	}
-	return kit.Page{Template: "money", Title: "Money", Data: d, Related: listings, Live: "accounts account heard"}, err
+	return kit.Page{Template: "money", Title: "Money", Data: d, Related: listings, Live: "account heard"}, err
 }
 
 // loadOverview fills in the fields that do not depend on the search. Without a unit it selects the account with the

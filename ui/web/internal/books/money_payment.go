@@ -41,6 +41,7 @@ func showPayment(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		}
 		return out, err
 	}
+	r.OfferAccounts(func(owner record.ID) bool { return owner == d.From.ID || owner == d.To.ID })
 	if d.For != nil {
 		d.Subject, _ = findPaymentSubject(v, d.For.String()) // it may not have synced yet
 	}

@@ -261,7 +261,7 @@ func TestLongStatementIsPagedButPrintsWhole(t *testing.T) {
 func TestInstalmentWarnsOfANegativeTreasury(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
-	webtest.WantText(t, a.Get("/treasury"), "No expenses are waiting to be paid.")
+	webtest.WantNoText(t, a.Get("/treasury"), "Approved expenses")
 	nodetest.Decide([]string{"budget:Bo,6 euro,mill,2,30"}, ana, others[0])
 	nodetest.AwaitSame(ana, others[0])
 	page := a.Get("/treasury?unit=euro")

@@ -63,7 +63,7 @@ func showTreasury(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	}
 	d.Treasurers, err = listTreasurers(v)
 	return kit.Page{Template: "treasury", Title: "Treasury", Data: d, Related: listings,
-		Live: "accounts treasury treasurers heard"}, err
+		Live: "treasury treasurers heard"}, err
 }
 
 // arrange distributes the accounts and budget items among the page's sections.

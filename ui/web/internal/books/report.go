@@ -4,7 +4,10 @@ import (
 	"cmp"
 	"html/template"
 	"net/url"
+	"slices"
 
+	"coop/crdt/year"
+	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -21,6 +24,7 @@ type financialReportPage struct {
 	Title   string
 	Units   []string
 	Periods []api.Period
+	Years   []year.Year
 }
 
 func showFinancialReport(v *api.View, r *kit.Visit) (out kit.Page, err error) {
@@ -29,6 +33,11 @@ func showFinancialReport(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		From: asked.Get("from"), To: asked.Get("to"), FirstDay: asked.Get("first"), LastDay: asked.Get("last")}
 	if q.To != "" && kit.ToFloat(q.From) > kit.ToFloat(q.To) { // the form cannot prevent this
 		q.From, q.To = q.To, q.From
+	}
+	isDefault := !slices.ContainsFunc([]string{"from", "to", "first", "last", "save"}, asked.Has) &&
+		edition.Of(v.State.People).Books.Years // under older rules, auditors sign the report by period
+	if isDefault {
+		q.FirstDay = v.State.YearEnv().Of(v.Today()).FirstDay().String()
 	}
 	if asked.Get("save") != "" {
 		file, err := api.ReportFileR.Answer(v, q)
@@ -40,7 +49,7 @@ func showFinancialReport(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if asked.Get("all") == "" {
 		q.Limit = maxDebtRows
 	}
-	d := financialReportPage{Query: q, Units: desk.Units(v.State)}
+	d := financialReportPage{Query: q, Units: desk.Units(v.State), Years: latestYears(v)}
 	if d.ReportA, err = api.ReportR.Answer(v, q); err != nil {
 		return out, err
 	}
@@ -51,6 +60,13 @@ func showFinancialReport(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		d.URL = "/books" + daysQuery(d.Unit, d.FirstDay, d.LastDay)
 	}
 	return kit.Page{Template: "report", Title: "Financial report", Data: d, Style: "report"}, err
+}
+
+// latestYears returns the financial years that a report links to, the current one first.
+func latestYears(v *api.View) []year.Year {
+	const maxYears = 3
+	all := v.State.YearEnv().UpTo(v.Today())
+	return all[:min(len(all), maxYears)]
 }
 
 // TradingURL returns the address of the list of who has traded in the report's days.

@@ -1,10 +1,12 @@
 package books
 
 import (
+	"cmp"
 	"html/template"
 	"net/url"
 	"slices"
 
+	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -46,6 +48,13 @@ func showReportEntries(v *api.View, r *kit.Visit) (kit.Page, error) {
 	q := api.ReportEntriesQ{YearReportQ: yearReportQuery(r), Figure: r.Query("figure")}
 	q.After = r.Query("after")
 	a, err := api.ReportEntriesR.Answer(v, q)
+	texts := map[record.ID]*string{}
+	for i, e := range a.Entries {
+		if e.Booked && !slices.ContainsFunc(e.Attached, func(x api.Attached) bool { return x.Text() != "" }) {
+			texts[e.ID] = &a.Entries[i].Description
+		}
+	}
+	err = cmp.Or(err, useBankTexts(v, r, texts))
 	d := annualPage{ReportScope: a.ReportScope, Report: a}
 	return kit.Page{Template: "report-entries", Title: "Entries behind a figure", Data: d, Style: "report"}, err
 }

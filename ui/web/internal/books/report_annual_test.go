@@ -81,7 +81,7 @@ func TestAnnualFiguresLeadToTheirEntries(t *testing.T) {
 	if webtest.WantText(t, unusual, "April", "No receipt"); strings.Contains(unusual, "Hall, March") {
 		t.Error("an entry with a receipt is unusual")
 	}
-	webtest.WantText(t, ana.Get("/books?unit=euro"), "Rent€610.00", "Equipment")
+	webtest.WantText(t, ana.Get("/books?unit=euro&from="), "Rent€610.00", "Equipment")
 
 	client := api.Direct(api.New(house.Node, words.English, api.Process{}))
 	q := api.ReportEntriesQ{YearReportQ: api.YearReportQ{Year: "2020"}, Figure: "Current account", Page: api.Page{Limit: 1}}

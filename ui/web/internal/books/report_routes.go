@@ -9,6 +9,7 @@ import (
 var reportSubject = kit.Subject{
 	Name: "report",
 	Routes: []kit.Route{
+		{Path: kit.ManageTab, Show: showOverview},
 		{Path: "/books", Show: showFinancialReport, Actions: kit.Actions{"export": downloadLedger}},
 		{Path: tradingPath, Show: showTrading},
 		{Path: annualPath, Show: showAnnualAccounts, Actions: kit.Actions{"export": downloadAccounts}},

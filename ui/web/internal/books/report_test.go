@@ -15,7 +15,7 @@ import (
 func reportPages(t *testing.T, ctx context.Context) {
 	c := newBooksCoop(t)
 	playYear(c)
-	webtest.CheckPages(t, ctx, webtest.OpenTab(t, ctx, c.Bo).User, map[string]string{"report": "/books"})
+	webtest.CheckPages(t, ctx, webtest.OpenTab(t, ctx, c.Bo).User, map[string]string{"report": "/books?from="})
 }
 
 // TestReportCoversARangeOfPeriods checks the report for a range of periods, and its downloads.

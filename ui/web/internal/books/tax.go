@@ -3,9 +3,13 @@ package books
 import (
 	"cmp"
 	"html/template"
+	"slices"
 	"strings"
 
 	"coop/crdt/category"
+	"coop/crdt/ledger"
+	"coop/crdt/record"
+	"coop/internal/alphabet"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -88,21 +92,61 @@ type taxPage struct {
 	api.BillingSetup
 	Rates  string
 	Report *api.TaxReportA
+
+	Quarters []quarter // the latest, newest first
+	Parties  []taxParty
+}
+
+// taxParty is a supplier or customer.
+type taxParty struct {
+	api.Who
+	TaxNumber string
 }
 
 func showTax(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	var d taxPage
+	q := api.TaxReportQ{From: r.Query("first"), Until: r.Query("last"), Basis: r.Query("basis"), Unit: r.Query("unit")}
+	if r.Query("save") != "" {
+		return downloadTax(v, r, q)
+	}
+	now, numbers := quarterOf(v.Today().Time()), v.TaxNumbers()
+	d := taxPage{Quarters: []quarter{now, now.Add(-1), now.Add(-2), now.Add(-3)}}
+	for _, who := range ownersOfKind(v, ledger.OwnerSupplier) {
+		d.Parties = append(d.Parties, taxParty{who, numbers[who.ID]})
+	}
+	slices.SortFunc(d.Parties, func(a, b taxParty) int { return alphabet.Compare(a.Name, b.Name) })
 	d.BillingSetup, err = api.BillingSetupR.Answer(v, api.Nothing{})
 	for _, rate := range d.TaxRates {
 		d.Rates = strings.TrimSpace(d.Rates + " " + r.FormatInput(rate) + "%")
 	}
 	if err == nil && d.TaxFrom != "" {
 		d.Report = new(api.TaxReportA)
-		*d.Report, err = api.TaxReportR.Answer(v, api.TaxReportQ{
-			From: r.Query("first"), Until: r.Query("last"), Basis: r.Query("basis"), Unit: r.Query("unit"),
-		})
+		*d.Report, err = api.TaxReportR.Answer(v, q)
+		texts := map[record.ID]*string{}
+		for i, item := range d.Report.Items {
+			if item.Text == "" {
+				texts[item.ID] = &d.Report.Items[i].Text
+			}
+		}
+		err = cmp.Or(err, useBankTexts(v, r, texts))
 	}
 	return kit.Page{Template: "tax", Title: "Tax", Data: d, Style: billingStyle}, err
+}
+
+func downloadTax(v *api.View, r *kit.Visit, q api.TaxReportQ) (kit.Page, error) {
+	memory, err := r.Backend.Node.BankMemory()
+	if err := cmp.Or(kit.CheckShowsEveryone(v), err); err != nil {
+		return kit.Page{}, err
+	}
+	file, err := v.TaxFile(q, memory)
+	if err != nil {
+		return kit.Page{}, err
+	}
+	return kit.Page{Download: &kit.Download{Name: file.Name, Body: file.File}}, nil
+}
+
+func saveTaxNumber(v *kit.Visit) (string, error) {
+	w := wish.SetTaxNumber{Party: v.Typed("party"), Number: v.Typed("tax_number")}
+	return v.SignAndConfirm(w, v.Say("Tax ID saved."), "")
 }
 
 func saveTax(v *kit.Visit) (string, error) {

@@ -2,12 +2,14 @@ package books
 
 import (
 	"bytes"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
 
 	"coop/crdt/menu"
 	"coop/crdt/reason"
+	"coop/crdt/record"
 	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/sheet"
@@ -40,10 +42,13 @@ var wageSubject = kit.Subject{
 	},
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
 		return map[desk.TaskKind]kit.TaskStyle{desk.TaskWages: {
-			Tab: wagesPath, Heading: f.Say("Wages"), Action: f.Say("Open pay lists"), Path: kit.FixedPath(wagesPath),
+			Tab: wagesPath, Heading: f.Say("Wages"), Action: f.Say("Open pay list"), Path: payListOfTask,
 		}}
 	},
 }
+
+// payListOfTask returns the page of the month that a task's message names.
+func payListOfTask(t api.Task) string { return wagesPath + "/" + fmt.Sprint(t.What.Args[0]) }
 
 // wagesPage lists the months, the rates and the advances.
 type wagesPage struct {
@@ -62,6 +67,25 @@ func showWages(v *api.View, r *kit.Visit) (kit.Page, error) {
 type payListPage struct {
 	api.PayListA
 	Others []api.Who // the members and former members who can be added
+
+	Repeated map[record.ID]*api.PaySlip // for a draft, last month's slips of the workers whose gross pay is the same
+}
+
+// suggestFigures fills in d.Repeated, because the same gross pay usually has the same deductions.
+func (d *payListPage) suggestFigures(v *api.View) {
+	start, _ := parse.Month(d.Month)
+	last, err := api.PayListR.Answer(v, api.PayListQ{Month: start.AddDate(0, -1, 0).Format("2006-01")})
+	if err != nil || last.Status != "booked" || last.Unit != d.Unit {
+		return
+	}
+	d.Repeated = map[record.ID]*api.PaySlip{}
+	for _, was := range last.Slips {
+		same := func(s api.PaySlip) bool { return s.Who.ID == was.Who.ID && s.Gross == was.Gross }
+		deducts := was.Net != was.Gross || !d.IsZero(was.Employer) // otherwise an empty net pay follows the gross
+		if deducts && slices.ContainsFunc(d.Slips, same) {
+			d.Repeated[was.Who.ID] = &was
+		}
+	}
 }
 
 // LacksHours reports whether more of the month's hours were confirmed since the list was saved.
@@ -90,6 +114,9 @@ func showPayList(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		var file bytes.Buffer
 		err = sheet.WriteCSV(&file, d.Rows(r.Language), r.WritesDecimalComma())
 		return kit.Page{Download: &kit.Download{Name: "pay-" + d.Month + ".csv", Body: file.Bytes()}}, err
+	}
+	if d.Status == "draft" && d.MayEnter {
+		d.suggestFigures(v)
 	}
 	d.Others = slices.DeleteFunc(v.PaidWorkers(), func(who api.Who) bool {
 		return slices.ContainsFunc(d.Slips, func(s api.PaySlip) bool { return s.Who.ID == who.ID })

@@ -46,7 +46,7 @@ func TestPayListIsEnteredSignedAndListedToTransfer(t *testing.T) {
 	c.bo.Submit(form)
 	c.sync()
 	webtest.WantText(t, c.ana.Get("/books/bank"), "Transfers to make", jose+"€70.00", "€46.00")
-	webtest.WantText(t, c.ana.Get("/books?unit=euro"), "Pay and deductions owed", "Wages€236.00")
+	webtest.WantText(t, c.ana.Get("/books?unit=euro&from="), "Pay and deductions owed", "Wages€236.00")
 }
 
 func wagePages(t *testing.T, ctx context.Context) {
@@ -73,4 +73,23 @@ func wageForms(t *testing.T, covered map[string]bool) {
 	c.sync()
 	ana.Send("/wages/"+month, "cancel")
 	ana.Send("/wages/"+month, "discard")
+}
+
+func TestPayListRepeatsTheFiguresOfAnEqualGrossPay(t *testing.T) {
+	c, month := newPayroll(t)
+	if !strings.Contains(c.ana.Get("/manage"), `href="/wages/`+month) {
+		t.Error("the task does not lead to its month")
+	}
+	c.ana.Does(wish.EnterWages{Month: month, Slips: []wish.WageFigures{
+		{Who: jose, Net: "70", Employer: "20"}, {Who: maeve, Net: "90", Employer: "30"},
+	}})
+	c.sync()
+	c.bo.Does(wish.ReviewWages{Month: month})
+	c.ana.Does(wish.AddHours{Who: jose, Hours: "6:20"})
+	c.ana.Does(wish.AddHours{Who: maeve, Hours: "9"})
+	c.sync()
+	at := "/wages/" + c.daysAgo(0)[:7]
+	webtest.WantText(t, c.ana.Get(at), "6:20 · Copied from last month")
+	webtest.WantText(t, sendBillingForm(t, c.ana, at, c.ana.Get(at), "enter"),
+		"Gross €95.00, net €70.00, employer €20.00", "Gross €135.00, net €135.00, employer €0.00")
 }

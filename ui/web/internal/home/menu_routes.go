@@ -15,7 +15,6 @@ var menuSubject = kit.Subject{
 	Name: "menu",
 	Routes: []kit.Route{
 		{Path: kit.MoreTab, Show: showMore},
-		{Path: kit.ManageTab, Show: showTools},
 		{Path: partsPath, Show: showParts, Actions: kit.Actions{"save": saveParts}},
 	},
 	Tab:         kit.ManageTab,
@@ -28,10 +27,6 @@ var menuSubject = kit.Subject{
 
 func showMore(*api.View, *kit.Visit) (kit.Page, error) {
 	return kit.Page{Template: "menu-more", Style: "menus", Title: "More", Live: "more"}, nil
-}
-
-func showTools(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	return kit.Page{Template: "menu-tools", Style: "menus", Title: "Manage"}, nil
 }
 
 func showParts(v *api.View, _ *kit.Visit) (kit.Page, error) {

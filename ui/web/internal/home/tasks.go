@@ -53,56 +53,13 @@ func (f homeHelpers) TaskSections() (sections []taskSection) {
 	return sections
 }
 
-// ToolTasks returns the tasks that count on the tab of the officers' tools.
-func (f homeHelpers) ToolTasks() (cards []kit.TaskCard) {
-	styles := f.TaskStyles()
-	for _, task := range f.Status.Tasks {
-		if styles[desk.TaskKind(task.Kind)].Tab == kit.ManageTab {
-			cards = append(cards, f.TaskCard(task))
-		}
-	}
-	return cards
-}
-
-// TaskCard words a task. Unless its style does that, it is shown as its message, with a link to its subject.
+// TaskCard is [kit.Frame.TaskCard], and leads to a top-up if that would help.
 func (f homeHelpers) TaskCard(task api.Task) kit.TaskCard {
-	style := f.TaskStyles()[desk.TaskKind(task.Kind)]
-	c := kit.TaskCard{Task: task, Path: f.subjectPath(task) + style.Suffix}
-	if style.Describe != nil {
-		style.Describe(f.Frame, &c)
-		return c
-	}
-	c.Title = kit.Isolated(f.Heading(task.What.Text))
-	c.Action = cmp.Or(style.Action, f.Say("View details"))
-	if task.What.Hint != "" {
-		c.Text = kit.Isolated(f.Sentence(task.What.Hint))
-	} else if task.Customer != "" {
-		c.Text = kit.Isolated(task.Customer)
-	}
-	if style.Path != nil {
-		c.Path = style.Path(task)
-	}
-	if f.TopUpHelps(*task.What) {
+	c := f.Frame.TaskCard(task)
+	if task.What != nil && f.TopUpHelps(*task.What) {
 		c.Path, c.Action = books.TopUpPath, f.Say("Top up")
 	}
 	return c
-}
-
-// subjectPath returns the page of a task's subject, or "" if it has none.
-func (f homeHelpers) subjectPath(task api.Task) string {
-	switch {
-	case task.About != nil:
-		return f.PathOf(task.About)
-	case task.Proposal != nil:
-		return "/decisions/" + task.Proposal.ID.String()
-	case task.Payment != nil:
-		return "/payments/" + task.Payment.ID.String()
-	case task.Listing != nil:
-		return "/offers/" + task.Listing.ID.String()
-	case len(task.People) == 1:
-		return "/people/" + task.People[0].ID.String()
-	}
-	return ""
 }
 
 func dismissTask(v *kit.Visit) (string, error) {

@@ -67,6 +67,8 @@ func (f paymentHelpers) Describe(p api.Payment) template.HTML {
 		return f.Say("{0} paid you {1}", payer, sum)
 	case p.Status == "accepted" && p.Minuted:
 		return f.Say("Paid: {0} from {1} to {2}", sum, payer, payee)
+	case p.Delivery.Waits():
+		return f.Say("Payment of {0} to {1}", sum, payee)
 	}
 	sent := f.Say("{0} sent from {1} to {2}", sum, payer, payee)
 	if isMe(p.From) {

@@ -1,0 +1,110 @@
+package books
+
+import (
+	"slices"
+	"time"
+
+	"coop/crdt/amount"
+	"coop/crdt/member"
+	"coop/crdt/menu"
+	"coop/internal/edition"
+	"coop/node/desk"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// maxOverviewRows limits the overdue invoices on the overview.
+const maxOverviewRows = 5
+
+// overviewPage has the co-op's key figures and the officers' next steps.
+type overviewPage struct {
+	api.Overview
+	OtherUnits []string
+	Overdue    []api.OverdueInvoice
+	Accounts   []api.BankAccount
+	MayImport  bool
+	Quarter    *quarter // the one that is due for the accountant, or nil in a co-op without invoices or tax
+}
+
+func showOverview(v *api.View, r *kit.Visit) (out kit.Page, err error) {
+	out = kit.Page{Template: "overview", Title: "Overview", Style: "overview"}
+	if !v.SeesAll() {
+		return out, nil
+	}
+	unit := r.Query("unit")
+	if unit == "" && !v.State.Menus.Choice().Uses(menu.Books) { // a time bank may have a cash box too
+		unit = v.FirstUnitInUse()
+	}
+	var d overviewPage
+	if d.Overview, err = v.Overview(unit); err != nil {
+		return out, err
+	}
+	d.OtherUnits = slices.DeleteFunc(slices.Clone(desk.Units(v.State)), func(u string) bool { return u == d.Unit })
+	if !amount.IsHour(d.Unit) {
+		err = d.loadBooks(v)
+	}
+	out.Data = d
+	return out, err
+}
+
+func (d *overviewPage) loadBooks(v *api.View) error {
+	overdue, _ := api.OverdueR.Answer(v, api.Nothing{}) // older rules have none
+	d.Overdue = overdue.Invoices[:min(len(overdue.Invoices), maxOverviewRows)]
+	invoices := &v.State.Invoices
+	if edition.Of(v.State.People).Books.Clients && (invoices.Tax().From != 0 || invoices.Invoices.Len() > 0) {
+		d.Quarter = new(quarterOf(v.Today().Time()).Add(-1))
+	}
+	all, err := api.BankR.Answer(v, api.Nothing{})
+	d.Accounts = slices.DeleteFunc(all.Accounts, func(a api.BankAccount) bool { return a.Unit != d.Unit })
+	d.MayImport = v.Me.Holds(member.Treasurer) && len(d.Accounts) > 0
+	return err
+}
+
+// Reconciled returns the day through which all accounts are reconciled, or "".
+func (d overviewPage) Reconciled() string {
+	day := d.Accounts[0].Reconciled
+	for _, a := range d.Accounts {
+		day = min(day, a.Reconciled)
+	}
+	return day
+}
+
+// FigureURL returns the address of what is behind a figure of the current year.
+func (d overviewPage) FigureURL(key string) string {
+	return annualPage{ReportScope: d.ReportScope}.FigureURL(d.Year.Name, key)
+}
+
+// MonthsAgo returns an earlier month or, for 0, the current one.
+func (d overviewPage) MonthsAgo(n int) api.OverviewMonth { return d.Months[len(d.Months)-1-n] }
+
+// officerTasks are the kinds of task that the overview lists although another tab counts them.
+var officerTasks = []desk.TaskKind{
+	desk.TaskConfirmHours, desk.TaskWages, desk.TaskPayExpense, desk.TaskApproveExpense, desk.TaskCountersign,
+}
+
+// NextSteps returns the user's tasks as an officer. Overdue invoices have their own list.
+func (f booksHelpers) NextSteps() (cards []kit.TaskCard) {
+	tabs := f.TaskTabs()
+	for _, task := range f.Status.Tasks {
+		kind := desk.TaskKind(task.Kind)
+		if tabs[kind] == kit.ManageTab && kind != desk.TaskOverdueInvoice || slices.Contains(officerTasks, kind) {
+			cards = append(cards, f.TaskCard(task))
+		}
+	}
+	return cards
+}
+
+// quarter is a quarter of a calendar year, by which tax is usually reported.
+type quarter struct{ start time.Time }
+
+func quarterOf(day time.Time) quarter {
+	return quarter{time.Date(day.Year(), (day.Month()-1)/3*3+1, 1, 0, 0, 0, 0, time.UTC)}
+}
+
+// Add returns a later quarter, or an earlier one if n is negative.
+func (q quarter) Add(n int) quarter { return quarter{q.start.AddDate(0, 3*n, 0)} }
+
+func (q quarter) First() string { return q.start.Format(time.DateOnly) }
+func (q quarter) Last() string  { return q.start.AddDate(0, 3, -1).Format(time.DateOnly) }
+func (q quarter) Number() int   { return int(q.start.Month()+2) / 3 }
+func (q quarter) Year() string  { return q.start.Format("2006") }
