@@ -465,7 +465,7 @@ func TestPaymentIsCalledPaidOnlyOnceItIs(t *testing.T) {
 	}
 	street.Part(bo)
 	unconfirmed := b.Post("/money/pay", "to", "treasury", "amount", "1", "unit", "euro", "do", "sign")
-	webtest.WantText(t, unconfirmed, "€1.00 sent to treasury, awaiting confirmation", "Pending until confirmed by Ana")
+	webtest.WantText(t, unconfirmed, "Payment of €1.00 to treasury", "Not delivered yet", "Pending until confirmed by Ana")
 	webtest.WantNoText(t, unconfirmed, "You paid")
 	webtest.WantText(t, b.Post("/money/pay", "to", "Chi", "amount", "0.5", "unit", "euro", "do", "look"),
 		"Balance now−€2.00 −€3.00 once pending", "Your pending payments−€1.00", "once paid −€4.50")

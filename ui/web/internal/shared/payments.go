@@ -6,6 +6,7 @@ import (
 
 	"coop/crdt/ledger"
 	"coop/crdt/record"
+	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -67,7 +68,7 @@ func (f paymentHelpers) Describe(p api.Payment) template.HTML {
 		return f.Say("{0} paid you {1}", payer, sum)
 	case p.Status == "accepted" && p.Minuted:
 		return f.Say("Paid: {0} from {1} to {2}", sum, payer, payee)
-	case p.Delivery.Waits():
+	case desk.Delivery(p.Delivery.State) == desk.DeliveryUnsent:
 		return f.Say("Payment of {0} to {1}", sum, payee)
 	}
 	sent := f.Say("{0} sent from {1} to {2}", sum, payer, payee)
