@@ -43,7 +43,7 @@ func (d *Desk) reminders() (all []News) {
 			other, code = p.To, "due/pay"
 		}
 		remind(made.Add(answerReminderAfter), News{ID: p.ID, About: p.ID, Time: made,
-			What: reason.New(code, other, sum)})
+			What: reason.New(code, other, sum), Pending: d.TaskPending(Task{Payment: &p})})
 	}
 	d.remindOfOrders(remind)
 	for _, l := range d.cachedNews().ending {

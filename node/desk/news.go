@@ -65,7 +65,11 @@ type News struct {
 	More  int       // number of similar notifications that this one stands for
 	New   bool      // whether it arrived or became due since the user last looked
 
-	by record.ID // who caused it, see maxNewsPerSource
+	Pending bool // whether the tellers have yet to confirm what it says; see [MarkPending]
+
+	by       record.ID // who caused it, see maxNewsPerSource
+	answered bool      // whether the user has done what it asks for
+	outcome  bool      // whether it reports how a proposal ended
 }
 
 // Seen marks how far the user has read the notifications.
@@ -126,17 +130,18 @@ func (d *Desk) News() (all []News, fresh int) {
 	}
 	all = d.reminders()
 	type heap struct {
-		code string
-		of   record.ID
-		new  bool
+		code    string
+		of      record.ID
+		new     bool
+		pending bool
 	}
 	told := map[heap][]int{} // indexes into all
 	for _, n := range d.cachedNews().news {
 		if !d.wants(n) {
 			continue
 		}
-		n.New = n.Place > d.Seen.Place
-		h, most := heap{n.What.Code, n.by, n.New}, maxNewsPerSource
+		n.New = n.Place > d.Seen.Place && !n.answered
+		h, most := heap{n.What.Code, n.by, n.New, n.Pending}, maxNewsPerSource
 		if n.What.Code == commentCode {
 			h.of, most = n.About, 1
 		}
@@ -177,6 +182,7 @@ type newsReader struct {
 	ended     map[record.ID]bool        // proposals whose outcome was already reported
 	decided   map[record.ID][]record.ID // proposals by the record that decided them
 	commented map[record.ID]bool        // by subject, the results of hasCommented
+	accepted  map[record.ID]bool        // the payments that the user accepted in the records read so far
 
 	automaticSteps map[record.ID][]News // see readAutomaticSteps; built on first use
 }
@@ -291,6 +297,9 @@ func (r *newsReader) readAct(n News, kind string, ref history.Ref) {
 		t.readNews(r, n, kind, ref)
 	}
 	if n.by == r.Me.ID {
+		if kind == ledger.KindAccept {
+			r.noteAcceptance(ref)
+		}
 		return // no notifications about the user's own actions
 	}
 	switch kind {
@@ -315,7 +324,28 @@ func (r *newsReader) readAct(n News, kind string, ref history.Ref) {
 
 func (r *newsReader) notify(n News, why Why, about record.ID, what *reason.Reason) {
 	n.Why, n.About, n.What = why, about, what
+	switch what.Code {
+	case "news/proposes", "news/reminded", "news/amended", "news/option-added": // these only ask for a vote
+		p, _ := r.State.Proposals.Proposals.Get(about)
+		_, voted := r.State.Proposals.LastVote(about, r.Me.ID)
+		n.answered = voted && !r.State.Proposals.Asked(p, r.Me.ID)
+	default:
+		n.answered = r.accepted[n.ID]
+		n.Pending = n.outcome && r.resultPending(about) || !n.outcome && !r.State.InMinutes(n.ID)
+	}
 	r.news = append(r.news, n)
+}
+
+// noteAcceptance remembers a payment that the user accepted. Records are read from the latest back, so it follows.
+func (r *newsReader) noteAcceptance(ref history.Ref) {
+	var b ledger.AnswerBody
+	if record.Unmarshal(r.Load(ref).Body, &b) != nil {
+		return
+	}
+	if r.accepted == nil {
+		r.accepted = map[record.ID]bool{}
+	}
+	r.accepted[b.ID] = true
 }
 
 // readKeyChange reports a new spare phrase or a key rotation. It also notifies the owner of the signing device,
@@ -367,9 +397,13 @@ func (r *newsReader) notifyOutcome(n News, id record.ID) {
 	if p.Status == proposal.StatusPassed && r.Me.Holds(member.Treasurer) && slices.ContainsFunc(p.Effects, pays) {
 		why, code = WhyTreasurer, "news/may-pay"
 	}
-	n.by = p.Author
-	if len(p.Closers) > 0 && r.VotedLate(p) { // a vote after an early decision could not have changed it
-		r.notify(n, WhyYours, id, reason.New("news/vote-late", id))
+	n.by, n.outcome = p.Author, true
+	if r.VotedLate(p) {
+		if vote, added := r.addedVote(p, r.Me.ID); !added || !r.settledEarly(p) {
+			r.notify(n, WhyYours, id, reason.New("news/vote-late", id))
+		} else if !r.inPast(p.Decided, vote.ID) { // otherwise the ballot said so
+			r.notify(n, WhyYours, id, reason.New("news/vote-added", id))
+		}
 	}
 	if what := pollOutcome(r.State, p); what != nil && why != WhyTreasurer {
 		r.notify(n, why, id, what)

@@ -50,10 +50,11 @@ func (d *Desk) OfDevice(device record.Key, ignored []record.ID) *Desk {
 
 // Reminders returns the user's deadlines, tasks and recent unread notifications, in that order and worded by say.
 func (d *Desk) Reminders(say func(reason.Reason) string) (items []reminder.Item) {
-	add := func(kind reminder.Kind, about record.ID, what *reason.Reason, facts ...any) *reminder.Item {
+	add := func(kind reminder.Kind, about record.ID, what *reason.Reason, pending bool, facts ...any) *reminder.Item {
 		key := sha256.Sum256(record.Marshal([]any{about, what.Code, facts}))
 		items = append(items, reminder.Item{Key: hex.EncodeToString(key[:8]), Kind: kind, About: about,
-			Topic: cmp.Or(thingKinds[AboutWhat(d.State, about)].reminders, reminder.Other), Text: say(*what)})
+			Topic: cmp.Or(thingKinds[AboutWhat(d.State, about)].reminders, reminder.Other),
+			Text:  say(*MarkPending(what, pending))})
 		return &items[len(items)-1]
 	}
 	news, _ := d.News()
@@ -65,7 +66,7 @@ func (d *Desk) Reminders(say func(reason.Reason) string) (items []reminder.Item)
 			}
 			// A deadline that moves is told again. So is a vote on its last day, since it can be due from its first.
 			lastDay := n.What.Code == "due/vote" && n.Until.Sub(d.Now) <= day
-			add(reminder.Deadline, n.About, what, n.ID, *n.What, n.Until.Unix(), lastDay).Until = n.Until
+			add(reminder.Deadline, n.About, what, n.Pending, n.ID, *n.What, n.Until.Unix(), lastDay).Until = n.Until
 		}
 	}
 	for _, list := range d.Tasks() {
@@ -73,7 +74,7 @@ func (d *Desk) Reminders(say func(reason.Reason) string) (items []reminder.Item)
 			if d.Hears(t.subject()) == Quiet {
 				continue
 			}
-			item := add(reminder.Task, t.subject(), t.What, t.Dismiss, t.names())
+			item := add(reminder.Task, t.subject(), t.What, d.TaskPending(t), t.Dismiss, t.names())
 			if item.Topic == reminder.Other && len(t.Amounts) > 0 {
 				item.Topic = reminder.Money
 			}
@@ -81,7 +82,11 @@ func (d *Desk) Reminders(say func(reason.Reason) string) (items []reminder.Item)
 	}
 	for _, n := range news {
 		if n.Why != WhyDue && n.New && d.Now.Sub(n.Time) < maxEventAge {
-			item := add(reminder.Event, n.About, n.What, n.ID)
+			facts := []any{n.ID}
+			if n.outcome && n.Pending { // a result is told again when it is confirmed
+				facts = nil
+			}
+			item := add(reminder.Event, n.About, n.What, n.Pending, facts...)
 			if item.General = n.Why == WhyAll; item.General && d.State.Listings.Has(n.About) {
 				item.Topic = reminder.Listings
 			}

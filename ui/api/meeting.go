@@ -142,7 +142,8 @@ func (v *View) MeetingOutline(q IDQ) (Meeting, error) {
 	return describeMeeting(v, q, func(p proposal.Proposal) Proposal {
 		poll := v.State.Proposals.PollOf(p.ID)
 		out := Proposal{ID: p.ID, Title: p.Title, Status: string(p.Status), Type: string(poll.Type)}
-		out.DisplayTitle = v.DisplayTitle(p)
+		committed, _ := v.State.Minuted.Proposals.Proposals.Get(p.ID)
+		out.DisplayTitle, out.Minuted = v.DisplayTitle(p), committed.Status == p.Status
 		out.Poll = &Poll{Motion: poll.Type.Motion(), End: string(poll.End)}
 		out.Result.Sealed = v.isSealed(poll)
 		if item, ok := v.State.Proposals.Items.Get(p.ID); ok {

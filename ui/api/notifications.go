@@ -3,6 +3,7 @@ package api
 import (
 	"time"
 
+	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
 )
@@ -29,6 +30,8 @@ type (
 		More  int        `json:"more,omitempty"`  // number of similar notifications that it stands for
 		New   bool       `json:"new"`             // whether it is unread
 		Hears string     `json:"hears,omitempty"` // the notification level for its subject: loud, normal or quiet
+
+		Pending bool `json:"pending,omitempty"` // whether the tellers have yet to confirm what it says
 	}
 
 	// SeeQ marks notifications as read.
@@ -47,8 +50,8 @@ func listNotifications(v *View, _ Nothing) (NewsA, error) {
 	all, fresh := v.Desk.News()
 	out := NewsA{Seen: timeOf(v.Seen.Time), New: fresh, Place: v.Coop.History().Len(), News: []News{}}
 	for _, n := range all {
-		shown := News{ID: n.ID, Why: string(n.Why), What: v.localize(n.What), About: n.About,
-			Of: desk.AboutWhat(v.State, n.About), More: n.More, New: n.New}
+		shown := News{ID: n.ID, Why: string(n.Why), What: v.localizePending(n.What, n.Pending), About: n.About,
+			Of: desk.AboutWhat(v.State, n.About), More: n.More, New: n.New, Pending: n.Pending}
 		if !n.Time.IsZero() {
 			shown.Time = timeOf(n.Time.UnixMilli())
 		}
@@ -61,4 +64,13 @@ func listNotifications(v *View, _ Nothing) (NewsA, error) {
 		out.News = append(out.News, shown)
 	}
 	return out, nil
+}
+
+// localizePending is like [View.localize], and notes in the text if it is pending. The code stays the same.
+func (v *View) localizePending(what *reason.Reason, pending bool) *Said {
+	said := v.localize(what)
+	if pending {
+		said.Text = v.localize(desk.MarkPending(what, pending)).Text
+	}
+	return said
 }

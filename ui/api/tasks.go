@@ -83,7 +83,8 @@ func (v *View) fillTasks(out *Status) {
 }
 
 func (v *View) task(kind desk.TaskKind, t desk.Task) Task {
-	out := Task{Kind: string(kind), What: v.localize(t.What), Dismiss: idOf(t.Dismiss), About: v.thing(t.About)}
+	out := Task{Kind: string(kind), Dismiss: idOf(t.Dismiss), About: v.thing(t.About)}
+	out.What = v.localizePending(t.What, v.TaskPending(t))
 	if t.Proposal != nil {
 		out.Proposal = new(v.proposal(*t.Proposal))
 	}

@@ -15,8 +15,13 @@ import (
 // isSimple reports whether p is answered by yes, no or abstain and decided by a majority.
 func isSimple(p api.Proposal) bool { return p.Poll == nil || p.Type == string(tally.TypeSimple) }
 
-// pollStatus returns a proposal's status for people. Only a motion passes or is rejected.
+// pollStatus returns a proposal's status for people, and marks a result that is not confirmed.
 func pollStatus(t *cli.Terminal, p api.Proposal) string {
+	return t.WithPending(statusWord(t, p), p.Minuted || p.Status == "open")
+}
+
+// statusWord names a proposal's status. Only a motion passes or is rejected.
+func statusWord(t *cli.Terminal, p api.Proposal) string {
 	switch kind := tally.Type(p.Type); {
 	case p.Result.Sealed && p.Status == "rejected", t.TTY && p.Item != nil && p.Item.Stage == "lapsed":
 		return t.Tr("no result")

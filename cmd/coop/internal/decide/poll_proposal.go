@@ -375,7 +375,7 @@ func printDraft(t *cli.Terminal, d api.Draft) {
 // PrintProposal prints a proposal with its votes.
 func PrintProposal(t *cli.Terminal, p api.Proposal) {
 	fmt.Fprintln(t.Out, cli.Line(DisplayTitle(p)))
-	status, confirmed := pollStatus(t, p), cli.FormatMessage(p.Waits)
+	status, confirmed := t.PipedOr(statusWord(t, p), pollStatus(t, p)), cli.FormatMessage(p.Waits)
 	if p.Over {
 		status += ": " + t.Tr(DeadlinePassed)
 	}

@@ -1,0 +1,101 @@
+package desk_test
+
+import (
+	"slices"
+	"testing"
+
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/reminder"
+	"coop/node/wish"
+)
+
+// latestNews returns the user's newest notification with a code.
+func latestNews(t *testing.T, h *nodetest.House, code string) desk.News {
+	t.Helper()
+	all := nodetest.Ask(h, func(d *desk.Desk) []desk.News { all, _ := d.News(); return all })
+	i := slices.IndexFunc(all, func(n desk.News) bool { return n.What.Code == code })
+	if i < 0 {
+		t.Fatalf("%s has no %s among %v", h.Name, code, all)
+	}
+	return all[i]
+}
+
+func TestNothingPendingIsAnnouncedAsFinal(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo", "Cy")
+	bo, cy := others[0], others[1]
+	van := ana.Does(wish.OpenProposal{Title: "Buy the van"})
+	nodetest.AwaitSame(ana, bo, cy)
+	street.Part(ana)
+	bo.Votes(van, proposal.Yes)
+	cy.Votes(van, proposal.Yes)
+	payment := cy.Does(wish.Pay{Who: "Bo", Amount: "1", Unit: "hour"})
+	bo.Await("both votes and the payment", func(d *desk.Desk) bool { return d.State.Provisional() == 3 })
+
+	keys := map[string]bool{}
+	check := func(pending bool) {
+		t.Helper()
+		for _, code := range []string{"news/passed", "news/pays"} {
+			if n := latestNews(t, bo, code); n.Pending != pending {
+				t.Errorf("%s is pending: %t, want %t", code, n.Pending, pending)
+			}
+		}
+		for _, item := range nodetest.Ask(bo, func(d *desk.Desk) []reminder.Item {
+			return d.Reminders(func(r reason.Reason) string { return r.Code })
+		}) {
+			if item.About != van && item.About != payment {
+				continue
+			}
+			if keys[item.Key] = true; (item.Text == "news/pending") != pending {
+				t.Errorf("a reminder says %s, although pending is %t", item.Text, pending)
+			}
+		}
+	}
+	check(true)
+	street.Meet(ana, bo, cy)
+	bo.Await("the confirmation", func(d *desk.Desk) bool { return d.State.Provisional() == 0 })
+	check(false)
+	if len(keys) != 4 {
+		t.Errorf("Bo got %d reminders, want the payment, its task, and the result before and after", len(keys))
+	}
+}
+
+func TestLateVoterIsToldAfterAnEarlyEnd(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	bo := others[0]
+	poll := ana.Does(wish.OpenProposal{Title: "A bell"})
+	role := ana.Does(wish.OpenProposal{Title: "Bo buys", Effects: []string{"office:Bo,treasurer"}})
+	nodetest.AwaitSame(ana, bo)
+	street.Part(ana)
+	bo.Votes(poll, proposal.Yes)
+	bo.Votes(role, proposal.Yes)
+	ana.Votes(poll, proposal.No)
+	ana.Votes(role, proposal.No)
+	street.Meet(ana, bo)
+	nodetest.AwaitSame(ana, bo)
+	if n := latestNews(t, bo, "news/vote-late"); n.About != role || !n.New {
+		t.Errorf("of the vote on a role, Bo is told %+v", n)
+	}
+	if n := latestNews(t, bo, "news/vote-added"); n.About != poll || !n.New {
+		t.Errorf("of the poll, Bo is told %+v", n)
+	}
+}
+
+func TestActingOnANotificationMarksItRead(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	bo := others[0]
+	poll := ana.Does(wish.OpenProposal{Title: "A bell"})
+	payment := ana.Does(wish.Pay{Who: "Bo", Amount: "1", Unit: "hour"})
+	nodetest.AwaitSame(ana, bo)
+	for code, answer := range map[string]wish.Wish{
+		"news/proposes": wish.Vote{Proposal: poll.String(), Option: "yes"},
+		"news/pays":     wish.Accept{Payment: payment.String()},
+	} {
+		before := latestNews(t, bo, code).New
+		if bo.Does(answer); !before || latestNews(t, bo, code).New {
+			t.Errorf("%s is not unread before the answer and read after it", code)
+		}
+	}
+}
