@@ -232,13 +232,12 @@ func (p *guideUsers) invite() {
 	p.ana.wantText("Copy code") // needs JavaScript, so package web tests it
 	p.ana.press("Make a poster")
 	p.ana.wantText("Valid for 2 people")
-	p.step("Their request appears on Home under **Join requests**. Ask them to read out their four words, " +
+	p.step("Their request appears on Home. Ask them to read out their four words, " +
 		"in person or by phone.")
 	p.ana.press("Home")
 	for _, r := range []*formUser{p.bo, p.chi} {
 		p.ana.waitForText(collapsedText(r.byClass("fingerprint")))
 	}
-	p.ana.wantText("Join requests")
 	p.step("If you see the same words, select **They match: approve**, or **Approve as a guest**.")
 	p.ana.wantText("They match: approve") // package people tests it
 	p.ana.press("Approve as a guest")
@@ -264,20 +263,23 @@ func (p *guideUsers) post() {
 	p.bo.press("Offers")
 	p.bo.press("Post an offer or request")
 	p.step("Select **Offer** or **Request** and enter a **Title**. The **Price**, **Description**, " +
-		"photos and **Last day** are optional.")
+		"photos and **Last day, category, quantity and location** are optional.")
 	p.bo.choose("Request")
 	p.bo.choose("Offer")
 	p.bo.fill("Title", "Bread")
 	p.bo.fill("Price", "1 hour")
 	p.bo.fill("Description", "Baked on Fridays")
 	p.bo.fill("Add photos", string(nodetest.Picture(color.White)))
+	p.bo.press("Last day, category, quantity and location")
 	p.bo.fill("Last day", time.Now().AddDate(0, 0, 7).Format(time.DateOnly))
 	p.step("Select **Publish**.")
 	p.bo.press("Publish")
 
-	p.step("In **Offers**, type a word or two and select **Search**.")
+	p.step("In **Offers**, type a word or two and select **Search**. " +
+		"If the list is short, select **Search and filter** first.")
 	p.chi.press("Offers")
 	p.chi.waitForText("Bread")
+	p.chi.press("Search and filter")
 	p.chi.fill("Search listings", "friday")
 	p.chi.send(p.chi.findByLabel("Search", "button")) // the header has a link with the same label
 	p.step("Open a listing. To ask a question, write it under **Add a comment** and select **Post comment**.")
@@ -342,8 +344,7 @@ func (p *guideUsers) pay() {
 func (p *guideUsers) vote() {
 	p.ana.press("Decisions")
 	p.ana.press("New proposal")
-	p.ana.press("Vote yes or no")
-	p.ana.fill("Title", "Open on Saturdays?")
+	p.ana.fill("Question", "Open on Saturdays?")
 	p.ana.press("Preview")
 	p.ana.press("Start the vote")
 
@@ -361,8 +362,10 @@ func (p *guideUsers) vote() {
 }
 
 func (p *guideUsers) propose() {
-	p.step("In **Decisions**, select **New draft**. Enter a **Title** and the **Text**, and select **Create draft**.")
+	p.step("In **Decisions**, open **More actions** and select **New draft**. Enter a **Title** and the **Text**, " +
+		"and select **Create draft**.")
 	p.bo.press("Decisions")
+	p.bo.press("More actions")
 	p.bo.press("New draft")
 	p.bo.fill("Title", "House rules")
 	p.bo.fill("Text", "Close the door.\n\nLights off at ten.")
@@ -379,19 +382,18 @@ func (p *guideUsers) propose() {
 	for _, r := range []*formUser{p.ana, p.bo} {
 		r.waitForText("Close the door behind you. Lights off at eleven.")
 	}
-	p.step("Select **Propose this draft** and say what you want to do, such as **Vote yes or no**. " +
-		"Select **Preview**, then **Start the vote**.")
+	p.step("Select **Propose this draft**, then **Preview** and **Start the vote**.")
 	p.ana.press("Propose this draft")
-	p.ana.press("Vote yes or no")
 	p.ana.press("Preview")
 	p.ana.press("Start the vote")
 	p.ana.wantText("House rules", "Submit vote")
 }
 
 func (p *guideUsers) browseHistory() {
-	p.step("On a draft or a listing, select **Edit history**.")
+	p.step("On a draft, select **Edit history**. A listing has it under **More actions**.")
 	p.chi.press("Offers")
 	p.chi.press("Bread")
+	p.chi.press("More actions")
 	p.chi.press("Edit history")
 	p.bo.press("Edit history")
 	p.step("Open a version. **Differences** shows how it differs from the current one.")
@@ -469,9 +471,10 @@ func (p *guideUsers) loseComputer() {
 	phrase := p.chi.writeDownPhrase()
 	_ = p.chiProgram.Process.Kill()
 
-	p.step("Ask any member to open **Invitations** in **People**, " +
+	p.step("Ask any member to open **People**, **More actions** and **Invitations**, " +
 		"select your name and then **Create recovery invitation**.")
 	p.bo.press("People")
+	p.bo.press("More actions")
 	p.bo.press("Invitations")
 	p.bo.fill("Person", "Chiara")
 	p.bo.press("Create recovery invitation")

@@ -128,9 +128,6 @@ func firstOrder(ctx context.Context, c webtest.TemplateCoop, ana newUser) {
 
 func firstDecision(_ context.Context, _ webtest.TemplateCoop, ana newUser) {
 	ana.follow("Take your first decision")
-	ana.Click("New proposal")
-	ana.inspect()
-	ana.Click("Start a poll")
 	ana.Enter("title", "Meet on Mondays?")
 	ana.Click("Preview")
 	ana.Click("Start the vote")

@@ -84,14 +84,3 @@ func groupClauses(v kit.Translator, clauses []api.Clause) clauseMenu {
 	groups = slices.DeleteFunc(groups, func(g clauseGroup) bool { return len(g.Clauses) == 0 })
 	return clauseMenu{clauses, main, groups}
 }
-
-// quorum returns the minimum turnout of polls, in percent.
-func quorum(v *api.View) string {
-	all, _ := api.BylawsR.Answer(v, api.Nothing{})
-	for _, c := range all.Clauses {
-		if c.Name == "quorum" {
-			return c.Value
-		}
-	}
-	return ""
-}

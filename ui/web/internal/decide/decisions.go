@@ -17,37 +17,35 @@ import (
 
 // decisionsPage lists proposals and drafts.
 type decisionsPage struct {
-	Which   string         // the status to show, or empty for the overview
-	Missing []api.Proposal // open proposals that wait for the user's vote
-	Open    []api.Proposal // the others that are open for voting
-	Waiting []api.Proposal // secret polls in which voting has yet to begin
-	Closed  []api.Proposal // secret polls that await their count
-	Past    []api.Proposal
-	Drafts  []api.Draft
-	More    string // the address of the next page, if there is one
-	Quorum  string
+	Which  string         // the status to show, or empty for the overview
+	Open   []api.Proposal // first those that wait for the user's vote
+	Past   []api.Proposal
+	Drafts []api.Draft
+	More   string // the address of the next page, if there is one
 
 	Discussions api.DiscussionsA
 }
 
 const (
 	proposalsPerPage   = 40 // proposals on a page for one status
-	maxRecentDecisions = 8  // decided proposals in the overview
+	maxRecentDecisions = 5  // decided proposals in the overview
 )
 
 func showDecisions(v *api.View, r *kit.Visit) (kit.Page, error) {
 	q := r.URL.Query()
-	d := decisionsPage{Which: q.Get("which"), Quorum: quorum(v)}
-	out := kit.Page{Template: "decisions", Title: "Decisions", Live: "decisions heard"}
-	var err error
+	d := decisionsPage{Which: q.Get("which")}
+	out := kit.Page{Template: "decisions", Title: "Decisions", Live: "decisions"}
+	if d.Which == "" || d.Which == "open" && !q.Has("after") && !q.Has("about") {
+		d.Open = settledPolls(v)
+	}
 	if d.Which == "" {
-		err = d.fillOverview(v)
+		err := d.fillOverview(v)
 		out.Data = d
 		return out, err
 	}
 	page, err := api.ProposalsR.Answer(v, api.ProposalsQ{Status: d.Which, About: q.Get("about"), Brief: true,
 		Page: api.Page{After: q.Get("after"), Limit: proposalsPerPage}})
-	if d.addProposals(page.Proposals); page.Next != "" {
+	if d.addProposals(v, page.Proposals); page.Next != "" {
 		q.Set("after", page.Next)
 		d.More = "/decisions?" + q.Encode()
 	}
@@ -70,7 +68,7 @@ func (d *decisionsPage) fillOverview(v *api.View) error {
 		if err != nil {
 			return err
 		}
-		if d.addProposals(all.Proposals); ask.Status == "open" && all.Next != "" {
+		if d.addProposals(v, all.Proposals); ask.Status == "open" && all.Next != "" {
 			d.More = "/decisions?which=open&after=" + all.Next
 		}
 	}
@@ -84,21 +82,27 @@ func (d *decisionsPage) fillOverview(v *api.View) error {
 }
 
 // addProposals distributes proposals among the sections of the page.
-func (d *decisionsPage) addProposals(all []api.Proposal) {
+func (d *decisionsPage) addProposals(v *api.View, all []api.Proposal) {
 	for _, p := range all {
-		switch {
-		case p.Status != "open":
-			d.Past = append(d.Past, p)
-		case p.Secret != nil && p.Secret.Stage == "counting":
-			d.Closed = append(d.Closed, p)
-		case p.Secret != nil && p.Secret.Stage != "voting":
-			d.Waiting = append(d.Waiting, p)
-		case p.Mine != nil && p.Mine.Asked:
-			d.Missing = append(d.Missing, p)
-		default:
+		if p.Status == "open" {
 			d.Open = append(d.Open, p)
+		} else if !slices.ContainsFunc(d.Open, func(listed api.Proposal) bool { return listed.ID == p.ID }) {
+			includeAddedVotes(v, &p)
+			d.Past = append(d.Past, p)
 		}
 	}
+	slices.SortStableFunc(d.Open, func(a, b api.Proposal) int { return urgency(b) - urgency(a) })
+}
+
+// urgency ranks a proposal by whether it waits for the user's vote, and then by whether its result is open.
+func urgency(p api.Proposal) (rank int) {
+	if p.Mine != nil && p.Mine.Asked {
+		rank = 2
+	}
+	if p.Status == "open" {
+		rank++
+	}
+	return rank
 }
 
 func decidedAt(p api.Proposal) time.Time {
@@ -120,7 +124,9 @@ type decisionPage struct {
 	Since  []shared.Excerpt // edits to the draft since the vote started
 	Known  api.Signed       // the record that opened it
 	Copies int              // how many people hold that record
-	Quorum string
+
+	StillOpen bool // whether its result is certain, and it still takes votes; see [includeAddedVotes]
+	Added     int  // how many votes were added after that
 
 	Outcome *api.Outcome // the progress of a decision that passed, or nil
 }
@@ -156,7 +162,9 @@ func showDecision(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if err != nil {
 		return kit.Page{}, err
 	}
-	d := decisionPage{Proposal: p, Hidden: abridged, Quorum: quorum(v), Outcome: outcomeOf(v, p)}
+	d := decisionPage{Proposal: p, Hidden: abridged, Outcome: outcomeOf(v, p)}
+	d.StillOpen = includeAddedVotes(v, &d.Proposal)
+	d.Added = d.Result.Cast - p.Result.Cast
 	if o := d.Outcome; o != nil && !leadsToWork(p) && len(o.Reports) == 0 {
 		d.Outcome = nil
 	}
@@ -173,7 +181,7 @@ func showDecision(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if p.Secret != nil {
 		out.Live += " vote"
 	}
-	if d.ShowsAmendments() {
+	if d.ShowsAmendments() || d.Mine != nil && d.Mine.Amend {
 		out.Style = "polls"
 	}
 	return out, nil
@@ -193,9 +201,9 @@ func leadsToWork(p api.Proposal) bool {
 // InRoom reports whether the votes were cast at a meeting, without names.
 func (d decisionPage) InRoom() bool { return d.Item != nil && d.Item.InRoom }
 
-// ShowsAmendments reports whether the proposal has amendments, or the user can propose one.
+// ShowsAmendments reports whether the proposal has amendments.
 func (d decisionPage) ShowsAmendments() bool {
-	return d.Poll != nil && (len(d.Poll.Amendments) > 0 || d.Mine != nil && d.Mine.Amend)
+	return d.Poll != nil && len(d.Poll.Amendments) > 0
 }
 
 // groupVotes groups the votes by option, sorted by name, and sets aside those that do not count.

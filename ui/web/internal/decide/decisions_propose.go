@@ -4,9 +4,8 @@ import (
 	"cmp"
 	"net/url"
 	"slices"
-	"strings"
 
-	"coop/crdt/menu"
+	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/tally"
 	"coop/node/wish"
@@ -14,21 +13,22 @@ import (
 	"coop/ui/web/internal/kit"
 )
 
+// newProposalPath is where every decision starts.
+const newProposalPath = "/decisions/new"
+
 // pollKind is the value of the query parameter "what" for a proposal without
-// effects. Its other values are the kinds of [wish.EffectKinds].
+// effects, which is the default. Its other values are the kinds of [wish.EffectKinds].
 const pollKind = "poll"
 
-// proposePage is the page that opens a proposal. It has three steps: a menu of
-// effects, the form of the chosen effect, and a preview.
+// proposePage is the page that opens a proposal. It shows the form for a question or an effect, and then a preview.
 type proposePage struct {
-	Menu   []menuGroup
-	Kind   string    // the chosen kind of effect, or pollKind; "" shows the menu
-	Title  *api.Said // the title of the chosen effect; nil for a poll
+	Menu   proposalMenu // only beside the form for a question
+	Kind   string       // the chosen kind of effect, or pollKind
+	Title  *api.Said    // the title of the chosen effect; nil for a poll
 	Fields []api.FormField
-	Quorum string
 	Types  []api.PollType // the types of motion that the co-op's rules have
 
-	UsualMajorities bool // whether neither a board nor a meeting decides, which have their own rules
+	PollDays int // the usual voting period of a poll
 
 	Decider deciderChoice
 	Units   []api.Unit
@@ -42,23 +42,10 @@ type proposePage struct {
 	DraftChanged   bool         // whether the draft changed after it was previewed
 	TitleSuggested bool         // whether the title was generated from the effects
 
+	presets  map[string]string // see [proposePage.Preset]
 	query    url.Values
 	prefix   string // precedes the names of the effect's fields if they share a form with others
 	unfilled bool   // whether a form was posted, but it did not have the effect's fields yet
-}
-
-// menuGroup is a section of the menu of effects.
-type menuGroup struct {
-	Title string
-	Code  string // the message code of its title
-	Kinds []api.EffectKind
-}
-
-// partsOfEffects has the effects that the menu offers only if the co-op uses a part. That part's pages link to them.
-var partsOfEffects = map[string]menu.Part{
-	proposal.EffectSettle: menu.Offers, proposal.EffectRound: menu.Rounds, proposal.EffectLevy: menu.Dues,
-	proposal.EffectCapital: menu.Shares, proposal.EffectDividend: menu.Dividends, proposal.EffectFund: menu.Books,
-	proposal.EffectAccounts: menu.Books, proposal.EffectOutside: menu.Bank,
 }
 
 // control is a form field with the page that it is on, as a partial template needs it.
@@ -89,11 +76,11 @@ func (c control) UnitField() string { return c.Page.prefix + "unit" }
 func (c control) Unit() string { return c.Page.query.Get("unit") }
 
 func showProposalForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	out = kit.Page{Template: "decision-new", Title: "New proposal", Style: "menus"}
-	p := proposePage{Quorum: quorum(v), query: r.URL.Query()}
+	out = kit.Page{Template: "decision-new", Title: "New proposal", Style: "polls"}
+	p := proposePage{Kind: pollKind, query: r.URL.Query()}
 	p.fillEffects(v)
+	p.query.Set("what", p.Kind)
 	p.Decider = newDeciderChoice(v, p.query)
-	p.UsualMajorities = cmp.Or(r.Typed("board"), p.Decider.Preset, p.query.Get("meeting")) == ""
 	types, err := api.PollTypesR.Answer(v, api.Nothing{})
 	if err != nil {
 		return out, err
@@ -104,34 +91,24 @@ func showProposalForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if err := p.fillBylaws(v, r, p.query.Get("clause")); err != nil {
 		return out, err
 	}
-	if err := p.fillDrafts(v, cmp.Or(r.Typed("draft"), p.query.Get("draft"))); err != nil {
+	if err := p.fillStart(v, r); err != nil {
 		return out, err
 	}
 	if do := r.Typed("do"); (do == "look" || do == "open") && r.Err == nil {
 		err = p.fillPreview(v, r)
+	} else if p.IsPoll() {
+		p.Menu, err = newProposalMenu(v, r)
 	}
 	out.Data = p
 	return out, err
 }
 
-// fillEffects builds the menu, and the form if an effect was chosen.
+// fillEffects builds the form of the chosen effect, if there is one.
 func (p *proposePage) fillEffects(v *api.View) {
-	chosen, parts := p.query.Get("what"), v.State.Menus.Choice()
-	if chosen == pollKind {
-		p.Kind = pollKind
-	}
 	for _, k := range v.EffectKinds() {
-		if k.Kind == chosen {
+		if k.Kind == p.query.Get("what") {
 			p.Kind, p.Title, p.Fields = k.Kind, k.Title, v.EffectForm(k.Kind, wish.Values(p.query))
 		}
-		if k.Group == nil || !parts.Uses(partsOfEffects[k.Kind]) {
-			continue
-		}
-		i := slices.IndexFunc(p.Menu, func(g menuGroup) bool { return g.Title == k.Group.Text })
-		if i < 0 {
-			i, p.Menu = len(p.Menu), append(p.Menu, menuGroup{Title: k.Group.Text, Code: k.Group.Code})
-		}
-		p.Menu[i].Kinds = append(p.Menu[i].Kinds, k)
 	}
 }
 
@@ -144,7 +121,19 @@ func (p *proposePage) fillBylaws(v *api.View, r *kit.Visit, chosen string) error
 	return err
 }
 
-func (p *proposePage) fillDrafts(v *api.View, chosen string) error {
+// fillStart loads what every form starts from: the usual period, a discussion's title, and the drafts. A discussion's
+// text is not copied, because its author can erase it and a proposal is permanent.
+func (p *proposePage) fillStart(v *api.View, r *kit.Visit) error {
+	laws := v.State.People.Bylaws
+	p.PollDays = int(max(laws.Number(member.PollDays), laws.Number(member.ShortestDays)))
+	if id := p.query.Get("discussion"); id != "" && p.presets == nil {
+		discussion, err := api.DiscussionR.Answer(v, api.IDQ{ID: id})
+		if err != nil {
+			return err
+		}
+		p.presets = map[string]string{"title": discussion.Title}
+	}
+	chosen := cmp.Or(r.Typed("draft"), p.query.Get("draft"))
 	drafts, err := api.DraftsR.Answer(v, api.DraftsQ{})
 	if p.Drafts = drafts.Drafts; err == nil && chosen != "" {
 		p.Draft, err = api.DraftR.Answer(v, api.IDQ{ID: chosen})
@@ -165,8 +154,11 @@ func (p *proposePage) fillPreview(v *api.View, r *kit.Visit) error {
 	return err
 }
 
-// PollsPath returns the address of the menu of polls.
-func (p proposePage) PollsPath() string { return pollFormPath("", p.query) }
+// Preset returns the value that a template or a discussion gives a field, or "".
+func (p proposePage) Preset(field string) string { return p.presets[field] }
+
+// Meeting returns the ID of the meeting that the link to the form names, or "".
+func (p proposePage) Meeting() string { return p.query.Get("meeting") }
 
 // IsPoll reports whether the proposal has no effect.
 func (p proposePage) IsPoll() bool { return p.Kind == pollKind }
@@ -188,20 +180,9 @@ func (p proposePage) EmptyField() *api.FormField {
 	return nil
 }
 
-// Link returns the address of this page with a query of names and values. It
-// keeps the chosen draft and meeting.
+// Link returns the [formPath] of this page.
 func (p proposePage) Link(pairs ...string) string {
-	var query []string
-	if p.Draft.Title != "" {
-		pairs = append(pairs, "draft", p.Draft.ID.String())
-	}
-	if meeting := p.query.Get("meeting"); meeting != "" {
-		pairs = append(pairs, "meeting", meeting)
-	}
-	for pair := range slices.Chunk(pairs, 2) {
-		query = append(query, pair[0]+"="+url.QueryEscape(pair[1]))
-	}
-	return strings.TrimSuffix("/decisions/new?"+strings.Join(query, "&"), "?")
+	return formPath(newProposalPath, p.query, pairs...)
 }
 
 // proposalCommand returns the command that the submitted form describes.
@@ -211,7 +192,7 @@ func proposalCommand(v *kit.Visit) (w wish.OpenProposal, err error) {
 		Meeting: v.Query("meeting"), Board: v.Typed("board"), Secret: v.Typed("secret") != "",
 	}
 	w.ByMembers = w.Board == ""
-	if kind := v.Query("what"); kind != pollKind {
+	if kind := v.Query("what"); kind != pollKind && kind != "" {
 		w.Changes = []wish.Change{wish.ChangeFromForm(kind, wish.Values(v.PostForm))}
 	} else {
 		w.Rule = v.Typed("rule")

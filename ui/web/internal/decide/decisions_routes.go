@@ -12,7 +12,7 @@ var decisionSubject = kit.Subject{
 	Name: "decision",
 	Routes: []kit.Route{
 		{Path: "/decisions", Show: showDecisions},
-		{Path: "/decisions/new", Show: showProposalForm,
+		{Path: newProposalPath, Show: showProposalForm,
 			Actions: kit.Actions{"look": previewProposal, "change": kit.Redisplay,
 				"open": openDecision}},
 		{Path: "/decisions/{id}", Show: showDecision, Actions: shared.WithComments(kit.Actions{

@@ -34,7 +34,7 @@ func TestProposalGoesFromPreviewToPassed(t *testing.T) {
 	webtest.WantText(t, page, "A second bike", "2 more yes votes needed.", "Your vote")
 	nodetest.AwaitSame(append(others, ana)...)
 	at := webtest.PagePath(page)
-	webtest.WantText(t, b.Get("/decisions"), "Waiting for your vote", "A second bike", "Yes votes so far: 0. Needed: 2 of 3.")
+	webtest.WantText(t, b.Get("/decisions"), "Open votes", "A second bike", "Yes votes so far: 0. Needed: 2 of 3.")
 	webtest.WantText(t, b.Post(at, "do", "vote", "option", "yes", "reason", "It is <b>three</b> hours of my Thursday."),
 		"1 more yes vote needed.", "It is <b>three</b> hours of my Thursday.")
 	webtest.WantText(t, b.Post(at, "do", "say", "text", "Where will it stand?"), "Where will it stand?")
@@ -48,7 +48,7 @@ func TestProposalGoesFromPreviewToPassed(t *testing.T) {
 	nodetest.AwaitSame(append(others, ana)...)
 	for _, p := range []*webtest.User{a, b, c} {
 		webtest.WantText(t, p.Get(at), "Passed", "What changed", "1 vote was changed", "Late votes, not counted", "in log entry")
-		webtest.WantText(t, p.Get("/decisions?which=passed"), "A second bike", "2 of 3 voted yes")
+		webtest.WantText(t, p.Get("/decisions?which=passed"), "A second bike", "2 yes, 0 no")
 	}
 	proof := a.Get(at + "/proof")
 	if out, err := api.Audit([]byte(proof)); err != nil || out.Proposal == nil || out.Proposal.Yes != 2 {
@@ -83,7 +83,9 @@ func TestEveryEffectIsDescribedInItsProposal(t *testing.T) {
 		fields := append(test.fields, "title", "Let us")
 		webtest.WantText(t, a.Post(form, append(fields, "do", "look")...), test.want)
 		page := a.Post(form, append(fields, "do", "open")...)
-		webtest.WantText(t, page, test.want, "Let us")
+		if webtest.WantText(t, page, "Let us"); test.what != "poll" { // only the preview says that nothing changes
+			webtest.WantText(t, page, test.want)
+		}
 		if !strings.HasPrefix(webtest.PagePath(page), "/decisions/") || webtest.PagePath(page) == "/decisions/new" {
 			t.Errorf("%s: opened at %q", test.what, webtest.PagePath(page))
 		}
@@ -122,7 +124,9 @@ func TestEarlyEndOfAVoteIsExplained(t *testing.T) {
 		nodetest.AwaitSame(all...)
 		return a.Get("/decisions/" + id)
 	}
-	poll := func() string { return ana.Does(wish.OpenProposal{Title: "A bell for the door"}).String() }
+	poll := func() string {
+		return ana.Does(wish.OpenProposal{Title: "A bell", Effects: []string{"budget:Bo,5 euro,a bell"}}).String()
+	}
 	bell := poll()
 	webtest.WantNoText(t, vote(bell, "no", ana), "ended early")
 	webtest.WantText(t, vote(bell, "no", others[0]), "Rejected", "ended early because the proposal could no longer pass.")
@@ -260,7 +264,7 @@ func TestDraftMergesEditsAndIsProposed(t *testing.T) {
 	}
 	webtest.WantText(t, a.Get("/decisions"), "House rules")
 	id := strings.TrimPrefix(at, "/drafts/")
-	webtest.WantText(t, a.Get("/decisions/new?draft="+id), "Choose what changes if “House rules” passes.")
+	webtest.WantText(t, a.Get("/decisions/new?draft="+id), "Draft to vote on", "House rules")
 	form := "/decisions/new?what=poll&draft=" + id
 	webtest.WantText(t, a.Post(form, "draft", id, "title", "House rules", "do", "look"), "Light off at eleven.")
 	now := "Close the door behind you.\n\nLight off at eleven."
@@ -325,7 +329,7 @@ func TestConflictingEditsBlockAVote(t *testing.T) {
 func TestEachClauseShowsItsOriginAndForm(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
-	webtest.WantText(t, a.Get("/bylaws"), "Minimum turnout for polls 30% of members Default value", "2 decimal places")
+	webtest.WantText(t, a.Get("/bylaws"), "Minimum turnout for polls 30% of members Propose a change", "2 decimal places")
 	webtest.WantText(t, a.Get("/decisions/new?what=bylaw&clause=quorum"), "Currently: 30% of members")
 	nodetest.Decide([]string{"bylaw:quorum=40"}, ana)
 	nodetest.AwaitSame(ana, others[0])

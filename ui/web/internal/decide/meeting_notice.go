@@ -90,6 +90,7 @@ func addMeetingElection(v *kit.Visit) (string, error) {
 		Meeting: v.PathValue("id"), Title: v.Typed("title"), Type: v.Typed("type"), Role: v.Typed("role"),
 		Seats: seats, Until: v.Typed("until"), Stay: postedStay(v, v.Typed("role")),
 	}
+	w.Title = cmp.Or(w.Title, v.Language.Say("Election: {0}", v.Term(w.Role)))
 	for _, id := range v.PostForm["candidate"] {
 		w.Options = append(w.Options, wish.PollOption{Person: id})
 	}
@@ -98,6 +99,10 @@ func addMeetingElection(v *kit.Visit) (string, error) {
 	}
 	if w.Secret = v.Typed("secret") != ""; w.Type == "approve" {
 		w.Top = w.Seats
+	}
+	if v.Query("then") == "agenda" {
+		_, err = v.Do(w)
+		return "/meetings/" + url.PathEscape(w.Meeting), err
 	}
 	return v.SignAndOpen("/decisions/", w)
 }

@@ -25,6 +25,11 @@ type chairPage struct {
 // amendableAmount is an amount that the meeting can lower.
 type amendableAmount struct{ Does, Amount, Typed string }
 
+// InHall reports whether scrutineers can count the current item in the room, which is then the usual way to vote.
+func (d chairPage) InHall() bool {
+	return len(d.Scrutineers) >= 2 && d.Board == "" && d.Current.Item.AppOnly == nil && d.Current.Secret == nil
+}
+
 func awaitsMeeting(p api.Proposal) bool { return p.Item != nil && p.Item.Stage == "waiting" }
 
 func (d chairPage) result(v *api.View) kit.Page {

@@ -104,7 +104,8 @@ func (g *generalMeeting) callAndMove() (start time.Time) {
 	g.press("Add an election")
 	g.fill("Title", "The board")
 	g.click("By ranking the candidates", "Ana", "Goran")
-	g.election = g.press("Add to the agenda", "Votes cast: 0 of 10, with 4 needed")
+	g.press("Add to the agenda")
+	g.election = g.press("The board", "Votes cast: 0 of 10, with 4 needed")
 
 	g.visit(g.farah, g.page)
 	g.press("Give someone your proxy")

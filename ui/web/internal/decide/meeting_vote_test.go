@@ -270,3 +270,16 @@ func TestOpenMeetingFormKeepsWhatWasSavedMeanwhile(t *testing.T) {
 	webtest.CheckConcurrentEdits(t, c.people[0], "/meetings/"+c.meeting+"/edit", "",
 		"agenda", "The roof", "place", "The yard", "title", "Spring meeting")
 }
+
+func TestHallLeadsWithTheCountByHand(t *testing.T) {
+	c := newRoomCoop(t)
+	c.both(c.roll())
+	ana, at := c.people[0], "/items/"+c.motion
+	if page := ana.Get(at); !strings.Contains(page, `"btn" href="`+at+`/count"`) || strings.Contains(page, `"btn" href="`+at+`/end"`) {
+		t.Errorf("counting is not the main button:\n%s", page)
+	}
+	webtest.CheckPageTexts(t, ana, "/items/"+c.election, "1. Chi", "2. Dee", "!First choices")
+	webtest.CheckPageTexts(t, ana, at, "!Votes in the app")
+	c.do(c.bo, wish.Vote{Proposal: c.motion, Option: "yes"})
+	webtest.CheckPageTexts(t, ana, at, "Votes in the app")
+}

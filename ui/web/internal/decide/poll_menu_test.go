@@ -1,6 +1,7 @@
 package decide_test
 
 import (
+	"html"
 	"strings"
 	"testing"
 
@@ -23,8 +24,6 @@ func TestRareChoicesAreFoldedAway(t *testing.T) {
 		path, mark string
 		shown, all int
 	}{
-		{"/decisions/ask", "<small>", 6, 15},
-		{"/decisions/ask?meeting=" + webtest.BeginMeeting(c.houses[0]), "<small>", 3, 16},
 		{"/bylaws", "clause=", 7 + units, clauses},
 		{"/decisions/new?what=bylaw", "clause=", 7 + units, clauses},
 	} {
@@ -58,4 +57,41 @@ func TestSeatsFollowTheRole(t *testing.T) {
 			t.Errorf("the election of %s has %d seats, want %d", want.role, got, want.seats)
 		}
 	}
+}
+
+func TestEveryKindOfProposalStartsOnOnePage(t *testing.T) {
+	c := newPollCoop(t, "Bo")
+	ana := c.people[0]
+	for _, at := range []string{"/decisions/new", "/decisions/ask"} {
+		page := ana.Get(at)
+		_, menu, _ := strings.Cut(page, `class="proposal-kinds"`)
+		open, _, _ := strings.Cut(menu, "<details")
+		if strings.Count(open, "<a ") != 5 || !strings.Contains(open, "what=budget") || strings.Count(menu, "ask?for=") != 13 {
+			t.Errorf("%s has the menu %s", at, menu)
+		}
+		preview := proceed(ana, t, at, page, "look", "title", "Paint "+at+"?", "days", "5")
+		webtest.WantText(t, proceed(ana, t, at, preview, "open"), "Paint "+at+"?", "Submit vote")
+	}
+}
+
+func TestDiscussionLeadsToAProposal(t *testing.T) {
+	ana := newPollCoop(t, "Bo").people[0]
+	page := ana.Post("/discussions", "do", "start", "title", "A shed?", "text", "Erasable words")
+	from := "discussion=" + strings.TrimPrefix(webtest.PagePath(page), "/discussions/")
+	for _, at := range []string{"/decisions/new?" + from, "/decisions/ask?for=consent&" + from} {
+		if !strings.Contains(page, html.EscapeString(at)) {
+			t.Fatalf("no link leads to %s", at)
+		}
+		page = ana.Get(at)
+		preview := proceed(ana, t, at, page, "look")
+		webtest.WantText(t, preview, "A shed?")
+		webtest.WantNoText(t, preview, "Erasable words")
+	}
+}
+
+func TestElectionNeedsOnlyARoleAndCandidates(t *testing.T) {
+	c := newPollCoop(t, "Bo")
+	ana, at := c.people[0], "/meetings/"+webtest.BeginMeeting(c.houses[0])+"/election?then=agenda"
+	agenda := proceed(ana, t, at, ana.Get(at), "", "role", "gardener", "candidate", webtest.IDOf(c.houses[1]))
+	webtest.WantText(t, agenda, "Election: gardener", "Add an election")
 }

@@ -14,16 +14,10 @@ import (
 	"coop/ui/web/internal/shared"
 )
 
-// newPollPage is the page that opens a poll. It has three steps: a menu of purposes, the form for one, and a preview.
+// newPollPage is the page that opens a poll. It shows the form for a purpose, and then a preview.
 type newPollPage struct {
 	proposePage
-	Common   []pollPurpose
-	Groups   []purposeGroup // the other purposes
-	Purpose  *pollPurpose   // nil shows the menu
-	MenuPath string
-
-	Templates []api.PollTemplate
-	presets   map[string]string // see [newPollPage.Preset]
+	Purpose *pollPurpose
 
 	Meetings []api.MeetingSummary // those that a poll can still be part of
 	Slots    []timeSlot           // the rows of a time poll's form
@@ -44,19 +38,21 @@ const emptyTimeSlots = 6
 
 func showPollForm(v *api.View, r *kit.Visit) (kit.Page, error) {
 	query := r.URL.Query()
-	p := newPollPage{Purpose: findPurpose(r.Translator, query.Get("for")), MenuPath: pollFormPath("", query)}
-	p.Common, p.Groups = purposeMenu(v, r)
+	p := newPollPage{Purpose: findPurpose(r.Translator, query.Get("for"))}
+	if p.Purpose == nil {
+		return showProposalForm(v, r)
+	}
 	out := kit.Page{Template: "poll-new", Title: "New proposal", Style: "polls", Data: &p}
 	if !edition.Of(v.State.People).Decisions.Polls {
-		return kit.Page{Redirect: "/decisions/new"}, nil
+		return kit.Page{Redirect: newProposalPath}, nil
 	}
 	p.query = query
 	meeting, _ := v.FindMeetingID(p.Meeting()) // zero if there is none
 	p.Decider.Preset = v.State.Proposals.BoardOfMeeting(meeting)
-	if err := p.fillTemplates(v); err != nil {
+	if err := p.fillPresets(v); err != nil {
 		return out, err
 	}
-	if err := p.fillDrafts(v, cmp.Or(r.Typed("draft"), query.Get("draft"))); err != nil || p.Purpose == nil {
+	if err := p.fillStart(v, r); err != nil {
 		return out, err
 	}
 	p.Kinds = optionEffectKinds(v, p.Purpose.pollType())
@@ -96,9 +92,6 @@ func openMeetings(v *api.View) ([]api.MeetingSummary, error) {
 	over := func(m api.MeetingSummary) bool { return !v.State.Proposals.Meetings.Has(m.ID) }
 	return slices.DeleteFunc(all.Meetings, over), err
 }
-
-// Meeting returns the ID of the meeting that the link to the form names, or "".
-func (p newPollPage) Meeting() string { return p.query.Get("meeting") }
 
 func (p *newPollPage) fillPollPreview(v *api.View, r *kit.Visit) (err error) {
 	if p.Command, err = pollCommand(r); err != nil {
@@ -157,6 +150,9 @@ func pollOptions(v *kit.Visit) (all []wish.PollOption) {
 
 // pollCommand returns the command that the posted form describes.
 func pollCommand(v *kit.Visit) (w wish.OpenProposal, err error) {
+	if v.Query("for") == "" {
+		return proposalCommand(v)
+	}
 	purpose := findPurpose(v.Translator, v.Query("for"))
 	if purpose == nil {
 		return w, reason.New("request/field", "for")

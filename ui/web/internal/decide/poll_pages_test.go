@@ -156,7 +156,7 @@ func TestMinutesFollowAnElection(t *testing.T) {
 	}
 	c.closeAfter(15 * 24 * time.Hour)
 	at := "/meetings/" + meeting
-	webtest.CheckPageTexts(t, c.people[1], at, "Suppliers · Decided")
+	webtest.CheckPageTexts(t, c.people[1], at, "Suppliers Decided")
 	webtest.CheckPageTexts(t, c.people[1], at+"/minutes", "Stage 3: Mill is eliminated")
 	markdown := c.people[1].Get(at + "/minutes?format=markdown")
 	for _, want := range []string{

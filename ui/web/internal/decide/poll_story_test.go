@@ -131,9 +131,9 @@ func (w workerCoop) draftTogether() string {
 // agreeOnHours asks for consent to the draft. Bo objects, and consents once his amendment is accepted.
 func (w workerCoop) agreeOnHours(draft string) (motion string) {
 	w.visit(w.ana, "/decisions")
-	w.press("New proposal", "What do you want to do?")
+	w.press("New proposal", "Not a yes-or-no question?")
 	w.press("Ask for consent")
-	w.fill("Title", "Opening hours", "Draft to vote on", draft)
+	w.fill("Question", "Opening hours", "Draft to vote on", draft)
 	motion = w.start("We open on Saturdays until six. We take turns.")
 	othersVote(w.people[2:3], motion, "option=consent")
 
@@ -166,7 +166,7 @@ func (w workerCoop) agreeOnHours(draft string) (motion string) {
 func (w workerCoop) findDate() (poll string) {
 	w.visit(w.ana, "/decisions/ask")
 	w.press("Find a date")
-	w.fill("Title", "Annual meeting")
+	w.fill("Question", "Annual meeting")
 	for n := 1; n <= 6; n++ {
 		w.fill("Date "+strconv.Itoa(n), w.ana.Now().AddDate(0, 0, 20+n).Format(time.DateOnly))
 	}

@@ -41,13 +41,8 @@ func importPollTemplate(v *kit.Visit) (string, error) {
 	return v.SignAndConfirm(w, v.Say("Saved."), templatesPath)
 }
 
-// fillTemplates lists the templates for the menu, or takes the initial values of the form from the chosen one.
-func (p *newPollPage) fillTemplates(v *api.View) error {
-	if p.Purpose == nil {
-		all, err := api.PollTemplatesR.Answer(v, api.Nothing{})
-		p.Templates = all.Templates
-		return err
-	}
+// fillPresets takes the initial values of the form from the chosen template.
+func (p *newPollPage) fillPresets(v *api.View) error {
 	if !p.query.Has("template") {
 		return nil
 	}
@@ -59,12 +54,4 @@ func (p *newPollPage) fillTemplates(v *api.View) error {
 		}
 	}
 	return err
-}
-
-// Preset returns the value that the chosen template gives a field, or "".
-func (p newPollPage) Preset(field string) string { return p.presets[field] }
-
-// TemplatePath returns the address of the form that a template fills in.
-func (p newPollPage) TemplatePath(t api.PollTemplate) string {
-	return pollFormPath(t.Type, p.query) + "&template=" + t.ID.String()
 }

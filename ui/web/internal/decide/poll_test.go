@@ -138,7 +138,7 @@ func TestEveryPollTypeReachesAResult(t *testing.T) {
 		}
 		c.sync()
 	}
-	webtest.WantText(t, bo.Get("/"), "Approval: 1 of 2 have voted.")
+	webtest.WantText(t, bo.Get("/decisions"), "Approval: 1 of 2 have voted.")
 	webtest.WantText(t, ana.Get("/decisions"), "Your vote: 1. Blue; 2. Red")
 	for _, p := range polls {
 		bo.Post(paths[p.purpose], append(pairs(p.ballot), "do", "vote")...)
@@ -216,7 +216,7 @@ func TestAmendmentsAreRefusedPromotedAndAccepted(t *testing.T) {
 	accept.Values.Set("seen", version)
 	webtest.WantText(t, ana.Submit(accept), "Build a small shed.", "Votes on an earlier text, not counted Bo: Yes")
 	c.sync()
-	webtest.WantText(t, bo.Get("/"), "Please vote again.")
+	webtest.WantText(t, bo.Get("/decisions"), "Please vote again.")
 	stale, _ := webtest.FillForm(t, at, bo.Get(at), "vote", "option", "yes", "revision", "1")
 	webtest.WantText(t, bo.Submit(stale), "Please vote again.", "0 of 3 have voted")
 	webtest.WantText(t, bo.Post(at, "do", "vote", "option", "yes", "revision", "2"), "1 of 3 have voted")

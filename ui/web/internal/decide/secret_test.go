@@ -103,14 +103,7 @@ func TestSecretMotionCopesWithAbsentPeople(t *testing.T) {
 	c.chi.Does(wish.SetProxy{Holder: "Bo"})
 	at := c.open("simple", "title", "Van", "secret", "yes")
 	ballot := at + "/secret-ballot"
-	wantListedUnder := func(heading string) {
-		t.Helper()
-		page := c.ana.Get("/decisions")
-		if !strings.Contains(page, `<h2 id="`+heading+`"`) || strings.Contains(page, `<h2 id="open"`) {
-			t.Errorf("the poll is not listed under %q:\n%s", heading, webtest.MainText(page))
-		}
-	}
-	wantListedUnder("waiting")
+	webtest.CheckPageTexts(t, c.ana, "/decisions", "Van Not started", "!Open until")
 	for _, path := range []string{"/find?q=Van", "/decisions", at} {
 		webtest.WantText(t, c.ana.Get(path), "Not started")
 		c.lacks(c.ana.Get(path), "Open until")
@@ -146,7 +139,7 @@ func TestSecretMotionCopesWithAbsentPeople(t *testing.T) {
 	webtest.WantText(t, c.ana.Get(at), "Voting closed", "5 of 5 have voted", "needs 1 more of these trustees")
 	c.lacks(c.ana.Get(at), "Close voting", "Change vote")
 	webtest.WantText(t, c.ana.Get("/"), "The count of")
-	wantListedUnder("closed")
+	webtest.CheckPageTexts(t, c.ana, "/decisions", "Van Voting closed", "!Open until")
 	webtest.WantText(t, c.ana.PostExpecting(ballot, http.StatusConflict, "do", "vote", "option", "no"), "does not count")
 	c.street.Meet(c.houses...)
 	c.awaitResult(at)

@@ -3,6 +3,9 @@ package people
 import (
 	"html/template"
 
+	"coop/crdt/coop"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -19,6 +22,9 @@ func showProblems(v *api.View, r *kit.Visit) (kit.Page, error) {
 	r.SetSeenProblems(reports.Attention)
 	d := problemsPage{Peers: reports.Peers}
 	for _, report := range reports.Troubles {
+		if onlyAddedVotes(v, report) {
+			continue
+		}
 		if report.Harmless {
 			d.Harmless = append(d.Harmless, report)
 		} else {
@@ -26,6 +32,23 @@ func showProblems(v *api.View, r *kit.Visit) (kit.Page, error) {
 		}
 	}
 	return kit.Page{Template: "troubles", Title: "Problems", Data: d, Live: "troubles"}, err
+}
+
+// onlyAddedVotes reports whether a report has nothing but late votes that their polls' pages add to the totals.
+func onlyAddedVotes(v *api.View, report api.Trouble) bool {
+	if report.Kind != string(coop.TroubleLate) {
+		return false
+	}
+	t, err := v.FindTrouble(report.ID.String())
+	if err != nil || t.More > len(t.Others) {
+		return false
+	}
+	for _, vote := range v.Signed(append([]record.ID{t.ID}, t.Others...)) {
+		if added, _ := v.AddedVotes(proposal.VotedOn(vote.Record)); added[t.Person].ID != vote.ID {
+			return false
+		}
+	}
+	return true
 }
 
 func showProblem(v *api.View, r *kit.Visit) (kit.Page, error) {

@@ -1,0 +1,59 @@
+package decide
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/proposal"
+	"coop/node/desk"
+	"coop/ui/api"
+)
+
+// includeAddedVotes counts the [desk.Desk.AddedVotes] of p like any others, and asks the user if theirs is missing.
+// It reports whether the pages still show p as open.
+func includeAddedVotes(v *api.View, p *api.Proposal) (stillOpen bool) {
+	added, missing := v.AddedVotes(p.ID)
+	r := &p.Result
+	r.Cast, r.Outstanding = r.Cast+len(added), r.Outstanding-len(added)
+	for _, vote := range added {
+		i := slices.IndexFunc(r.Options, func(o api.OptionTotal) bool { return o.Name == string(vote.Option) })
+		if r.Options[i].Votes++; !v.State.InMinutes(vote.ID) {
+			r.Options[i].Pending++
+		}
+	}
+	for i, vote := range p.Votes {
+		if added[vote.Member.ID].ID == vote.ID {
+			p.Votes[i].Late, p.Votes[i].Replaced = false, false
+		}
+	}
+	p.Silent = slices.DeleteFunc(p.Silent, func(w api.Who) bool { _, voted := added[w.ID]; return voted })
+	if own, voted := added[v.Me.ID]; voted {
+		p.Mine.Vote, p.Mine.Late = string(own.Option), nil
+	} else if slices.Contains(missing, v.Me.ID) {
+		p.Mine.Asked = true
+	}
+	return len(missing) > 0
+}
+
+// settledPolls returns a page of the polls whose result is certain, and to which members can still add their votes.
+func settledPolls(v *api.View) (polls []api.Proposal) {
+	all := v.State.Proposals.Proposals
+	unfinished := desk.Derive(v.Desk, "polls that lack votes", all.Identity(), func() (list []proposal.Proposal) {
+		for _, p := range all.All() {
+			if p.Status != proposal.StatusOpen && len(p.Effects)+len(p.Closers) == 0 && p.Silent() > 0 {
+				list = append(list, p)
+			}
+		}
+		slices.SortFunc(list, func(a, b proposal.Proposal) int { return cmp.Compare(b.ClosesAt, a.ClosesAt) })
+		return list
+	})
+	for _, row := range unfinished[:min(len(unfinished), proposalsPerPage)] {
+		if row.ClosesAt <= v.Now.UnixMilli() {
+			break
+		}
+		if p, err := v.ProposalTotals(api.IDQ{ID: row.ID.String()}); err == nil && includeAddedVotes(v, &p) {
+			polls = append(polls, p)
+		}
+	}
+	return polls
+}

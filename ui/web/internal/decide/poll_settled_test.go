@@ -1,0 +1,65 @@
+package decide_test
+
+import (
+	"testing"
+	"time"
+
+	"coop/crdt/proposal"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+func TestPollWithoutEffectsStaysOpenUntilAllHaveVoted(t *testing.T) {
+	c := newPollCoop(t, "Bo")
+	ana, bo := c.people[0], c.people[1]
+	bell, shed := c.open("simple", "title", "A bell"), c.open("simple", "title", "A shed")
+	ana.Post(bell, "do", "vote", "option", "no")
+	ana.Post(shed, "do", "vote", "option", "no")
+	c.sync()
+	webtest.CheckPageTexts(t, bo, "/decisions", "A bell", "Open until", "!Rejected")
+	webtest.CheckPageTexts(t, bo, bell, "Open until", "Submit vote", "are added to the totals")
+	webtest.CheckPageTexts(t, ana, bell, "Open until", "!Change vote")
+	bo.Post(bell, "do", "vote", "option", "yes")
+	c.sync()
+	webtest.CheckPageTexts(t, bo, bell, "Rejected", "Yes 1", "everyone had voted", "!not counted", "!Open until")
+	webtest.CheckPageTexts(t, bo, bell, "It was decided at 0 yes and 1 no. Votes added since: 1.")
+	webtest.CheckPageTexts(t, bo, "/decisions", "1 yes, 1 no")
+	webtest.WantText(t, ana.Post(bell, "do", "vote", "option", "yes"), "Yes 1", "No 1", "so it was not counted")
+
+	c.closeAfter(8 * 24 * time.Hour)
+	webtest.CheckPageTexts(t, bo, shed, "Rejected", "!Submit vote")
+	webtest.WantText(t, bo.Post(shed, "do", "vote", "option", "yes"), "so it was not counted")
+}
+
+func TestPendingResultIsMarkedOnEveryPage(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo", "Cy")
+	id := ana.Does(wish.OpenProposal{Title: "Bookkeeper", Effects: []string{"office:Bo,treasurer"}})
+	nodetest.AwaitSame(ana, others[0], others[1])
+	street.Part(ana)
+	for _, h := range others {
+		h.Votes(id, proposal.Yes)
+	}
+	others[0].Await("both votes", func(d *desk.Desk) bool { return d.State.Provisional() == 2 })
+	bo := webtest.OpenAsMember(t, others[0])
+	webtest.CheckPageTexts(t, bo, "/decisions/"+id.String(), "Passed (pending)", "can still change", "!What changed")
+	webtest.CheckPageTexts(t, bo, "/decisions", "Passed (pending)")
+	webtest.CheckPageTexts(t, bo, "/find?q=Bookkeeper", "Passed (pending)")
+	webtest.CheckPageTexts(t, bo, "/news", "passed (pending confirmation)")
+}
+
+func TestVoteFromOfflineIsAddedAndIsNoProblem(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	id := ana.Does(wish.OpenProposal{Title: "A bell"})
+	nodetest.AwaitSame(ana, others[0])
+	street.Part(ana)
+	others[0].Votes(id, proposal.Yes)
+	ana.Votes(id, proposal.No)
+	street.Meet(ana, others[0])
+	nodetest.AwaitSame(ana, others[0])
+	bo := webtest.OpenAsMember(t, others[0])
+	webtest.CheckPageTexts(t, bo, "/decisions/"+id.String(), "Yes 1", "No 1", "!not counted")
+	webtest.CheckPageTexts(t, bo, "/news", "arrived after the result was certain")
+	webtest.CheckPageTexts(t, bo, "/trouble", "!voted after the decision")
+}
