@@ -13,6 +13,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/tally"
 	"coop/internal/edition"
 )
 
@@ -153,9 +154,21 @@ func (d *Desk) VotedLate(p proposal.Proposal) bool {
 		return false
 	}
 	last := b.Votes[len(b.Votes)-1]
-	if !last.Late || s.PollOf(p.ID).BoardItem(p) { // a director's late vote is still a signature
+	if !last.Late || d.signsForBoard(p, last) {
 		return false
 	}
 	counted, voted := s.Voted(p.ID, d.Me.ID)
 	return !voted || !slices.Equal(s.MarkingOf(counted).Marks, s.MarkingOf(last).Marks)
+}
+
+// signsForBoard reports whether a late vote on p still serves as a director's signature.
+func (d *Desk) signsForBoard(p proposal.Proposal, late proposal.Vote) bool {
+	s := d.State.Proposals
+	poll := s.PollOf(p.ID)
+	if !poll.BoardItem(p) {
+		return false
+	}
+	confirms := poll.Type.Motion() && poll.Type.Stance(s.MarkingOf(late).Marks) == tally.InFavour &&
+		(p.Status != proposal.StatusRejected || poll.End == proposal.EndUnsigned)
+	return confirms || !poll.Board.Applies
 }

@@ -18,6 +18,7 @@ import (
 	"coop/internal/edition"
 	"coop/node/desk"
 	"coop/node/wish"
+	"coop/sync/replica"
 	"coop/ui/api/internal/facts"
 )
 
@@ -45,6 +46,8 @@ type (
 		// whether it is past its deadline by this computer's clock and waiting for the tellers to
 		// close it
 		Over bool `json:"over,omitempty"`
+		// whether it is over, and its sole teller first waits to hear from another voter. Votes count meanwhile
+		AwaitsVoters bool `json:"awaits_voters,omitempty"`
 		// the number of members in the second count: at the decision, or now if it is open
 		Members    int    `json:"members"`
 		YesOfThem  int    `json:"yes_of_members"`    // how many of those members voted yes
@@ -113,6 +116,8 @@ type (
 		Second      bool `json:"second,omitempty"`       // whether they can agree to the author's request
 
 		Late *Said `json:"late,omitempty"` // set if their last vote arrived too late to count
+
+		Delivery Delivery `json:"delivery,omitzero"` // how far their last vote has come
 
 		// their last ballot in time, if the poll is not simple or was amended. It is set in lists too
 		Ballot *Ballot `json:"ballot,omitempty"`
@@ -490,6 +495,7 @@ func describeProposal(v *View, p proposal.Proposal, effect func(*View, proposal.
 		DisplayTitle: v.DisplayTitle(p),
 	}
 	v.fillCount(&out, p)
+	out.AwaitsVoters = out.Over && len(replica.AwaitedVoters(v.State, p)) > 0
 	poll := v.State.Proposals.PollOf(p.ID)
 	if poll.Encrypted() {
 		v.fillSecrecy(&out, p, poll)
@@ -565,6 +571,10 @@ func (v *View) ownRelation(p proposal.Proposal) *Mine {
 	}
 	if last, voted := v.State.Proposals.LastVote(p.ID, v.Me.ID); voted {
 		out.Ballot = newBallotWriter(v, p.ID).ballot(last)
+	}
+	if b, _ := v.State.Proposals.Ballots.Get(proposal.BallotKey{Proposal: p.ID, Voter: v.Me.ID}); len(b.Votes) > 0 {
+		last := b.Votes[len(b.Votes)-1].ID
+		out.Delivery = v.actDelivery(last, v.State.InMinutes(last))
 	}
 	return out
 }

@@ -3,6 +3,7 @@ package decide_test
 import (
 	"context"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 

@@ -63,3 +63,16 @@ func TestVoteFromOfflineIsAddedAndIsNoProblem(t *testing.T) {
 	webtest.CheckPageTexts(t, bo, "/news", "arrived after the result was certain")
 	webtest.CheckPageTexts(t, bo, "/trouble", "!voted after the decision")
 }
+
+func TestPageSaysThatVotesCountWhileTheSoleTellerWaits(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo", "Cy")
+	at := "/decisions/" + ana.Does(wish.OpenProposal{Title: "A van"}).String()
+	nodetest.AwaitSame(ana, others[0], others[1])
+	street.Part(ana)
+	street.Part(others[0])
+	bo := webtest.OpenAsMember(t, others[0])
+	webtest.WantText(t, bo.Post(at, "do", "vote", "option", "yes"), "You voted. Not delivered yet")
+	webtest.CheckPageTexts(t, bo, at, "!Votes still count")
+	ana.Sleep(8 * 24 * time.Hour)
+	webtest.CheckPageTexts(t, webtest.OpenAsMember(t, ana), at, "Votes still count", "!Close voting")
+}
