@@ -107,7 +107,8 @@ func directorsOf(v *api.View, name string) (all []record.ID) {
 			}
 		}
 	}
-	return all
+	incoming, _ := v.State.Proposals.IncomingDirectors(v.State.People, name)
+	return append(all, incoming...)
 }
 
 func showMeetingForm(v *api.View, _ *kit.Visit) (kit.Page, error) {
