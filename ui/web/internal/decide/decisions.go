@@ -34,7 +34,7 @@ const (
 func showDecisions(v *api.View, r *kit.Visit) (kit.Page, error) {
 	q := r.URL.Query()
 	d := decisionsPage{Which: q.Get("which")}
-	out := kit.Page{Template: "decisions", Title: "Decisions", Live: "decisions"}
+	out := kit.Page{Template: "decisions", Title: "Decisions", Live: "decisions heard"}
 	if d.Which == "" || d.Which == "open" && !q.Has("after") && !q.Has("about") {
 		d.Open = settledPolls(v)
 	}
