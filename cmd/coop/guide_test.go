@@ -425,7 +425,7 @@ func (p *guideUsers) sync() {
 	p.step("Select the status to see who is **Online now**.")
 	p.bo.waitForText("Up to date")
 	p.bo.press("Up to date")
-	p.bo.wantText("Online now", "last contact")
+	p.bo.wantText("Online now", "Who has your changes")
 
 	p.step("In **Settings**, select **Sync by USB drive**.")
 	for _, r := range []*formUser{p.ana, p.bo} {
