@@ -201,8 +201,6 @@ func TestBallotOnAnUndoneAmendmentSignsNothing(t *testing.T) {
 	id := b.fridge()
 	b.atHome(b.dee, proposal.KindAmend, b.amendment(id, 1))
 	b.atHome(b.dee, proposal.KindBallot, proposal.BallotBody{Poll: id, Revision: 2, Marks: []uint16{tally.MarkYes}})
-	b.do(b.bo, proposal.KindFloorAmend,
-		proposal.FloorAmendBody{Poll: id, Revision: 1, Title: "Bar", Amounts: []int64{400, 0}})
 	b.endInRoom(id, named(yes, b.bo, b.cy, b.dee))
 	b.settle()
 	b.ends(id, open, "")
