@@ -229,6 +229,8 @@ func (j *judge) checkPair(c change, account record.ID, signers []record.ID) {
 		j.report(faultOwnCountersign, "a %s has one signer", c.act.Kind)
 	case len(independent) == 0:
 		j.report(faultInterested, "a %s pays %s", c.act.Kind, account.Short())
+	case c.before.People.Has(member.SettledBooks) && c.before.People.WithoutDevice(account) &&
+		!slices.Contains(signers, account): // two signers for such a member bar nobody
 	case len(independent) == 1 && c.before.People.ActsFor(independent[0], account):
 		j.approved[[2]record.ID{independent[0], account}] = true
 	}
