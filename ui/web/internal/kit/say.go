@@ -32,6 +32,7 @@ func (v Translator) funcs() template.FuncMap {
 		"name": v.name, "names": v.names, "plain": PlainName, "mono": monogram,
 		"quote": v.Quote, "isolated": Isolated, "brief": ShortenForCard, "prose": markdown.Render,
 		"sentence": v.Sentence, "icon": Icon, "command": command, "asset": assetPath, "link": Link,
+		"deliveryMark": v.deliveryMark, "waitingMark": v.waitingMark,
 	}
 	maps.Copy(funcs, partialFuncs)
 	return funcs
