@@ -112,9 +112,13 @@ func adoptRules5(t *testing.T, released, current string) {
 	for _, home := range []string{"ana", "eva", thirdFolder + "eva", fourthFolder + "eva"} {
 		maps.Copy(written, firstOfEachKind(pinned, home))
 	}
+	sixth := tellSixth(newLab(t, only(current)))
+	for _, home := range sixthHomes {
+		maps.Copy(written, firstOfEachKind(sixth, home))
+	}
 	for _, kind := range honestKinds() {
 		if written[kind] == "" {
-			t.Errorf("no story writes a record of the kind %s: extend the fifth", kind)
+			t.Errorf("no story writes a record of the kind %s: extend the sixth", kind)
 		}
 	}
 }

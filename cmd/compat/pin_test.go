@@ -34,7 +34,7 @@ func TestPin(t *testing.T) {
 	fast, err := release.BackdatedProgram(*pin, -backdatedDays)
 	check(t, err)
 	fastProgram = func(testing.TB) string { return fast }
-	s, second, third, fourth, fifth := tellAll(t, program, backdated, later)
+	s, second, third, fourth, fifth, sixth := tellAll(t, program, backdated, later)
 	for _, home := range slices.Concat(finalHomes, secondHomes, []string{"files"}) {
 		check(t, os.CopyFS(s.path("fixture/"+home), os.DirFS(s.path(home))))
 	}
@@ -44,11 +44,14 @@ func TestPin(t *testing.T) {
 	check(t, os.WriteFile(s.path("fixture/"+thirdFolder+"ledger.audit"), readFile(t, third.path("ledger.audit")), 0o600))
 	check(t, os.CopyFS(s.path("fixture/"+fourthFolder+"eva"), os.DirFS(fourth.path("eva"))))
 	check(t, os.CopyFS(s.path("fixture/"+fifthFolder+"eva"), os.DirFS(fifth.path("eva"))))
+	for _, home := range sixthHomes {
+		check(t, os.CopyFS(s.path("fixture/"+sixthFolder+home), os.DirFS(sixth.path(home))))
+	}
 
 	// Record from an unpacked copy, which is what later programs will see.
 	l := unpack(t, archive(t, s.path("fixture")), program)
 	m := manifest{Commands: listCommands(l), Codes: listCodes(t, *pin), Photo: s.photo}
-	for _, q := range s.queries(second, third, fourth, fifth) {
+	for _, q := range s.queries(second, third, fourth, fifth, sixth) {
 		m.Calls = append(m.Calls, l.try(q[0], q[1:]...), l.try(q[0], append(q[1:], "--json")...))
 	}
 	m.Pages = visitPages(l, "ana", s.pages())
@@ -73,7 +76,7 @@ func TestPin(t *testing.T) {
 }
 
 // queries returns the commands whose answers are recorded, each preceded by its data folder.
-func (s *story) queries(second *secondStory, third *thirdStory, fourth *fourthStory, fifth *fifthStory) (all [][]string) {
+func (s *story) queries(second *secondStory, third *thirdStory, fourth *fourthStory, fifth *fifthStory, sixth *lab) (all [][]string) {
 	add := func(home string, commands ...string) {
 		for _, c := range commands {
 			all = append(all, append([]string{home}, strings.Fields(c)...))
@@ -107,6 +110,10 @@ func (s *story) queries(second *secondStory, third *thirdStory, fourth *fourthSt
 	homes := []string{"ana", "eva", thirdFolder + "eva", fourthFolder + "eva", fifthFolder + "eva"}
 	logs := []map[string]string{firstOfEachKind(s.lab, "ana"), firstOfEachKind(s.lab, "eva"),
 		firstOfEachKind(third.lab, "eva"), firstOfEachKind(fourth.lab, "eva"), firstOfEachKind(fifth.lab, "eva")}
+	for _, home := range sixthHomes {
+		add(sixthFolder+home, "network show", "ledger")
+		homes, logs = append(homes, sixthFolder+home), append(logs, firstOfEachKind(sixth, home))
+	}
 	for _, kind := range honestKinds() {
 		i := slices.IndexFunc(logs, func(first map[string]string) bool { return first[kind] != "" })
 		if i < 0 {

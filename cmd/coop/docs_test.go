@@ -420,7 +420,7 @@ func TestEffectsTableMatchesProgram(t *testing.T) {
 		"board-recall": {"Board", 3}, "board-end": {"Board", 3}, "class": {"Users,voting", 0}, "class-end": {"Users", 3},
 		"class-move": {"Users,Bo", 3}, "class-demote": {"Users,Bo", 3}, "suspend-interim": {"Bo", 5},
 		"trustees": {"Ana,Bo,Chi", 0}, "storefront": {"name=Shop,shelf=yes", 0}, "links": {"Bo", 5},
-		"pay-rate": {"15 hour,month,2099-01-01", 0},
+		"pay-rate": {"15 hour,month,2099-01-01", 0}, "network": {"Ring/b" + strings.Repeat("a", 51) + ",5 hour,Bo", 0},
 	}
 	for _, form := range effectSyntaxes(documented) {
 		if form == "office:NAME,OFFICE" { // the remaining effects need members

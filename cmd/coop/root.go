@@ -11,6 +11,7 @@ import (
 	"coop/cmd/coop/internal/computer"
 	"coop/cmd/coop/internal/decide"
 	"coop/cmd/coop/internal/market"
+	"coop/cmd/coop/internal/network"
 	"coop/cmd/coop/internal/orders"
 	"coop/cmd/coop/internal/people"
 	"coop/cmd/internal/desktop"
@@ -59,6 +60,7 @@ Join a co-op:    coop join - --as Bo`,
 			c.GroupID = cmp.Or(c.GroupID, area.Name)
 		}
 	}
+	network.AddCommands(t, root)
 	addOlderFlags(t, root)
 	t.AddLimitFlags(root)
 	people.AddBehalfFlags(t, root)

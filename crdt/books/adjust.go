@@ -94,9 +94,9 @@ func (e Env) undoesCapitalEntry(b AdjustBody, id record.ID) bool {
 	return true
 }
 
-// checkAdjustable fails unless id is a person, or an account that [ledger.State.TakesEntries].
+// checkAdjustable fails unless id is a person, a network, or an account that [ledger.State.TakesEntries].
 func (e Env) checkAdjustable(id record.ID, unit string) error {
-	if e.People.Members.Has(id) || e.Ledger.TakesEntries(e.People, id) {
+	if e.People.Members.Has(id) || e.Ledger.TakesEntries(e.People, id) || e.Ledger.KindOf(id) == ledger.OwnerNetwork {
 		return e.checkHolds(id, unit)
 	}
 	switch e.Ledger.KindOf(id) {

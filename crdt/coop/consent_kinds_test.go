@@ -12,13 +12,13 @@ import (
 var unbound = map[string]string{
 	"it consents to a record that fixes its own amounts, people and text": `
 		ledger/accept deal/accept expense/answer member/agree member/endorse poll/second round/pledge shelf/pay
-		vote/cast link/object wage/review`,
+		vote/cast link/object wage/review network/finish`,
 	"its body repeats the amounts, people or version to which it consents": `
 		class/consent deal/deliver deal/receive deal/request deal/settle entry/correct helper/add hours/correct
 		ledger/instalment ledger/transfer meeting/sign member/admit member/change order/answer order/basket order/lines
 		order/settle wage/enter
 		order/standing outside/book outside/payout period/sign poll/amend proxy/set room/amend room/roll
-		order/collect
+		order/collect ledger/once
 		seat/reseat share/buy shelf/take shift/confirm shift/join year/sign meeting/addendum room/witness ledger/dated`,
 	"it is signed only on committed state, or wraps a kind of this table": `secret/cast helper/act`,
 	"it refuses or withdraws, which counts whatever has changed": `
@@ -34,7 +34,7 @@ var unbound = map[string]string{
 		billing/issue billing/setup billing/tax billing/terms
 		attachment/add category/put coop/found deal/return deal/review device/add doc/create doc/edit doc/erase doc/hide
 		doc/show entry/enter expense/claim hours/add invoice/enter ledger/bill ledger/journal ledger/request ledger/rule
-		personal/details
+		personal/details network/home network/report
 		listing/publish meeting/appoint meeting/attend meeting/call meeting/move member/introduce member/invite
 		member/rename member/rotate member/spare menu/set order/adjust order/amend order/articles order/cases
 		order/close order/credit order/deliver order/edit order/enter order/hand-out order/open order/price poll/extend

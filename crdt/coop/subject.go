@@ -55,7 +55,7 @@ var subjects = []struct {
 	{expiryRules{}, member.ExpiringData}, {conductRules{}, member.FairMeetings},
 	{billingRules{}, member.ClientWork},
 	{sealedRules{}, member.SealedTexts},
-	{datedRules{}, member.DatedPayments}, {clientRules{}, member.ClientWork},
+	{datedRules{}, member.DatedPayments}, {clientRules{}, member.ClientWork}, {networkRules{}, member.Networks},
 }
 
 // noRules provides a subject with defaults that do nothing.

@@ -18,6 +18,7 @@ const (
 	OwnerSuspense OwnerKind = "suspense" // money that is in transit or not identified yet
 	OwnerCapital  OwnerKind = "capital"  // what the members paid for one class of shares
 	OwnerPay      OwnerKind = "pay"      // its balance is the co-op's debt for one worker's pay, or for deductions
+	OwnerNetwork  OwnerKind = "network"  // its balance is what the co-op owes a network of co-ops
 )
 
 // Owner is the owner of an account that belongs neither to a person nor to the treasury. Its
@@ -49,7 +50,7 @@ func (s *State) IsFund(people *member.State, id record.ID) bool {
 
 // takesTransfers reports whether id is an account of the co-op that anyone may pay.
 func (s *State) takesTransfers(people *member.State, id record.ID) bool {
-	return s.IsFund(people, id) || s.KindOf(id) == OwnerSuspense
+	return s.IsFund(people, id) || s.KindOf(id) == OwnerSuspense || s.KindOf(id) == OwnerNetwork
 }
 
 // TakesEntries reports whether id is an account of the co-op to which bank lines and corrections

@@ -139,7 +139,7 @@ func (c Clause) existsIn(rules int64) bool { return c.Added == nil || c.Added.Si
 
 var allClauses = slices.Concat(
 	clauses, orderClauses, shiftClauses, pollClauses, meetingClauses, joiningClauses, fundClauses, booksClauses,
-	hostingClauses, privacyClauses,
+	hostingClauses, privacyClauses, networkClauses,
 	phoneClauses, allowanceClauses, yearClauses, categoryClauses, approvalClauses,
 )
 

@@ -89,6 +89,9 @@ const (
 // SettledBoards is the feature of rules version 6. A board's signed result stands, and its posts gain no powers.
 const SettledBoards Feature = "settled-boards"
 
+// Networks is the feature of rules version 6 by which co-ops pay each other's members.
+const Networks Feature = "networks"
+
 // features has the version of the rules that introduced each feature.
 var features = map[Feature]int64{
 	Trading: 2, Polls: 2, Meetings: 2, Profiles: 2, Bookkeeping: 2, OwnRoles: 2, Discussions: 2, PhoneApp: 2,
@@ -108,7 +111,7 @@ var features = map[Feature]int64{
 	PlainRejections: 5, LastingReplacements: 5, DeclaredResults: 5, SettledBooks: 5, DatedPayments: 5,
 	SealedTexts: 5, SettledOrders: 5, ClientWork: 5,
 
-	SettledBoards: 6,
+	SettledBoards: 6, Networks: 6,
 }
 
 // Since returns the version of the rules that introduced f. It panics if f is unknown.

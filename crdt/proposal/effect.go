@@ -13,6 +13,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/meeting"
 	"coop/crdt/member"
+	"coop/crdt/network"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -84,7 +85,7 @@ type effectSpec struct {
 var effectSpecs = mergeEffects(
 	firstEffects, dealEffects, pollEffects, joiningEffects, meetingEffects, bankEffects, fundEffects, booksEffects,
 	yearEffects, devicelessEffects, boardEffects, classEffects, hearingEffects, secretEffects, saleEffects,
-	wageEffects,
+	wageEffects, networkEffects,
 )
 
 func mergeEffects(lists ...map[string]effectSpec) map[string]effectSpec {
@@ -141,6 +142,7 @@ type Subjects struct {
 	Years     year.Env
 	Sales     *sale.State
 	Wages     *wage.State
+	Network   *network.State
 	Time      int64 // Unix milliseconds of the record that decided the proposal; for display only
 }
 

@@ -8,8 +8,8 @@ import (
 	"coop/crdt/wage"
 )
 
-// ShareSetting reports whether two lists of effects set the same bylaw, credit limit, levy or pay rate. The
-// later decision then replaces the earlier.
+// ShareSetting reports whether two lists of effects set the same bylaw, credit limit, levy, pay rate or network.
+// The later decision then replaces the earlier.
 func ShareSetting(a, b []Effect) bool {
 	own := settingsOf(a)
 	return own != nil && slices.ContainsFunc(settingsOf(b), func(s setting) bool { return slices.Contains(own, s) })
@@ -27,6 +27,8 @@ func settingsOf(effects []Effect) (all []setting) {
 		switch e.Kind {
 		case EffectBylaw, EffectCreditLimit:
 			all = append(all, setting{kind: e.Kind, name: e.Name + "/" + e.Unit, who: e.Member})
+		case EffectNetwork:
+			all = append(all, setting{kind: e.Kind})
 		case EffectLevy:
 			l := BodyOf[books.LevyBody](e)
 			all = append(all, setting{kind: e.Kind, name: l.Name, from: l.From})

@@ -23,7 +23,7 @@ import (
 
 // layers lists the packages of this module that each package may import. An
 // entry that ends in a slash allows everything below it. All may import crdt/lazy,
-// and those below node, ui and cmd may import internal/{alphabet,edition,health,iso4217,parse,scale}.
+// and those below node, ui and cmd may import internal/{alphabet,edition,health,iso4217,outside,parse,scale}.
 var layers = map[string][]string{
 	"crdt/record":     {},
 	"crdt/reason":     {"crdt/record"},
@@ -41,7 +41,7 @@ var layers = map[string][]string{
 	"crdt/blob":       {"crdt/record"},
 	"crdt/listing":    {"crdt/amount", "crdt/blob", "crdt/document", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/sale":       {"crdt/allowance", "crdt/arith", "crdt/bank", "crdt/deal", "crdt/ledger", "crdt/member", "crdt/order", "crdt/reason", "crdt/record", "crdt/shelf", "crdt/table", "crdt/text"},
-	"crdt/proposal":   {"crdt/wage", "crdt/internal/declared", "crdt/internal/consent", "crdt/sale", "crdt/internal/elgamal", "crdt/year", "crdt/bank", "crdt/books", "crdt/deal", "crdt/fund", "crdt/meeting", "crdt/order", "crdt/tally", "crdt/document", "crdt/history", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
+	"crdt/proposal":   {"crdt/network", "crdt/wage", "crdt/internal/declared", "crdt/internal/consent", "crdt/sale", "crdt/internal/elgamal", "crdt/year", "crdt/bank", "crdt/books", "crdt/deal", "crdt/fund", "crdt/meeting", "crdt/order", "crdt/tally", "crdt/document", "crdt/history", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/tally":      {"crdt/record", "crdt/reason"},
 	"crdt/ledger":     {"crdt/arith", "crdt/text", "crdt/amount", "crdt/member", "crdt/reason", "crdt/record", "crdt/table"},
 	"crdt/arith":      {"crdt/record"},
@@ -68,7 +68,7 @@ var layers = map[string][]string{
 		"crdt/bank", "crdt/books", "crdt/deal", "crdt/fund", "crdt/meeting", "crdt/order", "crdt/shelf", "crdt/shift",
 		"crdt/column", "crdt/document", "crdt/history", "crdt/ledger", "crdt/listing", "crdt/member", "crdt/minutes", "crdt/proposal", "crdt/reason", "crdt/record", "crdt/table",
 		"crdt/text",
-		"crdt/sealed", "crdt/wage",
+		"crdt/sealed", "crdt/wage", "crdt/network",
 	}, // not crdt/lookalike: its tables change with a library, so no rule may depend on it
 	"sync/wire":                       {"crdt/blob", "crdt/reason", "crdt/record"},
 	"sync/replica":                    {"sync/wire", "crdt/"},
@@ -138,7 +138,7 @@ var layers = map[string][]string{
 	"ui/api/internal/zipfile":         {},
 	"ui/api":                          {"ui/api/internal/", "node/customer", "node/zone", "node/reminder", "node/movein", "node/report", "node/charset", "node/reconcile", "node/sheet", "node/statement", "node/format0", "sync/replica", "node/files", "ui/words", "node", "node/backup", "node/courier", "node/desk", "node/once", "node/past", "node/wish", "crdt/"},
 	"ui/internal/markdown":            {},
-	"ui/storefront":                   {"ui/api", "ui/internal/markdown", "ui/words", "node/desk", "node/files", "node/wish", "crdt/"},
+	"ui/storefront":                   {"ui/api", "ui/internal/markdown", "ui/words", "node/desk", "node/files", "node/sheet", "node/wish", "crdt/"},
 	"ui/web/fetch":                    {},
 	"ui/apiv1":                        {"ui/api", "ui/words", "node/wish", "crdt/reason", "crdt/record"},
 	"cmd/compat":                      {},
@@ -151,7 +151,7 @@ var layers = map[string][]string{
 		"node/wish", "crdt/",
 	},
 	"cmd/internal/host": {
-		"cmd/internal/bridge", "cmd/internal/apphost", "cmd/internal/hosting", "sync/wire",
+		"cmd/internal/bridge", "cmd/internal/apphost", "cmd/internal/hosting", "cmd/internal/delegate", "sync/wire",
 		"cmd/internal/remind", "node/push", "sync/replica", "node/customer", "node/mail", "node/files", "ui/storefront",
 		"cmd/internal/desktop", "ui/api", "ui/apiv1", "ui/web", "ui/words", "node", "node/carry", "node/desk", "node/format0",
 		"node/keys", "node/oracle", "node/start", "node/store", "node/wish", "sync/p2p", "crdt/",
@@ -197,7 +197,7 @@ var layers = map[string][]string{
 	),
 
 	// The same holds for the pages. Home gathers from all areas, and computer shows invitations.
-	"ui/web":                   {"crdt/member", "node", "node/start", "ui/api", "ui/web/internal/books", "ui/web/internal/computer", "ui/web/internal/decide", "ui/web/internal/home", "ui/web/internal/kit", "ui/web/internal/market", "ui/web/internal/orders", "ui/web/internal/people", "ui/web/internal/shared"},
+	"ui/web":                   {"crdt/member", "node", "node/start", "ui/api", "ui/web/internal/books", "ui/web/internal/computer", "ui/web/internal/decide", "ui/web/internal/home", "ui/web/internal/kit", "ui/web/internal/market", "ui/web/internal/network", "ui/web/internal/orders", "ui/web/internal/people", "ui/web/internal/shared"},
 	"ui/web/internal/kit":      {"crdt/", "internal/filetype", "node", "node/desk", "node/start", "node/wish", "ui/api", "ui/internal/markdown", "ui/words"},
 	"ui/web/internal/shared":   {"crdt/", "node/charset", "node/desk", "node/picture", "node/pricelist", "node/sheet", "node/statement", "node/wish", "ui/api", "ui/web/internal/kit", "ui/words"},
 	"ui/web/internal/webtest":  {"crdt/", "internal/lab/browse", "internal/lab/parsetest", "node/desk", "node/keys", "node/nodetest", "node/nodetest/machine", "node/start", "node/wish", "ui/api", "ui/web", "ui/web/internal/kit", "ui/words"},
@@ -231,6 +231,12 @@ var layers = map[string][]string{
 	"crdt/internal/elgamal": {"crdt/record"},
 
 	"tools/release/launcher": {},
+
+	"crdt/network":              {"crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
+	"internal/outside":          {"crdt/", "internal/parse"},
+	"cmd/internal/delegate":     {"crdt/", "internal/seal", "node", "node/desk", "node/wish"},
+	"cmd/coop/internal/network": commandArea(),
+	"ui/web/internal/network":   pageArea("node/sheet"),
 
 	"internal/checks": {},
 	"internal/tier":   {},
@@ -361,7 +367,7 @@ func TestImportsFollowLayers(t *testing.T) {
 		for _, path := range imports(f) {
 			own, ours := strings.CutPrefix(path, "coop/")
 			common := own == "crdt/lazy" ||
-				names([]string{"internal/alphabet", "internal/edition", "internal/parse", "internal/health", "internal/iso4217", "internal/scale"}, own) && names([]string{"node/", "ui/", "cmd/"}, f.dir)
+				names([]string{"internal/alphabet", "internal/edition", "internal/parse", "internal/health", "internal/iso4217", "internal/outside", "internal/scale"}, own) && names([]string{"node/", "ui/", "cmd/"}, f.dir)
 			if ours && !f.test && !common && !names(allowed, own) {
 				t.Errorf("%s imports %s, which layers does not allow", f.path, path)
 			}
@@ -547,7 +553,8 @@ var publicPackages = strings.Fields(`
 	cmd/compat cmd/coop/locale cmd/phone/site cmd/phone/site/pack crdt/allowance crdt/amount crdt/arith
 	crdt/attachment crdt/bank crdt/blob crdt/books crdt/category crdt/client crdt/column crdt/coop crdt/deal crdt/document
 	crdt/fund crdt/history crdt/hours crdt/invoice crdt/lazy crdt/ledger crdt/listing crdt/lookalike crdt/meeting
-	crdt/member crdt/menu crdt/minutes crdt/order crdt/proposal crdt/reason crdt/record crdt/sale crdt/sealed crdt/shelf
+	crdt/member crdt/menu crdt/minutes crdt/network
+	crdt/order crdt/proposal crdt/reason crdt/record crdt/sale crdt/sealed crdt/shelf
 	crdt/shift crdt/table crdt/tally crdt/tally/blt crdt/text crdt/wage crdt/year node node/album node/attention node/backup
 	node/cacher node/carry node/charset node/clock node/courier node/customer node/desk node/eraser node/files
 	node/format0 node/keys node/kv node/kvfs node/mail node/mail/mailtest node/movein node/nodetest

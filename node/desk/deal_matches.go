@@ -9,6 +9,7 @@ import (
 
 	"coop/crdt/listing"
 	"coop/crdt/record"
+	"coop/internal/outside"
 )
 
 const (
@@ -35,9 +36,10 @@ func (d *Desk) Matches(only record.ID) (found []Match) {
 	var mine, others []listing.Listing
 	for l := range d.State.Shelf(listing.ByTime) {
 		owner, _ := d.State.People.Person(l.Owner)
+		_, isCopy := outside.AddressIn(d.State, &l)
 		switch {
 		case ListingOver(d.State, &l, d.Now), d.State.Hidden.Has(l.ID), slices.Contains(d.Hidden, l.ID), owner.Gone():
-		case owner.ID != d.Me.ID:
+		case owner.ID != d.Me.ID || isCopy:
 			others = append(others, l)
 		case len(mine) < maxMatched && (only == record.ID{} || only == l.ID):
 			mine = append(mine, l)

@@ -3,6 +3,7 @@ package desk
 import (
 	"slices"
 
+	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/record"
 )
@@ -42,8 +43,12 @@ type discretion struct {
 // Discretion returns the value of the bylaw [member.Privacy] if that limits the view, and otherwise "".
 func (d *Desk) Discretion() string { return d.discreet.level }
 
-// concerns reports whether an account is one that the user uses, or one of the co-op's own.
+// concerns reports whether an account is one that the user uses, or one of the co-op's own. The account with a
+// network stands for people.
 func (d *Desk) concerns(account record.ID) bool {
+	if d.State.Ledger.KindOf(account) == ledger.OwnerNetwork {
+		return false
+	}
 	people := d.State.People
 	return slices.Contains(d.discreet.own, account) || !people.Members.Has(account) && !people.Awaited.Has(account)
 }

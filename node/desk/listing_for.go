@@ -1,12 +1,14 @@
 package desk
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
 	"coop/crdt/coop"
 	"coop/crdt/listing"
 	"coop/crdt/record"
+	"coop/internal/outside"
 )
 
 // A listing that a helper posts for a member without a device names that member in a tag, because released nodes
@@ -17,8 +19,13 @@ const forPrefix = "for:"
 // TagFor returns the tag that says for whom a listing was posted.
 func TagFor(person record.ID) string { return forPrefix + person.String() }
 
-// ListedFor returns the person for whom a listing was posted, or else its owner and false.
+// ListedFor returns the person for whom a listing was posted, or else its owner and false. One from another co-op
+// is for the outside account.
 func ListedFor(s *coop.State, l *listing.Listing) (person record.ID, ok bool) {
+	if _, isCopy := outside.AddressIn(s, l); isCopy {
+		link, linked := s.Network.Link()
+		return cmp.Or(link.Account, l.Owner), linked
+	}
 	for _, tag := range l.Tags {
 		if typed, found := strings.CutPrefix(tag, forPrefix); found {
 			if id, err := record.ParseID(typed); err == nil && s.People.Members.Has(id) {
@@ -30,8 +37,11 @@ func ListedFor(s *coop.State, l *listing.Listing) (person record.ID, ok bool) {
 }
 
 // ListingOver reports whether a listing is closed or has expired. One that was posted for someone also ends with their
-// membership, and when it is taken over.
+// membership, and when it is taken over. A zero time ignores the expiry, and leaves out those from other co-ops.
 func ListingOver(s *coop.State, l *listing.Listing, now time.Time) bool {
+	if _, isCopy := outside.AddressIn(s, l); isCopy {
+		return now.IsZero() || !outside.IsShown(s, l.ID, now.UnixMilli())
+	}
 	person, ok := ListedFor(s, l)
 	if over := l.Over(now.UnixMilli()); over || !ok {
 		return over

@@ -19,6 +19,7 @@ import (
 	"coop/crdt/text"
 	"coop/internal/alphabet"
 	"coop/internal/edition"
+	"coop/internal/outside"
 )
 
 const (
@@ -172,8 +173,9 @@ func (p Product) ownKey() string {
 func Publishable(s *coop.State, l listing.Listing, now time.Time) bool {
 	owner, _ := s.People.Person(l.Owner)
 	stock, _ := s.Deals.Stocks.Get(l.ID)
+	_, isCopy := outside.AddressIn(s, &l)
 	return l.Kind == listing.Offer && !ListingOver(s, &l, now) && !stock.Loan && !s.Hidden.Has(l.ID) &&
-		!s.Erasures.Has(l.ID) && sale.MaySell(s.People, owner)
+		!s.Erasures.Has(l.ID) && sale.MaySell(s.People, owner) && !isCopy
 }
 
 func listingProduct(s *coop.State, a *coop.Acts, l listing.Listing, now time.Time) Product {

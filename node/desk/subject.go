@@ -12,6 +12,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/table"
+	"coop/internal/outside"
 	"coop/internal/parse"
 	"coop/node/reminder"
 )
@@ -54,7 +55,7 @@ var subjects = []subject{
 	billingSubject{}, apartSubject{},
 	booksSubject{}, allowanceSubject{}, categorySubject{}, yearSubject{}, hoursSubject{}, attachmentSubject{},
 	helperSubject{}, menuSubject{}, hostingSubject{}, roomSubject{}, boardSubject{}, classSubject{},
-	upgradeSubject{}, secretSubject{}, consentSubject{}, linkSubject{}, clientSubject{},
+	upgradeSubject{}, secretSubject{}, consentSubject{}, linkSubject{}, clientSubject{}, networkSubject{},
 }
 
 // thingKind says where one result of [AboutWhat] belongs.
@@ -128,10 +129,14 @@ func (d *Desk) FindThings(words string, limit int) (found []Thing) {
 // Gift is the subject and the label of a payment that pays for nothing.
 const Gift = "gift"
 
-// PaymentCause returns the label of a derived payment or a gift, and says what it is for. For others the label is "".
+// PaymentCause returns the label of a derived payment, a gift or a payment between co-ops, and says what it is for.
+// For others the label is "".
 func (d *Desk) PaymentCause(p ledger.Payment) (label string, what *reason.Reason) {
 	if d.State.Ledger.IsGift(p) {
 		return Gift, reason.New("cause/gift")
+	}
+	if what := outside.Describe(d.State, p); what != nil {
+		return "network", what
 	}
 	label, derived := d.State.Ledger.Labels.Get(p.ID)
 	for i := 0; derived && what == nil && i < len(subjects); i++ {

@@ -39,6 +39,7 @@ var upgradeSummaries = []struct {
 	{member.ClientWork, reason.New("adopt/clients")},
 	{member.ClientWork, reason.New("adopt/wages")},
 	{member.SettledBooks, reason.New("adopt/settled-books")},
+	{member.Networks, reason.New("adopt/networks")},
 }
 
 // gains reports whether adopting a version of the rules would give the co-op f.

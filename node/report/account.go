@@ -22,6 +22,7 @@ const (
 	FormerMembers = Class("former-members")
 	Suppliers     = Class(ledger.OwnerSupplier)
 	Pay           = Class(ledger.OwnerPay)
+	Network       = Class(ledger.OwnerNetwork)
 	Suspense      = Class(ledger.OwnerSuspense)
 	Capital       = Class(ledger.OwnerCapital)
 	Treasury      = Class("treasury")
@@ -29,7 +30,7 @@ const (
 )
 
 // classes lists the classes in the order of the balance sheet.
-var classes = []Class{Bank, Cash, Members, FormerMembers, Suppliers, Pay, Suspense, Capital, Treasury, Funds}
+var classes = []Class{Bank, Cash, Members, FormerMembers, Suppliers, Pay, Network, Suspense, Capital, Treasury, Funds}
 
 // ClassOf returns the class of an owner's accounts.
 func ClassOf(a *coop.Acts, owner record.ID) Class {

@@ -255,7 +255,7 @@ const preamble = `; The ledger of %s
 // parents names the parent account of each class. People who leave keep their account's name.
 var parents = map[Class]string{
 	Members: "members", FormerMembers: "members", Suppliers: "suppliers", Bank: "bank", Cash: "cash",
-	Funds: "funds", Capital: "shares", Treasury: "coop", Suspense: "coop", Pay: "payroll",
+	Funds: "funds", Capital: "shares", Treasury: "coop", Suspense: "coop", Pay: "payroll", Network: "network",
 }
 
 // slug returns the name of an account below its parent: the words of name and the suffix, joined by hyphens. Any

@@ -13,6 +13,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/outside"
 	"coop/node"
 	"coop/node/album"
 	"coop/node/carry"
@@ -262,7 +263,7 @@ func (o *Old) LeftOut() (n LeftOut) {
 func (o *Old) Drafts(now time.Time) (drafts []listing.Draft) {
 	for _, l := range o.State.Listings.All() {
 		owner, _ := o.State.People.Person(l.Owner)
-		if owner.ID == o.Me.ID && !l.Over(now.UnixMilli()) {
+		if _, isCopy := outside.AddressIn(o.State, &l); !isCopy && owner.ID == o.Me.ID && !l.Over(now.UnixMilli()) {
 			drafts = append(drafts, l.Draft())
 		}
 	}

@@ -21,6 +21,9 @@ type Template struct {
 	meetingQuorum int64 // in percent; it is halved for an item that is called again
 }
 
+// networkTemplate is the template of a co-op whose members are co-ops.
+const networkTemplate = "network"
+
 // Templates returns the built-in templates.
 func Templates() []Template {
 	set := func(clause string, n int64) member.Setting { return member.Setting{Name: clause, Number: n} }
@@ -42,6 +45,10 @@ func Templates() []Template {
 			set(member.Quorum, 50), set(member.PollDays, 14), set(member.ProxyMax, 2), set(member.HearingDays, 30),
 		}, menu.Only(menu.Shifts, menu.Offers, menu.Meetings, menu.Rounds, menu.Bank, menu.Expenses, menu.Bills,
 			menu.Dues, menu.Shares, menu.Books), 30},
+		{networkTemplate, reason.New("founding/network"), "hour", []member.Setting{
+			{Name: member.MembersAre, Text: member.Coops}, set(member.Quorum, 50), set(member.CreditLimit, 100),
+			set(member.PollDays, 30), // delegates ask their co-ops first
+		}, menu.Only(menu.Offers, menu.Dues), 50},
 	}
 }
 
@@ -90,7 +97,7 @@ func (t Template) laterBylaws(rules, quorum int64) (all []member.Setting) {
 	if t.Name == "" {
 		return nil
 	}
-	if member.Categories.In(rules) {
+	if member.Categories.In(rules) && t.Name != networkTemplate {
 		all = append(all, member.Setting{Name: member.CategorySet, Text: t.Name})
 	}
 	if member.MeetingVotes.In(rules) {

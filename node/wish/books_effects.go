@@ -203,7 +203,7 @@ func capitalFields() []field {
 
 func adjustFields() []field {
 	accounts := accountChoices(func(member.Member) bool { return true },
-		ledger.OwnerFund, ledger.OwnerSupplier, ledger.OwnerSuspense, ledger.OwnerCapital)
+		ledger.OwnerFund, ledger.OwnerSupplier, ledger.OwnerSuspense, ledger.OwnerCapital, ledger.OwnerNetwork)
 	account := func(name, syntax string, label *reason.Reason, at func(*books.AdjustBody) *record.ID) field {
 		return offering(accounts, bodyField(FormField{Name: name, Input: InputSelect, Label: label}, syntax,
 			func(a *Author, typed string, _ Values, b *books.AdjustBody) (err error) {

@@ -60,7 +60,7 @@ func checkTotal(s *coop.State, typed string, total reason.Amount) error {
 // Body returns the terms that the request would sign.
 func (w RequestDeal) Body(d *desk.Desk) (b deal.RequestBody, err error) {
 	l, err := desk.FindListing(d.State, w.Listing)
-	if err := cmp.Or(d.State.People.Need(member.Trading), err); err != nil {
+	if err := cmp.Or(d.State.People.Need(member.Trading), err, refuseCopy(d, &l)); err != nil {
 		return b, err
 	}
 	if l.Over(d.Now.UnixMilli()) {

@@ -47,6 +47,7 @@ var (
 var effectSpecs = byGroup(slices.Concat(
 	firstEffects, dealEffects, pollEffects, joiningEffects, meetingEffects, bankEffects, fundEffects, booksEffects,
 	yearEffects, boardEffects, classEffects, hearingEffects, secretEffects, saleEffects, linkEffects, wageEffects,
+	networkEffects,
 ))
 
 // byGroup sorts effects so that those of one group are adjacent, in the order of the groups' first effects.

@@ -64,6 +64,8 @@ func (l Listing) hasField(field string) bool {
 type AddListing struct {
 	Listing
 	For string `json:"for,omitempty"` // a member without a device whom the user helps, and who is to pay or be paid
+
+	Shared *bool `json:"shared,omitempty"` // whether the other co-ops of the network see it
 }
 
 func (w AddListing) Statements(a *Author) (_ []Statement, err error) {
@@ -72,6 +74,9 @@ func (w AddListing) Statements(a *Author) (_ []Statement, err error) {
 		return nil, err
 	}
 	if d.Photos, err = a.readPhotos(w.Photos, nil); err != nil {
+		return nil, err
+	}
+	if d.Tags, err = a.withSharing(d.Tags, d.Tags, w.Shared); err != nil {
 		return nil, err
 	}
 	if w.For != "" {
@@ -152,6 +157,8 @@ type EditListing struct {
 	// their current values. The command is refused if a field that the user changed has been changed
 	// since or, when restoring, if anything has
 	Base []record.ID `json:"base,omitempty"`
+
+	Shared *bool `json:"shared,omitempty"` // whether the other co-ops of the network see it
 }
 
 // revise returns l with the command's changes. It leaves in w only the fields that the user changed.
@@ -166,6 +173,9 @@ func (w *EditListing) revise(a *Author, l listing.Listing) (d listing.Draft, err
 	}
 	was := l.Draft()
 	d = w.applyTo(was)
+	if d.Tags, err = a.withSharing(d.Tags, was.Tags, w.Shared); err != nil {
+		return d, err
+	}
 	if person, ok := desk.ListedFor(a.State, &l); ok && !slices.Contains(d.Tags, desk.TagFor(person)) {
 		d.Tags = append(slices.Clip(d.Tags), desk.TagFor(person))
 	}
@@ -338,6 +348,9 @@ func (a *Author) editListing(
 ) ([]Statement, error) {
 	l, err := desk.FindListing(a.State, typed)
 	if err != nil {
+		return nil, err
+	}
+	if err := refuseCopy(a.Desk, &l); err != nil {
 		return nil, err
 	}
 	if newer := desk.Replacement(a.State, &l); newer != (record.ID{}) {

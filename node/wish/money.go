@@ -127,7 +127,7 @@ func (a *Author) readPayment(who, typed, code, about string) (p payment, err err
 // Pay sends a payment to a member or the treasury. It respects the offline limit of the
 // bylaws, which caps a member's unconfirmed payments.
 type Pay struct {
-	Who    string `json:"who"`    // the recipient: a name, an id prefix or "treasury"
+	Who    string `json:"who"`    // the recipient: a name, an id prefix, "treasury" or an address in the network
 	Amount string `json:"amount"` // such as "12.50", "12,50 euro" or "90 min"
 	// defaults to the unit named in the amount, or else the co-op's first
 	Unit string `json:"unit,omitempty"`
@@ -139,6 +139,9 @@ type Pay struct {
 }
 
 func (w Pay) Statements(a *Author) ([]Statement, error) {
+	if a.isAddress(w.Who) {
+		return w.toAddress(a)
+	}
 	isGift := w.For == desk.Gift
 	if isGift {
 		w.For = ""
@@ -288,6 +291,9 @@ func (w Reverse) Statements(a *Author) ([]Statement, error) {
 	p, err := desk.FindPayment(a.State, w.Payment)
 	if err != nil {
 		return nil, err
+	}
+	if a.State.Network.Steps.Has(p.ID) || a.State.Ledger.KindOf(p.From) == ledger.OwnerNetwork {
+		return nil, reason.New("outside/no-refund")
 	}
 	if !desk.TakesRefunds(a.State, p.From) {
 		return nil, reason.New("bank/no-refund", p.From)

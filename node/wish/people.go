@@ -101,6 +101,9 @@ func (w Leave) Statements(a *Author) ([]Statement, error) {
 	if people.IsTeller(a.Me.ID) {
 		return nil, reason.New("leave/teller", a.ChangeTellers(a.Me.ID))
 	}
+	if err := a.checkNetworkSettled(); err != nil {
+		return nil, err
+	}
 	all := append(a.passKeys(), a.erasePersonal(member.ApplicationSchemaName)...)
 	if w.EraseProfile || a.leavesSettled() {
 		all = slices.Concat(all, a.erasePersonal(member.ProfileSchemaName), a.eraseDetails(a.Me.ID))

@@ -34,7 +34,7 @@ func (p *SlipPlan) skipEarlier(d *desk.Desk, fromFile bool) {
 	unmatched, unlisted := map[ledger.AccountKey][]paymentOnDay{}, redirected(d.State)
 	for id, b := range d.DeferredSlips() {
 		k := ledger.AccountKey{Unit: b.Unit, Owner: b.From}
-		slip := ledger.Payment{ID: id, From: b.From, To: b.To, Unit: b.Unit, Amount: b.Amount, Note: b.Note}
+		slip := ledger.Payment{ID: id, From: b.From, To: b.To, Unit: b.Unit, Amount: b.Amount, Note: b.Note, For: b.For}
 		unlisted[k] = append(unlisted[k], paymentOnDay{slip, b.Day, b.Amount})
 	}
 	for _, s := range p.Slips {
@@ -50,7 +50,7 @@ func (p *SlipPlan) skipEarlier(d *desk.Desk, fromFile bool) {
 		for i, s := range p.Slips {
 			k := ledger.AccountKey{Unit: s.Unit, Owner: s.From}
 			equal := func(o paymentOnDay) bool {
-				if !o.isLike(s) || !o.isOf(l, s.Day) {
+				if !o.isLike(s) || !o.isOf(l, s.Day) || o.For != s.For && l.KindOf(s.To) == ledger.OwnerNetwork {
 					return false
 				}
 				reworded := !byNote && o.changesPurpose(d, s)

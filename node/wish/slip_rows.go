@@ -120,6 +120,11 @@ func (p *SlipPlan) addRow(a *Author, r slipRow, w EnterSlips) error {
 	from, noPayer := p.findAccount(a, r.From)
 	to, noPayee := p.findAccount(a, r.To)
 	u, n, badAmount := readPositivePayment(a.State, r.Amount, cmp.Or(r.unit, namedUnit(a.State, r.Amount), w.Unit))
+	var away payment // set if the payee is in another co-op
+	if a.isAddress(r.To) && !a.State.People.IsNetwork() {
+		away, noPayee = a.readAddressed(r.To, r.Amount, u.Code)
+		to = away.who
+	}
 	if err := r.firstError(badDay, noPayer, noPayee, badAmount); err != nil {
 		return err
 	}
@@ -142,7 +147,9 @@ func (p *SlipPlan) addRow(a *Author, r slipRow, w EnterSlips) error {
 		doubts = append(doubts, reason.New("slip/like-minutes", r.Amount))
 	}
 	b := ledger.DatedBody{Day: int64(day), From: from, To: to, Unit: u.Code, Amount: n, Note: text.Line(r.Note)}
-	if parse.IsGiftNote(b.Note) && from != a.State.People.Coop {
+	if away.who == to {
+		b.For = away.about
+	} else if parse.IsGiftNote(b.Note) && from != a.State.People.Coop {
 		b.For = to
 	} else if !parse.IsGiftNote(b.Note) && likeGift.MatchString(b.Note) && a.State.People.Members.Has(to) {
 		doubts = append(doubts, reason.New("slip/like-gift"))

@@ -41,6 +41,7 @@ func Setup(people *member.State, now time.Time) []proposal.Effect {
 		effects = append(effects, proposal.NewEffect(proposal.EffectLevy, levy))
 	}
 	effects = append(effects, storefrontSetup(people)...)
+	effects = append(effects, networkSetup(people)...)
 	return append(effects, meetingSetup(people)...)
 }
 
@@ -185,6 +186,7 @@ var effectWriters = merge(helperEffectWriters, boardEffectWriters, classEffectWr
 	},
 	proposal.EffectAccounts: adoptAccounts,
 	proposal.EffectPayRate:  payRate,
+	proposal.EffectNetwork:  networkTerms,
 	proposal.EffectOpening:  openingSheet,
 	proposal.EffectDividend: func(a *Actor) any {
 		audited := a.Books.Audited()

@@ -79,7 +79,7 @@ func runGuard(t *testing.T, seed uint64, rules int64) (g *guard) {
 			t.Errorf("-seed %d -guarded 1: %v\n%s", seed, p, debug.Stack())
 		}
 	}()
-	templates := start.Templates()
+	templates := start.Templates()[:4] // the members of a network are no people
 	g.begin(rules, templates[int(seed)%len(templates)])
 	g.playHalf(episodes)
 	if g.People().Has(member.FairMeetings) {

@@ -13,6 +13,7 @@ import (
 	"coop/crdt/invoice"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
+	"coop/crdt/network"
 	"coop/crdt/order"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
@@ -296,6 +297,12 @@ func journalSigners(c change, p ledger.Payment) []record.ID {
 
 func (j *judge) checkTransfer(c change, p ledger.Payment) {
 	by, act, _ := c.author()
+	if c.before.Ledger.KindOf(p.From) == ledger.OwnerNetwork && p.To == by {
+		j.report(faultInterested, "a delegate pays themselves")
+	}
+	if payer, _ := c.before.People.Members.Get(p.From); act.Kind == network.KindFinish && payer.Gone() {
+		return // an officer returns what an expelled co-op never passed on
+	}
 	if p.Asked || p.From == by || !c.before.People.Members.Has(p.From) {
 		return
 	}

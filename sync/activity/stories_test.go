@@ -17,6 +17,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/meeting"
 	"coop/crdt/member"
+	"coop/crdt/network"
 	"coop/crdt/order"
 	"coop/crdt/proposal"
 	"coop/crdt/sale"
@@ -91,6 +92,7 @@ var stories = [][]string{
 	slices.Concat(placeOrder, []string{
 		order.KindDetails, order.KindOwn, order.KindPause, order.KindEdit, order.KindClose, order.KindCycle,
 	}),
+	{network.KindOnce, network.KindOnce, network.KindOnce, network.KindFinish, network.KindFinish},
 	billingStory,
 	meetingStory,
 	{

@@ -14,7 +14,7 @@ var Wanted = slices.Concat(
 	dealCommands, orderCommands, supplierCommands, correctionCommands, invoiceCommands, shelfCommands, shiftCommands,
 	pollCommands, meetingCommands, joiningCommands, bankCommands, fundCommands, booksCommands, allowanceCommands,
 	tellerCommands, wageCommands,
-	clientCommands,
+	clientCommands, networkCommands,
 	categoryCommands, yearCommands, hoursCommands, billingCommands, attachmentCommands, saleCommands,
 	helperCommands, menuCommands, hostingCommands, roomCommands, classCommands, slipCommands,
 )

@@ -7,6 +7,7 @@ import (
 
 	"coop/crdt/listing"
 	"coop/crdt/record"
+	"coop/internal/outside"
 	"coop/node/desk"
 )
 
@@ -44,6 +45,9 @@ type (
 
 		MayTakeOver bool       `json:"may_take_over,omitempty"` // whether the user can edit it, which posts a copy
 		ReplacedBy  *record.ID `json:"replaced_by,omitempty"`   // the copy that has taken its place
+
+		Shared  bool   `json:"shared,omitempty"`  // whether its owner shares it with the network
+		Address string `json:"address,omitempty"` // whom to pay, if it is from another co-op
 
 		Delivery Delivery `json:"delivery,omitzero"`
 	}
@@ -158,6 +162,7 @@ func (v *View) listing(l listing.Listing) Listing {
 		out.For = new(v.who(person))
 		out.MayTakeOver, out.ReplacedBy = v.MayTakeOver(&l), idOf(desk.Replacement(v.State, &l))
 	}
+	markShared(v, &l, &out)
 	return out
 }
 
@@ -167,6 +172,6 @@ func (l Listing) Party() Who { return *cmp.Or(l.For, &l.Owner) }
 // ShownTags returns its tags without those that name [Listing.For] and the listing that it replaces.
 func (l Listing) ShownTags() []string {
 	return slices.DeleteFunc(slices.Clone(l.Tags), func(tag string) bool {
-		return l.For != nil && tag == desk.TagFor(l.For.ID) || listing.IsCopyTag(tag)
+		return l.For != nil && tag == desk.TagFor(l.For.ID) || listing.IsCopyTag(tag) || outside.IsTag(tag)
 	})
 }

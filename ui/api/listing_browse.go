@@ -6,9 +6,11 @@ import (
 	"maps"
 	"slices"
 
+	"coop/crdt/ledger"
 	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/outside"
 	"coop/node/desk"
 	"coop/ui/words"
 )
@@ -105,19 +107,24 @@ func findOwner(v *View, typed string) (record.ID, error) {
 		return record.ID{}, nil
 	}
 	m, err := desk.FindMember(v.State, typed)
+	if network, ok := desk.FindOwner(v.State, typed, ledger.OwnerNetwork); ok && err != nil {
+		return network.ID, nil
+	}
 	return m.ID, err
 }
 
 // listedBy returns whose offer or need a listing is, and whether that matches a result of [findOwner].
 func (v *View) listedBy(l *listing.Listing, owner record.ID) (party record.ID, matches bool) {
 	party, _ = desk.ListedFor(v.State, l)
-	return party, owner == record.ID{} || v.isOwnedBy(party, owner)
+	return party, owner == record.ID{} || party == owner || v.isOwnedBy(party, owner)
 }
 
 // passesFilters applies all filters of q except search, category and owner.
 func passesFilters(v *View, l *listing.Listing, q *ListingsQ) bool {
 	over := desk.ListingOver(v.State, l, v.Now)
+	_, isCopy := outside.AddressIn(v.State, l)
 	switch {
+	case isCopy && (q.Mine || over && !q.Hidden):
 	case !q.Hidden && v.isHidden(l.ID, l.Owner):
 	case over && !q.All && !q.Over, q.Over && !over:
 	case q.Kind != "" && q.Kind != string(l.Kind), q.Mine && !v.isMine(l.Owner):

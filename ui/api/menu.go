@@ -6,6 +6,7 @@ import (
 	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/internal/edition"
+	"coop/internal/outside"
 )
 
 type (
@@ -34,6 +35,7 @@ type (
 
 		Storefront bool `json:"storefront,omitempty"` // whether the co-op sells to the public
 		Clients    bool `json:"clients,omitempty"`    // whether it works for clients
+		Network    bool `json:"network,omitempty"`    // whether it is a network, or has joined one
 	}
 )
 
@@ -62,7 +64,7 @@ func listParts(v *View, _ Nothing) (PartsA, error) {
 func (v *View) setup(tasks []Task) Setup {
 	out := Setup{Main: string(v.State.Menus.Choice().Job()), TopUp: v.TopUpUnits(), Endorses: v.AdmitsByEndorsement()}
 	_, out.Storefront = v.State.Sales.Storefront()
-	out.Clients = v.UsesClients()
+	out.Clients, out.Network = v.UsesClients(), outside.InUse(&v.State.Acts)
 	var kinds []string
 	for _, t := range tasks {
 		if t.About != nil {

@@ -14,6 +14,7 @@ var debtNames = map[report.Class]*reason.Reason{
 	report.Members:       reason.New("report/member-debts"),
 	report.FormerMembers: reason.New("report/former-debts"),
 	report.Pay:           reason.New("wage/advances"),
+	report.Network:       reason.New("report/network-credit"),
 	report.Suppliers:     reason.New("report/receivables"),
 	report.Suspense:      reason.New("report/suspense"),
 }
@@ -23,6 +24,7 @@ var creditNames = map[report.Class]*reason.Reason{
 	report.Members:       reason.New("report/member-credit"),
 	report.FormerMembers: reason.New("report/former-credit"),
 	report.Pay:           reason.New("wage/owed"),
+	report.Network:       reason.New("report/network-debt"),
 	report.Suppliers:     reason.New("report/supplier-invoices"),
 	report.Suspense:      reason.New("report/suspense"),
 }

@@ -77,6 +77,9 @@ type Process struct {
 	// Hosting is nil if the process has no network, and on a phone.
 	Hosting Hosting
 
+	// SyncNetwork does a delegate's work once. It is nil on a phone.
+	SyncNetwork func(context.Context) error
+
 	// ForPages makes messages leave out the figures that the user's pages hide.
 	// See [desk.Desk.ForPages].
 	ForPages bool

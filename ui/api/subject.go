@@ -47,7 +47,7 @@ func allSubjects() []subject {
 		allowanceSubject(), invoiceSubject(), billingSubject(), correctionSubject(), wageSubject(),
 		categorySubject(), yearSubject(), hoursSubject(), attachmentSubject(),
 		helperSubject(), menuSubject(), saleSubject(),
-		boardSubject(), classSubject(), clientSubject(),
+		boardSubject(), classSubject(), clientSubject(), networkSubject(),
 	}
 }
 

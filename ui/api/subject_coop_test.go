@@ -4,7 +4,9 @@ import (
 	"testing"
 	"time"
 
+	"coop/crdt/network"
 	"coop/crdt/proposal"
+	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -61,10 +63,25 @@ func coopWithEverything(t *testing.T) *nodetest.House {
 	c.keepBooks()
 	c.do(ana, wish.SaveClient{New: true, Client: "Surgery", Rate: "30 euro"})
 	c.do(ana, wish.PlanJob{Client: "Surgery", From: "2020-02-03 09:00", Until: "11:00"})
+	c.payAnotherCoop()
 	c.deliberate()
 	c.admit()
 	c.do(c.ana, wish.SendMessage{To: "Bo", Text: "Welcome"})
 	return ana
+}
+
+// reportOfHill is the command by which a delegate's computer makes another co-op known.
+type reportOfHill struct{}
+
+func (reportOfHill) Statements(*wish.Author) ([]wish.Statement, error) {
+	report := network.Report{Peers: []network.Peer{{ID: record.ID{2}, Name: "Hill"}}}
+	return []wish.Statement{{Kind: network.KindReport, Body: record.MarshalFields(report)}}, nil
+}
+
+func (c fullCoop) payAnotherCoop() {
+	c.decide(effects("network:Ring/" + record.ID{1}.String() + ",20 hour,Ana"))
+	c.ana.Does(reportOfHill{})
+	c.do(c.ana, wish.Pay{Who: "Hill/7KQ2M", Amount: "1"})
 }
 
 func (c fullCoop) trade() {

@@ -10,6 +10,9 @@ import (
 // effectTitle is like [proposal.Effect.Says], but uses words for the bylaws that it calls by their keys.
 func (v *View) effectTitle(e proposal.Effect) *reason.Reason {
 	says := e.Says(v.State.Ledger)
+	if says.Code == "does/network" {
+		return reason.New("sets/network", says.Args[0].String())
+	}
 	if says.Code != "does/bylaw" {
 		return says
 	}

@@ -14,6 +14,7 @@ const policy = "default-src 'none'; style-src 'self'; img-src 'self'; form-actio
 var contentTypes = map[string]string{
 	".html": "text/html; charset=utf-8", ".css": "text/css; charset=utf-8", ".txt": "text/plain; charset=utf-8",
 	".xml": "application/xml", ".atom": "application/atom+xml", ".jpg": "image/jpeg", ".png": "image/png",
+	".csv": "text/csv; charset=utf-8",
 }
 
 // ServeHTTP serves the site's files.

@@ -85,6 +85,7 @@ func New(content api.PublicSiteA, photos Photos) *Site {
 	s.addProducts(photos)
 	s.addNotices()
 	s.addMetadata()
+	s.files[priceListFile] = sync.OnceValues(s.priceList)
 	s.files["style.css"] = sync.OnceValues(s.style)
 	if len(content.Logo) > 0 {
 		s.files["logo.png"] = func() ([]byte, error) { return content.Logo, nil }

@@ -34,6 +34,6 @@ var discreetPages = map[string][]string{
 		"/billing/terms/{id}", "/billing/draft/{id}", "/billing/credit/{id}", "/billing/print",
 		"/billing/reminder/{id}",
 
-		"/probation", "/items/{id}/end", "/people/details",
+		"/probation", "/items/{id}/end", "/people/details", "/order-file",
 	},
 }

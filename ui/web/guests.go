@@ -22,6 +22,9 @@ var guestPages = []string{
 	"/bills/import", "/bills/{id}", "/bills/journal/new", "/bills/journal/{id}", "/entries/{id}", "/attachments/{id}",
 	"/attach/{id}",
 
+	// Other co-ops
+	"/network", "/network/pay", "/shared/{id}",
+
 	// Decisions and meetings
 	"/decisions", "/decisions/new", "/decisions/ask", "/decisions/{id}", "/decisions/{id}/proof",
 	"/decisions/{id}/manage", "/decisions/{id}/secret-ballot", "/decisions/{id}/ballots", "/decisions/{id}/amend",

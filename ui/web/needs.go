@@ -17,4 +17,5 @@ var pageNeeds = map[member.Feature][]string{
 	member.OpeningSheet:     {"/books/opening"},
 	member.OrderCorrections: {"/orders/empties", "/orders/{id}/edit"},
 	member.SealedTexts:      {"/messages", "/messages/{id}", "/people/details"},
+	member.Storefront:       {"/order-file"},
 }

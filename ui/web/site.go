@@ -7,6 +7,7 @@ import (
 	"coop/ui/web/internal/home"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/market"
+	"coop/ui/web/internal/network"
 	"coop/ui/web/internal/orders"
 	"coop/ui/web/internal/people"
 	"coop/ui/web/internal/shared"
@@ -14,7 +15,7 @@ import (
 
 // site has the pages of all areas.
 var site = kit.NewSite(menuOrder, shared.Area, home.Area,
-	market.Area, orders.Area, decide.Area, books.Area, people.Area, computer.Area).
+	market.Area, orders.Area, decide.Area, books.Area, people.Area, computer.Area, network.Area).
 	Require(pageNeeds).OpenToGuests(guestPages).OpenUnder(discreetPages).ListWhen(pagesInUse)
 
 // menuOrder orders the subjects, because most menus have entries from several areas. A subject that is not listed

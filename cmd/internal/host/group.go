@@ -47,7 +47,7 @@ func (g *Group) Wait() error {
 
 // Start is like [Host.Start], with a web UI that can open the group's other folders.
 func (g *Group) Start(dir string, network Network, unlock Unlocker) (*Instance, error) {
-	return g.host.start(g.ctx, dir, network, unlock, g.serveUI)
+	return g.start(g.ctx, dir, network, unlock, g.serveUI)
 }
 
 func (g *Group) serveUI(home *keys.Home) (*webUI, error) {

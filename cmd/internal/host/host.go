@@ -102,7 +102,7 @@ func (h *Host) Connect(ctx context.Context, dir string, unlock Unlocker) (_ *api
 		return nil, nil, err
 	}
 	process := api.Process{
-		Remove: func() { h.removeOnClose(f.home) },
+		Remove: func() { h.removeOnClose(f.home) }, SyncNetwork: h.networkSync(f, unlock),
 		Examine: func(context.Context) *reason.Reason {
 			return cmp.Or(p2p.Taken(allInterfaces(f.home.Secrets().Port)), reason.New("network/off"))
 		},

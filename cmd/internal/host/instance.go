@@ -84,7 +84,7 @@ func (h *Host) start(
 	i.startReminders()
 	process := api.Process{
 		Down: stop, Open: i.ui.address, Examine: i.Net.Examine, Relaying: i.Net.Relaying, SetRelay: i.setRelay,
-		Hosting: i,
+		Hosting: i, SyncNetwork: h.networkSync(f, nil),
 		Remove: func() {
 			h.removeOnClose(f.home)
 			stop()

@@ -122,6 +122,9 @@ func (s *sample) remove(b *sampleBuilder) {
 			ui.close()
 		}
 	}
+	if b.stopOthers != nil {
+		b.stopOthers()
+	}
 	b.keepPeople(0)
 	if err := os.RemoveAll(b.dir); err != nil {
 		b.host.Log.Warn("the sample co-op was not deleted", "error", err)

@@ -48,6 +48,7 @@ type sampleBuilder struct {
 	err      error
 
 	draft, poll string // the IDs of what the visitor can edit and vote on in both windows
+	stopOthers  func() // closes the other co-ops of its story; may be nil
 }
 
 type samplePerson struct {

@@ -14,6 +14,7 @@ var sampleStories = map[string]func(*sampleBuilder){
 	defaultSample: (*sampleBuilder).playFoodCoop,
 	"worker":      (*sampleBuilder).playWorkerCoop,
 	"time-bank":   (*sampleBuilder).playTimeBank,
+	"network":     (*sampleBuilder).playNetwork,
 }
 
 const defaultSample = "food"

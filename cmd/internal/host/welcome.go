@@ -39,7 +39,7 @@ func (g *Group) StartOrWelcome(
 	home.Close()
 	var i *Instance
 	if err == nil {
-		i, err = g.host.start(g.ctx, dir, network, unlock, func(*keys.Home) (*webUI, error) { return ui, nil })
+		i, err = g.start(g.ctx, dir, network, unlock, func(*keys.Home) (*webUI, error) { return ui, nil })
 	}
 	if err != nil {
 		ui.close()

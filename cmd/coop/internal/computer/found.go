@@ -75,7 +75,7 @@ coop create --from OLD-FOLDER --unit rsd:2`,
 	fs.Int64Var(&in.Rules, "rules", 0, "version of the rules; lower ones admit older releases (default: the latest)")
 	fs.StringVar(&in.Purpose, "purpose", "", "what the co-op is for")
 	fs.StringVar(&in.Template, "template", "",
-		"start from the currency and bylaws for a kind of co-op: food, worker, time-bank or housing")
+		"start from the currency and bylaws for a kind of co-op: food, worker, time-bank, housing or network")
 	shared.PredecessorFlag(c, &from)
 	fs.BoolVar(&yes, "yes", false, "with --from, create the co-op shown in the preview")
 	fs.StringArrayVar(&in.Units, "unit", nil,

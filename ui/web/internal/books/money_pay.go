@@ -7,9 +7,11 @@ import (
 	"strings"
 
 	"coop/crdt/amount"
+	"coop/crdt/ledger"
 	"coop/crdt/listing"
 	"coop/crdt/record"
 	"coop/internal/edition"
+	"coop/internal/outside"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -71,6 +73,11 @@ func showPayForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		d.prefill(v, r)
 	}
 	other, unknown := findAccount(v, strings.TrimSpace(d.To))
+	if !d.IsRequest && outside.InUse(&v.State.Acts) && unknown != nil && strings.Contains(d.To, "/") {
+		return kit.Page{Redirect: "/network/pay?" + url.Values{"to": {d.To}, "amount": {d.Amount}}.Encode()}, nil
+	} else if !d.IsRequest && v.State.Ledger.KindOf(other.ID) == ledger.OwnerNetwork {
+		return kit.Page{Redirect: "/network/pay"}, nil
+	}
 	if unknown == nil {
 		d.To = other.Name // links name people by ID
 	}
@@ -159,7 +166,7 @@ func (d *payPage) loadChoices(v *api.View) (err error) {
 			return err
 		}
 		for _, l := range found.Listings {
-			if l.ID.String() != d.For && l.Mine == q.Mine {
+			if l.ID.String() != d.For && l.Mine == q.Mine && l.Address == "" {
 				d.Subjects = append(d.Subjects, paymentSubject{ID: l.ID.String(), Title: l.Title})
 			}
 		}

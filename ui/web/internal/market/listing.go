@@ -65,6 +65,9 @@ func showListing(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if err != nil {
 		return kit.Page{}, err
 	}
+	if l.Address != "" {
+		return kit.Page{Redirect: "/shared/" + l.ID.String()}, nil
+	}
 	party, _ := v.State.People.Members.Get(l.Party().ID)
 	d := listingPage{Listing: l, Orphaned: l.For != nil && party.Gone()}
 	if d.Activity, err = shared.FindListingActivity(v, l.ID, record.ID{}); err != nil {
@@ -154,12 +157,20 @@ func parseListingForm(v *kit.Visit) (l wish.Listing, err error) {
 		Photos: shared.PhotosToKeep(v)}, nil
 }
 
+// changedSharing returns whether to share the listing with the network, or nil if the user left that as it was.
+func changedSharing(v *kit.Visit) *bool {
+	if v.Typed("shared") == v.Typed("shared-before") {
+		return nil
+	}
+	return new(v.Typed("shared") != "")
+}
+
 func addListing(v *kit.Visit) (string, error) {
 	l, err := parseListingForm(v)
 	if err != nil {
 		return "", err
 	}
-	return v.SignAndOpen("/offers/", wish.AddListing{Listing: l, For: v.Typed("who")})
+	return v.SignAndOpen("/offers/", wish.AddListing{Listing: l, For: v.Typed("who"), Shared: changedSharing(v)})
 }
 
 func saveListing(v *kit.Visit) (string, error) {
@@ -171,7 +182,8 @@ func saveListing(v *kit.Visit) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	next, err := signListingChange(v, wish.EditListing{ID: v.PathValue("id"), Listing: l, Base: base})
+	w := wish.EditListing{ID: v.PathValue("id"), Listing: l, Base: base, Shared: changedSharing(v)}
+	next, err := signListingChange(v, w)
 	return next, kit.IgnoreUnchanged(err)
 }
 

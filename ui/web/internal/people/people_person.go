@@ -4,11 +4,13 @@ import (
 	"html/template"
 	"slices"
 
+	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/edition"
+	"coop/internal/outside"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -31,6 +33,7 @@ type personPage struct {
 	Payments          []api.Payment  // the latest between this person and the user
 	Decisions         []api.Proposal // the latest about this person; see setDecisions
 	HasOlderDecisions bool
+	Address           string // where other co-ops can pay them, or ""
 }
 
 // Current reports whether the person is still in the co-op.
@@ -70,10 +73,14 @@ func showPerson(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if id == v.State.People.Coop {
 		return kit.Page{Redirect: "/treasury"}, nil
 	}
+	if v.State.Ledger.KindOf(id) == ledger.OwnerNetwork {
+		return kit.Page{Redirect: "/network"}, nil
+	}
 	if o, ok := v.State.Ledger.Owners.Get(id); ok { // names of funds and other accounts link here too
 		return kit.Page{Redirect: "/money/statement?who=" + id.String() + "&unit=" + o.Unit}, nil
 	}
 	d := personPage{Mine: id == v.Me.ID, ShowsAccount: v.SeesBalance(id), ReadsDetails: v.ReadsDetailsOf(id)}
+	d.Address = outside.AddressOf(&v.State.Acts, id)
 	if d.Member, err = api.MemberR.Answer(v, api.WhoQ{Who: id.String()}); err != nil {
 		return out, err
 	}

@@ -1,0 +1,143 @@
+package delegate
+
+import (
+	"bytes"
+	"slices"
+	"time"
+
+	"coop/crdt/ledger"
+	"coop/crdt/network"
+	"coop/crdt/record"
+	"coop/internal/outside"
+	"coop/node/desk"
+)
+
+// grace is how long another delegate's computer may be ahead of this one while both are online.
+const grace = time.Minute
+
+// An audit compares the confirmed entries of the two accounts. It reads an entry again only until that has matched.
+type audit struct {
+	scope     [3]record.ID // the outside account, and each side's branch of the log
+	home, hub cursor
+	unsigned  time.Time // since when something has waited for another signer, or zero
+}
+
+type cursor struct {
+	next    uint64
+	watched []ledger.Payment
+}
+
+// advance returns the steps on one side whose counterpart is missing or differs. It reports whether there are more,
+// which may only be so because this computer is behind on the other side.
+func (c *cursor) advance(p *pass, on, other side) (strays []record.ID, unsure bool) {
+	state := on.State.Minuted
+	for _, paid := range state.Ledger.Statement(on.account, c.next) {
+		if c.next++; state.Network.Steps.Has(paid.ID) {
+			c.watched = append(c.watched, paid)
+		}
+	}
+	c.watched = slices.DeleteFunc(c.watched, func(paid ledger.Payment) bool {
+		step := on.step(paid.ID)
+		if paid.To == on.account.Owner {
+			fate, _ := other.fate(on.nextKey(paid))
+			if !step.Finished || fate.Finished && (fate.Refusal == "") == (step.Refusal == "") {
+				return step.Finished
+			}
+		} else if step.Refusal != "" || p.hasCause(paid, step.Key) {
+			return true
+		}
+		age := on.Now.Sub(time.UnixMilli(paid.Time)).Abs() // its signer chose the time
+		switch {
+		case outside.IsCorrected(state.Ledger, paid.ID):
+			return true
+		case age >= outside.LateAfter || age >= grace && other.current:
+			strays = append(strays, paid.ID)
+		default:
+			unsure = true
+		}
+		return false
+	})
+	return strays, unsure
+}
+
+// hasCause reports whether a second or third step follows from one on the other side, with its amount and address.
+func (p *pass) hasCause(paid ledger.Payment, key record.ID) bool {
+	on, other, id := p.hub, p.home, key
+	if paid.From == p.link.Account {
+		second, _ := p.hub.State.Minuted.Network.Outcomes.Get(key)
+		on, other, id = p.home, p.hub, second.Record
+	}
+	cause, _ := other.State.Minuted.Ledger.Payments.Get(id)
+	amount, exact := outside.Rescale(cause.Amount, other.scale, on.scale)
+	at := outside.Address(cause.For)
+	return other.State.Minuted.Network.Steps.Has(id) && cause.To == other.account.Owner &&
+		exact && amount == paid.Amount && (at.In(paid.To) && paid.For == cause.For ||
+		paid.From == p.link.Account && at.Code() == outside.Code(paid.To))
+}
+
+// settled returns an account's confirmed balance without the money that it only holds on its way.
+func settled(on, other side) int64 {
+	l := on.State.Minuted.Ledger
+	balance := l.Account(on.account).Balance
+	for paid := range on.open() {
+		if fate, taken := other.fate(on.nextKey(paid)); !taken || fate.Refusal != "" {
+			balance -= paid.Amount
+		}
+	}
+	return balance
+}
+
+// compare updates the findings in r. It repairs nothing.
+func (a *audit) compare(p *pass, r *network.Report) {
+	if scope := [...]record.ID{p.link.Account, p.home.State.Reseated, p.hub.State.Reseated}; scope != a.scope {
+		*a = audit{scope: scope}
+	}
+	here, hubBehind := a.home.advance(p, p.home, p.hub)
+	there, homeBehind := a.hub.advance(p, p.hub, p.home)
+	r.Strays = latest(append(there, here...))
+	hubBehind = hubBehind || !p.hub.current && outside.Latest(&p.home.State.Acts).AsOf > uint64(p.hub.State.Order)
+	if home := p.home.State.Minuted; !hubBehind && !homeBehind {
+		mirrored, _ := outside.Rescale(settled(p.hub, p.home), p.hub.scale, p.home.scale)
+		r.Unbooked, r.Adjusted = -mirrored-settled(p.home, p.hub), home.Network.Adjusted(home.Ledger)
+	}
+	if p.unsigned == nil {
+		a.unsigned, r.Unsigned = time.Time{}, nil
+	} else if a.unsigned.IsZero() {
+		a.unsigned = p.home.Now
+	}
+	if len(p.link.Terms.Delegates) == 1 || p.home.Now.Sub(a.unsigned) >= grace {
+		r.Unsigned = latest(record.SortIDs(p.unsigned))
+	}
+	r.Late = false
+	for paid := range p.hub.open() {
+		r.Late = r.Late || outside.IsLate(paid, p.hub.Now)
+	}
+}
+
+func latest[T any](all []T) []T { return all[max(0, len(all)-network.MaxListed):] }
+
+// report tells the co-op what this computer sees in the network, if that has changed.
+func (p *pass) report(a *audit) {
+	hub := p.hub.State.Minuted
+	was, _ := p.home.State.Network.Reports.Get(p.home.Device)
+	r, peers := was, outside.Peers(hub)
+	r.Peers, r.Votes = peers[:min(len(peers), network.MaxPeers)], nil
+	r.Limit, _ = outside.Rescale(hub.Ledger.Limit(hub.People, p.hub.account), p.hub.scale, p.home.scale)
+	err := p.hub.node.Read(p.ctx, func(d *desk.Desk) {
+		for _, open := range d.Open() {
+			if d.AwaitsVote(*open) {
+				r.Votes = latest(append(r.Votes, open.Title))
+			}
+		}
+	})
+	a.compare(p, &r)
+	differ := func(a, b network.Report) bool { return !bytes.Equal(record.MarshalFields(a), record.MarshalFields(b)) }
+	facts := func(r network.Report) network.Report {
+		return network.Report{Peers: r.Peers, Limit: r.Limit, Votes: r.Votes}
+	}
+	shown, asOf := outside.Latest(&p.home.State.Acts), uint64(p.hub.State.Order)
+	if err == nil && (differ(r, was) || shown.AsOf < asOf && differ(facts(r), facts(shown))) {
+		r.AsOf = asOf
+		_ = p.sign(p.home, network.KindReport, r)
+	}
+}

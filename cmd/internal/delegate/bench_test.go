@@ -1,0 +1,140 @@
+package delegate_test
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+	"testing"
+
+	"coop/crdt/ledger"
+	"coop/crdt/network"
+	"coop/crdt/record"
+	"coop/internal/outside"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/start"
+	"coop/node/wish"
+)
+
+// BenchmarkTargetArrival reports the time from signing a payment until it is confirmed in the payee's co-op, with two
+// delegates of each online. The target is two seconds.
+func BenchmarkTargetArrival(b *testing.B) {
+	r := newRing(b, "Valley", "Hill")
+	r.sleep(0)
+	ctx, stop := context.WithCancel(b.Context())
+	var running sync.WaitGroup
+	defer running.Wait()
+	defer stop()
+	valley, hill := r.banks[0], r.banks[1]
+	for _, c := range slices.Concat(valley.delegates, hill.delegates) {
+		running.Go(func() { c.Run(ctx, func(err error) { b.Error(err) }) })
+	}
+	for b.Loop() {
+		payee := hill.person("Dan")
+		before := hundredths(hill.officer, payee)
+		valley.delegates[0].home.Does(wish.Pay{Who: hill.address("Dan"), Amount: "0.1"})
+		hill.officer.Await("the payment", func(*desk.Desk) bool { return hundredths(hill.officer, payee) > before })
+		valley, hill = hill, valley
+	}
+}
+
+// BenchmarkTargetStep reports the passes of a delegate in a network of 20 co-ops, with 2,000 shared listings and 50,000
+// past payments, of which a tenth are its co-op's. The target is 50 ms, and an idle delegate must write nothing.
+func BenchmarkTargetStep(b *testing.B) {
+	c, payee := largeNetwork(b)
+	step := func(b *testing.B, want int) {
+		if signed, err := c.Step(b.Context()); signed != want || err != nil {
+			b.Fatalf("signed %d records, want %d: %v", signed, want, err)
+		}
+	}
+	for _, change := range []struct {
+		name   string
+		signed int
+		make   func()
+	}{
+		{"idle", 0, func() {}},
+		{"payment", 1, func() { c.home.Does(wish.Pay{Who: payee, Amount: "0.01"}) }},
+		{"listing", 1, func() { c.home.Does(offer("Soup", true)) }},
+		{"restart", 0, func() { c.restart() }},
+	} {
+		b.Run(change.name, func(b *testing.B) {
+			for range b.N {
+				b.StopTimer()
+				change.make()
+				c.home.Await("confirmation", isConfirmed)
+				b.StartTimer()
+				step(b, change.signed)
+			}
+		})
+	}
+}
+
+func isConfirmed(d *desk.Desk) bool { return d.State.Provisional() == 0 }
+
+// largeNetwork returns a delegate who is the teller on both sides, and an address. The other co-ops book by hand.
+func largeNetwork(b *testing.B) (c *computer, payee string) {
+	r := &ring{t: b, street: nodetest.NewStreet()}
+	r.teller = nodetest.FoundWith(b, r.street, start.FoundAs{Name: "Ring", As: "Valley", Template: "network"})
+	home := nodetest.FoundWith(b, r.street, start.FoundAs{Name: "Valley", As: "Dan", Bylaws: []string{"credit-limit/hour=99"}})
+	pass(wish.ProposeNetwork{Code: networkOf(b, r.teller).Code, Limit: "99", Delegates: []string{"Dan"}}, home)
+	c = (&computer{home: home, hub: r.teller}).restart()
+	posters := []*house{home}
+	for i := range 19 {
+		posters = append(posters, r.admit(r.teller, fmt.Sprint("Bank ", i)))
+		r.street.Part(posters[i+1])
+	}
+	for i, h := range posters {
+		for j := range 100 {
+			h.Does(offer(fmt.Sprint("Offer ", i, "-", j), true))
+		}
+		if i > 0 {
+			r.drive(h, r.teller)
+		}
+		if i > 2 {
+			h.Close()
+		}
+	}
+	x, y := posters[1], posters[2]
+	r.street.Meet(r.teller, x, y)
+	xID, yID := x.See().Me.ID, y.See().Me.ID
+	link, _ := home.See().State.Network.Link()
+	first := record.Marshal(ledger.TransferBody{To: link.Account, Unit: "hour", Amount: 1, For: record.ID(outside.At(xID, "00000"))})
+	finish := func(h *house) {
+		id, all := h.See().Me.ID, signed{}
+		h.Await("a batch", func(s *desk.Desk) bool {
+			all = nil
+			for p := range s.State.Network.Open(s.State.Ledger, id) {
+				if p.To == id {
+					all = append(all, act(network.KindFinish, network.FinishBody{Payment: p.ID})...)
+				}
+			}
+			must(b, c.Sync(b.Context()))
+			return len(all) == 100 && isConfirmed(s)
+		})
+		h.Does(all)
+	}
+	for batch := range 500 {
+		if batch%10 == 0 {
+			home.Does(slices.Repeat(signed{{Kind: ledger.KindTransfer, Body: first}}, 100))
+			finish(x)
+			continue
+		}
+		var all signed
+		for i := range 100 {
+			all = append(all, act(network.KindOnce,
+				network.OnceBody{Key: ledger.PartyOf(batch, i), From: xID, To: yID, Unit: "hour", Amount: 1})...)
+		}
+		x.Await("confirmation", isConfirmed)
+		x.Does(all)
+		finish(y)
+	}
+	nodetest.AwaitSame(r.teller, x, y)
+	x.Close()
+	y.Close()
+	must(b, c.Sync(b.Context()))
+	if s := r.teller.See().State; s.Network.Steps.Len() != 50_000 || home.See().State.Listings.Len() != 2000 {
+		b.Fatalf("there are %d payments and %d listings", s.Network.Steps.Len(), home.See().State.Listings.Len())
+	}
+	return c, "Bank 0/00000"
+}

@@ -1,0 +1,226 @@
+package delegate_test
+
+import (
+	"bytes"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/crdt/network"
+	"coop/crdt/record"
+	"coop/internal/tier"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/nodetest/machine"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+const day = 24 * time.Hour
+
+func TestThreeTimeBanksTradeForAMonth(t *testing.T) {
+	tier.Long(t)
+	r := newRing(t, "Valley", "Hill", "Moor")
+	valley, hill, moor := r.banks[0], r.banks[1], r.banks[2]
+	moor.byDrive = true
+	r.sleep(time.Hour)
+
+	t.Log("listings and a question")
+	lesson, cake := hill.officer.Does(offer("Lesson", true)).String(), offer("Cake", true)
+	cake.For = "Pia " + moor.mark
+	moor.officer.Does(cake)
+	hill.officer.Does(offer("Unshared "+hill.mark, false))
+	r.settle()
+	seen := r.wantListings(valley, "Cake Moor", "Lesson Hill")
+	question := valley.officer.Does(wish.AskNetwork{Listing: seen[1].ID.String(), Text: "Call 555"})
+	r.settle()
+	r.wantMessages(hill.officer)
+	r.wantTask("task/network-question", valley.homes()[1:]...)
+	valley.delegates[1].home.Does(wish.PassOnQuestion{ID: question.String()})
+	r.settle()
+	r.sleep(day)
+
+	t.Log("payments, a slip and returns")
+	valley.officer.Does(wish.Pay{Who: seen[1].Address, Amount: "1", Note: "Note " + valley.mark})
+	valley.officer.Does(wish.Pay{Who: seen[0].Address, Amount: "0.25"})
+	valley.officer.Refuses(wish.Pay{Who: seen[1].Address, Amount: "0.25"}, "outside/decimals")
+	valley.officer.Refuses(wish.Pay{Who: seen[1].Address, Amount: "14"}, "outside/limit")
+	valley.officer.Refuses(wish.Pay{Who: "Hull/00000", Amount: "1"}, "outside/no-coop")
+	valley.officer.Refuses(wish.RequestDeal{Listing: seen[1].ID.String()}, "outside/copy")
+	lost := valley.officer.Does(wish.Pay{Who: "moor/ooooo", Amount: "3"})
+	slip := wish.Slip{Day: time.Now().Format(time.DateOnly), From: cake.For, Amount: "6", Note: moor.mark}
+	for _, slip.To = range []string{hill.address("Dan"), valley.address("Pia")} { // beyond the offline limit together
+		moor.officer.Does(wish.EnterSlips{Slips: []wish.Slip{slip}})
+	}
+	r.settle()
+	r.wantMessages(hill.officer, "Valley · Lesson\n\nCall 555")
+	r.wantEnd(valley, lost, network.NoAddress)
+	r.wantBalance(valley, "Olga", -125)
+	r.wantBalance(moor, "Pia", -1175)
+	r.wantBalance(hill, "Dan", 600)
+	r.checkMirrors()
+
+	t.Log("a week without Hill's delegates")
+	late := valley.delegates[0].home.Does(wish.Pay{Who: hill.address("Pia"), Amount: "2"})
+	r.settle(hill.delegates...)
+	r.sleep(12 * day)
+	r.wantTask("task/network-late", valley.homes()...)
+	hill.seat.Refuses(wish.Leave{Coop: "Ring"}, "outside/unsettled")
+	r.settle()
+	r.wantEnd(valley, late, "")
+
+	t.Log("listings change while either delegate is away")
+	for i, title := range []string{"Guitar", "Lesson", "Piano"} {
+		hill.officer.Does(wish.EditListing{ID: lesson, Listing: wish.Listing{Title: &title}})
+		r.settle(valley.delegates[i%2])
+		r.wantListings(valley, "Cake Moor", title+" Hill")
+	}
+	hill.officer.Does(wish.EditListing{ID: lesson, Shared: new(false)})
+	r.settle()
+	if here, there := valley.officer.See().State.Listings.Len(), r.teller.See().State.Listings.Len(); here+there != 2 {
+		t.Errorf("Valley keeps %d copies and the network %d, want only the cake", here, there)
+	}
+
+	r.replaceDelegate(hill)
+	r.sleep(12 * day)
+	r.chargeDues(hill)
+	r.sleep(8 * day)
+	hill.officer.Does(wish.Pay{Who: moor.address("Eve"), Amount: "1.5"})
+	r.settle()
+	r.wantListings(hill, "Cake Moor", "Piano Olga "+hill.mark, "Unshared "+hill.mark+" Olga "+hill.mark)
+	r.wantBalance(moor, "Eve", 150)
+	r.checkMirrors()
+	r.checkSecrets()
+	r.checkWithHledger()
+	r.sleep(31 * day)
+	r.wantListings(valley)
+}
+
+func (r *ring) replaceDelegate(b *bank) {
+	old, next := b.delegates[1], r.admit(b.officer, "Fay "+b.mark)
+	b.pass(wish.OpenProposal{Title: "Fay", Effects: []string{"members:" + next.Name}})
+	b.pass(wish.ProposeNetwork{Delegates: []string{b.delegates[0].home.Name, next.Name}})
+	r.wantTask("task/network-add", b.officer)
+	r.wantTask("task/network-remove", b.officer)
+	b.seat.Does(wish.RevokeDevice{Device: old.hub.Name})
+	old.home.Close()
+	old.hub.Close()
+	b.delegates[1] = (&computer{home: next, hub: r.addDevice(b, "new")}).restart()
+	r.settle()
+}
+
+// chargeDues has the network vote to charge a bank, which books the same at home.
+func (r *ring) chargeDues(b *bank) {
+	id := r.teller.Does(wish.OpenProposal{Title: "Dues", Effects: []string{"adjust:" + b.name + ",treasury,2 hour,dues"}})
+	r.settle()
+	for _, voter := range r.banks[1:] {
+		r.wantTask("task/network-vote", voter.delegates[0].home)
+		voter.delegates[0].hub.Votes(id, "yes")
+	}
+	r.settle()
+	r.wantTask("task/network-charged", b.homes()...)
+	b.pass(wish.OpenProposal{Title: "Dues", Effects: []string{"adjust:treasury,Ring,2 hour,dues"}})
+	r.checkMirrors() // at once, so that nobody books it twice
+}
+
+func (r *ring) wantListings(b *bank, want ...string) []api.Listing {
+	r.t.Helper()
+	all := ask(r.t, b.officer, api.ListingsR, api.ListingsQ{}).Listings
+	var got []string
+	for _, l := range all {
+		got = append(got, l.Title+" "+l.Party().Name)
+		if stored, _ := b.officer.See().State.Listings.Get(l.ID); l.Address != "" &&
+			desk.Publishable(b.officer.See().State, stored, b.officer.Now()) {
+			r.t.Errorf("%s could reach the storefront", l.Title)
+		}
+	}
+	if !slices.Equal(got, want) {
+		r.t.Fatalf("%s sees %q, want %q", b.name, got, want)
+	}
+	return all
+}
+
+func (r *ring) wantMessages(h *house, want ...string) {
+	r.t.Helper()
+	got := nodetest.Ask(h, func(d *desk.Desk) (texts []string) {
+		for _, m := range d.Messages(record.ID{}) {
+			text, _ := d.Unseal(m.ID)
+			texts = append(texts, text)
+		}
+		return texts
+	})
+	if !slices.Equal(got, want) {
+		r.t.Errorf("%s has the messages %q, want %q", h.Name, got, want)
+	}
+}
+
+func (r *ring) wantEnd(b *bank, payment record.ID, want network.Refusal) {
+	r.t.Helper()
+	if step, _ := b.officer.See().State.Minuted.Network.Steps.Get(payment); !step.Finished || step.Refusal != want {
+		r.t.Errorf("the payment is %+v, want it finished with %q", step, want)
+	}
+}
+
+// checkSecrets looks for each bank's mark and IDs in all files, and in the records, which a file may hold compressed.
+func (r *ring) checkSecrets() {
+	for _, holder := range r.banks {
+		for _, h := range append(holder.homes(), holder.hubs()...) {
+			var all []byte
+			for i := range h.Store.Count() {
+				stored, err := h.Store.Record(i)
+				must(r.t, err)
+				all = append(all, stored.Body...)
+			}
+			dir := h.Home.Dir()
+			h.Close()
+			must(r.t, filepath.WalkDir(dir, func(path string, entry fs.DirEntry, err error) error {
+				if err != nil || !entry.Type().IsRegular() {
+					return err
+				}
+				data, err := os.ReadFile(path)
+				all = append(all, data...)
+				return err
+			}))
+			h.Reopen()
+			for _, b := range r.banks {
+				id, own := b.person("Pia"), slices.Contains(b.homes(), h)
+				for _, secret := range []string{b.mark, string(id[:])} {
+					if bytes.Contains(all, []byte(secret)) != own {
+						r.t.Errorf("%s holds %q of %s: %v", h.Name, secret, b.name, !own)
+					}
+				}
+			}
+		}
+	}
+}
+
+func (r *ring) checkWithHledger() {
+	if _, err := exec.LookPath("hledger"); err != nil {
+		machine.Lacks(r.t, "hledger is not installed: apt-get install hledger")
+	}
+	balance := func(h *house, account string) float64 {
+		var journal bytes.Buffer
+		_, err := api.Fetch(r.t.Context(), client(h), api.LedgerFileR, api.LedgerFileQ{}, &journal)
+		must(r.t, err)
+		c := exec.Command("hledger", "-f", "-", "balance", "--no-total", account)
+		c.Stdin, c.Env = &journal, append(os.Environ(), "LC_ALL=C.UTF-8")
+		out, err := c.CombinedOutput()
+		n, bad := strconv.ParseFloat(strings.Fields(string(out) + " none")[0], 64)
+		if err != nil || bad != nil {
+			r.t.Fatalf("hledger: %v\n%s", err, out)
+		}
+		return n
+	}
+	for _, b := range r.banks {
+		here, there := balance(b.officer, "network:"), balance(r.teller, "members:"+b.name)
+		if shown, _ := strconv.ParseFloat(networkOf(r.t, b.officer).Balance, 64); here != -there || there != shown {
+			r.t.Errorf("%s has %v and %v in hledger, and shows %v", b.name, here, there, shown)
+		}
+	}
+}

@@ -1,0 +1,28 @@
+package proposal
+
+import (
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/network"
+	"coop/crdt/reason"
+)
+
+// EffectNetwork creates, changes or closes the co-op's account with a network. Its body is a [network.Terms].
+const EffectNetwork = "network"
+
+var networkEffects = addedBy(member.Networks, map[string]effectSpec{
+	EffectNetwork: withBody(effectSpec{rule: Governance, apply: decideNetwork, describe: describeNetwork},
+		network.Terms.Check),
+})
+
+func decideNetwork(on Subjects, p Proposal, e Effect) error {
+	return on.Network.Decide(on.People, on.Ledger, p.ID, BodyOf[network.Terms](e))
+}
+
+func describeNetwork(_ *ledger.State, e Effect) *reason.Reason {
+	t := BodyOf[network.Terms](e)
+	if t.Limit == 0 {
+		return reason.New("does/network-close", t.Name, t.Delegates)
+	}
+	return reason.New("does/network", t.Name, reason.Amount{N: t.Limit, Unit: t.Unit}, t.Delegates)
+}

@@ -1,0 +1,161 @@
+package desk
+
+import (
+	"slices"
+
+	"coop/crdt/coop"
+	"coop/crdt/history"
+	"coop/crdt/member"
+	"coop/crdt/network"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/internal/outside"
+	"coop/node/reminder"
+)
+
+// TaskNetwork is anything about the co-op's network that needs a person.
+const TaskNetwork TaskKind = "network"
+
+// networkSubject is the [subject] of networks of co-ops.
+type networkSubject struct{ noSubject }
+
+func (networkSubject) identify(s *coop.State, id record.ID) Thing {
+	if id != outside.Topic {
+		return Thing{}
+	}
+	if link, ok := s.Network.Link(); ok {
+		return Thing{Kind: "network", ID: id, Title: link.Terms.Name}
+	}
+	return Thing{Kind: "network", ID: id, Title: s.People.Name}
+}
+
+func (networkSubject) kinds() []thingKind { return []thingKind{{"network", "", reminder.Money}} }
+
+func (networkSubject) taskSources() []taskSource {
+	return []taskSource{{TaskNetwork, func(d *Desk) (list TaskList) {
+		for _, what := range slices.Concat(d.NetworkWarnings(), d.networkChores()) {
+			// The same dues can be charged again after they were booked.
+			key := dismissKey(TaskNetwork, what, d.State.Network.Adjusted(d.State.Ledger))
+			list.add(Task{What: what, About: outside.Topic, Dismiss: key})
+		}
+		return list
+	}}}
+}
+
+// OverseesNetwork reports whether the user is a delegate or an officer.
+func (d *Desk) OverseesNetwork() bool {
+	link, linked := d.State.Network.Link()
+	return linked && (link.IsDelegate(d.State.People, d.Me) || d.State.People.IsOfficer(d.Me))
+}
+
+// NetworkWarnings returns the late payments and the differences between the books of which the user must know.
+func (d *Desk) NetworkWarnings() (all []*reason.Reason) {
+	s, oversees := d.State, d.OverseesNetwork()
+	link, linked := s.Network.Link()
+	if !linked {
+		return nil
+	}
+	for p := range s.Network.Open(s.Ledger, link.Account) {
+		if outside.IsLate(p, d.Now) && (oversees || d.PaysFor(p.From)) && len(all) < network.MaxListed {
+			all = append(all, reason.New("task/network-late", p.ID.Short(), link.Terms.Delegates))
+		}
+	}
+	for _, f := range outside.Findings(&s.Acts) {
+		if oversees || f.Party != (record.ID{}) && d.PaysFor(f.Party) {
+			all = append(all, f.What)
+		}
+	}
+	return all
+}
+
+// networkChores returns the routine work of officers and delegates, and of a group that books its side by hand.
+func (d *Desk) networkChores() (all []*reason.Reason) {
+	s := d.State
+	if !outside.InUse(&s.Acts) {
+		return nil
+	}
+	for p := range firstOf(s.Network.Open(s.Ledger, d.Me.ID), network.MaxListed) {
+		if p.To == d.Me.ID && !s.Network.Homes.Has(d.Me.ID) {
+			all = append(all, reason.New("task/network-by-hand", p.ID.Short()))
+		}
+	}
+	if !d.OverseesNetwork() {
+		return all
+	}
+	link, _ := s.Network.Link()
+	silent := slices.Clone(link.Terms.Delegates)
+	for by := range outside.Reports(&s.Acts) {
+		silent = slices.DeleteFunc(silent, func(id record.ID) bool { return id == by })
+	}
+	for _, id := range silent {
+		if !link.Closed && (id == d.Me.ID || d.Me.Holds(member.Sponsor) || d.Me.Holds(member.Treasurer)) {
+			all = append(all, reason.New("task/network-add", id, link.Terms.Name))
+		}
+	}
+	for _, id := range link.Former {
+		if s.People.IsOfficer(d.Me) {
+			all = append(all, reason.New("task/network-remove", id, link.Terms.Name))
+		}
+	}
+	if !link.IsDelegate(s.People, d.Me) {
+		return all
+	}
+	for _, title := range outside.Latest(&s.Acts).Votes {
+		all = append(all, reason.New("task/network-vote", link.Terms.Name, excerpt(title)))
+	}
+	for _, m := range d.NetworkQuestions() {
+		all = append(all, reason.New("task/network-question", m.Time))
+	}
+	for _, m := range d.Messages(record.ID{}) {
+		if d.Now.Sub(m.Time) < outside.QuestionsLast && d.deliveredToSelf(m) {
+			all = append(all, reason.New("task/network-asked", m.Time))
+		}
+	}
+	return all
+}
+
+// deliveredToSelf reports whether m is a question from another co-op that the user must answer. Their own computer
+// wrote it, so it does not count as unread. It is about nothing that this co-op has.
+func (d *Desk) deliveredToSelf(m *Message) bool {
+	s, me := d.State, d.Me.ID
+	_, isRecord := d.Coop.History().Find(m.About)
+	return m.From == me && (m.To == me || s.People.WithoutDevice(m.To) && s.People.ActsFor(me, m.To)) &&
+		!isRecord && m.About != record.ID{} && m.About != outside.Topic && s.TradeParties(m.About) == nil
+}
+
+// NetworkQuestions returns the latest questions for other co-ops that the user can pass on as a delegate.
+func (d *Desk) NetworkQuestions() (all []*Message) {
+	if link, _ := d.State.Network.Link(); !link.IsDelegate(d.State.People, d.Me) {
+		return nil
+	}
+	about := d.inbox().about
+	for _, m := range about[outside.Topic] {
+		if about[m.ID] == nil && d.Now.Sub(m.Time) < outside.QuestionsLast {
+			all = append(all, m)
+		}
+	}
+	all = Interleave(all, func(m *Message) record.ID { return m.From })
+	return all[:min(len(all), network.MaxListed)]
+}
+
+func (networkSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+	switch r.Kind {
+	case network.KindOnce:
+		return reason.New("record/network-once")
+	case network.KindFinish:
+		return reason.New("record/network-finish")
+	case network.KindHome, network.KindReport:
+		return reason.New("record/network-report")
+	}
+	return nil
+}
+
+func (networkSubject) readNews(r *newsReader, n News, kind string, _ history.Ref) {
+	if kind != network.KindOnce && kind != network.KindFinish {
+		return
+	}
+	if p, paid := r.State.Ledger.Payments.Get(n.ID); paid && p.To == r.Me.ID {
+		sum := reason.Amount{N: p.Amount, Unit: p.Unit}
+		r.notify(n, WhyAccount, p.ID, reason.New("news/network", sum, outside.Describe(r.State, p)))
+	}
+}

@@ -1,0 +1,191 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"coop/crdt/ledger"
+	"coop/crdt/listing"
+	"coop/crdt/network"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/sealed"
+	"coop/crdt/text"
+	"coop/internal/outside"
+	"coop/node/desk"
+)
+
+// isAddress reports whether a typed payee is in another co-op. No person's name has a slash.
+func (a *Author) isAddress(typed string) bool {
+	if !outside.InUse(&a.State.Acts) {
+		return false
+	}
+	id, err := desk.FindAccount(a.State, typed)
+	return err != nil && strings.Contains(typed, "/") || a.State.Ledger.KindOf(id) == ledger.OwnerNetwork
+}
+
+// readAddressed resolves a payment to an address. Its payee is the outside account or, in a network, the other co-op.
+func (a *Author) readAddressed(address, typed, code string) (p payment, err error) {
+	peers := outside.Peers(&a.State.Acts)
+	to, err := peers.Parse(address)
+	if err != nil {
+		return p, err
+	}
+	link, _ := a.State.Network.Link()
+	peer, _ := peers.Find(to)
+	if peer.ID == cmp.Or(link.Terms.ID, a.Me.ID) {
+		return p, reason.New("outside/own-coop")
+	}
+	u, n, err := readPositivePayment(a.State, typed, cmp.Or(code, namedUnit(a.State, typed), link.Terms.Unit))
+	if _, exact := outside.Rescale(n, uint32(u.Scale), peer.Scale); err == nil && !exact {
+		err = reason.New("outside/decimals", peer.Name, peer.Scale)
+	}
+	return payment{who: cmp.Or(link.Account, peer.ID), unit: u.Code, amount: n, about: record.ID(to)}, err
+}
+
+// toAddress is [Pay.Statements] for a payee in another co-op.
+func (w Pay) toAddress(a *Author) ([]Statement, error) {
+	p, err := a.readAddressed(w.Who, w.Amount, w.Unit)
+	if err == nil {
+		err = a.Offline(p.unit, a.costOf(ledger.Payment{From: a.Me.ID, To: p.who, Unit: p.unit, Amount: p.amount}))
+	}
+	switch {
+	case err != nil:
+		return nil, err
+	case strings.TrimSpace(w.Message) != "":
+		return nil, reason.New("outside/private-note")
+	case a.State.People.IsNetwork():
+		return a.payByHand(p)
+	case w.Day != "":
+		return a.datePayment(p, a.Me.ID, p.who, w.Note, w.Day)
+	}
+	return singleStatement(ledger.KindTransfer, ledger.TransferBody{
+		To: p.who, Unit: p.unit, Amount: p.amount, Note: text.Line(w.Note), For: p.about,
+	}), nil
+}
+
+// payByHand signs the second step for a group that keeps its own books with other software.
+func (a *Author) payByHand(p payment) ([]Statement, error) {
+	if a.State.Network.Homes.Has(a.Me.ID) {
+		return nil, reason.New("outside/automatic")
+	}
+	key := ledger.PartyOf(a.Device, a.State.Frontier)
+	all := fieldStatement(network.KindOnce, network.OnceBody{
+		Key: key, From: a.Me.ID, To: p.who, Unit: p.unit, Amount: p.amount, For: p.about,
+	})
+	trial := a.Coop.Trial(a.Device)
+	err := trial.Apply(trial.NextID(), all[0].Kind, all[0].Body)
+	if o, _ := trial.Acts().Network.Outcomes.Get(network.Key(a.Me.ID, key)); o.Refusal != "" {
+		err = outside.Explain(o.Refusal)
+	}
+	return all, err
+}
+
+// FinishNetworkPayment states by hand that a payment between co-ops has arrived, or returns it. It is refused where a
+// delegate's computer would do that.
+type FinishNetworkPayment struct {
+	Payment string `json:"payment"`
+	Return  bool   `json:"return,omitempty"`
+}
+
+func (w FinishNetworkPayment) Statements(a *Author) ([]Statement, error) {
+	p, err := desk.FindPayment(a.State, w.Payment)
+	if err == nil && a.State.Network.Steps.Has(p.ID) && !outside.NeedsHand(&a.State.Acts, a.Me, p, a.Now) {
+		err = reason.New("outside/automatic")
+	}
+	b := network.FinishBody{Payment: p.ID}
+	if w.Return {
+		b.Refusal = network.Closed
+	}
+	return fieldStatement(network.KindFinish, b), err
+}
+
+// checkNetworkSettled keeps a co-op from leaving a network while it has money there.
+func (a *Author) checkNetworkSettled() error {
+	s := a.State
+	balance := s.Ledger.Account(ledger.AccountKey{Unit: s.People.Units[0].Code, Owner: a.Me.ID}).Balance
+	if s.People.IsNetwork() && (balance != 0 || s.Network.HasOpen(a.Me.ID) || s.Minuted.Network.HasOpen(a.Me.ID)) {
+		return reason.New("outside/unsettled")
+	}
+	return nil
+}
+
+// withSharing returns tags with or without the one that shares a listing. If shared is nil, that stays as in were.
+func (a *Author) withSharing(tags, were []string, shared *bool) ([]string, error) {
+	wanted := *cmp.Or(shared, new(slices.Contains(were, outside.SharedTag)))
+	switch inUse := outside.InUse(&a.State.Acts); {
+	case !inUse && shared != nil:
+		return nil, reason.New("outside/none")
+	case !inUse || wanted == slices.Contains(tags, outside.SharedTag):
+		return tags, nil
+	case wanted:
+		return append(slices.Clip(tags), outside.SharedTag), nil
+	}
+	return slices.DeleteFunc(slices.Clone(tags), outside.IsTag), nil
+}
+
+// refuseCopy fails for a listing from another co-op, which can only be paid for and asked about.
+func refuseCopy(d *desk.Desk, l *listing.Listing) error {
+	if at, ok := outside.AddressIn(d.State, l); ok {
+		return reason.New("outside/copy", outside.Peers(&d.State.Acts).Format(at))
+	}
+	return nil
+}
+
+// maxQuestionLen leaves room in a message for an address and a title.
+const maxQuestionLen = 3000
+
+// AskNetwork sends the delegates a private question about a listing from another co-op.
+type AskNetwork struct {
+	Listing string `json:"listing"`
+	Text    string `json:"text"` // its owner gets only this, so it should say how to reach the user
+}
+
+func (w AskNetwork) Statements(a *Author) ([]Statement, error) {
+	l, err := desk.FindListing(a.State, w.Listing)
+	link, linked := a.State.Network.Link()
+	at, isCopy := outside.AddressIn(a.State, &l)
+	question := strings.TrimSpace(text.Lines(w.Text))
+	switch n := len([]rune(question)); {
+	case !linked:
+		return nil, reason.New("outside/none")
+	case err != nil:
+		return nil, err
+	case !isCopy:
+		return nil, reason.New("outside/own-coop")
+	case n == 0:
+		return nil, reason.New("message/empty")
+	case n > maxQuestionLen:
+		return nil, reason.New("sealed/long", n, maxQuestionLen)
+	}
+	all := link.Terms.Delegates
+	first := all[max(0, slices.IndexFunc(all, func(id record.ID) bool { return id != a.Me.ID }))]
+	return a.seal(sealed.Address{Purpose: sealed.Message, To: first, About: outside.Topic, People: all},
+		outside.Question(outside.Peers(&a.State.Acts).Format(at), l.Title, question))
+}
+
+// PassOnQuestion approves a member's question as a delegate. The user's computer then takes it to the other co-op.
+type PassOnQuestion struct {
+	ID string `json:"id"`
+}
+
+func (w PassOnQuestion) Statements(a *Author) ([]Statement, error) {
+	id, err := desk.FindMessage(a.State, w.ID)
+	open := a.NetworkQuestions()
+	i := slices.IndexFunc(open, func(m *desk.Message) bool { return m.ID == id })
+	if i < 0 {
+		return nil, cmp.Or(err, error(reason.New("outside/no-question")))
+	}
+	question, err := a.Unseal(id)
+	if err == nil {
+		_, _, err = outside.Peers(&a.State.Acts).ReadQuestion(question)
+	}
+	if err != nil {
+		return nil, err
+	}
+	link, _ := a.State.Network.Link()
+	readers := append([]record.ID{open[i].From}, link.Terms.Delegates...)
+	return a.seal(sealed.Address{Purpose: sealed.Message, To: open[i].From, About: id, People: readers},
+		outside.Approved+question)
+}

@@ -1,0 +1,212 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"slices"
+	"time"
+
+	"coop/crdt/ledger"
+	"coop/crdt/listing"
+	"coop/crdt/network"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/internal/outside"
+	"coop/node/desk"
+	"coop/node/wish"
+)
+
+// networkCommands lists the commands for networks of co-ops. The command "pay" takes an address as its payee.
+var networkCommands = []Wish{
+	declareCommand[wish.ProposeNetwork]("propose-network", "propose joining a network, or other terms with it"),
+	declareCommand[wish.ImportSale]("import-sale", "record another co-op's order file as one sale"),
+	declareCommand[wish.AskNetwork]("ask-network", "ask about a listing from another co-op"),
+	declareCommand[wish.PassOnQuestion]("pass-on-question", "pass a question on to another co-op, as a delegate"),
+	declareCommand[wish.FinishNetworkPayment]("finish-network-payment",
+		"state by hand that a payment between co-ops has arrived, or return it"),
+}
+
+// The endpoints for networks of co-ops, other than commands.
+var (
+	NetworkR = query(getNetwork, Route[WhoQ, NetworkA]{Path: "network",
+		Does: "describe the co-op's network, with the address of the user or of another account"})
+	SyncNetworkR = call((*Server).syncNetwork, Route[Nothing, Nothing]{Path: "sync-network", Acts: true, Guarded: true,
+		Does: "carry payments, listings and questions between the co-op and its network, as a delegate"})
+)
+
+type (
+	// NetworkA describes a co-op's part in its network, from either side.
+	NetworkA struct {
+		Name      string   `json:"name"`
+		Code      string   `json:"code,omitempty"`    // in the network itself, the membership code for the vote at home
+		Address   string   `json:"address,omitempty"` // where members of other co-ops can pay the account
+		Closed    bool     `json:"closed,omitempty"`
+		Unit      string   `json:"unit"`
+		Balance   string   `json:"balance,omitempty"` // negative if the co-op owes the network
+		Limit     string   `json:"limit,omitempty"`   // the lower of the co-op's own limit and its credit limit there
+		Delegates []Who    `json:"delegates"`
+		Coops     []string `json:"coops"`
+
+		Payments  []NetworkPayment  `json:"payments"` // those on their way, and the user's latest others
+		Warnings  []*Said           `json:"warnings,omitempty"`
+		Votes     []string          `json:"votes,omitempty"`     // for a delegate, the titles of the open votes
+		Questions []NetworkQuestion `json:"questions,omitempty"` // for a delegate, those to pass on
+	}
+
+	// NetworkPayment is one co-op's step of a payment between co-ops.
+	NetworkPayment struct {
+		ID      record.ID `json:"id"`
+		Time    time.Time `json:"time"`
+		From    Who       `json:"from"`
+		To      Who       `json:"to"`
+		Amount  string    `json:"amount"`
+		Unit    string    `json:"unit"`
+		Status  string    `json:"status"`            // on-its-way, paid or returned
+		Refusal string    `json:"refusal,omitempty"` // address, standing, amount, limit or closed
+		What    *Said     `json:"what"`
+		ByHand  bool      `json:"by_hand,omitempty"` // whether the user can finish it by hand
+	}
+
+	// NetworkQuestion is a member's question about a listing from another co-op.
+	NetworkQuestion struct {
+		ID   record.ID `json:"id"`
+		From Who       `json:"from"`
+		Text string    `json:"text"`
+	}
+)
+
+func getNetwork(v *View, q WhoQ) (out NetworkA, err error) {
+	s, account := v.State, v.Me.ID
+	if !outside.InUse(&s.Acts) {
+		return out, reason.New("outside/none")
+	}
+	if q.Who != "" {
+		if account, err = desk.FindAccount(s, q.Who); err != nil {
+			return out, err
+		}
+	}
+	link, linked := s.Network.Link()
+	out = NetworkA{
+		Name: cmp.Or(link.Terms.Name, s.People.Name), Address: outside.AddressOf(&s.Acts, account), Closed: link.Closed,
+		Unit: cmp.Or(link.Terms.Unit, s.People.Units[0].Code), Delegates: v.whos(link.Terms.Delegates),
+		Coops: []string{}, Payments: networkPayments(v, link),
+	}
+	balance, limit, report := -link.Balance(s.Ledger), link.Terms.Limit, outside.Latest(&s.Acts)
+	if own := (ledger.AccountKey{Unit: out.Unit, Owner: v.Me.ID}); !linked {
+		out.Code = s.People.Name + "/" + v.Me.ID.String()
+		balance, limit = s.Ledger.Account(own).Balance, s.Ledger.Limit(s.People, own)
+	} else if report.AsOf > 0 {
+		limit = min(limit, report.Limit)
+	}
+	if v.SeesAll() || !linked {
+		out.Balance, out.Limit = v.amount(balance, out.Unit), v.amount(limit, out.Unit)
+	}
+	for _, p := range outside.Peers(&s.Acts) {
+		if !p.Gone {
+			out.Coops = append(out.Coops, p.Name)
+		}
+	}
+	slices.Sort(out.Coops)
+	out.Warnings = convertAll(v.NetworkWarnings(), v.localize)
+	if v.OverseesNetwork() {
+		out.Votes = report.Votes
+	}
+	for _, m := range v.NetworkQuestions() {
+		if text, err := v.Unseal(m.ID); err == nil {
+			out.Questions = append(out.Questions, NetworkQuestion{m.ID, v.who(m.From), text})
+		}
+	}
+	return out, nil
+}
+
+// networkPayments returns the open steps that concern the user, followed by their latest finished ones.
+func networkPayments(v *View, link network.Link) []NetworkPayment {
+	const maxOpen, maxFinished, maxScanned = 50, 10, 500
+	s, all, accounts := v.State, []NetworkPayment{}, []record.ID{v.Me.ID}
+	if v.OverseesNetwork() {
+		accounts[0] = link.Account
+	}
+	for _, peer := range outside.Peers(&s.Acts) {
+		if peer.Gone && s.People.IsNetwork() && s.People.IsOfficer(v.Me) {
+			accounts = append(accounts, peer.ID)
+		}
+	}
+	for _, account := range accounts {
+		for p := range s.Network.Open(s.Ledger, account) {
+			if len(all) < maxOpen && !slices.ContainsFunc(all, func(o NetworkPayment) bool { return o.ID == p.ID }) {
+				all = append(all, networkPayment(v, p))
+			}
+		}
+	}
+	open, scanned := len(all), 0
+	for p := range s.Ledger.LatestOf(v.Me.ID, math.MaxUint64) {
+		if scanned++; scanned > maxScanned || len(all) == open+maxFinished {
+			break
+		}
+		if step, _ := s.Network.Steps.Get(p.ID); step.Finished {
+			all = append(all, networkPayment(v, p))
+		}
+	}
+	return all
+}
+
+func networkPayment(v *View, p ledger.Payment) NetworkPayment {
+	step, _ := v.State.Minuted.Network.Steps.Get(p.ID)
+	out := NetworkPayment{
+		ID: p.ID, Time: time.UnixMilli(p.Time).UTC(), From: v.who(p.From), To: v.who(p.To),
+		Amount: v.amount(p.Amount, p.Unit), Unit: p.Unit, Status: "paid", Refusal: string(step.Refusal),
+		What: v.localize(outside.Describe(v.State, p)),
+	}
+	if step.Refusal != "" {
+		out.Status = "returned"
+	} else if !step.Finished {
+		out.Status, out.ByHand = "on-its-way", outside.NeedsHand(&v.State.Acts, v.Me, p, v.Now)
+	}
+	return out
+}
+
+func (s *Server) syncNetwork(ctx context.Context, _ Nothing) (Nothing, error) {
+	if s.process.SyncNetwork == nil {
+		return Nothing{}, reason.New("outside/not-here")
+	}
+	return Nothing{}, s.process.SyncNetwork(ctx)
+}
+
+// markShared says whether a listing is shared. One from another co-op gets that co-op's name, not the delegate's.
+func markShared(v *View, l *listing.Listing, out *Listing) {
+	out.Shared = slices.Contains(l.Tags, outside.SharedTag)
+	if at, ok := outside.AddressIn(v.State, l); ok {
+		peers := outside.Peers(&v.State.Acts)
+		out.Owner, out.For = Who{out.Party().ID, peers.Name(at)}, nil
+		out.Address, out.Mine, out.Code = peers.Format(at), false, ""
+	}
+}
+
+func networkSubject() subject {
+	return subject{
+		kinds: []string{"network/", network.KindOnce}, effects: []string{proposal.EffectNetwork},
+		tables: []subjectTable{{
+			name: "books/network", title: "Payments between co-ops", like: NetworkPayment{},
+			read: func(v *View, page *rowPage) error {
+				return eachInPage(page, v.State.Network.Steps, nil, func(id record.ID, _ network.Step) error {
+					p, _ := v.State.Ledger.Payments.Get(id)
+					page.add(networkPayment(v, p))
+					return nil
+				})
+			},
+			successor: func(p Predecessor) leftItems {
+				return countItems(p.Network.Steps.All(), func(s network.Step) bool { return !s.Finished })
+			},
+		}},
+	}
+}
+
+func (p NetworkPayment) cells() []cell {
+	return []cell{
+		timeColumn.with(p.Time), personColumn.with(p.From), recipientColumn.with(p.To), amountColumn.with(p.Amount),
+		unitColumn.with(p.Unit), column{name: "what", title: "Status"}.with(cmp.Or(p.What, &Said{}).Text),
+		forPrograms("status", p.Status), forPrograms("refusal", p.Refusal), idColumn.with(p.ID),
+	}
+}

@@ -1,0 +1,56 @@
+// Package network has the pages for networks of co-ops.
+package network
+
+import (
+	"embed"
+
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+//go:embed pages
+var templates embed.FS
+
+// Area holds the package's part of the site.
+var Area = &kit.Area{Subjects: []kit.Subject{subject}, Uses: []*kit.Area{shared.Area}, Templates: templates}
+
+var subject = kit.Subject{
+	Name: "network",
+	Routes: []kit.Route{
+		{Path: "/network", Show: showNetwork, Actions: kit.Actions{
+			"pass": passOn, "arrived": finishPayment, "return": finishPayment,
+		}},
+		{Path: "/network/pay", Show: showPayForm, Actions: kit.Actions{
+			"look": reviewAddress, "change": kit.Redisplay, "sign": payAddress,
+		}},
+		{Path: "/shared/{id}", Show: showListing, Actions: kit.Actions{
+			"ask": askAboutListing, "hide": kit.SignForm[wish.Hide]("id"),
+		}},
+		{Path: "/order-file", Show: showOrderFile, Actions: kit.Actions{"": importOrderFile}},
+	},
+	StreamedFields:   map[string]string{"/order-file": "file"},
+	Tab:              kit.MoneyMenu,
+	OtherTabs:        map[string]string{"/shared": kit.OffersMenu, "/order-file": kit.OffersMenu},
+	ForHelpers:       []string{"/network", "/network/pay"},
+	PartlyForHelpers: map[string][]string{"/network": {}},
+	NeedsComputer:    []string{"/network pass"},
+	Things:           map[string]kit.ThingPages{"network": {Path: "/network?about=", Icon: "handshake"}},
+	ErrorFields: kit.ErrorFields{
+		"outside/address": {"to"}, "outside/no-coop": {"to"}, "outside/own-coop": {"to"}, "outside/code": {"code"},
+		"outside/decimals": {"amount"}, "outside/limit": {"amount"}, "outside/no-limit": {"amount"},
+		"outside/delegates": {"who"}, "sale/not-an-order": {"file"},
+	},
+	Links: func(f kit.Frame) []kit.MenuLink {
+		if !f.Status.Setup.Network {
+			return nil
+		}
+		return []kit.MenuLink{{Menu: kit.MoneyMenu, Path: "/network", Label: f.Say("Other co-ops")}}
+	},
+	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+		return map[desk.TaskKind]kit.TaskStyle{desk.TaskNetwork: {
+			Tab: kit.MoneyMenu, Heading: f.Say("Other co-ops"), Action: f.Say("View"), Path: kit.FixedPath("/network"),
+		}}
+	},
+}

@@ -1,0 +1,121 @@
+package network_test
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	rules "coop/crdt/network"
+	"coop/crdt/record"
+	"coop/internal/outside"
+	"coop/internal/tier"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/network"
+	"coop/ui/web/internal/webtest"
+)
+
+// valley is in a network with Hill. Ana is its delegate, and has copied one of Hill's offers.
+type valley struct {
+	ana, bo *nodetest.House
+	lesson  string
+}
+
+const teacher = "Hill/7KQ2M"
+
+func newValley(t *testing.T) valley {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	own, hill := record.ID{1}, record.ID{2}
+	nodetest.Decide([]string{"network:Ring/" + own.String() + ",20 hour,Ana"}, ana, others[0])
+	ana.Does(webtest.SignedAsIs{Kind: rules.KindReport, Body: rules.Report{
+		AsOf: 9, Limit: 1500, Votes: []string{"Admit Moor"}, Unbooked: 200,
+		Peers: []rules.Peer{{ID: own, Name: "Valley", Scale: 2}, {ID: hill, Name: "Hill", Scale: 1}},
+	}})
+	l := webtest.ListingCalled("Guitar lesson")
+	l.Text, l.Price, l.Expires = new("For beginners"), new("1.5 hour"), new(time.Now().AddDate(0, 1, 0).UnixMilli())
+	l.Tags = new(outside.Copy{Address: outside.At(hill, "7KQ2M")}.Draft().Tags)
+	id := ana.Does(wish.AddListing{Listing: l})
+	nodetest.AwaitSame(ana, others[0])
+	return valley{ana, others[0], id.String()}
+}
+
+func TestPages(t *testing.T) {
+	tier.Long(t)
+	webtest.CheckEveryPage(t, network.Area, webtest.PageGroups{"network": func(t *testing.T, ctx context.Context) {
+		v := newValley(t)
+		v.bo.Does(wish.AskNetwork{Listing: v.lesson, Text: "Do you teach children? Call 555 0100."})
+		v.bo.Does(wish.Pay{Who: teacher, Amount: "1.5"})
+		nodetest.AwaitSame(v.ana, v.bo)
+		a := webtest.OpenAsMember(t, v.ana)
+		webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
+		webtest.CheckPages(t, ctx, a, map[string]string{
+			"network": "/network", "network-pay": "/network/pay", "network-listing": "/shared/" + v.lesson,
+			"order-file": "/order-file",
+		})
+	}})
+}
+
+func TestEveryFormSignsOnce(t *testing.T) {
+	tier.Long(t)
+	webtest.CheckEveryForm(t, network.Area, orderFileForm, func(t *testing.T, covered map[string]bool) {
+		v := newValley(t)
+		a := webtest.FormTrial{User: webtest.OpenAsMember(t, v.ana), T: t, Covered: covered}
+		a.Send("/shared/"+v.lesson, "ask", "text", "Call me")
+		a.Send("/network", "pass")
+		a.Send("/shared/"+v.lesson, "hide", "why", "Spam")
+		a.Send("/network/pay", "sign", "to", teacher, "amount", "1.5")
+		nodetest.AwaitSame(v.ana, v.bo)
+		v.bo.Does(wish.Pay{Who: teacher, Amount: "1"})
+		nodetest.Decide([]string{"network:,0 hour,Ana"}, v.bo, v.ana)
+		v.ana.Sleep(outside.LateAfter)
+		a.Send("/network", "arrived")
+		a.Send("/network", "return")
+	})
+}
+
+func TestMemberPaysForASharedOffer(t *testing.T) {
+	v := newValley(t)
+	bo := webtest.OpenAsMember(t, v.bo)
+	webtest.WantOnPage(t, bo, "/offers", "Hill")
+	webtest.WantOnPage(t, bo, "/offers/"+v.lesson, "Offered by someone in Hill")
+	webtest.WantOnPage(t, bo, webtest.PageOfPerson(v.ana), "Valley/"+outside.Code(v.ana.See().Me.ID))
+	webtest.WantText(t, bo.Post("/money/pay", "do", "look", "to", teacher, "amount", "1"), "in another co-op")
+	for _, wrong := range [][3]string{
+		{"Ana", "1", "to"}, {"Hull/7KQ2M", "1", "to"}, {teacher, "0.25", "amount"}, {teacher, "21", "amount"},
+	} {
+		form, _ := webtest.FillForm(t, "/network/pay", bo.Get("/network/pay"), "look", "to", wrong[0], "amount", wrong[1])
+		page := bo.Submit(form)
+		if got := webtest.MarkedFields(t, page); got != wrong[2] {
+			t.Errorf("%q marks %q", wrong, got)
+		}
+	}
+	webtest.WantText(t, bo.Post("/network/pay", "do", "sign", "to", "hill/7kq2m", "amount", "1"), "On its way to "+teacher)
+	webtest.WantText(t, bo.Post("/network/pay", "do", "look", "to", teacher, "amount", "1"), "You recently sent")
+
+	nodetest.Decide([]string{"bylaw:privacy=trades"}, v.ana, v.bo)
+	hidden := v.ana.Does(wish.Pay{Who: teacher, Amount: "3"})
+	nodetest.AwaitSame(v.ana, v.bo)
+	webtest.WantOnPage(t, bo, "/payments/"+hidden.String(), "Hidden for privacy")
+	webtest.WantNoText(t, bo.Get("/network"), hidden.Short())
+}
+
+func TestSharingIsOfferedOnlyInANetwork(t *testing.T) {
+	alone := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Cy"))
+	for _, path := range []string{"/offers/new", "/more", "/money"} {
+		webtest.WantNoText(t, alone.Get(path), "network", "Other co-ops")
+	}
+	bo := webtest.OpenAsMember(t, newValley(t).bo)
+	submit := func(path string, want bool, fields ...string) string {
+		t.Helper()
+		form, _ := webtest.FillForm(t, path, bo.Get(path), "", fields...)
+		page := webtest.PagePath(bo.Submit(form))
+		if l := query(t, bo.House, api.ListingsR, api.ListingsQ{Mine: true}).Listings[0]; l.Shared != want {
+			t.Errorf("after %q, shared is %v", fields, l.Shared)
+		}
+		return page
+	}
+	edit := submit("/offers/new", true, "title", "Soup", "shared", "1") + "/edit"
+	submit(edit, true, "title", "Stew")
+	submit(edit, false, "shared", "")
+}

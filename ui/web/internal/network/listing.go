@@ -1,0 +1,44 @@
+package network
+
+import (
+	"net/url"
+
+	"coop/crdt/amount"
+	"coop/crdt/listing"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// listingPage shows a listing from another co-op.
+type listingPage struct {
+	api.Listing
+	Network api.NetworkA
+	PayLink string // empty unless it is an offer that costs something
+}
+
+func showListing(v *api.View, r *kit.Visit) (_ kit.Page, err error) {
+	var d listingPage
+	if d.Listing, err = api.ListingR.Answer(v, api.IDQ{ID: r.PathValue("id")}); err != nil || d.Address == "" {
+		return kit.Page{Redirect: "/offers/" + d.ID.String()}, err
+	}
+	d.Network, err = api.NetworkR.Answer(v, api.WhoQ{})
+	price, _ := listing.ParsePrice(d.Price, "")
+	q := url.Values{"to": {d.Address}}
+	switch typed := price.From + " " + price.Unit; {
+	case price.Kind != listing.PriceAmount:
+	case price.Unit == d.Network.Unit:
+		q.Set("amount", r.AmountInput(price.From, price.Unit))
+	case amount.DurationUnit(typed, []string{d.Network.Unit}) != "":
+		q.Set("amount", typed)
+	}
+	if d.Kind == string(listing.Offer) && price.Kind != listing.PriceGift && price.Kind != listing.PriceBarter {
+		d.PayLink = "/network/pay?" + q.Encode()
+	}
+	return kit.Page{Template: "network-listing", Title: "{0}", TitleArg: d.Title, Data: d}, err
+}
+
+func askAboutListing(v *kit.Visit) (string, error) {
+	return v.SignAndConfirm(wish.AskNetwork{Listing: v.PathValue("id"), Text: v.Typed("text")},
+		v.Say("Your delegates will pass your question on."), v.URL.Path)
+}
