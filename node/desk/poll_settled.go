@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"cmp"
 	"slices"
 
 	"coop/crdt/member"
@@ -59,4 +60,41 @@ func (d *Desk) mayAddVote(p proposal.Proposal, voter record.ID) bool {
 	_, counted := d.State.Proposals.Voted(p.ID, voter)
 	m, _ := d.State.People.Members.Get(voter)
 	return !counted && m.Status == member.StatusMember
+}
+
+// maxSettledPolls bounds the result of [Desk.SettledPolls].
+const maxSettledPolls = 40
+
+// SettledPolls returns the polls that can have [Desk.AddedVotes] and whose deadline has not passed, the latest deadline
+// first. The result must not be modified.
+func (d *Desk) SettledPolls() []*proposal.Proposal {
+	all := d.State.Proposals.Proposals
+	polls := Derive(d, "settled polls", all.Identity(), func() (list []*proposal.Proposal) {
+		for _, p := range all.All() {
+			if p.Silent() > 0 && len(p.Closers) == 0 && d.settledEarly(p) {
+				list = append(list, new(p))
+			}
+		}
+		slices.SortStableFunc(list, func(a, b *proposal.Proposal) int { return cmp.Compare(b.ClosesAt, a.ClosesAt) })
+		return slices.Clone(list[:min(len(list), maxSettledPolls)])
+	})
+	over := func(p *proposal.Proposal) bool { return p.ClosesAt <= d.Now.UnixMilli() }
+	if i := slices.IndexFunc(polls, over); i >= 0 {
+		return polls[:i]
+	}
+	return polls
+}
+
+// awaitingAddedVote returns the settled polls to which the user can add their vote. Only pages ask for it.
+func (d *Desk) awaitingAddedVote() (polls []*proposal.Proposal) {
+	if !d.onPages {
+		return nil
+	}
+	for _, p := range d.SettledPolls() {
+		_, added := d.addedVote(*p, d.Me.ID)
+		if !added && d.mayAddVote(*p, d.Me.ID) && slices.Contains(p.Voters, d.Me.ID) {
+			polls = append(polls, p)
+		}
+	}
+	return polls
 }

@@ -190,7 +190,7 @@ func (d *Desk) awaitingVote() (open []*proposal.Proposal) {
 }
 
 func (d *Desk) voteTasks() (list TaskList) {
-	open := d.awaitingVote()
+	open := append(d.awaitingVote(), d.awaitingAddedVote()...)
 	slices.SortFunc(open, func(a, b *proposal.Proposal) int {
 		return cmp.Or(cmp.Compare(a.ClosesAt, b.ClosesAt), a.ID.Compare(b.ID))
 	})

@@ -1,16 +1,13 @@
 package decide
 
 import (
-	"cmp"
 	"slices"
 
-	"coop/crdt/proposal"
-	"coop/node/desk"
 	"coop/ui/api"
 )
 
-// includeAddedVotes counts the [desk.Desk.AddedVotes] of p like any others, and asks the user if theirs is missing.
-// It reports whether the pages still show p as open.
+// includeAddedVotes counts the [coop/node/desk.Desk.AddedVotes] of p like any others, and asks the user if theirs is
+// missing. It reports whether the pages still show p as open.
 func includeAddedVotes(v *api.View, p *api.Proposal) (stillOpen bool) {
 	added, missing := v.AddedVotes(p.ID)
 	r := &p.Result
@@ -35,22 +32,9 @@ func includeAddedVotes(v *api.View, p *api.Proposal) (stillOpen bool) {
 	return len(missing) > 0
 }
 
-// settledPolls returns a page of the polls whose result is certain, and to which members can still add their votes.
+// settledPolls returns the polls whose result is certain, and to which members can still add their votes.
 func settledPolls(v *api.View) (polls []api.Proposal) {
-	all := v.State.Proposals.Proposals
-	unfinished := desk.Derive(v.Desk, "polls that lack votes", all.Identity(), func() (list []proposal.Proposal) {
-		for _, p := range all.All() {
-			if p.Status != proposal.StatusOpen && len(p.Effects)+len(p.Closers) == 0 && p.Silent() > 0 {
-				list = append(list, p)
-			}
-		}
-		slices.SortFunc(list, func(a, b proposal.Proposal) int { return cmp.Compare(b.ClosesAt, a.ClosesAt) })
-		return list
-	})
-	for _, row := range unfinished[:min(len(unfinished), proposalsPerPage)] {
-		if row.ClosesAt <= v.Now.UnixMilli() {
-			break
-		}
+	for _, row := range v.SettledPolls() {
 		if p, err := v.ProposalTotals(api.IDQ{ID: row.ID.String()}); err == nil && includeAddedVotes(v, &p) {
 			polls = append(polls, p)
 		}
