@@ -146,7 +146,7 @@ func (e *everyday) signUp() {
 	e.open("Order", "Shifts", "Sign up")
 	e.bo.wantText("You have a place")
 	e.open("Withdraw my sign-up")
-	e.bo.wantText("No one has signed up.")
+	e.bo.wantText("1 place left")
 }
 
 func (e *everyday) deal() {
