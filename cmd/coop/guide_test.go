@@ -133,7 +133,7 @@ func (p *guideUsers) create() {
 	p.ana.press("Create co-op")
 	p.step("Follow the **Get started** checklist on Home. " +
 		"It stays there until you finish it or select **Hide this checklist**.")
-	p.ana.wantText("Get started", "0 of 5 done", "Choose three tellers", "Hide this checklist")
+	p.ana.wantText("Get started", "0 of 4 done", "Invite people", "Hide this checklist")
 }
 
 func (p *guideUsers) join() {
