@@ -104,7 +104,7 @@ func TestHouseholdsGetNoAdviceForGuests(t *testing.T) {
 	admit := wish.ProposeWithoutDevice{Names: []string{"Mrs Lind", "Mr Oak"}, Helpers: []string{"Ana"}}
 	ana.Votes(ana.Does(admit), proposal.Yes)
 	a := webtest.OpenAsMember(t, ana)
-	webtest.WantText(t, a.Get("/"), "Available once someone has joined", "Available once the co-op has three members")
+	webtest.CheckPageTexts(t, a, "/", "Available once someone has joined", "!tellers")
 
 	lind := nodetest.Join(t, street, ana.Code(0), "Mrs Lind")
 	street.Meet(ana, lind)
