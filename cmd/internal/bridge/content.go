@@ -20,7 +20,7 @@ import (
 // maxShownEdits is the number of recent edits that a copy lists.
 const maxShownEdits = 20
 
-// content is what a copy should show.
+// content holds the fields and the label of a checkpoint.
 type content struct {
 	fields engine.Fields
 	label  engine.Label

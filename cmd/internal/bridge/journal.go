@@ -31,7 +31,7 @@ type journal struct {
 	Payments map[record.ID]bool `json:",omitempty"` // those that the copy has ever shown
 }
 
-// outcome is what became of some runs.
+// outcome is the result of settling some runs.
 type outcome struct {
 	Settled  []string  `json:",omitempty"` // their heads
 	Problems []problem `json:",omitempty"`
