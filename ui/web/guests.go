@@ -23,7 +23,7 @@ var guestPages = []string{
 	"/attach/{id}",
 
 	// Other co-ops
-	"/network", "/network/pay", "/shared/{id}",
+	"/network", "/network/about/{id}", "/network/pay", "/shared/{id}",
 
 	// Decisions and meetings
 	"/decisions", "/decisions/new", "/decisions/ask", "/decisions/{id}", "/decisions/{id}/proof",

@@ -22,6 +22,7 @@ var subject = kit.Subject{
 		{Path: "/network", Show: showNetwork, Actions: kit.Actions{
 			"pass": passOn, "arrived": finishPayment, "return": finishPayment,
 		}},
+		{Path: "/network/about/{id}", Show: redirectToNetwork},
 		{Path: "/network/pay", Show: showPayForm, Actions: kit.Actions{
 			"look": reviewAddress, "change": kit.Redisplay, "sign": payAddress,
 		}},
@@ -33,10 +34,10 @@ var subject = kit.Subject{
 	StreamedFields:   map[string]string{"/order-file": "file"},
 	Tab:              kit.MoneyMenu,
 	OtherTabs:        map[string]string{"/shared": kit.OffersMenu, "/order-file": kit.OffersMenu},
-	ForHelpers:       []string{"/network", "/network/pay"},
+	ForHelpers:       []string{"/network", "/network/about/{id}", "/network/pay"},
 	PartlyForHelpers: map[string][]string{"/network": {}},
 	NeedsComputer:    []string{"/network pass"},
-	Things:           map[string]kit.ThingPages{"network": {Path: "/network?about=", Icon: "handshake"}},
+	Things:           map[string]kit.ThingPages{"network": {Path: "/network/about/", Icon: "handshake"}},
 	ErrorFields: kit.ErrorFields{
 		"outside/address": {"to"}, "outside/no-coop": {"to"}, "outside/own-coop": {"to"}, "outside/code": {"code"},
 		"outside/decimals": {"amount"}, "outside/limit": {"amount"}, "outside/no-limit": {"amount"},

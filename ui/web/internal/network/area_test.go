@@ -78,6 +78,7 @@ func TestMemberPaysForASharedOffer(t *testing.T) {
 	v := newValley(t)
 	bo := webtest.OpenAsMember(t, v.bo)
 	webtest.WantOnPage(t, bo, "/offers", "Hill")
+	webtest.WantOnPage(t, bo, "/network/about/"+v.lesson, "Address for payments")
 	webtest.WantOnPage(t, bo, "/offers/"+v.lesson, "Offered by someone in Hill")
 	webtest.WantOnPage(t, bo, webtest.PageOfPerson(v.ana), "Valley/"+outside.Code(v.ana.See().Me.ID))
 	webtest.WantText(t, bo.Post("/money/pay", "do", "look", "to", teacher, "amount", "1"), "in another co-op")

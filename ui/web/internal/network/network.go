@@ -39,6 +39,11 @@ func showNetwork(v *api.View, r *kit.Visit) (kit.Page, error) {
 		Style: "network"}, err
 }
 
+// redirectToNetwork serves the links in notifications and payments, which end in an ID.
+func redirectToNetwork(*api.View, *kit.Visit) (kit.Page, error) {
+	return kit.Page{Redirect: "/network"}, nil
+}
+
 func passOn(v *kit.Visit) (string, error) {
 	return v.SignAndConfirm(wish.PassOnQuestion{ID: v.Typed("id")}, v.Say("Question passed on."), "/network")
 }
