@@ -97,7 +97,7 @@ func largeNetwork(b *testing.B) (c *computer, payee string) {
 	}
 	x, y := posters[1], posters[2]
 	r.street.Meet(r.teller, x, y)
-	xID, yID := x.See().Me.ID, y.See().Me.ID
+	xID := x.See().Me.ID
 	link, _ := home.See().State.Network.Link()
 	first := record.Marshal(ledger.TransferBody{To: link.Account, Unit: "hour", Amount: 1, For: record.ID(outside.At(xID, "00000"))})
 	finish := func(h *house) {
@@ -114,20 +114,26 @@ func largeNetwork(b *testing.B) (c *computer, payee string) {
 		})
 		h.Does(all)
 	}
+	from, to := x, y // they are guests without credit, so they pass the same money back and forth
 	for batch := range 500 {
 		if batch%10 == 0 {
+			for _, h := range []*house{r.teller, x, y} { // years of payments exceed a day's quota
+				must(b, h.Allow(b.Context(), x.Name))
+				must(b, h.Allow(b.Context(), y.Name))
+			}
 			home.Does(slices.Repeat(signed{{Kind: ledger.KindTransfer, Body: first}}, 100))
 			finish(x)
 			continue
 		}
-		var all signed
+		all, payer, payee := signed{}, from.See().Me.ID, to.See().Me.ID
 		for i := range 100 {
 			all = append(all, act(network.KindOnce,
-				network.OnceBody{Key: ledger.PartyOf(batch, i), From: xID, To: yID, Unit: "hour", Amount: 1})...)
+				network.OnceBody{Key: ledger.PartyOf(batch, i), From: payer, To: payee, Unit: "hour", Amount: 1})...)
 		}
-		x.Await("confirmation", isConfirmed)
-		x.Does(all)
-		finish(y)
+		from.Await("confirmation", isConfirmed)
+		from.Does(all)
+		finish(to)
+		from, to = to, from
 	}
 	nodetest.AwaitSame(r.teller, x, y)
 	x.Close()

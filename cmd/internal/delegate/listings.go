@@ -44,7 +44,7 @@ func keyOf(s side, link record.ID) listingsKey {
 		erasures: s.State.Erasures.Len(), removals: s.State.People.Turnover, decision: link, hour: s.Now.Unix() / 3600}
 }
 
-// A version is what one side should show of an original, and what it has.
+// A version pairs the copy that one side should show with the copies that it has.
 type version struct {
 	wanted *outside.Copy
 	final  bool // whether wanted expires with its original
