@@ -107,6 +107,7 @@ func TestNetworkReturnsAPaymentWholeAndOnce(t *testing.T) {
 	m.decide(ringTerms(1, 0, m.bo), proposal.NewEffect(proposal.EffectAdjust,
 		books.AdjustBody{From: m.id, To: m.outside, Unit: "hour", Amount: 1, Note: "Dues"}))
 	m.sendsHours(m.cy, "outside/closed", pay(1))
+	m.carries(m.bo, onceOf(2, m.outside, m.cy.id(), 1), network.Closed)
 	m.effectFails(ringTerms(2, 5, m.bo), "outside/second")
 	m.force(m.eli, member.KindLeave, nil)
 	m.do(m.bo, network.KindFinish, returning(sent))

@@ -40,7 +40,7 @@ type FinishBody struct {
 	Refusal Refusal   `field:"2"` // why it is refunded, or "" if it was delivered
 }
 
-// Env is what the rules read and change apart from their [State].
+// Env holds the state that the rules read and change.
 type Env struct {
 	*State
 	People  *member.State
@@ -78,7 +78,7 @@ func (e Env) NoteTransfer(id record.ID) {
 	}
 }
 
-// checkSigner checks who signs for the outside account. An officer stands in only where a delegate would gain.
+// checkSigner checks who signs for the outside account. An officer may sign only where a delegate would gain.
 func (e Env) checkSigner(link Link, by member.Member, payee record.ID, pays bool) error {
 	gains := func(person record.ID) bool { return pays && e.MayGain(person, payee) }
 	standsIn := e.People.IsOfficer(by) && slices.ContainsFunc(link.Terms.Delegates, gains)
@@ -149,6 +149,8 @@ func (e Env) refusal(link Link, p ledger.Payment) Refusal {
 	payee, known := e.People.Members.Get(p.To)
 	trades := known && !payee.Gone() && payee.Status != member.StatusArchive && p.To != p.From
 	switch {
+	case link.Closed && p.From == link.Account:
+		return Closed
 	case !trades && (p.To != e.People.Coop || p.From != link.Account):
 		return NoMember
 	case !e.covers(link, p),

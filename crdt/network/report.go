@@ -37,7 +37,7 @@ type Peer struct {
 	Gone  bool      `field:"4"`
 }
 
-// Report is what a delegate's computer last saw in the network. Amounts are in the outside account's minor units.
+// Report holds a delegate's latest view of the network. Amounts are in the outside account's minor units.
 type Report struct {
 	_     struct{} `cbor:",toarray"`
 	AsOf  uint64   `field:"1"` // the number of confirmed records in the network

@@ -43,7 +43,7 @@ type Outcome struct {
 	Refusal Refusal
 }
 
-// Step is what is known of a payment that is part of one between co-ops.
+// Step holds the progress of a payment that is part of one between co-ops.
 type Step struct {
 	_        struct{}  `cbor:",toarray"`
 	Key      record.ID // that of its [KindOnce], or zero for the first step
