@@ -40,7 +40,7 @@ func CheckHarmless(t *testing.T, path, page string) *html.Node {
 				own = own || regexp.MustCompile(`^mailto:\?subject=[\w%.~-]*(&body=[\w%.~-]*)?$`).MatchString(attr.Val)
 			}
 			if strings.HasPrefix(path, "/storefront/preview/") { // the site's files link to each other by name
-				own = own || regexp.MustCompile(`^[a-z0-9-]+\.(html|css|atom)$`).MatchString(attr.Val)
+				own = own || regexp.MustCompile(`^[a-z0-9-]+\.(html|css|atom|csv)$`).MatchString(attr.Val)
 			}
 			switch {
 			case strings.HasPrefix(attr.Key, "on"), attr.Key == "style":
