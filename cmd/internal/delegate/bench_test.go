@@ -118,8 +118,8 @@ func largeNetwork(b *testing.B) (c *computer, payee string) {
 	for batch := range 500 {
 		if batch%10 == 0 {
 			for _, h := range []*house{r.teller, x, y} { // years of payments exceed a day's quota
-				must(b, h.Allow(b.Context(), x.Name))
-				must(b, h.Allow(b.Context(), y.Name))
+				must(b, h.Allow(b.Context(), x.See().Me.ID.String()))
+				must(b, h.Allow(b.Context(), y.See().Me.ID.String()))
 			}
 			home.Does(slices.Repeat(signed{{Kind: ledger.KindTransfer, Body: first}}, 100))
 			finish(x)
