@@ -5,12 +5,12 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"time"
 
 	"coop/crdt/bank"
 	"coop/crdt/invoice"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/reconcile"
 	"coop/node/sheet"
@@ -100,7 +100,7 @@ func (w registerWriter) register(name *reason.Reason) sheet.Tab {
 
 func (w registerWriter) cells(row taxRow) []sheet.Cell {
 	s, in := w.v.State, row.in
-	day, _ := time.Parse(time.DateOnly, row.Day)
+	day, _ := parse.Day(row.Day)
 	cells, party := []sheet.Cell{sheet.Date(day), {}}, w.party(row)
 	if row.Kind == "invoice" {
 		cells[1] = sheet.Date(in.Day.Time())
