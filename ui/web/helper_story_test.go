@@ -76,7 +76,7 @@ func (y everyone) moveIn() {
 	y.voteFor()
 	preview("0 new, 0 unmatched, 96 already")
 	y.ana.Open("/people")
-	y.ana.WantText("100 members", "No device")
+	y.ana.WantText("Members 100", "No device")
 	y.ana.Open("/helpers/new")
 	y.submit(y.ana, "propose", "names", "Mr Late")
 	y.voteFor()

@@ -56,8 +56,11 @@ func browseListings(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if next != "" {
 		p.More = p.Link("q", q.Search, "after", next)
 	}
-	return kit.Page{Template: "offers", Title: "Offers and requests", Data: p, Style: "offers",
-		Live: "which listings"}, err
+	live := "listings"
+	if p.NeedsFilters() {
+		live += " which"
+	}
+	return kit.Page{Template: "offers", Title: "Offers and requests", Data: p, Style: "offers", Live: live}, err
 }
 
 func (p browsePage) query(after string) api.StorefrontQ {
