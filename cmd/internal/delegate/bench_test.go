@@ -97,6 +97,7 @@ func largeNetwork(b *testing.B) (c *computer, payee string) {
 	}
 	x, y := posters[1], posters[2]
 	r.street.Meet(r.teller, x, y)
+	nodetest.AwaitSame(r.teller, x, y)
 	xID := x.See().Me.ID
 	link, _ := home.See().State.Network.Link()
 	first := record.Marshal(ledger.TransferBody{To: link.Account, Unit: "hour", Amount: 1, For: record.ID(outside.At(xID, "00000"))})
