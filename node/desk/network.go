@@ -159,3 +159,11 @@ func (networkSubject) readNews(r *newsReader, n News, kind string, _ history.Ref
 		r.notify(n, WhyAccount, p.ID, reason.New("news/network", sum, outside.Describe(r.State, p)))
 	}
 }
+
+// isDelegatesRace reports whether t shows only steps that another delegate's computer signed first, which is routine.
+func (d *Desk) isDelegatesRace(t coop.Trouble) bool {
+	return t.Harmless && t.Reason.Code == network.Done && !slices.ContainsFunc(t.Others, func(id record.ID) bool {
+		p, _ := d.State.Problem(id)
+		return p.Reason.Code != network.Done
+	})
+}

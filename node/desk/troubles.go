@@ -45,6 +45,10 @@ func (d *Desk) Troubles() (found []Trouble, of int) {
 	}
 	of += len(found)
 	for _, t := range all {
+		if d.isDelegatesRace(t) {
+			of--
+			continue
+		}
 		found = append(found, d.trouble(t))
 	}
 	return found, of

@@ -174,6 +174,14 @@ func (s *Server) syncNetwork(ctx context.Context, _ Nothing) (Nothing, error) {
 	return Nothing{}, s.process.SyncNetwork(ctx)
 }
 
+// slipPayee returns the payee of a slip. One in another co-op is named by their address.
+func slipPayee(v *View, s wish.PlannedSlip) Who {
+	if v.State.Ledger.KindOf(s.To) == ledger.OwnerNetwork {
+		return Who{s.To, outside.Peers(&v.State.Acts).Format(outside.Address(s.For))}
+	}
+	return v.who(s.To)
+}
+
 // markShared says whether a listing is shared. One from another co-op gets that co-op's name, not the delegate's.
 func markShared(v *View, l *listing.Listing, out *Listing) {
 	out.Shared = slices.Contains(l.Tags, outside.SharedTag)

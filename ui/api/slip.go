@@ -64,8 +64,9 @@ func previewSlips(v *View, w wish.EnterSlips) (SlipsA, error) {
 	for _, s := range plan.Slips {
 		outcome, says := slipOutcome(v, s)
 		out.Slips = append(out.Slips, SlipRow{
-			Row: s.Row, Day: bank.Day(s.Day).String(), From: v.who(s.From), To: v.who(s.To), Unit: s.Unit, Note: s.Note,
-			Amount: v.amount(s.Amount, s.Unit), Outcome: outcome, Says: v.localize(says), Earlier: idOf(s.Earlier),
+			Row: s.Row, Day: bank.Day(s.Day).String(), From: v.who(s.From), To: slipPayee(v, s), Unit: s.Unit,
+			Note: s.Note, Amount: v.amount(s.Amount, s.Unit), Outcome: outcome, Says: v.localize(says),
+			Earlier: idOf(s.Earlier),
 		})
 		if s.Earlier == (record.ID{}) {
 			out.New, totals[s.Unit] = out.New+1, totals[s.Unit]+s.Amount

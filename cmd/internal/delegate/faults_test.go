@@ -14,6 +14,7 @@ import (
 	"coop/crdt/record"
 	"coop/internal/outside"
 	"coop/internal/tier"
+	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/start"
 	"coop/node/wish"
@@ -102,6 +103,11 @@ func TestEachPaymentEndsOnce(t *testing.T) {
 		}
 		if t.Log("lost races:", lost); lost[network.KindOnce] == 0 || lost[network.KindFinish] == 0 {
 			t.Error("some step was never signed twice")
+		}
+		for _, shown := range nodetest.Ask(h, func(d *desk.Desk) []desk.Trouble { all, _ := d.Troubles(); return all }) {
+			if shown.Harmless && shown.Reason.Code == network.Done {
+				t.Errorf("%s sees a lost race as a problem", h.Name)
+			}
 		}
 	}
 }

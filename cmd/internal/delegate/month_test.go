@@ -56,7 +56,11 @@ func TestThreeTimeBanksTradeForAMonth(t *testing.T) {
 	lost := valley.officer.Does(wish.Pay{Who: "moor/ooooo", Amount: "3"})
 	slip := wish.Slip{Day: time.Now().Format(time.DateOnly), From: cake.For, Amount: "6", Note: moor.mark}
 	for _, slip.To = range []string{hill.address("Dan"), valley.address("Pia")} { // beyond the offline limit together
-		moor.officer.Does(wish.EnterSlips{Slips: []wish.Slip{slip}})
+		sheet := wish.EnterSlips{Slips: []wish.Slip{slip}}
+		if got := ask(t, moor.officer, api.SlipsPreviewR, sheet).Slips[0].To.Name; got != slip.To {
+			t.Errorf("the review names %q, want %q", got, slip.To)
+		}
+		moor.officer.Does(sheet)
 	}
 	r.settle()
 	r.wantMessages(hill.officer, "Valley · Lesson\n\nCall 555")
