@@ -511,7 +511,8 @@ func (p *guideUsers) changeSettings() {
 	p.bo.choose("Deutsch")
 	p.bo.press("Save language")
 	p.bo.wantText("Einstellungen")
-	p.bo.press("English")
+	p.bo.choose("English")
+	p.bo.press("Sprache speichern")
 	p.step("Tick **Start Coop when I log in** or **Show Coop in the applications menu**, " +
 		"and select **Save settings**.")
 	p.bo.choose("Start Coop when I log in")
