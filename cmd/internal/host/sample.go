@@ -6,12 +6,15 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"path/filepath"
+	"runtime"
 	"slices"
 	"sync"
 	"time"
 
 	"coop/crdt/reason"
 	"coop/node/desk"
+	"coop/node/keys"
 	"coop/sync/replica"
 	"coop/ui/api"
 	"coop/ui/web"
@@ -82,7 +85,8 @@ func (c computer) OpenSampleOf(ctx context.Context, template, language string) (
 // startSample builds the sample co-op and serves its two windows.
 func (c computer) startSample(ctx context.Context, template, language string) (_ *sample, err error) {
 	h := c.group.host
-	dir, err := os.MkdirTemp("", "coop-sample-")
+	removeAbandonedSamples()
+	dir, err := os.MkdirTemp("", samplePrefix)
 	if err != nil {
 		return nil, err
 	}
@@ -128,6 +132,24 @@ func (s *sample) remove(b *sampleBuilder) {
 	b.keepPeople(0)
 	if err := os.RemoveAll(b.dir); err != nil {
 		b.host.Log.Warn("the sample co-op was not deleted", "error", err)
+	}
+}
+
+const samplePrefix = "coop-sample-"
+
+// removeAbandonedSamples deletes the user's samples whose process was killed. From the time that a sample has a second
+// data folder, its process holds the lock of the first.
+func removeAbandonedSamples() {
+	seconds, _ := filepath.Glob(filepath.Join(os.TempDir(), samplePrefix+"*", "1"))
+	for _, second := range seconds {
+		dir := filepath.Dir(second)
+		if info, err := os.Lstat(dir); err != nil || runtime.GOOS != "windows" && info.Mode() != os.ModeDir|0o700 {
+			continue // a link, or a folder that another user could have made
+		}
+		if home, err := keys.Open(filepath.Join(dir, "0")); err == nil {
+			home.Close()
+			os.RemoveAll(dir)
+		}
 	}
 }
 
