@@ -27,7 +27,7 @@ func dividendFields() []field {
 				return err
 			})),
 		offering(dividendStarts, bodyField(FormField{
-			Name: "from", Input: InputSelect, Label: reason.New("form/dividend-year"),
+			Name: "from", Input: InputSelect, Label: reason.New("form/first-period"),
 			Empty: reason.New("form/no-audit"),
 		}, ",FIRST", func(a *Author, typed string, _ Values, b *books.DividendBody) error {
 			p, err := desk.FindPeriod(a.State, typed)
@@ -35,7 +35,7 @@ func dividendFields() []field {
 			return err
 		})),
 		offering(dividendEnds, bodyField(
-			FormField{Name: "to", Input: InputSelect, Optional: true, Label: reason.New("form/dividend-end")},
+			FormField{Name: "to", Input: InputSelect, Optional: true, Label: reason.New("form/last-period")},
 			",LAST", readDividendEnd)),
 		basisField(),
 		bodyField(FormField{Name: "cash", Input: InputNumber, Optional: true, Label: reason.New("form/dividend-cash")},
@@ -88,7 +88,7 @@ func dividendStarts(d *desk.Desk) []Choice {
 			c.Name = name
 			years = append(years, c)
 		} else {
-			c.Label = reason.New("form/year-from", name, desk.MonthName(p.First))
+			c.Label = reason.New("form/period", uint32(n), desk.MonthName(p.First))
 			parts = append(parts, c)
 		}
 	}
