@@ -86,6 +86,7 @@ func connectPorts(id replica.SessionID, ports [2]*samplePort) {
 	}
 	go func() {
 		senders.Wait()
+		cut()
 		for _, p := range ports {
 			p.node.Disconnected(id)
 			p.outboxes.Delete(id)
