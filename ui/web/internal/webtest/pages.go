@@ -234,6 +234,7 @@ func CheckUsable(t testing.TB, ctx context.Context, as string, wide int64, audit
 			runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']})).violations;
 		// An open menu covers part of the page, so it is audited by itself.
 		closed.forEach(d => d.open = !d.matches('.more'));
+		scrollTo(0, 0); // an error scrolls the page, and the masthead then covers whatever is under it
 		const violations = await audit(document);
 		for (const menu of document.querySelectorAll('.more')) {
 			menu.open = true;
