@@ -2,12 +2,14 @@ package compat
 
 import (
 	"bytes"
+	"fmt"
 	"os"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
+	"coop/crdt/member"
 	"coop/internal/tier"
 )
 
@@ -72,7 +74,11 @@ func compareCall(t *testing.T, was, is call) {
 	case wantsJSON(was) && was.Status != 0:
 		changes = lost("", decodeAll(t, was.Stderr), decodeAll(t, is.Stderr), mayDiffer)
 	case wantsJSON(was):
-		changes = lost("", decodeAll(t, was.Stdout), withoutNewUpgrade(was, decodeAll(t, is.Stdout)), mayDiffer)
+		before, now := decodeAll(t, was.Stdout), withoutNewUpgrade(was, decodeAll(t, is.Stdout))
+		if was.Args[0] == "status" {
+			expectLatestRules(upgradeTask(before), upgradeTask(now))
+		}
+		changes = lost("", before, now, mayDiffer)
 	default:
 		changes = lostCells(was, is)
 	}
@@ -91,6 +97,29 @@ func withoutNewUpgrade(was call, answers []any) []any {
 		status["tasks"] = slices.DeleteFunc(tasks, func(task any) bool { return task.(map[string]any)["kind"] == "upgrade" })
 	}
 	return answers
+}
+
+// upgradeTask returns a status's task to adopt later rules, or nil.
+func upgradeTask(answers []any) map[string]any {
+	for _, status := range answers {
+		tasks, _ := status.(map[string]any)["tasks"].([]any)
+		for _, task := range tasks {
+			if task := task.(map[string]any); task["kind"] == "upgrade" {
+				return task
+			}
+		}
+	}
+	return nil
+}
+
+// expectLatestRules lets a recorded task offer this program's latest rules. Its key depends on their number.
+func expectLatestRules(was, is map[string]any) {
+	if was == nil || is == nil || is["dismiss"] == nil {
+		return
+	}
+	if args := is["what"].(map[string]any)["args"]; fmt.Sprint(args) == fmt.Sprint([]int{member.Rules}) {
+		was["what"].(map[string]any)["args"], was["dismiss"] = args, is["dismiss"]
+	}
 }
 
 // mayDiffer reports whether a field is a sentence for people, or depends on the day on which it is read.
