@@ -96,6 +96,6 @@ func taskForms(t *testing.T, covered map[string]bool) {
 	}
 	a.Street.Meet(ana, nodetest.Join(t, a.Street, withApproval.Code, "Emre"))
 	ana.Await("Emre asks to join", func(d *desk.Desk) bool { return len(d.AtDoor()) > 0 })
-	a.Send("/", "admit")
+	a.Send("/", "admit", "member", "") // as a guest, who can then be proposed
 	a.Send("/", "propose-guests")
 }
