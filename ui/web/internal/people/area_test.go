@@ -13,6 +13,7 @@ func TestPages(t *testing.T) {
 	tier.Long(t)
 	webtest.CheckEveryPage(t, people.Area, webtest.PageGroups{
 		"classes": classPages,
+		"handout": handoutPages,
 		"helpers": helperPages,
 		"joining": joiningPages,
 		"link":    linkPages,

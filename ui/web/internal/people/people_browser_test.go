@@ -108,7 +108,7 @@ func formerMemberBalance(t *testing.T, ctx context.Context) {
 	ana, former, formerID := leftOwing(t)
 	webtest.Run(t, ctx, webtest.Navigate(webtest.SignIn(t, ctx, ana).BaseURL+"/people/"+formerID))
 	webtest.AwaitMainText(t, ctx, "Final balance", "−3 h 30 min", "Bo still owes this amount.")
-	if webtest.Evaluate[bool](t, ctx, `[...document.querySelectorAll('main .box, main ul')].some(e => !e.innerText.trim())`) {
+	if webtest.Evaluate[bool](t, ctx, `[...document.querySelectorAll('main .box, main ul')].some(e => !e.textContent.trim())`) {
 		t.Error("the page has an empty box or list")
 	}
 	webtest.PressLabelled(t, ctx, "View final statement")

@@ -2,6 +2,7 @@ package people_test
 
 import (
 	"archive/zip"
+	"context"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -84,6 +85,16 @@ func TestDownloadPageServesOnlyPrograms(t *testing.T) {
 	if status, _ := fetchAsStranger(address); status != 0 {
 		t.Error("the page answers after it was closed")
 	}
+}
+
+func handoutPages(t *testing.T, ctx context.Context) {
+	serveOnLoopback(t)
+	a := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
+	code := webtest.FieldValue(t, a.Post("/invites", "uses", "1"), "code")
+	address := regexp.MustCompile(`http://127[\d.:]+`).FindString(a.Post("/invites", "do", "serve", "code", code))
+	defer a.Post("/invites", "do", "stop")
+	webtest.Run(t, ctx, webtest.PreferLanguage("de"), webtest.Navigate(address))
+	webtest.CheckPages(t, ctx, a, map[string]string{"download": ""})
 }
 
 func TestDownloadPageEndsByItself(t *testing.T) {
