@@ -121,13 +121,26 @@ func (b Books) monthSoFar(midnight int64, zone *time.Location) (month books.Mont
 		if !x.class.isFund() {
 			continue
 		}
+		// A payment and its reversal have no postings, but a time zone can put this midnight between them.
+		reversed := Posting{Account: Account{Section: Spending, Origin: Corrections}, Fund: x.Owner}
 		for at, p := range b.acts.Ledger.Between(x.AccountKey, zone, from, until) {
-			switch wanted, totalled := at < midnight, year.MonthOf(b.years.DateOf(p).Counts) < month; {
-			case wanted && !totalled:
-				all = append(all, b.fundPostings(x.Owner, p, 1)...)
-			case totalled && !wanted:
-				all = append(all, b.fundPostings(x.Owner, p, -1)...)
+			sign := int64(1)
+			if wanted, totalled := at < midnight, year.MonthOf(b.years.DateOf(p).Counts) < month; wanted == totalled {
+				continue
+			} else if totalled {
+				sign = -1
 			}
+			switch postings := b.fundPostings(x.Owner, p, sign); {
+			case postings != nil:
+				all = append(all, postings...)
+			case p.From == x.Owner:
+				reversed.Debit += sign * p.Amount
+			default:
+				reversed.Debit -= sign * p.Amount
+			}
+		}
+		if reversed.Debit != 0 {
+			all = append(all, reversed)
 		}
 	}
 	return month, all

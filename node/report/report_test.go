@@ -222,7 +222,9 @@ func TestRefundOfAnEarlierPeriodLowersOnlySpansWithItsPayment(t *testing.T) {
 		closed, _ := a.Books.Figures.Get(books.FiguresKey{Period: whole.Last - 1, Account: payer})
 		for n := range closed.EndEntry {
 			e, _ := a.Ledger.Entries.Get(ledger.EntryKey{Account: payer, Number: n})
-			if p, _ := a.Ledger.Payments.Get(e.Payment); e.Change < 0 && a.People.Members.Has(p.To) {
+			p, _ := a.Ledger.Payments.Get(e.Payment)
+			refundable := p.Reverses == record.ID{} && !a.Ledger.Returned.Has(p.ID)
+			if e.Change < 0 && a.People.Members.Has(p.To) && refundable {
 				p.ID, p.From, p.To, p.Reverses = record.ID{1, byte(i), byte(n)}, p.To, p.From, p.ID
 				if err := a.Ledger.Post(a.People, ledger.Posting{Payment: p, Overdraw: true}); err != nil {
 					t.Fatal(err)
