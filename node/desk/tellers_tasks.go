@@ -47,9 +47,9 @@ func (d *Desk) seatedBy() record.ID {
 	return record.ID{}
 }
 
-// MoreTellers returns three tellers to propose in place of fewer, or nil if they would confirm more slowly: because
+// moreTellers returns three tellers to propose in place of fewer, or nil if they would confirm more slowly: because
 // their computers seldom meet, or because the always-on node confirms alone.
-func (d *Desk) MoreTellers() []record.Key {
+func (d *Desk) moreTellers() []record.Key {
 	people := d.State.People
 	if d.Sample || len(d.OftenMet) < tellersWanted || len(people.Tellers) >= tellersWanted ||
 		len(people.Tellers) == 1 && people.IsArchive(people.Tellers[0]) || d.tellerVoteOpen() {
@@ -64,13 +64,13 @@ func (d *Desk) MoreTellers() []record.Key {
 	return seats
 }
 
-// moreTellersTasks asks tellers and sponsors to propose [Desk.MoreTellers].
+// moreTellersTasks asks tellers and sponsors to propose [Desk.moreTellers].
 func (d *Desk) moreTellersTasks() (list TaskList) {
 	tellers := d.State.People.Tellers
 	if d.Me.Status != member.StatusMember || !d.Me.Holds(member.Sponsor) && !slices.Contains(tellers, d.Device) {
 		return list
 	}
-	if seats := d.MoreTellers(); seats != nil {
+	if seats := d.moreTellers(); seats != nil {
 		list.add(Task{
 			What:    reason.New("task/more-tellers", seats, reason.New("tellers/propose", seats)),
 			Dismiss: dismissKey(TaskMoreTellers, tellers),

@@ -174,7 +174,8 @@ func showDecision(v *api.View, r *kit.Visit) (kit.Page, error) {
 	}
 	d.Known, d.Copies = v.Provenance(p.ID)
 	out := kit.Page{Template: "decision", Title: "{0}", TitleArg: p.DisplayTitle, Data: d, Shown: kit.Shown(v, p.ID),
-		Live: "state links item managed effects decider tally ended papers amendment-list votes comments progress known"}
+		Live: "state links item managed effects decider tally ended papers amendment-list " +
+			"votes comments progress known"}
 	if !d.IsSimple() {
 		out.Live, out.Style = out.Live+" count", "polls"
 	}
