@@ -34,10 +34,10 @@ func netting(a *coop.Acts, unit string) func(account) account {
 			x = x.withoutImported(a.Ledger, imports[x.Owner])
 			if irregular[x.Owner] || x.class == FormerMembers {
 				isOwner := func(payer record.ID) bool { return payer == x.Owner }
-				x.spent, x.collected, x.others = x.netPaid(a, isOwner)
+				x.spent, x.collected, x.others = x.netPaid(a, irregular, isOwner)
 			}
 		case amount.IsHour(unit):
-			x.collected, _, x.others = x.netPaid(a, a.People.Members.Has)
+			x.collected, _, x.others = x.netPaid(a, irregular, a.People.Members.Has)
 		}
 		return x
 	}
@@ -48,8 +48,10 @@ type paymentSides map[record.ID][2]record.ID
 
 // netPaid adds up those of an account's payments that some payers made, less what went back at any time. Imported
 // balances and estates are no payments. It also returns the gifts to people in that sum, and the entries that are no
-// exchange between two people.
-func (x account) netPaid(a *coop.Acts, counts func(payer record.ID) bool) (sum, gifts int64, others paymentSides) {
+// exchange between two people. It looks for corrections only if the payer is irregular; see [corrected].
+func (x account) netPaid(
+	a *coop.Acts, irregular map[record.ID]bool, counts func(payer record.ID) bool,
+) (sum, gifts int64, others paymentSides) {
 	others = paymentSides{}
 	for _, p := range x.entries(a.Ledger) {
 		label, _ := a.Ledger.Labels.Get(p.ID)
@@ -58,7 +60,10 @@ func (x account) netPaid(a *coop.Acts, counts func(payer record.ID) bool) (sum, 
 			target, _ = a.Books.Corrections.Get(p.ID)
 		}
 		was, corrects := a.Ledger.Payments.Get(target)
-		left := max(0, standing(a, p))
+		left := max(0, unrefunded(a.Ledger, p))
+		if irregular[p.From] {
+			left = max(0, standing(a, p))
+		}
 		if label == books.LabelOpening || label == books.LabelEstate || corrects && p.From != was.From {
 			left = 0
 		}
@@ -77,7 +82,7 @@ func (x account) netPaid(a *coop.Acts, counts func(payer record.ID) bool) (sum, 
 
 // standing returns how much of a payment was not undone. A third person who takes the payer's place undoes nothing.
 func standing(a *coop.Acts, p ledger.Payment) int64 {
-	left := a.Ledger.Reversible(p) - refundedFee(a.Ledger, p)
+	left := unrefunded(a.Ledger, p)
 	for c := range a.Ledger.CorrectionsOf(p.ID) {
 		if c.To == p.From && c.Unit == p.Unit && (c.From == p.To || !a.People.Members.Has(c.From)) {
 			left -= c.Amount
@@ -85,6 +90,8 @@ func standing(a *coop.Acts, p ledger.Payment) int64 {
 	}
 	return left
 }
+
+func unrefunded(l *ledger.State, p ledger.Payment) int64 { return l.Reversible(p) - refundedFee(l, p) }
 
 // refundedFee returns how much of p went back with refunds of its cause, if p is a trade levy.
 func refundedFee(l *ledger.State, p ledger.Payment) (n int64) {
