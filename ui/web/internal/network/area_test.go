@@ -53,6 +53,7 @@ func TestPages(t *testing.T) {
 			"network": "/network", "network-pay": "/network/pay", "network-listing": "/shared/" + v.lesson,
 			"order-file": "/order-file",
 		})
+		webtest.CheckRedirect(t, a, "/network/about/"+v.lesson, "/network")
 	}})
 }
 

@@ -160,3 +160,12 @@ func CheckDownloads(t *testing.T, p *User, paths ...string) {
 		checked.paths[PatternOf(path)] = true
 	}
 }
+
+// CheckRedirect stands in for [CheckPages] on a route that only leads to another page.
+func CheckRedirect(t *testing.T, p *User, path, want string) {
+	t.Helper()
+	if got := PagePath(p.Get(path)); got != want {
+		t.Errorf("%s leads to %s, want %s", path, got, want)
+	}
+	checked.paths[PatternOf(path)] = true
+}
