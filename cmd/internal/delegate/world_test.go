@@ -166,11 +166,9 @@ func (r *ring) drive(from, to *house) {
 
 // exchange gives every node the records of its co-op.
 func (r *ring) exchange() {
-	for _, b := range r.banks {
-		r.spread(b.officer, b.homes(), false)
-	}
-	for range 2 {
+	for range 2 { // the first round may only bring a node's records to its teller
 		for _, b := range r.banks {
+			r.spread(b.officer, b.homes(), false)
 			r.spread(r.teller, b.hubs(), b.byDrive)
 		}
 	}
