@@ -30,8 +30,12 @@ type cursor struct {
 // advance returns the steps on one side whose counterpart is missing or differs. It reports whether there are more,
 // which may only be so because this computer is behind on the other side.
 func (c *cursor) advance(p *pass, on, other side) (strays []record.ID, unsure bool) {
-	state := on.State.Minuted
+	state, end := on.State.Minuted, c.next+maxBatch
 	for _, paid := range state.Ledger.Statement(on.account, c.next) {
+		if c.next == end {
+			p.behind = true
+			break
+		}
 		if c.next++; state.Network.Steps.Has(paid.ID) {
 			c.watched = append(c.watched, paid)
 		}
@@ -121,6 +125,9 @@ func (p *pass) report(a *audit) {
 	hub := p.hub.State.Minuted
 	was, _ := p.home.State.Network.Reports.Get(p.home.Device)
 	r, peers := was, outside.Peers(hub)
+	if a.compare(p, &r); p.behind { // a partial report would withdraw findings
+		return
+	}
 	r.Peers, r.Votes = peers[:min(len(peers), network.MaxPeers)], nil
 	r.Limit, _ = outside.Rescale(hub.Ledger.Limit(hub.People, p.hub.account), p.hub.scale, p.home.scale)
 	err := p.hub.node.Read(p.ctx, func(d *desk.Desk) {
@@ -130,7 +137,6 @@ func (p *pass) report(a *audit) {
 			}
 		}
 	})
-	a.compare(p, &r)
 	differ := func(a, b network.Report) bool { return !bytes.Equal(record.MarshalFields(a), record.MarshalFields(b)) }
 	facts := func(r network.Report) network.Report {
 		return network.Report{Peers: r.Peers, Limit: r.Limit, Votes: r.Votes}

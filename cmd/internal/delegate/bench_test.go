@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 	"testing"
+	"time"
 
 	"coop/crdt/ledger"
 	"coop/crdt/network"
@@ -43,9 +44,16 @@ func BenchmarkTargetArrival(b *testing.B) {
 // past payments, of which a tenth are its co-op's. The target is 50 ms, and an idle delegate must write nothing.
 func BenchmarkTargetStep(b *testing.B) {
 	c, payee := largeNetwork(b)
-	step := func(b *testing.B, want int) {
-		if signed, err := c.Step(b.Context()); signed != want || err != nil {
-			b.Fatalf("signed %d records, want %d: %v", signed, want, err)
+	step := func(b *testing.B, want int) (slowest time.Duration) {
+		for {
+			began := time.Now()
+			signed, more, err := c.Step(b.Context())
+			if signed != want || err != nil {
+				b.Fatalf("signed %d records, want %d: %v", signed, want, err)
+			}
+			if slowest = max(slowest, time.Since(began)); signed > 0 || !more {
+				return slowest
+			}
 		}
 	}
 	for _, change := range []struct {
@@ -59,13 +67,15 @@ func BenchmarkTargetStep(b *testing.B) {
 		{"restart", 0, func() { c.restart() }},
 	} {
 		b.Run(change.name, func(b *testing.B) {
+			var slowest time.Duration
 			for range b.N {
 				b.StopTimer()
 				change.make()
 				c.home.Await("confirmation", isConfirmed)
 				b.StartTimer()
-				step(b, change.signed)
+				slowest += step(b, change.signed)
 			}
+			b.ReportMetric(1000*slowest.Seconds()/float64(b.N), "ms/slowest-step")
 		})
 	}
 }

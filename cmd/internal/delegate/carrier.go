@@ -66,6 +66,7 @@ type pass struct {
 	link      network.Link
 
 	signed   int
+	behind   bool        // whether the audit has more entries to read
 	unsigned []record.ID // see [network.Report.Unsigned]
 	err      error
 }
@@ -128,43 +129,50 @@ func (p *pass) isTied() bool {
 	return home == own
 }
 
-// maxBatch is about how many records one pass signs, so that a backlog of listings does not hold up payments.
+// maxBatch is about how many records one pass signs or audits, so that a backlog does not hold up payments.
 const maxBatch = 64
 
-// Step makes one pass, and returns the number of records that it signed.
-func (c *Carrier) Step(ctx context.Context) (signed int, err error) {
+// Step makes one pass. It returns the number of records that it signed, and whether another pass is due at once.
+func (c *Carrier) Step(ctx context.Context) (signed int, more bool, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	p, err := c.begin(ctx)
 	if err != nil {
-		return 0, err
+		return 0, false, err
 	}
 	c.deputy.Store(p.link.Terms.Delegates[0] != p.home.Me.ID)
-	if !p.isTied() {
-		return p.signed, p.err
+	if p.isTied() {
+		c.work(p)
 	}
+	return p.signed, p.signed > 0 || p.behind, p.err
+}
+
+func (c *Carrier) work(p *pass) {
 	if p.isDelegate() || p.home.State.People.IsOfficer(p.home.Me) {
 		p.carryPayments()
 	}
 	if p.signed > 0 { // the snapshots are out of date
-		return p.signed, p.err
+		return
 	}
 	if p.isDelegate() {
-		p.report(&c.audit)
+		if p.report(&c.audit); p.behind {
+			return
+		}
 		p.relayQuestions(c.relayed)
 		c.up.update(p, p.home, p.hub)
 	}
 	c.down.update(p, p.hub, p.home)
-	return p.signed, p.err
 }
 
-// Sync makes passes until one signs nothing. What awaits confirmation then is left for the next call.
+// Sync makes passes until none is due. What awaits confirmation then is left for the next call.
 func (c *Carrier) Sync(ctx context.Context) error {
-	const maxPasses = 1000
-	for range maxPasses {
-		if signed, err := c.Step(ctx); signed == 0 {
+	const maxSigningPasses = 1000
+	for passes := 0; passes < maxSigningPasses; {
+		signed, more, err := c.Step(ctx)
+		if !more {
 			return err
 		}
+		passes += min(signed, 1)
 	}
 	return nil
 }

@@ -56,7 +56,7 @@ func TestEachPaymentEndsOnce(t *testing.T) {
 			r.race()
 		case 1: // it stops in the middle of a pass
 			var pass sync.WaitGroup
-			pass.Go(func() { _, _ = c.Step(t.Context()) })
+			pass.Go(func() { _, _, _ = c.Step(t.Context()) })
 			time.Sleep(time.Duration(dice.IntN(3000)) * time.Microsecond)
 			(*victim).Reopen()
 			pass.Wait()
@@ -68,7 +68,7 @@ func TestEachPaymentEndsOnce(t *testing.T) {
 			words := (*victim).Phrase()
 			(*victim).Close()
 			*victim = nodetest.Restore(t, r.street, backup, words, fmt.Sprint("restored", round))
-			_, _ = c.restart().Step(t.Context())
+			_, _, _ = c.restart().Step(t.Context())
 			r.street.Meet(teller, *victim)
 			(*victim).Await("joined", nodetest.Joined)
 		case 3: // both delegates sign the same steps while nothing can be confirmed
@@ -117,7 +117,7 @@ func (r *ring) race() {
 	var all sync.WaitGroup
 	for _, b := range r.banks {
 		for _, c := range b.delegates {
-			all.Go(func() { _, _ = c.Step(r.t.Context()) })
+			all.Go(func() { _, _, _ = c.Step(r.t.Context()) })
 		}
 	}
 	all.Wait()
@@ -131,6 +131,10 @@ func TestSecondDelegateReportsFalsePayments(t *testing.T) {
 	once := func(key, from, to record.ID, n int64) signed {
 		return act(network.KindOnce, network.OnceBody{Key: key, From: from, To: to, Unit: "hour", Amount: n})
 	}
+	valley.officer.Does(slices.Repeat(signed{{Kind: ledger.KindTransfer, Body: record.Marshal(ledger.TransferBody{
+		To: link.Account, Unit: "hour", Amount: 1,
+	})}}, 40)) // with their refunds, more entries than one pass audits
+	r.settle()
 	incoming := hill.officer.Does(wish.Pay{Who: valley.address("Olga"), Amount: "1"})
 	unsent := valley.officer.Does(wish.Pay{Who: hill.address("Olga"), Amount: "2"})
 	r.settle(valley.delegates...)
@@ -152,12 +156,15 @@ func TestSecondDelegateReportsFalsePayments(t *testing.T) {
 	if !slices.Equal(report.Strays, want) || report.Unbooked != 200 {
 		t.Errorf("the report has %v and %d, want %v and 200", report.Strays, report.Unbooked, want)
 	}
+	if n, more, err := valley.delegates[1].restart().Step(t.Context()); n > 0 || !more || err != nil {
+		t.Errorf("a partial audit signs %d records, and has more to do: %v; %v", n, more, err)
+	}
 	r.wantTask("task/network-stray", valley.officer, valley.delegates[1].home)
 	r.wantBalance(valley, "Pia", 400) // nothing is repaired
 
 	club := nodetest.FoundWith(t, r.street, start.FoundAs{Name: "Club", As: "Eve"})
 	pass(wish.ProposeNetwork{Code: networkOf(t, valley.seat).Code, Limit: "5", Delegates: []string{"Eve"}}, club)
-	_, err := (&computer{home: club, hub: valley.delegates[1].hub}).restart().Step(t.Context())
+	_, _, err := (&computer{home: club, hub: valley.delegates[1].hub}).restart().Step(t.Context())
 	nodetest.Refuse(t, err, "outside/other-home")
 }
 

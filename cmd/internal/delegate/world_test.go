@@ -197,17 +197,17 @@ func (r *ring) settle(absent ...*computer) {
 	r.t.Helper()
 	for range 200 {
 		r.exchange()
-		total := 0
+		busy := false
 		for _, b := range r.banks {
 			for _, c := range b.delegates {
 				if !slices.Contains(absent, c) {
-					signed, err := c.Step(r.t.Context())
+					_, more, err := c.Step(r.t.Context())
 					must(r.t, err)
-					total += signed
+					busy = busy || more
 				}
 			}
 		}
-		if total == 0 {
+		if !busy {
 			return
 		}
 	}
