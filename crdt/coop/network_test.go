@@ -72,7 +72,7 @@ func TestNetworkKeyHasOneOutcome(t *testing.T) {
 
 func TestNetworkDelegateGainsNothingAlone(t *testing.T) {
 	m := newLinkedMill(t)
-	m.shareAccount(m.dee, m.bo)
+	m.household(m.dee, m.bo)
 	m.refused(m.bo, "outside/not-delegate", network.KindOnce, onceOf(1, m.cy.id(), m.eli.id(), 5))
 	m.refused(m.bo, "outside/not-delegate", network.KindOnce, onceOf(1, m.bo.id(), m.eli.id(), 5))
 	m.refused(m.ana, "outside/not-delegate", network.KindOnce, onceOf(1, m.outside, m.eli.id(), 5))
@@ -146,4 +146,13 @@ func TestNetworkIsUnknownToEarlierRules(t *testing.T) {
 	}
 	m.effectFails(ringTerms(1, 5, m.bo), member.NeedsUpgrade)
 	refuse(t, errorText(m.ana.c.People().CheckClause(member.MembersAre, 0, member.Coops)), "clause/unknown")
+}
+
+func TestNetworkOfficerCannotPayWhoeverNamesADelegate(t *testing.T) {
+	m := newLinkedMill(t)
+	m.shareAccount(m.dee, m.bo)
+	b := onceOf(1, m.outside, m.dee.id(), 1000)
+	m.refused(m.ana, "outside/not-delegate", network.KindOnce, b)
+	m.carries(m.bo, b, "")
+	m.refused(m.bo, "helper/approved-money", coop.KindOnBehalf, requestFor(m.dee.id(), m.eli.id(), 1))
 }

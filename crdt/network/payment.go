@@ -78,9 +78,12 @@ func (e Env) NoteTransfer(id record.ID) {
 	}
 }
 
-// checkSigner checks who signs for the outside account. An officer may sign only where a delegate would gain.
+// checkSigner checks who signs for the outside account. An officer may sign only where a delegate would gain. That
+// takes an account which the delegate has used, because any guest can name them as a helper.
 func (e Env) checkSigner(link Link, by member.Member, payee record.ID, pays bool) error {
-	gains := func(person record.ID) bool { return pays && e.MayGain(person, payee) }
+	gains := func(person record.ID) bool {
+		return pays && e.MayGain(person, payee) && e.People.Interested(person, payee)
+	}
 	standsIn := e.People.IsOfficer(by) && slices.ContainsFunc(link.Terms.Delegates, gains)
 	switch {
 	case !link.IsDelegate(e.People, by) && !standsIn:
@@ -89,6 +92,14 @@ func (e Env) checkSigner(link Link, by member.Member, payee record.ID, pays bool
 		return reason.New(OwnBenefit)
 	}
 	return nil
+}
+
+// post posts a step or its refund. A helper who signs it cannot go on to spend it.
+func (e Env) post(link Link, p ledger.Payment, day int64) error {
+	if p.From == link.Account && e.MayGain(p.By, p.To) {
+		e.People.NoteApproval(p.To, p.By)
+	}
+	return e.Ledger.PostCarried(e.People, p, day)
 }
 
 // covers reports whether the payer of p stays within its limit.
@@ -134,7 +145,7 @@ func (e Env) Once(by member.Member, r *record.Record) error {
 	if e.Outcomes.Put(Key(b.From, b.Key), Outcome{Record: r.ID, Refusal: b.Refusal}); b.Refusal != "" {
 		return nil
 	}
-	if err := e.Ledger.PostCarried(e.People, p, b.Day); err != nil {
+	if err := e.post(link, p, b.Day); err != nil {
 		return err
 	}
 	p, _ = e.Ledger.Payments.Get(p.ID) // with its number
@@ -202,5 +213,5 @@ func (e Env) Finish(by member.Member, r *record.Record) error {
 	case p.To == link.Account:
 		e.addCarried(p.To, -refund.Amount)
 	}
-	return e.Ledger.PostCarried(e.People, refund, 0)
+	return e.post(link, refund, 0)
 }
