@@ -60,11 +60,12 @@ func (e Env) Adjust(b AdjustBody) error {
 	return err
 }
 
-// checkReturnsOnce fails if b returns more of a dated payment than is left, because it can be refunded while the vote
-// is open. One that went to a person may be turned round while it is whole.
+// checkReturnsOnce fails if b returns more than is left of a dated payment or one to a network, because it can be
+// refunded while the vote is open. One that went to a person may be turned round while it is whole.
 func (e Env) checkReturnsOnce(b AdjustBody) error {
 	p, _ := e.Ledger.Payments.Get(b.Corrects)
-	if b.To != p.From || b.Unit != p.Unit || e.Ledger.StatedDay(p) == 0 {
+	exempt := e.Ledger.StatedDay(p) == 0 && e.Ledger.KindOf(p.To) != ledger.OwnerNetwork
+	if b.To != p.From || b.Unit != p.Unit || exempt {
 		return nil
 	}
 	left := e.Ledger.Unreturned(p)

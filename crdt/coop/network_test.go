@@ -156,3 +156,18 @@ func TestNetworkOfficerCannotPayWhoeverNamesADelegate(t *testing.T) {
 	m.carries(m.bo, b, "")
 	m.refused(m.bo, "helper/approved-money", coop.KindOnBehalf, requestFor(m.dee.id(), m.eli.id(), 1))
 }
+
+func TestNetworkPaymentIsNotReturnedAgainByADecision(t *testing.T) {
+	m := newLinkedMill(t)
+	for _, delegateFirst := range []bool{false, true} {
+		sent := m.sendsHours(m.eli, "", ledger.TransferBody{To: m.outside, Amount: 100})
+		correction := proposal.NewEffect(proposal.EffectAdjust,
+			books.AdjustBody{From: m.outside, To: m.eli.id(), Unit: "hour", Amount: 100, Corrects: sent, Note: "Lost"})
+		if !delegateFirst {
+			m.decide(correction)
+		}
+		m.do(m.bo, network.KindFinish, returning(sent))
+		m.effectFails(correction, "reversal/too-much")
+		m.hasHours(m.eli.id(), 0)
+	}
+}
