@@ -300,3 +300,24 @@ func TestBoardsOpenBudgetPaysNoDirector(t *testing.T) {
 	slip.To = b.ana.id()
 	b.refused(b.ana, "board/own-budget", ledger.KindDated, slip)
 }
+
+func TestOneOfficerCannotPassAnItemThatTheyRestored(t *testing.T) {
+	b := newBoardroomIn(t, member.Rules)
+	dropped, amended := b.fridge(), b.fridge()
+	items := []record.ID{dropped, amended}
+	for _, id := range items {
+		b.voteInRoom(id, yes, b.dee, b.fay, b.gus, b.cy)
+	}
+	b.settle()
+	b.atHome(b.cy, proposal.KindDrop, proposal.ItemBody{Poll: dropped})
+	b.atHome(b.dee, proposal.KindAmend, b.amendment(amended, 1))
+	b.atHome(b.bo, meeting.KindSign, meetingMinutes(b.at, 1, b.bo, b.cy))
+	b.settle()
+	for _, id := range items {
+		b.cast(id, []*testDevice{b.bo}, yes)
+		b.officerAcknowledges()
+		b.ends(id, open, "")
+		b.end(id)
+		b.ends(id, passed, "")
+	}
+}

@@ -48,6 +48,7 @@ func (a *roomAct) rewind(id record.ID) {
 	if !inRoom || a.meeting.Final || a.item.Concluded() {
 		return
 	}
+	restores := ended || a.hasUnseenAmendment()
 	if end := a.p.Decided; ended {
 		if !a.Shelved(a.p) || a.descends(a.r.ID, end) {
 			return
@@ -59,6 +60,7 @@ func (a *roomAct) rewind(id record.ID) {
 	for a.hasUnseenAmendment() {
 		a.undoAmendment()
 	}
+	a.poll.Board.Restored = a.poll.Board.Restored || restores
 	a.putCounted(a.p, a.poll)
 	a.Items.Put(id, a.item)
 }
@@ -181,9 +183,10 @@ func (s *State) SignMinutes(
 }
 
 // AwaitsOfficer reports whether every director has voted on a board's item, which passes once the given officer has
-// seen their ballots. Until then the officers could be signing another result.
+// seen their ballots. Until then the officers could be signing another result. An item that [roomAct.rewind] has
+// restored needs both officers, because its directors may no longer stand by their ballots.
 func (s *State) AwaitsOfficer(people *member.State, id, officer record.ID) bool {
-	if !s.boardItems.Has(id) || !s.AwaitsMeeting(id) {
+	if board, ok := s.boardItems.Get(id); !ok || board.Restored || !s.AwaitsMeeting(id) {
 		return false
 	}
 	p, _ := s.Proposals.Get(id)

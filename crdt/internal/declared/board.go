@@ -15,6 +15,7 @@ type Board struct {
 	Answers  []Answer    // its candidates' own withdrawals and returns, oldest first
 	Left     []record.ID // the directors who left the co-op while it awaited its meeting
 	Complete bool        // whether an officer has seen a ballot of every director, and those carry it
+	Restored bool        // whether its end or an amendment was undone, which takes only one signature
 
 	Filled    uint64      // the position in the log at which it filled a post, or 0
 	Elections []record.ID // the elections whose winners then voted before taking their seats
