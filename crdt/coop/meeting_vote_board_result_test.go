@@ -321,3 +321,18 @@ func TestOneOfficerCannotPassAnItemThatTheyRestored(t *testing.T) {
 		b.ends(id, passed, "")
 	}
 }
+
+func TestDirectorResumesOnlyABoardsMeeting(t *testing.T) {
+	b := newBoardroomIn(t, member.Rules)
+	for _, general := range []bool{false, true} {
+		if general {
+			b.at = b.do(b.dee, meeting.KindCall, meetingCall(b.bo, b.cy))
+		}
+		id := b.post("chair", b.dee)
+		b.atHome(b.dee, meeting.KindCancel, meeting.CancelBody{Meeting: b.at})
+		b.atHome(b.fay, proposal.KindNominate, proposal.NominateBody{Poll: id, Person: b.fay.id()})
+		b.settle()
+		m, _ := b.ana.c.State().Meetings.Meetings.Get(b.at)
+		equal(t, "cancelled", m.Cancelled, general)
+	}
+}

@@ -38,13 +38,15 @@ func (s *State) asVoterSaw(descends ancestry, p Proposal, ballot record.ID) Prop
 }
 
 // rewind undoes the withdrawal or lapse of a board's item, and its author's amendments, unless the act has seen them.
-// The act must be an officer's, or a director's nomination.
+// The act must be an officer's, or a director's nomination, which resumes no meeting but their board's.
 func (a *roomAct) rewind(id record.ID) {
 	if !a.boardItems.Has(id) {
 		return
 	}
 	ended := a.load(id) != nil
-	inRoom := a.isOfficer(a.by.ID) || a.r.Kind == KindNominate && contains(a.p.Voters, a.by.ID)
+	d, _ := DelegationOf(a.p.Effects)
+	resumesOther := a.meeting.Cancelled && member.NameID(a.BoardOfMeeting(a.meeting.ID)) != member.NameID(d.Board)
+	inRoom := a.isOfficer(a.by.ID) || a.r.Kind == KindNominate && contains(a.p.Voters, a.by.ID) && !resumesOther
 	if !inRoom || a.meeting.Final || a.item.Concluded() {
 		return
 	}
