@@ -336,3 +336,17 @@ func TestDirectorResumesOnlyABoardsMeeting(t *testing.T) {
 		equal(t, "cancelled", m.Cancelled, general)
 	}
 }
+
+func TestBoardsOpenBudgetPaysNoWitness(t *testing.T) {
+	h := newHallIn(t, 7, member.Rules)
+	h.setDay("2027-02-03")
+	directors := append(idsOf(h.bo), h.onPaper(2)...)
+	h.seatBoard(directors...)
+	id := h.motion(proposal.Effect{Kind: proposal.EffectBudget, Unit: "euro", Amount: 400}, byBoard)
+	h.do(h.eli, proposal.KindWitness, h.carryOnPaper(id, directors...))
+	slip := slipOf("2027-01-12", h.id, h.eli.id(), 400)
+	slip.Unit, slip.For, slip.Budget = "euro", id, 1
+	h.refused(h.ana, "board/own-budget", ledger.KindDated, slip)
+	slip.To = h.dee.id()
+	h.do(h.ana, ledger.KindDated, slip)
+}

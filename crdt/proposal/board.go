@@ -129,13 +129,14 @@ func checkPower(b member.Board, e Effect) error {
 	return nil
 }
 
-// CheckPayee fails if a board's budget without a payee would pay one of the directors who decided it.
+// CheckPayee fails if a board's budget without a payee would pay a director who decided it, or a witness.
 func (s *State) CheckPayee(people *member.State, l *ledger.State, line ledger.BudgetKey, payee record.ID) error {
 	p, _ := s.Proposals.Get(line.Proposal)
 	b, _ := l.Budgets.Get(line)
 	d, byBoard := DelegationOf(p.Effects)
 	gains := func(director record.ID) bool { return people.Interested(director, payee) }
-	if byBoard && b.Line.Payee == people.Coop && slices.ContainsFunc(p.Voters, gains) {
+	deciders := slices.Concat(p.Voters, s.PollOf(p.ID).Conduct.Disputed.Witnesses)
+	if byBoard && b.Line.Payee == people.Coop && slices.ContainsFunc(deciders, gains) {
 		return reason.New("board/own-budget", d.Board, payee)
 	}
 	return nil
