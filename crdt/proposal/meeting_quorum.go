@@ -1,6 +1,7 @@
 package proposal
 
 import (
+	"cmp"
 	"slices"
 
 	"coop/crdt/meeting"
@@ -79,7 +80,7 @@ func (s *State) CountAttendance(people *member.State, m *meeting.Meeting, presen
 // CountAttendanceAmong is like [State.CountAttendance] for the sorted list of the members who had a vote.
 func (s *State) CountAttendanceAmong(people *member.State, m *meeting.Meeting, voters, present []record.ID) {
 	if name := s.BoardOfMeeting(m.ID); name != "" {
-		voters = s.directorsAt(people, m.ID, name, voters)
+		voters = s.directorsAt(people, m.ID, name, voters, present)
 	} else {
 		m.Proxies = s.minutesProxies(people, m.ID, voters, present)
 	}
@@ -111,7 +112,16 @@ func represents(proxies []meeting.Proxy, id record.ID) bool {
 }
 
 // directorsAt returns the voters who sat on a board when its meeting concluded its items, or else those who do now.
-func (s *State) directorsAt(people *member.State, id record.ID, board string, voters []record.ID) (then []record.ID) {
+// If two boards have met, from [member.SettledBoards] on it returns the one of which more are present.
+func (s *State) directorsAt(
+	people *member.State, id record.ID, board string, voters, present []record.ID,
+) (then []record.ID) {
+	betterAttended := func(a, b []record.ID) []record.ID {
+		if cmp.Or(countAmong(b, present)-countAmong(a, present), len(b)-len(a)) > 0 {
+			return b
+		}
+		return a
+	}
 	now := Entitled(people, []Effect{NewEffect(EffectByBoard, Delegation{Board: board})}, voters)
 	for _, poll := range s.PollsOfMeeting(id) {
 		p, _ := s.Proposals.Get(poll)
@@ -120,11 +130,16 @@ func (s *State) directorsAt(people *member.State, id record.ID, board string, vo
 		b, _ := people.Board(d.Board)
 		if delegated && b.Name == board && (item.Concluded() || p.Status == StatusPassed) {
 			recused := slices.DeleteFunc(slices.Clone(now), func(id record.ID) bool { return !d.Recuses(people, id) })
-			then = slices.Concat(then, p.Voters, recused)
+			if seated := slices.Concat(p.Voters, recused); s.boardItems.Has(poll) {
+				then = betterAttended(record.SortIDs(then), record.SortIDs(seated))
+			} else {
+				then = append(then, seated...)
+			}
 		}
 	}
 	if then == nil {
-		return now
+		incoming, _ := s.IncomingDirectors(people, board)
+		return betterAttended(now, incoming)
 	}
 	return record.SortIDs(then)
 }
