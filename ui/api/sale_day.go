@@ -90,21 +90,14 @@ func getSaleDay(v *View, q SaleDayQ) (out SaleDayA, err error) {
 }
 
 // JoinOrders returns several orders of one unit as one day, on which each request, customer and member appears once.
-// The orders need their [OrderA.Members]. The result has the first as its order, and nothing to make. Of a member it
-// has only the shares, and whether they have collected all that was delivered.
+// The orders need their [OrderA.Members]. The result has the first as its order, and nothing to make.
 func (v *View) JoinOrders(orders []OrderA) SaleDayA {
 	out := SaleDayA{Order: orders[0].Order, Customers: dayCustomers(v, orders...), Takings: takingsOf(v, orders...),
-		Unreadable: v.localize(v.UnreadableRequests())}
-	requested, members, waiting := map[record.ID]bool{}, map[Who]OrderMember{}, map[Who]bool{}
+		Members: dayMembers(orders), Unreadable: v.localize(v.UnreadableRequests())}
+	requested := map[record.ID]bool{}
 	for _, o := range orders {
 		for _, r := range v.RequestsFor(o.ID) {
 			requested[r.ID] = true
-		}
-		for _, m := range o.withVarieties().Members {
-			had := members[m.Who]
-			waiting[m.Who] = waiting[m.Who] || !m.Collected && o.Status == order.Delivered.String()
-			members[m.Who] = OrderMember{Who: m.Who, Shares: append(had.Shares, m.Shares...),
-				Collected: (had.Collected || m.Collected) && !waiting[m.Who]}
 		}
 	}
 	for _, r := range v.Requests {
@@ -112,11 +105,33 @@ func (v *View) JoinOrders(orders []OrderA) SaleDayA {
 			out.Requests = append(out.Requests, describeRequest(v, r))
 		}
 	}
+	return out
+}
+
+// dayMembers gives each member the shares that are ready to collect, or else those that have arrived, or else those
+// that are expected. So a tick never stands beside the goods of a supplier who is late.
+func dayMembers(orders []OrderA) []OrderMember {
+	ready, arrived, expected := map[Who]OrderMember{}, map[Who]OrderMember{}, map[Who]OrderMember{}
+	for _, o := range orders {
+		for _, m := range o.withVarieties().Members {
+			group := expected
+			if delivered := o.Status == order.Delivered.String(); delivered && !m.Collected {
+				group = ready
+			} else if delivered || o.Status == order.Settled.String() {
+				group = arrived
+			}
+			had := group[m.Who]
+			group[m.Who] = OrderMember{
+				Who: m.Who, Shares: append(had.Shares, m.Shares...), Collected: had.Collected || m.Collected,
+			}
+		}
+	}
+	maps.Copy(expected, arrived)
+	maps.Copy(expected, ready)
 	byName := words.Order()
-	out.Members = slices.SortedFunc(maps.Values(members), func(a, b OrderMember) int {
+	return slices.SortedFunc(maps.Values(expected), func(a, b OrderMember) int {
 		return cmp.Or(byName(a.Who.Name, b.Who.Name), a.Who.ID.Compare(b.Who.ID))
 	})
-	return out
 }
 
 // salesOf returns the sales with goods from any of the orders, each once.

@@ -23,6 +23,7 @@ type supplyDayPage struct {
 	HasTax bool
 
 	Sales, Cost, Margin string           // for the goods of these orders, with tax
+	ToCharge            string           // what settling the delivered orders takes from the members' accounts
 	Unconfirmed, Unpaid string           // customers' money without which settling would use the buyer's allowance
 	Held                []*reason.Reason // the costs that wait for approval, or would after settling
 }
@@ -116,11 +117,22 @@ func showSupplyDay(v *api.View, r *kit.Visit, first order.Order) (out kit.Page, 
 	d.dayPage = newDayPage(v, r, v.JoinOrders(all), stored...)
 	d.Whole, d.Due = true, d.Order.DeliverBy <= v.Today().String()
 	if d.Made {
+		d.addCharges(v)
 		d.addMargin(v, stored)
 		d.trySettling(v, stored)
 	}
 	return kit.Page{Template: "order-day", Title: "Pickup: {0}", TitleArg: r.FormatShortDay(*d.Order.Pickup), Data: d,
 		Live: "requests finish", Style: orderStyle}, nil
+}
+
+func (d *supplyDayPage) addCharges(v *api.View) {
+	unit, _ := v.State.People.Unit(d.Order.Unit)
+	var sum int64
+	for _, o := range d.With(order.Delivered.String()) {
+		charged, _ := ledger.ParseAmount(o.Charged, unit) // the view formatted it
+		sum += charged
+	}
+	d.ToCharge = d.format(v, sum)
 }
 
 func (d *supplyDayPage) format(v *api.View, n int64) string {

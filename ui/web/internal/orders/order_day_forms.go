@@ -38,7 +38,7 @@ func receiveOrders(v *kit.Visit) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return v.Sign(w)
+	return v.SignAndConfirm(w, v.Say("Delivery saved."), v.URL.Path)
 }
 
 // settleOrders settles a day. If invoices were typed it only enters those, because they can change the amounts.

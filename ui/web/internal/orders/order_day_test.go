@@ -118,6 +118,7 @@ func TestHubRunsADayInTenClicks(t *testing.T) {
 
 	b := c.atHome(c.bo)
 	webtest.WantText(t, b.page, "3 orders for the pickup")
+	webtest.WantNoText(t, b.page, "on on", "on today")
 	b.follow("/orders/" + c.farm + "?step=next")
 	b.acceptAll()
 	emails := b.sendEmails()
