@@ -91,10 +91,7 @@ func (d *Desk) paySupplierTasks() (list TaskList) {
 		return list
 	}
 	d.addRecoveryTasks(&list)
-	for _, debt := range SupplierDebts(d.State) {
-		if d.onPages && d.awaitsInvoice(debt) {
-			continue
-		}
+	for _, debt := range d.SuppliersToPay() {
 		if account := d.firstBankAccount(debt.Amount.Unit); account != (record.ID{}) {
 			list.add(Task{
 				What: d.askToPay(debt), About: account,

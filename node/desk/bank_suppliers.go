@@ -7,6 +7,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/invoice"
 	"coop/crdt/ledger"
+	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 )
@@ -118,4 +119,34 @@ func (d *Desk) addRecoveryTasks(list *TaskList) {
 			})
 		}
 	}
+}
+
+// invoiceWait is how long after a pickup the pages wait for the supplier's invoice, before they ask to pay without
+// one. It allows for monthly invoices.
+const invoiceWait = 35 * day
+
+// SuppliersToPay is [SupplierDebts]. On pages, it leaves out the estimates for recent orders that have no invoice yet.
+func (d *Desk) SuppliersToPay() (all []SupplierDebt) {
+	for _, debt := range SupplierDebts(d.State) {
+		if d.onPages {
+			debt.Amount.N -= d.awaitingInvoice(debt)
+		}
+		if debt.Amount.N > 0 {
+			all = append(all, debt)
+		}
+	}
+	return all
+}
+
+func (d *Desk) awaitingInvoice(debt SupplierDebt) (sum int64) {
+	orders, since := &d.State.Orders, d.Now.Add(-invoiceWait).UnixMilli()
+	for o := range d.RecentOrders() {
+		if o.Supplier != debt.Supplier || o.Status != order.Settled || !orders.KeepsSettled(o) {
+			continue
+		}
+		if bill, _ := orders.BillOf(o.ID); !bill.Goods && max(o.Time, orders.CollectedAt(o)) > since {
+			sum += o.Gross
+		}
+	}
+	return sum
 }

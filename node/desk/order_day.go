@@ -9,10 +9,6 @@ import (
 	"coop/crdt/reason"
 )
 
-// invoiceWait is how long after a pickup the pages wait for the supplier's invoice, before they ask to pay without
-// one. It allows for monthly invoices.
-const invoiceWait = 35 * day
-
 // SameDay returns the orders that are collected together with o, oldest first and including o. They have the same
 // pickup day, place and unit. Under older rules, or without a pickup, o is alone.
 func (d *Desk) SameDay(o order.Order) []order.Order {
@@ -62,18 +58,4 @@ func dayToSettle(n int, at time.Time) *reason.Reason { return reason.New("task/s
 func (d *Desk) onlySells(o order.Order) bool {
 	front, open := d.State.Sales.Storefront()
 	return open && slices.Contains(front.Suppliers, o.Supplier) && d.State.People.MayBuy(d.Me) && !d.hasEverOrdered()
-}
-
-// awaitsInvoice reports whether all of a debt is the estimate for recent orders that have no invoice yet.
-func (d *Desk) awaitsInvoice(debt SupplierDebt) bool {
-	orders, since, rest := &d.State.Orders, d.Now.Add(-invoiceWait).UnixMilli(), debt.Amount.N
-	for o := range d.RecentOrders() {
-		if o.Supplier != debt.Supplier || o.Status != order.Settled || !orders.KeepsSettled(o) {
-			continue
-		}
-		if bill, _ := orders.BillOf(o.ID); !bill.Goods && max(o.Time, orders.CollectedAt(o)) > since {
-			rest -= o.Gross
-		}
-	}
-	return rest <= 0
 }

@@ -162,7 +162,7 @@ func getBank(v *View, _ Nothing) (BankA, error) {
 		})
 	}
 	slices.SortStableFunc(out.Payouts, func(a, b Payout) int { return a.Time.Compare(b.Time) })
-	for _, debt := range desk.SupplierDebts(v.State) {
+	for _, debt := range v.SuppliersToPay() {
 		owed := v.amountOf(debt.Amount.N, debt.Amount.Unit)
 		out.Suppliers = append(out.Suppliers, SupplierDebt{v.who(debt.Supplier), owed.Amount, owed.Unit})
 	}
