@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"coop/crdt/invoice"
 	"coop/crdt/menu"
 	"coop/crdt/record"
 	"coop/node/desk"
@@ -37,9 +38,30 @@ var allowanceSubject = kit.Subject{
 // costsPage is the data of the page of costs.
 type costsPage struct {
 	Allowances              []api.SpendingAllowance
-	Waiting, Spent, Earlier []api.Cost
+	Waiting, Spent, Earlier []costRow
 	Approvable              string // the spent costs that the user may approve, separated by spaces
 	Next                    string
+}
+
+type costRow struct {
+	api.Cost
+	Changed string // see changedInvoice
+}
+
+// changedInvoice returns the ID of an invoice that was corrected or withdrawn after it caused a cost, or "". The cost
+// still needs its review, because the supplier may have been paid in between.
+func changedInvoice(v *api.View, c api.Cost) string {
+	if c.About == nil {
+		return ""
+	}
+	caused := func(p invoice.Part) bool { return p.Order == c.About.ID }
+	for in := range v.State.Invoices.From(c.To.ID) {
+		if in.Record != in.ID && in.Time > c.Time.UnixMilli() &&
+			(in.ID == c.About.ID || slices.ContainsFunc(in.Parts, caused)) {
+			return in.ID.String()
+		}
+	}
+	return ""
 }
 
 func showCosts(v *api.View, r *kit.Visit) (kit.Page, error) {
@@ -51,14 +73,14 @@ func showCosts(v *api.View, r *kit.Visit) (kit.Page, error) {
 	}
 	for _, c := range open.Costs {
 		if c.Status == "waiting" {
-			d.Waiting = append(d.Waiting, c)
-		} else if d.Spent = append(d.Spent, c); c.MayApprove {
+			d.Waiting = append(d.Waiting, costRow{Cost: c})
+		} else if d.Spent = append(d.Spent, costRow{c, changedInvoice(v, c)}); c.MayApprove {
 			d.Approvable += shown[c.ID] + " "
 		}
 	}
 	for _, c := range all.Costs {
 		if c.Reviewer != nil {
-			d.Earlier = append(d.Earlier, c)
+			d.Earlier = append(d.Earlier, costRow{Cost: c})
 		}
 	}
 	out := kit.Page{Template: "costs", Title: "Costs and credit notes", Data: d, Live: "costs", Related: shown}

@@ -1,0 +1,58 @@
+package orders_test
+
+import (
+	"net/url"
+	"testing"
+	"time"
+
+	"coop/internal/tier"
+	"coop/node/wish"
+	"coop/ui/web/internal/webtest"
+)
+
+func TestLateSupplierIsHandedOverAndChargedSeparately(t *testing.T) {
+	tier.Long(t)
+	c := newHub(t)
+	c.fill(c.chi, c.farm, "1")
+	c.fill(c.chi, c.bees, "1")
+	c.sync(c.bo)
+	b := c.atHome(c.bo)
+	b.page = b.Get(c.day)
+	b.press("close-all", nil)
+	b.press("receive", url.Values{"order": {c.farm}})
+	b.press("hand-over", nil, "member", webtest.IDOf(c.chi))
+	webtest.WantText(t, b.page, "Chi · Handed over", "1 × Veg box", "From members’ accounts: €25.00")
+	webtest.WantNoText(t, b.page, "1 × Honey")
+	b.press("receive", url.Values{"order": {c.bees}})
+	webtest.WantText(t, b.page, "1 × Honey", "From members’ accounts: €37.50")
+	webtest.WantNoText(t, b.page, "1 × Veg box")
+	c.bo.Does(wish.SettleOrder{Order: c.farm})
+	webtest.WantText(t, b.Get(c.day), "From members’ accounts: €12.50")
+}
+
+func TestPagesFollowTheSuppliersInvoices(t *testing.T) {
+	tier.Long(t)
+	c := newHub(t)
+	next := c.bo.Does(wish.OpenNextOrder{Order: c.farm}).String()
+	for _, id := range []string{c.farm, next} {
+		c.sync(c.bo, c.chi)
+		c.fill(c.chi, id, "1")
+		c.sync(c.bo)
+		c.bo.Does(wish.CloseOrder{Order: id})
+		c.bo.Does(wish.DeliverOrder{Order: id})
+		c.bo.Does(wish.SettleOrder{Order: id})
+	}
+	typo := wish.EnterInvoice{Orders: []wish.InvoicedOrder{{Order: c.farm}}, Total: new("32")}
+	id := c.bo.Does(typo)
+	c.sync(c.bo)
+	ana := c.atHome(c.ana)
+	webtest.WantText(t, ana.page, "Pay €32.00")
+	webtest.WantNoText(t, ana.Get("/books/bank"), "€52.00")
+	webtest.WantNoText(t, ana.Get("/books/costs"), "changed since")
+
+	c.wait(time.Second)
+	typo.Corrects, typo.Total = id.String(), new("23")
+	c.bo.Does(typo)
+	c.sync(c.bo)
+	webtest.WantText(t, ana.Get("/books/costs"), "The invoice has been changed since")
+}
