@@ -164,13 +164,14 @@ func (d *Desk) WithoutHours(visits []client.Visit) (open []client.Visit) {
 	return open
 }
 
-// VisitsToRecord returns the user's recent visits that lack their hours, earliest first.
+// VisitsToRecord returns the user's recent visits that lack their hours, earliest first. It leaves out the days on
+// which they were away.
 func (d *Desk) VisitsToRecord() []client.Visit {
 	if !d.Me.Full() {
 		return nil
 	}
 	return slices.DeleteFunc(d.WithoutHours(d.Visits(d.Me.ID, d.Today()-visitDaysBack, d.Today())),
-		func(v client.Visit) bool { return !slices.Contains(v.Workers, d.Me.ID) })
+		func(v client.Visit) bool { return !slices.Contains(v.Workers, d.Me.ID) || d.isAway(d.Me.ID, v.Day) })
 }
 
 // UnplannedBookings returns the lines of the open sales of the co-op's own offers that have no job, newest sale first.

@@ -12,14 +12,17 @@ import (
 // isTyped reports whether an entry is for no shift or job.
 func isTyped(e hours.Entry) bool { return e.Slot.Shift == record.ID{} }
 
-// TwinOf returns another entry of the same worker and day that may be for the same work as e. That is a guess, so it
-// only leads to a warning.
+// TwinOf returns another entry of the same worker and day that may be for the same time as e, such as a sick day beside
+// a planned visit. That is a guess, so it only leads to a warning.
 func (d *Desk) TwinOf(e hours.Entry) (hours.Entry, bool) {
 	p, none := d.State.Hours.PurposeOf(e), record.ID{}
 	for other := range d.State.Hours.Between(e.Worker, e.Day, e.Day) {
 		q, equal := d.State.Hours.PurposeOf(other), e.Minutes == other.Minutes
 		switch {
-		case other.ID == e.ID || !e.Status.Active() || p.Kind != q.Kind || p.Kind == hours.Travel:
+		case other.ID == e.ID || !e.Status.Active():
+		case p.Kind.Absent() && !isTyped(other), q.Kind.Absent() && !isTyped(e):
+			return other, true
+		case p.Kind != q.Kind || p.Kind == hours.Travel:
 		case isTyped(e) != isTyped(other) && (p == q || equal && (p.Client == none || q.Client == none)),
 			isTyped(e) && isTyped(other) && equal && p == q && p != hours.Purpose{}:
 			return other, true

@@ -108,6 +108,20 @@ func TestVisitRecordedOfflineCountsOnce(t *testing.T) {
 	webtest.WantText(t, ana.Get("/hours/month?month="+daysFromNow(-1)[:7]), "Working time3:00", "Visits without hours")
 }
 
+func TestVisitOnASickDayIsNeitherAskedForNorTicked(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	c := newCleaners(t)
+	ana, bo := webtest.OpenAsMember(t, c.Ana), webtest.OpenAsMember(t, c.Bo)
+	c.Do(c.Ana, wish.ChangeVisit{JobVisit: schoolVisit(0), Cancelled: new(true)})
+	tap, _ := webtest.FillForm(t, "/hours", bo.Get("/hours"), "visit")
+	sick, _ := webtest.FillForm(t, "/hours", bo.Get("/hours"), "add", "hours", "3", "day", daysFromNow(-1), "kind", "sick")
+	webtest.WantNoText(t, bo.Submit(sick), "Your visits without hours")
+	webtest.WantText(t, bo.Submit(tap), "does not count twice")
+	c.Sync()
+	webtest.WantText(t, ana.Get("/hours"), "May be a duplicate")
+}
+
 func TestNewcomerGetsClientNotesOnceAssigned(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
