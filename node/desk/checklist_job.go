@@ -21,7 +21,7 @@ const (
 	StepShelf    = "shelf"    // done when its shop has an item
 	StepShift    = "shift"    // done when it has a shift
 	StepDecision = "decision" // done when it has a proposal that is not about setting it up
-	StepTopUp    = "top-up"   // done when the user's statement has an entry
+	StepTopUp    = "top-up"   // done when the user has paid money in
 	StepBasket   = "basket"   // done when the user has ordered
 	StepExchange = "exchange" // done when the user has a deal, or has paid or been paid
 	StepHours    = "hours"    // done when the user has recorded hours
@@ -69,13 +69,25 @@ func (d *Desk) usualAccount() *Desk {
 	return d
 }
 
+// hasPaidIn reports whether the user has ever paid money in or had credit, or is well past their first steps.
+func (d *Desk) hasPaidIn(unit string) bool {
+	const maxEntries = 50
+	l, read := d.State.Ledger, 0
+	for e, p := range l.Statement(ledger.AccountKey{Unit: unit, Owner: d.Me.ID}, 0) {
+		if read++; read > maxEntries || e.Balance > 0 || d.State.Bank.Accounts.Has(p.From) {
+			return true
+		}
+	}
+	return false
+}
+
 func (d *Desk) bankSteps(choice menu.Choice) []Step {
 	switch units := d.TopUpUnits(); {
 	case !choice.Uses(menu.Bank):
 	case d.Me.Holds(member.Treasurer):
 		return []Step{{Name: StepBank, Done: units != nil}}
 	case units != nil:
-		return []Step{{Name: StepTopUp, Done: slices.ContainsFunc(units, d.usualAccount().hasEntries)}}
+		return []Step{{Name: StepTopUp, Done: slices.ContainsFunc(units, d.usualAccount().hasPaidIn)}}
 	}
 	return nil
 }

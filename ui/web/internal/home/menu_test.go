@@ -217,3 +217,18 @@ func TestWorkersHomeShowsHoursAndPay(t *testing.T) {
 	nodetest.AwaitSame(ana, bo)
 	webtest.CheckPageTexts(t, p, "/", "Your latest net pay €38.00", "Your balance")
 }
+
+func TestSpendingOnCreditIsNoTopUp(t *testing.T) {
+	c := webtest.NewTemplateCoop(t, "food")
+	c.AddBankAccount()
+	bo := c.Guest("Bo")
+	c.Ana.Does(wish.Endorse{Who: "Bo"})
+	nodetest.AwaitSame(c.Ana, bo)
+	bo.Does(wish.Pay{Who: "treasury", Amount: "12"})
+	p := webtest.OpenAsMember(t, bo)
+	webtest.WantNoText(t, p.Get("/"), "Top up your balance (done)")
+	paid := c.Ana.Does(wish.Pay{Who: "Bo", Amount: "13"})
+	nodetest.AwaitSame(c.Ana, bo)
+	bo.Does(wish.Accept{Payment: paid.String()})
+	webtest.WantText(t, p.Get("/"), "Top up your balance (done)")
+}
