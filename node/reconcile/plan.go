@@ -193,6 +193,7 @@ func Make(d *desk.Desk, in Input) (Plan, error) {
 		p.divideAmongParties(m, &p.Lines[i])
 		p.repeatSplit(m, &p.Lines[i], in.GuessMembers)
 	}
+	p.doubtOverpayment(m)
 	if _, last := p.days(); len(p.Lines) > 0 {
 		for i := range p.Lines { // a typed line has its own day, which may be far from the bank's
 			if l := &p.Lines[i]; l.handNumber != 0 {

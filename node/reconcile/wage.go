@@ -30,6 +30,25 @@ func (m *Matcher) doubtWage(l *Line) {
 	}
 }
 
+// doubtOverpayment asks about the guessed lines of an account of pay that together exceed what it is owed. One tax
+// office receives both deductions and other taxes.
+func (p *planner) doubtOverpayment(m *Matcher) {
+	paid := map[record.ID]int64{}
+	for _, l := range p.Lines {
+		if l.Sign && m.isPay(l.Other) {
+			paid[l.Other] -= l.Key.Amount
+		}
+	}
+	for i, l := range p.Lines {
+		if !l.Sign || !l.Guess || l.Evidence != BySender || l.Doubt != nil || !m.isPay(l.Other) {
+			continue
+		}
+		if excess := paid[l.Other] - desk.OwedTo(m.state, m.unit, l.Other); excess > 0 {
+			p.Lines[i].Doubt = reason.New("doubt/overpaid", l.Other, reason.Amount{N: excess, Unit: m.unit})
+		}
+	}
+}
+
 // divideAmongWages signs a part for each transfer of a pay list, if a new line pays exactly all that are left, with or
 // without the deductions. A payroll provider takes them in one debit.
 func (p *planner) divideAmongWages(m *Matcher, l *Line) {

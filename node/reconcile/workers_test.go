@@ -190,3 +190,22 @@ func TestAnsweredTieStaysAQuestionUnlessTheAccountNumberIsKnown(t *testing.T) {
 	in.Memory = m
 	b.expect(b.ana, in, b.proposal, "Pay: "+joseAntonio+"? doubt/tie, Pay: "+mariaLuisa)
 }
+
+func TestGuessesThatTogetherOverpayTheDeductionsAreQuestioned(t *testing.T) {
+	b := newEmployers(t)
+	var m reconcile.Memory
+	b.bookEqualPay("2020-01")
+	in := linesOf(named("Tax Office", line(31, -604, "Wage tax")), named("Health Fund", line(31, -2000, "")))
+	in.Choices = map[int]string{1: "Payroll deductions", 2: "Payroll deductions"}
+	b.learn(&m, in)
+	b.confirmAll()
+	b.bookEqualPay("2020-02")
+	tax, health := named("Tax Office", line(60, -604, "Wage tax")), named("Health Fund", line(60, -2000, ""))
+	in = linesOf(tax, health)
+	in.Memory = m
+	b.expect(b.ana, in, b.proposal, "Payroll deductions?, Payroll deductions?")
+	in = linesOf(tax, named("Tax Office", line(60, -180, "VAT")), health)
+	in.Memory = m
+	const asked = "Payroll deductions? doubt/overpaid"
+	b.expect(b.ana, in, b.proposal, asked+", "+asked+", "+asked)
+}

@@ -34,7 +34,7 @@ type bankBase struct {
 	Chart        []api.Category // empty under rules that have no categories
 	ShareClasses []string
 	MayReturn    bool // whether the page's form can be about a returned direct debit
-	OfMember     bool // on the page of one entry, whether it is booked to a member
+	OfMember     bool // on the page of one entry, whether it is booked to a member or to pay
 
 	translator kit.Translator
 	suspense   record.ID
@@ -227,7 +227,7 @@ func showBankEntry(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	d.Entry, err = v.AssignableEntry(r.PathValue("entry"))
 	d.loadNotes(d.Entry)
 	d.MayReturn = d.MayReturn && kit.ToFloat(d.Entry.Amount) < 0
-	d.OfMember = v.State.People.Members.Has(d.Entry.Other.ID)
+	d.OfMember = isMembersMoney(v, d.Entry.Other)
 	d.Debts = v.DebtChoices(d.Entry.Other.ID, d.Account.Unit)
 	return kit.Page{Template: "bank-entry", Title: "Change entry", Data: d}, err
 }

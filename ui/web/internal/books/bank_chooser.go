@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -74,4 +75,9 @@ func postedOther(v *kit.Visit) string {
 		return member.Treasury
 	}
 	return other
+}
+
+// isMembersMoney reports whether an account is a member's or one of pay, whose entries have no category.
+func isMembersMoney(v *api.View, account api.Who) bool {
+	return v.State.People.Members.Has(account.ID) || v.State.Ledger.KindOf(account.ID) == ledger.OwnerPay
 }

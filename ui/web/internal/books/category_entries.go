@@ -75,7 +75,7 @@ func showBookEntry(v *api.View, r *kit.Visit) (_ kit.Page, err error) {
 	d.BankNotesA = d.notesFor(d.Entry.ID)
 	if d.Entry.MayCorrect && d.Entry.Kind == "line" {
 		d.Debts = v.DebtChoices(d.Entry.Other.ID, d.Entry.Unit)
-		d.OfMember = v.State.People.Members.Has(d.Entry.Other.ID)
+		d.OfMember = isMembersMoney(v, *d.Entry.Other)
 	}
 	d.Note, d.MayReturn = d.Notes[d.Entry.ID.String()], strings.HasPrefix(d.Entry.Amount, "-")
 	return kit.Page{Template: "category-entry", Title: "Entry in the books", Data: d}, err
