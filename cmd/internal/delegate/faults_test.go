@@ -168,6 +168,21 @@ func TestSecondDelegateReportsFalsePayments(t *testing.T) {
 	nodetest.Refuse(t, err, "outside/other-home")
 }
 
+func TestPaymentThatAVoteReturnedIsNotDelivered(t *testing.T) {
+	tier.Long(t)
+	r := newRing(t, "Valley", "Hill")
+	valley, hill := r.banks[0], r.banks[1]
+	stuck := valley.officer.Does(wish.Pay{Who: hill.address("Pia"), Amount: "2"})
+	valley.pass(wish.OpenProposal{Title: "Return it", Changes: []wish.Change{{Kind: "adjust", Fields: wish.Values{
+		"from": {"Ring"}, "to": {valley.officer.Name}, "amount": {"2"}, "for": {"Stuck"}, "payment": {stuck.String()},
+	}}}})
+	r.wantBalance(valley, "Olga", 0)
+	r.settle()
+	r.wantBalance(valley, "Olga", 0)
+	r.wantBalance(hill, "Pia", 0)
+	r.checkMirrors()
+}
+
 func TestOfficerStandsInAndACoopLeaves(t *testing.T) {
 	tier.Long(t)
 	r := newRing(t, "Valley", "Hill")

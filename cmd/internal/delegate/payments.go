@@ -65,6 +65,9 @@ func (p *pass) carry(from, to side, next func(ledger.Payment) network.OnceBody) 
 			if b.Amount, exact = outside.Rescale(paid.Amount, from.scale, to.scale); !exact {
 				b.Refusal = network.NoFit
 			}
+			if from.State.Minuted.Ledger.Unreturned(paid) < paid.Amount { // a decision has given it back
+				b.Refusal = network.Closed
+			}
 			if b.Day = plausibleDay(from.step(paid.ID).Day, to); b.Refusal != "" {
 				b = network.OnceBody{Refusal: b.Refusal}
 			}
