@@ -72,7 +72,7 @@ var tradeLabels = []string{deal.PaymentLabel, fund.LabelLeg, order.LabelCharge, 
 // A gift or a plain payment to the co-op is none. A claim for time is one, unless someone else claimed it for them from
 // a fund. So is a decided payment between two people that corrects no other.
 func isTrade(a *coop.Acts, p ledger.Payment) bool {
-	if p.Reverses != (record.ID{}) || standing(a, p) <= 0 {
+	if p.Reverses != (record.ID{}) || unrefunded(a.Ledger, p) <= correctedPart(a, p) {
 		return false
 	}
 	switch label, _ := a.Ledger.Labels.Get(p.ID); label {

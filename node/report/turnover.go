@@ -59,15 +59,19 @@ func (x account) netPaid(
 		if label == books.LabelAdjustment {
 			target, _ = a.Books.Corrections.Get(p.ID)
 		}
-		was, corrects := a.Ledger.Payments.Get(target)
-		left := max(0, unrefunded(a.Ledger, p))
-		if irregular[p.From] {
-			left = max(0, standing(a, p))
+		was, corrects := ledger.Payment{}, false
+		if target != (record.ID{}) {
+			was, corrects = a.Ledger.Payments.Get(target)
 		}
+		left := unrefunded(a.Ledger, p)
+		if irregular[p.From] {
+			left -= correctedPart(a, p)
+		}
+		left = max(0, left)
 		if label == books.LabelOpening || label == books.LabelEstate || corrects && p.From != was.From {
 			left = 0
 		}
-		given := isGift(a, p) && a.People.Members.Has(p.To)
+		given := a.People.Members.Has(p.To) && isGift(a, p)
 		if counts(p.From) {
 			if sum += left; given {
 				gifts += left
@@ -80,15 +84,14 @@ func (x account) netPaid(
 	return sum, gifts, others
 }
 
-// standing returns how much of a payment was not undone. A third person who takes the payer's place undoes nothing.
-func standing(a *coop.Acts, p ledger.Payment) int64 {
-	left := unrefunded(a.Ledger, p)
+// correctedPart returns how much of a payment decisions undid. Someone who takes the payer's place undoes nothing.
+func correctedPart(a *coop.Acts, p ledger.Payment) (sum int64) {
 	for c := range a.Ledger.CorrectionsOf(p.ID) {
 		if c.To == p.From && c.Unit == p.Unit && (c.From == p.To || !a.People.Members.Has(c.From)) {
-			left -= c.Amount
+			sum += c.Amount
 		}
 	}
-	return left
+	return sum
 }
 
 func unrefunded(l *ledger.State, p ledger.Payment) int64 { return l.Reversible(p) - refundedFee(l, p) }
@@ -96,7 +99,10 @@ func unrefunded(l *ledger.State, p ledger.Payment) int64 { return l.Reversible(p
 // refundedFee returns how much of p went back with refunds of its cause, if p is a trade levy.
 func refundedFee(l *ledger.State, p ledger.Payment) (n int64) {
 	returned, _ := l.Returned.Get(p.For)
-	if label, _ := l.Labels.Get(p.ID); returned > 0 && label == ledger.LabelTradeLevy {
+	if returned == 0 {
+		return 0
+	}
+	if label, _ := l.Labels.Get(p.ID); label == ledger.LabelTradeLevy {
 		cause, _ := l.Payments.Get(p.For)
 		n, _ = arith.MulDiv(p.Amount, returned, cause.Amount, arith.Down)
 	}
