@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"coop/crdt/bank"
 	"coop/crdt/member"
 	"coop/crdt/record"
 )
@@ -25,18 +26,12 @@ type company []companyDay
 
 type companyDay struct {
 	_       struct{} `cbor:",toarray"`
-	Day     int64    // see dayNumber
+	Day     bank.Day
 	Devices []record.Key
 }
 
-// dayNumber counts the local days since 1970.
-func dayNumber(t time.Time) int64 {
-	_, offset := t.Zone()
-	return (t.Unix() + int64(offset)) / (24 * 60 * 60)
-}
-
 // recent returns a copy without the days that no longer count.
-func (c company) recent(today int64) company {
+func (c company) recent(today bank.Day) company {
 	return slices.DeleteFunc(slices.Clone(c), func(d companyDay) bool {
 		return d.Day > today || d.Day <= today-companyWindow
 	})
@@ -45,7 +40,7 @@ func (c company) recent(today int64) company {
 // oftenMet returns the value of [coop/node/desk.Here.OftenMet].
 func (c company) oftenMet(now time.Time) (devices []record.Key) {
 	days := map[record.Key]int{}
-	for _, day := range c.recent(dayNumber(now)) {
+	for _, day := range c.recent(bank.DayOf(now)) {
 		for _, device := range day.Devices {
 			if days[device]++; days[device] == companyDays {
 				devices = append(devices, device)
@@ -60,7 +55,7 @@ func (n *Node) noteCompany() {
 	if !n.replica.Joined() || n.coop.History().Len() == 0 || len(n.coop.People().Tellers) >= companySize {
 		return
 	}
-	today, owners := companyDay{Day: dayNumber(n.cfg.Now())}, map[record.ID]bool{}
+	today, owners := companyDay{Day: bank.DayOf(n.cfg.Now())}, map[record.ID]bool{}
 	add := func(device record.Key) {
 		m, err := n.coop.People().Author(device)
 		if err == nil && m.Status == member.StatusMember && !n.coop.IsPhone(device) {
