@@ -42,8 +42,10 @@ var roomSubject = kit.Subject{
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
 		tab, heading := kit.DecisionsMenu, f.Say("Meetings")
 		return map[desk.TaskKind]kit.TaskStyle{
-			desk.TaskRoomSign:   {Tab: tab, Heading: heading, Action: f.Say("Check and sign"), Path: roomTaskPath},
-			desk.TaskRoomResult: {Tab: tab, Heading: heading, Action: f.Say("Check the result"), Path: roomTaskPath},
+			desk.TaskRoomSign: {Tab: tab, Heading: heading, Action: f.Say("Check and sign"), Path: roomTaskPath},
+			desk.TaskRoomResult: {
+				Tab: tab, Heading: heading, Action: f.Say("Check the result"), Path: roomTaskPath, Folded: true,
+			},
 		}
 	},
 }

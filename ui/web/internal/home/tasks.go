@@ -5,7 +5,6 @@ import (
 	"html/template"
 	"slices"
 
-	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/web/internal/books"
 	"coop/ui/web/internal/kit"
@@ -31,7 +30,7 @@ var taskIcons = map[string]string{
 	kit.MessagesTab: "message-circle",
 }
 
-// TaskSections returns the sections of Home. Customers come first, because they are waiting for an answer.
+// TaskSections returns the sections of Home.
 func (f homeHelpers) TaskSections() (sections []taskSection) {
 	styles := f.TaskStyles()
 	for _, group := range f.Status.TaskGroups() {
@@ -41,10 +40,10 @@ func (f homeHelpers) TaskSections() (sections []taskSection) {
 		if about := group.Tasks[0].About; about != nil {
 			s.Icon = cmp.Or(f.PageOf(about.Kind).Icon, s.Icon)
 		}
-		if n := len(group.Tasks) + group.More; n >= minFoldedTasks || group.Kind == desk.TaskRoomResult {
+		if n := len(group.Tasks) + group.More; n >= minFoldedTasks || style.Folded {
 			s.Similar = n - 1
 		}
-		if group.Kind == desk.TaskRequest {
+		if style.First {
 			sections = slices.Insert(sections, 0, s)
 		} else {
 			sections = append(sections, s)

@@ -75,7 +75,7 @@ var saleSubject = kit.Subject{
 				Tab: salesPath, Heading: f.Say("Pickup days"), Action: f.Say("Open this day’s list"),
 				Path: func(t api.Task) string { return dayPath + t.About.ID.String() },
 			},
-			desk.TaskRequest: {Tab: salesPath, Heading: f.Say("Customers’ requests"), MorePath: salesPath},
+			desk.TaskRequest: {Tab: salesPath, Heading: f.Say("Customers’ requests"), MorePath: salesPath, First: true},
 		}
 	},
 }
