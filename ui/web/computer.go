@@ -65,8 +65,8 @@ type Sample interface {
 	RemoveSample(context.Context) (address string, err error)
 }
 
-// SyncedSample is a [Sample] with several nodes, two of which have pages.
-type SyncedSample interface {
+// syncedSample is a [Sample] with several nodes, two of which have pages.
+type syncedSample interface {
 	// Tour returns the name of the member who has the other pages, and the IDs of a draft and a poll for both to try.
 	Tour() (other, draft, poll string)
 	// OpenOther returns an address that lets a browser into that member's pages.
@@ -117,7 +117,7 @@ func hostOf(c Computer) computer.Host {
 	if c, ok := c.(Sample); ok {
 		host.RemoveSample = c.RemoveSample
 	}
-	if c, ok := c.(SyncedSample); ok {
+	if c, ok := c.(syncedSample); ok {
 		host.Tour, host.OpenOther, host.SetOnline = c.Tour, c.OpenOther, c.SetOnline
 	}
 	if c, ok := c.(Upgrader); ok {

@@ -154,7 +154,7 @@ func removeAbandonedSamples() {
 }
 
 // sampleComputer is the computer of the sample's own pages. It implements
-// [web.SyncedSample], and has no desktop integration.
+// [web.Sample] and the tour of syncing, and has no desktop integration.
 type sampleComputer struct {
 	computer
 	origin computer // of the pages from which the sample was opened
