@@ -103,7 +103,8 @@ func newDeciderChoice(v *api.View, query url.Values) (c deciderChoice) {
 	for _, b := range v.Boards() { // at its meeting, directors without a device vote too
 		if (!c.UsesPower || slices.Contains(b.Powers, kind)) && (v.CanDecide(b) || b.Name == preset) {
 			shown := v.Board(b)
-			if kind == proposal.EffectTask && v.State.Proposals.Meetings.Has(meeting) { // it needs no signatures there
+			// A task needs no signatures at a meeting, and the members' own meeting needs no board.
+			if (kind == proposal.EffectTask || preset == "") && v.State.Proposals.Meetings.Has(meeting) {
 				shown.Warning = nil
 			}
 			if c.Boards = append(c.Boards, shown); b.Name == preset {

@@ -18,8 +18,9 @@ type linkGroup struct {
 }
 
 // ToolGroups returns the officers' menus that have entries.
-func (f Frame) ToolGroups() []linkGroup {
-	all := f.allLinks()
+func (f Frame) ToolGroups() []linkGroup { return f.toolGroups(f.allLinks()) }
+
+func (f Frame) toolGroups(all []MenuLink) []linkGroup {
 	return slices.DeleteFunc([]linkGroup{
 		{"truck", f.Say("Buying"), f.entriesOf(all, BuyingMenu)},
 		{"landmark", f.Say("Bookkeeping"), f.entriesOf(all, BooksMenu)},
@@ -44,7 +45,7 @@ func (f Frame) Directory() []linkGroup {
 		{"vote", f.Say("Decisions"), f.entriesOf(all, DecisionsMenu)},
 		{"wallet", f.Say("Money"), f.entriesOf(all, MoneyMenu)},
 		{"users", f.Say("People"), f.entriesOf(all, PeopleMenu)},
-	}, f.ToolGroups()...), func(g linkGroup) bool { return g.Links == nil })
+	}, f.toolGroups(all)...), func(g linkGroup) bool { return g.Links == nil })
 }
 
 // FindPages returns the menu entries, including hidden ones, whose labels contain a text.
