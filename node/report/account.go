@@ -51,6 +51,9 @@ func ClassOf(a *coop.Acts, owner record.ID) Class {
 
 func (c Class) isPerson() bool { return c == Members || c == FormerMembers }
 
+// trades reports whether an account is a person's, or stands for people in other co-ops.
+func (c Class) trades() bool { return c.isPerson() || c == Network }
+
 func (c Class) isFund() bool { return c == Treasury || c == Funds }
 
 // account sums up an account over some time.
@@ -64,7 +67,8 @@ type account struct {
 	brought          int64  // their sum
 	collected        int64  // what people paid into an account of the co-op, or a person gave away; see [netting]
 
-	others paymentSides // those of its entries that [netting] has read and found to be no exchange
+	received int64        // its part of [Circulation.Received]
+	others   paymentSides // those of its entries that [netting] has read and found to be no exchange
 }
 
 // run is a range of an account's entries, with the numbers first to end-1.
@@ -126,13 +130,13 @@ func (x account) during(a *coop.Acts, n books.PeriodNumber) account {
 	f, used := a.Books.Figures.Get(books.FiguresKey{Period: min(n, closed), Account: x.AccountKey})
 	if n <= closed {
 		runs := []run{{f.FirstEntry, f.EndEntry}}
-		return account{x.AccountKey, x.class, f.Opening, f.Closing, runs, f.Out, 0, 0, 0, nil}
+		return account{x.AccountKey, x.class, f.Opening, f.Closing, runs, f.Out, 0, 0, 0, 0, nil}
 	}
 	if !used {
 		f.Closing = foundingBalance(a.Ledger, x.AccountKey)
 	}
 	now := a.Ledger.Account(x.AccountKey)
-	x = account{x.AccountKey, x.class, f.Closing, now.Balance, []run{{f.EndEntry, now.Entries}}, 0, 0, 0, 0, nil}
+	x = account{x.AccountKey, x.class, f.Closing, now.Balance, []run{{f.EndEntry, now.Entries}}, 0, 0, 0, 0, 0, nil}
 	for at, e := range a.Ledger.Entries.From(ledger.EntryKey{Account: x.AccountKey, Number: f.EndEntry}) {
 		if at.Account != x.AccountKey {
 			break

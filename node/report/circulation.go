@@ -20,9 +20,10 @@ type Circulation struct {
 	TopTenth int64              // the part of Credit that belongs to the richest tenth of the holders, rounded up
 
 	Collected int64 // in a unit of time, the part of Turnover that was a gift or went to the co-op, such as dues
+	Received  int64 // in a unit of time, what people got from other co-ops
 
 	// In a unit of time, Exchanges counts the payments between two people that were not undone and correct no other.
-	// Participants is the number of those people.
+	// Participants is the number of those people who are in this co-op.
 	Exchanges, Participants int
 }
 
@@ -30,7 +31,7 @@ func circulationOf(last books.PeriodNumber, accounts []account) Circulation {
 	c, entries, imported := Circulation{Period: last}, uint64(0), uint64(0)
 	var credits []int64
 	for _, x := range accounts {
-		entries += x.count()
+		entries, c.Received = entries+x.count(), c.Received+x.received
 		if c.Collected += x.collected; !x.class.isPerson() {
 			continue
 		}
@@ -67,6 +68,8 @@ func countExchanges(accounts []account) (exchanges, people int) {
 	for _, x := range accounts {
 		if n := int(x.count()) - excluded[x.Owner]; x.class.isPerson() && n > 0 {
 			entries, people = entries+n, people+1
+		} else if x.class == Network {
+			entries += n
 		}
 	}
 	return entries / 2, people

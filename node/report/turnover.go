@@ -28,16 +28,21 @@ func netting(a *coop.Acts, unit string) func(account) account {
 			}
 		}
 	}
+	byPerson := func(p ledger.Payment) bool { return a.People.Members.Has(p.From) }
+	toPerson := func(p ledger.Payment) bool { return a.People.Members.Has(p.To) }
 	return func(x account) account {
 		switch {
 		case x.class.isPerson():
 			x = x.withoutImported(a.Ledger, imports[x.Owner])
 			if irregular[x.Owner] || x.class == FormerMembers {
-				isOwner := func(payer record.ID) bool { return payer == x.Owner }
-				x.spent, x.collected, x.others = x.netPaid(a, irregular, isOwner)
+				byOwner := func(p ledger.Payment) bool { return p.From == x.Owner }
+				x.spent, x.collected, x.others = x.netPaid(a, irregular, byOwner)
 			}
-		case amount.IsHour(unit):
-			x.collected, _, x.others = x.netPaid(a, irregular, a.People.Members.Has)
+		case !amount.IsHour(unit):
+		case x.class == Network:
+			x.received, _, x.others = x.netPaid(a, irregular, toPerson)
+		default:
+			x.collected, _, x.others = x.netPaid(a, irregular, byPerson)
 		}
 		return x
 	}
@@ -46,11 +51,11 @@ func netting(a *coop.Acts, unit string) func(account) account {
 // paymentSides has the payer and the payee of some payments, by ID.
 type paymentSides map[record.ID][2]record.ID
 
-// netPaid adds up those of an account's payments that some payers made, less what went back at any time. Imported
+// netPaid adds up those of an account's payments that count, less what went back at any time. Imported
 // balances and estates are no payments. It also returns the gifts to people in that sum, and the entries that are no
 // exchange between two people. It looks for corrections only if the payer is irregular; see [corrected].
 func (x account) netPaid(
-	a *coop.Acts, irregular map[record.ID]bool, counts func(payer record.ID) bool,
+	a *coop.Acts, irregular map[record.ID]bool, counts func(ledger.Payment) bool,
 ) (sum, gifts int64, others paymentSides) {
 	others = paymentSides{}
 	for _, p := range x.entries(a.Ledger) {
@@ -72,12 +77,12 @@ func (x account) netPaid(
 			left = 0
 		}
 		given := a.People.Members.Has(p.To) && isGift(a, p)
-		if counts(p.From) {
+		if counts(p) {
 			if sum += left; given {
 				gifts += left
 			}
 		}
-		if left == 0 || given || !x.class.isPerson() || corrects && was.Status == ledger.StatusAccepted {
+		if left == 0 || given || !x.class.trades() || corrects && was.Status == ledger.StatusAccepted {
 			others[p.ID] = [2]record.ID{p.From, p.To}
 		}
 	}

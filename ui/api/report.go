@@ -129,7 +129,7 @@ type (
 		Active   int    `json:"active"`    // number of people who paid or were paid
 		Holders  int    `json:"holders"`   // number of people with a positive balance
 		TopTenth string `json:"top_tenth"` // the credit of the richest tenth of the holders, rounded up
-		// in a unit of time, what people paid to each other: the turnover without dues and donations to the co-op
+		// in a unit of time, what people paid to each other, also to and from other co-ops; no dues or donations
 		Exchanged string `json:"exchanged,omitempty"`
 		// in a unit of time, the number of payments between people, without refunds and what they undid
 		Exchanges    int `json:"exchanges,omitempty"`
@@ -320,7 +320,7 @@ func (w reportWriter) debts(all []report.Debt, limit int) DebtList {
 func (w reportWriter) circulation(c report.Circulation) Circulation {
 	exchanged := ""
 	if amount.IsHour(w.unit) {
-		exchanged = w.amount(c.Turnover - c.Collected)
+		exchanged = w.amount(c.Turnover - c.Collected + c.Received)
 	}
 	return Circulation{
 		int(c.Period), w.amount(c.Credit), w.amount(c.Turnover), c.Payments, c.Active, c.Holders, w.amount(c.TopTenth),

@@ -2,6 +2,7 @@ package delegate_test
 
 import (
 	"bytes"
+	"fmt"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -69,6 +70,8 @@ func TestThreeTimeBanksTradeForAMonth(t *testing.T) {
 	r.wantBalance(moor, "Pia", -1175)
 	r.wantBalance(hill, "Dan", 600)
 	r.checkMirrors()
+	r.wantExchanges(valley, "7.25 3 2")
+	r.wantExchanges(hill, "7.0 2 2")
 
 	t.Log("a week without Hill's delegates")
 	late := valley.delegates[0].home.Does(wish.Pay{Who: hill.address("Pia"), Amount: "2"})
@@ -104,6 +107,15 @@ func TestThreeTimeBanksTradeForAMonth(t *testing.T) {
 	r.checkWithHledger()
 	r.sleep(31 * day)
 	r.wantListings(valley)
+}
+
+// wantExchanges checks a bank's hours exchanged, number of exchanges and number of people in them.
+func (r *ring) wantExchanges(b *bank, want string) {
+	r.t.Helper()
+	c := ask(r.t, b.officer, api.ReportR, api.ReportQ{}).Circulation
+	if got := fmt.Sprintln(c.Exchanged, c.Exchanges, c.Participants); got != want+"\n" {
+		r.t.Errorf("%s reports %q, want %q", b.name, got, want)
+	}
 }
 
 func (r *ring) replaceDelegate(b *bank) {
