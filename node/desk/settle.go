@@ -6,6 +6,7 @@ import (
 	"coop/crdt/document"
 	"coop/crdt/history"
 	"coop/crdt/listing"
+	"coop/internal/outside"
 )
 
 // Unsettled is an active listing of the user's with conflicting edits from two of their devices. It shows one of the
@@ -22,7 +23,8 @@ func (d *Desk) findUnsettled() (all []Unsettled) {
 	library := d.Coop.Library()
 	for _, id := range library.AllBranched() {
 		l, isListing := d.State.Listings.Get(id)
-		if !isListing || !d.isMe(l.Owner) || l.Over(d.Now.UnixMilli()) {
+		_, isCopy := outside.AddressIn(d.State, &l) // two delegates may renew it, and either date will do
+		if !isListing || isCopy || !d.isMe(l.Owner) || l.Over(d.Now.UnixMilli()) {
 			continue
 		}
 		if edits := conflictingEdits(library, l); len(edits) > 0 {

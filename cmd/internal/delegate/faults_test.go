@@ -18,6 +18,7 @@ import (
 	"coop/node/nodetest"
 	"coop/node/start"
 	"coop/node/wish"
+	"coop/ui/api"
 )
 
 var seed = flag.Uint64("seed", 1, "the seed of TestEachPaymentEndsOnce")
@@ -181,6 +182,24 @@ func TestPaymentThatAVoteReturnedIsNotDelivered(t *testing.T) {
 	r.wantBalance(valley, "Olga", 0)
 	r.wantBalance(hill, "Pia", 0)
 	r.checkMirrors()
+}
+
+func TestCopyRenewedTwiceIsNoConflict(t *testing.T) {
+	tier.Long(t)
+	r := newRing(t, "Valley", "Hill")
+	hill := r.banks[1]
+	hill.officer.Does(offer("Soup", true))
+	r.settle()
+	r.sleep(12 * day)
+	for _, c := range hill.delegates {
+		r.street.Part(c.hub)
+		must(t, c.Sync(t.Context()))
+		time.Sleep(2 * time.Millisecond)
+	}
+	r.settle()
+	if all := ask(t, hill.seat, api.StatusR, api.StatusQ{}).ToSettle; len(all) > 0 {
+		t.Errorf("Hill is asked to choose between %v", all[0].Apart)
+	}
 }
 
 func TestOfficerStandsInAndACoopLeaves(t *testing.T) {
