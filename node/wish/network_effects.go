@@ -2,6 +2,7 @@ package wish
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"coop/crdt/member"
@@ -81,7 +82,15 @@ func readNetworkLimit(a *Author, typed string, v Values, t *network.Terms) error
 func delegatesField() field {
 	f := peopleField(voters).labelled(reason.New("form/network-delegates"))
 	f.Optional = true
-	f.choices = func(d *desk.Desk) []Choice { return personChoices(d, d.State.People.InGoodStanding) }
+	f.choices = func(d *desk.Desk) []Choice {
+		link, _ := d.State.Network.Link()
+		all := personChoices(d, d.State.People.InGoodStanding)
+		for i, c := range all {
+			id, _ := record.ParseID(c.Value)
+			all[i].Selected = slices.Contains(link.Terms.Delegates, id)
+		}
+		return all
+	}
 	f.read = func(a *Author, v Values, e *proposal.Effect) (err error) {
 		if len(v["who"]) > 0 {
 			editBody(e, func(t *network.Terms) { t.Delegates, err = a.findMembers(v["who"]) })
