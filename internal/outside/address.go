@@ -9,10 +9,10 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
+	"coop/crdt/listing"
 	"coop/crdt/network"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/text"
 	"coop/internal/parse"
 )
 
@@ -85,7 +85,7 @@ func (d Directory) Find(a Address) (network.Peer, bool) {
 
 func (d Directory) named(typed string) (found Directory) {
 	for _, p := range d {
-		if !p.Gone && (text.Same(p.Name, typed) || parse.MatchesID(p.ID, typed)) {
+		if !p.Gone && (listing.Fold(p.Name) == listing.Fold(typed) || parse.MatchesID(p.ID, typed)) {
 			found = append(found, p)
 		}
 	}
