@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os/exec"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -59,7 +60,10 @@ func TestKilledDelegatesPayOnce(t *testing.T) {
 		h.connectNodes("Hill/ring", "Valley/ring")
 	}
 	h.waitForSameState("Valley/bo", "Valley/home")
-	h.waitUntil("nothing is on its way", func() bool { return len(h.network("Valley/home").Payments) == 0 })
+	h.waitUntil("nothing is on its way", func() bool {
+		isOpen := func(p api.NetworkPayment) bool { return p.Status == "on-its-way" }
+		return !slices.ContainsFunc(h.network("Valley/home").Payments, isOpen)
+	})
 	for bank, want := range map[string]string{"Valley": fmt.Sprintf("-0.%02d", paid), "Hill": fmt.Sprintf("0.%02d", paid)} {
 		h.waitForSameState(bank+"/bo", bank+"/home")
 		own, outside, there := h.status(bank + "/bo").Balances[0].Balance, h.network(bank+"/home"), h.network(bank+"/ring")

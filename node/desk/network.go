@@ -1,10 +1,13 @@
 package desk
 
 import (
+	"math"
 	"slices"
+	"time"
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
+	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/network"
 	"coop/crdt/reason"
@@ -32,14 +35,43 @@ func (networkSubject) identify(s *coop.State, id record.ID) Thing {
 func (networkSubject) kinds() []thingKind { return []thingKind{{"network", "", reminder.Money}} }
 
 func (networkSubject) taskSources() []taskSource {
-	return []taskSource{{TaskNetwork, func(d *Desk) (list TaskList) {
-		for _, what := range slices.Concat(d.NetworkWarnings(), d.networkChores()) {
-			// The same dues can be charged again after they were booked.
-			key := dismissKey(TaskNetwork, what, d.State.Network.Adjusted(d.State.Ledger))
-			list.add(Task{What: what, About: outside.Topic, Dismiss: key})
+	return []taskSource{{TaskNetwork, (*Desk).networkTasks}}
+}
+
+func (d *Desk) networkTasks() (list TaskList) {
+	s := d.State
+	add := func(what *reason.Reason, occasion any) {
+		list.add(Task{What: what, About: outside.Topic, Dismiss: dismissKey(TaskNetwork, what, occasion)})
+	}
+	for _, what := range d.NetworkWarnings() {
+		add(what, s.Network.Adjusted(s.Ledger)) // the same dues can be charged again after they were booked
+	}
+	for _, p := range d.returnsForOthers() {
+		sum := reason.Amount{N: p.Amount, Unit: p.Unit}
+		add(reason.New("task/network-returned", p.To, sum, outside.Describe(s, p)), p.ID)
+	}
+	link, _ := s.Network.Link()
+	for _, what := range d.networkChores() {
+		add(what, link.Terms.Delegates)
+	}
+	return list
+}
+
+// returnsForOthers returns the recent refunds to members without a device for whom the user pays. Nobody else would
+// notice that the payee is still unpaid.
+func (d *Desk) returnsForOthers() (all []ledger.Payment) {
+	const maxScanned, maxAge = 200, 30 * day
+	link, linked := d.State.Network.Link()
+	if !linked || d.State.People.Helped.Len() == 0 {
+		return nil
+	}
+	for p := range firstOf(d.State.Minuted.Ledger.LatestOf(link.Account, math.MaxUint64), maxScanned) {
+		if d.State.Network.Steps.Has(p.Reverses) && d.Now.Sub(time.UnixMilli(p.Time)) < maxAge &&
+			d.State.People.WithoutDevice(p.To) && d.PaysFor(p.To) {
+			all = append(all, p)
 		}
-		return list
-	}}}
+	}
+	return all
 }
 
 // OverseesNetwork reports whether the user is a delegate or an officer.

@@ -49,7 +49,7 @@ type (
 		Delegates []Who    `json:"delegates"`
 		Coops     []string `json:"coops"`
 
-		Payments  []NetworkPayment  `json:"payments"` // those on their way, and the user's latest others
+		Payments  []NetworkPayment  `json:"payments"` // those on their way, and the latest others
 		Warnings  []*Said           `json:"warnings,omitempty"`
 		Votes     []string          `json:"votes,omitempty"`     // for a delegate, the titles of the open votes
 		Questions []NetworkQuestion `json:"questions,omitempty"` // for a delegate, those to pass on
@@ -121,7 +121,7 @@ func getNetwork(v *View, q WhoQ) (out NetworkA, err error) {
 	return out, nil
 }
 
-// networkPayments returns the open steps that concern the user, followed by their latest finished ones.
+// networkPayments returns the open steps that concern the user, followed by the latest finished ones.
 func networkPayments(v *View, link network.Link) []NetworkPayment {
 	const maxOpen, maxFinished, maxScanned = 50, 10, 500
 	s, all, accounts := v.State, []NetworkPayment{}, []record.ID{v.Me.ID}
@@ -141,11 +141,11 @@ func networkPayments(v *View, link network.Link) []NetworkPayment {
 		}
 	}
 	open, scanned := len(all), 0
-	for p := range s.Ledger.LatestOf(v.Me.ID, math.MaxUint64) {
+	for p := range s.Ledger.LatestOf(accounts[0], math.MaxUint64) {
 		if scanned++; scanned > maxScanned || len(all) == open+maxFinished {
 			break
 		}
-		if step, _ := s.Network.Steps.Get(p.ID); step.Finished {
+		if step, _ := s.Network.Steps.Get(p.ID); step.Finished && v.seesStoredPayment(p.ID) {
 			all = append(all, networkPayment(v, p))
 		}
 	}

@@ -251,7 +251,8 @@ func dividendCautions(d *desk.Desk, b books.DividendBody) (all []*reason.Reason)
 	return append(all, reserveCautions(d, b)...)
 }
 
-// correctionCautions warns of a day in an audited year, and of a payment that would be returned twice.
+// correctionCautions warns of a day in an audited year, and of a payment that would be returned twice or at the
+// co-op's cost.
 func correctionCautions(d *desk.Desk, b books.AdjustBody) (all []*reason.Reason) {
 	if doubt := d.DayWarning(bank.Day(b.Day)); b.Day != 0 && doubt != nil {
 		all = append(all, doubt)
@@ -260,6 +261,8 @@ func correctionCautions(d *desk.Desk, b books.AdjustBody) (all []*reason.Reason)
 	back, _ := d.State.Ledger.Returned.Get(p.ID)
 	if back += d.State.Ledger.Reversible(p) - d.State.Ledger.Unreturned(p); back > 0 && b.To == p.From {
 		all = append(all, reason.New("caution/returned", reason.Amount{N: back, Unit: p.Unit}))
+	} else if d.State.Network.Steps.Has(p.ID) {
+		all = append(all, reason.New("caution/network"))
 	}
 	return all
 }

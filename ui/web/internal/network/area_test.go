@@ -2,6 +2,7 @@ package network_test
 
 import (
 	"context"
+	"regexp"
 	"testing"
 	"time"
 
@@ -120,4 +121,31 @@ func TestSharingIsOfferedOnlyInANetwork(t *testing.T) {
 	edit := submit("/offers/new", true, "title", "Soup", "shared", "1") + "/edit"
 	submit(edit, true, "title", "Stew")
 	submit(edit, false, "shared", "")
+}
+
+func TestHelperFollowsASlipToAnotherCoop(t *testing.T) {
+	v := newValley(t)
+	admission := v.ana.Does(wish.ProposeWithoutDevice{Names: []string{"Pia"}, Helpers: []string{"Ana"}})
+	v.ana.Votes(admission, "yes")
+	nodetest.AwaitSame(v.ana, v.bo)
+	v.bo.Votes(admission, "yes")
+	nodetest.AwaitSame(v.ana, v.bo)
+	slip := wish.Slip{Day: time.Now().Format(time.DateOnly), From: "Pia", To: "Híll/7KQ2M", Amount: "3"}
+	id, ana := v.ana.Does(wish.EnterSlips{Slips: []wish.Slip{slip}}), webtest.OpenAsMember(t, v.ana)
+	webtest.WantOnPage(t, ana, "/slips", "On its way to "+teacher)
+	webtest.WantNoText(t, ana.Get("/payments/"+id.String()), "Propose a correction")
+	v.ana.Does(webtest.SignedAsIs{Kind: rules.KindFinish, Body: rules.FinishBody{Payment: id, Refusal: rules.NoAddress}})
+	for _, path := range []string{"/", "/slips", "/network"} {
+		webtest.WantOnPage(t, ana, path, "to "+teacher+" returned")
+	}
+}
+
+func TestChangeOfTermsStartsFromThePresentDelegates(t *testing.T) {
+	const path = "/decisions/new?what=network"
+	v := newValley(t)
+	ticked := regexp.MustCompile(`name="who" value="(\w+)"[^>]* checked`)
+	got := ticked.FindAllStringSubmatch(webtest.OpenAsMember(t, v.bo).Get(path), -1)
+	if len(got) != 1 || got[0][1] != webtest.IDOf(v.ana) {
+		t.Errorf("the form has %q", got)
+	}
 }
