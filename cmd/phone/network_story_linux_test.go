@@ -1,0 +1,72 @@
+package main_test
+
+import (
+	"sync"
+	"testing"
+
+	"coop/cmd/internal/delegate"
+	"coop/crdt/ledger"
+	"coop/internal/tier"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/start"
+	"coop/node/wish"
+)
+
+func TestPhonePaysForAnotherCoopsOffer(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	ana := newShop(t)
+	femi := joinNetwork(t, ana)
+	offer := wish.Listing{Kind: new("offer"), Title: new("Piano tuning"), Price: new("4 euro")}
+	femi.Does(wish.AddListing{Listing: offer, Shared: new(true)})
+	bo := newPhone(t, newAppHost(t))
+	bo.join(ana, "Bo")
+	bo.dismissNotices()
+	ana.decideAlone(wish.OpenProposal{Title: "Welcome Bo", Effects: []string{"members:Bo"}})
+	bo.awaitSame(ana)
+	bo.visit("/offers")
+	bo.press("Piano tuning")
+	bo.await("Offered by someone in Hill")
+	bo.screenshot("shared-offer")
+	bo.press("Send payment")
+	bo.press("Review payment")
+	bo.press("Send €4.00")
+	bo.await("Paid to Hill/")
+	bo.screenshot("network")
+	femi.Await("the payment", func(d *desk.Desk) bool {
+		return d.State.Minuted.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: d.Me.ID}).Balance == 400
+	})
+}
+
+func (s *shop) decideAlone(w wish.Wish) {
+	s.t.Helper()
+	s.do(wish.Vote{Proposal: s.do(w).ID.String(), Option: "yes"})
+}
+
+// joinNetwork puts the shop's co-op into a network with Hill, runs both delegates, and returns someone in Hill.
+func joinNetwork(t *testing.T, s *shop) *nodetest.House {
+	street := nodetest.NewStreet()
+	admit := func(by *nodetest.House, name string) *nodetest.House {
+		h := nodetest.Join(t, street, by.Code(0), name)
+		street.Meet(by, h)
+		h.Await("joined", nodetest.Joined)
+		return h
+	}
+	terms := func(seat *nodetest.House, who string) wish.Wish {
+		return wish.ProposeNetwork{Code: "Ring/" + seat.See().Me.ID.String(), Limit: "20", Delegates: []string{who}}
+	}
+	euros := []string{"euro"}
+	ring := nodetest.FoundWith(t, street, start.FoundAs{Name: "Ring", As: "Willow", Template: "network", Units: euros})
+	hill := nodetest.FoundWith(t, street, start.FoundAs{Name: "Hill", As: "Edith", Units: euros})
+	seat, femi := admit(ring, "Hill"), admit(hill, "Femi")
+	s.decideAlone(terms(ring, "Ana"))
+	hill.Votes(hill.Does(terms(seat, "Edith")), "yes")
+	nodetest.AwaitSame(hill, femi)
+	var running sync.WaitGroup
+	t.Cleanup(running.Wait)
+	for _, c := range []*delegate.Carrier{delegate.New(s.Node, ring.Node), delegate.New(hill.Node, seat.Node)} {
+		running.Go(func() { c.Run(t.Context(), func(err error) { t.Error(err) }) })
+	}
+	return femi
+}
