@@ -44,7 +44,7 @@ var roomSubject = kit.Subject{
 		return map[desk.TaskKind]kit.TaskStyle{
 			desk.TaskRoomSign: {Tab: tab, Heading: heading, Action: f.Say("Check and sign"), Path: roomTaskPath},
 			desk.TaskRoomResult: {
-				Tab: tab, Heading: heading, Action: f.Say("Check the result"), Path: roomTaskPath, Folded: true,
+				Tab: tab, Heading: heading, Action: f.Say("Check the result"), Path: roomTaskPath, FoldFrom: 2,
 			},
 		}
 	},

@@ -40,7 +40,7 @@ func (f homeHelpers) TaskSections() (sections []taskSection) {
 		if about := group.Tasks[0].About; about != nil {
 			s.Icon = cmp.Or(f.PageOf(about.Kind).Icon, s.Icon)
 		}
-		if n := len(group.Tasks) + group.More; n >= minFoldedTasks || style.Folded {
+		if n := len(group.Tasks) + group.More; n >= cmp.Or(style.FoldFrom, minFoldedTasks) {
 			s.Similar = n - 1
 		}
 		if style.First {

@@ -103,7 +103,7 @@ type TaskStyle struct {
 	ID       string                // the HTML id of the heading, if other pages link to it
 	MorePath string                // the page that lists the tasks for which there is no room, if any
 	First    bool                  // whether it comes before other kinds, because someone is waiting for an answer
-	Folded   bool                  // whether as few as two share one line
+	FoldFrom int                   // the number of tasks from which they share one line, or 0 for the usual one
 
 	Describe func(Frame, *TaskCard) // if set, gives the card its own title, text and button
 }

@@ -52,6 +52,7 @@ var subject = kit.Subject{
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
 		return map[desk.TaskKind]kit.TaskStyle{desk.TaskNetwork: {
 			Tab: kit.MoneyMenu, Heading: f.Say("Other co-ops"), Action: f.Say("View"), Path: kit.FixedPath("/network"),
+			FoldFrom: 8, // they are seldom alike
 		}}
 	},
 }
