@@ -125,7 +125,7 @@ map[] map[expenses:12] map[transfers:50]
 bank=696 members=32 |
 members=136 supplier=70 |
 treasury=484 fund=38 |
-32 136 70 {1 136 132 15 2 1 136 0 0 0}
+32 136 70 {1 136 132 15 2 1 136 0 0 0 0}
 `
 	if got.String() != want {
 		t.Errorf("got\n%swant\n%s", &got, want)
