@@ -21,7 +21,7 @@ const (
 	StepShelf    = "shelf"    // done when its shop has an item
 	StepShift    = "shift"    // done when it has a shift
 	StepDecision = "decision" // done when it has a proposal that is not about setting it up
-	StepTopUp    = "top-up"   // done when the user has paid money in
+	StepTopUp    = "top-up"   // done when the user's statement has an entry or, on pages, money paid in
 	StepBasket   = "basket"   // done when the user has ordered
 	StepExchange = "exchange" // done when the user has a deal, or has paid or been paid
 	StepHours    = "hours"    // done when the user has recorded hours
@@ -87,7 +87,11 @@ func (d *Desk) bankSteps(choice menu.Choice) []Step {
 	case d.Me.Holds(member.Treasurer):
 		return []Step{{Name: StepBank, Done: units != nil}}
 	case units != nil:
-		return []Step{{Name: StepTopUp, Done: slices.ContainsFunc(units, d.usualAccount().hasPaidIn)}}
+		done := d.usualAccount().hasEntries
+		if d.onPages {
+			done = d.usualAccount().hasPaidIn
+		}
+		return []Step{{Name: StepTopUp, Done: slices.ContainsFunc(units, done)}}
 	}
 	return nil
 }
