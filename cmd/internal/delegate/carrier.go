@@ -66,7 +66,7 @@ type pass struct {
 	link      network.Link
 
 	signed   int
-	behind   bool        // whether the audit has more entries to read
+	behind   bool        // whether it has left work for the next pass
 	unsigned []record.ID // see [network.Report.Unsigned]
 	err      error
 }
@@ -159,7 +159,9 @@ func (c *Carrier) work(p *pass) {
 			return
 		}
 		p.relayQuestions(c.relayed)
-		c.up.update(p, p.home, p.hub)
+		if p.behind = c.up.update(p, p.home, p.hub); p.behind {
+			return
+		}
 	}
 	c.down.update(p, p.hub, p.home)
 }

@@ -51,11 +51,12 @@ type version struct {
 	copies []outside.Copy
 }
 
-func (m *mirror) update(p *pass, from, to side) {
+// update reports whether it has made progress, for which it reads all listings of both sides.
+func (m *mirror) update(p *pass, from, to side) bool {
 	key := [2]listingsKey{keyOf(from, p.link.Decision), keyOf(to, p.link.Decision)}
 	waiting := key
 	if waiting[0].records = from.State.Records; m.done == key || m.done == waiting {
-		return
+		return false
 	}
 	if m.posted == nil || key[0].hour != m.done[0].hour {
 		m.posted, m.done[0] = map[record.ID]int{}, listingsKey{hour: key[0].hour}
@@ -78,11 +79,13 @@ func (m *mirror) update(p *pass, from, to side) {
 	}
 	if len(all) == 0 {
 		m.done = key
-	} else if p.write(to, all...) == nil {
-		for id := range posted {
-			m.posted[id] = from.State.Records
-		}
+	} else if p.write(to, all...) != nil {
+		return false
 	}
+	for id := range posted {
+		m.posted[id] = from.State.Records
+	}
+	return true
 }
 
 // versions pairs the listings to copy from one side with the copies on the other.
