@@ -90,11 +90,16 @@ func (c Copy) Compare(o Copy) int {
 func IsShown(s *coop.State, id record.ID, now int64) bool {
 	l, _ := s.Listings.Get(id)
 	c, ok := ReadCopy(l)
-	if !ok || c.Status != listing.Open || !c.Counts(s, now) {
+	return ok && c.IsShown(s, now)
+}
+
+// IsShown reports whether c is open and in force.
+func (c Copy) IsShown(s *coop.State, now int64) bool {
+	if c.Status != listing.Open || !c.Counts(s, now) {
 		return false
 	}
 	for other := range s.Catalog.CopiesOf(c.Version) {
-		if other == id {
+		if other == c.ID {
 			continue
 		}
 		l, _ := s.Listings.Get(other)

@@ -90,14 +90,17 @@ func (m *mirror) update(p *pass, from, to side) bool {
 
 // versions pairs the listings to copy from one side with the copies on the other.
 func (p *pass) versions(from, to side) map[record.ID]version {
-	all, shared := map[record.ID]version{}, map[record.ID]int{}
+	all, shared := make(map[record.ID]version, to.State.Listings.Len()), map[record.ID]int{}
 	lapse := to.Now.Add(copiesLast).UnixMilli()
 	if p.isDelegate() && !p.link.Closed {
 		for _, l := range from.State.Listings.All() {
-			at, origin, ok := p.original(from, &l)
+			at, id, ok := p.original(from, &l)
 			if coopID := record.ID(outside.At(record.ID(at), "00000")); ok && shared[coopID] < maxShared {
 				shared[coopID]++
-				c := copyOf(l, at, origin, from, to)
+				c := outside.Copy{Listing: sharedFields(l), Address: at, Version: id, AsOf: from.State.Records}
+				if c.Price.Unit == from.account.Unit {
+					c.Price.Unit = to.account.Unit
+				}
 				c.Expires = min(cmp.Or(l.Expires, lapse), lapse)
 				all[c.Version] = version{wanted: &c, final: c.Expires == l.Expires}
 			}
@@ -116,21 +119,23 @@ func (p *pass) versions(from, to side) map[record.ID]version {
 	return all
 }
 
-// original reports whether a listing is to be copied. It returns whom to pay, and an ID that is the same for two
-// delegates' copies of it.
-func (p *pass) original(from side, l *listing.Listing) (at outside.Address, origin record.ID, ok bool) {
+// original reports whether a listing is to be copied. It returns whom to pay, and the [outside.Copy.Version] that
+// every delegate gives its copy.
+func (p *pass) original(from side, l *listing.Listing) (at outside.Address, id record.ID, ok bool) {
 	s, inHub := from.State, from.node == p.hub.node
 	if len(l.Tags) == 0 || !inHub && !slices.Contains(l.Tags, outside.SharedTag) {
-		return at, origin, false
+		return at, id, false
 	}
 	owner, _ := s.People.Person(l.Owner)
 	c, isCopy := outside.ReadCopy(*l)
 	switch {
-	case owner.Gone(), inHub && owner.ID == from.Me.ID, s.Hidden.Has(l.ID), s.Erasures.Has(l.ID),
-		desk.ListingOver(s, l, from.Now):
-		return at, origin, false
+	case owner.Gone(), inHub && owner.ID == from.Me.ID, s.Hidden.Has(l.ID), s.Erasures.Has(l.ID):
+		return at, id, false
 	case isCopy:
-		return c.Address, c.Version, inHub
+		id = record.DomainDerived.Hash(append(c.Version[:], c.Address[:]...)) // no other co-op can claim it
+		return c.Address, id, inHub && c.IsShown(s, from.Now.UnixMilli())
+	case desk.ListingOver(s, l, from.Now):
+		return at, id, false
 	case inHub: // a group with other software has posted it
 		at = outside.At(owner.ID, outside.Code(owner.ID))
 	default:
@@ -138,19 +143,14 @@ func (p *pass) original(from side, l *listing.Listing) (at outside.Address, orig
 		payee, _ := s.People.Person(party)
 		at = outside.At(p.link.Terms.ID, outside.Code(payee.ID))
 	}
-	return at, ledger.PartyOf(l.ID, l.Expires), slices.Contains(l.Tags, outside.SharedTag)
+	id = ledger.PartyOf(l.ID, l.Expires, record.ID(at), sharedFields(*l))
+	return at, id, slices.Contains(l.Tags, outside.SharedTag)
 }
 
-// copyOf returns the fields of l that may leave its co-op.
-func copyOf(l listing.Listing, at outside.Address, origin record.ID, from, to side) outside.Copy {
-	if l.Price.Unit == from.account.Unit {
-		l.Price.Unit = to.account.Unit
-	}
-	l = listing.Listing{Kind: l.Kind, Status: listing.Open, Title: l.Title, Text: l.Text, Category: l.Category,
+// sharedFields returns the fields of l that may leave its co-op.
+func sharedFields(l listing.Listing) listing.Listing {
+	return listing.Listing{Kind: l.Kind, Status: listing.Open, Title: l.Title, Text: l.Text, Category: l.Category,
 		Price: l.Price, Quantity: l.Quantity, Place: l.Place}
-	return outside.Copy{
-		Listing: l, Address: at, Version: ledger.PartyOf(origin, record.ID(at), l), AsOf: from.State.Records,
-	}
 }
 
 // plan returns the erasures and renewals that a version needs, and a copy to post or nil. asOf is the number of
