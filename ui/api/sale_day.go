@@ -109,7 +109,7 @@ func (v *View) JoinOrders(orders []OrderA) SaleDayA {
 }
 
 // dayMembers gives each member the shares that are ready to collect, or else those that have arrived, or else those
-// that are expected. So a tick never stands beside the goods of a supplier who is late.
+// that are expected. So a tick never appears beside the goods of a supplier who is late.
 func dayMembers(orders []OrderA) []OrderMember {
 	ready, arrived, expected := map[Who]OrderMember{}, map[Who]OrderMember{}, map[Who]OrderMember{}
 	for _, o := range orders {
