@@ -1,6 +1,7 @@
 package api
 
 import (
+	"iter"
 	"slices"
 
 	"coop/crdt/proposal"
@@ -27,4 +28,31 @@ func proposalsWithStatus(v *View, status proposal.Status) []rankedID {
 		}
 		return lists
 	})[status]
+}
+
+// LatestDecisions returns the passed and rejected proposals, the most recently decided first. Their effects are as with
+// [ProposalsQ.Brief].
+func (v *View) LatestDecisions() iter.Seq[Proposal] {
+	all, history := v.State.Proposals.Proposals, v.Coop.History()
+	rows := slices.Clone(desk.Derive(v.Desk, "proposals by decision", all.Identity(), func() (rows []rankedID) {
+		for id, p := range all.All() {
+			ref, held := history.Find(p.Decided)
+			if held && (p.Status == proposal.StatusPassed || p.Status == proposal.StatusRejected) {
+				rows = append(rows, rankedID{history.At(ref).Time, id})
+			}
+		}
+		return rows
+	}))
+	for i := range rows {
+		rows[i].rank = v.sortableTime(rows[i].rank)
+	}
+	slices.SortFunc(rows, rankedID.compare)
+	return func(yield func(Proposal) bool) {
+		for _, row := range rows {
+			p, _ := all.Get(row.id)
+			if !desk.PartOfFounding(v.State, p) && !yield(describeProposal(v, p, briefEffect)) {
+				return
+			}
+		}
+	}
 }

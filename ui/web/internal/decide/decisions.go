@@ -45,7 +45,7 @@ func showDecisions(v *api.View, r *kit.Visit) (kit.Page, error) {
 	}
 	page, err := api.ProposalsR.Answer(v, api.ProposalsQ{Status: d.Which, About: q.Get("about"), Brief: true,
 		Page: api.Page{After: q.Get("after"), Limit: proposalsPerPage}})
-	if d.addProposals(v, page.Proposals); page.Next != "" {
+	if d.addProposals(v, page.Proposals...); page.Next != "" {
 		q.Set("after", page.Next)
 		d.More = "/decisions?" + q.Encode()
 	}
@@ -58,22 +58,20 @@ func (decisionsPage) Statuses() []string { return []string{"open", "passed", "re
 
 // fillOverview loads the open proposals, the latest decisions and the drafts.
 func (d *decisionsPage) fillOverview(v *api.View) error {
-	for _, ask := range []api.ProposalsQ{
-		{Status: "open", Page: api.Page{Limit: proposalsPerPage}},
-		{Status: "passed", Page: api.Page{Limit: maxRecentDecisions}},
-		{Status: "rejected", Page: api.Page{Limit: maxRecentDecisions}},
-	} {
-		ask.Brief = true
-		all, err := api.ProposalsR.Answer(v, ask)
-		if err != nil {
-			return err
-		}
-		if d.addProposals(v, all.Proposals); ask.Status == "open" && all.Next != "" {
-			d.More = "/decisions?which=open&after=" + all.Next
+	open, err := api.ProposalsR.Answer(v, api.ProposalsQ{Status: "open", Brief: true,
+		Page: api.Page{Limit: proposalsPerPage}})
+	if err != nil {
+		return err
+	}
+	if d.addProposals(v, open.Proposals...); open.Next != "" {
+		d.More = "/decisions?which=open&after=" + open.Next
+	}
+	for p := range v.LatestDecisions() {
+		if d.addProposals(v, p); len(d.Past) == maxRecentDecisions {
+			break
 		}
 	}
 	slices.SortStableFunc(d.Past, func(a, b api.Proposal) int { return decidedAt(b).Compare(decidedAt(a)) })
-	d.Past = d.Past[:min(len(d.Past), maxRecentDecisions)]
 	drafts, err := api.DraftsR.Answer(v, api.DraftsQ{})
 	if d.Drafts = drafts.Drafts; err == nil {
 		d.Discussions, err = api.DiscussionsR.Answer(v, api.DiscussionsQ{Page: api.Page{Limit: maxRecentDecisions}})
@@ -82,7 +80,7 @@ func (d *decisionsPage) fillOverview(v *api.View) error {
 }
 
 // addProposals distributes proposals among the sections of the page.
-func (d *decisionsPage) addProposals(v *api.View, all []api.Proposal) {
+func (d *decisionsPage) addProposals(v *api.View, all ...api.Proposal) {
 	for _, p := range all {
 		if p.Status == "open" {
 			d.Open = append(d.Open, p)

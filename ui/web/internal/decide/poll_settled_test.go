@@ -81,3 +81,18 @@ func TestPageSaysThatVotesCountWhileTheSoleTellerWaits(t *testing.T) {
 	ana.Sleep(8 * 24 * time.Hour)
 	webtest.CheckPageTexts(t, webtest.OpenAsMember(t, ana), at, "Votes still count", "!Close voting")
 }
+
+func TestRecentDecisionsIncludeAPollThatWasOpenForLong(t *testing.T) {
+	c := newPollCoop(t, "Bo")
+	var polls []string
+	for _, title := range []string{"A bell", "A shed", "A van", "A fence", "A sign", "A scale"} {
+		polls = append(polls, c.open("simple", "title", title))
+	}
+	for _, poll := range append(polls[1:], polls[0]) {
+		for _, person := range c.people {
+			person.Post(poll, "do", "vote", "option", "yes")
+			c.sync()
+		}
+	}
+	webtest.CheckPageTexts(t, c.people[0], "/decisions", "A bell", "A van", "A scale", "!A shed")
+}
