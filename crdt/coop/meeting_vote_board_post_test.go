@@ -95,3 +95,24 @@ func TestNewBoardChoosesItsOfficersOnTheEvening(t *testing.T) {
 		equal(t, "Bo stays the chair", h.ana.member(h.bo).Holds("chair"), !challenged)
 	}
 }
+
+func TestRecountedBoardCanReplaceItsOfficers(t *testing.T) {
+	h := newHallIn(t, 7, member.Rules)
+	h.seatBoard(idsOf(h.dee, h.all[5], h.all[6])...)
+	terms := h.electionTerms(tally.TypeApprove, 3, h.bo, h.cy, h.dee, h.all[5])
+	election, call := h.noticeRuns(h.opens(h.bo, terms, fill("board"))), meetingCall(h.bo, h.cy)
+	call.Board = "Board"
+	h.count(idsOf(h.all...), proposal.CountBody{Poll: election, Totals: []uint32{5, 6, 6, 4}, Voters: 7})
+	general, boardMeeting := h.at, h.do(h.bo, meeting.KindCall, call)
+	h.at = boardMeeting
+	h.end(h.post("chair", h.bo), named(0, h.bo, h.cy)...)
+
+	h.at = general
+	h.count(idsOf(h.all...), proposal.CountBody{Poll: election, Totals: []uint32{4, 6, 6, 5}, Voters: 7})
+	equalSlices(t, "the chair after the recount", h.ana.c.People().Holders("chair"), idsOf(h.bo))
+	h.at = boardMeeting
+	again := h.post("chair", h.cy)
+	equalSlices(t, "the voters", h.ana.proposal(again).Voters, idsOf(h.cy, h.dee, h.all[5]))
+	h.end(again, named(0, h.cy, h.dee)...)
+	equalSlices(t, "the new chair", h.ana.c.People().Holders("chair"), idsOf(h.cy))
+}
