@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # Runs go vet and staticcheck on the packages that have files only for the browser. "make lint" runs it from the
-# repository's root. It compiles with the phone app's flags, so after "make phone" only the analysis takes time.
+# repository's root. After "make phone EXACT=false" only the analysis takes time, because the flags are the same.
 set -euo pipefail
 
 staticcheck=$($GO tool -modfile=tools/go.mod -n staticcheck)
-variables=$($GO run ./cmd/phone -env)
+variables=$($GO run ./cmd/phone -quick -env)
 while read -r variable; do export "$variable"; done <<<"$variables"
 packages=$(find . -name '*_js.go' | sed 's|/[^/]*$||' | sort -u)
 status=0

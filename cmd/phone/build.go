@@ -14,28 +14,28 @@ import (
 func main() {
 	out := flag.String("o", "bin/phone", "the `directory` to write")
 	version := flag.String("version", "unknown", "the version that the app reports")
-	quick := flag.Bool("quick", false, "skip the Brotli copy, which takes minutes to compress")
+	quick := flag.Bool("quick", false, "save minutes, but make a larger download without a Brotli copy")
 	env := flag.Bool("env", false, "only print the environment in which the app is compiled")
 	flag.Parse()
+	effort := site.Smallest
+	if *quick {
+		effort = site.Fastest
+	}
 	if *env {
-		fmt.Println(strings.Join(site.Environment(), "\n"))
+		fmt.Println(strings.Join(effort.Environment(), "\n"))
 		return
 	}
-	if err := build(*out, *version, *quick); err != nil {
+	if err := build(*out, *version, effort); err != nil {
 		fmt.Fprintln(os.Stderr, "phone:", err)
 		os.Exit(1)
 	}
 }
 
 // build writes the app, given that the working directory is the root of the module.
-func build(out, version string, quick bool) error {
-	program, err := site.Compile(".", version)
+func build(out, version string, effort site.Effort) error {
+	program, err := effort.Compile(".", version)
 	if err != nil {
 		return err
-	}
-	effort := site.Smallest
-	if quick {
-		effort = site.Fastest
 	}
 	files, err := site.Assemble(".", version, program, effort)
 	if err != nil {
@@ -45,7 +45,7 @@ func build(out, version string, quick bool) error {
 		return err
 	}
 	fmt.Printf("Wrote %s. A phone downloads %.1f MB", out, float64(files.DownloadBytes(false))/1e6)
-	if !quick {
+	if effort == site.Smallest {
 		fmt.Printf(", or %.1f MB with Brotli", float64(files.DownloadBytes(true))/1e6)
 	}
 	fmt.Println(".")
