@@ -34,6 +34,9 @@ func TestMixedCoopsKeepInvariants(t *testing.T) {
 	tier.Long(t)
 	for rules := member.Trading.Since(); rules <= member.Rules; rules++ {
 		t.Run(fmt.Sprint("rules ", rules), func(t *testing.T) {
+			if rules < member.Rules { // frozen histories hold released rules to their results
+				tier.Repetition(t)
+			}
 			t.Parallel()
 			seen := newCoverage(rules)
 			incomplete := func() bool { return *firstSeed == 0 && len(seen.missing()) > 0 }
