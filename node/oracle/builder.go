@@ -16,7 +16,6 @@ import (
 type builder struct {
 	start   Program
 	process io.ReadWriteCloser // nil if none is running
-	in      *json.Encoder
 	out     *json.Decoder
 }
 
@@ -25,13 +24,13 @@ func (b *builder) build(ctx context.Context, t task) (built document.Built, err 
 		if b.process, err = b.start(); err != nil {
 			return built, reason.New("oracle/no-start", err)
 		}
-		b.in, b.out = json.NewEncoder(b.process), json.NewDecoder(b.process)
+		b.out = json.NewDecoder(b.process)
 	}
 	limited, cancel := context.WithTimeout(ctx, maxBuildTime)
 	defer cancel()
 	process := b.process
 	defer context.AfterFunc(limited, func() { process.Close() })()
-	if err = b.in.Encode(t); err == nil {
+	if err = send(process, t); err == nil {
 		err = b.out.Decode(&built)
 	}
 	if err == nil {

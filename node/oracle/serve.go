@@ -36,7 +36,7 @@ const tasksPerCollection = 128
 
 // Serve answers tasks on c until it is closed.
 func Serve(c io.ReadWriter) error {
-	in, out := json.NewDecoder(c), json.NewEncoder(c)
+	in := json.NewDecoder(c)
 	for served := 1; ; served++ {
 		if served%tasksPerCollection == 0 {
 			runtime.GC()
@@ -47,12 +47,22 @@ func Serve(c io.ReadWriter) error {
 		}
 		built, err := t.build()
 		if err == nil {
-			err = out.Encode(built)
+			err = send(c, built)
 		}
 		if err != nil {
 			return err
 		}
 	}
+}
+
+// send writes v as JSON with no final newline. A decoder may leave that newline unread, and on a connection without a
+// buffer both sides would then block in a write.
+func send(w io.Writer, v any) error {
+	message, err := json.Marshal(v)
+	if err == nil {
+		_, err = w.Write(message)
+	}
+	return err
 }
 
 // ignoreClosed returns nil if err only means that the connection was closed.
