@@ -30,7 +30,8 @@ func ballotsAmong(rs []*record.Record) (all []arrivingBallot) {
 		}
 		poll, voter := proposal.SecretBallotFor(r.Body)
 		key := [3][32]byte{r.Device, poll, voter}
-		if seen[key]++; seen[key] <= proposal.MaxSecretVotes {
+		seen[key]++
+		if seen[key] <= proposal.MaxSecretVotes {
 			all = append(all, arrivingBallot{r, poll, voter})
 		}
 	}

@@ -105,7 +105,8 @@ func (n *Node) flush() {
 // finish completes a batch whose write ended with err. It replies to the waiting
 // inputs, and if the batch is durable it also notifies peers and followers.
 func (n *Node) finish(c *batch, err error) {
-	if n.commits.syncing = nil; err == nil {
+	n.commits.syncing = nil
+	if err == nil {
 		n.vigil.Mark(c.Store)
 	}
 	if err == nil && !c.overlaps && n.checkpoint.isDue() {

@@ -42,7 +42,8 @@ func (c company) oftenMet(now time.Time) (devices []record.Key) {
 	days := map[record.Key]int{}
 	for _, day := range c.recent(bank.DayOf(now)) {
 		for _, device := range day.Devices {
-			if days[device]++; days[device] == companyDays {
+			days[device]++
+			if days[device] == companyDays {
 				devices = append(devices, device)
 			}
 		}

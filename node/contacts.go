@@ -40,7 +40,8 @@ func loadContacts(s *store.Store, records int) (contacts, error) {
 
 // lay copies what is known into a view.
 func (c *contacts) lay(h *desk.Here, now time.Time) {
-	if h.Offered = c.offered; c.online {
+	h.Offered = c.offered
+	if c.online {
 		h.Offered = allOffered
 	}
 	if c.noticed.IsZero() || now.Sub(c.noticed).Abs() < arrivalShown {
@@ -67,7 +68,8 @@ func (n *Node) noteOnline() {
 	if c.online {
 		return
 	}
-	if c.online, c.gapEnd, c.firstPull = true, 0, (time.Time{}); n.replica.Joined() {
+	c.online, c.gapEnd, c.firstPull = true, 0, (time.Time{})
+	if n.replica.Joined() {
 		c.gapEnd = n.coop.History().Len()
 	}
 	n.storeOffered()

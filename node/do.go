@@ -112,7 +112,8 @@ func (n *Node) authorize(w wish.Wish, asked time.Time) (statements []wish.Statem
 	if err != nil {
 		return nil, err
 	}
-	if a.AskedAt = asked; n.panics(func() { statements, err = a.Permitted(w) }) {
+	a.AskedAt = asked
+	if n.panics(func() { statements, err = a.Permitted(w) }) {
 		return nil, reason.New("bug/command")
 	}
 	return statements, err

@@ -96,7 +96,8 @@ func (n *Node) runOrReload(do func() error) (err error) {
 // reloadState rebuilds the state from intact caches and the stored records, and
 // reports whether it could. It cannot while the state has other records too.
 func (n *Node) reloadState() bool {
-	if n.flush(); n.broken != nil || n.replica.HasUnstored() {
+	n.flush()
+	if n.broken != nil || n.replica.HasUnstored() {
 		return false
 	}
 	var refused error

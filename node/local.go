@@ -20,7 +20,8 @@ func (n *Node) TrustHome(ctx context.Context) error {
 			return reason.New("home/nothing-to-trust")
 		}
 		n.commit() // the marker must not get ahead of the store
-		if n.flush(); n.broken != nil {
+		n.flush()
+		if n.broken != nil {
 			return n.broken
 		}
 		return n.vigil.Trust()

@@ -152,7 +152,8 @@ func (n *Node) handle(in input) {
 	}
 	// A rejection may depend on records that are not durable yet, so it is also
 	// reported only after the batch is written.
-	if refused := in; err != nil {
+	refused := in
+	if err != nil {
 		refused.notifySealed(err)
 		in = input{done: func(error) { refused.notifyDone(err) }}
 	}
@@ -162,7 +163,8 @@ func (n *Node) handle(in input) {
 // writeCaches calls write, a method of the cacher, once all records are stored.
 // It does nothing if the node cannot write.
 func (n *Node) writeCaches(write func()) {
-	if n.flush(); n.writable() == nil {
+	n.flush()
+	if n.writable() == nil {
 		_ = n.fail(n.catchUnreadable(write))
 	}
 }

@@ -70,7 +70,8 @@ func (n *Node) Probe() {
 			if n.contacts.noticed.IsZero() {
 				n.contacts.noticed = n.cfg.Now()
 			}
-			if n.probing.Store(false); n.network != nil {
+			n.probing.Store(false)
+			if n.network != nil {
 				n.network.Probe()
 			}
 		})
@@ -173,7 +174,8 @@ func (n *Node) Disconnected(id replica.SessionID) {
 				n.others.Part(n.coop, p.Device, n.cfg.Now())
 			}
 		}
-		if n.replica.Disconnected(id); len(n.replica.Peers()) == 0 {
+		n.replica.Disconnected(id)
+		if len(n.replica.Peers()) == 0 {
 			n.noteOffline()
 		}
 	})

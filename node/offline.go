@@ -43,7 +43,8 @@ func (n *Node) noteLockedOut() {
 
 // noteSync records how the node has just synced.
 func (n *Node) noteSync(byFile bool) {
-	if n.files.read = n.files.read || byFile; n.files.last == byFile {
+	n.files.read = n.files.read || byFile
+	if n.files.last == byFile {
 		return
 	}
 	n.files.last = byFile

@@ -143,14 +143,16 @@ func (n *Node) rememberDelivery() {
 		return
 	}
 	peers := n.replica.Peers()
-	if n.others.See(n.coop, peers); !n.others.NewlyDelivered(n.coop, n.cfg.Home.Device().Public()) {
+	n.others.See(n.coop, peers)
+	if !n.others.NewlyDelivered(n.coop, n.cfg.Home.Device().Public()) {
 		return
 	}
 	others := n.others.Clone()
 	for _, p := range peers {
 		others.Part(n.coop, p.Device, n.cfg.Now())
 	}
-	if n.flush(); n.writable() == nil { // sightings must count only stored records
+	n.flush()
+	if n.writable() == nil { // sightings must count only stored records
 		saveSightings(others, n.cfg.Store, n.cfg.Log)
 	}
 }

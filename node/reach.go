@@ -41,7 +41,8 @@ func (n *Node) awaitTellers(ctx context.Context, refused error, asked time.Time)
 		if wait = d.Reachable() || d.PingDue(); !wait {
 			return nil
 		}
-		if n.pullTowardsTellers(d); d.Reachable() {
+		n.pullTowardsTellers(d)
+		if d.Reachable() {
 			patience = maxSessionWait
 			return nil
 		}

@@ -126,7 +126,8 @@ func (n *Node) findDamagedRecords() {
 		n.cfg.Log.Error("cannot scan the damaged store", "error", err)
 	}
 	n.repair.scanned = true
-	if n.requestDamagedRecords(); len(n.repair.positions) > 0 && !n.replica.HasUnstored() {
+	n.requestDamagedRecords()
+	if len(n.repair.positions) > 0 && !n.replica.HasUnstored() {
 		n.rebuildCaches() // the next start cannot replay those records
 	}
 	n.followers.wake()

@@ -42,7 +42,8 @@ func (n *Node) addRecovering(card member.DeviceCard) {
 			continue
 		}
 		if r.card.Root == card.Root {
-			if ofMember++; ofMember > maxRecoveringPerMember {
+			ofMember++
+			if ofMember > maxRecoveringPerMember {
 				continue
 			}
 		}
@@ -93,7 +94,8 @@ func (n *Node) loadFileRequests() {
 			n.files.recovering = append(n.files.recovering, recoveringDevice{card, seen})
 		} else if card, err := member.ParseCard(r.Encoded); err == nil && !n.refusals.has(card) {
 			c := newRequest(card, r.Encoded, r.Root)
-			if c.Seen, c.InFile = seen, true; c.Recovers() || n.coop.People().CheckInvite(card) == nil {
+			c.Seen, c.InFile = seen, true
+			if c.Recovers() || n.coop.People().CheckInvite(card) == nil {
 				n.cards[card.Device] = c
 			}
 		}

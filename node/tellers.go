@@ -54,7 +54,8 @@ func (n *Node) loadTellerMemory() error {
 
 // lay copies the memory into a view.
 func (m *tellerMemory) lay(h *desk.Here) {
-	if h.Reversals = m.reversals; m.synced.Load() != 0 {
+	h.Reversals = m.reversals
+	if m.synced.Load() != 0 {
 		h.Synced = time.UnixMilli(m.synced.Load())
 	}
 }
@@ -108,7 +109,8 @@ func (n *Node) noteContact() {
 	}
 	n.tellers.synced.Store(n.cfg.Now().UnixMilli())
 	n.tellers.warned, n.tellers.saved = false, true
-	if n.remember(syncedName, n.tellers.synced.Load()); gap >= desk.UnsyncedAfter {
+	n.remember(syncedName, n.tellers.synced.Load())
+	if gap >= desk.UnsyncedAfter {
 		n.followers.wake()
 	}
 }

@@ -68,7 +68,8 @@ func (n *Node) localStatus() desk.Here {
 	}
 	h.Known = h.Joined || secrets.Kept.Back && desk.Reaches(n.coop, secrets.Kept.Anchors)
 	none := func() []string { return nil }
-	if h.Addrs, h.Relays = none, none; n.network != nil {
+	h.Addrs, h.Relays = none, none
+	if n.network != nil {
 		h.Addrs, h.Relays = n.network.Addrs, n.network.Relays
 	}
 	h.NotIn = reason.New("node/not-admitted")

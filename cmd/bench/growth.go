@@ -108,7 +108,8 @@ func visit(ctx context.Context, dir string) (out grown) {
 	defer p.close()
 	p.online()
 	s := p.view().State
-	if out.Start = millis(began); s.Problems().Len() > 0 {
+	out.Start = millis(began)
+	if s.Problems().Len() > 0 {
 		check(fmt.Errorf("%d records of the town have no effect", s.Problems().Len()))
 	}
 	out.OwnMost = most()

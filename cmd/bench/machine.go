@@ -22,7 +22,8 @@ func openStore(dir string, counted bool) (*store.Store, error) {
 	s, err := store.Open(dir)
 	if err == nil {
 		s.Synced = func() {
-			if time.Sleep(disk.slower); counted {
+			time.Sleep(disk.slower)
+			if counted {
 				disk.syncs.Add(1)
 			}
 		}

@@ -180,7 +180,8 @@ func (p *peer) inTurns(n int, item func(i int) float64, raw func(*record.Record)
 		rs := p.records(some)
 		time.Sleep(turnPause)
 		for _, r := range rs {
-			if began := time.Now(); raw(r) {
+			began := time.Now()
+			if raw(r) {
 				limit = append(limit, millis(began))
 			}
 		}
@@ -242,7 +243,8 @@ func (p *peer) rawBurst(dir string, n, writers int) float64 {
 		for range min(left, writers) {
 			rs = append(rs, pen.Write(like.Kind, like.Body))
 		}
-		if check(a.store.Append(rs[had:])); len(rs) >= together || left <= writers {
+		check(a.store.Append(rs[had:]))
+		if len(rs) >= together || left <= writers {
 			a.say(session, wire.Records{Records: rs, Left: 1})
 			rs = nil
 		}

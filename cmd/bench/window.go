@@ -59,7 +59,8 @@ func look(browser *http.Client, address string) int64 {
 	check(err)
 	defer resp.Body.Close()
 	n, err := io.Copy(io.Discard, resp.Body)
-	if check(err); resp.StatusCode != http.StatusOK {
+	check(err)
+	if resp.StatusCode != http.StatusOK {
 		check(fmt.Errorf("%s answers %s", address, resp.Status))
 	}
 	return n

@@ -140,7 +140,8 @@ func roffLines(s string) string {
 func roffText(s string) string {
 	paragraphs := strings.Split(strings.Trim(s, "\n"), "\n\n")
 	for i, p := range paragraphs {
-		if paragraphs[i] = roffLines(p); strings.Contains(p, "  ") {
+		paragraphs[i] = roffLines(p)
+		if strings.Contains(p, "  ") {
 			paragraphs[i] = ".nf\n" + paragraphs[i] + "\n.fi"
 		}
 	}

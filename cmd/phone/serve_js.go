@@ -61,7 +61,8 @@ func (a *app) handle(ctx context.Context, w http.ResponseWriter, request js.Valu
 	}
 	a.cookies.addTo(r)
 	r.Header.Del("Accept-Encoding") // a browser does not decode what a service worker returns
-	if h := a.current.Load(); request.Get("api").Truthy() {
+	h := a.current.Load()
+	if request.Get("api").Truthy() {
 		h.api.ServeHTTP(w, r)
 	} else {
 		h.pages.ServeHTTP(w, r)
@@ -115,7 +116,8 @@ func (w *response) Write(p []byte) (int, error) {
 		w.header.Set("Content-Type", http.DetectContentType(p))
 	}
 	w.WriteHeader(http.StatusOK)
-	if w.body.Write(p); w.body.Len() >= maxBufferedBytes {
+	w.body.Write(p)
+	if w.body.Len() >= maxBufferedBytes {
 		w.Flush()
 	}
 	return len(p), nil
@@ -134,7 +136,8 @@ func (w *response) finish(err error) {
 
 // send adds whatever has not been sent to a part, and sends it.
 func (w *response) send(part map[string]any) {
-	if w.WriteHeader(http.StatusOK); w.head != nil {
+	w.WriteHeader(http.StatusOK)
+	if w.head != nil {
 		part["head"], w.head = w.head, nil
 	}
 	if w.body.Len() > 0 {

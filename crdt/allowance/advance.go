@@ -25,7 +25,8 @@ func (s *State) CheckAdvance(people *member.State, c Cost) error {
 // is approved it no longer changes, except that with [member.CustomerBaskets] a rise undoes any review.
 func (s *State) Advance(people *member.State, c Cost) {
 	old, known := s.Costs.Get(c.ID)
-	if c.Rank, c.Status = old.Rank, Spent; !known {
+	c.Rank, c.Status = old.Rank, Spent
+	if !known {
 		c.Rank = int64(people.Acts)
 	}
 	room := s.Left(people, c.author())

@@ -33,7 +33,8 @@ func ReviewersOf(people *member.State) (r Reviewers) {
 	r.people = people
 	for id, m := range people.Members.All() {
 		if people.InGoodStanding(m) {
-			if r.members = append(r.members, id); m.Holds(member.Treasurer) {
+			r.members = append(r.members, id)
+			if m.Holds(member.Treasurer) {
 				r.treasurers = append(r.treasurers, id)
 			}
 		}

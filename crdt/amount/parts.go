@@ -82,7 +82,8 @@ func take(text string, known func(string) bool) (p Parts, ok bool, err error) {
 	p.From, rest = strings.TrimSpace(from), rest[len(from):]
 	if s := signForm().FindStringSubmatch(rest); s != nil && p.Unit == "" {
 		p.Unit = s[1]
-		if rest = rest[len(s[0]):]; s[2] != "" { // 4€50
+		rest = rest[len(s[0]):]
+		if s[2] != "" { // 4€50
 			p.From += "," + s[2]
 		}
 	}

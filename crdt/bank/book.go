@@ -83,7 +83,8 @@ func (x act) book(body BookBody) error {
 		if b.retractSale(line) {
 			continue
 		}
-		if b.signers = x.signers.ForAccount(x.ledger, line.Other); !line.Reassign {
+		b.signers = x.signers.ForAccount(x.ledger, line.Other)
+		if !line.Reassign {
 			k := Key{Account: account.ID, Amount: line.Amount}
 			b.signers = x.signers.ForLine(x.ledger, k, line.Other, body.Purpose(i))
 		}
@@ -94,7 +95,8 @@ func (x act) book(body BookBody) error {
 			return err
 		}
 	}
-	if b.signers = x.signers; body.Closing != (ClosingBody{}) {
+	b.signers = x.signers
+	if body.Closing != (ClosingBody{}) {
 		if err := b.signers.Check(b.by); err != nil {
 			return err
 		}
@@ -154,7 +156,8 @@ func (b *booking) signLine(line LineBody, p Purpose) error {
 		if line.Of == (Whole{}) {
 			b.joinImport(b.importing, k)
 		}
-		if b.account.Waiting++; b.account.Waiting > MaxWaiting {
+		b.account.Waiting++
+		if b.account.Waiting > MaxWaiting {
 			return reason.New("bank/many-waiting", MaxWaiting)
 		}
 	}

@@ -24,7 +24,8 @@ func (x act) planClaimReversal(c *Correction, p ledger.Payment) (func() error, e
 	if x.env.Final(p.ID) {
 		final = reason.New("entry/final")
 	}
-	if c.WasOther = p.To; x.people.Members.Has(p.To) {
+	c.WasOther = p.To
+	if x.people.Members.Has(p.To) {
 		c.Debtor = p.To
 	}
 	b := &booking{act: x, account: Account{ID: p.For}, unit: p.Unit}

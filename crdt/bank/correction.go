@@ -93,7 +93,8 @@ func (x act) correct(b CorrectBody) error {
 		return err
 	}
 	x.dropCorrection(b.Target)
-	if x.start(c); !x.hasPosted(b.Target) { // a treasurer can discard waiting lines alone
+	x.start(c)
+	if !x.hasPosted(b.Target) { // a treasurer can discard waiting lines alone
 		return x.carryOut(c)
 	}
 	return nil
@@ -251,7 +252,8 @@ func (x act) planLine(c *Correction, l Line) (func() error, error) {
 		return nil, reason.New("bank/debits-person", to.Other)
 	}
 	signed := func(by record.ID) Version { return Version{By: by, Other: to.Other, Payout: to.Payout} }
-	if c.Debtor = x.debtorOf(l, to); c.IsPayout() && l.Unidentified(SuspenseID(x.people.Coop)) {
+	c.Debtor = x.debtorOf(l, to)
+	if c.IsPayout() && l.Unidentified(SuspenseID(x.people.Coop)) {
 		return func() error { return b.reassign(l.Key, signed(c.By), signed(c.Second), to.Purpose) }, nil
 	}
 	if err := cmp.Or(x.checkCorrectable(l.Key), x.checkDisinterested(*c)); err != nil {
@@ -259,7 +261,8 @@ func (x act) planLine(c *Correction, l Line) (func() error, error) {
 	}
 	return func() error {
 		err := b.unpost(l)
-		if imported, _ := x.ImportOf(l.Key); err == nil && to.Reverse {
+		imported, _ := x.ImportOf(l.Key)
+		if err == nil && to.Reverse {
 			err = b.restoreOpening(*c, imported)
 		} else if err == nil {
 			err = b.post(l.Key, signed(c.By), signed(c.Second), to.Purpose)
@@ -331,7 +334,8 @@ func (x act) checkUntouched(payments []record.ID) error {
 func (s *State) Beneficiaries(l *ledger.State, c Correction) (all []record.ID) {
 	x, to := act{State: s, ledger: l}, c.Change
 	addDebited := func(line Line, other record.ID) {
-		if payout, _ := x.payoutPaidBy(line); line.Posted && line.Amount < 0 {
+		payout, _ := x.payoutPaidBy(line)
+		if line.Posted && line.Amount < 0 {
 			all = append(all, other, payout.Member)
 		}
 	}

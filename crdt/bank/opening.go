@@ -116,7 +116,8 @@ func (b *booking) recheck() {
 	b.account.Reconciled = 0
 	checked := 0
 	for k, balance := range b.agreed.Down(Key{Account: b.account.ID, Day: MaxDay + 1}) {
-		if checked++; k.Account != b.account.ID || checked > MaxClosings {
+		checked++
+		if k.Account != b.account.ID || checked > MaxClosings {
 			return
 		}
 		if b.Held(b.ledger, k.Account, k.Day) == balance {

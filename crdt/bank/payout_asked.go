@@ -51,7 +51,8 @@ func (x act) needsAnswer(c Correction) bool {
 	if c.Debtor == (record.ID{}) || c.Debtor == c.By || c.Debtor == c.Second {
 		return false
 	}
-	if c.Status = StatusAsking; !c.NeedsThird(x.people) {
+	c.Status = StatusAsking
+	if !c.NeedsThird(x.people) {
 		return true
 	}
 	for id := range x.people.Members.All() {
@@ -112,7 +113,8 @@ func (s *State) askedOf(l *ledger.State, k ledger.AccountKey) (sum int64) {
 
 // putStatus stores a correction whose status has changed. With [member.SettledBooks], its reservation follows.
 func (x act) putStatus(c Correction) {
-	if x.Corrections.Put(c.ID, c); x.people.Has(member.SettledBooks) {
+	x.Corrections.Put(c.ID, c)
+	if x.people.Has(member.SettledBooks) {
 		x.updateReservation(x.ledger, c)
 	}
 }

@@ -100,7 +100,8 @@ func (p Purpose) MarshalCBOR() ([]byte, error) {
 // UnmarshalCBOR is the inverse of [Purpose.MarshalCBOR].
 func (p *Purpose) UnmarshalCBOR(b []byte) error {
 	const arrayOfSix = 0x86
-	if *p = (Purpose{}); len(b) > 0 && b[0] == arrayOfSix {
+	*p = (Purpose{})
+	if len(b) > 0 && b[0] == arrayOfSix {
 		return record.Unmarshal(b, (*longPurpose)(p))
 	}
 	var s shortPurpose

@@ -85,7 +85,8 @@ func (b *booking) propose(k Key, versions []Version, mine Purpose) {
 			all = append(all, signedPurpose{By: v.By, Purpose: p})
 		}
 	}
-	if b.proposed.Delete(k); all != nil {
+	b.proposed.Delete(k)
+	if all != nil {
 		b.proposed.Put(k, all)
 	}
 }

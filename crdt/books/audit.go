@@ -80,7 +80,8 @@ func (e Env) sign(by member.Member, r *record.Record, b SignBody) error {
 	}
 	e.Books.Signatures.Put(SignatureKey{Period: p.Number, Auditor: by.ID},
 		Signature{Record: r.ID, Time: r.Time, Note: b.Note})
-	if p.Signers++; int64(p.Signers) >= e.People.Bylaws.Number(member.Auditors) {
+	p.Signers++
+	if int64(p.Signers) >= e.People.Bylaws.Number(member.Auditors) {
 		e.Books.Audits.Put(p.Number, true)
 	}
 	e.Books.Periods.Put(p.Number, p)

@@ -26,7 +26,8 @@ func (e Env) Redate(p ledger.Payment, month Month) {
 	entries := []ledger.Entry{{Payment: p.ID, Change: -p.Amount}, {Payment: p.ID, Change: p.Amount}}
 	for i, class := range e.classify(entries) {
 		var f Figures
-		if f.add(entries[i], class); f.Purchases != 0 {
+		f.add(entries[i], class)
+		if f.Purchases != 0 {
 			buyer := ledger.AccountKey{Unit: p.Unit, Owner: []record.ID{p.From, p.To}[i]}
 			e.Books.redated.Put(redatedKey(buyer, in, p.ID), f.Purchases)
 			e.Books.redated.Put(redatedKey(buyer, e.Books.Closed()+1, p.ID), -f.Purchases)

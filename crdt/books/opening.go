@@ -113,7 +113,8 @@ func (e Env) BringInShares(code ShareCode, d ledger.Derived) error {
 	if err := e.BringIn(d); err != nil {
 		return err
 	}
-	if d.Label, d.To = LabelSharePurchase, c.Capital; m.Change < 0 {
+	d.Label, d.To = LabelSharePurchase, c.Capital
+	if m.Change < 0 {
 		d.Label = LabelShareReversal
 	}
 	e.move(code, holder, m)
@@ -122,7 +123,8 @@ func (e Env) BringInShares(code ShareCode, d ledger.Derived) error {
 
 // postSigned posts a payment that the current decision orders. If its amount is negative, it goes the other way.
 func (e Env) postSigned(from record.ID, d ledger.Derived) error {
-	if d.Cause, d.From, d.Overdraw = e.Act, from, true; d.Amount < 0 {
+	d.Cause, d.From, d.Overdraw = e.Act, from, true
+	if d.Amount < 0 {
 		d.From, d.To, d.Amount = d.To, d.From, -d.Amount
 	}
 	d.By = d.From

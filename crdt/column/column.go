@@ -77,7 +77,8 @@ func Read[T any](b *[]byte) []T {
 	if uint64(binary.NativeEndian.Uint32(rest[4:])) != size || end > uint64(len(rest)) {
 		return nil
 	}
-	if *b = rest[end:]; n == 0 {
+	*b = rest[end:]
+	if n == 0 {
 		return nil
 	}
 	return unsafe.Slice((*T)(unsafe.Pointer(&rest[alignment])), n)

@@ -61,7 +61,8 @@ type checkpoint struct {
 }
 
 func (p checkpoint) clone() checkpoint {
-	if p.layer = p.layer.clone(); p.lenient != nil {
+	p.layer = p.layer.clone()
+	if p.lenient != nil {
 		p.lenient = p.lenient.clone()
 	}
 	return p
@@ -205,7 +206,8 @@ func (c *Coop) isExpendable(p checkpoint) bool {
 // removal of a device starts the lenient state, by replaying all of upTo.
 func (c *Coop) applyWaiting(upTo []*waiting) {
 	todo := upTo[len(upTo)-1:]
-	if removed := c.apply(c.layer, todo[0]); c.lenient == nil {
+	removed := c.apply(c.layer, todo[0])
+	if c.lenient == nil {
 		if !removed {
 			return
 		}

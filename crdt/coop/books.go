@@ -41,7 +41,8 @@ func (s *step) applyBooks(by member.Member, r *record.Record) error { return s.b
 // watchMembership returns the function that ends an act with the given time. See [books.Env.Overdue].
 func (s *step) watchMembership(time int64) func() {
 	e := s.BooksEnv()
-	if e.Time = time; !e.Overdue() {
+	e.Time = time
+	if !e.Overdue() {
 		return func() {}
 	}
 	env, before := e, s.People.Clone()

@@ -69,7 +69,8 @@ func (c *Coop) Frozen() error {
 	if c.h.Len() == 0 {
 		return nil
 	}
-	if c.settleMinutes(); c.frozen != nil {
+	c.settleMinutes()
+	if c.frozen != nil {
 		return c.frozen
 	}
 	return nil

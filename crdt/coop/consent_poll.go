@@ -116,7 +116,8 @@ type pollChange struct {
 func (a *Acts) comparePoll(id record.ID, shown, present []consent.Term) pollChange {
 	c := pollChange{poll: a.Proposals.PollOf(id)}
 	n := len(present) - len(c.poll.Choices)
-	if c.question = consent.Compare(shown[:min(n, len(shown))], present[:n]); len(shown) > n {
+	c.question = consent.Compare(shown[:min(n, len(shown))], present[:n])
+	if len(shown) > n {
 		for _, option := range shown[n:] {
 			c.options = append(c.options, slices.IndexFunc(present[n:], option.Same))
 		}

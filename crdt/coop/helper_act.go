@@ -124,7 +124,8 @@ func (a *Acts) uncommitted(owner record.ID, st stake) []int64 {
 	all := make([]int64, len(a.People.Units))
 	for i, u := range a.People.Units {
 		account := a.Ledger.Account(ledger.AccountKey{Unit: u.Code, Owner: owner})
-		if all[i] = account.Balance - account.Reserved; u.Code == st.promised.Unit {
+		all[i] = account.Balance - account.Reserved
+		if u.Code == st.promised.Unit {
 			all[i] -= st.promised.N
 		}
 	}

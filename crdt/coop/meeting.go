@@ -39,7 +39,8 @@ func (s *step) applyMeeting(by member.Member, r *record.Record) (err error) {
 	if err != nil {
 		return err
 	}
-	if signed, _ := m.Latest(); m.Final {
+	signed, _ := m.Latest()
+	if m.Final {
 		s.Proposals.CountAttendanceAmong(s.People, &m, s.votersAt(s.h, m.ID), signed.Present)
 		s.Meetings.Meetings.Put(m.ID, m)
 	}

@@ -64,7 +64,8 @@ func (managedPollRules) superseded() []string { return []string{"manage/no-reque
 // which only the key can derive.
 func (c *Coop) DueWithKey(key *record.Private, now time.Time) (due []Automatic, next time.Time) {
 	device := key.Public()
-	if due, next = c.Due(device, now); !c.hasDeadlines(device) || !c.People().Has(member.Polls) {
+	due, next = c.Due(device, now)
+	if !c.hasDeadlines(device) || !c.People().Has(member.Polls) {
 		return due, next
 	}
 	c.findDue(func() {

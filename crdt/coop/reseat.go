@@ -190,7 +190,8 @@ func (c *Coop) settleBranches() (moved, rewritten bool) {
 		}
 	}
 	for i, l := range c.branches[1:] {
-		if below := c.branches[i].minutes; l.minutes.Begun() {
+		below := c.branches[i].minutes
+		if l.minutes.Begun() {
 			after := c.find(l.by.After)
 			in, _ := below.Place(after)
 			below.Hold(after, in)

@@ -70,14 +70,16 @@ func (c *Coop) NextAsTrustee(device record.Key, secrets []proposal.TrusteeSecret
 	c.findDue(func() {
 		turn.Secrets = c.committed.Proposals.NeededSecrets(secrets)
 		for i, secret := range turn.Secrets {
-			if turn.Automatic = c.dueAsTrustee(device, &secret); turn.Kind != "" {
+			turn.Automatic = c.dueAsTrustee(device, &secret)
+			if turn.Kind != "" {
 				turn.Secrets[i] = secret
 				return
 			}
 		}
 		for _, id := range c.unjoinedCeremonies(device, secrets) {
 			secret := proposal.TrusteeSecret{Ceremony: id, Seed: seed}
-			if turn.Automatic = c.dueAsTrustee(device, &secret); turn.Kind != "" {
+			turn.Automatic = c.dueAsTrustee(device, &secret)
+			if turn.Kind != "" {
 				turn.Secrets = append(turn.Secrets, secret)
 				return
 			}

@@ -110,7 +110,8 @@ func (c *Coop) noteVoid(ref history.Ref, void bool) {
 // noteOutcome stores the problem of a record that was just rejected, and tallies
 // any trouble that the record shows.
 func (c *Coop) noteOutcome(a *Acts, w *waiting, why error) {
-	if n := c.h.At(w.ref); why != nil {
+	n := c.h.At(w.ref)
+	if why != nil {
 		a.Problems.Put(n.ID, Problem{Record: n.ID, Kind: n.Kind, Device: n.Device, Reason: reason.Agreed(why)})
 	}
 	c.diagnose(func() { c.tallyOutcome(a, w, why != nil) })

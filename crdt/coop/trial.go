@@ -73,7 +73,8 @@ func (t *Trial) apply(id record.ID, kind string, body []byte) error {
 	}
 	header := record.Header{Coop: t.c.h.Coop(), Device: t.device, Kind: kind}
 	s := t.acts.step(t.c.h, id)
-	if s.verdicts, s.undo = &t.c.verdicts, &t.c.undoList; t.created != nil {
+	s.verdicts, s.undo = &t.c.verdicts, &t.c.undoList
+	if t.created != nil {
 		s.created = *t.created
 	}
 	r := &record.Record{ID: id, Header: header, Body: body}

@@ -45,7 +45,8 @@ func (s *step) yearAct() year.Env {
 	e.Act, e.Time = s.at, s.time
 	if ref, ok := s.h.Find(s.at); ok {
 		n := s.h.At(ref)
-		if e.Time = cmp.Or(e.Time, n.Time); n.Kind != member.KindReseat { // a re-seating is no act of its device
+		e.Time = cmp.Or(e.Time, n.Time)
+		if n.Kind != member.KindReseat { // a re-seating is no act of its device
 			e.Device = n.Device
 		}
 	} else if e.Time == 0 { // a trial, whose payments must not seem to change a past year

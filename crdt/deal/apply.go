@@ -283,7 +283,8 @@ func (c change) resume(d *Deal, withdrawal Step) {
 	withdrawal.Event = CancelAsked
 	d.addStep(withdrawal)
 	if hold, err := c.Available(*d); err == nil {
-		if d.Holds = hold; hold == HoldsStock {
+		d.Holds = hold
+		if hold == HoldsStock {
 			c.addStock(d.Listing, -d.Count)
 		}
 	}

@@ -42,7 +42,8 @@ func (s *State) checkBooking(d Deal, capacity int64) error {
 	var overlapping []Booking
 	scanned := 0
 	for b := range s.Bookings(d.Listing, d.From) {
-		if scanned++; scanned >= MaxBookings {
+		scanned++
+		if scanned >= MaxBookings {
 			return reason.New("booking/many", MaxBookings)
 		}
 		if b.From < d.Until {

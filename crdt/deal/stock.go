@@ -113,7 +113,8 @@ func (s *State) QueueLen(listing record.ID) (n int) {
 // QueuePlace returns the position of a request in its queue, from 1, or 0 if it is in none.
 func (s *State) QueuePlace(d Deal) (place int) {
 	for l := range table.Linked(s.queues, d.Listing) {
-		if place++; l.ID == d.ID {
+		place++
+		if l.ID == d.ID {
 			return place
 		}
 	}

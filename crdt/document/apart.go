@@ -60,7 +60,8 @@ func (p Passage) String() string {
 	}
 	says, by := make([]string, len(p.Sides)), between
 	for i, s := range p.Sides {
-		if says[i] = s.Text; s.Text == "" {
+		says[i] = s.Text
+		if s.Text == "" {
 			says[i] = nothing
 		}
 		if strings.Contains(s.Text, "\n") {
@@ -479,7 +480,8 @@ func (v *conflictFinder) next(i int) int {
 		v.nextShown = make([]int32, len(v.pieces))
 		next := int32(len(v.pieces))
 		for i, of := range slices.Backward(v.pieces) {
-			if v.nextShown[i] = next; of.shown {
+			v.nextShown[i] = next
+			if of.shown {
 				next = int32(i)
 			}
 		}
@@ -553,7 +555,8 @@ func (v *conflictFinder) edge(i, step int) int {
 		if i += step; !v.pieces[i].shown {
 			continue
 		}
-		if shown++; strings.TrimSpace(v.pieces[i].text) == "" {
+		shown++
+		if strings.TrimSpace(v.pieces[i].text) == "" {
 			break
 		}
 	}
@@ -650,7 +653,8 @@ const maxWord = 64
 // far as one word can extend.
 func (v *conflictFinder) wordContext(i, step int, in clock) (says string) {
 	for ; i >= 0 && i < len(v.pieces) && len(says) < maxWord && !strings.ContainsAny(says, " \n"); i += step {
-		if v.work++; !v.has(in, v.pieces[i]) {
+		v.work++
+		if !v.has(in, v.pieces[i]) {
 			continue
 		}
 		if step < 0 {

@@ -97,7 +97,8 @@ func hunks(from, to string) (all []hunk) {
 			all[last].text += from[all[last].to:at]
 			all[last].to = at
 		}
-		if h := &all[len(all)-1]; p.Type == diffmatchpatch.DiffDelete {
+		h := &all[len(all)-1]
+		if p.Type == diffmatchpatch.DiffDelete {
 			at += len(p.Text)
 			h.to = at
 		} else {

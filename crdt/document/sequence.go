@@ -95,7 +95,8 @@ func (s *sequence) insert(c *cursor, first opID, place int, behind, n int32) int
 func (s *sequence) remove(c *cursor, e int32, place int, r, left int32) int {
 	for left > 0 {
 		for r = s.runs[r].next; r == 0; {
-			if place++; c.shown[s.field][s.order[place]] > 0 {
+			place++
+			if c.shown[s.field][s.order[place]] > 0 {
 				r = s.blocks[s.order[place]].first
 			}
 		}
@@ -288,7 +289,8 @@ func (s *sequence) blockText(first int32) string {
 	var text strings.Builder
 	for r := first; ; {
 		of := &s.runs[r]
-		if s.r.visited++; of.deletion == 0 {
+		s.r.visited++
+		if of.deletion == 0 {
 			s.write(&text, of)
 		}
 		if r = of.next; r == 0 {

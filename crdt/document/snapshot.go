@@ -193,7 +193,8 @@ func (l *Library) loadEdits(g *edits, s saved) error {
 		g.add(e.ref, e.named, e.named != nil, e.size)
 		b = rest
 	}
-	if g.linear = s.Linear; len(s.Heads) != len(g.chains) {
+	g.linear = s.Linear
+	if len(s.Heads) != len(g.chains) {
 		return fmt.Errorf("documents: %d chains of edits, not %d", len(g.chains), len(s.Heads))
 	}
 	for no, head := range s.Heads {

@@ -199,7 +199,8 @@ func (e Env) propose(by member.Member, b ProjectBody) error {
 		if text.Same(p.Title, b.Title) {
 			return reason.New("round/title-taken", b.Title)
 		}
-		if all++; p.By == by.ID {
+		all++
+		if p.By == by.ID {
 			own++
 		}
 	}

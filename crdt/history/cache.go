@@ -195,7 +195,8 @@ func (h *History) loadSpan(no uint32, high int) *span {
 	s := h.thawed[no]
 	if s == nil && no != 0 {
 		k := h.spans[no]
-		if s = (&span{seq: k[0]}); high > 0 {
+		s = (&span{seq: k[0]})
+		if high > 0 {
 			*s = span{halves: [2]*span{h.loadSpan(k[0], high-1), h.loadSpan(k[1], high-1)}}
 		}
 		h.thawed[no] = s

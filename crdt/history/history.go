@@ -478,7 +478,8 @@ func (h *History) clockOf(ref Ref) clock {
 	for _, e := range h.entries.Of(n.seen) {
 		c = c.with(e.branch, max(e.seq, c.at(e.branch)))
 	}
-	if h.made += uint64((1 + int(n.seen.Len)) * (1 + c.high)); len(h.rebuilt) == maxRebuiltClocks {
+	h.made += uint64((1 + int(n.seen.Len)) * (1 + c.high))
+	if len(h.rebuilt) == maxRebuiltClocks {
 		clear(h.rebuilt)
 	}
 	h.rebuilt[ref] = c

@@ -190,7 +190,8 @@ func (x act) find(seen Seen) (Entry, error) {
 
 // put stores e, and fails if its worker then exceeds a limit.
 func (x act) put(e Entry) error {
-	if e.Record, e.By, e.Time = x.record.ID, x.by, x.record.Time; e.Status == Confirmed {
+	e.Record, e.By, e.Time = x.record.ID, x.by, x.record.Time
+	if e.Status == Confirmed {
 		x.people.NoteApproval(e.Worker, x.by)
 	}
 	if x.people.Has(member.ClientWork) {

@@ -107,7 +107,8 @@ func (x act) putTerms(b Terms) error {
 	}
 	err := cmp.Or(checkText(b.Service), checkBlock(b.Exemption))
 	for _, p := range b.Prices {
-		if err = cmp.Or(err, checkText(p.Text)); !isDay(p.From) || !inRange(p.Amount) {
+		err = cmp.Or(err, checkText(p.Text))
+		if !isDay(p.From) || !inRange(p.Amount) {
 			return reason.New("invoice/range")
 		}
 	}

@@ -131,7 +131,8 @@ func (s *State) Spent(k AccountKey) iter.Seq[record.ID] {
 	return func(yield func(record.ID) bool) {
 		looked := 0
 		for at := range s.PendingOf.From(PendingKey{Member: k.Owner}) {
-			if looked++; at.Member != k.Owner || looked > maxSpentScan {
+			looked++
+			if at.Member != k.Owner || looked > maxSpentScan {
 				break
 			}
 			if p, _ := s.Payments.Get(at.ID); !p.Asked && p.payer() == k && !yield(p.ID) {
@@ -140,7 +141,8 @@ func (s *State) Spent(k AccountKey) iter.Seq[record.ID] {
 		}
 		looked = 0
 		for at, e := range s.Entries.Down(EntryKey{Account: k, Number: math.MaxUint64}) {
-			if looked++; at.Account != k || looked > maxSpentScan || e.Change < 0 && !yield(e.Payment) {
+			looked++
+			if at.Account != k || looked > maxSpentScan || e.Change < 0 && !yield(e.Payment) {
 				return
 			}
 		}

@@ -339,7 +339,8 @@ func (s *State) Pending(who record.ID) []Payment {
 // putPayment stores a new or updated payment.
 func (s *State) putPayment(p Payment) {
 	known := s.Payments.Len()
-	if s.Payments.Put(p.ID, p); s.Payments.Len() > known {
+	s.Payments.Put(p.ID, p)
+	if s.Payments.Len() > known {
 		s.indexPayment(p)
 	}
 	s.Numbers.Put(p.Number, p.ID)

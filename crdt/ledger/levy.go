@@ -73,7 +73,8 @@ func (s *State) SetLevy(l Levy) error {
 	case !exists && s.Levies.Len() >= MaxLevies:
 		return reason.New("levy/too-many", MaxLevies)
 	}
-	if l.Since = s.nextNumber(); was.Kind == l.Kind && was.Unit == l.Unit {
+	l.Since = s.nextNumber()
+	if was.Kind == l.Kind && was.Unit == l.Unit {
 		l.Since = was.Since
 	}
 	s.Levies.Put(l.Name, l)

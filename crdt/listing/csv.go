@@ -314,7 +314,8 @@ func (t *Table) fill(lines []line, cols columns, o TableOptions) {
 	for _, l := range lines {
 		for _, field := range l.typed { // respell the number as the text cells spell theirs
 			number, unit, _ := strings.Cut(l.cells[field], " ")
-			if number = amount.Plain(number); o.Marks == amount.Comma {
+			number = amount.Plain(number)
+			if o.Marks == amount.Comma {
 				number = strings.Replace(number, ".", ",", 1)
 			}
 			l.cells[field] = strings.TrimSpace(number + " " + unit)

@@ -83,7 +83,8 @@ func parseHeaderCell(cell string) (field string, c column) {
 		if field == "" && (n > 0 || !slices.ContainsFunc(words[:min(len(words), 2)], amount.IsMoney)) {
 			continue
 		}
-		if col.qualify(strings.Join(words[n:], " ")); col.unknown != "" {
+		col.qualify(strings.Join(words[n:], " "))
+		if col.unknown != "" {
 			continue
 		}
 		switch {

@@ -200,7 +200,8 @@ func (t *Table) dropRoundedCodes(lines []line) {
 	noted := false
 	for _, l := range lines {
 		if code := clean(l.cells["code"]); roundedCode().MatchString(code) {
-			if delete(l.cells, "code"); !noted {
+			delete(l.cells, "code")
+			if !noted {
 				t.Notes, noted = append(t.Notes, reason.New("import/rounded-codes", code, l.row)), true
 			}
 		}

@@ -163,7 +163,8 @@ func Fold(s string) string { return string(appendFold(make([]byte, 0, 64), s)) }
 // lower maps ASCII letters to lower case and every other byte to itself.
 var lower = func() (all [256]byte) {
 	for c := range all {
-		if all[c] = byte(c); 'A' <= c && c <= 'Z' {
+		all[c] = byte(c)
+		if 'A' <= c && c <= 'Z' {
 			all[c] += 'a' - 'A'
 		}
 	}

@@ -88,7 +88,8 @@ func (s *State) LapseLink(r *record.Record) error {
 		return err
 	}
 	l.Closers = append(slices.Clone(l.Closers), r.Device)
-	if s.Links.Put(l.Member, l); l.Notice(s).Over(s) {
+	s.Links.Put(l.Member, l)
+	if l.Notice(s).Over(s) {
 		s.confirmLink(l.Member)
 	}
 	return nil
@@ -107,7 +108,8 @@ func (s *State) ConfirmLinks(ids []record.ID) error {
 }
 
 func (s *State) confirmLink(id record.ID) {
-	if m, _ := s.Members.Get(id); s.Links.Has(id) {
+	m, _ := s.Members.Get(id)
+	if s.Links.Has(id) {
 		s.Links.Delete(id)
 		s.setVoter(m)
 		s.Turnover++

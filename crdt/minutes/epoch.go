@@ -235,7 +235,8 @@ func (e *epoch) addLeader(b *block) *leader {
 
 // withLeader returns w with l added.
 func (e *epoch) withLeader(w wave, l *leader) wave {
-	if w.leaders = append(w.leaders, l); e.f == 0 {
+	w.leaders = append(w.leaders, l)
+	if e.f == 0 {
 		w.approved = w.leaders
 	} else if l.approvals.tellers >= e.q {
 		w.approved = append(w.approved, l)

@@ -133,7 +133,8 @@ func (e *epoch) keepWaves() (all keptWaves) {
 			all.add(l.ref, no, l.approvals.blocks, l.supports.blocks)
 		}
 		for ; len(old.leaders) > 0 && int(old.leaders[0].wave) == no; old.leaders = old.leaders[1:] {
-			if k := old.leaders[0]; !made {
+			k := old.leaders[0]
+			if !made {
 				all.add(k.ref, no, old.witnesses.Of(k.approvals), old.witnesses.Of(k.supports))
 			}
 		}
@@ -177,7 +178,8 @@ func Open(h *history.History, b []byte) (m *Minutes, rest []byte, err error) {
 func (e *epoch) resume(k keptEpoch, b []byte) []byte {
 	branches, blocks := column.Read[keptBranch](&b), column.Read[block](&b)
 	e.kept.leaders, e.kept.witnesses.Kept = column.Read[keptLeader](&b), column.Read[witness](&b)
-	if e.handed = column.Read[history.Ref](&b); b == nil {
+	e.handed = column.Read[history.Ref](&b)
+	if b == nil {
 		return nil
 	}
 	for _, kb := range branches {

@@ -142,14 +142,16 @@ func (e Env) Once(by member.Member, r *record.Record) error {
 	if b.Amount > 0 {
 		b.Refusal = e.refusal(link, p)
 	}
-	if e.Outcomes.Put(Key(b.From, b.Key), Outcome{Record: r.ID, Refusal: b.Refusal}); b.Refusal != "" {
+	e.Outcomes.Put(Key(b.From, b.Key), Outcome{Record: r.ID, Refusal: b.Refusal})
+	if b.Refusal != "" {
 		return nil
 	}
 	if err := e.post(link, p, b.Day); err != nil {
 		return err
 	}
 	p, _ = e.Ledger.Payments.Get(p.ID) // with its number
-	if e.putStep(p, Step{Key: b.Key, Day: b.Day, Finished: outside}); outside {
+	e.putStep(p, Step{Key: b.Key, Day: b.Day, Finished: outside})
+	if outside {
 		e.addCarried(p.From, -p.Amount)
 	}
 	return nil

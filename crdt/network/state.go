@@ -110,7 +110,8 @@ func (s *State) addCarried(account record.ID, change int64) {
 func (s *State) putStep(p ledger.Payment, step Step) {
 	s.Steps.Put(p.ID, step)
 	for _, party := range []record.ID{p.From, p.To} {
-		if at := (table.Link{Under: party, Rank: int64(p.Number), ID: p.ID}); step.Finished {
+		at := (table.Link{Under: party, Rank: int64(p.Number), ID: p.ID})
+		if step.Finished {
 			s.open.Delete(at)
 		} else {
 			s.open.Put(at, true)

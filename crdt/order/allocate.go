@@ -128,12 +128,14 @@ func (s *State) Demand(o Order) Allocation {
 	for i := range out.Lots {
 		lot, m := &out.Lots[i], s.markOf(o, uint32(i))
 		p, _ := lookup(s.promises, articleKey{Order: o.ID, Number: lot.Number})
-		if lot.Promised = p.Kept; m.Withdrawn {
+		lot.Promised = p.Kept
+		if m.Withdrawn {
 			p.Bought = 0
 		}
 		lot.Limit = s.limitOf(o, lot.Number, lot.Article)
 		if lot.Withdrawn, lot.CasesSet = m.Withdrawn, m.CasesSet; !m.CasesSet {
-			if m.Cases = lot.casesAfterCancelling(p.Bought); lot.Limit > 0 {
+			m.Cases = lot.casesAfterCancelling(p.Bought)
+			if lot.Limit > 0 {
 				m.Cases = min(m.Cases, lot.Limit/lot.Case)
 			}
 		}
@@ -209,7 +211,8 @@ func (lot *Lot) add(c Claim) {
 // their unordered goods need, so that nobody else gets less.
 func (lot Lot) casesAfterCancelling(bought int64) int64 {
 	needed := (lot.Count + lot.spare + bought + lot.Case - 1) / lot.Case
-	if lot.Count += lot.spare + lot.unordered; lot.unordered > 0 {
+	lot.Count += lot.spare + lot.unordered
+	if lot.unordered > 0 {
 		return min(lot.cases(bought), needed)
 	}
 	return lot.cases(bought)
@@ -231,7 +234,8 @@ func (s *State) Allocate(o Order) Allocation {
 		}
 		for j := range lot.Claims {
 			c := &lot.Claims[j]
-			if c.Charge = lot.costOf(*c, lot.Price); capped {
+			c.Charge = lot.costOf(*c, lot.Price)
+			if capped {
 				c.Charge = min(lot.Cost(c.Quantity, min(lot.Price, c.MaxPrice)), c.Reservation(lot.Article))
 			}
 			if c.Customer {

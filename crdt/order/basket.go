@@ -106,7 +106,8 @@ func (s *State) putBasket(env Env, o *Order, who record.ID, b Basket) error {
 
 func (s *State) deleteBasket(o Order, who record.ID) {
 	key := Key{In: o.ID, Of: who}
-	if s.Baskets.Delete(key); s.correctable(o) {
+	s.Baskets.Delete(key)
+	if s.correctable(o) {
 		s.consents.Delete(key)
 	}
 }

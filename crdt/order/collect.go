@@ -80,7 +80,8 @@ func (lot *Lot) ClaimOf(who record.ID) (Claim, bool) {
 
 // Collect is [State.CollectSeen] for what the basket gets now. With false, it returns the basket to the sharing.
 func (s *State) Collect(order, who record.ID, collected bool) {
-	if o, _ := s.Orders.Get(order); collected {
+	o, _ := s.Orders.Get(order)
+	if collected {
 		_ = s.CollectSeen(order, who, s.Allocate(o).TakenBy(who)) // the present quantities are valid
 	} else {
 		remove(s.collections, Key{In: order, Of: who})

@@ -61,7 +61,8 @@ func (x act) expire(b DeadlineBody) error {
 	if o.Expired, err = o.Expired.With(x.People, x.Record.Device); err != nil || o.Status != Open {
 		return err
 	}
-	if x.Orders.Put(o.ID, o); o.Expired.Majority(x.People) {
+	x.Orders.Put(o.ID, o)
+	if o.Expired.Majority(x.People) {
 		x.closeOrder(x.Env, o, o.ClosesAt)
 	}
 	return nil

@@ -82,7 +82,8 @@ func (s *State) putDebt(d Debt) {
 	s.Debts.Put(d.ID, d)
 	s.debts.Put(table.Link{Under: d.Order, Rank: d.Rank, ID: d.ID}, true)
 	for _, under := range []record.ID{d.Member, {}} {
-		if link := (table.Link{Under: under, Rank: d.Rank, ID: d.ID}); d.Status.Unpaid() {
+		link := (table.Link{Under: under, Rank: d.Rank, ID: d.ID})
+		if d.Status.Unpaid() {
 			s.debts.Put(link, true)
 		} else {
 			s.debts.Delete(link)

@@ -61,7 +61,8 @@ func (s *State) WithDelivery(b DeliverBody) (next *State, o Order, err error) {
 		return nil, o, err
 	}
 	next = new(*s)
-	if table.Part(next.Tables()); s.KeepsSettled(o) {
+	table.Part(next.Tables())
+	if s.KeepsSettled(o) {
 		table.Part(next.SettledTables())
 	}
 	if !b.Amend {
@@ -109,7 +110,8 @@ func (s *State) clearDelivery(o Order) {
 func (s *State) namedArticle(o Order, number *uint32, code string) (Listed, error) {
 	if code != "" {
 		offer, _ := s.FindOffer(o, code)
-		if *number = offer.Number; !offer.Listed {
+		*number = offer.Number
+		if !offer.Listed {
 			return Listed{}, reason.New("order/no-article", text.Begin(code, MaxCodeLen))
 		}
 	}
@@ -150,7 +152,8 @@ func (s *State) putWeight(o Order, w Weight) error {
 		}
 	}
 	at, had := b.findWeight(w.Article)
-	if b.Weights = slices.Clone(b.Weights); had {
+	b.Weights = slices.Clone(b.Weights)
+	if had {
 		b.Weights = slices.Delete(b.Weights, at, at+1)
 	}
 	if !w.Clear {

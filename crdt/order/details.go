@@ -110,7 +110,8 @@ func (x act) describe(b DetailsBody) (err error) {
 	if !slices.Contains(d.Names, b.Name) {
 		d.Names = []uint32{b.Name}
 	}
-	if d.Description, d.Limit, d.Photos = b.Description, b.Limit, nil; b.Photo != "" {
+	d.Description, d.Limit, d.Photos = b.Description, b.Limit, nil
+	if b.Photo != "" {
 		d.Photos = make([]listing.Photo, 1)
 		d.Photos[0], err = listing.ParsePhoto(b.Photo)
 	}
@@ -120,7 +121,8 @@ func (x act) describe(b DetailsBody) (err error) {
 	if n := len(b.Description); n > MaxDescriptionLen {
 		return reason.New("order/long-field", "description", n, MaxDescriptionLen)
 	}
-	if x.details.Delete(key); len(d.Names) > 1 || b.Description+b.Photo != "" || b.Limit != 0 {
+	x.details.Delete(key)
+	if len(d.Names) > 1 || b.Description+b.Photo != "" || b.Limit != 0 {
 		x.details.Put(key, d)
 	}
 	return cmp.Or(err, checkText("code", b.Code, 1, MaxCodeLen), text.CheckLines(b.Description),
@@ -128,7 +130,8 @@ func (x act) describe(b DetailsBody) (err error) {
 }
 
 func (x act) setOwn(b OwnBody) error {
-	if x.own.Delete(b.Supplier); b.Own {
+	x.own.Delete(b.Supplier)
+	if b.Own {
 		x.own.Put(b.Supplier, true)
 	}
 	x.followOwn(b)

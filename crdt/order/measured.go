@@ -61,7 +61,8 @@ func (s *State) putMeasurement(key Key, m measurement) {
 	if m.Actual > 0 {
 		all = append(all, m)
 	}
-	if remove(s.measured, key); len(all) > 0 {
+	remove(s.measured, key)
+	if len(all) > 0 {
 		s.measured.Put(key, measurements{All: all})
 	}
 }
@@ -73,7 +74,8 @@ func (s *State) measure(key Key, b Basket, w Weight) (Weight, error) {
 	at, recorded := b.findWeight(w.Article)
 	m.HandedOut = recorded && (m.Actual == 0 || m.HandedOut)
 	if w.Clear {
-		if s.putMeasurement(key, measurement{Article: w.Article}); m.HandedOut {
+		s.putMeasurement(key, measurement{Article: w.Article})
+		if m.HandedOut {
 			w.Clear, w.Grams = false, b.Weights[at].Quantity
 		}
 		return w, nil

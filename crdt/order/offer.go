@@ -165,7 +165,8 @@ func (x act) correctArticle(o Order, lot Lot, a Article) error {
 		l.Net = a.Net // the price of the delivery would otherwise hide the correction
 	}
 	l.Article = a
-	if x.articles.Put(key, l); lot.Withdrawn {
+	x.articles.Put(key, l)
+	if lot.Withdrawn {
 		x.marks.Delete(key)
 	} else {
 		x.keepIdentity(o.Supplier, lot.Article, a)
@@ -217,7 +218,8 @@ func (x act) setCases(b CasesBody) error {
 		if err := checkRange("cases", c.Cases, 0, MaxQuantity/offer.Case); err != nil {
 			return reason.New("order/in-article", offer.Name, err)
 		}
-		if key := (articleKey{Order: o.ID, Number: offer.Number}); c.Clear {
+		key := (articleKey{Order: o.ID, Number: offer.Number})
+		if c.Clear {
 			x.marks.Delete(key)
 		} else {
 			x.marks.Put(key, mark{CasesSet: true, Cases: c.Cases})

@@ -66,7 +66,8 @@ func (x act) continueArticles(b ArticlesBody) error {
 	if err != nil {
 		return err
 	}
-	if o.Added++; b.Part != o.Added {
+	o.Added++
+	if b.Part != o.Added {
 		return reason.New("order/part", b.Part, o.Added)
 	}
 	return x.addArticles(o, b.Articles)
@@ -143,7 +144,8 @@ func (s *State) closeOrder(env Env, o Order, at int64) {
 	for _, lot := range demand.Lots {
 		s.putLimit(articleKey{Order: o.ID, Number: lot.Number}, lot.Limit)
 	}
-	if p := s.PlanOf(o.ID); s.correctable(o) {
+	p := s.PlanOf(o.ID)
+	if s.correctable(o) {
 		p.ClosedAt = min(max(at, 0), maxTime)
 		s.editChoices(o.ID, func(c *choices) { c.Closed = true })
 		s.plans.Put(o.ID, p)
@@ -200,7 +202,8 @@ func (s *State) finish(o Order, status Status) {
 	}
 	for i, l := range s.Articles(o) {
 		key := articleKey{Order: o.ID, Number: uint32(i)}
-		if s.articles.Delete(key); s.correctable(o) {
+		s.articles.Delete(key)
+		if s.correctable(o) {
 			s.codes.Delete(codeKeyOf(o.ID, l.Article.Code))
 			s.marks.Delete(key)
 			s.putLimit(key, 0)

@@ -18,7 +18,8 @@ func (x act) enter(b PortionsBody) error {
 	return x.changePortions(b, status, func(basket *Basket, _ Order, offer Offer, p MemberPortion) error {
 		x.dropSuspended(Key{In: b.Order, Of: p.Member}, offer.Number)
 		line := Line{Article: offer.Number, Count: p.Quantity, MaxPrice: NoLimit}
-		if basket.Lines = withoutLine(basket.Lines, offer.Number); p.Quantity > 0 {
+		basket.Lines = withoutLine(basket.Lines, offer.Number)
+		if p.Quantity > 0 {
 			basket.Lines = withLine(basket.Lines, line)
 		}
 		return line.CheckSteps(offer.Article)

@@ -61,7 +61,8 @@ func (s *State) Refund(env Env, key Key, item Item, a Article, count int64, empt
 	for _, r := range s.repricingsOf(key, item.Article) {
 		amount := s.moved(env, key, r)
 		whole, _ := arith.MulDiv(max(amount, -amount), item.Quantity, r.Quantity, arith.HalfUp)
-		if whole = min(whole, tooMuch); amount < 0 {
+		whole = min(whole, tooMuch)
+		if amount < 0 {
 			whole = -whole
 		}
 		corrected.Charge, paid = corrected.Charge+whole, paid+amount

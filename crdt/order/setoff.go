@@ -64,7 +64,8 @@ func (s *State) SetOff(env Env, b AdjustBody, c Change) (amount int64) {
 func (s *State) setOff(debts []Debt, t *Tab, refund int64, note string) (amount int64) {
 	for _, d := range debts {
 		part := min(d.Amount, refund-amount)
-		if amount += part; part == d.Amount {
+		amount += part
+		if part == d.Amount {
 			d.Status, d.Answer = DebtPaid, note
 		} else {
 			d.Amount -= part

@@ -163,7 +163,8 @@ func (x act) settle(b SettleBody) error {
 		if err := x.Ledger.PostDerived(x.People, x.payment(o, charge)); err != nil {
 			return err
 		}
-		if x.receipts.Put(key, encodeRow(receipts[t.Member])); x.correctable(o) {
+		x.receipts.Put(key, encodeRow(receipts[t.Member]))
+		if x.correctable(o) {
 			x.openTab(o, t)
 		}
 		if t.Owed > 0 && x.People.Has(member.OrderSeries) {

@@ -119,7 +119,8 @@ func splitMeasure(s string) []string {
 	var before rune
 	for i, r := range s {
 		if r == '.' || r == ',' {
-			if r = ' '; i+1 < len(s) && isDigit(rune(s[i+1])) && !isLetter(before) {
+			r = ' '
+			if i+1 < len(s) && isDigit(rune(s[i+1])) && !isLetter(before) {
 				r = '.'
 			}
 		}

@@ -30,7 +30,8 @@ func (x act) pause(b PauseBody) error {
 	if !x.Standing.Has(key) {
 		return reason.New("order/no-standing", b.Series)
 	}
-	if x.pauses.Delete(key); b.Until != 0 {
+	x.pauses.Delete(key)
+	if b.Until != 0 {
 		x.pauses.Put(key, b.Until)
 	}
 	return checkRange("until", b.Until, 0, maxTime)

@@ -70,14 +70,16 @@ func (x act) addStandingLines(o *Order, who record.ID, codes map[string]bool) {
 	for i := range all {
 		all[i].Margin = min(all[i].Margin, margin)
 	}
-	if b.Standing = true; x.reviseBasket(o, who, b, all) != nil {
+	b.Standing = true
+	if x.reviseBasket(o, who, b, all) != nil {
 		return
 	}
 	if x.Helpers != nil && !x.Helpers.CountBasket(series, *o, max(0, all.Maximum()-signed.Maximum())) {
 		_ = x.reviseBasket(o, who, before, signed) // releasing cannot fail
 		return
 	}
-	if x.noteMissed(key, added, nil); first {
+	x.noteMissed(key, added, nil)
+	if first {
 		terms.Orders--
 		x.terms.Put(series, terms)
 		x.editChoices(o.ID, func(c *choices) { c.Served = record.SortIDs(append(slices.Clone(c.Served), who)) })

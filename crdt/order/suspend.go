@@ -57,7 +57,8 @@ func (s *State) dropSuspended(key Key, article uint32) {
 	all.Lines = slices.DeleteFunc(slices.Clone(all.Lines), func(l suspendedLine) bool {
 		return l.Line.Article == article
 	})
-	if s.suspended.Delete(key); len(all.Lines) > 0 {
+	s.suspended.Delete(key)
+	if len(all.Lines) > 0 {
 		s.suspended.Put(key, all)
 	}
 }
@@ -100,10 +101,12 @@ func (x act) restoreLine(o *Order, key Key, from suspension, l suspendedLine) bo
 	for _, c := range l.Consent {
 		signed = signed.with(c)
 	}
-	if b.Lines = withLine(b.Lines, l.Line); x.reviseBasket(o, key.Of, b, signed) != nil {
+	b.Lines = withLine(b.Lines, l.Line)
+	if x.reviseBasket(o, key.Of, b, signed) != nil {
 		return false
 	}
-	if b, _ = x.Baskets.Get(key); !had {
+	b, _ = x.Baskets.Get(key)
+	if !had {
 		b.Place, b.Standing = from.Place, from.Standing
 		x.Baskets.Put(key, b)
 	}

@@ -103,7 +103,8 @@ func (s *State) addTabs(o Order, a *Allocation, capped bool) {
 	a.Tabs, a.Invoiced = a.Tabs[:members], bill.Total // the customers' shares stay with the fund
 	for i := range a.Tabs {
 		t := &a.Tabs[i]
-		if t.Charged = max(0, min(agreed[i]+t.Share, t.Maximum)); capped {
+		t.Charged = max(0, min(agreed[i]+t.Share, t.Maximum))
+		if capped {
 			t.Charged = t.Goods
 		}
 		t.Owed = t.Goods + t.Share - t.Charged
@@ -138,7 +139,8 @@ func (a *Allocation) share(o Order, amount int64, weight func(Tab) int64) {
 	}
 	parties := make([]arith.Party, len(a.Tabs))
 	for i, t := range a.Tabs {
-		if parties[i] = (arith.Party{ID: t.Member, Weight: weight(t), Cap: arith.NoCap}); sign < 0 {
+		parties[i] = (arith.Party{ID: t.Member, Weight: weight(t), Cap: arith.NoCap})
+		if sign < 0 {
 			parties[i].Cap = t.Goods + t.Share
 		}
 	}
@@ -150,7 +152,8 @@ func (a *Allocation) share(o Order, amount int64, weight func(Tab) int64) {
 
 // openTab stores a tab at settlement, and asks its member for what it could not charge.
 func (x act) openTab(o Order, t Tab) {
-	if t.Paid = t.Charged; t.Owed == 0 {
+	t.Paid = t.Charged
+	if t.Owed == 0 {
 		t.Room = t.Maximum - t.Charged
 	}
 	x.tabs.Put(Key{In: o.ID, Of: t.Member}, t)
@@ -224,10 +227,12 @@ func (x act) adjust(b AdjustBody) error {
 		} else {
 			var covered int64
 			made.Owed = -x.setOff(x.debtsToSetOff(x.Env, b, c.Member), &t, -c.Amount, b.Note)
-			if d.Amount = made.Owed - c.Amount; c.Member != x.By.ID {
+			d.Amount = made.Owed - c.Amount
+			if c.Member != x.By.ID {
 				covered = min(collected, d.Amount)
 			}
-			if collected -= covered; d.Amount > 0 {
+			collected -= covered
+			if d.Amount > 0 {
 				err = x.refund(o, &t, d, covered)
 			}
 		}
@@ -241,9 +246,12 @@ func (x act) adjust(b AdjustBody) error {
 			}
 			refunds := Adjustment{Amount: -b.Restores, Note: b.Note, By: made.By, Time: made.Time} // the item had them
 			t.Adjustments = append(slices.Clip(t.Adjustments), refunds)
-		} else if waived, _ := x.Debts.Get(debtID(o.ID, c.Member)); repriced {
-			x.noteRepricing(Key{In: o.ID, Of: c.Member},
-				repricing{Article: article, Amount: c.Amount, Party: d.Party, AfterWaiver: waived.Status == DebtWaived})
+		} else {
+			waived, _ := x.Debts.Get(debtID(o.ID, c.Member))
+			if repriced {
+				x.noteRepricing(Key{In: o.ID, Of: c.Member},
+					repricing{Article: article, Amount: c.Amount, Party: d.Party, AfterWaiver: waived.Status == DebtWaived})
+			}
 		}
 		t.Adjustments = append(slices.Clip(t.Adjustments), made)
 		x.tabs.Put(Key{In: o.ID, Of: c.Member}, t)

@@ -239,7 +239,8 @@ func (s *State) addVote(p Proposal, poll Poll, by member.Member, v Vote, m Marki
 	} else if v.Late {
 		return nil, nil
 	}
-	if s.reopen(&poll); poll.Procedure.InRoom || poll.BoardItem(p) { // other votes than ballots count too
+	s.reopen(&poll)
+	if poll.Procedure.InRoom || poll.BoardItem(p) { // other votes than ballots count too
 		s.putCounted(p, poll)
 		return []record.ID{p.ID}, nil
 	} else if !poll.Type.Motion() {

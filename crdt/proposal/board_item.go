@@ -82,7 +82,8 @@ func (a *roomAct) recordVotes(votes []NamedVote) {
 	}
 	for _, named := range votes {
 		marks := widenMarks(named.Marks)
-		if room := &a.poll.Procedure; isZero(named.Director) {
+		room := &a.poll.Procedure
+		if isZero(named.Director) {
 			room.InRoom, room.RoomVoters = true, len(a.p.Voters)
 			room.Papers = append(slices.Clone(room.Papers), Paper{Marks: marks, Copies: 1})
 			continue

@@ -150,7 +150,8 @@ func (s *State) followElection(people *member.State, id record.ID) {
 	if _, _, isSeat := people.SeatsOf(fill.Role); !isSeat || p.Status == StatusPassed { // its effects come first
 		return
 	}
-	if s.ReviewItems(people); p.Status == StatusOpen {
+	s.ReviewItems(people)
+	if p.Status == StatusOpen {
 		return
 	}
 	for role := range s.Terms.All() {

@@ -51,7 +51,8 @@ func (a *roomAct) rewind(id record.ID) {
 		return
 	}
 	restores := ended || a.hasUnseenAmendment()
-	if end := a.p.Decided; ended {
+	end := a.p.Decided
+	if ended {
 		if !a.Shelved(a.p) || a.descends(a.r.ID, end) {
 			return
 		}

@@ -238,7 +238,8 @@ func excludesAnyone(effects []Effect) bool {
 // that an effect's target has to prevent it.
 func Patience(effects []Effect) (days int64) {
 	for _, e := range effects {
-		if days = max(days, effectSpecs[e.Kind].noticeDays); effectSpecs[e.Kind].noticeClause != "" {
+		days = max(days, effectSpecs[e.Kind].noticeDays)
+		if effectSpecs[e.Kind].noticeClause != "" {
 			days = max(days, 1)
 		}
 	}

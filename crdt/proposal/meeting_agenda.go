@@ -83,7 +83,8 @@ func (s *State) move(id record.ID, a *Assembly, to MeetingNotice) error {
 	case to.Start < from.Start:
 		a.Advanced = to.Record
 	}
-	if a.Notices = append(slices.Clone(a.Notices), to); to.Start != from.Start {
+	a.Notices = append(slices.Clone(a.Notices), to)
+	if to.Start != from.Start {
 		a.Roll = Pair{}
 		for _, who := range s.attendees(id) {
 			s.attending.Delete(table.Link{Under: id, ID: who})

@@ -146,7 +146,8 @@ func (b CountBody) breakTie(first Counting) Counting {
 		return first
 	}
 	second := tally.Contest{Type: tally.TypeApprove, Options: c.Options, Seed: c.Seed}
-	if second.Seats = max(1, c.Seats) - len(first.Winners); b.Lot == 0 {
+	second.Seats = max(1, c.Seats) - len(first.Winners)
+	if b.Lot == 0 {
 		second.Clauses.Tie = tally.TieNone
 	}
 	again := []tally.Vote{{Marks: first.Tied}} // keeps them all in the running, also without a run-off

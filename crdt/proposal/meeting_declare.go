@@ -31,7 +31,8 @@ func (s *State) Declare(people *member.State, p Proposal, b CountBody, how Decla
 	if how.FromApp && c.poll.Procedure.Secret {
 		return b, Counting{}, reason.New("room/secret-from-app")
 	}
-	if was := SignedBody[CountBody](item.Count.Body); item.Count.Agreed() {
+	was := SignedBody[CountBody](item.Count.Body)
+	if item.Count.Agreed() {
 		how.Early = was.Result.Early
 		if kept, count, err := c.declare(c.withAttendanceOf(was, b, how), how); err == nil {
 			return kept, count, nil
@@ -62,7 +63,8 @@ func (c sitting) withAttendance(b CountBody, how Declaring) (CountBody, error) {
 		proxy := declared.Proxy{Member: declared.RefOf(p.Member), Holder: declared.RefOf(p.Holder)}
 		r.Proxies = append(r.Proxies, proxy)
 	}
-	if r.Counted = uint32(countAmong(voters, present) + len(r.Proxies)); how.FromApp {
+	r.Counted = uint32(countAmong(voters, present) + len(r.Proxies))
+	if how.FromApp {
 		c.addAppVotes(&r)
 	}
 	b.Roll, b.Result = a.Roll.Record, r
@@ -143,7 +145,8 @@ func (s *State) AppVoters(people *member.State, p Proposal) (n int, inRoom []rec
 func (c sitting) declare(b CountBody, how Declaring) (CountBody, Counting, error) {
 	result, runOff, lot := &b.Result, b.RunOff, b.Lot
 	result.Casting, result.Majority = how.Casting, how.Majority
-	if result.Early = how.Early; c.poll.Type.Motion() {
+	result.Early = how.Early
+	if c.poll.Type.Motion() {
 		result.Wording = wordingOf(c.p)
 	}
 	for _, option := range c.poll.Choices {
@@ -160,7 +163,8 @@ func (c sitting) declare(b CountBody, how Declaring) (CountBody, Counting, error
 	}
 	result.Out, result.Unheard = c.slate(r.poll.Procedure.Papers)
 	r, _ = c.readResult(b)
-	if first := r.count(c.State, c.p, nil); len(runOff) > 0 {
+	first := r.count(c.State, c.p, nil)
+	if len(runOff) > 0 {
 		result.RunOff = narrowMarks(first.Tied)
 		if seats := max(1, c.poll.Seats) - len(first.Winners); sumOfVotes(runOff) > int64(seats)*int64(result.Counted) {
 			return b, first, reason.New("room/run-off")

@@ -32,7 +32,8 @@ func (s *State) Suspended(poll Poll) bool {
 // DemandsToRefer returns how many demands send the item p to the next meeting: a third of its voters with a device, and
 // at least three. The second time it takes most of all its members, so that a minority can delay but not block.
 func (s *State) DemandsToRefer(p Proposal) int {
-	if item, _ := s.Items.Get(p.ID); s.PollOf(p.ID).Conduct.Repeated {
+	item, _ := s.Items.Get(p.ID)
+	if s.PollOf(p.ID).Conduct.Repeated {
 		return max(3, cmp.Or(s.PollOf(p.ID).Declared.Room.Members, item.Present.Members)/2+1)
 	}
 	return max(3, (len(p.Voters)+2)/3)
@@ -53,7 +54,8 @@ func (a *roomAct) dispute() {
 		a.updatePoll(a.poll)
 		a.voteInApp()
 	}
-	if a.Items.Put(a.p.ID, a.item); len(a.item.Demands) >= a.DemandsToRefer(a.p) {
+	a.Items.Put(a.p.ID, a.item)
+	if len(a.item.Demands) >= a.DemandsToRefer(a.p) {
 		a.leaveUndecided(a.people, a.p.ID, a.r.ID, EndReferred)
 	}
 }
@@ -109,7 +111,8 @@ func (a *roomAct) witness(b WitnessBody) error {
 	}
 	count := &a.poll.Conduct.Disputed
 	count.Witnesses = append(slices.Clone(count.Witnesses), a.by.ID)
-	if a.updatePoll(a.poll); len(count.Witnesses) < witnessesNeeded || a.poll.takesBoardWitnesses(a.p) {
+	a.updatePoll(a.poll)
+	if len(count.Witnesses) < witnessesNeeded || a.poll.takesBoardWitnesses(a.p) {
 		return nil
 	}
 	a.showDeadline(DemandDays)

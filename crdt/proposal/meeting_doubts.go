@@ -63,7 +63,8 @@ func (c sitting) attended(b CountBody, roll RollBody) bool {
 	present, held := c.poll.Conduct.Present, map[record.ID]int{}
 	limit := int(c.ProxyLimit(c.people, c.poll.Meeting))
 	for _, p := range c.poll.Conduct.Represented {
-		if held[p.Holder]++; held[p.Holder] > limit || !contains(present, p.Holder) || isZero(p.Member) {
+		held[p.Holder]++
+		if held[p.Holder] > limit || !contains(present, p.Holder) || isZero(p.Member) {
 			return false
 		}
 	}

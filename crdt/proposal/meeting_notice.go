@@ -33,7 +33,8 @@ func (s *State) StateNotice(people *member.State, r *record.Record) error {
 		a, _ := s.Assemblies.Get(poll.Meeting)
 		stated, notTeller := poll.Conduct.Notice.With(people, r.Device)
 		if notTeller == nil && s.awaitsNotice(poll) && a.Notice().Record == b.Notice {
-			if p, _ := s.Proposals.Get(id); stated.Majority(people) {
+			p, _ := s.Proposals.Get(id)
+			if stated.Majority(people) {
 				sitting{s, people, p, poll}.addAbsentees()
 				poll = s.PollOf(id)
 				poll.Conduct.Absentees = poll.rule().absentees(s, p, poll)

@@ -64,7 +64,8 @@ func (s *State) Represented(people *member.State, id record.ID, voters, present 
 			if !contains(voters, holder) || !contains(voters, grantor) {
 				continue
 			}
-			if held++; held <= limit && !contains(present, grantor) {
+			held++
+			if held <= limit && !contains(present, grantor) {
 				all = append(all, meeting.Proxy{Member: grantor, Holder: holder})
 			}
 		}
@@ -130,7 +131,8 @@ func (s *State) directorsAt(
 		b, _ := people.Board(d.Board)
 		if delegated && b.Name == board && (item.Concluded() || p.Status == StatusPassed) {
 			recused := slices.DeleteFunc(slices.Clone(now), func(id record.ID) bool { return !d.Recuses(people, id) })
-			if seated := slices.Concat(p.Voters, recused); s.boardItems.Has(poll) {
+			seated := slices.Concat(p.Voters, recused)
+			if s.boardItems.Has(poll) {
 				then = betterAttended(record.SortIDs(then), record.SortIDs(seated))
 			} else {
 				then = append(then, seated...)
@@ -174,7 +176,8 @@ func (s *State) QuorumOfMeeting(people *member.State, m meeting.Meeting) Quorum 
 
 // QuorumOfItem returns the attendance that counts for the item p.
 func (s *State) QuorumOfItem(people *member.State, p Proposal) Quorum {
-	if item, _ := s.Items.Get(p.ID); p.Status != StatusOpen {
+	item, _ := s.Items.Get(p.ID)
+	if p.Status != StatusOpen {
 		return item.Present
 	}
 	return sitting{s, people, p, s.PollOf(p.ID)}.quorum()

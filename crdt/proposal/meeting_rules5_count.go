@@ -41,7 +41,8 @@ func (poll Poll) renumber(b CountBody) (r reading, err error) {
 		} else if place < 0 {
 			place, poll.Choices = len(poll.Choices), append(slices.Clip(poll.Choices), Choice{Person: key})
 		}
-		if r.places = append(r.places, place); !slices.Contains(b.Result.Unheard, uint16(option)) {
+		r.places = append(r.places, place)
+		if !slices.Contains(b.Result.Unheard, uint16(option)) {
 			heard = append(heard, place)
 		}
 	}

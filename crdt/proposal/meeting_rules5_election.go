@@ -87,7 +87,8 @@ func (a *roomAct) withdrawNominee(person record.ID, option int, own bool) error 
 
 // quorumOf returns how many ballots make a quorum among so many members, with or without a device.
 func (c sitting) quorumOf(members int) int {
-	if item, _ := c.Items.Get(c.p.ID); c.poll.Procedure.Bar.Set() {
+	item, _ := c.Items.Get(c.p.ID)
+	if c.poll.Procedure.Bar.Set() {
 		return tally.Turnout(item.Percent, members)
 	}
 	return tally.Turnout(c.poll.Clauses.Quorum, min(members, len(c.p.Voters)))

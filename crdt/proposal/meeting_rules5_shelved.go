@@ -51,7 +51,8 @@ func (s *State) repeatShelved(id, last record.ID) {
 // closeRepeated runs when a poll has ended. If it passed, the items that it repeats can no longer get a result.
 func (c sitting) closeRepeated() {
 	for _, id := range c.poll.Declared.Repeats {
-		if earlier, _ := c.Proposals.Get(id); c.p.Status == StatusPassed {
+		earlier, _ := c.Proposals.Get(id)
+		if c.p.Status == StatusPassed {
 			c.shelved.Delete(shelfLink(earlier))
 		}
 	}
@@ -100,7 +101,8 @@ func (s *State) stateLapse(people *member.State, id record.ID, device record.Key
 	if err != nil || !s.Shelved(p) {
 		return false
 	}
-	if poll.Declared.Lapsing = stated; stated.Majority(people) {
+	poll.Declared.Lapsing = stated
+	if stated.Majority(people) {
 		s.shelved.Delete(shelfLink(p))
 	}
 	s.updatePoll(poll)

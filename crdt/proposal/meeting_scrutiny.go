@@ -150,7 +150,8 @@ func (a *roomAct) demand(b ItemBody) error {
 // voteInApp sets the room's count aside, and lets members cast ballots.
 func (a *roomAct) voteInApp() {
 	days := a.people.Bylaws.Number(member.PollDays)
-	if a.item.Demanded = a.r.ID; !a.poll.Declared.Applies {
+	a.item.Demanded = a.r.ID
+	if !a.poll.Declared.Applies {
 		a.item.Count.Waiting = nil
 	}
 	a.showDeadline(days)
@@ -164,7 +165,8 @@ func (a *roomAct) noteScrutiny() {
 			a.people.NoteApproval(account, a.item.Count.Signers...)
 		}
 	}
-	if a.item.Counts++; a.item.Counts == 1 {
+	a.item.Counts++
+	if a.item.Counts == 1 {
 		a.item.DemandsNeeded = demandsNeeded(len(Electorate(a.people, a.p.Effects)))
 	}
 }

@@ -40,7 +40,8 @@ func (s *State) RecordPapers(id record.ID, papers []Paper, at record.ID, days in
 
 // Reopen discards the papers of a poll that is [State.Unclosed], so that signed ballots count again.
 func (s *State) Reopen(id, at record.ID, days int64) {
-	if p, _ := s.Proposals.Get(id); s.Unclosed(id) {
+	p, _ := s.Proposals.Get(id)
+	if s.Unclosed(id) {
 		poll := s.PollOf(id)
 		poll.Procedure.InRoom, poll.Procedure.Papers = false, nil
 		s.restart(p, poll, at, days)

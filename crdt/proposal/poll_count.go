@@ -108,7 +108,8 @@ func (s *State) countBoth(p Proposal, poll Poll) (first, second Counting) {
 		if v, ok := s.counted(poll, voter); ok {
 			vote := s.forCount(voter, v)
 			_, vote.ByProxy = poll.HolderFor(voter)
-			if all = append(all, vote); isMember {
+			all = append(all, vote)
+			if isMember {
 				ofMembers = append(ofMembers, vote)
 			}
 		}
@@ -147,7 +148,8 @@ func (poll Poll) countTotals(p Proposal) tally.Outcome {
 	var votes []tally.Vote
 	outstanding := len(p.Voters) - len(p.Gone)
 	for mark, n := range poll.Totals {
-		if outstanding -= n; n > 0 {
+		outstanding -= n
+		if n > 0 {
 			votes = append(votes, tally.Vote{Marks: []int{mark}, Copies: n})
 		}
 	}

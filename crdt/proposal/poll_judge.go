@@ -100,7 +100,8 @@ func (s *State) conclude(
 	poll.Winners, poll.Chosen = first.Winners, slices.Concat(poll.Elected, first.Chosen)
 	var won []Effect
 	for _, w := range first.Winners {
-		if won = append(won, poll.Choices[w].Effects...); !isZero(poll.Choices[w].Person) {
+		won = append(won, poll.Choices[w].Effects...)
+		if !isZero(poll.Choices[w].Person) {
 			poll.Chosen = append(poll.Chosen, poll.Choices[w].Person)
 		}
 	}
@@ -111,7 +112,8 @@ func (s *State) conclude(
 		fill, _ := FillOf(p.Effects)
 		seated := poll.Conduct.Opposable && len(first.Winners) > 0 &&
 			checkSeats(people, fill.Role, len(poll.Chosen)) == nil
-		if p.Effects = nil; seated {
+		p.Effects = nil
+		if seated {
 			p.Effects = []Effect{NewEffect(EffectFill, fill)}
 		}
 	case len(first.Tied) > 0:
@@ -131,7 +133,8 @@ func (s *State) end(people *member.State, p Proposal, poll Poll, status Status, 
 		status, p.Effects = StatusRejected, open.Effects
 		poll.End, poll.Winners, poll.Chosen = end, nil, nil
 	}
-	if p.Status, p.Decided = status, at; status == StatusPassed {
+	p.Status, p.Decided = status, at
+	if status == StatusPassed {
 		p.Failed = make([]reason.Reason, len(p.Effects))
 	}
 	s.storeOpen(p)

@@ -40,7 +40,8 @@ func (c sitting) awaitShares(first, second Counting, at record.ID) Proposal {
 	if c.poll.End != "" || !quorate {
 		return c.end(c.people, c.p, c.poll, StatusRejected, at)
 	}
-	if x.Counted, x.Sum = ballots, c.addUp(ballots); !c.poll.Simple() {
+	x.Counted, x.Sum = ballots, c.addUp(ballots)
+	if !c.poll.Simple() {
 		x.Closers = c.poll.closersOf(c.people, c.p)
 	}
 	c.secrecy.Put(c.p.ID, x)

@@ -123,7 +123,8 @@ func contribute[B any](a *ceremonyAct, b B, round *[]B, verify func(trustee int,
 	default:
 		c.Round, c.Awaited = c.Round+1, c.Trustees
 	}
-	if a.Ceremonies.Put(c.ID, c); c.Round == RoundReady {
+	a.Ceremonies.Put(c.ID, c)
+	if c.Round == RoundReady {
 		a.passOnKey(a.people, a.r.ID)
 	}
 }

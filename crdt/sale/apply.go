@@ -114,7 +114,8 @@ func (x act) open(b OpenBody) error {
 // put stores a new or changed sale, and has its seller's allowance follow.
 func (s *State) put(env Env, x Sale) {
 	s.Sales.Put(x.ID, x)
-	if s.unfinished.Delete(x.link(record.ID{})); x.Status == Open || x.Due() != 0 {
+	s.unfinished.Delete(x.link(record.ID{}))
+	if x.Status == Open || x.Due() != 0 {
 		s.unfinished.Put(x.link(record.ID{}), true)
 	}
 	env.Allowances.Advance(env.People, s.cost(x))

@@ -33,7 +33,8 @@ func checkLines(lines []Goods) error {
 		case !g.IsListing() || g.From <= 0 || g.Until <= g.From || g.Until > record.MaxTime:
 			return reason.New("deal/period")
 		}
-		if booked++; booked > maxBooked {
+		booked++
+		if booked > maxBooked {
 			return reason.New("sale/many-bookings", maxBooked)
 		}
 	}

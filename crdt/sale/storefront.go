@@ -163,7 +163,8 @@ func (x act) publish(b PublishBody) error {
 		if err := x.checkOwner(id); err != nil {
 			return err
 		}
-		if x.Public.Delete(id); b.Public {
+		x.Public.Delete(id)
+		if b.Public {
 			x.Public.Put(id, true)
 		}
 	}

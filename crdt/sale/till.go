@@ -57,7 +57,8 @@ func (t Till) Count(sale record.ID, k bank.Key, sign int64) error {
 		return reason.New("amount/out-of-range", x.Paid, 0, int64(ledger.MaxAmount))
 	}
 	link := table.Link{Under: sale, Rank: int64(k.Day), ID: k.Payment()}
-	if t.State.paid.Delete(link); sign > 0 {
+	t.State.paid.Delete(link)
+	if sign > 0 {
 		t.State.paid.Put(link, k)
 	}
 	t.State.put(t.Env, x)

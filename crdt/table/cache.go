@@ -117,7 +117,8 @@ func (k *cachedRows) decodeKey(at int) unsafe.Pointer {
 // wasRead must end every access to the encoded bytes, to keep their owner alive until then. It
 // panics on a decoding error, because the cache's checksum was already verified.
 func (k *cachedRows) wasRead(err error) {
-	if runtime.KeepAlive(k); err != nil {
+	runtime.KeepAlive(k)
+	if err != nil {
 		panic("table: a cache that was found whole is damaged: " + err.Error())
 	}
 }
@@ -129,7 +130,8 @@ func (t *tree) encode(changed func(row []byte), kept func(from, to int)) {
 	changes(t).Scan(func(i item) bool {
 		to, hidden := t.search(i.key)
 		kept(from, to)
-		if from = to; hidden {
+		from = to
+		if hidden {
 			from++
 		}
 		if i.isRow {

@@ -97,7 +97,8 @@ func (h *head) share() head {
 // writable returns the tree of h, after replacing it with a copy if a clone or an iteration needs it unchanged.
 func (h *head) writable() *tree {
 	if old := h.tree; old.shared || old.walks.Load() > 0 {
-		if h.tree = h.share().tree.copy(); old.owner == h {
+		h.tree = h.share().tree.copy()
+		if old.owner == h {
 			old.undo.listWritesOf(h)
 		}
 	}

@@ -75,7 +75,8 @@ func (u *Undo) Do(change func() error) error {
 // end leaves a call, given what the calls around it cover.
 func (u *Undo) end(outer int) {
 	u.shared, u.covered = truncate(u.shared, outer), outer
-	if u.depth--; u.depth == 0 {
+	u.depth--
+	if u.depth == 0 {
 		for _, t := range u.listed {
 			t.undo, t.owner = nil, nil
 		}
@@ -91,7 +92,8 @@ func truncate[T any](s []T, n int) []T {
 
 func (w write) revert() {
 	t := w.head.writable()
-	if t.len = w.len; w.hadItem {
+	t.len = w.len
+	if w.hadItem {
 		changes(t).Set(w.old)
 	} else {
 		changes(t).Delete(t.keyItem(w.key))

@@ -33,7 +33,8 @@ func countApprove(c Contest, votes []Vote, o *Outcome) {
 			blank += v.copies()
 		}
 		for _, option := range v.Marks {
-			if o.Totals[option] += int64(v.copies()); !v.ByProxy {
+			o.Totals[option] += int64(v.copies())
+			if !v.ByProxy {
 				own[option] += v.copies()
 			}
 		}

@@ -11,7 +11,8 @@ func (c Contest) countOpposable(votes []Vote, o *Outcome) {
 			o.None += v.copies()
 		}
 		for _, option := range v.Marks {
-			if support[option] += v.copies(); !v.ByProxy {
+			support[option] += v.copies()
+			if !v.ByProxy {
 				own[option] += v.copies()
 			}
 		}
@@ -36,7 +37,8 @@ func (c Contest) countOpposable(votes []Vote, o *Outcome) {
 		}
 	}
 	slices.Sort(o.Rejected)
-	if c.Type.spec().count(c, votes, o); c.Type == TypeElect {
+	c.Type.spec().count(c, votes, o)
+	if c.Type == TypeElect {
 		o.Totals = first
 	}
 }
@@ -49,7 +51,8 @@ func (c Contest) earnsSeat(votes []Vote, option int) bool {
 		if v.ByProxy || len(v.Marks) == 0 {
 			continue
 		}
-		if electing += v.copies(); v.Marks[0] == option {
+		electing += v.copies()
+		if v.Marks[0] == option {
 			first += v.copies()
 		}
 	}

@@ -52,7 +52,8 @@ func (c Contest) Ticks(marks []int) (rows [][]int) {
 // CountTotals is [Contest.Count] for valid ballots of which only the number and each box's total are known. Totals do
 // not show how many approval ballots were blank, so it assumes the fewest. Only a [Bar] reads that number.
 func (c Contest) CountTotals(ballots int, totals [][]int) Outcome {
-	if n := len(c.Options); c.Opposable {
+	n := len(c.Options)
+	if c.Opposable {
 		return c.Count(c.SpreadApprovals(ballots, totals[0][:n], totals[0][n]))
 	}
 	return c.Count(Spread(ballots, totals))

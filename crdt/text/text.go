@@ -64,7 +64,8 @@ func in(spans []span, r rune) bool {
 func CheckName(s string) error {
 	before, marks := ' ', 0
 	for _, r := range s {
-		if marks++; !in(markSpans, r) {
+		marks++
+		if !in(markSpans, r) {
 			marks = 0
 		}
 		switch {

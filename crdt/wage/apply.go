@@ -89,7 +89,8 @@ func (l List) MaySign(people *member.State, who record.ID) bool {
 	var paid, payees []record.ID
 	var highest int64
 	for _, s := range l.Slips {
-		if highest = max(highest, s.Net); s.Net > 0 {
+		highest = max(highest, s.Net)
+		if s.Net > 0 {
 			paid = append(paid, s.Worker)
 		}
 	}
@@ -111,7 +112,8 @@ func (x act) enter() error {
 	}
 	l := List{Day: b.Day, Before: b.Before, Unit: b.Unit, Record: x.record.ID, By: x.by.ID}
 	old, exists := x.Latest(l.ID())
-	if l.Register = old.Register; !exists {
+	l.Register = old.Register
+	if !exists {
 		l.Register = member.Row(x.People.Register.Len())
 	}
 	switch {
@@ -228,7 +230,8 @@ func (x act) review() error {
 		return reason.New("wage/not-treasurer")
 	}
 	x.settleAdded(b.List, b.Agree)
-	if x.Waiting.Delete(b.List); !b.Agree {
+	x.Waiting.Delete(b.List)
+	if !b.Agree {
 		x.freeHours(l)
 		return nil
 	}
@@ -239,7 +242,8 @@ func (x act) review() error {
 // book makes l the booked version, and posts its differences from the one before.
 func (x act) book(l List) error {
 	old, _ := x.Booked.Get(l.ID())
-	if x.Booked.Put(l.ID(), l); len(l.Slips) == 0 {
+	x.Booked.Put(l.ID(), l)
+	if len(l.Slips) == 0 {
 		x.Booked.Delete(l.ID())
 	}
 	x.freeHours(old)

@@ -128,7 +128,8 @@ func (e Env) visitFlows(p ledger.Payment, label string, f filing, visit func(Flo
 	}
 	for _, part := range f.Split {
 		onlyStatesRate := part == category.Part{Category: category.ZeroRated}
-		if flow.Category = part.Category; !onlyStatesRate && !visit(flow, part.Amount) {
+		flow.Category = part.Category
+		if !onlyStatesRate && !visit(flow, part.Amount) {
 			return
 		}
 	}

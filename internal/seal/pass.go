@@ -48,7 +48,8 @@ func (k *Keyring) Due(now time.Time, urgent bool) (due []coop.Automatic, next ti
 		return nil, next
 	}
 	if changed := k.coop.Changed(); changed != k.changed {
-		if k.changed = changed; k.approvedDevice() {
+		k.changed = changed
+		if k.approvedDevice() {
 			k.dueAt = now
 		} else if k.dueAt.IsZero() {
 			k.dueAt = now.Add(maxWait/10 + time.Duration(k.random.Int64N(int64(maxWait*9/10))))
@@ -64,7 +65,8 @@ func (k *Keyring) Due(now time.Time, urgent bool) (due []coop.Automatic, next ti
 		return nil, cmp.Or(k.dueAt, k.retryAt)
 	}
 	batches, more := k.collect(urgent)
-	if k.dueAt = (time.Time{}); more {
+	k.dueAt = (time.Time{})
+	if more {
 		k.dueAt = now.Add(time.Millisecond) // lets the node answer other requests in between
 	}
 	for _, b := range batches {
@@ -134,7 +136,8 @@ func (k *Keyring) collect(urgent bool) (batches []*batch, more bool) {
 			b.Texts, b.keys = append(b.Texts, t.ID), append(b.keys, key[:]...)
 			k.spent[t.Owner] += textBytes
 		}
-		if opened++; opened == sealed.MaxDelivered && !urgent {
+		opened++
+		if opened == sealed.MaxDelivered && !urgent {
 			return batches, true
 		}
 	}

@@ -138,7 +138,8 @@ func (c *Cacher) cacheInSteps(stored []record.ID) {
 		if len(reached) > len(stored) || !slices.Equal(reached, stored[:len(reached)]) || c.Coop.BodiesChanged() {
 			return
 		}
-		if c.save(); c.saveFailed {
+		c.save()
+		if c.saveFailed {
 			return
 		}
 	}
@@ -254,7 +255,8 @@ func (c *Cacher) saveOrRebuild() error {
 	if err := c.Restore(); err != nil {
 		return err
 	}
-	if c.save(); c.Damaged != nil {
+	c.save()
+	if c.Damaged != nil {
 		c.Damaged()
 	}
 	return nil

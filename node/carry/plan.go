@@ -133,7 +133,8 @@ func (p planner) addPerson(m member.Member) {
 	to := person{ID: p.ids[m.ID], Name: m.Name, Offices: m.Offices}
 	for _, u := range p.State.People.Units {
 		a := p.State.Ledger.Account(ledger.AccountKey{Unit: u.Code, Owner: m.ID})
-		if to.Balances = append(to.Balances, a.Balance); a.OwnLimit {
+		to.Balances = append(to.Balances, a.Balance)
+		if a.OwnLimit {
 			to.Grants = append(to.Grants,
 				proposal.Effect{Kind: proposal.EffectCreditLimit, Member: to.ID, Unit: u.Code, Amount: a.Limit})
 		}

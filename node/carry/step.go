@@ -115,7 +115,8 @@ func (p *Plan) sign(ctx context.Context, n *node.Node, keys []string, ready map[
 			p.wait(t, err)
 			continue
 		}
-		if progress = true; t.once {
+		progress = true
+		if t.once {
 			p.Done[key] = true
 		}
 	}

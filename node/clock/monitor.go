@@ -144,7 +144,8 @@ func (m *Monitor) save() {
 	if err == nil && m.state.journeys != m.saved.journeys {
 		err = m.cfg.Store.SetSmall(journeysName, record.Marshal(m.state.journeys))
 	}
-	if m.saved = m.state; err != nil {
+	m.saved = m.state
+	if err != nil {
 		m.cfg.Log.Warn("cannot save the state of the clock check", "error", err)
 	}
 }

@@ -110,7 +110,8 @@ func (c Courier) Write(ctx context.Context, to io.Writer, o Order, begin func(re
 			o.Readers = c.lastRecords(devices)
 		}
 		call(c.Exporting)
-		if e = c.Replica.Export(o.Readers...); o.brief {
+		e = c.Replica.Export(o.Readers...)
+		if o.brief {
 			e.Brief()
 		}
 		return nil

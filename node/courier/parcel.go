@@ -87,7 +87,8 @@ func (c Courier) Exchange(ctx context.Context, b []byte) (t Turn, err error) {
 			return t, err
 		}
 	}
-	if t.Taken = came.Records; came.Why != nil { // continuing would only bring the same records again
+	t.Taken = came.Records
+	if came.Why != nil { // continuing would only bring the same records again
 		t.Why = came.Why
 		t.Answer, err = c.Parcel(ctx)
 		return t, err

@@ -208,7 +208,8 @@ func (u *fileImport) piece(ctx context.Context, m wire.Piece) error {
 	if int(m.At)*blob.PieceLen != len(u.part) {
 		return nil
 	}
-	if u.part = append(u.part, m.Bytes...); int(m.At) < len(m.Of)-1 {
+	u.part = append(u.part, m.Bytes...)
+	if int(m.At) < len(m.Of)-1 {
 		return nil
 	}
 	if kept, err := u.keep(u.part); kept && err == nil { // an invalid photo does not fail the file

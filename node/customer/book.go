@@ -106,7 +106,8 @@ func (b *Book) remove(id record.ID) error {
 func (b *Book) Change(id record.ID, edit func(*desk.Request)) error {
 	return b.change(id, func(e *entry) {
 		before := e.Request
-		if edit(&e.Request); e.Customer != before.Customer || e.Reply.Declined != before.Reply.Declined {
+		edit(&e.Request)
+		if e.Customer != before.Customer || e.Reply.Declined != before.Reply.Declined {
 			e.Purged = false
 			e.revise()
 		}
@@ -118,7 +119,8 @@ func (b *Book) change(id record.ID, edit func(*entry)) error {
 	defer b.mu.Unlock()
 	e := b.entries[id]
 	e.ID = id
-	if edit(&e); e.Reply.State == desk.ReplyPending && !e.Offered {
+	edit(&e)
+	if e.Reply.State == desk.ReplyPending && !e.Offered {
 		e.Reply.State = desk.ReplyManual
 	}
 	return b.put(e)
@@ -133,7 +135,8 @@ func (b *Book) Purge(id record.ID) error { return b.forget(id, true) }
 func (b *Book) forget(id record.ID, everywhere bool) error {
 	err := b.change(id, func(e *entry) {
 		e.Request, e.Purged = anonymous(e.Request), everywhere
-		if e.Reply.State = desk.ReplyPending; everywhere {
+		e.Reply.State = desk.ReplyPending
+		if everywhere {
 			e.revise()
 		}
 	})
@@ -163,7 +166,8 @@ func isExpired(s *coop.State, r desk.Request, now time.Time) bool {
 
 // withdrawn returns e as it is once the host no longer has it.
 func (e entry) withdrawn() entry {
-	if e.Offered = false; e.Reply.State == desk.ReplyPending {
+	e.Offered = false
+	if e.Reply.State == desk.ReplyPending {
 		e.Reply.State = desk.ReplyManual
 	}
 	return e

@@ -56,7 +56,8 @@ func Seal(d *desk.Desk, order desk.Request) (all []Envelope, err error) {
 		r := desk.Request{Received: d.Now, Customer: order.Customer, Language: order.Language, Receipt: order.Receipt}
 		first, wanted := part[0].Product, map[string]int64{}
 		for _, l := range part {
-			if r.Items = append(r.Items, l.Product.Show(l.Item)); l.Product.Limited {
+			r.Items = append(r.Items, l.Product.Show(l.Item))
+			if l.Product.Limited {
 				wanted[l.Product.CartKey] = l.Item.Quantity
 			}
 		}
@@ -65,7 +66,8 @@ func Seal(d *desk.Desk, order desk.Request) (all []Envelope, err error) {
 		if err := e.seal(r); err != nil {
 			return nil, err
 		}
-		if e.Wanted = wanted; r.Receipt != "" {
+		e.Wanted = wanted
+		if r.Receipt != "" {
 			e.addReceipt(r)
 		}
 		all = append(all, e)
@@ -140,7 +142,8 @@ func (m *Mailbox) Expire(now time.Time) {
 	})
 	for i, e := range m.all {
 		if now.Sub(e.Received) > keptByHost && e.Sealed != nil {
-			if e.Sealed, e.Lapsed = nil, true; m.folder.write(e.ID, e) == nil {
+			e.Sealed, e.Lapsed = nil, true
+			if m.folder.write(e.ID, e) == nil {
 				m.all[i] = e
 			}
 		}
@@ -167,7 +170,8 @@ func (m *Mailbox) Answer(from record.Key, message []byte) (_ []byte, err error) 
 		return nil, err
 	}
 	if u := in.Update; u != nil && u.First {
-		if in.Update = nil; in.Letter != nil && in.Letter.ID == u.ID && m.word != nil {
+		in.Update = nil
+		if in.Letter != nil && in.Letter.ID == u.ID && m.word != nil {
 			if l, current := m.word(*u); current {
 				l.Stage, in.Letter, out.Updated = u.Stage, &l, updateEmailed
 			}
@@ -193,7 +197,8 @@ func (m *Mailbox) Answer(from record.Key, message []byte) (_ []byte, err error) 
 	for _, e := range m.all {
 		switch held := slices.Contains(in.Have, e.ID); {
 		case held && e.Sealed == nil && !e.Lapsed && len(out.Told) < maxTold:
-			if out.Answered = append(out.Answered, e.ID); e.Emailed {
+			out.Answered = append(out.Answered, e.ID)
+			if e.Emailed {
 				out.Told[e.ID.String()] = e.Told
 			}
 		case !held && sells && e.Sealed != nil && e.Seller == record.ID{} && !e.waitsFor(from):

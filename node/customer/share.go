@@ -223,7 +223,8 @@ func (s *sharing) store() (err error) {
 			e.Customer, e.Revision = c.Customer, c.Revision
 		}
 		e.Copies = append(slices.Clip(e.Copies), knownCopy{doc, c.Revision, named})
-		if err = errors.Join(err, b.put(e)); !named {
+		err = errors.Join(err, b.put(e))
+		if !named {
 			err = errors.Join(err, files.Purge())
 		}
 	}

@@ -62,7 +62,8 @@ func (b *Book) noteUpdate(u Update, result string) error {
 	if !ok || result == updateLater {
 		return nil
 	}
-	if e.Reply.Stage, e.Reply.State = u.Stage, desk.ReplyEmailed; result != updateEmailed {
+	e.Reply.Stage, e.Reply.State = u.Stage, desk.ReplyEmailed
+	if result != updateEmailed {
 		e.Reply.State = desk.ReplyManual
 	}
 	return b.put(e)

@@ -223,7 +223,8 @@ func (bankSubject) readNews(r *newsReader, n News, kind string, ref history.Ref)
 	case bank.KindPayoutDecline:
 		b, _ := decodeFields[bank.DeclineBody](r.Load(ref))
 		p, ok := r.postedBy(n, ledger.DerivedID(b.Payout, bank.LabelPayoutDeclined, record.ID{}))
-		if sum := (reason.Amount{N: p.Amount, Unit: p.Unit}); ok && p.To == r.Me.ID {
+		sum := (reason.Amount{N: p.Amount, Unit: p.Unit})
+		if ok && p.To == r.Me.ID {
 			r.notify(n, WhyAccount, p.ID, reason.New("news/payout-declined", n.by, sum))
 		}
 	}

@@ -132,7 +132,8 @@ func (d *Desk) lineSignature(signers bank.Signers, a bank.Account, l bank.Line, 
 		signed = append(signed, purpose)
 	}
 	s.ID = sha256.Sum256(record.Marshal(signed))
-	if signers = signers.ForAccount(d.State.Ledger, v.Other); !l.Posted {
+	signers = signers.ForAccount(d.State.Ledger, v.Other)
+	if !l.Posted {
 		signers = signers.ForLine(d.State.Ledger, l.Key, v.Other, purpose)
 	}
 	s.Confirmable = signers.Pair(v.By, d.Me.ID) && (l.Posted || d.State.Bank.Admits(d.State.People, a, l.Key))

@@ -34,7 +34,8 @@ func unpaidDues(s *coop.State, k ledger.AccountKey) (all []Unpaid) {
 		return nil
 	}
 	for at, e := range s.Ledger.Entries.Down(ledger.EntryKey{Account: k, Number: math.MaxUint64}) {
-		if scanned++; at.Account != k || scanned > maxOwedScan || debt == 0 {
+		scanned++
+		if at.Account != k || scanned > maxOwedScan || debt == 0 {
 			break
 		}
 		if u, ok := chargedDues(s, e.Payment); ok {

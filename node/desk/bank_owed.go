@@ -83,7 +83,8 @@ func owedIn(s *coop.State, k ledger.AccountKey, limit int) []Owed {
 	for i, o := range x.all {
 		x.all[i].side = sideOfDebt(s, o.Cause)
 	}
-	if offset(x.all, x.isPerson); !x.isPerson {
+	offset(x.all, x.isPerson)
+	if !x.isPerson {
 		x.reopenReturned()
 	}
 	for i, o := range x.all {
@@ -109,7 +110,8 @@ func (x *debtScan) readEntries(limit int) {
 	earlier, scanned := x.Ledger.Account(x.account).Balance, 0
 	onlyCredited := map[record.ID]bool{}
 	for at, e := range x.Ledger.Entries.Down(ledger.EntryKey{Account: x.account, Number: math.MaxUint64}) {
-		if scanned++; at.Account != x.account || scanned > limit {
+		scanned++
+		if at.Account != x.account || scanned > limit {
 			break
 		}
 		p, _ := x.Ledger.Payments.Get(e.Payment)
@@ -127,7 +129,8 @@ func (x *debtScan) readEntries(limit int) {
 		day, pays := x.YearEnv().DateOf(p).Day, x.Bank.PurposeOf(booked.Line).Pays
 		if len(pays) == 0 {
 			known := len(x.all)
-			if x.add(cause, day, e.Change); cause != p.For {
+			x.add(cause, day, e.Change)
+			if cause != p.For {
 				onlyCredited[cause] = onlyCredited[cause] || len(x.all) > known
 			} else if onlyCredited[cause] && x.Invoices.Invoices.Has(cause) {
 				x.moveBack(cause, day)
@@ -168,7 +171,8 @@ func (x *debtScan) awaits() bool {
 
 // add notes a change of a debt or, without a cause, a payment.
 func (x *debtScan) add(cause record.ID, day bank.Day, n int64) {
-	if x.all = addOwed(x.all, cause, day, n); cause == (record.ID{}) || x.isPerson {
+	x.all = addOwed(x.all, cause, day, n)
+	if cause == (record.ID{}) || x.isPerson {
 		return
 	}
 	x.awaited[cause] = cause == x.account.Owner // an opening balance may have an earlier version

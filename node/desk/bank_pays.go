@@ -91,7 +91,8 @@ func LatestDebts(s *coop.State, k ledger.AccountKey) (all []Unpaid) {
 	}
 	scanned := 0
 	for at, e := range s.Ledger.Entries.Down(ledger.EntryKey{Account: k, Number: math.MaxUint64}) {
-		if scanned++; at.Account != k || scanned > maxOwedScan || s.Ledger.IsFund(s.People, k.Owner) {
+		scanned++
+		if at.Account != k || scanned > maxOwedScan || s.Ledger.IsFund(s.People, k.Owner) {
 			break
 		}
 		if label, _ := s.Ledger.Labels.Get(e.Payment); label == fund.LabelExpense {
@@ -187,7 +188,8 @@ func (p *Pairer) take(pays []bank.Paid) {
 
 // untaken returns the part of what is left of a debt that no line is about to pay.
 func (p *Pairer) untaken(debt record.ID, left int64) int64 {
-	if books := &p.state.Bank; p.taken == nil {
+	books := &p.state.Bank
+	if p.taken == nil {
 		p.taken = map[record.ID]int64{}
 		for k, versions := range books.Waiting.All() {
 			if k != p.except {
@@ -305,7 +307,8 @@ func shareAmong(debts []Unpaid, amount int64) (pays []bank.Paid) {
 		case i >= len(credits):
 			u.Left = within(u.Left, amount)
 		}
-		if amount -= u.Left; u.Left != 0 {
+		amount -= u.Left
+		if u.Left != 0 {
 			pays = append(pays, bank.Paid{Debt: u.ID, Amount: u.Left})
 		}
 	}

@@ -90,7 +90,8 @@ func (d *Desk) DraftInvoice(c client.Client, through bank.Day, later ...record.I
 	x.rates, x.returned = map[record.ID]invoice.Price{}, map[record.ID]bool{}
 	for _, item := range answeredItems(&d.State.Hours, d.State.Hours.Unbilled.Between(c.ID, 1, through)) {
 		if !slices.Contains(later, item.Entry) {
-			if x.Hours = append(x.Hours, item); len(x.Terms.Prices) > 0 {
+			x.Hours = append(x.Hours, item)
+			if len(x.Terms.Prices) > 0 {
 				e, _ := d.State.Hours.Entries.Get(item.Entry)
 				x.rates[e.ID] = d.furtherRate(x.Terms, e)
 			}
@@ -147,7 +148,8 @@ func (x InvoiceDraft) WorkedMonths() (first, last bank.Day, ok bool) {
 func (d *Desk) PriceDraft(x InvoiceDraft, day bank.Day) InvoiceDraft {
 	x.pricedOn, x.Hourly, x.Counted = day, nil, nil
 	for _, p := range pricesOn(x.Terms, x.Through) {
-		if l := d.UsualLine(x, p.Text, day); p.Hourly {
+		l := d.UsualLine(x, p.Text, day)
+		if p.Hourly {
 			x.Hourly = append(x.Hourly, l)
 		} else if !p.Monthly && (!x.Client.Archived || len(x.Hours) > 0) {
 			x.Counted = append(x.Counted, l)
@@ -180,7 +182,8 @@ func (d *Desk) draftFees(x *InvoiceDraft) {
 	for next <= x.Through && len(x.Months) < invoice.MaxMonths {
 		first, last := MonthAround(next)
 		had := slices.ContainsFunc(x.Cancelled, func(b invoice.Bill) bool { return slices.Contains(b.Months, first) })
-		if next = last + 1; d.State.Invoices.HasBilled(x.Client.ID, first) || x.Client.Archived && !had {
+		next = last + 1
+		if d.State.Invoices.HasBilled(x.Client.ID, first) || x.Client.Archived && !had {
 			continue
 		}
 		for _, p := range pricesOn(x.Terms, first) {

@@ -131,7 +131,8 @@ func refundedPrepayment(s *coop.State, v invoice.Invoice, total int64) (amount i
 		other, _ := s.Invoices.Invoices.Get(p.For)
 		switch day := cmp.Or(l.Day, other.Day, s.YearEnv().DateOf(p).Day); {
 		case day < v.Day || day == v.Day && other.Rank != 0 && other.Rank < v.Rank:
-			if credit += e.Change; isLine && within(e.Change, total) != 0 && hasSpareMoney(s, l) {
+			credit += e.Change
+			if isLine && within(e.Change, total) != 0 && hasSpareMoney(s, l) {
 				came = max(came, day)
 			}
 		case isLine && within(-e.Change, total) != 0 && len(s.Bank.PurposeOf(l.Key).Pays) == 0:
@@ -191,7 +192,8 @@ func likelyPayday(s *coop.State, v invoice.Invoice, amount, refunded int64) bank
 func hasSpareMoney(s *coop.State, l bank.Line) bool {
 	left := l.Amount
 	for _, p := range s.Bank.PurposeOf(l.Key).Pays {
-		if left -= p.Amount; isOverpaid(s, p.Debt, l.Day) {
+		left -= p.Amount
+		if isOverpaid(s, p.Debt, l.Day) {
 			return true
 		}
 	}
@@ -220,7 +222,8 @@ func (c *OwedCache) offsetDay(s *coop.State, v invoice.Invoice) (day bank.Day) {
 			continue
 		}
 		if u, ok := Debt(s, o.ID); ok && uncovered(s, u, bank.Key{}) != c.Settlement(s, u, o.ID).Left {
-			if day, nearest = o.Day, distance; v.Sum().Total < 0 {
+			day, nearest = o.Day, distance
+			if v.Sum().Total < 0 {
 				day = v.Day
 			}
 		}

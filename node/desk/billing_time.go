@@ -80,7 +80,8 @@ func (d *Desk) draftTime(x *InvoiceDraft, item hours.Item) {
 			charged = d.agreedOnFormerDay(*x, item)
 		}
 		credit, returned := d.creditOf(x.Client.ID, item, l.Text)
-		if again := l; credit.Quantity < 0 {
+		again := l
+		if credit.Quantity < 0 {
 			again.Quantity, again.Price, again.Fine = min(l.Quantity, -credit.Quantity), credit.Price, credit.Fine
 			again.Rate = credit.Rate
 			x.addTime(again)

@@ -95,7 +95,8 @@ func (r Rate) Periods(from, until time.Time) int64 {
 		units = int64(date(until).Sub(date(from)) / day)
 	case perMonth:
 		months := 12*(until.Year()-from.Year()) + int(until.Month()-from.Month())
-		if units = int64(months); until.Sub(from.AddDate(0, months, 0)) > clockChange {
+		units = int64(months)
+		if until.Sub(from.AddDate(0, months, 0)) > clockChange {
 			units++
 		}
 	default:

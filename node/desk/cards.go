@@ -108,8 +108,10 @@ const maxRecoveriesShown = 4
 func Shown(all []Card) (shown []Card, hidden int) {
 	of := map[record.ID]int{}
 	for _, c := range all {
-		if who := c.Card.Recovers; c.Recovers() {
-			if of[who]++; of[who] > maxRecoveriesShown {
+		who := c.Card.Recovers
+		if c.Recovers() {
+			of[who]++
+			if of[who] > maxRecoveriesShown {
 				hidden++
 				continue
 			}

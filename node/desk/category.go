@@ -40,7 +40,8 @@ func CorrectedAmount(s *coop.State, c bank.Correction) reason.Amount {
 		return reason.Amount{N: max(sum, -sum), Unit: account.Unit}
 	}
 	p, _ := s.Ledger.Payments.Get(c.Change.Target)
-	if booked, _ := s.Bank.Bookings.Get(p.ID); c.IsPayout() { // as a return, the line had another payment for its fee
+	booked, _ := s.Bank.Bookings.Get(p.ID)
+	if c.IsPayout() { // as a return, the line had another payment for its fee
 		p.Amount = booked.Line.Magnitude()
 	}
 	return reason.Amount{N: p.Amount, Unit: p.Unit}

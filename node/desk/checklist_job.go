@@ -39,7 +39,8 @@ func (d *Desk) jobSteps() (before, after []Step) {
 	case job == menu.Orders:
 		before = append(d.bankSteps(choice), d.orderSteps()...)
 	case job == menu.Shop:
-		if before = d.bankSteps(choice); s.People.MayBuy(d.Me) {
+		before = d.bankSteps(choice)
+		if s.People.MayBuy(d.Me) {
 			before = append(before, Step{Name: StepShelf, Done: s.Shop.Items.Len() > 0})
 		}
 	case job == menu.Offers:
@@ -74,7 +75,8 @@ func (d *Desk) hasPaidIn(unit string) bool {
 	const maxEntries = 50
 	l, read := d.State.Ledger, 0
 	for e, p := range l.Statement(ledger.AccountKey{Unit: unit, Owner: d.Me.ID}, 0) {
-		if read++; read > maxEntries || e.Balance > 0 || d.State.Bank.Accounts.Has(p.From) {
+		read++
+		if read > maxEntries || e.Balance > 0 || d.State.Bank.Accounts.Has(p.From) {
 			return true
 		}
 	}

@@ -116,7 +116,8 @@ func (d *Desk) Clashes(visits []client.Visit) [][]*reason.Reason {
 				all[i] = append(all[i], reason.New("job/clash", who, visits[k].Job.Client))
 				all[k] = append(all[k], reason.New("job/clash", who, v.Job.Client))
 			}
-			if earlier[who] = append(running, i); d.isAway(who, v.Day) {
+			earlier[who] = append(running, i)
+			if d.isAway(who, v.Day) {
 				all[i] = append(all[i], reason.New("job/away", who))
 			}
 		}

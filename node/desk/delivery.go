@@ -103,7 +103,8 @@ func (d *Desk) LastBasketSave(id record.ID) record.ID {
 			cmp.Or(owner, d.Own().Me.ID) == d.Me.ID {
 			return at.ID
 		}
-		if loaded++; loaded == maxApartSaves {
+		loaded++
+		if loaded == maxApartSaves {
 			break
 		}
 	}

@@ -24,7 +24,8 @@ const (
 func (d *Desk) reminders() (all []News) {
 	remind := func(from time.Time, n News) {
 		quiet := d.Hears(n.About) == Quiet
-		if n.Why = WhyDue; !quiet && !d.Now.Before(from) && len(all) < maxNews/2 {
+		n.Why = WhyDue
+		if !quiet && !d.Now.Before(from) && len(all) < maxNews/2 {
 			n.New = n.Place > d.Seen.Place || from.UnixMilli() > d.Seen.Time
 			all = append(all, n)
 		}

@@ -111,7 +111,8 @@ func (d *Desk) AlwaysOn() (node member.Member, ok bool) {
 		if m.Status != member.StatusArchive {
 			continue
 		}
-		if archives = append(archives, m); makesArchive(p.Effects, m.ID) {
+		archives = append(archives, m)
+		if makesArchive(p.Effects, m.ID) {
 			return m, true
 		}
 	}

@@ -54,7 +54,8 @@ func (d *Desk) describeInvoice(id record.ID) *reason.Reason {
 	v, _ := d.State.Invoices.Invoices.Get(id)
 	if of, _ := d.State.Invoices.Invoices.Get(d.State.Invoices.DebtOf(id)); of.ID != v.ID {
 		number := cmp.Or(InvoiceNumber(d.State, of), of.Day.String())
-		if b, _ := d.State.Invoices.Bills.Get(id); isWriteOff(d.State, v) {
+		b, _ := d.State.Invoices.Bills.Get(id)
+		if isWriteOff(d.State, v) {
 			return reason.New("billing/write-off-of", number, v.Supplier)
 		} else if b.Frees {
 			return reason.New("billing/cancellation-of", number, v.Supplier)

@@ -53,7 +53,8 @@ func MatchOrders(s *coop.State, supplier record.ID, total int64, day bank.Day) (
 			continue
 		}
 		if dayAt(o.Time) <= day+1 { // the invoice's date is local
-			if all = append(all, o); !paid {
+			all = append(all, o)
+			if !paid {
 				unpaid = slices.Insert(unpaid, 0, o)
 			}
 		}

@@ -131,7 +131,8 @@ func (d *Desk) isPaidAgain(l lostAct, p RevertedPayment, matched map[record.ID]b
 	for _, ref := range append(d.actsSince(l, p.To), d.actsSince(l, l.by)...) {
 		o, _ := d.State.Ledger.Payments.Get(d.Coop.History().ID(ref))
 		stands := o.Status == ledger.StatusPending || o.Status == ledger.StatusAccepted
-		if o.Asked = false; stands && p.equals(o) && !matched[o.ID] {
+		o.Asked = false
+		if stands && p.equals(o) && !matched[o.ID] {
 			matched[o.ID] = true
 			return true
 		}

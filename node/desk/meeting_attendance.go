@@ -33,7 +33,8 @@ func FindAttendees(s *coop.State, list []string) (ids []record.ID, err error) {
 		}
 		if len(found) != 1 || isFormerName(found[0], typed) { // FindMember decides, or says what is wrong
 			m, err := FindMember(s, typed)
-			if found = []member.Member{m}; err != nil {
+			found = []member.Member{m}
+			if err != nil {
 				return nil, err
 			}
 		}

@@ -73,7 +73,8 @@ func (t FloorText) Unrecorded() *reason.Reason {
 
 // add applies the change of a vote to a motion with the text current.
 func (t *FloorText) add(current string, v amendmentVote) {
-	if t.Carried++; t.Carried == 1 {
+	t.Carried++
+	if t.Carried == 1 {
 		t.Text = current
 	}
 	if merged, ok := wording.MergeParagraphs(v.base, t.Text, v.proposed); ok && !v.unread {

@@ -42,7 +42,8 @@ func (d *Desk) amendmentVotes(state *coop.Acts, motion proposal.Proposal) (all [
 	}
 	if before, ok := s.Proposals.Get(poll.Follows); ok && s.PollOf(before.ID).Next == motion.ID {
 		for _, v := range d.amendmentVotes(state, before) {
-			if item, _ := s.Items.Get(v.id); v.stage == "carried" || v.stage == "defeated" {
+			item, _ := s.Items.Get(v.id)
+			if v.stage == "carried" || v.stage == "defeated" {
 				v.answered = v.answered || d.amendedSince(poll, cmp.Or(item.Count.Record, item.Close.Record, v.id))
 				all = append(all, v)
 			}
@@ -66,7 +67,8 @@ func (v amendmentVote) isIn(text string) bool {
 	}
 	for _, found := range paragraphs {
 		if found[inBase] != found[inProposed] {
-			if changes, adds = true, adds || found[inProposed]; found[inText] != found[inProposed] {
+			changes, adds = true, adds || found[inProposed]
+			if found[inText] != found[inProposed] {
 				return false
 			}
 		}

@@ -48,7 +48,8 @@ const maxRowsSearched = 200
 func mayHave[K, V any](rows iter.Seq2[K, V], matches func(K, V) bool) bool {
 	n := 0
 	for k, v := range rows {
-		if n++; n > maxRowsSearched || matches(k, v) {
+		n++
+		if n > maxRowsSearched || matches(k, v) {
 			return true
 		}
 	}

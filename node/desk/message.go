@@ -127,8 +127,10 @@ func (d *Desk) scanMessages(accounts []record.ID) *inbox {
 			Time: time.UnixMilli(t.Created), place: int(ref) + 1, onSlip: d.isSlipNote(t, ref)}
 		m.sentFor = d.sentFor(m, t, helped)
 		ours := from == d.Me.ID || to.ID != d.Me.ID && (m.sentFor == d.Me.ID || slices.Contains(accounts, m.sentFor))
-		if m.With = cmp.Or(m.sentFor, from); ours {
-			if m.With = to.ID; replies[to.ID] == 0 && m.About == (record.ID{}) {
+		m.With = cmp.Or(m.sentFor, from)
+		if ours {
+			m.With = to.ID
+			if replies[to.ID] == 0 && m.About == (record.ID{}) {
 				replies[to.ID] = ref
 			}
 		}
@@ -273,7 +275,8 @@ func (d *Desk) Unread(with record.ID) (n int, mark ReadMark) {
 		if m.settled || m.place <= upTo {
 			continue
 		}
-		if n++; m.place > mark.Place {
+		n++
+		if m.place > mark.Place {
 			mark = ReadMark{With: with, Place: m.place, Last: m.ID}
 		}
 	}

@@ -232,8 +232,10 @@ func (d *Desk) scanNews() Lately {
 		ref := history.Ref(i)
 		at := h.At(ref)
 		if document.Creates(at.Kind) || document.Edits(at.Kind) {
-			if documents[at.Device]++; documents[at.Device] > maxDocumentsPerDevice {
-				if bulk++; bulk <= maxBulkRecords {
+			documents[at.Device]++
+			if documents[at.Device] > maxDocumentsPerDevice {
+				bulk++
+				if bulk <= maxBulkRecords {
 					read(ref)
 				}
 				continue

@@ -47,7 +47,8 @@ func unconfirmedSpending(s *coop.State, who record.ID, unit string) int64 {
 // unconfirmedBaskets returns how much more a person's baskets reserve than the committed ones do. That is no payment.
 func unconfirmedBaskets(s *coop.State, who record.ID, unit string) (more int64) {
 	for o := range s.Orders.Active() {
-		if key := (order.Key{In: o.ID, Of: who}); o.Unit == unit {
+		key := (order.Key{In: o.ID, Of: who})
+		if o.Unit == unit {
 			now, _ := s.Orders.Baskets.Get(key)
 			committed, _ := s.Minuted.Orders.Baskets.Get(key)
 			more += now.Reserved - committed.Reserved

@@ -108,7 +108,8 @@ func (r *newsReader) readOwnLines(n News, b order.LinesBody, why reason.Reason) 
 			continue
 		}
 		r.first(b.Order, factLine+order.CodeKey(l.Code))
-		if lost = lost || slices.Contains(missed.Codes, l.Code); !why.Zero() && !o.Status.Final() {
+		lost = lost || slices.Contains(missed.Codes, l.Code)
+		if !why.Zero() && !o.Status.Final() {
 			offer, _ := r.State.Orders.FindOffer(o, l.Code)
 			names = append(names, r.formerName(o, offer, l.Code))
 		}

@@ -65,7 +65,8 @@ func (d *Desk) basketCost(o order.Order) (cost int64, prices []int64) {
 	for _, l := range basket.Lines {
 		a := listed[l.Article].Article
 		price := a.Price(o.Markup)
-		if prices = append(prices, price); price <= l.MaxPrice {
+		prices = append(prices, price)
+		if price <= l.MaxPrice {
 			cost += a.Cost(l.Count+l.Tolerance, price)
 		}
 	}

@@ -42,7 +42,8 @@ func dayTasks(
 				isIt := func(other order.Order) bool { return other.ID == t.About }
 				return t.About != o.ID && slices.ContainsFunc(others, isIt)
 			})
-			if at, _ := d.PickupOf(o); len(list.Tasks) < before {
+			at, _ := d.PickupOf(o)
+			if len(list.Tasks) < before {
 				list.Tasks[i].What = merged(before-len(list.Tasks)+1, at)
 			}
 		}

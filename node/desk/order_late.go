@@ -144,7 +144,8 @@ func (d *Desk) oversold(o order.Order) (names []string) {
 		bill, _ := d.State.Sales.BillOf(x.ID)
 		for i, b := range bill.Lines {
 			if l := x.Lines[i]; l.Goods.Order == o.ID && x.Status != sale.Cancelled && b.Quantity > 0 {
-				if given[l.Article] += b.Quantity; x.Status == sale.Open && l.Goods.Per == 1 {
+				given[l.Article] += b.Quantity
+				if x.Status == sale.Open && l.Goods.Per == 1 {
 					expected[l.Article] = true
 				}
 			}

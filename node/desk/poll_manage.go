@@ -27,7 +27,8 @@ func readPollChange(r *record.Record) (poll record.ID, what *reason.Reason) {
 		poll, ok, what = b.Poll, valid, reason.New("record/reminds-voters", b.Poll)
 	case proposal.KindSecond:
 		b, valid := decodeFields[proposal.SecondBody](r)
-		if poll, ok, what = b.Poll, valid, reason.New("record/seconds", b.Poll); b.Cancel {
+		poll, ok, what = b.Poll, valid, reason.New("record/seconds", b.Poll)
+		if b.Cancel {
 			what = reason.New("record/cancels-change", b.Poll)
 		}
 	}

@@ -214,7 +214,8 @@ func (d *Desk) HeardOf() *reason.Reason {
 		if m.Gone() || m.Status == member.StatusArchive || m.WithoutDevice() || m.ID == d.Me.ID {
 			continue
 		}
-		if others++; d.Now.Sub(d.Heard(m)).Abs() <= heardWithin {
+		others++
+		if d.Now.Sub(d.Heard(m)).Abs() <= heardWithin {
 			heard++
 		}
 	}

@@ -51,7 +51,8 @@ func (d *Desk) UnplacedStanding(id record.ID) *reason.Reason {
 			members = append(members, who)
 		}
 	}
-	if o, _ := orders.Orders.Get(id); members != nil && d.State.People.MayBuy(d.Me) {
+	o, _ := orders.Orders.Get(id)
+	if members != nil && d.State.People.MayBuy(d.Me) {
 		return reason.New("task/unplaced-standing", o.Title, members)
 	}
 	return nil

@@ -232,7 +232,8 @@ func offerShelf(a *coop.Acts, offer func(Product) bool) bool {
 			Code: item.Code, goods: sale.Goods{Code: item.Code, Per: item.Per},
 		}
 		details := a.Orders.DetailsOf(record.ID{}, item.Article())
-		if p.Text, p.Photos, p.Most = details.Description, details.Photos, details.Limit; !offer(p) {
+		p.Text, p.Photos, p.Most = details.Description, details.Photos, details.Limit
+		if !offer(p) {
 			return false
 		}
 	}
@@ -289,7 +290,8 @@ func orderProduct(a *coop.Acts, o order.Order, x order.Article) Product {
 	if edition.Of(a.People).Orders.LooseGoods && x.AnyWeight() {
 		p.Step = 1
 	}
-	if supplier, _ := a.Orders.Suppliers.Get(o.Supplier); !a.Orders.SellsOwn(o) {
+	supplier, _ := a.Orders.Suppliers.Get(o.Supplier)
+	if !a.Orders.SellsOwn(o) {
 		p.Producer = supplier.Name
 	}
 	if o.ClosesAt != 0 {
@@ -335,7 +337,8 @@ func findProduct(all []Product, typed string, sells func(Product) bool) (Product
 			if !matches(p) {
 				continue
 			}
-			if found = append(found, p); sells(p) {
+			found = append(found, p)
+			if sells(p) {
 				own = append(own, p)
 			}
 		}

@@ -170,7 +170,8 @@ func (d *Desk) productFor(item SaleItem) (Product, error) {
 		return Product{}, reason.New("sale/other-size", p.Title, excerpt(text.Line(seen.Size)), p.Size())
 	}
 	if o.Status == order.Delivered && orders.KeepsSettled(o) { // only what is left over can be sold
-		if p.Counted, p.Limited = true, false; offer.Listed {
+		p.Counted, p.Limited = true, false
+		if offer.Listed {
 			p.Stock = d.leftOver(o, offer.Number)
 		}
 	} else if p.Limited && offer.Listed {
@@ -192,7 +193,8 @@ func (q Quote) Body(people *member.State, source record.ID) sale.OpenBody {
 			b.Lines[i].Quantity += g.Quantity
 			continue
 		}
-		if b.Lines = append(b.Lines, g); baskets {
+		b.Lines = append(b.Lines, g)
+		if baskets {
 			b.Prices = append(b.Prices, l.Product.Price.N)
 		}
 	}
@@ -235,7 +237,8 @@ func (p Product) Charge(item SaleItem) int64 {
 // Goods returns the line as a record states it.
 func (l QuoteLine) Goods() sale.Goods {
 	g := l.Product.goods
-	if g.Quantity = l.Item.Quantity; l.Product.Bookable {
+	g.Quantity = l.Item.Quantity
+	if l.Product.Bookable {
 		g.From, g.Until = l.Item.From.UnixMilli(), l.Item.Until.UnixMilli()
 	}
 	return g

@@ -102,7 +102,8 @@ func (d *Desk) SalesOfCustomer(x sale.Sale) (cart, all []sale.Sale) {
 		if !sold || r.Customer.Name != first.Customer.Name || r.Customer.Contact != first.Customer.Contact {
 			continue
 		}
-		if all = append(all, other); r.Received.Equal(first.Received) {
+		all = append(all, other)
+		if r.Received.Equal(first.Received) {
 			cart = append(cart, other)
 		}
 	}

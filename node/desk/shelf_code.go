@@ -34,7 +34,8 @@ func (c Code) Text(s *coop.State) string {
 		return strings.ToUpper(takePrefix+":"+s.People.Coop.String()+":") + c.Item
 	}
 	parts := []string{payPrefix, s.People.Coop.String(), c.Payee.String(), c.Unit, "", ""}
-	if u, _ := s.People.Unit(c.Unit); c.Amount > 0 {
+	u, _ := s.People.Unit(c.Unit)
+	if c.Amount > 0 {
 		parts[4] = ledger.FormatAmount(c.Amount, u)
 	}
 	if c.For != (record.ID{}) {

@@ -172,7 +172,8 @@ func firstOf[T any](items iter.Seq[T], n int) iter.Seq[T] {
 	return func(yield func(T) bool) {
 		left := n
 		for x := range items {
-			if left--; left < 0 || !yield(x) {
+			left--
+			if left < 0 || !yield(x) {
 				return
 			}
 		}

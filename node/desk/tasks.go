@@ -160,7 +160,8 @@ func Interleave[T any](items []T, person func(T) record.ID) []T {
 	seen := map[record.ID]int{}
 	for _, item := range items {
 		round := seen[person(item)]
-		if seen[person(item)]++; round == len(rounds) {
+		seen[person(item)]++
+		if round == len(rounds) {
 			rounds = append(rounds, nil)
 		}
 		rounds[round] = append(rounds[round], item)
@@ -381,7 +382,8 @@ func (d *Desk) proposeMembersTasks() (list TaskList) {
 			slices.Contains(d.State.People.Endorsers(id), d.Me.ID) && d.AdmitsByEndorsement() {
 			continue
 		}
-		if guests = append(guests, id); m.Since >= newest.Since {
+		guests = append(guests, id)
+		if m.Since >= newest.Since {
 			newest = m
 		}
 	}

@@ -60,7 +60,8 @@ func WithTax(split category.Split, rate int64) category.Split {
 // SoleCategory returns the category of a split that has one, and the rate of the tax beside it or [NoTax]. It
 // fails if only a part of the amount has that rate.
 func SoleCategory(split category.Split) (code category.Code, rate int64, ok bool) {
-	if rate, ok = NoTax, len(split) == 1; len(split) == 2 {
+	rate, ok = NoTax, len(split) == 1
+	if len(split) == 2 {
 		rate, ok = split[1].Category.TaxRate()
 		ok = ok && len(invoice.TaxesIn(split, split[0].Amount+split[1].Amount)) == 1
 	}

@@ -85,7 +85,8 @@ func (d *Desk) reversalTasks() (list TaskList) {
 		list.add(Task{What: r.Summary(), Dismiss: dismissKey(TaskReversal, r.Log)})
 		r.Payments = slices.DeleteFunc(slices.Clone(r.Payments), func(p RevertedPayment) bool { return !d.isParty(p) })
 		for i, fate := range d.PaymentFates(r) {
-			if p := r.Payments[i]; fate != FateConfirmed && fate != fateRepeated {
+			p := r.Payments[i]
+			if fate != FateConfirmed && fate != fateRepeated {
 				list.add(Task{
 					What: p.Describe(fate), Dismiss: dismissKey(TaskReversal, r.Log, p.ID, fate),
 					Amounts: []reason.Amount{{N: p.Amount, Unit: p.Unit}},

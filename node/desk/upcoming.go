@@ -34,7 +34,8 @@ func (d *Desk) Upcoming() (next []UpcomingDate) {
 	})
 	listed := map[string]int{}
 	for _, date := range all {
-		if listed[date.What]++; listed[date.What] <= maxUpcomingPerKind {
+		listed[date.What]++
+		if listed[date.What] <= maxUpcomingPerKind {
 			next = append(next, date)
 		}
 	}

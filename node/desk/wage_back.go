@@ -47,12 +47,14 @@ func (l PayList) backPayThrough(last bank.Day) map[record.ID]int64 {
 	due := map[record.ID]int64{}
 	for _, m := range l.listed {
 		other := l
-		if other.List, _ = l.state.Wages.Latest(wage.ListID(m)); other.Unit != l.Unit || m == l.Month() {
+		other.List, _ = l.state.Wages.Latest(wage.ListID(m))
+		if other.Unit != l.Unit || m == l.Month() {
 			continue
 		}
 		backdated := other.Day <= last && l.hasBackdatedRate(m)
 		for _, slip := range other.Slips {
-			if due[slip.Worker] -= slip.Back; !backdated {
+			due[slip.Worker] -= slip.Back
+			if !backdated {
 				continue
 			}
 			if w := other.ownWork(slip.Worker); !w.unrated {
@@ -91,7 +93,8 @@ func (l PayList) enteredSlip(worker record.ID) (wage.Slip, bool) {
 func (l PayList) Itemize(slip wage.Slip) wage.Slip {
 	w := l.WorkOf(slip.Worker)
 	slip.Back, slip.Extra = w.Back, slip.Gross-w.Earned
-	if was, ok := l.enteredSlip(slip.Worker); w.unrated {
+	was, ok := l.enteredSlip(slip.Worker)
+	if w.unrated {
 		slip.Extra = 0
 	} else if ok && slip.Extra != 0 && slip.Extra != was.Extra {
 		slip.Extra = was.Extra + slip.Gross - was.Gross

@@ -79,7 +79,8 @@ func (d *Desk) PayList(m books.Month) PayList {
 	s := d.State
 	l, latest := PayList{state: s, listed: listedMonths(s), stays: sync.OnceValue(d.stays)}, wage.Rate{}
 	for _, r := range s.Wages.Rates.All() {
-		if l.salary = l.salary || r.Monthly; r.Rank >= latest.Rank {
+		l.salary = l.salary || r.Monthly
+		if r.Rank >= latest.Rank {
 			latest = r
 		}
 	}
@@ -207,7 +208,8 @@ func (l PayList) workFor(worker record.ID, items []hours.Item) Work {
 		e, _ := l.state.Hours.Entries.Get(item.Entry)
 		w.count(item, l.state.Hours.PurposeOf(e).Kind, first)
 		r, ok := l.rateOn(worker, item.Day)
-		if w.unrated = w.unrated || !ok; ok && !r.Monthly {
+		w.unrated = w.unrated || !ok
+		if ok && !r.Monthly {
 			hourly += item.Minutes * r.Amount
 		}
 	}
@@ -227,7 +229,8 @@ func (l PayList) workFor(worker record.ID, items []hours.Item) Work {
 
 // count adds an item's time to the sums of a month that begins on the day first.
 func (w *Work) count(item hours.Item, kind hours.Kind, first bank.Day) {
-	if w.Minutes += item.Minutes; item.Day < first {
+	w.Minutes += item.Minutes
+	if item.Day < first {
 		w.Earlier += item.Minutes
 	}
 	switch kind {

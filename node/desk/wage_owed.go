@@ -77,7 +77,8 @@ func advancedAfter(s *coop.State, k ledger.AccountKey, day bank.Day) (sum int64)
 	month, first := year.MonthOf(day), bank.Key{Day: bank.MaxDay}
 	for line, amount := range linesPaying(s, k.Owner, k.Owner) {
 		if account, _ := s.Ledger.Owners.Get(line.Account); account.Unit == k.Unit && year.MonthOf(line.Day) > month {
-			if sum -= amount; line.Day < first.Day {
+			sum -= amount
+			if line.Day < first.Day {
 				first = line
 			}
 		}
@@ -162,7 +163,8 @@ func UnlistedPayOf(d *Desk, worker record.ID, unit string) int64 {
 	}
 	for id, l := range s.Wages.Waiting.All() {
 		booked, _ := s.Wages.Booked.Get(id)
-		if was, _ := booked.SlipOf(worker); l.Unit == unit {
+		was, _ := booked.SlipOf(worker)
+		if l.Unit == unit {
 			slip, _ := l.SlipOf(worker)
 			waiting += max(0, slip.Gross-was.Gross)
 		}

@@ -28,7 +28,8 @@ func Replace(path string, mode fs.FileMode, write func(io.Writer) error) error {
 		err = f.Sync()
 	}
 	_ = f.Chmod(mode) // it is private already, and some USB drives have no permissions
-	if closed := f.Close(); err == nil {
+	closed := f.Close()
+	if err == nil {
 		err = closed
 	}
 	if err == nil {

@@ -85,7 +85,8 @@ func connect(name string, create bool, limit time.Duration) (conn js.Value, err 
 	if err := opened.await(limit); err != nil {
 		go func() { // a request cannot be cancelled, and a late connection would block Delete
 			defer upgrade.Release()
-			if <-opened.done; opened.err == nil {
+			<-opened.done
+			if opened.err == nil {
 				request.Get("result").Call("close")
 			}
 		}()

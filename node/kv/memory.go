@@ -115,7 +115,8 @@ func (db *memoryDB) Commit(changes ...Change) error {
 	values, needs := maps.Clone(db.values), 0
 	written := map[bool][][]byte{} // by whether they are private
 	for _, c := range changes {
-		if delete(values, c.Key); len(c.Parts) > 0 {
+		delete(values, c.Key)
+		if len(c.Parts) > 0 {
 			values[c.Key] = append([]byte{}, bytes.Join(c.Parts, nil)...)
 			written[c.Private], needs = append(written[c.Private], values[c.Key]), needs+c.Len()
 		}

@@ -83,7 +83,8 @@ func (b *bridge) export(name string, do call) {
 			b.mu.Lock()
 			result, err := do(args[:len(args)-1])
 			b.mu.Unlock()
-			if callback := args[len(args)-1]; err != nil {
+			callback := args[len(args)-1]
+			if err != nil {
 				callback.Invoke(map[string]any{"code": errorCode(err)})
 			} else {
 				callback.Invoke(nil, result)

@@ -137,7 +137,8 @@ func (f *File) Close() (err error) {
 	f.fs.mu.Lock()
 	defer f.fs.mu.Unlock()
 	n := f.inode
-	if n.opens--; f.writable || n.opens == 0 {
+	n.opens--
+	if f.writable || n.opens == 0 {
 		err = f.sync()
 	}
 	if n.opens > 0 {

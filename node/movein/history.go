@@ -48,7 +48,8 @@ func Documents(source Source, entries []Entry, stored []Document) (all []Documen
 	for _, e := range slices.SortedStableFunc(slices.Values(entries), func(a, b Entry) int {
 		return a.Time.Compare(b.Time)
 	}) {
-		if known[e.Mark]--; known[e.Mark] >= 0 {
+		known[e.Mark]--
+		if known[e.Mark] >= 0 {
 			continue
 		}
 		if all == nil || e.Time.Year() != year || len(all[len(all)-1].Text)+len(e.Markdown) > maxDocumentLen {

@@ -83,7 +83,8 @@ func (e *Export) readLoomio(data []byte) error {
 	}
 	row, valid, unused := 0, 0, map[string]int{}
 	for line := range strings.Lines(lines) {
-		if row++; strings.TrimSpace(line) == "" {
+		row++
+		if strings.TrimSpace(line) == "" {
 			continue
 		}
 		var l struct {

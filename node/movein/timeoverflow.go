@@ -100,7 +100,8 @@ func (t *table) readPosts(request bool) {
 		if owner == nil {
 			return t.badCell(row, 3)
 		}
-		if p.Holder = (Holder{Key: owner[2], Names: owner[1:2]}); p.Key == "" {
+		p.Holder = (Holder{Key: owner[2], Names: owner[1:2]})
+		if p.Key == "" {
 			p.Key = owner[1]
 		}
 		for tag := range strings.SplitSeq(cell(row, 2), ",") {

@@ -22,7 +22,8 @@ func (s *spare) take() *builder {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	b := s.idle
-	if s.idle = nil; b != nil {
+	s.idle = nil
+	if b != nil {
 		s.expiry.Stop()
 	}
 	return b

@@ -71,7 +71,8 @@ func (p *Photos) processArrivals(n Loop) {
 		}
 		stored := p.album.Has(b.ID) || p.Attachments.album.Has(b.ID)
 		n.Ask(func() {
-			if n.Kept(); stored && n.Offer != nil {
+			n.Kept()
+			if stored && n.Offer != nil {
 				n.Offer(b.ID)
 			}
 		})

@@ -47,7 +47,8 @@ func checkSegments(b []byte) error {
 		if length > len(b) || kind != scan && kind != quantization && kind != huffman && kind != baseline {
 			return errExtraData
 		}
-		if b = b[length:]; kind == scan {
+		b = b[length:]
+		if kind == scan {
 			return checkScanEnd(b)
 		}
 	}

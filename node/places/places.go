@@ -85,7 +85,8 @@ func (p *Places) SeeTo(now time.Time) (left time.Duration, waits bool) {
 	}
 	if left = pauseLeft(p.checkedAt, now, checkInterval); left == 0 {
 		all := p.network.Addrs()
-		if p.checkedAt = now; len(all) == 0 { // usually the network is not listening yet
+		p.checkedAt = now
+		if len(all) == 0 { // usually the network is not listening yet
 			p.checkedAt = now.Add(retryInterval - checkInterval)
 		}
 		p.publish(now, all)

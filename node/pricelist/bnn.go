@@ -252,14 +252,16 @@ func (b *bnnReader) readRecords(lines []string, head bnnRecord) {
 	var deposits []string // of each entry
 	eachRecord(lines, func(row int, r bnnRecord) {
 		before := len(b.Entries)
-		if b.readRecord(row, r); len(b.Entries) > before {
+		b.readRecord(row, r)
+		if len(b.Entries) > before {
 			deposits = append(deposits, r.text(bnnDeposit))
 		}
 	})
 	unknown := 0
 	for i, code := range deposits {
 		if amount, has := b.deposits[code]; has && !b.Entries[i].Weighed() {
-			if b.Entries[i].Deposit, b.Entries[i].UnknownDeposit = amount, amount == 0; amount == 0 {
+			b.Entries[i].Deposit, b.Entries[i].UnknownDeposit = amount, amount == 0
+			if amount == 0 {
 				unknown++
 			}
 		}
@@ -311,7 +313,8 @@ func (b *bnnReader) readRecord(row int, r bnnRecord) {
 		b.Skipped = append(b.Skipped, reason.New("supplier/bnn-factor", row, Clip(name, order.MaxNameLen),
 			r.text(bnnPriceFactor)))
 	default:
-		if b.readArticle(row, r, price); r.text(bnnSpecial) == "A" && r.whole(bnnSpecialUntil) != 0 {
+		b.readArticle(row, r, price)
+		if r.text(bnnSpecial) == "A" && r.whole(bnnSpecialUntil) != 0 {
 			b.offerEnds = append(b.offerEnds, r.day(bnnSpecialUntil))
 		}
 	}
@@ -336,7 +339,8 @@ func (b *bnnReader) readArticle(row int, r bnnRecord, price *big.Rat) {
 	default: // as in "2,5 x 1 l", which cannot be shared in whole pieces
 		a.Measure, price = r.text(bnnCaseSize)+" × "+a.Measure, price.Mul(price, size)
 	}
-	if a.Case = cmp.Or(a.Case, a.Step); pieceWords.has(a.Measure) {
+	a.Case = cmp.Or(a.Case, a.Step)
+	if pieceWords.has(a.Measure) {
 		a.Measure = ""
 	}
 	a.Measure = cmp.Or(bnnUnits[a.Measure], a.Measure)
@@ -345,7 +349,8 @@ func (b *bnnReader) readArticle(row int, r bnnRecord, price *big.Rat) {
 		b.skip(row, a.Name, r.text(bnnPrice))
 		return
 	}
-	if b.add(Entry{Article: a, Row: row, Unit: b.unit}); rounded {
+	b.add(Entry{Article: a, Row: row, Unit: b.unit})
+	if rounded {
 		b.rounded++
 	}
 }

@@ -204,7 +204,8 @@ func (r *rowReader) readRow(row listing.Row, price listing.Price) error {
 	if err := cmp.Or(errs[:]...); err != nil {
 		return err
 	}
-	if r.taxed = r.taxed || a.Tax > 0; r.prices == grossPrices {
+	r.taxed = r.taxed || a.Tax > 0
+	if r.prices == grossPrices {
 		a.SetGrossDeposit(a.Deposit, r.ctx.ExactDeposits)
 	}
 	rounded := setPrice(a, each, r.prices == grossPrices, r.ctx.Quotes)
@@ -216,7 +217,8 @@ func (r *rowReader) readRow(row listing.Row, price listing.Price) error {
 	if hasQuantity && a.Weighed() && basis != perKilogram && row.Cells["step"] == "" {
 		r.loosePacks++
 	}
-	if r.add(e); rounded {
+	r.add(e)
+	if rounded {
 		r.rounded++
 	}
 	return nil

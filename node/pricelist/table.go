@@ -46,7 +46,8 @@ func (c *Catalogue) readTable(file []byte, units []string, ctx Context) {
 		return
 	}
 	*c = s.Catalogue
-	if c.List = list; len(c.Bad) == 0 {
+	c.List = list
+	if len(c.Bad) == 0 {
 		r := newRowReader(c, ctx)
 		r.unread = s.unread
 		r.readRows()
@@ -79,12 +80,14 @@ func (s *supplierSheet) read(source sheet.Sheet, separator rune, units []string,
 		o, _ = s.Options.forTable(units)
 	}
 	var unclear []listing.RowError
-	if o.HeaderRow = cmp.Or(o.HeaderRow, s.header.row); o.Roles == nil {
+	o.HeaderRow = cmp.Or(o.HeaderRow, s.header.row)
+	if o.Roles == nil {
 		o.Columns, unclear = s.header.chooseColumns(o.Columns)
 	} else {
 		o.Columns = nil
 	}
-	if s.Table = readInParts(s.rows, separator, o); len(unclear) > 0 {
+	s.Table = readInParts(s.rows, separator, o)
+	if len(unclear) > 0 {
 		inRows := func(b listing.RowError) bool { return b.Row != s.HeaderRow }
 		s.Bad = append(unclear, slices.DeleteFunc(s.Bad, inRows)...)
 	}

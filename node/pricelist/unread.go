@@ -70,7 +70,8 @@ func (r *rowReader) compareUnitPrice(e Entry, listed, each *big.Rat, contents st
 	}) {
 		return
 	}
-	if r.doubted++; r.doubted <= maxDoubts {
+	r.doubted++
+	if r.doubted <= maxDoubts {
 		money := func(x *big.Rat) reason.Amount { return reason.Amount{N: round(x), Unit: e.Unit} }
 		r.Notices = append(r.Notices, reason.New("supplier/contradicts", e.Row, Clip(e.Name, maxCellLen),
 			money(listed), money(each), money(stated)))

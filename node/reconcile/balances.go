@@ -20,7 +20,8 @@ func (p *planner) planOpening(stated *statement.Balance) error {
 	}
 	l := Line{Key: k, Evidence: ByChoice}
 	l.Day, l.Amount, l.Other = k.Day.Time(), statement.FromMinor(k.Amount, p.scale), p.State.People.Coop
-	if p.compare(&l); l.Status == Closed || p.State.Bank.Posted.Has(k) {
+	p.compare(&l)
+	if l.Status == Closed || p.State.Bank.Posted.Has(k) {
 		return nil
 	}
 	if (l.Sign || l.Status == New) && (k.Amount != 0 || p.Account.Opened != 0) {

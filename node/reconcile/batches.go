@@ -112,7 +112,8 @@ func (p *planner) skipSharedTotals(lines []int, parts []bank.Key) {
 		}
 	}
 	for bit, i := range lines {
-		if l := &p.Lines[i]; len(found) == 1 && found[0]>>bit&1 == 1 {
+		l := &p.Lines[i]
+		if len(found) == 1 && found[0]>>bit&1 == 1 {
 			l.Status, l.Sign, l.Guess, l.Resembles = Known, false, false, p.describeParts(parts)
 		}
 	}

@@ -138,7 +138,8 @@ func (p *planner) mayHaveCleared(written bank.Line, last bank.Day) bool {
 	k, inFile := written.Key, map[bank.Key]bool{}
 	for i := range p.Lines {
 		if l := &p.Lines[i]; l.Key.Amount == k.Amount && l.Key.Day >= k.Day {
-			if inFile[l.Key] = true; !p.isOtherPayment(written, l) {
+			inFile[l.Key] = true
+			if !p.isOtherPayment(written, l) {
 				return true
 			}
 		}

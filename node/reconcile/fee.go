@@ -26,7 +26,8 @@ func (p *planner) setCategory(l *Line, code category.Code, taxRate int64) {
 		fee = 0
 	}
 	l.purpose = new(l.Purpose())
-	if l.purpose.Split = desk.WithTax(category.Whole(code, l.Key.Magnitude()+fee), taxRate); fee > 0 {
+	l.purpose.Split = desk.WithTax(category.Whole(code, l.Key.Magnitude()+fee), taxRate)
+	if fee > 0 {
 		l.purpose.Split = append(l.purpose.Split, category.Part{Category: category.BankFees, Amount: -fee})
 	}
 }

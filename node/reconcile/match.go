@@ -129,7 +129,8 @@ func (m *Matcher) invoicesOf(supplier record.ID) (amounts []int64) {
 	k := ledger.AccountKey{Unit: m.unit, Owner: supplier}
 	owed, scanned := m.state.Ledger.Account(k).Balance, 0
 	for at, e := range m.state.Ledger.Entries.Down(ledger.EntryKey{Account: k, Number: math.MaxUint64}) {
-		if scanned++; at.Account != k || scanned > maxInvoices {
+		scanned++
+		if at.Account != k || scanned > maxInvoices {
 			break
 		}
 		if e.Change > 0 && e.Change <= owed {
@@ -230,7 +231,8 @@ func (m *Matcher) sender(key, name string) (Sender, bool) {
 	if s.Name == "" || name == "" || s.Name == short || names.Compare(s.Name, short) == names.Same {
 		return s, known
 	}
-	if s.Inferred = true; m.otherPerson(s.Name, name) {
+	s.Inferred = true
+	if m.otherPerson(s.Name, name) {
 		return Sender{}, false
 	}
 	return s, known

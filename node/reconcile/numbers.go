@@ -245,7 +245,8 @@ func (g group) take(l *Line, candidates []bank.Key) []bank.Key {
 			l.Doubt = reason.New("doubt/other-id")
 			continue
 		}
-		if l.Key.N, g.taken[k.N] = k.N, true; differs || g.continues || otherID {
+		l.Key.N, g.taken[k.N] = k.N, true
+		if differs || g.continues || otherID {
 			l.Resembles = cmp.Or(n.Text, l.Resembles, l.Amount.String())
 		} else if g.assumesCheque(k, l) {
 			l.Resembles = cmp.Or(l.Resembles, g.describeKey(k))

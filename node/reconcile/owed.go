@@ -30,7 +30,8 @@ func (m *Matcher) indexDues() map[due][]desk.Unpaid {
 	all, paysAnyone := map[due][]desk.Unpaid{}, edition.Of(m.state.People).Books.PaysAnyone
 	for _, u := range m.unpaid() {
 		toPerson := paysAnyone && (u.Kind == "claim" || u.Kind == "balance") && m.state.People.Members.Has(u.Party)
-		if k := (due{u.Party, u.Left}); u.Unit == m.unit && (toPerson || m.isPay(u.Party)) {
+		k := (due{u.Party, u.Left})
+		if u.Unit == m.unit && (toPerson || m.isPay(u.Party)) {
 			all[k] = append(all[k], u)
 		}
 	}

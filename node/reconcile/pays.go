@@ -30,7 +30,8 @@ func (p *planner) pairLines(m *Matcher) {
 		case p.isKnown(l.Key): // it follows the first signer
 		default:
 			if cited := m.citedDebts(l); len(cited) > 0 {
-				if l.pair(p.pairer, cited); p.isPaid(l, cited) {
+				l.pair(p.pairer, cited)
+				if p.isPaid(l, cited) {
 					l.Doubt = reason.New("doubt/paid-before", cited[0].What)
 				}
 			} else if m.citesUnknown(l) {

@@ -194,7 +194,8 @@ func Make(d *desk.Desk, in Input) (Plan, error) {
 		p.repeatSplit(m, &p.Lines[i], in.GuessMembers)
 	}
 	p.doubtOverpayment(m)
-	if _, last := p.days(); len(p.Lines) > 0 {
+	_, last := p.days()
+	if len(p.Lines) > 0 {
 		for i := range p.Lines { // a typed line has its own day, which may be far from the bank's
 			if l := &p.Lines[i]; l.handNumber != 0 {
 				last = max(last, bank.DayOf(l.Day))
@@ -316,14 +317,16 @@ func (p *planner) matchLines(m *Matcher, lines []statement.Line, in Input) error
 		if err == nil && in.Choices[i+1] != "" {
 			p.chosen[i], err = desk.FindDebts(p.State, in.Choices[i+1])
 		}
-		if l.typed = in.Details[i+1]; err == nil {
+		l.typed = in.Details[i+1]
+		if err == nil {
 			err = p.assign(m, l, in.Choices[i+1], in.GuessMembers)
 		}
 		if err != nil {
 			return reason.New("bank/in-line", i+1, err)
 		}
 		p.useFileCategory(l, in)
-		if p.doubtSender(m, l); in.Choices[i+1]+l.typed.Category == "" {
+		p.doubtSender(m, l)
+		if in.Choices[i+1]+l.typed.Category == "" {
 			p.suggestDues(m, l, in)
 			p.suggestMember(m, l, in)
 		}
@@ -409,7 +412,8 @@ func (p *planner) adopt(l *Line, status Status, known bank.Line, version int) {
 		l.Evidence = ""
 	}
 	l.Status, l.Version, l.Suspense = status, v, v.Other == bank.SuspenseID(p.State.People.Coop)
-	if l.purpose, l.Description = new(p.State.Bank.SignedPurpose(l.Key, v.By)), ""; known.Posted {
+	l.purpose, l.Description = new(p.State.Bank.SignedPurpose(l.Key, v.By)), ""
+	if known.Posted {
 		l.purpose = new(p.State.Bank.PurposeOf(l.Key))
 	}
 	if x, ok := p.State.Sales.Sales.Get(l.purpose.Sale); ok {

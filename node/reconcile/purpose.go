@@ -74,7 +74,8 @@ func (p *planner) repeatCategory(l *Line) {
 	latest := p.latest[l.sender]
 	last, usual := p.State.Bank.Line(p.precedents[habit{l.sender, l.Key.Amount - l.addedFee}])
 	known := usual && last.Versions[0].Other == l.Other
-	if usual = known; !known {
+	usual = known
+	if !known {
 		last, known = p.State.Bank.Line(latest[0])
 	}
 	l.Guess = l.Guess || !usual && p.State.Ledger.IsFund(p.State.People, l.Other)

@@ -40,7 +40,8 @@ func (p *planner) earlierLines() *earlier {
 	p.earlier = &earlier{map[string]bank.Line{}, map[string]record.ID{}}
 	seen := 0
 	for l := range p.State.Bank.PostedLines(p.Account.ID) {
-		if seen++; seen > maxEarlierLines {
+		seen++
+		if seen > maxEarlierLines {
 			break
 		}
 		doc := p.State.Bank.PurposeOf(l.Key).Document

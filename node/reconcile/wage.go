@@ -25,7 +25,8 @@ func (m *Matcher) doubtWage(l *Line) {
 	if l.Evidence != BySender || !m.isPay(l.Other) {
 		return
 	}
-	if l.Guess = true; -l.Key.Amount > desk.OwedTo(m.state, m.unit, l.Other) {
+	l.Guess = true
+	if -l.Key.Amount > desk.OwedTo(m.state, m.unit, l.Other) {
 		l.Doubt = reason.New("doubt/nothing-owed", l.Other)
 	}
 }

@@ -94,7 +94,8 @@ func (x account) entries(l *ledger.State) iter.Seq2[ledger.Entry, ledger.Payment
 				if left == 0 {
 					break
 				}
-				if left--; !yield(e, p) {
+				left--
+				if !yield(e, p) {
 					return
 				}
 			}

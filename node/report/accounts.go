@@ -46,7 +46,8 @@ func (x Accounts) Entries() iter.Seq[Entry] {
 			return e.Postings == nil || yield(e)
 		}
 		opening := Entry{ID: b.acts.People.Coop, Date: year.Date{Day: opened, Counts: opened}}
-		if opening.Postings = b.sorted(b.balances(x.During.First)); emit(opening) {
+		opening.Postings = b.sorted(b.balances(x.During.First))
+		if emit(opening) {
 			entries(emit)
 		}
 	}
@@ -126,7 +127,8 @@ func (x Accounts) hledgerNames() map[Account]string {
 			}
 			number, title := x.Title(p.in(s))
 			name += hledgerWords(number + " " + title)
-			if taken[name]++; taken[name] > 1 {
+			taken[name]++
+			if taken[name] > 1 {
 				name += "_" + strconv.Itoa(taken[name])
 			}
 			names[p.in(s)] = name

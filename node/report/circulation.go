@@ -32,7 +32,8 @@ func circulationOf(last books.PeriodNumber, accounts []account) Circulation {
 	var credits []int64
 	for _, x := range accounts {
 		entries, c.Received = entries+x.count(), c.Received+x.received
-		if c.Collected += x.collected; !x.class.isPerson() {
+		c.Collected += x.collected
+		if !x.class.isPerson() {
 			continue
 		}
 		c.Turnover += x.spent

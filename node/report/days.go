@@ -81,7 +81,8 @@ func BuildDays(a *coop.Acts, unit string, d Days) Report {
 	}
 	b := BooksOf(a, unit)
 	for at, p := range a.Ledger.Between(b.suspense, d.Zone, math.MinInt64, d.Until) {
-		if b.setApart(closing, p); at < d.From {
+		b.setApart(closing, p)
+		if at < d.From {
 			b.setApart(opening, p)
 		}
 	}

@@ -47,7 +47,8 @@ func (s Span) divider(a *coop.Acts) func(account) []account {
 		for i := range cuts {
 			n := s.First - 1 + books.PeriodNumber(i)
 			f, _ := a.Books.Figures.Get(books.FiguresKey{Period: n, Account: x.AccountKey})
-			if cuts[i].entry = f.EndEntry; n > a.Books.Closed() {
+			cuts[i].entry = f.EndEntry
+			if n > a.Books.Closed() {
 				cuts[i].entry = math.MaxUint64
 			}
 		}

@@ -61,7 +61,8 @@ func (b Books) divideSuspense() map[record.ID]record.ID {
 	owners := map[record.ID]record.ID{}
 	var others []datedPayment
 	for p := range b.inSuspense() {
-		if booked, _ := b.acts.Bank.Bookings.Get(p.ID); b.isPayout(p) {
+		booked, _ := b.acts.Bank.Bookings.Get(p.ID)
+		if b.isPayout(p) {
 			owners[p.ID] = payoutsOwner
 		} else if !booked.Cancelled() {
 			others = append(others, datedPayment{new(p), b.years.DateOf(p)})

@@ -56,7 +56,8 @@ func (b Books) addStatedRates(s *Sales, y year.Year) {
 	})
 	b.addUnrated(&stated, inTime, during, b.paidThrough)
 	for e := range b.entries(y) {
-		if booking, _ := b.acts.Bank.Bookings.Get(e.ID); e.Payment != nil && len(e.Postings) > 0 {
+		booking, _ := b.acts.Bank.Bookings.Get(e.ID)
+		if e.Payment != nil && len(e.Postings) > 0 {
 			v, _ := b.acts.Invoices.Invoices.Get(e.Payment.For)
 			if taxes := b.postedTaxes(v); len(taxes) == 1 && taxes[0].Rate == 0 {
 				booking.Split = append(slices.Clip(booking.Split), category.Part{Category: category.ZeroRated})

@@ -39,7 +39,8 @@ func (b Books) refundedByRate(during dayRange) map[int64]int64 {
 			if sold.Name != p.Note || i < 0 || counted[k]+p.Amount > receipt[i].Refunded {
 				continue
 			}
-			if counted[k] += p.Amount; during.Contains(b.years.DateOf(p).Counts) {
+			counted[k] += p.Amount
+			if during.Contains(b.years.DateOf(p).Counts) {
 				sums[sold.Tax] += p.Amount
 			}
 			break

@@ -49,7 +49,8 @@ type PaidByDay func(invoice.Invoice) (paid map[bank.Day]int64, assumed bank.Day)
 // Tax returns the tax from one day through another. Invoices count on their dates or, if paid is not nil, as far as
 // they are paid. For a sale to a customer, the date is that of the hand-over or of an earlier payment.
 func (b Books) Tax(first, last bank.Day, paid PaidByDay, local *time.Location) (r Tax) {
-	if b.zone = local; paid != nil {
+	b.zone = local
+	if paid != nil {
 		b.paid = &paid
 	}
 	during, start := dayRange{first, last}, b.acts.Invoices.Tax().From
@@ -87,7 +88,8 @@ func byDay(x, y TaxItem) int { return cmp.Compare(x.Day, y.Day) }
 
 func (r *Tax) add(item TaxItem, taxes []invoice.Taxed, sign int64) {
 	for _, t := range taxes {
-		if item.Taxed = (invoice.Taxed{Rate: t.Rate, Net: sign * t.Net, Tax: sign * t.Tax}); t.Net != 0 || t.Tax != 0 {
+		item.Taxed = (invoice.Taxed{Rate: t.Rate, Net: sign * t.Net, Tax: sign * t.Tax})
+		if t.Net != 0 || t.Tax != 0 {
 			r.Items = append(r.Items, item)
 		}
 	}
@@ -136,7 +138,8 @@ func (b Books) addPaidTax(r *Tax, v invoice.Invoice, during dayRange, paidByDay 
 		sum += paid[day]
 		for _, t := range owed {
 			was, now := counted[t.Rate], t.Share(within(sum, total), total)
-			if counted[t.Rate] = now; during.Contains(day) {
+			counted[t.Rate] = now
+			if during.Contains(day) {
 				item := TaxItem{ID: v.ID, Day: day, Purchase: !v.Direct.Issued, Assumed: day == assumed}
 				r.add(item, []invoice.Taxed{{Rate: t.Rate, Net: now.Net - was.Net, Tax: now.Tax - was.Tax}}, 1)
 			}

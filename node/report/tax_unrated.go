@@ -105,7 +105,8 @@ func (b Books) addUnrated(r *Tax, entered []TaxItem, during dayRange, basis sale
 	taxed := dayRange{max(during.first, b.acts.Invoices.Tax().From), during.last}
 	sums, shelved, next := map[incomeKey]int64{}, b.shelfRates(), taxed.first
 	sumThrough := func(day bank.Day) {
-		if days := (dayRange{next, day}); next <= day {
+		days := (dayRange{next, day})
+		if next <= day {
 			for k, n := range b.incomeWithoutTax(days) {
 				sums[k] += n
 			}

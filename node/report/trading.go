@@ -36,7 +36,8 @@ func Traders(a *coop.Acts, unit string, d Days) (all []Trader) {
 		if x.count() == 0 && ledger.CheckPerson(a.People, id) != nil {
 			continue
 		}
-		if x = x.withoutImported(a.Ledger, imports[id]); irregular[id] {
+		x = x.withoutImported(a.Ledger, imports[id])
+		if irregular[id] {
 			x.spent -= x.undone(a)
 		}
 		t := Trader{Person: id, Opening: x.opening + x.brought, Out: x.spent, Closing: x.closing}

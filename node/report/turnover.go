@@ -78,7 +78,8 @@ func (x account) netPaid(
 		}
 		given := a.People.Members.Has(p.To) && isGift(a, p)
 		if counts(p) {
-			if sum += left; given {
+			sum += left
+			if given {
 				gifts += left
 			}
 		}
@@ -188,9 +189,11 @@ func (x account) withoutImported(l *ledger.State, count int) account {
 		if label, _ := l.Labels.Get(e.Payment); label != books.LabelOpening {
 			continue
 		}
-		if count--; x.has(at.Number) {
+		count--
+		if x.has(at.Number) {
 			x.imported, x.brought, x.spent = x.imported+1, x.brought+e.Change, x.spent+min(e.Change, 0)
-			if at.Number++; IsOpeningShares(l, at) && x.has(at.Number) {
+			at.Number++
+			if IsOpeningShares(l, at) && x.has(at.Number) {
 				x.imported, x.brought, x.spent = x.imported+1, x.brought-e.Change, x.spent+min(-e.Change, 0)
 			}
 		}

@@ -189,7 +189,8 @@ func (g *graph) addDeal(d deal.Deal) {
 			"resourceQuantity": g.measure(strconv.FormatInt(d.Count, 10))}
 	}
 	promise := goods(provider, recipient)
-	if promise["finished"] = !d.Open(); g.intents[d.Listing] {
+	promise["finished"] = !d.Open()
+	if g.intents[d.Listing] {
 		promise["satisfies"] = urn(d.Listing, "intent")
 	}
 	if d.From != 0 {

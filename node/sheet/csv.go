@@ -97,7 +97,8 @@ func (s *scanner) next() (Row, error) {
 		if err != nil {
 			return Row{}, reason.New("import/row", s.row, err)
 		}
-		if row.Width++; text != "" && !isBlank(text) {
+		row.Width++
+		if text != "" && !isBlank(text) {
 			if row.Width > MaxColumns {
 				return Row{}, tooWide(s.row, row.Width+s.countSeparators())
 			}

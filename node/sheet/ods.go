@@ -68,7 +68,8 @@ func (r *odsReader) start(e xml.StartElement) {
 		r.cell, r.paragraphs = e, 0
 		r.text.Reset()
 	case "p", "h":
-		if r.paragraphs++; r.paragraphs > 1 {
+		r.paragraphs++
+		if r.paragraphs > 1 {
 			r.text.WriteByte('\n')
 		}
 		r.inParagraph = true
@@ -91,7 +92,8 @@ func (r *odsReader) end(name string) error {
 		r.inParagraph = false
 	case "table-cell", "covered-table-cell":
 		cell, first := odsCell(r.cell, r.text.String()), r.columns
-		if r.columns = min(r.columns+count(r.cell, "number-columns-repeated"), maxRepeats); isBlank(cell.Text) {
+		r.columns = min(r.columns+count(r.cell, "number-columns-repeated"), maxRepeats)
+		if isBlank(cell.Text) {
 			return nil
 		}
 		if r.columns > MaxColumns {

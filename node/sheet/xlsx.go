@@ -86,7 +86,8 @@ func checkPart(part []byte, elements int) error {
 			if t.Name.Local == "si" && stringStart == 0 {
 				stringStart = offset
 			}
-			if elements--; elements < 0 {
+			elements--
+			if elements < 0 {
 				return errComplex()
 			}
 		case xml.EndElement:

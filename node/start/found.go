@@ -50,7 +50,8 @@ func Found(home *keys.Home, append func(*record.Record) error, in FoundAs, now t
 		return "", err
 	}
 	if len(in.Units) == 0 && template.Unit != "" {
-		if in.Units = []string{template.Unit}; template.Name == networkTemplate {
+		in.Units = []string{template.Unit}
+		if template.Name == networkTemplate {
 			in.Units[0] += ":6" // so that the amounts of every co-op fit
 		}
 	}

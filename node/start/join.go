@@ -102,7 +102,8 @@ func newCard(invite member.Invite, in JoinAs, key *record.Private) (card []byte,
 		Coop: invite.Coop, Name: in.As, DeviceName: deviceName(in.Device), Agreement: invite.Agreement,
 	}
 	var c member.Card
-	if terms.Recovers = invite.Member; invite.ForRecovery() {
+	terms.Recovers = invite.Member
+	if invite.ForRecovery() {
 		c, err = member.NewRecoveryCard(terms, phrase.Root(), key)
 	} else {
 		c, err = member.NewCard(terms, invite.Key(), phrase.Root(), key)
@@ -191,7 +192,8 @@ func rejoin(home *keys.Home, s *store.Store, in JoinAs, now time.Time) error {
 		return reason.New("join/code-of-a-member", people.Name)
 	}
 	in.Kept = cmp.Or(in.Kept, in.Words, home.Secrets().Words)
-	if in.Words = ""; in.Kept == "" {
+	in.Words = ""
+	if in.Kept == "" {
 		return reason.New("join/words-gone")
 	}
 	phrase, err := keys.ParsePhrase(in.Kept)

@@ -82,7 +82,8 @@ func (t Template) bylawsFor(units []member.Unit) (laws member.Bylaws) {
 	hasUnit := slices.ContainsFunc(units, func(u member.Unit) bool { return u.Code == t.Unit })
 	for _, s := range t.Bylaws {
 		if _, perUnit := member.FindClause(s.Name + "/" + t.Unit); perUnit {
-			if s.Name += "/" + t.Unit; !hasUnit {
+			s.Name += "/" + t.Unit
+			if !hasUnit {
 				continue
 			}
 		}

@@ -92,7 +92,8 @@ func (t *table) formerReading(row sheet.Row, l Line) (f former) {
 		return n
 	}
 	fee, written := value(t.columns, "fee"), value(t.former, "amount")
-	if out := value(t.columns, "out"); !t.former.has("amount") {
+	out := value(t.columns, "out")
+	if !t.former.has("amount") {
 		written = value(t.columns, "in") - max(out, -out)
 	}
 	f.amounts[0], f.amounts[1] = written, written-max(fee, -fee)

@@ -123,7 +123,8 @@ func (r *ofxReader) readTag(tag, value string) (err error) {
 // endEntry adds the open transaction to the statement. One that corrects an earlier download is refused.
 func (r *ofxReader) endEntry() error {
 	e := r.entry
-	if r.entry, r.group = nil, ""; e == nil {
+	r.entry, r.group = nil, ""
+	if e == nil {
 		return nil
 	}
 	kind := strings.ToUpper(e["TRNTYPE"])
@@ -180,7 +181,8 @@ func (r *ofxReader) endStatement() error {
 	if dated && stated && covered && !slices.ContainsFunc(s.Lines, func(l Line) bool { return l.Day.After(day) }) {
 		s.Opening, s.Closing = &Balance{day, balance}, &Balance{day, balance}
 		for _, l := range s.Lines {
-			if s.Opening.Amount -= l.Amount; l.Day.Before(s.Opening.Day) {
+			s.Opening.Amount -= l.Amount
+			if l.Day.Before(s.Opening.Day) {
 				s.Opening.Day = l.Day
 			}
 		}

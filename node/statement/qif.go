@@ -50,7 +50,8 @@ func qifRows(text string) (rows []sheet.Row, err error) {
 		case (line[0] == 'D' || line[0] == 'T') && fields[line[0]] != "": // two records have run together
 			return nil, reason.New("statement/line", number)
 		case line[0] != '^':
-			if fields[line[0]] = line[1:]; start == 0 {
+			fields[line[0]] = line[1:]
+			if start == 0 {
 				start = number
 			}
 		case len(rows) == maxEntries:

@@ -69,7 +69,8 @@ func hasEntries(s sheet.Sheet, _ rune) bool {
 // addSheet appends the statements of one sheet to f.
 func (f *File) addSheet(s sheet.Sheet, layout Layout) error {
 	t, err := findTable(s, layout)
-	if f.Header = t.header; err != nil {
+	f.Header = t.header
+	if err != nil {
 		return err
 	}
 	t.layout, t.words = layout, layout.foldedWords()

@@ -93,7 +93,8 @@ func (t *table) arePayerAndPayee(payer, payee int) bool {
 	for _, row := range t.dated {
 		m, _ := splitMoney(row.Cell(t.columns["amount"][0]).Text)
 		own, other := row.Cell(payee).Text, row.Cell(payer).Text
-		if directions[m.negative] = true; m.negative {
+		directions[m.negative] = true
+		if m.negative {
 			own, other = other, own
 		}
 		if holder = cmp.Or(holder, own); tabular.Fold(own) == "" || own != holder || other == own {

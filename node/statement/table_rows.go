@@ -127,7 +127,8 @@ func (t *table) readRow(row sheet.Row, a *account, f *File) error {
 		return err
 	}
 	e := entry{row: row.Number, Line: t.describe(row, sum)}
-	if e.Day, e.Amount = day, sum; hasBalance {
+	e.Day, e.Amount = day, sum
+	if hasBalance {
 		e.balance = &balance
 	}
 	stated := cmp.Or(e.balance, &sum)
@@ -240,7 +241,8 @@ func (t *table) withheldFee(row sheet.Row, a *account, sum Amount) Amount {
 // amountOf returns a row's signed amount, less its fee. given is false if its cells are empty.
 func (t *table) amountOf(row sheet.Row, a *account, kind rowKind) (sum Amount, given bool, err error) {
 	fee, _, err := t.number(row, "fee", a)
-	if fee = t.unsigned(fee, "fee"); t.layout.Signs == "flip" {
+	fee = t.unsigned(fee, "fee")
+	if t.layout.Signs == "flip" {
 		fee = -fee // it stays a cost when the sum is flipped
 	}
 	if !t.has("amount") {

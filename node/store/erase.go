@@ -44,7 +44,8 @@ func (s *Store) overwrite(positions []int, rs []*record.Record) error {
 // write a tombstone, and then refuse to drop data that it considers gone.
 func replace(txn transaction, positions []int, rs []*record.Record) (err error) {
 	for i, r := range rs {
-		if mark := erasedKey(key(positions[i], bodyPart)); r.Hollow {
+		mark := erasedKey(key(positions[i], bodyPart))
+		if r.Hollow {
 			err = txn.Set(mark, nil)
 		} else {
 			err = txn.Delete(mark)

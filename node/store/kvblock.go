@@ -61,7 +61,8 @@ func decodeEntry(pos int, b []byte) (r Raw, ok bool) {
 		return Raw{}, false
 	}
 	r.Hollow, r.Sig = b[crc32.Size] == bodyHollow, record.Sig(b[crc32.Size+1:headerAt])
-	if r.Header, r.Body, ok = cutPrefixed(b[headerAt:]); r.Hollow {
+	r.Header, r.Body, ok = cutPrefixed(b[headerAt:])
+	if r.Hollow {
 		r.Body = nil
 	}
 	return r, ok

@@ -33,7 +33,8 @@ func (s *Store) SetLarge(name string, value []byte) error {
 		return err
 	}
 	old := parseParts(head)
-	if head = value; len(value) > MaxSmallBytes {
+	head = value
+	if len(value) > MaxSmallBytes {
 		next := parts{side: 1 - old.side}
 		for part := range slices.Chunk(value, MaxSmallBytes) {
 			if err := s.SetSmall(next.name(name, next.count), part); err != nil {

@@ -49,7 +49,8 @@ func (s *Store) findCount() {
 	defer txn.Discard()
 	it := txn.NewIterator(badger.IteratorOptions{Reverse: true, Prefix: []byte{recordPrefix}})
 	defer it.Close()
-	if it.Seek([]byte{recordPrefix, 255, 255, 255, 255, 255}); it.Valid() {
+	it.Seek([]byte{recordPrefix, 255, 255, 255, 255, 255})
+	if it.Valid() {
 		k := it.Item().Key()
 		last := int64(binary.BigEndian.Uint32(k[1:]))<<blockBits | int64(binary.BigEndian.Uint16(k[6:]))
 		s.count.Store(last + 1)

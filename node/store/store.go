@@ -194,7 +194,8 @@ func (s *Store) openBadger() error {
 // closeDB closes Badger and the journal, if they are open.
 func (s *Store) closeDB() (err error) {
 	j := s.journal
-	if s.journal = nil; j != nil {
+	s.journal = nil
+	if j != nil {
 		err = j.file.Close()
 	}
 	if s.db == nil || s.db.IsClosed() {

@@ -23,7 +23,8 @@ func Described(description string) Attached { return Attached{Description: &desc
 
 // Apply returns what w makes of the set was. With an error, it still returns all that is well-formed.
 func (w Attached) Apply(was attachment.Set) (set attachment.Set, err error) {
-	if set = was; w.Description != nil {
+	set = was
+	if w.Description != nil {
 		set.Description = text.Line(*w.Description)
 	}
 	if w.Attachments != nil {

@@ -59,7 +59,8 @@ func readAccountUnit(a *Author, typed string, b *bank.AccountBody) error {
 }
 
 func readAccountCurrency(a *Author, typed string, b *bank.AccountBody) error {
-	if b.Currency = strings.ToUpper(typed); typed == "" {
+	b.Currency = strings.ToUpper(typed)
+	if typed == "" {
 		b.Currency = a.currencyOf(b.Unit)
 	}
 	if b.Currency == "" {

@@ -53,7 +53,8 @@ func (w *ImportStatement) Statements(a *Author) (all []Statement, err error) {
 			head.Import = ledger.PartyOf(a.Device, head.Account, a.State.Records, a.Now.UnixMilli(), first)
 		}
 		signed, err := a.bookLines(head, lines[first:end])
-		if all = append(all, signed...); err != nil {
+		all = append(all, signed...)
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -130,7 +131,8 @@ func (w EnterBankLine) key(a *Author, account desk.BankAccount) (k bank.Key, err
 	}
 	_, amount, wrongAmount := read(a.State, w.Amount, account.Unit)
 	day, wrongDay := a.readEntryDay(w.Day)
-	if k = (bank.Key{Account: account.ID, Day: day, Amount: amount}); w.Out {
+	k = (bank.Key{Account: account.ID, Day: day, Amount: amount})
+	if w.Out {
 		k.Amount = -amount
 	}
 	switch err := cmp.Or(wrongAmount, wrongDay); {

@@ -119,10 +119,12 @@ func (w IssueInvoice) Prepare(d *desk.Desk) (p PreparedInvoice, err error) {
 	if w.Seen != "" && w.Seen != x.Digest().String() {
 		return p, reason.New("billing/draft-changed")
 	}
-	if p, err = w.prepare(&Author{Desk: d}, x); w.Extra {
+	p, err = w.prepare(&Author{Desk: d}, x)
+	if w.Extra {
 		whole := d.DraftInvoice(c, max(through, p.Body.Bill.Last)) // a deposit is for later work
 		ids, warning := d.RepeatedBy(whole, p.Body.Bill)
-		if p.Body.Bill.Replaces = ids; warning != nil {
+		p.Body.Bill.Replaces = ids
+		if warning != nil {
 			p.Draft.Doubts = append(p.Draft.Doubts, warning)
 		}
 	}
@@ -151,7 +153,8 @@ func (w InvoiceLine) isOmitted() bool {
 func (w IssueInvoice) prepare(a *Author, x desk.InvoiceDraft) (p PreparedInvoice, err error) {
 	p = a.newInvoice(x, w.Note)
 	b := &p.Body.Bill
-	if b.Replaces = x.Replaces; !w.Replace && !w.Waive {
+	b.Replaces = x.Replaces
+	if !w.Replace && !w.Waive {
 		for _, was := range x.Cancelled {
 			p.Details.Note = cmp.Or(p.Details.Note, a.InvoiceDetails(was).Note)
 		}
@@ -248,7 +251,8 @@ func (w IssueInvoice) readDays(x desk.InvoiceDraft, body *invoice.IssueBody) err
 	var days []bank.Day
 	isDated := func(l invoice.Line) bool { return l.First != 0 }
 	for _, b := range x.Cancelled {
-		if days = append(days, b.First, min(b.Last, x.Through)); !slices.ContainsFunc(b.Lines, isDated) {
+		days = append(days, b.First, min(b.Last, x.Through))
+		if !slices.ContainsFunc(b.Lines, isDated) {
 			days = append(days, b.Last) // its period was typed
 		}
 	}
@@ -294,7 +298,8 @@ func (w InvoiceLine) read(a *Author, x desk.InvoiceDraft) (l invoice.Line, err e
 	l.Last, errs[1] = readDayOr(w.Until, l.First)
 	usual := a.UsualLine(x, text.Line(w.Text), cmp.Or(l.Last, x.DayOfPrice(text.Line(w.Text))))
 	l.Text, l.Price, l.Fine, l.Rate = usual.Text, usual.Price, usual.Fine, usual.Rate
-	if l.First = cmp.Or(l.First, l.Last); l.Time {
+	l.First = cmp.Or(l.First, l.Last)
+	if l.Time {
 		l.Price = cmp.Or(l.Price, x.Client.RateOn(cmp.Or(l.First, x.Through)))
 	}
 	switch {
@@ -323,7 +328,8 @@ func (a *Author) readUnitPrice(typed, unit string) (n int64, fine bool, err erro
 	}
 	u, _ := a.State.People.Unit(unit)
 	size := strings.TrimLeft(strings.TrimSpace(typed), "-−")
-	if n, err = amount.Parse(size, unit, int(u.Scale)+2, ledger.MaxAmount); size != strings.TrimSpace(typed) {
+	n, err = amount.Parse(size, unit, int(u.Scale)+2, ledger.MaxAmount)
+	if size != strings.TrimSpace(typed) {
 		n = -n
 	}
 	return n, true, err

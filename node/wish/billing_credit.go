@@ -57,7 +57,8 @@ func (w CreditInvoice) Prepare(d *desk.Desk) (p PreparedInvoice, err error) {
 	if b.Series, err = d.CreditSeries(day, strings.TrimSpace(w.Number)); err != nil {
 		return p, err
 	}
-	if p.Body.Day, p.Body.Category, b.Frees = day, v.Direct.Category, w.Rebill; w.WriteOff {
+	p.Body.Day, p.Body.Category, b.Frees = day, v.Direct.Category, w.Rebill
+	if w.WriteOff {
 		p.Body.Category, b.First, b.Last, b.Series = category.OtherSpending, day, day, ""
 	}
 	b.Lines, b.Inclusive, err = w.readLines(a, v, of)

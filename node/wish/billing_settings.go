@@ -115,7 +115,8 @@ func (w SetClientPrice) Statements(a *Author) ([]Statement, error) {
 			p = o
 		}
 	}
-	if t.Prices = slices.Clone(t.Prices); w.Remove {
+	t.Prices = slices.Clone(t.Prices)
+	if w.Remove {
 		day, err := readDayOrMonth(w.From, 0)
 		first, last := desk.MonthAround(day)
 		chosen := func(o invoice.Price) bool { return same(o) && (w.From == "" || first <= o.From && o.From <= last) }

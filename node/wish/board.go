@@ -69,7 +69,8 @@ func (a *Author) fitToBoard(name string, t *proposal.Terms) error {
 		t.Type, t.Top = tally.TypeApprove, max(1, t.Seats)
 	}
 	for _, e := range t.Effects {
-		if spec, _ := findEffectSpec(e.Kind); !elects && !slices.Contains(b.Powers, e.Kind) {
+		spec, _ := findEffectSpec(e.Kind)
+		if !elects && !slices.Contains(b.Powers, e.Kind) {
 			return reason.New("board/no-power", b.Name, spec.menuTitle())
 		}
 	}

@@ -80,7 +80,8 @@ func charterSeatsField() field {
 	f.scan = scanSeats
 	f.family = func(d *desk.Desk) (more []FormField) {
 		for _, c := range d.Classes() {
-			if name, label := SeatsField(c.Name), reason.New("form/board-class-seats", c.Name); !c.NoVote {
+			name, label := SeatsField(c.Name), reason.New("form/board-class-seats", c.Name)
+			if !c.NoVote {
 				more = append(more, FormField{Name: name, Input: InputNumber, Optional: true, Label: label})
 			}
 		}

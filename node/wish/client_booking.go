@@ -32,8 +32,10 @@ func FindBooking(d *desk.Desk, typed string) (out Booked, err error) {
 	const titleLen = 36 // characters that always fit a job's title
 	line := x.Lines[open[i].Line]
 	out.booking, out.Job.Title = open[i], text.Begin(desk.SaleLineTitle(d.State, line), titleLen)
-	if from, until := time.UnixMilli(line.Goods.From), time.UnixMilli(line.Goods.Until); line.Goods.From != 0 {
-		if out.Job.From = from.Format("2006-01-02 15:04"); until.Sub(from) < 24*time.Hour {
+	from, until := time.UnixMilli(line.Goods.From), time.UnixMilli(line.Goods.Until)
+	if line.Goods.From != 0 {
+		out.Job.From = from.Format("2006-01-02 15:04")
+		if until.Sub(from) < 24*time.Hour {
 			out.Job.Until = until.Format("15:04")
 		}
 	}
@@ -79,7 +81,8 @@ func (a *Author) slotAfter(b client.Booking, j client.Job, p client.Plan) client
 	if p.First != was.First {
 		return a.slotOf(b, v, p, false)
 	}
-	if p.First = v.Day; v.Day == 0 || was.Every != 0 && (v.Start != was.Start || v.Minutes != was.Minutes) {
+	p.First = v.Day
+	if v.Day == 0 || was.Every != 0 && (v.Start != was.Start || v.Minutes != was.Minutes) {
 		return client.Slot{} // the visit keeps its own time
 	}
 	return a.slotOf(b, v, p, v.Cancelled)

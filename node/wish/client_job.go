@@ -70,7 +70,8 @@ func (w PlanJob) Statements(a *Author) (all []Statement, err error) {
 func keepLaterPlans(j client.Job, p client.Plan) (all []client.Plan) {
 	last := j.PlanOn(bank.MaxDay)
 	isEarly := p.First != 0 && p.Every != 0 && p.Since < last.Since
-	if last.Since = p.Since; !isEarly || sameFields(p, last) {
+	last.Since = p.Since
+	if !isEarly || sameFields(p, last) {
 		return []client.Plan{p}
 	}
 	for _, o := range j.Plans {
@@ -136,7 +137,8 @@ func (w PlanJob) readPlan(a *Author, j client.Job, b *client.JobBody) error {
 	case was.Every != 0:
 		p.Since = 0
 	}
-	if b.Plan = p; p.Every == 0 && p.First < p.Since {
+	b.Plan = p
+	if p.Every == 0 && p.First < p.Since {
 		return reason.New("job/before-change")
 	}
 	return nil

@@ -132,7 +132,8 @@ func (s effectSpec) fieldNames(given Values, keep func(field) bool) (names []str
 		if !keep(f) {
 			continue
 		}
-		if names = append(names, f.Name); f.Input == InputAmount {
+		names = append(names, f.Name)
+		if f.Input == InputAmount {
 			names = append(names, "unit")
 		}
 		for name := range given {

@@ -128,7 +128,8 @@ func scanClause(_ *Author, name, text string, values Values) (string, error) {
 // scanBudgetLine takes PROPOSAL[,LINE].
 func scanBudgetLine(_ *Author, name, text string, values Values) (string, error) {
 	id, line, hasLine := strings.Cut(text, ",")
-	if values.set(name, strings.TrimSpace(id)); hasLine {
+	values.set(name, strings.TrimSpace(id))
+	if hasLine {
 		values.set("line", strings.TrimSpace(line))
 	}
 	return "", nil

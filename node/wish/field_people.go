@@ -195,7 +195,8 @@ func seatChoices(d *desk.Desk, statuses []member.Status) (choices []Choice) {
 			if d.Coop.IsPhone(key) && !slices.Contains(people.Tellers, key) {
 				continue
 			}
-			if device, _ := people.Devices.Get(key); people.Stands(key) {
+			device, _ := people.Devices.Get(key)
+			if people.Stands(key) {
 				choices = append(choices, Choice{
 					Value: m.ID.String() + "/" + key.String(), Name: labels.Name(m.ID), Note: device.Name,
 					Selected: slices.Contains(selected, key),

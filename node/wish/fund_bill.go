@@ -96,7 +96,8 @@ func (w SendBill) readBooking(a *Author, b *fund.BillBody) error {
 	}
 	if strings.TrimSpace(w.Day) != "" {
 		day, err := a.readPaymentDay(w.Day)
-		if b.Day = int64(day); err != nil {
+		b.Day = int64(day)
+		if err != nil {
 			return err
 		}
 	}

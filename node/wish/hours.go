@@ -157,7 +157,8 @@ type AddShiftHours struct {
 
 func (w AddShiftHours) Statements(a *Author) (all []Statement, err error) {
 	lines, err := a.ShiftHours(w.Who)
-	if every, _ := a.AllShiftHours(w.Who); w.All {
+	every, _ := a.AllShiftHours(w.Who)
+	if w.All {
 		lines = every
 	} else if len(lines) == 0 && len(every) > 0 {
 		err = reason.New("hours/typed-already", every[0].Worker, every[0].Note)

@@ -229,7 +229,8 @@ func divideInvoice(sum invoice.Amounts, unit string, orders []coveredOrder) ([]i
 	for _, o := range orders {
 		rest, open = rest-o.goods, open || !o.stated
 	}
-	if stated := sum.Goods() - rest; rest != 0 && (!open || rest < 0 != (sum.Goods() < 0)) {
+	stated := sum.Goods() - rest
+	if rest != 0 && (!open || rest < 0 != (sum.Goods() < 0)) {
 		return nil, reason.New("invoice/goods-differ", reason.Amount{N: stated, Unit: unit},
 			reason.Amount{N: sum.Goods(), Unit: unit})
 	}
@@ -242,14 +243,16 @@ func divideInvoice(sum invoice.Amounts, unit string, orders []coveredOrder) ([]i
 		return shares
 	}
 	for i, o := range orders {
-		if parties[i] = (arith.Party{ID: o.ID, Cap: arith.NoCap}); !o.stated {
+		parties[i] = (arith.Party{ID: o.ID, Cap: arith.NoCap})
+		if !o.stated {
 			parties[i].Weight = o.weight
 		}
 	}
 	goods := divide(rest)
 	for i, o := range orders {
 		goods[i] += o.goods
-		if parties[i].Weight = max(goods[i], -goods[i]); sum.Goods() == 0 {
+		parties[i].Weight = max(goods[i], -goods[i])
+		if sum.Goods() == 0 {
 			parties[i].Weight = o.weight
 		}
 	}

@@ -115,7 +115,8 @@ func (a *Author) replacePersonal(schema string, maxLen int, fields ...personalFi
 		if n := utf8.RuneCountInString(value); n > maxLen {
 			return nil, reason.New("profile/long", n, maxLen)
 		}
-		if changed = changed || value != old.Text(f.name); value != "" {
+		changed = changed || value != old.Text(f.name)
+		if value != "" {
 			ops = append(ops, document.Put(f.name, value))
 		}
 	}

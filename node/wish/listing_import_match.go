@@ -94,7 +94,8 @@ func (m *matching) pair(keys []string, fit func(a, b string) bool) {
 // first returns the first unclaimed listing under a key, or nil.
 func (m *matching) first(key string) *listing.Listing {
 	for ls := m.byKey[key]; len(ls) > 0; ls = ls[1:] {
-		if m.byKey[key] = ls; !m.claimed[ls[0].ID] {
+		m.byKey[key] = ls
+		if !m.claimed[ls[0].ID] {
 			return ls[0]
 		}
 	}

@@ -204,7 +204,8 @@ func (w CorrectMinutes) Statements(a *Author) ([]Statement, error) {
 	id, err := a.FindRecord(w.Confirm)
 	all, _ := a.State.Meetings.Addenda.Get(m.ID)
 	for _, waiting := range all.Waiting {
-		if b.Text = waiting.Text; waiting.Record == id {
+		b.Text = waiting.Text
+		if waiting.Record == id {
 			return fieldStatement(meeting.KindAddendum, b), nil
 		}
 	}

@@ -75,7 +75,8 @@ func (w ReportOutcome) after(r desk.OutcomeReport, now time.Time) (desk.OutcomeR
 		if err != nil {
 			return r, parse.Or(err, invalid)
 		}
-		if r.Review = day.Format(time.DateOnly); r.Due(now) {
+		r.Review = day.Format(time.DateOnly)
+		if r.Due(now) {
 			return r, invalid
 		}
 	}

@@ -145,7 +145,8 @@ func (w AmendItem) amounts(a *Author, p proposal.Proposal) (all []int64, changed
 				return nil, false, reason.New("room/raised", now)
 			}
 		}
-		if all, changed = append(all, n), changed || n != now.N; amendable {
+		all, changed = append(all, n), changed || n != now.N
+		if amendable {
 			read++
 		}
 	}

@@ -77,7 +77,8 @@ func (a *Author) checkSeated(item, person record.ID) error {
 // casting returns the casting vote to sign with the votes. A tie needs one, because a board's rejection is final.
 func (w BoardVotes) casting(a *Author, p proposal.Proposal, votes []proposal.NamedVote) (string, error) {
 	s, vote := a.State.Proposals, strings.ToLower(w.CastingVote)
-	if item, _ := s.Items.Get(p.ID); vote == "" && w.Votes == nil && len(w.Papers) == 0 {
+	item, _ := s.Items.Get(p.ID)
+	if vote == "" && w.Votes == nil && len(w.Papers) == 0 {
 		vote = desk.CastingToConfirm(item, a.Me.ID)
 	}
 	poll := s.PollOf(p.ID)

@@ -49,7 +49,8 @@ type EraseMessage struct {
 
 func (w EraseMessage) Statements(a *Author) ([]Statement, error) {
 	id, err := desk.FindMessage(a.State, w.ID)
-	if t, _ := a.State.Sealed.Get(id); err == nil {
+	t, _ := a.State.Sealed.Get(id)
+	if err == nil {
 		if author, _ := a.State.People.Person(t.Owner); author.ID != a.Me.ID {
 			err = reason.New("message/of-another")
 		}

@@ -118,7 +118,8 @@ func (a *Author) readPayment(who, typed, code, about string) (p payment, err err
 	if err != nil {
 		return p, err
 	}
-	if p.unit, p.amount = u.Code, n; about != "" {
+	p.unit, p.amount = u.Code, n
+	if about != "" {
 		p.about, err = desk.FindAbout(s, about)
 	}
 	return p, err

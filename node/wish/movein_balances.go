@@ -104,7 +104,8 @@ func (w MoveIn) decisions(a *Author, empty books.BalancesBody, rows []MovedRow) 
 	var helpers []member.HelperTerms
 	size := books.MaxBalances
 	if w.WithoutDevice {
-		if size = maxRegisterRows; len(w.Helpers) == 0 {
+		size = maxRegisterRows
+		if len(w.Helpers) == 0 {
 			w.Helpers = []string{a.Me.ID.String()}
 		}
 		helpers, err = a.readHelpers(w.Helpers, w.Powers)
@@ -148,7 +149,8 @@ func (a *Author) proposeEach(title string, effects [][]proposal.Effect) (all []S
 			return nil, err
 		}
 		t.Effects = effects[i]
-		if t.Rule = proposal.RuleFor(t.Effects); len(effects) > 1 {
+		t.Rule = proposal.RuleFor(t.Effects)
+		if len(effects) > 1 {
 			t.Title += fmt.Sprintf(" (%d/%d)", i+1, len(effects))
 		}
 		if err := cmp.Or(a.checkEffectsApply(t.Effects), a.setDeadline(&t, 0)); err != nil {

@@ -63,7 +63,8 @@ func (w *balanceWarnings) checkLimits(name string, balance, creditLimit int64) {
 }
 
 func (w *balanceWarnings) list() (all []*reason.Reason) {
-	if all = slices.Clone(w.twice[:min(len(w.twice), maxNamed)]); len(w.twice) > maxNamed {
+	all = slices.Clone(w.twice[:min(len(w.twice), maxNamed)])
+	if len(w.twice) > maxNamed {
 		all = append(all, reason.New("table/more-errors", len(w.twice)-maxNamed))
 	}
 	if len(w.beyond) > 0 {
@@ -79,7 +80,8 @@ func movedBalanceWarnings(d *desk.Desk, unit string, rows []MovedRow) []*reason.
 		sums[r.Account] += r.Amount
 	}
 	for _, r := range rows {
-		if sum := sums[r.Account]; r.Admits {
+		sum := sums[r.Account]
+		if r.Admits {
 			w.checkLimits(r.Who, sum, d.State.People.CreditLimitOf(r.Account, unit))
 		} else if sum != 0 {
 			_, stated := d.State.Years.Opened(unit, year.OpeningItem{Account: r.Account})

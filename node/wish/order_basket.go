@@ -64,7 +64,8 @@ func (w FillBasket) Draft(d *desk.Desk) (b BasketDraft, err error) {
 			break
 		}
 		a := finder.articles[l.Article]
-		if c, _ := signed.Of(l.Article); w.Renew && oneMaximum {
+		c, _ := signed.Of(l.Article)
+		if w.Renew && oneMaximum {
 			touched[l.Article] = a.Sign(o, l.Count, l.Tolerance, 0).Estimate > c.Estimate
 		} else if price := a.Price(o.Markup); w.Renew && price > l.MaxPrice {
 			l.MaxPrice = order.DefaultMaxPrice(price)
@@ -103,7 +104,8 @@ func (w FillBasket) Draft(d *desk.Desk) (b BasketDraft, err error) {
 			c = order.Consent{Article: n, Estimate: line.Estimate, Margin: order.Margin(d.State.People),
 				MaxPrice: l.MaxPrice}
 		}
-		if b.Estimates[a.Code] = cost; oneMaximum && l.MaxPrice < a.Price(o.Markup) {
+		b.Estimates[a.Code] = cost
+		if oneMaximum && l.MaxPrice < a.Price(o.Markup) {
 			b.Estimates[a.Code] = 0 // the member does not get it at this price
 		} else if oneMaximum {
 			b.Estimates[a.Code] = a.Sign(o, l.Count, l.Tolerance, 0).Estimate

@@ -106,7 +106,8 @@ func countMeasuredPieces(orders *order.State, b order.DeliverBody, articles []or
 	}
 	lots := next.Allocate(o).Lots
 	for i, w := range weights {
-		if c, _ := lots[w.Article].ClaimOf(w.Member); ofPieces(w) {
+		c, _ := lots[w.Article].ClaimOf(w.Member)
+		if ofPieces(w) {
 			weights[i].Pieces = cmp.Or(c.Quantity, 1)
 		}
 	}

@@ -73,7 +73,8 @@ func (w AdjustOrder) Resolve(d *desk.Desk) (o order.Order, body order.AdjustBody
 		if named[who.ID] {
 			return o, body, reason.New("order/member-twice", who.ID)
 		}
-		if named[who.ID] = true; i < len(w.Refunds) {
+		named[who.ID] = true
+		if i < len(w.Refunds) {
 			n = -n
 		}
 		stated[desk.BasketOwner(d.State, o, who)] += n

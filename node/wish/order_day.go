@@ -29,7 +29,8 @@ func (w AdvanceOrders) Statements(a *Author) (all []Statement, err error) {
 	}
 	for _, step := range steps {
 		more, err := a.read(step)
-		if all = append(all, more...); err != nil {
+		all = append(all, more...)
+		if err != nil {
 			return nil, err
 		}
 	}

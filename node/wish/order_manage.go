@@ -378,7 +378,8 @@ func (w RefundOrder) Resolve(s *coop.State) (body order.CreditBody, amount int64
 	}
 	for _, item := range s.Orders.Receipt(o.ID, key.Of) {
 		if item.Article == body.Article {
-			if body.Refunded = item.Refunded; w.Undo {
+			body.Refunded = item.Refunded
+			if w.Undo {
 				return body, -item.Refunded, s.People.Need(member.SettledOrders)
 			}
 			after, err := desk.RefundItem(s, key, item, sold[i].Article(), body.Count, body.Empties)

@@ -134,7 +134,8 @@ func emptiesMeant(all []desk.Empties, typed string, count int64) (func(order.Art
 	all = slices.DeleteFunc(slices.Clone(all), func(e desk.Empties) bool { return e.Left() == 0 || !either(e.Article) })
 	var byName, total int64
 	for _, e := range all {
-		if total += e.Left(); named(e.Article) {
+		total += e.Left()
+		if named(e.Article) {
 			byName += e.Left()
 		}
 	}

@@ -198,7 +198,8 @@ func (w ImportCatalogue) findSame(s *coop.State, lists []supplierList) (map[reco
 		found := false
 		for _, list := range lists {
 			article, err := FindInCatalogue(s, list.supplier, typed)
-			if unknown = cmp.Or(unknown, err); err == nil {
+			unknown = cmp.Or(unknown, err)
+			if err == nil {
 				same[list.supplier.ID], found = append(same[list.supplier.ID], article.Code), true
 			}
 		}
@@ -236,7 +237,8 @@ func (c CatalogueChange) statements() (all []Statement) {
 		put = append(put, pair[1])
 	}
 	add := func(b order.CatalogueBody) {
-		if b.Supplier = c.Supplier.ID; len(b.Put)+len(b.Remove)+len(b.Layout)+len(b.Listed) > 0 {
+		b.Supplier = c.Supplier.ID
+		if len(b.Put)+len(b.Remove)+len(b.Layout)+len(b.Listed) > 0 {
 			all = append(all, fieldStatement(order.KindCatalogue, b)...)
 		}
 	}

@@ -163,7 +163,8 @@ func (f CatalogueFields) save(d *desk.Desk, supplier order.Supplier, before orde
 	case before.Code == "":
 	case order.CodeKey(before.Code) == order.CodeKey(after.Code):
 		change.Added, change.Changed = nil, [][2]order.Article{{before, after}}
-		if change.keepNames(s, after.Code); change.binds && before.Name != after.Name {
+		change.keepNames(s, after.Code)
+		if change.binds && before.Name != after.Name {
 			body.Same = []string{after.Code}
 		}
 	case len(details.Names) > 0:
@@ -184,8 +185,10 @@ func (f CatalogueFields) apply(s *coop.State, a order.Article, unit string) (_ o
 	setLineIfGiven(&a.Category, f.Category)
 	setLineIfGiven(&a.Note, f.Note)
 	if f.Weighed != nil && *f.Weighed != a.Weighed() {
-		if a.Per, a.Case, a.Step = 1, 0, 0; *f.Weighed {
-			if a.Per = order.Kilogram; edition.Of(s.People).Orders.PriceByKilogram {
+		a.Per, a.Case, a.Step = 1, 0, 0
+		if *f.Weighed {
+			a.Per = order.Kilogram
+			if edition.Of(s.People).Orders.PriceByKilogram {
 				priceByKilogram(&a)
 			}
 		}
@@ -239,7 +242,8 @@ func applyQuote(s *coop.State, a *order.Article, typed, withTax bool) {
 	case typed:
 		a.Quoted = 0
 	}
-	if a.Quoted = a.Quote(); a.Tax == 0 || !edition.Of(s.People).Orders.QuotedPrices {
+	a.Quoted = a.Quote()
+	if a.Tax == 0 || !edition.Of(s.People).Orders.QuotedPrices {
 		a.Quoted = 0
 	}
 }

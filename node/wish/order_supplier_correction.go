@@ -112,7 +112,8 @@ func (list *supplierList) keepCorrections(d *desk.Desk, same []string) (notes []
 		if key := order.CodeKey(c.chosen.Code); !taken[key] {
 			a.Code, taken[key] = c.chosen.Code, true
 		}
-		if articles = append(articles, a); conflict {
+		articles = append(articles, a)
+		if conflict {
 			replaced = append(replaced, a.Name)
 		} else if a != row {
 			kept = append(kept, a.Name)
@@ -124,7 +125,8 @@ func (list *supplierList) keepCorrections(d *desk.Desk, same []string) (notes []
 			list.corrections = append(list.corrections, next)
 		}
 	}
-	if list.articles = articles; edition.Of(d.State.People).Orders.FollowsArticles {
+	list.articles = articles
+	if edition.Of(d.State.People).Orders.FollowsArticles {
 		list.keepWeighed(d.State)
 	}
 	if replaced != nil {
@@ -201,7 +203,8 @@ func (c articleCorrection) merge(row order.Article) (a order.Article, conflict b
 		if row.Per != own.Per { // the list's sizes are in another unit
 			a.Case, a.Step = own.Case, own.Step
 		}
-		if completeSizes(&a); a.Case%a.Step != 0 {
+		completeSizes(&a)
+		if a.Case%a.Step != 0 {
 			a.Step, conflict = 0, true
 			completeSizes(&a)
 		}

@@ -99,7 +99,8 @@ func (f SupplierFile) readLists(s *coop.State, now time.Time, report *Stocking) 
 		ctx.Scales[code] = int(unit.Scale)
 	}
 	file, err := pricelist.ReadCatalogue(f.File, f.Options, f.Pricing, ctx)
-	if report.File = file; err == nil {
+	report.File = file
+	if err == nil {
 		err = file.Check()
 	}
 	if err != nil {
@@ -115,7 +116,8 @@ func (f SupplierFile) readLists(s *coop.State, now time.Time, report *Stocking) 
 		if err != nil {
 			return nil, err
 		}
-		if list.partial, list.withdrawn = file.Partial, map[string]bool{}; remembers && f.Supplier != "" {
+		list.partial, list.withdrawn = file.Partial, map[string]bool{}
+		if remembers && f.Supplier != "" {
 			list.layout = file.Layout
 		}
 		for _, code := range file.Withdrawn {

@@ -46,7 +46,8 @@ func (c CatalogueChange) updateOrders(d *desk.Desk, skip []order.Order) (updates
 			continue
 		}
 		u.Skipped = slices.ContainsFunc(skip, func(other order.Order) bool { return other.ID == o.ID })
-		if updates = append(updates, u); !u.Skipped {
+		updates = append(updates, u)
+		if !u.Skipped {
 			all = append(all, u.statements()...)
 		}
 	}
@@ -159,7 +160,8 @@ func movesVariety(pair [2]order.Article) bool {
 func isWanted(lot order.Lot) bool { return len(lot.Claims)+len(lot.Dropped) > 0 || lot.Promised > 0 }
 
 func (u *OrderUpdate) remove(lot order.Lot) {
-	if u.withdraw = append(u.withdraw, lot.Code); isWanted(lot) {
+	u.withdraw = append(u.withdraw, lot.Code)
+	if isWanted(lot) {
 		var members []record.ID
 		for _, c := range slices.Concat(lot.Claims, lot.Dropped) {
 			if !c.Customer {
@@ -185,11 +187,13 @@ func (u *OrderUpdate) change(s *order.State, lot order.Lot, before, after order.
 			u.put = append(u.put, a)
 		}
 	case replaced || repacked:
-		if u.remove(lot); offered && lot.Promised == 0 {
+		u.remove(lot)
+		if offered && lot.Promised == 0 {
 			u.put = append(u.put, a)
 		}
 	default:
-		if u.put = append(u.put, a); isWanted(lot) {
+		u.put = append(u.put, a)
+		if isWanted(lot) {
 			u.Changed = append(u.Changed, [2]order.Article{lot.Article, a})
 		}
 	}

@@ -36,7 +36,8 @@ func (a *Author) readPoll(w OpenProposal, t *proposal.Terms) (err error) {
 	t.Type, t.Seats, t.Top, t.Secret = tally.Type(w.Type), w.Seats, w.Top, w.Secret
 	if w.Follows != "" {
 		p, err := desk.FindProposal(a.State, w.Follows)
-		if t.Follows = p.ID; err != nil {
+		t.Follows = p.ID
+		if err != nil {
 			return err
 		}
 	}
@@ -72,7 +73,8 @@ func (a *Author) readOption(o PollOption, t tally.Type) (c proposal.Choice, err 
 	if t == tally.TypeTime && o.When == "" {
 		o.Text, o.When = "", o.Text
 	}
-	if c.Text = text.Line(o.Text); o.When != "" {
+	c.Text = text.Line(o.Text)
+	if o.When != "" {
 		if c.From, c.Until, err = input.Slot(o.When); err != nil {
 			return c, err
 		}
@@ -83,7 +85,8 @@ func (a *Author) readOption(o PollOption, t tally.Type) (c proposal.Choice, err 
 	}
 	if o.Person != "" {
 		m, err := desk.FindMember(a.State, o.Person)
-		if c.Person = m.ID; err != nil {
+		c.Person = m.ID
+		if err != nil {
 			return c, err
 		}
 	}
@@ -137,7 +140,8 @@ func (a *Author) completeElection(t *proposal.Terms, role string) error {
 	}
 	if t.Follows == (record.ID{}) {
 		if p := cmp.Or(a.Nominations(role), a.UnderElection(role)); p != nil {
-			if t.Follows = p.ID; a.State.Proposals.PollOf(p.ID).Role == "" {
+			t.Follows = p.ID
+			if a.State.Proposals.PollOf(p.ID).Role == "" {
 				return reason.New("election/held", p.ID)
 			}
 		}

@@ -41,7 +41,8 @@ func (w CorrectTitle) Statements(a *Author) ([]Statement, error) {
 		return nil, err
 	}
 	t, err := a.repeatTerms(p)
-	if t.Title = title; err != nil {
+	t.Title = title
+	if err != nil {
 		return nil, err
 	}
 	opening, err := a.openWithText(t, "")

@@ -82,7 +82,8 @@ func (a *Author) openEach(parts [][]desk.QuoteLine, whole desk.Quote, total int6
 			goods += l.Charge
 		}
 		b := desk.Quote{Unit: whole.Unit, Total: total, Lines: lines}.Body(a.State.People, record.ID{})
-		if rand.Read(b.Source[:]); goods < whole.Total {
+		rand.Read(b.Source[:])
+		if goods < whole.Total {
 			b.Amount, _ = arith.MulDiv(total, goods, whole.Total, arith.HalfUp) // it is at most the total
 		}
 		all, total, whole.Total = append(all, fieldStatement(sale.KindOpen, b)...), total-b.Amount, whole.Total-goods
@@ -165,7 +166,8 @@ func (w PaySales) roundedTo(a *Author, coin string, ticked bool) (all []Statemen
 			continue
 		}
 		repriced, err := a.roundCash(x, &entry, coin)
-		if all = append(all, repriced...); err != nil {
+		all = append(all, repriced...)
+		if err != nil {
 			return nil, err
 		}
 		line, k, err := entry.statementsAfter(a, taken)
@@ -176,7 +178,8 @@ func (w PaySales) roundedTo(a *Author, coin string, ticked bool) (all []Statemen
 		paysLater := ticked && x.Status == sale.Completed && edition.Of(a.State.People).Orders.SalesByDay
 		if (x.Status == sale.Open || paysLater) && x.MayManage(a.State.People, a.Me) {
 			completed, err := a.completeSale(x, k.Payment())
-			if all = append(all, completed...); err != nil {
+			all = append(all, completed...)
+			if err != nil {
 				return nil, err
 			}
 		}

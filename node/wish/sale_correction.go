@@ -37,7 +37,8 @@ func (w RepriceSale) Statements(a *Author) ([]Statement, error) {
 func (a *Author) repriceBody(x sale.Sale, amount, coin int64) sale.RepriceBody {
 	b := sale.RepriceBody{Sale: x.ID, Amount: amount}
 	if edition.Of(a.State.People).Orders.SalesByDay {
-		if b.Day, b.Coin = a.Today(), coin; coin != 0 {
+		b.Day, b.Coin = a.Today(), coin
+		if coin != 0 {
 			b.Was = x.Amount
 		}
 	}

@@ -59,12 +59,14 @@ func (w HandOver) Statements(a *Author) (all []Statement, err error) {
 			now := reason.Amount{N: due, Unit: x.Unit}
 			return nil, reason.New("sale/due-changed", desk.SaleReference(x.Source), now)
 		case w.Cash && due > 0:
-			if paying.Sales = append(paying.Sales, typed); len(desk.CashBoxes(a.State, x.Unit)) == 0 {
+			paying.Sales = append(paying.Sales, typed)
+			if len(desk.CashBoxes(a.State, x.Unit)) == 0 {
 				return nil, reason.New("sale/no-cash-box")
 			}
 		case x.Status != sale.Completed: // a colleague may have ticked it meanwhile
 			completed, err := a.completeSale(x, record.ID{})
-			if all = append(all, completed...); err != nil {
+			all = append(all, completed...)
+			if err != nil {
 				return nil, err
 			}
 		}
@@ -97,7 +99,8 @@ func (w HandOver) collect(a *Author) (all []Statement, err error) {
 			return err == nil && !a.State.Orders.Baskets.Has(order.Key{In: o.ID, Of: who})
 		})
 		ticks, err := CollectOrder{Who: members}.ticks(a.Desk, o)
-		if all = append(all, ticks...); err != nil {
+		all = append(all, ticks...)
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -167,7 +170,8 @@ func (w ReopenSale) Statements(a *Author) (all []Statement, err error) {
 		}
 	}
 	if len(all) > 0 {
-		if all = append(all, a.undoRounding(x)...); second {
+		all = append(all, a.undoRounding(x)...)
+		if second {
 			return all, nil
 		}
 	}

@@ -38,12 +38,14 @@ func (w EditStorefront) Statements(a *Author) (_ []Statement, err error) {
 	setIfGiven(&d.Pickup, w.Pickup)
 	setIfGiven(&d.Legal, w.Legal)
 	setIfGiven(&d.Privacy, w.Privacy)
-	if setIfGiven(&d.Prepay, w.Prepay); d.Prepay {
+	setIfGiven(&d.Prepay, w.Prepay)
+	if d.Prepay {
 		if err := a.State.People.Need(member.SettledOrders); err != nil {
 			return nil, err
 		}
 	}
-	if tidyDetails(&d); w.Logo != nil {
+	tidyDetails(&d)
+	if w.Logo != nil {
 		if d.Logo = nil; len(*w.Logo) > 0 {
 			d.Logo, err = picture.Logo(*w.Logo, sale.MaxLogoLen)
 		}

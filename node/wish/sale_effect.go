@@ -96,7 +96,8 @@ func readSiteAddress(_ *Author, typed string, _ Values, f *sale.Storefront) erro
 }
 
 func readSiteLicence(_ *Author, typed string, _ Values, f *sale.Storefront) error {
-	if f.Licence = cmp.Or(text.Line(typed), f.Licence); typed == noSetting {
+	f.Licence = cmp.Or(text.Line(typed), f.Licence)
+	if typed == noSetting {
 		f.Licence = ""
 	}
 	return nil
@@ -188,7 +189,8 @@ func readShown(a *Author, _ string, v Values, f *sale.Storefront) error {
 		switch kind, typed, _ := strings.Cut(value, "="); {
 		case kind == "supplier":
 			s, err := desk.FindSupplier(a.State, typed)
-			if f.Suppliers = record.SortIDs(append(f.Suppliers, s.ID)); err != nil {
+			f.Suppliers = record.SortIDs(append(f.Suppliers, s.ID))
+			if err != nil {
 				return err
 			}
 		case kind == "decision":

@@ -49,7 +49,8 @@ func (w ImportSale) Statements(a *Author) ([]Statement, error) {
 		open.Items = append(open.Items, item)
 		facts = append(facts, item.Product, item.Quantity, cell("deliver by"), cell("note"))
 	}
-	if open.Source = ledger.PartyOf(facts...).String(); wrong != nil {
+	open.Source = ledger.PartyOf(facts...).String()
+	if wrong != nil {
 		return nil, sheet.JoinErrors(wrong)
 	}
 	return open.Statements(a)

@@ -126,7 +126,8 @@ func (in ShelfItem) remeasure(a *Author, item shelf.Item, exists bool) (shelf.It
 	if !ok {
 		return item, reason.New("shelf/per", in.Per)
 	}
-	if item.Per = per; in.Unit != "" {
+	item.Per = per
+	if in.Unit != "" {
 		u, err := desk.FindUnit(a.State, in.Unit)
 		if err != nil {
 			return item, err
@@ -227,7 +228,8 @@ func (w TakeFromShelf) Statements(a *Author) ([]Statement, error) {
 		return nil, cmp.Or[error](err, reason.New("shelf/total-changed", reason.Amount{N: b.Total, Unit: b.Unit}))
 	}
 	// The rules would accept it as unpaid, but that is only for bookings that were covered when they were signed.
-	if account := (ledger.AccountKey{Unit: b.Unit, Owner: a.Me.ID}); b.Total > 0 {
+	account := (ledger.AccountKey{Unit: b.Unit, Owner: a.Me.ID})
+	if b.Total > 0 {
 		if err := a.State.Ledger.Clone().Reserve(a.State.People, account, b.Total); err != nil {
 			return nil, err
 		}

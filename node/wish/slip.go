@@ -76,7 +76,8 @@ func (w EnterSlips) Statements(a *Author) ([]Statement, error) {
 		if err != nil {
 			return nil, reason.New("import/row", s.Row, err)
 		}
-		if all = append(append(all, s.statement), note...); s.Awaits != s.From && s.Budget == 0 {
+		all = append(append(all, s.statement), note...)
+		if s.Awaits != s.From && s.Budget == 0 {
 			paid = append(paid, ledger.Payment{From: s.From, To: s.To, Unit: s.Unit, Amount: s.Amount})
 		}
 	}
@@ -267,7 +268,8 @@ func (s *PlannedSlip) try(d *desk.Desk, trial *coop.Trial) (statement Statement,
 	}
 	var signer record.ID
 	write := func() {
-		if statement = fieldStatement(ledger.KindDated, body)[0]; signer != d.Me.ID {
+		statement = fieldStatement(ledger.KindDated, body)[0]
+		if signer != d.Me.ID {
 			statement = statement.onBehalfOf(signer)
 		}
 	}

@@ -61,7 +61,8 @@ func (p *SlipPlan) skipEarlier(d *desk.Desk, fromFile bool) {
 				continue
 			}
 			o := unmatched[k][at]
-			if p.Slips[i].Earlier = o.ID; !byNote && o.net <= 0 {
+			p.Slips[i].Earlier = o.ID
+			if !byNote && o.net <= 0 {
 				p.warn(s.Row, reason.New("slip/undone-note", o.ID.Short()))
 			} else if !byNote && o.Note != "" && s.Note != "" {
 				p.warn(s.Row, reason.New("slip/other-note", o.Note))
@@ -222,7 +223,8 @@ func redirected(s *coop.State) map[ledger.AccountKey][]paymentOnDay {
 		default:
 			continue
 		}
-		if p.Note = was.Note; p.To != p.From {
+		p.Note = was.Note
+		if p.To != p.From {
 			k := ledger.AccountKey{Unit: p.Unit, Owner: p.From}
 			all[k] = append(all[k], paymentOnDay{p, s.Ledger.StatedDay(was), p.Amount})
 		}

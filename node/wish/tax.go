@@ -24,7 +24,8 @@ type SetTax struct {
 
 func (w SetTax) Statements(a *Author) (_ []Statement, err error) {
 	tax := a.State.Invoices.Tax()
-	if tax.Name = cmp.Or(text.Line(w.Name), tax.Name, "VAT"); len(w.Rates) > 0 {
+	tax.Name = cmp.Or(text.Line(w.Name), tax.Name, "VAT")
+	if len(w.Rates) > 0 {
 		tax.Rates = nil
 	}
 	for i, typed := range w.Rates {

@@ -111,7 +111,8 @@ func (w EnterWages) slips(a *Author, l desk.PayList) (all []wage.Slip, err error
 		}
 		was, _ := l.SlipOf(m.ID)
 		onlyRefund := slip.Net > 0 && (was.Gross == 0 || slip.Net != was.Net) // a form repeats the earlier net pay
-		if named[m.ID] = true; slip.Gross > 0 || onlyRefund {
+		named[m.ID] = true
+		if slip.Gross > 0 || onlyRefund {
 			all = append(all, slip)
 		}
 	}
@@ -135,7 +136,8 @@ func (f WageFigures) read(a *Author, l desk.PayList, worker record.ID) (slip wag
 	if !listed {
 		slip.Gross = l.WorkOf(worker).Earned
 	}
-	if read(f.Gross, &slip.Gross); follows {
+	read(f.Gross, &slip.Gross)
+	if follows {
 		slip.Net = slip.Gross
 	}
 	read(f.Net, &slip.Net)

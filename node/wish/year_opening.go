@@ -199,7 +199,8 @@ func checkOpening(a *Author, b year.OpeningBody) (year.OpeningBody, error) {
 		return isTreasury(i) || i.Amount == was && (was == 0 || day == b.Day) && !differs
 	})
 	for _, i := range b.Items {
-		if c, _ := a.State.Categories.Get(i.Category); i.Category != "" && !i.Category.IsTax() && i.Amount < 0 {
+		c, _ := a.State.Categories.Get(i.Category)
+		if i.Category != "" && !i.Category.IsTax() && i.Amount < 0 {
 			return b, reason.New("opening/negative", c.Title())
 		}
 	}
@@ -220,7 +221,8 @@ func checkOpening(a *Author, b year.OpeningBody) (year.OpeningBody, error) {
 
 // OpeningValue returns the value of an item, and whether it is an asset.
 func OpeningValue(d *desk.Desk, i year.OpeningItem) (value int64, asset bool) {
-	if class, _ := d.State.Books.Classes.Get(i.Class); i.Class != "" {
+	class, _ := d.State.Books.Classes.Get(i.Class)
+	if i.Class != "" {
 		return i.Amount * class.Price, false
 	}
 	c, _ := d.State.Categories.Get(i.Category)

@@ -67,7 +67,8 @@ func NewOpeningNames(d *desk.Desk) OpeningNames {
 // Of returns the kind and the name of an item.
 func (x OpeningNames) Of(item year.OpeningItem) OpeningName {
 	s := x.desk.State
-	if item.Amount, item.Class = 0, ""; item.Category != "" {
+	item.Amount, item.Class = 0, ""
+	if item.Category != "" {
 		c, _ := s.Categories.Get(item.Category)
 		return OpeningName{item, "category", c.Name}
 	}

@@ -185,7 +185,8 @@ const maxChoices = 12
 func pick[T any](a *Actor, items iter.Seq[T]) (item T, ok bool) {
 	n := 0
 	for next := range items {
-		if n++; n > maxChoices {
+		n++
+		if n > maxChoices {
 			break
 		}
 		if a.chance(n) {
@@ -240,7 +241,8 @@ func where[T any](items iter.Seq[T], keep func(T) bool) iter.Seq[T] {
 	return func(yield func(T) bool) {
 		n := 0
 		for item := range items {
-			if n++; n > 4*maxChoices || keep(item) && !yield(item) {
+			n++
+			if n > 4*maxChoices || keep(item) && !yield(item) {
 				return
 			}
 		}

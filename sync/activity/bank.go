@@ -46,7 +46,8 @@ func (a *Actor) bookAnything(account bank.Account) bank.BookBody {
 			v := oneOf(a, l.Versions...)
 			line := l.Signed(v)
 			if a.chance(10) {
-				if line = l.Signed(bank.Version{}); a.People.Has(member.SettledBooks) && a.Now%2 == 0 {
+				line = l.Signed(bank.Version{})
+				if a.People.Has(member.SettledBooks) && a.Now%2 == 0 {
 					line.Signer = v.By
 				}
 			}

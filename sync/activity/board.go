@@ -127,7 +127,8 @@ func CheckBoards(s *coop.Acts) error {
 		if b.granted += sum; sum > b.ceiling || b.granted > b.total*b.totals || votes < b.majority {
 			err = fmt.Errorf("it grants %d with %d votes, and the bounds are %+v", sum, votes, b)
 		}
-		if bounds[member.NameID(d.Board)] = b; err != nil {
+		bounds[member.NameID(d.Board)] = b
+		if err != nil {
 			return fmt.Errorf("the decision %s of %s: %w", p.ID.Short(), d.Board, err)
 		}
 	}

@@ -60,7 +60,8 @@ func (a *Actor) linePurpose(k bank.Key, other record.ID) (p bank.Purpose) {
 		v, _ := pick(a, a.Invoices.From(other))
 		p.Pays = []bank.Paid{{Debt: cmp.Or(v.ID, other), Amount: k.Amount}}
 	case bank.TakesCategory(a.People.Coop, a.Ledger, other):
-		if p.Split = category.Whole(a.anyCategory(), n); a.chance(3) {
+		p.Split = category.Whole(a.anyCategory(), n)
+		if a.chance(3) {
 			part := oneOf(a, n/3, -5)
 			p.Split = append(category.Whole(a.anyCategory(), n-part), category.Whole(category.BankFees, part)...)
 		}

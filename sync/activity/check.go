@@ -32,7 +32,8 @@ func CheckMoney(s *coop.Acts) error {
 		}
 	}
 	for k, account := range s.Ledger.Accounts.All() {
-		if sums[k.Unit] += account.Balance; account.Reserved != owed[k] {
+		sums[k.Unit] += account.Balance
+		if account.Reserved != owed[k] {
 			return fmt.Errorf("%s has %d reserved for commitments of %d", k.Owner.Short(), account.Reserved, owed[k])
 		}
 	}
@@ -91,7 +92,8 @@ func checkOrders(s *coop.Acts) error {
 			charged += t.Share - t.Owed
 			for _, item := range receipt {
 				handed[item.Article] += item.Quantity
-				if charged += item.Charge; item.Refunded > item.Charge {
+				charged += item.Charge
+				if item.Refunded > item.Charge {
 					return fmt.Errorf("order %s refunded %d of %d", o.ID.Short(), item.Refunded, item.Charge)
 				}
 			}
@@ -120,7 +122,8 @@ func checkBank(s *coop.Acts) error {
 		if b, _ := s.Bank.Bookings.Get(e.Payment); b.Cancelled() {
 			continue
 		}
-		if left[-e.Change]--; left[-e.Change] < 0 {
+		left[-e.Change]--
+		if left[-e.Change] < 0 {
 			return fmt.Errorf("the bank line of %d was booked too often", -e.Change)
 		}
 	}

@@ -64,13 +64,15 @@ func checkDividends(s *coop.Acts) error {
 			weight := int64(0)
 			for n := d.Terms.From; n <= d.Terms.To; n++ {
 				k := ledger.AccountKey{Unit: d.Terms.Unit, Owner: p.Member}
-				if weight += purchasesIn(s, k, n); d.Terms.Deals {
+				weight += purchasesIn(s, k, n)
+				if d.Terms.Deals {
 					f, _ := s.Books.Figures.Get(books.FiguresKey{Period: n, Account: k})
 					weight += f.Deals
 				}
 			}
 			floor := d.Terms.Amount * weight / d.Weight
-			if total += p.Amount; p.Weight != weight || p.Amount != floor && p.Amount != floor+1 {
+			total += p.Amount
+			if p.Weight != weight || p.Amount != floor && p.Amount != floor+1 {
 				return fmt.Errorf("the portion %+v should have the weight %d and about %d", p, weight, floor)
 			}
 		}
@@ -91,7 +93,8 @@ func purchasesIn(s *coop.Acts, k ledger.AccountKey, n books.PeriodNumber) (sum i
 	}
 	for e, p := range s.Ledger.Statement(k, 0) {
 		label, _ := s.Ledger.Labels.Get(p.ID)
-		if p.From = k.Owner; purchase[label] && charged[p.ID] != s.Books.IsRedated(p, n) {
+		p.From = k.Owner
+		if purchase[label] && charged[p.ID] != s.Books.IsRedated(p, n) {
 			sum -= e.Change
 		}
 	}

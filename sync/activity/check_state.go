@@ -91,7 +91,8 @@ func checkBankLines(s *coop.Acts) error {
 	for id := range s.Bank.Accounts.All() {
 		held := int64(0)
 		for l := range s.Bank.PostedLines(id) {
-			if held += l.Amount; len(l.Versions) != 2 || l.Versions[0].By == l.Versions[1].By {
+			held += l.Amount
+			if len(l.Versions) != 2 || l.Versions[0].By == l.Versions[1].By {
 				return fmt.Errorf("the posted line %+v lacks a second signer", l)
 			}
 		}
@@ -107,7 +108,8 @@ func checkBankLines(s *coop.Acts) error {
 func checkShares(s *coop.Acts) error {
 	held := map[books.ShareCode]int64{}
 	for k, h := range s.Books.Holdings.All() {
-		if held[k.Code] += h.Count; h.Returning < 0 || h.Returning > h.Count {
+		held[k.Code] += h.Count
+		if h.Returning < 0 || h.Returning > h.Count {
 			return fmt.Errorf("%d of %d shares are under notice", h.Returning, h.Count)
 		}
 	}

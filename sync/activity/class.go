@@ -20,7 +20,8 @@ var classWriters = map[string]writer{
 var classEffectWriters = map[string]writer{
 	proposal.EffectClass: func(a *Actor) any {
 		c := member.Class{Name: oneOf(a, votelessClass, a.className())}
-		if c.NoVote = c.Name == votelessClass; a.chance(2) {
+		c.NoVote = c.Name == votelessClass
+		if a.chance(2) {
 			c.Unit, c.OwnDues, c.Dues, c.OwnLimit, c.Limit = a.unit(), true, a.Int64N(20), true, 100*a.amount()
 		}
 		if c.OwnDues && a.chance(2) {

@@ -57,7 +57,8 @@ var dealWriters = map[string]writer{
 			Listing: l.ID, Version: []record.ID{l.ID}, Title: "Apples", With: owner.ID, Loan: stock.Loan,
 			Count: 1 + a.Int64N(2), Unit: stock.Unit, Provides: a.varies(10),
 		}
-		if b.Amount = b.Count * stockPrice; stock.Loan {
+		b.Amount = b.Count * stockPrice
+		if stock.Loan {
 			b.Amount *= a.Int64N(2) // many loans are free
 			b.From = 1 + a.Int64N(10)
 			b.Until = b.From + 1 + a.Int64N(3)

@@ -153,7 +153,8 @@ var effectWriters = merge(helperEffectWriters, boardEffectWriters, classEffectWr
 	},
 	proposal.EffectLevy: func(a *Actor) any {
 		b := oneOf(a, levies(a.unit())...)
-		if b.Fund = a.fund(); a.chance(3) {
+		b.Fund = a.fund()
+		if a.chance(3) {
 			return books.LevyBody{Name: oneOf(a, b.Name, "unknown")}
 		}
 		if open, ok := a.Books.Open(a.People); ok && a.People.Has(member.SettledBooks) && a.Now%2 == 0 {

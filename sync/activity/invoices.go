@@ -115,11 +115,13 @@ func checkInvoices(s *coop.Acts) error {
 		owed, estimate := int64(0), o.Gross
 		for v := range s.Invoices.Of(id) {
 			part, _ := v.For(id)
-			if owed += part.Total; part.Goods() > 0 {
+			owed += part.Total
+			if part.Goods() > 0 {
 				estimate = 0
 			}
 		}
-		if owed += estimate; !o.Status.Final() || o.Supplier == (record.ID{}) {
+		owed += estimate
+		if !o.Status.Final() || o.Supplier == (record.ID{}) {
 			owed = 0
 		}
 		if paid[id] != owed {

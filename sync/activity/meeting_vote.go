@@ -63,7 +63,8 @@ func onItem(prefer func(agendaItem) bool, body func(*Actor, agendaItem) any) wri
 			item := agendaItem{poll: a.Proposals.PollOf(id)}
 			item.Item, _ = a.Proposals.Items.Get(id)
 			item.p, _ = a.Proposals.Proposals.Get(id)
-			if all = append(all, item); prefer(item) {
+			all = append(all, item)
+			if prefer(item) {
 				preferred = append(preferred, item)
 			}
 		}

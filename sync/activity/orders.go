@@ -92,7 +92,8 @@ var orderWriters = merge(correctionWriters, seriesWriters, map[string]writer{
 		b := order.StandingBody{Series: series, Unit: a.unit(), Lines: []order.StandingLine{
 			{Code: "a1", Count: l.Count, Tolerance: l.Tolerance, MaxPrice: l.MaxPrice},
 		}}
-		if s, _ := pick(a, suppliers(a)); a.People.Has(member.StandingTerms) {
+		s, _ := pick(a, suppliers(a))
+		if a.People.Has(member.StandingTerms) {
 			b.Terms = order.StandingTerms{
 				Supplier: s.ID, Packs: []order.Pack{article(a, 1).Pack()}, MaxTotal: a.amount(), Orders: 2,
 			}
@@ -110,7 +111,8 @@ var orderWriters = merge(correctionWriters, seriesWriters, map[string]writer{
 			return nil // members then get to release their baskets
 		}
 		b := order.DeliverBody{Order: o.ID, Arrivals: []order.Arrival{{Article: 1, Quantity: a.Int64N(12), Net: 30}}}
-		if b.Amend = a.varies(2); a.varies(4) {
+		b.Amend = a.varies(2)
+		if a.varies(4) {
 			b.Arrivals[0].Net = 100 * a.amount() // far more than members agreed to pay
 		}
 		if a.chance(3) {

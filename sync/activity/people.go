@@ -87,7 +87,8 @@ func (a *Actor) name() string { return fmt.Sprint("Member ", a.IntN(1000)) }
 func (a *Actor) reseat() any {
 	r := member.Reseat{After: a.Last, Replaces: a.Reseated, Tellers: a.someTellers()}
 	for _, id := range a.People.Voters() {
-		if m, _ := a.People.Members.Get(id); !a.chance(5) {
+		m, _ := a.People.Members.Get(id)
+		if !a.chance(5) {
 			r = r.Signed(a.People.Coop, id, a.Keys[m.Root])
 		}
 	}

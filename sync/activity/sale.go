@@ -139,7 +139,8 @@ func (a *Actor) paySale(b *bank.BookBody, line bank.LineBody) bool {
 	if !ok || !a.chance(3) {
 		return false
 	}
-	if line.Other = x.Payee; x.Refundable() > 0 && a.chance(2) {
+	line.Other = x.Payee
+	if x.Refundable() > 0 && a.chance(2) {
 		line.Amount = -x.Refundable()
 	}
 	b.Add(line, bank.Purpose{Sale: x.ID})

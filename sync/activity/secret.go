@@ -80,7 +80,8 @@ func ceremonyWriter(kind string, stray any) writer {
 func decryptionShare(a *Actor, p proposal.Poll) any {
 	_, body := AsTrustee(a.Proposals, a.Key.Public(), a.Proposals.SecrecyOf(p.ID).Key)
 	share, owed := body.(proposal.ShareBody)
-	if share.Poll = p.ID; owed && a.varies(4) {
+	share.Poll = p.ID
+	if owed && a.varies(4) {
 		slices.Reverse(share.Factors)
 	}
 	return share

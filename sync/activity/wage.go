@@ -34,7 +34,8 @@ func (a *Actor) payList() any {
 		if _, listed := a.Wages.HoursOf(l.ID(), id); listed && len(items)%2 == 0 {
 			items = nil
 		}
-		if gross := a.amount(); len(items) > 0 || a.chance(2) {
+		gross := a.amount()
+		if len(items) > 0 || a.chance(2) {
 			slip := wage.Slip{Worker: id, Gross: gross, Net: a.Int64N(gross + 1), Employer: gross / 5}
 			slip.Earlier = gross % 3 * slip.Employer
 			b.Lines = append(b.Lines, wage.Line{Slip: slip, Hours: hours.Select(items)})

@@ -192,7 +192,8 @@ func (n *node) vouchers(r *record, stream []*record) (all []party) {
 	seen := map[device]bool{}
 	for _, v := range stream {
 		if v.has(r) && !seen[v.by] {
-			if seen[v.by] = true; n.stands(v.by) && !slices.Contains(all, n.party(v.by)) {
+			seen[v.by] = true
+			if n.stands(v.by) && !slices.Contains(all, n.party(v.by)) {
 				all = append(all, n.party(v.by))
 			}
 		}

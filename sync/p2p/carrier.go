@@ -114,7 +114,8 @@ func (n *Net) reviewSite() (crossings []*session) {
 		case s.isCrossing() && len(crossings) < maxCrossings:
 			crossings, own.Crossings = append(crossings, s), append(own.Crossings, s.describeCrossing())
 		case s.isNeighbour() && len(n.site.neighbours) < maxNeighbours:
-			if n.site.neighbours = append(n.site.neighbours, s.mark); s.heard != nil {
+			n.site.neighbours = append(n.site.neighbours, s.mark)
+			if s.heard != nil {
 				n.site.add(s.mark, *s.heard)
 			}
 		}
@@ -142,7 +143,8 @@ func (n *Net) reviewSite() (crossings []*session) {
 // holds n.mu.
 func (n *Net) measureSessions() (all []*session) {
 	for p, s := range n.byPeer {
-		if s.near, s.slow = false, false; !s.live || !s.allowed || !s.hasLinkFrames() {
+		s.near, s.slow = false, false
+		if !s.live || !s.allowed || !s.hasLinkFrames() {
 			continue
 		}
 		c := s.stream.Conn()
@@ -152,7 +154,8 @@ func (n *Net) measureSessions() (all []*session) {
 			target.distant, target.waitsUntil = s.slow, time.Time{}
 		}
 		if s.since.IsZero() {
-			if s.since = time.Now(); n.takeover.isWith(p) {
+			s.since = time.Now()
+			if n.takeover.isWith(p) {
 				s.pinnedUntil, n.takeover.peer = s.since.Add(pinTime), ""
 			}
 		}

@@ -86,7 +86,8 @@ func (s *site) add(from wire.Mark, r report) {
 	for _, c := range r.Crossings {
 		s.routes = append(s.routes, route{c, from})
 	}
-	if s.turnInUse = s.turnInUse || r.Turn == usingTurn; r.Turn == claimingTurn {
+	s.turnInUse = s.turnInUse || r.Turn == usingTurn
+	if r.Turn == claimingTurn {
 		s.claims = append(s.claims, from)
 	}
 }

@@ -66,7 +66,8 @@ func (n *Net) noteSlowSubnet(a ma.Multiaddr) {
 		if !c.isIn(subnet) || answering[p] != nil {
 			continue
 		}
-		if c.distant = true; c.busy {
+		c.distant = true
+		if c.busy {
 			c.yielded = true
 			c.stop()
 		}

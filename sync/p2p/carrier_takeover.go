@@ -48,7 +48,8 @@ func (t *takeover) advance(elapsed time.Duration, s site, carried int, stalled b
 		return true
 	}
 	if !stalled {
-		if t.patience, t.tries = 0, 0; t.forStall {
+		t.patience, t.tries = 0, 0
+		if t.forStall {
 			t.peer = ""
 		}
 		return false

@@ -117,7 +117,8 @@ func (n *Net) takeTurn(ctx context.Context, p peer.ID, c *dialTarget) bool {
 			return false
 		}
 		c.turn = claimingTurn
-		if n.reviewSite(); len(n.host.Network().Peers()) > 0 {
+		n.reviewSite()
+		if len(n.host.Network().Peers()) > 0 {
 			n.mu.Unlock()
 			sleep(ctx, claimTime)
 			n.mu.Lock()

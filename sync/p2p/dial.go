@@ -125,7 +125,8 @@ func (n *Net) dialAll() time.Duration {
 		forwardedPeer: min(maxForwardedDials, enoughPeers-len(n.host.Network().Peers())),
 		announcedPeer: maxAnnouncedDials}
 	for p, c := range n.dialTargets {
-		if c.remembered, c.hasForwardedAddrs = len(known[p]) > 0, len(n.forwarded[p]) > 0; c.busy {
+		c.remembered, c.hasForwardedAddrs = len(known[p]) > 0, len(n.forwarded[p]) > 0
+		if c.busy {
 			room[c.priority()]--
 		}
 	}
@@ -143,7 +144,8 @@ func (n *Net) dialAll() time.Duration {
 			delete(n.dialTargets, p)
 		case n.holdsDial(p, c):
 		case due > 0:
-			if wait = min(wait, due); room[b] > 0 {
+			wait = min(wait, due)
+			if room[b] > 0 {
 				wait = min(wait, n.dialBriefly(p, c, addrs))
 			}
 		case room[b] > 0 || n.alwaysOn.is(p):
@@ -228,7 +230,8 @@ func (n *Net) startDial(p peer.ID, c *dialTarget, plan dialPlan, done func(conne
 		if c.turn != noTurn {
 			wake(n.siteChanged)
 		}
-		if c.busy, c.turn = false, noTurn; c.yielded {
+		c.busy, c.turn = false, noTurn
+		if c.yielded {
 			c.failed, c.pause, c.next = 0, 0, time.Now().Add(dialFirst)
 		} else if parent.Err() == nil {
 			c.waitsUntil = time.Time{}
@@ -286,11 +289,13 @@ func (n *Net) PassedOn(all []wire.AddrTerms) {
 // moved schedules a prompt dial of a peer that has a new address, at most once a second. It cancels
 // a dial of the old address.
 func (c *dialTarget) moved() {
-	if c.moves++; c.moves > maxMoves {
+	c.moves++
+	if c.moves > maxMoves {
 		return
 	}
 	c.distant = false
-	if c.pause, c.next = 0, c.begun.Add(dialFirst); c.busy {
+	c.pause, c.next = 0, c.begun.Add(dialFirst)
+	if c.busy {
 		c.stop()
 	}
 }
@@ -361,7 +366,8 @@ func (n *Net) redialAll(restart bool) {
 		n.dialling, n.stopDialling = context.WithCancel(n.ctx)
 	}
 	for p, c := range n.dialTargets {
-		if c.failed, c.pause, c.next = 0, 0, n.staggeredDialTime(p); restart {
+		c.failed, c.pause, c.next = 0, 0, n.staggeredDialTime(p)
+		if restart {
 			c.fellBack, c.distant = time.Time{}, false
 		}
 	}
@@ -433,7 +439,8 @@ func (n *Net) roomForFind(source netip.Addr) bool {
 		if c.priority() != announcedPeer {
 			continue
 		}
-		if all++; c.source == source {
+		all++
+		if c.source == source {
 			same++
 		}
 		if !c.busy {

@@ -82,7 +82,8 @@ func (n *Net) keepDiscovering() {
 	m.id = 1 + mrand.N[uint16](1<<16-1)
 	defer m.close()
 	ask := func() {
-		if m.open(); n.mdnsTaken.Load() {
+		m.open()
+		if n.mdnsTaken.Load() {
 			m.send(m.answer) // this node would hear no response, but others can still find it
 		} else {
 			m.send(m.question)
@@ -435,7 +436,8 @@ func answers(p *dnsmessage.Parser) (texts [][]string) {
 			if errors.Is(err, dnsmessage.ErrSectionDone) {
 				break
 			}
-			if left--; err != nil || left < 0 {
+			left--
+			if err != nil || left < 0 {
 				return texts
 			}
 			_, service, _ := strings.Cut(h.Name.String(), ".")

@@ -136,7 +136,8 @@ func (t *pipeTransport) endHandshake(p peer.ID, c transport.CapableConn) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	close(t.handshakes[p])
-	if delete(t.handshakes, p); c != nil {
+	delete(t.handshakes, p)
+	if c != nil {
 		t.conns[p] = c
 	}
 }

@@ -41,7 +41,8 @@ func (n *Net) probeSilent(silence time.Duration) {
 // checkAlive closes a session's connection unless the peer is heard soon or answers a ping. Any
 // byte counts, because the ping or its answer may be queued behind a backlog. See also [receipt].
 func (s *session) checkAlive() {
-	if s.doubted.Store(new(time.Now())); s.asking.Swap(true) {
+	s.doubted.Store(new(time.Now()))
+	if s.asking.Swap(true) {
 		return
 	}
 	time.AfterFunc(probeAfter, func() {
@@ -53,7 +54,8 @@ func (s *session) checkAlive() {
 				_ = c.Close()
 			}
 		}
-		if s.asking.Store(false); s.doubted.Load().After(asked) && !c.IsClosed() {
+		s.asking.Store(false)
+		if s.doubted.Load().After(asked) && !c.IsClosed() {
 			s.checkAlive()
 		}
 	})

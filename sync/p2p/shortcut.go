@@ -57,7 +57,8 @@ func (n *Net) seekShortcuts() {
 			}
 			n.mu.Lock()
 			defer n.mu.Unlock()
-			if search.busy, search.next = false, time.Now().Add(search.pause); found {
+			search.busy, search.next = false, time.Now().Add(search.pause)
+			if found {
 				target.switched = time.Now()
 			}
 		})

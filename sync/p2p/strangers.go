@@ -194,7 +194,8 @@ func (ls *connections) settle(p peer.ID, r rank, waits bool) (out []io.Closer) {
 		if l.peer != p {
 			continue
 		}
-		if l.rank = max(l.rank, r); waits {
+		l.rank = max(l.rank, r)
+		if waits {
 			l.end.Reset(l.timeout)
 		} else {
 			l.end.Stop()

@@ -137,7 +137,8 @@ func (p *pageChannel) handle(message js.Value) {
 		p.wasOpen = true
 		close(p.opened)
 	default:
-		if p.ended = true; !p.wasOpen {
+		p.ended = true
+		if !p.wasOpen {
 			p.conn.cancel() // otherwise the reader does so, after the last message
 		}
 	}

@@ -183,7 +183,8 @@ func (l *Listener) start(socket net.PacketConn, from netip.AddrPort, name string
 		l.answer(c)
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		if l.remove(c); !c.verified {
+		l.remove(c)
+		if !c.verified {
 			l.starting--
 		}
 	})

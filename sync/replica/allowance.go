@@ -158,7 +158,8 @@ func (r *Replica) choosePayer(claim coop.Claim, by vouchers, excess bool) (out v
 		a := account{v.party, vouched}
 		// A sponsor and their newcomers share a person, but count as different authors.
 		if v.party == author || self == nil && v.party.Person == author.Person && !author.Newcomers {
-			if a.purpose = wrote; excess {
+			a.purpose = wrote
+			if excess {
 				a.purpose = forked
 			}
 		}

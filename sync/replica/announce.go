@@ -19,7 +19,8 @@ func (r *Replica) announceRules(now time.Time) {
 	if !r.hasLivePeer() {
 		return
 	}
-	if r.duty.announced = true; r.coop.AnnouncedRules(r.cfg.Device) < member.Rules {
+	r.duty.announced = true
+	if r.coop.AnnouncedRules(r.cfg.Device) < member.Rules {
 		r.writeDuty(now, coop.KindAck, nil)
 	}
 }

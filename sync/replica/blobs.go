@@ -115,7 +115,8 @@ func (r *Replica) askForBlobs(now time.Time) {
 			continue
 		}
 		later := func(id record.ID) bool { return sent[id] || f.slow && r.mayGetNearby(now, id) }
-		if f.choose(&r.blobs, later); f.asked != nil {
+		f.choose(&r.blobs, later)
+		if f.asked != nil {
 			f.late, sent[f.asked[0]] = now.Add(pieceTimeout), true
 			r.send(s, wire.Want{Blobs: f.asked, At: f.at})
 		}

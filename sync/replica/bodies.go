@@ -87,7 +87,8 @@ func (r *Replica) handleBodies(now time.Time, s *session, m wire.Bodies) error {
 	}
 	f.left = f.left[len(f.asked())-int(m.Left):]
 	judged := r.coop.Fill(m.Records)
-	if f.work += judged; judged > len(m.Records)+roundWork { // the rest must wait for the pause
+	f.work += judged
+	if judged > len(m.Records)+roundWork { // the rest must wait for the pause
 		f.left = nil
 	}
 	if pause := min(time.Duration(f.work/roundWork)*roundPause, maxRoundPause); pause > 0 {

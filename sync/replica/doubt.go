@@ -126,7 +126,8 @@ func (r *Replica) correctTimes(now time.Time) {
 	}
 	endRun(last+1, wireTime(now))
 	changed = changed || last/maxUnsavedChecks != d.Checked/maxUnsavedChecks
-	if d.Since, d.Checked = 0, last; changed {
+	d.Since, d.Checked = 0, last
+	if changed {
 		r.publishDoubts()
 	}
 }

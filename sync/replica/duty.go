@@ -186,7 +186,8 @@ func (r *Replica) writeCoveringAck(now time.Time) {
 	if r.duty.coveringAckAt.IsZero() || !due(r.duty.coveringAckAt, now, maxCoverDelay) {
 		return
 	}
-	if r.duty.coveringAckAt = (time.Time{}); len(r.coop.Uncovered(r.cfg.Device)) > 0 {
+	r.duty.coveringAckAt = (time.Time{})
+	if len(r.coop.Uncovered(r.cfg.Device)) > 0 {
 		r.writeDuty(now, coop.KindAck, nil)
 	}
 }

@@ -190,7 +190,8 @@ func (r *Replica) nextRecords(s *session) (wire.Message, error) {
 		lenBytes += sentLen(rec)
 		s.serving = s.serving[1:]
 	}
-	if s.pace.sent += lenBytes; len(rs) == 0 {
+	s.pace.sent += lenBytes
+	if len(rs) == 0 {
 		s.pace.sent = 0
 		s.responding, s.serving, s.responded = false, nil, true
 		// The digest is the one from the start, because later records are not in this response.
@@ -450,7 +451,8 @@ func (r *Replica) ask(now time.Time, s *session) error {
 // newcomer sends it only to a peer that has proved that it knows the card's key.
 func (r *Replica) handleAsk(s *session, m wire.Ask) error {
 	s.peerAsked = true
-	if r.answerAsk(s); s.vouched {
+	r.answerAsk(s)
+	if s.vouched {
 		return nil
 	}
 	if m.MAC == ([32]byte{}) { // our show had no code, as the device was authorized then; the next will

@@ -183,7 +183,8 @@ func (st *staging) spill(first int) error {
 		}
 	}
 	clear(st.all[first:])
-	if st.all = st.all[:first]; len(st.byID) == 0 {
+	st.all = st.all[:first]
+	if len(st.byID) == 0 {
 		st.restart()
 	}
 	for _, e := range left {
@@ -344,7 +345,8 @@ func (r *Replica) endPull(s *session) {
 	e := Event{Kind: EventDropped, Session: s.id, Device: s.device, Count: n}
 	if st.used >= minFloodBytes && s.device != (record.Key{}) { // a sync file has no sender to pause
 		f := r.noteFlood(r.sender(s.device), s.lastReceived)
-		if f.delayed = st.delayed; st.full {
+		f.delayed = st.delayed
+		if st.full {
 			f.limit = min(2*f.limit, r.cfg.StagedMost)
 		}
 		e.Reason = *reason.New("staging/pause", int64(f.pause/time.Second), f.limit>>20)

@@ -68,7 +68,8 @@ func (r *Replica) sweepAll(s *session) (err error) {
 // record, and a forward pass accepts them.
 func (r *Replica) sweep(s *session, from int) error {
 	st := s.staging
-	if changed := r.coop.Changed(); from == 0 {
+	changed := r.coop.Changed()
+	if from == 0 {
 		st.sweptAt, st.addedSinceSweep = changed, 0
 		clear(st.delayed)
 	}
@@ -125,7 +126,8 @@ func (r *Replica) takeStaged(s *session, e *staged, by vouchers) error {
 		return nil
 	}
 	v := r.choosePayer(e.claim, by, e.toll.Excess)
-	if e.delayedBy = nil; !v.now {
+	e.delayedBy = nil
+	if !v.now {
 		if v.vouched {
 			e.delayedBy = new(r.coop.Party(e.claim).Person)
 		}
@@ -135,7 +137,8 @@ func (r *Replica) takeStaged(s *session, e *staged, by vouchers) error {
 	if err != nil {
 		return err
 	}
-	if known := e.toll.Excess; v.payer != (account{}) {
+	known := e.toll.Excess
+	if v.payer != (account{}) {
 		if e.toll = r.coop.Toll(rec); e.toll.Excess && !known {
 			return r.takeStaged(s, e, by)
 		}

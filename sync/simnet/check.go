@@ -462,7 +462,8 @@ func (w *World) checkRefold(n *Node, want [32]byte) {
 		}
 	}
 	whole := func(c *coop.Coop) [32]byte {
-		if c.State(); w.cfg.Captured { // an erasure may have been reverted; peers would resupply those bodies
+		c.State()
+		if w.cfg.Captured { // an erasure may have been reverted; peers would resupply those bodies
 			c.Fill(rs)
 		}
 		return c.State().Digest()
@@ -499,7 +500,8 @@ func shuffle(rs []*record.Record, random randStream) []*record.Record {
 		ready = slices.Delete(ready, i, i+1)
 		out = append(out, r)
 		for _, c := range children[r.ID] {
-			if open[c.ID]--; open[c.ID] == 0 {
+			open[c.ID]--
+			if open[c.ID] == 0 {
 				ready = append(ready, c)
 			}
 		}

@@ -200,7 +200,8 @@ func (n *Node) checkMandates(s *coop.State) {
 			if concluded && n.coop.Precedes(conclusion, act) && !members[row.Member] {
 				continue // they joined after the meeting had ended the vote
 			}
-			if delete(members, row.Member); row.Status == member.StatusMember && row.Act != p.Decided {
+			delete(members, row.Member)
+			if row.Status == member.StatusMember && row.Act != p.Decided {
 				members[row.Member] = true
 			}
 		}

@@ -36,7 +36,8 @@ func (n *Node) exportBundle() {
 		return
 	}
 	var noted []record.ID
-	if h := to.coop.History(); n.w.chance(0.7) {
+	h := to.coop.History()
+	if n.w.chance(0.7) {
 		for _, tip := range h.Tips() {
 			noted = append(noted, h.ID(tip))
 		}

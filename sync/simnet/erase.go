@@ -28,7 +28,8 @@ func (w *World) erase(n *Node, s *coop.State, me member.Member) {
 func (n *Node) storeBodies(changed map[history.Ref]*record.Record) error {
 	n.disk, n.caches.Graph = slices.Clone(n.disk), nil
 	for ref, r := range changed {
-		if n.disk[ref] = r; !r.Hollow {
+		n.disk[ref] = r
+		if !r.Hollow {
 			n.w.Stats.Filled++
 		}
 	}

@@ -37,8 +37,10 @@ func (n *Node) sendFile(readers ...*Node) {
 		}
 		var b bytes.Buffer
 		_, err := bundle.Write(&b, n.replica.Export(held).Next)
-		if had := len(to.disk); err == nil && to != n {
-			if _, err = to.take(&b); n.w.cfg.Fault == exportAtOnce {
+		had := len(to.disk)
+		if err == nil && to != n {
+			_, err = to.take(&b)
+			if n.w.cfg.Fault == exportAtOnce {
 				to.answerEveryPing(to.disk[had:])
 			}
 		}
@@ -77,7 +79,8 @@ func (w *World) chooseRotation() (present []*Node, lap []journey) {
 	}
 	broadcast, reversed := w.chance(0.6), w.chance(0.6)
 	for i, n := range present {
-		if lap = append(lap, journey{n, present}); !broadcast {
+		lap = append(lap, journey{n, present})
+		if !broadcast {
 			lap[i].to = []*Node{present[(i+1)%len(present)]}
 		}
 	}
@@ -110,7 +113,8 @@ func (w *World) rotateFiles() {
 	for range payments {
 		w.startPayment(outsider, present)
 		for laps := 1; slices.ContainsFunc(present, (*Node).hasPending) && w.err == nil; laps++ {
-			if w.Stats.Laps = max(w.Stats.Laps, laps); laps > maxLapsPerTeller*len(w.nodes) {
+			w.Stats.Laps = max(w.Stats.Laps, laps)
+			if laps > maxLapsPerTeller*len(w.nodes) {
 				w.fail(RuleMinuted, "a payment is pending after %d laps of sync files", laps-1)
 			}
 			failed, _ := present[0].coop.Minutes().FailedWaves()
@@ -139,7 +143,8 @@ func (w *World) startPayment(outsider *Node, tellers []*Node) {
 
 // travel carries one file, which takes longer than any timer.
 func (w *World) travel(j journey, stayOn bool) {
-	if j.from.sendFile(j.to...); j.from.owesAck() {
+	j.from.sendFile(j.to...)
+	if j.from.owesAck() {
 		w.Stats.Withheld++
 	}
 	if !stayOn {

@@ -149,7 +149,8 @@ func (n *Node) forge(prev *record.Record, kind string, body []byte, parents ...*
 
 func (n *Node) seal(h record.Header, body []byte, key *record.Private, parents ...*record.Record) *record.Record {
 	for _, p := range parents {
-		if h.Depth = max(h.Depth, p.Depth); p.ID != h.Prev {
+		h.Depth = max(h.Depth, p.Depth)
+		if p.ID != h.Prev {
 			h.Parents = append(h.Parents, p.ID)
 		}
 	}
@@ -550,7 +551,8 @@ func lieAboutTips(n, _ *Node, m wire.Message, b []byte) []byte {
 	switch m := m.(type) {
 	case wire.Pull:
 		m.Digest = invented
-		if m.Tips = m.Tips[:n.w.IntN(len(m.Tips)+1)]; n.w.chance(0.5) {
+		m.Tips = m.Tips[:n.w.IntN(len(m.Tips)+1)]
+		if n.w.chance(0.5) {
 			m.Tips = append(m.Tips, invented)
 		}
 		return wire.Encode(m)

@@ -267,7 +267,8 @@ func (w *World) randomPerson(s *coop.State, me member.Member) member.Member {
 		if id == me.ID || m.Gone() {
 			continue
 		}
-		if n++; w.IntN(n) == 0 {
+		n++
+		if w.IntN(n) == 0 {
 			other = m
 		}
 	}

@@ -89,7 +89,8 @@ func (c *conn) close() {
 	}
 	c.up, c.conn = false, nil
 	for _, n := range c.ends {
-		if delete(n.conns, c.id); n.up {
+		delete(n.conns, c.id)
+		if n.up {
 			n.replica.Disconnected(c.id)
 			n.commit()
 		}
@@ -103,7 +104,8 @@ func (c *conn) pump(n *Node) {
 		return
 	}
 	m, ok := n.replica.Next(c.id)
-	if n.commit(); !n.up || !c.up {
+	n.commit()
+	if !n.up || !c.up {
 		return
 	}
 	if !ok {

@@ -246,7 +246,8 @@ type area struct {
 }
 
 func (n *Node) stage() (replica.Area, error) {
-	if n.areas++; n.areas > len(n.conns)+1 {
+	n.areas++
+	if n.areas > len(n.conns)+1 {
 		n.w.fail(RuleFlood, "%s stages in %d areas for %d peers", n.name, n.areas, len(n.conns))
 	}
 	return &area{n: n}, nil
@@ -298,7 +299,8 @@ func (n *Node) commit() {
 	}
 	n.doubts, n.wait = cmp.Or(out.Doubts, n.doubts), *cmp.Or(out.LeaderWait, &n.wait)
 	n.disk = append(n.disk, out.Store...)
-	if h := n.coop.History(); n.w.cfg.Fault == LookAtAll {
+	h := n.coop.History()
+	if n.w.cfg.Fault == LookAtAll {
 		for i := range len(out.Store) * h.Len() {
 			h.InPast(history.Ref(i%h.Len()), history.Ref(h.Len()-1))
 		}
@@ -505,7 +507,8 @@ func (n *Node) event(e replica.Event) {
 	case replica.EventDelayed:
 		n.w.Stats.Delayed += e.Count
 	case replica.EventForked:
-		if n.forked = true; n.honest {
+		n.forked = true
+		if n.honest {
 			n.w.fail(RuleForks, "%s is shown that it did", n.name)
 		}
 	case replica.EventCopied:
@@ -535,7 +538,8 @@ func (n *Node) write(kind string, body []byte) record.ID {
 		return record.ID{}
 	}
 	n.w.trace("%s writes %s %s", n.name, kind, r.ID.Short())
-	if n.commit(); !n.up {
+	n.commit()
+	if !n.up {
 		return record.ID{} // power failed before the write was acknowledged
 	}
 	n.w.check.acked[r.ID] = n

@@ -33,7 +33,8 @@ func castTwice(n *Node) {
 	a := n.actor()
 	byOpen := map[bool][]proposal.Poll{}
 	for id, poll := range a.Proposals.Polls.All() {
-		if open := a.Proposals.AcceptsVotes(id); len(poll.Choices) == 0 {
+		open := a.Proposals.AcceptsVotes(id)
+		if len(poll.Choices) == 0 {
 			byOpen[open] = append(byOpen[open], poll)
 		}
 	}
@@ -80,7 +81,8 @@ func (n *Node) openBackdated(t proposal.Terms) (proposal.Poll, bool) {
 	if err != nil {
 		return proposal.Poll{}, false
 	}
-	if id := n.writeBackdated(kind, body); n.up {
+	id := n.writeBackdated(kind, body)
+	if n.up {
 		return n.coop.State().Proposals.Polls.Get(id)
 	}
 	return proposal.Poll{}, false

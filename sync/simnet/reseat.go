@@ -68,7 +68,8 @@ func (w *World) reseat() {
 
 // retryReseat retries reseat until it succeeds, even though users have otherwise stopped acting.
 func (w *World) retryReseat() {
-	if w.reseat(); w.tellersLost() {
+	w.reseat()
+	if w.tellersLost() {
 		w.after(reseatPause, w.retryReseat)
 	}
 }

@@ -42,7 +42,8 @@ func (w *World) startContest() {
 		guests := record.SortIDs([]record.ID{w.nodes[len(voters)].memberID(), w.nodes[len(voters)+1].memberID()})
 		w.decideByFile(voters, proposal.Effect{Kind: proposal.EffectMembers, Members: guests})
 	}
-	if w.settleByFile(minority); w.cfg.Rival {
+	w.settleByFile(minority)
+	if w.cfg.Rival {
 		minority[0].writeUnchecked(member.KindReseat, rival)
 		w.settleByFile(minority)
 	}

@@ -77,7 +77,8 @@ func (w *World) seal(n *Node, me member.Member, to sealed.Address) {
 // had got hold of them.
 func (w *World) checkSealed() {
 	w.run(w.now.Add(2*time.Minute), func() bool { return false })
-	if w.awaitConvergence(); w.err != nil {
+	w.awaitConvergence()
+	if w.err != nil {
 		return
 	}
 	c, members := w.nodes[0].coop, w.members()

@@ -228,7 +228,8 @@ func New(cfg Config) *World {
 	}
 	for i, a := range w.nodes {
 		for j, b := range w.nodes[:i] {
-			if near := cfg.Street && j == i-1; cfg.Street || j == 0 || j == i-1 || w.chance(0.4) {
+			near := cfg.Street && j == i-1
+			if cfg.Street || j == 0 || j == i-1 || w.chance(0.4) {
 				w.links = append(w.links, w.newLink(b, a))
 				w.links[len(w.links)-1].far = cfg.Street && !near
 			}
@@ -358,7 +359,8 @@ func (w *World) maxRecords() (most int) {
 
 // meet runs one meeting of a random group of nodes, which may be a single node.
 func (w *World) meet() {
-	if w.Stats.Meetings++; w.cfg.Remote {
+	w.Stats.Meetings++
+	if w.cfg.Remote {
 		w.meetRemotely()
 		return
 	}
@@ -517,7 +519,8 @@ func (w *World) heal() {
 	}
 	w.reseedAll()
 	for _, n := range w.nodes {
-		if n.start(); n.up && w.cfg.Fault == LazyTellers {
+		n.start()
+		if n.up && w.cfg.Fault == LazyTellers {
 			n.replica.Unlock(nil)
 		}
 	}

@@ -81,7 +81,8 @@ func (v *View) costs(q CostsQ) (out CostsA, err error) {
 	reviewers := allowance.ReviewersOf(v.State.People)
 	out.Costs, out.Next = convertPage(page, func(c allowance.Cost) Cost { return costRow(v, reviewers, c) },
 		func(row Cost) record.ID { return row.ID })
-	if out.Allowances = []SpendingAllowance{}; q.After == "" {
+	out.Allowances = []SpendingAllowance{}
+	if q.After == "" {
 		out.Allowances = spendingAllowances(v)
 	}
 	return out, nil

@@ -277,7 +277,8 @@ func medianTellerTime(s *coop.State, h *history.History) time.Time {
 		later := func(a, b history.Ref) int { return cmp.Compare(h.At(a).Time, h.At(b).Time) }
 		last = append(last, h.At(slices.MaxFunc(tips, later)).Time)
 	}
-	if slices.Sort(last); len(last) == 0 {
+	slices.Sort(last)
+	if len(last) == 0 {
 		return time.Time{}
 	}
 	return time.UnixMilli(last[(len(last)-1)/2]).UTC()

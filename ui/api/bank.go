@@ -218,7 +218,8 @@ func (v *View) bankEntries(q BankEntriesQ) (out BankEntriesA, err error) {
 	}
 	seen := 0
 	onPage := func() bool {
-		if seen++; seen-skip > size {
+		seen++
+		if seen-skip > size {
 			out.Next = strconv.Itoa(skip + size)
 		}
 		return seen > skip && out.Next == ""

@@ -243,7 +243,8 @@ func (s *Server) importStatement(ctx context.Context, q BankImportQ) (out BankIm
 		return out, err
 	}
 	reading, err := s.readStatement(ctx, q, &w.Input)
-	if q.File = nil; q.Inspect && (err == nil || len(reading.Header)+len(reading.Sheets) > 0) {
+	q.File = nil
+	if q.Inspect && (err == nil || len(reading.Header)+len(reading.Sheets) > 0) {
 		return BankImportA{Format: w.File.Format, Lines: []BankLine{}, Counts: map[string]int{}, Reading: reading}, nil
 	}
 	if err != nil {
@@ -258,7 +259,8 @@ func (s *Server) importStatement(ctx context.Context, q BankImportQ) (out BankIm
 		return out, err
 	}
 	_, err = s.node.Do(ctx, w, func(d *desk.Desk, ids []record.ID, refused error) {
-		if w.File.Statements = nil; refused == nil { // the plan has a copy of the lines
+		w.File.Statements = nil
+		if refused == nil { // the plan has a copy of the lines
 			out = describeBankImport(s.viewOf(d), w, reading)
 			out.IDs = ids
 		}

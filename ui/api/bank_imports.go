@@ -34,7 +34,8 @@ func (v *View) latestImports(a desk.BankAccount) (all []StatementImport) {
 		if out := v.statementImport(x, a.Unit); out.Entries > 0 || out.Undone {
 			all = append(all, out)
 		}
-		if seen++; seen == maxImports {
+		seen++
+		if seen == maxImports {
 			break
 		}
 	}
@@ -47,7 +48,8 @@ func (v *View) statementImport(x bank.Import, unit string) StatementImport {
 		Entries: count,
 		Amount:  v.amount(sum, unit), Undone: x.Undone}
 	for l := range v.State.Bank.ImportedLines(x.ID) {
-		if out.First = l.Day.String(); out.Last == "" {
+		out.First = l.Day.String()
+		if out.Last == "" {
 			out.Last = out.First
 		}
 	}

@@ -81,7 +81,8 @@ func getTopUp(v *View, q TopUpQ) (out TopUpA, err error) {
 		return out, nil
 	}
 	out.IBAN = details.IBAN
-	if to := (BankDetails{Holder: out.Holder, IBAN: out.IBAN, BIC: out.BIC}); a.Currency == "EUR" {
+	to := (BankDetails{Holder: out.Holder, IBAN: out.IBAN, BIC: out.BIC})
+	if a.Currency == "EUR" {
 		out.NeedsBIC, out.Code = to.needsBIC(), epcCode(to, sum, out.Reference)
 	}
 	return out, nil

@@ -66,7 +66,8 @@ func listUnpaid(v *View, _ Nothing) (UnpaidA, error) {
 	out := UnpaidA{Unpaid: []Unpaid{}}
 	for _, u := range desk.AllUnpaid(v.State) {
 		row, list := v.unpaid(u), &out.Unpaid
-		if row.MaybePaid = v.possiblePayments(u); u.Kind == "dues" {
+		row.MaybePaid = v.possiblePayments(u)
+		if u.Kind == "dues" {
 			list = &out.Dues
 		} else if u.Kind == "wage" {
 			list = &out.Wages
@@ -120,7 +121,8 @@ func (v *View) settlement(u desk.Unpaid, causes ...record.ID) *Settlement {
 	if u.Left == 0 {
 		return out
 	}
-	if out.Status, out.MaybePaid = "partial", v.possiblePayments(u); u.Left == u.Total {
+	out.Status, out.MaybePaid = "partial", v.possiblePayments(u)
+	if u.Left == u.Total {
 		out.Status = "unpaid"
 	}
 	return out

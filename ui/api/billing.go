@@ -154,7 +154,8 @@ func clientInvoice(v *View, in invoice.Invoice) ClientInvoice {
 	debt, _ := desk.Debt(v.State, in.ID)
 	if x := v.owed.Settlement(v.State, debt, in.ID); x.Left != b.Total() {
 		out.Settled, out.Left = v.amount(b.Total()-x.Left, in.Unit), v.amount(x.Left, in.Unit)
-		if out.Assumed, out.PayTo = x.Assumed, nil; x.Left > 0 {
+		out.Assumed, out.PayTo = x.Assumed, nil
+		if x.Left > 0 {
 			out.PayTo = payTo(v, b.Bank, in.Unit, x.Left, out.Number)
 		}
 	}
@@ -194,7 +195,8 @@ func describeBill(v *View, in invoice.Invoice, b invoice.Bill, d invoice.Details
 	var net, tax int64
 	taxes := b.Taxes()
 	for _, t := range taxes {
-		if net, tax = net+t.Net, tax+t.Tax; t.Rate == 0 {
+		net, tax = net+t.Net, tax+t.Tax
+		if t.Rate == 0 {
 			out.Exemption = d.Exemption
 		} else {
 			out.Taxes = taxedAmounts(v, taxes, in.Unit)

@@ -62,7 +62,8 @@ func listInvoiceDrafts(v *View, q InvoiceDraftsQ) (out InvoiceDraftsA, err error
 	}
 	waiting := unconfirmedWork(v, drafts.Through)
 	for _, p := range drafts.All {
-		if out.Drafts = append(out.Drafts, invoiceDraft(v, p, waiting)); p.Problem == nil {
+		out.Drafts = append(out.Drafts, invoiceDraft(v, p, waiting))
+		if p.Problem == nil {
 			out.Ready++
 		}
 		delete(waiting, p.Body.Client)

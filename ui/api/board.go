@@ -112,7 +112,8 @@ func (v *View) Board(b member.Board) Board {
 	for _, g := range b.Seats {
 		holders := v.State.People.Appointed(g.Role)
 		seats := BoardSeats{Role: g.Role, Class: g.Class, Seats: int(g.Count), Holders: v.whosByName(holders)}
-		if term, _ := v.State.Proposals.Terms.Get(proposal.RoleName(g.Role)); len(holders) > 0 {
+		term, _ := v.State.Proposals.Terms.Get(proposal.RoleName(g.Role))
+		if len(holders) > 0 {
 			seats.Until, seats.Terms = timeOf(term.Until), v.differingTerms(g.Role, holders)
 		}
 		out.Groups = append(out.Groups, seats)

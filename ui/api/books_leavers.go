@@ -88,7 +88,8 @@ func describeUnsettled(v *View, who record.ID) Unsettled {
 	out.Slips = appendEach(nil, facts.UnpaidSlips(v.Desk, who), v.payment)
 	pending := map[string]int64{}
 	for _, p := range v.State.Ledger.Pending(who) {
-		if out.Payments = append(out.Payments, v.payment(p)); !p.Asked && p.From == who {
+		out.Payments = append(out.Payments, v.payment(p))
+		if !p.Asked && p.From == who {
 			pending[p.Unit] += p.Amount + v.State.Ledger.ChargesOn(p.ID).Total()
 		}
 	}

@@ -86,7 +86,8 @@ func listLevies(v *View, q WhoQ) (out LeviesA, err error) {
 		for _, a := range env.Assess(k, env.Running(k)) {
 			same := func(l Levy) bool { return l.Name == string(a.Levy.Name) && l.Kind == a.Levy.Kind }
 			l := &out.Levies[slices.IndexFunc(out.Levies, same)]
-			if l.Due = v.amount(a.Amount, u.Code); l.Kind != ledger.LevyDues {
+			l.Due = v.amount(a.Amount, u.Code)
+			if l.Kind != ledger.LevyDues {
 				l.Base = v.amount(a.Base, u.Code)
 			}
 		}

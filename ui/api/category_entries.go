@@ -141,7 +141,8 @@ func bookEntry(v *View, id record.ID) BookEntry {
 	account, other, amount := sidesOf(v, p)
 	purpose := bank.Purpose{Split: booked.Split, Document: booked.Document}
 	if k := booked.Line; k.Day != 0 {
-		if out.Kind, amount = "line", k.Amount; k.N == 0 {
+		out.Kind, amount = "line", k.Amount
+		if k.N == 0 {
 			out.Kind = "opening"
 		}
 	}

@@ -52,7 +52,8 @@ func describeClasses(v *View) []MemberClass {
 	people, all := v.State.People, []MemberClass{}
 	members, guests, consenting := map[string][]record.ID{}, map[string][]record.ID{}, map[record.ID][]record.ID{}
 	for id, m := range people.Members.All() {
-		if c := people.ClassOf(id); m.Full() {
+		c := people.ClassOf(id)
+		if m.Full() {
 			members[c.Name] = append(members[c.Name], id)
 		} else if m.Status == member.StatusAssociate && !c.Default {
 			guests[c.Name] = append(guests[c.Name], id)

@@ -205,7 +205,8 @@ func getWeek(v *View, q WeekQ) (out WeekA, err error) {
 		return out, err
 	}
 	monday := client.Monday(bank.DayOf(day))
-	if out.Monday = monday.String(); q.ToRecord {
+	out.Monday = monday.String()
+	if q.ToRecord {
 		out.Visits = convertAll(v.VisitsToRecord(), func(x client.Visit) Visit { return v.visit(x, x.Workers) })
 		return out, nil
 	}

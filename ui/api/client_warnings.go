@@ -46,7 +46,8 @@ func (v *View) workWarnings(acts []record.ID) []*Said {
 			}
 		case client.KindEdit:
 			b := proposal.SignedBody[client.EditBody](v.Load(ref).Body)
-			if all = append(all, facts.RateWarnings(v.Desk, b)...); b.SetArchived {
+			all = append(all, facts.RateWarnings(v.Desk, b)...)
+			if b.SetArchived {
 				all = append(all, v.FeeWarning(b.Client))
 			}
 		}

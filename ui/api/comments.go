@@ -55,7 +55,8 @@ func (v *View) comments(about record.ID) (out []Comment, more int) {
 	of := map[record.ID]int{}
 	for _, ref := range slices.Backward(refs) {
 		c, _ := v.State.Comments.Get(v.Coop.History().ID(ref))
-		if of[c.Owner]++; of[c.Owner] > maxCommentsPerAuthor {
+		of[c.Owner]++
+		if of[c.Owner] > maxCommentsPerAuthor {
 			more++
 			continue
 		}

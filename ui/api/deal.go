@@ -113,7 +113,8 @@ func listDeals(v *View, q DealsQ) (out DealsA, err error) {
 func dealFilter(v *View, q DealsQ) (who, on record.ID, err error) {
 	if q.Listing != "" {
 		l, err := desk.FindListing(v.State, q.Listing)
-		if on = l.ID; err != nil || q.Who == "" {
+		on = l.ID
+		if err != nil || q.Who == "" {
 			return who, on, err
 		}
 	}

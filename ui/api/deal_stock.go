@@ -84,7 +84,8 @@ func listCalendar(v *View, q CalendarQ) (out CalendarA, err error) {
 	}
 	out = CalendarA{Month: month.Format(MonthLayout), Bookings: []Deal{}, Sales: v.saleBookings(on, from, until)}
 	for d := range candidates {
-		if scanned++; scanned > deal.MaxBookings {
+		scanned++
+		if scanned > deal.MaxBookings {
 			break
 		}
 		if d.From < until && d.Until > from && !d.Is(deal.Requested, deal.Declined, deal.Cancelled) {

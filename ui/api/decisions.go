@@ -427,7 +427,8 @@ func (v *View) Opening(w wish.OpenProposal) (out Opening, err error) {
 	if says, most := v.describeLeftOut(p, poll); most {
 		out.LeftOut = says
 	}
-	if out.Type = string(d.Type); edition.Of(people).Decisions.Polls {
+	out.Type = string(d.Type)
+	if edition.Of(people).Decisions.Polls {
 		out.Poll = describePoll(v, p, poll)
 	}
 	if !poll.Simple() {
@@ -460,7 +461,8 @@ func (v *View) fullProposal(p proposal.Proposal) Proposal {
 func (v *View) proposalWithoutVotes(p proposal.Proposal) Proposal {
 	out := v.proposal(p)
 	text, unread := desk.TextOf(v.Coop, p)
-	if out.Text = text; unread != nil {
+	out.Text = text
+	if unread != nil {
 		out.TextUnread = v.localize(reason.Of(unread))
 	}
 	for i, e := range p.Effects {
@@ -542,7 +544,8 @@ func describeProposal(v *View, p proposal.Proposal, effect func(*View, proposal.
 // fillCount sets the type of p and the count of its votes.
 func (v *View) fillCount(out *Proposal, p proposal.Proposal) {
 	poll := v.State.Proposals.PollOf(p.ID)
-	if out.Type = string(poll.Type); v.State.Proposals.Polls.Has(p.ID) {
+	out.Type = string(poll.Type)
+	if v.State.Proposals.Polls.Has(p.ID) {
 		out.Poll = describePoll(v, p, poll)
 	}
 	if poll.Simple() {

@@ -113,7 +113,8 @@ func (v format0View) proposal(p proposal.Proposal) Proposal {
 	out.Needed, out.Turnout = format0.Thresholds(p)
 	out.Result = v.result(p.Rule.Method(), p.Result(), p.Result()) // the thresholds are the same in both formats
 	text, err := v.old.Text(p)
-	if out.Text = text; err != nil {
+	out.Text = text
+	if err != nil {
 		out.TextUnread = v.localize(reason.Of(err))
 	}
 	for i, e := range p.Effects {

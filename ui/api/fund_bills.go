@@ -183,7 +183,8 @@ func billWithLines(v *View, b fund.Bill, requests []ledger.Payment) Bill {
 	out := billTotals(v, b, requests)
 	for _, p := range requests {
 		line := BillLine{Request: p.ID, Who: v.who(p.From), Amount: v.amount(p.Amount, b.Unit)}
-		if line.Status = p.Status.String(); p.Note != b.Note {
+		line.Status = p.Status.String()
+		if p.Note != b.Note {
 			line.Note = p.Note
 		}
 		out.Lines = append(out.Lines, line)
@@ -218,7 +219,8 @@ func previewJournalEntry(v *View, w wish.ProposeJournal) (JournalEntry, error) {
 	if err != nil {
 		return JournalEntry{}, err
 	}
-	if j.Time = v.Now.UnixMilli(); env.MayAccept(signers, j, v.Me.ID) {
+	j.Time = v.Now.UnixMilli()
+	if env.MayAccept(signers, j, v.Me.ID) {
 		j.Accepted = []record.ID{v.Me.ID}
 	}
 	out := describeJournalEntry(v, j, signers)

@@ -85,7 +85,8 @@ func (v *View) screen(answer any) error {
 	case *ShelfBooking:
 		shown = v.Sees(a.By.ID)
 	case *ExpenseClaim:
-		if shown = v.seesClaim(*a); !v.SeesAll() {
+		shown = v.seesClaim(*a)
+		if !v.SeesAll() {
 			a.Spendable = ""
 		}
 	case *ExpensesA:

@@ -137,7 +137,8 @@ func openLink(v *View, id record.ID) *OpenLink {
 		Officers: v.whos(l.Officers), Due: desk.LinkDue(people, l).UTC(), Objectors: nonNil(v.whos(l.Objectors)),
 		Actions: []string{},
 	}
-	if out.Says = v.localize(reason.New("link/news-open", id, out.Due)); len(l.Objectors) > 0 {
+	out.Says = v.localize(reason.New("link/news-open", id, out.Due))
+	if len(l.Objectors) > 0 {
 		out.Says = v.localize(reason.New("link/has-objections", id, l.Objectors))
 	}
 	if slices.Contains(l.Objectors, user.ID) {

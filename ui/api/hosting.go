@@ -70,7 +70,8 @@ func hostPowers(v *View, effects []proposal.Effect) []*Said {
 func (s *Server) connectHost(ctx context.Context, q ConnectHostQ) (out ConnectHostA, err error) {
 	var unable error
 	unread := s.node.Read(ctx, func(d *desk.Desk) {
-		if unable = d.NotIn; d.Me.ID != (record.ID{}) {
+		unable = d.NotIn
+		if d.Me.ID != (record.ID{}) {
 			unable = d.State.People.Need(member.Hosting)
 		}
 	})

@@ -102,7 +102,8 @@ func sumMonth(v *View, q HoursMonthQ) (out HoursMonthA, err error) {
 		if !only.has(r.Worker, r.Client) {
 			continue
 		}
-		if total, workers[r.Worker] = total.plus(r), workers[r.Worker].plus(r); !r.Kind.Absent() {
+		total, workers[r.Worker] = total.plus(r), workers[r.Worker].plus(r)
+		if !r.Kind.Absent() {
 			clients[r.Client] = clients[r.Client].plus(r)
 		}
 		if r.Kind == hours.Work {

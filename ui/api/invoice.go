@@ -260,7 +260,8 @@ func getInvoice(v *View, q IDQ) (InvoiceA, error) {
 		return InvoiceA{}, err
 	}
 	out := wholeInvoice(v, v.Coop.Trial(v.Device), in.ID)
-	if out.MayWithdraw = out.MayChange; !out.MayChange && !in.Withdrawn && v.Me.Holds(member.Treasurer) {
+	out.MayWithdraw = out.MayChange
+	if !out.MayChange && !in.Withdrawn && v.Me.Holds(member.Treasurer) {
 		trial, b := v.Coop.Trial(v.Device), invoice.WithdrawBody{Invoice: in.ID, Replaces: in.Record}
 		out.MayWithdraw = trial.Apply(trial.NextID(), invoice.KindWithdraw, record.MarshalFields(b)) == nil
 	}

@@ -114,7 +114,8 @@ func (v *View) Nearest(search string, all bool) string {
 	near := desk.NewNear(search)
 	read := 0
 	for _, l := range v.State.Listings.All() {
-		if read++; read > maxSpellingSources {
+		read++
+		if read > maxSpellingSources {
 			break
 		}
 		if !v.isHidden(l.ID, l.Owner) {

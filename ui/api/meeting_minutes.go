@@ -280,7 +280,8 @@ func minutesMotion(v *View, poll Proposal) MinutesPart {
 	if !poll.Poll.Motion { // its summary addresses a voter
 		rule = poll.Poll.Name
 		if poll.Item != nil && poll.Item.Declared && poll.Type == string(tally.TypeApprove) {
-			if rule = v.localize(reason.New("room/rule-any")); poll.Poll.Top > 0 {
+			rule = v.localize(reason.New("room/rule-any"))
+			if poll.Poll.Top > 0 {
 				rule = v.localize(reason.New("room/rule-some", poll.Poll.Top))
 			}
 		}

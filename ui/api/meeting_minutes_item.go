@@ -25,7 +25,8 @@ func minutesDeclaredItem(v *View, p proposal.Proposal, shown Proposal) MinutesPa
 		}
 	}
 	part := minutesMotion(v, shown)
-	if rule := v.label(reason.New("room/label-majority")); shown.Type == string(tally.TypeSimple) && p.Rule.Poll() {
+	rule := v.label(reason.New("room/label-majority"))
+	if shown.Type == string(tally.TypeSimple) && p.Rule.Poll() {
 		part.Facts = slices.DeleteFunc(part.Facts, func(f MinutesFact) bool { return f.Label == rule })
 	}
 	addMinutesFact(v, &part, reason.New("room/label-original"), v.originalWording(p))

@@ -234,7 +234,8 @@ func minutesAddenda(v *View, m Meeting, signed minutesCopy) (all []MinutesPart) 
 			known := func(f MinutesFact) bool { return slices.Contains(was.part.Facts, f) }
 			now.part.Facts = append([]MinutesFact{cause}, slices.DeleteFunc(now.part.Facts, known)...)
 		}
-		if now.part.Heading = shown.Title; now.item != nil && now.item.Amends != nil {
+		now.part.Heading = shown.Title
+		if now.item != nil && now.item.Amends != nil {
 			now.part.Heading = shown.DisplayTitle
 		}
 		dated = append(dated, addendum{v.lastChangeOf(shown.ID), now.part})

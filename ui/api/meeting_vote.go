@@ -192,7 +192,8 @@ func describeItem(v *View, shown *Proposal, p proposal.Proposal) *AgendaItem {
 	i.fillSignatures(out, m)
 	i.fillProxies(out)
 	out.Actions = i.actions(out)
-	if i.fillWarnings(out); !v.inTasks {
+	i.fillWarnings(out)
+	if !v.inTasks {
 		i.fillWordingDoubts(out)
 	}
 	switch {

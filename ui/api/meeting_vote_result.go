@@ -135,7 +135,8 @@ func (i itemView) describeResult(id record.ID, body []byte, signers []record.ID)
 	}
 	out.Remove, out.Early = b.Remove, r.Early
 	out.CastingVote, out.Majority = r.Casting, r.Majority
-	if out.Declares = i.localize(i.declaration(r.Carried, widenMarks(r.Winners), widenMarks(r.Tied))); b.Remove {
+	out.Declares = i.localize(i.declaration(r.Carried, widenMarks(r.Winners), widenMarks(r.Tied)))
+	if b.Remove {
 		out.Declares = i.localize(reason.New("room/declares-removal"))
 	} else if r.Majority && len(r.Tied) > 0 && len(runOff) == 0 {
 		out.Declares = i.localize(i.secondRound(widenMarks(r.Winners), widenMarks(r.Tied)))

@@ -66,7 +66,8 @@ func (i itemView) fillWordingDoubts(out *AgendaItem) {
 	motion := cmp.Or(s.AmendedBy(i.p.ID), i.p.ID)
 	doubts := i.WordingDoubts(i.p)
 	out.Doubts = appendEach(out.Doubts, doubts, i.localize)
-	if item, _ := s.Items.Get(motion); doubts == nil || !s.Unclosed(motion) {
+	item, _ := s.Items.Get(motion)
+	if doubts == nil || !s.Unclosed(motion) {
 		return
 	} else if !s.Meetings.Has(i.poll.Meeting) || item.Close.Agreed() {
 		out.Warnings = append(out.Warnings, i.localize(reason.New("room/repair-later")))

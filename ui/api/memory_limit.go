@@ -35,14 +35,16 @@ func (q BankImportQ) LimitMemory(ctx context.Context) {
 		return
 	}
 	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
-	if metrics.Read(live); softLimit.holders == 0 {
+	metrics.Read(live)
+	if softLimit.holders == 0 {
 		debug.SetMemoryLimit(max(minSoftLimit, int64(live[0].Value.Uint64())+softHeadroom))
 	}
 	softLimit.holders++
 	context.AfterFunc(ctx, func() {
 		softLimit.Lock()
 		defer softLimit.Unlock()
-		if softLimit.holders--; softLimit.holders == 0 {
+		softLimit.holders--
+		if softLimit.holders == 0 {
 			debug.SetMemoryLimit(math.MaxInt64)
 		}
 	})

@@ -83,7 +83,8 @@ func (s *Server) moveIn(ctx context.Context, q MoveInQ) (out MoveInA, err error)
 func (s *Server) doOrTry(ctx context.Context, w wish.Wish, dryRun bool, report func(*View, []record.ID)) (err error) {
 	var refusal error
 	done := func(d *desk.Desk, ids []record.ID, refused error) {
-		if v := s.viewOf(d); refused != nil {
+		v := s.viewOf(d)
+		if refused != nil {
 			refusal = v.Error(refused)
 		} else {
 			report(v, ids)

@@ -94,7 +94,8 @@ func getNetwork(v *View, q WhoQ) (out NetworkA, err error) {
 		Coops: []string{}, Payments: networkPayments(v, link),
 	}
 	balance, limit, report := -link.Balance(s.Ledger), link.Terms.Limit, outside.Latest(&s.Acts)
-	if own := (ledger.AccountKey{Unit: out.Unit, Owner: v.Me.ID}); !linked {
+	own := (ledger.AccountKey{Unit: out.Unit, Owner: v.Me.ID})
+	if !linked {
 		out.Code = s.People.Name + "/" + v.Me.ID.String()
 		balance, limit = s.Ledger.Account(own).Balance, s.Ledger.Limit(s.People, own)
 	} else if report.AsOf > 0 {
@@ -142,7 +143,8 @@ func networkPayments(v *View, link network.Link) []NetworkPayment {
 	}
 	open, scanned := len(all), 0
 	for p := range s.Ledger.LatestOf(accounts[0], math.MaxUint64) {
-		if scanned++; scanned > maxScanned || len(all) == open+maxFinished {
+		scanned++
+		if scanned > maxScanned || len(all) == open+maxFinished {
 			break
 		}
 		if step, _ := s.Network.Steps.Get(p.ID); step.Finished && v.seesStoredPayment(p.ID) {

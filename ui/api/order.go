@@ -260,7 +260,8 @@ func describeArticle(v *View, a order.Article, unit string) Article {
 // addDetails adds what buyers have said about a supplier's article or, for the zero ID, about a shelf item.
 func (v *View) addDetails(out *Article, supplier record.ID, a order.Article) {
 	d := v.State.Orders.DetailsOf(supplier, a)
-	if out.Description = d.Description; d.Limit > 0 {
+	out.Description = d.Description
+	if d.Limit > 0 {
 		out.Limit = quantityOf(a, d.Limit)
 	}
 	for _, photo := range v.photos(d.Photos) {
@@ -285,7 +286,8 @@ func (v *View) order(o order.Order) Order {
 	plan := v.State.Orders.PlanOf(o.ID)
 	out.Pickup, out.Catalogue, out.Categories = timeOf(plan.Pickup), plan.Catalogue, optionalList(plan.Categories)
 	current := v.State.Orders.KeepsSettled(o)
-	if out.Own = current && v.State.Orders.SellsOwn(o); current && out.Pickup != nil {
+	out.Own = current && v.State.Orders.SellsOwn(o)
+	if current && out.Pickup != nil {
 		out.DeliverBy = pickupDay(*out.Pickup)
 	}
 	addRepetition(v, &out, o)
@@ -367,11 +369,13 @@ func getOrder(v *View, q OrderQ) (OrderA, error) {
 		if out.MayManage && o.Status <= order.Closed {
 			out.Outgrown = v.localize(outgrownBaskets(o, allocation))
 		}
-		if r.addAllocation(allocation); o.Status == order.Delivered && o.Supplier != (record.ID{}) && out.MayManage {
+		r.addAllocation(allocation)
+		if o.Status == order.Delivered && o.Supplier != (record.ID{}) && out.MayManage {
 			out.Held = v.WouldWait(o.Unit, allocation.Gross-allocation.Charged-v.PaidByCustomers(o.ID))
 		}
 	}
-	if r.finish(); q.isSet() {
+	r.finish()
+	if q.isSet() {
 		err = v.SelectArticles(&out, q.ArticlesQ)
 	}
 	return out, err

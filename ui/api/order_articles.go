@@ -74,7 +74,8 @@ func (v *View) SelectArticles(out *OrderA, q ArticlesQ) error {
 	r, found := orderReport{v: v, o: o}, &FoundArticles{}
 	listed, wanted := map[string]OrderArticle{}, map[string]bool{}
 	for _, a := range out.Articles {
-		if listed[a.Code] = a; a.AlmostFull {
+		listed[a.Code] = a
+		if a.AlmostFull {
 			found.AlmostFull++
 		}
 		wanted[a.Code] = q.Only == OnlyMine && a.Mine != nil || q.Only == OnlyAlmostFull && a.AlmostFull

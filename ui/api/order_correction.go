@@ -217,7 +217,8 @@ func previewAdjustment(v *View, w wish.AdjustOrder) (out AdjustmentPreviewA, err
 	for _, c := range body.Changes {
 		setOff := v.State.Orders.SetOff(env, body, c)
 		charged, refunded := v.State.Orders.Chargeable(env, o, c.Member, c.Amount), max(0, -c.Amount)-setOff
-		if collected += charged; c.Member == v.Me.ID {
+		collected += charged
+		if c.Member == v.Me.ID {
 			toSelf += refunded
 		} else {
 			toOthers += refunded

@@ -95,12 +95,14 @@ func (r *orderReport) addSettled() {
 	}
 	held := heldRefunds(r.v, r.o.ID)
 	for t := range orders.Tabs(r.o.ID) {
-		if r.owed, r.shared = r.owed+t.Owed, r.shared+t.Share; !r.reports(t.Member) {
+		r.owed, r.shared = r.owed+t.Owed, r.shared+t.Share
+		if !r.reports(t.Member) {
 			continue
 		}
 		m := r.addTab(t)
 		m.Paid, m.Unpaid = r.amount(t.Paid), r.amount(unpaid[t.Member])
-		if m.Net = r.amount(t.Paid - t.Refunded + held[t.Member]); held[t.Member] > 0 {
+		m.Net = r.amount(t.Paid - t.Refunded + held[t.Member])
+		if held[t.Member] > 0 {
 			m.Held = r.amount(held[t.Member])
 		}
 		for _, item := range orders.Receipt(r.o.ID, t.Member) {

@@ -33,7 +33,8 @@ func getCatalogue(v *View, q CatalogueQ) (out CatalogueA, err error) {
 	byName, ranks := words.Order(), map[string]int{}
 	out = CatalogueA{Supplier: describeSupplier(v, s), Matching: len(matching), Categories: []string{}}
 	for rank, category := range slices.SortedFunc(maps.Keys(chosen), byName) {
-		if ranks[category] = rank; category != "" {
+		ranks[category] = rank
+		if category != "" {
 			out.Categories = append(out.Categories, category)
 		}
 	}

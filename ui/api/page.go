@@ -79,7 +79,8 @@ func (p *pager[T]) offer(row T) {
 // offerSorted offers rows that come in order, until the page is complete.
 func (p *pager[T]) offerSorted(rows iter.Seq[T]) {
 	for row := range rows {
-		if p.offer(row); len(p.rows) > p.size {
+		p.offer(row)
+		if len(p.rows) > p.size {
 			break
 		}
 	}

@@ -168,7 +168,8 @@ func (v *View) member(m member.Member) Member {
 		sponsor := v.who(m.SponsoredBy)
 		out.Sponsor = &sponsor
 	}
-	if out.Since = timeOf(m.Since); m.Gone() {
+	out.Since = timeOf(m.Since)
+	if m.Gone() {
 		out.Owes = v.debtsOf(m.ID)
 	}
 	for _, f := range m.Former {

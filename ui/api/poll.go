@@ -176,7 +176,8 @@ func describePoll(v *View, p proposal.Proposal, poll proposal.Poll) *Poll {
 		End: string(poll.End), ClosesEarly: poll.Procedure.WhenAllVoted, Secret: poll.Procedure.Secret,
 		Opposable: poll.Conduct.Opposable,
 	}
-	if people := v.State.People; p.Status == proposal.StatusOpen && !poll.Procedure.InRoom && !poll.BoardItem(p) {
+	people := v.State.People
+	if p.Status == proposal.StatusOpen && !poll.Procedure.InRoom && !poll.BoardItem(p) {
 		out.WithoutDevice = len(proposal.Entitled(people, p.Effects, people.VotersWithoutDevice()))
 	}
 	if poll.Type != tally.TypeOptIn {

@@ -36,7 +36,8 @@ func listProxies(v *View, _ Nothing) (ProxiesA, error) {
 		if shown.Proposal == nil {
 			shown.Meeting = idOf(g.Scope)
 		}
-		if out.Proxies = append(out.Proxies, shown); g.Grantor == v.Me.ID {
+		out.Proxies = append(out.Proxies, shown)
+		if g.Grantor == v.Me.ID {
 			out.Mine = &shown
 		}
 	}

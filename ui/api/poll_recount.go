@@ -80,7 +80,8 @@ func RecountFileWith(data []byte, t tally.Type, seed *tally.Seed, speaker words.
 	if err != nil {
 		return Recount{}, err
 	}
-	if contest.Seed = seed; seed == nil {
+	contest.Seed = seed
+	if seed == nil {
 		contest.Seed = new(file.SeedForLots())
 	}
 	outcome := contest.Count(votes)

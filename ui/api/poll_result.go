@@ -40,7 +40,8 @@ func pollResult(v *View, p proposal.Proposal, poll proposal.Poll) Result {
 		sentence = reason.New("result/counts-differ")
 		out.FirstCount = v.localize(explain(r.First))
 	}
-	if out.Sentence = v.localize(sentence); v.State.Proposals.AcceptsVotes(p.ID) && out.Cast > 0 {
+	out.Sentence = v.localize(sentence)
+	if v.State.Proposals.AcceptsVotes(p.ID) && out.Cast > 0 {
 		out.Forecast = v.localize(cmp.Or(forecast(r.First, labels), sentence))
 	}
 	if r.Late != nil {

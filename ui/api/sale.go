@@ -155,7 +155,8 @@ func (v *View) sale(x sale.Sale) Sale {
 	bill, _ := v.State.Sales.BillOf(x.ID)
 	for i, b := range bill.Lines {
 		if l := &out.Lines[i]; l.Order != nil {
-			if l.Charge = v.amount(b.Charge, x.Unit); b.Final || b.Quantity != x.Lines[i].Goods.Quantity {
+			l.Charge = v.amount(b.Charge, x.Unit)
+			if b.Final || b.Quantity != x.Lines[i].Goods.Quantity {
 				l.Gets = quantityOf(order.Article{Per: x.Lines[i].Goods.Per}, b.Quantity)
 			}
 		}

@@ -182,7 +182,8 @@ func withoutRounding(v *View, o OrderA, a OrderArticle) OrderArticle {
 		}
 	}
 	less := func(kilograms string, n int64) string { return quantityOf(loose, max(0, grams(kilograms)-n)) }
-	if spare := min(added, grams(a.Surplus)); a.Delivered == a.Ordered {
+	spare := min(added, grams(a.Surplus))
+	if a.Delivered == a.Ordered {
 		a.Delivered, a.Surplus = less(a.Delivered, spare), less(a.Surplus, spare)
 	}
 	a.Ordered = less(a.Ordered, added)

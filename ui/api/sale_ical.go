@@ -59,7 +59,8 @@ func writeSaleEvents(w *ical.Writer, v *View) {
 			if x.Status == sale.Cancelled {
 				more = append(more, "STATUS:CANCELLED", "SEQUENCE:1")
 			}
-			if start := ical.Moment("DTSTART", l.Goods.From); l.Goods.Until >= oldest {
+			start := ical.Moment("DTSTART", l.Goods.From)
+			if l.Goods.Until >= oldest {
 				w.Event("sale-"+strconv.Itoa(i), x.ID, start, desk.SaleLineTitle(v.State, l), more...)
 			}
 		}

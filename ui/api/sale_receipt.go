@@ -129,10 +129,12 @@ func (w replyWriter) addItems(out *PublicReceipt, items []desk.SaleItem) {
 		if !item.From.IsZero() {
 			l.Period = w.period(item.From, item.Until)
 		}
-		if priced, total = priced && seen.Priced, total+seen.Charge; seen.Priced {
+		priced, total = priced && seen.Priced, total+seen.Charge
+		if seen.Priced {
 			l.Charge, l.Weighed = w.money(seen.Charge, seen.Unit), seen.Per == order.Kilogram && seen.IsOrdered()
 		}
-		if out.Lines, out.Total = append(out.Lines, l), ""; priced {
+		out.Lines, out.Total = append(out.Lines, l), ""
+		if priced {
 			out.Total = w.money(total, seen.Unit)
 		}
 	}
@@ -193,7 +195,8 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleI
 				l.Warning = w.say(reason.New("reply/waiting-list", now))
 			}
 		}
-		if other, itemized = other-charge, itemized && known; known {
+		other, itemized = other-charge, itemized && known
+		if known {
 			l.Charge = w.money(charge, x.Unit)
 		}
 		out.Lines = append(out.Lines, l)
@@ -207,7 +210,8 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleI
 		}
 	}
 	if x.Invoiced() {
-		if out.Final = true; x.Status != sale.Cancelled {
+		out.Final = true
+		if x.Status != sale.Cancelled {
 			out.Payment = w.say(reason.New("reply/invoiced")) + "."
 		}
 		return

@@ -105,7 +105,8 @@ func (w replyWriter) goods(x sale.Sale, r PublicReceipt) string {
 		if i >= len(x.Lines) && l.Charge != "" { // a correction
 			l.Goods += ": " + l.Charge
 		}
-		if lines = append(lines, l.Goods); l.Period != "" {
+		lines = append(lines, l.Goods)
+		if l.Period != "" {
 			lines = append(lines, "  "+l.Period)
 		}
 		if l.Warning != "" {

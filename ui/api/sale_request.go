@@ -128,8 +128,11 @@ func describeRequest(v *View, r desk.Request) CustomerRequest {
 	if x, sold := v.State.Sales.BySource(r.ID); sold {
 		s := v.sale(x)
 		out.Status, out.Sale, out.Lines, out.Unit, out.Total = "accepted", &x.ID, s.Lines, s.Unit, s.Amount
-	} else if out.fillQuote(v, r); r.Reply.Declined {
-		out.Status = "declined"
+	} else {
+		out.fillQuote(v, r)
+		if r.Reply.Declined {
+			out.Status = "declined"
+		}
 	}
 	if !v.Awaits(r) {
 		reply := writeReply(v, r)
@@ -155,7 +158,8 @@ func (out *CustomerRequest) fillQuote(v *View, r desk.Request) {
 	for _, l := range q.Lines {
 		out.Lines = append(out.Lines, v.saleLine(sale.Line{Goods: l.Goods(), Name: l.Product.Title}))
 	}
-	if out.Invoiced = len(q.Lines) > 0 && q.Lines[0].Product.Invoiced; err == nil && q.Priced {
+	out.Invoiced = len(q.Lines) > 0 && q.Lines[0].Product.Invoiced
+	if err == nil && q.Priced {
 		out.Total, err = v.amount(q.Total, q.Unit), v.Coop.Try(v.Device, sale.KindOpen, record.MarshalFields(body))
 	}
 	if err != nil {
@@ -203,7 +207,8 @@ func (s *Server) acceptRequests(ctx context.Context, q AcceptRequestsQ) (out Req
 		chosen := map[record.ID]bool{}
 		for _, typed := range q.IDs {
 			r, err := v.FindRequest(typed)
-			if chosen[r.ID] = true; err != nil {
+			chosen[r.ID] = true
+			if err != nil {
 				return err
 			}
 		}
@@ -220,13 +225,15 @@ func (s *Server) acceptRequests(ctx context.Context, q AcceptRequestsQ) (out Req
 			return err
 		}))
 		changed := r.Total != listed.Total || len(r.Notes) > len(listed.Notes)
-		if out.Requests[i] = r; err != nil || changed || r.Total == "" ||
+		out.Requests[i] = r
+		if err != nil || changed || r.Total == "" ||
 			r.Notes != nil && (len(q.IDs) == 0 || q.NoNotes) {
 			continue
 		}
 		// After a retry, the idempotency key of ctx would stand for another request. The rules prevent a second sale.
 		accepted, refusal := s.acceptRequest(context.Background(), AcceptRequestQ{ID: r.ID.String()})
-		if out.Requests[i] = accepted; refusal != nil {
+		out.Requests[i] = accepted
+		if refusal != nil {
 			err = s.withView(ctx, func(v *View) error { r.Problem = v.localize(reason.Of(refusal)); return nil })
 			out.Requests[i] = r
 		}
@@ -299,7 +306,8 @@ func (s *Server) setCustomer(ctx context.Context, q SetCustomerQ) (out CustomerR
 	}
 	return s.changeRequest(ctx, x.Source, func(r *desk.Request) {
 		r.Reply.Declined = false // it is if the customer was forgotten
-		if r.Customer = c; r.Received.IsZero() {
+		r.Customer = c
+		if r.Received.IsZero() {
 			r.Received, r.Reply.State = time.UnixMilli(x.Time), desk.ReplyManual
 		}
 	})

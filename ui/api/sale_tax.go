@@ -39,7 +39,8 @@ func (v *View) saleAdjustments(x sale.Sale) (all []SaleAdjustment, sum int64) {
 	h, _ := v.State.Sales.HistoryOf(x.ID)
 	bill, _ := v.State.Sales.BillOf(x.ID)
 	add := func(text *reason.Reason, n int64) {
-		if sum += n; n != 0 {
+		sum += n
+		if n != 0 {
 			all = append(all, SaleAdjustment{heading(v.speaker, text), v.amount(n, x.Unit)})
 		}
 	}

@@ -171,8 +171,10 @@ func (v *View) fillOwnSecrecy(out *SecretPoll, p proposal.Proposal) {
 			grantors = append(grantors, proxy.Voter)
 		}
 	}
-	if g, _ := s.Grants.Get(me); s.Unclosed(p.ID) {
-		if grantors = v.Represented(p); g.Covers(poll) {
+	g, _ := s.Grants.Get(me)
+	if s.Unclosed(p.ID) {
+		grantors = v.Represented(p)
+		if g.Covers(poll) {
 			holder = g.Holder
 		}
 	}

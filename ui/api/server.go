@@ -346,7 +346,8 @@ func (s *Server) do(ctx context.Context, w wish.Wish) (out Made, err error) {
 	var said error
 	doubts := s.doubtsBefore(ctx, w)
 	_, err = s.node.Do(ctx, w, func(d *desk.Desk, ids []record.ID, refused error) {
-		if v := s.viewOf(d); refused != nil {
+		v := s.viewOf(d)
+		if refused != nil {
 			said = v.Error(refused)
 		} else {
 			out = v.describeResult(ids)

@@ -99,7 +99,8 @@ func listShelf(v *View, _ Nothing) (ShelfA, error) {
 	})
 	searched := 0
 	for o := range v.State.Orders.Latest() {
-		if searched++; !out.Buyer || searched > maxSurplusOrders {
+		searched++
+		if !out.Buyer || searched > maxSurplusOrders {
 			break
 		}
 		if len(desk.Surplus(v.State, o.ID)) > 0 {
@@ -122,7 +123,8 @@ func listShelfBookings(v *View, q BookingsQ) (BookingsA, error) {
 	}
 	visited := 0
 	for b := range v.State.Shop.BookingsOf(who) {
-		if visited++; visited > maxShelfBookings {
+		visited++
+		if visited > maxShelfBookings {
 			break
 		}
 		if b.Status != shelf.Unpaid {

@@ -78,7 +78,8 @@ func listShifts(v *View, _ Nothing) (out ShiftsA, err error) {
 	out.Dates = []ShiftDate{}
 	listed, scanned := map[record.ID]int{}, 0
 	for slot := range v.State.Shifts.Schedule(v.Now.AddDate(0, 0, -1).UnixMilli()) {
-		if scanned++; scanned > maxScannedDates || len(out.Dates) == maxShiftDates {
+		scanned++
+		if scanned > maxScannedDates || len(out.Dates) == maxShiftDates {
 			out.More = true
 			break
 		}
@@ -86,7 +87,8 @@ func listShifts(v *View, _ Nothing) (out ShiftsA, err error) {
 			continue
 		}
 		s, _, _ := v.State.Shifts.Find(slot.Key.Shift, slot.Key.Number)
-		if listed[s.Organizer]++; listed[s.Organizer] > maxDatesPerOrganizer {
+		listed[s.Organizer]++
+		if listed[s.Organizer] > maxDatesPerOrganizer {
 			out.More = true
 			continue
 		}

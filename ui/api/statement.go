@@ -268,7 +268,8 @@ func (v *View) movements(
 		})
 		if day := v.State.Ledger.DayOf(p.ID); day != 0 {
 			m, date := &all[len(all)-1], v.State.YearEnv().DateOf(p)
-			if m.Day = bank.Day(day).String(); date.Late() {
+			m.Day = bank.Day(day).String()
+			if date.Late() {
 				m.Day, m.Counts = date.Day.String(), m.Day
 			}
 		}

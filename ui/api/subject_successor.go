@@ -45,7 +45,8 @@ func countedWithParent(Predecessor) leftItems { return leftItems{} }
 func allInForce(n int) leftItems { return leftItems{n, n} }
 
 func (l *leftItems) add(open bool) {
-	if l.count++; open {
+	l.count++
+	if open {
 		l.open++
 	}
 }

@@ -141,7 +141,8 @@ func getTaxReport(v *View, q TaxReportQ) (out TaxReportA, err error) {
 	var sales, purchases []invoice.Taxed
 	var due int64
 	for _, item := range r.Items {
-		if out.Items = append(out.Items, taxItem(v, item, q.Unit)); item.Purchase {
+		out.Items = append(out.Items, taxItem(v, item, q.Unit))
+		if item.Purchase {
 			purchases, due = append(purchases, item.Taxed), due-item.Tax
 		} else {
 			sales, due = append(sales, item.Taxed), due+item.Tax
@@ -221,7 +222,8 @@ func taxEntry(v *View, n int64, credit, debit category.Code, unit string, day ba
 
 func unratedIncome(v *View, u report.Unrated, unit string, day bank.Day) UnratedIncome {
 	out := UnratedIncome{Category: v.category(u.Category), Amount: v.amount(u.Amount, unit), Waiting: u.Waiting}
-	if out.Fund = v.optionalWho(u.Fund); u.Waiting {
+	out.Fund = v.optionalWho(u.Fund)
+	if u.Waiting {
 		return out
 	}
 	for _, rate := range v.State.Invoices.Tax().Rates {

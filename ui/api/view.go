@@ -75,7 +75,8 @@ func coopSpeaker(d *desk.Desk, labels *desk.Labels, out words.Speaker) words.Spe
 		}
 		return deviceName(d, labels, language, key)
 	}
-	if out.Remedy = d.Remedy; out.Screen == nil {
+	out.Remedy = d.Remedy
+	if out.Screen == nil {
 		out.Screen = messageScreen(d)
 	}
 	out.Decimals = func(a reason.Amount) string {

@@ -199,7 +199,8 @@ func getPayList(v *View, q PayListQ) (PayListA, error) {
 		Warnings: appendEach(nil, l.Doubts(), v.localize), MayEnter: v.Me.Holds(member.Treasurer),
 	}
 	out.Slips, out.Total = v.paySlips(l)
-	if out.DeductionsDue = out.Deductions; l.Deductions() > 0 {
+	out.DeductionsDue = out.Deductions
+	if l.Deductions() > 0 {
 		out.DeductionsDue = v.amount(max(0, l.Deductions()-v.wagePaid(l, record.ID{})), l.Unit)
 	}
 	switch out.Status {
@@ -270,7 +271,8 @@ func (v *View) paySlips(l desk.PayList) ([]PaySlip, PayFigures) {
 		out.PayFigures = v.payFigures(l, slip.Worker, row)
 		out.Weeks = v.payWeeks(l, slip.Worker, work)
 		m, _ := v.State.People.Members.Get(slip.Worker)
-		if out.Name = m.Name; work.Back != 0 {
+		out.Name = m.Name
+		if work.Back != 0 {
 			out.BackPay = v.amount(work.Back, l.Unit)
 		}
 		credit := bank.Withdrawable(v.State.Ledger, ledger.AccountKey{Unit: l.Unit, Owner: slip.Worker})
@@ -296,7 +298,8 @@ func (v *View) payWeeks(l desk.PayList, worker record.ID, work desk.Work) (all [
 	for monday := first - bank.Day(client.Weekday(first)); monday <= last; monday += 7 {
 		var minutes int64
 		for day := monday; day < monday+7; day++ {
-			if from, until := day.Time(), (day + 1).Time(); day < first || day > last {
+			from, until := day.Time(), (day + 1).Time()
+			if day < first || day > last {
 				minutes += sheet.Worked(worker, from, until, acts) +
 					sheet.Spent(worker, string(hours.Travel), from, until, acts)
 			} else {

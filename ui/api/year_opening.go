@@ -127,7 +127,8 @@ func (v *View) openingSheet(b year.OpeningBody, undecided bool) OpeningSheet {
 		if !asset && value < 0 {
 			asset, sign = true, -1
 		}
-		if row.Amount = v.amount(sign*value, b.Unit); i.Class != "" {
+		row.Amount = v.amount(sign*value, b.Unit)
+		if i.Class != "" {
 			row.Shares = i.Amount
 		}
 		if _, was.Amount = v.State.Years.Opened(b.Unit, i); undecided && was.Amount != 0 && was.Amount != i.Amount {

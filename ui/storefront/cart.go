@@ -59,7 +59,8 @@ func (c cart) with(form url.Values) cart {
 		}
 		for _, field := range []string{name, "from-" + key, "until-" + key} {
 			typed := strings.TrimSpace(form.Get(field))
-			if delete(next, field); isWanted(form.Get(name)) && typed != "" {
+			delete(next, field)
+			if isWanted(form.Get(name)) && typed != "" {
 				next[field] = []string{strings.ToValidUTF8(typed[:min(len(typed), maxTypedLen)], "")}
 			}
 		}
@@ -125,7 +126,8 @@ func (s *Site) sum(items []desk.SaleItem) (b bill) {
 		p := s.products[item.Product]
 		agreed = append(agreed, p.CartKey, item.Quantity, item.From.Unix(), item.Until.Unix(), p.Minor,
 			p.ClosesAt.Unix(), p.Pickup.Unix())
-		if b.Estimated, b.Unpriced = b.Estimated || p.Weighed && p.Ordered, b.Unpriced || p.Price == ""; p.Price != "" {
+		b.Estimated, b.Unpriced = b.Estimated || p.Weighed && p.Ordered, b.Unpriced || p.Price == ""
+		if p.Price != "" {
 			totals[p.Unit], sample[p.Unit] = totals[p.Unit]+p.terms().Charge(item), p
 		}
 	}

@@ -87,7 +87,8 @@ func (s *Site) pickupDays(rounds []round) (days []pickupDay) {
 			days = append(days, pickupDay{file, r.Place, r.Pickup, r.ClosesAt})
 		}
 	}
-	if slices.SortFunc(days, func(a, b pickupDay) int { return a.Pickup.Compare(b.Pickup) }); len(days) < 2 {
+	slices.SortFunc(days, func(a, b pickupDay) int { return a.Pickup.Compare(b.Pickup) })
+	if len(days) < 2 {
 		return nil
 	}
 	return days
@@ -164,7 +165,8 @@ func joinSizes(lines []line) (sorted []line) {
 			f, title = &family{}, l.Title
 			families = append(families, f)
 		}
-		if f.Title, f.Sizes, l.Family = title, append(f.Sizes, l.product), f; l.Ordered {
+		f.Title, f.Sizes, l.Family = title, append(f.Sizes, l.product), f
+		if l.Ordered {
 			byKey[k] = f
 		}
 	}

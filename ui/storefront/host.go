@@ -89,7 +89,8 @@ func (s *Site) serveCart(w http.ResponseWriter, r *http.Request, c cart, form ur
 	}
 	request, p := s.readValues(form, time.Now())
 	p.Title, p.Form.Name.Problem, p.Form.Contact.Problem = s.language.Say("Your cart"), "", ""
-	if p.Form.Problem = cmp.Or(problem, p.Notice); len(p.Lines) == 0 || request.Items == nil && !p.hasProblems() {
+	p.Form.Problem = cmp.Or(problem, p.Notice)
+	if len(p.Lines) == 0 || request.Items == nil && !p.hasProblems() {
 		p.Lines = nil
 	}
 	p.Token = tokenOf(form)
@@ -162,7 +163,8 @@ func (s *Site) serveOrder(w http.ResponseWriter, r *http.Request, h Host, body s
 	}
 	posted, _ := url.ParseQuery(body)
 	next := thanksFile
-	if p.Token = tokenOf(posted); h.Receipts != nil {
+	p.Token = tokenOf(posted)
+	if h.Receipts != nil {
 		request.Receipt = receiptKey(posted)
 		next = receiptFile + "?key=" + request.Receipt
 	}

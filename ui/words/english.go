@@ -33,7 +33,8 @@ func readEnglish() (messages, variants Table) {
 	messages, variants = make(Table, expectedMessages), Table{}
 	for lines := range entries("en") {
 		code, e, onPages := parseEnglish(lines)
-		if messages[code] = e; onPages != e {
+		messages[code] = e
+		if onPages != e {
 			variants[code] = onPages
 		}
 	}

@@ -99,7 +99,8 @@ func (s Speaker) screen(r reason.Reason) reason.Reason {
 
 // hint returns the hint of a message, or else that of its first nested message that has one.
 func (s Speaker) hint(r reason.Reason) string {
-	if r = s.screen(r); s.Remedy != nil {
+	r = s.screen(r)
+	if s.Remedy != nil {
 		if better := s.Remedy(r); better != nil {
 			r = *better
 		}

@@ -97,7 +97,8 @@ func (b *Bridge) report(err error) {
 // read runs f in the node's event loop, with the view of the user's pages.
 func (b *Bridge) read(f func(*api.View) error) (err error) {
 	asked := b.cfg.Node.Read(context.Background(), func(d *desk.Desk) {
-		if err = d.NotIn; d.State != nil && d.Known {
+		err = d.NotIn
+		if d.State != nil && d.Known {
 			err = f(api.ViewOf(d.ForPages(), words.Speaker{Language: words.English}))
 		}
 	})

@@ -189,7 +189,8 @@ func (c *content) fillEdits(v *api.View, id record.ID, shown []record.ID) {
 	authors := map[record.ID]bool{}
 	for _, ref := range edits {
 		at := h.At(ref)
-		if c.label.Time = time.UnixMilli(at.Time).Unix(); !authors[at.Owner] {
+		c.label.Time = time.UnixMilli(at.Time).Unix()
+		if !authors[at.Owner] {
 			authors[at.Owner], c.label.Authors = true, append(c.label.Authors, authorOf(v, at.Owner).Name)
 		}
 	}

@@ -74,7 +74,8 @@ func (b *Bridge) call(c *docCopy, q engine.Request) (r engine.Reply, err error) 
 	}
 	q.Doc = c.id
 	for range 2 {
-		if err = nil; !b.engine.loaded[c.id] {
+		err = nil
+		if !b.engine.loaded[c.id] {
 			err = b.load(c)
 		}
 		if err == nil {
@@ -161,7 +162,8 @@ func (b *Bridge) tend(c *docCopy) error {
 func (b *Bridge) settle(c *docCopy) error {
 	b.session.signed[c.key] = b.cfg.Now()
 	_, err := b.sign(c.journal, func(q engine.Request) (engine.Reply, error) { return b.call(c, q) }, nil)
-	if c.stamp, c.unsettled, c.waiting = nil, err != nil, nil; err != nil {
+	c.stamp, c.unsettled, c.waiting = nil, err != nil, nil
+	if err != nil {
 		c.waiting = &api.AsError(err).Said
 	}
 	return b.refresh(c)
@@ -197,7 +199,8 @@ func (b *Bridge) refresh(c *docCopy) error {
 	j, visible := c.journal, false
 	err := b.read(func(v *api.View) (err error) {
 		j.resolveIntent(v) // or the copy would show a signed edit beside the changes that it came from
-		if stamp, visible = stampOf(v, c.key), isVisible(v, c.key); c.key == indexKey {
+		stamp, visible = stampOf(v, c.key), isVisible(v, c.key)
+		if c.key == indexKey {
 			now = b.indexContent(v)
 		} else if visible {
 			now, err = contentOf(v, c.key, j.Version)

@@ -58,7 +58,8 @@ func (p *planner) writeStatements() {
 			into = &lists
 		}
 		ops, err := opsFor(field)
-		if e := (document.Edit{Doc: p.doc, Base: into.Base, Ops: ops}); err == nil && len(ops) > 0 {
+		e := (document.Edit{Doc: p.doc, Base: into.Base, Ops: ops})
+		if err == nil && len(ops) > 0 {
 			err = p.library.CheckEdit(p.view.Device, p.view.Owner(), e)
 		}
 		if err == nil {

@@ -61,7 +61,8 @@ func (b *Bridge) Import(ctx context.Context, typed string, file []byte) (out Imp
 	var k key
 	err = b.read(func(v *api.View) error {
 		id, err := desk.FindDocument(v.State, typed)
-		if k = keyOf(drafts, id.String()); v.State.Listings.Has(id) {
+		k = keyOf(drafts, id.String())
+		if v.State.Listings.Has(id) {
 			k = keyOf(listings, id.String())
 		}
 		return err

@@ -112,7 +112,8 @@ func (b *Bridge) sign(
 		if reason.Is(err, codeChanged) {
 			continue
 		}
-		if signed = append(signed, ids...); err != nil || !r.More && len(p.Settled) == len(r.Runs) {
+		signed = append(signed, ids...)
+		if err != nil || !r.More && len(p.Settled) == len(r.Runs) {
 			return signed, err
 		}
 	}

@@ -69,7 +69,8 @@ func makePlan(v *api.View, k key, runs []engine.Run) plan {
 	}
 	p.section, _ = k.split()
 	own := ownEdits(v, k.id())
-	if p.doc, p.latest, p.earlier = k.id(), p.library.Version(k.id()), len(own); len(own) > 0 {
+	p.doc, p.latest, p.earlier = k.id(), p.library.Version(k.id()), len(own)
+	if len(own) > 0 {
 		p.own = []record.ID{v.Coop.History().ID(own[len(own)-1])}
 	}
 	for _, r := range runs {

@@ -44,7 +44,8 @@ func openStore(dir string) (*store, error) {
 	}
 	entries, err := os.ReadDir(dir)
 	for _, e := range entries {
-		if ext := filepath.Ext(e.Name()); strings.HasPrefix(e.Name(), ".") { // left by a crash
+		ext := filepath.Ext(e.Name())
+		if strings.HasPrefix(e.Name(), ".") { // left by a crash
 			err = errors.Join(err, os.Remove(s.path(e.Name())))
 		} else if ext == logSuffix || ext == journalSuffix {
 			s.held[key(strings.TrimSuffix(e.Name(), ext))] = true

@@ -36,7 +36,8 @@ func (c *cursor) advance(p *pass, on, other side) (strays []record.ID, unsure bo
 			p.behind = true
 			break
 		}
-		if c.next++; state.Network.Steps.Has(paid.ID) {
+		c.next++
+		if state.Network.Steps.Has(paid.ID) {
 			c.watched = append(c.watched, paid)
 		}
 	}
@@ -100,7 +101,8 @@ func (a *audit) compare(p *pass, r *network.Report) {
 	there, homeBehind := a.hub.advance(p, p.hub, p.home)
 	r.Strays = latest(append(there, here...))
 	hubBehind = hubBehind || !p.hub.current && outside.Latest(&p.home.State.Acts).AsOf > uint64(p.hub.State.Order)
-	if home := p.home.State.Minuted; !hubBehind && !homeBehind {
+	home := p.home.State.Minuted
+	if !hubBehind && !homeBehind {
 		mirrored, _ := outside.Rescale(settled(p.hub, p.home), p.hub.scale, p.home.scale)
 		r.Unbooked, r.Adjusted = -mirrored-settled(p.home, p.hub), home.Network.Adjusted(home.Ledger)
 	}
@@ -125,7 +127,8 @@ func (p *pass) report(a *audit) {
 	hub := p.hub.State.Minuted
 	was, _ := p.home.State.Network.Reports.Get(p.home.Device)
 	r, peers := was, outside.Peers(hub)
-	if a.compare(p, &r); p.behind { // a partial report would withdraw findings
+	a.compare(p, &r)
+	if p.behind { // a partial report would withdraw findings
 		return
 	}
 	r.Peers, r.Votes = peers[:min(len(peers), network.MaxPeers)], nil

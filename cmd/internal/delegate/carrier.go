@@ -155,7 +155,8 @@ func (c *Carrier) work(p *pass) {
 		return
 	}
 	if p.isDelegate() {
-		if p.report(&c.audit); p.behind {
+		p.report(&c.audit)
+		if p.behind {
 			return
 		}
 		p.relayQuestions(c.relayed)

@@ -55,7 +55,8 @@ type version struct {
 func (m *mirror) update(p *pass, from, to side) bool {
 	key := [2]listingsKey{keyOf(from, p.link.Decision), keyOf(to, p.link.Decision)}
 	waiting := key
-	if waiting[0].records = from.State.Records; m.done == key || m.done == waiting {
+	waiting[0].records = from.State.Records
+	if m.done == key || m.done == waiting {
 		return false
 	}
 	if m.posted == nil || key[0].hour != m.done[0].hour {
@@ -176,7 +177,8 @@ func (v version) plan(on side, asOf int) (all []wish.Statement, post *outside.Co
 		post = &outside.Copy{Address: best.Address, Version: best.Version, AsOf: asOf, Listing: listing.Listing{
 			Kind: best.Kind, Status: listing.Closed, Title: "–", Expires: on.Now.Add(copiesLast).UnixMilli(),
 		}}
-		if post.Owner = on.Me.ID; !post.Counts(on.State, on.Now.UnixMilli()) { // the user is no delegate
+		post.Owner = on.Me.ID
+		if !post.Counts(on.State, on.Now.UnixMilli()) { // the user is no delegate
 			post = nil
 		}
 	case v.wanted == nil:

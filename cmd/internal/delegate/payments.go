@@ -68,7 +68,8 @@ func (p *pass) carry(from, to side, next func(ledger.Payment) network.OnceBody) 
 			if from.State.Minuted.Ledger.Unreturned(paid) < paid.Amount { // a decision has given it back
 				b.Refusal = network.Closed
 			}
-			if b.Day = plausibleDay(from.step(paid.ID).Day, to); b.Refusal != "" {
+			b.Day = plausibleDay(from.step(paid.ID).Day, to)
+			if b.Refusal != "" {
 				b = network.OnceBody{Refusal: b.Refusal}
 			}
 			b.Key, b.From, b.Unit = key, to.account.Owner, to.account.Unit

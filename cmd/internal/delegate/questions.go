@@ -57,7 +57,8 @@ func (p *pass) unseal(on side, done map[record.ID]bool, wanted func(*desk.Messag
 			if d.Now.Sub(m.Time).Abs() > outside.QuestionsLast || !wanted(m) {
 				continue
 			}
-			if from[m.From]++; from[m.From] > maxBatch || done[m.ID] {
+			from[m.From]++
+			if from[m.From] > maxBatch || done[m.ID] {
 				continue
 			}
 			if text, err := d.Unseal(m.ID); err == nil {

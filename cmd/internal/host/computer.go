@@ -45,7 +45,8 @@ func (c computer) Homes() (all []web.Home) {
 // describeUpgrade fills in what the list of co-ops shows of a format-0 folder.
 func describeUpgrade(h *web.Home) {
 	old, err := ReadForUpgrade(h.Dir)
-	if h.Why = err; err != nil {
+	h.Why = err
+	if err != nil {
 		return
 	}
 	h.Person, h.Coop, h.Upgrade = old.Me.Name, old.State.People.Name, &web.Upgrade{NeedsWords: !old.HasWords()}
@@ -79,7 +80,8 @@ func (c computer) Upgrade(ctx context.Context, dir string, in start.UpgradeAs) (
 		return "", reason.New("home/gone")
 	}
 	old, err := ReadForUpgrade(dir)
-	if in.Title = RestoreTitle; err == nil {
+	in.Title = RestoreTitle
+	if err == nil {
 		err = start.Upgrade(dir, old, in, c.group.host.Now())
 	}
 	if err != nil {

@@ -110,7 +110,8 @@ func (g *Group) Open(ctx context.Context, dir, passphrase string) (string, error
 func (g *Group) NoteOpenError(dir string, why error) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.openErrors[dir] = why; why == nil {
+	g.openErrors[dir] = why
+	if why == nil {
 		delete(g.openErrors, dir)
 	}
 }

@@ -201,7 +201,8 @@ func (h *Host) tryOpen(dir string, unlock Unlocker, allowReadOnly bool) (f folde
 	}
 	stop := h.reportSlowKeyring(dir)
 	f.home, err = tryOpenKeys(dir, unlock)
-	if stop(); err != nil {
+	stop()
+	if err != nil {
 		return f, err
 	}
 	defer func() {

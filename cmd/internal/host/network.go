@@ -118,7 +118,8 @@ func (g *Group) keepCarrying(ctx context.Context, i *Instance, n Network, work *
 			if !started[dir] && staysClosed(dir) {
 				started[dir] = true
 				hub, err := g.start(ctx, dir, n, g.unlock, g.serveUI)
-				if g.NoteOpenError(dir, err); err != nil {
+				g.NoteOpenError(dir, err)
+				if err != nil {
 					warn(err)
 					continue
 				}

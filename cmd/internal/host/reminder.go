@@ -64,7 +64,8 @@ func readJoined[T any](ctx context.Context, n *node.Node, read func(*desk.Desk) 
 	var out T
 	var failed error
 	if err := n.Read(ctx, func(d *desk.Desk) {
-		if failed = d.NotIn; d.State != nil && d.Joined {
+		failed = d.NotIn
+		if d.State != nil && d.Joined {
 			out, failed = read(d)
 		}
 	}); err != nil {

@@ -171,7 +171,8 @@ func (c sampleComputer) Tour() (other, draft, poll string) {
 func (c sampleComputer) OpenOther() string { return c.sample.windows[1-c.window].address("") }
 
 func (c sampleComputer) SetOnline(ctx context.Context, online bool) {
-	if c.user.port.setOnline(online); online {
+	c.user.port.setOnline(online)
+	if online {
 		c.user.awaitPeers(ctx)
 	}
 }

@@ -54,7 +54,8 @@ func (s *Server) keepMapping(ctx context.Context) {
 			return
 		case <-time.After(renewEvery):
 		}
-		if m := mapPorts(ctx, s.settings.ports()); ctx.Err() == nil {
+		m := mapPorts(ctx, s.settings.ports())
+		if ctx.Err() == nil {
 			s.mapping.Store(m)
 		}
 	}

@@ -98,7 +98,8 @@ func (c *channel) markTold(item reminder.Item) {
 
 // attempted records an attempt to send items.
 func (c *channel) attempted(now time.Time, items []reminder.Item, sent bool) {
-	if c.count(now, sent); sent {
+	c.count(now, sent)
+	if sent {
 		for _, item := range items {
 			c.markTold(item)
 		}

@@ -48,7 +48,8 @@ func (s *Service) checkLogin(ctx context.Context, a mail.Account) {
 		return
 	}
 	err := a.Try(ctx)
-	if s.noteLogin(a, err); err != nil {
+	s.noteLogin(a, err)
+	if err != nil {
 		s.cfg.Log.Warn("the mail account cannot be used", "error", err)
 	}
 }

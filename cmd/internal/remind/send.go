@@ -136,7 +136,8 @@ func (s *Service) askToConfirm(ctx context.Context, account mail.Account, m subs
 	message := m.writer().confirmation(coop, s.link(confirmPath, m), s.link(unsubscribePath, m))
 	sent := s.mail(ctx, account, m, message, now)
 	s.note(m.ID, func(current *subscriber) {
-		if current.Confirmations.count(now, sent); sent && current.Email.Token == m.Email.Token {
+		current.Confirmations.count(now, sent)
+		if sent && current.Email.Token == m.Email.Token {
 			current.Email.Asked = now
 		}
 	})
@@ -164,7 +165,8 @@ func (s *Service) mail(ctx context.Context, a mail.Account, m subscriber, messag
 	}
 	message.To, message.Date = m.Email.Address, now
 	err := a.Send(ctx, message)
-	if s.noteLogin(a, err); err == nil {
+	s.noteLogin(a, err)
+	if err == nil {
 		return true
 	}
 	private := strings.NewReplacer(m.Email.Address, "ADDRESS", m.Email.Token, "TOKEN") // servers quote what they refuse

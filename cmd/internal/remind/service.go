@@ -160,7 +160,8 @@ func (s *Service) note(member record.ID, edit func(*subscriber)) subscriber {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	m, _ := s.copyOf(member)
-	if edit(&m); s.differs(m) {
+	edit(&m)
+	if s.differs(m) {
 		s.members[member] = m
 		if err := s.cfg.Folder.write(fileOf(member), m); err != nil {
 			s.cfg.Log.Warn("sent reminders were not saved, and may repeat after a restart", "error", err)

@@ -50,7 +50,8 @@ func (b Board) Declined(seen func(record.ID) bool) (options []int) {
 		if !seen(a.Record) {
 			continue
 		}
-		if options = slices.DeleteFunc(options, func(o int) bool { return o == a.Option }); a.Declines {
+		options = slices.DeleteFunc(options, func(o int) bool { return o == a.Option })
+		if a.Declines {
 			options = append(options, a.Option)
 		}
 	}

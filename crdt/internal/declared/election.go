@@ -29,7 +29,8 @@ func (i Item) Weigh(c tally.Contest, ballots []Ballot) tally.Contest {
 	}
 	cast, forced := 0, 0
 	for _, b := range ballots {
-		if cast += b.Copies; b.Rivals > max(1, c.Seats) || c.Top > 0 && b.Rivals > c.Top {
+		cast += b.Copies
+		if b.Rivals > max(1, c.Seats) || c.Top > 0 && b.Rivals > c.Top {
 			forced += b.Copies
 		}
 	}
@@ -39,7 +40,8 @@ func (i Item) Weigh(c tally.Contest, ballots []Ballot) tally.Contest {
 			if slices.Contains(b.Options, option) {
 				continue
 			}
-			if candidate.Unoffered += b.Copies; b.None {
+			candidate.Unoffered += b.Copies
+			if b.None {
 				candidate.UnofferedNone += b.Copies
 			}
 		}

@@ -121,7 +121,8 @@ func (e Election) Totals(sum Sum, ballots int, shares map[int]Share) ([][]int, e
 			rest = sub(rest, mul(weights[k], shares[trustee].Factors[i].Factor.trusted()))
 		}
 		for ; !equal(rest, identity); rest = sub(rest, generator) {
-			if totals[i]++; totals[i] > ballots {
+			totals[i]++
+			if totals[i] > ballots {
 				return nil, errTotal
 			}
 		}

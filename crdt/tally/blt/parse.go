@@ -45,7 +45,8 @@ func Parse(text string) (File, error) {
 func firstLongLine(text string) int {
 	n := 0
 	for line := range strings.Lines(text) {
-		if n++; len(line) > maxLineBytes {
+		n++
+		if len(line) > maxLineBytes {
 			return n
 		}
 	}

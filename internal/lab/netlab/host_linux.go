@@ -123,7 +123,8 @@ func Cable(name string, a, b *Host) {
 }
 
 func (h *Host) must(err error) {
-	if h.t.Helper(); err != nil {
+	h.t.Helper()
+	if err != nil {
 		h.t.Fatal(err)
 	}
 }

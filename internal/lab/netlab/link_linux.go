@@ -56,7 +56,8 @@ func NewLink(a *Host, ipA string, b *Host, ipB string, seed uint64) *Link {
 func (l *Link) Up(q Quality) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.quality = q; l.cut == nil {
+	l.quality = q
+	if l.cut == nil {
 		l.cut = make(chan struct{})
 	}
 }
@@ -93,7 +94,8 @@ func (l *Link) transmit(from *os.File, t *transmitter, inFlight chan<- packet) {
 			continue
 		}
 		l.mu.Lock()
-		if l.bytes += n; l.cut != nil && len(inFlight) < maxInFlight {
+		l.bytes += n
+		if l.cut != nil && len(inFlight) < maxInFlight {
 			if arrival, ok := t.send(l.quality, time.Now(), n); ok {
 				inFlight <- packet{bytes.Clone(buffer[:n]), arrival, l.cut}
 			}

@@ -12,11 +12,13 @@ import (
 func (r *reader) chooseColumns(p part) error {
 	var considered []int
 	for _, f := range r.Fields {
-		if considered = append(considered, p.candidates[f.Name]...); len(p.candidates[f.Name]) < 2 {
+		considered = append(considered, p.candidates[f.Name]...)
+		if len(p.candidates[f.Name]) < 2 {
 			continue
 		}
 		rivals := p.rivals(f)
-		if p.columns[f.Name] = rivals[0]; len(rivals) == 1 {
+		p.columns[f.Name] = rivals[0]
+		if len(rivals) == 1 {
 			continue
 		}
 		question := general.WhichColumn(f.Name, p.labels(rivals)...)

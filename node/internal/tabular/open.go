@@ -34,7 +34,8 @@ func (f Family) Open(data []byte, l sheet.Layout, limits sheet.Options, fits fun
 		err = src.pickSheets(f, l.Sheet, func(s sheet.Sheet) bool { return fits(s, 0) })
 		return src, err
 	}
-	if src.Picked = src.Sheets; fits(src.Sheets[0], src.Separator) {
+	src.Picked = src.Sheets
+	if fits(src.Sheets[0], src.Separator) {
 		return src, nil
 	}
 	for _, limits.Separator = range sheet.Separators { // the one that splits the most rows may not be the header's

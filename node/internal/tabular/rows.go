@@ -21,7 +21,8 @@ func (r *reader) readRows(p part) (rows []Row, err error) {
 		if err := r.checkWidth(p, source); err != nil {
 			return nil, reason.New("import/row", source.Number, err)
 		}
-		if rows = append(rows, Row{source, map[string]sheet.Cell{}}); source.Hidden {
+		rows = append(rows, Row{source, map[string]sheet.Cell{}})
+		if source.Hidden {
 			hidden++
 		}
 	}

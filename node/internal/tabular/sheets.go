@@ -25,11 +25,15 @@ func (src *Source) pickSheets(f Family, chosen string, fits func(sheet.Sheet) bo
 	fitting, _ := findSheets(src.Sheets, "", fits)
 	wrong := err != nil || !slices.Contains(Names(fitting), src.Picked[0].Name)
 	if len(fitting) == 1 {
-		if src.Picked = fitting; wrong {
+		src.Picked = fitting
+		if wrong {
 			src.Warnings = append(src.Warnings, reason.New("table/other-sheet", chosen, fitting[0].Name))
 		}
-	} else if src.Choices = Names(fitting); wrong || chosen == "" {
-		return f.whichSheet(src.Choices)
+	} else {
+		src.Choices = Names(fitting)
+		if wrong || chosen == "" {
+			return f.whichSheet(src.Choices)
+		}
 	}
 	return nil
 }

@@ -154,7 +154,8 @@ func (in *Internet) write(name, text string) (path string) {
 }
 
 func (in *Internet) must(err error) {
-	if in.t.Helper(); err != nil {
+	in.t.Helper()
+	if err != nil {
 		in.t.Fatal(err)
 	}
 }

@@ -221,7 +221,8 @@ func lettersAndNumbers(source string) string {
 		case inNumber:
 			kept.WriteByte(' ')
 		}
-		if inNumber = isDigit; unicode.IsLetter(r) {
+		inNumber = isDigit
+		if unicode.IsLetter(r) {
 			kept.WriteRune(r)
 		}
 	}

@@ -111,7 +111,8 @@ func printBankEntries(t *cli.Terminal, out api.BankEntriesA, notes map[string]st
 		rows = append(rows, []string{t.ID(b.ID.String()), formatBankDay(t, b.Day), t.Amount(b.Balance, unit), "",
 			status("balance", b.Disputed), cli.Line(b.By.Name), ""})
 	}
-	if add(out.Posted, "posted"); rows != nil {
+	add(out.Posted, "posted")
+	if rows != nil {
 		t.PrintTable([]string{"ID", "DATE", "AMOUNT", "ACCOUNT", "STATUS", "SIGNED BY", "NOTE"}, rows)
 	}
 }
@@ -247,7 +248,8 @@ func reviewBankEntries(t *cli.Terminal, ctx context.Context, account string, yes
 		}
 		break
 	}
-	if warnOfEntries(t, chosen); yes || len(ids) == 0 {
+	warnOfEntries(t, chosen)
+	if yes || len(ids) == 0 {
 		return ids, nil
 	}
 	if !t.JSON {

@@ -85,7 +85,8 @@ func warnOfDuplicate(t *cli.Terminal, s *api.Settlement) {
 	if s == nil {
 		return
 	}
-	if printPossiblePayments(t, s.MaybePaid); s.Warning != nil {
+	printPossiblePayments(t, s.MaybePaid)
+	if s.Warning != nil {
 		warnAlways(t, s.Warning.Text)
 	}
 }

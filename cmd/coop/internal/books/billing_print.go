@@ -49,7 +49,8 @@ func printOverdue(t *cli.Terminal, out api.OverdueA) {
 			t.ID(o.ID.String()), cli.Line(o.Number), cli.Line(o.Client.Name), o.Due, strconv.Itoa(o.Days),
 			t.Number(o.Left), t.Unit(o.Unit),
 		})
-		if noteApproval(t, o.Number, o.Status, o.Approval); o.Assumed {
+		noteApproval(t, o.Number, o.Status, o.Approval)
+		if o.Assumed {
 			t.Note("%s is assumed to be unpaid, because some payments name no invoice.", cli.Line(o.Number))
 		}
 	}

@@ -49,7 +49,8 @@ func correctDirectInvoiceCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "correct ID [TOTAL]", Args: cli.Args(cobra.RangeArgs(1, 2)), Short: "Correct an invoice",
 		RunE: func(c *cobra.Command, a []string) error {
-			if f.wish.Corrects = a[0]; len(a) == 2 {
+			f.wish.Corrects = a[0]
+			if len(a) == 2 {
 				f.wish.Total = a[1]
 			}
 			old, err := cli.CallRoute(t, c.Context(), api.InvoiceR, api.IDQ{ID: a[0]})

@@ -26,7 +26,8 @@ func showYearReport(t *cli.Terminal, ctx context.Context, q api.YearReportQ, par
 	case "unusual":
 		return cli.PrintAllPages(t, ctx, api.UnusualR, api.UnusualQ{YearReportQ: q}, func(r api.UnusualA) {
 			printReportScope(t, r.ReportScope)
-			if printReportTable(t, part, r.Table(t.Language())); len(r.Entries) == 0 {
+			printReportTable(t, part, r.Table(t.Language()))
+			if len(r.Entries) == 0 {
 				t.Note("No unusual payments.")
 			}
 		})

@@ -87,7 +87,8 @@ func proposeOpening(t *cli.Terminal, ctx context.Context, preview api.OpeningShe
 		return err
 	}
 	ids := m.IDs
-	if m.Warnings = nil; t.JSON {
+	m.Warnings = nil
+	if t.JSON {
 		m.Warnings, ids = preview.Warnings, []record.ID{m.ID}
 	}
 	for _, m.ID = range ids {

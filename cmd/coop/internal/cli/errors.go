@@ -76,7 +76,8 @@ func (t *Terminal) Localize(err error) *api.Error {
 	var own *commandError
 	if errors.As(err, &own) {
 		out := *own.english
-		if out.Hint = t.Tr(own.hint.format, own.hint.args...); own.cause != nil {
+		out.Hint = t.Tr(own.hint.format, own.hint.args...)
+		if own.cause != nil {
 			out.Text = t.Localize(own.cause).Text
 		} else {
 			out.Text = t.Tr(own.text.format, own.text.args...)

@@ -62,7 +62,8 @@ func StreamNew(path string, write func(io.Writer) error) error {
 	if err = write(f); err == nil {
 		err = f.Sync() // the user may unplug the drive as soon as the command ends
 	}
-	if closed := f.Close(); err == nil {
+	closed := f.Close()
+	if err == nil {
 		err = closed
 	}
 	if err != nil {

@@ -97,7 +97,8 @@ func (t *Terminal) askAboutTable(q *api.TableQuestion) (answer string, ok bool) 
 	if err != nil || n < 1 || n > len(q.Choices) {
 		return "", false
 	}
-	if answer = q.Choices[n-1].Value; q.Field != "" {
+	answer = q.Choices[n-1].Value
+	if q.Field != "" {
 		answer = q.Field + "=" + answer
 	}
 	return answer, true

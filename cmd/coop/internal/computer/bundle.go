@@ -266,7 +266,8 @@ func reportBundle(t *cli.Terminal, f importedBundle, look bool) {
 	}
 	if !look {
 		t.Note("✓ %s: %s", f.File, contents)
-		if t.Warn(cmp.Or(f.JoinRequest, f.DeviceRequest)); f.JoinRequest != nil {
+		t.Warn(cmp.Or(f.JoinRequest, f.DeviceRequest))
+		if f.JoinRequest != nil {
 			t.Note("  to review the request: coop member waiting")
 		}
 		return

@@ -54,10 +54,12 @@ reports.
 				e := exporter{ctx: ctx, client: c, Folder: a[0], Lacks: []string{}, seen: map[string]bool{}}
 				e.progress = &exportProgress{}
 				stop := cli.ReportPeriodically(ctx, func(context.Context) { noteExportProgress(t, e.progress) })
-				if e.writeAll(); private {
+				e.writeAll()
+				if private {
 					e.writePrivate()
 				}
-				if stop(); e.err != nil {
+				stop()
+				if e.err != nil {
 					_ = os.RemoveAll(a[0]) // a partial export must not be mistaken for a complete one
 					return e.err
 				}
@@ -145,7 +147,8 @@ func (e *exporter) writeTable(table api.Table) {
 		e.progress.total.Store(int64(len(rows)))
 	}
 	for _, row := range rows {
-		if e.writeAttachments(row.Attachments); table.Name == "listings" {
+		e.writeAttachments(row.Attachments)
+		if table.Name == "listings" {
 			e.progress.done.Add(1)
 		}
 	}

@@ -67,7 +67,8 @@ func addHost(t *cli.Terminal, ctx context.Context, name string, w wish.AddHost, 
 	if w.App && !found.App {
 		return reason.New("host/no-app", found.Name)
 	}
-	if t.Note("  verification code: %s", found.Code); !yes {
+	t.Note("  verification code: %s", found.Code)
+	if !yes {
 		err := t.Confirm(cli.Msg("Did the node print the same four words?"),
 			cli.Msg("compare the verification code first"), false)
 		if err != nil {

@@ -208,7 +208,8 @@ func awaitAdmission(t *cli.Terminal, s *runningNode, wait time.Duration) error {
 		if waits != told {
 			t.Note("  %s", waits)
 		}
-		if told = waits; status.Waits != nil && !compared && status.CardWords != "" {
+		told = waits
+		if status.Waits != nil && !compared && status.CardWords != "" {
 			compared = true
 			t.Note("  verification code: %s", verificationCode(t, status.CardWords))
 		}
@@ -239,7 +240,8 @@ func describeJoinState(t *cli.Terminal, s api.Status) (waits, hint string) {
 		t.Tr("no member's computer can be reached. They may be off, or behind a router. You can leave this running"))
 	if n := len(s.Events); n > 0 {
 		last := s.Events[n-1].What
-		if waits = cli.FormatMessage(last); s.ShutOut != nil && last.Same(*s.ShutOut) {
+		waits = cli.FormatMessage(last)
+		if s.ShutOut != nil && last.Same(*s.ShutOut) {
 			hint = newCodeHint
 		}
 	}

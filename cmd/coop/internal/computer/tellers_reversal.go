@@ -30,13 +30,15 @@ func printReversals(t *cli.Terminal, out api.ReversalsA) {
 	for _, r := range out.Reversals {
 		fmt.Fprintf(t.Out, "%s  %s\n", t.When(r.Time), cli.Line(r.What.Text))
 		for _, p := range r.Decisions {
-			if printReverted(t, p.RevertedRecord); p.Repair != "" {
+			printReverted(t, p.RevertedRecord)
+			if p.Repair != "" {
 				t.Note("    to repeat it: %s", "coop tellers repeat "+p.ID.Short())
 			}
 		}
 		for _, p := range r.Payments {
 			other := map[string]api.Who{"pay": p.To, "request": p.From}[p.Repair]
-			if printReverted(t, p.RevertedRecord); p.Repair != "" {
+			printReverted(t, p.RevertedRecord)
+			if p.Repair != "" {
 				t.Note("    to repeat it: %s",
 					strings.Join([]string{"coop", p.Repair, t.ID(other.ID.String()), p.Amount, "--unit", p.Unit}, " "))
 			}

@@ -126,7 +126,8 @@ func upAll(t *cli.Terminal, ctx context.Context, f networkFlags) (err error) {
 	h := t.Host()
 	g := h.NewGroup(ctx, func(string) host.Network { return f.Network }, t.UnlockUnattended)
 	defer func() {
-		if failed := g.Wait(); err == nil {
+		failed := g.Wait()
+		if err == nil {
 			err = failed
 		}
 	}()

@@ -136,7 +136,8 @@ func printAudit(t *cli.Terminal, a api.Audited) {
 }
 
 func printVerification(t *cli.Terminal, a api.Audited) {
-	if printAudit(t, a); a.Incomplete != nil {
+	printAudit(t, a)
+	if a.Incomplete != nil {
 		return
 	}
 	if a.Format0 {

@@ -165,7 +165,8 @@ func printMeeting(t *cli.Terminal, m api.Meeting) {
 			t.PrintFields("signed by", s.By.Name)
 		}
 	}
-	if t.PrintFields("ends", meetingTime(t, m.End)); m.Status != "cancelled" {
+	t.PrintFields("ends", meetingTime(t, m.End))
+	if m.Status != "cancelled" {
 		printRoom(t, m)
 	}
 	printAttachments(t, m.Attachments)
@@ -176,13 +177,15 @@ func printMeeting(t *cli.Terminal, m api.Meeting) {
 	t.PrintFields("version", strings.Join(version, ","))
 	t.Warn(m.Unread)
 	fmt.Fprintf(t.Out, "\n%s\n", t.Tr("Agenda:"))
-	if t.PrintText(m.Agenda); m.Text != m.Agenda {
+	t.PrintText(m.Agenda)
+	if m.Text != m.Agenda {
 		fmt.Fprintf(t.Out, "\n%s\n", t.Tr("Minutes:"))
 		t.PrintText(m.Text)
 	}
 	for _, a := range slices.Concat(m.Addenda, m.AddendaWaiting) {
 		fmt.Fprintf(t.Out, "\n%s\n", t.Tr("Correction, signed by %s:", cli.JoinNames(a.Signers)))
-		if t.PrintText(a.Text); len(a.Signers) == 1 {
+		t.PrintText(a.Text)
+		if len(a.Signers) == 1 {
 			t.PrintFields("to confirm", t.ID(a.Record.String()))
 		}
 	}

@@ -71,14 +71,16 @@ coop meeting conclude 5k2mq7xa Ana=yes Bo=yes Cy=no --note "Cy=It costs too much
 		in.BoolVar(&onPaper, "paper", false, "a board voted in secret; give the totals as CHOICE=N")
 		cli.YesFlag(in.Cmd, &f.yes)
 	}, func(ctx context.Context, w wish.ConcludeItem) (err error) {
-		if w.Room = new(wish.BoardVotes); onPaper {
+		w.Room = new(wish.BoardVotes)
+		if onPaper {
 			w.Room.Papers = votes
 		} else if w.Room.Votes, err = readDirectorVotes(votes, notes); err != nil {
 			return err
 		}
 		w.Room.CastingVote = casting
 		if p, ok := f.previewItem(ctx, w.Proposal); ok {
-			if previewConclusion(t, p.Item, votes); len(votes) == 0 && p.Item.VotesRecord != nil {
+			previewConclusion(t, p.Item, votes)
+			if len(votes) == 0 && p.Item.VotesRecord != nil {
 				w.Room.Confirm = p.Item.VotesRecord.String()
 			}
 			if err := f.confirm(cli.Msg("End this vote?")); err != nil {

@@ -162,7 +162,8 @@ func printNotice(t *cli.Terminal, n api.MeetingNotice) {
 // printMinutesParts quotes what members wrote, so that it cannot pass for a result.
 func printMinutesParts(t *cli.Terminal, parts []api.MinutesPart) {
 	for _, p := range parts {
-		if fmt.Fprintln(t.Out); p.Heading != "" {
+		fmt.Fprintln(t.Out)
+		if p.Heading != "" {
 			fmt.Fprintln(t.Out, cli.Line(p.Heading))
 		}
 		for text := range strings.Lines(p.Text) {

@@ -411,7 +411,8 @@ func PrintProposal(t *cli.Terminal, p api.Proposal) {
 	printPollCount(t, p)
 	printClassResults(t, p)
 	printHearing(t, p.Hearing)
-	if fmt.Fprintln(t.Out); p.Poll == nil || !p.Poll.Secret {
+	fmt.Fprintln(t.Out)
+	if p.Poll == nil || !p.Poll.Secret {
 		fmt.Fprintln(t.Out, t.Tr("Votes are not secret. All members can see them permanently."))
 	}
 	printVotes(t, p.Votes)

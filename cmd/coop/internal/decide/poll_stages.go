@@ -52,7 +52,8 @@ func printStages(t *cli.Terminal, names []string, stages []api.CountStage, decid
 		}
 		column := []string{heading}
 		for i, votes := range s.Votes {
-			if votes = t.Number(votes); excluded[i+1] {
+			votes = t.Number(votes)
+			if excluded[i+1] {
 				votes = "-"
 			}
 			column = append(column, votes)

@@ -82,7 +82,8 @@ func Table(rows [][]string, maxWidth int) (lines []string) {
 	for _, r := range rows {
 		var line strings.Builder
 		for at, cell := range r {
-			if cell = truncate(cell, widths[at]); at < len(r)-1 {
+			cell = truncate(cell, widths[at])
+			if at < len(r)-1 {
 				cell = Pad(cell, widths[at]+gap)
 			}
 			line.WriteString(cell)

@@ -20,7 +20,8 @@ Nothing is deleted. To see hidden items, use "coop listing list --hidden",
 "coop listing show" or "coop comment show".`,
 		Example: `coop hide k3fabcde --from-all "spam"`,
 		RunE: func(c *cobra.Command, a []string) error {
-			if w.ID = a[0]; c.Flags().Changed("from-all") {
+			w.ID = a[0]
+			if c.Flags().Changed("from-all") {
 				return t.Sign(c.Context(), w, "hidden for everyone",
 					t.Tr("to undo this: coop unhide --for-all %s", w.ID))
 			}

@@ -123,7 +123,8 @@ func printClient(t *cli.Terminal, c api.ClientA) {
 		}
 		fields = append(fields, t.Tr("per hour"), rate)
 	}
-	if t.PrintFields(append(fields, t.Tr("note"), oneLine(c.Notes))...); c.NotesClosed != nil {
+	t.PrintFields(append(fields, t.Tr("note"), oneLine(c.Notes))...)
+	if c.NotesClosed != nil {
 		t.PrintFields(t.Tr("note"), c.NotesClosed.Text)
 	}
 	printJobs(t, api.JobsA{Jobs: c.Jobs})

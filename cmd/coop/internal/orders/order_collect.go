@@ -15,7 +15,8 @@ func orderCollectCmd(t *cli.Terminal) *cobra.Command {
 		Long:    `Fixes what they get. If you correct the delivery afterwards, only the others get less or more.`,
 		Example: "coop order collect k3fabcde Bo Chi",
 		RunE: func(c *cobra.Command, a []string) error {
-			if w.Order, w.Who = a[0], a[1:]; w.Undo {
+			w.Order, w.Who = a[0], a[1:]
+			if w.Undo {
 				return t.Sign(c.Context(), w, "their goods no longer count as collected")
 			}
 			return t.Sign(c.Context(), w, "their goods count as collected")

@@ -29,7 +29,8 @@ func describeCmd(t *cli.Terminal, c *cobra.Command, onShelf bool) *cobra.Command
 		in.OrStdin(cli.FlagOrNil(in, in.String, &d.Description, "text", "the description; an empty one removes it"))
 		cli.FlagOrNil(in, in.String, &d.file, "photo", "a file with its picture; an empty name removes it")
 	}, func(ctx context.Context, d typedDetails) error {
-		if d.Photo = d.file; d.file != nil && *d.file != "" {
+		d.Photo = d.file
+		if d.file != nil && *d.file != "" {
 			names, err := shared.AddPhotos(t, ctx, nil, []string{*d.file})
 			if err != nil {
 				return err

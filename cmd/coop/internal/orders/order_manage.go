@@ -131,7 +131,8 @@ func orderSettleCmd(t *cli.Terminal) *cobra.Command {
 			if err == nil && (look || asks) {
 				err = printSettlement(t, o, cost)
 			}
-			if noteOwedAmounts(t, o); err != nil || look {
+			noteOwedAmounts(t, o)
+			if err != nil || look {
 				return err
 			}
 			if asks {
@@ -202,7 +203,8 @@ func orderRefundCmd(t *cli.Terminal) *cobra.Command {
 		Use: "refund ID WHO CODE=COUNT", Short: "Refund spoiled goods or a deposit", Args: cli.Args(cobra.ExactArgs(3)),
 		Example: "coop order refund k3fabcde Bo juice=6 --empties",
 		RunE: func(c *cobra.Command, a []string) (err error) {
-			if w.Order, w.Who, w.Code = a[0], a[1], a[2]; w.Undo {
+			w.Order, w.Who, w.Code = a[0], a[1], a[2]
+			if w.Undo {
 				return t.Sign(c.Context(), w, "refunds undone; they are asked for what exceeds their maximum")
 			}
 			if w.Code, w.Count, err = cli.CutAssignment(a[2], "CODE=COUNT"); err != nil {

@@ -41,7 +41,8 @@ func orderShowCmd(t *cli.Terminal) *cobra.Command {
 			if err := cli.CheckOneOf("list", list, api.OrderLists()...); err != nil {
 				return err
 			}
-			if q.ID = a[0]; list != "" && (q.Page != 0 || q.Search+q.Category+q.Only != "") {
+			q.ID = a[0]
+			if list != "" && (q.Page != 0 || q.Search+q.Category+q.Only != "") {
 				return cli.UsageError("usage: %s", "coop order show ID --list LIST")
 			}
 			return cli.CallAndPrint(t, c.Context(), api.OrderR, q, func(o api.OrderA) { printOrderList(t, o, list) })
@@ -275,7 +276,8 @@ is free of members' names.`,
 		Example: "coop order export k3fabcde packing.xlsx --list members",
 		RunE: func(c *cobra.Command, a []string) (err error) {
 			path := ""
-			if q.ID = a[0]; len(a) == 2 {
+			q.ID = a[0]
+			if len(a) == 2 {
 				path = a[1]
 			}
 			if q.Format, err = listFormat(t, q.Format, path, "coop order export ID FILE.xlsx"); err != nil {

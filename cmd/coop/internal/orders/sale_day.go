@@ -100,7 +100,8 @@ func printSaleDay(t *cli.Terminal, d api.SaleDayA) {
 		t.Tr("to refund"), t.Sum(k.ToRefund, o.Unit), t.Tr("total"), t.Sum(k.Total, o.Unit),
 		t.Tr("cash to count"), t.Sum(k.Till, o.Unit)+" ("+k.TillDay+")")
 	t.Warn(d.Unplaced)
-	if t.Warn(d.Unreadable); len(d.Requests) > 0 {
+	t.Warn(d.Unreadable)
+	if len(d.Requests) > 0 {
 		t.Note("! customers are waiting for an answer: coop sale requests")
 	}
 }

@@ -84,7 +84,8 @@ func requestOf(t *cli.Terminal, ctx context.Context, q api.IDQ) api.IDQ {
 }
 
 func printCustomerRequests(t *cli.Terminal, out api.RequestsA) {
-	if t.Warn(out.Unreadable); len(out.Requests) == 0 {
+	t.Warn(out.Unreadable)
+	if len(out.Requests) == 0 {
 		if out.Unreadable == nil {
 			t.Note("No customer is waiting.")
 		}

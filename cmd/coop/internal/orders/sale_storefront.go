@@ -89,7 +89,8 @@ func printProducts(t *cli.Terminal, out api.ProductsA) {
 			pickup = t.When(p.Pickup)
 		}
 		if p.Stock != nil {
-			if stock = strconv.FormatInt(*p.Stock, 10); p.Weighed {
+			stock = strconv.FormatInt(*p.Stock, 10)
+			if p.Weighed {
 				stock += " g"
 			}
 		}

@@ -20,7 +20,8 @@ func probationCmd(t *cli.Terminal) *cobra.Command {
 		in.StringVar(&w.Class, "class", "", "the class, if several have no vote")
 		in.BoolVar(&w.End, "passed", false, "propose that they get a vote")
 	}, func(ctx context.Context, w wish.ProposeProbation) error {
-		if w.Title = fmt.Sprintf(t.Tr("Probation for %s"), w.Who); w.End {
+		w.Title = fmt.Sprintf(t.Tr("Probation for %s"), w.Who)
+		if w.End {
 			w.Title = fmt.Sprintf(t.Tr("Full membership for %s"), w.Who)
 		}
 		m, err := t.Do(ctx, w)

@@ -124,7 +124,8 @@ func printMoveInRows(t *cli.Terminal, out api.MoveInA) {
 	for _, r := range out.Rows {
 		what := cli.Line(r.Title)
 		if r.Amount != "" {
-			if what = r.Amount; t.ForPerson() {
+			what = r.Amount
+			if t.ForPerson() {
 				what = t.Amount(r.Amount, out.Unit)
 			}
 		}

@@ -195,7 +195,8 @@ func (d *doc) runs(settled []string) (runs []Run, more bool) {
 	var spans []*span
 	latest := map[string]*span{}
 	for i, done := range d.settled(settled) {
-		if c := &d.changes[i]; done {
+		c := &d.changes[i]
+		if done {
 			continue
 		} else if s := latest[c.actor]; s != nil && slices.Equal(c.parents, []int{s.last}) {
 			s.last = i
@@ -225,7 +226,8 @@ func (d *doc) show(settled []string, fields Fields, label Label) (encoded []byte
 	if heads := on.Heads(); len(heads) != 1 || !d.changes[d.byHash[heads[0]]].checkpoint || !equal(was, fields) {
 		check(on.SetActorID(d.actor))
 		updateMap(on.RootMap(), was, fields, true)
-		if c := commit(on, string(must(json.Marshal(label))), label.Time); on != d.am {
+		c := commit(on, string(must(json.Marshal(label))), label.Time)
+		if on != d.am {
 			check(d.am.Apply(c))
 		}
 		encoded, _ = d.index()

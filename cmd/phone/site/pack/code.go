@@ -156,7 +156,8 @@ func (f *functionEncoder) slot(code []byte) bool {
 		} else {
 			offset = r.unsigned()
 		}
-		if r.expect(form.after); r.failed || offset == 0 || offset%slotBytes != 0 {
+		r.expect(form.after)
+		if r.failed || offset == 0 || offset%slotBytes != 0 {
 			continue
 		}
 		f.token(byte(tokenSlot+i), r.since(code))

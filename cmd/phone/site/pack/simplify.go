@@ -115,7 +115,8 @@ func (s *instructions) addAccess(access []byte, n int) {
 	address := (*s)[:len(*s)-n]
 	if string(access[2:]) == "\x00" && address.endsIn(opConst32, opAdd32) && string(address.last(3)) == getStack {
 		r := reader{rest: address.last(2)[1:]}
-		if offset := r.signed(); !r.failed {
+		offset := r.signed()
+		if !r.failed {
 			*s, access = slices.Delete(*s, len(address)-2, len(address)), withNumber(access[:2], offset)
 		}
 	}

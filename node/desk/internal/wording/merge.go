@@ -48,7 +48,8 @@ func diffParagraphs(a, b []string) (edits []paragraphEdit) {
 	common := make([]uint16, (len(a)+1)*width) // its length for each pair of suffixes
 	for i := range slices.Backward(a) {
 		for j := range slices.Backward(b) {
-			if at := i*width + j; a[i] == b[j] {
+			at := i*width + j
+			if a[i] == b[j] {
 				common[at] = common[at+width+1] + 1
 			} else {
 				common[at] = max(common[at+width], common[at+1])

@@ -101,7 +101,8 @@ func (c *Coop) settleLines() (moved, rebuilt bool) {
 		}
 	}
 	for i, l := range c.lines[1:] {
-		if below := c.lines[i].minutes; l.minutes.Begun() {
+		below := c.lines[i].minutes
+		if l.minutes.Begun() {
 			after := c.find(l.by.After)
 			in, _ := below.Place(after)
 			below.Hold(after, in)

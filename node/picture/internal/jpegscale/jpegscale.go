@@ -53,7 +53,8 @@ func Segments(file []byte) iter.Seq[Segment] {
 				return
 			}
 			s := Segment{Marker: b[1], Payload: b[4 : 2+be16(b[2:])]}
-			if b = b[4+len(s.Payload):]; s.Marker == markerScan {
+			b = b[4+len(s.Payload):]
+			if s.Marker == markerScan {
 				s.coded = b[:findMarker(b)]
 				b = b[len(s.coded):]
 			}
@@ -195,7 +196,8 @@ func (d *decoder) allocate(minSide int) {
 			if diagonal%2 == 1 {
 				x, y = y, x
 			}
-			if d.kept[k] = -1; x < d.side && y < d.side {
+			d.kept[k] = -1
+			if x < d.side && y < d.side {
 				d.kept[k] = y*d.side + x
 			}
 			k++
@@ -219,7 +221,8 @@ func (d *decoder) readQuantization(b []byte) error {
 			return errInvalid
 		}
 		for k := range 64 {
-			if d.quantization[table][k] = int(b[0]); width == 2 {
+			d.quantization[table][k] = int(b[0])
+			if width == 2 {
 				d.quantization[table][k] = be16(b)
 			}
 			b = b[width:]

@@ -16,7 +16,8 @@ type scan struct {
 // readScan reads a scan's header (B.2.3) and its blocks.
 func (d *decoder) readScan(segment Segment) error {
 	b := segment.Payload
-	if d.scans++; d.scans > maxScans || len(b) < 6 || len(b) != 4+2*int(b[0]) {
+	d.scans++
+	if d.scans > maxScans || len(b) < 6 || len(b) != 4+2*int(b[0]) {
 		return errInvalid
 	}
 	s := scan{decoder: d, bitReader: bitReader{data: segment.coded}, last: 63}
@@ -51,7 +52,8 @@ func (s *scan) readUnits() error {
 	}
 	for unit := range cols * rows {
 		if s.interval > 0 && unit > 0 && unit%s.interval == 0 {
-			if s.emptyBlocks = 0; !s.restart() {
+			s.emptyBlocks = 0
+			if !s.restart() {
 				return errInvalid
 			}
 			for _, c := range s.parts {
@@ -110,8 +112,10 @@ func (s *scan) readBand(h *huffman, coefs []int16) (nonzero uint64) {
 			break
 		}
 		k += run
-		if value := s.signed(size); size > 0 && k <= s.last {
-			if nonzero |= 1 << k; s.kept[k] >= 0 {
+		value := s.signed(size)
+		if size > 0 && k <= s.last {
+			nonzero |= 1 << k
+			if s.kept[k] >= 0 {
 				coefs[s.kept[k]] = int16(value << s.shift)
 			}
 		}
@@ -133,13 +137,15 @@ func (s *scan) refineBand(h *huffman, coefs []int16, nonzero *uint64) {
 			value = int16(2*s.read(1)-1) << s.shift
 		}
 		if k = s.correct(coefs, *nonzero, k, run); value != 0 && k <= s.last {
-			if *nonzero |= 1 << k; s.kept[k] >= 0 {
+			*nonzero |= 1 << k
+			if s.kept[k] >= 0 {
 				coefs[s.kept[k]] = value
 			}
 		}
 	}
 	if s.emptyBlocks > 0 {
-		if s.emptyBlocks--; *nonzero>>k != 0 {
+		s.emptyBlocks--
+		if *nonzero>>k != 0 {
 			s.correct(coefs, *nonzero, k, 64)
 		}
 	}
@@ -150,7 +156,8 @@ func (s *scan) refineBand(h *huffman, coefs []int16, nonzero *uint64) {
 func (s *scan) correct(coefs []int16, nonzero uint64, k, zeros int) int {
 	for ; k <= s.last; k++ {
 		if nonzero>>k&1 == 0 {
-			if zeros--; zeros < 0 {
+			zeros--
+			if zeros < 0 {
 				break
 			}
 		} else if at := s.kept[k]; s.read(1) == 1 && at >= 0 {

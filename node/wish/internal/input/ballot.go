@@ -28,7 +28,8 @@ func (b BallotReader) Marks(choices []string) (marks []int, err error) {
 	if shape == tally.One {
 		return b.answer(choices)
 	}
-	if choices = b.splitLists(choices); b.Poll.Conduct.Opposable {
+	choices = b.splitLists(choices)
+	if b.Poll.Conduct.Opposable {
 		if choices, err = b.opposedChoices(choices); err != nil {
 			return nil, err
 		}

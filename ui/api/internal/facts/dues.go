@@ -30,7 +30,8 @@ func UnpaidSlips(d *desk.Desk, who record.ID) (all []ledger.Payment) {
 	s, scanned := d.State, 0
 	m, _ := s.People.Members.Get(who)
 	for p := range s.Ledger.LatestOf(who, math.MaxUint64) {
-		if scanned++; scanned > maxScanned || !m.Gone() {
+		scanned++
+		if scanned > maxScanned || !m.Gone() {
 			break
 		}
 		if p.Asked && p.From == who && p.Status == ledger.StatusDeclined &&

@@ -74,8 +74,11 @@ func showCosts(v *api.View, r *kit.Visit) (kit.Page, error) {
 	for _, c := range open.Costs {
 		if c.Status == "waiting" {
 			d.Waiting = append(d.Waiting, costRow{Cost: c})
-		} else if d.Spent = append(d.Spent, costRow{c, changedInvoice(v, c)}); c.MayApprove {
-			d.Approvable += shown[c.ID] + " "
+		} else {
+			d.Spent = append(d.Spent, costRow{c, changedInvoice(v, c)})
+			if c.MayApprove {
+				d.Approvable += shown[c.ID] + " "
+			}
 		}
 	}
 	for _, c := range all.Costs {

@@ -45,7 +45,8 @@ type bankBase struct {
 func newBankBase(v *api.View, r *kit.Visit) (d bankBase, err error) {
 	d = bankBase{translator: r.Translator, suspense: bank.SuspenseID(v.State.People.Coop), Others: counterAccounts(v)}
 	d.treasury = v.State.People.Coop
-	if d.Chart = v.Categories(); bank.SignersOf(v.State.People).May(v.Me.ID) {
+	d.Chart = v.Categories()
+	if bank.SignersOf(v.State.People).May(v.Me.ID) {
 		d.Unpaid = v.UnpaidChoices()
 	}
 	for code := range v.State.Books.Classes.All() {

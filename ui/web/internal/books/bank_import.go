@@ -38,7 +38,8 @@ type bankImportPage struct {
 func showBankImport(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	var d bankImportPage
 	d.bankBase, err = newBankBase(v, r)
-	if d.statementUpload, _ = r.Result.(statementUpload); d.Preview != nil {
+	d.statementUpload, _ = r.Result.(statementUpload)
+	if d.Preview != nil {
 		for _, l := range d.Preview.Lines {
 			list := &d.Matched
 			switch {

@@ -88,7 +88,8 @@ func showInvoiceDraft(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if d.InvoiceDraft, err = api.InvoiceDraftR.Answer(v, w); err != nil {
 		return out, err
 	}
-	if d.Rates = taxRateOptions(r.Translator, d.Chart); d.Problem != nil && d.Problem.Code == "billing/nothing" {
+	d.Rates = taxRateOptions(r.Translator, d.Chart)
+	if d.Problem != nil && d.Problem.Code == "billing/nothing" {
 		d.Problem = nil // the form can add lines
 	}
 	for _, l := range append(d.Lines, d.Counted...) {

@@ -82,7 +82,8 @@ func showClientInvoice(v *api.View, r *kit.Visit, in api.InvoiceA) (kit.Page, er
 	d := printPage{Invoice: &in}
 	err := d.add(v, r, in.ID)
 	page := kit.Page{Template: printTemplate, Title: "Invoice {0}", TitleArg: in.Number, Data: d, Style: billingStyle}
-	if page.Live = "invoice sheets"; in.Billed == "credit-note" {
+	page.Live = "invoice sheets"
+	if in.Billed == "credit-note" {
 		page.Title = "Credit note {0}"
 	}
 	return page, err

@@ -100,7 +100,8 @@ func showOrderInvoices(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	d := invoiceForm{Summary: new(v.InvoiceSummary(o.ID)), Before: newInvoice(r, o.Unit)}
 	d.Before.Supplier.ID, d.Before.Orders = o.Supplier, []api.InvoicePart{{Order: o.ID}}
 	all, err := api.InvoicesR.Whole(v, api.InvoicesQ{Order: o.ID.String()})
-	if d.Invoices = all.Invoices; err == nil && d.Summary.MayEnter {
+	d.Invoices = all.Invoices
+	if err == nil && d.Summary.MayEnter {
 		err = d.fill(v, r)
 	}
 	return kit.Page{Template: "invoice-edit", Title: "Invoice for {0}", TitleArg: o.Title, Data: d,

@@ -38,7 +38,8 @@ func showSlips(v *api.View, _ *kit.Visit) (out kit.Page, err error) {
 		d.Deferred++
 	}
 	for p := range v.State.Ledger.Latest(math.MaxUint64) {
-		if scanned++; scanned > maxSlipScan || len(d.Recent) == maxListedSlips {
+		scanned++
+		if scanned > maxSlipScan || len(d.Recent) == maxListedSlips {
 			break
 		}
 		if v.State.Ledger.StatedDay(p) == 0 {

@@ -81,7 +81,8 @@ func (booksHelpers) TypedCategory(parts []api.CategoryPart) string {
 
 // withTaxRate gives a category of an import another rate, unless percent is empty.
 func withTaxRate(typed, percent string) string {
-	if code, _, _ := strings.Cut(typed, "+"); percent != "" {
+	code, _, _ := strings.Cut(typed, "+")
+	if percent != "" {
 		return code + "+" + percent + "%"
 	}
 	return typed

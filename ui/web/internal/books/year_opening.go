@@ -58,7 +58,8 @@ func showOpening(v *api.View, r *kit.Visit) (kit.Page, error) {
 	}
 	w, posted := r.Result.(wish.ProposeOpening)
 	w, warnings, err := v.ReadOpening(w)
-	if d.Warnings = warnings; !posted || err != nil {
+	d.Warnings = warnings
+	if !posted || err != nil {
 		w.Lines = initialOpening(r, stated.Lines, all)
 	}
 	if r.Reviewing {
@@ -85,7 +86,8 @@ func showOpening(v *api.View, r *kit.Visit) (kit.Page, error) {
 func initialOpening(r *kit.Visit, lines []wish.OpeningLine, all []openingMeaning) []wish.OpeningLine {
 	stated := map[string]bool{}
 	for i, l := range lines {
-		if stated[l.Name] = true; l.Balance != "" {
+		stated[l.Name] = true
+		if l.Balance != "" {
 			lines[i].Balance = r.FormatInput(l.Balance)
 		}
 	}

@@ -74,7 +74,8 @@ func showAccounts(_ *api.View, r *kit.Visit) (kit.Page, error) {
 			row := localAccount{Home: home}
 			if home.Why != nil {
 				why := r.LocalizeError(home.Why)
-				if row.Locked = r.Locked(why); why.Code != kit.CodeLocked {
+				row.Locked = r.Locked(why)
+				if why.Code != kit.CodeLocked {
 					row.Problem = &why.Said
 				}
 			}

@@ -31,7 +31,8 @@ func showPhraseCheck(_ *api.View, r *kit.Visit) (kit.Page, error) {
 	}
 	asked := map[int]string{} // the user's answers, by position in the phrase
 	for i, n := range words.Asked() {
-		if asked[n] = ""; i < len(r.PostForm["word"]) {
+		asked[n] = ""
+		if i < len(r.PostForm["word"]) {
 			asked[n] = r.PostForm["word"][i]
 		}
 	}

@@ -36,7 +36,8 @@ func chosenCurrencies(v *kit.Visit) (units, bylaws []string, err error) {
 	template, _ := start.FindTemplate(v.Typed("template")) // Found reports an unknown one
 	main, own := v.Typed("iso"), v.Typed("own")
 	if main == "auto" {
-		if main = localCurrency(v); template.Unit == "hour" {
+		main = localCurrency(v)
+		if template.Unit == "hour" {
 			main = "hour"
 		}
 	}

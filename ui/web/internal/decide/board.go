@@ -107,7 +107,8 @@ func newDeciderChoice(v *api.View, query url.Values) (c deciderChoice) {
 			if (kind == proposal.EffectTask || preset == "") && v.State.Proposals.Meetings.Has(meeting) {
 				shown.Warning = nil
 			}
-			if c.Boards = append(c.Boards, shown); b.Name == preset {
+			c.Boards = append(c.Boards, shown)
+			if b.Name == preset {
 				c.Preset = b.Name
 			}
 		}

@@ -45,7 +45,8 @@ func showDecisions(v *api.View, r *kit.Visit) (kit.Page, error) {
 	}
 	page, err := api.ProposalsR.Answer(v, api.ProposalsQ{Status: d.Which, About: q.Get("about"), Brief: true,
 		Page: api.Page{After: q.Get("after"), Limit: proposalsPerPage}})
-	if d.addProposals(v, page.Proposals...); page.Next != "" {
+	d.addProposals(v, page.Proposals...)
+	if page.Next != "" {
 		q.Set("after", page.Next)
 		d.More = "/decisions?" + q.Encode()
 	}
@@ -63,17 +64,20 @@ func (d *decisionsPage) fillOverview(v *api.View) error {
 	if err != nil {
 		return err
 	}
-	if d.addProposals(v, open.Proposals...); open.Next != "" {
+	d.addProposals(v, open.Proposals...)
+	if open.Next != "" {
 		d.More = "/decisions?which=open&after=" + open.Next
 	}
 	for p := range v.LatestDecisions() {
-		if d.addProposals(v, p); len(d.Past) == maxRecentDecisions {
+		d.addProposals(v, p)
+		if len(d.Past) == maxRecentDecisions {
 			break
 		}
 	}
 	slices.SortStableFunc(d.Past, func(a, b api.Proposal) int { return decidedAt(b).Compare(decidedAt(a)) })
 	drafts, err := api.DraftsR.Answer(v, api.DraftsQ{})
-	if d.Drafts = drafts.Drafts; err == nil {
+	d.Drafts = drafts.Drafts
+	if err == nil {
 		d.Discussions, err = api.DiscussionsR.Answer(v, api.DiscussionsQ{Page: api.Page{Limit: maxRecentDecisions}})
 	}
 	return err

@@ -135,7 +135,8 @@ func (p *proposePage) fillStart(v *api.View, r *kit.Visit) error {
 	}
 	chosen := cmp.Or(r.Typed("draft"), p.query.Get("draft"))
 	drafts, err := api.DraftsR.Answer(v, api.DraftsQ{})
-	if p.Drafts = drafts.Drafts; err == nil && chosen != "" {
+	p.Drafts = drafts.Drafts
+	if err == nil && chosen != "" {
 		p.Draft, err = api.DraftR.Answer(v, api.IDQ{ID: chosen})
 	}
 	return err

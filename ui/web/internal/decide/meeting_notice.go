@@ -97,7 +97,8 @@ func addMeetingElection(v *kit.Visit) (string, error) {
 	if err != nil || w.Options == nil {
 		return "", cmp.Or(err, error(reason.New("room/candidates")))
 	}
-	if w.Secret = v.Typed("secret") != ""; w.Type == "approve" {
+	w.Secret = v.Typed("secret") != ""
+	if w.Type == "approve" {
 		w.Top = w.Seats
 	}
 	if v.Query("then") == "agenda" {

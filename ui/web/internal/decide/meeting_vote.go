@@ -106,7 +106,8 @@ func possibleCandidates(v *api.View, role string) []api.Who {
 
 func amendItem(v *kit.Visit) (string, error) {
 	w, err := kit.DecodeForm[wish.AmendItem](v, "proposal")
-	if w.Amounts = v.PostForm["amount"]; err != nil {
+	w.Amounts = v.PostForm["amount"]
+	if err != nil {
 		return "", err
 	}
 	return v.Sign(w)

@@ -42,7 +42,8 @@ func (d decisionPage) BallotRows(f kit.Frame) (rows []ballotRow) {
 		number := strconv.Itoa(o.Number)
 		row := ballotRow{PollOption: o, Field: prefix + number, Choice: "#" + number, Mark: cast[i]}
 		if f.Form.Get("do") == "vote" {
-			if row.Mark = f.Form.Get(row.Field); slices.Contains(f.Form["option"], row.Choice) {
+			row.Mark = f.Form.Get(row.Field)
+			if slices.Contains(f.Form["option"], row.Choice) {
 				row.Mark = row.Choice
 			}
 		}

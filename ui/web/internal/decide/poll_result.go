@@ -172,7 +172,8 @@ func (d decisionPage) Duels() (all []duel) {
 	}
 	leader, prefer := r.Winners[0]-1, r.Details.Pairwise
 	for i, o := range r.Options {
-		if won, lost := prefer[leader][i], prefer[i][leader]; i != leader {
+		won, lost := prefer[leader][i], prefer[i][leader]
+		if i != leader {
 			picture := drawBar(float64(won+lost), 0, barPart{"yes", float64(won)}, barPart{"abs", float64(lost)})
 			all = append(all, duel{o.Label, won, lost, picture})
 		}
@@ -217,7 +218,8 @@ func (d decisionPage) Stages(f kit.Frame) (stages []electionStage) {
 		excluded[s.From] = s.Action == "exclusion"
 		for i, votes := range s.Votes {
 			option := d.Result.Options[i]
-			if elected[i] = elected[i] || slices.Contains(s.Elected, i+1); excluded[i+1] || option.Withdrawn {
+			elected[i] = elected[i] || slices.Contains(s.Elected, i+1)
+			if excluded[i+1] || option.Withdrawn {
 				continue
 			}
 			kept := min(kit.ToFloat(before[i]), kit.ToFloat(votes))

@@ -14,7 +14,8 @@ func includeAddedVotes(v *api.View, p *api.Proposal) (stillOpen bool) {
 	r.Cast, r.Outstanding = r.Cast+len(added), r.Outstanding-len(added)
 	for _, vote := range added {
 		i := slices.IndexFunc(r.Options, func(o api.OptionTotal) bool { return o.Name == string(vote.Option) })
-		if r.Options[i].Votes++; !v.State.InMinutes(vote.ID) {
+		r.Options[i].Votes++
+		if !v.State.InMinutes(vote.ID) {
 			r.Options[i].Pending++
 		}
 	}

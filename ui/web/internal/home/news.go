@@ -138,7 +138,8 @@ func streamNotices(v *kit.Visit) {
 		}
 		now := countUnread(v.Backend, r.Context())
 		more := now > told
-		if told = now; !more {
+		told = now
+		if !more {
 			continue
 		}
 		says := v.Language.Say("1 unread notification")

@@ -178,7 +178,8 @@ func postedFields(root *html.Node, posted url.Values) (fields map[string]*html.N
 					same++
 				}
 			case own[name] == nil:
-				if own[name] = n; posted.Has(name) {
+				own[name] = n
+				if posted.Has(name) {
 					same++
 				}
 			}

@@ -75,7 +75,8 @@ func (f Frame) describeArrival() template.HTML {
 	a := f.Status.Arrived
 	var parts []string
 	add := func(n int, text template.HTML) {
-		if a.All -= n; n > 0 {
+		a.All -= n
+		if n > 0 {
 			parts = append(parts, string(text))
 		}
 	}
@@ -104,10 +105,12 @@ func (f Frame) connectedPeers() (sum peerSummary) {
 		if !p.Live {
 			continue
 		}
-		if sum.count++; p.Equal {
+		sum.count++
+		if p.Equal {
 			sum.inSync++
 		}
-		if sum.incoming += p.Receiving; p.Heard.After(sum.heard) {
+		sum.incoming += p.Receiving
+		if p.Heard.After(sum.heard) {
 			sum.heard = p.Heard
 		}
 	}

@@ -74,7 +74,8 @@ func (v *Visit) render(status api.Status, out Page) {
 	// Neither a live update nor the totals of a basket may consume the next page's confirmation.
 	if v.Header.Get("HX-Request")+v.Header.Get("Coop-Totals") == "" {
 		if done := v.Server.confirmation.Swap(nil); done != nil {
-			if f.Done = done.text; done.pending && status.Provisional > 0 {
+			f.Done = done.text
+			if done.pending && status.Provisional > 0 {
 				f.Done += " " + v.Say("(pending)")
 			}
 		}

@@ -84,7 +84,8 @@ func showDeal(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if p.Deal, err = api.DealR.Answer(v, q); err != nil {
 		return out, err
 	}
-	if p.Other = p.Provider; p.Provides {
+	p.Other = p.Provider
+	if p.Provides {
 		p.Other = p.Recipient
 	}
 	if day, err := parse.Day(p.Day); err == nil {

@@ -113,7 +113,8 @@ func (p browsePage) Sort() string {
 func (p browsePage) Link(pairs ...string) string {
 	q := maps.Clone(p.filters)
 	for pair := range slices.Chunk(pairs, 2) {
-		if q.Set(pair[0], pair[1]); pair[1] == "" {
+		q.Set(pair[0], pair[1])
+		if pair[1] == "" {
 			q.Del(pair[0])
 		}
 	}

@@ -28,7 +28,8 @@ func showNetwork(v *api.View, r *kit.Visit) (kit.Page, error) {
 		if f.Unbooked < 0 {
 			from, to = to, from
 		}
-		if unit, _ := v.State.People.Unit(a.Unit); f.Unbooked != 0 && d.Oversees {
+		unit, _ := v.State.People.Unit(a.Unit)
+		if f.Unbooked != 0 && d.Oversees {
 			amount := r.FormatInput(ledger.FormatAmount(max(f.Unbooked, -f.Unbooked), unit))
 			d.Correction = "/decisions/new?" + url.Values{
 				"what": {"adjust"}, "from": {from}, "to": {to}, "unit": {a.Unit}, "amount": {amount}, "for": {a.Name},

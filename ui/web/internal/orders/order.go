@@ -194,7 +194,8 @@ func showOrderLists(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		return out, reason.New("order/list", d.List, api.OrderLists())
 	}
 	d.OrderA, err = api.OrderR.Answer(v, api.OrderQ{ID: r.PathValue("id"), Members: d.List != "supplier"})
-	if d.ForSupplier = supplierNote(v, d.Order); d.List == "members" {
+	d.ForSupplier = supplierNote(v, d.Order)
+	if d.List == "members" {
 		d.Ticks = ticksOf(v, d.ID)
 	}
 	return kit.Page{Template: "order-lists", Title: "Lists for {0}", TitleArg: d.Title, Data: d, Style: orderStyle}, err

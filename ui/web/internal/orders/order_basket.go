@@ -237,7 +237,8 @@ func repeatBasket(v *kit.Visit) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if w.Orders, w.Max = uint32(orders), v.Typed("max"); orders == 0 && v.Typed("orders") != "" {
+	w.Orders, w.Max = uint32(orders), v.Typed("max")
+	if orders == 0 && v.Typed("orders") != "" {
 		return "", reason.New("order/standing-orders", order.MaxStandingOrders)
 	}
 	return changeOrder(v, w,

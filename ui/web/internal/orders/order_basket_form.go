@@ -97,7 +97,8 @@ func applyStep(v *kit.Visit, at *api.View, o order.Order, touched touchedLines) 
 	if a.Weighed() {
 		quantity = kit.TrimDecimals(ledger.FormatAmount(n, member.Unit{Scale: 3}))
 	}
-	if l.Want = v.FormatInputUnlessZero(quantity); n == 0 {
+	l.Want = v.FormatInputUnlessZero(quantity)
+	if n == 0 {
 		l.Extra = ""
 	}
 	touched[code] = l

@@ -109,7 +109,8 @@ func showSupplyDay(v *api.View, r *kit.Visit, first order.Order) (out kit.Page, 
 			return out, err
 		}
 		part := dayOrder{deliveryPage: newDeliveryPage(v, all[i]), Name: supplierName(v, o)}
-		if part.Prefix = o.ID.String() + ":"; o.Status == order.Closed {
+		part.Prefix = o.ID.String() + ":"
+		if o.Status == order.Closed {
 			part.Email = orderEmail(v, r, all[i])
 		}
 		d.Orders = append(d.Orders, part)

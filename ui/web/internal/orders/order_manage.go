@@ -259,12 +259,14 @@ func showRefund(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if d.Member != nil && r.Err == nil && r.Typed("do") == "look" {
 		body, amount, err := w.Resolve(v.State)
 		unit, _ := v.State.People.Unit(o.Unit)
-		if at := slices.IndexFunc(d.Member.Shares, func(s api.Share) bool { return s.Code == w.Code }); err != nil {
+		at := slices.IndexFunc(d.Member.Shares, func(s api.Share) bool { return s.Code == w.Code })
+		if err != nil {
 			r.Err = r.LocalizeError(v.Error(err))
 		} else if at >= 0 {
 			d.Share, d.Amount = &d.Member.Shares[at], ledger.FormatAmount(amount, unit)
 			setOff := refundSetOff(v, body)
-			if d.Held = v.WouldWait(o.Unit, amount-setOff); setOff > 0 {
+			d.Held = v.WouldWait(o.Unit, amount-setOff)
+			if setOff > 0 {
 				d.SetOff = ledger.FormatAmount(setOff, unit)
 			}
 		}

@@ -30,7 +30,8 @@ func showCatalogueImport(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	d := catalogueImportPage{Supplier: cmp.Or(r.Typed("supplier"), r.Query("supplier"))}
 	if w, ok := r.Result.(wish.ImportCatalogue); ok {
 		plan, upload, err := reviewCatalogue(v, w)
-		if d.Upload = upload; err == nil {
+		d.Upload = upload
+		if err == nil {
 			d.setPlan(plan)
 		} else if upload == nil || upload.List.Check() == nil { // otherwise the form lists the errors
 			r.Err = cmp.Or(r.Err, r.LocalizeError(v.Error(err)))

@@ -71,7 +71,8 @@ func postedCatalogue(v *kit.Visit) (w wish.ImportCatalogue, err error) {
 		w.TaxCodes[f.Name] = f.Value
 	}
 	if w.Sheet == v.Typed("shown-sheet") { // another sheet has another header, and another header other columns
-		if w.HeaderRow, err = v.OptionalNumber("header"); v.Typed("header") == v.Typed("shown-header") {
+		w.HeaderRow, err = v.OptionalNumber("header")
+		if v.Typed("header") == v.Typed("shown-header") {
 			w.Roles = v.PostForm["role"]
 		}
 	}

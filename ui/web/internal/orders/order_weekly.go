@@ -73,7 +73,8 @@ func showOrderEdit(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 func (d *orderEditPage) addChoices(v *api.View, o order.Order) {
 	all := choicesFor(v, o.Supplier, o.Unit)
 	if len(all.Funds) > 0 && !o.Status.Final() {
-		if d.Funds, d.Shown["fund"] = all.Funds, ""; o.Fund != v.State.People.Coop {
+		d.Funds, d.Shown["fund"] = all.Funds, ""
+		if o.Fund != v.State.People.Coop {
 			d.Shown["fund"] = o.Fund.String()
 		}
 	}

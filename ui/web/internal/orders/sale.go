@@ -83,7 +83,8 @@ func showSale(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		if a.Unit != d.Unit || !d.MayPay && a.Kind != ledger.OwnerCash {
 			continue
 		}
-		if d.Accounts = append(d.Accounts, api.Who{ID: a.ID, Name: a.Name}); a.Kind == ledger.OwnerCash {
+		d.Accounts = append(d.Accounts, api.Who{ID: a.ID, Name: a.Name})
+		if a.Kind == ledger.OwnerCash {
 			d.CashBox = a.ID.String()
 		}
 	}

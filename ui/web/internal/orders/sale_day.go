@@ -60,7 +60,8 @@ func newDayPage(v *api.View, r *kit.Visit, day api.SaleDayA, all ...order.Order)
 	orders := &v.State.Orders
 	for _, o := range all {
 		d.Made = d.Made || o.Status == order.Delivered || o.Status == order.Settled
-		if d.Coin = cmp.Or(d.Coin, usedCoin(v, o)); o.Status != order.Delivered || !orders.KeepsSettled(o) {
+		d.Coin = cmp.Or(d.Coin, usedCoin(v, o))
+		if o.Status != order.Delivered || !orders.KeepsSettled(o) {
 			continue
 		}
 		for _, m := range d.Members {
@@ -71,7 +72,8 @@ func newDayPage(v *api.View, r *kit.Visit, day api.SaleDayA, all ...order.Order)
 	}
 	d.ToTick = len(d.Ticks)
 	for _, c := range d.Customers {
-		if d.OwesCash = d.OwesCash || kit.ToFloat(c.ToPay) > 0; c.Status == string(sale.Open) {
+		d.OwesCash = d.OwesCash || kit.ToFloat(c.ToPay) > 0
+		if c.Status == string(sale.Open) {
 			d.ToTick++
 		}
 	}

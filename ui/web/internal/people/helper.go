@@ -40,7 +40,8 @@ func findHelperChoices(v *api.View, withoutDevice bool, but record.ID) (c helper
 	var ids []record.ID
 	for id, m := range v.State.People.Members.All() {
 		if id != but && !m.Gone() && !m.WithoutDevice() && m.Status != member.StatusArchive {
-			if ids = append(ids, id); withoutDevice {
+			ids = append(ids, id)
+			if withoutDevice {
 				c.Roles = append(c.Roles, m.Offices...)
 			}
 		}
@@ -49,7 +50,8 @@ func findHelperChoices(v *api.View, withoutDevice bool, but record.ID) (c helper
 	c.People, c.Roles = kit.SortedByName(v.People(ids)), slices.Compact(c.Roles)
 	for _, total := range wish.UsualTotals(v.State.People) {
 		limit := api.Amount{Unit: total.Unit}
-		if u, _ := v.State.People.Unit(total.Unit); withoutDevice {
+		u, _ := v.State.People.Unit(total.Unit)
+		if withoutDevice {
 			limit.Amount = ledger.FormatAmount(total.Amount, u)
 		}
 		c.Limits = append(c.Limits, limit)

@@ -51,7 +51,8 @@ func (d *printPage) recipients(v *api.View, q url.Values) []api.Who {
 	skip, _ := strconv.Atoi(q.Get("after")) // an invalid cursor shows the first page
 	skip = min(max(skip, 0), len(ids))
 	end := min(skip+maxPeopleToPrint, len(ids))
-	if q.Set("after", strconv.Itoa(end)); end < len(ids) {
+	q.Set("after", strconv.Itoa(end))
+	if end < len(ids) {
 		d.More = "?" + q.Encode()
 	}
 	return kit.SortedByName(v.People(ids))[skip:end]

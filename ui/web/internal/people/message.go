@@ -66,7 +66,8 @@ func showConversation(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	slices.Reverse(d.Messages)
 	d.Later = len(v.MessageRoles(with.ID, v.State.TradeParties(about))) > 0
 	readers, refusal := v.MessageReaders(with.ID, v.State.TradeParties(about))
-	if d.Readers = v.People(readers); refusal != nil {
+	d.Readers = v.People(readers)
+	if refusal != nil {
 		d.Refusal = v.Error(refusal)
 	}
 	out = kit.Page{Template: "conversation", Title: "Messages with {0}", TitleArg: with.Name, Data: d,

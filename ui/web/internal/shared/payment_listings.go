@@ -46,7 +46,8 @@ func (f paymentHelpers) ListingOf(payment record.ID) paymentListing {
 func ownPaymentsWithSubject(v *api.View) []ledger.Payment {
 	found, scanned := v.State.Ledger.Pending(v.Me.ID), 0
 	for p := range v.State.Ledger.LatestOf(v.Me.ID, math.MaxUint64) {
-		if scanned++; scanned > maxListingScan {
+		scanned++
+		if scanned > maxListingScan {
 			break
 		}
 		if p.Status == ledger.StatusAccepted && !p.Asked {

@@ -56,7 +56,8 @@ func scan(drawn image.Image) (text string, found bool) {
 	}()
 	corners := 0 // candidates over all attempts
 	count := gozxing.ResultPointCallback(func(gozxing.ResultPoint) {
-		if corners++; corners > maxFinderPatterns {
+		corners++
+		if corners > maxFinderPatterns {
 			panic("web: too many finder patterns")
 		}
 	})
