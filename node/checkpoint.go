@@ -25,7 +25,7 @@ type checkpointer struct {
 // and so cannot tell who the tellers are.
 func (k *checkpointer) isDue() bool {
 	c := k.replica.Coop()
-	if !k.replica.Joined() || c.History().Len() == 0 || k.joined && c.ReadOnly() != nil {
+	if !k.replica.Joined() || c.History().Len() == 0 || (k.joined && c.ReadOnly() != nil) {
 		return false
 	}
 	return !k.joined || !slices.Equal(c.Minutes().Anchors(), k.anchors)

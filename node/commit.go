@@ -123,7 +123,7 @@ func (n *Node) finish(c *batch, err error) {
 		return
 	}
 	n.dispatch(c.Output)
-	if len(c.Store) > 0 || n.photosAwaitJoin && n.replica.Joined() { // joining can follow the last record
+	if len(c.Store) > 0 || (n.photosAwaitJoin && n.replica.Joined()) { // joining can follow the last record
 		n.followers.wake()
 	}
 	if len(c.Events) > 0 {

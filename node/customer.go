@@ -32,7 +32,7 @@ func (n *Node) CustomersChanged(ctx context.Context) error { return n.read(ctx, 
 func (n *Node) ShareCustomers() {
 	ctx := context.Background() // a caller's idempotency key is not for these commands
 	received := false
-	if n.read(ctx, func() { received = n.coop.HasSealed() }) != nil || !received && len(n.Customers.All()) == 0 {
+	if n.read(ctx, func() { received = n.coop.HasSealed() }) != nil || (!received && len(n.Customers.All()) == 0) {
 		return
 	}
 	read := func(f func(*desk.Desk)) error { return n.Read(ctx, f) }
@@ -121,7 +121,7 @@ func (n *Node) pauseRequests() bool {
 // be nothing to do.
 func (n *Node) storefrontHost() (s *coop.State, host replica.SessionID, connected bool) {
 	p, connected := n.alwaysOnPeer()
-	if !n.replica.Joined() || !connected && len(n.Customers.All()) == 0 {
+	if !n.replica.Joined() || (!connected && len(n.Customers.All()) == 0) {
 		return nil, host, false
 	}
 	s = n.coop.State()

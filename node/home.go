@@ -39,7 +39,7 @@ func (n *Node) replicaConfig() (replica.Config, error) {
 		own, notOwn := member.ParseDeviceCard(c.Card)
 		c.Joined = func(held *coop.Coop) bool {
 			return desk.Holds(held, *invite) &&
-				(held.Stands(key.Public()) || notOwn == nil && held.MayAdd(own.Root, own.Device))
+				(held.Stands(key.Public()) || (notOwn == nil && held.MayAdd(own.Root, own.Device)))
 		}
 	case !desk.Reaches(n.coop, secrets.Kept.Anchors):
 		c.Joined = func(held *coop.Coop) bool { return desk.Refilled(held, secrets.Kept.Anchors) }

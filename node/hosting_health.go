@@ -48,7 +48,7 @@ func (n *Node) keepAskingHealth(network healthNetwork) {
 				found = me.Holds(member.Sponsor)
 			}
 		})
-		if !found || host.Session == session && time.Since(asked) < healthInterval {
+		if !found || (host.Session == session && time.Since(asked) < healthInterval) {
 			continue
 		}
 		session, asked = host.Session, time.Now()

@@ -66,7 +66,7 @@ func (n *Node) localStatus() desk.Here {
 		doubt := n.clock.Check()
 		h.Joined, h.Clock, h.ClockBlocked = n.replica.Joined(), doubt.Why, doubt.Blocked
 	}
-	h.Known = h.Joined || secrets.Kept.Back && desk.Reaches(n.coop, secrets.Kept.Anchors)
+	h.Known = h.Joined || (secrets.Kept.Back && desk.Reaches(n.coop, secrets.Kept.Anchors))
 	none := func() []string { return nil }
 	h.Addrs, h.Relays = none, none
 	if n.network != nil {

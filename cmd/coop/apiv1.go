@@ -191,7 +191,7 @@ func (m *v1Mode) accept(current runFunc) runFunc {
 	return func(c *cobra.Command, a []string) error {
 		always, _ := c.Flags().GetBool("always")
 		byHand, _ := c.Flags().GetBool("by-hand")
-		if len(a) != 1 || byHand || !always && !m.t.JSON {
+		if len(a) != 1 || byHand || (!always && !m.t.JSON) {
 			return current(c, a)
 		}
 		unit, _ := c.Flags().GetString("unit")

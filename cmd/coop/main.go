@@ -57,7 +57,7 @@ func execute(ctx context.Context, t *cli.Terminal, args []string) int {
 		return cli.ExitOK
 	}
 	// Ctrl-C also stops the command's own node, and the command may notice that first.
-	if errors.Is(err, context.Canceled) || ctx.Err() != nil && api.AsError(err).Code == "node/closed" {
+	if errors.Is(err, context.Canceled) || (ctx.Err() != nil && api.AsError(err).Code == "node/closed") {
 		return cli.ExitInterrupted
 	}
 	return t.Fail(err)

@@ -65,7 +65,7 @@ func (r Reviewers) MayApprove(c Cost, who record.ID) bool {
 // MayDecline reports whether a person may decline a cost. It must be waiting. Its author may, to take back
 // a mistake, unless it has no payee: the goods of an advance are already gone.
 func (r Reviewers) MayDecline(c Cost, who record.ID) bool {
-	return c.Status == Waiting && (who == c.By && c.To != record.ID{} || r.MayApprove(c, who))
+	return c.Status == Waiting && ((who == c.By && c.To != record.ID{}) || r.MayApprove(c, who))
 }
 
 // Review applies a [KindReview] record. On error the caller must restore s and l.

@@ -82,7 +82,7 @@ func Read(text string, by Marks) (number string, shows Marks, err error) {
 func isCanonical(number string) bool {
 	whole, decimals, point := strings.Cut(number, ".")
 	return len(number) <= maxLen && isDigits(whole) && (whole == "0" || whole[0] != '0') &&
-		(!point || len(decimals) == 2 && isDigits(decimals))
+		(!point || (len(decimals) == 2 && isDigits(decimals)))
 }
 
 // read implements [Read] without the fast path.
@@ -91,7 +91,7 @@ func read(text string, by Marks) (number string, shows Marks, err error) {
 	if len(s) > maxLen {
 		return "", Unknown, reason.New("amount/too-long", utf8.RuneCountInString(s))
 	}
-	if strings.HasPrefix(s, "-") || strings.HasSuffix(s, "-") && !dashForm().MatchString(s) {
+	if strings.HasPrefix(s, "-") || (strings.HasSuffix(s, "-") && !dashForm().MatchString(s)) {
 		return "", Unknown, reason.New("amount/below-zero", text)
 	}
 	s = strings.TrimPrefix(s, "+")

@@ -46,7 +46,7 @@ func readDuration(text string) (d duration, ok bool) {
 		return duration{minutes: total(m[1], m[2]), hasHours: true, bare: m[3] == ""}, m[3] == "" || IsHour(m[3])
 	}
 	if m := hoursMinutesForm().FindStringSubmatch(s); m != nil {
-		clear := isMinute(m[4]) || m[4] == "m" || m[4] == "" && len(m[3]) == 2
+		clear := isMinute(m[4]) || m[4] == "m" || (m[4] == "" && len(m[3]) == 2)
 		return duration{minutes: total(m[1], m[3]), hasHours: true}, clear && IsHour(m[2])
 	}
 	return d, false
@@ -54,7 +54,7 @@ func readDuration(text string) (d duration, ok bool) {
 
 // fits reports whether d can be an amount of unit. A bare "1:30" does not fit
 // a unit of minutes, where it could also mean minutes and seconds.
-func (d duration) fits(unit string) bool { return IsHour(unit) || isMinute(unit) && !d.bare }
+func (d duration) fits(unit string) bool { return IsHour(unit) || (isMinute(unit) && !d.bare) }
 
 // DurationUnit returns the one of units in which the duration text should be
 // counted. It returns "" if text is not written with minutes, or if no unit or

@@ -44,7 +44,7 @@ func readNumberOf(s, unit string, scale int) (string, error) {
 	switch {
 	case err != nil:
 		return "", err
-	case !ok || parts.To != "" || parts.Rest != "" && !abbreviated || parts.Clock && !IsHour(unit):
+	case !ok || parts.To != "" || (parts.Rest != "" && !abbreviated) || (parts.Clock && !IsHour(unit)):
 		return "", reason.New("amount/none", s)
 	case parts.Unit != "" && !Same(parts.Unit, unit):
 		return "", reason.New("amount/other-unit", s, parts.Unit, unit)

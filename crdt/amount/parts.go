@@ -67,7 +67,7 @@ func take(text string, known func(string) bool) (p Parts, ok bool, err error) {
 	text = strings.Join(strings.FieldsFunc(text, unicode.IsSpace), " ")
 	begins := strings.TrimSpace(expandFractions.Replace(text))
 	m := partsForm().FindStringSubmatch(begins)
-	if m == nil || m[1] != "" && !IsSign(m[1]) && !known(m[1]) {
+	if m == nil || (m[1] != "" && !IsSign(m[1]) && !known(m[1])) {
 		return p, false, nil
 	}
 	p.Unit = m[1]

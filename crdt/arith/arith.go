@@ -35,7 +35,7 @@ func MulDiv(a, b, c int64, round Rounding) (int64, bool) {
 	if quotient > math.MaxInt64 {
 		return 0, false
 	}
-	if round == Up && remainder > 0 || round == HalfUp && remainder >= uint64(c)-remainder {
+	if (round == Up && remainder > 0) || (round == HalfUp && remainder >= uint64(c)-remainder) {
 		return Add(int64(quotient), 1)
 	}
 	return int64(quotient), true

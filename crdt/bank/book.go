@@ -70,7 +70,7 @@ func (x act) book(body BookBody) error {
 	if !ok {
 		return reason.New("bank/unknown-account", body.Account.Short())
 	}
-	if n := len(body.Lines); n > MaxLines || n == 0 && body.Closing == (ClosingBody{}) {
+	if n := len(body.Lines); n > MaxLines || (n == 0 && body.Closing == (ClosingBody{})) {
 		return reason.New("bank/line-count", MaxLines)
 	}
 	if len(body.Purposes) > len(body.Lines) {
@@ -179,7 +179,7 @@ func (b *booking) dropVersion(lines table.Table[Key, []Version], k Key, signer r
 
 // checkSigner fails if someone who is not a treasurer discards a line, or starts one without being allowed to.
 func (b *booking) checkSigner(discard, waiting bool) error {
-	if discard && !b.signers.IsTreasurer(b.by) || !waiting && !b.signers.mayStart(b.by) {
+	if (discard && !b.signers.IsTreasurer(b.by)) || (!waiting && !b.signers.mayStart(b.by)) {
 		return reason.New("bank/treasurer-first")
 	}
 	return nil
@@ -213,7 +213,7 @@ func (b *booking) addVersion(k Key, versions []Version, mine Version, p Purpose)
 // replaces reports whether the author's signature replaces one by signer. People who are not
 // treasurers share one place, so that they cannot make a row grow.
 func (b *booking) replaces(signer record.ID) bool {
-	return signer == b.by || !b.signers.May(signer) || !b.signers.IsTreasurer(signer) && !b.signers.IsTreasurer(b.by)
+	return signer == b.by || !b.signers.May(signer) || (!b.signers.IsTreasurer(signer) && !b.signers.IsTreasurer(b.by))
 }
 
 func (b *booking) checkLine(k Key, v Version, p Purpose) error {
@@ -222,7 +222,7 @@ func (b *booking) checkLine(k Key, v Version, p Purpose) error {
 	}
 	replacesOpening := k.N == 0 && b.account.Opened != 0 && b.people.Has(member.EntryCorrections)
 	switch closed := b.checkAdmitted(k); {
-	case k.Amount == 0 && !replacesOpening || k.Amount > ledger.MaxAmount || k.Amount < -ledger.MaxAmount:
+	case (k.Amount == 0 && !replacesOpening) || k.Amount > ledger.MaxAmount || k.Amount < -ledger.MaxAmount:
 		return reason.New("amount/out-of-range", k.Amount, 1, int64(ledger.MaxAmount))
 	case closed != nil:
 		return closed
@@ -237,7 +237,7 @@ func (b *booking) checkLine(k Key, v Version, p Purpose) error {
 func (b *booking) checkVersion(k Key, v Version, purpose Purpose) error {
 	if v.Payout != (record.ID{}) {
 		p, open := b.Payouts.Get(v.Payout)
-		if open && (p.Unit != b.unit || p.Amount != -k.Amount) || v.Other != SuspenseID(b.people.Coop) {
+		if (open && (p.Unit != b.unit || p.Amount != -k.Amount)) || v.Other != SuspenseID(b.people.Coop) {
 			return reason.New("bank/payout-differs", v.Payout)
 		}
 		if err := b.bindPayout(v.Payout, k); err != nil {

@@ -23,7 +23,7 @@ func (x act) ask(c Correction) {
 	c.Status, c.Asked, c.AskedAt = StatusAsking, x.record.ID, x.record.Time
 	l, _ := x.LineOf(c.Change.Target)
 	key, kept := x.objectionKey(c)
-	if x.postingOf(l.Key).Objected || kept && x.objected.Has(key) {
+	if x.postingOf(l.Key).Objected || (kept && x.objected.Has(key)) {
 		c.Status = StatusObjected
 	}
 	x.putStatus(c)
@@ -76,7 +76,7 @@ func (x act) consent(b AnswerBody) error {
 func (c Correction) Notice(people *member.State) member.Notice {
 	running := c.Status == StatusAsking && !c.NeedsThird(people)
 	return member.Notice{Running: running, Closers: c.Closers, Interested: func(id record.ID) bool {
-		return id == c.By || id == c.Second || !people.Independent(id, c.Change.Other) && id != c.Debtor
+		return id == c.By || id == c.Second || (!people.Independent(id, c.Change.Other) && id != c.Debtor)
 	}}
 }
 

@@ -109,7 +109,7 @@ func (x act) start(c Correction) Correction {
 }
 
 func (x act) reviewCorrection(c Correction, agree bool) error {
-	if !c.Open() || agree && c.Status != StatusWaiting {
+	if !c.Open() || (agree && c.Status != StatusWaiting) {
 		return reason.New("entry/not-waiting")
 	}
 	if err := x.checkCorrectionReviewer(c, agree); err != nil {
@@ -288,7 +288,7 @@ func (x act) movesMoney(c Correction, was Version) bool {
 	to := c.Change
 	return to.Other != was.Other || to.Payout != was.Payout || to.Purpose.Shares != c.Was.Shares ||
 		to.Purpose.Returns != c.Was.Returns || to.Purpose.Sale != c.Was.Sale ||
-		x.ledger.KindOf(was.Other) == ledger.OwnerSupplier && (len(to.Purpose.Split) == 0) != (len(c.Was.Split) == 0)
+		(x.ledger.KindOf(was.Other) == ledger.OwnerSupplier && (len(to.Purpose.Split) == 0) != (len(c.Was.Split) == 0))
 }
 
 // checkNewSide fails unless the line l could have been signed as a correction states it.

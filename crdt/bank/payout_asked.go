@@ -41,7 +41,7 @@ func (c Correction) MayAnswer(people *member.State, who record.ID) bool {
 	}
 	m, _ := people.Members.Get(who)
 	byThird := c.NeedsThird(people) ||
-		people.Has(member.SettledBooks) && cannotAnswer(people, c.Debtor) && people.Independent(who, c.Change.Other)
+		(people.Has(member.SettledBooks) && cannotAnswer(people, c.Debtor) && people.Independent(who, c.Change.Other))
 	return c.Status == StatusAsking && byThird && who != c.By && who != c.Second &&
 		people.InGoodStanding(m) && people.Independent(who, c.Debtor)
 }

@@ -42,7 +42,7 @@ func (b *booking) takenByOtherSale(k Key, sale record.ID) (taken bool) {
 		if p.Sale == sale {
 			return false
 		}
-		taken = taken || p.ForSale() && v.By != b.by
+		taken = taken || (p.ForSale() && v.By != b.by)
 	}
 	return taken
 }

@@ -83,7 +83,8 @@ func (e Env) undoesCapitalEntry(b AdjustBody, id record.ID) bool {
 	p, _ := e.Ledger.Payments.Get(b.Corrects)
 	label, _ := e.Ledger.Labels.Get(p.ID)
 	registered := strings.HasPrefix(label, "share/") || label == LabelDividendShares
-	opposite := (p.To == id && b.From == id || p.From == id && b.To == id) && p.Unit == b.Unit && p.Amount == b.Amount
+	opposite := ((p.To == id && b.From == id) ||
+		(p.From == id && b.To == id)) && p.Unit == b.Unit && p.Amount == b.Amount
 	if e.Ledger.KindOf(id) != ledger.OwnerCapital || registered || !opposite {
 		return false
 	}

@@ -37,7 +37,7 @@ type DividendBody struct {
 
 // Includes reports whether a person can have a part in the dividend.
 func (b DividendBody) Includes(people *member.State, m member.Member) bool {
-	return (m.Full() || b.Leavers && people.FormerMember(m)) && !(b.Voters && people.LastClassVoteless(m.ID))
+	return (m.Full() || (b.Leavers && people.FormerMember(m))) && !(b.Voters && people.LastClassVoteless(m.ID))
 }
 
 // Timesheet has the members' hours worked.

@@ -49,7 +49,7 @@ func (b LevyBody) Check() error {
 		return reason.New("levy/kind", b.Kind, ledger.LevyKinds())
 	case b.Floor != 0 && b.Kind != ledger.LevyDemurrage:
 		return reason.New("levy/floor")
-	case dues && (b.Rate != 0 || b.Amount == 0 && !b.Class):
+	case dues && (b.Rate != 0 || (b.Amount == 0 && !b.Class)):
 		return reason.New("levy/needs-amount")
 	case !dues && (b.Amount != 0 || b.Rate < 1 || b.Rate > arith.Million):
 		return reason.New("levy/needs-rate")
@@ -153,7 +153,7 @@ func (e Env) assess(k ledger.AccountKey, f Figures, as membership) (all []Assess
 	}
 	for _, l := range e.leviesOf(class) {
 		dues := l.Kind == ledger.LevyDues
-		if l.Unit != k.Unit || l.Kind == ledger.LevyTrade || dues && !as.Full || !dues && m.Gone() {
+		if l.Unit != k.Unit || l.Kind == ledger.LevyTrade || (dues && !as.Full) || (!dues && m.Gone()) {
 			continue
 		}
 		base := max(e.levyBase(l, k, f), 0)

@@ -67,7 +67,7 @@ func (p Plan) has(day bank.Day) bool {
 // has a fifth, so a fifth means the last.
 func inSameWeekOfMonth(first, day bank.Day) bool {
 	week := func(d bank.Day) int { return (d.Time().Day() - 1) / 7 }
-	return week(day) == week(first) || week(first) == 4 && week(day+7) == 0
+	return week(day) == week(first) || (week(first) == 4 && week(day+7) == 0)
 }
 
 // PlanOn returns the plan that is in force on a day.
@@ -188,7 +188,7 @@ func checkTime(start, minutes int64) error {
 // checkWorkers accepts people who have left, so that a departure does not undo a concurrent plan.
 func (x act) checkWorkers(workers []record.ID) error {
 	for i, id := range workers {
-		if i == maxWorkers || i > 0 && id.Compare(workers[i-1]) <= 0 || !x.People.Members.Has(id) {
+		if i == maxWorkers || (i > 0 && id.Compare(workers[i-1]) <= 0) || !x.People.Members.Has(id) {
 			return reason.New("job/workers", maxWorkers)
 		}
 	}

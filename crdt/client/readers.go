@@ -33,7 +33,7 @@ func (s *State) Readers(people *member.State, of record.ID) (readers []record.ID
 		assigned = s.assignedFrom(id, day)
 	}
 	for id, m := range people.Members.All() {
-		if MayPlan(people, m) || m.Full() && slices.Contains(assigned, id) {
+		if MayPlan(people, m) || (m.Full() && slices.Contains(assigned, id)) {
 			readers = append(readers, id)
 		}
 	}
@@ -44,7 +44,7 @@ func (s *State) assignedFrom(client record.ID, day bank.Day) (all []record.ID) {
 	for j := range s.JobsOf(client, day) {
 		for i, p := range j.Plans {
 			replaced := i+1 < len(j.Plans) && j.Plans[i+1].Since <= max(day, p.firstVisit())
-			if p.Every == 0 && s.exceptions.Has(exceptionKey(j.ID, p.First)) || replaced || p.First > j.Last {
+			if (p.Every == 0 && s.exceptions.Has(exceptionKey(j.ID, p.First))) || replaced || p.First > j.Last {
 				continue
 			}
 			all = append(all, p.Workers...)

@@ -30,7 +30,7 @@ const (
 
 // MayPlan reports whether m may add clients, and plan jobs.
 func MayPlan(people *member.State, m member.Member) bool {
-	return people.InGoodStanding(m) && m.Holds(member.Planner) || MayEdit(people, m)
+	return (people.InGoodStanding(m) && m.Holds(member.Planner)) || MayEdit(people, m)
 }
 
 // MayEdit reports whether m may change a client's terms and billing details.

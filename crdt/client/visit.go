@@ -109,7 +109,7 @@ func (s *State) changedVisits(first, last bank.Day) iter.Seq[Visit] {
 	return func(yield func(Visit) bool) {
 		for k := range s.excepted.From(visitKey{Day: first}) {
 			j, _ := s.Jobs.Get(k.Job)
-			if v, ok := s.VisitOf(j, k.Date); k.Day > last || ok && !yield(v) {
+			if v, ok := s.VisitOf(j, k.Date); k.Day > last || (ok && !yield(v)) {
 				return
 			}
 		}

@@ -89,5 +89,5 @@ func (c *Coop) IsPhone(device record.Key) bool {
 // record still could.
 func (c *Coop) MayAnnouncePhone(device record.Key) bool {
 	tips := c.h.TipsOf(device)
-	return len(tips) == 0 || c.h.At(tips[0]).Seq < phoneAnnouncedWithin && !c.IsPhone(device)
+	return len(tips) == 0 || (c.h.At(tips[0]).Seq < phoneAnnouncedWithin && !c.IsPhone(device))
 }

@@ -114,7 +114,7 @@ func (c *Coop) enqueue(ref history.Ref) {
 		q = &queue{}
 		c.queues[party] = q
 	}
-	if c.frozen != nil || q.weight >= MaxProvisional && c.h.Before(q.last().ref, ref) {
+	if c.frozen != nil || (q.weight >= MaxProvisional && c.h.Before(q.last().ref, ref)) {
 		c.deferRecord(q, ref)
 		return
 	}
@@ -150,7 +150,7 @@ func (c *Coop) dequeueCommitted(came bool) {
 	minuted := func(w *waiting) bool { return c.minutes.Minuted(w.ref) }
 	for party, q := range c.queues {
 		moved := party.Newcomers || c.committed.People.Linked(party.Person)
-		if came && moved || slices.ContainsFunc(q.folded, minuted) ||
+		if (came && moved) || slices.ContainsFunc(q.folded, minuted) ||
 			slices.ContainsFunc(q.rest, c.minutes.Minuted) {
 			delete(c.queues, party)
 			again = append(again, q.rest...)

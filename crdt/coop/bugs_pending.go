@@ -37,7 +37,7 @@ func (c *Coop) applyEdit(ref history.Ref) {
 	if !isContent(c.h.At(ref).Kind) {
 		return
 	}
-	if len(c.unshown) > 0 && c.unshown[c.documentOf(ref)] || c.panics(func() { c.applyContent(ref) }) {
+	if (len(c.unshown) > 0 && c.unshown[c.documentOf(ref)]) || c.panics(func() { c.applyContent(ref) }) {
 		c.leaveOutDocument(c.documentOf(ref), ref)
 	}
 }

@@ -247,7 +247,7 @@ func resolveCount(a *Acts, b *proposal.CountBody, shown, present []consent.Term)
 		return c.question
 	case b.Lot != 0 && moved:
 		return reason.New(consent.OtherTerms, b.Poll)
-	case slices.Contains(c.options, -1) || len(b.RunOff) > 0 && !slices.IsSorted(c.options):
+	case slices.Contains(c.options, -1) || (len(b.RunOff) > 0 && !slices.IsSorted(c.options)):
 		return reason.New(consent.OtherTerms, b.Poll)
 	case len(c.poll.Choices) > 0 && len(b.Totals) > 0:
 		b.Totals = moveNumbers(c, b.Totals)

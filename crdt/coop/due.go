@@ -66,7 +66,7 @@ func (c *Coop) mayWriteDue(device record.Key) bool {
 
 // earliest returns the earlier of two times, where zero means never.
 func earliest(a, b time.Time) time.Time {
-	if a.IsZero() || !b.IsZero() && b.Before(a) {
+	if a.IsZero() || (!b.IsZero() && b.Before(a)) {
 		return b
 	}
 	return a

@@ -48,5 +48,5 @@ func (c *Coop) concludedAt(poll record.ID) int64 {
 func overlap(effects, others []proposal.Effect) bool {
 	a, fills := proposal.FillOf(effects)
 	b, _ := proposal.FillOf(others)
-	return fills && a.Role == b.Role && !(a.Partial && b.Partial) || proposal.ShareSetting(effects, others)
+	return (fills && a.Role == b.Role && !(a.Partial && b.Partial)) || proposal.ShareSetting(effects, others)
 }

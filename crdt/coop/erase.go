@@ -38,7 +38,7 @@ func (s *step) eraseOwn(by member.Member, r *record.Record) error {
 		return reason.New("attachment/relied-on")
 	}
 	whose, _ := s.details.whose.Get(b.Doc)
-	if person, _ := s.People.Person(whose); s.Clients.Uses(b.Doc) || person.ID != by.ID && s.details.uses(b.Doc) {
+	if person, _ := s.People.Person(whose); s.Clients.Uses(b.Doc) || (person.ID != by.ID && s.details.uses(b.Doc)) {
 		return reason.New("erase/in-use") // its author may have lost the role in which they wrote it
 	}
 	return s.erase(b.Doc, r.ID, s.actOrigin())

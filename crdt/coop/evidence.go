@@ -66,7 +66,7 @@ func (c *Coop) Excerpt(subject string, n int, keep ...record.ID) []byte {
 	}
 	return c.writeEvidence(subject, n, func(ref history.Ref) *record.Record {
 		r := c.load(ref)
-		if document.Erasable(r.Kind) && !kept[r.ID] || c.contents.isSealed(r.ID) {
+		if (document.Erasable(r.Kind) && !kept[r.ID]) || c.contents.isSealed(r.ID) {
 			return r.Erase()
 		}
 		return r
@@ -171,7 +171,7 @@ func (c *Coop) explainRejected(n int, err error) error {
 	var refused *history.Refused
 	unknownDevice := errors.As(err, &refused) && reason.Is(refused.Why, "record/stranger")
 	anyRecord := func(history.Ref) bool { return true }
-	if errors.Is(err, record.ErrTooNew) || unknownDevice && len(c.unreadable(anyRecord)) > 0 {
+	if errors.Is(err, record.ErrTooNew) || (unknownDevice && len(c.unreadable(anyRecord)) > 0) {
 		return reason.New("evidence/other-version", n)
 	}
 	return reason.New("evidence/bad-record", n, err)

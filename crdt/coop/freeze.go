@@ -125,7 +125,7 @@ func (c *Coop) freezes(l *branch) *reason.Reason {
 		if reason.Is(r.invalid, BugFrozen) {
 			return reason.Of(r.invalid)
 		}
-		matters = matters || l.stopped != nil && !c.h.InPast(r.ref, l.stopped.leader)
+		matters = matters || (l.stopped != nil && !c.h.InPast(r.ref, l.stopped.leader))
 	}
 	if l.stopped != nil && matters {
 		return l.stopped.why

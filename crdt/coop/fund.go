@@ -72,7 +72,7 @@ func (fundRules) due(c *Coop, device record.Key, now time.Time) (due []Automatic
 
 // checkBillAnswer keeps a former treasurer, or a treasurer's helper, from cancelling a bill of the co-op.
 func (s *step) checkBillAnswer(by member.Member, r *record.Record) error {
-	if r.Kind != ledger.KindCancel && r.Kind != ledger.KindDecline || !s.People.Has(member.SettledBooks) {
+	if (r.Kind != ledger.KindCancel && r.Kind != ledger.KindDecline) || !s.People.Has(member.SettledBooks) {
 		return nil
 	}
 	var b ledger.AnswerBody

@@ -45,7 +45,7 @@ func (s *step) actOnBehalf(by member.Member, r *record.Record) error {
 		return err
 	}
 	d, ok := delegableAs(b.Kind)
-	if !ok || b.Kind == order.KindPause && !s.People.Has(member.OrderSeries) {
+	if !ok || (b.Kind == order.KindPause && !s.People.Has(member.OrderSeries)) {
 		return reason.New("helper/personal")
 	}
 	if b.Kind == ledger.KindDated && !s.People.Has(member.DatedPayments) {
@@ -116,7 +116,7 @@ func (a *Acts) spentFor(helper member.Member, owner record.ID) (sum int64) {
 
 // mayGain reports whether a person can take money out of an account. Nobody can take it from a member without a device.
 func (a *Acts) mayGain(person, account record.ID) bool {
-	return person == account || a.People.ActsFor(person, account) && !a.People.WithoutDevice(account)
+	return person == account || (a.People.ActsFor(person, account) && !a.People.WithoutDevice(account))
 }
 
 // uncommitted returns, for each unit, the part of an owner's balance that is neither reserved nor promised in st.

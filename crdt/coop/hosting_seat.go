@@ -16,7 +16,7 @@ func (s *step) mayWrite(by member.Member, r *record.Record) error {
 		return err
 	}
 	statesDeadline := IsAutomatic(r.Kind) || r.Kind == proposal.KindClose
-	if r.Kind == proposal.KindReveal || statesDeadline && slices.Contains(s.People.Tellers, r.Device) {
+	if r.Kind == proposal.KindReveal || (statesDeadline && slices.Contains(s.People.Tellers, r.Device)) {
 		return nil
 	}
 	return err

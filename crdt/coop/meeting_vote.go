@@ -49,7 +49,7 @@ func (s *step) applyRoom(by member.Member, r *record.Record) error {
 func (s *step) signedAfter(id, ancestor record.ID) bool {
 	ref, signed := s.h.Find(id)
 	earlier, held := s.h.Find(ancestor)
-	return !signed || held && s.h.InPast(earlier, ref)
+	return !signed || (held && s.h.InPast(earlier, ref))
 }
 
 // judgeBoardItems judges those of the polls that a board decides at a meeting, since they need no teller.

@@ -83,7 +83,7 @@ func (a *Acts) NextOrder(o order.Order, now time.Time) (next NextOrder, ok bool)
 		for next.Opens = later(first.Time, n); !next.Opens.Before(closes); next.Opens = later(first.Time, n) {
 			n--
 		}
-		if a.goesByPickup(o, now.Location()) || a.Orders.KeepsSettled(o) && closes.Sub(next.Opens) < minWindow {
+		if a.goesByPickup(o, now.Location()) || (a.Orders.KeepsSettled(o) && closes.Sub(next.Opens) < minWindow) {
 			next.Opens = later(deadline, max(0, weeks-maxOpenWeeks))
 		}
 		if closes.Sub(now) > min(minOpenTime, closes.Sub(next.Opens)/2) {
@@ -108,7 +108,7 @@ func (a *Acts) goesByPickup(o order.Order, zone *time.Location) bool {
 	named := func(u order.Usual, at int64) bool {
 		return strings.HasSuffix(u.Title, ", "+time.UnixMilli(at).In(zone).Format(time.DateOnly))
 	}
-	if u := a.Orders.UsualOf(o); a.Orders.SellsOwn(o) || named(u, u.Pickup) && !named(u, u.ClosesAt) {
+	if u := a.Orders.UsualOf(o); a.Orders.SellsOwn(o) || (named(u, u.Pickup) && !named(u, u.ClosesAt)) {
 		return true
 	}
 	first := a.Orders.UsualOf(a.firstOfChain(o))
@@ -156,7 +156,7 @@ func (c *Coop) dueNextOrders(device record.Key, now time.Time) (due []Automatic,
 	people := c.layer.People
 	me, err := people.Author(device)
 	buys, seat := people.MayBuy(me), slices.Index(people.Tellers, device)
-	if err != nil || !buys && (seat < 0 || !people.Has(member.OrderSeries)) {
+	if err != nil || (!buys && (seat < 0 || !people.Has(member.OrderSeries))) {
 		return nil, next
 	}
 	var trial *Trial
@@ -195,7 +195,7 @@ func (a *Acts) HasArticles(b order.OpenBody) bool {
 	checked := map[string]bool{}
 	for article := range a.Orders.Catalogue(b.Supplier) {
 		same := func(category string) bool { return text.Same(category, article.Category) }
-		if len(b.Categories) == 0 || !checked[article.Category] && slices.ContainsFunc(b.Categories, same) {
+		if len(b.Categories) == 0 || (!checked[article.Category] && slices.ContainsFunc(b.Categories, same)) {
 			return true
 		}
 		checked[article.Category] = true

@@ -121,7 +121,7 @@ func (c *Coop) Toll(r *record.Record) (t Toll) {
 		t.Weight = branchWeight
 		branches++
 	}
-	t.Excess = another && branches > MaxBranches || branches > 1 && c.library.Exceeds(r)
+	t.Excess = (another && branches > MaxBranches) || (branches > 1 && c.library.Exceeds(r))
 	switch r.Kind {
 	case member.KindAdmit:
 		t.Weight += personWeight

@@ -27,7 +27,7 @@ func (c *Coop) supports(ack history.Ref, branch record.ID, leader history.Ref) b
 		end, held := c.h.Find(last)
 		r := c.findReseat(follows)
 		switch {
-		case !held || !c.h.InPast(end, ack) || r != nil && !c.h.InPast(r.ref, ack):
+		case !held || !c.h.InPast(end, ack) || (r != nil && !c.h.InPast(r.ref, ack)):
 			return false
 		case follows == branch:
 			return c.h.InPast(leader, end)

@@ -26,7 +26,7 @@ func (a *Acts) IsHelpersNote(t sealed.Text) bool {
 	author, _ := a.People.Person(t.Owner)
 	p, isPayment := a.Ledger.Payments.Get(t.Header.About)
 	helper, _ := a.People.Acted.Get(p.ID)
-	if isPayment && (helper == author.ID || p.By == author.ID && a.Ledger.StatedDay(p) != 0) {
+	if isPayment && (helper == author.ID || (p.By == author.ID && a.Ledger.StatedDay(p) != 0)) {
 		return true
 	}
 	helped := func(party record.ID) bool {

@@ -136,7 +136,7 @@ func (d Deal) Is(statuses ...Status) bool { return slices.Contains(statuses, d.S
 
 // Open reports whether the deal is unfinished. A loan that was received is open until it is returned.
 func (d Deal) Open() bool {
-	return d.Is(Requested, Accepted, Delivered, Disputed) || d.Loan && d.Status == Received
+	return d.Is(Requested, Accepted, Delivered, Disputed) || (d.Loan && d.Status == Received)
 }
 
 // Completed reports whether the deal was carried out, so that its parties can review it.
@@ -144,7 +144,7 @@ func (d Deal) Completed() bool { return d.Is(Received, Returned, Settled) }
 
 // Returnable reports whether it is a loan whose lender can record the return.
 func (d Deal) Returnable() bool {
-	return d.Loan && (d.Is(Received, Settled) || d.Is(Accepted, Delivered) && d.Amount == 0)
+	return d.Loan && (d.Is(Received, Settled) || (d.Is(Accepted, Delivered) && d.Amount == 0))
 }
 
 // Step returns the latest step with an event.

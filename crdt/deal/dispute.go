@@ -29,7 +29,7 @@ func (c change) offer(b AmountBody) error {
 	theirs, offered := d.Offer(d.Other(c.by))
 	other, _ := c.People.Members.Get(d.Other(c.by))
 	absent := other.Gone() || other.Status == member.StatusArchive
-	if offered && theirs == b.Amount || absent && b.Amount == d.Concession(c.by) {
+	if (offered && theirs == b.Amount) || (absent && b.Amount == d.Concession(c.by)) {
 		return c.pay(d, Settled, step)
 	}
 	step.Event = Offered

@@ -707,7 +707,7 @@ func (v *conflictFinder) belongs(p region, i int, end *int, to int) bool {
 	if slices.ContainsFunc(of.deletedBy, func(e int32) bool { return v.hadSeenAll(e, p.by) }) {
 		return false
 	}
-	mine := slices.Contains(p.by, of.by) && of.text != "\n" ||
+	mine := (slices.Contains(p.by, of.by) && of.text != "\n") ||
 		slices.ContainsFunc(of.deletedBy, func(e int32) bool { return slices.Contains(p.by, e) })
 	if mine {
 		*end = to

@@ -186,7 +186,7 @@ func (b *build) keep(to *branch) *branch {
 	b.branches = slices.DeleteFunc(b.branches, func(old *branch) bool { return old == to })
 	b.branches = slices.Insert(b.branches, 0, to)
 	each := b.versionBytes()
-	for n := len(b.branches); n > maxBranches || n > minBranches && (n+1)*each > maxBuildBytes; n-- {
+	for n := len(b.branches); n > maxBranches || (n > minBranches && (n+1)*each > maxBuildBytes); n-- {
 		b.branches = slices.Delete(b.branches, n-1, n)
 	}
 	return to

@@ -131,7 +131,7 @@ func commonAffixes(a, b string) (begin, end int) {
 
 // wordAt reports whether at is the start of s or certainly the start of a word.
 func wordAt(s string, at int) bool {
-	return at == 0 || (s[at-1] == ' ' || s[at-1] == '\n') && at < len(s) && s[at] > ' ' && s[at] < utf8.RuneSelf
+	return at == 0 || ((s[at-1] == ' ' || s[at-1] == '\n') && at < len(s) && s[at] > ' ' && s[at] < utf8.RuneSelf)
 }
 
 func lines(s string) []string { return strings.SplitAfter(s, "\n") }

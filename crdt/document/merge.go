@@ -33,7 +33,7 @@ func Merge(base, mine, theirs string) string {
 
 // first returns the offset of the earliest hunk in a or b.
 func first(a, b []hunk) int {
-	if len(b) == 0 || len(a) > 0 && a[0].from < b[0].from {
+	if len(b) == 0 || (len(a) > 0 && a[0].from < b[0].from) {
 		return a[0].from
 	}
 	return b[0].from

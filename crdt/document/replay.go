@@ -166,7 +166,7 @@ func (r *replay) put(c *cursor, field int, p put) uint32 {
 			break
 		}
 	}
-	if p.cell.set && there == 1 && same || !p.cell.set && there == 0 {
+	if (p.cell.set && there == 1 && same) || (!p.cell.set && there == 0) {
 		return 0
 	}
 	chain := r.g.all[p.edit].chain

@@ -117,7 +117,7 @@ const partLen = record.MaxBodyLen - 4096
 // before the preceding ones are signed.
 func (e Edit) Parts() (parts []Edit) {
 	text := !slices.ContainsFunc(e.Ops, func(op Op) bool { return op.Verb != VerbSplice || op.Field != e.Ops[0].Field })
-	if !text || len(e.Ops) <= MaxOps && len(e.Encode()) <= record.MaxBodyLen {
+	if !text || (len(e.Ops) <= MaxOps && len(e.Encode()) <= record.MaxBodyLen) {
 		return []Edit{e}
 	}
 	var back []Op // last position first, with positions in the original text

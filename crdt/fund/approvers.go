@@ -41,7 +41,7 @@ func contains(sorted []record.ID, id record.ID) bool {
 // only the claimant and the payee.
 func (a Approvers) excluded(c Claim, who record.ID) bool {
 	second := func(id record.ID) bool { return id != c.Payee && a.people.TwoSigners(c.By, id, c.Payee) }
-	return who == c.By || who == c.Payee || !second(who) && slices.ContainsFunc(a.full, second)
+	return who == c.By || who == c.Payee || (!second(who) && slices.ContainsFunc(a.full, second))
 }
 
 // countOthers returns how many of the people are not excluded from answering a claim.

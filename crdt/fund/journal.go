@@ -164,7 +164,7 @@ func (e Env) needsSigners(j Journal) bool {
 
 // MayAccept reports whether a person may accept or decline an entry.
 func (e Env) MayAccept(signers bank.Signers, j Journal, who record.ID) bool {
-	return j.Pays(who) || e.needsSigners(j) && signers.For(j.Payees()...).May(who)
+	return j.Pays(who) || (e.needsSigners(j) && signers.For(j.Payees()...).May(who))
 }
 
 // Awaited returns the payers who have not accepted an entry, and whether it still lacks two signers.

@@ -308,7 +308,7 @@ func (h *History) owner(r *record.Record, prev Ref, parents []Ref) (claim, error
 	}
 	for _, in := range h.rules.Introduces(r) {
 		card := in.SignedBy != record.Key{}
-		if in.Device == r.Device && (r.Founding() || card && h.counts(in, parents)) {
+		if in.Device == r.Device && (r.Founding() || (card && h.counts(in, parents))) {
 			root, _ := h.firstClaim(h.roots[in.SignedBy], parents)
 			return claim{root.ref, in.Member}, nil
 		}

@@ -28,7 +28,7 @@ func (c Confirmers) May(who, worker record.ID) bool {
 
 // MayHave reports whether hours can be recorded for m. With [member.ClientWork], that includes a leaver's last hours.
 func MayHave(people *member.State, m member.Member) bool {
-	return m.Full() || people.Has(member.ClientWork) && people.FormerMember(m)
+	return m.Full() || (people.Has(member.ClientWork) && people.FormerMember(m))
 }
 
 // act is the context in which one record is applied.

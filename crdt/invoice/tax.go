@@ -97,7 +97,7 @@ func (x act) putTaxes(v Invoice, all []Taxed) error {
 	}
 	rest, invalid := v.Sum().Total, reason.New("tax/parts")
 	for i, t := range all {
-		if i > MaxRates || i > 0 && t.Rate <= all[i-1].Rate || !inRange(t.Net) || !inRange(t.Tax) {
+		if i > MaxRates || (i > 0 && t.Rate <= all[i-1].Rate) || !inRange(t.Net) || !inRange(t.Tax) {
 			return invalid
 		}
 		if (t.Rate != 0 || t.Tax != 0) && x.Categories.Check(category.TaxAt(t.Rate)) != nil {

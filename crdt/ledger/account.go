@@ -142,7 +142,7 @@ func (s *State) Spent(k AccountKey) iter.Seq[record.ID] {
 		looked = 0
 		for at, e := range s.Entries.Down(EntryKey{Account: k, Number: math.MaxUint64}) {
 			looked++
-			if at.Account != k || looked > maxSpentScan || e.Change < 0 && !yield(e.Payment) {
+			if at.Account != k || looked > maxSpentScan || (e.Change < 0 && !yield(e.Payment)) {
 				return
 			}
 		}

@@ -275,7 +275,7 @@ func (a act) answer() error {
 	}
 	if p.Asked && a.r.Kind == KindCancel && a.people.Has(member.SettledBooks) && a.IsFund(a.people, p.To) {
 		signer, _ := a.people.Devices.Get(a.r.Device) // a helper does not have the role
-		begun = begun || a.by.Holds(member.Treasurer) && signer.Member == a.by.ID
+		begun = begun || (a.by.Holds(member.Treasurer) && signer.Member == a.by.ID)
 	}
 	switch {
 	case a.r.Kind == KindCancel && !begun:

@@ -104,7 +104,7 @@ func (cs Charges) Total() (sum int64) {
 // unless both parties are current members or guests. A payee in another co-op counts as one.
 func (s *State) TradeCharges(people *member.State, p Payment) (cs Charges) {
 	if s.Levies.Len() == 0 || p.Reverses != (record.ID{}) ||
-		checkPerson(people, p.From) != nil || checkPerson(people, p.To) != nil && s.KindOf(p.To) != OwnerNetwork {
+		checkPerson(people, p.From) != nil || (checkPerson(people, p.To) != nil && s.KindOf(p.To) != OwnerNetwork) {
 		return nil
 	}
 	for _, l := range s.Levies.All() {

@@ -32,7 +32,7 @@ func (a act) refund(p Payment, unspendable int64) error {
 	beyond := max(0, p.Amount-max(0, a.Available(a.people, p.payer())))
 	deepest, _ := a.deepest.Get(p.payer())
 	tooDeep := a.Account(p.payer()).committedDebt() > deepest-p.Amount
-	if beyond > unspendable || beyond > 0 && tooDeep {
+	if beyond > unspendable || (beyond > 0 && tooDeep) {
 		return a.checkFunds(a.people, p.payer(), p.Amount)
 	}
 	err := a.pay(Posting{Payment: p, Overdraw: true}, nil)

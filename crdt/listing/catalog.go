@@ -108,7 +108,7 @@ func (s *Sorter) Places(l *Listing, made int64) (all []Place) {
 func (c Catalog) Behind(after Place) iter.Seq[Place] {
 	return func(yield func(Place) bool) {
 		for p := range c.From(after) {
-			if p.Shelf != after.Shelf || p != after && !yield(p) {
+			if p.Shelf != after.Shelf || (p != after && !yield(p)) {
 				return
 			}
 		}

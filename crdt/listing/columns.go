@@ -165,7 +165,7 @@ type columns struct {
 func findHeader(rows []SourceRow, o TableOptions) (best columns, body []SourceRow) {
 	likeliest := -1
 	for i, row := range rows {
-		if o.HeaderRow != 0 && row.Number != o.HeaderRow || o.HeaderRow == 0 && i >= headerWithin {
+		if (o.HeaderRow != 0 && row.Number != o.HeaderRow) || (o.HeaderRow == 0 && i >= headerWithin) {
 			continue
 		}
 		c, below := columns{row: row.Number}, rows[i+1:]
@@ -207,7 +207,7 @@ func twoRowHeader(upper SourceRow, below []SourceRow, o TableOptions) []string {
 	}
 	header := joinHeaderRows(upper.Cells, lower.Cells)
 	both := findColumns(header, 0, TableOptions{Columns: o.Columns})
-	if !both.isHeader() || len(both.of) <= len(one.of) && cellAt(lower.Cells, one.of["title"].at) != "" ||
+	if !both.isHeader() || (len(both.of) <= len(one.of) && cellAt(lower.Cells, one.of["title"].at) != "") ||
 		strings.ContainsAny(strings.Join(lower.Cells, ""), "0123456789") {
 		return nil
 	}
@@ -271,7 +271,7 @@ func (c *columns) recognize(field string, col column) {
 	case !twice:
 		c.of[field] = col
 	case slices.Contains(repeatableFields, field) || onSale(col, other) ||
-		field == "price" && priceClass(col) != priceClass(other):
+		(field == "price" && priceClass(col) != priceClass(other)):
 		if col.rank < other.rank {
 			c.of[field] = col
 		}

@@ -104,7 +104,7 @@ func (t Table) Err() error {
 		all = append(all, reason.New("table/more-errors", more))
 	}
 	decimals := func(b RowError) bool {
-		return reason.Is(b.Why, mixedDecimals) || t.Marks == amount.Unknown && isAmbiguous(b.Why)
+		return reason.Is(b.Why, mixedDecimals) || (t.Marks == amount.Unknown && isAmbiguous(b.Why))
 	}
 	switch {
 	case t.badHeader:

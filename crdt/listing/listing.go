@@ -139,7 +139,7 @@ func FromValue(id record.ID, v document.Value) Listing {
 
 // Over reports whether l is closed or has expired at now, in Unix milliseconds.
 func (l Listing) Over(now int64) bool {
-	return l.Status == Closed || l.Expires != 0 && l.Expires <= now
+	return l.Status == Closed || (l.Expires != 0 && l.Expires <= now)
 }
 
 // Comment is the displayed form of a comment document. A withdrawn comment loses its text but keeps

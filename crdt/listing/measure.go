@@ -50,7 +50,7 @@ func (o TableOptions) priceOf(r cells, cols columns, per string) (Price, error) 
 	}
 	inCents := !cols.has("kind") && slices.Contains(centWords, strings.ToLower(price.Unit)) &&
 		!slices.Contains(o.Units, price.Unit) && o.Unit != "" && o.Unit != price.Unit
-	if inCents || c.cents && price.Unit == o.Unit {
+	if inCents || (c.cents && price.Unit == o.Unit) {
 		price.From, price.To, price.Unit = hundredth(price.From), hundredth(price.To), o.Unit
 	}
 	price.Per = cmp.Or(price.Per, per)

@@ -156,7 +156,7 @@ var totalLabels = []string{"total", "totals", "grand total", "subtotal", "sub to
 // with a title besides the label, is a product: Suma and Total are also brands.
 func (c columns) totalLabel(row SourceRow) string {
 	label := firstFilled(row)
-	if title := c.cell(row, "title"); title != "" && title != label || c.cell(row, "unit") != "" ||
+	if title := c.cell(row, "title"); (title != "" && title != label) || c.cell(row, "unit") != "" ||
 		!slices.Contains(totalLabels, plainName(label)) {
 		return ""
 	}

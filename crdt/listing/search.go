@@ -65,7 +65,7 @@ func appendSpelledOut(b []byte, s string) []byte {
 // hasOtherSpelling reports whether [spellOut] and [Fold] can differ for s. U+0308 is the combining diaeresis.
 func hasOtherSpelling(s string) bool {
 	for _, r := range s {
-		if r == '`' || r >= utf8.RuneSelf && strings.ContainsRune("äöüøÄÖÜØ\u0308’‘ʼ´", r) {
+		if r == '`' || (r >= utf8.RuneSelf && strings.ContainsRune("äöüøÄÖÜØ\u0308’‘ʼ´", r)) {
 			return true
 		}
 	}

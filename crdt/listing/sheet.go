@@ -103,7 +103,7 @@ func decode(data []byte) (text []byte, name string, err error) {
 			return nil, name, err
 		}
 	}
-	if bad := bytes.Index(data, []byte("\ufffd")); !utf8.Valid(data) || e != nil && bad >= 0 {
+	if bad := bytes.Index(data, []byte("\ufffd")); !utf8.Valid(data) || (e != nil && bad >= 0) {
 		return nil, name, reason.New("table/unknown-encoding")
 	}
 	if !bytes.Contains(data, []byte("\n")) { // classic Mac OS line endings

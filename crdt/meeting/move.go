@@ -30,7 +30,7 @@ type MoveBody struct {
 
 // MayMove reports whether by may change the meeting's notice.
 func (m Meeting) MayMove(people *member.State, by member.Member) bool {
-	return m.MayOrganise(people, by) || by.ID == m.Chair && people.InGoodStanding(by)
+	return m.MayOrganise(people, by) || (by.ID == m.Chair && people.InGoodStanding(by))
 }
 
 func (s *State) move(people *member.State, by member.Member, r *record.Record) (m Meeting, err error) {

@@ -45,7 +45,7 @@ func (u Unit) check() error {
 func isCode(s string, maxLen int) bool {
 	for i, c := range []byte(s) {
 		letter := c >= 'a' && c <= 'z'
-		if !letter && (i == 0 || c != '-' && (c < '0' || c > '9')) {
+		if !letter && (i == 0 || (c != '-' && (c < '0' || c > '9'))) {
 			return false
 		}
 	}

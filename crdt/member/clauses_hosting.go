@@ -54,5 +54,5 @@ func TidyHostName(typed string) (string, error) {
 
 // MayBeTeller reports whether m's status allows a teller's seat.
 func (s *State) MayBeTeller(m Member) bool {
-	return m.Full() || m.Status == StatusArchive && s.Has(Hosting)
+	return m.Full() || (m.Status == StatusArchive && s.Has(Hosting))
 }

@@ -113,8 +113,8 @@ func (s *State) Completes(by Member, c DevicelessChange) bool {
 	m, _ := s.Members.Get(c.Member)
 	guest, _ := s.Members.Get(c.Guest)
 	// Renaming either of them fails while the other has that name, so the names were equal at the later admission.
-	return h.Change == c && other(h.ChangeBy) || !s.Has(IndependentSigners) &&
-		text.Same(guest.Name, m.Name) && other(guest.SponsoredBy) && s.registeredBefore(m.ID, guest.ID)
+	return (h.Change == c && other(h.ChangeBy)) || (!s.Has(IndependentSigners) &&
+		text.Same(guest.Name, m.Name) && other(guest.SponsoredBy) && s.registeredBefore(m.ID, guest.ID))
 }
 
 // registeredBefore reports whether a entered the register before b did.

@@ -134,4 +134,4 @@ func (s *State) Need(f Feature) error { return s.NeedRules(f.Since()) }
 
 // Enforces reports whether a rule should apply the restriction f. It is [Head.Has], except that a
 // [State.Cautious] state also refuses to use the holes that the co-op's rules still have.
-func (s *State) Enforces(f Feature) bool { return s.Has(f) || s.Cautious && s.Has(Bookkeeping) }
+func (s *State) Enforces(f Feature) bool { return s.Has(f) || (s.Cautious && s.Has(Bookkeeping)) }

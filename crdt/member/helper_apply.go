@@ -35,7 +35,7 @@ func (t HelperTerms) check() error {
 			named++
 		}
 	}
-	if named != 1 || t.May == 0 || t.May > AllScopes || t.Unlimited && len(t.Totals) > 0 {
+	if named != 1 || t.May == 0 || t.May > AllScopes || (t.Unlimited && len(t.Totals) > 0) {
 		return reason.New("helper/terms")
 	}
 	for i, total := range t.Totals {
@@ -149,7 +149,7 @@ func (s *State) checkHelper(owner Member, t HelperTerms) error {
 
 // MayUnauthorize reports whether by may end the authorization of an account that has a [HelperTerms.Key].
 func (s *State) MayUnauthorize(by Member, owner, key record.ID) bool {
-	return by.ID == owner || by.ID == key || s.WithoutDevice(owner) && s.IsOfficer(by)
+	return by.ID == owner || by.ID == key || (s.WithoutDevice(owner) && s.IsOfficer(by))
 }
 
 // Unauthorize applies a [KindUnauthorize] operation.

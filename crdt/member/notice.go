@@ -31,7 +31,7 @@ func (n Notice) Over(people *State) bool {
 // Awaits reports whether a statement by a device would count. A witness who is not a teller comes last.
 func (n Notice) Awaits(people *State, device record.Key) bool {
 	asTeller := slices.Contains(people.Tellers, device) && !slices.Contains(n.Closers, device)
-	return n.Running && (asTeller || n.Closers.Majority(people) && n.isWitness(people, device))
+	return n.Running && (asTeller || (n.Closers.Majority(people) && n.isWitness(people, device)))
 }
 
 // NeedsWitness reports whether no teller can be the witness, and the device can.

@@ -89,7 +89,7 @@ func (u Unit) defaultNouns() []string {
 // TidyNouns normalizes a typed list of nouns to its stored form. For other kinds of clause it
 // returns typed unchanged.
 func TidyNouns(clause, typed string) string {
-	if c, _, err := clauseOf(clause, Rules); err != nil || c.Kind != ClauseNouns && c.Kind != ClauseUnitNouns {
+	if c, _, err := clauseOf(clause, Rules); err != nil || (c.Kind != ClauseNouns && c.Kind != ClauseUnitNouns) {
 		return typed
 	}
 	all := strings.Split(text.NFC(typed), ",")

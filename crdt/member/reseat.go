@@ -96,14 +96,14 @@ func (s *State) Had(id record.ID, key record.Key) bool {
 	owner, ok := s.Persons.Get(MemberID(s.Coop, key))
 	d, has := s.Devices.Get(key)
 	m, _ := s.Members.Get(id)
-	return ok && owner == id || has && d.Member == id || m.Spare == MemberID(s.Coop, key)
+	return (ok && owner == id) || (has && d.Member == id) || m.Spare == MemberID(s.Coop, key)
 }
 
 // MayHaveHad reports whether [State.Had] can have been true in an earlier state. A recovery forgets
 // a person's spare root, and a link moves their keys to someone else.
 func (s *State) MayHaveHad(id record.ID, key record.Key) bool {
 	m, ok := s.Members.Get(id)
-	return s.Had(id, key) || ok && (MemberID(s.Coop, m.Root) != id || s.Linked(id))
+	return s.Had(id, key) || (ok && (MemberID(s.Coop, m.Root) != id || s.Linked(id)))
 }
 
 // LostKeys returns a counter that rises whenever a person or a device is removed, or a root key is
@@ -119,7 +119,7 @@ func (s *State) Consents(id record.ID, key record.Key) bool {
 		return false
 	}
 	d, ok := s.Devices.Get(key)
-	return m.Root == key || m.Spare == MemberID(s.Coop, key) || ok && d.Member == id && !d.excluded()
+	return m.Root == key || m.Spare == MemberID(s.Coop, key) || (ok && d.Member == id && !d.excluded())
 }
 
 // Reseat installs the tellers of the accepted re-seating id, which is the cause of all changes

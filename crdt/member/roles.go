@@ -56,5 +56,5 @@ func (s *State) Holders(role string) (ids []record.ID) {
 
 // MayBuy reports whether m may act as a buyer. Treasurers may while nobody has that role.
 func (s *State) MayBuy(m Member) bool {
-	return m.Holds(Buyer) || m.Holds(Treasurer) && s.Holders(Buyer) == nil
+	return m.Holds(Buyer) || (m.Holds(Treasurer) && s.Holders(Buyer) == nil)
 }

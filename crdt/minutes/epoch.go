@@ -124,7 +124,7 @@ func (e *epoch) block(ref history.Ref) *block {
 func (e *epoch) add(ref history.Ref, n history.Vertex) {
 	seat := slices.Index(e.tellers, n.Device)
 	prev := e.block(n.Prev)
-	if seat < 0 || prev == nil && !e.begun(ref) {
+	if seat < 0 || (prev == nil && !e.begun(ref)) {
 		return
 	}
 	b := &block{ref: ref, seat: seat}
@@ -291,7 +291,7 @@ func (e *epoch) ratifies(ref history.Ref, l *leader) bool {
 func (e *epoch) support(b, prev *block) {
 	for wave := b.before / e.waveRounds; wave <= e.wave(b.round); wave++ {
 		for _, l := range e.leadersIn(wave).approved {
-			if e.hasQuorum(l.supports, b.ref) || !e.ratifies(b.ref, l) || prev != nil && e.ratifies(prev.ref, l) {
+			if e.hasQuorum(l.supports, b.ref) || !e.ratifies(b.ref, l) || (prev != nil && e.ratifies(prev.ref, l)) {
 				continue
 			}
 			l.supports.add(witness{b.ref, int32(b.seat)})

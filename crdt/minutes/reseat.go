@@ -136,7 +136,7 @@ func (m *Minutes) upTo(after history.Ref) (epochs []Epoch, batches int) {
 	}
 	for k, e := range m.epochs {
 		for _, l := range m.epochs[k].handed {
-			if k > in || k == in && m.h.InPast(after, l) && l != after {
+			if k > in || (k == in && m.h.InPast(after, l) && l != after) {
 				batches--
 			}
 		}

@@ -37,7 +37,7 @@ func (w *witnesses) add(b witness) bool {
 func (w witnesses) reach(q int, counts func(witness) bool) bool {
 	var seats uint16
 	for i, b := range w.blocks {
-		if w.tellers < q || i == w.tellers && bits.OnesCount16(seats|w.forked) < q {
+		if w.tellers < q || (i == w.tellers && bits.OnesCount16(seats|w.forked) < q) {
 			break
 		}
 		if seats&(1<<b.seat) == 0 && counts(b) {

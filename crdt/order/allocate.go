@@ -325,7 +325,7 @@ func (lot *Lot) shares(o Order) []int64 {
 }
 
 func (lot *Lot) servesInLogOrder(o Order) bool {
-	return o.ByPlace || lot.Limit > 0 && lot.Count > lot.Limit
+	return o.ByPlace || (lot.Limit > 0 && lot.Count > lot.Limit)
 }
 
 // inProportion splits steps with each claim's limit as its weight and its cap.

@@ -139,7 +139,7 @@ func (e Env) checkUnit(code string) error {
 
 func (e Env) checkFund(k ledger.AccountKey) error {
 	owner, _ := e.Ledger.Owners.Get(k.Owner)
-	if !e.Ledger.IsFund(e.People, k.Owner) || owner.Unit != "" && owner.Unit != k.Unit {
+	if !e.Ledger.IsFund(e.People, k.Owner) || (owner.Unit != "" && owner.Unit != k.Unit) {
 		return reason.New("order/fund", k.Owner, k.Unit)
 	}
 	return nil

@@ -179,14 +179,14 @@ func (lot *Lot) isDisturbed() bool {
 	left, gaveSpare := lot.Delivered, false
 	for i := range lot.Claims {
 		c := &lot.Claims[i]
-		if c.Collected && (c.taken != c.Quantity || c.supply != unknownSupply && c.supply != lot.supply()) {
+		if c.Collected && (c.taken != c.Quantity || (c.supply != unknownSupply && c.supply != lot.supply())) {
 			return true
 		}
 		spare := c.Weighed && !c.onlyMeasured
 		if lot.Weighed() { // a heavy portion raises the delivery instead
 			spare = c.Collected && c.Customer && c.Count == 0
 		}
-		left, gaveSpare = left-c.Quantity, gaveSpare || spare && c.Quantity > 0
+		left, gaveSpare = left-c.Quantity, gaveSpare || (spare && c.Quantity > 0)
 	}
 	return left < 0 && (lot.stated() < lot.Ordered || gaveSpare)
 }

@@ -233,7 +233,7 @@ func (x act) saveLines(b LinesBody) error {
 		case l.removes() && offer.Listed:
 			lines = withoutLine(lines, offer.Number)
 		case l.removes():
-		case !ok && !offer.Listed || !x.Matches(o, l.Pack, offer.Article) || !l.fits(o, offer.Article, margin) ||
+		case (!ok && !offer.Listed) || !x.Matches(o, l.Pack, offer.Article) || !l.fits(o, offer.Article, margin) ||
 			!x.IsNamed(o.Supplier, offer.Article, l.Name):
 			lost = append(lost, l.Code)
 		case !ok:

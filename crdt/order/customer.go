@@ -232,7 +232,7 @@ func (x act) billCustomers(o Order) (paid int64) {
 			served[c.Member] = append(served[c.Member], Served{Article: lot.Article, Number: lot.Number,
 				Quantity: c.Quantity, Charge: lot.costOf(c, lot.customerPrice(c)),
 				Value: lot.costOf(c, lot.Price),
-				Final: o.Status == Settled || delivered && (c.Weighed || !lot.Weighed() || c.Quantity == 0)})
+				Final: o.Status == Settled || (delivered && (c.Weighed || !lot.Weighed() || c.Quantity == 0))})
 		}
 	}
 	for _, sale := range sales {

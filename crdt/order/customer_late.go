@@ -12,7 +12,7 @@ import (
 // the order or sold them too. The customer has the goods, so the sale counts without a basket. It returns nil if
 // [State.PlaceSale] should decide: the goods are a supplier's, were not made, or are still left over.
 func (s *State) SoldBeside(o Order, lines []Wanted) (served []Served) {
-	if o.Status != Delivered && o.Status != Settled || !s.KeepsSettled(o) || !s.SellsOwn(o) {
+	if (o.Status != Delivered && o.Status != Settled) || !s.KeepsSettled(o) || !s.SellsOwn(o) {
 		return nil
 	}
 	made, fits := s.Sold(o.ID), o.Status == Delivered

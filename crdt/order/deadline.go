@@ -49,7 +49,7 @@ func (p Plan) statedClosing(o Order) int64 {
 
 func (x act) expire(b DeadlineBody) error {
 	o, ok := x.Orders.Get(b.Order)
-	if p := x.PlanOf(o.ID); b.At != p.statedClosing(o) || p.Moved && o.ClosesAt == 0 {
+	if p := x.PlanOf(o.ID); b.At != p.statedClosing(o) || (p.Moved && o.ClosesAt == 0) {
 		_, err := member.Closers{}.With(x.People, x.Record.Device)
 		return err
 	}

@@ -65,7 +65,7 @@ func (s *State) DetailsOf(supplier record.ID, a Article) Details {
 		return Details{}
 	}
 	d, ok := s.details.Get(codeKeyOf(supplier, a.Code))
-	if !ok || supplier != (record.ID{}) && !slices.Contains(d.Names, NameKey(a.Name)) {
+	if !ok || (supplier != (record.ID{}) && !slices.Contains(d.Names, NameKey(a.Name))) {
 		return Details{}
 	}
 	return d

@@ -150,7 +150,7 @@ func (x act) amend(b AmendBody) error {
 // correctArticle replaces an article, provided that the quantities which members ordered keep their meaning. While
 // they can still be asked again, that includes a measure that they saw.
 func (x act) correctArticle(o Order, lot Lot, a Article) error {
-	repacked := a.Per != lot.Per || o.Status == Open && lot.Measure != "" && !x.Matches(o, lot.Pack(), a)
+	repacked := a.Per != lot.Per || (o.Status == Open && lot.Measure != "" && !x.Matches(o, lot.Pack(), a))
 	if repacked && lot.Promised > 0 {
 		return reason.New("order/article-in-use", lot.Name)
 	}

@@ -75,7 +75,7 @@ func (x act) continueArticles(b ArticlesBody) error {
 
 // addArticles stores an order with more articles, and opens it if they are the last.
 func (x act) addArticles(o Order, articles []Article) error {
-	if n := int(o.Articles) + len(articles); len(articles) == 0 && !x.PlanOf(o.ID).Catalogue || n > MaxArticles {
+	if n := int(o.Articles) + len(articles); (len(articles) == 0 && !x.PlanOf(o.ID).Catalogue) || n > MaxArticles {
 		return reason.New("order/article-count", n, MaxArticles)
 	}
 	if err := checkArticles(articles, x.Articles(o)); err != nil {

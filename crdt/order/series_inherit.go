@@ -16,7 +16,7 @@ func (x act) editSuccessors(b EditBody) error {
 	for id := x.PlanOf(b.Order).Next; changed != 0 && id != (record.ID{}); id = x.PlanOf(id).Next {
 		o, _ := x.Orders.Get(id)
 		fixed := o.Status.Final()
-		if o.Unit != edited.Unit || o.Status == Incomplete || fixed && x.PlanOf(id).Next != (record.ID{}) {
+		if o.Unit != edited.Unit || o.Status == Incomplete || (fixed && x.PlanOf(id).Next != (record.ID{})) {
 			continue
 		}
 		for range x.customersIn(id) {

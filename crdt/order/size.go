@@ -81,7 +81,7 @@ func SameMeasure(a, b string) bool {
 	first, _ := readMeasure(a)
 	second, _ := readMeasure(b)
 	bare := len(first) == 1 || len(second) == 1
-	return slices.Equal(first, second) || bare && SizeOf(a).N > 0 && SizeOf(a) == SizeOf(b)
+	return slices.Equal(first, second) || (bare && SizeOf(a).N > 0 && SizeOf(a) == SizeOf(b))
 }
 
 // readMeasure returns the words of a measure, with each size as one word in grams or millilitres, and the last size.
@@ -139,7 +139,7 @@ func isLetter(r rune) bool { return 'a' <= r && r <= 'z' }
 // readSize returns a number of units, or zero. Grams and millilitres have no decimals, since "1.000 g" is ambiguous.
 func readSize(number string, million Size) fineSize {
 	whole, decimals, _ := strings.Cut(number, ".")
-	if len(whole) > 6 || len(decimals) > 3 || decimals != "" && million.N == 1e6 {
+	if len(whole) > 6 || len(decimals) > 3 || (decimals != "" && million.N == 1e6) {
 		return fineSize{}
 	}
 	thousandths, err := strconv.ParseUint(whole+(decimals + "000")[:3], 10, 63)
@@ -152,5 +152,6 @@ func readSize(number string, million Size) fineSize {
 
 // Matches reports whether the quantities of an article in an order mean what they did for the pack p.
 func (s *State) Matches(o Order, p Pack, a Article) bool {
-	return p.Per == a.Per && (text.Same(p.Measure, a.Measure) || s.KeepsSettled(o) && SameMeasure(p.Measure, a.Measure))
+	return p.Per == a.Per && (text.Same(p.Measure, a.Measure) ||
+		(s.KeepsSettled(o) && SameMeasure(p.Measure, a.Measure)))
 }

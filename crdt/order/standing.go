@@ -117,7 +117,7 @@ func (x act) releaseStanding(o *Order) {
 		key := Key{In: o.ID, Of: who}
 		b, has := x.Baskets.Get(key)
 		suspended, _ := x.suspended.Get(key)
-		standing := b.Standing || !has && suspended.Standing
+		standing := b.Standing || (!has && suspended.Standing)
 		if !standing || len(b.Weights) > 0 || len(x.ConsentsOf(*o, who)) < len(b.Lines) {
 			kept = append(kept, who)
 			continue

@@ -40,8 +40,8 @@ func (x act) addStandingLines(o *Order, who record.ID, codes map[string]bool) {
 	suspended, _ := lookup(x.suspended, key)
 	terms, served := x.TermsOf(series), slices.Contains(chosen.Served, who)
 	first := !served && !had && len(suspended.Lines) == 0 && terms.Orders > 0
-	untouched := served && (before.Standing || !had && suspended.Standing)
-	if !first && !untouched || x.isPaused(*o, series) {
+	untouched := served && (before.Standing || (!had && suspended.Standing))
+	if (!first && !untouched) || x.isPaused(*o, series) {
 		return
 	}
 	signed := x.ConsentsOf(*o, who)

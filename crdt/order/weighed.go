@@ -43,7 +43,7 @@ func (s *State) reweigh(o Order, b DeliverBody, before []Lot) {
 	for _, w := range b.Weights {
 		_, _ = s.namedArticle(o, &w.Article, w.Code) // it was checked
 		is, named := portioned[w.Article]
-		portioned[w.Article] = is || w.Portioned || !named && before[w.Article].weighing.Portioned
+		portioned[w.Article] = is || w.Portioned || (!named && before[w.Article].weighing.Portioned)
 	}
 	all := slices.DeleteFunc(slices.Clone(s.weighingsOf(o.ID)), func(w weighing) bool {
 		_, named := portioned[w.Article]
@@ -52,7 +52,7 @@ func (s *State) reweigh(o Order, b DeliverBody, before []Lot) {
 	s.putWeighings(o, all)
 	for _, lot := range s.Allocate(o).Lots {
 		light, named := portioned[lot.Number]
-		if named && lot.Weighed() && (light || lot.Surplus < 0 && lot.Delivered >= lot.Ordered) {
+		if named && lot.Weighed() && (light || (lot.Surplus < 0 && lot.Delivered >= lot.Ordered)) {
 			grams := min(-lot.Surplus, MaxQuantity-lot.Delivered)
 			all = append(all, weighing{Article: lot.Number, Grams: grams, Portioned: light})
 		}

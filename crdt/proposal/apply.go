@@ -219,7 +219,7 @@ func (s *State) Judge(people *member.State, id, at record.ID, departed []record.
 // judgeSimple is [State.Judge] for a simple poll. It returns the proposal afterwards.
 func (s *State) judgeSimple(people *member.State, p Proposal, poll Poll, at record.ID) Proposal {
 	closed := sitting{s, people, p, poll}.isClosed()
-	if !closed && !p.mayEndEarly(poll.Clauses.Early) || p.staysOpen(poll, closed) {
+	if (!closed && !p.mayEndEarly(poll.Clauses.Early)) || p.staysOpen(poll, closed) {
 		return p
 	}
 	if closed {
@@ -319,7 +319,7 @@ func contains(ids []record.ID, id record.ID) bool {
 	head := binary.BigEndian.Uint64(id[:])
 	i := sort.Search(len(ids), func(i int) bool {
 		other := binary.BigEndian.Uint64(ids[i][:])
-		return other > head || other == head && ids[i].Compare(id) >= 0
+		return other > head || (other == head && ids[i].Compare(id) >= 0)
 	})
 	return i < len(ids) && ids[i] == id
 }

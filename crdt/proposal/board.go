@@ -78,7 +78,7 @@ func (boardForum) prepare(c *sitting, t Terms) error {
 	}
 	others := slices.DeleteFunc(slices.Clone(t.Effects), isDelegation)
 	atMeeting, err := c.poll.BoardItem(c.p), error(nil)
-	if t.Type != tally.TypeSimple && !atMeeting || len(others) != len(t.Effects)-1 {
+	if (t.Type != tally.TypeSimple && !atMeeting) || len(others) != len(t.Effects)-1 {
 		return reason.New("board/yes-or-no")
 	} else if atMeeting {
 		if others, err = c.checkBoardItem(c.people, t, others); err != nil {

@@ -63,7 +63,7 @@ func checkNarrowing(c member.Charter) error {
 
 func checkPowers(c member.Charter) error {
 	for i, kind := range c.Powers {
-		if !slices.Contains(Powers(), kind) || i > 0 && kind <= c.Powers[i-1] {
+		if !slices.Contains(Powers(), kind) || (i > 0 && kind <= c.Powers[i-1]) {
 			return reason.New("board/power", kind, Powers())
 		}
 	}

@@ -22,7 +22,7 @@ func ElectingClass(people *member.State, effects []Effect) (member.Class, bool) 
 // unseats people needs either a meeting's notice or the members' decision to hold it. So does a draw.
 func BoardNeedsMandate(people *member.State, t Terms, role string) bool {
 	_, _, isSeat := people.SeatsOf(role)
-	return isSeat && (t.Type == tally.TypeDraw || isZero(t.Meeting) && len(people.Appointed(role)) > 0)
+	return isSeat && (t.Type == tally.TypeDraw || (isZero(t.Meeting) && len(people.Appointed(role)) > 0))
 }
 
 // checkBoardElection checks that an election to a board is for all seats of its group, or says whose it fills.

@@ -111,7 +111,7 @@ func (a *roomAct) checkNamedVotes(votes []NamedVote) error {
 	onPaper := isZero(votes[0].Director)
 	for i, v := range votes {
 		switch {
-		case isZero(v.Director) != onPaper || onPaper && a.p.usesPower():
+		case isZero(v.Director) != onPaper || (onPaper && a.p.usesPower()):
 			return reason.New("board/papers")
 		case onPaper && len(votes) > len(a.p.Voters):
 			return reason.New("room/cast", len(votes), len(a.p.Voters))

@@ -46,7 +46,7 @@ func (a *roomAct) rewind(id record.ID) {
 	ended := a.load(id) != nil
 	d, _ := DelegationOf(a.p.Effects)
 	resumesOther := a.meeting.Cancelled && member.NameID(a.BoardOfMeeting(a.meeting.ID)) != member.NameID(d.Board)
-	inRoom := a.isOfficer(a.by.ID) || a.r.Kind == KindNominate && contains(a.p.Voters, a.by.ID) && !resumesOther
+	inRoom := a.isOfficer(a.by.ID) || (a.r.Kind == KindNominate && contains(a.p.Voters, a.by.ID) && !resumesOther)
 	if !inRoom || a.meeting.Final || a.item.Concluded() {
 		return
 	}

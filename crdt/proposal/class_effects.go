@@ -82,7 +82,7 @@ func moveToClass(on Subjects, p Proposal, e Effect) error {
 }
 
 func checkClass(c member.Class) error {
-	if c.Dues != 0 && !c.OwnDues || c.Limit != 0 && !c.OwnLimit || c.Unit != "" && !c.OwnDues && !c.OwnLimit {
+	if (c.Dues != 0 && !c.OwnDues) || (c.Limit != 0 && !c.OwnLimit) || (c.Unit != "" && !c.OwnDues && !c.OwnLimit) {
 		return reason.New("effect/says-more")
 	}
 	return cmp.Or(member.CheckGroupName(c.Name), checkAmount(c.Dues), checkAmount(c.Limit))

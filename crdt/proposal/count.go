@@ -43,7 +43,7 @@ func (poll Poll) ResultAmong(p Proposal, t There) tally.Result {
 // electoratePassed reports whether the first count has passed. Effects with a notice
 // period pass only once voting is closed.
 func (p Proposal) electoratePassed(poll Poll, closed bool) bool {
-	return poll.Result(p).Passes(closed) && (closed || Patience(p.Effects) == 0 && !poll.Procedure.FullTerm)
+	return poll.Result(p).Passes(closed) && (closed || (Patience(p.Effects) == 0 && !poll.Procedure.FullTerm))
 }
 
 // cannotPass reports whether a proposal that has not passed never will: voting is
@@ -52,7 +52,7 @@ func (p Proposal) cannotPass(poll Poll, closed bool) bool { return closed || !po
 
 // mayEndEarly reports whether the bylaws let the votes so far decide p before its close.
 func (p Proposal) mayEndEarly(early tally.Early) bool {
-	return early == tally.WhenDecided || early == tally.WhenAllVoted && p.Silent() == 0
+	return early == tally.WhenDecided || (early == tally.WhenAllVoted && p.Silent() == 0)
 }
 
 // staysOpen reports whether the proposal stays open whatever the current membership is.

@@ -50,7 +50,7 @@ func (s *State) Unused(m Mandate) bool {
 	if poll := s.PollOf(p.ID); poll.Declared.Applies && poll.LeftUndecided() {
 		return true
 	}
-	return !used || p.Status == StatusWithdrawn && !s.othersVoted(p) || s.PollOf(p.ID).End == EndNoKey
+	return !used || (p.Status == StatusWithdrawn && !s.othersVoted(p)) || s.PollOf(p.ID).End == EndNoKey
 }
 
 var mandateEffect = withBody(effectSpec{

@@ -73,7 +73,7 @@ var reinstateEffect = effectSpec{
 
 // Suspension returns the effect by which p would suspend someone, and whether it has one.
 func (p Proposal) Suspension() (Effect, bool) {
-	if len(p.Effects) != 1 || p.Effects[0].Kind != EffectSuspend && p.Effects[0].Kind != EffectInterim {
+	if len(p.Effects) != 1 || (p.Effects[0].Kind != EffectSuspend && p.Effects[0].Kind != EffectInterim) {
 		return Effect{}, false
 	}
 	return p.Effects[0], true

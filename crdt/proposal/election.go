@@ -27,7 +27,7 @@ func (t Terms) checkRole(rules int64) error {
 	_, fills := FillOf(t.Effects)
 	all := slices.DeleteFunc(AllEffects(t.Effects, t.Choices), func(e Effect) bool { return e.Kind != EffectFill })
 	switch {
-	case len(all) > 1 || len(all) == 1 && !fills:
+	case len(all) > 1 || (len(all) == 1 && !fills):
 		return reason.New("election/one-role")
 	case !fills && !isZero(t.Mandate):
 		return reason.New("election/other-mandate")
@@ -146,7 +146,7 @@ func (s *State) noteElection(id record.ID, t Terms) {
 // TypeFor returns the type that m allows for the election t. Ranked ballots cannot be encrypted, so a secret election
 // goes by approval instead.
 func (m Mandate) TypeFor(people *member.State, t Terms) tally.Type {
-	if m.Type == tally.TypeElect && (t.MustBeSecret(people) || t.Secret && people.Has(member.DeclaredResults)) {
+	if m.Type == tally.TypeElect && (t.MustBeSecret(people) || (t.Secret && people.Has(member.DeclaredResults))) {
 		return tally.TypeApprove
 	}
 	return m.Type

@@ -30,7 +30,7 @@ func (f Fill) outgoing() (all []record.ID) {
 
 // checkPart checks the encoding of the outgoing holders.
 func (f Fill) checkPart() error {
-	if outgoing := f.outgoing(); len(outgoing) > MaxMembers || f.Outgoing != "" && f != f.Replacing(outgoing) {
+	if outgoing := f.outgoing(); len(outgoing) > MaxMembers || (f.Outgoing != "" && f != f.Replacing(outgoing)) {
 		return reason.New("effect/people-unsorted")
 	}
 	return nil

@@ -94,7 +94,7 @@ func (s *State) move(id record.ID, a *Assembly, to MeetingNotice) error {
 		p, _ := s.Proposals.Get(id)
 		poll := s.PollOf(id)
 		_, byBoard := DelegationOf(p.Effects)
-		if s.AwaitsMeeting(id) || byBoard && s.Unclosed(id) {
+		if s.AwaitsMeeting(id) || (byBoard && s.Unclosed(id)) {
 			p.ClosesAt, poll.Conduct.Notice, poll.Conduct.NoticeRun = to.End, nil, false
 			s.restart(p, poll, poll.Wait.Since, poll.Wait.Days)
 		}
@@ -178,7 +178,7 @@ func (meetingForum) prepare(c *sitting, t Terms) error {
 		c.poll.Procedure.Bar = meetingMajorities[laws.Text(member.MeetingMajority(string(t.Rule)))]
 		// An empty approval ballot opposes every option. Totals could not show how many there were.
 		c.poll.Procedure.Bar.Abstentions = laws.Text(member.MeetingAbstentions) == member.AbstentionsCounted ||
-			c.poll.Conduct.Applies && t.Type == tally.TypeApprove
+			(c.poll.Conduct.Applies && t.Type == tally.TypeApprove)
 	}
 	return nil
 }

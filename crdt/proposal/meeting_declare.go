@@ -97,7 +97,7 @@ func (c sitting) addAppVotes(r *declared.Result) {
 		holder, byProxy := c.poll.HolderFor(voter)
 		who := declared.Proxy{Member: declared.RefOf(voter), Holder: declared.RefOf(holder)}
 		_, listed := slices.BinarySearch(inRoom, who.Member)
-		if !voted || byProxy && listed && !slices.Contains(r.Proxies, who) {
+		if !voted || (byProxy && listed && !slices.Contains(r.Proxies, who)) {
 			continue
 		}
 		if !listed {

@@ -64,7 +64,7 @@ func (a *roomAct) dispute() {
 func (c sitting) confirmsRoom(passed bool) bool {
 	room := c.poll.Conduct.Disputed
 	if !passed {
-		return !room.Carried && c.poll.End == "" || c.poll.End == EndRunOff // see [State.tieStands]
+		return (!room.Carried && c.poll.End == "") || c.poll.End == EndRunOff // see [State.tieStands]
 	}
 	return room.Carried && slices.Equal(room.Winners, slices.Sorted(slices.Values(c.poll.Winners)))
 }
@@ -72,8 +72,8 @@ func (c sitting) confirmsRoom(passed bool) bool {
 // tieStands reports whether the tie in o may open a run-off. While a count is suspended, it must be that count's tie.
 func (s *State) tieStands(poll Poll, o tally.Outcome) bool {
 	room := poll.Conduct.Disputed
-	return !s.Suspended(poll) || slices.Equal(room.Winners, slices.Sorted(slices.Values(o.Winners))) &&
-		slices.Equal(room.Tied, slices.Sorted(slices.Values(o.Tied)))
+	return !s.Suspended(poll) || (slices.Equal(room.Winners, slices.Sorted(slices.Values(o.Winners))) &&
+		slices.Equal(room.Tied, slices.Sorted(slices.Values(o.Tied))))
 }
 
 // CheckWitness returns why a person cannot confirm the count of p.

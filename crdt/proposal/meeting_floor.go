@@ -140,7 +140,7 @@ func (a *roomAct) lowered(amounts []int64) (effects []Effect, err error) {
 	for i, e := range a.p.Effects {
 		e = e.editAmount(func(n *int64, _ string) { *n = amounts[i] })
 		struck := e.Struck() && a.poll.Declared.Applies
-		if most := a.item.Amounts[i]; amounts[i] > most || amounts[i] < min(1, most) && !struck {
+		if most := a.item.Amounts[i]; amounts[i] > most || (amounts[i] < min(1, most) && !struck) {
 			return nil, reason.New("room/raised", reason.Amount{N: most, Unit: e.AmendableAmount().Unit})
 		}
 		effects = append(effects, e)
@@ -154,7 +154,7 @@ func (s *State) TakesNominations(p Proposal) bool {
 	_, fills := FillOf(p.Effects)
 	item, _ := s.Items.Get(p.ID)
 	return fills && len(item.Sponsors) > 0 &&
-		(s.AwaitsMeeting(p.ID) && len(item.Count.Waiting) == 0 || s.Provisional(s.PollOf(p.ID)))
+		((s.AwaitsMeeting(p.ID) && len(item.Count.Waiting) == 0) || s.Provisional(s.PollOf(p.ID)))
 }
 
 // mayStand reports whether a person can be nominated in the election p.
@@ -162,7 +162,7 @@ func (poll Poll) mayStand(people *member.State, p Proposal, id record.ID) bool {
 	m, _ := people.Members.Get(id)
 	fill, _ := FillOf(p.Effects)
 	return people.InGoodStanding(m) ||
-		poll.Conduct.Applies && m.Full() && !people.Suspensions.Has(id) && people.CheckDeviceFor(id, fill.Role) == nil
+		(poll.Conduct.Applies && m.Full() && !people.Suspensions.Has(id) && people.CheckDeviceFor(id, fill.Role) == nil)
 }
 
 func (a *roomAct) appendCandidate(person record.ID) error {

@@ -90,7 +90,7 @@ func (s *State) AfterConclusion(p Proposal, poll Poll, voter record.ID) bool {
 	}
 	item, _ := s.Items.Get(p.ID)
 	_, voted := s.Voted(p.ID, voter)
-	return item.Close.Agreed() && (poll.BoardItem(p) || poll.Conduct.NoticeRun || voted && !poll.Conduct.Reopened)
+	return item.Close.Agreed() && (poll.BoardItem(p) || poll.Conduct.NoticeRun || (voted && !poll.Conduct.Reopened))
 }
 
 // JoinsRoom reports whether a ballot by voter would be added to a count in the room. That takes a provisional count

@@ -120,7 +120,7 @@ func (recountedRule) nominate(a *roomAct, b NominateBody) error {
 	if err := a.loadOnFloor(b.Poll); err != nil && !a.Provisional(a.poll) {
 		return err
 	}
-	if !a.TakesNominations(a.p) || b.Withdraw && a.item.Concluded() {
+	if !a.TakesNominations(a.p) || (b.Withdraw && a.item.Concluded()) {
 		return reason.New("room/no-nominations")
 	}
 	change := a.addCandidate

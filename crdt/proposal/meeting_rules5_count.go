@@ -125,7 +125,7 @@ func (c sitting) readResult(b CountBody) (r reading, err error) {
 	if b.Result.Majority && c.poll.Type != tally.TypeApprove {
 		return r, reason.New("room/majority-type")
 	}
-	if len(b.RunOff) != len(b.Result.RunOff) || len(b.RunOff) > 0 && slices.Max(b.RunOff) > b.Result.Counted {
+	if len(b.RunOff) != len(b.Result.RunOff) || (len(b.RunOff) > 0 && slices.Max(b.RunOff) > b.Result.Counted) {
 		return r, reason.New("room/run-off")
 	}
 	if r, err = c.poll.renumber(b); err != nil {

@@ -19,7 +19,7 @@ func (declaredRule) nominate(a *roomAct, b NominateBody) error {
 	own := a.by.ID == b.Person || a.helpsCandidate(b)
 	var err error
 	switch answers := own && option >= 0 && a.poll.Conduct.Opposable; { // a candidate may decline at any time
-	case !answers && (!a.TakesNominations(a.p) || option >= 0 && a.item.Concluded()):
+	case !answers && (!a.TakesNominations(a.p) || (option >= 0 && a.item.Concluded())):
 		err = reason.New("room/no-nominations")
 	case b.Withdraw:
 		err = a.withdrawNominee(b.Person, option, own)
@@ -43,7 +43,7 @@ func (declaredRule) nominate(a *roomAct, b NominateBody) error {
 func (a *roomAct) helpsCandidate(b NominateBody) bool {
 	fill, _ := FillOf(a.p.Effects)
 	rival := slices.ContainsFunc(a.poll.Choices, func(c Choice) bool { return c.Person == a.by.ID }) ||
-		a.by.Holds(fill.Role) && !contains(fill.staying(a.people), a.by.ID)
+		(a.by.Holds(fill.Role) && !contains(fill.staying(a.people), a.by.ID))
 	return a.people.WithoutDevice(b.Person) && a.people.ActsFor(a.by.ID, b.Person) && !(b.Withdraw && rival)
 }
 
@@ -74,7 +74,7 @@ func (a *roomAct) addNominee(person record.ID, option int) error {
 func (a *roomAct) withdrawNominee(person record.ID, option int, own bool) error {
 	withdrawn := slices.Contains(a.poll.Procedure.StoodDown, option)
 	switch {
-	case option < 0 || withdrawn && !own || slices.Contains(a.poll.Declared.Declined, option):
+	case option < 0 || (withdrawn && !own) || slices.Contains(a.poll.Declared.Declined, option):
 		return reason.New("room/not-nominated", person)
 	case !own && !a.isOfficer(a.by.ID) && (a.by.ID != a.item.Sponsors[option] || a.othersVoted(a.p)):
 		return reason.New("room/not-sponsor", person)

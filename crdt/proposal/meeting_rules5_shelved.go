@@ -30,8 +30,8 @@ func (s *State) ShelvedItems() (all []Proposal) {
 
 // shelve runs when an item has ended. One that ended without a vote or the tellers is shelved.
 func (c sitting) shelve() {
-	unheld := c.p.Status == StatusWithdrawn || c.poll.End == EndLapsed && isZero(c.poll.Closed)
-	if unheld && (c.CheckCountable(c.people, c.p) == nil || c.poll.Board.Applies && !c.poll.Procedure.Secret) {
+	unheld := c.p.Status == StatusWithdrawn || (c.poll.End == EndLapsed && isZero(c.poll.Closed))
+	if unheld && (c.CheckCountable(c.people, c.p) == nil || (c.poll.Board.Applies && !c.poll.Procedure.Secret)) {
 		c.shelved.Put(shelfLink(c.p), true)
 	}
 }

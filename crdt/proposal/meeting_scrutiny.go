@@ -45,7 +45,7 @@ func (poll Poll) concerns(people *member.State, p Proposal, who member.Member) b
 
 // tied reports whether a and b are one person or, if the poll has a [Conduct], one has acted for the other's account.
 func (poll Poll) tied(people *member.State, a, b record.ID) bool {
-	return a == b || poll.Conduct.Applies && (people.Interested(a, b) || people.Interested(b, a))
+	return a == b || (poll.Conduct.Applies && (people.Interested(a, b) || people.Interested(b, a)))
 }
 
 // CheckCountable returns why the item p cannot be voted on in the room.

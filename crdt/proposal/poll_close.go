@@ -103,7 +103,7 @@ func (c sitting) closesWhenAllVoted() bool {
 // Proxies do not count, since their grantors may still vote. An objection keeps a motion open, because the answer to
 // it is an amendment.
 func (s *State) AllVoted(p Proposal, poll Poll) bool {
-	if !poll.Procedure.WhenAllVoted || poll.Simple() && !poll.Encrypted() && p.Silent() > 0 {
+	if !poll.Procedure.WhenAllVoted || (poll.Simple() && !poll.Encrypted() && p.Silent() > 0) {
 		return false
 	}
 	for mark, n := range poll.Totals {

@@ -204,7 +204,7 @@ func decisive(o tally.Outcome) bool {
 	if o.Declared {
 		return o.Carried || len(o.Tied) > 0
 	}
-	return o.Carried || o.NeedsLot || len(o.Tied) > 0 && o.Quorate() && o.Support.Missing() == 0
+	return o.Carried || o.NeedsLot || (len(o.Tied) > 0 && o.Quorate() && o.Support.Missing() == 0)
 }
 
 // markIneligible notes the candidates and entrants who are no longer full members.

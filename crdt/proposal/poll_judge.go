@@ -63,7 +63,7 @@ func (s *State) closeVoting(people *member.State, open Proposal, before Poll, at
 		poll.nextRound(&p, at, poll.Clauses.Extend)
 	case poll.Encrypted():
 		return sitting{s, people, p, poll}.awaitShares(first, second, at)
-	case first.NeedsLot || second.NeedsLot && decisive(first.Outcome) && poll.changesAnything(p):
+	case first.NeedsLot || (second.NeedsLot && decisive(first.Outcome) && poll.changesAnything(p)):
 		poll.Lot = poll.closersOf(people, p)
 		poll.nextRound(&p, at, RevealDays)
 	default:

@@ -126,7 +126,7 @@ func (s *State) Depart(who record.ID) {
 // proxiesFor returns, sorted by voter, who would receive their holder's ballot if p closed now.
 // Only a holder's own ballot is passed on, so proxies never chain.
 func (s *State) proxiesFor(people *member.State, p Proposal, poll Poll) []Proxy {
-	if poll.Clauses.ProxyMax == 0 || s.Grants.Len() == 0 && !poll.Declared.Applies || poll.Procedure.InRoom {
+	if poll.Clauses.ProxyMax == 0 || (s.Grants.Len() == 0 && !poll.Declared.Applies) || poll.Procedure.InRoom {
 		return nil
 	}
 	if item, _ := s.Items.Get(p.ID); poll.Conduct.Applies && item.Close.Agreed() && !poll.Conduct.Reopened {

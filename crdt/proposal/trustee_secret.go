@@ -83,7 +83,7 @@ func (s *State) decrypt(c Ceremony, me int, secret *TrusteeSecret) any {
 	}
 	e, sum := s.election(c.Poll), s.SecrecyOf(c.Poll).Sum
 	hash := e.SumHash(sum)
-	if isZero(secret.Share) || !isZero(secret.Sum) && secret.Sum != hash {
+	if isZero(secret.Share) || (!isZero(secret.Sum) && secret.Sum != hash) {
 		return nil
 	}
 	secret.Sum = hash

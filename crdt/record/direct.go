@@ -160,7 +160,7 @@ func libraryDecoder(t reflect.Type) decodeFunc {
 }
 
 func decodeBool(in *input, v reflect.Value) bool {
-	if len(in.rest) == 0 || in.rest[0] != encodedFalse && in.rest[0] != encodedTrue {
+	if len(in.rest) == 0 || (in.rest[0] != encodedFalse && in.rest[0] != encodedTrue) {
 		return false
 	}
 	v.SetBool(in.rest[0] == encodedTrue)

@@ -69,7 +69,7 @@ func readFieldTags(t reflect.Type) (all []numberedField) {
 		if err == nil && added {
 			f.since, err = strconv.ParseInt(version, 10, 64)
 		}
-		if err != nil || len(all) > 0 && f.number <= all[len(all)-1].number {
+		if err != nil || (len(all) > 0 && f.number <= all[len(all)-1].number) {
 			panic(fmt.Sprintf("record: bad field tag %q in %v", tag, t))
 		}
 		all = append(all, f)

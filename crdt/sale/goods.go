@@ -61,7 +61,7 @@ func (x act) take(v *Sale, front Storefront, g Goods) (err error) {
 	default:
 		to, err = x.takeFromShelf(&l, front)
 	}
-	if err == nil && (to.Unit != v.Unit || len(v.Lines) > 0 && to.Owner != v.Payee) {
+	if err == nil && (to.Unit != v.Unit || (len(v.Lines) > 0 && to.Owner != v.Payee)) {
 		return reason.New("sale/mixed")
 	}
 	if err == nil && len(v.Lines) > 0 && v.Lines[0].Goods.IsListing() != g.IsListing() {

@@ -77,7 +77,7 @@ func (d Details) check() error {
 		return reason.New("storefront/colour")
 	case !languageForm().MatchString(d.Language):
 		return reason.New("storefront/language")
-	case len(d.Logo) > MaxLogoLen || len(d.Logo) > 0 && !bytes.HasPrefix(d.Logo, []byte("\x89PNG\r\n\x1a\n")):
+	case len(d.Logo) > MaxLogoLen || (len(d.Logo) > 0 && !bytes.HasPrefix(d.Logo, []byte("\x89PNG\r\n\x1a\n"))):
 		return reason.New("storefront/logo")
 	}
 	return cmp.Or(

@@ -70,7 +70,7 @@ func (s *State) Find(id record.ID, number uint32) (Shift, Slot, error) {
 // while they are gone or suspended, any member in good standing.
 func (shift Shift) MayOrganise(people *member.State, m member.Member) bool {
 	organizer, _ := people.Members.Get(shift.Organizer)
-	if organizer.Gone() || people.Suspensions.Has(organizer.ID) && people.Enforces(member.GoodStanding) {
+	if organizer.Gone() || (people.Suspensions.Has(organizer.ID) && people.Enforces(member.GoodStanding)) {
 		return people.InGoodStanding(m)
 	}
 	return m.ID == organizer.ID

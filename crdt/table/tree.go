@@ -80,7 +80,7 @@ type comparer interface {
 //go:noinline
 func newTree(order comparer, row any) *tree {
 	pairType := reflect.TypeOf(row).Elem()
-	less := func(a, b item) bool { return a.prefix < b.prefix || a.prefix == b.prefix && order.less(a.key, b.key) }
+	less := func(a, b item) bool { return a.prefix < b.prefix || (a.prefix == b.prefix && order.less(a.key, b.key)) }
 	return &tree{cached: &cachedRows{}, row: pairType, prefixed: sortsByFirstBytes(pairType.Field(keyField).Type),
 		btree: btree.NewBTreeGOptions(less, btree.Options{NoLocks: true, Degree: degree})}
 }
@@ -206,7 +206,7 @@ func (t *tree) walk(from unsafe.Pointer, way int, visit func(item) bool) {
 		}
 	}
 	before := func(a, b item) bool {
-		return way == up && changes(t).Less(a, b) || way == down && changes(t).Less(b, a)
+		return (way == up && changes(t).Less(a, b)) || (way == down && changes(t).Less(b, a))
 	}
 	left := func() bool { return more && at >= 0 && at < t.cached.len() }
 	merge := func(i item) bool {

@@ -43,5 +43,5 @@ func (t Type) Defaults() Clauses {
 
 // endsEarly reports whether a motion with the outcome o ends without waiting for its close.
 func (c Clauses) endsEarly(o *Outcome) bool {
-	return c.Early == WhenDecided && (o.Certain || !o.Possible) || c.Early == WhenAllVoted && o.Outstanding == 0
+	return (c.Early == WhenDecided && (o.Certain || !o.Possible)) || (c.Early == WhenAllVoted && o.Outstanding == 0)
 }

@@ -164,7 +164,7 @@ func (c Contest) Check() error {
 		return unknownType(c.Type)
 	case limit == 0 && n > 0:
 		return reason.New("tally/no-options", name)
-	case limit > 0 && (n < MinOptions && !nominees || n > limit):
+	case limit > 0 && ((n < MinOptions && !nominees) || n > limit):
 		return reason.New("tally/option-count", name, MinOptions, limit, n)
 	case c.Seats < 0:
 		return reason.New("tally/negative-seats")

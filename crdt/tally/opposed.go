@@ -32,7 +32,7 @@ func (c Contest) countOpposable(votes []Vote, o *Outcome) {
 	for _, option := range c.standing() {
 		none, cast := o.None-c.Options[option].UnofferedNone, o.Cast-c.Options[option].Unoffered
 		beaten := none > 0 && support[option] <= none
-		if beaten || own[option] < c.Least && !c.earnsSeat(votes, option) || unopposed && 2*support[option] < cast {
+		if beaten || (own[option] < c.Least && !c.earnsSeat(votes, option)) || (unopposed && 2*support[option] < cast) {
 			c.Options[option].Withdrawn, o.Rejected = true, append(o.Rejected, option)
 		}
 	}

@@ -79,7 +79,7 @@ type Result struct {
 
 // Passes reports whether the result is a final pass. Until voting is closed,
 // that takes a result that the outstanding voters cannot overturn.
-func (r Result) Passes(closed bool) bool { return r.Certain || closed && r.Carried }
+func (r Result) Passes(closed bool) bool { return r.Certain || (closed && r.Carried) }
 
 // Option is one of the choices on a ballot, with its total.
 type Option struct {

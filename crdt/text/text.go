@@ -110,7 +110,7 @@ func codePoint(r rune) string { return fmt.Sprintf("%U", r) }
 // LooksLikeID reports whether a person or a command could mistake name for an ID or an ID prefix.
 func LooksLikeID(name string) bool {
 	word := strings.Trim(name, idLetters+idDigits) == ""
-	return word && (len(name) >= idWordLen || len(name) >= idLen && strings.ContainsAny(name, idDigits))
+	return word && (len(name) >= idWordLen || (len(name) >= idLen && strings.ContainsAny(name, idDigits)))
 }
 
 // NFC returns s in Unicode normalization form C. It composes the separate accents that some
@@ -157,10 +157,10 @@ func CheckLines(s string) error {
 // isInvisible reports whether r is a control character, a line or paragraph separator, or a format
 // character. Joiners are exempt, because Persian, Indic scripts and emoji need them.
 func isInvisible(r rune) bool {
-	return control(r) || r == 0x2028 || r == 0x2029 || r > 0x7f && in(formatSpans, r) && !isJoiner(r)
+	return control(r) || r == 0x2028 || r == 0x2029 || (r > 0x7f && in(formatSpans, r) && !isJoiner(r))
 }
 
-func control(r rune) bool { return r < ' ' || r >= 0x7f && r <= 0x9f }
+func control(r rune) bool { return r < ' ' || (r >= 0x7f && r <= 0x9f) }
 
 // space reports whether r has the Unicode White_Space property.
 func space(r rune) bool {
@@ -193,7 +193,7 @@ func Line(s string) string {
 // text does, and needs no table lookups.
 func isPlainASCII(s string) bool {
 	for i := range len(s) {
-		if s[i] < ' ' || s[i] > '~' || s[i] == ' ' && (i == 0 || i == len(s)-1 || s[i-1] == ' ') {
+		if s[i] < ' ' || s[i] > '~' || (s[i] == ' ' && (i == 0 || i == len(s)-1 || s[i-1] == ' ')) {
 			return false
 		}
 	}

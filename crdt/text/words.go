@@ -71,7 +71,7 @@ func digitAt(s string) bool { return s != "" && s[0] >= '0' && s[0] <= '9' }
 
 func inWord(r rune) bool {
 	if r < 0x80 {
-		return r >= '0' && r <= '9' || r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r == '$' || r == '%'
+		return (r >= '0' && r <= '9') || (r >= 'a' && r <= 'z') || (r >= 'A' && r <= 'Z') || r == '$' || r == '%'
 	}
 	return in(wordSpans, r)
 }

@@ -112,7 +112,7 @@ func (s *State) NoteMove(people *member.State, worker record.ID, millis int64) {
 		}
 		s.classes.Put(k, voteless)
 	}
-	counts := !class.Default || (m.Full() || m.Gone()) && s.hadRate(class, day)
+	counts := !class.Default || ((m.Full() || m.Gone()) && s.hadRate(class, day))
 	for range s.DebtsOf(AccountID(worker)) {
 		counts = true
 		break
@@ -166,7 +166,7 @@ func (s *State) OpenAccounts(people *member.State, l *ledger.State) {
 	}
 	openAccount(people, l, record.ID{})
 	for id, m := range people.Members.All() {
-		if scopes[id] || m.Full() && (scopes[record.ID{}] || scopes[member.NameID(people.ClassOf(id).Name)]) {
+		if scopes[id] || (m.Full() && (scopes[record.ID{}] || scopes[member.NameID(people.ClassOf(id).Name)])) {
 			openAccount(people, l, id)
 		}
 	}

@@ -53,7 +53,7 @@ func (e Env) dayIn(in period, millis int64) bank.Day {
 	day := min(max(recorded, in.first), in.last)
 	start := day.Time().UnixMilli()
 	near := e.isZoned() && start-maxZoneOffset <= millis && millis < (day+1).Time().UnixMilli()+maxZoneOffset
-	if near || in.closing || !e.People.Has(member.SettledBooks) || in.opened <= recorded && recorded < day {
+	if near || in.closing || !e.People.Has(member.SettledBooks) || (in.opened <= recorded && recorded < day) {
 		return day
 	}
 	return min(max(recorded, day-maxStrayDays), day+maxStrayDays)
@@ -93,8 +93,8 @@ func (e Env) accountingDay(c *ledger.Change, b bank.Booking, in period) (day ban
 		day = cmp.Or(e.DeliveryDay(c.Payment.For), day)
 	}
 	early := day == in.first && in.opened <= recorded && recorded < day // a statement shows no day in the future
-	ownDay := strings.HasPrefix(c.Label, "order/") || strings.HasPrefix(c.Label, "levy/") && day == in.last
-	return day, (day != recorded || ownDay && e.isZoned()) && !early
+	ownDay := strings.HasPrefix(c.Label, "order/") || (strings.HasPrefix(c.Label, "levy/") && day == in.last)
+	return day, (day != recorded || (ownDay && e.isZoned())) && !early
 }
 
 // dateOfLevied returns the date of the payment that causes a trade levy or its refund. It is zero for any other

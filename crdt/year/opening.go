@@ -55,7 +55,7 @@ func (b OpeningBody) Check() error {
 	for _, i := range b.Items {
 		isAccount := i.Account != record.ID{}
 		switch key := i.key(b.Unit); {
-		case isAccount == (i.Category != "") || i.Class != "" && (!isAccount || i.Amount < 0) || seen[key]:
+		case isAccount == (i.Category != "") || (i.Class != "" && (!isAccount || i.Amount < 0)) || seen[key]:
 			return reason.New("opening/item")
 		case max(i.Amount, -i.Amount) > ledger.MaxAmount || i.Amount < -ledger.MaxAmount:
 			return reason.New("amount/out-of-range", i.Amount, -int64(ledger.MaxAmount), int64(ledger.MaxAmount))

@@ -60,7 +60,7 @@ func leadingNumber(s string) string {
 	for n < len(s) && '0' <= s[n] && s[n] <= '9' {
 		n++
 	}
-	if s[0] == '0' || n < len(s) && s[n] >= utf8.RuneSelf {
+	if s[0] == '0' || (n < len(s) && s[n] >= utf8.RuneSelf) {
 		return ""
 	}
 	return s[:n]

@@ -173,5 +173,5 @@ func NeedsHand(a *coop.Acts, m member.Member, p ledger.Payment, now time.Time) b
 		return link.Closed && IsLate(p, now) && (link.IsDelegate(a.People, m) || a.People.IsOfficer(m))
 	}
 	payee, _ := a.People.Members.Get(p.To)
-	return p.To == m.ID && !a.Network.Homes.Has(m.ID) || payee.Gone() && a.People.IsOfficer(m)
+	return (p.To == m.ID && !a.Network.Homes.Has(m.ID)) || (payee.Gone() && a.People.IsOfficer(m))
 }

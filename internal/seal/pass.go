@@ -61,7 +61,7 @@ func (k *Keyring) Due(now time.Time, urgent bool) (due []coop.Automatic, next ti
 		}
 		k.spent, k.spentSince, k.retryAt = map[record.ID]int{}, now, time.Time{}
 	}
-	if wait := k.dueAt.Sub(now); !urgent && (k.dueAt.IsZero() || 0 < wait && wait <= maxWait) {
+	if wait := k.dueAt.Sub(now); !urgent && (k.dueAt.IsZero() || (0 < wait && wait <= maxWait)) {
 		return nil, cmp.Or(k.dueAt, k.retryAt)
 	}
 	batches, more := k.collect(urgent)

@@ -168,7 +168,7 @@ func (a *Album) Drop(id record.ID) {
 // photo that was added on this device is deleted only if own is set.
 func (a *Album) Erase(id record.ID, own bool) error {
 	p, ok := a.lookup(id)
-	if !ok || p.Own && !own {
+	if !ok || (p.Own && !own) {
 		return nil
 	}
 	path := a.path(p.ID, p.Own)

@@ -219,7 +219,7 @@ func introducedRoot(d *desk.Desk) (root record.Key, ok bool) {
 // versionFor returns the earliest version that can hold the backup.
 func (m *Maker) versionFor(settings [][]byte) string {
 	large := func(value []byte) bool { return len(value) > store.MaxSmallBytes }
-	if m.Files != nil && len(m.Files.All()) > 0 || slices.ContainsFunc(settings, large) {
+	if (m.Files != nil && len(m.Files.All()) > 0) || slices.ContainsFunc(settings, large) {
 		return version
 	}
 	return oldVersion

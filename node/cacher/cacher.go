@@ -148,7 +148,7 @@ func (c *Cacher) cacheInSteps(stored []record.ID) {
 // Intact reports whether the caches that the co-op reads still match their
 // checksums. If they do not, its state may be wrong until [Cacher.Restore].
 func (c *Cacher) Intact() bool {
-	return c.current == nil || c.current.graph.Intact() && c.current.fold.Intact()
+	return c.current == nil || (c.current.graph.Intact() && c.current.fold.Intact())
 }
 
 // Truncated reports whether the co-op would fault on reading its caches.

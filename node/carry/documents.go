@@ -30,7 +30,7 @@ func draftTask(d draft) task {
 	t.statements = func(a *wish.Author) ([]wish.Statement, error) {
 		found, ok := findDraft(a, d)
 		switch {
-		case ok && (found.Text == d.Text || long && len(found.Text) > maxFirstText):
+		case ok && (found.Text == d.Text || (long && len(found.Text) > maxFirstText)):
 			return nil, nil
 		case ok && long && found.Text == "":
 			return wish.EditText{Draft: found.ID.String(), Text: d.Text}.Statements(a)

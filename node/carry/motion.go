@@ -117,7 +117,7 @@ func (m motion) find(s *coop.Acts) (found []proposal.Proposal) {
 		if p.Author != m.Author {
 			continue
 		}
-		if m.restores && sameEffects(p.Effects, effects) || !m.restores && p.Title == text.Line(m.Title) {
+		if (m.restores && sameEffects(p.Effects, effects)) || (!m.restores && p.Title == text.Line(m.Title)) {
 			found = append(found, p)
 		}
 	}
@@ -157,7 +157,7 @@ func (p *Plan) motionTask(kind string, m motion, nth int) task {
 	t := task{kind: kind, name: m.Title}
 	t.isDone = func(a *wish.Author, s *coop.Acts) bool {
 		found := m.find(s)
-		return m.isObsolete(s.People) || len(found) >= nth && !m.mayVote(a, s, found)
+		return m.isObsolete(s.People) || (len(found) >= nth && !m.mayVote(a, s, found))
 	}
 	t.statements = func(a *wish.Author) ([]wish.Statement, error) {
 		if found := m.find(&a.State.Acts); len(found) >= nth {
@@ -194,7 +194,7 @@ func (m motion) open(a *wish.Author) ([]wish.Statement, error) {
 	b.ClosesAt = a.Now.Add(time.Duration(days) * 24 * time.Hour).UnixMilli()
 	if !m.restores {
 		d, ok := findDraft(a, draft{m.Title, m.Text})
-		if !ok || d.Text == "" && m.Text != "" {
+		if !ok || (d.Text == "" && m.Text != "") {
 			return nil, reason.New("carry/awaits-draft")
 		}
 		b.Doc, b.Version = d.ID, a.Coop.Library().Version(d.ID)

@@ -178,7 +178,7 @@ func (p planner) addRule() {
 func (p planner) addPayments() {
 	for _, id := range p.State.Ledger.Numbers.All() {
 		old, _ := p.State.Ledger.Payments.Get(id)
-		if old.Status != ledger.StatusPending || old.From != p.Me && old.To != p.Me {
+		if old.Status != ledger.StatusPending || (old.From != p.Me && old.To != p.Me) {
 			continue
 		}
 		switch {

@@ -93,9 +93,9 @@ func countOddities(text string) (n int) {
 		case isLetter(before) && isLatin(before) != isLatin(r), isLetter(after) && isLatin(after) != isLatin(r):
 			odd = true
 		case unicode.IsUpper(r):
-			odd = unicode.IsLower(before) || isLetter(before) && unicode.IsLower(after) && after != 'ß'
+			odd = unicode.IsLower(before) || (isLetter(before) && unicode.IsLower(after) && after != 'ß')
 		}
-		if odd || isAccented(r) && isAccented(before) && isAccented(runes[i-2]) {
+		if odd || (isAccented(r) && isAccented(before) && isAccented(runes[i-2])) {
 			n++
 		}
 	}

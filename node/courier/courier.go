@@ -150,7 +150,7 @@ func (c Courier) messages(ctx context.Context, e *replica.Export, o Order) iter.
 				return err
 			})
 			_, over := m.(wire.End)
-			if over && o.Photos && !c.photosOf(ctx, load, yield) || !yield(m, err) || over || err != nil {
+			if (over && o.Photos && !c.photosOf(ctx, load, yield)) || !yield(m, err) || over || err != nil {
 				return
 			}
 			switch m := m.(type) {

@@ -160,8 +160,8 @@ func (b *Book) Expire(s *coop.State, now time.Time) (err error) {
 
 func isExpired(s *coop.State, r desk.Request, now time.Time) bool {
 	x, sold := s.Sales.BySource(r.ID)
-	return !sold && now.Sub(r.Received) > keptUnsold ||
-		x.Closed != 0 && now.Sub(time.UnixMilli(x.Closed)) > keptAfterEnd
+	return (!sold && now.Sub(r.Received) > keptUnsold) ||
+		(x.Closed != 0 && now.Sub(time.UnixMilli(x.Closed)) > keptAfterEnd)
 }
 
 // withdrawn returns e as it is once the host no longer has it.

@@ -138,7 +138,7 @@ func (m *Mailbox) Expire(now time.Time) {
 	defer m.mu.Unlock()
 	m.all = slices.DeleteFunc(m.all, func(e Envelope) bool {
 		age := now.Sub(e.Received)
-		return (age > keptReceipt || age > keptByHost && e.Receipt == nil) && os.RemoveAll(m.folder.path(e.ID)) == nil
+		return (age > keptReceipt || (age > keptByHost && e.Receipt == nil)) && os.RemoveAll(m.folder.path(e.ID)) == nil
 	})
 	for i, e := range m.all {
 		if now.Sub(e.Received) > keptByHost && e.Sealed != nil {

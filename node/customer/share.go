@@ -133,7 +133,7 @@ func (s *sharing) read(d *desk.Desk) {
 		if before, ok := shared[id]; !ok || before < c.Revision {
 			shared[id] = c.Revision
 		}
-		if author.ID == d.Me.ID && (c.Revision < e.Revision || c.Named && e.Customer == desk.Customer{} ||
+		if author.ID == d.Me.ID && (c.Revision < e.Revision || (c.Named && e.Customer == desk.Customer{}) ||
 			isExpired(d.State, e.Request, d.Now)) {
 			s.due = append(s.due, wish.EraseRequest(t.ID))
 		}
@@ -147,7 +147,7 @@ func (s *sharing) read(d *desk.Desk) {
 			continue
 		}
 		to, devices := sealed.Address{Purpose: copyPurpose, About: people.Coop}, own
-		if x, sold := d.State.Sales.BySource(id); e.IsPooled() || sold && !x.Own {
+		if x, sold := d.State.Sales.BySource(id); e.IsPooled() || (sold && !x.Own) {
 			to.Roles, devices = []sealed.Role{{Name: sale.Sellers}}, sellers
 		}
 		if len(s.due) < maxOpened && e.isNeededBy(d, devices) {
@@ -179,7 +179,7 @@ func (s *sharing) open(d *desk.Desk, t sealed.Text, author member.Member) {
 	switch {
 	case stale && mine:
 		s.due = append(s.due, wish.EraseRequest(t.ID))
-	case stale, c.Revision == unvouched && (nameless || x.By != author.ID && !sale.MaySell(people, author)),
+	case stale, c.Revision == unvouched && (nameless || (x.By != author.ID && !sale.MaySell(people, author))),
 		nameless && sold && !c.Purged && !mine: // it was accepted after all
 		s.book.useless.Store(t.ID, true)
 	default:
@@ -203,7 +203,7 @@ func (e entry) isNeededBy(d *desk.Desk, devices []record.Key) bool {
 		return false
 	}
 	return slices.ContainsFunc(devices, func(key record.Key) bool {
-		return key != d.Device && (e.Revision > 0 || sold && x.By == d.Me.ID || !slices.Contains(e.Readers, key))
+		return key != d.Device && (e.Revision > 0 || (sold && x.By == d.Me.ID) || !slices.Contains(e.Readers, key))
 	})
 }
 

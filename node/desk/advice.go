@@ -163,7 +163,7 @@ func (d *Desk) isSilent(key record.Key) bool {
 // seemsActive reports whether a device is not silent, or is reachable and not a teller. A working teller would have
 // written something.
 func (d *Desk) seemsActive(key record.Key) bool {
-	return !d.isSilent(key) || d.Reached(key) && !slices.Contains(d.State.People.Tellers, key)
+	return !d.isSilent(key) || (d.Reached(key) && !slices.Contains(d.State.People.Tellers, key))
 }
 
 // tellerVoteOpen reports whether a proposal to change the tellers is open.

@@ -54,7 +54,7 @@ func (d *Desk) slipCopies() [][]slipCopy {
 		alike := map[ledger.DatedBody][]int{}
 		for p := range firstOf(l.Latest(math.MaxUint64), maxApartPayments) {
 			ref, signed := h.Find(p.ID)
-			if !signed || !p.Asked && p.Request != (record.ID{}) {
+			if !signed || (!p.Asked && p.Request != (record.ID{})) {
 				continue
 			}
 			c := slipCopy{p, ref, l.StatedDay(p)}
@@ -63,7 +63,7 @@ func (d *Desk) slipCopies() [][]slipCopy {
 			if p.Reverses != (record.ID{}) { // equal refunds of one payment are suspect on any days
 				key.Day, key.Reverses, c.day = 0, p.Reverses, day
 			}
-			distinct := func(o slipCopy) bool { return c.day == 0 && o.day == 0 || h.InPast(ref, o.ref) }
+			distinct := func(o slipCopy) bool { return (c.day == 0 && o.day == 0) || h.InPast(ref, o.ref) }
 			fits := func(i int) bool { return !slices.ContainsFunc(groups[i], distinct) }
 			if at := slices.IndexFunc(alike[key], fits); at >= 0 {
 				groups[alike[key][at]] = append(groups[alike[key][at]], c)
@@ -91,7 +91,7 @@ func (d *Desk) slipCopyTasks() (tasks []Task) {
 				standing = append(standing, p.ID)
 			}
 		}
-		if len(standing) > 1 && (mine || l.IsFund(d.State.People, first.To) && d.Me.Holds(member.Treasurer)) {
+		if len(standing) > 1 && (mine || (l.IsFund(d.State.People, first.To) && d.Me.Holds(member.Treasurer))) {
 			sum := reason.Amount{N: first.Amount, Unit: first.Unit}
 			what := reason.New("task/slip-apart", first.From, first.To, sum, bank.Day(day).String())
 			if first.Reverses != (record.ID{}) {
@@ -195,7 +195,7 @@ func (d *Desk) latestSaves() map[order.Key][]basketSave {
 	for device := range signers {
 		wrote := slices.DeleteFunc(h.Wrote(device, from, history.Ref(h.Len())), func(ref history.Ref) bool {
 			at := h.At(ref)
-			return !savesBasket(at.Kind) && at.Kind != coop.KindOnBehalf || d.State.Acts.Problems.Has(at.ID)
+			return (!savesBasket(at.Kind) && at.Kind != coop.KindOnBehalf) || d.State.Acts.Problems.Has(at.ID)
 		})
 		refs = append(refs, wrote[max(0, len(wrote)-maxApartSaves):]...)
 	}

@@ -49,7 +49,7 @@ func (d *Desk) overtakenRecords() (all []*record.Record) {
 func (d *Desk) enterAgainTasks() (list TaskList) {
 	for _, r := range Derive(d, "overtaken records", d.State.Acts.Problems.Identity(), d.overtakenRecords) {
 		author := d.State.People.Slots(r.Device).Member
-		if author != d.Me.ID && !d.Me.Holds(member.Treasurer) || d.Now.Sub(time.UnixMilli(r.Time)) > maxOvertakenAge {
+		if (author != d.Me.ID && !d.Me.Holds(member.Treasurer)) || d.Now.Sub(time.UnixMilli(r.Time)) > maxOvertakenAge {
 			continue
 		}
 		problem, _ := d.State.Problem(r.ID)

@@ -68,7 +68,7 @@ func (d *Desk) movedApart(count history.Ref, changes []history.Ref) map[record.I
 		if h.At(ref).Kind == shelf.KindStock {
 			b, _ := decodeFields[shelf.StockBody](d.Load(ref))
 			for _, l := range b.Lines {
-				moved[shelf.ItemID(l.Code)] = moved[shelf.ItemID(l.Code)] || !l.Counted && l.Change > 0
+				moved[shelf.ItemID(l.Code)] = moved[shelf.ItemID(l.Code)] || (!l.Counted && l.Change > 0)
 			}
 		}
 	}

@@ -42,7 +42,7 @@ func FindBankAccount(s *coop.State, typed string) (BankAccount, error) {
 	owner, found := FindOwner(s, typed, ledger.OwnerBank, ledger.OwnerCash)
 	var names []string
 	for _, a := range all {
-		if found && a.ID == owner.ID || typed == "" && len(all) == 1 {
+		if (found && a.ID == owner.ID) || (typed == "" && len(all) == 1) {
 			return a, nil
 		}
 		names = append(names, a.Name)

@@ -139,7 +139,7 @@ func (c *OwedCache) hasDuesLines(s *coop.State) bool {
 		c.duesLines = new(false)
 		for id := range s.Bank.Accounts.All() {
 			for l := range firstOf(s.Bank.PostedLines(id), maxTaskScan) {
-				*c.duesLines = *c.duesLines || l.Amount > 0 && IsForDues(s, s.Bank.PurposeOf(l.Key))
+				*c.duesLines = *c.duesLines || (l.Amount > 0 && IsForDues(s, s.Bank.PurposeOf(l.Key)))
 			}
 		}
 	}

@@ -298,7 +298,7 @@ func visitUnposted(s *coop.State, k ledger.AccountKey, visit func(cause record.I
 func offset(all []Owed, ofPerson bool) {
 	unnamed := false
 	for i, o := range slices.Backward(all) {
-		unnamed = unnamed || o.Cause == record.ID{} && o.Left != 0
+		unnamed = unnamed || (o.Cause == record.ID{} && o.Left != 0)
 		all[i].assumed = o.assumed || unnamed
 	}
 	for _, exact := range []bool{true, false} {

@@ -157,7 +157,7 @@ func (c *OwedCache) Settlement(s *coop.State, u Unpaid, causes ...record.ID) (x 
 	}
 	own := uncovered(s, u, bank.Key{})
 	x.Left, open = within(x.Left, within(own+returned, u.Total)), within(open, own)
-	x.Assumed = returned != 0 || open != 0 && (x.Assumed || x.Left != open)
+	x.Assumed = returned != 0 || (open != 0 && (x.Assumed || x.Left != open))
 	return x
 }
 

@@ -64,7 +64,7 @@ func reopen(all []Owed, back Owed) {
 			paid := o.Total - o.Left
 			n := within(left, paid)
 			if o.Cause != (record.ID{}) && o.Day <= back.Day && n != 0 &&
-				(paid == left || !exact && (left == back.Left || n == paid)) {
+				(paid == left || (!exact && (left == back.Left || n == paid))) {
 				all[i].Left, all[i].returned, left = o.Left+n, o.returned+n, left-n
 			}
 		}

@@ -75,7 +75,7 @@ func repeatsPayment(s *coop.State, k bank.Key, other, sale record.ID) *reason.Re
 			}
 			v := l.Versions[0]
 			theirs := cmp.Or(s.Bank.PurposeOf(l.Key).Sale, s.Bank.SignedPurpose(l.Key, v.By).Sale)
-			if v.Other == suspense || v.Other == other && cmp.Or(sale, theirs) == cmp.Or(theirs, sale) {
+			if v.Other == suspense || (v.Other == other && cmp.Or(sale, theirs) == cmp.Or(theirs, sale)) {
 				return reason.New("doubt/typed-too", l.Day.String())
 			}
 		}

@@ -205,14 +205,14 @@ func MaybePaid(s *coop.State, owed *OwedCache, u Unpaid) (found []bank.Key) {
 	pays := paysSupplier(s, owed, u)
 	for _, a := range BankAccounts(s) {
 		first := u.Day - maxPaidBefore
-		if final := s.Years.FinalThrough(); u.Day > final || u.Kind != "invoice" && u.Kind != "claim" {
+		if final := s.Years.FinalThrough(); u.Day > final || (u.Kind != "invoice" && u.Kind != "claim") {
 			first = max(first, final+1)
 		}
 		for k, versions := range s.Bank.Posted.From(bank.Key{Account: a.ID, Day: first, Amount: -ledger.MaxAmount}) {
 			if k.Account != a.ID || a.Unit != u.Unit || k.Day > u.Day+maxPaidAfter {
 				break
 			}
-			fits := k.Amount == u.Left || k.Day >= u.Day && k.Amount < 0 == (u.Left < 0) && pays(k)
+			fits := k.Amount == u.Left || (k.Day >= u.Day && k.Amount < 0 == (u.Left < 0) && pays(k))
 			if k.N != 0 && fits && couldPay(s, bank.Line{Key: k, Posted: true, Versions: versions}, u) {
 				found = append(found, k)
 			}
@@ -255,7 +255,7 @@ func couldPay(s *coop.State, l bank.Line, u Unpaid) bool {
 	if code, _, _ := SoleCategory(purpose.Split); code == "wages" && cmp.Or(v.Direct.Category, code) != code {
 		return false
 	}
-	counted := s.Ledger.IsFund(s.People, other) || other == u.Party && len(purpose.Split) > 0
+	counted := s.Ledger.IsFund(s.People, other) || (other == u.Party && len(purpose.Split) > 0)
 	return !purpose.ForSale() && !isChanging(s, l.Key) && (counted || l.Unidentified(bank.SuspenseID(s.People.Coop)))
 }
 

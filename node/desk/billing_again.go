@@ -59,7 +59,7 @@ func (d *Desk) draftTyped(x *InvoiceDraft, id record.ID) {
 			continue
 		}
 		usual := d.UsualLine(*x, l.Text, cmp.Or(l.Last, b.Last))
-		if l.UsualRate || l.Rate != 0 && !slices.Contains(all.Tax().Rates, l.Rate) {
+		if l.UsualRate || (l.Rate != 0 && !slices.Contains(all.Tax().Rates, l.Rate)) {
 			l.Rate = usual.Rate
 		}
 		if l.UsualPrice && usual.Price != 0 {
@@ -172,7 +172,7 @@ func (d *Desk) RepeatedBy(x InvoiceDraft, extra invoice.Bill) (ids []record.ID, 
 	for i, id := range x.Replaces {
 		v, _ := d.State.Invoices.Invoices.Get(id)
 		was := x.Cancelled[i]
-		alike := was.Total() == extra.Total() || was.First <= extra.Last && extra.First <= was.Last
+		alike := was.Total() == extra.Total() || (was.First <= extra.Last && extra.First <= was.Last)
 		onlyTyped := len(was.Months)+len(d.State.Invoices.HoursOf(id)) == 0 // an extra invoice takes neither
 		if alike && onlyTyped && !slices.ContainsFunc(was.Lines, isMissing) {
 			return []record.ID{id}, reason.New("billing/takes-place", v.Number)

@@ -146,7 +146,7 @@ func (d *Desk) doubtDeposit(x InvoiceDraft) *reason.Reason {
 			billed, used = max(billed, b.Last), used+deducted(b.Lines, b.Inclusive)
 			continue
 		}
-		if v.Day >= b.First && !slices.ContainsFunc(b.Lines, isCalledDeposit) || b.First > last+maxMovedDays {
+		if (v.Day >= b.First && !slices.ContainsFunc(b.Lines, isCalledDeposit)) || b.First > last+maxMovedDays {
 			continue
 		}
 		deposit := OwedAfterCredits(d.State, v)

@@ -129,7 +129,7 @@ func (d *Desk) DraftInvoice(c client.Client, through bank.Day, later ...record.I
 func (x InvoiceDraft) WorkedMonths() (first, last bank.Day, ok bool) {
 	month, _ := MonthAround(x.Through)
 	worked := slices.DeleteFunc(slices.Clone(x.Hours), func(item hours.Item) bool {
-		return item.Minutes <= 0 || item.Day <= x.countedThrough && item.Day < month
+		return item.Minutes <= 0 || (item.Day <= x.countedThrough && item.Day < month)
 	})
 	if len(worked) == 0 {
 		worked = slices.DeleteFunc(slices.Clone(x.Hours), func(item hours.Item) bool {
@@ -183,7 +183,7 @@ func (d *Desk) draftFees(x *InvoiceDraft) {
 		first, last := MonthAround(next)
 		had := slices.ContainsFunc(x.Cancelled, func(b invoice.Bill) bool { return slices.Contains(b.Months, first) })
 		next = last + 1
-		if d.State.Invoices.HasBilled(x.Client.ID, first) || x.Client.Archived && !had {
+		if d.State.Invoices.HasBilled(x.Client.ID, first) || (x.Client.Archived && !had) {
 			continue
 		}
 		for _, p := range pricesOn(x.Terms, first) {
@@ -242,7 +242,7 @@ func (x InvoiceDraft) countedMinutes() (sum int64) {
 	byEntry := map[record.ID]int64{}
 	for _, item := range x.Hours {
 		rate := x.rates[item.Entry]
-		if isCounted(rate) || !x.hasRetainer(item.Day) && x.Client.RateOn(item.Day) == 0 && !rate.Hourly {
+		if isCounted(rate) || (!x.hasRetainer(item.Day) && x.Client.RateOn(item.Day) == 0 && !rate.Hourly) {
 			byEntry[item.Entry] += item.Minutes
 		}
 	}
@@ -255,7 +255,7 @@ func (x InvoiceDraft) countedMinutes() (sum int64) {
 // Counts reports whether a bill charges any of the client's prices by quantity, even with another description.
 func (x InvoiceDraft) Counts(b invoice.Bill) bool {
 	return slices.ContainsFunc(b.Lines, func(l invoice.Line) bool {
-		same := func(o invoice.Line) bool { return text.Same(o.Text, l.Text) || !l.Time && o.Price == l.Price }
+		same := func(o invoice.Line) bool { return text.Same(o.Text, l.Text) || (!l.Time && o.Price == l.Price) }
 		return slices.ContainsFunc(x.Counted, same)
 	})
 }
@@ -269,7 +269,7 @@ func (d *Desk) billedThrough(x InvoiceDraft) (last bank.Day, hadHours bool) {
 		if b.Last <= last || b.Freed || v.Direct.Total < 0 || isCredit(d.State, v.ID) {
 			continue
 		}
-		if took := len(all.HoursOf(v.ID)) > 0; took || len(b.Months) > 0 || b.First < b.Last && x.Counts(b) {
+		if took := len(all.HoursOf(v.ID)) > 0; took || len(b.Months) > 0 || (b.First < b.Last && x.Counts(b)) {
 			last, hadHours = b.Last, took
 		}
 	}

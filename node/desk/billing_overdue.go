@@ -130,7 +130,7 @@ func refundedPrepayment(s *coop.State, v invoice.Invoice, total int64) (amount i
 		l, isLine := s.Bank.LineOf(p.ID)
 		other, _ := s.Invoices.Invoices.Get(p.For)
 		switch day := cmp.Or(l.Day, other.Day, s.YearEnv().DateOf(p).Day); {
-		case day < v.Day || day == v.Day && other.Rank != 0 && other.Rank < v.Rank:
+		case day < v.Day || (day == v.Day && other.Rank != 0 && other.Rank < v.Rank):
 			credit += e.Change
 			if isLine && within(e.Change, total) != 0 && hasSpareMoney(s, l) {
 				came = max(came, day)
@@ -165,7 +165,7 @@ func likelyPayday(s *coop.State, v invoice.Invoice, amount, refunded int64) bank
 		if day < v.Day {
 			balance += e.Change
 		}
-		spare := isLine && hasSpareMoney(s, l) || !isLine && isCredit(s, p.For) && isOverpaid(s, p.For, day)
+		spare := (isLine && hasSpareMoney(s, l)) || (!isLine && isCredit(s, p.For) && isOverpaid(s, p.For, day))
 		switch equal := e.Change == amount; {
 		case !spare || within(e.Change, amount) == 0:
 		case day >= v.Day:

@@ -98,7 +98,7 @@ func (d *Desk) draftTime(x *InvoiceDraft, item hours.Item) {
 		l.Price, l.Fine = charged.Price, charged.Fine
 	case rate.Hourly:
 	case isCounted(x.rates[e.ID]),
-		slices.ContainsFunc(prices, func(p invoice.Price) bool { return p.Covers || l.Price == 0 && !p.Hourly }):
+		slices.ContainsFunc(prices, func(p invoice.Price) bool { return p.Covers || (l.Price == 0 && !p.Hourly) }):
 		return
 	case l.Price == 0:
 		x.Problem = cmp.Or(x.Problem, reason.New("billing/no-rate", x.Client.ID, item.Day.String()))
@@ -154,7 +154,7 @@ func isCounted(p invoice.Price) bool { return p.Text != "" && !p.Hourly }
 func isRateOf(p invoice.Price, l invoice.Line) bool { return p.Hourly && text.Same(p.Text, l.Text) }
 
 func coversDay(l invoice.Line, day bank.Day) bool {
-	return l.First == 0 || l.First <= day && day <= l.Last
+	return l.First == 0 || (l.First <= day && day <= l.Last)
 }
 
 // hasRetainer reports whether a monthly fee covers the ordinary hours of a day.

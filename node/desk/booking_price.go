@@ -132,7 +132,7 @@ func ListedTotal(s *coop.State, l listing.Listing, x deal.Deal) (reason.Amount, 
 func PeriodDoubt(s *coop.State, l listing.Listing, x deal.Deal) *reason.Reason {
 	used, from, until := BookingRate(s, l), time.UnixMilli(x.From), time.UnixMilli(x.Until)
 	periods := RateOf(l.Price.Per).Periods(from, until)
-	if !used.Known() || used.unit == perBooking && periods > 1 && periods != x.Count {
+	if !used.Known() || (used.unit == perBooking && periods > 1 && periods != x.Count) {
 		return reason.New("booking/check-total", l.Title, l.Price.Per)
 	}
 	return nil

@@ -140,7 +140,7 @@ func FindShareClass(s *coop.State, typed string) (found books.ShareClass, err er
 	typed = strings.ToLower(strings.TrimSpace(typed))
 	var codes []string
 	for code, c := range s.Books.Classes.All() {
-		if string(code) == typed || typed == "" && s.Books.Classes.Len() == 1 {
+		if string(code) == typed || (typed == "" && s.Books.Classes.Len() == 1) {
 			return c, nil
 		}
 		codes = append(codes, string(code))

@@ -20,7 +20,7 @@ func (d *Desk) BudgetPurpose(key ledger.BudgetKey) string {
 func LinePurpose(p proposal.Proposal, n uint32) string {
 	line := uint32(0)
 	for i, e := range p.Effects {
-		if e.Kind != proposal.EffectBudget || e.Struck() || i < len(p.Failed) && !p.Failed[i].Zero() {
+		if e.Kind != proposal.EffectBudget || e.Struck() || (i < len(p.Failed) && !p.Failed[i].Zero()) {
 			continue // only an effect that succeeded has a line
 		}
 		if line == n {

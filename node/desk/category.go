@@ -167,7 +167,7 @@ func (categorySubject) readNews(r *newsReader, n News, kind string, ref history.
 	}
 	b, _ := decodeFields[bank.AnswerBody](r.Load(ref)) // a lapse has the same first field
 	c, ok := r.State.Bank.Corrections.Get(b.ID)
-	if _, rejected := r.State.Problem(n.ID); !ok || rejected || n.by == r.Me.ID && kind != bank.KindLapse {
+	if _, rejected := r.State.Problem(n.ID); !ok || rejected || (n.by == r.Me.ID && kind != bank.KindLapse) {
 		return
 	}
 	me, sum := r.Me.ID, CorrectedAmount(r.State, c)
@@ -186,7 +186,7 @@ func (categorySubject) readNews(r *newsReader, n News, kind string, ref history.
 		r.notify(n, WhyAccount, c.ID, reason.New("entry/news-corrected", c.By, c.Second, sum))
 	case booked && (signed || r.Me.Holds(member.Auditor)):
 		r.notify(n, WhyYours, c.ID, reason.New("entry/news-corrected", c.By, c.Second, sum))
-	case ended && !booked && (signed || me == c.Debtor && c.Asked != record.ID{}):
+	case ended && !booked && (signed || (me == c.Debtor && c.Asked != record.ID{})):
 		r.notify(n, WhyYours, c.ID, reason.New("entry/news-discarded", sum))
 	}
 }

@@ -35,7 +35,7 @@ func FindCategory(s *coop.State, typed string) (category.Category, error) {
 		return c, nil
 	}
 	for _, c := range s.Categories.All() {
-		if text.Same(c.Name, typed) || typed != "" && c.Number == typed {
+		if text.Same(c.Name, typed) || (typed != "" && c.Number == typed) {
 			return c, nil
 		}
 	}

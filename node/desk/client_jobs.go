@@ -237,7 +237,7 @@ func (d *Desk) staffVisitTasks() (list TaskList) {
 			return slices.Contains(absent[who], v.Day)
 		}
 		if v.Cancelled || listed[v.Job.ID] ||
-			len(v.Workers) > 0 && len(v.Declined) == 0 && !slices.ContainsFunc(v.Workers, away) {
+			(len(v.Workers) > 0 && len(v.Declined) == 0 && !slices.ContainsFunc(v.Workers, away)) {
 			continue
 		}
 		key := dismissKey(TaskStaffVisit, v.Job.ID, v.Date, v.Declined)

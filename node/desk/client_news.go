@@ -62,7 +62,7 @@ func (r *newsReader) readVisitChange(n News, act *record.Record) {
 	v, planned := r.State.Clients.VisitOf(j, b.Date)
 	from, _ := VisitTimes(v)
 	switch had, has := slices.Contains(b.Told, r.Me.ID), slices.Contains(v.Workers, r.Me.ID); {
-	case !planned || !had && !has:
+	case !planned || (!had && !has):
 	case b.Cancelled:
 		r.notify(n, WhyYours, j.ID, reason.New("job/news-cancelled", n.by, j.Client, from))
 	case has && !v.Cancelled:

@@ -107,7 +107,7 @@ func (d *Desk) DealActions(x deal.Deal) (kinds []string) {
 		{deal.KindDeliver, underway && me == x.Provider()},
 		{deal.KindReceive, underway && me == x.Recipient()},
 		{deal.KindReturn, x.Returnable() && me == x.Provider()},
-		{deal.KindCancel, underway || x.Status == deal.Requested && me == x.Requester},
+		{deal.KindCancel, underway || (x.Status == deal.Requested && me == x.Requester)},
 		{deal.KindDispute, underway},
 		{deal.KindSettle, x.Status == deal.Disputed},
 		{deal.KindReview, x.Completed() && !reviewed},

@@ -105,7 +105,7 @@ func (d *Desk) differences(x deal.Deal) (all []*reason.Reason) {
 		all = append(all, reason.New("differs/loan"))
 	}
 	switch listed, err := ListedTotal(d.State, l, x); {
-	case err != nil || listed.N == 0 && x.Estimate == 0:
+	case err != nil || (listed.N == 0 && x.Estimate == 0):
 	case listed == x.Sum(x.Estimate):
 		if doubt := PeriodDoubt(d.State, l, x); doubt != nil {
 			all = append(all, doubt)

@@ -95,7 +95,7 @@ func (d *Desk) LastBasketSave(id record.ID) record.ID {
 	loaded := 0
 	for _, ref := range slices.Backward(h.Wrote(d.Device, max(opened, 0), history.Ref(h.Len()))) {
 		at := h.At(ref)
-		if !savesBasket(at.Kind) && at.Kind != coop.KindOnBehalf || d.State.Acts.Problems.Has(at.ID) {
+		if (!savesBasket(at.Kind) && at.Kind != coop.KindOnBehalf) || d.State.Acts.Problems.Has(at.ID) {
 			continue
 		}
 		act, owner := coop.Unwrap(d.Load(ref))

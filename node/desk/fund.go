@@ -237,7 +237,7 @@ func (fundSubject) readNews(r *newsReader, n News, kind string, ref history.Ref)
 // readClaimAnswer tells the claimant and the payee that a claim was paid or refused.
 func (r *newsReader) readClaimAnswer(n News, b fund.AnswerBody) {
 	c, _ := r.State.Funds.Claims.Get(b.ID)
-	if _, void := r.State.Problem(n.ID); void || r.Me.ID != c.By && r.Me.ID != c.Payee {
+	if _, void := r.State.Problem(n.ID); void || (r.Me.ID != c.By && r.Me.ID != c.Payee) {
 		return
 	}
 	switch {

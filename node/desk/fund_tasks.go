@@ -92,7 +92,7 @@ func (d *Desk) AsksToAccept(signers bank.Signers, j fund.Journal) bool {
 	case lacksSigners && !signers.IsTreasurer(d.Me.ID) && signers.May(d.Me.ID): // asked after the sole treasurer
 		return j.Pays(d.Me.ID) || slices.ContainsFunc(j.Accepted, signers.IsTreasurer)
 	}
-	return j.Pays(d.Me.ID) || lacksSigners && signers.May(d.Me.ID)
+	return j.Pays(d.Me.ID) || (lacksSigners && signers.May(d.Me.ID))
 }
 
 func (d *Desk) acceptJournalTasks() TaskList {

@@ -50,7 +50,7 @@ func (d *Desk) concerns(account record.ID) bool {
 		return false
 	}
 	people := d.State.People
-	return slices.Contains(d.discreet.own, account) || !people.Members.Has(account) && !people.Awaited.Has(account)
+	return slices.Contains(d.discreet.own, account) || (!people.Members.Has(account) && !people.Awaited.Has(account))
 }
 
 // SeesTrade is like [Desk.Sees] for a payment, a deal or a statement, which the bylaws may hide if it involves only

@@ -69,7 +69,7 @@ func (d *Desk) ResponseAtDecision(p proposal.Proposal) (response []listing.Comme
 		}
 		ref, theirs := wroteBefore(doc)
 		erasure, _ := h.Find(by)
-		erased = erased || theirs && h.InPast(opened, ref) && !h.InPast(erasure, decided)
+		erased = erased || (theirs && h.InPast(opened, ref) && !h.InPast(erasure, decided))
 	}
 	return response, erased
 }

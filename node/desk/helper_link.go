@@ -60,7 +60,7 @@ func (linkSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 
 // readNews tells everyone of an objection, and the member when their time has run.
 func (linkSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
-	if kind != member.KindLinkLapse && kind != member.KindLinkObject || r.State.Acts.Problems.Has(n.ID) {
+	if (kind != member.KindLinkLapse && kind != member.KindLinkObject) || r.State.Acts.Problems.Has(n.ID) {
 		return
 	}
 	rec := r.Load(ref)

@@ -30,7 +30,7 @@ func (helperSubject) readNews(r *newsReader, n News, kind string, ref history.Re
 // owner had acted, with the helper's name added.
 func (r *newsReader) readOnBehalf(n News, ref history.Ref) {
 	problem, rejected := r.State.Problem(n.ID)
-	if rejected != (n.by == r.Me.ID) || !rejected && !r.State.People.Acted.Has(n.ID) {
+	if rejected != (n.by == r.Me.ID) || (!rejected && !r.State.People.Acted.Has(n.ID)) {
 		return
 	}
 	switch act, owner := coop.Unwrap(r.Desk.Load(ref)); {
@@ -62,7 +62,7 @@ func (r *newsReader) readOnBehalf(n News, ref history.Ref) {
 func (r *newsReader) readAuthorization(n News, rec *record.Record) {
 	people := r.State.People
 	oversees := func(owner record.ID) bool {
-		return owner == r.Me.ID || people.WithoutDevice(owner) && people.IsOfficer(r.Me)
+		return owner == r.Me.ID || (people.WithoutDevice(owner) && people.IsOfficer(r.Me))
 	}
 	switch rec.Kind {
 	case member.KindAuthorize:

@@ -38,7 +38,7 @@ func (hostingSubject) taskSources() []taskSource {
 // HostFaults returns what fails on the always-on node. Only that node and the admins' devices know.
 func (d *Desk) HostFaults() []*reason.Reason {
 	name := d.State.People.Bylaws.Text(member.HostName)
-	if name == "" || !d.Me.Holds(member.Sponsor) && d.Me.Status != member.StatusArchive {
+	if name == "" || (!d.Me.Holds(member.Sponsor) && d.Me.Status != member.StatusArchive) {
 		return nil
 	}
 	return d.HostHealth.Faults(name, d.Now)

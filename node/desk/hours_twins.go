@@ -23,7 +23,7 @@ func (d *Desk) TwinOf(e hours.Entry) (hours.Entry, bool) {
 		case p.Kind.Absent() && !isTyped(other), q.Kind.Absent() && !isTyped(e):
 			return other, true
 		case p.Kind != q.Kind || p.Kind == hours.Travel:
-		case isTyped(e) != isTyped(other) && (p == q || equal && (p.Client == none || q.Client == none)),
+		case isTyped(e) != isTyped(other) && (p == q || (equal && (p.Client == none || q.Client == none))),
 			isTyped(e) && isTyped(other) && equal && p == q && p != hours.Purpose{}:
 			return other, true
 		}

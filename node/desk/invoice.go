@@ -117,7 +117,7 @@ func (invoiceSubject) readNews(r *newsReader, n News, kind string, ref history.R
 	case !ok || n.by == r.Me.ID:
 		return
 	case r.Me.Holds(member.Treasurer):
-	case r.State.People.MayBuy(r.Me) && !v.IsDirect() || changed && before.By == r.Me.ID:
+	case (r.State.People.MayBuy(r.Me) && !v.IsDirect()) || (changed && before.By == r.Me.ID):
 		why = WhyYours
 	default:
 		return

@@ -19,7 +19,7 @@ func ChangeAwaiting(s *coop.State, v invoice.Invoice) (allowance.Cost, bool) {
 	for _, part := range causesOf(s, v.ID) {
 		for c := range s.Allowances.Of(part.Order) {
 			held := c.Status == allowance.Waiting || c.Status == allowance.Declined
-			if held && (isCostOfChange(c, v) || v.Withdrawn && v.IsDirect() && c.To == v.Supplier) {
+			if held && (isCostOfChange(c, v) || (v.Withdrawn && v.IsDirect() && c.To == v.Supplier)) {
 				return c, true
 			}
 		}
@@ -34,7 +34,7 @@ func isCostOfChange(c allowance.Cost, v invoice.Invoice) bool {
 
 // followsLedger reports whether v counts only as far as it is posted. A supplier's invoice is owed at once instead.
 func followsLedger(v invoice.Invoice) bool {
-	return v.IsDirect() && v.Withdrawn || v.Direct.Issued && v.Direct.Total > 0
+	return (v.IsDirect() && v.Withdrawn) || (v.Direct.Issued && v.Direct.Total > 0)
 }
 
 // HeldWithdrawal says that the withdrawal of v is waiting or was declined. Otherwise it returns nil.

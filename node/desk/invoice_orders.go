@@ -49,7 +49,7 @@ func MatchOrders(s *coop.State, supplier record.ID, total int64, day bank.Day) (
 		}
 		isDue := func(debt Owed) bool { return debt.Cause == o.ID && debt.Left > 0 }
 		paid := o.Status == order.Settled && !slices.ContainsFunc(owed.In(s, o.Account(supplier)), isDue)
-		if estimates[o.ID] = EstimateOf(s, o); estimates[o.ID] == 0 || paid && dayAt(o.Time)+maxInvoiceDelay < day {
+		if estimates[o.ID] = EstimateOf(s, o); estimates[o.ID] == 0 || (paid && dayAt(o.Time)+maxInvoiceDelay < day) {
 			continue
 		}
 		if dayAt(o.Time) <= day+1 { // the invoice's date is local

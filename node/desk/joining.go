@@ -48,7 +48,7 @@ func PersonalDocuments(s *coop.State, schema string, person record.ID) iter.Seq[
 // PersonalDocument returns a person's current profile or application, unless there is none or it is hidden.
 func (d *Desk) PersonalDocument(schema string, person record.ID) (id record.ID, v document.Value, ok bool) {
 	for id = range PersonalDocuments(d.State, schema, person) {
-		if person == d.Me.ID || !d.State.Hidden.Has(id) && !slices.Contains(d.Hidden, id) {
+		if person == d.Me.ID || (!d.State.Hidden.Has(id) && !slices.Contains(d.Hidden, id)) {
 			v, ok = d.Coop.Library().Value(id)
 		}
 		break

@@ -116,7 +116,7 @@ func (d *Desk) SlowVoters(p proposal.Proposal, poll proposal.Poll) *reason.Reaso
 	for _, id := range p.Voters {
 		m, _ := people.Members.Get(id)
 		switch days, samples := d.memberJourney(m, epochs); {
-		case days > 0 && (2*days > open+grace || 2*days == open && grace == 0):
+		case days > 0 && (2*days > open+grace || (2*days == open && grace == 0)):
 			slow, journeys[id] = append(slow, id), days
 		case samples < journeySamples && d.onlyByFile(m):
 			unknown = append(unknown, id)

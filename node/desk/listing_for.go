@@ -59,7 +59,7 @@ func (d *Desk) MayTakeOver(l *listing.Listing) bool {
 // managesListings reports whether an author is a person or, while they have no device, one of their helpers.
 func managesListings(s *coop.State, author, person record.ID) bool {
 	m, _ := s.People.Person(author)
-	return m.ID == person || s.People.WithoutDevice(person) && s.People.ActsFor(m.ID, person)
+	return m.ID == person || (s.People.WithoutDevice(person) && s.People.ActsFor(m.ID, person))
 }
 
 // Replacement returns the copy that has taken the place of a listing that was posted for someone, or zero.

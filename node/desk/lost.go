@@ -49,7 +49,7 @@ func (d *Desk) lostActs() []lostAct {
 	return Derive(d, "lost acts", problems.Identity(), func() (all []lostAct) {
 		byDevice := map[record.Key][]history.Ref{}
 		for id, p := range problems.All() {
-			if !slices.Contains(lostCodes, p.Reason.Code) && !missedSettlement(p) || isAutomatic(p.Kind) {
+			if (!slices.Contains(lostCodes, p.Reason.Code) && !missedSettlement(p)) || isAutomatic(p.Kind) {
 				continue
 			}
 			if ref, held := h.Find(id); held {
@@ -121,7 +121,7 @@ func (d *Desk) isRedone(l lostAct) bool {
 		act, owner := coop.Unwrap(d.Load(ref))
 		id, _ := order.NamedBy(act)
 		return act.Kind == l.Kind && cmp.Or(owner, l.by) == l.owner &&
-			(bytes.Equal(act.Body, l.Body) || l.Kind == order.KindLines && id == in)
+			(bytes.Equal(act.Body, l.Body) || (l.Kind == order.KindLines && id == in))
 	})
 }
 
@@ -168,7 +168,7 @@ func (d *Desk) redoTasks() (list TaskList) {
 	for _, l := range d.recentlyLost() {
 		key := dismissKey(TaskRedo, l.ID)
 		_, pays := l.payment()
-		if l.by != d.Me.ID || pays && l.owner == l.by || slices.Contains(d.Dismissed, key) || d.isRedone(l) {
+		if l.by != d.Me.ID || (pays && l.owner == l.by) || slices.Contains(d.Dismissed, key) || d.isRedone(l) {
 			continue
 		}
 		if l.why.Code != codeOrderSettled {

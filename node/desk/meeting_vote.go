@@ -67,7 +67,7 @@ func (d *Desk) VotingStopped(p proposal.Proposal) bool {
 		return poll.Procedure.InRoom
 	}
 	noticeEnd, _, requested := d.ItemTimes(p)
-	return (requested || poll.Conduct.Applies && poll.Procedure.InRoom) && !d.Now.Before(noticeEnd)
+	return (requested || (poll.Conduct.Applies && poll.Procedure.InRoom)) && !d.Now.Before(noticeEnd)
 }
 
 // CastingToConfirm returns the casting vote in the request that [VotesToConfirm] finds, or "".
@@ -162,7 +162,7 @@ func (d *Desk) roomResultTasks() (list TaskList) {
 	for _, p := range d.Open() {
 		item, _ := d.State.Proposals.Items.Get(p.ID)
 		answered := slices.Contains(item.Demands, d.Me.ID) ||
-			slices.Contains(item.Count.Signers, d.Me.ID) && d.WordingDoubts(*p) == nil
+			(slices.Contains(item.Count.Signers, d.Me.ID) && d.WordingDoubts(*p) == nil)
 		if item.Count.Agreed() && item.Demanded == (record.ID{}) && !answered && slices.Contains(p.Voters, d.Me.ID) {
 			what, key := reason.New("task/room-result", p.ID), dismissKey(TaskRoomResult, item.Count.Record)
 			if doubts := append(d.ResultDoubts(&d.State.Acts, p.ID), d.WordingDoubts(*p)...); doubts != nil {
@@ -236,7 +236,7 @@ func (roomSubject) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 }
 
 func (roomSubject) readNews(r *newsReader, n News, kind string, ref history.Ref) {
-	if kind != meeting.KindMove && !strings.HasPrefix(kind, "room/") || n.by == r.Me.ID {
+	if (kind != meeting.KindMove && !strings.HasPrefix(kind, "room/")) || n.by == r.Me.ID {
 		return
 	}
 	if _, rejected := r.State.Problem(n.ID); rejected {

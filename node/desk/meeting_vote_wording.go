@@ -76,7 +76,7 @@ func (v amendmentVote) isIn(text string) bool {
 	if changes && !adds { // a paragraph that was reworded is not removed
 		_, changes = wording.MergeParagraphs(v.base, text, v.proposed)
 	}
-	return !v.unread && (changes || text == v.proposed && text != v.base)
+	return !v.unread && (changes || (text == v.proposed && text != v.base))
 }
 
 // missingFrom reports whether the amendment was carried, but nobody has worked it into a text.
@@ -98,7 +98,7 @@ func (d *Desk) WordingDoubts(p proposal.Proposal) (all []*reason.Reason) {
 	s := d.State.Proposals
 	motion, _ := s.Proposals.Get(cmp.Or(s.AmendedBy(p.ID), p.ID))
 	if poll := s.PollOf(motion.ID); !poll.Declared.Applies || !poll.Type.Motion() ||
-		motion.Status != proposal.StatusOpen && motion.Status != proposal.StatusPassed {
+		(motion.Status != proposal.StatusOpen && motion.Status != proposal.StatusPassed) {
 		return nil
 	}
 	text, unread := TextOf(d.Coop, motion)

@@ -126,7 +126,7 @@ func (d *Desk) scanMessages(accounts []record.ID) *inbox {
 		m := &Message{ID: t.ID, From: from, To: to.ID, About: t.Header.About, With: from,
 			Time: time.UnixMilli(t.Created), place: int(ref) + 1, onSlip: d.isSlipNote(t, ref)}
 		m.sentFor = d.sentFor(m, t, helped)
-		ours := from == d.Me.ID || to.ID != d.Me.ID && (m.sentFor == d.Me.ID || slices.Contains(accounts, m.sentFor))
+		ours := from == d.Me.ID || (to.ID != d.Me.ID && (m.sentFor == d.Me.ID || slices.Contains(accounts, m.sentFor)))
 		m.With = cmp.Or(m.sentFor, from)
 		if ours {
 			m.With = to.ID

@@ -93,7 +93,7 @@ func (d *Desk) NetworkWarnings() (all []*reason.Reason) {
 		}
 	}
 	for _, f := range outside.Findings(&s.Acts) {
-		if oversees || f.Party != (record.ID{}) && d.PaysFor(f.Party) {
+		if oversees || (f.Party != (record.ID{}) && d.PaysFor(f.Party)) {
 			all = append(all, f.What)
 		}
 	}
@@ -151,7 +151,7 @@ func (d *Desk) networkChores() (all []*reason.Reason) {
 func (d *Desk) deliveredToSelf(m *Message) bool {
 	s, me := d.State, d.Me.ID
 	_, isRecord := d.Coop.History().Find(m.About)
-	return m.From == me && (m.To == me || s.People.WithoutDevice(m.To) && s.People.ActsFor(me, m.To)) &&
+	return m.From == me && (m.To == me || (s.People.WithoutDevice(m.To) && s.People.ActsFor(me, m.To))) &&
 		!isRecord && m.About != record.ID{} && m.About != outside.Topic && s.TradeParties(m.About) == nil
 }
 

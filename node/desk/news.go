@@ -170,7 +170,7 @@ func (d *Desk) wants(n News) bool {
 		}
 	}
 	how := d.Hears(n.About)
-	return how == Loud || how == Normal && n.Why != WhyFollowed
+	return how == Loud || (how == Normal && n.Why != WhyFollowed)
 }
 
 func (t Thread) compare(id record.ID) int { return t.ID.Compare(id) }
@@ -333,7 +333,7 @@ func (r *newsReader) notify(n News, why Why, about record.ID, what *reason.Reaso
 		n.answered = voted && !r.State.Proposals.Asked(p, r.Me.ID)
 	default:
 		n.answered = r.accepted[n.ID]
-		n.Pending = n.outcome && r.resultPending(about) || !n.outcome && !r.State.InMinutes(n.ID)
+		n.Pending = (n.outcome && r.resultPending(about)) || (!n.outcome && !r.State.InMinutes(n.ID))
 	}
 	r.news = append(r.news, n)
 }
@@ -506,7 +506,7 @@ func (r *newsReader) readAnswer(n News, ref history.Ref) {
 	}
 	p, ok := r.State.Ledger.Payments.Get(b.ID)
 	helper, _ := r.State.People.Acted.Get(b.ID)
-	if !ok || p.By != r.Me.ID && (helper != r.Me.ID || p.Status != ledger.StatusDeclined) {
+	if !ok || (p.By != r.Me.ID && (helper != r.Me.ID || p.Status != ledger.StatusDeclined)) {
 		return
 	}
 	sum := reason.Amount{N: p.Amount, Unit: p.Unit}

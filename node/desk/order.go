@@ -127,7 +127,7 @@ func orderTasks(task func(*Desk, order.Order) Task) func(*Desk) TaskList {
 func (d *Desk) fillBasketTask(o order.Order) (t Task) {
 	key := d.basketKey(o.ID)
 	if o.Status != order.Open || d.State.Orders.Baskets.Has(key) || d.State.Orders.Missed.Has(key) ||
-		d.Me.MayWrite(order.KindBasket) != nil || d.onPages && d.onlySells(o) {
+		d.Me.MayWrite(order.KindBasket) != nil || (d.onPages && d.onlySells(o)) {
 		return t
 	}
 	if d.State.Orders.PausedUntil(d.standingKey(o)) > d.State.Orders.CollectedAt(o) { // they are away

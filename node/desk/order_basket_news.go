@@ -165,7 +165,7 @@ func (r *newsReader) readArticleChange(n News, rec *record.Record) {
 		}
 	}
 	edit, _ := decodeFields[order.EditBody](rec)
-	if names != nil || rec.Kind == order.KindEdit && edit.Changed&order.TermMarkup != 0 {
+	if names != nil || (rec.Kind == order.KindEdit && edit.Changed&order.TermMarkup != 0) {
 		r.warnOnce(n, o, r.outgrownWarning(o))
 		r.warnOnce(n, o, r.priceLimitWarning(o))
 	}

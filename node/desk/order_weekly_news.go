@@ -80,7 +80,7 @@ func (r *newsReader) readOrderEdit(n News, o order.Order, rec *record.Record) {
 		r.readOrderBreaks(n, r.State.Orders.LatestOf(o))
 	}
 	if b.Changed&order.TermPickup == 0 || !r.isLatest(o, "pickup") || mine ||
-		o.Status != order.Open && !r.takesPart(o) {
+		(o.Status != order.Open && !r.takesPart(o)) {
 		return
 	}
 	if at, ok := r.PickupOf(o); ok {
@@ -107,7 +107,7 @@ func (r *newsReader) readOrderBreaks(n News, o order.Order) {
 }
 
 func (r *newsReader) readOrderClosing(n News, o order.Order, rec *record.Record) {
-	if !r.isLatest(o, "closing") || rec.Kind == order.KindClose && n.by == r.Me.ID {
+	if !r.isLatest(o, "closing") || (rec.Kind == order.KindClose && n.by == r.Me.ID) {
 		return
 	}
 	switch {

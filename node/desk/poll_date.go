@@ -42,7 +42,7 @@ func (d *Desk) ChosenDate(p proposal.Proposal) (date ChosenDate, ok bool) {
 		vote, voted := proposals.Voted(p.ID, voter)
 		m, _ := d.State.People.Members.Get(voter)
 		marks := proposals.MarkingOf(vote).Marks
-		comes := voted && (poll.Encrypted() || winner < len(marks) && marks[winner] != tally.TimeNo)
+		comes := voted && (poll.Encrypted() || (winner < len(marks) && marks[winner] != tally.TimeNo))
 		if comes && voter != d.Me.ID && d.State.People.InGoodStanding(m) {
 			date.Secretary = voter
 			break

@@ -11,7 +11,7 @@ import (
 
 // settledEarly reports whether p is a yes/no poll without effects that ended because its result was certain.
 func (d *Desk) settledEarly(p proposal.Proposal) bool {
-	if len(p.Effects) > 0 || p.Status != proposal.StatusPassed && p.Status != proposal.StatusRejected {
+	if len(p.Effects) > 0 || (p.Status != proposal.StatusPassed && p.Status != proposal.StatusRejected) {
 		return false
 	}
 	poll := d.State.Proposals.PollOf(p.ID)

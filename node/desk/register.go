@@ -41,7 +41,7 @@ func (d *Desk) Register(asOf record.ID) (people map[record.ID]Standing, final bo
 		by, _ := h.Find(change.Act)
 		was, known := people[change.Member]
 		now := Standing{Change: change, Since: time.UnixMilli(h.At(by).Time), Joined: was.Joined}
-		if !known || was.Status.Gone() && !now.Status.Gone() {
+		if !known || (was.Status.Gone() && !now.Status.Gone()) {
 			now.Joined = now.Since
 		}
 		people[change.Member] = now

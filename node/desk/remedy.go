@@ -35,8 +35,8 @@ func shortOfMoney(code string) bool {
 func (d *Desk) topUpHelps(r reason.Reason) bool {
 	units := d.TopUpUnits()
 	return !slices.ContainsFunc(r.Args, func(a reason.Arg) bool {
-		return a.Kind == reason.KindID && a.ID() != d.Me.ID ||
-			a.Kind == reason.KindAmount && !slices.Contains(units, a.Amount().Unit)
+		return (a.Kind == reason.KindID && a.ID() != d.Me.ID) ||
+			(a.Kind == reason.KindAmount && !slices.Contains(units, a.Amount().Unit))
 	})
 }
 

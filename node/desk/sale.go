@@ -78,7 +78,7 @@ func (d *Desk) SaleWarnings(x sale.Sale) (all []*reason.Reason) {
 			continue
 		}
 		l.Name = WithSize(l.Name, SizeOf(d.State, l.Goods))
-		if billed && bill.Lines[i].Quantity == 0 && l.Goods.Quantity > 0 || !billed && d.fallsShort(o, l) {
+		if (billed && bill.Lines[i].Quantity == 0 && l.Goods.Quantity > 0) || (!billed && d.fallsShort(o, l)) {
 			all = append(all, reason.New("sale/undelivered", l.Name, o.Title))
 		} else if _, short := outlook.Expected(x, i); short {
 			all = append(all, reason.New("sale/waiting-list", l.Name))
@@ -201,7 +201,7 @@ func (d *Desk) unpaidSaleTasks() (list TaskList) {
 }
 
 func (saleSubject) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
-	if d.State.Sales.Sales.Len() == 0 || label != bank.LabelLine && label != bank.LabelReassigned {
+	if d.State.Sales.Sales.Len() == 0 || (label != bank.LabelLine && label != bank.LabelReassigned) {
 		return nil
 	}
 	l, _ := d.State.Bank.LineOf(p.ID)

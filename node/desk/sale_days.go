@@ -192,7 +192,7 @@ func PickupPlace(a *coop.Acts, o order.Order) string {
 		}
 		weekly := p.Pickup != 0 && (day(p)-day(plan))%7 == 0 && other.Series != o.Series && other.Series != ""
 		elsewhere := mayBePlace && p.Pickup != 0 && otherTitle
-		if weekly || elsewhere || day(p) == day(plan) && (other.Status != order.Cancelled || other.Title != o.Title) {
+		if weekly || elsewhere || (day(p) == day(plan) && (other.Status != order.Cancelled || other.Title != o.Title)) {
 			return title
 		}
 	}

@@ -40,7 +40,7 @@ func (w Outlook) Expected(x sale.Sale, line int) (quantity int64, short bool) {
 	}
 	lot := w.lots[o.ID][l.Article]
 	i := slices.IndexFunc(lot.Claims, func(c order.Claim) bool { return c.Member == x.ID })
-	if i < 0 || o.Status == order.Open && lot.Count <= lot.Limit {
+	if i < 0 || (o.Status == order.Open && lot.Count <= lot.Limit) {
 		return 0, false
 	}
 	return lot.Claims[i].Quantity, lot.Claims[i].Quantity < bill.Lines[line].Quantity
@@ -79,7 +79,7 @@ func (w Outlook) DueInAdvance(x sale.Sale) bool {
 		return false
 	}
 	for i, l := range x.Lines {
-		if _, short := w.Expected(x, i); short || l.Goods.Per != 1 && l.Goods.Order != (record.ID{}) {
+		if _, short := w.Expected(x, i); short || (l.Goods.Per != 1 && l.Goods.Order != (record.ID{})) {
 			return false
 		}
 	}

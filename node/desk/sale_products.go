@@ -305,7 +305,7 @@ func orderProduct(a *coop.Acts, o order.Order, x order.Article) Product {
 
 // Sells reports whether the user is a seller of p.
 func (d *Desk) Sells(p Product) bool {
-	return p.Payee == d.Me.ID || p.Seller == record.ID{} && d.State.People.MayBuy(d.Me)
+	return p.Payee == d.Me.ID || (p.Seller == record.ID{} && d.State.People.MayBuy(d.Me))
 }
 
 // FindProduct returns the product that has typed as its key, title, code, or title and size, in that order. Of several,

@@ -42,7 +42,7 @@ type Request struct {
 }
 
 // IsPooled reports whether r is for all who sell the co-op's goods, and not for the owner of a listing.
-func (r Request) IsPooled() bool { return r.Pooled || len(r.Items) > 0 && r.Items[0].Seen.Code != "" }
+func (r Request) IsPooled() bool { return r.Pooled || (len(r.Items) > 0 && r.Items[0].Seen.Code != "") }
 
 // Reply is the answer that a seller gave on this device.
 type Reply struct {
@@ -163,7 +163,7 @@ func (d *Desk) FindRequest(typed string) (Request, error) {
 	prefix := parse.Prefix(typed)
 	found := slices.DeleteFunc(slices.Clone(d.Requests), func(r Request) bool {
 		named := parse.MatchesID(r.ID, prefix) || strings.EqualFold(SaleReference(r.ID), prefix)
-		return !named || r.Customer == Customer{} && !r.Unreadable
+		return !named || (r.Customer == Customer{} && !r.Unreadable)
 	})
 	switch {
 	case len(prefix) < parse.MinPrefix:
@@ -182,7 +182,7 @@ func (d *Desk) FindRequest(typed string) (Request, error) {
 func (d *Desk) SellersDevices(seller record.ID) (devices []record.Key) {
 	people := d.State.People
 	for id, m := range people.Members.All() {
-		if (id == seller || seller == record.ID{} && people.MayBuy(m)) && sale.MaySell(people, m) {
+		if (id == seller || (seller == record.ID{} && people.MayBuy(m))) && sale.MaySell(people, m) {
 			devices = append(devices, m.Devices...)
 		}
 	}

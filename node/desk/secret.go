@@ -127,7 +127,7 @@ func (d *Desk) secretCountTasks() (list TaskList) {
 	isMine := func(device record.Key) bool { return slices.Contains(d.Me.Devices, device) }
 	for _, p := range d.openSecretPolls() {
 		awaited := d.State.Proposals.AwaitedShares(p.ID)
-		if len(awaited) > 0 && p.Author == d.Me.ID || slices.ContainsFunc(awaited, isMine) {
+		if (len(awaited) > 0 && p.Author == d.Me.ID) || slices.ContainsFunc(awaited, isMine) {
 			list.add(Task{
 				What: reason.New("task/secret-count", p.ID, awaited), Proposal: p,
 				Dismiss: dismissKey(TaskSecretCount, p.ID),

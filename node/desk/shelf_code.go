@@ -50,7 +50,7 @@ func ReadCode(s *coop.State, typed string) (c Code, err error) {
 	coopID, rest, _ := strings.Cut(rest, ":")
 	isTake := strings.EqualFold(prefix, takePrefix)
 	switch {
-	case len(typed) > maxCodeLen || !isTake && !strings.EqualFold(prefix, payPrefix):
+	case len(typed) > maxCodeLen || (!isTake && !strings.EqualFold(prefix, payPrefix)):
 		return c, reason.New("code/unknown")
 	case !strings.EqualFold(coopID, s.People.Coop.String()):
 		return c, reason.New("code/other-coop")

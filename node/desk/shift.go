@@ -202,7 +202,7 @@ func (r *newsReader) readShiftEdit(n News, b shift.EditBody) {
 	switch {
 	case signedUp && b.SetPoints:
 		tell(reason.New("news/shift-points", n.by, s.ID, b.Points))
-	case signedUp && (b.Title != "" || b.SetNote || told == len(r.news) && len(b.Moves) == 0):
+	case signedUp && (b.Title != "" || b.SetNote || (told == len(r.news) && len(b.Moves) == 0)):
 		tell(reason.New("news/shift-edited", n.by, s.ID))
 	}
 }

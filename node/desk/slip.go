@@ -32,7 +32,7 @@ func (d *Desk) WaitingSlips() []ledger.Payment {
 		}
 		for _, p := range d.State.Ledger.Pending(owner) {
 			gains := !people.Independent(d.Me.ID, p.To) && !people.WithoutDevice(p.To)
-			if p.Answerer() == owner && (d.PaysFor(owner) && !gains || d.State.Countersigns(d.Me, p)) {
+			if p.Answerer() == owner && ((d.PaysFor(owner) && !gains) || d.State.Countersigns(d.Me, p)) {
 				all = append(all, p)
 			}
 		}
@@ -93,13 +93,14 @@ func (d *Desk) SlipDoubt(p ledger.Payment) *reason.Reason {
 		}
 		stated, signed := bank.Day(l.StatedDay(o)), bank.DayOf(time.UnixMilli(o.Time))
 		entry, _ := l.Payments.Get(cmp.Or(o.Request, o.ID))
-		if stated == day && entry.By != p.By || stated == 0 && day <= signed && signed <= day+maxPayingDays {
+		if (stated == day && entry.By != p.By) || (stated == 0 && day <= signed && signed <= day+maxPayingDays) {
 			return reason.New("slip/similar", cmp.Or(stated, signed).String())
 		}
 	}
 	isIt := func(c slipCopy) bool { return c.ID == p.ID }
 	precedes := func(c slipCopy) bool {
-		return c.ID != p.ID && (c.Status == ledger.StatusPending && c.Number < p.Number || l.Reversible(c.Payment) > 0)
+		return c.ID != p.ID && ((c.Status == ledger.StatusPending && c.Number < p.Number) ||
+			l.Reversible(c.Payment) > 0)
 	}
 	for _, copies := range d.slipCopies() {
 		if slices.ContainsFunc(copies, isIt) && slices.ContainsFunc(copies, precedes) {
@@ -119,7 +120,7 @@ func (d *Desk) doubtRequest(p ledger.Payment) *reason.Reason {
 		if o.Number <= p.Number {
 			break
 		}
-		stands := o.Status == ledger.StatusPending && o.Amount == p.Amount || l.Reversible(o) == p.Amount
+		stands := (o.Status == ledger.StatusPending && o.Amount == p.Amount) || l.Reversible(o) == p.Amount
 		day := bank.Day(l.StatedDay(o))
 		if day != 0 && stands && o.To == p.To && o.Unit == p.Unit && o.Reverses == (record.ID{}) {
 			return reason.New("slip/similar", day.String())
@@ -136,7 +137,7 @@ func (d *Desk) slipFor(x deal.Deal) *reason.Reason {
 	l, requested := d.State.Ledger, ledger.DayAt(x.Steps[0].Time)-1 // in any time zone
 	for p := range firstOf(l.LatestOf(x.Recipient(), math.MaxUint64), maxSlipScan) {
 		day, stands := l.StatedDay(p), p.Status == ledger.StatusPending || l.Reversible(p) > 0
-		fits := day != 0 && (day == x.Day || day >= requested && p.Amount == x.Amount)
+		fits := day != 0 && (day == x.Day || (day >= requested && p.Amount == x.Amount))
 		if fits && stands && p.To == x.Provider() && p.Unit == x.Unit && p.Reverses == (record.ID{}) {
 			return reason.New("slip/for-deal", bank.Day(day).String())
 		}

@@ -72,8 +72,8 @@ func (d *Desk) candidates(m member.Member, lost bool, fits func(member.Device) b
 		device, _ := people.Devices.Get(key)
 		there := d.Reached(key)
 		seatedArchive := m.Status == member.StatusArchive && slices.Contains(people.Tellers, key)
-		if m.Status != member.StatusMember && !seatedArchive || !people.Stands(key) || !fits(device) ||
-			!d.seemsActive(key) || lost && !there {
+		if (m.Status != member.StatusMember && !seatedArchive) || !people.Stands(key) || !fits(device) ||
+			!d.seemsActive(key) || (lost && !there) {
 			continue
 		}
 		if d.Coop.IsPhone(key) {

@@ -247,7 +247,7 @@ func (d *Desk) awaitingAdmission() (cards []Card, hidden int) {
 	if !votes {
 		hidden = 0
 	}
-	mayAnswer := func(c Card) bool { return d.Me.Holds(member.Sponsor) || c.Recovers() && votes || d.mustForward(c) }
+	mayAnswer := func(c Card) bool { return d.Me.Holds(member.Sponsor) || (c.Recovers() && votes) || d.mustForward(c) }
 	return slices.DeleteFunc(cards, func(c Card) bool { return !mayAnswer(c) }), hidden
 }
 
@@ -305,7 +305,7 @@ func (d *Desk) removeDeviceTasks() (list TaskList) {
 	recovered, _ := h.IntroducedBy(d.Device)
 	for _, key := range d.Me.Devices {
 		added, held := h.IntroducedBy(key)
-		if key == d.Device || !d.State.People.Stands(key) || held && h.InPast(recovered, added) {
+		if key == d.Device || !d.State.People.Stands(key) || (held && h.InPast(recovered, added)) {
 			continue
 		}
 		list.add(Task{
@@ -379,7 +379,7 @@ func (d *Desk) proposeMembersTasks() (list TaskList) {
 	for id, m := range d.State.People.Members.All() {
 		if m.Status != member.StatusAssociate || len(guests) == proposal.MaxMembers || d.statusUnderVote(id) ||
 			d.needsNoMembership(m) ||
-			slices.Contains(d.State.People.Endorsers(id), d.Me.ID) && d.AdmitsByEndorsement() {
+			(slices.Contains(d.State.People.Endorsers(id), d.Me.ID) && d.AdmitsByEndorsement()) {
 			continue
 		}
 		guests = append(guests, id)

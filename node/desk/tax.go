@@ -33,7 +33,7 @@ const NoTax = -1
 // and for 0 in a co-op without tax.
 func FindIncludedRate(s *coop.State, typed string) (int64, error) {
 	rate, err := FindTaxRate(s, typed)
-	if typed == "%" || err == nil && s.Invoices.Tax().From == 0 {
+	if typed == "%" || (err == nil && s.Invoices.Tax().From == 0) {
 		return NoTax, nil
 	}
 	return rate, err

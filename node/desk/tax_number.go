@@ -24,7 +24,7 @@ func (d *Desk) TaxNumbers() map[record.ID]string {
 		all[id] = d.ClientDetails(c).TaxNumber
 	}
 	for doc := range s.DocumentsAbout(invoice.DetailsSchemaName, record.ID{}) {
-		if by, _ := s.People.Person(doc.Owner); printed[doc.ID] || !authors[by.ID] && !by.Holds(member.Treasurer) {
+		if by, _ := s.People.Person(doc.Owner); printed[doc.ID] || (!authors[by.ID] && !by.Holds(member.Treasurer)) {
 			continue
 		}
 		stated := d.InvoiceDetails(invoice.Bill{Details: doc.ID})

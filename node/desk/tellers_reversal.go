@@ -111,7 +111,7 @@ func (d *Desk) revertedPayments(lost *coop.Reversal) (all []RevertedPayment) {
 	for id, p := range table.Scan(lost.Before.Ledger.Payments) {
 		was := RevertedPayment{ID: id, From: p.From, To: p.To, Unit: p.Unit, Amount: p.Amount,
 			Accepted: p.Status == ledger.StatusAccepted}
-		if p.Asked || !was.Accepted && p.Status != ledger.StatusPending || was.holdsIn(d.State.Minuted) {
+		if p.Asked || (!was.Accepted && p.Status != ledger.StatusPending) || was.holdsIn(d.State.Minuted) {
 			continue
 		}
 		if _, signed := d.Coop.History().Find(id); !signed || d.inPast(id, lost.Log.Leader) {
@@ -134,7 +134,7 @@ func (p RevertedPayment) equals(o ledger.Payment) bool {
 // isParty reports whether the user answers for the payer's or the payee's account.
 func (d *Desk) isParty(p RevertedPayment) bool {
 	return slices.ContainsFunc([]record.ID{p.From, p.To}, func(id record.ID) bool {
-		return id == d.Me.ID || !d.State.People.Members.Has(id) && d.Me.Holds(member.Treasurer) ||
+		return id == d.Me.ID || (!d.State.People.Members.Has(id) && d.Me.Holds(member.Treasurer)) ||
 			slices.ContainsFunc(d.HelpedWithoutDevice(), func(m member.Member) bool { return m.ID == id })
 	})
 }
@@ -186,7 +186,7 @@ func (d *Desk) PaymentFates(r Reversal) []Fate {
 		switch now, exists := d.State.Minuted.Ledger.Payments.Get(p.ID); {
 		case p.holdsIn(d.State.Minuted):
 			fates[i] = FateConfirmed
-		case !d.isReordered(r, p.ID) || exists && now.Status == ledger.StatusPending:
+		case !d.isReordered(r, p.ID) || (exists && now.Status == ledger.StatusPending):
 			fates[i] = fatePending
 		case exists && now.Status == ledger.StatusAccepted:
 			fates[i] = fateChanged
@@ -223,7 +223,7 @@ func (d *Desk) DecisionFate(r Reversal, p RevertedDecision) Fate {
 	switch now, exists := d.State.Minuted.Proposals.Proposals.Get(p.ID); {
 	case p.holdsIn(d.State.Minuted):
 		return FateConfirmed
-	case !d.isReordered(r, p.ID) || exists && now.Status == proposal.StatusOpen:
+	case !d.isReordered(r, p.ID) || (exists && now.Status == proposal.StatusOpen):
 		return fatePending
 	case exists && now.Status == proposal.StatusPassed:
 		return fateChanged

@@ -52,7 +52,7 @@ func (d *Desk) seatedBy() record.ID {
 func (d *Desk) moreTellers() []record.Key {
 	people := d.State.People
 	if d.Sample || len(d.OftenMet) < tellersWanted || len(people.Tellers) >= tellersWanted ||
-		len(people.Tellers) == 1 && people.IsArchive(people.Tellers[0]) || d.tellerVoteOpen() {
+		(len(people.Tellers) == 1 && people.IsArchive(people.Tellers[0])) || d.tellerVoteOpen() {
 		return nil
 	}
 	seats := d.Suggest(func(o member.Device) bool {
@@ -67,7 +67,7 @@ func (d *Desk) moreTellers() []record.Key {
 // moreTellersTasks asks tellers and sponsors to propose [Desk.moreTellers].
 func (d *Desk) moreTellersTasks() (list TaskList) {
 	tellers := d.State.People.Tellers
-	if d.Me.Status != member.StatusMember || !d.Me.Holds(member.Sponsor) && !slices.Contains(tellers, d.Device) {
+	if d.Me.Status != member.StatusMember || (!d.Me.Holds(member.Sponsor) && !slices.Contains(tellers, d.Device)) {
 		return list
 	}
 	if seats := d.moreTellers(); seats != nil {

@@ -18,7 +18,7 @@ const TaskUpgrade TaskKind = "upgrade"
 func (d *Desk) CheckUpgrade(version int64) error {
 	tellers := d.State.People.Tellers
 	behind := slices.DeleteFunc(slices.Clone(tellers), func(device record.Key) bool {
-		return device == d.Device && version <= member.Rules || d.Coop.AnnouncedRules(device) >= version
+		return (device == d.Device && version <= member.Rules) || d.Coop.AnnouncedRules(device) >= version
 	})
 	if missing := minutes.Quorum(len(tellers)) - (len(tellers) - len(behind)); missing > 0 {
 		return reason.New("rules/tellers-behind", missing, behind)

@@ -34,7 +34,7 @@ func (l PayList) misstates(slip wage.Slip, w Work) bool {
 	}
 	booked, _ := l.state.Wages.Booked.Get(l.ID())
 	was, isBooked := booked.SlipOf(slip.Worker)
-	explained := w.unrated || ratedPay(slip) == w.Earned-w.Back || isBooked && ratedPay(slip) == ratedPay(was)
+	explained := w.unrated || ratedPay(slip) == w.Earned-w.Back || (isBooked && ratedPay(slip) == ratedPay(was))
 	return !explained || slip.Back != l.dueBackPay(slip)
 }
 

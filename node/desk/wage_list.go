@@ -98,7 +98,7 @@ func (d *Desk) PayList(m books.Month) PayList {
 		if !worker.Full() && !hasAccount && !notEmpty(s.Hours.Of(id)) {
 			continue
 		}
-		staff := worker.Full() || worker.Gone() && hasAccount && !s.People.Linked(id)
+		staff := worker.Full() || (worker.Gone() && hasAccount && !s.People.Linked(id))
 		if w := l.WorkOf(id); w.Earned > 0 && (staff || len(w.Items) > 0 || w.Back > 0) {
 			l.Slips = append(l.Slips, l.Deduct(wage.Slip{Worker: id, Gross: w.Earned, Net: w.Earned}))
 		}
@@ -280,7 +280,7 @@ func (l PayList) Doubts() (all []*reason.Reason) {
 			all = append(all, reason.New("wage/further", slip.Worker, FormatMinutes(w.Minutes), MonthName(l.Month())))
 		}
 	}
-	if l.Second != (record.ID{}) || l.Record != (record.ID{}) && len(l.Slips) == 0 {
+	if l.Second != (record.ID{}) || (l.Record != (record.ID{}) && len(l.Slips) == 0) {
 		return all
 	}
 	first, last := daysOf(l.Month())
@@ -365,7 +365,7 @@ func (d *Desk) firstPayMonth() books.Month {
 func (d *Desk) monthsWithoutPay(first, until books.Month) (all []books.Month) {
 	wages := &d.State.Wages
 	for m := max(first, d.firstPayMonth()); m < min(until, year.MonthOf(d.Today())); m++ {
-		if id := wage.ListID(m); wages.Waiting.Has(id) || !wages.Booked.Has(id) && len(d.PayList(m).Slips) > 0 {
+		if id := wage.ListID(m); wages.Waiting.Has(id) || (!wages.Booked.Has(id) && len(d.PayList(m).Slips) > 0) {
 			all = append(all, m)
 		}
 	}

@@ -88,7 +88,7 @@ func advancedAfter(s *coop.State, k ledger.AccountKey, day bank.Day) (sum int64)
 			break
 		}
 		m := year.MonthOf(debt.Day)
-		if debt.Unit == k.Unit && (m > month || m == month && !wasBookedBefore(s, debt, first)) {
+		if debt.Unit == k.Unit && (m > month || (m == month && !wasBookedBefore(s, debt, first))) {
 			list, _ := s.Wages.Booked.Get(wage.ListID(m))
 			slip, _ := list.SlipOf(debt.Worker)
 			sum -= slip.Advance

@@ -40,7 +40,7 @@ func (d *Desk) stays() map[record.ID][]stay {
 func (l PayList) earnsSalary(worker record.ID, r wage.Rate, day bank.Day) bool {
 	own := l.stays()[worker]
 	return slices.ContainsFunc(own, func(s stay) bool {
-		begun := dayAt(s.from) <= day || s == own[0] && (r.Worker == worker || s.from <= r.FirstTime)
+		begun := dayAt(s.from) <= day || (s == own[0] && (r.Worker == worker || s.from <= r.FirstTime))
 		return begun && (s.end == 0 || s.end >= l.Register || day <= dayAt(s.until))
 	})
 }

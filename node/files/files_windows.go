@@ -76,7 +76,7 @@ func rename(from, to string) error {
 	}
 	for pause := time.Millisecond; ; pause *= 2 {
 		err := windows.MoveFileEx(a, b, windows.MOVEFILE_REPLACE_EXISTING|windows.MOVEFILE_WRITE_THROUGH)
-		if err != windows.ERROR_ACCESS_DENIED && err != windows.ERROR_SHARING_VIOLATION || pause > 2*time.Second {
+		if (err != windows.ERROR_ACCESS_DENIED && err != windows.ERROR_SHARING_VIOLATION) || pause > 2*time.Second {
 			return err
 		}
 		time.Sleep(pause)

@@ -77,7 +77,7 @@ func decodesInFormat1(r *record.Record, old bool) bool {
 		var b document.Create
 		return record.Unmarshal(r.Body, &b) == nil && b.Schema != proposal.TextSchemaName
 	}
-	return old || !slices.Contains(unchangedKinds, r.Kind) && slices.Contains(coop.Kinds(), r.Kind)
+	return old || (!slices.Contains(unchangedKinds, r.Kind) && slices.Contains(coop.Kinds(), r.Kind))
 }
 
 // unchangedKinds are the kinds of format 0 that have the same body in format 1.

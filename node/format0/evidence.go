@@ -27,7 +27,7 @@ func IsEvidence(file []byte) bool {
 		if current && !old {
 			return false
 		}
-		found = found || old && !current
+		found = found || (old && !current)
 	}
 	return found
 }

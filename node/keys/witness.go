@@ -46,7 +46,7 @@ func openWitness(device record.Key) (*witness, error) {
 	if err != nil {
 		return nil, err
 	}
-	if owner, known := files.Owner(info); !info.IsDir() || known && owner != os.Geteuid() || files.Exposed(info) {
+	if owner, known := files.Owner(info); !info.IsDir() || (known && owner != os.Geteuid()) || files.Exposed(info) {
 		return nil, fmt.Errorf("%s is not private to this user", dir)
 	}
 	name := sha256.Sum256(append([]byte("coop/witness "+boot), device[:]...))

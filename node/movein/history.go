@@ -89,7 +89,7 @@ var (
 // earlier versions remain if someone edits the other.
 func (d Document) HasTransfers() bool {
 	return transfersTitle().MatchString(d.Title) ||
-		strings.Contains(d.Text, " → ") && transferLine().MatchString(d.Text)
+		(strings.Contains(d.Text, " → ") && transferLine().MatchString(d.Text))
 }
 
 // parseTime parses the forms in which the programs write a time, and those of a workbook.

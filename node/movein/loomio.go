@@ -152,7 +152,7 @@ func (a *loomioArchive) add(table string, raw json.RawMessage, row int, unused m
 func (a *loomioArchive) private(poll loomioRecord) bool {
 	group, known := a.groups[cmp.Or(poll.GroupID, a.topics[poll.TopicID].GroupID)]
 	_, isSubgroup := a.groups[group.ParentID]
-	return !known || isSubgroup && !group.ParentReads
+	return !known || (isSubgroup && !group.ParentReads)
 }
 
 func (e *Export) addPolls(a loomioArchive) {

@@ -157,7 +157,7 @@ func (t *table) badCell(row sheet.Row, column int) error {
 func (t *table) number(row sheet.Row, column int) (*big.Rat, error) {
 	typed, marks := cell(row, column), t.marks
 	if row.Cell(column).Kind == sheet.KindNumber ||
-		marks == amount.Unknown && t.separator == ',' && !strings.Contains(typed, ",") {
+		(marks == amount.Unknown && t.separator == ',' && !strings.Contains(typed, ",")) {
 		marks = amount.Point
 	}
 	digits, negative := strings.CutPrefix(strings.Replace(typed, "−", "-", 1), "-")

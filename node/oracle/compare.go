@@ -98,7 +98,7 @@ func (l *check) compare(ctx context.Context, doc record.ID) error {
 	if err == nil {
 		found.Fields = steps.Mismatches(built)
 	}
-	if found.Fields != nil || err != nil && l.countFindings(false) < maxFindings {
+	if found.Fields != nil || (err != nil && l.countFindings(false) < maxFindings) {
 		l.state.Found = append(l.state.Found, found)
 	}
 	return nil

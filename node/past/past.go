@@ -63,7 +63,7 @@ func (s Shelf) All() []Label {
 func (s Shelf) Find(typed string) (Label, error) {
 	name, prefix := strings.TrimSpace(typed), parse.Prefix(typed) // there are so few that any length will do
 	found := slices.DeleteFunc(s.All(), func(l Label) bool {
-		return name == "" || !strings.EqualFold(l.Name, name) && !strings.HasPrefix(l.ID.String(), prefix)
+		return name == "" || (!strings.EqualFold(l.Name, name) && !strings.HasPrefix(l.ID.String(), prefix))
 	})
 	if len(found) != 1 {
 		return Label{}, reason.New("past/unknown", typed)

@@ -201,7 +201,7 @@ func (a *Attachments) Taker(at *Names) func(b []byte) (kept bool, err error) {
 	return func(b []byte) (bool, error) {
 		id := blob.Name(b)
 		c := all[id]
-		if len(b) > c.maxBytes || a.album.Has(id) || c.priority < priorityHigh && int64(len(b)) > room {
+		if len(b) > c.maxBytes || a.album.Has(id) || (c.priority < priorityHigh && int64(len(b)) > room) {
 			return false, nil
 		}
 		if c.priority != priorityOwn {

@@ -186,7 +186,7 @@ func (p *Photos) choose(all map[record.ID]rendition, room bool) (sought []replic
 	p.mu.Unlock()
 	p.sides = map[record.ID]int{}
 	for id, n := range all {
-		wanted := n.priority == priorityOwn || room && (n.priority == priorityHigh || looked[id])
+		wanted := n.priority == priorityOwn || (room && (n.priority == priorityHigh || looked[id]))
 		if !wanted || p.rejected[id] >= n.side || p.album.Has(id) {
 			continue
 		}

@@ -202,7 +202,7 @@ func (p *Photos) Taker(at *Names) func(photo []byte) (kept bool, err error) {
 	return func(b []byte) (bool, error) {
 		id := blob.Name(b)
 		n := all[id]
-		if n.priority == priorityNone || p.album.Has(id) || int64(len(b)) > room && n.priority != priorityOwn {
+		if n.priority == priorityNone || p.album.Has(id) || (int64(len(b)) > room && n.priority != priorityOwn) {
 			return false, nil
 		}
 		if err := picture.Check(b, n.side); err != nil {

@@ -44,7 +44,7 @@ func checkSegments(b []byte) error {
 	}
 	for b = b[2:]; len(b) >= 4 && b[0] == 0xff; {
 		kind, length := b[1], 2+(int(b[2])<<8|int(b[3]))
-		if length > len(b) || kind != scan && kind != quantization && kind != huffman && kind != baseline {
+		if length > len(b) || (kind != scan && kind != quantization && kind != huffman && kind != baseline) {
 			return errExtraData
 		}
 		b = b[length:]

@@ -90,7 +90,7 @@ func (h header) chooseColumns(chosen map[string]string) (columns map[string]stri
 	for _, field := range slices.Sorted(maps.Keys(wholesaleHeadings)) {
 		if !h.fields[field] {
 			choose(field, h.matching(func(c heading) bool {
-				return c.is(wholesaleHeadings[field]...) || field == "case" && c.isCaseSize()
+				return c.is(wholesaleHeadings[field]...) || (field == "case" && c.isCaseSize())
 			}))
 		}
 	}

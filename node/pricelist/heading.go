@@ -123,7 +123,7 @@ func parseHeading(cell string) heading {
 	if (with || without) && slices.ContainsFunc(h.unknown, notWords.has) { // it is unclear what is negated
 		with, without = true, true
 	}
-	if h.tax || h.price && h.unknown == nil { // otherwise it may be a deposit that is included
+	if h.tax || (h.price && h.unknown == nil) { // otherwise it may be a deposit that is included
 		h.net, h.gross = h.net || without, h.gross || with
 	}
 	return h
@@ -192,7 +192,7 @@ func (h heading) prices() string {
 // isPrice reports whether the column certainly holds prices, as under "Case price" or "ex VAT per case".
 func (h heading) isPrice() bool {
 	return h.field == "price" ||
-		h.unknown == nil && !h.advice && !h.count && (h.price || h.tax && h.prices() != "") && h.field != "per"
+		(h.unknown == nil && !h.advice && !h.count && (h.price || (h.tax && h.prices() != "")) && h.field != "per")
 }
 
 // mayBePrice reports whether the heading mentions a price, perhaps among words that change its meaning.
@@ -200,7 +200,7 @@ func (h heading) mayBePrice() bool { return h.price && !h.advice && h.field == "
 
 func (h heading) isTax() bool {
 	isOther := func(word string) bool { return !rateWords[word] }
-	return !h.isPrice() && (h.field == "tax" || h.tax && !slices.ContainsFunc(h.unknown, isOther))
+	return !h.isPrice() && (h.field == "tax" || (h.tax && !slices.ContainsFunc(h.unknown, isOther)))
 }
 
 // isTaxAmount reports whether a tax column holds money, as under "VAT per case".

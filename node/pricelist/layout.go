@@ -71,7 +71,7 @@ func (c *Catalogue) recall(l layout, h header) {
 		o.Roles = slices.Clone(l.Roles)
 		for _, field := range slices.Sorted(maps.Keys(o.Columns)) {
 			at := h.index(o.Columns[field])
-			if at >= len(o.Roles) || at < 0 && o.Columns[field] != "" {
+			if at >= len(o.Roles) || (at < 0 && o.Columns[field] != "") {
 				o.Roles = nil // the reader reports the unknown column
 				return
 			}

@@ -269,7 +269,7 @@ func (r *rowReader) contents(row listing.Row, basis string) (contents string, wa
 		return each, true
 	}
 	count, each, ok := splitPack(contents)
-	if ok && (basis == perCase && (inCase == "" || inCase == count) || r.packsInMeasure && inCase == "") {
+	if ok && ((basis == perCase && (inCase == "" || inCase == count)) || (r.packsInMeasure && inCase == "")) {
 		row.Cells["case"] = count
 		return each, true
 	}

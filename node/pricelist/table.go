@@ -108,7 +108,7 @@ func (s *supplierSheet) read(source sheet.Sheet, separator rune, units []string,
 func readInParts(rows []listing.SourceRow, separator rune, o listing.TableOptions) listing.Table {
 	end := min(len(rows), listing.MaxFileRows)
 	t := readPart(rows[:end], separator, o)
-	if !t.HasHeader() || len(t.Bad) > 0 && t.Bad[0].Row <= t.HeaderRow {
+	if !t.HasHeader() || (len(t.Bad) > 0 && t.Bad[0].Row <= t.HeaderRow) {
 		return t
 	}
 	top, later := listing.SourceRow{Number: t.HeaderRow}, o

@@ -35,7 +35,7 @@ func (r *rowReader) findTaxCodes() {
 		isNumber[cell] = err == nil || startsWithDigit(cell)
 		onlySmall = onlySmall && slices.Contains([]string{"1", "2", "3"}, cell)
 	}
-	coded := r.tax.taxCode || onlySmall && (isNumber["1"] || isNumber["2"])
+	coded := r.tax.taxCode || (onlySmall && (isNumber["1"] || isNumber["2"]))
 	codes := slices.DeleteFunc(slices.Sorted(maps.Keys(isNumber)), func(c string) bool { return isNumber[c] && !coded })
 	// A word among rates is a mistake in its row.
 	if len(codes) <= maxTaxCodes && len(codes) == len(isNumber) {

@@ -109,8 +109,8 @@ func (r *rowReader) noteUnreadNumbers() {
 	}
 	for i, c := range r.Columns {
 		h := parseHeading(c.Heading)
-		isKnown := c.Field != "" || h.field != "" || h.unknown == nil && (h.basis == "" || r.size.text != "") ||
-			h.price || h.advice || h.tax || h.count && h.unknown == nil || h.is(varietyHeadings...)
+		isKnown := c.Field != "" || h.field != "" || (h.unknown == nil && (h.basis == "" || r.size.text != "")) ||
+			h.price || h.advice || h.tax || (h.count && h.unknown == nil) || h.is(varietyHeadings...)
 		at := slices.IndexFunc(c.Samples, func(cell string) bool { return smallNumber().MatchString(cell) })
 		if !isKnown && at >= 0 && i > 0 { // a first column numbers the rows
 			r.Notices = append(r.Notices,

@@ -40,7 +40,7 @@ func isPublic(ip netip.Addr) bool {
 // isEndpoint reports whether an address uses HTTPS with a domain name, the standard port and no login.
 func isEndpoint(endpoint string) bool {
 	u, err := url.Parse(endpoint)
-	if err != nil || u.Scheme != "https" || u.User != nil || u.Port() != "" && u.Port() != "443" {
+	if err != nil || u.Scheme != "https" || u.User != nil || (u.Port() != "" && u.Port() != "443") {
 		return false
 	}
 	_, notIP := netip.ParseAddr(u.Hostname())

@@ -15,7 +15,7 @@ import (
 func (p *planner) planOpening(stated *statement.Balance) error {
 	k, found, err := p.findOpening(stated)
 	_, known := p.State.Bank.Line(k)
-	if err != nil || !found || !known && p.State.Bank.FirstDay(p.Account.ID) <= k.Day {
+	if err != nil || !found || (!known && p.State.Bank.FirstDay(p.Account.ID) <= k.Day) {
 		return err
 	}
 	l := Line{Key: k, Evidence: ByChoice}
@@ -93,7 +93,7 @@ func (p *planner) replacedOpening() (bank.Key, bool) {
 
 // admits reports whether a line can be signed after the planned opening balance.
 func (p *planner) admits(k bank.Key) bool {
-	return p.Opening != nil || k.Day > p.keptDay && p.State.Bank.Admits(p.State.People, p.Account.Account, k)
+	return p.Opening != nil || (k.Day > p.keptDay && p.State.Bank.Admits(p.State.People, p.Account.Account, k))
 }
 
 // awaitsOpening reports whether a line cannot be posted until an earlier opening balance is confirmed.

@@ -120,7 +120,7 @@ func (p *planner) unclearedCheques(day bank.Day, excess int64) (numbers []string
 		for _, known := range typed[k] {
 			note, noted := p.notes[known.Key]
 			number := p.chequeOf(known)
-			if k.Amount > 0 || number == "" || noted && note.BankDay <= day || p.mayHaveCleared(known, day) {
+			if k.Amount > 0 || number == "" || (noted && note.BankDay <= day) || p.mayHaveCleared(known, day) {
 				continue
 			}
 			if numbers, excess = append(numbers, number), excess+k.Amount; excess == 0 {

@@ -79,7 +79,7 @@ func (p *planner) countKnown(account record.ID) (n int) {
 	for i := range p.Lines {
 		k := p.Lines[i].Key
 		k.Account = account
-		if p.isKnown(k) || account == p.Account.ID && p.isReversed(k) {
+		if p.isKnown(k) || (account == p.Account.ID && p.isReversed(k)) {
 			n++
 		}
 	}
@@ -107,7 +107,7 @@ func (p *planner) countBooked() (n int) {
 func (p *planner) doubtBalance(opening *statement.Balance) doubt {
 	a, books := p.Account, &p.State.Bank
 	old, opened := p.currentOpening()
-	if opening == nil || len(p.Lines) == 0 || !opened && a.Reconciled == 0 && len(a.Closings) == 0 {
+	if opening == nil || len(p.Lines) == 0 || (!opened && a.Reconciled == 0 && len(a.Closings) == 0) {
 		return doubt{}
 	}
 	if !opened { // it began empty

@@ -36,7 +36,7 @@ func (p *planner) setCategory(l *Line, code category.Code, taxRate int64) {
 func (p *planner) withoutFee(split category.Split, l *Line) category.Split {
 	return slices.DeleteFunc(slices.Clone(split), func(part category.Part) bool {
 		return part.Category == category.BankFees &&
-			(part.Amount < 0 && p.withheldFee(l) > 0 || l.addedFee > 0 && len(split) > 1)
+			((part.Amount < 0 && p.withheldFee(l) > 0) || (l.addedFee > 0 && len(split) > 1))
 	})
 }
 

@@ -53,7 +53,7 @@ func (p *planner) recognize(opening *statement.Balance) {
 	for i, found := range r.find(order, true) {
 		if l := &p.Lines[i]; found.Key != l.Key {
 			// The file may begin with another payment of the same amount.
-			if found.misread || found.Day <= first && !r.wasAdopted(found) {
+			if found.misread || (found.Day <= first && !r.wasAdopted(found)) {
 				l.Resembles = p.describeKey(found.Key)
 			}
 			l.misread, l.Key, l.reader = found.misread, found.Key, found.reader

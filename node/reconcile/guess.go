@@ -96,8 +96,8 @@ func (p *planner) isSharedName(l *Line) bool {
 		return false
 	}
 	return names.Compare(l.Name, p.State.People.Name) == names.Same ||
-		p.isParty(l.Other) && l.Name == p.soleName && p.fitOf(l.Other, l.Name) < names.Shared ||
-		p.State.People.Members.Has(l.Other) && len(p.membersNamed(l.Name)) > 1
+		(p.isParty(l.Other) && l.Name == p.soleName && p.fitOf(l.Other, l.Name) < names.Shared) ||
+		(p.State.People.Members.Has(l.Other) && len(p.membersNamed(l.Name)) > 1)
 }
 
 // soleName returns the name that all of several lines have, or "".
@@ -134,17 +134,17 @@ func (p *planner) doubtTopUp(l *Line) bool {
 // but takes it out of suspense only with [Input.GuessMembers].
 func (p *planner) suggestDues(m *Matcher, l *Line, in Input) {
 	_, decided := m.senders[l.sender]
-	unexplained := l.Evidence == "" && !decided ||
-		l.Evidence == BySender && l.Other == p.State.People.Coop && len(l.Purpose().Split) == 0
+	unexplained := (l.Evidence == "" && !decided) ||
+		(l.Evidence == BySender && l.Other == p.State.People.Coop && len(l.Purpose().Split) == 0)
 	if l.Key.Amount < 0 || l.Name == "" || !desk.ChargesDues(p.State, p.Account.Unit, l.Key.Day) ||
-		!unexplained && !p.countsAsDues(l) || l.isTie() {
+		(!unexplained && !p.countsAsDues(l)) || l.isTie() {
 		return
 	}
 	named, n := p.membersNamed(l.Name), l.Key.Amount
 	fits := func(x ledger.Levy) bool {
 		return x.Unit == p.Account.Unit && x.Amount > 0 && (n%x.Amount == 0 || 5*max(n-x.Amount, x.Amount-n) < x.Amount)
 	}
-	if len(named) != 1 || unexplained && !slices.ContainsFunc(p.State.BooksEnv().LeviesOf(named[0]), fits) {
+	if len(named) != 1 || (unexplained && !slices.ContainsFunc(p.State.BooksEnv().LeviesOf(named[0]), fits)) {
 		return
 	}
 	if l.Other == m.suspense && !in.GuessMembers {

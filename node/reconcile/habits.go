@@ -47,7 +47,7 @@ func (m *Matcher) keyOf(l statement.Line) string {
 func (m *Matcher) indexPayees() {
 	for _, s := range m.unindexed {
 		if key := payeeKey(s.Key); isPayeeKey(key) {
-			personal := m.state.People.Members.Has(s.Owner) || m.isPay(s.Owner) && s.Owner != deductionsAccount()
+			personal := m.state.People.Members.Has(s.Owner) || (m.isPay(s.Owner) && s.Owner != deductionsAccount())
 			if !personal || m.fitOf(s.Owner, key) >= names.Shared {
 				m.senders[key] = s
 			}
@@ -110,8 +110,8 @@ func (p *planner) addEarlierLine(sender string, k bank.Key) {
 func (p *planner) repeatSplit(m *Matcher, l *Line, guessMembers bool) {
 	k, ok := p.precedents[habit{l.sender, l.Key.Amount}]
 	unexplained := l.Evidence == "" && !m.isRejected(l.sender)
-	if !ok || !unexplained && l.Evidence != BySender || l.Fee != 0 || l.reference != "" || !p.isDivisible(l) ||
-		len(l.Purpose().Pays) > 0 || l.Doubt != nil && l.Doubt.Code != "doubt/several-purposes" {
+	if !ok || (!unexplained && l.Evidence != BySender) || l.Fee != 0 || l.reference != "" || !p.isDivisible(l) ||
+		len(l.Purpose().Pays) > 0 || (l.Doubt != nil && l.Doubt.Code != "doubt/several-purposes") {
 		return
 	}
 	if last, whole := p.State.Bank.Line(k); whole {
@@ -147,8 +147,8 @@ func (p *planner) isRepeatable(known bank.Line, topUps bool) bool {
 	}
 	who, isMember := p.State.People.Members.Get(other)
 	return !purpose.ForSale() && purpose.Shares == "" && !slices.ContainsFunc(purpose.Split, isHidden) &&
-		(p.State.Ledger.IsFund(p.State.People, other) && p.mayBeFor(other, known.Amount) ||
-			topUps && isMember && !who.Gone() && known.Amount > 0)
+		((p.State.Ledger.IsFund(p.State.People, other) && p.mayBeFor(other, known.Amount)) ||
+			(topUps && isMember && !who.Gone() && known.Amount > 0))
 }
 
 // mayBeFor reports whether the rules allow a counter-account for an amount.

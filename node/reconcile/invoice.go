@@ -103,8 +103,8 @@ func (m *Matcher) cited(l statement.Line, amount int64) (supplier, bool) {
 				sum, later = sum+v.total, later+desk.CreditedAfter(m.state, v.id, bank.DayOf(l.Day))
 			}
 		}
-		if later != 0 && sum-later == -amount ||
-			sum != 0 && (sum == -amount || sum == amount && m.fitOf(s.id, l.Name+" "+l.Text) >= names.Shared) {
+		if (later != 0 && sum-later == -amount) ||
+			(sum != 0 && (sum == -amount || (sum == amount && m.fitOf(s.id, l.Name+" "+l.Text) >= names.Shared))) {
 			found = append(found, s)
 		}
 	}

@@ -289,5 +289,5 @@ func (m *Matcher) supplierNamed(l statement.Line, least names.Fit) (id record.ID
 // supplier's whole name.
 func (m *Matcher) namesAnother(l statement.Line, supplier record.ID) bool {
 	named, ok := m.supplierNamed(l, names.Loose)
-	return ok && named != supplier || l.Name != "" && m.fitOf(supplier, l.Name) < names.Shared
+	return (ok && named != supplier) || (l.Name != "" && m.fitOf(supplier, l.Name) < names.Shared)
 }

@@ -209,7 +209,7 @@ func (m *Memory) learnLines(p Plan) {
 		}
 		s := n.sender()
 		s.Owner, s.Inferred = l.Other, l.Evidence != ByChoice
-		teaches := l.Evidence == ByChoice || l.Evidence == ByReference && !confirmed[s.Key] && !isTextKey(s.Key)
+		teaches := l.Evidence == ByChoice || (l.Evidence == ByReference && !confirmed[s.Key] && !isTextKey(s.Key))
 		if s.Key != "" && teaches && l.Payout == (record.ID{}) {
 			m.Senders, confirmed[s.Key] = append(m.Senders, s), !s.Inferred
 		}

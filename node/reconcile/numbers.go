@@ -236,8 +236,8 @@ func (g group) take(l *Line, candidates []bank.Key) []bank.Key {
 		if sale := saleOf(&g.State.Bank, k); sale != (record.ID{}) && sale != l.Purpose().Sale {
 			differs, separate = true, separate || l.Evidence == bySale
 		}
-		if g.taken[k.N] || separate || differs && (g.continues || g.otherPerson(n.Name, name)) ||
-			differs && n.Name == "" && g.otherMembers(n.Text, text) || g.contradictsCheque(k, l) {
+		if g.taken[k.N] || separate || (differs && (g.continues || g.otherPerson(n.Name, name))) ||
+			(differs && n.Name == "" && g.otherMembers(n.Text, text)) || g.contradictsCheque(k, l) {
 			continue
 		}
 		otherID := n.ID != "" && l.ID != "" && n.ID != bankID(l.Line)

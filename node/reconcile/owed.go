@@ -48,7 +48,7 @@ func (m *Matcher) indexDues() map[due][]desk.Unpaid {
 // if withCredit is set.
 func (m *Matcher) isDue(account record.ID, k bank.Key, withCredit bool) bool {
 	if s, ok := m.supplier(account); ok {
-		return s.isSettledBy(k.Amount) || k.Amount < 0 && slices.Contains(s.invoices, -k.Amount)
+		return s.isSettledBy(k.Amount) || (k.Amount < 0 && slices.Contains(s.invoices, -k.Amount))
 	}
 	return slices.ContainsFunc(m.dues()[due{account, k.Amount}], func(u desk.Unpaid) bool {
 		return (u.Kind != "" || withCredit) && (u.Kind != "wage" || k.Day >= u.PayableFrom())
@@ -68,8 +68,8 @@ func (p *planner) candidates(m *Matcher, l *Line, guessMembers bool) (all []cand
 			all = append(all, candidate{account, certain})
 		}
 	}
-	if l.Evidence == BySender && (p.isParty(l.Other) || m.isPay(l.Other)) ||
-		l.Evidence == ByInvoice && len(m.citedDebts(l)) > 0 {
+	if (l.Evidence == BySender && (p.isParty(l.Other) || m.isPay(l.Other))) ||
+		(l.Evidence == ByInvoice && len(m.citedDebts(l)) > 0) {
 		add(l.Other, !l.Guess)
 	}
 	least := names.Partial
@@ -102,7 +102,7 @@ func (l *Line) isTie() bool { return l.Doubt != nil && l.Doubt.Code == "doubt/ti
 // the one that it has among them, or else goes to suspense, and the user is asked.
 func (p *planner) suggestOwed(m *Matcher, l *Line, guessMembers bool) bool {
 	topUp := l.Evidence == BySender && l.Key.Amount > 0 && p.State.People.Members.Has(l.Other)
-	if l.Evidence == ByPayout || l.Evidence == ByReference || !l.Guess && (topUp || l.Evidence == ByInvoice) {
+	if l.Evidence == ByPayout || l.Evidence == ByReference || (!l.Guess && (topUp || l.Evidence == ByInvoice)) {
 		return false
 	}
 	all := p.candidates(m, l, guessMembers)
@@ -120,7 +120,7 @@ func (p *planner) suggestOwed(m *Matcher, l *Line, guessMembers bool) bool {
 	switch _, isSupplier := m.supplier(first.account); {
 	case len(all) > 1:
 		l.Guess, l.Doubt = true, reason.New("doubt/tie", first.account, all[1].account)
-		if l.Other != first.account || l.Evidence == ByInvoice && len(m.citedDebts(l)) == 0 {
+		if l.Other != first.account || (l.Evidence == ByInvoice && len(m.citedDebts(l)) == 0) {
 			l.Version, l.Evidence, l.Guess = bank.Version{Other: m.suspense}, "", false
 		}
 	case m.isPay(first.account):

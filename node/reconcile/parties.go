@@ -58,7 +58,7 @@ func hasName(l statement.Line) bool { return l.Name != "" && !names.IsKindOfPaym
 // or else in its text. Beside a stranger's name, the text is only as good as a part of a name.
 func (d *directory) partiesOf(l statement.Line, least names.Fit) (all []nameMatch) {
 	found, limit := d.find(l.Name), names.Same
-	if len(found) == 0 || found[0].Fit < names.Same && !hasName(l) {
+	if len(found) == 0 || (found[0].Fit < names.Same && !hasName(l)) {
 		if found, limit = d.find(l.Text), names.Whole; len(found) > 0 && hasName(l) {
 			limit = names.Partial
 		}

@@ -48,7 +48,7 @@ func (p *planner) divideAmongDebts(l *Line, debts []desk.Unpaid) bool {
 // debtsOfSeveral returns the unpaid invoices whose numbers a line has, if they belong to several parties and add up to
 // its amount. A property manager pays like that.
 func (m *Matcher) debtsOfSeveral(l *Line) (all []desk.Unpaid) {
-	if len(m.suppliers) < 2 || !l.Suspense && !l.Guess && l.Evidence != BySender {
+	if len(m.suppliers) < 2 || (!l.Suspense && !l.Guess && l.Evidence != BySender) {
 		return nil
 	}
 	numbers, rest := numbersIn(l.Line), l.Key.Amount

@@ -22,7 +22,7 @@ func (p *planner) pairLines(m *Matcher) {
 		switch chosen := p.chosen[i]; {
 		case len(m.debtsOfSeveral(l)) > 0: // see [planner.divideAmongParties]
 		case l.Suspense || p.State.Ledger.IsFund(p.State.People, l.Other) || !l.Purpose().TakesPays():
-		case p.State.Bank.Posted.Has(l.Key) || p.isReversed(l.Key) && !l.typed.Separate:
+		case p.State.Bank.Posted.Has(l.Key) || (p.isReversed(l.Key) && !l.typed.Separate):
 		case len(chosen) > 0 && p.isKnown(l.Key):
 			l.pair(desk.NewPairer(p.State, m.unit, l.Key), chosen)
 		case len(chosen) > 0:
@@ -69,8 +69,8 @@ func (m *Matcher) citedDebts(l *Line) (all []desk.Unpaid) {
 			all, sum, distinct = append(all, u), sum+u.Total, len(v.number) >= minLoneNumber
 		}
 	}
-	if n := l.Key.Amount; sum == n || sum == -n && s.owed != -n ||
-		len(all) == 1 && distinct && min(sum, 0) < n && n < max(sum+sum/100, 0) { // a payer may round up
+	if n := l.Key.Amount; sum == n || (sum == -n && s.owed != -n) ||
+		(len(all) == 1 && distinct && min(sum, 0) < n && n < max(sum+sum/100, 0)) { // a payer may round up
 		return all
 	}
 	var owed desk.OwedCache

@@ -341,7 +341,7 @@ func (p *planner) compare(l *Line) {
 	known, exists := p.State.Bank.Line(l.Key)
 	p.followPurpose(l, known)
 	agrees := func(v bank.Version) bool {
-		freeText := l.Description == "" || v.By != p.Me.ID && edition.Of(p.State.People).Books.KnownImports
+		freeText := l.Description == "" || (v.By != p.Me.ID && edition.Of(p.State.People).Books.KnownImports)
 		return v.Other == l.Other && v.Payout == l.Payout && freeText &&
 			p.State.Bank.SignedPurpose(l.Key, v.By).Agrees(p.State.People, l.Purpose())
 	}
@@ -396,13 +396,13 @@ func (p *planner) awaitsAnswer(l *Line) bool {
 // revises reports whether a line replaces the user's own version: by their choice, or by identifying its sender.
 func (p *planner) revises(l *Line, own bank.Version) bool {
 	unidentified := own.Other == bank.SuspenseID(p.State.People.Coop) && own.Payout == record.ID{}
-	return l.Evidence == ByChoice || l.Description != "" && own.Other == l.Other ||
-		unidentified && l.Evidence != "" && !l.Guess
+	return l.Evidence == ByChoice || (l.Description != "" && own.Other == l.Other) ||
+		(unidentified && l.Evidence != "" && !l.Guess)
 }
 
 // contradicts reports whether the user's choice or the evidence speaks against a version that differs from l.
 func (l *Line) contradicts(v bank.Version) bool {
-	return l.Evidence == ByChoice || l.Evidence != "" && (v.Other != l.Other || v.Payout != l.Payout)
+	return l.Evidence == ByChoice || (l.Evidence != "" && (v.Other != l.Other || v.Payout != l.Payout))
 }
 
 // adopt gives a line the counter-account and the purpose of one of the versions that it already has.

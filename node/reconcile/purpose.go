@@ -49,7 +49,7 @@ func (p *planner) assign(m *Matcher, l *Line, chosen string, guessMembers bool) 
 		return err
 	}
 	// A category overrides a guess, unless the line seems to pay an invoice, which would then count twice.
-	if l.Evidence == "" || l.Guess && !m.paysInvoice(l) {
+	if l.Evidence == "" || (l.Guess && !m.paysInvoice(l)) {
 		l.Doubt = nil
 		if cited := m.citedDebts(l); len(cited) > 0 {
 			l.Doubt = reason.New("doubt/unpaid", cited[0].What)
@@ -78,15 +78,15 @@ func (p *planner) repeatCategory(l *Line) {
 	if !known {
 		last, known = p.State.Bank.Line(latest[0])
 	}
-	l.Guess = l.Guess || !usual && p.State.Ledger.IsFund(p.State.People, l.Other)
+	l.Guess = l.Guess || (!usual && p.State.Ledger.IsFund(p.State.People, l.Other))
 	if !known || last.Versions[0].Other != l.Other {
 		return
 	}
 	owed := desk.OwedTo(p.State, p.Account.Unit, l.Other)
 	split := p.withoutFee(p.purposeOf(last).Split, l)
 	code, rate, single := desk.SoleCategory(split)
-	l.Guess = l.Guess || len(split) > 0 && !single // see [planner.repeatSplit]
-	if !single || owed != 0 && p.State.Ledger.KindOf(l.Other) == ledger.OwnerSupplier {
+	l.Guess = l.Guess || (len(split) > 0 && !single) // see [planner.repeatSplit]
+	if !single || (owed != 0 && p.State.Ledger.KindOf(l.Other) == ledger.OwnerSupplier) {
 		return
 	}
 	if c, _ := p.State.Categories.Get(code); !c.Hidden {
@@ -111,7 +111,7 @@ func (p *planner) followPurpose(l *Line, known bank.Line) {
 		signed := p.State.Bank.SignedPurpose(l.Key, v.By)
 		movesMoney := signed.Shares != "" || signed.Returns != record.ID{}
 		otherSale := l.Purpose().ForSale() && l.Purpose().Sale != signed.Sale
-		if known.Posted || otherSale || v.Other != l.Other || movesMoney && l.Evidence != ByChoice {
+		if known.Posted || otherSale || v.Other != l.Other || (movesMoney && l.Evidence != ByChoice) {
 			continue
 		}
 		if l.typed.Category != "" {

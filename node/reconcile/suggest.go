@@ -165,7 +165,7 @@ func (p *planner) mentionedAccount(l *Line) (id record.ID, ok bool) {
 // wages and anyone who may be a customer get none.
 func (p *planner) describe(l *Line, in Input) {
 	_, exists := p.State.Bank.Line(l.Key)
-	if !in.Names && !in.Texts || exists || !l.Sign || l.Description != "" || l.typed.Unnamed ||
+	if (!in.Names && !in.Texts) || exists || !l.Sign || l.Description != "" || l.typed.Unnamed ||
 		!edition.Of(p.State.People).Books.Correctable {
 		return
 	}
@@ -174,9 +174,10 @@ func (p *planner) describe(l *Line, in Input) {
 	}
 	hasCustomers := p.State.Sales.Sales.Len()+p.State.Clients.Clients.Len() > 0
 	mayBeCustomer := l.Key.Amount > 0 &&
-		(hasCustomers && (l.Suspense || has(category.Sales)) || p.State.Ledger.KindOf(l.Other) == ledger.OwnerSupplier)
+		((hasCustomers && (l.Suspense || has(category.Sales))) ||
+			p.State.Ledger.KindOf(l.Other) == ledger.OwnerSupplier)
 	isPerson := p.State.People.Members.Has(l.Other) || l.Payout != record.ID{} || p.mentionsMember(l.Name) ||
-		in.Texts && p.mentionsMember(l.Text)
+		(in.Texts && p.mentionsMember(l.Text))
 	if l.reference != "" || mayBeCustomer || p.State.Clients.Clients.Has(l.Other) ||
 		has("wages") || isPerson || p.State.Ledger.KindOf(l.Other) == ledger.OwnerPay {
 		return
@@ -198,8 +199,8 @@ func (p *planner) describe(l *Line, in Input) {
 // useFileCategory gives a line without another explanation the category that its row has.
 func (p *planner) useFileCategory(l *Line, in Input) {
 	typed, mapped := in.Categories[text.Fold(l.Category)]
-	if l.Category == "" || !mapped && !in.MatchCategories || l.typed.Category != "" ||
-		l.Evidence != "" && !p.State.Ledger.IsFund(p.State.People, l.Other) {
+	if l.Category == "" || (!mapped && !in.MatchCategories) || l.typed.Category != "" ||
+		(l.Evidence != "" && !p.State.Ledger.IsFund(p.State.People, l.Other)) {
 		return
 	}
 	if !mapped {

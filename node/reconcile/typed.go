@@ -75,7 +75,7 @@ func (p *planner) recognizeTyped(opening *statement.Balance) {
 // doubtTyped returns a warning if a new line has the amount of a typed one nearby that the file does not account for,
 // or is a deposit of several that follow each other.
 func (p *planner) doubtTyped(l *Line) *reason.Reason {
-	if l.typed.Separate || l.Evidence != "" && !l.Guess {
+	if l.typed.Separate || (l.Evidence != "" && !l.Guess) {
 		return nil
 	}
 	var nearby []bank.Line
@@ -169,7 +169,7 @@ func (p *planner) mayBeTypedFor(known bank.Line, l *Line) bool {
 		return (l.Other == other || toWorker) && !l.Purpose().ForSale()
 	}
 	forSale := saleOf(&p.State.Bank, known.Key) != record.ID{}
-	return forSale || (isPay || p.isParty(other)) && !p.otherPerson(p.partyName(l), desk.NameOf(p.State, other))
+	return forSale || ((isPay || p.isParty(other)) && !p.otherPerson(p.partyName(l), desk.NameOf(p.State, other)))
 }
 
 // handNote returns the note which keeps the payments of other days from being taken for the same typed line as l.

@@ -53,7 +53,7 @@ func (p *planner) doubtOverpayment(m *Matcher) {
 // divideAmongWages signs a part for each transfer of a pay list, if a new line pays exactly all that are left, with or
 // without the deductions. A payroll provider takes them in one debit.
 func (p *planner) divideAmongWages(m *Matcher, l *Line) {
-	if len(m.wages()) < 2 || !p.isDivisible(l) || l.Evidence != "" && !l.Guess && !m.isPay(l.Other) {
+	if len(m.wages()) < 2 || !p.isDivisible(l) || (l.Evidence != "" && !l.Guess && !m.isPay(l.Other)) {
 		return
 	}
 	for _, transfers := range p.payRuns(m) {

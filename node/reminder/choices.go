@@ -117,5 +117,5 @@ var emailPattern = regexp.MustCompile(`^[\w'+=&#-]+(\.[\w'+=&#-]+)*@[a-zA-Z0-9-]
 
 // validEmail reports whether an address is empty or looks like one that a provider hands out.
 func validEmail(address string) bool {
-	return address == "" || len(address) <= maxEmailLen && emailPattern.MatchString(address)
+	return address == "" || (len(address) <= maxEmailLen && emailPattern.MatchString(address))
 }

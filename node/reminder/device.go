@@ -63,7 +63,7 @@ func (c Change) apply(s *Settings) (err error) {
 	s.Choices.Language = c.Language
 	// A device that has no language yet holds only the defaults, which must not replace the member's choices.
 	s.ChoicesChanged = s.ChoicesChanged || c.Topics != nil || c.Quiet != nil ||
-		before.Language != "" && before.Language != c.Language
+		(before.Language != "" && before.Language != c.Language)
 	return nil
 }
 

@@ -72,8 +72,8 @@ const (
 
 // plausible reports whether a subscription is zero or worth handing over. The sender checks it in full.
 func (s Subscription) plausible() bool {
-	return s == Subscription{} || strings.HasPrefix(s.Endpoint, "https://") && s.Key != "" && s.Auth != "" &&
-		len(s.Endpoint)+len(s.Key)+len(s.Auth) <= maxSubscriptionLen
+	return s == Subscription{} || (strings.HasPrefix(s.Endpoint, "https://") && s.Key != "" && s.Auth != "" &&
+		len(s.Endpoint)+len(s.Key)+len(s.Auth) <= maxSubscriptionLen)
 }
 
 // Zone is a member's time zone.

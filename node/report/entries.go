@@ -83,7 +83,7 @@ func (b Books) entriesAmong(candidates iter.Seq[ledger.Payment], during year.Yea
 	return func(yield func(Entry) bool) {
 		for payments, dated := payments, dated; len(payments)+len(dated) > 0; {
 			var e Entry
-			if len(dated) == 0 || len(payments) > 0 && payments[0].Counts <= dated[0].Counts {
+			if len(dated) == 0 || (len(payments) > 0 && payments[0].Counts <= dated[0].Counts) {
 				e, payments = b.paymentEntry(payments[0]), payments[1:]
 			} else {
 				e, dated = dated[0], dated[1:]

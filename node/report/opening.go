@@ -10,7 +10,7 @@ import (
 func IsOpeningShares(l *ledger.State, at ledger.EntryKey) bool {
 	e, ok := l.Entries.Get(at)
 	label, _ := l.Labels.Get(e.Payment)
-	if !ok || at.Number == 0 || label != books.LabelSharePurchase && label != books.LabelShareReversal {
+	if !ok || at.Number == 0 || (label != books.LabelSharePurchase && label != books.LabelShareReversal) {
 		return false
 	}
 	before := l.PaymentAt(at.Account, at.Number-1)

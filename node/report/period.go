@@ -87,7 +87,7 @@ func (r *Report) addBooks(b Books, opening, closing map[Account]int64, postings 
 		x.Owner = p.Owner
 		r.addPosition(x)
 		r.addDebt(x)
-		if x.class == Treasury || x.class == Funds && (x.opening != 0 || totals[x.Owner] != nil) {
+		if x.class == Treasury || (x.class == Funds && (x.opening != 0 || totals[x.Owner] != nil)) {
 			f := newFund(x)
 			for _, total := range totals[x.Owner] {
 				f.add(total.Account, total.Debit)

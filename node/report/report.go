@@ -82,7 +82,7 @@ func (r *Report) addAccounts(a *coop.Acts, accounts []account) {
 	for _, x := range accounts {
 		r.addPosition(x)
 		r.addDebt(x)
-		if x.class == Treasury || x.class == Funds && (x.opening != 0 || x.count() > 0) {
+		if x.class == Treasury || (x.class == Funds && (x.opening != 0 || x.count() > 0)) {
 			r.Funds = append(r.Funds, fundOf(a, x))
 		}
 	}

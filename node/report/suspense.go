@@ -118,7 +118,7 @@ func (b Books) inSuspense() iter.Seq[ledger.Payment] {
 
 // sidesOf returns the payer and the payee of p in the books.
 func (b Books) sidesOf(p ledger.Payment) (from, to record.ID) {
-	if p.From != b.suspense.Owner && p.To != b.suspense.Owner || !edition.Of(b.acts.People).Books.ReservesPayouts {
+	if (p.From != b.suspense.Owner && p.To != b.suspense.Owner) || !edition.Of(b.acts.People).Books.ReservesPayouts {
 		return p.From, p.To
 	}
 	b.parts.once.Do(func() { b.parts.owners = b.divideSuspense() })

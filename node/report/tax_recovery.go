@@ -30,7 +30,7 @@ func (b Books) recoveredOn(v invoice.Invoice) (day bank.Day) {
 		return 0
 	}
 	was, changed := b.acts.Invoices.Version(v.ID, v.Previous)
-	if !changed || !v.Withdrawn && v.Direct.Total <= was.Direct.Total {
+	if !changed || (!v.Withdrawn && v.Direct.Total <= was.Direct.Total) {
 		return 0
 	}
 	posted := false

@@ -63,7 +63,7 @@ func (b Books) Tax(first, last bank.Day, paid PaidByDay, local *time.Location) (
 					r.Paid -= n
 				}
 			}
-		case paid == nil || isBillForZero(v) && during.Contains(v.Day):
+		case paid == nil || (isBillForZero(v) && during.Contains(v.Day)):
 			b.addInvoicedTax(&r, v, during)
 		case len(b.postedTaxes(v)) > 0 && b.acts.Invoices.DebtOf(v.ID) == v.ID:
 			b.addPaidTax(&r, v, during, paid)

@@ -150,7 +150,7 @@ func (b Books) dueThrough(local *time.Location) saleBasis {
 	return func(x sale.Sale, s taxedSale, last bank.Day) goodsByRate {
 		sold, _ := b.acts.Sales.AsSold(x)
 		switch day := HandOverDay(sold, local); {
-		case day == 0 || day > last || s.undated && s.received(last) >= s.amount:
+		case day == 0 || day > last || (s.undated && s.received(last) >= s.amount):
 			return s.paidOn(last)
 		case x.Status == sale.Cancelled && bank.DayOf(time.UnixMilli(x.Closed).In(local)) <= last:
 			return nil
@@ -197,7 +197,7 @@ func (b Books) OpenSales(last bank.Day, local *time.Location) (unpaid, overpaid 
 	b.zone = local
 	due := b.dueThrough(local)
 	for _, x := range b.acts.Sales.Sales.All() {
-		if x.Unit != b.unit || x.Own || x.Due() == 0 && !b.mayCountIn(x, dayRange{last, bank.MaxDay}) {
+		if x.Unit != b.unit || x.Own || (x.Due() == 0 && !b.mayCountIn(x, dayRange{last, bank.MaxDay})) {
 			continue
 		}
 		s := b.taxedSale(x, nil)

@@ -108,7 +108,7 @@ func (b Books) addBeside(r *Tax, item TaxItem, beside category.Code, t invoice.T
 	} else if section != Spending {
 		item.held = beside
 	}
-	if item.Purchase = section == Spending || section != Income && sign*t.Net > 0; !item.Purchase {
+	if item.Purchase = section == Spending || (section != Income && sign*t.Net > 0); !item.Purchase {
 		sign = -sign
 	}
 	r.add(item, []invoice.Taxed{t}, sign)

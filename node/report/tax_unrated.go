@@ -45,7 +45,7 @@ func (b Books) incomeWithoutTax(during dayRange) map[incomeKey]int64 {
 	sums := map[incomeKey]int64{}
 	for e := range b.entries(year.Year{First: year.MonthOf(during.first), Until: year.MonthOf(during.last) + 1}) {
 		if !during.Contains(e.Counts) || b.statesTax(e) || isAccrual(e) ||
-			b.paid != nil && e.Label == invoice.LabelIssued {
+			(b.paid != nil && e.Label == invoice.LabelIssued) {
 			continue
 		}
 		for _, p := range e.Postings {

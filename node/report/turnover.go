@@ -73,7 +73,7 @@ func (x account) netPaid(
 			left -= correctedPart(a, p)
 		}
 		left = max(0, left)
-		if label == books.LabelOpening || label == books.LabelEstate || corrects && p.From != was.From {
+		if label == books.LabelOpening || label == books.LabelEstate || (corrects && p.From != was.From) {
 			left = 0
 		}
 		given := a.People.Members.Has(p.To) && isGift(a, p)
@@ -83,7 +83,7 @@ func (x account) netPaid(
 				gifts += left
 			}
 		}
-		if left == 0 || given || !x.class.trades() || corrects && was.Status == ledger.StatusAccepted {
+		if left == 0 || given || !x.class.trades() || (corrects && was.Status == ledger.StatusAccepted) {
 			others[p.ID] = [2]record.ID{p.From, p.To}
 		}
 	}
@@ -177,7 +177,7 @@ func importsIn(a *coop.Acts, unit string) map[record.ID]int {
 func isGift(a *coop.Acts, p ledger.Payment) bool {
 	label, _ := a.Ledger.Labels.Get(p.ID)
 	decided := label == books.LabelAdjustment || p.From == a.People.Coop
-	return a.Ledger.IsGift(p) || decided && parse.IsGiftNote(p.Note)
+	return a.Ledger.IsGift(p) || (decided && parse.IsGiftNote(p.Note))
 }
 
 // withoutImported takes an account's imported balances, of which it has count in all, out of its movements.

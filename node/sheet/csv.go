@@ -64,8 +64,8 @@ func detectSeparator(text string) rune {
 				break
 			}
 			line := before[:len(before)-len(s.rest)]
-			if row.Width < 2 || separator == ',' && most > 1 && strings.ContainsRune(line, best) &&
-				!strings.Contains(decimalComma().ReplaceAllString(line, ""), ",") {
+			if row.Width < 2 || (separator == ',' && most > 1 && strings.ContainsRune(line, best) &&
+				!strings.Contains(decimalComma().ReplaceAllString(line, ""), ",")) {
 				continue
 			}
 			rowsOfWidth[row.Width]++
@@ -156,7 +156,7 @@ func (s *scanner) cell() (string, error) {
 
 // atEnd reports whether a cell ends where rest begins.
 func (s *scanner) atEnd(rest string) bool {
-	return rest == "" || rest[0] == '\n' || rest[0] == s.separator[0] && strings.HasPrefix(rest, s.separator)
+	return rest == "" || rest[0] == '\n' || (rest[0] == s.separator[0] && strings.HasPrefix(rest, s.separator))
 }
 
 // closingQuote returns the index of the quotation mark that closes the one at the start of s, or -1.

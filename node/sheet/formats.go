@@ -59,8 +59,8 @@ func (f *formats) of(style int) numberFormat {
 	return numberFormat{
 		decimals: map[int]int{2: 2, 4: 2, 7: 2, 8: 2, 39: 2, 40: 2, 43: 2, 44: 2}[id],
 		percent:  id == 9 || id == 10,
-		date:     id >= 14 && id <= 17 || id == 22 || id >= 27 && id <= 31 || id == 36 || id >= 50 && id <= 58,
-		clock:    id >= 18 && id <= 21 || id == 32 || id == 33 || id >= 45 && id <= 47,
+		date:     (id >= 14 && id <= 17) || id == 22 || (id >= 27 && id <= 31) || id == 36 || (id >= 50 && id <= 58),
+		clock:    (id >= 18 && id <= 21) || id == 32 || id == 33 || (id >= 45 && id <= 47),
 	}
 }
 

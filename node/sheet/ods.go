@@ -49,7 +49,7 @@ func readODS(content []byte) (File, error) {
 
 func (r *odsReader) start(e xml.StartElement) {
 	if r.skipDepth > 0 || e.Name.Local == "annotation" || e.Name.Space == "draw" ||
-		e.Name.Local == "table" && r.hiddenStyles[attribute(e, "style-name")] {
+		(e.Name.Local == "table" && r.hiddenStyles[attribute(e, "style-name")]) {
 		r.skipDepth++
 		return
 	}

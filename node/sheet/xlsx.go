@@ -134,7 +134,7 @@ func checkSheets(parts, checked map[string][]byte) (sheets []xlsxSheet, err erro
 	rows := 0
 	for _, s := range book.Sheets {
 		name := partOf[s.Link]
-		if s.State != "" && s.State != "visible" || strings.Contains(name, "chartsheets/") {
+		if (s.State != "" && s.State != "visible") || strings.Contains(name, "chartsheets/") {
 			continue
 		}
 		if parts[name] == nil || checked[name] != nil {

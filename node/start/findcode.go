@@ -48,7 +48,7 @@ func FindCode(pasted string) string {
 func scanCode(prefix, rest string) (code string, intact bool) {
 	scanned, checked := []byte(strings.ToLower(prefix)), 0
 	for _, c := range rest + " " {
-		if c = unicode.ToLower(c); 'a' <= c && c <= 'z' || '2' <= c && c <= '7' {
+		if c = unicode.ToLower(c); ('a' <= c && c <= 'z') || ('2' <= c && c <= '7') {
 			if scanned = append(scanned, byte(c)); len(scanned) > len(prefix)+member.MaxInviteLen {
 				break
 			}

@@ -232,7 +232,7 @@ func checkRejoin(home *keys.Home, d *desk.Desk, me member.Member, in JoinAs) err
 		return reason.New("join/leaving-unheard", me.Name)
 	case me.Gone():
 		return nil
-	case d.Broken != nil && (d.Proof != nil || out != nil && me.ID != (record.ID{})):
+	case d.Broken != nil && (d.Proof != nil || (out != nil && me.ID != (record.ID{}))):
 		return d.Broken
 	case d.LockedOut && in.Kept != "" && !d.State.People.IsTeller(me.ID): // the file may merely be old
 		return nil

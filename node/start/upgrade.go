@@ -98,7 +98,7 @@ func (o *Old) CheckUpgrade(in UpgradeAs, now time.Time) error {
 		return reason.New("upgrade/old-code")
 	case invite.CoopName != o.State.People.Name:
 		return reason.New("upgrade/other-coop", invite.CoopName, o.State.People.Name)
-	case invite.ForRecovery() || invite.ForDevice() && invite.Root != o.Me.Root:
+	case invite.ForRecovery() || (invite.ForDevice() && invite.Root != o.Me.Root):
 		return reason.New("upgrade/other-person")
 	}
 	return nil

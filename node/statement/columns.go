@@ -14,7 +14,7 @@ type columns map[string][]int
 func (c columns) has(role string) bool { return len(c[role]) > 0 }
 
 func (c columns) complete() bool {
-	return c.has("day") && (c.has("amount") || c.has("in") && c.has("out"))
+	return c.has("day") && (c.has("amount") || (c.has("in") && c.has("out")))
 }
 
 // cell returns a row's text for a role, or "".

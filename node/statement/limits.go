@@ -78,7 +78,7 @@ func TooLarge(data []byte) error {
 	start := bytes.TrimLeft(head, "\ufeff\xff\xfe \t\r\n")
 	isBankFormat := bytes.HasPrefix(start, []byte("<")) || qifStart().Match(start) || ofxStart().Match(head) ||
 		mtStart().Match(head)
-	if isArchive && !isWorkbook || !isArchive && isBankFormat {
+	if (isArchive && !isWorkbook) || (!isArchive && isBankFormat) {
 		return reason.New("statement/too-large", MaxBytes>>20)
 	}
 	return tableLimits().TooLarge
@@ -124,7 +124,7 @@ func (b *boundedXML) Token() (xml.Token, error) {
 // all of that before it returns a token, so this is checked first.
 func hasHugeTag(text string) bool {
 	for tag := range strings.SplitSeq(text, "<") {
-		if len(tag) > maxFieldBytes || len(tag) > maxAttributes && strings.Count(tag, "=") > maxAttributes {
+		if len(tag) > maxFieldBytes || (len(tag) > maxAttributes && strings.Count(tag, "=") > maxAttributes) {
 			return true
 		}
 	}

@@ -39,7 +39,7 @@ func (l *Line) readNumbered(subfields []string) {
 		switch code, value := s[:2], s[2:]; {
 		case code == "00":
 			kind = value
-		case code[0] == '2' || code >= "60" && code <= "65":
+		case code[0] == '2' || (code >= "60" && code <= "65"):
 			text.WriteString(value)
 		case code == "31" || code == "38":
 			l.Account = NormalizeAccount(value)

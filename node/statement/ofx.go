@@ -87,7 +87,7 @@ func ofxTags(text string) iter.Seq2[string, string] {
 
 func (r *ofxReader) readTag(tag, value string) (err error) {
 	switch {
-	case r.parts > maxXMLParts || ofxFields[tag] && len(value) > maxFieldBytes:
+	case r.parts > maxXMLParts || (ofxFields[tag] && len(value) > maxFieldBytes):
 		return errTooComplex()
 	case r.entries > maxEntries:
 		return errManyEntries()

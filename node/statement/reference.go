@@ -41,7 +41,7 @@ func (l Line) Searchable() string { return joinText(l.Reference, l.Text, l.Name,
 // line. It searches the structured reference, then the other fields, ignoring case, spaces and punctuation.
 func (l Line) References(length int) (payloads []string) {
 	text := strings.Map(func(r rune) rune {
-		if r >= '0' && r <= '9' || r >= 'A' && r <= 'Z' {
+		if (r >= '0' && r <= '9') || (r >= 'A' && r <= 'Z') {
 			return r
 		}
 		return -1

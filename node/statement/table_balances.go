@@ -39,7 +39,7 @@ func (a *account) isChecked() bool {
 			balances++
 		}
 	}
-	return balances >= enough || a.Opening != nil && (a.Closing != nil || balances > 0)
+	return balances >= enough || (a.Opening != nil && (a.Closing != nil || balances > 0))
 }
 
 // statement orders the entries and derives the balances from the running balance, if there is one.

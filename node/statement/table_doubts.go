@@ -37,7 +37,7 @@ func (t *table) isSkipped(cells []string) bool {
 	}
 	return slices.ContainsFunc([]string{"status", "day", "sign"}, func(role string) bool {
 		word := t.cell(cells, role)
-		return word != "" && (t.meaning(word) == "skip" || t.meaning(word) == "" && isUnbooked(word))
+		return word != "" && (t.meaning(word) == "skip" || (t.meaning(word) == "" && isUnbooked(word)))
 	})
 }
 
@@ -169,7 +169,7 @@ func (t *table) doubtCurrency() error {
 func (t *table) doubtFee() error {
 	named := t.layout.chose("amount") || t.layout.chose("in") || t.layout.chose("out")
 	if !named || !t.lacks("fee") || t.isNet || netHeadings[t.heading(t.amountColumn())] ||
-		t.has("balance") && len(t.values(t.columns["balance"][0])) > 1 {
+		(t.has("balance") && len(t.values(t.columns["balance"][0])) > 1) {
 		return nil
 	}
 	return t.askAboutFees()
@@ -201,14 +201,14 @@ func (t *table) includesFee(column int) bool {
 
 // trustsSigns reports whether only the sign of each amount gives its direction, and the user has not confirmed that.
 func (t *table) trustsSigns() bool {
-	unanswered := t.layout.Signs == "" || t.layout.Signs == "ignore" && !t.marksCredits
+	unanswered := t.layout.Signs == "" || (t.layout.Signs == "ignore" && !t.marksCredits)
 	return t.has("amount") && !t.has("sign") && unanswered
 }
 
 // doubtDirection asks about a column that may give the direction of amounts that all have one sign.
 func (t *table) doubtDirection() error {
 	positive, negative := t.countSigns("amount")
-	if !t.trustsSigns() || t.layout.chose("sign") || t.isNet || positive > 0 && negative > 0 {
+	if !t.trustsSigns() || t.layout.chose("sign") || t.isNet || (positive > 0 && negative > 0) {
 		return nil
 	}
 	if t.marksCredits {
@@ -220,8 +220,8 @@ func (t *table) doubtDirection() error {
 			continue
 		}
 		sortsRows := slices.Contains(t.spare, i) && every(values, codeOrWord().MatchString) &&
-			(len(values) == 2 || len(values) > 2 && negative == 0 && !every(values, isAmount))
-		if sortsRows || negative == 0 && slices.ContainsFunc(values, isDebit) {
+			(len(values) == 2 || (len(values) > 2 && negative == 0 && !every(values, isAmount)))
+		if sortsRows || (negative == 0 && slices.ContainsFunc(values, isDebit)) {
 			return reason.New("statement/direction", t.title(i))
 		}
 	}
@@ -232,7 +232,7 @@ func (t *table) doubtDirection() error {
 func (t *table) doubtCard() error {
 	isCard := t.namesCard() || slices.ContainsFunc(t.spare, t.hasCardNumbers)
 	// A payment service lists its customers' cards, and its own fees.
-	isService := t.isNet || t.has("fee") && suggests(t.heading(t.columns["fee"][0]), "fee")
+	isService := t.isNet || (t.has("fee") && suggests(t.heading(t.columns["fee"][0]), "fee"))
 	if !isCard || !t.trustsSigns() || isService {
 		return nil
 	}
@@ -273,7 +273,7 @@ func (t *table) doubtDebits() error {
 func (t *table) doubtRefunds() error {
 	for _, role := range []string{"in", "out", "fee"} {
 		positive, negative := t.countSigns(role)
-		if t.layout.Signs == "" && negative > 0 && (negative == positive || role == "in" && negative > positive) {
+		if t.layout.Signs == "" && negative > 0 && (negative == positive || (role == "in" && negative > positive)) {
 			return reason.New("statement/refunds", t.title(t.columns[role][0]))
 		}
 	}

@@ -54,7 +54,7 @@ func (t *table) findOwnAccount() {
 	if leads && t.lacks("account") {
 		t.columns["account"] = []int{column}
 	}
-	oneSender := len(t.dated) == 1 || t.has("name") && len(t.values(t.columns["name"][0])) == 1
+	oneSender := len(t.dated) == 1 || (t.has("name") && len(t.values(t.columns["name"][0])) == 1)
 	if leads || !oneSender {
 		delete(t.columns, "iban")
 	}

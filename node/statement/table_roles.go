@@ -25,7 +25,7 @@ func (t *table) inferRoles() {
 		case t.lacks("sign") && t.has("amount") && typeHeading().MatchString(t.heading(i)) && areDirections(values):
 			positive, negative := t.countSigns("amount")
 			unsigned, signed := t.countSignsBeside(i, isDebit)
-			if negative == 0 || (positive == 0 || unsigned > signed && positive > unsigned) && len(values) > 1 {
+			if negative == 0 || ((positive == 0 || (unsigned > signed && positive > unsigned)) && len(values) > 1) {
 				t.columns["sign"] = []int{i}
 			}
 		case t.lacks("status") && slices.ContainsFunc(values, isUnbooked):
@@ -169,7 +169,7 @@ func (t *table) countSigns(role string) (positive, negative int) {
 // areDirections reports whether all values mean debit or credit. A lone letter, such as D, could mean anything.
 func areDirections(values []string) bool {
 	return every(values, isDirection) &&
-		(len(values[0]) > 1 || len(values) == 2 && signOf(values[0]) != signOf(values[1]))
+		(len(values[0]) > 1 || (len(values) == 2 && signOf(values[0]) != signOf(values[1])))
 }
 
 func isDirection(word string) bool { return signOf(word) != 0 }

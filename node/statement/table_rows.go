@@ -49,7 +49,7 @@ func (t *table) collectRows(f *File) (map[string]*account, error) {
 		if slices.Equal(cells, t.header) && !dated {
 			continue
 		}
-		if t.isSkipped(cells) || len(accounts) == 0 && t.unbookedDate(row) >= 0 {
+		if t.isSkipped(cells) || (len(accounts) == 0 && t.unbookedDate(row) >= 0) {
 			f.Pending++
 			continue
 		}
@@ -118,7 +118,7 @@ func (t *table) readRow(row sheet.Row, a *account, f *File) error {
 	kind, label := t.kindOf(cells, dated)
 	footer := t.footerLabel(row)
 	isCaption := footer != "" && kind == entryRow && footer == t.amountText(cells) && t.cell(cells, "day") == ""
-	if t.isFiller(row, kind, label) || footer != "" && t.meaning(footer) == "skip" || isCaption {
+	if t.isFiller(row, kind, label) || (footer != "" && t.meaning(footer) == "skip") || isCaption {
 		return nil
 	}
 	sum, given, wrongAmount := t.amountOf(row, a, kind)
@@ -149,7 +149,7 @@ func (t *table) readRow(row sheet.Row, a *account, f *File) error {
 		return reason.New("statement/row-undated", row.Number, footer)
 	case !dated:
 		return reason.New("statement/row-date", row.Number, t.cell(cells, "day"))
-	case kind == entryRow || given && hasBalance && sum != balance:
+	case kind == entryRow || (given && hasBalance && sum != balance):
 		e.former, e.Fee = t.formerReading(row, e.Line), t.withheldFee(row, a, sum)
 		e.blank = !given && (!hasBalance || e.Name+e.Account+e.Text != "")
 		a.entries = append(a.entries, e)
@@ -190,7 +190,7 @@ func (t *table) isFiller(row sheet.Row, kind rowKind, label string) bool {
 	case kind == openingRow || kind == closingRow:
 		return false
 	case !t.isDated(row):
-		return kind != entryRow || empty || t.isNonzero(row, "in") && t.isNonzero(row, "out")
+		return kind != entryRow || empty || (t.isNonzero(row, "in") && t.isNonzero(row, "out"))
 	}
 	return empty && slices.ContainsFunc(t.spare, func(i int) bool {
 		return partHeadings[t.heading(i)] && isAmount(row.Cell(i).Text)
@@ -227,7 +227,7 @@ func (t *table) describe(row sheet.Row, sum Amount) Line {
 
 // withheldFee returns the fee that was taken from money in, or added to money out. An unreadable one changes no amount.
 func (t *table) withheldFee(row sheet.Row, a *account, sum Amount) Amount {
-	if t.layout.Signs == "flip" || t.isAfterFees && sum > 0 {
+	if t.layout.Signs == "flip" || (t.isAfterFees && sum > 0) {
 		return 0
 	}
 	if t.fees == nil {

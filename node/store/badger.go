@@ -43,7 +43,7 @@ func desktopOptions(o badger.Options) badger.Options {
 // until the next start or rebuild.
 func (s *Store) compact() {
 	levels, all := s.db.Levels(), uint64(0)
-	if s.compactFailed || levels[0].Size < maxUnmergedBytes && levels[0].NumTables < maxUnmergedTables {
+	if s.compactFailed || (levels[0].Size < maxUnmergedBytes && levels[0].NumTables < maxUnmergedTables) {
 		return
 	}
 	for _, l := range levels[1:] {

@@ -118,7 +118,7 @@ func (s *Store) endJournal() error {
 	}
 	for _, f := range entries {
 		id, isTable := table.ParseFileID(f.Name())
-		if f.IsDir() || f.Name() == journalFile || isTable && s.durable[id] {
+		if f.IsDir() || f.Name() == journalFile || (isTable && s.durable[id]) {
 			continue
 		}
 		if err := s.syncFile(s.recordsPath(f.Name())); err != nil {

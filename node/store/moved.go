@@ -18,7 +18,7 @@ func (s *Store) checkInPlace() error {
 		return nil
 	}
 	now, err := os.Stat(s.dir)
-	if errors.Is(err, fs.ErrNotExist) || err == nil && !os.SameFile(now, s.opened) {
+	if errors.Is(err, fs.ErrNotExist) || (err == nil && !os.SameFile(now, s.opened)) {
 		return reason.New("store/moved", s.dir)
 	}
 	return nil

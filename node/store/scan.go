@@ -51,7 +51,7 @@ func (s *Store) Scan(from, to int, id func(pos int) record.ID) error {
 	for from < to {
 		err := s.Read(span(from, min(to, from+maxScanRecords)), func(pos int, raw Raw) error {
 			r, err := record.Trusted(raw.Header, raw.Sig, raw.Body, raw.Hollow)
-			if err != nil || r.ID != id(pos) || !r.Hollow && sha256.Sum256(r.Body) != r.BodyHash {
+			if err != nil || r.ID != id(pos) || (!r.Hollow && sha256.Sum256(r.Body) != r.BodyHash) {
 				s.noteDamage(pos)
 			}
 			from++

@@ -145,7 +145,7 @@ func (s *Store) recoverDB() (doubtful bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	if rolledBack || doubtful && s.journaled { // a journal can begin only at a checkpoint
+	if rolledBack || (doubtful && s.journaled) { // a journal can begin only at a checkpoint
 		if err = s.openBadger(); err == nil {
 			err = s.replay(transactions)
 			err = errors.Join(err, s.closeBadger())

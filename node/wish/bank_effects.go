@@ -38,7 +38,8 @@ func readAccountName(a *Author, typed string, b *bank.AccountBody) error {
 	b.Name = text.Line(typed)
 	existing, _ := a.State.Bank.Accounts.Get(bank.AccountID(a.State.People.Coop, b.Name))
 	b.Details = existing.Details
-	if id, err := desk.FindAccount(a.State, b.Name); err == nil && id != existing.ID || text.Same(b.Name, "suspense") {
+	if id, err := desk.FindAccount(a.State, b.Name); (err == nil && id != existing.ID) ||
+		text.Same(b.Name, "suspense") {
 		return reason.New("bank/name-taken", b.Name)
 	}
 	return nil

@@ -118,7 +118,7 @@ func (w EnterBankLine) freeKey(a *Author, taken []bank.Key) (k bank.Key, err err
 	if k, err = w.key(a, account); err != nil {
 		return k, err
 	}
-	for slices.Contains(taken, k) || k.N > 0 && (a.State.Bank.Posted.Has(k) || a.State.Bank.Waiting.Has(k)) {
+	for slices.Contains(taken, k) || (k.N > 0 && (a.State.Bank.Posted.Has(k) || a.State.Bank.Waiting.Has(k))) {
 		k.N++
 	}
 	return k, nil
@@ -161,7 +161,7 @@ func (w EnterBankLine) firstNumber(a *Author, account record.ID) uint32 {
 		return 1
 	}
 	x, referenced := desk.ReferencedSale(a.State, statement.Line{Reference: w.Other})
-	if !referenced && w.Sale == "" || a.State.Ledger.KindOf(account) != ledger.OwnerCash {
+	if (!referenced && w.Sale == "") || a.State.Ledger.KindOf(account) != ledger.OwnerCash {
 		return bank.SaleNumber(record.ID(a.Device))
 	} else if !referenced {
 		x, _ = desk.FindSale(a.State, w.Sale) // readSide reports an unknown one
@@ -271,7 +271,7 @@ func (a *Author) signerToDiscard(s desk.BankSignature) record.ID {
 		versions, _ = a.State.Bank.Reassigning.Get(s.Key)
 	}
 	if !edition.Of(a.State.People).Books.DiscardsVersions || !a.Me.Holds(member.Treasurer) ||
-		len(versions) > 1 && !s.Disputed {
+		(len(versions) > 1 && !s.Disputed) {
 		return record.ID{}
 	}
 	return s.By

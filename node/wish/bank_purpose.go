@@ -71,7 +71,7 @@ func (a *Author) readSide(k bank.Key, s side, other string, w EntryPurpose) (_ s
 	} else if !bank.TakesCategory(people.Coop, l, s.Other) {
 		s.purpose.Split = nil
 	}
-	unassigned := s.Other == record.ID{} || s.Other == bank.SuspenseID(people.Coop) && s.Payout == record.ID{}
+	unassigned := s.Other == record.ID{} || (s.Other == bank.SuspenseID(people.Coop) && s.Payout == record.ID{})
 	if !named && unassigned && len(s.purpose.Split) > 0 {
 		s.Other = people.Coop
 	}

@@ -267,9 +267,9 @@ func (w IssueInvoice) readDays(x desk.InvoiceDraft, body *invoice.IssueBody) err
 	switch month, _ := desk.MonthAround(x.Through); {
 	case byQuantity && worked:
 		days = append(days, first, last)
-	case len(days) == 0 && (unrelated || w.Extra && w.Through == ""):
+	case len(days) == 0 && (unrelated || (w.Extra && w.Through == "")):
 		days = append(days, body.Day)
-	case len(days) == 0 || byQuantity && (len(x.Typed) == 0 || len(body.Bill.Lines) > len(x.Typed)):
+	case len(days) == 0 || (byQuantity && (len(x.Typed) == 0 || len(body.Bill.Lines) > len(x.Typed))):
 		days = append(days, month, x.Through)
 	}
 	var errs [3]error

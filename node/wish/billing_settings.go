@@ -119,7 +119,7 @@ func (w SetClientPrice) Statements(a *Author) ([]Statement, error) {
 	if w.Remove {
 		day, err := readDayOrMonth(w.From, 0)
 		first, last := desk.MonthAround(day)
-		chosen := func(o invoice.Price) bool { return same(o) && (w.From == "" || first <= o.From && o.From <= last) }
+		chosen := func(o invoice.Price) bool { return same(o) && (w.From == "" || (first <= o.From && o.From <= last)) }
 		had := len(t.Prices)
 		if t.Prices = slices.DeleteFunc(t.Prices, chosen); len(t.Prices) == had && err == nil {
 			err = reason.New("billing/no-price", t.Client, text.Line(w.Text))

@@ -42,7 +42,7 @@ func seatRole(name string) string {
 
 // decider returns the name of the board that decides t, or "". A board's meeting decides whatever a board can.
 func (w OpenProposal) decider(a *Author, t proposal.Terms) string {
-	if w.Board != "" || w.ByMembers || !t.Type.Motion() && !fills(t) {
+	if w.Board != "" || w.ByMembers || (!t.Type.Motion() && !fills(t)) {
 		return w.Board
 	}
 	return a.State.Proposals.BoardOfMeeting(t.Meeting)

@@ -23,7 +23,7 @@ func (w ProposeProbation) Statements(a *Author) ([]Statement, error) {
 		return nil, err
 	}
 	classes := slices.DeleteFunc(a.Classes(), func(c member.Class) bool {
-		return w.End && !c.Default || !w.End && !c.NoVote
+		return (w.End && !c.Default) || (!w.End && !c.NoVote)
 	})
 	switch {
 	case w.End && !a.State.People.Voteless(m.ID):

@@ -74,7 +74,7 @@ func (a *Author) slotOf(b client.Booking, was client.Visit, to client.Plan, canc
 // slotAfter is [Author.slotOf] for a new plan of the job j, which is zero if it is being added.
 func (a *Author) slotAfter(b client.Booking, j client.Job, p client.Plan) client.Slot {
 	was := j.PlanOn(0)
-	if p.First == 0 || p.Since != 0 || p.First == was.First && p.Start == was.Start && p.Minutes == was.Minutes {
+	if p.First == 0 || p.Since != 0 || (p.First == was.First && p.Start == was.Start && p.Minutes == was.Minutes) {
 		return client.Slot{}
 	}
 	v, _ := a.State.Clients.VisitOf(j, was.First)
@@ -82,7 +82,7 @@ func (a *Author) slotAfter(b client.Booking, j client.Job, p client.Plan) client
 		return a.slotOf(b, v, p, false)
 	}
 	p.First = v.Day
-	if v.Day == 0 || was.Every != 0 && (v.Start != was.Start || v.Minutes != was.Minutes) {
+	if v.Day == 0 || (was.Every != 0 && (v.Start != was.Start || v.Minutes != was.Minutes)) {
 		return client.Slot{} // the visit keeps its own time
 	}
 	return a.slotOf(b, v, p, v.Cancelled)

@@ -148,7 +148,7 @@ func (w PlanJob) readPlan(a *Author, j client.Job, b *client.JobBody) error {
 func (w PlanJob) readPattern(p *client.Plan, moved bool) error {
 	if len(w.Weekdays) > 0 {
 		p.Weekdays, p.Every = 0, max(p.Every, 1)
-	} else if p.Weekdays == 0 || moved && p.Weekdays&(p.Weekdays-1) == 0 {
+	} else if p.Weekdays == 0 || (moved && p.Weekdays&(p.Weekdays-1) == 0) {
 		p.Weekdays = 1 << client.Weekday(p.First)
 	}
 	for _, typed := range w.Weekdays {
@@ -195,7 +195,7 @@ func readVisitTimes(from, until string, p *client.Plan) error {
 	switch clock, isClock := parse.Clock(from); {
 	case err == nil:
 		p.First, p.Start = bank.DayOf(start), minute(start)
-	case p.First == 0 || !isClock && badDay != nil:
+	case p.First == 0 || (!isClock && badDay != nil):
 		return err
 	case isClock:
 		p.Start = minute(clock)

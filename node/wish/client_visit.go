@@ -55,7 +55,7 @@ func (w ChangeVisit) Statements(a *Author) ([]Statement, error) {
 	if p.Start != v.Start || p.Minutes != v.Minutes {
 		b.Start, b.Minutes = p.Start, p.Minutes
 	}
-	if b.SetWorkers = !slices.Equal(p.Workers, v.Workers) || w.Workers != nil && len(v.Declined) > 0; b.SetWorkers {
+	if b.SetWorkers = !slices.Equal(p.Workers, v.Workers) || (w.Workers != nil && len(v.Declined) > 0); b.SetWorkers {
 		b.Workers, b.Again = p.Workers, v.Declined
 	}
 	if b.SetCancelled = w.Cancelled != nil && *w.Cancelled != v.Cancelled; b.SetCancelled {

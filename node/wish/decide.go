@@ -328,7 +328,7 @@ func (w WithdrawPoll) Statements(a *Author) ([]Statement, error) {
 	}
 	plain, note := singleStatement(proposal.KindWithdraw, proposal.NameBody{Proposal: p.ID}), text.Line(w.Note)
 	votedOn := reason.Is(a.Coop.Try(a.Device, plain[0].Kind, plain[0].Body), "proposal/voted-on")
-	if note != "" || votedOn && edition.Of(a.State.People).Decisions.Managed {
+	if note != "" || (votedOn && edition.Of(a.State.People).Decisions.Managed) {
 		b := proposal.WithdrawBody{Poll: p.ID, Note: note}
 		return fieldStatement(proposal.KindWithdrawPoll, b), a.State.People.Need(member.ManagedPolls)
 	}

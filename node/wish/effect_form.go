@@ -101,7 +101,7 @@ func (f field) formField(d *desk.Desk, preset []string) FormField {
 		out.Choices = f.choices(d)
 	}
 	for i, c := range out.Choices {
-		if slices.Contains(preset, c.Value) || c.alias != "" && slices.Contains(preset, c.alias) {
+		if slices.Contains(preset, c.Value) || (c.alias != "" && slices.Contains(preset, c.alias)) {
 			out.Choices[i].Selected = true
 		}
 	}

@@ -188,7 +188,7 @@ func seatChoices(d *desk.Desk, statuses []member.Status) (choices []Choice) {
 	for _, m := range people.Members.All() {
 		lostKeys := slices.ContainsFunc(requests, func(c desk.Card) bool { return c.Card.Recovers == m.ID })
 		archive := m.Status == member.StatusArchive && people.MayBeTeller(m)
-		if lostKeys || !archive && !slices.Contains(statuses, m.Status) {
+		if lostKeys || (!archive && !slices.Contains(statuses, m.Status)) {
 			continue
 		}
 		for _, key := range m.Devices {

@@ -178,7 +178,7 @@ func (w EnterInvoice) readCreditable(a *Author, typed, unit string) (int64, erro
 
 // readAmounts returns sum with the amounts that the user typed.
 func (w EnterInvoice) readAmounts(a *Author, unit string, sum invoice.Amounts) (_ invoice.Amounts, err error) {
-	if w.Total == nil && w.Corrects == "" || w.Total != nil && strings.TrimSpace(*w.Total) == "" {
+	if (w.Total == nil && w.Corrects == "") || (w.Total != nil && strings.TrimSpace(*w.Total) == "") {
 		return sum, reason.New("invoice/zero")
 	}
 	for _, f := range []struct {

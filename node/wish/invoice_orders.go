@@ -74,7 +74,7 @@ func (w BookInvoice) fitsOrder(a *Author, id record.ID) bool {
 
 // correctForOrders corrects an invoice that has orders, unless w changes something that only others have.
 func (w BookInvoice) correctForOrders(a *Author, old invoice.Invoice) ([]Statement, error) {
-	if w.Party != "" || w.Reduces != nil || !w.fitsOrder(a, old.Parts[0].Order) || w.Credit && w.Total == "" {
+	if w.Party != "" || w.Reduces != nil || !w.fitsOrder(a, old.Parts[0].Order) || (w.Credit && w.Total == "") {
 		return nil, reason.New("invoice/has-order", old.ID.Short())
 	}
 	return w.forOrders(nil).Statements(a)

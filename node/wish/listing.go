@@ -273,7 +273,7 @@ func (a *Author) keepChangedFields(l listing.Listing, says Listing, saw []record
 // are equal.
 func sameField(a, b reflect.Value) bool {
 	a, b = a.Elem(), b.Elem()
-	return a.Kind() == reflect.Slice && a.Len()+b.Len() == 0 || reflect.DeepEqual(a.Interface(), b.Interface())
+	return (a.Kind() == reflect.Slice && a.Len()+b.Len() == 0) || reflect.DeepEqual(a.Interface(), b.Interface())
 }
 
 // listingInVersion returns all fields of a listing in the given version.

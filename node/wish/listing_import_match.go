@@ -149,7 +149,7 @@ func compareDrafts(row int, was, is listing.Draft) (changes []ImportChange) {
 		{"expires", lastDay(was), lastDay(is)}, {"text", was.Text, is.Text},
 	} {
 		if field, old, now := f[0], f[1], f[2]; old != now {
-			large := field == "title" && !similarTitles(old, now) || field == "price" && isPriceJump(old, now)
+			large := (field == "title" && !similarTitles(old, now)) || (field == "price" && isPriceJump(old, now))
 			old, now = text.Begin(text.Line(old), maxShown), text.Begin(text.Line(now), maxShown)
 			changes = append(changes, ImportChange{row, was.Title, field, old, now, large})
 		}

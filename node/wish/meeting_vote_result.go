@@ -37,7 +37,7 @@ func (w SignCount) declare(a *Author, p proposal.Proposal, poll proposal.Poll) (
 	for _, doubt := range a.ResultDoubts(after, p.ID) { // an honest race can cause the other doubts
 		signed, _ := after.Proposals.Items.Get(p.ID)
 		wrong := doubt.Code == "doubt/outcome" || doubt.Code == "doubt/attendance" ||
-			doubt.Code == "doubt/notice" && !item.Count.Agreed()
+			(doubt.Code == "doubt/notice" && !item.Count.Agreed())
 		if bytes.Equal(signed.Count.Body, body) && wrong {
 			return nil, reason.New("room/doubtful", doubt)
 		}

@@ -136,7 +136,8 @@ func (w MoveIn) Plan(a *Author) (all []Statement, out Move, err error) {
 // unit returns the unit of the file's amounts. TimeOverflow counts in hours, and Foodsoft never does.
 func (w MoveIn) unit(s *coop.State, source movein.Source) (member.Unit, error) {
 	fitting := slices.DeleteFunc(desk.Units(s), func(code string) bool {
-		return source == movein.TimeOverflow && !amount.IsHour(code) || source == movein.Foodsoft && amount.IsHour(code)
+		return (source == movein.TimeOverflow && !amount.IsHour(code)) ||
+			(source == movein.Foodsoft && amount.IsHour(code))
 	})
 	switch {
 	case w.Unit != "":

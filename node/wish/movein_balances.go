@@ -69,7 +69,7 @@ func (w MoveIn) moveBalances(
 		case earlier[b.Key].status != "":
 			out.noteEarlier(r, earlier[b.Key])
 		case r.Status == MoveProposed:
-		case b.Amount == 0 && !r.Admits || r.Account == a.State.People.Coop:
+		case (b.Amount == 0 && !r.Admits) || r.Account == a.State.People.Coop:
 			r.Status = MoveEmpty
 		case r.Account == record.ID{}:
 			r.Status = MoveUnmatched

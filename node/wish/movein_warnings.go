@@ -21,12 +21,12 @@ const maxNamed = 10
 // known to differ, and the user has not named the unit.
 func checkTableCurrency(d *desk.Desk, stated, unit string, named bool) (warnings []*reason.Reason, err error) {
 	own := desk.UnitCalled(d.State, stated)
-	if own == unit || amount.Same(stated, unit) || own == "" && !tabular.IsCurrency(stated) {
+	if own == unit || amount.Same(stated, unit) || (own == "" && !tabular.IsCurrency(stated)) {
 		return nil, nil
 	}
 	const isoCodeLen = 3
 	differs := reason.New("table/other-currency", stated, unit)
-	if !named && (own != "" || amount.IsMoney(unit) && len(tabular.CurrencyOf(stated)) == isoCodeLen) {
+	if !named && (own != "" || (amount.IsMoney(unit) && len(tabular.CurrencyOf(stated)) == isoCodeLen)) {
 		return nil, differs
 	}
 	return []*reason.Reason{differs}, nil

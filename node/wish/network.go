@@ -22,7 +22,7 @@ func (a *Author) isAddress(typed string) bool {
 		return false
 	}
 	id, err := desk.FindAccount(a.State, typed)
-	return err != nil && strings.Contains(typed, "/") || a.State.Ledger.KindOf(id) == ledger.OwnerNetwork
+	return (err != nil && strings.Contains(typed, "/")) || a.State.Ledger.KindOf(id) == ledger.OwnerNetwork
 }
 
 // readAddressed resolves a payment to an address. Its payee is the outside account or, in a network, the other co-op.

@@ -63,7 +63,7 @@ func (w SetOrderCases) Statements(a *Author) (all []Statement, err error) {
 		if offer, _ := a.State.Orders.FindOffer(o, c.Code); offer.Listed {
 			lot = lots[offer.Number]
 		}
-		if lot.CasesSet == c.Clear || lot.CasesSet && lot.Ordered != c.Cases*lot.Case {
+		if lot.CasesSet == c.Clear || (lot.CasesSet && lot.Ordered != c.Cases*lot.Case) {
 			changes = append(changes, c)
 		}
 	}

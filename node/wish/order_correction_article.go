@@ -148,7 +148,7 @@ func (m *amendment) add(c ArticleCorrection) error {
 		return err
 	}
 	// Once goods are delivered, a new price belongs to the delivery. The article keeps the one it was ordered at.
-	if m.order.Status == order.Delivered && (arrived > 0 || before.Listed && after.Net != lot.Net) {
+	if m.order.Status == order.Delivered && (arrived > 0 || (before.Listed && after.Net != lot.Net)) {
 		m.arrivals[lot.Number] = order.Arrival{Article: lot.Number, Code: after.Code,
 			Quantity: lot.Delivered + arrived, Net: after.Net}
 	}

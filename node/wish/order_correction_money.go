@@ -102,7 +102,7 @@ func (w AdjustOrder) byArticle(
 		return "", amounts, nil
 	}
 	onlyStated := w.RefundEach+w.ChargeEach == "" && len(w.Refunds)+len(w.Charges) > 0
-	if w.Article == "" || (w.RefundEach == "") == (w.ChargeEach == "") && !onlyStated {
+	if w.Article == "" || ((w.RefundEach == "") == (w.ChargeEach == "") && !onlyStated) {
 		return "", nil, reason.New("order/adjust-each")
 	}
 	sold := s.Orders.Sold(o.ID)
@@ -137,7 +137,7 @@ func (w AdjustOrder) byArticle(
 
 // byValue is like [AdjustOrder.byArticle], for a total that all members share.
 func (w AdjustOrder) byValue(s *coop.State, o order.Order) (map[record.ID]int64, error) {
-	if w.Article != "" || w.RefundAll != "" && w.ChargeAll != "" {
+	if w.Article != "" || (w.RefundAll != "" && w.ChargeAll != "") {
 		return nil, reason.New("order/adjust-all")
 	}
 	_, total, err := readPositiveAmount(s, w.RefundAll+w.ChargeAll, o.Unit)

@@ -123,7 +123,7 @@ func (w SetOwnGoods) Statements(a *Author) ([]Statement, error) {
 	changes := a.State.Orders.IsOwn(supplier.ID) != w.Own
 	for o := range a.State.Orders.Active() {
 		differs := o.Supplier == supplier.ID && a.State.Orders.SellsOwn(o) != w.Own
-		changes = changes || differs && a.Me.Holds(member.Treasurer)
+		changes = changes || (differs && a.Me.Holds(member.Treasurer))
 	}
 	if !changes {
 		return nil, reason.New("document/nothing-changed")

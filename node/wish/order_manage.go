@@ -185,7 +185,7 @@ func (w DeliverOrder) Statements(a *Author) (all []Statement, err error) {
 	keepPounds(before, after, arrivals, counted)
 	for _, lot := range after {
 		portioned := w.Portioned && lot.Weighed() && lot.Surplus != 0 && weighs(lot)
-		if (portioned || lot.Surplus < 0 && lot.Delivered >= lot.Ordered) && !counted[lot.Number] {
+		if (portioned || (lot.Surplus < 0 && lot.Delivered >= lot.Ordered)) && !counted[lot.Number] {
 			arrivals[lot.Number] = order.Arrival{Article: lot.Number, Quantity: lot.Delivered - lot.Surplus,
 				Net: lot.Net}
 		}

@@ -156,7 +156,7 @@ func (w OpenOrder) body(a *Author, list supplierList, several bool) (b order.Ope
 	if large && !b.Catalogue {
 		return b, reason.New("order/article-count", len(b.Articles), order.MaxArticles)
 	}
-	if b.Catalogue || catalogues && len(w.Categories) <= order.MaxCategories {
+	if b.Catalogue || (catalogues && len(w.Categories) <= order.MaxCategories) {
 		for _, category := range w.Categories { // a list keeps them too, in case it is made to repeat
 			b.Categories = append(b.Categories, text.Line(category))
 		}

@@ -37,7 +37,7 @@ func piecesIn(a order.Article, grams int64) int64 {
 // after are the lots without and with a delivery, and counted has the articles whose quantity it states.
 func keepPounds(before, after []order.Lot, arrivals map[uint32]order.Arrival, counted map[uint32]bool) {
 	for i, lot := range after {
-		if !isByThePound(lot.Article) || !counted[lot.Number] && before[i].Delivered == lot.Ordered {
+		if !isByThePound(lot.Article) || (!counted[lot.Number] && before[i].Delivered == lot.Ordered) {
 			continue
 		}
 		n, given := lot.Delivered-piecesIn(lot.Article, lot.Excess), int64(0)

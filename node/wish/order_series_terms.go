@@ -66,7 +66,7 @@ func (a *Author) seriesWhenRepeated(o order.Order, title string) string {
 	supplier, _ := a.State.Orders.Suppliers.Get(o.Supplier)
 	_, shared := a.SharesSeries(o)
 	if !a.State.Orders.KeepsSettled(o) || !text.Same(o.Series, supplier.Name) ||
-		!shared && hasStandingOrders(a.State, o.Series, o.Unit) {
+		(!shared && hasStandingOrders(a.State, o.Series, o.Unit)) {
 		return o.Series
 	}
 	return newSeriesName(a.State, title, supplier.Name)

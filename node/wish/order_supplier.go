@@ -170,7 +170,7 @@ func (list supplierList) compare(s *coop.State, keep bool) CatalogueChange {
 	for _, article := range known {
 		key := order.CodeKey(article.Code)
 		_, missing := unmatched[key]
-		if missing && (!keep && !list.partial && !list.handAdded[identityOf(article)] || list.withdrawn[key]) {
+		if missing && ((!keep && !list.partial && !list.handAdded[identityOf(article)]) || list.withdrawn[key]) {
 			c.Removed = append(c.Removed, article)
 		}
 	}

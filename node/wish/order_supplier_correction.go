@@ -43,7 +43,7 @@ func readArticleCorrections(d *desk.Desk, supplier record.ID) articleCorrections
 		})
 	}
 	maps.DeleteFunc(all, func(_ articleIdentity, c articleCorrection) bool {
-		return c.listed == c.chosen || c.added() && c.removed()
+		return c.listed == c.chosen || (c.added() && c.removed())
 	})
 	return all
 }
@@ -166,10 +166,10 @@ func (c articleCorrection) merge(row order.Article) (a order.Article, conflict b
 		completeSizes(&was)
 	}
 	term := func(now, own, was int64) int64 {
-		if now == was || now == 0 && own != was {
+		if now == was || (now == 0 && own != was) {
 			return own
 		}
-		conflict = conflict || own != was && own != now
+		conflict = conflict || (own != was && own != now)
 		return now
 	}
 	a = row

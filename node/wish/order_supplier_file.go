@@ -124,7 +124,7 @@ func (f SupplierFile) readLists(s *coop.State, now time.Time, report *Stocking) 
 			list.withdrawn[order.CodeKey(code)] = true
 		}
 		// A partial list may do nothing but withdraw articles.
-		if len(list.articles) > 0 || file.Partial && len(file.Withdrawn) > 0 && list.supplier.Unit != "" {
+		if len(list.articles) > 0 || (file.Partial && len(file.Withdrawn) > 0 && list.supplier.Unit != "") {
 			lists = append(lists, list)
 		}
 	}

@@ -114,7 +114,7 @@ func (c CatalogueChange) update(d *desk.Desk, o order.Order) OrderUpdate {
 	for _, a := range c.Added {
 		offerAgain(a)
 		lot, listed := lots[order.CodeKey(a.Code)]
-		if (lot.Withdrawn || !listed && whole && !plan.Catalogue) && offers(a) {
+		if (lot.Withdrawn || (!listed && whole && !plan.Catalogue)) && offers(a) {
 			if listed {
 				var withdrawn bool
 				if a, withdrawn = past.returning(lot, a); withdrawn {
@@ -178,7 +178,7 @@ func (u *OrderUpdate) change(s *order.State, lot order.Lot, before, after order.
 		a = after
 	}
 	offStep := func(c order.Claim) bool { return c.CheckSteps(a) != nil }
-	repacked := a.Per != lot.Per || lot.Measure != "" && !s.Matches(u.Order, lot.Pack(), a) ||
+	repacked := a.Per != lot.Per || (lot.Measure != "" && !s.Matches(u.Order, lot.Pack(), a)) ||
 		slices.ContainsFunc(slices.Concat(lot.Claims, lot.Dropped), offStep)
 	switch {
 	case a == lot.Article && !lot.Withdrawn, lot.Withdrawn && !replaced:

@@ -198,7 +198,7 @@ func (w ReopenOrder) Statements(a *Author) ([]Statement, error) {
 	}
 	b := order.EditBody{Order: o.ID, Reopen: true}
 	b.ClosesAt, err = readClosingTime(w.Closes, a.Now)
-	if b.ClosesAt != 0 || o.ClosesAt != 0 && o.ClosesAt <= a.Now.UnixMilli() {
+	if b.ClosesAt != 0 || (o.ClosesAt != 0 && o.ClosesAt <= a.Now.UnixMilli()) {
 		b.Changed = order.TermClosesAt
 	}
 	if err == nil && o.Status == order.Closed {

@@ -65,7 +65,7 @@ func moveMeasurements(
 		var takers []order.MemberPortion
 		for _, p := range b.Portions {
 			c, _ := lot.ClaimOf(p.Member)
-			if p.Code != lot.Code || !p.Clear && p.Quantity == c.Quantity {
+			if p.Code != lot.Code || (!p.Clear && p.Quantity == c.Quantity) {
 				continue
 			}
 			sum.Pieces, sum.Grams = sum.Pieces+c.Quantity, sum.Grams+c.Measured

@@ -66,7 +66,7 @@ func (w ImportSale) readItem(
 		return n, cmp.Or(err, tooFine)
 	}
 	p, err := desk.FindProduct(products, cell("code"), a.Sells)
-	if err != nil || p.Weighed && cell("measure") != "kg" {
+	if err != nil || (p.Weighed && cell("measure") != "kg") {
 		return item, reason.New("sale/no-product", text.Begin(cell("article"), 60))
 	}
 	decimals := 0

@@ -85,7 +85,7 @@ func (w EditShift) moves(a *Author) (all []shift.Move, err error) {
 		return nil, err
 	}
 	days := int(bank.DayOf(start)) - int(bank.DayOf(time.UnixMilli(first.From)))
-	for n := first.Key.Number; n == first.Key.Number || w.Later && n <= s.Slots; n++ {
+	for n := first.Key.Number; n == first.Key.Number || (w.Later && n <= s.Slots); n++ {
 		_, slot, _ := a.State.Shifts.Find(s.ID, n)
 		span := shiftSpan(parse.At(time.UnixMilli(slot.From).AddDate(0, 0, days), start), end)
 		if w.End == "" {

@@ -197,8 +197,8 @@ func (p *SlipPlan) try(d *desk.Desk) error {
 // awaitedBy returns an entered slip whose acceptance makes room for s, if err says that s exceeds a limit.
 func (p *SlipPlan) awaitedBy(s *PlannedSlip, err error) *PlannedSlip {
 	for _, o := range p.entered {
-		helps := o.From == s.To && reason.Is(err, "ledger/max-balance") ||
-			o.To == s.From && reason.Is(err, ledger.Short)
+		helps := (o.From == s.To && reason.Is(err, "ledger/max-balance")) ||
+			(o.To == s.From && reason.Is(err, ledger.Short))
 		if helps && o.Unit == s.Unit && o.Awaits != (record.ID{}) {
 			return o
 		}
@@ -274,7 +274,7 @@ func (s *PlannedSlip) try(d *desk.Desk, trial *coop.Trial) (statement Statement,
 		}
 	}
 	for _, account := range accounts {
-		if !d.PaysFor(account) || account != d.Me.ID && isGone(d.State, account) {
+		if !d.PaysFor(account) || (account != d.Me.ID && isGone(d.State, account)) {
 			continue
 		}
 		signer = account

@@ -86,7 +86,7 @@ func (s *PlannedSlip) chooseBudget(d *desk.Desk, acts *coop.Acts) error {
 		lines++
 	}
 	b, _ := acts.Ledger.Budgets.Get(chosen)
-	if lines == 0 || best[0] == noteUnrelated && b.Next() < s.Amount {
+	if lines == 0 || (best[0] == noteUnrelated && b.Next() < s.Amount) {
 		return reason.New("slip/no-budget")
 	}
 	fit, purpose := best[0], d.BudgetPurpose(chosen)
@@ -94,7 +94,7 @@ func (s *PlannedSlip) chooseBudget(d *desk.Desk, acts *coop.Acts) error {
 		return reason.New("slip/budget-short", purpose, reason.Amount{N: b.Next(), Unit: s.Unit})
 	}
 	s.For, s.Budget, s.guess = chosen.Proposal, chosen.Line+1, nil
-	if fit == noteUnrelated || fit != noteEquals && lines > 1 {
+	if fit == noteUnrelated || (fit != noteEquals && lines > 1) {
 		s.guess = reason.New("slip/budget", purpose)
 	}
 	return nil

@@ -50,11 +50,11 @@ func (p *SlipPlan) skipEarlier(d *desk.Desk, fromFile bool) {
 		for i, s := range p.Slips {
 			k := ledger.AccountKey{Unit: s.Unit, Owner: s.From}
 			equal := func(o paymentOnDay) bool {
-				if !o.isLike(s) || !o.isOf(l, s.Day) || o.For != s.For && l.KindOf(s.To) == ledger.OwnerNetwork {
+				if !o.isLike(s) || !o.isOf(l, s.Day) || (o.For != s.For && l.KindOf(s.To) == ledger.OwnerNetwork) {
 					return false
 				}
 				reworded := !byNote && o.changesPurpose(d, s)
-				return (fromFile && !reworded || o.net > 0) && (!byNote || o.hasNote(d, s.Note))
+				return ((fromFile && !reworded) || o.net > 0) && (!byNote || o.hasNote(d, s.Note))
 			}
 			at := slices.IndexFunc(unmatched[k], equal)
 			if at < 0 || s.Earlier != (record.ID{}) {
@@ -152,16 +152,18 @@ func (o paymentOnDay) hasNote(d *desk.Desk, note string) bool {
 
 // mayHaveNote is like hasNote, and is also true of a private note that the user cannot read.
 func (o paymentOnDay) mayHaveNote(d *desk.Desk, note string) bool {
-	return o.hasNote(d, note) || o.Note == "" && slices.ContainsFunc(d.TradeMessages(o.ID), func(m *desk.Message) bool {
-		_, err := d.Unseal(m.ID)
-		return err != nil
-	})
+	return o.hasNote(d, note) ||
+		(o.Note == "" && slices.ContainsFunc(d.TradeMessages(o.ID), func(m *desk.Message) bool {
+			_, err := d.Unseal(m.ID)
+			return err != nil
+		}))
 }
 
 // isOf reports whether o happened on a day, or pays a request of that day which states none.
 func (o paymentOnDay) isOf(l *ledger.State, day int64) bool {
 	request, asked := l.Payments.Get(o.Request)
-	return o.day == day || asked && l.StatedDay(request) == 0 && int64(bank.DayOf(time.UnixMilli(request.Time))) == day
+	return o.day == day ||
+		(asked && l.StatedDay(request) == 0 && int64(bank.DayOf(time.UnixMilli(request.Time))) == day)
 }
 
 func (o paymentOnDay) isLike(s PlannedSlip) bool {
@@ -183,7 +185,7 @@ func (p *SlipPlan) doubtSlip(s *PlannedSlip, d *desk.Desk, others []paymentOnDay
 			p.warn(s.Row, reason.New("slip/corrected", sum, o.ID.Short()))
 		case isSlip && o.net <= 0 && o.day == s.Day && o.isLike(*s):
 			p.warn(s.Row, reason.New("slip/replaces", o.ID.Short()))
-		case sameRow && (o.To == s.To || o.net == s.Amount && s.From != d.State.People.Coop),
+		case sameRow && (o.To == s.To || (o.net == s.Amount && s.From != d.State.People.Coop)),
 			fromFile && isSlip && o.net > 0 && o.day == s.Day && o.To == s.To:
 			p.warn(s.Row, reason.New("slip/resembles", sum, o.To, o.ID.Short()))
 		case !isSlip && o.isLike(*s) && (o.day > s.Day || o.Asked),

@@ -57,7 +57,7 @@ func (w EnterSlips) rows() (rows []slipRow, warnings []*reason.Reason, err error
 	}
 	for _, r := range t.Rows {
 		s := Slip{r.Text("day"), r.Text("from"), r.Text("to"), r.Text("amount"), r.Text("note")}
-		if !r.IsTotal() || s.From != "" && s.To != "" {
+		if !r.IsTotal() || (s.From != "" && s.To != "") {
 			rows = append(rows, slipRow{s, r.Number, cmp.Or(r.Text("unit"), r.Value("amount").Unit)})
 		}
 	}
@@ -177,7 +177,7 @@ func (p *SlipPlan) findAccount(a *Author, typed string) (record.ID, error) {
 		return id, nil
 	}
 	if name := desk.PlainName(typed); slices.Contains(treasuryNames, name) ||
-		name != "" && name == desk.PlainName(a.State.People.Name) {
+		(name != "" && name == desk.PlainName(a.State.People.Name)) {
 		return a.State.People.Coop, nil
 	}
 	return id, err

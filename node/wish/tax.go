@@ -64,7 +64,7 @@ func readDayOr(typed string, otherwise bank.Day) (bank.Day, error) {
 func (a *Author) readTaxParts(typed []string, unit string, total int64) (rate int64, parts category.Split, err error) {
 	for _, s := range typed {
 		percent, amount, stated := strings.Cut(s, "=")
-		if rate, err = desk.FindIncludedRate(a.State, percent); err != nil || !stated && len(typed) == 1 {
+		if rate, err = desk.FindIncludedRate(a.State, percent); err != nil || (!stated && len(typed) == 1) {
 			return rate, nil, err
 		}
 		code := category.TaxAt(rate)
@@ -131,7 +131,7 @@ func (a *Author) readSplit(typed []string, unit string, total int64) (category.S
 	switch split, err := a.readCategories(others, unit, total); {
 	case cmp.Or(wrongTax, err) != nil:
 		return split, cmp.Or(wrongTax, err)
-	case len(parts)+len(own) == 0 && (rate == desk.NoTax || rate == 0 && (split == nil || hasTax(split))):
+	case len(parts)+len(own) == 0 && (rate == desk.NoTax || (rate == 0 && (split == nil || hasTax(split)))):
 		return split, a.checkSalesTax(split, unit, gross)
 	case len(split) == 0:
 		return nil, reason.New("tax/no-category")
@@ -168,7 +168,7 @@ func (a *Author) withRates(split category.Split, own map[category.Code]int64, us
 	byRate, forAll := map[int64]category.Split{}, !slices.ContainsFunc(split, a.bearsTax)
 	for _, p := range split {
 		rate, ok := own[p.Category]
-		if !ok && (forAll && p.Amount >= 0 || usual <= 0 || a.bearsTax(p)) {
+		if !ok && ((forAll && p.Amount >= 0) || usual <= 0 || a.bearsTax(p)) {
 			rate = usual
 		}
 		byRate[rate] = append(byRate[rate], p)

@@ -85,7 +85,7 @@ func (w EnterWages) Statements(a *Author) ([]Statement, error) {
 func (w EnterWages) addedWork(l desk.PayList, slip wage.Slip) desk.Work {
 	was, _ := l.SlipOf(slip.Worker)
 	more := l.FurtherWork(slip.Worker)
-	if w.AddHours && more.Minutes > 0 || more.Earned != 0 && slip.Gross == was.Gross+more.Earned {
+	if (w.AddHours && more.Minutes > 0) || (more.Earned != 0 && slip.Gross == was.Gross+more.Earned) {
 		return more
 	}
 	return desk.Work{}

@@ -196,7 +196,7 @@ func checkOpening(a *Author, b year.OpeningBody) (year.OpeningBody, error) {
 		day, was := a.State.Years.Opened(b.Unit, i)
 		differs := a.State.Bank.Accounts.Has(i.Account) &&
 			a.State.Bank.Held(a.State.Ledger, i.Account, b.Day) != i.Amount
-		return isTreasury(i) || i.Amount == was && (was == 0 || day == b.Day) && !differs
+		return isTreasury(i) || (i.Amount == was && (was == 0 || day == b.Day) && !differs)
 	})
 	for _, i := range b.Items {
 		c, _ := a.State.Categories.Get(i.Category)
@@ -273,7 +273,7 @@ func (l OpeningLine) items(a *Author, names OpeningNames, unit string) (all []ye
 func (l OpeningLine) shareClass(a *Author) (books.ShareCode, error) {
 	classes := a.State.Books.Classes
 	for code := range classes.All() {
-		if text.Same(string(code), strings.TrimSpace(l.Class)) || l.Class == "" && classes.Len() == 1 {
+		if text.Same(string(code), strings.TrimSpace(l.Class)) || (l.Class == "" && classes.Len() == 1) {
 			return code, nil
 		}
 	}

@@ -242,7 +242,7 @@ func where[T any](items iter.Seq[T], keep func(T) bool) iter.Seq[T] {
 		n := 0
 		for item := range items {
 			n++
-			if n > 4*maxChoices || keep(item) && !yield(item) {
+			if n > 4*maxChoices || (keep(item) && !yield(item)) {
 				return
 			}
 		}

@@ -110,13 +110,13 @@ func checkBills(s *coop.Acts) error {
 		}
 		b, isBill := s.Invoices.Bills.Get(v.ID)
 		posted := v.Owed() - s.Allowances.Held(v.ID, v.Supplier)
-		if isBill && (v.Number != "") != (posted != 0 && !b.WritesOff() || b.CancelsOut()) {
+		if isBill && (v.Number != "") != ((posted != 0 && !b.WritesOff()) || b.CancelsOut()) {
 			return fmt.Errorf("the bill %s has posted %d, and has the number %q", v.ID.Short(), posted, v.Number)
 		}
 		for c := range s.Invoices.CreditsOf(v.ID) {
 			posted += c.Owed() - s.Allowances.Held(c.ID, c.Supplier)
 		}
-		if isBill && v.Direct.Total > 0 && (posted > 0 || b.Freed && posted != 0) {
+		if isBill && v.Direct.Total > 0 && (posted > 0 || (b.Freed && posted != 0)) {
 			return fmt.Errorf("the invoice %s is freed or credited, and its client owes %d", v.Number, -posted)
 		}
 		if isBill && v.Number != "" {

@@ -121,7 +121,7 @@ func checkBookings(s *coop.Acts) error {
 		p, _ := s.Ledger.Payments.Get(id)
 		hasFund := s.Ledger.IsFund(s.People, p.From) != s.Ledger.IsFund(s.People, p.To)
 		if err := s.Categories.CheckSplit(b.Split, p.Amount); err != nil || p.Status != ledger.StatusAccepted ||
-			len(b.Split) > 0 && !hasFund {
+			(len(b.Split) > 0 && !hasFund) {
 			return fmt.Errorf("the booking %+v does not suit the payment %+v", b, p)
 		}
 		was, reverses := s.Ledger.Payments.Get(b.Reverses)

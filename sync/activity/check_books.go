@@ -47,7 +47,7 @@ func checkLevies(s *coop.Acts) error {
 			if got := paid["levy/demurrage"]; got != want && (got != 0 || !m.Gone()) {
 				return fmt.Errorf("%s paid %d of demurrage in period %d, want %d", m.Name, got, n, want)
 			}
-			if got := paid["levy/dues"]; got != dues && (got != 0 || m.Full() && m.Admitted == s.People.Coop) {
+			if got := paid["levy/dues"]; got != dues && (got != 0 || (m.Full() && m.Admitted == s.People.Coop)) {
 				return fmt.Errorf("%s paid %d of dues in period %d", m.Name, got, n)
 			}
 		}
@@ -72,7 +72,7 @@ func checkDividends(s *coop.Acts) error {
 			}
 			floor := d.Terms.Amount * weight / d.Weight
 			total += p.Amount
-			if p.Weight != weight || p.Amount != floor && p.Amount != floor+1 {
+			if p.Weight != weight || (p.Amount != floor && p.Amount != floor+1) {
 				return fmt.Errorf("the portion %+v should have the weight %d and about %d", p, weight, floor)
 			}
 		}

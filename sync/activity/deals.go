@@ -25,7 +25,7 @@ func toAnswer(a *Actor) iter.Seq[deal.Deal] {
 
 func toProvide(a *Actor) iter.Seq[deal.Deal] {
 	return where(myDeals(a), func(d deal.Deal) bool {
-		return d.Status == deal.Accepted || d.Status == deal.Delivered || d.Loan && d.Status == deal.Received
+		return d.Status == deal.Accepted || d.Status == deal.Delivered || (d.Loan && d.Status == deal.Received)
 	})
 }
 

@@ -78,7 +78,7 @@ func actOnBehalf(a *Actor, id record.ID) any {
 	}
 	for _, i := range a.Perm(len(kinds)) {
 		write, ok := wrappedWriters[kinds[i]]
-		if !ok || coop.ScopeOf(kinds[i]) == 0 && kinds[i] != proposal.KindCast && !a.chance(10) {
+		if !ok || (coop.ScopeOf(kinds[i]) == 0 && kinds[i] != proposal.KindCast && !a.chance(10)) {
 			continue
 		}
 		if fields := write(&owner); fields != nil {

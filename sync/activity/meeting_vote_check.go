@@ -69,7 +69,7 @@ func (i agendaItem) fault() string {
 		return "keeps the room's result despite a demand"
 	case i.inRoom() && (cast > i.Present.Counted || i.Count.Signers[0] == i.Count.Signers[1]):
 		return "has more votes than voters, or only one scrutineer"
-	case passed && (!i.Present.Met() || i.Noticed == i.p.ID && !i.Concluded()):
+	case passed && (!i.Present.Met() || (i.Noticed == i.p.ID && !i.Concluded())):
 		return "passed without a quorum or without being concluded"
 	case passed && len(i.p.Closers) == 0 && len(i.poll.Lot) == 0:
 		return "passed without the tellers"

@@ -70,7 +70,7 @@ func mustSign[T any](card T, err error) T {
 // joinRequest returns the request of a newcomer or, once the co-op is large, of a known person who wants to return.
 func (a *Actor) joinRequest(i member.Invitation) member.Card {
 	terms, root := member.CardTerms{Coop: a.People.Coop, Name: a.name(), DeviceName: "laptop"}, a.newKey()
-	if m := a.somebodyWho(member.Member.Gone); a.People.Members.Len() >= maxPeople || m.Gone() && a.chance(2) {
+	if m := a.somebodyWho(member.Member.Gone); a.People.Members.Len() >= maxPeople || (m.Gone() && a.chance(2)) {
 		terms.Name, root = m.Name, cmp.Or(a.Keys[m.Root], root) // a member without a device has none
 	}
 	return mustSign(member.NewCard(terms, a.Keys[i.Key], root, a.newKey()))

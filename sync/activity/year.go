@@ -87,7 +87,7 @@ func agreesWithBooking(s *coop.Acts, p ledger.Payment, flow year.Flow, amount in
 	b, _ := s.Bank.Bookings.Get(p.ID)
 	found := len(b.Split) == 0 && flow.Category == ""
 	for _, part := range b.Split {
-		found = found || part.Category == flow.Category && part.Amount == amount
+		found = found || (part.Category == flow.Category && part.Amount == amount)
 	}
-	return found && b.ReversedBy == record.ID{} || s.YearEnv().IsFinal(p.ID)
+	return (found && b.ReversedBy == record.ID{}) || s.YearEnv().IsFinal(p.ID)
 }

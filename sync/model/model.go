@@ -212,7 +212,7 @@ func (n *node) pay(r *record, vouchers []party) bool {
 	author := n.party(r.by)
 	excess := len(n.tips[r.by]) >= maxBranches && !slices.Contains(n.tips[r.by], r.prev) && n.without != noForkLimit
 	for _, v := range vouchers {
-		own := v == author || v.person == author.person && !author.newcomers && !n.stands(r.by)
+		own := v == author || (v.person == author.person && !author.newcomers && !n.stands(r.by))
 		a, most, cost := account{v, wrote}, burst, 1
 		switch {
 		case !own:
@@ -271,7 +271,7 @@ func (n *node) cover() {
 	bare := func(t *record) bool {
 		return !n.stands(t.by) && !slices.ContainsFunc(tips, func(c *record) bool {
 			own := n.forked(t.by) && c.by.person == n.party(t.by).person && n.without != noForkCovers
-			return c.has(t) && (c.by == n.device || n.stands(c.by) && n.committed[c.by.person] && !own)
+			return c.has(t) && (c.by == n.device || (n.stands(c.by) && n.committed[c.by.person] && !own))
 		})
 	}
 	if n.without != noCovers && slices.ContainsFunc(tips, bare) {

@@ -62,7 +62,7 @@ func (n *Net) IsAlwaysOn(id replica.SessionID) bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	s, proven := n.sessions[id], n.byPeer[n.alwaysOn.identified]
-	return s != nil && (s == proven || proven == nil && n.alwaysOn.is(s.peer))
+	return s != nil && (s == proven || (proven == nil && n.alwaysOn.is(s.peer)))
 }
 
 // checkAlwaysOn fails unless p is the peer that answers with the certificate for the always-on node's name. Any archive

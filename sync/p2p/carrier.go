@@ -51,7 +51,7 @@ func (s *session) isCrossing() bool    { return s.slow && s.peerFindsSlow() }
 
 // isSlow reports whether a link with the given [distance] is worth sharing.
 func isSlow(d time.Duration, remote ma.Multiaddr) bool {
-	return d >= farDistance || d >= nearDistance && !manet.IsPublicAddr(remote)
+	return d >= farDistance || (d >= nearDistance && !manet.IsPublicAddr(remote))
 }
 
 // startSharing includes a session that has become live. On a slow link it queues the first report at once, before a

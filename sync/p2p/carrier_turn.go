@@ -27,7 +27,8 @@ var errLeftToCarrier = errors.New("another connection uses the slow link")
 // needsTurn reports whether handshakes over a link must take turns. A laptop that saves power on the local Wi-Fi can
 // take 300 ms to answer its first packet. The caller holds n.mu.
 func (n *Net) needsTurn(d time.Duration, remote ma.Multiaddr) bool {
-	return d >= farDistance || d >= turnDistance && isSlow(d, remote) && !inLocalSubnet([]ma.Multiaddr{remote}, n.links)
+	return d >= farDistance ||
+		(d >= turnDistance && isSlow(d, remote) && !inLocalSubnet([]ma.Multiaddr{remote}, n.links))
 }
 
 // ownTurn returns how far this node is in setting up a crossing, whichever end dialled. The caller holds n.mu.
@@ -67,7 +68,7 @@ func (n *Net) holdsDial(p peer.ID, c *dialTarget) bool {
 		return true
 	case n.takeover.isWith(p) || n.alwaysOn.is(p):
 		return false
-	case (c.distant || c.failed > 0 && !c.last.isRecent()) &&
+	case (c.distant || (c.failed > 0 && !c.last.isRecent())) &&
 		n.anyBeside(c, func(o *dialTarget) bool { return o.busy }):
 		return true
 	}

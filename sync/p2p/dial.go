@@ -115,7 +115,7 @@ func (n *Net) dialAll() time.Duration {
 			if n.dialTargets[p] == nil {
 				n.dialTargets[p] = &dialTarget{}
 				// it may be about to dial this node
-				if known[p] == nil || n.cfg.MDNS && inLocalSubnet(known[p], links) {
+				if known[p] == nil || (n.cfg.MDNS && inLocalSubnet(known[p], links)) {
 					n.dialTargets[p].next = n.staggeredDialTime(p)
 				}
 			}
@@ -140,7 +140,7 @@ func (n *Net) dialAll() time.Duration {
 		due := time.Until(laterOf(c.next, n.backoffs[p].until))
 		switch {
 		case c.busy || n.host.Network().Connectedness(p) == network.Connected:
-		case len(addrs) == 0 || b == announcedPeer && c.failed >= findTries:
+		case len(addrs) == 0 || (b == announcedPeer && c.failed >= findTries):
 			delete(n.dialTargets, p)
 		case n.holdsDial(p, c):
 		case due > 0:
@@ -334,7 +334,7 @@ func (n *Net) mayDialForwarded(a ma.Multiaddr) bool {
 		return false
 	}
 	far := func(l ma.Multiaddr) bool { return !manet.IsIPLoopback(l) }
-	return !ip.IsLoopback() || len(n.listen) > 0 && !slices.ContainsFunc(n.listen, far)
+	return !ip.IsLoopback() || (len(n.listen) > 0 && !slices.ContainsFunc(n.listen, far))
 }
 
 // staggeredDialTime returns when to dial a peer that may be dialling this node too. One side waits briefly,
@@ -447,7 +447,7 @@ func (n *Net) roomForFind(source netip.Addr) bool {
 			idle = append(idle, p)
 		}
 	}
-	if same >= findsPerSource || all >= maxFinds && idle == nil {
+	if same >= findsPerSource || (all >= maxFinds && idle == nil) {
 		return false
 	}
 	if all >= maxFinds {

@@ -67,7 +67,7 @@ func (n *Net) examinePipes(ctx context.Context) *reason.Reason {
 	far, _, near := n.places()
 	all := slices.Concat(far, near)
 	i := slices.IndexFunc(all, func(p place) bool { return !isTCP(p.addr) })
-	if i < 0 || far != nil && i >= len(far) {
+	if i < 0 || (far != nil && i >= len(far)) {
 		return reason.New("network/phones-need-udp")
 	}
 	ctx, cancel := context.WithTimeout(ctx, answerTimeout)

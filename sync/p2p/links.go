@@ -250,7 +250,7 @@ func (n *Net) placesOn(l link, routed []netip.Addr) []place {
 		}
 		for _, p := range l.nets {
 			ip := p.Addr()
-			if ip.Is4() != (first.Code() == ma.P_IP4) || !at.IsUnspecified() && !at.Equal(ip.AsSlice()) {
+			if ip.Is4() != (first.Code() == ma.P_IP4) || (!at.IsUnspecified() && !at.Equal(ip.AsSlice())) {
 				continue
 			}
 			text := "/ip4/"

@@ -130,7 +130,7 @@ func (n *Net) pace(others <-chan struct{}, ask, tell func()) {
 			nextAsk.Reset(time.Until(asked.Add(askFirst)))
 		case <-nextAsk.C:
 			if pause <= 2*askFirst || time.Since(asked) >= settledPause ||
-				time.Since(overheard) >= pause/2 && n.missesPeers() {
+				(time.Since(overheard) >= pause/2 && n.missesPeers()) {
 				ask()
 				asked = time.Now()
 			}
@@ -471,7 +471,7 @@ func onLink(texts []string, l link) (p peer.ID, addrs []ma.Multiaddr) {
 			continue
 		}
 		info, err := peer.AddrInfoFromP2pAddr(a)
-		if err != nil || len(info.Addrs) != 1 || p != "" && info.ID != p {
+		if err != nil || len(info.Addrs) != 1 || (p != "" && info.ID != p) {
 			continue
 		}
 		if at := info.Addrs[0]; isPlain(at) && isOn(at, l) {
@@ -499,7 +499,7 @@ func isOn(a ma.Multiaddr, l link) bool {
 	at, ok := netip.AddrFromSlice(ip)
 	at = at.Unmap()
 	return ok && l.flags&net.FlagLoopback == 0 && !at.IsLoopback() &&
-		(at == l.neighbour || !isLinkLocal6(at) && l.reaches(at))
+		(at == l.neighbour || (!isLinkLocal6(at) && l.reaches(at)))
 }
 
 var (

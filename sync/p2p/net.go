@@ -319,7 +319,7 @@ func (n *Net) PeerAddrs(id replica.SessionID) []string {
 // listensAt returns the addresses at which a session's peer can be dialled directly.
 func (n *Net) listensAt(s *session) (all []ma.Multiaddr) {
 	c := s.stream.Conn()
-	if c.Stat().Direction == network.DirOutbound || !isTCP(c.RemoteMultiaddr()) && !isPipe(c.RemoteMultiaddr()) {
+	if c.Stat().Direction == network.DirOutbound || (!isTCP(c.RemoteMultiaddr()) && !isPipe(c.RemoteMultiaddr())) {
 		// The current address comes first, because a new peer has not reported any others yet. It
 		// is useless for inbound TCP and pipes, which come from an ephemeral port.
 		all = append(all, c.RemoteMultiaddr())
@@ -362,7 +362,7 @@ func announcedAddrs(typed []string) (addrs []ma.Multiaddr, err error) {
 		}
 		for _, way := range []string{"/%s/%s/tcp/%s", "/%s/%s/udp/%s/quic-v1"} {
 			a, err := ma.NewMultiaddr(fmt.Sprintf(way, kind, host, port))
-			if err != nil || !isPlain(a) && !hasName(a) {
+			if err != nil || (!isPlain(a) && !hasName(a)) {
 				return nil, reason.New("address/unclear", s)
 			}
 			addrs = append(addrs, a)

@@ -45,7 +45,7 @@ func startsWith(packet []byte, message byte) bool {
 func isTraffic(packet []byte) bool {
 	for len(packet) > recordHeaderLen {
 		end := recordHeaderLen + int(binary.BigEndian.Uint16(packet[recordHeaderLen-2:]))
-		if packet[0] != recordData && packet[0] != recordAlert || epoch(packet) != 1 || end > len(packet) {
+		if (packet[0] != recordData && packet[0] != recordAlert) || epoch(packet) != 1 || end > len(packet) {
 			return false
 		}
 		if packet = packet[end:]; len(packet) == 0 {

@@ -55,7 +55,7 @@ func (r *Replica) SetAddrs(now time.Time, list []string) {
 	slices.Sort(list)
 	list = slices.Compact(list)
 	own, said := r.addrs.known[r.cfg.Device]
-	if said && slices.Equal(own.Terms.Addrs, list) || !said && len(list) == 0 {
+	if (said && slices.Equal(own.Terms.Addrs, list)) || (!said && len(list) == 0) {
 		return
 	}
 	r.publishAddrs(now, list, own.Terms.Counter+1)
@@ -120,7 +120,7 @@ func (r *Replica) takeAddrs(now time.Time, s *session, l wire.AddrList) {
 	t := l.Terms
 	old, known := r.addrs.known[t.Device]
 	switch {
-	case t.Coop != r.coopID() || known && t.Counter < old.Terms.Counter:
+	case t.Coop != r.coopID() || (known && t.Counter < old.Terms.Counter):
 	case t.Device == r.cfg.Device:
 		r.correctOwnAddrs(now, old, t)
 	case known && t.Counter == old.Terms.Counter:

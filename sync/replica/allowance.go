@@ -78,7 +78,7 @@ func (as *quotas) replenish(now time.Time) {
 	for a, spent := range as.spent {
 		if spent > 0 && passed > 0 {
 			as.spent[a] = max(0, spent-int64(float64(as.capacity(a))*passed.Seconds()/as.refill.Seconds()))
-		} else if spent == 0 || spent < 0 && now.Sub(as.allowed) > allowedFor {
+		} else if spent == 0 || (spent < 0 && now.Sub(as.allowed) > allowedFor) {
 			delete(as.spent, a)
 		}
 	}
@@ -144,7 +144,7 @@ func (r *Replica) choosePayer(claim coop.Claim, by vouchers, excess bool) (out v
 	if all[0] == nil {
 		return out
 	}
-	if all[0].trust >= coop.Trusted || all[1] != nil && all[0].trust+all[1].trust >= coop.Trusted {
+	if all[0].trust >= coop.Trusted || (all[1] != nil && all[0].trust+all[1].trust >= coop.Trusted) {
 		return verdict{vouched: true, now: true}
 	}
 	author := r.coop.Party(claim)
@@ -157,7 +157,7 @@ func (r *Replica) choosePayer(claim coop.Claim, by vouchers, excess bool) (out v
 		}
 		a := account{v.party, vouched}
 		// A sponsor and their newcomers share a person, but count as different authors.
-		if v.party == author || self == nil && v.party.Person == author.Person && !author.Newcomers {
+		if v.party == author || (self == nil && v.party.Person == author.Person && !author.Newcomers) {
 			a.purpose = wrote
 			if excess {
 				a.purpose = forked

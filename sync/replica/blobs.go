@@ -114,7 +114,7 @@ func (r *Replica) askForBlobs(now time.Time) {
 		if f.asked != nil || !r.exchangesBlobs(s) {
 			continue
 		}
-		later := func(id record.ID) bool { return sent[id] || f.slow && r.mayGetNearby(now, id) }
+		later := func(id record.ID) bool { return sent[id] || (f.slow && r.mayGetNearby(now, id)) }
 		f.choose(&r.blobs, later)
 		if f.asked != nil {
 			f.late, sent[f.asked[0]] = now.Add(pieceTimeout), true

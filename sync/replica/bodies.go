@@ -82,7 +82,7 @@ func (r *Replica) handleBodies(now time.Time, s *session, m wire.Bodies) error {
 	for _, rec := range m.Records {
 		size += sentLen(rec)
 	}
-	if m.Left >= uint64(len(f.asked())) || m.Left > 0 && size < wire.RecordsLen {
+	if m.Left >= uint64(len(f.asked())) || (m.Left > 0 && size < wire.RecordsLen) {
 		return errors.New("peer leaves out bodies for which there was room")
 	}
 	f.left = f.left[len(f.asked())-int(m.Left):]

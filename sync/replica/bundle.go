@@ -42,7 +42,7 @@ func (r *Replica) Export(readers ...[]record.ID) *Export {
 // cardInBundle returns the message with this device's request, unless that has been granted. A node can hold the
 // co-op's records before then, as that of a returning member does.
 func (r *Replica) cardInBundle() []wire.Message {
-	if len(r.cfg.Card) == 0 || r.joined && r.coop.Introduced(r.cfg.Device) {
+	if len(r.cfg.Card) == 0 || (r.joined && r.coop.Introduced(r.cfg.Device)) {
 		return nil
 	}
 	return []wire.Message{wire.Vouch{Card: r.cfg.Card, Certificates: []record.Certificate{}}}

@@ -14,7 +14,7 @@ const maxCheckpointDelay = 24 * time.Hour
 // the rest of the pull may show that the co-op has left this branch. A peer that never stops sending is ignored after
 // maxCheckpointDelay.
 func (r *Replica) checkpointDue(now time.Time) (c coop.DueCheckpoint, ok bool) {
-	if !r.mayWriteDuties() || r.cfg.Phone && r.coop.MayAnnouncePhone(r.cfg.Device) {
+	if !r.mayWriteDuties() || (r.cfg.Phone && r.coop.MayAnnouncePhone(r.cfg.Device)) {
 		return c, false
 	}
 	since := &r.duty.checkpointSince

@@ -386,8 +386,8 @@ func (r *Replica) mayAutoAdmit(now time.Time, card member.Card) bool {
 		return false
 	}
 	inv, ok := people.Invites.Get(card.Invite)
-	if !ok || inv.Asks || inv.By != me.ID || inv.Expires != 0 &&
-		(r.duty.clockSuspect || now.UnixMilli() > inv.Expires) {
+	if !ok || inv.Asks || inv.By != me.ID || (inv.Expires != 0 &&
+		(r.duty.clockSuspect || now.UnixMilli() > inv.Expires)) {
 		return false
 	}
 	if Namesakes(people, card) != nil {

@@ -120,7 +120,7 @@ func (r *Replica) startQueuedPulls(now time.Time) {
 		}
 		s.queued = queuedPull{}
 		_, held := h.Find(q.gossip)
-		if q.differs && s.digest != h.Digest() || q.gossip != (record.ID{}) && !held {
+		if (q.differs && s.digest != h.Digest()) || (q.gossip != (record.ID{}) && !held) {
 			r.pull(id)
 			busy = busy || s.pulling
 		}

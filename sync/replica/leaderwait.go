@@ -47,7 +47,7 @@ func (r *Replica) waitsByExports(now time.Time) bool {
 		}
 	}
 	exports := now.Sub(time.UnixMilli(r.cfg.LeaderWait.Exported)).Abs() < byFileFor
-	return !r.hasLivePeer() || exports && connected < minutes.Quorum(len(tellers))
+	return !r.hasLivePeer() || (exports && connected < minutes.Quorum(len(tellers)))
 }
 
 // exportsIn returns the number of exports that have waited in a turn's wave.

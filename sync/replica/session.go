@@ -130,7 +130,7 @@ func (r *Replica) bye(s *session, why error) {
 func (r *Replica) byeAfterResponse(s *session, why error) {
 	r.endPull(s)
 	said := byeReason(why)
-	if s.stage > stageShow || s.stage == stageShow && s.welcomed {
+	if s.stage > stageShow || (s.stage == stageShow && s.welcomed) {
 		s.bye = &wire.Bye{Reason: r.forPeer(said), Evidence: evidence(why)}
 	}
 	r.event(Event{Kind: EventDoorClosed, Session: s.id, Device: s.device, Reason: *said})
@@ -615,7 +615,7 @@ func (r *Replica) checkCertificates(device record.Key, vouch []record.Certificat
 	var unknown error = reason.New(DoorUnknown)
 	by, root := device, record.ID{}
 	for _, c := range vouch {
-		if c.Coop != r.coopID() || by != c.Device && root != c.Owner || !c.Good() {
+		if c.Coop != r.coopID() || (by != c.Device && root != c.Owner) || !c.Good() {
 			break
 		}
 		by, root = c.By, member.MemberID(c.Coop, c.By)

@@ -384,7 +384,7 @@ func (r *Replica) forgetFloods(now time.Time) {
 	var earliest record.ID
 	for d, f := range r.floods {
 		e := r.floods[earliest]
-		if e == nil || f.last.Before(e.last) || f.last.Equal(e.last) && d.Compare(earliest) < 0 {
+		if e == nil || f.last.Before(e.last) || (f.last.Equal(e.last) && d.Compare(earliest) < 0) {
 			earliest = d
 		}
 	}

@@ -91,7 +91,7 @@ func newChecks() checks {
 
 // node checks the invariants of one node after it has stored records or its state may have changed.
 func (k *checks) node(n *Node, stored []*record.Record) {
-	if n.lie != nil || n.coop.History().Len() == 0 || k.starts[n] == n.starts && k.changed[n] == n.coop.Changed() {
+	if n.lie != nil || n.coop.History().Len() == 0 || (k.starts[n] == n.starts && k.changed[n] == n.coop.Changed()) {
 		return
 	}
 	k.changed[n], k.starts[n] = n.coop.Changed(), n.starts
@@ -186,7 +186,7 @@ func (k *checks) checkVouched(n *Node, stored []*record.Record) {
 	h := n.coop.History()
 	stood := func(device record.Key) bool {
 		before, known := k.stood[n][device]
-		return n.coop.Stands(device) || before || !known && n.coop.Introduced(device)
+		return n.coop.Stands(device) || before || (!known && n.coop.Introduced(device))
 	}
 	for _, r := range stored {
 		if r.Founding() || r.Kind == member.KindDeviceAdd || stood(r.Device) {
@@ -274,8 +274,8 @@ func (k *checks) checkComplaint(n *Node, e replica.Event) {
 	}
 	from := c.ends[1-c.side(n)]
 	// An honest peer may hold more of a rate-limited flood than fits in the staging area.
-	if from.lie != nil || e.Reason.Code == replica.DoorFlood &&
-		(!from.hasAcknowledgedAll() || !n.hasAcknowledgedAll() || n.w.cfg.Flooded) {
+	if from.lie != nil || (e.Reason.Code == replica.DoorFlood &&
+		(!from.hasAcknowledgedAll() || !n.hasAcknowledgedAll() || n.w.cfg.Flooded)) {
 		return
 	}
 	fine := []string{replica.DoorLate, replica.DoorOut, replica.DoorUnknown, replica.DoorInvite,

@@ -112,7 +112,7 @@ func (n *Node) vouched(ref history.Ref, stood func(record.Key) bool) bool {
 	return slices.ContainsFunc(n.bill.unheld, func(r *record.Record) bool {
 		has[r.ID] = slices.ContainsFunc(append([]record.ID{r.Prev}, r.Parents...), func(id record.ID) bool {
 			at, held := h.Find(id)
-			return has[id] || held && h.InPast(ref, at)
+			return has[id] || (held && h.InPast(ref, at))
 		})
 		return has[r.ID] && stood(r.Device)
 	})

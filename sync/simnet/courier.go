@@ -48,7 +48,7 @@ func (n *Node) exportBundle() {
 		n.w.fail(RuleSpeech, "%s cannot write a bundle: %v", n.name, err)
 	}
 	f := file{b: b.Bytes(), from: n, bare: !n.hasAcknowledgedAll()}
-	if f.damaged = n.w.chance(0.3) || n.lie != nil && n.lie.wire != nil; f.damaged {
+	if f.damaged = n.w.chance(0.3) || (n.lie != nil && n.lie.wire != nil); f.damaged {
 		f.b = sendGarbage(n, to, nil, f.b)
 	}
 	to.mail = append(to.mail, f)

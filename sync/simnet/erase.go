@@ -65,7 +65,7 @@ func (w *World) checkErased(in []*Node) {
 		for _, r := range n.disk {
 			doc, _ := document.Of(r)
 			ref, held := first.History().Find(r.ID)
-			if !r.Hollow && (erased.Has(doc) || held && first.Hollow(ref)) {
+			if !r.Hollow && (erased.Has(doc) || (held && first.Hollow(ref))) {
 				w.fail(RuleErased, "%s has the body of %s", n.name, r.ID.Short())
 			}
 		}

@@ -70,7 +70,7 @@ func (w *World) captive(camp bool) (on []*Node) {
 			swapDisks(n)
 			n.camp, n.asleep = camp, false
 		}
-		if n.camp = n.lie != nil && camp || n.lie == nil && n.no%2 == 1; n.camp == camp {
+		if n.camp = (n.lie != nil && camp) || (n.lie == nil && n.no%2 == 1); n.camp == camp {
 			on = append(on, n)
 		}
 	}

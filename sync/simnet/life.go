@@ -98,8 +98,8 @@ func (w *World) sponsor(n *Node) *Node {
 			if l.ends[1-i] != n || !by.inside() {
 				continue
 			}
-			if m, _ := by.coop.People().Author(by.device()); n.person != n.own && by.person == n.person ||
-				n.person == n.own && m.Holds(member.Sponsor) {
+			if m, _ := by.coop.People().Author(by.device()); (n.person != n.own && by.person == n.person) ||
+				(n.person == n.own && m.Holds(member.Sponsor)) {
 				can = append(can, by)
 			}
 		}
@@ -313,7 +313,7 @@ func (w *World) answer(n *Node, s *coop.State, me member.Member) {
 
 func (w *World) vote(n *Node, s *coop.State, me member.Member) {
 	for id, p := range s.Proposals.Proposals.All() {
-		if _, voted := s.Proposals.Voted(id, me.ID); p.Status != proposal.StatusOpen || voted && w.chance(0.9) {
+		if _, voted := s.Proposals.Voted(id, me.ID); p.Status != proposal.StatusOpen || (voted && w.chance(0.9)) {
 			continue
 		}
 		option := proposal.Yes
@@ -434,7 +434,7 @@ func (w *World) cutSome() {
 	alone := w.IntN(len(w.nodes))
 	mode := w.IntN(4)
 	for i := range side {
-		side[i] = mode == 0 && i == alone || mode == 1 && w.chance(0.5)
+		side[i] = (mode == 0 && i == alone) || (mode == 1 && w.chance(0.5))
 	}
 	for _, l := range w.links {
 		l.cut = [2]bool{}

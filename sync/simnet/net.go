@@ -126,7 +126,7 @@ func (c *conn) pump(n *Node) {
 // send schedules the delivery of m, or breaks the connection.
 func (c *conn) send(from int, m wire.Message) {
 	w := c.w
-	if c.lost(from) || !w.calm && c.chance(c.drop) {
+	if c.lost(from) || (!w.calm && c.chance(c.drop)) {
 		c.lose(from)
 		return
 	}
@@ -225,7 +225,7 @@ func (w *World) gossip(n *Node, rs []*record.Record) {
 	}
 	for _, l := range w.links {
 		c := l.conn
-		if c == nil || l.ends[0] != n && l.ends[1] != n {
+		if c == nil || (l.ends[0] != n && l.ends[1] != n) {
 			continue
 		}
 		from := c.side(n)

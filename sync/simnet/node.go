@@ -176,7 +176,7 @@ func (n *Node) knowsAddressOf(o *Node) bool {
 
 // start turns the computer on, provided that it has a co-op or a join request.
 func (n *Node) start() {
-	if n.up || n.destroyed || n.card == nil && len(n.disk) == 0 {
+	if n.up || n.destroyed || (n.card == nil && len(n.disk) == 0) {
 		return
 	}
 	n.up, n.conns, n.forwardedGossip = true, map[replica.SessionID]*conn{}, map[record.ID]bool{}

@@ -106,7 +106,7 @@ func (w *World) checkSealed() {
 				w.sealing.keptFromOthers++
 			case removed:
 				w.sealing.keptFromRemoved++
-			case !survives || !slices.Contains(members, n) || !named && !owner.Holds(member.Sponsor):
+			case !survives || !slices.Contains(members, n) || (!named && !owner.Holds(member.Sponsor)):
 			case !opens(n):
 				w.fail(ruleSealed, "%s never got the key of %s", n.name, s.id.Short())
 			case slices.Contains(t.Header.Recipients, n.device()):

@@ -137,7 +137,7 @@ func (w *World) runAction(what string, do func()) {
 	w.times[what]++
 	name := fmt.Sprintf("%d: %s %d", w.round, what, w.times[what])
 	w.Happened = append(w.Happened, name)
-	if w.only != nil && !w.only[name] || w.err != nil {
+	if (w.only != nil && !w.only[name]) || w.err != nil {
 		return
 	}
 	w.trace("%s", name)
@@ -197,7 +197,7 @@ type queue []event
 
 func (q queue) Len() int { return len(q) }
 func (q queue) Less(i, j int) bool {
-	return q[i].at.Before(q[j].at) || q[i].at.Equal(q[j].at) && q[i].no < q[j].no
+	return q[i].at.Before(q[j].at) || (q[i].at.Equal(q[j].at) && q[i].no < q[j].no)
 }
 func (q queue) Swap(i, j int) { q[i], q[j] = q[j], q[i] }
 func (q *queue) Push(x any)   { *q = append(*q, x.(event)) }

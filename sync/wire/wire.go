@@ -359,7 +359,7 @@ func distinct[T any, K comparable](all []T, key func(T) K) bool {
 
 // fits reports whether the request is well-formed.
 func (m Want) fits() bool {
-	return len(m.Blobs) > 0 && (m.At == 0 || len(m.Blobs) == 1 && m.At < blob.MaxPieces)
+	return len(m.Blobs) > 0 && (m.At == 0 || (len(m.Blobs) == 1 && m.At < blob.MaxPieces))
 }
 
 // None reports whether the peer has none of the requested blobs.

@@ -258,7 +258,7 @@ func (c *Client) call(ctx context.Context, method, path string, body io.Reader, 
 // canceled it, the error gives the idempotency key with which to retry.
 func lostResponseError(r *http.Request, err error) error {
 	var stopped *Error
-	if r.Method != http.MethodPost || r.Context().Err() != nil && !errors.As(err, &stopped) {
+	if r.Method != http.MethodPost || (r.Context().Err() != nil && !errors.As(err, &stopped)) {
 		return err
 	}
 	token := r.Header.Get(OnceHeader)

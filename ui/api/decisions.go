@@ -361,7 +361,7 @@ func (v *View) fillMine(out *Mine, p proposal.Proposal) {
 	}
 	name := record.Marshal(proposal.NameBody{Proposal: p.ID})
 	out.Withdraw = v.Coop.Try(v.Device, proposal.KindWithdraw, name) == nil
-	due := p.TimeOver(v.Now.UnixMilli()) && !proposals.Items.Has(p.ID) || proposals.AllVoted(p, poll)
+	due := (p.TimeOver(v.Now.UnixMilli()) && !proposals.Items.Has(p.ID)) || proposals.AllVoted(p, poll)
 	if poll.Encrypted() && v.VotingStopped(p) { // the meeting has no result until the close
 		_, closing, _ := v.ItemTimes(p)
 		due = !v.Now.Before(closing)
@@ -520,7 +520,7 @@ func describeProposal(v *View, p proposal.Proposal, effect func(*View, proposal.
 		out.Decided, out.DecidedBy = timeOf(act.Time), &act.ID
 		closed := len(p.Closers)+len(poll.Lot) > 0 || act.Kind == proposal.KindShare
 		out.Early = act.Kind == proposal.KindCast || act.Kind == proposal.KindBallot ||
-			closed && act.Time < p.ClosesAt && v.State.Proposals.AllVoted(p, poll)
+			(closed && act.Time < p.ClosesAt && v.State.Proposals.AllVoted(p, poll))
 	}
 	out.Mine = v.ownRelation(p)
 	out.Item = describeItem(v, &out, p)
@@ -614,7 +614,7 @@ func (v *View) fillVotes(out *Proposal, p proposal.Proposal, abridged bool) {
 		for i, vote := range ballot.Votes {
 			replaced := slices.ContainsFunc(ballot.Votes[i+1:],
 				func(next proposal.Vote) bool { return next.Late == vote.Late })
-			if vote.Late && confirms(vote) || abridged && !replaced && !vote.Late && vote.Reason == "" {
+			if (vote.Late && confirms(vote)) || (abridged && !replaced && !vote.Late && vote.Reason == "") {
 				continue
 			}
 			out.Votes = append(out.Votes, Vote{

@@ -253,7 +253,7 @@ func describeJournalEntry(v *View, j fund.Journal, signers bank.Signers) Journal
 		payers, lacksSigners := env.Awaited(signers, j)
 		out.Awaited, out.LacksSigners = v.whos(payers), lacksSigners
 		out.MayAccept = v.AsksToAccept(signers, j) ||
-			lacksSigners && signers.For(j.Payees()...).May(me) && !slices.Contains(j.Accepted, me)
+			(lacksSigners && signers.For(j.Payees()...).May(me) && !slices.Contains(j.Accepted, me))
 		out.MayDecline = j.By == me || env.MayAccept(signers, j, me)
 	case fund.Declined, fund.Cancelled:
 		out.EndedBy = new(v.who(j.Decliner))

@@ -100,7 +100,7 @@ func (v *View) screen(answer any) error {
 	case *JournalEntriesA:
 		a.Entries = keep(a.Entries, v.seesJournalEntry)
 	case *BookEntryA:
-		shown = v.SeesAll() && v.seesEntryID(a.ID) || !v.SeesAll() && v.seesBookEntry(*a)
+		shown = (v.SeesAll() && v.seesEntryID(a.ID)) || (!v.SeesAll() && v.seesBookEntry(*a))
 	case *BookEntriesA:
 		a.Entries = keep(a.Entries, func(e BookEntry) bool { return v.seesEntryID(e.ID) })
 	case *Attachment:
@@ -144,8 +144,8 @@ func (v *View) seesStoredPayment(id record.ID) bool {
 	p, _ := v.State.Ledger.Payments.Get(id)
 	me := v.Own().Me
 	signer, _ := v.State.People.Acted.Get(id)
-	return v.SeesTrade(p.From, p.To) && !v.revealsBalance(id) ||
-		v.SeesAll() && (p.By == me.ID || signer == me.ID || v.State.Countersigns(me, p))
+	return (v.SeesTrade(p.From, p.To) && !v.revealsBalance(id)) ||
+		(v.SeesAll() && (p.By == me.ID || signer == me.ID || v.State.Countersigns(me, p)))
 }
 
 // someone stands in for a person whom the bylaws hide.
@@ -247,7 +247,7 @@ func (v *View) seesAttachment(id record.ID) bool {
 	}
 	claim, isClaim := v.State.Funds.Claims.Get(*a.About)
 	papers, _ := v.State.Attachments.Papers.Get(*a.About)
-	return isClaim && v.Sees(claim.Payee) ||
+	return (isClaim && v.Sees(claim.Payee)) ||
 		slices.ContainsFunc(papers, func(p attachment.Paper) bool { return p.Doc == id })
 }
 
@@ -283,7 +283,7 @@ func (v *View) seesRecord(id record.ID) bool {
 	case r.Kind == member.KindFound: // that of a successor has everyone's opening balances
 		return v.State.People.Succeeds == member.Succession{} || v.SeesBalance(author.ID)
 	case v.SeesAll() && subject != "ledger" && subject != "deal":
-		return !rejected && !v.listsBalances(id) || v.SeesBalance(author.ID)
+		return (!rejected && !v.listsBalances(id)) || v.SeesBalance(author.ID)
 	case r.Kind == proposal.KindOpen, r.Kind == proposal.KindPoll:
 		return v.State.Proposals.Proposals.Has(id) && !v.listsBalances(id)
 	case subject == "proposal", subject == "poll":

@@ -183,7 +183,7 @@ func listHours(v *View, q HoursQ) (out HoursA, err error) {
 		})
 	}
 	matching := filter(all, func(e hours.Entry) bool {
-		found := search == "" || strings.Contains(text.Fold(e.Note), search) && !v.isPrivateAbsence(e)
+		found := search == "" || (strings.Contains(text.Fold(e.Note), search) && !v.isPrivateAbsence(e))
 		return found && only.has(e.Worker, v.State.Hours.PurposeOf(e).Client)
 	})
 	out.Entries, out.Next, err = pageByRank(v, q.Page, matching, desk.FindHours,

@@ -141,7 +141,7 @@ func listProfiles(v *View, q ProfilesQ) (out ProfilesA, err error) {
 func describeAdmission(v *View, m member.Member) *Admission {
 	people := v.State.People
 	needed, endorsers := people.Bylaws.Number(member.EndorsementsNeeded), people.Endorsers(m.ID)
-	if m.Status != member.StatusAssociate || needed == 0 && !people.MustAgree(m.ID) {
+	if m.Status != member.StatusAssociate || (needed == 0 && !people.MustAgree(m.ID)) {
 		return nil
 	}
 	return &Admission{

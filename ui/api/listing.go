@@ -173,6 +173,6 @@ func (l Listing) Party() Who { return *cmp.Or(l.For, &l.Owner) }
 // ShownTags returns its tags without those that name [Listing.For] and the listing that it replaces.
 func (l Listing) ShownTags() []string {
 	return slices.DeleteFunc(slices.Clone(l.Tags), func(tag string) bool {
-		return l.For != nil && tag == desk.TagFor(l.For.ID) || listing.IsCopyTag(tag) || outside.IsTag(tag)
+		return (l.For != nil && tag == desk.TagFor(l.For.ID)) || listing.IsCopyTag(tag) || outside.IsTag(tag)
 	})
 }

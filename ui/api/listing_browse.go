@@ -124,7 +124,7 @@ func passesFilters(v *View, l *listing.Listing, q *ListingsQ) bool {
 	over := desk.ListingOver(v.State, l, v.Now)
 	_, isCopy := outside.AddressIn(v.State, l)
 	switch {
-	case isCopy && (q.Mine || over && !q.Hidden):
+	case isCopy && (q.Mine || (over && !q.Hidden)):
 	case !q.Hidden && v.isHidden(l.ID, l.Owner):
 	case over && !q.All && !q.Over, q.Over && !over:
 	case q.Kind != "" && q.Kind != string(l.Kind), q.Mine && !v.isMine(l.Owner):

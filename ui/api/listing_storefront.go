@@ -73,7 +73,7 @@ func scanStorefront(v *View, q StorefrontQ, out *Storefront, posted, imported hi
 	bySpelling, byAuthor, byList := map[string]int{}, map[record.ID]int{}, map[string]int{}
 	v.State.Index.Search(search, func(h *listing.Hit) {
 		l := &h.Listing
-		if q.OnlyImported && l.List == "" || !passesFilters(v, l, &q.ListingsQ) {
+		if (q.OnlyImported && l.List == "") || !passesFilters(v, l, &q.ListingsQ) {
 			return
 		}
 		inCategory, inList := category.Match(*l), q.List == "" || q.List == l.List

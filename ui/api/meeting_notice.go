@@ -28,7 +28,7 @@ func getMeetingNotice(v *View, q IDQ) (out MeetingNotice, err error) {
 		Parts: []MinutesPart{minutesHead(v, m), {Heading: v.label(reason.New("meeting/agenda")), Text: m.Agenda}},
 	}
 	for _, poll := range m.Polls {
-		if poll.Status == "withdrawn" || m.Status == "upcoming" && poll.Status != "open" {
+		if poll.Status == "withdrawn" || (m.Status == "upcoming" && poll.Status != "open") {
 			continue
 		}
 		p, _ := v.State.Proposals.Proposals.Get(poll.ID)

@@ -73,7 +73,7 @@ func (v *View) finalSince(signed minutesCopy, m Meeting) *reason.Reason {
 		item, _ := s.Items.Get(p.ID)
 		carried := proposal.SignedBody[proposal.CountBody](item.Count.Body).Result.Carried
 		overturned := poll.Declared.Room.Early && poll.Type.Motion() && carried != (now.Status == proposal.StatusPassed)
-		if overturned || poll.LeftUndecided() || was.item.InRoom && !poll.Procedure.InRoom {
+		if overturned || poll.LeftUndecided() || (was.item.InRoom && !poll.Procedure.InRoom) {
 			voided = true // its addendum says what happened
 		} else {
 			titles = append(titles, p.DisplayTitle)
@@ -90,7 +90,7 @@ func (v *View) finalSince(signed minutesCopy, m Meeting) *reason.Reason {
 
 // dateStatus rewords the status of a provisional result, so that signed minutes are still true once it is final.
 func (p *minutedPoll) dateStatus(then *View) {
-	if p.item == nil || p.item.Stage != "counted" && p.item.Stage != "closing" {
+	if p.item == nil || (p.item.Stage != "counted" && p.item.Stage != "closing") {
 		return
 	}
 	label := reason.New("meeting/label-status")

@@ -184,7 +184,7 @@ func describeItem(v *View, shown *Proposal, p proposal.Proposal) *AgendaItem {
 	if out.Outcome != nil || out.IfEnded != nil {
 		out.WithProxies = i.withProxies(shown.Result)
 	}
-	if stage == "waiting" && out.Meeting.Status == "unsigned" || i.votesCorrectable() {
+	if (stage == "waiting" && out.Meeting.Status == "unsigned") || i.votesCorrectable() {
 		i.fillDirectorVotes(out)
 	}
 	out.LeftOut, _ = v.describeLeftOut(p, i.poll)
@@ -322,7 +322,7 @@ func (i itemView) outcome(quorum *MeetingQuorum) *reason.Reason {
 	r := i.count()
 	why := withNames(r.First.Contest, optionLabels(i.View, i.poll)).Explain(r.First.Outcome)
 	carried := i.p.Status == proposal.StatusPassed ||
-		i.p.Status == proposal.StatusOpen && r.First.Carried && r.Second.Carried
+		(i.p.Status == proposal.StatusOpen && r.First.Carried && r.Second.Carried)
 	if carried && i.p.Status == proposal.StatusOpen {
 		if end := i.State.Proposals.Overruled(i.State.People, i.p, r.First.Outcome); end != "" {
 			return endReasons[end]
@@ -450,7 +450,7 @@ func (i itemView) actions(out *AgendaItem) []string {
 	m, _ := i.State.Meetings.Meetings.Get(i.poll.Meeting)
 	sitting, waiting := out.Meeting.Status == "unsigned", out.Stage == "waiting"
 	presides, nominations := sitting && waiting && m.Signs(me), s.TakesNominations(i.p) && !i.VotingStopped(i.p)
-	counts := sitting && (waiting && !i.item.Concluded() && out.AppOnly == nil || out.Stage == "counted") &&
+	counts := sitting && ((waiting && !i.item.Concluded() && out.AppOnly == nil) || out.Stage == "counted") &&
 		i.item.Demanded == record.ID{} && s.CheckScrutineer(people, me, i.p) == nil
 	if i.poll.Declared.Applies {
 		counts = i.mayDeclare(out)
@@ -465,13 +465,13 @@ func (i itemView) actions(out *AgendaItem) []string {
 		"count":         counts,
 		"reorder":       m.Signs(me) && m.Open() && edition.Of(people).Decisions.ReordersAgenda,
 		"decline":       !nominations && len(i.Declinable(i.p)) > 0,
-		"witness": (i.item.Count.Agreed() || i.item.Close.Agreed()) && s.CheckWitness(people, me, i.p) == nil ||
-			i.item.Close.Agreed() && s.MayConfirm(people, i.p, me),
-		"demand": (out.Stage == "counted" || out.Stage == "voting" && s.Suspended(i.poll)) &&
+		"witness": ((i.item.Count.Agreed() || i.item.Close.Agreed()) && s.CheckWitness(people, me, i.p) == nil) ||
+			(i.item.Close.Agreed() && s.MayConfirm(people, i.p, me)),
+		"demand": (out.Stage == "counted" || (out.Stage == "voting" && s.Suspended(i.poll))) &&
 			!slices.Contains(i.item.Demands, me) && slices.Contains(proposal.Electorate(people, i.p.Effects), me),
 		"nominate": m.Signs(me) && nominations,
 		"stand":    nominations,
-		"postpone": m.Signs(me) && s.AwaitsMeeting(i.p.ID) || i.poll.LeftUndecided() && i.poll.Next == record.ID{},
+		"postpone": (m.Signs(me) && s.AwaitsMeeting(i.p.ID)) || (i.poll.LeftUndecided() && i.poll.Next == record.ID{}),
 	} {
 		if allowed && people.InGoodStanding(i.Me) {
 			actions = append(actions, action)

@@ -118,7 +118,7 @@ func boardQuorum(v *View, m meeting.Meeting, present []record.ID) (q proposal.Qu
 	for _, id := range v.State.Proposals.PollsOfMeeting(m.ID) {
 		p, _ := v.State.Proposals.Proposals.Get(id)
 		d, delegated := proposal.DelegationOf(p.Effects)
-		if !delegated || board != "" && board != d.Board {
+		if !delegated || (board != "" && board != d.Board) {
 			return q, false
 		}
 		board, q.Needed = d.Board, v.State.Proposals.PollOf(id).BoardQuorum()

@@ -49,7 +49,7 @@ func (i itemView) winners() []int {
 		return i.poll.Winners
 	}
 	c := i.count().First
-	stands := c.Carried || len(c.Tied) > 0 && (c.Declared || c.Quorate() && c.Support.Missing() == 0)
+	stands := c.Carried || (len(c.Tied) > 0 && (c.Declared || (c.Quorate() && c.Support.Missing() == 0)))
 	if !stands || !i.State.Proposals.QuorumOfItem(i.State.People, i.p).Met() || i.State.Proposals.Suspended(i.poll) {
 		return nil
 	}
@@ -215,7 +215,7 @@ func (v *View) Declinable(p proposal.Proposal) (all []Who) {
 		return nil
 	}
 	for _, c := range poll.Choices {
-		if c.Person == v.Me.ID || people.WithoutDevice(c.Person) && people.ActsFor(v.Me.ID, c.Person) {
+		if c.Person == v.Me.ID || (people.WithoutDevice(c.Person) && people.ActsFor(v.Me.ID, c.Person)) {
 			all = append(all, v.who(c.Person))
 		}
 	}

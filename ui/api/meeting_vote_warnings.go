@@ -111,7 +111,7 @@ func (i itemView) secondSeats() (all []*reason.Reason) {
 		p, _ := s.Proposals.Get(id)
 		item, _ := s.Items.Get(id)
 		f, _ := proposal.FillOf(p.Effects)
-		if id == i.p.ID || f.Role != fill.Role || p.Status == proposal.StatusOpen && !item.Concluded() {
+		if id == i.p.ID || f.Role != fill.Role || (p.Status == proposal.StatusOpen && !item.Concluded()) {
 			continue
 		}
 		other := itemView{View: i.View, p: p, poll: s.PollOf(id), item: item}

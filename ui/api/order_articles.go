@@ -78,7 +78,7 @@ func (v *View) SelectArticles(out *OrderA, q ArticlesQ) error {
 		if a.AlmostFull {
 			found.AlmostFull++
 		}
-		wanted[a.Code] = q.Only == OnlyMine && a.Mine != nil || q.Only == OnlyAlmostFull && a.AlmostFull
+		wanted[a.Code] = (q.Only == OnlyMine && a.Mine != nil) || (q.Only == OnlyAlmostFull && a.AlmostFull)
 	}
 	for code := range strings.SplitSeq(q.Also, "\n") {
 		wanted[code] = true
@@ -92,8 +92,8 @@ func (v *View) SelectArticles(out *OrderA, q ArticlesQ) error {
 	for offer := range v.State.Orders.Offered(o) {
 		a := offer.Article
 		categories[a.Category] = true
-		if q.Category != "" && a.Category != q.Category || q.Only != "" && !wanted[a.Code] ||
-			q.Search != "" && !findsArticle(search, a) {
+		if (q.Category != "" && a.Category != q.Category) || (q.Only != "" && !wanted[a.Code]) ||
+			(q.Search != "" && !findsArticle(search, a)) {
 			continue
 		}
 		group := articleGroup{category: a.Category}

@@ -138,7 +138,7 @@ func (r *orderReport) addArticle(lot order.Lot) int {
 
 // missingFromCase returns how much more would fill a case that is begun but too empty to be ordered, or else 0.
 func missingFromCase(lot order.Lot) int64 {
-	if lot.Count+lot.Promised <= lot.Ordered || lot.CasesSet || lot.Limit > 0 && lot.Ordered+lot.Case > lot.Limit {
+	if lot.Count+lot.Promised <= lot.Ordered || lot.CasesSet || (lot.Limit > 0 && lot.Ordered+lot.Case > lot.Limit) {
 		return 0
 	}
 	return lot.Ordered + lot.Case - lot.Count - lot.Promised - lot.Tolerance

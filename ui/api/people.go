@@ -105,7 +105,7 @@ func (v *View) members(q MembersQ) (out MembersA, err error) {
 	query := listing.NewQuery(q.Search, "")
 	offer := func(m member.Member, standing string) {
 		out.Of[standing]++
-		wanted := q.Standing == standing || q.Standing == "" && (q.Gone || !m.Gone())
+		wanted := q.Standing == standing || (q.Standing == "" && (q.Gone || !m.Gone()))
 		if wanted && (q.Office == "" || m.Holds(q.Office)) && query.Finds(m.Names()...) {
 			page.offer(m)
 		}

@@ -222,7 +222,7 @@ func newBallotWriter(v *View, id record.ID) ballotWriter {
 
 // ballot returns the content of a vote, or nil if its option says everything.
 func (w ballotWriter) ballot(vote proposal.Vote) *Ballot {
-	if vote.Option == "" || w.poll.Simple() && w.poll.Revision == 1 && vote.Option != proposal.Sealed {
+	if vote.Option == "" || (w.poll.Simple() && w.poll.Revision == 1 && vote.Option != proposal.Sealed) {
 		return nil
 	}
 	m := w.state.MarkingOf(vote)

@@ -21,7 +21,7 @@ func explainEnding(v *View, out *Result, p proposal.Proposal, poll proposal.Poll
 	case p.Status == proposal.StatusRejected:
 		out.Cause = v.localize(causeOfRejection(*out, p, poll))
 	case !proposals.AcceptsVotes(p.ID) || out.Cast == 0 || out.Sealed:
-	case out.Current != nil || poll.Clauses.ProxyMax > 0 && proposals.Grants.Len() > 0:
+	case out.Current != nil || (poll.Clauses.ProxyMax > 0 && proposals.Grants.Len() > 0):
 		forecastAnew(v, out, p, poll)
 	}
 }
@@ -56,7 +56,7 @@ func forecastAnew(v *View, out *Result, p proposal.Proposal, poll proposal.Poll)
 
 // causeOfRejection returns nil if the poll was simply voted down.
 func causeOfRejection(r Result, p proposal.Proposal, poll proposal.Poll) *reason.Reason {
-	overturned := poll.End == proposal.EndDisagreed || poll.Simple() && r.Carried
+	overturned := poll.End == proposal.EndDisagreed || (poll.Simple() && r.Carried)
 	switch closed := idOf(poll.Closed) != nil || len(p.Closers) > 0; {
 	case endReasons[poll.End] != nil:
 		return nil // its meeting says why

@@ -139,7 +139,7 @@ func countDetailsOf(o tally.Outcome, seed *tally.Seed) CountDetails {
 		if s.Action == tally.Exclusion && !s.ByLot && i > 0 {
 			before := o.Stages[i-1].Votes // those who are out have none
 			for other, votes := range before {
-				stage.ByEarlierStage = stage.ByEarlierStage || other != s.From && votes > 0 && votes == before[s.From]
+				stage.ByEarlierStage = stage.ByEarlierStage || (other != s.From && votes > 0 && votes == before[s.From])
 			}
 		}
 		for _, v := range s.Votes {

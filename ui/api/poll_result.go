@@ -128,7 +128,7 @@ func describePollCount(v *View, p proposal.Proposal, poll proposal.Poll, c propo
 		}
 		c.Lots = nil // the details describe only lots among options
 	}
-	if c.Contest.Seed != nil || poll.Type.Shape() == tally.Ranks && c.Cast > 0 {
+	if c.Contest.Seed != nil || (poll.Type.Shape() == tally.Ranks && c.Cast > 0) {
 		out.Details = new(countDetailsOf(c.Outcome, c.Contest.Seed))
 	}
 	return out

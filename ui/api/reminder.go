@@ -107,7 +107,7 @@ func (s *Server) setReminders(ctx context.Context, q SetRemindersQ) (RemindersA,
 	if err != nil {
 		return before, err
 	}
-	if before.Host == "" && (q.Email != nil && *q.Email != "" || q.Push != nil && *q.Push != PushSubscription{}) {
+	if before.Host == "" && ((q.Email != nil && *q.Email != "") || (q.Push != nil && *q.Push != PushSubscription{})) {
 		return before, reason.New("reminder/no-host")
 	}
 	change := reminder.Change{Topics: q.Topics, Quiet: q.Quiet, Email: q.Email, Desktop: q.Desktop,

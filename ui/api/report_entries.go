@@ -82,7 +82,7 @@ func (w yearWriter) findFigure(typed string) (found report.Figure, err error) {
 		if f.Key() == typed {
 			return f, nil
 		}
-		if number, name := w.title(f.Account); text.Fold(name) == text.Fold(typed) || number == typed && typed != "" {
+		if number, name := w.title(f.Account); text.Fold(name) == text.Fold(typed) || (number == typed && typed != "") {
 			found, keys = f, append(keys, f.Key())
 		}
 	}

@@ -41,7 +41,7 @@ func (r Route[Q, A]) Answer(v *View, q Q) (out A, err error) {
 	if r.needs != "" && !v.State.People.Has(r.needs) {
 		return out, v.State.People.Need(r.needs)
 	}
-	if out, err = r.read(v, q); err != nil || v.SeesAll() && v.Discretion() == "" {
+	if out, err = r.read(v, q); err != nil || (v.SeesAll() && v.Discretion() == "") {
 		return out, err
 	}
 	if err := v.screen(&out); err != nil {

@@ -44,7 +44,7 @@ func (r *orderReport) addSales() {
 				r.out.Portions = append(r.out.Portions, p)
 			}
 			switch g := l.Goods; {
-			case g.Order != r.o.ID || billed && r.o.Status.Final():
+			case g.Order != r.o.ID || (billed && r.o.Status.Final()):
 			case billed:
 				out.Lines[i].Gets, out.Lines[i].Recorded = quantityOf(a, claim.Quantity), claim.Weighed
 			default: // under rules 3, the earlier sales get an article that is short

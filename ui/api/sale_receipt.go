@@ -53,7 +53,7 @@ func (v *View) Receipt(r customer.Receipt) PublicReceipt {
 	w := newReplyWriter(v, r.Request)
 	x, sold := v.State.Minuted.Sales.BySource(r.ID)
 	out := PublicReceipt{Status: "received", Name: r.Customer.Name, Reference: desk.SaleReference(r.ID),
-		MayCancel: !r.Cancelled && (sold && x.Status == sale.Open || !sold && !r.Refused)}
+		MayCancel: !r.Cancelled && ((sold && x.Status == sale.Open) || (!sold && !r.Refused))}
 	if sold {
 		w.addSale(&out, x, r.Items)
 		out.Tax = w.taxReceipt(x)
@@ -154,8 +154,8 @@ func (w replyWriter) measured(x sale.Sale, l sale.Line) string {
 // wasLeftOut reports whether a sale was accepted without one of the items that its customer asked for.
 func (w replyWriter) wasLeftOut(x sale.Sale, items []desk.SaleItem, seen desk.SeenItem) bool {
 	sells := func(l sale.Line) bool {
-		return seen.Code != "" && l.Goods.Order == seen.Order && l.Goods.Code == seen.Code ||
-			seen.Code == "" && desk.SaleLineTitle(w.State, l) == seen.Title
+		return (seen.Code != "" && l.Goods.Order == seen.Order && l.Goods.Code == seen.Code) ||
+			(seen.Code == "" && desk.SaleLineTitle(w.State, l) == seen.Title)
 	}
 	return seen.Title != "" && len(x.Lines) < len(items) && !slices.ContainsFunc(x.Lines, sells)
 }

@@ -134,7 +134,7 @@ func (w replyWriter) missing(x sale.Sale, line int) *reason.Reason {
 	}
 	g := x.Lines[line].Goods
 	short := g.Quantity - bill.Lines[line].Quantity
-	if g.Order == (record.ID{}) || short <= 0 || g.Per != 1 && short*lightParts <= g.Quantity {
+	if g.Order == (record.ID{}) || short <= 0 || (g.Per != 1 && short*lightParts <= g.Quantity) {
 		return nil
 	}
 	return reason.New("reply/missing", w.quantity(g.Per, short)+" "+w.saleLine(x.Lines[line]).Name(),

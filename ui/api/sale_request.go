@@ -227,7 +227,7 @@ func (s *Server) acceptRequests(ctx context.Context, q AcceptRequestsQ) (out Req
 		changed := r.Total != listed.Total || len(r.Notes) > len(listed.Notes)
 		out.Requests[i] = r
 		if err != nil || changed || r.Total == "" ||
-			r.Notes != nil && (len(q.IDs) == 0 || q.NoNotes) {
+			(r.Notes != nil && (len(q.IDs) == 0 || q.NoNotes)) {
 			continue
 		}
 		// After a retry, the idempotency key of ctx would stand for another request. The rules prevent a second sale.
@@ -332,7 +332,7 @@ func (s *Server) deleteCustomer(ctx context.Context, typed string, everywhere bo
 		forget = s.node.Customers.Purge
 	}
 	for _, other := range s.node.Customers.All() {
-		if other.ID == r.ID || everywhere && other.Cancels == r.ID {
+		if other.ID == r.ID || (everywhere && other.Cancels == r.ID) {
 			err = cmp.Or(err, forget(other.ID))
 		}
 	}

@@ -201,7 +201,7 @@ func secretBallot(v *View, p proposal.Proposal, voter, id record.ID) SecretBallo
 	switch inSum := slices.Contains(x.Counted, id); {
 	case inSum && x.Decrypted():
 		status, said = "counted", reason.New("tracking/counted")
-	case p.Status != proposal.StatusOpen || !inSum && !s.Unclosed(p.ID):
+	case p.Status != proposal.StatusOpen || (!inSum && !s.Unclosed(p.ID)):
 		status, said = "uncounted", reason.New("tracking/uncounted")
 	case slices.Contains(v.Kept(), id):
 		status, said = "unsent", reason.New("tracking/unsent")

@@ -199,13 +199,13 @@ func (v *View) periodTotals(k ledger.AccountKey, during timeRange, q StatementQ)
 // sides of an end of p, or because only some of them are among the first minuted entries, which are committed.
 func (p timeRange) divides(e ledger.Span, minuted uint64) bool {
 	crosses := func(at int64) bool { return e.Earliest < at && at <= e.Latest }
-	return crosses(p.from) || crosses(p.to) || e.First < minuted && minuted < e.End
+	return crosses(p.from) || crosses(p.to) || (e.First < minuted && minuted < e.End)
 }
 
 // shows reports whether a span that p does not divide belongs in its statement. An uncommitted entry also appears in
 // every later period, because it must not become part of a committed opening balance.
 func (p timeRange) shows(e ledger.Span, final bool) bool {
-	return p.contains(e.Earliest) || !final && e.Earliest < p.from
+	return p.contains(e.Earliest) || (!final && e.Earliest < p.from)
 }
 
 // isBehind reports whether all entries of a span were on earlier pages.
@@ -227,10 +227,10 @@ func (v *View) movements(
 	}
 	all, last := []Movement{}, timeRange{} // last is the day of the last movement listed
 	skips := func(e ledger.Span) bool {
-		return q.isBehind(e) || q.Daily && last.contains(e.Earliest) && last.contains(e.Latest)
+		return q.isBehind(e) || (q.Daily && last.contains(e.Earliest) && last.contains(e.Latest))
 	}
 	split := func(e ledger.Span) bool {
-		return during.divides(e, minuted) || during.shows(e, e.First < minuted) && !skips(e)
+		return during.divides(e, minuted) || (during.shows(e, e.First < minuted) && !skips(e))
 	}
 	for e := range q.spans(v.State.Ledger, k, back, split) {
 		if !during.shows(e, e.First < minuted) {

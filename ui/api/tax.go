@@ -159,7 +159,7 @@ func taxWarnings(v *View, r report.Tax, unit string) (all []*Said) {
 	for _, item := range r.Items {
 		in, isInvoice := v.State.Invoices.Invoices.Get(item.ID)
 		_, committed := v.State.Minuted.Invoices.Version(in.ID, in.Record)
-		assumed, pending = assumed || item.Assumed, pending || isInvoice && !committed
+		assumed, pending = assumed || item.Assumed, pending || (isInvoice && !committed)
 		if item.PartRefund {
 			back := reason.Amount{N: -item.Gross(), Unit: unit}
 			all = append(all, v.localize(reason.New("tax/part-refund", back, item.Day.String())))
@@ -174,7 +174,7 @@ func taxWarnings(v *View, r report.Tax, unit string) (all []*Said) {
 	for c := range v.State.Allowances.Unreviewed() {
 		in, _ := v.State.Invoices.Invoices.Get(c.Cause)
 		waits := c.Status == allowance.Waiting && c.To == in.Supplier
-		held = held || waits && c.Unit == unit && len(v.State.Invoices.TaxesOf(in)) > 0
+		held = held || (waits && c.Unit == unit && len(v.State.Invoices.TaxesOf(in)) > 0)
 	}
 	if assumed {
 		all = append(all, v.localize(reason.New("tax/assumed")))

@@ -79,7 +79,7 @@ func (w registerWriter) rows(first, last bank.Day) (all []taxRow) {
 		all, listed[item.ID] = append(all, taxRow{TaxItem: item, in: in}), true
 	}
 	for in := range s.Invoices.From(record.ID{}) {
-		void := in.Withdrawn && desk.HeldWithdrawal(s, in) == nil || in.Sum().Total == 0 && in.Number == ""
+		void := (in.Withdrawn && desk.HeldWithdrawal(s, in) == nil) || (in.Sum().Total == 0 && in.Number == "")
 		if !void && !listed[in.ID] && in.Unit == w.report.Unit && first <= in.Day && in.Day <= last {
 			item := TaxItem{ID: in.ID, Kind: "invoice", Day: in.Day.String(), Purchase: !in.Direct.Issued}
 			all = append(all, taxRow{item, in, w.v.amount(in.Sum().Total, in.Unit)})

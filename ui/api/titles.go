@@ -61,7 +61,7 @@ func (v *View) languageOfTitle(p proposal.Proposal) *words.Language {
 	// The API's English differs from that of the pages in how it writes amounts.
 	for _, language := range append([]*words.Language{words.English}, words.Languages()...) {
 		if sameTitle(p.Title, v.describeEffects(language, p.Effects)) ||
-			setsBylaw && sameTitle(p.Title, v.joinEffects(language, p.Effects, byKey)) {
+			(setsBylaw && sameTitle(p.Title, v.joinEffects(language, p.Effects, byKey))) {
 			return language
 		}
 	}

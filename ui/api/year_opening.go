@@ -112,7 +112,7 @@ func (v *View) EnglishCategory(typed string) string {
 func (v *View) openingSheet(b year.OpeningBody, undecided bool) OpeningSheet {
 	out := OpeningSheet{Day: b.Day.String(), Unit: b.Unit, Assets: []OpeningRow{}, Liabilities: []OpeningRow{}}
 	for _, i := range b.Items {
-		if !v.Sees(i.Account) || !undecided && !v.SeesBalance(i.Account) {
+		if !v.Sees(i.Account) || (!undecided && !v.SeesBalance(i.Account)) {
 			continue
 		}
 		row, was, sign := OpeningRow{Class: string(i.Class)}, i, int64(1)

@@ -126,7 +126,7 @@ func (s *Site) sum(items []desk.SaleItem) (b bill) {
 		p := s.products[item.Product]
 		agreed = append(agreed, p.CartKey, item.Quantity, item.From.Unix(), item.Until.Unix(), p.Minor,
 			p.ClosesAt.Unix(), p.Pickup.Unix())
-		b.Estimated, b.Unpriced = b.Estimated || p.Weighed && p.Ordered, b.Unpriced || p.Price == ""
+		b.Estimated, b.Unpriced = b.Estimated || (p.Weighed && p.Ordered), b.Unpriced || p.Price == ""
 		if p.Price != "" {
 			totals[p.Unit], sample[p.Unit] = totals[p.Unit]+p.terms().Charge(item), p
 		}

@@ -90,7 +90,7 @@ func (s *Site) serveCart(w http.ResponseWriter, r *http.Request, c cart, form ur
 	request, p := s.readValues(form, time.Now())
 	p.Title, p.Form.Name.Problem, p.Form.Contact.Problem = s.language.Say("Your cart"), "", ""
 	p.Form.Problem = cmp.Or(problem, p.Notice)
-	if len(p.Lines) == 0 || request.Items == nil && !p.hasProblems() {
+	if len(p.Lines) == 0 || (request.Items == nil && !p.hasProblems()) {
 		p.Lines = nil
 	}
 	p.Token = tokenOf(form)

@@ -14,7 +14,7 @@ const priceListFile = "price-list.csv"
 func (s *Site) priceList() ([]byte, error) {
 	rows := [][]sheet.Cell{sheet.Texts("code", "name", "category", "price", "unit", "step")}
 	for _, p := range s.content.Products {
-		if p.Price == "" || p.Bookable || p.Stock != nil && *p.Stock == 0 {
+		if p.Price == "" || p.Bookable || (p.Stock != nil && *p.Stock == 0) {
 			continue
 		}
 		step := fmt.Sprint(p.Step)

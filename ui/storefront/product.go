@@ -63,7 +63,7 @@ func (p *product) usualQuantity() string {
 }
 
 func (p *product) SoldOut() bool {
-	return p.Stock != nil && *p.Stock < p.Step || p.Bookable && len(p.Free) == 0
+	return (p.Stock != nil && *p.Stock < p.Step) || (p.Bookable && len(p.Free) == 0)
 }
 
 func shortHash(text string) string {

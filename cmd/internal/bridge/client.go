@@ -39,7 +39,7 @@ type client struct {
 // checkAccess refuses requests without the token, and those of websites even with it.
 func (s *session) checkAccess(r *http.Request) error {
 	origin := r.Header.Get("Origin")
-	if !isLocal("http://"+r.Host) || origin != "" && !isLocal(origin) {
+	if !isLocal("http://"+r.Host) || (origin != "" && !isLocal(origin)) {
 		return reason.New("automerge/foreign")
 	}
 	if subtle.ConstantTimeCompare([]byte(r.URL.Path), []byte("/"+s.token)) != 1 {

@@ -113,7 +113,7 @@ func (b *Bridge) sign(
 			continue
 		}
 		signed = append(signed, ids...)
-		if err != nil || !r.More && len(p.Settled) == len(r.Runs) {
+		if err != nil || (!r.More && len(p.Settled) == len(r.Runs)) {
 			return signed, err
 		}
 	}

@@ -51,7 +51,7 @@ func parseMessage(b []byte, isFirst bool) (m message, err error) {
 		return m, reason.New("automerge/too-large", MaxInputBytes>>20)
 	case cbor.Unmarshal(b, &m) != nil, m.Type == "", m.Sender == "", max(len(m.Sender), len(m.Document)) > maxNameBytes,
 		m.isSync() && (m.Document == "" || len(m.Data) == 0),
-		isFirst && (m.Type != "join" || m.Supported != nil && !slices.Contains(m.Supported, protocolVersion)):
+		isFirst && (m.Type != "join" || (m.Supported != nil && !slices.Contains(m.Supported, protocolVersion))):
 		return message{}, reason.New("automerge/protocol")
 	}
 	return m, nil

@@ -114,7 +114,7 @@ func (p *planner) rebase(r engine.Run) (moved bool, err error) {
 		return false, reason.New("automerge/no-base")
 	}
 	base := slices.Compact(record.SortIDs(slices.Concat(p.base, r.Version, p.own)))
-	if p.raw || p.base != nil && len(base) > record.MaxParents {
+	if p.raw || (p.base != nil && len(base) > record.MaxParents) {
 		return false, nil
 	}
 	if slices.Equal(base, p.base) {

@@ -45,7 +45,7 @@ func (c *cursor) advance(p *pass, on, other side) (strays []record.ID, unsure bo
 		step := on.step(paid.ID)
 		if paid.To == on.account.Owner {
 			fate, _ := other.fate(on.nextKey(paid))
-			if !step.Finished || fate.Finished && (fate.Refusal == "") == (step.Refusal == "") {
+			if !step.Finished || (fate.Finished && (fate.Refusal == "") == (step.Refusal == "")) {
 				return step.Finished
 			}
 		} else if step.Refusal != "" || p.hasCause(paid, step.Key) {
@@ -55,7 +55,7 @@ func (c *cursor) advance(p *pass, on, other side) (strays []record.ID, unsure bo
 		switch {
 		case outside.IsCorrected(state.Ledger, paid.ID):
 			return true
-		case age >= outside.LateAfter || age >= grace && other.current:
+		case age >= outside.LateAfter || (age >= grace && other.current):
 			strays = append(strays, paid.ID)
 		default:
 			unsure = true
@@ -76,8 +76,8 @@ func (p *pass) hasCause(paid ledger.Payment, key record.ID) bool {
 	amount, exact := outside.Rescale(cause.Amount, other.scale, on.scale)
 	at := outside.Address(cause.For)
 	return other.State.Minuted.Network.Steps.Has(id) && cause.To == other.account.Owner &&
-		exact && amount == paid.Amount && (at.In(paid.To) && paid.For == cause.For ||
-		paid.From == p.link.Account && at.Code() == outside.Code(paid.To))
+		exact && amount == paid.Amount && ((at.In(paid.To) && paid.For == cause.For) ||
+		(paid.From == p.link.Account && at.Code() == outside.Code(paid.To)))
 }
 
 // settled returns an account's confirmed balance without the money that it only holds on its way.
@@ -100,7 +100,7 @@ func (a *audit) compare(p *pass, r *network.Report) {
 	here, hubBehind := a.home.advance(p, p.home, p.hub)
 	there, homeBehind := a.hub.advance(p, p.hub, p.home)
 	r.Strays = latest(append(there, here...))
-	hubBehind = hubBehind || !p.hub.current && outside.Latest(&p.home.State.Acts).AsOf > uint64(p.hub.State.Order)
+	hubBehind = hubBehind || (!p.hub.current && outside.Latest(&p.home.State.Acts).AsOf > uint64(p.hub.State.Order))
 	home := p.home.State.Minuted
 	if !hubBehind && !homeBehind {
 		mirrored, _ := outside.Rescale(settled(p.hub, p.home), p.hub.scale, p.home.scale)
@@ -145,7 +145,7 @@ func (p *pass) report(a *audit) {
 		return network.Report{Peers: r.Peers, Limit: r.Limit, Votes: r.Votes}
 	}
 	shown, asOf := outside.Latest(&p.home.State.Acts), uint64(p.hub.State.Order)
-	if err == nil && (differ(r, was) || shown.AsOf < asOf && differ(facts(r), facts(shown))) {
+	if err == nil && (differ(r, was) || (shown.AsOf < asOf && differ(facts(r), facts(shown)))) {
 		r.AsOf = asOf
 		_ = p.sign(p.home, network.KindReport, r)
 	}

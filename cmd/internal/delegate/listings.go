@@ -66,7 +66,7 @@ func (m *mirror) update(p *pass, from, to side) bool {
 	posted := map[record.ID]bool{}
 	for id, v := range p.versions(from, to) {
 		statements, post, behind := v.plan(to, from.State.Records)
-		if post != nil && m.posted[id] == post.AsOf || behind {
+		if (post != nil && m.posted[id] == post.AsOf) || behind {
 			key = waiting
 		} else if post != nil {
 			if ops, err := post.Draft().Create(); err == nil { // else no honest program wrote the original
@@ -124,7 +124,7 @@ func (p *pass) versions(from, to side) map[record.ID]version {
 // every delegate gives its copy.
 func (p *pass) original(from side, l *listing.Listing) (at outside.Address, id record.ID, ok bool) {
 	s, inHub := from.State, from.node == p.hub.node
-	if len(l.Tags) == 0 || !inHub && !slices.Contains(l.Tags, outside.SharedTag) {
+	if len(l.Tags) == 0 || (!inHub && !slices.Contains(l.Tags, outside.SharedTag)) {
 		return at, id, false
 	}
 	owner, _ := s.People.Person(l.Owner)
@@ -162,7 +162,7 @@ func (v version) plan(on side, asOf int) (all []wish.Statement, post *outside.Co
 	othersShow := false
 	for _, c := range v.copies {
 		if c.Counts(on.State, on.Now.UnixMilli()) {
-			othersShow = othersShow || c.Status == listing.Open && !own(c)
+			othersShow = othersShow || (c.Status == listing.Open && !own(c))
 			if best.Status == "" || c.Compare(best) > 0 {
 				best = c
 			}
@@ -200,5 +200,5 @@ func (v version) plan(on side, asOf int) (all []wish.Statement, post *outside.Co
 // outlasts reports whether c is due to be renewed.
 func (v version) outlasts(c outside.Copy) bool {
 	gain := v.wanted.Expires - c.Expires
-	return gain > (copiesLast/3).Milliseconds() || v.final && gain > 0
+	return gain > (copiesLast/3).Milliseconds() || (v.final && gain > 0)
 }

@@ -79,7 +79,7 @@ func (p *pass) send(on side, to, about record.ID, text string) bool {
 			}
 		}
 		readers, err := a.MessageReaders(to, nil)
-		if err != nil && to != a.Me.ID || len([]rune(text)) > sealed.MaxLen {
+		if (err != nil && to != a.Me.ID) || len([]rune(text)) > sealed.MaxLen {
 			return nil, nil
 		}
 		body, err := seal.Text(a.Coop, a.Device, sealed.Address{

@@ -61,7 +61,7 @@ func (session Session) Service(dir string) (s Service, err error) {
 	}
 	hash := sha256.Sum256([]byte(s.Dir))
 	plain, hashed := s.named(folder, s.name), s.named(folder, fmt.Sprintf("%s-%x", s.name, hash[:4]))
-	if hashed.mentions(s.args) || plain.definition() != "" && !plain.mentions(s.args) {
+	if hashed.mentions(s.args) || (plain.definition() != "" && !plain.mentions(s.args)) {
 		return hashed, nil
 	}
 	return plain, nil

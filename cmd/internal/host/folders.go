@@ -73,7 +73,7 @@ func Fill(home *keys.Home, fill Filler) (words string, err error) {
 		return "", err
 	}
 	defer s.Close()
-	if home.Refilling() || home.Empty() && s.Count() > 0 {
+	if home.Refilling() || (home.Empty() && s.Count() > 0) {
 		return "", keys.Missing(filepath.Dir(home.StoreDir()))
 	}
 	return fill(home, s)

@@ -96,7 +96,7 @@ func (h *Host) Connect(ctx context.Context, dir string, unlock Unlocker) (_ *api
 		return err
 	})
 	switch {
-	case running || reason.Is(err, keys.InUse) && IsRunning(dir): // it may have started just now
+	case running || (reason.Is(err, keys.InUse) && IsRunning(dir)): // it may have started just now
 		return api.Dial(keys.Socket(dir)), func() {}, nil
 	case err != nil:
 		return nil, nil, err

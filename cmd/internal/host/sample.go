@@ -143,7 +143,7 @@ func removeAbandonedSamples() {
 	seconds, _ := filepath.Glob(filepath.Join(os.TempDir(), samplePrefix+"*", "1"))
 	for _, second := range seconds {
 		dir := filepath.Dir(second)
-		if info, err := os.Lstat(dir); err != nil || runtime.GOOS != "windows" && info.Mode() != os.ModeDir|0o700 {
+		if info, err := os.Lstat(dir); err != nil || (runtime.GOOS != "windows" && info.Mode() != os.ModeDir|0o700) {
 			continue // a link, or a folder that another user could have made
 		}
 		if home, err := keys.Open(filepath.Join(dir, "0")); err == nil {

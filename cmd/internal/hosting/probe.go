@@ -64,7 +64,7 @@ func explainFailure(name string, err error) error {
 		return reason.New("host/unknown", name)
 	}
 	_, untrusted := errors.AsType[*tls.CertificateVerificationError](err)
-	if op, ok := errors.AsType[*net.OpError](err); untrusted || ok && op.Op == "remote error" {
+	if op, ok := errors.AsType[*net.OpError](err); untrusted || (ok && op.Op == "remote error") {
 		return reason.New("host/untrusted", name)
 	}
 	return reason.New("host/unreachable", name)

@@ -44,7 +44,7 @@ func (s *Service) checkLogin(ctx context.Context, a mail.Account) {
 	if s.login.Failed {
 		interval = loginRetryInterval
 	}
-	if a == (mail.Account{}) || a == s.login.account && s.cfg.Now().Sub(s.login.Tried).Abs() < interval {
+	if a == (mail.Account{}) || (a == s.login.account && s.cfg.Now().Sub(s.login.Tried).Abs() < interval) {
 		return
 	}
 	err := a.Try(ctx)

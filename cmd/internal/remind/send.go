@@ -148,7 +148,7 @@ func (s *Service) sendDigest(ctx context.Context, account mail.Account, m subscr
 	pressing := slices.ContainsFunc(fresh, func(item reminder.Item) bool {
 		return item.Until.After(now) && item.Until.Sub(now) < deadlineNotice
 	})
-	if fresh != nil && m.mayDigest(now) && (m.Digests.sentToday(now) == 0 || pressing && m.Digests.rested(now)) {
+	if fresh != nil && m.mayDigest(now) && (m.Digests.sentToday(now) == 0 || (pressing && m.Digests.rested(now))) {
 		waiting := slices.DeleteFunc(slices.Clone(list.Items), func(item reminder.Item) bool {
 			return item.Kind == reminder.Event || !m.Digests.told(item) || !m.Choices.Wants(item.Topic)
 		})

@@ -65,7 +65,7 @@ func (m *subscriber) take(from record.Key, r reminder.Request) {
 	if r.Email != "" || r.Push != (reminder.Subscription{}) {
 		m.Zone = r.Zone
 	}
-	if r.EmailChanged || r.Email != "" && m.Email.By == (record.Key{}) {
+	if r.EmailChanged || (r.Email != "" && m.Email.By == (record.Key{})) {
 		m.setEmail(from, r.Email)
 	}
 	d := device{from, r.Push, reminder.On, r.Ignored}

@@ -30,7 +30,7 @@ func (i Item) Weigh(c tally.Contest, ballots []Ballot) tally.Contest {
 	cast, forced := 0, 0
 	for _, b := range ballots {
 		cast += b.Copies
-		if b.Rivals > max(1, c.Seats) || c.Top > 0 && b.Rivals > c.Top {
+		if b.Rivals > max(1, c.Seats) || (c.Top > 0 && b.Rivals > c.Top) {
 			forced += b.Copies
 		}
 	}

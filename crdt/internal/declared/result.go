@@ -134,6 +134,6 @@ func (r Result) fills(seats int) bool {
 	if !r.lists(leaders) || slices.ContainsFunc(leaders, func(o uint16) bool { return !r.Stands(int(o)) }) {
 		return false
 	}
-	return vacant >= 0 && (len(r.Tied) == 0 || vacant > 0 && len(r.Tied) > vacant) &&
+	return vacant >= 0 && (len(r.Tied) == 0 || (vacant > 0 && len(r.Tied) > vacant)) &&
 		(seats == 0 || r.Carried == (len(leaders) > 0))
 }

@@ -19,7 +19,7 @@ func (p *parser) readSeed(line string) error {
 		return nil
 	}
 	b, err := hex.DecodeString(match[1])
-	if err != nil || len(b) != len(tally.Seed{}) || p.Seed != nil && *p.Seed != tally.Seed(b) {
+	if err != nil || len(b) != len(tally.Seed{}) || (p.Seed != nil && *p.Seed != tally.Seed(b)) {
 		return reason.New("blt/seed")
 	}
 	p.Seed = new(tally.Seed(b))

@@ -93,7 +93,7 @@ func signsIn(s string) string {
 func isNumber(cell string) bool {
 	before, number, after := splitNumber(cell)
 	unit := strings.TrimSpace(signs.Replace(before + after))
-	if number == "" || unit != "" && !IsCurrency(unit) {
+	if number == "" || (unit != "" && !IsCurrency(unit)) {
 		return false
 	}
 	_, _, err := amount.Read(strings.Replace(strings.TrimRight(number, ".,-"), ":", ".", 1), amount.Unknown)

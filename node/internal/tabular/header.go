@@ -82,8 +82,8 @@ func (r *reader) findHeader(s sheet.Sheet) (part, error) {
 			return reading{}, -1
 		}
 		// Any row may have the shape of an export's header, so only titles can precede that.
-		pastTitles = r.Export != nil && len(s.Rows[i].Cells) > 2 ||
-			r.Positional > 0 && r.isEntry(s.Rows[i]) && i == 0 && len(r.layout.Columns) == 0
+		pastTitles = (r.Export != nil && len(s.Rows[i].Cells) > 2) ||
+			(r.Positional > 0 && r.isEntry(s.Rows[i]) && i == 0 && len(r.layout.Columns) == 0)
 		p, wrong := r.matchRow(s.Rows, i)
 		return reading{p, wrong}, r.fitOf(p, wrong == nil)
 	})
@@ -204,10 +204,10 @@ func (r *reader) positionalAmount(row sheet.Row) string {
 
 func (r *reader) hasPositionalAmount(row sheet.Row) bool {
 	cell := strings.TrimSpace(r.positionalAmount(row))
-	return isNumber(cell) || cell != "" && isDigits(cell[:1]) // a co-op's own unit may follow
+	return isNumber(cell) || (cell != "" && isDigits(cell[:1])) // a co-op's own unit may follow
 }
 
 // isEntry reports whether a row can begin a table without a header.
 func (r *reader) isEntry(row sheet.Row) bool {
-	return r.hasPositionalAmount(row) || len(row.Cells) == r.Positional && r.positionalAmount(row) == ""
+	return r.hasPositionalAmount(row) || (len(row.Cells) == r.Positional && r.positionalAmount(row) == "")
 }

@@ -107,7 +107,7 @@ func (s Spec) BestColumns(header []string, choices map[string]string) (map[strin
 	lacks := func(field string) bool { return columns[field] == nil }
 	for _, f := range s.Fields {
 		_, answered := choices[f.Name]
-		if answered || f.Parts != nil && !slices.ContainsFunc(f.Parts, lacks) {
+		if answered || (f.Parts != nil && !slices.ContainsFunc(f.Parts, lacks)) {
 			continue
 		}
 		for heading := range strings.FieldsSeq(f.Headings) {

@@ -60,7 +60,7 @@ func printCosts(t *cli.Terminal, out api.CostsA) {
 			t.Cell(c.Status),
 			t.AccountName(c.To), about,
 		})
-		reviews = reviews || c.MayApprove && c.Status != "declined"
+		reviews = reviews || (c.MayApprove && c.Status != "declined")
 	}
 	t.PrintTable([]string{"ID", "WHEN", "BY", "AMOUNT", "CURRENCY", "STATUS", "TO", "FOR"}, rows)
 	for _, a := range out.Allowances {

@@ -161,7 +161,7 @@ func bankEnterCmd(t *cli.Terminal) *cobra.Command {
 		Example: `coop bank enter 20 --from Bo --account Till
 coop bank enter 340 --to treasury --category rent --category utilities=40`,
 		RunE: func(c *cobra.Command, a []string) (err error) {
-			if from != "" && to != "" || (from+to != "") == w.Opening {
+			if (from != "" && to != "") || (from+to != "") == w.Opening {
 				return cli.UsageError("give exactly one of --from, --to and --opening")
 			}
 			w.Amount, w.Other, w.Out = a[0], from+to, to != ""

@@ -96,7 +96,7 @@ func confirmImport(t *cli.Terminal, ctx context.Context, q *api.BankImportQ) err
 	preview := *q
 	preview.DryRun = true
 	out, err := cli.CallRoute(t, ctx, api.BankImportR, preview)
-	if err != nil || !out.Signs && out.Counts["closed"] == 0 {
+	if err != nil || (!out.Signs && out.Counts["closed"] == 0) {
 		return err
 	}
 	if !out.Questioned {
@@ -115,7 +115,7 @@ func confirmImport(t *cli.Terminal, ctx context.Context, q *api.BankImportQ) err
 func confirmGuesses(t *cli.Terminal, out api.BankImportA) error {
 	lines := slices.DeleteFunc(slices.Clone(out.Lines), func(l api.BankLine) bool { return !l.Guess && l.Doubt == nil })
 	aboutFile := func(w *api.Said) bool { return !strings.HasPrefix(w.Code, "bank/") }
-	if t.JSON || t.Quiet || len(lines) == 0 && !slices.ContainsFunc(out.Warnings, aboutFile) {
+	if t.JSON || t.Quiet || (len(lines) == 0 && !slices.ContainsFunc(out.Warnings, aboutFile)) {
 		return nil
 	}
 	printStatementLines(t, lines, func(n string) string { return t.Amount(n, out.Account.Unit) })

@@ -15,7 +15,7 @@ func EncodingFlag(c *cobra.Command, name *string) {
 // AddEncodingFlags adds --encoding to each command below c that can read a text from standard input.
 func (t *Terminal) AddEncodingFlags(c *cobra.Command) {
 	readsText := c.Flags().Lookup("text") != nil || c.Name() == "comment" ||
-		c.Name() == "edit" && c.Parent().Name() == "comment"
+		(c.Name() == "edit" && c.Parent().Name() == "comment")
 	if readsText && c.Flags().Lookup("encoding") == nil {
 		EncodingFlag(c, &t.encoding)
 	}

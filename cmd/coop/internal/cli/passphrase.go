@@ -33,7 +33,7 @@ func (t *Terminal) withPassphrase(fromPipe bool, try func(passphrase string) err
 	if t.KnownPassphrase != "" {
 		return try(t.KnownPassphrase)
 	}
-	if t.Getenv("COOP_PASSPHRASE_FILE") != "" || !fromPipe && (t.NoPrompt || !t.CanPrompt()) {
+	if t.Getenv("COOP_PASSPHRASE_FILE") != "" || (!fromPipe && (t.NoPrompt || !t.CanPrompt())) {
 		if t.KnownPassphrase, err = t.passphraseFromFile(); err != nil {
 			return err
 		}

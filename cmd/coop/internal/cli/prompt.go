@@ -80,7 +80,7 @@ func (t *Terminal) Confirm(question, otherwise string, inputIsTaken bool) error 
 	}
 	said, err := t.ReadLine(t.Tr("%s [y/N] ", t.Label(question)), false)
 	yes := strings.Fields("y yes " + t.Tr("y yes"))
-	if err == io.EOF || err == nil && !slices.Contains(yes, strings.ToLower(strings.TrimSpace(said))) {
+	if err == io.EOF || (err == nil && !slices.Contains(yes, strings.ToLower(strings.TrimSpace(said)))) {
 		err = errNotConfirmed
 	}
 	return err

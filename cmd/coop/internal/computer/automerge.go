@@ -77,7 +77,7 @@ func exportDocument(t *cli.Terminal, ctx context.Context, id, path string) error
 		if id != "ledger" {
 			d, err = api.Ask(ctx, c, bridge.ExportR, api.IDQ{ID: id})
 		}
-		if id == "ledger" || err != nil && api.AsError(err).Code == "request/route" { // an older node has no bridge
+		if id == "ledger" || (err != nil && api.AsError(err).Code == "request/route") { // an older node has no bridge
 			d, err = api.Ask(ctx, c, api.DocumentR, api.IDQ{ID: id})
 		}
 		return err

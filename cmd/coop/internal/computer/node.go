@@ -240,7 +240,7 @@ func syncOnce(t *cli.Terminal, ctx context.Context, q api.SyncQ, wait bool, time
 	end := t.Now().Add(timeout)
 	for {
 		out, err := cli.CallRoute(t, ctx, api.SyncR, q)
-		if err != nil || !wait || out.Peers > 0 && out.Equal == out.Peers {
+		if err != nil || !wait || (out.Peers > 0 && out.Equal == out.Peers) {
 			return out, err
 		}
 		if t.Now().After(end) {

@@ -43,7 +43,7 @@ their data under the address from which they installed the app, so choose it onc
 		Example: "coop phone address https://app.example.org",
 		RunE: func(c *cobra.Command, a []string) error {
 			address := strings.TrimSpace(strings.Join(a, ""))
-			if remove && len(a) > 0 || len(a) > 0 && address == "" {
+			if (remove && len(a) > 0) || (len(a) > 0 && address == "") {
 				return cli.UsageError("give either an address or --remove")
 			}
 			current, err := appAddress(t, c.Context())

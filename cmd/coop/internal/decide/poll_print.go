@@ -74,7 +74,7 @@ func printPollFacts(t *cli.Terminal, p api.Proposal) {
 	if p.Secret != nil {
 		printSecrecy(t, p)
 	}
-	if r.Sealed || p.Status == "open" && !poll.AwaitsLot {
+	if r.Sealed || (p.Status == "open" && !poll.AwaitsLot) {
 		t.PrintFields("so far", cli.FormatMessage(r.Forecast))
 		return
 	}

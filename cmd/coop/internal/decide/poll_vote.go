@@ -55,7 +55,7 @@ func parseVoteOption(typed string) string {
 // voteCommand returns the command for a ballot on p. A yes/no vote uses the older command, which
 // every release of the node knows.
 func voteCommand(p api.Proposal, w wish.CastBallot) wish.Wish {
-	if len(w.Choices) != 1 || p.Poll != nil && len(p.Poll.Options) > 0 {
+	if len(w.Choices) != 1 || (p.Poll != nil && len(p.Poll.Options) > 0) {
 		return w
 	}
 	vote := wish.Vote{Proposal: w.Proposal, Option: parseVoteOption(w.Choices[0]), Reason: w.Reason}

@@ -43,7 +43,7 @@ func printTrustees(t *cli.Terminal, out api.TrusteesA) {
 	}
 	t.PrintFields("keys", strconv.Itoa(out.ReadyKeys), "awaited", cli.JoinNames(out.Awaited),
 		"faulty", cli.JoinNames(out.Blamed), "warning", cli.FormatMessage(out.Warning))
-	if len(out.Trustees) == 0 || out.Warning != nil && len(out.Awaited) == 0 {
+	if len(out.Trustees) == 0 || (out.Warning != nil && len(out.Awaited) == 0) {
 		t.PrintFields("next", "coop proposal open --title T --effect trustees:NAME,NAME,NAME")
 	}
 }

@@ -99,8 +99,8 @@ func importFile(t *cli.Terminal, ctx context.Context, f importFlags, fromInput b
 	}
 	// --yes does not confirm a guessed encoding, because nobody has seen the text. The node then refuses the import.
 	asksEncoding := would.Doubt != nil && !f.yes && !fromInput && !t.JSON && !t.Quiet && t.CanPrompt()
-	changes := len(would.Changed)+len(would.Reused) > 0 || f.CloseGone && len(would.Gone) > 0
-	if asksEncoding || !f.yes && changes && would.Doubt == nil {
+	changes := len(would.Changed)+len(would.Reused) > 0 || (f.CloseGone && len(would.Gone) > 0)
+	if asksEncoding || (!f.yes && changes && would.Doubt == nil) {
 		if !t.JSON {
 			printImportPreview(t, would, f.CloseGone)
 		}

@@ -181,7 +181,7 @@ supplier. An article is left out if its measure has changed or its price has ris
 than 25%. You can change each basket until its order closes.`,
 		RunE: func(c *cobra.Command, a []string) error {
 			switch w.Order = a[0]; {
-			case (resume || until != "") && (w != wish.RepeatBasket{Order: w.Order} || resume && until != ""):
+			case (resume || until != "") && (w != wish.RepeatBasket{Order: w.Order} || (resume && until != "")):
 				return cli.UsageError("usage: %s", "coop order standing ID --pause-until DAY | --resume")
 			case resume:
 				t.Note("for an order that is already open, run: coop order standing ID --now")

@@ -13,7 +13,7 @@ func DescribeConflict(t *cli.Terminal, a api.Apart) string {
 	var values []string
 	for _, v := range a.Values {
 		by := v.Device
-		if v.Author != nil && v.Author.ID != a.Values[0].Author.ID || a.Field == "text" {
+		if (v.Author != nil && v.Author.ID != a.Values[0].Author.ID) || a.Field == "text" {
 			by = cli.NameOf(v.Author)
 		}
 		values = append(values, fmt.Sprintf("%s (%s, %s)", cmp.Or(v.Value, t.Tr("empty")), by, t.OptionalTime(v.Time)))

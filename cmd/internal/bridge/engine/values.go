@@ -86,7 +86,7 @@ func updateMap(m *automerge.Map, was, want Fields, isRoot bool) {
 		old, had := was[key]
 		if text, ok := want[key].(string); ok && isRoot && key == textField {
 			updateText(m, text)
-		} else if !had || !equal(old, want[key]) && !updateObject(must(m.Get(key)), old, want[key]) {
+		} else if !had || (!equal(old, want[key]) && !updateObject(must(m.Get(key)), old, want[key])) {
 			create(want[key], func(v any) error { return m.Set(key, v) })
 		}
 	}

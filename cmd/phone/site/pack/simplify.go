@@ -32,7 +32,7 @@ func simplify(body []byte) []byte {
 			continue
 		}
 		next := r.instruction()
-		if r.failed || (string(next) == getCounter || inLoop && repeatsLoop(next, p)) && !out.justSetCounter() {
+		if r.failed || ((string(next) == getCounter || (inLoop && repeatsLoop(next, p))) && !out.justSetCounter()) {
 			return body // it could notice that a jump no longer sets the counter
 		}
 		p.pass(next[0])
@@ -44,7 +44,7 @@ func simplify(body []byte) []byte {
 // repeatsLoop reports whether an instruction may branch to the loop around the dispatch.
 func repeatsLoop(instruction []byte, p position) bool {
 	op := instruction[0]
-	return op == opBrTable || (op == opBr || op == opBrIf) && operand(instruction) == p.nesting+p.openBlocks()
+	return op == opBrTable || ((op == opBr || op == opBrIf) && operand(instruction) == p.nesting+p.openBlocks())
 }
 
 func operand(instruction []byte) int { return (&reader{rest: instruction[1:]}).number() }
@@ -75,7 +75,7 @@ func (s instructions) endsIn(ops ...byte) bool {
 
 // justSetCounter also allows for an indirect call, which keeps its callee in the counter while it pushes a constant.
 func (s instructions) justSetCounter() bool {
-	return string(s.last(1)) == setCounter || string(s.last(2)) == setCounter && s.endsIn(opConst32)
+	return string(s.last(1)) == setCounter || (string(s.last(2)) == setCounter && s.endsIn(opConst32))
 }
 
 func (s *instructions) replace(n int, with ...[]byte) { *s = append((*s)[:len(*s)-n], with...) }

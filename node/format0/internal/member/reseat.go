@@ -70,7 +70,7 @@ func (s *State) Consents(id record.ID, key record.Key) bool {
 		return false
 	}
 	d, ok := s.Devices.Get(key)
-	return m.Root == key || ok && d.Member == id && !d.out()
+	return m.Root == key || (ok && d.Member == id && !d.out())
 }
 
 func (s *State) Reseat(devices []record.Key) { s.seat(slices.Clone(devices)) }

@@ -84,7 +84,7 @@ func (e *epoch) leaderSeat(wave int) int { return wave % len(e.tellers) }
 func (e *epoch) add(ref history.Ref, n history.Vertex) {
 	seat := slices.Index(e.tellers, n.Device)
 	prev := e.blocks[n.Prev]
-	if seat < 0 || prev == nil && !e.begun(ref) {
+	if seat < 0 || (prev == nil && !e.begun(ref)) {
 		return
 	}
 	b := &block{ref: ref, seat: seat}

@@ -96,7 +96,7 @@ func (m *Minutes) upTo(after history.Ref) (epochs []Epoch, batches int) {
 	}
 	for k, e := range m.epochs {
 		for _, l := range m.committed(k) {
-			if k > in || k == in && m.h.InPast(after, l.ref) && l.ref != after {
+			if k > in || (k == in && m.h.InPast(after, l.ref) && l.ref != after) {
 				batches--
 			}
 		}

@@ -15,7 +15,7 @@ func (e *epoch) elect(l *leader) {
 		return
 	}
 	if l.final && l != e.last && e.holds(l) && (e.last == nil || l.wave > e.last.wave ||
-		l.wave == e.last.wave && e.smaller(l, e.last)) {
+		(l.wave == e.last.wave && e.smaller(l, e.last))) {
 		e.last, e.planned = l, false
 	}
 }

@@ -33,7 +33,7 @@ func (p Proposal) verdict(closed bool) Status {
 	all.Yes += p.Silent()
 	none.No += p.Silent()
 	switch {
-	case p.carried(p.Count) && (closed || p.carried(none) && !p.patient()):
+	case p.carried(p.Count) && (closed || (p.carried(none) && !p.patient())):
 		return StatusPassed
 	case closed || !p.carried(all):
 		return StatusRejected

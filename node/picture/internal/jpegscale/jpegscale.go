@@ -164,7 +164,7 @@ func Decode(file []byte, minSide int) (*image.RGBA, error) {
 // readFrame reads the frame header (B.2.2).
 func (d *decoder) readFrame(s Segment) error {
 	b := s.Payload
-	if d.components != nil || len(b) < 6 || b[0] != 8 || b[5] != 1 && b[5] != 3 || len(b) != 6+3*int(b[5]) {
+	if d.components != nil || len(b) < 6 || b[0] != 8 || (b[5] != 1 && b[5] != 3) || len(b) != 6+3*int(b[5]) {
 		return errInvalid
 	}
 	d.height, d.width, d.progressive = be16(b[1:]), be16(b[3:]), s.Marker == markerProgressive

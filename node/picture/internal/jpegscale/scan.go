@@ -33,7 +33,7 @@ func (d *decoder) readScan(segment Segment) error {
 	}
 	if d.progressive {
 		s.first, s.last, s.refines, s.shift = int(b[0]), int(b[1]), b[2]>>4 != 0, int(b[2]&15)
-		if s.first > s.last || s.last > 63 || s.first == 0 && s.last > 0 || s.first > 0 && len(s.parts) > 1 {
+		if s.first > s.last || s.last > 63 || (s.first == 0 && s.last > 0) || (s.first > 0 && len(s.parts) > 1) {
 			return errInvalid
 		}
 	}

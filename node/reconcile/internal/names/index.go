@@ -81,5 +81,5 @@ func (r run) isOutdoneBy(o run) bool {
 		return o.exact > r.exact && r.first <= o.last && o.first <= r.last
 	}
 	return o.fit >= Whole && o.first <= r.first && r.last <= o.last &&
-		(r.fit < Whole || r.exact > 2 && o.inOrder > r.inOrder)
+		(r.fit < Whole || (r.exact > 2 && o.inOrder > r.inOrder))
 }

@@ -42,14 +42,14 @@ func Payee(text string) string {
 	words := split(text)
 	for i, word := range words {
 		switch {
-		case labels()[word] || legalForms()[word] && word != "the" && word != "co":
-			if len(kept) > 1 || len(kept) == 1 && introduced {
+		case labels()[word] || (legalForms()[word] && word != "the" && word != "co"):
+			if len(kept) > 1 || (len(kept) == 1 && introduced) {
 				return strings.Join(kept, " ")
 			}
 		case paymentWords()[word]:
 			introduced = introduced || len(kept) == 0
 		case word == "a" && i+1 < len(words) && fillers()[words[i+1]]: // otherwise it may be an initial
-		case fillers()[word] || hasDigit(word) || months()[word] && len(kept) > 0: // Julio and April are also names
+		case fillers()[word] || hasDigit(word) || (months()[word] && len(kept) > 0): // Julio and April are also names
 		default:
 			kept = append(kept, word)
 		}

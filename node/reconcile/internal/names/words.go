@@ -65,7 +65,7 @@ func split(s string) (all []string) {
 		}
 		if field = strings.Trim(field, "."); strings.Contains(field, ".") {
 			joined := strings.ReplaceAll(field, ".", "")
-			if legalForms()[joined] || len(joined) > 2 && len(field) == 2*len(joined)-1 {
+			if legalForms()[joined] || (len(joined) > 2 && len(field) == 2*len(joined)-1) {
 				field = joined
 			}
 		}

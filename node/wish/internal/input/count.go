@@ -31,7 +31,7 @@ func (r BallotReader) Count(f Figures) (b proposal.CountBody, err error) {
 	switch ranked := r.Poll.Type.Shape() == tally.Ranks; {
 	case ranked && f.BLT+f.Papers == "" && len(f.Totals) == 0 && f.None > 0: // every paper was for none
 		votes, b.None = []tally.Vote{{Copies: int(f.None)}}, 0
-	case ranked != (f.BLT+f.Papers != ""), ranked == (len(f.Totals) > 0 || !ranked && f.None > 0),
+	case ranked != (f.BLT+f.Papers != ""), ranked == (len(f.Totals) > 0 || (!ranked && f.None > 0)),
 		f.BLT != "" && f.Papers != "", (r.Poll.Type == tally.TypeApprove) != (f.Voters > 0):
 		return b, reason.New("room/count-form")
 	case !ranked:

@@ -20,7 +20,7 @@ var (
 func Minutes(typed string) (int64, error) {
 	typed = strings.TrimSpace(typed)
 	if hundredths, err := amount.Parse(typed, "hour", 2, ledger.MaxAmount); err == nil {
-		if hundredths%25 == 0 || hundredths%5 == 0 && !twoDecimals.MatchString(typed) {
+		if hundredths%25 == 0 || (hundredths%5 == 0 && !twoDecimals.MatchString(typed)) {
 			return hundredths * 60 / 100, nil
 		}
 	}

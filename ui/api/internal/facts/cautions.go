@@ -106,7 +106,7 @@ func duesCautions(d *desk.Desk, effects []proposal.Effect) (all []*reason.Reason
 		levies[string(name)] = l.Kind == ledger.LevyDues
 	}
 	for l := range d.State.BooksEnv().ScheduledLevies() {
-		levies[l.Name] = levies[l.Name] || l.Kind == ledger.LevyDues && !l.Class
+		levies[l.Name] = levies[l.Name] || (l.Kind == ledger.LevyDues && !l.Class)
 	}
 	for _, e := range effects {
 		switch e.Kind {
@@ -287,7 +287,7 @@ func noPeriodCautions(d *desk.Desk, effects []proposal.Effect) []*reason.Reason 
 			needsThem = needsThem || proposal.BodyOf[member.Class](e).Dues > 0
 		case proposal.EffectLevy:
 			l := proposal.BodyOf[books.LevyBody](e)
-			needsThem = needsThem || !l.Ends() && (l.Kind != ledger.LevyTrade || l.From != 0)
+			needsThem = needsThem || (!l.Ends() && (l.Kind != ledger.LevyTrade || l.From != 0))
 		}
 	}
 	if hasPeriods || !needsThem {

@@ -16,7 +16,7 @@ func CountedInClosedYear(d *desk.Desk, u desk.Unpaid, k bank.Key) bool {
 	if status := years.Status(y); status != year.Audited {
 		return status == year.Final
 	}
-	if u.Day > y.LastDay() || len(s.Bank.PurposeOf(k).Split) == 0 || u.Kind != "invoice" && u.Kind != "claim" {
+	if u.Day > y.LastDay() || len(s.Bank.PurposeOf(k).Split) == 0 || (u.Kind != "invoice" && u.Kind != "claim") {
 		return false
 	}
 	for _, p := range s.Ledger.Statement(ledger.AccountKey{Unit: u.Unit, Owner: u.Party}, 0) {

@@ -19,5 +19,5 @@ func DealsKeepTitle(d *desk.Desk, listing record.ID) bool {
 // SeesDeal reports whether the user may see a deal. Members see disputed ones, which they may have to decide.
 func SeesDeal(d *desk.Desk, id record.ID) bool {
 	x, _ := d.State.Deals.Deals.Get(id)
-	return d.SeesTrade(x.Owner, x.Requester) || d.SeesAll() && x.Status == deal.Disputed
+	return d.SeesTrade(x.Owner, x.Requester) || (d.SeesAll() && x.Status == deal.Disputed)
 }

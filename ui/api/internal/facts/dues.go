@@ -73,7 +73,7 @@ func settledAfter(d *desk.Desk, p books.Period, unit string) (titles []string) {
 		late := o.Status == order.Delivered
 		for who := range s.Orders.Receipts(id) {
 			charge, _ := s.Ledger.Payments.Get(ledger.DerivedID(id, order.LabelCharge, who))
-			late = late || charge.Time > p.Time && !s.Books.IsRedated(charge, p.Number)
+			late = late || (charge.Time > p.Time && !s.Books.IsRedated(charge, p.Number))
 		}
 		if late {
 			titles = append(titles, o.Title)

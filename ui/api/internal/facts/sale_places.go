@@ -19,7 +19,7 @@ func OrderedElsewhere(d *desk.Desk, id record.ID) map[string]int64 {
 		return bank.DayOf(time.UnixMilli(orders.CollectedAt(o)).In(desk.ZoneOf(d.State.People)))
 	}
 	o, _ := orders.Orders.Get(id)
-	if !orders.SellsOwn(o) || o.Status != order.Open && o.Status != order.Closed {
+	if !orders.SellsOwn(o) || (o.Status != order.Open && o.Status != order.Closed) {
 		return nil
 	}
 	for other := range orders.Active() {

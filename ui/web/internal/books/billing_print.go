@@ -68,7 +68,7 @@ func renderInvoice(v *api.View, r *kit.Visit, in api.ClientInvoice) (template.HT
 // add appends an invoice, unless it is a write-off or a waiver, which are not for the client.
 func (d *printPage) add(v *api.View, r *kit.Visit, id record.ID) (err error) {
 	d.Printed, err = api.ClientInvoiceR.Answer(v, api.IDQ{ID: id.String()})
-	if err != nil || d.Printed.Kind != "invoice" && d.Printed.Kind != "credit-note" {
+	if err != nil || (d.Printed.Kind != "invoice" && d.Printed.Kind != "credit-note") {
 		return err
 	}
 	sheet, err := renderInvoice(v, r, d.Printed)

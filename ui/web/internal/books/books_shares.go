@@ -117,7 +117,7 @@ func recordShares(v *kit.Visit) (string, error) {
 		count = "0"
 	}
 	var w wish.Wish = wish.ReturnShares{Holder: holder, Class: class, Count: count, Gift: v.Typed("gift") != ""}
-	if to := v.Typed("to"); do == "transfer" || do == "withdraw" && to != "" {
+	if to := v.Typed("to"); do == "transfer" || (do == "withdraw" && to != "") {
 		w = wish.TransferShares{Holder: holder, Class: class, Count: count, Who: to}
 	}
 	return v.SignAndConfirm(w, v.Say("Recorded for the shareholder."), "")

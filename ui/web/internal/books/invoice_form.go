@@ -134,7 +134,7 @@ func (f *invoiceForm) fill(v *api.View, r *kit.Visit) error {
 		return err
 	}
 	repeats := []string{"invoice/second", "invoice/total-twice", "invoice/twice"}
-	f.AskAdditional = r.Typed("additional") != "" || r.Err != nil && slices.Contains(repeats, r.Err.Code)
+	f.AskAdditional = r.Typed("additional") != "" || (r.Err != nil && slices.Contains(repeats, r.Err.Code))
 	if f.FromParty() {
 		return f.fillParty(v, r)
 	}

@@ -96,7 +96,7 @@ func (d *moneyPage) loadOverview(v *api.View, unit string) error {
 		return err
 	}
 	for _, b := range mine.Balances {
-		if b.Unit == unit || unit == "" && (d.Account.Unit == "" || movedLater(b, d.Account)) {
+		if b.Unit == unit || (unit == "" && (d.Account.Unit == "" || movedLater(b, d.Account))) {
 			d.Account = b
 		}
 	}

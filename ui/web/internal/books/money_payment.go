@@ -56,13 +56,13 @@ func showPayment(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	d.ToTreasury = d.To.ID == v.State.People.Coop
 	d.CanAnswer = open && mustAnswer(d.Payment, me)
 	stored, _ := v.State.Ledger.Payments.Get(d.ID)
-	d.CanCancel = (open || d.Status == "pending" && d.Day != "" && stored.By == me) && !d.CanAnswer
+	d.CanCancel = (open || (d.Status == "pending" && d.Day != "" && stored.By == me)) && !d.CanAnswer
 	if who := d.correctedBy(); who != nil && who.ID != me && v.Own().PaysFor(who.ID) {
 		d.Corrector = who
 	}
 	refused := d.Reverses != nil && edition.Of(v.State.People).Books.Kept // also under rules that would accept it
 	forFund := v.State.CheckSlipRefund(v.Me, stored)
-	d.CanRefund = d.Left != "" && (d.To.ID == me || forFund == nil && v.Own() == v.Desk) && !refused
+	d.CanRefund = d.Left != "" && (d.To.ID == me || (forFund == nil && v.Own() == v.Desk)) && !refused
 	d.AskRefund = d.Left != "" && reason.Is(forFund, "slip/not-refunder")
 	d.Echo = shared.EchoHours(v, r.Typed("amount"), d.Unit)
 	if d.CanAnswer && d.Asked {

@@ -150,7 +150,7 @@ func showInstalmentForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 			d.Treasury = b
 		}
 	}
-	d.Early = r.Typed("early") != "" || r.Err != nil && r.Err.Code == "instalment/just-paid"
+	d.Early = r.Typed("early") != "" || (r.Err != nil && r.Err.Code == "instalment/just-paid")
 	d.Overdraw = kit.ToFloat(d.Next) > kit.ToFloat(d.Treasury.Balance)
 	d.Echo = shared.EchoHours(v, r.Typed("amount"), d.Unit)
 	return kit.Page{Template: "treasury-pay", Title: "Pay an approved expense", Data: d}, nil

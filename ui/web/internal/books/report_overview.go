@@ -87,7 +87,7 @@ func (f booksHelpers) NextSteps() (cards []kit.TaskCard) {
 	tabs := f.TaskTabs()
 	for _, task := range f.Status.Tasks {
 		kind := desk.TaskKind(task.Kind)
-		if tabs[kind] == kit.ManageTab && kind != desk.TaskOverdueInvoice || slices.Contains(officerTasks, kind) {
+		if (tabs[kind] == kit.ManageTab && kind != desk.TaskOverdueInvoice) || slices.Contains(officerTasks, kind) {
 			cards = append(cards, f.TaskCard(task))
 		}
 	}

@@ -55,8 +55,8 @@ func listDevices(v *api.View) (deviceList, error) {
 			}
 		}
 		list.Rows = append(list.Rows, row)
-		list.TellerHere = list.TellerHere || device.Here && device.Teller
-		list.HasOther = list.HasOther || active && !device.Here
+		list.TellerHere = list.TellerHere || (device.Here && device.Teller)
+		list.HasOther = list.HasOther || (active && !device.Here)
 	}
 	return list, err
 }

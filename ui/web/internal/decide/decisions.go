@@ -35,7 +35,7 @@ func showDecisions(v *api.View, r *kit.Visit) (kit.Page, error) {
 	q := r.URL.Query()
 	d := decisionsPage{Which: q.Get("which")}
 	out := kit.Page{Template: "decisions", Title: "Decisions", Live: "decisions heard"}
-	if d.Which == "" || d.Which == "open" && !q.Has("after") && !q.Has("about") {
+	if d.Which == "" || (d.Which == "open" && !q.Has("after") && !q.Has("about")) {
 		d.Open = settledPolls(v)
 	}
 	if d.Which == "" {
@@ -184,7 +184,7 @@ func showDecision(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if p.Secret != nil {
 		out.Live += " vote"
 	}
-	if d.ShowsAmendments() || d.Mine != nil && d.Mine.Amend {
+	if d.ShowsAmendments() || (d.Mine != nil && d.Mine.Amend) {
 		out.Style = "polls"
 	}
 	return out, nil

@@ -86,7 +86,7 @@ func showProposalForm(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		return out, err
 	}
 	p.Types = slices.DeleteFunc(types.Types, func(t api.PollType) bool {
-		return !t.Motion || p.Title != nil && !proposal.MayCarry(tally.Type(t.Type), p.Kind)
+		return !t.Motion || (p.Title != nil && !proposal.MayCarry(tally.Type(t.Type), p.Kind))
 	})
 	if err := p.fillBylaws(v, r, p.query.Get("clause")); err != nil {
 		return out, err
@@ -150,7 +150,7 @@ func (p *proposePage) fillPreview(v *api.View, r *kit.Visit) error {
 	opening, err := v.Opening(w)
 	p.Opening, p.DraftChanged, p.TitleSuggested = &opening, r.Typed("do") == "open", r.Result == titleSuggested
 	p.Typed = slices.DeleteFunc(r.InputFields(), func(f kit.Field) bool {
-		return f.Name == "seen" || p.TitleSuggested && f.Name == "title"
+		return f.Name == "seen" || (p.TitleSuggested && f.Name == "title")
 	})
 	return err
 }

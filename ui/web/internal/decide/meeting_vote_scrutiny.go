@@ -119,7 +119,7 @@ func (d roomCountPage) Rows(totals []api.RoomTotal) (rows []countRow) {
 // RunOffRows returns the fields of the options in the latest run-off, and of those that are tied.
 func (d roomCountPage) RunOffRows() (rows []countRow) {
 	for i, row := range d.Rows(d.Last.RunOff) {
-		if row.Votes != "" || d.Item.InRoom && slices.Contains(d.Result.Tied, i+1) {
+		if row.Votes != "" || (d.Item.InRoom && slices.Contains(d.Result.Tied, i+1)) {
 			rows = append(rows, row)
 		}
 	}
@@ -173,7 +173,7 @@ func signRoomCount(v *kit.Visit) (string, error) {
 // AppVotes returns whether the form starts with the ballots from the app: "add" or "omit". A hall without tellers adds
 // them, since that is how it fixes a vote in the app.
 func (d roomCountPage) AppVotes() string {
-	if d.Last.FromApp != nil || d.Last.Signers == nil && (d.Item.Unfixed || d.Meeting.List == nil) {
+	if d.Last.FromApp != nil || (d.Last.Signers == nil && (d.Item.Unfixed || d.Meeting.List == nil)) {
 		return "add"
 	}
 	return "omit"

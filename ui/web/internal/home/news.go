@@ -35,7 +35,7 @@ func showNews(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if id, err := record.ParseID(r.URL.Query().Get("about")); err == nil {
 		kind := desk.AboutWhat(v.State, id)
 		pages := kit.Frame{Site: r.Server.Site}.PageOf(kind)
-		if pages.Path == "" || kind == "member" && !v.State.People.Members.Has(id) { // it may not have synced yet
+		if pages.Path == "" || (kind == "member" && !v.State.People.Members.Has(id)) { // it may not have synced yet
 			return kit.Page{Redirect: "/"}, nil
 		}
 		return kit.Page{Redirect: pages.Path + id.String()}, nil

@@ -14,7 +14,7 @@ const originalPrefix = "was-"
 // thus keeps what someone changed meanwhile. See [FormInput.Editing].
 func (v *Visit) Edited(field string) *string {
 	original := originalPrefix + field
-	if !v.PostForm.Has(field) || v.PostForm.Has(original) && v.Typed(field) == v.Typed(original) {
+	if !v.PostForm.Has(field) || (v.PostForm.Has(original) && v.Typed(field) == v.Typed(original)) {
 		return nil
 	}
 	return new(v.Typed(field))

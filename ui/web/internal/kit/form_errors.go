@@ -117,8 +117,8 @@ func quotes(why api.Said, value string) bool {
 		var inner api.Said
 		var number int
 		return arg == any(value) || arg == any(text.Begin(value, quoted)) ||
-			length > long && ConvertArg(arg, &number) == nil && number == length ||
-			ConvertArg(arg, &inner) == nil && quotes(inner, value)
+			(length > long && ConvertArg(arg, &number) == nil && number == length) ||
+			(ConvertArg(arg, &inner) == nil && quotes(inner, value))
 	})
 }
 

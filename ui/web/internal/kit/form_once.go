@@ -133,7 +133,7 @@ func (v *Visit) runOnce(p Route, action func(*Visit) (string, error)) (next stri
 	reviewed := v.lastReviewed()
 	earlier, repeated := v.Server.sent.find(func(f sentForm) bool {
 		unnoticed := f.at.UnixNano() >= reviewed && v.Server.Now().Sub(f.at) < duplicateWindow
-		return f.token == token || f.digest == digest && unnoticed
+		return f.token == token || (f.digest == digest && unnoticed)
 	})
 	if repeated {
 		return v.stopRepeat(earlier, earlier.token == token && earlier.digest == digest), nil
@@ -192,7 +192,7 @@ type formToken struct {
 // formToken returns the token for the forms of the page that answers this request.
 func (v *Visit) formToken() (t formToken) {
 	t.account = v.account
-	spent := v.Signed || v.usedToken && (v.Err == nil || v.Err.Code == "once/said-before")
+	spent := v.Signed || (v.usedToken && (v.Err == nil || v.Err.Code == "once/said-before"))
 	if posted := v.PostForm.Get(TokenField); !spent && len(posted) <= api.MaxOnceLen {
 		t.inherited = posted
 	}

@@ -21,7 +21,7 @@ func listsAction(list []string, path, action string) bool {
 
 // forDevice returns p as this server offers it. On a phone, what needs a computer is replaced by an explanation.
 func (s *Server) forDevice(p Route) Route {
-	if !s.OnPhone() || p.Actions == nil && !s.Site.needsComputer(p.Path) {
+	if !s.OnPhone() || (p.Actions == nil && !s.Site.needsComputer(p.Path)) {
 		return p
 	}
 	refusal := reason.New("phone/not-available")

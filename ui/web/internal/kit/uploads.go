@@ -48,7 +48,7 @@ func (v *Visit) readParts() error {
 		if err != nil {
 			return api.UnreadableRequest(err)
 		}
-		if takesLong && part.FormName() == long || part.FormName() == TableField {
+		if (takesLong && part.FormName() == long) || part.FormName() == TableField {
 			v.Files = Uploads{part, parts, body}
 			return wrong
 		}

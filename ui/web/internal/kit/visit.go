@@ -110,7 +110,7 @@ func (v *Visit) Show(p Route) {
 // the pages that subjects declare for them.
 func (s *Site) mayOpen(status api.Status, path string) bool {
 	return status.Joined || slices.Contains(s.merged.ForNonMembers, path) ||
-		status.Former != nil && slices.Contains(s.merged.ForFormerMembers, path)
+		(status.Former != nil && slices.Contains(s.merged.ForFormerMembers, path))
 }
 
 // SendAttachment sends a file as a download.

@@ -30,7 +30,7 @@ func signAndWarn(v *kit.Visit, w wish.Wish, done template.HTML, next string) (st
 // clientOptions returns the clients that a form offers. The chosen one, if any, may be archived.
 func clientOptions(v *api.View, chosen *api.Thing) (all []api.Who) {
 	for _, c := range v.Clients() {
-		if !c.Archived || chosen != nil && c.ID == chosen.ID {
+		if !c.Archived || (chosen != nil && c.ID == chosen.ID) {
 			all = append(all, api.Who{ID: c.ID, Name: c.Name})
 		}
 	}

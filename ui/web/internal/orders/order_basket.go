@@ -97,8 +97,9 @@ func newBasketPage(v *api.View, r *kit.Visit, all api.OrderA) (d basketPage) {
 		if n, ok := draft.Estimates[a.Code]; ok {
 			row.Total = ledger.FormatAmount(n, unit)
 		}
-		row.Open = row.InCases() && (a.Code == stepped || d.Only == api.OnlyMine && a.Filling != "" && row.Extra == "")
-		row.Open = row.Open || a.Mine != nil && a.Mine.Dropped // to show its highest price
+		row.Open = row.InCases() && (a.Code == stepped ||
+			(d.Only == api.OnlyMine && a.Filling != "" && row.Extra == ""))
+		row.Open = row.Open || (a.Mine != nil && a.Mine.Dropped) // to show its highest price
 		if row.Heading = articleHeading(r, a, d.Categories); i > 0 &&
 			row.Heading == articleHeading(r, d.Articles[i-1], d.Categories) {
 			row.Heading = ""
@@ -194,7 +195,8 @@ func saveBasket(v *kit.Visit) (string, error) {
 		if err != nil || o.Status != order.Open {
 			return err
 		}
-		if now := renewalDigest(at, o); w.Renew && now != "" && now != v.Typed("renew") || touched.areOutdated(at, o) {
+		if now := renewalDigest(at, o); (w.Renew && now != "" && now != v.Typed("renew")) ||
+			touched.areOutdated(at, o) {
 			return reason.New(codePricesChanged)
 		} else if now == "" {
 			w.Renew = false

@@ -52,7 +52,7 @@ func (o dayOrder) Unweighed() []api.Packing {
 
 // hasDay reports whether an order has the page of a pickup day.
 func hasDay(o api.Order) bool {
-	return o.Own || o.DeliverBy != "" && o.Status != order.Cancelled.String() && o.Status != order.Failed.String()
+	return o.Own || (o.DeliverBy != "" && o.Status != order.Cancelled.String() && o.Status != order.Failed.String())
 }
 
 // HasDay is [hasDay].

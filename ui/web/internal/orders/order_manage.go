@@ -249,7 +249,7 @@ func refundOf(v *kit.Visit) wish.RefundOrder {
 func showRefund(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	o, to, err := managedOrder(v, r, order.Settled)
 	o.Members = slices.DeleteFunc(o.Members, func(m api.OrderMember) bool {
-		return m.Who.ID == v.Me.ID && !edition.Of(v.State.People).Orders.Correctable ||
+		return (m.Who.ID == v.Me.ID && !edition.Of(v.State.People).Orders.Correctable) ||
 			!slices.ContainsFunc(m.Shares, func(s api.Share) bool { return kit.IsNonzero(s.Charge) })
 	})
 	d, w := orderRefundPage{OrderA: o}, refundOf(r)

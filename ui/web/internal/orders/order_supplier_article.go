@@ -53,7 +53,7 @@ func saveCatalogueArticle(v *kit.Visit) (string, error) {
 	f := wish.CatalogueFields{Code: v.Edited("code"), Name: v.Edited("name"), Measure: v.Edited("measure"),
 		Category: v.Edited("category"), Note: v.Edited("note"), Price: v.Edited("price"), Deposit: v.Edited("deposit"),
 		Tax: v.Edited("tax"), Case: v.Edited("case"), Step: v.Edited("step"), Weighed: v.EditedCheckbox("weighed")}
-	if f.WithTax = v.Typed("with-tax") != ""; v.EditedCheckbox("with-tax") != nil || f.WithTax && f.Tax != nil {
+	if f.WithTax = v.Typed("with-tax") != ""; v.EditedCheckbox("with-tax") != nil || (f.WithTax && f.Tax != nil) {
 		f.Price, f.Deposit = new(v.Typed("price")), new(v.Typed("deposit"))
 	}
 	f.DepositWithTax = f.WithTax

@@ -93,7 +93,7 @@ func reviewCatalogue(v *api.View, w wish.ImportCatalogue) (api.StockedA, *catalo
 		plan.File.Pricing = w.Pricing
 	}
 	f := plan.File
-	if f.Format == "" && (w.Encoding == "" || f.Bad == nil) || f.Format == pricelist.BNN && f.Bad != nil {
+	if (f.Format == "" && (w.Encoding == "" || f.Bad == nil)) || (f.Format == pricelist.BNN && f.Bad != nil) {
 		if f.Bad != nil {
 			err = f.Bad[0].Why
 		}

@@ -124,7 +124,7 @@ func editOrder(v *kit.Visit) (string, error) {
 		w.Every = changed("every")
 	}
 	w.Once = v.Typed("scope") == "once"
-	w.ByPickup = !w.Once && (w.Title != nil || w.Repeat != nil || v.Typed("scope") == "all") || w.Pickup != nil
+	w.ByPickup = (!w.Once && (w.Title != nil || w.Repeat != nil || v.Typed("scope") == "all")) || w.Pickup != nil
 	if w.Once && w.Markup != nil {
 		return changeOrder(v, w, v.Say("The order is updated. Later orders keep the previous markup."))
 	}

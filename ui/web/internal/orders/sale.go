@@ -34,7 +34,7 @@ func showSales(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	d.Waiting, d.Names = newRequestList(waiting.Requests, waiting.Unreadable), customerNames(v)
 	d.Days = comingDays(v)
 	d.MayPay = v.Me.Holds(member.Treasurer) ||
-		edition.Of(v.State.People).Orders.CustomerBaskets && v.State.People.MayBuy(v.Me)
+		(edition.Of(v.State.People).Orders.CustomerBaskets && v.State.People.MayBuy(v.Me))
 	return kit.Page{Template: "sales", Title: "Customer orders", Data: d, Live: "requests sales"}, err
 }
 
@@ -80,7 +80,7 @@ func showSale(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	d.Corrected = correctedParts(v, r, d.Sale)
 	d.Printed = d.Receipt != nil && (r.Query("show") == "receipt" || r.Typed("do") == "address")
 	for _, a := range desk.BankAccounts(v.State) {
-		if a.Unit != d.Unit || !d.MayPay && a.Kind != ledger.OwnerCash {
+		if a.Unit != d.Unit || (!d.MayPay && a.Kind != ledger.OwnerCash) {
 			continue
 		}
 		d.Accounts = append(d.Accounts, api.Who{ID: a.ID, Name: a.Name})

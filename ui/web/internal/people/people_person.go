@@ -57,7 +57,7 @@ func (d *personPage) setDecisions(about api.ProposalsA) {
 		})
 		p.Effects = slices.DeleteFunc(p.Effects, func(e api.Effect) bool {
 			concerns := slices.ContainsFunc(e.Who, func(who api.Who) bool { return who.ID == d.ID })
-			return !concerns || inHistory && changesStanding[e.Kind]
+			return !concerns || (inHistory && changesStanding[e.Kind])
 		})
 		if len(p.Effects) > 0 {
 			d.Decisions = append(d.Decisions, p)

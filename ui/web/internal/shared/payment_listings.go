@@ -65,7 +65,7 @@ func ownPaymentsWithSubject(v *api.View) []ledger.Payment {
 // FindListingActivity returns the user's dealings for a listing with one other party, or with anyone if other is zero.
 func FindListingActivity(v *api.View, listing, other record.ID) (found ListingActivity, err error) {
 	for _, p := range ownPaymentsWithSubject(v) {
-		if p.For != listing || other != (record.ID{}) && p.From != other && p.To != other {
+		if p.For != listing || (other != (record.ID{}) && p.From != other && p.To != other) {
 			continue
 		}
 		list := &found.Others

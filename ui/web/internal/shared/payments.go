@@ -127,7 +127,7 @@ func (paymentHelpers) MovementNote(m api.Movement) string {
 	if m.Cause != nil && m.Cause.Goods != nil {
 		return m.Cause.Bought()
 	}
-	if m.Note == m.Purpose || m.Cause != nil && m.Cause.What != nil && strings.EqualFold(m.Note, m.Cause.What.Text) {
+	if m.Note == m.Purpose || (m.Cause != nil && m.Cause.What != nil && strings.EqualFold(m.Note, m.Cause.What.Text)) {
 		return ""
 	}
 	return m.Note

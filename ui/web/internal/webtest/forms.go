@@ -65,10 +65,10 @@ func readForm(root, n *html.Node) (form FilledForm, actions []string) {
 	for field := range root.Descendants() {
 		name, kind := Attribute(field, "name"), Attribute(field, "type")
 		attached := Attribute(field, "form") != "" && Attribute(field, "form") == Attribute(n, "id")
-		if name == "" || !attached && !slices.Contains(slices.Collect(field.Ancestors()), n) {
+		if name == "" || (!attached && !slices.Contains(slices.Collect(field.Ancestors()), n)) {
 			continue
 		}
-		if field.Data == "textarea" || field.Data == "input" && !slices.Contains(untypedInputs, kind) {
+		if field.Data == "textarea" || (field.Data == "input" && !slices.Contains(untypedInputs, kind)) {
 			form.typed = append(form.typed, field)
 		}
 		switch {
@@ -79,7 +79,7 @@ func readForm(root, n *html.Node) (form FilledForm, actions []string) {
 		case field.Data == "select":
 			form.Values.Add(name, chosenOption(field))
 		case field.Data != "input" || kind == "file":
-		case kind != "radio" && kind != "checkbox" || strings.Contains(AttributeNames(field), "checked"):
+		case (kind != "radio" && kind != "checkbox") || strings.Contains(AttributeNames(field), "checked"):
 			form.Values.Add(name, Attribute(field, "value"))
 		}
 	}

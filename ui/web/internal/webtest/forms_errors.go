@@ -36,7 +36,7 @@ var rowField = regexp.MustCompile(`^(pledge|owes|amount|reason|name|shares)-`)
 
 // ignores reports whether a field has no effect. key is as in [unreadFields].
 func (form FilledForm) ignores(key, name string) bool {
-	return slices.Contains(unreadFields, key) || rowField.MatchString(name) && form.Values.Get(name) == ""
+	return slices.Contains(unreadFields, key) || (rowField.MatchString(name) && form.Values.Get(name) == "")
 }
 
 // checkMarks sends a valid form once for each field into which a user types, with a wrong value there, and checks that

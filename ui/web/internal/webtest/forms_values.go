@@ -107,7 +107,7 @@ func (f FormTrial) compareSpellings(field, kind string, read func(string) parset
 	if i < 0 {
 		i = slices.IndexFunc(samples, func(value string) bool { return read(value) != unreadable })
 	}
-	if i < 0 || unreadable.Refusal == "" && kind != "price" {
+	if i < 0 || (unreadable.Refusal == "" && kind != "price") {
 		f.T.Errorf("%s does not tell %q from an unreadable %s: %v", field, samples, kind, unreadable)
 		return
 	}

@@ -57,7 +57,7 @@ func CheckHarmless(t *testing.T, path, page string) *html.Node {
 func isIsolated(text *html.Node) bool {
 	for n := text.Parent; n != nil; n = n.Parent {
 		if slices.Contains([]string{"bdi", "textarea", "option", "title", "code"}, n.Data) ||
-			n.Namespace == "svg" && slices.Contains(n.Attr, html.Attribute{Key: "unicode-bidi", Val: "isolate"}) {
+			(n.Namespace == "svg" && slices.Contains(n.Attr, html.Attribute{Key: "unicode-bidi", Val: "isolate"})) {
 			return true
 		}
 	}
