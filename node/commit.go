@@ -77,7 +77,9 @@ func (n *Node) commit() {
 	if err == nil && c.Doubts != nil {
 		err = n.fail(n.saveDoubts(c.Doubts))
 	}
-	n.commits.pending, n.commits.mayHaveWritten, n.commits.syncing = nil, false, c
+	n.commits.pending = nil
+	n.commits.mayHaveWritten = false
+	n.commits.syncing = c
 	for _, in := range c.inputs {
 		in.notifySealed(err)
 	}

@@ -68,7 +68,9 @@ func (n *Node) noteOnline() {
 	if c.online {
 		return
 	}
-	c.online, c.gapEnd, c.firstPull = true, 0, (time.Time{})
+	c.online = true
+	c.gapEnd = 0
+	c.firstPull = (time.Time{})
 	if n.replica.Joined() {
 		c.gapEnd = n.coop.History().Len()
 	}

@@ -64,7 +64,9 @@ func (n *Node) localStatus() desk.Here {
 	h.OftenMet = n.company.oftenMet(n.cfg.Now())
 	if n.replica != nil {
 		doubt := n.clock.Check()
-		h.Joined, h.Clock, h.ClockBlocked = n.replica.Joined(), doubt.Why, doubt.Blocked
+		h.Joined = n.replica.Joined()
+		h.Clock = doubt.Why
+		h.ClockBlocked = doubt.Blocked
 	}
 	h.Known = h.Joined || (secrets.Kept.Back && desk.Reaches(n.coop, secrets.Kept.Anchors))
 	none := func() []string { return nil }

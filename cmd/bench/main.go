@@ -242,8 +242,11 @@ func millis(since time.Time) float64  { return 1000 * seconds(since) }
 
 // draft returns a listing whose record is about 400 bytes long.
 func draft(i int) wish.Listing {
-	kind, title, category, price, place := "offer", fmt.Sprintf("Brown bread number %d", i), "Bakery", "2.20 hour",
-		"House 3"
+	kind := "offer"
+	title := fmt.Sprintf("Brown bread number %d", i)
+	category := "Bakery"
+	price := "2.20 hour"
+	place := "House 3"
 	text := "Sourdough of wheat and rye, baked on Fridays in the oven of the house. " +
 		"Tell me until Thursday how many you want, and fetch them from the kitchen."
 	return wish.Listing{Kind: &kind, Title: &title, Category: &category, Text: &text, Price: &price, Place: &place}
@@ -543,7 +546,9 @@ func (b *bench) list(client *api.Client, search string) float64 {
 
 // answers measures the first page of each main query in a large co-op, through the local API and including JSON.
 func (b *bench) answers() {
-	proposals, listings, payments := b.size(1000), b.size(10000), b.size(100000)
+	proposals := b.size(1000)
+	listings := b.size(10000)
+	payments := b.size(100000)
 	a := b.found()
 	defer a.close()
 	limit := a.does(wish.OpenProposal{Title: "Credit", Effects: []string{"credit-limit:Ana,100000 hour"}})

@@ -39,7 +39,9 @@ func chart(svg *bytes.Buffer, name string, points []result) {
 		}
 		first := points[0].Value * map[string]float64{"s": 1000, "ms": 1}[p.Unit]
 		if name == grownLine("W1") {
-			unit, p.Value, first = "µs an item", 1000*p.Value/float64(p.Held), 1000*first/float64(points[0].Held)
+			unit = "µs an item"
+			p.Value = 1000 * p.Value / float64(p.Held)
+			first = 1000 * first / float64(points[0].Held)
 		}
 		x := 25 + 46*math.Log10(float64(p.Held)/float64(points[0].Held))
 		y := min(max(115-40*math.Log10(p.Value/first), 38), 135)

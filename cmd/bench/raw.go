@@ -235,7 +235,10 @@ func (p *peer) rawBurst(dir string, n, writers int) float64 {
 	defer a.close()
 	defer b.close()
 	check(b.net.Connect(context.Background(), a.net.Addrs()[0]))
-	session, pen, like, began := <-a.live, p.rawPen(), p.records(1)[0], time.Now()
+	session := <-a.live
+	pen := p.rawPen()
+	like := p.records(1)[0]
+	began := time.Now()
 	const together = 100
 	var rs []*record.Record
 	for left := n; left > 0; left -= writers {

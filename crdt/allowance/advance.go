@@ -35,7 +35,9 @@ func (s *State) Advance(people *member.State, c Cost) {
 	}
 	grown := c.Amount > old.Amount && people.Has(member.CustomerBaskets)
 	if old.Status == Declined && !grown {
-		c.Status, c.Reviewer, c.Answer = Declined, old.Reviewer, old.Answer
+		c.Status = Declined
+		c.Reviewer = old.Reviewer
+		c.Answer = old.Answer
 	} else if c.Amount > room && people.Has(member.CustomerBaskets) {
 		c.Status = Waiting
 	}

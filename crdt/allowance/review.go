@@ -79,7 +79,9 @@ func (s *State) Review(people *member.State, l *ledger.State, by member.Member, 
 	case len(b.Note) > ledger.MaxNoteLen:
 		return reason.New("note/too-long", len(b.Note), ledger.MaxNoteLen)
 	}
-	reviewers, status, changed := ReviewersOf(people), Approved, false
+	reviewers := ReviewersOf(people)
+	status := Approved
+	changed := false
 	if b.Decline {
 		status = Declined
 	}
@@ -104,7 +106,10 @@ func (s *State) Review(people *member.State, l *ledger.State, by member.Member, 
 		if !b.Decline {
 			people.NoteApproval(c.To, c.By, by.ID)
 		}
-		c.Status, c.Reviewer, c.Answer, changed = status, by.ID, b.Note, true
+		c.Status = status
+		c.Reviewer = by.ID
+		c.Answer = b.Note
+		changed = true
 		s.put(c)
 	}
 	if !changed {

@@ -43,7 +43,9 @@ func (s *State) Revise(people *member.State, l *ledger.State, d ledger.Derived, 
 		if d.Amount == 0 {
 			return nil
 		}
-		c.Status, c.Reviewer, c.Answer = Replaced, d.By, ""
+		c.Status = Replaced
+		c.Reviewer = d.By
+		c.Answer = ""
 		s.put(c)
 		if d.Amount += c.Amount; d.Amount > 0 { // a part of the cost remains
 			if c.By == d.By {

@@ -68,7 +68,9 @@ func (s *State) PutAccount(people *member.State, l *ledger.State, b AccountBody)
 	case !exists && s.Accounts.Len() >= MaxAccounts:
 		return reason.New("bank/many-accounts", MaxAccounts)
 	}
-	a.ID, a.Currency, a.Details = id, b.Currency, b.Details
+	a.ID = id
+	a.Currency = b.Currency
+	a.Details = b.Details
 	s.Accounts.Put(id, a)
 	l.PutOwner(ledger.Owner{ID: id, Kind: b.Kind, Name: b.Name, Unit: b.Unit})
 	l.PutOwner(ledger.Owner{ID: SuspenseID(people.Coop), Kind: ledger.OwnerSuspense, Name: "suspense"})

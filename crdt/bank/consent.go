@@ -20,7 +20,9 @@ type LapseBody struct {
 // ask starts the debtor's time to object. An objection also holds for later corrections of the same line, so that
 // the signers cannot repeat one until the member misses it.
 func (x act) ask(c Correction) {
-	c.Status, c.Asked, c.AskedAt = StatusAsking, x.record.ID, x.record.Time
+	c.Status = StatusAsking
+	c.Asked = x.record.ID
+	c.AskedAt = x.record.Time
 	l, _ := x.LineOf(c.Change.Target)
 	key, kept := x.objectionKey(c)
 	if x.postingOf(l.Key).Objected || (kept && x.objected.Has(key)) {

@@ -231,7 +231,9 @@ func (x act) planEntry(c *Correction, e Entry) (func() error, error) {
 
 func (x act) planLine(c *Correction, l Line) (func() error, error) {
 	account, _ := x.Accounts.Get(l.Account)
-	b, to, was := x.bookingFor(account), c.Change, l.Versions[0]
+	b := x.bookingFor(account)
+	to := c.Change
+	was := l.Versions[0]
 	c.WasOther, c.Was, c.Debtor = was.Other, x.PurposeOf(l.Key), record.ID{}
 	if !to.Reverse {
 		if err := b.checkNewSide(l, to); err != nil {

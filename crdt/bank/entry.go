@@ -177,7 +177,9 @@ func (x act) review(b AnswerBody) error {
 	}
 	e.Status = StatusDiscarded
 	if b.Agree {
-		e.Status, e.Second, e.Counts = StatusBooked, x.by, max(e.Day, x.env.FinalThrough+1)
+		e.Status = StatusBooked
+		e.Second = x.by
+		e.Counts = max(e.Day, x.env.FinalThrough+1)
 		x.env.Changed(e.Counts)
 		x.env.Keep(e.Document, e.By, e.ID)
 	}

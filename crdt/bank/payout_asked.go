@@ -69,7 +69,9 @@ func (b *booking) payoutToAsk(k Key, first, second Version, p Purpose) (Correcti
 		return Correction{}, false
 	}
 	c := b.derivedCorrection(CorrectBody{Target: b.PaymentOf(k), Other: second.Other, Purpose: p}, first.By)
-	c.WasOther, c.Was, c.Debtor = SuspenseID(b.people.Coop), p, second.Other
+	c.WasOther = SuspenseID(b.people.Coop)
+	c.Was = p
+	c.Debtor = second.Other
 	return c, b.needsAnswer(c)
 }
 

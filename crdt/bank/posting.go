@@ -134,9 +134,14 @@ func (b *booking) move(k Key, label string, source, other record.ID, p Purpose) 
 	var id record.ID
 	for _, l := range b.legs(k, label, source, other, p) {
 		d := k.revised(b.postingOf(k).Revision)
-		d.Label, d.From, d.To, d.Amount = l.label, l.from, l.to, l.amount
+		d.Label = l.label
+		d.From = l.from
+		d.To = l.to
+		d.Amount = l.amount
 		if l.amount < 0 {
-			d.From, d.To, d.Amount = l.to, l.from, -l.amount
+			d.From = l.to
+			d.To = l.from
+			d.Amount = -l.amount
 		}
 		var err error
 		if id, err = b.pay(d); err != nil {
@@ -162,7 +167,10 @@ func (b *booking) move(k Key, label string, source, other record.ID, p Purpose) 
 }
 
 func (b *booking) pay(d ledger.Derived) (record.ID, error) {
-	d.By, d.Unit, d.Time, d.Overdraw = b.by, b.unit, b.record.Time, true
+	d.By = b.by
+	d.Unit = b.unit
+	d.Time = b.record.Time
+	d.Overdraw = true
 	return idOf(d), b.ledger.PostDerived(b.people, d)
 }
 

@@ -96,7 +96,10 @@ func (b *booking) paySale(k Key, seller, sale record.ID) error {
 			Amount: c.Amount, Note: string(c.Levy),
 		}
 		if c.Amount < 0 {
-			d.Label, d.From, d.To, d.Amount = ledger.LabelLevyRefund, c.To, seller, -c.Amount
+			d.Label = ledger.LabelLevyRefund
+			d.From = c.To
+			d.To = seller
+			d.Amount = -c.Amount
 		}
 		id, err := b.pay(d)
 		if err != nil {

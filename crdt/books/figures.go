@@ -87,7 +87,9 @@ func (f *Figures) add(entry ledger.Entry, p paymentClass) {
 		f.oldest = p.number
 	}
 	f.EndEntry++
-	f.Closing, f.Lowest, f.Highest = entry.Balance, min(f.Lowest, entry.Balance), max(f.Highest, entry.Balance)
+	f.Closing = entry.Balance
+	f.Lowest = min(f.Lowest, entry.Balance)
+	f.Highest = max(f.Highest, entry.Balance)
 	f.In, f.Out = addCapped(f.In, max(entry.Change, 0)), addCapped(f.Out, max(-entry.Change, 0))
 	f.Received = addCapped(f.Received, p.receipt(entry))
 	if weight := p.weightOf(f, entry); weight != nil {

@@ -123,7 +123,9 @@ func (e Env) BringInShares(code ShareCode, d ledger.Derived) error {
 
 // postSigned posts a payment that the current decision orders. If its amount is negative, it goes the other way.
 func (e Env) postSigned(from record.ID, d ledger.Derived) error {
-	d.Cause, d.From, d.Overdraw = e.Act, from, true
+	d.Cause = e.Act
+	d.From = from
+	d.Overdraw = true
 	if d.Amount < 0 {
 		d.From, d.To, d.Amount = d.To, d.From, -d.Amount
 	}

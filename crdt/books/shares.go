@@ -205,7 +205,10 @@ func (e Env) buy(by member.Member, b BuyBody) error {
 
 // issue gives a member new shares, and completes and posts their payment for them.
 func (e Env) issue(c ShareClass, to record.ID, count int64, kind string, payment ledger.Derived) error {
-	payment.Party, payment.By, payment.From, payment.To = to, to, to, c.Capital
+	payment.Party = to
+	payment.By = to
+	payment.From = to
+	payment.To = c.Capital
 	payment.Unit, payment.Amount = c.Unit, count*c.Price
 	if err := e.post(payment); err != nil {
 		return err
@@ -233,7 +236,9 @@ func (e Env) transfer(by member.Member, b TransferBody) error {
 func (e Env) move(code ShareCode, holder record.ID, m Movement) {
 	k, h := HoldingKey{Code: code, Holder: holder}, e.Books.Holding(code, holder)
 	h.Count += m.Change
-	m.Count, m.Act, m.Time = h.Count, e.Act, e.Time
+	m.Count = h.Count
+	m.Act = e.Act
+	m.Time = e.Time
 	e.Books.Movements.Put(MovementKey{Holding: k, Number: h.Movements}, m)
 	h.Movements++
 	e.Books.Holdings.Put(k, h)

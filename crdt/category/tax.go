@@ -52,7 +52,9 @@ func (s *State) PutTax(name string, rates []int64) error {
 		if !exists && s.changed.Len() >= MaxCategories {
 			return reason.New("category/too-many", MaxCategories)
 		}
-		c.Code, c.Kind, c.Name = code, Liability, name
+		c.Code = code
+		c.Kind = Liability
+		c.Name = name
 		s.changed.Put(code, c)
 		return c.check(true)
 	}

@@ -123,7 +123,9 @@ func (c *Coop) enqueue(ref history.Ref) {
 	q.folded, q.weight = slices.Insert(q.folded, c.searchOrder(q.folded, ref), w), q.weight+weight
 	for last := q.last(); q.weight-last.weight >= MaxProvisional; last = q.last() {
 		at = c.searchOrder(c.order, last.ref)
-		c.order, q.folded, q.weight = slices.Delete(c.order, at, at+1), q.folded[:len(q.folded)-1], q.weight-last.weight
+		c.order = slices.Delete(c.order, at, at+1)
+		q.folded = q.folded[:len(q.folded)-1]
+		q.weight = q.weight - last.weight
 		c.deferRecord(q, last.ref)
 	}
 }

@@ -78,7 +78,9 @@ func (c *Coop) applyBatch(l *branch, b minutes.Batch, at *history.Ref) {
 func (l *branch) rollBack() {
 	l.minutes.PutBack(l.undo.batches)
 	l.committed, l.undo = l.undo.acts.clone(), undoPoint{acts: l.undo.acts}
-	l.careful, l.rolledBack, l.judged = true, true, history.None
+	l.careful = true
+	l.rolledBack = true
+	l.judged = history.None
 	l.forgetUndelivered()
 }
 

@@ -15,7 +15,9 @@ type orderRules struct{ noRules }
 
 func (orderRules) kinds() map[string]kind {
 	const scans = 16 // the weight of an act that can visit every basket of an order
-	act, corrections, series := (*step).applyOrder, member.OrderCorrections.Since(), member.OrderSeries.Since()
+	act := (*step).applyOrder
+	corrections := member.OrderCorrections.Since()
+	series := member.OrderSeries.Since()
 	return map[string]kind{
 		order.KindSupplier:  {act: act, body: order.SupplierBody{}},
 		order.KindCatalogue: {act: act, body: order.CatalogueBody{}},

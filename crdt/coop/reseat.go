@@ -213,7 +213,9 @@ func (c *Coop) settleBranch(l *branch) (moved, taken bool) {
 		l.committed = l.opening.clone()
 		l.minutes.Rewind()
 		l.forgetUndelivered()
-		l.judged, l.stopped, l.undo = history.None, nil, undoPoint{}
+		l.judged = history.None
+		l.stopped = nil
+		l.undo = undoPoint{}
 		for range to {
 			c.applyNextBatch(l)
 		}

@@ -196,7 +196,9 @@ func (c *Coop) Restore(s Stored) (restored int, err error) {
 
 func (c *Coop) restore(s Stored) (restored int, err error) {
 	c.reset(s.graph(), s.Load)
-	load, anchors, graphed := s.Load, s.Anchors, c.h.Len()
+	load := s.Load
+	anchors := s.Anchors
+	graphed := c.h.Len()
 	for ref := graphed; ref < s.Records && !s.lacksMany(graphed); ref++ {
 		if _, _, err := c.h.Admit(load(history.Ref(ref))); err != nil {
 			return 0, err
@@ -263,7 +265,10 @@ func (c *Coop) resume(b []byte, owner any, anchors []record.ID) (restored int, e
 	if b, err = library.Read(b, owner); err != nil || len(b) > 0 {
 		return 0, fmt.Errorf("snapshot of documents: %w", err)
 	}
-	c.branches, c.branch, c.contents, c.library = courses, courses[len(courses)-1], contents, library
+	c.branches = courses
+	c.branch = courses[len(courses)-1]
+	c.contents = contents
+	c.library = library
 	c.layer = c.committed
 	c.rebuildBacklog()
 	return int(head.Records), nil

@@ -246,7 +246,9 @@ func (c change) end(d Deal, status Status, step Step) {
 		c.NoteUncounted(c.Env, d.Listing, -d.Count)
 	}
 	held := d.Holds
-	d.Reserved, d.Levies, d.Holds = 0, nil, HoldsNothing
+	d.Reserved = 0
+	d.Levies = nil
+	d.Holds = HoldsNothing
 	d.advance(status, step)
 	c.put(d)
 	if held == HoldsStock {

@@ -69,7 +69,9 @@ func (c change) pay(d Deal, status Status, step Step) error {
 		d.Payment = ledger.DerivedID(d.ID, PaymentLabel, d.Recipient())
 		c.Ledger.PostCharges(c.People, d.Payment, levies, c.Time)
 	}
-	d.Amount, d.Reserved, d.Levies = step.Amount, 0, nil
+	d.Amount = step.Amount
+	d.Reserved = 0
+	d.Levies = nil
 	d.advance(status, step)
 	c.put(d)
 	return nil

@@ -182,7 +182,9 @@ type region struct {
 // Edits outside the version also split runs. Such runs are joined again, because otherwise a later
 // edit could change how a version that is being voted on is displayed.
 func (r *replay) pieces(field int, in clock) []piece {
-	s, put, shown := r.texts[field], strings.Builder{}, strings.Builder{}
+	s := r.texts[field]
+	put := strings.Builder{}
+	shown := strings.Builder{}
 	all, outs := make([]piece, 0, len(s.runs)), make([]int32, 0, len(s.deletions))
 	for of := range s.all {
 		r.visited++
@@ -237,7 +239,9 @@ func cutAtWords(all []piece, words []string) (out []piece) {
 				left, words = len(words[0]), words[1:]
 			}
 			n := min(left, len(rest))
-			p.text, rest, left = rest[:n], rest[n:], left-n
+			p.text = rest[:n]
+			rest = rest[n:]
+			left = left - n
 			out = append(out, p)
 		}
 		if !p.shown {

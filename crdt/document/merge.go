@@ -16,7 +16,9 @@ func Merge(base, mine, theirs string) string {
 	at := 0
 	for len(a)+len(b) > 0 {
 		from := first(a, b)
-		to, i, j := from, 0, 0
+		to := from
+		i := 0
+		j := 0
 		for before := -1; before < i+j; { // a hunk of one side may pull in more of the other
 			before = i + j
 			i = reach(a, i, from, &to)
@@ -25,7 +27,9 @@ func Merge(base, mine, theirs string) string {
 		out.WriteString(base[at:from])
 		out.WriteString(mergeRegion(base[from:to], applyHunks(base, a[:i], from, to),
 			applyHunks(base, b[:j], from, to), i > 0, j > 0))
-		a, b, at = a[i:], b[j:], to
+		a = a[i:]
+		b = b[j:]
+		at = to
 	}
 	out.WriteString(base[at:])
 	return out.String()
@@ -68,7 +72,9 @@ func mergeRegion(was, mine, theirs string, changed, changedToo bool) string {
 	case !changed:
 		return theirs
 	}
-	words, mines, others := text.Words(was), text.Words(mine), text.Words(theirs)
+	words := text.Words(was)
+	mines := text.Words(mine)
+	others := text.Words(theirs)
 	end := 0 // number of trailing tokens common to all three, such as a space
 	for end < min(len(words), len(mines), len(others)) && nthFromEnd(words, end) == nthFromEnd(mines, end) &&
 		nthFromEnd(words, end) == nthFromEnd(others, end) {

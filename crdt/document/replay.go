@@ -206,7 +206,9 @@ func (r *replay) latest(field int, in clock) iter.Seq[put] {
 // at returns a cursor for version, all of whose edits must have run. It is valid until the next
 // call.
 func (r *replay) at(version clock) *cursor {
-	count, best, far := version.count(), 0, math.MaxInt
+	count := version.count()
+	best := 0
+	far := math.MaxInt
 	for i, c := range r.cursors {
 		if d := c.edits + count - 2*c.seen.common(version); d < far {
 			best, far = i, d

@@ -46,7 +46,9 @@ func (l *Library) Rewrite(
 // that touches a conflict replaces all of it, which resolves it.
 func rewrite(field string, was []Passage, typed string, most int) []Op {
 	type end struct{ shown, merged int }
-	shown, merged, ends := Flat(was), strings.Builder{}, []end{{}}
+	shown := Flat(was)
+	merged := strings.Builder{}
+	ends := []end{{}}
 	all := coalesceHunks(shown, hunks(shown, typed), most)
 	var spaces []int
 	for _, p := range was {

@@ -177,7 +177,9 @@ func (e Env) answerClaim(by member.Member, b AnswerBody) error {
 		}
 		return nil
 	}
-	c.Status, c.EndedBy, c.PaidOn = Paid, e.Act, tally.Yes
+	c.Status = Paid
+	c.EndedBy = e.Act
+	c.PaidOn = tally.Yes
 	e.Funds.putClaim(c)
 	e.book(c)
 	return e.Ledger.PostDerived(e.People, ledger.Derived{

@@ -209,7 +209,10 @@ func (e Env) answerJournal(by member.Member, b AnswerBody) error {
 
 // endJournal ends an entry without posting it. Its file may then be used again.
 func (e Env) endJournal(j Journal, status Status, who record.ID, note string) {
-	j.Status, j.EndedBy, j.Decliner, j.Answer = status, e.Act, who, note
+	j.Status = status
+	j.EndedBy = e.Act
+	j.Decliner = who
+	j.Answer = note
 	e.Funds.putJournal(j)
 }
 

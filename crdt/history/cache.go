@@ -158,7 +158,9 @@ func Open(rules Rules, b []byte) (*History, error) {
 	h.entries.Kept, h.spans, h.places = column.Read[entry](&b), column.Read[keptSpan](&b), column.Read[place](&b)
 	branches, refs := column.Read[keptBranch](&b), column.List[Ref]{Kept: column.Read[Ref](&b)}
 	heads, hollow := column.Read[Ref](&b), column.Read[Ref](&b)
-	devices, roots, kinds := column.Read[keptClaim](&b), column.Read[keptClaim](&b), column.Read[byte](&b)
+	devices := column.Read[keptClaim](&b)
+	roots := column.Read[keptClaim](&b)
+	kinds := column.Read[byte](&b)
 	if b == nil || len(b) > 0 || !slices.Equal(version, []uint32{cacheVersion}) || h.Len() == 0 {
 		return nil, errors.New("cache of the history: it is cut off, or of another version or machine")
 	}

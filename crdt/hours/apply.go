@@ -108,7 +108,11 @@ func (x act) correct(b CorrectBody) error {
 	if err != nil {
 		return err
 	}
-	e.Day, e.Minutes, e.Note, e.Answer, e.Version = b.Day, b.Minutes, b.Note, "", e.Version+1
+	e.Day = b.Day
+	e.Minutes = b.Minutes
+	e.Note = b.Note
+	e.Answer = ""
+	e.Version = e.Version + 1
 	return x.enter(e, b.Purpose)
 }
 
@@ -151,7 +155,9 @@ func (x act) review(b ReviewBody) error {
 		if e.Status == status || e.Status == Withdrawn { // two people may work at once
 			continue
 		}
-		e.Status, e.Answer, changed = status, b.Note, true
+		e.Status = status
+		e.Answer = b.Note
+		changed = true
 		if err := x.put(e); err != nil {
 			return err
 		}
@@ -190,7 +196,9 @@ func (x act) find(seen Seen) (Entry, error) {
 
 // put stores e, and fails if its worker then exceeds a limit.
 func (x act) put(e Entry) error {
-	e.Record, e.By, e.Time = x.record.ID, x.by, x.record.Time
+	e.Record = x.record.ID
+	e.By = x.by
+	e.Time = x.record.Time
 	if e.Status == Confirmed {
 		x.people.NoteApproval(e.Worker, x.by)
 	}

@@ -113,7 +113,9 @@ func (x act) withdraw() error {
 		return err
 	}
 	v := old
-	v.Withdrawn, v.Note, v.Photos = true, b.Note, nil
+	v.Withdrawn = true
+	v.Note = b.Note
+	v.Photos = nil
 	return x.put(v, old)
 }
 

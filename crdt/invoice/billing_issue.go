@@ -150,7 +150,9 @@ func (x act) addCredit(v Invoice, b Bill) error {
 		return nil
 	}
 	of, _ := x.Invoices.Get(b.Corrects)
-	earlier, rest, numbered := slices.Collect(x.CreditsOf(of.ID)), of.Direct.Total, true
+	earlier := slices.Collect(x.CreditsOf(of.ID))
+	rest := of.Direct.Total
+	numbered := true
 	for _, c := range earlier {
 		rest, numbered = rest+c.Direct.Total, numbered && c.Number != ""
 	}

@@ -240,7 +240,9 @@ func (s *State) CheckZero() {
 // checkSums is CheckZero with an error result. It sums in 128 bits, so that an
 // overflow cannot produce zero.
 func (s *State) checkSums() error {
-	unit, high, low := "", uint64(0), uint64(0)
+	unit := ""
+	high := uint64(0)
+	low := uint64(0)
 	for k, a := range s.Accounts.All() {
 		if a.Reserved < 0 {
 			return fmt.Errorf("account %s in %s has reserved %d", k.Owner.Short(), k.Unit, a.Reserved)

@@ -48,7 +48,11 @@ func (a act) transfer() error {
 		return err
 	}
 	p := a.newPayment(b.Unit, b.Amount, b.Note)
-	p.From, p.To, p.For, p.Request, p.Reverses = a.by.ID, b.To, b.For, b.Request, b.Reverses
+	p.From = a.by.ID
+	p.To = b.To
+	p.For = b.For
+	p.Request = b.Request
+	p.Reverses = b.Reverses
 	return a.send(p, a.StatedDay(Payment{Request: p.Request}))
 }
 
@@ -100,7 +104,10 @@ func (a act) request() error {
 		return err
 	}
 	p := a.newPayment(b.Unit, b.Amount, b.Note)
-	p.Asked, p.From, p.To, p.For = true, b.From, a.by.ID, b.For
+	p.Asked = true
+	p.From = b.From
+	p.To = a.by.ID
+	p.For = b.For
 	if a.takesTransfers(a.people, p.From) {
 		return reason.New("treasury/undecided")
 	}

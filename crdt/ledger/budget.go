@@ -143,7 +143,9 @@ func (a act) instalment() error {
 		return err
 	}
 	p := a.newPayment(line.Unit, b.Amount, b.Note)
-	p.From, p.To, p.For = a.people.Coop, line.Payee, b.Proposal
+	p.From = a.people.Coop
+	p.To = line.Payee
+	p.For = b.Proposal
 	return a.spendBudget(k, budget, p)
 }
 

@@ -21,7 +21,9 @@ func (s *State) AddRequest(people *member.State, p Payment) error {
 	if err != nil {
 		return err
 	}
-	p.Number, p.Asked, p.Status = s.nextNumber(), true, StatusPending
+	p.Number = s.nextNumber()
+	p.Asked = true
+	p.Status = StatusPending
 	s.addPending(p)
 	return nil
 }

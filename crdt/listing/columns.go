@@ -185,7 +185,9 @@ func findHeader(rows []SourceRow, o TableOptions) (best columns, body []SourceRo
 			return c, below
 		}
 		if likelihood := len(c.of)*maxColumns + min(len(row.Cells), maxColumns); likelihood > likeliest {
-			best, body, likeliest = c, below, likelihood
+			best = c
+			body = below
+			likeliest = likelihood
 		}
 	}
 	if likeliest < 0 {

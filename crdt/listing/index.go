@@ -47,7 +47,10 @@ func (x Index) Search(q Query, visit func(*Hit)) {
 	table.ScanBytes(x.Table, func(id record.ID, row []byte) {
 		expires, n := binary.Uvarint(row)
 		row = row[n:]
-		title, made, amount, traits := cutString(&row), cutString(&row), cutString(&row), cutString(&row)
+		title := cutString(&row)
+		made := cutString(&row)
+		amount := cutString(&row)
+		traits := cutString(&row)
 		if !q.isIn(cutString(&row)) {
 			return
 		}
@@ -63,7 +66,9 @@ func (x Index) Search(q Query, visit func(*Hit)) {
 		}
 		if l != nil {
 			hit = Hit{Listing: *l, TitleKey: title, TimeKey: made}
-			hit.ID, hit.Expires, hit.Price.From = id, int64(expires), string(amount)
+			hit.ID = id
+			hit.Expires = int64(expires)
+			hit.Price.From = string(amount)
 			visit(&hit)
 		}
 	})

@@ -32,9 +32,13 @@ func ReadTable(r io.Reader, o TableOptions) Table {
 	if err != nil {
 		return Table{Bad: []RowError{{Why: err}}, Encoding: encoding}
 	}
-	best, skipped, known := ',', 0, 0
+	best := ','
+	skipped := 0
+	known := 0
 	if m := sepForm().FindSubmatch(data); m != nil {
-		best, skipped, data = []rune(string(m[1]))[0], 1, data[len(m[0]):]
+		best = []rune(string(m[1]))[0]
+		skipped = 1
+		data = data[len(m[0]):]
 	} else {
 		for _, sep := range separators {
 			cols, _ := findHeader(newSheet(data, sep.comma).read(0, headerWithin+1), o)

@@ -54,7 +54,10 @@ func (s *State) move(people *member.State, by member.Member, r *record.Record) (
 	if b.Start != m.Start {
 		s.clearAttendance(m.ID)
 	}
-	m.Title, m.Agenda, m.Start, m.Place = b.Title, b.Version, b.Start, b.Place
+	m.Title = b.Title
+	m.Agenda = b.Version
+	m.Start = b.Start
+	m.Place = b.Place
 	s.schedule.Put(m.link(record.ID{}), true)
 	return m, nil
 }

@@ -350,7 +350,10 @@ func (s *State) admit(by Member, r *record.Record) error {
 			s.Turnover++
 		}
 	}
-	m.SponsoredBy, m.Invite, m.Admitted, m.Since = by.ID, c.Invite, r.ID, r.Time
+	m.SponsoredBy = by.ID
+	m.Invite = c.Invite
+	m.Admitted = r.ID
+	m.Since = r.Time
 	s.addDevice(m, c.Device, c.DeviceName)
 	s.joinHousehold(i, m.ID)
 	return nil

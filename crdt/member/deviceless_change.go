@@ -44,7 +44,9 @@ func (s *State) ChangeDeviceless(by Member, c DevicelessChange, r *record.Record
 	case c.What == ChangeWithdraw:
 		s.Helped.Put(m.ID, Helped{Authorizations: h.Authorizations})
 	case !s.Completes(by, c):
-		h.Change, h.ChangeBy, h.ChangeAct = c, by.ID, r.ID
+		h.Change = c
+		h.ChangeBy = by.ID
+		h.ChangeAct = r.ID
 		s.Helped.Put(m.ID, h)
 	case c.What == ChangeLink:
 		if s.Has(ConfirmedLinks) {
@@ -130,7 +132,9 @@ func (s *State) registeredBefore(a, b record.ID) bool {
 // link moves a guest's keys and devices to m. The guest's entry stays, as that of someone who left.
 func (s *State) link(m Member, id record.ID) {
 	guest, _ := s.Members.Get(id)
-	m.Root, m.Spare, m.Devices = guest.Root, guest.Spare, guest.Devices
+	m.Root = guest.Root
+	m.Spare = guest.Spare
+	m.Devices = guest.Devices
 	m.SponsoredBy, m.Invite = guest.SponsoredBy, guest.Invite
 	for _, key := range m.Devices {
 		d, _ := s.Devices.Get(key)

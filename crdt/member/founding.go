@@ -168,8 +168,12 @@ func Found(r *record.Record) (*State, error) {
 		return nil, unreadable(r.Kind, errors.New("no founder's device signed it"))
 	}
 	s := New()
-	s.Coop, s.Name, s.Agreement, s.Units, s.Bylaws, s.Succeeds = r.ID, f.Name, f.Agreement, f.Units, f.Bylaws,
-		f.Succeeds
+	s.Coop = r.ID
+	s.Name = f.Name
+	s.Agreement = f.Agreement
+	s.Units = f.Units
+	s.Bylaws = f.Bylaws
+	s.Succeeds = f.Succeeds
 	if f.Purpose != "" {
 		s.Bylaws = s.Bylaws.With(Setting{Name: Purpose, Text: f.Purpose})
 	}

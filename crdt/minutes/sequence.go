@@ -55,7 +55,9 @@ func (e *epoch) plan() {
 	if e.planned {
 		return
 	}
-	e.ahead, e.stay, e.planned = nil, 0, true
+	e.ahead = nil
+	e.stay = 0
+	e.planned = true
 	l := e.last
 	for ; l != nil && l.place == 0; l = e.predecessor(l) {
 		e.ahead = append(e.ahead, l)

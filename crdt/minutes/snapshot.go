@@ -157,7 +157,10 @@ func Open(h *history.History, b []byte) (m *Minutes, rest []byte, err error) {
 		return nil, nil, errCache
 	}
 	m = empty(h, s.Anchors)
-	m.batches, m.added, m.hold, m.holdIn = s.Batches, s.Added, s.Hold, s.HoldIn
+	m.batches = s.Batches
+	m.added = s.Added
+	m.hold = s.Hold
+	m.holdIn = s.HoldIn
 	if len(s.Base) > 0 {
 		m.base = s.Base
 	}

@@ -185,7 +185,10 @@ func (s *State) removeCustomer(env Env, o *Order, sale record.ID) {
 // claim returns c as a claim of this customer, whose basket has the consents.
 func (who customer) claim(c Claim, signed Consents, a Article) Claim {
 	consent, _ := signed.Of(c.Article)
-	c.Customer, c.cancelled, c.seenPrice, c.asked = true, who.Cancelled, consent.MaxPrice, c.Count
+	c.Customer = true
+	c.cancelled = who.Cancelled
+	c.seenPrice = consent.MaxPrice
+	c.asked = c.Count
 	c.yields, c.unordered = who.Cancelled && !slices.Contains(who.Rationed, c.Article), who.Unordered
 	i := slices.IndexFunc(who.Loose, func(p Portion) bool { return p.Article == c.Article })
 	if i >= 0 && c.Count > who.Loose[i].Quantity && c.Count-a.Step < who.Loose[i].Quantity { // no buyer changed it

@@ -127,7 +127,9 @@ func (s *State) putArrival(o Order, a Arrival) error {
 	if err != nil {
 		return reason.New("order/in-article", l.Article.Name, err)
 	}
-	l.Arrived, l.Quantity, l.Net = true, a.Quantity, a.Net
+	l.Arrived = true
+	l.Quantity = a.Quantity
+	l.Net = a.Net
 	s.articles.Put(articleKey{Order: o.ID, Number: a.Article}, l)
 	return nil
 }

@@ -110,7 +110,9 @@ func (x act) describe(b DetailsBody) (err error) {
 	if !slices.Contains(d.Names, b.Name) {
 		d.Names = []uint32{b.Name}
 	}
-	d.Description, d.Limit, d.Photos = b.Description, b.Limit, nil
+	d.Description = b.Description
+	d.Limit = b.Limit
+	d.Photos = nil
 	if b.Photo != "" {
 		d.Photos = make([]listing.Photo, 1)
 		d.Photos[0], err = listing.ParsePhoto(b.Photo)

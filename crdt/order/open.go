@@ -139,7 +139,9 @@ func (x act) close(b NameBody) error {
 // and releases what dropped lines reserved.
 func (s *State) closeOrder(env Env, o Order, at int64) {
 	demand := s.Demand(o)
-	o.Status, o.Net, o.Expired = Closed, demand.Net, nil
+	o.Status = Closed
+	o.Net = demand.Net
+	o.Expired = nil
 	o.ByPlace = env.People.Bylaws.Text(member.OrderShort) == member.ShortByPlace
 	for _, lot := range demand.Lots {
 		s.putLimit(articleKey{Order: o.ID, Number: lot.Number}, lot.Limit)

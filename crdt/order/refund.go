@@ -188,7 +188,9 @@ func (x act) restoreItem(key Key, amount int64, r repricing) error {
 			return reason.New("order/refund-waits", key.Of)
 		}
 	}
-	receipt[i].Spoiled, receipt[i].Empties, receipt[i].Refunded = 0, 0, 0
+	receipt[i].Spoiled = 0
+	receipt[i].Empties = 0
+	receipt[i].Refunded = 0
 	x.receipts.Put(key, encodeRow(receipt))
 	stored, _ := x.repriced.Get(key)
 	all := append(slices.Clone(stored.All), r) // even without an amount, for the unpaid part

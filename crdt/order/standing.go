@@ -62,7 +62,9 @@ func (x act) setStanding(b StandingBody) error {
 		x.removeStanding(series, who)
 		return nil
 	}
-	standing, inSeries, ofMember := StandingOrder{Series: b.Series, Unit: b.Unit, Lines: b.Lines}, 0, 0
+	standing := StandingOrder{Series: b.Series, Unit: b.Unit, Lines: b.Lines}
+	inSeries := 0
+	ofMember := 0
 	for other, s := range Within(x.Standing, series) {
 		if other != who {
 			inSeries, standing.Place = inSeries+1, max(standing.Place, s.Place+1)

@@ -108,7 +108,9 @@ func (s *State) addTabs(o Order, a *Allocation, capped bool) {
 			t.Charged = t.Goods
 		}
 		t.Owed = t.Goods + t.Share - t.Charged
-		a.Charged, a.Owed, a.Shared = a.Charged+t.Charged, a.Owed+t.Owed, a.Shared+t.Share
+		a.Charged = a.Charged + t.Charged
+		a.Owed = a.Owed + t.Owed
+		a.Shared = a.Shared + t.Share
 	}
 }
 
@@ -265,7 +267,9 @@ func (x act) refund(o Order, t *Tab, d ledger.Derived, covered int64) error {
 		return reason.New("order/refund-too-much", t.Member, reason.Amount{N: left, Unit: o.Unit})
 	}
 	t.Refunded += d.Amount
-	d.Label, d.From, d.To = LabelRefund, o.Fund, t.Member
+	d.Label = LabelRefund
+	d.From = o.Fund
+	d.To = t.Member
 	return x.Allowances.Spend(x.People, x.Ledger, x.payment(o, d), covered)
 }
 

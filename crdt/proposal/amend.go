@@ -106,7 +106,9 @@ func (s *State) revise(people *member.State, p *Proposal, poll *Poll, b AmendBod
 	replaced := Revision{Doc: p.Doc, Version: p.Version, Amendment: b.Amendment}
 	poll.Revisions = append(slices.Clone(poll.Revisions), replaced)
 	poll.Revision, poll.Seconds = poll.Revision+1, nil
-	p.Doc, p.Version, p.ClosesAt = b.Doc, b.Version, b.ClosesAt
+	p.Doc = b.Doc
+	p.Version = b.Version
+	p.ClosesAt = b.ClosesAt
 	poll.nextRound(p, at, days)
 	s.lapseVotes(people, p, poll)
 	s.Proposals.Put(p.ID, *p)

@@ -86,7 +86,9 @@ func (a *roomAct) undoAmendment() {
 	assembly, _ := a.Assemblies.Get(a.meeting.ID)
 	a.Rulings.Delete(AmendmentKey{Poll: a.p.ID, Amendment: previous.Amendment})
 	a.p.Doc, a.p.Version, a.p.ClosesAt = previous.Doc, previous.Version, assembly.Notice().End
-	a.poll.Revisions, a.poll.Revision, a.poll.Seconds = a.poll.Revisions[:n:n], a.poll.Revision-1, nil
+	a.poll.Revisions = a.poll.Revisions[:n:n]
+	a.poll.Revision = a.poll.Revision - 1
+	a.poll.Seconds = nil
 	a.editBallots(func(v *Vote) {
 		if m := a.MarkingOf(*v); m.Revision >= a.poll.Revision {
 			if m.Lapsed = m.Revision > a.poll.Revision; m.Lapsed {

@@ -35,7 +35,9 @@ func booksEffect[B interface{ Check() error }](
 		rule: Governance,
 		apply: func(on Subjects, p Proposal, e Effect) error {
 			env := books.Env{People: on.People, Ledger: on.Ledger, Books: on.Books, Act: p.ID, Time: on.Time}
-			env.Years, env.Hours, env.Opened = on.Years.Years, on.Hours, p.Since
+			env.Years = on.Years.Years
+			env.Hours = on.Hours
+			env.Opened = p.Since
 			env.Accounts = on.Years
 			if on.Wages != nil {
 				env.Suffrage = on.Wages

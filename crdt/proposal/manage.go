@@ -233,7 +233,9 @@ func (s *State) secondRequest(people *member.State, by member.Member, r *record.
 	}
 	err := cmp.Or(s.Manageable(people, p, p.Author, c.Kind), s.CheckSeconder(people, p, by), poll.checkDeadline(p, c))
 	if err == nil {
-		c.Record, c.Time, c.Seconder = r.ID, r.Time, by.ID
+		c.Record = r.ID
+		c.Time = r.Time
+		c.Seconder = by.ID
 		s.carryOut(people, p, poll, c)
 	}
 	return err

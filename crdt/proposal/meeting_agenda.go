@@ -95,7 +95,9 @@ func (s *State) move(id record.ID, a *Assembly, to MeetingNotice) error {
 		poll := s.PollOf(id)
 		_, byBoard := DelegationOf(p.Effects)
 		if s.AwaitsMeeting(id) || (byBoard && s.Unclosed(id)) {
-			p.ClosesAt, poll.Conduct.Notice, poll.Conduct.NoticeRun = to.End, nil, false
+			p.ClosesAt = to.End
+			poll.Conduct.Notice = nil
+			poll.Conduct.NoticeRun = false
 			s.restart(p, poll, poll.Wait.Since, poll.Wait.Days)
 		}
 	}

@@ -157,7 +157,9 @@ func (b CountBody) breakTie(first Counting) Counting {
 		}
 	}
 	o := second.Count(again)
-	first.Winners, first.Tied, first.Lots = slices.Concat(first.Winners, o.Winners), o.Tied, o.Lots
+	first.Winners = slices.Concat(first.Winners, o.Winners)
+	first.Tied = o.Tied
+	first.Lots = o.Lots
 	first.Carried = o.Carried
 	return first
 }

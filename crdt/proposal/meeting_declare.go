@@ -143,7 +143,9 @@ func (s *State) AppVoters(people *member.State, p Proposal) (n int, inRoom []rec
 
 // declare adds the wording, the options and the outcome to b, which has its attendance.
 func (c sitting) declare(b CountBody, how Declaring) (CountBody, Counting, error) {
-	result, runOff, lot := &b.Result, b.RunOff, b.Lot
+	result := &b.Result
+	runOff := b.RunOff
+	lot := b.Lot
 	result.Casting, result.Majority = how.Casting, how.Majority
 	result.Early = how.Early
 	if c.poll.Type.Motion() {

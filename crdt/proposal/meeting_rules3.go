@@ -46,7 +46,9 @@ func (recountedRule) signCount(a *roomAct, b CountBody) error {
 	}
 	if agreed {
 		a.noteScrutiny()
-		a.item.Present, a.item.Close, a.poll.Procedure.RoomVoters = present, Pair{}, present.Members
+		a.item.Present = present
+		a.item.Close = Pair{}
+		a.poll.Procedure.RoomVoters = present.Members
 		a.noteRoom(b.Roll)
 		a.poll.Conduct.TiedAtCount = b.firstRound(a.p, a.withPapers(present, papers)).Tied
 		a.poll.Conduct.LateOptions = a.unheardOf(papers)

@@ -48,7 +48,9 @@ func (poll Poll) renumber(b CountBody) (r reading, err error) {
 	}
 	r.poll, r.figures = poll, b
 	state, out := &r.poll.Declared, widenMarks(r.options(b.Result.Out))
-	state.Fixed, state.Out, r.poll.Withdrawn = true, out, out
+	state.Fixed = true
+	state.Out = out
+	r.poll.Withdrawn = out
 	state.Room.Declared, state.Room.Heard = true, heard
 	state.Room.Carried, state.Room.Early = b.Result.Carried, b.Result.Early
 	state.Room.Casting = b.Result.Casting
@@ -230,7 +232,9 @@ func (r reading) count(s *State, p Proposal, absentees []declared.Absentee) Coun
 func (r reading) overrule(o tally.Outcome) tally.Outcome {
 	result := r.figures.Result
 	o.Winners, o.Tied = widenMarks(r.options(result.Winners)), widenMarks(r.options(result.Tied))
-	o.Carried, o.Declared, o.Rejected = result.Carried && len(o.Tied) == 0, true, nil
+	o.Carried = result.Carried && len(o.Tied) == 0
+	o.Declared = true
+	o.Rejected = nil
 	return o
 }
 

@@ -75,7 +75,10 @@ func (a *roomAct) revive() {
 	a.Open.Put(a.p.Author, open+1)
 	a.Undecided.Put(a.p.ID, true)
 	a.shelved.Delete(shelfLink(a.p))
-	a.p.Status, a.p.Decided, a.p.There, a.poll.End = StatusOpen, record.ID{}, There{}, ""
+	a.p.Status = StatusOpen
+	a.p.Decided = record.ID{}
+	a.p.There = There{}
+	a.poll.End = ""
 	a.poll.Procedure.Changes = slices.DeleteFunc(slices.Clone(a.poll.Procedure.Changes), func(c Change) bool {
 		return c.Kind == KindWithdrawPoll
 	})

@@ -47,6 +47,9 @@ func (c *Counting) requireMajority(heard []int) (changed bool) {
 	if len(winners)+len(others) <= max(1, c.Contest.Seats) {
 		return false
 	}
-	c.Winners, c.Tied, c.Rejected, c.Carried = winners, others, nil, false
+	c.Winners = winners
+	c.Tied = others
+	c.Rejected = nil
+	c.Carried = false
 	return true
 }

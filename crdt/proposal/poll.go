@@ -127,7 +127,10 @@ func (s *State) putPoll(poll Poll) {
 	if poll.Board.Applies {
 		s.boardItems.Put(poll.ID, poll.Board)
 	}
-	poll.Procedure, poll.Conduct, poll.Declared, poll.Board = Procedure{}, Conduct{}, declared.Item{}, declared.Board{}
+	poll.Procedure = Procedure{}
+	poll.Conduct = Conduct{}
+	poll.Declared = declared.Item{}
+	poll.Board = declared.Board{}
 	s.Polls.Put(poll.ID, poll)
 }
 

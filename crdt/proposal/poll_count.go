@@ -78,7 +78,9 @@ func (poll Poll) contest(rule Rule) tally.Contest {
 // contestAmong completes [Poll.contest]. Only a simple poll takes its quorum from the argument.
 func (poll Poll) contestAmong(p Proposal, voters []record.ID, size, outstanding int, quorum int64) tally.Contest {
 	c := poll.contest(p.Rule)
-	c.People, c.Electorate, c.Outstanding = voters, size, outstanding
+	c.People = voters
+	c.Electorate = size
+	c.Outstanding = outstanding
 	if poll.Simple() {
 		c.Clauses.Quorum = quorum
 	}

@@ -78,7 +78,9 @@ func (s *State) closeVoting(people *member.State, open Proposal, before Poll, at
 // days after they first held the record at.
 func (poll *Poll) nextRound(p *Proposal, at record.ID, days int64) {
 	poll.Round++
-	p.Closers, poll.Commitments, poll.Wait = nil, nil, Wait{Since: at, Days: days}
+	p.Closers = nil
+	poll.Commitments = nil
+	poll.Wait = Wait{Since: at, Days: days}
 }
 
 func (poll Poll) changesAnything(p Proposal) bool {
@@ -131,7 +133,9 @@ func (s *State) end(people *member.State, p Proposal, poll Poll, status Status, 
 	if end := (sitting{s, people, p, poll}).overrule(status); end != "" {
 		open, _ := s.Proposals.Get(p.ID)
 		status, p.Effects = StatusRejected, open.Effects
-		poll.End, poll.Winners, poll.Chosen = end, nil, nil
+		poll.End = end
+		poll.Winners = nil
+		poll.Chosen = nil
 	}
 	p.Status, p.Decided = status, at
 	if status == StatusPassed {
@@ -170,8 +174,12 @@ func (s *State) openRunOff(people *member.State, tied Proposal, before Poll, opt
 		t.Choices = append(t.Choices, before.Choices[option])
 	}
 	p, poll := t.Preview(people)
-	p.ID, p.Author, p.Opened = RunOffID(tied.ID), tied.Author, tied.ClosesAt
-	poll.Clauses, poll.Began, poll.Elected = before.Clauses, at, before.Chosen
+	p.ID = RunOffID(tied.ID)
+	p.Author = tied.Author
+	p.Opened = tied.ClosesAt
+	poll.Clauses = before.Clauses
+	poll.Began = at
+	poll.Elected = before.Chosen
 	poll.Clauses.Tie, poll.Wait = tally.TieLot, Wait{Since: at, Days: days}
 	poll.Procedure.Bar, poll.Procedure.WhenAllVoted = before.Procedure.Bar, before.Procedure.WhenAllVoted
 	poll.Conduct = Conduct{

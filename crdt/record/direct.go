@@ -49,13 +49,21 @@ func (in *input) head(major byte) (n uint64, ok bool) {
 	case info < 24:
 		n = uint64(info)
 	case info == 24 && len(b) >= 2:
-		n, size, least = uint64(b[1]), 2, 24
+		n = uint64(b[1])
+		size = 2
+		least = 24
 	case info == 25 && len(b) >= 3:
-		n, size, least = uint64(binary.BigEndian.Uint16(b[1:])), 3, 1<<8
+		n = uint64(binary.BigEndian.Uint16(b[1:]))
+		size = 3
+		least = 1 << 8
 	case info == 26 && len(b) >= 5:
-		n, size, least = uint64(binary.BigEndian.Uint32(b[1:])), 5, 1<<16
+		n = uint64(binary.BigEndian.Uint32(b[1:]))
+		size = 5
+		least = 1 << 16
 	case info == 27 && len(b) >= 9:
-		n, size, least = binary.BigEndian.Uint64(b[1:]), 9, 1<<32
+		n = binary.BigEndian.Uint64(b[1:])
+		size = 9
+		least = 1 << 32
 	default:
 		return 0, false
 	}

@@ -98,7 +98,9 @@ func (a act) stockLine(l StockLine, unit string, fund record.ID) error {
 	item, known := a.Items.Get(ItemID(l.Code))
 	sameMeasure := known && item.Unit == unit && item.Per == l.Per
 	if l.StockOnly && sameMeasure {
-		l.Name, l.Price, fund = item.Name, item.Price, item.Fund
+		l.Name = item.Name
+		l.Price = item.Price
+		fund = item.Fund
 	}
 	if sameMeasure && (l.Counted || l.Change > 0) && a.former.Has(ItemID(l.Code)) {
 		a.former.Put(ItemID(l.Code), Item{})
@@ -128,7 +130,9 @@ func (a act) stockLine(l StockLine, unit string, fund record.ID) error {
 	case (l.Counted || l.Change > 0) && a.people.Has(member.LapsingPrices):
 		item.Previous = item.Price
 	}
-	item.Code, item.Name, item.Fund = l.Code, l.Name, fund
+	item.Code = l.Code
+	item.Name = l.Name
+	item.Fund = fund
 	if l.Counted {
 		item.Shrinkage = clamp(item.Shrinkage + item.Quantity - l.Change)
 		item.Quantity = 0
@@ -166,7 +170,9 @@ func (s *State) Price(lines []TakeLine) (b Booking, outdated bool, err error) {
 		if !ok || charge > ledger.MaxAmount-b.Total {
 			return b, false, reason.New("shelf/quantity", item.Name)
 		}
-		b.Unit, b.Fund, b.Total = item.Unit, item.Fund, b.Total+charge
+		b.Unit = item.Unit
+		b.Fund = item.Fund
+		b.Total = b.Total + charge
 		b.Lines = append(b.Lines, Taken{
 			Code: item.Code, Name: item.Name, Per: item.Per, Quantity: l.Quantity, Price: l.Price, Charge: charge,
 		})

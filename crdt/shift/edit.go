@@ -55,7 +55,9 @@ func (s *State) edit(people *member.State, by member.Member, act record.ID, b Ed
 	if after.Places != shift.Places {
 		details.PlacesBefore, details.PlacesAct = shift.Places, act
 	}
-	shift.Title, shift.Points, shift.Places = after.Title, after.Points, after.Places
+	shift.Title = after.Title
+	shift.Points = after.Points
+	shift.Places = after.Places
 	details.Note, details.Edits = after.Note, details.Edits+1
 	s.Shifts.Put(shift.ID, shift)
 	s.Details.Put(shift.ID, details)

@@ -42,9 +42,13 @@ func (b Bar) Method() Method {
 
 func (b Bar) count(p Poll) Result {
 	r := motion{}.count(p)
-	yes, no, abstain := r.Options[Yes].Votes, r.Options[No].Votes, r.Options[Abstain].Votes
+	yes := r.Options[Yes].Votes
+	no := r.Options[No].Votes
+	abstain := r.Options[Abstain].Votes
 	ifAllVote := b.needed(yes+no+p.Outstanding, abstain)
 	r.Support.Needed = b.needed(yes+no, abstain)
-	r.Carried, r.Certain, r.Possible = yes >= r.Support.Needed, yes >= ifAllVote, yes+p.Outstanding >= ifAllVote
+	r.Carried = yes >= r.Support.Needed
+	r.Certain = yes >= ifAllVote
+	r.Possible = yes+p.Outstanding >= ifAllVote
 	return r
 }

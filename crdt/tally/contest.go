@@ -156,7 +156,9 @@ func (o Outcome) Quorate() bool { return o.Turnout.Missing() == 0 }
 // If all options are people, one is enough and they may be fewer than the seats, since nominees can be scarce.
 // [Contest.Count] does not depend on these limits.
 func (c Contest) Check() error {
-	name, n, limit := string(c.Type), len(c.Options), c.Type.MaxOptions()
+	name := string(c.Type)
+	n := len(c.Options)
+	limit := c.Type.MaxOptions()
 	minTop, maxTop := c.topRange()
 	nominees := n > 0 && !slices.ContainsFunc(c.Options, func(o Candidate) bool { return o.Person == record.ID{} })
 	switch {

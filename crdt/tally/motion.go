@@ -32,7 +32,9 @@ func (m motion) count(p Poll) Result {
 			options[b.Marks[0]].Votes += b.Voters
 		}
 	}
-	yes, no, abstain := options[Yes].Votes, options[No].Votes, options[Abstain].Votes
+	yes := options[Yes].Votes
+	no := options[No].Votes
+	abstain := options[Abstain].Votes
 	cast, carried := yes+no+abstain, m.passes(yes, no, abstain)
 	return Result{
 		Options:     options,
@@ -69,7 +71,9 @@ func (m Method) WithCastingVote() Method {
 		yes := r.Support.Reached
 		p.Ballots = append(slices.Clip(p.Ballots), Ballot{Marks: []int{Yes}, Voters: 1})
 		if yes > 0 && yes == r.Options[No].Votes && r.Turnout.Missing() == 0 && plain.Count(p).Carried {
-			r.Carried, r.Certain, r.Possible = true, p.Outstanding == 0, true
+			r.Carried = true
+			r.Certain = p.Outstanding == 0
+			r.Possible = true
 			r.Support.Needed = min(r.Support.Needed, yes)
 		}
 		return r

@@ -5,7 +5,9 @@ import "slices"
 // countOpposable counts an election in which an empty ballot is a vote for none of the candidates. Those who lack
 // support are rejected first, and the count goes on as if they had withdrawn.
 func (c Contest) countOpposable(votes []Vote, o *Outcome) {
-	support, own, first := make([]int, len(c.Options)), make([]int, len(c.Options)), make([]int64, len(c.Options))
+	support := make([]int, len(c.Options))
+	own := make([]int, len(c.Options))
+	first := make([]int64, len(c.Options))
 	for _, v := range votes {
 		if len(v.Marks) == 0 {
 			o.None += v.copies()

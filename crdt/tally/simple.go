@@ -30,5 +30,7 @@ func countSimple(c Contest, votes []Vote, o *Outcome) {
 		},
 	})
 	o.Turnout, o.Support = r.Turnout, r.Support
-	o.Carried, o.Certain, o.Possible = r.Carried, r.Certain, r.Possible
+	o.Carried = r.Carried
+	o.Certain = r.Certain
+	o.Possible = r.Possible
 }

@@ -101,7 +101,9 @@ func (s *State) HasSigned(who record.ID, y Year) bool {
 func (e Env) Digest(y Year) record.ID { return e.withNames(y, e.hashFigures(y)) }
 
 func (e Env) hashFigures(y Year) record.ID {
-	balances, flows, entries := [][3]any{}, [][2]any{}, []record.ID{}
+	balances := [][3]any{}
+	flows := [][2]any{}
+	entries := []record.ID{}
 	for _, unit := range e.People.Units {
 		closing := e.Balances(unit.Code, y.Until)
 		for _, owner := range slices.SortedFunc(maps.Keys(closing), record.ID.Compare) {

@@ -59,7 +59,9 @@ func (k *Keyring) Due(now time.Time, urgent bool) (due []coop.Automatic, next ti
 		if !k.retryAt.IsZero() {
 			k.dueAt = now
 		}
-		k.spent, k.spentSince, k.retryAt = map[record.ID]int{}, now, time.Time{}
+		k.spent = map[record.ID]int{}
+		k.spentSince = now
+		k.retryAt = time.Time{}
 	}
 	if wait := k.dueAt.Sub(now); !urgent && (k.dueAt.IsZero() || (0 < wait && wait <= maxWait)) {
 		return nil, cmp.Or(k.dueAt, k.retryAt)

@@ -70,7 +70,11 @@ func (a *Attention) Hidden() []record.ID { return a.hidden }
 // Lay copies the preferences into a view. It may only be called from the event
 // loop.
 func (a *Attention) Lay(h *desk.Here) {
-	h.Hidden, h.Seen, h.Threads, h.Dismissed, h.ReadMarks = a.hidden, a.seen, a.threads, a.dismissed, a.readMarks
+	h.Hidden = a.hidden
+	h.Seen = a.seen
+	h.Threads = a.threads
+	h.Dismissed = a.dismissed
+	h.ReadMarks = a.readMarks
 }
 
 // Hide hides the listing or comment named by typed on this device, or shows it

@@ -107,7 +107,10 @@ func (c *Cacher) Restore() error {
 // restore calls [coop.Coop.Restore] with the current caches.
 func (c *Cacher) restore(s coop.Stored) (covers int, err error) {
 	f := &snapshot{c.Store.OpenCache(store.Graph), c.Store.OpenCache(store.Fold)}
-	s.Load, s.Graph, s.Fold, s.Owner = c.Load, f.graph.Bytes, f.fold.Bytes, f
+	s.Load = c.Load
+	s.Graph = f.graph.Bytes
+	s.Fold = f.fold.Bytes
+	s.Owner = f
 	if covers, err = c.Coop.Restore(s); err == nil {
 		c.Covers, c.mapped, c.current, f = covers, covers, f, c.current
 		c.counted, c.acts = c.Coop.History().Len(), 0

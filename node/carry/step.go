@@ -50,7 +50,9 @@ func Step(ctx context.Context, n *node.Node) ([]Item, error) {
 	if p == nil {
 		return nil, err
 	}
-	done, waiting, finished := len(p.Done), p.Waiting, false
+	done := len(p.Done)
+	waiting := p.Waiting
+	finished := false
 	for range maxPasses {
 		var ready map[string]task
 		var keys []string

@@ -23,7 +23,9 @@ func guess(data []byte) (codec, Confidence) {
 			evidence = append(append(evidence, word[:min(len(word), 256)]...), ' ')
 		}
 	}
-	best, lowest, confidence := pages[0], math.MaxInt, Unsure
+	best := pages[0]
+	lowest := math.MaxInt
+	confidence := Unsure
 	for i, p := range pages {
 		text, err := p.encoding.NewDecoder().String(string(evidence))
 		if err != nil || p.alphabets == nil || strings.ContainsFunc(text, isLost) {
@@ -31,7 +33,9 @@ func guess(data []byte) (codec, Confidence) {
 		}
 		odd := countOddities(text)
 		if cost := 2*odd + countForeign(text, p.alphabets); cost < lowest {
-			best, lowest, confidence = p, cost, Unsure
+			best = p
+			lowest = cost
+			confidence = Unsure
 			if i == 0 && odd == 0 && countForeign(text, []string{strings.Join(western, "")}) == 0 {
 				confidence = Likely
 			}

@@ -76,7 +76,9 @@ func (c *Clock) Look(now int64, others []Other) Doubt {
 // Right records the user's confirmation that the reading now is correct.
 func (c *Clock) Right(now int64, others []Other) {
 	c.journeys.notePause(now - c.Latest)
-	c.Latest, c.Apart, c.Agreed = now, false, c.Ahead
+	c.Latest = now
+	c.Apart = false
+	c.Agreed = c.Ahead
 	if voices := members(others); len(voices) > 0 {
 		others = voices
 	}

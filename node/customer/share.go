@@ -115,7 +115,9 @@ func (s *sharing) read(d *desk.Desk) {
 	if d.State == nil || !edition.Of(d.State.People).People.PrivateTexts {
 		return
 	}
-	people, requestOf, shared := d.State.People, map[record.ID]record.ID{}, map[record.ID]int64{}
+	people := d.State.People
+	requestOf := map[record.ID]record.ID{}
+	shared := map[record.ID]int64{}
 	for id, e := range s.entries {
 		for _, c := range e.Copies {
 			requestOf[c.Doc] = id
@@ -217,7 +219,9 @@ func (s *sharing) store() (err error) {
 		named := c.Customer != desk.Customer{}
 		switch {
 		case !known, c.Revision > e.Revision && (!named || e.Reply.Declined || e.Revision == unvouched):
-			e.Request, e.Revision, e.Purged = c.Request, c.Revision, c.Purged
+			e.Request = c.Request
+			e.Revision = c.Revision
+			e.Purged = c.Purged
 			e.Offered = named && (len(c.Items) > 0 || c.Cancels != record.ID{})
 		case c.Revision > e.Revision:
 			e.Customer, e.Revision = c.Customer, c.Revision

@@ -61,7 +61,9 @@ func (d *Desk) slipCopies() [][]slipCopy {
 			day := cmp.Or(c.day, int64(bank.DayOf(time.UnixMilli(p.Time))))
 			key := ledger.DatedBody{Day: day, From: p.From, To: p.To, Unit: p.Unit, Amount: p.Amount}
 			if p.Reverses != (record.ID{}) { // equal refunds of one payment are suspect on any days
-				key.Day, key.Reverses, c.day = 0, p.Reverses, day
+				key.Day = 0
+				key.Reverses = p.Reverses
+				c.day = day
 			}
 			distinct := func(o slipCopy) bool { return (c.day == 0 && o.day == 0) || h.InPast(ref, o.ref) }
 			fits := func(i int) bool { return !slices.ContainsFunc(groups[i], distinct) }

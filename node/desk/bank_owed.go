@@ -206,7 +206,9 @@ func (x *debtScan) pay(paid Owed) (rest int64, found bool) {
 		if within(rest, x.all[i].Total) != 0 { // more came back than was paid by name
 			n = -within(rest, x.all[i].Total)
 		}
-		x.all[i].Left, rest, found = x.all[i].Left-n, rest+n, true
+		x.all[i].Left = x.all[i].Left - n
+		rest = rest + n
+		found = true
 	}
 	return rest, found
 }
@@ -230,7 +232,9 @@ func (x *debtScan) carryForward(credited record.ID, freed int64) int64 {
 				overlaps := was.Freed && b.First <= was.Last && was.First <= b.Last
 				fits := [...]bool{slices.Contains(b.Replaces, credited), overlaps, freed == -o.Left, true}
 				if n := min(freed, -o.Left); ok && n > 0 && v.Rank > after && fits[pass] {
-					x.all[i].Left, x.all[i].assumed, freed = o.Left+n, true, freed-n
+					x.all[i].Left = o.Left + n
+					x.all[i].assumed = true
+					freed = freed - n
 				}
 			}
 		}

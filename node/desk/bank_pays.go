@@ -142,7 +142,9 @@ func (c *OwedCache) Settlement(s *coop.State, u Unpaid, causes ...record.ID) (x 
 	var returned int64
 	for _, o := range c.In(s, ledger.AccountKey{Unit: u.Unit, Owner: u.Party}) {
 		if slices.Contains(causes, o.Cause) {
-			x.Left, x.Assumed, returned = x.Left-o.Left, x.Assumed || o.assumed, returned-o.returned
+			x.Left = x.Left - o.Left
+			x.Assumed = x.Assumed || o.assumed
+			returned = returned - o.returned
 		}
 	}
 	for k := range linesPaying(s, u.Party, causes...) {

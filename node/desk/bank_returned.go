@@ -65,7 +65,9 @@ func reopen(all []Owed, back Owed) {
 			n := within(left, paid)
 			if o.Cause != (record.ID{}) && o.Day <= back.Day && n != 0 &&
 				(paid == left || (!exact && (left == back.Left || n == paid))) {
-				all[i].Left, all[i].returned, left = o.Left+n, o.returned+n, left-n
+				all[i].Left = o.Left + n
+				all[i].returned = o.returned + n
+				left = left - n
 			}
 		}
 	}

@@ -146,7 +146,9 @@ func (x InvoiceDraft) WorkedMonths() (first, last bank.Day, ok bool) {
 
 // PriceDraft returns x with the prices by quantity and the further hourly rates of a day.
 func (d *Desk) PriceDraft(x InvoiceDraft, day bank.Day) InvoiceDraft {
-	x.pricedOn, x.Hourly, x.Counted = day, nil, nil
+	x.pricedOn = day
+	x.Hourly = nil
+	x.Counted = nil
 	for _, p := range pricesOn(x.Terms, x.Through) {
 		l := d.UsualLine(x, p.Text, day)
 		if p.Hourly {

@@ -82,7 +82,9 @@ func (d *Desk) draftTime(x *InvoiceDraft, item hours.Item) {
 		credit, returned := d.creditOf(x.Client.ID, item, l.Text)
 		again := l
 		if credit.Quantity < 0 {
-			again.Quantity, again.Price, again.Fine = min(l.Quantity, -credit.Quantity), credit.Price, credit.Fine
+			again.Quantity = min(l.Quantity, -credit.Quantity)
+			again.Price = credit.Price
+			again.Fine = credit.Fine
 			again.Rate = credit.Rate
 			x.addTime(again)
 			if l.Quantity -= again.Quantity; l.Quantity == 0 {
@@ -126,7 +128,10 @@ func (d *Desk) agreedOnFormerDay(x InvoiceDraft, item hours.Item) invoice.Line {
 func (d *Desk) draftReduction(x *InvoiceDraft, item hours.Item, l invoice.Line) {
 	for _, part := range d.TakenBack(x.Client.ID, item) {
 		if was := d.inCurrentTerms(part.Invoice, part.Line); was.Price != 0 {
-			l.Quantity, l.Price, l.Fine, l.Rate = -min(part.Minutes, was.Quantity), was.Price, was.Fine, was.Rate
+			l.Quantity = -min(part.Minutes, was.Quantity)
+			l.Price = was.Price
+			l.Fine = was.Fine
+			l.Rate = was.Rate
 			if x.rateOf(was) != "" {
 				l.Text = was.Text
 			}

@@ -130,7 +130,9 @@ func ListedTotal(s *coop.State, l listing.Listing, x deal.Deal) (reason.Amount, 
 
 // PeriodDoubt questions the listed total of a deal whose dates that total ignores, or returns nil.
 func PeriodDoubt(s *coop.State, l listing.Listing, x deal.Deal) *reason.Reason {
-	used, from, until := BookingRate(s, l), time.UnixMilli(x.From), time.UnixMilli(x.Until)
+	used := BookingRate(s, l)
+	from := time.UnixMilli(x.From)
+	until := time.UnixMilli(x.Until)
 	periods := RateOf(l.Price.Per).Periods(from, until)
 	if !used.Known() || (used.unit == perBooking && periods > 1 && periods != x.Count) {
 		return reason.New("booking/check-total", l.Title, l.Price.Per)

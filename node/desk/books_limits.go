@@ -20,7 +20,9 @@ func (d *Desk) LimitWarning(k ledger.AccountKey, change int64) *reason.Reason {
 		return from > 0 && n >= from
 	}
 	in := func(n int64) reason.Amount { return reason.Amount{N: n, Unit: k.Unit} }
-	a, limit, maximum := accounts.Account(k), accounts.Limit(people, k), accounts.MaxBalance(people, k)
+	a := accounts.Account(k)
+	limit := accounts.Limit(people, k)
+	maximum := accounts.MaxBalance(people, k)
 	switch balance := a.Balance - a.Reserved + change; {
 	case -balance > limit:
 		return reason.New("limit/overdrawn", in(-balance-limit), in(limit))

@@ -38,7 +38,9 @@ func (d *Desk) reminders() (all []News) {
 			What: reason.New("due/vote", p.ID)})
 	}
 	for _, p := range d.awaitingAnswer() {
-		made, sum, code := time.UnixMilli(p.Time), reason.Amount{N: p.Amount, Unit: p.Unit}, "due/accept"
+		made := time.UnixMilli(p.Time)
+		sum := reason.Amount{N: p.Amount, Unit: p.Unit}
+		code := "due/accept"
 		other := p.From
 		if p.Asked {
 			other, code = p.To, "due/pay"

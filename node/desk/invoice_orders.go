@@ -68,7 +68,9 @@ func MatchOrders(s *coop.State, supplier record.ID, total int64, day bank.Day) (
 			rest := total
 			for last := first; last < len(orders); last++ {
 				if rest -= estimates[orders[last].ID]; max(rest, -rest) < nearest {
-					m.Likely, m.Exact, nearest = orders[first:last+1], rest == 0, max(rest, -rest)
+					m.Likely = orders[first : last+1]
+					m.Exact = rest == 0
+					nearest = max(rest, -rest)
 				}
 			}
 		}

@@ -65,7 +65,10 @@ func SummarizeOrder(a *coop.Acts, o order.Order) (s OrderSummary) {
 
 func (s *OrderSummary) addAllocation(orders *order.State, o order.Order) {
 	all := orders.Allocate(o)
-	s.Members, s.Estimate, s.Owed, s.Delivery = all.Charged, all.Gross, -all.Owed, all.Shared
+	s.Members = all.Charged
+	s.Estimate = all.Gross
+	s.Owed = -all.Owed
+	s.Delivery = all.Shared
 	for _, lot := range all.Lots {
 		var ofMembers int64
 		for _, c := range lot.Claims {
@@ -81,7 +84,9 @@ func (s *OrderSummary) addAllocation(orders *order.State, o order.Order) {
 
 func (s *OrderSummary) addSettled(a *coop.Acts, o order.Order) {
 	s.Estimate = o.Gross
-	all, articles, ofMembers := a.Orders.Sold(o.ID), map[uint32]order.Article{}, map[uint32]int64{}
+	all := a.Orders.Sold(o.ID)
+	articles := map[uint32]order.Article{}
+	ofMembers := map[uint32]int64{}
 	for _, sold := range all {
 		articles[sold.Number] = sold.Article()
 	}

@@ -55,7 +55,9 @@ func (d *Desk) amendmentVotes(state *coop.Acts, motion proposal.Proposal) (all [
 // isIn reports whether a text has every paragraph that the amendment adds, and none that it removes.
 func (v amendmentVote) isIn(text string) bool {
 	const inBase, inProposed, inText = 0, 1, 2
-	paragraphs, changes, adds := map[string][3]bool{}, false, false
+	paragraphs := map[string][3]bool{}
+	changes := false
+	adds := false
 	for n, whole := range []string{v.base, v.proposed, text} {
 		for line := range strings.Lines(whole) {
 			if line = strings.TrimSpace(line); line != "" {

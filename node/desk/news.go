@@ -198,7 +198,9 @@ func (d *Desk) cachedNews() *Lately {
 // scanNews reads the latest records, but none older than the one that added this device.
 func (d *Desk) scanNews() Lately {
 	out := Lately{changed: d.Coop.Changed(), unsettled: d.findUnsettled()}
-	out.inbox, out.inboxOf, out.roster = d.Lately.inbox, d.Lately.inboxOf, d.Lately.roster
+	out.inbox = d.Lately.inbox
+	out.inboxOf = d.Lately.inboxOf
+	out.roster = d.Lately.roster
 	out.derived = d.Lately.derived
 	for l := range d.State.Shelf(listing.Ending) {
 		if d.isMe(l.Owner) && !ListingOver(d.State, &l, time.Time{}) { // whatever its expiry
@@ -227,7 +229,9 @@ func (d *Desk) scanNews() Lately {
 			r.read(ref)
 		}
 	}
-	documents, ordinary, bulk := map[record.Key]int{}, 0, 0
+	documents := map[record.Key]int{}
+	ordinary := 0
+	bulk := 0
 	for i := h.Len() - 1; i > max(int(came), h.Len()-maxScannedRecords) && ordinary < newsWindow; i-- {
 		ref := history.Ref(i)
 		at := h.At(ref)
@@ -254,7 +258,9 @@ func (d *Desk) scanNews() Lately {
 // keepingActs returns a view that loads acts from the previous scan if it can, and keeps them in next. Each scan reads
 // nearly the same records, and the store is the slowest part of that. Documents can be erased, so they are not kept.
 func (d *Desk) keepingActs(next *Lately) *Desk {
-	view, previous, room := *d, d.Lately.acts, maxKeptActBytes
+	view := *d
+	previous := d.Lately.acts
+	room := maxKeptActBytes
 	next.acts = make(map[record.ID]*record.Record, len(previous))
 	view.Load = func(ref history.Ref) *record.Record {
 		r := previous[d.Coop.History().At(ref).ID]
@@ -325,7 +331,9 @@ func (r *newsReader) readAct(n News, kind string, ref history.Ref) {
 }
 
 func (r *newsReader) notify(n News, why Why, about record.ID, what *reason.Reason) {
-	n.Why, n.About, n.What = why, about, what
+	n.Why = why
+	n.About = about
+	n.What = what
 	switch what.Code {
 	case "news/proposes", "news/reminded", "news/amended", "news/option-added": // these only ask for a vote
 		p, _ := r.State.Proposals.Proposals.Get(about)

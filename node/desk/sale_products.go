@@ -232,7 +232,9 @@ func offerShelf(a *coop.Acts, offer func(Product) bool) bool {
 			Code: item.Code, goods: sale.Goods{Code: item.Code, Per: item.Per},
 		}
 		details := a.Orders.DetailsOf(record.ID{}, item.Article())
-		p.Text, p.Photos, p.Most = details.Description, details.Photos, details.Limit
+		p.Text = details.Description
+		p.Photos = details.Photos
+		p.Most = details.Limit
 		if !offer(p) {
 			return false
 		}
@@ -246,7 +248,9 @@ func offerOrder(a *coop.Acts, o order.Order, offer func(Product) bool) bool {
 	series, place := firstOfSeries(a, o), PickupPlace(a, o)
 	for x := range a.Orders.Offered(o) {
 		p := orderProduct(a, o, x.Article)
-		p.Deposit, p.Place, p.Untaxed = a.Orders.DepositOf(o, x.Article), place, x.Article.Tax == 0
+		p.Deposit = a.Orders.DepositOf(o, x.Article)
+		p.Place = place
+		p.Untaxed = x.Article.Tax == 0
 		p.CartKey = ledger.PartyOf(p.lasting, o.ID, "cart").String()[:productKeyLen] // series may be o.ID
 		p.lasting = ledger.PartyOf(p.lasting, series)
 		if p.Limited && x.Listed {

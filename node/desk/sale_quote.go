@@ -123,7 +123,9 @@ func (d *Desk) Quote(items []SaleItem) (q Quote, err error) {
 			q.Notes = append(q.Notes, reason.New("booking/check-total", p.Title, p.Measure))
 		}
 		l := QuoteLine{p, item, p.Charge(item)}
-		q.Unit, q.Total, q.Priced = p.Price.Unit, q.Total+l.Charge, p.Priced && (len(q.Lines) == 0 || q.Priced)
+		q.Unit = p.Price.Unit
+		q.Total = q.Total + l.Charge
+		q.Priced = p.Priced && (len(q.Lines) == 0 || q.Priced)
 		q.Lines = append(q.Lines, l)
 	}
 	if len(q.Lines) == 0 {

@@ -47,7 +47,9 @@ func wagesIn(s *coop.State, k ledger.AccountKey) (all []Owed, advance int64) {
 			continue
 		}
 		if n := min(o.Left, advance-advancedAfter(s, k, o.Day)); n > 0 {
-			all[i].Left, all[i].assumed, advance = o.Left-n, true, advance-n
+			all[i].Left = o.Left - n
+			all[i].assumed = true
+			advance = advance - n
 		}
 	}
 	return all, advance

@@ -203,6 +203,8 @@ func (h *Home) Discard() error {
 	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	h.secrets, h.device, h.empty = Secrets{}, nil, true
+	h.secrets = Secrets{}
+	h.device = nil
+	h.empty = true
 	return nil
 }

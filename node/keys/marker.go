@@ -115,7 +115,9 @@ func (h *Home) Unmark() error {
 	if h.marker != nil {
 		h.marker.Close()
 	}
-	h.marker, h.marked, h.place = nil, nil, [32]byte{}
+	h.marker = nil
+	h.marked = nil
+	h.place = [32]byte{}
 	if err := os.Remove(h.path(markerFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return writeError(h.path(markerFile), err)
 	}

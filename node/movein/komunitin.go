@@ -14,8 +14,13 @@ var komunitin = format{
 }
 
 func (t *table) recognizeKomunitin() (read func(), _ map[string]int) {
-	id, created, state, sum := t.column("id"), t.column("created"), t.column("state"), t.column("amount")
-	payer, payee, note := t.column("payer.code"), t.column("payee.code"), t.column("description")
+	id := t.column("id")
+	created := t.column("created")
+	state := t.column("state")
+	sum := t.column("amount")
+	payer := t.column("payer.code")
+	payee := t.column("payee.code")
+	note := t.column("description")
 	needed := []int{id, created, state, sum, payer, payee}
 	if slices.Contains(needed, -1) {
 		return nil, nil

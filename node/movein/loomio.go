@@ -81,7 +81,9 @@ func (e *Export) readLoomio(data []byte) error {
 		groups: map[int64]loomioRecord{}, topics: map[int64]loomioRecord{}, counted: map[int64]bool{},
 		options: map[int64][]loomioRecord{}, outcomes: map[int64][]loomioRecord{},
 	}
-	row, valid, unused := 0, 0, map[string]int{}
+	row := 0
+	valid := 0
+	unused := map[string]int{}
 	for line := range strings.Lines(lines) {
 		row++
 		if strings.TrimSpace(line) == "" {

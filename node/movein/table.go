@@ -186,7 +186,9 @@ func (t *table) round(row sheet.Row, n *big.Rat) string {
 
 // readBalances reads one account from each row. The function value parses a cell of the column balance.
 func (t *table) readBalances(columns map[string]int, value func(*table, sheet.Row, int) (*big.Rat, error)) {
-	key, balance, names := columns["key"], columns["balance"], []int{}
+	key := columns["key"]
+	balance := columns["balance"]
+	names := []int{}
 	for _, field := range []string{"name", "contact"} {
 		if column, ok := columns[field]; ok {
 			names = append(names, column)

@@ -143,7 +143,9 @@ func (a *generator) people(founder *record.Private) {
 		a.admit(founder)
 	}
 	a.ids = append(a.ids, a.members...)
-	bo, trades, out := a.members[1], a.members[2], a.members[3]
+	bo := a.members[1]
+	trades := a.members[2]
+	out := a.members[3]
 	a.listings(a.writers[4])
 	a.append(a.writers[4], member.KindLeave, nil)
 	a.writers = a.writers[:3]
@@ -442,7 +444,9 @@ func (a *generator) effects() (effects []proposal.Effect) {
 
 // card returns a join or recovery request with an unchecked name.
 func (a *generator) card() member.Card {
-	invite, root, device := pick(a, a.invites...), a.key(), a.key()
+	invite := pick(a, a.invites...)
+	root := a.key()
+	device := a.key()
 	name := pick(a, a.text(), fmt.Sprintf("Chi %d", a.IntN(100)))
 	t := member.CardTerms{Coop: a.coop.History().Coop(), Invite: invite.Public(), Root: root.Public(),
 		Device: device.Public(), Name: name, DeviceName: a.text()}

@@ -142,7 +142,9 @@ func copyOf(fields any) (body reflect.Value, values []reflect.Value) {
 
 // admit adds a guest with one device.
 func (a *generator) admit(founder *record.Private) {
-	invite, root, device := a.key(), a.key(), a.key()
+	invite := a.key()
+	root := a.key()
+	device := a.key()
 	a.append(founder, member.KindInvite, member.NewInvite(invite.Public(), member.MaxUses, 0, false))
 	card, err := member.NewCard(member.CardTerms{
 		Coop: a.coop.History().Coop(), Invite: invite.Public(), Root: root.Public(), Device: device.Public(),

@@ -29,7 +29,9 @@ func (a *generator) voteInSecret() {
 		write(proposal.KindKeyConfirm, trustees...)
 	}
 	terms := proposal.Terms{Type: tally.TypeSimple, Secret: true}
-	terms.Title, terms.Rule, terms.ClosesAt = "In secret", proposal.Ordinary, 1
+	terms.Title = "In secret"
+	terms.Rule = proposal.Ordinary
+	terms.ClosesAt = 1
 	kind, body, err := terms.Record(a.coop.People(), a.members[0])
 	if err != nil { // the co-op has older rules
 		return

@@ -101,7 +101,9 @@ func (s *Street) connect(a, b *port) {
 	y := &end{id: replica.SessionID(s.last.Add(1)), port: b, pipe: right}
 	x.other, y.other = y, x
 	for _, e := range []*end{x, y} {
-		e.wake, e.gossip, e.closing = make(chan struct{}, 1), make(chan []byte, 64), make(chan struct{})
+		e.wake = make(chan struct{}, 1)
+		e.gossip = make(chan []byte, 64)
+		e.closing = make(chan struct{})
 		if !e.port.add(e) {
 			left.Close()
 			right.Close()

@@ -46,7 +46,9 @@ func convertToSRGB(p *image.RGBA, profile []byte) {
 		encoded[i] = byte(v*255 + 0.5)
 	}
 	for px := p.Pix; len(px) > 0; px = px[4:] {
-		r, g, b := &light[0][px[0]], &light[1][px[1]], &light[2][px[2]]
+		r := &light[0][px[0]]
+		g := &light[1][px[1]]
+		b := &light[2][px[2]]
 		for to := range 3 {
 			px[to] = encoded[int(min(max(r[to]+g[to]+b[to], 0), 1)*top+0.5)]
 		}
@@ -110,7 +112,13 @@ func parametricCurve(form int, data []byte) func(float64) float64 {
 	for i := range counts[form] {
 		p[i] = fixed(data[4*i:])
 	}
-	g, a, b, c, d, e, f := p[0], p[1], p[2], p[3], p[4], p[5], p[6]
+	g := p[0]
+	a := p[1]
+	b := p[2]
+	c := p[3]
+	d := p[4]
+	e := p[5]
+	f := p[6]
 	if form == 2 { // in which c is an offset
 		e = c
 	}

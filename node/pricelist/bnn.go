@@ -97,13 +97,19 @@ func (r bnnRecord) split(line string) bnnRecord {
 		field, rest, found := strings.Cut(line, ";")
 		if inner, quoted := strings.CutPrefix(line, `"`); quoted {
 			if before, after, closed := strings.Cut(inner, `";`); closed {
-				field, rest, found = before, after, true
+				field = before
+				rest = after
+				found = true
 			} else if before, closed := strings.CutSuffix(inner, `"`); closed {
-				field, rest, found = before, "", false
+				field = before
+				rest = ""
+				found = false
 			}
 			field = strings.ReplaceAll(field, `""`, `"`)
 		}
-		r, line, more = append(r, field), rest, found
+		r = append(r, field)
+		line = rest
+		more = found
 	}
 	return r
 }
@@ -289,7 +295,9 @@ func (b *bnnReader) isAvailable(r bnnRecord) bool {
 }
 
 func (b *bnnReader) readRecord(row int, r bnnRecord) {
-	code, name, price := r.text(bnnCode), r.text(bnnName), r.decimal(bnnPrice, b.scale)
+	code := r.text(bnnCode)
+	name := r.text(bnnName)
+	price := r.decimal(bnnPrice, b.scale)
 	factor := r.decimal(bnnPriceFactor, 0)
 	_, isDeposit := b.deposits[code]
 	switch {

@@ -115,7 +115,9 @@ func readInParts(rows []listing.SourceRow, separator rune, o listing.TableOption
 	for _, c := range t.Columns {
 		top.Cells = append(top.Cells, c.Heading)
 	}
-	later.Roles, later.Columns, later.Marks = rolesOf(t), nil, t.Marks
+	later.Roles = rolesOf(t)
+	later.Columns = nil
+	later.Marks = t.Marks
 	t.Rows = slices.Grow(t.Rows, len(rows)-end)
 	for rest := range slices.Chunk(rows[end:], listing.MaxFileRows) {
 		part := readPart(append([]listing.SourceRow{top}, rest...), separator, later)

@@ -138,7 +138,10 @@ func (p *planner) question(d doubt, confirmed bool) {
 	old, replaces := p.replacedOpening()
 	voted, _ := p.State.Years.Opened(p.Account.Unit, year.OpeningItem{Account: p.Account.ID})
 	if replaces && old.Day == voted && p.Opening != nil && p.Opening.Key.Day < voted {
-		p.Opening, p.discard, p.keptDay, replaces = nil, nil, old.Day, false
+		p.Opening = nil
+		p.discard = nil
+		p.keptDay = old.Day
+		replaces = false
 		p.Warnings = append(p.Warnings, reason.New("bank/opening-voted", old.Day.String()))
 	}
 	if replaces && d.why == nil && !d.matches {
@@ -149,7 +152,9 @@ func (p *planner) question(d doubt, confirmed bool) {
 	}
 	switch {
 	case replaces && d.strong && !confirmed:
-		p.Opening, p.discard, p.keptDay = nil, nil, old.Day
+		p.Opening = nil
+		p.discard = nil
+		p.keptDay = old.Day
 		p.Warnings = append(p.Warnings, reason.New("bank/opening-kept", p.amount(old.Amount), old.Day.String()))
 	case replaces:
 		p.Warnings = append(p.Warnings, reason.New("bank/opening-replaced", p.amount(old.Amount), old.Day.String()))

@@ -85,6 +85,8 @@ func (p *planner) bookAddedFee(l *Line) {
 		paid := l.part(0, l.Key.Amount+l.addedFee, l.Other, purpose)
 		paid.Version, paid.Description = l.Version, l.Description
 		p.parts = append(p.parts, paid, l.part(1, -l.addedFee, p.State.People.Coop, bank.Purpose{Split: fee}))
-		l.divided, l.purpose, l.Description = true, nil, ""
+		l.divided = true
+		l.purpose = nil
+		l.Description = ""
 	}
 }

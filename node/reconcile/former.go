@@ -56,7 +56,9 @@ func (p *planner) recognize(opening *statement.Balance) {
 			if found.misread || (found.Day <= first && !r.wasAdopted(found)) {
 				l.Resembles = p.describeKey(found.Key)
 			}
-			l.misread, l.Key, l.reader = found.misread, found.Key, found.reader
+			l.misread = found.misread
+			l.Key = found.Key
+			l.reader = found.reader
 		}
 	}
 }
@@ -185,6 +187,8 @@ func formerText(l statement.Line) string {
 // hasNameElsewhere reports whether a line has a name in a column from which an earlier import may have read it.
 func hasNameElsewhere(l statement.Line, name string) bool {
 	former := shortName(l.FormerName())
-	l.Name, l.Text, l.Reference = "", "", ""
+	l.Name = ""
+	l.Text = ""
+	l.Reference = ""
 	return name != "" && (name == former || strings.Contains(l.Searchable(), name))
 }

@@ -61,7 +61,9 @@ func (p *planner) doubtPayout(m *Matcher, l *Line) {
 	case i >= 0:
 		l.Other, l.Guess, p.latest[l.sender] = p.useOf(history[i]).other, true, [2]bank.Key{history[i]}
 	case len(history) > 0 && len(p.State.Bank.PurposeOf(history[0]).Pays) > 0:
-		l.Other, l.Guess, l.Evidence = m.suspense, false, ""
+		l.Other = m.suspense
+		l.Guess = false
+		l.Evidence = ""
 	default:
 		l.Guess = true
 	}
@@ -151,7 +153,10 @@ func (p *planner) suggestDues(m *Matcher, l *Line, in Input) {
 		l.Doubt = reason.New("doubt/maybe-dues", named[0])
 		return
 	}
-	l.Version, l.Evidence, l.Guess, l.purpose = bank.Version{Other: named[0]}, byUnpaid, true, nil
+	l.Version = bank.Version{Other: named[0]}
+	l.Evidence = byUnpaid
+	l.Guess = true
+	l.purpose = nil
 	l.Doubt = reason.New("doubt/dues-of", l.Other)
 }
 
@@ -163,7 +168,9 @@ func (p *planner) suggestMember(m *Matcher, l *Line, in Input) {
 	}
 	if named := p.membersNamed(p.partyName(l)); len(named) == 1 {
 		if who, _ := p.State.People.Members.Get(named[0]); !who.Gone() {
-			l.Version, l.Evidence, l.Guess = bank.Version{Other: who.ID}, byName, true
+			l.Version = bank.Version{Other: who.ID}
+			l.Evidence = byName
+			l.Guess = true
 			l.Doubt = reason.New("doubt/only-name")
 			p.doubtTopUp(l)
 		}

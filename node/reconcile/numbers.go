@@ -90,7 +90,9 @@ func (g group) number() {
 		return cmp.Or(compareBools(a.Evidence == "", b.Evidence == ""),
 			a.Other.Compare(b.Other), a.Payout.Compare(b.Payout), cmp.Compare(a.reference, b.reference))
 	})
-	byText, signedFor, all := map[string][]bank.Key{}, map[record.ID][]bank.Key{}, []bank.Key{}
+	byText := map[string][]bank.Key{}
+	signedFor := map[record.ID][]bank.Key{}
+	all := []bank.Key{}
 	for _, known := range g.known {
 		if x, ok := g.State.Sales.Sales.Get(saleOf(&g.State.Bank, known.Key)); ok {
 			reference := desk.SaleReference(x.Source)

@@ -121,15 +121,23 @@ func (p *planner) suggestOwed(m *Matcher, l *Line, guessMembers bool) bool {
 	case len(all) > 1:
 		l.Guess, l.Doubt = true, reason.New("doubt/tie", first.account, all[1].account)
 		if l.Other != first.account || (l.Evidence == ByInvoice && len(m.citedDebts(l)) == 0) {
-			l.Version, l.Evidence, l.Guess = bank.Version{Other: m.suspense}, "", false
+			l.Version = bank.Version{Other: m.suspense}
+			l.Evidence = ""
+			l.Guess = false
 		}
 	case m.isPay(first.account):
-		l.Version, l.Evidence, l.Guess = bank.Version{Other: first.account}, byUnpaid, !first.certain
+		l.Version = bank.Version{Other: first.account}
+		l.Evidence = byUnpaid
+		l.Guess = !first.certain
 	case l.Other == first.account:
 	case isSupplier:
-		l.Version, l.Evidence, l.Guess = bank.Version{Other: first.account}, ByInvoice, true
+		l.Version = bank.Version{Other: first.account}
+		l.Evidence = ByInvoice
+		l.Guess = true
 	default:
-		l.Version, l.Evidence, l.Guess = bank.Version{Other: first.account}, byUnpaid, true
+		l.Version = bank.Version{Other: first.account}
+		l.Evidence = byUnpaid
+		l.Guess = true
 		k := due{first.account, l.Key.Amount}
 		m.dues()[k] = m.dues()[k][1:] // another line cannot pay it too
 	}

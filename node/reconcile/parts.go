@@ -32,7 +32,11 @@ func (p *planner) divide(l *Line, parts []Line) bool {
 		return false
 	}
 	p.parts, l.divided = append(p.parts, parts...), true
-	l.Status, l.Version, l.Suspense, l.purpose, l.Description = New, parts[0].Version, false, nil, ""
+	l.Status = New
+	l.Version = parts[0].Version
+	l.Suspense = false
+	l.purpose = nil
+	l.Description = ""
 	return true
 }
 

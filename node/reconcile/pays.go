@@ -62,11 +62,15 @@ func (m *Matcher) citedDebts(l *Line) (all []desk.Unpaid) {
 	if len(s.entered) == 0 {
 		return nil
 	}
-	numbers, sum, distinct := numbersIn(l.Line), int64(0), false
+	numbers := numbersIn(l.Line)
+	sum := int64(0)
+	distinct := false
 	for _, v := range slices.Backward(s.entered) {
 		if numbers[v.number] {
 			u, _ := desk.Debt(m.state, v.id)
-			all, sum, distinct = append(all, u), sum+u.Total, len(v.number) >= minLoneNumber
+			all = append(all, u)
+			sum = sum + u.Total
+			distinct = len(v.number) >= minLoneNumber
 		}
 	}
 	if n := l.Key.Amount; sum == n || (sum == -n && s.owed != -n) ||

@@ -373,7 +373,9 @@ func (p *planner) compare(l *Line) {
 	case differs >= 0 && mine < 0 && !l.contradicts(known.Versions[differs]):
 		p.adopt(l, toCheck, known, differs)
 	case differs >= 0:
-		l.Status, l.Theirs, l.Sign = Conflicting, known.Versions[differs].Other, !signed
+		l.Status = Conflicting
+		l.Theirs = known.Versions[differs].Other
+		l.Sign = !signed
 	case signed:
 		l.Status = Known
 	default:

@@ -155,7 +155,11 @@ func saleOf(books *bank.State, k bank.Key) record.ID {
 
 // anonymous returns n with a sale's reference in place of all that the bank wrote.
 func (n Note) anonymous(reference string) Note {
-	n.Text, n.Name, n.Sender, n.Format, n.ID = reference, "", "", "", ""
+	n.Text = reference
+	n.Name = ""
+	n.Sender = ""
+	n.Format = ""
+	n.ID = ""
 	return n
 }
 

@@ -92,7 +92,9 @@ func (p *planner) suggest(m *Matcher, l *Line) {
 		return // many people's payments can have one text
 	}
 	if p.mayBeFor(other, l.Key.Amount) {
-		l.Version, l.Evidence, l.Guess = bank.Version{Other: other}, BySender, true
+		l.Version = bank.Version{Other: other}
+		l.Evidence = BySender
+		l.Guess = true
 		p.latest[l.sender], p.precedents[habit{l.sender, last.Amount}] = [2]bank.Key{last.Key}, last.Key
 	}
 }
@@ -108,11 +110,15 @@ func (p *planner) suggestUnpaid(m *Matcher, l *Line) bool {
 		}
 	}
 	if other, own := p.ownIBANs[l.Account]; own && l.Account != "" {
-		l.Version, l.Evidence, l.Guess = bank.Version{Other: other}, byUnpaid, false
+		l.Version = bank.Version{Other: other}
+		l.Evidence = byUnpaid
+		l.Guess = false
 		return true
 	}
 	if other, ok := p.mentionedAccount(l); ok {
-		l.Version, l.Evidence, l.Guess = bank.Version{Other: other}, byUnpaid, true
+		l.Version = bank.Version{Other: other}
+		l.Evidence = byUnpaid
+		l.Guess = true
 		return true
 	}
 	if l.Evidence != "" {
@@ -137,7 +143,9 @@ func (p *planner) suggestUnpaid(m *Matcher, l *Line) bool {
 		return false
 	})
 	if i >= 0 {
-		l.Version, l.Evidence, l.Guess = bank.Version{Other: p.unpaid[i].Party}, byUnpaid, true
+		l.Version = bank.Version{Other: p.unpaid[i].Party}
+		l.Evidence = byUnpaid
+		l.Guess = true
 		p.unpaid = slices.Delete(p.unpaid, i, i+1)
 	}
 	return i >= 0
@@ -210,7 +218,9 @@ func (p *planner) useFileCategory(l *Line, in Input) {
 		if l.Evidence == "" {
 			l.Version = bank.Version{Other: p.State.People.Coop}
 		}
-		l.Evidence, l.Guess, l.Doubt = ByChoice, false, nil
+		l.Evidence = ByChoice
+		l.Guess = false
+		l.Doubt = nil
 		p.setCategory(l, c.Code, rate)
 	}
 }

@@ -54,7 +54,9 @@ func (p *planner) repeatParts(l *Line) (kept bool) {
 	if !kept {
 		return false
 	}
-	l.Status, l.Guess, l.Description = New, false, ""
+	l.Status = New
+	l.Guess = false
+	l.Description = ""
 	if rest > 0 {
 		index := 1
 		for p.isKnown(l.Key.Part(index, rest)) {

@@ -140,7 +140,9 @@ func (x Accounts) hledgerNames() map[Account]string {
 // WriteHledger writes a journal with typed accounts. It ends by asserting the assets and liabilities that Coop reports.
 func (x Accounts) WriteHledger(w io.Writer) error {
 	out := bufio.NewWriterSize(w, 64<<10) // it keeps the first error for Flush
-	b, to, names := x.books(), hledger{out}, x.hledgerNames()
+	b := x.books()
+	to := hledger{out}
+	names := x.hledgerNames()
 	unit, _ := x.State.People.Unit(x.Unit)
 	fmt.Fprintf(out, "; The accounts of %s\n; Co-op ID: %s\n; Confirmed entries, by accounting day.\n",
 		text.Line(x.State.People.Name), x.State.People.Coop)

@@ -28,7 +28,9 @@ type Circulation struct {
 }
 
 func circulationOf(last books.PeriodNumber, accounts []account) Circulation {
-	c, entries, imported := Circulation{Period: last}, uint64(0), uint64(0)
+	c := Circulation{Period: last}
+	entries := uint64(0)
+	imported := uint64(0)
 	var credits []int64
 	for _, x := range accounts {
 		entries, c.Received = entries+x.count(), c.Received+x.received

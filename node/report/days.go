@@ -74,7 +74,9 @@ func (d Days) sum(l *ledger.State, x account) account {
 // BuildDays is like [Build] for a range of days. The report has no history.
 func BuildDays(a *coop.Acts, unit string, d Days) Report {
 	var accounts []account
-	opening, closing, net := map[record.ID]int64{}, map[record.ID]int64{}, netting(a, unit)
+	opening := map[record.ID]int64{}
+	closing := map[record.ID]int64{}
+	net := netting(a, unit)
 	for x := range accountsIn(a, unit) {
 		x = d.sum(a.Ledger, x)
 		opening[x.Owner], closing[x.Owner], accounts = x.opening, x.closing, append(accounts, net(x))

@@ -72,9 +72,13 @@ func (b Books) divideSuspense() map[record.ID]record.ID {
 	transit := &openItems{owner: b.suspense.Owner}
 	in, out := &openItems{owner: unidentifiedIn}, &openItems{owner: unidentifiedOut}
 	for _, p := range others {
-		amount, same, opposite := p.Amount, in, out
+		amount := p.Amount
+		same := in
+		opposite := out
 		if p.From == b.suspense.Owner {
-			amount, same, opposite = -amount, out, in
+			amount = -amount
+			same = out
+			opposite = in
 		}
 		label, _ := b.acts.Ledger.Labels.Get(p.ID)
 		l, isLine := b.acts.Bank.LineOf(p.ID)

@@ -72,7 +72,9 @@ func (b Books) addStatedRates(s *Sales, y year.Year) {
 	all := s.taxes()
 	for _, item := range stated.Items {
 		if item.income != "" {
-			all, s.Other, s.Booked = append(all, item.Taxed), s.Other-item.Net, s.Booked+item.Tax
+			all = append(all, item.Taxed)
+			s.Other = s.Other - item.Net
+			s.Booked = s.Booked + item.Tax
 		}
 	}
 	s.Rates = nil

@@ -128,7 +128,10 @@ func (b Books) addPaidTax(r *Tax, v invoice.Invoice, during dayRange, paidByDay 
 		days = append(days, c.Day)
 	}
 	slices.Sort(days)
-	owed, total, sum, counted := b.postedTaxes(v), v.Sum().Total, int64(0), map[int64]invoice.Taxed{}
+	owed := b.postedTaxes(v)
+	total := v.Sum().Total
+	sum := int64(0)
+	counted := map[int64]invoice.Taxed{}
 	for _, day := range slices.Compact(days) {
 		for _, c := range credits {
 			if c.Day == day && b.acts.Allowances.Held(c.ID, c.Supplier) == 0 {

@@ -48,7 +48,9 @@ func (b Books) taxedSale(x sale.Sale, shelved shelfRates) taxedSale {
 	x, bill := b.acts.Sales.AsSold(x)
 	h, kept := b.acts.Sales.HistoryOf(x.ID)
 	s := b.pricedSale(x, bill, h.Corrections, shelved)
-	s.paid, s.undated, s.ended = b.paidByDay(x), !kept, ended
+	s.paid = b.paidByDay(x)
+	s.undated = !kept
+	s.ended = ended
 	if ended != 0 {
 		s.late = b.sumPayments(x, func(day bank.Day, amount int64) bool { return day >= ended && amount > 0 })
 	}

@@ -142,6 +142,8 @@ func pairRefunds(items []TaxItem) {
 			open = append(open, *item)
 			continue
 		}
-		item.Purchase, item.Net, item.Tax = !item.Purchase, -item.Net, -item.Tax
+		item.Purchase = !item.Purchase
+		item.Net = -item.Net
+		item.Tax = -item.Tax
 	}
 }

@@ -103,7 +103,9 @@ func (b Books) statesTax(e Entry) bool {
 // addUnrated adds the entries that give income a rate afterwards, and lists the income that is left without one.
 func (b Books) addUnrated(r *Tax, entered []TaxItem, during dayRange, basis saleBasis) {
 	taxed := dayRange{max(during.first, b.acts.Invoices.Tax().From), during.last}
-	sums, shelved, next := map[incomeKey]int64{}, b.shelfRates(), taxed.first
+	sums := map[incomeKey]int64{}
+	shelved := b.shelfRates()
+	next := taxed.first
 	sumThrough := func(day bank.Day) {
 		days := (dayRange{next, day})
 		if next <= day {

@@ -153,7 +153,9 @@ func (g *graph) agent(owner record.ID) string {
 
 // addListing writes a proposal with an intent, and a reciprocal one if the price is an amount of the co-op's money.
 func (g *graph) addListing(l listing.Listing) {
-	purpose, gives, pays := "offer", "provider", "receiver"
+	purpose := "offer"
+	gives := "provider"
+	pays := "receiver"
 	if l.Kind == listing.Need {
 		purpose, gives, pays = "request", pays, gives
 	}
@@ -180,7 +182,9 @@ func (g *graph) addDeal(d deal.Deal) {
 	if _, ok := d.Step(deal.Event(deal.Accepted)); !ok && !d.Completed() {
 		return
 	}
-	provider, recipient, action := g.agent(d.Provider()), g.agent(d.Recipient()), "transfer"
+	provider := g.agent(d.Provider())
+	recipient := g.agent(d.Recipient())
+	action := "transfer"
 	if d.Loan {
 		action = "transferCustody"
 	}

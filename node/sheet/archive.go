@@ -47,7 +47,9 @@ func unzip(data []byte) (map[string][]byte, error) {
 	if len(archive.File) > maxParts {
 		return nil, errComplex()
 	}
-	parts, room, tags := map[string][]byte{}, uint64(maxInflated), 0
+	parts := map[string][]byte{}
+	room := uint64(maxInflated)
+	tags := 0
 	for _, f := range archive.File {
 		name := strings.ReplaceAll(f.Name, `\`, "/")
 		if ext := path.Ext(name); ext != ".xml" && ext != ".rels" && name != "mimetype" {

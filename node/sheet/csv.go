@@ -26,7 +26,9 @@ var (
 func readCSV(text charset.Decoded, separator rune) (File, error) {
 	s := scanner{rest: lineEndings.Replace(text.Text), line: 1}
 	if m := sepLine().FindStringSubmatch(s.rest); m != nil {
-		s.rest, s.row, s.line = s.rest[len(m[0]):], 1, 2
+		s.rest = s.rest[len(m[0]):]
+		s.row = 1
+		s.line = 2
 		if separator == 0 {
 			separator = []rune(m[1])[0]
 		}

@@ -211,7 +211,10 @@ func rejoin(home *keys.Home, s *store.Store, in JoinAs, now time.Time) error {
 	}
 	err = home.Renew(func(s *keys.Secrets) {
 		s.Device, s.Transport, s.Network = key.Seed(), random32(), invite.Secret
-		s.Invite, s.Card, s.Words, s.DeviceInvites = invite.String(), card, words, nil
+		s.Invite = invite.String()
+		s.Card = card
+		s.Words = words
+		s.DeviceInvites = nil
 		s.Kept = keys.Kept{Back: true, Anchors: s.Kept.Anchors, Reseat: s.Kept.Reseat}
 	})
 	if err != nil {
@@ -251,7 +254,9 @@ func completeFromCard(secrets keys.Secrets, in JoinAs) (JoinAs, error) {
 	in.Words, in.Kept = "", ""
 	var root record.Key
 	if own, err := member.ParseDeviceCard(secrets.Card); err == nil { // first, because it parses as a request too
-		in.As, in.Words, root = cmp.Or(in.As, own.Name), words, own.Root
+		in.As = cmp.Or(in.As, own.Name)
+		in.Words = words
+		root = own.Root
 	} else if req, err := member.ParseDeviceRequest(secrets.Card); err == nil {
 		in.As = cmp.Or(in.As, req.Name)
 		if words == "" {

@@ -75,7 +75,9 @@ func isWorkbook(archive *zip.Reader) bool {
 
 // readArchive reads a ZIP archive with one camt or MT940 file for each day, as many banks provide.
 func readArchive(archive *zip.Reader, layout Layout) (all File, err error) {
-	left, entries, seen := int64(MaxBytes), 0, map[[sha256.Size]byte]bool{}
+	left := int64(MaxBytes)
+	entries := 0
+	seen := map[[sha256.Size]byte]bool{}
 	for _, entry := range archive.File {
 		if name := path.Base(entry.Name); entry.FileInfo().IsDir() || strings.HasPrefix(name, ".") {
 			continue
@@ -102,7 +104,9 @@ func readArchive(archive *zip.Reader, layout Layout) (all File, err error) {
 		if err != nil {
 			return File{}, reason.New("statement/in-archive", entry.Name, err)
 		}
-		all.Format, all.notification, all.Pending = f.Format, f.notification, all.Pending+f.Pending
+		all.Format = f.Format
+		all.notification = f.notification
+		all.Pending = all.Pending + f.Pending
 		all.Statements = append(all.Statements, f.Statements...)
 		if entries += f.countEntries(); entries > maxEntries {
 			return File{}, errManyEntries()

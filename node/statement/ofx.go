@@ -95,13 +95,18 @@ func (r *ofxReader) readTag(tag, value string) (err error) {
 		if r.head != nil {
 			return reason.New("statement/cut-off")
 		}
-		r.statement, r.head, r.group, r.parts = Statement{}, map[string]string{}, "", r.parts+1
+		r.statement = Statement{}
+		r.head = map[string]string{}
+		r.group = ""
+		r.parts = r.parts + 1
 	case r.head == nil:
 	case tag == "/STMTRS" || tag == "/CCSTMTRS":
 		return cmp.Or(r.endEntry(), r.endStatement())
 	case tag == "STMTTRN":
 		err = r.endEntry()
-		r.entry, r.parts, r.entries = map[string]string{}, r.parts+1, r.entries+1
+		r.entry = map[string]string{}
+		r.parts = r.parts + 1
+		r.entries = r.entries + 1
 	case tag == "/STMTTRN" || tag == "/BANKTRANLIST":
 		return r.endEntry()
 	case tag == "STMTTRNP":

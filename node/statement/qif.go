@@ -35,7 +35,9 @@ func readQIF(text string, layout Layout) (File, error) {
 // qifRows returns a row for each record of a money account, numbered by its first line.
 func qifRows(text string) (rows []sheet.Row, err error) {
 	var section, account string
-	fields, number, start := map[byte]string{}, 0, 0
+	fields := map[byte]string{}
+	number := 0
+	start := 0
 	for line := range strings.Lines(lineEnds.Replace(text)) {
 		number++
 		switch line = strings.TrimSpace(line); {

@@ -63,7 +63,9 @@ func encodeFrame(payload []byte) []byte {
 // decodeFrames returns the payloads in b up to the first torn or damaged frame.
 func decodeFrames(b []byte) (payloads [][]byte) {
 	for len(b) >= frameHeadBytes {
-		n, sum, rest := binary.BigEndian.Uint32(b), binary.BigEndian.Uint32(b[4:]), b[frameHeadBytes:]
+		n := binary.BigEndian.Uint32(b)
+		sum := binary.BigEndian.Uint32(b[4:])
+		rest := b[frameHeadBytes:]
 		if uint64(n) > uint64(len(rest)) || crc32.Checksum(rest[:n], castagnoli)|1 != sum {
 			break
 		}

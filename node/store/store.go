@@ -181,7 +181,10 @@ func (s *Store) openBadger() error {
 	if err != nil { // db is non-nil but unusable
 		return err
 	}
-	s.db, s.durable, s.log, s.currentLog = db, map[uint64]bool{}, "", ""
+	s.db = db
+	s.durable = map[uint64]bool{}
+	s.log = ""
+	s.currentLog = ""
 	if s.journal != nil {
 		for _, t := range db.Tables() {
 			s.durable[t.ID] = true

@@ -23,7 +23,9 @@ func (w AssignBankEntry) divide(a *Author, s desk.BankSignature, amount int64) (
 	if s.Amount < 0 {
 		amount = -amount
 	}
-	part, rest, was := s.Part(0, amount), s.Part(1, s.Amount-amount), a.SignedPurpose(s)
+	part := s.Part(0, amount)
+	rest := s.Part(1, s.Amount-amount)
+	was := a.SignedPurpose(s)
 	to, err := a.readSide(part, side{purpose: bank.Purpose{Document: was.Document}}, w.Other, w.EntryPurpose)
 	if err != nil {
 		return nil, err
@@ -51,7 +53,9 @@ func (w AssignBankEntry) divideAmong(a *Author, s desk.BankSignature) ([]Stateme
 		return nil, reason.New("bank/among-alone")
 	}
 	account, _ := a.State.Ledger.Owners.Get(s.Account)
-	was, sign, left := a.SignedPurpose(s), int64(cmp.Compare(s.Amount, 0)), s.Magnitude()
+	was := a.SignedPurpose(s)
+	sign := int64(cmp.Compare(s.Amount, 0))
+	left := s.Magnitude()
 	var lines []lineToBook
 	add := func(k bank.Key, to side) {
 		l := lineToBook{LineBody: k.Signed(to.Version), Purpose: to.purpose}

@@ -46,7 +46,9 @@ func (a *Author) readSide(k bank.Key, s side, other string, w EntryPurpose) (_ s
 	}
 	was := s
 	if payee, ok := desk.FindPayee(a.State, other); ok { // what it pays has its category already
-		other, w.Categories, s.purpose.Split = payee, nil, nil
+		other = payee
+		w.Categories = nil
+		s.purpose.Split = nil
 	}
 	if _, ok := desk.ReferencedSale(a.State, statement.Line{Reference: other}); ok {
 		w.Sale, other = other, ""
@@ -61,7 +63,9 @@ func (a *Author) readSide(k bank.Key, s side, other string, w EntryPurpose) (_ s
 		if s.Version, err = a.readOther(k, account.Unit, other, w.Returned); err != nil {
 			return s, err
 		}
-		s.purpose.Shares, s.purpose.Returns, s.purpose.Sale = "", record.ID{}, record.ID{}
+		s.purpose.Shares = ""
+		s.purpose.Returns = record.ID{}
+		s.purpose.Sale = record.ID{}
 	}
 	if w.Categories != nil {
 		s.purpose.Split, err = a.changeSplit(s.purpose.Split, *w.Categories, account.Unit, k.Magnitude())

@@ -113,8 +113,13 @@ func (w IssueInvoice) Prepare(d *desk.Desk) (p PreparedInvoice, err error) {
 		x = d.PriceDraft(x, min(until, through))
 	}
 	if w.Extra {
-		x.Lines, x.Hours, x.Months, x.Problem = nil, nil, nil, nil
-		x.Cancelled, x.Typed, x.Doubts = nil, nil, nil
+		x.Lines = nil
+		x.Hours = nil
+		x.Months = nil
+		x.Problem = nil
+		x.Cancelled = nil
+		x.Typed = nil
+		x.Doubts = nil
 	}
 	if w.Seen != "" && w.Seen != x.Digest().String() {
 		return p, reason.New("billing/draft-changed")
@@ -297,7 +302,10 @@ func (w InvoiceLine) read(a *Author, x desk.InvoiceDraft) (l invoice.Line, err e
 	l.First, errs[0] = readDayOr(w.From, 0)
 	l.Last, errs[1] = readDayOr(w.Until, l.First)
 	usual := a.UsualLine(x, text.Line(w.Text), cmp.Or(l.Last, x.DayOfPrice(text.Line(w.Text))))
-	l.Text, l.Price, l.Fine, l.Rate = usual.Text, usual.Price, usual.Fine, usual.Rate
+	l.Text = usual.Text
+	l.Price = usual.Price
+	l.Fine = usual.Fine
+	l.Rate = usual.Rate
 	l.First = cmp.Or(l.First, l.Last)
 	if l.Time {
 		l.Price = cmp.Or(l.Price, x.Client.RateOn(cmp.Or(l.First, x.Through)))

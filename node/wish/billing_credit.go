@@ -51,15 +51,22 @@ func (w CreditInvoice) Prepare(d *desk.Desk) (p PreparedInvoice, err error) {
 	c.ID, c.Unit = v.Supplier, v.Unit
 	p = a.newInvoice(desk.InvoiceDraft{Client: c}, w.Note)
 	if was := d.InvoiceDetails(of); was.Buyer.Name != "" { // it must name whom the invoice named
-		p.Details.Buyer, p.Details.Reference, p.Details.Exemption = was.Buyer, was.Reference, was.Exemption
+		p.Details.Buyer = was.Buyer
+		p.Details.Reference = was.Reference
+		p.Details.Exemption = was.Exemption
 	}
 	b := invoice.Bill{First: of.First, Last: of.Last, Due: day, Corrects: v.ID}
 	if b.Series, err = d.CreditSeries(day, strings.TrimSpace(w.Number)); err != nil {
 		return p, err
 	}
-	p.Body.Day, p.Body.Category, b.Frees = day, v.Direct.Category, w.Rebill
+	p.Body.Day = day
+	p.Body.Category = v.Direct.Category
+	b.Frees = w.Rebill
 	if w.WriteOff {
-		p.Body.Category, b.First, b.Last, b.Series = category.OtherSpending, day, day, ""
+		p.Body.Category = category.OtherSpending
+		b.First = day
+		b.Last = day
+		b.Series = ""
 	}
 	b.Lines, b.Inclusive, err = w.readLines(a, v, of)
 	p.Body.Bill = b

@@ -94,7 +94,9 @@ func readLevyKind(a *Author, typed string, _ Values, b *books.LevyBody) error {
 	switch {
 	case typed == classDues:
 		c, unknown := a.State.People.Class(b.Name)
-		b.Name, b.Kind, b.Class = c.Name, ledger.LevyDues, true
+		b.Name = c.Name
+		b.Kind = ledger.LevyDues
+		b.Class = true
 		return cmp.Or(a.State.People.Need(member.SettledBooks), unknown)
 	case slices.Contains(ledger.LevyKinds(), typed):
 		b.Kind = typed
@@ -119,7 +121,10 @@ func readLevyStart(a *Author, typed string, _ Values, b *books.LevyBody) error {
 		if !c.OwnDues {
 			return reason.New("levy/none", b.Name)
 		}
-		b.Name, b.Kind, b.Unit, b.Class = c.Name, ledger.LevyDues, c.Unit, true
+		b.Name = c.Name
+		b.Kind = ledger.LevyDues
+		b.Unit = c.Unit
+		b.Class = true
 	}
 	return cmp.Or(a.State.People.Need(member.SettledBooks), b.Check())
 }

@@ -82,7 +82,10 @@ func keepLaterPlans(j client.Job, p client.Plan) (all []client.Plan) {
 			o.Start, o.Minutes = p.Start, p.Minutes
 		}
 		if p.First != last.First || p.Every != last.Every || p.Weekdays != last.Weekdays || p.Monthly != last.Monthly {
-			o.First, o.Every, o.Weekdays, o.Monthly = p.First, p.Every, p.Weekdays, p.Monthly
+			o.First = p.First
+			o.Every = p.Every
+			o.Weekdays = p.Weekdays
+			o.Monthly = p.Monthly
 		}
 		if !slices.Equal(p.Workers, last.Workers) {
 			o.Workers = p.Workers

@@ -67,7 +67,9 @@ func (w ChangeVisit) Statements(a *Author) ([]Statement, error) {
 	if v.Date == v.Job.Plans[0].First && (b.Day != 0 || b.Minutes != 0 || b.SetCancelled) {
 		b.Slot = a.slotOf(v.Job.Booking, v, p, v.Cancelled != b.SetCancelled)
 	}
-	b.Job, b.Date, b.Told = v.Job.ID, v.Date, v.Workers
+	b.Job = v.Job.ID
+	b.Date = v.Date
+	b.Told = v.Workers
 	return fieldStatement(client.KindVisit, b), nil
 }
 

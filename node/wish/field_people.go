@@ -33,7 +33,9 @@ func personField(statuses []member.Status) field {
 // peopleField is like [personField] for one or more people.
 func peopleField(statuses []member.Status) field {
 	f := personField(statuses).labelled(reason.New("form/people"))
-	f.Input, f.syntax, f.scan = InputMany, []string{",NAME,NAME"}, scanList
+	f.Input = InputMany
+	f.syntax = []string{",NAME,NAME"}
+	f.scan = scanList
 	f.read = func(a *Author, v Values, e *proposal.Effect) (err error) {
 		e.Members, err = a.findMembers(v["who"])
 		return err

@@ -256,7 +256,9 @@ func divideInvoice(sum invoice.Amounts, unit string, orders []coveredOrder) ([]i
 			parties[i].Weight = o.weight
 		}
 	}
-	deposits, returned, shelf := divide(sum.Deposits), divide(sum.Returned), divide(sum.Shelf)
+	deposits := divide(sum.Deposits)
+	returned := divide(sum.Returned)
+	shelf := divide(sum.Shelf)
 	delivery, discount := divide(sum.Delivery), divide(sum.Discount)
 	parts := make([]invoice.Part, len(orders))
 	for i, o := range orders {

@@ -135,7 +135,9 @@ func (w BookInvoice) readParty(a *Author, b *invoice.EnterBody) error {
 		return reason.New("invoice/unknown-party", name)
 	}
 	unit, err := desk.FindUnit(a.State, cmp.Or(w.Unit, namedUnit(a.State, strings.TrimLeft(w.Total, " -−")), b.Unit))
-	b.Supplier, b.Name, b.Unit = order.SupplierID(a.State.People.Coop, name), name, unit.Code
+	b.Supplier = order.SupplierID(a.State.People.Coop, name)
+	b.Name = name
+	b.Unit = unit.Code
 	return err
 }
 

@@ -256,7 +256,9 @@ func (a *Author) keepChangedFields(l listing.Listing, says Listing, saw []record
 		return says, err
 	}
 	now, err := a.listingInVersion(l.ID, a.Coop.Library().Version(l.ID))
-	said, was, is := reflect.ValueOf(&says).Elem(), reflect.ValueOf(before), reflect.ValueOf(now)
+	said := reflect.ValueOf(&says).Elem()
+	was := reflect.ValueOf(before)
+	is := reflect.ValueOf(now)
 	for i := range said.NumField() {
 		switch {
 		case said.Field(i).IsNil():
@@ -283,7 +285,9 @@ func (a *Author) listingInVersion(id record.ID, version []record.ID) (Listing, e
 		return Listing{}, err
 	}
 	text, err := a.Coop.Library().Passages(id, version, "text")
-	d, says, photos := listing.FromValue(id, v).Draft(), document.Flat(text), []string{}
+	d := listing.FromValue(id, v).Draft()
+	says := document.Flat(text)
+	photos := []string{}
 	for _, p := range d.Photos {
 		photos = append(photos, p.String())
 	}

@@ -63,7 +63,9 @@ func (a *Author) matchRows(rows []listing.Row, trustCodes bool) *matching {
 			}
 		}
 	}
-	codes, titles, boths := make([]string, len(rows)), make([]string, len(rows)), make([]string, len(rows))
+	codes := make([]string, len(rows))
+	titles := make([]string, len(rows))
+	boths := make([]string, len(rows))
 	for i, row := range rows {
 		codes[i], titles[i], boths[i] = matchKeys(row.Draft)
 	}

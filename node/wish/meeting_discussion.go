@@ -50,7 +50,9 @@ func (w React) Statements(a *Author) ([]Statement, error) {
 		return nil, err
 	}
 	var names []string
-	symbol, current, reactions := "", "", a.Reactions(c.ID)
+	symbol := ""
+	current := ""
+	reactions := a.Reactions(c.ID)
 	for _, e := range desk.Emojis {
 		names = append(names, e.Name)
 		if w.Emoji == e.Name || w.Emoji == e.Symbol {

@@ -155,13 +155,19 @@ func (a *Author) moveAmendments(
 		}
 		vote, _ := a.State.Proposals.Proposals.Get(id)
 		t := proposal.Terms{Type: tally.TypeSimple, Follows: p.ID, Meeting: moved.Meeting, Secret: moved.Secret}
-		t.Title, t.Rule, t.Effects, t.ClosesAt, t.Amends = vote.Title, vote.Rule, vote.Effects, moved.ClosesAt, 1
+		t.Title = vote.Title
+		t.Rule = vote.Rule
+		t.Effects = vote.Effects
+		t.ClosesAt = moved.ClosesAt
+		t.Amends = 1
 		next, err := a.openWithText(t, proposed)
 		if err != nil {
 			return nil, nil, err
 		}
 		next[len(next)-1].Naming = func(doc record.ID) []byte {
-			t.Follows, t.Doc, t.Version = motion, doc, []record.ID{doc}
+			t.Follows = motion
+			t.Doc = doc
+			t.Version = []record.ID{doc}
 			_, body, _ := t.Record(a.State.People, a.Me.ID) // validated above
 			return body
 		}

@@ -133,7 +133,9 @@ func (w AmendItem) amounts(a *Author, p proposal.Proposal) (all []int64, changed
 	read := 0
 	for _, e := range p.Effects {
 		now := e.AmendableAmount()
-		n, amendable, readAmount := now.N, now.N > 0, readPositiveAmount
+		n := now.N
+		amendable := now.N > 0
+		readAmount := readPositiveAmount
 		if e.Kind == proposal.EffectBudget { // zero strikes it
 			amendable, readAmount = true, ReadAmount
 		}

@@ -98,7 +98,13 @@ func evenlySplit(totals []int64) bool {
 // substanceOf encodes what two scrutineers must agree on, without what may have changed between their signatures.
 func substanceOf(b proposal.CountBody) []byte {
 	r := &b.Result
-	r.Options, r.Out, r.Unheard, r.Members, r.Counted, r.Proxies, r.Early = nil, nil, nil, 0, 0, nil, false
+	r.Options = nil
+	r.Out = nil
+	r.Unheard = nil
+	r.Members = 0
+	r.Counted = 0
+	r.Proxies = nil
+	r.Early = false
 	return record.MarshalFields(b)
 }
 

@@ -134,7 +134,9 @@ func (w MoveIn) decisions(a *Author, empty books.BalancesBody, rows []MovedRow) 
 
 // noteEarlier completes a row whose balance was imported before, and warns if it has changed since.
 func (out *Move) noteEarlier(r *MovedRow, earlier earlierBalance) {
-	r.Status, r.Account, r.Proposal = earlier.status, earlier.account, earlier.proposal
+	r.Status = earlier.status
+	r.Account = earlier.account
+	r.Proposal = earlier.proposal
 	if sum := (reason.Amount{N: r.Amount, Unit: out.Unit}); sum != earlier.sum {
 		differs := reason.New("movein/differs", earlier.sum, sum)
 		out.LeftOut = append(out.LeftOut, reason.New("import/row", r.Row, differs))

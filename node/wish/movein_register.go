@@ -42,11 +42,15 @@ func (w MoveIn) register(a *Author, earlier map[string]earlierBalance, out *Move
 		case people.Members.Has(id):
 			r.Account, r.Who = id, name
 		case proposed[id].Name != "":
-			r.Status, r.Account, r.Proposal = MoveProposed, id, proposed[id].Proposal
+			r.Status = MoveProposed
+			r.Account = id
+			r.Proposal = proposed[id].Proposal
 		case err != nil:
 			out.LeftOut = append(out.LeftOut, reason.New("import/row", r.Row, err))
 		default:
-			r.Account, r.Who, r.Admits = id, name, true
+			r.Account = id
+			r.Who = name
+			r.Admits = true
 		}
 		given[id] = true
 	}

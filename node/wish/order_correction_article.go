@@ -175,7 +175,9 @@ func (c ArticleCorrection) apply(s *coop.State, unit string, a order.Article) (_
 		if per == order.Kilogram && edition.Of(s.People).Orders.PriceByKilogram {
 			priceByKilogram(&a)
 		}
-		a.Per, a.Case, a.Step = per, 0, 0
+		a.Per = per
+		a.Case = 0
+		a.Step = 0
 	}
 	set := func(field *int64, typed *string, read func(string) (int64, error)) {
 		if typed != nil && err == nil {

@@ -23,7 +23,9 @@ const (
 func (b BasketDraft) Doubts() (all []*reason.Reason) {
 	for _, l := range b.touched {
 		i := slices.IndexFunc(b.articles, func(a order.Article) bool { return a.Code == l.Code })
-		a, n, cost := b.articles[i], l.Count+l.Tolerance, reason.Amount{N: l.Estimate, Unit: b.Order.Unit}
+		a := b.articles[i]
+		n := l.Count + l.Tolerance
+		cost := reason.Amount{N: l.Estimate, Unit: b.Order.Unit}
 		switch {
 		case n <= doubtedCases*a.Case:
 		case a.Weighed() && n >= doubtedGrams:

@@ -228,7 +228,9 @@ func splitForBodies[T any](items []T, size func(T) int) (runs [][]T) {
 	for i, item := range items {
 		n := size(item)
 		if used += n; used > maxListBytes && i > start {
-			runs, start, used = append(runs, slices.Clip(items[start:i])), i, n
+			runs = append(runs, slices.Clip(items[start:i]))
+			start = i
+			used = n
 		}
 	}
 	return append(runs, items[start:])

@@ -185,7 +185,9 @@ func (f CatalogueFields) apply(s *coop.State, a order.Article, unit string) (_ o
 	setLineIfGiven(&a.Category, f.Category)
 	setLineIfGiven(&a.Note, f.Note)
 	if f.Weighed != nil && *f.Weighed != a.Weighed() {
-		a.Per, a.Case, a.Step = 1, 0, 0
+		a.Per = 1
+		a.Case = 0
+		a.Step = 0
 		if *f.Weighed {
 			a.Per = order.Kilogram
 			if edition.Of(s.People).Orders.PriceByKilogram {

@@ -162,7 +162,10 @@ func findArticleCorrection(all []articleCorrection, row order.Article, same []st
 func (c articleCorrection) merge(row order.Article) (a order.Article, conflict bool) {
 	was, own := c.listed, c.chosen
 	if c.added() { // the list takes over all that it states
-		was.Measure, was.Per, was.Net, was.Quoted = own.Measure, own.Per, own.Net, own.Quoted
+		was.Measure = own.Measure
+		was.Per = own.Per
+		was.Net = own.Net
+		was.Quoted = own.Quoted
 		completeSizes(&was)
 	}
 	term := func(now, own, was int64) int64 {
@@ -183,7 +186,10 @@ func (c articleCorrection) merge(row order.Article) (a order.Article, conflict b
 		if own.Weighed() && !was.Weighed() {
 			was, row = asWeighed(was), asWeighed(row)
 		}
-		a.Per, a.Measure, a.Net, a.Quoted = own.Per, own.Measure, row.Net, row.Quoted
+		a.Per = own.Per
+		a.Measure = own.Measure
+		a.Net = row.Net
+		a.Quoted = row.Quoted
 		before, mine := statedPrice(was), statedPrice(own)
 		switch now := term(statedPrice(row), mine, before); {
 		case now == mine && row.Tax == was.Tax:

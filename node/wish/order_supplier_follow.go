@@ -72,7 +72,9 @@ func (c CatalogueChange) update(d *desk.Desk, o order.Order) OrderUpdate {
 	}
 	for _, pair := range c.Changed {
 		if lot, listed := lots[order.CodeKey(pair[0].Code)]; listed {
-			after, withdrawn, n := pair[1], false, len(u.put)
+			after := pair[1]
+			withdrawn := false
+			n := len(u.put)
 			if c.replaces(pair) {
 				after, withdrawn = past.returning(lot, after)
 			}

@@ -56,7 +56,9 @@ func nameWithNote(a order.Article) string {
 // articleKeys are the ways to recognize an article without a code, the strictest first.
 var articleKeys = []articleKey{
 	func(a order.Article) order.Article {
-		a.Name, a.Code, a.Note = nameWithNote(a), "", ""
+		a.Name = nameWithNote(a)
+		a.Code = ""
+		a.Note = ""
 		return a
 	},
 	func(a order.Article) order.Article {
@@ -134,7 +136,9 @@ func (list supplierList) keepWeighed(s *coop.State) {
 		a := list.articles[i]
 		known, ok := chosen[order.CodeKey(a.Code)]
 		if ok && !a.Weighed() && order.SameMeasure(known.Measure, a.Measure) && priceByKilogram(&a) {
-			a.Per, a.Case, a.Step = known.Per, known.Case, known.Step
+			a.Per = known.Per
+			a.Case = known.Case
+			a.Step = known.Step
 			list.articles[i] = a
 		}
 	}

@@ -33,7 +33,10 @@ type PollOption struct {
 
 // readPoll resolves the fields of w that only polls have into t, whose effects are already set.
 func (a *Author) readPoll(w OpenProposal, t *proposal.Terms) (err error) {
-	t.Type, t.Seats, t.Top, t.Secret = tally.Type(w.Type), w.Seats, w.Top, w.Secret
+	t.Type = tally.Type(w.Type)
+	t.Seats = w.Seats
+	t.Top = w.Top
+	t.Secret = w.Secret
 	if w.Follows != "" {
 		p, err := desk.FindProposal(a.State, w.Follows)
 		t.Follows = p.ID

@@ -62,7 +62,10 @@ func (w SavePollTemplate) outline(a *Author) (desk.PollOutline, error) {
 		return o, err
 	}
 	poll := a.State.Proposals.PollOf(p.ID)
-	o.Type, o.Title, o.Seats, o.Top = string(poll.Type), p.Title, poll.Seats, poll.Top
+	o.Type = string(poll.Type)
+	o.Title = p.Title
+	o.Seats = poll.Seats
+	o.Top = poll.Top
 	const day = 24 * time.Hour
 	o.Days = min(max(0, int(time.UnixMilli(p.ClosesAt).Sub(time.UnixMilli(p.Opened)).Round(day)/day)), proposal.MaxDays)
 	for _, c := range poll.Choices {

@@ -86,7 +86,9 @@ func (a *Author) openEach(parts [][]desk.QuoteLine, whole desk.Quote, total int6
 		if goods < whole.Total {
 			b.Amount, _ = arith.MulDiv(total, goods, whole.Total, arith.HalfUp) // it is at most the total
 		}
-		all, total, whole.Total = append(all, fieldStatement(sale.KindOpen, b)...), total-b.Amount, whole.Total-goods
+		all = append(all, fieldStatement(sale.KindOpen, b)...)
+		total = total - b.Amount
+		whole.Total = whole.Total - goods
 	}
 	return all
 }

@@ -184,7 +184,9 @@ func readShown(a *Author, _ string, v Values, f *sale.Storefront) error {
 	for name, on := range parts {
 		*on = slices.Contains(v["show"], name)
 	}
-	f.Suppliers, f.Decisions, f.About = nil, nil, f.About || f.Bylaws || f.Totals
+	f.Suppliers = nil
+	f.Decisions = nil
+	f.About = f.About || f.Bylaws || f.Totals
 	for _, value := range v["show"] {
 		switch kind, typed, _ := strings.Cut(value, "="); {
 		case kind == "supplier":

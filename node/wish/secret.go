@@ -44,7 +44,9 @@ var secretEffects = []effectSpec{{
 // trusteesField is a list of members' computers. A phone syncs too rarely, and its browser may discard the secrets.
 func trusteesField() field {
 	f := seatsField(members)
-	f.Label, f.syntax, f.choices = reason.New("form/trustees"), []string{",NAME,NAME,NAME"}, trusteeChoices
+	f.Label = reason.New("form/trustees")
+	f.syntax = []string{",NAME,NAME,NAME"}
+	f.choices = trusteeChoices
 	f.read = func(a *Author, v Values, e *proposal.Effect) (err error) {
 		e.Keys, err = a.Seats(v["seat"])
 		if reason.Is(err, "teller/only-phone") || slices.ContainsFunc(e.Keys, a.Coop.IsPhone) {

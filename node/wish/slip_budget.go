@@ -73,7 +73,9 @@ func (s *PlannedSlip) chooseBudget(d *desk.Desk, acts *coop.Acts) error {
 		if !b.Covers(acts.People, ledger.Payment{From: s.From, To: s.To, Unit: s.Unit}) { // whatever the amount
 			continue
 		}
-		fit, enough, payee := noteFit(s.Note, d.BudgetPurpose(key)), min(b.Next(), s.Amount), int64(0)
+		fit := noteFit(s.Note, d.BudgetPurpose(key))
+		enough := min(b.Next(), s.Amount)
+		payee := int64(0)
 		if fit == noteUnrelated && acts.Proposals.CheckPayee(acts.People, acts.Ledger, key, s.To) != nil {
 			continue
 		}
@@ -93,7 +95,9 @@ func (s *PlannedSlip) chooseBudget(d *desk.Desk, acts *coop.Acts) error {
 	if b.Next() < s.Amount {
 		return reason.New("slip/budget-short", purpose, reason.Amount{N: b.Next(), Unit: s.Unit})
 	}
-	s.For, s.Budget, s.guess = chosen.Proposal, chosen.Line+1, nil
+	s.For = chosen.Proposal
+	s.Budget = chosen.Line + 1
+	s.guess = nil
 	if fit == noteUnrelated || (fit != noteEquals && lines > 1) {
 		s.guess = reason.New("slip/budget", purpose)
 	}

@@ -242,7 +242,9 @@ func OpeningEquity(d *desk.Desk, b year.OpeningBody) (left int64) {
 }
 
 func (l OpeningLine) items(a *Author, names OpeningNames, unit string) (all []year.OpeningItem, err error) {
-	name, balance, shares := text.Line(l.Name), strings.TrimSpace(l.Balance), strings.TrimSpace(l.Shares)
+	name := text.Line(l.Name)
+	balance := strings.TrimSpace(l.Balance)
+	shares := strings.TrimSpace(l.Shares)
 	if name == "-" || balance+shares == "" {
 		return nil, nil
 	}

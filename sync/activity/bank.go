@@ -81,7 +81,9 @@ func (a *Actor) bookAnything(account bank.Account) bank.BookBody {
 		other, _ := pick(a, values(a.Bank.Accounts.All()))
 		line.Other = oneOf(a, other.ID, suspense)
 	case requested && a.chance(2):
-		line.Amount, line.Other, line.Payout = -payout.Amount, suspense, payout.ID
+		line.Amount = -payout.Amount
+		line.Other = suspense
+		line.Payout = payout.ID
 	case a.paySale(&b, line):
 		return b
 	case found && a.chance(3):
@@ -91,7 +93,9 @@ func (a *Actor) bookAnything(account bank.Account) bank.BookBody {
 		b.Closing = bank.ClosingBody{Day: today, Balance: a.Bank.Held(a.Ledger, account.ID, today)}
 		return b
 	case (account.Opened == 0 || a.People.Has(member.EntryCorrections)) && a.chance(5):
-		line.Day, line.N, line.Other = firstDay-1, 0, a.People.Coop
+		line.Day = firstDay - 1
+		line.N = 0
+		line.Other = a.People.Coop
 	}
 	k := bank.Key{Account: account.ID, Day: line.Day, Amount: line.Amount, N: line.N}
 	b.Add(line, a.linePurpose(k, line.Other))

@@ -95,7 +95,9 @@ func checkBilledHours(s *coop.Acts) error {
 // checkBills checks that no number is given twice or left out, that exactly the posted bills have one, and that an
 // invoice's hours are freed only once nothing of it is charged.
 func checkBills(s *coop.Acts) error {
-	held, everUsed, series := map[string]bool{}, map[string]bool{}, map[string]int{}
+	held := map[string]bool{}
+	everUsed := map[string]bool{}
+	series := map[string]int{}
 	for v := range s.Invoices.From(record.ID{}) {
 		for version := range s.Invoices.Versions(v) {
 			if v.Direct.Issued {

@@ -145,7 +145,9 @@ func boundsOfBoards(s *coop.Acts) map[record.ID]boardBounds {
 			c := proposal.BodyOf[member.Charter](e)
 			id := member.NameID(cmp.Or(e.Name, c.Name))
 			b := all[id]
-			b.ceiling, b.total, b.totals = max(b.ceiling, c.Ceiling), max(b.total, c.Total), b.totals+1
+			b.ceiling = max(b.ceiling, c.Ceiling)
+			b.total = max(b.total, c.Total)
+			b.totals = b.totals + 1
 			if e.Kind == proposal.EffectBoard {
 				b.majority = min(cmp.Or(b.majority, c.Size()), c.Size()/2+1)
 			}

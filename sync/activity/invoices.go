@@ -69,7 +69,9 @@ func directInvoice(a *Actor) any {
 		b.Taxes = []invoice.Taxed{invoice.Including(b.Direct.Total, a.taxRate())}
 	}
 	if old, ok := pick(a, where(invoices(a), invoice.Invoice.IsDirect)); ok && a.chance(2) {
-		b.Invoice, b.Replaces, b.Direct.Issued = old.ID, old.Record, old.Direct.Issued
+		b.Invoice = old.ID
+		b.Replaces = old.Record
+		b.Direct.Issued = old.Direct.Issued
 	}
 	if b.Direct.Total < 0 && a.People.Has(member.SettledBooks) {
 		for v := range a.Invoices.From(b.Supplier) {

@@ -87,7 +87,9 @@ func (i agendaItem) unfairness(s *coop.Acts) string {
 	if !i.poll.Conduct.Applies || i.p.Status != proposal.StatusPassed || i.poll.Procedure.Secret {
 		return ""
 	}
-	inFavour, none, marked := 0, 0, map[int]int{}
+	inFavour := 0
+	none := 0
+	marked := map[int]int{}
 	for _, voter := range i.p.Voters {
 		if v, ok := s.Proposals.Voted(i.p.ID, voter); ok {
 			marks := s.Proposals.MarkingOf(v).Marks

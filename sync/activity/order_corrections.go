@@ -82,7 +82,9 @@ func adjustment(a *Actor, o order.Order) any {
 		if item.Refunded > 0 && a.People.Has(member.SettledOrders) {
 			sold := a.Orders.Sold(o.ID)
 			i := slices.IndexFunc(sold, func(s order.Sold) bool { return s.Number == item.Article })
-			b.Code, b.Restores, b.Changes[0].Amount = sold[i].Code, item.Refunded, item.Refunded-item.Refunded/10
+			b.Code = sold[i].Code
+			b.Restores = item.Refunded
+			b.Changes[0].Amount = item.Refunded - item.Refunded/10
 			return b
 		}
 	}

@@ -43,7 +43,10 @@ func article(a *Actor, n int) order.Article {
 		out.SetGrossDeposit(2+out.Net%7, true)
 	}
 	if n == 0 {
-		out.Per, out.Case, out.Step, out.Deposit = order.Kilogram, 1000, 250, 0
+		out.Per = order.Kilogram
+		out.Case = 1000
+		out.Step = 250
+		out.Deposit = 0
 	}
 	return out
 }

@@ -101,7 +101,9 @@ func (a *Actor) varyPoll(t *proposal.Terms) {
 	case 1:
 		a.makeElection(t)
 	case 2: // the only type with options that can carry every rule
-		t.Type, t.Top, t.Choices = tally.TypeApprove, 0, []proposal.Choice{{Text: "This"}, {Text: "That"}}
+		t.Type = tally.TypeApprove
+		t.Top = 0
+		t.Choices = []proposal.Choice{{Text: "This"}, {Text: "That"}}
 		fallthrough
 	default:
 		t.Effects = a.anyEffect(t.Type)
@@ -113,12 +115,16 @@ func (a *Actor) varyPoll(t *proposal.Terms) {
 
 // makeElection makes t fill a role, from an earlier call for nominations or by lot.
 func (a *Actor) makeElection(t *proposal.Terms) {
-	t.Type, t.Choices, t.Top = oneOf(a, proposal.ElectionTypes()...), nil, 0
+	t.Type = oneOf(a, proposal.ElectionTypes()...)
+	t.Choices = nil
+	t.Top = 0
 	call, _ := pick(a, keys(a.Proposals.Calls.All()))
 	role := cmp.Or(a.Proposals.PollOf(call).Role, a.role())
 	for k, m := range a.Proposals.Mandates.All() {
 		if m.Convener == a.Me.ID && a.Proposals.Unused(m) && (k.Role == role || m.Type == tally.TypeDraw) {
-			role, t.Type, t.Mandate = k.Role, m.Type, k.Decision
+			role = k.Role
+			t.Type = m.Type
+			t.Mandate = k.Decision
 		}
 	}
 	t.Effects = []proposal.Effect{proposal.NewEffect(proposal.EffectFill, proposal.Fill{Role: role})}

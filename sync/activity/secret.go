@@ -98,7 +98,9 @@ func secretBallot(a *Actor, p proposal.Poll) any {
 	}
 	b, err := a.Proposals.EncryptBallot(p.ID, voter, marks, rand.NewChaCha8(a.randomID()))
 	if err != nil || a.varies(8) {
-		b.Poll, b.Voter, b.Owner = p.ID, voter, b.Signature
+		b.Poll = p.ID
+		b.Voter = voter
+		b.Owner = b.Signature
 	}
 	return b
 }

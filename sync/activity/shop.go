@@ -42,7 +42,9 @@ func refundBooking(a *Actor, b shelf.Booking) any {
 func editShift(a *Actor, s shift.Slot) any {
 	b := shift.EditBody{Shift: s.Key.Shift, Places: a.Uint32N(3), SetPoints: a.chance(2), Points: a.Uint32N(4)}
 	if a.chance(3) {
-		b.Title, b.SetNote, b.Note = "Mop", true, "Bring gloves"
+		b.Title = "Mop"
+		b.SetNote = true
+		b.Note = "Bring gloves"
 	}
 	if a.chance(2) {
 		b.Moves = []shift.Move{{Slot: s.Key.Number, From: s.From + 1, Until: s.Until + 2}}

@@ -30,7 +30,9 @@ func (p *Pen) Write(kind string, body []byte, parents ...*record.Record) *record
 		parents = append(slices.Clip(parents), p.Last)
 	}
 	for _, on := range parents {
-		h.Coop, h.Depth, h.Time = on.CoopID(), max(h.Depth, on.Depth+1), max(h.Time, on.Time)
+		h.Coop = on.CoopID()
+		h.Depth = max(h.Depth, on.Depth+1)
+		h.Time = max(h.Time, on.Time)
 		if on.ID != h.Prev {
 			h.Parents = append(h.Parents, on.ID)
 		}

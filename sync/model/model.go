@@ -132,7 +132,9 @@ func (n *node) add(r *record) {
 // applyOperations recomputes the membership from the operations held. An expulsion takes effect only once it is
 // committed.
 func (n *node) applyOperations() {
-	n.committed, n.introduced, n.expelled = map[int]bool{}, map[int]bool{}, map[int]bool{}
+	n.committed = map[int]bool{}
+	n.introduced = map[int]bool{}
+	n.expelled = map[int]bool{}
 	for p := range founded {
 		n.committed[p], n.introduced[p] = true, true
 	}
@@ -213,7 +215,9 @@ func (n *node) pay(r *record, vouchers []party) bool {
 	excess := len(n.tips[r.by]) >= maxBranches && !slices.Contains(n.tips[r.by], r.prev) && n.without != noForkLimit
 	for _, v := range vouchers {
 		own := v == author || (v.person == author.person && !author.newcomers && !n.stands(r.by))
-		a, most, cost := account{v, wrote}, burst, 1
+		a := account{v, wrote}
+		most := burst
+		cost := 1
 		switch {
 		case !own:
 			a.purpose, most = vouched, forOthers*burst

@@ -245,7 +245,9 @@ func (n *Net) startDial(p peer.ID, c *dialTarget, plan dialPlan, done func(conne
 // connection.
 func (c *dialTarget) noteResult(connected bool, b dialPriority, near bool) {
 	if b == knownPeer && connected {
-		c.failed, c.pause, c.next = 0, 0, time.Time{}
+		c.failed = 0
+		c.pause = 0
+		c.next = time.Time{}
 		return
 	}
 	c.failed++
@@ -379,7 +381,11 @@ func (n *Net) meet(p peer.ID) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if c := n.dialTargets[p]; c != nil {
-		c.handshakeDone, c.failed, c.moves, c.pause, c.fellBack = true, 0, 0, 0, time.Time{}
+		c.handshakeDone = true
+		c.failed = 0
+		c.moves = 0
+		c.pause = 0
+		c.fellBack = time.Time{}
 	}
 }
 

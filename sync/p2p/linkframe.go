@@ -126,7 +126,9 @@ func (q *frameQueue) take(now time.Time) (b []byte) {
 	for range q.partsRead {
 		b = appendLinkFrame(b, framePartRead, nil)
 	}
-	q.report, q.offers, q.partsRead = nil, nil, 0
+	q.report = nil
+	q.offers = nil
+	q.partsRead = 0
 	window := max(q.window, partsPerWindow*minPartBytes)
 	size := min(len(q.piece), window/partsPerWindow, maxPartBytes)
 	if size == 0 || q.inFlight+size > window {

@@ -122,7 +122,9 @@ func (n *Net) pace(others <-chan struct{}, ask, tell func()) {
 		case <-n.ctx.Done():
 			return
 		case <-n.moved:
-			pause, tells, due = askFirst, 1, true
+			pause = askFirst
+			tells = 1
+			due = true
 			nextAsk.Reset(0)
 			nextTell.Reset(0)
 		case <-n.wakeUps:

@@ -384,7 +384,10 @@ func (n *Net) Close(id replica.SessionID) {
 		n.mu.Unlock()
 		return
 	}
-	s.over, s.allowed, s.gossips, s.peerMustWait = true, false, false, false
+	s.over = true
+	s.allowed = false
+	s.gossips = false
+	s.peerMustWait = false
 	last := n.byPeer[s.peer] == s
 	n.mu.Unlock()
 	if last {

@@ -31,7 +31,9 @@ func (n *Net) seekShortcuts() {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	for p, s := range n.byPeer {
-		c, target, search := s.stream.Conn(), n.dialTargets[p], &s.shortcuts
+		c := s.stream.Conn()
+		target := n.dialTargets[p]
+		search := &s.shortcuts
 		if !s.live || !s.allowed || search.busy || relayed(c) || roundTrip(c) < slowRoundTrip ||
 			target == nil || time.Since(target.switched) < minStay {
 			continue

@@ -117,7 +117,9 @@ func (ls *connections) put(
 		l.timeout = scaleTimeout(strangerTimeout, latency(secured))
 		l.end.Reset(l.timeout)
 	}
-	l.conn, l.peer, l.rank = conn, p, r
+	l.conn = conn
+	l.peer = p
+	l.rank = r
 	return l, append(out, ls.makeRoom(r)...)
 }
 

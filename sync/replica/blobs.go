@@ -254,7 +254,11 @@ func (r *Replica) Wanted(id SessionID) (m wire.Want, ok bool) {
 func (r *Replica) seekAgain(now time.Time) {
 	for _, s := range r.sessions {
 		if f := &s.fetching; !f.retryAt.IsZero() && due(f.retryAt, now, maxBlobPause) {
-			f.without, f.retryAt, f.window, f.next, f.left = nil, time.Time{}, 1, 0, nil
+			f.without = nil
+			f.retryAt = time.Time{}
+			f.window = 1
+			f.next = 0
+			f.left = nil
 		}
 	}
 }

@@ -74,7 +74,9 @@ func (r *Replica) notePulled(device record.Key, now time.Time) {
 // that a node without a network gets.
 func (r *Replica) noteFileRead(now time.Time) {
 	r.noteWakeUp(now)
-	r.duty.catchUp.fileRead, r.cfg.FileRead, r.duty.planned = now, now, 0
+	r.duty.catchUp.fileRead = now
+	r.cfg.FileRead = now
+	r.duty.planned = 0
 }
 
 // receivesBacklog reports whether a peer is in the middle of a pull response.

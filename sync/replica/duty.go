@@ -109,7 +109,10 @@ func (r *Replica) runDuties(now time.Time) {
 	if !r.mayWriteDuties() {
 		// The node cannot write. Clear the timers, or NextTick would keep
 		// returning a time in the past.
-		r.duty.planned, r.duty.coveringAckAt, r.duty.ackAt, r.duty.closeAt = 0, time.Time{}, time.Time{}, time.Time{}
+		r.duty.planned = 0
+		r.duty.coveringAckAt = time.Time{}
+		r.duty.ackAt = time.Time{}
+		r.duty.closeAt = time.Time{}
 		r.duty.receiptDue, r.duty.deliveryAt = false, time.Time{}
 		return
 	}
@@ -202,7 +205,9 @@ func (r *Replica) ack(now time.Time) {
 	}
 	if r.duty.epoch != turn.Epoch || r.duty.wave != turn.Wave || r.duty.since.IsZero() ||
 		now.Before(r.duty.since) { // the clock was set back
-		r.duty.epoch, r.duty.wave, r.duty.since = turn.Epoch, turn.Wave, now
+		r.duty.epoch = turn.Epoch
+		r.duty.wave = turn.Wave
+		r.duty.since = now
 	}
 	if turn.Wait > 0 && r.waitsByExports(now) {
 		return

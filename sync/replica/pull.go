@@ -25,7 +25,10 @@ func (r *Replica) pull(id SessionID) {
 		s.pullAgain = true
 		return
 	}
-	s.pulling, s.probeAnswered, s.pullAgain, s.accepted = true, false, false, 0
+	s.pulling = true
+	s.probeAnswered = false
+	s.pullAgain = false
+	s.accepted = 0
 	if s.staging == nil {
 		s.staging = newStaging(r.cfg.Stage, r.limitOf(person), r.usageOf(person), r.coop.Changed())
 	}
@@ -180,7 +183,10 @@ func (r *Replica) handleEnd(now time.Time, s *session, m wire.End) error {
 		return err
 	}
 	r.keepDelayed(s)
-	s.pulling, s.deadline, s.left, s.digest = false, time.Time{}, 0, m.Digest
+	s.pulling = false
+	s.deadline = time.Time{}
+	s.left = 0
+	s.digest = m.Digest
 	s.settled = [2][32]byte{r.coop.History().Digest(), m.Digest}
 	r.notePulled(s.device, now)
 	r.event(Event{Kind: EventPulled, Session: s.id, Device: s.device, Count: s.accepted})

@@ -289,7 +289,9 @@ func (r *Replica) nextHeader(now time.Time, kind string) (record.Header, error) 
 	if tips := h.TipsOf(r.cfg.Device); len(tips) == 1 {
 		prev = tips[0]
 		at := h.At(prev)
-		head.Seq, head.Prev, head.Depth = at.Seq+1, at.ID, at.Depth
+		head.Seq = at.Seq + 1
+		head.Prev = at.ID
+		head.Depth = at.Depth
 		if r.duty.clockSuspect && head.Time < ClockFloor { // a payment would otherwise be booked in 1970
 			previous, _ := r.doubts.timeOf(at.Seq, at.Time)
 			head.Time = max(head.Time, previous)

@@ -193,7 +193,9 @@ func (r *Replica) nextRecords(s *session) (wire.Message, error) {
 	s.pace.sent += lenBytes
 	if len(rs) == 0 {
 		s.pace.sent = 0
-		s.responding, s.serving, s.responded = false, nil, true
+		s.responding = false
+		s.serving = nil
+		s.responded = true
 		// The digest is the one from the start, because later records are not in this response.
 		return wire.End{Digest: s.ownDigest, Hollow: r.coop.HollowDigest()}, nil
 	}
@@ -545,7 +547,9 @@ func (r *Replica) handleShow(now time.Time, s *session, m wire.Show) error {
 	if m.Device.Check() != nil || !m.Device.Verify(record.DomainTransport, claim, m.Sig) {
 		return reason.New(DoorUnsigned)
 	}
-	s.device, s.agent, s.code = m.Device, m.Agent, m.Code
+	s.device = m.Device
+	s.agent = m.Agent
+	s.code = m.Code
 	if r.coop.History().Len() == 0 {
 		// A newcomer has no records by which to judge, so it accepts anyone who knows the network
 		// secret.

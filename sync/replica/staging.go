@@ -397,7 +397,9 @@ func (r *Replica) endPauses(now time.Time) {
 	over := false
 	for _, f := range r.floods {
 		if !f.until.IsZero() && !now.Before(f.until) {
-			f.until, f.delayed, over = time.Time{}, nil, true
+			f.until = time.Time{}
+			f.delayed = nil
+			over = true
 		}
 	}
 	if !over {

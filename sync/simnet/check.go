@@ -471,7 +471,9 @@ func (w *World) checkRefold(n *Node, want [32]byte) {
 	if whole(c) != want {
 		w.fail(RuleRefold, "folded in another order, %d records make another state", len(rs))
 	}
-	stored.Load, stored.Records, stored.Anchors = load, len(rs), anchors
+	stored.Load = load
+	stored.Records = len(rs)
+	stored.Anchors = anchors
 	restored, covered, err := coop.Restore(stored)
 	if err != nil || covered != half || whole(restored) != want {
 		w.fail(RuleRefold, "restored from a snapshot of %d of %d records (%d): another state, %v", half, len(rs),

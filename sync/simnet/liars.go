@@ -240,7 +240,11 @@ func swapDisks(n *Node) {
 		n.otherDisk = slices.Clone(n.disk)
 	}
 	n.disk, n.otherDisk = n.otherDisk, n.disk
-	n.caches, n.anchors, n.marker, n.signed, n.synced = coop.Stored{}, nil, record.ID{}, 0, len(n.disk)
+	n.caches = coop.Stored{}
+	n.anchors = nil
+	n.marker = record.ID{}
+	n.signed = 0
+	n.synced = len(n.disk)
 }
 
 // backdate writes a record whose only parent is the device's previous record. Later events, including the device's
@@ -291,7 +295,9 @@ func useForgottenDevice(n *Node) {
 		h.Prev = last.ID
 	}
 	opened := n.seal(h, body, device, last)
-	h.Seq, h.Prev, h.Kind = h.Seq+1, opened.ID, proposal.KindCast
+	h.Seq = h.Seq + 1
+	h.Prev = opened.ID
+	h.Kind = proposal.KindCast
 	cast := n.seal(h, record.Marshal(proposal.CastBody{Proposal: opened.ID, Option: proposal.Yes}), device, opened)
 	n.forgotten = append(n.forgotten, opened, cast)
 	n.broadcast(opened)
@@ -461,7 +467,9 @@ func (n *Node) propose(who record.ID, device *record.Private) {
 	b.Rule = proposal.RuleFor(b.Effects)
 	h := record.Header{Coop: n.w.life.coop, Seq: 1, Kind: proposal.KindOpen, Time: n.clock().UnixMilli()}
 	opened := n.seal(h, record.Marshal(b), device, by)
-	h.Seq, h.Prev, h.Kind = 2, opened.ID, proposal.KindCast
+	h.Seq = 2
+	h.Prev = opened.ID
+	h.Kind = proposal.KindCast
 	n.broadcast(opened)
 	n.broadcast(n.seal(h, record.Marshal(proposal.CastBody{Proposal: opened.ID, Option: proposal.Yes}), device, opened))
 }

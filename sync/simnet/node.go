@@ -120,7 +120,9 @@ func (n *Node) reloadCaches(stored int) {
 		return
 	}
 	s := cached(n.coop)
-	s.Load, s.Records, s.Anchors = n.load, len(n.disk), n.anchors
+	s.Load = n.load
+	s.Records = len(n.disk)
+	s.Anchors = n.anchors
 	if _, err := n.coop.Restore(s); err != nil {
 		n.w.fail(RuleRefold, "%s cannot go on from its caches: %v", n.name, err)
 	}
@@ -187,7 +189,9 @@ func (n *Node) start() {
 		return
 	}
 	n.starts++
-	n.replica, n.areas, n.bill = nil, 0, bill{}
+	n.replica = nil
+	n.areas = 0
+	n.bill = bill{}
 	if n.lie != nil && n.lie.start != nil {
 		n.lie.start(n)
 	}
@@ -271,7 +275,9 @@ func (a *area) Close() error {
 // restore rebuilds the state from the disk, randomly with or without the cached snapshot.
 func (n *Node) restore() *coop.Coop {
 	s := n.caches
-	s.Load, s.Records, s.Anchors = n.load, len(n.disk), n.anchors
+	s.Load = n.load
+	s.Records = len(n.disk)
+	s.Anchors = n.anchors
 	if n.chance(0.3) {
 		s.Fold = nil
 	}
@@ -437,7 +443,10 @@ func (n *Node) restoreBackup() {
 	n.w.Stats.Old++
 	n.w.trace("%s has %d records of %d", n.name, n.backup, len(n.disk))
 	lost := n.disk[n.backup:]
-	n.disk, n.synced, n.anchors, n.asleep = slices.Clip(n.disk[:n.backup]), n.backup, n.backedUp, false
+	n.disk = slices.Clip(n.disk[:n.backup])
+	n.synced = n.backup
+	n.anchors = n.backedUp
+	n.asleep = false
 	n.caches = coop.Stored{}
 	n.places = nil
 	n.w.check.restored(n, lost)
@@ -451,7 +460,11 @@ func (n *Node) rollBackAndSign() {
 			return
 		}
 	}
-	n.honest, n.caches, n.anchors, n.marker, n.signed = false, coop.Stored{}, nil, record.ID{}, 0
+	n.honest = false
+	n.caches = coop.Stored{}
+	n.anchors = nil
+	n.marker = record.ID{}
+	n.signed = 0
 	n.disk = slices.Clip(n.disk[:max(1, len(n.disk)-1-n.w.IntN(10))])
 	n.synced, n.backup, n.w.check.batches[n] = len(n.disk), 0, 0
 	n.w.trace("%s goes back to %d records", n.name, len(n.disk))

@@ -68,7 +68,9 @@ func (w *World) prepareContest(voters, tellers []*Node, owner *Node) *record.Pri
 		n.careless = false
 		n.start()
 	}
-	first, invite, desktop := voters[0], w.key("guests"), w.key("desktop")
+	first := voters[0]
+	invite := w.key("guests")
+	desktop := w.key("desktop")
 	first.mustWrite(member.KindInvite, member.NewInvite(invite.Public(), contestGuests, 0, false))
 	for _, n := range w.nodes[len(voters):] {
 		terms := member.CardTerms{Coop: w.life.coop, Name: n.name, DeviceName: "laptop"}

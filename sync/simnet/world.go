@@ -167,15 +167,27 @@ type Stats struct {
 
 // Add returns the sum of two runs' counters. For Laps, Contacts and Healed it takes the maximum.
 func (s Stats) Add(o Stats) Stats {
-	s.Records, s.Batches, s.Epochs, s.Joined = s.Records+o.Records, s.Batches+o.Batches, s.Epochs+o.Epochs,
-		s.Joined+o.Joined
-	s.Cuts, s.Partitions, s.Problems, s.Removed = s.Cuts+o.Cuts, s.Partitions+o.Partitions, s.Problems+o.Problems,
-		s.Removed+o.Removed
-	s.Forks, s.Dropped, s.Polls, s.Passed = s.Forks+o.Forks, s.Dropped+o.Dropped, s.Polls+o.Polls, s.Passed+o.Passed
+	s.Records = s.Records + o.Records
+	s.Batches = s.Batches + o.Batches
+	s.Epochs = s.Epochs + o.Epochs
+	s.Joined = s.Joined + o.Joined
+	s.Cuts = s.Cuts + o.Cuts
+	s.Partitions = s.Partitions + o.Partitions
+	s.Problems = s.Problems + o.Problems
+	s.Removed = s.Removed + o.Removed
+	s.Forks = s.Forks + o.Forks
+	s.Dropped = s.Dropped + o.Dropped
+	s.Polls = s.Polls + o.Polls
+	s.Passed = s.Passed + o.Passed
 	s.Meetings, s.Lies = s.Meetings+o.Meetings, s.Lies+o.Lies
-	s.Founders, s.Camps, s.Old, s.Carried = s.Founders+o.Founders, s.Camps+o.Camps, s.Old+o.Old, s.Carried+o.Carried
-	s.Payments, s.Differed, s.Reseated, s.Rewritten = s.Payments+o.Payments, s.Differed+o.Differed,
-		s.Reseated+o.Reseated, s.Rewritten+o.Rewritten
+	s.Founders = s.Founders + o.Founders
+	s.Camps = s.Camps + o.Camps
+	s.Old = s.Old + o.Old
+	s.Carried = s.Carried + o.Carried
+	s.Payments = s.Payments + o.Payments
+	s.Differed = s.Differed + o.Differed
+	s.Reseated = s.Reseated + o.Reseated
+	s.Rewritten = s.Rewritten + o.Rewritten
 	s.Told, s.Delayed = s.Told+o.Told, s.Delayed+o.Delayed
 	s.Erased, s.Filled = s.Erased+o.Erased, s.Filled+o.Filled
 	s.Trades, s.Cheats = s.Trades+o.Trades, s.Cheats.Add(o.Cheats)

@@ -105,7 +105,9 @@ func costRow(v *View, reviewers allowance.Reviewers, c allowance.Cost) Cost {
 }
 
 func spendingAllowances(v *View) []SpendingAllowance {
-	all, people, costs := []SpendingAllowance{}, v.State.People, &v.State.Allowances
+	all := []SpendingAllowance{}
+	people := v.State.People
+	costs := &v.State.Allowances
 	for id, m := range people.Members.All() {
 		for _, u := range people.Units {
 			if k := (ledger.AccountKey{Unit: u.Code, Owner: id}); people.MayBuy(m) || costs.Used(k) > 0 {

@@ -229,7 +229,10 @@ func (v *View) bankEntries(q BankEntriesQ) (out BankEntriesA, err error) {
 			out.Balances = append(out.Balances, describeBankBalance(v, a, s))
 		} else if onPage() {
 			e := describeBankEntry(v, a, s.Key, v.SignedPurpose(s), s.Version)
-			e.ID, e.Confirmable, e.Disputed, e.Reassigning = s.ID, s.Confirmable, s.Disputed, s.Reassign
+			e.ID = s.ID
+			e.Confirmable = s.Confirmable
+			e.Disputed = s.Disputed
+			e.Reassigning = s.Reassign
 			e.Warning = v.localize(v.owed.CountsTwice(v.State, s.Key, s.Other, v.SignedPurpose(s)))
 			out.Waiting = append(out.Waiting, e)
 		}

@@ -271,7 +271,9 @@ func billedDays(b invoice.Bill, items []hours.Item) (all []BilledDay) {
 			continue
 		}
 		if item.Day != day {
-			all, day, sum = append(all, BilledDay{Day: item.Day.String()}), item.Day, 0
+			all = append(all, BilledDay{Day: item.Day.String()})
+			day = item.Day
+			sum = 0
 		}
 		sum, unexplained = sum+item.Minutes, unexplained-item.Minutes
 		all[len(all)-1].Hours = formatBilledTime(sum)

@@ -50,7 +50,9 @@ func listClasses(v *View, _ Nothing) (ClassesA, error) {
 
 func describeClasses(v *View) []MemberClass {
 	people, all := v.State.People, []MemberClass{}
-	members, guests, consenting := map[string][]record.ID{}, map[string][]record.ID{}, map[record.ID][]record.ID{}
+	members := map[string][]record.ID{}
+	guests := map[string][]record.ID{}
+	consenting := map[record.ID][]record.ID{}
 	for id, m := range people.Members.All() {
 		c := people.ClassOf(id)
 		if m.Full() {

@@ -58,10 +58,16 @@ func (v *View) screen(answer any) error {
 	case *CalendarA: // everyone needs to know when an item is taken
 		for i, d := range a.Bookings {
 			if !facts.SeesDeal(v.Desk, d.ID) {
-				d.Amount, d.Estimate, d.Reserved, d.Levy = "0", "0", "0", ""
+				d.Amount = "0"
+				d.Estimate = "0"
+				d.Reserved = "0"
+				d.Levy = ""
 				if v.Discretion() != "" {
 					someone := v.someone()
-					d.Provider, d.Recipient, d.Requester, d.Steps = someone, someone, someone, nil
+					d.Provider = someone
+					d.Recipient = someone
+					d.Requester = someone
+					d.Steps = nil
 				}
 				a.Bookings[i] = d
 			}

@@ -47,7 +47,10 @@ func (v *View) ViewFor(owner string) (_ *View, err error) {
 // WithAccount returns the user's status with the balances and tasks of the account that v shows.
 func (v *View) WithAccount(own Status) Status {
 	own.Tasks, own.MoreTasks, own.Balances = nil, map[string]int{}, v.balances(v.Me.ID)
-	own.ToVote, own.ToConfirm, own.ToAdmit, own.ToSettle = nil, nil, nil, nil
+	own.ToVote = nil
+	own.ToConfirm = nil
+	own.ToAdmit = nil
+	own.ToSettle = nil
 	v.fillTasks(&own)
 	return own
 }

@@ -110,13 +110,17 @@ func (v *View) hoursEntry(e hours.Entry) HoursEntry {
 	}
 	if j, ok := v.State.Clients.Jobs.Get(e.Slot.Shift); ok {
 		visit, _ := v.Visit(j, bank.Day(e.Slot.Number))
-		out.Job, out.Shift, out.VisitCancelled = out.Shift, nil, visit.Cancelled
+		out.Job = out.Shift
+		out.Shift = nil
+		out.VisitCancelled = visit.Cancelled
 	}
 	if twin, ok := v.TwinOf(e); ok {
 		out.Twin = &twin.ID
 	}
 	if v.isPrivateAbsence(e) {
-		out.Kind, out.Note, out.Answer = "absence", "", ""
+		out.Kind = "absence"
+		out.Note = ""
+		out.Answer = ""
 	}
 	return out
 }

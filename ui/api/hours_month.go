@@ -97,7 +97,9 @@ func sumMonth(v *View, q HoursMonthQ) (out HoursMonthA, err error) {
 		return out, err
 	}
 	var total minuteSums
-	workers, clients, entries := map[record.ID]minuteSums{}, map[record.ID]minuteSums{}, map[workday]int{}
+	workers := map[record.ID]minuteSums{}
+	clients := map[record.ID]minuteSums{}
+	entries := map[workday]int{}
 	for r := range v.State.Hours.During(first, last) {
 		if !only.has(r.Worker, r.Client) {
 			continue

@@ -70,7 +70,9 @@ func scanStorefront(v *View, q StorefrontQ, out *Storefront, posted, imported hi
 		return err
 	}
 	search, category := listing.NewQuery(q.Search, ""), listing.NewQuery("", q.Category)
-	bySpelling, byAuthor, byList := map[string]int{}, map[record.ID]int{}, map[string]int{}
+	bySpelling := map[string]int{}
+	byAuthor := map[record.ID]int{}
+	byList := map[string]int{}
 	v.State.Index.Search(search, func(h *listing.Hit) {
 		l := &h.Listing
 		if (q.OnlyImported && l.List == "") || !passesFilters(v, l, &q.ListingsQ) {

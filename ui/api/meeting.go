@@ -246,7 +246,9 @@ func fillAttendance(v *View, out *Meeting, m meeting.Meeting) {
 	if !m.Final {
 		v.Coop.CountAttendance(&m, present)
 	}
-	out.Present, out.Members, out.Counted = v.whosByName(present), int(m.Members), int(m.Counted)
+	out.Present = v.whosByName(present)
+	out.Members = int(m.Members)
+	out.Counted = int(m.Counted)
 	fillRoom(v, out, m, present)
 	out.Represented = []ProxyVote{}
 	for _, p := range m.Proxies {

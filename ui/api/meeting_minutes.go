@@ -340,7 +340,9 @@ func minutesCount(v *View, p *MinutesPart, poll Proposal, item *AgendaItem) {
 }
 
 func minutesPoll(v *View, poll Proposal) MinutesPart {
-	p, votes, item := minutesMotion(v, poll), votesTable(v, poll), poll.Item
+	p := minutesMotion(v, poll)
+	votes := votesTable(v, poll)
+	item := poll.Item
 	if item == nil {
 		addMinutesFact(v, &p, reason.New("meeting/label-result"), minutesResult(v, poll))
 	} else {

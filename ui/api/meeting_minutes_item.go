@@ -153,7 +153,9 @@ func minutesVotes(v *View, part *MinutesPart, p proposal.Proposal, shown Proposa
 
 // standingOf returns the facts about an item that an addendum reports. Taking effect as expected changes none.
 func standingOf(shown Proposal) []any {
-	item, outcome, failed := shown.Item, "", 0
+	item := shown.Item
+	outcome := ""
+	failed := 0
 	if item.Outcome != nil {
 		outcome = item.Outcome.Code
 	}

@@ -381,7 +381,9 @@ func (i itemView) fillSignatures(out *AgendaItem, m meeting.Meeting) {
 func (i itemView) describeCount(id record.ID, b proposal.CountBody, signers ...record.ID) RoomCount {
 	out := RoomCount{Record: id, Signers: i.whos(signers), OnPaper: b.OnPaper, Cast: int(b.Cast()), Lot: int64(b.Lot)}
 	out.Totals = []RoomTotal{}
-	out.None, out.Blank, out.Spoiled = int(b.None), int(b.Blank), int(b.Spoiled)
+	out.None = int(b.None)
+	out.Blank = int(b.Blank)
+	out.Spoiled = int(b.Spoiled)
 	for mark, n := range b.Totals {
 		out.Totals = append(out.Totals, i.roomTotal(i.poll.Type, n, mark))
 	}
@@ -446,7 +448,9 @@ func (i itemView) fillProxies(out *AgendaItem) {
 }
 
 func (i itemView) actions(out *AgendaItem) []string {
-	s, people, me := i.State.Proposals, i.State.People, i.Me.ID
+	s := i.State.Proposals
+	people := i.State.People
+	me := i.Me.ID
 	m, _ := i.State.Meetings.Meetings.Get(i.poll.Meeting)
 	sitting, waiting := out.Meeting.Status == "unsigned", out.Stage == "waiting"
 	presides, nominations := sitting && waiting && m.Signs(me), s.TakesNominations(i.p) && !i.VotingStopped(i.p)

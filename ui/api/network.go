@@ -125,7 +125,9 @@ func getNetwork(v *View, q WhoQ) (out NetworkA, err error) {
 // networkPayments returns the open steps that concern the user, followed by the latest finished ones.
 func networkPayments(v *View, link network.Link) []NetworkPayment {
 	const maxOpen, maxFinished, maxScanned = 50, 10, 500
-	s, all, accounts := v.State, []NetworkPayment{}, []record.ID{v.Me.ID}
+	s := v.State
+	all := []NetworkPayment{}
+	accounts := []record.ID{v.Me.ID}
 	if v.OverseesNetwork() {
 		accounts[0] = link.Account
 	}
@@ -190,7 +192,9 @@ func markShared(v *View, l *listing.Listing, out *Listing) {
 	if at, ok := outside.AddressIn(v.State, l); ok {
 		peers := outside.Peers(&v.State.Acts)
 		out.Owner, out.For = Who{out.Party().ID, peers.Name(at)}, nil
-		out.Address, out.Mine, out.Code = peers.Format(at), false, ""
+		out.Address = peers.Format(at)
+		out.Mine = false
+		out.Code = ""
 	}
 }
 

@@ -33,7 +33,11 @@ func (r *orderReport) amount(n int64) string { return r.v.amount(n, r.o.Unit) }
 func (r *orderReport) reports(who record.ID) bool { return r.everyone || who == r.v.Me.ID }
 
 func (r *orderReport) addAllocation(a order.Allocation) {
-	r.net, r.gross, r.charged, r.owed, r.shared = a.Net, a.Gross, a.Charged, a.Owed, a.Shared
+	r.net = a.Net
+	r.gross = a.Gross
+	r.charged = a.Charged
+	r.owed = a.Owed
+	r.shared = a.Shared
 	signed, expected := map[record.ID]order.Consents{}, map[record.ID]int64{}
 	for _, t := range a.Tabs {
 		if r.reports(t.Member) {

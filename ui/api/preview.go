@@ -54,7 +54,10 @@ func previewPayment(v *View, q PreviewQ) (out PreviewA, err error) {
 	out = PreviewA{Who: v.who(who), Amount: ledger.FormatAmount(n, unit), Unit: unit.Code, Now: v.balance(mine, unit)}
 	p, change := ledger.Payment{From: v.Me.ID, To: who, Unit: unit.Code, Amount: n}, -n
 	if q.Asked {
-		p.Asked, p.From, p.To, change = true, who, v.Me.ID, n
+		p.Asked = true
+		p.From = who
+		p.To = v.Me.ID
+		change = n
 	} else {
 		out.Agreed = v.State.Ledger.Agreed(v.State.People, p)
 	}

@@ -96,7 +96,9 @@ func (f accountsFile) writeCSV(to io.Writer) error {
 		for _, r := range f.receiptsOf(e) {
 			paths = append(paths, r.path)
 		}
-		description, receipts, belongsTo := guard(f.Describe(e)), guard(strings.Join(paths, " | ")), ""
+		description := guard(f.Describe(e))
+		receipts := guard(strings.Join(paths, " | "))
+		belongsTo := ""
 		if e.Late() {
 			belongsTo = e.Day.String()
 		}

@@ -111,7 +111,9 @@ func (v *View) JoinOrders(orders []OrderA) SaleDayA {
 // dayMembers gives each member the shares that are ready to collect, or else those that have arrived, or else those
 // that are expected. So a tick never appears beside the goods of a supplier who is late.
 func dayMembers(orders []OrderA) []OrderMember {
-	ready, arrived, expected := map[Who]OrderMember{}, map[Who]OrderMember{}, map[Who]OrderMember{}
+	ready := map[Who]OrderMember{}
+	arrived := map[Who]OrderMember{}
+	expected := map[Who]OrderMember{}
 	for _, o := range orders {
 		for _, m := range o.withVarieties().Members {
 			group := expected
@@ -218,7 +220,9 @@ func dayProducts(v *View, o OrderA) []DayProduct {
 
 // dayCustomers lists the sales of orders. One that was cancelled stays for as long as a refund is due.
 func dayCustomers(v *View, orders ...OrderA) []DayCustomer {
-	all, known, byName := []DayCustomer{}, v.knownCustomers(), words.Order()
+	all := []DayCustomer{}
+	known := v.knownCustomers()
+	byName := words.Order()
 	outlook := desk.NewOutlook(&v.State.Acts)
 	for _, x := range salesOf(v, orders) {
 		due := desk.StillDue(v.State, x)
@@ -242,7 +246,9 @@ func dayCustomers(v *View, orders ...OrderA) []DayCustomer {
 func (c DayCustomer) Name() string { return cmp.Or(cmp.Or(c.Customer, &Customer{}).Name, c.Reference) }
 
 func takingsOf(v *View, orders ...OrderA) Takings {
-	s, o, counted := v.State, orders[0], map[record.ID]bool{}
+	s := v.State
+	o := orders[0]
+	counted := map[record.ID]bool{}
 	var members, unpaid, paid, cash, toRefund int64
 	for _, o := range orders {
 		charged, owed := membersTakings(v, o)

@@ -83,7 +83,9 @@ func (x Sale) Packed() OrderMember {
 // shelfSales returns the sales whose goods from the shelf are collected on a day: those of the listed sales that have
 // no earlier pickup, and their customers' open sales that have nothing from an order.
 func (v *View) shelfSales(day string, listed []Sale) (all []Sale) {
-	added, customers, known := map[record.ID]bool{}, map[Customer]bool{}, v.knownCustomers()
+	added := map[record.ID]bool{}
+	customers := map[Customer]bool{}
+	known := v.knownCustomers()
 	add := func(x sale.Sale) {
 		if !added[x.ID] {
 			out := v.sale(x)
@@ -159,7 +161,9 @@ func (o OrderA) ForPacking() OrderA {
 // withVarieties gives the articles that a packer could not tell apart their note, or else their code, as a variety.
 func (o OrderA) withVarieties() OrderA {
 	type label struct{ name, measure, note string }
-	alike, noted, varieties := map[label]int{}, map[label]int{}, map[string]string{}
+	alike := map[label]int{}
+	noted := map[label]int{}
+	varieties := map[string]string{}
 	for _, a := range o.Articles {
 		alike[label{a.Name, a.Measure, ""}]++
 		noted[label{a.Name, a.Measure, a.Note}]++

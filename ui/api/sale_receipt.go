@@ -88,7 +88,9 @@ func (v *View) Receipt(r customer.Receipt) PublicReceipt {
 	case sold && x.Status == sale.Completed:
 		out.Status = "completed"
 	case r.Cancelled:
-		out.Status, out.Payment, out.Advance = "cancelling", "", false
+		out.Status = "cancelling"
+		out.Payment = ""
+		out.Advance = false
 	case sold && w.getsNothing(x):
 		out.Status, out.MayCancel = "declined", false
 	case sold && out.Final && arrived:
@@ -167,7 +169,9 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleI
 		sales = &w.State.Minuted.Sales
 	}
 	bill, billed := sales.BillOf(x.ID)
-	other, itemized, outlook := x.Amount, true, desk.NewOutlook(&w.State.Acts)
+	other := x.Amount
+	itemized := true
+	outlook := desk.NewOutlook(&w.State.Acts)
 	for i, sold := range x.Lines {
 		g, name := sold.Goods, w.saleLine(sold).Name()
 		l := ReceiptLine{Goods: w.quantity(g.Per, g.Quantity) + " " + name}
@@ -181,7 +185,9 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleI
 		}
 		if billed && i < len(bill.Lines) && w.State.Orders.Orders.Has(g.Order) {
 			b := bill.Lines[i]
-			charge, known, l.Weighed = b.Charge, true, g.Per == order.Kilogram && !b.Final && x.Status == sale.Open
+			charge = b.Charge
+			known = true
+			l.Weighed = g.Per == order.Kilogram && !b.Final && x.Status == sale.Open
 			if b.Quantity != g.Quantity {
 				l.Goods = w.quantity(g.Per, b.Quantity) + " " + name
 				l.Ordered = strings.TrimSuffix(w.quantity(g.Per, g.Quantity), " ×")

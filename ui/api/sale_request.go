@@ -127,7 +127,11 @@ func describeRequest(v *View, r desk.Request) CustomerRequest {
 	}
 	if x, sold := v.State.Sales.BySource(r.ID); sold {
 		s := v.sale(x)
-		out.Status, out.Sale, out.Lines, out.Unit, out.Total = "accepted", &x.ID, s.Lines, s.Unit, s.Amount
+		out.Status = "accepted"
+		out.Sale = &x.ID
+		out.Lines = s.Lines
+		out.Unit = s.Unit
+		out.Total = s.Amount
 	} else {
 		out.fillQuote(v, r)
 		if r.Reply.Declined {
@@ -136,7 +140,9 @@ func describeRequest(v *View, r desk.Request) CustomerRequest {
 	}
 	if !v.Awaits(r) {
 		reply := writeReply(v, r)
-		out.Reply, out.Subject, out.Message = string(r.Reply.State), reply.Subject, reply.Body
+		out.Reply = string(r.Reply.State)
+		out.Subject = reply.Subject
+		out.Message = reply.Body
 	}
 	return out
 }

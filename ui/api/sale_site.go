@@ -151,8 +151,13 @@ func (v *View) publicProduct(p desk.Product) PublicProduct {
 		Place: p.Place,
 	}
 	unit, _ := v.State.People.Unit(p.Price.Unit)
-	out.Minor, out.Decimals, out.Measure = p.Price.N, unit.Scale, p.Measure
-	out.Producer, out.Ordered, out.Most, out.CartKey = p.Producer, p.Kind == "order", p.Most, p.CartKey
+	out.Minor = p.Price.N
+	out.Decimals = unit.Scale
+	out.Measure = p.Measure
+	out.Producer = p.Producer
+	out.Ordered = p.Kind == "order"
+	out.Most = p.Most
+	out.CartKey = p.CartKey
 	if p.Deposit > 0 {
 		out.Deposit = l.FormatPrice(v.amount(p.Deposit, out.Unit), "", out.Unit, "")
 	}

@@ -197,7 +197,9 @@ func secretBallot(v *View, p proposal.Proposal, voter, id record.ID) SecretBallo
 	if !cast {
 		return out
 	}
-	x, status, said := s.SecrecyOf(p.ID), "confirmed", reason.New("tracking/confirmed")
+	x := s.SecrecyOf(p.ID)
+	status := "confirmed"
+	said := reason.New("tracking/confirmed")
 	switch inSum := slices.Contains(x.Counted, id); {
 	case inSum && x.Decrypted():
 		status, said = "counted", reason.New("tracking/counted")

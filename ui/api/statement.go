@@ -221,7 +221,9 @@ func (q StatementQ) isBehind(e ledger.Span) bool {
 func (v *View) movements(
 	k ledger.AccountKey, during timeRange, s statementTotals, with record.ID, q StatementQ,
 ) (all []Movement, next int) {
-	back, balance, minuted := q.Latest || q.Daily, s.before, v.State.Minuted.Ledger.Account(k).Entries
+	back := q.Latest || q.Daily
+	balance := s.before
+	minuted := v.State.Minuted.Ledger.Account(k).Entries
 	if back {
 		balance = s.after
 	}

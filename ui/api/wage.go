@@ -263,7 +263,9 @@ func (x *paySums) add(slip wage.Slip, w desk.Work, left, paid int64) {
 func (v *View) paySlips(l desk.PayList) ([]PaySlip, PayFigures) {
 	all, total := []PaySlip{}, paySums{}
 	for _, slip := range l.Slips {
-		row, work, left := paySums{}, l.WorkOf(slip.Worker), v.wageLeft(l, slip.Worker)
+		row := paySums{}
+		work := l.WorkOf(slip.Worker)
+		left := v.wageLeft(l, slip.Worker)
 		paid := v.wagePaid(l, slip.Worker)
 		row.add(slip, work, left, paid)
 		total.add(slip, work, left, paid)

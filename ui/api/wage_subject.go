@@ -98,7 +98,9 @@ func (l PayListA) Rows(language *words.Language) [][]sheet.Cell {
 			s.Name = s.Who.Name
 		}
 		if l.Status == "draft" { // the office works these out
-			s.Net, s.Employer, s.Due = "", "", ""
+			s.Net = ""
+			s.Employer = ""
+			s.Due = ""
 		}
 		figures := []string{decimal(s.Worked), decimal(s.Leave),
 			decimal(s.Sick), decimal(s.Earlier), s.Gross, s.Net, s.Employer, s.Advance, s.Due}

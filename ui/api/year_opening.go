@@ -115,7 +115,9 @@ func (v *View) openingSheet(b year.OpeningBody, undecided bool) OpeningSheet {
 		if !v.Sees(i.Account) || (!undecided && !v.SeesBalance(i.Account)) {
 			continue
 		}
-		row, was, sign := OpeningRow{Class: string(i.Class)}, i, int64(1)
+		row := OpeningRow{Class: string(i.Class)}
+		was := i
+		sign := int64(1)
 		if i.Category != "" {
 			row.Category = new(v.category(i.Category))
 			row.Name = row.Category.Name

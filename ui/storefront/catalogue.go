@@ -135,7 +135,9 @@ func (s *Site) addList(p page, lines []line) {
 			p.Next = fmt.Sprintf("page-%d-%s", number, first)
 		}
 		s.addPage("catalogue", p)
-		p.Previous, p.File, p.Next = p.File, p.Next, ""
+		p.Previous = p.File
+		p.File = p.Next
+		p.Next = ""
 	}
 }
 

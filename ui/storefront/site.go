@@ -130,7 +130,10 @@ func (s *Site) addPage(name string, p page) {
 }
 
 func (s *Site) render(name string, p page) ([]byte, error) {
-	p.Shop, p.Days, p.Action, p.Preview = &s.content, s.days, s.action, s.preview
+	p.Shop = &s.content
+	p.Days = s.days
+	p.Action = s.action
+	p.Preview = s.preview
 	p.CartLink, p.Own = s.cartLink, s.action == orderFile
 	var b bytes.Buffer
 	err := s.templates.ExecuteTemplate(&b, name+".html", p)

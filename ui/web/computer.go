@@ -118,7 +118,9 @@ func hostOf(c Computer) computer.Host {
 		host.RemoveSample = c.RemoveSample
 	}
 	if c, ok := c.(syncedSample); ok {
-		host.Tour, host.OpenOther, host.SetOnline = c.Tour, c.OpenOther, c.SetOnline
+		host.Tour = c.Tour
+		host.OpenOther = c.OpenOther
+		host.SetOnline = c.SetOnline
 	}
 	if c, ok := c.(Upgrader); ok {
 		host.Upgrade = c.Upgrade

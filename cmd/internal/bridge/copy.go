@@ -162,7 +162,9 @@ func (b *Bridge) tend(c *docCopy) error {
 func (b *Bridge) settle(c *docCopy) error {
 	b.session.signed[c.key] = b.cfg.Now()
 	_, err := b.sign(c.journal, func(q engine.Request) (engine.Reply, error) { return b.call(c, q) }, nil)
-	c.stamp, c.unsettled, c.waiting = nil, err != nil, nil
+	c.stamp = nil
+	c.unsettled = err != nil
+	c.waiting = nil
 	if err != nil {
 		c.waiting = &api.AsError(err).Said
 	}

@@ -48,7 +48,9 @@ func shorten(field string) string { return fmt.Sprintf("%.60s", field) }
 
 // writeStatements makes the plan's records from the values that are allowed, and notes a problem for each other one.
 func (p *planner) writeStatements() {
-	scalars, texts, lists := p.editOn(p.base), p.editOn(p.base), p.editOn(p.latest)
+	scalars := p.editOn(p.base)
+	texts := p.editOn(p.base)
+	lists := p.editOn(p.latest)
 	for _, field := range slices.Sorted(maps.Keys(p.values)) {
 		into, opsFor := &scalars, p.fieldOps
 		switch field {

@@ -118,11 +118,15 @@ func encodeFrame(changes []byte, unsettled bool) []byte {
 // decodeFrames stops at the first frame that is incomplete or damaged.
 func decodeFrames(b []byte) (changes []byte, unsettled bool) {
 	for len(b) > frameHeaderLen {
-		n, sum, rest := int64(binary.BigEndian.Uint32(b)), binary.BigEndian.Uint32(b[4:]), b[frameHeaderLen:]
+		n := int64(binary.BigEndian.Uint32(b))
+		sum := binary.BigEndian.Uint32(b[4:])
+		rest := b[frameHeaderLen:]
 		if n == 0 || n > int64(len(rest)) || crc32.ChecksumIEEE(rest[:n]) != sum {
 			break
 		}
-		changes, unsettled, b = append(changes, rest[1:n]...), rest[0] == 1, rest[n:]
+		changes = append(changes, rest[1:n]...)
+		unsettled = rest[0] == 1
+		b = rest[n:]
 	}
 	return changes, unsettled
 }

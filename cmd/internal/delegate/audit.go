@@ -67,10 +67,14 @@ func (c *cursor) advance(p *pass, on, other side) (strays []record.ID, unsure bo
 
 // hasCause reports whether a second or third step follows from one on the other side, with its amount and address.
 func (p *pass) hasCause(paid ledger.Payment, key record.ID) bool {
-	on, other, id := p.hub, p.home, key
+	on := p.hub
+	other := p.home
+	id := key
 	if paid.From == p.link.Account {
 		second, _ := p.hub.State.Minuted.Network.Outcomes.Get(key)
-		on, other, id = p.home, p.hub, second.Record
+		on = p.home
+		other = p.hub
+		id = second.Record
 	}
 	cause, _ := other.State.Minuted.Ledger.Payments.Get(id)
 	amount, exact := outside.Rescale(cause.Amount, other.scale, on.scale)

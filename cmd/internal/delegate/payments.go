@@ -72,7 +72,9 @@ func (p *pass) carry(from, to side, next func(ledger.Payment) network.OnceBody) 
 			if b.Refusal != "" {
 				b = network.OnceBody{Refusal: b.Refusal}
 			}
-			b.Key, b.From, b.Unit = key, to.account.Owner, to.account.Unit
+			b.Key = key
+			b.From = to.account.Owner
+			b.Unit = to.account.Unit
 			p.pay(to, b.To, network.KindOnce, b)
 		}
 	}

@@ -180,7 +180,9 @@ func (i *Instance) Maintain(report func(canSign bool)) {
 	tick := time.NewTicker(maintenanceInterval)
 	defer tick.Stop()
 	for {
-		canSign, person, coop := false, "", ""
+		canSign := false
+		person := ""
+		coop := ""
 		err := i.Node.Read(i.ctx, func(d *desk.Desk) {
 			if canSign = d.Broken == nil && d.Joined && d.Me.ID != (record.ID{}); canSign {
 				person, coop = d.Me.Name, d.State.People.Name

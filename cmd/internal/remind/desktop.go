@@ -46,7 +46,9 @@ func (d *Desktop) showDue(ctx context.Context) {
 		d.shown = new(channel)
 		d.warn(d.Folder.read(desktopFile, d.shown))
 	}
-	s, now, before := d.Settings(), d.Now(), encode(d.shown)
+	s := d.Settings()
+	now := d.Now()
+	before := encode(d.shown)
 	if !s.Desktop {
 		*d.shown = channel{}
 	} else if list, err := d.List(ctx, writerFor(s.Choices.Language).language); err == nil {

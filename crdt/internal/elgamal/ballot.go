@@ -103,7 +103,10 @@ func (e Election) encrypt(key *element, voter record.ID, marks [][]int, credenti
 	context := b.context()
 	for i, q := range e.Questions {
 		a := Answer{Min: uint8(q.Min), Max: uint8(q.Max)}
-		ticked, randomness, alphas, betas := 0, integer(0), identity, identity
+		ticked := 0
+		randomness := integer(0)
+		alphas := identity
+		betas := identity
 		for j, m := range marks[i] {
 			r := derive(credential.Bytes(), "box", i, j)
 			alpha, beta := mulBase(r), add(mul(r, key), mulBase(integer(m)))

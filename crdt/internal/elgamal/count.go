@@ -75,7 +75,9 @@ func factorPrefixes(fingerprint [32]byte, trustee, alpha, factor Point) (first, 
 // Decrypt returns a trustee's share of sum. The caller must never use one secret for two sums, because that would
 // reveal the ballots in which they differ.
 func (e Election) Decrypt(sum Sum, secret Secret) Share {
-	x, trustee, fingerprint := reduce(secret[:]), secret.Public(), e.Fingerprint()
+	x := reduce(secret[:])
+	trustee := secret.Public()
+	fingerprint := e.Fingerprint()
 	s := Share{Poll: e.Poll, Sum: e.SumHash(sum)}
 	for _, box := range sum {
 		alpha := box.Alpha.trusted()

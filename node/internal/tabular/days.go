@@ -74,7 +74,9 @@ func makeDay(year, month, day string) (time.Time, bool) {
 // DateOrder decides whether 01/02/2026 is in January or February. Dates with dots, and dates
 // beside decimal commas, have the day first. Otherwise one of the dates must show the order.
 func DateOrder(days []string, marks amount.Marks) (order string, err error) {
-	unclear, firsts, lasts := "", map[string]bool{}, map[string]bool{}
+	unclear := ""
+	firsts := map[string]bool{}
+	lasts := map[string]bool{}
 	for _, text := range days {
 		m := yearLast().FindStringSubmatch(text)
 		if m == nil {

@@ -24,7 +24,9 @@ var tableDelimiter = regexp.MustCompile(`^[-:|> \t\r]*\|[-:| \t\r]*$`)
 
 // isTooComplex reports whether rendering a text as Markdown could take long.
 func isTooComplex(source string) bool {
-	pairs, cells, markup := 0, 0, 0
+	pairs := 0
+	cells := 0
+	markup := 0
 	for paragraph := range strings.SplitSeq(source, "\n\n") {
 		delimiters, columns := countAll(paragraph, "*", "_", "~", "`", "[", "]", "<"), 0
 		for line := range strings.SplitSeq(paragraph, "\n") {

@@ -164,7 +164,9 @@ coop bank enter 340 --to treasury --category rent --category utilities=40`,
 			if (from != "" && to != "") || (from+to != "") == w.Opening {
 				return cli.UsageError("give exactly one of --from, --to and --opening")
 			}
-			w.Amount, w.Other, w.Out = a[0], from+to, to != ""
+			w.Amount = a[0]
+			w.Other = from + to
+			w.Out = to != ""
 			if w.EntryPurpose, err = purpose.read(t, c, nil); err != nil {
 				return err
 			}

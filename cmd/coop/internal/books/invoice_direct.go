@@ -38,7 +38,9 @@ func newInvoiceCmd(t *cli.Terminal, issued bool, c *cobra.Command) *cobra.Comman
 	f.bind(c)
 	c.Args = cli.Args(cobra.ExactArgs(2))
 	c.RunE = func(c *cobra.Command, a []string) error {
-		f.wish.Issued, f.wish.Party, f.wish.Total = issued, a[0], a[1]
+		f.wish.Issued = issued
+		f.wish.Party = a[0]
+		f.wish.Total = a[1]
 		return f.book(t, c, nil, t.Tr("invoice entered"))
 	}
 	return c

@@ -60,7 +60,9 @@ func slipAddCmd(t *cli.Terminal) *cobra.Command {
 		Args:    cli.Args(cobra.ExactArgs(3)),
 		Example: `coop slip add "José Núñez" Bo 1:30 --day 2027-01-12 --note Garden`,
 		RunE: func(c *cobra.Command, a []string) error {
-			s.From, s.To, s.Amount = a[0], a[1], a[2]
+			s.From = a[0]
+			s.To = a[1]
+			s.Amount = a[2]
 			f.Slips = []wish.Slip{s}
 			return f.run(t, c)
 		},

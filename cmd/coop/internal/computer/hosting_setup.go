@@ -82,7 +82,9 @@ func installHost(t *cli.Terminal, ctx context.Context, dir string, f hostFlags, 
 	if err != nil {
 		return err
 	}
-	setUp.Stdin, setUp.Stdout, setUp.Stderr = os.Stdin, t.Out, os.Stderr
+	setUp.Stdin = os.Stdin
+	setUp.Stdout = t.Out
+	setUp.Stderr = os.Stderr
 	err = service.Install(ctx, func() error {
 		err := setUp.Run()
 		if _, failed := errors.AsType[*exec.ExitError](err); failed { // it has said why

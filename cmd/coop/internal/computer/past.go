@@ -114,7 +114,9 @@ func printImportedHistory(t *cli.Terminal, p api.PastA) {
 // printed as a block, so that nothing is cut.
 func printPastTable(t *cli.Terminal, table api.PastTable) {
 	fmt.Fprintf(t.Out, "\n%s\n", t.Term(table.Title))
-	head, rows, width := make([]string, len(table.Columns)), make([][]string, len(table.Rows)), 0
+	head := make([]string, len(table.Columns))
+	rows := make([][]string, len(table.Rows))
+	width := 0
 	for j, c := range table.Columns {
 		head[j] = strings.ToUpper(t.Term(c.Title))
 		widest := layout.Width(head[j])

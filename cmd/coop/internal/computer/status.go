@@ -211,7 +211,9 @@ func printStatusDetails(t *cli.Terminal, s api.Status) {
 
 // describeSync summarizes the node's connections and sync progress.
 func describeSync(t *cli.Terminal, s api.Status) string {
-	live, equal, left := 0, 0, uint64(0)
+	live := 0
+	equal := 0
+	left := uint64(0)
 	for _, p := range s.Peers {
 		if p.Live {
 			live++

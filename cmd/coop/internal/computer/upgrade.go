@@ -86,7 +86,9 @@ func runUpgrade(t *cli.Terminal, ctx context.Context, u upgradeFlags, code strin
 		if err := createUpgradedDir(t, dir, u, code); err != nil {
 			return err
 		}
-		out.Home, out.Founded, code = start.CurrentDir(dir), code == "", ""
+		out.Home = start.CurrentDir(dir)
+		out.Founded = code == ""
+		code = ""
 	}
 	if out.Upgraded = out.Home != dir; out.Upgraded {
 		out.OldHome = dir

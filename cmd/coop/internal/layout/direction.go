@@ -30,7 +30,9 @@ func (w Isolator) Write(p []byte) (int, error) {
 // belongs to it.
 func isolate(s string) string {
 	var b strings.Builder
-	done, begin, end := 0, -1, 0
+	done := 0
+	begin := -1
+	end := 0
 	flush := func() {
 		if begin >= 0 {
 			b.WriteString(s[done:begin] + isolateBegin + s[begin:end] + isolateEnd)

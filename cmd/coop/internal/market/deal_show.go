@@ -60,7 +60,10 @@ func dealShowCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func printDeal(t *cli.Terminal, d api.Deal) {
-	status, payment, reserved, levy := t.Word(d.Status), "", "", ""
+	status := t.Word(d.Status)
+	payment := ""
+	reserved := ""
+	levy := ""
 	if d.Queue > 0 {
 		status = t.Tr("number %d in the queue", d.Queue)
 	}

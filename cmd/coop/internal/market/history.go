@@ -71,7 +71,9 @@ func printVersion(t *cli.Terminal, a api.TextA, words, since bool) {
 func printHistory(t *cli.Terminal, edits []api.Revision) {
 	var rows [][]string
 	for _, e := range edits {
-		when, who, id := t.OptionalTime(e.Time), cli.NameOf(e.Author), t.ID(e.ID.String())
+		when := t.OptionalTime(e.Time)
+		who := cli.NameOf(e.Author)
+		id := t.ID(e.ID.String())
 		if t.TTY && !t.Quiet {
 			fmt.Fprintf(t.Out, "%s, %s, %s (%s)\n", when, who, cli.Line(e.Device), id)
 		}

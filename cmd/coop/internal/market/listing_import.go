@@ -161,7 +161,9 @@ func NoteImported(t *cli.Terminal, n int) {
 }
 
 func importSummary(t *cli.Terminal, out api.ImportA, closeGone bool) string {
-	added, changed, missing := len(out.New), len(out.Changed), len(out.Gone)
+	added := len(out.New)
+	changed := len(out.Changed)
+	missing := len(out.Gone)
 	switch {
 	case len(out.IDs) > 0 && added+changed+missing == 0:
 		return t.Tr("already imported with this --once key (listings: %d)", len(out.IDs))

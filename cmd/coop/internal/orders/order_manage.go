@@ -81,7 +81,9 @@ settled, you can run the command again to replace the delivery, or with --add to
 			if err != nil {
 				return err
 			}
-			w.Order, w.Add, w.Portioned = a[0], add, portioned
+			w.Order = a[0]
+			w.Add = add
+			w.Portioned = portioned
 			for i := range w.Arrivals {
 				w.Arrivals[i].WithTax = withTax
 			}
@@ -167,7 +169,10 @@ func reviewSettlement(
 		if err == nil {
 			o, err = api.Ask(ctx, c, api.OrderR, api.OrderQ{ID: w.Order, Members: true})
 		}
-		w.Charged, w.Gross, w.Owed, w.Invoiced = o.Charged, o.Gross, o.Owed, money.Invoiced
+		w.Charged = o.Charged
+		w.Gross = o.Gross
+		w.Owed = o.Owed
+		w.Invoiced = money.Invoiced
 		if err != nil {
 			return err
 		}
@@ -203,7 +208,9 @@ func orderRefundCmd(t *cli.Terminal) *cobra.Command {
 		Use: "refund ID WHO CODE=COUNT", Short: "Refund spoiled goods or a deposit", Args: cli.Args(cobra.ExactArgs(3)),
 		Example: "coop order refund k3fabcde Bo juice=6 --empties",
 		RunE: func(c *cobra.Command, a []string) (err error) {
-			w.Order, w.Who, w.Code = a[0], a[1], a[2]
+			w.Order = a[0]
+			w.Who = a[1]
+			w.Code = a[2]
 			if w.Undo {
 				return t.Sign(c.Context(), w, "refunds undone; they are asked for what exceeds their maximum")
 			}

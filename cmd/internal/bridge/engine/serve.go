@@ -27,7 +27,9 @@ const workPerCollection = 50 * time.Millisecond
 func Main() error {
 	confine.Memory()
 	debug.SetGCPercent(-1)
-	in, out, docs := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout), documents{}
+	in := json.NewDecoder(os.Stdin)
+	out := json.NewEncoder(os.Stdout)
+	docs := documents{}
 	for worked := time.Duration(0); ; {
 		var q Request
 		if err := in.Decode(&q); errors.Is(err, io.EOF) {

@@ -108,7 +108,9 @@ func updateObject(v *automerge.Value, was, want any) bool {
 func updateList(l *automerge.List, was, want []any) {
 	at := 0
 	for len(was) > 0 && len(want) > 0 && equal(was[0], want[0]) {
-		was, want, at = was[1:], want[1:], at+1
+		was = was[1:]
+		want = want[1:]
+		at = at + 1
 	}
 	for len(was) > 0 && len(want) > 0 && equal(was[len(was)-1], want[len(want)-1]) {
 		was, want = was[:len(was)-1], want[:len(want)-1]

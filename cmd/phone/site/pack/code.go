@@ -176,9 +176,13 @@ func (f *functionEncoder) slotNumber(slot int) {
 		origin, distance = fromTop, slot-top
 	case slot < argumentSlots:
 	case slot >= f.lastSlot:
-		origin, distance, f.lastSlot = afterLast, slot-f.lastSlot, slot
+		origin = afterLast
+		distance = slot - f.lastSlot
+		f.lastSlot = slot
 	default:
-		origin, distance, f.lastSlot = beforeLast, f.lastSlot-slot, slot
+		origin = beforeLast
+		distance = f.lastSlot - slot
+		f.lastSlot = slot
 	}
 	f.number(slotStream, distance*origins+origin)
 }

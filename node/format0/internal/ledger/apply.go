@@ -44,7 +44,11 @@ func (a act) transfer() error {
 		return err
 	}
 	p := a.payment(b.Unit, b.Amount, b.Note)
-	p.From, p.To, p.For, p.Request, p.Reverses = a.by.ID, b.To, b.For, b.Request, b.Reverses
+	p.From = a.by.ID
+	p.To = b.To
+	p.For = b.For
+	p.Request = b.Request
+	p.Reverses = b.Reverses
 	if err := a.checkOther(p.To, p.Unit); err != nil {
 		return err
 	}
@@ -70,7 +74,10 @@ func (a act) request() error {
 		return err
 	}
 	p := a.payment(b.Unit, b.Amount, b.Note)
-	p.Asked, p.From, p.To, p.For = true, b.From, a.by.ID, b.For
+	p.Asked = true
+	p.From = b.From
+	p.To = a.by.ID
+	p.For = b.For
 	if p.From == a.people.Coop {
 		return errors.New("the treasury pays only what a decision granted: propose a budget line")
 	}
@@ -158,7 +165,9 @@ func (a act) checkFunds(p Payment) error {
 	if p.Amount <= available {
 		return nil
 	}
-	u, acc, limit := a.unit(p.Unit), a.Account(p.payer()), a.Limit(a.people, p.payer())
+	u := a.unit(p.Unit)
+	acc := a.Account(p.payer())
+	limit := a.Limit(a.people, p.payer())
 	return fmt.Errorf("%s is more than the %s that %s has available (balance %s, reserved for pending payments "+
 		"%s, credit limit of %s %s): pay less, or cancel a pending payment",
 		show(p.Amount, u), show(max(available, 0), u), a.by.Name, FormatAmount(acc.Balance, u),

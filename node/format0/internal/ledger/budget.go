@@ -96,7 +96,9 @@ func (a act) instalment() error {
 		return err
 	}
 	p := a.payment(line.Unit, b.Amount, b.Note)
-	p.From, p.To, p.For = a.people.Coop, line.Payee, b.Proposal
+	p.From = a.people.Coop
+	p.To = line.Payee
+	p.For = b.Proposal
 	if err := a.pay(p); err != nil {
 		return err
 	}

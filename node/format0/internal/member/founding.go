@@ -141,8 +141,12 @@ func Found(r *record.Record) (*State, error) {
 		return nil, errors.New("founding record: it is not signed by a founder's device")
 	}
 	s := New()
-	s.Coop, s.Name, s.Agreement, s.Units, s.Bylaws, s.Succeeds = r.ID, f.Name, f.Agreement, f.Units, f.Bylaws,
-		f.Succeeds
+	s.Coop = r.ID
+	s.Name = f.Name
+	s.Agreement = f.Agreement
+	s.Units = f.Units
+	s.Bylaws = f.Bylaws
+	s.Succeeds = f.Succeeds
 	if f.Purpose != "" {
 		s.Bylaws = s.Bylaws.with(Setting{Name: Purpose, Text: f.Purpose})
 	}

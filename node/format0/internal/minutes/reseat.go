@@ -18,7 +18,10 @@ func Reseat(below *Minutes, after, by history.Ref, tellers []record.Key, anchors
 
 func (m *Minutes) Again() *Minutes {
 	again := empty(m.h, m.ownAnchors())
-	again.base, again.hold, again.holdIn, again.batches = m.base, m.hold, m.holdIn, m.batches
+	again.base = m.base
+	again.hold = m.hold
+	again.holdIn = m.holdIn
+	again.batches = m.batches
 	for k := range m.epochs {
 		again.batches -= len(m.committed(k))
 	}

@@ -27,12 +27,17 @@ func (d *decoder) readScan(segment Segment) error {
 			return errInvalid
 		}
 		c := &d.components[at]
-		c.dc, c.ac, c.predicted = &d.huffman[0][b[1]>>4], &d.huffman[1][b[1]&15], 0
+		c.dc = &d.huffman[0][b[1]>>4]
+		c.ac = &d.huffman[1][b[1]&15]
+		c.predicted = 0
 		c.scanned = c.scanned || !d.progressive || b[len(b)-3] == 0
 		s.parts = append(s.parts, c)
 	}
 	if d.progressive {
-		s.first, s.last, s.refines, s.shift = int(b[0]), int(b[1]), b[2]>>4 != 0, int(b[2]&15)
+		s.first = int(b[0])
+		s.last = int(b[1])
+		s.refines = b[2]>>4 != 0
+		s.shift = int(b[2] & 15)
 		if s.first > s.last || s.last > 63 || (s.first == 0 && s.last > 0) || (s.first > 0 && len(s.parts) > 1) {
 			return errInvalid
 		}

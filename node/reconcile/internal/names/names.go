@@ -91,7 +91,9 @@ func findWord(name []string, used uint64, written string, mayBeCut bool) (at int
 // bestRun returns the stretch of a text that fits a name best.
 func bestRun(name, text []string) (best run) {
 	for first := range text {
-		r, used, previous := run{}, uint64(0), -1
+		r := run{}
+		used := uint64(0)
+		previous := -1
 		for i := first; i < len(text) && r.skipped <= maxSkipped; i++ {
 			word := text[i]
 			mayBeCut := i == len(text)-1 && len(word) >= shortestCut && !hasDigit(word)
@@ -113,7 +115,9 @@ func bestRun(name, text []string) (best run) {
 				} else if at == previous+1 {
 					r.inOrder++
 				}
-				r.exact, r.full, r.last = r.exact+1, r.full+letters, i
+				r.exact = r.exact + 1
+				r.full = r.full + letters
+				r.last = i
 			default:
 				r.short++
 			}

@@ -110,7 +110,9 @@ func answerMark(t tally.Type, typed string) int {
 
 // numbers reads a ballot that gives each option a number. An option that is left out gets 0.
 func (b BallotReader) numbers(choices []string) ([]int, error) {
-	marks, seen, numbered := make([]int, len(b.Names)), map[int]bool{}, 0
+	marks := make([]int, len(b.Names))
+	seen := map[int]bool{}
+	numbered := 0
 	for i, typed := range choices {
 		option, value, hasValue, err := b.optionAndValue(typed)
 		if hasValue {

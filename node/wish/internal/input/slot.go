@@ -45,7 +45,10 @@ func Slot(typed string) (from, until int64, err error) {
 	start, end, hasEnd := strings.Cut(strings.ReplaceAll(strings.TrimSpace(typed), "–", "-"), "..")
 	endsAtClock := false
 	if m := dayAndClocks().FindStringSubmatch(start); m != nil && !hasEnd {
-		start, end, hasEnd, endsAtClock = m[1]+" "+m[2], m[1]+" "+m[3], true, m[3] != ""
+		start = m[1] + " " + m[2]
+		end = m[1] + " " + m[3]
+		hasEnd = true
+		endsAtClock = m[3] != ""
 	}
 	unreadable := reason.New("option/time", typed)
 	first, err := readPollTime(start, unreadable)

@@ -68,7 +68,9 @@ func statementRequest(v *kit.Visit) (q api.BankImportQ, err error) {
 		Decimal: v.Typed("decimals"), Signs: v.Typed("signs"), Sheet: v.PostForm.Get("sheet")}
 	first := !v.PostForm.Has("described") // only a preview has the fields for names and categories
 	q.Names, q.Texts = first || v.Typed("names") != "", v.Typed("texts") != ""
-	q.Categories, q.MatchCategories, q.GuessMembers = map[string]string{}, first, true
+	q.Categories = map[string]string{}
+	q.MatchCategories = first
+	q.GuessMembers = true
 	for _, f := range v.PostedFields() {
 		kind, about, _ := strings.Cut(f.Name, "-")
 		value := strings.TrimSpace(f.Value)
@@ -142,7 +144,9 @@ func previewBankImport(v *kit.Visit, q api.BankImportQ) error {
 		preview, failed = kit.Ask(v, api.BankImportR, q)
 	}
 	if failed == nil {
-		upload.Packed, upload.Format, upload.BankReading = kit.PackFile(q.File), preview.Format, preview.Reading
+		upload.Packed = kit.PackFile(q.File)
+		upload.Format = preview.Format
+		upload.BankReading = preview.Reading
 	}
 	v.Result = upload
 	return err

@@ -109,7 +109,10 @@ func signShares(v *kit.Visit) (string, error) {
 
 // recordShares signs or withdraws a transfer or notice for a holder who cannot sign.
 func recordShares(v *kit.Visit) (string, error) {
-	do, holder, class, count := v.Typed("do"), v.Typed("holder"), v.Typed("class"), v.Typed("count")
+	do := v.Typed("do")
+	holder := v.Typed("holder")
+	class := v.Typed("class")
+	count := v.Typed("count")
 	if holder == "" {
 		return "", reason.New("request/field", "holder")
 	}

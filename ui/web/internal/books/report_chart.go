@@ -60,7 +60,9 @@ func drawBars(v kit.Translator, title template.HTML, all []chartBar, unit string
 	low, high := 0.0, 0.0
 	for _, bar := range all {
 		if n := kit.ToFloat(bar.amount); n != 0 {
-			bars, low, high = append(bars, bar), min(low, n), max(high, n)
+			bars = append(bars, bar)
+			low = min(low, n)
+			high = max(high, n)
 		}
 	}
 	if bars == nil {

@@ -42,7 +42,9 @@ func showTrading(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		return out, err
 	}
 	query := daysQuery(d.Unit, d.FirstDay, d.LastDay)
-	d.Title, d.URL, d.ReportURL = d.TradingA.Title(r.Language), tradingPath+query, "/books"+query
+	d.Title = d.TradingA.Title(r.Language)
+	d.URL = tradingPath + query
+	d.ReportURL = "/books" + query
 	d.TradedCount, d.People = len(d.Traded), len(d.Traded)+len(d.Idle)
 	if r.Query("all") == "" {
 		d.Traded, d.Idle = d.Traded[:min(len(d.Traded), maxTraderRows)], d.Idle[:min(len(d.Idle), maxTraderRows)]

@@ -34,7 +34,9 @@ func connectByCode(v *kit.Visit) (string, error) {
 
 // serveSyncHeader serves the parts of the page header that describe syncing, so that phone.js can keep them current.
 func serveSyncHeader(v *kit.Visit) {
-	s, w, r := v.Server, v.Writer, v.Request
+	s := v.Server
+	w := v.Writer
+	r := v.Request
 	var status api.Status
 	read := func(view *api.View) (err error) {
 		status, err = api.StatusR.Answer(view, api.StatusQ{})

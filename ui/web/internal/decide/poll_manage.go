@@ -64,7 +64,9 @@ func remindVoters(v *kit.Visit) (string, error) {
 func addPollOption(v *kit.Visit) (string, error) {
 	w := wish.AddOption{Proposal: v.PathValue("id")}
 	if posted := pollOptions(v); len(posted) > 0 {
-		w.Text, w.When, w.Person = posted[0].Text, posted[0].When, posted[0].Person
+		w.Text = posted[0].Text
+		w.When = posted[0].When
+		w.Person = posted[0].Person
 	}
 	return changePoll(v, w)
 }

@@ -111,7 +111,9 @@ func (p Program) write(w io.Writer) error {
 	z.RegisterCompressor(zip.Deflate, func(w io.Writer) (io.WriteCloser, error) {
 		return flate.NewWriter(w, flate.BestSpeed)
 	})
-	dir, name, companions := filepath.Dir(p.path), "coop", []string{"LICENSE", "NOTICES.txt"}
+	dir := filepath.Dir(p.path)
+	name := "coop"
+	companions := []string{"LICENSE", "NOTICES.txt"}
 	if runtime.GOOS == "windows" {
 		name, companions = "coop.exe", append(companions, "Start Coop.exe")
 	} else if parent, ok := strings.CutSuffix(dir, appContents+"MacOS"); ok {

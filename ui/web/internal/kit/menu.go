@@ -154,7 +154,9 @@ type navigation struct {
 
 // Navigation returns the tabs. Every task counts on exactly one of those that a screen shows.
 func (f Frame) Navigation() navigation {
-	all, styles, counts := f.allLinks(), f.TaskStyles(), map[string]int{}
+	all := f.allLinks()
+	styles := f.TaskStyles()
+	counts := map[string]int{}
 	for _, group := range f.Status.TaskGroups() {
 		counts[f.Site.tabFor(all, cmp.Or(styles[group.Kind].Tab, "/"))] += len(group.Tasks) + group.More
 	}

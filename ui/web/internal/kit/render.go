@@ -67,7 +67,9 @@ func (f Frame) When(at any) template.HTML { return f.when(f.Time, at) }
 // render writes a page.
 func (v *Visit) render(status api.Status, out Page) {
 	f := v.NewFrame(v.Language.Say(out.Title, out.TitleArg), status)
-	f.Live, f.D, f.Related = strings.Fields(out.Live), out.Data, out.Related
+	f.Live = strings.Fields(out.Live)
+	f.D = out.Data
+	f.Related = out.Related
 	f.Style, f.token.shown = out.Style, out.Shown
 	code := http.StatusOK
 	f.NewProblems = status.Attention - v.SeenProblems()

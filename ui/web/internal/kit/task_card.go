@@ -47,7 +47,9 @@ func (f Frame) subjectPath(task api.Task) string {
 
 // TaskTabs returns the tab that counts each kind of task that the user has.
 func (f Frame) TaskTabs() map[desk.TaskKind]string {
-	all, styles, tabs := f.allLinks(), f.TaskStyles(), map[desk.TaskKind]string{}
+	all := f.allLinks()
+	styles := f.TaskStyles()
+	tabs := map[desk.TaskKind]string{}
 	for _, group := range f.Status.TaskGroups() {
 		tabs[group.Kind] = f.Site.tabFor(all, cmp.Or(styles[group.Kind].Tab, "/"))
 	}

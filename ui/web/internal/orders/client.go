@@ -95,7 +95,9 @@ func showClientForm(v *api.View, r *kit.Visit) (kit.Page, error) {
 	d := clientForm{New: true}
 	d.Days = wish.DefaultDaysToPay
 	if booked, err := wish.FindBooking(v.Desk, r.Query("booking")); err == nil {
-		d.BillingName, d.Email, d.Note = booked.Customer.Name, booked.Customer.Contact, booked.Customer.Note
+		d.BillingName = booked.Customer.Name
+		d.Email = booked.Customer.Contact
+		d.Note = booked.Customer.Note
 		for word := range strings.FieldsSeq(d.BillingName) {
 			d.Name += string([]rune(word)[:1]) + "."
 		}

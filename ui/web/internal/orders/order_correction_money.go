@@ -91,7 +91,9 @@ func amountsByArticle(v *api.View, r *kit.Visit) (map[string]string, error) {
 		RefundAll: r.Typed("refund-all"), ChargeAll: r.Typed("charge-all")}
 	prefix := refundField
 	if r.Typed("kind") == "charge" || w.ChargeAll != "" {
-		prefix, w.ChargeEach, w.RefundEach = chargeField, w.RefundEach, ""
+		prefix = chargeField
+		w.ChargeEach = w.RefundEach
+		w.RefundEach = ""
 	}
 	preview, err := api.AdjustmentPreviewR.Answer(v, w)
 	filled := map[string]string{}

@@ -81,7 +81,9 @@ func (d *orderEditPage) addChoices(v *api.View, o order.Order) {
 	if o.Status != order.Open && d.Repeat == nil {
 		return
 	}
-	d.AllCategories, d.AllSeries, d.Offered = all.AllCategories, all.AllSeries, map[string]bool{}
+	d.AllCategories = all.AllCategories
+	d.AllSeries = all.AllSeries
+	d.Offered = map[string]bool{}
 	var offered []string
 	for _, c := range d.AllCategories {
 		same := func(other string) bool { return text.Same(c, other) }

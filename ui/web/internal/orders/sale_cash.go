@@ -49,7 +49,9 @@ func showCash(v *api.View, _ *kit.Visit) (kit.Page, error) {
 		c := &d.Days[i]
 		unit, _ := v.State.People.Unit(x.Unit)
 		x.Due = ledger.FormatAmount(due, unit)
-		c.Sales, c.due, c.Estimated = append(c.Sales, x), c.due+due, c.Estimated || x.Estimated
+		c.Sales = append(c.Sales, x)
+		c.due = c.due + due
+		c.Estimated = c.Estimated || x.Estimated
 		c.Due = ledger.FormatAmount(c.due, unit)
 	}
 	slices.SortStableFunc(d.Days, func(a, b cashDay) int {

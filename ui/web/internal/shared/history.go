@@ -177,7 +177,9 @@ type versionPage struct {
 
 // ShowVersion shows a listing or a draft as it was after one edit.
 func ShowVersion(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	id, edit, with := r.PathValue("id"), r.PathValue("edit"), r.Query("with")
+	id := r.PathValue("id")
+	edit := r.PathValue("edit")
+	with := r.Query("with")
 	var d versionPage
 	if d.EditedDocument, err = findEditedDocument(v, r); err != nil {
 		return out, err
@@ -194,7 +196,9 @@ func ShowVersion(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 	if err != nil {
 		return out, err
 	}
-	d.By, d.Text, d.Said = by.Signed, was.Text, was.Fields
+	d.By = by.Signed
+	d.Text = was.Text
+	d.Said = was.Fields
 	d.Base, d.Latest = kit.FormatVersion(now.Version), slices.Equal(now.Version, was.Version)
 	if r.PostForm != nil && r.Err == nil {
 		d.Meanwhile = CompareTexts(was.Text, now.Text)

@@ -50,7 +50,9 @@ func (f paymentHelpers) BalanceTitle() template.HTML {
 // payment that is both accepted and confirmed.
 func (f paymentHelpers) Describe(p api.Payment) template.HTML {
 	isMe := func(who api.Who) bool { return f.Status.Me != nil && who.ID == f.Status.Me.ID }
-	sum, payer, payee := f.FormatAmount(p.Amount, p.Unit), kit.PlainName(p.From), kit.PlainName(p.To)
+	sum := f.FormatAmount(p.Amount, p.Unit)
+	payer := kit.PlainName(p.From)
+	payee := kit.PlainName(p.To)
 	switch {
 	case p.Asked && isMe(p.To):
 		return f.Say("You requested {0} from {1}", sum, payer)

@@ -52,7 +52,9 @@ type PriceListUpload struct {
 
 // SetOptions sets the choices that the preview shows: o, completed with what was detected in u.List.
 func (u *PriceListUpload) SetOptions(o pricelist.Options) {
-	o.Sheet, o.HeaderRow, o.Roles = u.List.Sheet, u.List.HeaderRow, nil
+	o.Sheet = u.List.Sheet
+	o.HeaderRow = u.List.HeaderRow
+	o.Roles = nil
 	if len(u.List.Sheets) == 0 {
 		o.Encoding = cmp.Or(o.Encoding, u.List.Encoding)
 	}
