@@ -112,7 +112,7 @@ func (x act) correct(b CorrectBody) error {
 	e.Minutes = b.Minutes
 	e.Note = b.Note
 	e.Answer = ""
-	e.Version = e.Version + 1
+	e.Version++
 	return x.enter(e, b.Purpose)
 }
 

@@ -252,7 +252,8 @@ func (x act) adjust(b AdjustBody) error {
 			waived, _ := x.Debts.Get(debtID(o.ID, c.Member))
 			if repriced {
 				x.noteRepricing(Key{In: o.ID, Of: c.Member},
-					repricing{Article: article, Amount: c.Amount, Party: d.Party, AfterWaiver: waived.Status == DebtWaived})
+					repricing{Article: article, Amount: c.Amount, Party: d.Party,
+						AfterWaiver: waived.Status == DebtWaived})
 			}
 		}
 		t.Adjustments = append(slices.Clip(t.Adjustments), made)

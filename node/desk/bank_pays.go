@@ -39,7 +39,8 @@ func Debt(s *coop.State, id record.ID) (Unpaid, bool) {
 	if w, ok := s.Wages.Debts.Get(id); ok {
 		return unpaidDebt(s, wage.AccountID(w.Worker), w.Unit, Owed{Cause: id, Day: w.Day, Total: w.Amount}), true
 	}
-	if o, _ := s.Ledger.Owners.Get(id); isWorkersPay(s, id) {
+	if isWorkersPay(s, id) {
+		o, _ := s.Ledger.Owners.Get(id)
 		return Unpaid{Kind: "wage", ID: id, Party: id, What: reason.New("wage/is-advance", id), Unit: o.Unit}, true
 	}
 	return chargedDues(s, id)

@@ -83,7 +83,8 @@ func (p *planner) skipBatchTotals(continued bank.Day) {
 				delete(absent, b)
 			}
 		}
-		if b := (batch{day: l.Key.Day, out: l.Amount < 0}); l.Resembles == "" {
+		if l.Resembles == "" {
+			b := batch{day: l.Key.Day, out: l.Amount < 0}
 			unexplained[b] = append(unexplained[b], i)
 		}
 	}

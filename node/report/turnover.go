@@ -191,12 +191,12 @@ func (x account) withoutImported(l *ledger.State, count int) account {
 		}
 		count--
 		if x.has(at.Number) {
-			x.imported = x.imported + 1
+			x.imported++
 			x.brought = x.brought + e.Change
 			x.spent = x.spent + min(e.Change, 0)
 			at.Number++
 			if IsOpeningShares(l, at) && x.has(at.Number) {
-				x.imported = x.imported + 1
+				x.imported++
 				x.brought = x.brought - e.Change
 				x.spent = x.spent + min(-e.Change, 0)
 			}

@@ -98,15 +98,15 @@ func (r *ofxReader) readTag(tag, value string) (err error) {
 		r.statement = Statement{}
 		r.head = map[string]string{}
 		r.group = ""
-		r.parts = r.parts + 1
+		r.parts++
 	case r.head == nil:
 	case tag == "/STMTRS" || tag == "/CCSTMTRS":
 		return cmp.Or(r.endEntry(), r.endStatement())
 	case tag == "STMTTRN":
 		err = r.endEntry()
 		r.entry = map[string]string{}
-		r.parts = r.parts + 1
-		r.entries = r.entries + 1
+		r.parts++
+		r.entries++
 	case tag == "/STMTTRN" || tag == "/BANKTRANLIST":
 		return r.endEntry()
 	case tag == "STMTTRNP":

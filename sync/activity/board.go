@@ -147,7 +147,7 @@ func boundsOfBoards(s *coop.Acts) map[record.ID]boardBounds {
 			b := all[id]
 			b.ceiling = max(b.ceiling, c.Ceiling)
 			b.total = max(b.total, c.Total)
-			b.totals = b.totals + 1
+			b.totals++
 			if e.Kind == proposal.EffectBoard {
 				b.majority = min(cmp.Or(b.majority, c.Size()), c.Size()/2+1)
 			}

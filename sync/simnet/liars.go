@@ -295,7 +295,7 @@ func useForgottenDevice(n *Node) {
 		h.Prev = last.ID
 	}
 	opened := n.seal(h, body, device, last)
-	h.Seq = h.Seq + 1
+	h.Seq++
 	h.Prev = opened.ID
 	h.Kind = proposal.KindCast
 	cast := n.seal(h, record.Marshal(proposal.CastBody{Proposal: opened.ID, Option: proposal.Yes}), device, opened)

@@ -113,7 +113,8 @@ func getRequest(v *View, q IDQ) (CustomerRequest, error) {
 
 func describeRequest(v *View, r desk.Request) CustomerRequest {
 	out := CustomerRequest{ID: r.ID, Received: r.Received.UTC(), Customer: Customer(r.Customer), Status: "waiting"}
-	if x, sold := v.State.Sales.BySource(r.Cancels); r.Cancels != (record.ID{}) {
+	if r.Cancels != (record.ID{}) {
+		x, sold := v.State.Sales.BySource(r.Cancels)
 		s := v.sale(x)
 		out.Cancels, out.Lines, out.Unit, out.Total = &x.ID, nonNil(s.Lines), s.Unit, s.Amount
 		if !sold || x.Status == sale.Cancelled {

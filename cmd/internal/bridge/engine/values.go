@@ -110,7 +110,7 @@ func updateList(l *automerge.List, was, want []any) {
 	for len(was) > 0 && len(want) > 0 && equal(was[0], want[0]) {
 		was = was[1:]
 		want = want[1:]
-		at = at + 1
+		at++
 	}
 	for len(was) > 0 && len(want) > 0 && equal(was[len(was)-1], want[len(want)-1]) {
 		was, want = was[:len(was)-1], want[:len(want)-1]

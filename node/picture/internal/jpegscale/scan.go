@@ -52,7 +52,8 @@ func (d *decoder) readScan(segment Segment) error {
 func (s *scan) readUnits() error {
 	cols, rows := ceilDiv(s.width, 8*s.maxH), ceilDiv(s.height, 8*s.maxV)
 	single := len(s.parts) == 1
-	if c := s.parts[0]; single {
+	if single {
+		c := s.parts[0]
 		cols, rows = ceilDiv(s.width*c.h, 8*s.maxH), ceilDiv(s.height*c.v, 8*s.maxV)
 	}
 	for unit := range cols * rows {

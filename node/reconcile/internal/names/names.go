@@ -115,7 +115,7 @@ func bestRun(name, text []string) (best run) {
 				} else if at == previous+1 {
 					r.inOrder++
 				}
-				r.exact = r.exact + 1
+				r.exact++
 				r.full = r.full + letters
 				r.last = i
 			default:

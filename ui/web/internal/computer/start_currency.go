@@ -69,7 +69,8 @@ func chosenCurrencies(v *kit.Visit) (units, bylaws []string, err error) {
 	for _, unit := range v.PostForm["unit"] {
 		add(unit)
 	}
-	if code := strings.ToLower(own); own != "" {
+	if own != "" {
+		code := strings.ToLower(own)
 		if main != "own" {
 			units = append(units, code)
 		}
