@@ -1,6 +1,6 @@
-// Command fetch downloads the third-party fonts, icons and scripts of the pages from pinned npm packages. The files
-// are committed, so building Coop does not need it. With -check it writes nothing, and fails if a file differs from its
-// package.
+// Command fetch downloads the third-party fonts, icons and scripts of the pages from pinned npm packages, and
+// bundles CodeMirror, for which it needs Node and npm. The files are committed, so building Coop does not need it. With
+// -check it changes none of them, and fails if a file differs from its package.
 package main
 
 import (
@@ -99,6 +99,9 @@ func run(into string, check bool) error {
 		}
 	}
 	all["icons.svg"] = sprite(all)
+	if err := bundleCodeMirror(all); err != nil {
+		return err
+	}
 	for name, b := range all {
 		file := filepath.Join(into, name)
 		if check {

@@ -27,7 +27,7 @@ const keys = {
 
 addEventListener('keydown', event => {
   if (event.ctrlKey || event.metaKey || event.altKey || event.isComposing ||
-    event.target.closest?.('input, textarea, select, [contenteditable]')) return
+    event.composedPath()[0].closest?.('input, textarea, select, [contenteditable]')) return
   const place = event.timeStamp - sequenceStart < sequenceTimeout && places[event.key]
   sequenceStart = -sequenceTimeout
   if (place) location.assign(place)

@@ -1,0 +1,192 @@
+// @ts-check
+// The live editor of a draft. It sets up CodeMirror in the partial "writing-editor", and joins it to a link.
+import {
+  EditorState, EditorView, Transaction, history, historyKeymap, keymap, placeholder, standardKeymap,
+} from '../codemirror.min.js'
+import {goToNextClash, refreshChooser} from './chooser.js'
+import {refreshFoot} from './foot.js'
+import {Link, post} from './link.js'
+import {drawUpdate, drawWritten, hidePeople, showOthers} from './others.js'
+import {part, say, setText} from './page.js'
+import {holdPastes, keepPastes, removePastes, setPastes, undecidedPastes} from './paste.js'
+import {takeSlots} from './storage.js'
+import {theme} from './theme.js'
+
+/**
+ * @import {Slot} from './storage.js'
+ * @import {Arrival, Typing, Update} from './typing.js'
+ */
+
+const maxSaveWait = 5000 // milliseconds for which leaving the page waits
+
+const {doc = '', me} = part('text').dataset
+const remote = [Transaction.remote.of(true), Transaction.addToHistory.of(false)]
+
+/** @type {Link} */
+let link
+/** @type {EditorView | undefined} nothing until the text is known */
+let view
+
+/**
+ * Starts a new line. At the end of the text, that line gets a break of its own, so that two people who both add a line
+ * there do not end up in the same one.
+ * @param {EditorView} view
+ */
+function breakLine(view) {
+  const {from, to} = view.state.selection.main
+  if (view.state.readOnly) return false
+  view.dispatch({
+    changes: {from, to, insert: to === view.state.doc.length ? '\n\n' : '\n'},
+    selection: {anchor: from + 1}, scrollIntoView: true, userEvent: 'input',
+  })
+  return true
+}
+
+/**
+ * Gives pasted text the node's line breaks, and replaces halves of characters, which it could not store.
+ * @param {string} text
+ */
+const cleanPaste = text => text.replace(/\r\n?|[\u2028\u2029]/g, '\n').replace(/\p{Surrogate}/gu, '\ufffd')
+
+/** @param {Typing} typing */
+function createView(typing) {
+  // The content security policy refuses CodeMirror's style element. In a shadow root, it adopts a style sheet instead.
+  const root = part('text').attachShadow({mode: 'open'})
+  const created = new EditorView({
+    root, parent: root, doc: typing.text,
+    extensions: [
+      theme, showOthers, holdPastes, history(), placeholder(say('placeholder')),
+      keymap.of([{key: 'Enter', run: breakLine, shift: breakLine}, ...standardKeymap, ...historyKeymap]),
+      EditorState.lineSeparator.of('\n'),
+      // Restored typing cannot be added to before the node has said how much of it is signed.
+      EditorState.changeFilter.of(tr => !typing.restored || !!tr.annotation(Transaction.remote)),
+      EditorView.clipboardInputFilter.of(cleanPaste),
+      EditorView.scrollMargins.of(() => ({top: 64, bottom: part('foot').offsetHeight + 72})),
+      EditorView.contentAttributes.of({
+        'aria-label': say('label'), spellcheck: 'true', autocorrect: 'on', autocapitalize: 'sentences', dir: 'auto',
+      }),
+      EditorView.updateListener.of(update => {
+        const own = update.transactions.filter(tr => !tr.annotation(Transaction.remote))
+        if (own.length || update.focusChanged) link.changed()
+        else if (update.geometryChanged) refreshChooser(update.view, link)
+      }),
+    ],
+    dispatchTransactions(transactions, view) {
+      for (const tr of transactions) if (tr.docChanged && !tr.annotation(Transaction.remote)) typing.type(tr.changes)
+      view.update(transactions)
+    },
+  })
+  created.dispatch({effects: setPastes.of(link.slot.read()?.pastes ?? []), annotations: remote})
+  if (document.activeElement === document.body) created.focus()
+  return created
+}
+
+/** @param {Arrival[]} arrivals @param {Update} update */
+function receive(arrivals, update) {
+  if (!link.typing) return
+  if (view) {
+    for (const {changes, written} of arrivals) {
+      view.dispatch({changes, effects: drawWritten(written.filter(({by}) => by.id !== me), view), annotations: remote})
+    }
+  }
+  view ??= createView(link.typing)
+  view.dispatch({effects: drawUpdate(update, link.typing), annotations: remote})
+}
+
+function refresh() {
+  refreshFoot(link)
+  if (!view) return
+  refreshChooser(view, link)
+  if (link.lost) view.dispatch({effects: hidePeople(), annotations: remote})
+}
+
+/**
+ * Saves what another closed tab has left. Pastes wait until an editor shows them.
+ * @param {Slot} slot
+ */
+function saveLeftover(slot) {
+  if (slot.read()?.pastes.length) return
+  /** @type {Link} */
+  const leftover = new Link(doc, slot, {
+    receive() {}, caret: () => -1, pastes: () => [],
+    refresh() { if (leftover.typing?.isSaved) leftover.stop() },
+  })
+  leftover.start()
+}
+
+/**
+ * Saves before a link is followed, so that the next page has the whole text. Only Done refuses to leave without.
+ * @param {MouseEvent} event
+ */
+async function saveBeforeLeaving(event) {
+  const target = /** @type {Element} */ (event.target).closest('a')
+  const opensElsewhere = event.ctrlKey || event.metaKey || event.shiftKey || target?.origin !== location.origin
+  if (!target || opensElsewhere || target.hash || !link.typing || link.typing.isSaved) return
+  event.preventDefault()
+  const saved = await link.save(maxSaveWait)
+  if (saved || target !== part('done')) location.assign(target.href)
+  else part('notes').focus()
+}
+
+/** @param {SubmitEvent} event */
+async function unlock(event) {
+  event.preventDefault()
+  const field = /** @type {HTMLInputElement} */ (part('passphrase'))
+  const answer = await post('unlock', {passphrase: field.value}).catch(() => null)
+  field.value = ''
+  setText(part('unlock-error'), answer?.refusal?.text ?? '')
+  if (answer && !answer.refusal) view?.focus()
+}
+
+/** @param {string} name @param {(view: EditorView) => void} action */
+function onPress(name, action) {
+  part(name).addEventListener('click', () => {
+    if (!view) return
+    view.focus()
+    action(view)
+  })
+}
+
+async function start() {
+  const [slot, ...leftovers] = await takeSlots(doc)
+  link = new Link(doc, slot, {
+    receive, refresh,
+    caret: () => view?.state.selection.main.head ?? -1,
+    pastes: () => view ? undecidedPastes(view.state) : slot.read()?.pastes ?? [],
+  })
+  if (link.typing) view = createView(link.typing)
+  link.start()
+  leftovers.forEach(saveLeftover)
+
+  onPress('keep', keepPastes)
+  onPress('remove', removePastes)
+  onPress('conflicts', goToNextClash)
+  part('unsynced').addEventListener('click', () => post('unsynced', {}).catch(() => {}))
+  part('unlock').addEventListener('submit', unlock)
+  part('chooser').addEventListener('keydown', event => { if (event.key === 'Escape') view?.focus() })
+  addEventListener('click', saveBeforeLeaving)
+  addEventListener('beforeunload', event => { if (!link.stored) event.preventDefault() })
+  addEventListener('pagehide', () => link.stop())
+  // A browser allows six connections to one server, so a hidden tab gives its stream back.
+  document.addEventListener('visibilitychange', async () => {
+    if (!document.hidden) return link.start()
+    await link.save(maxSaveWait)
+    if (document.hidden) link.stop()
+  })
+}
+
+/** Reports whether the browser has what the editor needs. Some refuse storage by throwing. */
+function isSupported() {
+  try {
+    return !!(document.adoptedStyleSheets && navigator.locks && localStorage)
+  } catch {
+    return false
+  }
+}
+
+if (isSupported()) {
+  part('live').hidden = false
+  start()
+} else {
+  location.replace('?edit=plain')
+}
