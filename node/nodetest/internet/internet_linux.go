@@ -32,6 +32,7 @@ type Internet struct {
 	dir     string
 	core    *Machine
 	lastIP  int
+	routers int
 	names   map[string]string
 	stopDNS func()
 }
@@ -39,22 +40,34 @@ type Internet struct {
 // New returns an internet that lasts until the test ends.
 func New(t testing.TB) *Internet {
 	t.Helper()
-	for program, debian := range map[string]string{
-		"nft": "nftables", "pebble": "pebble", "dnsmasq": "dnsmasq-base", "miniupnpd": "miniupnpd-nftables",
-	} {
-		if _, err := exec.LookPath(program); err != nil {
-			machine.Lacks(t, "there is no %s: install %s", program, debian)
-		}
-	}
-	in := &Internet{t: t, lastIP: 1, names: map[string]string{}}
-	in.dir = in.TempDir()
-	in.write("resolv.conf", "nameserver "+coreIP+"\n")
-	in.write("nsswitch.conf", "passwd: files\ngroup: files\nhosts: files dns\n")
-	in.core = in.newMachine()
-	in.core.addSwitch(coreIP)
+	need(t, "pebble", "pebble")
+	need(t, "dnsmasq", "dnsmasq-base")
+	in := NewBare(t)
 	in.startDNS()
 	in.startAuthority()
 	return in
+}
+
+// NewBare is like [New], without the name server and the authority.
+func NewBare(t testing.TB) *Internet {
+	t.Helper()
+	need(t, "nft", "nftables")
+	need(t, "miniupnpd", "miniupnpd-nftables")
+	in := &Internet{t: t, lastIP: 1, names: map[string]string{}}
+	in.dir = in.TempDir()
+	in.Roots = in.write("roots.pem", "")
+	in.write("resolv.conf", "nameserver "+coreIP+"\n")
+	in.write("nsswitch.conf", "passwd: files\ngroup: files\nhosts: files dns\n")
+	in.core = in.newMachine()
+	in.core.addSwitch(coreIP, 1)
+	return in
+}
+
+func need(t testing.TB, program, debianPackage string) {
+	t.Helper()
+	if _, err := exec.LookPath(program); err != nil {
+		machine.Lacks(t, "there is no %s: install %s", program, debianPackage)
+	}
 }
 
 // TempDir returns a folder that every user can read, with a path that is short enough for Unix sockets.
@@ -67,7 +80,11 @@ func (in *Internet) TempDir() string {
 }
 
 // Server returns a new machine with a public address.
-func (in *Internet) Server() *Machine { return in.core.attach(in.nextPublicIP(), coreIP) }
+func (in *Internet) Server() *Machine {
+	m := in.newMachine()
+	in.core.plug(m, in.nextPublicIP(), coreIP)
+	return m
+}
 
 func (in *Internet) nextPublicIP() string {
 	in.lastIP++
@@ -100,7 +117,7 @@ func (in *Internet) startAuthority() {
 	in.core.Start(pebble)
 	in.core.awaitListener(coreIP + ":14000")
 	in.core.awaitListener(coreIP + ":15000")
-	in.Roots = in.write("roots.pem", certificate)
+	in.write("roots.pem", certificate)
 	response, err := in.core.Client().Get("https://" + coreIP + ":15000/roots/0")
 	in.must(err)
 	defer response.Body.Close()

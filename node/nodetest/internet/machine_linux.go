@@ -69,26 +69,27 @@ func (m *Machine) Start(c *exec.Cmd) (kill func()) {
 // names are looked up on other goroutines.
 func (m *Machine) Do(f func() error) error { return m.host.Do(f) }
 
-// Move gives a server or a router another public address. The old one stops answering.
+// Move gives a server or a router another public IPv4 address. The old one stops answering.
 func (m *Machine) Move() { m.setAddress(m.in.nextPublicIP(), coreIP) }
 
 func (m *Machine) setAddress(ip, gateway string) {
 	m.IP = ip
-	m.Shell("ip addr flush dev eth0; ip addr add %s/24 dev eth0; ip route replace default via %s", ip, gateway)
+	m.Shell("ip -4 addr flush dev eth0; ip addr add %s/24 dev eth0; ip route replace default via %s", ip, gateway)
 }
 
-// addSwitch gives m a bridge with an address.
-func (m *Machine) addSwitch(ip string) {
-	m.Shell(`ip link add switch address 02:00:00:00:00:01 type bridge mcast_snooping 0
-		ip addr add %s/24 dev switch; ip link set switch addrgenmode none up`, ip)
+// addSwitch gives m a bridge with an address. Its hardware address ends in number.
+func (m *Machine) addSwitch(ip string, number int) {
+	m.Shell(`ip link add switch address 02:00:00:00:00:%02x type bridge mcast_snooping 0
+		ip addr add %s/24 dev switch; ip link set switch addrgenmode none up`, number, ip)
 }
 
-// attach returns a new machine that is plugged into m's switch.
-func (m *Machine) attach(ip, gateway string) *Machine {
-	other := m.in.newMachine()
+// plug connects another machine to m's switch, in place of its present network.
+func (m *Machine) plug(other *Machine, ip, gateway string) {
+	if other.IP != "" {
+		other.Shell("ip link del eth0")
+	}
 	m.Shell("ip link add p%[1]s type veth peer name eth0 netns %[1]s; ip link set p%[1]s master switch up",
 		other.host.PID)
 	other.Shell("ip link set eth0 addrgenmode none; ip link set eth0 up")
 	other.setAddress(ip, gateway)
-	return other
 }
