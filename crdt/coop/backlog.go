@@ -100,7 +100,8 @@ func (c *Coop) enqueueAdded(ref history.Ref) {
 // enqueue inserts an uncommitted record into the provisional order, or defers it
 // if its party is over the limit.
 func (c *Coop) enqueue(ref history.Ref) {
-	n, weight := c.h.At(ref), 1
+	n := c.h.At(ref)
+	weight := 1
 	switch {
 	case isAct(n.Kind):
 		c.acts++
@@ -118,9 +119,12 @@ func (c *Coop) enqueue(ref history.Ref) {
 		c.deferRecord(q, ref)
 		return
 	}
-	w, at := &waiting{ref: ref, weight: weight}, c.searchOrder(c.order, ref)
-	c.order, c.valid = slices.Insert(c.order, at, w), min(c.valid, at)
-	q.folded, q.weight = slices.Insert(q.folded, c.searchOrder(q.folded, ref), w), q.weight+weight
+	w := &waiting{ref: ref, weight: weight}
+	at := c.searchOrder(c.order, ref)
+	c.order = slices.Insert(c.order, at, w)
+	c.valid = min(c.valid, at)
+	q.folded = slices.Insert(q.folded, c.searchOrder(q.folded, ref), w)
+	q.weight += weight
 	for last := q.last(); q.weight-last.weight >= MaxProvisional; last = q.last() {
 		at = c.searchOrder(c.order, last.ref)
 		c.order = slices.Delete(c.order, at, at+1)
@@ -151,17 +155,18 @@ func (c *Coop) dequeueCommitted(came bool) {
 	var again []history.Ref
 	minuted := func(w *waiting) bool { return c.minutes.Minuted(w.ref) }
 	for party, q := range c.queues {
-		moved := party.Newcomers || c.committed.People.Linked(party.Person)
-		if (came && moved) || slices.ContainsFunc(q.folded, minuted) ||
-			slices.ContainsFunc(q.rest, c.minutes.Minuted) {
+		mayChangeParty := came && (party.Newcomers || c.committed.People.Linked(party.Person))
+		if mayChangeParty || slices.ContainsFunc(q.folded, minuted) || slices.ContainsFunc(q.rest, c.minutes.Minuted) {
 			delete(c.queues, party)
 			again = append(again, q.rest...)
 			for _, w := range q.folded {
-				again, w.ref = append(again, w.ref), history.None
+				again = append(again, w.ref)
+				w.ref = history.None
 			}
 		}
 	}
-	c.order, c.valid = slices.DeleteFunc(c.order, func(w *waiting) bool { return w.ref == history.None }), -1
+	c.order = slices.DeleteFunc(c.order, func(w *waiting) bool { return w.ref == history.None })
+	c.valid = -1
 	slices.SortFunc(again, c.compare)
 	for _, ref := range again {
 		if n := c.h.At(ref); isAct(n.Kind) {
@@ -213,7 +218,8 @@ func (c *Coop) applyWaiting(upTo []*waiting) {
 		if !removed {
 			return
 		}
-		c.lenient, todo = c.committed.clone(), upTo
+		c.lenient = c.committed.clone()
+		todo = upTo
 		c.lenient.People.Lenient = true
 		c.work.Copies++
 	}

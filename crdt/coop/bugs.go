@@ -99,8 +99,8 @@ func (c *Coop) Bugs() []*reason.Reason {
 func (c *Coop) Cacheable() bool {
 	c.settle()
 	c.showEdited()
-	return !c.inexact && c.frozen == nil &&
-		!slices.ContainsFunc(c.branches, func(l *branch) bool { return l.stopped != nil })
+	anyStopped := slices.ContainsFunc(c.branches, func(l *branch) bool { return l.stopped != nil })
+	return !c.inexact && c.frozen == nil && !anyStopped
 }
 
 // diagnose calls do, which works on the troubles. No rule reads them, so a panic only leaves

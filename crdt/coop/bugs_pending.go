@@ -27,7 +27,8 @@ func (c *Coop) applyOrLeaveOut(upTo []*waiting) {
 	before := c.checkpoint.clone()
 	c.work.Copies++
 	if c.panics(func() { c.applyWaiting(upTo); c.layer.Ledger.CheckZero() }) {
-		c.checkpoint, upTo[len(upTo)-1].leftOut = before, true
+		c.checkpoint = before
+		upTo[len(upTo)-1].leftOut = true
 	}
 }
 

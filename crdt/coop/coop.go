@@ -185,7 +185,8 @@ func (c *Coop) initActs(r *record.Record, anchors []record.ID) error {
 	c.branches = []*branch{c.branch}
 	c.layer = c.committed
 	c.rebuildBacklog()
-	c.staleMinutes, c.staleLayer = true, true
+	c.staleMinutes = true
+	c.staleLayer = true
 	return nil
 }
 
@@ -201,7 +202,8 @@ func (c *Coop) applyRecord(ref history.Ref) {
 	c.noteCard(c.adding)
 	c.applyEdit(ref)
 	c.enqueueAdded(ref)
-	c.staleMinutes, c.staleLayer = true, true
+	c.staleMinutes = true
+	c.staleLayer = true
 	if c.adding.Kind == member.KindReseat && slices.Contains(c.stored, c.adding.ID) {
 		c.reapplyActs()
 	}
@@ -239,7 +241,8 @@ func (c *Coop) settle() {
 	c.settleMinutes()
 	c.staleLayer = false
 	c.changed++
-	c.shown.state, c.shown.troubles = nil, nil
+	c.shown.state = nil
+	c.shown.troubles = nil
 	c.settlePending()
 }
 
@@ -251,7 +254,8 @@ func (c *Coop) settleMinutes() {
 		return
 	}
 	c.staleMinutes = false
-	persons, rules := c.committed.People.Persons.Len(), c.committed.People.Rules
+	persons := c.committed.People.Persons.Len()
+	rules := c.committed.People.Rules
 	switch moved, rewritten := c.settleBranches(); {
 	case rewritten || rules != c.committed.People.Rules: // weights depend on the rules
 		c.rebuildBacklog()
@@ -278,7 +282,8 @@ type Work struct {
 func (c *Coop) Work() Work {
 	w := c.work
 	if c.h != nil {
-		w.Steps, w.Edits = w.Steps+c.h.Steps(), w.Edits+c.library.Runs()
+		w.Steps += c.h.Steps()
+		w.Edits += c.library.Runs()
 	}
 	return w
 }

@@ -40,7 +40,8 @@ func write(w io.Writer, t io.WriterTo) {
 // withoutReasons returns a copy of s that says what was rejected, but not why. A later program can then give a better
 // reason, or make its checks in another order, without changing the digest.
 func (s State) withoutReasons() *State {
-	s.Minuted, s.Acts = s.Minuted.withoutReasons(), *s.Acts.withoutReasons()
+	s.Minuted = s.Minuted.withoutReasons()
+	s.Acts = *s.Acts.withoutReasons()
 	s.Contents.Problems = plainProblems(s.Contents.Problems)
 	s.Reseatings = slices.Clone(s.Reseatings)
 	for i, r := range s.Reseatings {

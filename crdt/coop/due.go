@@ -35,7 +35,8 @@ func (c *Coop) Due(device record.Key, now time.Time) (due []Automatic, next time
 	add := func(find func(*Coop, record.Key, time.Time) ([]Automatic, time.Time)) {
 		c.findDue(func() {
 			records, at := find(c, device, now)
-			due, next = append(due, records...), earliest(next, at)
+			due = append(due, records...)
+			next = earliest(next, at)
 		})
 	}
 	add((*Coop).dueAsOfficer)
@@ -82,7 +83,8 @@ type heldKey struct {
 // device's next record will acknowledge id, and Due will be called again.
 func (c *Coop) cachedHeldSince(device record.Key, id record.ID) (since time.Time, ok bool) {
 	key := heldKey{device, id}
-	if since, ok = c.heldBefore[key]; !ok {
+	since, ok = c.heldBefore[key]
+	if !ok {
 		since, ok = c.HeldSince(device, id)
 	}
 	if ok {
@@ -118,7 +120,8 @@ func (c *Coop) dueProposalCloses(device record.Key, now time.Time) (due []Automa
 func (c *Coop) dueCloses(
 	device record.Key, now time.Time, limit int, selected func(proposal.Poll) bool,
 ) (due []proposal.Poll, next time.Time) {
-	people, proposals := c.People(), c.layer.Proposals
+	people := c.People()
+	proposals := c.layer.Proposals
 	held := c.heldBy(device)
 	for _, p := range c.OpenProposals() {
 		poll := proposals.PollOf(p.ID)

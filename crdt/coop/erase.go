@@ -66,7 +66,8 @@ func (s *step) erasable(doc record.ID, from origin) (made history.Vertex, err er
 	if !held || !from.hasSeen(s.h, ref) {
 		return made, reason.New("document/unseen", doc)
 	}
-	switch made = s.h.At(ref); {
+	made = s.h.At(ref)
+	switch {
 	case made.Kind != document.KindCreate:
 		return made, reason.New("erase/lasts")
 	case s.Erasures.Has(doc):
@@ -89,13 +90,16 @@ func (c *Coop) finalActs() (all []*Acts) {
 // settleErased applies the final erasures to the contents. The caller sets rewritten if
 // the committed log changed other than by growing.
 func (c *Coop) settleErased(rewritten bool) {
-	final, count := c.finalActs(), 0
+	final := c.finalActs()
+	count := 0
 	for _, a := range final {
 		count += a.Erasures.Len()
 	}
-	before, fresh := c.contents.Erased, c.committed.erased
+	before := c.contents.Erased
+	fresh := c.committed.erased
 	onlyFresh := count == c.erasures+len(fresh) && !rewritten
-	c.erasures, c.committed.erased = count, nil
+	c.erasures = count
+	c.committed.erased = nil
 	follow := func(doc, by record.ID) {
 		if !before.Has(doc) {
 			for _, ref := range c.removeDocument(doc) {

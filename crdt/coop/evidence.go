@@ -143,7 +143,8 @@ func Examine(evidence []byte) (Report, error) {
 	for n := 1; len(b) > 0; n++ {
 		r, rest, err := nextRecord(b)
 		if err == nil {
-			records, b = append(records, r), rest
+			records = append(records, r)
+			b = rest
 			err = c.addAudited(r)
 		}
 		if err != nil {
@@ -226,7 +227,8 @@ func nextRecord(b []byte) (r *record.Record, rest []byte, err error) {
 		return nil, nil, reason.New("evidence/cut-off")
 	}
 	n := binary.BigEndian.Uint32(b)
-	if b = b[4:]; n > record.MaxLen || int(n) > len(b) {
+	b = b[4:]
+	if n > record.MaxLen || int(n) > len(b) {
 		return nil, nil, reason.New("evidence/cut-off")
 	}
 	r, err = record.Decode(b[:n])

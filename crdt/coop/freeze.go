@@ -40,7 +40,8 @@ func (c *Coop) applyOrRollBack(l *branch, b minutes.Batch) bool {
 	} else if l.undo.acts == nil || l.careful || l.undo.records >= undoInterval {
 		l.undo = undoPoint{acts: l.committed.clone()}
 	}
-	l.undo.batches, l.undo.records = l.undo.batches+1, l.undo.records+len(b.Records)
+	l.undo.batches++
+	l.undo.records += len(b.Records)
 	at := b.Leader
 	if !c.panics(func() { c.applyBatch(l, b, &at) }) {
 		return true
@@ -54,7 +55,8 @@ func (c *Coop) applyOrRollBack(l *branch, b minutes.Batch) bool {
 
 // applyBatch applies a batch, and keeps the record that it is applying in at.
 func (c *Coop) applyBatch(l *branch, b minutes.Batch, at *history.Ref) {
-	before, mark := l.committed.People.Tellers, markElectorate(l.committed.People)
+	before := l.committed.People.Tellers
+	mark := markElectorate(l.committed.People)
 	for _, *at = range b.Records {
 		c.apply(l.committed, &waiting{ref: *at, leader: b.Leader})
 		if l.careful {
@@ -77,7 +79,8 @@ func (c *Coop) applyBatch(l *branch, b minutes.Batch, at *history.Ref) {
 // rollBack returns a branch to its undo point.
 func (l *branch) rollBack() {
 	l.minutes.PutBack(l.undo.batches)
-	l.committed, l.undo = l.undo.acts.clone(), undoPoint{acts: l.undo.acts}
+	l.committed = l.undo.acts.clone()
+	l.undo = undoPoint{acts: l.undo.acts}
 	l.careful = true
 	l.rolledBack = true
 	l.judged = history.None
@@ -111,7 +114,8 @@ func (c *Coop) settleFrozen() (changed bool) {
 	was := c.frozen
 	c.frozen = nil
 	for _, l := range c.branches {
-		if c.frozen = c.freezes(l); c.frozen != nil {
+		c.frozen = c.freezes(l)
+		if c.frozen != nil {
 			break
 		}
 	}

@@ -34,7 +34,8 @@ func (c *Coop) partyOf(ref history.Ref) Party {
 	}
 	p, known := c.parties.of[c.h.Branch(ref)]
 	if !known {
-		if p.Person, known = persons.Get(c.h.At(ref).Owner); !known {
+		p.Person, known = persons.Get(c.h.At(ref).Owner)
+		if !known {
 			p = c.newcomersParty(c.h.Introducer(ref))
 		}
 		c.parties.of[c.h.Branch(ref)] = p
@@ -121,7 +122,8 @@ func (c *Coop) Toll(r *record.Record) (t Toll) {
 		t.Weight = branchWeight
 		branches++
 	}
-	t.Excess = (another && branches > MaxBranches) || (branches > 1 && c.library.Exceeds(r))
+	tooManyBranches := another && branches > MaxBranches
+	t.Excess = tooManyBranches || (branches > 1 && c.library.Exceeds(r))
 	switch r.Kind {
 	case member.KindAdmit:
 		t.Weight += personWeight

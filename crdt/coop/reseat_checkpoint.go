@@ -27,7 +27,9 @@ func (c *Coop) supports(ack history.Ref, branch record.ID, leader history.Ref) b
 		end, held := c.h.Find(last)
 		r := c.findReseat(follows)
 		switch {
-		case !held || !c.h.InPast(end, ack) || (r != nil && !c.h.InPast(r.ref, ack)):
+		case !held || !c.h.InPast(end, ack):
+			return false
+		case r != nil && !c.h.InPast(r.ref, ack):
 			return false
 		case follows == branch:
 			return c.h.InPast(leader, end)
@@ -69,7 +71,8 @@ func (c *Coop) CheckpointDue(device record.Key) (due DueCheckpoint, ok bool) {
 	cause := c.lastChangeToSupport(device, me, votes)
 	switch {
 	case c.by != nil && !c.hasSupported(device, c.by.ref, foundingRef):
-		cause, due.Urgent = c.by.ref, votes
+		cause = c.by.ref
+		due.Urgent = votes
 	case cause != history.None && !c.hasSupported(device, cause, cause):
 		due.Urgent = len(c.reseats[query.branch]) > 0
 	default:
@@ -80,7 +83,8 @@ func (c *Coop) CheckpointDue(device record.Key) (due DueCheckpoint, ok bool) {
 	if c.committed.People.Rules < member.Rules {
 		body.Rules = member.Rules
 	}
-	due.Body, due.Since = record.MarshalFields(body), time.UnixMilli(c.h.At(cause).Time)
+	due.Body = record.MarshalFields(body)
+	due.Since = time.UnixMilli(c.h.At(cause).Time)
 	return due, true
 }
 

@@ -34,6 +34,19 @@ type snapshotHead struct {
 	Courses []record.ID // the re-seating that started each branch of the log, or zero for the first
 }
 
+// isCurrent reports whether this program would write a snapshot with the same format and meaning.
+func (head snapshotHead) isCurrent() bool {
+	return head.Version == snapshotVersion && head.Rules == member.Rules && head.Sorted == listing.Collation
+}
+
+// fits reports whether the snapshot covers the first records of h.
+func (head snapshotHead) fits(h *history.History) bool {
+	if len(head.Courses) == 0 || head.Records == 0 || head.Records > uint64(h.Len()) {
+		return false
+	}
+	return slices.Equal(head.Some, sample(int(head.Records), h.ID))
+}
+
 // SaveFold writes a snapshot of the state machine, so that [Restore] need not
 // apply every record again. It is only a cache and may be lost. The caller must
 // check w for errors. It writes nothing unless the co-op is [Coop.Cacheable].
@@ -183,7 +196,8 @@ func Restore(s Stored) (c *Coop, restored int, err error) {
 // stay valid. The history, log and library do not, nor do slices obtained from
 // them. On failure, including a panic in Load, c is unchanged.
 func (c *Coop) Restore(s Stored) (restored int, err error) {
-	was, done := *c, false
+	was := *c
+	done := false
 	defer func() {
 		if !done {
 			*c = was
@@ -216,7 +230,8 @@ func (c *Coop) restore(s Stored) (restored int, err error) {
 	for _, ref := range c.h.OfKind(member.KindReseat) {
 		c.noteReseat(ref)
 	}
-	if restored, err = c.resume(s.Fold, s.Owner, anchors); s.lacksMany(restored) {
+	restored, err = c.resume(s.Fold, s.Owner, anchors)
+	if s.lacksMany(restored) {
 		return restored, ErrMany
 	} else if err != nil {
 		if err := c.initActs(load(0), anchors); err != nil {
@@ -226,7 +241,8 @@ func (c *Coop) restore(s Stored) (restored int, err error) {
 	for ref := max(restored, 1); ref < c.h.Len(); ref++ {
 		c.applyEdit(history.Ref(ref))
 	}
-	c.staleMinutes, c.staleLayer = true, true
+	c.staleMinutes = true
+	c.staleLayer = true
 	return min(restored, graphed), nil
 }
 
@@ -238,17 +254,16 @@ func (c *Coop) resume(b []byte, owner any, anchors []record.ID) (restored int, e
 	if err = record.Unmarshal(column.Read[byte](&b), &head); err != nil {
 		return 0, err
 	}
-	if head.Version != snapshotVersion || head.Rules != member.Rules || len(head.Courses) == 0 || head.Records == 0 ||
-		head.Sorted != listing.Collation || head.Records > uint64(c.h.Len()) ||
-		!slices.Equal(head.Some, sample(int(head.Records), c.h.ID)) {
+	if !head.isCurrent() || !head.fits(c.h) {
 		return 0, errors.New("snapshot of another version or of other records")
 	}
-	contents, library := EmptyContents(), document.NewLibrary(c.h, c.body, schemas())
-	courses, b, err := c.readBranches(head.Courses, b, owner)
+	contents := EmptyContents()
+	library := document.NewLibrary(c.h, c.body, schemas())
+	branches, b, err := c.readBranches(head.Courses, b, owner)
 	if err != nil {
 		return 0, err
 	}
-	known := courses[len(courses)-1].minutes.Anchors()
+	known := branches[len(branches)-1].minutes.Anchors()
 	if len(anchors) > len(known) || !slices.Equal(anchors, known[:len(anchors)]) {
 		return 0, errors.New("snapshot from before an anchor was stored")
 	}
@@ -265,8 +280,8 @@ func (c *Coop) resume(b []byte, owner any, anchors []record.ID) (restored int, e
 	if b, err = library.Read(b, owner); err != nil || len(b) > 0 {
 		return 0, fmt.Errorf("snapshot of documents: %w", err)
 	}
-	c.branches = courses
-	c.branch = courses[len(courses)-1]
+	c.branches = branches
+	c.branch = branches[len(branches)-1]
 	c.contents = contents
 	c.library = library
 	c.layer = c.committed
@@ -275,7 +290,7 @@ func (c *Coop) resume(b []byte, owner any, anchors []record.ID) (restored int, e
 }
 
 // readBranches reads the branches of the log that the given re-seatings started.
-func (c *Coop) readBranches(by []record.ID, b []byte, owner any) (courses []*branch, rest []byte, err error) {
+func (c *Coop) readBranches(by []record.ID, b []byte, owner any) (branches []*branch, rest []byte, err error) {
 	orders := make([]*minutes.Minutes, len(by))
 	for i := range orders {
 		if orders[i], b, err = minutes.Open(c.h, b); err != nil {
@@ -288,12 +303,15 @@ func (c *Coop) readBranches(by []record.ID, b []byte, owner any) (courses []*bra
 		if l, b, err = readBranch(m, b, owner); err != nil {
 			return nil, nil, err
 		}
-		if l.by, l.below = c.findReseat(by[i]), below; l.by == nil && by[i] != (record.ID{}) {
+		l.by = c.findReseat(by[i])
+		l.below = below
+		if l.by == nil && by[i] != (record.ID{}) {
 			return nil, nil, errors.New("snapshot of a re-seating that is not held")
 		}
-		courses, below = append(courses, l), l
+		branches = append(branches, l)
+		below = l
 	}
-	return courses, b, nil
+	return branches, b, nil
 }
 
 // saveActs writes a state, followed by the indexes that its digest leaves out.

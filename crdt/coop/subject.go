@@ -118,12 +118,16 @@ func (s *step) atomically(change func() error) error {
 	if s.undo == nil {
 		s.undo = new(table.Undo)
 	}
-	before, departed := s.shallowCopy(), s.departed
+	before := s.shallowCopy()
+	departed := s.departed
 	s.track(s.undo)
 	err := s.undo.Do(change)
 	if err != nil {
-		*s.Acts, s.departed = before.acts, departed
-		*s.People, *s.Proposals, *s.Ledger = before.people, before.proposals, before.ledger
+		*s.Acts = before.acts
+		s.departed = departed
+		*s.People = before.people
+		*s.Proposals = before.proposals
+		*s.Ledger = before.ledger
 	}
 	return err
 }

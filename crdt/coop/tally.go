@@ -46,7 +46,8 @@ func singleTally(id record.ID, costs bool, evidence ...record.ID) tally {
 // addTally merges more into the tally of a key.
 func (c *Coop) addTally(all tallies, of troubleKey, more tally) {
 	t, _ := all.Get(of)
-	t.Count, t.Costs = t.Count+more.Count, t.Costs || more.Costs
+	t.Count += more.Count
+	t.Costs = t.Costs || more.Costs
 	for _, id := range more.Latest {
 		at, twice := slices.BinarySearchFunc(t.Latest, id, c.latestFirst)
 		if twice {
@@ -97,7 +98,8 @@ func (c *Coop) contentTallies() (all []tally) {
 
 // noteVoid adds a document record to the index of rejected ones, or removes it.
 func (c *Coop) noteVoid(ref history.Ref, void bool) {
-	all, owner := c.shown.void, c.h.At(ref).Owner
+	all := c.shown.void
+	owner := c.h.At(ref).Owner
 	switch at, was := slices.BinarySearchFunc(all[owner], ref, c.compare); {
 	case all == nil || was == void:
 	case void:
@@ -141,11 +143,12 @@ func (c *Coop) tallyOutcome(a *Acts, w *waiting, rejected bool) {
 // for none. A rejected payment has a cost, because it leaves someone unpaid,
 // unless its request or slip was already paid.
 func (c *Coop) classifyProblem(a *Acts, p Problem, r *record.Record) (TroubleKind, tally) {
-	d, unpaid := a.People.Slots(p.Device), p.Kind == ledger.KindTransfer && p.Reason.Code != ledger.PaidBefore
+	d := a.People.Slots(p.Device)
+	unpaid := p.Kind == ledger.KindTransfer && p.Reason.Code != ledger.PaidBefore
 	if (p.Kind == KindOnBehalf || p.Kind == ledger.KindDated) && r != nil {
 		act, owner := Unwrap(r)
-		unpaid = a.sendsMoney(act, cmp.Or(owner, d.Member)) && p.Reason.Code != ledger.PaidBefore &&
-			p.Reason.Code != "slip/entered-apart"
+		alreadyPaid := p.Reason.Code == ledger.PaidBefore || p.Reason.Code == "slip/entered-apart"
+		unpaid = a.sendsMoney(act, cmp.Or(owner, d.Member)) && !alreadyPaid
 	}
 	_, out := a.People.Author(p.Device)
 	switch {
@@ -176,7 +179,8 @@ func (c *Coop) hasAncestor(id, other record.ID) bool { return c.h.InPast(c.find(
 func (c *Coop) concurrentPayments(a *Acts, payer record.ID, r *record.Record) (others []record.ID) {
 	for id := range a.Ledger.Spent(ledger.AccountKey{Unit: unitSent(r), Owner: payer}) {
 		if _, signed := c.h.Find(id); signed && !c.hasAncestor(r.ID, id) {
-			if others = append(others, id); len(others) == MaxEvidence-1 {
+			others = append(others, id)
+			if len(others) == MaxEvidence-1 {
 				break
 			}
 		}
@@ -191,7 +195,8 @@ func (c *Coop) concurrentPayments(a *Acts, payer record.ID, r *record.Record) (o
 func (c *Coop) classifyVote(a *Acts, r *record.Record) (TroubleKind, tally) {
 	id := proposal.VotedOn(r)
 	b, _ := a.Proposals.Ballots.Get(proposal.BallotKey{Proposal: id, Voter: c.person(a, r.ID)})
-	v, earlier := b.Votes[len(b.Votes)-1], b.Votes[max(0, len(b.Votes)-MaxEvidence):len(b.Votes)-1]
+	v := b.Votes[len(b.Votes)-1]
+	earlier := b.Votes[max(0, len(b.Votes)-MaxEvidence) : len(b.Votes)-1]
 	if v.Late {
 		p, _ := a.Proposals.Proposals.Get(id)
 		first := !slices.ContainsFunc(earlier, func(o proposal.Vote) bool { return o.Late })

@@ -73,7 +73,8 @@ func (t *Trial) apply(id record.ID, kind string, body []byte) error {
 	}
 	header := record.Header{Coop: t.c.h.Coop(), Device: t.device, Kind: kind}
 	s := t.acts.step(t.c.h, id)
-	s.verdicts, s.undo = &t.c.verdicts, &t.c.undoList
+	s.verdicts = &t.c.verdicts
+	s.undo = &t.c.undoList
 	if t.created != nil {
 		s.created = *t.created
 	}

@@ -160,7 +160,8 @@ func (b *build) at(want clock) *branch {
 			c += cloneCost * (n + b.chars/3)
 		}
 		if old.seen.common(want) == old.seen.count() && c < cost {
-			to, cost = old, c
+			to = old
+			cost = c
 		}
 	}
 	if to == nil {

@@ -58,9 +58,11 @@ func (l *Library) Conflicts(doc record.ID) (all []Conflict) {
 		if !f.Type.scalar() {
 			continue
 		}
-		edits, ops := []int32{}, map[int32]Op{}
+		edits := []int32{}
+		ops := map[int32]Op{}
 		for p := range r.latest(i, d.now()) {
-			edits, ops[p.edit] = append(edits, p.edit), p.cell.op(&f)
+			edits = append(edits, p.edit)
+			ops[p.edit] = p.cell.op(&f)
 		}
 		slices.SortFunc(edits, d.compare)
 		c := Conflict{Field: f.Name}

@@ -58,14 +58,16 @@ func coalesceHunks(from string, all []hunk, most int) (out []hunk) {
 	for _, end := range ends {
 		h := hunk{from: all[begin].from, to: all[end].to}
 		h.text = applyHunks(from, all[begin:end+1], h.from, h.to)
-		out, begin = append(out, h), end+1
+		out = append(out, h)
+		begin = end + 1
 	}
 	return out
 }
 
 // splices converts hunks to ops.
 func splices(field, from string, all []hunk) (ops []Op) {
-	at, chars := 0, 0
+	at := 0
+	chars := 0
 	for _, h := range all {
 		chars += utf8.RuneCountInString(from[at:h.from])
 		ops = append(ops, Splice(field, chars, utf8.RuneCountInString(from[h.from:h.to]), h.text))
@@ -131,7 +133,12 @@ func commonAffixes(a, b string) (begin, end int) {
 
 // wordAt reports whether at is the start of s or certainly the start of a word.
 func wordAt(s string, at int) bool {
-	return at == 0 || ((s[at-1] == ' ' || s[at-1] == '\n') && at < len(s) && s[at] > ' ' && s[at] < utf8.RuneSelf)
+	if at == 0 {
+		return true
+	}
+	followsSpace := s[at-1] == ' ' || s[at-1] == '\n'
+	isVisibleASCII := at < len(s) && s[at] > ' ' && s[at] < utf8.RuneSelf
+	return followsSpace && isVisibleASCII
 }
 
 func lines(s string) []string { return strings.SplitAfter(s, "\n") }
@@ -148,8 +155,7 @@ func refine(dmp *diffmatchpatch.DiffMatchPatch, parts []part, cuts []func(string
 	}
 	var out []part
 	for i := 0; i < len(parts); i++ {
-		if i+1 == len(parts) || parts[i].Type != diffmatchpatch.DiffDelete ||
-			parts[i+1].Type != diffmatchpatch.DiffInsert {
+		if i+1 == len(parts) || !isReplacement(parts[i], parts[i+1]) {
 			out = append(out, parts[i])
 			continue
 		}
@@ -160,12 +166,17 @@ func refine(dmp *diffmatchpatch.DiffMatchPatch, parts []part, cuts []func(string
 	return out
 }
 
+// isReplacement reports whether two adjacent parts are a deletion and an insertion.
+func isReplacement(first, second part) bool {
+	return first.Type == diffmatchpatch.DiffDelete && second.Type == diffmatchpatch.DiffInsert
+}
+
 // pairLines splits a replacement that is too large to diff into line-by-line replacements, if both
 // sides have the same number of lines. That happens when a name is replaced throughout a text.
 func pairLines(parts []part) (out []part) {
 	for i, p := range parts {
 		out = append(out, p)
-		if i == 0 || parts[i-1].Type != diffmatchpatch.DiffDelete || p.Type != diffmatchpatch.DiffInsert {
+		if i == 0 || !isReplacement(parts[i-1], p) {
 			continue
 		}
 		was, is := lines(parts[i-1].Text), lines(p.Text)

@@ -235,7 +235,11 @@ func (l *Library) Exceeds(r *record.Record) bool {
 	}
 	e, _ := DecodeEdit(r.Body)
 	d, ok := l.find(e.Doc)
-	return r.Hollow || (ok && d.ownSize(d.now(), r.Device).plus(sizeOf(r.Body, e.Ops)).check() != nil)
+	if r.Hollow || !ok {
+		return r.Hollow
+	}
+	total := d.ownSize(d.now(), r.Device).plus(sizeOf(r.Body, e.Ops))
+	return total.check() != nil
 }
 
 // join returns the version that consists of the edits ids and their ancestors. If one of them is

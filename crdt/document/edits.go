@@ -131,7 +131,9 @@ func (g *edits) add(ref history.Ref, on clock, named bool, added size) {
 	}
 	g.all = append(g.all, edit{ref, int32(no), int32(len(c.edits))})
 	c.edits = append(c.edits, int32(len(g.all)-1))
-	c.seqs, c.upTo, c.head = append(c.seqs, g.h.At(ref).Seq), append(c.upTo, added), true
+	c.seqs = append(c.seqs, g.h.At(ref).Seq)
+	c.upTo = append(c.upTo, added)
+	c.head = true
 }
 
 // chainFor returns the index of ref's chain, creating the chain if necessary.
@@ -149,7 +151,8 @@ func (g *edits) chainFor(ref history.Ref) int {
 
 // find returns the index of the edit ref.
 func (g *edits) find(ref history.Ref) (int32, bool) {
-	branch, seq := g.h.Branch(ref), g.h.At(ref).Seq
+	branch := g.h.Branch(ref)
+	seq := g.h.At(ref).Seq
 	for no := range g.chains {
 		if of := &g.chains[no]; of.branch == branch {
 			i, ok := slices.BinarySearch(of.seqs, seq)
@@ -182,7 +185,8 @@ func (g *edits) now() clock {
 
 // past returns the version that consists of ref's ancestors, excluding ref itself.
 func (g *edits) past(ref history.Ref) (c clock) {
-	own, at := g.h.Branch(ref), g.h.At(ref)
+	own := g.h.Branch(ref)
+	at := g.h.At(ref)
 	for no := range g.chains {
 		of := &g.chains[no]
 		if of.depth >= at.Depth { // ancestors have a smaller depth

@@ -75,11 +75,7 @@ func mergeRegion(was, mine, theirs string, changed, changedToo bool) string {
 	words := text.Words(was)
 	mines := text.Words(mine)
 	others := text.Words(theirs)
-	end := 0 // number of trailing tokens common to all three, such as a space
-	for end < min(len(words), len(mines), len(others)) && nthFromEnd(words, end) == nthFromEnd(mines, end) &&
-		nthFromEnd(words, end) == nthFromEnd(others, end) {
-		end++
-	}
+	end := min(commonSuffixLen(words, mines), commonSuffixLen(words, others)) // such as a space
 	mine, theirs = strings.Join(mines[:len(mines)-end], ""), strings.Join(others[:len(others)-end], "")
 	last, _ := utf8.DecodeLastRuneInString(theirs)
 	next, _ := utf8.DecodeRuneInString(mine)
@@ -87,4 +83,13 @@ func mergeRegion(was, mine, theirs string, changed, changedToo bool) string {
 		theirs += " "
 	}
 	return theirs + mine + strings.Join(words[len(words)-end:], "")
+}
+
+// commonSuffixLen returns the number of trailing tokens that a and b share.
+func commonSuffixLen(a, b []string) int {
+	n := 0
+	for n < min(len(a), len(b)) && nthFromEnd(a, n) == nthFromEnd(b, n) {
+		n++
+	}
+	return n
 }

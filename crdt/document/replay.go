@@ -107,7 +107,8 @@ func (r *replay) less(a, b opID) bool {
 // run applies the next edit, which was made on the version on.
 func (r *replay) run(id record.ID, on clock, ops []Op) {
 	e := int32(len(r.ran))
-	c, chain := r.at(on), r.g.all[e].chain
+	c := r.at(on)
+	chain := r.g.all[e].chain
 	next := uint32(1)
 	for _, end := range r.g.ends(on) {
 		next = max(next, r.ran[end].next)
@@ -156,7 +157,8 @@ func (r *replay) op(c *cursor, first opID, op *Op) uint32 {
 // put assigns a scalar and returns the number of changes. As in Automerge, assigning a field's only
 // current value or deleting an unset field is not a change.
 func (r *replay) put(c *cursor, field int, p put) uint32 {
-	there, same := 0, false
+	there := 0
+	same := false
 	for old := range r.latest(field, c.seen) {
 		if old.cell.set {
 			there++
@@ -166,7 +168,9 @@ func (r *replay) put(c *cursor, field int, p put) uint32 {
 			break
 		}
 	}
-	if (p.cell.set && there == 1 && same) || (!p.cell.set && there == 0) {
+	repeatsValue := p.cell.set && there == 1 && same
+	deletesNothing := !p.cell.set && there == 0
+	if repeatsValue || deletesNothing {
 		return 0
 	}
 	chain := r.g.all[p.edit].chain
@@ -211,17 +215,21 @@ func (r *replay) at(version clock) *cursor {
 	far := math.MaxInt
 	for i, c := range r.cursors {
 		if d := c.edits + count - 2*c.seen.common(version); d < far {
-			best, far = i, d
+			best = i
+			far = d
 		}
 	}
 	c := r.cursors[best]
-	if last := len(r.cursors) - 1; far > 0 && (best != last || last+1 < maxCursors) { // keep c for reuse
-		if last+1 < maxCursors {
+	last := len(r.cursors) - 1
+	hasRoom := len(r.cursors) < maxCursors
+	if far > 0 && (best != last || hasRoom) { // keep c for reuse
+		if hasRoom {
 			r.cursors = append(r.cursors, &cursor{shown: make([][]int32, len(r.texts))})
 			last++
 		}
 		r.cursors[last].copy(c)
-		c, best = r.cursors[last], last
+		c = r.cursors[last]
+		best = last
 	}
 	r.move(c, version)
 	copy(r.cursors[1:], r.cursors[:best])
@@ -230,7 +238,8 @@ func (r *replay) at(version clock) *cursor {
 }
 
 func (c *cursor) copy(from *cursor) {
-	c.seen, c.edits = append(c.seen[:0], from.seen...), from.edits
+	c.seen = append(c.seen[:0], from.seen...)
+	c.edits = from.edits
 	c.lens = append(c.lens[:0], from.lens...)
 	for i := range from.shown {
 		c.shown[i] = append(c.shown[i][:0], from.shown[i]...)

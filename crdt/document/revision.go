@@ -35,7 +35,8 @@ func (l *Library) Revisions(doc record.ID, behind, most int) (all []Revision) {
 	list := d.sorted()
 	last := version{value: newValue(d.schema, record.ID{}, d.created)}
 	for _, e := range list[min(behind, len(list)):min(behind+most, len(list))] {
-		ref, past := d.all[e].ref, d.before(e)
+		ref := d.all[e].ref
+		past := d.before(e)
 		found := last.value
 		if !past.is(last.edits) { // most people go on from the latest edit
 			found = l.valueAt(d, past)
@@ -57,8 +58,10 @@ type version struct {
 func (v Value) differences(ops []Op) (all []Difference) {
 	v = v.after(nil)
 	for i := range ops {
-		op, at := &ops[i], v.schema.index(ops[i].Field)
-		was, of := v.cells[at], v.schema.Fields[at].Type
+		op := &ops[i]
+		at := v.schema.index(ops[i].Field)
+		was := v.cells[at]
+		of := v.schema.Fields[at].Type
 		v.cells[at].run(op)
 		d := Difference{Field: op.Field, Was: was.format(of), Is: v.cells[at].format(of)}
 		switch op.Verb {
@@ -119,7 +122,8 @@ func Compare(before, after string) (all []Piece) {
 // zero Value, everything in v counts as new.
 func (v Value) Since(before Value) (all []Difference) {
 	for i, f := range v.schema.Fields {
-		is, was := v.cells[i], cell{}
+		is := v.cells[i]
+		was := cell{}
 		if before.cells != nil {
 			was = before.cells[i]
 		}

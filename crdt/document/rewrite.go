@@ -31,7 +31,8 @@ func (l *Library) Rewrite(
 		own := slices.Clone(named).join(d.own(d.now(), device))
 		if !own.is(named) { // this device has edited since base, for example in another window
 			latest := l.passages(d, own, field)
-			typed, was = Merge(Flat(was), typed, Flat(latest)), latest
+			typed = Merge(Flat(was), typed, Flat(latest))
+			was = latest
 		}
 		on = own
 	}
@@ -125,7 +126,8 @@ func (e Edit) Parts() (parts []Edit) {
 	var back []Op // last position first, with positions in the original text
 	moved := 0
 	for _, op := range e.Ops {
-		at, rest := int(op.At)-moved, op.Text
+		at := int(op.At) - moved
+		rest := op.Text
 		moved += utf8.RuneCountInString(op.Text) - int(op.Del)
 		var ops []Op
 		for del := int(op.Del); del > 0 || rest != ""; del = 0 {
@@ -140,8 +142,10 @@ func (e Edit) Parts() (parts []Edit) {
 	}
 	left := 0
 	for _, op := range back {
-		if left -= len(op.Text) + 64; left < 0 || len(parts[len(parts)-1].Ops) == MaxOps {
-			parts, left = append(parts, Edit{Doc: e.Doc, Base: e.Base}), partLen-len(op.Text)
+		left -= len(op.Text) + 64
+		if left < 0 || len(parts[len(parts)-1].Ops) == MaxOps {
+			parts = append(parts, Edit{Doc: e.Doc, Base: e.Base})
+			left = partLen - len(op.Text)
 		}
 		last := &parts[len(parts)-1]
 		last.Ops = append(last.Ops, op)

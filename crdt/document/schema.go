@@ -130,7 +130,8 @@ func (f *Field) admits(op *Op, byOwner bool) error {
 // after returns the length of a Text or StringList of length n after op, or an error if op is out
 // of range.
 func (f *Field) after(op *Op, n int) (int, error) {
-	at, del := int(op.At), int(op.Del)
+	at := int(op.At)
+	del := int(op.Del)
 	switch {
 	case op.Verb == VerbListInsert && at <= n:
 		return n + 1, nil

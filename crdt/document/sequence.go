@@ -19,7 +19,7 @@ type sequence struct {
 	items     []string   // the items of a StringList, in insertion order
 	begins    []int32    // for each item that begins a run, that run's index
 	runs      []run      // runs[0] is an empty sentinel at the start
-	deletions []deletion // gone[0] is unused, so that 0 can mean none
+	deletions []deletion // deletions[0] is unused, so that 0 can mean none
 	blocks    []block
 	order     []int32 // block indexes in text order
 }
@@ -28,7 +28,7 @@ type sequence struct {
 type run struct {
 	opID        // ID of the first item; later items have consecutive counters
 	first, n    int32
-	deletion    int32 // index of its latest deletion in sequence.gone, or 0
+	deletion    int32 // index of its latest deletion in sequence.deletions, or 0
 	block, next int32 // next is the following run in the block, or 0
 }
 
@@ -146,7 +146,8 @@ func (s *sequence) cut(c *cursor, at int32) (place int, r int32) {
 // those.
 func (s *sequence) skipConcurrent(place int, r int32, with opID) (int, int32) {
 	for {
-		next, in := s.runs[r].next, place
+		next := s.runs[r].next
+		in := place
 		if next == 0 {
 			for in++; in < len(s.order) && s.r.less(with, s.blocks[s.order[in]].minID); {
 				in++
@@ -176,8 +177,11 @@ func (s *sequence) split(r, n int32) {
 
 // link inserts r after the run behind.
 func (s *sequence) link(behind int32, r run) {
-	no, before := int32(len(s.runs)), &s.runs[behind]
-	r.block, r.next, before.next = before.block, before.next, no
+	no := int32(len(s.runs))
+	before := &s.runs[behind]
+	r.block = before.block
+	r.next = before.next
+	before.next = no
 	b := &s.blocks[r.block]
 	if b.last == behind {
 		b.last = no
@@ -244,7 +248,8 @@ func (s *sequence) all(yield func(*run) bool) {
 			if !yield(of) {
 				return
 			}
-			if r = of.next; r == 0 {
+			r = of.next
+			if r == 0 {
 				break
 			}
 		}
@@ -277,7 +282,8 @@ func (s *sequence) now() string {
 	for _, no := range s.order {
 		b := &s.blocks[no]
 		if !b.fresh {
-			b.text, b.fresh = s.blockText(b.first), true
+			b.text = s.blockText(b.first)
+			b.fresh = true
 		}
 		text.WriteString(b.text)
 	}
@@ -293,7 +299,8 @@ func (s *sequence) blockText(first int32) string {
 		if of.deletion == 0 {
 			s.write(&text, of)
 		}
-		if r = of.next; r == 0 {
+		r = of.next
+		if r == 0 {
 			return text.String()
 		}
 	}

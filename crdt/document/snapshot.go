@@ -70,13 +70,15 @@ func (l *Library) cutEdit(b []byte) (e savedEdit, rest []byte, err error) {
 	whole := true
 	next := func() int {
 		n, read := binary.Uvarint(b)
-		if whole = whole && read > 0 && n <= math.MaxInt32; !whole {
+		whole = whole && read > 0 && n <= math.MaxInt32
+		if !whole {
 			return 0
 		}
 		b = b[read:]
 		return int(n)
 	}
-	e.ref, e.size = history.Ref(next()), size{1, next(), next()}
+	e.ref = history.Ref(next())
+	e.size = size{1, next(), next()}
 	for left := next(); left > 0 && whole; left-- {
 		e.named = append(e.named, int32(next()))
 	}
@@ -168,7 +170,9 @@ func (l *Library) Read(b []byte, owner any) (rest []byte, err error) {
 
 func (l *Library) load(s saved) error {
 	k, ok := l.docs.Get(s.Created)
-	if !ok || s.Created < 0 || int(s.Created) >= l.h.Len() || k.Schema < 0 || int(k.Schema) >= len(l.schemas) {
+	isRecord := s.Created >= 0 && int(s.Created) < l.h.Len()
+	isSchema := k.Schema >= 0 && int(k.Schema) < len(l.schemas)
+	if !ok || !isRecord || !isSchema {
 		return fmt.Errorf("documents: record %d made none", s.Created)
 	}
 	edits := newEdits(l.h, s.Created, k.size())
@@ -205,7 +209,8 @@ func (l *Library) loadEdits(g *edits, s saved) error {
 
 // loadValue restores a document's cached value, so that no replay is needed until its next edit.
 func (l *Library) loadValue(d document, says []savedCell) error {
-	v, views := newValue(d.schema, l.h.At(d.created).Owner, d.created), map[string][]Passage{}
+	v := newValue(d.schema, l.h.At(d.created).Owner, d.created)
+	views := map[string][]Passage{}
 	if len(says) != len(v.cells) {
 		return fmt.Errorf("documents: record %d made one of %d fields, not %d", d.created, len(v.cells), len(says))
 	}

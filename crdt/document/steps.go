@@ -90,7 +90,8 @@ func (s Steps) graph() *edits {
 		}
 		to := &g.chains[step.Chain]
 		g.all = append(g.all, edit{chain: step.Chain, pos: int32(len(to.edits))})
-		to.edits, g.named[int32(e)] = append(to.edits, int32(e)), on
+		to.edits = append(to.edits, int32(e))
+		g.named[int32(e)] = on
 	}
 	return g
 }

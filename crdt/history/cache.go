@@ -92,7 +92,8 @@ func (h *History) Save(w io.Writer, hollow []Ref) {
 // keepClocks returns the added vertices with their clocks' span indexes, and the
 // spans of all clocks. Spans that are shared in memory stay shared.
 func (h *History) keepClocks() ([]vertex, column.List[keptSpan]) {
-	spans, numbers := column.List[keptSpan]{Kept: h.spans}, map[*span]uint32{nil: 0}
+	spans := column.List[keptSpan]{Kept: h.spans}
+	numbers := map[*span]uint32{nil: 0}
 	if spans.Len() == 0 {
 		spans.Add(keptSpan{})
 	}
@@ -116,7 +117,8 @@ func (h *History) keepClocks() ([]vertex, column.List[keptSpan]) {
 	for i := range vertices {
 		if n := &vertices[i]; n.hops == 0 {
 			c := h.clocks[Ref(len(h.vertices.Kept)+i)]
-			n.top, n.high = keep(c.top, c.high), uint8(c.high)
+			n.top = keep(c.top, c.high)
+			n.high = uint8(c.high)
 		}
 	}
 	return vertices, spans
@@ -154,17 +156,23 @@ func keepClaims(of map[record.Key][]claim) (all []keptClaim) {
 func Open(rules Rules, b []byte) (*History, error) {
 	h := New(rules)
 	version := column.Read[uint32](&b)
-	h.vertices.Kept, h.parents.Kept = column.Read[vertex](&b), column.Read[Ref](&b)
-	h.entries.Kept, h.spans, h.places = column.Read[entry](&b), column.Read[keptSpan](&b), column.Read[place](&b)
-	branches, refs := column.Read[keptBranch](&b), column.List[Ref]{Kept: column.Read[Ref](&b)}
-	heads, hollow := column.Read[Ref](&b), column.Read[Ref](&b)
+	h.vertices.Kept = column.Read[vertex](&b)
+	h.parents.Kept = column.Read[Ref](&b)
+	h.entries.Kept = column.Read[entry](&b)
+	h.spans = column.Read[keptSpan](&b)
+	h.places = column.Read[place](&b)
+	branches := column.Read[keptBranch](&b)
+	refs := column.List[Ref]{Kept: column.Read[Ref](&b)}
+	heads := column.Read[Ref](&b)
+	hollow := column.Read[Ref](&b)
 	devices := column.Read[keptClaim](&b)
 	roots := column.Read[keptClaim](&b)
 	kinds := column.Read[byte](&b)
 	if b == nil || len(b) > 0 || !slices.Equal(version, []uint32{cacheVersion}) || h.Len() == 0 {
 		return nil, errors.New("cache of the history: it is cut off, or of another version or machine")
 	}
-	h.coop, h.headerOnly = h.ID(0), hollow
+	h.coop = h.ID(0)
+	h.headerOnly = hollow
 	for _, k := range branches {
 		h.addBranch(&branch{device: k.device, owner: k.owner, from: k.from, refs: refs.Of(k.refs)})
 	}

@@ -144,7 +144,8 @@ func (h *History) Fork(device record.Key) (a, b Ref, ok bool) {
 // the same result on all nodes with the same records, and visits each of the
 // device's branches.
 func (h *History) FirstFork(device record.Key) (a, b Ref) {
-	all, slot := h.byDevice[device], uint32(record.MaxSeq)
+	all := h.byDevice[device]
+	slot := uint32(record.MaxSeq)
 	for _, no := range all[1:] {
 		slot = min(slot, h.branches[no].from)
 	}

@@ -142,7 +142,10 @@ func (s *State) Spent(k AccountKey) iter.Seq[record.ID] {
 		looked = 0
 		for at, e := range s.Entries.Down(EntryKey{Account: k, Number: math.MaxUint64}) {
 			looked++
-			if at.Account != k || looked > maxSpentScan || (e.Change < 0 && !yield(e.Payment)) {
+			if at.Account != k || looked > maxSpentScan {
+				return
+			}
+			if e.Change < 0 && !yield(e.Payment) {
 				return
 			}
 		}
@@ -167,7 +170,8 @@ func (s *State) Latest(from Number) iter.Seq[Payment] {
 // reserved in minuted does not count again when a derived payment spends it.
 func (s *State) Provisional(minuted *State, who record.ID, unit string) int64 {
 	k := AccountKey{Unit: unit, Owner: who}
-	transfers, other := int64(0), s.otherReserved(k)-minuted.otherReserved(k)
+	transfers := int64(0)
+	other := s.otherReserved(k) - minuted.otherReserved(k)
 	count := func(p Payment) {
 		switch {
 		case p.Asked || p.payer() != k || minuted.Payments.Has(p.ID):

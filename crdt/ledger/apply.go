@@ -222,7 +222,8 @@ func (s *State) Agreed(people *member.State, p Payment) bool {
 	clauses, _ := s.Rules.Get(p.To)
 	return slices.ContainsFunc(clauses, func(c Accept) bool {
 		_, named := slices.BinarySearchFunc(c.From, p.From, record.ID.Compare)
-		return c.Unit == p.Unit && p.Amount <= c.Max && (named || len(c.From) == 0)
+		coversPayer := named || len(c.From) == 0
+		return coversPayer && c.Unit == p.Unit && p.Amount <= c.Max
 	})
 }
 
@@ -276,7 +277,8 @@ func (a act) answer() error {
 	if p.Status != StatusPending {
 		return reason.New("payment/answered", p.ID, p.Status.String())
 	}
-	begun, asked := a.by.ID == p.By, a.by.ID == p.Answerer()
+	begun := a.by.ID == p.By
+	asked := a.by.ID == p.Answerer()
 	if p.Asked && a.by.ID == p.To && a.stated.Has(p.ID) { // someone else may have asked in their name
 		begun = true
 	}
@@ -328,21 +330,6 @@ func (s *State) Depart(people *member.State, who record.ID) {
 	}
 }
 
-// Pending returns the unanswered payments and requests from and to a member,
-// oldest first.
-func (s *State) Pending(who record.ID) []Payment {
-	var ps []Payment
-	for k := range s.PendingOf.From(PendingKey{Member: who}) {
-		if k.Member != who {
-			break
-		}
-		p, _ := s.Payments.Get(k.ID)
-		ps = append(ps, p)
-	}
-	slices.SortFunc(ps, func(a, b Payment) int { return cmp.Compare(a.Number, b.Number) })
-	return ps
-}
-
 // putPayment stores a new or updated payment.
 func (s *State) putPayment(p Payment) {
 	known := s.Payments.Len()
@@ -351,45 +338,6 @@ func (s *State) putPayment(p Payment) {
 		s.indexPayment(p)
 	}
 	s.Numbers.Put(p.Number, p.ID)
-}
-
-// checkPendingLimit fails if the author has [MaxWaiting] unanswered payments
-// and requests.
-func (a act) checkPendingLimit() error {
-	n, _ := a.Begun.Get(a.by.ID)
-	if n >= MaxWaiting {
-		return reason.New("payment/many-waiting", n, a.by.ID)
-	}
-	return nil
-}
-
-// addPending stores a payment or request that awaits an answer.
-func (s *State) addPending(p Payment) {
-	n, _ := s.Begun.Get(p.By)
-	s.Begun.Put(p.By, n+1)
-	s.putPayment(p)
-	s.PendingOf.Put(PendingKey{Member: p.From, ID: p.ID}, p.From == p.By)
-	s.PendingOf.Put(PendingKey{Member: p.To, ID: p.ID}, p.To == p.By)
-}
-
-// removePending removes p from the indexes of pending payments.
-func (s *State) removePending(p Payment) {
-	s.PendingOf.Delete(PendingKey{Member: p.From, ID: p.ID})
-	s.PendingOf.Delete(PendingKey{Member: p.To, ID: p.ID})
-	n, _ := s.Begun.Get(p.By)
-	s.Begun.Put(p.By, n-1)
-}
-
-// closePending gives a pending payment or request its final status without moving
-// money, and releases a payment's reservation.
-func (s *State) closePending(p Payment, status Status, answer string) {
-	p.Status, p.Answer = status, answer
-	s.putPayment(p)
-	s.removePending(p)
-	if !p.Asked {
-		s.Release(p.payer(), p.Amount+s.ChargesOn(p.ID).Total())
-		s.Charged.Delete(p.ID)
-	}
 }
 
 func checkUnit(people *member.State, code string) error {

@@ -189,15 +189,16 @@ func (a act) replenishBudget(refund Payment) {
 
 // Covers reports whether p can be the line's next payment.
 func (b Budget) Covers(people *member.State, p Payment) bool {
-	return p.payer() == Treasury(people, b.Line.Unit) && p.Amount <= b.Next() &&
-		(b.Line.Payee == p.To || b.Line.Payee == people.Coop)
+	coversPayee := b.Line.Payee == p.To || b.Line.Payee == people.Coop
+	return coversPayee && p.payer() == Treasury(people, b.Line.Unit) && p.Amount <= b.Next()
 }
 
 func (a act) spendBudget(k BudgetKey, budget Budget, p Payment) error {
 	if err := a.pay(Posting{Payment: p, Overdraw: true}, nil); err != nil {
 		return err
 	}
-	budget.Paid, budget.Made = budget.Paid+p.Amount, budget.Made+1
+	budget.Paid += p.Amount
+	budget.Made++
 	a.Budgets.Put(k, budget)
 	return nil
 }

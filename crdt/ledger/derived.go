@@ -50,6 +50,7 @@ func (s *State) PostDerived(people *member.State, d Derived) error {
 	}
 	s.Labels.Put(p.ID, d.Label)
 	s.fileUnder(s.changes.Payment, d.Corrects)
-	s.changes.Label, s.changes.Day = d.Label, d.Day
+	s.changes.Label = d.Label
+	s.changes.Day = d.Day
 	return nil
 }

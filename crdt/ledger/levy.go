@@ -103,8 +103,12 @@ func (cs Charges) Total() (sum int64) {
 // TradeCharges returns the trade levies that p would cost its payer now. There are none for a refund, or
 // unless both parties are current members or guests. A payee in another co-op counts as one.
 func (s *State) TradeCharges(people *member.State, p Payment) (cs Charges) {
-	if s.Levies.Len() == 0 || p.Reverses != (record.ID{}) ||
-		checkPerson(people, p.From) != nil || (checkPerson(people, p.To) != nil && s.KindOf(p.To) != OwnerNetwork) {
+	if s.Levies.Len() == 0 || p.Reverses != (record.ID{}) {
+		return nil
+	}
+	fromPerson := checkPerson(people, p.From) == nil
+	toPerson := checkPerson(people, p.To) == nil || s.KindOf(p.To) == OwnerNetwork
+	if !fromPerson || !toPerson {
 		return nil
 	}
 	for _, l := range s.Levies.All() {

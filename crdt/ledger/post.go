@@ -81,7 +81,8 @@ func (s *State) Post(people *member.State, posting Posting) error {
 	p := posting.Payment
 	s.noteUnspendable(people, p)
 	s.Release(p.payer(), posting.Reserved)
-	p.Number, p.Status = s.nextNumber(), StatusAccepted
+	p.Number = s.nextNumber()
+	p.Status = StatusAccepted
 	if pending, ok := s.Payments.Get(p.ID); ok {
 		p.Number = pending.Number
 		s.removePending(pending)
@@ -123,7 +124,8 @@ func (s *State) checkFunds(people *member.State, k AccountKey, amount int64) err
 	if amount <= available {
 		return nil
 	}
-	a, u := s.Account(k), k.Unit
+	a := s.Account(k)
+	u := k.Unit
 	return reason.New(Short, in(amount, u), in(max(available, 0), u), k.Owner,
 		in(a.Balance, u), in(a.Reserved, u), in(s.Limit(people, k), u))
 }

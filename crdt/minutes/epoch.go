@@ -129,7 +129,8 @@ func (e *epoch) add(ref history.Ref, n history.Vertex) {
 	}
 	b := &block{ref: ref, seat: seat}
 	if prev != nil {
-		b.before, b.top = prev.round, prev.top
+		b.before = prev.round
+		b.top = prev.top
 	}
 	fresh := e.scanAncestors(b, n.Prev)
 	b.round = e.nextRound(b.top)
@@ -250,7 +251,8 @@ func (e *epoch) appendBlock(b *block, seq uint64) {
 	br := e.numbered[no]
 	if br == nil {
 		br = &branch{no: no, from: seq, seat: b.seat}
-		e.branches, e.numbered[no] = append(e.branches, br), br
+		e.branches = append(e.branches, br)
+		e.numbered[no] = br
 	}
 	br.blocks.Add(*b)
 	e.top[b.seat] = max(e.top[b.seat], int32(b.round))
@@ -291,7 +293,11 @@ func (e *epoch) ratifies(ref history.Ref, l *leader) bool {
 func (e *epoch) support(b, prev *block) {
 	for wave := b.before / e.waveRounds; wave <= e.wave(b.round); wave++ {
 		for _, l := range e.leadersIn(wave).approved {
-			if e.hasQuorum(l.supports, b.ref) || !e.ratifies(b.ref, l) || (prev != nil && e.ratifies(prev.ref, l)) {
+			if e.hasQuorum(l.supports, b.ref) {
+				continue
+			}
+			firstToRatify := e.ratifies(b.ref, l) && (prev == nil || !e.ratifies(prev.ref, l))
+			if !firstToRatify {
 				continue
 			}
 			l.supports.add(witness{b.ref, int32(b.seat)})

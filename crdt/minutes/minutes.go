@@ -75,16 +75,17 @@ func (m *Minutes) openEpoch(anchor history.Ref, tellers []record.Key) *epoch {
 		panic("minutes: " + err.Error())
 	}
 	e := newEpoch(m.h, anchor, tellers)
-	if n := len(m.epochs); n > 0 {
+	n := len(m.epochs)
+	if n > 0 {
 		e.before = m.epochs[n-1]
 	}
-	if n := len(m.epochs); n < len(m.anchors) {
+	if n < len(m.anchors) {
 		e.until = m.anchors[n]
 	}
-	if n := len(m.epochs); n <= len(m.anchors) {
+	if n <= len(m.anchors) {
 		m.stored = n
 	}
-	if len(m.epochs) == m.holdIn {
+	if n == m.holdIn {
 		e.hold = m.hold
 	}
 	for _, t := range tellers {
@@ -170,7 +171,8 @@ func (m *Minutes) Next() (Batch, bool) {
 // between returns the ancestors of to that are not ancestors of from, in batch
 // order.
 func (m *Minutes) between(from, to history.Ref) []history.Ref {
-	records, found := []history.Ref{to}, map[history.Ref]bool{to: true}
+	records := []history.Ref{to}
+	found := map[history.Ref]bool{to: true}
 	visit := func(ref history.Ref) {
 		if ref != history.None && !found[ref] && !m.h.InPast(ref, from) {
 			found[ref] = true

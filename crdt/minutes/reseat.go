@@ -54,7 +54,8 @@ func (m *Minutes) Between(from, to history.Ref) []history.Ref {
 		if place := e.leaderOf(to).place; place > 1 {
 			before = e.handed[place-2]
 		}
-		batches, to = append(batches, m.between(before, to)), before
+		batches = append(batches, m.between(before, to))
+		to = before
 	}
 	slices.Reverse(batches)
 	return slices.Concat(batches...)
@@ -133,13 +134,15 @@ func (m *Minutes) upTo(after history.Ref) (epochs []Epoch, batches int) {
 	if !ok {
 		panic("minutes: a re-seating goes on from what is not committed")
 	}
-	epochs, batches = slices.Clone(m.base), m.batches+1
+	epochs = slices.Clone(m.base)
+	batches = m.batches + 1
 	if in < 0 && m.base == nil {
 		epochs = []Epoch{m.epochs[0].describe()}
 	}
 	for k, e := range m.epochs {
 		for _, l := range m.epochs[k].handed {
-			if k > in || (k == in && m.h.InPast(after, l) && l != after) {
+			laterInEpoch := k == in && m.h.InPast(after, l) && l != after
+			if k > in || laterInEpoch {
 				batches--
 			}
 		}

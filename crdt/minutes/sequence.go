@@ -12,14 +12,27 @@ import (
 func (e *epoch) elect(l *leader) {
 	if e.until != (record.ID{}) {
 		if e.last == nil && e.h.ID(l.ref) == e.until {
-			e.last, e.planned = l, false
+			e.last = l
+			e.planned = false
 		}
 		return
 	}
-	if l.final && l != e.last && e.respectsHold(l) &&
-		(e.last == nil || l.wave > e.last.wave || (l.wave == e.last.wave && e.smaller(l, e.last))) {
-		e.last, e.planned = l, false
+	if l.final && l != e.last && e.respectsHold(l) && e.outranks(l, e.last) {
+		e.last = l
+		e.planned = false
 	}
+}
+
+// outranks reports whether l decides the log rather than other, which may be nil. The later wave wins, and within a
+// wave the smaller ID.
+func (e *epoch) outranks(l, other *leader) bool {
+	switch {
+	case other == nil:
+		return true
+	case l.wave != other.wave:
+		return l.wave > other.wave
+	}
+	return e.smaller(l, other)
 }
 
 // respectsHold reports whether l goes back to the pinned leader, or none is
@@ -39,7 +52,8 @@ func (e *epoch) reelect() {
 	if e.until != (record.ID{}) {
 		return
 	}
-	e.last, e.planned = nil, false
+	e.last = nil
+	e.planned = false
 	for wave := range e.numWaves() {
 		for _, l := range e.leadersIn(wave).leaders {
 			e.elect(l)
@@ -73,7 +87,8 @@ func (e *epoch) plan() {
 func (e *epoch) markDelivered(l *leader) {
 	e.handed = append(e.handed, l.ref)
 	l.place = len(e.handed)
-	e.ahead, e.stay = e.ahead[1:], l.place
+	e.ahead = e.ahead[1:]
+	e.stay = l.place
 }
 
 // isReverted reports whether a delivered batch is no longer committed.

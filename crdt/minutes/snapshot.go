@@ -168,7 +168,8 @@ func Open(h *history.History, b []byte) (m *Minutes, rest []byte, err error) {
 		if err := checkTellers(k.Tellers); err != nil {
 			return nil, nil, fmt.Errorf("cache of the minutes: %w", err)
 		}
-		if b = m.openEpoch(k.Anchor, k.Tellers).resume(k, b); b == nil {
+		b = m.openEpoch(k.Anchor, k.Tellers).resume(k, b)
+		if b == nil {
 			return nil, nil, errCache
 		}
 	}
@@ -179,8 +180,10 @@ func Open(h *history.History, b []byte) (m *Minutes, rest []byte, err error) {
 // resume loads what save wrote and returns the remaining bytes, or nil if b is
 // truncated.
 func (e *epoch) resume(k keptEpoch, b []byte) []byte {
-	branches, blocks := column.Read[keptBranch](&b), column.Read[block](&b)
-	e.kept.leaders, e.kept.witnesses.Kept = column.Read[keptLeader](&b), column.Read[witness](&b)
+	branches := column.Read[keptBranch](&b)
+	blocks := column.Read[block](&b)
+	e.kept.leaders = column.Read[keptLeader](&b)
+	e.kept.witnesses.Kept = column.Read[witness](&b)
 	e.handed = column.Read[history.Ref](&b)
 	if b == nil {
 		return nil
@@ -188,8 +191,11 @@ func (e *epoch) resume(k keptEpoch, b []byte) []byte {
 	for _, kb := range branches {
 		br := &branch{no: kb.no, from: uint64(kb.from), seat: int(kb.seat)}
 		br.blocks.Kept, blocks = blocks[:kb.blocks], blocks[kb.blocks:]
-		e.branches, e.numbered[br.no] = append(e.branches, br), br
+		e.branches = append(e.branches, br)
+		e.numbered[br.no] = br
 	}
-	e.from, e.top, e.last = k.From, k.Top, e.leaderOf(k.Last)
+	e.from = k.From
+	e.top = k.Top
+	e.last = e.leaderOf(k.Last)
 	return b
 }

@@ -25,7 +25,8 @@ type witness struct {
 // add adds a block and reports whether it is its teller's first.
 func (w *witnesses) add(b witness) bool {
 	if slices.ContainsFunc(w.blocks[:w.tellers], func(o witness) bool { return o.seat == b.seat }) {
-		w.blocks, w.forked = append(w.blocks, b), w.forked|1<<b.seat
+		w.blocks = append(w.blocks, b)
+		w.forked |= 1 << b.seat
 		return false
 	}
 	w.blocks = slices.Insert(w.blocks, w.tellers, b)
@@ -37,11 +38,13 @@ func (w *witnesses) add(b witness) bool {
 func (w witnesses) reach(q int, counts func(witness) bool) bool {
 	var seats uint16
 	for i, b := range w.blocks {
-		if w.tellers < q || (i == w.tellers && bits.OnesCount16(seats|w.forked) < q) {
+		forksCannotHelp := i == w.tellers && bits.OnesCount16(seats|w.forked) < q
+		if w.tellers < q || forksCannotHelp {
 			break
 		}
 		if seats&(1<<b.seat) == 0 && counts(b) {
-			if seats |= 1 << b.seat; bits.OnesCount16(seats) == q {
+			seats |= 1 << b.seat
+			if bits.OnesCount16(seats) == q {
 				return true
 			}
 		}

@@ -68,7 +68,11 @@ func (s *State) Asked(p Proposal, voter record.ID) bool {
 
 func (s *State) votedOnLatest(poll Poll, voter record.ID) bool {
 	v, voted := s.LastVote(poll.ID, voter)
-	return voted && (poll.Revision == 1 || s.MarkingOf(v).Revision >= poll.Revision) && !s.missesNominee(poll, v.ID)
+	if !voted {
+		return false
+	}
+	onLatest := poll.Revision == 1 || s.MarkingOf(v).Revision >= poll.Revision
+	return onLatest && !s.missesNominee(poll, v.ID)
 }
 
 // counted returns the vote that counts for voter: their own, or else that of their proxy or what a board's officers
@@ -188,7 +192,8 @@ func (s *State) castBallot(
 	if err != nil {
 		return nil, err
 	}
-	poll, m := s.PollOf(p.ID), Marking{Revision: b.Revision, Position: people.Acts}
+	poll := s.PollOf(p.ID)
+	m := Marking{Revision: b.Revision, Position: people.Acts}
 	for _, mark := range b.Marks {
 		m.Marks = append(m.Marks, int(mark))
 	}

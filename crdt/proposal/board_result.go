@@ -85,13 +85,16 @@ func (a *roomAct) undoAmendment() {
 	previous := a.poll.Revisions[n]
 	assembly, _ := a.Assemblies.Get(a.meeting.ID)
 	a.Rulings.Delete(AmendmentKey{Poll: a.p.ID, Amendment: previous.Amendment})
-	a.p.Doc, a.p.Version, a.p.ClosesAt = previous.Doc, previous.Version, assembly.Notice().End
+	a.p.Doc = previous.Doc
+	a.p.Version = previous.Version
+	a.p.ClosesAt = assembly.Notice().End
 	a.poll.Revisions = a.poll.Revisions[:n:n]
-	a.poll.Revision = a.poll.Revision - 1
+	a.poll.Revision--
 	a.poll.Seconds = nil
 	a.editBallots(func(v *Vote) {
 		if m := a.MarkingOf(*v); m.Revision >= a.poll.Revision {
-			if m.Lapsed = m.Revision > a.poll.Revision; m.Lapsed {
+			m.Lapsed = m.Revision > a.poll.Revision
+			if m.Lapsed {
 				v.Late, m.Revision = true, 0
 			}
 			a.markings.Put(v.ID, m)
@@ -112,7 +115,8 @@ func (c sitting) editBallots(edit func(*Vote)) {
 		for i := range votes {
 			edit(&votes[i])
 		}
-		if votes = slices.DeleteFunc(votes, func(v Vote) bool { return v.Late && v.Option == Sealed }); len(votes) > 0 {
+		votes = slices.DeleteFunc(votes, func(v Vote) bool { return v.Late && v.Option == Sealed })
+		if len(votes) > 0 {
 			c.Ballots.Put(key, Ballot{Votes: votes})
 		} else {
 			c.Ballots.Delete(key)

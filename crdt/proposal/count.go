@@ -24,7 +24,9 @@ func (poll Poll) Result(p Proposal) tally.Result {
 	if poll.Procedure.InRoom {
 		r := countBy(poll.Method(p.Rule), p.Count, poll.Procedure.RoomVoters, 0, p.Quorum)
 		if room := poll.Declared.Room; room.Declared && len(room.Absentees) == 0 {
-			r.Carried, r.Certain, r.Possible = room.Carried, room.Carried, room.Carried
+			r.Carried = room.Carried
+			r.Certain = room.Carried
+			r.Possible = room.Carried
 		}
 		return r
 	}
@@ -43,7 +45,10 @@ func (poll Poll) ResultAmong(p Proposal, t There) tally.Result {
 // electoratePassed reports whether the first count has passed. Effects with a notice
 // period pass only once voting is closed.
 func (p Proposal) electoratePassed(poll Poll, closed bool) bool {
-	return poll.Result(p).Passes(closed) && (closed || (Patience(p.Effects) == 0 && !poll.Procedure.FullTerm))
+	if !poll.Result(p).Passes(closed) {
+		return false
+	}
+	return closed || (Patience(p.Effects) == 0 && !poll.Procedure.FullTerm)
 }
 
 // cannotPass reports whether a proposal that has not passed never will: voting is

@@ -39,7 +39,9 @@ func (s *State) StateNotice(people *member.State, r *record.Record) error {
 				poll = s.PollOf(id)
 				poll.Conduct.Absentees = poll.rule().absentees(s, p, poll)
 			}
-			poll.Conduct.Notice, poll.Conduct.NoticeRun, err = stated, stated.Majority(people), nil
+			poll.Conduct.Notice = stated
+			poll.Conduct.NoticeRun = stated.Majority(people)
+			err = nil
 			s.updatePoll(poll)
 		}
 	}

@@ -95,15 +95,18 @@ func (s *State) ClosingTime(
 
 // closesWhenAllVoted returns [Procedure.WhenAllVoted] for a poll that is about to open.
 func (c sitting) closesWhenAllVoted() bool {
-	return c.people.Has(member.ManagedPolls) && c.people.Bylaws.Text(member.AllVoted) == member.CloseAtOnce &&
-		isZero(c.poll.Meeting) && Notice(c.people, c.p.Effects) == 0 && !c.poll.Procedure.FullTerm
+	if !c.people.Has(member.ManagedPolls) || c.people.Bylaws.Text(member.AllVoted) != member.CloseAtOnce {
+		return false
+	}
+	return isZero(c.poll.Meeting) && Notice(c.people, c.p.Effects) == 0 && !c.poll.Procedure.FullTerm
 }
 
 // AllVoted reports whether p need not wait for its deadline, because everyone has voted on its latest revision.
 // Proxies do not count, since their grantors may still vote. An objection keeps a motion open, because the answer to
 // it is an amendment.
 func (s *State) AllVoted(p Proposal, poll Poll) bool {
-	if !poll.Procedure.WhenAllVoted || (poll.Simple() && !poll.Encrypted() && p.Silent() > 0) {
+	someAreSilent := poll.Simple() && !poll.Encrypted() && p.Silent() > 0
+	if !poll.Procedure.WhenAllVoted || someAreSilent {
 		return false
 	}
 	for mark, n := range poll.Totals {

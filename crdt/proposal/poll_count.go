@@ -62,7 +62,8 @@ func (poll Poll) contest(rule Rule) tally.Contest {
 		Type: poll.Type, Clauses: poll.Clauses.forCount(), Seats: poll.Seats, Top: poll.Top,
 		Majority: poll.Method(rule), Excluded: poll.Excluded, Seed: poll.Seed(),
 	}
-	c.Clauses.NoTie, c.Opposable = poll.Procedure.NoTie, poll.Conduct.Opposable
+	c.Clauses.NoTie = poll.Procedure.NoTie
+	c.Opposable = poll.Conduct.Opposable
 	c.Least = max(poll.Conduct.Least, poll.Procedure.Bar.Least)
 	for i, o := range poll.Choices {
 		c.Options = append(c.Options, tally.Candidate{
@@ -85,7 +86,8 @@ func (poll Poll) contestAmong(p Proposal, voters []record.ID, size, outstanding 
 		c.Clauses.Quorum = quorum
 	}
 	if poll.Procedure.Bar.Set() {
-		c.Clauses.Quorum, c.Clauses.OfElectorate = 0, false
+		c.Clauses.Quorum = 0
+		c.Clauses.OfElectorate = false
 	}
 	return c
 }
@@ -140,7 +142,8 @@ func count(p Proposal, poll Poll, c tally.Contest, votes []tally.Vote) Counting 
 	o := c.Count(votes)
 	if poll.Type == tally.TypeDraw && len(p.Effects) > 0 {
 		o.Turnout.Reached = o.Cast
-		o.Carried, o.NeedsLot = o.Carried && o.Quorate(), o.NeedsLot && o.Quorate()
+		o.Carried = o.Carried && o.Quorate()
+		o.NeedsLot = o.NeedsLot && o.Quorate()
 	}
 	return Counting{Contest: c, Votes: votes, Outcome: o}
 }
@@ -167,7 +170,8 @@ func (s *State) withLateVotes(p Proposal, votes []tally.Vote) (all []tally.Vote,
 	for _, voter := range p.Voters {
 		counted := len(votes) > 0 && votes[0].Voter == voter
 		if late, ok := s.lateVote(p.ID, voter); ok {
-			all, found = append(all, s.forCount(voter, late)), true
+			all = append(all, s.forCount(voter, late))
+			found = true
 		} else if counted {
 			all = append(all, votes[0])
 		}
@@ -187,8 +191,8 @@ func (s *State) lateVote(id, voter record.ID) (Vote, bool) {
 
 // Void reports whether the second count would overturn a poll that the first one decides.
 func (r Recount) Void(p Proposal, poll Poll) bool {
-	return decisive(r.First.Outcome) && (poll.Type.Motion() || poll.changesAnything(p)) &&
-		!r.Second.agrees(r.First.Outcome)
+	needsBothCounts := poll.Type.Motion() || poll.changesAnything(p)
+	return needsBothCounts && decisive(r.First.Outcome) && !r.Second.agrees(r.First.Outcome)
 }
 
 // agrees reports whether c has the same result as o, in whatever order the winners come.
@@ -197,8 +201,10 @@ func (c Counting) agrees(o tally.Outcome) bool {
 		return decisive(c.Outcome) == decisive(o)
 	}
 	sorted := func(options []int) []int { return slices.Sorted(slices.Values(options)) }
-	return slices.Equal(sorted(c.Winners), sorted(o.Winners)) && slices.Equal(sorted(c.Tied), sorted(o.Tied)) &&
-		slices.Equal(record.SortIDs(slices.Clone(c.Chosen)), record.SortIDs(slices.Clone(o.Chosen)))
+	sameWinners := slices.Equal(sorted(c.Winners), sorted(o.Winners))
+	sameTied := slices.Equal(sorted(c.Tied), sorted(o.Tied))
+	sameChosen := slices.Equal(record.SortIDs(slices.Clone(c.Chosen)), record.SortIDs(slices.Clone(o.Chosen)))
+	return sameWinners && sameTied && sameChosen
 }
 
 // decisive reports whether a count is carried, or lacks nothing but the breaking of a tie.
@@ -206,12 +212,14 @@ func decisive(o tally.Outcome) bool {
 	if o.Declared {
 		return o.Carried || len(o.Tied) > 0
 	}
-	return o.Carried || o.NeedsLot || (len(o.Tied) > 0 && o.Quorate() && o.Support.Missing() == 0)
+	onlyTied := len(o.Tied) > 0 && o.Quorate() && o.Support.Missing() == 0
+	return o.Carried || o.NeedsLot || onlyTied
 }
 
 // markIneligible notes the candidates and entrants who are no longer full members.
 func (poll *Poll) markIneligible(people *member.State, p Proposal) {
-	poll.Withdrawn, poll.Excluded = poll.rule().leftOut(*poll, poll.departed(people)), nil
+	poll.Withdrawn = poll.rule().leftOut(*poll, poll.departed(people))
+	poll.Excluded = nil
 	if poll.Type == tally.TypeOptIn || poll.Type == tally.TypeDraw {
 		poll.Excluded = p.There.Away
 	}

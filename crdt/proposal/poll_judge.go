@@ -37,7 +37,8 @@ func (s *State) endEarly(people *member.State, open Proposal, poll Poll, at reco
 	case !first.Carried:
 		return s.end(people, p, poll, StatusRejected, at)
 	case second.Certain:
-		if poll.End = s.objectionTo(people, p, poll); poll.End != "" {
+		poll.End = s.objectionTo(people, p, poll)
+		if poll.End != "" {
 			return s.end(people, p, poll, StatusRejected, at)
 		}
 		return s.end(people, p, poll, StatusPassed, at)
@@ -49,14 +50,17 @@ func (s *State) endEarly(people *member.State, open Proposal, poll Poll, at reco
 // extend the poll instead.
 func (s *State) closeVoting(people *member.State, open Proposal, before Poll, at record.ID) Proposal {
 	p, poll := open, before
-	poll.Closed, poll.Proxies = at, s.proxiesFor(people, p, poll)
+	poll.Proxies = s.proxiesFor(people, p, poll)
+	poll.Closed = at
 	p.There = s.countMembers(people, p, poll)
 	poll.markIneligible(people, p)
 	first, second := s.countBoth(p, poll)
-	switch poll.End = s.objectionTo(people, p, poll); {
+	poll.End = s.objectionTo(people, p, poll)
+	quorate := first.Quorate() && second.Quorate()
+	switch {
 	case poll.End != "":
 		return s.end(people, p, poll, StatusRejected, at)
-	case !(first.Quorate() && second.Quorate()) && poll.Clauses.Extend > 0 && !poll.Extended:
+	case !quorate && poll.Clauses.Extend > 0 && !poll.Extended:
 		p, poll = open, before
 		p.ClosesAt = min(p.ClosesAt+poll.Clauses.Extend*millisPerDay, record.MaxTime)
 		poll.Extended = true
@@ -99,7 +103,8 @@ func (s *State) conclude(
 		poll.End = EndDisagreed
 		return s.end(people, p, poll, StatusRejected, at)
 	}
-	poll.Winners, poll.Chosen = first.Winners, slices.Concat(poll.Elected, first.Chosen)
+	poll.Winners = first.Winners
+	poll.Chosen = slices.Concat(poll.Elected, first.Chosen)
 	var won []Effect
 	for _, w := range first.Winners {
 		won = append(won, poll.Choices[w].Effects...)
@@ -109,7 +114,8 @@ func (s *State) conclude(
 	}
 	switch {
 	case len(first.Tied) > 0 && poll.Clauses.Tie == tally.TieAgain && s.tieStands(poll, first.Outcome):
-		poll.End, poll.Next = EndRunOff, s.openRunOff(people, p, poll, first.Tied, at)
+		poll.Next = s.openRunOff(people, p, poll, first.Tied, at)
+		poll.End = EndRunOff
 		// The run-off has the effects now. It can be lost, so those who have won take their seats at once.
 		fill, _ := FillOf(p.Effects)
 		seated := poll.Conduct.Opposable && len(first.Winners) > 0 &&
@@ -132,12 +138,14 @@ func (s *State) conclude(
 func (s *State) end(people *member.State, p Proposal, poll Poll, status Status, at record.ID) Proposal {
 	if end := (sitting{s, people, p, poll}).overrule(status); end != "" {
 		open, _ := s.Proposals.Get(p.ID)
-		status, p.Effects = StatusRejected, open.Effects
+		status = StatusRejected
+		p.Effects = open.Effects
 		poll.End = end
 		poll.Winners = nil
 		poll.Chosen = nil
 	}
-	p.Status, p.Decided = status, at
+	p.Status = status
+	p.Decided = at
 	if status == StatusPassed {
 		p.Failed = make([]reason.Reason, len(p.Effects))
 	}
@@ -180,14 +188,17 @@ func (s *State) openRunOff(people *member.State, tied Proposal, before Poll, opt
 	poll.Clauses = before.Clauses
 	poll.Began = at
 	poll.Elected = before.Chosen
-	poll.Clauses.Tie, poll.Wait = tally.TieLot, Wait{Since: at, Days: days}
-	poll.Procedure.Bar, poll.Procedure.WhenAllVoted = before.Procedure.Bar, before.Procedure.WhenAllVoted
+	poll.Clauses.Tie = tally.TieLot
+	poll.Wait = Wait{Since: at, Days: days}
+	poll.Procedure.Bar = before.Procedure.Bar
+	poll.Procedure.WhenAllVoted = before.Procedure.WhenAllVoted
 	poll.Conduct = Conduct{
 		Applies: before.Conduct.Applies, Opposable: before.Conduct.Opposable, Least: before.Conduct.Least,
 	}
 	poll.Declared = declared.Item{Repeats: before.Declared.Repeats}
 	if before.Declared.Applies {
-		poll.Declared.Applies, poll.Declared.Noticed = true, len(t.Choices)
+		poll.Declared.Applies = true
+		poll.Declared.Noticed = len(t.Choices)
 		poll.Declared.NoticeDays, poll.Declared.AmendDays = before.periods(people)
 		for _, option := range before.Declared.Declined {
 			if place := slices.Index(slices.Sorted(slices.Values(options)), option); place >= 0 {

@@ -106,8 +106,10 @@ func (c Choice) check(t tally.Type) error {
 
 // repeats reports whether voters could not tell c from o, or both stand for one person.
 func (c Choice) repeats(o Choice) bool {
-	return c.Person == o.Person &&
-		(!isZero(c.Person) || (c.From == o.From && c.Until == o.Until && text.Same(c.Text, o.Text)))
+	if !isZero(c.Person) || !isZero(o.Person) {
+		return c.Person == o.Person
+	}
+	return c.From == o.From && c.Until == o.Until && text.Same(c.Text, o.Text)
 }
 
 // MayCarry reports whether a poll of type t may have an effect of the given kind.

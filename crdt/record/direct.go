@@ -44,7 +44,8 @@ func (in *input) head(major byte) (n uint64, ok bool) {
 	if len(b) == 0 || b[0]&majorMask != major {
 		return 0, false
 	}
-	size, least := 1, uint64(0)
+	size := 1
+	least := uint64(0)
 	switch info := b[0] &^ majorMask; {
 	case info < 24:
 		n = uint64(info)
@@ -74,7 +75,8 @@ func (in *input) head(major byte) (n uint64, ok bool) {
 // length reads the length of a string or an array, each of whose elements takes at least a byte.
 func (in *input) length(major byte) (int, bool) {
 	n, ok := in.head(major)
-	return int(n), ok && n <= uint64(len(in.rest)) && (major != majorArray || n <= MaxBodyLen)
+	tooManyElements := major == majorArray && n > MaxBodyLen
+	return int(n), ok && n <= uint64(len(in.rest)) && !tooManyElements
 }
 
 // content reads a string, and returns a part of the input.
@@ -101,7 +103,8 @@ func decodeDirectly(b []byte, target any, asFields bool, rules int64) bool {
 	if p.Kind() != reflect.Pointer || p.IsNil() || !p.Elem().IsZero() {
 		return false
 	}
-	v, decoderOf := p.Elem(), plainDecoderOf
+	v := p.Elem()
+	decoderOf := plainDecoderOf
 	if asFields {
 		decoderOf = fieldsDecoderOf
 	}
@@ -177,9 +180,11 @@ func decodeBool(in *input, v reflect.Value) bool {
 }
 
 func decodeInt(in *input, v reflect.Value) bool {
-	major, flip := byte(majorUnsigned), int64(0)
+	major := byte(majorUnsigned)
+	flip := int64(0)
 	if len(in.rest) > 0 && in.rest[0]&majorMask == majorNegative {
-		major, flip = majorNegative, -1
+		major = majorNegative
+		flip = -1
 	}
 	n, ok := in.head(major)
 	v.SetInt(int64(n) ^ flip)
@@ -244,7 +249,8 @@ func structDecoder(t reflect.Type, depth int) decodeFunc {
 		case f.Anonymous || f.Tag.Get("cbor") != "" || f.Tag.Get("json") != "":
 			return decline
 		case f.IsExported():
-			indexes, decoders = append(indexes, i), append(decoders, plainDecoder(f.Type, depth))
+			indexes = append(indexes, i)
+			decoders = append(decoders, plainDecoder(f.Type, depth))
 		}
 	}
 	return func(in *input, v reflect.Value) bool {
@@ -280,7 +286,9 @@ func fieldsDecoder(t reflect.Type, depth int) decodeFunc {
 			for next < len(fields) && uint64(fields[next].number) != number {
 				next++
 			}
-			if !isArray || pair != 2 || !isNumber || next == len(fields) || fields[next].since > in.rules {
+			isPair := isArray && pair == 2 && isNumber
+			isKnown := next < len(fields) && fields[next].since <= in.rules
+			if !isPair || !isKnown {
 				return false
 			}
 			value := v.Field(fields[next].index)

@@ -374,7 +374,7 @@ func TestCachedSignatureValidatesNoOther(t *testing.T) {
 }
 
 func TestDomainsSeparatePurposes(t *testing.T) {
-	src, err := os.ReadFile("key.go")
+	src, err := os.ReadFile("domain.go")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -164,7 +164,7 @@ func Decode(b []byte) (*Record, error) {
 	if len(b) > MaxLen {
 		return nil, fmt.Errorf("record is %d bytes, more than %d", len(b), MaxLen)
 	}
-	if len(b) > 0 && b[0] == 0x82 {
+	if len(b) > 0 && b[0] == majorArray|2 { // an array of two has no body
 		var e headerOnlyEnvelope
 		if err := Unmarshal(b, &e); err != nil {
 			return nil, fmt.Errorf("record: %w", err)
@@ -210,7 +210,7 @@ func fromParts(raw, sig, body []byte, hollow bool) (*Record, error) {
 // versionOf decodes only the version of a header, because other versions may lay out the rest
 // differently.
 func versionOf(raw []byte) (uint64, bool) {
-	if len(raw) < 2 || raw[0]>>5 != 4 || raw[0]&0x1f > 23 {
+	if len(raw) < 2 || raw[0]&majorMask != majorArray || raw[0]&^majorMask > 23 { // not a short array
 		return 0, false
 	}
 	var v uint64
@@ -264,7 +264,9 @@ func checkKind(kind string) error {
 		return fmt.Errorf("kind is %d bytes, not 1 to %d", len(kind), MaxKindLen)
 	}
 	for _, c := range kind {
-		if (c < 'a' || c > 'z') && (c < '0' || c > '9') && c != '/' && c != '-' {
+		isLetter := 'a' <= c && c <= 'z'
+		isDigit := '0' <= c && c <= '9'
+		if !isLetter && !isDigit && c != '/' && c != '-' {
 			return fmt.Errorf("kind %q has a character other than a-z, 0-9, / and -", kind)
 		}
 	}
@@ -293,7 +295,8 @@ func (r *Record) Encode() []byte {
 // Erase returns a header-only copy of r.
 func (r *Record) Erase() *Record {
 	c := *r
-	c.Body, c.Hollow = nil, true
+	c.Body = nil
+	c.Hollow = true
 	return &c
 }
 

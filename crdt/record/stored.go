@@ -18,13 +18,21 @@ func decodeStoredHeader(b []byte) (h Header, err error) {
 		return id
 	}
 	s.head(array)
-	h.Version, h.Coop, h.Device, h.Seq, h.Prev = s.head(number), id(), Key(id()), s.head(number), id()
+	h.Version = s.head(number)
+	h.Coop = id()
+	h.Device = Key(id())
+	h.Seq = s.head(number)
+	h.Prev = id()
 	h.Parents = make([]ID, min(s.head(array), MaxParents))
 	for i := range h.Parents {
 		h.Parents[i] = id()
 	}
-	h.Depth, h.Kind, h.Seal = s.head(number), string(s.take(s.head(text))), s.head(number)
-	h.Time, h.BodyLen, h.BodyHash = int64(s.head(number)), s.head(number), id()
+	h.Depth = s.head(number)
+	h.Kind = string(s.take(s.head(text)))
+	h.Seal = s.head(number)
+	h.Time = int64(s.head(number))
+	h.BodyLen = s.head(number)
+	h.BodyHash = id()
 	if s.bad || len(s.rest) > 0 {
 		return h, errors.New("stored header is damaged")
 	}
@@ -34,7 +42,8 @@ func decodeStoredHeader(b []byte) (h Header, err error) {
 // head reads the head of a CBOR item of the given major type and returns its argument.
 func (s *headerReader) head(major byte) (n uint64) {
 	first := s.take(1)
-	if s.bad = s.bad || first[0]>>5 != major; s.bad {
+	if s.bad || first[0]>>5 != major {
+		s.bad = true
 		return 0
 	}
 	info := first[0] & 31
@@ -49,8 +58,10 @@ func (s *headerReader) head(major byte) (n uint64) {
 
 // take consumes n bytes. If fewer remain, it sets s.bad and returns nil.
 func (s *headerReader) take(n uint64) (b []byte) {
-	if s.bad = s.bad || n > uint64(len(s.rest)); !s.bad {
-		b, s.rest = s.rest[:n], s.rest[n:]
+	if s.bad || n > uint64(len(s.rest)) {
+		s.bad = true
+		return nil
 	}
+	b, s.rest = s.rest[:n], s.rest[n:]
 	return b
 }

@@ -93,7 +93,8 @@ func (m *Minutes) FailedWaves() (n int, tellers []record.Key) {
 // OwesVote reports whether a teller's next block would be its first to see, or to ratify, a leader
 // block of an undecided wave. That can help to commit even if it does not raise the teller's round.
 func (m *Minutes) OwesVote(device record.Key) bool {
-	e, tips := m.top(), m.h.TipsOf(device)
+	e := m.top()
+	tips := m.h.TipsOf(device)
 	if len(tips) != 1 || e.block(tips[0]) == nil {
 		return false
 	}
@@ -115,7 +116,8 @@ func (m *Minutes) InBatch(ref history.Ref) int {
 	if m.h.InPast(ref, m.epochs[0].from) {
 		return 0
 	}
-	in, before := 0, m.batches
+	in := 0
+	before := m.batches
 	for k := len(m.epochs) - 1; k >= 0; k-- {
 		leaders := m.epochs[k].handed
 		before -= len(leaders)
