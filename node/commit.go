@@ -88,8 +88,8 @@ func (n *Node) commit() {
 		return
 	}
 	n.cacher.Came()
-	wishes := n.wishes.Take()
-	store := func() error { return n.cfg.Store.Append(c.Store, wishes...) }
+	smalls := n.takeSmalls()
+	store := func() error { return n.cfg.Store.Append(c.Store, smalls...) }
 	if c.overlaps = len(c.Gossip)+len(c.Events) == 0 && !n.checkpoint.isDue() && !n.coop.BodiesChanged(); c.overlaps {
 		go func() { n.commits.synced <- store() }()
 	} else {

@@ -17,6 +17,8 @@ import (
 // error gives the reason for the rejection, or reports a failure of the disk or
 // of a record that one of looks tried to read.
 //
+// Any unsigned typing in [Node.Writing] is signed first.
+//
 // Each function in looks is called with the outcome and with a view of the state
 // in the same pass of the loop. The rules for the callback of [Node.Read] apply.
 //
@@ -89,6 +91,7 @@ func (n *Node) execute(w wish.Wish) ([]record.ID, error) { return n.executeAt(w,
 
 // executeAt is [Node.execute] with a value for [desk.Here.AskedAt].
 func (n *Node) executeAt(w wish.Wish, asked time.Time) (ids []record.ID, err error) {
+	n.Writing.SignAll() // the command must see what was typed
 	statements, err := n.authorize(w, asked)
 	if err != nil {
 		return nil, err

@@ -43,6 +43,7 @@ func (n *Node) run() {
 		n.avoidTruncatedCaches()
 		n.clock.Poll()
 		n.reviews.publish(n)
+		n.tendWriting()
 		n.commit()
 		timer.Reset(n.runDueWork())
 	}
@@ -86,6 +87,9 @@ func (n *Node) runDueWork() time.Duration {
 	if left, waits := n.peerSearchLeft(); waits {
 		wait = min(wait, max(left, retryAfter))
 	}
+	if !n.Writing.Idle() {
+		wait = min(wait, n.Writing.NextTick())
+	}
 	if n.writable() != nil {
 		wait = max(wait, retryAfter) // due work cannot be done, so avoid a busy loop
 	}
@@ -97,6 +101,7 @@ func (n *Node) runDueWork() time.Duration {
 func (n *Node) shutDown() {
 	n.avoidTruncatedCaches()
 	n.drain()
+	n.stopWriting()
 	if n.files.read {
 		n.resumeWithoutPeer() // so that the next sync file acknowledges what was read
 	}

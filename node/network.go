@@ -35,6 +35,7 @@ type Network interface {
 // The first call also starts the fetching of photos, the handing over of
 // [Reminders], and the daily checks of the documents and the store.
 func (n *Node) Attach(network Network) error {
+	n.writingHost.attach(network)
 	first := false
 	err := n.read(context.Background(), func() {
 		first = n.network == nil

@@ -11,6 +11,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/live"
 	"coop/internal/seal"
 	"coop/node/attention"
 	"coop/node/backup"
@@ -124,6 +125,9 @@ type Node struct {
 
 	Reminders *Reminders
 
+	Writing     *live.Hub // the texts that are being written live; safe for concurrent use
+	writingHost writingHost
+
 	Customers   *customer.Book // safe for concurrent use; see [Node.CustomersChanged]
 	requestsDue chan struct{}  // signals that there may be requests to fetch or answers to send
 
@@ -204,6 +208,8 @@ func loadNode(cfg Config) (*Node, error) {
 		Past: past.Shelf(cfg.Home.PastDir()), commits: commitPipeline{synced: make(chan error, 1)},
 	}
 	n.commits.ahead.Store = cfg.Store
+	n.writingHost.n = n
+	n.Writing = live.NewHub(&n.writingHost)
 	n.cardWords = sync.OnceValue(func() string { return desk.WordsOf(cfg.Home.Secrets().Card) })
 	var err error
 	n.Oracle, err = oracle.Open(oracle.Config{
