@@ -53,7 +53,7 @@ func (s *Server) checkDomain(ctx context.Context, domain string) error {
 // ownIPs returns the router's outside address, which may be invalid, and the addresses of this computer.
 func (s *Server) ownIPs() []netip.Addr {
 	<-s.mapped
-	own := []netip.Addr{s.mapping.Load().outside}
+	own := []netip.Addr{s.mapping.Load().Outside}
 	addrs, _ := net.InterfaceAddrs() // without them, the other checks decide
 	for _, a := range addrs {
 		if p, err := netip.ParsePrefix(a.String()); err == nil {

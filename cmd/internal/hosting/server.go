@@ -18,6 +18,7 @@ import (
 	"golang.org/x/crypto/acme/autocert"
 
 	"coop/crdt/reason"
+	"coop/internal/portmap"
 )
 
 // Server is the HTTPS listener of an always-on node.
@@ -37,8 +38,8 @@ type Server struct {
 	sawOutside atomic.Bool // whether a call has come from the internet, so that the HTTPS port must be forwarded
 
 	stopMapping func()
-	mapped      chan struct{}           // closed once the router has been asked, or at once if it is not to be
-	mapping     atomic.Pointer[mapping] // the router's latest answer
+	mapped      chan struct{}                   // closed once the router has been asked, or at once if it is not to be
+	mapping     atomic.Pointer[portmap.Mapping] // the router's latest answer
 	running     sync.WaitGroup
 }
 
@@ -77,7 +78,7 @@ func listen(dir string, settings Settings, limits limits) (_ *Server, err error)
 	s.running.Go(func() { _ = s.http.Serve(tls.NewListener(limited, config)) })
 	ctx, cancel := context.WithCancel(context.Background())
 	s.stopMapping = cancel
-	s.mapping.Store(&mapping{})
+	s.mapping.Store(&portmap.Mapping{})
 	s.running.Go(func() { s.keepMapping(ctx) })
 	return s, nil
 }

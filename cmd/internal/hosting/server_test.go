@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"coop/crdt/reason"
+	"coop/internal/portmap"
 	"coop/node/nodetest/internet"
 )
 
@@ -165,13 +166,13 @@ func TestInvalidSettingsAreRefused(t *testing.T) {
 
 func TestCarrierGradeNATIsReported(t *testing.T) {
 	s, _ := serveLocally(t, publicLimits)
-	s.mapping.Store(&mapping{outside: netip.MustParseAddr("100.64.3.4")})
+	s.mapping.Store(&portmap.Mapping{Outside: netip.MustParseAddr("100.64.3.4")})
 	wantCode(t, s.CheckRouter(), "host/shared-address")
 }
 
 func TestPortThatWasForwardedByHandIsNotReported(t *testing.T) {
 	s, _ := serveLocally(t, publicLimits)
-	s.mapping.Store(&mapping{refused: s.settings.ports()})
+	s.mapping.Store(&portmap.Mapping{Refused: s.settings.ports()})
 	wantCode(t, s.CheckRouter(), "host/forward")
 	s.sawOutside.Store(true)
 	if why := s.CheckRouter(); why != nil {

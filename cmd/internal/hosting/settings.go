@@ -15,6 +15,7 @@ import (
 	"strings"
 
 	"coop/crdt/reason"
+	"coop/internal/portmap"
 	"coop/node/files"
 )
 
@@ -101,24 +102,21 @@ func (s Settings) Check() error {
 	return nil
 }
 
-// A port is one that callers must be able to reach.
-type port struct {
-	protocol string // "TCP" or "UDP"
-	number   int
-}
+func tcpPort(number int) portmap.Port { return portmap.Port{Protocol: "TCP", Number: number} }
 
-func (s Settings) ports() []port {
+// ports returns those that callers must be able to reach.
+func (s Settings) ports() []portmap.Port {
 	if s.Port == 0 {
-		return []port{{"TCP", s.httpsPort()}}
+		return []portmap.Port{tcpPort(s.httpsPort())}
 	}
-	return []port{{"TCP", s.httpsPort()}, {"TCP", s.Port}, {"UDP", s.Port}}
+	return []portmap.Port{tcpPort(s.httpsPort()), tcpPort(s.Port), {Protocol: "UDP", Number: s.Port}}
 }
 
 // describePorts returns a list such as "TCP 443, UDP 4747".
-func describePorts(ports []port) string {
+func describePorts(ports []portmap.Port) string {
 	var all []string
 	for _, p := range ports {
-		all = append(all, p.protocol+" "+strconv.Itoa(p.number))
+		all = append(all, p.Protocol+" "+strconv.Itoa(p.Number))
 	}
 	return strings.Join(all, ", ")
 }

@@ -1,4 +1,4 @@
-package hosting
+package portmap
 
 import (
 	"context"
@@ -11,55 +11,50 @@ import (
 	"github.com/huin/goupnp"
 	igd "github.com/huin/goupnp/dcps/internetgateway2"
 	natpmp "github.com/jackpal/go-nat-pmp"
-	"github.com/libp2p/go-netroute"
 )
 
 // A router forwards ports under the same number. go-libp2p wraps the same two libraries, but picks a random outside
 // port, and both browsers and certificate authorities need 443.
 type router interface {
-	open(context.Context, port) bool
-	close(context.Context, port)
+	open(context.Context, Port) bool
+	close(context.Context, Port)
 }
 
 const pmpTimeout = 2 * time.Second
 
 // findRouters yields an empty mapping for each protocol that the default gateway answers.
-func findRouters(ctx context.Context) iter.Seq[*mapping] {
-	return func(yield func(*mapping) bool) {
-		routes, err := netroute.New()
-		if err != nil {
-			return
-		}
-		_, gateway, local, err := routes.Route(net.IPv4(192, 0, 2, 1)) // any address outside; nothing is sent
-		if err != nil || gateway == nil {
+func findRouters(ctx context.Context) iter.Seq[*Mapping] {
+	return func(yield func(*Mapping) bool) {
+		gateway, local := defaultRoute()
+		if gateway == nil {
 			return
 		}
 		pmp := natpmp.NewClientWithTimeout(gateway, pmpTimeout)
 		if a, err := pmp.GetExternalAddress(); err == nil &&
-			!yield(&mapping{router: pmpRouter{pmp}, outside: netip.AddrFrom4(a.ExternalIPAddress)}) {
+			!yield(&Mapping{router: pmpRouter{pmp}, Outside: netip.AddrFrom4(a.ExternalIPAddress)}) {
 			return
 		}
 		if service := findUPnP(ctx, gateway); service != nil {
 			text, _ := service.GetExternalIPAddressCtx(ctx)
 			outside, _ := netip.ParseAddr(text)
-			yield(&mapping{router: upnpRouter{service, local.String()}, outside: outside})
+			yield(&Mapping{router: upnpRouter{service, local.String()}, Outside: outside})
 		}
 	}
 }
 
 type pmpRouter struct{ client *natpmp.Client }
 
-func (r pmpRouter) open(ctx context.Context, p port) bool {
-	got, err := r.client.AddPortMapping(strings.ToLower(p.protocol), p.number, p.number, int(leaseTime.Seconds()))
-	if err == nil && int(got.MappedExternalPort) != p.number {
+func (r pmpRouter) open(ctx context.Context, p Port) bool {
+	got, err := r.client.AddPortMapping(strings.ToLower(p.Protocol), p.Number, p.Number, int(leaseTime.Seconds()))
+	if err == nil && int(got.MappedExternalPort) != p.Number {
 		r.close(ctx, p) // another computer has the port
 		return false
 	}
 	return err == nil
 }
 
-func (r pmpRouter) close(_ context.Context, p port) {
-	_, _ = r.client.AddPortMapping(strings.ToLower(p.protocol), p.number, 0, 0) // otherwise the lease runs out
+func (r pmpRouter) close(_ context.Context, p Port) {
+	_, _ = r.client.AddPortMapping(strings.ToLower(p.Protocol), p.Number, 0, 0) // otherwise the lease runs out
 }
 
 // upnpService has the methods that the three kinds of connection service share.
@@ -99,14 +94,14 @@ type upnpRouter struct {
 	local   string // this computer's address
 }
 
-func (r upnpRouter) open(ctx context.Context, p port) bool {
+func (r upnpRouter) open(ctx context.Context, p Port) bool {
 	add := func(seconds uint32) bool {
-		number := uint16(p.number)
-		return r.service.AddPortMappingCtx(ctx, "", number, p.protocol, number, r.local, true, "Coop", seconds) == nil
+		number := uint16(p.Number)
+		return r.service.AddPortMappingCtx(ctx, "", number, p.Protocol, number, r.local, true, "Coop", seconds) == nil
 	}
 	return add(uint32(leaseTime.Seconds())) || add(0) // some routers have only permanent mappings
 }
 
-func (r upnpRouter) close(ctx context.Context, p port) {
-	_ = r.service.DeletePortMappingCtx(ctx, "", uint16(p.number), p.protocol) // otherwise the lease runs out
+func (r upnpRouter) close(ctx context.Context, p Port) {
+	_ = r.service.DeletePortMappingCtx(ctx, "", uint16(p.Number), p.Protocol) // otherwise the lease runs out
 }
