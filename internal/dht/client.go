@@ -1,0 +1,179 @@
+// Package dht is a read-only client (BEP 43) of BitTorrent's Mainline DHT (BEP 5) that reads and writes mutable items
+// (BEP 44), over IPv4.
+//
+// It owns no socket, so that it can share QUIC's. It answers no packet, accepts a reply only from the node that was
+// asked, and believes an item only with its signature. Every operation sends a bounded number of queries.
+package dht
+
+import (
+	"context"
+	"crypto/rand"
+	"net/netip"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"golang.org/x/time/rate"
+
+	"coop/internal/dht/bencode"
+)
+
+const (
+	replyTimeout = 2 * time.Second
+	minGrace     = 200 * time.Millisecond // for the last replies, once most have arrived
+
+	// libtorrent bans an address that sends it 50 packets in ten seconds. A home may have several nodes.
+	nodeQueryGap   = 500 * time.Millisecond
+	nodeQueryBurst = 4
+	queryGap       = 25 * time.Millisecond
+	queryBurst     = 32
+
+	headerBytes = 28 // IPv4 and UDP
+)
+
+// Config holds the arguments of [NewClient].
+type Config struct {
+	// Send sends a datagram, or drops it.
+	Send func(packet []byte, to netip.AddrPort)
+	// FirstNodes returns the nodes to ask when the known ones do not answer.
+	FirstNodes func(context.Context) []netip.AddrPort
+	// Known is the result of [Client.GoodNodes] in an earlier run.
+	Known []netip.AddrPort
+}
+
+// A Client sends queries. Its methods are safe for concurrent use.
+type Client struct {
+	cfg   Config
+	id    ID
+	pace  *rate.Limiter
+	bytes atomic.Int64
+
+	mu       sync.Mutex
+	waiting  map[transaction]chan<- received
+	nodePace map[netip.AddrPort]*rate.Limiter // of the nodes that were asked recently
+	good     []contact                        // nodes that have answered, the latest last
+}
+
+type transaction struct {
+	node netip.AddrPort
+	id   string
+}
+
+type received struct {
+	reply
+	bytes int
+}
+
+// NewClient returns a client with a random identity. The caller must pass it the DHT's packets; see [IsPacket].
+func NewClient(cfg Config) *Client {
+	c := &Client{
+		cfg: cfg, pace: rate.NewLimiter(rate.Every(queryGap), queryBurst),
+		waiting: map[transaction]chan<- received{}, nodePace: map[netip.AddrPort]*rate.Limiter{},
+	}
+	rand.Read(c.id[:]) // never fails
+	return c
+}
+
+// Bytes returns the size of all queries and their replies, with IP and UDP headers.
+func (c *Client) Bytes() int64 { return c.bytes.Load() }
+
+// Deliver handles an incoming packet. It neither blocks nor keeps the packet.
+func (c *Client) Deliver(packet []byte, from netip.AddrPort) {
+	from = netip.AddrPortFrom(from.Addr().Unmap(), from.Port())
+	r, ok := parseReply(packet, from)
+	if !ok {
+		return
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	t := transaction{from, r.transaction}
+	if asker := c.waiting[t]; asker != nil {
+		delete(c.waiting, t)
+		c.bytes.Add(int64(len(packet) + headerBytes))
+		asker <- received{r, len(packet) + headerBytes}
+	}
+}
+
+// A round is one query to several nodes at once.
+type round struct {
+	method string
+	nodes  []netip.AddrPort
+	args   func(netip.AddrPort) bencode.Dict
+	enough int           // replies after which the others get only as long again as those took
+	meter  *atomic.Int64 // counts the bytes
+}
+
+// ask carries out a round and returns the replies.
+func (c *Client) ask(ctx context.Context, r round) (replies []reply) {
+	if len(r.nodes) == 0 || !c.awaitTurn(ctx, r.nodes) {
+		return nil
+	}
+	arrivals := make(chan received, len(r.nodes))
+	for _, node := range r.nodes {
+		t := c.expect(node, arrivals)
+		defer c.stopExpecting(t)
+		args := r.args(node)
+		args["id"] = string(c.id[:])
+		packet := bencode.Append(nil, bencode.Dict{"t": t.id, "y": "q", "ro": int64(1), "q": r.method, "a": args})
+		c.bytes.Add(int64(len(packet) + headerBytes))
+		r.meter.Add(int64(len(packet) + headerBytes))
+		c.cfg.Send(packet, node)
+	}
+	sent := time.Now()
+	timeout := time.NewTimer(replyTimeout)
+	defer timeout.Stop()
+	for len(replies) < len(r.nodes) {
+		select {
+		case got := <-arrivals:
+			r.meter.Add(int64(got.bytes))
+			replies = append(replies, got.reply)
+			if len(replies) == r.enough {
+				timeout.Reset(max(time.Since(sent), minGrace))
+			}
+		case <-timeout.C:
+			return replies
+		case <-ctx.Done():
+			return nil
+		}
+	}
+	return replies
+}
+
+// awaitTurn waits until all the nodes may be asked. It reports false if ctx ends first.
+func (c *Client) awaitTurn(ctx context.Context, nodes []netip.AddrPort) bool {
+	var delay time.Duration
+	c.mu.Lock()
+	for node, pace := range c.nodePace {
+		if pace.Tokens() >= nodeQueryBurst {
+			delete(c.nodePace, node)
+		}
+	}
+	for _, node := range nodes {
+		if c.nodePace[node] == nil {
+			c.nodePace[node] = rate.NewLimiter(rate.Every(nodeQueryGap), nodeQueryBurst)
+		}
+		delay = max(delay, c.nodePace[node].Reserve().Delay(), c.pace.Reserve().Delay())
+	}
+	c.mu.Unlock()
+	select {
+	case <-time.After(delay):
+	case <-ctx.Done():
+	}
+	return ctx.Err() == nil
+}
+
+func (c *Client) expect(node netip.AddrPort, arrivals chan<- received) transaction {
+	var id [4]byte
+	rand.Read(id[:]) // never fails
+	t := transaction{node, string(id[:])}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.waiting[t] = arrivals
+	return t
+}
+
+func (c *Client) stopExpecting(t transaction) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	delete(c.waiting, t)
+}
