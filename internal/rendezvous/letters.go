@@ -1,0 +1,230 @@
+package rendezvous
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"maps"
+	"slices"
+	"time"
+
+	"coop/crdt/record"
+	"coop/internal/dht"
+	"coop/internal/reach"
+)
+
+const (
+	letterDelay   = 5 * time.Second // lets the note and the local network go first
+	letterGap     = time.Second     // between the first turns of two devices
+	renewEvery    = time.Hour       // nodes keep an item for two
+	firstReread   = 15 * time.Second
+	maxLonePause  = 2 * time.Minute // between two reads of a letter while no peer with the switch on is connected
+	maxVisits     = 3
+	visitFor      = 150 * time.Second // for two writes, with a short and a long knock
+	visitBytes    = 40_000            // what a visit is charged
+	letterBurst   = 350_000           // in bytes
+	letterPerHour = 250_000
+)
+
+// A visit is a short stay in the note of another key, whose residents then dial. The key is never adopted or passed on.
+type visit struct {
+	key   noteKey
+	began time.Time
+}
+
+// mayVisit reports whether a visit may go on. Its note must be closed to every device that this computer knows to be
+// removed. The caller holds r.mu.
+func (r *run) mayVisit(from record.Key, v visit) bool {
+	_, authorized := r.coop.Devices[from]
+	own := r.memory.Key
+	return authorized && v.key.Removals.includes(own.Removals) && v.key.Secret != own.Secret &&
+		since(v.began) < visitFor
+}
+
+// A correspondent is another device, with the state of the letters to and from it. Only [run.keepCorresponding] uses it.
+type correspondent struct {
+	device   record.Key
+	to, from secret
+	items    map[secret]*dht.Item // by the secret of the day
+
+	wroteKey        noteKey
+	wroteDay        int64
+	wroteAt, readAt time.Time
+	rereadPause     time.Duration
+	firstTurn       time.Time
+}
+
+// keepCorresponding writes the key to the devices that may lack it, and reads the letters of those that are not
+// connected. In a large co-op the budget decides how far it gets.
+func (r *run) keepCorresponding(ctx context.Context) {
+	all := map[record.Key]*correspondent{}
+	allowance := newBudget(letterBurst, letterPerHour)
+	for ctx.Err() == nil {
+		c, key, writes := r.nextCorrespondent(all)
+		if c == nil || allowance.isSpent() {
+			sleep(ctx, stepEvery, nil)
+			continue
+		}
+		// Both devices write before they read, so the later one finds the other's letter.
+		if writes {
+			allowance.spend(r.writeLetter(ctx, c, key))
+		}
+		allowance.spend(r.readLetter(ctx, c))
+	}
+}
+
+// nextCorrespondent returns the device whose turn is most overdue, or nil, and whether it needs a letter with the key.
+func (r *run) nextCorrespondent(all map[record.Key]*correspondent) (next *correspondent, key noteKey, writes bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	key = r.memory.Key
+	if !r.isActive() || !r.coop.Joined || r.dhtState != reach.Listed || key.Removals != r.coop.Removals {
+		return nil, key, false
+	}
+	r.reviewCorrespondents(all)
+	connected, alone := map[record.Key]bool{}, true
+	for peer, link := range r.links {
+		connected[r.coop.Owners[peer]] = true
+		alone = alone && !link.SwitchOn
+	}
+	var longest time.Duration
+	for device, c := range all {
+		if connected[device] || time.Now().Before(c.firstTurn) {
+			continue
+		}
+		pause := renewEvery
+		if alone {
+			pause = c.rereadPause
+		}
+		days := daysAround(r.cfg.Now())
+		isStale := c.wroteKey != key || c.wroteDay != days[len(days)-1] || since(c.wroteAt) >= renewEvery
+		needsLetter := isStale && !r.memory.Holders[device]
+		overdue := since(c.readAt) - pause
+		if c.readAt.IsZero() {
+			overdue = time.Since(c.firstTurn)
+		}
+		if needsLetter {
+			overdue = max(overdue, 0)
+		}
+		if overdue >= longest {
+			longest = overdue
+			next, writes = c, needsLetter
+		}
+	}
+	return next, key, writes
+}
+
+// reviewCorrespondents brings all in line with the authorized devices. Active devices get their first turn first. Among
+// them the order is the same from both sides of a pair, so that two computers attend to each other at the same time.
+// The caller holds r.mu.
+func (r *run) reviewCorrespondents(all map[record.Key]*correspondent) {
+	maps.DeleteFunc(all, func(device record.Key, _ *correspondent) bool {
+		_, authorized := r.coop.Devices[device]
+		return !authorized
+	})
+	var added []record.Key
+	for device := range r.coop.Devices {
+		if all[device] == nil {
+			added = append(added, device)
+		}
+	}
+	rank := func(device record.Key) []byte {
+		pair := r.cfg.Device.Public()
+		for i := range pair {
+			pair[i] ^= device[i]
+		}
+		sum := sha256.Sum256(pair[:])
+		if r.coop.Devices[device].Active {
+			return append([]byte{0}, sum[:]...)
+		}
+		return append([]byte{1}, sum[:]...)
+	}
+	slices.SortFunc(added, func(a, b record.Key) int { return bytes.Compare(rank(a), rank(b)) })
+	for i, device := range added {
+		all[device] = &correspondent{
+			device: device, firstTurn: time.Now().Add(letterDelay + time.Duration(i)*letterGap),
+		}
+	}
+}
+
+// letterItems returns the items of the days around now for one direction, by their secrets.
+func (r *run) letterItems(c *correspondent, outgoing bool) map[secret]*dht.Item {
+	if c.items == nil {
+		var err error
+		c.to, c.from, err = letterSecrets(r.cfg.Device, c.device)
+		if err != nil {
+			return nil // the state admits no such key
+		}
+	}
+	current, asked := map[secret]*dht.Item{}, map[secret]*dht.Item{}
+	for _, day := range daysAround(r.cfg.Now()) {
+		for _, direction := range []secret{c.to, c.from} {
+			s := direction.forDay(day)
+			current[s] = cmp.Or(c.items[s], r.client.Item(s.signingSeed()))
+			if (direction == c.to) == outgoing {
+				asked[s] = current[s]
+			}
+		}
+	}
+	c.items = current
+	return asked
+}
+
+// writeLetter leaves the key for a device, and returns the bytes that this took.
+func (r *run) writeLetter(ctx context.Context, c *correspondent, key noteKey) (cost float64) {
+	days := daysAround(r.cfg.Now())
+	c.wroteKey = key
+	c.wroteDay = days[len(days)-1]
+	c.wroteAt = wallNow()
+	for s, item := range r.letterItems(c, true) {
+		before := item.Bytes()
+		_, err := item.Read(ctx)
+		if err == nil {
+			err = item.Write(ctx, s.seal(key.encode()))
+		}
+		if err != nil {
+			c.wroteAt = wallNow().Add(maxLonePause - renewEvery) // try again soon
+		}
+		cost += float64(item.Bytes() - before)
+	}
+	return cost
+}
+
+// readLetter looks for a new letter from a device, visits its note, and returns the bytes that this takes.
+func (r *run) readLetter(ctx context.Context, c *correspondent) (cost float64) {
+	for s, item := range r.letterItems(c, false) {
+		before := item.Bytes()
+		got, _ := item.Poll(ctx) // the notes report a silent DHT
+		cost += float64(item.Bytes() - before)
+		for _, sealed := range got.Values {
+			plain, _ := s.open(sealed)
+			key, ok := parseKey(plain)
+			if ok && r.startVisit(c.device, key) {
+				cost += visitBytes
+			}
+		}
+	}
+	c.readAt = wallNow()
+	c.rereadPause = min(max(2*c.rereadPause, firstReread), maxLonePause)
+	return cost
+}
+
+// startVisit reports whether it has started a visit to the note of a letter's key.
+func (r *run) startVisit(from record.Key, key noteKey) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	v := visit{key, wallNow()}
+	if !r.mayVisit(from, v) || len(r.notesOf(key.Secret)) > 0 {
+		return false
+	}
+	if len(r.visits) >= maxVisits {
+		oldest := slices.MinFunc(slices.Collect(maps.Keys(r.visits)), func(a, b record.Key) int {
+			return r.visits[a].began.Compare(r.visits[b].began)
+		})
+		delete(r.visits, oldest)
+	}
+	r.visits[from] = v
+	wake(r.stepDue)
+	return true
+}
