@@ -118,7 +118,12 @@ func (n *Net) callAlwaysOn(ctx context.Context, id protocol.ID, to replica.Sessi
 			return nil, err
 		}
 	}
-	stream, err := guarded{n.host, n}.NewStream(ctx, s.peer, id)
+	return n.call(ctx, id, s.peer, request)
+}
+
+// call sends a request and returns the answer. The stream lasts until ctx ends.
+func (n *Net) call(ctx context.Context, id protocol.ID, to peer.ID, request []byte) ([]byte, error) {
+	stream, err := guarded{n.host, n}.NewStream(ctx, to, id)
 	if err != nil {
 		return nil, err
 	}

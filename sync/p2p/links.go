@@ -95,6 +95,7 @@ func (n *Net) keepWatching() {
 			n.repairGossip()
 			n.probeSilent(maxSilence())
 			n.seekShortcuts()
+			n.fromHome.seekRelays()
 			wake(n.siteChanged)
 		case <-events:
 			told = true

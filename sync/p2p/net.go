@@ -1,8 +1,10 @@
 // Package p2p runs a replica's sessions over libp2p. It uses streams over TCP and QUIC for
 // sessions, and gossipsub for new records. It finds peers through mDNS, remembered or forwarded
-// addresses, and addresses that the user types. Members' relays connect nodes that cannot reach
-// each other directly. This is the only package that imports libp2p, and it leaves the meaning of
-// messages to package replica.
+// addresses, addresses that the user types, and the notes of package rendezvous. Members' relays
+// connect nodes that cannot reach each other directly.
+//
+// This is the only package that imports libp2p, and it leaves the meaning of messages
+// to package replica.
 //
 // In a browser a node only dials, and reaches the same addresses through package pipe. An always-on
 // node also accepts WebSockets under its domain name, from browsers and computers alike.
@@ -108,6 +110,7 @@ type Net struct {
 	mark         wire.Mark   // this node's identifier in gossip and reports
 	codec        *wire.Codec // shared by all sessions
 	pipes        *pipeTransport
+	fromHome     *fromHome
 	punches      *holepunch.Service // nil in a browser
 	relayRedials *bucket.Limiter    // limits redials after a new relay appears, which a member can repeat
 	guesses      *bucket.Limiter    // limits brief dials of peers without a recent contact
@@ -182,6 +185,7 @@ func New(ctx context.Context, cfg Config) (*Net, error) {
 		guesses:    bucket.NewLimiter(bucket.Every(guessEvery), guessesAtOnce),
 		typedDials: map[peer.ID]int{}, siteChanged: make(chan struct{}, 1),
 	}
+	n.fromHome = newFromHome(n)
 	var err error
 	if n.links, err = readLinks(); err != nil {
 		return nil, fmt.Errorf("this computer's network interfaces: %w", err)
@@ -319,14 +323,16 @@ func (n *Net) PeerAddrs(id replica.SessionID) []string {
 // listensAt returns the addresses at which a session's peer can be dialled directly.
 func (n *Net) listensAt(s *session) (all []ma.Multiaddr) {
 	c := s.stream.Conn()
-	if c.Stat().Direction == network.DirOutbound || (!isTCP(c.RemoteMultiaddr()) && !isPipe(c.RemoteMultiaddr())) {
+	inbound := c.Stat().Direction != network.DirOutbound
+	isEphemeral := inbound && (isTCP(c.RemoteMultiaddr()) || isPipe(c.RemoteMultiaddr()))
+	if !isEphemeral && !s.hidden {
 		// The current address comes first, because a new peer has not reported any others yet. It
 		// is useless for inbound TCP and pipes, which come from an ephemeral port.
 		all = append(all, c.RemoteMultiaddr())
 	}
 	said := slices.DeleteFunc(n.host.Peerstore().Addrs(s.peer), isEscaped)
 	all = slices.Concat(all, ma.FilterAddrs(said, isSocket), ma.FilterAddrs(said, hasName), said)
-	return slices.DeleteFunc(all, isCircuit)
+	return slices.DeleteFunc(all, func(a ma.Multiaddr) bool { return isCircuit(a) || n.fromHome.hides(a) })
 }
 
 func isTCP(a ma.Multiaddr) bool {

@@ -107,7 +107,7 @@ func (p puncher) NewStream(ctx context.Context, to peer.ID, ids ...protocol.ID) 
 // FilterLocal implements [holepunch.AddrFilter]. It returns this node's addresses as relays observe
 // them, followed by its listen addresses. Hole punching uses QUIC, which dials from its listening
 // port.
-func (p puncher) FilterLocal(peer.ID, []ma.Multiaddr) []ma.Multiaddr {
+func (p puncher) FilterLocal(to peer.ID, _ []ma.Multiaddr) []ma.Multiaddr {
 	var own, seen []ma.Multiaddr
 	far, _, near := p.n.places()
 	for _, at := range slices.Concat(far, near) {
@@ -120,7 +120,7 @@ func (p puncher) FilterLocal(peer.ID, []ma.Multiaddr) []ma.Multiaddr {
 	for _, s := range p.n.relays() {
 		kept, _ := p.Peerstore().Get(s.peer, seenAs)
 		switch a, _ := kept.(ma.Multiaddr); {
-		case !isPlain(a) || len(own) == 0:
+		case !isPlain(a) || len(own) == 0 || !p.n.fromHome.mayTell(to, s):
 		case isTCP(a): // guess the QUIC address, since most routers preserve the port
 			seen = append(seen, slices.Concat(a[:1], own[0][1:]))
 		default:

@@ -77,11 +77,11 @@ func (n *Net) newRelay(on host.Host) (*relay.Relay, error) {
 	}))
 }
 
-// Relaying reports whether this node is a relay.
+// Relaying reports whether [Config.Relay] or [Net.SetRelay] has made this node a relay.
 func (n *Net) Relaying() bool {
 	n.relayMu.Lock()
 	defer n.relayMu.Unlock()
-	return n.relay != nil
+	return n.relay != nil && !n.fromHome.isOnlyRelay()
 }
 
 // SetRelay turns the relay service on or off. A change closes all connections. That ends the
@@ -99,8 +99,11 @@ func (n *Net) SetRelay(on bool) error {
 func (n *Net) switchRelay(on bool) (changed bool, err error) {
 	n.relayMu.Lock()
 	defer n.relayMu.Unlock()
+	if on || n.ctx.Err() != nil {
+		n.fromHome.closeRelay()
+	}
 	switch {
-	case on == (n.relay != nil):
+	case on == (n.relay != nil) || n.fromHome.isOnlyRelay():
 		return false, nil
 	case on:
 		n.relay, err = n.newRelay(n.host)
@@ -141,9 +144,9 @@ func (c carrier) SetStreamHandler(id protocol.ID, handle network.StreamHandler) 
 	c.Host.SetStreamHandler(id, func(s network.Stream) {
 		switch p := s.Conn().RemotePeer(); {
 		case c.n.welcomed(p):
-			handle(s)
+			handle(c.n.fromHome.meter(s))
 		case c.n.mayOpen(s) && id == proto.ProtoIDv2Hop && c.n.waiting(p):
-			handle(c.n.carry(s))
+			handle(c.n.fromHome.meter(c.n.carry(s)))
 		default:
 			_ = s.Reset()
 		}
@@ -160,11 +163,16 @@ func (c carrier) NewStream(ctx context.Context, p peer.ID, ids ...protocol.ID) (
 }
 
 // AllowReserve implements [relay.ACLFilter].
-func (c carrier) AllowReserve(p peer.ID, _ ma.Multiaddr) bool { return c.n.welcomed(p) }
+func (c carrier) AllowReserve(p peer.ID, _ ma.Multiaddr) bool {
+	return c.n.welcomed(p) && c.n.fromHome.serves(p)
+}
 
 // AllowConnect implements [relay.ACLFilter]. It checks only the circuit limits: SetStreamHandler
 // has authorized the source, and NewStream will authorize the destination.
 func (c carrier) AllowConnect(from peer.ID, _ ma.Multiaddr, to peer.ID) bool {
+	if !c.n.fromHome.mayCarry(from, to) {
+		return false
+	}
 	if c.n.welcomed(from) {
 		return c.countCircuits(from) <= circuitsPerPeer && c.countCircuits(to) < circuitsPerPeer
 	}

@@ -45,6 +45,8 @@ type session struct {
 	toldToWait   chan struct{} // signals that the peer told this node to wait
 	relays       bool          // whether the peer is a relay for this node; guarded by Net.mu
 	mustWait     bool          // whether the peer told this node to wait; guarded by Net.mu
+	hidden       bool          // whether the remote address is one that [fromHome.hides]
+	relayAsked   time.Time     // see [fromHome.seekRelays]; guarded by Net.mu
 	shortcuts    shortcuts
 	frames       frameQueue
 	sharing
@@ -165,6 +167,7 @@ func (n *Net) runSession(stream network.Stream, dialer bool) {
 		frames: frameQueue{ready: make(chan struct{}, 1)},
 	}
 	s.addr = withID(stream.Conn().RemoteMultiaddr(), s.peer)
+	s.hidden = n.fromHome.hides(stream.Conn().RemoteMultiaddr())
 	n.mu.Lock()
 	if old, ok := n.byPeer[s.peer]; ok {
 		// Carry over the state. The peer's topic subscriptions must not be lost in between, and the
@@ -454,6 +457,7 @@ func (n *Net) markLive(s *session) {
 // gossipWith starts gossip with a peer once both sides have said welcome.
 func (n *Net) gossipWith(s *session) {
 	n.meet(s.peer)
+	n.fromHome.noteWelcome(s.stream.Conn())
 	n.startSharing(s)
 	n.leaveCircuits(s.stream.Conn())
 	n.offerGossip(s.peer)

@@ -20,12 +20,9 @@ import (
 	"github.com/quic-go/quic-go"
 )
 
-// udpSockets manages the sockets that QUIC and pipes share.
-type udpSockets = quicreuse.ConnManager
-
 // addSocketTransports adds the transports that a browser lacks.
 func (h *leanHost) addSocketTransports() error {
-	return errors.Join(h.addTCP(), h.addQUIC(h.sockets))
+	return errors.Join(h.addTCP(), h.addQUIC(h.sockets.ConnManager))
 }
 
 func (h *leanHost) addTCP() error {
@@ -53,7 +50,7 @@ func (h *leanHost) addQUIC(sockets *quicreuse.ConnManager) error {
 // newSockets returns the manager of QUIC's sockets. A handshake counts against limits from its
 // first packet. The keys are derived from seed, so that a restarted node can reset its peers' old
 // connections (RFC 9000, 10.3).
-func newSockets(seed [32]byte, limits network.ResourceManager) (*quicreuse.ConnManager, error) {
+func newSockets(seed [32]byte, limits network.ResourceManager) (*udpSockets, error) {
 	keys, err := hkdf.Key(sha256.New, seed[:], nil, "coop/quic", 64)
 	if err != nil {
 		return nil, err
@@ -70,8 +67,11 @@ func newSockets(seed [32]byte, limits network.ResourceManager) (*quicreuse.ConnM
 		context.AfterFunc(ctx, scope.Done)
 		return network.WithConnManagementScope(ctx, scope), nil
 	}
-	return quicreuse.NewConnManager(quic.StatelessResetKey(keys[:32]), quic.TokenGeneratorKey(keys[32:]),
-		quicreuse.ConnContext(count), quicreuse.VerifySourceAddress(limits.VerifySourceAddress))
+	u := new(udpSockets)
+	u.ConnManager, err = quicreuse.NewConnManager(quic.StatelessResetKey(keys[:32]), quic.TokenGeneratorKey(keys[32:]),
+		quicreuse.ConnContext(count), quicreuse.VerifySourceAddress(limits.VerifySourceAddress),
+		quicreuse.OverrideListenUDP(u.listen))
+	return u, err
 }
 
 // quicRoundTrips returns the round-trip times of a QUIC connection, or zeros for any other.

@@ -28,7 +28,7 @@ const (
 	maxSlots = 64
 
 	// A connection may open streamsAtOnce streams in a burst, and then one per streamsEvery.
-	streamsAtOnce = 4
+	streamsAtOnce = 6
 	streamsEvery  = time.Second
 
 	maxMet     = 1024            // welcomed peers that are recognized when they reconnect
@@ -274,7 +274,10 @@ func (g gate) InterceptSecured(dir network.Direction, p peer.ID, c network.ConnM
 
 func (gate) InterceptPeerDial(peer.ID) bool { return true }
 
-func (gate) InterceptAddrDial(peer.ID, ma.Multiaddr) bool { return true }
+func (g gate) InterceptAddrDial(_ peer.ID, a ma.Multiaddr) bool {
+	g.n.fromHome.noteDial(a)
+	return true
+}
 
 func (gate) InterceptUpgraded(network.Conn) (bool, control.DisconnectReason) { return true, 0 }
 

@@ -36,7 +36,7 @@ import (
 // The limits on strangers in docs/protocol/network.md 17.8.
 const (
 	places         = 64 // connections
-	streamsAtOnce  = 4
+	streamsAtOnce  = 6
 	streamLifetime = 15 * time.Second
 
 	// A session of a removed device: hello, proof, show, and a welcome that crosses the bye.
