@@ -59,6 +59,7 @@ func (n *Node) invite(
 	if err != nil {
 		return out, err
 	}
+	n.fromHome.offer(code)
 	return Invited{ID: ids[0], Code: code.String(), Uses: uses, Expires: time.UnixMilli(code.Expires)}, nil
 }
 
@@ -74,12 +75,13 @@ func (m commandFunc) Statements(a *wish.Author) ([]wish.Statement, error) { retu
 // and the recovery phrase. That member can use it to ask for new keys, which the
 // co-op must vote on: the invitation alone grants nothing.
 func (n *Node) InviteOne(ctx context.Context, lasts time.Duration, lost string) (out Invited, err error) {
+	var code member.Invite
 	err = n.do(ctx, func() error {
 		a, err := n.author()
 		if err != nil {
 			return err
 		}
-		code, err := n.newCode(ctx, a.Desk, lasts)
+		code, err = n.newCode(ctx, a.Desk, lasts)
 		if err == nil && lost == "" {
 			err = bindToOwnMember(n.cfg.Home, a, &code)
 		} else if err == nil {
@@ -91,6 +93,9 @@ func (n *Node) InviteOne(ctx context.Context, lasts time.Duration, lost string) 
 		out = Invited{Code: code.String(), Uses: 1, Expires: time.UnixMilli(code.Expires)}
 		return err
 	})
+	if err == nil {
+		n.fromHome.offer(code)
+	}
 	return out, err
 }
 

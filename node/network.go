@@ -42,6 +42,9 @@ func (n *Node) Attach(network Network) error {
 		n.network, n.attached = network, n.cfg.Now()
 		n.places.Attach(network, n.attached)
 	})
+	if err == nil {
+		n.fromHome.attach(network)
+	}
 	if err != nil || !first {
 		return err
 	}

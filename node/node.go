@@ -117,6 +117,8 @@ type Node struct {
 
 	photosAwaitJoin bool // whether the last scan for photos came before the node had joined
 
+	fromHome *fromHome // safe for concurrent use
+
 	verifier sync.WaitGroup // counts the goroutine that verifies the store
 
 	Backups *backup.Maker // writes backups; safe for concurrent use
@@ -210,6 +212,7 @@ func loadNode(cfg Config) (*Node, error) {
 	n.commits.ahead.Store = cfg.Store
 	n.writingHost.n = n
 	n.Writing = live.NewHub(&n.writingHost)
+	n.fromHome = newFromHome(n)
 	n.cardWords = sync.OnceValue(func() string { return desk.WordsOf(cfg.Home.Secrets().Card) })
 	var err error
 	n.Oracle, err = oracle.Open(oracle.Config{
@@ -270,6 +273,7 @@ func (n *Node) restoreState() error {
 // returns the error that stopped the node from writing, if any. It does not stop
 // the network.
 func (n *Node) Close() error {
+	n.fromHome.close()
 	n.Oracle.Close()
 	n.stop()
 	n.verifier.Wait()

@@ -74,6 +74,8 @@ func (n *Node) localStatus() desk.Here {
 	if n.network != nil {
 		h.Addrs, h.Relays = n.network.Addrs, n.network.Relays
 	}
+	h.FromHome = n.fromHome.status
+	h.FromAfar = n.fromHome.prospect
 	h.NotIn = reason.New("node/not-admitted")
 	if why := n.vigil.Why(); why != nil {
 		h.NotIn = why

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/health"
+	"coop/internal/reach"
 )
 
 // Here is the local state of a node, which is not derived from the co-op's records.
@@ -23,6 +24,11 @@ type Here struct {
 
 	AppDiffers *reason.Reason // a warning that the served phone app is not this release's, or nil
 	HostHealth health.Report  // the always-on node's latest report
+
+	// FromHome returns how syncing from home is going, and FromAfar whether it lets someone use an invitation that was
+	// made here. They read the node, so call them only during a read. They are nil in a view that no node has made.
+	FromHome func() reach.Status
+	FromAfar func(member.Invite) reach.Invitation
 
 	Sample bool // whether this is the sample co-op, whose other members have no computers to sync with
 

@@ -1,0 +1,26 @@
+package node
+
+import (
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/internal/reach"
+)
+
+// fromHome does nothing, because a browser has no socket for the DHT.
+type fromHome struct{}
+
+func newFromHome(*Node) *fromHome { return nil }
+
+func (*fromHome) attach(Network)                          {}
+func (*fromHome) close()                                  {}
+func (*fromHome) offer(member.Invite)                     {}
+func (*fromHome) withdraw(member.Invite) error            { return nil }
+func (*fromHome) status() reach.Status                    { return reach.Status{State: reach.Phone} }
+func (*fromHome) prospect(member.Invite) reach.Invitation { return reach.InvitationSwitchOff }
+
+func (*fromHome) choose(c reach.Choice) error {
+	if c.On {
+		return reason.New("from-home/phone")
+	}
+	return nil
+}

@@ -1,0 +1,31 @@
+package node
+
+import (
+	"context"
+
+	"coop/crdt/member"
+	"coop/internal/reach"
+)
+
+// SetFromHome turns syncing from home on or off for this co-op on this computer, now and after restarts. While it is
+// on, the node leaves notes on the Mainline DHT; see docs/protocol/from-home.md. [coop/node/desk.Here.FromHome] reports
+// how that goes.
+func (n *Node) SetFromHome(ctx context.Context, c reach.Choice) error {
+	if err := n.read(ctx, func() {}); err != nil {
+		return err // a closed node must not write to its directory
+	}
+	return n.fromHome.choose(c)
+}
+
+// KeepInvitationLocal ends the note of an invitation that this computer has made, so that its code no longer shows
+// where this computer is. Call it when the code is about to become public, as on a poster.
+func (n *Node) KeepInvitationLocal(ctx context.Context, code string) error {
+	invite, err := member.ParseInvite(code)
+	if err == nil {
+		err = n.read(ctx, n.followers.wake)
+	}
+	if err != nil {
+		return err
+	}
+	return n.fromHome.withdraw(invite)
+}

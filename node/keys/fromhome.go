@@ -1,0 +1,25 @@
+package keys
+
+// fromHomeFile holds the switch and the keys for syncing from home. Earlier releases refuse new fields among the
+// secrets. No backup has it, so a restored computer asks its user again.
+const fromHomeFile = "from-home"
+
+// FromHome returns what [Home.SetFromHome] has saved, or nil if the file is missing or damaged.
+func (h *Home) FromHome() []byte {
+	b, err := readOwn(h.path(fromHomeFile))
+	if err == nil {
+		b, err = verifyChecksum(b)
+	}
+	if err != nil {
+		return nil
+	}
+	return b
+}
+
+// SetFromHome saves the state of syncing from home, which the caller has encrypted.
+func (h *Home) SetFromHome(sealed []byte) error {
+	if err := h.replaceFile(fromHomeFile, sealed); err != nil {
+		return writeError(h.path(fromHomeFile), err)
+	}
+	return nil
+}
