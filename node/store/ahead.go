@@ -18,7 +18,8 @@ type Ahead struct {
 // Record is like [Store.Record].
 func (a *Ahead) Record(pos int) (*record.Record, error) {
 	if now := a.Store.replaced.Load(); now != a.generation {
-		a.run, a.generation = nil, now
+		a.run = nil
+		a.generation = now
 	}
 	at := pos - a.from
 	if at >= 0 && at < len(a.run) {
@@ -30,7 +31,8 @@ func (a *Ahead) Record(pos int) (*record.Record, error) {
 			positions = append(positions, next)
 		}
 	}
-	a.from, a.run = pos, nil
+	a.from = pos
+	a.run = nil
 	err := a.Store.Read(positions, func(_ int, raw Raw) error {
 		r, err := raw.Record()
 		if err == nil {

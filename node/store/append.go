@@ -22,7 +22,8 @@ func (s *Store) Append(rs []*record.Record, with ...Small) error {
 	}
 	for len(rs) > 0 {
 		n, lenBytes := fitTransaction(rs)
-		if s.written += lenBytes; s.written >= maintenanceBytes {
+		s.written += lenBytes
+		if s.written >= maintenanceBytes {
 			s.written = 0
 			if err := s.trimJournal(); err != nil {
 				return s.stop(err)

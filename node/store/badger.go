@@ -27,11 +27,14 @@ func desktopOptions(o badger.Options) badger.Options {
 	o.Compression = options.None // hashes and signatures do not compress
 	o.BlockCacheSize = 0         // the system's page cache is enough
 	o.ChecksumVerificationMode = options.OnBlockRead
-	o.MemTableSize, o.NumMemtables = tableBytes, 2              // a log is a sparse file of twice this size
-	o.BaseTableSize, o.BlockSize = 8<<20, 16<<10                // keeps the number of open files low
-	o.ValueLogFileSize = 1 << 20                                // unused, because no value is large enough
-	o.ValueThreshold = 1 << 20                                  // to leave the tables
-	o.NumCompactors, o.NumLevelZeroTablesStall = 0, math.MaxInt // see compact
+	o.MemTableSize = tableBytes // a log is a sparse file of twice this size
+	o.NumMemtables = 2
+	o.BaseTableSize = 8 << 20 // keeps the number of open files low
+	o.BlockSize = 16 << 10
+	o.ValueLogFileSize = 1 << 20 // unused, because no value is large enough
+	o.ValueThreshold = 1 << 20   // to leave the tables
+	o.NumCompactors = 0          // see compact
+	o.NumLevelZeroTablesStall = math.MaxInt
 	return o
 }
 
@@ -42,7 +45,8 @@ func desktopOptions(o badger.Options) badger.Options {
 // force them all to be rewritten. After a failure the tables stay as they are
 // until the next start or rebuild.
 func (s *Store) compact() {
-	levels, all := s.db.Levels(), uint64(0)
+	levels := s.db.Levels()
+	all := uint64(0)
 	if s.compactFailed || (levels[0].Size < maxUnmergedBytes && levels[0].NumTables < maxUnmergedTables) {
 		return
 	}

@@ -44,7 +44,8 @@ func (s *Store) resumeDamage() {
 	if s.damage.found && err != nil {
 		s.saveDamage()
 	}
-	s.damage.opened, s.damage.found = true, s.damage.found || err == nil
+	s.damage.opened = true
+	s.damage.found = s.damage.found || err == nil
 }
 
 // guarded calls read, which reads Badger's tables through memory maps. It returns

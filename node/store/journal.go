@@ -69,7 +69,8 @@ func decodeFrames(b []byte) (payloads [][]byte) {
 		if uint64(n) > uint64(len(rest)) || crc32.Checksum(rest[:n], castagnoli)|1 != sum {
 			break
 		}
-		payloads, b = append(payloads, rest[:n]), rest[n:]
+		payloads = append(payloads, rest[:n])
+		b = rest[n:]
 	}
 	return payloads
 }
@@ -99,7 +100,8 @@ func (s *Store) beginJournal() error {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) { // a new store has none
 		return err
 	}
-	head, path := encodeFrame(manifest), s.recordsPath(journalFile)
+	head := encodeFrame(manifest)
+	path := s.recordsPath(journalFile)
 	if err := s.replaceFile(path, bytes.NewReader(head)); err != nil {
 		return err
 	}
@@ -120,7 +122,8 @@ func (s *Store) endJournal() error {
 	}
 	for _, f := range entries {
 		id, isTable := table.ParseFileID(f.Name())
-		if f.IsDir() || f.Name() == journalFile || (isTable && s.durable[id]) {
+		alreadySynced := isTable && s.durable[id]
+		if f.IsDir() || f.Name() == journalFile || alreadySynced {
 			continue
 		}
 		if err := s.syncFile(s.recordsPath(f.Name())); err != nil {

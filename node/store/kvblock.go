@@ -60,7 +60,8 @@ func decodeEntry(pos int, b []byte) (r Raw, ok bool) {
 	if len(b) < headerAt || binary.BigEndian.Uint32(b) != entryChecksum(pos, b[crc32.Size:]) {
 		return Raw{}, false
 	}
-	r.Hollow, r.Sig = b[crc32.Size] == bodyHollow, record.Sig(b[crc32.Size+1:headerAt])
+	r.Hollow = b[crc32.Size] == bodyHollow
+	r.Sig = record.Sig(b[crc32.Size+1 : headerAt])
 	r.Header, r.Body, ok = cutPrefixed(b[headerAt:])
 	if r.Hollow {
 		r.Body = nil

@@ -26,7 +26,8 @@ func (w *partWriter) Write(b []byte) (int, error) {
 		}
 		last := &w.parts[len(w.parts)-1]
 		n := min(len(rest), cachePartBytes-len(*last))
-		*last, rest = append(*last, rest[:n]...), rest[n:]
+		*last = append(*last, rest[:n]...)
+		rest = rest[n:]
 	}
 	w.sum = crc32.Update(w.sum, castagnoli, b)
 	return len(b), nil

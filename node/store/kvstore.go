@@ -119,7 +119,8 @@ func (s *kvStore) Append(rs []*record.Record, with ...Small) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for len(rs) > 0 {
-		n, from := fitCommit(rs), s.Count()
+		n := fitCommit(rs)
+		from := s.Count()
 		changes := []kv.Change{s.set(kvCountFile, strconv.AppendInt(nil, int64(from+n), 10))}
 		for _, v := range with {
 			if n == len(rs) {
@@ -139,7 +140,8 @@ func (s *kvStore) Append(rs []*record.Record, with ...Small) error {
 func fitCommit(rs []*record.Record) int {
 	size := 0
 	for i, r := range rs {
-		if size += len(r.Sig) + len(r.Raw) + len(r.Body); i > 0 && size > maxCommitBytes {
+		size += len(r.Sig) + len(r.Raw) + len(r.Body)
+		if i > 0 && size > maxCommitBytes {
 			return i
 		}
 	}

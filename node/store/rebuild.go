@@ -60,7 +60,8 @@ func (s *Store) Rebuild() error {
 	s.compactFailed = false
 	s.damage.mu.Lock()
 	defer s.damage.mu.Unlock()
-	s.damage.found, s.damage.unreadable = false, nil
+	s.damage.found = false
+	s.damage.unreadable = nil
 	return nil
 }
 

@@ -51,7 +51,7 @@ func (s *Store) Scan(from, to int, id func(pos int) record.ID) error {
 	for from < to {
 		err := s.Read(span(from, min(to, from+maxScanRecords)), func(pos int, raw Raw) error {
 			r, err := record.Trusted(raw.Header, raw.Sig, raw.Body, raw.Hollow)
-			if err != nil || r.ID != id(pos) || (!r.Hollow && sha256.Sum256(r.Body) != r.BodyHash) {
+			if err != nil || r.ID != id(pos) || !isBodyIntact(r) {
 				s.noteDamage(pos)
 			}
 			from++
@@ -65,6 +65,9 @@ func (s *Store) Scan(from, to int, id func(pos int) record.ID) error {
 	}
 	return nil
 }
+
+// isBodyIntact reports whether r has the body that its header names, or is header-only.
+func isBodyIntact(r *record.Record) bool { return r.Hollow || sha256.Sum256(r.Body) == r.BodyHash }
 
 // span returns the positions from from up to to.
 func span(from, to int) []int {

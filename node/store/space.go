@@ -36,7 +36,9 @@ func (s *Store) requireSpace(need uint64) error {
 	if s.fixed != nil {
 		return s.fixed
 	}
-	if seen := s.plenty.Load(); s.dir == "" || (seen != nil && time.Since(*seen) < plentyFor && need < plentyBytes/2) {
+	seen := s.plenty.Load()
+	hadPlentyLately := seen != nil && time.Since(*seen) < plentyFor
+	if s.dir == "" || (hadPlentyLately && need < plentyBytes/2) {
 		return nil
 	}
 	if err := s.checkInPlace(); err != nil {

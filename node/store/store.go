@@ -96,7 +96,8 @@ func (s *Store) start() error {
 		return classify(s.dir, err)
 	}
 	s.lock = files.Lock(s.dir)
-	if s.opened, _ = os.Stat(s.dir); s.opened != nil {
+	s.opened, _ = os.Stat(s.dir)
+	if s.opened != nil {
 		os.SameFile(s.opened, s.opened) // Windows reads a directory's identity only when it is first compared
 	}
 	err := s.open()

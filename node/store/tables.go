@@ -47,8 +47,10 @@ func readIndex(f *os.File) *fb.TableIndex {
 // matches reports whether data has the checksum that Badger encoded in sum.
 func matches(data, sum []byte) bool {
 	var c pb.Checksum
-	return proto.Unmarshal(sum, &c) == nil && len(data) > 0 && c.Algo == pb.Checksum_CRC32C &&
-		y.VerifyChecksum(data, &c) == nil
+	if proto.Unmarshal(sum, &c) != nil || c.Algo != pb.Checksum_CRC32C {
+		return false
+	}
+	return len(data) > 0 && y.VerifyChecksum(data, &c) == nil
 }
 
 // isBlockIntact checks a block, which ends with its checksum and the length of that.
@@ -112,7 +114,8 @@ func (s *Store) checkTables(tables []badger.TableInfo) error {
 // database or to drop keys: those above the last level, and those in the last
 // level that overlap them or the keys.
 func (s *Store) affectedTables(keys [][]byte) []badger.TableInfo {
-	all, last := s.db.Tables(), s.db.Opts().MaxLevels-1
+	all := s.db.Tables()
+	last := s.db.Opts().MaxLevels - 1
 	var bounds []string
 	for _, t := range all {
 		if t.Level < last {

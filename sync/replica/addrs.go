@@ -54,8 +54,8 @@ func (r *Replica) SetAddrs(now time.Time, list []string) {
 	list = list[:min(len(list), wire.MaxAddrs)]
 	slices.Sort(list)
 	list = slices.Compact(list)
-	own, said := r.addrs.known[r.cfg.Device]
-	if (said && slices.Equal(own.Terms.Addrs, list)) || (!said && len(list) == 0) {
+	own := r.addrs.known[r.cfg.Device] // empty if none is published
+	if slices.Equal(own.Terms.Addrs, list) {
 		return
 	}
 	r.publishAddrs(now, list, own.Terms.Counter+1)
@@ -185,13 +185,16 @@ func (r *Replica) forwardAddrs(now time.Time) {
 	for _, id := range r.sessionIDs() {
 		s := r.sessions[id]
 		early := s.early
-		s.early, s.lists = nil, 0
+		s.early = nil
+		s.lists = 0
 		for _, l := range early {
 			r.takeAddrs(now, s, l)
 		}
 	}
-	a.at, a.passed = time.Time{}, a.count
-	r.out.Addrs, a.changed = r.out.Addrs || a.changed, false
+	a.at = time.Time{}
+	a.passed = a.count
+	r.out.Addrs = r.out.Addrs || a.changed
+	a.changed = false
 	for _, id := range r.sessionIDs() {
 		if s := r.sessions[id]; s.addrs < a.passed {
 			r.out.Ready = append(r.out.Ready, id)
@@ -203,14 +206,16 @@ func (r *Replica) forwardAddrs(now time.Time) {
 // pull response, because the peer accepts only lists of devices that it knows. The peer's own list
 // is included, in case its data directory was restored.
 func (r *Replica) nextAddrs(s *session) (wire.Message, bool) {
-	if s.stage != stageLive || !s.responded || s.addrs >= r.addrs.passed || !r.joined ||
-		!r.isAuthorized(r.cfg.Device) ||
-		!r.isAuthorized(s.device) {
+	if s.stage != stageLive || !s.responded || s.addrs >= r.addrs.passed {
+		return nil, false
+	}
+	if !r.joined || !r.isAuthorized(r.cfg.Device) || !r.isAuthorized(s.device) {
 		return nil, false
 	}
 	var tell []addrList
 	for device, l := range r.addrs.known {
-		if s.addrs < l.number && l.number <= r.addrs.passed && l.from != s.id && r.isAuthorized(device) {
+		unsent := s.addrs < l.number && l.number <= r.addrs.passed
+		if unsent && l.from != s.id && r.isAuthorized(device) {
 			tell = append(tell, l)
 		}
 	}

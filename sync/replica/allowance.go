@@ -144,7 +144,8 @@ func (r *Replica) choosePayer(claim coop.Claim, by vouchers, excess bool) (out v
 	if all[0] == nil {
 		return out
 	}
-	if all[0].trust >= coop.Trusted || (all[1] != nil && all[0].trust+all[1].trust >= coop.Trusted) {
+	trustedTogether := all[1] != nil && all[0].trust+all[1].trust >= coop.Trusted
+	if all[0].trust >= coop.Trusted || trustedTogether {
 		return verdict{vouched: true, now: true}
 	}
 	author := r.coop.Party(claim)
@@ -157,7 +158,8 @@ func (r *Replica) choosePayer(claim coop.Claim, by vouchers, excess bool) (out v
 		}
 		a := account{v.party, vouched}
 		// A sponsor and their newcomers share a person, but count as different authors.
-		if v.party == author || (self == nil && v.party.Person == author.Person && !author.Newcomers) {
+		samePerson := v.party.Person == author.Person && !author.Newcomers
+		if v.party == author || (self == nil && samePerson) {
 			a.purpose = wrote
 			if excess {
 				a.purpose = forked
@@ -174,7 +176,8 @@ func (r *Replica) choosePayer(claim coop.Claim, by vouchers, excess bool) (out v
 func (r *Replica) charge(payer account, rec *record.Record, toll coop.Toll) (fresh bool, err error) {
 	h := r.coop.History()
 	before := h.ClockBytes()
-	switch fresh, err = r.admit(rec); {
+	fresh, err = r.admit(rec)
+	switch {
 	case !fresh || payer == (account{}):
 	case payer.purpose == forked:
 		r.quotas.spent[payer] += (r.quotas.burst + forksAtOnce - 1) / forksAtOnce
@@ -302,7 +305,9 @@ func (r *Replica) Allowances() []byte {
 func (r *Replica) ResumeAllowances(now time.Time, b []byte) {
 	var k storedQuotas
 	if record.Unmarshal(b, &k) == nil {
-		r.quotas.at, r.quotas.allowed, r.leftInFile = time.UnixMilli(k.At), time.UnixMilli(k.Allowed), k.Left
+		r.quotas.at = time.UnixMilli(k.At)
+		r.quotas.allowed = time.UnixMilli(k.Allowed)
+		r.leftInFile = k.Left
 		for _, a := range k.Spent {
 			r.quotas.spent[account{a.Party, a.Purpose}] = a.Bytes
 		}

@@ -27,7 +27,8 @@ func (r *Replica) planReceipt() {
 // writeReceipt writes the scheduled receipt once the pause is over.
 func (r *Replica) writeReceipt(now time.Time) {
 	if r.duty.receiptDue && due(r.duty.nextReceipt, now, receiptPause) {
-		r.duty.receiptDue, r.duty.nextReceipt = false, now.Add(receiptPause)
+		r.duty.receiptDue = false
+		r.duty.nextReceipt = now.Add(receiptPause)
 		r.writeDuty(now, coop.KindAck, nil)
 	}
 }

@@ -85,7 +85,8 @@ func (r *Replica) Seek(sought []Sought) {
 
 func (r *Replica) restartSeeking() {
 	for _, s := range r.sessions {
-		s.fetching.next, s.fetching.left = 0, nil
+		s.fetching.next = 0
+		s.fetching.left = nil
 	}
 }
 
@@ -117,7 +118,8 @@ func (r *Replica) askForBlobs(now time.Time) {
 		later := func(id record.ID) bool { return sent[id] || (f.slow && r.mayGetNearby(now, id)) }
 		f.choose(&r.blobs, later)
 		if f.asked != nil {
-			f.late, sent[f.asked[0]] = now.Add(pieceTimeout), true
+			f.late = now.Add(pieceTimeout)
+			sent[f.asked[0]] = true
 			r.send(s, wire.Want{Blobs: f.asked, At: f.at})
 		}
 	}
@@ -126,7 +128,8 @@ func (r *Replica) askForBlobs(now time.Time) {
 // choose picks the blobs for the next request: one at first, and more while the peer keeps having
 // none of them. An incomplete blob is requested alone.
 func (f *blobTransfer) choose(b *blobs, later func(record.ID) bool) {
-	f.window, f.at = max(f.window, 1), 0
+	f.window = max(f.window, 1)
+	f.at = 0
 	var left []record.ID
 	take := func(id record.ID) (more bool) {
 		_, lacking := b.missingPieces[id]
@@ -138,7 +141,8 @@ func (f *blobTransfer) choose(b *blobs, later func(record.ID) bool) {
 			left = append(left, id)
 			return true
 		}
-		f.asked, f.at = append(f.asked, id), uint64(begun/blob.PieceLen)
+		f.asked = append(f.asked, id)
+		f.at = uint64(begun / blob.PieceLen)
 		return begun == 0 && len(f.asked) < f.window
 	}
 	for i, id := range f.left {
@@ -160,7 +164,8 @@ func (f *blobTransfer) choose(b *blobs, later func(record.ID) bool) {
 func (r *Replica) handlePiece(now time.Time, s *session, m wire.Piece) error {
 	f := &s.fetching
 	asked := f.asked
-	f.asked, f.late = nil, time.Time{}
+	f.asked = nil
+	f.late = time.Time{}
 	if m.None() {
 		f.noteMissing(now, asked)
 		f.window = min(8*f.window, wire.MaxWant)
@@ -172,7 +177,8 @@ func (r *Replica) handlePiece(now time.Time, s *session, m wire.Piece) error {
 	}
 	f.noteMissing(now, asked[:i])
 	f.left = append(slices.Clone(asked[i:]), f.left...) // this blob may have more pieces
-	f.window, f.pause = 1, 0
+	f.window = 1
+	f.pause = 0
 	r.takePiece(m)
 	return nil
 }
@@ -246,7 +252,8 @@ func (r *Replica) Wanted(id SessionID) (m wire.Want, ok bool) {
 	if !ok || s.stage != stageLive || s.fetching.request == nil {
 		return m, false
 	}
-	m, s.fetching.request = *s.fetching.request, nil
+	m = *s.fetching.request
+	s.fetching.request = nil
 	return m, true
 }
 

@@ -34,7 +34,10 @@ type bodyTransfer struct {
 	work       int         // units of work that this round has cost
 }
 
-func (f *bodyTransfer) ended(m wire.End) { f.peerDigest, f.ownDigest = &m.Hollow, [32]byte{} }
+func (f *bodyTransfer) ended(m wire.End) {
+	f.peerDigest = &m.Hollow
+	f.ownDigest = [32]byte{}
+}
 
 func (f *bodyTransfer) asked() []record.ID { return f.left[:min(len(f.left), wire.MaxLack)] }
 
@@ -57,7 +60,9 @@ func (r *Replica) askForBodies(now time.Time) {
 			continue
 		}
 		if ours := r.coop.HollowDigest(); ours != *f.peerDigest && ours != f.ownDigest && r.roundPauseOver(now, s) {
-			f.ownDigest, f.left, f.work = ours, r.coop.Lacking(), 0
+			f.ownDigest = ours
+			f.left = r.coop.Lacking()
+			f.work = 0
 			r.requestBodies(s)
 		}
 	}
@@ -78,7 +83,8 @@ func (r *Replica) requestBodies(s *session) {
 // handleBodies applies received bodies and continues the round. Only a full message may leave ids
 // unanswered. Otherwise a peer could trickle bodies and have a document re-evaluated for each one.
 func (r *Replica) handleBodies(now time.Time, s *session, m wire.Bodies) error {
-	f, size := &s.filling, 0
+	f := &s.filling
+	size := 0
 	for _, rec := range m.Records {
 		size += sentLen(rec)
 	}
@@ -120,7 +126,8 @@ func (r *Replica) nextBodies(s *session) wire.Message {
 	for size := 0; len(ids) > 0 && size < wire.RecordsLen; ids = ids[1:] {
 		if ref, held := r.coop.History().Find(ids[0]); held && !r.coop.Hollow(ref) && !r.repairs.damaged[ref] {
 			rec := r.coop.Record(ref)
-			rs, size = append(rs, rec), size+sentLen(rec)
+			rs = append(rs, rec)
+			size += sentLen(rec)
 		}
 	}
 	s.filling.request = nil
@@ -143,7 +150,8 @@ func (r *Replica) lackInBundle() []wire.Message {
 // bodies.
 func (r *Replica) heldWhole(tips, lacks []record.ID) []record.ID {
 	known, _ := r.known(lacks)
-	if known = slices.DeleteFunc(known, r.coop.Hollow); len(known) == 0 {
+	known = slices.DeleteFunc(known, r.coop.Hollow)
+	if len(known) == 0 {
 		return tips
 	}
 	return r.ids(r.externalParents([]history.Ref{slices.Min(known)}), wire.MaxTips)

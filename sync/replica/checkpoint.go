@@ -40,7 +40,8 @@ func (r *Replica) readsFiles(now time.Time) bool {
 // that merely opening a data directory signs nothing.
 func (r *Replica) checkpointIfOverdue(now time.Time) {
 	c, ok := r.checkpointDue(now)
-	if ok && (c.Urgent || now.Sub(c.Since) >= maxCheckpointDelay) && r.hasLivePeer() && !r.readsFiles(now) {
+	overdue := c.Urgent || now.Sub(c.Since) >= maxCheckpointDelay
+	if ok && overdue && r.hasLivePeer() && !r.readsFiles(now) {
 		r.writeDuty(now, coop.KindAck, c.Body)
 	}
 }

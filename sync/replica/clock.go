@@ -19,10 +19,12 @@ func wireTime(now time.Time) int64 { return min(max(now.UnixMilli(), 0), record.
 func (r *Replica) noteClock(now time.Time, s *session, m wire.Message) {
 	switch m := m.(type) {
 	case wire.Hello:
-		s.ahead, s.timedAt = m.Time-wireTime(now), now
+		s.ahead = m.Time - wireTime(now)
+		s.timedAt = now
 	case wire.Clock:
 		jump := m.Time - wireTime(now) - s.ahead
-		s.ahead, s.timedAt = s.ahead+jump, now
+		s.ahead += jump
+		s.timedAt = now
 		if max(jump, -jump) >= ClockSkew.Milliseconds() && len(s.outbox) == 0 && s.stage == stageLive {
 			r.send(s, wire.Clock{Time: wireTime(now)})
 		}

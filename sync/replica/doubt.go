@@ -60,7 +60,8 @@ func (d *Doubts) timeOf(seq uint64, signed int64) (int64, bool) {
 func (d *Doubts) add(c correction) {
 	d.Corrections = slices.Concat(d.Corrections[:d.find(c.First)], []correction{c}, d.Corrections[d.find(c.Last+1):])
 	if all := d.Corrections; len(all) > maxDoubts {
-		all[1].First, d.Corrections = all[0].First, all[1:]
+		all[1].First = all[0].First
+		d.Corrections = all[1:]
 	}
 }
 
@@ -70,7 +71,8 @@ func (r *Replica) DoubtClock(doubt bool) {
 	if r.duty.clockSuspect == doubt {
 		return
 	}
-	r.duty.clockSuspect, r.duty.planned = doubt, 0
+	r.duty.clockSuspect = doubt
+	r.duty.planned = 0
 	if d := &r.doubts; doubt && d.Since == 0 {
 		d.Since = 1
 		for _, tip := range r.coop.History().TipsOf(r.cfg.Device) {
@@ -82,7 +84,8 @@ func (r *Replica) DoubtClock(doubt bool) {
 
 // publishDoubts passes a change of the doubts to the driver and to the search for due records.
 func (r *Replica) publishDoubts() {
-	r.out.Doubts, r.duty.planned = new(r.doubts), 0
+	r.out.Doubts = new(r.doubts)
+	r.duty.planned = 0
 	r.coop.CorrectTimes(r.cfg.Device, r.doubts.timeOf)
 }
 
@@ -90,7 +93,8 @@ func (r *Replica) publishDoubts() {
 // because the clock may have been wrong before anyone noticed. A time is wrong if it was doubted, precedes all co-ops
 // or an earlier record, or lies in the future. The last three need no saved state, so they cover records of any age.
 func (r *Replica) correctTimes(now time.Time) {
-	h, d := r.coop.History(), &r.doubts
+	h := r.coop.History()
+	d := &r.doubts
 	if r.duty.clockSuspect {
 		return
 	}
@@ -126,7 +130,8 @@ func (r *Replica) correctTimes(now time.Time) {
 	}
 	endRun(last+1, wireTime(now))
 	changed = changed || last/maxUnsavedChecks != d.Checked/maxUnsavedChecks
-	d.Since, d.Checked = 0, last
+	d.Since = 0
+	d.Checked = last
 	if changed {
 		r.publishDoubts()
 	}

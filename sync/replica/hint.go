@@ -39,7 +39,8 @@ func (r *Replica) planHint(now time.Time) {
 	if h.at.IsZero() {
 		h.latest = now.Add(maxHintDelay)
 	}
-	if h.at = now.Add(hintAfter); h.at.After(h.latest) {
+	h.at = now.Add(hintAfter)
+	if h.at.After(h.latest) {
 		h.at = h.latest
 	}
 }
@@ -73,7 +74,8 @@ func (r *Replica) hint() {
 }
 
 func (r *Replica) handleHint(now time.Time, s *session, m wire.Hint) {
-	switch s.digest = m.Digest; {
+	s.digest = m.Digest
+	switch {
 	case m.Digest == r.coop.History().Digest():
 		s.delays = false
 	case s.pulling:
@@ -111,7 +113,8 @@ func (q queuedPull) delay(busy bool) time.Duration {
 // startQueuedPulls starts the queued pulls that are due. It drops those whose records have arrived
 // meanwhile.
 func (r *Replica) startQueuedPulls(now time.Time) {
-	h, busy := r.coop.History(), r.isPulling()
+	h := r.coop.History()
+	busy := r.isPulling()
 	for _, id := range r.sessionIDs() {
 		s := r.sessions[id]
 		q := s.queued
@@ -120,7 +123,9 @@ func (r *Replica) startQueuedPulls(now time.Time) {
 		}
 		s.queued = queuedPull{}
 		_, held := h.Find(q.gossip)
-		if (q.differs && s.digest != h.Digest()) || (q.gossip != (record.ID{}) && !held) {
+		stillDiffers := q.differs && s.digest != h.Digest()
+		stillMissing := q.gossip != (record.ID{}) && !held
+		if stillDiffers || stillMissing {
 			r.pull(id)
 			busy = busy || s.pulling
 		}

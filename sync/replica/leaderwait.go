@@ -40,7 +40,8 @@ func (r *Replica) waitsByExports(now time.Time) bool {
 		return false
 	}
 	_, tellers := r.coop.Minutes().FailedWaves()
-	peers, connected := r.Peers(), 1
+	peers := r.Peers()
+	connected := 1
 	for _, teller := range tellers {
 		if slices.ContainsFunc(peers, func(p Peer) bool { return p.Live && p.Device == teller }) {
 			connected++
@@ -79,7 +80,10 @@ func (r *Replica) countExport(now time.Time) {
 	}
 	w := LeaderWait{Exported: now.UnixMilli()}
 	if turn, withheld := r.coop.Minutes().Due(r.cfg.Device); withheld {
-		w.Epoch, w.Wave, w.Exports = turn.Epoch, turn.Wave, r.cfg.LeaderWait.exportsIn(turn)+1
+		w.Epoch = turn.Epoch
+		w.Wave = turn.Wave
+		w.Exports = r.cfg.LeaderWait.exportsIn(turn) + 1
 	}
-	r.cfg.LeaderWait, r.out.LeaderWait = w, &w
+	r.cfg.LeaderWait = w
+	r.out.LeaderWait = &w
 }

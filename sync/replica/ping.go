@@ -55,7 +55,8 @@ func (p *pings) answer(r *Replica, now time.Time) {
 	owed := false
 	for _, device := range devices {
 		if r.coop.Stands(device) && now.Sub(p.answered[device]).Abs() >= pingPause {
-			p.answered[device], owed = now, true
+			p.answered[device] = now
+			owed = true
 		}
 	}
 	if owed {

@@ -72,7 +72,8 @@ func (r *Replica) deepestFirst(tips []history.Ref) []history.Ref {
 func (r *Replica) setPullDeadlines(now time.Time) {
 	for _, s := range r.sessions {
 		if s.pulling && s.deadline.IsZero() {
-			s.pullStarted, s.deadline = now, now.Add(s.pace.patience())
+			s.pullStarted = now
+			s.deadline = now.Add(s.pace.patience())
 		}
 	}
 }
@@ -103,7 +104,8 @@ func (r *Replica) known(ids []record.ID) (known []history.Ref, all bool) {
 // some of the records that would be sent, so this node probes first.
 func (r *Replica) handlePull(s *session, m wire.Pull) error {
 	h := r.coop.History()
-	s.digest, s.delays = m.Digest, false
+	s.digest = m.Digest
+	s.delays = false
 	if m.Digest == h.Digest() {
 		r.serve(s, nil)
 		return nil
@@ -167,13 +169,16 @@ func (r *Replica) handleHave(s *session, m wire.Have) error {
 		}
 	}
 	known, _ := r.known(append(m.IDs, s.pendingPull.Tips...))
-	s.pendingPull, s.probed = nil, nil
+	s.pendingPull = nil
+	s.probed = nil
 	r.serve(s, r.coop.History().Beyond(known))
 	return nil
 }
 
 func (r *Replica) serve(s *session, refs []history.Ref) {
-	s.responding, s.serving, s.ownDigest = true, refs, r.coop.History().Digest()
+	s.responding = true
+	s.serving = refs
+	s.ownDigest = r.coop.History().Digest()
 	r.out.Ready = append(r.out.Ready, s.id)
 }
 

@@ -1,15 +1,11 @@
 package replica
 
 import (
-	"bytes"
-	"crypto/hmac"
-	"crypto/sha256"
 	"encoding/binary"
 	"errors"
 	"time"
 
 	"coop/crdt/history"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/sync/wire"
@@ -23,8 +19,7 @@ const (
 	quietPullInterval = 10 * time.Minute
 )
 
-// stage is the progress of a session's handshake. The value -1 marks a closed session whose last
-// messages have yet to be sent.
+// stage is the progress of a session's handshake.
 type stage int
 
 const (
@@ -34,6 +29,9 @@ const (
 	stageHandshake              // at least one side has not yet said welcome
 	stageLive                   // both sides may pull
 )
+
+// stageClosed marks a closed session whose last messages have yet to be sent.
+const stageClosed stage = -1
 
 // session is the protocol state for one connected peer.
 type session struct {
@@ -121,7 +119,8 @@ func (r *Replica) forget(s *session) {
 
 // bye ends a session and abandons any pull response in progress.
 func (r *Replica) bye(s *session, why error) {
-	s.responding, s.serving = false, nil
+	s.responding = false
+	s.serving = nil
 	r.byeAfterResponse(s, why)
 }
 
@@ -136,7 +135,7 @@ func (r *Replica) byeAfterResponse(s *session, why error) {
 	r.event(Event{Kind: EventDoorClosed, Session: s.id, Device: s.device, Reason: *said})
 	r.out.Ready = append(r.out.Ready, s.id)
 	r.out.Close = append(r.out.Close, s.id)
-	s.stage = -1
+	s.stage = stageClosed
 	s.deadline = time.Time{}
 }
 
@@ -165,7 +164,7 @@ func (r *Replica) Next(id SessionID) (wire.Message, bool) {
 		r.bye(s, reason.New(DoorUnread))
 		return r.Next(s.id)
 	}
-	if m == nil && s.stage == -1 {
+	if m == nil && s.stage == stageClosed {
 		r.forget(s)
 		if s.bye != nil {
 			return *s.bye, true
@@ -180,7 +179,8 @@ func (r *Replica) nextRecords(s *session) (wire.Message, error) {
 		return nil, nil
 	}
 	var rs []*record.Record
-	lenBytes, full := 0, s.pace.frameBytes(r.duty.catchUp.lastPass)
+	lenBytes := 0
+	full := s.pace.frameBytes(r.duty.catchUp.lastPass)
 	for len(s.serving) > 0 && lenBytes < full {
 		rec, err := r.Load(s.serving[0])
 		if err != nil {
@@ -205,7 +205,7 @@ func (r *Replica) nextRecords(s *session) (wire.Message, error) {
 // Message handles a message from a peer. If the message breaks the protocol, the session ends.
 func (r *Replica) Message(now time.Time, id SessionID, m wire.Message) {
 	s, ok := r.sessions[id]
-	if !ok || s.stage == -1 {
+	if !ok || s.stage == stageClosed {
 		return
 	}
 	s.lastReceived = now
@@ -222,7 +222,7 @@ func (r *Replica) Message(now time.Time, id SessionID, m wire.Message) {
 // Expects returns the kinds of message that a session's peer may send now. The driver checks this
 // before it reads a frame, so that a peer cannot make it decode or verify unwanted data.
 func (r *Replica) Expects(id SessionID) wire.Expected {
-	if s, ok := r.sessions[id]; ok && s.stage != -1 {
+	if s, ok := r.sessions[id]; ok && s.stage != stageClosed {
 		return s.expects()
 	}
 	// Messages that cross our bye must not cause a read error, which could cut off the bye.
@@ -295,7 +295,7 @@ func (r *Replica) dismiss(s *session) {
 // hello or a record of another version is reported as such and not as misbehaviour.
 func (r *Replica) Garbage(id SessionID, err error) {
 	s, ok := r.sessions[id]
-	if !ok || s.stage == -1 {
+	if !ok || s.stage == stageClosed {
 		return
 	}
 	if other, ok := errors.AsType[*wire.VersionError](err); ok && s.stage == stageHello {
@@ -304,7 +304,8 @@ func (r *Replica) Garbage(id SessionID, err error) {
 	}
 	e := Event{Kind: EventGarbage, Session: id, Device: s.device, Reason: *reason.Of(err)}
 	if errors.Is(err, record.ErrTooNew) {
-		e.Kind, err = EventTooNew, reason.New(DoorTooNew)
+		e.Kind = EventTooNew
+		err = reason.New(DoorTooNew)
 	}
 	r.event(e)
 	r.bye(s, err)
@@ -317,11 +318,13 @@ func (r *Replica) handle(now time.Time, s *session, m wire.Message) error {
 	case wire.Proof:
 		return r.handleProof(s, m)
 	case wire.Show:
-		s.stage, s.deadline = stageHandshake, time.Time{}
+		s.stage = stageHandshake
+		s.deadline = time.Time{}
 		s.pace.handshake = max(0, now.Sub(s.pace.connected))
 		return r.handleShow(now, s, m)
 	case wire.Welcome:
-		s.peerWelcomed, s.waitReason = true, reason.Reason{}
+		s.peerWelcomed = true
+		s.waitReason = reason.Reason{}
 		r.event(Event{Kind: EventWelcome, Session: s.id, Device: s.device})
 		r.goLive(s)
 		return nil
@@ -337,7 +340,8 @@ func (r *Replica) handle(now time.Time, s *session, m wire.Message) error {
 		r.endPull(s)
 		r.event(Event{Kind: EventDoorClosed, Session: s.id, Device: s.device, Theirs: true, Reason: m.Reason})
 		r.checkForkEvidence(s, m.Evidence)
-		s.stage, s.responding = -1, false
+		s.stage = stageClosed
+		s.responding = false
 		r.out.Close = append(r.out.Close, s.id)
 		return nil
 	case wire.Pull:
@@ -373,236 +377,6 @@ func (r *Replica) handle(now time.Time, s *session, m wire.Message) error {
 	return wire.ErrUnexpected
 }
 
-func (r *Replica) handleHello(s *session, m wire.Hello) error {
-	if err := CheckVersion(m.Version); err != nil {
-		return err
-	}
-	s.peerNonce, s.stage = m.Nonce, stageProof
-	r.send(s, wire.Proof{MAC: r.mac(s, r.cfg.Secret, s.dialer)})
-	return nil
-}
-
-func (r *Replica) handleProof(s *session, m wire.Proof) error {
-	if mac := r.mac(s, r.cfg.Secret, !s.dialer); !hmac.Equal(m.MAC[:], mac[:]) {
-		return reason.New(PeerSecret)
-	}
-	s.stage = stageShow
-	r.send(s, r.show())
-	return nil
-}
-
-// mac returns the proof that one side knows key, which is the network secret or the key of a
-// newcomer's card. byDialer selects the side. The proof is valid for this session only.
-func (r *Replica) mac(s *session, key [32]byte, byDialer bool) (mac [32]byte) {
-	own, peer := sha256.Sum256(r.cfg.Transport), sha256.Sum256(s.transport)
-	parts := [][]byte{s.nonce[:], own[:], s.peerNonce[:], peer[:]}
-	if byDialer != s.dialer {
-		parts = [][]byte{s.peerNonce[:], peer[:], s.nonce[:], own[:]}
-	}
-	h := hmac.New(sha256.New, key[:])
-	h.Write([]byte(record.DomainHello))
-	h.Write([]byte{map[bool]byte{true: 1, false: 2}[byDialer]})
-	h.Write(bytes.Join(parts, nil))
-	return [32]byte(h.Sum(nil))
-}
-
-// show returns the message that identifies this node's device. It reveals nothing else, because the
-// peer may have been expelled or may hold a used-up invite.
-func (r *Replica) show() wire.Show {
-	show := wire.Show{Device: r.cfg.Device, Sig: r.cfg.ShowSig, Agent: r.cfg.Agent}
-	if !r.coop.Stands(r.cfg.Device) {
-		key := cardKey(r.cfg.Card)
-		copy(show.Code[:], key[:])
-	}
-	return show
-}
-
-// cardKey returns the key that a newcomer's card refers to, which is known to everyone who could
-// admit the device. That is the invite key, the member id for a recovery, or the root key for an
-// additional device. It returns zeros if card is none of these.
-func cardKey(card []byte) [32]byte {
-	if c, err := member.ParseCard(card); err == nil {
-		if c.Recovers != (record.ID{}) {
-			return c.Recovers
-		}
-		return c.Invite
-	}
-	if req, err := member.ParseDeviceRequest(card); err == nil {
-		return req.Root
-	}
-	return [32]byte{}
-}
-
-// ask requests credentials from a peer whose device is unknown. If the peer is a newcomer, the
-// request proves that this node knows the key that its card refers to.
-func (r *Replica) ask(now time.Time, s *session) error {
-	var ask wire.Ask
-	if s.code != ([8]byte{}) {
-		key, ok := r.coop.People().KeyBeginning(s.code)
-		if !ok {
-			return reason.New(DoorUnknownCode)
-		}
-		ask.MAC = r.mac(s, key, s.dialer)
-	}
-	s.awaitsVouch, s.deadline = true, now.Add(handshakeTimeout)
-	r.send(s, ask)
-	return nil
-}
-
-// handleAsk answers a peer that does not know this node's device. A card contains names, so a
-// newcomer sends it only to a peer that has proved that it knows the card's key.
-func (r *Replica) handleAsk(s *session, m wire.Ask) error {
-	s.peerAsked = true
-	r.answerAsk(s)
-	if s.vouched {
-		return nil
-	}
-	if m.MAC == ([32]byte{}) { // our show had no code, as the device was authorized then; the next will
-		return reason.New(DoorNotIn)
-	}
-	mac := r.mac(s, cardKey(r.cfg.Card), !s.dialer)
-	if len(r.cfg.Card) == 0 || !hmac.Equal(m.MAC[:], mac[:]) {
-		return reason.New(DoorOtherCode)
-	}
-	r.send(s, wire.Vouch{Card: r.cfg.Card})
-	return nil
-}
-
-// answerAsk sends this device's certificates if the peer has asked for them and they exist by now.
-func (r *Replica) answerAsk(s *session) {
-	if s.peerAsked && !s.vouched && (r.ownCard != nil || r.coop.Stands(r.cfg.Device)) {
-		s.vouched = true
-		r.send(s, wire.Vouch{Certificates: r.certificates()})
-	}
-}
-
-// certificates returns the certificate chain of this device: its own certificate, that of its
-// signer, and so on. The chain ends at a founder, whom every node knows, or after [wire.MaxVouch]
-// certificates.
-func (r *Replica) certificates() (all []record.Certificate) {
-	h := r.coop.History()
-	ref, ok := h.IntroducedBy(r.cfg.Device)
-	if !ok && r.ownCard != nil {
-		all = append(all, r.ownCard.Certificate())
-		ref, ok = h.RootIntroducedBy(r.ownCard.Root)
-	}
-	for ok && len(all) < wire.MaxVouch {
-		rec, err := r.Load(ref)
-		if err != nil {
-			break
-		}
-		c, certified := member.Certificate(rec)
-		if !certified {
-			break
-		}
-		all = append(all, c)
-		if ref, ok = h.IntroducedBy(c.By); !ok {
-			ref, ok = h.RootIntroducedBy(c.By)
-		}
-	}
-	return all
-}
-
-// forkedError is a reason for ending a session that carries proof of equivocation.
-type forkedError struct {
-	*reason.Reason
-	evidence [][]byte
-}
-
-func (e *forkedError) Unwrap() error { return e.Reason }
-
-func evidence(why error) [][]byte {
-	var forked *forkedError
-	if errors.As(why, &forked) {
-		return forked.evidence
-	}
-	return nil
-}
-
-// checkForkEvidence examines the evidence in a peer's bye. If it proves that this device
-// equivocated, here or on a copy of its key, the node stops signing, because its records would have
-// no effect.
-func (r *Replica) checkForkEvidence(s *session, evidence [][]byte) {
-	if len(evidence) != 2 || r.cfg.Forked {
-		return
-	}
-	var proof [2]*record.Record
-	for i, b := range evidence {
-		rec, err := record.Decode(b)
-		if err != nil || rec.Device != r.cfg.Device || rec.CoopID() != r.coopID() || rec.Verify() != nil {
-			return
-		}
-		proof[i] = rec.Erase()
-	}
-	if proof[0].Seq != proof[1].Seq || proof[0].ID == proof[1].ID {
-		return
-	}
-	r.cfg.Forked = true
-	r.event(Event{Kind: EventForked, Session: s.id, Device: s.device, Proof: proof})
-}
-
-// handleShow accepts the peer, rejects it, or asks it for credentials.
-func (r *Replica) handleShow(now time.Time, s *session, m wire.Show) error {
-	claim := wire.TransportClaim(r.coopID(), s.transport)
-	if m.Device.Check() != nil || !m.Device.Verify(record.DomainTransport, claim, m.Sig) {
-		return reason.New(DoorUnsigned)
-	}
-	s.device = m.Device
-	s.agent = m.Agent
-	s.code = m.Code
-	if r.coop.History().Len() == 0 {
-		// A newcomer has no records by which to judge, so it accepts anyone who knows the network
-		// secret.
-		r.acceptPeer(s)
-		return nil
-	}
-	if r.coop.Stands(m.Device) {
-		r.acceptPeer(s)
-		return nil
-	}
-	if why := r.exclusionReason(m.Device); why != nil {
-		return why
-	}
-	return r.ask(now, s)
-}
-
-// handleVouch decides whether to accept an unknown device, given its certificates or its card.
-func (r *Replica) handleVouch(now time.Time, s *session, m wire.Vouch) error {
-	first := s.card == nil && len(m.Card) > 0
-	s.awaitsVouch, s.deadline = first, time.Time{} // a newcomer that is admitted elsewhere sends a second vouch
-	if s.welcomed {
-		return nil // the device became authorized in the meantime
-	}
-	err := r.checkCertificates(s.device, m.Certificates)
-	if err == nil {
-		r.acceptPeer(s)
-		return nil
-	}
-	if !first || r.coop.Introduced(s.device) {
-		return err
-	}
-	if r.refused(m.Card) {
-		return reason.New(DoorRefused)
-	}
-	s.card = m.Card
-	return r.handleNewcomer(now, s)
-}
-
-// Check verifies the signatures in m ahead of [Replica.Message]. Valid signatures are cached, so
-// calling Check outside the driver's loop keeps that work off the loop.
-func Check(m wire.Message) {
-	vouch, ok := m.(wire.Vouch)
-	if !ok {
-		return
-	}
-	cardKey(vouch.Card)
-	for _, c := range vouch.Certificates {
-		if !c.Good() {
-			return
-		}
-	}
-}
-
 // coopID returns the co-op that this node belongs to or wants to join, or zero before one is
 // founded.
 func (r *Replica) coopID() record.ID {
@@ -610,92 +384,4 @@ func (r *Replica) coopID() record.ID {
 		return id
 	}
 	return r.cfg.CoopID
-}
-
-// checkCertificates returns nil if a certificate chain links device to an authorized device or to a
-// root key that may add it. Otherwise it returns the reason for rejecting the device. Each
-// certificate must be about the signer of the one before it.
-func (r *Replica) checkCertificates(device record.Key, vouch []record.Certificate) error {
-	var unknown error = reason.New(DoorUnknown)
-	by, root := device, record.ID{}
-	for _, c := range vouch {
-		if c.Coop != r.coopID() || (by != c.Device && root != c.Owner) || !c.Good() {
-			break
-		}
-		by, root = c.By, member.MemberID(c.Coop, c.By)
-		if root == c.Owner { // signed by the owner's root key
-			known, why := r.checkRootCertified(by, c.Device)
-			if known {
-				return why
-			}
-			unknown = why
-			continue
-		}
-		if r.coop.Stands(by) {
-			return nil
-		}
-		if why := r.exclusionReason(by); why != nil {
-			return why
-		}
-	}
-	return unknown
-}
-
-// checkRootCertified returns nil if a device that was certified by root may connect, and otherwise
-// the reason. known reports whether this node knows the owner of root.
-func (r *Replica) checkRootCertified(root, device record.Key) (known bool, why error) {
-	if r.coop.MayAdd(root, device) {
-		return true, nil
-	}
-	m, known := r.person(member.MemberID(r.coopID(), root))
-	if _, why = r.coop.People().CheckDevice(root, device); why == nil {
-		why = reason.New("device/new-keys")
-	}
-	if m.Gone() {
-		return known, reason.New(DoorOut, why)
-	}
-	return known, reason.New(DoorDevice, why)
-}
-
-// exclusionReason returns the reason why an unauthorized device can never become authorized, or nil if the
-// device is merely unknown.
-func (r *Replica) exclusionReason(device record.Key) error {
-	if a, b, ok := r.coop.History().Fork(device); ok {
-		return r.forked(device, a, b)
-	}
-	if r.coop.Introduced(device) {
-		return reason.New(DoorOut, r.coop.WhyNot(device))
-	}
-	return nil
-}
-
-func (r *Replica) forked(device record.Key, a, b history.Ref) error {
-	e := &forkedError{Reason: reason.New(DoorOut, r.coop.WhyNot(device))}
-	for _, ref := range []history.Ref{a, b} {
-		if rec, err := r.Load(ref); err == nil {
-			e.evidence = append(e.evidence, rec.Erase().Encode())
-		}
-	}
-	return e
-}
-
-// acceptPeer says welcome and ends any other session of the same device. The newest session wins,
-// because an older one may be dead without this node knowing.
-func (r *Replica) acceptPeer(s *session) {
-	for _, id := range r.sessionIDs() {
-		if old := r.sessions[id]; old != s && old.welcomed && old.stage != -1 && old.device == s.device {
-			r.bye(old, reason.New(DoorAnew))
-		}
-	}
-	s.welcomed = true
-	r.send(s, wire.Welcome{})
-	r.goLive(s)
-}
-
-// goLive starts the first pull once both sides have said welcome.
-func (r *Replica) goLive(s *session) {
-	if s.welcomed && s.peerWelcomed && s.stage == stageHandshake {
-		s.stage = stageLive
-		r.pull(s.id)
-	}
 }

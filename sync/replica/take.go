@@ -26,7 +26,8 @@ func (r *Replica) handleRecords(now time.Time, s *session, m wire.Records) error
 		return wire.ErrUnexpected
 	}
 	st := s.staging
-	first, size := len(st.all), int64(0)
+	first := len(st.all)
+	size := int64(0)
 	s.left = m.Left
 	for _, rec := range m.Records {
 		if !st.markSeen(rec.ID) {
@@ -57,7 +58,10 @@ func (r *Replica) handleRecords(now time.Time, s *session, m wire.Records) error
 func (r *Replica) sweepAll(s *session) (err error) {
 	for range maxFullSweeps {
 		st := s.staging
-		if err == nil && len(st.byID) > 0 && (st.addedSinceSweep > 0 || st.sweptAt != r.coop.Changed()) {
+		if err != nil || len(st.byID) == 0 {
+			break
+		}
+		if st.addedSinceSweep > 0 || st.sweptAt != r.coop.Changed() {
 			err = r.sweep(s, 0)
 		}
 	}
@@ -70,7 +74,8 @@ func (r *Replica) sweep(s *session, from int) error {
 	st := s.staging
 	changed := r.coop.Changed()
 	if from == 0 {
-		st.sweptAt, st.addedSinceSweep = changed, 0
+		st.sweptAt = changed
+		st.addedSinceSweep = 0
 		clear(st.delayed)
 	}
 	for i, by := range r.vouchersOf(st, from) {
@@ -90,7 +95,8 @@ func (r *Replica) sweep(s *session, from int) error {
 
 // vouchersOf returns the vouchers of each staged record from index from on.
 func (r *Replica) vouchersOf(st *staging, from int) []vouchers {
-	all, known := make([]vouchers, len(st.all)-from), map[record.Key]*voucher{}
+	all := make([]vouchers, len(st.all)-from)
+	known := map[record.Key]*voucher{}
 	for i := len(all) - 1; i >= 0; i-- {
 		e := &st.all[from+i]
 		if !e.waits {
@@ -139,7 +145,8 @@ func (r *Replica) takeStaged(s *session, e *staged, by vouchers) error {
 	}
 	known := e.toll.Excess
 	if v.payer != (account{}) {
-		if e.toll = r.coop.Toll(rec); e.toll.Excess && !known {
+		e.toll = r.coop.Toll(rec)
+		if e.toll.Excess && !known {
 			return r.takeStaged(s, e, by)
 		}
 	}

@@ -30,7 +30,8 @@ type cursor struct {
 // advance returns the steps on one side whose counterpart is missing or differs. It reports whether there are more,
 // which may only be so because this computer is behind on the other side.
 func (c *cursor) advance(p *pass, on, other side) (strays []record.ID, unsure bool) {
-	state, end := on.State.Minuted, c.next+maxBatch
+	state := on.State.Minuted
+	end := c.next + maxBatch
 	for _, paid := range state.Ledger.Statement(on.account, c.next) {
 		if c.next == end {
 			p.behind = true
@@ -45,8 +46,12 @@ func (c *cursor) advance(p *pass, on, other side) (strays []record.ID, unsure bo
 		step := on.step(paid.ID)
 		if paid.To == on.account.Owner {
 			fate, _ := other.fate(on.nextKey(paid))
-			if !step.Finished || (fate.Finished && (fate.Refusal == "") == (step.Refusal == "")) {
-				return step.Finished
+			if !step.Finished {
+				return false // it stays watched
+			}
+			endedAlike := fate.Finished && (fate.Refusal == "") == (step.Refusal == "")
+			if endedAlike {
+				return true
 			}
 		} else if step.Refusal != "" || p.hasCause(paid, step.Key) {
 			return true
@@ -79,9 +84,11 @@ func (p *pass) hasCause(paid ledger.Payment, key record.ID) bool {
 	cause, _ := other.State.Minuted.Ledger.Payments.Get(id)
 	amount, exact := outside.Rescale(cause.Amount, other.scale, on.scale)
 	at := outside.Address(cause.For)
-	return other.State.Minuted.Network.Steps.Has(id) && cause.To == other.account.Owner &&
-		exact && amount == paid.Amount && ((at.In(paid.To) && paid.For == cause.For) ||
-		(paid.From == p.link.Account && at.Code() == outside.Code(paid.To)))
+	wasReceived := other.State.Minuted.Network.Steps.Has(id) && cause.To == other.account.Owner
+	sameAmount := exact && amount == paid.Amount
+	reachesCoop := at.In(paid.To) && paid.For == cause.For
+	reachesPayee := paid.From == p.link.Account && at.Code() == outside.Code(paid.To)
+	return wasReceived && sameAmount && (reachesCoop || reachesPayee)
 }
 
 // settled returns an account's confirmed balance without the money that it only holds on its way.
@@ -104,14 +111,18 @@ func (a *audit) compare(p *pass, r *network.Report) {
 	here, hubBehind := a.home.advance(p, p.home, p.hub)
 	there, homeBehind := a.hub.advance(p, p.hub, p.home)
 	r.Strays = latest(append(there, here...))
-	hubBehind = hubBehind || (!p.hub.current && outside.Latest(&p.home.State.Acts).AsOf > uint64(p.hub.State.Order))
+	if !p.hub.current && outside.Latest(&p.home.State.Acts).AsOf > uint64(p.hub.State.Order) {
+		hubBehind = true // another delegate has reported a later state of the network
+	}
 	home := p.home.State.Minuted
 	if !hubBehind && !homeBehind {
 		mirrored, _ := outside.Rescale(settled(p.hub, p.home), p.hub.scale, p.home.scale)
-		r.Unbooked, r.Adjusted = -mirrored-settled(p.home, p.hub), home.Network.Adjusted(home.Ledger)
+		r.Unbooked = -mirrored - settled(p.home, p.hub)
+		r.Adjusted = home.Network.Adjusted(home.Ledger)
 	}
 	if p.unsigned == nil {
-		a.unsigned, r.Unsigned = time.Time{}, nil
+		a.unsigned = time.Time{}
+		r.Unsigned = nil
 	} else if a.unsigned.IsZero() {
 		a.unsigned = p.home.Now
 	}
@@ -130,12 +141,14 @@ func latest[T any](all []T) []T { return all[max(0, len(all)-network.MaxListed):
 func (p *pass) report(a *audit) {
 	hub := p.hub.State.Minuted
 	was, _ := p.home.State.Network.Reports.Get(p.home.Device)
-	r, peers := was, outside.Peers(hub)
+	r := was
+	peers := outside.Peers(hub)
 	a.compare(p, &r)
 	if p.behind { // a partial report would withdraw findings
 		return
 	}
-	r.Peers, r.Votes = peers[:min(len(peers), network.MaxPeers)], nil
+	r.Peers = peers[:min(len(peers), network.MaxPeers)]
+	r.Votes = nil
 	r.Limit, _ = outside.Rescale(hub.Ledger.Limit(hub.People, p.hub.account), p.hub.scale, p.home.scale)
 	err := p.hub.node.Read(p.ctx, func(d *desk.Desk) {
 		for _, open := range d.Open() {
@@ -148,8 +161,10 @@ func (p *pass) report(a *audit) {
 	facts := func(r network.Report) network.Report {
 		return network.Report{Peers: r.Peers, Limit: r.Limit, Votes: r.Votes}
 	}
-	shown, asOf := outside.Latest(&p.home.State.Acts), uint64(p.hub.State.Order)
-	if err == nil && (differ(r, was) || (shown.AsOf < asOf && differ(facts(r), facts(shown)))) {
+	shown := outside.Latest(&p.home.State.Acts)
+	asOf := uint64(p.hub.State.Order)
+	shownIsOutdated := shown.AsOf < asOf && differ(facts(r), facts(shown))
+	if err == nil && (differ(r, was) || shownIsOutdated) {
 		r.AsOf = asOf
 		_ = p.sign(p.home, network.KindReport, r)
 	}

@@ -85,8 +85,10 @@ func (c *Carrier) begin(ctx context.Context) (p *pass, err error) {
 	}
 	here, _ := p.home.State.People.Unit(p.link.Terms.Unit)
 	there := p.hub.State.People.Units[0]
-	p.home.account, p.home.scale = ledger.AccountKey{Unit: here.Code, Owner: p.link.Account}, uint32(here.Scale)
-	p.hub.account, p.hub.scale = ledger.AccountKey{Unit: there.Code, Owner: p.hub.Me.ID}, uint32(there.Scale)
+	p.home.account = ledger.AccountKey{Unit: here.Code, Owner: p.link.Account}
+	p.home.scale = uint32(here.Scale)
+	p.hub.account = ledger.AccountKey{Unit: there.Code, Owner: p.hub.Me.ID}
+	p.hub.scale = uint32(there.Scale)
 	return p, nil
 }
 
@@ -160,7 +162,8 @@ func (c *Carrier) work(p *pass) {
 			return
 		}
 		p.relayQuestions(c.relayed)
-		if p.behind = c.up.update(p, p.home, p.hub); p.behind {
+		p.behind = c.up.update(p, p.home, p.hub)
+		if p.behind {
 			return
 		}
 	}
@@ -183,7 +186,11 @@ func (c *Carrier) Sync(ctx context.Context) error {
 // Run calls [Carrier.Sync] whenever either node changes, until ctx ends or a node stops. It passes each error to
 // failed, unless that repeats the previous one.
 func (c *Carrier) Run(ctx context.Context, failed func(error)) {
-	const pause, headStart, idle = 20 * time.Millisecond, 300 * time.Millisecond, 10 * time.Second
+	const (
+		pause     = 20 * time.Millisecond
+		headStart = 300 * time.Millisecond
+		idle      = 10 * time.Second
+	)
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	home, _ := c.home.Follow(ctx) // Sync fails for the same reasons

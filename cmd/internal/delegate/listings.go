@@ -60,21 +60,25 @@ func (m *mirror) update(p *pass, from, to side) bool {
 		return false
 	}
 	if m.posted == nil || key[0].hour != m.done[0].hour {
-		m.posted, m.done[0] = map[record.ID]int{}, listingsKey{hour: key[0].hour}
+		m.posted = map[record.ID]int{}
+		m.done[0] = listingsKey{hour: key[0].hour}
 	}
 	var all []wish.Statement
 	posted := map[record.ID]bool{}
 	for id, v := range p.versions(from, to) {
 		statements, post, behind := v.plan(to, from.State.Records)
-		if (post != nil && m.posted[id] == post.AsOf) || behind {
+		alreadyPosted := post != nil && m.posted[id] == post.AsOf
+		if alreadyPosted || behind {
 			key = waiting
 		} else if post != nil {
 			if ops, err := post.Draft().Create(); err == nil { // else no honest program wrote the original
 				body := document.Create{Schema: listing.SchemaName, Ops: ops}.Encode()
-				all, posted[id] = append(all, wish.Statement{Kind: document.KindCreate, Body: body}), true
+				all = append(all, wish.Statement{Kind: document.KindCreate, Body: body})
+				posted[id] = true
 			}
 		}
-		if all = append(all, statements...); len(all) >= maxBatch {
+		all = append(all, statements...)
+		if len(all) >= maxBatch {
 			break
 		}
 	}
@@ -91,7 +95,8 @@ func (m *mirror) update(p *pass, from, to side) bool {
 
 // versions pairs the listings to copy from one side with the copies on the other.
 func (p *pass) versions(from, to side) map[record.ID]version {
-	all, shared := make(map[record.ID]version, to.State.Listings.Len()), map[record.ID]int{}
+	all := make(map[record.ID]version, to.State.Listings.Len())
+	shared := map[record.ID]int{}
 	lapse := to.Now.Add(copiesLast).UnixMilli()
 	if p.isDelegate() && !p.link.Closed {
 		for _, l := range from.State.Listings.All() {
@@ -123,7 +128,8 @@ func (p *pass) versions(from, to side) map[record.ID]version {
 // original reports whether a listing is to be copied. It returns whom to pay, and the [outside.Copy.Version] that
 // every delegate gives its copy.
 func (p *pass) original(from side, l *listing.Listing) (at outside.Address, id record.ID, ok bool) {
-	s, inHub := from.State, from.node == p.hub.node
+	s := from.State
+	inHub := from.node == p.hub.node
 	if len(l.Tags) == 0 || (!inHub && !slices.Contains(l.Tags, outside.SharedTag)) {
 		return at, id, false
 	}

@@ -61,8 +61,10 @@ func (p *pass) carry(from, to side, next func(ledger.Payment) network.OnceBody) 
 		case fate.Finished:
 			p.pay(from, paid.From, network.KindFinish, network.FinishBody{Payment: paid.ID, Refusal: fate.Refusal})
 		case !to.State.Network.Outcomes.Has(network.Key(to.account.Owner, key)):
-			b, exact := next(paid), false
-			if b.Amount, exact = outside.Rescale(paid.Amount, from.scale, to.scale); !exact {
+			b := next(paid)
+			amount, exact := outside.Rescale(paid.Amount, from.scale, to.scale)
+			b.Amount = amount
+			if !exact {
 				b.Refusal = network.NoFit
 			}
 			if from.State.Minuted.Ledger.Unreturned(paid) < paid.Amount { // a decision has given it back

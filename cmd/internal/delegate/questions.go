@@ -36,8 +36,12 @@ func (p *pass) relayQuestions(done map[record.ID]bool) {
 	for _, m := range p.unseal(p.hub, done, received) {
 		at, text, err := outside.Peers(p.hub.State.Minuted).ReadQuestion(m.text)
 		owner, known := outside.Owner(&p.home.State.Acts, at.Code())
-		done[m.ID] = err != nil || !known ||
-			p.send(p.home, owner, outside.Relayed(m.From, m.About), desk.NameOf(p.hub.State, m.From)+" · "+text)
+		if err != nil || !known { // it can never be delivered
+			done[m.ID] = true
+			continue
+		}
+		text = desk.NameOf(p.hub.State, m.From) + " · " + text
+		done[m.ID] = p.send(p.home, owner, outside.Relayed(m.From, m.About), text)
 	}
 }
 
