@@ -126,7 +126,8 @@ func (s *session) settle() error {
 			return err
 		}
 		for some := range slices.Chunk(marks, document.MaxOps/2) {
-			if _, err := s.sign(s.host.Library().Version(s.doc), s.accept(some, round == maxSettleRounds-1)); err != nil {
+			ops := s.accept(some, round == maxSettleRounds-1)
+			if _, err := s.sign(s.host.Library().Version(s.doc), ops); err != nil {
 				return err
 			}
 		}

@@ -17,7 +17,8 @@ type Client struct {
 	Queue []Step // the pushes that are not confirmed
 	Seq   int    // of the last push that was queued
 
-	// Watch asks for previews of the others' typing. Without it, the client is not shown as present until it types.
+	// Watch asks for previews of the others' typing, and for a status that stays current while nothing is typed.
+	// Without it, the client is not shown as present until it types.
 	Watch bool `json:",omitempty"`
 
 	Writer string `json:"-"` // its name in the hub, once it is open

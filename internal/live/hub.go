@@ -45,7 +45,7 @@ func NewHub(host Host) *Hub {
 type writer struct {
 	id, client string
 	session    *session
-	watches    bool // whether it shows previews
+	watches    bool // whether it shows previews and the status
 	called     time.Time
 
 	changes []Change      // those that it has not fetched yet

@@ -83,8 +83,7 @@ func (s *session) previewChanged() { s.edition++ }
 
 // isAnnounced reports whether peers may know that the document is open here.
 func (s *session) isAnnounced() bool {
-	watched := slices.ContainsFunc(s.writers, func(w *writer) bool { return w.watches })
-	return s.kind.Draft && (watched || !s.wordsSince.IsZero())
+	return s.kind.Draft && (s.isWatched() || !s.wordsSince.IsZero())
 }
 
 func (s *session) linkTo(p Peer) *link {

@@ -93,6 +93,15 @@ func (s *session) remove(w *writer) {
 	s.writers = slices.DeleteFunc(slices.Clone(s.writers), func(other *writer) bool { return other == w })
 	delete(s.hub.writers, w.id)
 	w.notify()
+	if !s.isWatched() {
+		s.caret = -1
+		s.previewChanged()
+	}
+}
+
+// isWatched reports whether a person has the text in front of them. An app may keep hundreds of texts open.
+func (s *session) isWatched() bool {
+	return slices.ContainsFunc(s.writers, func(w *writer) bool { return w.watches })
 }
 
 // end closes the session. Any unsigned typing remains with the clients that typed it.
@@ -338,7 +347,9 @@ func (s *session) survey(now time.Time) {
 			s.remove(w)
 		}
 	}
-	s.readStatus()
+	if s.isWatched() || len(s.unsigned) > 0 || s.status.Problem != nil {
+		s.readStatus()
+	}
 	s.forgetAbsent(now)
 }
 

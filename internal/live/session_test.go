@@ -11,6 +11,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/live"
+	"coop/internal/tier"
 )
 
 // writeAtOnce has two people make a splice each, sign it and then exchange their records.
@@ -245,6 +246,7 @@ func TestDeviceIsWarnedBeforeItsLimit(t *testing.T) {
 }
 
 func TestHourOfTypingIsSignedBetweenWords(t *testing.T) {
+	tier.Long(t)
 	w := newWorld(t, 1, "\n")
 	ana := w.devices[0].open()
 	rng := rand.New(rand.NewPCG(1, 3))
