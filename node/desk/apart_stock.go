@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"coop/crdt/coop"
+	"coop/crdt/document"
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -12,7 +13,7 @@ import (
 )
 
 const (
-	maxApartRecords = 3000 // how many of the latest records are searched for changes of the shelf
+	maxApartRecords = 3000 // how many of the latest records, apart from edits of drafts, are searched for changes of the shelf
 	maxApartStocks  = 30   // how many of the buyers' records among them are loaded
 )
 
@@ -25,13 +26,17 @@ func (d *Desk) stocktakeTasks() []Task {
 	return Derive(d, "doubtful stocktakes", d.State.Shop.Items.Identity(), func() (tasks []Task) {
 		h, counted := d.Coop.History(), map[record.ID]bool{}
 		var stocks, changes []history.Ref
-		for n := h.Len() - 1; n >= max(0, h.Len()-maxApartRecords); n-- {
+		left := maxApartRecords
+		for n := h.Len() - 1; n >= max(0, h.Len()-maxScannedRecords) && left > 0; n-- {
 			switch ref := history.Ref(n); h.At(ref).Kind {
+			case document.KindEditText: // an hour's typing makes hundreds
+				continue
 			case shelf.KindStock:
 				stocks, changes = append(stocks, ref), append(changes, ref)
 			case shelf.KindTake, coop.KindOnBehalf:
 				changes = append(changes, ref)
 			}
+			left--
 		}
 		stocks = stocks[:min(len(stocks), maxApartStocks)]
 		for _, ref := range stocks {

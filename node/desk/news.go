@@ -235,6 +235,12 @@ func (d *Desk) scanNews() Lately {
 	for i := h.Len() - 1; i > max(int(came), h.Len()-maxScannedRecords) && ordinary < newsWindow; i-- {
 		ref := history.Ref(i)
 		at := h.At(ref)
+		if at.Kind == document.KindEditText { // these notify nobody, and an hour's typing makes hundreds
+			if len(r.decided[at.ID]) > 0 {
+				read(ref)
+			}
+			continue
+		}
 		if document.Creates(at.Kind) || document.Edits(at.Kind) {
 			documents[at.Device]++
 			if documents[at.Device] > maxDocumentsPerDevice {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"coop/crdt/coop"
+	"coop/crdt/document"
 	"coop/crdt/history"
 	"coop/crdt/member"
 	"coop/crdt/reason"
@@ -129,11 +130,13 @@ func (d *Desk) Apart() time.Time {
 	return last
 }
 
-// maxKept bounds the result of [Desk.Kept].
-const maxKept = 99
+const (
+	maxKept        = 99          // bounds the result of [Desk.Kept]
+	maxTypingPause = time.Minute // between two edits of drafts that count as one change
+)
 
 // Kept returns the records that the user signed on this device and that no other device is known to hold, latest
-// first. Its cost is linear in the co-op's devices.
+// first. Of a stretch of typing in drafts, it returns only the last edit. Its cost is linear in the co-op's devices.
 func (d *Desk) Kept() (ids []record.ID) {
 	h := d.Coop.History()
 	tips := h.TipsOf(d.Device)
@@ -142,8 +145,18 @@ func (d *Desk) Kept() (ids []record.ID) {
 	}
 	back := func(n int) history.Ref { return h.Back(tips[0], uint64(n)) }
 	alone := int(h.At(tips[0]).Seq) - d.countHeld(d.Device, []record.Key{d.Device})
-	for n := 0; n < alone && len(ids) < maxKept; n++ {
-		if at := h.At(back(n)); !isAutomatic(at.Kind) {
+	var typed time.Time // the time of the next record, if that edits a draft
+	for n := 0; n < min(alone, maxScannedRecords) && len(ids) < maxKept; n++ {
+		at := h.At(back(n))
+		if isAutomatic(at.Kind) {
+			continue
+		}
+		next := typed
+		typed = time.Time{}
+		if at.Kind == document.KindEditText {
+			typed = time.UnixMilli(at.Time)
+		}
+		if typed.IsZero() || next.IsZero() || next.Sub(typed) > maxTypingPause {
 			ids = append(ids, at.ID)
 		}
 	}

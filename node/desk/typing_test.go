@@ -1,0 +1,47 @@
+package desk_test
+
+import (
+	"slices"
+	"testing"
+
+	"coop/crdt/document"
+	"coop/crdt/record"
+	"coop/internal/tier"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+// typing is a command that edits a draft many times, as hours in the editor do.
+type typing struct {
+	draft record.ID
+	edits int
+}
+
+func (w typing) Statements(*wish.Author) ([]wish.Statement, error) {
+	e := document.Edit{Doc: w.draft, Ops: []document.Op{document.Splice("text", 0, 0, "so ")}}
+	return slices.Repeat([]wish.Statement{{Kind: document.KindEditText, Body: e.Encode()}}, w.edits), nil
+}
+
+func TestLongTypingKeepsTheTaskToCountAgain(t *testing.T) {
+	tier.Long(t)
+	ana, _, apart := twoDevices(t)
+	soap := func(add, counted string) wish.Wish {
+		return wish.StockShelf{Items: []wish.ShelfItem{{Name: "Soap", Price: "2", Add: add, Counted: counted}}}
+	}
+	ana.Does(soap("10", ""))
+	apart(soap("24", ""), soap("", "10"))
+	ana.Does(typing{ana.Does(wish.DraftProposal{Title: "Minutes"}), 3100})
+	ana.Reopen() // forgets the tasks that it has found
+	wantTaskCount(t, ana, desk.TaskEnteredApart, 1)
+}
+
+func TestOfflineTypingIsOneChangeWaitingToSync(t *testing.T) {
+	street, ana, _ := nodetest.Willow(t, true, "Bo")
+	street.Part(ana)
+	draft := ana.Does(wish.DraftProposal{Title: "Minutes"})
+	ana.Does(typing{draft, 120})
+	if kept := nodetest.Ask(ana, (*desk.Desk).Kept); len(kept) < 2 || kept[1] != draft {
+		t.Errorf("%d changes wait, want the typing and then its draft", len(kept))
+	}
+}
