@@ -11,6 +11,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/text"
 	"coop/internal/edition"
+	"coop/internal/thread"
 	"coop/node/desk"
 	"coop/node/wish/internal/input"
 )
@@ -51,6 +52,8 @@ type OpenProposal struct {
 	Secret bool `json:"secret,omitempty"`
 	// the names or ids of the role's holders who keep their seats; the election fills only the others
 	Stay []string `json:"stay,omitempty"`
+	// the id of the discussion or the earlier proposal that it continues. A comment on each links to the other
+	Continues string `json:"continues,omitempty"`
 }
 
 func (w OpenProposal) Statements(a *Author) ([]Statement, error) {
@@ -68,7 +71,11 @@ func (w OpenProposal) Statements(a *Author) ([]Statement, error) {
 	if err := checkAgreementText(w, d.Effects); err != nil {
 		return nil, err
 	}
-	return a.openWithText(d, w.Text)
+	all, err := a.openWithText(d, w.Text)
+	if err != nil {
+		return nil, err
+	}
+	return a.continueThread(all, thread.Vote, w.Continues)
 }
 
 // openWithText returns the statement that opens t, after one that creates its text if there is any.
@@ -339,15 +346,18 @@ func (w WithdrawPoll) Statements(a *Author) ([]Statement, error) {
 type DraftProposal struct {
 	Title string `json:"title"`
 	Text  string `json:"text"`
+	// the id of the discussion that it continues. A comment on each links to the other
+	Continues string `json:"continues,omitempty"`
 }
 
-func (w DraftProposal) Statements(*Author) ([]Statement, error) {
+func (w DraftProposal) Statements(a *Author) ([]Statement, error) {
 	title := text.Line(w.Title)
 	if err := proposal.CheckTitle(title); err != nil { // the proposal will use this title
 		return nil, err
 	}
 	made := document.Create{Schema: proposal.TextSchemaName, Ops: proposal.NewText(title, w.Text)}
-	return []Statement{{Kind: document.KindCreateText, Body: made.Encode()}}, nil
+	creation := []Statement{{Kind: document.KindCreateText, Body: made.Encode()}}
+	return a.continueThread(creation, thread.Draft, w.Continues)
 }
 
 // EditText changes the text of a draft or proposal. A vote in progress stays on the

@@ -27,10 +27,7 @@ func (w Reply) Statements(a *Author) ([]Statement, error) {
 	if _, err := listing.NewComment(c.ID, text); err != nil {
 		return nil, err
 	}
-	naming := func(link record.ID) []byte {
-		ops, _ := listing.NewComment(link, text) // the text is valid
-		return createDocument(listing.CommentSchemaName, ops)[0].Body
-	}
+	naming := func(link record.ID) []byte { return commentBody(link, text) }
 	link := createDocument(meeting.ReplySchema, []document.Op{
 		document.Put("about", desk.SubjectOf(a.State, c).String()), document.Put("to", c.ID.String()),
 	})

@@ -441,9 +441,13 @@ func (v *View) describeResult(ids []record.ID) Made {
 		return out
 	}
 	for i, id := range ids {
-		if t, _ := v.State.Sealed.Get(id); t.Header.Purpose == sealed.Message && i > 0 {
+		t, _ := v.State.Sealed.Get(id)
+		afterItem := v.State.Proposals.Proposals.Has(out.ID) || v.State.Texts.Has(out.ID)
+		switch {
+		case t.Header.Purpose == sealed.Message && i > 0:
 			out.PrivateNotes++ // it follows the step that is the result
-		} else {
+		case afterItem && v.State.Comments.Has(id): // it links the result to a discussion
+		default:
 			out.ID = id
 		}
 	}

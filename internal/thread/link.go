@@ -1,0 +1,90 @@
+package thread
+
+import (
+	"regexp"
+
+	"coop/crdt/coop"
+	"coop/crdt/listing"
+	"coop/crdt/record"
+)
+
+// Kind is the type of an item. Its value is the first segment of the address of the item's page.
+type Kind string
+
+// The kinds of item.
+const (
+	Discussion Kind = "discussions"
+	Draft      Kind = "drafts"
+	Vote       Kind = "decisions"
+)
+
+// Item is a discussion, a draft or a vote.
+type Item struct {
+	Kind Kind
+	ID   record.ID
+}
+
+// Path returns the address of the item's page.
+func (i Item) Path() string { return "/" + string(i.Kind) + "/" + i.ID.String() }
+
+// Find returns the item that has an ID, and the member who created it.
+func Find(s *coop.State, id record.ID) (item Item, creator record.ID, found bool) {
+	if p, ok := s.Proposals.Proposals.Get(id); ok {
+		return Item{Vote, id}, p.Author, true
+	}
+	if t, ok := s.Texts.Get(id); ok {
+		return Item{Draft, id}, person(s, t.Owner), true
+	}
+	if c, ok := s.Comments.Get(id); ok && c.About == s.People.Coop {
+		return Item{Discussion, id}, person(s, c.Owner), true
+	}
+	return Item{}, record.ID{}, false
+}
+
+func person(s *coop.State, owner record.ID) record.ID {
+	m, _ := s.People.Person(owner)
+	return m.ID
+}
+
+// The labels of the two comments of a link. They are in no language, because every member reads the same comment.
+const (
+	forwardLabel = "→"
+	backLabel    = "←"
+)
+
+// ForwardText returns the comment that leads from an item to one that continues it.
+func ForwardText(later Item) string { return "[" + forwardLabel + "](" + later.Path() + ")" }
+
+// BackText returns the comment that leads from an item to the one that it continues.
+func BackText(earlier Item) string { return "[" + backLabel + "](" + earlier.Path() + ")" }
+
+// linkText matches a whole comment. Pages leave out the comments of a link, so these must say nothing else.
+var linkText = regexp.MustCompile(`^\[(→|←)\]\(/(discussions|drafts|decisions)/([a-z2-7]{52})\)$`)
+
+// pointer is one of the two comments of a link.
+type pointer struct {
+	comment record.ID
+	author  record.ID
+	forward bool
+	to      Item
+}
+
+// readPointer reports whether c has the form of [ForwardText] or [BackText].
+func readPointer(s *coop.State, c listing.Comment) (pointer, bool) {
+	parts := linkText.FindStringSubmatch(c.Text)
+	if parts == nil {
+		return pointer{}, false
+	}
+	id, err := record.ParseID(parts[3])
+	if err != nil {
+		return pointer{}, false
+	}
+	to := Item{Kind(parts[2]), id}
+	return pointer{comment: c.ID, author: person(s, c.Owner), forward: parts[1] == forwardLabel, to: to}, true
+}
+
+// Link is the pair of comments that joins an item to its parent.
+type Link struct {
+	Forward record.ID // the comment on the parent
+	Back    record.ID // the comment on the item
+}
