@@ -84,6 +84,8 @@ func (pollSubject) readNews(r *newsReader, n News, kind string, ref history.Ref)
 	switch kind {
 	case proposal.KindExtend, proposal.KindSecond, proposal.KindAddOption, proposal.KindRemind:
 		r.notifyPollChange(n, r.Load(ref))
+	case proposal.KindBallot:
+		r.notifyObjection(n, r.Load(ref))
 	case document.KindCreate:
 		if c, _ := r.State.Comments.Get(n.ID); OpensDiscussion(r.State, c) && !c.Withdrawn {
 			r.notify(n, WhyAll, c.ID, reason.New("news/discussion", n.by, c.ID))

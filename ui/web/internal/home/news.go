@@ -183,7 +183,10 @@ func latestNews(v *api.View) (api.NewsA, error) {
 		waits[l.ID] = true
 	}
 	all, err := api.NewsR.Answer(v, api.Nothing{})
-	all.News = slices.DeleteFunc(all.News, func(n api.News) bool { return !n.New || waits[n.About] })
+	all.News = slices.DeleteFunc(all.News, func(n api.News) bool {
+		repeatsTask := waits[n.About] && n.What.Code != "news/objected"
+		return !n.New || repeatsTask
+	})
 	all.News = all.News[:min(len(all.News), maxHomeNews)]
 	return all, err
 }
