@@ -48,10 +48,15 @@ type (
 // comments of others.
 const maxCommentsPerAuthor = 100
 
-// comments returns the comments on a subject in causal order, and how many are left out.
-func (v *View) comments(about record.ID) (out []Comment, more int) {
+// comments returns the comments on some subjects in causal order, and how many are left out.
+func (v *View) comments(subjects ...record.ID) (out []Comment, more int) {
 	out = []Comment{}
-	refs := slices.SortedFunc(facts.RefsOfComments(v.Desk, about), v.causalOrder)
+	var refs []history.Ref
+	for _, about := range subjects {
+		refs = slices.AppendSeq(refs, facts.RefsOfComments(v.Desk, about))
+	}
+	slices.SortFunc(refs, v.causalOrder)
+	refs = slices.Compact(refs)
 	of := map[record.ID]int{}
 	for _, ref := range slices.Backward(refs) {
 		c, _ := v.State.Comments.Get(v.Coop.History().ID(ref))

@@ -94,6 +94,8 @@ type (
 		Item *AgendaItem `json:"item,omitempty"` // set if a meeting must conclude it
 
 		Secret *SecretPoll `json:"secret,omitempty"` // set if its ballots are encrypted
+
+		Delivery Delivery `json:"delivery,omitzero"` // how far it has come, if the user opened it
 	}
 
 	// Mine is the relation of this node's member to a proposal.
@@ -523,6 +525,7 @@ func describeProposal(v *View, p proposal.Proposal, effect func(*View, proposal.
 			(closed && act.Time < p.ClosesAt && v.State.Proposals.AllVoted(p, poll))
 	}
 	out.Mine = v.ownRelation(p)
+	out.Delivery = v.ownActDelivery(p.ID)
 	out.Item = describeItem(v, &out, p)
 	if !out.Minuted {
 		act := poll.Began

@@ -75,6 +75,14 @@ func (v *View) actDelivery(id record.ID, confirmed bool) Delivery {
 	return out
 }
 
+// ownActDelivery is like [View.actDelivery], but zero for an operation that the user did not sign.
+func (v *View) ownActDelivery(id record.ID) Delivery {
+	if v.delivery(id, record.ID{}).State == "" {
+		return Delivery{}
+	}
+	return v.actDelivery(id, v.State.InMinutes(id))
+}
+
 // maxArrived is the number of records beyond which an arrival is not worth counting.
 const maxArrived = 10_000
 

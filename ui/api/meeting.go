@@ -81,6 +81,8 @@ type (
 
 		Addenda        []MeetingAddendum `json:"addenda,omitempty"`         // its minutes' corrections, oldest first
 		AddendaWaiting []MeetingAddendum `json:"addenda_waiting,omitempty"` // those that have one signature
+
+		Delivery Delivery `json:"delivery,omitzero"` // how far its latest notice has come, if the user gave it
 	}
 
 	// MeetingAddendum is a correction of final minutes.
@@ -202,8 +204,10 @@ func fillNotices(v *View, out *Meeting, m meeting.Meeting) {
 		}
 	}
 	out.ShortNotice = m.Open() && out.Board == "" && out.Start.Before(noticed.AddDate(0, 0, out.NoticeDays))
+	out.Delivery = v.ownActDelivery(m.ID)
 	for i := 1; i < len(a.Notices); i++ {
 		id := a.Notices[i].Record
+		out.Delivery = v.ownActDelivery(id)
 		change := MeetingChange{Record: id, Time: time.UnixMilli(v.recordTime(id)).UTC()}
 		if before := a.Notices[i-1].Start; before != a.Notices[i].Start {
 			change.MovedFrom = timeOf(before)

@@ -55,7 +55,10 @@ func commentLinks(v *View, c listing.Comment) *CommentLinks {
 }
 
 // Discussion returns the comments on a subject in causal order, but only each author's latest 100.
-func (v *View) Discussion(about record.ID) []Comment {
-	comments, _ := v.comments(about)
+func (v *View) Discussion(about record.ID) []Comment { return v.CommentsOn(about) }
+
+// CommentsOn is like [View.Discussion] for several subjects together.
+func (v *View) CommentsOn(subjects ...record.ID) []Comment {
+	comments, _ := v.comments(subjects...)
 	return comments
 }
