@@ -131,6 +131,9 @@ type decisionPage struct {
 	Added     int  // how many votes were added after that
 
 	Outcome *api.Outcome // the progress of a decision that passed, or nil
+
+	Thread  *threadView
+	SameDay []api.Decision // the meetings on the day that a time poll chose
 }
 
 // maxListedBallots is how many ballots with options the page lists unless it is asked for all.
@@ -174,18 +177,17 @@ func showDecision(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if now, err := api.DraftR.Answer(v, id); err == nil && p.TextUnread == nil {
 		d.Since = shared.CompareTexts(p.Text, now.Text)
 	}
+	d.Thread = newThreadView(v, p.ID)
+	d.SameDay = meetingsOnChosenDay(v, p.ID)
 	d.Known, d.Copies = v.Provenance(p.ID)
 	out := kit.Page{Template: "decision", Title: "{0}", TitleArg: p.DisplayTitle, Data: d, Shown: kit.Shown(v, p.ID),
-		Live: "state links item managed effects decider tally ended papers amendment-list " +
-			"votes comments progress known"}
+		Style: "polls",
+		Live:  "state links item managed effects decider tally ended forward papers votes comments progress known"}
 	if !d.IsSimple() {
-		out.Live, out.Style = out.Live+" count", "polls"
+		out.Live += " count"
 	}
 	if p.Secret != nil {
 		out.Live += " vote"
-	}
-	if d.ShowsAmendments() || (d.Mine != nil && d.Mine.Amend) {
-		out.Style = "polls"
 	}
 	return out, nil
 }
@@ -203,11 +205,6 @@ func leadsToWork(p api.Proposal) bool {
 
 // InRoom reports whether the votes were cast at a meeting, without names.
 func (d decisionPage) InRoom() bool { return d.Item != nil && d.Item.InRoom }
-
-// ShowsAmendments reports whether the proposal has amendments.
-func (d decisionPage) ShowsAmendments() bool {
-	return d.Poll != nil && len(d.Poll.Amendments) > 0
-}
 
 // groupVotes groups the votes by option, sorted by name, and sets aside those that do not count.
 func (d *decisionPage) groupVotes() {

@@ -1,50 +1,47 @@
 package decide
 
 import (
+	"coop/crdt/member"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
-	"coop/ui/web/internal/shared"
 )
 
 // draftPage shows and edits a draft.
 type draftPage struct {
 	api.Draft
-	Typed, Base string            // the text in the editor, and the version that it edits
-	Meanwhile   []shared.Excerpt  // concurrent edits that were merged on saving
-	Versions    []shared.Revision // the latest edits, newest first
-	Comments    []api.Comment
-	Meeting     *api.Meeting // the meeting whose minutes it is, if any
+	Writing  writing
+	Thread   *threadView
+	LastVote *round       // the latest vote on this text, if any
+	Meeting  *api.Meeting // the meeting whose minutes it is, if any
 }
 
-// maxRecentEdits is the number of edits on a draft's own page.
-const maxRecentEdits = 5
+// AwaitsVote reports whether the next step is to put the draft to a vote: it has had none, or the last one failed.
+func (d draftPage) AwaitsVote() bool { return d.LastVote == nil || d.LastVote.Failed() }
 
 func showDraft(v *api.View, r *kit.Visit) (kit.Page, error) {
-	id := r.PathValue("id")
-	now, err := api.DraftR.Answer(v, api.IDQ{ID: id})
+	now, err := api.DraftR.Answer(v, api.IDQ{ID: r.PathValue("id")})
 	if err != nil {
 		return kit.Page{}, err
 	}
-	d := draftPage{Draft: now, Typed: now.Text, Base: kit.FormatVersion(now.Version)}
-	switch typed := r.Typed("text"); {
-	case !r.PostForm.Has("text"): // no form was submitted, or it was unreadable
-	case r.Err != nil: // saving failed, so keep what was typed
-		d.Typed, d.Base = typed, r.PostFormValue("base")
-	default:
-		d.Meanwhile = shared.CompareTexts(typed, now.Text)
+	d := draftPage{Draft: now, Thread: newThreadView(v, now.ID)}
+	d.Thread.Field = ""
+	if v.State.People.Has(member.Discussions) {
+		d.Thread.Field = "comment"
 	}
-	d.Comments = v.Discussion(now.ID)
+	for _, vote := range d.Thread.Rounds {
+		keepsOpen := d.LastVote != nil && d.LastVote.IsOpen() && !vote.IsOpen()
+		if vote.uses(now.ID) && !keepsOpen {
+			d.LastVote = vote
+		}
+	}
 	if id, ok := v.State.Meetings.Drafts.Get(now.ID); ok {
 		m, _ := api.MeetingR.Answer(v, api.IDQ{ID: id.String()}) // it exists
 		d.Meeting = &m
 	}
-	edits, err := api.HistoryR.Answer(v, api.HistoryQ{ID: id, Newest: true, Page: api.Page{Limit: maxRecentEdits}})
-	d.Versions = shared.Revisions(v, shared.EditedDocument{
-		ID: now.ID, Page: "/drafts/" + now.ID.String(),
-	}, edits.Edits, "")
-	return kit.Page{Template: "draft", Title: "{0}", TitleArg: now.Title, Data: d,
-		Live: "head apart now history comments"}, err
+	d.Writing, err = newWriting(v, r, now)
+	return kit.Page{Template: "draft", Title: "{0}", TitleArg: now.Title, Data: d, Style: "polls",
+		Live: "head next stage writing-text comments"}, err
 }
 
 func showNewDraft(*api.View, *kit.Visit) (kit.Page, error) {
@@ -52,26 +49,8 @@ func showNewDraft(*api.View, *kit.Visit) (kit.Page, error) {
 }
 
 func addDraft(v *kit.Visit) (string, error) {
-	return v.SignAndOpen("/drafts/", wish.DraftProposal{Title: v.Typed("title"), Text: v.Typed("text")})
-}
-
-// saveDraft merges the submitted text with any concurrent edits, and shows those if there are some.
-func saveDraft(v *kit.Visit) (string, error) {
-	id, typed := v.PathValue("id"), v.Typed("text")
-	base, err := kit.PostedVersion(v)
-	if err != nil {
-		return "", err
-	}
-	_, err = v.Do(wish.EditText{Draft: id, Text: typed, Base: base})
-	if err = kit.IgnoreUnchanged(err); err != nil {
-		return "", err
-	}
-	now, err := kit.Ask(v, api.DraftR, api.IDQ{ID: id})
-	if err == nil && now.Text != typed {
-		return kit.ShowAgain, nil
-	}
-	v.SetConfirmation(v.Say("Saved."))
-	return "", err
+	w := wish.DraftProposal{Title: v.Typed("title"), Text: v.Typed("text"), Continues: v.Query("discussion")}
+	return v.SignAndOpen("/drafts/", w)
 }
 
 // commentOnDraft posts a comment from the page of a draft, where the field "text" is the draft itself.

@@ -100,10 +100,10 @@ func (m *proposalMenu) add(title any, choice menuChoice) {
 	m.Groups[i].Choices = append(m.Groups[i].Choices, choice)
 }
 
-// formPath returns the address of a form with a query of names and values. It keeps the draft, the discussion and the
+// formPath returns the address of a form with a query of names and values. It keeps the draft, the thread and the
 // meeting of the query from.
 func formPath(path string, from url.Values, pairs ...string) string {
-	for _, name := range []string{"draft", "discussion", "meeting"} {
+	for _, name := range []string{"draft", "discussion", "after", "meeting"} {
 		if value := from.Get(name); value != "" {
 			pairs = append(pairs, name, value)
 		}

@@ -36,6 +36,7 @@ type proposePage struct {
 	Clause  *api.Clause // the clause that was chosen, if any
 	Drafts  []api.Draft
 	Draft   api.Draft // the draft to vote on; zero if the text is new
+	From    threadStart
 
 	Opening        *api.Opening // the preview; nil shows the form
 	Typed          []kit.Field  // the form's values, which the preview carries along
@@ -121,25 +122,23 @@ func (p *proposePage) fillBylaws(v *api.View, r *kit.Visit, chosen string) error
 	return err
 }
 
-// fillStart loads what every form starts from: the usual period, a discussion's title, and the drafts. A discussion's
-// text is not copied, because its author can erase it and a proposal is permanent.
+// fillStart loads what every form starts from: the usual period, the drafts, and the thread that it continues.
 func (p *proposePage) fillStart(v *api.View, r *kit.Visit) error {
 	laws := v.State.People.Bylaws
 	p.PollDays = int(max(laws.Number(member.PollDays), laws.Number(member.ShortestDays)))
-	if id := p.query.Get("discussion"); id != "" && p.presets == nil {
-		discussion, err := api.DiscussionR.Answer(v, api.IDQ{ID: id})
-		if err != nil {
-			return err
-		}
-		p.presets = map[string]string{"title": discussion.Title}
-	}
 	chosen := cmp.Or(r.Typed("draft"), p.query.Get("draft"))
 	drafts, err := api.DraftsR.Answer(v, api.DraftsQ{})
-	p.Drafts = drafts.Drafts
-	if err == nil && chosen != "" {
-		p.Draft, err = api.DraftR.Answer(v, api.IDQ{ID: chosen})
+	if err != nil {
+		return err
 	}
-	return err
+	p.Drafts = drafts.Drafts
+	if chosen != "" {
+		if p.Draft, err = api.DraftR.Answer(v, api.IDQ{ID: chosen}); err != nil {
+			return err
+		}
+		p.offerDraft()
+	}
+	return p.fillThread(v)
 }
 
 func (p *proposePage) fillPreview(v *api.View, r *kit.Visit) error {
@@ -155,7 +154,7 @@ func (p *proposePage) fillPreview(v *api.View, r *kit.Visit) error {
 	return err
 }
 
-// Preset returns the value that a template or a discussion gives a field, or "".
+// Preset returns the value that a template or a thread gives a field, or "".
 func (p proposePage) Preset(field string) string { return p.presets[field] }
 
 // Meeting returns the ID of the meeting that the link to the form names, or "".
@@ -252,5 +251,6 @@ func openAsPreviewed(v *kit.Visit, w wish.OpenProposal) (string, error) {
 			return kit.ShowAgain, err
 		}
 	}
+	w.Continues = continuedItem(v.URL.Query())
 	return v.SignAndOpen("/decisions/", w)
 }

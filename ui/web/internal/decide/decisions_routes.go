@@ -1,6 +1,8 @@
 package decide
 
 import (
+	"math"
+
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/web/internal/kit"
@@ -24,7 +26,7 @@ var decisionSubject = kit.Subject{
 		{Path: "/drafts/new", Show: showNewDraft, Actions: kit.Actions{"": addDraft}},
 		{
 			Path: "/drafts/{id}", Show: showDraft,
-			Actions: shared.WithComments(kit.Actions{"": saveDraft, "say": commentOnDraft, "retitle": retitleDraft}),
+			Actions: shared.WithComments(kit.Actions{"": saveText, "say": commentOnDraft, "retitle": retitleDraft}),
 		},
 		{Path: "/drafts/{id}/history", Show: shared.ShowHistory},
 		{
@@ -49,6 +51,7 @@ var decisionSubject = kit.Subject{
 		return map[desk.TaskKind]kit.TaskStyle{
 			desk.TaskVote: {
 				Tab: kit.DecisionsMenu, Heading: f.Say("To vote on"), ID: "to-decide", MorePath: kit.DecisionsMenu,
+				FoldFrom: math.MaxInt, // no two votes are alike
 			},
 		}
 	},

@@ -243,22 +243,28 @@ func TestRecoveringATellerNamesReplacements(t *testing.T) {
 	webtest.WantText(t, a.Post(form, fields...), "Ana, Chiara and Dilnoza become the tellers", "Bo regains access", "two thirds")
 }
 
+// draftBase returns the version that the plain form of a draft edits.
+func draftBase(p *webtest.User, at string) string {
+	return webtest.HiddenValue(p.Get(at+"?edit=plain"), "base")
+}
+
 // TestDraftMergesEditsAndIsProposed checks that concurrent edits to a draft are merged, and that a draft can be proposed.
 func TestDraftMergesEditsAndIsProposed(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
 	page := a.Post("/drafts/new", "title", "House rules", "text", "Close the door.\r\n\r\nLight off at ten.")
 	at := webtest.PagePath(page)
-	webtest.WantText(t, page, "House rules", "Close the door.", "Propose this draft")
+	webtest.WantText(t, page, "House rules", "Close the door.", "Put it to a vote")
 	nodetest.AwaitSame(ana, others[0])
-	base := webtest.HiddenValue(page, "base")
+	base := draftBase(a, at)
 	b.Post(at, "base", base, "text", "Close the door behind you.\r\n\r\nLight off at ten.")
 	nodetest.AwaitSame(ana, others[0])
 	page = a.Post(at, "base", base, "text", "Close the door.\r\n\r\nLight off at eleven.")
 	webtest.WantText(t, page, "These edits by other people were kept too", "behind you", "Close the door behind you. Light off at eleven.")
 	nodetest.AwaitSame(ana, others[0])
 	page = b.Get(at)
-	webtest.WantText(t, page, "Close the door behind you. Light off at eleven.", "Recent edits", "Ana", "Bo")
+	webtest.WantText(t, page, "Close the door behind you. Light off at eleven.")
+	webtest.WantText(t, b.Get(at+"/history"), "Ana", "Bo")
 	if strings.Contains(webtest.MainText(page), "were kept too") {
 		t.Error("who only looks is told that something was saved")
 	}
@@ -273,7 +279,7 @@ func TestDraftMergesEditsAndIsProposed(t *testing.T) {
 	page = a.Post(form, "draft", id, "title", "House rules", "seen", webtest.HiddenValue(page, "seen"), "do", "open")
 	webtest.WantText(t, page, "Light off at eleven.", "Who voted")
 	nodetest.AwaitSame(ana, others[0])
-	base = webtest.HiddenValue(b.Get(at), "base")
+	base = draftBase(b, at)
 	webtest.WantText(t, b.Post(at, "base", base, "text", now+"\n\nSweep."), "Already proposed", "Sweep.")
 	webtest.WantText(t, b.Get(webtest.PagePath(page)), "The draft was edited after the vote started", "Sweep.")
 }
@@ -311,7 +317,8 @@ func TestConflictingEditsBlockAVote(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
 	page := a.Post("/drafts/new", "title", "Fee", "text", "The fee is 12 euro.")
-	at, base := webtest.PagePath(page), webtest.HiddenValue(page, "base")
+	at := webtest.PagePath(page)
+	base := draftBase(a, at)
 	nodetest.AwaitSame(ana, others[0])
 	b.Post(at, "base", base, "text", "The fee is 15 euro.")
 	nodetest.AwaitSame(ana, others[0])
@@ -319,7 +326,7 @@ func TestConflictingEditsBlockAVote(t *testing.T) {
 	webtest.WantText(t, page, "Conflicting edits: text", "15 · Bo", "18 · Ana", "These edits by other people were kept too")
 	form, id := "/decisions/new?what=poll&draft="+strings.TrimPrefix(at, "/drafts/"), strings.TrimPrefix(at, "/drafts/")
 	webtest.WantText(t, a.PostExpecting(form, http.StatusBadRequest, "draft", id, "title", "Fee", "do", "look"), "the draft has conflicting edits")
-	page = a.Post(at, "base", webtest.HiddenValue(page, "base"), "text", "The fee is 18 euro.")
+	page = a.Post(at, "base", draftBase(a, at), "text", "The fee is 18 euro.")
 	if strings.Contains(webtest.MainText(page), "Conflicting edits") {
 		t.Error("what was settled is still apart")
 	}
@@ -363,7 +370,7 @@ func TestLongDraftCanBeSaved(t *testing.T) {
 	tier.Long(t)
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	a, at := webtest.OpenAsMember(t, ana), "/drafts/"+ana.Does(wish.DraftProposal{Title: "Rules", Text: "Sweep."}).String()
-	base := webtest.HiddenValue(a.Get(at), "base")
+	base := draftBase(a, at)
 	if page := a.PostExpecting(at, http.StatusBadRequest, "base", base, "text", strings.Repeat("x", 8<<20)); webtest.HiddenValue(page, "base") != base {
 		t.Error("the form is of no version any more")
 	}
@@ -411,7 +418,7 @@ func TestSuggestedTitleIsInTheReadersLanguage(t *testing.T) {
 // decisionForms sends the forms for drafts and proposals.
 func decisionForms(t *testing.T, covered map[string]bool) {
 	a := webtest.NewFormCoop(t, covered)
-	a.Send(a.Send("/drafts/new", "", "title", "House rules", "text", "Close the door."), "", "text", "Close the gate.")
+	a.Send(a.Send("/drafts/new", "", "title", "House rules", "text", "Close the door.")+"?edit=plain", "", "text", "Close the gate.")
 	a.Send(a.Send("/decisions/new?what=poll", "open", "title", "A shed"), "withdraw")
 	poll := a.Send("/decisions/new?what=poll", "open", "title", "A bell")
 	a.Send(poll, "vote", "option", "yes")

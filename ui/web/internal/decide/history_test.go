@@ -29,9 +29,9 @@ func TestDraftVersionsAreComparedAndRestored(t *testing.T) {
 	page := a.Post("/drafts/new", "title", "House rules", "text", "Close the door.")
 	at := webtest.PagePath(page)
 	nodetest.AwaitSame(ana, others[0])
-	b.Post(at, "base", webtest.HiddenValue(b.Get(at), "base"), "text", "Close the red door.")
+	b.Post(at, "base", draftBase(b, at), "text", "Close the red door.")
 	nodetest.AwaitSame(ana, others[0])
-	webtest.WantText(t, a.Get(at), "Words added: 1, removed: 0", "Edit history")
+	webtest.WantText(t, a.Get(at), "Close the red door.", "Edit history")
 
 	page = a.Get(at + "/history")
 	webtest.WantText(t, page, "House rules", "Close the1 red2 door.1", "Words added: 1, removed: 0", "Words added: 3, removed: 0")
@@ -52,12 +52,12 @@ func TestDraftVersionsAreComparedAndRestored(t *testing.T) {
 	}
 
 	base := webtest.HiddenValue(page, "base")
-	b.Post(at, "base", webtest.HiddenValue(b.Get(at), "base"), "text", "Close the red door. Sweep.")
+	b.Post(at, "base", draftBase(b, at), "text", "Close the red door. Sweep.")
 	nodetest.AwaitSame(ana, others[0])
 	webtest.WantText(t, a.Post(first, "base", base), "These edits by other people were kept too", "Sweep.")
-	webtest.WantText(t, a.Get(at), "Current version Close the door. Sweep.")
+	webtest.WantText(t, a.Get(at), "Close the door. Sweep.")
 	page = a.Post(first, "base", webtest.HiddenValue(a.Get(first), "base"))
-	if webtest.WantText(t, page, "Current version Close the door. Discussion"); webtest.PagePath(page) != at {
+	if webtest.WantText(t, page, "Close the door. Edit"); webtest.PagePath(page) != at {
 		t.Errorf("it ends on %s", webtest.PagePath(page))
 	}
 	a.PostExpecting(first, http.StatusBadRequest, "base", "x")

@@ -4,12 +4,10 @@ import (
 	"cmp"
 	"html/template"
 	"slices"
-	"time"
 
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/internal/edition"
 	"coop/internal/parse"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -43,13 +41,13 @@ func downloadCalendar(v *api.View, _ *kit.Visit) (kit.Page, error) {
 	return kit.Page{Download: &kit.Download{Name: "coop.ics", Body: []byte(out.Calendar)}}, err
 }
 
-// meetingPage shows one meeting, or the form that calls one.
+// meetingPage shows one meeting.
 type meetingPage struct {
 	api.Meeting
 	Officers []api.Who // those who can be chair or secretary
 	Everyone []api.Who // those who can be listed as present
 	Guests   []api.Who // at a board's meeting, those who have no seat, and are left out of Everyone
-	FirstDay string    // the first day that gives full notice of a new meeting
+	FirstDay string    // the day that the form for its notice starts with
 	HasDraft bool      // whether its minutes are a draft here. The rules accept any ID, and a draft can be erased
 
 	Boards  []member.Board // those that a new meeting can be for
@@ -109,15 +107,6 @@ func directorsOf(v *api.View, name string) (all []record.ID) {
 	}
 	incoming, _ := v.State.Proposals.IncomingDirectors(v.State.People, name)
 	return append(all, incoming...)
-}
-
-func showMeetingForm(v *api.View, _ *kit.Visit) (kit.Page, error) {
-	d, err := newMeetingPage(v, api.Meeting{NoticeDays: int(v.State.People.Bylaws.Number(member.MeetingNotice))})
-	d.Chair.ID, d.FirstDay = v.Me.ID, v.Now.Local().AddDate(0, 0, d.NoticeDays+1).Format(time.DateOnly)
-	if edition.Of(v.State.People).Decisions.BoardMeetings {
-		d.Boards = slices.DeleteFunc(v.Boards(), func(b member.Board) bool { return !v.CanMeet(b) })
-	}
-	return kit.Page{Template: "meeting-new", Title: "Call a meeting", Data: d}, err
 }
 
 func showMeeting(v *api.View, r *kit.Visit) (kit.Page, error) {

@@ -13,15 +13,19 @@ import (
 type newAmendmentPage struct {
 	api.Proposal
 	Changes []shared.Excerpt // how the typed text differs from the motion's current one
+	Round   *round           // for its objections
 }
 
 func showAmendmentForm(v *api.View, r *kit.Visit) (kit.Page, error) {
 	p, err := api.ProposalR.Answer(v, api.IDQ{ID: r.PathValue("id")})
-	d := newAmendmentPage{Proposal: p}
+	if err != nil {
+		return kit.Page{}, err
+	}
+	d := newAmendmentPage{Proposal: p, Round: newRound(v, p.ID)}
 	if typed := r.Typed("text"); typed != "" {
 		d.Changes = shared.CompareTexts(p.Text, typed)
 	}
-	return kit.Page{Template: "amendment-new", Title: "Propose an amendment", Data: d}, err
+	return kit.Page{Template: "amendment-new", Title: "Propose an amendment", Data: d, Style: "polls"}, nil
 }
 
 func previewAmendment(v *kit.Visit) (string, error) {
@@ -40,6 +44,7 @@ func proposeAmendment(v *kit.Visit) (string, error) {
 type amendmentPage struct {
 	api.Amendment
 	MayRefuse bool // only the motion's author can
+	Thread    *threadView
 }
 
 // Seen returns the version of the amendment that the page shows.
@@ -50,14 +55,14 @@ func showAmendment(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if err != nil {
 		return kit.Page{}, err
 	}
-	p, err := api.ProposalR.Answer(v, api.IDQ{ID: a.Proposal.ID.String()})
-	d := amendmentPage{a, a.MayRule && p.Author.ID == v.Me.ID}
-	return kit.Page{Template: "amendment", Title: "Amendment by {0}", TitleArg: a.Author.Name, Data: d, Live: "state"},
-		err
+	motion, _ := v.State.Proposals.Proposals.Get(a.Proposal.ID)
+	d := amendmentPage{a, a.MayRule && motion.Author == v.Me.ID, newThreadView(v, motion.ID)}
+	return kit.Page{Template: "amendment", Title: "Amendment by {0}", TitleArg: a.Author.Name, Data: d, Style: "polls",
+		Live: "state comments"}, nil
 }
 
-// ChangedSentences returns the sentences that an amendment changes.
-func (decisionPage) ChangedSentences(a api.Amendment) []shared.Excerpt {
+// changedSentences returns the sentences that an amendment changes.
+func changedSentences(a api.Amendment) []shared.Excerpt {
 	var pieces []document.Piece
 	for _, part := range a.Changes {
 		switch part.Kind {

@@ -86,9 +86,12 @@ func (d decisionPage) Places() (places []string) {
 }
 
 // NeedsReason reports whether one of the answers is valid only with a reason.
-func (d decisionPage) NeedsReason() bool {
+func (d decisionPage) NeedsReason() bool { return allowsBlocking(d.Result) }
+
+// allowsBlocking reports whether one of a vote's answers is an objection, a block or a veto.
+func allowsBlocking(r api.Result) bool {
 	blocks := func(o api.OptionTotal) bool { return o.Stance == string(tally.Blocking) }
-	return slices.ContainsFunc(d.Result.Options, blocks)
+	return slices.ContainsFunc(r.Options, blocks)
 }
 
 // ballotChoices returns the choices of the posted ballot, in the syntax of [wish.CastBallot].

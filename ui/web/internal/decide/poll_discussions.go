@@ -12,9 +12,29 @@ func showDiscussions(v *api.View, r *kit.Visit) (kit.Page, error) {
 	return kit.Page{Template: "poll-discussions", Title: "Discussions", Data: all, Live: "discussions"}, err
 }
 
+// discussionPage shows a discussion's opening text beside its thread.
+type discussionPage struct {
+	api.Discussion
+	Thread *threadView
+}
+
+// CurrentRounds returns the open votes, or else the last one.
+func (d discussionPage) CurrentRounds() []*round {
+	open, last := d.Thread.Open(), d.Thread.Latest()
+	if open == nil && last != nil {
+		return []*round{last}
+	}
+	return open
+}
+
 func showDiscussion(v *api.View, r *kit.Visit) (kit.Page, error) {
-	d, err := api.DiscussionR.Answer(v, api.IDQ{ID: r.PathValue("id")})
-	return kit.Page{Template: "poll-discussion", Title: "{0}", TitleArg: d.Title, Data: d, Live: "comments"}, err
+	discussion, err := api.DiscussionR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	if err != nil {
+		return kit.Page{}, err
+	}
+	d := discussionPage{discussion, newThreadView(v, discussion.ID)}
+	return kit.Page{Template: "poll-discussion", Title: "{0}", TitleArg: d.Title, Data: d, Style: "polls",
+		Live: "head current comments"}, nil
 }
 
 func startDiscussion(v *kit.Visit) (string, error) {

@@ -76,10 +76,6 @@ func secondChange(v *kit.Visit) (string, error) {
 	return v.Sign(wish.SecondChange{Proposal: v.PathValue("id"), Request: v.Typed("request"), Cancel: cancel})
 }
 
-func meetAsPolled(v *kit.Visit) (string, error) {
-	return v.SignAndOpen("/meetings/", wish.MeetAsPolled{Proposal: v.PathValue("id"), Time: v.Typed("time")})
-}
-
 // NeedsMeeting reports whether more than a third of the members cannot vote in the app.
 func (d decisionPage) NeedsMeeting() bool {
 	return d.Poll.Meeting == nil && 2*d.Poll.WithoutDevice > d.Electorate

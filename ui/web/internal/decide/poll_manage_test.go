@@ -50,10 +50,6 @@ func manageForms(c pollCoop, a webtest.FormTrial) {
 	if a.Covered[webtest.Actions()["/poll-templates import"]] = true; a.SignedRecords() != before+1 {
 		a.T.Errorf("importing a template twice signed %d records", a.SignedRecords()-before)
 	}
-
-	othersVote(c.people, date, "mark-1=2")
-	c.awaitResult(date)
-	a.Send(date, "meet")
 }
 
 // awaitResult waits until the poll at a path is decided, without moving any clock.
@@ -112,8 +108,31 @@ func TestTimePollBecomesAMeeting(t *testing.T) {
 	othersVote(c.people, at, "mark-3=2")
 	c.awaitResult(at)
 	webtest.CheckPageTexts(t, bo, at, "Voting ended early because everyone had voted.", "!Not started")
-	webtest.WantText(t, ana.Post(at, "do", "meet"), "Party", "11 July 2031", "22:00", "12 July 2031")
+	before := ana.SignedRecords()
+	form := ana.Post(at, "do", "meet")
+	if ana.SignedRecords() != before {
+		t.Error("the notice was sent before its form was shown")
+	}
+	meeting := proceed(ana, t, "/meetings/new", form, "", "agenda", "Dancing")
+	webtest.WantText(t, meeting, "Party", "Dancing", "11 July 2031", "22:00", "12 July 2031")
 	webtest.CheckPageTexts(t, ana, at, "View meeting", "!Call a meeting on this date")
+}
+
+func TestWholeDayOpensTheMeetingFormWithItsTime(t *testing.T) {
+	c := newPollCoop(t, "Bo")
+	ana := c.people[0]
+	at := c.open("time", "title", "When shall we meet?", "day", "2031-07-04", "day", "2031-07-05")
+	othersVote(c.people, at, "mark-1=2")
+	c.awaitResult(at)
+	webtest.CheckMarked(t, "meet", ana.PostExpecting(at, http.StatusBadRequest, "do", "meet", "time", "x"), "time")
+
+	form := ana.Post(at, "do", "meet", "time", "19:30")
+	if filled, _ := webtest.FillForm(t, "/meetings/new", form, ""); filled.Values.Get("agenda") != "" {
+		t.Errorf("the agenda starts as %q", filled.Values.Get("agenda"))
+	}
+	meeting := proceed(ana, t, "/meetings/new", form, "", "title", "Summer meeting", "agenda", "Accounts")
+	webtest.WantText(t, meeting, "4 July 2031", "19:30")
+	webtest.CheckPageTexts(t, ana, at, "Already called for that day: Summer meeting")
 }
 
 // TestVoidVotesAreExplained has a voter leave, without whom an election and a yes/no vote have other results.

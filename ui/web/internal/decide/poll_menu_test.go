@@ -75,9 +75,12 @@ func TestEveryKindOfProposalStartsOnOnePage(t *testing.T) {
 }
 
 func TestDiscussionLeadsToAProposal(t *testing.T) {
-	ana := newPollCoop(t, "Bo").people[0]
-	page := ana.Post("/discussions", "do", "start", "title", "A shed?", "text", "Erasable words")
-	from := "discussion=" + strings.TrimPrefix(webtest.PagePath(page), "/discussions/")
+	c := newPollCoop(t, "Bo")
+	ana, bo := c.people[0], c.people[1]
+	talk := webtest.PagePath(bo.Post("/discussions", "do", "start", "title", "A shed?", "text", "Erasable words"))
+	c.sync()
+	page := ana.Get(talk)
+	from := "discussion=" + strings.TrimPrefix(talk, "/discussions/")
 	for _, at := range []string{"/decisions/new?" + from, "/decisions/ask?for=consent&" + from} {
 		if !strings.Contains(page, html.EscapeString(at)) {
 			t.Fatalf("no link leads to %s", at)

@@ -35,8 +35,9 @@ var pollSubject = kit.Subject{
 		{Path: "/decisions/{id}/amend", Show: showAmendmentForm, Actions: kit.Actions{
 			"look": previewAmendment, "amend": proposeAmendment,
 		}},
-		{Path: "/decisions/{id}/amendments/{amendment}", Show: showAmendment,
-			Actions: kit.Actions{"accept": acceptAmendment, "refuse": refuseAmendment, "promote": promoteAmendment}},
+		{Path: "/decisions/{id}/amendments/{amendment}", Show: showAmendment, Actions: shared.WithComments(kit.Actions{
+			"accept": acceptAmendment, "refuse": refuseAmendment, "promote": promoteAmendment,
+		})},
 	},
 	Tab:         kit.DecisionsMenu,
 	SecretForms: map[string]string{secretBallotPath: "replaces"},

@@ -11,30 +11,35 @@ import (
 	"coop/ui/web/internal/kit"
 )
 
-// commentThread is a comment with all replies below it, however deeply they are nested.
-type commentThread struct {
+// CommentThread is a comment with all replies below it, however deeply they are nested.
+type CommentThread struct {
 	api.Comment
-	Replies []commentThread
+	Replies []CommentThread
 }
 
-// Threads groups comments, which are in causal order. A reply to a comment that is not shown starts a thread.
-func (discussionHelpers) Threads(comments []api.Comment) (threads []commentThread) {
+// Threads is [GroupComments] for templates.
+func (discussionHelpers) Threads(comments []api.Comment) []CommentThread {
+	return GroupComments(comments)
+}
+
+// GroupComments groups comments, which are in causal order. A reply to a comment that is not shown starts a thread.
+func GroupComments(comments []api.Comment) (threads []CommentThread) {
 	threadOf := map[record.ID]int{}
 	for _, c := range comments {
 		if c.Links != nil && c.Links.ReplyTo != nil {
 			if i, ok := threadOf[*c.Links.ReplyTo]; ok {
-				threads[i].Replies, threadOf[c.ID] = append(threads[i].Replies, commentThread{Comment: c}), i
+				threads[i].Replies, threadOf[c.ID] = append(threads[i].Replies, CommentThread{Comment: c}), i
 				continue
 			}
 		}
 		threadOf[c.ID] = len(threads)
-		threads = append(threads, commentThread{Comment: c})
+		threads = append(threads, CommentThread{Comment: c})
 	}
 	return threads
 }
 
 // Reacted reports whether the user has reacted to the comment.
-func (c commentThread) Reacted() bool {
+func (c CommentThread) Reacted() bool {
 	return c.Links != nil && slices.ContainsFunc(c.Links.Reactions, func(r api.Reaction) bool { return r.Mine })
 }
 

@@ -1,0 +1,91 @@
+package decide
+
+import (
+	"net/url"
+	"slices"
+	"time"
+
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/internal/edition"
+	"coop/internal/parse"
+	"coop/node/desk"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// clockLayout is the format of a time field.
+const clockLayout = "15:04"
+
+// meetingForm is the form that calls a meeting, with its initial values.
+type meetingForm struct {
+	meetingPage
+	StartTime, EndTime string
+}
+
+func showMeetingForm(v *api.View, r *kit.Visit) (kit.Page, error) {
+	page, err := newMeetingPage(v, api.Meeting{NoticeDays: int(v.State.People.Bylaws.Number(member.MeetingNotice))})
+	d := meetingForm{meetingPage: page}
+	d.Chair.ID = v.Me.ID
+	d.FirstDay = v.Now.Local().AddDate(0, 0, d.NoticeDays+1).Format(time.DateOnly) // it gives full notice
+	if edition.Of(v.State.People).Decisions.BoardMeetings {
+		d.Boards = slices.DeleteFunc(v.Boards(), func(b member.Board) bool { return !v.CanMeet(b) })
+	}
+	if poll := r.Query("poll"); poll != "" && err == nil {
+		err = d.fillFromPoll(v, poll, r.Query("time"))
+	}
+	return kit.Page{Template: "meeting-new", Title: "Call a meeting", Data: d}, err
+}
+
+// fillFromPoll presets the form with the winner of a time poll. start is the time to use if a whole day won.
+func (d *meetingForm) fillFromPoll(v *api.View, poll, start string) error {
+	p, err := desk.FindProposal(v.State, poll)
+	if err != nil {
+		return err
+	}
+	date, won := v.ChosenDate(p)
+	if !won {
+		return reason.New("date/no-winner")
+	}
+	d.Title = p.Title
+	d.Agenda, _ = desk.TextOf(v.Coop, p) // the user can write one
+	d.Secretary.ID = date.Secretary
+	d.FirstDay = date.Start.Format(time.DateOnly)
+	d.StartTime = start
+	if !date.WholeDay {
+		d.StartTime = date.Start.Format(clockLayout)
+	}
+	if !date.End.IsZero() && date.End.Sub(date.Start) < 24*time.Hour { // the form has no field for the last day
+		d.EndTime = date.End.Format(clockLayout)
+	}
+	return nil
+}
+
+// meetAsPolled leads from a time poll to the form that calls a meeting. It signs nothing.
+func meetAsPolled(v *kit.Visit) (string, error) {
+	query := url.Values{"poll": {v.PathValue("id")}}
+	if typed := v.Typed("time"); typed != "" {
+		clock, ok := parse.Clock(typed)
+		if !ok {
+			return "", reason.New("date/needs-time")
+		}
+		query.Set("time", clock.Format(clockLayout))
+	}
+	return "/meetings/new?" + query.Encode(), nil
+}
+
+// meetingsOnChosenDay returns the meetings on the day that won a time poll. One may be the poll's under another title.
+func meetingsOnChosenDay(v *api.View, id record.ID) (all []api.Decision) {
+	p, _ := v.State.Proposals.Proposals.Get(id)
+	date, won := v.ChosenDate(p)
+	if !won {
+		return nil
+	}
+	for m := range v.State.Meetings.Newest() {
+		if !m.Cancelled && time.UnixMilli(m.Start).Format(time.DateOnly) == date.Start.Format(time.DateOnly) {
+			all = append(all, api.Decision{ID: m.ID, Title: m.Title})
+		}
+	}
+	return all
+}

@@ -1,0 +1,165 @@
+package decide
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"coop/crdt/history"
+	"coop/crdt/record"
+	"coop/internal/thread"
+	"coop/node/desk"
+	"coop/ui/api"
+	"coop/ui/web/internal/shared"
+)
+
+// threadView is the column that the pages of a discussion, a draft, a vote and an amendment share. See package
+// [thread] for what belongs to it.
+type threadView struct {
+	Here    record.ID     // the item that the page shows
+	Entries []threadEntry // in causal order
+	Rounds  []*round      // the votes among the entries
+	More    bool          // whether drafts or votes are left out
+	Field   string        // the name of the field for a new comment, or "" if the page takes none
+
+}
+
+// threadEntry is one event of a thread. Exactly one of its pointers is set.
+type threadEntry struct {
+	Comment   *shared.CommentThread
+	Draft     *draftEntry
+	Round     *round
+	Amendment *amendmentEntry
+	Rewrite   *rewrite
+
+	record record.ID // the record that gives it its place
+}
+
+// draftEntry is the start of a draft that was not created together with a vote.
+type draftEntry struct {
+	api.Draft
+	Time time.Time
+	Link *api.Comment // the comment that links it to the thread, or nil
+}
+
+// findThread returns the items of the thread to which id belongs.
+func findThread(v *api.View, id record.ID) thread.Thread {
+	s := v.State.Proposals
+	version := [2]any{s.Proposals.Identity(), s.Polls.Identity()}
+	index := desk.Derive(v.Desk, "threads", version, func() thread.Index { return thread.NewIndex(s) })
+	return thread.Of(v.State, index, id, func(comment record.ID) bool {
+		return v.State.Hidden.Has(comment) || slices.Contains(v.Hidden, comment)
+	})
+}
+
+// newThreadView describes the thread of the item that a page shows.
+func newThreadView(v *api.View, here record.ID) *threadView {
+	found := findThread(v, here)
+	t := &threadView{Here: here, More: found.More, Field: "text"}
+	links := t.addComments(v, found)
+	t.Rounds = loadRounds(v, found)
+	for _, r := range t.Rounds {
+		r.Link = links[r.ID]
+		t.addRound(v, r)
+	}
+	for _, item := range found.Items {
+		if item.Kind == thread.Draft {
+			t.addDraft(v, item.ID, links[item.ID])
+		}
+	}
+	t.addRewrites(v)
+	slices.SortStableFunc(t.Entries, func(a, b threadEntry) int { return causalOrder(v, a.record, b.record) })
+	return t
+}
+
+// addComments adds the comments on all items, except those of links and the page's own text. It returns the comment
+// of each item's link with which a moderator can end it.
+func (t *threadView) addComments(v *api.View, found thread.Thread) map[record.ID]*api.Comment {
+	var subjects []record.ID
+	for _, item := range found.Items {
+		subjects = append(subjects, item.ID)
+	}
+	omitted := map[record.ID]bool{t.Here: true}
+	links := map[record.ID]*api.Comment{}
+	for id, link := range found.Links {
+		omitted[link.Forward] = true
+		omitted[link.Back] = true
+		if c, err := api.CommentR.Answer(v, api.IDQ{ID: link.Forward.String()}); err == nil {
+			links[id] = &c
+		}
+	}
+	comments := slices.DeleteFunc(v.CommentsOn(subjects...), func(c api.Comment) bool { return omitted[c.ID] })
+	for _, c := range shared.GroupComments(comments) {
+		t.Entries = append(t.Entries, threadEntry{Comment: &c, record: c.ID})
+	}
+	return links
+}
+
+// addDraft adds the start of a draft, unless the user may not see it or it was signed only to be voted on.
+func (t *threadView) addDraft(v *api.View, id record.ID, link *api.Comment) {
+	if slices.ContainsFunc(t.Rounds, func(r *round) bool { return r.created(v, id) }) {
+		return
+	}
+	draft, err := api.DraftR.Answer(v, api.IDQ{ID: id.String()})
+	if err != nil {
+		return
+	}
+	entry := &draftEntry{Draft: draft, Time: time.UnixMilli(headerOf(v, id).Time), Link: link}
+	t.Entries = append(t.Entries, threadEntry{Draft: entry, record: id})
+}
+
+// Open returns the votes that have not ended.
+func (t *threadView) Open() (open []*round) {
+	for _, r := range t.Rounds {
+		if r.IsOpen() {
+			open = append(open, r)
+		}
+	}
+	return open
+}
+
+// Rivals returns the open votes other than the page's own. It leaves out those of a meeting, whose agenda orders them.
+func (t *threadView) Rivals() []*round {
+	return slices.DeleteFunc(t.Open(), func(r *round) bool { return r.ID == t.Here || r.Item != nil })
+}
+
+// Latest returns the last vote, or nil.
+func (t *threadView) Latest() *round {
+	if len(t.Rounds) == 0 {
+		return nil
+	}
+	return t.Rounds[len(t.Rounds)-1]
+}
+
+// Own returns the vote that the page shows, or nil.
+func (t *threadView) Own() *round {
+	for _, r := range t.Rounds {
+		if r.ID == t.Here {
+			return r
+		}
+	}
+	return nil
+}
+
+// UnproposedDraft returns the last draft that no vote uses, or nil.
+func (t *threadView) UnproposedDraft() *draftEntry {
+	for _, e := range slices.Backward(t.Entries) {
+		if e.Draft != nil && e.Draft.Proposal == nil {
+			return e.Draft
+		}
+	}
+	return nil
+}
+
+// headerOf returns the header of a record, or zero if this node does not hold it.
+func headerOf(v *api.View, id record.ID) history.Vertex {
+	if ref, held := v.Coop.History().Find(id); held {
+		return v.Coop.History().At(ref)
+	}
+	return history.Vertex{}
+}
+
+// causalOrder orders records so that each follows those that its author had seen. All nodes agree on it.
+func causalOrder(v *api.View, a, b record.ID) int {
+	return cmp.Or(cmp.Compare(headerOf(v, a).Depth, headerOf(v, b).Depth), a.Compare(b))
+}

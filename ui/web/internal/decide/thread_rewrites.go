@@ -1,0 +1,88 @@
+package decide
+
+import (
+	"slices"
+	"time"
+
+	"coop/crdt/history"
+	"coop/crdt/record"
+	"coop/ui/api"
+	"coop/ui/web/internal/shared"
+)
+
+// maxRewriteExcerpts is how many changed sentences a thread shows of one rewrite.
+const maxRewriteExcerpts = 3
+
+// rewrite sums up the edits to a vote's text until the next vote on it, or until now.
+type rewrite struct {
+	Draft    record.ID
+	By       []api.Who
+	Time     time.Time // of the last edit
+	Excerpts []shared.Excerpt
+	More     int // how many changed sentences are left out
+}
+
+// addRewrites adds what was changed in the text of each vote for another one. Other edits amend nothing.
+func (t *threadView) addRewrites(v *api.View) {
+	for i, r := range t.Rounds {
+		if r.TextID == nil || r.TextUnread != nil {
+			continue
+		}
+		next := slices.IndexFunc(t.Rounds[i+1:], func(later *round) bool {
+			draft, _ := later.firstText()
+			return draft == *r.TextID
+		})
+		if next >= 0 {
+			later := t.Rounds[i+1+next]
+			if text, err := v.TextOfRevision(later.stored, 1); err == nil {
+				_, version := later.firstText()
+				t.addRewrite(v, r, text, version)
+			}
+		} else if r.Failed() {
+			if now, err := api.DraftR.Answer(v, api.IDQ{ID: r.TextID.String()}); err == nil {
+				t.addRewrite(v, r, now.Text, now.Version)
+			}
+		}
+	}
+}
+
+// addRewrite adds the changes from the text of a vote to a later version of its draft, if there are any.
+func (t *threadView) addRewrite(v *api.View, r *round, text string, version []record.ID) {
+	if text == r.Text {
+		return
+	}
+	h := v.Coop.History()
+	entry := threadEntry{Rewrite: &rewrite{Draft: *r.TextID}}
+	out := entry.Rewrite
+	var editors []record.ID
+	for _, ref := range v.Coop.Library().History(*r.TextID) {
+		if includes(h, r.stored.Version, ref) || !includes(h, version, ref) {
+			continue
+		}
+		edit := h.At(ref)
+		entry.record = edit.ID
+		out.Time = time.UnixMilli(edit.Time)
+		if editor, _ := v.State.People.Person(edit.Owner); !slices.Contains(editors, editor.ID) {
+			editors = append(editors, editor.ID)
+		}
+	}
+	if editors == nil { // the later vote is on an older version
+		return
+	}
+	if causalOrder(v, entry.record, r.poll.Began) < 0 { // the editor had not seen the vote
+		entry.record = r.poll.Began
+	}
+	out.By = v.People(editors)
+	all := shared.CompareTexts(r.Text, text)
+	out.Excerpts = all[:min(len(all), maxRewriteExcerpts)]
+	out.More = len(all) - len(out.Excerpts)
+	t.Entries = append(t.Entries, entry)
+}
+
+// includes reports whether an edit is one of a version's records, or precedes one of them.
+func includes(h *history.History, version []record.ID, edit history.Ref) bool {
+	return slices.ContainsFunc(version, func(id record.ID) bool {
+		tip, held := h.Find(id)
+		return held && h.InPast(edit, tip)
+	})
+}

@@ -1,0 +1,170 @@
+package decide
+
+import (
+	"html/template"
+	"slices"
+
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/crdt/tally"
+	"coop/internal/thread"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+	"coop/ui/web/internal/shared"
+)
+
+// round is one vote of a thread.
+type round struct {
+	api.Proposal              // without the list of votes
+	Number       int          // its place among the thread's votes, from 1
+	Only         bool         // whether the thread has no other vote
+	NewTitle     bool         // whether its title differs from that of the vote before
+	Objections   []objection  // oldest first
+	MayAmend     bool         // whether the user can propose an amendment
+	Link         *api.Comment // the comment that links it to the thread, or nil
+
+	stillOpen bool // see [includeAddedVotes]
+	stored    proposal.Proposal
+	poll      proposal.Poll
+}
+
+// objection is a voter's latest ballot that objects, blocks or vetoes.
+type objection struct {
+	ID      record.ID
+	By      api.Who
+	Reason  string
+	Changed bool // whether the voter has since voted otherwise
+	Pending bool // whether the tellers have yet to confirm it
+}
+
+// amendmentEntry is an amendment with the sentences that it changes.
+type amendmentEntry struct {
+	api.Amendment
+	Excerpts []shared.Excerpt
+	Anchor   bool // whether links to the amendments of the page's vote lead here
+}
+
+// loadRounds returns the votes of a thread in causal order.
+func loadRounds(v *api.View, found thread.Thread) (rounds []*round) {
+	for _, item := range found.Items {
+		if item.Kind == thread.Vote {
+			rounds = append(rounds, newRound(v, item.ID))
+		}
+	}
+	slices.SortFunc(rounds, func(a, b *round) int { return causalOrder(v, a.poll.Began, b.poll.Began) })
+	for i, r := range rounds {
+		r.Number = i + 1
+		r.Only = len(rounds) == 1
+		r.NewTitle = i > 0 && r.Title != rounds[i-1].Title
+	}
+	return rounds
+}
+
+func newRound(v *api.View, id record.ID) *round {
+	s := v.State.Proposals
+	r := &round{poll: s.PollOf(id)}
+	r.stored, _ = s.Proposals.Get(id)
+	r.Proposal, _ = v.ProposalTotals(api.IDQ{ID: id.String()}) // it exists
+	r.stillOpen = includeAddedVotes(v, &r.Proposal)
+	r.MayAmend = s.Amendable(r.stored) == nil && slices.Contains(r.stored.Voters, v.Me.ID)
+	if allowsBlocking(r.Result) && !r.poll.Procedure.InRoom {
+		r.Objections = findObjections(v, r.stored, r.poll)
+	}
+	return r
+}
+
+// findObjections returns the objections to p that were made in time.
+func findObjections(v *api.View, p proposal.Proposal, poll proposal.Poll) (all []objection) {
+	s := v.State.Proposals
+	for _, voter := range p.Voters {
+		ballot, _ := s.Ballots.Get(proposal.BallotKey{Proposal: p.ID, Voter: voter})
+		changed := false
+		for _, vote := range slices.Backward(ballot.Votes) {
+			if vote.Late {
+				continue
+			}
+			if poll.Type.Stance(s.MarkingOf(vote).Marks) == tally.Blocking {
+				all = append(all, objection{
+					ID: vote.ID, By: v.People([]record.ID{voter})[0], Reason: vote.Reason, Changed: changed,
+					Pending: !v.State.InMinutes(vote.ID),
+				})
+				break
+			}
+			changed = true
+		}
+	}
+	slices.SortFunc(all, func(a, b objection) int { return causalOrder(v, a.ID, b.ID) })
+	return all
+}
+
+// addRound adds a vote and its amendments.
+func (t *threadView) addRound(v *api.View, r *round) {
+	t.Entries = append(t.Entries, threadEntry{Round: r, record: r.poll.Began})
+	if r.Poll == nil {
+		return
+	}
+	var anchor *amendmentEntry
+	for _, a := range r.Poll.Amendments { // newest first
+		entry := &amendmentEntry{Amendment: a, Excerpts: changedSentences(a)}
+		if anchor == nil || a.MayRule {
+			anchor = entry
+		}
+		t.Entries = append(t.Entries, threadEntry{Amendment: entry, record: a.ID})
+	}
+	if anchor != nil {
+		anchor.Anchor = r.ID == t.Here
+	}
+}
+
+// IsOpen reports whether the vote still takes ballots.
+func (r *round) IsOpen() bool { return r.Status == "open" || r.stillOpen }
+
+// Failed reports whether a motion was rejected or withdrawn, so that another vote may follow.
+func (r *round) Failed() bool { return !r.IsOpen() && r.Status != "passed" && r.poll.Type.Motion() }
+
+// Objectors returns the voters whose objections stand.
+func (r *round) Objectors() (all []api.Who) {
+	for _, o := range r.Objections {
+		if !o.Changed {
+			all = append(all, o.By)
+		}
+	}
+	return all
+}
+
+// Name names the vote by its place in the thread.
+func (r *round) Name(f kit.Frame) template.HTML {
+	switch {
+	case r.Only:
+		return f.Say("The vote")
+	case r.Number == 1:
+		return f.Say("First vote")
+	case r.Number == 2:
+		return f.Say("Second vote")
+	}
+	return f.Say("Vote {0}", r.Number)
+}
+
+// firstText returns the draft and its version with which the vote began.
+func (r *round) firstText() (record.ID, []record.ID) {
+	if len(r.poll.Revisions) > 0 {
+		return r.poll.Revisions[0].Doc, r.poll.Revisions[0].Version
+	}
+	return r.stored.Doc, r.stored.Version
+}
+
+// created reports whether a draft exists only as a text of this vote: it was signed just before the vote, or
+// holds an accepted amendment.
+func (r *round) created(v *api.View, draft record.ID) bool {
+	if first, _ := r.firstText(); draft == first {
+		text, opening := headerOf(v, draft), headerOf(v, r.poll.Began)
+		return text.Device == opening.Device && text.Seq+1 == opening.Seq
+	}
+	return r.uses(draft)
+}
+
+// uses reports whether a draft holds the text of one of the vote's revisions.
+func (r *round) uses(draft record.ID) bool {
+	usesDraft := func(earlier proposal.Revision) bool { return earlier.Doc == draft }
+	return draft == r.stored.Doc || slices.ContainsFunc(r.poll.Revisions, usesDraft)
+}

@@ -1,0 +1,77 @@
+package decide
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/ui/api"
+)
+
+// threadStart is what the form for a proposal takes over from the thread that it continues.
+type threadStart struct {
+	Discussion *api.Discussion // the discussion that is put to a vote, or nil
+	Carried    bool            // whether the form starts with that discussion's text
+	Earlier    *round          // the vote that is repeated, or nil
+	Open       []*round        // the thread's votes that have not ended
+}
+
+// continuedItem returns the ID of the discussion or the vote that the address of a form names, or "".
+func continuedItem(query url.Values) string {
+	return cmp.Or(query.Get("discussion"), query.Get("after"))
+}
+
+// fillThread loads the thread that the proposal continues, and presets the form from it. It needs p.Draft.
+func (p *proposePage) fillThread(v *api.View) error {
+	presets := map[string]string{}
+	from := p.Draft.ID
+	if id := p.query.Get("discussion"); id != "" {
+		discussion, err := api.DiscussionR.Answer(v, api.IDQ{ID: id})
+		if err != nil {
+			return err
+		}
+		from = discussion.ID
+		p.From.Discussion = &discussion
+		presets["title"] = discussion.Title
+		// A proposal is permanent, so only the author can give up the right to erase these words.
+		p.From.Carried = discussion.Opening.Mine && discussion.Opening.Hidden == nil && p.Draft.ID == record.ID{}
+		if p.From.Carried {
+			presets["text"] = discussion.Text
+		}
+	} else if id := p.query.Get("after"); id != "" {
+		earlier, err := desk.FindProposal(v.State, id)
+		if err != nil {
+			return err
+		}
+		from = earlier.ID
+	}
+	if from == (record.ID{}) {
+		return nil
+	}
+	for _, r := range loadRounds(v, findThread(v, from)) {
+		if r.IsOpen() {
+			p.From.Open = append(p.From.Open, r)
+		}
+		if r.ID == from || r.stored.Doc == from {
+			p.From.Earlier = r
+			presets["title"] = r.Title
+			presets["type"] = r.Type
+		}
+	}
+	if p.presets == nil { // otherwise a template has set them
+		p.presets = presets
+	}
+	return nil
+}
+
+// offerDraft adds the chosen draft to those that the form offers. The list leaves out drafts that had a vote.
+func (p *proposePage) offerDraft() {
+	if !slices.ContainsFunc(p.Drafts, func(d api.Draft) bool { return d.ID == p.Draft.ID }) {
+		p.Drafts = append(p.Drafts, p.Draft)
+	}
+}
+
+// Continues returns the [continuedItem] of this page.
+func (p proposePage) Continues() string { return continuedItem(p.query) }
