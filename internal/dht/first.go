@@ -22,24 +22,28 @@ var builtIn = []string{
 	"dht.libtorrent.org:25401", "dht.transmissionbt.com:6881", "router.bittorrent.com:6881", "router.utorrent.com:6881",
 }
 
-// No test must reach the public DHT, not even through a program that it starts.
-func init() {
+// noPublic keeps tests off the public DHT. A test binary passes it on to every program that it starts.
+var noPublic = func() bool {
 	if testing.Testing() {
 		_ = os.Setenv(NoPublicEnv, "1")
 	}
-}
+	return testing.Testing() || os.Getenv(NoPublicEnv) != ""
+}()
 
-// FirstNames returns chosen, or if that is empty the built-in first nodes for a socket that is bound to local. There
-// are none in a test, or on loopback.
+// FirstNames returns chosen, or if that is empty the built-in first nodes for a socket whose source address is
+// local. There are none in a test, on loopback, or without a route out.
 func FirstNames(chosen []string, local netip.Addr) []string {
 	if len(chosen) > 0 {
 		return chosen
 	}
-	if testing.Testing() || os.Getenv(NoPublicEnv) != "" || local.IsLoopback() || !local.IsValid() {
+	if noPublic || !mayUseBuiltIn(local) {
 		return nil
 	}
 	return builtIn
 }
+
+// mayUseBuiltIn reports whether a socket with this source address has a route out of the computer.
+func mayUseBuiltIn(local netip.Addr) bool { return local.IsGlobalUnicast() }
 
 // SplitName returns the parts of HOST:PORT. It reports false if that cannot name a node with an IPv4 address.
 func SplitName(name string) (host string, port uint16, ok bool) {

@@ -55,7 +55,8 @@ type run struct {
 	// Only the first goroutine uses these.
 	saidSilent bool
 	shown      string // a digest of the status as last announced
-	savedAt    time.Time
+	lastSaved  essentials
+	progressAt time.Time // of the last [run.rememberProgress]
 }
 
 // startRun starts the work. The caller holds s.mu.
@@ -116,11 +117,29 @@ func (r *run) step(ctx context.Context) {
 	r.offerKey(ctx)
 	r.mu.Unlock()
 	r.updateRelay(true)
-	if since(r.savedAt) >= saveEvery && r.rememberProgress() {
-		r.savedAt = wallNow()
-	}
-	r.saveOrWarn()
+	r.saveIfDue()
 	r.announce(coop, links)
+}
+
+// essentials is the part of the memory that is saved as soon as it changes.
+type essentials struct {
+	key                  noteKey
+	home                 string
+	holders, invitations int
+}
+
+func (r *run) saveIfDue() {
+	r.mu.Lock()
+	now := essentials{r.memory.Key, r.memory.Home, len(r.memory.Holders), len(r.memory.Invitations)}
+	r.mu.Unlock()
+	progressed := since(r.progressAt) >= saveEvery && r.rememberProgress()
+	if progressed {
+		r.progressAt = wallNow()
+	}
+	if progressed || now != r.lastSaved {
+		r.lastSaved = now
+		r.saveOrWarn()
+	}
 }
 
 // moveTo forgets what was true only of the previous local addresses. The caller holds r.mu.

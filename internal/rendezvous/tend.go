@@ -22,6 +22,7 @@ const (
 	firstRetry     = 5 * time.Second // after a failure; doubles
 	maxRetryPause  = 5 * time.Minute
 	silentAfter    = 2 // failures in a row
+	erasePasses    = 4 // each may miss a few nodes
 	maxWriteTries  = 8
 	conflictPause  = 2 * time.Second // times the number of tries, at most
 	scheduleChecks = 5 * time.Second // longest sleep, because sessions end and laptops wake without notice
@@ -246,11 +247,9 @@ func (n *note) eraseIfEnded(ctx context.Context) {
 	n.mu.Lock()
 	erases := n.erases
 	n.mu.Unlock()
-	for try := 0; erases && try < maxWriteTries; try++ {
-		_, err := n.item.Read(ctx)
-		if err == nil {
-			err = n.item.Write(ctx, n.secret.seal(nil))
+	for pass := 0; erases && pass < erasePasses && ctx.Err() == nil; pass++ {
+		if _, err := n.item.Read(ctx); err == nil {
+			_ = n.item.Write(ctx, n.secret.seal(nil)) // the next pass tries again in any case
 		}
-		erases = errors.Is(err, dht.ErrOutdated)
 	}
 }

@@ -1,0 +1,217 @@
+package rendezvous
+
+import (
+	"fmt"
+	"net/netip"
+	"slices"
+	"testing"
+	"time"
+
+	"coop/internal/dht/dhttest"
+	"coop/internal/reach"
+	"coop/internal/tier"
+)
+
+// The services draw their own pauses, so the limits in these tests leave room for bad luck. The benchmarks have the
+// targets.
+const (
+	smallDHT = 64
+	soon     = 5 * time.Minute
+)
+
+func TestPairsMeetBehindRoutersOfEveryKind(t *testing.T) {
+	for name, kinds := range map[string][2]routerKind{
+		"strict":              {strict, strict},
+		"tracking":            {tracking, tracking},
+		"changing ports":      {changesPort, changesPort | tracking},
+		"behind the provider": {behindProvider, behindProvider},
+	} {
+		for _, gap := range []time.Duration{0, 17 * time.Second, 40 * time.Minute} {
+			t.Run(fmt.Sprint(name, " ", gap), func(t *testing.T) {
+				inWorld(t, smallDHT, func(w *world) {
+					pair := w.members(kinds[:]...)
+					pair[0].start()
+					time.Sleep(gap)
+					pair[1].start()
+					t.Log(w.awaitGroup(soon, pair...))
+				})
+			})
+		}
+	}
+}
+
+func TestLaterWriterKnocksAndEarlierOneDials(t *testing.T) {
+	inWorld(t, smallDHT, func(w *world) {
+		pair := w.members(tracking, tracking)
+		pair[0].start()
+		time.Sleep(time.Minute)
+		pair[1].start()
+		w.await("one dials", soon, func() bool { return len(w.packets(func(p packet) bool { return p.isDial })) > 0 })
+		all := w.packets(func(packet) bool { return true })
+		want(t, "the first packet", all[0], packet{pair[1], netip.AddrPortFrom(pair[0].router.ip, quicPort), false})
+		want(t, "who dials", all[slices.IndexFunc(all, func(p packet) bool { return p.isDial })].from, pair[0])
+	})
+}
+
+func TestMembersMeetAgainAfterAllAddressesChange(t *testing.T) {
+	inWorld(t, smallDHT, func(w *world) {
+		all := w.members(tracking, strict, changesPort)
+		for _, c := range all {
+			c.start()
+		}
+		w.awaitGroup(soon, all...)
+		time.Sleep(10 * time.Minute)
+		for _, c := range all {
+			c.renumber()
+		}
+		t.Log(w.awaitGroup(soon, all...))
+	})
+}
+
+func TestClocksMayDifferAroundMidnight(t *testing.T) {
+	inWorld(t, smallDHT, func(w *world) {
+		time.Sleep(12*time.Hour - 15*time.Minute)
+		pair := w.members(strict, strict)
+		pair[1].clockAhead = 25 * time.Minute
+		w.awaitGroup(soon, pair[0].start(), pair[1].start())
+	})
+}
+
+func TestCrowdFormsOneGroup(t *testing.T) {
+	tier.Long(t)
+	inWorld(t, smallDHT, func(w *world) {
+		all := w.members(slices.Repeat([]routerKind{strict, tracking}, 20)...)
+		for _, c := range all {
+			c.start()
+		}
+		t.Log(w.awaitGroup(soon, all...))
+	})
+}
+
+func TestSymmetricNATNeedsAnOpenPort(t *testing.T) {
+	inWorld(t, smallDHT, func(w *world) {
+		all := w.members(symmetric, upnp)
+		sym, other := all[0].start(), all[1].start()
+		time.Sleep(soon)
+		want(t, "connected", w.areOneGroup(all...), false)
+		want(t, "the symmetric side's router changes ports", sym.status().ChangesPorts, true)
+		want(t, "the other side's router changes ports", other.status().ChangesPorts, false)
+		want(t, "the reason", other.wayTo(sym), reach.PortsVary)
+		want(t, "the reason on the symmetric side", sym.wayTo(other), reach.PortsVary)
+
+		other.choose(reach.Choice{On: true, Home: new(true)})
+		w.awaitGroup(soon, all...)
+		want(t, "the way", sym.wayTo(other), reach.Direct)
+
+		w.change(sym.dropLinks)
+		w.awaitGroup(soon, all...)
+	})
+}
+
+func TestStatusSaysWhyAMemberIsNotConnected(t *testing.T) {
+	inWorld(t, smallDHT, func(w *world) {
+		all := w.members(strict, strict)
+		ana, bo := all[0], all[1].start()
+		time.Sleep(time.Minute)
+		want(t, "a member who has left no note", bo.wayTo(ana), reach.NoNote)
+		bo.stop()
+		ana.start()
+		w.await("Ana has read the note", soon, func() bool { return ana.wayTo(bo) == reach.Trying })
+		time.Sleep(2 * time.Minute)
+		want(t, "a member who has just turned their computer off", ana.wayTo(bo), reach.Unanswered)
+		time.Sleep(time.Hour)
+		want(t, "a member whose note is old", ana.wayTo(bo), reach.NoNote)
+	})
+}
+
+func TestMinorityOfLyingNodesChangesNothing(t *testing.T) {
+	inWorld(t, 8, func(w *world) {
+		faults := map[int]dhttest.Fault{2: dhttest.Forging, 3: dhttest.Forgetful}
+		w.dht.SetFaults(func(i int) dhttest.Fault { return faults[i] })
+		pair := w.members(strict, strict)
+		w.awaitGroup(soon, pair[0].start(), pair[1].start())
+		for _, e := range w.readable(pair[0].key().Secret, time.Time{}) {
+			if ip := e.V4.Addr(); ip != pair[0].router.ip && ip != pair[1].router.ip {
+				t.Fatalf("a note has the address %v", e.V4)
+			}
+		}
+	})
+}
+
+func TestUselessDHTIsReportedOnce(t *testing.T) {
+	for name, fault := range map[string]dhttest.Fault{
+		"silent": dhttest.Silent, "forgetful": dhttest.Forgetful, "forging": dhttest.Forging,
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, smallDHT, func(w *world) {
+				pair := w.members(strict, strict)
+				for range 2 {
+					w.dht.SetFault(fault)
+					if pair[0].Service == nil {
+						pair[0].start()
+					}
+					time.Sleep(time.Hour)
+					want(t, "the state", pair[0].status().State, reach.Silent)
+					w.dht.SetFault(dhttest.Honest)
+					w.await("it recovers", time.Hour, func() bool { return pair[0].status().State == reach.Listed })
+				}
+				w.awaitGroup(soon, pair[0], pair[1].start())
+				w.change(func() { want(t, "the news", fmt.Sprint(pair[0].news), "[from-home/silent]") })
+			})
+		})
+	}
+}
+
+func TestGoodNodesOutliveTheFirstOnes(t *testing.T) {
+	inWorld(t, smallDHT, func(w *world) {
+		pair := w.members(strict, strict)
+		w.awaitGroup(soon, pair[0].start(), pair[1].start())
+		pair[0].stop()
+		pair[1].stop()
+		w.dht.SetFaults(func(i int) dhttest.Fault {
+			if i < len(w.dht.FirstNodes()) {
+				return dhttest.Silent
+			}
+			return dhttest.Honest
+		})
+		time.Sleep(48 * time.Hour)
+		w.awaitGroup(soon, pair[0].start(), pair[1].start())
+	})
+}
+
+// idleBytes returns the most that a member of a co-op of forty sends to and gets from the DHT in one of its first
+// hours. The others are off, and need letters. Every third node of the DHT is gone.
+func idleBytes(t *testing.T, hours int) (most int64) {
+	inWorld(t, 20_000, func(w *world) {
+		w.dht.SetFaults(func(i int) dhttest.Fault {
+			if i%3 == 2 {
+				return dhttest.Silent
+			}
+			return dhttest.Honest
+		})
+		all := w.members(slices.Repeat([]routerKind{strict}, maxEntries)...)
+		for range 25 {
+			w.member(fmt.Sprint("absent ", len(w.computers)), strict)
+		}
+		for _, c := range all[1:] { // they fill the note
+			c.start()
+			w.await("it is listed", soon, func() bool { return c.status().State == reach.Listed })
+			c.stop()
+		}
+		idle := all[0].start()
+		for range hours {
+			before := idle.status().DHTBytes
+			time.Sleep(time.Hour)
+			t.Log(idle.status().DHTBytes - before)
+			most = max(most, idle.status().DHTBytes-before)
+		}
+	})
+	return most
+}
+
+func TestIdleComputerUsesAtMostAMegabyteAnHour(t *testing.T) {
+	tier.Long(t)
+	if most := idleBytes(t, 14); most > 1_000_000 { // past midnight
+		t.Errorf("it used %d bytes in one hour", most)
+	}
+}
