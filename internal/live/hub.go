@@ -122,7 +122,7 @@ func (h *Hub) with(ctx context.Context, id string, writes bool, f func(*writer) 
 // Push applies a writer's typing, which its next update confirms. Repeating a push has no effect. A push that is
 // refused with a reason was not applied.
 func (h *Hub) Push(ctx context.Context, id string, p Push) error {
-	return h.with(ctx, id, len(p.Splices) > 0, func(w *writer) error { return w.session.push(w, p) })
+	return h.with(ctx, id, p.Seq != 0, func(w *writer) error { return w.session.push(w, p) })
 }
 
 // Poll returns a writer's next update, even if nothing has changed.

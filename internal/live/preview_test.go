@@ -34,10 +34,11 @@ func (b *tab) pushCaret() {
 
 func TestWordsArePreviewedUntilTheyAreText(t *testing.T) {
 	w := newWorld(t, 3, "Roof.\nBins.\n")
-	w.linked = true
 	ana, bo, chiara := w.devices[0].open(), w.devices[1].open(), w.devices[2]
 	bo.splice(0, 0, "1. ").sync()
 	ana.splice(11, 0, "\n").splice(12, 0, "Cellar").pushCaret()
+	w.linked = true
+	w.wait(time.Second)
 	bo.awaitWords(14, live.Splice{At: 14, Text: "\nCellar"})
 	if name := bo.last.People[0].Person.Name; name != "Ana" {
 		t.Errorf("the caret is named %q", name)
@@ -50,8 +51,12 @@ func TestWordsArePreviewedUntilTheyAreText(t *testing.T) {
 	bo.awaitWords(21)
 	bo.checkText("1. Roof.\nBins.\nCellar\n")
 
+	bo.await("both greetings to Chiara", func([]live.Presence) (greeted bool) {
+		chiara.pass(func() { greeted = len(chiara.received) >= 2 })
+		return greeted
+	})
 	chiara.pass(func() {
-		if len(chiara.received) == 0 || bytes.Contains(bytes.Join(chiara.received, nil), []byte("Cellar")) {
+		if bytes.Contains(bytes.Join(chiara.received, nil), []byte("Cellar")) {
 			t.Errorf("a device that does not have the draft open got %q, want only greetings", chiara.received)
 		}
 	})
