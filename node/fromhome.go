@@ -102,14 +102,26 @@ func (f *fromHome) describeCoop(invitations []rendezvous.Invitation) (c rendezvo
 		}
 	}
 	c.Owners = f.transportOwners(c.Devices)
+	if len(invitations) > 0 {
+		f.describeInvitations(&c, committed, invitations)
+	}
+	return c
+}
+
+func (f *fromHome) describeInvitations(c *rendezvous.Coop, committed *member.State, all []rendezvous.Invitation) {
+	c.Exposed = map[record.Key]bool{}
+	for _, m := range committed.Members.All() {
+		if m.Gone() {
+			c.Exposed[m.Invite] = true
+		}
+	}
 	c.Revoked, c.UsedUp = map[record.Key]bool{}, map[record.Key]bool{}
-	for _, i := range invitations {
-		latest, _ := n.coop.People().Invites.Get(i.Key)
+	for _, i := range all {
+		latest, _ := f.n.coop.People().Invites.Get(i.Key)
 		settled, isCommitted := committed.Invites.Get(i.Key)
 		c.Revoked[i.Key] = latest.Revoked
 		c.UsedUp[i.Key] = (isCommitted && settled.Used >= settled.Uses) || (i.ForDevice && !f.awaitsDevice(i.Key))
 	}
-	return c
 }
 
 // awaitsDevice reports whether an invitation for another device of the user is still unused.
@@ -122,7 +134,7 @@ func (f *fromHome) awaitsDevice(invitation record.Key) bool {
 	return false
 }
 
-// transportOwners returns the devices by the transport keys for which they have signed, in a session or an address list.
+// transportOwners returns the devices by the transport keys that they have signed for, in a session or address list.
 func (f *fromHome) transportOwners(devices map[record.Key]rendezvous.Device) map[record.Key]record.Key {
 	owners := map[record.Key]record.Key{}
 	add := func(identity []byte, device record.Key) {

@@ -75,6 +75,10 @@ func (it *Item) Bytes() int64 { return it.bytes.Load() }
 // NextSeq returns the sequence number that [Item.Write] would use.
 func (it *Item) NextSeq() uint32 { return uint32(min(it.top+1, maxSeq)) }
 
+// SkipTo makes the next write use at least the given sequence number. Otherwise an item that has expired starts again
+// at 1, and a reader who saw the earlier one overlooks it.
+func (it *Item) SkipTo(seq uint32) { it.top = max(it.top, int64(seq)-1) }
+
 // locate finds the item's nodes, unless it has done so recently.
 func (it *Item) locate(ctx context.Context) error {
 	if it.nodes != nil && time.Since(it.located).Abs() < relocateAfter {

@@ -127,5 +127,6 @@ const (
 	InvitationNoAnswer  Invitation = "unanswered" // for the newcomer; see [Unanswered]
 )
 
-// For the inviter, InvitationNoNote means that the invitation is on a poster, was made on another computer, or was
-// displaced by newer ones. For the newcomer it also means that the inviter's computer is off or has the switch off.
+// For the inviter, InvitationNoNote means that the invitation is on a poster, was made on another computer, is
+// known to a former member, or was displaced by newer ones. For the newcomer it also means that the inviter's computer
+// is off or has the switch off.

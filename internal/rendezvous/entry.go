@@ -21,6 +21,7 @@ const (
 	flagOpen      = 1 << iota // the IPv4 address takes packets that nobody has asked for
 	flagPortsVary             // the router picks another port for each destination
 	flagInviter               // in an invitation's note, the writer made the invitation
+	flagVisitor               // the writer has followed a letter, and has not adopted the note's key
 )
 
 // An entry is what one computer has written into a note.

@@ -94,7 +94,7 @@ func (s *Service) reviewInvitations(coop Coop, afterRemoval bool) {
 			return coop.Admitted || i.whyNot(s.cfg.Now(), clockSlack) != ""
 		}
 		expired := i.whyNot(s.cfg.Now(), 0) == reach.InvitationExpired
-		return expired || coop.Revoked[i.Key] || (coop.UsedUp[i.Key] && !awaited)
+		return expired || coop.Revoked[i.Key] || coop.Exposed[i.Key] || (coop.UsedUp[i.Key] && !awaited)
 	})
 }
 

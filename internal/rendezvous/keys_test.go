@@ -105,6 +105,39 @@ func TestLetterWithAnEarlierKeyIsNotFollowed(t *testing.T) {
 	})
 }
 
+func TestVisitorWhoMetNobodyStillGetsLetters(t *testing.T) {
+	inWorld(t, smallDHT, func(w *world) {
+		w.lossless = true
+		all := w.members(strict, strict, strict)
+		ana, sleeper := all[0], all[1]
+		ana.removed = all[2:]
+		ana.start()
+		time.Sleep(soon)
+		ana.stop()
+		sleeper.start() // it reads the letter, and leaves an entry in the new note
+		time.Sleep(soon)
+		sleeper.stop()
+		ana.start()
+		time.Sleep(3 * time.Hour)
+		w.awaitGroup(soon, ana, sleeper.start())
+	})
+}
+
+func TestRestoredComputerGetsLettersAgain(t *testing.T) {
+	inWorld(t, smallDHT, func(w *world) {
+		all := w.members(strict, strict, strict)
+		ana, bo := all[0], all[1]
+		ana.removed = all[2:]
+		w.awaitGroup(2*soon, ana.start(), bo.start())
+		time.Sleep(time.Minute)
+		bo.stop()
+		time.Sleep(3 * time.Hour)
+		bo.file = nil
+		bo.removed = nil
+		w.awaitGroup(3*soon, ana, bo.start().turnOn())
+	})
+}
+
 func TestKeyIsGivenOnlyToAuthorizedDevices(t *testing.T) {
 	inWorld(t, smallDHT, func(w *world) {
 		all := w.members(strict, strict, strict)
@@ -264,7 +297,10 @@ func TestEndedInvitationShowsNobody(t *testing.T) {
 		"expired": func(*computer, Invitation) { time.Sleep(time.Hour) },
 		"revoked": func(c *computer, i Invitation) { c.change(func() { c.revoked[i.Key] = true }) },
 		"used up": func(c *computer, i Invitation) { c.change(func() { c.usedUp[i.Key] = true }) },
-		"poster":  func(c *computer, i Invitation) { _ = c.Withdraw(i) },
+		"known to a removed member": func(c *computer, i Invitation) {
+			c.change(func() { c.exposed = map[record.Key]bool{i.Key: true} })
+		},
+		"poster": func(c *computer, i Invitation) { _ = c.Withdraw(i) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			inWorld(t, smallDHT, func(w *world) {

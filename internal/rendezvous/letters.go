@@ -22,6 +22,7 @@ const (
 	maxLonePause  = 2 * time.Minute // between two reads of a letter while no peer with the switch on is connected
 	maxVisits     = 3
 	visitFor      = 150 * time.Second // for two writes, with a short and a long knock
+	firstRevisit  = 3 * time.Minute   // after the start of a visit that met nobody; doubles
 	visitBytes    = 40_000            // what a visit is charged
 	letterBurst   = 350_000           // in bytes
 	letterPerHour = 250_000
@@ -42,7 +43,7 @@ func (r *run) mayVisit(from record.Key, v visit) bool {
 		since(v.began) < visitFor
 }
 
-// A correspondent is another device, with the state of the letters to and from it. Only [run.keepCorresponding] uses it.
+// A correspondent is another device, with the state of the letters to and from it. One goroutine uses it.
 type correspondent struct {
 	device   record.Key
 	to, from secret
@@ -53,6 +54,11 @@ type correspondent struct {
 	wroteAt, readAt time.Time
 	rereadPause     time.Duration
 	firstTurn       time.Time
+
+	offered      noteKey // in its latest letter
+	offeredAt    time.Time
+	visitedAt    time.Time
+	revisitPause time.Duration
 }
 
 // keepCorresponding writes the key to the devices that may lack it, and reads the letters of those that are not
@@ -181,6 +187,7 @@ func (r *run) writeLetter(ctx context.Context, c *correspondent, key noteKey) (c
 		before := item.Bytes()
 		_, err := item.Read(ctx)
 		if err == nil {
+			item.SkipTo(uint32(r.cfg.Now().Unix() / 60))
 			err = item.Write(ctx, s.seal(key.encode()))
 		}
 		if err != nil {
@@ -199,11 +206,18 @@ func (r *run) readLetter(ctx context.Context, c *correspondent) (cost float64) {
 		cost += float64(item.Bytes() - before)
 		for _, sealed := range got.Values {
 			plain, _ := s.open(sealed)
-			key, ok := parseKey(plain)
-			if ok && r.startVisit(c.device, key) {
-				cost += visitBytes
+			if key, ok := parseKey(plain); ok {
+				c.offered = key
+				c.offeredAt = wallNow()
+				c.revisitPause = 0
 			}
 		}
+	}
+	mayBeOn := since(c.offeredAt) < renewEvery
+	if mayBeOn && since(c.visitedAt) >= c.revisitPause && r.startVisit(c.device, c.offered) {
+		cost += visitBytes
+		c.visitedAt = wallNow()
+		c.revisitPause = max(2*c.revisitPause, firstRevisit)
 	}
 	c.readAt = wallNow()
 	c.rereadPause = min(max(2*c.rereadPause, firstReread), maxLonePause)
@@ -214,6 +228,9 @@ func (r *run) readLetter(ctx context.Context, c *correspondent) (cost float64) {
 func (r *run) startVisit(from record.Key, key noteKey) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	if key != r.memory.Key {
+		delete(r.memory.Holders, from) // it may have been restored from a backup
+	}
 	v := visit{key, wallNow()}
 	if !r.mayVisit(from, v) || len(r.notesOf(key.Secret)) > 0 {
 		return false

@@ -79,7 +79,8 @@ func (r *run) isDirect(e entry) bool {
 // knocked. The caller holds n.mu.
 func (n *note) follow(e entry) {
 	n.noteSighting(e)
-	if device, ok := n.coop.Owners[e.peer]; ok && n.origin == n.memory.Key.Secret {
+	device, isKnown := n.coop.Owners[e.peer]
+	if isKnown && n.origin == n.memory.Key.Secret && !e.has(flagVisitor) {
 		n.noteHolder(device)
 	}
 	_, stillListed := n.entries[n.peer]

@@ -162,6 +162,22 @@ func TestUselessDHTIsReportedOnce(t *testing.T) {
 	}
 }
 
+func TestNoteThatExpiredDuringAnOutageIsReadAgain(t *testing.T) {
+	inWorld(t, smallDHT, func(w *world) {
+		w.lossless = true
+		pair := w.members(tracking, tracking)
+		ana, bo := pair[0].start(), pair[1]
+		time.Sleep(2 * time.Hour)
+		w.change(func() { ana.offline = true })
+		time.Sleep(3 * time.Hour)
+		bo.start()
+		time.Sleep(time.Minute)
+		w.change(func() { ana.offline = false })
+		w.await("Ana is back", time.Hour, func() bool { return ana.status().State == reach.Listed })
+		w.awaitGroup(40*time.Second, ana, bo) // at the first attempt
+	})
+}
+
 func TestGoodNodesOutliveTheFirstOnes(t *testing.T) {
 	inWorld(t, smallDHT, func(w *world) {
 		pair := w.members(strict, strict)

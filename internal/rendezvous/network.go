@@ -69,8 +69,9 @@ type Coop struct {
 
 	// JoiningWith is the invitation with which this device has asked to join, while the node keeps it.
 	JoiningWith *Invitation
-	// Revoked and UsedUp hold some of the invitations that [Config.Coop] was asked about.
+	// These hold some of the invitations that [Config.Coop] was asked about.
 	Revoked, UsedUp map[record.Key]bool
+	Exposed         map[record.Key]bool // someone who joined with it has left or was expelled, and may still have it
 }
 
 // A Device is another device of the co-op.

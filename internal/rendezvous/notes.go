@@ -94,6 +94,7 @@ func (r *run) startNote(ctx context.Context, s secret, p purpose) *note {
 	n := &note{
 		run: r, role: p.role, origin: p.origin, secret: s, item: r.client.Item(s.signingSeed()), retire: retire,
 		stepDue: make(chan struct{}, 1), entries: map[record.Key]entry{},
+		schedule: schedule{moves: newBudget(movesAtOnce, movesPerHour), stopKnocking: func() {}},
 	}
 	r.running.Go(func() {
 		n.keepTending(tending)
@@ -133,8 +134,11 @@ func (n *note) counterparts() []entry {
 // wantedPlace returns what this computer's entry should say. The caller holds n.mu.
 func (n *note) wantedPlace() place {
 	p := n.place()
-	if n.role == inviter {
+	switch n.role {
+	case inviter:
 		p.flags |= flagInviter
+	case visitor:
+		p.flags |= flagVisitor
 	}
 	return p
 }

@@ -143,9 +143,9 @@ func (r *run) notePort(s portState, result reach.Port, atHome bool) {
 
 // updateRelay counts what was relayed, and allows more if the port at home is open and has been reached.
 func (r *run) updateRelay(wanted bool) {
-	_, reached := r.network.Reached()
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	_, reached := r.reached()
 	if today := dayOf(r.cfg.Now()); today != r.relayDay {
 		r.relayDay = today
 		r.relayed = 0

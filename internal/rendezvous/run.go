@@ -37,6 +37,7 @@ type run struct {
 	links      map[record.Key]Link
 	local      Addrs
 	seen       observation // zero until the DHT has answered at this local address
+	renumbered time.Time   // when the router last got another public address
 	dhtState   reach.State // Searching, Silent or Listed
 	notes      map[secret]*note
 	visits     map[record.Key]visit // by the device whose letter invited it
@@ -180,6 +181,9 @@ func (r *run) noteSeenAs(claims []netip.AddrPort) {
 	}
 	if o.addr.Addr() != r.seen.addr.Addr() {
 		r.port = reach.PortNotAsked
+		if r.seen.addr.IsValid() {
+			r.renumbered = time.Now()
+		}
 	}
 	r.seen = o
 	r.wakeNotes()

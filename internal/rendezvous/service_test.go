@@ -170,5 +170,9 @@ func TestComputerRelaysOnceReachedAndUpToTheDailyAmount(t *testing.T) {
 		ana.start()
 		time.Sleep(soon)
 		want(t, "relaying on the next day", ana.status().Relaying, true)
+		ana.renumber()
+		time.Sleep(soon)
+		want(t, "reached at the new address", !ana.status().ReachedFromAfar.IsZero(), false)
+		want(t, "relaying at the new address", ana.status().Relaying, false)
 	})
 }

@@ -33,9 +33,7 @@ func (s *Service) status(coop Coop, links map[record.Key]Link) reach.Status {
 	status := reach.Status{
 		On: s.memory.On, State: s.state(), FirstNodes: slices.Clone(s.memory.FirstNodes), Peers: s.peers(coop, links),
 	}
-	if s.network != nil {
-		status.ReachedNearby, status.ReachedFromAfar = s.network.Reached()
-	}
+	status.ReachedNearby, status.ReachedFromAfar = s.reached()
 	if coop.JoiningWith != nil && !coop.Joined {
 		status.Joining = s.joining(*coop.JoiningWith, links)
 	}
@@ -47,6 +45,17 @@ func (s *Service) status(coop Coop, links map[record.Key]Link) reach.Status {
 		status.DHTBytes = r.client.Bytes()
 	}
 	return status
+}
+
+// reached is [Network.Reached] without what happened at an earlier public address. The caller holds s.mu.
+func (s *Service) reached() (nearby, afar time.Time) {
+	if s.network != nil {
+		nearby, afar = s.network.Reached()
+	}
+	if s.run != nil && afar.Before(s.run.renumbered) {
+		afar = time.Time{}
+	}
+	return nearby, afar
 }
 
 // state returns [reach.Status.State]. The caller holds s.mu.

@@ -19,6 +19,7 @@ const (
 	firstRewrite   = time.Minute // while alone; doubles
 	maxAlonePause  = 10 * time.Minute
 	rewriteEvery   = 30 * time.Minute
+	mayExpireAfter = time.Hour
 	firstRetry     = 5 * time.Second // after a failure; doubles
 	maxRetryPause  = 5 * time.Minute
 	silentAfter    = 2 // failures in a row
@@ -26,6 +27,10 @@ const (
 	maxWriteTries  = 8
 	conflictPause  = 2 * time.Second // times the number of tries, at most
 	scheduleChecks = 5 * time.Second // longest sleep, because sessions end and laptops wake without notice
+
+	// A router with several addresses, or lying nodes, can make the address seem to change with every read.
+	movesAtOnce  = 6
+	movesPerHour = 6
 )
 
 // schedule says when a note is next read or written. Only the note's goroutine uses it.
@@ -33,15 +38,15 @@ type schedule struct {
 	polledAt, wroteAt, failedAt time.Time
 	pollPause, alonePause       time.Duration
 	retryPause                  time.Duration
-	failures                    int   // in a row
-	failedFrom                  Addrs // the local addresses at the last failure
-	writes                      int   // since the entry last changed
+	failures                    int    // in a row
+	failedFrom                  Addrs  // the local addresses at the last failure
+	writes                      int    // since the entry last changed
+	moves                       budget // for writes because the entry has changed
 	stopKnocking                func()
 }
 
 // keepTending reads and writes the note until ctx ends.
 func (n *note) keepTending(ctx context.Context) {
-	n.stopKnocking = func() {}
 	for ctx.Err() == nil {
 		task, wait := n.nextTask()
 		if wait > 0 {
@@ -80,7 +85,7 @@ func (n *note) nextTask() (task func(context.Context) error, wait time.Duration)
 	}
 	untilWrite := rewriteEvery - since(n.wroteAt)
 	switch {
-	case !n.stored || n.own.place != n.wantedPlace():
+	case !n.stored || (n.own.place != n.wantedPlace() && !n.moves.isSpent()):
 		untilWrite = 0
 	case hasCompany:
 		n.alonePause = jitter(firstRewrite)
@@ -166,6 +171,7 @@ func (n *note) take(values [][]byte) {
 
 // write puts this computer's entry first in the note.
 func (n *note) write(ctx context.Context) (err error) {
+	n.forgetIfExpired()
 	for try := 1; try <= maxWriteTries && ctx.Err() == nil; try++ {
 		if err := n.readAll(ctx); err != nil {
 			return err
@@ -190,6 +196,19 @@ func (n *note) write(ctx context.Context) (err error) {
 	return err
 }
 
+// forgetIfExpired starts afresh after a long sleep. The item may have expired, and its turns may have begun again.
+func (n *note) forgetIfExpired() {
+	if n.wroteAt.IsZero() || since(n.wroteAt) < mayExpireAfter {
+		return
+	}
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.item = n.client.Item(n.secret.signingSeed())
+	n.own = entry{}
+	n.wroteAt = time.Time{}
+	clear(n.entries)
+}
+
 // checkKeyIsCurrent retires the note if a removal has been committed since the last step. Otherwise the removed member
 // could read one more address.
 func (n *note) checkKeyIsCurrent(ctx context.Context) error {
@@ -200,10 +219,7 @@ func (n *note) checkKeyIsCurrent(ctx context.Context) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.coop = coop
-	if !slices.Contains(n.wantedNotes(), purpose{n.role, n.origin}) {
-		n.retire()
-		n.wakeRun()
-	}
+	n.reviewNotes(n.ctx)
 	return ctx.Err()
 }
 
@@ -217,6 +233,7 @@ func (n *note) compose(ctx context.Context) (value []byte, ok bool) {
 		return nil, false
 	}
 	if n.own.place != n.wantedPlace() {
+		n.moves.spend(1)
 		n.writes = 0
 		n.alonePause = 0
 	}
@@ -230,6 +247,7 @@ func (n *note) compose(ctx context.Context) (value []byte, ok bool) {
 func (n *note) noteWritten() {
 	n.mu.Lock()
 	defer n.mu.Unlock()
+	n.cfg.Log.Debug("wrote a note", "role", n.role, "turn", n.own.turn, "entries", len(n.entries))
 	n.stored = true
 	if n.role == inviter {
 		n.invitationsNoted++

@@ -151,6 +151,7 @@ type computer struct {
 	// These are guarded by world.mu.
 	router     *router
 	local      Addrs
+	offline    bool // whether its packets to the DHT are lost
 	file       []byte
 	saves      int
 	saveErr    error
@@ -161,6 +162,7 @@ type computer struct {
 	joinsWith  *Invitation // nil for a member
 	revoked    map[record.Key]bool
 	usedUp     map[record.Key]bool
+	exposed    map[record.Key]bool
 	news       []string
 	reached    time.Time
 	allowance  int64
@@ -293,7 +295,7 @@ func (c *computer) coop() Coop {
 	coop := Coop{
 		Joined: true, Admitted: true, Removals: Removals{Count: uint32(len(c.removed))},
 		Devices: map[record.Key]Device{}, Owners: map[record.Key]record.Key{},
-		Revoked: maps.Clone(c.revoked), UsedUp: maps.Clone(c.usedUp),
+		Revoked: maps.Clone(c.revoked), UsedUp: maps.Clone(c.usedUp), Exposed: c.exposed,
 	}
 	for _, other := range c.computers {
 		if other != c && other.joinsWith == nil && !slices.Contains(c.removed, other) {
@@ -364,7 +366,7 @@ func (n simulatedNetwork) Send(query []byte, to netip.AddrPort) {
 	defer w.mu.Unlock()
 	from, deliver := w.translate(n.c.router, to), n.c.deliver
 	oneWay := time.Duration(25+w.random.IntN(125)) * time.Millisecond
-	if !w.lossless && w.random.IntN(10) == 0 {
+	if n.c.offline || (!w.lossless && w.random.IntN(10) == 0) {
 		return
 	}
 	time.AfterFunc(oneWay, func() {

@@ -120,10 +120,17 @@ func TestRemovalChangesTheNote(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	d := dhttest.Serve(t)
-	_, ana, _ := nodetest.Willow(t, false, "Chi")
+	street := nodetest.NewStreet()
+	ana := nodetest.Found(t, street, "Ana")
+	code := must(ana.Invite(t.Context(), 5, 0, false)).Code // Chi keeps it
+	chi := nodetest.Join(t, street, code, "Chi")
+	street.Meet(ana, chi)
+	chi.Await("joined", nodetest.Joined)
 	turnOn(t, d.FirstNodes(), ana)
 	stop := goHome(t, ana)
-	until(t, "the note is stored", func() bool { return statusOf(ana).State == reach.Listed })
+	until(t, "both notes are stored", func() bool {
+		return len(slices.Compact(slices.Sorted(slices.Values(targetsSince(d, time.Time{}))))) >= 2
+	})
 	stop()
 	before := targetsSince(d, time.Time{})
 
@@ -132,6 +139,9 @@ func TestRemovalChangesTheNote(t *testing.T) {
 	removed := time.Now()
 	goHome(t, ana)
 	until(t, "a note is stored", func() bool { return statusOf(ana).State == reach.Listed })
+	if got := prospectOf(ana, code); got != reach.InvitationNoNote {
+		t.Errorf("the invitation that Chi has is %q", got)
+	}
 	for _, target := range targetsSince(d, removed) {
 		if slices.Contains(before, target) {
 			t.Fatal("Ana's new address is in an item that Chi can read")
