@@ -56,6 +56,7 @@ var subjects = []subject{
 	booksSubject{}, allowanceSubject{}, categorySubject{}, yearSubject{}, hoursSubject{}, attachmentSubject{},
 	helperSubject{}, menuSubject{}, hostingSubject{}, roomSubject{}, boardSubject{}, classSubject{},
 	upgradeSubject{}, secretSubject{}, consentSubject{}, linkSubject{}, clientSubject{}, networkSubject{},
+	fromHomeSubject{},
 }
 
 // thingKind says where one result of [AboutWhat] belongs.

@@ -57,6 +57,9 @@ var checks = []struct {
 	{"app", (*Server).checkApp},
 	{"link", checkInView(checkLinks)},
 	{"backlog", checkInView(checkBacklog)},
+	{"from-home", checkInView(checkFromHome)},
+	{"router", checkInView(checkRouter)},
+	{"relay", (*Server).checkRelay},
 }
 
 func (s *Server) doctor(ctx context.Context, _ Nothing) (out DoctorA, err error) {

@@ -54,6 +54,8 @@ type (
 
 		// the URL that opens the code in the phone app; absent unless the bylaw app-address is set
 		AppLink string `json:"app_link,omitempty"`
+		// whether the code can be used from another network; absent if it names a computer that is reached anyway
+		FromAfar *Check `json:"from_afar,omitempty"`
 	}
 )
 
@@ -106,7 +108,12 @@ func (s *Server) invite(ctx context.Context, q InviteQ) (out InviteA, err error)
 
 func (s *Server) describeInvited(ctx context.Context, made node.Invited) (out InviteA, err error) {
 	out = InviteA{ID: made.ID, Code: made.Code, Uses: made.Uses, Expires: made.Expires.UTC()}
+	code, err := member.ParseInvite(made.Code)
+	if err != nil {
+		return out, err
+	}
 	err = s.node.Read(ctx, func(d *desk.Desk) {
+		out.FromAfar = s.viewOf(d).InvitationFromAfar(code)
 		out.ShutOut, out.AppLink = s.viewOf(d).localize(d.ShutOut), d.State.People.Bylaws.AppLink(made.Code)
 	})
 	return out, err

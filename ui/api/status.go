@@ -81,6 +81,8 @@ type (
 		Arrived  Arrived `json:"arrived,omitzero"`   // set for a short time after a gap
 		Handover *Said   `json:"handover,omitempty"` // why a recovered teller cannot move their seat here
 
+		Joining *Said `json:"joining,omitempty"` // until a member is reached, whether the invitation can find one
+
 		// set by "coop status", and never by the node, if the node runs another version of the program
 		Restart *Said `json:"restart,omitempty"`
 	}
@@ -183,6 +185,7 @@ func getStatus(v *View, q StatusQ) (Status, error) {
 	}
 	if !out.Joined {
 		out.CardWords = v.Card()
+		out.Joining = v.joining()
 	}
 	if v.State != nil && v.Known {
 		v.fillStatus(&out, q)

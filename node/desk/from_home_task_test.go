@@ -1,0 +1,49 @@
+package desk_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"coop/internal/reach"
+	"coop/node/desk"
+	"coop/node/nodetest"
+)
+
+func TestSyncFromHomeIsOfferedAfterADayAlone(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, false, "Bo")
+	bo := others[0]
+	const wifi, loopback = "/ip4/192.168.1.5/tcp/4001", "/ip4/127.0.0.1/tcp/4001"
+	wantOffer := func(when, address string, want bool) {
+		t.Helper()
+		got := nodetest.Ask(bo, func(d *desk.Desk) bool {
+			d.Addrs = func() []string { return []string{address} }
+			return slices.ContainsFunc(d.Tasks(), func(l desk.TaskList) bool { return l.Kind == desk.TaskSyncFromHome })
+		})
+		if got != want {
+			t.Errorf("%s: the offer is made: %t", when, got)
+		}
+	}
+	choose := func(on bool) {
+		t.Helper()
+		if err := bo.SetFromHome(t.Context(), reach.Choice{On: on}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	street.Part(bo)
+	bo.Await("no peer", func(d *desk.Desk) bool { return len(d.Peers) == 0 })
+	bo.Does(offers("Pears"))
+	bo.Sleep(23 * time.Hour)
+	bo.Does(offers("Plums"))
+	wantOffer("after 23 hours", wifi, false)
+	bo.Sleep(time.Hour)
+	wantOffer("after a day", wifi, true)
+	wantOffer("without a network", loopback, false)
+	choose(true)
+	wantOffer("with the switch on", wifi, false)
+	choose(false)
+	ana.Sleep(day)
+	street.Meet(ana, bo)
+	nodetest.AwaitSame(ana, bo)
+	wantOffer("after a sync", wifi, false)
+}

@@ -1,0 +1,152 @@
+package api
+
+import (
+	"context"
+	"slices"
+
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/internal/reach"
+	"coop/node/desk"
+	"coop/ui/api/internal/facts"
+)
+
+// The routes for syncing from home.
+var (
+	FromHomeR = query(getFromHome, Route[Nothing, FromHomeA]{Path: "from-home", Outside: true,
+		Does: "get how syncing from home is going"})
+	SetFromHomeR = call((*Server).setFromHome, Route[SetFromHomeQ, Nothing]{Path: "set-from-home", Acts: true,
+		Outside: true, Guarded: true, Does: "turn syncing from home on or off, now and for later starts"})
+)
+
+type (
+	// SetFromHomeQ turns syncing from home on or off for this co-op on this computer.
+	SetFromHomeQ struct {
+		On bool `json:"on"`
+		// whether the present network is the user's home, whose router is asked for a port; absent changes nothing
+		AtHome *bool `json:"at_home,omitempty"`
+	}
+
+	// FromHomeA describes how this computer reaches others across the internet.
+	FromHomeA struct {
+		On bool `json:"on"`
+		// off, phone, unlisted, stopped, no-udp, searching, silent or listed
+		State string `json:"state"`
+		// the port on the router: no-home, away, asking, refused, shared, opened or no-router
+		Port    string       `json:"port,omitempty"`
+		Sync    *Check       `json:"sync,omitempty"`   // how it is going; absent on a phone
+		Router  *Check       `json:"router,omitempty"` // what the router has done, once that is known
+		Devices []DevicePath `json:"devices"`          // the other devices of the co-op
+
+		RelayedToday int64 `json:"relayed_today"` // in bytes
+		DHTBytes     int64 `json:"dht_bytes"`     // sent and received since the start
+	}
+
+	// DevicePath says how a device is connected, or why it is not.
+	DevicePath struct {
+		Device record.Key `json:"device"`
+		// nearby, address, direct or relayed; or else no-note, trying, changes-ports or unanswered
+		Way string `json:"way"`
+	}
+)
+
+func (s *Server) setFromHome(ctx context.Context, q SetFromHomeQ) (Nothing, error) {
+	return Nothing{}, s.node.SetFromHome(ctx, reach.Choice{On: q.On, Home: q.AtHome})
+}
+
+func getFromHome(v *View, _ Nothing) (FromHomeA, error) {
+	s := v.FromHome()
+	out := FromHomeA{
+		On: s.On, State: string(s.State), Port: string(s.Port), Devices: []DevicePath{},
+		RelayedToday: s.RelayedToday, DHTBytes: s.DHTBytes,
+	}
+	health, says := facts.FromHome(s)
+	out.Sync = v.check("from-home", health, says)
+	health, says = facts.Router(s)
+	out.Router = v.check("router", health, says)
+	for _, p := range s.Peers {
+		out.Devices = append(out.Devices, DevicePath{p.Device, string(p.Way)})
+	}
+	return out, nil
+}
+
+// RelayCheck says whether this computer has been reached. It applies only if the computer is set to be a relay.
+func (v *View) RelayCheck() *Check {
+	health, says := facts.Relay(v.FromHome(), v.Addrs())
+	return v.check("relay", health, says)
+}
+
+var checkStates = map[facts.Health]string{facts.Well: CheckWell, facts.Ill: CheckIll, facts.Unknown: CheckUnknown}
+
+// check returns nil if there is nothing to say.
+func (v *View) check(name string, health facts.Health, says *reason.Reason) *Check {
+	if says == nil {
+		return nil
+	}
+	return &Check{name, checkStates[health], v.localize(says)}
+}
+
+// InvitationFromAfar says whether an invitation that was made here can be used from another network. It returns nil
+// if there is nothing to add, because the code names a computer that is reached without syncing from home.
+func (v *View) InvitationFromAfar(i member.Invite) *Check {
+	s := v.FromHome()
+	if !s.On && len(v.Addrs()) == 0 {
+		return nil // the node is not running, which is said elsewhere
+	}
+	health, says := facts.Inviting(s, v.FromAfar(i))
+	if health == facts.Ill && v.namesReachedComputer(s, i) {
+		return nil
+	}
+	return v.check("invitation", health, says)
+}
+
+// namesReachedComputer reports whether a code has the address of the always-on node, or a public address of a relay
+// that serves this computer, or of this computer after it was reached.
+func (v *View) namesReachedComputer(s reach.Status, i member.Invite) bool {
+	if v.State.People.Bylaws.Text(member.HostName) != "" {
+		return true
+	}
+	reached := v.Relays()
+	if !s.ReachedFromAfar.IsZero() {
+		reached = slices.Concat(reached, v.Addrs())
+	}
+	return slices.ContainsFunc(i.Addrs, func(a string) bool { return reach.IsPublic(a) && slices.Contains(reached, a) })
+}
+
+// joining says why a computer that asks to join has reached nobody yet, or returns nil.
+func (v *View) joining() *Said {
+	if v.Joined || len(v.Peers) > 0 || v.ShutOut != nil || v.FromHome == nil {
+		return nil
+	}
+	return v.localize(facts.Joining(v.FromHome()))
+}
+
+// checkFromHome mentions that the switch is off only if this computer is alone.
+func checkFromHome(d *desk.Desk) (string, *reason.Reason) {
+	s := d.FromHome()
+	if why := facts.Joining(s); why != nil && len(d.Peers) == 0 {
+		return CheckUnknown, why
+	}
+	hasOthers := d.State != nil && d.Known && !d.Solitary()
+	if !s.On && (!hasOthers || len(d.Peers) > 0 || len(d.Addrs()) == 0) {
+		return CheckUnknown, nil
+	}
+	health, says := facts.FromHome(s)
+	return checkStates[health], says
+}
+
+func checkRouter(d *desk.Desk) (string, *reason.Reason) {
+	health, says := facts.Router(d.FromHome())
+	return checkStates[health], says
+}
+
+func (s *Server) checkRelay(ctx context.Context) (string, *reason.Reason) {
+	if s.process.Relaying == nil || !s.process.Relaying() {
+		return CheckUnknown, nil
+	}
+	return checkInView(func(d *desk.Desk) (string, *reason.Reason) {
+		health, says := facts.Relay(d.FromHome(), d.Addrs())
+		return checkStates[health], says
+	})(s, ctx)
+}

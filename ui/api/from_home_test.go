@@ -1,0 +1,73 @@
+package api_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"coop/crdt/reason"
+	"coop/internal/reach"
+	"coop/ui/api/internal/facts"
+)
+
+func TestFromHomeGivesTheStepThatHelps(t *testing.T) {
+	peer := func(way reach.Way) []reach.Peer { return []reach.Peer{{Way: way}} }
+	for name, c := range map[string]struct {
+		status     reach.Status
+		health     facts.Health
+		code, step string
+	}{
+		"alone":            {reach.Status{Peers: peer(reach.NoNote)}, facts.Unknown, "afar/nobody", ""},
+		"in the same room": {reach.Status{Peers: peer(reach.Nearby)}, facts.Unknown, "afar/nobody", ""},
+		"connected":        {reach.Status{Peers: peer(reach.Direct)}, facts.Well, "afar/connected", ""},
+		"relayed": {
+			reach.Status{ChangesPorts: true, Peers: peer(reach.Relayed)}, facts.Well, "afar/connected", "",
+		},
+		"symmetric, away": {
+			reach.Status{ChangesPorts: true, Port: reach.PortAway},
+			facts.Ill, "afar/strict-router", "afar/step-call-home",
+		},
+		"symmetric, no UPnP": {
+			reach.Status{ChangesPorts: true, Port: reach.PortRefused},
+			facts.Ill, "afar/strict-router", "afar/step-upnp",
+		},
+		"behind the provider's NAT": {
+			reach.Status{Port: reach.PortShared, Peers: peer(reach.PortsVary)},
+			facts.Ill, "afar/blocked", "afar/step-others",
+		},
+	} {
+		c.status.State = reach.Listed
+		health, says := facts.FromHome(c.status)
+		if health != c.health || says.Code != c.code || !strings.Contains(says.Error(), c.step) {
+			t.Errorf("%s: got %v, with the health %d", name, says, health)
+		}
+	}
+}
+
+func TestOnlyAReachedComputerIsCalledReachable(t *testing.T) {
+	for _, port := range []reach.Port{reach.PortOpened, reach.PortNotNeeded} {
+		for _, reached := range []time.Time{{}, time.Unix(1, 0)} {
+			s := reach.Status{State: reach.Listed, Port: port, ReachedNearby: time.Unix(1, 0), ReachedFromAfar: reached}
+			wantWell := func(health facts.Health, says *reason.Reason) {
+				if (health == facts.Well) == reached.IsZero() {
+					t.Errorf("port %s, reached at %v: got %v, with the health %d", port, reached, says, health)
+				}
+			}
+			wantWell(facts.Router(s))
+			wantWell(facts.Relay(s, []string{"/ip4/192.168.1.5/tcp/4001"}))
+			wantWell(facts.Relay(s, []string{"/dns/coop.test/tcp/4001"}))
+		}
+	}
+}
+
+func TestPrivateAddressesAreNotCalledPublic(t *testing.T) {
+	for address, want := range map[string]bool{
+		"/ip4/11.0.0.2/tcp/1": true, "/ip6/2a00::1/udp/1/quic-v1": true, "/dns/coop.test/tcp/443/wss": true,
+		"/ip4/192.168.1.5/tcp/1": false, "/ip4/100.64.0.1/tcp/1": false, "/ip4/127.0.0.1/tcp/1": false,
+		"/ip6/fd00::1/tcp/1": false, "/ip6zone/eth0/ip6/fe80::1/tcp/1": false, "/ip4": false, "": false,
+	} {
+		if reach.IsPublic(address) != want {
+			t.Errorf("%q is public: %t", address, !want)
+		}
+	}
+}
