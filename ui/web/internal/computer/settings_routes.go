@@ -32,10 +32,11 @@ var settingsSubject = kit.Subject{
 		{Path: pastPath, Show: showImportedHistory, Actions: kit.Actions{
 			"": importPast, "read": readPast, "remove": removePast,
 		}},
-		{Path: "/wait", Show: showWaiting},
+		{Path: "/wait", Show: showWaiting, Actions: kit.Actions{"from-home": switchFromHome}},
 		{Path: "/remove", Show: showRemoveCoop, Actions: kit.Actions{"": removeCoop}},
 		{Path: "/sync", Show: showSync, Actions: kit.Actions{
 			"": syncNow, "relay": switchRelay, "tellers": proposeTellers,
+			"from-home": switchFromHome, "home": callNetworkHome,
 		}},
 		{Path: kit.ConnectPath, Show: showConnect, Actions: kit.Actions{
 			"": connectByCode, "look": checkCode, "scan": scanCode,
@@ -67,6 +68,7 @@ var settingsSubject = kit.Subject{
 	StreamedFields: map[string]string{drivePath: "bundle", pastPath: "evidence"},
 	NeedsComputer: []string{
 		"/computer/guard", pastPath, drivePath, "/sync relay",
+		"/sync from-home", "/sync home", "/wait from-home",
 		"/settings backup", "/settings stop", "/settings habits",
 		"/computer backup", "/computer stop", "/computer habits",
 	},
@@ -89,6 +91,9 @@ var settingsSubject = kit.Subject{
 			desk.TaskReplacedDevice: {Heading: f.Say("Lost a device?"), Path: kit.FixedPath("/computer/lost")},
 			desk.TaskMoreTellers: {
 				Heading: f.Say("Tellers"), Action: f.Say("Start the vote"), Path: syncPage{}.MoreTellersPath,
+			},
+			desk.TaskSyncFromHome: {
+				Heading: f.Say("Sync"), Action: f.Say("Set up sync from home"), Path: kit.FixedPath("/sync#from-home"),
 			},
 			desk.TaskReversal: {
 				Heading: f.Say("Undone confirmations"), Path: kit.FixedPath(reversalsPath), MorePath: reversalsPath,

@@ -2,6 +2,7 @@ package computer
 
 import (
 	"math"
+	"time"
 
 	"coop/crdt/member"
 	"coop/node/start"
@@ -66,7 +67,10 @@ func foundCoop(v *kit.Visit) (string, error) {
 		Name: v.Typed("name"), As: v.Typed("as"), Purpose: v.Typed("purpose"), Units: units, Bylaws: bylaws,
 		Template: v.Typed("template"),
 	})
-	return "/", err
+	if err != nil {
+		return "", err
+	}
+	return "/", applyFromHome(v)
 }
 
 // joinPage is the data of the join form, which asks first for the code and then for what that kind of code needs.
@@ -74,6 +78,8 @@ type joinPage struct {
 	Code   string
 	Invite *member.Invite // nil until a valid code has been entered
 	Back   bool           // whether the user chose to restore access
+
+	now time.Time
 }
 
 // ByWords reports whether the user is in the co-op already and is asked for their recovery phrase.
@@ -88,7 +94,7 @@ func showJoinForm(_ *api.View, r *kit.Visit) (kit.Page, error) {
 
 // offeredCode returns the invitation code that was posted or opened as a link. An invalid one becomes the page's error.
 func offeredCode(v *kit.Visit) joinPage {
-	d := joinPage{Code: pastedCode(v), Back: v.Query("back") != ""}
+	d := joinPage{Code: pastedCode(v), Back: v.Query("back") != "", now: v.Now}
 	if link := v.Server.Invite.Swap(nil); link != nil && d.Code == "" { // a code from a link is offered only once
 		d.Code = *link
 	}
@@ -128,7 +134,10 @@ func joinCoop(v *kit.Visit) (string, error) {
 		Code: pastedCode(v), As: v.Typed("as"), Words: v.Typed("words"), Kept: v.Typed("kept"),
 		Spare: v.Typed("spare"), Device: device,
 	})
-	return "/wait", err
+	if err != nil {
+		return "", err
+	}
+	return "/wait", applyFromHome(v)
 }
 
 // waitRefreshSeconds is how often the waiting page reloads, in case the browser has no scripts or no event stream.

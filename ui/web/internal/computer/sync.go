@@ -15,9 +15,10 @@ type syncPage struct {
 	api.PeersA
 	api.TellersA
 	Rows      []syncRow
-	MoreRows  int  // the number of devices that Rows leaves out
-	Uncertain bool // whether the tellers may be reachable through others, although nothing shows that
-	Relay     bool // whether this computer acts as a relay
+	MoreRows  int        // the number of devices that Rows leaves out
+	Uncertain bool       // whether the tellers may be reachable through others, although nothing shows that
+	Relay     *api.Check // nil unless this computer is set to be a relay
+	FromHome  fromHomeSection
 }
 
 // maxSyncRows limits the lists of absent devices and of unsynced changes.
@@ -33,7 +34,10 @@ type nextStep struct {
 }
 
 func showSync(v *api.View, r *kit.Visit) (out kit.Page, err error) {
-	d := syncPage{Relay: r.Backend.Relaying != nil && r.Backend.Relaying()}
+	var d syncPage
+	if r.Backend.Relaying != nil && r.Backend.Relaying() {
+		d.Relay = v.RelayCheck()
+	}
 	if d.PeersA, err = api.PeersR.Answer(v, api.Nothing{}); err != nil {
 		return out, err
 	}
@@ -41,8 +45,13 @@ func showSync(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		return out, err
 	}
 	d.Rows, d.MoreRows = listSyncRows(v, d.Peers, r.Query("all") != "")
+	if d.FromHome.FromHomeA, err = api.FromHomeR.Answer(v, api.Nothing{}); err != nil {
+		return out, err
+	}
+	d.FromHome.explainAbsence(d.Rows)
 	d.Uncertain = v.PingDue() && d.Provisional == 0
-	return kit.Page{Template: "sync", Title: "Sync", Data: d, Style: "sync", Live: "word warnings overview"}, nil
+	const live = "word warnings overview relay-state"
+	return kit.Page{Template: "sync", Title: "Sync", Data: d, Style: "sync", Live: live}, nil
 }
 
 // WhereTo returns links to the pages on which the user can follow advice about the tellers.

@@ -22,6 +22,7 @@ type syncRow struct {
 	Connecting bool
 	Reached    bool      // whether it is connected, or reachable through others
 	Heard      time.Time // zero if it never was
+	Way        string    // why it is not connected, if this computer is looking for it; see [api.DevicePath]
 	Lacks      int       // the number of changes that it is not known to hold
 }
 

@@ -41,6 +41,7 @@ type invitationCode struct {
 	For        *api.Who      // the person whose device it adds or whose access it restores, or nil
 	Mine       bool          // whether that person is the user
 	Household  bool          // whether whoever joins with it shares the account of its issuer
+	FromAfar   *api.Check    // whether it can be used from another network, or nil
 }
 
 // Until returns when the invitation expires.
@@ -116,6 +117,7 @@ func readInvitation(v kit.Translator, view *api.View, code string) (*invitationC
 		}
 		d.For = new(shared.DisplayName(who))
 	}
+	d.FromAfar = view.InvitationFromAfar(i)
 	laws, label := view.State.People.Bylaws, v.Say("QR code of the invitation")
 	d.Hosted = laws.Text(member.HostName) != ""
 	if d.AppAddress, d.AppLink = laws.Text(member.AppAddress), laws.AppLink(d.Text); d.AppLink != "" {
@@ -145,6 +147,9 @@ func createInvitation(v *kit.Visit) (string, error) {
 		return "", err
 	}
 	v.PostForm.Set("code", made.Code)
+	if v.Typed("show") == "poster" {
+		return makePoster(v)
+	}
 	return kit.ShowAgain, nil
 }
 

@@ -17,8 +17,9 @@ var peopleSubject = kit.Subject{
 		{Path: "/people/register", Show: showRegister},
 		{Path: "/invites", Show: showInvitations,
 			Actions: kit.Actions{"": createInvitation, "back": RevokeInvitation, "keep": kit.Redisplay,
-				"poster": kit.Redisplay, "household": inviteHousehold, "drive": writeDrive,
-				"serve": keepingCode(openDownloads), "stop": keepingCode(closeDownloads),
+				"poster": makePoster, "household": inviteHousehold, "drive": writeDrive,
+				"from-home": keepingCode(turnOnFromHome),
+				"serve":     keepingCode(openDownloads), "stop": keepingCode(closeDownloads),
 				"admit": keepingCode(ApproveRequest), "refuse": keepingCode(RefuseRequest)}},
 		{Path: "/trouble", Show: showProblems},
 		{Path: "/trouble/{id}", Show: showProblem},
@@ -30,7 +31,7 @@ var peopleSubject = kit.Subject{
 		"card": {"card"}, "invite/uses": {"uses"}, "member/name": {"as", "name"}, "member/none": {"to", "who", "with"},
 		"member/several": {"to", "who", "with"}, "handout": {"drive"},
 	},
-	NeedsComputer: []string{"/invites drive", "/invites serve"},
+	NeedsComputer: []string{"/invites drive", "/invites serve", "/invites from-home"},
 	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
 		return map[desk.TaskKind]kit.TaskStyle{
 			desk.TaskAdmit: {

@@ -1,0 +1,78 @@
+package computer
+
+import (
+	"slices"
+	"time"
+
+	"coop/crdt/member"
+	"coop/internal/reach"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// fromHomeSection is the data of the section "Sync from home" of the Sync page.
+type fromHomeSection struct{ api.FromHomeA }
+
+// MayCallHome reports whether the router is not asked only because the user has not called this network home.
+func (s fromHomeSection) MayCallHome() bool {
+	return s.Port == string(reach.PortNoHome) || s.Port == string(reach.PortAway)
+}
+
+// IsAtHome reports whether the user has called this network home.
+func (s fromHomeSection) IsAtHome() bool { return s.Router != nil && !s.MayCallHome() }
+
+// explainAbsence notes in each row why its device is not connected, if this computer is looking for it.
+func (s fromHomeSection) explainAbsence(rows []syncRow) {
+	if s.State != string(reach.Listed) {
+		return
+	}
+	for i, row := range rows {
+		at := slices.IndexFunc(s.Devices, func(p api.DevicePath) bool { return p.Device == row.key })
+		if at >= 0 && row.Peer == nil && !row.Reached {
+			rows[i].Way = s.Devices[at].Way
+		}
+	}
+}
+
+// switchFromHome turns syncing from home on or off.
+func switchFromHome(v *kit.Visit) (string, error) {
+	_, err := kit.Ask(v, api.SetFromHomeR, api.SetFromHomeQ{On: v.Typed("on") != ""})
+	return "", err
+}
+
+// callNetworkHome says whether the present network is the user's home.
+func callNetworkHome(v *kit.Visit) (string, error) {
+	now, err := kit.Ask(v, api.FromHomeR, api.Nothing{}) // a page that was left open must not turn the switch on
+	if err == nil {
+		_, err = kit.Ask(v, api.SetFromHomeR, api.SetFromHomeQ{On: now.On, AtHome: new(v.Typed("on") != "")})
+	}
+	return "", err
+}
+
+// applyFromHome turns syncing from home on if the user ticked it in the form that has just started the node. The
+// network is not taken for their home, since most people create or join a co-op where it meets.
+func applyFromHome(v *kit.Visit) error {
+	if v.Typed("from-home") == "" {
+		return nil
+	}
+	backend := v.Server.NewVisit(v.Writer, v.Request).Backend
+	_, err := api.Ask(v.Context(), backend.Client, api.SetFromHomeR, api.SetFromHomeQ{On: true})
+	return err
+}
+
+// LastsTooLong reports whether the code shows that it works only on its issuer's network.
+func (d joinPage) LastsTooLong() bool { return isLocalOnly(*d.Invite, d.now) }
+
+func isLocalOnly(i member.Invite, now time.Time) bool {
+	return time.UnixMilli(i.Expires).Sub(now) > reach.MaxInvitationLife && !slices.ContainsFunc(i.Addrs, reach.IsPublic)
+}
+
+// PublicAddrs returns this computer's addresses that mean something outside its network.
+func (d syncPage) PublicAddrs() []string {
+	return slices.DeleteFunc(slices.Clone(d.Addrs), func(a string) bool { return !reach.IsPublic(a) })
+}
+
+// LocalAddrs returns the others.
+func (d syncPage) LocalAddrs() []string {
+	return slices.DeleteFunc(slices.Clone(d.Addrs), reach.IsPublic)
+}
