@@ -27,7 +27,12 @@ type Network struct {
 	Listen   []string // addresses to listen on; nil means all interfaces, on the folder's own port
 	Announce []string // public addresses that a router forwards to this computer
 	NoMDNS   bool     // whether to skip discovery on the local network
-	Relay    bool     // whether to act as a relay, even if the folder's settings do not say so
+
+	// The folder remembers the following. Their zero values change nothing.
+	Relay    bool     // whether to act as a relay, on the addresses above
+	EndRelay bool     // whether to stop being one
+	FromHome *bool    // whether to sync from home, with the present network as home
+	DHT      []string // the first nodes of the DHT; an empty list restores the built-in ones
 }
 
 // An Instance is a running node with its network, its API socket and its web UI.
@@ -75,7 +80,13 @@ func (h *Host) start(
 	if i.hosting, err = hosting.Load(dir); err != nil {
 		return nil, err
 	}
-	if err := i.startNetwork(network.forHosting(i.hosting)); err != nil {
+	if err := network.chooseFromHome(ctx, f.node); err != nil {
+		return nil, err
+	}
+	if err := i.startNetwork(network); err != nil {
+		return nil, err
+	}
+	if err := i.saveRelay(network); err != nil {
 		return nil, err
 	}
 	if err := i.startPublic(); err != nil {
@@ -117,15 +128,16 @@ func (i *Instance) Client() *api.Client { return api.Direct(i.handler) }
 // Address returns a link that lets one browser into the web UI.
 func (i *Instance) Address() string { return i.ui.address("") }
 
-func (i *Instance) startNetwork(n Network) (err error) {
-	anyPort := len(n.Listen) == 0
-	if anyPort {
+func (i *Instance) startNetwork(given Network) (err error) {
+	anyPort := len(given.forHosting(i.hosting).Listen) == 0
+	n := i.withSavedRelay(given).forHosting(i.hosting)
+	if len(n.Listen) == 0 {
 		n.Listen = allInterfaces(i.ownPort())
 	}
 	secrets := i.home.Secrets()
 	i.Net, err = p2p.New(i.ctx, p2p.Config{
 		Seed: secrets.Transport, Secret: secrets.Network, Handler: i.Node, Listen: n.Listen, MDNS: !n.NoMDNS,
-		Log: i.host.Log, Addrs: i.Node.KnownAddrs, Relay: n.Relay || secrets.Relay, Announce: n.Announce,
+		Log: i.host.Log, Addrs: i.Node.KnownAddrs, Relay: n.Relay, Announce: n.Announce,
 		Name: i.hosting.Name, AnyPort: anyPort,
 	})
 	if err != nil {
@@ -136,14 +148,6 @@ func (i *Instance) startNetwork(n Network) (err error) {
 		return err
 	}
 	return i.Net.Start()
-}
-
-// setRelay turns relaying on or off, now and after restarts.
-func (i *Instance) setRelay(on bool) error {
-	if err := i.home.SetRelay(on); err != nil {
-		return err
-	}
-	return i.Net.SetRelay(on)
 }
 
 // ownPort returns the port of the data folder, or 0 if none is free. It is chosen once and then kept, because peers

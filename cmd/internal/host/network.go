@@ -145,7 +145,7 @@ func staysClosed(dir string) bool {
 
 // onOtherPorts returns the network for a second node, which listens on no more interfaces than the first.
 func (n Network) onOtherPorts() Network {
-	other := Network{NoMDNS: n.NoMDNS}
+	other := Network{NoMDNS: n.NoMDNS, DHT: n.DHT}
 	for _, address := range n.Listen {
 		host, _, err := net.SplitHostPort(address)
 		if err != nil { // a multiaddr

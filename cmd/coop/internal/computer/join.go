@@ -55,10 +55,14 @@ func joinCmd(t *cli.Terminal) *cobra.Command {
 		Args:    cli.Args(cobra.MaximumNArgs(1)), Long: joinHelp,
 		RunE: func(c *cobra.Command, a []string) error {
 			j.prepareOnly = j.wait == 0 && c.Flags().Changed("wait")
+			if err := j.read(t, c); err != nil {
+				return err
+			}
 			return join(t, c.Context(), j, a)
 		},
 	}
 	j.bind(t, c)
+	fromHomeFlag(c)
 	shared.PredecessorFlag(c, &j.from)
 	c.Flags().StringVar(&j.in.As, "as", "", "your name, or this device's name when adding a device")
 	deviceNameFlag(c, &j.in.Device)
@@ -92,11 +96,15 @@ func join(t *cli.Terminal, ctx context.Context, j joinFlags, code []string) erro
 		}
 	}
 	if j.prepareOnly {
+		if err := t.Host().SaveFromHome(ctx, dir, j.Network, t.Unlocker); err != nil {
+			return err
+		}
 		return cli.Failure(words.Pending,
 			"to send it, run `coop join` or `coop up`. By USB drive: coop bundle sync FOLDER",
 			"your join request is ready but has not been sent")
 	}
 	return serve(t, ctx, dir, j.networkFlags, func(s *runningNode) error {
+		noteRememberedSettings(t, s)
 		err := awaitAdmission(t, s, j.wait)
 		switch {
 		case err == nil && old != nil:
@@ -194,6 +202,7 @@ func awaitAdmission(t *cli.Terminal, s *runningNode, wait time.Duration) error {
 	tick := time.NewTicker(50 * time.Millisecond)
 	defer tick.Stop()
 	told, compared := "", false
+	afar := afarReporter{t: t, from: time.Now().Add(nearbyJoinTime)}
 	for {
 		status, err := s.status()
 		if err != nil {
@@ -213,6 +222,7 @@ func awaitAdmission(t *cli.Terminal, s *runningNode, wait time.Duration) error {
 			compared = true
 			t.Note("  verification code: %s", verificationCode(t, status.CardWords))
 		}
+		afar.report(status.Joining)
 		select {
 		case <-tick.C:
 		case <-over:

@@ -13,6 +13,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/member"
 	"coop/crdt/reason"
+	"coop/internal/reach"
 	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/start"
@@ -74,7 +75,11 @@ func printPeers(t *cli.Terminal, out api.PeersA) {
 			missing, seen)
 	}
 	for _, a := range out.Addrs {
-		t.Note("  this computer can be reached at %s", a)
+		if reach.IsPublic(a) {
+			t.Note("  this computer's public address, if its router and firewall allow it: %s", a)
+		} else {
+			t.Note("  this computer's address on this network only: %s", a)
+		}
 	}
 	for _, a := range out.Relays {
 		t.Note("  or through the relay at %s", a)

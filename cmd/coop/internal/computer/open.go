@@ -152,7 +152,12 @@ func RunAppAlone(t *cli.Terminal, root *cobra.Command) {
 	var f networkFlags
 	f.bind(t, root)
 	browserFlag(t, root)
-	cli.RejectUnknownSubcommands(root, func(c *cobra.Command) error { return runApp(t, c.Context(), f) })
+	cli.RejectUnknownSubcommands(root, func(c *cobra.Command) error {
+		if err := f.read(t, c); err != nil {
+			return err
+		}
+		return runApp(t, c.Context(), f)
+	})
 	runAlone := root.RunE
 	root.RunE = func(c *cobra.Command, a []string) (err error) {
 		switch {

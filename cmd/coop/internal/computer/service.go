@@ -43,6 +43,9 @@ func installService(t *cli.Terminal, c *cobra.Command, all bool, flags []string)
 		return cli.WithHint(cli.UsageError("`coop up` does not accept %q", strings.Join(flags, " ")),
 			"see: coop up --help")
 	}
+	if err := checkNoFromHome(up); err != nil {
+		return err
+	}
 	s, err := service(t, all || up.Flags().Changed("all"))
 	if err == nil && s.Dir == desktop.AllFolders {
 		err = checkFlagsForAll(t, up)

@@ -38,6 +38,7 @@ var basicTasks = shared.TaskFormats{
 		return "coop tellers reversals"
 	}},
 	desk.TaskMoreTellers:  {Command: func(_ api.Status, task api.Task) string { return task.What.Hint }},
+	desk.TaskSyncFromHome: {Command: func(api.Status, api.Task) string { return "coop up --from-home" }},
 	desk.TaskPayAgain:     {Command: repeatPaymentCommand("pay")},
 	desk.TaskRequestAgain: {Command: repeatPaymentCommand("request")},
 	desk.TaskRedo:         {Command: func(api.Status, api.Task) string { return "coop problems" }},

@@ -29,6 +29,8 @@ func (f *networkFlags) bind(t *cli.Terminal, c *cobra.Command) {
 	fs.BoolVar(&f.Relay, "relay", false,
 		"Act as a relay for members behind routers (you can see who connects to whom, when, and how much they send)")
 	fs.StringArrayVar(&f.Announce, "announce", nil, "Public host:port that your router forwards to this computer")
+	fs.StringArrayVar(&f.DHT, "dht", nil,
+		"DHT node as host:port, in place of the built-in first nodes; can be repeated (remembered)")
 	fs.BoolVar(&t.Unlisted, "unlisted", false, "Don't share this computer's address (direct peers still see it)")
 }
 
@@ -58,6 +60,12 @@ with Ctrl-C or ` + "`coop down`" + `. Everything that a command reported as done
 			if t.PhotosMiB < 1 || t.PhotosMiB > maxQuotaMiB {
 				return cli.UsageError(outOfRange, "--photos", maxQuotaMiB, t.PhotosMiB)
 			}
+			if err := f.read(t, c); err != nil {
+				return err
+			}
+			if onlySetsFromHome(c) && t.IsRunning() {
+				return setFromHome(t, c, *f.FromHome)
+			}
 			if !all {
 				return up(t, c.Context(), f, archive)
 			}
@@ -68,6 +76,7 @@ with Ctrl-C or ` + "`coop down`" + `. Everything that a command reported as done
 		},
 	}
 	f.bind(t, c)
+	fromHomeFlag(c)
 	browserFlag(t, c)
 	c.Flags().BoolVar(&all, "all", false, "Run all co-ops on this computer in one process, without opening a browser")
 	c.Flags().Int64Var(&t.StagingMiB, "staging", node.StagedMost>>20,
@@ -85,7 +94,7 @@ func checkFlagsForAll(t *cli.Terminal, up *cobra.Command) error {
 			cli.UsageError("--all cannot be combined with --home, --coop, --listen, --announce or --archive"),
 			"start that co-op separately first; --all skips the ones that are already running")
 	}
-	return nil
+	return checkNoFromHome(up)
 }
 
 // newGroup returns the group for a command that runs one data folder with the
@@ -95,7 +104,7 @@ func newGroup(t *cli.Terminal, ctx context.Context, f networkFlags) *host.Group 
 		if t.Home != "" && dir == start.CurrentDir(t.Home) {
 			return f.Network
 		}
-		return host.Network{NoMDNS: f.NoMDNS}
+		return host.Network{NoMDNS: f.NoMDNS, DHT: f.DHT}
 	}, t.UnlockUnattended)
 }
 
@@ -189,6 +198,7 @@ func printReady(t *cli.Terminal, s *runningNode, dir string, archive bool) error
 		for _, a := range out.Addrs {
 			t.Note("  listening on %s", a)
 		}
+		noteRememberedSettings(t, s)
 		t.Warn(out.Unreachable)
 		if why := s.Net.ListenFault(); why != nil {
 			t.Warn(&t.Localize(why).Said)

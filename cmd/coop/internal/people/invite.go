@@ -88,6 +88,12 @@ func printInvitationCode(t *cli.Terminal, out api.InviteA, next ...string) {
 		t.Note("  on a phone, open this link instead: %s", out.AppLink)
 	}
 	t.Note("  keep `coop up` running here until the code has been used")
+	if out.FromAfar != nil {
+		t.Note("  %s", out.FromAfar.Says.Text)
+		if hint := out.FromAfar.Says.Hint; hint != "" {
+			t.Note("  next: %s", hint)
+		}
+	}
 	t.WarnIfRejected(out.ShutOut)
 }
 

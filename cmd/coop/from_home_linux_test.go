@@ -1,0 +1,292 @@
+package main_test
+
+import (
+	"errors"
+	"net/netip"
+	"os/exec"
+	"slices"
+	"strings"
+	"testing"
+
+	"coop/cmd/internal/release"
+	"coop/internal/tier"
+	"coop/node/keys"
+	"coop/node/nodetest/internet"
+	"coop/ui/api"
+)
+
+// homeLab is an internet with a DHT, and a hall in which Ana has created a co-op.
+type homeLab struct {
+	*internet.Internet
+	t    *testing.T
+	dht  *internet.DHT
+	hall *internet.Router
+	ana  *onlineComputer
+}
+
+func newHomeLab(t *testing.T) *homeLab {
+	l := &homeLab{Internet: internet.NewBare(t), t: t}
+	l.dht = l.DHT(16)
+	l.hall = l.Router()
+	l.ana = l.computerAt(l.hall)
+	l.ana.run("create", "--name", "Mill Street", "--as", "Ana", "--unit", "euro")
+	l.ana.up(l.withDHT()...)
+	return l
+}
+
+func (l *homeLab) computerAt(r *internet.Router) *onlineComputer {
+	return newOnlineComputer(l.t, l.Internet, r.Computer())
+}
+
+// withDHT adds the flag that names the lab's DHT. The folder remembers it.
+func (l *homeLab) withDHT(args ...string) []string { return append(args, "--dht", l.dht.Nodes[0]) }
+
+// joinInHall returns the running computer of a new guest.
+func (l *homeLab) joinInHall(name string) *onlineComputer {
+	c := l.computerAt(l.hall)
+	c.run(l.withDHT("join", l.ana.run("invite"), "--as", name, "--wait", "3m")...)
+	c.up()
+	return c
+}
+
+// goHome carries a running computer behind a new router.
+func (l *homeLab) goHome(c *onlineComputer, traits ...internet.Trait) *internet.Router {
+	r := l.Router(traits...)
+	r.Plug(c.Machine)
+	return r
+}
+
+// awaitPeer waits for a session with a person at an address that contains part.
+func (c *onlineComputer) awaitPeer(name, part string) {
+	c.t.Helper()
+	c.await(name+" at "+part, func(client *api.Client) bool {
+		s, _ := api.Ask(c.t.Context(), client, api.StatusR, api.StatusQ{})
+		return slices.ContainsFunc(s.Peers, func(p api.Peer) bool {
+			return p.Live && p.Member.Name == name && strings.Contains(p.Addr, part)
+		})
+	})
+}
+
+// awaitFromHome waits until the state of syncing from home has a reason code.
+func (c *onlineComputer) awaitFromHome(code string) {
+	c.t.Helper()
+	c.await(code, func(client *api.Client) bool {
+		s, _ := api.Ask(c.t.Context(), client, api.FromHomeR, api.Nothing{})
+		return slices.ContainsFunc([]*api.Check{s.Sync, s.Router}, func(c *api.Check) bool {
+			return c != nil && c.Says.Code == code
+		})
+	})
+}
+
+// wantNoOutsider fails if a computer has sent anything beyond its own network, or has asked its router for a port.
+func wantNoOutsider(t *testing.T, c *internet.Capture) {
+	t.Helper()
+	const ssdpPort, natPMPPort = 1900, 5351
+	broadcast := netip.MustParseAddr("255.255.255.255")
+	sent := 0
+	for _, p := range c.Packets() {
+		if !p.Sent {
+			continue
+		}
+		sent++
+		to := p.To.Addr()
+		isLocal := to.IsPrivate() || to.IsLinkLocalMulticast() || to == broadcast
+		if !isLocal || p.To.Port() == ssdpPort || p.To.Port() == natPMPPort {
+			t.Fatalf("with the switch off, a computer sent %v", p)
+		}
+	}
+	if sent == 0 {
+		t.Fatal("the capture has nothing, not even local discovery")
+	}
+}
+
+// TestMembersSyncFromHome follows a co-op whose members meet once, and then have only their routers and a DHT.
+func TestMembersSyncFromHome(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	l := newHomeLab(t)
+	ana, bo, cy := l.ana, l.joinInHall("Bo"), l.joinInHall("Cy")
+	voteFor(ana.run("proposal", "open", "--title", "Welcome", "--effect", "members:Bo,Cy"), ana)
+	awaitAgreement(ana, bo, cy)
+
+	t.Log("they go home, where Cy leaves the switch off at first")
+	cy.kill()
+	atCy := cy.Capture()
+	anaHome, boHome, cyHome := l.goHome(ana), l.goHome(bo, internet.Tracking), l.goHome(cy, internet.ChangesPort)
+	cy.up()
+	ana.run("up", "--from-home")
+	bo.run("up", "--from-home")
+	bo.awaitPeer("Ana", anaHome.IP+"/")
+	cy.awaitOutput("? from-home: sync from home is off", "doctor")
+	wantNoOutsider(t, atCy)
+
+	t.Log("with the switch on, they trade and vote")
+	cy.run("up", "--from-home")
+	cy.run("listing", "add", "--offer", "--title", "Eggs")
+	bo.awaitOutput("Eggs", "listing", "list")
+	bo.run("pay", "Cy", "2", "--note", "For eggs")
+	voteFor(ana.run("proposal", "open", "--title", "Oil", "--effect", "office:Bo,buyer"), cy, bo)
+	awaitAgreement(ana, bo, cy)
+	cy.awaitOutput("For eggs", "ledger")
+
+	t.Log("all addresses change, and Dee joins with an invitation from an email")
+	moveAll := func() {
+		for _, r := range []*internet.Router{anaHome, boHome, cyHome} {
+			r.Move()
+		}
+	}
+	moveAll()
+	cy.run("listing", "add", "--offer", "--title", "Plums")
+	bo.run("listing", "add", "--offer", "--title", "Bread")
+	ana.awaitOutput("Plums", "listing", "list")
+	dee := l.computerAt(l.Router(internet.Tracking))
+	dee.run(l.withDHT("join", ana.run("invite"), "--as", "Dee", "--from-home", "--wait", "3m")...)
+	dee.up()
+	awaitAgreement(ana, bo, cy, dee)
+	dee.awaitOutput("Bread", "listing", "list")
+
+	t.Log("Dee is expelled while she and Cy are away, and all addresses change again")
+	dee.kill()
+	cy.kill()
+	voteFor(ana.run("proposal", "open", "--title", "Dee", "--effect", "expel:Dee"), ana, bo)
+	ana.awaitOutput("expelled", "member", "show", "Dee")
+	ana.kill()
+	bo.kill()
+	moveAll()
+	ana.up()
+	cy.up()
+	cy.awaitOutput("expelled", "member", "show", "Dee")
+	atDee := dee.Capture()
+	dee.up()
+
+	t.Log("Cy moves behind a symmetric NAT, and syncs through Bo, whose new router opens a port")
+	cy.kill()
+	boHome = l.goHome(bo, internet.UPnP)
+	bo.up("--from-home")
+	bo.awaitPeer("Ana", "")
+	cyHome = l.goHome(cy, internet.Symmetric)
+	cy.up()
+	cy.awaitPeer("Bo", boHome.IP+"/")
+	cy.run("pay", "Ana", "1", "--note", "Through Bo")
+	awaitAgreement(ana, bo, cy)
+	ana.awaitOutput("Through Bo", "ledger")
+	bo.awaitFromHome("router/relaying")
+
+	t.Log("Dee has looked all the while, and has not learned where anyone is")
+	dee.awaitFromHome("afar/nobody")
+	for _, p := range atDee.Packets() {
+		for _, r := range []*internet.Router{anaHome, boHome, cyHome} {
+			if p.To.Addr().String() == r.IP || p.From.Addr().String() == r.IP {
+				t.Fatalf("the expelled guest's computer saw %v", p)
+			}
+		}
+	}
+}
+
+// TestNobodyWaitsWithoutBeingToldWhy tries invitations that cannot work from another network.
+func TestNobodyWaitsWithoutBeingToldWhy(t *testing.T) {
+	tier.Repetition(t)
+	t.Parallel()
+	l := newHomeLab(t)
+	ana := l.ana
+	invite := func(want string, flags ...string) string {
+		t.Helper()
+		out, _ := ana.coop("", append([]string{"invite"}, flags...)...).CombinedOutput()
+		if !strings.Contains(string(out), want) {
+			t.Fatalf("the inviter is not told %q:\n%s", want, out)
+		}
+		return string(out)
+	}
+	join := func(message, want string, flags ...string) {
+		t.Helper()
+		c := l.computerAt(l.Router())
+		c.Start(c.coop(message, l.withDHT(append([]string{"join", "-", "--as", "Bo"}, flags...)...)...))
+		c.await(want, func(client *api.Client) bool {
+			s, _ := api.Ask(t.Context(), client, api.StatusR, api.StatusQ{})
+			return s.Joining != nil && s.Joining.Code == want
+		})
+	}
+	code := invite("works only on this network, because sync from home is off")
+	join(code, "afar/join-off")
+	join(code, "afar/join-no-note", "--from-home")
+
+	ana.kill()
+	ana.up("--from-home")
+	join(invite("because it lasts more than 14 days", "--until", "30d"), "afar/join-too-long", "--from-home")
+
+	ana.kill()
+	l.dht.Silence()
+	ana.up()
+	ana.awaitFromHome("afar/silent")
+	join(invite("for now, this invitation works only on this network"), "afar/silent", "--from-home")
+}
+
+// TestRelaySaysWhetherItWasReached starts a relay behind a router, forwards its port, and restarts it without flags.
+func TestRelaySaysWhetherItWasReached(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	in := internet.NewBare(t)
+	router := in.Router()
+	ana, bo := newOnlineComputer(t, in, router.Computer()), newOnlineComputer(t, in, in.Router().Computer())
+	ana.run("create", "--name", "Mill Street", "--as", "Ana")
+	ana.up("--relay")
+	ana.awaitOutput("? relay: this computer is set to be a relay, but it is behind a router", "doctor")
+	ana.awaitOutput("address on this network only: /ip4/"+ana.IP, "peers")
+	ana.kill()
+	ana.up("--relay", "--listen", ":4001", "--announce", router.IP+":4001")
+	ana.awaitOutput("? relay: this computer is set to be a relay, but no one has reached it", "doctor")
+	ana.kill()
+
+	const forward = "iifname eth0 meta l4proto { tcp, udp } th dport 4001 dnat ip to "
+	router.Shell("nft add rule inet filter prerouting %s", forward+ana.IP)
+	ana.up()
+	bo.run("join", ana.run("invite"), "--as", "Bo", "--wait", "3m")
+	ana.awaitOutput("✓ relay", "doctor")
+	ana.kill()
+	ana.up("--relay=false")
+	ana.kill()
+	ana.up()
+	if said := ana.run("doctor") + ana.run("peers", "--json"); strings.Contains(said, "relay") ||
+		strings.Contains(said, router.IP) {
+		t.Errorf("after the relay was ended:\n%s", said)
+	}
+}
+
+// TestRelease07SyncsWithMembersAtHome has a computer with release 0.7 in the hall, and Bo at home.
+func TestRelease07SyncsWithMembersAtHome(t *testing.T) {
+	tier.Repetition(t)
+	t.Parallel()
+	const release07 = "1453f42a"
+	program, err := release.Program(release07)
+	if errors.Is(err, release.ErrNoHistory) {
+		t.Skip(err)
+	} else if err != nil {
+		t.Fatal(err)
+	}
+	l := newHomeLab(t)
+	ana, bo, old := l.ana, l.joinInHall("Bo"), l.computerAt(l.hall)
+	ana.run("up", "--from-home")
+	atOld := old.Capture()
+	oldCoop := func(args ...string) *exec.Cmd {
+		return old.Command(program, append([]string{"--home", old.home}, args...)...)
+	}
+	if out, err := oldCoop("join", ana.run("invite"), "--as", "Olga", "--wait", "3m").CombinedOutput(); err != nil {
+		t.Fatalf("release 0.7 cannot join: %v\n%s", err, out)
+	}
+	old.start(oldCoop("up", "--no-browser"))
+	boHome := l.goHome(bo)
+	bo.run("up", "--from-home")
+	ana.awaitPeer("Bo", boHome.IP+"/")
+	bo.run("listing", "add", "--offer", "--title", "Bread")
+	if out, err := oldCoop("listing", "add", "--offer", "--title", "Eggs").CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	ana.run("pay", "Olga", "1")
+	awaitAgreement(ana, bo, old)
+	bo.awaitOutput("Eggs", "listing", "list")
+	wantNoOutsider(t, atOld)
+	status, err := api.Ask(t.Context(), api.Dial(keys.Socket(old.home)), api.StatusR, api.StatusQ{})
+	if err != nil || slices.ContainsFunc(status.Events, func(e api.Event) bool { return e.Trouble }) {
+		t.Errorf("release 0.7 reports %+v, %v", status.Events, err)
+	}
+}
