@@ -25,7 +25,7 @@ func sized(n int) int {
 }
 
 // BenchmarkTargetLatency times edits from one member's stock client to another's. The targets are 0.5 s for the first
-// and 5 s for the later ones, each of which follows a signing at once and so waits longest.
+// and 9 s for a key in a word that never ends, which waits longest.
 func BenchmarkTargetLatency(b *testing.B) {
 	_, ana, rest := nodetest.Willow(b, true, "Bo")
 	id, here, there := ana.Does(barn), newRig(b, ana), newRig(b, rest[0])
@@ -34,37 +34,43 @@ func BenchmarkTargetLatency(b *testing.B) {
 	from, to := here.urlOf(drafts, id), there.urlOf(drafts, id)
 	writer.await(from, "barn")
 	reader.await(to, "barn")
-	send := func(word string) float64 {
-		began := time.Now()
-		writer.do("replace", from, "barn", "barn "+word)
-		reader.await(to, "barn "+word)
-		return time.Since(began).Seconds()
+	began := time.Now()
+	writer.do("replace", from, "barn", "barn door")
+	reader.await(to, "barn door")
+	b.ReportMetric(time.Since(began).Seconds(), "first-s")
+
+	writer.do("click", from, "")
+	began = time.Now()
+	for !strings.Contains(reader.do("get", to, "text").(string), "shop.x") && time.Since(began) < time.Minute {
+		writer.do("type", "x")
+		time.Sleep(100 * time.Millisecond)
 	}
-	b.ReportMetric(send("one"), "first-s")
-	b.ReportMetric(max(send("two"), send("three"), send("four")), "later-s")
+	b.ReportMetric(time.Since(began).Seconds(), "later-s")
 }
 
-// BenchmarkTargetTyping types for an hour of the bridge's clock, two keys a second. The target is 1,000 records.
+// BenchmarkTargetTyping types for an hour of the node's clock, two keys a second. The target is 1,000 records.
 func BenchmarkTargetTyping(b *testing.B) {
 	r := newRig(b, alone(b)).serve()
 	r.step.Store(0)
 	id := r.Does(wish.DraftProposal{Title: "Minutes", Text: "."})
 	a, k, typed := r.open(drafts, id), keyOf(drafts, id.String()), ""
-	stored := func() int {
+	hasArrived := func() bool {
 		r.bridge.mu.Lock()
 		defer r.bridge.mu.Unlock()
-		return r.bridge.copies[k].lenBytes
+		w := r.bridge.copies[k].journal.Writer
+		return w != nil && w.Text() == typed+"."
 	}
 	for i := range sized(7200) {
-		before, letter := stored(), string("we buy flour\n"[i%13])
+		letter := string("we buy flour\n"[i%13])
 		typed += letter
 		a.replace(".", letter+".")
-		for end := time.Now().Add(time.Second); stored() == before && time.Now().Before(end); {
+		for end := time.Now().Add(time.Second); !hasArrived() && time.Now().Before(end); {
 			time.Sleep(100 * time.Microsecond)
 		}
 		r.now.Add(int64(time.Second / 2))
+		r.Sleep(time.Second / 2)
 	}
-	r.step.Store(int64(signInterval))
+	r.bridge.Close()
 	awaitDraft(b, r.House, id, typed+".")
 	b.ReportMetric(float64(countEdits(r.House, id)), "records")
 }

@@ -2,11 +2,12 @@
 // (docs/reference/automerge.md). It serves automerge-repo's WebSocket protocol, and imports edited files.
 //
 // Records remain the source of truth. Each document that an app opens gets a long-lived Automerge *copy*. The bridge
-// signs what apps change in it, and then edits the copy until it shows what the user's pages show. That one step
-// brings in other members' edits, marks conflicts and undoes what was refused. Package [engine] defines the terms.
+// checks what apps change in it, passes their typing to the node's live session, and signs their other edits itself.
+// It then edits the copy until it shows what the user's editor would. That one step brings in other members' edits
+// and undoes what was refused. Package [engine] defines the terms.
 //
 // Two rules make a crash harmless. A change is on disk before any app hears of it, and a [journal] names an edit
-// before it is signed.
+// before it is signed or passed on.
 package bridge
 
 import (
@@ -36,14 +37,17 @@ type Config struct {
 	Log    *slog.Logger
 }
 
-// A Bridge belongs to one node. Until [Bridge.Serve] is called, it only deletes the copies of erased and hidden
-// documents. It is safe for concurrent use.
+// A Bridge belongs to one node. Until it serves, it only deletes the copies of erased and hidden documents.
+// It is safe for concurrent use.
 type Bridge struct {
 	cfg     Config
 	life    context.Context // cancelled by Close
 	end     func()
 	workers sync.WaitGroup
 	serving chan struct{} // has an element while Serve runs
+
+	switching sync.Mutex // guards keeper; taken before mu
+	keeper    *keeper    // nil unless the bridge is on in the background
 
 	mu      sync.Mutex // guards the rest, and the files
 	engine  child
@@ -70,6 +74,9 @@ func (b *Bridge) Close() {
 	b.mu.Lock()
 	b.end()
 	b.mu.Unlock()
+	b.switching.Lock()
+	b.stopKeeper()
+	b.switching.Unlock()
 	b.workers.Wait()
 	b.report(b.locked(b.sweep))
 }

@@ -19,6 +19,9 @@ const (
 // codeUnreadable is the code of the error for input that Automerge rejected, or on which it aborted.
 const codeUnreadable = "automerge/unreadable"
 
+// errAborted is the error for a request during which the process ended.
+var errAborted = reason.New(codeUnreadable, reason.New("automerge/aborted"))
+
 // child is the process that runs the engine. If it ends, the next call starts another.
 type child struct {
 	start   oracle.Program // nil if this build has no Automerge
@@ -48,7 +51,7 @@ func (c *child) call(q engine.Request) (r engine.Reply, err error) {
 	reply := json.NewDecoder(io.LimitReader(process, maxReplyBytes))
 	if json.NewEncoder(process).Encode(q) != nil || reply.Decode(&r) != nil {
 		c.stop()
-		return r, reason.New(codeUnreadable, reason.New("automerge/aborted"))
+		return r, errAborted
 	}
 	switch {
 	case r.Error != "":

@@ -1,6 +1,7 @@
 package bridge
 
 import (
+	"bytes"
 	"context"
 	"crypto/subtle"
 	"io"
@@ -100,12 +101,15 @@ func (b *Bridge) accept(ctx context.Context, s *session, w http.ResponseWriter, 
 // converse handles an app's messages. It returns nil when the connection ends.
 func (b *Bridge) converse(ctx context.Context, c *client) error {
 	for {
-		data, ok := c.read(ctx)
+		data, rest, ok := c.read(ctx)
 		if !ok {
 			return nil
 		}
 		m, err := parseMessage(data, c.peerID == "")
 		switch {
+		case len(data) > MaxInputBytes && c.peerID != "":
+			id := documentOf(io.MultiReader(bytes.NewReader(data), io.LimitReader(rest, maxSkippedBytes)))
+			err = b.locked(func() error { return b.refuseCopy(c, id, err) })
 		case err != nil:
 		case c.peerID == "":
 			err = b.locked(func() error { b.session.joined++; c.number = b.session.joined; return nil })
@@ -129,13 +133,13 @@ func (b *Bridge) leave(gone *client) {
 	}
 }
 
-// read returns the next message, cut off just above the limit.
-func (c *client) read(ctx context.Context) (data []byte, ok bool) {
-	_, r, err := c.conn.Reader(ctx)
+// read returns the next message, cut off just above the limit, and the rest of it.
+func (c *client) read(ctx context.Context) (data []byte, rest io.Reader, ok bool) {
+	_, rest, err := c.conn.Reader(ctx)
 	if err == nil {
-		data, err = io.ReadAll(io.LimitReader(r, MaxInputBytes+1))
+		data, err = io.ReadAll(io.LimitReader(rest, MaxInputBytes+1))
 	}
-	return data, err == nil
+	return data, rest, err == nil
 }
 
 func (c *client) encode(m message) []byte {
@@ -156,6 +160,16 @@ func (c *client) send(m message) {
 func (c *client) sendSync(documentID string, data []byte) {
 	if len(data) > 0 {
 		c.send(message{Type: "sync", Document: documentID, Data: data})
+	}
+}
+
+// sendClosed sends a message that marks a document as discarded. It does so once, because the app answers each one.
+func (c *client) sendClosed(documentID string, notice []byte) {
+	if len(c.told) >= maxQueued {
+		c.hangUp()
+	} else if !c.told[documentID] {
+		c.told[documentID] = true
+		c.sendSync(documentID, notice)
 	}
 }
 

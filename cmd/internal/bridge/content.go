@@ -20,10 +20,15 @@ import (
 // maxShownEdits is the number of recent edits that a copy lists.
 const maxShownEdits = 20
 
+// textField is the field of a listing or a draft that is edited character by character.
+const textField = "text"
+
 // content holds the fields and the label of a checkpoint.
 type content struct {
 	fields engine.Fields
+	text   *engine.Text // nil if there is none, or it must stay as it is
 	label  engine.Label
+	shown
 
 	payments, withheld []record.ID // of a month: those that it shows, and those that the user's pages hide
 }
@@ -95,8 +100,8 @@ func listDocuments(v *api.View) (all []key) {
 
 func monthOf(unixMillis int64) string { return time.UnixMilli(unixMillis).UTC().Format("2006-01") }
 
-// contentOf returns the content of any document but the index. Its label credits the edits after the version shown.
-func contentOf(v *api.View, k key, shown []record.ID) (c content, err error) {
+// contentOf returns the content of any document but the index. Its label credits the edits after those of last.
+func contentOf(v *api.View, k key, last shown) (c content, err error) {
 	c.label.Time = v.Now.Unix()
 	section, name := k.split()
 	switch section {
@@ -109,10 +114,28 @@ func contentOf(v *api.View, k key, shown []record.ID) (c content, err error) {
 	case months:
 		c.fillMonth(v, name)
 	}
+	if text, ok := c.fields[textField].(string); ok {
+		c.text = &engine.Text{Value: text}
+		delete(c.fields, textField)
+	}
 	if err == nil && (section == listings || section == drafts) {
-		c.fillEdits(v, k.id(), shown)
+		c.fillEdits(v, k.id(), last.Version)
+		c.fillText(v, k.id(), last)
 	}
 	return c, err
+}
+
+// fillText adds the merged text, as an editor shows it, and the splices since last.
+func (c *content) fillText(v *api.View, id record.ID, last shown) {
+	library := v.Coop.Library()
+	value, _ := library.Value(id)
+	c.shown = shown{Version: c.label.Version, TextVersion: c.label.Version, OwnEdit: library.Usage(v.Device, id).Last}
+	c.text = &engine.Text{Value: value.Text(textField)}
+	spliced, _ := library.Splices(id, last.TextVersion, nil, textField) // without them, the engine compares words
+	for _, s := range spliced {
+		c.text.Splices = append(c.text.Splices, engine.Splice{At: int(s.At), Del: int(s.Del), Text: s.Text})
+	}
+	c.label.Own = c.OwnEdit != last.OwnEdit && len(spliced) > 0
 }
 
 func listingFields(v *api.View, id record.ID) (engine.Fields, error) {
@@ -120,7 +143,7 @@ func listingFields(v *api.View, id record.ID) (engine.Fields, error) {
 	stored, _ := v.State.Listings.Get(id)
 	return engine.Fields{
 		"@schema": listing.SchemaName, "id": id, "owner": l.Owner, "mine": l.Mine, "conflicts": orEmpty(l.Apart),
-		"kind": l.Kind, "status": l.Status, "title": l.Title, "text": l.Text, "category": l.Category, "price": l.Price,
+		"kind": l.Kind, "status": l.Status, "title": l.Title, "category": l.Category, "price": l.Price,
 		"quantity": l.Quantity, "place": l.Place, "code": l.Code, "list": l.List, "expires": stored.Expires,
 		"tags": orEmpty(l.Tags), "photos": photoNames(stored),
 	}, err
@@ -137,7 +160,7 @@ func photoNames(l listing.Listing) []string {
 func draftFields(v *api.View, id record.ID) (engine.Fields, error) {
 	d, err := api.DraftR.Answer(v, api.IDQ{ID: id.String()})
 	return engine.Fields{
-		"@schema": "draft", "id": id, "owner": d.Owner, "title": d.Title, "text": d.Text, "conflicts": orEmpty(d.Apart),
+		"@schema": "draft", "id": id, "owner": d.Owner, "title": d.Title, "conflicts": orEmpty(d.Apart),
 	}, err
 }
 
@@ -177,11 +200,11 @@ func (c *content) fillMonth(v *api.View, month string) {
 	c.fields = engine.Fields{"@schema": "month", "month": month, "payments": payments}
 }
 
-func (c *content) fillEdits(v *api.View, id record.ID, shown []record.ID) {
+func (c *content) fillEdits(v *api.View, id record.ID, since []record.ID) {
 	h, edits := v.Coop.History(), v.Coop.Library().History(id)
 	c.label.Version = v.Coop.Library().Version(id)
 	c.fields["version"], c.fields["edits"] = c.label.Version, describeEdits(v, edits[max(0, len(edits)-maxShownEdits):])
-	for _, head := range shown {
+	for _, head := range since {
 		if last, ok := h.Find(head); ok { // references grow in the order of arrival
 			edits = slices.DeleteFunc(edits, func(ref history.Ref) bool { return ref <= last })
 		}

@@ -1,6 +1,7 @@
 package bridge
 
 import (
+	"cmp"
 	"errors"
 	"maps"
 	"slices"
@@ -13,7 +14,7 @@ import (
 )
 
 const (
-	// signInterval is the least time between two signings for one document. An hour's typing makes 900 records.
+	// signInterval is the least time between two signings of one document's fields. The session paces its text.
 	signInterval = 4 * time.Second
 	// maxCopyBytes is the size of its history at which a copy is replaced by a fresh one.
 	maxCopyBytes = 32 << 20
@@ -27,8 +28,18 @@ type docCopy struct {
 	clients   map[*client]bool
 	lenBytes  int
 	stamp     any       // see [stampOf]; nil if the copy must be refreshed
-	unsettled bool      // whether it has changes that are neither signed nor refused
-	waiting   *api.Said // why the node cannot sign them now
+	unsettled bool      // whether it has changes that are neither accepted nor refused
+	failure   *api.Said // why they cannot be settled now
+	writing
+}
+
+// waiting returns why a copy's changes cannot be signed now, or nil.
+func (c *docCopy) waiting() *api.Said { return cmp.Or(c.blocked, c.failure) }
+
+// hasUnsaved reports whether a copy has changes that are neither signed nor refused.
+func (c *docCopy) hasUnsaved() bool {
+	j := c.journal
+	return c.unsettled || len(j.Untyped) > 0 || (j.Writer != nil && !j.Writer.Saved())
 }
 
 // open returns the copy of a document, which it creates if necessary.
@@ -59,7 +70,8 @@ func (b *Bridge) load(c *docCopy) error {
 	if err != nil {
 		return err
 	}
-	c.unsettled, c.lenBytes = unsettled, len(r.Data)
+	c.unsettled = unsettled
+	c.lenBytes = len(r.Data)
 	if err = b.store.replaceLog(c.key, r.Data, unsettled); err != nil {
 		b.unload(c)
 	}
@@ -97,7 +109,7 @@ func (b *Bridge) save(c *docCopy, changes []byte) error {
 		return nil
 	}
 	c.lenBytes += len(changes)
-	err := b.store.appendLog(c.key, changes, c.unsettled)
+	err := b.store.appendLog(c.key, changes, c.hasUnsaved())
 	if err != nil {
 		b.unload(c)
 	}
@@ -105,12 +117,15 @@ func (b *Bridge) save(c *docCopy, changes []byte) error {
 }
 
 // receive applies an app's sync message to a copy.
-func (b *Bridge) receive(c *docCopy, from *client, data []byte) error {
-	if c.lenBytes > maxCopyBytes && c.waiting != nil {
-		return &api.Error{Said: *c.waiting}
+func (b *Bridge) receive(c *docCopy, from *client, m message) error {
+	if c.lenBytes > maxCopyBytes && c.waiting() != nil {
+		return &api.Error{Said: *c.waiting()}
 	}
 	c.clients[from] = true
-	r, err := b.call(c, engine.Request{Op: engine.Receive, Peer: from.number, Data: data})
+	r, err := b.call(c, engine.Request{Op: engine.Receive, Peer: from.number, Data: m.Data})
+	if errors.Is(err, errAborted) && m.hasChanges() { // they are compressed, so a small message can be too much
+		return b.refuseCopy(from, c.id, err)
+	}
 	if err != nil {
 		return err
 	}
@@ -123,10 +138,13 @@ func (b *Bridge) receive(c *docCopy, from *client, data []byte) error {
 		return err
 	}
 	from.sendSync(c.id, r.Message)
-	if err := b.tend(c); err != nil || !b.isOpen(c) || len(r.Data) == 0 {
-		return err
+	if len(r.Data) == 0 {
+		return nil
 	}
-	return b.push(c)
+	if c.waiting() != nil {
+		return b.push(c)
+	}
+	return b.settle(c, b.isRested(c))
 }
 
 // push sends each app what it lacks of a copy.
@@ -141,16 +159,29 @@ func (b *Bridge) push(c *docCopy) error {
 	return nil
 }
 
-// tend signs a copy's changes if that is due, and closes a copy that is no longer needed.
+// isRested reports whether the bridge may sign a copy's fields again.
+func (b *Bridge) isRested(c *docCopy) bool {
+	return b.cfg.Now().Sub(b.session.signed[c.key]).Abs() >= signInterval
+}
+
+// tend does what is due for a copy, and closes one that is no longer needed.
 func (b *Bridge) tend(c *docCopy) error {
-	switch rested := b.cfg.Now().Sub(b.session.signed[c.key]).Abs() >= signInterval; {
-	case c.lenBytes > maxCopyBytes && c.waiting == nil:
-		if err := b.settle(c); err != nil || c.unsettled {
+	if err := b.exchange(c); err != nil {
+		return err
+	}
+	hasWriter := c.journal.Writer != nil
+	switch {
+	case c.lenBytes > maxCopyBytes && c.waiting() == nil:
+		if err := b.drain(c); err != nil || c.hasUnsaved() {
 			return err
 		}
 		return b.discard(c.key)
-	case c.unsettled && rested:
-		return b.settle(c)
+	case c.unsettled && b.isRested(c):
+		return b.settle(c, true)
+	case hasWriter && c.stamp == nil:
+		return b.refresh(c)
+	case hasWriter && (len(c.clients) == 0 || b.cfg.Now().Sub(c.typedAt).Abs() >= maxWriterIdle):
+		return b.releaseWriter(c)
 	case !c.unsettled && len(c.clients) == 0:
 		b.unload(c)
 		delete(b.copies, c.key)
@@ -158,17 +189,51 @@ func (b *Bridge) tend(c *docCopy) error {
 	return nil
 }
 
-// settle signs or refuses a copy's changes, and shows the result. While the node cannot sign, they wait.
-func (b *Bridge) settle(c *docCopy) error {
-	b.session.signed[c.key] = b.cfg.Now()
-	_, err := b.sign(c.journal, func(q engine.Request) (engine.Reply, error) { return b.call(c, q) }, nil)
+// settle accepts or refuses a copy's changes, and shows the result. While the node cannot sign, they wait. Unless
+// withFields is set, so do those from the first that is more than typing.
+func (b *Bridge) settle(c *docCopy, withFields bool) error {
+	isDeferred := false
+	ask := func(q engine.Request) (engine.Reply, error) {
+		r, err := b.call(c, q)
+		if i := slices.IndexFunc(r.Runs, hasFields); i >= 0 && withFields {
+			b.session.signed[c.key] = b.cfg.Now()
+		} else if i >= 0 {
+			r.Runs = r.Runs[:i]
+			r.More = false
+			isDeferred = true
+		}
+		return r, err
+	}
+	err := b.cfg.Node.Latch.Pass()
+	if err == nil && c.blocked == nil {
+		_, err = b.sign(c.journal, ask, nil)
+	}
 	c.stamp = nil
-	c.unsettled = err != nil
-	c.waiting = nil
+	c.unsettled = err != nil || c.blocked != nil || isDeferred
+	c.failure = nil
 	if err != nil {
-		c.waiting = &api.AsError(err).Said
+		c.failure = &api.AsError(err).Said
+	}
+	if c.waiting() != nil {
+		b.session.signed[c.key] = b.cfg.Now()
 	}
 	return b.refresh(c)
+}
+
+// hasFields reports whether a run changes more than the text.
+func hasFields(r engine.Run) bool {
+	_, hasText := r.After[textField]
+	return len(r.After) > 1 || (len(r.After) == 1 && !hasText)
+}
+
+// drain signs all that a copy has received, if the node can.
+func (b *Bridge) drain(c *docCopy) error {
+	if c.unsettled {
+		if err := b.settle(c, true); err != nil {
+			return err
+		}
+	}
+	return b.releaseWriter(c)
 }
 
 // refreshAll refreshes the open copies whose documents have changed.
@@ -205,7 +270,7 @@ func (b *Bridge) refresh(c *docCopy) error {
 		if c.key == indexKey {
 			now = b.indexContent(v)
 		} else if visible {
-			now, err = contentOf(v, c.key, j.Version)
+			now, err = contentOf(v, c.key, j.shown)
 		}
 		return err
 	})
@@ -215,18 +280,34 @@ func (b *Bridge) refresh(c *docCopy) error {
 	if !visible || slices.ContainsFunc(now.withheld, func(id record.ID) bool { return j.Payments[id] }) {
 		return b.discard(c.key)
 	}
+	if err := b.exchange(c); err != nil {
+		return err
+	}
+	if j.Writer != nil {
+		c.useWriter(&now)
+	}
+	if c.isUnstored || len(j.Untyped) > 0 { // after a checkpoint, only the journal knows that these runs are unsigned
+		if err := j.save(); err != nil {
+			return err
+		}
+	}
 	if err := j.noteShown(now); err != nil {
 		return err
 	}
-	now.fields["problems"], now.fields["waiting"] = orEmpty(j.Problems), c.waiting
-	r, err := b.call(c, engine.Request{Op: engine.Show, Settled: j.Settled, Fields: now.fields, Label: now.label})
+	now.fields["problems"], now.fields["waiting"] = orEmpty(j.Problems), c.waiting()
+	r, err := b.call(c, engine.Request{
+		Op: engine.Show, Settled: j.Settled, Fields: now.fields, Text: now.text, Label: now.label,
+	})
 	if err == nil {
 		err = b.save(c, r.Data)
 	}
 	if err != nil {
 		return err
 	}
-	c.stamp, j.Settled = stamp, nil // the checkpoint has them as ancestors
+	c.stamp = stamp
+	if len(r.Data) > 0 {
+		j.Settled = nil // the checkpoint has them as ancestors
+	}
 	return b.push(c)
 }
 
@@ -248,11 +329,9 @@ func (b *Bridge) indexContent(v *api.View) content {
 	return content{fields: maps.Clone(s.index), label: engine.Label{Time: v.Now.Unix()}}
 }
 
-// retire discards a copy that was rolled back, after signing what apps have been told has arrived.
+// retire discards a copy after signing what apps have been told has arrived.
 func (b *Bridge) retire(c *docCopy) error {
-	if c.unsettled {
-		b.report(b.settle(c))
-	}
+	b.report(b.drain(c))
 	return b.discard(c.key)
 }
 
@@ -260,10 +339,11 @@ func (b *Bridge) retire(c *docCopy) error {
 func (b *Bridge) discard(k key) error {
 	err := b.store.remove(k)
 	if c := b.copies[k]; c != nil {
+		b.closeWriter(c)
 		b.unload(c)
 		delete(b.copies, k)
 		for to := range c.clients {
-			b.session.sendClosed(to, c.id)
+			to.sendClosed(c.id, b.session.closed)
 		}
 	}
 	if s := b.session; s != nil {

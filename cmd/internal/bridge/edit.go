@@ -1,17 +1,16 @@
 package bridge
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
+	"unicode/utf8"
 
 	"coop/crdt/document"
 	"coop/crdt/listing"
+	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/text"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -30,14 +29,14 @@ func (p *planner) checkWritable(field string) error {
 			return reason.New("field/of-another", field)
 		}
 		return nil
-	case p.section == drafts && field == "text":
+	case p.section == drafts && field == textField:
 		return nil
 	case p.section == drafts && field == "title":
 		d, err := api.DraftR.Answer(p.view, api.IDQ{ID: p.doc.String()})
 		if d.Proposal == nil && !p.view.State.Meetings.Drafts.Has(p.doc) {
 			return err
 		}
-	case p.section == proposals && field == "text":
+	case p.section == proposals && field == textField:
 		return reason.New("automerge/voted-text")
 	}
 	return reason.New("automerge/read-only", shorten(field))
@@ -46,22 +45,19 @@ func (p *planner) checkWritable(field string) error {
 // shorten limits a name that an app chose.
 func shorten(field string) string { return fmt.Sprintf("%.60s", field) }
 
-// writeStatements makes the plan's records from the values that are allowed, and notes a problem for each other one.
-func (p *planner) writeStatements() {
-	scalars := p.editOn(p.base)
-	texts := p.editOn(p.base)
-	lists := p.editOn(p.latest)
+// makeEdits fills the plan's edits with the values that are allowed, and notes a problem for each other one.
+func (p *planner) makeEdits() {
+	p.scalars = p.editOn(p.base)
+	p.text = p.editOn(p.base)
+	p.lists = p.editOn(p.latest)
 	for _, field := range slices.Sorted(maps.Keys(p.values)) {
-		into, opsFor := &scalars, p.fieldOps
-		switch field {
-		case "text":
-			into, opsFor = &texts, p.textOps
-		case "tags", "photos":
-			into = &lists
+		into := &p.scalars
+		if field == "tags" || field == "photos" {
+			into = &p.lists
 		}
-		ops, err := opsFor(field)
-		e := (document.Edit{Doc: p.doc, Base: into.Base, Ops: ops})
+		ops, err := p.fieldOps(field, p.values[field])
 		if err == nil && len(ops) > 0 {
+			e := document.Edit{Doc: p.doc, Base: into.Base, Ops: ops}
 			err = p.library.CheckEdit(p.view.Device, p.view.Owner(), e)
 		}
 		if err == nil {
@@ -70,14 +66,19 @@ func (p *planner) writeStatements() {
 			p.note(field, p.values[field], p.heads[field], err)
 		}
 	}
+}
+
+// statements returns the plan's records.
+func (p plan) statements() (all []wish.Statement) {
 	kind := document.KindEdit
 	if p.section == drafts {
 		kind = document.KindEditText
 	}
 	// The lists come last, because their base becomes part of that of every later edit.
-	for _, e := range combine(slices.Concat([]document.Edit{scalars}, texts.Parts(), []document.Edit{lists})) {
-		p.statements = append(p.statements, wish.Statement{Kind: kind, Body: e.Encode()})
+	for _, e := range combine(slices.Concat([]document.Edit{p.scalars}, p.text.Parts(), []document.Edit{p.lists})) {
+		all = append(all, wish.Statement{Kind: kind, Body: e.Encode()})
 	}
+	return all
 }
 
 // editOn returns an empty edit of a version, which it names only where docs/protocol/documents.md requires that.
@@ -106,29 +107,29 @@ func combine(edits []document.Edit) (out []document.Edit) {
 	return out
 }
 
-// textOps returns the splices that give the base version the new text.
-func (p *planner) textOps(field string) ([]document.Op, error) {
-	typed := strings.ReplaceAll(p.values[field].(string), "\r\n", "\n")
+// checkText returns why the user may not change the text from before to after, or nil.
+func (p *planner) checkText(before, after string) error {
 	if p.section == listings {
-		if _, err := p.fieldOps(field); err != nil {
-			return nil, err
+		if _, err := p.fieldOps(textField, after); err != nil {
+			return err
 		}
-		typed = text.Lines(typed)
 	}
-	forbidden := p.view.Me.MayWrite(document.KindEditText)
-	if p.raw {
-		return document.Diff(field, p.shown, typed), forbidden
+	if err := p.view.Me.MayWrite(document.KindEditText); err != nil {
+		return err
 	}
-	e, err := p.library.Rewrite(p.view.Device, p.doc, p.base, field, typed)
-	return e.Ops, cmp.Or(forbidden, err)
+	length := utf8.RuneCountInString(after)
+	if length > proposal.MaxTextLen && length > utf8.RuneCountInString(before) {
+		return reason.New("field/too-long", textField, length, proposal.MaxTextLen)
+	}
+	return nil
 }
 
 // unchanged lists the codes with which commands say that a field already has a value.
 var unchanged = []string{"document/nothing-changed", "title/same", "listing/closed-already", "listing/open-already"}
 
 // fieldOps returns the operations that give a field of the latest version its new value.
-func (p *planner) fieldOps(field string) ([]document.Op, error) {
-	w, err := p.command(field, p.values[field])
+func (p *planner) fieldOps(field string, value any) ([]document.Op, error) {
+	w, err := p.command(field, value)
 	if err != nil {
 		return nil, err
 	}

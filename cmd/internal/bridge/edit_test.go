@@ -5,12 +5,21 @@ package bridge
 import (
 	"math/rand/v2"
 	"os"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
+	"unicode/utf8"
+
+	"github.com/automerge/automerge-go"
 
 	"coop/cmd/internal/bridge/engine"
+	"coop/crdt/document"
+	"coop/crdt/proposal"
+	"coop/internal/live"
 	"coop/internal/tier"
+	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -26,27 +35,56 @@ func TestEditIsSignedOnTheVersionThatTheAppSaw(t *testing.T) {
 	t.Parallel()
 	_, ana, rest := nodetest.Willow(t, true, "Bo")
 	r, bo, id := newRig(t, ana).serve(), rest[0], ana.Does(barn)
-	a := r.open(drafts, id)
-	r.step.Store(0)
+	a, watcher := r.open(drafts, id), r.open(drafts, id)
 	a.replace("old", "red")
-	awaitDraft(t, ana, id, barnWith("old", "red"))
-	nodetest.AwaitSame(ana, bo)
+	awaitDraft(t, bo, id, barnWith("old", "red"))
 
+	a.disconnect()
 	a.replace("12", "15")
-	r.awaitUnsettled(keyOf(drafts, id.String()))
 	rewrite(bo, id, "12", "18")
-	a.await(`"name":"Bo"`)
-	a.replace("shop", "mill") // on a later version, but signed together with the number
-	r.step.Store(int64(signInterval))
+	watcher.await("18 euro")
+	a.connect()
 	a.await(`"value":"15"`, `"value":"18"`, `"problems":[]`)
-	eventually(t, func() any { return ask(bo, api.DraftR, id) }, "mill")
-	text := ask(bo, api.DraftR, id).Text
-	a.await(textIs(text))
+	eventually(t, func() any { return ask(bo, api.DraftR, id).Text }, " / ")
+	merged := mergedText(ana, id)
+	a.await(textIs(merged))
+	watcher.await(textIs(merged))
 
-	conflict := text[strings.Index(text, "1"):][:len("15 / 18")]
-	a.replace(conflict, "16")
+	a.replace(regexp.MustCompile(`for \d+`).FindString(merged), "for 60")
 	a.await(`"conflicts":[]`)
-	awaitDraft(t, bo, id, barnWith("old", "red", "12", "16", "shop", "mill"))
+	awaitDraft(t, bo, id, barnWith("old", "red", "12", "60"))
+}
+
+func TestKeysAreSignedAsTheyWereTyped(t *testing.T) {
+	t.Parallel()
+	r := newRig(t, alone(t)).serve()
+	id := r.Does(wish.DraftProposal{Title: "Beans", Text: "🌾 banana banana"})
+	a := r.open(drafts, id)
+	a.splice(4, 0, "na") // which a comparison of strings would put later, and into a whole word
+	awaitDraft(t, r.House, id, "🌾 bananana banana")
+	ops := nodetest.Ask(r.House, func(d *desk.Desk) []document.Op {
+		return must(document.DecodeEdit(d.Load(d.Coop.Library().History(id)[1]).Body)).Ops
+	})
+	if want := []document.Op{document.Splice("text", 4, 0, "na")}; !slices.Equal(ops, want) {
+		t.Errorf("the record has %+v, want %+v", ops, want)
+	}
+}
+
+func TestAppAndTabShareUnsignedTyping(t *testing.T) {
+	t.Parallel()
+	r := newRig(t, alone(t)).serve()
+	r.step.Store(0)
+	id := r.Does(wish.DraftProposal{Title: "Notes", Text: "ab"})
+	a, tab := r.open(drafts, id), live.NewClient()
+	must(tab.Open(t.Context(), r.Node.Writing, id))
+	synced := func() any { must(tab.Sync(t.Context(), r.Node.Writing)); return tab.Text() }
+	a.splice(1, 0, "x")
+	eventually(t, synced, "axb")
+	check(tab.Type(live.Splice{At: 3, Text: "y"}))
+	synced()
+	a.await(textIs("axby"))
+	r.bridge.Close()
+	awaitDraft(t, r.House, id, "axby")
 }
 
 func TestTwoAppsOnOneDeviceKeepBothWordings(t *testing.T) {
@@ -63,28 +101,74 @@ func TestTwoAppsOnOneDeviceKeepBothWordings(t *testing.T) {
 	b.await(textIs(barnWith("12", "15 / 18")))
 }
 
-func TestTypingIsSignedAtOnceAndThenInBatches(t *testing.T) {
+func TestTypingIsSignedInBatches(t *testing.T) {
 	t.Parallel()
-	_, ana, rest := nodetest.Willow(t, true, "Bo")
-	r, id := newRig(t, ana).serve(), ana.Does(barn)
+	r := newRig(t, alone(t)).serve()
 	r.step.Store(0)
-	a := r.open(drafts, id)
-	a.replace("shop", "shopf")
-	awaitDraft(t, ana, id, barnWith("shop", "shopf"))
-	nodetest.AwaitSame(ana, rest[0])
-	a.replace("shopf", "shopfr")
-	rewrite(rest[0], id, "old", "red")
-	a.await("red barn")
-	a.replace("shopfr", "shopfront")
-	r.open(drafts, id).await("shopfront")
-	if n := countEdits(ana, id); n != 2 {
-		t.Errorf("there are %d edits before the interval has passed, want 2", n)
+	id, began := r.Does(barn), time.Now()
+	a, watcher := r.open(drafts, id), r.open(drafts, id)
+	typed := "shop"
+	for _, key := range "front" {
+		a.replace(typed, typed+string(key))
+		typed += string(key)
+		watcher.await(typed)
 	}
 	r.bridge.Close()
-	awaitDraft(t, ana, id, barnWith("shop", "shopfront", "old", "red"))
-	if n := countEdits(ana, id); n != 3 {
-		t.Errorf("there are %d edits, want 3", n)
+	awaitDraft(t, r.House, id, barnWith("shop", "shopfront"))
+	if n, most := countEdits(r.House, id), 1+int(time.Since(began)/signInterval); n > most {
+		t.Errorf("there are %d edits, want at most %d", n, most)
 	}
+}
+
+func TestFieldsAreSignedAtOnceAndThenInBatches(t *testing.T) {
+	t.Parallel()
+	r := newRig(t, alone(t)).serve()
+	r.step.Store(0)
+	id := r.Does(barn)
+	a, watcher := r.open(drafts, id), r.open(drafts, id)
+	title := func() any { return ask(r.House, api.DraftR, id).Title }
+	a.set("S", "title")
+	eventually(t, title, `"S"`)
+	for _, typed := range []string{"Sh", "She", "Shed"} {
+		a.set(typed, "title")
+		watcher.await(jsonOf(typed))
+	}
+	r.bridge.Close()
+	if n := countEdits(r.House, id); n != 2 || title() != "Shed" {
+		t.Errorf("%d edits give %q, want 2 and Shed", n, title())
+	}
+}
+
+func TestAssigningAWholeTextKeepsWhatOthersWrote(t *testing.T) {
+	t.Parallel()
+	r := newRig(t, alone(t)).serve()
+	id := r.Does(barn)
+	a := r.open(drafts, id)
+	for _, step := range []struct {
+		assigned            any
+		from, to, afterBoth string
+	}{
+		{automerge.NewText(barnWith("old", "red")), "12", "15", barnWith("old", "red", "12", "15")},
+		{barnWith("old", "new", "12", "15"), "shop", "mill", barnWith("old", "new", "12", "15", "shop", "mill")},
+	} {
+		a.disconnect()
+		a.set(step.assigned, "text")
+		rewrite(r.House, id, step.from, step.to)
+		a.connect()
+		awaitDraft(t, r.House, id, step.afterBoth)
+		a.await(textIs(step.afterBoth), ask(r.House, api.DraftR, id).Version[0].String(), `"problems":[]`)
+	}
+}
+
+func TestTextThatIsTooLongIsUndoneAndExplained(t *testing.T) {
+	t.Parallel()
+	r := newRig(t, alone(t)).serve()
+	id := r.Does(barn)
+	a := r.open(drafts, id)
+	a.set(strings.Repeat("x", proposal.MaxTextLen+1), "text")
+	a.await(textIs(barn.Text), "field/too-long")
+	a.replace("old", "red")
+	awaitDraft(t, r.House, id, barnWith("old", "red"))
 }
 
 // Two apps and a member each type on a line of their own, letter by letter, so the result is known.
@@ -122,46 +206,66 @@ func TestRandomTypingIsNeitherLostNorDoubled(t *testing.T) {
 
 func TestCrashNeitherLosesNorRepeatsAnEdit(t *testing.T) {
 	t.Parallel()
+	accept := func(b *Bridge, c *docCopy) {
+		must(b.sign(c.journal, func(q engine.Request) (engine.Reply, error) { return b.call(c, q) }, nil))
+	}
 	for name, last := range map[string]func(*Bridge, *docCopy){
 		"after receiving": func(*Bridge, *docCopy) {},
 		"while writing": func(b *Bridge, c *docCopy) {
 			name := string(c.key) + logSuffix
 			check(b.store.writeFile(name, append(must(b.store.readFile(name)), encodeFrame([]byte("torn"), false)[:10]...)))
 		},
-		"before signing": func(b *Bridge, c *docCopy) {
-			runs := must(b.call(c, engine.Request{Op: engine.Runs})).Runs
+		"before signing the title": func(b *Bridge, c *docCopy) {
+			runs := must(b.call(c, engine.Request{Op: engine.Runs, Settled: c.journal.Settled})).Runs
 			var p plan
 			check(b.read(func(v *api.View) error { p = makePlan(v, c.key, runs); return nil }))
 			p.latest = nil // which stops it after it has stored the intent
 			_, _ = b.execute(c.journal, p)
 		},
-		"after signing": func(b *Bridge, c *docCopy) {
-			must(b.sign(c.journal, func(q engine.Request) (engine.Reply, error) { return b.call(c, q) }, nil))
+		"after signing the title": accept,
+		"before pushing the text": func(b *Bridge, c *docCopy) {
+			accept(b, c)
+			j := c.journal
+			j.Writer = live.NewClient()
+			must(j.Writer.Open(t.Context(), b.cfg.Node.Writing, c.key.id()))
+			check(j.Writer.Type(live.Splice{At: utf8.RuneCountInString(j.Writer.Text()) - 1, Text: "s"}))
+			j.Untyped = nil
+			check(j.save())
+		},
+		"after pushing the text": func(b *Bridge, c *docCopy) {
+			accept(b, c)
+			check(b.exchange(c))
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			r := newRig(t, alone(t)).serve()
-			r.step.Store(0)
 			id := r.Does(barn)
 			a, k := r.open(drafts, id), keyOf(drafts, id.String())
-			a.replace("old", "red")
-			awaitDraft(t, r.House, id, barnWith("old", "red"))
-			a.await(ask(r.House, api.DraftR, id).Version[0].String())
-			a.replace("Keys", "Two keys")
+			r.hold(k)
+			a.change(func() {
+				replaceIn(a.doc, "shop", "shops")
+				check(a.doc.Path("title").Set("Shed"))
+			})
 			r.awaitUnsettled(k)
 			a.disconnect()
-			from, to, want := "12", "15", barnWith("old", "red", "Keys", "Two keys", "12", "15")
-			if name == "after signing" { // a repeat would bring the word back
-				from, to, want = "Two", "Ten", barnWith("old", "red", "Keys", "Ten keys")
-			}
+			title, edits := "Shed", 3
 			r.crash(func(b *Bridge) {
 				last(b, b.copies[k])
-				rewrite(r.House, id, from, to)
+				if name == "after signing the title" { // a repeat would undo this
+					title, edits = "Hut", 4
+					r.Does(wish.CorrectTitle{Proposal: id.String(), Title: title})
+				}
+				rewrite(r.House, id, "12", "15")
 			})
+			r.step.Store(int64(minRest))
+			want := barnWith("shop", "shops", "12", "15")
 			awaitDraft(t, r.House, id, want)
 			a.connect()
-			if a.await(textIs(want), `"problems":[]`); countEdits(r.House, id) != 3 {
-				t.Errorf("there are %d edits, want 3", countEdits(r.House, id))
+			a.await(textIs(want), `"title":`+jsonOf(title), `"problems":[]`)
+			r.bridge.Close()
+			if n := countEdits(r.House, id); n != edits {
+				t.Errorf("there are %d edits, want %d", n, edits)
 			}
 		})
 	}

@@ -2,6 +2,7 @@ package bridge
 
 import (
 	"context"
+	"slices"
 
 	"coop/cmd/internal/bridge/engine"
 	"coop/crdt/document"
@@ -47,9 +48,10 @@ func (b *Bridge) Export(ctx context.Context, typed string) ([]byte, error) {
 
 // Imported is the result of [Bridge.Import].
 type Imported struct {
-	IDs       []record.ID `json:"ids"`                 // the new records
-	Conflicts bool        `json:"conflicts"`           // whether the document now has wordings to choose between
-	File      []byte      `json:"automerge,omitempty"` // a fresh export
+	IDs       []record.ID     `json:"ids"`                 // the new records
+	Conflicts bool            `json:"conflicts"`           // whether the document now has wordings to choose between
+	Dropped   []engine.Format `json:"dropped,omitempty"`   // the formatting that Coop cannot keep
+	File      []byte          `json:"automerge,omitempty"` // a fresh export
 }
 
 // Import signs the changes that an exported file has gained, except those that it has imported before. It stops at
@@ -103,14 +105,37 @@ func (b *Bridge) signFile(k key, file []byte, out *Imported) error {
 	}
 	ids, err := b.sign(j, own.call, func(p *plan) error {
 		for _, problem := range p.Problems {
-			if problem.Code != codeOverlap {
+			if problem.Code != codeFormatting {
 				return problem.cause
 			}
-			out.Conflicts = true
+			if f, ok := problem.Value.(engine.Format); ok && !slices.Contains(out.Dropped, f) {
+				out.Dropped = append(out.Dropped, f)
+			}
 		}
 		p.Problems = nil // this journal outlives an erasure, so it must hold no text
-		return nil
+		if len(p.Untyped) == 0 {
+			return nil
+		}
+		text := &engine.Text{Value: p.baseText}
+		r, err := own.call(engine.Request{Op: engine.Type, Settled: j.Settled, Spans: p.Untyped, Text: text})
+		if err != nil {
+			return err
+		}
+		p.Untyped = nil
+		out.Conflicts = out.Conflicts || len(r.Typing.Overlaps) > 0
+		return b.addSplices(p, r.Typing.Splices)
 	})
 	out.IDs = orEmpty(ids)
 	return err
+}
+
+// addSplices makes a plan edit the text too, if the rules allow that.
+func (b *Bridge) addSplices(p *plan, splices []engine.Splice) error {
+	if len(splices) == 0 {
+		return nil
+	}
+	for _, s := range splices {
+		p.text.Ops = append(p.text.Ops, document.Splice(textField, s.At, s.Del, s.Text))
+	}
+	return b.read(func(v *api.View) error { return v.Coop.Library().CheckEdit(v.Device, v.Owner(), p.text) })
 }

@@ -46,13 +46,25 @@ func TestImportMergesEachEditOnce(t *testing.T) {
 	if !out.Conflicts {
 		t.Errorf("there is no conflict in %q", ask(ana, api.DraftR, id).Text)
 	}
-	joined := regexp.MustCompile(`for (1518|1815)`).FindString(jsonOf(contentOfFile(out.File)))
-	if load(editFile(out.File, joined, "for 16"), 1).Conflicts {
+	joined := regexp.MustCompile(`for \d+`).FindString(jsonOf(contentOfFile(out.File)))
+	if load(editFile(out.File, joined, "for 60"), 1).Conflicts {
 		t.Error("the conflict remains")
 	}
 	load(edited, 0)
 	load(editFile(edited, "shop", "mill"), 1) // from an editor that kept the old file open
-	awaitDraft(t, rest[0], id, barnWith("12", "16", "old", "red", "shop", "mill"))
+	awaitDraft(t, rest[0], id, barnWith("12", "60", "old", "red", "shop", "mill"))
+}
+
+func TestImportKeepsBothWordingsOfOneDevice(t *testing.T) {
+	t.Parallel()
+	r := newRig(t, alone(t))
+	id := r.Does(barn)
+	edited := editFile(must(r.bridge.Export(t.Context(), id.String())), "12", "18")
+	rewrite(r.House, id, "12", "15")
+	if !must(r.bridge.Import(t.Context(), id.String(), edited)).Conflicts {
+		t.Error("the import reports no conflict")
+	}
+	awaitDraft(t, r.House, id, barnWith("12", "15 / 18"))
 }
 
 func TestImportRefusesWrongFiles(t *testing.T) {

@@ -17,8 +17,22 @@ func FuzzMessage(f *testing.F) {
 		if again, err := parseMessage(m.encode(), isFirst); err != nil || !bytes.Equal(again.encode(), m.encode()) {
 			t.Errorf("%+v is read back as %+v, %v", m, again, err)
 		}
+		m.hasChanges() // must not panic
 		if isFirst && m.Type != "join" || m.isSync() && len(m.Data) == 0 || belongsTo(m.Document, [32]byte{}) {
 			t.Errorf("%+v is accepted", m)
+		}
+	})
+}
+
+func FuzzDocumentOf(f *testing.F) {
+	f.Add("doc", []byte("data"), []byte("\xb9\x00\x01\x64data\xd8\x40\x5b\x7f\xff\xff\xff\xff\xff\xff\xff"))
+	f.Fuzz(func(t *testing.T, id string, data, other []byte) {
+		sent := message{Type: "sync", Sender: "a", Document: id, Data: data}.encode()
+		if got := documentOf(bytes.NewReader(sent)); got != id && len(id) <= maxNameBytes {
+			t.Errorf("%q is read as %q", id, got)
+		}
+		if got := documentOf(bytes.NewReader(other)); !bytes.Contains(other, []byte(got)) {
+			t.Errorf("%q has no ID %q", other, got)
 		}
 	})
 }

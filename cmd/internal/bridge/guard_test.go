@@ -220,3 +220,34 @@ func TestBadMessageEndsOnlyItsConnection(t *testing.T) {
 	rewrite(r.House, id, "12", "15")
 	a.await(textIs(barnWith("old", "red", "12", "15")))
 }
+
+func TestStartedBridgeComesBackUntilItIsStopped(t *testing.T) {
+	t.Parallel()
+	r := newRig(t, alone(t))
+	id := r.Does(barn)
+	r.at = must(r.bridge.Start())
+	if again := must(r.bridge.Start()); again != r.at {
+		t.Errorf("a second start changes %v to %v", r.at, again)
+	}
+	a := r.open(drafts, id)
+	restart := func() {
+		r.bridge.Close()
+		r.create()
+		r.bridge.Resume()
+	}
+	restart()
+	r.at = must(r.bridge.keeper.await(r.bridge))
+	a.replace("old", "red")
+	a.connect()
+	awaitDraft(t, r.House, id, barnWith("old", "red"))
+
+	if !must(r.bridge.Stop()) || must(r.bridge.Stop()) {
+		t.Error("only the first stop should find the bridge on")
+	}
+	restart()
+	if r.bridge.keeper != nil {
+		t.Error("the bridge comes back after it was stopped")
+	}
+	_, err := r.serve().bridge.Stop()
+	nodetest.Refuse(t, err, "automerge/foreground")
+}

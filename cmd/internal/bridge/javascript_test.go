@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 
 	"coop/cmd/internal/bridge/engine"
 	"coop/internal/lab/browse"
@@ -102,10 +103,11 @@ func TestStockClientAndTwoMembersEditADraft(t *testing.T) {
 	js.do("connect", r.at.Socket)
 	js.await(url, `"value":"15"`, `"value":"18"`)
 
+	r.hold(keyOf(drafts, id.String()))
 	js.do("replace", url, "Keys", "Two keys 🔑")
 	r.awaitUnsettled(keyOf(drafts, id.String()))
 	r.crash(func(*Bridge) {})
-	r.step.Store(int64(signInterval))
+	r.step.Store(int64(minRest))
 	js.do("replace", url, "month", "year")
 	street.Meet(ana, bo, cleo)
 	eventually(t, func() any { return ask(ana, api.DraftR, id) }, "year", "mill")
@@ -114,13 +116,14 @@ func TestStockClientAndTwoMembersEditADraft(t *testing.T) {
 	if strings.Replace(text, "18 / 15", "15 / 18", 1) != want {
 		t.Errorf("the text is %q", text)
 	}
-	js.await(url, textIs(text), `"value":"15"`, `"value":"18"`, `"problems":[]`)
+	merged := mergedText(ana, id)
+	js.await(url, textIs(merged), `"value":"15"`, `"value":"18"`, `"problems":[]`)
 	awaitDraft(t, bo, id, text)
 	awaitDraft(t, cleo, id, text)
 
 	file := js.do("editFile", must(r.bridge.Export(t.Context(), id.String())), "buy", "rent").(string)
 	must(r.bridge.Import(t.Context(), id.String(), must(base64.StdEncoding.DecodeString(file))))
-	js.await(url, textIs(strings.Replace(text, "buy", "rent", 1)))
+	js.await(url, textIs(strings.Replace(merged, "buy", "rent", 1)))
 
 	js.do("disconnect")
 	r.restart(func() { check(os.RemoveAll(r.dir())) })
@@ -207,26 +210,80 @@ func TestExampleFollowsTheCoop(t *testing.T) {
 func TestExamplePageEditsADraft(t *testing.T) {
 	tier.Long(t)
 	needExample(t)
-	r := newRig(t, alone(t)).serve()
-	id := r.Does(barn)
+	_, ana, rest := nodetest.Willow(t, true, "Bo")
+	r, bo := newRig(t, ana).serve(), rest[0]
+	id := ana.Does(wish.DraftProposal{Title: "Agenda", Text: "Roof 🏠\nBins\nRent"})
 	site := httptest.NewServer(http.FileServer(http.Dir(exampleDir + "/page")))
 	defer site.Close()
-	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
 	defer cancel()
 	ctx, cancel = chromedp.NewExecAllocator(ctx, chromedp.ExecPath(machine.Chromium(t)), chromedp.Headless,
 		chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"))
 	defer cancel()
 	ctx, cancel = chromedp.NewContext(ctx)
 	defer cancel()
-	check(browse.Do(ctx, chromedp.Navigate(site.URL), chromedp.SetValue(chromedp.CSS("#address"), r.at.Socket),
-		chromedp.SetValue(chromedp.CSS("#index"), r.at.Index), chromedp.Click(chromedp.CSS("button"))))
+	check(browse.Do(ctx, chromedp.Navigate(site.URL), chromedp.SetValue(chromedp.CSS("[name=address]"), r.at.Socket),
+		chromedp.SetValue(chromedp.CSS("[name=index]"), r.at.Index), chromedp.Click(chromedp.CSS("button"))))
 	shown := func() any {
-		const text = `document.querySelector("textarea").value + notes.innerText`
+		const text = `document.querySelector(".cm-content").innerText + notes.innerText`
 		return must(chromedp.Run(ctx, chromedp.Evaluate[string](text)))
 	}
-	eventually(t, shown, barn.Text)
-	check(browse.Do(ctx, chromedp.SendKeys(chromedp.CSS("textarea"), "Now: ")))
-	awaitDraft(t, r.House, id, "Now: "+barn.Text)
-	rewrite(r.House, id, "old", "red")
-	eventually(t, shown, jsonOf("Now: "+barnWith("old", "red")))
+	eventually(t, shown, "Bins")
+	check(browse.Do(ctx, chromedp.SendKeys(chromedp.CSS(".cm-content"), kb.ArrowDown+kb.End+" and")))
+	awaitDraft(t, bo, id, "Roof 🏠\nBins and\nRent")
+
+	// One record changes the first line and the last, and writes exactly at the cursor.
+	rewrite(bo, id, "Roof 🏠\nBins and\nRent", "New roof 🏠\nBins and (Bo)\nRent due")
+	eventually(t, shown, "Rent due")
+	check(browse.Do(ctx, chromedp.KeyEvent(" bags")))
+	const want = "New roof 🏠\nBins and bags (Bo)\nRent due"
+	awaitDraft(t, bo, id, want)
+	eventually(t, shown, jsonOf(want))
+
+	r.bridge.Close()
+	eventually(t, shown, "Not connected")
+}
+
+func TestParagraphsAreLineBreaksAndFormattingIsReported(t *testing.T) {
+	tier.Long(t)
+	r := newRig(t, alone(t)).serve()
+	id := r.Does(wish.DraftProposal{Title: "Rules", Text: "We open.We close."})
+	js, url := r.stockClient(), r.urlOf(drafts, id)
+	js.do("split", url, "We open", "paragraph") // as editors label the first paragraph
+	js.do("split", url, "We close", "paragraph")
+	awaitDraft(t, r.House, id, "We open.\nWe close.")
+	rewrite(r.House, id, "We open.\nWe close", "Now: We open.\nWe all close")
+	js.await(url, textIs("\ufffcNow: We open.\ufffcWe all close."), `"problems":[]`)
+
+	js.do("link", url, "open", "https://mill.example")
+	js.do("split", url, "close", "heading")
+	js.await(url, codeFormatting, `{"name":"link","value":"https://mill.example"}`, `{"name":"block","value":"heading"}`)
+	js.do("replace", url, ".\ufffcWe", ". We")
+	awaitDraft(t, r.House, id, "Now: We open. We all \nclose.")
+	rewrite(r.House, id, "Now: We open. We all ", "")
+	js.await(url, textIs("\ufffc\ufffcclose."))
+
+	file := js.do("formatFile", must(r.bridge.Export(t.Context(), id.String())), "close", "https://shop.example", ".")
+	out := must(r.bridge.Import(t.Context(), id.String(), must(base64.StdEncoding.DecodeString(file.(string)))))
+	if want := []engine.Format{{Name: "link", Value: "https://shop.example"}}; !slices.Equal(out.Dropped, want) {
+		t.Errorf("the import drops %v, want %v", out.Dropped, want)
+	}
+	awaitDraft(t, r.House, id, "\nclose\n.")
+}
+
+func TestAppLearnsThatAChangeIsTooLarge(t *testing.T) {
+	tier.Long(t)
+	r := newRig(t, alone(t)).serve()
+	id := r.Does(barn)
+	js, url := r.stockClient(), r.urlOf(drafts, id)
+	js.do("replace", url, "old", "red")
+	awaitDraft(t, r.House, id, barnWith("old", "red"))
+	js.do("attach", url, MaxInputBytes+1)
+	eventually(t, func() any { return js.do("get", url, "closed") }, "automerge/closed-large")
+
+	js.do("disconnect")
+	js.do("connect", r.at.Socket)
+	eventually(t, func() any { return r.urlOf(drafts, id) != url }, "true")
+	js.do("replace", r.urlOf(drafts, id), "12", "15")
+	awaitDraft(t, r.House, id, barnWith("old", "red", "12", "15"))
 }

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/live"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -26,15 +27,24 @@ type journal struct {
 	name  string
 
 	outcome
-	Intent   *intent            `json:",omitempty"`
-	Version  []record.ID        `json:",omitempty"` // the version that the copy shows
+	Intent *intent `json:",omitempty"`
+	shown
+	Writer   *live.Client       `json:",omitempty"` // has the typing from when it is accepted until it is signed
 	Payments map[record.ID]bool `json:",omitempty"` // those that the copy has ever shown
+}
+
+// shown says which records a copy of a listing or a draft shows.
+type shown struct {
+	Version     []record.ID `json:",omitempty"`
+	TextVersion []record.ID `json:",omitempty"` // the version under its text, which the session may hold back
+	OwnEdit     record.ID   `json:",omitzero"`  // this device's last edit
 }
 
 // outcome is the result of settling some runs.
 type outcome struct {
-	Settled  []string  `json:",omitempty"` // their heads
-	Problems []problem `json:",omitempty"`
+	Settled  []string      `json:",omitempty"` // their heads
+	Untyped  []engine.Span `json:",omitempty"` // those whose accepted text has not been given to the writer yet
+	Problems []problem     `json:",omitempty"`
 }
 
 // An intent is an edit that is about to be signed. The records tell whether it was.
@@ -52,7 +62,9 @@ func (s *store) readJournal(k key, suffix string) (*journal, error) {
 func (j *journal) save() error { return j.store.writeJSON(j.name, j) }
 
 func (j *journal) add(o outcome) {
-	j.Settled, j.Problems = append(j.Settled, o.Settled...), append(j.Problems, o.Problems...)
+	j.Settled = append(j.Settled, o.Settled...)
+	j.Untyped = append(j.Untyped, o.Untyped...)
+	j.Problems = append(j.Problems, o.Problems...)
 	j.Settled = j.Settled[max(0, len(j.Settled)-maxSettled):]
 	j.Problems = j.Problems[max(0, len(j.Problems)-maxProblems):]
 }
@@ -60,10 +72,12 @@ func (j *journal) add(o outcome) {
 // noteShown records what a copy is about to show.
 func (j *journal) noteShown(c content) error {
 	isNew := func(id record.ID) bool { return !j.Payments[id] }
-	if slices.Equal(j.Version, c.label.Version) && !slices.ContainsFunc(c.payments, isNew) {
+	isSame := slices.Equal(j.Version, c.Version) && slices.Equal(j.TextVersion, c.TextVersion)
+	if isSame && !slices.ContainsFunc(c.payments, isNew) {
 		return nil
 	}
-	j.Version, j.store.held[j.key] = c.label.Version, true
+	j.shown = c.shown
+	j.store.held[j.key] = true
 	for _, id := range c.payments {
 		j.Payments[id] = true
 	}
@@ -88,7 +102,7 @@ func ownEdits(v *api.View, doc record.ID) []history.Ref {
 }
 
 // sign settles the runs of a document that ask reaches, and returns the new records. If review is not nil, it sees
-// each plan first, and can refuse it.
+// each plan first, and can add to it or refuse it.
 func (b *Bridge) sign(
 	j *journal, ask func(engine.Request) (engine.Reply, error), review func(*plan) error,
 ) (signed []record.ID, err error) {
@@ -122,11 +136,15 @@ func (b *Bridge) sign(
 
 // execute signs a plan, and settles its runs.
 func (b *Bridge) execute(j *journal, p plan) (ids []record.ID, err error) {
-	if len(p.statements) == 0 {
+	statements := p.statements()
+	if len(statements) == 0 {
 		j.add(p.outcome)
+		if len(p.Untyped) > 0 { // the writer saves it next
+			return nil, nil
+		}
 		return nil, j.save()
 	}
-	j.Intent = &intent{p.outcome, p.earlier, sha256.Sum256(p.statements[0].Body)}
+	j.Intent = &intent{p.outcome, p.earlier, sha256.Sum256(statements[0].Body)}
 	if err := j.save(); err != nil {
 		return nil, err
 	}
@@ -144,5 +162,5 @@ func (p plan) Statements(a *wish.Author) ([]wish.Statement, error) {
 	if !slices.Equal(a.Coop.Library().Version(p.doc), p.latest) {
 		return nil, reason.New(codeChanged)
 	}
-	return p.statements, nil
+	return p.statements(), nil
 }

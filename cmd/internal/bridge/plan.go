@@ -19,8 +19,8 @@ const (
 	// maxProblemBytes limits the value that a problem repeats. A longer one remains in the copy's history.
 	maxProblemBytes = 64 << 10
 
-	maxMergedChars = 600_000 // see [isHuge]
-	maxMergedItems = 200
+	maxCheckedChars = 600_000 // see [isHuge]
+	maxMergedItems  = 200
 )
 
 // A problem tells an app that its edit was refused, or needs a look.
@@ -36,13 +36,31 @@ type problem struct {
 	cause error
 }
 
-// A plan has the records that settle some runs.
+// The codes of the problems that leave the rest of an edit in place.
+const (
+	codeOverlap    = "automerge/overlap"
+	codeFormatting = "automerge/formatting"
+)
+
+func newProblem(v *api.View, field string, value any, head string, why error) problem {
+	if b, _ := json.Marshal(value); len(b) > maxProblemBytes {
+		value = nil
+	}
+	said := v.Error(why)
+	return problem{shorten(field), value, head, v.Now.UTC(), said.Code, said.Text, said.Hint, why}
+}
+
+// A plan has the edits that settle some runs.
 type plan struct {
 	outcome
-	doc        record.ID
-	latest     []record.ID // the document's version when the plan was made
-	earlier    int         // see [intent]
-	statements []wish.Statement
+	doc     record.ID
+	latest  []record.ID // the document's version when the plan was made
+	earlier int         // see [intent]
+	section string
+
+	scalars, lists document.Edit
+	text           document.Edit // has ops only for a file, since an app's typing goes to the session
+	baseText       string        // the merged text of its base
 }
 
 // A planner combines runs into one edit. It lives within one pass of the node's loop.
@@ -51,14 +69,11 @@ type planner struct {
 	view    *api.View
 	author  *wish.Author
 	library *document.Library
-	section string
 	own     []record.ID // this device's last edit, which the protocol makes part of every base
 
 	base   []record.ID       // the version on which the edit is made
-	shown  string            // the text of base
-	raw    bool              // whether shown has conflicts run together, as an exported file has
-	values engine.Fields     // the new values of the changed fields
-	heads  map[string]string // the last change to each of them
+	values engine.Fields     // the new values of the changed fields, except the text
+	heads  map[string]string // the last change to each field
 }
 
 // makePlan settles as many of the runs as can share a base version, and at least one.
@@ -69,7 +84,9 @@ func makePlan(v *api.View, k key, runs []engine.Run) plan {
 	}
 	p.section, _ = k.split()
 	own := ownEdits(v, k.id())
-	p.doc, p.latest, p.earlier = k.id(), p.library.Version(k.id()), len(own)
+	p.doc = k.id()
+	p.latest = p.library.Version(k.id())
+	p.earlier = len(own)
 	if len(own) > 0 {
 		p.own = []record.ID{v.Coop.History().ID(own[len(own)-1])}
 	}
@@ -79,7 +96,7 @@ func makePlan(v *api.View, k key, runs []engine.Run) plan {
 		}
 		p.Settled = append(p.Settled, r.Head)
 	}
-	p.writeStatements()
+	p.makeEdits()
 	return p.plan
 }
 
@@ -105,6 +122,9 @@ func (p *planner) addRun(r engine.Run) bool {
 			p.note(field, r.After[field], r.Head, err)
 		}
 	}
+	for _, f := range r.Formats {
+		p.note(textField, f, r.Head, reason.New(codeFormatting, shorten(f.String())))
+	}
 	return true
 }
 
@@ -114,7 +134,7 @@ func (p *planner) rebase(r engine.Run) (moved bool, err error) {
 		return false, reason.New("automerge/no-base")
 	}
 	base := slices.Compact(record.SortIDs(slices.Concat(p.base, r.Version, p.own)))
-	if p.raw || (p.base != nil && len(base) > record.MaxParents) {
+	if p.base != nil && len(base) > record.MaxParents {
 		return false, nil
 	}
 	if slices.Equal(base, p.base) {
@@ -124,25 +144,14 @@ func (p *planner) rebase(r engine.Run) (moved bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	passages, _ := p.library.Passages(p.doc, base, "text") // the version exists
-	shown := document.Flat(passages)
-	if merged := value.Text("text"); p.base == nil && merged != shown && r.Before["text"] == merged {
-		p.raw, shown = true, merged
-	}
 	if p.base != nil {
 		was, _ := p.library.ValueAt(p.doc, p.base)
 		if slices.ContainsFunc(value.Since(was), func(d document.Difference) bool { return p.heads[d.Field] != "" }) {
 			return false, nil
 		}
 	}
-	if typed, ok := p.values["text"].(string); ok {
-		merged, overlaps := mergeText(p.shown, typed, shown)
-		if overlaps {
-			return false, nil
-		}
-		p.values["text"] = merged
-	}
-	p.base, p.shown = base, shown
+	p.base = base
+	p.baseText = value.Text(textField)
 	return true, nil
 }
 
@@ -153,20 +162,8 @@ func (p *planner) change(field string, r engine.Run) error {
 		return reason.New("automerge/huge", field)
 	}
 	switch field {
-	case "text":
-		after, ok := value.(string)
-		if !ok {
-			return reason.New("field/other-type", field)
-		}
-		before, _ := r.Before[field].(string)
-		current, changed := p.values[field].(string)
-		if !changed {
-			current = p.shown
-		}
-		var overlaps bool
-		if value, overlaps = mergeText(before, after, current); overlaps {
-			p.note(field, after, r.Head, reason.New(codeOverlap))
-		}
+	case textField:
+		return p.acceptText(r)
 	case "tags", "photos":
 		var before, after []string
 		if convert(value, &after) != nil {
@@ -179,11 +176,39 @@ func (p *planner) change(field string, r engine.Run) error {
 	return nil
 }
 
+// acceptText lets a run's typing pass. The engine turns it into splices later, outside the node's loop.
+func (p *planner) acceptText(r engine.Run) error {
+	after, ok := r.After[textField].(string)
+	if !ok {
+		return reason.New("field/other-type", textField)
+	}
+	before, _ := r.Before[textField].(string)
+	if err := p.checkText(before, after); err != nil {
+		return err
+	}
+	p.Untyped = append(p.Untyped, r.Span)
+	p.heads[textField] = r.Head
+	return nil
+}
+
+// mergeList applies the additions and removals between before and after to the list current.
+func mergeList(before, after, current []string) []string {
+	merged := slices.DeleteFunc(orEmpty(after), func(item string) bool {
+		return slices.Contains(before, item) && !slices.Contains(current, item)
+	})
+	for _, item := range current {
+		if !slices.Contains(before, item) && !slices.Contains(after, item) {
+			merged = append(merged, item)
+		}
+	}
+	return merged
+}
+
 // isHuge reports whether a value is so far above any field's limit that the node's loop must not spend time on it.
 func isHuge(value any) bool {
 	items, _ := value.([]any)
 	text, _ := value.(string)
-	return len(items) > maxMergedItems || utf8.RuneCountInString(text) > maxMergedChars
+	return len(items) > maxMergedItems || utf8.RuneCountInString(text) > maxCheckedChars
 }
 
 func (p *planner) currentList(field string) []string {
@@ -198,12 +223,7 @@ func (p *planner) currentList(field string) []string {
 }
 
 func (p *planner) note(field string, value any, head string, why error) {
-	if b, _ := json.Marshal(value); len(b) > maxProblemBytes {
-		value = nil
-	}
-	said := p.view.Error(why)
-	p.Problems = append(p.Problems[max(0, len(p.Problems)-maxProblems):],
-		problem{shorten(field), value, head, p.view.Now.UTC(), said.Code, said.Text, said.Hint, why})
+	p.Problems = append(p.Problems, newProblem(p.view, field, value, head, why))
 }
 
 // convert gives a decoded JSON value a Go type.

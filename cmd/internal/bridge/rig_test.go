@@ -84,7 +84,7 @@ type rig struct {
 
 func newRig(t testing.TB, h *nodetest.House) *rig {
 	r := &rig{House: h, t: t}
-	r.step.Store(int64(signInterval))
+	r.step.Store(int64(minRest))
 	r.create()
 	t.Cleanup(func() { r.bridge.Close() })
 	return r
@@ -136,6 +136,15 @@ func (r *rig) crash(last func(*Bridge)) {
 	r.restart(func() { r.Close(); r.Reopen() })
 }
 
+// hold makes the bridge store the next changes to a copy, but not settle them while its clock stands still.
+func (r *rig) hold(k key) {
+	r.step.Store(0)
+	r.bridge.mu.Lock()
+	defer r.bridge.mu.Unlock()
+	r.bridge.copies[k].failure = &api.Said{}
+	r.bridge.session.signed[k] = r.bridge.cfg.Now()
+}
+
 // awaitUnsettled waits until an app's change has arrived but is not signed.
 func (r *rig) awaitUnsettled(k key) {
 	r.t.Helper()
@@ -175,6 +184,14 @@ func offer(title string) wish.AddListing {
 func rewrite(h *nodetest.House, id record.ID, from, to string) {
 	d := ask(h, api.DraftR, id)
 	h.Does(wish.EditText{Draft: id.String(), Base: d.Version, Text: strings.Replace(d.Text, from, to, 1)})
+}
+
+// mergedText returns a document's text as editors show it.
+func mergedText(h *nodetest.House, id record.ID) string {
+	return nodetest.Ask(h, func(d *desk.Desk) string {
+		value, _ := d.Coop.Library().Value(id)
+		return value.Text("text")
+	})
 }
 
 func awaitDraft(t testing.TB, h *nodetest.House, id record.ID, text string) {
@@ -295,6 +312,14 @@ func (a *app) change(edit func()) {
 func (a *app) set(value any, path ...any) { a.change(func() { check(a.doc.Path(path...).Set(value)) }) }
 
 func (a *app) replace(from, to string) { a.change(func() { replaceIn(a.doc, from, to) }) }
+
+func (a *app) splice(at, del int, typed string) {
+	a.change(func() {
+		text := must(a.doc.RootMap().Get("text")).Text()
+		check(text.Splice(at, del, typed))
+		runtime.KeepAlive(text)
+	})
+}
 
 // replaceIn changes only the characters that differ, as typing does.
 func replaceIn(doc *automerge.Doc, from, to string) {

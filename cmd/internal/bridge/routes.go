@@ -14,9 +14,16 @@ import (
 // The routes by which commands reach the bridge on the node's socket. They are no part of the public API.
 var (
 	ServeR  = api.Stream[api.Nothing, Address]{Path: "internal/automerge/serve"}
+	StartR  = api.Taken[api.Nothing, Address]{Path: "internal/automerge/start"}
+	StopR   = api.Taken[api.Nothing, Stopped]{Path: "internal/automerge/stop"}
 	ExportR = api.Route[api.IDQ, api.DocumentA]{Path: "internal/automerge/export"}
 	ImportR = api.Taken[api.IDQ, Imported]{Path: "internal/automerge/import"}
 )
+
+// Stopped is the answer of [StopR].
+type Stopped struct {
+	WasOn bool `json:"was_on"`
+}
 
 // Handler serves the bridge's routes, and passes other requests to next.
 func (b *Bridge) Handler(next http.Handler) http.Handler {
@@ -30,6 +37,12 @@ func (b *Bridge) Handler(next http.Handler) http.Handler {
 			} else if err != nil {
 				b.respond(w, r, nil, err)
 			}
+		case api.Base + StartR.Path:
+			at, err := b.Start()
+			b.respond(w, r, at, err)
+		case api.Base + StopR.Path:
+			wasOn, err := b.Stop()
+			b.respond(w, r, Stopped{WasOn: wasOn}, err)
 		case api.Base + ExportR.Path:
 			file, err := b.Export(r.Context(), r.URL.Query().Get("id"))
 			b.respond(w, r, api.DocumentA{Automerge: file}, err)

@@ -32,12 +32,14 @@ type session struct {
 	token    string
 	peerID   string
 	coop     record.ID
+	me       record.ID     // the user
+	tooLarge []byte        // like closed, for the app whose change was the cause
 	closed   []byte        // the sync message that marks a document as discarded
 	slots    chan struct{} // has an element for each connection
 
 	// The bridge's lock guards the rest.
 	joined     int               // the number of connections so far
-	signed     map[key]time.Time // when each document's changes were last settled
+	signed     map[key]time.Time // when each document's fields were last signed, or that failed
 	index      engine.Fields
 	keys       map[string]key // the documents of the index, by their IDs
 	indexStamp any            // see [stampOf]
@@ -94,15 +96,22 @@ func (b *Bridge) Serve(ctx context.Context, announce func(Address)) error {
 
 // begin makes s the bridge's session.
 func (b *Bridge) begin(s *session) error {
-	known := b.read(func(v *api.View) error { s.coop = v.State.People.Coop; return nil })
+	known := b.read(func(v *api.View) error {
+		s.coop = v.State.People.Coop
+		s.me = v.Me.ID
+		return nil
+	})
 	if err := cmp.Or(b.engine.checkAvailable(), known, b.cfg.Node.Latch.Pass()); err != nil {
 		return err
 	}
 	if err := b.openStore(); err != nil {
 		return reason.New("automerge/failed", err)
 	}
-	closed := engine.Fields{"closed": api.AsError(reason.New("automerge/closed")).Said}
-	r, err := b.engine.call(engine.Request{Op: engine.Announce, Fields: closed})
+	var err error
+	s.closed, err = b.makeNotice(reason.New("automerge/closed"))
+	if err == nil {
+		s.tooLarge, err = b.makeNotice(reason.New("automerge/closed-large", MaxInputBytes>>20))
+	}
 	if err == nil {
 		s.listener, err = b.store.listen()
 	}
@@ -110,9 +119,16 @@ func (b *Bridge) begin(s *session) error {
 		b.engine.stop()
 		return reason.New("automerge/failed", err)
 	}
-	s.token, s.closed, b.session = b.store.Token, r.Message, s
+	s.token = b.store.Token
+	b.session = s
 	b.workers.Add(1)
 	return nil
+}
+
+// makeNotice returns the sync message that gives any document the field "closed".
+func (b *Bridge) makeNotice(why error) ([]byte, error) {
+	r, err := b.engine.call(engine.Request{Op: engine.Announce, Fields: engine.Fields{"closed": api.AsError(why).Said}})
+	return r.Message, err
 }
 
 // listen opens the bridge's usual port, for this user only. If another program has the port, apps may have sent it
@@ -154,9 +170,8 @@ func (b *Bridge) finish() (err error) {
 		b.engine.stop()
 	}()
 	for _, c := range b.copies {
-		if c.unsettled {
-			err = errors.Join(err, b.settle(c))
-		}
+		err = errors.Join(err, b.drain(c))
+		b.closeWriter(c)
 	}
 	return err
 }
@@ -168,14 +183,13 @@ func (b *Bridge) dispatch(from *client, m message) error {
 		from.send(message{Type: "doc-unavailable", Document: m.Document})
 		return nil
 	}
-	if s.keys[m.Document] == "" && !from.told[m.Document] {
-		if err := b.read(func(v *api.View) error { b.indexContent(v); return nil }); err != nil {
-			return err
-		}
+	k, err := b.findDocument(from, m.Document)
+	if err != nil {
+		return err
 	}
-	if k := s.keys[m.Document]; k != "" && !from.told[m.Document] {
+	if k != "" {
 		if !b.store.held[k] && m.hasHeads() { // the copy is lost, and a new one would cover the app's text
-			s.sendClosed(from, m.Document)
+			from.sendClosed(m.Document, s.closed)
 			return b.discard(k)
 		}
 		c, err := b.open(k)
@@ -183,19 +197,20 @@ func (b *Bridge) dispatch(from *client, m message) error {
 			return err
 		}
 		if b.isOpen(c) {
-			return b.receive(c, from, m.Data)
+			return b.receive(c, from, m)
 		}
 	}
-	s.sendClosed(from, m.Document)
+	from.sendClosed(m.Document, s.closed)
 	return nil
 }
 
-// sendClosed marks an app's document as discarded. It does so once, because the app answers every sync message.
-func (s *session) sendClosed(to *client, documentID string) {
-	if len(to.told) >= maxQueued {
-		to.hangUp()
-	} else if !to.told[documentID] {
-		to.told[documentID] = true
-		to.sendSync(documentID, s.closed)
+// findDocument returns the key for an ID, or "" if that names a copy that has been discarded.
+func (b *Bridge) findDocument(from *client, documentID string) (k key, err error) {
+	if from.told[documentID] {
+		return "", nil
 	}
+	if b.session.keys[documentID] == "" {
+		err = b.read(func(v *api.View) error { b.indexContent(v); return nil })
+	}
+	return b.session.keys[documentID], err
 }

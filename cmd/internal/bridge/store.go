@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"coop/crdt/reason"
 	"coop/node/files"
 )
 
@@ -31,6 +32,7 @@ type store struct {
 
 // settings keeps the address and the URLs the same after a restart.
 type settings struct {
+	On        bool `json:",omitempty"` // whether the bridge starts with the node
 	Port      int
 	Token     string
 	Salt      string      // makes the URLs differ from those of other folders
@@ -58,6 +60,16 @@ func openStore(dir string) (*store, error) {
 		s.settings = settings{Salt: rand.Text(), Discarded: map[key]int{}}
 	}
 	return s, nil
+}
+
+func (s *store) setOn(on bool) error {
+	changed := s.settings
+	changed.On = on
+	if err := s.writeJSON(settingsFile, changed); err != nil {
+		return reason.New("automerge/failed", err)
+	}
+	s.settings = changed
+	return nil
 }
 
 func (s *store) path(name string) string { return filepath.Join(s.dir, name) }

@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/automerge/automerge-go"
 
@@ -20,7 +19,8 @@ const (
 	ownActorPrefix = "636f6f702f617070"
 
 	maxRuns     = 128     // in one reply
-	maxRunBytes = 4 << 20 // of the texts in one reply, which the node's loop must merge
+	maxRunBytes = 4 << 20 // of the texts in one reply, which the node's loop must check
+	maxFormats  = 20      // of one run
 	maxBranches = 4       // older versions that a document keeps open
 )
 
@@ -35,7 +35,10 @@ type doc struct {
 	byHash   map[automerge.ChangeHash]int
 	indexed  []automerge.ChangeHash // the heads of changes
 	branches map[string]*branch     // by the actor whose view they follow
-	shown    Fields                 // the content of am, or nil if it must be read
+	shown    Fields                 // the content of am without its text, or nil if it must be read
+
+	texts   *texts
+	pending *view // the text after the runs that were typed since it was last shown, or nil
 }
 
 type change struct {
@@ -43,7 +46,10 @@ type change struct {
 	actor      string
 	parents    []int
 	checkpoint bool
-	version    []record.ID
+	label      Label // of a checkpoint
+
+	hasFields bool      // whether it does more than edit the characters of the text
+	formats   []*Format // what it adds to the text besides characters
 }
 
 // branch is an older version of a document. Advancing one is much cheaper than making another.
@@ -56,6 +62,7 @@ func load(data []byte, exported bool) *doc {
 	d := &doc{
 		am: automerge.New(), exported: exported, actor: ownActorPrefix + automerge.NewActorID()[:16],
 		peers: map[int]*automerge.SyncState{}, byHash: map[automerge.ChangeHash]int{}, branches: map[string]*branch{},
+		texts: newTexts(),
 	}
 	if len(data) > 0 {
 		d.am = must(automerge.Load(data))
@@ -82,35 +89,48 @@ func (d *doc) index() (encoded []byte, anyCheckpoint bool) {
 		for _, parent := range from.Dependencies() {
 			c.parents = append(c.parents, d.byHash[parent])
 		}
-		c.version, c.checkpoint = d.readLabel(c.actor, from.Message())
+		c.label, c.checkpoint = d.readLabel(c.actor, from.Message())
+		raw := from.Save()
+		d.texts.add(&c, len(d.changes), raw)
+		if c.hasFields {
+			d.shown = nil
+		}
 		d.byHash[c.hash], d.changes = len(d.changes), append(d.changes, c)
-		encoded, anyCheckpoint = append(encoded, from.Save()...), anyCheckpoint || c.checkpoint
+		encoded, anyCheckpoint = append(encoded, raw...), anyCheckpoint || c.checkpoint
 	}
-	d.indexed, d.shown = heads, nil
+	d.indexed = heads
 	return encoded, anyCheckpoint
 }
 
-// readLabel reports whether a change is a checkpoint, and returns the version that it names.
-func (d *doc) readLabel(actor, message string) (version []record.ID, checkpoint bool) {
+// readLabel reports whether a change is a checkpoint, and returns its label.
+func (d *doc) readLabel(actor, message string) (l Label, checkpoint bool) {
 	if strings.HasPrefix(actor, ownActorPrefix) {
-		var l Label
 		_ = json.Unmarshal([]byte(message), &l) // an annotation has no label
-		return l.Version, true
+		return l, true
 	}
 	if id, err := record.ParseID(message); err == nil && d.exported {
 		if own := document.Actor(id); actor == hex.EncodeToString(own[:]) {
-			return []record.ID{id}, true
+			return Label{Version: []record.ID{id}}, true
 		}
 	}
-	return nil, false
+	return l, false
 }
 
 // root returns the record of an exported file's first change, or zero if the file is no export.
 func (d *doc) root() record.ID {
-	if len(d.changes) == 0 || d.changes[0].version == nil || strings.HasPrefix(d.changes[0].actor, ownActorPrefix) {
+	if len(d.changes) == 0 || !d.changes[0].checkpoint || strings.HasPrefix(d.changes[0].actor, ownActorPrefix) {
 		return record.ID{}
 	}
-	return d.changes[0].version[0]
+	return d.changes[0].label.Version[0]
+}
+
+// find returns the position of a change that the document must have.
+func (d *doc) find(hash string) int {
+	i, ok := d.byHash[must(automerge.NewChangeHash(hash))]
+	if !ok {
+		panic("the change " + hash + " is missing")
+	}
+	return i
 }
 
 // ancestors returns the set of heads and their ancestors.
@@ -148,8 +168,8 @@ func (d *doc) versionOf(in []bool) (version []record.ID) {
 	covered := make([]bool, len(in))
 	for i := len(in) - 1; i >= 0; i-- {
 		c := &d.changes[i]
-		if in[i] && !covered[i] && c.version != nil {
-			version, covered[i] = append(version, c.version...), true
+		if in[i] && !covered[i] && c.label.Version != nil {
+			version, covered[i] = append(version, c.label.Version...), true
 		}
 		for _, parent := range c.parents {
 			covered[parent] = covered[parent] || covered[i]
@@ -191,54 +211,54 @@ func isSubset(part, whole []bool) bool {
 
 // runs returns the oldest runs, each after those on which it builds.
 func (d *doc) runs(settled []string) (runs []Run, more bool) {
-	type span struct{ first, last int }
-	var spans []*span
-	latest := map[string]*span{}
+	var spans [][]int          // the changes of each run
+	latest := map[string]int{} // the last span of each actor
 	for i, done := range d.settled(settled) {
 		c := &d.changes[i]
 		if done {
 			continue
-		} else if s := latest[c.actor]; s != nil && slices.Equal(c.parents, []int{s.last}) {
-			s.last = i
+		}
+		n, ok := latest[c.actor]
+		if ok && slices.Equal(c.parents, spans[n][len(spans[n])-1:]) {
+			spans[n] = append(spans[n], i)
 		} else {
-			latest[c.actor] = &span{i, i}
-			spans = append(spans, latest[c.actor])
+			latest[c.actor] = len(spans)
+			spans = append(spans, []int{i})
 		}
 	}
 	for lenBytes := 0; len(runs) < min(len(spans), maxRuns) && lenBytes < maxRunBytes; {
-		s := spans[len(runs)]
-		first := d.changes[s.first]
-		base := d.ancestors(first.parents...)
-		r := Run{Head: d.changes[s.last].hash.String(), Version: d.versionOf(base)}
-		before := read(d.at(first.actor, base))
-		r.Before, r.After = difference(before, read(d.at(first.actor, d.ancestors(s.last))))
-		runs, lenBytes = append(runs, r), lenBytes+len(must(json.Marshal(r)))
+		r := d.describe(spans[len(runs)])
+		runs = append(runs, r)
+		lenBytes += len(must(json.Marshal(r)))
 	}
 	return runs, len(spans) > len(runs)
 }
 
-// show makes a checkpoint on the settled changes, unless the latest one already has them all and these fields.
-func (d *doc) show(settled []string, fields Fields, label Label) (encoded []byte) {
-	on, was := d.at(d.actor, d.settled(settled)), d.shown
-	if was == nil || on != d.am {
-		was = read(on)
-	}
-	if heads := on.Heads(); len(heads) != 1 || !d.changes[d.byHash[heads[0]]].checkpoint || !equal(was, fields) {
-		check(on.SetActorID(d.actor))
-		updateMap(on.RootMap(), was, fields, true)
-		c := commit(on, string(must(json.Marshal(label))), label.Time)
-		if on != d.am {
-			check(d.am.Apply(c))
+// describe returns the run that consists of the given changes.
+func (d *doc) describe(span []int) Run {
+	first, last := d.changes[span[0]], span[len(span)-1]
+	seen := d.ancestors(first.parents...)
+	made := d.ancestors(last)
+	r := Run{Span: Span{First: first.hash.String(), Head: d.changes[last].hash.String()}, Version: d.versionOf(seen)}
+	hasFields := false
+	for _, i := range span {
+		hasFields = hasFields || d.changes[i].hasFields
+		for _, f := range d.changes[i].formats {
+			if !f.isPlain() && len(r.Formats) < maxFormats && !slices.Contains(r.Formats, *f) {
+				r.Formats = append(r.Formats, *f)
+			}
 		}
-		encoded, _ = d.index()
 	}
-	if on == d.am {
-		d.shown = fields
+	content := func(in []bool) Fields {
+		fields := Fields{}
+		if hasFields {
+			fields = read(d.at(first.actor, in))
+		}
+		if text := d.texts.at(in); text.isString() {
+			fields[textField] = text.String()
+		}
+		return fields
 	}
-	return encoded
-}
-
-func commit(am *automerge.Doc, message string, unixSeconds int64) *automerge.Change {
-	at := time.UnixMilli(unixSeconds) // the binding writes milliseconds where other libraries read seconds
-	return must(am.Change(must(am.Commit(message, automerge.CommitOptions{Time: &at, AllowEmpty: true}))))
+	r.Before, r.After = difference(content(seen), content(made))
+	return r
 }

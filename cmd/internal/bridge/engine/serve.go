@@ -78,8 +78,10 @@ func (all documents) answer(q Request) (r Reply) {
 		delete(d.peers, q.Peer)
 	case Runs:
 		r.Runs, r.More = d.runs(q.Settled)
+	case Type:
+		r.Typing = d.typeRuns(q.Settled, q.Spans, q.Text)
 	case Show:
-		r.Data = d.show(q.Settled, q.Fields, q.Label)
+		r.Data = d.show(q.Settled, q.Fields, q.Text, q.Label)
 	case Annotate:
 		d = load(q.Data, true)
 		r.Data = addFields(d.am, q.Fields, d.root().String()).Save()
@@ -93,7 +95,7 @@ func (all documents) answer(q Request) (r Reply) {
 func addFields(am *automerge.Doc, fields Fields, message string) *automerge.Change {
 	seed := sha256.Sum256(must(json.Marshal([]any{am.Heads(), fields})))
 	check(am.SetActorID(fmt.Sprintf("%s%x", ownActorPrefix, seed[:8])))
-	updateMap(am.RootMap(), nil, fields, false)
+	updateMap(am.RootMap(), nil, fields)
 	return commit(am, message, 0)
 }
 

@@ -9,20 +9,24 @@ import (
 	"slices"
 
 	"github.com/automerge/automerge-go"
-
-	"coop/crdt/document"
 )
 
-const (
-	// textField is the only string that is written as collaborative text, which costs an operation per character.
-	textField = "text"
-	// maxDepth limits the nesting that is read. Coop's own fields stay far below it.
-	maxDepth = 32
-)
+// maxDepth limits the nesting that is read. Coop's own fields stay far below it.
+const maxDepth = 32
 
 func equal(a, b any) bool { return reflect.DeepEqual(a, b) }
 
-func read(am *automerge.Doc) Fields { return readValue(am.Root(), maxDepth).(Fields) }
+// read returns the content of a document. It leaves out the text field if that has a string: see [texts].
+func read(am *automerge.Doc) Fields {
+	fields := Fields{}
+	for key, v := range must(am.RootMap().Values()) {
+		isString := v.Kind() == automerge.KindText || v.Kind() == automerge.KindStr
+		if key != textField || !isString {
+			fields[key] = readValue(v, maxDepth-1)
+		}
+	}
+	return fields
+}
 
 // readValue converts v. A value that JSON lacks becomes a map that names its type, which no field accepts.
 func readValue(v *automerge.Value, depth int) any {
@@ -76,7 +80,7 @@ func difference(a, b Fields) (before, after Fields) {
 }
 
 // updateMap changes m from was to want. It leaves equal parts alone, so that apps' cursors stay in place.
-func updateMap(m *automerge.Map, was, want Fields, isRoot bool) {
+func updateMap(m *automerge.Map, was, want Fields) {
 	for key := range was {
 		if _, stays := want[key]; !stays {
 			check(m.Delete(key))
@@ -84,9 +88,7 @@ func updateMap(m *automerge.Map, was, want Fields, isRoot bool) {
 	}
 	for _, key := range slices.Sorted(maps.Keys(want)) {
 		old, had := was[key]
-		if text, ok := want[key].(string); ok && isRoot && key == textField {
-			updateText(m, text)
-		} else if !had || (!equal(old, want[key]) && !updateObject(must(m.Get(key)), old, want[key])) {
+		if !had || (!equal(old, want[key]) && !updateObject(must(m.Get(key)), old, want[key])) {
 			create(want[key], func(v any) error { return m.Set(key, v) })
 		}
 	}
@@ -95,7 +97,7 @@ func updateMap(m *automerge.Map, was, want Fields, isRoot bool) {
 // updateObject changes a map or a list in place, and reports whether v is one of the wanted type.
 func updateObject(v *automerge.Value, was, want any) bool {
 	if fields, ok := want.(Fields); ok && v.Kind() == automerge.KindMap {
-		updateMap(v.Map(), was.(Fields), fields, false)
+		updateMap(v.Map(), was.(Fields), fields)
 		return true
 	}
 	if items, ok := want.([]any); ok && v.Kind() == automerge.KindList {
@@ -123,28 +125,13 @@ func updateList(l *automerge.List, was, want []any) {
 	}
 }
 
-// updateText edits the text by words. It replaces the object if an app has made it something other than plain text.
-func updateText(root *automerge.Map, want string) {
-	if v := must(root.Get(textField)); v.Kind() == automerge.KindText {
-		for _, op := range document.Diff(textField, must(v.Text().Get()), want) {
-			if v.Text().Splice(int(op.At), int(op.Del), op.Text) != nil {
-				break
-			}
-		}
-		if must(v.Text().Get()) == want {
-			return
-		}
-	}
-	check(root.Set(textField, automerge.NewText(want)))
-}
-
 // create writes a new value with put.
 func create(value any, put func(any) error) {
 	switch v := value.(type) {
 	case Fields:
 		m := automerge.NewMap()
 		check(put(m))
-		updateMap(m, nil, v, false)
+		updateMap(m, nil, v)
 	case []any:
 		l := automerge.NewList()
 		check(put(l))
