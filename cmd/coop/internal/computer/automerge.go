@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"net/http"
 	"os"
 	"path/filepath"
 
@@ -31,6 +32,14 @@ until Ctrl-C. An app with that address can read listings, drafts, proposals and 
 and edit drafts and your listings in your name. Coop must be running.`,
 		RunE: func(c *cobra.Command, _ []string) error { return serveAutomerge(t, c.Context()) },
 	}, &cobra.Command{
+		Use: "start", Short: "Keep the Automerge bridge on whenever Coop runs", Args: cli.Args(cobra.NoArgs),
+		Long: `Like "coop automerge serve", but returns at once. The bridge stays on, also after Coop is
+restarted, until "coop automerge stop". Run it again to see the address.`,
+		RunE: func(c *cobra.Command, _ []string) error { return startAutomerge(t, c.Context()) },
+	}, &cobra.Command{
+		Use: "stop", Short: "Turn the Automerge bridge off", Args: cli.Args(cobra.NoArgs),
+		RunE: func(c *cobra.Command, _ []string) error { return stopAutomerge(t, c.Context()) },
+	}, &cobra.Command{
 		Use: cli.EngineCommand, Short: "Run Automerge for the bridge (for internal use)", Hidden: true,
 		Args: cli.Args(cobra.NoArgs),
 		RunE: func(*cobra.Command, []string) error { return engine.Main() },
@@ -50,12 +59,20 @@ func isPipe(in io.Reader) bool {
 	return err == nil && info.Mode().Type() == fs.ModeNamedPipe
 }
 
-func serveAutomerge(t *cli.Terminal, ctx context.Context) error {
+// checkCanServe returns why no bridge can serve apps now, or nil.
+func checkCanServe(t *cli.Terminal) error {
 	if !document.HasAutomerge {
 		return reason.New("automerge/none")
 	}
 	if !t.IsRunning() {
 		return cli.ErrNotRunning()
+	}
+	return nil
+}
+
+func serveAutomerge(t *cli.Terminal, ctx context.Context) error {
+	if err := checkCanServe(t); err != nil {
+		return err
 	}
 	err := t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
 		return api.Follow(ctx, c, bridge.ServeR, api.Nothing{}, func(at bridge.Address) error {
@@ -69,6 +86,32 @@ func serveAutomerge(t *cli.Terminal, ctx context.Context) error {
 		return nil
 	}
 	return err
+}
+
+func startAutomerge(t *cli.Terminal, ctx context.Context) error {
+	if err := checkCanServe(t); err != nil {
+		return err
+	}
+	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
+		at, err := api.Send(ctx, c, bridge.StartR, api.Nothing{}, http.NoBody)
+		if err != nil {
+			return err
+		}
+		return t.PrintResult(at, func() {
+			fmt.Fprintf(t.Out, "%s\n%s\n", at.Socket, at.Index)
+			t.Note("✓ apps with this address can edit in your name, until you run coop automerge stop")
+		})
+	})
+}
+
+func stopAutomerge(t *cli.Terminal, ctx context.Context) error {
+	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
+		out, err := api.Send(ctx, c, bridge.StopR, api.Nothing{}, http.NoBody)
+		if err != nil {
+			return err
+		}
+		return t.PrintResult(out, func() { t.Note("✓ the Automerge bridge is off") })
+	})
 }
 
 func exportDocument(t *cli.Terminal, ctx context.Context, id, path string) error {
@@ -119,10 +162,13 @@ func importDocument(t *cli.Terminal, ctx context.Context, id, path string) error
 	}
 	out.File = nil
 	return t.PrintResult(out, func() {
-		if len(out.IDs) == 0 {
-			t.Note("✓ the file has no new edits")
-		} else {
+		if len(out.IDs) > 0 {
 			t.Note("✓ edits imported")
+		} else if len(out.Dropped) == 0 {
+			t.Note("✓ the file has no new edits")
+		}
+		for _, f := range out.Dropped {
+			t.Note("! Coop keeps only plain text, so this formatting was not imported: %q", f.String())
 		}
 		if out.Conflicts {
 			t.Note("! the document has conflicting edits. Open it in Coop and choose one wording")
