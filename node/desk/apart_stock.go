@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	maxApartRecords = 3000 // how many of the latest records, apart from edits of drafts, are searched for changes of the shelf
+	maxApartRecords = 3000 // how many of the latest records, drafts aside, are searched for changes of the shelf
 	maxApartStocks  = 30   // how many of the buyers' records among them are loaded
 )
 

@@ -45,3 +45,22 @@ func TestOfflineTypingIsOneChangeWaitingToSync(t *testing.T) {
 		t.Errorf("%d changes wait, want the typing and then its draft", len(kept))
 	}
 }
+
+func TestLongTypingKeepsOlderNotifications(t *testing.T) {
+	tier.Long(t)
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	bo := others[0]
+	ana.Does(wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: new("Pears"), Text: new("For @Bo")}})
+	draft := ana.Does(wish.DraftProposal{Title: "Minutes"})
+	countNews := func(d *desk.Desk) int {
+		all, _ := d.News()
+		return len(all)
+	}
+	nodetest.AwaitSame(ana, bo)
+	before := nodetest.Ask(bo, countNews)
+	ana.Does(typing{draft, 2100})
+	nodetest.AwaitSame(ana, bo)
+	if after := nodetest.Ask(bo, countNews); after != before {
+		t.Errorf("%d notifications became %d", before, after)
+	}
+}
