@@ -22,6 +22,7 @@ import (
 	"time"
 
 	"coop/cmd/internal/release"
+	"coop/internal/lab/coopbin"
 	"coop/node/nodetest/machine"
 )
 
@@ -45,9 +46,7 @@ func TestMain(m *testing.M) {
 	m.Run()
 }
 
-var buildCurrent = sync.OnceValues(func() ([]byte, error) {
-	return exec.Command("go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", buildDir, "coop/cmd/coop").CombinedOutput()
-})
+var buildCurrent = sync.OnceValue(func() error { return coopbin.Build(filepath.Join(buildDir, "coop")) })
 
 // currentProgram returns the path of the program built from the working tree.
 func currentProgram(t testing.TB) string {
@@ -55,9 +54,7 @@ func currentProgram(t testing.TB) string {
 	if *givenProgram != "" {
 		return *givenProgram
 	}
-	if out, err := buildCurrent(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
+	check(t, buildCurrent())
 	return filepath.Join(buildDir, "coop")
 }
 

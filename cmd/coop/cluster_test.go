@@ -2,7 +2,6 @@ package main_test
 
 import (
 	"context"
-	"encoding/json"
 	"flag"
 	"math/rand/v2"
 	"os"
@@ -14,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/internal/lab/coopbin"
 	"coop/internal/tier"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -119,52 +119,26 @@ func TestKilledNodesConvergeWithoutLoss(t *testing.T) {
 // protocol version 2, and withdraws proposals with an unknown kind of record.
 func newerProgram(t *testing.T) string {
 	t.Helper()
-	dir := t.TempDir()
-	replaced := map[string]string{}
-	for file, change := range map[string][]string{
-		"crdt/record/record.go": {
-			"h.Version = Version", `if h.Version = 1; h.Kind == "doc/create" { h.Version = Version }`,
-			"Version      = 1", "Version      = 2",
-			"case h.Version != Version:", "case h.Version != 1 && h.Version != Version:",
-		},
-		"crdt/proposal/body.go": {`"proposal/withdraw"`, `"proposal/retract"`},
-		"crdt/member/rules.go":  {"const Rules = 6", "const Rules = 7"},              // forces the state to be rebuilt
-		"node/start/found.go":   {"(later.rules, member.Rules)", "(later.rules, 6)"}, // so that today's program can join
-	} {
-		source := readTextFile(t, file)
-		for i := 0; i < len(change); i += 2 {
-			if strings.Count(source, change[i]) != 1 {
-				t.Fatalf("%s does not say %q once", file, change[i])
-			}
-			source = strings.Replace(source, change[i], change[i+1], 1)
-		}
-		path, err := filepath.Abs(filepath.Join("..", "..", file))
-		if err != nil {
-			t.Fatal(err)
-		}
-		replaced[path] = filepath.Join(dir, filepath.Base(file))
-		if err := os.WriteFile(replaced[path], []byte(source), 0o600); err != nil {
-			t.Fatal(err)
-		}
+	const records = "crdt/record/record.go"
+	edits := []coopbin.Edit{
+		{File: records, Old: "h.Version = Version", New: `h.Version = 1; if h.Kind == "doc/create" { h.Version = 2 }`},
+		{File: records, Old: "Version      = 1", New: "Version      = 2"},
+		{File: records, Old: "case h.Version != Version:", New: "case h.Version != 1 && h.Version != Version:"},
+		{File: "crdt/proposal/body.go", Old: `"proposal/withdraw"`, New: `"proposal/retract"`},
+		// This forces the state to be rebuilt.
+		{File: "crdt/member/rules.go", Old: "const Rules = 6", New: "const Rules = 7"},
+		// This lets today's program join.
+		{File: "node/start/found.go", Old: "(later.rules, member.Rules)", New: "(later.rules, 6)"},
 	}
-	overlay, err := json.Marshal(map[string]any{"Replace": replaced})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(filepath.Join(dir, "overlay"), overlay, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	path := filepath.Join(dir, "coop")
-	if out, err := exec.Command("go", "build", "-ldflags=-s -w", "-gcflags=coop/...=-N -l -dwarf=false", "-overlay", filepath.Join(dir, "overlay"), "-o", path, ".").CombinedOutput(); err != nil {
-		t.Fatalf("build: %v\n%s", err, out)
-	}
+	path := filepath.Join(t.TempDir(), "coop")
+	check(t, coopbin.BuildEdited(path, edits, "-gcflags=coop/...=-N -l -dwarf=false"))
 	return path
 }
 
 // TestOlderProgramsKeepWorkingAmongNewer runs a newer program for Ana than for Bo and Chi. Theirs ask for an update,
 // keep working and lose nothing. After the update they have everything.
 func TestOlderProgramsKeepWorkingAmongNewer(t *testing.T) {
-	tier.Repetition(t)
+	tier.Long(t)
 	t.Parallel()
 	h := newClusterDir(t)
 	newer := h

@@ -20,6 +20,7 @@ import (
 	"github.com/chromedp/cdproto/serviceworker"
 	"github.com/chromedp/chromedp"
 
+	"coop/internal/lab/coopbin"
 	"coop/internal/tier"
 	"coop/node/keys"
 	"coop/node/mail/mailtest"
@@ -169,9 +170,7 @@ func newHostedCoop(t *testing.T, in *internet.Internet, flags ...string) (ana, n
 	program, app := *nativePath, in.TempDir()
 	if program == "" {
 		program = filepath.Join(in.TempDir(), "coop")
-		if out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", program, "../coop").CombinedOutput(); err != nil {
-			t.Fatalf("%v\n%s", err, out)
-		}
+		check(t, coopbin.Build(program))
 	}
 	check(t, appFiles(t).Write(app))
 	install := func(m *internet.Machine) *nativeNode {

@@ -17,6 +17,7 @@ import (
 	"github.com/libp2p/go-libp2p/core/transport"
 
 	"coop/crdt/record"
+	"coop/internal/lab/coopbin"
 	"coop/internal/lab/netlab"
 	"coop/internal/tier"
 	"coop/sync/wire"
@@ -32,8 +33,8 @@ type program struct {
 func buildProgram(t *testing.T) program {
 	p := program{t: t, dir: must(os.MkdirTemp("", "coop"))}
 	t.Cleanup(func() { os.RemoveAll(p.dir) })
-	if out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", filepath.Join(p.dir, "program"), "coop/cmd/coop").CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
+	if err := coopbin.Build(filepath.Join(p.dir, "program")); err != nil {
+		t.Fatal(err)
 	}
 	return p
 }
