@@ -148,6 +148,9 @@ func queryEveryRecord(path string, ids []record.ID) (paths []string) {
 	if !about {
 		return []string{api.Base + path}
 	}
+	if strings.HasSuffix(begin, "?full=") { // every ID switches it on alike, and each answer hashes the whole state
+		ids = ids[:min(len(ids), 1)]
+	}
 	for _, id := range ids {
 		paths = append(paths, api.Base+begin+id.String())
 	}

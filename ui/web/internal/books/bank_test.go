@@ -10,7 +10,6 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"coop/internal/tier"
 	"coop/node/nodetest"
 	"coop/node/reconcile"
 	"coop/node/wish"
@@ -86,11 +85,6 @@ func bankForms(t *testing.T, covered map[string]bool) {
 		t.Fatal("the entry in suspense cannot be reassigned")
 	}
 	a.Send(link[1], "assign", "other", "Bo")
-}
-
-func TestBankFormsSignOnce(t *testing.T) {
-	tier.Long(t)
-	bankForms(t, map[string]bool{})
 }
 
 func TestWaitingEntriesAreSortedByName(t *testing.T) {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"testing"
 
-	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
@@ -88,9 +87,4 @@ func entryForms(t *testing.T, covered map[string]bool) {
 	wear := send(a, "/entries", "enter", "amount", "120", "from", "equipment", "to", "depreciation")
 	send(a, wear, "discard")
 	webtest.WantText(t, a.Get(wear), "Discarded")
-}
-
-func TestEntryFormsSignOnce(t *testing.T) {
-	tier.Long(t)
-	entryForms(t, map[string]bool{})
 }

@@ -56,8 +56,6 @@ func invoiceForms(t *testing.T, covered map[string]bool) {
 	f.Send("/invoices/issued", "book", "name", "Elm School", "total", "120", "number", "7")
 }
 
-func TestInvoiceFormsSignOnce(t *testing.T) { invoiceForms(t, map[string]bool{}) }
-
 func TestInvoiceIsReviewedBeforeSaving(t *testing.T) {
 	house := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
 	ana, id := webtest.OpenAsMember(t, house), deliveredRolls(house)

@@ -100,8 +100,6 @@ func hostingForms(t *testing.T, covered map[string]bool) {
 	f.Send(hostPage, "remove", "domain", "coop.test")
 }
 
-func TestHostingFormsSignOnce(t *testing.T) { hostingForms(t, map[string]bool{}) }
-
 func TestHostIsAddedReplacedAndRemoved(t *testing.T) {
 	tier.Long(t)
 	c := newHostedCoop(t)

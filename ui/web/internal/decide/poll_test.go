@@ -255,8 +255,6 @@ func pollForms(t *testing.T, covered map[string]bool) {
 	manageForms(c, a)
 }
 
-func TestPollFormsSignOnce(t *testing.T) { pollForms(t, map[string]bool{}) }
-
 func pollPages(t *testing.T, ctx context.Context) {
 	c := newPollCoop(t, "Bo", "Chiara")
 	ana, bo := c.people[0], c.people[1]

@@ -93,8 +93,6 @@ func secretForms(t *testing.T, covered map[string]bool) {
 	f.Send(at+"/secret-ballot", "vote", "option", "yes")
 }
 
-func TestSecretBallotFormsSignOnce(t *testing.T) { secretForms(t, map[string]bool{}) }
-
 // TestSecretMotionCopesWithAbsentPeople follows a motion with a proxy, an offline voter, a late ballot and absent trustees.
 func TestSecretMotionCopesWithAbsentPeople(t *testing.T) {
 	tier.Long(t)

@@ -33,8 +33,6 @@ func menuForms(t *testing.T, covered map[string]bool) {
 	f.Send("/manage/menus", "save", "main", "hours")
 }
 
-func TestMenuFormsSignOnce(t *testing.T) { menuForms(t, map[string]bool{}) }
-
 func TestTemplatesChooseMenus(t *testing.T) {
 	for _, test := range []struct{ template, menu, steps, tool, noTool string }{
 		{"food", "/orders", "/books/bank/new /suppliers /invites /words /boards", "/suppliers", "/offers/import"},

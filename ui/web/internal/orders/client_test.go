@@ -78,8 +78,6 @@ func clientForms(t *testing.T, covered map[string]bool) {
 	f.Send("/clients", "own")
 }
 
-func TestClientFormsSignOnce(t *testing.T) { clientForms(t, map[string]bool{}) }
-
 func TestVisitRecordedOfflineCountsOnce(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()

@@ -40,8 +40,6 @@ func hoursForms(t *testing.T, covered map[string]bool) {
 	f.Send(entry, "correct", "hours", "7")
 }
 
-func TestHoursFormsSignOnce(t *testing.T) { hoursForms(t, map[string]bool{}) }
-
 func TestDividendFollowsConfirmedHours(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()

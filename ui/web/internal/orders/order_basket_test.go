@@ -35,8 +35,6 @@ func releaseForm(t *testing.T, covered map[string]bool) {
 	}
 }
 
-func TestOverdueBasketCanBeReleased(t *testing.T) { releaseForm(t, map[string]bool{}) }
-
 // pressOnPage sends the form of a page that has the action do, after setting pairs of fields and values.
 func pressOnPage(p *webtest.User, t *testing.T, at, page, do string, fields ...string) string {
 	t.Helper()

@@ -70,8 +70,6 @@ func saleForms(t *testing.T, covered map[string]bool) {
 	webtest.WantText(t, f.Get("/sales/cash"), "€3.00 to collect")
 }
 
-func TestSaleFormsSignOnce(t *testing.T) { saleForms(t, map[string]bool{}) }
-
 func TestSalesAppearOnCalendarAndPackingLists(t *testing.T) {
 	s := webtest.NewPublicShop(t)
 	ana := webtest.OpenAsMember(t, s.Ana)

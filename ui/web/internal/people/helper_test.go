@@ -62,8 +62,6 @@ func helperForms(t *testing.T, covered map[string]bool) {
 	f.Send("/helpers/new", "propose", "names", "Mr Roy", "helper", "role:treasurer")
 }
 
-func TestHelperFormsSignOnce(t *testing.T) { helperForms(t, map[string]bool{}) }
-
 func TestRemovingAHelperSaysThatStandingOrdersStop(t *testing.T) {
 	t.Parallel()
 	ana, bo, lind := helpedCoop(t)

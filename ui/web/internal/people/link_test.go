@@ -50,8 +50,6 @@ func linkForms(t *testing.T, covered map[string]bool) {
 	webtest.WantText(t, f.Get(at), "unless a member objects")
 }
 
-func TestLinkFormsSignOnce(t *testing.T) { linkForms(t, map[string]bool{}) }
-
 func TestLinkedMemberHasOneBalance(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()

@@ -9,6 +9,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"coop/ui/web/internal/kit"
@@ -16,10 +17,18 @@ import (
 
 // CheckEveryForm runs trials, which send forms with [FormTrial.Send]: again by reload, Back and a second tab, and
 // with a wrong value in each field. It fails if the area has an action that signs and that they do not try.
+// Each trial is a subtest with the name of its function.
 func CheckEveryForm(t *testing.T, area *kit.Area, trials ...func(t *testing.T, covered map[string]bool)) {
 	covered := map[string]bool{}
+	ended := 0
 	for _, send := range trials {
-		send(t, covered)
+		t.Run(functionName(send), func(t *testing.T) {
+			send(t, covered)
+			ended++
+		})
+	}
+	if ended < len(trials) {
+		return // coverage is meaningful only after a full run
 	}
 	signs, functions := SigningFunctions(t), Actions()
 	for _, route := range routesOf(area.Subjects) {
@@ -43,6 +52,12 @@ func CheckEveryForm(t *testing.T, area *kit.Area, trials ...func(t *testing.T, c
 	}
 }
 
+// functionName returns the name of a function, without its package.
+func functionName(f any) string {
+	name := runtime.FuncForPC(reflect.ValueOf(f).Pointer()).Name()
+	return name[strings.LastIndex(name, ".")+1:]
+}
+
 // triedIn names, for an action that the pages of several areas have, the one area that must try it.
 var triedIn = map[string]string{
 	"postComment": "market", "editComment": "market", "withdrawComment": "market", "HideContent": "market",
@@ -52,7 +67,10 @@ var triedIn = map[string]string{
 
 // Actions maps each action in the route tables, as its path and name, to the name of its function. The actions that
 // [kit.SignForm] returns share one function, so their names go on with a space and the first route that has them.
-func Actions() map[string]string {
+// The caller must not modify the result.
+var Actions = sync.OnceValue(nameActions)
+
+func nameActions() map[string]string {
 	all, firstPath := map[string]string{}, map[uintptr]string{}
 	for _, p := range routesOf(Site().Subjects) {
 		shared := reflect.ValueOf(p.Actions).Pointer()

@@ -20,6 +20,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/chromedp/cdproto/emulation"
@@ -272,8 +273,8 @@ func CheckUsable(t testing.TB, ctx context.Context, as string, wide int64, audit
 	}
 }
 
-// PatternOf returns the route that matches a path, or "" if there is none.
-func PatternOf(path string) string {
+// patterns has the path of every route.
+var patterns = sync.OnceValue(func() *http.ServeMux {
 	all := http.NewServeMux()
 	for _, route := range routesOf(Site().Subjects) {
 		pattern := route.Path
@@ -282,7 +283,12 @@ func PatternOf(path string) string {
 		}
 		all.Handle(pattern, http.NotFoundHandler())
 	}
-	_, pattern := all.Handler(&http.Request{Method: http.MethodGet, URL: &url.URL{Path: path}})
+	return all
+})
+
+// PatternOf returns the route that matches a path, or "" if there is none.
+func PatternOf(path string) string {
+	_, pattern := patterns().Handler(&http.Request{Method: http.MethodGet, URL: &url.URL{Path: path}})
 	return strings.TrimSuffix(pattern, "{$}")
 }
 
