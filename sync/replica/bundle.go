@@ -106,6 +106,7 @@ type Import struct {
 	bodies         []*record.Record // received bodies of records that are header-only here
 	size           int              // total size of bodies, in bytes
 	delayed        *reason.Reason
+	unattended     bool        // see [Import.Unattended]
 	hadCard        bool        // whether the file has had a join request
 	writerFrontier *wire.Pull  // the writer's frontier, once it has been read
 	headerOnly     []record.ID // records that the writer holds header-only
@@ -121,13 +122,17 @@ func (r *Replica) Import(head wire.Bundle) (*Import, error) {
 		staging: newStaging(r.cfg.Stage, r.cfg.StagedMost, &stagingUsage{}, r.coop.Changed())}, head: head}, nil
 }
 
+// Unattended says that the program found the file, and nobody chose to import it. Such a file may be an old copy, so
+// it does not end a teller's wait for the others. Call it before [Import.Message].
+func (i *Import) Unattended() { i.unattended = true }
+
 // BundleGap is the reason code for a sync file that depends on records that this node lacks.
 const BundleGap = "bundle/gap"
 
 // Message handles the next message of the file. A [wire.End] or an error finishes the import.
 func (i *Import) Message(now time.Time, m wire.Message) error {
 	if _, previewed := m.(wire.Pull); !previewed {
-		i.r.noteFileRead(now)
+		i.r.noteFileRead(now, !i.unattended)
 	}
 	err := i.message(now, m)
 	if err == nil {

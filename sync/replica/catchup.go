@@ -25,6 +25,7 @@ type catchUp struct {
 	heard    time.Time // when a pull from a well-informed peer was first complete, or zero
 	pulled   bool      // whether such a pull has completed
 	fileRead time.Time // when part of a sync file was last read, or zero
+	byHand   bool      // whether the user has imported a sync file
 
 	pulledAt map[record.Key]time.Time // when a pull from each device was last complete
 	withheld int                      // the number of due closes that wait for other voters
@@ -70,13 +71,16 @@ func (r *Replica) notePulled(device record.Key, now time.Time) {
 	}
 }
 
-// noteFileRead ends catching up once the drive's other files have been read too, since they are all
-// that a node without a network gets.
-func (r *Replica) noteFileRead(now time.Time) {
+// noteFileRead makes catching up wait for the folder's other files. If they are read by hand, it ends
+// after them, since they are all that a node without a network gets.
+func (r *Replica) noteFileRead(now time.Time, byHand bool) {
 	r.noteWakeUp(now)
 	r.duty.catchUp.fileRead = now
-	r.cfg.FileRead = now
 	r.duty.planned = 0
+	if byHand {
+		r.duty.catchUp.byHand = true
+		r.cfg.FileRead = now
+	}
 }
 
 // receivesBacklog reports whether a peer is in the middle of a pull response.
@@ -115,7 +119,7 @@ func (r *Replica) catchingUp(now time.Time) (again time.Time, wait bool) {
 	case !anyone || now.Sub(c.until) >= maxBacklogWait:
 	case !due(c.fileRead.Add(fileGrace), now, fileGrace) || r.receivesBacklog():
 		return now.Add(dueCheckInterval), true
-	case !c.fileRead.IsZero() || due(c.until, now, maxCatchUp):
+	case c.byHand || due(c.until, now, maxCatchUp):
 	case !c.pulled:
 		return again, true
 	case !due(c.heard.Add(catchUpGrace), now, catchUpGrace) || r.isPulling():

@@ -1,12 +1,14 @@
 package replica_test
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/sync/replica"
+	"coop/sync/wire"
 )
 
 // missedDeadline returns a co-op whose only teller, Ana, has just come back after a poll's deadline. Bo voted in
@@ -106,6 +108,66 @@ func TestSoleTellerWaitsForAVoter(t *testing.T) {
 	w.pass(5 * time.Second)
 	if wantCloses(t, ana, "after syncing", 1); !passed() {
 		t.Error("the vote that was cast in time did not count")
+	}
+}
+
+// votedAtHome returns a co-op of four whose only teller, Ana, is back after a deadline. She voted no, and each of the
+// others holds only their own yes.
+func votedAtHome(t *testing.T) (w *world, ana *node, others []*node, status func() proposal.Status) {
+	w = newWorld(t, "Ana")
+	ana = w.nodes[0]
+	others = []*node{w.join(ana, "Bo"), w.join(ana, "Chi"), w.join(ana, "Dee")}
+	members := record.SortIDs([]record.ID{others[0].member(), others[1].member(), others[2].member()})
+	w.decide(ana, proposal.Effect{Kind: proposal.EffectMembers, Members: members}, ana)
+	b := proposal.OpenBody{Version: []record.ID{}, Title: "Let us", Rule: proposal.Ordinary, Effects: []proposal.Effect{},
+		ClosesAt: w.now.Add(48 * time.Hour).UnixMilli()}
+	id := ana.write(proposal.KindOpen, must(proposal.Open(ana.coop.People(), ana.member(), b))).ID
+	ana.write(proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: id, Option: proposal.No}))
+	w.pass(time.Minute)
+	for _, l := range w.links {
+		l.close()
+	}
+	for _, n := range others {
+		n.write(proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: id, Option: proposal.Yes}))
+	}
+	w.now = w.now.Add(72 * time.Hour)
+	ana.startWith(func(cfg *replica.Config) { cfg.CatchUp = true })
+	ana.commit()
+	return w, ana, others, func() proposal.Status {
+		p, _ := ana.coop.State().Proposals.Proposals.Get(id)
+		return p.Status
+	}
+}
+
+func TestSoleTellerWaitsForMostVoters(t *testing.T) {
+	w, ana, others, status := votedAtHome(t)
+	w.dial(ana, others[0])
+	w.pass(20 * time.Minute)
+	wantCloses(t, ana, "with two of four voters", 0)
+	w.dial(ana, others[1])
+	w.pass(5 * time.Second)
+	wantCloses(t, ana, "with three of four voters", 1)
+	if got := status(); got != proposal.StatusPassed {
+		t.Errorf("the proposal is %v, want passed", got)
+	}
+}
+
+func TestOnlyAFileReadByHandEndsTheWait(t *testing.T) {
+	for unattended, want := range map[bool]int{true: 0, false: 1} {
+		w, ana, others, _ := votedAtHome(t)
+		e := others[0].r.Export()
+		i := must(ana.r.Import(must(e.Next()).(wire.Bundle)))
+		if unattended {
+			i.Unattended()
+		}
+		for m := must(e.Next()); m != nil; m = must(e.Next()) {
+			if err := i.Message(ana.now(), m); err != nil {
+				t.Fatal(err)
+			}
+			ana.commit()
+		}
+		w.pass(5 * time.Minute)
+		wantCloses(t, ana, fmt.Sprint("unattended: ", unattended), want)
 	}
 }
 

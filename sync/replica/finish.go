@@ -14,10 +14,10 @@ const maxFinishPasses = 100
 // Only a teller whose waves keep failing holds its acknowledgement back; see [LeaderWait].
 //
 // A node that has just started may lack votes that were cast in time. It acts on deadlines only if it has caught up,
-// has read a file, or syncs byFile and so has nobody else to ask. A sole teller still waits for [AwaitedVoters].
+// was given a file, or syncs byFile and so has nobody else to ask. A sole teller still waits for [AwaitedVoters].
 func (r *Replica) Finish(now time.Time, byFile bool) {
 	r.settleDuties(now)
-	if c := &r.duty.catchUp; byFile || !c.fileRead.IsZero() {
+	if c := &r.duty.catchUp; byFile || c.byHand {
 		c.until = time.Time{}
 	}
 	written := map[[2]string]bool{} // a record that the rules reject may stay due

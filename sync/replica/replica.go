@@ -47,7 +47,7 @@ type Config struct {
 	// CatchUp makes the node sync with others after a start or a sleep, or try for a minute, before
 	// it writes that a deadline has passed. A sole teller also waits for [AwaitedVoters].
 	CatchUp bool
-	// FileRead is when this device last read a sync file, or zero.
+	// FileRead is when the user last imported a sync file, or zero.
 	FileRead time.Time
 	// Doubts is the latest [Output.Doubts] of this device, or nil.
 	Doubts *Doubts

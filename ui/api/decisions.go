@@ -46,7 +46,7 @@ type (
 		// whether it is past its deadline by this computer's clock and waiting for the tellers to
 		// close it
 		Over bool `json:"over,omitempty"`
-		// whether it is over, and its sole teller first waits to hear from another voter. Votes count meanwhile
+		// whether it is over, and its sole teller first waits to hear from most voters. Votes count meanwhile
 		AwaitsVoters bool `json:"awaits_voters,omitempty"`
 		// the number of members in the second count: at the decision, or now if it is open
 		Members    int    `json:"members"`
