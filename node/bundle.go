@@ -19,3 +19,24 @@ func (n *Node) Courier() courier.Courier {
 			n.verifyBallots(ctx, rs, func() bool { return true })
 		}}
 }
+
+// UnattendedCourier is like [Node.Courier] for a folder that the program reads and writes by itself. Its files prove
+// less than those that the user brings: a restored disk has an equally old copy of the folder. So they do not end the
+// search for a peer after a reboot, nor a teller's wait for votes.
+func (n *Node) UnattendedCourier() courier.Courier {
+	c := n.Courier()
+	c.Unattended = true
+	c.Resume = nil
+	c.LockedOut = nil
+	c.FileRead = nil
+	c.Arrived = func() {
+		n.noteSync(false)
+		n.noteContact()
+		n.clock.FileRead()
+	}
+	c.Finish = func() {
+		n.clock.Check()
+		n.replica.Finish(n.cfg.Now(), false)
+	}
+	return c
+}

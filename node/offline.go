@@ -19,8 +19,8 @@ const lockedOutName = "locked-out-of-files"
 
 // fileSync tracks the node's use of sync files.
 type fileSync struct {
-	last bool // whether the last sync was by file and not over the network
-	read bool // whether this process has read a sync file
+	last bool // whether the last sync was a file that the user imported
+	read bool // whether the user has imported a sync file in this process
 
 	lockedOutAt int                // the number of records when a file was last not encrypted for this device, or 0
 	recovering  []recoveringDevice // the latest first

@@ -40,10 +40,16 @@ type Courier struct {
 	Home    *keys.Home
 	Now     func() time.Time
 
+	// Unattended is set if the program reads and writes files by itself. See [replica.Import.Unattended].
+	Unattended bool
+
 	// After a reboot the device does not sign until it has heard from the others. FileRead tells the
 	// node that a file has been imported, and Resume that a signature is needed. Both run inside Do,
 	// and may be nil.
 	FileRead, Resume func()
+
+	// Arrived tells the node that a file has brought new records. It runs inside Do, and may be nil.
+	Arrived func()
 
 	// Finish writes the automatic records that a file must not leave without. It runs inside Do, and may be nil.
 	Finish func()

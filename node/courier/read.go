@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"maps"
 	"slices"
 	"time"
 
@@ -33,6 +34,10 @@ type Came struct {
 
 	Card []byte // the file's join request, or nil; a preview leaves it out
 
+	// Omits lists the records that the writer held and left out of the file, with their ancestors. Unless the file was
+	// read to its end, it has only those on which the file depends.
+	Omits []record.ID
+
 	Wants []record.ID // blobs that the writer asks for; pass them in [Order.Readers], together with Holds
 }
 
@@ -52,8 +57,13 @@ func (c Courier) Read(ctx context.Context, from io.Reader, passphrase string, lo
 	}
 	u := fileImport{Courier: c, previewOnly: look, result: Came{Kinds: map[string]int{}}}
 	u.startsFile = map[record.ID]bool{}
+	u.unseenHeads = map[record.ID]bool{}
+	u.result.Omits = slices.Clone(r.Head().Assumes)
 	err = c.Do(ctx, func() (err error) {
 		u.into, err = c.Replica.Import(r.Head())
+		if err == nil && c.Unattended {
+			u.into.Unattended()
+		}
 		return err
 	})
 	if err != nil {
@@ -70,6 +80,7 @@ func (c Courier) Read(ctx context.Context, from io.Reader, passphrase string, lo
 	case closed != nil:
 		return nil, closed
 	case err == io.EOF:
+		u.result.Omits = slices.AppendSeq(u.result.Omits, maps.Keys(u.unseenHeads))
 	case errors.Is(err, wire.ErrUnexpected):
 		u.result.Why = reason.New(bundle.Foreign)
 	case errors.As(err, &why):
@@ -86,6 +97,7 @@ type fileImport struct {
 	into        *replica.Import
 	previewOnly bool
 	result      Came
+	unseenHeads map[record.ID]bool               // the writer's heads that the file has not had so far
 	prepared    bool                             // whether the first piece has been read
 	keep        func(photo []byte) (bool, error) // stores a photo; nil before the first piece
 	part        []byte                           // the pieces so far of the current blob
@@ -100,6 +112,11 @@ func (u *fileImport) message(ctx context.Context, m wire.Message) error {
 	}
 	if lack, ok := m.(wire.Lack); ok && u.result.Wants == nil {
 		u.result.Wants = slices.Clone(lack.IDs[:min(len(lack.IDs), maxWanted)])
+	}
+	if frontier, ok := m.(wire.Pull); ok {
+		for _, id := range frontier.Tips {
+			u.unseenHeads[id] = true
+		}
 	}
 	replica.Check(m)
 	rs, _ := m.(wire.Records)
@@ -127,6 +144,9 @@ func (u *fileImport) close() error {
 	if !u.previewOnly {
 		call(u.FileRead)
 		u.result.Records, u.result.Why = u.into.Taken(), u.into.Delayed()
+		if u.result.Records > 0 {
+			call(u.Arrived)
+		}
 	}
 	return err
 }
@@ -134,6 +154,7 @@ func (u *fileImport) close() error {
 // count adds unverified statistics about rs to the result.
 func (u *fileImport) count(rs []*record.Record) {
 	for _, r := range rs {
+		delete(u.unseenHeads, r.ID)
 		u.noteFiles(r)
 		if at := time.UnixMilli(r.Time); at.After(u.result.Latest) {
 			u.result.Latest = at

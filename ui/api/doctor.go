@@ -60,6 +60,7 @@ var checks = []struct {
 	{"from-home", checkInView(checkFromHome)},
 	{"router", checkInView(checkRouter)},
 	{"relay", (*Server).checkRelay},
+	{"folder", (*Server).checkFolder},
 }
 
 func (s *Server) doctor(ctx context.Context, _ Nothing) (out DoctorA, err error) {

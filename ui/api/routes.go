@@ -113,6 +113,10 @@ var (
 		Does: "ask peers for changes now"})
 	RelayR = call((*Server).relay, Route[RelayQ, Nothing]{Path: "relay", Acts: true, Guarded: true,
 		Does: "turn relaying for members behind routers on or off"})
+	FolderR = call((*Server).folder, Route[Nothing, FolderA]{Path: "folder",
+		Does: "get the shared folder through which this computer syncs"})
+	SetFolderR = call((*Server).setFolder, Route[SetFolderQ, Nothing]{Path: "set-folder", Acts: true, Guarded: true,
+		Does: "choose the shared folder through which this computer syncs"})
 
 	HaveR = call((*Server).syncState, Route[Nothing, HaveA]{Path: "have",
 		Does: "get this computer's sync note, for the writer of a sync file"})

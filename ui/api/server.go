@@ -74,6 +74,9 @@ type Process struct {
 	// process has no network.
 	SetRelay func(on bool) error
 
+	// Letterbox is nil if the process has no network, and on a phone.
+	Letterbox Letterbox
+
 	// Hosting is nil if the process has no network, and on a phone.
 	Hosting Hosting
 

@@ -5,10 +5,12 @@ import (
 	"strings"
 	"testing"
 
+	"coop/crdt/reason"
 	"coop/internal/tier"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
+	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -30,6 +32,12 @@ var actionsWithoutInput = []string{
 	"/homes open", "/homes upgrade", // these show an error in the row of its account
 }
 
+// noFolders is the letterbox of a computer on which no path exists.
+type noFolders struct{}
+
+func (noFolders) Choose(path string) error     { return reason.New("letterbox/no-folder", path) }
+func (noFolders) Status() (api.FolderA, error) { return api.FolderA{}, nil }
+
 // TestRejectedFormsMarkTheWrongField sends each form that signs no record with a wrong value, and checks which field is marked.
 // TestEveryFormSignsOnce checks the others. It fails if the route tables have an action that neither covers.
 func TestRejectedFormsMarkTheWrongField(t *testing.T) {
@@ -40,6 +48,7 @@ func TestRejectedFormsMarkTheWrongField(t *testing.T) {
 	webtest.PassOpen("Bank", ana, others[0])
 	nodetest.Decide([]string{"bylaw:host-name=coop.example.org"}, ana, others[0])
 	member, newcomer := webtest.OpenAsMember(t, ana), webtest.NewBeginner(t, street, ana)
+	member.Server.Attach(ana.Node, api.Process{Letterbox: noFolders{}})
 	long, actions, covered := strings.Repeat("x", 5000), webtest.Actions(), map[string]bool{}
 	shop := webtest.NewPublicShop(t)
 	seller, request := webtest.OpenAsMember(t, shop.Ana), shop.Request(t, "Zoe")
@@ -84,6 +93,7 @@ func TestRejectedFormsMarkTheWrongField(t *testing.T) {
 		{member, "/computer/past", "", "", "evidence"},
 		{member, "/remove", "", "coop=Elm+Street", "coop"},
 		{member, "/sync", "", "peer=x", "peer"},
+		{member, "/sync", "folder", "folder=x", "folder"},
 		{member, "/sync/connect", "look", "code=x", "code"},
 		{member, "/sync/stick", "", "", "bundle"},
 		{member, "/sync/pictures", "scan", "", "picture"},

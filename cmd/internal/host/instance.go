@@ -33,6 +33,7 @@ type Network struct {
 	EndRelay bool     // whether to stop being one
 	FromHome *bool    // whether to sync from home, with the present network as home
 	DHT      []string // the first nodes of the DHT; an empty list restores the built-in ones
+	Folder   *string  // the shared folder to sync through; empty for none
 }
 
 // An Instance is a running node with its network, its API socket and its web UI.
@@ -93,9 +94,13 @@ func (h *Host) start(
 		return nil, err
 	}
 	i.startReminders()
+	letterbox, err := i.startLetterbox(network.Folder)
+	if err != nil {
+		return nil, err
+	}
 	process := api.Process{
 		Down: stop, Open: i.ui.address, Examine: i.Net.Examine, Relaying: i.Net.Relaying, SetRelay: i.setRelay,
-		Hosting: i, SyncNetwork: h.networkSync(f, nil),
+		Hosting: i, Letterbox: letterbox, SyncNetwork: h.networkSync(f, nil),
 		Remove: func() {
 			h.removeOnClose(f.home)
 			stop()

@@ -46,59 +46,25 @@ func (p coopPair) watch() func() int {
 	return func() int { return strings.Count(log(), "doc/create") }
 }
 
-// syncthingConfig turns off everything that would contact a third party.
-const syncthingConfig = `<configuration version="36">
-	<folder id="shared" path=%[1]q rescanIntervalS="3600" fsWatcherEnabled="true" fsWatcherDelayS="1">
-		<device id=%[2]q/>
-	</folder>
-	<device id=%[2]q><address>%[3]s</address></device>
-	<gui enabled="false"/>
-	<options>
-		<listenAddress>tcp://0.0.0.0:22000</listenAddress>
-		<globalAnnounceEnabled>false</globalAnnounceEnabled>
-		<localAnnounceEnabled>%[4]t</localAnnounceEnabled>
-		<relaysEnabled>false</relaysEnabled>
-		<natEnabled>false</natEnabled>
-		<stunKeepaliveStartS>0</stunKeepaliveStartS>
-		<autoUpgradeIntervalH>0</autoUpgradeIntervalH>
-		<urAccepted>-1</urAccepted>
-		<crashReportingEnabled>false</crashReportingEnabled>
-		<setLowPriority>false</setLowPriority>
-	</options>
-</configuration>`
-
 type syncthingPair struct {
 	ana, bo *computer
 	files   int
 }
 
 func (p *syncthingPair) introduce(anaIP string) {
-	for _, c := range []*computer{p.ana, p.bo} {
-		c.do("generate", "--home", c.path("data"), "--no-default-folder", "--skip-port-probing")
-		check(c.t, os.MkdirAll(c.path("shared/.stfolder"), 0o700))
-	}
-	configure := func(c, other *computer, ip string) {
-		id, address := other.do("serve", "--home", other.path("data"), "--device-id"), "dynamic"
-		if ip != "" {
-			address = "tcp://" + ip + ":22000"
-		}
-		config := fmt.Appendf(nil, syncthingConfig, c.path("shared"), id, address, anaIP == "")
-		check(c.t, os.WriteFile(c.path("data/config.xml"), config, 0o600))
-		p.start(c)
-	}
+	anaID, boID := p.ana.initSyncthing(), p.bo.initSyncthing()
 	arrived := p.change()
-	configure(p.ana, p.bo, "") // if both dial at once over a slow link, each may drop the connection that the other keeps
-	configure(p.bo, p.ana, anaIP)
+	// If both dial at once over a slow link, each may drop the connection that the other keeps.
+	p.ana.configureSyncthing(map[string]string{boID: ""}, anaIP == "")
+	p.start(p.ana)
+	p.bo.configureSyncthing(map[string]string{anaID: anaIP}, anaIP == "")
+	p.start(p.bo)
 	if !within(maxWait, arrived) {
 		p.ana.t.Fatal("Syncthing does not sync over a perfect link")
 	}
 }
 
-func (*syncthingPair) start(c *computer) {
-	cmd := c.command("serve", "--home", c.path("data"), "--no-browser", "--no-restart", "--no-upgrade")
-	cmd.Env = append(cmd.Env, "STHASHING=standard") // skips a benchmark at each start
-	_, c.down = c.spawn(cmd, "Completed initial scan")
-}
+func (*syncthingPair) start(c *computer) { c.startSyncthing() }
 
 func (p *syncthingPair) change() func() bool {
 	p.write(1)

@@ -3,22 +3,15 @@ package computer
 import (
 	"context"
 	"io"
-	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
-	"strings"
 
 	"coop/cmd/coop/internal/cli"
+	"coop/cmd/internal/letterbox"
 	"coop/crdt/record"
 	"coop/node/desk"
-	"coop/node/files"
 	"coop/ui/api"
 )
-
-// A sync folder holds one file per device, named by [api.BundleName]. A device writes only its own file and replaces
-// it atomically, so devices cannot corrupt each other's data. Each file states which records its writer has, from
-// which the next writer works out what the others are missing.
 
 // syncedFolder is the JSON response of "bundle sync".
 type syncedFolder struct {
@@ -26,15 +19,17 @@ type syncedFolder struct {
 	Wrote writtenBundle    `json:"wrote"`
 }
 
+// syncFolder syncs once through a folder of the form that package letterbox describes.
 func syncFolder(t *cli.Terminal, ctx context.Context, c *api.Client, dir string, photos bool) error {
 	before, err := api.Ask(ctx, c, api.HaveR, api.Nothing{})
 	if err != nil {
 		return err
 	}
 	own := filepath.Join(dir, api.BundleName(before.Coop, before.Device))
-	others, err := findOtherBundles(dir, own, before.Coop)
+	others, err := letterbox.List(own, before.Coop)
 	if err != nil {
-		return err
+		return cli.WithHint(cli.UsageError("%v", err),
+			"check that the drive is plugged in and the folder name is correct")
 	}
 	out := syncedFolder{Read: importBundles(t, ctx, c, api.ReadBundleQ{}, others)}
 	now, err := api.Ask(ctx, c, api.HaveR, api.Nothing{}) // the import may have added devices
@@ -104,45 +99,6 @@ func reportFolderSync(t *cli.Terminal, before, now api.HaveA, out syncedFolder, 
 	}
 	t.Note("✓ saved for other devices: %s", t.CountRecords(out.Wrote.Records))
 }
-
-// findOtherBundles returns the sync files of the co-op's other devices in dir. It deletes this device's unfinished
-// files.
-func findOtherBundles(dir, own string, coop record.ID) (others []string, err error) {
-	entries, err := os.ReadDir(dir)
-	if err != nil {
-		return nil, cli.WithHint(cli.UsageError("%v", err),
-			"check that the drive is plugged in and the folder name is correct")
-	}
-	for _, f := range entries {
-		path := filepath.Join(dir, f.Name())
-		switch {
-		case strings.HasPrefix(f.Name(), files.Unfinished(own)):
-			_ = os.Remove(path)
-		case !holdsData(f.Type()):
-		case path != own && mayBeBundleOf(coop, f.Name()):
-			others = append(others, path)
-		}
-	}
-	return others, nil
-}
-
-// holdsData reports whether a file is safe to read, unlike a named pipe, which could block forever. On Windows, Go
-// reports the files of OneDrive and similar programs as irregular, because they are reparse points.
-func holdsData(mode os.FileMode) bool { return (mode &^ os.ModeIrregular).IsRegular() }
-
-// mayBeBundleOf reports whether a file's name suggests a sync file of the co-op. People and programs add to the name
-// when they copy a file, and "bundle write" takes any name. Hidden files are unfinished, or metadata.
-func mayBeBundleOf(coop record.ID, name string) bool {
-	name = strings.ToLower(name)
-	if strings.HasPrefix(name, ".") || !strings.Contains(name, ".bundle") {
-		return false
-	}
-	named := coopInName.FindStringSubmatch(name)
-	return named == nil || named[1] == coop.Short()
-}
-
-// coopInName matches the co-op's part of an [api.BundleName].
-var coopInName = regexp.MustCompile(`coop-([a-z2-7]{8})-`)
 
 // writeOwnBundle replaces this device's sync file.
 func writeOwnBundle(

@@ -24,6 +24,9 @@ func (f *networkFlags) read(t *cli.Terminal, c *cobra.Command) error {
 		f.DHT = slices.DeleteFunc(f.DHT, func(node string) bool { return node == "" })
 		f.DHT = append([]string{}, f.DHT...) // an empty list restores the built-in nodes
 	}
+	if err := f.readFolder(c); err != nil {
+		return err
+	}
 	if !c.Flags().Changed("from-home") {
 		return nil
 	}
@@ -44,11 +47,11 @@ func checkNoFromHome(up *cobra.Command) error {
 		"leave it out here, and run this for the co-op: coop up --from-home")
 }
 
-// onlySetsFromHome reports whether --from-home is the only one of the command's own flags that matters.
-func onlySetsFromHome(c *cobra.Command) bool {
-	only := c.Flags().Changed("from-home")
+// onlySets reports whether the named flag is the only one of the command's own flags that matters.
+func onlySets(c *cobra.Command, name string) bool {
+	only := c.Flags().Changed(name)
 	c.LocalFlags().VisitAll(func(f *pflag.Flag) {
-		if f.Changed && f.Name != "from-home" && f.Name != "no-browser" {
+		if f.Changed && f.Name != name && f.Name != "no-browser" {
 			only = false
 		}
 	})

@@ -63,8 +63,11 @@ with Ctrl-C or ` + "`coop down`" + `. Everything that a command reported as done
 			if err := f.read(t, c); err != nil {
 				return err
 			}
-			if onlySetsFromHome(c) && t.IsRunning() {
+			if onlySets(c, "from-home") && t.IsRunning() {
 				return setFromHome(t, c, *f.FromHome)
+			}
+			if onlySets(c, "folder") && t.IsRunning() {
+				return setFolder(t, c, *f.Folder)
 			}
 			if !all {
 				return up(t, c.Context(), f, archive)
@@ -77,6 +80,7 @@ with Ctrl-C or ` + "`coop down`" + `. Everything that a command reported as done
 	}
 	f.bind(t, c)
 	fromHomeFlag(c)
+	folderFlag(c)
 	browserFlag(t, c)
 	c.Flags().BoolVar(&all, "all", false, "Run all co-ops on this computer in one process, without opening a browser")
 	c.Flags().Int64Var(&t.StagingMiB, "staging", node.StagedMost>>20,
@@ -93,6 +97,10 @@ func checkFlagsForAll(t *cli.Terminal, up *cobra.Command) error {
 		return cli.WithHint(
 			cli.UsageError("--all cannot be combined with --home, --coop, --listen, --announce or --archive"),
 			"start that co-op separately first; --all skips the ones that are already running")
+	}
+	if up.Flags().Changed("folder") {
+		return cli.WithHint(cli.UsageError("--folder is chosen once for each co-op, and then remembered"),
+			"leave it out here, and run this for the co-op: coop up --folder DIR")
 	}
 	return checkNoFromHome(up)
 }
@@ -199,6 +207,7 @@ func printReady(t *cli.Terminal, s *runningNode, dir string, archive bool) error
 			t.Note("  listening on %s", a)
 		}
 		noteRememberedSettings(t, s)
+		noteFolder(t, s)
 		t.Warn(out.Unreachable)
 		if why := s.Net.ListenFault(); why != nil {
 			t.Warn(&t.Localize(why).Said)

@@ -36,7 +36,7 @@ var settingsSubject = kit.Subject{
 		{Path: "/remove", Show: showRemoveCoop, Actions: kit.Actions{"": removeCoop}},
 		{Path: "/sync", Show: showSync, Actions: kit.Actions{
 			"": syncNow, "relay": switchRelay, "tellers": proposeTellers,
-			"from-home": switchFromHome, "home": callNetworkHome,
+			"from-home": switchFromHome, "home": callNetworkHome, "folder": chooseFolder,
 		}},
 		{Path: kit.ConnectPath, Show: showConnect, Actions: kit.Actions{
 			"": connectByCode, "look": checkCode, "scan": scanCode,
@@ -63,12 +63,12 @@ var settingsSubject = kit.Subject{
 		"keys/other-passphrase": {"before"}, "keys/two-passphrases": {"again"}, "leave/name": {"coop"},
 		"peer/not-connected": {"peer"}, "photo": {"picture"}, "phrase": {"words", "kept", "word", "spare"},
 		"picture": {"picture"}, "remove/name": {"coop"}, "rename": {"name"}, "reseat/file": {"text"},
-		"words": {"words", "kept"},
+		"letterbox": {"folder"}, "words": {"words", "kept"},
 	},
 	StreamedFields: map[string]string{drivePath: "bundle", pastPath: "evidence"},
 	NeedsComputer: []string{
 		"/computer/guard", pastPath, drivePath, "/sync relay",
-		"/sync from-home", "/sync home", "/wait from-home",
+		"/sync from-home", "/sync home", "/sync folder", "/wait from-home",
 		"/settings backup", "/settings stop", "/settings habits",
 		"/computer backup", "/computer stop", "/computer habits",
 	},

@@ -19,6 +19,7 @@ type syncPage struct {
 	Uncertain bool       // whether the tellers may be reachable through others, although nothing shows that
 	Relay     *api.Check // nil unless this computer is set to be a relay
 	FromHome  fromHomeSection
+	Folder    *api.FolderA // nil if this process cannot use one
 }
 
 // maxSyncRows limits the lists of absent devices and of unsynced changes.
@@ -49,8 +50,9 @@ func showSync(v *api.View, r *kit.Visit) (out kit.Page, err error) {
 		return out, err
 	}
 	d.FromHome.explainAbsence(d.Rows)
+	d.Folder = describeFolder(r)
 	d.Uncertain = v.PingDue() && d.Provisional == 0
-	const live = "word warnings overview relay-state"
+	const live = "word warnings overview relay-state folder-state"
 	return kit.Page{Template: "sync", Title: "Sync", Data: d, Style: "sync", Live: live}, nil
 }
 

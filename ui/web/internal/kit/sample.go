@@ -15,7 +15,8 @@ import (
 // closedInSample lists the API routes that would let the sample reach other
 // people, or leave something outside its own folder.
 var closedInSample = []string{
-	api.InviteR.Path, api.RelayR.Path, api.SetFromHomeR.Path, api.BackupR.Path, api.ProtectR.Path,
+	api.InviteR.Path, api.RelayR.Path, api.SetFromHomeR.Path, api.SetFolderR.Path, api.BackupR.Path,
+	api.ProtectR.Path,
 }
 
 // AttachSample is like [Server.Attach] for the node of the sample co-op, which

@@ -85,6 +85,8 @@ type Backend struct {
 	Node     *node.Node
 	Client   *api.Client
 	Relaying func() bool // whether the node acts as a relay; nil if it has no network
+
+	Letterbox api.Letterbox // nil if the process cannot sync through a folder
 }
 
 // NewServer returns a server for the data directory whose secret is key. It has no pages to show until
@@ -108,7 +110,7 @@ func NewSessionServer(pages *Site, log *slog.Logger, phone *bool) *Server {
 func (s *Server) Attach(n *node.Node, process api.Process) {
 	all := map[Translator]*Backend{}
 	for _, l := range s.deviceLanguages() {
-		all[Translator{l}] = &Backend{n, api.Direct(pageAPI(n, l, process)), process.Relaying}
+		all[Translator{l}] = &Backend{n, api.Direct(pageAPI(n, l, process)), process.Relaying, process.Letterbox}
 	}
 	s.backends.Store(&all)
 }

@@ -1,4 +1,4 @@
-package computer
+package letterbox
 
 import (
 	"os"
@@ -9,7 +9,7 @@ func TestCloudFilesAreReadButPipesAreNot(t *testing.T) {
 	for mode, want := range map[os.FileMode]bool{
 		0: true, os.ModeIrregular: true, os.ModeIrregular | os.ModeDir: false, os.ModeNamedPipe: false,
 	} {
-		if holdsData(mode) != want {
+		if HoldsData(mode) != want {
 			t.Errorf("%v: want %v", mode, want)
 		}
 	}

@@ -1,0 +1,16 @@
+package host
+
+import "coop/cmd/internal/letterbox"
+
+// startLetterbox syncs through the shared folder, if there is one. A chosen path replaces the remembered one.
+func (i *Instance) startLetterbox(chosen *string) (*letterbox.Box, error) {
+	box, err := letterbox.Open(i.Node, i.home.Dir())
+	if err == nil && chosen != nil {
+		err = box.Choose(*chosen)
+	}
+	if err != nil {
+		return nil, err
+	}
+	i.cleanup = append(i.cleanup, box.Start())
+	return box, nil
+}
