@@ -11,7 +11,8 @@ import (
 )
 
 // tooNew matches, by file extension, features that one of the oldest supported browsers lacks, and without which a page
-// breaks. docs/members/phone.md names those browsers. A script may still use a method after testing for it with "?.".
+// breaks. docs/members/phone.md names those browsers. A script may still use a feature after testing for it with "?."
+// or typeof.
 var tooNew = map[string]*regexp.Regexp{
 	".css": regexp.MustCompile(`\b(light-dark|color-mix|oklch|oklab|anchor|round)\(|\(from |subgrid|\dr?lh\b|&|` +
 		`@(scope|property|starting-style)|:(user-valid|user-invalid|popover-open|open|dir)\b`),
@@ -33,7 +34,9 @@ func TestSourcesSuitOldestBrowsers(t *testing.T) {
 			found++
 			source, err := os.ReadFile(path)
 			for _, feature := range pattern.FindAll(source, -1) {
-				t.Errorf("%s uses %q, which an older phone lacks", path, feature)
+				if !strings.Contains(string(source), "typeof "+string(feature)) {
+					t.Errorf("%s uses %q, which an older phone lacks", path, feature)
+				}
 			}
 			return err
 		})

@@ -23,7 +23,7 @@ import (
 
 // layers lists the packages of this module that each package may import. An
 // entry that ends in a slash allows everything below it. All may import crdt/lazy,
-// and those below node, ui and cmd may import internal/{alphabet,edition,health,iso4217,outside,parse,scale}.
+// and those below node, ui and cmd may import the packages in commonValues.
 var layers = map[string][]string{
 	"crdt/record":     {},
 	"crdt/reason":     {"crdt/record"},
@@ -72,7 +72,7 @@ var layers = map[string][]string{
 	}, // not crdt/lookalike: its tables change with a library, so no rule may depend on it
 	"sync/wire":                       {"crdt/blob", "crdt/reason", "crdt/record"},
 	"sync/replica":                    {"sync/wire", "crdt/"},
-	"sync/p2p":                        {"sync/p2p/internal/tcpinfo", "sync/pipe", "sync/replica", "sync/wire", "crdt/reason", "crdt/record"},
+	"sync/p2p":                        {"internal/dht", "internal/reach", "internal/rendezvous", "sync/p2p/internal/tcpinfo", "sync/pipe", "sync/replica", "sync/wire", "crdt/reason", "crdt/record"},
 	"sync/p2p/internal/tcpinfo":       {},
 	"sync/bundle":                     {"internal/envelope", "sync/wire", "crdt/reason", "crdt/record"},
 	"crdt/sealed":                     {"crdt/document", "crdt/record"},
@@ -105,7 +105,7 @@ var layers = map[string][]string{
 	"node/vigil":                      {"node/keys", "crdt/"},
 	"node/backup":                     {"node/files", "node/album", "node/desk", "node/keys", "node/store", "sync/bundle", "crdt/"},
 	"node/internal/trustee":           {"node/keys", "crdt/"},
-	"node":                            {"internal/seal", "internal/health", "node/files", "node/customer", "node/internal/trustee", "node/reminder", "node/zone", "node/reconcile", "node/attention", "node/backup", "node/cacher", "node/clock", "node/courier", "node/eraser", "node/desk", "node/once", "node/oracle", "node/past", "node/vigil", "node/wish", "node/store", "node/keys", "node/photos", "node/picture", "node/places", "sync/replica", "sync/wire", "crdt/"},
+	"node":                            {"internal/live", "internal/portmap", "internal/reach", "internal/rendezvous", "internal/seal", "internal/health", "node/files", "node/customer", "node/internal/trustee", "node/reminder", "node/zone", "node/reconcile", "node/attention", "node/backup", "node/cacher", "node/clock", "node/courier", "node/eraser", "node/desk", "node/once", "node/oracle", "node/past", "node/vigil", "node/wish", "node/store", "node/keys", "node/photos", "node/picture", "node/places", "sync/replica", "sync/wire", "crdt/"},
 	"node/charset":                    {"crdt/reason"},
 	"node/pricelist":                  {"node/internal/tabular", "crdt/amount", "crdt/arith", "crdt/ledger", "crdt/listing", "crdt/order", "crdt/reason", "crdt/text", "node/charset", "node/sheet"},
 	"node/reconcile":                  {"node/reconcile/internal/", "node/desk", "node/statement", "crdt/"},
@@ -148,15 +148,16 @@ var layers = map[string][]string{
 	"cmd/internal/bridge/engine":      {"internal/confine", "crdt/document", "crdt/reason", "crdt/record"},
 	"cmd/internal/bridge": {
 		"cmd/internal/bridge/engine", "ui/api", "ui/web", "ui/words", "node", "node/desk", "node/files", "node/oracle",
-		"node/wish", "crdt/",
+		"node/wish", "internal/live", "crdt/",
 	},
 	"cmd/internal/host": {
 		"cmd/internal/bridge", "cmd/internal/apphost", "cmd/internal/hosting", "cmd/internal/delegate", "sync/wire",
+		"cmd/internal/letterbox",
 		"cmd/internal/remind", "node/push", "sync/replica", "node/customer", "node/mail", "node/files", "ui/storefront",
 		"cmd/internal/desktop", "ui/api", "ui/apiv1", "ui/web", "ui/words", "node", "node/carry", "node/desk", "node/format0",
 		"node/keys", "node/oracle", "node/start", "node/store", "node/wish", "sync/p2p", "crdt/",
 	},
-	"cmd/internal/hosting":   {"crdt/reason", "node/files"},
+	"cmd/internal/hosting":   {"internal/portmap", "crdt/reason", "node/files"},
 	"node/nodetest/internet": {"internal/lab/netlab", "node/nodetest/machine"},
 	"internal/lab/netlab":    {"node/nodetest/machine"},
 	"cmd/internal/runtests":  {},
@@ -194,6 +195,7 @@ var layers = map[string][]string{
 		"cmd/internal/hosting", "cmd/internal/remind", "node/backup", "node/carry", "node/charset", "node/files",
 		"node/format0", "node/keys", "node/mail", "node/oracle", "node/past", "node/reminder", "node/sheet",
 		"node/start", "node/store", "sync/p2p", "ui/web", "cmd/internal/bridge", "cmd/internal/bridge/engine",
+		"cmd/internal/letterbox",
 	),
 
 	// The same holds for the pages. Home gathers from all areas, and computer shows invitations.
@@ -238,6 +240,19 @@ var layers = map[string][]string{
 	"cmd/coop/internal/network": commandArea(),
 	"ui/web/internal/network":   pageArea("node/sheet"),
 
+	"internal/live":          {"crdt/document", "crdt/history", "crdt/reason", "crdt/record"},
+	"internal/thread":        {"crdt/coop", "crdt/listing", "crdt/proposal", "crdt/record"},
+	"internal/reach":         {"crdt/record"},
+	"internal/portmap":       {},
+	"internal/dht":           {"internal/dht/bencode"},
+	"internal/dht/bencode":   {},
+	"internal/dht/dhttest":   {"internal/dht/bencode"},
+	"internal/rendezvous":    {"internal/dht", "internal/reach", "crdt/member", "crdt/reason", "crdt/record"},
+	"cmd/internal/homes":     {},
+	"cmd/internal/letterbox": {"node", "node/courier", "node/desk", "node/files", "sync/bundle", "sync/replica", "sync/wire", "ui/api", "crdt/"},
+
+	"internal/lab/coopbin": {},
+
 	"internal/checks": {},
 	"internal/tier":   {},
 	"internal/usage":  {},
@@ -250,6 +265,12 @@ var layers = map[string][]string{
 	"node/format0/internal/fold":     {"node/format0/internal/", "crdt/history", "crdt/reason", "crdt/record", "crdt/table"},
 
 	"sync/p2p/noasn": {}, "node/store/notrace": {}, "node/store/notrace/attribute": {}, // see go.mod
+}
+
+// commonValues lists the packages that only define values, or read them from the state.
+var commonValues = []string{
+	"internal/alphabet", "internal/edition", "internal/health", "internal/iso4217", "internal/outside", "internal/parse",
+	"internal/reach", "internal/scale", "internal/thread",
 }
 
 // commandArea returns what every area of commands may import, and more.
@@ -274,7 +295,7 @@ var owners = map[string]string{
 	"github.com/SherClockHolmes/":        "node/push",
 	"github.com/emersion/":               "node/mail/mailtest",
 	"github.com/coder/websocket":         "sync/pipe",
-	"github.com/huin/goupnp":             "cmd/internal/hosting",
+	"github.com/huin/goupnp":             "internal/portmap",
 	"github.com/pion/":                   "sync/pipe",
 	"github.com/multiformats/":           "sync/p2p",
 	"golang.org/x/net/dns/":              "sync/p2p",
@@ -366,8 +387,7 @@ func TestImportsFollowLayers(t *testing.T) {
 		}
 		for _, path := range imports(f) {
 			own, ours := strings.CutPrefix(path, "coop/")
-			common := own == "crdt/lazy" ||
-				names([]string{"internal/alphabet", "internal/edition", "internal/parse", "internal/health", "internal/iso4217", "internal/outside", "internal/scale"}, own) && names([]string{"node/", "ui/", "cmd/"}, f.dir)
+			common := own == "crdt/lazy" || (names(commonValues, own) && names([]string{"node/", "ui/", "cmd/"}, f.dir))
 			if ours && !f.test && !common && !names(allowed, own) {
 				t.Errorf("%s imports %s, which layers does not allow", f.path, path)
 			}
@@ -400,7 +420,8 @@ func TestLargeLibrariesHaveOneImporter(t *testing.T) {
 	for _, f := range parseAll(t) {
 		for _, path := range imports(f) {
 			for library, owner := range owners {
-				hosts := f.dir == "cmd/internal/hosting" && (strings.Contains(path, "/crypto/acme") || strings.HasSuffix(path, "/go-netroute"))
+				hosts := (f.dir == "cmd/internal/hosting" && strings.Contains(path, "/crypto/acme")) ||
+					(f.dir == "internal/portmap" && strings.HasSuffix(path, "/go-netroute"))
 				forTests := f.test || f.dir == "ui/web/internal/webtest" || f.dir == "sync/internal/frozen"
 				parsesLoomio := f.dir == "node/movein" && path == "golang.org/x/net/html"
 				commands := owner == "cmd/coop" && strings.HasPrefix(f.dir, "cmd/coop/internal/")
@@ -512,7 +533,8 @@ func TestEveryPackageHasComment(t *testing.T) {
 func TestLowerLayersNameNoCommands(t *testing.T) {
 	typed := regexp.MustCompile(`\bcoop [a-z]| coop"$|--[a-z]`) // "update coop" too
 	for _, f := range parseAll(t) {
-		if f.test || f.dir == "ui/words" || f.dir == "node/nodetest/internet" || f.dir == "internal/lab/netlab" || strings.HasPrefix(f.dir, "cmd/") {
+		runsOtherPrograms := slices.Contains([]string{"node/nodetest/internet", "internal/lab/netlab", "ui/web/fetch"}, f.dir)
+		if f.test || f.dir == "ui/words" || runsOtherPrograms || strings.HasPrefix(f.dir, "cmd/") {
 			continue
 		}
 		ast.Inspect(f.ast, func(n ast.Node) bool {
