@@ -4,7 +4,6 @@ import (
 	"regexp"
 
 	"coop/crdt/coop"
-	"coop/crdt/listing"
 	"coop/crdt/record"
 )
 
@@ -69,18 +68,17 @@ type pointer struct {
 	to      Item
 }
 
-// readPointer reports whether c has the form of [ForwardText] or [BackText].
-func readPointer(s *coop.State, c listing.Comment) (pointer, bool) {
-	parts := linkText.FindStringSubmatch(c.Text)
+// parsePointer reports whether a comment is exactly a result of [ForwardText] or [BackText].
+func parsePointer(text string) (pointer, bool) {
+	parts := linkText.FindStringSubmatch(text)
 	if parts == nil {
 		return pointer{}, false
 	}
 	id, err := record.ParseID(parts[3])
-	if err != nil {
+	if err != nil || id.String() != parts[3] {
 		return pointer{}, false
 	}
-	to := Item{Kind(parts[2]), id}
-	return pointer{comment: c.ID, author: person(s, c.Owner), forward: parts[1] == forwardLabel, to: to}, true
+	return pointer{forward: parts[1] == forwardLabel, to: Item{Kind(parts[2]), id}}, true
 }
 
 // Link is the pair of comments that joins an item to its parent.

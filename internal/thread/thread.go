@@ -187,12 +187,15 @@ func (w *walk) pointersOn(id record.ID) *pointers {
 	}
 	all := &pointers{forward: map[claim]record.ID{}}
 	for c := range w.CommentsAbout(id) {
-		p, ok := readPointer(w.State, c)
-		switch {
-		case !ok || w.hidden(c.ID):
-		case p.forward:
+		p, ok := parsePointer(c.Text)
+		if !ok || w.hidden(c.ID) {
+			continue
+		}
+		p.comment = c.ID
+		p.author = person(w.State, c.Owner)
+		if p.forward {
 			all.forward[claim{p.author, p.to}] = c.ID
-		default:
+		} else {
 			all.back = append(all.back, p)
 		}
 	}
