@@ -58,6 +58,11 @@ func (p *proposePage) fillThread(v *api.View) error {
 			p.From.Earlier = r
 			presets["title"] = r.Title
 			presets["type"] = r.Type
+			presets["rule"] = r.Rule
+			presets["secret"] = ""
+			if r.Secret != nil {
+				presets["secret"] = "yes"
+			}
 		}
 	}
 	if p.presets == nil { // otherwise a template has set them
