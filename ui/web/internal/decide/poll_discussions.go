@@ -15,7 +15,8 @@ func showDiscussions(v *api.View, r *kit.Visit) (kit.Page, error) {
 // discussionPage shows a discussion's opening text beside its thread.
 type discussionPage struct {
 	api.Discussion
-	Thread *threadView
+	Thread  *threadView
+	Carried bool // whether its text became that of the first vote
 }
 
 // CurrentRounds returns the open votes, or else the last one.
@@ -32,7 +33,8 @@ func showDiscussion(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if err != nil {
 		return kit.Page{}, err
 	}
-	d := discussionPage{discussion, newThreadView(v, discussion.ID)}
+	d := discussionPage{Discussion: discussion, Thread: newThreadView(v, discussion.ID)}
+	d.Carried = d.Text != "" && d.Thread.beganWith(v, d.Text)
 	return kit.Page{Template: "poll-discussion", Title: "{0}", TitleArg: d.Title, Data: d, Style: "polls",
 		Live: "head current comments"}, nil
 }

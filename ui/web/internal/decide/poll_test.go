@@ -281,7 +281,7 @@ func pollPages(t *testing.T, ctx context.Context) {
 	pages := map[string]string{
 		"poll-menu": "/decisions/ask", "poll-dates": "/decisions/ask?for=time", "poll-election": election,
 		"poll-time": date, "poll-rank": logo, "poll-amend": motion + "/amend", "poll-amendment": amendment,
-		"poll-proxy": "/proxy", "poll-roles": "/roles",
+		"poll-consent": motion, "poll-proxy": "/proxy", "poll-roles": "/roles",
 		"poll-change": "/decisions/ask?for=approve with do=pick&title=Stock&options=Eggs%0AMilk&target=Eggs&kind=budget",
 		"poll-preview": "/decisions/ask?for=approve with do=attach&title=Stock&options=Eggs%0AMilk&target=Eggs&kind=task" +
 			"&effect-who=Bo&effect-work=Order+eggs",
@@ -293,7 +293,7 @@ func pollPages(t *testing.T, ctx context.Context) {
 	webtest.CheckDownloads(t, ana, "/poll-templates/"+template.String())
 	checkDragging(t, ctx, ana.BaseURL+logo)
 	if *webtest.ReviewFolder != "" {
-		pages["poll-consent"], pages["poll-list"] = motion, "/decisions"
+		pages["poll-list"] = "/decisions"
 	}
 	webtest.CheckPages(t, ctx, ana, pages)
 	webtest.CheckDownloads(t, ana, election+"/ballots", election+"/proof", strings.Replace(election, "decisions", "records", 1)+"/proof")

@@ -3,6 +3,7 @@ package decide
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"coop/crdt/history"
@@ -26,6 +27,7 @@ type threadView struct {
 
 // threadEntry is one event of a thread. Exactly one of its pointers is set.
 type threadEntry struct {
+	Start     *startEntry
 	Comment   *shared.CommentThread
 	Draft     *draftEntry
 	Round     *round
@@ -33,6 +35,13 @@ type threadEntry struct {
 	Rewrite   *rewrite
 
 	record record.ID // the record that gives it its place
+}
+
+// startEntry is the opening of a discussion.
+type startEntry struct {
+	api.Comment
+	Title string
+	Words string // the text below the title, or "" if a vote began with the same
 }
 
 // draftEntry is the start of a draft that was not created together with a vote.
@@ -56,8 +65,8 @@ func findThread(v *api.View, id record.ID) thread.Thread {
 func newThreadView(v *api.View, here record.ID) *threadView {
 	found := findThread(v, here)
 	t := &threadView{Here: here, More: found.More, Field: "text"}
-	links := t.addComments(v, found)
 	t.Rounds = loadRounds(v, found)
+	links := t.addComments(v, found)
 	for _, r := range t.Rounds {
 		r.Link = links[r.ID]
 		t.addRound(v, r)
@@ -89,10 +98,34 @@ func (t *threadView) addComments(v *api.View, found thread.Thread) map[record.ID
 		}
 	}
 	comments := slices.DeleteFunc(v.CommentsOn(subjects...), func(c api.Comment) bool { return omitted[c.ID] })
+	comments = slices.DeleteFunc(comments, func(c api.Comment) bool { return t.addStart(v, c) })
 	for _, c := range shared.GroupComments(comments) {
 		t.Entries = append(t.Entries, threadEntry{Comment: &c, record: c.ID})
 	}
 	return links
+}
+
+// addStart adds a comment if it opens a discussion and is neither hidden nor withdrawn, and reports whether it did.
+func (t *threadView) addStart(v *api.View, c api.Comment) bool {
+	stored, _ := v.State.Comments.Get(c.ID)
+	if !desk.OpensDiscussion(v.State, stored) || c.Hidden != nil || c.Withdrawn {
+		return false
+	}
+	start := &startEntry{Comment: c, Title: desk.DiscussionTitle(v.State, stored)}
+	if text := strings.TrimSpace(strings.TrimPrefix(c.Text, start.Title)); !t.beganWith(v, text) {
+		start.Words = text
+	}
+	t.Entries = append(t.Entries, threadEntry{Start: start, record: c.ID})
+	return true
+}
+
+// beganWith reports whether the first vote was opened with exactly a text.
+func (t *threadView) beganWith(v *api.View, text string) bool {
+	if len(t.Rounds) == 0 {
+		return false
+	}
+	first, err := v.TextOfRevision(t.Rounds[0].stored, 1)
+	return err == nil && first == text
 }
 
 // addDraft adds the start of a draft, unless the user may not see it or it was signed only to be voted on.

@@ -72,6 +72,10 @@ func TestEveryAddressShowsTheWholeDecision(t *testing.T) {
 		t.Errorf("the vote is on %q", text)
 	}
 	c.sync()
+	page := bo.Get(first)
+	if strings.Count(page, "A day costs 15.") != 1 || !strings.Contains(page, `href="`+talk+`"`) {
+		t.Errorf("want the text once, and a link to the discussion:\n%s", webtest.MainText(page))
+	}
 
 	answer := bo.Post(first, "do", "vote", "option", "object", "reason", "Too dear <b>")
 	webtest.WantText(t, answer, "Bo has objected. Propose an amendment")
@@ -122,6 +126,21 @@ func TestObjectionStaysInTheThreadAfterItIsChanged(t *testing.T) {
 	wantInOrder(t, ana, at, "Bo objected", "Too loud", "They have since changed their vote.")
 	webtest.CheckPageTexts(t, ana, at, "!has objected.")
 	webtest.CheckPageTexts(t, ana, "/news", "!objected")
+}
+
+func TestNextVoteStartsWithTheTermsOfTheLast(t *testing.T) {
+	ana := newPollCoop(t, "Bo").people[0]
+	strict := ana.Does(wish.OpenProposal{Title: "New statutes", Rule: "constitutional"}).String()
+	ana.Does(wish.WithdrawProposal{Proposal: strict})
+	webtest.CheckPageTexts(t, ana, "/decisions/"+strict, "Start a new vote")
+	again := startVote(t, ana, "/decisions/new?after="+strict)
+	wantInOrder(t, ana, again, "First vote", "Withdrawn", "Second vote")
+	if p, _ := desk.FindProposal(ana.See().State, path.Base(again)); p.Rule != "constitutional" {
+		t.Errorf("the second vote has the rule %q", p.Rule)
+	}
+
+	task := ana.Does(wish.OpenProposal{Title: "Sweep", Effects: []string{"task:Bo,Sweep the yard"}}).String()
+	webtest.CheckPageTexts(t, ana, "/decisions/new?after="+task, "also included these changes", "Sweep the yard")
 }
 
 func TestAnotherMembersTextIsShownButNotCopied(t *testing.T) {
