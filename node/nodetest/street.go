@@ -43,6 +43,8 @@ type port struct {
 	house     *House
 	running   sync.WaitGroup
 
+	answerPreview atomic.Pointer[answerPreview] // nil until the node is attached
+
 	mu       sync.Mutex
 	ends     map[replica.SessionID]*end // guarded by mu
 	isClosed bool                       // guarded by mu
