@@ -370,11 +370,12 @@ func (p *guideUsers) propose() {
 	p.bo.fill("Title", "House rules")
 	p.bo.fill("Text", "Close the door.\n\nLights off at ten.")
 	p.bo.press("Create draft")
-	p.step("Anyone can open the draft, edit it and select **Save changes**. If two people edit at once, " +
-		"both edits are kept.")
+	p.step("Anyone can open the draft, select **Edit** and type. Several people can [write at once](writing.md).")
 	p.ana.press("Decisions")
 	p.ana.waitForText("House rules")
 	p.ana.press("House rules")
+	p.ana.press("Edit")
+	p.bo.press("Edit")
 	p.ana.fill("Text", "Close the door behind you.\n\nLights off at ten.")
 	p.bo.fill("Text", "Close the door.\n\nLights off at eleven.")
 	p.ana.press("Save changes")
@@ -382,19 +383,20 @@ func (p *guideUsers) propose() {
 	for _, r := range []*formUser{p.ana, p.bo} {
 		r.waitForText("Close the door behind you. Lights off at eleven.")
 	}
-	p.step("Select **Propose this draft**, then **Preview** and **Start the vote**.")
-	p.ana.press("Propose this draft")
+	p.step("Select **Put it to a vote**, then **Preview** and **Start the vote**.")
+	p.ana.press("Put it to a vote")
 	p.ana.press("Preview")
 	p.ana.press("Start the vote")
 	p.ana.wantText("House rules", "Submit vote")
 }
 
 func (p *guideUsers) browseHistory() {
-	p.step("On a draft, select **Edit history**. A listing has it under **More actions**.")
+	p.step("On a draft or a listing, open **More actions** and select **Edit history**.")
 	p.chi.press("Offers")
 	p.chi.press("Bread")
 	p.chi.press("More actions")
 	p.chi.press("Edit history")
+	p.bo.press("More actions")
 	p.bo.press("Edit history")
 	p.step("Open a version. **Differences** shows how it differs from the current one.")
 	p.bo.press("Ana, ")

@@ -43,7 +43,7 @@ func (r *formUser) setPage(resp *http.Response, err error) (file string) {
 		return body
 	}
 	if r.url, r.page = resp.Request.URL, nil; err == nil {
-		r.page, err = html.Parse(strings.NewReader(body))
+		r.page, err = html.ParseWithOptions(strings.NewReader(body), html.ParseOptionEnableScripting(false))
 	}
 	if err != nil {
 		r.t.Fatal(err)

@@ -102,7 +102,7 @@ func (s *browserTab) find(condition string) (xpath string) {
 func (s *browserTab) activate(says string) {
 	s.t.Helper()
 	s.clicks++
-	const activatable = `(self::a or self::button or self::summary)`
+	const activatable = `(self::summary or ((self::a or self::button) and not(ancestor::details[not(@open)])))`
 	xpath := s.find(fmt.Sprintf(activatable+` and contains(normalize-space(.), %q)`, says))
 	if s.keys {
 		s.tabTo(fmt.Sprintf(`e.matches('main a, main button, main summary') && says(e, %q)`, says))
@@ -403,14 +403,27 @@ func approveBudget(ana, bo, chi *browserTab) {
 	ana.visit("/decisions")
 	ana.wantText("A lock for the shed")
 	ana.press("A lock for the shed")
-	bo.fill("text", "The old one is rusty and loud.\n\nA new one costs five hours.")
-	ana.fill("text", "The old one is rusty.\n\nA new one costs five hours, with two keys.")
-	bo.press("Save changes")
-	ana.press("Save changes")
+	bo.press("Edit")
+	ana.press("Edit")
+	if ana.plain {
+		bo.fill("text", "The old one is rusty and loud.\n\nA new one costs five hours.")
+		ana.fill("text", "The old one is rusty.\n\nA new one costs five hours, with two keys.")
+		bo.press("Save changes")
+		ana.press("Save changes")
+	} else {
+		for s, keys := range map[*browserTab]string{
+			bo:  kb.End + kb.ArrowLeft + " and loud",
+			ana: kb.ArrowDown + kb.ArrowDown + kb.End + kb.ArrowLeft + ", with two keys",
+		} {
+			s.waitFor(`document.activeElement.id == 'editor-text'`)
+			s.do(chromedp.KeyEvent(keys))
+			s.press("Done")
+		}
+	}
 	ana.wantText("rusty and loud", "with two keys")
 
 	chi.visit("/")
-	ana.press("Propose this draft")
+	ana.press("Put it to a vote")
 	ana.press("Approve a budget")
 	ana.fill("who", "Bo")
 	ana.fill("amount", "5")

@@ -17,6 +17,7 @@ var templates embed.FS
 var Area = &kit.Area{
 	Subjects: []kit.Subject{
 		decisionSubject, pollSubject, meetingSubject, proxySubject, roomSubject, boardSubject, rulesSubject,
+		writingSubject,
 	},
 	Uses:      []*kit.Area{shared.Area},
 	Templates: templates,

@@ -53,9 +53,11 @@ func addDraft(v *kit.Visit) (string, error) {
 	return v.SignAndOpen("/drafts/", w)
 }
 
-// commentOnDraft posts a comment from the page of a draft, where the field "text" is the draft itself.
+// commentOnDraft posts a comment from the page of a draft, where the field "text" is the draft itself. It keeps the
+// query of the address, which says whether the editor is open.
 func commentOnDraft(v *kit.Visit) (string, error) {
-	return v.SignAndOpen("#c-", wish.Comment{About: v.PathValue("id"), Text: v.Typed("comment")})
+	w := wish.Comment{About: v.PathValue("id"), Text: v.Typed("comment")}
+	return v.SignAndOpen(v.URL.RequestURI()+"#c-", w)
 }
 
 func retitleDraft(v *kit.Visit) (string, error) {

@@ -204,6 +204,9 @@ func proposalCommand(v *kit.Visit) (w wish.OpenProposal, err error) {
 
 // previewProposal shows the preview, unless the proposal would be refused.
 func previewProposal(v *kit.Visit) (string, error) {
+	if err := settleProposedDraft(v); err != nil {
+		return kit.ShowAgain, err
+	}
 	w, err := proposalCommand(v)
 	if err != nil {
 		return kit.ShowAgain, err
@@ -246,6 +249,9 @@ func openDecision(v *kit.Visit) (string, error) {
 // openAsPreviewed opens a proposal, unless its draft differs from the version in the posted field "seen".
 func openAsPreviewed(v *kit.Visit, w wish.OpenProposal) (string, error) {
 	if w.Draft != "" {
+		if err := settleProposedDraft(v); err != nil {
+			return kit.ShowAgain, err
+		}
 		now, err := kit.Ask(v, api.DraftR, api.IDQ{ID: w.Draft})
 		if err != nil || kit.FormatVersion(now.Version) != v.Typed("seen") {
 			return kit.ShowAgain, err

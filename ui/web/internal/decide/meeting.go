@@ -147,6 +147,9 @@ func signMinutes(v *kit.Visit) (string, error) {
 	if len(v.PostForm["present"]) == 0 { // the command would fill in a list that the user has just cleared
 		return "", reason.New("meeting/nobody-ticked")
 	}
+	if err := settleMinutes(v, version); err != nil {
+		return "", err
+	}
 	return v.Sign(wish.SignMinutes{Meeting: v.PathValue("id"), Version: version, Present: v.PostForm["present"]})
 }
 

@@ -184,7 +184,12 @@ func pollCommand(v *kit.Visit) (w wish.OpenProposal, err error) {
 	return w, cmp.Or(errs[:]...)
 }
 
-func previewPoll(v *kit.Visit) (string, error) { return v.Review(pollCommand(v)) }
+func previewPoll(v *kit.Visit) (string, error) {
+	if err := settleProposedDraft(v); err != nil {
+		return kit.ShowAgain, err
+	}
+	return v.Review(pollCommand(v))
+}
 
 // openPoll opens the poll. If its draft has changed since the preview, it shows the preview again.
 func openPoll(v *kit.Visit) (string, error) {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 
 	"coop/internal/tier"
 	"coop/node/desk"
@@ -123,9 +124,17 @@ func (w workerCoop) draftTogether() string {
 	webtest.Run(w.t, w.ctx, chromedp.SendKeys(chromedp.CSS("#text"), "We open on Saturdays until six."))
 	draft := w.press("Create draft")
 	w.visit(w.bo, draft)
-	webtest.Evaluate[string](w.t, w.ctx, `document.querySelector('textarea.whole').value += ' We take turns.'`)
-	w.press("Save")
+	webtest.Run(w.t, w.ctx, webtest.Activate("#writing footer a"))
+	w.appendText(" We take turns.")
 	return strings.TrimPrefix(draft, "/drafts/")
+}
+
+// appendText types at the end of the text in the editor, and leaves it.
+func (w workerCoop) appendText(text string) {
+	w.t.Helper()
+	webtest.Run(w.t, w.ctx, chromedp.WaitVisible(chromedp.CSS(`#editor-status[data-status]:not([data-status=connecting])`)),
+		chromedp.KeyEvent(kb.End, chromedp.KeyModifiers(kb.ModifierCtrl)), chromedp.KeyEvent(text))
+	w.press("Done")
 }
 
 // agreeOnHours asks for consent to the draft. Bo objects, and consents once his amendment is accepted.
@@ -240,8 +249,7 @@ func (w workerCoop) holdMeeting(meeting string) {
 	w.visit(w.bo, meeting)
 	webtest.AwaitMainText(w.t, w.ctx, "7 of 9")
 	w.press("Edit the minutes")
-	webtest.Evaluate[string](w.t, w.ctx, `document.querySelector('textarea.whole').value += ' We thanked the old board.'`)
-	w.press("Save")
+	w.appendText(" We thanked the old board.")
 	for _, officer := range []*webtest.User{w.bo, w.ana} {
 		w.visit(officer, meeting)
 		w.press("Sign these minutes", officer.Name+" signed these minutes.")

@@ -17,7 +17,7 @@ import {theme} from './theme.js'
  * @import {Arrival, Typing, Update} from './typing.js'
  */
 
-const maxSaveWait = 5000 // milliseconds for which leaving the page waits
+const maxSaveWait = 10_000 // milliseconds for which leaving the page waits
 
 const {doc = '', me} = part('text').dataset
 const remote = [Transaction.remote.of(true), Transaction.addToHistory.of(false)]
@@ -115,17 +115,19 @@ function saveLeftover(slot) {
 }
 
 /**
- * Saves before a link is followed, so that the next page has the whole text. Only Done refuses to leave without.
+ * Saves before a link is followed, so that the next page has the whole text. Done stays if something is in the way.
  * @param {MouseEvent} event
  */
 async function saveBeforeLeaving(event) {
   const target = /** @type {Element} */ (event.target).closest('a')
   const opensElsewhere = event.ctrlKey || event.metaKey || event.shiftKey || target?.origin !== location.origin
-  if (!target || opensElsewhere || target.hash || !link.typing || link.typing.isSaved) return
+  if (!target || opensElsewhere || target.hash) return
+  if (target !== part('done') && link.typing?.isSaved) return
   event.preventDefault()
   const saved = await link.save(maxSaveWait)
-  if (saved || target !== part('done')) location.assign(target.href)
-  else part('notes').focus()
+  const explained = part('notes').offsetHeight > 0 || link.lost
+  if (!saved && explained && target === part('done')) part('notes').focus()
+  else location.assign(target.href)
 }
 
 /** @param {SubmitEvent} event */
@@ -164,13 +166,14 @@ async function start() {
   part('unsynced').addEventListener('click', () => post('unsynced', {}).catch(() => {}))
   part('unlock').addEventListener('submit', unlock)
   part('chooser').addEventListener('keydown', event => { if (event.key === 'Escape') view?.focus() })
+  document.getElementById('say')?.removeAttribute('action') // so that posting a comment returns to the editor
   addEventListener('click', saveBeforeLeaving)
   addEventListener('beforeunload', event => { if (!link.stored) event.preventDefault() })
   addEventListener('pagehide', () => link.stop())
   // A browser allows six connections to one server, so a hidden tab gives its stream back.
   document.addEventListener('visibilitychange', async () => {
     if (!document.hidden) return link.start()
-    await link.save(maxSaveWait)
+    if (!link.typing?.isSaved) await link.save(maxSaveWait)
     if (document.hidden) link.stop()
   })
 }
@@ -186,6 +189,7 @@ function isSupported() {
 
 if (isSupported()) {
   part('live').hidden = false
+  part('help').hidden = false
   start()
 } else {
   location.replace('?edit=plain')

@@ -44,15 +44,16 @@ const initialsOf = name => name.split(' ', 2).map(word => [...word][0] ?? '').jo
 
 /** @param {Person[]} people */
 function showFaces(people) {
-  const faces = document.getElementById('writing-faces') ?? part('faces')
+  const faces = part('faces')
   const label = people.length ? say('here', listNames(people)) : ''
   if (label === faces.title && faces.children.length === Math.min(people.length, maxFaces)) return
   faces.title = label
-  faces.classList.add('faces')
   faces.setAttribute('role', 'img')
   faces.setAttribute('aria-label', label)
   faces.replaceChildren(...people.slice(0, maxFaces).map(person => {
-    const face = Object.assign(document.createElement('span'), {className: 'mono', textContent: initialsOf(person.name)})
+    const face = document.createElement('span')
+    face.className = 'mono'
+    face.textContent = initialsOf(person.name)
     face.style.cssText = colourOf(person)
     return face
   }))

@@ -99,13 +99,17 @@ export class Link {
    */
   async save(patience) {
     const deadline = performance.now() + patience
-    let asked = false
-    while (this.typing && !this.typing.isSaved) {
-      const stuck = this.lost || this.refusal || this.screen.pastes().length
-      if (stuck || performance.now() > deadline) return false
-      if (this.typing.isConfirmed && !asked) this.#request('flush', {doc: this.doc})
-      asked = this.typing.isConfirmed
-      await sleep(minPushGap)
+    let flushed = -1 // the latest push that a flush has covered
+    while (this.typing) {
+      const {isSaved, isConfirmed, seq} = this.typing
+      const stuck = this.lost || this.refusal || this.screen.pastes().length || performance.now() > deadline
+      if (stuck || (isSaved && flushed === seq)) return isSaved
+      if (isConfirmed && this.connected && flushed !== seq) {
+        flushed = seq
+        await Promise.race([this.#request('flush', {doc: this.doc}), sleep(patience)])
+      } else {
+        await sleep(minPushGap)
+      }
     }
     return true
   }

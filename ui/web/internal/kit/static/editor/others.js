@@ -31,7 +31,9 @@ class Ornament extends WidgetType {
   }
 
   /** @param {Ornament} other */
-  eq(other) { return other.className === this.className && other.text === this.text && other.person?.id === this.person?.id }
+  eq({className, text, person}) {
+    return className === this.className && text === this.text && person?.id === this.person?.id
+  }
 
   toDOM() {
     const span = Object.assign(document.createElement('span'), {className: this.className, textContent: this.text})
@@ -46,9 +48,7 @@ class Ornament extends WidgetType {
   ignoreEvent() { return false }
 }
 
-/**
- * Returns a field of decorations that move with the text, and the effect that changes them.
- */
+/** Returns a field of decorations that move with the text, and the effect that changes them. */
 function defineDecorations() {
   /** @type {StateEffectType<(old: DecorationSet) => DecorationSet>} */
   const change = StateEffect.define()
@@ -90,7 +90,7 @@ function drawClash(clash, typing) {
   const from = typing.locate(clash.from, 1)
   const to = typing.locate(clash.to, -1)
   if (from < to) return Decoration.mark({class: 'clash', clash}).range(from, to)
-  return Decoration.widget({widget: new Ornament('clash empty', '…'), side: 1, clash}).range(from)
+  return Decoration.widget({widget: new Ornament('clash', '…'), side: 1, clash}).range(from)
 }
 
 /**

@@ -10,6 +10,8 @@ import {ChangeSet, Text} from '../codemirror.min.js'
  */
 export const toText = string => Text.of(string.split('\n'))
 
+const surrogatePair = /[\ud800-\udbff][\udc00-\udfff]/g
+
 /** @type {WeakMap<Text, number[]>} */
 const knownPairs = new WeakMap()
 
@@ -18,7 +20,7 @@ const knownPairs = new WeakMap()
  * @param {Text} text
  */
 function pairsOf(text) {
-  const pairs = knownPairs.get(text) ?? [...text.toString().matchAll(/[\ud800-\udbff][\udc00-\udfff]/g)].map(m => m.index)
+  const pairs = knownPairs.get(text) ?? [...text.toString().matchAll(surrogatePair)].map(match => match.index)
   knownPairs.set(text, pairs)
   return pairs
 }

@@ -14,9 +14,8 @@ const styles = EditorView.theme({
   '.pasted': {background: 'var(--pencil-wash)', borderBottom: '2px dashed var(--pencil)'},
   '.clash': {
     color: 'var(--warn)', background: 'var(--warn-wash)', fontWeight: '600', borderRadius: 'var(--r1)',
-    boxShadow: '0 0 0 1px var(--warn)',
+    boxShadow: '0 0 0 1px var(--warn)', padding: '0 .2em', margin: '0 .1em',
   },
-  '.clash.empty': {padding: '0 .3em'},
   '.arrived': {background: 'color-mix(in srgb, var(--writer) 16%, transparent)'},
   '.preview': {color: writerInk, fontStyle: 'italic'},
   '.preview-deleted': {textDecoration: 'line-through 2px var(--writer)'},

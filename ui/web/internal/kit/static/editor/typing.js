@@ -59,7 +59,9 @@ export class Typing {
     typing.seq = seq
     typing.version = kept.version
     typing.steps = sent ? kept.steps.slice(0, -1) : kept.steps
-    for (const step of typing.steps) typing.confirmed = toChanges(step.splices, typing.confirmed).apply(typing.confirmed)
+    for (const {splices} of typing.steps) {
+      typing.confirmed = toChanges(splices, typing.confirmed).apply(typing.confirmed)
+    }
     if (sent) typing.sent = toChanges(kept.steps[kept.steps.length - 1].splices, typing.confirmed)
     typing.unsent = toChanges(unsent, typing.#afterSent())
     return typing

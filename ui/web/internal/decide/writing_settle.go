@@ -1,0 +1,48 @@
+package decide
+
+import (
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/ui/api"
+	"coop/ui/web/internal/kit"
+)
+
+// Before a text is voted on or signed, its typing must be signed too, and readers must see what its editors show. Both
+// can make a new version. The commands still get the version that the user saw, so nobody signs an unseen text.
+
+// settleDraft settles a draft of which the user has seen a version, or none. If its readers see a conflict, it leaves
+// the refusal to the command, which quotes the wordings.
+func settleDraft(v *kit.Visit, name string, seen []record.ID) error {
+	draft, err := kit.Ask(v, api.DraftR, api.IDQ{ID: name})
+	if err != nil {
+		return err
+	}
+	_, err = v.Backend.Node.Writing.Settle(v.Context(), draft.ID, seen)
+	if reason.Is(err, "writing/clash") && len(draft.Apart) > 0 {
+		return nil
+	}
+	return err
+}
+
+// settleProposedDraft settles the draft that the posted form proposes, if any.
+func settleProposedDraft(v *kit.Visit) error {
+	if v.Typed("draft") == "" {
+		return nil
+	}
+	return settleDraft(v, v.Typed("draft"), nil)
+}
+
+// settleMinutes settles the minutes of the meeting in the path.
+func settleMinutes(v *kit.Visit, seen []record.ID) error {
+	var meeting api.Meeting
+	hasDraft := false
+	err := v.ReadView(func(view *api.View) (err error) {
+		meeting, err = view.MeetingOutline(api.IDQ{ID: v.PathValue("id")})
+		hasDraft = view.State.Texts.Has(meeting.Draft)
+		return err
+	})
+	if err != nil || !hasDraft || meeting.Status != "unsigned" {
+		return err
+	}
+	return settleDraft(v, meeting.Draft.String(), seen)
+}
