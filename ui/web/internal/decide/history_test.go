@@ -2,6 +2,7 @@ package decide_test
 
 import (
 	"context"
+	"fmt"
 	"net/http"
 	"regexp"
 	"slices"
@@ -153,4 +154,30 @@ func historyPages(t *testing.T, ctx context.Context) {
 		"offers-apart": "/offers", "offer-apart": jam, "offer-apart-edit": jam + "/edit", "draft-apart": "/drafts/" + draft,
 		"offer-older": jam + "/edit with kind=offer&title=Jam&price=9+euro&base=" + older, "computers": "/computer",
 	})
+}
+
+func TestHistoryGroupsASitting(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	a := webtest.OpenAsMember(t, ana)
+	text := "Bring"
+	draft := ana.Does(wish.DraftProposal{Title: "Picnic", Text: text}).String()
+	for i := range 36 {
+		nodetest.AwaitSame(ana, others[0])
+		text += fmt.Sprint(" thing", i)
+		[]*nodetest.House{ana, others[0]}[i/18].Does(wish.EditText{Draft: draft, Text: text})
+	}
+	nodetest.AwaitSame(ana, others[0])
+
+	history := "/drafts/" + draft + "/history"
+	page := a.Get(history)
+	webtest.WantText(t, page, "36 edits · Ana and Bo", "Words added: 36, removed: 0", "thing16 thing172 thing18")
+	webtest.WantNoText(t, page, "Older versions")
+	if rows := versionsOf(page); len(rows) != 2 {
+		t.Errorf("the history has %d rows, want the sitting and the creation", len(rows))
+	}
+	page = a.Get(history + "?each=1")
+	webtest.WantText(t, page, "Older versions")
+	if rows := versionsOf(page); len(rows) != 30 {
+		t.Errorf("the list of each edit has %d rows, want a full page", len(rows))
+	}
 }

@@ -57,22 +57,21 @@ func ShowHistory(v *api.View, r *kit.Visit) (kit.Page, error) {
 	if d.EditedDocument, err = findEditedDocument(v, r); err != nil {
 		return kit.Page{}, err
 	}
-	edits, err := api.HistoryR.Answer(v, api.HistoryQ{ID: r.PathValue("id"), Newest: true,
-		Page: api.Page{After: q.Get("after"), Limit: versionsPerPage}})
-	if err != nil {
+	log := newEditLog(v, d.EditedDocument, !d.Offer && !q.Has("each"))
+	var next string
+	if d.Versions, next, err = log.rows(q.Get("after"), d.With); err != nil {
 		return kit.Page{}, err
 	}
-	d.Versions = Revisions(v, d.EditedDocument, edits.Edits, d.With)
-	if edits.Next != "" {
-		q.Set("after", edits.Next)
+	if next != "" {
+		q.Set("after", next)
 		d.Earlier = "?" + q.Encode()
 	}
-	if d.With == "" && !q.Has("after") {
+	if d.With == "" && r.Query("after") == "" {
 		now, err := api.TextR.Answer(v, api.TextQ{ID: r.PathValue("id")})
 		if err != nil {
 			return kit.Page{}, err
 		}
-		d.Passages, d.By = passages(now.Written)
+		d.Passages, d.By = passages(log.joinSittings(now.Written))
 	}
 	return kit.Page{
 		Template: "history", Title: "History of {0}", TitleArg: d.Title, Data: d, Live: "head versions",
@@ -86,6 +85,8 @@ type Revision struct {
 	Changes []Excerpt
 	More    int // the number of changes that are left out
 	In, Out int // the number of words added and removed
+
+	Sitting *Sitting // set if the changes are those of a whole sitting, which ends with this edit
 }
 
 // maxChangesShown bounds the excerpts of one edit in a history. The version's page shows all changes.
@@ -96,23 +97,31 @@ const maxChangesShown = 3
 func Revisions(v *api.View, doc EditedDocument, all []api.Revision, with string) (out []Revision) {
 	for _, e := range all {
 		r := Revision{Edit: e.Edit, To: doc.Page + "/history/" + e.ID.String()}
-		r.Changes = ExcerptsOf(e.Changes, textAfter(v, doc.ID, e))
 		if with != "" {
 			r.To += "?with=" + url.QueryEscape(with)
 		}
-		for _, c := range e.Changes {
-			if c.Field == "text" {
-				r.In, r.Out = r.In+countWords(c.Is), r.Out+countWords(c.Was)
-			}
-		}
-		if r.More = len(r.Changes) - maxChangesShown; r.More > 1 { // a note about one more would save no room
-			r.Changes = r.Changes[:maxChangesShown]
-		} else {
-			r.More = 0
-		}
+		r.describe(e.Changes, textAfter(v, doc.ID, e))
 		out = append(out, r)
 	}
 	return out
+}
+
+// describe sets the excerpts and counts from the changes that led to a text.
+func (r *Revision) describe(changes []api.Change, result string) {
+	r.Changes = ExcerptsOf(changes, result)
+	r.In, r.Out = 0, 0
+	for _, c := range changes {
+		if c.Field == "text" {
+			r.In += countWords(c.Is)
+			r.Out += countWords(c.Was)
+		}
+	}
+	r.More = len(r.Changes) - maxChangesShown
+	if r.More > 1 { // a note about one more would save no room
+		r.Changes = r.Changes[:maxChangesShown]
+	} else {
+		r.More = 0
+	}
 }
 
 // textAfter returns the text that an edit produced. It returns "" if no change of the edit has any context, because
