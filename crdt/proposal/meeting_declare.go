@@ -177,7 +177,8 @@ func (c sitting) declare(b CountBody, how Declaring) (CountBody, Counting, error
 		return b, Counting{}, err
 	}
 	count := r.count(c.State, c.p, nil)
-	if result.Carried = decisive(count.Outcome); result.Carried {
+	result.Carried = decisive(count.Outcome)
+	if result.Carried {
 		result.Winners, result.Tied = narrowMarks(count.Winners), narrowMarks(count.Tied)
 	}
 	return b, count, nil

@@ -244,7 +244,8 @@ func (r reading) declares(c Counting) bool { return c.agrees(r.overrule(c.Outcom
 // judgeDeclared ends an item with its declared result, once the tellers have closed it.
 func (c sitting) judgeDeclared(at record.ID) Proposal {
 	c.poll.Closed, c.p.There = at, c.countMembers(c.people, c.p, c.poll)
-	if c.poll.End = c.objectionTo(c.people, c.p, c.poll); c.poll.End != "" {
+	c.poll.End = c.objectionTo(c.people, c.p, c.poll)
+	if c.poll.End != "" {
 		return c.end(c.people, c.p, c.poll, StatusRejected, at)
 	}
 	result := declaredRule{}.countRoom(c.State, c.p, c.poll)

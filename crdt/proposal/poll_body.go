@@ -144,7 +144,8 @@ func (t Terms) Record(people *member.State, by record.ID) (kind string, body []b
 	if err := t.Check(); err != nil {
 		return "", nil, err
 	}
-	if t.Secret = t.Secret || t.MustBeSecret(people); t.Secret {
+	t.Secret = t.Secret || t.MustBeSecret(people)
+	if t.Secret {
 		if err := people.Need(member.SecretBallots); err != nil {
 			return "", nil, err
 		}

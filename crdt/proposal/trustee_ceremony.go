@@ -100,7 +100,8 @@ func (a *ceremonyAct) load(body any, id *record.ID, round Round) error {
 	if err := a.people.DecodeBody(a.r, body); err != nil {
 		return err
 	}
-	if a.c = a.ceremony(*id); a.c.Round != round || !a.c.awaits(a.r.Device) {
+	a.c = a.ceremony(*id)
+	if a.c.Round != round || !a.c.awaits(a.r.Device) {
 		return reason.New("ceremony/not-due")
 	}
 	a.trustee = slices.Index(a.c.Trustees, a.r.Device)

@@ -219,7 +219,9 @@ func (i *Import) end() {
 		for k := range all {
 			all[k].InFile = true
 		}
-		i.r.leftInFile, i.delayed, st.delayReported = leftInFile{all, st.heads()}, all[0].Why(), true
+		i.r.leftInFile = leftInFile{all, st.heads()}
+		i.delayed = all[0].Why()
+		st.delayReported = true
 	}
 	i.r.endPull(i.s)
 }

@@ -50,7 +50,8 @@ func (r *Replica) withoutUnheardCloses(due []coop.Automatic, now time.Time) (res
 		var single proposal.ClosePollBody
 		switch {
 		case a.Kind == proposal.KindClose && record.Unmarshal(a.Body, &batch) == nil:
-			if batch.Proposals = slices.DeleteFunc(batch.Proposals, waits); len(batch.Proposals) == 0 {
+			batch.Proposals = slices.DeleteFunc(batch.Proposals, waits)
+			if len(batch.Proposals) == 0 {
 				continue
 			}
 			a.Body = record.Marshal(batch)
@@ -149,8 +150,11 @@ func (r *Replica) holdBack(due []coop.Automatic, now, next time.Time) ([]coop.Au
 	}
 	c := &r.duty.catchUp
 	before := c.withheld
-	if due, c.withheld = r.withoutUnheardCloses(due, now); c.withheld < before {
-		c.until, c.pulled, c.heard = now.Add(maxCatchUp), true, now // more peers or files may follow the first
+	due, c.withheld = r.withoutUnheardCloses(due, now)
+	if c.withheld < before { // more peers or files may follow the first
+		c.until = now.Add(maxCatchUp)
+		c.pulled = true
+		c.heard = now
 		return nil, now.Add(dueCheckInterval)
 	}
 	if again := now.Add(pullEvery); c.withheld > 0 && (!next.After(now) || next.After(again)) {
