@@ -35,7 +35,9 @@ func (n *Node) BankMemory() (m reconcile.Memory, err error) {
 		forget = (*reconcile.Memory).ForgetCustomers
 	}
 	m = n.bankMemory.Memory
-	m.Notes, m.Senders, m.Layouts = slices.Clip(m.Notes), slices.Clip(m.Senders), slices.Clip(m.Layouts)
+	m.Notes = slices.Clip(m.Notes)
+	m.Senders = slices.Clip(m.Senders)
+	m.Layouts = slices.Clip(m.Layouts)
 	if len(m.Notes) > 0 && n.replica.Joined() && forget(&m, n.coop.State()) {
 		err = n.saveWholeBankMemory(m)
 	}

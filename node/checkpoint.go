@@ -34,5 +34,9 @@ func (k *checkpointer) isDue() bool {
 // save writes the checkpoint.
 func (k *checkpointer) save() error {
 	k.joined, k.anchors = true, k.replica.Coop().Minutes().Anchors()
-	return k.home.Keep(func(kept *keys.Kept) { kept.Joined, kept.Back, kept.Anchors = true, false, k.anchors })
+	return k.home.Keep(func(kept *keys.Kept) {
+		kept.Joined = true
+		kept.Back = false
+		kept.Anchors = k.anchors
+	})
 }

@@ -90,7 +90,9 @@ func (n *Node) commit() {
 	n.cacher.Came()
 	smalls := n.takeSmalls()
 	store := func() error { return n.cfg.Store.Append(c.Store, smalls...) }
-	if c.overlaps = len(c.Gossip)+len(c.Events) == 0 && !n.checkpoint.isDue() && !n.coop.BodiesChanged(); c.overlaps {
+	onlyFromPeers := len(c.Gossip)+len(c.Events) == 0
+	c.overlaps = onlyFromPeers && !n.checkpoint.isDue() && !n.coop.BodiesChanged()
+	if c.overlaps {
 		go func() { n.commits.synced <- store() }()
 	} else {
 		n.finish(c, n.fail(store()))

@@ -82,7 +82,8 @@ func nilIfZero(r reason.Reason) *reason.Reason {
 // that peer may not know the invitation yet, or may be malicious.
 func welcomeElsewhere(r *replica.Replica, id replica.SessionID) bool {
 	return slices.ContainsFunc(r.Peers(), func(p replica.Peer) bool {
-		return p.Session != id && (p.Live || (!r.Joined() && !p.Waits.Zero()))
+		holdsRequest := !r.Joined() && !p.Waits.Zero()
+		return p.Session != id && (p.Live || holdsRequest)
 	})
 }
 

@@ -149,7 +149,8 @@ func (n *Node) handle(in input) {
 	var err error
 	guard := n.readOrFail
 	if !in.readOnly {
-		err, guard = n.writable(), n.writeOrStop
+		guard = n.writeOrStop
+		err = n.writable()
 	}
 	if err == nil {
 		n.commits.mayHaveWritten = n.commits.mayHaveWritten || !in.readOnly

@@ -63,7 +63,9 @@ func (n *Node) maySignWithoutPeer() bool {
 	if !n.vigil.Asks() || n.coop.History().Len() == 0 {
 		return false
 	}
-	return n.files.read || (n.network == nil && (n.files.last || n.coop.People().Devices.Len() == 1))
+	isOnlyDevice := n.coop.People().Devices.Len() == 1
+	expectsNoPeer := n.network == nil && (n.files.last || isOnlyDevice)
+	return n.files.read || expectsNoPeer
 }
 
 // resumeWithoutPeer resumes signing if [Node.maySignWithoutPeer], unless a file

@@ -76,7 +76,8 @@ func (n *Node) awaitLive(ctx context.Context, addr string) error {
 	ip, _ := n.network.(ipNetwork)
 	for began := time.Now(); ; {
 		waited := time.Since(began)
-		late := waited > maxSlowHandshakeWait || (waited > maxHandshakeWait && (ip == nil || !ip.IsConnecting(addr)))
+		connecting := ip != nil && ip.IsConnecting(addr)
+		late := waited > maxSlowHandshakeWait || (waited > maxHandshakeWait && !connecting)
 		live, shut := false, (*reason.Reason)(nil)
 		err := n.read(ctx, func() {
 			for _, p := range n.replica.Peers() {

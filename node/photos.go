@@ -60,7 +60,8 @@ func (n *Node) startPhotos() error {
 // photoNames returns the state that determines which photos are wanted, or nil
 // until the node has joined.
 func (n *Node) photoNames() *photos.Names {
-	if n.photosAwaitJoin = !n.replica.Joined(); n.photosAwaitJoin {
+	n.photosAwaitJoin = !n.replica.Joined()
+	if n.photosAwaitJoin {
 		return nil
 	}
 	names := photos.NamesFor(n.coop, n.cfg.Home.Device().Public(), n.Attention.Hidden(), n.cfg.Now())

@@ -80,7 +80,9 @@ func (n *Node) localStatus() desk.Here {
 	if why := n.vigil.Why(); why != nil {
 		h.NotIn = why
 	}
-	h.Broken, h.Damage, h.Bugs = n.cannotWrite(), n.damageWarning(), n.coop.Bugs()
+	h.Broken = n.cannotWrite()
+	h.Damage = n.damageWarning()
+	h.Bugs = n.coop.Bugs()
 	return h
 }
 

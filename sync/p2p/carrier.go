@@ -176,8 +176,9 @@ func (s *session) describeCrossing() crossing {
 // behind a backlog, so the wait is limited. The always-on node's services need a session with each device. The caller
 // holds n.mu.
 func (n *Net) closeIfSpare(s *session) bool {
-	if !s.isCrossing() || n.cfg.Name != "" || n.alwaysOn.is(s.peer) || time.Since(s.since) < minCrossingAge ||
-		!n.site.isSpare(route{s.describeCrossing(), n.mark}) {
+	servesAlwaysOn := n.cfg.Name != "" || n.alwaysOn.is(s.peer)
+	isYoung := time.Since(s.since) < minCrossingAge
+	if !s.isCrossing() || servesAlwaysOn || isYoung || !n.site.isSpare(route{s.describeCrossing(), n.mark}) {
 		s.spareSince = time.Time{}
 		return false
 	}

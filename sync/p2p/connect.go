@@ -133,7 +133,9 @@ func (n *Net) awaitsVerdict(p peer.ID) bool {
 // inHandshake is [Net.awaitsVerdict] for a caller that holds n.mu.
 func (n *Net) inHandshake(p peer.ID) bool {
 	if s := n.byPeer[p]; s != nil {
-		return !((s.live && s.allowed) || s.over || s.peerMustWait || s.mustWait)
+		welcomed := s.live && s.allowed
+		awaitsApproval := s.peerMustWait || s.mustWait
+		return !welcomed && !awaitsApproval && !s.over
 	}
 	return time.Now().After(n.backoffs[p].until)
 }

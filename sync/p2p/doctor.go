@@ -89,7 +89,9 @@ func (n *Net) unannounced() (count int) {
 	defer n.mu.Unlock()
 	for p, s := range n.byPeer {
 		c, at := n.dialTargets[p], []ma.Multiaddr{s.stream.Conn().RemoteMultiaddr()}
-		if s.allowed && !isCircuit(at[0]) && inLocalSubnet(at, links) && (c == nil || !inLocalSubnet(c.found, links)) {
+		isNeighbour := !isCircuit(at[0]) && inLocalSubnet(at, links)
+		announced := c != nil && inLocalSubnet(c.found, links)
+		if s.allowed && isNeighbour && !announced {
 			count++
 		}
 	}

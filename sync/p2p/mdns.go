@@ -3,17 +3,12 @@ package p2p
 import (
 	"crypto/rand"
 	"encoding/hex"
-	"errors"
 	mrand "math/rand/v2"
 	"net"
 	"net/netip"
 	"slices"
-	"strings"
 	"time"
 
-	"github.com/libp2p/go-libp2p/core/peer"
-	ma "github.com/multiformats/go-multiaddr"
-	manet "github.com/multiformats/go-multiaddr/net"
 	"golang.org/x/net/dns/dnsmessage"
 	"golang.org/x/net/ipv4"
 	"golang.org/x/net/ipv6"
@@ -113,9 +108,11 @@ func (n *Net) awaitMDNSPort() {
 // pace calls ask and tell whenever a query or a response is due, until the network stops. A signal
 // on others means that another node has sent a query.
 func (n *Net) pace(others <-chan struct{}, ask, tell func()) {
-	var asked, told time.Time              // times of the last query and response
-	var overheard time.Time                // time of another node's last query, whose responses reach this node too
-	pause, tells, due := askFirst, 1, true // announce twice, in case a listener is not ready yet
+	var asked, told time.Time // times of the last query and response
+	var overheard time.Time   // time of another node's last query, whose responses reach this node too
+	pause := askFirst
+	tells := 1 // announce twice, in case a listener is not ready yet
+	due := true
 	nextAsk, nextTell := time.NewTimer(0), time.NewTimer(0)
 	for {
 		select {
@@ -131,8 +128,10 @@ func (n *Net) pace(others <-chan struct{}, ask, tell func()) {
 			pause = askFirst
 			nextAsk.Reset(time.Until(asked.Add(askFirst)))
 		case <-nextAsk.C:
-			if pause <= 2*askFirst || time.Since(asked) >= settledPause ||
-				(time.Since(overheard) >= pause/2 && n.missesPeers()) {
+			justStarted := pause <= 2*askFirst
+			overdue := time.Since(asked) >= settledPause
+			othersAreQuiet := time.Since(overheard) >= pause/2
+			if justStarted || overdue || (othersAreQuiet && n.missesPeers()) {
 				ask()
 				asked = time.Now()
 			}
@@ -408,148 +407,7 @@ func (l link) routesTo(ip netip.Addr) bool {
 	return ok && slices.Contains(l.nets, netip.PrefixFrom(own, 32))
 }
 
-// isAsked reports whether a query asks for this service.
-func isAsked(p *dnsmessage.Parser) bool {
-	for range maxPacketRecords {
-		q, err := p.Question()
-		if err != nil {
-			return false
-		}
-		if isName(q.Name, mdnsName) && (q.Type == dnsmessage.TypePTR || q.Type == dnsmessage.TypeALL) {
-			return true
-		}
-	}
-	return false
-}
-
-func isName(n dnsmessage.Name, s string) bool { return strings.EqualFold(n.String(), s) }
-
-// answers returns the TXT strings of each node in a response. It searches all three sections,
-// because mDNS libraries differ in where they put them.
-func answers(p *dnsmessage.Parser) (texts [][]string) {
-	sections := []struct {
-		head func() (dnsmessage.ResourceHeader, error)
-		skip func() error
-	}{{p.AnswerHeader, p.SkipAnswer}, {p.AuthorityHeader, p.SkipAuthority}, {p.AdditionalHeader, p.SkipAdditional}}
-	left := maxPacketRecords
-	for _, s := range sections {
-		for {
-			h, err := s.head()
-			if errors.Is(err, dnsmessage.ErrSectionDone) {
-				break
-			}
-			left--
-			if err != nil || left < 0 {
-				return texts
-			}
-			_, service, _ := strings.Cut(h.Name.String(), ".")
-			if h.Type != dnsmessage.TypeTXT || h.TTL == 0 || !strings.EqualFold(service, mdnsName) {
-				if s.skip() != nil {
-					return texts
-				}
-				continue
-			}
-			r, err := p.TXTResource()
-			if err != nil {
-				return texts
-			}
-			texts = append(texts, r.TXT)
-		}
-	}
-	return texts
-}
-
-// onLink returns the peer that TXT strings name, and those of its addresses that are on
-// the link. A stranger must not be able to make this node dial hosts that the stranger could not
-// reach itself. Other address types, such as DNS names, are ignored.
-func onLink(texts []string, l link) (p peer.ID, addrs []ma.Multiaddr) {
-	for _, text := range texts[:min(len(texts), addrsPerPeer)] {
-		text, ok := strings.CutPrefix(text, mdnsAddr)
-		if !ok {
-			continue
-		}
-		a, err := ma.NewMultiaddr(text)
-		if err != nil {
-			continue
-		}
-		info, err := peer.AddrInfoFromP2pAddr(a)
-		if err != nil || len(info.Addrs) != 1 || (p != "" && info.ID != p) {
-			continue
-		}
-		if at := info.Addrs[0]; isPlain(at) && isOn(at, l) {
-			p, addrs = info.ID, append(addrs, l.withZone(at))
-		}
-	}
-	return p, addrs
-}
-
-// isPlain reports whether an address is an IP address with TCP or QUIC, and nothing else.
-func isPlain(a ma.Multiaddr) bool {
-	var codes []int
-	for _, c := range a {
-		codes = append(codes, c.Code())
-	}
-	return len(codes) > 1 && (codes[0] == ma.P_IP4 || codes[0] == ma.P_IP6) &&
-		(slices.Equal(codes[1:], []int{ma.P_TCP}) || slices.Equal(codes[1:], []int{ma.P_UDP, ma.P_QUIC_V1}))
-}
-
-func isOn(a ma.Multiaddr, l link) bool {
-	ip, err := manet.ToIP(a)
-	if err != nil {
-		return false
-	}
-	at, ok := netip.AddrFromSlice(ip)
-	at = at.Unmap()
-	return ok && l.flags&net.FlagLoopback == 0 && !at.IsLoopback() &&
-		(at == l.neighbour || (!isLinkLocal6(at) && l.reaches(at)))
-}
-
 var (
 	serviceName = dnsmessage.MustNewName(mdnsName)
 	inet        = dnsmessage.ClassINET
 )
-
-// question returns the query packet.
-func (m *mdns) question(link) []byte {
-	query := dnsmessage.Message{Header: dnsmessage.Header{ID: m.id},
-		Questions: []dnsmessage.Question{{Name: serviceName, Type: dnsmessage.TypePTR, Class: inet}}}
-	b, _ := query.Pack()
-	return b
-}
-
-// answer returns the response packet for a link, or nil if this node does not listen there. It has
-// link-local addresses only if there are no others.
-func (m *mdns) answer(l link) []byte {
-	var texts []string
-	size := 0
-	all := m.n.placesOn(l, nil)
-	places := slices.DeleteFunc(slices.Clone(all), func(p place) bool { return !isOn(p.addr, l) })
-	if len(places) == 0 {
-		places = slices.DeleteFunc(all, func(p place) bool { return !isLinkLocal6(p.ip) || !isTCP(p.addr) })
-	}
-	slices.SortFunc(places, place.compare)
-	for _, p := range places {
-		text := mdnsAddr + withID(withoutZone(p.addr), m.n.host.ID())
-		if size += len(text) + 1; size > tellBytes {
-			break
-		}
-		texts = append(texts, text)
-	}
-	name, err := dnsmessage.NewName(m.name)
-	if texts == nil || err != nil {
-		return nil
-	}
-	head := func(n dnsmessage.Name) dnsmessage.ResourceHeader {
-		return dnsmessage.ResourceHeader{Name: n, Class: inet, TTL: mdnsTTL}
-	}
-	answer := dnsmessage.Message{
-		Header:      dnsmessage.Header{Response: true, Authoritative: true},
-		Answers:     []dnsmessage.Resource{{Header: head(serviceName), Body: &dnsmessage.PTRResource{PTR: name}}},
-		Additionals: []dnsmessage.Resource{{Header: head(name), Body: &dnsmessage.TXTResource{TXT: texts}}},
-	}
-	b, err := answer.Pack()
-	if err != nil {
-		m.n.cfg.Log.Debug("no announcement", "error", err)
-	}
-	return b
-}

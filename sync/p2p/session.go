@@ -433,7 +433,8 @@ func (n *Net) allow(s *session) {
 func (n *Net) keepWaitingNewcomer(s *session) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if s.peerMustWait = !s.over; s.peerMustWait {
+	s.peerMustWait = !s.over
+	if s.peerMustWait {
 		s.inside = true
 		n.closeEvicted(n.connections.settle(s.peer, newcomer, false))
 	}

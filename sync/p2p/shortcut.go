@@ -34,8 +34,12 @@ func (n *Net) seekShortcuts() {
 		c := s.stream.Conn()
 		target := n.dialTargets[p]
 		search := &s.shortcuts
-		if !s.live || !s.allowed || search.busy || relayed(c) || roundTrip(c) < slowRoundTrip ||
-			target == nil || time.Since(target.switched) < minStay {
+		if !s.live || !s.allowed || search.busy {
+			continue
+		}
+		isSlowAndDirect := !relayed(c) && roundTrip(c) >= slowRoundTrip
+		mayMove := target != nil && time.Since(target.switched) >= minStay
+		if !isSlowAndDirect || !mayMove {
 			continue
 		}
 		others := slices.DeleteFunc(slices.Clone(n.links), func(l link) bool { return l.has(n.local[c]) })
