@@ -8,7 +8,7 @@ import {Decoration, EditorView, StateEffect, StateField, WidgetType} from '../co
  * @import {Arrival, Clash, Person, Presence, Typing, Update} from './typing.js'
  */
 
-const writerColours = 5 // see writing.css
+const writerColours = 'acdeb' // see writing.css
 const arrivalTime = 20_000 // milliseconds for which new text keeps its writer's colour
 
 /** @type {string[]} the members in the order in which they appeared, so that the first five differ in colour */
@@ -17,7 +17,8 @@ const writers = []
 /** @param {Person} person */
 export function colourOf({id}) {
   if (!writers.includes(id)) writers.push(id)
-  return `--writer: var(--writer-${writers.indexOf(id) % writerColours})`
+  const colour = writerColours[writers.indexOf(id) % writerColours.length]
+  return `--writer: var(--writer-${colour}); --writer-tint: var(--tint-${colour})`
 }
 
 /** An element without text of the document, which screen readers skip. */

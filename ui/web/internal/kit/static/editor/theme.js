@@ -2,8 +2,6 @@
 // The look of the text in the editor. The page's colours and fonts reach the shadow root as custom properties.
 import {Decoration, EditorView, ViewPlugin, highlightSpecialChars} from '../codemirror.min.js'
 
-const writerInk = 'color-mix(in srgb, var(--writer) 62%, var(--ink))'
-
 const styles = EditorView.theme({
   '&.cm-focused': {outline: 'none'},
   '.cm-scroller': {font: '400 1.0625rem/1.75 var(--serif)', overflow: 'visible'},
@@ -16,14 +14,14 @@ const styles = EditorView.theme({
     color: 'var(--warn)', background: 'var(--warn-wash)', fontWeight: '600', borderRadius: 'var(--r1)',
     boxShadow: '0 0 0 1px var(--warn)', padding: '0 .2em', margin: '0 .1em',
   },
-  '.arrived': {background: 'color-mix(in srgb, var(--writer) 16%, transparent)'},
-  '.preview': {color: writerInk, fontStyle: 'italic'},
+  '.arrived': {background: 'var(--writer-tint)'},
+  '.preview': {color: 'var(--writer)', fontStyle: 'italic'},
   '.preview-deleted': {textDecoration: 'line-through 2px var(--writer)'},
-  '.caret': {position: 'relative', margin: '0 -1px', borderLeft: `2px solid ${writerInk}`},
+  '.caret': {position: 'relative', margin: '0 -1px', borderLeft: '2px solid var(--writer)'},
   '.caret::after': {
     content: 'attr(data-name)', position: 'absolute', bottom: '90%', left: '-2px', maxWidth: '7rem', padding: '0 .3rem',
     overflow: 'hidden', textOverflow: 'ellipsis', whiteSpace: 'nowrap', pointerEvents: 'none',
-    font: '600 .6875rem/1.35 var(--sans)', color: 'var(--sheet)', background: writerInk, borderRadius: '3px',
+    font: '600 .6875rem/1.35 var(--sans)', color: 'var(--sheet)', background: 'var(--writer)', borderRadius: '3px',
   },
   '&': {overflowX: 'clip'}, // a name at the end of a line must not widen the page
 })
