@@ -81,6 +81,12 @@ func parsePointer(text string) (pointer, bool) {
 	return pointer{forward: parts[1] == forwardLabel, to: Item{Kind(parts[2]), id}}, true
 }
 
+// IsLinkText reports whether a comment has the form of a link, and so says nothing of its own.
+func IsLinkText(text string) bool {
+	_, ok := parsePointer(text)
+	return ok
+}
+
 // Link is the pair of comments that joins an item to its parent.
 type Link struct {
 	Forward record.ID // the comment on the parent

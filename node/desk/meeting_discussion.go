@@ -88,8 +88,8 @@ func (d *Desk) Reactions(comment record.ID) map[string][]record.ID {
 
 // readDiscussion reports mentions, replies, and the comments that [newsReader.readDocument] does not know.
 func (r *newsReader) readDiscussion(n News) {
-	c, ok := r.State.Comments.Get(n.ID)
-	if !ok || c.Withdrawn {
+	c, ok := r.newComment(n)
+	if !ok {
 		return
 	}
 	subject := SubjectOf(r.State, c)
@@ -103,6 +103,7 @@ func (r *newsReader) readDiscussion(n News) {
 	case isReply && r.isMe(parent.Owner):
 		r.notify(n, WhyYours, subject, reason.New("news/replied", n.by, subject))
 	case r.State.Listings.Has(c.About) || r.State.Proposals.Proposals.Has(c.About):
+	case OpensDiscussion(r.State, c): // it is reported as the start of the discussion
 	case owned:
 		r.notify(n, WhyYours, subject, said)
 	case r.hasCommented(subject):

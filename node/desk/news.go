@@ -14,6 +14,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/internal/thread"
 )
 
 // Why is the reason for which the user gets a notification.
@@ -447,8 +448,8 @@ func (r *newsReader) readDocument(n News) {
 		}
 		r.notify(n, why, l.ID, what)
 	}
-	c, ok := r.State.Comments.Get(n.ID)
-	if !ok || c.Withdrawn {
+	c, ok := r.newComment(n)
+	if !ok {
 		return
 	}
 	l, isListing := r.State.Listings.Get(c.About)
@@ -463,6 +464,12 @@ func (r *newsReader) readDocument(n News) {
 		why = WhyCommented
 	}
 	r.notify(n, why, c.About, reason.New(commentCode, n.by, c.About))
+}
+
+// newComment returns the comment that a record created, unless it is withdrawn or only links two parts of a thread.
+func (r *newsReader) newComment(n News) (listing.Comment, bool) {
+	c, ok := r.State.Comments.Get(n.ID)
+	return c, ok && !c.Withdrawn && !thread.IsLinkText(c.Text)
 }
 
 // hasCommented reports whether the user has commented on a listing or a proposal.

@@ -72,6 +72,7 @@ func TestEveryAddressShowsTheWholeDecision(t *testing.T) {
 		t.Errorf("the vote is on %q", text)
 	}
 	c.sync()
+	webtest.CheckPageTexts(t, chiara, "/news", "Ana proposed", "!Ana commented") // the link is no comment of hers
 	page := bo.Get(first)
 	if strings.Count(page, "A day costs 15.") != 1 || !strings.Contains(page, `href="`+talk+`"`) {
 		t.Errorf("want the text once, and a link to the discussion:\n%s", webtest.MainText(page))
