@@ -33,8 +33,12 @@ const (
 
 // Config holds the arguments of [NewClient].
 type Config struct {
-	// Send sends a datagram, or drops it.
+	// Send sends a datagram to a node that has answered a lookup, or drops it.
 	Send func(packet []byte, to netip.AddrPort)
+	// SendLookup is like Send for an address that is only said to be a node, and should use another port. libtorrent
+	// names the writers of items as nodes, even read-only ones. A query from the port at which such a writer will be
+	// called makes its router pick another port for the answer.
+	SendLookup func(packet []byte, to netip.AddrPort)
 	// FirstNodes returns the nodes to ask when the known ones do not answer.
 	FirstNodes func(context.Context) []netip.AddrPort
 	// Known is the result of [Client.GoodNodes] in an earlier run.
@@ -96,6 +100,7 @@ func (c *Client) Deliver(packet []byte, from netip.AddrPort) {
 
 // A round is one query to several nodes at once.
 type round struct {
+	send   func(packet []byte, to netip.AddrPort)
 	method string
 	nodes  []netip.AddrPort
 	args   func(netip.AddrPort) bencode.Dict
@@ -117,7 +122,7 @@ func (c *Client) ask(ctx context.Context, r round) (replies []reply) {
 		packet := bencode.Append(nil, bencode.Dict{"t": t.id, "y": "q", "ro": int64(1), "q": r.method, "a": args})
 		c.bytes.Add(int64(len(packet) + headerBytes))
 		r.meter.Add(int64(len(packet) + headerBytes))
-		c.cfg.Send(packet, node)
+		r.send(packet, node)
 	}
 	sent := time.Now()
 	timeout := time.NewTimer(replyTimeout)

@@ -39,7 +39,8 @@ func newDHT(size int) *dhttest.DHT {
 // clientOf returns a client whose packets are answered by handle.
 func clientOf(handle func(packet []byte, from, to netip.AddrPort) []byte) (c *Client) {
 	send := func(packet []byte, to netip.AddrPort) { c.Deliver(handle(packet, self, to), to) }
-	c = NewClient(Config{Send: send, FirstNodes: func(context.Context) []netip.AddrPort { return []netip.AddrPort{first} }})
+	firstNodes := func(context.Context) []netip.AddrPort { return []netip.AddrPort{first} }
+	c = NewClient(Config{Send: send, SendLookup: send, FirstNodes: firstNodes})
 	return c
 }
 
@@ -84,6 +85,26 @@ func TestReaderGetsWhatAnotherWroteInALargeDHT(t *testing.T) {
 		if err != nil || got.Values != nil || !slices.Equal(got.SeenAs, []netip.AddrPort{self, self}) {
 			t.Errorf("a poll without news: %+v, %v", got, err)
 		}
+	})
+}
+
+func TestOnlyLookupsGoToAddressesThatNeverAnswered(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		d := newDHT(64)
+		d.SetFaults(func(i int) dhttest.Fault { return []dhttest.Fault{dhttest.Honest, dhttest.Silent}[i%2] })
+		answered := map[netip.AddrPort]bool{}
+		c := clientOf(func(packet []byte, from, to netip.AddrPort) []byte {
+			answer := d.Handle(packet, from, to)
+			answered[to] = answer != nil
+			return answer
+		})
+		c.cfg.Send = func(packet []byte, to netip.AddrPort) {
+			if !answered[to] {
+				t.Errorf("%v got a query from the main port", to)
+			}
+			c.cfg.SendLookup(packet, to)
+		}
+		write(t, c.Item([32]byte{1}), "note")
 	})
 }
 

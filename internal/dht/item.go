@@ -145,7 +145,8 @@ func (it *Item) get(ctx context.Context, nodes []netip.AddrPort, since func(neti
 	args := func(node netip.AddrPort) bencode.Dict {
 		return bencode.Dict{"target": string(it.target[:]), "seq": since(node)}
 	}
-	replies := it.client.ask(ctx, round{"get", nodes, args, max(it.majority()+1, pollWidth), &it.bytes})
+	enough := max(it.majority()+1, pollWidth)
+	replies := it.client.ask(ctx, round{it.client.cfg.Send, "get", nodes, args, enough, &it.bytes})
 	return slices.DeleteFunc(replies, func(r reply) bool { return r.refused })
 }
 
@@ -182,7 +183,7 @@ func (it *Item) Write(ctx context.Context, value []byte) error {
 	it.top = seq // the number is spent, even if no acknowledgement arrives
 	var stored []netip.AddrPort
 	failure := ErrSilent
-	for _, r := range it.client.ask(ctx, round{"put", nodes, args, len(nodes) - 1, &it.bytes}) {
+	for _, r := range it.client.ask(ctx, round{it.client.cfg.Send, "put", nodes, args, len(nodes) - 1, &it.bytes}) {
 		if r.outdated {
 			failure = ErrOutdated
 		}

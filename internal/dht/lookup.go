@@ -59,10 +59,10 @@ func (c *Client) nearest(ctx context.Context, target ID, meter *atomic.Int64) []
 // answer only find_node.
 func (l *lookup) enterAt(ctx context.Context, nodes []netip.AddrPort) {
 	nodes = nodes[:min(len(nodes), maxKnownNodes)]
-	args := func(netip.AddrPort) bencode.Dict { return bencode.Dict{"target": string(l.target[:])} }
+	args := bencode.Dict{"target": string(l.target[:])}
 	var replies []reply
 	for try := 0; try < 2 && replies == nil; try++ {
-		replies = l.client.ask(ctx, round{"find_node", nodes, args, (len(nodes) + 1) / 2, l.meter})
+		replies = l.ask(ctx, "find_node", nodes, args)
 	}
 	for _, r := range replies {
 		if !r.refused {
@@ -70,6 +70,12 @@ func (l *lookup) enterAt(ctx context.Context, nodes []netip.AddrPort) {
 			l.add(r.nodes...)
 		}
 	}
+}
+
+// ask sends the same query to several addresses, and waits for about half of them.
+func (l *lookup) ask(ctx context.Context, method string, nodes []netip.AddrPort, args bencode.Dict) []reply {
+	same := func(netip.AddrPort) bencode.Dict { return args }
+	return l.client.ask(ctx, round{l.client.cfg.SendLookup, method, nodes, same, (len(nodes) + 1) / 2, l.meter})
 }
 
 // add adds candidates. One host gets one place, however many ports and IDs it claims.
@@ -100,9 +106,7 @@ func (l *lookup) compare(c *candidate, id ID) int {
 // converge asks ever nearer candidates, and returns the nearest that have answered. It uses get, so that nodes without
 // BEP 44 drop out. The highest sequence number keeps the value out of the replies.
 func (l *lookup) converge(ctx context.Context) []netip.AddrPort {
-	args := func(netip.AddrPort) bencode.Dict {
-		return bencode.Dict{"target": string(l.target[:]), "seq": int64(math.MaxInt64)}
-	}
+	args := bencode.Dict{"target": string(l.target[:]), "seq": int64(math.MaxInt64)}
 	for range maxLookupRounds {
 		answered, unasked := l.front(1)
 		if len(unasked) == 0 && len(answered) < replicas {
@@ -111,7 +115,7 @@ func (l *lookup) converge(ctx context.Context) []netip.AddrPort {
 		if len(unasked) == 0 {
 			break
 		}
-		replies := l.client.ask(ctx, round{"get", unasked, args, (len(unasked) + 1) / 2, l.meter})
+		replies := l.ask(ctx, "get", unasked, args)
 		replies = slices.DeleteFunc(replies, func(r reply) bool { return r.token == "" })
 		l.noteResults(unasked, replies)
 	}

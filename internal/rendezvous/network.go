@@ -21,6 +21,8 @@ type Network interface {
 	Local() Addrs
 	// Send sends a datagram from QUIC's socket.
 	Send(packet []byte, to netip.AddrPort)
+	// SendLookup sends a datagram from another socket, whose replies are delivered too.
+	SendLookup(packet []byte, to netip.AddrPort)
 	// Knock sends one byte from QUIC's socket. If short is set, an IPv4 packet dies after a few routers.
 	Knock(to netip.AddrPort, short bool)
 	// Dial connects to a peer directly. The addresses are neither remembered nor passed on.
@@ -77,5 +79,5 @@ type Coop struct {
 // A Device is another device of the co-op.
 type Device struct {
 	Active bool // whether it has written a record recently
-	Unmet  bool // whether it has written none, like a newcomer who was approved in their absence
+	Unmet  bool // whether it may lack the records, like a newcomer who was approved in their absence
 }

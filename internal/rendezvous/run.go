@@ -75,7 +75,9 @@ func (s *Service) startRun() *run {
 	firstNodes := func(ctx context.Context) []netip.AddrPort {
 		return dht.Resolve(ctx, dht.FirstNames(chosen, r.network.Local().V4.Addr()))
 	}
-	r.client = dht.NewClient(dht.Config{Send: r.network.Send, FirstNodes: firstNodes, Known: s.memory.GoodNodes})
+	r.client = dht.NewClient(dht.Config{
+		Send: r.network.Send, SendLookup: r.network.SendLookup, FirstNodes: firstNodes, Known: s.memory.GoodNodes,
+	})
 	r.running.Go(func() { r.keepStepping(ctx) })
 	return r
 }

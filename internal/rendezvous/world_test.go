@@ -376,6 +376,8 @@ func (n simulatedNetwork) Send(query []byte, to netip.AddrPort) {
 	})
 }
 
+func (n simulatedNetwork) SendLookup(query []byte, to netip.AddrPort) { n.Send(query, to) }
+
 func (n simulatedNetwork) Knock(to netip.AddrPort, short bool) {
 	w := n.c.world
 	w.mu.Lock()

@@ -42,6 +42,7 @@ type fromHome struct {
 	noted *lru.Cache[netip.AddrPort, struct{}]  // addresses that came from notes
 	sent  *lru.Cache[netip.AddrPort, time.Time] // when an address was last knocked at or dialled
 	homeRelay
+	lookups lookupSocket
 
 	mu           sync.Mutex
 	nearby, afar time.Time    // see [rendezvous.Network.Reached]
@@ -99,6 +100,7 @@ func (h *fromHome) Close() {
 		}
 	}
 	h.on.Store(false)
+	h.lookups.close()
 }
 
 // hides reports whether an address may have come from a note, or from a caller who read one. It must then be neither

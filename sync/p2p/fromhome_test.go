@@ -64,6 +64,26 @@ func TestPacketsOfTheDHTAreDivertedAndNeverAnswered(t *testing.T) {
 	}
 }
 
+func TestLookupsHaveTheirOwnPortWhileTheSwitchIsOn(t *testing.T) {
+	t.Parallel()
+	ana := start(t, "Ana", onUDP)
+	home := ana.net.Rendezvous()
+	outsider, at := loopbackSocket(t)
+	home.SendLookup([]byte("while off"), at)
+	delivered := ana.switchOn()
+	defer home.Close()
+	home.SendLookup([]byte("lookup"), at)
+
+	buffer := make([]byte, 100)
+	must(0, outsider.SetReadDeadline(time.Now().Add(patience)))
+	size, from, err := outsider.ReadFromUDPAddrPort(buffer)
+	if err != nil || string(buffer[:size]) != "lookup" || from.Port() == home.Local().V4.Port() {
+		t.Fatalf("the first packet is %q from %v: %v", buffer[:size], from, err)
+	}
+	must(outsider.WriteToUDPAddrPort([]byte("d1:y1:re"), from))
+	until(t, "the reply is delivered", func() bool { return delivered.Load() == 1 })
+}
+
 func TestOnlyAShortKnockHasALowTTL(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana", onUDP)
