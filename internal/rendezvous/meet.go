@@ -13,6 +13,9 @@ const (
 	knockEvery = 10 * time.Second // routers forget an unanswered packet after 30 seconds
 	knocks     = 7                // for a minute
 
+	deadSessionFor = 20 * time.Second // after a change of address
+	routersForget  = 35 * time.Second
+
 	followFor   = 40 * time.Second // outlasts a dead connection to the peer's previous address
 	dialsPerTry = 2
 	redialPause = 10 * time.Second
@@ -67,6 +70,16 @@ func (n *note) startKnocking(ctx context.Context) {
 			n.mu.Unlock()
 		}
 	})
+}
+
+// untilRoutersForget returns how long this computer must keep a new address out of the notes. Its dead sessions have
+// sent from there to the peers' routers, which would give a dial another port. The caller holds r.mu.
+func (r *run) untilRoutersForget() time.Duration {
+	if r.place().has(flagOpen) {
+		return 0
+	}
+	sinceLastPacket := max(time.Since(r.directAt), time.Since(r.movedAt)-deadSessionFor)
+	return max(0, routersForget-sinceLastPacket)
 }
 
 // isDirect reports whether an entry's writer is connected without a relay. The caller holds r.mu.

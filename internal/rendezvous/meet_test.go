@@ -68,6 +68,25 @@ func TestMembersMeetAgainAfterAllAddressesChange(t *testing.T) {
 	})
 }
 
+func TestDeadSessionDoesNotSpoilTheRouterOfAPeerWhoStayed(t *testing.T) {
+	inWorld(t, smallDHT, func(w *world) {
+		w.lossless = true
+		pair := w.members(strict, tracking)
+		ana, bo := pair[0].start(), pair[1].start()
+		w.awaitGroup(soon, ana, bo)
+		time.Sleep(10 * time.Minute)
+
+		w.change(func() { ana.router = w.newRouter(strict) })
+		atBo := netip.AddrPortFrom(bo.router.ip, quicPort)
+		for range deadSessionFor / time.Second {
+			time.Sleep(time.Second)
+			w.change(func() { w.route(w.translate(ana.router, atBo), atBo) })
+		}
+		w.change(ana.dropLinks)
+		t.Log(w.awaitGroup(90*time.Second, ana, bo))
+	})
+}
+
 func TestClocksMayDifferAroundMidnight(t *testing.T) {
 	inWorld(t, smallDHT, func(w *world) {
 		time.Sleep(12*time.Hour - 15*time.Minute)

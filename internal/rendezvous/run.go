@@ -38,6 +38,8 @@ type run struct {
 	local      Addrs
 	seen       observation // zero until the DHT has answered at this local address
 	renumbered time.Time   // when the router last got another public address
+	movedAt    time.Time   // when the local or the public address was last found to have changed
+	directAt   time.Time   // when there last was a session through the routers
 	dhtState   reach.State // Searching, Silent or Listed
 	notes      map[secret]*note
 	visits     map[record.Key]visit // by the device whose letter invited it
@@ -113,6 +115,11 @@ func (r *run) step(ctx context.Context) {
 	r.mu.Lock()
 	r.coop = coop
 	r.links = links
+	for _, link := range links {
+		if link.Way == reach.Direct {
+			r.directAt = time.Now()
+		}
+	}
 	if local != r.local {
 		r.moveTo(local)
 	}
@@ -148,6 +155,7 @@ func (r *run) saveIfDue() {
 // moveTo forgets what was true only of the previous local addresses. The caller holds r.mu.
 func (r *run) moveTo(local Addrs) {
 	if local.V4 != r.local.V4 {
+		r.movedAt = time.Now()
 		r.adoptHome = r.adoptHome && !r.local.V4.IsValid()
 		r.seen = observation{}
 		r.port = reach.PortNotAsked
@@ -186,6 +194,9 @@ func (r *run) noteSeenAs(claims []netip.AddrPort) {
 		if r.seen.addr.IsValid() {
 			r.renumbered = time.Now()
 		}
+	}
+	if r.seen.addr.IsValid() {
+		r.movedAt = time.Now()
 	}
 	r.seen = o
 	r.wakeNotes()

@@ -92,6 +92,7 @@ func (n *note) nextTask() (task func(context.Context) error, wait time.Duration)
 	case len(others) > 0 && (n.role != inviter || !isListed): // a newcomer that still waits writes again itself
 		untilWrite = n.alonePause - since(n.wroteAt)
 	}
+	untilWrite = max(untilWrite, n.untilRoutersForget())
 	if untilWrite <= max(untilPoll, 0) {
 		return n.write, untilWrite
 	}
@@ -224,12 +225,12 @@ func (n *note) checkKeyIsCurrent(ctx context.Context) error {
 }
 
 // compose adds this computer's entry, knocks at the others before they can see it, and returns the note's next value.
-// It reports false if a newcomer has found no inviter.
+// It reports false if a newcomer has found no inviter, or if a new address must wait.
 func (n *note) compose(ctx context.Context) (value []byte, ok bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.wasRead = true
-	if n.role == newcomer && len(n.counterparts()) == 0 {
+	if (n.role == newcomer && len(n.counterparts()) == 0) || n.untilRoutersForget() > 0 {
 		return nil, false
 	}
 	if n.own.place != n.wantedPlace() {
