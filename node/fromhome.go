@@ -95,10 +95,12 @@ func (f *fromHome) describeCoop(invitations []rendezvous.Invitation) (c rendezvo
 	c.Out = n.replica.Joined() && n.replica.IsOut(own)
 	c.Removals = removalsIn(committed)
 	c.Devices = map[record.Key]rendezvous.Device{}
+	n.others.See(n.coop, n.replica.Peers())
 	for key := range committed.Devices.All() {
 		if key != own && n.coop.Stands(key) {
 			wrote := (&desk.Desk{Coop: n.coop}).Wrote(key)
-			c.Devices[key] = rendezvous.Device{Active: n.cfg.Now().Sub(wrote) < activeFor, Unmet: wrote.IsZero()}
+			hasRecords := !wrote.IsZero() || n.others.Shared[key] > 0
+			c.Devices[key] = rendezvous.Device{Active: n.cfg.Now().Sub(wrote) < activeFor, Unmet: !hasRecords}
 		}
 	}
 	c.Owners = f.transportOwners(c.Devices)
