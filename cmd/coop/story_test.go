@@ -261,11 +261,11 @@ func TestDayWorksByKeyboard(t *testing.T) {
 }
 
 // startBrowser starts a browser that can resolve only the loopback address.
-func startBrowser(t *testing.T) context.Context {
-	path := machine.Chromium(t)
-	all, end := chromedp.NewExecAllocator(t.Context(), chromedp.ExecPath(path), chromedp.Headless,
+func startBrowser(t *testing.T, options ...chromedp.ExecAllocatorOption) context.Context {
+	options = append(options, chromedp.ExecPath(machine.Chromium(t)), chromedp.Headless,
 		chromedp.DisableGPU, chromedp.Flag("disable-quic", true), chromedp.Flag("disable-component-update", true),
 		chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"))
+	all, end := chromedp.NewExecAllocator(t.Context(), options...)
 	t.Cleanup(end)
 	browser, end := chromedp.NewContext(all)
 	t.Cleanup(end)

@@ -79,7 +79,7 @@ func (c *computer) wayTo(other *computer) reach.Way {
 // TestOpenPortRelaysAndKeepsAddressesToItself has two members behind symmetric NATs meet through a third, whose router
 // opens a port. A fourth lives with the third, and has the switch off.
 func TestOpenPortRelaysAndKeepsAddressesToItself(t *testing.T) {
-	tier.Long(t)
+	tier.Repetition(t)
 	t.Parallel()
 	in := internet.NewBare(t)
 	all := foundCoop(t, in.DHT(12), 4, 3)

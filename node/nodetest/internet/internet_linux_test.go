@@ -128,7 +128,7 @@ func TestIPv6FirewallsLetOnlyAnswersIn(t *testing.T) {
 }
 
 func TestDHTAnswersAComputerThatHasMoved(t *testing.T) {
-	tier.Long(t)
+	tier.Repetition(t)
 	in := internet.NewBare(t)
 	dht := in.DHT(16)
 	computer := in.Router().Computer()
