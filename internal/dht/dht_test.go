@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -105,6 +106,26 @@ func TestOnlyLookupsGoToAddressesThatNeverAnswered(t *testing.T) {
 			c.cfg.SendLookup(packet, to)
 		}
 		write(t, c.Item([32]byte{1}), "note")
+	})
+}
+
+func TestLookupThatBeginsOfflineFindsTheNearestNodes(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		d := newDHT(64)
+		var onlineAt time.Time
+		c := clientOf(func(packet []byte, from, to netip.AddrPort) []byte {
+			if time.Now().Before(onlineAt) {
+				return nil
+			}
+			return d.Handle(packet, from, to)
+		})
+		want := c.nearest(t.Context(), ID{1}, new(atomic.Int64))
+		for silentRounds := 1; silentRounds <= 3; silentRounds++ {
+			onlineAt = time.Now().Add(time.Duration(silentRounds) * replyTimeout)
+			if got := c.nearest(t.Context(), ID{1}, new(atomic.Int64)); !slices.Equal(got, want) {
+				t.Errorf("after %d silent rounds: got %v, want %v", silentRounds, got, want)
+			}
+		}
 	})
 }
 

@@ -26,6 +26,7 @@ type lookup struct {
 	target     ID
 	meter      *atomic.Int64
 	candidates []*candidate // nearest first
+	online     bool         // whether any node has answered
 }
 
 type candidate struct {
@@ -75,7 +76,14 @@ func (l *lookup) enterAt(ctx context.Context, nodes []netip.AddrPort) {
 // ask sends the same query to several addresses, and waits for about half of them.
 func (l *lookup) ask(ctx context.Context, method string, nodes []netip.AddrPort, args bencode.Dict) []reply {
 	same := func(netip.AddrPort) bencode.Dict { return args }
-	return l.client.ask(ctx, round{l.client.cfg.SendLookup, method, nodes, same, (len(nodes) + 1) / 2, l.meter})
+	replies := l.client.ask(ctx, round{l.client.cfg.SendLookup, method, nodes, same, (len(nodes) + 1) / 2, l.meter})
+	if !l.online && len(replies) > 0 {
+		l.online = true
+		for _, c := range l.candidates {
+			c.asked = 0 // this computer may have been offline until now
+		}
+	}
+	return replies
 }
 
 // add adds candidates. One host gets one place, however many ports and IDs it claims.
