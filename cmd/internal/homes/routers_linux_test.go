@@ -14,6 +14,7 @@ import (
 	"coop/crdt/record"
 	"coop/internal/reach"
 	"coop/internal/tier"
+	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/nodetest/internet"
 )
@@ -39,6 +40,7 @@ func foundCoop(t testing.TB, dht *internet.DHT, size, withSwitch int) (all []*co
 		houses = append(houses, h)
 	}
 	nodetest.AwaitSame(houses...)
+	houses[0].Await("all have the records", func(d *desk.Desk) bool { return len(d.Others.Shared) == size-1 })
 	turnOn(t, dht.Nodes[:2], houses[:withSwitch]...)
 	for _, h := range houses {
 		all = append(all, &computer{t: t, dir: h.Home.Dir(), device: h.Home.Device().Public()})
