@@ -38,6 +38,16 @@ func startVote(t *testing.T, p *webtest.User, at string, fields ...string) strin
 	return webtest.PagePath(proceed(p, t, at, preview, "open"))
 }
 
+// openLinkedVote opens a vote that continues a discussion, and returns its ID. The comments of the link follow it.
+func openLinkedVote(t *testing.T, p *webtest.User, title string, discussion record.ID) record.ID {
+	t.Helper()
+	ids, err := p.House.Do(t.Context(), wish.OpenProposal{Title: title, Continues: discussion.String()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return ids[0]
+}
+
 // signedText returns the permanent text of the vote at a path.
 func signedText(h *nodetest.House, at string) string {
 	return nodetest.Ask(h, func(d *desk.Desk) string {
@@ -197,7 +207,7 @@ func TestLinkEndsWithEitherOfItsComments(t *testing.T) {
 	} {
 		for side := range 2 {
 			talk := bo.Does(wish.StartDiscussion{Title: name, Text: "Opening words"})
-			vote := bo.Does(wish.OpenProposal{Title: name, Continues: talk.String()})
+			vote := openLinkedVote(t, bo, name, talk)
 			c.sync()
 			webtest.CheckPageTexts(t, ana, "/decisions/"+vote.String(), "Opening words")
 			comment := commentsOn(bo.House, []record.ID{talk, vote}[side])[0]
@@ -212,7 +222,7 @@ func TestLinkEndsWithEitherOfItsComments(t *testing.T) {
 	}
 
 	talk := bo.Does(wish.StartDiscussion{Title: "Rude", Text: "Rude words"})
-	vote := bo.Does(wish.OpenProposal{Title: "Polite", Continues: talk.String()})
+	vote := openLinkedVote(t, bo, "Polite", talk)
 	c.sync()
 	ana.Does(wish.Hide{ID: talk.String(), Why: "Insults"})
 	webtest.CheckPageTexts(t, ana, "/decisions/"+vote.String(), "A moderator hid this comment.", "!Rude")
