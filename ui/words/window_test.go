@@ -13,7 +13,7 @@ import (
 // and of starting a node.
 var inTerminals = []string{
 	"answer", "disk", "doctor", "evidence", "import", "network", "oracle", "refound", "secrets", "socket", "store", "table",
-	"automerge/foreground",
+	"automerge/foreground", "from-home/first-node", "from-home/first-nodes",
 	"home/foreign", "home/has-coop", "home/in-use", "home/invite-unreadable", "home/of-another", "home/open",
 	"home/two-coops", "home/unreadable", "node/begins", "node/ended-unanswered", "node/gone", "node/no-answer", "node/stopped",
 	"node/stopped-unanswered", "once/unreadable", "request/json",
@@ -24,6 +24,7 @@ func TestPagesNameNoCommand(t *testing.T) {
 	command := regexp.MustCompile("`|(^|[ (])coop [a-z-]+( |$)|--[a-z]")
 	typed := regexp.MustCompile(`\bcoop [a-z]| coop$|--[a-z]`)
 	jargon := regexp.MustCompile(`\b(nodes?|peers?|homes?|associates?|sponsors?|quorum|electorate)\b`)
+	everyday := regexp.MustCompile(`always-on node|(from|at) home|home network`) // a home is otherwise a data folder
 	for code, e := range words.Window.Says {
 		subject, _, _ := strings.Cut(code, "/")
 		if words.English.Says[code].Status != e.Status {
@@ -37,7 +38,7 @@ func TestPagesNameNoCommand(t *testing.T) {
 		}
 		if says := e.Text + " " + e.Hint; command.MatchString(says) {
 			t.Errorf("%s names a command: %s", code, says)
-		} else if jargon.MatchString(strings.ReplaceAll(says, "always-on node", "")) {
+		} else if jargon.MatchString(everyday.ReplaceAllString(says, "")) {
 			t.Errorf("%s uses a protocol term: %s", code, says)
 		}
 	}
