@@ -205,7 +205,7 @@ var layers = map[string][]string{
 	"ui/web/internal/webtest":  {"crdt/", "internal/lab/browse", "internal/lab/parsetest", "node/desk", "node/keys", "node/nodetest", "node/nodetest/machine", "node/start", "node/wish", "ui/api", "ui/web", "ui/web/internal/kit", "ui/words"},
 	"ui/web/internal/market":   pageArea("node/pricelist", "ui/internal/markdown"),
 	"ui/web/internal/orders":   pageArea("node/pricelist", "ui/storefront"),
-	"ui/web/internal/decide":   pageArea("node/charset"),
+	"ui/web/internal/decide":   pageArea("internal/live", "node", "node/charset"),
 	"ui/web/internal/books":    pageArea("node/charset", "node/sheet", "node/statement"),
 	"ui/web/internal/people":   pageArea("node/charset", "node/movein", "ui/web/internal/handout"),
 	"ui/web/internal/handout":  {"crdt/reason"},

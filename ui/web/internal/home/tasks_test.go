@@ -40,13 +40,17 @@ func TestEachTaskCountsOnOneTab(t *testing.T) {
 }
 
 func TestSimilarTasksShareALine(t *testing.T) {
-	_, ana, _ := nodetest.Willow(t, true, "Bo")
+	_, ana, others := nodetest.Willow(t, true, "Bo")
 	p := webtest.OpenAsMember(t, ana)
-	ana.Does(wish.OpenProposal{Title: "A bell"})
-	ana.Does(wish.OpenProposal{Title: "A bench"})
+	pay := func(amount string) {
+		others[0].Does(wish.Pay{Who: "Ana", Amount: amount, Unit: "euro"})
+		nodetest.AwaitSame(ana, others[0])
+	}
+	pay("1.10")
+	pay("2.20")
 	webtest.CheckPageTexts(t, p, "/", "!similar")
-	ana.Does(wish.OpenProposal{Title: "A ladder"})
-	webtest.CheckPageTexts(t, p, "/", "and 2 similar", "A bell", "A bench", "A ladder")
+	pay("3.30")
+	webtest.CheckPageTexts(t, p, "/", "and 2 similar", "1.10", "2.20", "3.30")
 }
 
 // TestChecklistLinksOnlyPossibleSteps checks that Home leads a founder through the first steps, and links only those that are possible.
