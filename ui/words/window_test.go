@@ -13,7 +13,7 @@ import (
 // and of starting a node.
 var inTerminals = []string{
 	"answer", "disk", "doctor", "evidence", "import", "network", "oracle", "refound", "secrets", "socket", "store", "table",
-	"automerge/foreground", "from-home/first-node", "from-home/first-nodes",
+	"from-home/first-node", "from-home/first-nodes",
 	"home/foreign", "home/has-coop", "home/in-use", "home/invite-unreadable", "home/of-another", "home/open",
 	"home/two-coops", "home/unreadable", "node/begins", "node/ended-unanswered", "node/gone", "node/no-answer", "node/stopped",
 	"node/stopped-unanswered", "once/unreadable", "request/json",
