@@ -200,13 +200,13 @@ func TestMembersSyncFromHomeInABrowser(t *testing.T) {
 	t.Log("they vote")
 	ana.startVoteOnMembers("Dee becomes a member", "Dee")
 	ana.voteYes()
-	for _, voter := range []laptop{bo, cy} {
-		voter.visit("/decisions")
-		voter.awaitText("Dee becomes a member")
-		voter.press("Dee becomes a member")
-		voter.voteYes()
+	for _, member := range []laptop{bo, cy} {
+		member.visit("/decisions")
+		member.awaitText("Dee becomes a member")
+		member.press("Dee becomes a member")
 	}
-	ana.awaitText("Passed")
+	bo.voteYes()
+	cy.awaitText("Passed")
 	dee.visit("/offers")
 	dee.awaitText("Plums")
 }
