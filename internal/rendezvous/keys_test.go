@@ -87,6 +87,18 @@ func TestRemovedMemberCannotFollow(t *testing.T) {
 	})
 }
 
+func TestSleeperWhoMeetsTheRemovedMemberFirstStillReadsLetters(t *testing.T) {
+	inWorld(t, smallDHT, func(w *world) {
+		w.lossless = true
+		all := w.members(strict, strict, strict)
+		ana, sleeper, removed := all[0], all[1], all[2]
+		ana.removed = []*computer{removed}
+		w.awaitGroup(soon, sleeper.start(), removed.start())
+		time.Sleep(30 * time.Second)
+		w.awaitGroup(soon, ana.start(), sleeper)
+	})
+}
+
 func TestLetterWithAnEarlierKeyIsNotFollowed(t *testing.T) {
 	inWorld(t, smallDHT, func(w *world) {
 		all := w.members(strict, strict, strict)
@@ -263,7 +275,8 @@ func TestNewcomerFindsTheInviter(t *testing.T) {
 		ana.start().turnOn()
 		want(t, "before the note is stored", ana.Prospect(ana.coop(), i), reach.InvitationPending)
 		t.Log(w.awaitGroup(soon, ana, dee))
-		want(t, "the inviter", ana.Prospect(ana.coop(), i), reach.InvitationWorks)
+		// Dee may have read a write that too few nodes acknowledged.
+		w.await("Ana is told", soon, func() bool { return ana.Prospect(ana.coop(), i) == reach.InvitationWorks })
 		want(t, "the newcomer", dee.status().Joining, reach.InvitationWorks)
 
 		eli := w.newcomer("Eli", strict, i).turnOn()

@@ -15,16 +15,16 @@ import (
 )
 
 const (
-	letterDelay   = 5 * time.Second // lets the note and the local network go first
-	letterGap     = time.Second     // between the first turns of two devices
-	renewEvery    = time.Hour       // nodes keep an item for two
-	firstReread   = 15 * time.Second
-	maxLonePause  = 2 * time.Minute // between two reads of a letter while no peer with the switch on is connected
+	letterDelay   = 5 * time.Second  // lets the note and the local network go first
+	letterGap     = time.Second      // between the first turns of two devices
+	renewEvery    = time.Hour        // nodes keep an item for two
+	firstReread   = 15 * time.Second // doubles, up to renewEvery
+	maxLonePause  = 2 * time.Minute  // between two reads of a letter while no peer with the switch on is connected
 	maxVisits     = 3
 	visitFor      = 150 * time.Second // for two writes, with a short and a long knock
 	firstRevisit  = 3 * time.Minute   // after the start of a visit that met nobody; doubles
 	visitBytes    = 40_000            // what a visit is charged
-	letterBurst   = 350_000           // in bytes
+	letterBurst   = 300_000           // in bytes
 	letterPerHour = 250_000
 )
 
@@ -99,9 +99,9 @@ func (r *run) nextCorrespondent(all map[record.Key]*correspondent) (next *corres
 		if connected[device] || time.Now().Before(c.firstTurn) {
 			continue
 		}
-		pause := renewEvery
+		pause := c.rereadPause // also in company, which may be a device whose removal is unknown here
 		if alone {
-			pause = c.rereadPause
+			pause = min(pause, maxLonePause)
 		}
 		days := daysAround(r.cfg.Now())
 		isStale := c.wroteKey != key || c.wroteDay != days[len(days)-1] || since(c.wroteAt) >= renewEvery
@@ -220,7 +220,7 @@ func (r *run) readLetter(ctx context.Context, c *correspondent) (cost float64) {
 		c.revisitPause = max(2*c.revisitPause, firstRevisit)
 	}
 	c.readAt = wallNow()
-	c.rereadPause = min(max(2*c.rereadPause, firstReread), maxLonePause)
+	c.rereadPause = min(max(2*c.rereadPause, firstReread), renewEvery)
 	return cost
 }
 
