@@ -208,6 +208,9 @@ func (h heading) isTaxAmount() bool {
 	return (h.taxAmount || h.basis != "") && !strings.Contains(h.text, "%")
 }
 
+// isCount reports whether the column counts something without saying what, as under "Quantity".
+func (h heading) isCount() bool { return h.count && h.unknown == nil && !h.price }
+
 // isCaseSize reports whether the column counts the pieces in a case, as under "Units per case".
 func (h heading) isCaseSize() bool {
 	countsPieces := h.count || slices.ContainsFunc(splitHeading(h.text), pieceWords.has)

@@ -27,7 +27,8 @@ type rowReader struct {
 	packsInMeasure   bool   // whether the contents column describes cases, as in "6 x 500 g"
 
 	unread  unreadCells
-	doubted int
+	doubts  []*reason.Reason // see [rowReader.checkCasePrice]
+	unsized []*reason.Reason // for the rows with the price of a case, but without its size
 
 	soldOut, wholePieces, rounded int
 	loosePacks                    int    // articles by weight that may be packs of one kilogram
@@ -73,6 +74,7 @@ func (r *rowReader) readRows() {
 		return cmp.Compare(a.Args[0].Number(), b.Args[0].Number())
 	})
 	r.addVarieties()
+	r.noteDoubts()
 	r.ask()
 	r.noteUnreadCount()
 	r.noteUnreadTax()
@@ -80,8 +82,8 @@ func (r *rowReader) readRows() {
 	r.noteUnreadNumbers()
 	r.noteUnreadUnits()
 	r.noteUnclearUnit()
+	r.dropListingColumns()
 	r.Notices = slices.Concat(r.Notices, r.Sums, r.Notes)
-	r.count("supplier/more-doubts", r.doubted-maxDoubts)
 	r.count("supplier/sold-out", r.soldOut)
 	r.count("supplier/case-weight", r.wholePieces)
 	r.count("supplier/one-kilogram", r.loosePacks)
@@ -148,7 +150,7 @@ func (r *rowReader) noteUnreadCount() {
 	}
 	for _, c := range r.Columns {
 		h := parseHeading(c.Heading)
-		if (c.Field == "" || c.Field == "quantity") && h.count && h.unknown == nil && !h.price && len(c.Samples) > 0 {
+		if (c.Field == "" || c.Field == "quantity") && h.isCount() && len(c.Samples) > 0 {
 			r.Notices = append(r.Notices, reason.New("supplier/unread-count", c.Heading))
 			return
 		}
@@ -166,6 +168,9 @@ func (r *rowReader) readRow(row listing.Row, price listing.Price) error {
 	}}
 	a, listed := &e.Article, exact(price.From, scale)
 	basis, per := r.basisOf(row, price)
+	if basis == perCase {
+		r.completeCase(row, listed, scale)
+	}
 	contents, wasPack := r.contents(row, basis)
 	if want, have := gramsIn(contents), gramsIn(per); want > 0 && have > 0 {
 		listed = times(listed, want, have)
@@ -196,7 +201,7 @@ func (r *rowReader) readRow(row listing.Row, price listing.Price) error {
 		return nil
 	}
 	if basis == perCase {
-		r.compareUnitPrice(e, listed, each, contents, scale)
+		r.checkCasePrice(e, casePrice{listed: listed, each: each, scale: scale, size: size, contents: contents})
 	}
 	var errs [2]error
 	a.Tax, errs[0] = r.readTax(row, scale, listed, each, times(each, cmp.Or(size, a.Per), a.Per))
@@ -251,6 +256,10 @@ func (r *rowReader) basisOf(row listing.Row, price listing.Price) (basis, per st
 // case cell.
 func (r *rowReader) contents(row listing.Row, basis string) (contents string, wasPack bool) {
 	measure, inCase := text.Line(row.Cells["measure"]), text.Line(row.Cells["case"])
+	if n := piecesIn(inCase); n > 0 && !startsWithDigit(inCase) {
+		inCase = fmt.Sprint(n)
+		row.Cells["case"] = inCase
+	}
 	unit := cmp.Or(r.measureUnit, strings.TrimLeft(text.Line(row.Cells["unit"]), "/ "))
 	number, _, err := amount.Read(measure, r.Marks)
 	if strings.Contains(number, ".") {

@@ -2,19 +2,14 @@ package pricelist
 
 import (
 	"fmt"
-	"math/big"
 	"slices"
 	"strings"
 
-	"coop/crdt/amount"
 	"coop/crdt/lazy"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/text"
 )
-
-// maxDoubts is how many contradictory rows are named.
-const maxDoubts = 20
 
 // varietyHeadings are those of columns that tell apart articles with one name. Open Food Network has the last.
 var varietyHeadings = []string{"size", "variety", "variant", "flavour", "flavor", "colour", "color", "größe", "groesse",
@@ -23,14 +18,18 @@ var varietyHeadings = []string{"size", "variety", "variant", "flavour", "flavor"
 // unreadCells has, by row number, what columns without a field say about an article.
 type unreadCells struct {
 	unitPrices map[int]string // beside the price of a case
+	counts     map[int]string // under a heading such as "Quantity"
 	varieties  map[int]string
 }
 
 func (s *supplierSheet) collectUnread() (u unreadCells) {
-	price, unitPrice := parseHeading(columnOf(s.Table, "price").Heading), -1
+	price := parseHeading(columnOf(s.Table, "price").Heading)
+	unitPrice, count := -1, -1
 	var varieties []int
 	for i, c := range s.Columns {
 		switch h := parseHeading(c.Heading); {
+		case h.isCount() && (c.Field == "" || c.Field == "quantity") && !h.is(varietyHeadings...):
+			count = i
 		case c.Field != "":
 		case h.isPrice() && !h.retail && h.basis == perPiece && h.prices() == price.prices():
 			unitPrice = i
@@ -38,10 +37,13 @@ func (s *supplierSheet) collectUnread() (u unreadCells) {
 			varieties = append(varieties, i)
 		}
 	}
-	u = unreadCells{map[int]string{}, map[int]string{}}
+	u = unreadCells{map[int]string{}, map[int]string{}, map[int]string{}}
 	for _, row := range s.rows {
 		if unitPrice >= 0 && unitPrice < len(row.Cells) {
-			u.unitPrices[row.Number] = row.Cells[unitPrice]
+			u.unitPrices[row.Number] = text.Line(row.Cells[unitPrice])
+		}
+		if count >= 0 && count < len(row.Cells) {
+			u.counts[row.Number] = text.Line(row.Cells[count])
 		}
 		for _, i := range varieties {
 			if i < len(row.Cells) {
@@ -52,29 +54,19 @@ func (s *supplierSheet) collectUnread() (u unreadCells) {
 	return u
 }
 
-// compareUnitPrice doubts a row whose unit price is neither that of a piece of its case, nor that of a kilogram or a
-// litre of it. each is the price of a piece or kilogram that follows from the case.
-func (r *rowReader) compareUnitPrice(e Entry, listed, each *big.Rat, contents string, scale int) {
-	number, _, err := amount.Read(r.unread.unitPrices[e.Row], r.Marks)
-	stated := exact(number, scale)
-	if err != nil || stated.Sign() == 0 {
-		return
-	}
-	fitting := []*big.Rat{each}
-	if grams := gramsIn(strings.NewReplacer("ml", "g", "l", "kg").Replace(strings.ToLower(contents))); grams > 0 {
-		fitting = append(fitting, times(each, order.Kilogram, grams), times(each, grams, order.Kilogram))
-	}
-	if slices.ContainsFunc(fitting, func(price *big.Rat) bool { // within 3% and one minor unit
-		miss := new(big.Rat).Sub(price, stated)
-		return miss.Abs(miss).Cmp(new(big.Rat).Add(times(stated, 3, 100), big.NewRat(1, 1))) <= 0
-	}) {
-		return
-	}
-	r.doubted++
-	if r.doubted <= maxDoubts {
-		money := func(x *big.Rat) reason.Amount { return reason.Amount{N: round(x), Unit: e.Unit} }
-		r.Notices = append(r.Notices, reason.New("supplier/contradicts", e.Row, Clip(e.Name, maxCellLen),
-			money(listed), money(each), money(stated)))
+// listingOnlyFields are fields that package listing finds, and that an article lacks.
+var listingOnlyFields = []string{"quantity", "tags", "place", "expires"}
+
+// dropListingColumns shows the columns of [listingOnlyFields] as unused, and points out one with the supplier's stock.
+func (r *rowReader) dropListingColumns() {
+	for i, c := range r.Columns {
+		if slices.Contains(listingOnlyFields, c.Field) {
+			r.Columns[i].Field = ""
+		}
+		h := parseHeading(c.Heading)
+		if r.Columns[i].Field == "" && h.field == "quantity" && !h.isCount() && len(c.Samples) > 0 {
+			r.Notices = append(r.Notices, reason.New("supplier/unread-stock", c.Heading))
+		}
 	}
 }
 
