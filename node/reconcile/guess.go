@@ -86,6 +86,8 @@ func (p *planner) doubtSender(m *Matcher, l *Line) {
 		l.Guess, l.Doubt = true, reason.New("doubt/nothing-owed", l.Other)
 	case l.Account == "" && p.isSharedName(l):
 		l.Guess, l.Doubt = true, reason.New("doubt/shared-name", l.Name)
+	case p.disputed[l.sender]:
+		l.Guess, l.Doubt = true, reason.New("doubt/being-corrected")
 	case p.hasSeveralUses(m, l.sender):
 		l.Guess, l.Doubt = true, reason.New("doubt/several-purposes")
 	}

@@ -216,16 +216,41 @@ func (m *Memory) learnLines(p Plan) {
 	}
 }
 
-// corrections returns the notes whose lines were posted or moved to another counter-account than the noted one.
-func (m Memory) corrections(books *bank.State) (changed []Note) {
+// corrections returns the notes whose lines were signed for another counter-account than the noted one. disputed has
+// the senders for whom that rests on a correction that lacks its second signature, or that someone has objected to.
+func (m Memory) corrections(books *bank.State, user record.ID) (changed []Note, disputed map[string]bool) {
+	open := map[bank.Key]bank.Correction{}
+	for c := range books.OpenCorrections() {
+		if l, ok := books.LineOf(c.Change.Target); ok && !c.Change.Reverse && c.Change.Other != c.WasOther {
+			open[l.Key] = c
+		}
+	}
+	disputed = map[string]bool{}
 	for _, n := range m.Notes[max(0, len(m.Notes)-recentNotes):] {
-		versions, posted := books.Posted.Get(n.Key)
-		if posted && n.Sender != "" && versions[0].Other != n.Other && versions[0].Payout == (record.ID{}) {
-			n.Other = versions[0].Other
+		v, signed := signedVersion(books, n.Key, user)
+		if c, ok := open[n.Key]; ok {
+			v = bank.Version{Other: c.Change.Other, Payout: c.Change.Payout}
+			disputed[n.Sender] = disputed[n.Sender] || c.Status != bank.StatusAsking
+		}
+		if signed && n.Sender != "" && v.Other != n.Other && v.Payout == (record.ID{}) {
+			n.Other = v.Other
 			changed = append(changed, n)
 		}
 	}
-	return changed
+	return changed, disputed
+}
+
+// signedVersion returns the posted version of a line, or else the user's own. Another signer's would make the user's
+// next import confirm it unseen.
+func signedVersion(books *bank.State, k bank.Key, user record.ID) (bank.Version, bool) {
+	if versions, posted := books.Posted.Get(k); posted {
+		return versions[0], true
+	}
+	versions, _ := books.Waiting.Get(k)
+	if len(versions) != 1 || versions[0].By != user {
+		return bank.Version{}, false
+	}
+	return versions[0], true
 }
 
 // correct remembers the result of [Memory.corrections]. It leaves copies of m unchanged.

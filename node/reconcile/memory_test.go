@@ -8,8 +8,10 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/record"
+	"coop/node/nodetest"
 	"coop/node/reconcile"
 	"coop/node/statement"
+	"coop/node/wish"
 )
 
 func matched(account string, amount int64, owner byte, by reconcile.Evidence) reconcile.Line {
@@ -90,4 +92,40 @@ func TestTextStandsForAMissingName(t *testing.T) {
 	next := linesOf(line(9, 25, "B Lind veg"), line(10, 20, "C LIND VEG"))
 	b.learn(&next.Memory, choosing(linesOf(line(2, 20, "B LIND VEG")), 1, "Bo"))
 	b.expect(b.ana, next, b.certainty, "Bo by sender?, -")
+}
+
+func TestSignedCorrectionIsLearnedAtOnce(t *testing.T) {
+	b := newBankers(t)
+	for _, name := range []string{"Chi", "Dee"} {
+		h := nodetest.Join(t, b.street, b.ana.Code(0), name)
+		b.street.Meet(b.ana, h)
+		h.Await("joined", nodetest.Joined)
+	}
+	nodetest.AwaitSame(b.ana, b.bo)
+	topUp := func(day int) reconcile.Input { return linesOf(named("R Lenz", line(day, 70, "Groceries"))) }
+	first, next := choosing(topUp(2), 1, "Chi"), topUp(9)
+	b.learn(&next.Memory, first)
+	b.sign(b.bo, first)
+	b.expect(b.ana, next, b.certainty, "Chi by sender")
+
+	entry := b.plan(b.ana, first).Lines[0].Key.Payment().String()
+	fix := b.ana.Does(wish.CorrectBookEntry{Entry: entry, Other: "Dee"}).String()
+	nodetest.AwaitSame(b.ana, b.bo)
+	b.expect(b.ana, next, b.certainty, "Dee by sender?")
+	b.do(b.bo, wish.ReviewBookEntry{ID: fix}) // Chi may still object
+	b.expect(b.ana, next, b.certainty, "Dee by sender")
+
+	b.learn(&next.Memory, linesOf(line(3, 1, "Interest")))
+	b.do(b.ana, wish.ReviewBookEntry{ID: fix, Discard: true})
+	b.expect(b.ana, next, b.certainty, "Chi by sender")
+}
+
+func TestOwnCorrectionOfAWaitingLineIsLearned(t *testing.T) {
+	b := newBankers(t)
+	topUp := func(day int) reconcile.Input { return linesOf(named("R Lenz", line(day, 70, "Groceries"))) }
+	next := topUp(9)
+	b.learn(&next.Memory, choosing(topUp(2), 1, "Ana"))
+	b.sign(b.ana, choosing(topUp(2), 1, "Bo")) // without this memory, as on another computer
+	b.expect(b.ana, next, b.certainty, "Bo by sender")
+	b.expect(b.bo, next, b.certainty, "Ana by sender") // Bo has not signed it
 }

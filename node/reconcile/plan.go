@@ -151,7 +151,8 @@ func Make(d *desk.Desk, in Input) (Plan, error) {
 	unit, _ := d.State.People.Unit(account.Unit)
 	p := planner{Desk: d, Plan: Plan{Account: account, Number: s.Account, Closing: s.Closing},
 		signers: bank.SignersOf(d.State.People), scale: int(unit.Scale), refunded: map[record.ID]int64{}}
-	p.format, p.sheets, p.corrected = in.File.Format, in.File.Sheets, in.Memory.corrections(&d.State.Bank)
+	p.format, p.sheets = in.File.Format, in.File.Sheets
+	p.corrected, p.disputed = in.Memory.corrections(&d.State.Bank, d.Me.ID)
 	in.Memory.correct(p.corrected)
 	p.indexNotes(in.Memory.Notes, s.Lines)
 	p.pairer, p.chosen = desk.NewPairer(d.State, account.Unit, bank.Key{}), map[int][]desk.Unpaid{}
@@ -241,6 +242,7 @@ type planner struct {
 	ownIBANs map[string]record.ID // the co-op's other accounts; set with unpaid
 
 	history      map[string][]bank.Key // each sender's posted lines, the last imported first
+	disputed     map[string]bool       // see [Memory.corrections]
 	severalUses  map[string]bool       // see [planner.hasSeveralUses]
 	precedents   map[habit]bank.Key    // the latest line of each sender with each amount
 	hasPayeeKeys bool                  // whether the sender of any line is a [payeeKey]
