@@ -3,6 +3,7 @@ package reconcile
 import (
 	"slices"
 	"strings"
+	"unicode"
 
 	"coop/crdt/bank"
 	"coop/crdt/invoice"
@@ -114,6 +115,26 @@ func (m *Matcher) cited(l statement.Line, amount int64) (supplier, bool) {
 	return found[0], true
 }
 
+// invoiceWords say that the number after them is an invoice's.
+var invoiceWords = strings.Fields("invoice invoices inv rechnung rechnungs rechnungen rg factura fra facture fattura " +
+	"factuur")
+
+// identifies reports whether a line that cites invoices of s has more than their digits to show that it is about s.
+// Digits alone may be a time of day, a date or one of the bank's codes.
+func (m *Matcher) identifies(l statement.Line, s supplier) bool {
+	if m.fitOf(s.id, l.Name) >= names.Shared || m.fitOf(s.id, l.Text) >= names.Partial {
+		return true
+	}
+	numbers := numbersIn(l)
+	return slices.ContainsFunc(s.entered, func(v enteredInvoice) bool {
+		precedes := func(word string) bool {
+			return numbers[word+v.number] || numbers[word+"no"+v.number] || numbers[word+"nr"+v.number]
+		}
+		hasLetters := strings.ContainsFunc(v.number, unicode.IsLetter)
+		return numbers[v.number] && (hasLetters || slices.ContainsFunc(invoiceWords, precedes))
+	})
+}
+
 // isSettledBy reports whether a line's amount is the unpaid balance of s, or one invoice that fits into it.
 func (s supplier) isSettledBy(amount int64) bool {
 	if -amount < min(s.owed, 0) || -amount > max(s.owed, 0) {
@@ -131,7 +152,7 @@ func (m *Matcher) paysInvoice(l *Line) bool {
 		return false
 	}
 	cited, _ := m.cited(l.Line, l.Key.Amount)
-	return cited.id == s.id || m.fitOf(s.id, l.Name) == names.Same
+	return (cited.id == s.id && m.identifies(l.Line, s)) || m.fitOf(s.id, l.Name) == names.Same
 }
 
 // citedInPart returns the only customer in debt whose invoice number a line has. It may pay up to a tenth too much.

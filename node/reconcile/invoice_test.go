@@ -63,3 +63,25 @@ func TestUnpaidInvoicesAreNotCountedTwice(t *testing.T) {
 		b.plan(b.ana, choosing(in, number, "treasury"))
 	}
 }
+
+func TestDigitsAloneAreAGuess(t *testing.T) {
+	b := newBankers(t)
+	for party, number := range map[string]string{"Ida Marsh": "12", "Tom Reed": "2020047"} {
+		b.do(b.ana, wish.BookInvoice{Party: party, New: true, Total: "20", Day: "2020-01-01", Number: &number})
+	}
+	for text, want := range map[string]string{
+		"K VOSS 204155 12 GUTTERS":  "Ida Marsh by invoice?",
+		"K VOSS 03JAN 08:12":        "Ida Marsh by invoice?",
+		"K VOSS 2020047":            "Tom Reed by invoice?",
+		"IDA MARSH 12":              "Ida Marsh by invoice",
+		"Invoice no. 12, thank you": "Ida Marsh by invoice",
+		"Rechnung 2020047":          "Tom Reed by invoice",
+	} {
+		b.expect(b.ana, linesOf(line(3, -20, text)), b.certainty, want)
+	}
+	b.expect(b.ana, linesOf(named("Ida Marsh", line(3, -20, "12"))), b.certainty, "Ida Marsh by invoice")
+
+	categorized := linesOf(line(3, -20, "K VOSS 03JAN 08:12"))
+	categorized.Details = map[int]reconcile.Details{1: {Category: "repairs"}}
+	b.expect(b.ana, categorized, b.certainty, "treasury by choice")
+}

@@ -164,8 +164,8 @@ func (m *Matcher) takePayout(person record.ID, amount, before int64) (v bank.Ver
 }
 
 // match returns a line's counter-account, which is suspense if the evidence is "". guess is false only for a
-// reference, an invoice number, or a sender that the user has confirmed. See [Matcher.keyOf] for key, and
-// [planner.suggestOwed] for names that come with an amount owed.
+// reference, an invoice number that is more than digits, or a sender that the user has confirmed. See [Matcher.keyOf]
+// for key, and [planner.suggestOwed] for names that come with an amount owed.
 func (m *Matcher) match(l statement.Line, key string, amount int64) (v bank.Version, by Evidence, guess bool) {
 	person, referenced := m.referenced(l)
 	if amount > 0 && referenced {
@@ -198,7 +198,7 @@ func (m *Matcher) match(l statement.Line, key string, amount int64) (v bank.Vers
 		return bank.Version{Other: other}, BySender, sender.Inferred
 	}
 	if s, ok := m.cited(l, amount); ok && !referenced {
-		return bank.Version{Other: s.id}, ByInvoice, m.namesAnother(l, s.id)
+		return bank.Version{Other: s.id}, ByInvoice, m.namesAnother(l, s.id) || !m.identifies(l, s)
 	}
 	mayPaySupplier := amount < 0 && !referenced && len(m.suppliers) > 0
 	if id := m.owedOnly[-amount]; mayPaySupplier && l.Name == "" && id != (record.ID{}) &&
