@@ -91,7 +91,8 @@ var (
 	counterpartyHeading = lazy.Regexp(`counterp|contrepartie|contr[ao]parte|tegenpartij|gegenpartei|gegenkonto|` +
 		`kontrahent|protiuct|protistran|mo[dt]part`)
 	payerHeading = lazy.Regexp(`payer|sender|customer|buyer|donor|merchant|client|zahler|auftraggeber|kunde|pagador|` +
-		`ordenante|remitente|payeur|emetteur`)
+		`ordenante|remitente|payeur|emetteur|` +
+		`^(paid|sent|bezahlt|gezahlt|pagado|paye|pagato|betaald)(in|with|mit|en|con)$`)
 	nameHeading = lazy.Regexp(`name|naam|^nom|naz|navn|namn`)
 	bankHeading = lazy.Regexp(`ban[kcq]`)
 )

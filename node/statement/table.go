@@ -30,6 +30,7 @@ type table struct {
 	marksCredits bool   // whether no amount is negative, and only some are marked as positive
 	isNet        bool   // whether the fee is already subtracted from the amount
 	isAfterFees  bool   // whether the amount is what arrived, so that only money out lacks the fee
+	oneBalance   bool   // whether one running balance explains all rows of each account, so they share a currency
 	marks        amount.Marks
 	dateOrder    string            // see [Layout.Dates]
 	usualSign    map[string]Amount // how most debits and fees are written; one with the other sign is a refund

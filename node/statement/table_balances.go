@@ -42,6 +42,11 @@ func (a *account) isChecked() bool {
 	return balances >= enough || (a.Opening != nil && (a.Closing != nil || balances > 0))
 }
 
+// hasRunningBalance reports whether there are several entries, and each has a balance.
+func (a *account) hasRunningBalance() bool {
+	return len(a.entries) > 1 && !slices.ContainsFunc(a.entries, func(e entry) bool { return !e.hasBalance() })
+}
+
 // statement orders the entries and derives the balances from the running balance, if there is one.
 func (a *account) statement() (Statement, error) {
 	s := a.Statement

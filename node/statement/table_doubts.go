@@ -157,7 +157,7 @@ func (t *table) doubtAmount() error {
 // doubtCurrency asks about a column with several currencies, which may be those of the amounts.
 func (t *table) doubtCurrency() error {
 	for _, i := range t.currencyColumns() {
-		if len(t.values(i)) > 1 {
+		if len(t.values(i)) > 1 && !t.oneBalance {
 			return reason.New("statement/which-currency", t.title(i))
 		}
 	}

@@ -23,6 +23,7 @@ func (t *table) readRows(f *File) error {
 		return err
 	}
 	checked := true
+	t.oneBalance = true
 	for _, key := range slices.Sorted(maps.Keys(accounts)) {
 		s, err := accounts[key].statement()
 		if err != nil { // the answer to a question may make the balances add up
@@ -36,6 +37,7 @@ func (t *table) readRows(f *File) error {
 			s.flip()
 		}
 		f.Statements, checked = append(f.Statements, s), checked && accounts[key].isChecked()
+		t.oneBalance = t.oneBalance && accounts[key].hasRunningBalance()
 	}
 	t.noteGuesses(f, checked)
 	return t.doubt(checked)
