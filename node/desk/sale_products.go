@@ -324,6 +324,18 @@ func FindProduct(all []Product, typed string, sells func(Product) bool) (Product
 	return p, err
 }
 
+// ProductPickups returns an order's article once for each of its pickups, earliest first. The article is like, which
+// may be zero, or the one that had a key while its order was open.
+func ProductPickups(all []Product, like Product, key string) (days []Product) {
+	for _, p := range all {
+		if !p.Pickup.IsZero() && (p.lasting == like.lasting || p.lasting.String()[:productKeyLen] == key) {
+			days = append(days, p)
+		}
+	}
+	slices.SortStableFunc(days, func(a, b Product) int { return a.Pickup.Compare(b.Pickup) })
+	return days
+}
+
 func findProduct(all []Product, typed string, sells func(Product) bool) (Product, error) {
 	typed = text.Line(typed)
 	for _, matches := range []func(Product) bool{

@@ -52,13 +52,21 @@ type OpenSale struct {
 }
 
 func (w OpenSale) Statements(a *Author) ([]Statement, error) {
+	return w.open(a, func(int) (source record.ID) {
+		rand.Read(source[:])
+		return source
+	})
+}
+
+// open returns the sales. Unless they answer a request, sourceOf gives the source of each, counted from 0.
+func (w OpenSale) open(a *Author, sourceOf func(nth int) record.ID) ([]Statement, error) {
 	q, err := a.Quote(w.Items)
 	if err != nil {
 		return nil, err
 	}
 	b := q.Body(a.State.People, record.ID{})
 	if w.Source == "" {
-		rand.Read(b.Source[:])
+		b.Source = sourceOf(0)
 	} else if b.Source, err = record.ParseID(w.Source); err != nil {
 		return nil, reason.New("sale/source", w.Source)
 	}
@@ -69,20 +77,22 @@ func (w OpenSale) Statements(a *Author) ([]Statement, error) {
 	}
 	days := desk.SplitCart(a.State, q.Lines)
 	if len(days) > 1 && w.Source == "" && edition.Of(a.State.People).Orders.SalesByDay {
-		return a.openEach(days, q, b.Amount), err
+		return a.openEach(days, q, b.Amount, sourceOf), err
 	}
 	return fieldStatement(sale.KindOpen, b), err
 }
 
 // openEach returns a sale for each part of a quote. They share the total in proportion to their goods.
-func (a *Author) openEach(parts [][]desk.QuoteLine, whole desk.Quote, total int64) (all []Statement) {
-	for _, lines := range parts {
+func (a *Author) openEach(
+	parts [][]desk.QuoteLine, whole desk.Quote, total int64, sourceOf func(nth int) record.ID,
+) (all []Statement) {
+	for i, lines := range parts {
 		var goods int64
 		for _, l := range lines {
 			goods += l.Charge
 		}
 		b := desk.Quote{Unit: whole.Unit, Total: total, Lines: lines}.Body(a.State.People, record.ID{})
-		rand.Read(b.Source[:])
+		b.Source = sourceOf(i)
 		if goods < whole.Total {
 			b.Amount, _ = arith.MulDiv(total, goods, whole.Total, arith.HalfUp) // it is at most the total
 		}

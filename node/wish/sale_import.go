@@ -7,16 +7,19 @@ import (
 	"strings"
 
 	"coop/crdt/amount"
+	"coop/crdt/bank"
 	"coop/crdt/ledger"
 	"coop/crdt/reason"
+	"coop/crdt/record"
 	"coop/crdt/sale"
 	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/node/desk"
 	"coop/node/sheet"
 )
 
-// ImportSale records the order file of a co-op that buys from the storefront's price list as one sale. The same order
-// is refused for the rest of the day.
+// ImportSale records the order file of a co-op that buys from the storefront's price list as one sale for each pickup
+// day. The same order is refused unless its sale was cancelled or, if it names no day, for the rest of the day.
 type ImportSale struct {
 	File   []byte `json:"file"`             // the list for the supplier, as CSV or xlsx
 	Amount string `json:"amount,omitempty"` // the total; needed only if the file's prices differ from the listed ones
@@ -32,11 +35,12 @@ func (w ImportSale) Statements(a *Author) ([]Statement, error) {
 		return nil, reason.New("sale/not-an-order", sale.MaxLines)
 	}
 	products := append(desk.PublicProducts(a.State, a.Now), desk.LateProducts(&a.State.Acts, a.Now)...)
-	open, facts := OpenSale{Amount: w.Amount}, []any{a.Today()}
+	open := OpenSale{Amount: w.Amount}
+	var facts []any // what tells this order from others
 	var wrong []error
 	for _, row := range rows[1:] {
 		cell := func(heading string) string {
-			i := slices.IndexFunc(rows[0].Cells, func(c sheet.Cell) bool { return c.Text == heading })
+			i := slices.IndexFunc(rows[0].Texts(), func(c string) bool { return text.Same(text.Line(c), heading) })
 			return strings.TrimSpace(row.Cell(i).Text)
 		}
 		if cell("article") == "" || cell("quantity") == "" {
@@ -47,13 +51,63 @@ func (w ImportSale) Statements(a *Author) ([]Statement, error) {
 			wrong = append(wrong, reason.New("import/row", row.Number, err))
 		}
 		open.Items = append(open.Items, item)
-		facts = append(facts, item.Product, item.Quantity, cell("deliver by"), cell("note"))
+		day, _ := deliveryDay(cell) // readItem has checked it
+		facts = append(facts, cell("code"), item.Quantity, cmp.Or(day, a.Today()), cell("note"))
 	}
-	open.Source = ledger.PartyOf(facts...).String()
 	if wrong != nil {
 		return nil, sheet.JoinErrors(wrong)
 	}
-	return open.Statements(a)
+	return open.open(a, func(nth int) record.ID { return a.uncancelledSource(ledger.PartyOf(facts, nth)) })
+}
+
+// uncancelledSource returns the first of the sources that derive from one, and that no cancelled sale has.
+func (a *Author) uncancelledSource(source record.ID) record.ID {
+	for {
+		if x, used := a.State.Sales.BySource(source); !used || x.Status != sale.Cancelled {
+			return source
+		}
+		source = ledger.PartyOf(source)
+	}
+}
+
+// deliveryDay returns the day by which a row is to be delivered, or 0 if it names none.
+func deliveryDay(cell func(string) string) (bank.Day, error) {
+	typed := cell("deliver by")
+	if typed == "" {
+		return 0, nil
+	}
+	day, err := parse.Day(typed)
+	if err != nil {
+		return 0, reason.New("sale/file-date", text.Begin(typed, 60))
+	}
+	return bank.DayOf(day), nil
+}
+
+// findDelivered returns a row's product, from the last pickup in the week up to the row's day. A pickup that is over
+// counts only on that very day.
+func (a *Author) findDelivered(products []desk.Product, cell func(string) string) (desk.Product, error) {
+	const week = 7
+	wanted, err := deliveryDay(cell)
+	if err != nil {
+		return desk.Product{}, err
+	}
+	named, err := desk.FindProduct(products, cell("code"), a.Sells)
+	if err == nil && (wanted == 0 || named.Pickup.IsZero() || bank.DayOf(named.Pickup.Local()) == wanted) {
+		return named, nil
+	}
+	days := desk.ProductPickups(products, named, cell("code"))
+	if wanted == 0 || len(days) == 0 {
+		return desk.Product{}, reason.New("sale/no-product", text.Begin(cell("article"), 60))
+	}
+	var offered []string
+	for _, p := range slices.Backward(days) {
+		day := bank.DayOf(p.Pickup.Local())
+		if day == wanted || (day < wanted && day > wanted-week && day >= a.Today()) {
+			return p, nil
+		}
+		offered = slices.Insert(offered, 0, day.String())
+	}
+	return desk.Product{}, reason.New("sale/file-day", days[0].Title, wanted.String(), offered)
 }
 
 // readItem reads one row. Coop wrote its numbers, so a comma or a point in them is the decimal mark.
@@ -65,8 +119,11 @@ func (w ImportSale) readItem(
 		n, tooFine := amount.Minor(plain, heading, decimals, ledger.MaxAmount)
 		return n, cmp.Or(err, tooFine)
 	}
-	p, err := desk.FindProduct(products, cell("code"), a.Sells)
-	if err != nil || (p.Weighed && cell("measure") != "kg") {
+	p, err := a.findDelivered(products, cell)
+	if err != nil {
+		return item, err
+	}
+	if p.Weighed && cell("measure") != "kg" {
 		return item, reason.New("sale/no-product", text.Begin(cell("article"), 60))
 	}
 	decimals := 0
@@ -74,7 +131,13 @@ func (w ImportSale) readItem(
 		decimals = 3
 	}
 	unit, _ := a.State.People.Unit(p.Price.Unit)
-	if price, _ := number("net price", int(unit.Scale)); price != p.Price.N && strings.TrimSpace(w.Amount) == "" {
+	price, _ := number("net price", int(unit.Scale))
+	currency := cmp.Or(cell("currency"), unit.Code)
+	switch {
+	case !isBlank(w.Amount):
+	case currency != unit.Code && desk.UnitCalled(a.State, currency) != unit.Code:
+		return item, reason.New("sale/file-currency", p.Title, p.Price, text.Begin(currency, 60))
+	case price != p.Price.N:
 		return item, reason.New("sale/file-price", p.Title, p.Price)
 	}
 	item.Product = p.Key

@@ -1,0 +1,112 @@
+package wish_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"coop/crdt/sale"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+// bakery sells flour in a weekly order. Its first pickup is in four days.
+type bakery struct {
+	*nodetest.House
+	order, code string
+}
+
+func newBakery(t *testing.T) bakery {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
+	ana.Does(wish.ImportCatalogue{SupplierFile: millFile("Mill", weeklyList)})
+	w := weeklyOrder(ana)
+	w.SupplierFile = wish.SupplierFile{Supplier: "Mill"}
+	b := bakery{House: ana, order: ana.Does(w).String()}
+	nodetest.Decide([]string{"storefront:supplier=Mill"}, ana)
+	nodetest.AwaitSame(ana)
+	flour, err := desk.FindProduct(desk.PublicProducts(ana.See().State, ana.Now()), "Flour", ana.See().Sells)
+	if err != nil {
+		t.Fatal(err)
+	}
+	b.code = flour.Key
+	return b
+}
+
+func (b bakery) day(n int) string { return b.Now().AddDate(0, 0, n).Format(time.DateOnly) }
+
+// file has a row of flour for each day.
+func (b bakery) file(currency string, days ...string) wish.ImportSale {
+	file := "code,article,quantity,net price,currency, Deliver by\n"
+	for _, day := range days {
+		file += fmt.Sprintf("%s,Flour,2,1.50,%s,%s\n", b.code, currency, day)
+	}
+	return wish.ImportSale{File: []byte(file)}
+}
+
+// pickups returns the pickup day of each open sale.
+func (b bakery) pickups() (days []string) {
+	s := b.See().State
+	for _, x := range s.Sales.Sales.All() {
+		if x.Status == sale.Open {
+			at := s.Orders.PlanOf(x.Lines[0].Goods.Order).Pickup
+			days = append(days, time.UnixMilli(at).Format(time.DateOnly))
+		}
+	}
+	slices.Sort(days)
+	return days
+}
+
+func TestOrderFileKeepsItsDays(t *testing.T) {
+	b := newBakery(t)
+	b.Refuses(b.file("euro", b.day(3)), "import/row", "sale/file-day")
+	b.Refuses(b.file("euro", b.day(11)), "import/row", "sale/file-day") // that week is not open yet
+	b.Refuses(b.file("euro", "soon"), "import/row", "sale/file-date")
+	b.Does(wish.CloseOrder{Order: b.order})
+	nodetest.AwaitSame(b.House)
+	b.Does(b.file("euro", b.day(4)))
+
+	b.Does(wish.OpenNextOrder{Order: b.order})
+	nodetest.AwaitSame(b.House)
+	b.Does(b.file("euro", b.day(5), b.day(11))) // a buyer's pickup may follow the seller's
+	if got, want := b.pickups(), []string{b.day(4), b.day(4), b.day(11)}; !slices.Equal(got, want) {
+		t.Errorf("the sales are for %v, want %v", got, want)
+	}
+}
+
+func TestOrderFileInAnotherCurrencyNeedsATotal(t *testing.T) {
+	b := newBakery(t)
+	w := b.file("gbp", b.day(4))
+	b.Refuses(w, "import/row", "sale/file-currency")
+	w.Amount = "3.50"
+	b.Does(w)
+}
+
+func TestOrderFileIsEnteredOnce(t *testing.T) {
+	b := newBakery(t)
+	dated, undated := b.file("euro", b.day(4)), b.file("euro", "")
+	id := b.Does(dated).String()
+	b.Does(undated)
+	b.Refuses(undated, "sale/twice")
+
+	tomorrow := func(w wish.ImportSale) []wish.Statement {
+		return nodetest.Ask(b.House, func(d *desk.Desk) []wish.Statement {
+			later := *d
+			later.Now = d.Now.AddDate(0, 0, 1)
+			all, _ := w.Statements(&wish.Author{Desk: &later})
+			return all
+		})
+	}
+	b.Refuses(prepared(tomorrow(dated)), "sale/twice")
+	b.Does(prepared(tomorrow(undated)))
+
+	b.Does(wish.CloseSale{Sale: id, Cancel: true})
+	b.Does(dated)
+	b.Refuses(dated, "sale/twice")
+}
+
+// prepared is a command that signs given statements.
+type prepared []wish.Statement
+
+func (w prepared) Statements(*wish.Author) ([]wish.Statement, error) { return w, nil }
