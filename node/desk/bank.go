@@ -72,18 +72,18 @@ func (d *Desk) payOutTasks() (list TaskList) {
 	return list
 }
 
-// askToPay names all that a supplier is owed, and the part of it that awaits a review.
+// askToPay names the approved debt, and what the supplier is owed in addition once that is reviewed.
 func (d *Desk) askToPay(debt SupplierDebt) *reason.Reason {
-	whole, held := debt.Amount, reason.Amount{Unit: debt.Amount.Unit}
+	held := reason.Amount{Unit: debt.Amount.Unit}
 	for c := range d.State.Allowances.Unreviewed() {
 		if c.Status == allowance.Waiting && c.To == debt.Supplier && c.Unit == held.Unit {
-			whole.N, held.N = whole.N+c.Amount, held.N+c.Amount
+			held.N += c.Amount
 		}
 	}
 	if held.N > 0 {
-		return reason.New("task/review-supplier", debt.Supplier, whole, held)
+		return reason.New("task/review-supplier", debt.Supplier, debt.Amount, held)
 	}
-	return reason.New("task/pay-supplier", debt.Supplier, whole)
+	return reason.New("task/pay-supplier", debt.Supplier, debt.Amount)
 }
 
 func (d *Desk) paySupplierTasks() (list TaskList) {

@@ -2,6 +2,7 @@ package desk
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"coop/crdt/bank"
@@ -120,6 +121,39 @@ func (c *OwedCache) PaidByDay(s *coop.State, v invoice.Invoice) (paid map[bank.D
 	assumed = cmp.Or(likelyPayday(s, v, unnamed, early), c.offsetDay(s, v), assumed, v.Day)
 	paid[assumed] += sign * unnamed
 	return paid, assumed
+}
+
+// OpeningPaidByDay returns what the lines of each day paid of a party's opening balance, whether they name it or not.
+// Money that names no debt pays the oldest, so the earliest such lines count.
+func (c *OwedCache) OpeningPaidByDay(s *coop.State, party record.ID) map[bank.Day]int64 {
+	u, ok := Debt(s, party)
+	if !ok {
+		return nil
+	}
+	paid := map[bank.Day]int64{}
+	unnamed := u.Total - c.Settlement(s, u, party).Left
+	for k, amount := range linesPaying(s, party, party) {
+		paid[k.Day] += amount
+		unnamed -= amount
+	}
+	unnamed = within(unnamed, u.Total)
+	spare := map[bank.Day]int64{}
+	for e, p := range s.Ledger.Statement(ledger.AccountKey{Unit: u.Unit, Owner: party}, 0) {
+		l, isLine := s.Bank.LineOf(p.ID)
+		if !isLine || within(e.Change, unnamed) == 0 || len(s.Bank.PurposeOf(l.Key).Split) > 0 {
+			continue
+		}
+		spare[l.Day] += e.Change
+		for _, named := range s.Bank.PurposeOf(l.Key).Pays {
+			spare[l.Day] -= named.Amount
+		}
+	}
+	for _, day := range slices.Sorted(maps.Keys(spare)) {
+		part := within(spare[day], unnamed)
+		paid[day] += part
+		unnamed -= part
+	}
+	return paid
 }
 
 // refundedPrepayment returns how much of an invoice a party's credit covered until a line that names nothing returned

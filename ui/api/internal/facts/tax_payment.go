@@ -10,6 +10,7 @@ import (
 // TaxByPaymentWarnings names the money that a tax report by day of payment cannot place in its days.
 func TaxByPaymentWarnings(d *desk.Desk, unit string, first, last bank.Day) (all []*reason.Reason) {
 	s := d.State
+	var owed desk.OwedCache
 	for id, o := range s.Ledger.Owners.All() {
 		if o.Kind != ledger.OwnerSupplier || o.Unit != unit {
 			continue
@@ -18,8 +19,8 @@ func TaxByPaymentWarnings(d *desk.Desk, unit string, first, last bank.Day) (all 
 			all = append(all, reason.New("tax/prepaid", id, reason.Amount{N: n, Unit: unit}))
 		}
 		var paid int64
-		for l, n := range s.Bank.LinesNaming(id) { // that is how a line names the opening balance
-			if first <= l.Day && l.Day <= last {
+		for day, n := range owed.OpeningPaidByDay(s, id) {
+			if first <= day && day <= last {
 				paid += n
 			}
 		}

@@ -1,0 +1,56 @@
+package api_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"coop/crdt/proposal"
+	"coop/internal/tier"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func TestPaidOpeningDebtIsNamedHoweverItWasMatched(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBilling(t)
+	id := k.ana.Does(wish.ProposeOpening{Day: "2024-01-31", Table: []byte("Name,Balance\nElm,-119\n")})
+	k.ana.Votes(id, proposal.Yes)
+	nodetest.AwaitSame(k.ana.House, k.bo.House)
+	k.bo.Votes(id, proposal.Yes)
+	nodetest.AwaitSame(k.ana.House, k.bo.House)
+	k.do(wish.BookInvoice{Party: "Elm", Issued: true, Total: "50 euro", Day: "2024-02-01", Number: new("INV-0320"),
+		Category: new("sales"), Tax: new("19")})
+	k.importLine("2024-02-10,100,Elm,INV-0317,", "Elm") // a number from before the books names no debt
+	k.importLine("2024-03-10,69,Elm,INV-0318,", "Elm")
+	k.importLine("2024-04-10,5,Elm,INV-0319,", "Elm")
+	for day, want := range map[string]string{"2024-02-10": "100.00", "2024-03-10": "19.00", "2024-04-10": ""} {
+		r := askBank(k.ana, api.TaxReportR, api.TaxReportQ{From: day, Until: day, Basis: "payment"})
+		at := slices.IndexFunc(r.Warnings, func(w *api.Said) bool { return w.Code == "tax/opening-debt" })
+		if (at >= 0) != (want != "") || (at >= 0 && !strings.Contains(r.Warnings[at].Text, want)) {
+			t.Errorf("%s has the warnings %v, want one of %q", day, r.Warnings, want)
+		}
+	}
+}
+
+func TestTaskAsksToPayOnlyWhatIsApproved(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	k := newBilling(t)
+	for _, total := range []string{"24", "500"} { // the allowance is 100
+		k.do(wish.BookInvoice{Party: "Mill", New: total == "24", Unit: "euro", Total: total, Category: new("repairs")})
+	}
+	amounts := nodetest.Ask(k.ana.House, func(d *desk.Desk) (all []int64) {
+		for _, list := range d.Tasks() {
+			if list.Kind == desk.TaskPaySupplier {
+				args := list.Tasks[0].What.Args
+				all = append(all, args[1].Amount().N, args[2].Amount().N)
+			}
+		}
+		return all
+	})
+	k.wantBilled("to pay, and waiting", amounts, "[2400 50000]")
+}
