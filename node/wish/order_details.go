@@ -64,16 +64,30 @@ func (w DescribeArticle) Statements(a *Author) ([]Statement, error) {
 		}
 	}
 	if w.Limit != nil {
-		if is.Limit, err = ReadQuantity(article, *w.Limit); err != nil {
+		if is.Limit, err = w.readLimit(article); err != nil {
 			return nil, reason.New("supplier/field", "limit", err)
-		} else if is.Limit > 0 && is.Limit < article.Case {
-			return nil, reason.New("supplier/field", "limit", reason.New("order/limit-case", article.Name))
 		}
 	}
 	if is.Description == was.Description && is.Limit == was.Limit && slices.Equal(is.Photos, was.Photos) {
 		return nil, reason.New("document/nothing-changed")
 	}
 	return detailsStatement(supplier, article, is), nil
+}
+
+// readLimit refuses a typed 0, which the record would store as no limit.
+func (w DescribeArticle) readLimit(a order.Article) (int64, error) {
+	switch n, err := ReadQuantity(a, *w.Limit); {
+	case err != nil || isBlank(*w.Limit):
+		return 0, err
+	case n == 0 && w.Supplier == "":
+		return 0, reason.New("order/shelf-limit-zero", a.Name)
+	case n == 0:
+		return 0, reason.New("order/limit-zero", a.Name)
+	case n < a.Case:
+		return 0, reason.New("order/limit-case", a.Name)
+	default:
+		return n, nil
+	}
 }
 
 // SetSupplierNote sets what each order tells a supplier, such as the co-op's customer number and where to deliver.

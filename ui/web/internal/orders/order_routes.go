@@ -38,6 +38,7 @@ var orderSubject = kit.Subject{
 		"order/doubt-kg": {"n:*"}, "order/doubt-pieces": {"n:*"}, "order/doubt-weight": {"w:*"},
 		"order/doubt-arrived": {"q:*"}, "order/doubt-arrived-grams": {"q:*"}, "order/doubt-price": {"p:*"},
 		"order/empties-count": {"n:*"}, "order/limit-case": {"limit"},
+		"order/limit-zero": {"limit"}, "order/shelf-limit-zero": {"limit"}, "supplier/email": {"email"},
 		"order/break": {"first", "last"}, "order/fund-sold": {"fund"}, "order/volume": {"w:*"},
 		"order/doubt-measure": {"w:*"}, "order/collected": {"q:*", "g:*"}, "order/loose": {"c:*", "cases"},
 	},
