@@ -69,6 +69,37 @@ func FindClient(s *coop.State, typed string) (client.Client, error) {
 	return client.Client{}, none
 }
 
+// FindClient is like the function [FindClient], and also accepts the ID of the record that added the client.
+func (d *Desk) FindClient(typed string) (client.Client, error) {
+	c, err := FindClient(d.State, typed)
+	if err == nil {
+		return c, nil
+	}
+	if added, ok := d.State.Clients.Clients.Get(d.partyAddedBy(typed)); ok {
+		return added, nil
+	}
+	return c, err
+}
+
+// partyAddedBy returns the client or supplier that the record with a typed ID has added, or zero. A command answers
+// with the ID of its record, but these two are identified by their names.
+func (d *Desk) partyAddedBy(typed string) record.ID {
+	id, err := d.FindRecord(typed)
+	if err != nil || d.Load == nil {
+		return record.ID{}
+	}
+	ref, _ := d.Coop.History().Find(id)
+	switch r := d.Load(ref); r.Kind {
+	case client.KindAdd:
+		b, _ := decodeFields[client.AddBody](r)
+		return order.SupplierID(d.State.People.Coop, b.Name)
+	case order.KindSupplier:
+		b, _ := decodeFields[order.SupplierBody](r)
+		return order.SupplierID(d.State.People.Coop, b.Name)
+	}
+	return record.ID{}
+}
+
 // Clients returns all clients, including archived ones, by name.
 func (d *Desk) Clients() (all []client.Client) {
 	for _, c := range d.State.Clients.Clients.All() {

@@ -34,7 +34,7 @@ func (d *Desk) FindJob(typed string) (client.Job, error) {
 	if err == nil {
 		return j, nil
 	}
-	if c, unknown := FindClient(d.State, typed); unknown == nil {
+	if c, unknown := d.FindClient(typed); unknown == nil {
 		jobs := slices.Collect(d.State.Clients.JobsOf(c.ID, d.Today()-visitDaysBack))
 		if len(jobs) == 1 {
 			return jobs[0], nil

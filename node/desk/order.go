@@ -50,6 +50,18 @@ func FindSupplier(s *coop.State, typed string) (order.Supplier, error) {
 	return order.Supplier{}, reason.New("supplier/none", typed)
 }
 
+// FindSupplier is like the function [FindSupplier], and also accepts the ID of the record that added the supplier.
+func (d *Desk) FindSupplier(typed string) (order.Supplier, error) {
+	supplier, err := FindSupplier(d.State, typed)
+	if err == nil {
+		return supplier, nil
+	}
+	if added, ok := d.State.Orders.Suppliers.Get(d.partyAddedBy(typed)); ok {
+		return added, nil
+	}
+	return supplier, err
+}
+
 // SupplierNote returns the stand-in article under which a supplier's details hold what each order tells it, such as
 // the co-op's customer number, and that text.
 func SupplierNote(s *coop.State, supplier record.ID) (order.Article, string) {

@@ -91,7 +91,7 @@ func (w IssueInvoice) Prepare(d *desk.Desk) (p PreparedInvoice, err error) {
 	if err := w.checkLineCount(); err != nil {
 		return p, err
 	}
-	c, unknown := desk.FindClient(d.State, w.Client)
+	c, unknown := d.FindClient(w.Client)
 	through := d.UsualBillingDay()
 	if w.Extra {
 		through = d.Today()

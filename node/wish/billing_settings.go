@@ -70,7 +70,7 @@ func (w SetBillingTerms) Statements(a *Author) ([]Statement, error) {
 }
 
 func (a *Author) findBillingTerms(typed string) (t invoice.Terms, unit string, err error) {
-	c, err := desk.FindClient(a.State, typed)
+	c, err := a.FindClient(typed)
 	t, _ = a.State.Invoices.Terms.Get(c.ID)
 	t.Client = c.ID
 	return t, c.Unit, err

@@ -62,7 +62,7 @@ func (w SaveClient) add(a *Author) ([]Statement, error) {
 }
 
 func (w SaveClient) edit(a *Author) ([]Statement, error) {
-	c, err := desk.FindClient(a.State, w.Client)
+	c, err := a.FindClient(w.Client)
 	if err != nil {
 		return nil, err
 	}

@@ -13,7 +13,6 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/text"
 	"coop/internal/parse"
-	"coop/node/desk"
 )
 
 // PlanJob adds a job for a client, or changes one and keeps whatever it leaves out.
@@ -101,7 +100,7 @@ func sameFields(a, b any) bool { return bytes.Equal(record.MarshalFields(a), rec
 // readHead stores in b the client, title and last day that differ from j's.
 func (w PlanJob) readHead(a *Author, j client.Job, b *client.JobBody) (err error) {
 	if w.Job == "" || w.Client != "" {
-		switch c, err := desk.FindClient(a.State, w.Client); {
+		switch c, err := a.FindClient(w.Client); {
 		case err != nil:
 			return err
 		case c.ID != j.Client && c.Archived:

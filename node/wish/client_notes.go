@@ -5,7 +5,6 @@ import (
 
 	"coop/crdt/client"
 	"coop/crdt/sealed"
-	"coop/node/desk"
 )
 
 // SetClientNotes replaces the notes that only the planners and a client's workers can read, such as a door code.
@@ -15,7 +14,7 @@ type SetClientNotes struct {
 }
 
 func (w SetClientNotes) Statements(a *Author) ([]Statement, error) {
-	c, err := desk.FindClient(a.State, w.Client)
+	c, err := a.FindClient(w.Client)
 	b := client.NotesBody{Client: c.ID}
 	if err != nil || strings.TrimSpace(w.Text) == "" {
 		return fieldStatement(client.KindNotes, b), err

@@ -11,7 +11,6 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/desk"
 )
 
 // readHoursPurpose applies a typed client and kind to p. A nil client and an empty kind change nothing.
@@ -22,7 +21,7 @@ func (a *Author) readHoursPurpose(p hours.Purpose, name *string, kind string) (_
 		p.Kind, err = hours.Kind(kind), a.State.People.Need(member.ClientWork)
 	}
 	if name != nil && *name != "" {
-		c, unknown := desk.FindClient(a.State, *name)
+		c, unknown := a.FindClient(*name)
 		p.Client, err = c.ID, cmp.Or(err, unknown)
 	} else if name != nil || p.Kind.Absent() {
 		p.Client = record.ID{}

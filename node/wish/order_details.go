@@ -43,7 +43,8 @@ func (w DescribeArticle) Find(s *coop.State) (record.ID, order.Article, error) {
 }
 
 func (w DescribeArticle) Statements(a *Author) ([]Statement, error) {
-	if known, err := desk.FindSupplier(a.State, w.Supplier); err == nil && w.Supplier != "" {
+	if known, err := a.FindSupplier(w.Supplier); err == nil && w.Supplier != "" {
+		w.Supplier = known.Name
 		w.Article = currentCode(a.Desk, order.Order{Supplier: known.ID}, w.Article)
 	}
 	supplier, article, err := w.Find(a.State)

@@ -84,7 +84,7 @@ func (w OpenOrder) lists(a *Author) ([]supplierList, []*reason.Reason, error) {
 	if strings.TrimSpace(w.Supplier) == "" {
 		return nil, nil, reason.New("order/no-source")
 	}
-	supplier, err := desk.FindSupplier(a.State, w.Supplier)
+	supplier, err := a.FindSupplier(w.Supplier)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -287,3 +287,26 @@ func TestLateBasketNamesWhoGetsLess(t *testing.T) {
 		}
 	}
 }
+
+func TestLimitOfZeroIsRefused(t *testing.T) {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
+	ana.Does(wish.ImportCatalogue{SupplierFile: euroList("code,name,price\nkale,Kale,2\n")})
+	ana.Does(wish.StockShelf{Items: []wish.ShelfItem{{Code: "kale", Name: "Kale", Weighed: true, Price: "2", Add: "9"}}})
+	for supplier, refusal := range map[string]string{"Mill": "order/limit-zero", "": "order/shelf-limit-zero"} {
+		limit := func(typed string) wish.DescribeArticle {
+			return wish.DescribeArticle{Supplier: supplier, Article: "kale", Limit: &typed}
+		}
+		ana.Does(limit("3"))
+		ana.Refuses(limit("0"), "supplier/field", refusal)
+		ana.Does(limit(""))
+	}
+}
+
+func TestAddedPartyIsFoundByItsRecord(t *testing.T) {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
+	supplier := ana.Does(wish.AddSupplier{Name: "Mill"}).String()
+	client := ana.Does(wish.SaveClient{Client: "Elm", New: true, Address: new("2 Elm Road")}).String()
+	ana.Does(wish.SetSupplierNote{Supplier: supplier, Note: "Back door"})
+	ana.Does(wish.SaveClient{Client: client, Rate: "30"})
+	ana.Refuses(wish.SaveClient{Client: supplier, Rate: "31"}, "client/none")
+}

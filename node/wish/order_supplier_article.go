@@ -104,7 +104,7 @@ func (a *Author) supplierToEdit(typed string) (order.Supplier, error) {
 	if err := a.checkBuyer(); err != nil {
 		return order.Supplier{}, err
 	}
-	return desk.FindSupplier(a.State, typed)
+	return a.FindSupplier(typed)
 }
 
 // FindInCatalogue returns the article that has a code, or else the only one that has it as its name.

@@ -190,7 +190,7 @@ func readShown(a *Author, _ string, v Values, f *sale.Storefront) error {
 	for _, value := range v["show"] {
 		switch kind, typed, _ := strings.Cut(value, "="); {
 		case kind == "supplier":
-			s, err := desk.FindSupplier(a.State, typed)
+			s, err := a.FindSupplier(typed)
 			f.Suppliers = record.SortIDs(append(f.Suppliers, s.ID))
 			if err != nil {
 				return err

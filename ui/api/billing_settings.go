@@ -5,7 +5,6 @@ import (
 
 	"coop/crdt/category"
 	"coop/crdt/invoice"
-	"coop/node/desk"
 )
 
 type (
@@ -60,7 +59,7 @@ func getBillingSetup(v *View, _ Nothing) (BillingSetup, error) {
 }
 
 func getBillingTerms(v *View, q IDQ) (BillingTerms, error) {
-	c, err := desk.FindClient(v.State, q.ID)
+	c, err := v.FindClient(q.ID)
 	t, _ := v.State.Invoices.Terms.Get(c.ID)
 	t.Client = c.ID
 	return billingTerms(v, t), err

@@ -5,7 +5,6 @@ import (
 	"coop/crdt/client"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/desk"
 )
 
 type (
@@ -97,7 +96,7 @@ func listClients(v *View, q ClientsQ) (ClientsA, error) {
 }
 
 func getClient(v *View, q IDQ) (out ClientA, err error) {
-	c, err := desk.FindClient(v.State, q.ID)
+	c, err := v.FindClient(q.ID)
 	if err != nil {
 		return out, err
 	}

@@ -146,7 +146,7 @@ func (v *View) visits(first, last bank.Day, wanted func(client.Visit) bool) []Vi
 func listJobs(v *View, q JobsQ) (out JobsA, err error) {
 	c, from := client.Client{}, v.Today()
 	if q.Client != "" {
-		c, err = desk.FindClient(v.State, q.Client)
+		c, err = v.FindClient(q.Client)
 	}
 	if err != nil {
 		return out, err

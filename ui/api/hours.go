@@ -149,7 +149,7 @@ func (v *View) hoursFilter(worker, client string) (f hoursFilter, err error) {
 		f.worker, err = m.ID, unknown
 	}
 	if client != "" {
-		c, unknown := desk.FindClient(v.State, client)
+		c, unknown := v.FindClient(client)
 		f.client, err = c.ID, cmp.Or(err, unknown)
 	}
 	return f, cmp.Or(v.State.People.Need(member.HoursWorked), err)

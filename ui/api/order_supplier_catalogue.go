@@ -11,12 +11,11 @@ import (
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/text"
-	"coop/node/desk"
 	"coop/ui/words"
 )
 
 func getCatalogue(v *View, q CatalogueQ) (out CatalogueA, err error) {
-	s, err := desk.FindSupplier(v.State, q.Supplier)
+	s, err := v.FindSupplier(q.Supplier)
 	if err != nil {
 		return out, err
 	}
